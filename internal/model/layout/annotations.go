@@ -91,7 +91,9 @@ func (p planner) addAccesses() {
 			if tone == scene.ToneGood {
 				s.Short = i18n.Sprintf("✓ %s", "✓ %s", s.Short)
 			}
-			p.add(StyleWritten, s.Lane, i, i, tone, s.Short)
+			if sign := p.add(StyleWritten, s.Lane, i, i, tone, s.Short); tone != "" {
+				sign.Rank = RankHarm
+			}
 		case role == trace.RoleResource && s.Kind == trace.KindExec, role == trace.RoleMonitor && s.Kind != trace.KindFault:
 			others = append(others, i)
 		}

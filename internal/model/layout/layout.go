@@ -29,7 +29,7 @@ type Figure struct {
 	Busy    bool      `json:"busy"`    // it has many lanes, so earlier messages are faint and replies are left out
 	Tagged  bool      `json:"tagged"`  // labels name its SQL statements, which should all stay in view
 	Strands int       `json:"strands"` // the number of lines that run side by side, at least 1
-	Dashed  []bool    `json:"dashed"`  // by line: it belongs to every second lock
+	Hollow  []bool    `json:"hollow"`  // by line: it belongs to every second lock
 
 	StoryEnd int                  `json:"storyEnd"` // the step at which the figure fills its width
 	Ahead    float64              `json:"ahead"`    // the room that the labels of the present need then, in multiples of the font size
@@ -38,11 +38,13 @@ type Figure struct {
 	Cause    scene.Track[float64] `json:"-"`        // the time of the latest fault, or else expiry, which should stay in view
 
 	// Current lists, by step, the messages to highlight. Each is given as the number of steps since it left.
-	Current  [][]int           `json:"current"`
-	Fleeting scene.Track[bool] `json:"fleeting"` // by the step at which a message leaves: it is drawn only while current
-	Wedges   scene.Track[int]  `json:"wedges"`   // the size of a mass wake-up, or 0
-	Commands []Command         `json:"commands"` // where they collide, the current step wins, and then the earlier in this list
-	Signs    Signs             `json:"signs"`    // where labels of one [Turn] collide, the earlier wins
+	Current   [][]int           `json:"current"`
+	Fleeting  scene.Track[bool] `json:"fleeting"`  // by the step at which a message leaves: it is drawn only while current
+	Wedges    scene.Track[int]  `json:"wedges"`    // the size of a mass wake-up, or 0
+	Peak      int               `json:"peak"`      // the count that fills a crowd's lane, at least 1 if there is one
+	Successes []int             `json:"successes"` // the steps whose message and caption have the good tone
+	Commands  []Command         `json:"commands"`  // where they collide, the current step wins, and then the earlier in this list
+	Signs     Signs             `json:"signs"`     // where labels of one rank collide, the earlier wins
 }
 
 // Of returns the layout of a run.
@@ -108,9 +110,10 @@ func newPlanner(run *scene.Run) planner {
 		if !line.Name.IsZero() {
 			locks++
 		}
-		p.Dashed = append(p.Dashed, p.Strands > 1 && locks%2 == 0)
+		p.Hollow = append(p.Hollow, p.Strands > 1 && locks%2 == 0)
 	}
 	if run.Crowd != nil {
+		p.Peak = max(run.Crowd.Peak, 1)
 		for _, c := range run.Crowd.Woken {
 			if c.Value < leastWedge || run.Home == scene.None {
 				c.Value = 0

@@ -14,6 +14,9 @@ func (p planner) addMessages() {
 	steps := p.run.Steps
 	p.Current = slices.Repeat([][]int{{}}, len(steps))
 	for sent, s := range steps {
+		if s.Kind == trace.KindExec && p.run.Succeeds(sent) {
+			p.Successes = append(p.Successes, sent)
+		}
 		if s.Flight == 0 {
 			continue
 		}

@@ -17,7 +17,6 @@ const toneFar = "far-side" // of transactions, and of the second side of a split
 // PixelLook says how a kind of sign looks, and where its label may go. Lengths are multiples of the
 // painter's base font size.
 type PixelLook struct {
-	Turn   Turn    `json:"turn"`
 	Size   float64 `json:"size,omitempty"` // 0 means the size of ordinary labels
 	Bold   bool    `json:"bold,omitempty"`
 	Ground string  `json:"ground,omitempty"` // "plate" and "pill" cover what lies behind, and "bare" never does
@@ -26,6 +25,12 @@ type PixelLook struct {
 	Once   bool    `json:"once,omitempty"`   // a figure shows one label of this style
 	Spots  []Spot  `json:"spots,omitempty"`  // best first
 
+	// Labels are placed in the order of their ranks, and each keeps clear of those before it.
+	OverLines bool `json:"overLines,omitempty"` // its label may cover lines
+	Late      bool `json:"late,omitempty"`      // its label gives way to the caption of the step
+	OfMessage bool `json:"-"`                   // it is left out where messages are
+
+	Part   Part    `json:"part,omitempty"`
 	Shapes []Shape `json:"shapes,omitempty"`
 	Line   *Line   `json:"line,omitempty"`
 	Leased bool    `json:"leased,omitempty"` // while it is open, its first shape goes on faintly to the lane's deadline
@@ -61,15 +66,14 @@ const (
 	TipCross  = "cross"
 )
 
-// Turn says when a painter places a sign. Its label keeps clear of all that was placed before.
-type Turn string
+// Part names a drawing that several signs form together.
+type Part string
 
-// The turns, in their order.
+// The parts.
 const (
-	BeforeLines  Turn = "beforeLines" // so it may cover the lines
-	AfterLines   Turn = "afterLines"
-	WithMessages Turn = "withMessages" // only if the figure shows messages
-	AfterCaption Turn = "afterCaption"
+	PartStrand Part = "strand" // the line of a lock
+	PartHeap   Part = "heap"   // the area of a crowd, as high as the sign's count
+	PartWait   Part = "wait"   // while the sign is open, an arrow right of now to the lane that it points at
 )
 
 // Row is a height in relation to the line of a lane.
@@ -107,7 +111,7 @@ var (
 	above        = Row{Edge: -1, DY: -0.55}
 	below        = Row{Edge: 1, DY: 0.55}
 	transactions = Row{Edge: 1, DY: 0.45}
-	statements   = over(Row{Edge: 1, DY: 1.25}, Row{Edge: 1, DY: 2.25})
+	statements   = over(Row{Edge: 1, DY: 1.25}, Row{Edge: 1, DY: 2.3})
 	onHeap       = Spot{Row: Row{Edge: 1}, At: AtEnd, DX: -2.5, Anchor: 1, Open: true} // of a crowd
 	pathRow      = Row{Edge: 1, Lanes: 0.3}
 	tokenRow     = Row{Lanes: 0.55}
@@ -127,7 +131,7 @@ func beside(row Row) []Spot {
 // over returns spots that are centred on a step as far as possible.
 func over(rows ...Row) (spots []Spot) {
 	for _, row := range rows {
-		for _, anchor := range []float64{0.5, 0.9, 0.1, 1.15, -0.15} {
+		for _, anchor := range []float64{0.5, 0.9, 0.1, 1, 0} {
 			spots = append(spots, Spot{Row: row, At: AtStart, Anchor: anchor})
 		}
 	}
@@ -136,7 +140,7 @@ func over(rows ...Row) (spots []Spot) {
 
 // pathLook writes the label on the path, or else beside it.
 func pathLook(width float64, tip string) PixelLook {
-	return PixelLook{Turn: AfterLines, Bold: true, Ground: "plate", Line: arrow(width, tip, true), Spots: []Spot{
+	return PixelLook{Bold: true, Ground: "plate", Line: arrow(width, tip, true), Spots: []Spot{
 		{Row: pathRow, At: Inside, DX: 0.7}, {Row: pathRow, At: Inside, DX: 0.1},
 		{Row: pathRow, At: AtEnd, DX: 0.6},
 		{Row: pathRow, At: AtEnd, DX: 0.6 + aside}, {Row: pathRow, At: AtStart, DX: -0.4, Anchor: 1},
@@ -151,17 +155,17 @@ func arrow(width float64, tip string, grows bool) *Line {
 func heldLook(before ...Spot) PixelLook {
 	spots := append([]Spot{{At: Inside, DX: 0.7}, present(0.9)}, before...)
 	spots = append(spots, Spot{At: Ahead, DX: 2, Open: true}, Spot{At: AtEnd, DX: -0.8, Anchor: 1, Open: true})
-	return PixelLook{Turn: AfterLines, Bold: true, Ground: "plate", Cut: 18, Spots: spots}
+	return PixelLook{Bold: true, Ground: "plate", Cut: 18, Spots: spots}
 }
 
 // modeLook is a hollow bar for a read lock, and a solid one for a write lock.
 func modeLook(fill string) PixelLook {
 	spots := []Spot{{At: Inside, DX: 0.4}}
-	return PixelLook{Turn: AfterLines, Bold: true, Ground: "plate", Spots: spots, Shapes: bar(fill, "belief"), Leased: true}
+	return PixelLook{Bold: true, Ground: "plate", Spots: spots, Shapes: bar(fill, "belief"), Leased: true}
 }
 
 func incidentLook(shapes []Shape, spots ...[]Spot) PixelLook {
-	return PixelLook{Turn: BeforeLines, Bold: true, Cut: 22, Apart: 0.6, Shapes: shapes, Spots: slices.Concat(spots...)}
+	return PixelLook{OverLines: true, Bold: true, Cut: 22, Shapes: shapes, Spots: slices.Concat(spots...)}
 }
 
 func bar(fill, stroke string) []Shape {
@@ -187,51 +191,68 @@ const (
 	ghostDashes  = "3 6"
 	aside        = 0.8 // keeps a path off the lock, which may change hands as it leaves
 	ghostReach   = 2
+	toFit        = 99 // as a [PixelLook.Cut]: only the figure's edge cuts the text
 )
 
 var (
 	atTurn      = []Spot{{At: AtTurn, DX: 0.5, Row: Row{DY: 0.8}}, {At: AtTurn, DX: 0.5}, {At: AtTurn, DX: 0.5, Row: Row{DY: 2}}}
+	atTail      = []Spot{{At: AtTurn, DX: 0.3, Row: Row{DY: -0.8}}} // of a straight arrow
 	gaugeLine   = &Line{Shape: Shape{Fill: "tone", Opacity: gaugeOpacity, Stroke: "tone", Width: 1.5}, Grows: true}
 	crashShapes = []Shape{{Glyph: cross, Stroke: "page", Width: 7}, {Glyph: cross, Stroke: "fault", Width: 3}}
 	ghostLook   = PixelLook{
-		Turn: AfterLines, Size: 0.84, Bold: true, Ground: "plate", Spots: atTurn,
+		Size: 0.84, Bold: true, Ground: "plate", Spots: atTurn,
 		Line: &Line{Shape: Shape{Stroke: "tone", Width: 2, Dashes: ghostDashes}, Tip: TipHollow},
 	}
-	bracketLook = PixelLook{Turn: AfterLines, Bold: true, Roomy: true, Shapes: glyph(dot, transactions), Spots: statements}
-	rowName     = PixelLook{Turn: BeforeLines, Size: 0.72, Ground: "bare", Spots: []Spot{{At: AtNames}}}
+	bracketLook = PixelLook{
+		OverLines: true, Bold: true, Roomy: true, Shapes: glyph(dot, transactions), Spots: statements,
+	}
+	rowName = PixelLook{Size: 0.72, Ground: "bare", Spots: []Spot{{At: AtNames}}}
 )
 
 // Pixels holds the looks of signs on the page and in the SVG. Those painters skip a style without one:
 // they draw every message and command, so they need no arrow for a selected request.
 var Pixels = map[Style]PixelLook{
 	// Beliefs.
-	StyleWaits: {Turn: BeforeLines, Shapes: []Shape{{Stroke: "quiet", Width: 2.5, Dashes: "0.5 6"}}},
-	StyleHolds: {Turn: BeforeLines, Shapes: bar("belief-tint", "belief"), Leased: true, Apart: 0.4},
+	StyleWaits: {Shapes: []Shape{{Stroke: "quiet", Width: 2.5, Dashes: "0.5 6"}}},
+	StyleHolds: {Shapes: bar("belief-tint", "belief"), Leased: true, Apart: 0.4},
 	StyleRead:  modeLook("page"),
 	StyleWrite: modeLook("belief"),
-	StyleWrong: {Turn: BeforeLines, Shapes: bar("hatch", "wrong"), Leased: true},
-	StyleBadge: {Turn: AfterLines, Shapes: append(glyph(disc, level), Shape{Glyph: unequal, Stroke: "page", Width: 1.8})},
+	StyleWrong: {Shapes: bar("hatch", "wrong"), Leased: true},
+	StyleBadge: {Shapes: append(glyph(disc, level), Shape{Glyph: unequal, Stroke: "page", Width: 1.8})},
 	StyleWorks: {
-		Turn: BeforeLines, Bold: true, Spots: []Spot{{At: Inside, DX: 0.3, Anchor: 1}, present(0.9)},
-		Shapes: []Shape{{Height: 1, Stroke: "wrong", Width: 1.5, Dashes: "3 5"}},
+		OverLines: true, Bold: true, Ground: "bare", Spots: []Spot{{At: Inside, DX: 0.3, Anchor: 1}, present(1)},
+		Shapes: bar("wrong-tint", "wrong"),
 	},
 
+	// The lines of locks, which have a gap where no server can say, and crowds.
+	StyleStrand:     {Part: PartStrand},
+	StyleOwnStrand:  {Part: PartStrand},
+	StyleFreeStrand: {Part: PartStrand},
+	StyleBarredStrand: {
+		Part: PartStrand, Shapes: []Shape{{Height: 0.7, Fill: "truth", Opacity: gaugeOpacity, Stroke: "truth", Width: 1.5}},
+		Bold: true, Ground: "plate", Spots: []Spot{{At: Inside, DX: 0.6}, present(1.2), along(Row{DY: -1.2}, 0.3)},
+	},
+	StyleHeap:       {Part: PartHeap},
+	StyleWrongCrowd: {Bold: true, Ground: "plate", Spots: []Spot{{Row: above, At: AtEnd, Anchor: 1, Open: true}}},
+
 	// The present, right of now.
-	StylePlan:    {Turn: BeforeLines, Size: 1, Ground: "plate", Cut: 99, Spots: []Spot{present(1.5)}},
-	StyleBlocked: {Turn: BeforeLines, Size: 0.86, Bold: true, Ground: "pill", Cut: 99, Spots: []Spot{present(2)}},
-	StyleLease:   {Turn: BeforeLines, Size: 0.82, Ground: "plate", Spots: []Spot{present(1.1)}},
-	StyleAlarm: {Turn: BeforeLines, Size: 0.82, Bold: true, Ground: "plate", Spots: []Spot{
+	StylePlan: {OverLines: true, Size: 1, Ground: "plate", Cut: toFit, Spots: []Spot{present(1.5)}},
+	StyleBlocked: {
+		Part: PartWait, OverLines: true, Size: 0.86, Bold: true, Ground: "pill", Cut: toFit, Spots: []Spot{present(2)},
+	},
+	StyleLease: {OverLines: true, Size: 0.82, Ground: "plate", Spots: []Spot{present(1.1)}},
+	StyleAlarm: {OverLines: true, Size: 0.82, Bold: true, Ground: "plate", Spots: []Spot{
 		present(1.1), present(0.4), {At: Inside, DX: 0.9, Anchor: 1, Open: true},
 	}},
-	StyleWoken:    {Turn: BeforeLines, Size: 1.45, Bold: true, Spots: []Spot{present(0.9), {At: AtEnd, Anchor: 1, Open: true}}},
-	StyleWaiting:  {Turn: BeforeLines, Size: 0.95, Bold: true, Ground: "bare", Spots: []Spot{onHeap, present(1.2)}},
-	StyleUnderWay: {Turn: WithMessages, Bold: true, Ground: "plate", Spots: []Spot{{Row: Row{DY: -0.5}, At: AtEnd, DX: 2.2, Open: true}}},
-	StyleFree:     {Turn: AfterCaption, Bold: true, Cut: 99, Spots: []Spot{present(1.7)}},
+	StyleWoken:    {OverLines: true, Size: 1.45, Bold: true, Spots: []Spot{present(0.9), {At: AtEnd, Anchor: 1, Open: true}}},
+	StyleWaiting:  {OverLines: true, Size: 0.95, Bold: true, Ground: "bare", Spots: []Spot{onHeap, present(1.2)}},
+	StyleUnderWay: {OfMessage: true, Bold: true, Ground: "plate", Spots: []Spot{{Row: Row{DY: -0.5}, At: AtEnd, DX: 2.2, Open: true}}},
+	StyleFree:     {Late: true, Bold: true, Cut: toFit, Spots: []Spot{present(1.7)}},
 
 	// Causes.
-	StyleServerGauge: {Turn: AfterLines, Line: gaugeLine},
+	StyleServerGauge: {Line: gaugeLine},
 	StyleGauge: {
-		Turn: AfterLines, Bold: true, Ground: "bare", Spots: []Spot{along(underGauge, 0), {Row: underGauge, At: AtEnd, Anchor: 1}},
+		Bold: true, Ground: "bare", Spots: []Spot{along(underGauge, 0), {Row: underGauge, At: AtEnd, Anchor: 1}},
 		Line: gaugeLine,
 	},
 	StyleGaugeName: rowName,
@@ -241,40 +262,40 @@ var Pixels = map[Style]PixelLook{
 	StyleLostCopy:  pathLook(2, TipCross),
 	StyleGhost:     ghostLook,
 	StyleGhostCopy: ghostLook,
-	StyleWatch:     {Turn: AfterLines, Bold: true, Ground: "plate", Line: arrow(1.8, TipArrow, false), Spots: []Spot{along(level, 0.4)}},
-	StyleRenewal:   {Turn: AfterLines, Bold: true, Line: arrow(1.5, TipArrow, false), Apart: 0.5, Spots: over(above)},
+	StyleWatch:     {Bold: true, Ground: "plate", Line: arrow(1.8, TipArrow, false), Spots: []Spot{along(level, 0.4)}},
+	StyleRenewal:   {Bold: true, Line: arrow(1.5, TipArrow, false), Apart: 0.5, Spots: over(above)},
 	StyleDecisive: {
-		Turn: AfterLines, Size: 0.86, Bold: true, Ground: "plate", Line: arrow(2.5, TipArrow, false),
-		Spots: slices.Concat(beside(level)[:1], beside(above), beside(below)),
+		Size: 0.86, Bold: true, Ground: "plate", Line: arrow(2.5, TipArrow, false),
+		Spots: slices.Concat(atTail, beside(level)[:1], beside(above), beside(below)),
 	},
 	StyleRowName: rowName,
-	StyleTopToken: {Turn: BeforeLines, Size: 0.9, Bold: true, Ground: "plate", Shapes: []Shape{{Row: tokenRow, Stroke: "quiet", Width: 1}},
+	StyleTopToken: {OverLines: true, Size: 0.9, Bold: true, Ground: "plate", Shapes: []Shape{{Row: tokenRow, Stroke: "quiet", Width: 1}},
 		Spots: []Spot{{Row: tokenRow, At: AtStart, Anchor: 0.5}, along(tokenRow, -0.6), {Row: tokenRow, At: AtStart, DX: 1, Anchor: 1}},
 	},
 
 	// States of a lane.
-	StyleCrashed: {Turn: BeforeLines, Shapes: []Shape{{Stroke: "page", Width: 3}}},
+	StyleCrashed: {Shapes: []Shape{{Stroke: "page", Width: 3}}},
 	StylePaused: {
-		Turn: BeforeLines, Bold: true, Spots: slices.Concat(beside(above), beside(below)),
+		OverLines: true, Bold: true, Spots: slices.Concat(beside(above), beside(below)),
 		Shapes: append(glyph(bolt, above), Shape{Height: 1.16, Fill: "quiet", Opacity: 0.35, Stroke: "text", Width: 1.5}),
 	},
-	StyleTransaction: {Turn: BeforeLines, Shapes: []Shape{{Row: transactions, Stroke: toneFar, Width: 5}}},
+	StyleTransaction: {Shapes: []Shape{{Row: transactions, Stroke: toneFar, Width: 5}}},
 	StyleSide: {
-		Turn: BeforeLines, Bold: true, Ground: "plate", Spots: []Spot{{At: AtStart, DX: -0.2, Anchor: 1}, along(level, 0.3)},
+		OverLines: true, Bold: true, Ground: "plate", Spots: []Spot{{At: AtStart, DX: -0.2, Anchor: 1}, along(level, 0.3)},
 		Shapes: []Shape{{Band: true, Fill: "tone", Opacity: 0.15}},
 	},
 	StyleCopy: {
-		Turn: BeforeLines, Bold: true, Ground: "bare", Spots: []Spot{{At: Inside, DX: 0.2}, {At: Along, DX: 0.2, Open: true}},
+		OverLines: true, Bold: true, Ground: "bare", Spots: []Spot{{At: Inside, DX: 0.2}, {At: Along, DX: 0.2, Open: true}},
 		Shapes: []Shape{{Height: 0.75, Fill: "truth-tint", Stroke: "truth", Width: 1.2}},
 	},
 
-	StyleGaugedCopy: {Turn: BeforeLines, Bold: true, Ground: "bare", Spots: []Spot{{At: AtStart, DX: 0.1}, {At: AtStart, DX: -0.2, Anchor: 1}}},
+	StyleGaugedCopy: {OverLines: true, Bold: true, Ground: "bare", Spots: []Spot{{At: AtStart, DX: 0.1}, {At: AtStart, DX: -0.2, Anchor: 1}}},
 
 	// Single steps.
 	StylePromoted: incidentLook(glyph(triangle, level), beside(level)),
-	StyleToken:    {Turn: AfterLines, Bold: true, Roomy: true, Spots: slices.Concat(beside(above), []Spot{{At: AtStart, DX: 1.8}})},
+	StyleToken:    {Bold: true, Roomy: true, Spots: slices.Concat(beside(above), []Spot{{At: AtStart, DX: 1.8}})},
 	StyleRefused: {
-		Turn: AfterLines, Roomy: true, Apart: 0.7, Spots: over(Row{DY: 0.9}, Row{DY: -0.9}),
+		Roomy: true, Apart: 0.7, Spots: over(Row{DY: 0.9}, Row{DY: -0.9}),
 		Shapes: []Shape{{Glyph: ring, Fill: "page", Stroke: "tone", Width: 1.5}},
 	},
 	StyleCrash:     incidentLook(crashShapes, over(Row{DY: -1.15}), beside(level), beside(below)),
@@ -288,14 +309,14 @@ var Pixels = map[Style]PixelLook{
 	StyleWritten:   incidentLook(glyph(dot, level), beside(level), over(Row{DY: -1.05})),
 	StyleBegin:     bracketLook,
 	StyleEnd:       bracketLook,
-	StyleStatement: {Turn: AfterLines, Roomy: true, Shapes: glyph(dot, transactions), Spots: statements},
-	StyleLocking:   {Turn: AfterLines, Bold: true, Roomy: true, Spots: over(above, Row{Edge: -1, DY: -1.55})},
+	StyleStatement: {Roomy: true, Shapes: glyph(dot, transactions), Spots: statements},
+	StyleLocking:   {Bold: true, Roomy: true, Spots: over(above, Row{Edge: -1, DY: -1.6})},
 
 	// Names of lines and bars.
 	StyleFirstHeld: heldLook(Spot{At: AtStart, DX: -0.6, Anchor: 1}),
 	StyleHeld:      heldLook(),
-	StyleMistake:   {Turn: AfterLines, Bold: true, Spots: []Spot{along(above, 0.7), {Row: above, At: AtEnd, Anchor: 1}}},
-	StyleOwner:     {Turn: AfterLines, Bold: true, Spots: []Spot{{Row: below, At: AtStart, DX: 0.5}}},
-	StyleLock:      {Turn: AfterCaption, Bold: true, Ground: "plate", Cut: 16, Once: true, Spots: []Spot{{At: Inside, DX: 1.6}}},
-	StyleAction:    {Turn: AfterCaption, Cut: 14, Roomy: true, Spots: []Spot{along(above, 0)}},
+	StyleMistake:   {Bold: true, Spots: []Spot{along(above, 0.7), {Row: above, At: AtEnd, Anchor: 1}}},
+	StyleOwner:     {Bold: true, Spots: []Spot{{Row: below, At: AtStart, DX: 0.5}}},
+	StyleLock:      {Late: true, Bold: true, Ground: "plate", Cut: 16, Once: true, Spots: []Spot{{At: Inside, DX: 1.6}}},
+	StyleAction:    {Late: true, Cut: 14, Roomy: true, Spots: []Spot{along(above, 0)}},
 }

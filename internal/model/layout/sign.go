@@ -84,18 +84,36 @@ func (f *Figure) Named(s *Sign) []i18n.Text {
 // Signs is the list of a figure's signs.
 type Signs []Sign
 
-// MarshalJSON writes the signs that a page draws, each as an array.
+// rareFields are the fields that most signs on a page do without.
+type rareFields struct {
+	Rank   *Rank   `json:"rank,omitempty"` // unless it is that of the style
+	To     *int    `json:"to,omitempty"`
+	Line   int     `json:"line,omitempty"`
+	Count  int     `json:"count,omitempty"`
+	Points []Point `json:"points,omitempty"`
+}
+
+// MarshalJSON writes the signs that a page draws, each as an array. The page's runs.js unpacks them.
 func (all Signs) MarshalJSON() ([]byte, error) {
 	list := [][]any{}
 	for _, s := range all {
 		if !s.InPixels() {
 			continue
 		}
-		fields := []any{s.Style, s.PixelLane(), s.Step, s.End, s.Tone, s.Forms}
-		if s.Points != nil {
-			fields = append(fields, s.Points)
+		look, rare := Pixels[s.Style], rareFields{Line: s.Line, Points: s.Points}
+		if s.Rank != s.Style.Rank() {
+			rare.Rank = &s.Rank
 		}
-		list = append(list, fields)
+		switch look.Part {
+		case PartWait:
+			rare.To = &s.To
+		case PartHeap:
+			rare.Count = s.Count
+		}
+		if look.Spots == nil {
+			s.Forms = nil
+		}
+		list = append(list, []any{s.Style, s.PixelLane(), s.Step, s.End, s.Tone, s.Forms, rare})
 	}
 	return json.Marshal(list)
 }

@@ -28,6 +28,9 @@ func Styles() []Style { return slices.Sorted(maps.Keys(traits)) }
 // Kind returns the entry of [Meanings] that explains a style, or "".
 func (s Style) Kind() Kind { return traits[s].kind }
 
+// Rank returns the usual rank of a style's signs.
+func (s Style) Rank() Rank { return traits[s].rank }
+
 // Beliefs. Each is a bar in a client's lane.
 var (
 	StyleWaits = newStyle("waits", RankMinor, KindWait)

@@ -67,7 +67,7 @@ func Bundle(files fs.FS, entry string) string {
 			_, imported, _ := strings.Cut(statement, `"`)
 			add(path.Join(path.Dir(name), imported))
 		}
-		if file == "js/signs.js" {
+		if file == "js/runs.js" {
 			b.WriteString(stylesScript())
 		}
 		for line := range strings.Lines(code) {
@@ -78,11 +78,19 @@ func Bundle(files fs.FS, entry string) string {
 	return b.String()
 }
 
-// stylesScript declares the styles of the signs and their legend. They are the same for all pages.
+// stylesScript declares the constants of package layout, which are the same for all pages.
 var stylesScript = sync.OnceValue(func() string {
-	styles, _ := json.Marshal(layout.Pixels) // strings and finite numbers do not fail
-	legend, _ := json.Marshal(layout.Legend)
-	return "const signStyles = " + string(styles) + ", legendKeys = " + string(legend) + ";\n"
+	type signStyle struct {
+		layout.PixelLook
+		Rank layout.Rank `json:"rank"`
+		Kind layout.Kind `json:"kind,omitempty"`
+	}
+	styles := map[layout.Style]signStyle{}
+	for style, look := range layout.Pixels {
+		styles[style] = signStyle{look, style.Rank(), style.Kind()}
+	}
+	all, _ := json.Marshal([]any{styles, layout.Legend, layout.Measures}) // strings and finite numbers do not fail
+	return "const [signStyles, legendKeys, measures] = " + string(all) + ";\n"
 })
 
 var playerStyle = sync.OnceValue(func() string {

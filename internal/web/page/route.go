@@ -5,6 +5,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 )
@@ -20,6 +21,9 @@ type ending struct {
 	scene.Ending
 	Summary i18n.Text   `json:"summary"`          // HTML
 	Charts  []i18n.Text `json:"charts,omitempty"` // HTML: one in place of the table, or one for each outcome in place of its run
+	// The runs of the outcomes share Scale. Without one, all but the first show OtherScale.
+	Scale      *layout.Ruler `json:"scale,omitempty"`
+	OtherScale i18n.Text     `json:"otherScale,omitzero"`
 }
 
 // addHalts lays out the dark button's way through a variant. The route enters it after the
@@ -59,7 +63,8 @@ func (p *Page) addRoute(names []string) {
 		played = append(played, scene.Played{Variant: catalog.Variant{Name: d.Name, Verdict: d.Verdict}, Recording: d.recording, Run: d.Run})
 	}
 	e := scene.EndingOf(played)
-	p.lesson.Ending = ending{e, last.Summary, p.chartsOf(e)}
+	p.lesson.Ending = ending{Ending: e, Summary: last.Summary, Charts: p.chartsOf(e)}
+	p.addEndingScale()
 	for _, d := range p.variants {
 		if d.Summary == p.lesson.Ending.Summary {
 			d.Summary = i18n.Text{}
@@ -68,4 +73,19 @@ func (p *Page) addRoute(names []string) {
 	}
 	summary, offer := &p.lesson.Ending.Summary, p.source.realOffer()
 	summary.En, summary.Zh = summary.En+offer.En, summary.Zh+offer.Zh
+}
+
+// addEndingScale chooses the scale of an ending that draws its runs.
+func (p *Page) addEndingScale() {
+	e := &p.lesson.Ending
+	if e.Table != nil || e.Charts != nil {
+		return
+	}
+	var rulers []layout.Ruler
+	for _, o := range e.Outcomes {
+		rulers = append(rulers, layout.Of(p.variant(o.Variant).Run).Ruler(o.Step))
+	}
+	if e.Scale = layout.CommonRuler(rulers); e.Scale == nil {
+		e.OtherScale = layout.OtherScale
+	}
 }

@@ -11,7 +11,6 @@ type figure struct {
 	Layout *layout.Figure `json:"layout"`
 	Lanes  []scene.Lane   `json:"lanes"`
 	Home   int            `json:"home"`
-	Lines  []scene.Line   `json:"lines"`
 	Steps  struct {
 		At    []float64   `json:"at"`
 		Short []i18n.Text `json:"short"`
@@ -20,7 +19,7 @@ type figure struct {
 
 // figureUpTo keeps the steps up to a time in milliseconds. It names only the commands that the layout lists.
 func figureUpTo(r *scene.Run, end float64) figure {
-	f := figure{Home: r.Home, Lines: r.Lines}
+	f := figure{Home: r.Home}
 	for _, lane := range r.Lanes {
 		lane.Plan, lane.Verb, lane.Until, lane.Woken = i18n.Text{}, nil, nil, nil
 		f.Lanes = append(f.Lanes, lane)

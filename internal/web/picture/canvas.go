@@ -85,6 +85,8 @@ type box struct{ x1, y1, x2, y2 float64 }
 
 func (b box) overlaps(o box) bool { return b.x1 < o.x2 && o.x1 < b.x2 && b.y1 < o.y2 && o.y1 < b.y2 }
 
+func (b box) widened(by float64) box { return box{b.x1 - by, b.y1, b.x2 + by, b.y2} }
+
 // spot positions a text: y is its middle, and x its start, middle or end.
 type spot struct{ x, y, anchor float64 }
 
@@ -140,45 +142,3 @@ func stroke(colour paint, width float64) string {
 }
 
 func dashes(pattern string) string { return ` stroke-dasharray="` + pattern + `"` }
-
-// labels is a layer whose texts keep clear of each other. Earlier ones win.
-type labels struct {
-	layer
-	taken []box
-	right float64 // no text reaches further
-}
-
-// reserve takes the first spot that has room for a box of the given size.
-func (l *labels) reserve(w, h float64, spots []spot) (spot, box, bool) {
-	for _, at := range spots {
-		b := box{at.x - w*at.anchor, at.y - h/2, at.x + w*(1-at.anchor), at.y + h/2}
-		if b.x1 >= margin && b.x2 <= l.right && !slices.ContainsFunc(l.taken, b.overlaps) {
-			l.taken = append(l.taken, box{b.x1 - 7, b.y1, b.x2 + 7, b.y2})
-			return at, b, true
-		}
-	}
-	return spot{}, box{}, false
-}
-
-// put writes text at the first free spot, and reports whether there was one.
-func (l *labels) put(text string, f font, spots ...spot) bool {
-	if text == "" {
-		return false
-	}
-	w := f.width(text)
-	if f.plate != "" {
-		w += 8
-	}
-	at, b, ok := l.reserve(w, f.size+3, spots)
-	if !ok {
-		return false
-	}
-	if f.plate != "" {
-		l.rect(b, f.plate, ` rx="3" opacity=".92"`)
-	}
-	if f.plate != "" || at.anchor != atStart && at.anchor != atEnd {
-		at = spot{b.x1 + w/2, at.y, atMiddle}
-	}
-	l.text(text, f, at)
-	return true
-}

@@ -21,8 +21,9 @@ type figure struct {
 	*view
 	frame
 	scale
-	first             int  // the first step on the scale
-	roomy             bool // labels fit between the lanes
+	signs             []layout.Sign // those that are visible
+	first             int           // the first step on the scale
+	roomy             bool          // labels fit between the lanes
 	left, top, bottom float64
 	nowX, barHeight   float64
 	ys, tops, heights []float64
@@ -38,10 +39,11 @@ type frame struct {
 	stretch float64 // a factor for the heights of the lanes
 	until   int     // the step at which the axis ends, if that is after now
 	bare    bool    // without messages and commands
+	beside  comparison
 }
 
 func newFigure(v *view, y float64, room frame) *figure {
-	f := &figure{view: v, frame: room, top: float64(int(y)) + 36.5, left: margin + 76}
+	f := &figure{view: v, frame: room, top: float64(int(y)) + 36.5, left: max(v.namesEnd(), room.beside.left)}
 	f.labels.right = f.right
 	lane := max(min(usualLane, mostLanes/slicex.Total(v.layout.Heights)), leastLane)
 	f.bottom, f.barHeight, f.roomy = f.top+12, min(0.55*lane, 26), lane > 3*em
@@ -50,12 +52,12 @@ func newFigure(v *view, y float64, room frame) *figure {
 		f.ys = append(f.ys, f.bottom+height*v.layout.Middles[i]/v.layout.Heights[i])
 		f.tops, f.heights = append(f.tops, f.bottom), append(f.heights, height)
 		f.bottom += height
-		f.left = max(f.left, margin+min(bold(15, ink).width(f.rowTitle(i)), nameRoom)+20)
 	}
 	f.scale = f.chooseScale(f.left+8, f.right-f.ahead)
 	f.first = slices.IndexFunc(v.Steps, func(s scene.Step) bool { return s.At >= f.times[0] })
 	f.nowX = f.x(v.now.At)
-	f.avoid(box{0, f.top, f.left, f.bottom})
+	f.signs = f.visibleSigns()
+	f.labels.taken = []box{{0, f.top, f.left, f.bottom}}
 	return f
 }
 
@@ -72,16 +74,16 @@ func (f *figure) draw(l *layer) float64 {
 	f.drawLanes()
 	f.drawAxis()
 	f.drawCrowd()
-	f.drawSigns(layout.BeforeLines)
-	f.avoidLines()
 	f.drawWaits()
 	f.drawLocks()
-	f.drawSigns(layout.AfterLines)
+	f.drawSigns()
+	f.avoidLines()
+	f.labelSigns(false)
 	if !f.bare {
 		f.drawMessages()
 		f.drawCaption()
 	}
-	f.drawSigns(layout.AfterCaption)
+	f.labelSigns(true)
 	below := f.drawCommands()
 	for _, part := range []*layer{&f.ground, &f.bars, &f.messages, &f.locks, &f.marks, &f.labels.layer} {
 		l.WriteString(part.String())
@@ -103,8 +105,8 @@ func (f *figure) rowY(lane int, row layout.Row) float64 {
 	return f.ys[lane] + row.Edge*height/2 + row.DY*em + row.Lanes*f.heights[lane]/f.layout.Heights[lane]
 }
 
-// avoid keeps later labels out of a box.
-func (f *figure) avoid(b box) { f.labels.taken = append(f.labels.taken, b) }
+// avoid keeps labels off a line.
+func (f *figure) avoid(b box) { f.labels.lines = append(f.labels.lines, b) }
 
 // stretch is a visible part of a track with one value.
 type stretch[T any] struct {
@@ -132,6 +134,9 @@ func (f *figure) drawAxis() {
 	f.ground.path(format("M%v %vH%v", f.left, f.top, f.right), none, stroke(rule, 1))
 	f.ground.rect(box{f.nowX - 14, f.top, f.nowX + 14, f.bottom}, ink, ` opacity=".06"`)
 	f.labels.put(timeText(f.now.At), bold(14, ink), spot{f.nowX, f.top - 16, atMiddle})
+	if f.beside.otherScale {
+		f.labels.put("≠ "+f.in(layout.OtherScale), bold(12, ink), spot{margin, f.top - 14, atStart})
+	}
 	if f.first > 0 {
 		f.labels.put("… "+timeText(f.times[0]), plain(12, quiet), spot{f.xs[0], f.top - 14, atMiddle})
 	}

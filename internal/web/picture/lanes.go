@@ -10,12 +10,23 @@ import (
 const nameRoom = 130
 
 // rowTitle returns the text left of a lane.
-func (f *figure) rowTitle(lane int) string {
-	name := f.in(f.Lanes[lane].NameThat(func(name i18n.Text) bool { return bold(12, ink).width(f.in(name)) <= nameRoom }))
-	if f.Lanes[lane].State.At(f.step) == trace.StateCrashed {
+func (v *view) rowTitle(lane int) string {
+	fits := func(name i18n.Text) bool { return bold(12, ink).width(v.in(name)) <= nameRoom }
+	name := v.in(v.Lanes[lane].NameThat(fits))
+	if v.Lanes[lane].State.At(v.step) == trace.StateCrashed {
 		return name + " †"
 	}
 	return name
+}
+
+// namesEnd returns the x right of the column of names.
+func (v *view) namesEnd() float64 {
+	const leastName, padding = 56.0, 20
+	widest := leastName
+	for i := range v.Lanes {
+		widest = max(widest, bold(15, ink).width(v.rowTitle(i)))
+	}
+	return margin + min(widest, nameRoom) + padding
 }
 
 // drawLanes draws the rows with their names.

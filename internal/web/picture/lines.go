@@ -28,6 +28,9 @@ func (f *figure) corners(points []layout.Point, until float64) (corners []corner
 		}
 		corners = append(corners, to)
 	}
+	for i := len(corners) - 2; i >= 0; i-- { // a corner that steps aside must not pass the next one
+		corners[i].x = min(corners[i].x, corners[i+1].x)
+	}
 	return slices.Compact(corners)
 }
 
@@ -56,7 +59,7 @@ func (f *figure) drawLine(sign layout.Sign, line *layout.Line) {
 	if line.Grows && sign.End > f.step {
 		tip = ""
 	}
-	head := arrowHead(before.x, before.y, last.x, last.y, 5+1.8*s.Width)
+	head := arrowHead(before.x, before.y, last.x, last.y, layout.Measures.HeadLength+layout.Measures.HeadGrowth*s.Width)
 	switch tip {
 	case layout.TipArrow:
 		f.marks.path(head, colour, stroke(colour, 1))
@@ -75,13 +78,18 @@ func (f *figure) drawLine(sign layout.Sign, line *layout.Line) {
 // avoidLines keeps labels off the upright parts of the signs' lines.
 func (f *figure) avoidLines() {
 	for _, sign := range f.layout.Signs {
-		if line := layout.Pixels[sign.Style].Line; line != nil && sign.InPixels() && line.Fill == "" && sign.Step <= max(f.step, f.until) {
+		line := layout.Pixels[sign.Style].Line
+		if line != nil && sign.InPixels() && line.Fill == "" && sign.Step <= max(f.step, f.until) {
 			corners := f.corners(sign.Points, math.Inf(1))
 			for i, c := range corners[1:] {
 				if from := corners[i]; from.y != c.y {
-					f.avoid(box{from.x - 2, min(from.y, c.y), c.x + 2, max(from.y, c.y)})
+					f.avoidLine(from, c)
 				}
 			}
 		}
 	}
+}
+
+func (f *figure) avoidLine(from, to corner) {
+	f.avoid(box{from.x, min(from.y, to.y), to.x, max(from.y, to.y)}.widened(layout.Measures.LineRoom))
 }

@@ -1,56 +1,74 @@
 package picture
 
 import (
-	"math"
+	"cmp"
+	"slices"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/internal/model/layout"
 )
 
-// level is a horizontal part of a lock line, or a gap if its lane is [scene.None].
+// level is a horizontal part of a lock's line.
 type level struct {
 	x1, x2, y float64
-	lane      int
+	joined    bool // to the level before it
+	open      bool
 }
 
 // pitch returns the distance of lines that run side by side.
 func (f *figure) pitch() float64 { return min(8, f.barHeight*0.9/float64(f.layout.Strands)) }
 
-func (f *figure) levels(line int) (levels []level) {
-	shift := (float64(line%f.layout.Strands) - float64(f.layout.Strands-1)/2) * f.pitch()
-	for i, s := range stretches(f, f.Lines[line].Lane) {
-		l := level{x1: s.x1 + shift, x2: s.x2 + shift, lane: s.Value}
-		if i == 0 {
+// turnX returns where a strand turns that is shifted from x. It stays nearer to x than to any other of
+// the turns, which are sorted, so that strands change hands in their order.
+func turnX(turns []float64, x, shift float64) float64 {
+	i, _ := slices.BinarySearch(turns, x)
+	if i > 0 {
+		shift = max(shift, (turns[i-1]-x)/2)
+	}
+	if i+1 < len(turns) {
+		shift = min(shift, (turns[i+1]-x)/2)
+	}
+	return x + shift
+}
+
+// levels returns the levels of each line.
+func (f *figure) levels() [][]level {
+	strands, lines := f.signsOf(layout.PartStrand), make([][]level, len(f.layout.Hollow))
+	var turns []float64
+	for _, s := range strands {
+		turns = append(turns, f.stepX(s.Step), f.stepX(min(s.End, f.step)))
+	}
+	slices.Sort(turns)
+	turns = slices.Compact(turns)
+	for _, s := range strands {
+		shift := (float64(s.Line%f.layout.Strands) - float64(f.layout.Strands-1)/2) * f.pitch()
+		l := level{x1: turnX(turns, f.stepX(s.Step), shift), y: f.ys[s.Lane] + shift, open: s.End > f.step}
+		if s.Step == 0 || s.Step < f.first {
 			l.x1 = min(l.x1, f.left)
 		}
-		if s.open {
-			l.x2 = max(l.x1, f.nowX)
+		if l.x2 = max(l.x1, f.nowX); !l.open {
+			l.x2 = turnX(turns, f.stepX(s.End), shift)
 		}
-		if l.lane != scene.None {
-			l.y = f.ys[l.lane] + shift
-		}
-		if l.lane != scene.None || s.open || l.x2 > l.x1 {
-			levels = append(levels, l)
-		}
+		before := lines[s.Line]
+		l.joined = len(before) > 0 && before[len(before)-1].x2 == l.x1
+		lines[s.Line] = append(before, l)
 	}
-	return levels
+	return lines
 }
 
 // join returns a path through the levels, with round corners.
 func join(levels []level) string {
 	var d strings.Builder
 	for i, l := range levels {
-		if l.lane == scene.None {
-			continue
-		}
-		r := min(7, (l.x2-l.x1)/2)
-		if i > 0 && levels[i-1].lane != scene.None {
-			d.WriteString(format("V%vQ%v %v %v %v", l.y+math.Copysign(r, levels[i-1].y-l.y), l.x1, l.y, l.x1+r, l.y))
+		r := min(layout.Measures.Corner, (l.x2-l.x1)/2)
+		towards := func(other level) float64 { return l.y + r*float64(cmp.Compare(other.y, l.y)) }
+		if l.joined {
+			d.WriteString(format("V%vQ%v %v %v %v", towards(levels[i-1]), l.x1, l.y, l.x1+r, l.y))
 		} else {
 			d.WriteString(format("M%v %v", l.x1, l.y))
 		}
-		if i+1 < len(levels) && levels[i+1].lane != scene.None {
-			d.WriteString(format("H%vQ%v %v %v %v", l.x2-r, l.x2, l.y, l.x2, l.y+math.Copysign(r, levels[i+1].y-l.y)))
+		if i+1 < len(levels) && levels[i+1].joined {
+			d.WriteString(format("H%vQ%v %v %v %v", l.x2-r, l.x2, l.y, l.x2, towards(levels[i+1])))
 		} else {
 			d.WriteString(format("H%v", l.x2))
 		}
@@ -60,24 +78,22 @@ func join(levels []level) string {
 
 // drawLocks draws each lock as a line in its owner's row.
 func (f *figure) drawLocks() {
-	thickness := f.pitch() * 0.66
-	for i := range f.Lines {
-		f.locks.path(join(f.levels(i)), none, stroke(paper, thickness+3))
+	const halo = 3 // pixels
+	lines, thickness := f.levels(), f.pitch()*layout.Measures.StrandShare
+	for _, levels := range lines {
+		f.locks.path(join(levels), none, stroke(paper, thickness+halo))
 	}
-	for i := range f.Lines {
-		levels, look := f.levels(i), stroke(truth, thickness)
-		if f.layout.Dashed[i] {
-			look += dashes("9 4")
+	for i, levels := range lines {
+		f.locks.path(join(levels), none, stroke(truth, thickness))
+		if f.layout.Hollow[i] {
+			f.locks.path(join(levels), none, stroke(paper, thickness*layout.Measures.CoreShare))
 		}
-		f.locks.path(join(levels), none, look)
 		for j, l := range levels {
-			if l.lane == scene.None {
-				continue
-			}
-			if j == len(levels)-1 {
+			if l.open {
 				f.locks.dot(l.x2, l.y, thickness*(1+0.6/float64(f.layout.Strands)), truth)
-			} else if next := levels[j+1]; next.lane != scene.None {
-				f.avoid(box{l.x2 - 4, min(l.y, next.y), l.x2 + 4, max(l.y, next.y)})
+			}
+			if l.joined {
+				f.avoidLine(corner{l.x1 - thickness/2, levels[j-1].y}, corner{l.x1 + thickness/2, l.y})
 			}
 		}
 	}

@@ -13,7 +13,7 @@ import (
 // arrowHead returns the tip of an arrow that points from x1, y1 to x2, y2.
 func arrowHead(x1, y1, x2, y2, size float64) string {
 	d := format("M%v %v", x2, y2)
-	for _, turn := range []float64{-0.4, 0.4} {
+	for _, turn := range []float64{-layout.Measures.HeadAngle, layout.Measures.HeadAngle} {
 		sin, cos := math.Sincos(math.Atan2(y2-y1, x2-x1) + turn)
 		d += format("L%v %v", x2-size*cos, y2-size*sin)
 	}
@@ -38,7 +38,7 @@ func (f *figure) drawMessages() {
 			current.WriteString(f.arrow(i, 7))
 		case f.Steps[i].Flight == 0 || i == f.step || f.layout.Fleeting.At(i):
 		case arrival > 0 && f.stepX(arrival)-f.stepX(i) < 1: // the scale gives noise no room
-		case f.layout.Busy || arrival > 0 && f.stepX(arrival)-f.stepX(i) < 8:
+		case f.layout.Busy || arrival > 0 && f.stepX(arrival)-f.stepX(i) < layout.Measures.LeastSlant:
 			faint.WriteString(f.arrow(i, 3))
 		default:
 			past.WriteString(f.arrow(i, 4.5))
@@ -47,11 +47,10 @@ func (f *figure) drawMessages() {
 	f.messages.path(faint.String(), quiet, stroke(quiet, 1)+` opacity=".28"`)
 	f.messages.path(past.String(), quiet, stroke(quiet, 1)+` opacity=".6"`)
 	colour := ink
-	if f.Succeeds(f.step) {
+	if slices.Contains(f.layout.Successes, f.step) {
 		colour = good
 	}
 	f.messages.path(current.String(), colour, stroke(colour, 2))
-	f.drawSigns(layout.WithMessages)
 }
 
 // edge returns the height at which messages leave and reach a lane.
@@ -87,7 +86,7 @@ func (f *figure) drawCaption() {
 	look := font{size: 12.5, colour: paper, bold: true, mono: true}
 	x, y := f.nowX+20, (f.ys[f.now.Lane]+f.ys[f.now.Peer])/2
 	plate, replyColour := ink, truthInverse
-	if f.Succeeds(f.step) {
+	if slices.Contains(f.layout.Successes, f.step) {
 		plate, replyColour = good, paper
 	}
 	room := f.right - x - 2*padding - 1
@@ -102,7 +101,7 @@ func (f *figure) drawCaption() {
 		spots = append(spots, spot{x, y + away, atStart}, spot{x, y - away, atStart})
 	}
 	spots = slices.DeleteFunc(spots, func(s spot) bool { return s.y-h/2 < f.top || s.y+h/2 > f.bottom+8 })
-	at, b, ok := f.labels.reserve(w+2*padding, h+10, spots)
+	at, b, ok := f.labels.reserve(w, h+10, padding, false, spots)
 	if !ok {
 		return
 	}

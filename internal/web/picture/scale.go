@@ -6,8 +6,8 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 )
 
-// leastUnit and mostUnit limit the width of a layout's unit, in pixels.
-const leastUnit, mostUnit = 3.0, 200.0
+// mostUnit limits the width of a layout's unit, in pixels.
+const mostUnit = 200.0
 
 // scale is the layout's time scale up to now, in pixels.
 type scale struct {
@@ -18,6 +18,13 @@ type scale struct {
 
 // chooseScale returns the scale that the frame asks for, from x1 to x2.
 func (f *figure) chooseScale(x1, x2 float64) scale {
+	if r := f.beside.ruler; r != nil {
+		s := scale{times: r.Times, unit: min((x2-x1)/max(r.Length(), 1), mostUnit)}
+		for _, units := range r.Units {
+			s.xs = append(s.xs, x1+units*s.unit)
+		}
+		return s
+	}
 	if f.until > f.step {
 		if s := newScale(f.at(f.until), x1, x2); s.times[0] == 0 || s.times[0] < f.now.At {
 			return s
@@ -28,7 +35,7 @@ func (f *figure) chooseScale(x1, x2 float64) scale {
 
 func newScale(v *view, x1, x2 float64) scale {
 	times := layout.ScaleUpTo(v.Run, v.step).Times()
-	gaps, most := slices.Clone(v.layout.Gaps[:len(times)-1]), (x2-x1)/leastUnit-1
+	gaps, most := slices.Clone(v.layout.Gaps[:len(times)-1]), (x2-x1)/layout.Measures.LeastUnit-1
 	if cause, _ := slices.BinarySearch(times, v.layout.Cause.At(v.step)); cause > 0 {
 		layout.Shrink(gaps[cause-1:], most)
 	}
@@ -36,7 +43,7 @@ func newScale(v *view, x1, x2 float64) scale {
 		layout.Shrink(gaps, most)
 	}
 	first, total := len(gaps), 0.0
-	for first > 0 && (total+gaps[first-1])*leastUnit <= x2-x1 {
+	for first > 0 && (total+gaps[first-1])*layout.Measures.LeastUnit <= x2-x1 {
 		first--
 		total += gaps[first]
 	}
@@ -49,9 +56,5 @@ func newScale(v *view, x1, x2 float64) scale {
 
 // x returns the position of an instant. Those outside the scale lie at its ends.
 func (s *scale) x(ms float64) float64 {
-	i, exact := slices.BinarySearch(s.times, ms)
-	if exact || i == 0 || i == len(s.times) {
-		return s.xs[min(i, len(s.xs)-1)]
-	}
-	return s.xs[i-1] + (s.xs[i]-s.xs[i-1])*(ms-s.times[i-1])/(s.times[i]-s.times[i-1])
+	return layout.Ruler{Times: s.times, Units: s.xs}.At(ms)
 }

@@ -10,8 +10,9 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 )
 
-// drawShapes draws the shapes of a sign that begins at x.
-func (f *figure) drawShapes(sign layout.Sign, style layout.PixelLook, x float64) {
+// drawShapes draws the shapes of a sign.
+func (f *figure) drawShapes(sign layout.Sign, style layout.PixelLook) {
+	x := f.stepX(sign.Step)
 	if sign.Lane == scene.None {
 		f.bars.path(format("M%v %v", x, f.top)+strings.Repeat("l3 5l-3 5", int(f.bottom-f.top)/10), none, stroke(quiet, 1))
 	}
@@ -21,6 +22,13 @@ func (f *figure) drawShapes(sign layout.Sign, style layout.PixelLook, x float64)
 	open := sign.End > f.step
 	for _, s := range style.Shapes {
 		y, height, end := f.rowY(sign.Lane, s.Row), s.Height*f.barHeight, f.stepX(min(sign.End, f.step))
+		deadline := 0.0
+		if open && style.Leased {
+			deadline = f.deadlineX(sign.Lane)
+		}
+		if stub := x + layout.Measures.Stub*em; open && deadline < stub {
+			end = max(end, stub)
+		}
 		if s.Band {
 			y = f.tops[sign.Lane] + f.heights[sign.Lane]/2
 			if height = f.heights[sign.Lane] - 2; open {
@@ -30,12 +38,14 @@ func (f *figure) drawShapes(sign layout.Sign, style layout.PixelLook, x float64)
 		b, l := box{x, y - height/2, end, y + height/2}, &f.bars
 		if s.Glyph != "" {
 			l = &f.marks
-			f.avoid(box{x - 4, y - 4, x + 4, y + 4})
+			room := layout.Measures.GlyphRoom
+			f.labels.taken = append(f.labels.taken, box{x - room, y - room, x + room, y + room})
 		}
 		l.shape(s, b, sign.Tone)
-		if open && style.Leased {
-			s.Opacity, s.Dashes = 0.45, "2 4"
-			l.shape(s, box{f.nowX, b.y1, f.deadlineX(sign.Lane), b.y2}, sign.Tone)
+		if deadline > end {
+			l.add(`<g opacity="%v">`, layout.Measures.Promise)
+			l.shape(s, box{end, b.y1, deadline, b.y2}, sign.Tone)
+			l.add(`</g>`)
 		}
 	}
 }
@@ -43,9 +53,8 @@ func (f *figure) drawShapes(sign layout.Sign, style layout.PixelLook, x float64)
 // deadlineX returns where a client's lease ends. Beyond the axis, the longest lease fills the
 // remaining room, unless it has less than a second left.
 func (f *figure) deadlineX(lane int) float64 {
-	const stub = 14 // so that a belief that begins now is visible
 	until := f.Lanes[lane].Until.At(f.step)
-	x := max(f.x(until), f.nowX+stub)
+	x := max(f.x(until), f.nowX)
 	if end := f.times[len(f.times)-1]; until > end {
 		longest := max(1000, slicex.Max(f.Lanes, func(l scene.Lane) float64 { return l.Until.At(f.step) - end }))
 		x += (f.right - x) * layout.Weight(until-end) / layout.Weight(longest)
@@ -77,6 +86,6 @@ func (l *layer) shape(s layout.Shape, b box, tone string) {
 		l.rect(b, colour(s.Fill), look)
 	}
 	if s.Fill == "hatch" {
-		l.hatch(b, format(` opacity="%v"`, 0.65*cmp.Or(s.Opacity, 1)))
+		l.hatch(b, ` opacity=".7"`)
 	}
 }

@@ -5,7 +5,6 @@ import (
 	"math"
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
@@ -14,51 +13,96 @@ import (
 // em is the base font size, in pixels. The lengths of a [layout.PixelLook] are multiples of it.
 const em = 15.4
 
-// drawSigns places the layout's signs of one turn.
-func (f *figure) drawSigns(turn layout.Turn) {
+// visibleSigns returns the signs between the start of the scale and now, each in the lane of its look.
+func (f *figure) visibleSigns() (signs []layout.Sign) {
+	for _, s := range f.layout.Signs {
+		if s.Step <= f.step && s.End >= f.first && s.InPixels() && !(f.bare && layout.Pixels[s.Style].OfMessage) {
+			s.Lane = s.PixelLane()
+			signs = append(signs, s)
+		}
+	}
+	return signs
+}
+
+// signsOf returns the visible signs that form a part.
+func (f *figure) signsOf(part layout.Part) []layout.Sign {
+	return slicex.Filter(f.signs, func(s layout.Sign) bool { return layout.Pixels[s.Style].Part == part })
+}
+
+// drawSigns draws the shapes of the signs.
+func (f *figure) drawSigns() {
 	type styleInLane struct {
 		style layout.Style
 		lane  int
 	}
-	labelled, previous := map[layout.Style]bool{}, map[styleInLane]float64{} // the x of the sign drawn last
-	for _, l := range f.layout.Signs {
-		l.Lane = l.PixelLane()
-		style, key := layout.Pixels[l.Style], styleInLane{l.Style, l.Lane}
-		if !l.InPixels() || style.Turn != turn || l.Step > f.step || l.End < f.first || style.Once && labelled[l.Style] {
+	previous := map[styleInLane]float64{} // the x of the sign drawn last
+	for _, s := range f.signs {
+		look, key := layout.Pixels[s.Style], styleInLane{s.Style, s.Lane}
+		if len(s.Forms) == 0 && s.End <= f.step && math.Abs(f.stepX(s.End)-previous[key]) < look.Apart*em {
 			continue
 		}
-		x := f.stepX(l.Step)
-		labelled[l.Style] = len(l.Forms) > 0 && len(style.Spots) > 0 && (f.roomy || !style.Roomy) && f.putLabel(l, style)
-		if !labelled[l.Style] && l.End <= f.step && math.Abs(f.stepX(l.End)-previous[key]) < style.Apart*em {
-			continue
-		}
-		previous[key] = x
-		f.drawShapes(l, style, x)
+		previous[key] = f.stepX(s.Step)
+		f.drawShapes(s, look)
 	}
 }
 
-// putLabel writes the first form that finds a spot, and reports whether one did.
-func (f *figure) putLabel(l layout.Sign, style layout.PixelLook) bool {
-	look := font{size: math.Round(cmp.Or(style.Size, 0.78) * em), colour: tones[l.Tone], bold: style.Bold}
-	if style.Ground != "bare" && (style.Ground != "" || style.Spots[0].Edge == 0) {
-		look.plate = paper
+// labelSigns places the labels that come before the caption, or after it, in the order of their ranks.
+func (f *figure) labelSigns(late bool) {
+	byRank := func(a, b layout.Sign) int { return cmp.Compare(a.Rank, b.Rank) }
+	labelled := map[layout.Style]bool{}
+	for _, s := range slices.SortedStableFunc(slices.Values(f.signs), byRank) {
+		look := layout.Pixels[s.Style]
+		if look.Late == late && (f.roomy || !look.Roomy) && !(look.Once && labelled[s.Style]) {
+			labelled[s.Style] = f.putLabel(s, look)
+		}
 	}
-	if style.Spots[0].At == layout.AtNames {
-		f.labels.text(f.in(l.Forms[0]), look, spot{margin + 10, f.rowY(l.Lane, l.Points[0].Row), atStart})
+}
+
+// putLabel writes a sign's label, and reports whether it has found a spot.
+func (f *figure) putLabel(s layout.Sign, look layout.PixelLook) bool {
+	applies := func(spot layout.Spot) bool { return !spot.Open || s.End > f.step }
+	if len(s.Forms) == 0 || !slices.ContainsFunc(look.Spots, applies) {
+		return false
+	}
+	if look.Spots[0].At == layout.AtNames {
+		f.labels.text(f.in(s.Forms[0]), fontOf(s, look), spot{margin + 10, f.rowY(s.Lane, s.Points[0].Row), atStart})
 		return true
 	}
-	room := f.right - f.left
-	if first := style.Spots[0]; first.Open {
+	if f.tryForms(s, look, look.OverLines) {
+		return true
+	}
+	look.Spots = slices.Concat(look.Spots, layout.Measures.LastSpots)
+	return s.Rank <= layout.Measures.Insistent && f.tryForms(s, look, true)
+}
+
+func fontOf(s layout.Sign, look layout.PixelLook) font {
+	f := font{size: math.Round(cmp.Or(look.Size, layout.Measures.LabelSize) * em), colour: tones[s.Tone], bold: look.Bold}
+	if look.Ground != "bare" && (look.Ground != "" || look.Spots[0].Edge == 0) {
+		f.plate = paper
+	}
+	return f
+}
+
+// tryForms writes the first form of a label that finds a spot, and reports whether one did.
+func (f *figure) tryForms(s layout.Sign, look layout.PixelLook, overLines bool) bool {
+	font, room := fontOf(s, look), f.right-f.left
+	if first := look.Spots[0]; first.Open {
 		room = f.right - f.nowX - (first.DX+1)*em
 	}
-	return slices.ContainsFunc(l.Forms, func(form i18n.Text) bool {
+	for i, form := range s.Forms {
 		text := f.in(form)
-		if style.Cut > 0 {
-			text = look.cut(text, min(style.Cut*em, room))
+		if look.Cut > 0 && i == len(s.Forms)-1 {
+			text = font.cut(text, min(look.Cut*em, room))
 		}
-		spots := slicex.Map(style.Spots, func(s layout.Spot) []spot { return f.spotsOf(l, s, look.width(text)+em/2) })
-		return f.labels.put(text, look, slices.Concat(spots...)...)
-	})
+		var spots []spot
+		for _, offer := range look.Spots {
+			spots = append(spots, f.spotsOf(s, offer, font.width(text)+2*platePadding)...)
+		}
+		if f.labels.place(text, font, false, spots) || overLines && f.labels.place(text, font, true, spots) {
+			return true
+		}
+	}
+	return false
 }
 
 // spotsOf returns the positions that one spot of a style offers to a label of some width.
@@ -81,7 +125,7 @@ func (f *figure) spotsOf(l layout.Sign, s layout.Spot, width float64) (spots []s
 	case layout.Ahead:
 		from, to = x2+dx, f.right
 	}
-	for shift := 0.0; from+shift <= to; shift += 6 {
+	for shift := 0.0; from+shift <= to; shift += layout.Measures.SlideStep {
 		x := from + shift
 		if s.Anchor == atEnd {
 			x = to - shift

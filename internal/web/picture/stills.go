@@ -64,18 +64,69 @@ func (o Options) zoom() float64 { return cmp.Or(o.Type, 12) / 12 }
 
 // Figure draws the lanes up to a step. Its text alternative is the time and the headline.
 func (s *Stills) Figure(step int, o Options) template.HTML {
-	v, pixels := s.view.at(step), cmp.Or(o.Width, right-margin)
-	room := frame{right: margin + pixels/o.zoom(), stretch: 1, until: o.Until, bare: o.Bare}
-	f := newFigure(v, 0, room)
-	lanes, below := f.bottom-f.top-12, 4.0
+	v := s.view.at(step)
+	return v.still(v.frameFor(o), o)
+}
+
+// Moment is a step of a run.
+type Moment struct {
+	Stills *Stills
+	Step   int
+}
+
+// comparison is what a figure has in common with those beside it.
+type comparison struct {
+	ruler      *layout.Ruler // nil if it has its own scale
+	left       float64       // the least x at which its lanes begin
+	otherScale bool          // it says that its scale differs from that of the first
+}
+
+// SideBySide is [Stills.Figure] for several runs. A time has the same position in all figures, unless
+// that would squeeze one of them; then all but the first say that their scale differs.
+func SideBySide(moments []Moment, o Options) (figures []template.HTML) {
+	var views []*view
+	var rulers []layout.Ruler
+	var common frame
+	for _, m := range moments {
+		v := m.Stills.view.at(m.Step)
+		views, rulers = append(views, v), append(rulers, v.layout.Ruler(m.Step))
+		room := v.frameFor(o)
+		common.right, common.ahead = max(common.right, room.right), max(common.ahead, room.ahead)
+		common.beside.left = max(common.beside.left, v.namesEnd())
+	}
+	common.beside.ruler = layout.CommonRuler(rulers)
+	for i, v := range views {
+		room := v.frameFor(o)
+		room.right, room.ahead, room.beside = common.right, common.ahead, common.beside
+		room.beside.otherScale = i > 0 && room.beside.ruler == nil
+		figures = append(figures, v.still(room, o))
+	}
+	return figures
+}
+
+// cropped is the part of the room above the axis that a still leaves out, in pixels.
+const cropped = 8
+
+func (o Options) pixels() float64 { return cmp.Or(o.Width, right-margin) }
+
+// end returns the y at which a still ends, below its commands and its legend.
+func (f *figure) end(o Options) float64 {
+	const padding, commands, legend = 4, 36, 24
+	y := f.bottom + padding
 	if f.listsCommands() {
-		below = 40
+		y += commands
 	}
 	if o.Legend {
-		below += 24
+		y += legend
 	}
-	const cropped = 8 // of the room above the axis
-	height := f.bottom + below - cropped
+	return y
+}
+
+// frameFor returns the room in which the figure has the size that the options ask for.
+func (v *view) frameFor(o Options) frame {
+	room := frame{right: margin + o.pixels()/o.zoom(), stretch: 1, until: o.Until, bare: o.Bare}
+	f := newFigure(v, 0, room)
+	lanes, height := f.bottom-f.top-12, f.end(o)-cropped
 	if wanted := o.Height / o.zoom(); wanted > 0 {
 		room.stretch = min(max((wanted-height+lanes)/lanes, 0.85), 1.5)
 		height += lanes * (room.stretch - 1)
@@ -85,21 +136,25 @@ func (s *Stills) Figure(step int, o Options) template.HTML {
 	if o.Bare && v.layout.Tagged { // their tags need the room
 		room.ahead = 30
 	}
-	f = newFigure(v, 0, room)
+	return room
+}
+
+func (v *view) still(room frame, o Options) template.HTML {
+	f := newFigure(v, 0, room)
 	var body layer
 	f.draw(&body)
 	if o.Asking {
 		body.text("?", bold(26, belief), spot{f.nowX + bold(14, ink).width(timeText(v.now.At))/2 + 14, f.top - 15, atStart})
 	}
 	if o.Legend {
-		f.drawLegend(&body, f.bottom+below-10, f.right)
+		f.drawLegend(&body, f.end(o)-10, f.right)
 	}
-	return inline(&body, box{margin, cropped, f.right, cropped + height}, pixels, timeText(v.now.At)+". "+v.headline())
+	return inline(&body, box{margin, cropped, f.right, f.end(o)}, o.pixels(), timeText(v.now.At)+". "+v.headline())
 }
 
 // Headline draws the answer to the lesson's question at a step. Of o it reads Width and Type.
 func (s *Stills) Headline(step int, o Options) template.HTML {
-	v, pixels := s.view.at(step), cmp.Or(o.Width, right-margin)
+	v, pixels := s.view.at(step), o.pixels()
 	room := pixels / o.zoom()
 	h, fits := v.layOutHeadline(room-14, 24)
 	for wider := 0; !fits && wider < 4; wider++ { // smaller type is better than cut words

@@ -4,24 +4,23 @@ import (
 	"math"
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 )
 
 // drawWaits draws an arrow from each client that is blocked in a database to its blocker.
 func (f *figure) drawWaits() {
-	waits, x := f.Waits.At(f.step), f.nowX+2*em
+	waits := slices.DeleteFunc(f.signsOf(layout.PartWait), func(s layout.Sign) bool { return s.End <= f.step })
+	x := f.nowX + 2*em
 	for _, wait := range waits {
-		if wait.For == scene.None || wait.For == wait.Lane {
+		if wait.To == scene.None || wait.To == wait.Lane {
 			continue
 		}
-		colour, y := belief, f.ys[wait.Lane]
-		if wait.Circle {
-			colour = wrong
-		}
-		down := math.Copysign(1, f.ys[wait.For]-y)
+		colour, y := tones[wait.Tone], f.ys[wait.Lane]
+		down := math.Copysign(1, f.ys[wait.To]-y)
 		from := x + 44 + 20*down
-		bendX, bendY, endX, endY := from, f.ys[wait.For], f.nowX+14, f.ys[wait.For]
-		if slices.ContainsFunc(waits, func(w scene.Wait) bool { return w.Lane == wait.For }) { // end at its label
+		bendX, bendY, endX, endY := from, f.ys[wait.To], f.nowX+14, f.ys[wait.To]
+		if slices.ContainsFunc(waits, func(w layout.Sign) bool { return w.Lane == wait.To }) { // end at its label
 			bendX, bendY, endX, endY = from+18*down, (y+endY)/2, from, endY-11*down
 		}
 		f.marks.path(format("M%v %vQ%v %v %v %v", from, y+10*down, bendX, bendY, endX, endY), none, stroke(colour, 2))
@@ -36,16 +35,20 @@ func (f *figure) drawCrowd() {
 	if lane == scene.None {
 		return
 	}
-	b := box{f.xs[0], f.ys[lane] - f.heights[lane]*0.38, f.nowX, f.ys[lane] + f.heights[lane]*0.38}
-	level := func(count int) float64 { return b.y2 - (b.y2-b.y1)*float64(count)/float64(max(f.Crowd.Peak, 1)) }
-	outline := format("M%v %v", b.x1, b.y2)
-	for _, s := range stretches(f, f.Crowd.Waiting) {
-		outline += format("H%vV%v", s.x1, level(s.Value))
+	height := f.heights[lane] * layout.Measures.HeapShare
+	floor := f.ys[lane] + height/2
+	level := func(count int) float64 { return floor - height*float64(count)/float64(f.layout.Peak) }
+	outline, heaps := format("M%v %v", f.xs[0], floor), f.signsOf(layout.PartHeap)
+	for i, s := range heaps {
+		outline += format("H%vV%v", f.stepX(s.Step), level(s.Count))
+		if i+1 == len(heaps) || heaps[i+1].Step > s.End {
+			outline += format("H%vV%v", f.stepX(min(s.End, f.step)), floor)
+		}
 	}
-	f.bars.path(outline+format("H%vV%vz", b.x2, b.y2), rule, stroke(quiet, 1)+dashes("2 2"))
+	f.bars.path(outline+"z", rule, stroke(quiet, 1))
 	for _, s := range stretches(f, f.layout.Wedges) {
 		if s.Value > 0 && (s.open || s.x2 > s.x1) {
-			f.messages.path(format("M%v %vL%v %vV%vz", s.x1-f.unit, f.ys[f.Home], s.x1, b.y2, level(s.Value)), ink, "")
+			f.messages.path(format("M%v %vL%v %vV%vz", s.x1-f.unit, f.ys[f.Home], s.x1, floor, level(s.Value)), ink, "")
 		}
 	}
 }

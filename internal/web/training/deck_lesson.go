@@ -49,11 +49,16 @@ func (t *training) endingSlide(p *part) slide {
 	if ending.Race != nil {
 		s.Figure = page.RaceChart(ending.Race, func(name string) string { return catalog.LabelIn(p.Lesson, name) }, t.Lang)
 	}
+	var moments []picture.Moment
+	for i, o := range ending.Outcomes {
+		moments = append(moments, picture.Moment{Stills: runs[i].stills, Step: o.Step})
+	}
+	figures := picture.SideBySide(moments, size)
 	for i, o := range ending.Outcomes {
 		if r := runs[i]; o.Queue != nil {
 			s.Outcomes = append(s.Outcomes, outcome{o.Answer, r.description(), page.QueueChart(o.Queue, t.Lang)})
 		} else if ending.Table == nil {
-			s.Outcomes = append(s.Outcomes, outcome{o.Answer, r.description(), r.stills.Figure(o.Step, size)})
+			s.Outcomes = append(s.Outcomes, outcome{o.Answer, r.description(), figures[i]})
 		}
 	}
 	return s

@@ -2,7 +2,7 @@
 /** @import { Frame } from "./frame.js" */
 import { button, byId, el, fill, reducedMotion, set, shape } from "./dom.js";
 import { showMove, strike } from "./game.js";
-import { rowsOf } from "./runs.js";
+import { withObjects } from "./runs.js";
 import { state } from "./state.js";
 import { say, unbroken } from "./text.js";
 import { words } from "./words.js";
@@ -61,8 +61,7 @@ export function showOptions() {
  * @returns {Run}
  */
 export function boardOf({ game, option, struck }) {
-  const run = struck ? option.run : game.baselines[option.variant];
-  return { ...run, steps: rowsOf(run.steps), stops: [] };
+  return withObjects(struck ? option.run : game.baselines[option.variant]);
 }
 
 /**
@@ -101,7 +100,7 @@ export function markPlaces(f, move) {
   if (struck && move !== played && !reducedMotion.matches) {
     f.layers.plot.animate({ clipPath: ["inset(0 100% 0 0)", "inset(0)"] }, playTime);
     for (const node of document.querySelectorAll(
-      "#story p, #next span, #options [aria-current=true] small, .sign-ring, .sign-note",
+      "#story p, #next span, #options [aria-current=true] small, .sign-glow, .sign-note",
     ))
       node.animate({ opacity: [0, 1] }, { delay: playTime - 100, duration: 200, fill: "backwards" });
   }

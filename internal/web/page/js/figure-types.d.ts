@@ -5,12 +5,30 @@ interface Lane {
 }
 interface Run {
   layout: Layout;
-  crowd?: { peak: number; waiting: Track<number> };
-  incidents: { step: number; tone?: string }[];
 }
-/** Go declares it when it joins the modules. */
+/** Go declares these when it joins the modules. */
 declare const signStyles: Record<string, SignStyle>;
 declare const legendKeys: { styles: string[]; sample: Shape; meaning: Words }[];
+declare const measures: { lastSpots: StyleSpot[] } & Record<
+  | "leastUnit"
+  | "labelSize"
+  | "labelGap"
+  | "slideStep"
+  | "glyphRoom"
+  | "lineRoom"
+  | "stub"
+  | "promise"
+  | "corner"
+  | "strandShare"
+  | "coreShare"
+  | "heapShare"
+  | "headLength"
+  | "headGrowth"
+  | "headAngle"
+  | "leastSlant"
+  | "insistent",
+  number
+>;
 
 interface Layout {
   heights: number[];
@@ -20,7 +38,9 @@ interface Layout {
   busy: boolean;
   tagged: boolean;
   strands: number;
-  dashed: boolean[];
+  hollow: boolean[];
+  peak: number;
+  successes: number[];
   gaps: number[];
   ticks: number[];
   current: number[][];
@@ -29,7 +49,24 @@ interface Layout {
   commands: [step: number, count: number, reply: boolean][];
   signs: Sign[];
 }
-type Sign = [style: string, lane: number, step: number, end: number, tone: string, forms: Words[], points: Point[]];
+interface Sign {
+  /** Its index in the list. */
+  id: number;
+  style: string;
+  look: SignStyle;
+  rank: number;
+  lane: number;
+  to: number;
+  step: number;
+  end: number;
+  tone: string;
+  forms: Words[];
+  points: Point[];
+  line: number;
+  count: number;
+}
+type EncodedSign = [style: string, lane: number, step: number, end: number, tone: string, forms: Words[], rare: Partial<Sign>];
+type Box = { left: number; top: number; right: number; bottom: number };
 type Row = { edge?: number; dy?: number; lanes?: number };
 type Point = Row & { at: number; lane: number; dx?: number };
 type SignLine = Shape & { grows?: boolean; tip: "arrow" | "hollow" | "cross" };
@@ -40,7 +77,11 @@ type StyleSpot = Row & {
   open?: boolean;
 };
 interface SignStyle {
-  turn: "beforeLines" | "afterLines" | "withMessages" | "afterCaption";
+  rank: number;
+  kind?: string;
+  part?: "strand" | "heap" | "wait";
+  overLines?: boolean;
+  late?: boolean;
   size?: number;
   bold?: boolean;
   ground?: "plate" | "pill" | "bare";

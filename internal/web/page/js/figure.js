@@ -3,10 +3,10 @@ import { el, shape } from "./dom.js";
 import { Frame } from "./frame.js";
 import { drawLanes } from "./lanes.js";
 import { avoidLines } from "./lines.js";
-import { drawLocks } from "./locks.js";
+import { drawGhost, drawLocks } from "./locks.js";
 import { drawCaption, drawCommands, drawMessages } from "./messages.js";
 import { paint } from "./shapes.js";
-import { drawSigns } from "./signs.js";
+import { drawSigns, labelSigns } from "./signs.js";
 import { drawSteadyAxis } from "./steady.js";
 import { say } from "./text.js";
 import { drawCrowd, drawWaits } from "./waiting.js";
@@ -23,17 +23,17 @@ export function drawFigure(parent, view) {
   if (view.steady) drawSteadyAxis(f);
   else drawAxis(f);
   drawCrowd(f);
-  drawSigns(f, "beforeLines");
-  avoidLines(f);
   drawWaits(f);
   drawLocks(f);
-  drawSigns(f, "afterLines");
+  drawSigns(f);
+  avoidLines(f);
+  labelSigns(f, false);
+  if (view.ghost) drawGhost(f, view.ghost);
   if (!view.steady) {
     drawMessages(f);
-    drawSigns(f, "withMessages");
     drawCaption(f);
   }
-  drawSigns(f, "afterCaption");
+  labelSigns(f, true);
   drawCommands(f);
   return f;
 }
@@ -43,7 +43,7 @@ export function drawFigure(parent, view) {
  * @param {Run[]} shown
  */
 export function legend(shown) {
-  const used = new Set(shown.flatMap((run) => run.layout.signs.map(([style]) => style)));
+  const used = new Set(shown.flatMap((run) => run.layout.signs.map(({ style }) => style)));
   const entries = legendKeys
     .filter(({ styles }) => styles.some((style) => used.has(style)))
     .map(({ sample, meaning }) => {

@@ -98,6 +98,7 @@ export class Frame extends Rows {
     this.right = width;
     this.fit = fitScale(view, width - this.left);
     this.nowX = this.x(view.now);
+    this.signs = run.layout.signs.filter((sign) => sign.step <= step && this.endX(sign) >= this.left);
     this.layers = addLayers(parent, view, this.left);
     this.labels = new Labels(this.layers.labels, rem, this.left, width);
     this.names = new Labels(this.layers.names, rem, 0, width);
@@ -112,6 +113,15 @@ export class Frame extends Rows {
   /** @param {number} step */
   stepX(step) {
     return this.x(this.run.steps[step].at);
+  }
+
+  /**
+   * Returns where a sign ends, or now while it is open.
+   * @param {Sign} sign
+   * @returns {number}
+   */
+  endX({ end }) {
+    return end > this.step ? this.nowX : this.stepX(end);
   }
 
   /**
@@ -136,6 +146,6 @@ export class Frame extends Rows {
    * @param {number} step
    */
   succeeds(step) {
-    return this.run.incidents.some((incident) => incident.step === step && incident.tone === "good");
+    return this.layout.successes.includes(step);
   }
 }

@@ -8,6 +8,7 @@ import { shape } from "./dom.js";
  * @property {boolean} [mono]
  * @property {string} [tone] a colour's class
  * @property {string} [plate] the class of a background
+ * @property {boolean} [overLines] it may cover lines if it finds no other spot
  * @property {boolean} [force] drawn even if it collides
  */
 /** @typedef {[x: number, y: number, anchor?: number]} Spot anchor: 0 for the text's left end, 1 for its right */
@@ -20,14 +21,28 @@ const [sansFonts, monoFonts] = ["--sans", "--mono"].map((name) => getComputedSty
  * @param {Look} look
  * @param {number} rem
  */
-export function textWidth(text, { size = 0.78, weight = 400, mono }, rem) {
+export function textWidth(text, { size = measures.labelSize, weight = 400, mono }, rem) {
   ruler.font = `${weight} ${size * rem}px ${mono ? monoFonts : sansFonts}`;
   return ruler.measureText(text).width;
 }
 
+/**
+ * @param {Box} a
+ * @param {Box} b
+ */
+export const overlap = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+
+/**
+ * @param {Box} box
+ * @param {number} by
+ */
+const widened = (box, by) => ({ ...box, left: box.left - by, right: box.right + by });
+
 export class Labels {
-  /** @type {number[][]} left, top, right, bottom */
+  /** @type {Box[]} the glyphs, and the texts with the gap that they need */
   taken = [];
+  /** @type {Box[]} */
+  lines = [];
 
   /**
    * @param {Element} layer
@@ -51,12 +66,12 @@ export class Labels {
   }
 
   /**
-   * Keeps later labels out of the box between two corners.
+   * Keeps labels off a line, given as the box between two corners.
    * @param {number[]} corners left, a y, right, the other y
    */
   avoid(...corners) {
     const [left, y1, right, y2] = corners;
-    this.taken.push([left, Math.min(y1, y2), right, Math.max(y1, y2)]);
+    this.lines.push({ left, top: Math.min(y1, y2), right, bottom: Math.max(y1, y2) });
   }
 
   /**
@@ -82,21 +97,23 @@ export class Labels {
    * @param {Look} look
    */
   put(text, spots, look = {}) {
-    const { size = 0.78, weight = 400, tone = "quiet", plate } = look;
+    const { size = measures.labelSize, weight = 400, tone = "quiet", plate } = look;
     const em = size * this.rem;
     const padding = em * (plate ? 0.55 : 0.25);
     const width = this.width(text, look) + 2 * padding;
     const height = em * (plate && plate !== "plate" ? 1.9 : 1.3);
-    const boxes = spots.map(([x, y, anchor = 0]) => [x - width * anchor, y - height / 2]);
-    const free = boxes.find(
-      ([x, y]) =>
-        x >= this.left &&
-        x + width <= this.right &&
-        !this.taken.some(([l, t, r, b]) => x < r && x + width > l && y < b && y + height > t),
-    );
+    /** @type {(left: number, top: number) => Box} */
+    const boxAt = (left, top) => ({ left, top, right: left + width, bottom: top + height });
+    const boxes = spots.map(([x, y, anchor = 0]) => boxAt(x - width * anchor, y - height / 2));
+    const vacant = boxes.filter((box) => {
+      const letters = widened(box, -padding);
+      return box.left >= this.left && box.right <= this.right && !this.taken.some((other) => overlap(letters, other));
+    });
+    const free = vacant.find((box) => !this.lines.some((line) => overlap(box, line))) ?? (look.overLines && vacant[0]);
     if (!text || !(free || look.force)) return undefined;
-    const [x, y] = free ?? [Math.max(this.left, Math.min(boxes[0][0], this.right - width)), boxes[0][1]];
-    this.taken.push([x, y, x + width, y + height]);
+    const box = free || boxAt(Math.max(this.left, Math.min(boxes[0].left, this.right - width)), boxes[0].top);
+    const { left: x, top: y } = box;
+    this.taken.push(widened(box, measures.labelGap * this.rem - padding));
     if (plate) shape(this.layer, `rect.${plate}.${tone}`, { x, y, width, height, rx: plate === "pill" ? height / 2 : em / 3 });
     const node = shape(this.layer, `text.${tone}${look.mono ? ".mono" : ""}`, {
       x: x + padding,

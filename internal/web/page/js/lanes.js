@@ -38,5 +38,5 @@ function drawName(f, lane, i) {
   f.names.put(name, [[x, f.ys[i]]], look);
   const used = f.names.width(name, look) + size * f.rem * 0.5 + 1;
   const doing = process === "paused" ? say(words.paused) : say(valueAt(lane.verb, f.step));
-  if (f.names.width(doing, {}) <= room - used && !f.ended) f.names.put(doing, [[x + used, f.ys[i]]]);
+  if (f.names.width(doing, {}) <= room - used && !f.ended) f.names.put(doing, [[x + used, f.ys[i]]], { force: true });
 }

@@ -1,8 +1,8 @@
 // The lines of signs: gauges, paths, ghosts, watches and requests.
 /** @import { Frame } from "./frame.js" */
-import { shape } from "./dom.js";
+import { set, shape } from "./dom.js";
 import { arrowHead } from "./messages.js";
-import { paint } from "./shapes.js";
+import { paint, signPath } from "./shapes.js";
 
 /**
  * Returns a sign's line up to a time. A slope bends at each instant, as the scale does.
@@ -24,6 +24,8 @@ export function cornersOf(f, points, until = Infinity) {
     if (p.at > until) break;
     corners.push([Math.min(f.x(p.at), f.right) + (p.dx ?? 0) * f.rem, y]);
   }
+  // A corner that steps aside must not pass the next one.
+  for (let i = corners.length - 2; i >= 0; i--) corners[i][0] = Math.min(corners[i][0], corners[i + 1][0]);
   return corners;
 }
 
@@ -33,21 +35,22 @@ export function cornersOf(f, points, until = Infinity) {
  * @param {Sign} sign
  * @param {SignLine} line
  */
-export function drawLine(f, [name, , , end, tone, , points], line) {
+export function drawLine(f, sign, line) {
+  const { end, tone, points } = sign;
   const open = line.grows && end > f.step;
   const corners = cornersOf(f, points, open ? f.view.now : line.grows ? f.run.steps[end].at : Infinity);
   const [[x1, y1], [x, y], before] = [corners[0], corners[corners.length - 1], corners.at(-2) ?? corners[0]];
-  const classes = `${name}.${tone}`;
   if (line.fill) {
-    paint(shape(f.layers.bars, `path.${classes}`, { d: `M${corners.join("L")}V${y1}` }), { ...line, stroke: "" });
-    paint(shape(f.layers.bars, `path.${classes}`, { d: `M${corners.slice(1).join("L")}` }), { ...line, fill: "" });
-    const rest = cornersOf(f, points, f.fit.scale.times.at(-1)).filter(([later]) => open && later > x);
-    const promise = shape(f.layers.bars, `path.${classes}`, { d: `M${[[x, y], ...rest].join("L")}` });
-    return paint(promise, { stroke: line.stroke, width: 1.2, dashes: "2 4" });
+    paint(signPath(f.layers.bars, sign, `M${corners.join("L")}V${y1}`), { ...line, stroke: "" });
+    paint(signPath(f.layers.bars, sign, `M${corners.slice(1).join("L")}`), { ...line, fill: "" });
+    if (!open) return;
+    const rest = cornersOf(f, points, f.fit.scale.times.at(-1)).filter(([later]) => later > x);
+    const promise = signPath(f.layers.bars, sign, `M${[[x, y1], [x, y], ...rest].join("L")}V${y1}`, ".promise");
+    return paint(set(promise, { opacity: measures.promise }), { ...line, stroke: "" });
   }
-  paint(shape(f.layers.lines, `path.${classes}`, { d: `M${corners.join("L")}` }), line);
+  paint(signPath(f.layers.lines, sign, `M${corners.join("L")}`), line);
   const width = line.width ?? 0;
-  const head = arrowHead(x, y, Math.atan2(y - before[1], x - before[0]), 5 + 1.8 * width);
+  const head = arrowHead(x, y, Math.atan2(y - before[1], x - before[0]), measures.headLength + measures.headGrowth * width);
   const tip = open ? "dot" : line.tip;
   const d = { arrow: head, hollow: head, cross: `M${x - 4} ${y - 4}l8 8m0-8l-8 8`, dot: `M${x} ${y - 3}a3 3 0 1 0 .1 0` }[tip];
   shape(f.layers.marks, `path.end-${tip}.${tone}`, { d });
@@ -59,10 +62,10 @@ export function drawLine(f, [name, , , end, tone, , points], line) {
  * @param {Frame} f
  */
 export function avoidLines(f) {
-  for (const [name, , , , , , points] of f.layout.signs) {
-    const { line } = signStyles[name];
+  for (const { look, points } of f.layout.signs) {
+    const { line } = look;
     const corners = line && !line.fill ? cornersOf(f, points) : [];
     for (const [i, [x, y]] of corners.slice(1).entries())
-      if (y !== corners[i][1]) f.labels.avoid(corners[i][0] - 2, corners[i][1], x + 2, y);
+      if (y !== corners[i][1]) f.labels.avoid(corners[i][0] - measures.lineRoom, corners[i][1], x + measures.lineRoom, y);
   }
 }

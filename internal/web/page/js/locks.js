@@ -1,40 +1,65 @@
 // The lock as a line that lies in its owner's row. Several lines run side by side.
 /** @import { Frame } from "./frame.js" */
 import { shape } from "./dom.js";
-import { spans, valueAt } from "./runs.js";
 import { say, titleOf } from "./text.js";
 import { words } from "./words.js";
 
-/** @typedef {{x1: number, x2: number, y: number, lane: number, from: number}} Level a horizontal part of a line */
+/**
+ * @typedef {object} Level a horizontal part of a line
+ * @property {Sign} sign
+ * @property {number} x1
+ * @property {number} x2
+ * @property {number} y
+ * @property {boolean} joined to the level before it
+ * @property {boolean} open
+ */
 
 /**
- * @param {Frame} f
- * @param {Cursor} cursor
- * @param {number} index of the line
- * @returns {Level[]}
+ * Returns where a strand turns that is shifted from x. It stays nearer to x than to any other turn, so that
+ * strands change hands in their order.
+ * @param {number[]} turns ascending
+ * @param {number} x
+ * @param {number} shift
  */
-function levelsOf(f, { run, step }, index) {
-  const { strands } = f.layout;
-  const shift = strands > 1 ? (index - (strands - 1) / 2) * f.pitch : 0;
-  /** @param {number} s */
-  const x = (s) => Math.max(f.x(run.steps[s].at) + shift, -f.right);
-  return spans(run.lines[index].lane, step)
-    .map(({ from, to, value: lane }) => {
-      const x1 = from ? x(from) : f.x(0) - 3;
-      return { from, lane, x1, x2: to === undefined ? Math.max(f.nowX, x1) : x(to), y: f.ys[lane] + shift };
-    })
-    .filter(({ lane, x1, x2 }, i, all) => i === all.length - 1 || (x2 > 0 && (lane >= 0 || x2 > x1)));
+function turnX(turns, x, shift) {
+  if (!shift) return x;
+  const i = turns.indexOf(x);
+  return Math.min(Math.max(x + shift, ((turns[i - 1] ?? -Infinity) + x) / 2), ((turns[i + 1] ?? Infinity) + x) / 2);
 }
 
 /**
- * Joins levels with round corners. A level without a lane is a gap.
+ * Returns the levels of each line.
+ * @param {Frame} f
+ * @param {Cursor} cursor
+ */
+function levelsOf(f, { run, step }) {
+  const { strands } = f.layout;
+  /** @param {number} s */
+  const x = (s) => Math.max(f.x(run.steps[Math.min(s, step)].at), -f.right);
+  const signs = run.layout.signs.filter((s) => s.look.part === "strand" && s.step <= step && (s.end > step || x(s.end) > 0));
+  const turns = [...new Set(signs.flatMap((sign) => [x(sign.step), x(sign.end)]))].sort((a, b) => a - b);
+  /** @type {Level[][]} */
+  const lines = run.layout.hollow.map(() => []);
+  for (const sign of signs) {
+    const shift = strands > 1 ? (sign.line - (strands - 1) / 2) * f.pitch : 0;
+    const open = sign.end > step;
+    const x1 = sign.step ? turnX(turns, x(sign.step), shift) : x(0) - 3;
+    const x2 = open ? Math.max(f.nowX, x1) : turnX(turns, x(sign.end), shift);
+    lines[sign.line].push({ sign, x1, x2, y: f.ys[sign.lane] + shift, open, joined: lines[sign.line].at(-1)?.x2 === x1 });
+  }
+  return lines;
+}
+
+/**
+ * Joins levels with round corners.
  * @param {Level[]} levels
  */
 function pathOf(levels) {
-  const parts = levels.map(({ x1, x2, y, lane }, i) => {
-    if (lane < 0) return "";
-    const r = Math.min(7, (x2 - x1) / 2);
-    const [before, after] = [levels[i - 1], levels[i + 1]].map((other) => other?.lane >= 0 && y + Math.sign(other.y - y) * r);
+  const parts = levels.map(({ x1, x2, y, joined }, i) => {
+    const r = Math.min(measures.corner, (x2 - x1) / 2);
+    /** @param {Level} other */
+    const towards = (other) => y + Math.sign(other.y - y) * r;
+    const [before, after] = [joined && towards(levels[i - 1]), levels[i + 1]?.joined && towards(levels[i + 1])];
     return (
       (before ? `V${before}Q${x1} ${y} ${x1 + r} ${y}` : `M${x1} ${y}`) +
       (after ? `H${x2 - r}Q${x2} ${y} ${x2} ${after}` : `H${x2}`)
@@ -45,21 +70,21 @@ function pathOf(levels) {
 
 /** @param {Frame} f */
 export function drawLocks(f) {
-  const { strands, dashed } = f.layout;
-  const thickness = strands > 1 ? f.pitch * 0.66 : f.pitch - 2.5;
+  const { strands, hollow } = f.layout;
+  const thickness = strands > 1 ? f.pitch * measures.strandShare : f.pitch - 2.5;
   const halos = shape(f.layers.lines, "g");
-  if (f.view.ghost) drawGhost(f, f.view.ghost);
-  for (const i of f.run.lines.keys()) {
-    const levels = levelsOf(f, f, i);
-    const last = levels[levels.length - 1];
+  for (const [i, levels] of levelsOf(f, f).entries()) {
+    const last = levels.at(-1);
     const attributes = { d: pathOf(levels), "stroke-width": thickness };
     shape(halos, "path.halo", { ...attributes, "stroke-width": thickness + 3 });
-    const path = shape(f.layers.lines, dashed[i] ? "path.lock.dashed" : "path.lock", attributes);
-    for (const [j, { x1, y }] of levels.slice(1).entries()) f.labels.avoid(x1 - 2, y, x1 + 2, levels[j].y);
-    if (last.lane < 0) continue;
+    const path = shape(f.layers.lines, "path.lock", { ...attributes, "data-line": i });
+    if (hollow[i]) shape(f.layers.lines, "path.halo", { ...attributes, "stroke-width": thickness * measures.coreShare });
+    for (const [j, { x1, y, joined }] of levels.entries())
+      if (joined) f.labels.avoid(x1 - measures.lineRoom, y, x1 + measures.lineRoom, levels[j - 1].y);
+    if (!last?.open) continue;
     const dot = shape(f.layers.lines, "circle.knob.truth", { cx: last.x2, cy: last.y, r: thickness * (strands > 1 ? 1.2 : 1.6) });
-    const fall = last.y - levels[levels.length - 2]?.y;
-    if (f.view.moving && last.from === f.step && fall) animateFall(/** @type {SVGPathElement} */ (path), dot, fall);
+    const fall = last.joined && last.y - levels[levels.length - 2].y;
+    if (f.view.moving && last.sign.step === f.step && fall) animateFall(/** @type {SVGPathElement} */ (path), dot, fall);
   }
 }
 
@@ -74,21 +99,22 @@ function animateFall(path, dot, fall) {
   const timing = { delay: 180, duration: 260, easing: "ease-in", fill: "backwards" };
   const length = path.getTotalLength();
   dot.animate({ translate: [`0 ${-fall}px`, "0 0"] }, timing);
-  if (!path.matches(".dashed"))
-    path.animate({ strokeDasharray: [`${length - Math.abs(fall)} ${length}`, `${length} ${length}`] }, timing);
+  path.animate({ strokeDasharray: [`${length - Math.abs(fall)} ${length}`, `${length} ${length}`] }, timing);
 }
 
 /**
+ * Draws where the lock is in the variant that the reader has just left.
  * @param {Frame} f
  * @param {Cursor} ghost
  */
-function drawGhost(f, ghost) {
-  const group = shape(f.layers.lines, "g.former");
-  for (const i of ghost.run.lines.keys()) {
-    const levels = levelsOf(f, ghost, i);
-    const { y, lane } = levels[levels.length - 1];
+export function drawGhost(f, ghost) {
+  const group = shape(f.layers.messages, "g.former");
+  const own = levelsOf(f, f);
+  for (const [i, levels] of levelsOf(f, ghost).entries()) {
+    const last = levels.at(-1);
     shape(group, "path", { d: pathOf(levels) });
-    if (lane < 0 || lane === valueAt(f.run.lines[i]?.lane, f.step)) continue;
+    if (!last?.open || own[i]?.some(({ open, y }) => open && y === last.y)) continue;
+    const { y } = last;
     shape(group, "circle", { cx: f.nowX, cy: y, r: 0.5 * f.rem });
     const label = f.labels.put(
       say(words.ghost, titleOf(ghost.run)),

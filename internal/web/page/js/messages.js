@@ -12,8 +12,26 @@ import { actorOf, say } from "./text.js";
  * @param {number} angle
  * @param {number} size
  */
-export const arrowHead = (x, y, angle, size) =>
-  `M${x} ${y}${[-0.4, 0.4].map((turn) => `L${x - size * Math.cos(angle + turn)} ${y - size * Math.sin(angle + turn)}`).join("")}z`;
+export function arrowHead(x, y, angle, size) {
+  const sides = [angle - measures.headAngle, angle + measures.headAngle];
+  return `M${x} ${y}${sides.map((side) => `L${x - size * Math.cos(side)} ${y - size * Math.sin(side)}`).join("")}z`;
+}
+
+/** The lengths of the heads of messages, in pixels. */
+const [currentHead, pastHead] = [7, 4.5];
+
+/**
+ * Draws and returns the request that arrives in a step, which the figure may have left out as noise.
+ * @param {Frame} f
+ * @param {number} arrival
+ */
+export function drawRequest(f, arrival) {
+  const sent = f.run.steps.find(({ kind, flight }, i) => kind === "send" && flight > 0 && i + flight === arrival);
+  if (!sent || f.x(sent.at) < f.left) return undefined;
+  const [x1, y1, x2, y2] = [f.x(sent.at), f.edge(sent.lane), f.stepX(arrival), f.edge(sent.peer)];
+  const head = arrowHead(x2, y2, Math.atan2(y2 - y1, x2 - x1), 2 * currentHead);
+  return shape(f.layers.lines, "path.message.example", { d: `M${x1} ${y1}L${x2} ${y2}${head}` });
+}
 
 /** @param {Frame} f */
 export function drawMessages(f) {
@@ -29,14 +47,14 @@ export function drawMessages(f) {
     if (!active && (i === f.step || x2 - f.x(at) < 1 || valueAt(f.layout.fleeting, i))) continue;
     const [x1, y1] = [f.x(at), f.edge(lane)];
     const y2 = y1 + (f.edge(peer) - y1) * (arrival ? 1 : 0.75);
-    let end = arrowHead(x2, y2, Math.atan2(y2 - y1, x2 - x1), active ? 7 : 4.5);
+    let end = arrowHead(x2, y2, Math.atan2(y2 - y1, x2 - x1), active ? currentHead : pastHead);
     if (!arrival) end = `M${x2} ${y2 - 3}a3 3 0 1 0 .1 0`;
     const d = `M${x1} ${y1}L${x2} ${y2}`;
     if (active) {
       const look = `path.message.active.${f.succeeds(f.step) ? "good" : "ink"}`;
       shape(f.layers.messages, look, { d, pathLength: 1 });
       shape(f.layers.messages, `${look}.tip`, { d: end });
-    } else if (x2 - x1 < 6) past.faint += d;
+    } else if (x2 - x1 < measures.leastSlant) past.faint += d;
     else past[f.layout.busy ? "faint" : "clear"] += d + end;
   }
   for (const [strength, d] of Object.entries(past)) shape(f.layers.messages, `path.message.${strength}`, { d });

@@ -21,20 +21,41 @@ export const unpack = ({ texts, ...packed }) =>
  * @param {Columns} columns
  * @returns {Step[]}
  */
-export const rowsOf = (columns) =>
+const rowsOf = (columns) =>
   columns.at.map(
     (_, i) => /** @type {any} */ (Object.fromEntries(Object.entries(columns).map(([field, values]) => [field, values[i]]))),
   );
+
+/**
+ * Reverses Go's Signs.MarshalJSON.
+ * @param {EncodedSign} encoded
+ * @param {number} id
+ * @returns {Sign}
+ */
+function signOf([style, lane, step, end, tone, forms, rare], id) {
+  const look = signStyles[style];
+  return { id, style, look, rank: look.rank, lane, to: -1, step, end, tone, forms, points: [], line: 0, count: 0, ...rare };
+}
+
+/**
+ * Returns an unpacked run with its steps and signs as objects.
+ * @param {any} run
+ */
+export const withObjects = (run) => ({
+  stops: [],
+  ...run,
+  steps: rowsOf(run.steps),
+  layout: { ...run.layout, signs: run.layout.signs.map(signOf) },
+});
 
 /**
  * @param {EncodedRun} encoded
  * @returns {Run}
  */
 export function decode(encoded) {
-  const run = unpack(encoded);
+  const run = withObjects(unpack(encoded));
   for (const [path, file] of Object.entries(run.files))
     files.set(path, { ...file, parts: { ...files.get(path)?.parts, ...file.parts } });
-  run.steps = rowsOf(run.steps);
   for (let i = 1; i < run.steps.length; i++) run.steps[i].event += run.steps[i - 1].event;
   return run;
 }

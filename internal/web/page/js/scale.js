@@ -56,8 +56,8 @@ const alike = (shown) => [
   ...runs.filter((run) => shown.some((other) => laneNames(run) === laneNames(other) && storyEndOf(run) === storyEndOf(other))),
 ];
 
-/** The least pixels of a unit. A run that needs more room is shown in pages. */
-const leastUnit = 2.5;
+/** The share of the width by which a run that is too long for it moves on. */
+const pageTurn = 0.75;
 
 /**
  * Chooses a figure's scale, which does not depend on the step. The story fills the width, and what
@@ -68,18 +68,20 @@ const leastUnit = 2.5;
  */
 export function fitScale(view, width) {
   const { runs: shown, rem, now } = view;
+  const { leastUnit } = measures;
   if (view.steady) return { scale: { times: [0, now], units: [0, width / rem - 1.5] }, unit: rem, offset: 0 };
   const group = view.bare || view.run.layout.tagged ? shown : alike(shown);
   const wanted = Math.max(...group.map(({ layout }) => layout.ahead));
   const ahead = Math.min(wanted * rem, width * (wanted > 10 ? 0.45 : 0.23));
   const room = width - ahead - 0.8 * rem;
-  const { times, units } = sharedScale(group, view.bare ? now : Infinity);
+  const { times, units } = view.scale ?? sharedScale(group, view.bare ? now : Infinity);
   const storyEnd = Math.max(...shown.map(storyEndOf));
   const all = units[units.length - 1];
   const story = view.bare ? all : unitsAt({ times, units }, storyEnd);
   const unit = room / (story || 1);
   if (unit < leastUnit && !view.bare && !view.printed) {
-    const offset = Math.max(Math.ceil((unitsAt({ times, units }, now) * leastUnit - room) / (0.75 * room)), 0) * 0.75 * room;
+    const offset =
+      Math.max(Math.ceil((unitsAt({ times, units }, now) * leastUnit - room) / (pageTurn * room)), 0) * pageTurn * room;
     return { scale: { times, units }, unit: leastUnit, offset, windowed: true };
   }
   const rest = Math.min((ahead - rem) / unit / (all - story), 1);

@@ -4,31 +4,45 @@ import { set, shape } from "./dom.js";
 import { valueAt } from "./runs.js";
 
 /**
+ * Appends a path that belongs to a sign. A hint finds it by its attributes.
+ * @param {Element} layer
+ * @param {Sign} sign
+ * @param {string} d
+ * @param {string} more further classes, each after a dot
+ */
+export const signPath = (layer, { id, style, step, tone }, d, more = "") =>
+  shape(layer, `path.${style}.${tone || "ink"}${more}`, { d, "data-sign": id, "data-step": step });
+
+/**
  * @param {Frame} f
  * @param {Sign} sign
- * @param {SignStyle} style
  */
-export function drawShapes(f, [name, lane, step, end, tone], { shapes = [], leased }) {
+export function drawShapes(f, sign) {
+  const { lane, step, end } = sign;
+  const { shapes = [], leased } = sign.look;
   const open = end > f.step;
   const x = Math.max(f.stepX(step), -f.right);
   if (lane < 0) shape(f.layers.bars, "path.fold", { d: `M${x} ${f.top}${"l3 5l-3 5".repeat((f.bottom - f.top) / 10)}` });
-  const classes = `path.${name}.${tone || "ink"}${step === f.step ? ".fresh" : ""}`;
+  const fresh = step === f.step ? ".fresh" : "";
   for (const s of shapes) {
     const y = s.band ? f.tops[lane] + f.heights[lane] / 2 : f.rowY(lane, s);
     if (s.glyph) {
       const transform = `translate(${x} ${y})scale(${Math.min(Math.max(f.barHeight / 26, 0.75), 1.1)})`;
-      paint(shape(f.layers.marks, classes, { d: `M0 0${s.glyph}`, transform }), s);
-      f.labels.avoid(x - 4, y - 4, x + 4, y + 4);
+      paint(set(signPath(f.layers.marks, sign, `M0 0${s.glyph}`, fresh), { transform }), s);
+      const room = measures.glyphRoom;
+      f.labels.taken.push({ left: x - room, top: y - room, right: x + room, bottom: y + room });
       continue;
     }
     const height = s.band ? f.heights[lane] - 2 : (s.height ?? 0) * f.barHeight;
-    /** @type {(x1: number, x2: number) => {d: string}} */
-    const outline = (x1, x2) => ({ d: `M${x1} ${y - height / 2}H${Math.max(x2, x1 + 2)}${height ? `v${height}H${x1}z` : ""}` });
-    paint(shape(f.layers.bars, classes, outline(x, open ? (s.band ? f.right : f.nowX) : f.stepX(end))), s, f.layers.hatch);
-    const until = (open && leased && valueAt(f.run.lanes[lane].until, f.step)) || 0;
-    if (until <= f.view.now) continue;
-    const rest = shape(f.layers.bars, `${classes}.promise`, outline(f.nowX, Math.min(f.x(until), f.right + 2)));
-    paint(rest, { ...s, opacity: 0.38, dashes: "2 4" }, f.layers.hatch);
+    /** @type {(x1: number, x2: number) => string} */
+    const outline = (x1, x2) => `M${x1} ${y - height / 2}H${Math.max(x2, x1 + 2)}${height ? `v${height}H${x1}z` : ""}`;
+    const deadline = Math.min(f.x((open && leased && valueAt(f.run.lanes[lane].until, f.step)) || 0), f.right + 2);
+    const stub = x + measures.stub * f.rem;
+    const x2 = open ? Math.max(s.band ? f.right : f.nowX, deadline < stub ? stub : x) : f.stepX(end);
+    paint(signPath(f.layers.bars, sign, outline(x, x2), fresh), s, f.layers.hatch);
+    if (deadline <= x2) continue;
+    const rest = signPath(f.layers.bars, sign, outline(x2, deadline), `${fresh}.promise`);
+    paint(set(rest, { opacity: measures.promise }), s, f.layers.hatch);
   }
 }
 

@@ -1,57 +1,96 @@
 // Places the signs of Go's package layout, as their styles say.
 /** @import { Frame } from "./frame.js" */
 /** @import { Spot } from "./labels.js" */
+import { set } from "./dom.js";
 import { drawLine } from "./lines.js";
 import { drawShapes } from "./shapes.js";
 import { say } from "./text.js";
 
+/** The most positions that a label tries along a sign. */
+const mostSlides = 50;
+
 /**
+ * Draws the shapes of the signs.
  * @param {Frame} f
- * @param {SignStyle["turn"]} turn
  */
-export function drawSigns(f, turn) {
-  const labelled = new Set();
+export function drawSigns(f) {
   const previous = new Map(); // by style and lane: the x of the sign drawn last
-  for (const sign of f.layout.signs) {
-    const [name, lane, step, end] = sign;
-    const style = signStyles[name];
-    if (style.turn !== turn || step > f.step || (style.once && labelled.has(name))) continue;
-    const x = f.stepX(step);
-    if (end <= f.step && f.stepX(end) < f.left) continue;
-    if ((f.roomy || !style.roomy) && putLabel(f, sign, style)) labelled.add(name);
-    else if (end <= f.step && Math.abs(f.stepX(end) - previous.get(name + lane)) < (style.apart ?? 0) * f.rem) continue;
-    previous.set(name + lane, x);
-    drawShapes(f, sign, style);
-    if (style.line) drawLine(f, sign, style.line);
+  for (const sign of f.signs) {
+    const { style, lane, look } = sign;
+    const crowded = Math.abs(f.endX(sign) - previous.get(style + lane)) < (look.apart ?? 0) * f.rem;
+    if (crowded && sign.end <= f.step && !sign.forms.length) continue;
+    previous.set(style + lane, f.stepX(sign.step));
+    drawShapes(f, sign);
+    if (look.line) drawLine(f, sign, look.line);
   }
 }
 
 /**
- * Writes the first form that finds a spot, and reports whether one did.
+ * Places the labels that come before the caption, or after it, in the order of their ranks.
+ * @param {Frame} f
+ * @param {boolean} late
+ */
+export function labelSigns(f, late) {
+  const labelled = new Set();
+  for (const sign of f.signs.toSorted((a, b) => a.rank - b.rank)) {
+    const { style, look } = sign;
+    if (!!look.late !== late || (look.roomy && !f.roomy) || (look.once && labelled.has(style))) continue;
+    const node = putLabel(f, sign);
+    if (!node) continue;
+    set(node, { "data-sign": sign.id });
+    labelled.add(style);
+  }
+}
+
+/**
  * @param {Frame} f
  * @param {Sign} sign
- * @param {SignStyle} style
  */
-function putLabel(f, sign, { size = 0.78, bold, ground, cut, spots = [] }) {
-  const [, lane, , end, tone, forms, points] = sign;
-  if (spots.every(({ open }) => open && end <= f.step)) return false; // saves measuring it
-  const look = {
-    size: Math.min(f.narrow && !bold ? 0.85 : size, size, (f.heights[lane] ?? Infinity) / f.rem / 1.35),
+function fontOf(f, { lane, tone, look: { size = measures.labelSize, bold, ground } }) {
+  const [largestOnPhone, lineHeight] = [0.85, 1.35];
+  return {
+    size: Math.min(f.narrow && !bold ? largestOnPhone : size, size, (f.heights[lane] ?? Infinity) / f.rem / lineHeight),
     weight: bold ? 600 : 400,
     tone: (tone || "ink") + (ground === "bare" ? ".bare" : ""),
     plate: ground === "bare" ? undefined : ground && (f.roomy ? ground : "plate"),
   };
+}
+
+/**
+ * Writes and returns a sign's label, if it finds a spot.
+ * @param {Frame} f
+ * @param {Sign} sign
+ */
+function putLabel(f, sign) {
+  const { spots = [], overLines = false } = sign.look;
+  if (spots.every(({ open }) => open && sign.end <= f.step)) return undefined;
   if (spots[0].at === "names") {
-    const name = forms.find((form) => f.names.width(say(form), look) < f.left - 0.5 * f.rem);
-    return f.names.put(say(name), [[f.narrow ? 0 : 0.4 * f.rem, f.rowY(lane, points[0])]], { ...look, force: true });
+    const font = fontOf(f, sign);
+    const name = sign.forms.find((form) => f.names.width(say(form), font) < f.left - 0.5 * f.rem);
+    return f.names.put(say(name), [[f.narrow ? 0 : 0.4 * f.rem, f.rowY(sign.lane, sign.points[0])]], { ...font, force: true });
   }
+  const node = tryForms(f, sign, spots, overLines);
+  return node || sign.rank > measures.insistent ? node : tryForms(f, sign, [...spots, ...measures.lastSpots], true);
+}
+
+/**
+ * Writes and returns the first form of a label that finds a spot.
+ * @param {Frame} f
+ * @param {Sign} sign
+ * @param {StyleSpot[]} spots
+ * @param {boolean} overLines
+ */
+function tryForms(f, sign, spots, overLines) {
+  const [font, { cut }] = [fontOf(f, sign), sign.look];
   const room = spots[0].open ? f.right - f.nowX - ((spots[0].dx ?? 0) + 1.3) * f.rem : 0.6 * (f.right - f.left);
-  return forms.some((form) => {
-    const text = cut ? f.labels.cut(say(form), Math.min(cut * f.rem, room), look) : say(form);
-    const width = f.labels.width(text, look) + (look.plate ? 0.9 : 0.2) * f.rem;
+  for (const form of sign.forms) {
+    const text = cut && form === sign.forms.at(-1) ? f.labels.cut(say(form), Math.min(cut * f.rem, room), font) : say(form);
+    const width = f.labels.width(text, font) + (font.plate ? 0.9 : 0.2) * f.rem;
     const positions = spots.flatMap((spot) => spotsOf(f, sign, spot, width));
-    return f.labels.put(text, positions, look);
-  });
+    const node = f.labels.put(text, positions, { ...font, overLines });
+    if (node) return node;
+  }
+  return undefined;
 }
 
 /**
@@ -62,10 +101,11 @@ function putLabel(f, sign, { size = 0.78, bold, ground, cut, spots = [] }) {
  * @param {number} width
  * @returns {Spot[]}
  */
-function spotsOf(f, [, lane, step, end, , , points], spot, width) {
+function spotsOf(f, sign, spot, width) {
+  const { lane, step, end, points } = sign;
   if (spot.open && end <= f.step) return [];
   const { at, anchor = 0 } = spot;
-  const [x1, x2, dx] = [f.stepX(step), end > f.step ? f.nowX : f.stepX(end), (spot.dx ?? 0) * f.rem];
+  const [x1, x2, dx] = [f.stepX(step), f.endX(sign), (spot.dx ?? 0) * f.rem];
   if (at === "turn" || at === "names") {
     const turn = points[points.length - 2];
     return [[f.x(turn.at) + (turn.dx ?? 0) * f.rem + dx, f.rowY(turn.lane, turn) + (spot.dy ?? 0) * f.rem, anchor]];
@@ -80,6 +120,9 @@ function spotsOf(f, [, lane, step, end, , , points], spot, width) {
   }[at];
   const rows =
     lane < 0 ? f.tops.map((y, i) => y + f.heights[i]) : [f.rowY(lane, spot)].filter((y) => y + 0.4 * f.rem < f.view.height);
-  const shifts = Array.from({ length: Math.min((to - from) / 6 + 1, 50) }, (_, i) => 6 * i);
+  const shifts = Array.from(
+    { length: Math.min((to - from) / measures.slideStep + 1, mostSlides) },
+    (_, i) => measures.slideStep * i,
+  );
   return shifts.flatMap((shift) => rows.map((y) => /** @type {Spot} */ ([anchor === 1 ? to - shift : from + shift, y, anchor])));
 }

@@ -2,7 +2,7 @@
 /** @import { Frame } from "./frame.js" */
 import { byId, el, fill, reducedMotion, remSize, set, shape } from "./dom.js";
 import { drawFigure } from "./figure.js";
-import { data, rowsOf, unpack } from "./runs.js";
+import { data, unpack, withObjects } from "./runs.js";
 import { say } from "./text.js";
 
 /** @type {SliderData} */
@@ -26,7 +26,7 @@ function showPosition() {
   fill(byId("length"), value);
   set(range, { "aria-valuetext": value });
   fill(byId("verdict"), ...shot.verdict.flatMap(({ tone, text }, i) => [el(`${i ? "span" : "b"}.${tone}`, say(text)), " "]));
-  const run = { ...shot.figure, steps: rowsOf(shot.figure.steps), stops: [] };
+  const run = withObjects(shot.figure);
   const canvas = fill(byId("figure"));
   const width = Math.max(canvas.clientWidth, 200);
   const size = { width, height: canvas.clientHeight, rem: remSize() * (width > 900 ? 1.1 : 1) };

@@ -9,7 +9,7 @@ import { headlineAt, sidesOf } from "./headline.js";
 import { go } from "./moves.js";
 import { brokenAt, data, firstDifference, lastStep, stepAt } from "./runs.js";
 import { state } from "./state.js";
-import { explainSign } from "./teach.js";
+import { drawExplained } from "./teach.js";
 import { duration, markup, say, variantName } from "./text.js";
 import { words } from "./words.js";
 
@@ -48,11 +48,15 @@ function sizeOf(box) {
  * @param {Cursor[]} cursors
  */
 function drawEnding(cursors) {
-  const { charts } = data.ending;
+  const { charts, scale, otherScale } = data.ending;
   const boxes = cursors.map(({ run }, i) => (charts ? markup(charts[i]) : canvasFor(run)));
   fill(stage, endingTable(), ...cursors.map(({ run }, i) => el("div.outcome", el("div.compared", variantName(run)), boxes[i])));
-  for (const [i, { run, step }] of charts ? [] : cursors.entries())
-    drawFigure(boxes[i], { run, step, runs: [run], now: run.steps[step].at, bare: true, ...sizeOf(boxes[i]) });
+  for (const [i, { run, step }] of charts ? [] : cursors.entries()) {
+    const beside = scale
+      ? { runs: cursors.map((cursor) => cursor.run), scale }
+      : { runs: [run], otherScale: i ? otherScale : undefined };
+    drawFigure(boxes[i], { run, step, now: run.steps[step].at, bare: true, ...beside, ...sizeOf(boxes[i]) });
+  }
   shownFrames = [];
 }
 
@@ -61,9 +65,8 @@ function drawMove(move) {
   const run = boardOf(move);
   const [step, box] = [lastStep(run), canvasFor(run)];
   fill(stage, box);
-  const frame = drawFigure(box, { run, step, runs: [run], now: run.steps[step].at, bare: true, ...sizeOf(box) });
-  explainSign(box, frame, zoomOfLines());
-  markPlaces(frame, move);
+  const draw = () => drawFigure(box, { run, step, runs: [run], now: run.steps[step].at, bare: true, ...sizeOf(box) });
+  markPlaces(drawExplained(box, draw), move);
   shownFrames = [];
 }
 
@@ -83,10 +86,9 @@ export function drawStage(cursors) {
   shownFrames = cursors.map(({ run, step }, i) => {
     const before = shownFrames[i];
     const moving = before?.run === run && before.step < step && !reducedMotion.matches;
-    const size = sizeOf(boxes[i]);
-    return drawFigure(boxes[i], { run, step, runs: shown, now, difference, moving, ghost: state.ghost, ...size });
+    const view = { run, step, runs: shown, now, difference, moving, ghost: state.ghost };
+    return drawExplained(boxes[i], () => drawFigure(boxes[i], { ...view, ...sizeOf(boxes[i]) }));
   });
-  explainSign(boxes[0], shownFrames[0], zoomOfLines());
   if (difference === undefined) return;
   const tag = el("b.difference-tag", say(words.difference, duration(difference)));
   tag.style.left = `clamp(7rem, ${shownFrames[0].x(difference) * zoomOfLines()}px, 100% - 7rem)`;

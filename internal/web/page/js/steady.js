@@ -16,6 +16,6 @@ export function drawSteadyAxis(f) {
   const pitch = [1, 2, 5, 10].map((n) => n * 10 ** Math.floor(Math.log10(least))).find((n) => n >= least) ?? now;
   for (let time = 0; time <= now; time += pitch) {
     const spots = [0.5, 0.25, 0.9].map((anchor) => /** @type {Spot} */ ([f.x(time), y, anchor]));
-    f.labels.put(`\u2009${duration(time)}\u2009`, time && time < now ? spots.slice(0, 1) : spots);
+    f.labels.put(duration(time), time && time < now ? spots.slice(0, 1) : spots);
   }
 }

@@ -1,7 +1,8 @@
 // Explains each sign where a reader first meets it. The browser's storage remembers which have been explained.
 /** @import { Frame } from "./frame.js" */
 import { boardOf } from "./board.js";
-import { el } from "./dom.js";
+import { el, fill } from "./dom.js";
+import { highlightSign, placeNote } from "./hint.js";
 import { state } from "./state.js";
 import { attempt } from "./storage.js";
 import { say } from "./text.js";
@@ -66,27 +67,26 @@ function taughtSign() {
 /** Records that the reader has seen the current sign, on leaving it. */
 export function learnSign() {
   const sign = taughtSign();
-  if (!sign) return;
+  if (!sign || !document.querySelector(".sign-note")) return;
   knownSigns.add(sign.kind);
   // If this fails, the next page explains it again.
   attempt(() => localStorage.setItem(signsKey, [...new Set([...storedSigns(), sign.kind])].join(" ").trim()));
 }
 
 /**
- * Rings the current sign, and puts its sentence beside it, or else over the axis.
+ * Draws a figure, and explains the current sign if it is visible. Where the figure has no room for the
+ * sentence, that goes below it.
  * @param {HTMLElement} box
- * @param {Frame} frame
- * @param {number} zoom pixels to a unit of the frame
+ * @param {() => Frame} draw fills the box
  */
-export function explainSign(box, frame, zoom) {
-  const sign = taughtSign();
-  if (!sign) return;
-  const [ring, note] = [el("span.sign-ring"), el("b.sign-note", say(sign.sentence))];
-  const drop = ["request", "path", "ghost"].includes(sign.kind) ? frame.barHeight : 0; // these leave their lane
-  const [x, y] = [frame.x(frame.run.steps[sign.step].at) * zoom, (frame.ys[sign.lane] + drop) * zoom];
-  Object.assign(ring.style, { left: `${x}px`, top: `${y}px` });
-  box.append(ring, note);
-  const left = (frame.nowX + 2 * frame.rem) * zoom;
-  const beside = left + note.offsetWidth < box.clientWidth;
-  Object.assign(note.style, { left: `${beside ? left : 0}px`, top: `${beside ? y - note.offsetHeight / 2 : 0}px` });
+export function drawExplained(box, draw) {
+  const [frame, sign] = [draw(), taughtSign()];
+  const glow = sign && highlightSign(frame, sign);
+  if (!glow) return frame;
+  const note = el("b.sign-note", say(sign.sentence));
+  if (placeNote(box, frame, note, glow)) return frame;
+  fill(box).after(note);
+  const smaller = draw();
+  highlightSign(smaller, sign);
+  return smaller;
 }

@@ -60,12 +60,11 @@ interface Run {
   lanes: Lane[];
   home: number;
   steps: Step[];
-  lines: { name: Words; own?: boolean; lane: Track<number> }[];
   headlines: Headline[];
   violations: { step: number; invariant: string; reason: Words }[];
   broken: Track<number[]>;
   rules: Record<string, Words>;
-  waits: Track<{ lane: number; for: number; text: Words; circle?: boolean }[]>;
+
   keys: StoredKey[];
   contents: Track<{ store: Words; down?: boolean; keys?: number[]; more?: number; resource?: boolean }>;
   exchanges: { from: Words; to: Words; text: Words; reply?: Words; tone?: string }[];
@@ -136,6 +135,8 @@ interface PageData {
   way: Packed;
   bare?: boolean;
   ending: {
+    scale?: Scale;
+    otherScale?: Words;
     ask: Words;
     outcomes: { variant: string; step: number; answer: Side }[] | null;
     table?: { columns: Words[]; rows: Chip[][] };
@@ -175,6 +176,10 @@ interface View extends Cursor {
   bare?: boolean;
   /** Even time from 0 to now, with a mark at one instant. */
   steady?: { at: number };
+  /** The scale of a bare figure that stands beside others. */
+  scale?: Scale;
+  /** Says that its scale differs from that of the figure beside it. */
+  otherScale?: Words;
   moving?: boolean;
   printed?: boolean;
 }
