@@ -161,8 +161,8 @@ func keyOwner(w *trace.World, key string) string {
 		if k.Session != "" {
 			return k.Session
 		}
-		// A key in etcd's queue holds its grant, such as B#2.
-		if client, _, ok := strings.Cut(k.Value, "#"); ok && strings.Contains(key, "/") {
+		// A key on one of etcd's leases holds its grant, such as B#2.
+		if client, _, ok := strings.Cut(k.Value, "#"); ok && id.Store == "etcd" && k.Expires > 0 {
 			return client
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -44,6 +45,11 @@ var wordings = []wording{
 		endsOwnSession := p[0] == "REVOKE" || p[0] == "DESTROY"
 		return p[0] == command(c.e) && !endsOwnSession && p[1] != c.e.Peer && holdsOn(c.after(c.e), c.e.Actor, p[1]) > 0
 	}),
+	word(`releases one hold|one hold less`, func(c claim) bool {
+		return strings.Contains(command(c.e), "release") && len(c.e.Changes) > 0 && !c.takesFrom(c.e, c.e.Peer)
+	}),
+	saying(`(\S+): (lock set|lock removed|new expiry|no change)`, claim.hasEffect),
+	word(`no reply`, claim.unanswered),
 	word(`refused`, claim.refused),
 	word(`gives up`, returns("not-acquired")),
 	word(`rolled back`, returns("deadlock")),
@@ -60,7 +66,7 @@ var wordings = []wording{
 	saying(`WHO: (.*)`, func(c claim, p []string) bool {
 		return c.e.Write != nil && c.e.Write.Accepted && p[0] == c.e.Peer && p[1] == c.e.Write.Value
 	}),
-	saying(`(?:✓ WHO: |write )?rejected`, func(c claim, p []string) bool {
+	saying(`(?:(?:✓ )?WHO: |write )?rejected`, func(c claim, p []string) bool {
 		return c.e.Write != nil && !c.e.Write.Accepted && optional(p[0], c.e.Peer)
 	}),
 	saying(`takes (\d+)`, func(c claim, p []string) bool { return strings.Contains(c.e.Text+" ", " -"+p[0]+" ") }),
@@ -70,6 +76,7 @@ var wordings = []wording{
 	}),
 
 	// Beliefs.
+	saying(`the lock is with WHO`, func(c claim, p []string) bool { return p[0] == c.name() }),
 	word(`read( lock)?`, lasting(reader)),
 	word(`write( lock)?`, lasting(writer)),
 	word(`is wrong|unaware|thinks it has (it|the lock)|\S+ still counts on it`, lasting(mistaken)),
@@ -87,6 +94,10 @@ var wordings = []wording{
 
 	// The ends of keys and sessions.
 	word(`ends`, func(c claim) bool { return c.e.Kind == trace.KindExpire }),
+	word(`lease ends`, hasFact("record-lease-over", "row-lease-over")),
+	word(`revoked`, claim.revoked),
+	saying(`WHO's (?:session|lease) is revoked`, func(c claim, p []string) bool { return c.revoked() && c.ends(p[0]) }),
+	saying(`WHO's (?:session|lease) ends`, func(c claim, p []string) bool { return c.ends(p[0]) }),
 	word(`expires`, claim.expires),
 	saying(`WHO's (?:session|lease|key) expires`, func(c claim, p []string) bool { return c.expires() && c.ends(p[0]) }),
 	saying(`(?:lease: |refilled to )?TIME`, func(c claim, p []string) bool { return hasLeft(c.after(c.e), c.e, p[0]) }),
@@ -99,17 +110,18 @@ var wordings = []wording{
 	}),
 
 	// Waiting.
-	saying(`watches WHO`, func(c claim, p []string) bool { return c.To >= 0 && c.run.Lanes[c.To].Name.En == p[0] }),
+	saying(`(?:each )?watches WHO`, func(c claim, p []string) bool {
+		return c.To != scene.None && c.run.Lanes[c.To].Name.En == p[0]
+	}),
 	word(`woken`, claim.woken),
 	word(`gets the lock`, func(c claim) bool { return c.anyIn(c.Lane, owners(c.after(c.e))) }),
 	word(`woken for nothing`, func(c claim) bool {
 		return c.woken() && !slices.Contains(owners(c.after(c.e)), c.e.Actor)
 	}),
-	saying(`(\d+) woken`, func(c claim, p []string) bool { return optional(p[0], c.wokenNow()) }),
-	saying(`(\d+) waiting`, func(c claim, p []string) bool {
-		elsewhere := func(name string) bool { return !c.in(c.Lane, name) }
-		return optional(p[0], len(slices.DeleteFunc(c.after(c.e).Waiters(), elsewhere)))
+	saying(`(\d+) (?:woken|waiting|acting without the lock)`, func(c claim, p []string) bool {
+		return optional(p[0], c.Count)
 	}),
+	word(`lock-delay`, claim.isBarred),
 	saying(`waits for (.+)`, claim.waitsFor),
 	word(`(waits for .+: )?deadlock`, func(c claim) bool {
 		return slices.ContainsFunc(c.events[c.e.Step:], isDeadlock)
@@ -151,7 +163,7 @@ var wordings = []wording{
 // says reports whether a label quotes the sign's event, or is a wording that holds.
 func (c claim) says(label string) bool {
 	fact := c.e.Fact.Or(c.e.Text).ForReaders()
-	if c.e.Msg != 0 && (label == command(c.e) || label == c.e.Sent().Name) ||
+	if c.e.Msg != 0 && c.namesCommand(label) ||
 		label == fact.String() || slices.Contains(fact.Short("en"), label) {
 		return true
 	}
@@ -159,6 +171,11 @@ func (c claim) says(label string) bool {
 		parts := w.pattern.FindStringSubmatch(label)
 		return parts != nil && w.holds(c, parts[1:])
 	})
+}
+
+func (c claim) namesCommand(name string) bool {
+	first := c.exchanges[c.e.Msg][0]
+	return name == command(first) || name == first.Sent().Name
 }
 
 // optional reports whether a part of a label is absent or has a value.
@@ -208,7 +225,35 @@ func (c claim) countsOn(length string, since int64) bool {
 
 // expires reports whether something is gone because its time ran out.
 func (c claim) expires() bool {
-	return c.e.Kind == trace.KindExpire && !hasFact("leases-revoked", "record-lease-over", "session-closed")(c)
+	return c.e.Kind == trace.KindExpire && !c.early() &&
+		!hasFact("record-lease-over", "row-lease-over", "session-closed")(c)
+}
+
+// early reports whether the sign's event ends a lease or a key before its deadline.
+func (c claim) early() bool {
+	return c.e.Fact.ID() == "leases-revoked" || slices.ContainsFunc(c.e.Changes, func(k trace.KeyChange) bool {
+		old := c.before(c.e).Keys[trace.KeyID{Store: k.Store, Key: k.Key}]
+		return k.Expires == 0 && old.Expires > c.e.At
+	})
+}
+
+// revoked reports whether something ends early. A session shows no deadline, so its client must be running.
+func (c claim) revoked() bool {
+	return c.early() || slices.ContainsFunc(c.e.Sessions, func(s trace.SessionChange) bool {
+		a := actor(c.before(c.e), s.Actor)
+		return s.Gone && !a.Gone() && a.State != trace.StatePaused
+	})
+}
+
+// hasEffect checks the label of a command whose purpose is unknown.
+func (c claim) hasEffect(parts []string) bool {
+	gained := len(owners(c.after(c.e))) - len(owners(c.before(c.e)))
+	prolongs := slices.ContainsFunc(c.e.Changes, func(k trace.KeyChange) bool { return k.Expires > c.e.At })
+	effects := map[string]bool{
+		"lock set": gained > 0, "lock removed": gained < 0,
+		"new expiry": gained == 0 && prolongs, "no change": len(c.e.Changes) == 0,
+	}
+	return parts[0] == command(c.e) && effects[parts[1]]
 }
 
 // ends reports whether the sign's event ends a lock, a key or a session of a client.

@@ -2,16 +2,18 @@ package truth
 
 import (
 	"math"
+	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // claim is a sign with the evidence for it.
 type claim struct {
-	sign
+	layout.Sign
 	*evidence
 	e *trace.Event // of its step
 }
@@ -76,7 +78,40 @@ func reader(w *trace.World, a *trace.ActorView) bool { return believes(w, a) && 
 func overdue(_ *trace.World, a *trace.ActorView) bool { return len(a.Beliefs) == 0 && a.Unfinished() }
 
 func waits(w *trace.World, a *trace.ActorView) bool {
-	return slices.Contains(w.Waiters(), a.Name) || a.Performs("await")
+	return !a.Gone() && a.Asks != "" || a.Performs("await") || slices.Contains(w.Waiters(), a.Name)
+}
+
+func unowned(w *trace.World, _ *trace.ActorView) bool {
+	for _, t := range w.Truth {
+		if t.Owner != "" {
+			return false
+		}
+	}
+	return true
+}
+
+func isAddressed(w *trace.World, a *trace.ActorView) bool {
+	return slices.ContainsFunc(w.InFlight, func(m trace.Message) bool { return m.To == a.Name })
+}
+
+func lacksServer(w *trace.World, _ *trace.ActorView) bool {
+	return slices.ContainsFunc(w.Trusted, w.Gone)
+}
+
+// isFree reports whether the sign's line could be taken. A further strand of a shared lock has no name to look up.
+func (c claim) isFree() bool {
+	lock := c.run.Lines[c.Line].Name.En
+	if len(c.run.Lines) == 1 {
+		lock = c.trace.Header().Lock
+	}
+	return c.Lane == c.run.Home && c.throughout(func(w *trace.World, _ *trace.ActorView) bool {
+		shared := slices.ContainsFunc(c.run.Lines, func(l scene.Line) bool { return l.Name.IsZero() })
+		return (shared || len(w.Tally(lock).Owners) == 0) && !c.barred(c.events[w.Step])
+	})
+}
+
+func (c claim) isBarred() bool {
+	return c.throughout(func(w *trace.World, _ *trace.ActorView) bool { return c.barred(c.events[w.Step]) })
 }
 
 // owns accepts a belief in place of an owner where no store is asked, as with a client's own mutex.
@@ -96,12 +131,19 @@ func (c claim) hasMessage() bool {
 	return c.e.Msg != 0 && (joins(c.e.Actor, c.e.Peer) || joins(c.e.Peer, c.e.Actor))
 }
 
+func (c claim) leaves() bool { return c.hasMessage() && c.ownEvent() }
+
+// arrives reports whether the sign's step executes a request from its lane.
+func (c claim) arrives() bool {
+	return c.hasMessage() && c.e.Kind == trace.KindExec && c.in(c.Lane, c.e.Peer)
+}
+
 // requested also accepts a call that sends nothing, if the sign has no arrow.
 func (c claim) requested() bool { return c.hasMessage() || c.To == scene.None && c.ownEvent() }
 
 // decides checks the tone of a decisive request: wrong if it breaks a rule, and good if not.
 func (c claim) decides() bool {
-	return c.hasMessage() && (c.Tone == scene.ToneWrong) == (len(c.e.Violations) > 0)
+	return c.arrives() && (c.Tone == scene.ToneWrong) == (len(c.e.Violations) > 0)
 }
 
 // renews reports whether a holder's request moves the store's deadline, and neither takes nor
@@ -141,9 +183,16 @@ func (c claim) turnedDown() bool {
 
 // refused is turnedDown, except for a call that ends because no answer came.
 func (c claim) refused() bool {
-	return c.turnedDown() && !strings.Contains(c.e.Reply, "i/o timeout") &&
+	return c.turnedDown() && !c.unanswered() &&
 		(c.e.Kind != trace.KindReturn || c.e.Outcome == "not-acquired")
 }
+
+// unanswered reports whether a call ends with an error of its connection.
+func (c claim) unanswered() bool {
+	return c.e.Kind == trace.KindReturn && silence.MatchString(c.e.Reply)
+}
+
+var silence = regexp.MustCompile(`i/o timeout|EOF|connection|deadline exceeded`)
 
 func (c claim) faulted() bool {
 	general := c.e.Actor == ""
@@ -188,10 +237,7 @@ func (c claim) blocked() bool {
 
 // drains reports whether the server has an owner, and a key that ends when the gauge is empty.
 func (c claim) drains() bool {
-	deadline := c.Points[len(c.Points)-1].At * 1e6
-	if c.Tone == scene.ToneWrong {
-		deadline = 0
-	}
+	deadline := c.Due * 1e6
 	return c.throughout(func(w *trace.World, a *trace.ActorView) bool {
 		return slices.ContainsFunc(w.KeysOf(a.Name), func(k trace.KeyChange) bool {
 			return math.Abs(float64(k.Expires)-deadline) < 1
@@ -202,13 +248,13 @@ func (c claim) drains() bool {
 // travels reports whether one message leaves at the sign's step, and arrives later at its end.
 func (c claim) travels() bool {
 	end := c.eventOf(c.End)
-	return c.hasMessage() && end.At > c.e.At && end.Kind != trace.KindLost && end.Actor == c.e.Peer &&
+	return c.leaves() && end.At > c.e.At && end.Kind != trace.KindLost && end.Actor == c.e.Peer &&
 		(end.Msg == c.e.Msg || end.Kind == trace.KindNote)
 }
 
 func (c claim) isLost() bool {
 	end := c.eventOf(c.End)
-	return c.hasMessage() && end.Kind == trace.KindLost && end.Msg == c.e.Msg || c.ownEvent() && len(c.e.Missed) > 0
+	return c.leaves() && end.Kind == trace.KindLost && end.Msg == c.e.Msg
 }
 
 // missed reports whether a message of the sign's lane fails to leave in its step, or is still due.
@@ -251,6 +297,29 @@ func (c claim) wokenNow() int {
 }
 
 func (c claim) woken() bool { return c.wokenNow() > 0 }
+
+func (c claim) countsWoken() bool { return c.Count == c.wokenNow() }
+
+func (c claim) countsWaiters() bool { return c.Count == c.count(waits) }
+
+func (c claim) countsStrays() bool {
+	return 0 < c.Count && c.Count <= c.count(mistaken)+c.count(overdue)
+}
+
+// count counts the clients of the sign's lane that are in some state.
+func (c claim) count(holds func(*trace.World, *trace.ActorView) bool) (n int) {
+	w := c.after(c.e)
+	for i := range w.Actors {
+		if a := &w.Actors[i]; c.in(c.Lane, a.Name) && holds(w, a) {
+			n++
+		}
+	}
+	return n
+}
+
+func (c claim) promoted() bool { return c.ownEvent() && c.e.Fact.ID() == "becomes-primary" }
+
+func atStart(c claim) bool { return c.Step == 0 }
 
 // onlyLabel is the rule of a sign that says nothing but its label.
 func onlyLabel(c claim) bool { return len(c.Forms) > 0 }

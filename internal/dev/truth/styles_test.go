@@ -1,134 +1,108 @@
 package truth
 
 import (
-	"fmt"
-	"slices"
-	"strings"
+	"testing"
 
-	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
-	"github.com/lockstep-sim/lockstep/internal/model/scene"
-	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-type sign struct {
-	Style               string
-	Lane, To, Step, End int
-	Tone                string
-	Forms               []i18n.Text
-	Points              []layout.Point
+// rule says when a sign of some style is true.
+type rule struct {
+	sign  func(claim) bool         // whatever its label says
+	label func(claim, string) bool // for a label that is a name or a value; nil looks it up in the wordings
 }
 
-// signsOf returns the signs of the page, and the incidents that only the terminal draws.
-func signsOf(run *scene.Run) (signs []sign) {
-	for _, s := range layout.Of(run).Signs {
-		to := scene.None
-		if slices.Contains([]string{"watch", "ghost", "renewal", "decisive"}, s.Style) {
-			to = s.Points[len(s.Points)-1].Lane
-		}
-		signs = append(signs, sign{s.Style, s.Lane, to, s.Step, s.End, s.Tone, s.Forms, s.Points})
-	}
-	styles := map[scene.IncidentKind]string{
-		scene.IncidentBlocked: "blocked", scene.IncidentExpiry: "expiry", scene.IncidentWake: "alarm",
-		scene.IncidentOverdue: "works", scene.IncidentWrite: "request", scene.IncidentRequest: "request",
-		scene.IncidentRenewal: "renewal", scene.IncidentFault: "struck", scene.IncidentRepair: "struck",
-	}
-	for _, in := range run.Incidents {
-		if style := styles[in.Kind]; style != "" {
-			signs = append(signs, sign{style, in.Lane, in.To, in.Step, in.Step, in.Tone, in.Labels, nil})
-		}
-	}
-	return signs
+var rules = map[layout.Style]rule{
+	layout.StyleWaits: {sign: lasting(waits)},
+	layout.StyleHolds: {sign: lasting(undisputed)},
+	layout.StyleRead:  {sign: lasting(reader)},
+	layout.StyleWrite: {sign: lasting(writer)},
+	layout.StyleWrong: {sign: lasting(mistaken)},
+	layout.StyleWorks: {sign: lasting(overdue)},
+
+	layout.StyleStrand:        {sign: claim.owns, label: claim.namesLock},
+	layout.StyleOwnStrand:     {sign: lasting(believes), label: claim.namesLock},
+	layout.StyleFreeStrand:    {sign: claim.isFree},
+	layout.StyleBarredStrand:  {sign: claim.isBarred},
+	layout.StyleUnknownStrand: {sign: lasting(lacksServer)},
+
+	layout.StyleCrash:    {sign: enters(trace.StateCrashed)},
+	layout.StyleDown:     {sign: enters(trace.StateCrashed)},
+	layout.StyleCrashed:  {sign: inState(trace.StateCrashed)},
+	layout.StyleExit:     {sign: enters(trace.StateExited)},
+	layout.StylePaused:   {sign: inState(trace.StatePaused)},
+	layout.StyleStruck:   {sign: claim.faulted},
+	layout.StyleDowntime: {sign: claim.faulted},
+	layout.StyleNetwork:  {sign: claim.faulted},
+	layout.StyleSplit:    {sign: hasFact("group-partition")},
+	layout.StyleSide:     {sign: hasFact("group-partition")},
+	layout.StylePromoted: {sign: claim.promoted},
+
+	layout.StylePath:      {sign: claim.travels},
+	layout.StyleLost:      {sign: claim.isLost},
+	layout.StyleMissed:    {sign: claim.isLost},
+	layout.StyleLostCopy:  {sign: claim.missed},
+	layout.StyleGhost:     {sign: claim.missed},
+	layout.StyleGhostCopy: {sign: claim.missed},
+	layout.StyleDecisive:  {sign: claim.decides},
+	layout.StyleArrival:   {sign: claim.arrives},
+	layout.StyleChange:    {sign: claim.arrives},
+	layout.StyleRequest:   {sign: claim.arrives},
+	layout.StyleRenewal:   {sign: claim.renews},
+	layout.StyleLeaving:   {sign: claim.leaves},
+
+	layout.StyleRefused:   {sign: claim.turnedDown},
+	layout.StyleRenewed:   {sign: claim.renews},
+	layout.StyleRemark:    {sign: claim.requested},
+	layout.StyleToken:     {sign: lasting(believes)},
+	layout.StyleWake:      {sign: claim.woken},
+	layout.StyleBegin:     {sign: executes("BEGIN")},
+	layout.StyleEnd:       {sign: executes("COMMIT", "ROLLBACK")},
+	layout.StyleStatement: {sign: claim.arrives},
+	layout.StyleLocking:   {sign: claim.arrives},
+
+	layout.StylePlan:        {sign: atStart, label: anyName},
+	layout.StyleTransaction: {sign: executes("BEGIN")},
+	layout.StyleWatch:       {sign: claim.watches},
+	layout.StyleBlocked:     {sign: claim.blocked},
+	layout.StyleBlocks:      {sign: claim.blocked},
+
+	layout.StyleGauge:       {sign: claim.drains},
+	layout.StyleServerGauge: {sign: claim.drains},
+	layout.StyleExpiry:      {sign: claim.ownEvent},
+	layout.StyleCopy:        {sign: onlyLabel, label: claim.namesCopy},
+	layout.StyleGaugedCopy:  {sign: onlyLabel, label: claim.namesCopy},
+	layout.StyleValue:       {sign: onlyLabel, label: claim.namesValue},
+	layout.StyleTopToken:    {sign: onlyLabel, label: claim.namesTopToken},
+	layout.StyleRowName:     {sign: atStart, label: anyName},
+
+	layout.StyleHeap:       {sign: claim.countsWaiters},
+	layout.StyleWoken:      {sign: claim.countsWoken},
+	layout.StyleHerd:       {sign: claim.countsWoken},
+	layout.StyleWrongCrowd: {sign: claim.countsStrays},
+
+	layout.StyleBadge:     {sign: lasting(mistaken)},
+	layout.StyleAlarm:     {sign: onlyLabel},
+	layout.StyleLease:     {sign: lasting(believes)},
+	layout.StyleWaiting:   {sign: claim.countsWaiters},
+	layout.StyleUnderWay:  {sign: lasting(isAddressed), label: claim.namesRequest},
+	layout.StyleWritten:   {sign: claim.hasMessage},
+	layout.StyleAccess:    {sign: claim.ownEvent},
+	layout.StyleAction:    {sign: onlyLabel, label: claim.namesAction},
+	layout.StyleGaugeName: {sign: atStart, label: anyName},
+	layout.StyleFree:      {sign: lasting(unowned), label: anyName},
+	layout.StyleLock:      {sign: claim.owns, label: claim.namesLock},
+	layout.StyleFirstHeld: {sign: claim.owns, label: claim.namesHolds},
+	layout.StyleHeld:      {sign: claim.owns, label: claim.namesHolds},
+	layout.StyleMistake:   {sign: lasting(mistaken)},
+	layout.StyleOwner:     {sign: claim.owns},
 }
 
-// rules holds the condition under which a sign of each style is true, whatever its label says.
-var rules = map[string]func(claim) bool{
-	"waits": lasting(waits), "holds": lasting(undisputed), "read": lasting(reader), "write": lasting(writer),
-	"wrong": lasting(mistaken), "badge": lasting(mistaken), "works": lasting(overdue), "lease": lasting(believes),
-	"plan": onlyLabel, "blocked": claim.blocked, "alarm": onlyLabel, "woken": claim.woken, "waiting": onlyLabel,
-	"underWay": lasting(isAddressed), "free": lasting(unowned), "gauge": claim.drains, "gaugeName": onlyLabel,
-	"path": claim.travels, "lost": claim.isLost, "ghost": claim.missed, "watch": claim.watches,
-	"renewal": claim.renews, "decisive": claim.decides, "rowName": onlyLabel, "topToken": onlyLabel,
-	"crashed": inState(trace.StateCrashed), "paused": inState(trace.StatePaused), "transaction": executes("BEGIN"),
-	"side": hasFact("group-partition"), "copy": onlyLabel, "gaugedCopy": onlyLabel,
-	"promoted": hasFact("becomes-primary"), "token": lasting(believes), "refused": claim.turnedDown,
-	"crash": enters(trace.StateCrashed), "struck": claim.faulted, "downtime": claim.faulted, "network": claim.faulted,
-	"access": claim.ownEvent, "written": claim.hasMessage, "bracket": executes("BEGIN", "COMMIT", "ROLLBACK"),
-	"statement": claim.hasMessage, "locking": claim.hasMessage, "firstHeld": claim.owns, "held": claim.owns,
-	"lock": claim.owns, "action": onlyLabel, "expiry": claim.ownEvent, "request": claim.requested,
-}
-
-// labelRules holds the styles whose labels are names or values, and so are not among the wordings.
-var labelRules = map[string]func(claim, string) bool{
-	"plan": anyName, "gaugeName": anyName, "rowName": anyName, "free": anyName, "lock": anyName,
-	"underWay": claim.namesRequest, "topToken": claim.namesTopToken, "copy": claim.namesCopy,
-	"gaugedCopy": claim.namesCopy, "firstHeld": claim.namesHolds, "held": claim.namesHolds, "action": claim.namesAction,
-}
-
-func anyName(claim, string) bool { return true }
-
-func unowned(w *trace.World, a *trace.ActorView) bool {
-	for _, t := range w.Truth {
-		if t.Owner != "" {
-			return false
-		}
-	}
-	return true
-}
-
-func isAddressed(w *trace.World, a *trace.ActorView) bool {
-	return slices.ContainsFunc(w.InFlight, func(m trace.Message) bool { return m.To == a.Name })
-}
-
-func (c claim) namesRequest(label string) bool {
-	name, _, _ := strings.Cut(label, " ")
-	return slices.ContainsFunc(c.after(c.e).InFlight, func(m trace.Message) bool { return strings.HasPrefix(m.Text, name) })
-}
-
-func (c claim) namesAction(label string) bool {
-	a := actor(c.after(c.e), c.name())
-	return label == sentence.Script(a.Doing).En
-}
-
-func (c claim) namesTopToken(label string) bool {
-	var top uint64
-	for _, k := range c.after(c.e).KeysOf(c.name()) {
-		top = max(top, k.Seen)
-	}
-	if w := c.e.Write; w != nil && !w.Accepted {
-		return w.Token < top && label == fmt.Sprint(w.Token, " < ", top)
-	}
-	return label == fmt.Sprint(top) || label == "none" && top == 0
-}
-
-// listed returns the items of a label such as "A, B, C +2".
-func listed(label string) []string {
-	label, _, _ = strings.Cut(label, " +")
-	return strings.Split(label, ", ")
-}
-
-func (c claim) namesCopy(label string) bool {
-	return c.throughout(func(w *trace.World, a *trace.ActorView) bool {
-		count := 0
-		for id, h := range w.Holdings {
-			if id.Store == a.Name {
-				count += h.Count
-			}
-		}
-		lacks := func(client string) bool { return holdsOn(w, a.Name, client) == 0 }
-		return label == fmt.Sprint(count) || !slices.ContainsFunc(listed(label), lacks)
-	})
-}
-
-func (c claim) namesHolds(label string) bool {
-	w, held := c.after(c.e), []string{c.name() + "'s own mutex"}
-	for _, s := range w.Sessions {
-		if c.in(c.Lane, s.Actor) {
-			held = append(held, s.Holds...)
+func TestRules_coverAllStyles(t *testing.T) {
+	for _, style := range layout.Styles() {
+		if rules[style].sign == nil {
+			t.Errorf("the style %s has no rule", style)
 		}
 	}
-	return !slices.ContainsFunc(listed(label), func(name string) bool {
-		return !slices.Contains(held, name) && !c.anyIn(c.Lane, w.Tally(name).Owners)
-	})
 }

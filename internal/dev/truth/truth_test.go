@@ -5,6 +5,8 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -18,12 +20,31 @@ func TestSigns_agreeWithRun(t *testing.T) {
 	})
 }
 
-// lies describes all that some signs and the lines of the locks say against the evidence.
-func (v *evidence) lies(signs []sign) (found []string) {
+// signsOf returns the signs of a run, with the arrows that the terminal shows for one step. The commands
+// that the page lists below a server count as its accesses.
+func signsOf(run *scene.Run) []layout.Sign {
+	figure := layout.Of(run)
+	signs := figure.Signs
+	for step := range run.Steps {
+		if s, ok := figure.Passing(step); ok {
+			signs = append(signs, s)
+		}
+	}
+	for _, c := range figure.Commands {
+		signs = append(signs, layout.Sign{
+			Style: layout.StyleAccess, Lane: run.Home, To: scene.None, Step: c.Step, End: c.Step,
+			Steps: []int{c.Step}, Forms: []i18n.Text{run.Steps[c.Step].Short},
+		})
+	}
+	return signs
+}
+
+// lies describes all that some signs say against the evidence.
+func (v *evidence) lies(signs []layout.Sign) (found []string) {
 	for _, s := range signs {
 		found = append(found, claim{s, v, v.eventOf(s.Step)}.lies()...)
 	}
-	return slices.Concat(found, v.missingRings(signs), v.strayLines())
+	return append(found, v.missingRings(signs)...)
 }
 
 func describe(e *trace.Event) string {
@@ -35,17 +56,20 @@ func (c claim) lies() (found []string) {
 	report := func(what string) {
 		found = append(found, fmt.Sprintf("%s: %s; lane %s, %s", c.Style, what, c.name(), describe(c.e)))
 	}
-	if holds := rules[c.Style]; holds == nil {
+	if holds := rules[c.Style].sign; holds == nil {
 		report("the style has no rule")
 	} else if !holds(c) {
 		report("the sign is untrue")
 	}
+	if !slices.IsSorted(c.Steps) || !slices.Contains(c.Steps, c.Step) || c.End < c.Step {
+		report(fmt.Sprintf("it lasts from step %d to %d, but stands for %v", c.Step, c.End, c.Steps))
+	}
 	says := claim.says
-	if own := labelRules[c.Style]; own != nil {
+	if own := rules[c.Style].label; own != nil {
 		says = own
 	}
-	for _, form := range c.Forms {
-		if !says(c, form.En) {
+	for _, form := range append(slices.Clip(c.Forms), c.Joint) {
+		if !form.IsZero() && !says(c, form.En) {
 			report(fmt.Sprintf("the label %q is untrue, or not among the wordings", form.En))
 		}
 	}
@@ -54,22 +78,23 @@ func (c claim) lies() (found []string) {
 
 // missingRings lists the refusals of a lock that a client hears of, and that have no ring. A client
 // is not refused if it joins a queue or gets the lock with its next requests, or by one server of several.
-func (v *evidence) missingRings(signs []sign) (found []string) {
+func (v *evidence) missingRings(signs []layout.Sign) (found []string) {
 	for _, e := range v.events {
 		lane := v.lanes[e.Actor]
 		if e.Kind != trace.KindReceive || v.run.RoleOf(lane) != trace.RoleClient || !refuses(e) {
 			continue
 		}
-		if w := v.before(e); actor(w, e.Actor).Asks == "" || len(w.Trusted) > 1 {
+		w := v.before(e)
+		if a := actor(w, e.Actor); a.Asks == "" && !a.Performs("try") || len(w.Trusted) > 1 {
 			continue
 		}
 		round := v.round(e)
 		getsOn := slices.ContainsFunc(round, func(e *trace.Event) bool {
 			return e.Outcome == "ok" || len(v.part(e, trace.KindExec).Changes) > 0
 		})
-		ringed := slices.ContainsFunc(signs, func(s sign) bool {
+		ringed := slices.ContainsFunc(signs, func(s layout.Sign) bool {
 			at := v.eventOf(s.Step)
-			return s.Style == "refused" && s.Lane == lane && (at.Msg == e.Msg || slices.Contains(round, at))
+			return s.Style == layout.StyleRefused && s.Lane == lane && (at.Msg == e.Msg || slices.Contains(round, at))
 		})
 		if !getsOn && !ringed {
 			found = append(found, "a refusal has no ring; "+describe(e))
@@ -78,23 +103,9 @@ func (v *evidence) missingRings(signs []sign) (found []string) {
 	return found
 }
 
-// strayLines describes the first step at which a lock's line is with a client that owns nothing, or
-// the only lock lies free although it has an owner or nobody can take it.
-func (v *evidence) strayLines() []string {
-	for step := range v.run.Steps {
-		for _, line := range v.run.Lines {
-			c := claim{sign{Lane: line.Lane.At(step), Step: step}, v, v.eventOf(step)}
-			switch {
-			case c.Lane == scene.None:
-			case c.Lane != v.run.Home && !c.owns():
-				return []string{"the lock's line is not with an owner; " + describe(c.e)}
-			case c.Lane != v.run.Home || len(v.run.Lines) > 1:
-			case len(v.after(c.e).Tally(v.trace.Header().Lock).Owners) > 0:
-				return []string{"the lock's line is free, but it has an owner; " + describe(c.e)}
-			case line.Barred.At(step) != v.barred(c.e):
-				return []string{"the lock's line is wrong about the lock-delay; " + describe(c.e)}
-			}
-		}
+func TestSteady_agreesWithRun(t *testing.T) {
+	r := Open(t, "redis/02", "del")
+	for _, lie := range evidenceOf(r).lies(layout.Steady(r.Scene, len(r.Scene.Steps)-1).Signs) {
+		t.Error(lie)
 	}
-	return nil
 }

@@ -19,6 +19,7 @@ const readAll = `(() => {
 	const check = () => {
 		const flaw = (name, found) => { if (found) flaws[name] ??= name + " at " + location.hash };
 		flaw("missing value", /undefined|NaN|Infinity|\[object|%!/.test($("player").innerHTML));
+		for (const name of (` + misplaced + `)()) flaw(name, true);
 		flaw("page too wide", document.documentElement.scrollWidth > innerWidth);
 		flaw("headline cut", $("headline").scrollWidth > $("headline").clientWidth + 1);
 		const scrolls = innerWidth < 760 && location.hash.includes("ending"); // two figures, one below the other
@@ -34,6 +35,8 @@ const readAll = `(() => {
 		check();
 	}
 	$("compare").click();
+	for (const name of (` + misplaced + `)()) flaws[name] ??= name + " in the comparison";
+	localStorage.removeItem("lockstep-signs"); // so that the next page has hints too
 	dispatchEvent(new Event("beforeprint"));
 	$("handout").className = "measuring";
 	if ($("handout").scrollHeight > $("handout").clientHeight + 1) flaws.handout = "handout too long";

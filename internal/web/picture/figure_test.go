@@ -15,10 +15,14 @@ import (
 
 // drawnText is a text element of an SVG.
 type drawnText struct {
-	X    float64 `xml:"x,attr"`
-	Y    float64 `xml:"y,attr"`
-	Fill paint   `xml:"fill,attr"`
-	Text string  `xml:",chardata"`
+	X      float64 `xml:"x,attr"`
+	Y      float64 `xml:"y,attr"`
+	Fill   paint   `xml:"fill,attr"`
+	Size   float64 `xml:"font-size,attr"`
+	Weight string  `xml:"font-weight,attr"`
+	Family string  `xml:"font-family,attr"`
+	Anchor string  `xml:"text-anchor,attr"`
+	Text   string  `xml:",chardata"`
 }
 
 func drawnTexts(t *testing.T, svg string) []drawnText {

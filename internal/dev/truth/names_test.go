@@ -1,0 +1,84 @@
+package truth
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// anyName is the rule of a label that states nothing about the run.
+func anyName(claim, string) bool { return true }
+
+func (c claim) namesRequest(label string) bool {
+	name, _, _ := strings.Cut(label, " ")
+	return slices.ContainsFunc(c.after(c.e).InFlight, func(m trace.Message) bool { return strings.HasPrefix(m.Text, name) })
+}
+
+func (c claim) namesAction(label string) bool {
+	a := actor(c.after(c.e), c.name())
+	return label == sentence.Script(a.Doing).En
+}
+
+func (c claim) namesTopToken(label string) bool {
+	var top uint64
+	for _, k := range c.after(c.e).KeysOf(c.name()) {
+		top = max(top, k.Seen)
+	}
+	if w := c.e.Write; w != nil && !w.Accepted {
+		return w.Token < top && label == fmt.Sprint(w.Token, " < ", top)
+	}
+	return label == fmt.Sprint(top) || label == "none" && top == 0
+}
+
+// listed returns the items of a label such as "A, B, C +2".
+func listed(label string) []string {
+	label, _, _ = strings.Cut(label, " +")
+	return strings.Split(label, ", ")
+}
+
+func (c claim) namesCopy(label string) bool {
+	return c.throughout(func(w *trace.World, a *trace.ActorView) bool {
+		count := 0
+		for id, h := range w.Holdings {
+			if id.Store == a.Name {
+				count += h.Count
+			}
+		}
+		lacks := func(client string) bool { return holdsOn(w, a.Name, client) == 0 }
+		return label == fmt.Sprint(count) || !slices.ContainsFunc(listed(label), lacks)
+	})
+}
+
+func (c claim) namesHolds(label string) bool {
+	w, held := c.after(c.e), []string{c.name() + "'s own mutex"}
+	for _, s := range w.Sessions {
+		if c.in(c.Lane, s.Actor) {
+			held = append(held, s.Holds...)
+		}
+	}
+	return !slices.ContainsFunc(listed(label), func(name string) bool {
+		return !slices.Contains(held, name) && !c.anyIn(c.Lane, w.Tally(name).Owners)
+	})
+}
+
+// namesLock accepts the whole or the brief name of a lock or row of the sign's client.
+func (c claim) namesLock(label string) bool {
+	for id := range c.after(c.e).Holdings {
+		if strings.HasSuffix(id.Lock, ":"+label) && c.namesHolds(id.Lock) {
+			return true
+		}
+	}
+	return strings.HasPrefix(label, "the lock") || c.namesHolds(label) || c.namesHolds("row "+label)
+}
+
+func (c claim) namesValue(label string) bool {
+	signer, signed := strings.CutSuffix(label, " signs")
+	return c.throughout(func(w *trace.World, a *trace.ActorView) bool {
+		return slices.ContainsFunc(w.KeysOf(a.Name), func(k trace.KeyChange) bool {
+			return label == k.Fact.Or(k.Value).ForReaders().String() || signed && strings.HasPrefix(k.Value, signer+"#")
+		})
+	})
+}
