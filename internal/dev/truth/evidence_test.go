@@ -124,9 +124,11 @@ var refusals = regexp.MustCompile(`^(` + strings.Join([]string{
 	`TXN refused`, `(INSERT|UPDATE) (0 rows|no row|error: UNIQUE)`, `SELECT ('held'|false|0$)`,
 }, "|") + `)`)
 
+// chores matches the statements that give such replies without asking for the lock.
+var chores = regexp.MustCompile(`SET owner = ''|INTO rows .* DO NOTHING|pg_is_in_recovery|@@`)
+
 func refuses(e *trace.Event) bool {
-	withdraws := strings.Contains(e.Text, "SET owner = ''")
-	return !withdraws && refusals.MatchString(command(e)+" "+e.Reply)
+	return !chores.MatchString(e.Text) && refusals.MatchString(command(e)+" "+e.Reply)
 }
 
 // round returns the events of e's actor from e on, for as long as it sends one request after another.
@@ -175,9 +177,23 @@ func (v *evidence) barred(now *trace.Event) bool {
 		if e.Fact.ID() == "invalidates-delay" {
 			return float64(now.At-e.At) < nanoseconds(e.Fact.Args()[1].String())
 		}
-		if len(e.Holdings) > 0 || e.State != "" && v.in(v.run.Home, e.Actor) {
+		if e.Kind == trace.KindExec && command(e) == "DESTROY" && v.takesFrom(e, e.Peer) {
+			return float64(now.At-e.At) < v.lockDelay()
+		}
+		if len(e.Holdings) > 0 || e.State == trace.StateCrashed && v.in(v.run.Home, e.Actor) {
 			break
 		}
 	}
 	return false
+}
+
+// lockDelay returns the lock-delay that the first session asks for, in nanoseconds.
+func (v *evidence) lockDelay() float64 {
+	for _, e := range v.events {
+		if _, rest, ok := strings.Cut(e.Text, "lock-delay "); ok {
+			length, _, _ := strings.Cut(rest, ",")
+			return nanoseconds(length)
+		}
+	}
+	return 0
 }

@@ -95,8 +95,10 @@ var wordings = []wording{
 	// The ends of keys and sessions.
 	word(`ends`, func(c claim) bool { return c.e.Kind == trace.KindExpire }),
 	word(`lease ends`, hasFact("record-lease-over", "row-lease-over")),
-	word(`revoked`, claim.revoked),
-	saying(`WHO's (?:session|lease) is revoked`, func(c claim, p []string) bool { return c.revoked() && c.ends(p[0]) }),
+	word(`ends early`, claim.revoked),
+	saying(`WHO's (?:session ends early|lease is revoked)`, func(c claim, p []string) bool {
+		return c.revoked() && c.ends(p[0])
+	}),
 	saying(`WHO's (?:session|lease) ends`, func(c claim, p []string) bool { return c.ends(p[0]) }),
 	word(`expires`, claim.expires),
 	saying(`WHO's (?:session|lease|key) expires`, func(c claim, p []string) bool { return c.expires() && c.ends(p[0]) }),
@@ -197,7 +199,9 @@ func about(text string, ns int64) bool {
 
 // hasLeft reports whether a key of the server of e has so much time left.
 func hasLeft(w *trace.World, e *trace.Event, length string) bool {
-	return slices.ContainsFunc(w.KeysOf(e.Actor), func(k trace.KeyChange) bool { return about(length, k.Expires-e.At) })
+	return slices.ContainsFunc(w.KeysOf(e.Actor), func(k trace.KeyChange) bool {
+		return k.Expires > 0 && about(length, max(k.Expires-e.At, 0))
+	})
 }
 
 // restsOn checks the noun for a holder's claim: ZooKeeper and Consul have sessions, and Redis has none.
@@ -231,6 +235,11 @@ func (c claim) expires() bool {
 
 // early reports whether the sign's event ends a lease or a key before its deadline.
 func (c claim) early() bool {
+	for _, e := range c.events[c.trace.StepAt(c.e.At):c.e.Step] {
+		if e.Fact.ID() == "jump" { // the deadline has come by the server's clock
+			return false
+		}
+	}
 	return c.e.Fact.ID() == "leases-revoked" || slices.ContainsFunc(c.e.Changes, func(k trace.KeyChange) bool {
 		old := c.before(c.e).Keys[trace.KeyID{Store: k.Store, Key: k.Key}]
 		return k.Expires == 0 && old.Expires > c.e.At

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"testing"
+	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
@@ -76,8 +77,11 @@ func (c claim) lies() (found []string) {
 	return found
 }
 
+// patience is the time after which a client may have stopped listening for a reply, in nanoseconds.
+const patience = int64(time.Second)
+
 // missingRings lists the refusals of a lock that a client hears of, and that have no ring. A client
-// is not refused if it joins a queue or gets the lock with its next requests, or by one server of several.
+// is not refused by one server of several, nor if it at once joins a queue, gets the lock or asks again.
 func (v *evidence) missingRings(signs []layout.Sign) (found []string) {
 	for _, e := range v.events {
 		lane := v.lanes[e.Actor]
@@ -88,9 +92,13 @@ func (v *evidence) missingRings(signs []layout.Sign) (found []string) {
 		if a := actor(w, e.Actor); a.Asks == "" && !a.Performs("try") || len(w.Trusted) > 1 {
 			continue
 		}
+		if e.At-v.part(e, trace.KindSend).At >= patience {
+			continue
+		}
 		round := v.round(e)
-		getsOn := slices.ContainsFunc(round, func(e *trace.Event) bool {
-			return e.Outcome == "ok" || len(v.part(e, trace.KindExec).Changes) > 0
+		getsOn := slices.ContainsFunc(round, func(next *trace.Event) bool {
+			repeats := next.Kind == trace.KindSend && next.Text == e.Text
+			return repeats || next.Outcome == "ok" || len(v.part(next, trace.KindExec).Changes) > 0
 		})
 		ringed := slices.ContainsFunc(signs, func(s layout.Sign) bool {
 			at := v.eventOf(s.Step)

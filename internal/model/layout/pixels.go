@@ -262,8 +262,10 @@ var Pixels = map[Style]PixelLook{
 	StyleLostCopy:  pathLook(2, TipCross),
 	StyleGhost:     ghostLook,
 	StyleGhostCopy: ghostLook,
-	StyleWatch:     {Bold: true, Ground: "plate", Line: arrow(1.8, TipArrow, false), Spots: []Spot{along(level, 0.4)}},
-	StyleRenewal:   {Bold: true, Line: arrow(1.5, TipArrow, false), Apart: 0.5, Spots: over(above)},
+	StyleWatch: {
+		OverLines: true, Bold: true, Ground: "plate", Line: arrow(1.8, TipArrow, false), Spots: beside(level),
+	},
+	StyleRenewal: {Bold: true, Line: arrow(1.5, TipArrow, false), Apart: 0.5, Spots: over(above)},
 	StyleDecisive: {
 		Size: 0.86, Bold: true, Ground: "plate", Line: arrow(2.5, TipArrow, false),
 		Spots: slices.Concat(atTail, beside(level)[:1], beside(above), beside(below)),

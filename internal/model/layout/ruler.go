@@ -32,6 +32,9 @@ func (f *Figure) Ruler(step int) Ruler {
 	return r
 }
 
+// leastZoom is the share of their own width that the gaps of the longest run need on a common scale.
+const leastZoom = 0.6
+
 // CommonRuler is [Pair] in pixels: it returns one scale for runs side by side, on which each gap is as
 // wide as any of them needs. It returns nil if that would squeeze one of them. Each run then keeps its
 // own, and all but the first must show [OtherScale].
@@ -50,10 +53,15 @@ func CommonRuler(own []Ruler) *Ruler {
 		const precision = 1000 // keeps a page's data short
 		common.Units = append(common.Units, math.Round((common.Length()+gap)*precision)/precision)
 	}
+	longest := 0.0
 	for _, r := range own {
+		longest = max(longest, r.Length())
 		if common.At(r.Times[len(r.Times)-1]) < leastShared*common.Length() {
 			return nil
 		}
+	}
+	if longest < leastZoom*common.Length() {
+		return nil
 	}
 	return common
 }

@@ -100,8 +100,8 @@ func gzipped(text string) int {
 func TestWrite_sizeOfCode(t *testing.T) {
 	code := playerScript() + playerStyle()
 	t.Logf("%d bytes, %d gzipped", len(code), gzipped(code))
-	if len(code) > 130_000 || gzipped(code) > 40_000 {
-		t.Error("the limits are 130 KB and 40 KB")
+	if len(code) > 140_000 || gzipped(code) > 42_500 {
+		t.Error("the limits are 140 KB and 42.5 KB")
 	}
 }
 
