@@ -21,7 +21,7 @@ func taughtIn(t *testing.T, a *screen.App) (kinds []layout.Kind) {
 	takeLesson(t, a, func(frame string) {
 		if sign := viewOf(a).Teaches; sign != nil {
 			kinds = append(kinds, sign.Kind)
-			if !strings.Contains(frame, sign.Sentence.In(a.Lang)) {
+			if !strings.Contains(strings.NewReplacer(" ↓ ", " ", " ↑ ", " ").Replace(frame), sign.Sentence.In(a.Lang)) {
 				t.Errorf("the screen lacks %q:\n%s", sign.Sentence.En, frame)
 			}
 		}
@@ -100,6 +100,26 @@ func TestEnding_drawsWatchesAndHandovers(t *testing.T) {
 			if !strings.Contains(screentest.Seen(a), text) {
 				t.Errorf("%s lacks %q:\n%s", id, text, screentest.Seen(a))
 			}
+		}
+	}
+}
+
+func TestEnding_namesTheCauseAndTheScale(t *testing.T) {
+	for _, c := range []struct {
+		id, cause  string
+		otherScale bool
+	}{
+		{"redis/01-setnx-expire-crash", "never sent", true},
+		{"redis/13-redlock-clock-jump", "clock +20 s", false},
+		{"why/03-lock-and-transaction", "paused 50 ms", false},
+	} {
+		a := newcomer(t)
+		a.OpenLesson(c.id)
+		screentest.Finish(a, a.Init())
+		enterUntil(t, a, "done. Remember")
+		picture, _, _ := strings.Cut(screentest.Seen(a), "\n ╭")
+		if !strings.Contains(picture, c.cause) || strings.Contains(picture, layout.OtherScale.En) != c.otherScale {
+			t.Errorf("want %q, and a note on the scale: %t\n%s", c.cause, c.otherScale, picture)
 		}
 	}
 }

@@ -22,9 +22,13 @@ func (p planner) addCrowd() {
 	for c, end := range spans(p, p.run.Crowd.Waiting) {
 		p.add(StyleHeap, lane, c.Step, end, "", textWaiting.With(c.Value)).Count = c.Value
 	}
+	labelled := false // only the first to be wrong are counted
 	for c, end := range spans(p, p.run.Crowd.Wrong) {
-		text := i18n.Sprintf("%d acting without the lock", "%d 个没有锁却在行事", c.Value)
-		p.add(StyleWrongCrowd, lane, c.Step, end, scene.ToneWrong, text).Count = c.Value
+		s := p.add(StyleWrongCrowd, lane, c.Step, end, scene.ToneWrong)
+		if s.Count = c.Value; !labelled {
+			s.Forms = []i18n.Text{i18n.Sprintf("%d acting without the lock", "%d 个没有锁却在行事", c.Value)}
+		}
+		labelled = true
 	}
 	var waiting scene.Track[int]
 	for step := range p.run.Steps {

@@ -146,3 +146,41 @@ func TestLayout_leaseLabelsWithoutGauge(t *testing.T) {
 		t.Errorf("got %q", got)
 	}
 }
+
+func TestPair(t *testing.T) {
+	for _, c := range []struct {
+		id, left, right   string
+		leftEnd, rightEnd float64 // ms
+		shared            bool
+	}{
+		{"why/03-lock-and-transaction", "released-inside", "lock-outside", 61, 71, true},
+		{"redis/01-setnx-expire-crash", "setnx-expire", "setnx-expire", 111_000, 11_000, false},
+	} {
+		left, leftStep := at(t, c.id, c.left, c.leftEnd)
+		right, rightStep := at(t, c.id, c.right, c.rightEnd)
+		const width = 60
+		axes, shared := layout.Pair([2]layout.Scale{layout.ScaleUpTo(left, leftStep), layout.ScaleUpTo(right, rightStep)}, width)
+		same := true
+		for ms := 0.0; ms < min(c.leftEnd, c.rightEnd); ms++ {
+			same = same && axes[0].At(ms) == axes[1].At(ms)
+		}
+		if shared != c.shared || same != shared {
+			t.Errorf("%s: shared is %t and the positions agree: %t, want both %t", c.id, shared, same, c.shared)
+		}
+		if a, b := axes[0].Step(leftStep), axes[1].Step(rightStep); min(a, b) < width/2 || max(a, b) > width {
+			t.Errorf("%s: the runs end at %v and %v of %d columns", c.id, a, b, width)
+		}
+	}
+}
+
+func TestStyles_haveALook(t *testing.T) {
+	for _, style := range layout.Styles() {
+		cells, inCells := layout.Cells[style]
+		if _, inPixels := layout.Pixels[style]; !inCells && !inPixels {
+			t.Errorf("no painter draws the style %s", style)
+		}
+		if (cells.Glyph == "") != (cells.ASCII == "") {
+			t.Errorf("the style %s has the glyphs %q and %q", style, cells.Glyph, cells.ASCII)
+		}
+	}
+}

@@ -26,7 +26,8 @@ func (p *painter) drawHeaps() {
 func (p *painter) largest() map[layout.Style]*sign {
 	most := map[layout.Style]*sign{}
 	for _, s := range p.signs {
-		if s.Label == layout.LabelLargest && p.inView(s) && (most[s.Style] == nil || s.Count > most[s.Style].Count) {
+		labelled := s.Label == layout.LabelLargest && len(s.Forms) > 0
+		if labelled && p.inView(s) && (most[s.Style] == nil || s.Count > most[s.Style].Count) {
 			most[s.Style] = s
 		}
 	}

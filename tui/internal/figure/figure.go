@@ -41,7 +41,7 @@ type Options struct {
 	Alike *Figure
 	// Apart lists steps that get room on both sides, as for markers; see [Figure.Column].
 	Apart   []int
-	NoGauge bool // leave the lease out, where it would give an answer away
+	Without []layout.Kind // signs to leave out, where they would give an answer away
 }
 
 // Figure is a run that has been laid out for one size. It is not safe for concurrent use.

@@ -191,7 +191,7 @@ func checkStops(t *testing.T, name string, f *Figure) {
 
 func TestNew_noGauge(t *testing.T) {
 	run, step := open(t, "redis/01", "setnx-expire", "45002ms")
-	c, _ := draw(New(layout.Of(run), Options{Theme: plain, Width: 80, Density: Spaced, NoGauge: true}), Cursor{Step: step})
+	c, _ := draw(New(layout.Of(run), Options{Theme: plain, Width: 80, Density: Spaced, Without: []layout.Kind{layout.KindGauge}}), Cursor{Step: step})
 	if strings.Contains(text(c), "▇") || strings.Contains(text(c), "no expiry") {
 		t.Errorf("the gauge shows:\n%s", text(c))
 	}

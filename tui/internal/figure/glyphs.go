@@ -8,15 +8,15 @@ import (
 
 // glyphs are the pieces of shapes, each one cell wide.
 type glyphs struct {
-	line, bend, curve    [16]string // of a heavy, a thin and a round line, by their arms
-	dot, shaft, down, up string
-	ghost, ghostShaft    string
-	ghostDown, ghostUp   string
-	watch, lead          string
-	levels               []string // of a gauge, from the lowest
-	broken, tick         string
-	thin, more           string
-	left, above, below   string // the arrows of hints, by where they point
+	line, bend, curve         [16]string // of a heavy, a thin and a round line, by their arms
+	dot, shaft, down, up      string
+	ghost, ghostShaft         string
+	ghostDown, ghostUp        string
+	watch, lead               string
+	levels                    []string // of a gauge, from the lowest
+	broken, tick              string
+	thin, more                string
+	left, right, above, below string // the arrows of hints, by where they point
 }
 
 // The arms of a piece of a line.
@@ -29,7 +29,7 @@ const (
 
 var unicodeGlyphs = glyphs{
 	line: [16]string{" ", "━", "━", "━", "┃", "┛", "┗", "┻", "┃", "┓", "┏", "┳", "┃", "┫", "┣", "╋"},
-	lead: "·", left: "←", above: "↑", below: "↓",
+	lead: "·", left: "←", right: "→", above: "↑", below: "↓",
 	dot: "●", shaft: "│", down: "▼", up: "▲", ghost: "╌", ghostShaft: "╎", ghostDown: "▽", ghostUp: "△",
 	bend:  [16]string{" ", "─", "─", "─", "│", "┘", "└", "┴", "│", "┐", "┌", "┬", "│", "┤", "├", "┼"},
 	curve: [16]string{" ", "─", "─", "─", "│", "╯", "╰", "┴", "│", "╮", "╭", "┬", "│", "┤", "├", "┼"},
@@ -41,7 +41,7 @@ var asciiBends = [16]string{" ", "-", "-", "-", "|", "+", "+", "+", "|", "+", "+
 
 var asciiGlyphs = glyphs{
 	line: [16]string{" ", "=", "=", "=", "|", "+", "+", "+", "|", "+", "+", "+", "|", "+", "+", "+"},
-	lead: ".", left: "<", above: "^", below: "v",
+	lead: ".", left: "<", right: ">", above: "^", below: "v",
 	dot: "o", shaft: "|", down: "v", up: "^", ghost: "-", ghostShaft: ":", ghostDown: "v", ghostUp: "^",
 	bend: asciiBends, curve: asciiBends, watch: "<", levels: strings.Split("_-=#", ""),
 	broken: "x", tick: "+", thin: "-", more: "<",

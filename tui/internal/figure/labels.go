@@ -116,9 +116,17 @@ func (p *placer) leansOnAnother(x, width int, at spot) bool {
 	if before := p.cell(x-2, at.y); at.covers && before.use == symbol && before.sign != nil && before.sign.Shape == layout.CellValue {
 		return true
 	}
-	after := p.cell(x+width, at.y)
-	text, _ := p.area.At(x+width, at.y)
-	return after.use == symbol && after.sign != nil && after.sign != p.current && after.sign.Shape != layout.CellBracket && text != p.glyphs.shaft
+	return p.isOthersGlyph(x+width, at.y) || at.named && at.covers && p.isOthersGlyph(x+width+1, at.y)
+}
+
+// isOthersGlyph reports whether a cell holds a glyph that stands for another step than the current sign's.
+func (p *placer) isOthersGlyph(x, y int) bool {
+	c := p.cell(x, y)
+	if c.use != symbol || c.sign == nil || c.sign.Shape == layout.CellBracket {
+		return false
+	}
+	text, _ := p.area.At(x, y)
+	return text != p.glyphs.shaft && c.sign.Step != p.current.Step && c.sign.End != p.current.Step
 }
 
 // mayCover reports whether the current sign's label may take a cell. On a path or a bracket, it would
@@ -126,7 +134,7 @@ func (p *placer) leansOnAnother(x, width int, at spot) bool {
 func (p *placer) mayCover(x int, at spot) bool {
 	c, s := p.cell(x, at.y), p.current
 	switch {
-	case c.use == blank, c.use == filled && c.sign == s:
+	case c.use == blank, c.use == filled && c.sign == s, c.use == bar && c.sign.Shape == layout.CellUnderlay && s.Shape == layout.CellText:
 		return true
 	case at.covers && p.rows.isGap(at.y):
 		text, _ := p.area.At(x, at.y)
@@ -163,7 +171,7 @@ func (p *placer) keepsOrder(x, width int) bool {
 			continue
 		}
 		order := cmp.Compare(s.Step, m.sign.Step)
-		if order*(x-m.x) < 0 && order*(x+width-m.x-cells.Width(m.text)) <= 0 {
+		if order != 0 && order*(x-m.x) <= 0 {
 			return false
 		}
 	}

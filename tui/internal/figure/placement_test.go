@@ -1,6 +1,7 @@
 package figure
 
 import (
+	"errors"
 	"fmt"
 	"image"
 	"slices"
@@ -15,10 +16,12 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 )
 
-// eachFrame calls check for the stops of all runs of the test of truth, in the sizes of a lesson and of an ending.
-func eachFrame(t *testing.T, check func(p *painter) error) {
+// TestDraw_order draws the stops of all runs of the test of truth, in the sizes of a lesson and of an ending.
+func TestDraw_order(t *testing.T) {
 	truth.Each(t, func(t *testing.T, r truth.Run) {
 		l, last := layout.Of(r.Scene), len(r.Scene.Steps)-1
+		checkCauses(t, l)
+		checkHints(t, l)
 		for _, o := range []Options{
 			{Theme: plain, Lang: i18n.English, Width: 80, Density: Spaced, Spare: 4},
 			{Theme: banded, Lang: i18n.Chinese, Width: 120, Density: Thick, Spare: 9},
@@ -27,7 +30,8 @@ func eachFrame(t *testing.T, check func(p *painter) error) {
 			f := New(l, o)
 			for _, stop := range append(slices.Clone(r.Scene.Stops), scene.Stop{Step: last}) {
 				c := o.Theme.Canvas(o.Width, f.Height())
-				if err := check(f.paint(c.Area(), Cursor{Step: stop.Step})); err != nil {
+				p := f.paint(c.Area(), Cursor{Step: stop.Step})
+				if err := errors.Join(checkOrder(p), checkLabels(p)); err != nil {
 					t.Fatalf("width %d, step %d: %v\n%s", o.Width, stop.Step, err, text(c))
 				}
 			}
@@ -50,25 +54,24 @@ func stepsOfCell(c cell) (first, last int, ok bool) {
 	return s.Step, s.End, true
 }
 
-func TestDraw_order(t *testing.T) {
-	eachFrame(t, func(p *painter) error {
-		var latest *sign // to begin in an earlier column
-		for x := p.left; x < p.edge; x++ {
-			next := latest
-			for y := p.rows.first; y < p.rows.height; y++ {
-				c := p.cell(x, y)
-				first, last, ok := stepsOfCell(c)
-				if ok && latest != nil && last < latest.Step {
-					return fmt.Errorf("%s of step %d in column %d stands right of %s of step %d", c.sign.Style, last, x, latest.Style, latest.Step)
-				}
-				if ok && (next == nil || first > next.Step) {
-					next = c.sign
-				}
+// checkOrder checks that no cell stands right of one that shows a later step.
+func checkOrder(p *painter) error {
+	var latest *sign // to begin in an earlier column
+	for x := p.left; x < p.edge; x++ {
+		next := latest
+		for y := p.rows.first; y < p.rows.height; y++ {
+			c := p.cell(x, y)
+			first, last, ok := stepsOfCell(c)
+			if ok && latest != nil && last < latest.Step {
+				return fmt.Errorf("%s of step %d in column %d stands right of %s of step %d", c.sign.Style, last, x, latest.Style, latest.Step)
 			}
-			latest = next
+			if ok && (next == nil || first > next.Step) {
+				next = c.sign
+			}
 		}
-		return nil
-	})
+		latest = next
+	}
+	return nil
 }
 
 // touches reports whether a label is within a few cells of its sign: of a cell that it has marked, or
@@ -89,82 +92,80 @@ func touches(p *painter, m mark) bool {
 	return around.Overlaps(image.Rect(p.xOf(s), top, p.x(s.End)+1, end))
 }
 
-func TestDraw_labelsBelongToTheirSigns(t *testing.T) {
-	eachFrame(t, func(p *painter) error {
-		for _, m := range p.marks {
-			if m.use != label {
+// checkLabels checks that each label belongs to its sign, and stands apart from the others.
+func checkLabels(p *painter) error {
+	for _, m := range p.marks {
+		if m.use != label {
+			continue
+		}
+		named := slices.ContainsFunc(p.layout.Named(m.sign.Sign), func(form i18n.Text) bool { return p.text(form) == m.text })
+		if !named && !touches(p, m) {
+			return fmt.Errorf("%q neither touches its sign nor names its actor", m.text)
+		}
+		for _, other := range p.marks {
+			if other.use != label || other.y != m.y || other.x <= m.x {
 				continue
 			}
-			named := slices.ContainsFunc(p.layout.Named(m.sign.Sign), func(form i18n.Text) bool { return p.text(form) == m.text })
-			if !named && !touches(p, m) {
-				return fmt.Errorf("%q neither touches its sign nor names its actor", m.text)
-			}
-			for _, other := range p.marks {
-				end := m.x + cells.Width(m.text)
-				between := other.x - end
-				parted := slices.ContainsFunc(span(end, min(other.x, end+LabelGap)-1), func(x int) bool { return !isBlank(p.area, x, m.y, 1) })
-				shown := p.cell(m.x, m.y).sign == m.sign && p.use(other.x, m.y) == label
-				if shown && other.use == label && other.y == m.y && other.x > m.x && between < LabelGap && !parted {
-					return fmt.Errorf("%q and %q read as one", m.text, other.text)
-				}
+			end := m.x + cells.Width(m.text)
+			between := other.x - end
+			parted := slices.ContainsFunc(span(end, min(other.x, end+LabelGap)-1), func(x int) bool { return !isBlank(p.area, x, m.y, 1) })
+			shown := p.cell(m.x, m.y).sign == m.sign && p.use(other.x, m.y) == label
+			if shown && between < LabelGap && !parted {
+				return fmt.Errorf("%q and %q read as one", m.text, other.text)
 			}
 		}
-		return nil
-	})
+	}
+	return nil
 }
 
-// A lesser label must never take the room of a cause's: with only the causes labelled, no more of them show.
-func TestNew_causeIsDroppedLast(t *testing.T) {
-	truth.Each(t, func(t *testing.T, r truth.Run) {
-		o := Options{Theme: plain, Width: 36, Spare: 3, Bare: true, Until: len(r.Scene.Steps)}
-		f := New(layout.Of(r.Scene), o)
-		causes := func() (labels []string) {
-			for _, m := range f.placeMarks(0) {
-				if m.use == label && m.sign.Rank == layout.RankCause {
-					labels = append(labels, m.text)
-				}
-			}
-			return labels
-		}
-		got := causes()
-		for _, s := range f.signs {
-			if s.Rank != layout.RankCause {
-				s.Label = layout.LabelNone
+// checkCauses checks that no lesser label takes the room of a cause's.
+func checkCauses(t *testing.T, l *layout.Figure) {
+	o := Options{Theme: plain, Width: 36, Spare: 3, Bare: true, Until: len(l.Scene.Steps)}
+	f := New(l, o)
+	causes := func() (labels []string) {
+		for _, m := range f.placeMarks(0) {
+			if m.use == label && m.sign.Rank == layout.RankCause {
+				labels = append(labels, m.text)
 			}
 		}
-		if want := causes(); !slices.Equal(got, want) {
-			t.Errorf("the causes are labelled %q, but have room for %q", got, want)
+		return labels
+	}
+	got := causes()
+	for _, s := range f.signs {
+		if s.Rank != layout.RankCause {
+			s.Label = layout.LabelNone
 		}
-	})
+	}
+	if want := causes(); !slices.Equal(got, want) {
+		t.Errorf("the causes are labelled %q, but have room for %q", got, want)
+	}
 }
 
-func TestExplain_pointsAtItsSign(t *testing.T) {
+// checkHints checks that each hint points at a sign of its kind, and hides only upright lines.
+func checkHints(t *testing.T, l *layout.Figure) {
 	glyphs := map[layout.Kind]string{
 		layout.KindLock: "┏━┓┃┗┛┣┫┳┻╋", layout.KindBelief: "█", layout.KindMistake: "╱", layout.KindOverdue: "░",
 		layout.KindWait: "·", layout.KindRequest: "●│▼▲", layout.KindGauge: "▁▂▃▄▅▆▇", layout.KindPath: "●│└─┐▼┌┘▲",
 		layout.KindGhost: "╎╌▽△┐┘", layout.KindWatch: "◂╮│┤╯", layout.KindRefusal: "○", layout.KindCrash: "╳",
 	}
-	truth.Each(t, func(t *testing.T, r truth.Run) {
-		l := layout.Of(r.Scene)
-		f := New(l, Options{Theme: plain, Width: 80, Density: Spaced, Spare: 4})
-		for _, first := range route.Signs(l) {
-			for _, now := range []int{first.Step, f.scale.Last} {
-				bare, _ := draw(f, Cursor{Step: now})
-				c := plain.Canvas(80, f.Height()+1)
-				f.Draw(c.Area().Sub(0, 1, 80, f.Height()), Cursor{Step: now})
-				f.Explain(c.Area(), first, now)
-				target, covered := readHint(c.Area(), bare.Area())
-				if (target != "") != f.Shows(first, now) || !strings.Contains(glyphs[first.Kind], target) || strings.Trim(covered, " │┃") != "" {
-					t.Errorf("the hint for %s points at %q and covers %q:\n%s", first.Kind, target, covered, text(c))
-				}
+	f := New(l, Options{Theme: plain, Width: 80, Density: Spaced, Spare: 4})
+	for _, first := range route.Signs(l) {
+		for _, now := range []int{first.Step, f.scale.Last} {
+			bare, _ := draw(f, Cursor{Step: now})
+			c := plain.Canvas(80, f.Height()+1)
+			f.Draw(c.Area().Sub(0, 1, 80, f.Height()), Cursor{Step: now})
+			f.Explain(c.Area(), first, now)
+			target, covered := readHint(c.Area(), bare.Area())
+			if (target != "") != f.Shows(first, now) || !strings.Contains(glyphs[first.Kind], target) || strings.Trim(covered, " │┃") != "" {
+				t.Errorf("the hint for %s points at %q and covers %q:\n%s", first.Kind, target, covered, text(c))
 			}
 		}
-	})
+	}
 }
 
 // readHint returns the glyph that a hint highlights or else points at, and those that it hides.
 func readHint(with, without cells.Area) (target, covered string) {
-	directions := map[string]image.Point{"←": {-1, 0}, "↑": {0, -1}, "↓": {0, 1}}
+	directions := map[string]image.Point{"←": {-1, 0}, "→": {1, 0}, "↑": {0, -1}, "↓": {0, 1}}
 	var from, by image.Point
 	for y := range with.Height() {
 		for x := range with.Width() {

@@ -24,7 +24,7 @@ func signsOf(l *layout.Figure, o Options) []*sign {
 	var all []*sign
 	for i := range l.Signs {
 		s := newSign(l.Scene, &l.Signs[i])
-		if s.Shape != 0 && s.lane != scene.None && (s.Shape != layout.CellGauge || !o.NoGauge) {
+		if s.Shape != 0 && s.lane != scene.None && !slices.Contains(o.Without, s.Style.Kind()) {
 			all = append(all, s)
 		}
 	}

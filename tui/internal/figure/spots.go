@@ -108,7 +108,7 @@ func (p *placer) arrowSpots(x, from, to int) (spots []spot) {
 	return spots
 }
 
-// barSpots returns the spots above and under a bar, and last on it.
+// barSpots returns the spots above and under a bar.
 func (p *placer) barSpots(s *sign) []spot {
 	from, to := p.stretch(s)
 	starts := func(width int) []int {
@@ -117,13 +117,11 @@ func (p *placer) barSpots(s *sign) []spot {
 		}
 		return span(from, max(to-width/2, min(from+2, to)))
 	}
-	on := within(p.rows.y[s.lane], from+3, to-3)
-	on.covers = true
 	spots := []spot{{y: p.rows.above(s.lane), starts: starts}}
 	if p.rows.gaps[p.rows.next(s.lane)] > 1 { // a single row belongs to the next lane
 		spots = append(spots, spot{y: p.rows.under(s.lane), starts: starts})
 	}
-	return append(spots, on)
+	return spots
 }
 
 // lineSpots returns the spots on a stretch of a line. The first keeps away from other signs, which the
@@ -153,12 +151,21 @@ func (p *placer) lastResorts(n note) [][]spot {
 	named := func(row, reach int) spot {
 		return spot{y: row, named: true, starts: func(width int) []int { return centred(x, width, reach) }}
 	}
-	var higher []spot
+	var stacked []spot
 	if p.rows.gaps[s.lane] > 1 && p.run.RoleOf(s.lane) == trace.RoleClient && s.Rank <= layout.RankMinor {
-		higher = []spot{named(p.rows.above(s.lane)-1, near)}
+		stacked = []spot{named(p.rows.above(s.lane)-1, near)}
+	}
+	if s.Label == layout.LabelUnder && p.rows.gaps[p.rows.next(s.lane)] > 2 {
+		stacked = slices.Insert(stacked, 0, named(p.rows.under(s.lane)+1, near))
+	}
+	if s.Shape == layout.CellBar && s.Rank > layout.RankHarm {
+		from, to := p.stretch(s)
+		on := within(y, from+3, to-3)
+		on.covers = true
+		return [][]spot{{on}, stacked}
 	}
 	if s.Rank > layout.RankHarm {
-		return [][]spot{higher}
+		return [][]spot{stacked}
 	}
 	var covering, nearby, anywhere []spot
 	for _, at := range n.spots {
@@ -177,5 +184,5 @@ func (p *placer) lastResorts(n note) [][]spot {
 	if s.Rank == layout.RankHarm { // its arrow speaks for it
 		anywhere = nil
 	}
-	return [][]spot{higher, covering, nearby, anywhere}
+	return [][]spot{stacked, covering, nearby, anywhere}
 }

@@ -1,6 +1,7 @@
 package figure
 
 import (
+	"cmp"
 	"image"
 	"math"
 	"strings"
@@ -68,9 +69,11 @@ func (f *Figure) Explain(a cells.Area, first layout.First, now int) {
 	}
 }
 
-// hintsAt returns the hints that point at a cell: one right of it, and one in each other row.
+// hintsAt returns the hints that point at a cell: one on each side, and one in each other row.
 func (f *Figure) hintsAt(a cells.Area, target image.Point, sentence string) []hint {
 	all := []hint{{target.X + 2, target.Y, " " + f.glyphs.left + " " + sentence + " ", target}}
+	before := " " + sentence + " " + f.glyphs.right + " "
+	all = append(all, hint{target.X - 1 - cells.Width(before), target.Y, before, target})
 	above := f.upright(a, target, f.glyphs.below, sentence)
 	below := f.upright(a, target, f.glyphs.above, sentence)
 	for above.y = target.Y - 1; above.y >= 0; above.y-- {
@@ -85,7 +88,7 @@ func (f *Figure) hintsAt(a cells.Area, target image.Point, sentence string) []hi
 // The costs of a hint, in rows of distance from its sign.
 const (
 	coverCost    = 2   // for each upright line that it covers
-	splitCost    = 3   // if its arrow stands inside the sentence
+	splitCost    = 10  // if its arrow stands inside the sentence
 	obstacleCost = 100 // for each shape between it and its sign
 )
 
@@ -98,7 +101,7 @@ func (f *Figure) costOf(a cells.Area, h hint) (cost int, ok bool) {
 	if h.x < 0 || end >= a.Width() || 0 < h.y && h.y <= f.rows.first {
 		return 0, false
 	}
-	if h.y == h.target.Y && !isBlank(a, h.x-1, h.y, 1) {
+	if h.y == h.target.Y && !isBlank(a, h.target.X+cmp.Compare(h.x, h.target.X), h.y, 1) {
 		return 0, false
 	}
 	for x := max(h.x-1, 0); x <= end && h.y > 0; x++ {

@@ -1,6 +1,8 @@
 package figure
 
 import (
+	"slices"
+
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
@@ -73,6 +75,10 @@ func (p *placer) placeTooth(c *comb, w *sign) {
 		c.arms[y+1] |= armUp
 	}
 	for y := min(from, to); y <= max(from, to); y++ {
+		p.current = w
+		if old := p.cell(c.x, y); old.use == symbol && slices.Contains(c.watchers, old.sign) {
+			p.current = old.sign // a shared cell stays with the first watch
+		}
 		if u := p.use(c.x, y); u != upright && (u != bar || y == to || y == from) {
 			p.mark(c.x, y, p.glyphs.curve[c.arms[y]], p.onBar(c.x, y, w.ink()), symbol)
 		}

@@ -3,6 +3,8 @@ package runscreen
 import (
 	"slices"
 
+	model "github.com/lockstep-sim/lockstep/internal/model/layout"
+
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/figure"
@@ -91,7 +93,9 @@ func (v *View) layoutOf(variant Variant) *layout {
 		return l
 	}
 	o := figure.Options{Theme: v.Theme, Lang: v.Lang, Width: key.width, Apart: v.placeSteps()}
-	o.NoGauge = v.choosing() && v.Move.HideCauses
+	if v.choosing() && v.Move.HideCauses {
+		o.Without = []model.Kind{model.KindGauge, model.KindWatch}
+	}
 	first := slices.IndexFunc(v.Route, variant.alike)
 	if origin := v.onRoute(variant.Origin); origin >= 0 && variant.alike(v.Route[origin]) {
 		first = origin

@@ -38,12 +38,12 @@ func (v *View) placeCell(fig *figure.Figure, p catalog.Place) (from, to, y int) 
 }
 
 // drawPlaces writes the number of each option into its lane, in a figure that begins in row top.
-// The selected option's length is a line. Options that share a place stand side by side.
+// Options that share a place stand side by side.
 func (f *Frame) drawPlaces(a cells.Area, top int, fig *figure.Figure) {
 	const look, width = looks.Yours | cells.Bold, 3
 	v, m := f.view, f.view.Move
 	if from, to, y := v.placeCell(fig, m.Options[m.Chosen].Place); !v.Voting {
-		a.Fill(from, top+y, to-from, v.Sign.Line, look)
+		v.drawMeasure(a, from, to, top+y, cells.Span{Text: m.Options[m.Chosen].Label.In(v.Lang), Look: look})
 	}
 	taken := map[catalog.Place]int{}
 	for i, o := range slices.Backward(m.Options) {
@@ -56,10 +56,28 @@ func (f *Frame) drawPlaces(a cells.Area, top int, fig *figure.Figure) {
 		number := cells.Span{Text: "(" + v.choiceName(i) + ")", Look: look}
 		if i == m.Chosen && !v.Voting {
 			number = card.Key(v.Theme, v.choiceName(i), looks.Yours)
-			putIfBlank(a, x-1, top+y-1, cells.Span{Text: o.Label.In(v.Lang), Look: look})
 		}
 		a.PutLine(x-1, top+y, cells.Line{number})
 		f.aim(cells.NewRect(x-1, top+y, width, 1), func(int, int) Target { return Target{Option: i + 1} })
+	}
+}
+
+// drawMeasure names an option above the lane in row y, after a measure of its length if it has one.
+func (v *View) drawMeasure(a cells.Area, from, to, y int, label cells.Span) {
+	const rows = 2 // above the lane
+	measure := label
+	if to > from {
+		measure.Text = "|" + strings.Repeat(v.Sign.Line, to-from-1) + "| " + label.Text
+	}
+	for up := 1; up <= rows && from+cells.Width(measure.Text) <= a.Width()-margin; up++ {
+		if putIfBlank(a, from, y-up, measure) {
+			return
+		}
+	}
+	for up := 1; up <= rows; up++ {
+		if putIfBlank(a, to-1, y-up, label) {
+			return
+		}
 	}
 }
 
