@@ -26,7 +26,10 @@ func (p planner) addCrowd() {
 	for c, end := range spans(p, p.run.Crowd.Wrong) {
 		s := p.add(StyleWrongCrowd, lane, c.Step, end, scene.ToneWrong)
 		if s.Count = c.Value; !labelled {
-			s.Forms = []i18n.Text{i18n.Sprintf("%d acting without the lock", "%d 个没有锁却在行事", c.Value)}
+			s.Forms = []i18n.Text{
+				i18n.Sprintf("%d acting without the lock", "%d 个没有锁却在行事", c.Value),
+				i18n.Sprintf("%d without the lock", "%d 个没有锁", c.Value),
+			}
 		}
 		labelled = true
 	}

@@ -53,11 +53,8 @@ const columnsPerUnit = 2
 
 // Gaps returns the distance from each of the [Scale.Times] to the next, on the [Axis] of an
 // 80-column terminal. Its unit is two columns.
-func (s Scale) Gaps() []float64 { return s.GapsOn(s.Axis(usualWidth, nil)) }
-
-// GapsOn is [Scale.Gaps] for any axis of the run.
-func (s Scale) GapsOn(axis *Axis) []float64 {
-	times := s.Times()
+func (s Scale) Gaps() []float64 {
+	times, axis := s.Times(), s.Axis(usualWidth, nil)
 	gaps := make([]float64, len(times)-1)
 	for i := range gaps {
 		gap := (axis.At(times[i+1]) - axis.At(times[i])) / columnsPerUnit
