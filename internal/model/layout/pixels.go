@@ -203,10 +203,8 @@ var (
 		Size: 0.84, Bold: true, Ground: "plate", Spots: atTurn,
 		Line: &Line{Shape: Shape{Stroke: "tone", Width: 2, Dashes: ghostDashes}, Tip: TipHollow},
 	}
-	bracketLook = PixelLook{
-		OverLines: true, Bold: true, Roomy: true, Shapes: glyph(dot, transactions), Spots: statements,
-	}
-	rowName = PixelLook{Size: 0.72, Ground: "bare", Spots: []Spot{{At: AtNames}}}
+	bracketLook = PixelLook{Bold: true, Roomy: true, Shapes: glyph(dot, transactions), Spots: statements}
+	rowName     = PixelLook{Size: 0.72, Ground: "bare", Spots: []Spot{{At: AtNames}}}
 )
 
 // Pixels holds the looks of signs on the page and in the SVG. Those painters skip a style without one:
@@ -262,10 +260,8 @@ var Pixels = map[Style]PixelLook{
 	StyleLostCopy:  pathLook(2, TipCross),
 	StyleGhost:     ghostLook,
 	StyleGhostCopy: ghostLook,
-	StyleWatch: {
-		OverLines: true, Bold: true, Ground: "plate", Line: arrow(1.8, TipArrow, false), Spots: beside(level),
-	},
-	StyleRenewal: {Bold: true, Line: arrow(1.5, TipArrow, false), Apart: 0.5, Spots: over(above)},
+	StyleWatch:     {Bold: true, Ground: "plate", Line: arrow(1.8, TipArrow, false), Spots: []Spot{along(level, 0.4)}},
+	StyleRenewal:   {Bold: true, Line: arrow(1.5, TipArrow, false), Apart: 0.5, Spots: over(above)},
 	StyleDecisive: {
 		Size: 0.86, Bold: true, Ground: "plate", Line: arrow(2.5, TipArrow, false),
 		Spots: slices.Concat(atTail, beside(level)[:1], beside(above), beside(below)),
@@ -294,15 +290,15 @@ var Pixels = map[Style]PixelLook{
 	StyleGaugedCopy: {OverLines: true, Bold: true, Ground: "bare", Spots: []Spot{{At: AtStart, DX: 0.1}, {At: AtStart, DX: -0.2, Anchor: 1}}},
 
 	// Single steps.
-	StylePromoted: incidentLook(glyph(triangle, level), beside(level)),
-	StyleToken:    {Bold: true, Roomy: true, Spots: slices.Concat(beside(above), []Spot{{At: AtStart, DX: 1.8}})},
+	StylePromoted: incidentLook(glyph(triangle, level), beside(level)[:1], beside(Row{DY: 0.5})),
+	StyleToken:    {Bold: true, Roomy: true, Spots: slices.Concat(beside(above), []Spot{{Row: below, At: AtStart, DX: 0.5}})},
 	StyleRefused: {
 		Roomy: true, Apart: 0.7, Spots: over(Row{DY: 0.9}, Row{DY: -0.9}),
 		Shapes: []Shape{{Glyph: ring, Fill: "page", Stroke: "tone", Width: 1.5}},
 	},
-	StyleCrash:     incidentLook(crashShapes, over(Row{DY: -1.15}), beside(level), beside(below)),
+	StyleCrash:     incidentLook(crashShapes, over(above), beside(level), beside(below)),
 	StyleDown:      incidentLook(crashShapes, beside(level)),
-	StyleExit:      incidentLook(glyph("m-6-6h12v12h-12z", level), over(Row{DY: -1.15}), beside(level), beside(below)),
+	StyleExit:      incidentLook(glyph("m-6-6h12v12h-12z", level), over(above), beside(level), beside(below)),
 	StyleSplit:     incidentLook(nil, beside(level)),
 	StyleStruck:    incidentLook(glyph(bolt, above), beside(above), beside(below)),
 	StyleDowntime:  incidentLook(glyph(bolt, level), beside(level)),

@@ -22,9 +22,9 @@ type Run struct {
 	Lanes []Lane `json:"lanes"` // top to bottom
 	Home  int    `json:"home"`  // the lane of a free lock, or None
 	// Primary is the lane of the primary, if the servers are a primary and its replicas.
-	Primary    Track[int]  `json:"primary,omitempty"`
+	Primary    Track[int]  `json:"-"`
 	Steps      Steps       `json:"steps"`
-	Lines      []Line      `json:"lines"`
+	Lines      []Line      `json:"-"`
 	Headlines  []Headline  `json:"headlines"`
 	Violations []Violation `json:"violations"`
 	// Broken holds indexes into Violations: those to show at a step, the latest first.
@@ -32,11 +32,11 @@ type Run struct {
 	Rules     map[string]i18n.Text `json:"rules"` // the titles of the broken invariants
 	Questions []Prediction         `json:"questions"`
 	Stops     []Stop               `json:"-"`
-	Waits     Track[[]Wait]        `json:"waits"` // clients blocked inside a database
+	Waits     Track[[]Wait]        `json:"-"` // clients blocked inside a database
 	Keys      []Key                `json:"keys"`
 	Contents  Track[Stored]        `json:"contents"`
-	Crowd     *Crowd               `json:"crowd,omitempty"`
-	Incidents []Incident           `json:"incidents"` // in the order of their steps
+	Crowd     *Crowd               `json:"-"`
+	Incidents []Incident           `json:"-"` // in the order of their steps
 	Gauges    []Gauge              `json:"-"`
 	Paths     []Path               `json:"-"` // in the order of their steps, as are the next two
 	Ghosts    []Ghost              `json:"-"`
@@ -64,27 +64,27 @@ type Lane struct {
 	// Short holds forms of a long name, longest first, that fit no other lane.
 	Short  []i18n.Text   `json:"short,omitempty"`
 	Role   trace.Role    `json:"role"`
-	Status Track[Status] `json:"status,omitempty"`
+	Status Track[Status] `json:"-"`
 	// Until is the client's own deadline, or the one that a renewal is bringing; 0 means none.
 	Until Track[float64] `json:"until,omitempty"`
 	// Doing is its action, such as "work 2s", unless Status and the lines show it.
-	Doing  Track[i18n.Text]        `json:"doing,omitempty"`
+	Doing  Track[i18n.Text]        `json:"-"`
 	Verb   Track[i18n.Text]        `json:"verb,omitempty"`  // the verb of any action
 	State  Track[trace.ActorState] `json:"state,omitempty"` // paused, crashed, or empty
-	Has    Track[i18n.Text]        `json:"has,omitempty"`   // the owners on one of several servers, or a count
-	Mode   Track[i18n.Text]        `json:"mode,omitempty"`  // "read" or "write", while it holds a lock that has modes
+	Has    Track[i18n.Text]        `json:"-"`               // the owners on one of several servers, or a count
+	Mode   Track[i18n.Text]        `json:"-"`               // "read" or "write", while it holds a lock that has modes
 	Shared Track[bool]             `json:"-"`               // it holds the lock in read mode
-	Holds  Track[i18n.Text]        `json:"holds,omitempty"` // the names of its locks or rows, if the run has several
-	Woken  Track[bool]             `json:"woken,omitempty"` // in the instant
-	Side   Track[int]              `json:"side,omitempty"`  // 1 or 2 while the network is split into two groups, else 0
-	Tags   []Tag                   `json:"tags,omitempty"`  // in the order of their steps
+	Holds  Track[i18n.Text]        `json:"-"`               // the names of its locks or rows, if the run has several
+	Woken  Track[bool]             `json:"-"`               // in the instant
+	Side   Track[int]              `json:"-"`               // 1 or 2 while the network is split into two groups, else 0
+	Tags   []Tag                   `json:"-"`               // in the order of their steps
 	// Transaction is true from BEGIN to COMMIT or ROLLBACK, in a run about likes.
-	Transaction Track[bool]  `json:"transaction,omitempty"`
-	Plan        i18n.Text    `json:"plan,omitzero"` // a client's script
-	Value       Track[Value] `json:"-"`             // of a resource
+	Transaction Track[bool]  `json:"-"`
+	Plan        i18n.Text    `json:"-"` // a client's script
+	Value       Track[Value] `json:"-"` // of a resource
 	// TopToken is the highest token that a fenced resource has seen: "none", then "34", and
 	// "33 < 34" once it rejects a write. It is empty for any other lane.
-	TopToken Track[i18n.Text] `json:"topToken,omitempty"`
+	TopToken Track[i18n.Text] `json:"-"`
 }
 
 // Status is a client's relation to the lock; see [timeline.Holder]. Empty means none.

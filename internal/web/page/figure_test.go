@@ -42,7 +42,7 @@ func showsCause(r reader) {
 	r.Size(390, 664)
 	r.lookAt("redis/13-redlock-clock-jump", "jump", "a-writes")
 	r.readsInRow("n3", "clock +20 s")
-	r.readsInRow("price", "A: 80")
+	r.sees("#figures text.wrong", "A: 80")
 }
 
 func showsSignsOnPhone(r reader) {

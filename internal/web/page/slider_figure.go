@@ -21,7 +21,7 @@ type figure struct {
 func figureUpTo(r *scene.Run, end float64) figure {
 	f := figure{Home: r.Home}
 	for _, lane := range r.Lanes {
-		lane.Plan, lane.Verb, lane.Until, lane.Woken = i18n.Text{}, nil, nil, nil
+		lane.Verb, lane.Until = nil, nil
 		f.Lanes = append(f.Lanes, lane)
 	}
 	for _, step := range r.Steps {

@@ -135,7 +135,7 @@ func (f *figure) drawAxis() {
 	f.ground.rect(box{f.nowX - 14, f.top, f.nowX + 14, f.bottom}, ink, ` opacity=".06"`)
 	f.labels.put(timeText(f.now.At), bold(14, ink), spot{f.nowX, f.top - 16, atMiddle})
 	if f.beside.otherScale {
-		f.labels.put("≠ "+f.in(layout.OtherScale), bold(12, ink), spot{margin, f.top - 14, atStart})
+		f.labels.put(f.in(layout.OtherScale), bold(12, ink), spot{margin, f.top - 14, atStart})
 	}
 	if f.first > 0 {
 		f.labels.put("… "+timeText(f.times[0]), plain(12, quiet), spot{f.xs[0], f.top - 14, atMiddle})

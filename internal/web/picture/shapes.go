@@ -39,7 +39,9 @@ func (f *figure) drawShapes(sign layout.Sign, style layout.PixelLook) {
 		if s.Glyph != "" {
 			l = &f.marks
 			room := layout.Measures.GlyphRoom
-			f.labels.taken = append(f.labels.taken, box{x - room, y - room, x + room, y + room})
+			glyph := box{x - room, y - room, x + room, y + room}
+			f.labels.taken = append(f.labels.taken, glyph)
+			f.avoid(glyph) // which also keeps plates off it
 		}
 		l.shape(s, b, sign.Tone)
 		if deadline > end {

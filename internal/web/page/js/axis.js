@@ -48,6 +48,6 @@ function numberStops(f) {
  * @param {Words} text
  */
 function markOtherScale(f, text) {
-  f.names.put(`≠ ${say(text)}`, [[0, f.top - 0.85 * f.rem]], { weight: 700, tone: "ink.other-scale", force: true });
+  f.names.put(say(text), [[0, f.top - 0.85 * f.rem]], { weight: 700, tone: "ink.other-scale", force: true });
   f.labels.taken.push(...f.names.taken.slice(-1));
 }

@@ -101,7 +101,7 @@ export function drawCommands(f) {
     const x = f.stepX(i);
     const look = { mono: true, size: 0.76, ...(i === f.step && { tone: "ink", weight: 700 }) };
     const name = f.labels.cut(say(short), 9 * f.rem, look) + (count > 1 ? ` ×${count}` : "");
-    const spots = (reply ? [0.5, 0.25] : [0.8]).map((anchor) => /** @type {Spot} */ ([x, f.bottom + 0.7 * f.rem, anchor]));
+    const spots = (reply ? [0.5, 0.25, 0.1] : [0.95]).map((anchor) => /** @type {Spot} */ ([x, f.bottom + 0.7 * f.rem, anchor]));
     if (!f.labels.put(name, spots, look) || !replies) continue;
     // A reply may reach halfway to its neighbours.
     const gaps = shown.map(([j]) => Math.abs(f.stepX(j) - x) || Infinity);

@@ -30,7 +30,9 @@ export function drawShapes(f, sign) {
       const transform = `translate(${x} ${y})scale(${Math.min(Math.max(f.barHeight / 26, 0.75), 1.1)})`;
       paint(set(signPath(f.layers.marks, sign, `M0 0${s.glyph}`, fresh), { transform }), s);
       const room = measures.glyphRoom;
-      f.labels.taken.push({ left: x - room, top: y - room, right: x + room, bottom: y + room });
+      const glyph = { left: x - room, top: y - room, right: x + room, bottom: y + room };
+      f.labels.taken.push(glyph);
+      f.labels.lines.push(glyph); // which also keeps plates off it
       continue;
     }
     const height = s.band ? f.heights[lane] - 2 : (s.height ?? 0) * f.barHeight;
