@@ -16,7 +16,9 @@ func upgrade(h *Header, events []Event) {
 			return
 		}
 	}
-	u := upgrader{lock: h.Lock, world: h.Start(), ops: map[int]*Op{}, executed: map[int]*Event{}}
+	u := upgrader{
+		lock: h.Lock, locks: lockKeys(h, events), world: h.Start(), ops: map[int]*Op{}, executed: map[int]*Event{},
+	}
 	for i := range events {
 		e := &events[i]
 		// Another trace may share these.
@@ -30,7 +32,24 @@ func upgrade(h *Header, events []Event) {
 	}
 }
 
+// lockKeys returns the locks by their keys, which an importer's code may name as it likes.
+func lockKeys(h *Header, events []Event) map[string]string {
+	locks := map[string]string{h.Lock: h.Lock}
+	for i := range events {
+		e := &events[i]
+		for _, c := range e.Changes {
+			if c.Lock != "" {
+				locks[c.Key] = c.Lock
+			} else if len(e.Changes) == 1 && len(e.Truths) == 1 && e.Kind == KindExec {
+				locks[c.Key] = e.Truths[0].Lock
+			}
+		}
+	}
+	return locks
+}
+
 type upgrader struct {
+	locks    map[string]string // by key
 	lock     string
 	world    World          // before the event
 	ops      map[int]*Op    // by exchange
@@ -100,7 +119,7 @@ var oldResourceCommands = map[string]Op{
 
 func (u *upgrader) oldOp(c Command, text, server string) *Op {
 	op, words := oldCommands[c.Name], strings.Fields(text)
-	onLock := len(c.Args) > 0 && c.Args[0] == u.lock
+	onLock := len(c.Args) > 0 && u.locks[c.Args[0]] != ""
 	switch known, ok := oldResourceCommands[c.Name]; {
 	case ok && u.plays(server, RoleResource):
 		op = known
@@ -124,7 +143,9 @@ func (u *upgrader) oldOp(c Command, text, server string) *Op {
 		op = Op{Purpose: PurposeWait}
 	}
 	op.Name, op.Learned = strings.TrimSuffix(c.Name, ".lua"), LearnedNothing
-	if onLock || op.Object != ObjectData && strings.Contains(text, u.lock) {
+	if onLock {
+		op.Lock = u.locks[c.Args[0]]
+	} else if op.Object != ObjectData && strings.Contains(text, u.lock) {
 		op.Lock = u.lock
 	}
 	if len(c.Args) == 2 {

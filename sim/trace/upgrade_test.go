@@ -13,6 +13,7 @@ func TestNew_requestsWithoutOps(t *testing.T) {
 		effect              Effect
 	}{
 		{"db", "SET k A#1 NX", "(nil)", Op{Name: "SET", Purpose: PurposeTake, Object: ObjectLock, Lock: "k"}, EffectRefused},
+		{"db", "SET mine A#1 NX", "(nil)", Op{Name: "SET", Purpose: PurposeTake, Object: ObjectLock, Lock: "k"}, EffectRefused},
 		{"db", "SET other 1 NX", "(nil)", Op{Name: "SET"}, ""},
 		{"db", "mine.lua k", "0", Op{Name: "mine", Lock: "k"}, ""},
 		{"db", "RENEW A-s1", "15s", Op{Name: "RENEW", Purpose: PurposeRenew, Object: ObjectSession}, ""},
@@ -24,6 +25,7 @@ func TestNew_requestsWithoutOps(t *testing.T) {
 			{Step: 1, Kind: KindSend, Actor: "A", Peer: c.server, Msg: 1, Text: c.text},
 			{Step: 2, Kind: KindExec, Actor: c.server, Peer: "A", Msg: 1, Text: c.text, Reply: c.reply},
 			{Step: 3, Kind: KindReceive, Actor: "A", Peer: c.server, Msg: 1, Text: c.text, Reply: c.reply},
+			{Step: 4, Changes: []KeyChange{{Store: "db", Key: "mine", Lock: "k"}}},
 		}, nil)
 		c.want.Learned = LearnedReply
 		if got, effect := tr.Event(1).Request(), tr.Event(3).Effect; got != c.want || effect != c.effect {
