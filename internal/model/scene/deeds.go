@@ -19,15 +19,16 @@ type deed struct {
 	cut          int    // the step at which the client's process ends during the action, or 0
 	outcome      string
 	answer       answer
+	tidies       bool // its latest request gives something up
 	blocks       []block
 }
 
-// answer is the most telling thing that an action's requests have brought, in rising order.
+// answer is the latest obstacle that an action has met. Tidying up after a failure does not count.
 type answer uint8
 
 const (
 	answerPlain   answer = iota
-	answerError          // a store has reported an error
+	answerError          // a store has reported an error, or the connection is lost
 	answerMissing        // a reply has not come in time
 	answerTaken          // a store has said that the lock is another's
 )
@@ -38,7 +39,7 @@ func answerOf(e *trace.Event) answer {
 		return answerTaken
 	case e.Kind == trace.KindSend && (op.Learned == trace.LearnedNothing || op.Learned == trace.LearnedTooLate):
 		return answerMissing
-	case e.Effect == trace.EffectFailed:
+	case e.Effect == trace.EffectFailed || e.Fact.ID() == "disconnected":
 		return answerError
 	}
 	return answerPlain
@@ -78,7 +79,12 @@ func (h *history) addAction(e *trace.Event) {
 	if d == nil {
 		return
 	}
-	d.answer = max(d.answer, answerOf(e))
+	if op := e.Request(); e.Kind == trace.KindSend {
+		d.tidies = op.Purpose == trace.PurposeRelease || op.Detail == trace.DetailClose
+	}
+	if !d.tidies {
+		d.answer = cmp.Or(answerOf(e), d.answer)
+	}
 	if e.Asks != nil {
 		d.lock = cmp.Or(*e.Asks, d.lock)
 	}

@@ -115,7 +115,8 @@ func failure(past *history, e *trace.Event) (labels []i18n.Text, fails bool) {
 			return []i18n.Text{i18n.New("gives up", "放弃")}, true
 		case d.answer == answerMissing:
 			return []i18n.Text{i18n.New("no reply", "没有应答")}, true
-		case d.answer == answerError || sentence.Unanswered(past.Timeline, e):
+		case d.answered == 0 && past.Counts(past.Len()).Requests > 0, // no store has answered, and it is no local mutex
+			d.answer == answerError, sentence.Unanswered(past.Timeline, e):
 			return []i18n.Text{i18n.New("error", "出错")}, true
 		}
 		return []i18n.Text{refusedLabel}, true

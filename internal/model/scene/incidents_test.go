@@ -132,3 +132,24 @@ func TestIncidents_refusalBeforePause(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+func TestIncidents_tryWithoutConnection(t *testing.T) {
+	d := sceneOf(t, traceOf(t, `store zookeeper
+param kind=zookeeper/textbook ttl=6s
+client A: try; work 8s until-lost; release; try
+fault pause zookeeper at 7950ms for 7s`))
+	if got := d.incidents("A", scene.IncidentRefusal); !strings.HasSuffix(got, " error") {
+		t.Errorf("got %q, want an error and no refusal", got)
+	}
+}
+
+func TestIncidents_connectionLostInQueue(t *testing.T) {
+	d := sceneOf(t, traceOf(t, `store zookeeper
+param kind=zookeeper/textbook ttl=6s
+client A: acquire; work 2s; release
+client B: at 1s try
+fault pause B at 1004ms for 7s`))
+	if got := d.incidents("B", scene.IncidentRefusal); !strings.HasSuffix(got, " error") {
+		t.Errorf("got %q, want an error and no refusal", got)
+	}
+}
