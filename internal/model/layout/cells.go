@@ -9,6 +9,7 @@ type CellLook struct {
 	Ink          string // the tone of its shape; empty for the sign's
 	Bold         bool
 	Reverse      bool
+	Quiet        bool // its label is dim, whatever its tone
 	Band         bool // a bar has a coloured ground, on terminals that show one
 	Solid        bool // that ground replaces its glyph
 	Terse        bool // an arrow without a label is drawn only towards a gauge; otherwise its glyph will do
@@ -74,7 +75,7 @@ var Cells = map[Style]CellLook{
 	StyleRead:  beliefCells,
 	StyleWrite: beliefCells,
 	StyleWrong: {Shape: CellBar, Glyph: "╱", ASCII: "/", Ink: scene.ToneWrong, Band: true},
-	StyleWorks: {Shape: CellBar, Glyph: "░", ASCII: "~", Ink: scene.ToneWrong},
+	StyleWorks: {Shape: CellBar, Glyph: "░", ASCII: "~", Ink: scene.ToneWrong, Quiet: true},
 
 	StyleStrand:        lineCells,
 	StyleFreeStrand:    lineCells,

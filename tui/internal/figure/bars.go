@@ -24,7 +24,7 @@ func (p *painter) drawBars() {
 func (p *painter) drawBarCell(s *sign, x, y int) {
 	switch s.Shape {
 	case layout.CellGap:
-		p.area.Put(x, y, " ", looks.Plain)
+		p.put(x, y, " ", looks.Plain, blank)
 	case layout.CellDots:
 		p.put(x, y, p.glyph(s), s.ink(), blank)
 	default:

@@ -62,7 +62,7 @@ func (p *placer) placeLabel(text string, at spot) bool {
 	width := cells.Width(text)
 	for _, x := range at.starts(width) {
 		if p.fits(x, width, at) && !p.leansOnAnother(x, width, at) && !p.captionsAnother(x, at.y, width) &&
-			p.standsAlone(x, at.y, width) && p.keepsOrder(x, width) {
+			p.standsAlone(x, at.y, width) && p.keepsOrder(x, at.y) {
 			p.writeLabel(text, x, at)
 			return true
 		}
@@ -75,7 +75,9 @@ func (p *placer) placeLabel(text string, at spot) bool {
 func (p *placer) writeLabel(text string, x int, at spot) {
 	s, first, end := p.current, len(p.marks), x+cells.Width(text)
 	look := looks.Tone(s.Tone)
-	if s.Rank == layout.RankHarm || at.covers && s.Rank != layout.RankName {
+	if s.Quiet {
+		look = looks.Dim
+	} else if s.Rank == layout.RankHarm || at.covers && s.Rank != layout.RankName {
 		look |= cells.Bold
 	}
 	for _, side := range []int{x - 1, end} {
@@ -95,6 +97,9 @@ func (p *placer) writeLabel(text string, x int, at spot) {
 // fits reports whether a label may take its cells.
 func (p *placer) fits(x, width int, at spot) bool {
 	const mostCut = 2 // upright lines
+	if p.current.Shape == layout.CellLine && at.covers && !(p.mayCover(x-1, at) && p.mayCover(x+width, at)) {
+		return false
+	}
 	cut := 0
 	for i := x; i < x+width; i++ {
 		c := p.cell(i, at.y)
@@ -164,10 +169,13 @@ func (p *placer) standsAlone(x, y, width int) bool {
 }
 
 // keepsOrder reports whether the labels of single steps in the current sign's lane would read in their order.
-func (p *placer) keepsOrder(x, width int) bool {
+func (p *placer) keepsOrder(x, y int) bool {
 	s := p.current
 	for _, m := range p.labels {
 		if m.sign.lane != s.lane || s.End != s.Step || m.sign.End != m.sign.Step || s.Rank <= layout.RankHarm {
+			continue
+		}
+		if max(y-m.y, m.y-y) > p.rows.end[s.lane]-p.rows.top[s.lane]+1 { // one of them stands far along its arrow
 			continue
 		}
 		order := cmp.Compare(s.Step, m.sign.Step)
@@ -181,12 +189,15 @@ func (p *placer) keepsOrder(x, width int) bool {
 // captionsAnother reports whether a label would stand just above the bar of another client, where that
 // client's labels go. The label on a path is part of it.
 func (p *placer) captionsAnother(x, y, width int) bool {
+	if p.cell(x, y).sign == p.current {
+		return false
+	}
 	for lane := range p.run.Lanes {
 		if lane == p.current.lane || p.run.RoleOf(lane) != trace.RoleClient || p.rows.above(lane) != y {
 			continue
 		}
-		for i := x; i < x+width; i++ {
-			if below := p.cell(i, p.rows.y[lane]); (below.use == bar || below.ground != nil) && p.cell(i, y).sign != p.current {
+		for i := x - 2; i < x+width; i++ {
+			if below := p.cell(i, p.rows.y[lane]); below.use == bar || below.ground != nil {
 				return true
 			}
 		}

@@ -31,6 +31,9 @@ func (p *placer) placeRequest(s *sign) []spot {
 		return p.placeGlyph(s)
 	}
 	x, y := p.xOf(s), p.rows.y[s.lane]
+	if head := p.use(x, p.headRow(y, s.to)); s.Glyph == "" && (head == bar || head == upright) {
+		return p.pointSpots(s) // a bare shaft would say nothing
+	}
 	if s.Shape == layout.CellShaft {
 		p.placeShaft(x, y, p.headRow(y, s.to)+cmp.Compare(s.to, s.lane), p.glyphs.shaft, s.ink())
 	} else {

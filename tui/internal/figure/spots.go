@@ -85,7 +85,7 @@ func (p *placer) pointSpots(s *sign) []spot {
 		return spots
 	case s.Label == layout.LabelBefore:
 		before := func(width int) []int { return []int{x - width + 1, x - width, x - width - 1} }
-		return []spot{{y: y, starts: before}, {y: bottom, starts: before}, {y: top, starts: before}, level, under}
+		return []spot{{y: y, starts: before}, {y: bottom, starts: before}, {y: top, starts: before}, p.over(x, y, s.lane), level, under}
 	case s.Label == layout.LabelAfter:
 		after := along(y, x+2, x+2)
 		after.covers = top == hidden
@@ -110,9 +110,10 @@ func (p *placer) arrowSpots(x, from, to int) (spots []spot) {
 
 // barSpots returns the spots above and under a bar.
 func (p *placer) barSpots(s *sign) []spot {
+	const mostEarly = 8 // columns by which a label may start before its bar, at the edge of the view
 	from, to := p.stretch(s)
 	starts := func(width int) []int {
-		if to >= p.now && from+width >= p.edge { // it may start before the bar only at the edge of the view
+		if early := from + width - p.edge; to >= p.now && 0 <= early && early <= mostEarly {
 			return []int{p.edge - width}
 		}
 		return span(from, max(to-width/2, min(from+2, to)))

@@ -39,7 +39,8 @@ func (p *placer) placeHooks() (notes []note) {
 				c.x++
 			}
 		}
-		if c.x <= p.x(w.Step) || p.use(c.x, p.rows.y[w.lane]) > bar && c.watchers == nil {
+		headless := p.use(c.x-1, p.rows.y[w.to]) == upright
+		if headless || c.x <= p.x(w.Step) || p.use(c.x, p.rows.y[w.lane]) > bar && c.watchers == nil {
 			continue
 		}
 		combs[w.to], own[w.lane], drawn[[2]int{w.lane, w.to}] = c, c.x, true
@@ -65,9 +66,8 @@ func (p *placer) placeTooth(c *comb, w *sign) {
 			p.mark(x, from, p.glyphs.lead, looks.Dim, blank)
 		}
 	}
-	if c.watchers = append(c.watchers, w); p.use(c.x-1, to) != upright {
-		p.mark(c.x-1, to, p.glyphs.watch, p.onBar(c.x-1, to, w.ink()|cells.Bold), symbol)
-	}
+	c.watchers = append(c.watchers, w)
+	p.mark(c.x-1, to, p.glyphs.watch, p.onBar(c.x-1, to, w.ink()|cells.Bold), symbol)
 	c.arms[from] |= armLeft
 	c.arms[to] |= armLeft
 	for y := min(from, to); y < max(from, to); y++ {
