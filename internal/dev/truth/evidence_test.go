@@ -121,14 +121,16 @@ func command(e *trace.Event) string { return strings.TrimSuffix(e.Sent().Name, "
 // refusals matches "COMMAND reply" where a store denies a request.
 var refusals = regexp.MustCompile(`^(` + strings.Join([]string{
 	`SET \(nil\)`, `SETNX 0`, `(\w*acquire|rw_write) (\(nil\)|\[0 |\[-)`, `ACQUIRE false`, `CREATE node exists`,
-	`TXN refused`, `(INSERT|UPDATE) (0 rows|no row|error: UNIQUE)`, `SELECT ('held'|false|0$)`,
+	`TXN refused`, `(INSERT|UPDATE) (0 rows|no row|error: UNIQUE)`,
+	`SELECT ('held'|false|0$|error: .*could not obtain)`,
 }, "|") + `)`)
 
 // chores matches the statements that give such replies without asking for the lock.
 var chores = regexp.MustCompile(`SET owner = ''|INTO rows .* DO NOTHING|pg_is_in_recovery|@@`)
 
 func refuses(e *trace.Event) bool {
-	return !chores.MatchString(e.Text) && refusals.MatchString(command(e)+" "+e.Reply)
+	skips := strings.HasSuffix(e.Text, "SKIP LOCKED") && e.Reply == "no row"
+	return skips || !chores.MatchString(e.Text) && refusals.MatchString(command(e)+" "+e.Reply)
 }
 
 // round returns the events of e's actor from e on, for as long as it sends one request after another.

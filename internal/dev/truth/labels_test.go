@@ -221,7 +221,14 @@ func (c claim) restsOn(noun string) bool {
 // that a reply is bringing.
 func (c claim) countsOn(length string, since int64) bool {
 	beliefs := slices.Clone(actor(c.after(c.e), c.name()).Beliefs)
-	for _, e := range c.round(c.part(c.e, trace.KindReceive)) {
+	for _, m := range c.after(c.e).InFlight {
+		if m.Answer && m.To == c.name() {
+			for _, e := range c.round(c.part(c.exchanges[m.ID][0], trace.KindReceive)) {
+				beliefs = append(beliefs, e.Beliefs...)
+			}
+		}
+	}
+	for _, e := range c.round(c.e) {
 		beliefs = append(beliefs, e.Beliefs...)
 	}
 	return slices.ContainsFunc(beliefs, func(b trace.Belief) bool { return about(length, b.Until-since) })

@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/course/reallib"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -92,7 +94,7 @@ func (v *evidence) missingRings(signs []layout.Sign) (found []string) {
 		if a := actor(w, e.Actor); a.Asks == "" && !a.Performs("try") || len(w.Trusted) > 1 {
 			continue
 		}
-		if e.At-v.part(e, trace.KindSend).At >= patience {
+		if queues := command(e) == "fair_acquire"; queues || e.At-v.part(e, trace.KindSend).At >= patience {
 			continue
 		}
 		round := v.round(e)
@@ -115,5 +117,15 @@ func TestSteady_agreesWithRun(t *testing.T) {
 	r := Open(t, "redis/02", "del")
 	for _, lie := range evidenceOf(r).lies(layout.Steady(r.Scene, len(r.Scene.Steps)-1).Signs) {
 		t.Error(lie)
+	}
+}
+
+func TestSigns_foreignLibrary(t *testing.T) {
+	lib := library.New(nil)
+	for _, story := range reallib.Stories() {
+		r := open(t, lib, story.ID, "")
+		for _, lie := range evidenceOf(r).lies(signsOf(r.Scene)) {
+			t.Errorf("%s: %s", story.ID, lie)
+		}
 	}
 }

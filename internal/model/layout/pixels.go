@@ -23,6 +23,7 @@ type PixelLook struct {
 	Cut    float64 `json:"cut,omitempty"`    // a wider text is cut; 0 keeps it whole
 	Roomy  bool    `json:"roomy,omitempty"`  // the text is left out where the lanes are thin
 	Once   bool    `json:"once,omitempty"`   // a figure shows one label of this style
+	Ended  bool    `json:"ended,omitempty"`  // its label appears when it ends
 	Spots  []Spot  `json:"spots,omitempty"`  // best first
 
 	// Labels are placed in the order of their ranks, and each keeps clear of those before it.
@@ -147,6 +148,13 @@ func pathLook(width float64, tip string) PixelLook {
 	}}
 }
 
+// lossLook calls no message lost while it is under way.
+func lossLook() PixelLook {
+	look := pathLook(2, TipCross)
+	look.Ended = true
+	return look
+}
+
 func arrow(width float64, tip string, grows bool) *Line {
 	return &Line{Shape{Stroke: "tone", Width: width}, grows, tip}
 }
@@ -255,13 +263,14 @@ var Pixels = map[Style]PixelLook{
 	},
 	StyleGaugeName: rowName,
 	StylePath:      pathLook(2.5, TipArrow),
-	StyleLost:      pathLook(2, TipCross),
-	StyleMissed:    pathLook(2, TipCross),
+	StyleLost:      lossLook(),
+	StyleMissed:    lossLook(),
 	StyleLostCopy:  pathLook(2, TipCross),
 	StyleGhost:     ghostLook,
 	StyleGhostCopy: ghostLook,
 	StyleWatch:     {Bold: true, Ground: "plate", Line: arrow(1.8, TipArrow, false), Spots: []Spot{along(level, 0.4)}},
 	StyleRenewal:   {Bold: true, Line: arrow(1.5, TipArrow, false), Apart: 0.5, Spots: over(above)},
+	StyleRequest:   {Line: arrow(1.5, TipArrow, false), Apart: 0.5, Spots: over(above)},
 	StyleDecisive: {
 		Size: 0.86, Bold: true, Ground: "plate", Line: arrow(2.5, TipArrow, false),
 		Spots: slices.Concat(atTail, beside(level)[:1], beside(above), beside(below)),

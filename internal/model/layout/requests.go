@@ -42,7 +42,7 @@ func (p planner) arrowOf(in scene.Incident) []Point {
 	from := p.point(in.Step, in.Lane, Row{Edge: 1})
 	switch server := p.run.Steps[in.Step].Lane; {
 	case p.run.RoleOf(server) != trace.RoleStore:
-	case in.Kind == scene.IncidentRenewal:
+	case in.Kind == scene.IncidentRenewal, in.Kind == scene.IncidentRequest:
 		return []Point{from, p.landing(in.Step, server)}
 	case in.Kind == scene.IncidentDecisive && !p.Tagged && p.departure(in.Step) > 0:
 		from.At = p.run.Steps[p.departure(in.Step)].At

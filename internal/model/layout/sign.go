@@ -2,6 +2,7 @@ package layout
 
 import (
 	"encoding/json"
+	"reflect"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
@@ -93,7 +94,8 @@ type rareFields struct {
 	Points []Point `json:"points,omitempty"`
 }
 
-// MarshalJSON writes the signs that a page draws, each as an array. The page's runs.js unpacks them.
+// MarshalJSON writes the signs that a page draws, each as an array without its trailing zero values.
+// The page's runs.js unpacks them.
 func (all Signs) MarshalJSON() ([]byte, error) {
 	list := [][]any{}
 	for _, s := range all {
@@ -107,13 +109,21 @@ func (all Signs) MarshalJSON() ([]byte, error) {
 		switch look.Part {
 		case PartWait:
 			rare.To = &s.To
+		case PartStrand:
+			if look.Spots == nil {
+				s.Tone = "" // all lines have one colour
+			}
 		case PartHeap:
 			rare.Count = s.Count
 		}
 		if look.Spots == nil {
 			s.Forms = nil
 		}
-		list = append(list, []any{s.Style, s.PixelLane(), s.Step, s.End, s.Tone, s.Forms, rare})
+		fields := []any{s.Style, s.PixelLane(), s.Step, s.End - s.Step, s.Tone, s.Forms, rare}
+		for reflect.ValueOf(fields[len(fields)-1]).IsZero() {
+			fields = fields[:len(fields)-1]
+		}
+		list = append(list, fields)
 	}
 	return json.Marshal(list)
 }

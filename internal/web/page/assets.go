@@ -6,7 +6,9 @@ import (
 	"encoding/base64"
 	"encoding/json"
 	"io/fs"
+	"maps"
 	"path"
+	"slices"
 	"strings"
 	"sync"
 
@@ -82,15 +84,24 @@ func Bundle(files fs.FS, entry string) string {
 var stylesScript = sync.OnceValue(func() string {
 	type signStyle struct {
 		layout.PixelLook
-		Rank layout.Rank `json:"rank"`
-		Kind layout.Kind `json:"kind,omitempty"`
+		Rank  layout.Rank `json:"rank"`
+		Kind  layout.Kind `json:"kind,omitempty"`
+		Spots []int       `json:"spots,omitempty"` // indexes into spots, of which many styles share most
 	}
 	styles := map[layout.Style]signStyle{}
-	for style, look := range layout.Pixels {
-		styles[style] = signStyle{look, style.Rank(), style.Kind()}
+	var spots []layout.Spot
+	for _, style := range slices.Sorted(maps.Keys(layout.Pixels)) {
+		s := signStyle{PixelLook: layout.Pixels[style], Rank: style.Rank(), Kind: style.Kind()}
+		for _, spot := range s.PixelLook.Spots {
+			if !slices.Contains(spots, spot) {
+				spots = append(spots, spot)
+			}
+			s.Spots = append(s.Spots, slices.Index(spots, spot))
+		}
+		styles[style] = s
 	}
-	all, _ := json.Marshal([]any{styles, layout.Legend, layout.Measures}) // strings and finite numbers do not fail
-	return "const [signStyles, legendKeys, measures] = " + string(all) + ";\n"
+	all, _ := json.Marshal([]any{styles, spots, layout.Legend, layout.Measures}) // strings and finite numbers do not fail
+	return "const [signStyles, styleSpots, legendKeys, measures] = " + string(all) + ";\n"
 })
 
 var playerStyle = sync.OnceValue(func() string {

@@ -100,8 +100,8 @@ func gzipped(text string) int {
 func TestWrite_sizeOfCode(t *testing.T) {
 	code := playerScript() + playerStyle()
 	t.Logf("%d bytes, %d gzipped", len(code), gzipped(code))
-	if len(code) > 140_000 || gzipped(code) > 42_500 {
-		t.Error("the limits are 140 KB and 42.5 KB")
+	if len(code) > 135_000 || gzipped(code) > 42_000 {
+		t.Error("the limits are 135 KB and 42 KB")
 	}
 }
 
@@ -112,6 +112,7 @@ func TestWrite_sizeOfLessons(t *testing.T) {
 		html := lessonPage(t, id, Options{})
 		if len(html) > 350_000 {
 			large++
+			t.Logf("%s has %d bytes", id, len(html))
 		}
 		_, rest, found := strings.Cut(string(html), `type="application/json">`)
 		if !found {

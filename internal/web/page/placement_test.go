@@ -50,7 +50,8 @@ const misplaced = `() => {
 				flaws.push("a hint covers " + label.textContent);
 		const meant = Object.entries({
 			"This line": ".lock", "A bar": ".holds, .read, .write", "Hatching": ".wrong", "Shading": ".works",
-			"Dots": ".waits", "An arrow": ".message, .decisive, .renewal", "This gauge": ".gauge, .serverGauge",
+			"Dots": ".waits", "An arrow": ".message, .decisive, .renewal, .request",
+			"This gauge": ".gauge, .serverGauge",
 			"One slow": ".path", "Dashes": ".ghost, .ghostCopy", "watches": ".watch", "A ring": ".refused",
 			"A cross": ".crash, .down",
 		}).find(([words]) => note.textContent.includes(words))?.[1] ?? "path[class]:not([class=''])";

@@ -61,7 +61,7 @@ func (f *figure) labelSigns(late bool) {
 // putLabel writes a sign's label, and reports whether it has found a spot.
 func (f *figure) putLabel(s layout.Sign, look layout.PixelLook) bool {
 	applies := func(spot layout.Spot) bool { return !spot.Open || s.End > f.step }
-	if len(s.Forms) == 0 || !slices.ContainsFunc(look.Spots, applies) {
+	if len(s.Forms) == 0 || look.Ended && s.End > f.step || !slices.ContainsFunc(look.Spots, applies) {
 		return false
 	}
 	if look.Spots[0].At == layout.AtNames {

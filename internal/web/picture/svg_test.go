@@ -46,7 +46,7 @@ func TestSVG_moments(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			svg := written(t, SVG, lesson(t, c.id, c.variant, c.at, c.lang))
 			contains(t, shown(t, svg), c.want...)
-			if got := strings.Contains(svg, `fill="`+string(wrongTint)+`" stroke="`+string(wrong)+`" stroke-width="1.5"`); got != c.hatched {
+			if got := strings.Contains(svg, stroke(wrong, 2)+" opacity="); got != c.hatched {
 				t.Errorf("hatched: %v, want %v", got, c.hatched)
 			}
 		})

@@ -8,6 +8,7 @@ interface Run {
 }
 /** Go declares these when it joins the modules. */
 declare const signStyles: Record<string, SignStyle>;
+declare const styleSpots: StyleSpot[];
 declare const legendKeys: { styles: string[]; sample: Shape; meaning: Words }[];
 declare const measures: { lastSpots: StyleSpot[] } & Record<
   | "leastUnit"
@@ -65,7 +66,15 @@ interface Sign {
   line: number;
   count: number;
 }
-type EncodedSign = [style: string, lane: number, step: number, end: number, tone: string, forms: Words[], rare: Partial<Sign>];
+type EncodedSign = [
+  style: string,
+  lane?: number,
+  step?: number,
+  length?: number,
+  tone?: string,
+  forms?: Words[],
+  rare?: Partial<Sign>,
+];
 type Box = { left: number; top: number; right: number; bottom: number };
 type Row = { edge?: number; dy?: number; lanes?: number };
 type Point = Row & { at: number; lane: number; dx?: number };
@@ -88,7 +97,9 @@ interface SignStyle {
   cut?: number;
   roomy?: boolean;
   once?: boolean;
-  spots?: StyleSpot[];
+  /** Indexes into styleSpots. */
+  spots?: number[];
+  ended?: boolean;
   shapes?: Shape[];
   line?: SignLine;
   leased?: boolean;

@@ -32,8 +32,8 @@ const rowsOf = (columns) =>
  * @param {number} id
  * @returns {Sign}
  */
-function signOf([style, lane, step, end, tone, forms, rare], id) {
-  const look = signStyles[style];
+function signOf([style, lane = 0, step = 0, length = 0, tone = "", forms = [], rare], id) {
+  const [look, end] = [signStyles[style], step + length];
   return { id, style, look, rank: look.rank, lane, to: -1, step, end, tone, forms, points: [], line: 0, count: 0, ...rare };
 }
 

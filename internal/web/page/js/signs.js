@@ -62,7 +62,9 @@ function fontOf(f, { lane, tone, look: { size = measures.labelSize, bold, ground
  * @param {Sign} sign
  */
 function putLabel(f, sign) {
-  const { spots = [], overLines = false } = sign.look;
+  const { overLines = false, ended } = sign.look;
+  const spots = sign.look.spots?.map((i) => styleSpots[i]) ?? [];
+  if (ended && sign.end > f.step) return undefined;
   if (spots.every(({ open }) => open && sign.end <= f.step)) return undefined;
   if (spots[0].at === "names") {
     const font = fontOf(f, sign);
