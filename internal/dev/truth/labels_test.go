@@ -49,7 +49,7 @@ var wordings = []wording{
 		return strings.Contains(command(c.e), "release") && len(c.e.Changes) > 0 && !c.takesFrom(c.e, c.e.Peer)
 	}),
 	saying(`(\S+): (lock set|lock removed|new expiry|no change)`, claim.hasEffect),
-	word(`no reply`, claim.unanswered),
+	word(`no reply`, func(c claim) bool { return c.unanswered() || c.lacksReply() }),
 	word(`refused`, claim.refused),
 	word(`gives up`, returns("not-acquired")),
 	word(`rolled back`, returns("deadlock")),
@@ -232,6 +232,22 @@ func (c claim) countsOn(length string, since int64) bool {
 		beliefs = append(beliefs, e.Beliefs...)
 	}
 	return slices.ContainsFunc(beliefs, func(b trace.Belief) bool { return about(length, b.Until-since) })
+}
+
+// lacksReply reports whether the sign's event ends a call while one of its requests has no reply.
+func (c claim) lacksReply() bool {
+	for _, e := range slices.Backward(c.events[:c.e.Step]) {
+		if e.Actor != c.e.Actor {
+			continue
+		}
+		if e.Kind == trace.KindCall {
+			break
+		}
+		if heard := c.part(e, trace.KindReceive).Step; e.Kind == trace.KindSend && (heard == 0 || heard > c.e.Step) {
+			return c.e.Kind == trace.KindReturn
+		}
+	}
+	return false
 }
 
 // expires reports whether something is gone because its time ran out.
