@@ -63,6 +63,7 @@ func (s Scale) beats() []beat {
 	}
 	s.addChanges(add)
 	s.addCauses(func(step int, r room) { add(step, r, 0) })
+	s.addQueues(func(step int, r room) { add(step, r, 0) })
 	for _, g := range s.run.Ghosts {
 		if step := sort.Search(len(s.run.Steps), func(i int) bool { return s.run.Steps[i].At >= g.Due }); g.Step <= s.Last && step > g.Step {
 			all = append(all, beat{cause.or(room{before: 15}), step, g.Due, 0, g.Step > s.StoryEnd})
@@ -141,5 +142,22 @@ func (s Scale) addCauses(add func(step int, r room)) {
 				add(tag.Step, labelled)
 			}
 		}
+	}
+}
+
+// addQueues leaves room after a long chain of watches, which is drawn as a staircase.
+func (s Scale) addQueues(add func(step int, r room)) {
+	const leastDepth, perWatch, lead = 4, 2, 6 // watches; columns; columns
+	depths, deepest, step := map[int]int{}, 0, 0
+	for _, w := range s.run.Watches {
+		if _, again := depths[w.Lane]; again {
+			continue
+		}
+		if depths[w.Lane] = depths[w.On] + 1; depths[w.Lane] > deepest {
+			deepest, step = depths[w.Lane], w.Step
+		}
+	}
+	if deepest >= leastDepth {
+		add(step, room{before: 2, after: float64(lead + perWatch*deepest)})
 	}
 }

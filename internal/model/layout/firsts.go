@@ -46,6 +46,9 @@ func (f *Figure) exemplary(s *Sign) bool {
 	if s.Lane == scene.None || f.Scene.RoleOf(s.Lane) == scene.RoleCrowd {
 		return false
 	}
+	if s.Style.Kind() == KindGauge {
+		return s.Due > 0 // without an expiry there is no lease
+	}
 	if s.Style != StyleWrong && s.Style != StyleWorks {
 		return true
 	}

@@ -135,7 +135,7 @@ func TestFirsts(t *testing.T) {
 			t.Errorf("the crash is explained by %q", f.Sentence.En)
 		}
 	}
-	if want := []string{"lock at 1", "gauge at 1", "ghost at 2", "crash at 2", "wait at 1000", "refusal at 1002"}; !slices.Equal(got, want) {
+	if want := []string{"lock at 1", "ghost at 2", "crash at 2", "wait at 1000", "refusal at 1002"}; !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -62,7 +62,7 @@ func (p *placer) placeLabel(text string, at spot) bool {
 	width := cells.Width(text)
 	for _, x := range at.starts(width) {
 		if p.fits(x, width, at) && !p.leansOnAnother(x, width, at) && !p.captionsAnother(x, at.y, width) &&
-			p.standsAlone(x, at.y, width) && p.keepsOrder(x, at.y) {
+			p.standsAlone(x, at.y, width) && p.keepsOrder(x, at.y, width) {
 			p.writeLabel(text, x, at)
 			return true
 		}
@@ -87,6 +87,9 @@ func (p *placer) writeLabel(text string, x int, at spot) {
 	}
 	p.mark(x, at.y, text, p.onBar(x, at.y, look), label)
 	p.labels = append(p.labels, p.marks[len(p.marks)-1])
+	if s.Shape == layout.CellBar && p.use(p.xOf(s), p.rows.y[s.lane]) == upright { // a corner hides its first cell
+		p.marks[len(p.marks)-1].passed = min(p.xOf(s)+2, p.now)
+	}
 	if at.covers && s.End > s.Step && s.Rank > layout.RankHarm {
 		for i := first; i < len(p.marks); i++ {
 			p.marks[i].passed = end + 1
@@ -121,7 +124,12 @@ func (p *placer) leansOnAnother(x, width int, at spot) bool {
 	if before := p.cell(x-2, at.y); at.covers && before.use == symbol && before.sign != nil && before.sign.Shape == layout.CellValue {
 		return true
 	}
-	return p.isOthersGlyph(x+width, at.y) || at.named && at.covers && p.isOthersGlyph(x+width+1, at.y)
+	for between := x + width; between < p.xOf(p.current) && at.covers && p.rows.isGap(at.y); between++ {
+		if p.isOthersGlyph(between, at.y) {
+			return true
+		}
+	}
+	return p.isOthersGlyph(x+width, at.y)
 }
 
 // isOthersGlyph reports whether a cell holds a glyph that stands for another step than the current sign's.
@@ -169,7 +177,7 @@ func (p *placer) standsAlone(x, y, width int) bool {
 }
 
 // keepsOrder reports whether the labels of single steps in the current sign's lane would read in their order.
-func (p *placer) keepsOrder(x, y int) bool {
+func (p *placer) keepsOrder(x, y, width int) bool {
 	s := p.current
 	for _, m := range p.labels {
 		if m.sign.lane != s.lane || s.End != s.Step || m.sign.End != m.sign.Step || s.Rank <= layout.RankHarm {
@@ -179,7 +187,8 @@ func (p *placer) keepsOrder(x, y int) bool {
 			continue
 		}
 		order := cmp.Compare(s.Step, m.sign.Step)
-		if order != 0 && order*(x-m.x) <= 0 {
+		stacked := x < m.x+cells.Width(m.text) && m.x < x+width // then the upper one is read first
+		if order != 0 && (order*(x-m.x) <= 0 || stacked && y+order == m.y) {
 			return false
 		}
 	}

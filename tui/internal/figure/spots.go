@@ -120,7 +120,7 @@ func (p *placer) barSpots(s *sign) []spot {
 	}
 	spots := []spot{{y: p.rows.above(s.lane), starts: starts}}
 	if p.rows.gaps[p.rows.next(s.lane)] > 1 { // a single row belongs to the next lane
-		spots = append(spots, spot{y: p.rows.under(s.lane), starts: starts})
+		spots = append(spots, spot{y: p.rows.under(s.lane), starts: starts, named: true})
 	}
 	return spots
 }

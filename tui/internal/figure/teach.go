@@ -64,7 +64,7 @@ func (f *Figure) Explain(a cells.Area, first layout.First, now int) {
 		a.Row(0).Clear()
 	}
 	a.Put(best.x, best.y, best.text, look)
-	if least >= obstacleCost { // the arrow alone would point at another shape
+	if max(best.y-best.target.Y, best.target.Y-best.y) > 1 { // the arrow alone could point at another shape
 		a.Sub(best.target.X, best.target.Y, 1, 1).Restyle(func(cells.Look) cells.Look { return look })
 	}
 }
@@ -87,19 +87,24 @@ func (f *Figure) hintsAt(a cells.Area, target image.Point, sentence string) []hi
 
 // The costs of a hint, in rows of distance from its sign.
 const (
-	coverCost    = 2   // for each upright line that it covers
-	splitCost    = 10  // if its arrow stands inside the sentence
-	obstacleCost = 100 // for each shape between it and its sign
+	coverCost    = 2  // for each upright line that it covers
+	onBarCost    = 8  // if it covers a part of the bar that it explains
+	dotCost      = 6  // if it points at the dot of an arrow
+	splitCost    = 10 // if its arrow stands inside the sentence
+	obstacleCost = 30 // for each shape or lane between it and its sign
 )
 
 // mostCovered is the number of upright lines that a hint may cover.
 const mostCovered = 5
 
-// costOf rates a hint's position, and reports false if it would hide anything but an upright line.
+// costOf rates a hint's position, and reports false if it would hide anything but upright lines or its own bar.
 func (f *Figure) costOf(a cells.Area, h hint) (cost int, ok bool) {
 	end := h.x + cells.Width(h.text)
 	if h.x < 0 || end >= a.Width() || 0 < h.y && h.y <= f.rows.first {
 		return 0, false
+	}
+	if f.liesOnItsBar(a, h) {
+		return onBarCost, true
 	}
 	if h.y == h.target.Y && !isBlank(a, h.target.X+cmp.Compare(h.x, h.target.X), h.y, 1) {
 		return 0, false
@@ -117,17 +122,35 @@ func (f *Figure) costOf(a cells.Area, h hint) (cost int, ok bool) {
 		return 0, false
 	}
 	for y := min(h.y, h.target.Y) + 1; y < max(h.y, h.target.Y); y++ {
-		if cost++; y > f.rows.first && !isBlank(a, h.target.X, y, 1) {
+		if cost++; !f.rows.isGap(y-1) || !isBlank(a, h.target.X, y, 1) {
 			cost += obstacleCost
 		}
 	}
 	if h.y != h.target.Y {
 		cost++
 	}
+	if text, _ := a.At(h.target.X, h.target.Y); text == f.glyphs.dot {
+		cost += dotCost
+	}
 	if h.x+1 < h.target.X && h.target.X < end-2 {
 		cost += splitCost
 	}
 	return cost, true
+}
+
+// liesOnItsBar reports whether a hint covers only the end of the bar that it points at, and leaves enough of it.
+func (f *Figure) liesOnItsBar(a cells.Area, h hint) bool {
+	const leastLeft = 3 // cells
+	glyph, _ := a.At(h.target.X, h.target.Y)
+	if h.y != h.target.Y || h.x < h.target.X {
+		return false
+	}
+	for x := h.x - leastLeft; x < h.x+cells.Width(h.text); x++ {
+		if text, _ := a.At(x, h.y); text != glyph && (text != " " || x < h.x) {
+			return false
+		}
+	}
+	return true
 }
 
 // upright returns a hint whose arrow stands in the column of a cell: before the sentence, after it, or where

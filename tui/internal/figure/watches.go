@@ -2,6 +2,7 @@ package figure
 
 import (
 	"slices"
+	"sort"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
@@ -29,7 +30,7 @@ func (p *placer) placeHooks() (notes []note) {
 		if !p.inView(w) || drawn[[2]int{w.lane, w.to}] {
 			continue
 		}
-		c, end := combs[w.to], p.edge
+		c, end := combs[w.to], p.nextTurn(w.Step)
 		if w.End <= p.step {
 			end = min(p.x(w.End), end)
 		}
@@ -55,6 +56,19 @@ func (p *placer) placeHooks() (notes []note) {
 		}
 	}
 	return notes
+}
+
+// nextTurn returns the column in which a line next changes lanes after a step, or the edge of the view.
+// An arrow beyond it would seem to follow that change.
+func (p *placer) nextTurn(step int) int {
+	x := p.edge
+	for _, line := range p.lines {
+		next := sort.Search(len(line), func(i int) bool { return line[i].Step > step })
+		if next < len(line) && line[next].Step <= p.step {
+			x = min(x, p.x(line[next].Step))
+		}
+	}
+	return x
 }
 
 // placeTooth adds a watch to a comb.

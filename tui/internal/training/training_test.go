@@ -100,7 +100,7 @@ func TestPresent_nextAloneShowsEverySlide(t *testing.T) {
 	if last, first := strings.LastIndex(all, "Exercise in pairs  3/3"), strings.Index(all, "Let us vote  1/3"); last < 0 || first < last {
 		t.Error("the exercise does not show all its pictures before the first answer")
 	}
-	for _, want := range []string{"hold is over, but its work", "at minus two", "What would you change?"} {
+	for _, want := range []string{"hold is over before", "at minus two", "What would you change?"} {
 		if !strings.Contains(all, want) {
 			t.Errorf("no slide shows %q", want)
 		}
