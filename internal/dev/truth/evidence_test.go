@@ -116,7 +116,12 @@ func (v *evidence) takesFrom(e *trace.Event, client string) bool {
 	return holdsOn(v.after(e), e.Actor, client) < holdsOn(v.before(e), e.Actor, client)
 }
 
-func command(e *trace.Event) string { return strings.TrimSuffix(e.Sent().Name, ".lua") }
+func command(e *trace.Event) string {
+	if strings.HasPrefix(e.Text, "SHOW ") { // faults know it as SELECT
+		return "SHOW"
+	}
+	return strings.TrimSuffix(e.Sent().Name, ".lua")
+}
 
 // refusals matches "COMMAND reply" where a store denies a request.
 var refusals = regexp.MustCompile(`^(` + strings.Join([]string{

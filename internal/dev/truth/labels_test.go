@@ -81,9 +81,9 @@ var wordings = []wording{
 	word(`write( lock)?`, lasting(writer)),
 	word(`is wrong|unaware|thinks it has (it|the lock)|\S+ still counts on it`, lasting(mistaken)),
 	word(`overdue`, lasting(overdue)),
-	saying(`(works on, )?(lease|session) over`, func(c claim, p []string) bool {
+	saying(`(works on, )?(lease|hold) over`, func(c claim, p []string) bool {
 		awaitsReply := actor(c.after(c.e), c.name()).Performs("write")
-		return c.throughout(overdue) && c.restsOn(p[1]) && (p[0] == "" || !awaitsReply)
+		return c.throughout(overdue) && (p[1] == "hold" || c.restsOn(p[1])) && (p[0] == "" || !awaitsReply)
 	}),
 	saying(`(?:\S+'s (lease|session), |\w+ lock, |\S+ still counts on it, )?until TIME`, func(c claim, p []string) bool {
 		return c.restsOn(p[0]) && c.countsOn(p[1], 0)
@@ -103,7 +103,7 @@ var wordings = []wording{
 	word(`expires`, claim.expires),
 	saying(`WHO's (?:session|lease|key) expires`, func(c claim, p []string) bool { return c.expires() && c.ends(p[0]) }),
 	saying(`(?:lease: |refilled to )?TIME`, func(c claim, p []string) bool { return hasLeft(c.after(c.e), c.e, p[0]) }),
-	saying(`drains to TIME, is refilled to TIME`, func(c claim, p []string) bool {
+	saying(`refilled from TIME to TIME`, func(c claim, p []string) bool {
 		return hasLeft(c.before(c.e), c.e, p[0]) && hasLeft(c.after(c.e), c.e, p[1])
 	}),
 	word(`no expiry`, claim.endless),
@@ -329,7 +329,7 @@ func (v *evidence) latency() int64 {
 	fastest := int64(math.MaxInt64)
 	for _, events := range v.exchanges {
 		for i, e := range events[1:] {
-			if e.Kind == trace.KindExec || e.Kind == trace.KindReceive {
+			if e.Kind == trace.KindExec && events[i].Kind == trace.KindSend || e.Kind == trace.KindReceive {
 				fastest = min(fastest, e.At-events[i].At)
 			}
 		}

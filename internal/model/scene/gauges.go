@@ -124,7 +124,7 @@ func labelLeases(x *index, g *Gauge) {
 		case l.Renews:
 			left := Rounded(max(g.Leases[i-1].Expires-at, 0))
 			kind, labels = "renews", []i18n.Text{
-				clipf("drains to %s, is refilled to %s", "降到 %s，又续回 %s", left, length), clipf("refilled to %s", "续回 %s", length),
+				clipf("refilled from %s to %s", "从 %s 续回 %s", left, length), clipf("refilled to %s", "续回 %s", length),
 			}
 		}
 		if !labelled[kind] {

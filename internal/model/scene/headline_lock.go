@@ -80,12 +80,12 @@ func lockHeadline(m moment) Headline {
 // overdueNote says what some clients do although their claim has ended.
 func overdueNote(m moment, clients []string) i18n.Text {
 	if len(clients) > 1 {
-		return clipf("%s go on without a %s", "%s 仍在继续，已无%s", both(clients), m.tenure)
+		return clipf("%s go on without a %s", "%s 仍在继续，已无%s", both(clients), overNoun(m.tenure))
 	}
 	if a, _ := m.world.Actor(clients[0]); awaitsReply(a) {
-		return clipf("%s's write outlasts its %s", "%s 的写入未完，已无%s", a.Name, m.tenure)
+		return clipf("%s's write outlasts its %s", "%s 的写入未完，已无%s", a.Name, overNoun(m.tenure))
 	}
-	return clipf("%s works without a %s", "%s 仍在工作，已无%s", clients[0], m.tenure)
+	return clipf("%s works without a %s", "%s 仍在工作，已无%s", clients[0], overNoun(m.tenure))
 }
 
 // showMisuse marks a lock that is stuck, or that another client than its owner has just changed.
@@ -170,6 +170,8 @@ func compare(m moment, believers []string, tally *timeline.Tally, truth *Side) s
 		}
 	case len(tally.Owners) == 0 && m.past.delays.bars(m.timeline.Header.Lock, m.world):
 		truth.Note = barredNote
+	case len(tally.Owners) == 0 && m.recordStays():
+		truth.Note = i18n.New("the record stays", "记录还在")
 	case tally.Agree > 0:
 		truth.Note = clipf("%d of %d servers", "%d/%d 台服务器", tally.Agree, tally.Of)
 	case tally.Shared:
@@ -209,4 +211,14 @@ func renewalNote(m moment, owners []string) i18n.Text {
 		}
 	}
 	return i18n.Text{}
+}
+
+// recordStays reports whether the latest change of any key or owner is a lease that lapses inside its record or row.
+func (m moment) recordStays() bool {
+	for event := m.world.Step; event > 0; event-- {
+		if e := m.timeline.Trace.Event(event); len(e.Changes)+len(e.Holdings) > 0 {
+			return firstEnd(e).Cause == trace.CauseLapsed && !slices.ContainsFunc(e.Changes, func(c trace.KeyChange) bool { return c.Deleted })
+		}
+	}
+	return false
 }

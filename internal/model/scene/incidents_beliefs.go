@@ -48,8 +48,17 @@ func beliefIncidents(x *index, past *history, lanes []Lane) (list []Incident) {
 	return list
 }
 
+// overNoun returns the thing that is over for a client that no longer counts on its lock. That is
+// not its session, which the store may keep for longer.
+func overNoun(tenure i18n.Text) i18n.Text {
+	if tenure == sessionNoun {
+		return i18n.New("hold", "持有期")
+	}
+	return tenure
+}
+
 func overdue(a *trace.ActorView, tenure i18n.Text) Incident {
-	labels := []i18n.Text{clipf("%s over", "%s已结束", tenure), i18n.New("overdue", "已超期")}
+	labels := []i18n.Text{clipf("%s over", "%s已结束", overNoun(tenure)), i18n.New("overdue", "已超期")}
 	if !awaitsReply(a) {
 		labels = slices.Insert(labels, 0, clipf("works on, %s", "%s，仍在工作", labels[0]))
 	}

@@ -153,3 +153,24 @@ fault pause B at 1004ms for 7s`))
 		t.Errorf("got %q, want an error and no refusal", got)
 	}
 }
+
+func TestIncidents_renewalsInOneInstant(t *testing.T) {
+	d := sceneOf(t, traceOf(t, `lock x y
+param ttl=3s
+client A: acquire; work 2500ms; release
+client B: acquire on=y; work 2500ms; release on=y`))
+	for _, client := range []string{"A", "B"} {
+		if got := d.incidents(client, scene.IncidentRenewal); strings.Count(got, "→redis") != 2 {
+			t.Errorf("%s has the renewals %q, want two", client, got)
+		}
+	}
+}
+
+func TestPaths_duplicateIsNoDelay(t *testing.T) {
+	d := sceneOf(t, traceOf(t, `resource bal=0
+client A: acquire; write bal=1; release
+fault duplicate request of A WRITE`))
+	if len(d.Paths) > 0 {
+		t.Errorf("nothing is late, but the paths are %v", d.Paths)
+	}
+}

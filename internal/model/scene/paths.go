@@ -28,7 +28,8 @@ const delayFactor = 3
 func fastestMessage(tl *timeline.Timeline) int64 {
 	fastest := int64(math.MaxInt64 / delayFactor)
 	for step := 1; step <= tl.Len(); step++ {
-		if tl.Leg(step).Left > 0 {
+		left := int(tl.Leg(step).Left)
+		if left > 0 && tl.Trace.Event(left).Kind != tl.Trace.Event(step).Kind { // a duplicate's second execution is no journey
 			fastest = min(fastest, tl.UnderWay(step))
 		}
 	}

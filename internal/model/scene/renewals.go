@@ -57,7 +57,7 @@ func renewalOf(tl *timeline.Timeline, w *trace.World, e *trace.Event, latency in
 			continue
 		}
 		if next.Kind == trace.KindReceive && next.Peer == e.Actor && step > arrives { // another reply
-			return r, false
+			break
 		}
 		for _, belief := range next.Beliefs {
 			if belief.Holds && belief.Lock == held.Lock && belief.Owner == held.Owner && belief.Until > held.Until {
@@ -65,7 +65,8 @@ func renewalOf(tl *timeline.Timeline, w *trace.World, e *trace.Event, latency in
 			}
 		}
 	}
-	return r, false
+	// Where several replies share an instant, the record has the client's new deadline only at its next step.
+	return renewal{executed: e.Step}, w.Truth[held.Lock].Owner == a.Name && prolongs(e, held.Lock)
 }
 
 // renews reports whether e executes or answers a successful renewal, or the read with which a

@@ -159,3 +159,9 @@ func TestCounterpart_prefersAnotherVerdict(t *testing.T) {
 		t.Errorf("the only variant is set beside %d", got)
 	}
 }
+
+func TestHeadline_lapsedRecord(t *testing.T) {
+	if got := headline(at(t, "etcd/10-cas-lease", "holder-crashes", 20005)); !strings.Contains(got, "nobody (the record stays)") {
+		t.Errorf("got %q", got)
+	}
+}

@@ -44,12 +44,12 @@ func awaitsReply(a *trace.ActorView) bool { return a.Performs("write") || a.Perf
 func (p *Present) overdueWords(a *trace.ActorView) Words {
 	w := say(ToneWrong, "overdue", "已超期")
 	if awaitsReply(a) {
-		return w.after(clipf("awaits a reply, %s over", "%s已过，仍在等应答", p.tenure), clipf("%s over", "%s已结束", p.tenure))
+		return w.after(clipf("awaits a reply, %s over", "%s已过，仍在等应答", overNoun(p.tenure)), clipf("%s over", "%s已结束", overNoun(p.tenure)))
 	}
 	return w.after(
-		clipf("still working, its %s is over", "%s已结束，仍在工作", p.tenure),
-		clipf("working, %s over", "%s已过，仍在工作", p.tenure),
-		clipf("works, no %s", "无%s仍工作", p.tenure))
+		clipf("still working, its %s is over", "%s已结束，仍在工作", overNoun(p.tenure)),
+		clipf("working, %s over", "%s已过，仍在工作", overNoun(p.tenure)),
+		clipf("works, no %s", "无%s仍工作", overNoun(p.tenure)))
 }
 
 func (p *Present) waiterWords(actor int, owns bool) Words {

@@ -92,7 +92,7 @@ func TestSVG_showsCauses(t *testing.T) {
 	}{
 		{"redis/01", "setnx-expire", []string{"EXPIRE 30: never sent", "this key never drains", "did not happen"}},
 		{"redis/02", "del", []string{"lease: 300 ms", "DEL removes B's lock"}},
-		{"redis/05", "watchdog", []string{"drains to 20 s, is refilled to 30 s"}},
+		{"redis/05", "watchdog", []string{"refilled from 20 s to 30 s"}},
 		{"redis/09", "async", []string{"copy of A's key", "never arrives"}},
 		{"zookeeper/02", "herd", []string{"watches H", "woken for nothing"}},
 		{"fencing/01", "late-write-fenced", []string{"token 33: 1.2 s late", "top token", "33 < 34"}},

@@ -25,12 +25,17 @@ const maxShown = 200
 // it. SHOW counts as SELECT, so a place in a scenario means the same query whichever of
 // the two a lock uses to check its connection.
 func command(statement string) string {
-	word, _, _ := strings.Cut(strings.TrimSpace(statement), " ")
-	word, _, _ = strings.Cut(word, "\n")
-	if word = strings.ToUpper(word); word != "SHOW" {
+	if word := firstWord(statement); word != "SHOW" {
 		return word
 	}
 	return "SELECT"
+}
+
+// firstWord returns the first word of a statement in upper case.
+func firstWord(statement string) string {
+	word, _, _ := strings.Cut(strings.TrimSpace(statement), " ")
+	word, _, _ = strings.Cut(word, "\n")
+	return strings.ToUpper(word)
 }
 
 // request returns the message that carries a statement, and its description.

@@ -21,6 +21,7 @@ type progress struct {
 func (c *conn) op(s Statement, row string) trace.Op {
 	n, form := c.node, shapeOf(s.Text)
 	op := form.op
+	op.Name = firstWord(s.Text)
 	switch {
 	case c.tx.holds != "" && endsTransaction(op):
 		op.Purpose, op.Object, op.Lock = trace.PurposeRelease, trace.ObjectLock, c.tx.holds

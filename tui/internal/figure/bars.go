@@ -70,3 +70,13 @@ func (p *painter) onBar(x, y int, look cells.Look) cells.Look {
 	}
 	return look
 }
+
+// showsBar reports whether any cell shows a bar, which may be too short or lie behind lines.
+func (p *painter) showsBar(s *sign) bool {
+	for x, to := p.stretch(s); x < to; x++ {
+		if c := p.cell(x, p.rows.y[s.lane]); c.sign == s || c.ground == s && s.Band {
+			return true
+		}
+	}
+	return false
+}

@@ -134,7 +134,7 @@ func TestDraw_showsTheCause(t *testing.T) {
 	for _, c := range []struct{ id, variant, at, want string }{
 		{"redis/01", "setnx-expire", "45002ms", "SETNX|╳|╎ EXPIRE 30: never sent|▽|▇▇▇▇▇▇▇▇▇▇▇▇|no expiry|this key never drains|refused"},
 		{"redis/02", "del", "452ms", "▂▁|lease: 300 ms|expires|lease over|DEL removes B's lock|╱╱"},
-		{"redis/05", "watchdog", "81018ms", "renews|▼|▂▁▇|drains to 20 s, is refilled to 30 s|releases"},
+		{"redis/05", "watchdog", "81018ms", "renews|▼|▂▁▇|refilled from 20 s to 30 s|releases"},
 		{"redis/09", "async", "5002ms", "┛A──|╳ dies|└─ copy|┏██|×╌╌╌|never arrives|▽|promoted, without A's key|thinks it has"},
 		{"zookeeper/02", "herd", "3006ms", "◂╮|┤ each watches H|! gets the lock|! woken for nothing"},
 		{"zookeeper/02", "predecessor", "3006ms", "╯◂╮ watches W1|╯ watches W8"},

@@ -6,6 +6,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -109,11 +110,24 @@ func (p *placer) fits(x, width int, at spot) bool {
 		if !p.mayCover(i, at) || p.current.Shape == layout.CellLine && c.ground != p.cell(x, at.y).ground {
 			return false
 		}
+		if c.ground != nil && c.ground.Tone == scene.ToneWrong && !p.spares(c.ground, x, width) {
+			return false
+		}
 		if c.use >= upright {
 			cut++
 		}
 	}
 	return cut <= mostCut
+}
+
+// spares reports whether a label with its margins leaves some of a bar in view.
+func (p *placer) spares(bar *sign, x, width int) bool {
+	for at, to := p.stretch(bar); at < to; at++ {
+		if (at < x-1 || at > x+width) && p.cell(at, p.rows.y[bar.lane]).sign == bar {
+			return true
+		}
+	}
+	return false
 }
 
 // leansOnAnother reports whether a label would stand so close to another sign that it seems to belong to that.
@@ -129,6 +143,9 @@ func (p *placer) leansOnAnother(x, width int, at spot) bool {
 			return true
 		}
 	}
+	if p.current.Shape == layout.CellText && at.y == p.rows.above(p.current.lane) { // it has no glyph of its own to claim it
+		return p.isOthersGlyph(x+width, at.y) || p.isOthersGlyph(x+width+1, at.y)
+	}
 	return p.isOthersGlyph(x+width, at.y)
 }
 
@@ -139,7 +156,8 @@ func (p *placer) isOthersGlyph(x, y int) bool {
 		return false
 	}
 	text, _ := p.area.At(x, y)
-	return text != p.glyphs.shaft && c.sign.Step != p.current.Step && c.sign.End != p.current.Step
+	striking := text != p.glyphs.shaft || c.sign.Rank == layout.RankHarm && p.current.Shape == layout.CellText
+	return striking && c.sign.Step != p.current.Step && c.sign.End != p.current.Step
 }
 
 // mayCover reports whether the current sign's label may take a cell. On a path or a bracket, it would

@@ -104,8 +104,11 @@ func (t seating) seatPoint(lane int, s *sign) bool {
 // seatIn takes a cell in a lane's row, and reports whether there was one. Where a line turns in the
 // same step, a server's message follows the turn, and any other sign precedes it.
 func (t seating) seatIn(lane int, s *sign) bool {
+	if s.to != scene.None && t.isArrival(lane, s.Step) { // a reply keeps off the head of its slow request
+		t.take(lane, s.slot)
+	}
 	if t.isTaken(lane, s.slot) {
-		if s.to != scene.None && t.run.RoleOf(s.lane) == trace.RoleStore {
+		if s.to != scene.None && t.run.RoleOf(s.lane) != trace.RoleClient && t.run.RoleOf(s.lane) != scene.RoleCrowd {
 			s.slot++
 		} else {
 			s.slot--
@@ -116,6 +119,16 @@ func (t seating) seatIn(lane int, s *sign) bool {
 	}
 	t.take(lane, s.slot)
 	return true
+}
+
+// isArrival reports whether a path ends in a server's lane at a step.
+func (t seating) isArrival(lane, step int) bool {
+	for path := range shaped(t.signs, layout.CellPath) {
+		if path.to == lane && path.End == step && path.to > path.lane {
+			return true
+		}
+	}
+	return false
 }
 
 // seatValue keeps a value off a line's corner, and makes room for its text unless it is replaced at once.

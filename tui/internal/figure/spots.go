@@ -112,6 +112,9 @@ func (p *placer) arrowSpots(x, from, to int) (spots []spot) {
 func (p *placer) barSpots(s *sign) []spot {
 	const mostEarly = 8 // columns by which a label may start before its bar, at the edge of the view
 	from, to := p.stretch(s)
+	if !p.showsBar(s) {
+		return nil
+	}
 	starts := func(width int) []int {
 		if early := from + width - p.edge; to >= p.now && 0 <= early && early <= mostEarly {
 			return []int{p.edge - width}

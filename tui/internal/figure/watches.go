@@ -35,7 +35,11 @@ func (p *placer) placeHooks() (notes []note) {
 			end = min(p.x(w.End), end)
 		}
 		if c == nil || c.x <= p.x(w.Step) || c.x >= end {
-			c = &comb{x: min(max(p.x(w.Step)+watchLead, own[w.to]+2), end-1), arms: map[int]int{}}
+			c = &comb{x: max(min(p.x(w.Step)+watchLead, end-1), own[w.to]+2), arms: map[int]int{}}
+			if c.x >= end { // the rest of the staircase has no room
+				own[w.lane] = own[w.to]
+				continue
+			}
 			for y := p.rows.y[w.to]; c.x+1 < end && max(p.use(c.x-1, y), p.use(c.x, y)) > bar; {
 				c.x++
 			}
