@@ -41,7 +41,8 @@ func (d dice) workload(kind string) string {
 		params = "resource=stock"
 		work = append(work, "buy n work=1s")
 	case store == "sqlite", store == "postgres":
-		params = pick(d, "defence=unique", "defence=idempotency", "resource=versioned", "defence=unique isolation=repeatable-read")
+		params = pick(d, "defence=unique", "defence=idempotency", "resource=versioned",
+			"defence=unique isolation=repeatable-read")
 		work = append(work, "like", "enter x once")
 	}
 	if kind == "redis/latch" || strings.HasSuffix(kind, "setnx-expire") {

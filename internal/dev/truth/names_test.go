@@ -14,7 +14,9 @@ func anyName(claim, string) bool { return true }
 
 func (c claim) namesRequest(label string) bool {
 	name, _, _ := strings.Cut(label, " ")
-	return slices.ContainsFunc(c.after(c.e).InFlight, func(m trace.Message) bool { return strings.HasPrefix(m.Text, name) })
+	return slices.ContainsFunc(c.after(c.e).InFlight, func(m trace.Message) bool {
+		return strings.HasPrefix(m.Text, name)
+	})
 }
 
 func (c claim) namesAction(label string) bool {

@@ -178,7 +178,10 @@ func (c claim) turnedDown() bool {
 	if c.e.Kind == trace.KindReturn {
 		return c.ownEvent() && c.e.Outcome != "ok" && c.e.Outcome != "skipped"
 	}
-	return c.hasMessage() && refuses(c.exec())
+	exec := c.exec()
+	// A faulty upsert reports a changed row, although it has not made its sender the owner.
+	inVain := strings.Contains(exec.Text, "ON DUPLICATE KEY") && !c.anyIn(c.Lane, owners(c.after(exec)))
+	return c.hasMessage() && (refuses(exec) || inVain)
 }
 
 // refused is turnedDown, except for a call that ends because no answer came.

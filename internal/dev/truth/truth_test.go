@@ -82,6 +82,13 @@ func (c claim) lies() (found []string) {
 // patience is the time after which a client may have stopped listening for a reply, in nanoseconds.
 const patience = int64(time.Second)
 
+// mayIgnore reports whether a reply is slow, or a pause has held up its request.
+func (v *evidence) mayIgnore(reply *trace.Event) bool {
+	sent := v.part(reply, trace.KindSend)
+	justBefore := v.after(v.events[v.trace.StepBefore(sent.At-1)])
+	return reply.At-sent.At >= patience || actor(justBefore, sent.Actor).State == trace.StatePaused
+}
+
 // missingRings lists the refusals of a lock that a client hears of, and that have no ring. A client
 // is not refused by one server of several, nor if it at once joins a queue, gets the lock or asks again.
 func (v *evidence) missingRings(signs []layout.Sign) (found []string) {
@@ -94,7 +101,7 @@ func (v *evidence) missingRings(signs []layout.Sign) (found []string) {
 		if a := actor(w, e.Actor); a.Asks == "" && !a.Performs("try") || len(w.Trusted) > 1 {
 			continue
 		}
-		if queues := command(e) == "fair_acquire"; queues || e.At-v.part(e, trace.KindSend).At >= patience {
+		if queues := command(e) == "fair_acquire"; queues || v.mayIgnore(e) {
 			continue
 		}
 		round := v.round(e)

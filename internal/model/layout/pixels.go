@@ -270,7 +270,7 @@ var Pixels = map[Style]PixelLook{
 	StyleGhostCopy: ghostLook,
 	StyleWatch:     {Bold: true, Ground: "plate", Line: arrow(1.8, TipArrow, false), Spots: []Spot{along(level, 0.4)}},
 	StyleRenewal:   {Bold: true, Line: arrow(1.5, TipArrow, false), Apart: 0.5, Spots: over(above)},
-	StyleRequest:   {Line: arrow(1.5, TipArrow, false), Apart: 0.5, Spots: over(above)},
+	StyleRequest:   {Bold: true, Line: arrow(1.5, TipArrow, false), Apart: 0.5, Spots: over(above)},
 	StyleDecisive: {
 		Size: 0.86, Bold: true, Ground: "plate", Line: arrow(2.5, TipArrow, false),
 		Spots: slices.Concat(atTail, beside(level)[:1], beside(above), beside(below)),

@@ -84,6 +84,10 @@ type comparison struct {
 // SideBySide is [Stills.Figure] for several runs. A time has the same position in all figures, unless
 // that would squeeze one of them; then all but the first say that their scale differs.
 func SideBySide(moments []Moment, o Options) (figures []template.HTML) {
+	const taggedType = 0.78 // leaves room for the statements of all runs on one scale
+	if len(moments) > 1 && moments[0].Stills.view.layout.Tagged {
+		o.Type = cmp.Or(o.Type, 12) * taggedType
+	}
 	var views []*view
 	var rulers []layout.Ruler
 	var common frame
