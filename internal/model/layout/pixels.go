@@ -203,8 +203,10 @@ const (
 )
 
 var (
-	atTurn      = []Spot{{At: AtTurn, DX: 0.5, Row: Row{DY: 0.8}}, {At: AtTurn, DX: 0.5}, {At: AtTurn, DX: 0.5, Row: Row{DY: 2}}}
-	atTail      = []Spot{{At: AtTurn, DX: 0.3, Row: Row{DY: -0.8}}} // of a straight arrow
+	atTurn = []Spot{{At: AtTurn, DX: 0.5, Row: Row{DY: 0.8}}, {At: AtTurn, DX: 0.5}, {At: AtTurn, DX: 0.5, Row: Row{DY: 2}}}
+	atTail = []Spot{{At: AtTurn, DX: 0.3, Row: Row{DY: -0.8}}} // of a straight arrow
+	// The label of a watch that has ended must not slide on to what follows.
+	onWatch     = append([]Spot{{At: Inside, DX: 0.4}, {At: Along, DX: 0.4, Open: true}}, beside(level)...)
 	gaugeLine   = &Line{Shape: Shape{Fill: "tone", Opacity: gaugeOpacity, Stroke: "tone", Width: 1.5}, Grows: true}
 	crashShapes = []Shape{{Glyph: cross, Stroke: "page", Width: 7}, {Glyph: cross, Stroke: "fault", Width: 3}}
 	ghostLook   = PixelLook{
@@ -268,7 +270,7 @@ var Pixels = map[Style]PixelLook{
 	StyleLostCopy:  pathLook(2, TipCross),
 	StyleGhost:     ghostLook,
 	StyleGhostCopy: ghostLook,
-	StyleWatch:     {Bold: true, Ground: "plate", Line: arrow(1.8, TipArrow, false), Spots: []Spot{along(level, 0.4)}},
+	StyleWatch:     {Bold: true, Ground: "plate", Line: arrow(1.8, TipArrow, false), Spots: onWatch},
 	StyleRenewal:   {Bold: true, Line: arrow(1.5, TipArrow, false), Apart: 0.5, Spots: over(above)},
 	StyleRequest:   {Bold: true, Line: arrow(1.5, TipArrow, false), Apart: 0.5, Spots: over(above)},
 	StyleDecisive: {

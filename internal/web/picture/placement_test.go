@@ -155,3 +155,18 @@ func TestFigure_dashesOnlyForGhosts(t *testing.T) {
 		}
 	}
 }
+
+func TestSpotsOf_endedWatch(t *testing.T) {
+	const width = 70
+	r := runs.Open(t, "etcd/03", "queue")
+	v := (&view{Run: r.Scene, layout: layout.Of(r.Scene)}).at(len(r.Scene.Steps) - 1)
+	f := newFigure(v, 0, v.frameFor(Options{}))
+	s := f.signs[slices.IndexFunc(f.signs, func(s layout.Sign) bool { return s.Style == layout.StyleWatch })]
+	for _, offer := range layout.Pixels[s.Style].Spots {
+		for _, at := range f.spotsOf(s, offer, width) {
+			if at.x > f.stepX(s.Step)+em && at.x+width > f.stepX(s.End) {
+				t.Errorf("a label at x = %v neither touches the arrow nor lies within the watch", at.x)
+			}
+		}
+	}
+}
