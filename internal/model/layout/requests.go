@@ -34,7 +34,9 @@ func (p planner) addRequests() {
 
 // comesByPath reports whether a request has been slow, so that a path shows it.
 func (p planner) comesByPath(in scene.Incident) bool {
-	return slices.ContainsFunc(p.run.Paths, func(path scene.Path) bool { return path.Arrives == in.Step && path.To == in.To })
+	return slices.ContainsFunc(p.run.Paths, func(path scene.Path) bool {
+		return path.Arrives == in.Step && path.To == in.To
+	})
 }
 
 // arrowOf returns the points of a request to a store that should stand out from the other messages, or nil.

@@ -19,7 +19,8 @@ type position struct {
 // followLines joins the strands of each line.
 func (f *Figure) followLines() {
 	named := map[int]bool{}
-	for _, s := range slices.SortedStableFunc(shaped(f.signs, layout.CellLine), func(a, b *sign) int { return a.Step - b.Step }) {
+	byStep := func(a, b *sign) int { return a.Step - b.Step }
+	for _, s := range slices.SortedStableFunc(shaped(f.signs, layout.CellLine), byStep) {
 		for len(f.lines) <= s.Line {
 			f.lines = append(f.lines, nil)
 		}

@@ -63,7 +63,8 @@ func checkOrder(p *painter) error {
 			c := p.cell(x, y)
 			first, last, ok := stepsOfCell(c)
 			if ok && latest != nil && last < latest.Step {
-				return fmt.Errorf("%s of step %d in column %d stands right of %s of step %d", c.sign.Style, last, x, latest.Style, latest.Step)
+				return fmt.Errorf("%s of step %d in column %d stands right of %s of step %d",
+					c.sign.Style, last, x, latest.Style, latest.Step)
 			}
 			if ok && (next == nil || first > next.Step) {
 				next = c.sign
@@ -98,7 +99,9 @@ func checkLabels(p *painter) error {
 		if m.use != label {
 			continue
 		}
-		named := slices.ContainsFunc(p.layout.Named(m.sign.Sign), func(form i18n.Text) bool { return p.text(form) == m.text })
+		named := slices.ContainsFunc(p.layout.Named(m.sign.Sign), func(form i18n.Text) bool {
+			return p.text(form) == m.text
+		})
 		if !named && !touches(p, m) {
 			return fmt.Errorf("%q neither touches its sign nor names its actor", m.text)
 		}
@@ -108,7 +111,9 @@ func checkLabels(p *painter) error {
 			}
 			end := m.x + cells.Width(m.text)
 			between := other.x - end
-			parted := slices.ContainsFunc(span(end, min(other.x, end+LabelGap)-1), func(x int) bool { return !isBlank(p.area, x, m.y, 1) })
+			parted := slices.ContainsFunc(span(end, min(other.x, end+LabelGap)-1), func(x int) bool {
+				return !isBlank(p.area, x, m.y, 1)
+			})
 			shown := p.cell(m.x, m.y).sign == m.sign && p.use(other.x, m.y) == label
 			if shown && between < LabelGap && !parted {
 				return fmt.Errorf("%q and %q read as one", m.text, other.text)
@@ -156,7 +161,8 @@ func checkHints(t *testing.T, l *layout.Figure) {
 			f.Draw(c.Area().Sub(0, 1, 80, f.Height()), Cursor{Step: now})
 			f.Explain(c.Area(), first, now)
 			target, covered := readHint(c.Area(), bare.Area())
-			if (target != "") != f.Shows(first, now) || !strings.Contains(glyphs[first.Kind], target) || strings.Trim(covered, " │┃"+target) != "" {
+			if (target != "") != f.Shows(first, now) || !strings.Contains(glyphs[first.Kind], target) ||
+				strings.Trim(covered, " │┃"+target) != "" {
 				t.Errorf("the hint for %s points at %q and covers %q:\n%s", first.Kind, target, covered, text(c))
 			}
 		}

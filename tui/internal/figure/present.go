@@ -37,7 +37,8 @@ func (p *painter) drawPassing() {
 	}
 	s := newSign(p.run, &passing)
 	x, y := p.xOf(s), p.rows.y[s.lane]
-	if !p.hasRows(s) || p.use(x, y) > bar || x > p.left && p.use(x-1, y) == symbol || p.use(x, p.headRow(y, s.to)) == symbol {
+	crowded := p.use(x, y) > bar || x > p.left && p.use(x-1, y) == symbol
+	if !p.hasRows(s) || crowded || p.use(x, p.headRow(y, s.to)) == symbol {
 		return
 	}
 	p.current = s

@@ -85,7 +85,10 @@ func (p *placer) pointSpots(s *sign) []spot {
 		return spots
 	case s.Label == layout.LabelBefore:
 		before := func(width int) []int { return []int{x - width + 1, x - width, x - width - 1} }
-		return []spot{{y: y, starts: before}, {y: bottom, starts: before}, {y: top, starts: before}, p.over(x, y, s.lane), level, under}
+		return []spot{
+			{y: y, starts: before}, {y: bottom, starts: before}, {y: top, starts: before},
+			p.over(x, y, s.lane), level, under,
+		}
 	case s.Label == layout.LabelAfter:
 		after := along(y, x+2, x+2)
 		after.covers = top == hidden
@@ -134,7 +137,8 @@ func (p *placer) lineSpots(s *sign) []spot {
 	from, to := p.stretch(s)
 	y := p.rows.y[s.lane]
 	apart := func(width int) []int {
-		return slices.DeleteFunc(span(from+4, to-2-width), func(x int) bool { return max(p.use(x-3, y), p.use(x-2, y)) > bar })
+		followsSign := func(x int) bool { return max(p.use(x-3, y), p.use(x-2, y)) > bar }
+		return slices.DeleteFunc(span(from+4, to-2-width), followsSign)
 	}
 	spots := []spot{{y: y, starts: apart}, within(y, from+2, to-1)}
 	for i := range spots {

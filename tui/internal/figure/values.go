@@ -54,7 +54,9 @@ func (p *placer) placeValues() {
 			limits[y] = x - 1
 		} else if p.use(from, y) != upright {
 			x = min(from, p.edge-width)
-			p.marks = append(p.marks, mark{sign: s, x: x, y: y, text: text, look: look, use: symbol, since: s.Step, until: s.End})
+			p.marks = append(p.marks, mark{
+				sign: s, x: x, y: y, text: text, look: look, use: symbol, since: s.Step, until: s.End,
+			})
 		}
 	}
 }
