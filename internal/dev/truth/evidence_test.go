@@ -127,7 +127,7 @@ func command(e *trace.Event) string {
 var refusals = regexp.MustCompile(`^(` + strings.Join([]string{
 	`SET \(nil\)`, `SETNX 0`, `(\w*acquire|rw_write) (\(nil\)|\[0 |\[-)`, `ACQUIRE false`, `CREATE node exists`,
 	`TXN refused`, `(INSERT|UPDATE) (0 rows|no row|error: UNIQUE)`,
-	`SELECT ('held'|false|0$|error: .*could not obtain)`,
+	`SELECT ('held'|false|0$|error: .*could not (obtain|be acquired))`,
 }, "|") + `)`)
 
 // chores matches the statements that give such replies without asking for the lock.
@@ -178,14 +178,17 @@ func keyOwner(w *trace.World, key string) string {
 	return ""
 }
 
-// barred reports whether Consul's lock-delay is running after an event.
-func (v *evidence) barred(now *trace.Event) bool {
+// drift is the factor by which a store's clock may run fast or slow in the random runs.
+const drift = 1.01
+
+// barred reports whether Consul's lock-delay, stretched by a factor, is running after an event.
+func (v *evidence) barred(now *trace.Event, factor float64) bool {
 	for _, e := range slices.Backward(v.events[:now.Step+1]) {
 		if e.Fact.ID() == "invalidates-delay" {
-			return float64(now.At-e.At) < nanoseconds(e.Fact.Args()[1].String())
+			return float64(now.At-e.At) < factor*nanoseconds(e.Fact.Args()[1].String())
 		}
 		if e.Kind == trace.KindExec && command(e) == "DESTROY" && v.takesFrom(e, e.Peer) {
-			return float64(now.At-e.At) < v.lockDelay()
+			return float64(now.At-e.At) < factor*v.lockDelay()
 		}
 		if len(e.Holdings) > 0 || e.State == trace.StateCrashed && v.in(v.run.Home, e.Actor) {
 			break

@@ -46,7 +46,9 @@ var wordings = []wording{
 		return p[0] == command(c.e) && !endsOwnSession && p[1] != c.e.Peer && holdsOn(c.after(c.e), c.e.Actor, p[1]) > 0
 	}),
 	word(`releases one hold|one hold less`, func(c claim) bool {
-		return strings.Contains(command(c.e), "release") && len(c.e.Changes) > 0 && !c.takesFrom(c.e, c.e.Peer)
+		releases := strings.Contains(command(c.e), "release") || strings.Contains(c.e.Text, "_unlock(") ||
+			strings.Contains(c.e.Text, "RELEASE_LOCK(")
+		return releases && len(c.e.Changes) > 0 && !c.takesFrom(c.e, c.e.Peer)
 	}),
 	saying(`(\S+): (lock set|lock removed|new expiry|no change)`, claim.hasEffect),
 	word(`no reply`, func(c claim) bool { return c.unanswered() || c.lacksReply() }),
@@ -153,7 +155,8 @@ var wordings = []wording{
 		return c.namesMessage(p[0]) && about(p[1], c.eventOf(c.End).At-c.e.At-c.latency())
 	}),
 	saying(`(?:(\S+).*: )?never sent`, func(c claim, p []string) bool {
-		return len(c.e.Missed) > 0 && c.e.Missed[0].Command != nil && strings.HasPrefix(c.e.Missed[0].Command.Name, p[0])
+		name := strings.Replace(p[0], "SHOW", "SELECT", 1) // as faults know it
+		return len(c.e.Missed) > 0 && c.e.Missed[0].Command != nil && strings.HasPrefix(c.e.Missed[0].Command.Name, name)
 	}),
 	word(`never arrives|lost`, claim.missed),
 	word(`copy of the release`, func(c claim) bool { return len(c.e.Holdings) > 0 && len(c.e.Holdings[0].Owners) == 0 }),
@@ -329,7 +332,7 @@ func (v *evidence) latency() int64 {
 	fastest := int64(math.MaxInt64)
 	for _, events := range v.exchanges {
 		for i, e := range events[1:] {
-			if e.Kind == trace.KindExec && events[i].Kind == trace.KindSend || e.Kind == trace.KindReceive {
+			if e.At > events[i].At {
 				fastest = min(fastest, e.At-events[i].At)
 			}
 		}

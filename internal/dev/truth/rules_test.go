@@ -106,12 +106,12 @@ func (c claim) isFree() bool {
 	}
 	return c.Lane == c.run.Home && c.throughout(func(w *trace.World, _ *trace.ActorView) bool {
 		shared := slices.ContainsFunc(c.run.Lines, func(l scene.Line) bool { return l.Name.IsZero() })
-		return (shared || len(w.Tally(lock).Owners) == 0) && !c.barred(c.events[w.Step])
+		return (shared || len(w.Tally(lock).Owners) == 0) && !c.barred(c.events[w.Step], 1/drift)
 	})
 }
 
 func (c claim) isBarred() bool {
-	return c.throughout(func(w *trace.World, _ *trace.ActorView) bool { return c.barred(c.events[w.Step]) })
+	return c.throughout(func(w *trace.World, _ *trace.ActorView) bool { return c.barred(c.events[w.Step], drift) })
 }
 
 // owns accepts a belief in place of an owner where no store is asked, as with a client's own mutex.
@@ -162,7 +162,9 @@ func (c claim) renews() bool {
 			return !c.takesFrom(exec, exec.Peer)
 		}
 	}
-	return slices.ContainsFunc(c.round(c.part(c.e, trace.KindReceive)), c.extends)
+	reply := c.part(c.e, trace.KindReceive)
+	instant := c.events[reply.Step : c.trace.StepBefore(reply.At)+1]
+	return slices.ContainsFunc(c.round(reply), c.extends) || slices.ContainsFunc(instant, c.extends)
 }
 
 // extends reports whether an event moves a deadline of the sign's client.
@@ -192,10 +194,11 @@ func (c claim) refused() bool {
 
 // unanswered reports whether a call ends with an error of its connection.
 func (c claim) unanswered() bool {
-	return c.e.Kind == trace.KindReturn && silence.MatchString(c.e.Reply)
+	cause, _, _ := strings.Cut(strings.ReplaceAll(c.e.Reply, "\n", "; and "), "; and ") // the rest is about tidying up
+	return c.e.Kind == trace.KindReturn && silence.MatchString(cause)
 }
 
-var silence = regexp.MustCompile(`i/o timeout|EOF|connection|deadline exceeded`)
+var silence = regexp.MustCompile(`i/o timeout|EOF|connection|deadline exceeded|no answer from`)
 
 func (c claim) faulted() bool {
 	general := c.e.Actor == ""

@@ -3,6 +3,7 @@ package truth
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -82,9 +83,14 @@ func (c claim) lies() (found []string) {
 // patience is the time after which a client may have stopped listening for a reply, in nanoseconds.
 const patience = int64(time.Second)
 
-// mayIgnore reports whether a reply is slow, or a pause has held up its request.
+// mayIgnore reports whether a reply is slow, a pause has held up its request, or its client has withdrawn.
 func (v *evidence) mayIgnore(reply *trace.Event) bool {
 	sent := v.part(reply, trace.KindSend)
+	for _, e := range v.events[sent.Step:reply.Step] {
+		if e.Actor == reply.Actor && e.Kind == trace.KindSend && strings.Contains(command(e), "release") {
+			return true
+		}
+	}
 	justBefore := v.after(v.events[v.trace.StepBefore(sent.At-1)])
 	return reply.At-sent.At >= patience || actor(justBefore, sent.Actor).State == trace.StatePaused
 }

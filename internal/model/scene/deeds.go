@@ -30,6 +30,7 @@ const (
 	answerPlain   answer = iota
 	answerError          // a store has reported an error, or the connection is lost
 	answerMissing        // a reply has not come in time
+	answerPaused         // the client has been paused, maybe beyond its deadline
 	answerTaken          // a store has said that the lock is another's
 )
 
@@ -39,6 +40,10 @@ func answerOf(e *trace.Event) answer {
 		return answerTaken
 	case e.Kind == trace.KindSend && (op.Learned == trace.LearnedNothing || op.Learned == trace.LearnedTooLate):
 		return answerMissing
+	case e.State == trace.StatePaused:
+		return answerPaused
+	case answersTake(e) && e.Effect == trace.EffectNothing: // its lease or session is gone
+		return answerError
 	case e.Effect == trace.EffectFailed || e.Fact.ID() == "disconnected":
 		return answerError
 	}
@@ -135,7 +140,7 @@ func (d *deed) result() (text i18n.Text, tone string) {
 	case "unknown":
 		return i18n.New("not confirmed", "未获确认"), ToneFault
 	case "not-acquired", "busy":
-		if d.answer == answerMissing || d.answer == answerError {
+		if d.answer != answerPlain && d.answer != answerTaken {
 			return i18n.New("not granted", "未成功"), ToneFault
 		}
 		return i18n.New("refused", "被拒绝"), ToneFault

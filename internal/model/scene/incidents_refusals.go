@@ -111,7 +111,7 @@ func failure(past *history, e *trace.Event) (labels []i18n.Text, fails bool) {
 	case "not-acquired":
 		d := past.latest(e.Actor, e.Step, func(d *deed) bool { return d.to == e.Step })
 		switch {
-		case d == nil || d.Verb == "acquire":
+		case d == nil || d.Verb == "acquire" || d.answer == answerPaused:
 			return []i18n.Text{i18n.New("gives up", "放弃")}, true
 		case d.answer == answerMissing:
 			return []i18n.Text{i18n.New("no reply", "没有应答")}, true

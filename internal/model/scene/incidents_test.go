@@ -174,3 +174,31 @@ fault duplicate request of A WRITE`))
 		t.Errorf("nothing is late, but the paths are %v", d.Paths)
 	}
 }
+
+func TestIncidents_failureThatIsNoRefusal(t *testing.T) {
+	for want, scenario := range map[string]string{
+		" gives up": `store sqlite
+param kind=sqlite/record ttl=6s
+client B: try
+fault pause B at 1ms for 4s`,
+		" error": `store etcd
+param kind=etcd/watch-past ttl=6s
+client A: try; work 8s; release
+client B: do 1s
+fault delay reply of B KEEPALIVE#3 by 15s`,
+	} {
+		if got := sceneOf(t, traceOf(t, scenario)).incidents("B", scene.IncidentRefusal); !strings.HasSuffix(got, want) {
+			t.Errorf("got %q, want %q in\n%s", got, want, scenario)
+		}
+	}
+}
+
+func TestIncidents_expiryAfterPromotion(t *testing.T) {
+	d := sceneOf(t, traceOf(t, `param ttl=6s replicas=2 sentinels=3 down-after=2s
+client A: acquire; crash
+client B: at 20s try; release
+fault kill primary at 1s`))
+	if got := d.incidents("replica1", scene.IncidentExpiry); !strings.HasPrefix(got, "6001 ") {
+		t.Errorf("got %q, want the expiry that the primary has set", got)
+	}
+}

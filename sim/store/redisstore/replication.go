@@ -198,6 +198,7 @@ func (m *member) resync() {
 func (m *member) promote() {
 	m.primary = nil
 	m.written = m.copied
+	m.mini.SetTime(m.proc.Now()) // or the TTLs of its last copy would count from the promotion
 	m.group.judge.Trust(m.Node)
 	m.record(trace.Event{Actor: m.Name(), Kind: trace.KindNote, Fact: trace.NewFact("becomes-primary")})
 	m.dropNamed()

@@ -46,9 +46,13 @@ func (p *placer) leansOnAnother(x, width int, at spot) bool {
 	if x > p.left && p.use(x-1, at.y) >= upright {
 		return true
 	}
-	before := p.cell(x-2, at.y)
-	if at.covers && before.use == symbol && before.sign != nil && before.sign.Shape == layout.CellValue {
+	if at.covers && p.holdsValue(x-2, at.y) || p.holdsValue(x+width, at.y) {
 		return true
+	}
+	for after := x + width; after < x+width+LabelGap && p.rows.isGap(at.y) && p.current.Rank >= layout.RankDetail; after++ {
+		if p.isOthersGlyph(after, at.y) && p.cell(after, at.y).sign.lane != p.current.lane {
+			return true
+		}
 	}
 	for between := x + width; between < p.xOf(p.current) && at.covers && p.rows.isGap(at.y); between++ {
 		if p.isOthersGlyph(between, at.y) {
@@ -120,7 +124,11 @@ func (p *placer) keepsOrder(x, y, width int) bool {
 		}
 		order := cmp.Compare(s.Step, m.sign.Step)
 		stacked := x < m.x+cells.Width(m.text) && m.x < x+width // then the upper one is read first
-		if order != 0 && (order*(x-m.x) <= 0 || stacked && y+order == m.y) {
+		follows := order*(x-m.x) > 0
+		if stacked && max(y-m.y, m.y-y) == 1 {
+			follows = y-m.y == order
+		}
+		if order != 0 && !follows {
 			return false
 		}
 	}

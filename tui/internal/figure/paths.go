@@ -29,7 +29,7 @@ func (p *placer) placePath(s *sign) []spot {
 	}
 	spots := []spot{within(y, from+3, to-2), within(y, from+2, to)}
 	if s.Shape == layout.CellPath {
-		p.mark(x, sender, p.glyph(s), p.onBar(x, sender, look|cells.Bold), symbol)
+		p.placeDot(x, sender, p.glyph(s), look|cells.Bold)
 		spots = slices.Concat(spots, p.pointSpots(s), []spot{p.beside(to, y)})
 	}
 	switch p.since = s.End; {
@@ -44,12 +44,19 @@ func (p *placer) placePath(s *sign) []spot {
 	return spots
 }
 
+// placeDot marks the start of a message, unless a value stands there.
+func (p *placer) placeDot(x, y int, dot string, look cells.Look) {
+	if !p.holdsValue(x, y) {
+		p.mark(x, y, dot, p.onBar(x, y, look), symbol)
+	}
+}
+
 // placeCutArrow places an arrow that ends in the sign's glyph, and returns the spots for its label.
 func (p *placer) placeCutArrow(s *sign) []spot {
 	x, from := p.xOf(s), p.rows.y[s.lane]
 	y := p.headRow(from, s.to)
 	p.placeShaft(x, from, y, p.glyphs.shaft, s.ink())
-	p.mark(x, from, p.glyphs.dot, p.onBar(x, from, s.ink()), symbol)
+	p.placeDot(x, from, p.glyphs.dot, s.ink())
 	if p.since = s.End; p.use(x, y) < symbol {
 		p.mark(x, y, p.glyph(s), s.ink()|cells.Bold, symbol)
 	}

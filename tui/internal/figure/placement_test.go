@@ -72,6 +72,23 @@ func checkOrder(p *painter) error {
 		}
 		latest = next
 	}
+	return checkHooks(p)
+}
+
+// checkHooks checks that no watch stands right of a later glyph or arrow. A staircase of watches may
+// reach past the start of a later stretch, and a comb past its members' refusals.
+func checkHooks(p *painter) error {
+	for _, m := range p.marks {
+		if m.use != symbol || m.sign.Shape != layout.CellHook {
+			continue
+		}
+		for _, s := range p.signs {
+			point := s.Shape == layout.CellGlyph || s.Shape == layout.CellArrow
+			if point && s.Rank < layout.RankRefusal && s.Step > m.sign.Step && p.xOf(s) < m.x {
+				return fmt.Errorf("the watch of step %d stands right of %s of step %d", m.sign.Step, s.Style, s.Step)
+			}
+		}
+	}
 	return nil
 }
 

@@ -12,8 +12,9 @@ import (
 // seating gives each sign of a single step a cell of its own, and drops the lesser ones where columns run out.
 type seating struct {
 	*Figure
-	taken [][]int              // by lane: the slots that have a cell in its row, ascending
-	alike map[likeness][]*sign // those that have a cell
+	taken  [][]int              // by lane: the slots that have a cell in its row, ascending
+	alike  map[likeness][]*sign // those that have a cell
+	lesser map[int]bool         // by slot: its sign ranks with refusals or lower
 }
 
 // likeness is equal for signs that repeat each other.
@@ -24,7 +25,7 @@ type likeness struct {
 
 // seatSigns adjusts the columns, and removes the signs that the figure cannot show.
 func (f *Figure) seatSigns() {
-	t := seating{f, make([][]int, len(f.run.Lanes)), map[likeness][]*sign{}}
+	t := seating{f, make([][]int, len(f.run.Lanes)), map[likeness][]*sign{}, map[int]bool{}}
 	f.signs = slices.DeleteFunc(f.signs, func(s *sign) bool { return s.Step > f.scale.Last || !f.hasRows(s) })
 	t.seatLines()
 	for s := range shaped(f.signs, layout.CellBar) {
@@ -37,6 +38,9 @@ func (f *Figure) seatSigns() {
 		}
 	}
 	f.signs = seated
+	for s := range shaped(f.signs, layout.CellHook) {
+		t.seatHook(s)
+	}
 }
 
 func (f *Figure) hasRows(s *sign) bool {
@@ -97,6 +101,8 @@ func (t seating) seatPoint(lane int, s *sign) bool {
 	if !t.seatIn(lane, s) && s.Rank > layout.RankHarm {
 		return false
 	}
+	t.take(lane, s.slot)
+	t.lesser[s.slot] = s.Rank >= layout.RankRefusal
 	t.alike[key] = append(t.alike[key], s)
 	return true
 }
@@ -129,6 +135,24 @@ func (t seating) isArrival(lane, step int) bool {
 		}
 	}
 	return false
+}
+
+// seatHook makes room for a hook before the next sign in any row. The refusals of other clients do
+// not count, or the watches of a herd could not share one arrow.
+func (t seating) seatHook(s *sign) {
+	const width = 2 // its head and its corner
+	for lane, taken := range t.taken {
+		i, _ := slices.BinarySearch(taken, s.slot+1)
+		for i < len(taken) && lane != s.lane && t.lesser[taken[i]] {
+			i++
+		}
+		if i < len(taken) && (s.before == 0 || taken[i] < s.before) {
+			s.before = taken[i]
+		}
+	}
+	if len(s.Forms) > 0 {
+		t.columns.open(gap{s.slot, s.before, width}, -1)
+	}
 }
 
 // seatValue keeps a value off a line's corner, and makes room for its text unless it is replaced at once.

@@ -17,6 +17,7 @@ type sign struct {
 	layout.CellLook
 	lane, to int // the lanes whose rows stand for Lane and To
 	slot     int // see [columns]
+	before   int // of a hook: the slot that it must stay left of, or 0
 }
 
 // signsOf returns the signs that a terminal can draw, the most important first.
@@ -37,7 +38,10 @@ func newSign(run *scene.Run, s *layout.Sign) *sign {
 	if lane == scene.None {
 		lane = run.Home
 	}
-	return &sign{s, layout.Cells[s.Style], laneAt(run, lane, s.Step), laneAt(run, s.To, s.Step), slotOf(s.Step)}
+	return &sign{
+		Sign: s, CellLook: layout.Cells[s.Style],
+		lane: laneAt(run, lane, s.Step), to: laneAt(run, s.To, s.Step), slot: slotOf(s.Step),
+	}
 }
 
 // laneAt returns the lane whose row stands for a lane at a step. With a primary, a free lock lies in that server's row.

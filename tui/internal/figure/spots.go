@@ -163,8 +163,11 @@ func (p *placer) lastResorts(n note) [][]spot {
 	if p.rows.gaps[s.lane] > 1 && p.run.RoleOf(s.lane) == trace.RoleClient && s.Rank <= layout.RankMinor {
 		stacked = []spot{named(p.rows.above(s.lane)-1, near)}
 	}
-	if s.Label == layout.LabelUnder && p.rows.gaps[p.rows.next(s.lane)] > 2 {
-		stacked = slices.Insert(stacked, 0, named(p.rows.under(s.lane)+1, near))
+	if s.Label == layout.LabelUnder {
+		stacked = nil
+		if p.rows.gaps[p.rows.next(s.lane)] > 1 {
+			stacked = []spot{named(p.rows.under(s.lane)+1, near)}
+		}
 	}
 	if s.Shape == layout.CellBar && s.Rank > layout.RankHarm {
 		from, to := p.stretch(s)

@@ -33,8 +33,8 @@ func (f *Figure) valueText(s *sign) string {
 	return f.glyphs.dot
 }
 
-// placeValues writes each value where it begins, the later ones first. One without room may end
-// there. If that fails too, it shows only until the next one replaces it.
+// placeValues writes each value where it begins, the later ones first. One without room there goes
+// before a dot in that column. If that fails too, it shows only until the next one replaces it.
 func (p *placer) placeValues() {
 	limits := map[int]int{} // by y: the x after the last free cell
 	for _, s := range slices.Backward(slices.Collect(shaped(p.signs, layout.CellValue))) {
@@ -46,16 +46,18 @@ func (p *placer) placeValues() {
 		for from+1 < to && p.use(from, y) >= upright { // it is true anywhere in its stretch
 			from++
 		}
-		width, look := cells.Width(text), s.ink()|cells.Bold
-		x := min(from, cmp.Or(limits[y], p.edge)-width)
+		width, look, limit := cells.Width(text), s.ink()|cells.Bold, cmp.Or(limits[y], p.edge)
+		x, lasting := min(from, limit-width), text
+		if from-x > width/2 && limit < p.edge {
+			x, lasting = from-width, text+p.glyphs.dot
+		}
 		p.current, p.since = s, s.Step
-		if from < to && x >= p.left && x+width > from && p.use(x, y) < upright {
-			p.mark(x, y, text, look, symbol)
+		if from < min(to, limit) && x >= p.left && p.use(x, y) < upright {
+			p.mark(x, y, lasting, look, symbol)
 			limits[y] = x - 1
 		} else if p.use(from, y) != upright {
-			x = min(from, p.edge-width)
 			p.marks = append(p.marks, mark{
-				sign: s, x: x, y: y, text: text, look: look, use: symbol, since: s.Step, until: s.End,
+				sign: s, x: min(from, p.edge-width), y: y, text: text, look: look, use: symbol, since: s.Step, until: s.End,
 			})
 		}
 	}
@@ -65,4 +67,10 @@ func (p *placer) placeValues() {
 func (p *placer) repeats(s *sign) bool {
 	before := p.cell(p.xOf(s)-1, p.rows.y[s.lane]+s.Row).sign
 	return before != nil && before.Style == s.Style && before.Tone == s.Tone && before.Forms[0] == s.Forms[0]
+}
+
+// holdsValue reports whether a cell holds the text of a value.
+func (p *painter) holdsValue(x, y int) bool {
+	c := p.cell(x, y)
+	return c.use == symbol && c.sign != nil && c.sign.Shape == layout.CellValue
 }

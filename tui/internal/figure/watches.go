@@ -2,7 +2,6 @@ package figure
 
 import (
 	"slices"
-	"sort"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
@@ -30,7 +29,10 @@ func (p *placer) placeHooks() (notes []note) {
 		if !p.inView(w) || drawn[[2]int{w.lane, w.to}] {
 			continue
 		}
-		c, end := combs[w.to], p.nextTurn(w.Step)
+		c, end := combs[w.to], p.edge
+		if w.before > 0 {
+			end = min(p.left+p.columns.at(w.before)-p.first, end)
+		}
 		if w.End <= p.step {
 			end = min(p.x(w.End), end)
 		}
@@ -62,19 +64,6 @@ func (p *placer) placeHooks() (notes []note) {
 	return notes
 }
 
-// nextTurn returns the column in which a line next changes lanes after a step, or the edge of the view.
-// An arrow beyond it would seem to follow that change.
-func (p *placer) nextTurn(step int) int {
-	x := p.edge
-	for _, line := range p.lines {
-		next := sort.Search(len(line), func(i int) bool { return line[i].Step > step })
-		if next < len(line) && line[next].Step <= p.step {
-			x = min(x, p.x(line[next].Step))
-		}
-	}
-	return x
-}
-
 // placeTooth adds a watch to a comb.
 func (p *placer) placeTooth(c *comb, w *sign) {
 	p.current, p.since = w, w.Step
@@ -85,7 +74,9 @@ func (p *placer) placeTooth(c *comb, w *sign) {
 		}
 	}
 	c.watchers = append(c.watchers, w)
-	p.mark(c.x-1, to, p.glyphs.watch, p.onBar(c.x-1, to, w.ink()|cells.Bold), symbol)
+	if p.use(c.x-1, to) < symbol {
+		p.mark(c.x-1, to, p.glyphs.watch, p.onBar(c.x-1, to, w.ink()|cells.Bold), symbol)
+	}
 	c.arms[from] |= armLeft
 	c.arms[to] |= armLeft
 	for y := min(from, to); y < max(from, to); y++ {

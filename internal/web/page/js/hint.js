@@ -66,11 +66,13 @@ function occupied(f, area) {
  * @param {Frame} f
  * @param {HTMLElement} note
  * @param {Element} glow
+ * @param {number} lane of the sign
  */
-export function placeNote(box, f, note, glow) {
+export function placeNote(box, f, note, glow, lane) {
   box.append(note);
   const [area, target] = [box.getBoundingClientRect(), glow.getBoundingClientRect()];
   const [taken, zoom, margin] = [occupied(f, area), area.width / f.right, noteGrid / 2];
+  const otherRows = f.ys.filter((_, i) => i !== lane).map((y) => area.top + y * zoom);
   for (const maxWidth of ["", "12rem"]) {
     note.style.maxWidth = maxWidth;
     const [width, height] = [note.offsetWidth + 2 * margin, note.offsetHeight + 2 * margin];
@@ -79,7 +81,8 @@ export function placeNote(box, f, note, glow) {
       for (let left = area.left + f.left * zoom; left + width <= area.right; left += noteGrid) {
         const spot = { left, top, right: left + width, bottom: top + height };
         const dx = Math.max(target.left - spot.right, left - target.right, 0);
-        const distance = Math.hypot(dx, top + height / 2 - (target.top + target.height / 2));
+        const detour = otherRows.some((y) => top < y && y < spot.bottom) ? area.width : 0; // it would seem to explain that row
+        const distance = detour + Math.hypot(dx, top + height / 2 - (target.top + target.height / 2));
         if (distance >= nearest || taken.some((other) => overlap(spot, other))) continue;
         nearest = distance;
         Object.assign(note.style, { left: `${left + margin - area.left}px`, top: `${top + margin - area.top}px` });

@@ -84,7 +84,7 @@ export function drawExplained(box, draw) {
   const glow = sign && highlightSign(frame, sign);
   if (!glow) return frame;
   const note = el("b.sign-note", say(sign.sentence));
-  if (placeNote(box, frame, note, glow)) return frame;
+  if (placeNote(box, frame, note, glow, sign.lane)) return frame;
   fill(box).after(note);
   const smaller = draw();
   highlightSign(smaller, sign);
