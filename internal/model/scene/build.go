@@ -35,6 +35,7 @@ func OfRecording(rec *catalog.Recording, tl *timeline.Timeline, keep ...int) (*R
 		Waits:     waitsOf(x),
 		Crowd:     crowdOf(x),
 		Gauges:    gaugesOf(x),
+		Rows:      rowsOf(x),
 		Paths:     pathsOf(x, flights),
 		Ghosts:    ghostsOf(x),
 		Watches:   watchesOf(x),

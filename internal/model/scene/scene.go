@@ -38,6 +38,7 @@ type Run struct {
 	Crowd     *Crowd               `json:"-"`
 	Incidents []Incident           `json:"-"` // in the order of their steps
 	Gauges    []Gauge              `json:"-"`
+	Rows      []Row                `json:"-"` // the most needed first; entries in the order of their queue
 	Paths     []Path               `json:"-"` // in the order of their steps, as are the next two
 	Ghosts    []Ghost              `json:"-"`
 	Watches   []Watch              `json:"-"`

@@ -9,10 +9,11 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// Value is the content of a resource.
+// Value is the content of a resource or of a [Row].
 type Value struct {
 	Text  i18n.Text
-	Wrong bool // the write that stored it broke a rule
+	Wrong bool      // the write that stored it broke a rule
+	End   i18n.Text // on the change that removes the thing: "deleted", "revoked" or "expired"
 }
 
 // valuesOf returns [Lane.Value]: the key of a resource that was written last, or else its first.
@@ -31,10 +32,10 @@ func valuesOf(x *index, lane int) (values Track[Value]) {
 				}
 			}
 			if i := slices.IndexFunc(changes, func(c trace.KeyChange) bool { return !c.Deleted }); i >= 0 {
-				value = Value{valueText(changes[i]), len(e.Violations) > 0}
+				value = Value{Text: valueText(changes[i]), Wrong: len(e.Violations) > 0}
 			} else if len(changes) > 0 && len(keys) > 0 {
 				first := slices.Min(slices.Collect(maps.Keys(keys)))
-				value = Value{valueText(keys[first]), len(e.Violations) > 0}
+				value = Value{Text: valueText(keys[first]), Wrong: len(e.Violations) > 0}
 			}
 		}
 		values.Set(step, value)
