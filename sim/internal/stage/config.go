@@ -32,7 +32,8 @@ type config struct {
 	sequence int32
 	skipList bool
 
-	consul consullock.Config
+	consul       consullock.Config
+	shareSession bool
 
 	defence   likes.Defence
 	order     likeOrder

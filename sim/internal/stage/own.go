@@ -9,7 +9,6 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/internal/foreign"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
-	"github.com/lockstep-sim/lockstep/sim/store/consulstore"
 	"github.com/lockstep-sim/lockstep/sim/store/zkstore"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -94,8 +93,8 @@ func (x *Stage) connectOwn(c *Client, env *ownlock.Env) (err error) {
 		env.ZooKeeper, err = b.Client(c.Proc, x.cfg.ttl)
 	case *etcdBackend:
 		env.Etcd = b.store.Client(c.Proc)
-	case *consulstore.Node:
-		env.Consul, err = b.Client(c.Proc)
+	case *consulBackend:
+		env.Consul, err = b.client(c)
 	case *tableBackend:
 		env.SQL = b.db(c)
 	}

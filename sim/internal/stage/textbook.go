@@ -12,7 +12,6 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/textbook/onconsul"
 	"github.com/lockstep-sim/lockstep/impl/textbook/onetcd"
 	"github.com/lockstep-sim/lockstep/impl/textbook/onzookeeper"
-	"github.com/lockstep-sim/lockstep/sim/store/consulstore"
 	"github.com/lockstep-sim/lockstep/sim/store/zkstore"
 )
 
@@ -44,8 +43,8 @@ func textbookEtcd(b *etcdBackend, c *Client) (lock.Locker, error) {
 	return onetcd.Locker{Store: b.store.Client(c.Proc), TTL: b.x.cfg.ttl, Clock: c.clk, Owners: c.newOwner, LeaseIDs: b.nextLease}, nil
 }
 
-func textbookConsul(store *consulstore.Node, c *Client) (lock.Locker, error) {
-	client, err := store.Client(c.Proc)
+func textbookConsul(b *consulBackend, c *Client) (lock.Locker, error) {
+	client, err := b.client(c)
 	delay := c.x.cfg.consul.LockDelay
 	if delay == consullock.NoLockDelay {
 		delay = time.Millisecond // the client leaves zero out of its request, which means 15 s

@@ -27,9 +27,13 @@ const anyToken = "any"
 
 // Client returns the official client for one process.
 func (n *Node) Client(proc *kernel.Process) (*api.Client, error) {
+	return n.clientOn(&transport{node: n, proc: proc})
+}
+
+func (n *Node) clientOn(t http.RoundTripper) (*api.Client, error) {
 	return api.NewClient(&api.Config{
 		Address: n.Name(), Scheme: "http", Token: anyToken,
-		HttpClient: &http.Client{Transport: &transport{node: n, proc: proc}},
+		HttpClient: &http.Client{Transport: t},
 	})
 }
 
