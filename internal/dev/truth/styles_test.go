@@ -74,8 +74,6 @@ var rules = map[layout.Style]rule{
 	layout.StyleCopy:        {sign: onlyLabel, label: claim.namesCopy},
 	layout.StyleGaugedCopy:  {sign: onlyLabel, label: claim.namesCopy},
 	layout.StyleValue:       {sign: onlyLabel, label: claim.namesValue},
-	layout.StyleTopToken:    {sign: onlyLabel, label: claim.namesTopToken},
-	layout.StyleRowName:     {sign: atStart, label: anyName},
 
 	layout.StyleHeap:       {sign: claim.countsWaiters},
 	layout.StyleWoken:      {sign: claim.countsWoken},

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"sort"
+	"unicode/utf8"
 
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 )
@@ -63,6 +64,7 @@ func (s Scale) beats() []beat {
 	}
 	s.addChanges(add)
 	s.addCauses(func(step int, r room) { add(step, r, 0) })
+	s.addRows(func(step int, r room) { add(step, r, 0) })
 	s.addQueues(func(step int, r room) { add(step, r, 0) })
 	for _, g := range s.run.Ghosts {
 		if step := sort.Search(len(s.run.Steps), func(i int) bool { return s.run.Steps[i].At >= g.Due }); g.Step <= s.Last && step > g.Step {
@@ -117,6 +119,8 @@ func (s Scale) addCauses(add func(step int, r room)) {
 		case in.Kind == scene.IncidentWake && wakes == 0, in.Kind == scene.IncidentBlocked && in.Tone == scene.ToneWrong:
 			wakes++
 			add(in.Step, woken.or(r))
+		case tellsStory(s.run, in) && in.Kind != scene.IncidentDecisive:
+			add(in.Step, labelled.or(room{briefAfter: change.before}))
 		case isBeat && s.run.RoleOf(in.Lane) != scene.RoleCrowd:
 			add(in.Step, r)
 		}
@@ -141,6 +145,23 @@ func (s Scale) addCauses(add func(step int, r room)) {
 			if tag.Kind != scene.TagRenewal {
 				add(tag.Step, labelled)
 			}
+		}
+	}
+}
+
+// addRows leaves room for the values of the rows that change only a few times.
+func (s Scale) addRows(add func(step int, r room)) {
+	const mostChanges, widest = 8, 12
+	for _, row := range s.run.Rows {
+		if row.Kind == scene.RowToken || len(row.Value) > mostChanges && row.Value[mostChanges].Step <= s.StoryEnd {
+			continue
+		}
+		for i, c := range row.Value {
+			r := change
+			if i+1 < len(row.Value) && s.run.Steps[row.Value[i+1].Step].At-s.run.Steps[c.Step].At <= briefGap {
+				r.briefAfter = float64(min(utf8.RuneCountInString(c.Value.Text.En), widest) + 1)
+			}
+			add(c.Step, r)
 		}
 	}
 }

@@ -46,15 +46,14 @@ func (p planner) landing(step, lane int) Point {
 	return p.point(step, lane, Row{Edge: -1})
 }
 
-var gaugeNames = []i18n.Text{i18n.New("lease left", "剩余租约"), i18n.New("lease", "租约")}
-
 // addGauges draws each lease down to its deadline. The painter stops where the lease ends.
 func (p planner) addGauges() {
 	last := p.run.Steps[len(p.run.Steps)-1].At
 	for _, g := range p.run.Gauges {
 		style := StyleServerGauge
 		if g.Lane == p.run.Home {
-			name := p.add(StyleGaugeName, g.Lane, 0, len(p.run.Steps), scene.ToneTruth, gaugeNames...)
+			left := i18n.Sprintf("%s left", "剩余%s", p.run.Tenure)
+			name := p.add(StyleGaugeName, g.Lane, 0, len(p.run.Steps), scene.ToneTruth, left, p.run.Tenure)
 			name.Points = []Point{p.point(0, g.Lane, p.gaugeRow(g.Lane, 0.72))}
 			style = StyleGauge
 		}
@@ -67,6 +66,9 @@ func (p planner) addGauges() {
 			floor := p.point(l.Step, g.Lane, p.gaugeRow(g.Lane, 0))
 			s := p.add(style, g.Lane, l.Step, l.End, tone, l.Labels...)
 			s.Due, s.Full, s.Points = l.Expires, l.Full, []Point{floor, level(floor.At), level(until)}
+			if pinged := l.Expires - l.Full; pinged > floor.At+roundTrip { // it stays full until the last ping
+				s.Points = slices.Insert(s.Points, 2, level(pinged))
+			}
 			s.Refilled = i+1 < len(g.Leases) && g.Leases[i+1].Renews
 		}
 	}

@@ -13,7 +13,6 @@ type CellLook struct {
 	Band         bool // a bar has a coloured ground, on terminals that show one
 	Solid        bool // that ground replaces its glyph
 	Terse        bool // an arrow without a label is drawn only towards a gauge; otherwise its glyph will do
-	Row          int  // of a value or a name: 1 is the lane's second row
 	Apart        int  // the least distance of two such signs in a lane, in columns
 	Label        CellLabel
 }
@@ -24,6 +23,7 @@ type CellShape uint8
 // The shapes. Those before CellText last from a sign's step to its end.
 const (
 	CellBar        CellShape = iota + 1 // the glyph in each column
+	CellWall                            // the same, with its label on it
 	CellUnderlay                        // the same, but behind bars and lines
 	CellDots                            // the same, and it gives way to anything
 	CellGap                             // an empty row
@@ -44,7 +44,6 @@ const (
 	CellGhostArrow                      // a dashed arrow to To
 	CellGhostPath                       // a dashed line up to Due, and from there a dashed arrow
 	CellScript                          // a list of actions, right of the present
-	CellName                            // a label in the column of names
 )
 
 // CellLabel says where the terminal tries a sign's label first.
@@ -91,6 +90,7 @@ var Cells = map[Style]CellLook{
 	StyleDowntime: faultCells,
 	StyleNetwork:  faultCells,
 	StyleSide:     faultCells,
+	StyleWall:     {Shape: CellWall, Glyph: "▚", ASCII: "%"},
 	StylePromoted: {Shape: CellGlyph, Glyph: "▲", ASCII: "^", Ink: scene.ToneFault},
 
 	StylePath:      {Shape: CellPath, Glyph: "●", ASCII: "o"},
@@ -103,10 +103,13 @@ var Cells = map[Style]CellLook{
 	StyleArrival:   {Shape: CellText, Label: LabelAtHead},
 	StyleChange:    {Shape: CellArrow, Glyph: "●", ASCII: "o"},
 	StyleRequest:   {Shape: CellArrow, Glyph: "●", ASCII: "o", Apart: 2},
+	StyleDenied:    {Shape: CellArrow, Glyph: "○", ASCII: "o", Apart: 2},
 	StyleRenewal:   {Shape: CellArrow, Glyph: "●", ASCII: "o", Apart: 4, Terse: true},
 	StyleLeaving:   {Shape: CellShaft, Glyph: "●", ASCII: "o"},
 
 	StyleRefused:   {Shape: CellGlyph, Glyph: "○", ASCII: "o", Apart: 5, Label: LabelAfter},
+	StyleFailed:    {Shape: CellGlyph, Glyph: "○", ASCII: "o"},
+	StyleTurn:      {Shape: CellGlyph, Glyph: "◆", ASCII: "*"},
 	StyleRenewed:   {Shape: CellGlyph, Glyph: "●", ASCII: "o", Apart: 4},
 	StyleRemark:    {Shape: CellText},
 	StyleToken:     {Shape: CellText, Label: LabelAfter},
@@ -127,8 +130,8 @@ var Cells = map[Style]CellLook{
 	StyleCopy:        {Shape: CellValue, Ink: scene.ToneTruth},
 	StyleGaugedCopy:  {Shape: CellValue, Ink: scene.ToneTruth},
 	StyleValue:       {Shape: CellValue},
-	StyleTopToken:    {Shape: CellValue, Row: 1},
-	StyleRowName:     {Shape: CellName, Row: 1},
+	StyleState:       {Shape: CellValue},
+	StyleGone:        {Shape: CellGlyph, Glyph: "┤", ASCII: "|", Label: LabelAfter},
 
 	StyleHeap:       {Shape: CellHeap, Glyph: "·", ASCII: ".", Ink: scene.ToneQuiet, Label: LabelLargest},
 	StyleWoken:      {Shape: CellText, Label: LabelLargest},

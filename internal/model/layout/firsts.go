@@ -32,7 +32,8 @@ func (f *Figure) Firsts() []First {
 	for _, m := range Meanings {
 		if s := first[m.Kind]; s != nil {
 			sentence := i18n.Of(func(lang i18n.Lang) string {
-				return strings.Replace(m.sentence.In(lang), "WHO", f.Scene.Lanes[s.Lane].Name.In(lang), 1)
+				who, tenure := f.Scene.Lanes[s.Lane].Name.In(lang), f.Scene.Tenure.In(lang)
+				return strings.NewReplacer("WHO", who, "TENURE", tenure).Replace(m.sentence.In(lang))
 			})
 			all = append(all, First{m.Kind, s.Style, s.Step, s.Lane, sentence})
 		}

@@ -17,6 +17,8 @@ var incidentStyles = map[scene.IncidentKind]Style{
 	scene.IncidentExpiry:    StyleExpiry,
 	scene.IncidentWake:      StyleWake,
 	scene.IncidentRefusal:   StyleRefused,
+	scene.IncidentFailure:   StyleFailed,
+	scene.IncidentTurn:      StyleTurn,
 	scene.IncidentBlocked:   StyleBlocks,
 }
 
@@ -27,7 +29,24 @@ func (p planner) addIncident(style Style, in scene.Incident) *Sign {
 	if in.Steps != nil {
 		s.Steps = in.Steps
 	}
+	if tellsStory(p.run, in) {
+		s.Rank = min(s.Rank, RankStory)
+	}
 	return s
+}
+
+// tellsStory reports whether an incident's label says something that the story needs, and that its sign
+// alone would not. Such a label gets room on the axis, and outlasts all but causes and harms.
+func tellsStory(run *scene.Run, in scene.Incident) bool {
+	switch in.Kind {
+	case scene.IncidentTurn:
+		return true
+	case scene.IncidentDenied, scene.IncidentFailure:
+		return in.Told && len(in.Labels) > 0
+	case scene.IncidentRequest, scene.IncidentWrite, scene.IncidentDecisive:
+		return (in.Told || len(run.Lines) == 0) && len(in.Labels) > 0 && run.RoleOf(in.To) == trace.RoleStore
+	}
+	return false
 }
 
 // addIncidents adds the incidents that are no requests. Of a crowd, it keeps only the faults.
@@ -39,7 +58,7 @@ func (p planner) addIncidents() {
 		case style == "", p.run.RoleOf(in.Lane) == scene.RoleCrowd && traits[style].rank > RankHarm:
 			continue
 		case style == StyleSplit:
-			if in.Step != split {
+			if in.Step != split && p.wall() == scene.None {
 				p.add(style, scene.None, in.Step, in.Step, in.Tone, p.run.Steps[in.Step].Short)
 			}
 			split = in.Step

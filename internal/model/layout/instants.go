@@ -25,7 +25,7 @@ func Instants(run *scene.Run) (all []Instant) {
 	}
 	add(0)
 	addIncidents(scene.IncidentCrash, scene.IncidentExit, scene.IncidentPause, scene.IncidentFault,
-		scene.IncidentExpiry, scene.IncidentPromotion)
+		scene.IncidentExpiry, scene.IncidentPromotion, scene.IncidentTurn)
 	for _, g := range run.Ghosts {
 		all = append(all, Instant{g.Step, g.Due})
 	}
@@ -43,6 +43,6 @@ func Instants(run *scene.Run) (all []Instant) {
 	for _, step := range Ticks(run) {
 		add(step)
 	}
-	addIncidents(scene.IncidentRefusal, scene.IncidentRequest)
+	addIncidents(scene.IncidentRefusal, scene.IncidentDenied, scene.IncidentFailure, scene.IncidentRequest)
 	return all
 }

@@ -38,7 +38,7 @@ const (
 // Meaning explains a kind of sign.
 type Meaning struct {
 	Kind     Kind
-	sentence i18n.Text // WHO stands for the sign's lane
+	sentence i18n.Text // WHO stands for the sign's lane, and TENURE for the run's
 }
 
 func mean(kind Kind, en, zh string) Meaning { return Meaning{kind, i18n.New(en, zh)} }
@@ -51,7 +51,7 @@ var Meanings = []Meaning{
 	mean(KindOverdue, "Shading: WHO's hold is over before it is done.", "阴影：WHO 的持有期已过，事情却没做完。"),
 	mean(KindWait, "Dots: WHO waits.", "点线：WHO 在等待。"),
 	mean(KindRequest, "An arrow is a request.", "箭头是一个请求。"),
-	mean(KindGauge, "This gauge is the lease that is left.", "这个量表是剩余的租约。"),
+	mean(KindGauge, "This gauge is the TENURE that is left.", "这个量表是剩余的TENURE。"),
 	mean(KindPath, "One slow message, from its start to its arrival.", "一条迟到的消息，从发出画到抵达。"),
 	mean(KindGhost, "Dashes show what did not happen.", "虚线是没能发生的事。"),
 	mean(KindWatch, "WHO watches, and is woken by a change.", "WHO 在监听，一有变化就被唤醒。"),
@@ -61,16 +61,17 @@ var Meanings = []Meaning{
 	mean(KindPause, "A bracket: WHO is paused.", "括线：WHO 暂停了。"),
 	mean(KindLoss, "A message is lost.", "消息丢失。"),
 	mean(KindFault, "Another fault, or a client is woken.", "其他故障，或客户端被唤醒。"),
-	mean(KindBlocked, "A wait for a row points at the row's holder.", "等待某一行，箭头指向它的持有者。"),
+	mean(KindBlocked, "A wait points at the holder.", "等待的箭头指向持有者。"),
 	mean(KindTransaction, "A transaction, from BEGIN to COMMIT.", "事务，从 BEGIN 到 COMMIT。"),
 	mean(KindPromotion, "A replica becomes the primary.", "副本升为主节点。"),
 	mean(KindUnknown, "No server can say who owns the lock.", "没有服务器能回答锁归谁。"),
 	mean(KindBarred, "Nobody owns the lock, and nobody may take it yet.", "锁无人持有，但暂时谁也拿不到。"),
-	mean(KindValue, "One server's copy of the lock, or a resource's value.", "一台服务器上的锁，或资源的值。"),
+	mean(KindValue, "One server's copy of the lock, or a row's value.", "一台服务器上的锁，或这一行的值。"),
 }
 
 // General returns the sentence for a legend.
 func (m Meaning) General() i18n.Text {
-	en := strings.Replace(m.sentence.En, "WHO", "a client", 1)
-	return i18n.New(strings.ToUpper(en[:1])+en[1:], strings.Replace(m.sentence.Zh, "WHO ", "客户端", 1))
+	en := strings.NewReplacer("WHO", "a client", "TENURE", "lease or session").Replace(m.sentence.En)
+	zh := strings.NewReplacer("WHO ", "客户端", "TENURE", "租约或会话").Replace(m.sentence.Zh)
+	return i18n.New(strings.ToUpper(en[:1])+en[1:], zh)
 }

@@ -59,6 +59,7 @@ func Of(run *scene.Run) *Figure {
 	p.addWaits()
 	p.addBeliefs()
 	p.addCrowd()
+	p.addSides()
 	p.addStates()
 	p.addAccesses()
 	p.addIncidents()
@@ -100,7 +101,7 @@ func Steady(run *scene.Run, step int) *Figure {
 }
 
 func newPlanner(run *scene.Run) planner {
-	p := planner{&Figure{Scene: run, Busy: len(run.Lanes) > mostCalmLanes, Tagged: tagged(run), Strands: 1}, run}
+	p := planner{&Figure{Scene: run, Busy: len(run.Lanes)-len(run.Rows) > mostCalmLanes, Tagged: tagged(run), Strands: 1}, run}
 	p.addHeights()
 	if n := len(run.Lines); n > 1 && n <= mostStrands && !run.Lines[0].Own {
 		p.Strands = n
@@ -131,7 +132,7 @@ func tagged(run *scene.Run) bool {
 func (p planner) addHeights() {
 	heights := map[trace.Role]float64{
 		trace.RoleClient: 1, scene.RoleCrowd: 1.7, scene.RoleFree: 0.62,
-		trace.RoleStore: 0.56, trace.RoleMonitor: 0.5, trace.RoleResource: 0.6,
+		trace.RoleStore: 0.56, trace.RoleMonitor: 0.5, trace.RoleResource: 0.6, scene.RoleState: 0.5, scene.RoleWall: 0.4,
 	}
 	switch {
 	case p.Tagged:
@@ -146,8 +147,6 @@ func (p planner) addHeights() {
 			up, down = 1.4, 0.5
 		case p.hasGauge(i) && i == p.run.Home:
 			up, down = 0.95, 0.5
-		case len(lane.TopToken) > 0:
-			down += tokenRow.Lanes
 		case slices.ContainsFunc(p.run.Paths, func(path scene.Path) bool { return p.pathLane(path) == i }):
 			down += pathRow.Lanes
 		}

@@ -26,5 +26,5 @@ var Measures = struct {
 }{
 	LeastUnit: 2.5, LabelSize: 0.78, LabelGap: 0.75, SlideStep: 6, GlyphRoom: 4, LineRoom: 2, Stub: 1.1, Promise: 0.4,
 	Corner: 7, StrandShare: 0.66, CoreShare: 0.4, HeapShare: 0.76, HeadLength: 5, HeadGrowth: 1.8, HeadAngle: 0.4,
-	LeastSlant: 6, Insistent: RankHarm, LastSpots: append(beside(level), over(above, below)...),
+	LeastSlant: 6, Insistent: RankStory, LastSpots: append(beside(level), over(above, below)...),
 }

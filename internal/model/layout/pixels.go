@@ -115,7 +115,6 @@ var (
 	statements   = over(Row{Edge: 1, DY: 1.25}, Row{Edge: 1, DY: 2.3})
 	onHeap       = Spot{Row: Row{Edge: 1}, At: AtEnd, DX: -2.5, Anchor: 1, Open: true} // of a crowd
 	pathRow      = Row{Edge: 1, Lanes: 0.3}
-	tokenRow     = Row{Lanes: 0.55}
 	underGauge   = Row{DY: 0.75}
 )
 
@@ -176,6 +175,13 @@ func incidentLook(shapes []Shape, spots ...[]Spot) PixelLook {
 	return PixelLook{OverLines: true, Bold: true, Cut: 22, Shapes: shapes, Spots: slices.Concat(spots...)}
 }
 
+func requestLook(shapes []Shape) PixelLook {
+	return PixelLook{
+		Bold: true, Ground: "plate", Shapes: shapes, Line: arrow(1.5, TipArrow, false), Apart: 0.5,
+		Spots: slices.Concat(over(above), beside(below)),
+	}
+}
+
 func bar(fill, stroke string) []Shape {
 	return []Shape{{Height: 1, Fill: fill, Stroke: stroke, Width: 1.5}}
 }
@@ -190,6 +196,7 @@ const (
 	disc     = "m0-11a11 11 0 1 0 .1 0z"
 	ring     = "m0-4a4 4 0 1 0 .1 0z"
 	cross    = "m-6-6l12 12m0-12l-12 12"
+	diamond  = "m0-6l6 6l-6 6l-6-6z"
 	triangle = "m0-7l7 12h-14z"
 	unequal  = "m-5-2.5h10m-10 5h10m-2.5-8.5l-5 12"
 )
@@ -208,6 +215,7 @@ var (
 	// The label of a watch that has ended must not slide on to what follows.
 	onWatch     = append([]Spot{{At: Inside, DX: 0.4}, {At: Along, DX: 0.4, Open: true}}, beside(level)...)
 	gaugeLine   = &Line{Shape: Shape{Fill: "tone", Opacity: gaugeOpacity, Stroke: "tone", Width: 1.5}, Grows: true}
+	ringShapes  = []Shape{{Glyph: ring, Fill: "page", Stroke: "tone", Width: 1.5}}
 	crashShapes = []Shape{{Glyph: cross, Stroke: "page", Width: 7}, {Glyph: cross, Stroke: "fault", Width: 3}}
 	ghostLook   = PixelLook{
 		Size: 0.84, Bold: true, Ground: "plate", Spots: atTurn,
@@ -272,15 +280,21 @@ var Pixels = map[Style]PixelLook{
 	StyleGhostCopy: ghostLook,
 	StyleWatch:     {Bold: true, Ground: "plate", Line: arrow(1.8, TipArrow, false), Spots: onWatch},
 	StyleRenewal:   {Bold: true, Line: arrow(1.5, TipArrow, false), Apart: 0.5, Spots: over(above)},
-	StyleRequest:   {Bold: true, Line: arrow(1.5, TipArrow, false), Apart: 0.5, Spots: over(above)},
+	StyleRequest:   requestLook(nil),
 	StyleDecisive: {
 		Size: 0.86, Bold: true, Ground: "plate", Line: arrow(2.5, TipArrow, false),
 		Spots: slices.Concat(atTail, beside(level)[:1], beside(above), beside(below)),
 	},
-	StyleRowName: rowName,
-	StyleTopToken: {OverLines: true, Size: 0.9, Bold: true, Ground: "plate", Shapes: []Shape{{Row: tokenRow, Stroke: "quiet", Width: 1}},
-		Spots: []Spot{{Row: tokenRow, At: AtStart, Anchor: 0.5}, along(tokenRow, -0.6), {Row: tokenRow, At: AtStart, DX: 1, Anchor: 1}},
+	StyleChange: requestLook(nil),
+	StyleDenied: requestLook(ringShapes),
+
+	// Rows.
+	StyleState: {
+		OverLines: true, Size: 0.86, Bold: true, Ground: "plate", Cut: 14,
+		Shapes: []Shape{{Stroke: "quiet", Width: 2}, {Glyph: "m0-5v10", Stroke: "quiet", Width: 2}},
+		Spots:  []Spot{{At: Inside, DX: 0.2}, {At: Along, DX: 0.2, Open: true}, {At: AtStart, DX: -0.2, Anchor: 1, Open: true}},
 	},
+	StyleGone: incidentLook(glyph(diamond, level), beside(level)),
 
 	// States of a lane.
 	StyleCrashed: {Shapes: []Shape{{Stroke: "page", Width: 3}}},
@@ -292,6 +306,11 @@ var Pixels = map[Style]PixelLook{
 	StyleSide: {
 		OverLines: true, Bold: true, Ground: "plate", Spots: []Spot{{At: AtStart, DX: -0.2, Anchor: 1}, along(level, 0.3)},
 		Shapes: []Shape{{Band: true, Fill: "tone", Opacity: 0.15}},
+	},
+	StyleWalled: {Shapes: []Shape{{Band: true, Fill: "tone", Opacity: 0.15}}},
+	StyleWall: {
+		OverLines: true, Bold: true, Ground: "plate", Spots: []Spot{along(level, 0.8), {At: AtStart, DX: -0.4, Anchor: 1}},
+		Shapes: []Shape{{Stroke: "tone", Width: 6}},
 	},
 	StyleCopy: {
 		OverLines: true, Bold: true, Ground: "bare", Spots: []Spot{{At: Inside, DX: 0.2}, {At: Along, DX: 0.2, Open: true}},
@@ -305,8 +324,10 @@ var Pixels = map[Style]PixelLook{
 	StyleToken:    {Bold: true, Roomy: true, Spots: slices.Concat(beside(above), []Spot{{Row: below, At: AtStart, DX: 0.5}})},
 	StyleRefused: {
 		Roomy: true, Apart: 0.7, Spots: over(Row{DY: 0.9}, Row{DY: -0.9}),
-		Shapes: []Shape{{Glyph: ring, Fill: "page", Stroke: "tone", Width: 1.5}},
+		Shapes: ringShapes,
 	},
+	StyleFailed:    incidentLook(ringShapes, over(above), beside(below)),
+	StyleTurn:      incidentLook(glyph(diamond, level), over(above), beside(below)),
 	StyleCrash:     incidentLook(crashShapes, over(above), beside(level), beside(below)),
 	StyleDown:      incidentLook(crashShapes, beside(level)),
 	StyleExit:      incidentLook(glyph("m-6-6h12v12h-12z", level), over(above), beside(level), beside(below)),

@@ -12,6 +12,7 @@ var requestStyles = map[scene.IncidentKind]Style{
 	scene.IncidentDecisive: StyleDecisive,
 	scene.IncidentWrite:    StyleChange,
 	scene.IncidentRequest:  StyleRequest,
+	scene.IncidentDenied:   StyleDenied,
 	scene.IncidentRenewal:  StyleRenewal,
 }
 
@@ -20,12 +21,15 @@ func (p planner) addRequests() {
 	for _, in := range p.run.Incidents {
 		switch style := requestStyles[in.Kind]; {
 		case style == "", p.run.RoleOf(in.Lane) == scene.RoleCrowd && style != StyleDecisive:
+		case style == StyleRenewal && !in.Told && p.run.Gauges == nil && len(p.run.Rows) > 0: // the story is in the rows
 		case in.To == scene.None && style == StyleRenewal:
 			p.addIncident(StyleRenewed, in)
 		case in.To == scene.None:
 			p.addIncident(StyleRemark, in)
 		case p.comesByPath(in):
-			p.addIncident(StyleArrival, in).Rank = traits[style].rank
+			if s := p.addIncident(StyleArrival, in); !tellsStory(p.run, in) {
+				s.Rank = traits[style].rank
+			}
 		default:
 			p.addIncident(style, in).Points = p.arrowOf(in)
 		}
@@ -44,9 +48,10 @@ func (p planner) arrowOf(in scene.Incident) []Point {
 	from := p.point(in.Step, in.Lane, Row{Edge: 1})
 	switch server := p.run.Steps[in.Step].Lane; {
 	case p.run.RoleOf(server) != trace.RoleStore:
-	case in.Kind == scene.IncidentRenewal, in.Kind == scene.IncidentRequest:
+	case in.Kind == scene.IncidentWrite && p.Tagged:
+	case in.Kind != scene.IncidentDecisive:
 		return []Point{from, p.landing(in.Step, server)}
-	case in.Kind == scene.IncidentDecisive && !p.Tagged && p.departure(in.Step) > 0:
+	case !p.Tagged && p.departure(in.Step) > 0:
 		from.At = p.run.Steps[p.departure(in.Step)].At
 		return []Point{from, p.point(in.Step, server, Row{Edge: -1})}
 	}

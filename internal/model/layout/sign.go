@@ -37,6 +37,7 @@ type Rank uint8
 const (
 	RankCause   Rank = iota // a fault, or a message that it has held up or prevented
 	RankHarm                // the request that does the damage, or narrowly does not
+	RankStory               // a request or a turn at which the story stops
 	RankLoss                // a lost message, the end of a fault, or a cause that another label has named
 	RankTurn                // a turn of the story, such as an expiry
 	RankState               // a wrong belief or a wake-up

@@ -1,6 +1,8 @@
 package layout
 
 import (
+	"slices"
+
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -26,13 +28,30 @@ func (p planner) addWaits() {
 	}
 }
 
-// addStates adds the sides of a split network, crashes, pauses and transactions.
-func (p planner) addStates() {
-	sideTones := map[int]string{1: scene.ToneFault, 2: toneFar}
+// wall returns the lane between the sides of a split network, or [scene.None].
+func (p planner) wall() int {
+	return slices.IndexFunc(p.run.Lanes, func(l scene.Lane) bool { return l.Role == scene.RoleWall })
+}
+
+// addSides shows a split network as a wall. Where the lanes are not grouped by side, each names its own.
+func (p planner) addSides() {
+	tones, wall := map[int]string{1: scene.ToneFault, 2: toneFar}, p.wall()
 	for i, lane := range p.run.Lanes {
 		for c, end := range spans(p, lane.Side) {
-			p.add(StyleSide, i, c.Step, end, sideTones[c.Value], p.labelsOf(scene.IncidentFault, i, c.Step)...)
+			if wall == scene.None {
+				p.add(StyleSide, i, c.Step, end, tones[c.Value], p.labelsOf(scene.IncidentFault, i, c.Step)...)
+				continue
+			}
+			if p.add(StyleWalled, i, c.Step, end, tones[c.Value]); i == wall-1 {
+				p.add(StyleWall, wall, c.Step, end, scene.ToneFault, i18n.New("network split", "网络分区"), i18n.New("split", "分区"))
+			}
 		}
+	}
+}
+
+// addStates adds crashes, pauses and transactions.
+func (p planner) addStates() {
+	for i, lane := range p.run.Lanes {
 		for c, end := range spans(p, lane.State) {
 			if c.Value == trace.StatePaused {
 				p.add(StylePaused, i, c.Step, end, scene.ToneFault, p.labelsOf(scene.IncidentPause, i, c.Step)...)
@@ -59,23 +78,35 @@ func (p planner) addCopies() {
 	}
 }
 
-// addValues adds the contents of resources, and gives a fenced one a second row.
+// addValues adds the contents of resources and rows.
 func (p planner) addValues() {
 	for i, lane := range p.run.Lanes {
+		style := StyleValue
+		if lane.Role == scene.RoleState {
+			style = StyleState
+		}
 		for c, end := range spans(p, lane.Value) {
 			tone := p.successTone(c.Step)
 			if c.Value.Wrong {
 				tone = scene.ToneWrong
 			}
-			p.add(StyleValue, i, c.Step, end, tone, c.Value.Text)
+			if c.Value.Text.IsZero() {
+				p.addGone(i, c.Step, c.Value.End)
+			} else {
+				p.add(style, i, c.Step, end, tone, c.Value.Text)
+			}
 		}
-		if len(lane.TopToken) > 0 {
-			name := p.add(StyleRowName, i, 0, len(p.run.Steps), "", scene.TopTokenName, i18n.New("token", "令牌"))
-			name.Points = []Point{p.point(0, i, tokenRow)}
-		}
-		for c, end := range spans(p, lane.TopToken) {
-			p.add(StyleTopToken, i, c.Step, end, p.successTone(c.Step), c.Value)
-		}
+	}
+}
+
+// addGone ends a row's value. An end that a client has asked for is no news.
+func (p planner) addGone(lane, step int, why i18n.Text) {
+	switch {
+	case why.IsZero():
+	case p.run.Steps[step].Kind == trace.KindExec:
+		p.add(StyleGone, lane, step, step, scene.ToneQuiet, why).Rank = RankRefusal
+	default:
+		p.add(StyleGone, lane, step, step, scene.ToneFault, why)
 	}
 }
 

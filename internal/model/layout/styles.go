@@ -62,6 +62,8 @@ var (
 	StyleNetwork  = newStyle("network", RankCause, KindFault)  // a fault without a lane
 	StyleSplit    = newStyle("split", RankCause, "")           // the network splits in two
 	StyleSide     = newStyle("side", RankCause, KindFault)     // a lane's side of a split network
+	StyleWall     = newStyle("wall", RankCause, "")            // between the lanes of the two sides
+	StyleWalled   = newStyle("walled", RankCause, "")          // a lane beside such a wall
 	StylePromoted = newStyle("promoted", RankTurn, KindPromotion)
 )
 
@@ -77,6 +79,7 @@ var (
 	StyleArrival   = newStyle("arrival", RankHarm, "")           // the outcome of a request that a path shows
 	StyleChange    = newStyle("change", RankDetail, KindRequest) // it changes data
 	StyleRequest   = newStyle("request", RankMinor, KindRequest) // any other request that the story needs
+	StyleDenied    = newStyle("denied", RankMinor, "")           // the store does not carry it out
 	StyleRenewal   = newStyle("renewal", RankMinor, KindRequest)
 	StyleLeaving   = newStyle("leaving", RankMinor, "") // see [Figure.Passing]
 )
@@ -84,6 +87,8 @@ var (
 // Single steps of a client.
 var (
 	StyleRefused   = newStyle("refused", RankRefusal, KindRefusal) // an attempt ends without the lock
+	StyleFailed    = newStyle("failed", RankMinor, "")             // an unlock fails
+	StyleTurn      = newStyle("turn", RankTurn, "")                // neither a request nor a fault, such as a snapshot
 	StyleRenewed   = newStyle("renewed", RankMinor, "")            // a renewal on several servers
 	StyleRemark    = newStyle("remark", RankMinor, "")             // it names a move of the lock, such as a release
 	StyleToken     = newStyle("token", RankDetail, "")             // of a grant
@@ -99,7 +104,7 @@ var (
 	StylePlan        = newStyle("plan", RankContext, "") // its script, before the first event
 	StyleTransaction = newStyle("transaction", RankContext, "")
 	StyleWatch       = newStyle("watch", RankContext, KindWatch) // on the lane To
-	StyleBlocked     = newStyle("blocked", RankTurn, "")         // it waits inside a database, for To if that is a lane
+	StyleBlocked     = newStyle("blocked", RankTurn, "")         // it waits inside a database or as a holder, for To if that is a lane
 	StyleBlocks      = newStyle("blocks", RankTurn, KindBlocked) // the step at which such a wait begins
 )
 
@@ -111,8 +116,8 @@ var (
 	StyleCopy        = newStyle("copy", RankContext, "")       // the owners on one of several servers, or a count
 	StyleGaugedCopy  = newStyle("gaugedCopy", RankContext, "") // the same beside a gauge
 	StyleValue       = newStyle("value", RankContext, "")      // of a resource
-	StyleTopToken    = newStyle("topToken", RankContext, "")
-	StyleRowName     = newStyle("rowName", RankContext, "") // the name of a lane's second row
+	StyleState       = newStyle("state", RankTurn, "")         // of a row
+	StyleGone        = newStyle("gone", RankTurn, "")          // why the thing in a row has ceased to exist
 )
 
 // A crowd. Count says how many of its clients are meant.

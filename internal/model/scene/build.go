@@ -32,7 +32,7 @@ func OfRecording(rec *catalog.Recording, tl *timeline.Timeline, keep ...int) (*R
 		Stops:     stopsOf(x, rec),
 		Questions: questionsOf(x, rec),
 		Rules:     rulesOf(rec),
-		Waits:     waitsOf(x),
+		Waits:     waitsOf(x, past),
 		Crowd:     crowdOf(x),
 		Gauges:    gaugesOf(x),
 		Rows:      rowsOf(x),
@@ -50,27 +50,33 @@ func OfRecording(rec *catalog.Recording, tl *timeline.Timeline, keep ...int) (*R
 
 	likes := transactionsOf(x, about)
 	lines := linesOf(x, past.delays, about.lockIsRow)
-	r.Lines = lines.all
+	locks := lockRows(x, lines)
+	if locks == nil {
+		r.Lines = lines.all
+	}
 	r.Lanes = lanesOf(x, rec.Plans, renewals, r.Paths)
-	r.Incidents = mergeIncidents(x,
+	r.Incidents = slices.Concat(
 		transactionIncidents(x, likes),
 		waitIncidents(r.Waits),
 		requestIncidents(x, about, past),
 		renewalIncidents(x, renewals),
 		faultIncidents(x, r.Lanes),
-		expiryIncidents(x),
+		expiryIncidents(x, r.Gauges),
 		wakeIncidents(x, about),
 		refusalIncidents(x, past),
 		beliefIncidents(x, past, r.Lanes),
 		mistakeIncidents(r.Lanes, r.Lasts),
 		leaseIncidents(x, r.Gauges),
+		turnIncidents(x, r.Lanes),
 	)
+	r.Incidents = mergeIncidents(x, withStory(x, about, r))
 	for i := range r.Lanes {
 		lane := &r.Lanes[i]
 		lane.Holds = holdsOf(x, lines, i)
 		lane.Transaction = likes.open[i]
 		lane.Tags = tagsOf(i, likes, r.Incidents)
 	}
+	r.addRowLanes(locks)
 
 	known := map[string]int{}
 	for step, h := range headlinesOf(x, evidence{past, about, renewals, likes.uncommitted, r.Keys, r.Contents}) {

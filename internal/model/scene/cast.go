@@ -65,6 +65,7 @@ func castOf(tl *timeline.Timeline) cast {
 		c.byName[a.Name] = monitors
 	}
 	addEach(trace.RoleResource)
+	c.groupBySide(tl)
 	return c
 }
 

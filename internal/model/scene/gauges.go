@@ -9,14 +9,14 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// Gauge is the lease that is left on the lock's key at one server. A run has gauges only if a key
-// expires, is renewed or outlives its holder. A key that is tied to a session has none, nor has
-// a record that outlasts its lease.
+// Gauge is the time that the lock's owner has left at one server: the lease of its key, or else of its
+// session. A run has gauges only if that time runs out, is renewed or outlasts its holder.
 type Gauge struct {
 	Lane    int     `json:"lane"`
 	Full    float64 `json:"full"` // the longest lease in ms; 0 if no key has an expiry
 	Renewed bool    `json:"renewed,omitempty"`
-	Leases  []Lease `json:"leases"` // in order; they do not overlap
+	Session bool    `json:"session,omitempty"` // it shows the deadline of a session or a record, not the expiry of a key
+	Leases  []Lease `json:"leases"`            // in order; they do not overlap
 }
 
 // Lease is a stretch in which a gauge drains towards one deadline. A renewal begins a new one,
@@ -62,6 +62,12 @@ func gaugesOf(x *index) (gauges []Gauge) {
 			gauges, matters = append(gauges, g), matters || decides
 		}
 	}
+	if gauges == nil {
+		if g, decides := sessionGauge(x); decides {
+			labelSessions(x, &g)
+			return []Gauge{g}
+		}
+	}
 	if !matters {
 		return nil
 	}
@@ -93,7 +99,7 @@ func gaugeOf(x *index, store string) (g Gauge, decides bool) {
 		})
 		held, same := len(holding.Owners) > 0, slices.Equal(holding.Owners, before.Owners)
 		if open != nil && (i >= 0 || !held) {
-			open.End, decides = step, decides || e.Kind == trace.KindExpire
+			open.End, decides = step, decides || e.Kind == trace.KindExpire || firstEnd(e).Cause == trace.CauseRemoved
 		}
 		if i < 0 || !held || e.Changes[i].Deleted || onSession(e.Changes[i]) || e.Changes[i].Record {
 			continue
@@ -134,6 +140,7 @@ func labelLeases(x *index, g *Gauge) {
 }
 
 // leaseIncidents names the command that makes a key without an expiry, and the one that adds it.
+// It also returns the renewals of an owner that does not count on its lock.
 func leaseIncidents(x *index, gauges []Gauge) (list []Incident) {
 	if len(gauges) == 0 {
 		return nil
@@ -141,6 +148,10 @@ func leaseIncidents(x *index, gauges []Gauge) (list []Incident) {
 	g := &gauges[0]
 	for i, l := range g.Leases {
 		e := x.events[l.Step]
+		if l.Renews && e.Kind == trace.KindExec && e.Request().Purpose == trace.PurposeRenew &&
+			slices.Contains(x.tl.Tally(e.Step).Owners, e.Peer) && !believes(x, e.Peer, e.Step) {
+			list = append(list, incident(IncidentRenewal, ToneTruth, renewsLabel).withArrow(x, l.Step))
+		}
 		in := incident(IncidentRequest, ToneQuiet, commandName(e)).atRequest(x, l.Step)
 		if i > 0 && g.Leases[i-1].Expires == 0 && g.Leases[i-1].End == l.Step {
 			in.To = g.Lane

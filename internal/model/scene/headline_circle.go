@@ -63,17 +63,13 @@ func lockCircle(m moment) []string {
 	var stuck []string
 	for i := range m.world.Actors {
 		a := &m.world.Actors[i]
-		if a.Asks == "" || a.Gone() || len(a.Beliefs) == 0 {
+		owners := blockersOf(past, m.world, a)
+		if owners == nil {
 			continue
 		}
 		d := past.latest(a.Name, step, (*deed).waits)
-		if d == nil || d.answered == 0 || d.answered > step ||
-			len(past.broken(d.from, d.reached(horizon(m)), "no-deadlock", "no-orphan")) == 0 {
+		if len(past.broken(d.from, d.reached(horizon(m)), "no-deadlock", "no-orphan")) == 0 {
 			continue
-		}
-		owners := m.world.Tally(a.Asks).Owners
-		if own, ok := a.Belief(a.Asks); ok && own.Shared {
-			owners = slices.DeleteFunc(slices.Clone(owners), func(name string) bool { return name == a.Name })
 		}
 		stuck, blockers[a.Name] = append(stuck, a.Name), owners
 	}

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // Incident is something that leaves a sign or a label in a lane's history.
@@ -18,6 +17,7 @@ type Incident struct {
 	// Steps are the steps that it stands for, ascending: of a request, those that send, execute and
 	// answer it. Nil means only Step.
 	Steps []int `json:"-"`
+	Told  bool  `json:"-"` // the story stops at one of its steps
 }
 
 // IncidentKind says what happened. The kinds are ordered by how much their labels matter.
@@ -41,6 +41,9 @@ const (
 	IncidentOverdue // it lasts while the lane's status is StatusWorks
 	IncidentGrant   // labelled with its token or mode
 	IncidentWrite
+	IncidentTurn    // neither a request nor a fault, such as a snapshot
+	IncidentDenied  // a request that the store does not carry out
+	IncidentFailure // an action that fails for another reason than a busy lock
 	IncidentRequest // a read, or a command that explains a lock's line or gauge
 	IncidentRenewal
 	IncidentRefusal
@@ -72,15 +75,14 @@ func (in Incident) withArrow(x *index, step int) Incident {
 // fewLanes is the number of lanes up to which each labels its own reads and refusals.
 const fewLanes = 6
 
-// mergeIncidents orders incidents by their steps, and within a step by their lists. Of those that
+// mergeIncidents orders incidents by their steps, stably. Of those that
 // recur, such as renewals, only the first keeps its labels. It drops incidents without a lane, and
 // a wait that only repeats its lane's last incident.
-func mergeIncidents(x *index, lists ...[]Incident) (merged []Incident) {
+func mergeIncidents(x *index, all []Incident) (merged []Incident) {
 	type recurring struct {
 		lane  int
 		label i18n.Text
 	}
-	all := slices.Concat(lists...)
 	slices.SortStableFunc(all, func(a, b Incident) int { return a.Step - b.Step })
 	labelled := map[recurring]bool{}
 	last := map[int]Incident{} // by lane
@@ -89,9 +91,9 @@ func mergeIncidents(x *index, lists ...[]Incident) (merged []Incident) {
 		if in.Lane == None || in.Kind == IncidentBlocked && in.Tone == ToneQuiet && repeats {
 			continue
 		}
-		if in.Kind >= IncidentRequest && len(in.Labels) > 0 {
+		if in.Kind >= IncidentDenied && len(in.Labels) > 0 {
 			key := recurring{None, in.Labels[0]}
-			if len(x.lanes) <= fewLanes && (in.Kind == IncidentRefusal || x.roleOf(in.To) == trace.RoleResource) {
+			if len(x.lanes) <= fewLanes && in.Kind != IncidentRenewal && (in.Kind != IncidentRequest || in.To != None) {
 				key.lane = in.Lane
 			}
 			if labelled[key] {

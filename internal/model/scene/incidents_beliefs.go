@@ -70,6 +70,11 @@ func overdue(a *trace.ActorView, tenure i18n.Text) Incident {
 func reentry(x *index, step int) Incident {
 	client := x.events[step].Actor
 	in := incident(IncidentRequest, ToneQuiet, i18n.New("asks again", "再次加锁"))
+	if act := x.events[step].Act(); slices.Contains(act.Flags, "write") {
+		in.Labels = []i18n.Text{i18n.New("asks to write", "要写锁"), i18n.New("to write", "要写")}
+	} else if key := act.Options["on"]; key != "" {
+		in.Labels = slices.Insert(in.Labels, 0, clipf("asks for %s", "请求 %s", key))
+	}
 	for _, e := range x.events[step:] {
 		if e.Actor != client {
 			continue

@@ -8,11 +8,13 @@ import (
 )
 
 // expiryIncidents returns the expiries, except those that follow one that has freed the lock already.
-func expiryIncidents(x *index) (list []Incident) {
+func expiryIncidents(x *index, gauges []Gauge) (list []Incident) {
 	for step, e := range x.events {
 		matters := len(e.Holdings)+len(e.Sessions) > 0 || len(x.tl.Stores) == 1 && len(e.Changes) > 0
-		if e.Kind == trace.KindExpire && !e.Aside && matters {
-			in := incident(IncidentExpiry, ToneTruth, endLabels(e, x.clients.tenure)...)
+		ends := e.Kind == trace.KindExpire || e.Fact.ID() == "session-ended"
+		if ends && !e.Aside && matters {
+			labels := append(silenceLabels(x, gauges, step), endLabels(e, x.clients.tenure)...)
+			in := incident(IncidentExpiry, ToneTruth, labels...)
 			list = append(list, in.at(step, x.laneOf(e.Actor)))
 		}
 	}
@@ -42,6 +44,8 @@ func endLabels(e *trace.Event, noun i18n.Text) []i18n.Text {
 			return []i18n.Text{clipf("%s ends early", "%s提前结束", whose), brief, ends}
 		}
 		return []i18n.Text{clipf("%s is revoked", "%s被撤销", whose), brief, ends}
+	case trace.CauseDisconnected:
+		return []i18n.Text{clipf("%s's connection closes", "%s 的连接断开", end.Owner), i18n.New("closed", "断开")}
 	case trace.CauseLapsed:
 		return []i18n.Text{brief, ends}
 	}

@@ -22,6 +22,9 @@ func refusalIncidents(x *index, past *history) (list []Incident) {
 			list = append(list, refusal(x, step, causes[e.Step], labels))
 			continue
 		}
+		if in, ok := failedAction(x, step); ok {
+			list = append(list, in)
+		}
 		if !isRefusal(e) || e.Request().HeldFor != "" || !deniesMajority(x.tl, e) {
 			continue
 		}
@@ -122,8 +125,28 @@ func failure(past *history, e *trace.Event) (labels []i18n.Text, fails bool) {
 		return []i18n.Text{refusedLabel}, true
 	case "deadlock":
 		return []i18n.Text{i18n.New("rolled back", "被回滚")}, true
-	case "timeout", "busy", "conflict":
+	case "timeout", "busy", "conflict", "sold-out", "already", "duplicate", "aborted", "refused", "unknown":
 		return shortForms(e.Fact), true
 	}
 	return nil, false
+}
+
+// failedAction returns the incident of an unlock that fails at a step, unless its request shows that.
+func failedAction(x *index, step int) (in Incident, ok bool) {
+	e := x.events[step]
+	if e.Kind != trace.KindReturn || e.Outcome != "not-held" || e.Act().Verb != "release" {
+		return in, false
+	}
+	label := i18n.New("unlock fails", "解锁失败")
+	switch exec := decidingRequest(x, step); {
+	case exec == 0 && x.events[step-1].Kind == trace.KindCall:
+		in = incident(IncidentFailure, ToneQuiet, i18n.New("unlock: nothing sent", "解锁：没发请求"), label)
+	case exec == 0 || len(x.tl.Stores) > 1 || !fails(x.events[exec]):
+		in = incident(IncidentFailure, ToneQuiet, label)
+	case sparesAnother(x.tl, x.events[exec]):
+		return in, false
+	default:
+		return wordedRequest(x, exec), true
+	}
+	return in.at(step, x.laneOf(e.Actor)), true
 }

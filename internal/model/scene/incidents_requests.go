@@ -42,6 +42,10 @@ func dataIncident(x *index, about topic, past *history, step int) (in Incident, 
 	op, service := e.Request(), serviceLabels(past, e)
 	_, isTable := past.rows[op.Target]
 	switch {
+	case e.Write != nil && service == nil && x.tl.Role(e.Actor) == trace.RoleStore && statementOf(about, e) == nil:
+		if in = incident(IncidentWrite, ToneQuiet, gistLabels(x, step)...); !e.Write.Accepted {
+			in.Kind, in.Tone = IncidentDecisive, ToneGood
+		}
 	case e.Write != nil && !e.Write.Accepted:
 		in = incident(IncidentDecisive, ToneGood, i18n.New("write rejected", "写入被拒绝"), i18n.New("rejected", "被拒绝"))
 	case service != nil:
@@ -78,7 +82,7 @@ func lockIncident(x *index, about topic, step int) (in Incident, ok bool) {
 			in.Labels = nil
 		}
 		return in.withArrow(x, step), true
-	case len(now) == 1 && !owns && slices.Equal(before, now) && findsLockLost(x.tl, e):
+	case sparesAnother(x.tl, e):
 		spares := clipf("%s spares %s's lock", "%s 没动 %s 的锁", name, who(now))
 		return incident(IncidentDecisive, ToneGood, spares, name).withArrow(x, step), true
 	case tagged:
@@ -97,6 +101,12 @@ func lockIncident(x *index, about topic, step int) (in Incident, ok bool) {
 		return request(i18n.New("releases one hold", "释放一层"), i18n.New("one hold less", "少一层")), true
 	}
 	return in, false
+}
+
+// sparesAnother reports whether e executes a late release that leaves the lock to its new owner.
+func sparesAnother(tl *timeline.Timeline, e *trace.Event) bool {
+	before, now := tl.Tally(e.Step-1).Owners, tl.Tally(e.Step).Owners
+	return len(now) == 1 && now[0] != e.Peer && slices.Equal(before, now) && findsLockLost(tl, e)
 }
 
 // keepsKey reports whether a request changes its key, and neither deletes it nor changes an owner.

@@ -32,7 +32,7 @@ type Run struct {
 	Rules     map[string]i18n.Text `json:"rules"` // the titles of the broken invariants
 	Questions []Prediction         `json:"questions"`
 	Stops     []Stop               `json:"-"`
-	Waits     Track[[]Wait]        `json:"-"` // clients blocked inside a database
+	Waits     Track[[]Wait]        `json:"-"` // clients blocked inside a database, or while they hold a lock
 	Keys      []Key                `json:"keys"`
 	Contents  Track[Stored]        `json:"contents"`
 	Crowd     *Crowd               `json:"-"`
@@ -57,6 +57,8 @@ const None = -1
 const (
 	RoleCrowd trace.Role = "crowd" // the clients without a lane of their own
 	RoleFree  trace.Role = "free"  // where a free lock lies if there are several servers
+	RoleState trace.Role = "state" // one of [Run.Rows]
+	RoleWall  trace.Role = "wall"  // between the sides of a split network
 )
 
 // Lane is one row of the figure.
@@ -82,7 +84,7 @@ type Lane struct {
 	// Transaction is true from BEGIN to COMMIT or ROLLBACK, in a run about likes.
 	Transaction Track[bool]  `json:"-"`
 	Plan        i18n.Text    `json:"-"` // a client's script
-	Value       Track[Value] `json:"-"` // of a resource
+	Value       Track[Value] `json:"-"` // of a resource or a row
 	// TopToken is the highest token that a fenced resource has seen: "none", then "34", and
 	// "33 < 34" once it rejects a write. It is empty for any other lane.
 	TopToken Track[i18n.Text] `json:"-"`
@@ -152,7 +154,7 @@ type Violation struct {
 	Reason    i18n.Text `json:"reason"`
 }
 
-// Wait is a client that is blocked inside a database.
+// Wait is a client that is blocked inside a database, or waits while it holds a lock.
 type Wait struct {
 	Lane   int       `json:"lane"`
 	For    int       `json:"for"` // the blocker's lane, or None

@@ -9,9 +9,9 @@ import (
 )
 
 // waitsOf returns [Run.Waits].
-func waitsOf(x *index) (track Track[[]Wait]) {
+func waitsOf(x *index, past *history) (track Track[[]Wait]) {
 	for step, now := range x.replay() {
-		var waits []Wait
+		waits := holderWaits(x, past, now)
 		for _, s := range now.sessions {
 			lane, own := x.ownLane(s.Actor)
 			if s.Waits == "" || !own {
@@ -38,7 +38,7 @@ func waitIncidents(waits Track[[]Wait]) (list []Incident) {
 			}
 			in := incident(IncidentBlocked, ToneQuiet, w.Text)
 			if deadlock := i18n.New("deadlock", "死锁"); w.Circle {
-				in = incident(IncidentBlocked, ToneWrong, clipf("%s: %s", "%s：%s", w.Text, deadlock), deadlock)
+				in = incident(IncidentBlocked, ToneWrong, clipf("%s: %s", "%s：%s", w.Text, deadlock), w.Text, deadlock)
 			}
 			in.To = w.For
 			list = append(list, in.at(c.Step, w.Lane))

@@ -34,16 +34,31 @@ func (f *figure) drawLanes() {
 	for i, lane := range f.Lanes {
 		y := f.ys[i]
 		if !f.isClient(i) && (i == 0 || f.isClient(i-1)) {
-			f.ground.rect(box{margin, f.tops[i], f.right, f.bottom}, truthTint, ` rx="7" opacity=".42"`)
+			f.ground.rect(box{margin, f.tops[i], f.right, f.serversEnd(i)}, truthTint, ` rx="7" opacity=".42"`)
+		}
+		if lane.Role == scene.RoleWall {
+			continue
 		}
 		f.ground.path(format("M%v %vH%v", f.left, y, f.right), none, stroke(rule, 1))
 		name, room := bold(15, ink), f.left-margin-20
 		switch {
 		case lane.Role == trace.RoleStore || lane.Role == scene.RoleFree:
 			name.colour = truth
+		case lane.Role == scene.RoleState:
+			name = bold(13, quiet)
 		case lane.Role == trace.RoleClient && f.roomy:
 			name.size = 21
 		}
 		f.labels.text(f.rowTitle(i), name.fit(f.rowTitle(i), room, 10), spot{margin + 10, y, atStart})
 	}
+}
+
+// serversEnd returns the y below a group of servers, which reaches to a wall or to the bottom.
+func (f *figure) serversEnd(first int) float64 {
+	for i := first; i < len(f.Lanes); i++ {
+		if f.Lanes[i].Role == scene.RoleWall {
+			return f.tops[i]
+		}
+	}
+	return f.bottom
 }

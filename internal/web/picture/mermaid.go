@@ -54,7 +54,7 @@ func sequence(whole *view, last int) string {
 	d.out.add("%s\nsequenceDiagram", mermaidSignature)
 	d.out.add("  title %s", escapeMermaid(v.source.title()+" · "+v.source.variant()))
 	for i, lane := range v.Lanes {
-		if lane.Role != scene.RoleFree {
+		if lane.Role != scene.RoleFree && lane.Role != scene.RoleState && lane.Role != scene.RoleWall {
 			d.out.add("  participant p%d as %s", i, mermaidLabel(v.in(lane.Name), 200))
 		}
 	}
@@ -110,7 +110,8 @@ func (d *diagram) message(sent scene.Step, arrival int) {
 // note spans all participants if lane is [scene.None].
 func (d *diagram) note(lane int, text string) {
 	if lane == scene.None {
-		d.out.add("  Note over p0,p%d: %s", len(d.Lanes)-1, mermaidLabel(text, max(380, 150*float64(len(d.Lanes)-1))))
+		last := len(d.Lanes) - len(d.Rows) - 1
+		d.out.add("  Note over p0,p%d: %s", last, mermaidLabel(text, max(380, 150*float64(last))))
 	} else {
 		d.out.add("  Note over p%d: %s", lane, mermaidLabel(text, 300))
 	}

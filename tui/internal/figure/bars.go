@@ -11,7 +11,7 @@ import (
 // drawBars draws the stretches of clients, from back to front.
 func (p *painter) drawBars() {
 	p.drawRules()
-	for _, shape := range []layout.CellShape{layout.CellGap, layout.CellUnderlay, layout.CellDots, layout.CellBar} {
+	for _, shape := range []layout.CellShape{layout.CellGap, layout.CellWall, layout.CellUnderlay, layout.CellDots, layout.CellBar} {
 		for s := range shaped(p.signs, shape) {
 			p.current = s
 			for x, to := p.stretch(s); x < to; x++ {

@@ -118,9 +118,6 @@ func (f *Figure) margin() int {
 func (f *Figure) nameLanes() (width int) {
 	names := slicex.Map(f.run.Lanes, func(l scene.Lane) string { return f.text(l.Name) })
 	f.names = cells.Distinct(names, min(maxNameWidth, f.options.Width/3), f.options.Theme.Sign.Ellipsis)
-	for s := range shaped(f.signs, layout.CellName) {
-		width = max(width, cells.Width(f.text(s.Forms[0])))
-	}
 	for i, name := range f.names {
 		if f.rows.y[i] != hidden {
 			width = max(width, cells.Width(name))

@@ -71,7 +71,7 @@ func (p *placer) placeSign(s *sign) []spot {
 	switch s.Shape {
 	case layout.CellBar, layout.CellUnderlay, layout.CellDots:
 		return p.barSpots(s)
-	case layout.CellLine:
+	case layout.CellLine, layout.CellWall:
 		return p.lineSpots(s)
 	case layout.CellGauge:
 		return p.gaugeSpots(s)

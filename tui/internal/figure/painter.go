@@ -121,9 +121,6 @@ func (p *painter) put(x, y int, text string, look cells.Look, u use) {
 
 // drawNames draws the names, and the band behind the servers.
 func (p *painter) drawNames() {
-	for s := range shaped(p.signs, layout.CellName) {
-		p.area.Put(p.margin(), p.rows.y[s.lane]+s.Row, p.text(s.Forms[0]), looks.Dim)
-	}
 	for i, lane := range p.run.Lanes {
 		y, look := p.rows.y[i], looks.Title
 		if y == hidden {
@@ -132,7 +129,7 @@ func (p *painter) drawNames() {
 		switch lane.Role {
 		case scene.RoleCrowd:
 			y += p.rows.crowd / 2
-		case scene.RoleFree:
+		case scene.RoleFree, scene.RoleState:
 			look = looks.Dim
 		case trace.RoleStore:
 			look = looks.Store | cells.Bold | p.serverBand()

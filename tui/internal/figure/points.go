@@ -15,7 +15,7 @@ func (p *placer) placeGlyph(s *sign) []spot {
 		y, p.since = p.rows.y[s.to], s.End
 	}
 	look := s.ink()
-	if s.Rank > layout.RankLoss && !s.Reverse {
+	if (s.Rank > layout.RankLoss || s.Rank == layout.RankStory) && !s.Reverse {
 		look = p.onBar(x, y, look)
 	}
 	p.mark(x, y, p.glyph(s), look, symbol)

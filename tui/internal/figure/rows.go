@@ -31,19 +31,18 @@ const hidden = -1
 
 // rows positions the lanes.
 type rows struct {
-	y       []int // by lane; a crowd's first row, and a gauge's last
-	top     []int // by lane: its first row
-	end     []int // by lane: the row after its last
-	gaps    []int // by lane: the blank rows before it; one more for those after the last lane
-	crowd   int   // the number of the crowd's rows
-	peak    int   // the largest count of a crowd
-	gauged  []int // the lanes with a gauge
-	doubled []int // the lanes with a second row
-	gauge   int   // the number of a gauge's rows
-	ruler   int   // its row
-	first   int   // the first row below the times and the ruler
-	thick   bool
-	height  int
+	y      []int // by lane; a crowd's first row, and a gauge's last
+	top    []int // by lane: its first row
+	end    []int // by lane: the row after its last
+	gaps   []int // by lane: the blank rows before it; one more for those after the last lane
+	crowd  int   // the number of the crowd's rows
+	peak   int   // the largest count of a crowd
+	gauged []int // the lanes with a gauge
+	gauge  int   // the number of a gauge's rows
+	ruler  int   // its row
+	first  int   // the first row below the times and the ruler
+	thick  bool
+	height int
 }
 
 // above returns the blank row above a lane.
@@ -96,9 +95,6 @@ func layOutRows(run *scene.Run, signs []*sign, o Options) rows {
 		if s.Shape == layout.CellGauge && !slices.Contains(r.gauged, s.lane) {
 			r.gauged = append(r.gauged, s.lane)
 		}
-		if s.Row > 0 {
-			r.doubled = append(r.doubled, s.lane)
-		}
 	}
 	if !o.Bare {
 		r.first = 1
@@ -107,11 +103,11 @@ func layOutRows(run *scene.Run, signs []*sign, o Options) rows {
 		}
 	}
 	for i := range run.Lanes {
-		if needless(run, signs, i) {
+		if needless(run, signs, i, o) {
 			r.y[i] = hidden
 		}
 	}
-	needs, wishes := r.wishes(run, signs)
+	needs, wishes := r.wishes(run, signs, o)
 	if o.Density == Tight {
 		needs, wishes = nil, append(needs, wishes...)
 	}
@@ -129,66 +125,6 @@ func layOutRows(run *scene.Run, signs []*sign, o Options) rows {
 		}
 	}
 	return r
-}
-
-// needless reports whether a lane has nothing to show: that of a free lock, which can lie in the
-// primary's row, and that of sentinels to which nothing happens.
-func needless(run *scene.Run, signs []*sign, lane int) bool {
-	if run.Lanes[lane].Role == trace.RoleMonitor {
-		return !slices.ContainsFunc(signs, func(s *sign) bool { return s.lane == lane })
-	}
-	return lane == run.Home && len(run.Primary) > 0
-}
-
-// wishes returns the changes that give the labels their rows, and those that add air. Both begin
-// with the most useful.
-func (r *rows) wishes(run *scene.Run, signs []*sign) (needs, wishes []func(*rows)) {
-	var paths, copies, copied, clients, servers, leases, resources []int // the lanes after the gaps
-	for _, s := range signs {
-		switch s.Shape {
-		case layout.CellPath, layout.CellCutPath:
-			paths = append(paths, r.pathGap(s))
-		case layout.CellGhostPath:
-			copies, copied = append(copies, r.next(s.lane)), append(copied, s.to)
-		}
-	}
-	for i, lane := range run.Lanes {
-		switch next := r.next(i); {
-		case lane.Role == trace.RoleResource && run.RoleOf(i-1) != lane.Role:
-			resources = append(resources, i)
-		case lane.Role != trace.RoleClient && lane.Role != scene.RoleCrowd || next == len(run.Lanes):
-		case run.Lanes[next].Role == trace.RoleClient || run.Lanes[next].Role == scene.RoleCrowd:
-			clients = append(clients, next)
-		default:
-			servers = append(servers, next)
-		}
-	}
-	if len(r.gauged) == 1 {
-		leases = []int{r.next(r.gauged[0])}
-	}
-	gap := func(height int, lanes ...[]int) func(*rows) {
-		return func(r *rows) {
-			for _, lane := range slices.Concat(lanes...) {
-				if lane == len(r.y) || r.y[lane] != hidden {
-					r.gaps[lane] = max(r.gaps[lane], height)
-				}
-			}
-		}
-	}
-	first := []int{0}
-	needs = []func(*rows){gap(1, paths), gap(1, first), gap(1, clients), gap(1, servers), gap(1, leases)}
-	wishes = []func(*rows){gap(1, resources), gap(2, copies), gap(1, copied)}
-	if r.peak > 0 {
-		grow := func(r *rows) { r.crowd = min(r.crowd+1, maxCrowdRows, minCrowdRows+r.peak/4) }
-		wishes = append(wishes, slices.Repeat([]func(*rows){grow}, maxCrowdRows-minCrowdRows)...)
-	}
-	if len(r.gauged) == 1 && slices.ContainsFunc(signs, func(s *sign) bool { return s.Refilled }) {
-		wishes = append(wishes, func(r *rows) { r.gauge = tallGauge })
-	}
-	if wishes = append(wishes, gap(2, first), gap(2, clients, servers), gap(2, resources)); !r.thick {
-		wishes = append(wishes, gap(3, clients, servers))
-	}
-	return needs, wishes
 }
 
 // pathGap returns the lane after the gap in which a path runs.
@@ -213,8 +149,6 @@ func (r *rows) stack(run *scene.Run) {
 			after = r.crowd - 1
 		case lane.Role == trace.RoleClient && r.thick:
 			before, after = 1, 1
-		case slices.Contains(r.doubled, i):
-			after = 1
 		case slices.Contains(r.gauged, i):
 			before = r.gauge - 1
 		}

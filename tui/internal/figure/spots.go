@@ -175,7 +175,7 @@ func (p *placer) lastResorts(n note) [][]spot {
 		on.covers = true
 		return [][]spot{{on}, stacked}
 	}
-	if s.Rank > layout.RankHarm {
+	if s.Rank > layout.RankStory {
 		return [][]spot{stacked}
 	}
 	var covering, nearby, anywhere []spot
@@ -192,7 +192,7 @@ func (p *placer) lastResorts(n note) [][]spot {
 			nearby, anywhere = append(nearby, at), append(anywhere, named(row, far))
 		}
 	}
-	if s.Rank == layout.RankHarm { // its arrow speaks for it
+	if s.Rank >= layout.RankHarm { // its arrow speaks for it
 		anywhere = nil
 	}
 	return [][]spot{stacked, covering, nearby, anywhere}

@@ -11,13 +11,13 @@ import (
 )
 
 // longestValue is the width of the longest value that is spelled out, in cells.
-const longestValue = 14
+const longestValue = 20
 
 // drawValueLines draws a thin line for as long as a row has a value.
 func (p *painter) drawValueLines() {
 	for s := range shaped(p.signs, layout.CellValue) {
 		p.current = s
-		y := p.rows.y[s.lane] + s.Row
+		y := p.rows.y[s.lane]
 		for x, to := p.stretch(s); x < to; x++ {
 			if p.use(x, y) == blank {
 				p.put(x, y, p.glyphs.thin, looks.Tone(cmp.Or(s.Ink, scene.ToneQuiet)), blank)
@@ -39,7 +39,7 @@ func (p *placer) placeValues() {
 	limits := map[int]int{} // by y: the x after the last free cell
 	for _, s := range slices.Backward(slices.Collect(shaped(p.signs, layout.CellValue))) {
 		from, to := p.stretch(s)
-		y, text := p.rows.y[s.lane]+s.Row, p.valueText(s)
+		y, text := p.rows.y[s.lane], p.valueText(s)
 		if from >= p.edge || to < p.left || p.repeats(s) {
 			continue
 		}
@@ -65,7 +65,7 @@ func (p *placer) placeValues() {
 
 // repeats reports whether a value has changed back within its column.
 func (p *placer) repeats(s *sign) bool {
-	before := p.cell(p.xOf(s)-1, p.rows.y[s.lane]+s.Row).sign
+	before := p.cell(p.xOf(s)-1, p.rows.y[s.lane]).sign
 	return before != nil && before.Style == s.Style && before.Tone == s.Tone && before.Forms[0] == s.Forms[0]
 }
 

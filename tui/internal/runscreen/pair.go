@@ -9,7 +9,6 @@ import (
 	model "github.com/lockstep-sim/lockstep/internal/model/layout"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
@@ -117,12 +116,19 @@ func (f *Frame) layOutFigures(p pair, room int) bool {
 			continue
 		}
 		o := figure.Options{Theme: v.Theme, Lang: v.Lang, Width: width - 2*margin, Density: density, Bare: true}
-		rows := slicex.Max(p.halves, func(h half) int { return cmp.Or(len(h.queue), figure.Height(h.Run.Layout, o)) })
+		rows := 0
+		for _, h := range p.halves {
+			o.Until = h.until
+			rows = max(rows, cmp.Or(len(h.queue), figure.Height(h.Run.Layout, o)))
+		}
 		spare := room - len(ask) - 2 - rows
 		if spare < 0 {
 			continue
 		}
 		air := func() int { // an empty row, while there are any
+			if density == figure.Tight { // the labels need them
+				return 0
+			}
 			n := min(spare, 1)
 			spare -= n
 			return n

@@ -6,14 +6,18 @@ import { valueAt } from "./runs.js";
 import { say } from "./text.js";
 import { words } from "./words.js";
 
+/** @type {Partial<Record<Lane["role"], string>>} */
+const nameTones = { store: "truth", free: "truth", monitor: "quiet", state: "quiet" };
+
 /** @param {Frame} f */
 export function drawLanes(f) {
-  const first = f.run.lanes.findIndex((lane) => !isClient(lane));
-  if (first >= 0) {
-    const y = f.tops[first];
-    shape(f.layers.ground, "rect.servers", { y, width: f.right, height: f.bottom - y, rx: 7 });
-  }
-  for (const [i, lane] of f.run.lanes.entries()) {
+  const { lanes } = f.run;
+  for (const [i, lane] of lanes.entries()) {
+    if (lane.role === "wall") continue;
+    if (!isClient(lane) && (i === 0 || isClient(lanes[i - 1]))) {
+      const end = f.tops[lanes.findIndex(({ role }, j) => j > i && role === "wall")] ?? f.bottom;
+      shape(f.layers.ground, "rect.servers", { y: f.tops[i], width: f.right, height: end - f.tops[i], rx: 7 });
+    }
     shape(f.layers.ground, "path.rule", { d: `M${f.left} ${f.ys[i]}H${f.right}` });
     drawName(f, lane, i);
   }
@@ -33,7 +37,7 @@ function drawName(f, lane, i) {
   const name = forms.find((form) => f.names.width(form, { size: 0.76, weight: 700 }) <= room) ?? forms[forms.length - 1];
   const fitting = (room - 1) / f.names.width(name, { size: 1, weight: 700 });
   const size = Math.min(lane.role === "client" ? 1.5 : 1, Math.max(0.76, (1.16 * (f.ys[i] - f.tops[i])) / f.rem), fitting);
-  const tone = { store: "truth", free: "truth", monitor: "quiet", client: "ink", crowd: "ink", resource: "ink" }[lane.role];
+  const tone = nameTones[lane.role] ?? "ink";
   const look = { size, weight: 700, tone, force: true };
   f.names.put(name, [[x, f.ys[i]]], look);
   const used = f.names.width(name, look) + size * f.rem * 0.5 + 1;

@@ -72,7 +72,7 @@ export const route = data.route.flatMap((name) => runNamed(name) ?? []);
 export const lastStep = (run) => run.steps.length - 1;
 
 /** @param {Run} run */
-export const laneNames = (run) => run.lanes.map((lane) => lane.name).join();
+export const laneNames = (run) => run.lanes.flatMap(({ role, name }) => (role === "state" ? [] : [name])).join();
 
 /**
  * @template T

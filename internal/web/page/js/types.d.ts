@@ -25,7 +25,7 @@ interface Step {
 }
 interface Lane {
   name: Words;
-  role: "client" | "crowd" | "free" | "store" | "monitor" | "resource";
+  role: "client" | "crowd" | "free" | "store" | "monitor" | "resource" | "state" | "wall";
   until: Track<number>;
   verb: Track<Words>;
   state: Track<string>;

@@ -1,0 +1,156 @@
+package scene
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// fewRequests is the number of requests for data up to which a picture shows them all.
+const fewRequests = 12
+
+// toldSteps returns the steps that the story speaks of: each stop that is no aside, and the execution of
+// the request that it belongs to.
+func toldSteps(x *index, stops []Stop) map[int]bool {
+	told := map[int]bool{}
+	for _, stop := range stops {
+		if stop.Aside {
+			continue
+		}
+		told[stop.Step] = true
+		if e := x.events[stop.Step]; e.Kind == trace.KindReturn {
+			told[decidingRequest(x, stop.Step)] = true
+		} else {
+			told[x.partOf(e.Msg, trace.KindExec)] = true
+		}
+	}
+	delete(told, 0)
+	return told
+}
+
+// decidingRequest returns the step that executes the request which has decided the action that ends at a step:
+// the last that failed, or else the last of all. It returns 0 if the action only worked, renewed or tidied up.
+func decidingRequest(x *index, step int) (exec int) {
+	end := x.events[step]
+	if verb := end.Act().Verb; verb == "work" || verb == "sleep" || end.Outcome == "skipped" {
+		return 0
+	}
+	for i := step - 1; i > 0 && !(x.events[i].Actor == end.Actor && x.events[i].Kind == trace.KindCall); i-- {
+		e := x.events[i]
+		if e.Kind != trace.KindExec || e.Peer != end.Actor || isRoutine(e.Request()) {
+			continue
+		}
+		if fails(e) && end.Outcome != "ok" {
+			return i
+		}
+		exec = max(exec, i)
+	}
+	return exec
+}
+
+// isRoutine reports whether a request only prepares others, or keeps something alive.
+func isRoutine(op trace.Op) bool {
+	return op.Purpose == trace.PurposeHousekeeping || op.Purpose == trace.PurposeTransaction ||
+		op.Purpose == trace.PurposeRenew
+}
+
+// fails reports whether a store has not done what a request asked.
+func fails(e *trace.Event) bool {
+	return e.Effect == trace.EffectRefused || e.Effect == trace.EffectNothing || e.Effect == trace.EffectFailed
+}
+
+// storyRequests returns the requests that no other sign shows, if the story speaks of them or they concern
+// the data in a row.
+func storyRequests(x *index, about topic, r *Run, told map[int]bool) (list []Incident) {
+	shown := map[int]bool{}
+	for _, in := range r.Incidents {
+		for _, step := range in.Steps {
+			shown[step] = true
+		}
+	}
+	var data []Incident
+	for step, e := range x.events {
+		_, own := x.ownLane(e.Peer)
+		if e.Kind != trace.KindExec || !own || shown[step] || len(x.tl.Stores) > 1 || statementOf(about, e) != nil {
+			continue
+		}
+		op := e.Request()
+		hasRow := slices.ContainsFunc(r.Rows, func(row Row) bool {
+			return row.Kind == RowData && row.Lane == x.laneOf(e.Actor)
+		})
+		switch {
+		case told[step] && !speaksForItself(x, e), op.Purpose == trace.PurposeWait && e.Effect == trace.EffectNothing:
+			list = append(list, wordedRequest(x, step))
+		case hasRow && op.Object == trace.ObjectData && op.Purpose == trace.PurposeRead && len(r.Lines) == 0:
+			data = append(data, wordedRequest(x, step))
+		}
+	}
+	if len(data) > fewRequests {
+		return list
+	}
+	return append(list, data...)
+}
+
+// speaksForItself reports whether the line, the dots, a gauge or a hook show all that a request has done.
+func speaksForItself(x *index, e *trace.Event) bool {
+	op := e.Request()
+	switch {
+	case len(e.Holdings) > 0, slices.ContainsFunc(e.Watches, func(w trace.WatchChange) bool { return w.Owner != "" }),
+		isRoutine(op) && !fails(e), renews(x.tl, e):
+		return true
+	case op.Purpose == trace.PurposeTake:
+		return e.Effect != trace.EffectFailed
+	case op.Detail == trace.DetailLocking:
+		return e.Effect == trace.EffectDone
+	}
+	return op.Purpose == trace.PurposeRead && (op.Object == trace.ObjectQueue || op.Object == trace.ObjectEntry) && !fails(e)
+}
+
+// wordedRequest returns the incident of the request that a step executes, labelled with its result.
+func wordedRequest(x *index, step int) Incident {
+	kind := IncidentRequest
+	if fails(x.events[step]) {
+		kind = IncidentDenied
+	}
+	return incident(kind, ToneQuiet, gistLabels(x, step)...).withArrow(x, step)
+}
+
+// gistLabels say what a request asked and what it got. The shortest keeps the part that tells more.
+func gistLabels(x *index, step int) []i18n.Text {
+	e := x.events[step]
+	asks, gets := gistOf(x, step)
+	switch purpose := e.Request().Purpose; {
+	case gets.IsZero(), purpose == trace.PurposeWrite && !fails(e):
+		return []i18n.Text{asks}
+	case purpose == trace.PurposeRead || fails(e):
+		return []i18n.Text{clipf("%s → %s", "%s → %s", asks, gets), gets}
+	}
+	return []i18n.Text{clipf("%s → %s", "%s → %s", asks, gets), asks}
+}
+
+// withStory adds the requests of the story to a run's incidents, and notes which of them all it tells.
+func withStory(x *index, about topic, r *Run) []Incident {
+	told := toldSteps(x, r.Stops)
+	all := withoutEchoes(x, slices.Concat(r.Incidents, storyRequests(x, about, r, told)))
+	for i := range all {
+		in := &all[i]
+		in.Told = told[in.Step] || slices.ContainsFunc(in.Steps, func(step int) bool { return told[step] })
+	}
+	return all
+}
+
+// withoutEchoes drops the ring of a failed action if its request, a moment earlier, shows the failure.
+func withoutEchoes(x *index, all []Incident) []Incident {
+	denied := map[int]bool{} // by step
+	for _, in := range all {
+		if in.Kind == IncidentDenied || in.Kind == IncidentDecisive && in.Tone == ToneGood {
+			denied[in.Step] = true
+		}
+	}
+	return slices.DeleteFunc(all, func(in Incident) bool {
+		e := x.events[in.Step]
+		return in.Kind == IncidentRefusal && e.Kind == trace.KindReturn && len(e.Violations) == 0 &&
+			e.Outcome != "not-acquired" && denied[decidingRequest(x, in.Step)]
+	})
+}

@@ -1,0 +1,100 @@
+package scene
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+)
+
+// maxRows limits the rows of a figure. A painter with less room drops the last ones.
+const maxRows = 5
+
+// The kinds of rows that other signs give way to, so a painter never drops them.
+const (
+	RowLock    RowKind = "lock"    // the owners of a lock that has no line
+	RowToken   RowKind = "token"   // see [Lane.TopToken]
+	RowSession RowKind = "session" // it has no value, but the gauge of an ensemble
+)
+
+// Essential reports whether a picture needs a kind of row at any size.
+func (k RowKind) Essential() bool { return k == RowLock || k == RowToken || k == RowSession }
+
+// RowOf returns the row that a lane shows, or nil for any other lane.
+func (r *Run) RowOf(lane int) *Row {
+	if r.RoleOf(lane) != RoleState {
+		return nil
+	}
+	return &r.Rows[lane-len(r.Lanes)+len(r.Rows)]
+}
+
+// addRowLanes completes the rows, and gives each a lane below all others.
+func (r *Run) addRowLanes(locks []Row) {
+	rows := tokenRows(r.Lanes)
+	if len(r.Gauges) == 1 && r.Gauges[0].Lane == None {
+		r.Gauges[0].Lane = len(r.Lanes) + len(rows)
+		rows = append(rows, Row{Name: sessionNoun, Kind: RowSession, Lane: r.Home})
+	}
+	rows = append(rows, locks...)
+	r.Rows = append(rows, r.Rows[:max(0, min(len(r.Rows), maxRows-len(rows)))]...)
+	for _, row := range r.Rows {
+		r.Lanes = append(r.Lanes, Lane{Name: row.Name, Role: RoleState, Value: row.Value})
+	}
+}
+
+// tokenRows returns a row for each fenced resource, the last one's first, since that adjoins it.
+func tokenRows(lanes []Lane) (rows []Row) {
+	for i, lane := range slices.Backward(lanes) {
+		row := Row{Name: TopTokenName, Kind: RowToken, Lane: i}
+		if i < len(lanes)-1 {
+			row.Name = clipf("%s token", "%s 令牌", lane.Name)
+		}
+		for _, c := range lane.TopToken {
+			row.Value.Set(c.Step, Value{Text: c.Value})
+		}
+		if len(row.Value) > 0 {
+			rows = append(rows, row)
+		}
+	}
+	return rows
+}
+
+// lockRows returns a row with the owners of each lock, if lines would make a knot: where clients share a
+// lock, or one client has several. Otherwise it returns nil.
+func lockRows(x *index, l lines) (rows []Row) {
+	const mostLocks = 3
+	if x.tl.Subject != timeline.SubjectLock || x.clients.storage != byOwner || len(x.tl.Stores) != 1 ||
+		len(x.tl.Locks) > mostLocks || !l.knotted(x) {
+		return nil
+	}
+	for _, lock := range x.tl.Locks {
+		rows = append(rows, Row{Name: Plain(withoutNamespace(lock, x.tl.Locks)), Kind: RowLock, Lane: x.home})
+	}
+	if len(rows) == 1 {
+		rows[0].Name = i18n.New("owners", "持有者")
+	}
+	for step, now := range x.replay() {
+		for i, lock := range x.tl.Locks {
+			var value Value
+			if owners := now.world.Tally(lock).Owners; len(owners) > 0 {
+				value.Text = who(owners)
+			}
+			rows[i].Value.Set(step, value)
+		}
+	}
+	return rows
+}
+
+// knotted reports whether a lock has several strands, or two lines ever run in one client's lane.
+func (l lines) knotted(x *index) bool {
+	for i, line := range l.all {
+		for _, c := range line.Lane {
+			for j, other := range l.all {
+				if i != j && c.Value != x.home && c.Value != None && other.Lane.At(c.Step) == c.Value {
+					return true
+				}
+			}
+		}
+	}
+	return len(l.locks) > 0 && len(l.all) > len(l.locks)
+}

@@ -1,0 +1,67 @@
+package scene
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// briefWait is the length of a few round trips, in nanoseconds.
+const briefWait = 10e6
+
+// blockersOf returns the owners for which a client waits while it holds a lock itself, or nil. A wait
+// counts once the store has answered, and only if it lasts.
+func blockersOf(past *history, w *trace.World, a *trace.ActorView) []string {
+	if a.Asks == "" || a.Gone() || len(a.Beliefs) == 0 {
+		return nil
+	}
+	d := past.latest(a.Name, w.Step, (*deed).waits)
+	if d == nil || d.answered == 0 || d.answered > w.Step || d.to > 0 && past.At(d.to)-past.At(d.answered) <= briefWait {
+		return nil
+	}
+	owners := w.Tally(a.Asks).Owners
+	own, holds := a.Belief(a.Asks)
+	if own.Shared || !holds && d.outcome == "ok" { // its own share does not block it, nor its coming grant
+		return slices.DeleteFunc(slices.Clone(owners), func(name string) bool { return name == a.Name })
+	}
+	return owners
+}
+
+// holderWaits returns the waits of clients that hold a lock, whose bars would hide them.
+func holderWaits(x *index, past *history, now *Present) (waits []Wait) {
+	for lane, head := range x.lanes {
+		if head.role != trace.RoleClient {
+			continue
+		}
+		a := &now.world.Actors[head.actor]
+		blockers := blockersOf(past, now.world, a)
+		if len(blockers) == 0 || now.blocked[a.Name] {
+			continue
+		}
+		w := Wait{Lane: lane, For: x.laneOf(blockers[0]), Text: clipf("waits for %s", "等待 %s", blockers[0])}
+		if w.For == lane {
+			w.Text = i18n.New("waits for itself", "在等自己")
+		}
+		waits = append(waits, w)
+	}
+	if len(waits) > 0 && past.breaks("no-deadlock", "no-orphan") {
+		for i := range waits {
+			waits[i].Circle = leadsBack(waits, waits[i])
+		}
+	}
+	return waits
+}
+
+// leadsBack reports whether a chain of waits returns to the first one's client.
+func leadsBack(waits []Wait, first Wait) bool {
+	next := first.For
+	for range waits {
+		i := slices.IndexFunc(waits, func(w Wait) bool { return w.Lane == next })
+		if i < 0 || next == first.Lane {
+			break
+		}
+		next = waits[i].For
+	}
+	return next == first.Lane
+}

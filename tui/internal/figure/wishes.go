@@ -1,0 +1,116 @@
+package figure
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/model/layout"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// wish is a change that takes more rows.
+type wish func(*rows)
+
+// needless reports whether a lane has nothing to show: that of a free lock, which can lie in the
+// primary's row, that of sentinels to which nothing happens, and a client or a row that a bare figure
+// ends before.
+func needless(run *scene.Run, signs []*sign, lane int, o Options) bool {
+	role := run.Lanes[lane].Role
+	if role == trace.RoleMonitor || o.Bare && (role == scene.RoleState || role == trace.RoleClient && len(run.Rows) > 0) {
+		return !slices.ContainsFunc(signs, func(s *sign) bool {
+			return s.lane == lane && s.Shape != layout.CellScript && (!o.Bare || s.Step <= o.Until)
+		})
+	}
+	return lane == run.Home && len(run.Primary) > 0
+}
+
+// gapBefore returns the wish for so many blank rows before some lanes.
+func gapBefore(height int, lanes ...[]int) wish {
+	return func(r *rows) {
+		for _, lane := range slices.Concat(lanes...) {
+			if lane == len(r.y) || r.y[lane] != hidden {
+				r.gaps[lane] = max(r.gaps[lane], height)
+			}
+		}
+	}
+}
+
+// deferStates hides the rows of state that a figure can do without, and returns a wish for each.
+func (r *rows) deferStates(run *scene.Run) (wishes []wish) {
+	for lane := range run.Lanes {
+		if row := run.RowOf(lane); row != nil && !row.Kind.Essential() && r.y[lane] != hidden {
+			r.y[lane] = hidden
+			wishes = append(wishes, func(r *rows) { r.y[lane] = 0 })
+		}
+	}
+	return wishes
+}
+
+// borders holds the lanes before which a gap is of use.
+type borders struct {
+	paths, copies, copied []int // for the lines of messages
+	first, clients        []int // for their labels
+	telling               []int // the clients with a label that the story needs, the most needed first
+	servers, resources    []int // for the heads of arrows
+	leases                []int // for the labels of the gauge above
+}
+
+func (r *rows) borders(run *scene.Run, signs []*sign, o Options) (b borders) {
+	isClient := func(lane int) bool {
+		return run.RoleOf(lane) == trace.RoleClient || run.RoleOf(lane) == scene.RoleCrowd
+	}
+	for _, s := range signs {
+		switch {
+		case s.Shape == layout.CellPath, s.Shape == layout.CellCutPath:
+			b.paths = append(b.paths, r.pathGap(s))
+		case s.Shape == layout.CellGhostPath:
+			b.copies, b.copied = append(b.copies, r.next(s.lane)), append(b.copied, s.to)
+		case s.Rank <= layout.RankStory && len(s.Forms) > 0 && isClient(s.lane) && (!o.Bare || s.Step <= o.Until):
+			b.telling = append(b.telling, s.lane)
+		}
+	}
+	b.first = []int{r.next(-1)}
+	for before, lane := b.first[0], r.next(b.first[0]); lane < len(r.y); before, lane = lane, r.next(lane) {
+		switch {
+		case isClient(lane):
+			b.clients = append(b.clients, lane)
+		case isClient(before):
+			b.servers = append(b.servers, lane)
+		case run.RoleOf(lane) == trace.RoleResource && run.RoleOf(before) != trace.RoleResource:
+			b.resources = append(b.resources, lane)
+		}
+	}
+	if len(r.gauged) == 1 && run.RowOf(r.gauged[0]) == nil {
+		b.leases = []int{r.next(r.gauged[0])}
+	}
+	return b
+}
+
+// wishes returns the changes that give the state and the labels their rows, and those that add air. Both
+// begin with the most useful.
+func (r *rows) wishes(run *scene.Run, signs []*sign, o Options) (needs, wishes []wish) {
+	const firstStates = 2 // rows that come before any label
+	b := r.borders(run, signs, o)
+	states := r.deferStates(run)
+	early := min(len(states), firstStates)
+	needs = append([]wish{gapBefore(1, b.paths)}, states[:early]...)
+	for _, lane := range b.telling {
+		needs = append(needs, gapBefore(1, []int{lane}))
+	}
+	needs = append(needs, states[early:]...)
+	needs = append(needs, gapBefore(1, b.first), gapBefore(1, b.clients), gapBefore(1, b.servers), gapBefore(1, b.leases))
+
+	wishes = []wish{gapBefore(1, b.resources), gapBefore(2, b.copies), gapBefore(1, b.copied)}
+	if r.peak > 0 {
+		grow := func(r *rows) { r.crowd = min(r.crowd+1, maxCrowdRows, minCrowdRows+r.peak/4) }
+		wishes = append(wishes, slices.Repeat([]wish{grow}, maxCrowdRows-minCrowdRows)...)
+	}
+	if len(r.gauged) == 1 && run.Gauges[0].Renewed && len(states) == 0 {
+		wishes = append(wishes, func(r *rows) { r.gauge = tallGauge })
+	}
+	wishes = append(wishes, gapBefore(2, b.first), gapBefore(2, b.clients, b.servers), gapBefore(2, b.resources))
+	if !r.thick {
+		wishes = append(wishes, gapBefore(3, b.clients, b.servers))
+	}
+	return needs, wishes
+}
