@@ -63,6 +63,7 @@ func (r *Recorder) takeBeliefs(actor string) []trace.Belief {
 			out = append(out, now)
 		}
 		b.recorded = now
+		r.SetReading(trace.Reading{Actor: actor, Meter: trace.MeterReentries, Lock: b.key, Value: b.reentries()})
 	}
 	r.pending = slices.DeleteFunc(r.pending, func(b *belief) bool { return b.proc.Name() == actor })
 	return out
@@ -89,6 +90,20 @@ func (b *belief) now() trace.Belief {
 		t.Until = int64(b.proc.Virtual(d))
 	}
 	return t
+}
+
+// reentries counts the client's live leases beyond the first.
+func (b *belief) reentries() int64 {
+	if b.dead || len(b.leases) < 2 {
+		return 0
+	}
+	var live int64
+	for _, l := range b.leases {
+		if l.Err() == nil {
+			live++
+		}
+	}
+	return max(live-1, 0)
 }
 
 // shared reports whether all of the client's live leases are shared.

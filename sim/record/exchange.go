@@ -68,7 +68,7 @@ func (r *Recorder) complete(e *trace.Event) {
 		e.Gist = r.events[x.sent-1].Gist
 		if e.Command = cmp.Or(e.Command, x.command); x.answer > 0 {
 			answer := &r.events[x.answer-1]
-			e.ShortReply, e.Effect, e.Value = answer.ShortReply, answer.Effect, answer.Value
+			e.ShortReply, e.Effect, e.Value, e.Result = answer.ShortReply, answer.Effect, answer.Value, answer.Result
 		}
 		delete(r.exchanges, e.Msg)
 	}

@@ -33,6 +33,7 @@ type Recorder struct {
 	exchanges map[int]exchange     // by message id, until the answer arrives
 	calls     map[string]Call      // by client
 	deadlines deadlines
+	readings  readings
 	lastMsg   int
 	adapter   Adapter // nil for the built-in locks
 	noSource  bool
@@ -111,6 +112,7 @@ func (r *Recorder) Add(e trace.Event) {
 	if e.Deadlines == nil {
 		e.Deadlines, r.deadlines.pending = r.deadlines.pending, nil
 	}
+	e.Readings, r.readings.pending = append(e.Readings, r.readings.pending...), nil
 	r.append(e)
 	if e.State != "" || e.Doing != nil || e.Asks != nil || len(e.Sessions) > 0 {
 		r.scheduleTimed()

@@ -34,6 +34,7 @@ func newExecution(p *plan) (*execution, error) {
 	s := p.settings
 	x := &execution{plan: p, stage: st, k: kernel.New(s.Seed, s.Limits)}
 	header := trace.Header{Scenario: p.sc.ID, Variant: s.Variant, Seed: s.Seed, Lock: p.sc.Lock(), Actors: st.Actors()}
+	header.Family = st.Family()
 	x.rec = record.New(x.k, header, x.invariants())
 	if s.NoSource || p.own != nil && p.own.Library != nil { // a library has no lines in this program
 		x.rec.OmitSource()

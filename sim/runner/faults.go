@@ -57,14 +57,14 @@ var effects = map[string]effect{
 	"remove":  {node: onNode(func(x *execution, f *fault, n remover) { n.Remove(x.stage.Stored(f.Key.Text)) }), command: true},
 	"flush":   {node: onNode(func(_ *execution, _ *fault, n interface{ Flush() }) { n.Flush() }), command: true},
 	"offset": {
-		client: func(x *execution, f *fault, c *kernel.Process) { c.SetOffset(x.optional(f.By)) },
-		node:   onNode(func(x *execution, f *fault, n clocked) { n.SetOffset(x.optional(f.By)) }),
+		client: func(x *execution, f *fault, c *kernel.Process) { c.SetOffset(x.noteOffset(f)) },
+		node:   onNode(func(x *execution, f *fault, n clocked) { n.SetOffset(x.noteOffset(f)) }),
 	},
 	"jump":     clockJump(1),
 	"set-back": clockJump(-1),
 	"drift": {
-		client: func(x *execution, f *fault, c *kernel.Process) { c.SetDrift(x.rate(f)) },
-		node:   onNode(func(x *execution, f *fault, n interface{ SetDrift(float64) }) { n.SetDrift(x.rate(f)) }),
+		client: func(x *execution, f *fault, c *kernel.Process) { c.SetDrift(x.noteDrift(f)) },
+		node:   onNode(func(x *execution, f *fault, n interface{ SetDrift(float64) }) { n.SetDrift(x.noteDrift(f)) }),
 		check:  (*execution).checkDrift,
 	},
 	"partition": {cuts: true},
@@ -167,11 +167,11 @@ func clockJump(direction time.Duration) effect {
 	return effect{
 		client: func(x *execution, f *fault, c *kernel.Process) {
 			if by := direction * x.optional(f.By); !c.Dead() {
-				c.JumpWall(by)
+				c.JumpWall(x.noteJump(f, by))
 				x.rec.Add(trace.Event{Actor: c.Name(), Kind: trace.KindFault, Fact: trace.ClockJump(by)})
 			}
 		},
-		node:      onNode(func(x *execution, f *fault, n clocked) { n.Jump(direction * x.optional(f.By)) }),
+		node:      onNode(func(x *execution, f *fault, n clocked) { n.Jump(x.noteJump(f, direction*x.optional(f.By))) }),
 		whileDown: true,
 	}
 }

@@ -149,6 +149,10 @@ type Event struct {
 	Hold      *Hold      `json:"hold,omitempty"`
 	Deadlines []Deadline `json:"deadlines,omitempty"` // deadlines that were set, moved or lifted
 	Ends      []End      `json:"ends,omitempty"`      // sessions that ended, and then keys and leases
+
+	// Result holds details of the reply (KindExec and KindReceive); [Event.Answer] also works without it.
+	Result   *Result   `json:"result,omitempty"`
+	Readings []Reading `json:"readings,omitempty"` // readings that changed
 }
 
 // Missed is a message from an event's actor that has no events, because it never arrives.
@@ -202,6 +206,25 @@ type KeyChange struct {
 	// Record means that the key is a lock whose lease is written in its value. The store keeps
 	// the key when the lease is over.
 	Record bool `json:"record,omitempty"`
+
+	// Use is [ObjectData], [ObjectVersion], [ObjectToken], [ObjectEntry] or [ObjectQueue]. It is empty
+	// for a lock, for a resource's own value, and if nobody knows.
+	Use Object `json:"use,omitempty"`
+	// Queue is the path or prefix under which an entry stands.
+	Queue string `json:"queue,omitempty"`
+	// Number is an entry's sequence number or creating revision, or the version of a Record.
+	Number int64 `json:"number,omitempty"`
+	// Mode is that of an entry of a read-write lock.
+	Mode Mode `json:"mode,omitempty"`
+	// Waiters is the [List] of the clients in a key that is a whole queue, in order.
+	Waiters Fact `json:"waiters,omitzero"`
+	// Holds is the number of holds, if a hash or a table counts them for a lock's one owner.
+	// Holder is that owner's id.
+	Holds  int    `json:"holds,omitempty"`
+	Holder string `json:"holder,omitempty"`
+	// Stamp is the end of the lease as a lock's row or Record spells it, in nanoseconds from the start
+	// of the run on its writer's clock; 0 means none.
+	Stamp int64 `json:"stamp_ns,omitempty"`
 }
 
 // WatchChange is the start or end of a client's watch on a key.

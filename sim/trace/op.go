@@ -30,6 +30,9 @@ type Op struct {
 	HeldFor Object `json:"held_for,omitempty"`
 	// Learned says whether the client has learned the request's [Effect].
 	Learned Learned `json:"learned,omitempty"`
+
+	// Terms holds the request's conditions and arguments.
+	Terms Terms `json:"terms,omitzero"`
 }
 
 // Request returns the Op of the exchange that e belongs to, or the zero Op.
@@ -98,6 +101,7 @@ const (
 	ObjectReplicas    Object = "replicas"   // their acknowledgement of a write
 	ObjectServer      Object = "server"     // its scripts, settings or clock
 	ObjectLockDelay   Object = "lock-delay" // the time in which Consul grants a free lock to nobody
+	ObjectVersion     Object = "version"    // counts the changes of a row
 )
 
 // Effect is what a store did with a request.

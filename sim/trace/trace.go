@@ -34,7 +34,21 @@ type Header struct {
 	// Checks names the invariants that the run was judged by.
 	Checks []string `json:"checks"`
 	End    int64    `json:"end_ns"` // virtual time at which the run ended
+	// Family is that of the store that keeps the locks; it is empty without one, and in older records.
+	Family Family `json:"family,omitempty"`
 }
+
+// Family is a group of stores that share their vocabulary.
+type Family string
+
+// The families of stores.
+const (
+	FamilyRedis     Family = "redis"
+	FamilyZooKeeper Family = "zookeeper"
+	FamilyEtcd      Family = "etcd"
+	FamilyConsul    Family = "consul"
+	FamilySQL       Family = "sql"
+)
 
 // New makes a trace of events in order of their steps. The marks need only
 // their name and time. The slices belong to the trace from then on. If no event has

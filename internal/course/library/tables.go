@@ -64,7 +64,7 @@ var comparisons = map[string]comparison{
 // focus returns what the headlines and the ending of a scenario's run are about.
 func (l *Library) focus(ctx context.Context, sc *script.Scenario, params map[string]string) (catalog.Focus, error) {
 	route := lessons.RouteOf(sc.ID)
-	f := catalog.Focus{Headline: route.Headline, Ending: route.Ending, Pair: route.Pair}
+	f := catalog.Focus{Headline: route.Headline, Ending: route.Ending, Pair: route.Pair, Rows: lessondata.Rows(sc.ID)}
 	f.Permits, _ = strconv.Atoi(params["permits"])
 	if c, ok := comparisons[sc.ID]; ok && !l.Watches(sc.ID) {
 		results, err := l.measures(ctx, sc)

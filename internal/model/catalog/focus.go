@@ -9,6 +9,9 @@ type Focus struct {
 	Pair             []string // the two variants that the ending compares; may be nil
 	Table            *Table   // the ending of a lesson that compares all its variants; else nil
 	Permits          int      // of a semaphore; 0 if there is none, or the number is unknown
+	// Rows names the kinds of state rows to show, the most needed first; see scene.RowKind.
+	// Nil leaves the choice to the run, and an empty list shows none.
+	Rows []string
 }
 
 // Table holds measures of a lesson's variants.

@@ -35,7 +35,7 @@ func OfRecording(rec *catalog.Recording, tl *timeline.Timeline, keep ...int) (*R
 		Waits:     waitsOf(x, past),
 		Crowd:     crowdOf(x),
 		Gauges:    gaugesOf(x),
-		Rows:      rowsOf(x),
+		Rows:      rowsOf(x, about, rec.Focus.Rows),
 		Paths:     pathsOf(x, flights),
 		Ghosts:    ghostsOf(x),
 		Watches:   watchesOf(x),

@@ -1,6 +1,11 @@
 package scene
 
-import "github.com/lockstep-sim/lockstep/internal/base/i18n"
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
+)
 
 // Row is a named thing with a value over time, such as a balance, a queue entry or a clock.
 type Row struct {
@@ -15,19 +20,60 @@ type RowKind string
 
 // The kinds of rows.
 const (
-	RowData  RowKind = "data"  // a stored value, or its version
-	RowEntry RowKind = "entry" // a place in a lock's queue; the value is its owner
-	RowOwner RowKind = "owner" // the session, thread or instance that has the lock, and how many times
-	RowIndex RowKind = "index" // the number of a store's latest change
-	RowPool  RowKind = "pool"  // the connections in use
-	RowClock RowKind = "clock" // a clock that differs from the others
+	RowData     RowKind = "data"     // a stored value, or its version
+	RowEntry    RowKind = "entry"    // a place in a lock's queue; the value is its owner
+	RowOwner    RowKind = "owner"    // the session, thread or instance that has the lock, and how many times
+	RowIndex    RowKind = "index"    // the number of a store's latest change
+	RowPool     RowKind = "pool"     // the connections in use
+	RowClock    RowKind = "clock"    // a clock that differs from the others
+	RowCounter  RowKind = "counter"  // the counter of fencing tokens
+	RowHolds    RowKind = "holds"    // a client's own count of its holds
+	RowRequests RowKind = "requests" // the requests so far, at each release; only if a lesson chooses it
 )
 
-// rowsOf returns [Run.Rows].
-func rowsOf(x *index) []Row { return nil }
+// offer is a row that a run can show.
+type offer struct {
+	Row
+	needed bool // the lanes alone do not explain the run
+}
+
+// rowsOf returns [Run.Rows]: those of the chosen kinds or, if chosen is nil, those that the run needs.
+func rowsOf(x *index, about topic, chosen []string) (rows []Row) {
+	keys, meters := keyLivesOf(x), metersOf(x)
+	offers := slices.Concat(
+		dataRows(x, about, keys), counterRows(x), tokenCounterRows(x, keys), recordRows(x, keys, meters),
+		clockRows(x, meters), ownerRows(x, keys), holdRows(x, keys, meters), entryRows(x, keys),
+		indexRows(x, meters), poolRows(x, meters), requestRows(x),
+	)
+	offers = slices.DeleteFunc(offers, func(o offer) bool { return o.Lane == None || len(o.Value) == 0 })
+	for _, o := range offers {
+		if chosen == nil && o.needed {
+			rows = append(rows, o.Row)
+		}
+	}
+	for _, kind := range chosen {
+		for _, o := range offers {
+			if o.Kind == RowKind(kind) {
+				rows = append(rows, o.Row)
+			}
+		}
+	}
+	return rows
+}
+
+// set gives the row a value from a step on. It replaces a value of the same step, and ignores a repeated text.
+func (r *Row) set(step int, v Value) {
+	if last := len(r.Value) - 1; last >= 0 && r.Value[last].Step == step {
+		r.Value = r.Value[:last]
+	}
+	if r.Value.At(step).Text != v.Text || v.Wrong {
+		r.Value.Set(step, v)
+	}
+}
 
 // gistOf words the request that a step executes, in about 16 cells, and its result, in about 12.
 // The result of a plain success is empty.
 func gistOf(x *index, step int) (asks, gets i18n.Text) {
-	return Plain(x.events[step].Text), i18n.Text{}
+	asks, gets = sentence.Gist(x.tl, x.events[step].Step)
+	return clipf("%s", "%s", asks), clipf("%s", "%s", gets)
 }

@@ -85,9 +85,13 @@ func (a *Adapter) rename(e *trace.Event) {
 	}
 	e.Changes = slicex.Map(e.Changes, func(c trace.KeyChange) trace.KeyChange {
 		c.Key, c.Value, c.Fact = a.text(c.Key), a.text(c.Value), a.fact(c.Fact)
+		c.Queue, c.Holder = a.text(c.Queue), "" // a part of a random id has no alias
 		return c
 	})
 	e.Value = a.text(e.Value)
+	if e.Kind == trace.KindExec && e.Result != nil {
+		e.Result.Value = a.text(e.Result.Value)
+	}
 	for i := range e.Deadlines {
 		e.Deadlines[i].Name = a.text(e.Deadlines[i].Name)
 	}

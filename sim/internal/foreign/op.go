@@ -23,4 +23,5 @@ func (a *Adapter) describe(client string, op *trace.Op) {
 		op.Lock = a.text(op.Lock)
 	}
 	op.Name, op.Target, op.Signed = a.text(op.Name), a.text(op.Target), a.text(op.Signed)
+	op.Terms.Key, op.Terms.Value, op.Terms.As = a.text(op.Terms.Key), a.text(op.Terms.Value), ""
 }

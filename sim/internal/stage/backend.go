@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // backend is the simulated store of one run. Its constructor calls addNode and onClose of the stage.
@@ -60,6 +61,14 @@ var models = []model{
 func modelOf(store string, among Backends) (model, bool) {
 	m := slicex.Find(models, func(m model) bool { return m.store == store && among.has(m.id) })
 	return m, m.id != 0
+}
+
+// Family returns the family of the store that keeps the locks, or "".
+func (x *Stage) Family() trace.Family {
+	if x.model.id.has(inTables | inRows) {
+		return trace.FamilySQL
+	}
+	return trace.Family(x.model.store)
 }
 
 func (b Backends) has(other Backends) bool { return b&other != 0 }

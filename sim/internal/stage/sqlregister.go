@@ -69,13 +69,13 @@ func (x *Stage) sqlViews() (views []string) {
 		return views
 	}
 	views = append(views, "SELECT name, value, NULL FROM "+dataTable)
-	switch x.cfg.resource {
-	case "versioned":
-		views = append(views, "SELECT name || ' version', version, NULL FROM "+dataTable)
-	case "version-elsewhere":
-		views = append(views, "SELECT name || ' guard version', version, NULL FROM "+guardTable)
-	}
-	return views
+	return append(views, versionViews[x.cfg.resource]...)
+}
+
+// versionViews shows the versions that writes check, by the value of the parameter resource.
+var versionViews = map[string][]string{
+	"versioned":         {"SELECT name || ' version', version, NULL FROM " + dataTable},
+	"version-elsewhere": {"SELECT name || ' guard version', version, NULL FROM " + guardTable},
 }
 
 // sqlRegister is a resource that is a row of the database.

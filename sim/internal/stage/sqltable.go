@@ -85,7 +85,7 @@ func newTableStore(x *Stage, d assignment) (backend, error) {
 	b := &tableBackend{newSQLBackend(x, d), engine}
 	cfg := sqlstore.Config{Locks: d.locks, Owner: x.owners.recorded}
 	if d.data {
-		cfg.Views, cfg.Rows = x.sqlViews(), x.sqlViews()
+		cfg.Views, cfg.Rows, cfg.Versions = x.sqlViews(), x.sqlViews(), versionViews[x.cfg.resource]
 	}
 	table, view := b.lockTable()
 	if d.locks != nil {

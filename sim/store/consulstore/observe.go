@@ -24,6 +24,7 @@ func (n *Node) settle(e *trace.Event) {
 	n.keys.Settle(e, n.Name(), now)
 	n.settleSessions(e, entries)
 	n.judge(e, entries)
+	n.rec.SetReading(trace.Reading{Actor: n.Name(), Meter: trace.MeterIndex, Value: int64(n.store.Index())})
 }
 
 // describeKey returns the state of one key. A held key expires with its session.

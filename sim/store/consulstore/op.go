@@ -27,11 +27,11 @@ func (n *Node) op(r *http.Request, body []byte) trace.Op {
 	case strings.HasPrefix(endpoint, "session/destroy/"):
 		return simserver.Closing(session, len(n.sessions[session].Holds) > 0)
 	case strings.HasPrefix(endpoint, "kv/"):
-		return lockOp(kvPurpose(r), key(r))
+		return lockOp(kvPurpose(r), key(r), n.kvTerms(r))
 	case endpoint == "txn":
 		if ops := decodeOps(string(body)); len(ops) > 0 {
 			last := ops[len(ops)-1].KV // the conditions come first
-			return lockOp(txnPurposes[last.Verb], last.Key)
+			return lockOp(txnPurposes[last.Verb], last.Key, n.txnTerms(ops[0].KV, last))
 		}
 	}
 	return trace.Op{}
@@ -42,8 +42,8 @@ var sessionTTL = memo.Of(func(body string) time.Duration {
 	return ttl
 })
 
-func lockOp(purpose trace.Purpose, key string) trace.Op {
-	return trace.Op{Purpose: purpose, Object: trace.ObjectLock, Target: key, Lock: key}
+func lockOp(purpose trace.Purpose, key string, terms trace.Terms) trace.Op {
+	return trace.Op{Purpose: purpose, Object: trace.ObjectLock, Target: key, Lock: key, Terms: terms}
 }
 
 var txnPurposes = map[api.KVOp]trace.Purpose{

@@ -206,7 +206,7 @@ func (c *Client) Txn(ctx context.Context, txn etcdlock.Txn) (res etcdlock.Result
 				e.ShortReply = trace.NewFact("reply-refused")
 			}
 			noteEffect(e, &r.Op, res, before)
-			e.Write = c.node.write(txn, res, write)
+			e.Write, e.Result = c.node.write(txn, res, write), c.node.result(&r.Op, res)
 		}
 		return err
 	})

@@ -47,6 +47,7 @@ func (n *Node) describe(k model.Entry) trace.KeyChange {
 			c.Owner = cmp.Or(n.cfg.Owner(k.Value), c.Owner)
 		}
 	}
+	n.classify(&c, k.KV)
 	return c
 }
 

@@ -37,6 +37,7 @@ func (n *Node) txnOp(client string, txn etcdlock.Txn) trace.Op {
 	writes := func(o etcdlock.Op) bool { return o.Kind == etcdlock.OpPut || o.Kind == etcdlock.OpDelete }
 	o := txn.Then[max(0, slices.IndexFunc(txn.Then, writes))]
 	op := n.keyOp(trace.PurposeRead, o.Key)
+	op.Terms = n.terms(txn, o, op.Object)
 	switch {
 	case o.Kind == etcdlock.OpNewest:
 		op.Object = trace.ObjectQueue

@@ -85,8 +85,17 @@ func shownValue(value string) string {
 		return `""`
 	}
 	if m := timestamp.FindStringSubmatch(value); m != nil {
-		ms, _ := strconv.ParseInt(m[1], 10, 64) // the pattern admits only digits
-		return strings.TrimSuffix(value, m[1]) + trace.Instant(int64(time.UnixMilli(ms).Sub(kernel.Epoch)))
+		return strings.TrimSuffix(value, m[1]) + trace.Instant(stampOf(value))
 	}
 	return value
+}
+
+// stampOf returns a record's timestamp in nanoseconds from the start of the run, or 0.
+func stampOf(value string) int64 {
+	m := timestamp.FindStringSubmatch(value)
+	if m == nil {
+		return 0
+	}
+	ms, _ := strconv.ParseInt(m[1], 10, 64) // the pattern admits only digits
+	return int64(time.UnixMilli(ms).Sub(kernel.Epoch))
 }

@@ -41,6 +41,7 @@ func (c *Client) WatchFrom(ctx context.Context, key string, revision int64) (etc
 	w := &watch{c: c, link: c.connection(), key: key, seen: c.proc.Clock().NewEvent()}
 	r := network.NewRequest("WATCH", text, key)
 	r.Op = c.node.keyOp(trace.PurposeWait, key)
+	r.Op.Terms.Number = revision
 	err := c.send(ctx, r, func(e *trace.Event) error {
 		e.Reply = "watching"
 		if !w.closed && w.at == nil { // neither given up by the client nor a duplicate

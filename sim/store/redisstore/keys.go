@@ -60,6 +60,7 @@ func (n *Node) settle(e *trace.Event) {
 // kept from when the expiry was set.
 func (n *Node) describe(key string) trace.KeyChange {
 	c := trace.KeyChange{Store: n.Name(), Key: key, Value: n.value(key)}
+	n.classify(&c)
 	left := n.mini.TTL(key)
 	if left <= 0 {
 		return c

@@ -171,6 +171,7 @@ func (n *Node) execute(c *conn, args []string, req *network.Request) {
 	e.Reply, e.ShortReply = describeReply(string(reply)), shortReply(req.Command, reply)
 	e.Source, e.Aside = trace.Source{File: script.File, Line: script.Line}, listens(req.Command)
 	e.Effect = n.effect(e.Op, args, reply)
+	e.Result = result(&e)
 	n.conclude(c, e)
 	c.respond(req, e.Reply, func() { c.deliver(reply) })
 	n.flushPushes()

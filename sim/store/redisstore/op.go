@@ -55,6 +55,8 @@ func (n *Node) op(client string, args []string) trace.Op {
 	}
 	op.Target, op.Lock = args[1], n.lockOf(args[1])
 	switch {
+	case name == "DEL", name == "UNLINK":
+		op.Terms.Deletes = true
 	case name == "SET" && hasOption(args, "NX"):
 		op.Purpose, op.Object = trace.PurposeTake, trace.ObjectLock
 		for i := firstOption; i+1 < len(args); i++ {
@@ -67,7 +69,7 @@ func (n *Node) op(client string, args []string) trace.Op {
 		if op.Detail, op.TTL = trace.DetailExpiry, ttl(args[2], ttlUnits[name]); op.TTL > 0 {
 			op.Brief = name + " " + args[2]
 		}
-	case name == "GET" && op.Lock != op.Target && strings.HasSuffix(op.Target, ":token"):
+	case name == "GET" && n.isCounter(op.Target):
 		op.Object = trace.ObjectToken
 	}
 	return op
@@ -78,6 +80,7 @@ func (n *Node) scriptOp(args []string) trace.Op {
 	s, _ := n.script(args)
 	op := trace.Op{Name: strings.TrimSuffix(s.Name, ".lua"), Purpose: s.Purpose, Object: s.Object}
 	keys, argv := scriptArgs(args)
+	op.Terms = n.scriptTerms(s, argv)
 	if len(keys) > 0 {
 		op.Target, op.Lock = keys[0], n.lockOf(keys[0])
 	}

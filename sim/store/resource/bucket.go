@@ -55,6 +55,10 @@ func (b *Bucket) put(ctx context.Context, n int64, entry fencing.Entry, conditio
 	text := fmt.Sprintf("WRITE %s = %s%s", r.object(n), content(entry), condition)
 	op := opWrite
 	op.Token = uint64(entry.Token)
+	op.Terms = trace.Terms{Key: r.object(n), Value: string(entry.Data)}
+	if condition != "" {
+		op.Terms.If = trace.IfAbsent
+	}
 	_, err := b.Client.call(ctx, request{op: op, text: text}, func(e *trace.Event) (int64, error) {
 		next := int64(len(r.log.entries)) + 1
 		e.Write = &trace.Write{Name: r.name, Value: string(entry.Data), Grant: b.Grant, Token: uint64(entry.Token), Adds: n == next}
@@ -71,7 +75,7 @@ func (b *Bucket) put(ctx context.Context, n int64, entry fencing.Entry, conditio
 		e.Reply, e.Write.Accepted = "OK", true
 		e.Changes = []trace.KeyChange{
 			{Store: r.name, Key: r.name, Value: string(r.log.entries[len(r.log.entries)-1].Data)},
-			{Store: r.name, Key: r.object(n), Value: content(entry)},
+			{Store: r.name, Key: r.object(n), Value: content(entry), Use: trace.ObjectData},
 		}
 		if entry.Token != 0 {
 			e.Changes[1].Fact = trace.NewFact("log-entry", string(entry.Data), uint64(entry.Token))

@@ -31,6 +31,7 @@ func (r *Resource) request(op trace.Op, value string, w Writer) request {
 	switch {
 	case op.Detail == trace.DetailSet:
 		text, short = text+" = "+value, short+" "+value
+		op.Terms.Value = value
 	case value != "":
 		text, short = text+" "+value, short+" "+value
 	}

@@ -21,6 +21,8 @@ type Config struct {
 	Views []string
 	// Rows lists the views for which sessions show their own snapshots.
 	Rows []string
+	// Versions lists the views whose values are the versions of other rows.
+	Versions []string
 	// Locks are the names of the locks. The row that is shown under the name of
 	// a lock has the identity of its grant as its value; more may follow in
 	// parentheses.

@@ -42,6 +42,7 @@ func (n *Node) settle(e *trace.Event) {
 		for _, row := range rows {
 			c := n.shown(row)
 			c.Table = table
+			n.classify(&c, view)
 			now[c.Key] = c
 		}
 	}

@@ -18,6 +18,7 @@ type Pool struct {
 	size  int
 	users []*ticket // in the order of getting their turn
 	queue []*ticket
+	node  *Node // records its use
 }
 
 // ticket is one request for a connection, from its wait until the connection is closed.
@@ -33,6 +34,7 @@ func NewPool(n int) *Pool { return &Pool{size: n} }
 // Pooled is like DB, but takes each connection from a pool and returns it after use. A
 // dead client's connection returns once the server has ended its session.
 func (n *Node) Pooled(proc *kernel.Process, p *Pool) *sql.DB {
+	p.node = n
 	db := sql.OpenDB(pooled{connector{n, proc}, p})
 	db.SetMaxIdleConns(-1) // what is not in use is back in the pool
 	n.net.OnDeath(proc, p.reclaim)
@@ -85,6 +87,7 @@ func (c pooled) take(ctx context.Context, t *ticket) (err error) {
 	p := c.pool
 	if len(p.users) < p.size {
 		p.users = append(p.users, t)
+		p.noteUse()
 		return nil
 	}
 	p.queue = append(p.queue, t)
@@ -126,4 +129,11 @@ func (p *Pool) remove(ended func(*ticket) bool) {
 		p.users, p.queue = append(p.users, next), p.queue[1:]
 		next.turn.Set()
 	}
+	p.noteUse()
+}
+
+func (p *Pool) noteUse() {
+	p.node.rec.SetReading(trace.Reading{
+		Actor: p.node.Name(), Meter: trace.MeterPool, Value: int64(len(p.users)), Limit: int64(p.size),
+	})
 }

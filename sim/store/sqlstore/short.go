@@ -20,6 +20,7 @@ type description struct {
 	short   []string
 	row     string   // the row that the statement selects, or ""
 	withRow []string // short forms that name the row
+	terms   trace.Terms
 }
 
 // abbreviations gives the short forms of the statements that match a pattern, separated by
@@ -51,7 +52,7 @@ var byKey = regexp.MustCompile(`^(?:UPDATE (\w+))?.*? WHERE \w+ (?:= '([^']+)'|I
 // repeat their statements, so the cache makes the abbreviations free.
 var describe = memo.Of(func(statement string) *description {
 	statement = hexText.ReplaceAllStringFunc(statement, decoded)
-	d := &description{text: abridge(statement)}
+	d := &description{text: abridge(statement), terms: termsOf(statement)}
 	for _, a := range abbreviations {
 		if m := a.pattern.FindStringSubmatchIndex(statement); m != nil {
 			for form := range strings.SplitSeq(a.forms, "|") {

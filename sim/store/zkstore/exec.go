@@ -51,6 +51,7 @@ func (a *connection) execute(r *network.Request, req state.Request, done func(an
 	e := simserver.Execution(a.link, r)
 	e.Reply, e.Effect = s.describe(resp), effect(resp)
 	s.changes(&e)
+	e.Result = s.result(req, resp)
 	a.watched(&e, req, resp)
 	s.rec.Add(e)
 	result := answer{resp, a.alone(req, resp)}

@@ -142,16 +142,15 @@ func (s *Store) ephemerals() map[string]entry {
 // deleted nodes.
 func (s *Store) newEntry(n state.SessionNode, name string, others map[string]entry) entry {
 	grant, key := s.shown(n.Path)
-	if name != "" {
-		key = name
-	} else if hasKey(s.entries, key) || hasKey(others, key) {
-		key += " of " + grant
-	}
 	owner := s.owners[n.Owner]
-	return entry{
-		change: trace.KeyChange{Key: key, Value: cmp.Or(grant, owner), Session: owner},
-		lock:   lockOf(n.Path), czxid: n.Czxid,
+	c := trace.KeyChange{Key: key, Value: cmp.Or(grant, owner), Session: owner}
+	classify(&c, key)
+	if name != "" {
+		c.Key = name
+	} else if hasKey(s.entries, key) || hasKey(others, key) {
+		c.Key += " of " + grant
 	}
+	return entry{change: c, lock: lockOf(n.Path), czxid: n.Czxid}
 }
 
 func hasKey(entries map[string]entry, name string) bool {

@@ -28,9 +28,9 @@ func (a *connection) op(req state.Request) trace.Op {
 	}
 	switch req.Op {
 	case state.OpCreate, state.OpCreate2, state.OpCreateContainer:
-		op.Purpose = purposeIf(ephemeral, trace.PurposeTake)
+		op.Purpose, op.Terms.Mode = purposeIf(ephemeral, trace.PurposeTake), modeOf(op.Target)
 	case state.OpDelete:
-		op.Purpose = purposeIf(op.Object != trace.ObjectQueue, trace.PurposeRelease)
+		op.Purpose, op.Terms.Deletes = purposeIf(op.Object != trace.ObjectQueue, trace.PurposeRelease), true
 	case state.OpSync: // a holder's heartbeat, which only a server with a majority answers
 		op.Purpose = purposeIf(simserver.Believes(s.rec, a.proc.Name(), op.Lock), trace.PurposeRenew)
 		op.Object, op.Target = trace.ObjectSession, a.proc.Name()

@@ -2,9 +2,7 @@ package zkstore
 
 import (
 	"math"
-	"path"
 	"slices"
-	"strings"
 
 	"github.com/lockstep-sim/lockstep/sim/store/ledger"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -37,4 +35,4 @@ func (s *Store) leadingReaders(lock string) (clients []string) {
 	return slices.Compact(clients)
 }
 
-func (e entry) reads() bool { return strings.HasPrefix(path.Base(e.change.Key), "read-") }
+func (e entry) reads() bool { return modeOf(e.change.Key) == trace.ModeRead }

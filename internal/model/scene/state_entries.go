@@ -1,0 +1,141 @@
+package scene
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+const (
+	maxEntryRows   = 4    // more entries share one row
+	maxShortNumber = 9999 // a larger number does not fit into the name of a row
+)
+
+var queueName = i18n.New("queue", "队列")
+
+// entryRows offers the entries of the locks' queues. They are needed if one says more than its client's lane.
+func entryRows(x *index, keys []keyLife) (offers []offer) {
+	if lists := keysFor(trace.ObjectQueue, keys); len(lists) == 1 {
+		return []offer{{Row: listRow(x, lists[0])}}
+	}
+	entries := keysFor(trace.ObjectEntry, keys)
+	several := slices.ContainsFunc(entries, func(k keyLife) bool { return k[0].Queue != entries[0][0].Queue })
+	if len(entries) > maxEntryRows {
+		if several {
+			return nil
+		}
+		return []offer{{Row: queueRow(x, entries)}}
+	}
+	needed := len(entries) > 0 && happens(x, underOtherIdentity)
+	for i, k := range entries {
+		needed = needed || k[0].Mode != "" || k[0].hasLongNumber() || isSecond(k, entries[:i]) || strays(x, k)
+		several = several || askedFor(x, k[0]) != x.tl.Header.Lock
+	}
+	for _, k := range entries {
+		offers = append(offers, offer{entryRow(x, k, several), needed})
+	}
+	return offers
+}
+
+// entryRow returns the row of an entry. In a run with several locks, it names the entry's path and lock.
+func entryRow(x *index, k keyLife, several bool) Row {
+	first := k[0]
+	name, text := i18n.New("key", "键"), Plain(first.client())
+	if x.tl.Header.Family == trace.FamilyZooKeeper {
+		name = i18n.New("node", "节点")
+	}
+	switch {
+	case several:
+		name = clipf("%s/%d", "%s/%d", first.Queue, first.Number)
+		text = clipf("%s for %s", "%s 要 %s", text, askedFor(x, first))
+	case first.hasLongNumber():
+		text = clipf("%s: %d", "%s：%d", text, first.Number)
+	default:
+		name = clipf("%s %d", "%s %d", name, first.Number)
+	}
+	switch first.Mode {
+	case trace.ModeRead:
+		text = clipf("%s: read", "%s：读", text)
+	case trace.ModeWrite:
+		text = clipf("%s: write", "%s：写", text)
+	}
+	return k.row(x, RowEntry, name, func(keyState) i18n.Text { return text })
+}
+
+func (s keyState) client() string { return cmp.Or(s.Owner, s.Session) }
+
+func (s keyState) hasLongNumber() bool { return s.Number < 0 || s.Number > maxShortNumber }
+
+// askedFor returns the lock that a new entry's client has named, which a wrong path can hide.
+func askedFor(x *index, s keyState) string {
+	sent := s.event
+	if step := x.partOf(sent.Msg, trace.KindSend); step > 0 {
+		sent = x.events[step]
+	}
+	return cmp.Or(x.tl.Action(sent.Step, s.client()).Options["on"], x.tl.Header.Lock)
+}
+
+// isSecond reports whether an entry's client still has one of the earlier entries in the same queue.
+func isSecond(k keyLife, earlier []keyLife) bool {
+	return slices.ContainsFunc(earlier, func(o keyLife) bool {
+		last := o[len(o)-1]
+		return o[0].client() == k[0].client() && o[0].Queue == k[0].Queue && (!last.Deleted || last.step > k[0].step)
+	})
+}
+
+// strays reports whether an entry and its client's wait part ways: the store ends the entry of a
+// waiter, or the entry outlasts an attempt that has failed.
+func strays(x *index, k keyLife) bool {
+	end := x.tl.Len()
+	last := k[len(k)-1]
+	if last.Deleted {
+		end = last.event.Step
+	}
+	for e := range eventsBetween(x.tl, k[0].event.Step, end) {
+		if e.Actor != k[0].client() {
+			continue
+		}
+		if len(e.Beliefs) > 0 || e.State == trace.StateCrashed {
+			return false
+		}
+		if e.Kind == trace.KindReturn {
+			return true
+		}
+	}
+	return last.Deleted && !last.requested()
+}
+
+// listRow returns the row of a key that is a whole queue.
+func listRow(x *index, k keyLife) Row {
+	r := Row{Name: queueName, Kind: RowEntry, Lane: x.laneOf(k[0].Store)}
+	for _, s := range k {
+		r.set(s.step, Value{Text: who(names(s.Waiters))})
+	}
+	return r
+}
+
+// queueRow lists the clients of many entries in one row.
+func queueRow(x *index, entries []keyLife) Row {
+	r := Row{Name: queueName, Kind: RowEntry, Lane: x.laneOf(entries[0][0].Store)}
+	steps := map[int]bool{}
+	for _, k := range entries {
+		for i, s := range k {
+			if i == 0 || s.Deleted != k[i-1].Deleted {
+				steps[s.step] = true
+			}
+		}
+	}
+	for _, step := range slices.Sorted(maps.Keys(steps)) {
+		var clients []i18n.Text
+		for _, k := range entries {
+			if past := upTo(k, step, func(s keyState) int { return s.step }); len(past) > 0 && !past[len(past)-1].Deleted {
+				clients = append(clients, i18n.Same(k[0].client()))
+			}
+		}
+		r.set(step, Value{Text: clipf("%s", "%s", some(clients))})
+	}
+	return r
+}

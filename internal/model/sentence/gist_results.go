@@ -1,0 +1,136 @@
+package sentence
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// gets words the result of the request.
+func (g gist) gets() i18n.Text {
+	r := g.result
+	switch {
+	case g.e.Effect == trace.EffectFailed:
+		return g.shortReply(i18n.New("fails", "失败"))
+	case g.Purpose == "":
+		return i18n.Text{}
+	case g.Terms.If == trace.IfIndex && r.Version > 0:
+		return i18n.Sprintf("index %d", "索引 %d", r.Version)
+	case g.e.Effect == trace.EffectRefused:
+		return g.refusal()
+	case g.e.Effect == trace.EffectNothing:
+		return g.absence()
+	case g.e.Effect == trace.EffectQueued && g.other() != "":
+		return i18n.Sprintf("behind %s", "排在 %s 后", g.other())
+	case g.e.Effect == trace.EffectQueued:
+		return i18n.New("queued", "已排队")
+	case g.e.Effect != trace.EffectDone:
+		return i18n.Text{}
+	case g.Purpose == trace.PurposeRead:
+		return g.found()
+	case r.Rows && (g.Purpose == trace.PurposeWrite || g.Purpose == trace.PurposeHousekeeping):
+		return g.rows()
+	}
+	return i18n.Same(r.Value)
+}
+
+func (g gist) shortReply(otherwise i18n.Text) i18n.Text {
+	return cmp.Or(i18n.Of(func(lang i18n.Lang) string { return g.e.ShortReply.In(string(lang)) }), otherwise)
+}
+
+func (g gist) rows() i18n.Text {
+	return i18n.New(i18n.Plural(g.result.Count, "row"), i18n.Count(g.result.Count)+" 行")
+}
+
+// other returns the first other client whose entry the reply lists, or "".
+func (g gist) other() string {
+	for _, owner := range g.result.Owners {
+		if owner != g.client {
+			return owner
+		}
+	}
+	return ""
+}
+
+func (g gist) refusal() i18n.Text {
+	switch {
+	case g.result.Rows && g.result.Count == 0 && g.Object == trace.ObjectData:
+		return g.rows()
+	case g.Purpose == trace.PurposeRelease && UnderOtherID(g.tl.Action(g.e.Step, g.client)),
+		g.Purpose == trace.PurposeRelease && g.result.Session != 0:
+		return i18n.New("not the owner", "不是持有者")
+	case g.Terms.If == trace.IfMine:
+		return i18n.New("not mine", "不是自己的")
+	case g.Terms.If == trace.IfAbsent && g.Object != trace.ObjectLock:
+		return i18n.New("exists", "已存在")
+	}
+	return g.shortReply(i18n.New("refused", "被拒绝"))
+}
+
+func (g gist) absence() i18n.Text {
+	switch {
+	case g.result.Rows:
+		return g.rows()
+	case g.Object == trace.ObjectSession && g.tl.Header.Family != trace.FamilySQL:
+		return i18n.Sprintf("no such %s", "%s不存在", g.session())
+	case g.Object == trace.ObjectQueue:
+		return i18n.New("nobody", "没有人")
+	case g.Object == trace.ObjectLock, g.Object == trace.ObjectEntry:
+		return i18n.Sprintf("no such %s", "%s不存在", g.item())
+	}
+	return i18n.New("nothing", "没有")
+}
+
+// found words the result of a successful read.
+func (g gist) found() i18n.Text {
+	r := g.result
+	switch value := cmp.Or(r.Value, g.e.Value); {
+	case r.Version != 0 && value != "":
+		return i18n.Sprintf("%s, v%d", "%s，v%d", value, r.Version)
+	case r.Version != 0:
+		return i18n.Sprintf("v%d", "v%d", r.Version)
+	case value != "":
+		return i18n.Same(value)
+	case g.Object == trace.ObjectQueue && g.e.Result != nil:
+		return g.queue()
+	case g.Object == trace.ObjectLock:
+		return g.holder()
+	case r.Rows:
+		return g.rows()
+	}
+	return i18n.Text{}
+}
+
+// queue words the entries that a read has listed.
+func (g gist) queue() i18n.Text {
+	owners := g.result.Owners
+	if len(owners) < g.result.Count {
+		return i18n.Sprintf("%d in line", "%d 个在排队", g.result.Count)
+	}
+	if g.Terms.If == trace.IfOlder { // the newest comes first
+		if len(owners) > 0 && owners[0] == g.client {
+			owners = owners[1:]
+		}
+		owners = owners[:min(len(owners), 1)]
+	}
+	return cmp.Or(i18n.Same(strings.Join(owners, ", ")), i18n.New("nobody", "没有人"))
+}
+
+// holder names the owner that a read of the run's only lock has found, if there is just one.
+func (g gist) holder() i18n.Text {
+	server, known := g.tl.Actor(g.e.Actor)
+	if g.e.Kind != trace.KindExec || !known || !slices.Equal(g.tl.Locks, []string{g.Lock}) {
+		return i18n.Text{}
+	}
+	switch h := g.tl.State(g.e.Step, server).Holding; {
+	case h == nil || len(h.Owners) != 1:
+		return i18n.Text{}
+	case slices.Contains(h.Owners, g.client):
+		return i18n.New("mine", "是自己的")
+	default:
+		return i18n.Sprintf("%s has it", "%s 持有", h.Owners[0])
+	}
+}

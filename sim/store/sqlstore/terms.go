@@ -1,0 +1,118 @@
+package sqlstore
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/sim/kernel"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// conditions recognizes the condition of a statement. The first match wins, and its group is the operand.
+var conditions = []struct {
+	pattern *regexp.Regexp
+	is      trace.Condition
+}{
+	{sqlPattern(`^UPDATE .*, \w+ = \w+ \+ 1 WHERE .* AND \w+ = (\d+)$`), trace.IfVersion},
+	{sqlPattern(`^(?:UPDATE|DELETE) .* AND (?:owner|holder|grant_id) = '[^']`), trace.IfMine},
+	{sqlPattern(`^UPDATE .* - \d+ WHERE .* AND \w+ >= (\d+)$`), trace.IfAtLeast},
+	{sqlPattern(`(?: WHERE |IF\().*_ms < (?:\w*now_ms\(\)|\d{12,13})(?:$|[,)]| [^+])`), trace.IfExpired},
+	{sqlPattern(`^INSERT .* DO NOTHING\b`), trace.IfAbsent},
+}
+
+var (
+	assignedValue = sqlPattern(` SET \w+ = (?:(-?\d+)|'([^']*)')(?:$|,| WHERE )`)
+	assignedFlag  = sqlPattern(`^UPDATE \S+ SET (\w+) = true\b`)
+	assignedSum   = sqlPattern(`^UPDATE \S+ SET \w+ = \w+ ([-+]) (-?\d+) WHERE `)
+)
+
+// termsOf parses a statement whose arguments are filled in.
+func termsOf(statement string) trace.Terms {
+	t := trace.Terms{Deletes: command(statement) == "DELETE", OwnClock: number.MatchString(statement)}
+	for _, c := range conditions {
+		if m := c.pattern.FindStringSubmatch(statement); m != nil {
+			if t.If = c.is; len(m) > 1 {
+				t.Number, _ = strconv.ParseInt(m[1], 10, 64) // the pattern admits only digits
+			}
+			break
+		}
+	}
+	if m := assignedValue.FindStringSubmatch(statement); m != nil {
+		t.Value = m[1] + m[2]
+	} else if m := assignedFlag.FindStringSubmatch(statement); m != nil {
+		t.Value = m[1]
+	} else if m := assignedSum.FindStringSubmatch(statement); m != nil {
+		if t.Delta, _ = strconv.ParseInt(m[2], 10, 64); m[1] == "-" {
+			t.Delta = -t.Delta
+		}
+	}
+	switch {
+	case strings.HasSuffix(statement, " NOWAIT"):
+		t.Mode = trace.ModeNoWait
+	case strings.HasSuffix(statement, " SKIP LOCKED"):
+		t.Mode = trace.ModeSkipLocked
+	}
+	return t
+}
+
+// termsFor returns the terms of a statement that op describes. Only data has values, and only
+// a lock has times.
+func (d *description) termsFor(op trace.Op) trace.Terms {
+	if op.Purpose == trace.PurposeHousekeeping && op.Name == "INSERT" { // its conditions are not about a lease
+		return trace.Terms{}
+	}
+	t := d.terms
+	if op.Object == trace.ObjectData {
+		t.Key, t.OwnClock = d.row, false
+	} else {
+		t.Value, t.Delta = "", 0
+	}
+	return t
+}
+
+// resultOf returns the details of an answer, or nil if it has none.
+func resultOf(op *trace.Op, form *shape, a Answer) *trace.Result {
+	switch {
+	case a.Err != nil:
+		return nil
+	case a.Backend != 0:
+		return &trace.Result{Session: a.Backend}
+	case form.op.Object != trace.ObjectData, !a.Query && a.Affected == noCount:
+		return nil
+	case !a.Query:
+		return &trace.Result{Rows: true, Count: int(a.Affected)}
+	}
+	r := &trace.Result{Rows: true, Count: len(a.Rows)}
+	if op.Object != trace.ObjectData || len(a.Rows) != 1 {
+		return r
+	}
+	for i, v := range a.Rows[0] {
+		if version, ok := v.(int64); ok && i > 0 && a.Columns[i] == "version" {
+			r.Version = version
+		} else {
+			r.Value = fmt.Sprint(v) // an id comes before the content
+		}
+	}
+	return r
+}
+
+// classify says what a row of a view is.
+func (n *Node) classify(c *trace.KeyChange, view string) {
+	switch {
+	case slices.Contains(n.cfg.Versions, view):
+		c.Use = trace.ObjectVersion
+	case slices.Contains(n.cfg.Rows, view) && c.Table != n.cfg.LockTable:
+		c.Use = trace.ObjectData
+	case slices.Contains(n.cfg.Locks, c.Key):
+		if holder, grants, ok := strings.Cut(c.Value, " ("); ok {
+			c.Holder, c.Holds = holder, strings.Count(grants, ", ")+1
+		}
+		if end, ok := n.ends[c.Key]; ok {
+			c.Stamp = int64(time.UnixMilli(end).Sub(kernel.Epoch))
+		}
+	}
+}

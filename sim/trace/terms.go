@@ -1,0 +1,75 @@
+package trace
+
+// Terms holds the conditions and arguments that tell apart requests of one purpose. An empty field
+// means that the request has no such part, or that nobody knows.
+type Terms struct {
+	If Condition `json:"if,omitempty"`
+	// Number is the operand of If. For a wait it is the revision or index at which the wait begins.
+	Number int64 `json:"number,omitempty"`
+	// Key names the row of a table or the entry of a log that the request selects.
+	Key string `json:"key,omitempty"`
+	// Value is the data that the request writes, and Delta the number that an SQL statement adds.
+	Value string `json:"value,omitempty"`
+	Delta int64  `json:"delta,omitempty"`
+	// Deletes means that the request removes its key, node or row.
+	Deletes bool `json:"deletes,omitempty"`
+	Mode    Mode `json:"mode,omitempty"`
+	// As is the owner id under which a script of Redis renews or releases a lock.
+	As string `json:"as,omitempty"`
+	// Session names the client that has opened the session or lease which the request names.
+	Session string `json:"session,omitempty"`
+	// OwnClock means that the request contains a time from its sender's clock.
+	OwnClock bool `json:"own_clock,omitempty"`
+}
+
+// Condition is what must hold for a request to take effect, or for a wait to end.
+type Condition string
+
+// The conditions.
+const (
+	IfAbsent  Condition = "absent"   // the key or row does not exist
+	IfMine    Condition = "mine"     // the lock, entry or row is still the sender's
+	IfVersion Condition = "version"  // the version is Terms.Number
+	IfAtLeast Condition = "at-least" // the value is at least Terms.Number
+	IfExpired Condition = "expired"  // the time in the row has passed
+	IfIndex   Condition = "index"    // Consul's index exceeds Terms.Number
+	IfOlder   Condition = "older"    // a read selects the entries up to the revision Terms.Number
+)
+
+// Mode is the way in which a client asks for a lock.
+type Mode string
+
+// The modes.
+const (
+	ModeRead       Mode = "read"
+	ModeWrite      Mode = "write"
+	ModeNoWait     Mode = "nowait"      // fail if the row is locked
+	ModeSkipLocked Mode = "skip-locked" // pass over locked rows
+)
+
+// Result holds details of a reply.
+type Result struct {
+	// Count is the number of entries that a read has listed or, if Rows is set, of the rows that
+	// an SQL statement has changed or selected.
+	Count int  `json:"count,omitempty"`
+	Rows  bool `json:"rows,omitempty"`
+	// Value and Version are those of the one row, record or counter that was read. Of a blocking query,
+	// Version is the index.
+	Value   string `json:"value,omitempty"`
+	Version int64  `json:"version,omitempty"`
+	// Owners names the clients of the first [MaxOwners] entries in the reply, in its order.
+	Owners []string `json:"owners,omitempty"`
+	// Session is the number of the server's session that a pooler has chosen, from 1.
+	Session int64 `json:"session,omitempty"`
+}
+
+// MaxOwners limits [Result.Owners].
+const MaxOwners = 4
+
+// Answer returns the details of e's reply, or the zero Result.
+func (e *Event) Answer() Result {
+	if e.Result == nil {
+		return Result{}
+	}
+	return *e.Result
+}
