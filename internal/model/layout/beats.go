@@ -120,7 +120,7 @@ func (s Scale) addCauses(add func(step int, r room)) {
 			wakes++
 			add(in.Step, woken.or(r))
 		case tellsStory(s.run, in) && in.Kind != scene.IncidentDecisive:
-			add(in.Step, labelled.or(room{briefAfter: change.before}))
+			add(in.Step, labelled)
 		case isBeat && s.run.RoleOf(in.Lane) != scene.RoleCrowd:
 			add(in.Step, r)
 		}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -42,7 +43,11 @@ func tellsStory(run *scene.Run, in scene.Incident) bool {
 	case scene.IncidentTurn:
 		return true
 	case scene.IncidentDenied, scene.IncidentFailure:
-		return in.Told && len(in.Labels) > 0
+		return len(in.Labels) > 0
+	case scene.IncidentRefusal:
+		return in.Told && len(in.Labels) > 0 && len(run.Rows) > 0
+	case scene.IncidentBlocked:
+		return run.Lanes[in.Lane].Status.At(in.Step) == scene.StatusHolds && run.Subject == timeline.SubjectLock
 	case scene.IncidentRequest, scene.IncidentWrite, scene.IncidentDecisive:
 		return (in.Told || len(run.Lines) == 0) && len(in.Labels) > 0 && run.RoleOf(in.To) == trace.RoleStore
 	}

@@ -133,7 +133,7 @@ func labelLeases(x *index, g *Gauge) {
 				clipf("refilled from %s to %s", "从 %s 续回 %s", left, length), clipf("refilled to %s", "续回 %s", length),
 			}
 		}
-		if !labelled[kind] {
+		if !labelled[kind] && (kind != length || i == 0 || !sharesLease(x, l.Step)) {
 			labelled[kind], l.Labels = true, labels
 		}
 	}
@@ -161,4 +161,10 @@ func leaseIncidents(x *index, gauges []Gauge) (list []Incident) {
 		}
 	}
 	return list
+}
+
+// sharesLease reports whether a step ties a key to a lease of etcd, which has been running for a while.
+func sharesLease(x *index, step int) bool {
+	e := x.events[step]
+	return slices.ContainsFunc(e.Changes, func(c trace.KeyChange) bool { return c.Owner != "" && c.Expires-e.At < c.TTL })
 }

@@ -74,7 +74,19 @@ func sessionGauge(x *index) (g Gauge, decides bool) {
 		}
 		shown = d
 	}
+	if step := lastingDeath(x); g.Leases == nil && step > 0 && hasRowLocks(x) {
+		g.Leases = []Lease{{Step: step, End: len(x.events)}}
+		return g, true
+	}
 	return g, decides
+}
+
+// lastingDeath returns the step at which the lock's last owner vanishes with it, or 0.
+func lastingDeath(x *index) int {
+	owners := x.tl.Tally(x.tl.Len()).Owners
+	return max(0, slices.IndexFunc(x.events, func(e *trace.Event) bool {
+		return e.Fact.ID() == "vanish" && slices.Contains(owners, e.Actor) && slices.Equal(x.tl.Tally(e.Step).Owners, owners)
+	}))
 }
 
 // endangers reports whether e ends a client's session, or is a fault that could lead to that.
@@ -98,6 +110,8 @@ func labelSessions(x *index, g *Gauge) {
 	l := &g.Leases[0]
 	owner := who(x.tl.Tally(x.events[l.Step].Step).Owners)
 	switch length := Rounded(l.Full); {
+	case l.Expires == 0:
+		l.Labels = []i18n.Text{clipf("%s's session stays open", "%s 的会话一直开着", owner), i18n.New("session stays", "会话还在")}
 	case hasRowLocks(x):
 		l.Labels = []i18n.Text{clipf("idle timeout: %s", "空闲超时：%s", length), clipf("idle: %s", "空闲：%s", length)}
 	case x.clients.tenure == leaseNoun:

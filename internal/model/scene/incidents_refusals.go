@@ -45,6 +45,9 @@ func refusal(x *index, step int, reply *trace.Event, labels []i18n.Text) Inciden
 	if reply == nil || !slices.Contains(labels, refusedLabel) {
 		return in
 	}
+	if lock := reply.Request().Lock; len(x.tl.Locks) > 1 && slices.Contains(x.tl.Locks, lock) {
+		in.Labels = slices.Insert(in.Labels, 0, clipf("%s: %s", "%s：%s", withoutNamespace(lock, x.tl.Locks), refusedLabel))
+	}
 	in.Steps = x.exchangeUpTo(reply.Msg, step)
 	changesOwner := func(e *trace.Event) bool { return len(x.tl.OwnerChanges(e.Step)) > 0 }
 	exec := x.partOf(reply.Msg, trace.KindExec)

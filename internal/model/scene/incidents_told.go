@@ -72,7 +72,10 @@ func storyRequests(x *index, about topic, r *Run, told map[int]bool) (list []Inc
 	var data []Incident
 	for step, e := range x.events {
 		_, own := x.ownLane(e.Peer)
-		if e.Kind != trace.KindExec || !own || shown[step] || len(x.tl.Stores) > 1 || statementOf(about, e) != nil {
+		if e.Kind != trace.KindExec || !own || shown[step] || statementOf(about, e) != nil {
+			continue
+		}
+		if len(x.tl.Stores) > 1 && (len(r.Primary) == 0 || e.Effect != trace.EffectFailed) { // the servers' rows show it
 			continue
 		}
 		op := e.Request()
@@ -80,7 +83,8 @@ func storyRequests(x *index, about topic, r *Run, told map[int]bool) (list []Inc
 			return row.Kind == RowData && row.Lane == x.laneOf(e.Actor)
 		})
 		switch {
-		case told[step] && !speaksForItself(x, e), op.Purpose == trace.PurposeWait && e.Effect == trace.EffectNothing:
+		case told[step] && !speaksForItself(x, r, e),
+			op.Purpose == trace.PurposeWait && op.HeldFor == "" && e.Effect == trace.EffectNothing: // a watch comes too late
 			list = append(list, wordedRequest(x, step))
 		case hasRow && op.Object == trace.ObjectData && op.Purpose == trace.PurposeRead && len(r.Lines) == 0:
 			data = append(data, wordedRequest(x, step))
@@ -93,18 +97,21 @@ func storyRequests(x *index, about topic, r *Run, told map[int]bool) (list []Inc
 }
 
 // speaksForItself reports whether the line, the dots, a gauge or a hook show all that a request has done.
-func speaksForItself(x *index, e *trace.Event) bool {
-	op := e.Request()
+func speaksForItself(x *index, r *Run, e *trace.Event) bool {
+	op, verb := e.Request(), x.tl.Action(e.Step, e.Peer).Verb
 	switch {
-	case len(e.Holdings) > 0, slices.ContainsFunc(e.Watches, func(w trace.WatchChange) bool { return w.Owner != "" }),
-		isRoutine(op) && !fails(e), renews(x.tl, e):
+	case len(e.Holdings) > 0, isRoutine(op) && !fails(e), renews(x.tl, e):
 		return true
 	case op.Purpose == trace.PurposeTake:
 		return e.Effect != trace.EffectFailed
 	case op.Detail == trace.DetailLocking:
 		return e.Effect == trace.EffectDone
+	case r.hasRow(RowIndex) || r.hasRow(RowClock): // the client compares the reply with those
+		return false
+	case op.Purpose == trace.PurposeWait:
+		return !slices.ContainsFunc(e.Watches, func(w trace.WatchChange) bool { return w.Owner == "" && !w.Gone })
 	}
-	return op.Purpose == trace.PurposeRead && (op.Object == trace.ObjectQueue || op.Object == trace.ObjectEntry) && !fails(e)
+	return op.Purpose == trace.PurposeRead && op.Object != trace.ObjectToken && (verb == "acquire" || verb == "try") && !fails(e)
 }
 
 // wordedRequest returns the incident of the request that a step executes, labelled with its result.
@@ -137,7 +144,14 @@ func withStory(x *index, about topic, r *Run) []Incident {
 		in := &all[i]
 		in.Told = told[in.Step] || slices.ContainsFunc(in.Steps, func(step int) bool { return told[step] })
 	}
-	return all
+	narrated := len(x.tl.Trace.Marks()) > 0 && !x.tl.Changed
+	return slices.DeleteFunc(all, func(in Incident) bool {
+		unlock := in.Kind == IncidentFailure || in.Kind == IncidentDenied && x.events[in.Step].Request().Purpose == trace.PurposeRelease
+		if unlock && narrated && !in.Told { // it matters only if it leaves the lock stuck
+			return !r.history.breaks(waitRules...)
+		}
+		return in.Kind == IncidentRefusal && x.events[in.Step].Kind != trace.KindReturn && r.waitsAsHolder(in.Lane, in.Step)
+	})
 }
 
 // withoutEchoes drops the ring of a failed action if its request, a moment earlier, shows the failure.
@@ -151,6 +165,6 @@ func withoutEchoes(x *index, all []Incident) []Incident {
 	return slices.DeleteFunc(all, func(in Incident) bool {
 		e := x.events[in.Step]
 		return in.Kind == IncidentRefusal && e.Kind == trace.KindReturn && len(e.Violations) == 0 &&
-			e.Outcome != "not-acquired" && denied[decidingRequest(x, in.Step)]
+			in.Steps == nil && denied[decidingRequest(x, in.Step)]
 	})
 }

@@ -26,7 +26,7 @@ func turnIncidents(x *index, lanes []Lane) (list []Incident) {
 }
 
 func turnLabels(e *trace.Event) []i18n.Text {
-	if e.Kind == trace.KindReturn && e.Outcome == "failed" {
+	if e.Kind == trace.KindReturn && e.Outcome == "failed" && e.Act().Verb != "do" { // its work has said so
 		return []i18n.Text{i18n.New("work fails", "工作失败")}
 	}
 	switch e.Fact.ID() {

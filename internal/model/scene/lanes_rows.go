@@ -98,3 +98,7 @@ func (l lines) knotted(x *index) bool {
 	}
 	return len(l.locks) > 0 && len(l.all) > len(l.locks)
 }
+
+func (r *Run) hasRow(kind RowKind) bool {
+	return slices.ContainsFunc(r.Rows, func(row Row) bool { return row.Kind == kind })
+}

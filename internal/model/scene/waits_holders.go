@@ -65,3 +65,9 @@ func leadsBack(waits []Wait, first Wait) bool {
 	}
 	return next == first.Lane
 }
+
+// waitsAsHolder reports whether a client has both a bar and a wait after a step.
+func (r *Run) waitsAsHolder(lane, step int) bool {
+	return slices.ContainsFunc(r.Waits.At(step), func(w Wait) bool { return w.Lane == lane }) &&
+		r.Lanes[lane].Status.At(step) == StatusHolds
+}

@@ -49,7 +49,19 @@ func laneAt(run *scene.Run, lane, step int) int {
 	if lane == run.Home && len(run.Primary) > 0 {
 		return run.Primary.At(step)
 	}
+	if lane == run.Home && isOnlyRows(run) {
+		return lane + 1
+	}
 	return lane
+}
+
+// isOnlyRows reports whether the only store has nothing to show but the rows right below it, which then stand for it.
+func isOnlyRows(run *scene.Run) bool {
+	if len(run.Lines) > 0 || run.Home == scene.None || len(run.Rows) == 0 || run.RowOf(run.Home+1) == nil {
+		return false
+	}
+	struck := slices.ContainsFunc(run.Incidents, func(in scene.Incident) bool { return in.Lane == run.Home })
+	return !struck && run.Rows[0].Lane == run.Home && len(run.Lanes[run.Home].Has) == 0 && run.Gauges == nil
 }
 
 // shaped yields the signs of one shape.

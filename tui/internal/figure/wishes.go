@@ -16,6 +16,9 @@ type wish func(*rows)
 // ends before.
 func needless(run *scene.Run, signs []*sign, lane int, o Options) bool {
 	role := run.Lanes[lane].Role
+	if isOnlyRows(run) && (lane == run.Home || lane == run.Home+1) {
+		return lane == run.Home
+	}
 	if role == trace.RoleMonitor || o.Bare && (role == scene.RoleState || role == trace.RoleClient && len(run.Rows) > 0) {
 		return !slices.ContainsFunc(signs, func(s *sign) bool {
 			return s.lane == lane && s.Shape != layout.CellScript && (!o.Bare || s.Step <= o.Until)
@@ -38,7 +41,7 @@ func gapBefore(height int, lanes ...[]int) wish {
 // deferStates hides the rows of state that a figure can do without, and returns a wish for each.
 func (r *rows) deferStates(run *scene.Run) (wishes []wish) {
 	for lane := range run.Lanes {
-		if row := run.RowOf(lane); row != nil && !row.Kind.Essential() && r.y[lane] != hidden {
+		if row := run.RowOf(lane); row != nil && !row.Kind.Essential() && r.y[lane] != hidden && lane != laneAt(run, run.Home, 0) {
 			r.y[lane] = hidden
 			wishes = append(wishes, func(r *rows) { r.y[lane] = 0 })
 		}
