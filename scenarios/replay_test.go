@@ -147,6 +147,9 @@ func TestSourceTellsCommandsApart(t *testing.T) {
 				if command == "WAIT" {
 					continue // it goes in one pipeline with the grant
 				}
+				if command == "RELEASE" && strings.Contains(e.Text, "UNLOCK") {
+					command = "TXN" // Consul's transaction, named after its purpose
+				}
 				if before := sends[e.Source]; before != "" && before != command {
 					t.Errorf("%s: %v sends %s and %s", r.Variant, e.Source, before, command)
 				}

@@ -40,7 +40,7 @@ func TestOpening(t *testing.T) {
 	}{
 		{"first difference", "redis/02-del-mis-delete", "del", "compare-and-delete", "a-releases"},
 		{"narration of its own", "fencing/01-stale-write", "plain-resource", "fenced-resource", "b-granted"},
-		{"another answer", "why/05-job-runs-twice", "kept-for-a-while", "clock-differs-more", "a-keeps"},
+		{"another answer", "why/05-job-runs-twice", "kept-for-a-while", "clock-differs-more", "lease-over"},
 		{"same answers", "zookeeper/05-session-expiry", "paused", "paused-fenced", "b-holds"},
 		{"no shared stop", "etcd/02-keepalive-lost", "ignored", "deadline", ""},
 		{"other actors", "why/02-granularity", "per-post", "per-post-crowd", ""},

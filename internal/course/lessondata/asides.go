@@ -20,7 +20,8 @@ var asides = sync.OnceValue(func() map[string][]string {
 	all := map[string][]string{}
 	for _, line := range strings.Split(asideTable, "\n") {
 		if words := strings.Fields(line); len(words) > 2 && words[0] != "#" {
-			all[words[0]+" "+words[1]] = words[2:]
+			key := words[0] + " " + words[1]
+			all[key] = append(all[key], words[2:]...)
 		}
 	}
 	return all

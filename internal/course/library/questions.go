@@ -28,6 +28,7 @@ func lessonQuestions(r *runner.Result, l *lessons.Lesson) []catalog.Prediction {
 				}
 			}
 		}
+		q.step = max(q.step, lessondata.PostponedTo(l.ID, q.mark, r.Trace))
 		words, _ := l.Ask(q.mark)
 		q.aside = !asks(r.Scenario, l, r.Variant, q.mark)
 		out = q.appendTo(out, r, words)
