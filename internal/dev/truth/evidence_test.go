@@ -10,7 +10,8 @@ import (
 )
 
 // evidence answers questions about a run from its keys, owners, beliefs, messages and outcomes. It
-// must not read what the scene reads: an event's Op, Effect, Ends and Deadlines, or a watch's Owner.
+// must not read what the scene reads: an event's Op, Effect, Result, Ends, Deadlines and Readings,
+// a watch's Owner, or a key's Use and the fields after it. Only skew and timesOut make exceptions.
 // Of the scene it takes only the names of the lanes and the events of the steps.
 type evidence struct {
 	run       *scene.Run
@@ -35,7 +36,7 @@ func evidenceOf(r Run) *evidence {
 	for _, a := range v.trace.Header().Actors {
 		v.lanes[a.Name] = v.run.CrowdLane()
 		for i, lane := range v.run.Lanes {
-			if lane.Name.En == a.Name || lane.Role == a.Role && a.Role == trace.RoleMonitor {
+			if lane.Role == a.Role && (lane.Name.En == a.Name || a.Role == trace.RoleMonitor) {
 				v.lanes[a.Name] = i
 			}
 		}

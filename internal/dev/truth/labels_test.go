@@ -51,6 +51,14 @@ var wordings = []wording{
 		return releases && len(c.e.Changes) > 0 && !c.takesFrom(c.e, c.e.Peer)
 	}),
 	saying(`(\S+): (lock set|lock removed|new expiry|no change)`, claim.hasEffect),
+	saying(`asks for (.+)`, func(c claim, p []string) bool { return actor(c.after(c.e), c.name()).Asks == p[0] }),
+	word(`(asks )?to write`, func(c claim) bool { return strings.Contains(actor(c.after(c.e), c.name()).Doing, " write") }),
+	word(`unlock fails`, returns("not-held")),
+	word(`unlock: nothing sent`, func(c claim) bool {
+		call := c.events[c.e.Step-1]
+		return returns("not-held")(c) && call.Kind == trace.KindCall && call.Actor == c.e.Actor
+	}),
+	word(`work fails`, returns("failed")),
 	word(`no reply`, func(c claim) bool { return c.unanswered() || c.lacksReply() }),
 	word(`refused`, claim.refused),
 	word(`gives up`, returns("not-acquired")),
@@ -95,7 +103,7 @@ var wordings = []wording{
 	}),
 
 	// The ends of keys and sessions.
-	word(`ends`, func(c claim) bool { return c.e.Kind == trace.KindExpire }),
+	word(`ends`, func(c claim) bool { return c.e.Kind == trace.KindExpire || c.idles() }),
 	word(`lease ends`, hasFact("record-lease-over", "row-lease-over")),
 	word(`ends early`, claim.revoked),
 	saying(`WHO's (?:session ends early|lease is revoked)`, func(c claim, p []string) bool {
@@ -108,6 +116,22 @@ var wordings = []wording{
 	saying(`refilled from TIME to TIME`, func(c claim, p []string) bool {
 		return hasLeft(c.before(c.e), c.e, p[0]) && hasLeft(c.after(c.e), c.e, p[1])
 	}),
+	saying(`(?:lease: |idle(?: timeout)?: )?TIME`, func(c claim, p []string) bool { return c.lastsFor(p[0]) }),
+	saying(`(?:WHO's )?session`, func(c claim, p []string) bool {
+		return c.restsOn("session") && (p[0] == "" || slices.Contains(owners(c.after(c.e)), p[0]))
+	}),
+	saying(`expires: TIME of silence`, func(c claim, p []string) bool { return c.silentFor(p[0]) }),
+	saying(`expires: 2 × TTL TIME`, func(c claim, p []string) bool {
+		return c.expires() && slices.ContainsFunc(c.before(c.e).KeysOf(c.e.Actor), func(k trace.KeyChange) bool {
+			return about(p[0], k.TTL/2)
+		})
+	}),
+	saying(`WHO's connection closes|closed`, func(c claim, p []string) bool {
+		return strings.Contains(c.e.Text, "is gone") && (p[0] == "" || c.ends(p[0]))
+	}),
+	word(`closes( its session)?`, hasFact("closes-session")),
+	word(`back(, same session)?`, hasFact("reconnected")),
+	word(`own deadline(: stops)?`, claim.passesDeadline),
 	word(`no expiry`, claim.endless),
 	saying(`this (key|row) never drains`, func(c claim, p []string) bool {
 		return c.endless() && (p[0] == "row") == slices.Contains([]string{"sqlite", "postgres", "mysql", "db"}, c.name())
@@ -128,7 +152,7 @@ var wordings = []wording{
 	word(`lock-delay`, claim.isBarred),
 	saying(`waits for (.+)`, claim.waitsFor),
 	word(`(waits for .+: )?deadlock`, func(c claim) bool {
-		return slices.ContainsFunc(c.events[c.e.Step:], isDeadlock)
+		return slices.ContainsFunc(c.events[c.e.Step:], isDeadlock) || c.inCircle()
 	}),
 
 	// Faults.
@@ -144,6 +168,7 @@ var wordings = []wording{
 		return c.e.Fact.ID() == "group-partition" &&
 			slices.Contains(strings.Split(c.e.Fact.Args()[p[0][0]-'1'].String(), ", "), c.name())
 	}),
+	word(`(network )?split`, hasFact("group-partition")),
 	word(`promoted`, hasFact("becomes-primary")),
 	word(`promoted, (empty|without .+'s key)`, func(c claim) bool {
 		return len(c.after(c.e).Holdings[trace.HoldingID{Store: c.name(), Lock: c.trace.Header().Lock}].Owners) == 0
@@ -172,7 +197,12 @@ func (c claim) says(label string) bool {
 		label == fact.String() || slices.Contains(fact.Short("en"), label) {
 		return true
 	}
-	return slices.ContainsFunc(wordings, func(w wording) bool {
+	return c.fits(wordings, label) || c.e.Kind == trace.KindExec && c.sumsUp(label)
+}
+
+// fits reports whether a label is one of some wordings, and holds.
+func (c claim) fits(list []wording, label string) bool {
+	return slices.ContainsFunc(list, func(w wording) bool {
 		parts := w.pattern.FindStringSubmatch(label)
 		return parts != nil && w.holds(c, parts[1:])
 	})
@@ -255,7 +285,7 @@ func (c claim) lacksReply() bool {
 
 // expires reports whether something is gone because its time ran out.
 func (c claim) expires() bool {
-	return c.e.Kind == trace.KindExpire && !c.early() &&
+	return c.idles() || c.e.Kind == trace.KindExpire && !c.early() &&
 		!hasFact("record-lease-over", "row-lease-over", "session-closed")(c)
 }
 
@@ -305,6 +335,10 @@ func (c claim) endless() bool {
 }
 
 func (c claim) waitsFor(parts []string) bool {
+	blockers := blockersOf(c.after(c.e), c.name())
+	if slices.Contains(blockers, parts[0]) || parts[0] == "itself" && slices.Contains(blockers, c.name()) {
+		return true
+	}
 	for _, s := range c.after(c.e).Sessions {
 		if c.in(c.Lane, s.Actor) && strings.Contains(s.Waits, parts[0]) {
 			return true

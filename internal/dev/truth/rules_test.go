@@ -1,6 +1,7 @@
 package truth
 
 import (
+	"cmp"
 	"math"
 	"regexp"
 	"slices"
@@ -207,7 +208,7 @@ func (c claim) faulted() bool {
 
 // watches reports whether a watch begins in the sign's step, on a key of the lane that it points at.
 func (c claim) watches() bool {
-	for _, e := range c.events[c.eventOf(max(c.Step-1, 0)).Step+1 : c.e.Step+1] {
+	for _, e := range c.folded() {
 		for _, w := range e.Watches {
 			if w.Gone || !c.in(c.Lane, w.Actor) {
 				continue
@@ -238,11 +239,70 @@ func (c claim) blocked() bool {
 			}
 		}
 	}
-	return isDeadlock(c.e)
+	return isDeadlock(c.e) || c.anyIn(c.To, blockersOf(w, c.name()))
+}
+
+// blockersOf returns the owners of the lock that a client asks for, and of the nodes that it watches.
+func blockersOf(w *trace.World, client string) []string {
+	names := slices.Clone(w.Tally(actor(w, client).Asks).Owners)
+	for id := range w.Watches {
+		if id.Actor == client {
+			names = append(names, keyOwner(w, id.Key))
+		}
+	}
+	return names
+}
+
+// inCircle reports whether a chain of waits for locks leads back to the sign's client.
+func (c claim) inCircle() bool {
+	w := c.after(c.e)
+	reached := blockersOf(w, c.name())
+	for i := 0; i < len(reached); i++ {
+		for _, next := range blockersOf(w, reached[i]) {
+			if !slices.Contains(reached, next) {
+				reached = append(reached, next)
+			}
+		}
+	}
+	return slices.Contains(reached, c.name())
+}
+
+// splits reports whether the network splits at the sign's step, and stays so while it is open.
+func (c claim) splits() bool {
+	return c.e.Fact.ID() == "group-partition" && c.throughout(func(w *trace.World, _ *trace.ActorView) bool {
+		return c.events[w.Step].Fact.ID() != "group-heal"
+	})
+}
+
+// separates reports whether the clients and servers of one side lie above the sign's lane, and the others below.
+func (c claim) separates() bool {
+	sides := map[int]int{} // by direction
+	for side, group := range c.e.Fact.Args() {
+		for _, name := range listed(group.String()) {
+			if c.run.RoleOf(c.lanes[name]) == trace.RoleMonitor { // they share a lane
+				continue
+			}
+			direction := cmp.Compare(c.lanes[name], c.Lane)
+			if other, taken := sides[direction]; direction == 0 || taken && other != side {
+				return false
+			}
+			sides[direction] = side
+		}
+	}
+	return c.splits()
+}
+
+// denied reports whether the reply to the sign's request says that the store has not carried it out.
+func (c claim) denied() bool {
+	failures := []string{"refused", "rejected", "error", "nothing", "no such lease", "no such session"}
+	return c.arrives() && slices.ContainsFunc(failures, func(word string) bool { return c.fits(answers, word) })
 }
 
 // drains reports whether the server has an owner, and a key that ends when the gauge is empty.
 func (c claim) drains() bool {
+	if c.onSession() {
+		return c.sessionDrains()
+	}
 	deadline := c.Due * 1e6
 	return c.throughout(func(w *trace.World, a *trace.ActorView) bool {
 		return slices.ContainsFunc(w.KeysOf(a.Name), func(k trace.KeyChange) bool {

@@ -28,6 +28,7 @@ var (
 var sample = []string{
 	"why/03", "redis/02", "redis/08", "redis/20", "redis/22", "redis/26", "fencing/01", "zookeeper/08",
 	"etcd/03", "etcd/04", "etcd/07", "etcd/10", "consul/02", "database/05",
+	"why/05", "redis/10", "redis/17", "zookeeper/01", "zookeeper/10", "consul/03", "database/11", "database/14",
 }
 
 // Run is a recording and its picture.

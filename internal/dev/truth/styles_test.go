@@ -37,6 +37,8 @@ var rules = map[layout.Style]rule{
 	layout.StyleNetwork:  {sign: claim.faulted},
 	layout.StyleSplit:    {sign: hasFact("group-partition")},
 	layout.StyleSide:     {sign: hasFact("group-partition")},
+	layout.StyleWall:     {sign: claim.separates},
+	layout.StyleWalled:   {sign: claim.splits},
 	layout.StylePromoted: {sign: claim.promoted},
 
 	layout.StylePath:      {sign: claim.travels},
@@ -53,6 +55,9 @@ var rules = map[layout.Style]rule{
 	layout.StyleLeaving:   {sign: claim.leaves},
 
 	layout.StyleRefused:   {sign: claim.turnedDown},
+	layout.StyleDenied:    {sign: claim.denied},
+	layout.StyleFailed:    {sign: returns("not-held")},
+	layout.StyleTurn:      {sign: claim.ownEvent},
 	layout.StyleRenewed:   {sign: claim.renews},
 	layout.StyleRemark:    {sign: claim.requested},
 	layout.StyleToken:     {sign: lasting(believes)},
@@ -74,6 +79,8 @@ var rules = map[layout.Style]rule{
 	layout.StyleCopy:        {sign: onlyLabel, label: claim.namesCopy},
 	layout.StyleGaugedCopy:  {sign: onlyLabel, label: claim.namesCopy},
 	layout.StyleValue:       {sign: onlyLabel, label: claim.namesValue},
+	layout.StyleState:       {sign: claim.inRow, label: claim.namesState},
+	layout.StyleGone:        {sign: claim.inRow, label: claim.namesEnd},
 
 	layout.StyleHeap:       {sign: claim.countsWaiters},
 	layout.StyleWoken:      {sign: claim.countsWoken},

@@ -18,7 +18,8 @@ import (
 // A figure covers all steps, so this checks the picture of every stop.
 func TestSigns_agreeWithRun(t *testing.T) {
 	Each(t, func(t *testing.T, r Run) {
-		for _, lie := range evidenceOf(r).lies(signsOf(r.Scene)) {
+		v := evidenceOf(r)
+		for _, lie := range append(v.lies(signsOf(r.Scene)), v.wrongGists(r)...) {
 			t.Error(lie)
 		}
 	})
@@ -83,12 +84,21 @@ func (c claim) lies() (found []string) {
 // patience is the time after which a client may have stopped listening for a reply, in nanoseconds.
 const patience = int64(time.Second)
 
-// mayIgnore reports whether a reply is slow, a pause has held up its request, or its client has withdrawn.
+// mayIgnore reports whether a reply is slow, a pause has held up its request, or its client has
+// withdrawn or run out of time.
 func (v *evidence) mayIgnore(reply *trace.Event) bool {
 	sent := v.part(reply, trace.KindSend)
 	for _, e := range v.events[sent.Step:reply.Step] {
 		if e.Actor == reply.Actor && e.Kind == trace.KindSend && strings.Contains(command(e), "release") {
 			return true
+		}
+	}
+	for _, e := range slices.Backward(v.events[:sent.Step]) {
+		if e.Actor == reply.Actor && e.Kind == trace.KindCall {
+			if float64(reply.At-e.At) >= nanoseconds(e.Act().Options["timeout"]) {
+				return true
+			}
+			break
 		}
 	}
 	justBefore := v.after(v.events[v.trace.StepBefore(sent.At-1)])

@@ -1,0 +1,88 @@
+package truth
+
+import (
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// sweepDelay is the time that etcd may take to notice the end of a lease, in nanoseconds.
+const sweepDelay = 500e6 * drift
+
+// onSession reports whether the run's gauge is that of a session or a record.
+func (c claim) onSession() bool { return len(c.run.Gauges) == 1 && c.run.Gauges[0].Session }
+
+// sessionDrains reports whether the lock has one owner, whose claim neither outlasts the gauge nor
+// expires before it is empty. A key that states its session's deadline must agree.
+func (c claim) sessionDrains() bool {
+	deadline, lock := c.Due*1e6, c.trace.Header().Lock
+	names := c.after(c.e).Tally(lock).Owners
+	if c.Step == c.End { // a crowd's step has folded it away
+		return true
+	}
+	if len(names) != 1 {
+		return false
+	}
+	end := claim{c.Sign, c.evidence, c.eventOf(c.End)}
+	if end.timesOut(names[0]) && float64(end.e.At) < deadline-1e6 {
+		return false
+	}
+	return c.throughout(func(w *trace.World, _ *trace.ActorView) bool {
+		var stated []float64
+		for _, k := range w.Keys {
+			if k.Expires > 0 && keyOwner(w, k.Key) == names[0] {
+				stated = append(stated, math.Abs(float64(k.Expires)-deadline))
+			}
+		}
+		return slices.Equal(w.Tally(lock).Owners, names) && (stated == nil || slices.Min(stated) < 1) &&
+			(float64(w.At) <= deadline+sweepDelay || c.serverStruck(w.Step))
+	})
+}
+
+// timesOut reports whether the sign's event ends a client's claim because its time has passed. A fault
+// that ends a session of ZooKeeper looks the same, but for the recorded cause.
+func (c claim) timesOut(client string) bool {
+	forced := len(c.e.Ends) > 0 && c.e.Ends[0].Cause == trace.CauseRevoked
+	return c.takesFrom(c.e, client) && !forced && (c.expires() || c.idles() || c.e.Fact.ID() == "record-lease-over")
+}
+
+func (c claim) idles() bool { return c.e.Kind == trace.KindNote && strings.Contains(c.e.Text, "idle") }
+
+// serverStruck reports whether a fault has hit a server up to an event, so that it may end sessions late.
+func (c claim) serverStruck(event int) bool {
+	return slices.ContainsFunc(c.events[:event+1], func(e *trace.Event) bool {
+		return e.Kind == trace.KindFault && (e.Actor == "" || actor(c.after(c.e), e.Actor).Role == trace.RoleStore)
+	})
+}
+
+// lastHeard returns the time of the last request of a client that a store has executed before the sign.
+func (c claim) lastHeard(client string) int64 {
+	for _, e := range slices.Backward(c.events[:c.e.Step+1]) {
+		if e.Kind == trace.KindExec && e.Peer == client && actor(c.after(c.e), e.Actor).Role == trace.RoleStore {
+			return e.At
+		}
+	}
+	return 0
+}
+
+// silentFor reports whether an owner's session times out, and has sent no request for a length of time.
+// Its pings are no events, so that is only a bound.
+func (c claim) silentFor(length string) bool {
+	return slices.ContainsFunc(owners(c.before(c.e)), func(client string) bool {
+		quiet := c.e.At - c.lastHeard(client)
+		return c.timesOut(client) && (nanoseconds(length) <= float64(quiet) || about(length, quiet))
+	})
+}
+
+// lastsFor checks the length of a session's first stretch.
+func (c claim) lastsFor(length string) bool {
+	return c.onSession() && about(length, int64(c.Due*1e6)-c.e.At)
+}
+
+// passesDeadline reports whether a client stops believing at its own deadline, while it is still an owner.
+func (c claim) passesDeadline() bool {
+	due := func(b trace.Belief) bool { return 0 < b.Until && b.Until <= c.e.At }
+	return slices.ContainsFunc(actor(c.before(c.e), c.name()).Beliefs, due) && c.anyIn(c.Lane, owners(c.after(c.e)))
+}
