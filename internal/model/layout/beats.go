@@ -48,6 +48,9 @@ type beat struct {
 	late  bool   // it follows the story
 }
 
+// storyBit stands in for a line that moves, so that requests of one instant do not share a column.
+const storyBit = 1 << 15
+
 // beats returns the beats of the scale in order. A line that moves twice in one instant makes two.
 func (s Scale) beats() []beat {
 	var all []beat
@@ -64,6 +67,11 @@ func (s Scale) beats() []beat {
 	}
 	s.addChanges(add)
 	s.addCauses(func(step int, r room) { add(step, r, 0) })
+	for _, in := range s.run.Incidents {
+		if tellsStory(s.run, in) && in.Kind != scene.IncidentDecisive {
+			add(in.Step, labelled, storyBit)
+		}
+	}
 	s.addRows(func(step int, r room) { add(step, r, 0) })
 	s.addQueues(func(step int, r room) { add(step, r, 0) })
 	for _, g := range s.run.Ghosts {
@@ -119,8 +127,6 @@ func (s Scale) addCauses(add func(step int, r room)) {
 		case in.Kind == scene.IncidentWake && wakes == 0, in.Kind == scene.IncidentBlocked && in.Tone == scene.ToneWrong:
 			wakes++
 			add(in.Step, woken.or(r))
-		case tellsStory(s.run, in) && in.Kind != scene.IncidentDecisive:
-			add(in.Step, labelled)
 		case isBeat && s.run.RoleOf(in.Lane) != scene.RoleCrowd:
 			add(in.Step, r)
 		}

@@ -139,6 +139,9 @@ func (p planner) addWatches() {
 		if lanes := [2]int{w.Lane, w.On}; !labelled[lanes] {
 			labelled[lanes] = true
 			s.Forms = []i18n.Text{i18n.Sprintf("watches %s", "监听 %s", p.nameOf(w.On))}
+			if w.Woken == 0 && len(p.run.Violations) > 0 && len(p.run.Rows) > 0 { // it waits in vain
+				s.Rank = RankTurn
+			}
 			s.Joint = i18n.Sprintf("each watches %s", "都监听 %s", p.nameOf(w.On))
 		}
 	}

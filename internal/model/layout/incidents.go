@@ -26,7 +26,7 @@ var incidentStyles = map[scene.IncidentKind]Style{
 // addIncident adds the sign of an incident.
 func (p planner) addIncident(style Style, in scene.Incident) *Sign {
 	s := p.add(style, in.Lane, in.Step, in.Step, in.Tone, in.Labels...)
-	s.To = in.To
+	s.To, s.Result = in.To, in.Result
 	if in.Steps != nil {
 		s.Steps = in.Steps
 	}
@@ -47,7 +47,8 @@ func tellsStory(run *scene.Run, in scene.Incident) bool {
 	case scene.IncidentRefusal:
 		return in.Told && len(in.Labels) > 0 && len(run.Rows) > 0
 	case scene.IncidentBlocked:
-		return run.Lanes[in.Lane].Status.At(in.Step) == scene.StatusHolds && run.Subject == timeline.SubjectLock
+		return in.Told && in.To == scene.None ||
+			run.Lanes[in.Lane].Status.At(in.Step) == scene.StatusHolds && run.Subject == timeline.SubjectLock
 	case scene.IncidentRequest, scene.IncidentWrite, scene.IncidentDecisive:
 		return (in.Told || len(run.Lines) == 0) && len(in.Labels) > 0 && run.RoleOf(in.To) == trace.RoleStore
 	}

@@ -31,9 +31,21 @@ func (p planner) addRequests() {
 				s.Rank = traits[style].rank
 			}
 		default:
-			p.addIncident(style, in).Points = p.arrowOf(in)
+			s := p.addIncident(style, in)
+			s.Points, s.Routine = p.arrowOf(in), p.isRoutine(in)
 		}
 	}
+}
+
+// isRoutine reports whether an incident is a holder's renewal in a story that is about something else.
+func (p planner) isRoutine(in scene.Incident) bool {
+	if in.Kind != scene.IncidentRenewal || p.run.Lanes[in.Lane].Status.At(in.Step) == "" {
+		return false
+	}
+	if p.run.Gauges == nil || p.run.Gauges[0].Session {
+		return true
+	}
+	return !in.Told && p.run.Lines != nil && p.run.Lines[0].Lane.At(p.run.Gauges[0].Leases[0].Step) != in.Lane
 }
 
 // comesByPath reports whether a request has been slow, so that a path shows it.

@@ -18,7 +18,9 @@ type Sign struct {
 	Steps     []int       // all steps that it stands for, ascending
 	Tone      string      // a tone of the scene, or "far-side"; empty for plain
 	Forms     []i18n.Text // of its label, longest first; the first that finds room is shown
+	Result    i18n.Text   // of a request: the part that the last form lacks, for a second label
 	Joint     i18n.Text   // the label of several such signs that are drawn as one; usually empty
+	Routine   bool        // the story does not need it, so a narrow figure leaves it out
 
 	Count    int     // of a crowd: the clients that are meant
 	Line     int     // of a strand: the index of its line

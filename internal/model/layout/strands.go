@@ -31,7 +31,7 @@ func (p planner) addStrands() {
 			case line.Own:
 				style = StyleOwnStrand
 			case line.Barred.At(step):
-				style, forms = StyleBarredStrand, []i18n.Text{i18n.New("lock-delay", "锁延迟")}
+				style, forms = StyleBarredStrand, []i18n.Text{i18n.New("lock-delay", "锁延迟"), i18n.New("delay", "延迟")}
 			case lane == p.run.Home: // a name would suggest that the server holds the lock
 				style, forms = StyleFreeStrand, nil
 			}

@@ -43,11 +43,11 @@ var (
 
 // A stretch of a lock's line in one lane.
 var (
-	StyleStrand        = newStyle("strand", RankName, KindLock)            // a client owns it
-	StyleOwnStrand     = newStyle("ownStrand", RankName, "")               // a mutex inside the client
-	StyleFreeStrand    = newStyle("freeStrand", RankName, "")              // nobody owns it
-	StyleBarredStrand  = newStyle("barredStrand", RankContext, KindBarred) // nobody owns it, and nobody can
-	StyleUnknownStrand = newStyle("unknownStrand", RankName, KindUnknown)  // no server can say; it stays in its last lane
+	StyleStrand        = newStyle("strand", RankName, KindLock)           // a client owns it
+	StyleOwnStrand     = newStyle("ownStrand", RankName, "")              // a mutex inside the client
+	StyleFreeStrand    = newStyle("freeStrand", RankName, "")             // nobody owns it
+	StyleBarredStrand  = newStyle("barredStrand", RankStory, KindBarred)  // nobody owns it, and nobody can
+	StyleUnknownStrand = newStyle("unknownStrand", RankName, KindUnknown) // no server can say; it stays in its last lane
 )
 
 // Faults and their ends.

@@ -183,12 +183,27 @@ func answers(pair []*played, question func(*played) verdict, about string) (e En
 func (p *played) drawnUpTo(step int) int {
 	switch late := slices.IndexFunc(p.writes, func(w write) bool { return w.late }); {
 	case p.Recording.Focus.Headline != "":
+		return p.withSequel(step)
 	case len(p.violations) == 0 && p.wrong == nil:
 		return p.Len()
 	case late >= 0:
 		return max(step, p.writes[late].step)
 	}
 	return step
+}
+
+// withSequel returns the step of a refusal that follows an answer at once, since it shows why the
+// answer holds. Without one it returns step.
+func (p *played) withSequel(step int) int {
+	last := step
+	for _, in := range p.Run.Incidents {
+		event := p.Run.Steps[in.Step].Event
+		refused := in.Kind == IncidentRefusal || in.Kind == IncidentDenied
+		if refused && event > last && p.At(event)-p.At(step) <= briefWait && p.ownerChanged.At(event) <= step && p.wrong != nil {
+			last = event
+		}
+	}
+	return last
 }
 
 var verdictTones = map[catalog.Verdict]string{

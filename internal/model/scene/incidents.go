@@ -16,8 +16,9 @@ type Incident struct {
 	To     int          `json:"-"`              // the lane that a request goes to, or None
 	// Steps are the steps that it stands for, ascending: of a request, those that send, execute and
 	// answer it. Nil means only Step.
-	Steps []int `json:"-"`
-	Told  bool  `json:"-"` // the story stops at one of its steps
+	Steps  []int     `json:"-"`
+	Result i18n.Text `json:"-"` // of a request; all its labels but the last include it
+	Told   bool      `json:"-"` // the story stops at one of its steps
 }
 
 // IncidentKind says what happened. The kinds are ordered by how much their labels matter.
@@ -97,7 +98,7 @@ func mergeIncidents(x *index, all []Incident) (merged []Incident) {
 				key.lane = in.Lane
 			}
 			if labelled[key] {
-				in.Labels = nil
+				in.Labels, in.Result = nil, i18n.Text{}
 			}
 			labelled[key] = true
 		}

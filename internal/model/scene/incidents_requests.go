@@ -43,7 +43,7 @@ func dataIncident(x *index, about topic, past *history, step int) (in Incident, 
 	_, isTable := past.rows[op.Target]
 	switch {
 	case e.Write != nil && service == nil && x.tl.Role(e.Actor) == trace.RoleStore && statementOf(about, e) == nil:
-		if in = incident(IncidentWrite, ToneQuiet, gistLabels(x, step)...); !e.Write.Accepted {
+		if in = incident(IncidentWrite, ToneQuiet).worded(x, step); !e.Write.Accepted {
 			in.Kind, in.Tone = IncidentDecisive, ToneGood
 		}
 	case e.Write != nil && !e.Write.Accepted:
@@ -76,6 +76,9 @@ func lockIncident(x *index, about topic, step int) (in Incident, ok bool) {
 	switch {
 	case len(e.Violations) > 0:
 		in = incident(IncidentDecisive, ToneWrong, name)
+		if op.Purpose != "" && x.tl.Header.Family != "redis" && !tagged { // only there is a command's name enough
+			return incident(IncidentDecisive, ToneWrong).worded(x, step).withArrow(x, step), true
+		}
 		if len(before) == 1 && !owned && len(now) == 0 {
 			in.Labels = []i18n.Text{clipf("%s removes %s's lock", "%s 删掉了 %s 的锁", name, before[0]), name}
 		} else if tagged {
@@ -84,7 +87,10 @@ func lockIncident(x *index, about topic, step int) (in Incident, ok bool) {
 		return in.withArrow(x, step), true
 	case sparesAnother(x.tl, e):
 		spares := clipf("%s spares %s's lock", "%s 没动 %s 的锁", name, who(now))
-		return incident(IncidentDecisive, ToneGood, spares, name).withArrow(x, step), true
+		if in = incident(IncidentDecisive, ToneGood, spares, name); op.Purpose != "" {
+			in = incident(IncidentDecisive, ToneGood).worded(x, step)
+		}
+		return in.withArrow(x, step), true
 	case tagged:
 	case op.Purpose == "" && owned && !owns:
 		return request(clipf("%s: lock removed", "%s：锁被删除", name), name), true

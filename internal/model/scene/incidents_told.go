@@ -3,7 +3,6 @@ package scene
 import (
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -21,7 +20,7 @@ func toldSteps(x *index, stops []Stop) map[int]bool {
 		told[stop.Step] = true
 		if e := x.events[stop.Step]; e.Kind == trace.KindReturn {
 			told[decidingRequest(x, stop.Step)] = true
-		} else {
+		} else if e.Hold == nil {
 			told[x.partOf(e.Msg, trace.KindExec)] = true
 		}
 	}
@@ -86,7 +85,7 @@ func storyRequests(x *index, about topic, r *Run, told map[int]bool) (list []Inc
 		case told[step] && !speaksForItself(x, r, e),
 			op.Purpose == trace.PurposeWait && op.HeldFor == "" && e.Effect == trace.EffectNothing: // a watch comes too late
 			list = append(list, wordedRequest(x, step))
-		case hasRow && op.Object == trace.ObjectData && op.Purpose == trace.PurposeRead && len(r.Lines) == 0:
+		case hasRow && op.Object == trace.ObjectData && len(r.Lines) == 0:
 			data = append(data, wordedRequest(x, step))
 		}
 	}
@@ -99,41 +98,47 @@ func storyRequests(x *index, about topic, r *Run, told map[int]bool) (list []Inc
 // speaksForItself reports whether the line, the dots, a gauge or a hook show all that a request has done.
 func speaksForItself(x *index, r *Run, e *trace.Event) bool {
 	op, verb := e.Request(), x.tl.Action(e.Step, e.Peer).Verb
+	before := x.tl.Tally(e.Step - 1).Owners
+	outsider := len(before) > 0 && !slices.Contains(before, e.Peer)
 	switch {
-	case len(e.Holdings) > 0, isRoutine(op) && !fails(e), renews(x.tl, e):
+	case op.Purpose == trace.PurposeTake: // unless it succeeds on another's lock
+		intrudes := outsider && len(r.Lines) == 1 && len(r.Rows) > 0 && e.Effect == trace.EffectDone
+		return e.Effect != trace.EffectFailed && e.Effect != trace.EffectNothing && !intrudes
+	case len(e.Holdings) > 0, isRoutine(op), renews(x.tl, e):
 		return true
-	case op.Purpose == trace.PurposeTake:
-		return e.Effect != trace.EffectFailed
 	case op.Detail == trace.DetailLocking:
 		return e.Effect == trace.EffectDone
+	case op.Purpose == trace.PurposeRelease:
+		return op.Object == trace.ObjectEntry && r.hasRow(RowEntry)
 	case r.hasRow(RowIndex) || r.hasRow(RowClock): // the client compares the reply with those
-		return false
+		return e.Effect == "" || len(before) == 0 && op.Purpose == trace.PurposeWait && !fails(e)
 	case op.Purpose == trace.PurposeWait:
 		return !slices.ContainsFunc(e.Watches, func(w trace.WatchChange) bool { return w.Owner == "" && !w.Gone })
 	}
-	return op.Purpose == trace.PurposeRead && op.Object != trace.ObjectToken && (verb == "acquire" || verb == "try") && !fails(e)
+	waits := verb == "acquire" || verb == "try" || verb == "do"
+	return op.Purpose == trace.PurposeRead && op.Object != trace.ObjectToken && waits && !(outsider && fails(e))
 }
 
-// wordedRequest returns the incident of the request that a step executes, labelled with its result.
+// wordedRequest returns the incident of the request that a step executes. A read that finds nothing has not failed.
 func wordedRequest(x *index, step int) Incident {
-	kind := IncidentRequest
-	if fails(x.events[step]) {
+	e, kind := x.events[step], IncidentRequest
+	op := e.Request()
+	looks := op.Purpose == trace.PurposeRead || op.Detail == trace.DetailLocking || op.HeldFor != ""
+	if fails(e) && !(looks && e.Effect == trace.EffectNothing) {
 		kind = IncidentDenied
 	}
-	return incident(kind, ToneQuiet, gistLabels(x, step)...).withArrow(x, step)
+	return incident(kind, ToneQuiet).worded(x, step).withArrow(x, step)
 }
 
-// gistLabels say what a request asked and what it got. The shortest keeps the part that tells more.
-func gistLabels(x *index, step int) []i18n.Text {
+// worded adds the labels that say what the request at a step asked, and what it got.
+func (in Incident) worded(x *index, step int) Incident {
 	e := x.events[step]
 	asks, gets := gistOf(x, step)
-	switch purpose := e.Request().Purpose; {
-	case gets.IsZero(), purpose == trace.PurposeWrite && !fails(e):
-		return []i18n.Text{asks}
-	case purpose == trace.PurposeRead || fails(e):
-		return []i18n.Text{clipf("%s → %s", "%s → %s", asks, gets), gets}
+	if !gets.IsZero() && (fails(e) || e.Request().Purpose != trace.PurposeWrite && len(e.Violations) == 0) {
+		in.Labels, in.Result = append(in.Labels, clipf("%s → %s", "%s → %s", asks, gets)), gets
 	}
-	return []i18n.Text{clipf("%s → %s", "%s → %s", asks, gets), asks}
+	in.Labels = append(in.Labels, asks)
+	return in
 }
 
 // withStory adds the requests of the story to a run's incidents, and notes which of them all it tells.
@@ -148,7 +153,12 @@ func withStory(x *index, about topic, r *Run) []Incident {
 	return slices.DeleteFunc(all, func(in Incident) bool {
 		unlock := in.Kind == IncidentFailure || in.Kind == IncidentDenied && x.events[in.Step].Request().Purpose == trace.PurposeRelease
 		if unlock && narrated && !in.Told { // it matters only if it leaves the lock stuck
-			return !r.history.breaks(waitRules...)
+			e := x.events[in.Step]
+			owns := slices.ContainsFunc(x.tl.Tally(e.Step).Owners, func(name string) bool { return x.laneOf(name) == in.Lane })
+			return !owns || !r.history.breaks(waitRules...)
+		}
+		if in.Kind == IncidentTurn && !in.Told && x.events[in.Step].Fact.ID() == "reconnected" {
+			return true
 		}
 		return in.Kind == IncidentRefusal && x.events[in.Step].Kind != trace.KindReturn && r.waitsAsHolder(in.Lane, in.Step)
 	})

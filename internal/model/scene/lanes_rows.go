@@ -5,6 +5,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // maxRows limits the rows of a figure. A painter with less room drops the last ones.
@@ -35,9 +36,14 @@ func (r *Run) addRowLanes(locks []Row) {
 		r.Gauges[0].Lane = len(r.Lanes) + len(rows)
 		rows = append(rows, Row{Name: sessionNoun, Kind: RowSession, Lane: r.Home})
 	}
-	rows = append(rows, locks...)
+	if !r.hasRow(RowEntry) { // those show the owners too
+		rows = append(rows, locks...)
+	}
 	r.Rows = append(rows, r.Rows[:max(0, min(len(r.Rows), maxRows-len(rows)))]...)
 	for _, row := range r.Rows {
+		if row.Lane == r.Home && r.RoleOf(r.Home) == trace.RoleStore {
+			r.Lanes[r.Home].Has = nil // a count, which has a row
+		}
 		r.Lanes = append(r.Lanes, Lane{Name: row.Name, Role: RoleState, Value: row.Value})
 	}
 }

@@ -78,6 +78,10 @@ func New(l *layout.Figure, o Options) *Figure {
 
 // Pair lays two runs out to stand side by side, and reports whether they share a scale; see [layout.Pair].
 func Pair(layouts [2]*layout.Figure, options [2]Options) (pair [2]*Figure, shared bool) {
+	heights := [2]int{Height(layouts[0], options[0]), Height(layouts[1], options[1])}
+	for i := range options { // the lower one may grow as tall as the other
+		options[i].Spare += max(heights[0], heights[1]) - heights[i]
+	}
 	a, b := newFigure(layouts[0], options[0]), newFigure(layouts[1], options[1])
 	axes, shared := layout.Pair([2]layout.Scale{a.scale, b.scale}, float64(min(a.width, b.width)-1))
 	a.place(axes[0])
@@ -117,7 +121,11 @@ func (f *Figure) margin() int {
 // nameLanes sets the names, and returns the width of their column.
 func (f *Figure) nameLanes() (width int) {
 	names := slicex.Map(f.run.Lanes, func(l scene.Lane) string { return f.text(l.Name) })
-	f.names = cells.Distinct(names, min(maxNameWidth, f.options.Width/3), f.options.Theme.Sign.Ellipsis)
+	actors, most := len(names)-len(f.run.Rows), min(maxNameWidth, f.options.Width/3)
+	f.names = cells.Distinct(names[:actors:actors], most, f.options.Theme.Sign.Ellipsis)
+	for _, name := range names[actors:] { // rows may share a name
+		f.names = append(f.names, f.options.Theme.Fit(name, most))
+	}
 	for i, name := range f.names {
 		if f.rows.y[i] != hidden {
 			width = max(width, cells.Width(name))
@@ -155,7 +163,9 @@ func (f *Figure) paint(a cells.Area, m Cursor) *painter {
 	p.drawNames()
 	p.drawStates()
 	p.drawMarks(f.marks)
-	p.drawPassing()
+	if !f.options.Bare || step < f.scale.Last {
+		p.drawPassing()
+	}
 	if !f.options.Bare {
 		p.drawTimes(f.marks)
 	}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
@@ -39,17 +40,47 @@ func (p *placer) placeLabels(notes []note) {
 // placeNote places the longest form that has room at its sign, or else further away. It reports whether one had.
 func (p *placer) placeNote(n note) bool {
 	p.current, p.since = n.sign, n.since
-	named := p.layout.Named(n.sign.Sign)
+	result := n.sign.Result
 	for _, spots := range append([][]spot{n.spots}, p.lastResorts(n)...) {
-		for i, form := range n.forms {
-			for _, s := range spots {
-				text := form
-				if s.named {
-					text = named[i]
-				}
-				if p.placeLabel(p.text(text), s) {
-					return true
-				}
+		if i := p.placeForm(n.forms, spots); i >= 0 {
+			if i == len(n.forms)-1 && !result.IsZero() {
+				p.placeResult(n)
+			}
+			return true
+		}
+	}
+	return !result.IsZero() && p.placeResult(n)
+}
+
+// placeForm places the first form that has room at one of the spots, and returns its index, or -1.
+func (p *placer) placeForm(forms []i18n.Text, spots []spot) int {
+	named := p.layout.Named(p.current.Sign)
+	for i, form := range forms {
+		for _, s := range spots {
+			text := form
+			if s.named {
+				text = named[i]
+			}
+			if p.placeLabel(p.text(text), s) {
+				return i
+			}
+		}
+	}
+	return -1
+}
+
+// placeResult writes the result of a request beside its dot or its arrow, and reports whether that had room.
+func (p *placer) placeResult(n note) bool {
+	s := n.sign
+	x := p.xOf(s)
+	spots := []spot{p.beside(x, p.rows.y[s.lane])}
+	if s.to != scene.None {
+		spots = append(spots, p.arrowSpots(x, s.lane, s.to)...)
+	}
+	for _, covers := range []bool{false, true} {
+		for _, at := range spots {
+			if at.covers = covers; p.placeLabel(p.text(s.Result), at) {
+				return true
 			}
 		}
 	}
@@ -74,7 +105,9 @@ func (p *placer) placeLabel(text string, at spot) bool {
 func (p *placer) writeLabel(text string, x int, at spot) {
 	s, first, end := p.current, len(p.marks), x+cells.Width(text)
 	look := looks.Tone(s.Tone)
-	if s.Quiet {
+	if s.Rank == layout.RankStory && s.Tone == scene.ToneQuiet {
+		look = looks.Plain
+	} else if s.Quiet {
 		look = looks.Dim
 	} else if s.Rank == layout.RankHarm || at.covers && s.Rank != layout.RankName {
 		look |= cells.Bold

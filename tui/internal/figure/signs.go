@@ -25,7 +25,7 @@ func signsOf(l *layout.Figure, o Options) []*sign {
 	var all []*sign
 	for i := range l.Signs {
 		s := newSign(l.Scene, &l.Signs[i])
-		if s.Shape != 0 && s.lane != scene.None && !slices.Contains(o.Without, s.Style.Kind()) {
+		if s.Shape != 0 && s.lane != scene.None && !slices.Contains(o.Without, s.Style.Kind()) && !(o.Bare && s.Routine) {
 			all = append(all, s)
 		}
 	}

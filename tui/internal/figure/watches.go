@@ -25,7 +25,8 @@ type comb struct {
 func (p *placer) placeHooks() (notes []note) {
 	combs, own := map[int]*comb{}, map[int]int{} // the latest, by the watched lane; its x, by the watcher's
 	drawn := map[[2]int]bool{}                   // a watch that is set again needs no second arrow
-	for w := range shaped(p.signs, layout.CellHook) {
+	byStep := func(a, b *sign) int { return a.Step - b.Step }
+	for _, w := range slices.SortedStableFunc(shaped(p.signs, layout.CellHook), byStep) {
 		if !p.inView(w) || drawn[[2]int{w.lane, w.to}] {
 			continue
 		}

@@ -19,7 +19,7 @@ func needless(run *scene.Run, signs []*sign, lane int, o Options) bool {
 	if isOnlyRows(run) && (lane == run.Home || lane == run.Home+1) {
 		return lane == run.Home
 	}
-	if role == trace.RoleMonitor || o.Bare && (role == scene.RoleState || role == trace.RoleClient && len(run.Rows) > 0) {
+	if role == trace.RoleMonitor || o.Bare && (role == scene.RoleState || role == trace.RoleClient) {
 		return !slices.ContainsFunc(signs, func(s *sign) bool {
 			return s.lane == lane && s.Shape != layout.CellScript && (!o.Bare || s.Step <= o.Until)
 		})
@@ -54,6 +54,7 @@ type borders struct {
 	paths, copies, copied []int // for the lines of messages
 	first, clients        []int // for their labels
 	telling               []int // the clients with a label that the story needs, the most needed first
+	wordy                 []int // those with several
 	servers, resources    []int // for the heads of arrows
 	leases                []int // for the labels of the gauge above
 }
@@ -69,7 +70,12 @@ func (r *rows) borders(run *scene.Run, signs []*sign, o Options) (b borders) {
 		case s.Shape == layout.CellGhostPath:
 			b.copies, b.copied = append(b.copies, r.next(s.lane)), append(b.copied, s.to)
 		case s.Rank <= layout.RankStory && len(s.Forms) > 0 && isClient(s.lane) && (!o.Bare || s.Step <= o.Until):
+			if slices.Contains(b.telling, s.lane) && (s.Rank == layout.RankStory || !s.Result.IsZero()) {
+				b.wordy = append(b.wordy, s.lane)
+			}
 			b.telling = append(b.telling, s.lane)
+		case s.Rank == layout.RankStory && s.lane == run.Home:
+			b.leases = []int{r.next(s.lane)}
 		}
 	}
 	b.first = []int{r.next(-1)}
@@ -104,6 +110,9 @@ func (r *rows) wishes(run *scene.Run, signs []*sign, o Options) (needs, wishes [
 	needs = append(needs, gapBefore(1, b.first), gapBefore(1, b.clients), gapBefore(1, b.servers), gapBefore(1, b.leases))
 
 	wishes = []wish{gapBefore(1, b.resources), gapBefore(2, b.copies), gapBefore(1, b.copied)}
+	for _, lane := range b.wordy {
+		wishes = append(wishes, gapBefore(2, []int{lane}))
+	}
 	if r.peak > 0 {
 		grow := func(r *rows) { r.crowd = min(r.crowd+1, maxCrowdRows, minCrowdRows+r.peak/4) }
 		wishes = append(wishes, slices.Repeat([]wish{grow}, maxCrowdRows-minCrowdRows)...)

@@ -16,6 +16,9 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
 
+// labelRows is the number of spare rows that go to the figures of a pair before any is left empty.
+const labelRows = 2
+
 // pair is what stands above the card of an ending or a comparison.
 type pair struct {
 	ask    string
@@ -126,7 +129,7 @@ func (f *Frame) layOutFigures(p pair, room int) bool {
 			continue
 		}
 		air := func() int { // an empty row, while there are any
-			if density == figure.Tight { // the labels need them
+			if density == figure.Tight || spare <= labelRows { // the labels need them
 				return 0
 			}
 			n := min(spare, 1)
