@@ -74,7 +74,7 @@ func sessionGauge(x *index) (g Gauge, decides bool) {
 		}
 		shown = d
 	}
-	if step := lastingDeath(x); g.Leases == nil && step > 0 && hasRowLocks(x) {
+	if step := lastingDeath(x); g.Leases == nil && step > 0 && x.tl.Header.Family == trace.FamilySQL {
 		g.Leases = []Lease{{Step: step, End: len(x.events)}}
 		return g, true
 	}
@@ -112,23 +112,13 @@ func labelSessions(x *index, g *Gauge) {
 	switch length := Rounded(l.Full); {
 	case l.Expires == 0:
 		l.Labels = []i18n.Text{clipf("%s's session stays open", "%s 的会话一直开着", owner), i18n.New("session stays", "会话还在")}
-	case hasRowLocks(x):
+	case x.tl.Header.Family == trace.FamilySQL:
 		l.Labels = []i18n.Text{clipf("idle timeout: %s", "空闲超时：%s", length), clipf("idle: %s", "空闲：%s", length)}
 	case x.clients.tenure == leaseNoun:
 		l.Labels = []i18n.Text{clipf("lease: %s", "租约：%s", length), Plain(length)}
 	default:
 		l.Labels = []i18n.Text{clipf("%s's session", "%s 的会话", owner), sessionNoun}
 	}
-}
-
-// hasRowLocks reports whether the run's sessions are those of an SQL database.
-func hasRowLocks(x *index) bool {
-	for _, e := range x.allEvents() {
-		if slices.ContainsFunc(e.Sessions, func(s trace.SessionChange) bool { return len(s.HoldFacts) > 0 }) {
-			return true
-		}
-	}
-	return false
 }
 
 // silenceLabels say for how long the store had not heard of the session that expires at a step.

@@ -76,7 +76,7 @@ func lockIncident(x *index, about topic, step int) (in Incident, ok bool) {
 	switch {
 	case len(e.Violations) > 0:
 		in = incident(IncidentDecisive, ToneWrong, name)
-		if op.Purpose != "" && x.tl.Header.Family != "redis" && !tagged { // only there is a command's name enough
+		if family := x.tl.Header.Family; op.Purpose != "" && family != "" && family != trace.FamilyRedis && !tagged { // only there is a command's name enough
 			return incident(IncidentDecisive, ToneWrong).worded(x, step).withArrow(x, step), true
 		}
 		if len(before) == 1 && !owned && len(now) == 0 {
