@@ -214,6 +214,8 @@ type KeyChange struct {
 	Queue string `json:"queue,omitempty"`
 	// Number is an entry's sequence number or creating revision, or the version of a Record.
 	Number int64 `json:"number,omitempty"`
+	// Zxid is the transaction of ZooKeeper that has created the node.
+	Zxid int64 `json:"zxid,omitempty"`
 	// Mode is that of an entry of a read-write lock.
 	Mode Mode `json:"mode,omitempty"`
 	// Waiters is the [List] of the clients in a key that is a whole queue, in order.

@@ -23,6 +23,9 @@ type End struct {
 	Name   string `json:"name"`
 	Owner  string `json:"owner,omitempty"` // the client whose it was
 	Cause  Cause  `json:"cause"`
+	// Silence is the time since ZooKeeper last had a request or a ping of the session, in nanoseconds.
+	// It is 0 for other stores.
+	Silence int64 `json:"silence_ns,omitempty"`
 }
 
 // Cause is the reason for an [End]. A key that ends with its session has the session's cause.

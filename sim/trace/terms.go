@@ -19,6 +19,7 @@ type Terms struct {
 	// Session names the client that has opened the session or lease which the request names.
 	Session string `json:"session,omitempty"`
 	// OwnClock means that the request contains a time from its sender's clock.
+	// With [IfExpired], Number is that time in nanoseconds from the start of the run.
 	OwnClock bool `json:"own_clock,omitempty"`
 }
 
@@ -61,6 +62,10 @@ type Result struct {
 	Owners []string `json:"owners,omitempty"`
 	// Session is the number of the server's session that a pooler has chosen, from 1.
 	Session int64 `json:"session,omitempty"`
+	// Holder is the owner in a lock's row that was read, unless that is a client or one of its grants.
+	Holder string `json:"holder,omitempty"`
+	// Lacks is the thing without which the store cannot execute the request: [ObjectSession] or [ObjectReplicas].
+	Lacks Object `json:"lacks,omitempty"`
 }
 
 // MaxOwners limits [Result.Owners].

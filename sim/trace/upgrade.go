@@ -208,9 +208,13 @@ func upgradeSessions(e *Event) {
 		case s.Waits != "":
 			e.Sessions[i].WaitsOn = cmp.Or(s.WaitsOn, oldWaits[s.WaitFact.ID()], ObjectRow)
 		case s.Gone && e.Kind == KindExpire:
-			e.Ends = append(e.Ends, End{s.Store, ObjectSession, s.Name, s.Actor, CauseExpired})
+			e.Ends = append(e.Ends, End{
+				Store: s.Store, Object: ObjectSession, Name: s.Name, Owner: s.Actor, Cause: CauseExpired,
+			})
 		case s.Gone && id == "session-closed":
-			e.Ends = append(e.Ends, End{s.Store, ObjectSession, s.Name, s.Actor, CauseClosed})
+			e.Ends = append(e.Ends, End{
+				Store: s.Store, Object: ObjectSession, Name: s.Name, Owner: s.Actor, Cause: CauseClosed,
+			})
 		}
 	}
 }

@@ -47,7 +47,7 @@ func TestNew_sessionsWithoutEnds(t *testing.T) {
 	if got := tr.Event(2).Watches[0].Owner; got != "A" || watches[0].Owner != "" {
 		t.Errorf("the watch is on %q, and the caller's copy on %q", got, watches[0].Owner)
 	}
-	want := []End{{"zk", ObjectSession, "A", "A", CauseExpired}, {"zk", ObjectEntry, "k/1", "A", CauseExpired}}
+	want := []End{{"zk", ObjectSession, "A", "A", CauseExpired, 0}, {"zk", ObjectEntry, "k/1", "A", CauseExpired, 0}}
 	again := New(Header{}, slices.Clone(tr.events), nil)
 	if got := again.Event(3).Ends; !slices.Equal(got, want) {
 		t.Errorf("got %v, want %v", got, want)

@@ -49,7 +49,12 @@ var questions = []wording{
 	quoting(`lock`, taking),
 	quoting(`lock by own clock`, `PUT \S+ until |_ms < -?\d|, -?[\d.]+m?s \+ `),
 	quoting(`lock NOWAIT`, `NOWAIT →`),
-	quoting(`(FOR UPDATE|SKIP LOCKED)`, `<1> →`),
+	quoting(`lock row`, `FOR UPDATE →`),
+	quoting(`SKIP LOCKED`, `SKIP LOCKED →`),
+	saying(`take if expiry < TIME`, func(c claim, p []string) bool {
+		m := sentTime.FindStringSubmatch(c.exec().Text)
+		return m != nil && about(p[0], int64(nanoseconds(m[1]))) || c.proves(`= IF\(…\)`)
+	}),
 	quoting(`(P?EXPIRE) (\d+)`, `^<1> \S+ <2> `),
 	quoting(`joins(?: the queue)?`, `^CREATE .* sequential|PUT .*with lease`),
 	quoting(`asks to (read|write)`, `/<1>- | <1> |^rw_<1>`),
@@ -66,6 +71,7 @@ var questions = []wording{
 	quoting(`delete|deletes the key`, `^(DEL|UNLINK|DELETE) |: DELETE`),
 	quoting(`deletes the node`, `^DELETE \S+/`),
 	quoting(`deletes parent`, `^DELETE [^/ ]+ →`),
+	quoting(`delete by name`, `^DELETE FROM \w+ WHERE name = '[^']*' →`),
 	quoting(`deletes the row`, `^DELETE FROM`),
 
 	quoting(`awaits replicas`, `^WAIT`),
@@ -82,7 +88,7 @@ var questions = []wording{
 	quoting(`checks token (\d+)`, `^CHECK \S+ token <1> →`),
 	quoting(`who is ahead\?`, `NEWEST .* up to`),
 	quoting(`who is in line\?`, `^(LIST|NEWEST)`),
-	quoting(`which expired\?`, `^SELECT .*WHERE .*_ms < now`),
+	quoting(`expired rows\?`, `^SELECT .*WHERE .*_ms < now`),
 
 	quoting(`counter \+ 1`, `^INCR`),
 	quoting(`counter − 1`, `^DECR`),
@@ -90,7 +96,7 @@ var questions = []wording{
 	quoting(`(\S+) − (\d+)`, `^ADD <1> -<2> |(- ?<2>|SET …) WHERE .*'<1>'`),
 	quoting(`(?:writes )?(\S+)`, `^WRITE (\S+ = )?<1> |PUT \S+ <1> →| SET (\w+ = '?<1>[', ]|<1> = true)`),
 	quoting(`(\S+), token (\d+)`, `^WRITE \S+ = <1> token <2> `),
-	quoting(`(\S+) = (\S+)`, `^WRITE <1> = <2> `),
+	quoting(`create (\S+)`, `^WRITE <1> = .* if absent`),
 	quoting(`(INSERT|UPDATE) (\w+)`, `^<1> (INTO )?<2> `),
 	quoting(`hold if free`, `SET holder = '<0>'.* until_ms < now`),
 }
@@ -126,7 +132,18 @@ var answers = []wording{
 	quoting(`nothing|no such (?:key|node|row)`, `→ (\(nil\)|0$|\[0 |none|no such node)|DELETE → done`),
 	quoting(`no such lease`, `→ lease not found`),
 	quoting(`no such session`, `→ no such session|^DESTROY`),
-	quoting(`0 rows`, `→ (0 rows|no row)$`),
+	quoting(`no replicas`, `→ NOREPLICAS`),
+	quoting(`granted`, `→ (true|done|'granted'|1\b)`),
+	quoting(`WHO's key`, `→ refused, <1>#`),
+	quoting(`owner WHO`, `→ owner '<1>'`),
+	word(`own key gone`, func(c claim) bool {
+		_, revision, _ := strings.Cut(c.exec().Text, " up to ")
+		put := func(e *trace.Event) bool {
+			return e.Peer == c.exec().Peer && strings.HasPrefix(e.Reply+",", "done at "+revision+",")
+		}
+		return slices.ContainsFunc(c.events, put) && !c.proves(`@<1>\b`, revision)
+	}),
+	quoting(`0 rows|no row`, `→ (0 rows|no row)$`),
 	quoting(`1 row`, `→ 1 row$|^SELECT .* → \w+ ['\d]`),
 	quoting(`(\d+) (?:rows|in line)`, `→ <1> rows|<1> in all$`),
 	quoting(`index (\d+)`, `→ .*(@|at )<1>\b`),

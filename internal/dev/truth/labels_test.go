@@ -61,6 +61,10 @@ var wordings = []wording{
 	word(`work fails`, returns("failed")),
 	word(`no reply`, func(c claim) bool { return c.unanswered() || c.lacksReply() }),
 	word(`refused`, claim.refused),
+	saying(`(.+): refused`, func(c claim, p []string) bool {
+		named := func(step int) bool { return strings.Contains(c.part(c.eventOf(step), trace.KindSend).Text, p[0]) }
+		return c.refused() && slices.ContainsFunc(c.Steps, named)
+	}),
 	word(`gives up`, returns("not-acquired")),
 	word(`rolled back`, returns("deadlock")),
 	word(`error`, func(c claim) bool { return c.e.Kind == trace.KindReturn && c.e.Reply != "" }),
@@ -128,6 +132,9 @@ var wordings = []wording{
 	}),
 	saying(`WHO's connection closes|closed`, func(c claim, p []string) bool {
 		return strings.Contains(c.e.Text, "is gone") && (p[0] == "" || c.ends(p[0]))
+	}),
+	saying(`WHO's session stays open|session stays`, func(c claim, p []string) bool {
+		return c.Due == 0 && optional(p[0], c.e.Actor) && slices.Contains(owners(c.after(c.eventOf(c.End))), c.e.Actor)
 	}),
 	word(`closes( its session)?`, hasFact("closes-session")),
 	word(`back(, same session)?`, hasFact("reconnected")),

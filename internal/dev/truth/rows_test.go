@@ -22,8 +22,10 @@ var rowWordings = map[scene.RowKind][]wording{
 		saying(`.+ = v(\d+) ≠ v(\d+)`, func(c claim, p []string) bool {
 			return c.keeps(` version=<1>$`, p[0]) && c.proves(`version = <1> → 0 rows`, p[1])
 		}),
-		saying(`(\w+) = (?:(\d+) rows?|(.+?)(?: ×(\d+))?)`, claim.sumsUpTable),
-		saying(`counter = (-?\d+)`, func(c claim, p []string) bool {
+		saying(`(\w+) = (\d+) rows?`, claim.countsRows),
+		stored(`stock = (-?\d+)`, `=<1>$`),
+		saying(`(\S+) = WHO: (\S+)`, func(c claim, p []string) bool { return c.e.Peer == p[1] && c.keeps(`^<1>=<3>\b`, p...) }),
+		saying(`(?:counter|in use) = (-?\d+)`, func(c claim, p []string) bool {
 			return c.keeps(`=<1>$|count: <1>\b`, p[0]) || p[0] == "0" && c.namesCopy("0")
 		}),
 		saying(`expiry = at (-?)TIME`, claim.spellsExpiry),
@@ -33,7 +35,7 @@ var rowWordings = map[scene.RowKind][]wording{
 	scene.RowLock:    {saying(`(.+) = (.+)`, claim.listsOwners)},
 	scene.RowEntry: {
 		stored(`node (\d+) = ([^ :]+)(?:: (read|write))?`, `/.*<3>\D0*<1>( of \S+)?=<2>(#|$)`),
-		stored(`node = WHO: (-?\d+)(?:: (read|write))?`, `[a-z]-0*<2>( of \S+)?=<1>(#|$)`),
+		stored(`czxid \d+ = WHO: (-?\d+)(?:: (read|write))?`, `[a-z]-0*<2>( of \S+)?=<1>(#|$)`),
 		saying(`key (\d+) = WHO`, func(c claim, p []string) bool { return c.keepsRevision(p[0], p[1]) }),
 		saying(`(.+)/(-?\d+) = WHO for (\S+?)(?:: (?:read|write))?`, func(c claim, p []string) bool {
 			asked := slices.ContainsFunc(c.events[:c.e.Step], func(e *trace.Event) bool {
@@ -130,12 +132,10 @@ func (c claim) keepsRevision(revision, client string) bool {
 	})
 }
 
-func (c claim) sumsUpTable(p []string) bool {
-	table, value, count := p[0], p[2], cmp.Or(p[1], p[3], "1")
+func (c claim) countsRows(p []string) bool {
 	return c.throughout(func(w *trace.World, a *trace.ActorView) bool {
-		rows := slices.DeleteFunc(w.KeysOf(a.Name), func(k trace.KeyChange) bool { return k.Table != table })
-		differs := func(k trace.KeyChange) bool { return !optional(value, k.Value) }
-		return optional(count, len(rows)) && !slices.ContainsFunc(rows, differs)
+		rows := slices.DeleteFunc(w.KeysOf(a.Name), func(k trace.KeyChange) bool { return k.Table != p[0] })
+		return optional(p[1], len(rows))
 	})
 }
 
@@ -172,30 +172,16 @@ func (c claim) listsOwners(p []string) bool {
 	})
 }
 
-var grantNumbers = regexp.MustCompile(`#\d+|[][]`)
-
-// listsQueue checks the clients in a list of Redis, or in the entries by their age.
+// listsQueue checks the clients in a list of Redis.
 func (c claim) listsQueue(p []string) bool {
-	var keys, clients []string
-	for _, e := range c.events[:c.e.Step+1] {
-		for _, k := range e.Changes {
-			if i := slices.Index(keys, k.Key); i < 0 && !k.Deleted {
-				keys = append(keys, k.Key)
-			} else if i >= 0 && k.Deleted {
-				keys = slices.Delete(keys, i, i+1)
-			}
-		}
-	}
-	w := c.after(c.e)
-	for _, key := range keys {
-		if strings.HasSuffix(key, ":queue") {
-			clients = listed(grantNumbers.ReplaceAllString(w.Keys[trace.KeyID{Store: c.name(), Key: key}].Value, ""))
-		} else if owner := keyOwner(w, key); owner != "" {
-			clients = append(clients, owner)
-		}
-	}
-	return sameList(p[0], clients)
+	return c.throughout(func(w *trace.World, a *trace.ActorView) bool {
+		return slices.ContainsFunc(w.KeysOf(a.Name), func(k trace.KeyChange) bool {
+			return strings.HasSuffix(k.Key, ":queue") && sameList(p[0], listed(grantNumbers.ReplaceAllString(k.Value, "")))
+		})
+	})
 }
+
+var grantNumbers = regexp.MustCompile(`#\d+|[][]`)
 
 // countsHolds compares a count with the client's grants and releases. A hold ends at some time
 // during its release, or when its lease is over.
@@ -229,7 +215,8 @@ func (c claim) isIndex(p []string) bool {
 	})
 }
 
-// usesPool checks that each open transaction has a connection, and that a client waits only for a full pool.
+// usesPool checks that requests and open transactions have connections, and that a client waits
+// only for a full pool.
 func (c claim) usesPool(p []string) bool {
 	used, _ := strconv.Atoi(p[0])
 	size, _ := strconv.Atoi(p[1])
@@ -238,6 +225,7 @@ func (c claim) usesPool(p []string) bool {
 			return strings.HasSuffix(s.Name, "/pool") || actor(w, s.Actor).Action == nil
 		})
 		e := c.events[w.Step]
-		return len(open) <= used && (e.Fact.ID() != "pool-wait" || used == size && size == len(e.Sessions[0].For))
+		idle := used == 0 && e.Kind == trace.KindSend && e.Peer == a.Name
+		return !idle && len(open) <= used && (e.Fact.ID() != "pool-wait" || used == size && size == len(e.Sessions[0].For))
 	})
 }

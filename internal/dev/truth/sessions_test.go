@@ -26,7 +26,7 @@ func (c claim) sessionDrains() bool {
 		return false
 	}
 	end := claim{c.Sign, c.evidence, c.eventOf(c.End)}
-	if end.timesOut(names[0]) && float64(end.e.At) < deadline-1e6 {
+	if end.timesOut(names[0]) && (c.Due == 0 || float64(end.e.At) < deadline-1e6) {
 		return false
 	}
 	return c.throughout(func(w *trace.World, _ *trace.ActorView) bool {
@@ -37,7 +37,7 @@ func (c claim) sessionDrains() bool {
 			}
 		}
 		return slices.Equal(w.Tally(lock).Owners, names) && (stated == nil || slices.Min(stated) < 1) &&
-			(float64(w.At) <= deadline+sweepDelay || c.serverStruck(w.Step))
+			(c.Due == 0 || float64(w.At) <= deadline+sweepDelay || c.serverStruck(w.Step))
 	})
 }
 

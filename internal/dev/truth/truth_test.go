@@ -127,7 +127,12 @@ func (v *evidence) missingRings(signs []layout.Sign) (found []string) {
 		})
 		ringed := slices.ContainsFunc(signs, func(s layout.Sign) bool {
 			at := v.eventOf(s.Step)
-			return s.Style == layout.StyleRefused && s.Lane == lane && (at.Msg == e.Msg || slices.Contains(round, at))
+			if s.Style == layout.StyleBlocked { // a holder's wait stands for its refusals
+				return s.Lane == lane && believes(w, actor(w, e.Actor)) && at.Step <= e.Step &&
+					actor(v.after(at), e.Actor).Asks == actor(w, e.Actor).Asks
+			}
+			ring := s.Style == layout.StyleRefused || s.Style == layout.StyleDenied
+			return ring && s.Lane == lane && (at.Msg == e.Msg || slices.Contains(round, at))
 		})
 		if !getsOn && !ringed {
 			found = append(found, "a refusal has no ring; "+describe(e))

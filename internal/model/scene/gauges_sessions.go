@@ -1,6 +1,7 @@
 package scene
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -132,7 +133,7 @@ func silenceLabels(x *index, gauges []Gauge, step int) []i18n.Text {
 	if l == nil || !slices.Contains(x.tl.Tally(e.Step-1).Owners, end.Owner) {
 		return nil
 	}
-	silence := clipf("%s of silence", "沉默 %s", Rounded(l.Full))
+	silence := clipf("%s of silence", "沉默 %s", Rounded(cmp.Or(millis(end.Silence), l.Full)))
 	for _, earlier := range x.events[:step] {
 		if op := earlier.Request(); op.Detail == trace.DetailOpen && earlier.Actor == end.Owner && 2*millis(op.TTL) == l.Full {
 			silence = clipf("2 × TTL %s", "2 × TTL %s", Rounded(millis(op.TTL)))

@@ -14,10 +14,42 @@ const maxDataRows = 4
 // dataRows offers the data that clients change, and its versions. A resource's lane shows one value
 // by itself, and a run about likes has its tags.
 func dataRows(x *index, about topic, keys []keyLife) (offers []offer) {
-	data, tables := keysFor(trace.ObjectData, keys), map[string]bool{}
-	var rows []Row
+	data := keysFor(trace.ObjectData, keys)
+	if len(data) == 0 {
+		return nil
+	}
+	first := data[0][0]
+	rows := valueRows(x, data)
+	for _, k := range keysFor(trace.ObjectVersion, keys) {
+		rows = append(rows, versionRow(x, k, data))
+	}
+	sells := about.kind == "stock" || happens(x, func(e *trace.Event) bool { return e.Outcome == "sold-out" })
+	switch {
+	case len(rows) == 1 && x.tl.Role(first.Store) == trace.RoleResource:
+		return nil
+	case len(rows) == 1 && sells && first.Table != "":
+		rows[0].Name = i18n.New("stock", "库存")
+	case isLogEntry(first) && len(data[0]) == 1: // nobody has competed for it
+		rows = rows[1:]
+	}
+	written := happens(x, func(e *trace.Event) bool { return e.Write != nil && e.Actor == first.Store })
+	matters := sells || about.kind == "sum" || written && about.kind != "likes"
+	for _, r := range rows {
+		offers = append(offers, offer{r, matters && len(rows) <= maxDataRows})
+	}
+	return offers
+}
+
+// valueRows returns a row for each value that changes, and one for each table that clients insert into.
+func valueRows(x *index, data []keyLife) (rows []Row) {
+	signed := func(s keyState) i18n.Text {
+		return clipf("%s: %s", "%s：%s", s.event.Peer, s.event.Request().Terms.Value)
+	}
+	tables := map[string]bool{}
 	for _, k := range data {
 		switch first := k[0]; {
+		case isLogEntry(first):
+			rows = append(rows, k.row(x, RowData, Plain(first.Key), signed))
 		case first.Table != "" && first.requested():
 			if !tables[first.Table] {
 				rows, tables[first.Table] = append(rows, tableRow(x, first.Store, first.Table)), true
@@ -26,57 +58,31 @@ func dataRows(x *index, about topic, keys []keyLife) (offers []offer) {
 			rows = append(rows, k.row(x, RowData, Plain(first.Key), keyState.content))
 		}
 	}
-	for _, k := range keysFor(trace.ObjectVersion, keys) {
-		rows = append(rows, versionRow(x, k, data))
-	}
-	matters := about.kind == "stock" || about.kind == "sum" || happens(x, func(e *trace.Event) bool {
-		return e.Write != nil && len(data) > 0 && e.Actor == data[0][0].Store
-	})
-	for _, r := range rows {
-		if len(rows) > 1 || x.roleOf(r.Lane) != trace.RoleResource {
-			offers = append(offers, offer{r, matters && about.kind != "likes" && len(rows) <= maxDataRows})
-		}
-	}
-	return offers
+	return rows
 }
 
-// tableRow sums up a table that clients insert into: "fee", "fee ×2", or "3 rows" if they differ.
+func isLogEntry(s keyState) bool { return s.event.Request().Detail == trace.DetailSet }
+
+// tableRow counts the rows of a table.
 func tableRow(x *index, store, table string) Row {
 	r := Row{Name: Plain(table), Kind: RowData, Lane: x.laneOf(store)}
-	values, counts := map[string]i18n.Text{}, map[i18n.Text]int{}
+	keys := map[string]bool{}
 	for step, e := range x.allEvents() {
 		for _, c := range e.Changes {
 			if c.Store != store || c.Table != table {
 				continue
 			}
-			if old, ok := values[c.Key]; ok {
-				counts[old]--
+			if keys[c.Key] = true; c.Deleted {
+				delete(keys, c.Key)
 			}
-			text := valueText(c)
-			if delete(values, c.Key); !c.Deleted {
-				values[c.Key] = text
-				counts[text]++
+			var now Value
+			if n := len(keys); n > 0 {
+				now = Value{Text: i18n.New(i18n.Plural(n, "row"), i18n.Count(n)+" 行"), Wrong: len(e.Violations) > 0}
 			}
-			if n := len(values); counts[text] == n {
-				text = times(text, n)
-			} else {
-				text = i18n.New(i18n.Plural(n, "row"), i18n.Count(n)+" 行")
-			}
-			r.set(step, Value{Text: text, Wrong: len(e.Violations) > 0})
+			r.set(step, now)
 		}
 	}
 	return r
-}
-
-// times words something that exists n times, n ≥ 0.
-func times(what i18n.Text, n int) i18n.Text {
-	switch n {
-	case 0:
-		return i18n.Text{}
-	case 1:
-		return what
-	}
-	return clipf("%s ×%d", "%s ×%d", what, n)
 }
 
 // versionRow returns the row of a version. That of the only value reads "v2 ≠ v1" once it refuses a write.
@@ -104,12 +110,15 @@ func versionRow(x *index, k keyLife, data []keyLife) Row {
 
 var counterName = i18n.New("counter", "计数器")
 
-// counterRows offers the number in a lock that has no owners, such as a latch.
+// counterRows offers the number in a lock that has no owners: the permits in use, or a latch's count.
 func counterRows(x *index) []offer {
 	if len(x.tl.Stores) != 1 || storageOf(x.tl) != byCount {
 		return nil
 	}
 	r := Row{Name: counterName, Kind: RowData, Lane: x.home}
+	if happens(x, func(e *trace.Event) bool { return len(e.Beliefs) > 0 }) {
+		r.Name = i18n.New("in use", "已占用")
+	}
 	for step, e := range x.allEvents() {
 		for _, h := range e.Holdings {
 			switch {

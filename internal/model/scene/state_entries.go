@@ -2,7 +2,6 @@ package scene
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -10,11 +9,9 @@ import (
 )
 
 const (
-	maxEntryRows   = 4    // more entries share one row
+	maxEntryRows   = 4    // a longer queue has no rows
 	maxShortNumber = 9999 // a larger number does not fit into the name of a row
 )
-
-var queueName = i18n.New("queue", "队列")
 
 // entryRows offers the entries of the locks' queues. They are needed if one says more than its client's lane.
 func entryRows(x *index, keys []keyLife) (offers []offer) {
@@ -24,10 +21,7 @@ func entryRows(x *index, keys []keyLife) (offers []offer) {
 	entries := keysFor(trace.ObjectEntry, keys)
 	several := slices.ContainsFunc(entries, func(k keyLife) bool { return k[0].Queue != entries[0][0].Queue })
 	if len(entries) > maxEntryRows {
-		if several {
-			return nil
-		}
-		return []offer{{Row: queueRow(x, entries)}}
+		return nil
 	}
 	needed := len(entries) > 0 && happens(x, underOtherIdentity)
 	for i, k := range entries {
@@ -51,7 +45,8 @@ func entryRow(x *index, k keyLife, several bool) Row {
 	case several:
 		name = clipf("%s/%d", "%s/%d", first.Queue, first.Number)
 		text = clipf("%s for %s", "%s 要 %s", text, askedFor(x, first))
-	case first.hasLongNumber():
+	case first.hasLongNumber() && first.Zxid != 0:
+		name = clipf("czxid %d", "czxid %d", first.Zxid)
 		text = clipf("%s: %d", "%s：%d", text, first.Number)
 	default:
 		name = clipf("%s %d", "%s %d", name, first.Number)
@@ -110,32 +105,9 @@ func strays(x *index, k keyLife) bool {
 
 // listRow returns the row of a key that is a whole queue.
 func listRow(x *index, k keyLife) Row {
-	r := Row{Name: queueName, Kind: RowEntry, Lane: x.laneOf(k[0].Store)}
+	r := Row{Name: i18n.New("queue", "队列"), Kind: RowEntry, Lane: x.laneOf(k[0].Store)}
 	for _, s := range k {
 		r.set(s.step, Value{Text: who(names(s.Waiters))})
-	}
-	return r
-}
-
-// queueRow lists the clients of many entries in one row.
-func queueRow(x *index, entries []keyLife) Row {
-	r := Row{Name: queueName, Kind: RowEntry, Lane: x.laneOf(entries[0][0].Store)}
-	steps := map[int]bool{}
-	for _, k := range entries {
-		for i, s := range k {
-			if i == 0 || s.Deleted != k[i-1].Deleted {
-				steps[s.step] = true
-			}
-		}
-	}
-	for _, step := range slices.Sorted(maps.Keys(steps)) {
-		var clients []i18n.Text
-		for _, k := range entries {
-			if past := upTo(k, step, func(s keyState) int { return s.step }); len(past) > 0 && !past[len(past)-1].Deleted {
-				clients = append(clients, i18n.Same(k[0].client()))
-			}
-		}
-		r.set(step, Value{Text: clipf("%s", "%s", some(clients))})
 	}
 	return r
 }

@@ -84,3 +84,14 @@ func holdRows(x *index, keys []keyLife, meters []meter) (offers []offer) {
 	}
 	return offers
 }
+
+// times words something that exists n times, n ≥ 0.
+func times(what i18n.Text, n int) i18n.Text {
+	switch n {
+	case 0:
+		return i18n.Text{}
+	case 1:
+		return what
+	}
+	return clipf("%s ×%d", "%s ×%d", what, n)
+}

@@ -3,6 +3,7 @@ package sentence
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
@@ -101,6 +102,8 @@ func (g gist) takes() i18n.Text {
 		return i18n.New("asks to read", "请求读锁")
 	case g.Terms.Mode == trace.ModeWrite, slices.Contains(flags, string(trace.ModeWrite)):
 		return i18n.New("asks to write", "请求写锁")
+	case g.Terms.OwnClock && g.Terms.If == trace.IfExpired && g.Terms.Number > 0:
+		return i18n.Sprintf("take if expiry < %s", "到期时间 < %s 就抢", i18n.Duration(time.Duration(g.Terms.Number)))
 	case g.Terms.OwnClock:
 		return i18n.New("lock by own clock", "按自己的时钟加锁")
 	case g.Object == trace.ObjectEntry:
@@ -136,6 +139,9 @@ func UnderOtherID(a trace.Action) bool {
 }
 
 func (g gist) deletes() i18n.Text {
+	if g.Terms.If == "" && g.Terms.Key != "" {
+		return i18n.New("delete by name", "按名字删除")
+	}
 	return g.guarded(i18n.New("delete", "删除"), i18n.Sprintf("deletes the %s", "删除%s", g.item()))
 }
 
@@ -178,13 +184,13 @@ func (g gist) reads() i18n.Text {
 }
 
 func (g gist) locksRow() i18n.Text {
-	switch {
-	case g.Terms.Mode == trace.ModeNoWait:
+	switch g.Terms.Mode {
+	case trace.ModeNoWait:
 		return i18n.New("lock NOWAIT", "加锁 NOWAIT")
-	case g.Terms.Mode == trace.ModeSkipLocked:
+	case trace.ModeSkipLocked:
 		return i18n.Same("SKIP LOCKED")
 	}
-	return i18n.Same("FOR UPDATE")
+	return i18n.New("lock row", "锁行")
 }
 
 func (g gist) writes() i18n.Text {
@@ -200,8 +206,10 @@ func (g gist) writes() i18n.Text {
 		return g.guarded(change, change)
 	case t.Value == "":
 		return g.guarded(i18n.Sprintf("%s", " %s", g.Name), i18n.Same(g.Name+" "+g.Target))
-	case t.Key != "" && g.Detail == trace.DetailSet:
-		return g.guarded(i18n.Sprintf("%s", "写 %s", t.Key), i18n.Same(t.Key+" = "+t.Value))
+	case g.Detail == trace.DetailSet && t.If == trace.IfAbsent:
+		return i18n.Sprintf("create %s", "新建 %s", t.Key)
+	case g.Detail == trace.DetailSet && t.Key != "":
+		return i18n.Sprintf("writes %s", "写入 %s", t.Key)
 	case g.Token != 0:
 		return i18n.Sprintf("%s, token %d", "%s，令牌 %d", value, g.Token)
 	case t.If == trace.IfMine && t.Key == "": // the condition is about the lock, not about a row
@@ -219,7 +227,7 @@ func (g gist) tidies() i18n.Text {
 	case g.Terms.Deletes:
 		return g.deletes()
 	case g.Terms.If == trace.IfExpired:
-		return i18n.New("which expired?", "哪些已过期？")
+		return i18n.New("expired rows?", "哪些行过期了？")
 	}
 	return i18n.Text{}
 }

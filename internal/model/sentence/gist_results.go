@@ -13,6 +13,8 @@ import (
 func (g gist) gets() i18n.Text {
 	r := g.result
 	switch {
+	case r.Lacks == trace.ObjectReplicas:
+		return i18n.New("no replicas", "副本不足")
 	case g.e.Effect == trace.EffectFailed:
 		return g.shortReply(i18n.New("fails", "失败"))
 	case g.Purpose == "":
@@ -21,6 +23,8 @@ func (g gist) gets() i18n.Text {
 		return i18n.Sprintf("index %d", "索引 %d", r.Version)
 	case g.e.Effect == trace.EffectRefused:
 		return g.refusal()
+	case g.missesOwnKey():
+		return i18n.New("own key gone", "自己的键没了")
 	case g.e.Effect == trace.EffectNothing:
 		return g.absence()
 	case g.e.Effect == trace.EffectQueued && g.other() != "":
@@ -31,6 +35,8 @@ func (g gist) gets() i18n.Text {
 		return i18n.Text{}
 	case g.Purpose == trace.PurposeRead:
 		return g.found()
+	case g.Purpose == trace.PurposeTake && g.Object == trace.ObjectLock && !g.inSession(i18n.Text{}).IsZero():
+		return i18n.New("granted", "成功")
 	case r.Rows && (g.Purpose == trace.PurposeWrite || g.Purpose == trace.PurposeHousekeeping):
 		return g.rows()
 	}
@@ -64,6 +70,8 @@ func (g gist) refusal() i18n.Text {
 		return i18n.New("not the owner", "不是持有者")
 	case g.Terms.If == trace.IfMine:
 		return i18n.New("not mine", "不是自己的")
+	case g.Object == trace.ObjectEntry && g.other() != "" && g.other() == g.Terms.Session:
+		return i18n.Sprintf("%s's key", "%s 的键", g.other())
 	case g.Terms.If == trace.IfAbsent && g.Object != trace.ObjectLock:
 		return i18n.New("exists", "已存在")
 	}
@@ -72,9 +80,11 @@ func (g gist) refusal() i18n.Text {
 
 func (g gist) absence() i18n.Text {
 	switch {
+	case g.result.Rows && g.Purpose == trace.PurposeRead:
+		return i18n.New("no row", "没有这行")
 	case g.result.Rows:
 		return g.rows()
-	case g.Object == trace.ObjectSession && g.tl.Header.Family != trace.FamilySQL:
+	case g.Object == trace.ObjectSession && g.tl.Header.Family != trace.FamilySQL, g.result.Lacks == trace.ObjectSession:
 		return i18n.Sprintf("no such %s", "%s不存在", g.session())
 	case g.Object == trace.ObjectQueue:
 		return i18n.New("nobody", "没有人")
@@ -96,6 +106,8 @@ func (g gist) found() i18n.Text {
 		return i18n.Same(value)
 	case g.Object == trace.ObjectQueue && g.e.Result != nil:
 		return g.queue()
+	case r.Holder != "":
+		return i18n.Sprintf("owner %s", "持有者 %s", r.Holder)
 	case g.Object == trace.ObjectLock:
 		return g.holder()
 	case r.Rows:
@@ -133,4 +145,19 @@ func (g gist) holder() i18n.Text {
 	default:
 		return i18n.Sprintf("%s has it", "%s 持有", h.Owners[0])
 	}
+}
+
+// missesOwnKey reports whether a read of the queue up to the client's own entry has not found that entry.
+func (g gist) missesOwnKey() bool {
+	if g.Terms.If != trace.IfOlder || g.e.Effect == "" || slices.Contains(g.result.Owners, g.client) {
+		return false
+	}
+	for step := g.e.Step; step > 0; step-- {
+		for _, c := range g.tl.Trace.Event(step).Changes {
+			if c.Use == trace.ObjectEntry && c.Owner == g.client {
+				return c.Number == g.Terms.Number
+			}
+		}
+	}
+	return false
 }

@@ -90,7 +90,7 @@ func (a *Adapter) rename(e *trace.Event) {
 	})
 	e.Value = a.text(e.Value)
 	if e.Kind == trace.KindExec && e.Result != nil {
-		e.Result.Value = a.text(e.Result.Value)
+		e.Result.Value, e.Result.Holder = a.text(e.Result.Value), ""
 	}
 	for i := range e.Deadlines {
 		e.Deadlines[i].Name = a.text(e.Deadlines[i].Name)

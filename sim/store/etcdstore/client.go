@@ -139,6 +139,7 @@ func (c *Client) arrive(link *network.Link, r *network.Request, pending *call, e
 		return
 	case errors.Is(err, etcdlock.ErrLeaseNotFound):
 		e.Reply, e.Effect = "lease not found", trace.EffectNothing
+		e.Result = &trace.Result{Lacks: trace.ObjectSession}
 	case err != nil:
 		e.Reply, e.Effect = err.Error(), trace.EffectFailed
 	}

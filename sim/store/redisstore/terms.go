@@ -45,8 +45,12 @@ func (n *Node) isCounter(key string) bool {
 	return strings.HasSuffix(key, ":token") && n.lockOf(key) != key
 }
 
-// result returns the number that a command has read from a counter or left in it, or nil.
+// result returns the number that a command has read from a counter or left in it, or that
+// the server lacks replicas. For any other reply it returns nil.
 func result(e *trace.Event) *trace.Result {
+	if e.Effect == trace.EffectFailed && strings.HasPrefix(e.Reply, "NOREPLICAS") {
+		return &trace.Result{Lacks: trace.ObjectReplicas}
+	}
 	reads := e.Op.Object == trace.ObjectToken && e.Op.Purpose == trace.PurposeRead
 	if e.Effect == trace.EffectDone && (reads || e.Op.Detail == trace.DetailAdd) {
 		return &trace.Result{Value: e.Reply}

@@ -82,7 +82,7 @@ func (n *Node) lockIn(args []driver.Value, row string) string {
 // noteEffect sets the effect of a statement whose changes are settled, and the value that it has read.
 func (c *conn) noteEffect(e *trace.Event, op *trace.Op, s Statement, a Answer) {
 	form := shapeOf(s.Text)
-	e.Effect, e.Result = c.effect(op, form, a, e.ShortReply), resultOf(op, form, a)
+	e.Effect, e.Result = c.effect(op, form, a, e.ShortReply), c.node.resultOf(op, form, a)
 	switch {
 	case op.Detail == trace.DetailBegin, endsTransaction(*op):
 		c.tx = progress{open: op.Detail == trace.DetailBegin && a.Err == nil}

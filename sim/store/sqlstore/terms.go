@@ -20,7 +20,7 @@ var conditions = []struct {
 	{sqlPattern(`^UPDATE .*, \w+ = \w+ \+ 1 WHERE .* AND \w+ = (\d+)$`), trace.IfVersion},
 	{sqlPattern(`^(?:UPDATE|DELETE) .* AND (?:owner|holder|grant_id) = '[^']`), trace.IfMine},
 	{sqlPattern(`^UPDATE .* - \d+ WHERE .* AND \w+ >= (\d+)$`), trace.IfAtLeast},
-	{sqlPattern(`(?: WHERE |IF\().*_ms < (?:\w*now_ms\(\)|\d{12,13})(?:$|[,)]| [^+])`), trace.IfExpired},
+	{sqlPattern(`(?: WHERE |IF\().*_ms < (?:\w*now_ms\(\)|(\d{12,13}))(?:$|[,)]| [^+])`), trace.IfExpired},
 	{sqlPattern(`^INSERT .* DO NOTHING\b`), trace.IfAbsent},
 }
 
@@ -32,14 +32,20 @@ var (
 
 // termsOf parses a statement whose arguments are filled in.
 func termsOf(statement string) trace.Terms {
-	t := trace.Terms{Deletes: command(statement) == "DELETE", OwnClock: number.MatchString(statement)}
+	t := trace.Terms{Deletes: command(statement) == "DELETE"}
 	for _, c := range conditions {
 		if m := c.pattern.FindStringSubmatch(statement); m != nil {
 			if t.If = c.is; len(m) > 1 {
-				t.Number, _ = strconv.ParseInt(m[1], 10, 64) // the pattern admits only digits
+				t.Number, _ = strconv.ParseInt(m[1], 10, 64) // the server's own time has no digits
 			}
 			break
 		}
+	}
+	if ms, err := strconv.ParseInt(number.FindString(statement), 10, 64); err == nil && ms < never {
+		t.OwnClock = t.If != trace.IfExpired || t.Number != 0
+	}
+	if t.If == trace.IfExpired && t.Number != 0 {
+		t.Number = sinceStart(t.Number)
 	}
 	if m := assignedValue.FindStringSubmatch(statement); m != nil {
 		t.Value = m[1] + m[2]
@@ -66,8 +72,9 @@ func (d *description) termsFor(op trace.Op) trace.Terms {
 		return trace.Terms{}
 	}
 	t := d.terms
+	t.Key = d.row
 	if op.Object == trace.ObjectData {
-		t.Key, t.OwnClock = d.row, false
+		t.OwnClock = false
 	} else {
 		t.Value, t.Delta = "", 0
 	}
@@ -75,7 +82,7 @@ func (d *description) termsFor(op trace.Op) trace.Terms {
 }
 
 // resultOf returns the details of an answer, or nil if it has none.
-func resultOf(op *trace.Op, form *shape, a Answer) *trace.Result {
+func (n *Node) resultOf(op *trace.Op, form *shape, a Answer) *trace.Result {
 	switch {
 	case a.Err != nil:
 		return nil
@@ -87,6 +94,11 @@ func resultOf(op *trace.Op, form *shape, a Answer) *trace.Result {
 		return &trace.Result{Rows: true, Count: int(a.Affected)}
 	}
 	r := &trace.Result{Rows: true, Count: len(a.Rows)}
+	if op.Object == trace.ObjectLock && len(a.Rows) == 1 && a.Columns[0] == "owner" && n.keys[op.Lock].Holds > 0 {
+		if holder, _ := a.Rows[0][0].(string); n.cfg.Owner(holder) == "" {
+			r.Holder = holder
+		}
+	}
 	if op.Object != trace.ObjectData || len(a.Rows) != 1 {
 		return r
 	}
@@ -112,7 +124,10 @@ func (n *Node) classify(c *trace.KeyChange, view string) {
 			c.Holder, c.Holds = holder, strings.Count(grants, ", ")+1
 		}
 		if end, ok := n.ends[c.Key]; ok {
-			c.Stamp = int64(time.UnixMilli(end).Sub(kernel.Epoch))
+			c.Stamp = sinceStart(end)
 		}
 	}
 }
+
+// sinceStart converts milliseconds since 1970 to nanoseconds from the start of the run.
+func sinceStart(ms int64) int64 { return int64(time.UnixMilli(ms).Sub(kernel.Epoch)) }

@@ -62,7 +62,7 @@ func (a *connection) handshake(req state.ConnectRequest) (state.ConnectResponse,
 	}
 	if a.session = r.Session; r.Session != 0 {
 		a.store.owners[r.Session] = a.proc.Name()
-		a.store.noteSession(r.Session)
+		a.store.hear(r.Session)
 	}
 	if req.Session == 0 {
 		a.sessions = append(a.sessions, r.Session)

@@ -30,7 +30,7 @@ func (a *connection) alone(req state.Request, resp state.Response) (alone bool) 
 // do runs a request in the connection's session.
 func (a *connection) do(req state.Request) (resp state.Response) {
 	a.store.machine.Do(a.session, a, req, func(got state.Response) { resp = got })
-	a.store.noteSession(a.session)
+	a.store.hear(a.session)
 	return resp
 }
 

@@ -89,6 +89,12 @@ func (s *Store) noteSession(id int64) {
 	s.rec.SetDeadline(d)
 }
 
+// hear notes a request or a ping of a session.
+func (s *Store) hear(id int64) {
+	s.heard[s.owners[id]] = s.net.Kernel().Now()
+	s.noteSession(id)
+}
+
 // noteSessions records the deadlines of all sessions.
 func (s *Store) noteSessions() {
 	for _, id := range slices.Sorted(maps.Keys(s.owners)) {
@@ -99,5 +105,8 @@ func (s *Store) noteSessions() {
 // endSession adds the end of a client's session to e.
 func (s *Store) endSession(e *trace.Event, client string, cause trace.Cause) {
 	e.Sessions = append(e.Sessions, trace.SessionChange{Store: e.Actor, Name: client, Actor: client, Gone: true})
-	simserver.EndSession(s.rec, e, trace.End{Store: s.nodes[0].Name(), Name: client, Owner: client, Cause: cause})
+	simserver.EndSession(s.rec, e, trace.End{
+		Store: s.nodes[0].Name(), Name: client, Owner: client, Cause: cause,
+		Silence: int64(s.net.Kernel().Now() - s.heard[client]),
+	})
 }

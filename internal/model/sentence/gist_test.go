@@ -1,0 +1,49 @@
+package sentence_test
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/dev/truth"
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+func TestGist_keepsThePoint(t *testing.T) {
+	for _, c := range []struct{ lesson, variant, want string }{
+		{"database/11", "version-on-the-row", "reads → 100, v1"},
+		{"database/11", "version-on-the-row", "110 if v1 → 0 rows"},
+		{"database/09", "conditional-update", "mug − 1 if > 0 → 0 rows"},
+		{"database/09", "nowait", "lock NOWAIT → locked"},
+		{"database/02", "two-steps", "delete by name → 1 row"},
+		{"database/02", "one-statement", "delete if expired → 1 row"},
+		{"database/03", "application-clock", "take if expiry < 22 s → "},
+		{"database/12", "absent-mysql", "lock row → no row"},
+		{"database/13", "shared-owner", "reads the lock → owner A"},
+		{"database/14", "wrong-session", "unlock, session 2 → not the owner"},
+		{"redis/10", "min-replicas-late", "lock → no replicas"},
+		{"redis/27", "other-thread", "unlock as A#2 → not the owner"},
+		{"fencing/03", "read-later", "reads counter → 2"},
+		{"fencing/04", "check-token", "create log/2 → exists"},
+		{"zookeeper/07", "look-again", "sets a watch → no such node"},
+		{"etcd/04", "unseen", "who is ahead? → nobody"},
+		{"etcd/04", "looks", "who is ahead? → own key gone"},
+		{"etcd/06", "from-the-past", "watch from rev 3 → "},
+		{"etcd/07", "compare", "delete if mine → not mine"},
+		{"etcd/08", "shared-session", "joins, A1's lease → A1's key"},
+		{"consul/01", "shared-session", "lock, A1's session → granted"},
+		{"consul/03", "reset", "wait for index > 3 → index 1"},
+	} {
+		tl := truth.Open(t, c.lesson, c.variant).Timeline
+		var got []string
+		for step := 1; step <= tl.Len(); step++ {
+			if tl.Trace.Event(step).Kind == trace.KindExec {
+				asks, gets := sentence.Gist(tl, step)
+				got = append(got, asks.En+" → "+gets.En)
+			}
+		}
+		if !slices.Contains(got, c.want) {
+			t.Errorf("%s %s: %q is not among %q", c.lesson, c.variant, c.want, got)
+		}
+	}
+}
