@@ -77,7 +77,7 @@ func (p *strip) drawArrow(m message, from, to int) {
 	case p.plan.packed(to):
 		m.labels = combine(m.labels, " = ", m.replies)
 	default:
-		low = p.drawReply(m, from, to)
+		low, m.labels = p.drawReply(m, from, to)
 	}
 	if p.plan.lanes[right].crowd != nil {
 		who := []string{p.subject(p.row)}
@@ -105,22 +105,30 @@ func (p *strip) drawArrow(m message, from, to int) {
 	}
 	p.area.Put(start, 0, p.Sign.End, look)
 	p.area.Put(end, 0, head, look)
-	p.drawLabel(m.labels, left, right, low, high)
+	if m.labels != nil {
+		p.drawLabel(m.labels, left, right, low, high)
+	}
 }
 
-// drawReply writes the reply to a request that comes from the right, leaving room for the
-// request's label. It returns the column of the arrowhead.
-func (p *strip) drawReply(m message, from, to int) int {
-	room := p.plan.end(to) - p.edge(to) - 2
+// drawReply writes the reply to a request that comes from the right, and returns the column of the
+// arrowhead and the labels for the shaft. If reply and label would crowd each other, the label
+// moves to the far side of the sender.
+func (p *strip) drawReply(m message, from, to int) (head int, labels []string) {
+	const around = 3 // the arrowhead, and a blank on each side of the label
+	room, labels := p.plan.end(to)-p.edge(to)-2, m.labels
 	if from == to+1 {
-		least := cells.Width(m.replies[len(m.replies)-1])
-		if least > room/2 { // it will be cut anyway
-			least = room / 4
+		label, reply := telling(m.labels), telling(m.replies)
+		switch {
+		case label+around+reply <= room:
+			room -= cells.Width(p.choose(room-around-reply, labels)) + around
+		case label <= p.reach(from) && p.plan.lanes[from].crowd == nil:
+			p.put(from, p.reach(from), labels, looks.Plain)
+			room, labels = room-1, nil
+		default:
+			room -= cells.Width(p.choose(room-around-min(narrowest(m.replies), room/2), labels)) + around
 		}
-		label := p.choose(room-3-least, m.labels)
-		room -= cells.Width(label) + 3
 	}
-	return p.area.Put(p.edge(to)+1, 0, p.choose(room, m.replies), p.storeLook()|p.rowLook(p.row)) + 1
+	return p.area.Put(p.edge(to)+1, 0, p.choose(room, m.replies), p.storeLook()|p.rowLook(p.row)) + 1, labels
 }
 
 // arrowSigns returns how a message looks: dashed in flight, and with a cross if lost.

@@ -18,6 +18,24 @@ func fits(width int, forms []string) bool {
 	return slices.ContainsFunc(forms, func(f string) bool { return cells.Width(f) <= width })
 }
 
+// narrowest returns the least width of the forms, or 0 if there are none.
+func narrowest(forms []string) (width int) {
+	for i, f := range forms {
+		if w := cells.Width(f); i == 0 || w < width {
+			width = w
+		}
+	}
+	return width
+}
+
+// telling returns the least width in which a text need not fall back on its last form.
+func telling(forms []string) int {
+	if len(forms) > 1 {
+		forms = forms[:len(forms)-1]
+	}
+	return narrowest(forms)
+}
+
 // choose returns the first form that fits, or else the last one cut. It never cuts within a
 // number, since the rest would read as another number.
 func (s *stepView) choose(width int, forms []string) string {

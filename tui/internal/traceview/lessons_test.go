@@ -36,7 +36,7 @@ func TestDraw_lessons(t *testing.T) {
 	}{
 		{"redis/02", trace.KindExec, "DEL", "A redis B C|▶│ 1: deleted"},
 		{"redis/02", trace.KindBelief, "over", "≠ works, no lease|A owns the lock"},
-		{"redis/17", trace.KindExec, "PUBLISH", "◀─ PUBLISH"},
+		{"redis/17", trace.KindExec, "PUBLISH", "● PUBLISH released"},
 		{"redis/09", trace.KindExec, "B#1", "primary replica1|╳ dies|s2 promotes replica1"},
 		{"redis/10", trace.KindFault, "again", "↻"},
 		{"redis/12", trace.KindReturn, "granted", "n1 n2 n3 n4 n5|A owns the lock (4 of 5)|✗ lost"},

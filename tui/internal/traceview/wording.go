@@ -47,12 +47,16 @@ func (s *stepView) elided(text string) []string {
 	return slices.Compact([]string{text, short})
 }
 
-// commandForms returns the forms of a request or a notification: those of its store, or else
-// the text cut after fewer and fewer words. Among several locks, the lock's name stays longest.
+// commandForms returns the forms of a request or a notification. A request of unknown purpose has
+// those of its store, or else its text cut after fewer and fewer words. Among several locks, the
+// lock's name stays longest.
 func (s *stepView) commandForms(e *trace.Event) []string {
 	forms := s.factForms(e)
 	if e.Fact.ID() != "" {
-		return forms
+		return append(forms[:1:1], s.uncut(forms[1:]...)...)
+	}
+	if s.understood(e) {
+		return s.wordedCommand(e)
 	}
 	first, _, _ := strings.Cut(e.Text, " ")
 	name, args := strings.TrimSuffix(first, ".lua"), e.Sent().Args
@@ -97,6 +101,9 @@ func (s *stepView) replyForms(e *trace.Event) []string {
 	}
 	if e.Reply == "1" && len(e.Changes) == 1 && e.Changes[0].Deleted {
 		forms = slices.Insert(forms, 0, e.Reply+s.tr(txt.Colon)+s.tr(wasDeleted))
+	}
+	if s.understood(e) && e.Effect != "" {
+		return s.wordedReply(e, forms)
 	}
 	return forms
 }

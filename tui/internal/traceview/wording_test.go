@@ -54,3 +54,26 @@ func TestDraw_shortForms(t *testing.T) {
 		}
 	}
 }
+
+func TestDraw_keepsThePoint(t *testing.T) {
+	for _, c := range []struct{ id, variant, request, en, zh string }{
+		{"zookeeper/07", "no-second-look", "watch", "no such node|GET lock-0 watch", "no such node|GET lock-0 watch"},
+		{"etcd/06", "gap", "WATCH", "watch from now", "从现在起监听"},
+		{"etcd/06", "from-the-past", "WATCH", "watch from rev 3", "从版本 3 起监听"},
+		{"etcd/01", "release", "up to 3", "[A]|who is ahead?", "[A]|前面是谁？"},
+		{"redis/03", "script", "release", "release A#1", "release A#1"},
+		{"consul/01", "shared-session", "A2#1", "A1's session", "A1 的会话"},
+	} {
+		v := open(t, lessons, c.id, c.variant)
+		v.Step = stepOf(t, v, trace.KindExec, c.request)
+		for lang, wanted := range map[i18n.Lang]string{i18n.English: c.en, i18n.Chinese: c.zh} {
+			v.Lang = lang
+			_, row, _ := strings.Cut(draw(v), "\n▸")
+			for want := range strings.SplitSeq(wanted, "|") {
+				if !strings.Contains(row, want) {
+					t.Errorf("%s %s lacks %q: %s", c.id, c.variant, want, row)
+				}
+			}
+		}
+	}
+}

@@ -1,0 +1,45 @@
+package tui_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
+	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/scenarios"
+	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
+)
+
+// pendingSign stands between the halves of a headline while a reply is on its way.
+const pendingSign = "  …  "
+
+func TestRoutes_noPictureIsCut(t *testing.T) {
+	ids := sweep.Sample(scenarios.List())
+	for _, id := range scenarios.List() {
+		if lessons.RouteOf(id).Messages && !slices.Contains(ids, id) {
+			ids = append(ids, id)
+		}
+	}
+	for _, chinese := range []bool{false, true} {
+		a := newcomer(t)
+		screentest.Resize(a, 80, 24)
+		if chinese {
+			a.SwitchLang()
+		}
+		for _, id := range ids {
+			a.OpenLesson(id)
+			screentest.Finish(a, a.Init())
+			reported := map[string]bool{}
+			takeLesson(t, a, func(frame string) {
+				aboveCard, _, _ := strings.Cut(frame, "\n ╭")
+				for _, line := range strings.Split(aboveCard, "\n")[1:] {
+					if strings.Contains(strings.Replace(line, pendingSign, "", 1), "…") && !reported[line] {
+						reported[line] = true
+						t.Errorf("%s: %s", id, line)
+					}
+				}
+			})
+		}
+	}
+}
