@@ -100,7 +100,7 @@ func (p *played) order() verdict {
 	first := p.grants[:min(len(p.grants), maxServed)]
 	v := verdict{ask: i18n.New("In which order is the lock granted?", "按什么顺序拿到锁？"), value: served(first), wrong: wrong, step: first[len(first)-1].step}
 	if len(p.grants) > len(first) {
-		v.value = clipf("%s, …", "%s, …", v.value)
+		v.value = clipf("%s, %d more", "%s, 另有 %d 次", v.value, len(p.grants)-len(first))
 	}
 	return v
 }

@@ -66,7 +66,7 @@ func served(grants []grant) i18n.Text {
 	}
 	items := slicex.Map(grants[max(len(grants)-maxServed, 0):], func(g grant) i18n.Text { return Plain(g.Actor) })
 	if len(grants) > maxServed {
-		items = slices.Insert(items, 0, Plain("…"))
+		items = slices.Insert(items, 0, clipf("%d earlier", "此前 %d 次", len(grants)-maxServed))
 	}
 	return i18n.Join(Plain(", "), items...)
 }

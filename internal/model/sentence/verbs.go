@@ -27,7 +27,7 @@ var beginnings = map[string]i18n.Text{
 
 var (
 	gets     = i18n.New("gets %s|has it", "拿到了 %s|持有")
-	workDone = i18n.New("finishes its work|work done", "做完了工作")
+	workDone = i18n.New("finishes its work|work done|done", "做完了工作|做完")
 )
 
 // successes are like beginnings, for the successful end of an action.

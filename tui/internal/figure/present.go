@@ -1,6 +1,7 @@
 package figure
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -12,21 +13,37 @@ import (
 func (p *painter) drawPlans() {
 	for s := range shaped(p.signs, layout.CellScript) {
 		p.current = s
-		p.put(p.now+1, p.rows.y[s.lane], p.plan(s.Forms[0], p.edge-p.now-1), s.ink(), label)
+		y, height := p.rows.y[s.lane], 1
+		if y < slices.Max(p.rows.y) && !slices.Contains(p.rows.top, y+1) {
+			height = 2
+		}
+		for i, line := range p.plan(s.Forms[0], p.edge-p.now-1, height) {
+			p.put(p.now+1, y+i, line, s.ink(), label)
+		}
 	}
 }
 
-// plan returns as many whole actions of a plan as fit.
-func (p *painter) plan(plan i18n.Text, room int) string {
-	text, more := plan.In(p.options.Lang), ""
-	for {
-		line := p.options.Theme.Text(text + more)
-		i := strings.LastIndex(text, " · ")
-		if i < 0 || cells.Width(line) <= room {
-			return p.options.Theme.Fit(line, room)
+var andSoOn = i18n.New("and so on", "等等")
+
+// plan wraps as many whole actions of a plan as fit into at most height lines.
+func (p *painter) plan(plan i18n.Text, room, height int) (lines []string) {
+	const between = " · "
+	for rest := strings.Split(plan.In(p.options.Lang), between); len(rest) > 0 && len(lines) < height; {
+		line := func(n int) string {
+			text := strings.Join(rest[:n], between)
+			if n < len(rest) && len(lines)+1 == height {
+				text += between + andSoOn.In(p.options.Lang)
+			}
+			return p.options.Theme.Text(text)
 		}
-		text, more = text[:i], " …"
+		n := len(rest)
+		for n > 1 && cells.Width(line(n)) > room {
+			n--
+		}
+		lines = append(lines, p.options.Theme.Fit(line(n), room))
+		rest = rest[n:]
 	}
+	return lines
 }
 
 // drawPassing draws the message of this step, if its cells are free and it has no sign that stays.

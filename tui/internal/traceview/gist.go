@@ -78,12 +78,12 @@ var effectWords = map[trace.Effect]i18n.Text{
 // wordedReply replaces the cut forms of a reply by words. The last form is the bare effect.
 func (s *stepView) wordedReply(e *trace.Event, forms []string) []string {
 	_, gets := sentence.Gist(s.timeline, e.Step)
-	if op := e.Request(); op.Object == trace.ObjectQueue && op.Purpose == trace.PurposeRead && !gets.IsZero() {
-		listed := "[" + gets.In(s.Lang) + "]" // sets the names off from the owner's beside them
-		forms = []string{e.Reply, listed}
+	words := gets.In(s.Lang)
+	if op := e.Request(); op.Object == trace.ObjectQueue && op.Purpose == trace.PurposeRead && words != "" {
+		words = "[" + words + "]" // sets the names off from the owner's beside them
 		if s.Width < exactWidth {
-			forms = forms[1:]
+			forms = nil
 		}
 	}
-	return s.uncut(append(forms, gets.In(s.Lang), s.tr(effectWords[e.Effect]))...)
+	return s.uncut(append(forms, words, s.tr(effectWords[e.Effect]))...)
 }
