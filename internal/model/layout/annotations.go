@@ -5,6 +5,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -51,6 +52,24 @@ func (p planner) addActions() {
 		for c, end := range spans(p, lane.Doing) {
 			if p.lasts(c.Step, end, 0) {
 				p.add(StyleAction, i, c.Step, end, scene.ToneQuiet, c.Value)
+			}
+		}
+	}
+}
+
+// addChores shows the long actions of the clients that never hold or await a lock, whose lanes would be empty.
+func (p planner) addChores() {
+	const long = 50 // ms
+	for i, lane := range p.run.Lanes {
+		owns := func(l scene.Line) bool {
+			return slices.ContainsFunc(l.Lane, func(c timeline.Change[int]) bool { return c.Value == i })
+		}
+		if len(lane.Status) > 0 || len(lane.Transaction) > 0 || slices.ContainsFunc(p.run.Lines, owns) {
+			continue
+		}
+		for c, end := range spans(p, lane.Doing) {
+			if p.lasts(c.Step, end, long) {
+				p.add(StyleChore, i, c.Step, end, scene.ToneQuiet, c.Value, lane.Verb.At(c.Step))
 			}
 		}
 	}

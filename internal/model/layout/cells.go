@@ -120,6 +120,7 @@ var Cells = map[Style]CellLook{
 	StyleLocking:   {Shape: CellText},
 
 	StylePlan:        {Shape: CellScript},
+	StyleChore:       {Shape: CellUnderlay, Glyph: "─", ASCII: "-"},
 	StyleTransaction: {Shape: CellUnderlay, Glyph: "─", ASCII: "-"},
 	StyleWatch:       {Shape: CellHook},
 	StyleBlocks:      {Shape: CellArrow, Label: LabelAfter},

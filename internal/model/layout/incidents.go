@@ -39,15 +39,16 @@ func (p planner) addIncident(style Style, in scene.Incident) *Sign {
 // tellsStory reports whether an incident's label says something that the story needs, and that its sign
 // alone would not. Such a label gets room on the axis, and outlasts all but causes and harms.
 func tellsStory(run *scene.Run, in scene.Incident) bool {
+	aftermath := len(run.Violations) > 0 && run.Steps[in.Step].At > run.Steps[run.Violations[0].Step].At+briefGap
 	switch in.Kind {
 	case scene.IncidentTurn:
 		return true
 	case scene.IncidentDenied, scene.IncidentFailure:
-		return len(in.Labels) > 0
+		return len(in.Labels) > 0 && !aftermath
 	case scene.IncidentRefusal:
 		return in.Told && len(in.Labels) > 0 && len(run.Rows) > 0
 	case scene.IncidentBlocked:
-		return in.Told && in.To == scene.None ||
+		return in.Told && (in.To == scene.None || len(run.Rows) > 0) ||
 			run.Lanes[in.Lane].Status.At(in.Step) == scene.StatusHolds && run.Subject == timeline.SubjectLock
 	case scene.IncidentRequest, scene.IncidentWrite, scene.IncidentDecisive:
 		return (in.Told || len(run.Lines) == 0) && len(in.Labels) > 0 && run.RoleOf(in.To) == trace.RoleStore

@@ -28,6 +28,7 @@ type Figure struct {
 	Middles []float64 `json:"middles"` // by lane: the distance of its line from its top
 	Busy    bool      `json:"busy"`    // it has many lanes, so earlier messages are faint and replies are left out
 	Tagged  bool      `json:"tagged"`  // labels name its SQL statements, which should all stay in view
+	Wordy   bool      `json:"-"`       // labels tell its story, so they come before air and lesser labels
 	Strands int       `json:"strands"` // the number of lines that run side by side, at least 1
 	Hollow  []bool    `json:"hollow"`  // by line: it belongs to every second lock
 
@@ -73,7 +74,11 @@ func Of(run *scene.Run) *Figure {
 	p.addMessages()
 	p.addLockName()
 	p.addActions()
+	p.addChores()
 	p.demoteRepeats()
+	p.Wordy = slices.ContainsFunc(run.Incidents, func(in scene.Incident) bool {
+		return tellsStory(run, in) && (in.Kind != scene.IncidentDecisive || len(run.Rows) > 0) && in.Step <= p.StoryEnd
+	})
 	return p.Figure
 }
 

@@ -302,6 +302,7 @@ var Pixels = map[Style]PixelLook{
 		OverLines: true, Bold: true, Spots: slices.Concat(beside(above), beside(below)),
 		Shapes: append(glyph(bolt, above), Shape{Height: 1.16, Fill: "quiet", Opacity: 0.35, Stroke: "text", Width: 1.5}),
 	},
+	StyleChore:       {Shapes: []Shape{{Stroke: "quiet", Width: 2}}},
 	StyleTransaction: {Shapes: []Shape{{Row: transactions, Stroke: toneFar, Width: 5}}},
 	StyleSide: {
 		OverLines: true, Bold: true, Ground: "plate", Spots: []Spot{{At: AtStart, DX: -0.2, Anchor: 1}, along(level, 0.3)},

@@ -101,7 +101,8 @@ var (
 
 // Other stretches of a client.
 var (
-	StylePlan        = newStyle("plan", RankContext, "") // its script, before the first event
+	StylePlan        = newStyle("plan", RankContext, "")  // its script, before the first event
+	StyleChore       = newStyle("chore", RankRefusal, "") // an action without a lock
 	StyleTransaction = newStyle("transaction", RankContext, "")
 	StyleWatch       = newStyle("watch", RankContext, KindWatch) // on the lane To
 	StyleBlocked     = newStyle("blocked", RankTurn, "")         // it waits inside a database or as a holder, for To if that is a lane

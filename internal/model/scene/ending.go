@@ -199,7 +199,7 @@ func (p *played) withSequel(step int) int {
 	for _, in := range p.Run.Incidents {
 		event := p.Run.Steps[in.Step].Event
 		refused := in.Kind == IncidentRefusal || in.Kind == IncidentDenied
-		if refused && event > last && p.At(event)-p.At(step) <= briefWait && p.ownerChanged.At(event) <= step && p.wrong != nil {
+		if refused && in.Told && event > last && p.At(event)-p.At(step) <= briefWait && p.ownerChanged.At(event) <= step && p.wrong != nil {
 			last = event
 		}
 	}

@@ -86,11 +86,11 @@ func lockIncident(x *index, about topic, step int) (in Incident, ok bool) {
 		}
 		return in.withArrow(x, step), true
 	case sparesAnother(x.tl, e):
-		spares := clipf("%s spares %s's lock", "%s 没动 %s 的锁", name, who(now))
-		if in = incident(IncidentDecisive, ToneGood, spares, name); op.Purpose != "" {
-			in = incident(IncidentDecisive, ToneGood).worded(x, step)
+		if op.Purpose != "" {
+			return incident(IncidentDecisive, ToneGood).worded(x, step).withArrow(x, step), true
 		}
-		return in.withArrow(x, step), true
+		spares := clipf("%s spares %s's lock", "%s 没动 %s 的锁", name, who(now))
+		return incident(IncidentDecisive, ToneGood, spares, name).withArrow(x, step), true
 	case tagged:
 	case op.Purpose == "" && owned && !owns:
 		return request(clipf("%s: lock removed", "%s：锁被删除", name), name), true
@@ -100,6 +100,8 @@ func lockIncident(x *index, about topic, step int) (in Incident, ok bool) {
 		return request(clipf("%s: new expiry", "%s：重设过期时间", name), name).withArrow(x, step), true
 	case op.Purpose == "" && op.Lock != "" && !owns && len(now) > 0 && len(e.Changes) == 0:
 		return request(clipf("%s: no change", "%s：没有改动", name), name), true
+	case owned && !owns && op.Purpose == trace.PurposeRelease && slices.Contains([]string{"acquire", "try"}, x.tl.Action(e.Step, e.Peer).Verb) && len(x.tl.Stores) == 1:
+		return incident(IncidentRequest, ToneQuiet, i18n.New("withdraws", "撤回")).withArrow(x, step), true
 	case !owned || x.tl.Action(e.Step, e.Peer).Verb != "release":
 	case !owns:
 		return request(i18n.New("releases", "释放")), true

@@ -3,6 +3,7 @@ package scene
 import (
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -22,6 +23,11 @@ func toldSteps(x *index, stops []Stop) map[int]bool {
 			told[decidingRequest(x, stop.Step)] = true
 		} else if e.Hold == nil {
 			told[x.partOf(e.Msg, trace.KindExec)] = true
+		}
+	}
+	for step, e := range x.events {
+		if told[step] && len(e.Violations) > 0 {
+			told[premiseOf(x, step)] = true
 		}
 	}
 	delete(told, 0)
@@ -46,6 +52,21 @@ func decidingRequest(x *index, step int) (exec int) {
 		exec = max(exec, i)
 	}
 	return exec
+}
+
+// premiseOf returns the step of the request on which a harmful step has relied, or 0: the read before a
+// request, or the take before a grant, in the same action.
+func premiseOf(x *index, step int) int {
+	client, purpose := x.events[step].Actor, trace.PurposeTake
+	if e := x.events[step]; e.Kind == trace.KindExec {
+		client, purpose = e.Peer, trace.PurposeRead
+	}
+	for i := step - 1; i > 0 && !(x.events[i].Actor == client && x.events[i].Kind == trace.KindCall); i-- {
+		if e := x.events[i]; e.Kind == trace.KindExec && e.Peer == client && e.Request().Purpose == purpose {
+			return i
+		}
+	}
+	return 0
 }
 
 // isRoutine reports whether a request only prepares others, or keeps something alive.
@@ -102,7 +123,7 @@ func speaksForItself(x *index, r *Run, e *trace.Event) bool {
 	outsider := len(before) > 0 && !slices.Contains(before, e.Peer)
 	switch {
 	case op.Purpose == trace.PurposeTake: // unless it succeeds on another's lock
-		intrudes := outsider && len(r.Lines) == 1 && len(r.Rows) > 0 && e.Effect == trace.EffectDone
+		intrudes := outsider && len(r.Lines) == 1 && len(r.Rows) > 0 && (e.Effect == trace.EffectDone || grantsAtOnce(r.history, e))
 		return e.Effect != trace.EffectFailed && e.Effect != trace.EffectNothing && !intrudes
 	case len(e.Holdings) > 0, isRoutine(op), renews(x.tl, e):
 		return true
@@ -117,6 +138,14 @@ func speaksForItself(x *index, r *Run, e *trace.Event) bool {
 	}
 	waits := verb == "acquire" || verb == "try" || verb == "do"
 	return op.Purpose == trace.PurposeRead && op.Object != trace.ObjectToken && waits && !(outsider && fails(e))
+}
+
+// grantsAtOnce reports whether the reply to the request that e executes makes its sender believe in the lock.
+func grantsAtOnce(past *history, e *trace.Event) bool {
+	heard := int(past.Leg(e.Step).Arrives)
+	return heard > 0 && slices.ContainsFunc(past.grants, func(g grant) bool {
+		return g.Actor == e.Peer && past.At(g.step) == past.At(heard)
+	})
 }
 
 // wordedRequest returns the incident of the request that a step executes. A read that finds nothing has not failed.
@@ -134,6 +163,10 @@ func wordedRequest(x *index, step int) Incident {
 func (in Incident) worded(x *index, step int) Incident {
 	e := x.events[step]
 	asks, gets := gistOf(x, step)
+	if op := e.Request(); op.Purpose == trace.PurposeRead && op.Object == trace.ObjectData && !gets.IsZero() && !fails(e) {
+		in.Labels = append(in.Labels, clipf("%s → %s", "%s → %s", asks, gets), clipf("→ %s", "→ %s", gets))
+		return in
+	}
 	if !gets.IsZero() && (fails(e) || e.Request().Purpose != trace.PurposeWrite && len(e.Violations) == 0) {
 		in.Labels, in.Result = append(in.Labels, clipf("%s → %s", "%s → %s", asks, gets)), gets
 	}
@@ -156,6 +189,9 @@ func withStory(x *index, about topic, r *Run) []Incident {
 			e := x.events[in.Step]
 			owns := slices.ContainsFunc(x.tl.Tally(e.Step).Owners, func(name string) bool { return x.laneOf(name) == in.Lane })
 			return !owns || !r.history.breaks(waitRules...)
+		}
+		if outcome := x.events[in.Step].Outcome; in.Kind == IncidentRefusal && (outcome == "sold-out" || outcome == "already") {
+			return r.Subject == timeline.SubjectLock // the read before it says so
 		}
 		if in.Kind == IncidentTurn && !in.Told && x.events[in.Step].Fact.ID() == "reconnected" {
 			return true

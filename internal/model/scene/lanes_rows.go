@@ -14,12 +14,15 @@ const maxRows = 5
 // The kinds of rows that other signs give way to, so a painter never drops them.
 const (
 	RowLock    RowKind = "lock"    // the owners of a lock that has no line
+	RowGap     RowKind = "gap"     // the clients that have locked a gap in a table
 	RowToken   RowKind = "token"   // see [Lane.TopToken]
 	RowSession RowKind = "session" // it has no value, but the gauge of an ensemble
 )
 
 // Essential reports whether a picture needs a kind of row at any size.
-func (k RowKind) Essential() bool { return k == RowLock || k == RowToken || k == RowSession }
+func (k RowKind) Essential() bool {
+	return k == RowLock || k == RowGap || k == RowToken || k == RowSession
+}
 
 // RowOf returns the row that a lane shows, or nil for any other lane.
 func (r *Run) RowOf(lane int) *Row {
@@ -89,6 +92,29 @@ func lockRows(x *index, l lines) (rows []Row) {
 		}
 	}
 	return rows
+}
+
+// gapRows returns a row with the clients that have locked a gap between rows, which they can share.
+func gapRows(x *index) []Row {
+	if x.tl.Subject != timeline.SubjectRows {
+		return nil
+	}
+	row := Row{Name: i18n.New("gap lock", "间隙锁"), Kind: RowGap, Lane: x.home}
+	for step, now := range x.replay() {
+		var owners []string
+		var value Value
+		for _, s := range now.sessions {
+			if slices.ContainsFunc(s.HoldFacts, isGap) {
+				owners = append(owners, s.Actor)
+				value.Text = who(owners)
+			}
+		}
+		row.Value.Set(step, value)
+	}
+	if len(row.Value) == 0 {
+		return nil
+	}
+	return []Row{row}
 }
 
 // knotted reports whether a lock has several strands, or two lines ever run in one client's lane.

@@ -141,8 +141,9 @@ func rowClaims(sessions []trace.SessionChange, earlier iter.Seq[string], home in
 	}
 	for _, s := range sessions {
 		for i, row := range s.Holds {
-			f := heldFact(&s, i)
-			rows[row] = claim{row, phrase(f, row), rowName(f, row), append(rows[row].owners, s.Actor), home}
+			if f := heldFact(&s, i); !isGap(f) { // see gapRows
+				rows[row] = claim{row, phrase(f, row), rowName(f, row), append(rows[row].owners, s.Actor), home}
+			}
 		}
 	}
 	return slices.SortedFunc(maps.Values(rows), func(a, b claim) int { return cmp.Compare(a.lock, b.lock) })

@@ -21,6 +21,11 @@ func waitsOf(x *index, past *history) (track Track[[]Wait]) {
 			if len(s.For) > 0 && s.WaitsOn != trace.ObjectPool { // any connection will do
 				w.For = x.laneOf(findSession(now.sessions, s.Store, s.For[0]).Actor)
 			}
+			if s.WaitsOn == trace.ObjectPool {
+				w.Text = i18n.New("waits for the pool", "等连接池")
+			} else if isGap(s.WaitFact) {
+				w.Text = i18n.New("waits for the gap", "等待间隙锁")
+			}
 			waits = append(waits, w)
 		}
 		track.Set(step, waits)

@@ -79,10 +79,15 @@ func New(l *layout.Figure, o Options) *Figure {
 // Pair lays two runs out to stand side by side, and reports whether they share a scale; see [layout.Pair].
 func Pair(layouts [2]*layout.Figure, options [2]Options) (pair [2]*Figure, shared bool) {
 	heights := [2]int{Height(layouts[0], options[0]), Height(layouts[1], options[1])}
-	for i := range options { // the lower one may grow as tall as the other
-		options[i].Spare += max(heights[0], heights[1]) - heights[i]
+	most := max(heights[0], heights[1]) + options[0].Spare
+	for i, l := range layouts {
+		if l.Wordy { // it may grow as tall as the other
+			options[i].Spare = most - heights[i]
+		}
 	}
 	a, b := newFigure(layouts[0], options[0]), newFigure(layouts[1], options[1])
+	alignClients(a, b, most)
+	alignClients(b, a, most)
 	axes, shared := layout.Pair([2]layout.Scale{a.scale, b.scale}, float64(min(a.width, b.width)-1))
 	a.place(axes[0])
 	b.place(axes[1])

@@ -49,7 +49,7 @@ func (p *placer) placeNote(n note) bool {
 			return true
 		}
 	}
-	return !result.IsZero() && p.placeResult(n)
+	return !result.IsZero() && n.sign.Style != layout.StyleRequest && p.placeResult(n)
 }
 
 // placeForm places the first form that has room at one of the spots, and returns its index, or -1.
@@ -79,7 +79,7 @@ func (p *placer) placeResult(n note) bool {
 	}
 	for _, covers := range []bool{false, true} {
 		for _, at := range spots {
-			if at.covers = covers; p.placeLabel(p.text(s.Result), at) {
+			if at.covers = covers; p.placeLabel(p.text(i18n.Sprintf("→ %s", "→ %s", s.Result)), at) {
 				return true
 			}
 		}

@@ -159,3 +159,18 @@ func (r *rows) stack(run *scene.Run) {
 	}
 	r.height = y + r.gaps[len(run.Lanes)]
 }
+
+// alignClients gives the clients of a figure the gaps that they have in its neighbour, if it then stays
+// within so many rows.
+func alignClients(f, neighbour *Figure, most int) {
+	r := f.rows
+	r.y, r.gaps = slices.Clone(r.y), slices.Clone(r.gaps)
+	for lane := 0; lane <= min(f.run.Home, neighbour.run.Home); lane++ {
+		if neighbour.rows.y[lane] != hidden {
+			r.gaps[lane] = max(r.gaps[lane], neighbour.rows.gaps[lane])
+		}
+	}
+	if r.stack(f.run); r.height <= most {
+		f.rows = r
+	}
+}

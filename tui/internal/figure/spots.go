@@ -104,11 +104,18 @@ func (p *placer) pointSpots(s *sign) []spot {
 // arrowSpots returns the spots beside an arrow in the rows between two lanes, from its head back.
 func (p *placer) arrowSpots(x, from, to int) (spots []spot) {
 	for y := p.rows.y[to]; y != p.rows.y[from]; y += cmp.Compare(from, to) {
-		if p.rows.isGap(y) {
+		if p.rows.isGap(y) && !(p.layout.Wordy && p.headsAnother(y, from)) {
 			spots = append(spots, p.beside(x, y))
 		}
 	}
 	return spots
+}
+
+// headsAnother reports whether a row holds the labels of another client than that of a lane.
+func (p *placer) headsAnother(y, lane int) bool {
+	return slices.ContainsFunc(p.signs, func(s *sign) bool {
+		return s.lane != lane && s.Shape == layout.CellArrow && len(s.Forms) > 0 && p.rows.above(s.lane) == y
+	})
 }
 
 // barSpots returns the spots above and under a bar.
@@ -162,6 +169,9 @@ func (p *placer) lastResorts(n note) [][]spot {
 	var stacked []spot
 	if p.rows.gaps[s.lane] > 1 && p.run.RoleOf(s.lane) == trace.RoleClient && s.Rank <= layout.RankMinor {
 		stacked = []spot{named(p.rows.above(s.lane)-1, near)}
+	}
+	if p.layout.Wordy && s.Rank > layout.RankStory {
+		stacked = nil
 	}
 	if s.Label == layout.LabelUnder {
 		stacked = nil

@@ -117,8 +117,11 @@ func (r *rows) wishes(run *scene.Run, signs []*sign, o Options) (needs, wishes [
 		grow := func(r *rows) { r.crowd = min(r.crowd+1, maxCrowdRows, minCrowdRows+r.peak/4) }
 		wishes = append(wishes, slices.Repeat([]wish{grow}, maxCrowdRows-minCrowdRows)...)
 	}
-	if len(r.gauged) == 1 && run.Gauges[0].Renewed && len(states) == 0 {
+	if len(r.gauged) == 1 && refillsFirst(run.Gauges[0]) && len(states) == 0 {
 		wishes = append(wishes, func(r *rows) { r.gauge = tallGauge })
+	}
+	if o.Bare && o.Density < Thick && len(states) > 0 { // air would only set it off from its neighbour
+		return needs, wishes
 	}
 	wishes = append(wishes, gapBefore(2, b.first), gapBefore(2, b.clients, b.servers), gapBefore(2, b.resources))
 	if !r.thick {
@@ -126,3 +129,6 @@ func (r *rows) wishes(run *scene.Run, signs []*sign, o Options) (needs, wishes [
 	}
 	return needs, wishes
 }
+
+// refillsFirst reports whether the first holder renews its key, so that the story may be about renewals.
+func refillsFirst(g scene.Gauge) bool { return g.Renewed && g.Leases[1].Renews }

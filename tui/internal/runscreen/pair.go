@@ -119,9 +119,9 @@ func (f *Frame) layOutFigures(p pair, room int) bool {
 			continue
 		}
 		o := figure.Options{Theme: v.Theme, Lang: v.Lang, Width: width - 2*margin, Density: density, Bare: true}
-		rows := 0
+		rows, wordy := 0, false
 		for _, h := range p.halves {
-			o.Until = h.until
+			o.Until, wordy = h.until, wordy || h.Run.Layout.Wordy || h.Run.Scene.Gauges != nil && h.Run.Scene.Gauges[0].Session
 			rows = max(rows, cmp.Or(len(h.queue), figure.Height(h.Run.Layout, o)))
 		}
 		spare := room - len(ask) - 2 - rows
@@ -129,7 +129,7 @@ func (f *Frame) layOutFigures(p pair, room int) bool {
 			continue
 		}
 		air := func() int { // an empty row, while there are any
-			if density == figure.Tight || spare <= labelRows { // the labels need them
+			if wordy && (density == figure.Tight || spare <= labelRows) { // the labels need them
 				return 0
 			}
 			n := min(spare, 1)
