@@ -144,7 +144,9 @@ func gapsOf(beats []beat, story int, factor float64) []gap {
 		if ms <= briefGap {
 			wish = max(a.briefAfter, b.briefBefore)
 		}
-		wish = max(min(wish, 2), wish*factor)
+		if (a.moves|b.moves)&storyBit == 0 { // a label is as long on a narrow axis
+			wish = max(min(wish, 2), wish*factor)
+		}
 		for i := from; i < to; i++ {
 			g, next := &gaps[i], &beats[i+1]
 			g.ms, g.least = next.at-beats[i].at, min(next.before, 1)

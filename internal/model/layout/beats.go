@@ -69,7 +69,7 @@ func (s Scale) beats() []beat {
 	s.addCauses(func(step int, r room) { add(step, r, 0) })
 	for _, in := range s.run.Incidents {
 		if tellsStory(s.run, in) && in.Kind != scene.IncidentDecisive {
-			add(in.Step, labelled, storyBit)
+			add(in.Step, labelled.or(room{briefAfter: change.after + 1}), storyBit)
 		}
 	}
 	s.addRows(func(step int, r room) { add(step, r, 0) })
@@ -83,7 +83,8 @@ func (s Scale) beats() []beat {
 	beats := []beat{{}}
 	for _, b := range all {
 		last := &beats[len(beats)-1]
-		if b.at > last.at || b.moves&last.moves != 0 || len(beats) == 1 && b.moves != 0 {
+		apart := (b.moves|last.moves)&storyBit != 0 && b.moves != 0 && last.moves != 0 && b.step != last.step
+		if b.at > last.at || apart || b.moves&last.moves != 0 || len(beats) == 1 && b.moves != 0 {
 			beats = append(beats, b)
 		} else {
 			last.room, last.moves = last.or(b.room), last.moves|b.moves

@@ -150,3 +150,11 @@ func (p planner) demoteRepeats() {
 		named[s.Forms[0]] = true
 	}
 }
+
+// wordy returns [Figure.Wordy].
+func wordy(run *scene.Run) bool {
+	end := storyEnd(run)
+	return slices.ContainsFunc(run.Incidents, func(in scene.Incident) bool {
+		return tellsStory(run, in) && (in.Kind != scene.IncidentDecisive || len(run.Rows) > 0) && in.Step <= end
+	})
+}

@@ -76,9 +76,6 @@ func Of(run *scene.Run) *Figure {
 	p.addActions()
 	p.addChores()
 	p.demoteRepeats()
-	p.Wordy = slices.ContainsFunc(run.Incidents, func(in scene.Incident) bool {
-		return tellsStory(run, in) && (in.Kind != scene.IncidentDecisive || len(run.Rows) > 0) && in.Step <= p.StoryEnd
-	})
 	return p.Figure
 }
 
@@ -107,6 +104,7 @@ func Steady(run *scene.Run, step int) *Figure {
 
 func newPlanner(run *scene.Run) planner {
 	p := planner{&Figure{Scene: run, Busy: len(run.Lanes)-len(run.Rows) > mostCalmLanes, Tagged: tagged(run), Strands: 1}, run}
+	p.Wordy = wordy(run)
 	p.addHeights()
 	if n := len(run.Lines); n > 1 && n <= mostStrands && !run.Lines[0].Own {
 		p.Strands = n

@@ -25,8 +25,10 @@ func toldSteps(x *index, stops []Stop) map[int]bool {
 			told[x.partOf(e.Msg, trace.KindExec)] = true
 		}
 	}
+	broken := false
 	for step, e := range x.events {
-		if told[step] && len(e.Violations) > 0 {
+		if len(e.Violations) > 0 && (told[step] || !broken) {
+			broken = true
 			told[premiseOf(x, step)] = true
 		}
 	}
@@ -92,7 +94,7 @@ func storyRequests(x *index, about topic, r *Run, told map[int]bool) (list []Inc
 	var data []Incident
 	for step, e := range x.events {
 		_, own := x.ownLane(e.Peer)
-		if e.Kind != trace.KindExec || !own || shown[step] || statementOf(about, e) != nil {
+		if e.Kind != trace.KindExec || !own || shown[step] || x.tl.Role(e.Actor) != trace.RoleStore || statementOf(about, e) != nil {
 			continue
 		}
 		if len(x.tl.Stores) > 1 && (len(r.Primary) == 0 || e.Effect != trace.EffectFailed) { // the servers' rows show it
@@ -131,7 +133,7 @@ func speaksForItself(x *index, r *Run, e *trace.Event) bool {
 		return e.Effect == trace.EffectDone
 	case op.Purpose == trace.PurposeRelease:
 		return op.Object == trace.ObjectEntry && r.hasRow(RowEntry)
-	case r.hasRow(RowIndex) || r.hasRow(RowClock): // the client compares the reply with those
+	case r.hasRow(RowIndex) && op.Purpose == trace.PurposeWait, r.hasRow(RowClock): // the client compares the reply with those
 		return e.Effect == "" || len(before) == 0 && op.Purpose == trace.PurposeWait && !fails(e)
 	case op.Purpose == trace.PurposeWait:
 		return !slices.ContainsFunc(e.Watches, func(w trace.WatchChange) bool { return w.Owner == "" && !w.Gone })

@@ -41,7 +41,16 @@ func (p *placer) placeLabels(notes []note) {
 func (p *placer) placeNote(n note) bool {
 	p.current, p.since = n.sign, n.since
 	result := n.sign.Result
-	for _, spots := range append([][]spot{n.spots}, p.lastResorts(n)...) {
+	groups := append([][]spot{n.spots}, p.lastResorts(n)...)
+	if n.sign.Rank == layout.RankStory && n.sign.Shape == layout.CellArrow { // its words matter more than the lines that they cut
+		groups[0] = slices.Clone(n.spots)
+		for _, at := range n.spots {
+			if at.covers = p.rows.isGap(at.y); at.covers {
+				groups[0] = append(groups[0], at)
+			}
+		}
+	}
+	for _, spots := range groups {
 		if i := p.placeForm(n.forms, spots); i >= 0 {
 			if i == len(n.forms)-1 && !result.IsZero() {
 				p.placeResult(n)

@@ -96,9 +96,18 @@ func (p *painter) stretch(s *sign) (from, to int) {
 
 func (p *painter) use(x, y int) use { return p.cell(x, y).use }
 
+// contains reports whether a cell belongs to the history. Between the names of a narrow figure
+// with many words, so does their column.
+func (p *painter) contains(x, y int) bool {
+	if x < 0 || x >= p.edge || y < p.rows.first || y >= p.rows.height {
+		return false
+	}
+	return x >= p.left || x >= margin && p.options.Bare && p.layout.Wordy && p.first == 0 && p.rows.isGap(y)
+}
+
 // cell returns what a cell holds. Outside the history, all is taken.
 func (p *painter) cell(x, y int) cell {
-	if x < p.left || x >= p.edge || y < p.rows.first || y >= p.rows.height {
+	if !p.contains(x, y) {
 		return cell{use: symbol}
 	}
 	return p.grid[y*p.edge+x]
@@ -106,7 +115,7 @@ func (p *painter) cell(x, y int) cell {
 
 // put writes a text into the history, on the backgrounds that are there.
 func (p *painter) put(x, y int, text string, look cells.Look, u use) {
-	if x < p.left || x >= p.edge || y < p.rows.first || y >= p.rows.height {
+	if !p.contains(x, y) {
 		return
 	}
 	_, old := p.area.At(x, y)

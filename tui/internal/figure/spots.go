@@ -75,6 +75,9 @@ func (p *placer) over(x, y, lane int) spot {
 func (p *placer) pointSpots(s *sign) []spot {
 	x, y, top, bottom := p.xOf(s), p.rows.y[s.lane], p.rows.above(s.lane), p.rows.under(s.lane)
 	above, level, under := p.over(x, top, s.lane), p.beside(x, y), p.over(x, bottom, s.lane)
+	if p.layout.Wordy && p.headsAnother(bottom, s.lane) {
+		under.named = true
+	}
 	switch {
 	case s.Label == layout.LabelAtHead:
 		spots := append(p.arrowSpots(x, s.lane, s.to), p.over(x, p.rows.under(s.to), s.to))

@@ -16,7 +16,7 @@ type wish func(*rows)
 // ends before.
 func needless(run *scene.Run, signs []*sign, lane int, o Options) bool {
 	role := run.Lanes[lane].Role
-	if isOnlyRows(run) && (lane == run.Home || lane == run.Home+1) {
+	if isOnlyRows(run) && (lane == run.Home || lane == laneAt(run, run.Home, 0)) {
 		return lane == run.Home
 	}
 	if role == trace.RoleMonitor || o.Bare && (role == scene.RoleState || role == trace.RoleClient) {
@@ -70,7 +70,7 @@ func (r *rows) borders(run *scene.Run, signs []*sign, o Options) (b borders) {
 		case s.Shape == layout.CellGhostPath:
 			b.copies, b.copied = append(b.copies, r.next(s.lane)), append(b.copied, s.to)
 		case s.Rank <= layout.RankStory && len(s.Forms) > 0 && isClient(s.lane) && (!o.Bare || s.Step <= o.Until):
-			if slices.Contains(b.telling, s.lane) && (s.Rank == layout.RankStory || !s.Result.IsZero()) {
+			if slices.Contains(b.telling, s.lane) && (s.Rank == layout.RankStory || len(run.Rows) > 0 || !s.Result.IsZero()) {
 				b.wordy = append(b.wordy, s.lane)
 			}
 			b.telling = append(b.telling, s.lane)
