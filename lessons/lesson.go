@@ -1,6 +1,7 @@
 package lessons
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
@@ -63,6 +64,9 @@ func (l *Lesson) Intro() string {
 
 // Variant returns a sentence on how a variant differs from the others.
 func (l *Lesson) Variant(name string) string { return l.variants[name] }
+
+// Variants returns the names of the variants, sorted.
+func (l *Lesson) Variants() []string { return slices.Sorted(maps.Keys(l.variants)) }
 
 // Narration returns the text at a mark, and whether there is one. A text for the variant
 // takes precedence over the general one.

@@ -140,6 +140,7 @@ func readLessons(lang i18n.Lang, cards []lessons.Card) (out []Entry, err error) 
 			e := newEntry(Lesson, id, l.Title, l.Question+"\n"+l.Body())
 			e.keywords, e.questions = keys[number], l.Question+"\n"+asked[id]
 			e.related, e.numbers = answered[id], []string{number, strings.Replace(number, "/0", "/", 1)}
+			e.related += variantTexts(l)
 			if n := slices.Index(lessons.Path(), id) + 1; n > 0 {
 				e.numbers = append(e.numbers, fmt.Sprint(n), fmt.Sprintf("%d/%d", n, len(lessons.Path())))
 			}
@@ -152,4 +153,14 @@ func readLessons(lang i18n.Lang, cards []lessons.Card) (out []Entry, err error) 
 		}
 	}
 	return out, nil
+}
+
+// variantTexts returns the descriptions of a lesson's variants. Those off the route have subjects
+// that the title and the points to remember leave out.
+func variantTexts(l *lessons.Lesson) string {
+	var b strings.Builder
+	for _, name := range l.Variants() {
+		b.WriteString(l.Variant(name) + "\n")
+	}
+	return b.String()
 }
