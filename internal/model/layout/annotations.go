@@ -68,7 +68,8 @@ func (p planner) addChores() {
 			continue
 		}
 		for c, end := range spans(p, lane.Doing) {
-			if p.lasts(c.Step, end, long) {
+			earlier := func(in scene.Incident) bool { return in.Lane == i && in.Step < c.Step }
+			if p.lasts(c.Step, end, long) && !slices.ContainsFunc(p.run.Incidents, earlier) {
 				p.add(StyleChore, i, c.Step, end, scene.ToneQuiet, c.Value, lane.Verb.At(c.Step))
 			}
 		}

@@ -165,8 +165,9 @@ func (s Scale) addRows(add func(step int, r room)) {
 		}
 		for i, c := range row.Value {
 			r := change
+			r.after = float64(min(utf8.RuneCountInString(c.Value.Text.En), widest) + 1)
 			if i+1 < len(row.Value) && s.run.Steps[row.Value[i+1].Step].At-s.run.Steps[c.Step].At <= briefGap {
-				r.briefAfter = float64(min(utf8.RuneCountInString(c.Value.Text.En), widest) + 1)
+				r.briefAfter = r.after
 			}
 			add(c.Step, r)
 		}

@@ -123,6 +123,7 @@ var Cells = map[Style]CellLook{
 	StyleChore:       {Shape: CellUnderlay, Glyph: "─", ASCII: "-"},
 	StyleTransaction: {Shape: CellUnderlay, Glyph: "─", ASCII: "-"},
 	StyleWatch:       {Shape: CellHook},
+	StyleStalls:      {Shape: CellArrow, Glyph: "●", ASCII: "o"},
 	StyleBlocks:      {Shape: CellArrow, Label: LabelAfter},
 
 	StyleGauge:       {Shape: CellGauge},

@@ -75,7 +75,7 @@ func (p planner) addIncidents() {
 		}
 		if s := p.addIncident(style, in); in.Kind == scene.IncidentRepair {
 			s.Rank = RankLoss
-		} else if style == StyleBlocks && in.Tone == scene.ToneWrong {
+		} else if in.Kind == scene.IncidentBlocked && in.Tone == scene.ToneWrong {
 			s.Rank = RankHarm
 		}
 	}
@@ -91,6 +91,10 @@ func (p planner) incidentStyle(in scene.Incident) Style {
 			return StyleCrash
 		}
 		return StyleDown
+	case scene.IncidentBlocked:
+		if tellsStory(p.run, in) {
+			return StyleStalls
+		}
 	case scene.IncidentGrant:
 		if lane.Mode.At(in.Step).IsZero() { // otherwise its bar names the mode
 			return StyleToken

@@ -104,9 +104,10 @@ var (
 	StylePlan        = newStyle("plan", RankContext, "")  // its script, before the first event
 	StyleChore       = newStyle("chore", RankRefusal, "") // an action without a lock
 	StyleTransaction = newStyle("transaction", RankContext, "")
-	StyleWatch       = newStyle("watch", RankContext, KindWatch) // on the lane To
-	StyleBlocked     = newStyle("blocked", RankTurn, "")         // it waits inside a database or as a holder, for To if that is a lane
-	StyleBlocks      = newStyle("blocks", RankTurn, KindBlocked) // the step at which such a wait begins
+	StyleWatch       = newStyle("watch", RankContext, KindWatch)  // on the lane To
+	StyleBlocked     = newStyle("blocked", RankTurn, "")          // it waits inside a database or as a holder, for To if that is a lane
+	StyleBlocks      = newStyle("blocks", RankTurn, KindBlocked)  // the step at which such a wait begins
+	StyleStalls      = newStyle("stalls", RankStory, KindBlocked) // the same, where no dots may follow
 )
 
 // Servers and resources.

@@ -73,8 +73,8 @@ func premiseOf(x *index, step int) int {
 
 // isRoutine reports whether a request only prepares others, or keeps something alive.
 func isRoutine(op trace.Op) bool {
-	return op.Purpose == trace.PurposeHousekeeping || op.Purpose == trace.PurposeTransaction ||
-		op.Purpose == trace.PurposeRenew
+	return op.Purpose == trace.PurposeHousekeeping && (op.Object != trace.ObjectLock || op.Detail == trace.DetailClose) ||
+		op.Purpose == trace.PurposeTransaction || op.Purpose == trace.PurposeRenew
 }
 
 // fails reports whether a store has not done what a request asked.
@@ -108,7 +108,8 @@ func storyRequests(x *index, about topic, r *Run, told map[int]bool) (list []Inc
 		case told[step] && !speaksForItself(x, r, e),
 			op.Purpose == trace.PurposeWait && op.HeldFor == "" && e.Effect == trace.EffectNothing: // a watch comes too late
 			list = append(list, wordedRequest(x, step))
-		case hasRow && op.Object == trace.ObjectData && len(r.Lines) == 0:
+		case op.Detail == trace.DetailLocking && e.Effect == trace.EffectNothing && x.clients.gapWaits,
+			hasRow && op.Object == trace.ObjectData && len(r.Lines) == 0:
 			data = append(data, wordedRequest(x, step))
 		}
 	}
@@ -142,11 +143,10 @@ func speaksForItself(x *index, r *Run, e *trace.Event) bool {
 	return op.Purpose == trace.PurposeRead && op.Object != trace.ObjectToken && waits && !(outsider && fails(e))
 }
 
-// grantsAtOnce reports whether the reply to the request that e executes makes its sender believe in the lock.
+// grantsAtOnce reports whether the sender of a request believes in the lock a moment later, without a handover.
 func grantsAtOnce(past *history, e *trace.Event) bool {
-	heard := int(past.Leg(e.Step).Arrives)
-	return heard > 0 && slices.ContainsFunc(past.grants, func(g grant) bool {
-		return g.Actor == e.Peer && past.At(g.step) == past.At(heard)
+	return slices.ContainsFunc(past.grants, func(g grant) bool {
+		return g.Actor == e.Peer && g.step > e.Step && past.At(g.step)-e.At <= briefWait && past.ownerChanged.At(g.step) <= e.Step
 	})
 }
 

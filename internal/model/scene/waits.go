@@ -24,7 +24,7 @@ func waitsOf(x *index, past *history) (track Track[[]Wait]) {
 			if s.WaitsOn == trace.ObjectPool {
 				w.Text = i18n.New("waits for the pool", "等连接池")
 			} else if isGap(s.WaitFact) {
-				w.Text = i18n.New("waits for the gap", "等待间隙锁")
+				w.Text = i18n.New("insert waits", "插入被阻塞") // a gap blocks nothing else
 			}
 			waits = append(waits, w)
 		}

@@ -25,6 +25,9 @@ func (p *placer) placeGlyph(s *sign) []spot {
 // placeRequest places a glyph at the sender and an arrow to the receiver, and returns the spots for its label.
 func (p *placer) placeRequest(s *sign) []spot {
 	if s.to == scene.None || s.to == s.lane {
+		if s.Glyph != "" {
+			return p.placeGlyph(s)
+		}
 		return p.pointSpots(s)
 	}
 	if s.Terse && len(s.Forms) == 0 && !slices.Contains(p.rows.gauged, s.to) {

@@ -7,7 +7,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
-	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
@@ -51,14 +50,14 @@ func laneAt(run *scene.Run, lane, step int) int {
 		return run.Primary.At(step)
 	}
 	if lane == run.Home && isOnlyRows(run) {
-		return len(run.Lanes) - len(run.Rows)
+		return lane + 1
 	}
 	return lane
 }
 
-// isOnlyRows reports whether the only store has nothing to show but its rows, which then stand for it.
+// isOnlyRows reports whether the only store has nothing to show but the rows right below it, which then stand for it.
 func isOnlyRows(run *scene.Run) bool {
-	if len(run.Lines) > 0 || run.Home == scene.None || len(run.Rows) == 0 || run.RoleOf(run.Home) != trace.RoleStore {
+	if len(run.Lines) > 0 || run.Home == scene.None || len(run.Rows) == 0 || run.RowOf(run.Home+1) == nil {
 		return false
 	}
 	struck := slices.ContainsFunc(run.Incidents, func(in scene.Incident) bool { return in.Lane == run.Home })
