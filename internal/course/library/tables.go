@@ -40,7 +40,6 @@ var lockTitle = i18n.New("lock", "锁")
 var comparisons = map[string]comparison{
 	"redis/20-wake-up": {ask: i18n.New("Of all five variants, which is faster, and what does it cost?", "五个变体中哪种更快，代价是什么？"), rows: i18n.New("variant", "变体"), columns: []column{
 		{measure: "hand-off", title: i18n.New("mean hand-off", "平均交接用时")},
-		{measure: "waiting", title: i18n.New("requests while waiting", "等待期间的请求")},
 		{measure: "all", title: i18n.New("requests in all", "请求总数")},
 	}},
 	"choose/01-holder-crash": {ask: i18n.New("The same crash on each store: how long does it block the lock?", "同样的崩溃在每种存储上各跑一遍：锁会被占多久？"), rows: lockTitle, columns: []column{
@@ -54,8 +53,8 @@ var comparisons = map[string]comparison{
 	"choose/03-cost": {ask: i18n.New("The same work, run on every store: what does a lock cost one client, and 10 that compete?",
 		"同样的工作在每种存储上各跑一遍：一个客户端加锁、十个客户端争抢，开销各有多大？"), rows: lockTitle, columns: []column{
 		{measure: "next", title: i18n.New("requests", "加解锁请求数")},
-		{measure: "took", title: i18n.New("time to lock", "加锁用时")},
-		{measure: "hand-off", title: i18n.New("hand-off", "交接用时")},
+		{measure: "took", title: i18n.New("to lock", "加锁用时")},
+		{measure: "hand-off", title: i18n.New("unlock to grant", "释放到获锁")},
 		{measure: "requests", title: i18n.New("requests of 10", "争抢时的请求数")},
 		{measure: "woken", title: i18n.New("wake-ups of 10", "争抢时的唤醒数")},
 	}},
