@@ -156,7 +156,7 @@ var wordings = []wording{
 	saying(`(\d+) (?:woken|waiting|acting without the lock)`, func(c claim, p []string) bool {
 		return optional(p[0], c.Count)
 	}),
-	word(`lock-delay`, claim.isBarred),
+	word(`(lock-)?delay`, claim.isBarred),
 	saying(`waits for (.+)`, claim.waitsFor),
 	word(`(waits for .+: )?deadlock`, func(c claim) bool {
 		return slices.ContainsFunc(c.events[c.e.Step:], isDeadlock) || c.inCircle()

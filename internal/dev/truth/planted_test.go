@@ -23,6 +23,8 @@ func otherLane(s *layout.Sign) { s.Lane ^= 1 }
 
 func otherTarget(s *layout.Sign) { s.To, s.Forms, s.Joint = s.To^1, nil, i18n.Text{} }
 
+func otherReply(s *layout.Sign) { s.Result = i18n.Same("120, v2") }
+
 func longer(s *layout.Sign) { s.End++ }
 
 func TestRules_plantedLies(t *testing.T) {
@@ -63,6 +65,7 @@ func TestRules_plantedLies(t *testing.T) {
 		"staleBalance":   {"database/11", "version-on-the-row", layout.StyleState, longer},
 		"otherRow":       {"database/11", "version-on-the-row", layout.StyleState, func(s *layout.Sign) { s.Lane++ }},
 		"otherRead":      {"database/11", "version-on-the-row", layout.StyleRequest, labelled("reads → 100, v2")},
+		"otherReply":     {"database/11", "version-on-the-row", layout.StyleRequest, otherReply},
 		"readAsDenied":   {"database/11", "version-on-the-row", layout.StyleRequest, restyled(layout.StyleDenied)},
 		"otherVersion":   {"database/11", "version-on-the-row", layout.StyleDecisive, labelled("110 if v2 → 0 rows")},
 		"otherResult":    {"database/11", "version-on-the-row", layout.StyleDecisive, labelled("110 if v1 → 1 row")},
@@ -99,5 +102,25 @@ func TestRules_plantedLies(t *testing.T) {
 				t.Errorf("no rule objects to %+v", signs[i])
 			}
 		})
+	}
+}
+
+func TestRules_plantedClocks(t *testing.T) {
+	for _, c := range []struct{ lesson, variant, truth, lie string }{
+		{"database/03", "application-clock", "20 s ahead", "20 s behind"},
+		{"database/03", "application-clock", "says 22 s", "says 2 s"},
+		{"etcd/10", "holder-crashes", "6 s", "12 s"},
+	} {
+		r := Open(t, c.lesson, c.variant)
+		v, signs := evidenceOf(r), signsOf(r.Scene)
+		before := len(v.lies(signs))
+		for i, s := range signs {
+			if s.Style == layout.StyleState && s.Forms[0].En == c.truth {
+				labelled(c.lie)(&signs[i])
+			}
+		}
+		if len(v.lies(signs)) <= before {
+			t.Errorf("%s: no rule objects to %q in the place of %q", c.lesson, c.lie, c.truth)
+		}
 	}
 }

@@ -71,6 +71,11 @@ func (c claim) lastHeard(client string) int64 {
 // Its pings are no events, so that is only a bound.
 func (c claim) silentFor(length string) bool {
 	return slices.ContainsFunc(owners(c.before(c.e)), func(client string) bool {
+		if c.idles() { // the client may have used another connection since
+			return slices.ContainsFunc(c.events[:c.e.Step], func(e *trace.Event) bool {
+				return e.Kind == trace.KindExec && e.Peer == client && about(length, c.e.At-e.At)
+			})
+		}
 		quiet := c.e.At - c.lastHeard(client)
 		return c.timesOut(client) && (nanoseconds(length) <= float64(quiet) || about(length, quiet))
 	})

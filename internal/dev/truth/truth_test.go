@@ -69,6 +69,9 @@ func (c claim) lies() (found []string) {
 	if !slices.IsSorted(c.Steps) || !slices.Contains(c.Steps, c.Step) || c.End < c.Step {
 		report(fmt.Sprintf("it lasts from step %d to %d, but stands for %v", c.Step, c.End, c.Steps))
 	}
+	if !c.Result.IsZero() && !c.fits(answers, c.Result.En) {
+		report(fmt.Sprintf("the result %q is untrue", c.Result.En))
+	}
 	says := claim.says
 	if own := rules[c.Style].label; own != nil {
 		says = own

@@ -51,6 +51,7 @@ func TestRows_byNeed(t *testing.T) {
 		{"database/11", "version-on-the-row", "balance = 100|120|130; version = v1|v2|v2 ≠ v1|v3"},
 		{"database/09", "nowait", "stock = 2|1|0"},
 		{"why/05", "clock-differs-more", "ledger = 1 row|2 rows; A's clock = 10 s ahead"},
+		{"why/08", "late-but-free", "seat = free|held for A|sold to A"},
 		{"fencing/03", "counter-lost", "counter = 1|2|down|1"},
 		{"fencing/04", "plain-write", "log/2 = B: 20|A: 11"},
 		{"redis/18", "counter", "in use = 1|2|3|4"},
