@@ -14,7 +14,7 @@ func NewApp(ctx context.Context, lib Library, opts Options) *screen.App {
 	return newApp(ctx, lib, opts, looks.NoColor).App
 }
 
-// KnowSigns marks every sign as explained, so that none adds a stop or a sentence.
+// KnowSigns marks every sign as explained, so that none adds a sentence.
 func KnowSigns(a *screen.App) {
 	for _, m := range layout.Meanings {
 		a.Progress.Learn(string(m.Kind))

@@ -84,7 +84,7 @@ func TestOwn_endsWithoutNextLesson(t *testing.T) {
 	a, _ := open(t, lib, tui.Options{Lesson: id})
 	screentest.Resize(a, 80, 24)
 	first := walkToEnd(t, a).variants[0]
-	screentest.WantSeen(t, a, "Summary", "once more")
+	screentest.WantSeen(t, a, "Summary", "start again")
 	screentest.Press(a, "enter")
 	if v := a.Top().(*player.Player).View(); v.Lesson.ID != id || v.Shown.Name != first || v.Step != 0 {
 		t.Errorf("enter does not start over:\n%s", screentest.Seen(a))

@@ -77,6 +77,9 @@ func TestCard_keepsItsPlaceInTheCourse(t *testing.T) {
 		screentest.Press(a, "enter")
 		for range lessons.Path() {
 			takeLesson(t, a, func(frame string) {
+				if v := viewOf(a); v.Step == 0 || v.Follows { // a long opening grows
+					return
+				}
 				rowOf := func(corner string) int { return strings.Count(frame[:strings.LastIndex(frame, corner)], "\n") }
 				got := [2]int{rowOf("\n ╭") + 1, rowOf("\n ╰") + 1}
 				if want = cmp.Or(want, got); got != want {

@@ -106,7 +106,7 @@ func walkToEnd(t *testing.T, a *screen.App) *walk {
 			w.variants = slices.Compact(append(w.variants, v.Shown.Name))
 		}
 		w.readCard()
-		if v.End == nil && v.Move == nil {
+		if v.End == nil && v.Move == nil && v.Step > 0 && !v.Follows { // a long opening squeezes the figure
 			w.checkOwners(v)
 		}
 		if !v.Frame().ReadsOn() {

@@ -72,17 +72,10 @@ func TestQuestions_judgedOnTheNextScreen(t *testing.T) {
 	eachQuestion(t, append(lessons.Path(), sweep.Sample(scenarios.List())...), func(r *runner.Result, run route.Recorded, q *catalog.Prediction) {
 		halts := route.Halts(run, run.Recording.Texts[i18n.English].Predictions, 0)
 		next := halts[slices.IndexFunc(halts, func(h route.Halt) bool { return h.Asks == q })+1]
-		if next != (route.Halt{Step: catalog.AnswerStep(q)}) {
-			t.Errorf("%s %s: after %s comes %+v, not its answer", r.Scenario.ID, r.Variant, q.Mark, next)
+		if next != (route.Halt{Step: route.VerdictStep(run, q)}) {
+			t.Errorf("%s %s: after %s comes %+v, not its verdict", r.Scenario.ID, r.Variant, q.Mark, next)
 		}
-		most := 2
-		if slices.Contains(lessons.Tour(r.Scenario.ID), r.Variant) {
-			most = 0
-		}
-		if n := len(route.Passed(run, q)); n > most {
-			t.Errorf("%s %s: the answer to %s has to tell %d stops; see lessondata/asides.txt", r.Scenario.ID, r.Variant, q.Mark, n)
-		}
-		if catalog.IsAside(run.Recording, run.Timeline.MarksOn(next.Step)) {
+		if catalog.IsAside(run.Recording, run.Timeline.MarksOn(catalog.AnswerStep(q))) {
 			t.Errorf("%s %s: the answer to %s is an aside", r.Scenario.ID, r.Variant, q.Mark)
 		}
 	})

@@ -1,5 +1,5 @@
-// Package route lays out the way through a lesson that one key walks, in the terminal and on
-// the page: the variants in order, where each opens, and the halts in it.
+// Package route lays out the way through a lesson that one key walks, as a [Graph] of screens.
+// The terminal and the page only follow its edges.
 //
 // Steps are those of the trace; step 0 is the state before the first event.
 package route
@@ -71,13 +71,11 @@ type Halt struct {
 }
 
 // Halts returns the halts of a run in order: its [Stops] and the questions after its opening, without
-// the asides. The halt after a question is its answer, which also tells the stops that it [Passed].
+// the asides.
 func Halts(run Recorded, questions []catalog.Prediction, opening int) []Halt {
-	asked := slicex.Filter(questions, func(q catalog.Prediction) bool { return !q.Aside && q.Event > opening })
+	asked := slicex.Filter(questions, func(q catalog.Prediction) bool { return !q.Aside })
 	told := *run.Timeline
-	told.Stops = slicex.Filter(Told(run), func(stop int) bool {
-		return !slices.ContainsFunc(asked, func(q catalog.Prediction) bool { return Awaits(&q, stop) })
-	})
+	told.Stops = Told(run)
 	halts := Merge(Stops(&told, asked, opening), questions)
 	return slices.DeleteFunc(halts, func(h Halt) bool { return h.Asks != nil && h.Asks.Aside })
 }
@@ -93,9 +91,15 @@ func Awaits(q *catalog.Prediction, step int) bool {
 	return q.Event <= step && step < catalog.AnswerStep(q)
 }
 
-// Passed returns the stops between a question and its answer, without the asides.
-func Passed(run Recorded, q *catalog.Prediction) []int {
-	return slicex.Filter(Told(run), func(stop int) bool { return Awaits(q, stop) })
+// VerdictStep returns the step at which a reader's guess is judged: the first halt after the
+// question, even if the run takes further stops to reach the answer.
+func VerdictStep(run Recorded, q *catalog.Prediction) int {
+	for _, stop := range Told(run) {
+		if Awaits(q, stop) {
+			return stop
+		}
+	}
+	return catalog.AnswerStep(q)
 }
 
 // Stops returns the stops of a run in order: its opening, the timeline's later stops, and the

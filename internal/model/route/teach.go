@@ -18,27 +18,29 @@ func Signs(figure *layout.Figure) []layout.First {
 	return slicex.Filter(figure.Firsts(), func(f layout.First) bool { return slices.Contains(taught, f.Kind) })
 }
 
-// Untaught is the step of a sign that has to wait for another run.
-const Untaught = -1
-
-// Teach returns the step at which to explain each of the signs that a reader has not seen, given
-// the steps at which they first appear and the run's halts, both in order. No step gets two
-// signs. A sign gets a stop of its own if another one would appear before the next halt, and else the next
-// halt that is free. No stop comes between a question and its answer. The page's teach.js does the same.
-func Teach(firsts []int, all []Halt) []int {
-	steps, halts := make([]int, len(firsts)), slicex.Map(all, func(h Halt) int { return h.Step })
-	for i, first := range firsts {
-		first = max(first, halts[0])
-		next, _ := slices.BinarySearch(halts, first)
-		options := halts[next:]
-		guessing := next > 0 && all[next-1].Asks != nil
-		if !guessing && next < len(halts) && i+1 < len(firsts) && firsts[i+1] <= halts[next] {
-			options = slices.Concat([]int{first}, options)
+// offerSigns lists on each screen of a run the signs that have appeared by then. Those that are new
+// since the screen before come first, because the card is about them.
+func offerSigns(screens []*Screen, run *Run) {
+	shownUpTo := -1
+	for _, s := range screens {
+		var older []int
+		for i, sign := range run.Signs {
+			switch step := run.Scene.Steps[sign.Step].Event; {
+			case step <= shownUpTo:
+				older = append(older, i)
+			case step <= s.Step:
+				s.Signs = append(s.Signs, i)
+			}
 		}
-		steps[i] = Untaught
-		if free := slices.IndexFunc(options, func(step int) bool { return !slices.Contains(steps[:i], step) }); free >= 0 {
-			steps[i] = options[free]
-		}
+		s.Signs, shownUpTo = append(s.Signs, older...), s.Step
 	}
-	return steps
+}
+
+// latestFirst returns the indexes of signs in reverse. A move shows a whole run at once, and its
+// latest sign is nearest to the cause.
+func latestFirst(signs []layout.First) (indexes []int) {
+	for i := range slices.Backward(signs) {
+		indexes = append(indexes, i)
+	}
+	return indexes
 }

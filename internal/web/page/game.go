@@ -2,8 +2,6 @@ package page
 
 import (
 	"context"
-	"encoding/json"
-	"fmt"
 	"slices"
 	"time"
 
@@ -16,24 +14,17 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 )
 
-// leg is a [route.Leg] with the runs of its move.
-type leg struct {
-	Variant    string `json:"variant"`
-	Introduced bool   `json:"introduced,omitempty"`
-	Game       *game  `json:"game,omitempty"`
-}
-
 // game is a [catalog.Game] as js/game.js reads it.
 type game struct {
 	Name    string    `json:"name"`
 	Rematch bool      `json:"rematch,omitempty"`
 	Goal    i18n.Text `json:"goal"`
 	Given   i18n.Text `json:"given"`
-	Action  i18n.Text `json:"action"`
-	Shown   int       `json:"shown"`
 	Options []option  `json:"options"`
 	// Baselines are the runs without the move, by variant.
 	Baselines map[string]*board `json:"baselines"`
+
+	onRoute route.Game
 }
 
 // option is a [catalog.Outcome].
@@ -63,33 +54,15 @@ type board struct {
 	Layout *layout.Figure `json:"layout"`
 }
 
-// addLegs records the lesson's moves, and puts them on its route.
-func (p *Page) addLegs(ctx context.Context) error {
-	var legs []leg
-	for _, l := range route.Legs(p.entry, catalog.MovesOf(p.source.Library, p.source.ID)) {
-		next := leg{Variant: scene.Clean(l.Variant), Introduced: l.Introduced}
-		if l.Move != nil {
-			played, err := p.source.Library.(catalog.Mover).Play(ctx, p.source.ID, l.Move.Name)
-			if err == nil {
-				next.Game, err = gameOf(played)
-			}
-			if err != nil {
-				return fmt.Errorf("the %s: %w", l.Move.Name, err)
-			}
-		}
-		legs = append(legs, next)
+// play records a move.
+func (p *Page) play(ctx context.Context, move string) (*game, error) {
+	played, err := p.source.Library.(catalog.Mover).Play(ctx, p.source.ID, move)
+	if err != nil {
+		return nil, err
 	}
-	encoded, err := json.Marshal(map[string]any{"legs": legs})
-	if err == nil {
-		p.lesson.Way = pack(encoded)
-	}
-	return err
-}
-
-func gameOf(played *catalog.Game) (g *game, err error) {
-	g = &game{
-		Name: played.Name, Rematch: played.Rematch, Goal: played.Goal, Given: played.Given, Action: played.Action,
-		Shown: played.Shown, Baselines: map[string]*board{},
+	g := &game{
+		Name: played.Name, Rematch: played.Rematch, Goal: played.Goal, Given: played.Given,
+		onRoute: route.Game{Game: played}, Baselines: map[string]*board{},
 	}
 	for i, o := range played.Options {
 		variant := o.Baseline.Trace.Header().Variant
@@ -103,6 +76,7 @@ func gameOf(played *catalog.Game) (g *game, err error) {
 		if err != nil {
 			return nil, err
 		}
+		g.onRoute.Signs = append(g.onRoute.Signs, run.Signs)
 		g.Options = append(g.Options, option{
 			Label: o.Label, Variant: variant, Place: g.Baselines[variant].place(o.Place), Struck: run.place(o.Place), Run: run,
 			Wins: o.Wins, Title: played.Title(i), Result: o.Result, Why: o.Why,

@@ -43,6 +43,7 @@ type Page struct {
 	entry    catalog.Lesson // in English
 	lesson   lessonData
 	variants []*variantData
+	plan     route.Plan
 	size     int // of the encoded variants, in bytes
 }
 
@@ -56,7 +57,7 @@ type lessonData struct {
 	// Layouts are those of the variants. They are much alike, and compress better side by side.
 	Layouts []json.RawMessage `json:"layouts"`
 	Route   []string          `json:"route"`
-	Way     json.RawMessage   `json:"way"` // packed: the legs of the route
+	Way     json.RawMessage   `json:"way"` // packed: the graph of screens, and the moves
 	Ending  ending            `json:"ending"`
 	Java    i18n.Text         `json:"java,omitzero"` // HTML
 }
@@ -92,7 +93,7 @@ func Build(ctx context.Context, src Source) (*Page, error) {
 		p.variants = append(p.variants, data)
 	}
 	p.addRoute(route.Of(en))
-	if err := p.addLegs(ctx); err != nil {
+	if err := p.addGraph(ctx); err != nil {
 		return nil, err
 	}
 	for _, data := range p.variants {
@@ -132,10 +133,14 @@ func (p *Page) Encode(v Variant) (json.RawMessage, error) {
 
 func (p *Page) offRoute(v Variant) (*variantData, error) {
 	data, err := p.describe(v)
-	if err == nil {
-		data.addHalts(nil)
+	if err != nil {
+		return nil, err
 	}
-	return data, err
+	data.Screens = p.plan.Extra(data.onRoute(), cmp.Or(data.Base, p.lesson.Route[0]))
+	for _, s := range data.Screens {
+		data.toSceneSteps(s)
+	}
+	return data, nil
 }
 
 func (p *Page) encode(data *variantData) (json.RawMessage, error) {

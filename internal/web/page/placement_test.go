@@ -76,6 +76,7 @@ func TestMisplaced_plantedFlaws(t *testing.T) {
 		"no sign for":   `$(".sign-glow").remove()`,
 	} {
 		r.lookAt(misDelete, "del", "303ms")
+		r.Click("#next") // to a screen of the route, which has a hint
 		r.Eval(`{ const $ = selector => document.querySelector("#figures " + selector); `+plant+`; 0 }`, nil)
 		r.finds(`(`+misplaced+`)().join().includes("`+want+`")`, true)
 	}

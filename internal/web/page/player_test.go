@@ -82,7 +82,7 @@ func questions(r reader) {
 	r.Press("mmmmm")
 	r.isAt("del&at=402ms")
 	r.sees("#headline", "B = redis says B")
-	r.sees("#next", "Show the answer")
+	r.sees("#next", "Just show me")
 	r.sees("#spoken", q.Text.En)
 	r.Press(fmt.Sprint(wrong + 1))
 	r.isAt("del&at=403ms")
@@ -156,7 +156,7 @@ func play(r reader) {
 	r.Motion()
 	r.finds(tick+"[1]", true)
 	r.Eval("for (let next; next = window.tick; next()) window.tick = null", nil)
-	r.sees("#next", "Show the answer")
+	r.sees("#next", "Just show me")
 }
 
 func keys(r reader) {

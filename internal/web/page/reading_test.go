@@ -31,17 +31,18 @@ func changedRun(r reader) {
 	r.finds(command, "lockstep "+misDelete)
 }
 
-// Three stops lie between this question and its answer. One is an aside, and the answer tells the others.
+// Stops lie between this question and its answer. The first gives the verdict, and none is skipped.
 func laterAnswer(r reader) {
-	r.OpenHTML(lessonPage(r.t, "database/07-missing-index", Options{}), "")
+	const run = "client A: acquire; work 1s; release\nmark granted at 2ms\nmark released at 1003ms\n" +
+		"ask granted owner at 1003ms or A: Who has it in the end?\n"
+	r.OpenHTML(written(r.t, build(r.t, ownSource(r.t, run)), Options{}), "")
 	r.Press("m")
-	r.sees(".card", "How long will B need")
+	r.sees(".card", "Who has it in the end?")
 	r.Press("1")
-	r.sees(".answer", "almost 500 ms")
-	r.sees("#narration", "A wants only the mug")
-	r.sees("#narration", "Only now does B's")
-	r.finds(`document.getElementById("narration").textContent.includes("limit")`, false)
-	r.Press("v")
+	r.sees(".answer", "Step by step")
+	r.finds("lockstep.now().at", 2)
+	r.Click("#next")
+	r.finds("lockstep.now().at", 1003)
 	r.sees(".answer", "")
 }
 

@@ -1,7 +1,10 @@
 package page
 
 import (
-	"slices"
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
@@ -9,12 +12,6 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 )
-
-// halt is a [route.Halt] in the steps of a scene.
-type halt struct {
-	Step int `json:"step"`
-	Asks int `json:"asks,omitempty"` // an index into the run's questions, from 1
-}
 
 // ending is the point of the lesson, with the text that sums it up.
 type ending struct {
@@ -26,39 +23,69 @@ type ending struct {
 	OtherScale i18n.Text     `json:"otherScale,omitzero"`
 }
 
-// addHalts lays out the dark button's way through a variant. The route enters it after the
-// variant before, which may be nil. A reader who enters earlier also meets the earlier halts.
-func (d *variantData) addHalts(before *variantData) {
-	questions, opening := catalog.TextIn(d.recording, i18n.English).Predictions, 0
+// onRoute returns the variant as package route takes it.
+func (d *variantData) onRoute() route.Variant {
 	run := route.Recorded{Recording: d.recording, Timeline: d.timeline}
-	if before != nil {
-		opening = route.Opening(run, route.Recorded{Recording: before.recording, Timeline: before.timeline})
+	return route.Variant{
+		Name: d.Name, Label: cmp.Or(d.Title, i18n.Same(d.Name)),
+		Run: &route.Run{Recorded: run, Scene: d.Run, Signs: d.Signs},
 	}
-	d.Opening = d.StepUpTo(opening)
-	early := slices.DeleteFunc(route.Halts(run, questions, 0), func(h route.Halt) bool { return h.Step >= opening })
-	for _, h := range slices.Concat(early, route.Halts(run, questions, opening)) {
-		at := halt{Step: d.StepUpTo(h.Step)}
-		for i := range questions {
-			if h.Asks == &questions[i] {
-				at = halt{d.Questions[i].Step - 1, i + 1}
-			}
-		}
-		d.Halts = append(d.Halts, at)
-	}
-	if !d.Summary.IsZero() { // shown at the last step
-		d.Halts = append(d.Halts, halt{Step: len(d.Steps) - 1})
-	}
-	d.Halts = slices.Compact(d.Halts)
 }
 
-// addRoute adds the halts of the lesson's own variants, and its ending.
+// toSceneSteps replaces the step of one of the variant's screens by that of its scene.
+func (d *variantData) toSceneSteps(s *route.Screen) {
+	if s.Kind == route.KindQuestion {
+		s.Step = d.Questions[s.Question-1].Step - 1
+	} else {
+		s.Step = d.StepUpTo(s.Step)
+	}
+}
+
+// addGraph records the lesson's moves, and adds the screens of the lesson's own variants.
+func (p *Page) addGraph(ctx context.Context) error {
+	_, chapter := p.source.Lesson(i18n.English)
+	p.plan = route.Plan{
+		Legs:  route.Legs(p.entry, catalog.MovesOf(p.source.Library, p.source.ID)),
+		Games: map[string]route.Game{}, StandsAlone: p.source.File != "" || chapter == "",
+	}
+	for _, d := range p.variants {
+		p.plan.Variants = append(p.plan.Variants, d.onRoute())
+	}
+	var games []*game
+	for i, leg := range p.plan.Legs {
+		p.plan.Legs[i].Variant = scene.Clean(leg.Variant)
+		if leg.Move == nil {
+			continue
+		}
+		g, err := p.play(ctx, leg.Name())
+		if err != nil {
+			return fmt.Errorf("the %s: %w", leg.Name(), err)
+		}
+		games, p.plan.Games[g.Name] = append(games, g), g.onRoute
+	}
+	graph := p.plan.Graph()
+	for _, s := range graph.Screens {
+		if s.Move == "" {
+			p.variant(s.Variant).toSceneSteps(s)
+		}
+	}
+	encoded, err := json.Marshal(struct {
+		*route.Graph
+		Games []*game `json:"games"`
+	}{graph, games})
+	if err == nil {
+		p.lesson.Way = pack(encoded)
+	}
+	return err
+}
+
+// addRoute adds the variants of the lesson's route, and its ending.
 func (p *Page) addRoute(names []string) {
 	var played []scene.Played
-	before := map[*variantData]*variantData{}
 	var last *variantData
 	for _, name := range names {
 		d := p.variant(name)
-		before[d], last = last, d
+		last = d
 		p.lesson.Route = append(p.lesson.Route, d.Name)
 		played = append(played, scene.Played{Variant: catalog.Variant{Name: d.Name, Verdict: d.Verdict}, Recording: d.recording, Run: d.Run})
 	}
@@ -69,7 +96,6 @@ func (p *Page) addRoute(names []string) {
 		if d.Summary == p.lesson.Ending.Summary {
 			d.Summary = i18n.Text{}
 		}
-		d.addHalts(before[d])
 	}
 	summary, offer := &p.lesson.Ending.Summary, p.source.realOffer()
 	summary.En, summary.Zh = summary.En+offer.En, summary.Zh+offer.Zh

@@ -3,57 +3,31 @@ package page
 import (
 	"fmt"
 	"slices"
-	"testing"
 
 	"github.com/chromedp/chromedp/kb"
 
-	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
 )
-
-func TestBuild_halts(t *testing.T) {
-	lessonPage(t, misDelete, Options{})
-	wrong, fix := built[misDelete].variants[0], built[misDelete].variants[1]
-	if wrong.Opening != 0 || fix.Opening != fix.Differs[wrong.Name].Steps[0]-1 {
-		t.Errorf("the variants open at %d and %d, and differ at %v", wrong.Opening, fix.Opening, fix.Differs[wrong.Name].Steps)
-	}
-	for _, v := range []*variantData{wrong, fix} {
-		want := []halt{{Step: 0}, {Step: v.Opening}}
-		for _, s := range v.Stops {
-			if !slices.ContainsFunc(v.Questions, func(q scene.Prediction) bool { return q.Step <= s.Step && s.Step < q.AnswerStep }) {
-				want = append(want, halt{Step: s.Step})
-			}
-		}
-		for i, q := range v.Questions {
-			want = append(want, halt{q.Step - 1, i + 1}, halt{Step: q.AnswerStep})
-		}
-		slices.SortFunc(want, func(a, b halt) int { return 10*(a.Step-b.Step) + a.Asks - b.Asks })
-		if want = slices.Compact(want); !slices.Equal(v.Halts, want) {
-			t.Errorf("%s halts at %v, want %v", v.Name, v.Halts, want)
-		}
-	}
-}
 
 const showsPoints = `document.getElementById("player").innerText.includes("Remember")`
 
 func enterAlone(r reader) {
 	r.open("")
-	variants := built[misDelete].variants
-	for _, sign := range slices.Concat(variants[0].Signs, variants[1].Signs) { // a new sign would add a stop
-		r.Eval(fmt.Sprintf(`localStorage["lockstep-signs"] += " %s"`, sign.Kind), nil)
-	}
-	r.Reload()
-	for i, v := range variants {
-		halts := slices.DeleteFunc(slices.Clone(v.Halts), func(h halt) bool { return h.Step < v.Opening })
-		if i > 0 {
+	screens := built[misDelete].plan.Graph().Screens
+	for _, s := range screens[:slices.IndexFunc(screens, func(s *route.Screen) bool { return s.ID == route.Ending })] {
+		if s.Move != "" {
+			continue
+		}
+		if s.Follows && s.Back[0].Unless != nil {
 			r.finds("lockstep.now().move", "rematch")
 			r.Press(kb.Enter, kb.Enter)
-			halts = halts[1:] // the rematch has introduced the cure
 		}
-		for _, h := range halts {
-			r.finds("[lockstep.now().variant, lockstep.now().event, !!document.querySelector('.card'), "+showsPoints+"]",
-				[]any{v.Name, v.Steps[h.Step].Event, h.Asks > 0, false})
-			r.Press(kb.Enter)
+		r.finds("[lockstep.now().variant, lockstep.now().event, !!document.querySelector('.card'), "+showsPoints+"]",
+			[]any{s.Variant, s.Step, s.Kind == route.KindQuestion, false})
+		if s.Last { // the page must not forget the variants before
+			r.Reload()
 		}
+		r.Press(kb.Enter)
 	}
 	r.finds("location.hash", "#ending=1")
 	r.finds(showsPoints, true)
@@ -79,8 +53,6 @@ func clicker(r reader) {
 	r.Press(kb.PageDown, kb.ArrowRight)
 	r.finds("[lockstep.now().variant, !lockstep.now().move]", "[compare-and-delete true]")
 	r.Press(kb.ArrowLeft)
-	r.sees("#narration", "the same up to here")
-	r.Press(kb.PageUp)
 	r.sees("#headline", "The fix holds")
 	r.Press(kb.PageUp, kb.PageUp)
 	last := len(built[misDelete].variants[0].Stops)

@@ -13,7 +13,7 @@ import (
 	"github.com/lockstep-sim/lockstep/lessons"
 )
 
-// readAll presses the dark button along the route, looks at the end of the other variants, compares and prints. It returns the flaws.
+// readAll presses the main button along the route, looks at the end of the other variants, compares and prints. It returns the flaws.
 const readAll = `(() => {
 	const $ = id => document.getElementById(id), flaws = {};
 	const check = () => {
@@ -22,6 +22,7 @@ const readAll = `(() => {
 		for (const name of (` + misplaced + `)()) flaw(name, true);
 		flaw("page too wide", document.documentElement.scrollWidth > innerWidth);
 		flaw("headline cut", $("headline").scrollWidth > $("headline").clientWidth + 1);
+		flaw("card cut", $("narration").scrollHeight > $("narration").clientHeight + 1);
 		const scrolls = innerWidth < 760 && location.hash.includes("ending"); // two figures, one below the other
 		flaw("player too tall", $("player").offsetHeight > innerHeight && !scrolls);
 	};

@@ -26,10 +26,10 @@ type variantData struct {
 	Summary i18n.Text       `json:"summary,omitzero"` // HTML; left out if it equals the ending's
 	Stops   []stop          `json:"stops"`
 
-	Opening int                   `json:"opening"` // the step at which the route enters it
-	Signs   []layout.First        `json:"signs"`   // those that a newcomer is taught
-	Halts   []halt                `json:"halts"`
-	Differs map[string]difference `json:"differs"` // by earlier variant
+	Signs   []layout.First        `json:"signs"`             // those that a newcomer is taught
+	Screens []*route.Screen       `json:"screens,omitempty"` // only of a run that the lesson's graph lacks
+	Judged  []int                 `json:"judged"`            // by question: the step of its verdict
+	Differs map[string]difference `json:"differs"`           // by earlier variant
 
 	Exchanges []scene.Request `json:"exchanges"`
 	Exchange  []int           `json:"exchange"` // by step: an index into Exchanges, from 1, or 0
@@ -49,7 +49,7 @@ type stop struct {
 	Text i18n.Text `json:"text"` // HTML
 }
 
-// describe returns all of a variant but its halts.
+// describe returns all of a variant but its screens.
 func (p *Page) describe(v Variant) (*variantData, error) {
 	tl := timeline.New(v.Recording.Trace)
 	if v.change.Base != "" {
@@ -79,6 +79,9 @@ func (p *Page) describe(v Variant) (*variantData, error) {
 		d.Stops = append(d.Stops, narrated)
 	}
 	d.Signs = route.Signs(layout.Of(run))
+	for _, q := range en.Predictions {
+		d.Judged = append(d.Judged, run.StepUpTo(route.VerdictStep(d.onRoute().Run.Recorded, &q)))
+	}
 	d.addDifferences(p.variants)
 	d.addExchanges()
 	d.addSource(p.variants)

@@ -23,8 +23,8 @@ func (p *Player) variantKeys() []screen.Key {
 			Names: []string{"c"}, Help: i18n.New("two variants side by side, on or off", "并排对比两个变体，开或关"),
 			Do: p.toggleCompare, Off: func() i18n.Text { return cmp.Or(p.needsRun(), p.needsVariants()) },
 			Hints: []screen.Hint{
-				{Rank: 20, Text: i18n.New("one variant", "结束对比"), When: func() bool { return p.comparing }},
-				{Rank: 94, Text: i18n.New("compare", "对比"), When: func() bool { return p.hasWideFooter() && !p.comparing }},
+				{Rank: 20, Text: i18n.New("one variant", "结束对比"), When: p.comparing},
+				{Rank: 94, Text: i18n.New("compare", "对比"), When: func() bool { return p.hasWideFooter() && !p.comparing() }},
 			},
 		},
 	}

@@ -15,9 +15,7 @@ import (
 func (p *Player) answer(choice int) {
 	p.learn()
 	p.recordAnswer(choice)
-	if h := p.haltAfter(p.halts()); h != nil {
-		p.rest(*h)
-	}
+	p.toNextScreen()
 }
 
 // questionKeys are the keys of an open question. They leave the footer to themselves.
@@ -27,7 +25,7 @@ func (p *Player) questionKeys(q *catalog.Prediction) []screen.Key {
 		action(i18n.New("stop asking", "不再提问"), p.toggleQuestions, "a"),
 		unhinted(action(i18n.New("close the question", "关闭问题"), func() {
 			p.recordAnswer(runscreen.Skipped)
-			p.asking = false
+			p.setAsking(false)
 		}, "esc")))
 	if p.scrolls() {
 		return keys

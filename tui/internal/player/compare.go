@@ -14,10 +14,12 @@ type beside struct {
 }
 
 func (p *Player) toggleCompare() {
-	on := !p.comparing
+	on := !p.comparing()
 	p.closePane()
 	p.showRun()
-	p.comparing, p.presenting = on, false
+	if on {
+		p.staging = compared
+	}
 	p.loadBeside()
 }
 
@@ -50,14 +52,16 @@ func (p *Player) counterpart() string {
 func (p *Player) loadBeside() {
 	p.cancel(slotBeside)
 	p.beside = beside{}
-	p.comparing = p.comparing && p.needsVariants().IsZero()
-	if !p.comparing {
+	if !p.needsVariants().IsZero() {
+		p.stopComparing()
+	}
+	if !p.comparing() {
 		return
 	}
 	other := p.counterpart()
 	p.fetch(slotBeside, p.setupOf(other), func(run *loaded, err error) {
 		if err != nil {
-			p.comparing = false
+			p.stopComparing()
 			p.showError(textVariantFails.With(other), err)
 			return
 		}

@@ -9,9 +9,9 @@ import (
 
 // cursor is the user's position in the shown run, and the ways back to other variants.
 type cursor struct {
-	step    int            // see [Player.MoveTo]
-	asking  bool           // the question about the next step is open
-	opening int            // the step at which the route entered the variant, or noOpening
+	step    int // see [Player.MoveTo]
+	mode    mode
+	follows bool           // the route has led here from the variant before; see [route.Screen]
 	left    map[string]int // the step at which each variant was left; moving clears it
 	origin  bookmark
 }
@@ -26,12 +26,9 @@ type bookmark struct {
 // step after the last shows the summary.
 func (p *Player) MoveTo(step int) {
 	p.dismiss()
-	p.left, p.turn = nil, nil
-	if step < p.opening {
-		p.opening = noOpening
-	}
+	p.left = nil
 	p.setCursor(step)
-	if p.step >= p.lastHalt().Step {
+	if p.pastLastStop() {
 		p.finish()
 	}
 	p.widenSearch()
@@ -41,8 +38,10 @@ func (p *Player) MoveTo(step int) {
 func (p *Player) setCursor(step int) {
 	p.step = max(0, min(step, p.timeline().Len()+1))
 	p.settings.Scroll, p.settings.CodeScroll, p.quiz.pointer = 0, 0, 0
-	p.asking = p.pending(p.step+1) && !p.restsAt(p.step)
-	if p.atEnd() {
+	p.mode = reading
+	p.setAsking(p.pending(p.step+1) && !p.restsAt(p.step))
+	if p.step > p.timeline().Len() {
+		p.mode = summingUp
 		p.closePane()
 		p.settings.Code = runscreen.NoCode
 	}
@@ -62,9 +61,9 @@ func (p *Player) stepBy(n int) {
 		p.recordAnswer(runscreen.Skipped)
 		p.advance(1)
 	case n == 1 && p.pending(p.step+1) && !p.showsPane():
-		p.asking = true
+		p.setAsking(true)
 	case n == -1 && open && p.restsAt(p.step):
-		p.asking = false
+		p.setAsking(false)
 	default:
 		p.advance(n)
 	}
@@ -87,6 +86,3 @@ func (p *Player) moveToCountOrEnd() {
 	}
 	p.MoveTo(min(p.app.Count, p.timeline().Len()))
 }
-
-// atEnd reports whether the cursor is at the summary.
-func (p *Player) atEnd() bool { return p.run != nil && p.step > p.timeline().Len() }

@@ -102,7 +102,7 @@ func TestSummary_neverCovered(t *testing.T) {
 func straight(t testing.TB, like *Player) string {
 	a := start(t, 100, 30, options{Lesson: tracetest.MisDeleteID, Variant: like.variant})
 	a.Progress = like.app.Progress // decides where the summary leads
-	playerOf(a).opening = like.opening
+	playerOf(a).follows = like.follows
 	playerOf(a).setCursor(like.step)
 	return a.View()
 }

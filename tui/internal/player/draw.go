@@ -15,28 +15,29 @@ import (
 
 // display holds the user's choices about what the screen shows of a run.
 type display struct {
-	settings          runscreen.Settings
-	layouts           runscreen.Cache
-	comparing         bool
-	beside            beside
-	presenting, blank bool
+	settings runscreen.Settings
+	layouts  runscreen.Cache
+	staging  staging
+	beside   beside
 }
 
 // runView returns the run at the cursor, without a dialog and without what enter does.
 func (p *Player) runView() *runscreen.View {
 	v := &runscreen.View{
 		Theme: p.app.Theme, Settings: p.settings, Lang: p.app.Lang, Width: p.app.Width, Height: p.app.Height, Cache: &p.layouts,
-		Lesson: p.lesson, Shown: p.variantOf(p.variant, p.run), Step: p.shownStep(), Follows: p.step == p.opening,
+		Lesson: p.lesson, Shown: p.variantOf(p.variant, p.run), Step: p.shownStep(),
 		Question: p.question(), Pointer: p.quiz.pointer, Choose: p.answer, Guesses: p.guesses(),
-		Hits: p.search.Hits, Future: !p.hidesFuture() && !p.presenting, Presenting: p.presenting, Outdated: p.outdated(),
+		Hits: p.search.Hits, Future: !p.hidesFuture() && !p.presenting(), Presenting: p.presenting(), Outdated: p.outdated(),
 	}
 	if path := p.app.Path(); slices.Contains(path, p.lesson.ID) {
 		v.Number = fmt.Sprintf("%d/%d", slices.Index(path, p.lesson.ID)+1, len(path))
 	}
-	if p.turn != nil {
+	if p.mode == attacking {
 		v.ShowMove(&p.turn.Move, p.strike)
 		return v
 	}
+	s, on := p.locate(p.step, false)
+	v.Follows = on && s.Follows && s.Kind == route.KindOpening
 	v.Route = slicex.Map(route.Of(p.lesson), func(name string) runscreen.Variant { return p.variantOf(name, p.known(name)) })
 	if p.beside.run != nil {
 		beside := p.variantOf(p.beside.variant, p.beside.run)
@@ -69,7 +70,7 @@ func (p *Player) View() *runscreen.View {
 		return nil
 	}
 	v := p.runView()
-	v.Enter, v.Teaches = p.onward().labels, p.taughtSign()
+	v.Enter, v.Teaches = p.onward().labels, p.taughtSign(v)
 	if d := p.dialog; d != nil {
 		v.Dialog, v.Scroll, v.Enlarged = d.card(), d.scroll, false
 		if k := screen.FindKey(d.keys, "enter"); k != nil {
@@ -93,7 +94,7 @@ func (p *Player) Draw(area cells.Area) {
 	case p.run == nil:
 		area.Put(2, 0, p.app.Theme.Fit(p.lesson.Title, area.Width()-4), looks.Title)
 		area.Sub(2, 2, area.Width()-4, area.Height()-3).PutLines(0, 0, p.app.Waiting(p.err))
-	case !p.blank:
+	case p.staging != blanked:
 		p.frame().Draw(area)
 	}
 }

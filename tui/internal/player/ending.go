@@ -19,9 +19,8 @@ var (
 	textSummary    = i18n.New("Summary", "小结")
 	textNextLesson = i18n.New("next lesson", "下一课")
 	textMinutes    = i18n.New("%d min", "%d 分钟")
-	textBackTo     = i18n.New("back to %s", "回到 %s")
+	textNext       = i18n.New("next: %s", "接下来：%s")
 	textUnchanged  = i18n.New("back to the lesson", "回到本课")
-	textAgain      = i18n.New("once more", "再看一遍")
 	textLeave      = i18n.New("leave the lesson", "离开本课")
 	textToScore    = i18n.New("your score", "看成绩")
 )
@@ -29,7 +28,7 @@ var (
 // remember records where to resume.
 func (p *Player) remember() {
 	var resume progress.Resume
-	if p.step > 0 && p.step < p.lastHalt().Step {
+	if p.step > 0 && !p.pastLastStop() {
 		resume = progress.Resume{Variant: p.variant, Step: p.step, Time: p.now()}
 	}
 	if p.run.trial == nil && (p.origin.variant != p.variant || p.origin.step != p.step) {
@@ -52,9 +51,21 @@ func (p *Player) toEnd() { p.MoveTo(p.timeline().Len() + 1) }
 // no other lesson follows.
 func (p *Player) standsAlone() bool { return p.app.FromFile(p.lesson.ID) || p.imitation() != "" }
 
+// atLessonEnding reports whether the summary is shown, and no variant lies between it and the ending.
+func (p *Player) atLessonEnding() bool {
+	if !p.atEnd() || p.run.trial != nil {
+		return false
+	}
+	next := p.target(p.wayOn())
+	for next.Move != "" {
+		next = p.target(next.Skip)
+	}
+	return next.Kind == route.KindEnding
+}
+
 // end describes the summary, which is the lesson's ending unless the route goes on.
 func (p *Player) end() *runscreen.End {
-	e := &runscreen.End{Lesson: p.run.trial == nil && p.nextVariant() == "", Unchecked: p.run.trial != nil || p.standsAlone()}
+	e := &runscreen.End{Lesson: p.atLessonEnding(), Unchecked: p.run.trial != nil || p.standsAlone()}
 	if right, answered := p.score(); answered > 0 {
 		e.Score = p.tr(textScore, right, answered)
 	}
@@ -77,7 +88,7 @@ func (p *Player) end() *runscreen.End {
 func (p *Player) onFix(act func()) func() {
 	return func() {
 		pair := p.run.Recording.Focus.Pair
-		if !p.atEnd() || !p.end().Lesson || len(pair) == 0 || pair[1] == p.variant {
+		if !p.atLessonEnding() || len(pair) == 0 || pair[1] == p.variant {
 			act()
 			return
 		}
@@ -88,7 +99,7 @@ func (p *Player) onFix(act func()) func() {
 	}
 }
 
-func (p *Player) endsCourse() bool { return !p.presenting && p.app.EndsPath(p.lesson.ID) }
+func (p *Player) endsCourse() bool { return !p.presenting() && p.app.EndsPath(p.lesson.ID) }
 
 // toOrigin returns from an own variant to where the change was made.
 func (p *Player) toOrigin() {
@@ -102,10 +113,10 @@ func (p *Player) toOrigin() {
 // onwardFromEnd returns the way out of a summary.
 func (p *Player) onwardFromEnd() onward {
 	if p.run.trial != nil {
-		return onward{[]string{p.tr(textBackTo, catalog.LabelIn(p.lesson, p.run.setup.Variant)), p.tr(textUnchanged)}, p.toOrigin}
+		return p.along(p.wayOn(), p.toOrigin)
 	}
-	if m, ok := p.onwardToNextLeg(); ok {
-		return m
+	if !p.atLessonEnding() {
+		return p.along(p.wayOn(), p.toNextScreen)
 	}
 	if p.imitation() != "" {
 		return p.onwardTo(textUnchanged, p.toImitation)
@@ -118,12 +129,15 @@ func (p *Player) onwardFromEnd() onward {
 	}
 	if next, ok := p.app.NextLesson(p.lesson.ID); ok {
 		return onward{p.lessonLabels(next), func() {
-			p.loader.presenting = p.presenting
+			if p.presenting() {
+				p.loader.staging = presented
+			}
 			p.app.OpenInstead(next.ID)
 		}}
 	}
-	if all := route.Of(p.lesson); p.standsAlone() && len(all) > 0 {
-		return p.onwardTo(textAgain, func() { p.switchTo(all[0], func() { p.MoveTo(0) }) })
+	if p.standsAlone() && len(p.route()) > 0 {
+		again := func() route.Way { return p.graph().Screen(route.Ending).Next }
+		return p.along(again(), func() { p.follow(again) })
 	}
 	return p.onwardTo(textLeave, p.leave)
 }

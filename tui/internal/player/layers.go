@@ -13,19 +13,19 @@ import (
 // dialog cover both.
 func (p *Player) Keys() []screen.Key {
 	keys := p.keys
-	if p.turn != nil {
+	if p.mode == attacking {
 		keys = p.turnKeys()
 	}
 	switch {
 	case p.run == nil:
-	case p.blank:
+	case p.staging == blanked:
 		return p.blankKeys()
-	case p.presenting:
+	case p.presenting():
 		keys = cover(p.presentKeys(), slicex.Map(keys, unhinted))
-	case p.dialog != nil || p.showsPane() || p.turn != nil:
+	case p.dialog != nil || p.showsPane() || p.mode == attacking:
 	case p.question() != nil:
 		keys = cover(p.questionKeys(p.question()), slicex.Map(keys, unhinted))
-	case p.atEnd() && !p.comparing && p.end().Lesson:
+	case p.atLessonEnding() && !p.comparing():
 		keys = slicex.Map(keys, p.atEnding)
 	default:
 		keys = cover(p.verdictKeys(), keys)
@@ -36,7 +36,7 @@ func (p *Player) Keys() []screen.Key {
 	if p.run != nil && p.busy(slotRun) {
 		keys = cover([]screen.Key{{Names: []string{"esc"}, Help: i18n.New("cancel the run", "取消运行"), Do: p.cancelRun}}, keys)
 	}
-	if p.presenting {
+	if p.presenting() {
 		return slices.Concat(keys, slicex.Map(p.app.GlobalKeys(nil), unhinted))
 	}
 	return slices.Concat(keys, p.app.GlobalKeys(nil))

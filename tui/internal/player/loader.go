@@ -63,8 +63,8 @@ type Loader struct {
 	fileError atomic.Pointer[error]  // of the file's latest save
 
 	// These outlast a player.
-	skips      skips
-	presenting bool // the next player goes on presenting
+	skips   skips
+	staging staging // of the next player
 }
 
 // NewLoader returns a loader whose background work ends with ctx.

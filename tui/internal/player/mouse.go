@@ -5,7 +5,7 @@ import "github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 // Mouse implements [screen.Screen]. The wheel scrolls a long card or the code, and otherwise
 // steps. A click goes to a step or a variant, or chooses in the card.
 func (p *Player) Mouse(x, y, wheel int) {
-	if p.run == nil || p.Prompt().Active || p.blank {
+	if p.run == nil || p.Prompt().Active || p.staging == blanked {
 		return
 	}
 	f := p.frame()
@@ -18,7 +18,7 @@ func (p *Player) Mouse(x, y, wheel int) {
 		f.Page.Click(at.X, at.Y)
 	case at.Option > 0:
 		p.strike(at.Option - 1)
-	case p.turn != nil:
+	case p.mode == attacking:
 	case at.Variant != "" && at.Variant != p.variant:
 		p.switchTo(at.Variant, nil)
 	case at.Step > 0 && (at.Step <= p.step || !p.hidesFuture()):
@@ -32,7 +32,7 @@ func (p *Player) wheel(f *runscreen.Frame, at runscreen.Target, by int) {
 		p.scrollDialog(p.dialog, by)
 	case at.Card && (p.showsPane() || f.Page.Above+f.Page.Below > 0):
 		p.settings.Scroll = p.scrolledCard(by)
-	case p.turn != nil:
+	case p.mode == attacking:
 		p.shiftInMove(by)
 	case at.Code:
 		p.settings.CodeScroll = f.CodeScrolled(by)

@@ -21,7 +21,7 @@ type spot struct {
 
 func (s *session) spot() spot {
 	p := playerOf(s.App)
-	return spot{p.variant, p.step, p.asking, p.settings.Scroll}
+	return spot{p.variant, p.step, p.mode == guessing, p.settings.Scroll}
 }
 
 // A newcomer's way includes the stops at which signs are explained.

@@ -6,6 +6,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/moment"
 )
 
@@ -34,7 +35,7 @@ func (p *Player) Activate() {
 	p.cancelAll()
 	p.playback.on = false
 	p.takeReloaded()
-	if p.turn != nil && p.turn.Playing { // the film's ticks went to another screen
+	if p.mode == attacking && p.turn.Playing { // the film's ticks went to another screen
 		p.stepInMove(p.turn.LastStep())
 	}
 	switch {
@@ -42,7 +43,7 @@ func (p *Player) Activate() {
 		p.fetch(slotRun, p.linked(), func(run *loaded, err error) {
 			p.fetchMove(p.linkedMove, func() {
 				if p.showLinked(run, err); err == nil {
-					p.showMove(p.linkedMove)
+					p.follow(func() route.Way { return route.Way{{To: p.graph().Moves[p.linkedMove]}} })
 				}
 			})
 		})
@@ -111,10 +112,9 @@ func (p *Player) showLinked(run *loaded, err error) {
 func (p *Player) show(variant string, run *loaded, step int) {
 	p.variant, p.want, p.run, p.err, p.rerunError = variant, variant, run, nil, nil
 	delete(p.unloadable, variant)
-	p.playback.on, p.naming.Active, p.turn = false, false, nil
+	p.playback.on, p.naming.Active, p.follows = false, false, false
 	p.closeDialog()
 	p.translateName()
-	p.opening = noOpening
 	p.setCursor(step)
 	p.search.Origin = p.step
 	p.findAgain()

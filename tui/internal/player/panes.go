@@ -27,8 +27,9 @@ func (p *Player) toggleEnlarged() { p.settings.Enlarged, p.settings.Scroll = !p.
 
 // showRun removes whatever covers the figure or the diagram, and reports whether anything did.
 func (p *Player) showRun() bool {
-	covered := p.settings.Enlarged || p.settings.Code != runscreen.NoCode || p.comparing
-	p.settings.Enlarged, p.settings.Code, p.comparing = false, runscreen.NoCode, false
+	covered := p.settings.Enlarged || p.settings.Code != runscreen.NoCode || p.comparing()
+	p.settings.Enlarged, p.settings.Code = false, runscreen.NoCode
+	p.stopComparing()
 	p.loadBeside()
 	return covered
 }
@@ -114,7 +115,7 @@ func (p *Player) cancelRun() {
 	p.cancel(slotRun)
 	p.want = p.variant
 	if p.busy(slotBeside) {
-		p.comparing = false
+		p.stopComparing()
 		p.loadBeside()
 	}
 }

@@ -33,7 +33,8 @@ type Player struct {
 	cursor    // the step that is shown
 	display   // how it is shown
 
-	turn          *turn            // the move that covers the run, or nil
+	built         builtGraph       // see [Player.graph]
+	turn          *turn            // the move that covers the run while the user is attacking
 	turns         map[string]*turn // the moves that have been opened, by name
 	playback      playback
 	search        screen.TextSearch
@@ -63,15 +64,14 @@ func New(app *screen.App, loader *Loader, link catalog.Link) *Player {
 	p := &Player{
 		app: app, loader: loader, lesson: l, moves: moves, turns: map[string]*turn{}, teaching: teaching{},
 		selection:     selection{link: &link, linkedMove: move, variant: link.Variant, want: link.Variant, unloadable: map[string]bool{}},
-		cursor:        cursor{opening: noOpening},
-		display:       display{settings: runscreen.Settings{Messages: l.Messages}, presenting: loader.presenting},
+		display:       display{settings: runscreen.Settings{Messages: l.Messages}, staging: loader.staging},
 		playback:      playback{speed: normalSpeed},
 		quiz:          quiz{answers: map[questionID]int{}},
 		edits:         edits{parents: map[runID]catalog.Setup{}},
 		breakSearches: map[runID]*breakSearch{},
 	}
 	p.hasExercise = sync.OnceValue(func() bool { return door.HasExercise(app, p.lesson.ID) })
-	loader.presenting = false
+	loader.staging = alone
 	p.keys = p.declareKeys()
 	return p
 }

@@ -10,7 +10,12 @@ import (
 )
 
 func (p *Player) togglePresenting() {
-	p.presenting, p.playback.on = !p.presenting, false
+	if p.presenting() {
+		p.staging = alone
+	} else {
+		p.staging = presented
+	}
+	p.playback.on = false
 	p.closePane()
 	p.showRun()
 }
@@ -22,7 +27,7 @@ func (p *Player) presentKeys() []screen.Key {
 	keys := []screen.Key{
 		action(textGoOn, p.goOn, "pgdown", forwardKey, "l", " ", "down", "j", "enter"),
 		action(txt.HintBack, p.goBack, "pgup", "left", "h", "up", "k"),
-		unhinted(action(i18n.New("blank the screen", "黑屏"), func() { p.blank = true }, "b", ".")),
+		unhinted(action(i18n.New("blank the screen", "黑屏"), func() { p.staging = blanked }, "b", ".")),
 		stop,
 	}
 	if q := p.question(); q != nil && p.dialog == nil {
@@ -35,7 +40,7 @@ func (p *Player) presentKeys() []screen.Key {
 func (p *Player) blankKeys() []screen.Key {
 	return slicex.Map(slices.Concat(cover(p.presentKeys(), p.keys), p.app.Global), func(k screen.Key) screen.Key {
 		if !k.Always {
-			k.Do, k.Off = func() { p.blank = false }, nil
+			k.Do, k.Off = func() { p.staging = presented }, nil
 		}
 		return unhinted(k)
 	})

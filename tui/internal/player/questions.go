@@ -44,7 +44,7 @@ func (p *Player) asks() bool { return p.app.Progress.Settings().Questions }
 func (p *Player) toggleQuestions() {
 	p.app.Progress.SetQuestions(!p.asks())
 	maps.DeleteFunc(p.quiz.answers, func(_ questionID, choice int) bool { return choice == runscreen.Skipped })
-	p.asking = p.run != nil && p.pending(p.step+1) && !p.restsAt(p.step)
+	p.setAsking(p.run != nil && p.pending(p.step+1) && !p.restsAt(p.step))
 	if p.asks() {
 		p.notify(textQuestionsOn)
 	} else {
@@ -73,12 +73,12 @@ func (p *Player) questionID(step int) questionID { return questionID{idOf(p.run.
 // presenter is asked every time.
 func (p *Player) pending(step int) bool {
 	_, done := p.quiz.answers[p.questionID(step)]
-	return p.asks() && (!done || p.presenting) && p.predictionOf(step) != nil
+	return p.asks() && (!done || p.presenting()) && p.predictionOf(step) != nil
 }
 
 // question returns the open question, or nil.
 func (p *Player) question() *catalog.Prediction {
-	if p.run == nil || !p.asking || !p.asks() || p.search.Active {
+	if p.mode != guessing || !p.asks() || p.search.Active {
 		return nil
 	}
 	return p.predictionOf(p.step + 1)
@@ -96,7 +96,7 @@ func (p *Player) recordAnswer(choice int) {
 		p.keepAnswer(choice)
 		return
 	}
-	if s.inRow++; s.inRow == skipsBeforeHint && !s.hinted && !p.presenting {
+	if s.inRow++; s.inRow == skipsBeforeHint && !s.hinted && !p.presenting() {
 		s.hinted = true
 		p.notify(textSkipping)
 	}
@@ -104,7 +104,7 @@ func (p *Player) recordAnswer(choice int) {
 
 // keepAnswer adds an answer on the route to the user's score. An audience's answers do not count.
 func (p *Player) keepAnswer(choice int) {
-	if q := p.predictionOf(p.step + 1); q != nil && q.Mark != "" && !p.presenting && slices.Contains(p.route(), p.variant) {
+	if q := p.predictionOf(p.step + 1); q != nil && q.Mark != "" && !p.presenting() && slices.Contains(p.route(), p.variant) {
 		p.app.Progress.Answer(p.lesson.ID, p.scoreName(q), choice == q.Answer)
 	}
 }

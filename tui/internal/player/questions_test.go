@@ -29,9 +29,10 @@ func TestQuestions_answers(t *testing.T) {
 func TestQuestions_judgedOnTheNextScreen(t *testing.T) {
 	inSession(t, &fakeLab{}, func(s *session) {
 		playerOf(s.App).predictions()[0].Explained = 21
-		s.press("7 G 2", "!Your guess", "You said “B”. The answer: nobody.")
-		s.wantAt(wrong, 21)
-		s.press("1 2 G", "Your guess: B", "!The answer")
+		s.press("7 G 2", "!Your guess", "You said “B”. The answer: nobody. Step by step:")
+		s.wantAt(wrong, 12)
+		s.press("enter", "!Your guess", "!The answer")
+		s.press("9 G", "Your guess: B", "!The answer")
 	})
 }
 
@@ -133,7 +134,7 @@ func TestPresenting_clickerWalksOn(t *testing.T) {
 		s.press("p G", "next variant", "!"+right)
 		s.press("pgdown", "Once more", "2 of 2")
 		s.press("G down", "Delete only what is yours.")
-		if s.press("right"); !playerOf(s.App).presenting || playerOf(s.App).lesson.ID == tracetest.MisDeleteID {
+		if s.press("right"); !playerOf(s.App).presenting() || playerOf(s.App).lesson.ID == tracetest.MisDeleteID {
 			s.t.Error("the next lesson is not presented")
 		}
 	})

@@ -2,13 +2,13 @@ package player
 
 import (
 	"context"
-	"slices"
 	"time"
 
 	tea "github.com/charmbracelet/bubbletea"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 )
 
@@ -18,14 +18,10 @@ const (
 	filmFrames = 25
 )
 
-var (
-	textTryAgain  = i18n.New("try again", "再试一次")
-	textToVerdict = i18n.New("to the result", "看结果")
-	textMoveFails = i18n.New("Your move does not run: %s", "这一招无法运行：%s")
-)
+var textMoveFails = i18n.New("Your move does not run: %s", "这一招无法运行：%s")
 
 // turn is the user's position in a move. It lasts as long as the player, so going back finds the
-// move as it was left.
+// options that were tried.
 type turn struct {
 	runscreen.Move
 	shown bool // "show me" has given the answer away
@@ -38,10 +34,7 @@ type filmMsg struct {
 	film int
 }
 
-// openMove shows a move once its runs are made. Until then the screen stays as it is. If they
-// fail, the route passes over the move from then on.
-func (p *Player) openMove(name string) { p.fetchMove(name, func() { p.showMove(name) }) }
-
+// fetchMove makes the runs of a move, and then calls then. If they fail, the route passes over the move.
 func (p *Player) fetchMove(name string, then func()) {
 	if p.turns[name] != nil {
 		then()
@@ -67,11 +60,21 @@ func (p *Player) fetchMove(name string, then func()) {
 	})
 }
 
-func (p *Player) showMove(name string) {
-	if t := p.turns[name]; t != nil {
-		p.closeDialog()
-		p.closePane()
-		p.turn, p.asking, p.playback.on, p.settings.Scroll = t, false, false, 0
+// showMove shows a screen of a move. An outcome plays, unless the user returns to it from another leg.
+func (p *Player) showMove(s *route.Screen) {
+	t := p.turns[s.Move]
+	within := p.mode == attacking && p.turn == t
+	p.closeDialog()
+	p.closePane()
+	p.mode, p.turn, p.playback.on = attacking, t, false
+	p.selectOption(s.Option)
+	switch {
+	case s.Kind == route.KindMove:
+	case within:
+		p.strike(s.Option)
+	default:
+		t.Struck = true
+		p.stepInMove(t.LastStep())
 	}
 }
 
@@ -87,7 +90,7 @@ func (p *Player) strike(option int) {
 	t := p.turn
 	p.selectOption(option)
 	t.Struck, t.Tried[option] = true, true
-	if t.Options[option].Wins && !t.shown && !p.presenting {
+	if t.Options[option].Wins && !t.shown && !p.presenting() {
 		p.app.Progress.SetBroke(p.lesson.ID)
 	}
 	if p.app.Tick == nil {
@@ -101,7 +104,8 @@ func (p *Player) strike(option int) {
 
 func (p *Player) showMe() {
 	p.turn.shown = true
-	p.strike(p.turn.Shown)
+	s, _ := p.here()
+	p.arrive(p.target(s.Show))
 }
 
 // filmStride returns the steps from one frame to the next, and the time between them.
@@ -135,35 +139,9 @@ func (p *Player) stepInMove(step int) {
 	t.Step, t.Playing, p.settings.Scroll = max(1, min(step, t.LastStep())), false, 0
 }
 
-// onwardInMove returns what enter does in a move. After a miss it selects the next untried
-// option, so enter alone finds the one that wins. A presenter's key goes there at once.
-func (p *Player) onwardInMove() onward {
-	switch t := p.turn; {
-	case !t.Struck && p.presenting:
-		return p.onwardTo(textShowMe, p.showMe)
-	case !t.Struck:
-		return p.onwardTo(t.Action, func() { p.strike(t.Chosen) })
-	case t.Step < t.LastStep():
-		return p.onwardTo(textToVerdict, func() { p.stepInMove(t.LastStep()) })
-	case t.Winnable() && !t.Tried[t.Shown]:
-		return p.onwardTo(textTryAgain, func() { p.selectOption(t.nextUntried()) })
-	}
-	return p.onwardTo(textGoOn, p.leaveMove)
-}
-
-func (t *turn) nextUntried() int {
-	if i := slices.Index(t.Tried[t.Chosen:], false); i >= 0 {
-		return t.Chosen + i
-	}
-	return slices.Index(t.Tried, false)
-}
-
-// leaveMove goes on to the leg after the move, or to the ending.
 func (p *Player) leaveMove() {
-	if leg, ok := p.legBeside(1); ok {
-		p.enterLeg(leg)
-		return
-	}
-	all := p.route()
-	p.switchTo(all[len(all)-1], p.toEnd)
+	p.follow(func() route.Way {
+		s, _ := p.here()
+		return s.Skip
+	})
 }

@@ -22,7 +22,7 @@ var textVariants = i18n.New("%d variants, same instant", "%d 个变体，同一�
 
 // listVariants opens the menu of a lesson with many variants. Any other key closes it.
 func (p *Player) listVariants() {
-	if len(p.variants()) <= fewVariants || p.presenting || p.comparing || p.scrolls() {
+	if len(p.variants()) <= fewVariants || p.presenting() || p.comparing() || p.scrolls() {
 		return
 	}
 	p.open(&dialog{card: p.variantCard, unrequested: true, keys: []screen.Key{

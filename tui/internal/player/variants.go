@@ -68,7 +68,7 @@ func (p *Player) switchTo(variant string, then func()) {
 		open := p.question()
 		p.show(variant, run, p.matchingStep(run))
 		if q := p.sameQuestion(open, run); q != nil && q.Event == p.step+1 {
-			p.asking = p.pending(q.Event)
+			p.setAsking(p.pending(q.Event))
 		}
 		if then != nil {
 			then()

@@ -46,11 +46,16 @@ func (v *View) Frame() *Frame {
 		rows := min(l.cards[card.Whole], max(v.Height*2/5, leastCard))
 		if v.Step == 0 { // there are no messages yet
 			rows = max(rows, min(f.card.Height(card.Whole), f.bottom-leastDiagram))
-		} else if v.Question != nil {
+		} else if v.Question != nil || v.opens() {
 			rows = max(rows, min(f.card.Height(card.Brief), f.bottom-leastDiagram))
 		}
 		f.top, f.body = f.bottom-rows, f.drawMessages
 	default:
+		if v.Dialog != nil {
+			l = v.makeRoom(l, min(f.card.Height(card.Dense), dialogRows))
+		} else if v.opens() && v.Pane == NoPane {
+			l = v.makeRoom(l, f.card.Height(card.Brief))
+		}
 		f.card.Least = l.seat.rows
 		if v.End == nil && v.Dialog == nil && v.Pane == NoPane {
 			f.bottom = l.seat.row + l.seat.rows
@@ -141,16 +146,29 @@ func (f *Frame) drawFigure(a cells.Area, l *layout) {
 	if l.cramped {
 		y = 1
 	}
-	f.drawHeadline(a, y, l.density == figure.Thick)
 	at := cells.NewRect(0, l.top(), v.mainWidth(), l.figure.Height())
 	l.figure.Draw(at.Of(a), figure.Cursor{Step: step, Asking: v.Question != nil, Future: v.Future})
 	if v.Teaches != nil {
 		l.figure.Explain(a.Sub(0, at.Y-1, at.W, f.top-at.Y+1), *v.Teaches, step)
+		if l.cramped && !isEmpty(a.Row(y)) { // the hint has taken the headline's row, and the title matters less
+			y, f.targets = 0, nil
+			a.Row(y).Clear()
+		}
 	}
+	f.drawHeadline(a, y, l.density == figure.Thick)
 	f.aim(at, func(x, _ int) Target { return Target{Step: run.Steps[l.figure.StepAt(x, step)].Event} })
 	if v.choosing() {
 		f.drawPlaces(a, at.Y, l.figure)
 	}
+}
+
+func isEmpty(row cells.Area) bool {
+	for x := range row.Width() {
+		if text, _ := row.At(x, 0); text != " " {
+			return false
+		}
+	}
+	return true
 }
 
 func (f *Frame) drawHeadline(a cells.Area, y int, thick bool) {

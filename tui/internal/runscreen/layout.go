@@ -26,13 +26,12 @@ type level struct {
 	cramped bool // no empty rows around the headline
 }
 
-// levels lists them from the roomiest down.
+// levels lists those of a tall screen, from the roomiest down.
 var levels = []level{
 	{density: figure.Thick},
 	{density: figure.Ruled},
 	{density: figure.Spaced},
 	{density: figure.Spaced, cramped: true},
-	{density: figure.Tight},
 	{density: figure.Tight, cramped: true},
 }
 
@@ -50,13 +49,10 @@ func (l level) top() int {
 // seat is the card's place.
 type seat struct{ row, rows int }
 
-// seats returns the places for a card that needs so many rows, the best first. That one depends
-// only on the screen, unless the card is longer than usual, so it is the same in most lessons.
+// seats returns the places on a tall screen for a card that needs so many rows, the best first.
+// That one depends only on the screen, unless the card is longer than usual, so it is the same in most lessons.
 func (v *View) seats(need int) (all []seat) {
-	bottom, usual := v.Height-1, max(need, usualCard)
-	if v.Height >= tallScreen {
-		usual = max(need, tallCard)
-	}
+	bottom, usual := v.Height-1, max(need, tallCard)
 	if v.Height >= codeScreen {
 		all = append(all, seat{bottom - v.Height/4 - usual, usual})
 	}
@@ -72,17 +68,20 @@ type layout struct {
 	level
 	seat   seat
 	figure *figure.Figure // nil if the run has no scene, or its rows do not fit
-	cards  heights
+	cards  heights        // of the route's loaded variants
+
+	options  figure.Options  // of figure
+	squeezed map[int]*layout // by the rows of a card that is longer than seat
 }
 
-// layoutOf returns a variant's layout. The route's loaded variants share the card's size. Those
-// with as many rows share their columns up to the first difference, and an own variant follows its origin.
+// layoutOf returns a variant's layout. The route's loaded variants share the card's size if there is room.
+// Those with as many rows share their columns up to the first difference, and an own variant follows its origin.
 func (v *View) layoutOf(variant Variant) *layout {
 	key := layoutKey{variant.Run, v.mainWidth(), v.Setting}
 	if l := v.cache().layouts[key]; l != nil {
 		return l
 	}
-	l := &layout{cards: v.longestCard(variant)}
+	l := &layout{cards: v.longestCard(variant), squeezed: map[int]*layout{}}
 	v.Cache.layouts[key] = l
 	for _, other := range v.Route {
 		if other.Run != nil {
@@ -103,22 +102,96 @@ func (v *View) layoutOf(variant Variant) *layout {
 	if first >= 0 && v.Route[first].Run != variant.Run {
 		o.Alike = v.layoutOf(v.Route[first]).figure
 	}
-	for _, l.seat = range v.seats(l.cards[card.Brief]) {
-		for _, l.level = range levels {
-			if spare, ok := v.spareRows(variant.Run, l); ok {
-				o.Density, o.Spare = l.density, spare
-				l.figure = figure.New(variant.Run.Layout, o)
-				return l
-			}
-		}
+	if l.options = o; v.Height < tallScreen {
+		v.fitShort(l, variant)
+	} else {
+		v.fitTall(l, variant.Run)
 	}
 	return l
 }
 
-// alike reports whether another variant is loaded and has as many rows.
+// fitTall gives the card its best seat, and the figure the roomiest level above it.
+func (v *View) fitTall(l *layout, run *Prepared) {
+	for _, l.seat = range v.seats(l.cards[card.Brief]) {
+		for _, l.level = range levels {
+			if v.tryFigure(l, run) {
+				return
+			}
+		}
+	}
+}
+
+// fitShort offers the figure all rows that the variant's cards do not need. The card gets what it leaves.
+func (v *View) fitShort(l *layout, variant Variant) {
+	own := v.longestCard(variant)
+	withRequest := max(own[card.Brief], min(own[card.Dense], usualCard))
+	if v.Number != "" { // in the course, the card keeps its place
+		withRequest = max(withRequest, usualCard)
+	}
+	tight := level{density: figure.Tight, cramped: true}
+	for _, try := range []struct {
+		level level
+		rows  int
+	}{
+		{level{density: figure.Spaced}, withRequest},
+		{level{density: figure.Spaced, cramped: true}, withRequest},
+		{tight, withRequest},
+		{tight, own[card.Brief]},
+		{tight, min(own[card.Brief], leastCard)},
+	} {
+		l.level, l.seat = try.level, v.lowestSeat(try.rows)
+		if v.tryFigure(l, variant.Run) {
+			left := v.Height - 1 - l.top() - l.figure.Height()
+			l.seat = v.lowestSeat(min(left, max(l.cards[card.Brief], usualCard)))
+			return
+		}
+	}
+}
+
+func (v *View) lowestSeat(rows int) seat { return seat{v.Height - 1 - rows, rows} }
+
+// tryFigure makes the figure if it fits the level and the seat, and reports whether it does.
+func (v *View) tryFigure(l *layout, run *Prepared) bool {
+	spare, fits := v.spareRows(run, l)
+	if fits {
+		l.options.Density, l.options.Spare = l.density, spare
+		l.figure = figure.New(run.Layout, l.options)
+	}
+	return fits
+}
+
+// makeRoom returns the layout for an opening or a dialog of so many rows. A long one takes the free rows
+// around its seat, and then squeezes the figure.
+func (v *View) makeRoom(usual *layout, rows int) *layout {
+	if rows <= usual.seat.rows {
+		return usual
+	}
+	if l := usual.squeezed[rows]; l != nil {
+		return l
+	}
+	l, run := *usual, v.Shown.Run
+	usual.squeezed[rows] = &l
+	tightest := level{cramped: true}.top() + figure.Height(run.Layout, figure.Options{Density: figure.Tight})
+	l.seat = v.lowestSeat(min(rows, v.Height-1-tightest))
+	l.seat.row = min(l.seat.row, usual.seat.row)
+	if l.top()+l.figure.Height() <= l.seat.row {
+		return &l
+	}
+	for _, l.level = range levels {
+		if l.density <= usual.density && (l.cramped || !usual.cramped) && v.tryFigure(&l, run) {
+			break
+		}
+	}
+	return &l
+}
+
+// alike reports whether another variant is loaded and has as many rows, not counting those of state.
 func (v Variant) alike(other Variant) bool {
-	return other.Run != nil && other.Run.Scene != nil && len(other.Run.Scene.Lanes) == len(v.Run.Scene.Lanes) &&
-		(other.Run.Scene.Crowd == nil) == (v.Run.Scene.Crowd == nil)
+	if other.Run == nil || other.Run.Scene == nil {
+		return false
+	}
+	a, b := v.Run.Scene, other.Run.Scene
+	return len(a.Lanes)-len(a.Rows) == len(b.Lanes)-len(b.Rows) && (a.Crowd == nil) == (b.Crowd == nil)
 }
 
 // spareRows returns the rows that the figure may take beyond its height, and whether l fits.
@@ -126,7 +199,7 @@ func (v *View) spareRows(run *Prepared, l *layout) (spare int, fits bool) {
 	spare = l.seat.row - l.top() - figure.Height(run.Layout, figure.Options{Density: l.density})
 	canMove := l.seat.row+l.seat.rows < v.Height-1 && v.Number == "" // in the course, the card keeps its place
 	switch {
-	case l.density > figure.Spaced && v.Height < tallScreen, l.density == figure.Tight && canMove:
+	case l.density == figure.Tight && canMove:
 		return 0, false
 	case run.Scene.Crowd != nil && l.density != figure.Tight:
 		return spare, spare >= crowdRows
@@ -143,9 +216,8 @@ func (h *heights) include(other heights) {
 // maxMeasured limits the cards that a layout looks at. A changed run can have hundreds of stops.
 const maxMeasured = 40
 
-// longestCard measures the cards of a variant's halts, each with its longest verdict. The
-// opening is the one that the route shows. It does without empty and extra rows, so that it does
-// not cramp all later cards.
+// longestCard measures the cards of a variant's halts, each with its longest verdict. It leaves
+// out the opening, which would cramp all later pictures; see [View.makeRoom].
 func (v *View) longestCard(variant Variant) heights {
 	if v.Move != nil {
 		return heights{moveCardRows, moveCardRows, moveCardRows - 1}
@@ -155,25 +227,24 @@ func (v *View) longestCard(variant Variant) heights {
 	if measured {
 		return h
 	}
-	sample := View{Theme: v.Theme, Lang: v.Lang, Lesson: v.Lesson, Route: v.Route, Shown: variant, Setting: v.Setting, Guesses: map[int]int{}}
+	sample := View{
+		Theme: v.Theme, Lang: v.Lang, Lesson: v.Lesson, Route: v.Route, Shown: variant,
+		Setting: v.Setting, Voting: v.Voting, Guesses: map[int]int{},
+	}
 	questions := sample.text().Predictions
 	for _, q := range questions {
 		sample.Guesses[q.Event] = longestWrongChoice(&q)
 	}
-	halts := route.Halts(variant.Run.OnRoute(), questions, 0)
-	if v.AllStops { // a training also votes on the asides
+	halts := route.Halts(variant.Run.OnRoute.Recorded, questions, 0)
+	if v.Voting { // a training also votes on the asides
 		halts = route.Merge(route.Stops(variant.Run.Timeline, questions, 0), questions)
 	}
-	for _, halt := range halts[:min(len(halts), maxMeasured)] {
+	h = heights{leastCard, leastCard, leastCard - 1} // also the steps between the halts have cards
+	for _, halt := range halts[1:min(len(halts), maxMeasured)] {
 		sample.Step, sample.Question = halt.Step, halt.Asks
-		sample.Follows = halt == (route.Halt{}) && sample.before() != nil
 		c := sample.story(v.mainWidth() - 2)
 		for form := card.Whole; form <= card.Brief; form++ {
-			if halt == (route.Halt{}) {
-				h[form] = c.Height(card.Brief)
-			} else {
-				h[form] = max(h[form], c.Height(form))
-			}
+			h[form] = max(h[form], c.Height(form))
 		}
 	}
 	v.Cache.cards[key] = h

@@ -7,6 +7,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
@@ -34,12 +35,9 @@ type Move struct {
 	baselines, runs []*Prepared // by option
 }
 
-// PrepareMove prepares all runs of a move, and selects the option with which it opens.
+// PrepareMove prepares all runs of a move.
 func PrepareMove(g *catalog.Game, source func(file string) (string, error)) Move {
 	m := Move{Game: g, Tried: make([]bool, len(g.Options))}
-	if g.Rematch {
-		m.Chosen = g.Shown
-	}
 	baselines := map[*catalog.Recording]*Prepared{}
 	for _, o := range g.Options {
 		if baselines[o.Baseline] == nil {
@@ -53,6 +51,15 @@ func PrepareMove(g *catalog.Game, source func(file string) (string, error)) Move
 		m.runs = append(m.runs, Prepare(o.Recording, timeline.New(o.Recording.Trace).AsChanged(), source))
 	}
 	return m
+}
+
+// OnRoute returns the move as package route takes it.
+func (m *Move) OnRoute() route.Game {
+	g := route.Game{Game: m.Game}
+	for _, run := range m.runs {
+		g.Signs = append(g.Signs, run.Signs)
+	}
+	return g
 }
 
 // FirstStep returns the step of the chosen option's run at which the move strikes.

@@ -2,7 +2,6 @@ package runscreen
 
 import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -14,6 +13,11 @@ var (
 	textAsBefore   = i18n.New("Up to here, everything happened as with “%s”.", "到这里为止，一切都和“%s”一样。")
 	textYourChange = i18n.New("Once more, with your change", "带上你的改动，再来一遍")
 )
+
+// opens reports whether the card is the variant's opening.
+func (v *View) opens() bool {
+	return (v.Follows || v.Step == 0) && v.Question == nil && v.End == nil && v.Move == nil
+}
 
 // openingCard returns the card with which a variant opens.
 func (v *View) openingCard(width int) *card.Card {
@@ -36,11 +40,7 @@ func (v *View) openingCard(width int) *card.Card {
 	}
 	if lines := v.variantLines(c.Measure()); v.describesVariant() {
 		c.Gap()
-		if v.onRoute(v.Shown.Name) == 0 && v.Shown.Verdict != catalog.Unexpected {
-			c.Extra(lines...)
-		} else {
-			c.Add(lines...)
-		}
+		c.Add(lines...)
 	}
 	return c
 }

@@ -16,6 +16,7 @@ var (
 	textGuess    = i18n.New("Your guess: %s", "你猜：%s")
 	textRight    = i18n.New("Right: %s.", "答对了：%s。")
 	textWrong    = i18n.New("You said “%s”. The answer: %s.", "你猜的是“%s”，答案是：%s。")
+	textHow      = i18n.New("Step by step:", "一步步来看：")
 	textAnswer   = i18n.New("The answer: %s.", "答案：%s。")
 )
 
@@ -32,29 +33,36 @@ func (v *View) questionCard(width int) *card.Card {
 	return c
 }
 
-// addGuess keeps the user's guess in the border until the step that reveals the answer.
+// addGuess keeps the user's guess in the border until its verdict.
 func (v *View) addGuess(c *card.Card) {
 	for _, q := range v.text().Predictions {
-		if guess, ok := v.Guesses[q.Event]; ok && guess != Skipped && route.Awaits(&q, v.Step) {
+		if guess, ok := v.Guesses[q.Event]; ok && guess != Skipped && q.Event <= v.Step && v.Step < v.verdictStep(&q) {
 			c.Remark(v.tr(textGuess, q.Choices[guess].Text), looks.Yours)
 		}
 	}
 }
 
-// verdicts returns the opening of a narration that reveals answers, and the steps whose narration
-// follows: the stops that the route has passed since the question, and the view's step.
-func (v *View) verdicts() (line cells.Line, told []int) {
+func (v *View) verdictStep(q *catalog.Prediction) int {
+	if v.Voting {
+		return catalog.AnswerStep(q)
+	}
+	return route.VerdictStep(v.Shown.Run.OnRoute.Recorded, q)
+}
+
+// verdicts returns the opening of a narration that judges guesses.
+func (v *View) verdicts() (line cells.Line) {
+	gap := cells.Span{Text: sentence.Gap(v.Lang)}
 	for _, q := range v.text().Predictions {
 		guess, asked := v.Guesses[q.Event]
-		if !asked || catalog.AnswerStep(&q) != v.Step {
+		if !asked || v.verdictStep(&q) != v.Step {
 			continue
 		}
-		if !v.AllStops {
-			told = append(told, route.Passed(v.Shown.Run.OnRoute(), &q)...)
+		line = append(line, v.Judge(&q, guess), gap)
+		if route.Awaits(&q, v.Step) { // the picture does not show the answer yet
+			line = append(line, cells.Span{Text: v.tr(textHow), Look: looks.Dim}, gap)
 		}
-		line = append(line, v.Judge(&q, guess), cells.Span{Text: sentence.Gap(v.Lang)})
 	}
-	return line, append(told, v.Step)
+	return line
 }
 
 // Judge says whether a guess, which may be [Skipped], answers a question rightly.

@@ -14,9 +14,10 @@ import (
 // use it at a time.
 type Prepared struct {
 	*traceview.Diagram
-	Scene  *scene.Run    // nil if the run is too large for one
-	Layout *model.Figure // of Scene
-	Signs  []model.First // those that a newcomer is taught
+	Scene   *scene.Run    // nil if the run is too large for one
+	Layout  *model.Figure // of Scene
+	Signs   []model.First // those that a newcomer is taught
+	OnRoute *route.Run    // the same run, as package route takes it
 
 	listing *listing.Listing
 	change  change // cache of changeFrom
@@ -29,12 +30,8 @@ func Prepare(rec *catalog.Recording, tl *timeline.Timeline, source func(file str
 		r.Scene, r.Layout = s, model.Of(s)
 		r.Signs = route.Signs(r.Layout)
 	}
+	r.OnRoute = &route.Run{Recorded: route.Recorded{Recording: rec, Timeline: tl}, Scene: r.Scene, Signs: r.Signs}
 	return r
-}
-
-// OnRoute returns the run as package route takes it.
-func (r *Prepared) OnRoute() route.Recorded {
-	return route.Recorded{Recording: r.Recording, Timeline: r.Timeline}
 }
 
 // HasCode reports whether the run's lock has a file to show.

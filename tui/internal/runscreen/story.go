@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -37,8 +36,8 @@ func (v *View) story(width int) *card.Card {
 	}
 	v.addGuess(c)
 	v.addRequest(c)
-	verdict, told := v.verdicts()
-	if body := strings.Join(slicex.Map(told, v.narrationAt), sentence.Gap(v.Lang)); body != "" {
+	verdict := v.verdicts()
+	if body := v.narration(); body != "" {
 		c.Add(v.opened(verdict, body, c.Measure())...)
 	} else {
 		c.Add(cells.Wrap(append(verdict, cells.Span{Text: v.sentences(broken)}), c.Measure())...)
@@ -73,12 +72,10 @@ func (v *View) addBroken(c *card.Card, text string, look cells.Look) {
 	c.Add(cells.Hang(cells.Line{{Text: v.Sign.Broken + " " + text, Look: look}}, c.Measure(), 2)...)
 }
 
-func (v *View) narration() string { return v.narrationAt(v.Step) }
-
-// narrationAt returns the lesson's Markdown for the marks at a step, or "".
-func (v *View) narrationAt(step int) string {
+// narration returns the lesson's Markdown for the marks at the step, or "".
+func (v *View) narration() string {
 	var parts []string
-	for _, m := range v.timeline().MarksOn(step) {
+	for _, m := range v.timeline().MarksOn(v.Step) {
 		n := v.text().Narration[m.Name]
 		if n.Title != "" {
 			parts = append(parts, "**"+n.Title+"**")
@@ -140,7 +137,7 @@ const maxDots = 20
 
 // dots returns a dot for each stop, filled up to the step, and the speed during playback.
 func (v *View) dots() cells.Line {
-	stops := route.Told(v.Shown.Run.OnRoute())
+	stops := route.Told(v.Shown.Run.OnRoute.Recorded)
 	if len(stops) > 0 && stops[0] == 0 {
 		stops = stops[1:]
 	}

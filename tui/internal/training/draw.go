@@ -49,7 +49,7 @@ func (p *presenter) view() *runscreen.View {
 	v := &runscreen.View{
 		Theme: p.app.Theme, Lang: p.show.Lang, Width: p.app.Width, Height: p.app.Height, Cache: &s.stage.layouts,
 		Lesson: part.Lesson, Route: slices.Clone(s.stage.variants), Step: s.halt.Step, Follows: s.opens && s.run > 0,
-		Question: s.halt.Asks, Voting: true, Guesses: map[int]int{}, Presenting: true, AllStops: true,
+		Question: s.halt.Asks, Voting: true, Guesses: map[int]int{}, Presenting: true,
 		Settings: runscreen.Settings{Messages: part.Lesson.Messages, Scroll: p.scroll()},
 	}
 	for i := range v.Route {

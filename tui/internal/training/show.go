@@ -91,6 +91,9 @@ func lessonSlides(part int, p *agenda.Part, source sourceFunc) (slides []slide) 
 	}
 	if p.Move != nil {
 		vote := runscreen.PrepareMove(p.Move, source)
+		if p.Move.Rematch {
+			vote.Chosen = p.Move.Shown
+		}
 		result := vote
 		result.Chosen, result.Struck = p.Move.Shown, true
 		result.Step = result.LastStep()

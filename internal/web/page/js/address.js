@@ -1,8 +1,10 @@
 // The address names the moment: #variant=del&at=403ms.
 import { byId, fill } from "./dom.js";
-import { games, legs, openMove, showMove } from "./game.js";
+import { showMove } from "./game.js";
+import { gameOf, games, graph, screenOf } from "./graph.js";
 import { go, showEnding } from "./moves.js";
 import { unchangedRun } from "./notice.js";
+import { openMove } from "./route.js";
 import { data, runNamed, runs, stepAt, stepOfEvent } from "./runs.js";
 import { state } from "./state.js";
 import { attempt } from "./storage.js";
@@ -45,8 +47,15 @@ function fragment(shared = false) {
 }
 
 export function writeAddress() {
+  const visit = { follows: state.follows, finished: [...state.finished].map((run) => run.name) };
   // Safari limits how often the address may change, and previews in chats forbid it.
-  attempt(() => history.replaceState(null, "", fragment()));
+  attempt(() => history.replaceState(visit, "", fragment()));
+}
+
+/** After a reload, the route goes on as it would have. */
+export function restoreVisit() {
+  state.follows = !!history.state?.follows;
+  for (const run of runs) if (history.state?.finished?.includes(run.name)) state.finished.add(run);
 }
 
 export function readAddress() {
@@ -64,12 +73,14 @@ export function readAddress() {
   const lacks = (/** @type {string | null} */ name) => name && !runNamed(name) && !(data.live && name.includes("|"));
   const missing = [params.get("variant"), params.get("compare")].find(lacks) ?? "";
   const bare = data.bare && !namesMoment && !["variant", "compare", "ending"].some((key) => params.has(key));
-  const game = games[params.get("ending") === "try" ? 0 : Number(params.get("move")) - 1] ?? (bare ? legs[0].game : undefined);
+  const game =
+    games[params.get("ending") === "try" ? 0 : Number(params.get("move")) - 1] ??
+    (bare ? gameOf(screenOf(graph.start)) : undefined);
   const pick = Number(params.get("pick")) - 1;
   if (game?.options[pick]) showMove(game, pick, true, { presenting });
   else if (game) openMove(game, { presenting });
   else if (params.has("ending")) showEnding({ presenting });
-  else go(step, { run, compared: runNamed(params.get("compare")), presenting, missing });
+  else go(step, { run, compared: runNamed(params.get("compare")), presenting, missing, follows: false });
 }
 
 /** @param {string} href another page of the site */

@@ -1,6 +1,6 @@
 // The buttons around the figure.
 import { button, byId, el, fill, set } from "./dom.js";
-import { games, isSettled } from "./game.js";
+import { edgeOf, games, here } from "./graph.js";
 import { flipTo } from "./moves.js";
 import { nextAction } from "./route.js";
 import { lastStep, route, runs } from "./runs.js";
@@ -41,7 +41,8 @@ export function showControls() {
   set(byId("compare"), { "aria-pressed": !!state.compared });
   set(byId("code"), { "aria-pressed": showsSource() }).hidden = state.ending || !!state.move || !state.run.source?.length;
   byId("toMove").hidden = !games.length || !!state.move;
-  byId("skip").hidden = !state.move || isSettled(state.move);
+  const { skip, next } = here().screen;
+  byId("skip").hidden = !skip || edgeOf(skip)?.to === edgeOf(next)?.to;
   byId("showMe").hidden = byId("skip").hidden || state.presenting || !!state.move?.game.rematch;
   set(byId("present"), { "aria-pressed": state.presenting });
 }

@@ -1,10 +1,11 @@
 // One table gives the keys their actions and their list.
 import { byId, el, fill } from "./dom.js";
-import { games, openMove, selectNext, strike } from "./game.js";
+import { selectNext, strike } from "./game.js";
+import { games } from "./graph.js";
 import { showJava } from "./java.js";
 import { advance, flip, go, nextStop, stopBefore, toggleBlank, toggleCompare, toggleLanguage, togglePresent } from "./moves.js";
 import { togglePlay } from "./playback.js";
-import { answer, goBack, goOn } from "./route.js";
+import { answer, goBack, goOn, openMove } from "./route.js";
 import { data } from "./runs.js";
 import { toggleSource } from "./source.js";
 import { state } from "./state.js";

@@ -1,8 +1,7 @@
 // Connects the reader's input to the state, and the state to the page.
-import { copyLink, readAddress, writeAddress } from "./address.js";
+import { copyLink, readAddress, restoreVisit, writeAddress } from "./address.js";
 import { reveal } from "./controls.js";
 import { byId, fill } from "./dom.js";
-import { showMe } from "./game.js";
 import { prepareHandout } from "./handout.js";
 import { hook } from "./hook.js";
 import { keysDialog, onKey, press } from "./keys.js";
@@ -11,7 +10,7 @@ import { spokenText } from "./narration.js";
 import { schedulePlay } from "./playback.js";
 import { recordProgress } from "./progress.js";
 import { render } from "./render.js";
-import { leaveLeg } from "./route.js";
+import { follow } from "./route.js";
 import { data } from "./runs.js";
 import { startScrub } from "./stage.js";
 import { state } from "./state.js";
@@ -32,8 +31,8 @@ const buttonKeys = {
 };
 for (const [id, key] of Object.entries(buttonKeys)) byId(id).onclick = () => press(key);
 byId("java").hidden = !data.java;
-byId("showMe").onclick = showMe;
-byId("skip").onclick = leaveLeg;
+byId("showMe").onclick = () => follow("show");
+byId("skip").onclick = () => follow("skip");
 byId("read").onclick = () => reveal("lesson");
 byId("list").onclick = () => reveal("all");
 byId("copy").onclick = copyLink;
@@ -47,6 +46,7 @@ addEventListener("click", ({ detail }) => {
 
 // Opening the page neither speaks nor changes the address.
 readAddress();
+restoreVisit();
 render();
 
 document.addEventListener("lockstep", () => {

@@ -1,4 +1,5 @@
 // Every way of moving through the runs.
+import { graph, here, runOf } from "./graph.js";
 import { counterpart, laneNames, lastStep, matchingStep, route, runs, runsAfter, sameInstant, stepAt, stopAt } from "./runs.js";
 import { atEnd, state, update } from "./state.js";
 
@@ -8,19 +9,18 @@ import { atEnd, state, update } from "./state.js";
  * @param {Partial<typeof state>} also further changes
  */
 export function go(step, also = {}) {
+  if (also.run && also.run !== state.run) state.follows = false;
   Object.assign(
     state,
-    { ghost: undefined, asking: undefined, playing: false, ending: false, move: undefined, missing: "" },
+    { screen: undefined, ghost: undefined, asking: undefined, playing: false, ending: false, move: undefined, missing: "" },
     also,
   );
   state.step = Math.max(0, Math.min(step, lastStep(state.run)));
   if (state.compared === state.run) state.compared = undefined;
   for (const question of state.run.questions) if (question.step <= state.step) state.passed.add(question);
   state.entered.add(state.run);
-  if (atEnd()) {
-    state.finished.add(state.run);
-    state.playing = false;
-  }
+  if (atEnd() || here().screen.last) state.finished.add(state.run);
+  if (atEnd()) state.playing = false;
   update();
 }
 
@@ -44,7 +44,8 @@ export function advance(step, playing = false) {
 /** @param {Partial<typeof state>} also further changes */
 export function showEnding(also = {}) {
   const run = route[route.length - 1];
-  go(run.halts[run.halts.length - 1].step, { run, compared: undefined, ending: true, ...also });
+  const last = graph.screens.find((screen) => screen.last && runOf(screen) === run);
+  go(last?.step ?? 0, { run, compared: undefined, ending: true, ...also });
 }
 
 export const nextStop = () => state.run.stops.find((stop) => stop.step > state.step)?.step ?? lastStep(state.run);

@@ -1,5 +1,7 @@
 // Below the figure: the variant and the store's contents, or what makes two variants differ.
+
 import { el, set } from "./dom.js";
+import { openingOf } from "./graph.js";
 import { firstDifference, route, runs, valueAt } from "./runs.js";
 import { codeLine } from "./source.js";
 import { aboutOf, isOpen, state } from "./state.js";
@@ -61,7 +63,7 @@ export function differingPair() {
   const difference = before && !ending ? firstDifference(before, run) : undefined;
   if (!difference?.code) return undefined;
   if (state.move) return state.move.game.rematch ? [before, run] : undefined;
-  return [run.opening, difference.steps[1] - 1, difference.steps[1]].includes(step) ? [before, run] : undefined;
+  return [openingOf(run), difference.steps[1] - 1, difference.steps[1]].includes(step) ? [before, run] : undefined;
 }
 
 /** @param {Run[]} [pair] */

@@ -76,7 +76,7 @@ export function render() {
   arrange(!!pair);
   if (run !== rendered.run || lang !== rendered.lang || compared !== rendered.compared) renderTexts();
   // A variant introduces itself at the step where the reader enters it.
-  if (run !== rendered.run) entered = rendered.run && !ending && step !== run.opening ? step : -1;
+  if (run !== rendered.run) entered = rendered.run && !ending && !state.screen ? step : -1;
   else if (ending || step !== rendered.step) entered = -1;
   rendered = { ...state };
 

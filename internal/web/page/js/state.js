@@ -4,6 +4,10 @@ import { data, lastStep, runs } from "./runs.js";
 export const state = {
   run: runs[0],
   step: 0,
+  /** @type {RouteScreen | undefined} set if an edge has led here; where a crowd is folded, screens can share a step */
+  screen: undefined,
+  /** Whether the route has led into this variant from the one before. */
+  follows: false,
   /** @type {Lang} */
   lang: data.lang || (navigator.language.startsWith("zh") ? "zh" : "en"),
   /** Whether the address names the language. */
@@ -16,7 +20,7 @@ export const state = {
   asking: undefined,
   /** @type {Map<Question, number | undefined>} the choices; none for a skipped question */
   guesses: new Map(),
-  /** @type {Set<Question>} questions that are not asked any more */
+  /** @type {Set<Question>} questions that stepping does not ask any more */
   passed: new Set(),
   /** @type {Set<Run>} */
   entered: new Set(),

@@ -34,7 +34,6 @@ type Chip = { tone: string; text: Words };
 type Side = { tone: string; label: Words; value: Words; note?: Words; chips?: Chip[] };
 type Headline = { ask: Words; sides: Side[]; sign?: string; tone?: string };
 type FirstSign = { kind: string; step: number; lane: number; sentence: Words };
-type Halt = { step: number; asks?: number };
 /** Each token begins with the letter of its class. */
 type Line = string[];
 type SourceFile = { name: string; copyOf?: string; parts: Record<number, Line[]> };
@@ -72,9 +71,9 @@ interface Run {
   files: Record<string, SourceFile>;
   paths: string[];
   source: Track<{ file: number; near: number; running?: number[] }>;
-  opening: number;
-  halts: Halt[];
-  signs: FirstSign[] | null;
+  screens?: RouteScreen[];
+  judged: number[];
+  signs: FirstSign[];
   stops: Stop[];
   questions: Question[];
   differs: Record<string, { steps: number[]; code?: CodeSide[] }>;
@@ -92,7 +91,26 @@ interface SliderData {
   positions: { value: string; runs: Shot[] }[];
 }
 
-type Leg = { variant: string; introduced?: boolean; game?: Game };
+type Edge = { to: string; label?: Words; unless?: string[] };
+/** Go's route.Screen, in the steps of the scene. */
+interface RouteScreen {
+  id: string;
+  kind: "opening" | "stop" | "question" | "move" | "outcome" | "summary" | "ending";
+  variant?: string;
+  follows?: boolean;
+  step: number;
+  last?: boolean;
+  question?: number;
+  move?: string;
+  option?: number;
+  signs?: number[];
+  next?: Edge[];
+  back?: Edge[];
+  show?: Edge[];
+  skip?: Edge[];
+}
+type Graph = { screens: RouteScreen[]; moves: Record<string, string>; start: string; games: Game[] };
+
 type Place = { lane: number; from: number; to: number };
 /** A move's runs have only the fields that a figure reads. */
 interface Game {
@@ -100,8 +118,6 @@ interface Game {
   rematch?: boolean;
   goal: Words;
   given: Words;
-  action: Words;
-  shown: number;
   options: GameOption[];
   baselines: Record<string, EncodedRun>;
 }

@@ -1,19 +1,10 @@
 // The words of the page in English and Chinese. {0} stands for the first argument.
 export const words = {
-  start: ["Start", "开始"],
-  goOn: ["Go on", "继续"],
-  toEnd: ["To the conclusion", "看结论"],
-  showAnswer: ["Show the answer", "看答案"],
-  nowWith: ["Next: {0}", "接下来：{0}"],
-  backTo: ["Back to {0}", "回到：{0}"],
   yourMove: ["Your move", "轮到你了"],
-  attackFix: ["Now attack the fix", "再攻击改过的锁"],
-  tryAgain: ["Try again", "再试一次"],
   showMe: ["Show me", "看答案"],
   skipMove: ["Skip", "跳过"],
   won: ["broke it", "得手"],
   survived: ["survived", "没成"],
-  again: ["Start again", "从头再看"],
   back: ["One step back", "后退一步"],
   forward: ["One step forward", "前进一步"],
   play: ["Play", "播放"],
@@ -50,6 +41,8 @@ export const words = {
   sameSoFar: ["the same up to here", "到这里为止都一样"],
   guessed: ["You said “{0}”. ", "你选了“{0}”。"],
   answer: ["The answer is “{0}”.", "答案是“{0}”。"],
+  stepByStep: [" Step by step:", "一步步来看："],
+  named: ["{0}: ", "{0}："],
   broken: ["broken: ", "违反："],
   noVariant: ["This page has no variant “{0}”.", "本页没有变体“{0}”。"],
   cannotChange: [

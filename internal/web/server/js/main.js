@@ -15,7 +15,7 @@ function follow(address) {
   const changed = ["variant", "compare"].flatMap((key) => params.get(key) ?? []).filter((run) => run.includes("|"));
   if (!changed.length) return closePanel();
   withRuns(changed, () => {
-    history.replaceState(null, "", address); // the player has replaced names that it did not know
+    history.replaceState(history.state, "", address); // the player has replaced names that it did not know
     lockstep.readAddress();
   });
 }

@@ -1,0 +1,134 @@
+package model_test
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/layout"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
+)
+
+// onward takes the edges from a screen to the ending, as a reader who has done nothing yet.
+func onward(t *testing.T, g *route.Graph, from route.ID) (screens []*route.Screen) {
+	t.Helper()
+	done := func(s *route.Screen) bool {
+		return slices.ContainsFunc(screens, func(seen *route.Screen) bool {
+			return seen == s && s.Move != "" || seen.Last && seen.Variant == s.Variant
+		})
+	}
+	for s := g.Screen(from); s.Kind != route.KindEnding; s = g.Screen(g.Take(s.Next, done).To) {
+		if screens = append(screens, s); len(screens) > 2*len(g.Screens) {
+			t.Fatalf("no ending after %q", from)
+		}
+	}
+	return screens
+}
+
+// eachRoute calls check with the screens of each lesson's route, without its moves.
+func eachRoute(t *testing.T, check func(t *testing.T, screens []*route.Screen, runs map[string]route.Recorded)) {
+	for _, chapter := range lib.Chapters(i18n.English) {
+		for _, lesson := range sweep.Sample(chapter.Lessons) {
+			t.Run(lesson.ID, func(t *testing.T) {
+				plan, runs := route.Plan{Legs: route.Legs(lesson, nil)}, map[string]route.Recorded{}
+				for _, name := range route.Of(lesson) {
+					runs[name] = open(t, lesson.ID, name)
+					plan.Variants = append(plan.Variants, route.Variant{Name: name, Run: &route.Run{Recorded: runs[name]}})
+				}
+				g := plan.Graph()
+				check(t, onward(t, g, g.Start), runs)
+			})
+		}
+	}
+}
+
+func TestGraph_tellsEverythingOnce(t *testing.T) {
+	eachRoute(t, func(t *testing.T, screens []*route.Screen, runs map[string]route.Recorded) {
+		for _, lang := range []i18n.Lang{i18n.English, i18n.Chinese} {
+			told := map[string]bool{}
+			tell := func(s *route.Screen, mark, text string) {
+				if told[text] {
+					t.Errorf("%s: the %s %s of %s repeats %q", lang, s.Kind, mark, s.Variant, text)
+				}
+				told[text] = true
+			}
+			for _, s := range screens {
+				run := runs[s.Variant]
+				switch text := run.Recording.Texts[lang]; s.Kind {
+				case route.KindQuestion:
+					q := text.Predictions[s.Question-1]
+					tell(s, q.Mark, q.Text)
+				case route.KindStop:
+					marks := run.Timeline.MarksOn(s.Step)
+					for _, m := range marks {
+						tell(s, m.Name, text.Narration[m.Name].Body)
+					}
+					if len(marks) == 0 && len(run.Timeline.BrokenAt(s.Step)) == 0 {
+						t.Errorf("%s stops at step %d with nothing to tell", s.Variant, s.Step)
+					}
+				}
+			}
+			for variant, run := range runs {
+				for mark, n := range run.Recording.Texts[lang].Narration {
+					if !told[n.Body] && !n.Aside {
+						t.Errorf("%s: the route skips the mark %s of %s", lang, mark, variant)
+					}
+				}
+				for _, q := range run.Recording.Texts[lang].Predictions {
+					if !told[q.Text] && !q.Aside {
+						t.Errorf("%s: the route skips the question %s of %s", lang, q.Mark, variant)
+					}
+				}
+			}
+		}
+	})
+}
+
+func TestGraph_backUndoesNext(t *testing.T) {
+	eachRoute(t, func(t *testing.T, screens []*route.Screen, _ map[string]route.Recorded) {
+		for i, s := range screens[1:] {
+			if len(s.Back) != 1 || s.Back[0].To != screens[i].ID {
+				t.Errorf("%q follows %q, but leads back to %v", s.ID, screens[i].ID, s.Back)
+			}
+		}
+	})
+}
+
+func TestGraph_catchesUp(t *testing.T) {
+	plan := route.Plan{
+		Legs:     []route.Leg{{Variant: "a"}, {Variant: "b"}},
+		Variants: []route.Variant{{Name: "a"}, {Name: "b"}, {Name: "aside"}},
+	}
+	g := plan.Graph()
+	for from, want := range map[string][]string{"a": {"a", "b"}, "b": {"b", "a", "b"}, "aside": {"aside", "a", "b"}} {
+		var got []string
+		start, _ := g.Locate(route.Cursor{Variant: from})
+		for _, s := range onward(t, g, start.ID) {
+			got = append(got, s.Variant)
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("from %s: %q, want %q", from, got, want)
+		}
+	}
+}
+
+func TestGraph_retriesUntilAWin(t *testing.T) {
+	game := &catalog.Game{Move: catalog.Move{Name: "move"}, Options: make([]catalog.Outcome, 4), Shown: 1}
+	plan := route.Plan{
+		Legs:  []route.Leg{{Move: &game.Move}},
+		Games: map[string]route.Game{"move": {Game: game, Signs: make([][]layout.First, 4)}},
+	}
+	for wins, want := range map[bool][]int{true: {3, 3, 0, 0, 1, 1}, false: {3, 3}} {
+		game.Options[1].Wins = wins
+		var got []int
+		g := plan.Graph()
+		for _, s := range onward(t, g, g.InMove(route.KindMove, "move", 3).ID) {
+			got = append(got, s.Option)
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("winnable %t: the options are %v, want %v", wins, got, want)
+		}
+	}
+}

@@ -1,0 +1,124 @@
+package route
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+)
+
+// Kind says what a screen shows.
+type Kind string
+
+// The kinds of screens.
+const (
+	KindOpening  Kind = "opening"  // says what a variant does
+	KindStop     Kind = "stop"     // tells a step
+	KindQuestion Kind = "question" // asks about the next step
+	KindMove     Kind = "move"     // offers a move's options, with one selected
+	KindOutcome  Kind = "outcome"  // shows the run of an option
+	KindSummary  Kind = "summary"  // sums up a run that the reader has changed
+	KindEnding   Kind = "ending"   // makes the lesson's point
+)
+
+// ID names a screen in its graph. It is opaque, and no part of a link or a file.
+type ID string
+
+// Screen is what one press of the key shows.
+type Screen struct {
+	ID      ID     `json:"id"`
+	Kind    Kind   `json:"kind"`
+	Variant string `json:"variant,omitempty"` // empty in a move; at the ending, the route's last
+	// Follows means that the reader has come from the variants before, so the screens of this variant
+	// leave out what those have told. Every variant also has screens that tell it whole.
+	Follows  bool   `json:"follows,omitempty"`
+	Step     int    `json:"step"`               // for a summary, the one after the last
+	Last     bool   `json:"last,omitempty"`     // with it, the variant has been seen to its end
+	Question int    `json:"question,omitempty"` // an index into the run's questions, from 1
+	Move     string `json:"move,omitempty"`     // the name of the move
+	Option   int    `json:"option,omitempty"`   // an index into the move's options, from 0
+	// Signs are indexes into the run's [Signs]. A view explains the first one that is visible and
+	// new to the reader.
+	Signs []int `json:"signs,omitempty"`
+
+	Next Way `json:"next,omitempty"` // from the ending, it starts again
+	Back Way `json:"back,omitempty"` // empty at the beginning
+	Show Way `json:"show,omitempty"` // gives away the answer to a question or a move
+	Skip Way `json:"skip,omitempty"` // leaves a move
+}
+
+// Way lists alternative edges, of which the reader takes the first open one. The last is always open.
+type Way []Edge
+
+// Edge leads to a screen.
+type Edge struct {
+	To    ID        `json:"to"`
+	Label i18n.Text `json:"label,omitzero"` // for the key or the button; going back has none
+	Short i18n.Text `json:"-"`              // the label without a variant's name; empty if it has none
+	// Unless closes the edge once the reader has done any of these screens. An outcome is done when
+	// it has been seen, and an opening when its variant has been seen to the end.
+	Unless []ID `json:"unless,omitempty"`
+}
+
+// Graph holds the screens of a lesson.
+type Graph struct {
+	// Screens lists those of the route in order, up to the ending, and then those off the route.
+	Screens []*Screen     `json:"screens"`
+	Moves   map[string]ID `json:"moves"` // by name, the screen with which a move opens
+	Start   ID            `json:"start"`
+}
+
+// Ending is the ID of every graph's ending.
+const Ending ID = "ending"
+
+// Screen returns the screen with an ID, or nil.
+func (g *Graph) Screen(id ID) *Screen {
+	for _, s := range g.Screens {
+		if s.ID == id {
+			return s
+		}
+	}
+	return nil
+}
+
+// Take returns the edge that a reader takes, given the screens that are done; see [Edge.Unless].
+// It returns the zero edge for an empty way.
+func (g *Graph) Take(way Way, done func(*Screen) bool) Edge {
+	for _, e := range way {
+		if !slices.ContainsFunc(e.Unless, func(id ID) bool { return done(g.Screen(id)) }) {
+			return e
+		}
+	}
+	return Edge{}
+}
+
+// Cursor is a reader's position in a variant. Stepping and links can put it between two screens.
+type Cursor struct {
+	Variant string
+	Follows bool // see [Screen.Follows]
+	Step    int
+	Asking  bool // the question about the next step is open
+}
+
+// Locate returns the last screen up to a cursor, and whether the cursor is on it. If it is not,
+// going on still takes that screen's Next, and going back leads to the screen itself. Locate
+// returns nil for an unknown variant.
+func (g *Graph) Locate(c Cursor) (last *Screen, on bool) {
+	for _, s := range g.Screens {
+		if s.Kind == KindEnding || s.Move != "" || s.Variant != c.Variant || s.Follows != c.Follows {
+			continue
+		}
+		if asks := s.Kind == KindQuestion; s.Step < c.Step || s.Step == c.Step && (c.Asking || !asks) {
+			last, on = s, s.Step == c.Step && asks == c.Asking
+		}
+	}
+	if last == nil && c.Follows { // the reader has stepped back beyond the opening
+		c.Follows = false
+		return g.Locate(c)
+	}
+	return last, on
+}
+
+// InMove returns the screen of a move's option, of [KindMove] or [KindOutcome], or nil.
+func (g *Graph) InMove(kind Kind, move string, option int) *Screen {
+	return g.Screen(optionID(kind, move, option))
+}

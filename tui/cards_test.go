@@ -1,0 +1,70 @@
+package tui_test
+
+import (
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/tui"
+	"github.com/lockstep-sim/lockstep/tui/internal/progress"
+	"github.com/lockstep-sim/lockstep/tui/internal/screen"
+	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
+)
+
+// A newcomer guesses wrong every time, which gives the longest verdicts.
+func TestRoute_cardsAt80x24(t *testing.T) {
+	lib := newQuickLab(t, nil, 0)
+	for _, id := range sweep.Sample(lessonIDs(lib)) {
+		t.Run(id, func(t *testing.T) {
+			t.Parallel()
+			a := tui.NewApp(t.Context(), lib, tui.Options{})
+			screentest.Resize(a, 80, 24)
+			for range 2 {
+				a.Progress = progress.New()
+				a.OpenLesson(id)
+				screentest.Finish(a, a.Init())
+				checkCards(t, a)
+				a.Pop()
+				a.SwitchLang()
+			}
+		})
+	}
+}
+
+// checkCards checks that each card up to the ending is whole, that an opening describes its variant,
+// and that the card after a guess judges it and tells no other stop.
+func checkCards(t *testing.T, a *screen.App) {
+	verdict := ""
+	for v := viewOf(a); v.End == nil; v = viewOf(a) {
+		w := &walk{T: t, frame: screentest.Seen(a)}
+		if w.readCard(); v.Frame().Page.Below > 0 {
+			w.fail("the card is cut")
+		}
+		says := func(markdown string) bool {
+			var text string
+			for _, line := range v.Markdown(markdown, 1000) {
+				text += line.Text()
+			}
+			return text != "" && strings.Contains(w.pages, squeezed(text))
+		}
+		if (v.Step == 0 || v.Follows) && v.Question == nil && !says(v.Shown.Text) {
+			w.fail("the opening does not say what %s does", catalog.LabelOf(v.Shown.Variant))
+		}
+		if !strings.Contains(w.pages, squeezed(verdict)) {
+			w.fail("the card lacks the verdict %q", verdict)
+		}
+		for _, m := range v.Shown.Run.Trace.Marks() {
+			if verdict != "" && m.Step != v.Step && says(v.Shown.Run.Text(v.Lang).Narration[m.Name].Body) {
+				w.fail("the verdict also tells the stop %s", m.Name)
+			}
+		}
+		key := "enter"
+		if verdict = ""; v.Question != nil {
+			wrong := (v.Question.Answer + 1) % len(v.Question.Choices)
+			key, verdict = strconv.Itoa(wrong+1), v.Judge(v.Question, wrong).Text
+		}
+		screentest.Press(a, key)
+	}
+}

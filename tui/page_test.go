@@ -1,0 +1,96 @@
+package tui_test
+
+import (
+	"bytes"
+	"fmt"
+	"slices"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
+	"github.com/lockstep-sim/lockstep/internal/web/page"
+	"github.com/lockstep-sim/lockstep/internal/web/page/browsertest"
+	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/tui"
+	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
+	"github.com/lockstep-sim/lockstep/tui/internal/screen"
+	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
+)
+
+// screensOfPage goes on to the ending and back to the beginning, and describes each screen as
+// [describeScreen] does.
+const screensOfPage = `(() => {
+	const $ = selector => document.querySelector(selector);
+	const describe = () => {
+		const {variant, move, event} = lockstep.now(), label = $("#next span").textContent;
+		if (location.hash.includes("ending")) return "ending";
+		if (!move) return [variant, event, !!$(".choices"), label].join(" ");
+		return [move, $("#options [aria-current=true] kbd").textContent, location.hash.includes("pick"), label].join(" ");
+	};
+	const screens = [describe()];
+	while (screens.at(-1) !== "ending" && screens.length < 400) $("#next").click(), screens.push(describe());
+	while ($("#previous").click(), describe() !== screens.at(-1) && screens.length < 400) screens.push(describe());
+	return screens;
+})()`
+
+// describeScreen names a screen by its position, and by what enter does there.
+func describeScreen(v *runscreen.View) string {
+	switch run := v.Shown.Run.Scene; {
+	case v.End != nil:
+		return "ending"
+	case v.Move != nil:
+		return fmt.Sprintf("%s %d %t %s", v.Move.Name, v.Move.Chosen+1, v.Move.Struck, v.Enter[0])
+	default:
+		return fmt.Sprintf("%s %d %t %s", v.Shown.Name, run.Steps[run.StepUpTo(v.Step)].Event, v.Question != nil, v.Enter[0])
+	}
+}
+
+func screensOfTerminal(a *screen.App) []string {
+	screens := []string{describeScreen(viewOf(a))}
+	for key := "enter"; len(screens) < 400; screens = append(screens, describeScreen(viewOf(a))) {
+		if viewOf(a).End != nil {
+			key = "pgup"
+		}
+		if screentest.Press(a, key); key == "pgup" && describeScreen(viewOf(a)) == screens[len(screens)-1] {
+			break
+		}
+	}
+	return screens
+}
+
+// Without sweeps, it walks the course. A link to the last variant enters late, or off the route.
+func TestRoute_sameScreensAsThePage(t *testing.T) {
+	browser, lib, ids := browsertest.Start(t), library.New(nil), lessons.Path()
+	if sweep.Wanted() {
+		ids = lessonIDs(lib)
+	}
+	for i, id := range ids {
+		t.Run(id, func(t *testing.T) {
+			b, src, lang := browser.For(t), page.Source{Library: lib, ID: id}, []tui.Lang{tui.English, tui.Chinese}[i%2]
+			p, err := page.Build(t.Context(), src)
+			if err != nil {
+				t.Fatal(err)
+			}
+			lesson, _ := src.Lesson(lang)
+			for _, variant := range []string{"", lesson.Variants[len(lesson.Variants)-1].Name} {
+				var html bytes.Buffer
+				if err := p.Write(&html, page.Options{Lang: lang, Variant: variant}); err != nil {
+					t.Fatal(err)
+				}
+				var onPage []string
+				b.OpenHTML(html.Bytes(), "")
+				b.Eval(screensOfPage, &onPage)
+
+				a := tui.NewApp(t.Context(), lib, tui.Options{Lang: lang, Lesson: id, Variant: variant})
+				a.Tick = nil // a move shows its outcome at once
+				screentest.Finish(a, a.Init())
+				screentest.Resize(a, 120, 40)
+				if diff := cmp.Diff(screensOfTerminal(a), onPage); diff != "" || !slices.Contains(onPage, "ending") {
+					t.Errorf("from %q, want the same screens and an ending (-terminal +page):\n%s", variant, diff)
+				}
+			}
+		})
+	}
+}
