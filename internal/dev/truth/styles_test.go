@@ -76,6 +76,7 @@ var rules = map[layout.Style]rule{
 	layout.StyleGauge:       {sign: claim.drains},
 	layout.StyleServerGauge: {sign: claim.drains},
 	layout.StyleExpiry:      {sign: claim.ownEvent},
+	layout.StyleLapse:       {sign: claim.ownEvent},
 	layout.StyleCopy:        {sign: onlyLabel, label: claim.namesCopy},
 	layout.StyleGaugedCopy:  {sign: onlyLabel, label: claim.namesCopy},
 	layout.StyleValue:       {sign: onlyLabel, label: claim.namesValue},

@@ -129,6 +129,7 @@ var Cells = map[Style]CellLook{
 	StyleGauge:       {Shape: CellGauge},
 	StyleServerGauge: {Shape: CellGauge},
 	StyleExpiry:      {Shape: CellText, Label: LabelBefore}, // on its right, it would seem to be about the next owner
+	StyleLapse:       {Shape: CellText, Label: LabelBefore},
 	StyleCopy:        {Shape: CellValue, Ink: scene.ToneTruth},
 	StyleGaugedCopy:  {Shape: CellValue, Ink: scene.ToneTruth},
 	StyleValue:       {Shape: CellValue},

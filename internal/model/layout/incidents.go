@@ -95,6 +95,10 @@ func (p planner) incidentStyle(in scene.Incident) Style {
 		if tellsStory(p.run, in) {
 			return StyleStalls
 		}
+	case scene.IncidentExpiry:
+		if p.Wordy {
+			return StyleLapse
+		}
 	case scene.IncidentGrant:
 		if lane.Mode.At(in.Step).IsZero() { // otherwise its bar names the mode
 			return StyleToken
@@ -157,8 +161,12 @@ func (p planner) demoteRepeats() {
 
 // wordy returns [Figure.Wordy].
 func wordy(run *scene.Run) bool {
+	isState := func(row scene.Row) bool { return row.Kind != scene.RowToken }
+	if slices.ContainsFunc(run.Rows, isState) || run.Gauges != nil && run.Gauges[0].Session {
+		return true
+	}
 	end := storyEnd(run)
 	return slices.ContainsFunc(run.Incidents, func(in scene.Incident) bool {
-		return tellsStory(run, in) && (in.Kind != scene.IncidentDecisive || len(run.Rows) > 0) && in.Step <= end
+		return tellsStory(run, in) && in.Kind != scene.IncidentDecisive && in.Step <= end
 	})
 }

@@ -28,7 +28,7 @@ type Figure struct {
 	Middles []float64 `json:"middles"` // by lane: the distance of its line from its top
 	Busy    bool      `json:"busy"`    // it has many lanes, so earlier messages are faint and replies are left out
 	Tagged  bool      `json:"tagged"`  // labels name its SQL statements, which should all stay in view
-	Wordy   bool      `json:"-"`       // labels tell its story, so they come before air and lesser labels
+	Wordy   bool      `json:"wordy"`   // labels and rows tell its story, so it lists no commands and keeps no messages
 	Strands int       `json:"strands"` // the number of lines that run side by side, at least 1
 	Hollow  []bool    `json:"hollow"`  // by line: it belongs to every second lock
 
@@ -135,7 +135,7 @@ func tagged(run *scene.Run) bool {
 func (p planner) addHeights() {
 	heights := map[trace.Role]float64{
 		trace.RoleClient: 1, scene.RoleCrowd: 1.7, scene.RoleFree: 0.62,
-		trace.RoleStore: 0.56, trace.RoleMonitor: 0.5, trace.RoleResource: 0.6, scene.RoleState: 0.5, scene.RoleWall: 0.4,
+		trace.RoleStore: 0.56, trace.RoleMonitor: 0.5, trace.RoleResource: 0.6, scene.RoleState: 0.6, scene.RoleWall: 0.4,
 	}
 	switch {
 	case p.Tagged:

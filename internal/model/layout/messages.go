@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -21,7 +22,8 @@ func (p planner) addMessages() {
 			continue
 		}
 		delayed := p.hasPath(sent)
-		fleeting := delayed || s.Flight < 0 || p.Tagged || p.run.InCrowd(s) || p.Busy && p.run.Watches != nil
+		fleeting := delayed || s.Flight < 0 || p.Tagged || p.Wordy && !p.touchesResource(s) ||
+			p.run.InCrowd(s) || p.Busy && p.run.Watches != nil
 		if p.Fleeting.Set(sent, fleeting); delayed {
 			continue
 		}
@@ -35,6 +37,11 @@ func (p planner) addMessages() {
 		}
 		p.highlight(sent, arrives, awaited)
 	}
+}
+
+// touchesResource reports whether a message goes to a resource. No sign draws such an arrow in pixels.
+func (p planner) touchesResource(s scene.Step) bool {
+	return p.run.RoleOf(s.Peer) == trace.RoleResource
 }
 
 // highlight makes a message current when it arrives, and when it leaves, together with those that
@@ -67,7 +74,7 @@ func (c Command) MarshalJSON() ([]byte, error) { return json.Marshal([]any{c.Ste
 
 // addCommands lists the commands at stops first, and then those that move or renew a lock.
 func (p planner) addCommands(onlyMoves bool) {
-	if p.Tagged || p.run.RoleOf(p.run.Home) != trace.RoleStore {
+	if p.Tagged || p.Wordy && !onlyMoves || p.run.RoleOf(p.run.Home) != trace.RoleStore {
 		return
 	}
 	const moves, stops = 1, 2

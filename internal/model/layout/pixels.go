@@ -271,6 +271,7 @@ var Pixels = map[Style]PixelLook{
 		Bold: true, Ground: "bare", Spots: []Spot{along(underGauge, 0), {Row: underGauge, At: AtEnd, Anchor: 1}},
 		Line: gaugeLine,
 	},
+	StyleLapse:     {Bold: true, Ground: "bare", Spots: append([]Spot{{Row: underGauge, At: AtStart, Anchor: 1}}, over(underGauge)...)},
 	StyleGaugeName: rowName,
 	StylePath:      pathLook(2.5, TipArrow),
 	StyleLost:      lossLook(),

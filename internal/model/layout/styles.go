@@ -115,6 +115,7 @@ var (
 	StyleGauge       = newStyle("gauge", RankContext, KindGauge)       // a lease on the only server
 	StyleServerGauge = newStyle("serverGauge", RankContext, KindGauge) // a lease on one of several
 	StyleExpiry      = newStyle("expiry", RankTurn, "")
+	StyleLapse       = newStyle("lapse", RankTurn, "")         // an expiry in a figure that lists no commands
 	StyleCopy        = newStyle("copy", RankContext, "")       // the owners on one of several servers, or a count
 	StyleGaugedCopy  = newStyle("gaugedCopy", RankContext, "") // the same beside a gauge
 	StyleValue       = newStyle("value", RankContext, "")      // of a resource

@@ -72,7 +72,9 @@ func OfRecording(rec *catalog.Recording, tl *timeline.Timeline, keep ...int) (*R
 	r.Incidents = mergeIncidents(x, withStory(x, about, r))
 	for i := range r.Lanes {
 		lane := &r.Lanes[i]
-		lane.Holds = holdsOf(x, lines, i)
+		if locks == nil {
+			lane.Holds = holdsOf(x, lines, i)
+		}
 		lane.Transaction = likes.open[i]
 		lane.Tags = tagsOf(i, likes, r.Incidents)
 	}

@@ -121,7 +121,7 @@ func (f *Frame) layOutFigures(p pair, room int) bool {
 		o := figure.Options{Theme: v.Theme, Lang: v.Lang, Width: width - 2*margin, Density: density, Bare: true}
 		rows, wordy := 0, false
 		for _, h := range p.halves {
-			o.Until, wordy = h.until, wordy || h.Run.Layout.Wordy || h.Run.Scene.Gauges != nil && h.Run.Scene.Gauges[0].Session
+			o.Until, wordy = h.until, wordy || h.Run.Layout.Wordy
 			rows = max(rows, cmp.Or(len(h.queue), figure.Height(h.Run.Layout, o)))
 		}
 		spare := room - len(ask) - 2 - rows

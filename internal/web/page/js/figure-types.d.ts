@@ -38,6 +38,7 @@ interface Layout {
   ahead: number;
   busy: boolean;
   tagged: boolean;
+  wordy: boolean;
   strands: number;
   hollow: boolean[];
   peak: number;

@@ -15,6 +15,12 @@ export const isClient = (lane) => lane.role === "client" || lane.role === "crowd
 export const leastHeight = (run) => run.layout.heights.reduce((sum, weight) => sum + Math.max(weight * 1.1, 1.05), 3.1);
 
 /**
+ * Returns the height in rem at which labels fit between a figure's lanes.
+ * @param {Run} run
+ */
+export const roomyHeight = (run) => run.layout.heights.reduce((sum, weight) => sum + 2 * weight, 3.1);
+
+/**
  * Returns the width of the column of names, which the runs of a view share.
  * @param {View} view
  * @param {boolean} narrow

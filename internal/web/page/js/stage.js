@@ -4,7 +4,7 @@ import { boardOf, markPlaces } from "./board.js";
 import { byId, el, fill, reducedMotion, remSize } from "./dom.js";
 import { endingTable } from "./ending.js";
 import { drawFigure } from "./figure.js";
-import { leastHeight } from "./frame.js";
+import { leastHeight, roomyHeight } from "./frame.js";
 import { headlineAt, sidesOf } from "./headline.js";
 import { go } from "./moves.js";
 import { brokenAt, data, firstDifference, lastStep, stepAt } from "./runs.js";
@@ -28,9 +28,9 @@ const comparedHeading = (cursor) =>
   );
 
 /** @param {Run} run */
-function canvasFor(run) {
+function canvasFor(run, height = leastHeight) {
   const box = el("div.canvas");
-  box.style.minHeight = `${leastHeight(run)}rem`;
+  box.style.minHeight = `${height(run)}rem`;
   return box;
 }
 
@@ -49,7 +49,8 @@ function sizeOf(box) {
  */
 function drawEnding(cursors) {
   const { charts, scale, otherScale } = data.ending;
-  const boxes = cursors.map(({ run }, i) => (charts ? markup(charts[i]) : canvasFor(run)));
+  const height = cursors.some(({ run }) => run.layout.wordy) ? roomyHeight : leastHeight;
+  const boxes = cursors.map(({ run }, i) => (charts ? markup(charts[i]) : canvasFor(run, height)));
   fill(stage, endingTable(), ...cursors.map(({ run }, i) => el("div.outcome", el("div.compared", variantName(run)), boxes[i])));
   for (const [i, { run, step }] of charts ? [] : cursors.entries()) {
     const beside = scale
