@@ -57,7 +57,7 @@ func TestRules_plantedLies(t *testing.T) {
 		"otherDelay":       {"fencing/01", "late-write-fenced", layout.StylePath, labelled("2 s late")},
 		"staleValue":       {"fencing/01", "late-write-fenced", layout.StyleValue, longer},
 		"otherWatch":       {"etcd/03", "queue", layout.StyleWatch, otherTarget},
-		"revokedAsExpired": {"etcd/04", "unseen", layout.StyleExpiry, labelled("expires")},
+		"revokedAsExpired": {"etcd/04", "unseen", layout.StyleLapse, labelled("expires")},
 		"barredAsFree":     {"consul/02", "crash", layout.StyleBarredStrand, restyled(layout.StyleFreeStrand)},
 		"otherBlocker":     {"database/06", "", layout.StyleBlocked, otherTarget},
 
@@ -85,7 +85,7 @@ func TestRules_plantedLies(t *testing.T) {
 		"emptyPool":      {"database/05", "work-inside", layout.StyleState, labelled("0 of 5")},
 		"shortSession":   {"zookeeper/01", "crash", layout.StyleGauge, func(s *layout.Sign) { s.Due = -1000 }},
 		"longSession":    {"consul/02", "crash", layout.StyleGauge, func(s *layout.Sign) { s.Due += 1000 }},
-		"longSilence":    {"zookeeper/01", "crash", layout.StyleExpiry, labelled("expires: 90 s of silence")},
+		"longSilence":    {"zookeeper/01", "crash", layout.StyleLapse, labelled("expires: 90 s of silence")},
 		"otherHolder":    {"redis/08", "set-nx-px", layout.StyleBlocked, otherTarget},
 		"otherSides":     {"zookeeper/09", "minority", layout.StyleWall, func(s *layout.Sign) { s.Lane-- }},
 		"otherTurn":      {"redis/11", "snapshot", layout.StyleTurn, labelled("work fails")},

@@ -78,7 +78,7 @@ func OfRecording(rec *catalog.Recording, tl *timeline.Timeline, keep ...int) (*R
 		lane.Transaction = likes.open[i]
 		lane.Tags = tagsOf(i, likes, r.Incidents)
 	}
-	r.addRowLanes(append(locks, gapRows(x)...))
+	r.addRowLanes(tokenRows(x), append(locks, gapRows(x)...))
 
 	known := map[string]int{}
 	for step, h := range headlinesOf(x, evidence{past, about, renewals, likes.uncommitted, r.Keys, r.Contents}) {

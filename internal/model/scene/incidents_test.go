@@ -60,7 +60,7 @@ func TestIncidents(t *testing.T) {
 		{"choose/01", "redis", "B", scene.IncidentRefusal, ""},       // it joins the queue
 		{"database/04", "host-lost", "B", scene.IncidentRefusal, ""}, // it waits in the database
 		{"redis/26", "retry", "A", scene.IncidentRefusal, "1000 no reply; 1502 refused"},
-		{"etcd/07", "compare", "A", scene.IncidentDecisive, "17005→etcd TXN spares B's lock"},
+		{"etcd/07", "compare", "A", scene.IncidentDecisive, "17005→etcd delete if mine → not mine"},
 		{"etcd/04", "unseen", "B", scene.IncidentDecisive, ""},
 		{"etcd/04", "unseen", "etcd", scene.IncidentExpiry, "4500 B's lease is revoked"},
 		{"consul/05", "session-ends", "consul", scene.IncidentExpiry, "3000 A's session ends early"},
@@ -71,7 +71,17 @@ func TestIncidents(t *testing.T) {
 		{"choose/01", "zookeeper", "A", scene.IncidentRenewal, "5005→zookeeper renews"},
 		{"redis/22", "", "A", scene.IncidentCrash, ""},
 		{"redis/22", "", "A", scene.IncidentExit, "2 exits"},
-		{"database/05", "work-inside", "Q", scene.IncidentBlocked, "10 waits for a connection"},
+		{"database/05", "work-inside", "Q", scene.IncidentBlocked, "10 waits for the pool"},
+		{"redis/07", "forgotten", "A", scene.IncidentTurn, "5002 work fails"},
+		{"redis/11", "snapshot", "redis", scene.IncidentTurn, "1000 snapshot"},
+		{"etcd/02", "deadline", "A", scene.IncidentTurn, "12002 own deadline: stops"},
+		{"etcd/02", "ignored", "A", scene.IncidentTurn, ""},
+		{"consul/05", "gives-up", "A", scene.IncidentFailure, "3000 unlock: nothing sent"},
+		{"zookeeper/07", "no-second-look", "B", scene.IncidentDenied, "15→zookeeper sets a watch → no such node"},
+		{"database/02", "two-steps", "J", scene.IncidentRequest, "?"},
+		{"redis/17", "upgrade-waits", "B", scene.IncidentBlocked, "25→A waits for A: deadlock"},
+		{"redis/08", "set-nx-px", "A", scene.IncidentBlocked, "104→A waits for itself: deadlock"},
+		{"redis/08", "hash-of-counts", "A", scene.IncidentBlocked, ""},
 		{"fencing/01", "late-write", "A", scene.IncidentOverdue, "500 lease over"},
 	} {
 		if got := (describer{playWith(t, c.id, c.variant, "")}).incidents(c.lane, c.kind); got != c.want {

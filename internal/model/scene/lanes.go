@@ -14,7 +14,7 @@ func lanesOf(x *index, plans map[string]string, renewals renewals, paths []Path)
 	for i, head := range x.lanes {
 		lanes[i] = Lane{
 			Name: head.name, Short: shortNames(x.lanes, i), Role: head.role, Plan: planOf(x, plans, i),
-			Side: sidesOf(x, i), Value: valuesOf(x, i), TopToken: topTokensOf(x, i),
+			Side: sidesOf(x, i), Value: valuesOf(x, i),
 		}
 	}
 	for step, now := range x.replay() {

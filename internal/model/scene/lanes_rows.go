@@ -15,7 +15,7 @@ const maxRows = 5
 const (
 	RowLock    RowKind = "lock"    // the owners of a lock that has no line
 	RowGap     RowKind = "gap"     // the clients that have locked a gap in a table
-	RowToken   RowKind = "token"   // see [Lane.TopToken]
+	RowToken   RowKind = "token"   // the highest token that a fenced resource has seen
 	RowSession RowKind = "session" // it has no value, but the gauge of an ensemble
 )
 
@@ -33,8 +33,8 @@ func (r *Run) RowOf(lane int) *Row {
 }
 
 // addRowLanes completes the rows, and gives each a lane below all others.
-func (r *Run) addRowLanes(locks []Row) {
-	rows := tokenRows(r.Lanes)
+func (r *Run) addRowLanes(tokens, locks []Row) {
+	rows := tokens
 	if len(r.Gauges) == 1 && r.Gauges[0].Lane == None {
 		r.Gauges[0].Lane = len(r.Lanes) + len(rows)
 		rows = append(rows, Row{Name: sessionNoun, Kind: RowSession, Lane: r.Home})
@@ -49,23 +49,6 @@ func (r *Run) addRowLanes(locks []Row) {
 		}
 		r.Lanes = append(r.Lanes, Lane{Name: row.Name, Role: RoleState, Value: row.Value})
 	}
-}
-
-// tokenRows returns a row for each fenced resource, the last one's first, since that adjoins it.
-func tokenRows(lanes []Lane) (rows []Row) {
-	for i, lane := range slices.Backward(lanes) {
-		row := Row{Name: TopTokenName, Kind: RowToken, Lane: i}
-		if i < len(lanes)-1 {
-			row.Name = clipf("%s token", "%s 令牌", lane.Name)
-		}
-		for _, c := range lane.TopToken {
-			row.Value.Set(c.Step, Value{Text: c.Value})
-		}
-		if len(row.Value) > 0 {
-			rows = append(rows, row)
-		}
-	}
-	return rows
 }
 
 // lockRows returns a row with the owners of each lock, if lines would make a knot: where clients share a

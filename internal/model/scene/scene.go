@@ -85,9 +85,6 @@ type Lane struct {
 	Transaction Track[bool]  `json:"-"`
 	Plan        i18n.Text    `json:"-"` // a client's script
 	Value       Track[Value] `json:"-"` // of a resource or a row
-	// TopToken is the highest token that a fenced resource has seen: "none", then "34", and
-	// "33 < 34" once it rejects a write. It is empty for any other lane.
-	TopToken Track[i18n.Text] `json:"-"`
 }
 
 // Status is a client's relation to the lock; see [timeline.Holder]. Empty means none.

@@ -55,7 +55,7 @@ func TestNew_headlineAndLines(t *testing.T) {
 		{"redis/09-failover", "async", 50, "", "the clients believe A […] primary says — (it is down)"},
 		{"redis/09-failover", "async", 2000, "free", "the clients believe A [≠] replica1 says nobody"},
 		{"redis/09-failover", "redlock", 5002, "A", "the clients believe A [=] the majority says A (4 of 5 servers)"},
-		{"redis/18-semaphore-and-latch", "permits-that-end", 3100, "D B C", "the clients believe B, C, D [=] redis says B, C, D (they share it)"},
+		{"redis/18-semaphore-and-latch", "permits-that-end", 3100, "", "the clients believe B, C, D [=] redis says B, C, D (they share it)"},
 		{"redis/18-semaphore-and-latch", "counter", 4000, "", "the clients believe B, C [] redis says 3 taken [] but a permit is lost"},
 		{"redis/18-semaphore-and-latch", "latch", 200, "", "waiting 6 [] the count is 1"},
 		{"why/01-local-mutex", "local-mutex", 1, "A B", "sold 0 of 1 [] but more than one holder"},

@@ -49,8 +49,13 @@ func TestGauges(t *testing.T) {
 		{"redis/13", "jump", "", "n1 1–4055 lease: 10 s; n2 1–4055; n3 1–2000; n3 3001–3507; n4 3001–3507; n5 3001–3507"},
 		{"database/01", "", "", "sqlite 1–1002 no expiry; sqlite 1002– this row never drains"},
 		{"database/14", "mysql-crash", "", ""},
-		{"etcd/10", "holder-crashes", "", ""},
-		{"zookeeper/02", "herd", "crash H at 1s", ""},
+		{"etcd/10", "holder-crashes", "", "etcd 3–5005 lease: 15 s; etcd 5005–20005; etcd 22017–25021"},
+		{"consul/02", "crash", "", "?"},
+		{"consul/02", "release", "", ""},
+		{"zookeeper/01", "crash", "", "?"},
+		{"database/04", "host-lost", "", "?"},
+		{"database/04", "host-lost-for-ever", "", "postgres 1500– A's session stays open"},
+		{"zookeeper/02", "herd", "crash H at 1s", "zookeeper 1– H's session"},
 	}, func(d describer) (all []string) {
 		for _, g := range d.Gauges {
 			for _, l := range g.Leases {
@@ -121,8 +126,10 @@ func TestTopToken(t *testing.T) {
 		{"fencing/01", "late-write-fenced", "", "0: none; 703: 34; 1603: 33 < 34"},
 		{"fencing/01", "late-write", "", ""},
 	}, func(d describer) (all []string) {
-		for _, c := range d.Lanes[len(d.Lanes)-1].TopToken {
-			all = append(all, fmt.Sprintf("%v: %s", d.Steps[c.Step].At, c.Value.En))
+		for _, row := range d.Rows {
+			for _, c := range row.Value {
+				all = append(all, fmt.Sprintf("%v: %s", d.Steps[c.Step].At, c.Value.Text.En))
+			}
 		}
 		return all
 	})
@@ -169,4 +176,19 @@ func TestPlan_crowd(t *testing.T) {
 	if got, want := run.Lanes[run.CrowdLane()].Plan.En, "between 3 s and 12 s buy one"; got != want {
 		t.Errorf("the crowd's plan is %q, want %q", got, want)
 	}
+}
+
+func TestLanes_sidesAndRows(t *testing.T) {
+	checkSigns(t, []signCase{
+		{"zookeeper/09", "minority", "", "A; zk1; ; B; free; zk2; zk3; session"},
+		{"redis/19", "refused", "", "A; B; C; redis; cart; coupon; stock"},
+		{"redis/17", "upgrade-waits", "", "A; B; C; D; redis; owners"},
+		{"database/12", "absent-mysql", "", "A; B; mysql; gap lock"},
+		{"redis/02", "del", "", "A; B; C; redis"},
+	}, func(d describer) (all []string) {
+		for i := range d.Lanes {
+			all = append(all, d.lane(i))
+		}
+		return all
+	})
 }

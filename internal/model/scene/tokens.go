@@ -1,11 +1,30 @@
 package scene
 
-import "github.com/lockstep-sim/lockstep/internal/base/i18n"
+import (
+	"slices"
 
-// TopTokenName names the row of [Lane.TopToken].
-var TopTokenName = i18n.New("top token", "最大令牌")
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+)
 
-// topTokensOf returns [Lane.TopToken].
+// tokenRows returns a row for each fenced resource, the last one's first, since that adjoins it.
+func tokenRows(x *index) (rows []Row) {
+	for i, lane := range slices.Backward(x.lanes) {
+		row := Row{Name: i18n.New("top token", "最大令牌"), Kind: RowToken, Lane: i}
+		if i < len(x.lanes)-1 {
+			row.Name = clipf("%s token", "%s 令牌", lane.name)
+		}
+		for _, c := range topTokensOf(x, i) {
+			row.Value.Set(c.Step, Value{Text: c.Value})
+		}
+		if len(row.Value) > 0 {
+			rows = append(rows, row)
+		}
+	}
+	return rows
+}
+
+// topTokensOf returns the highest token that a fenced resource has seen: "none", then "34", and
+// "33 < 34" once it rejects a write. It is empty for any other lane.
 func topTokensOf(x *index, lane int) (track Track[i18n.Text]) {
 	var top uint64
 	for step, e := range x.events {

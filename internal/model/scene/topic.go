@@ -13,13 +13,14 @@ type topic struct {
 	kind      string // a key of headlineKinds
 	client    string // the client that the headline asks about; may be empty
 	permits   int    // of a semaphore, or 0
+	lesson    bool   // its author has chosen what to tell
 	waking    bool   // the run checks how waiters are woken
 	lockIsRow bool   // in a run about likes, the lock is a row in their database
 	questions []int  // the steps of the trace that a reader is asked to predict
 }
 
 func topicOf(rec *catalog.Recording, past *history) topic {
-	t := topic{permits: rec.Focus.Permits}
+	t := topic{permits: rec.Focus.Permits, lesson: rec.Focus.Headline != ""}
 	t.kind, t.client, _ = strings.Cut(headlineKind(rec.Focus, past), ":")
 	t.lockIsRow = t.kind == "likes" && lockIsRow(past.Timeline)
 	t.waking = slices.Contains(past.Header.Checks, "no-herd") ||

@@ -14,6 +14,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
 
 // TestDraw_order draws the stops of all runs of the test of truth, in the sizes of a lesson and of an ending.
@@ -193,7 +194,7 @@ func readHint(with, without cells.Area) (target, covered string) {
 	for y := range with.Height() {
 		for x := range with.Width() {
 			is, look := with.At(x, y)
-			if d, ok := directions[is]; ok {
+			if d, ok := directions[is]; ok && look == looks.Title|cells.Reverse {
 				from, by = image.Pt(x, y), d
 			}
 			if was, old := without.At(x, y-1); y > 0 && was != is {

@@ -81,7 +81,7 @@ export function drawStage(cursors) {
   if (state.ending) return drawEnding(cursors);
   const shown = cursors.map(({ run }) => run);
   const difference = shown[1] && firstDifference(shown[0], shown[1])?.at;
-  const boxes = shown.map(canvasFor);
+  const boxes = shown.map((run) => canvasFor(run));
   fill(stage, ...cursors.flatMap((cursor, i) => [shown[1] && comparedHeading(cursor), boxes[i]]));
   const now = Math.max(...cursors.map(({ run, step }) => run.steps[step].at));
   shownFrames = cursors.map(({ run, step }, i) => {

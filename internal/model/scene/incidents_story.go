@@ -10,78 +10,6 @@ import (
 // fewRequests is the number of requests for data up to which a picture shows them all.
 const fewRequests = 12
 
-// toldSteps returns the steps that the story speaks of: each stop that is no aside, and the execution of
-// the request that it belongs to.
-func toldSteps(x *index, stops []Stop) map[int]bool {
-	told := map[int]bool{}
-	for _, stop := range stops {
-		if stop.Aside {
-			continue
-		}
-		told[stop.Step] = true
-		if e := x.events[stop.Step]; e.Kind == trace.KindReturn {
-			told[decidingRequest(x, stop.Step)] = true
-		} else if e.Hold == nil {
-			told[x.partOf(e.Msg, trace.KindExec)] = true
-		}
-	}
-	broken := false
-	for step, e := range x.events {
-		if len(e.Violations) > 0 && (told[step] || !broken) {
-			broken = true
-			told[premiseOf(x, step)] = true
-		}
-	}
-	delete(told, 0)
-	return told
-}
-
-// decidingRequest returns the step that executes the request which has decided the action that ends at a step:
-// the last that failed, or else the last of all. It returns 0 if the action only worked, renewed or tidied up.
-func decidingRequest(x *index, step int) (exec int) {
-	end := x.events[step]
-	if verb := end.Act().Verb; verb == "work" || verb == "sleep" || end.Outcome == "skipped" {
-		return 0
-	}
-	for i := step - 1; i > 0 && !(x.events[i].Actor == end.Actor && x.events[i].Kind == trace.KindCall); i-- {
-		e := x.events[i]
-		if e.Kind != trace.KindExec || e.Peer != end.Actor || isRoutine(e.Request()) {
-			continue
-		}
-		if fails(e) && end.Outcome != "ok" {
-			return i
-		}
-		exec = max(exec, i)
-	}
-	return exec
-}
-
-// premiseOf returns the step of the request on which a harmful step has relied, or 0: the read before a
-// request, or the take before a grant, in the same action.
-func premiseOf(x *index, step int) int {
-	client, purpose := x.events[step].Actor, trace.PurposeTake
-	if e := x.events[step]; e.Kind == trace.KindExec {
-		client, purpose = e.Peer, trace.PurposeRead
-	}
-	for i := step - 1; i > 0 && !(x.events[i].Actor == client && x.events[i].Kind == trace.KindCall); i-- {
-		if e := x.events[i]; e.Kind == trace.KindExec && e.Peer == client && e.Request().Purpose == purpose {
-			return i
-		}
-	}
-	return 0
-}
-
-// isRoutine reports whether a request only prepares others, or keeps something alive.
-func isRoutine(op trace.Op) bool {
-	return op.Purpose == trace.PurposeHousekeeping && (op.Object != trace.ObjectLock || op.Detail == trace.DetailClose) ||
-		op.Purpose == trace.PurposeTransaction || op.Purpose == trace.PurposeRenew
-}
-
-// fails reports whether a store has not done what a request asked.
-func fails(e *trace.Event) bool {
-	return e.Effect == trace.EffectRefused || e.Effect == trace.EffectNothing || e.Effect == trace.EffectFailed
-}
-
 // storyRequests returns the requests that no other sign shows, if the story speaks of them or they concern
 // the data in a row.
 func storyRequests(x *index, about topic, r *Run, told map[int]bool) (list []Incident) {
@@ -184,22 +112,25 @@ func withStory(x *index, about topic, r *Run) []Incident {
 		in := &all[i]
 		in.Told = told[in.Step] || slices.ContainsFunc(in.Steps, func(step int) bool { return told[step] })
 	}
-	narrated := len(x.tl.Trace.Marks()) > 0 && !x.tl.Changed
-	return slices.DeleteFunc(all, func(in Incident) bool {
-		unlock := in.Kind == IncidentFailure || in.Kind == IncidentDenied && x.events[in.Step].Request().Purpose == trace.PurposeRelease
-		if unlock && narrated && !in.Told { // it matters only if it leaves the lock stuck
-			e := x.events[in.Step]
-			owns := slices.ContainsFunc(x.tl.Tally(e.Step).Owners, func(name string) bool { return x.laneOf(name) == in.Lane })
-			return !owns || !r.history.breaks(waitRules...)
-		}
-		if outcome := x.events[in.Step].Outcome; in.Kind == IncidentRefusal && (outcome == "sold-out" || outcome == "already") {
-			return r.Subject == timeline.SubjectLock // the read before it says so
-		}
-		if in.Kind == IncidentTurn && !in.Told && x.events[in.Step].Fact.ID() == "reconnected" {
-			return true
-		}
-		return in.Kind == IncidentRefusal && x.events[in.Step].Kind != trace.KindReturn && r.waitsAsHolder(in.Lane, in.Step)
-	})
+	return slices.DeleteFunc(all, func(in Incident) bool { return isNoise(x, about, r, in) })
+}
+
+// isNoise reports whether an incident would only distract from the story.
+func isNoise(x *index, about topic, r *Run, in Incident) bool {
+	e := x.events[in.Step]
+	switch {
+	case in.Kind == IncidentFailure, in.Kind == IncidentDenied && e.Request().Purpose == trace.PurposeRelease:
+		owns := slices.ContainsFunc(x.tl.Tally(e.Step).Owners, func(name string) bool { return x.laneOf(name) == in.Lane })
+		leavesStuck := owns && r.history.breaks(waitRules...)
+		return about.lesson && !in.Told && !leavesStuck
+	case in.Kind == IncidentTurn:
+		return !in.Told && e.Fact.ID() == "reconnected"
+	case in.Kind != IncidentRefusal:
+		return false
+	case e.Outcome == "sold-out", e.Outcome == "already": // the read before it says so
+		return r.Subject == timeline.SubjectLock
+	}
+	return e.Kind != trace.KindReturn && r.waitsAsHolder(in.Lane, in.Step)
 }
 
 // withoutEchoes drops the ring of a failed action if its request, a moment earlier, shows the failure.
