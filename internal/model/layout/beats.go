@@ -158,9 +158,9 @@ func (s Scale) addCauses(add func(step int, r room)) {
 
 // addRows leaves room for the values of the rows that change only a few times.
 func (s Scale) addRows(add func(step int, r room)) {
-	const mostChanges, widest = 8, 12
+	const mostChanges, widest = 10, 12
 	for _, row := range s.run.Rows {
-		if row.Kind == scene.RowToken || len(row.Value) > mostChanges && row.Value[mostChanges].Step <= s.StoryEnd {
+		if row.Kind == scene.RowToken || len(row.Value) > mostChanges {
 			continue
 		}
 		for i, c := range row.Value {

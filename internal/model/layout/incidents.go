@@ -6,7 +6,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
-	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -34,26 +33,6 @@ func (p planner) addIncident(style Style, in scene.Incident) *Sign {
 		s.Rank = min(s.Rank, RankStory)
 	}
 	return s
-}
-
-// tellsStory reports whether an incident's label says something that the story needs, and that its sign
-// alone would not. Such a label gets room on the axis, and outlasts all but causes and harms.
-func tellsStory(run *scene.Run, in scene.Incident) bool {
-	aftermath := len(run.Violations) > 0 && run.Steps[in.Step].At > run.Steps[run.Violations[0].Step].At+briefGap
-	switch in.Kind {
-	case scene.IncidentTurn:
-		return true
-	case scene.IncidentDenied, scene.IncidentFailure:
-		return len(in.Labels) > 0 && !aftermath
-	case scene.IncidentRefusal:
-		return in.Told && len(in.Labels) > 0 && len(run.Rows) > 0
-	case scene.IncidentBlocked:
-		return in.Told && (in.To == scene.None || len(run.Rows) > 0) ||
-			run.Lanes[in.Lane].Status.At(in.Step) == scene.StatusHolds && run.Subject == timeline.SubjectLock
-	case scene.IncidentRequest, scene.IncidentWrite, scene.IncidentDecisive:
-		return (in.Told || len(run.Lines) == 0) && len(in.Labels) > 0 && run.RoleOf(in.To) == trace.RoleStore
-	}
-	return false
 }
 
 // addIncidents adds the incidents that are no requests. Of a crowd, it keeps only the faults.
@@ -157,16 +136,4 @@ func (p planner) demoteRepeats() {
 		}
 		named[s.Forms[0]] = true
 	}
-}
-
-// wordy returns [Figure.Wordy].
-func wordy(run *scene.Run) bool {
-	isState := func(row scene.Row) bool { return row.Kind != scene.RowToken }
-	if slices.ContainsFunc(run.Rows, isState) || run.Gauges != nil && run.Gauges[0].Session {
-		return true
-	}
-	end := storyEnd(run)
-	return slices.ContainsFunc(run.Incidents, func(in scene.Incident) bool {
-		return tellsStory(run, in) && in.Kind != scene.IncidentDecisive && in.Step <= end
-	})
 }

@@ -192,15 +192,23 @@ func (p *played) drawnUpTo(step int) int {
 	return step
 }
 
-// withSequel returns the step of a refusal that follows an answer at once, since it shows why the
-// answer holds. Without one it returns step.
+// withSequel returns the step of a refusal or a new watch that follows the answer of a fix at once, since
+// it shows why that answer holds. Without one it returns step.
 func (p *played) withSequel(step int) int {
-	last := step
+	var sequels []int
 	for _, in := range p.Run.Incidents {
-		event := p.Run.Steps[in.Step].Event
-		refused := in.Kind == IncidentRefusal || in.Kind == IncidentDenied
-		if refused && in.Told && event > last && p.At(event)-p.At(step) <= briefWait && p.ownerChanged.At(event) <= step && p.wrong != nil {
-			last = event
+		if in.Kind == IncidentDenied || in.Kind == IncidentRefusal && (in.Told || len(p.Run.Rows) > 0) {
+			sequels = append(sequels, in.Step)
+		}
+	}
+	for _, w := range p.Run.Watches {
+		sequels = append(sequels, w.Step)
+	}
+	last := step
+	for _, s := range sequels {
+		event := p.Run.Steps[s].Event
+		if p.wrong != nil && p.At(event)-p.At(step) <= briefWait && p.ownerChanged.At(event) <= step {
+			last = max(last, event)
 		}
 	}
 	return last

@@ -131,8 +131,10 @@ func failure(past *history, e *trace.Event) (labels []i18n.Text, fails bool) {
 		return []i18n.Text{refusedLabel}, true
 	case "deadlock":
 		return []i18n.Text{i18n.New("rolled back", "被回滚")}, true
-	case "timeout", "busy", "conflict", "sold-out", "already", "duplicate", "aborted", "refused", "unknown":
+	case "timeout", "busy", "conflict", "sold-out", "already", "duplicate", "aborted", "refused":
 		return shortForms(e.Fact), true
+	case "unknown":
+		return []i18n.Text{i18n.New("not confirmed", "未确认")}, true
 	}
 	return nil, false
 }

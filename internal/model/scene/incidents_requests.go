@@ -50,6 +50,8 @@ func dataIncident(x *index, about topic, past *history, step int) (in Incident, 
 		in = incident(IncidentDecisive, ToneGood, i18n.New("write rejected", "写入被拒绝"), i18n.New("rejected", "被拒绝"))
 	case service != nil:
 		in = incident(IncidentWrite, ToneQuiet, service...)
+	case e.Write != nil && e.Request().Detail == trace.DetailInsert && statementOf(about, e) != nil && len(e.Violations) == 0:
+		return in, false // its tag names it
 	case e.Write != nil:
 		in = incident(IncidentWrite, ToneQuiet, writeLabels(e)...)
 	case x.tl.Role(e.Actor) != trace.RoleResource || len(x.tl.Stores) > 1 || statementOf(about, e) != nil:

@@ -53,6 +53,10 @@ func speaksForItself(x *index, r *Run, e *trace.Event) bool {
 	before := x.tl.Tally(e.Step - 1).Owners
 	outsider := len(before) > 0 && !slices.Contains(before, e.Peer)
 	switch {
+	case op.HeldFor == trace.ObjectRow, e.ShortReply.ID() == "reply-deadlock": // its wait shows it
+		return true
+	case r.Subject == timeline.SubjectRows && op.Purpose == trace.PurposeWrite && !fails(e):
+		return !r.hasRow(RowData)
 	case op.Purpose == trace.PurposeTake: // unless it succeeds on another's lock
 		intrudes := outsider && len(r.Lines) == 1 && len(r.Rows) > 0 && (e.Effect == trace.EffectDone || grantsAtOnce(r.history, e))
 		return e.Effect != trace.EffectFailed && e.Effect != trace.EffectNothing && !intrudes

@@ -50,10 +50,10 @@ func TestGauges(t *testing.T) {
 		{"database/01", "", "", "sqlite 1–1002 no expiry; sqlite 1002– this row never drains"},
 		{"database/14", "mysql-crash", "", ""},
 		{"etcd/10", "holder-crashes", "", "etcd 3–5005 lease: 15 s; etcd 5005–20005; etcd 22017–25021"},
-		{"consul/02", "crash", "", "?"},
+		{"consul/02", "crash", "", "consul 3–5001 A's session; consul 5001–35001; consul 50013–50115"},
 		{"consul/02", "release", "", ""},
-		{"zookeeper/01", "crash", "", "?"},
-		{"database/04", "host-lost", "", "?"},
+		{"zookeeper/01", "crash", "", "zookeeper 1–4001 A's session; zookeeper 4001–18000; zookeeper 18002–18104; zookeeper 18106–18208"},
+		{"database/04", "host-lost", "", "postgres 3–1005 idle timeout: 3 s; postgres 1005–4005; postgres 4005–5007"},
 		{"database/04", "host-lost-for-ever", "", "postgres 1500– A's session stays open"},
 		{"zookeeper/02", "herd", "crash H at 1s", "zookeeper 1– H's session"},
 	}, func(d describer) (all []string) {

@@ -1,0 +1,50 @@
+package layout
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// tellsStory reports whether an incident's label says something that the story needs, and that its sign
+// alone would not. Such a label gets room on the axis, and outlasts all but causes and harms.
+func tellsStory(run *scene.Run, in scene.Incident) bool {
+	aftermath := len(run.Violations) > 0 && run.Steps[in.Step].At > run.Steps[run.Violations[0].Step].At+briefGap
+	switch in.Kind {
+	case scene.IncidentTurn:
+		return true
+	case scene.IncidentDenied, scene.IncidentFailure:
+		return len(in.Labels) > 0 && !aftermath
+	case scene.IncidentRefusal:
+		return len(in.Labels) > 0 && !aftermath && (in.Told && hasState(run) || isDown(run, in.Step))
+	case scene.IncidentBlocked:
+		return in.Told && in.To == scene.None || len(run.Rows) > 0 && run.Rows[0].Kind == scene.RowGap ||
+			run.Lanes[in.Lane].Status.At(in.Step) == scene.StatusHolds && run.Subject == timeline.SubjectLock
+	case scene.IncidentRequest, scene.IncidentWrite, scene.IncidentDecisive:
+		return (in.Told || len(run.Lines) == 0) && len(in.Labels) > 0 && run.RoleOf(in.To) == trace.RoleStore
+	}
+	return false
+}
+
+// wordy returns [Figure.Wordy].
+func wordy(run *scene.Run) bool {
+	if hasState(run) || run.Gauges != nil && run.Gauges[0].Session {
+		return true
+	}
+	end := storyEnd(run)
+	return slices.ContainsFunc(run.Incidents, func(in scene.Incident) bool {
+		return tellsStory(run, in) && in.Kind != scene.IncidentDecisive && in.Step <= end
+	})
+}
+
+// hasState reports whether a run has rows besides the top token of a resource.
+func hasState(run *scene.Run) bool {
+	return slices.ContainsFunc(run.Rows, func(row scene.Row) bool { return row.Kind != scene.RowToken })
+}
+
+// isDown reports whether the only store is down after a step.
+func isDown(run *scene.Run, step int) bool {
+	return run.Home != scene.None && run.Lanes[run.Home].State.At(step) == trace.StateCrashed
+}
