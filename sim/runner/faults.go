@@ -171,7 +171,9 @@ func clockJump(direction time.Duration) effect {
 				x.rec.Add(trace.Event{Actor: c.Name(), Kind: trace.KindFault, Fact: trace.ClockJump(by)})
 			}
 		},
-		node:      onNode(func(x *execution, f *fault, n clocked) { n.Jump(x.noteJump(f, direction*x.optional(f.By))) }),
+		node: onNode(func(x *execution, f *fault, n clocked) {
+			n.Jump(x.noteJump(f, direction*x.optional(f.By)))
+		}),
 		whileDown: true,
 	}
 }

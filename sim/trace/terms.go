@@ -6,6 +6,8 @@ type Terms struct {
 	If Condition `json:"if,omitempty"`
 	// Number is the operand of If. For a wait it is the revision or index at which the wait begins.
 	Number int64 `json:"number,omitempty"`
+	// Table is the table of data as the text of the statement shows it.
+	Table string `json:"table,omitempty"`
 	// Key names the row of a table or the entry of a log that the request selects.
 	Key string `json:"key,omitempty"`
 	// Value is the data that the request writes, and Delta the number that an SQL statement adds.
@@ -14,7 +16,8 @@ type Terms struct {
 	// Deletes means that the request removes its key, node or row.
 	Deletes bool `json:"deletes,omitempty"`
 	Mode    Mode `json:"mode,omitempty"`
-	// As is the owner id under which a script of Redis renews or releases a lock.
+	// As is the owner id under which a script of Redis renews or releases a lock. For a take
+	// in SQL it is the owner, if that is neither a client nor a grant.
 	As string `json:"as,omitempty"`
 	// Session names the client that has opened the session or lease which the request names.
 	Session string `json:"session,omitempty"`

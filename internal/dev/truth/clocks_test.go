@@ -50,7 +50,7 @@ var (
 			return (p[1] == "fast") == (rate > 0) && math.Abs(percent/100/math.Abs(rate)-1) < 0.01
 		}),
 		saying(`says (-?)TIME`, func(c claim, p []string) bool {
-			at := c.clockAt(c.e.At)
+			at := int64(math.Floor(float64(c.clockAt(c.e.At))/1e6) * 1e6)
 			if m := sentTime.FindStringSubmatch(c.e.Text); m != nil {
 				at = int64(nanoseconds(m[1]))
 			}
@@ -60,7 +60,8 @@ var (
 )
 
 func (c claim) describesClock(p []string) bool {
-	return p[0] == c.name() && !slices.ContainsFunc(listed(p[1]), func(part string) bool { return !c.fits(skews, part) })
+	return p[0] == c.name() &&
+		!slices.ContainsFunc(listed(p[1]), func(part string) bool { return !c.fits(skews, part) })
 }
 
 // timesVersion checks for how long a client's reads have had the same reply, within its call.

@@ -48,6 +48,9 @@ const (
 var questions = []wording{
 	quoting(`lock`, taking),
 	quoting(`lock by own clock`, `PUT \S+ until |_ms < -?\d|, -?[\d.]+m?s \+ `),
+	saying(`lock as instance WHO`, func(c claim, p []string) bool {
+		return p[0] == strings.TrimRight(c.exec().Peer, "0123456789") && c.proves(`^(UPDATE|INSERT INTO) records`)
+	}),
 	quoting(`lock NOWAIT`, `NOWAIT →`),
 	quoting(`lock row`, `FOR UPDATE →`),
 	quoting(`SKIP LOCKED`, `SKIP LOCKED →`),
@@ -93,8 +96,8 @@ var questions = []wording{
 	quoting(`counter \+ 1`, `^INCR`),
 	quoting(`counter − 1`, `^DECR`),
 	quoting(`(\S+) \+ (\d+)`, `^ADD <1> \+<2> |\+ <2> WHERE .*'<1>'|^UPDATE <1> .* \+ <2> `),
-	quoting(`(\S+) − (\d+)`, `^ADD <1> -<2> |(- ?<2>|SET …) WHERE .*'<1>'`),
-	quoting(`(?:writes )?(\S+)`, `^WRITE (\S+ = )?<1> |PUT \S+ <1> →| SET (\w+ = '?<1>[', ]|<1> = true)`),
+	quoting(`(\S+) − (\d+)`, `^ADD <1> -<2> |(- ?<2>|SET …) WHERE .*'<1>'|^UPDATE <1> .*(- ?|>= )<2> `),
+	quoting(`(?:writes? )?(\S+)`, `^WRITE (\S+ = )?<1> |PUT \S+ <1> →| SET (\w+ = '?<1>[', ]|<1> = true)`),
 	quoting(`(\S+), token (\d+)`, `^WRITE \S+ = <1> token <2> `),
 	quoting(`create (\S+)`, `^WRITE <1> = .* if absent`),
 	quoting(`(INSERT|UPDATE) (\w+)`, `^<1> (INTO )?<2> `),
@@ -104,7 +107,8 @@ var questions = []wording{
 // clauses lists the words that may follow a question.
 var clauses = []wording{
 	quoting(` if absent`, `if no |if absent|DO NOTHING`),
-	quoting(` if (?:lock is )?mine`, `if \S+@\d+:|CHECK-SESSION|\.lua .* <0>[# ]| AND \w+ = '<0>[#']`),
+	quoting(` if mine`, `if \S+@\d+:|CHECK-SESSION|\.lua .* <0>[# ]| AND \w+ = '<0>[#']`),
+	quoting(` if held for WHO`, ` AND holder = '<1>'`),
 	quoting(` if v(\d+)`, `version (= )?<1>\b|@<1>:`),
 	quoting(` if expired`, `_ms < |= IF\(…\)`),
 	saying(` if > (-?\d+)`, func(c claim, p []string) bool {
@@ -123,7 +127,7 @@ var clauses = []wording{
 // answers lists the words for the result of a request.
 var answers = []wording{
 	quoting(`refused|not mine|not the owner`,
-		`→ (\(nil\)|0$|-\d|\[0 |\[-|false|refused|'held'|'read|node (exists|has)|0 rows|no row|NULL)|ON DUPLICATE KEY`),
+		`→ (\(nil\)|0$|-\d|\[0 |\[-|false|refused|'held'|'read|node (exists|has)|0 rows|no row|<nil>)|ON DUPLICATE KEY`),
 	quoting(`rejected`, `→ rejected`),
 	quoting(`exists`, `(?i)→ .*(exists|duplicate|unique)|if no .* → refused`),
 	quoting(`(deadlock|timeout|aborted)`, `(?i)→ error.*<1>`),
@@ -197,7 +201,7 @@ func (c claim) sumsUp(label string) bool {
 	if question, answer, both := strings.Cut(label, " → "); both {
 		return c.asks(question) && c.fits(answers, answer)
 	}
-	return c.asks(label) || c.fits(answers, label)
+	return c.asks(label) || c.fits(answers, strings.TrimPrefix(label, "→ "))
 }
 
 // wrongGists checks the words for every request, because a user's mark can put any of them in a picture.

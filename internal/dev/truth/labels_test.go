@@ -52,11 +52,17 @@ var wordings = []wording{
 	}),
 	saying(`(\S+): (lock set|lock removed|new expiry|no change)`, claim.hasEffect),
 	saying(`asks for (.+)`, func(c claim, p []string) bool { return actor(c.after(c.e), c.name()).Asks == p[0] }),
-	word(`(asks )?to write`, func(c claim) bool { return strings.Contains(actor(c.after(c.e), c.name()).Doing, " write") }),
+	word(`(asks )?to write`, func(c claim) bool {
+		return strings.Contains(actor(c.after(c.e), c.name()).Doing, " write")
+	}),
 	word(`unlock fails`, returns("not-held")),
 	word(`unlock: nothing sent`, func(c claim) bool {
 		call := c.events[c.e.Step-1]
 		return returns("not-held")(c) && call.Kind == trace.KindCall && call.Actor == c.e.Actor
+	}),
+	word(`withdraws`, func(c claim) bool {
+		a := actor(c.after(c.e), c.e.Peer)
+		return c.takesFrom(c.e, c.e.Peer) && (a.Gone() || a.Performs("acquire") || a.Performs("try"))
 	}),
 	word(`work fails`, returns("failed")),
 	word(`no reply`, func(c claim) bool { return c.unanswered() || c.lacksReply() }),
@@ -158,7 +164,9 @@ var wordings = []wording{
 	}),
 	word(`(lock-)?delay`, claim.isBarred),
 	saying(`waits for (.+)`, claim.waitsFor),
-	word(`(waits for .+: )?deadlock`, func(c claim) bool {
+	word(`waits for the pool`, func(c claim) bool { return c.waitsFor([]string{"a connection"}) }),
+	word(`insert waits`, func(c claim) bool { return c.waitsFor([]string{"gap"}) }),
+	word(`(waits for .+: |insert waits: )?deadlock`, func(c claim) bool {
 		return slices.ContainsFunc(c.events[c.e.Step:], isDeadlock) || c.inCircle()
 	}),
 

@@ -21,7 +21,7 @@ func (c claim) namesRequest(label string) bool {
 
 func (c claim) namesAction(label string) bool {
 	a := actor(c.after(c.e), c.name())
-	return label == sentence.Script(a.Doing).En
+	return label == sentence.Script(a.Doing).En || a.Performs(label)
 }
 
 func (c claim) namesTopToken(label string) bool {

@@ -88,6 +88,9 @@ func TestRules_plantedLies(t *testing.T) {
 		"longSilence":    {"zookeeper/01", "crash", layout.StyleLapse, labelled("expires: 90 s of silence")},
 		"otherHolder":    {"redis/08", "set-nx-px", layout.StyleBlocked, otherTarget},
 		"otherSides":     {"zookeeper/09", "minority", layout.StyleWall, func(s *layout.Sign) { s.Lane-- }},
+		"otherGap":       {"database/12", "absent-mysql", layout.StyleState, labelled("B")},
+		"otherStall":     {"database/12", "absent-mysql", layout.StyleStalls, labelled("waits for the pool")},
+		"longChore":      {"redis/22", "worker-dies", layout.StyleChore, longer},
 		"otherTurn":      {"redis/11", "snapshot", layout.StyleTurn, labelled("work fails")},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -24,7 +24,9 @@ var rowWordings = map[scene.RowKind][]wording{
 		}),
 		saying(`(\w+) = (\d+) rows?`, claim.countsRows),
 		stored(`stock = (-?\d+)`, `=<1>$`),
-		saying(`(\S+) = WHO: (\S+)`, func(c claim, p []string) bool { return c.e.Peer == p[1] && c.keeps(`^<1>=<3>\b`, p...) }),
+		saying(`(\S+) = WHO: (\S+)`, func(c claim, p []string) bool {
+			return c.e.Peer == p[1] && c.keeps(`^<1>=<3>\b`, p...)
+		}),
 		saying(`(?:counter|in use) = (-?\d+)`, func(c claim, p []string) bool {
 			return c.keeps(`=<1>$|count: <1>\b`, p[0]) || p[0] == "0" && c.namesCopy("0")
 		}),
@@ -33,6 +35,7 @@ var rowWordings = map[scene.RowKind][]wording{
 	scene.RowCounter: {stored(`counter = (\d+)`, `:token=<1>$`)},
 	scene.RowToken:   {saying(`.+ = (.+)`, func(c claim, p []string) bool { return c.namesTopToken(p[0]) })},
 	scene.RowLock:    {saying(`(.+) = (.+)`, claim.listsOwners)},
+	scene.RowGap:     {saying(`gap lock = (.+)`, claim.locksGap)},
 	scene.RowEntry: {
 		stored(`node (\d+) = ([^ :]+)(?:: (read|write))?`, `/.*<3>\D0*<1>( of \S+)?=<2>(#|$)`),
 		stored(`czxid \d+ = WHO: (-?\d+)(?:: (read|write))?`, `[a-z]-0*<2>( of \S+)?=<1>(#|$)`),
@@ -46,6 +49,13 @@ var rowWordings = map[scene.RowKind][]wording{
 		saying(`queue = (.+)`, claim.listsQueue),
 	},
 	scene.RowOwner: {
+		saying(`expired = (.+)'s lease`, func(c claim, p []string) bool {
+			return !slices.ContainsFunc(listed(p[0]), func(client string) bool {
+				return !slices.ContainsFunc(c.folded(), func(e *trace.Event) bool {
+					return c.takesFrom(e, client) && (e.Peer != client || !strings.Contains(command(e), "release"))
+				})
+			})
+		}),
 		stored(`owner = (session \d+(?: ×\d+)?|\S+#\d+)`, `=<1>$`),
 		saying(`owner = WHO's session`, func(c claim, p []string) bool {
 			return c.throughout(func(w *trace.World, _ *trace.ActorView) bool {
@@ -95,7 +105,8 @@ func (c claim) namesEnd(label string) bool {
 		byTime := c.e.Kind == trace.KindExpire
 		holds := map[string]bool{
 			"expired": c.expires() || c.e.Fact.ID() == "session-idle", "revoked": byTime && c.revoked(),
-			"deleted": !c.expires(), "down": c.e.State == trace.StateCrashed, "lost": !byTime && c.e.Kind != trace.KindExec,
+			"deleted": !c.expires(), "down": c.e.State == trace.StateCrashed,
+			"lost": !byTime && c.e.Kind != trace.KindExec,
 		}
 		if holds[label] {
 			return true
@@ -128,7 +139,8 @@ func (c claim) keeps(proof string, parts ...string) bool {
 func (c claim) keepsRevision(revision, client string) bool {
 	return slices.ContainsFunc(c.events[:c.e.Step+1], func(e *trace.Event) bool {
 		done, _, _ := strings.Cut(e.Reply, ",")
-		return e.Peer == client && done == "done at "+revision && len(e.Changes) > 0 && c.keeps(`^<1>=`, e.Changes[0].Key)
+		return e.Peer == client && done == "done at "+revision &&
+			len(e.Changes) > 0 && c.keeps(`^<1>=`, e.Changes[0].Key)
 	})
 }
 
@@ -176,7 +188,8 @@ func (c claim) listsOwners(p []string) bool {
 func (c claim) listsQueue(p []string) bool {
 	return c.throughout(func(w *trace.World, a *trace.ActorView) bool {
 		return slices.ContainsFunc(w.KeysOf(a.Name), func(k trace.KeyChange) bool {
-			return strings.HasSuffix(k.Key, ":queue") && sameList(p[0], listed(grantNumbers.ReplaceAllString(k.Value, "")))
+			return strings.HasSuffix(k.Key, ":queue") &&
+				sameList(p[0], listed(grantNumbers.ReplaceAllString(k.Value, "")))
 		})
 	})
 }
@@ -226,6 +239,23 @@ func (c claim) usesPool(p []string) bool {
 		})
 		e := c.events[w.Step]
 		idle := used == 0 && e.Kind == trace.KindSend && e.Peer == a.Name
-		return !idle && len(open) <= used && (e.Fact.ID() != "pool-wait" || used == size && size == len(e.Sessions[0].For))
+		return !idle && len(open) <= used &&
+			(e.Fact.ID() != "pool-wait" || used == size && size == len(e.Sessions[0].For))
+	})
+}
+
+// locksGap checks the holders of gaps. The step of a deadlock shows them as they were before it.
+func (c claim) locksGap(p []string) bool {
+	return c.throughout(func(w *trace.World, a *trace.ActorView) bool {
+		if e := c.events[w.Step]; isDeadlock(e) && e.Kind == trace.KindExec {
+			w = c.before(e)
+		}
+		var clients []string
+		for _, s := range w.SessionsOf(a.Name) {
+			if strings.Contains(strings.Join(s.Holds, " "), "gap") {
+				clients = append(clients, s.Actor)
+			}
+		}
+		return !slices.ContainsFunc(listed(p[0]), func(name string) bool { return !slices.Contains(clients, name) })
 	})
 }

@@ -78,6 +78,8 @@ func reader(w *trace.World, a *trace.ActorView) bool { return believes(w, a) && 
 
 func overdue(_ *trace.World, a *trace.ActorView) bool { return len(a.Beliefs) == 0 && a.Unfinished() }
 
+func busy(_ *trace.World, a *trace.ActorView) bool { return a.Doing != "" && !a.Gone() }
+
 func waits(w *trace.World, a *trace.ActorView) bool {
 	return !a.Gone() && a.Asks != "" || a.Performs("await") || slices.Contains(w.Waiters(), a.Name)
 }
@@ -156,6 +158,9 @@ func (c claim) renews() bool {
 	}
 	if !c.hasMessage() || strings.Contains(command(exec), "release") || strings.Contains(command(exec), "acquire") {
 		return false
+	}
+	if c.onSession() && command(exec) == "SYNC" && exec.Reply == "ok" && c.anyIn(c.Lane, owners(c.after(exec))) {
+		return true // it keeps the session alive, whatever the client believes
 	}
 	for _, k := range exec.Changes {
 		old, existed := c.before(exec).Keys[trace.KeyID{Store: k.Store, Key: k.Key}]

@@ -73,7 +73,8 @@ func (c claim) silentFor(length string) bool {
 	return slices.ContainsFunc(owners(c.before(c.e)), func(client string) bool {
 		if c.idles() { // the client may have used another connection since
 			return slices.ContainsFunc(c.events[:c.e.Step], func(e *trace.Event) bool {
-				return e.Kind == trace.KindExec && e.Peer == client && about(length, c.e.At-e.At)
+				late := nanoseconds(length) < float64(c.e.At-e.At) && c.serverStruck(c.e.Step)
+				return e.Kind == trace.KindExec && e.Peer == client && (late || about(length, c.e.At-e.At))
 			})
 		}
 		quiet := c.e.At - c.lastHeard(client)

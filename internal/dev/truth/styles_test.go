@@ -71,6 +71,8 @@ var rules = map[layout.Style]rule{
 	layout.StyleTransaction: {sign: executes("BEGIN")},
 	layout.StyleWatch:       {sign: claim.watches},
 	layout.StyleBlocked:     {sign: claim.blocked},
+	layout.StyleStalls:      {sign: claim.blocked},
+	layout.StyleChore:       {sign: lasting(busy), label: claim.namesAction},
 	layout.StyleBlocks:      {sign: claim.blocked},
 
 	layout.StyleGauge:       {sign: claim.drains},

@@ -43,7 +43,7 @@ func rowsOf(x *index, about topic, chosen []string) (rows []Row) {
 	offers := slices.Concat(
 		dataRows(x, about, keys), counterRows(x), tokenCounterRows(x, keys), recordRows(x, keys, meters),
 		clockRows(x, meters), ownerRows(x, keys), holdRows(x, keys, meters), entryRows(x, keys),
-		indexRows(x, meters), poolRows(x, meters), requestRows(x),
+		lapseRows(x), indexRows(x, meters), poolRows(x, meters), requestRows(x),
 	)
 	offers = slices.DeleteFunc(offers, func(o offer) bool { return o.Lane == None || len(o.Value) == 0 })
 	for _, o := range offers {

@@ -3,6 +3,7 @@ package scene
 import (
 	"cmp"
 	"maps"
+	"math"
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -49,7 +50,11 @@ func clockRow(x *index, actor string, clock map[trace.Meter]Track[int64]) offer 
 		op := e.Request()
 		if e.Kind == trace.KindSend && e.Actor == actor && op.Purpose == trace.PurposeTake && op.Terms.OwnClock {
 			o.needed = true
-			o.set(step, Value{Text: clipf("says %s", "显示 %s", clockTime(x.at(step)*(1+rate)+ahead))})
+			shown := math.Floor(x.at(step)*(1+rate) + ahead) // a request has whole milliseconds
+			if op.Terms.If == trace.IfExpired {
+				shown = millis(op.Terms.Number)
+			}
+			o.set(step, Value{Text: clipf("says %s", "显示 %s", clockTime(shown))})
 		}
 	}
 	return o

@@ -103,7 +103,8 @@ func (s keyState) endWord() i18n.Text {
 		return i18n.New("revoked", "被撤销")
 	case cause == trace.CauseLost:
 		return i18n.New("lost", "已丢失")
-	case s.Key == s.event.Request().Lock && cause == trace.CauseReleased, s.event.Request().Detail == trace.DetailCommit:
+	case s.Key == s.event.Request().Lock && cause == trace.CauseReleased,
+		s.event.Request().Detail == trace.DetailCommit:
 		return i18n.Text{} // the lock's line shows it
 	}
 	return i18n.New("deleted", "已删除")

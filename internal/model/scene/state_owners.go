@@ -95,3 +95,23 @@ func times(what i18n.Text, n int) i18n.Text {
 	}
 	return clipf("%s ×%d", "%s ×%d", what, n)
 }
+
+// lapseRows offers the client whose share of the lock was the last to expire. The key stays, so no
+// other sign shows that a request has swept the share away.
+func lapseRows(x *index) []offer {
+	r := Row{Name: i18n.New("expired", "已过期"), Kind: RowOwner, Lane: x.home}
+	for step, e := range x.allEvents() {
+		var clients []string
+		for _, end := range e.Ends {
+			swept := end.Cause == trace.CauseExpired || end.Cause == trace.CauseTakenOver
+			shared := end.Name == x.tl.Header.Lock && len(x.tl.Tally(e.Step-1).Owners) > 1
+			if swept && shared && e.Kind == trace.KindExec {
+				clients = append(clients, end.Owner)
+			}
+		}
+		if clients != nil {
+			r.set(step, Value{Text: clipf("%s's lease", "%s 的租约", who(clients))})
+		}
+	}
+	return []offer{{r, true}}
+}

@@ -96,6 +96,8 @@ func (g gist) inSession(verb i18n.Text) i18n.Text {
 func (g gist) takes() i18n.Text {
 	lock, flags := i18n.New("lock", "加锁"), g.tl.Action(g.e.Step, g.client).Flags
 	switch {
+	case g.Terms.As != "":
+		return i18n.Sprintf("lock as instance %s", "以实例 %s 加锁", g.Terms.As)
 	case g.Detail == trace.DetailExpiry:
 		return i18n.New("sets the expiry", "设置过期时间")
 	case g.Terms.Mode == trace.ModeRead, slices.Contains(flags, string(trace.ModeRead)):
@@ -202,10 +204,10 @@ func (g gist) writes() i18n.Text {
 	case t.Deletes:
 		return g.deletes()
 	case t.Delta != 0, g.Detail == trace.DetailAdd:
-		change := sum(i18n.Same(cmp.Or(t.Key, g.Target)), cmp.Or(t.Delta, g.Amount))
+		change := sum(i18n.Same(g.dataName()), cmp.Or(t.Delta, g.Amount))
 		return g.guarded(change, change)
 	case t.Value == "":
-		return g.guarded(i18n.Sprintf("%s", " %s", g.Name), i18n.Same(g.Name+" "+g.Target))
+		return g.guarded(i18n.Sprintf("%s", " %s", g.Name), i18n.Same(g.Name+" "+cmp.Or(t.Table, g.Target)))
 	case g.Detail == trace.DetailSet && t.If == trace.IfAbsent:
 		return i18n.Sprintf("create %s", "新建 %s", t.Key)
 	case g.Detail == trace.DetailSet && t.Key != "":
@@ -213,11 +215,24 @@ func (g gist) writes() i18n.Text {
 	case g.Token != 0:
 		return i18n.Sprintf("%s, token %d", "%s，令牌 %d", value, g.Token)
 	case t.If == trace.IfMine && t.Key == "": // the condition is about the lock, not about a row
-		return i18n.Sprintf("%s if lock is mine", "仍持锁才%s", value)
+		return i18n.Sprintf("write %s if mine", "仍持锁才%s", value)
+	case t.If == trace.IfMine:
+		return i18n.Sprintf("%s if held for %s", "仍为 %[2]s 保留才%[1]s", value, g.client)
 	case t.If == trace.IfExpired:
 		return i18n.New("hold if free", "空闲才占用")
 	}
 	return g.guarded(value, i18n.Sprintf("writes %s", "写入 %s", t.Value))
+}
+
+// dataName names the request's row if the run writes to others of its table, and else the table or resource.
+func (g gist) dataName() string {
+	for step := 1; g.Terms.Key != "" && step <= g.tl.Len(); step++ {
+		op := g.tl.Trace.Event(step).Op
+		if op != nil && op.Purpose == trace.PurposeWrite && op.Target == g.Target && op.Terms.Key != g.Terms.Key {
+			return g.Terms.Key
+		}
+	}
+	return cmp.Or(g.Terms.Table, g.Target)
 }
 
 func (g gist) tidies() i18n.Text {

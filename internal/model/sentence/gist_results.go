@@ -63,6 +63,7 @@ func (g gist) other() string {
 
 func (g gist) refusal() i18n.Text {
 	switch {
+	case g.e.ShortReply.ID() == "reply-timeout": // the store has not come to the condition
 	case g.result.Rows && g.result.Count == 0 && g.Object == trace.ObjectData:
 		return g.rows()
 	case g.Purpose == trace.PurposeRelease && UnderOtherID(g.tl.Action(g.e.Step, g.client)),
@@ -84,7 +85,8 @@ func (g gist) absence() i18n.Text {
 		return i18n.New("no row", "没有这行")
 	case g.result.Rows:
 		return g.rows()
-	case g.Object == trace.ObjectSession && g.tl.Header.Family != trace.FamilySQL, g.result.Lacks == trace.ObjectSession:
+	case g.Object == trace.ObjectSession && g.tl.Header.Family != trace.FamilySQL,
+		g.result.Lacks == trace.ObjectSession:
 		return i18n.Sprintf("no such %s", "%s不存在", g.session())
 	case g.Object == trace.ObjectQueue:
 		return i18n.New("nobody", "没有人")

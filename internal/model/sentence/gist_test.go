@@ -6,6 +6,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/dev/truth"
 	"github.com/lockstep-sim/lockstep/internal/model/sentence"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -13,13 +14,15 @@ func TestGist_keepsThePoint(t *testing.T) {
 	for _, c := range []struct{ lesson, variant, want string }{
 		{"database/11", "version-on-the-row", "reads → 100, v1"},
 		{"database/11", "version-on-the-row", "110 if v1 → 0 rows"},
-		{"database/09", "conditional-update", "mug − 1 if > 0 → 0 rows"},
+		{"database/09", "conditional-update", "stock − 1 if > 0 → 0 rows"},
 		{"database/09", "nowait", "lock NOWAIT → locked"},
 		{"database/02", "two-steps", "delete by name → 1 row"},
 		{"database/02", "one-statement", "delete if expired → 1 row"},
 		{"database/03", "application-clock", "take if expiry < 22 s → "},
 		{"database/12", "absent-mysql", "lock row → no row"},
 		{"database/13", "shared-owner", "reads the lock → owner A"},
+		{"database/13", "shared-owner", "lock as instance A → "},
+		{"why/08", "hold-as-data", "sold if held for A → 0 rows"},
 		{"database/14", "wrong-session", "unlock, session 2 → not the owner"},
 		{"redis/10", "min-replicas-late", "lock → no replicas"},
 		{"redis/27", "other-thread", "unlock as A#2 → not the owner"},
@@ -45,5 +48,19 @@ func TestGist_keepsThePoint(t *testing.T) {
 		if !slices.Contains(got, c.want) {
 			t.Errorf("%s %s: %q is not among %q", c.lesson, c.variant, c.want, got)
 		}
+	}
+}
+
+func TestGist_timeoutIsNoFailedCondition(t *testing.T) {
+	op := &trace.Op{Name: "INSERT", Purpose: trace.PurposeWrite, Object: trace.ObjectData}
+	op.Terms.If = trace.IfAbsent
+	actors := []trace.Actor{{Name: "A", Role: trace.RoleClient}, {Name: "db", Role: trace.RoleStore}}
+	header := trace.Header{Actors: actors}
+	events := []trace.Event{{
+		Step: 1, Actor: "db", Peer: "A", Kind: trace.KindExec, Op: op,
+		Effect: trace.EffectRefused, ShortReply: trace.NewFact("reply-timeout"),
+	}}
+	if _, gets := sentence.Gist(timeline.New(trace.New(header, events, nil)), 1); gets.En != "timeout" {
+		t.Errorf("got %q, want timeout", gets.En)
 	}
 }

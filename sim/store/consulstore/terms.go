@@ -23,7 +23,8 @@ func (n *Node) kvTerms(r *http.Request) trace.Terms {
 
 // txnTerms returns the terms of a transaction, given its first and last operations.
 func (n *Node) txnTerms(first, last api.KVTxnOp) trace.Terms {
-	t := trace.Terms{Deletes: last.Verb == api.KVDelete || last.Verb == api.KVDeleteCAS, Session: n.clients[last.Session]}
+	deletes := last.Verb == api.KVDelete || last.Verb == api.KVDeleteCAS
+	t := trace.Terms{Deletes: deletes, Session: n.clients[last.Session]}
 	switch {
 	case first.Verb == api.KVCheckNotExists && last.Verb == api.KVLock:
 		t.If = trace.IfAbsent

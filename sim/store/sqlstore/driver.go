@@ -172,7 +172,7 @@ func (c *conn) do(ctx context.Context, s Statement) (_ Answer, err error) {
 	}
 	r, texts := request(c.node.readable(s))
 	r.Op = c.op(s, texts.row)
-	r.Op.Terms = texts.termsFor(r.Op)
+	r.Op.Terms = c.terms(texts, r.Op)
 	var answer *Answer
 	done := c.clk.NewEvent()
 	c.done = done

@@ -15,6 +15,7 @@ type progress struct {
 	open    bool
 	changed bool   // it has changed a row of a lease table
 	holds   string // the lock that ends with it, or ""
+	owner   string // the owner that it has last read from a lock's row, or written there
 }
 
 // op describes a statement of the connection. row is the key of the row that it selects, or "".
@@ -87,6 +88,8 @@ func (c *conn) noteEffect(e *trace.Event, op *trace.Op, s Statement, a Answer) {
 	case op.Detail == trace.DetailBegin, endsTransaction(*op):
 		c.tx = progress{open: op.Detail == trace.DetailBegin && a.Err == nil}
 	case e.Effect != trace.EffectDone:
+	case e.Answer().Holder != "":
+		c.tx.owner = e.Result.Holder
 	case op.Purpose == trace.PurposeTake && form.forTx:
 		c.tx.holds = op.Lock
 	case op.Object == trace.ObjectLock && form.op.Purpose == trace.PurposeWrite:

@@ -1,6 +1,7 @@
 package sqlstore
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -65,16 +66,21 @@ func termsOf(statement string) trace.Terms {
 	return t
 }
 
-// termsFor returns the terms of a statement that op describes. Only data has values, and only
+// terms returns the terms of a statement that op describes. Only data has values, and only
 // a lock has times.
-func (d *description) termsFor(op trace.Op) trace.Terms {
+func (c *conn) terms(d *description, op trace.Op) trace.Terms {
 	if op.Purpose == trace.PurposeHousekeeping && op.Name == "INSERT" { // its conditions are not about a lease
 		return trace.Terms{}
 	}
 	t := d.terms
 	t.Key = d.row
+	if op.Purpose == trace.PurposeTake && c.tx.open {
+		if c.tx.owner = cmp.Or(t.Value, c.tx.owner); c.tx.owner != "" && c.node.cfg.Owner(c.tx.owner) == "" {
+			t.As = c.tx.owner
+		}
+	}
 	if op.Object == trace.ObjectData {
-		t.OwnClock = false
+		t.Table, t.OwnClock = abridge(op.Target), false
 	} else {
 		t.Value, t.Delta = "", 0
 	}
