@@ -64,6 +64,7 @@ var wordings = []wording{
 		a := actor(c.after(c.e), c.e.Peer)
 		return c.takesFrom(c.e, c.e.Peer) && (a.Gone() || a.Performs("acquire") || a.Performs("try"))
 	}),
+	word(`not confirmed`, returns("unknown")),
 	word(`work fails`, returns("failed")),
 	word(`no reply`, func(c claim) bool { return c.unanswered() || c.lacksReply() }),
 	word(`refused`, claim.refused),

@@ -82,9 +82,10 @@ func (c claim) silentFor(length string) bool {
 	})
 }
 
-// lastsFor checks the length of a session's first stretch.
+// lastsFor checks the length of a session's first stretch, or of the running lease that a new key is tied to.
 func (c claim) lastsFor(length string) bool {
-	return c.onSession() && about(length, int64(c.Due*1e6)-c.e.At)
+	tied := func(k trace.KeyChange) bool { return k.Store == "etcd" && about(length, k.TTL) }
+	return slices.ContainsFunc(c.e.Changes, tied) || c.onSession() && about(length, int64(c.Due*1e6)-c.e.At)
 }
 
 // passesDeadline reports whether a client stops believing at its own deadline, while it is still an owner.

@@ -16,7 +16,7 @@ const (
 // entryRows offers the entries of the locks' queues. They are needed if one says more than its client's lane.
 func entryRows(x *index, keys []keyLife) (offers []offer) {
 	if lists := keysFor(trace.ObjectQueue, keys); len(lists) == 1 {
-		return []offer{{Row: listRow(x, lists[0])}}
+		return []offer{{listRow(x, lists[0]), keepsDeadWaiter(x, lists[0])}}
 	}
 	entries := keysFor(trace.ObjectEntry, keys)
 	several := slices.ContainsFunc(entries, func(k keyLife) bool { return k[0].Queue != entries[0][0].Queue })
@@ -110,4 +110,15 @@ func listRow(x *index, k keyLife) Row {
 		r.set(s.step, Value{Text: who(names(s.Waiters))})
 	}
 	return r
+}
+
+// keepsDeadWaiter reports whether a client crashes while a queue lists it.
+func keepsDeadWaiter(x *index, queue keyLife) bool {
+	return happens(x, func(e *trace.Event) bool {
+		if e.State != trace.StateCrashed {
+			return false
+		}
+		past := upTo(queue, e.Step, func(s keyState) int { return s.event.Step })
+		return len(past) > 0 && slices.Contains(names(past[len(past)-1].Waiters), e.Actor)
+	})
 }
