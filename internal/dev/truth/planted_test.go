@@ -73,7 +73,6 @@ func TestRules_plantedLies(t *testing.T) {
 		"longEntry":      {"etcd/04", "unseen", layout.StyleState, longer},
 		"otherEnd":       {"etcd/04", "unseen", layout.StyleGone, labelled("expired")},
 		"otherNumber":    {"zookeeper/10", "numeric-signed", layout.StyleState, labelled("A: -2147483648")},
-		"otherQueue":     {"redis/16", "queue-dead-waiter", layout.StyleState, labelled("B, C")},
 		"otherSharers":   {"redis/17", "upgrade-waits", layout.StyleState, labelled("A, B")},
 		"moreHolds":      {"redis/08", "hash-of-counts", layout.StyleState, labelled("A ×2")},
 		"moreOwnHolds":   {"zookeeper/08", "one-node", layout.StyleState, labelled("2")},

@@ -11,7 +11,7 @@ import (
 )
 
 // The random scenarios have neither offsets nor re-entry, and the lessons only their plainest cases.
-func TestSigns_clocksAndReentry(t *testing.T) {
+func TestSigns_rareRows(t *testing.T) {
 	const (
 		header = "title T\nstore %s\nlock a\nparam ttl=6s %s\nvariant v\n"
 		rivals = "client A: acquire; work 9s; release\nclient B: at 1s acquire timeout=20s; work 1s; release\n"
@@ -24,6 +24,7 @@ func TestSigns_clocksAndReentry(t *testing.T) {
 		"serverAhead":  {"sqlite", "kind=sqlite/application-clock", rivals + "fault offset sqlite by 20s"},
 		"setRight":     {"redis", "kind=redis", rivals + "fault offset B by 3s\nfault set-back B by 3s at 2s"},
 		"recordPaused": {"etcd", "kind=etcd/cas", rivals + "fault offset A by 3s\nfault pause A at 1s for 9s"},
+		"deadWaiter":   {"redis", "kind=redis/fair", rivals + "fault crash B at 2s"},
 		"holdsExpire":  {"redis", "kind=redis/reentrant reentry=on", nested + "fault pause A at 1s for 9s"},
 		"holdsInTable": {"sqlite", "kind=sqlite/record reentry=on", nested + "fault crash A at 2s"},
 	} {

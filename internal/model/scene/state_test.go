@@ -56,6 +56,8 @@ func TestRows_byNeed(t *testing.T) {
 		{"fencing/04", "plain-write", "log/2 = B: 20|A: 11"},
 		{"redis/18", "counter", "in use = 1|2|3|4"},
 		{"redis/18", "permits-that-end", "expired = A's lease"},
+		{"redis/16", "queue", ""},
+		{"redis/16", "queue-dead-waiter", "queue = B|B, C|B, C, A|A"},
 		{"etcd/04", "unseen", "key 2 = A|deleted; key 3 = B|revoked; key 4 = C|deleted"},
 		{"zookeeper/12", "node-stays", "node 0 = A|deleted; node 1 = B; node 2 = C"},
 		{"zookeeper/08", "raw", "node 0 = A|deleted; node 1 = B|deleted; node 2 = A|deleted"},
