@@ -157,10 +157,14 @@ func (w *walk) checkOwners(v *runscreen.View) {
 			if !slices.ContainsFunc(v.Shown.Run.Scene.Lanes, func(l scene.Lane) bool { return l.Name.In(v.Lang) == first }) || len(places) < headlineRows {
 				first = ""
 			}
+			if v.Teaches != nil && strings.HasPrefix(strings.TrimSpace(row), v.Teaches.Sentence.In(v.Lang)) {
+				first = "" // "A bar: …" is not the row of A
+			}
 			places = append(places, first)
 		}
-		for _, lane := range v.Shown.Run.Scene.Lanes {
-			if lane.Role == scene.RoleFree || lane.Role == trace.RoleMonitor {
+		for i, lane := range v.Shown.Run.Scene.Lanes {
+			replaced := i == v.Shown.Run.Scene.Home && len(v.Shown.Run.Scene.Rows) > 0 // by rows of its state
+			if lane.Role == scene.RoleFree || lane.Role == trace.RoleMonitor || replaced {
 				continue // they get a row only if they have something to show
 			}
 			if name := lane.Name.In(v.Lang); cells.Width(name) <= 12 && !strings.Contains(name, " ") && !slices.Contains(places, name) {

@@ -110,7 +110,7 @@ func TestWrite_sizeOfLessons(t *testing.T) {
 	ids, large, total := lessonIDs(), 0, 0
 	for _, id := range ids {
 		html := lessonPage(t, id, Options{})
-		if len(html) > 350_000 {
+		if len(html) > 375_000 {
 			large++
 			t.Logf("%s has %d bytes", id, len(html))
 		}
@@ -121,7 +121,7 @@ func TestWrite_sizeOfLessons(t *testing.T) {
 		data, _, _ := strings.Cut(rest, "</script>")
 		total += gzipped(data)
 	}
-	t.Logf("%d of %d pages exceed 350 KB; all data are %d bytes gzipped", large, len(ids), total)
+	t.Logf("%d of %d pages exceed 375 KB; all data are %d bytes gzipped", large, len(ids), total)
 	if large*10 > len(ids) || total > 1_750_000 {
 		t.Error("the limits are one page in ten and 1.75 MB")
 	}

@@ -6,6 +6,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
@@ -50,11 +51,12 @@ func answerKeys(n int, text i18n.Text, answer func(choice int)) []screen.Key {
 	return keys
 }
 
-// verdictKeys let v show the variant in which a wrong answer, revealed at this step, is right.
+// verdictKeys let v show the variant in which a wrong answer, judged at this step, is right.
 func (p *Player) verdictKeys() []screen.Key {
 	for _, q := range p.predictions() {
 		choice, answered := p.quiz.answers[p.questionID(q.Event)]
-		if !answered || catalog.AnswerStep(&q) != p.step || choice == runscreen.Skipped || choice == q.Answer {
+		judged := route.VerdictStep(p.run.OnRoute.Recorded, &q) == p.step
+		if !answered || !judged || choice == runscreen.Skipped || choice == q.Answer {
 			continue
 		}
 		for _, name := range q.Choices[choice].Variants {

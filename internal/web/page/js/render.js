@@ -59,6 +59,15 @@ function arrange(paired) {
   else if (panes.parentNode === spill) byId("run").append(panes);
 }
 
+/** Shrinks the card's text, and where that is not enough, lets the card grow. */
+function fitCard() {
+  const [card, { style }] = [byId("narration"), byId("story")];
+  style.removeProperty("--card-height");
+  shrinkToFit(card, 0.74);
+  const hidden = card.scrollHeight - card.clientHeight;
+  if (hidden > 1) style.setProperty("--card-height", `min(${card.offsetHeight + hidden}px, 45svh)`);
+}
+
 export function render() {
   const { run, step, lang, compared, ending } = state;
   const cursors = ending
@@ -95,7 +104,7 @@ export function render() {
   showOptions();
   markStep();
   shrinkToFit(byId("headline"), 0.3);
-  shrinkToFit(byId("narration"), 0.74);
+  fitCard();
   showSource();
   drawStage(cursors);
   followSource();

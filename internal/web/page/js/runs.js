@@ -57,6 +57,7 @@ export function decode(encoded) {
   for (const [path, file] of Object.entries(run.files))
     files.set(path, { ...file, parts: { ...files.get(path)?.parts, ...file.parts } });
   for (let i = 1; i < run.steps.length; i++) run.steps[i].event += run.steps[i - 1].event;
+  for (const screen of run.screens ?? []) screen.variant = run.name; // the server's script renames its runs
   return run;
 }
 
