@@ -125,7 +125,8 @@ func (s Scale) addCauses(add func(step int, r room)) {
 	for _, in := range s.run.Incidents {
 		r, isBeat := rooms[in.Kind]
 		switch {
-		case in.Kind == scene.IncidentWake && wakes == 0, in.Kind == scene.IncidentBlocked && in.Tone == scene.ToneWrong:
+		case in.Kind == scene.IncidentWake && wakes == 0 && s.run.Watches != nil && !hasState(s.run),
+			in.Kind == scene.IncidentBlocked && in.Tone == scene.ToneWrong:
 			wakes++
 			add(in.Step, woken.or(r))
 		case isBeat && s.run.RoleOf(in.Lane) != scene.RoleCrowd:

@@ -106,6 +106,7 @@ func (p planner) addPaths() {
 			style, points = StylePath, []Point{from, leaves, turns, to}
 		}
 		s := p.add(style, path.From, path.Step, path.Arrives, scene.ToneFault, path.Labels...)
+		s.Routine = path.Lost && p.Wordy && p.run.Lanes[lane].Status.At(path.Arrives) == scene.StatusWorks // it is too late anyway
 		s.To, s.Points, s.BesideTo = path.To, points, lane != path.From
 	}
 }
@@ -134,12 +135,16 @@ func (p planner) addGhosts() {
 func (p planner) addWatches() {
 	labelled := map[[2]int]bool{}
 	for _, w := range p.run.Watches {
+		worded := func(in scene.Incident) bool { return in.Step == w.Step && in.Lane == w.Lane && in.To == w.On }
+		if slices.ContainsFunc(p.run.Incidents, worded) { // its request has an arrow to the same lane
+			continue
+		}
 		s := p.add(StyleWatch, w.Lane, w.Step, w.End, scene.ToneBelief)
 		s.To, s.Points = w.On, []Point{p.point(w.Step, w.Lane, level), p.point(w.Step, w.On, facing(w.On, w.Lane))}
 		if lanes := [2]int{w.Lane, w.On}; !labelled[lanes] {
 			labelled[lanes] = true
 			s.Forms = []i18n.Text{i18n.Sprintf("watches %s", "监听 %s", p.nameOf(w.On))}
-			if w.Woken == 0 && len(p.run.Violations) > 0 && len(p.run.Rows) > 0 { // it waits in vain
+			if w.Woken == 0 && len(p.run.Violations) > 0 && hasState(p.run) { // it waits in vain
 				s.Rank = RankTurn
 			}
 			s.Joint = i18n.Sprintf("each watches %s", "都监听 %s", p.nameOf(w.On))

@@ -28,6 +28,7 @@ const (
 	CellDots                            // the same, and it gives way to anything
 	CellGap                             // an empty row
 	CellLine                            // a heavy line that turns from the lane of the stretch before
+	CellRail                            // a heavy line that stays in its lane
 	CellGauge                           // blocks as high as [Sign.Level]
 	CellHeap                            // the glyph, piled as high as Count
 	CellValue                           // the label, followed by a thin line
@@ -56,27 +57,32 @@ const (
 	LabelAfter                    // right of the sign
 	LabelBefore                   // left of it
 	LabelUnder                    // below its lane
+	LabelOn                       // on the start of its bar
 	LabelAtHead                   // beside the head of an arrow to To, with the name of its actor
 	LabelLargest                  // only for the sign of its style with the largest Count
 )
 
 var (
 	beliefCells = CellLook{Shape: CellBar, Glyph: "█", ASCII: "#", Ink: scene.ToneBelief, Band: true, Solid: true}
-	lineCells   = CellLook{Shape: CellLine, Glyph: "━", ASCII: "=", Ink: scene.ToneTruth}
-	crashCells  = CellLook{Shape: CellGlyph, Glyph: "╳", ASCII: "X", Ink: scene.ToneWrong}
-	faultCells  = CellLook{Shape: CellGlyph, Glyph: "!", ASCII: "!", Ink: scene.ToneFault, Bold: true}
+	modeCells   = CellLook{
+		Shape: CellBar, Glyph: "█", ASCII: "#", Ink: scene.ToneBelief, Band: true, Solid: true, Label: LabelOn,
+	}
+	lineCells  = CellLook{Shape: CellLine, Glyph: "━", ASCII: "=", Ink: scene.ToneTruth}
+	crashCells = CellLook{Shape: CellGlyph, Glyph: "╳", ASCII: "X", Ink: scene.ToneWrong}
+	faultCells = CellLook{Shape: CellGlyph, Glyph: "!", ASCII: "!", Ink: scene.ToneFault, Bold: true}
 )
 
 // Cells holds the looks of signs in the terminal, which skips a style without one.
 var Cells = map[Style]CellLook{
 	StyleWaits: {Shape: CellDots, Glyph: "·", ASCII: ".", Ink: scene.ToneQuiet},
 	StyleHolds: beliefCells,
-	StyleRead:  beliefCells,
-	StyleWrite: beliefCells,
+	StyleRead:  modeCells,
+	StyleWrite: modeCells,
 	StyleWrong: {Shape: CellBar, Glyph: "╱", ASCII: "/", Ink: scene.ToneWrong, Band: true},
 	StyleWorks: {Shape: CellBar, Glyph: "░", ASCII: "~", Ink: scene.ToneWrong, Quiet: true},
 
 	StyleStrand:        lineCells,
+	StyleShare:         {Shape: CellRail, Glyph: "━", ASCII: "=", Ink: scene.ToneTruth},
 	StyleFreeStrand:    lineCells,
 	StyleBarredStrand:  {Shape: CellLine, Glyph: "═", ASCII: "x", Ink: scene.ToneTruth},
 	StyleUnknownStrand: {Shape: CellLine, Glyph: "╍", ASCII: "?", Ink: scene.ToneTruth},
@@ -130,6 +136,7 @@ var Cells = map[Style]CellLook{
 	StyleServerGauge: {Shape: CellGauge},
 	StyleExpiry:      {Shape: CellText, Label: LabelBefore}, // on its right, it would seem to be about the next owner
 	StyleLapse:       {Shape: CellText, Label: LabelBefore},
+	StyleIdle:        {Shape: CellText, Label: LabelBefore},
 	StyleCopy:        {Shape: CellValue, Ink: scene.ToneTruth},
 	StyleGaugedCopy:  {Shape: CellValue, Ink: scene.ToneTruth},
 	StyleValue:       {Shape: CellValue},

@@ -15,6 +15,7 @@ var incidentStyles = map[scene.IncidentKind]Style{
 	scene.IncidentExit:      StyleExit,
 	scene.IncidentPromotion: StylePromoted,
 	scene.IncidentExpiry:    StyleExpiry,
+	scene.IncidentIdle:      StyleIdle,
 	scene.IncidentWake:      StyleWake,
 	scene.IncidentRefusal:   StyleRefused,
 	scene.IncidentFailure:   StyleFailed,

@@ -20,7 +20,7 @@ const (
 
 // Legend explains the signs that have no label of their own, or not everywhere.
 var Legend = []Key{
-	{[]Style{StyleLock, StyleHeld, StyleFirstHeld}, Shape{Glyph: "m2 0h20", Stroke: "truth", Width: 5}, i18n.New("the lock", "锁")},
+	{[]Style{StyleLock, StyleShare, StyleHeld, StyleFirstHeld}, Shape{Glyph: "m2 0h20", Stroke: "truth", Width: 5}, i18n.New("the lock", "锁")},
 	{[]Style{StyleHolds, StyleRead, StyleWrite}, Shape{Glyph: sampleBar, Fill: "belief-tint", Stroke: "belief", Width: 1.5},
 		i18n.New("believes it has the lock", "认为自己持有锁")},
 	{[]Style{StyleWrong}, Shape{Glyph: sampleBar + "m0 12l8-12m0 12l8-12m0 12l8-12", Fill: "wrong-tint", Stroke: "wrong", Width: 1.5},

@@ -221,6 +221,9 @@ var (
 		Size: 0.84, Bold: true, Ground: "plate", Spots: atTurn,
 		Line: &Line{Shape: Shape{Stroke: "tone", Width: 2, Dashes: ghostDashes}, Tip: TipHollow},
 	}
+	lapseLook = PixelLook{
+		Bold: true, Ground: "bare", Spots: append([]Spot{{Row: underGauge, At: AtStart, Anchor: 1}}, over(underGauge)...),
+	}
 	bracketLook = PixelLook{Bold: true, Roomy: true, Shapes: glyph(dot, transactions), Spots: statements}
 	rowName     = PixelLook{Size: 0.72, Ground: "bare", Spots: []Spot{{At: AtNames}}}
 )
@@ -243,6 +246,7 @@ var Pixels = map[Style]PixelLook{
 	// The lines of locks, which have a gap where no server can say, and crowds.
 	StyleStrand:     {Part: PartStrand},
 	StyleOwnStrand:  {Part: PartStrand},
+	StyleShare:      {Shapes: []Shape{{Stroke: "truth", Width: 4}}},
 	StyleFreeStrand: {Part: PartStrand},
 	StyleBarredStrand: {
 		Part: PartStrand, Shapes: []Shape{{Height: 0.7, Fill: "truth", Opacity: gaugeOpacity, Stroke: "truth", Width: 1.5}},
@@ -271,7 +275,8 @@ var Pixels = map[Style]PixelLook{
 		Bold: true, Ground: "bare", Spots: []Spot{along(underGauge, 0), {Row: underGauge, At: AtEnd, Anchor: 1}},
 		Line: gaugeLine,
 	},
-	StyleLapse:     {Bold: true, Ground: "bare", Spots: append([]Spot{{Row: underGauge, At: AtStart, Anchor: 1}}, over(underGauge)...)},
+	StyleLapse:     lapseLook,
+	StyleIdle:      lapseLook,
 	StyleGaugeName: rowName,
 	StylePath:      pathLook(2.5, TipArrow),
 	StyleLost:      lossLook(),

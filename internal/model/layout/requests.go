@@ -25,7 +25,7 @@ func (p planner) addRequests() {
 		case in.To == scene.None && style == StyleRenewal:
 			p.addIncident(StyleRenewed, in)
 		case in.To == scene.None:
-			p.addIncident(StyleRemark, in)
+			p.addIncident(StyleRemark, in).Routine = p.Wordy && !in.Told && len(p.run.Lines) == 0
 		case p.comesByPath(in):
 			if s := p.addIncident(StyleArrival, in); !tellsStory(p.run, in) {
 				s.Rank = traits[style].rank

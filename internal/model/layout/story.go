@@ -18,12 +18,15 @@ func tellsStory(run *scene.Run, in scene.Incident) bool {
 	case scene.IncidentDenied, scene.IncidentFailure:
 		return len(in.Labels) > 0 && !aftermath
 	case scene.IncidentRefusal:
-		return len(in.Labels) > 0 && !aftermath && (in.Told && hasState(run) || isDown(run, in.Step))
+		return len(in.Labels) > 0 && (in.Told && hasState(run) || run.Subject == timeline.SubjectRows && hasState(run) ||
+			isDown(run, in.Step))
 	case scene.IncidentBlocked:
 		return in.Told && in.To == scene.None || len(run.Rows) > 0 && run.Rows[0].Kind == scene.RowGap ||
 			run.Lanes[in.Lane].Status.At(in.Step) == scene.StatusHolds && run.Subject == timeline.SubjectLock
 	case scene.IncidentRequest, scene.IncidentWrite, scene.IncidentDecisive:
-		return (in.Told || len(run.Lines) == 0) && len(in.Labels) > 0 && run.RoleOf(in.To) == trace.RoleStore
+		hasData := slices.ContainsFunc(run.Rows, func(r scene.Row) bool { return r.Kind == scene.RowData && r.Lane == in.To })
+		return (in.Told || len(run.Lines) == 0) && len(in.Labels) > 0 &&
+			(run.RoleOf(in.To) == trace.RoleStore || hasData || !in.Result.IsZero())
 	}
 	return false
 }

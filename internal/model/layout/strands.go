@@ -10,6 +10,11 @@ import (
 
 // addStrands cuts each line into stretches, in order. A stretch at a client carries the line's name.
 func (p planner) addStrands() {
+	for i, lane := range p.run.Lanes {
+		for c, end := range spans(p, lane.Owns) {
+			p.add(StyleShare, i, c.Step, end, scene.ToneTruth)
+		}
+	}
 	for i, line := range p.run.Lines {
 		var steps []int
 		for _, c := range line.Lane {

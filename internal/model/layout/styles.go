@@ -45,6 +45,7 @@ var (
 var (
 	StyleStrand        = newStyle("strand", RankName, KindLock)           // a client owns it
 	StyleOwnStrand     = newStyle("ownStrand", RankName, "")              // a mutex inside the client
+	StyleShare         = newStyle("share", RankName, KindLock)            // a client owns a lock that has no line
 	StyleFreeStrand    = newStyle("freeStrand", RankName, "")             // nobody owns it
 	StyleBarredStrand  = newStyle("barredStrand", RankStory, KindBarred)  // nobody owns it, and nobody can
 	StyleUnknownStrand = newStyle("unknownStrand", RankName, KindUnknown) // no server can say; it stays in its last lane
@@ -116,6 +117,7 @@ var (
 	StyleServerGauge = newStyle("serverGauge", RankContext, KindGauge) // a lease on one of several
 	StyleExpiry      = newStyle("expiry", RankTurn, "")
 	StyleLapse       = newStyle("lapse", RankTurn, "")         // an expiry in a figure that lists no commands
+	StyleIdle        = newStyle("idle", RankTurn, "")          // how long the lock has been free
 	StyleCopy        = newStyle("copy", RankContext, "")       // the owners on one of several servers, or a count
 	StyleGaugedCopy  = newStyle("gaugedCopy", RankContext, "") // the same beside a gauge
 	StyleValue       = newStyle("value", RankContext, "")      // of a resource

@@ -17,12 +17,12 @@ func OfRecording(rec *catalog.Recording, tl *timeline.Timeline, keep ...int) (*R
 	for _, p := range catalog.TextIn(rec, i18n.English).Predictions {
 		keep = append(keep, p.Event-1, p.Event)
 	}
-	x, err := newIndex(tl, keep)
+	past := newHistory(tl)
+	about := topicOf(rec, past)
+	x, err := newIndex(tl, about, keep)
 	if err != nil {
 		return nil, err
 	}
-	past := newHistory(tl)
-	about := topicOf(rec, past)
 	flights, renewals := flightsOf(x), renewalsOf(x)
 
 	r := &Run{
@@ -50,15 +50,18 @@ func OfRecording(rec *catalog.Recording, tl *timeline.Timeline, keep ...int) (*R
 
 	likes := transactionsOf(x, about)
 	lines := linesOf(x, past.delays, about.lockIsRow)
-	locks := lockRows(x, lines)
-	if locks == nil {
+	knotted := lines.knotted(x)
+	var locks []Row
+	if knotted {
+		locks = lockRows(x)
+	} else {
 		r.Lines = lines.all
 	}
 	r.Lanes = lanesOf(x, rec.Plans, renewals, r.Paths)
 	r.Incidents = slices.Concat(
 		transactionIncidents(x, likes),
 		waitIncidents(r.Waits),
-		requestIncidents(x, about, past),
+		requestIncidents(x, about, past, r.Rows),
 		renewalIncidents(x, renewals),
 		faultIncidents(x, r.Lanes),
 		expiryIncidents(x, r.Gauges),
@@ -68,11 +71,15 @@ func OfRecording(rec *catalog.Recording, tl *timeline.Timeline, keep ...int) (*R
 		mistakeIncidents(r.Lanes, r.Lasts),
 		leaseIncidents(x, r.Gauges),
 		turnIncidents(x, r.Lanes),
+		errandIncidents(x, about, r.Lanes),
+		idleIncidents(x, about),
 	)
 	r.Incidents = mergeIncidents(x, withStory(x, about, r))
 	for i := range r.Lanes {
 		lane := &r.Lanes[i]
-		if locks == nil {
+		if knotted {
+			lane.Owns = ownsOf(x, lines, i)
+		} else {
 			lane.Holds = holdsOf(x, lines, i)
 		}
 		lane.Transaction = likes.open[i]

@@ -24,9 +24,13 @@ type laneHead struct {
 	actor int // an index into the header's actors; None unless the lane is one actor's alone
 }
 
-func castOf(tl *timeline.Timeline) cast {
+func castOf(tl *timeline.Timeline, about topic) cast {
 	actors := tl.Header.Actors
-	c := cast{byName: map[string]int{}, home: None, crowd: None, members: folded(tl)}
+	most := maxClients
+	if about.kind == "cost" {
+		most = maxCounted
+	}
+	c := cast{byName: map[string]int{}, home: None, crowd: None, members: folded(tl, most)}
 	add := func(name i18n.Text, role trace.Role, actor int) int {
 		c.lanes = append(c.lanes, laneHead{name, role, actor})
 		return len(c.lanes) - 1

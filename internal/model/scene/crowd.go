@@ -12,6 +12,7 @@ import (
 
 const (
 	maxClients     = 12 // up to this many have a lane each
+	maxCounted     = 8  // the same in a run about costs, whose rows need the room
 	maxIndividuals = 4  // of more, these keep their lanes,
 	maxExamples    = 2  // and so many of the others
 	crowdSamples   = 50 // steps that a crowd gets over a whole run, besides those that matter
@@ -57,10 +58,10 @@ func crowdName(actors []trace.Actor, crowd []int) i18n.Text {
 	return Plain(first + "–" + last)
 }
 
-// folded returns the clients that share one lane, in header order.
-func folded(tl *timeline.Timeline) []int {
+// folded returns the clients that share one lane, in header order, if there are more than most.
+func folded(tl *timeline.Timeline, most int) []int {
 	individuals, crowd := tl.Crowd()
-	if len(individuals)+len(crowd) <= maxClients {
+	if len(individuals)+len(crowd) <= most || len(crowd)+max(len(individuals)-maxIndividuals, 0) <= maxExamples {
 		return nil
 	}
 	crowd = append(crowd, individuals[min(len(individuals), maxIndividuals):]...)

@@ -201,6 +201,11 @@ func (p *played) withSequel(step int) int {
 			sequels = append(sequels, in.Step)
 		}
 	}
+	for _, in := range p.Run.Incidents {
+		if in.Kind == IncidentRequest && in.Told && hasData(p.Run.Rows, in.To) {
+			sequels = append(sequels, in.Step)
+		}
+	}
 	for _, w := range p.Run.Watches {
 		sequels = append(sequels, w.Step)
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // data tells whose write a resource has in the end, or which stale write it accepted on the way.
@@ -32,6 +33,11 @@ func (p *played) stock() verdict {
 	s, ok := p.sales(p.Len())
 	if !ok {
 		return verdict{}
+	}
+	for _, in := range p.Run.Incidents { // the buyer whom the data refuse
+		if e := p.Trace.Event(p.Run.Steps[in.Step].Event); in.Told && e.Request().Purpose == trace.PurposeWrite && fails(e) {
+			s.changed = max(s.changed, e.Step)
+		}
 	}
 	return verdict{
 		ask: soldAsk, value: clipf("%d, from a stock of %d", "%d 件，库存原有 %d 件", s.sold, s.had),

@@ -37,6 +37,7 @@ const (
 	IncidentBegin
 	IncidentPromotion
 	IncidentExpiry
+	IncidentIdle    // a waiter gets a lock that has been free
 	IncidentWake    // only in a run that is about waking
 	IncidentMistake // it lasts while the lane's status is StatusWrong
 	IncidentOverdue // it lasts while the lane's status is StatusWorks

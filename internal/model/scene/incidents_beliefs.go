@@ -26,6 +26,9 @@ func beliefIncidents(x *index, past *history, lanes []Lane) (list []Incident) {
 		switch mode := l.Mode.At(step); {
 		case l.Status.At(step) == StatusWorks && before != StatusWorks:
 			in = overdue(&now.world.Actors[x.lanes[lane].actor], now.tenure)
+			if hasReleased(past, e) {
+				in.Labels = []i18n.Text{i18n.New("has released, works on", "已释放，仍在工作"), i18n.New("released", "已释放")}
+			}
 		case !mode.IsZero() && mode != l.Mode.At(step-1):
 			in = incident(IncidentGrant, ToneBelief, clipf("%s lock", "%s锁", mode), mode)
 		case believed && e.Asks != nil && slices.Contains(now.world.Believers(*e.Asks), e.Actor):
@@ -46,6 +49,12 @@ func beliefIncidents(x *index, past *history, lanes []Lane) (list []Incident) {
 		list = append(list, in.at(step, lane))
 	}
 	return list
+}
+
+// hasReleased reports whether the actor of e has given up its latest grant of its own accord.
+func hasReleased(past *history, e *trace.Event) bool {
+	d := past.latest(e.Actor, e.Step, func(d *deed) bool { return d.Verb == "release" || d.asksForLock() })
+	return d != nil && d.Verb == "release" && d.endedBy(e.Step) && d.outcome == "ok"
 }
 
 // overNoun returns the thing that is over for a client that no longer counts on its lock. That is
@@ -72,6 +81,8 @@ func reentry(x *index, step int) Incident {
 	in := incident(IncidentRequest, ToneQuiet, i18n.New("asks again", "再次加锁"))
 	if act := x.events[step].Act(); slices.Contains(act.Flags, "write") {
 		in.Labels = []i18n.Text{i18n.New("asks to write", "要写锁"), i18n.New("to write", "要写")}
+	} else if slices.Contains(act.Flags, "read") {
+		in.Labels = []i18n.Text{i18n.New("asks to read", "要读锁"), i18n.New("to read", "要读")}
 	} else if key := act.Options["on"]; key != "" {
 		in.Labels = slices.Insert(in.Labels, 0, clipf("asks for %s", "请求 %s", key))
 	}

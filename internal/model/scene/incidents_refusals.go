@@ -48,6 +48,10 @@ func refusal(x *index, step int, reply *trace.Event, labels []i18n.Text) Inciden
 	if lock := reply.Request().Lock; len(x.tl.Locks) > 1 && slices.Contains(x.tl.Locks, lock) {
 		in.Labels = slices.Insert(in.Labels, 0, clipf("%s: %s", "%s：%s", withoutNamespace(lock, x.tl.Locks), refusedLabel))
 	}
+	if owners := x.tl.Tally(reply.Step).Owners; len(x.tl.Locks) == 1 && slices.Equal(owners, []string{reply.Actor}) && !believes(x, reply.Actor, reply.Step) {
+		in.Kind = IncidentFailure
+		in.Labels = slices.Insert(in.Labels, 0, i18n.New("refused by its own lock", "被自己的锁挡住"))
+	}
 	in.Steps = x.exchangeUpTo(reply.Msg, step)
 	changesOwner := func(e *trace.Event) bool { return len(x.tl.OwnerChanges(e.Step)) > 0 }
 	exec := x.partOf(reply.Msg, trace.KindExec)
@@ -131,8 +135,10 @@ func failure(past *history, e *trace.Event) (labels []i18n.Text, fails bool) {
 		return []i18n.Text{refusedLabel}, true
 	case "deadlock":
 		return []i18n.Text{i18n.New("rolled back", "被回滚")}, true
-	case "timeout", "busy", "conflict", "sold-out", "already", "duplicate", "aborted", "refused":
+	case "timeout", "busy", "conflict", "sold-out", "already", "duplicate", "aborted":
 		return shortForms(e.Fact), true
+	case "refused":
+		return []i18n.Text{i18n.New("told only \"no\": leaves", "只听到“不行”：离开"), i18n.New("\"no\": leaves", "“不行”：离开")}, true
 	case "unknown":
 		return []i18n.Text{i18n.New("not confirmed", "未确认")}, true
 	}

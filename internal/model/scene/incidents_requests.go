@@ -11,15 +11,21 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
+var withdrawsLabel = i18n.New("withdraws", "撤回")
+
 // requestIncidents returns the requests that break a rule or reach a resource, the releases, a
 // late release that leaves another client its lock, the requests of unknown purpose on behalf
 // of a lock, and the requests that a move is about.
-func requestIncidents(x *index, about topic, past *history) (list []Incident) {
+func requestIncidents(x *index, about topic, past *history, rows []Row) (list []Incident) {
 	for step, e := range x.events {
 		if e.Kind != trace.KindExec || x.laneOf(e.Actor) == None {
 			continue
 		}
 		in, ok := dataIncident(x, about, past, step)
+		if ok && x.tl.Role(e.Actor) == trace.RoleResource && needsGist(x, past, rows, e) && statementOf(about, e) == nil {
+			in.Labels = nil
+			in = in.worded(x, step)
+		}
 		if !ok {
 			in, ok = lockIncident(x, about, step)
 		}
@@ -34,6 +40,15 @@ func requestIncidents(x *index, about topic, past *history) (list []Incident) {
 		}
 	}
 	return list
+}
+
+// needsGist reports whether "reads" and "writes" would hide the point of a request to a resource: it has
+// several keys, or the request is a conditional statement.
+func needsGist(x *index, past *history, rows []Row, e *trace.Event) bool {
+	op := e.Request()
+	_, isTable := past.rows[op.Target]
+	return hasData(rows, x.laneOf(e.Actor)) ||
+		isTable && op.Purpose == trace.PurposeWrite && op.Detail == "" && serviceLabels(past, e) == nil
 }
 
 // dataIncident returns the incident of a write, or of a read of a resource.
@@ -72,6 +87,7 @@ func lockIncident(x *index, about topic, step int) (in Incident, ok bool) {
 	op, name, tagged := e.Request(), commandName(e), statementOf(about, e) != nil
 	before, now := x.tl.Tally(e.Step-1).Owners, x.tl.Tally(e.Step).Owners
 	owned, owns := slices.Contains(before, e.Peer), slices.Contains(now, e.Peer)
+	verb := x.tl.Action(e.Step, e.Peer).Verb
 	request := func(labels ...i18n.Text) Incident {
 		return incident(IncidentRequest, ToneQuiet, labels...).atRequest(x, step)
 	}
@@ -102,9 +118,9 @@ func lockIncident(x *index, about topic, step int) (in Incident, ok bool) {
 		return request(clipf("%s: new expiry", "%s：重设过期时间", name), name).withArrow(x, step), true
 	case op.Purpose == "" && op.Lock != "" && !owns && len(now) > 0 && len(e.Changes) == 0:
 		return request(clipf("%s: no change", "%s：没有改动", name), name), true
-	case owned && !owns && op.Purpose == trace.PurposeRelease && slices.Contains([]string{"acquire", "try"}, x.tl.Action(e.Step, e.Peer).Verb) && len(x.tl.Stores) == 1:
-		return incident(IncidentRequest, ToneQuiet, i18n.New("withdraws", "撤回")).withArrow(x, step), true
-	case !owned || x.tl.Action(e.Step, e.Peer).Verb != "release":
+	case owned && !owns && op.Purpose == trace.PurposeRelease && (verb == "acquire" || verb == "try") && len(x.tl.Stores) == 1:
+		return incident(IncidentRequest, ToneQuiet, withdrawsLabel).withArrow(x, step), true
+	case !owned || verb != "release":
 	case !owns:
 		return request(i18n.New("releases", "释放")), true
 	case op.Purpose == trace.PurposeRelease && op.Object == trace.ObjectLock && keepsKey(e):

@@ -3,6 +3,7 @@ package scene
 import (
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -29,15 +30,18 @@ func storyRequests(x *index, about topic, r *Run, told map[int]bool) (list []Inc
 			continue
 		}
 		op := e.Request()
-		hasRow := slices.ContainsFunc(r.Rows, func(row Row) bool {
-			return row.Kind == RowData && row.Lane == x.laneOf(e.Actor)
-		})
 		switch {
-		case told[step] && !speaksForItself(x, r, e),
+		case r.Subject == timeline.SubjectRows && op.Detail == trace.DetailLocking && e.Effect == trace.EffectRefused && op.HeldFor == "":
+			list = append(list, retries(x, r.history, step)...)
+		case told[step] && !speaksForItself(x, about, r, e),
 			op.Purpose == trace.PurposeWait && op.HeldFor == "" && e.Effect == trace.EffectNothing: // a watch comes too late
-			list = append(list, wordedRequest(x, step))
+			in := wordedRequest(x, step)
+			if op.Purpose == trace.PurposeTake && grantsAtOnce(r.history, e) { // the client takes it for a success
+				in.Kind = IncidentRequest
+			}
+			list = append(list, in)
 		case op.Detail == trace.DetailLocking && e.Effect == trace.EffectNothing && x.clients.gapWaits,
-			hasRow && op.Object == trace.ObjectData && len(r.Lines) == 0:
+			hasData(r.Rows, x.laneOf(e.Actor)) && op.Object == trace.ObjectData && len(r.Lines) == 0:
 			data = append(data, wordedRequest(x, step))
 		}
 	}
@@ -48,7 +52,7 @@ func storyRequests(x *index, about topic, r *Run, told map[int]bool) (list []Inc
 }
 
 // speaksForItself reports whether the line, the dots, a gauge or a hook show all that a request has done.
-func speaksForItself(x *index, r *Run, e *trace.Event) bool {
+func speaksForItself(x *index, about topic, r *Run, e *trace.Event) bool {
 	op, verb := e.Request(), x.tl.Action(e.Step, e.Peer).Verb
 	before := x.tl.Tally(e.Step - 1).Owners
 	outsider := len(before) > 0 && !slices.Contains(before, e.Peer)
@@ -58,12 +62,17 @@ func speaksForItself(x *index, r *Run, e *trace.Event) bool {
 	case r.Subject == timeline.SubjectRows && op.Purpose == trace.PurposeWrite && !fails(e):
 		return !r.hasRow(RowData)
 	case op.Purpose == trace.PurposeTake: // unless it succeeds on another's lock
-		intrudes := outsider && len(r.Lines) == 1 && len(r.Rows) > 0 && (e.Effect == trace.EffectDone || grantsAtOnce(r.history, e))
+		intrudes := outsider && len(r.Lines) == 1 && len(r.Rows) > 0 && e.Effect != trace.EffectQueued &&
+			(e.Effect == trace.EffectDone || grantsAtOnce(r.history, e))
 		return e.Effect != trace.EffectFailed && e.Effect != trace.EffectNothing && !intrudes
+	case op.Purpose == trace.PurposeRenew:
+		return !fails(e) || op.Object != trace.ObjectLock
+	case op.Detail == trace.DetailCommit && verb == "release":
+		return !slices.Contains(x.tl.Tally(e.Step).Owners, e.Peer)
 	case len(e.Holdings) > 0, isRoutine(op), renews(x.tl, e):
 		return true
 	case op.Detail == trace.DetailLocking:
-		return e.Effect == trace.EffectDone
+		return e.Effect == trace.EffectDone && !(about.kind == "wait" && len(r.Lines) > 1) // which rows does it want?
 	case op.Purpose == trace.PurposeRelease:
 		return op.Object == trace.ObjectEntry && r.hasRow(RowEntry)
 	case r.hasRow(RowIndex) && op.Purpose == trace.PurposeWait, r.hasRow(RowClock): // the client compares the reply with those
@@ -72,7 +81,20 @@ func speaksForItself(x *index, r *Run, e *trace.Event) bool {
 		return !slices.ContainsFunc(e.Watches, func(w trace.WatchChange) bool { return w.Owner == "" && !w.Gone })
 	}
 	waits := verb == "acquire" || verb == "try" || verb == "do"
-	return op.Purpose == trace.PurposeRead && op.Object != trace.ObjectToken && waits && !(outsider && fails(e))
+	return op.Purpose == trace.PurposeRead && op.Object != trace.ObjectToken && waits &&
+		!(outsider && (fails(e) || grantsAtOnce(r.history, e)))
+}
+
+// retries returns the ring of a client that finds a row locked at a step and tries again later. The ring of
+// a last attempt comes with the end of its action.
+func retries(x *index, past *history, step int) []Incident {
+	e := x.events[step]
+	d := past.latest(e.Peer, e.Step, func(*deed) bool { return true })
+	if d == nil || d.to == 0 || past.At(d.to)-e.At <= briefWait {
+		return nil
+	}
+	labels := []i18n.Text{i18n.New("busy: retries", "忙：稍后重试"), i18n.New("busy", "忙")}
+	return []Incident{incident(IncidentDenied, ToneQuiet, labels...).withArrow(x, step)}
 }
 
 // grantsAtOnce reports whether the sender of a request believes in the lock a moment later, without a handover.
@@ -123,10 +145,12 @@ func withStory(x *index, about topic, r *Run) []Incident {
 func isNoise(x *index, about topic, r *Run, in Incident) bool {
 	e := x.events[in.Step]
 	switch {
-	case in.Kind == IncidentFailure, in.Kind == IncidentDenied && e.Request().Purpose == trace.PurposeRelease:
+	case in.Kind == IncidentFailure && in.Steps == nil, in.Kind == IncidentDenied && e.Request().Purpose == trace.PurposeRelease:
 		owns := slices.ContainsFunc(x.tl.Tally(e.Step).Owners, func(name string) bool { return x.laneOf(name) == in.Lane })
 		leavesStuck := owns && r.history.breaks(waitRules...)
 		return about.lesson && !in.Told && !leavesStuck
+	case in.Kind == IncidentRequest && x.roleOf(in.To) == trace.RoleResource && hasData(r.Rows, in.To):
+		return about.lesson && !in.Told
 	case in.Kind == IncidentTurn:
 		return !in.Told && e.Fact.ID() == "reconnected"
 	case in.Kind != IncidentRefusal:
@@ -141,6 +165,14 @@ func isNoise(x *index, about topic, r *Run, in Incident) bool {
 func withoutEchoes(x *index, all []Incident) []Incident {
 	denied := map[int]bool{} // by step
 	for _, in := range all {
+		if in.Kind == IncidentRefusal && in.Steps == nil && x.events[in.Step].Kind == trace.KindReturn {
+			exec := decidingRequest(x, in.Step)
+			withdrawal := func(o Incident) bool { return o.Step == exec && slices.Contains(o.Labels, withdrawsLabel) }
+			if i := slices.IndexFunc(all, withdrawal); i >= 0 && len(in.Labels) > 0 { // the failure has come first
+				all[i].Labels = []i18n.Text{clipf("%s: %s", "%s：%s", in.Labels[0], withdrawsLabel), withdrawsLabel}
+				denied[exec] = true
+			}
+		}
 		if in.Kind == IncidentDenied || in.Kind == IncidentDecisive && in.Tone == ToneGood {
 			denied[in.Step] = true
 		}

@@ -2,14 +2,17 @@ package scene
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // turnIncidents returns the events that change a story without being requests or faults.
 func turnIncidents(x *index, lanes []Lane) (list []Incident) {
 	for step, e := range x.events {
+		list = append(list, sleepingOwner(x, lanes, step)...)
 		lane, own := x.ownLane(e.Actor)
 		if !own {
 			continue
@@ -48,4 +51,59 @@ func stopsInTime(x *index, lane *Lane, step int) bool {
 	}
 	settled := x.stepOf(x.tl.Trace.StepBefore(e.At))
 	return lane.Status.At(settled) == "" && slices.Contains(x.tl.Tally(e.Step).Owners, e.Actor)
+}
+
+// sleepingOwner marks a client that owns the lock and still waits for it, when a rule's time is up at a step.
+func sleepingOwner(x *index, lanes []Lane, step int) []Incident {
+	e := x.events[step]
+	owners := x.tl.Tally(e.Step).Owners
+	if e.Fact.ID() != "bound-reached" || len(owners) != 1 {
+		return nil
+	}
+	lane, own := x.ownLane(owners[0])
+	if !own || lanes[lane].Status.At(step) != StatusWaits {
+		return nil
+	}
+	return []Incident{incident(IncidentTurn, ToneWrong, i18n.New("still waits", "仍在等待")).at(step, lane)}
+}
+
+// errandIncidents says what each client wants, in a run about waits for rows.
+func errandIncidents(x *index, about topic, lanes []Lane) (list []Incident) {
+	if about.kind != "wait" || x.tl.Subject != timeline.SubjectRows {
+		return nil
+	}
+	for i, lane := range lanes {
+		if len(lane.Doing) > 0 && x.events[lane.Doing[0].Step].Act().Verb != "work" {
+			step := lane.Doing[0].Step
+			act := x.events[step].Act()
+			labels := []i18n.Text{script(strings.Join(append([]string{act.Verb}, act.Args...), " "))}
+			if work := act.Options["work"]; work != "" {
+				labels = slices.Insert(labels, 0, clipf("%s, %s", "%s，%s", labels[0], script("work "+work)))
+			}
+			list = append(list, incident(IncidentRequest, ToneQuiet, labels...).at(step, i))
+		}
+	}
+	return list
+}
+
+// idleIncidents says for how long the lock has been free before the first waiter gets it, in a run about costs.
+func idleIncidents(x *index, about topic) []Incident {
+	if about.kind != "cost" {
+		return nil
+	}
+	freed := 0
+	for step, now := range x.replay() {
+		e := x.events[step]
+		switch {
+		case len(x.tl.OwnerChanges(e.Step)) == 0:
+		case len(x.tl.Tally(e.Step).Owners) == 0:
+			if freed = 0; len(now.world.Waiters()) > 0 {
+				freed = step
+			}
+		case freed > 0:
+			length := Rounded(x.at(step) - x.at(freed))
+			return []Incident{incident(IncidentIdle, ToneTruth, clipf("free for %s", "空闲 %s", length), Plain(length)).at(step, x.home)}
+		}
+	}
+	return nil
 }

@@ -28,7 +28,7 @@ type index struct {
 }
 
 // newIndex gives a step of its own to each stop, each violation and each event in keep.
-func newIndex(tl *timeline.Timeline, keep []int) (*index, error) {
+func newIndex(tl *timeline.Timeline, about topic, keep []int) (*index, error) {
 	required := map[int]bool{}
 	for _, event := range slices.Concat(keep, tl.Stops) {
 		required[event] = true
@@ -36,7 +36,7 @@ func newIndex(tl *timeline.Timeline, keep []int) (*index, error) {
 	for _, v := range tl.Trace.Violations() {
 		required[v.Step] = true
 	}
-	lanes := castOf(tl)
+	lanes := castOf(tl, about)
 	kept := keptEvents(tl, &lanes, required)
 	if len(kept) > MaxSteps {
 		return nil, fmt.Errorf("%w: %d steps, and the limit is %d", ErrTooLarge, len(kept), MaxSteps)

@@ -51,19 +51,13 @@ func (r *Run) addRowLanes(tokens, locks []Row) {
 	}
 }
 
-// lockRows returns a row with the owners of each lock, if lines would make a knot: where clients share a
-// lock, or one client has several. Otherwise it returns nil.
-func lockRows(x *index, l lines) (rows []Row) {
-	const mostLocks = 3
-	if x.tl.Subject != timeline.SubjectLock || x.clients.storage != byOwner || len(x.tl.Stores) != 1 ||
-		len(x.tl.Locks) > mostLocks || !l.knotted(x) {
+// lockRows returns a row with the owners of each lock, if there are several.
+func lockRows(x *index) (rows []Row) {
+	if len(x.tl.Locks) < 2 {
 		return nil
 	}
 	for _, lock := range x.tl.Locks {
 		rows = append(rows, Row{Name: Plain(withoutNamespace(lock, x.tl.Locks)), Kind: RowLock, Lane: x.home})
-	}
-	if len(rows) == 1 {
-		rows[0].Name = i18n.New("owners", "持有者")
 	}
 	for step, now := range x.replay() {
 		for i, lock := range x.tl.Locks {
@@ -100,8 +94,21 @@ func gapRows(x *index) []Row {
 	return []Row{row}
 }
 
-// knotted reports whether a lock has several strands, or two lines ever run in one client's lane.
+// ownsOf returns [Lane.Owns].
+func ownsOf(x *index, l lines, lane int) (owns Track[bool]) {
+	for step := range x.events {
+		owns.Set(step, lane != x.home && slices.ContainsFunc(l.all, func(line Line) bool { return line.Lane.At(step) == lane }))
+	}
+	return owns
+}
+
+// knotted reports whether the lines of a few locks would make a knot: clients share a lock, or one has several.
 func (l lines) knotted(x *index) bool {
+	const mostLocks = 3
+	if x.tl.Subject != timeline.SubjectLock || x.clients.storage != byOwner || len(x.tl.Stores) != 1 ||
+		len(x.tl.Locks) > mostLocks {
+		return false
+	}
 	for i, line := range l.all {
 		for _, c := range line.Lane {
 			for j, other := range l.all {
@@ -116,4 +123,9 @@ func (l lines) knotted(x *index) bool {
 
 func (r *Run) hasRow(kind RowKind) bool {
 	return slices.ContainsFunc(r.Rows, func(row Row) bool { return row.Kind == kind })
+}
+
+// hasData reports whether a row shows data of a lane.
+func hasData(rows []Row, lane int) bool {
+	return slices.ContainsFunc(rows, func(row Row) bool { return row.Kind == RowData && row.Lane == lane })
 }

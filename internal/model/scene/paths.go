@@ -60,6 +60,9 @@ func messagePaths(x *index, flights []int) (paths []Path) {
 		case p.Lost:
 		case took > delayFactor*latency && !waitsAtReceiver(x.tl, e, arrival):
 			p.Labels = pathLabels(e, arrival.Write, clipf("%s late", "晚到 %s", Rounded(millis(took-latency))))
+			if arrival.Kind == trace.KindExec && e.Request().Purpose == trace.PurposeWait { // its own sign names it
+				p.Labels = p.Labels[len(p.Labels)-1:]
+			}
 		default:
 			continue
 		}

@@ -78,6 +78,7 @@ type Lane struct {
 	Mode   Track[i18n.Text]        `json:"-"`               // "read" or "write", while it holds a lock that has modes
 	Shared Track[bool]             `json:"-"`               // it holds the lock in read mode
 	Holds  Track[i18n.Text]        `json:"-"`               // the names of its locks or rows, if the run has several
+	Owns   Track[bool]             `json:"-"`               // it owns a lock that has no line
 	Woken  Track[bool]             `json:"-"`               // in the instant
 	Side   Track[int]              `json:"-"`               // 1 or 2 while the network is split into two groups, else 0
 	Tags   []Tag                   `json:"-"`               // in the order of their steps

@@ -182,7 +182,7 @@ func TestLanes_sidesAndRows(t *testing.T) {
 	checkSigns(t, []signCase{
 		{"zookeeper/09", "minority", "", "A; zk1; ; B; free; zk2; zk3; session"},
 		{"redis/19", "refused", "", "A; B; C; redis; cart; coupon; stock"},
-		{"redis/17", "upgrade-waits", "", "A; B; C; D; redis; owners"},
+		{"redis/17", "upgrade-waits", "", "A; B; C; D; redis"},
 		{"database/12", "absent-mysql", "", "A; B; mysql; gap lock"},
 		{"redis/02", "del", "", "A; B; C; redis"},
 	}, func(d describer) (all []string) {

@@ -39,7 +39,10 @@ func decidingRequest(x *index, step int) (exec int) {
 	}
 	for i := step - 1; i > 0 && !(x.events[i].Actor == end.Actor && x.events[i].Kind == trace.KindCall); i-- {
 		e := x.events[i]
-		if e.Kind != trace.KindExec || e.Peer != end.Actor || isRoutine(e.Request()) {
+		if e.Kind != trace.KindExec || e.Peer != end.Actor {
+			continue
+		}
+		if op := e.Request(); isRoutine(op) && end.Act().Verb != "renew" && (op.Detail != trace.DetailCommit || end.Act().Verb != "release") {
 			continue
 		}
 		if fails(e) && end.Outcome != "ok" {

@@ -11,7 +11,10 @@ import (
 // drawBars draws the stretches of clients, from back to front.
 func (p *painter) drawBars() {
 	p.drawRules()
-	for _, shape := range []layout.CellShape{layout.CellGap, layout.CellWall, layout.CellUnderlay, layout.CellDots, layout.CellBar} {
+	shapes := []layout.CellShape{
+		layout.CellGap, layout.CellWall, layout.CellUnderlay, layout.CellDots, layout.CellBar, layout.CellRail,
+	}
+	for _, shape := range shapes {
 		for s := range shaped(p.signs, shape) {
 			p.current = s
 			for x, to := p.stretch(s); x < to; x++ {
@@ -25,6 +28,10 @@ func (p *painter) drawBarCell(s *sign, x, y int) {
 	switch s.Shape {
 	case layout.CellGap:
 		p.put(x, y, " ", looks.Plain, blank)
+	case layout.CellRail:
+		if !p.hidesLine(x, y) {
+			p.put(x, y, p.glyph(s), s.ink(), bar)
+		}
 	case layout.CellDots:
 		p.put(x, y, p.glyph(s), s.ink(), blank)
 	default:

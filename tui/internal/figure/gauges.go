@@ -11,9 +11,6 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
 
-// leastTooth is the width of a lease in which a gauge can be seen to drain and be refilled.
-const leastTooth = 3
-
 // drawGauges draws the lease that is left at each server.
 func (p *painter) drawGauges() {
 	for s := range shaped(p.signs, layout.CellGauge) {
@@ -27,14 +24,11 @@ func (p *painter) drawGauges() {
 	}
 }
 
-// drawLevel draws one column of a gauge. Among narrow teeth it draws the lowest level.
+// drawLevel draws one column of a gauge.
 func (p *painter) drawLevel(x int, s *sign) {
 	at := max(p.axis.Time(float64(x-p.left+p.first)), p.run.Steps[s.Step].At)
 	if s.End <= p.scale.Last {
-		end := p.run.Steps[s.End].At
-		if at > end || s.Refilled && p.x(s.End)-p.x(s.Step) < leastTooth {
-			at = end
-		}
+		at = min(at, p.run.Steps[s.End].At)
 	}
 	levels := p.glyphs.levels
 	left := max(int(math.Ceil(s.Level(at)*float64(p.rows.gauge*len(levels))-1e-9)), 1)

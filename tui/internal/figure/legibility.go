@@ -41,6 +41,9 @@ func (p *placer) spares(bar *sign, x, width int) bool {
 	return false
 }
 
+// longLabel is the width from which a label has a shorter form to fall back on, in cells.
+const longLabel = 10
+
 // leansOnAnother reports whether a label would stand so close to another sign that it seems to belong to that.
 func (p *placer) leansOnAnother(x, width int, at spot) bool {
 	if x > p.left && p.use(x-1, at.y) >= upright {
@@ -49,7 +52,7 @@ func (p *placer) leansOnAnother(x, width int, at spot) bool {
 	if at.covers && p.holdsValue(x-2, at.y) || p.holdsValue(x+width, at.y) {
 		return true
 	}
-	for after := x + width; after < x+width+LabelGap && p.rows.isGap(at.y) && p.current.Rank >= layout.RankDetail; after++ {
+	for after := x + width; after < x+width+LabelGap && p.rows.isGap(at.y) && (p.current.Rank >= layout.RankDetail || p.layout.Wordy && width > longLabel && p.current.Shape == layout.CellText); after++ {
 		if p.isOthersGlyph(after, at.y) && p.cell(after, at.y).sign.lane != p.current.lane {
 			return true
 		}

@@ -160,11 +160,14 @@ func (r *rows) stack(run *scene.Run) {
 	r.height = y + r.gaps[len(run.Lanes)]
 }
 
-// alignClients gives the clients of a figure the gaps that they have in its neighbour, if it then stays
-// within so many rows.
+// alignClients gives the clients of a figure the gaps that they have in its neighbour, and its gauge no
+// more height than there, if it then stays within so many rows.
 func alignClients(f, neighbour *Figure, most int) {
 	r := f.rows
 	r.y, r.gaps = slices.Clone(r.y), slices.Clone(r.gaps)
+	if len(neighbour.rows.gauged) == 1 {
+		r.gauge = min(r.gauge, neighbour.rows.gauge)
+	}
 	for lane := 0; lane <= min(f.run.Home, neighbour.run.Home); lane++ {
 		if neighbour.rows.y[lane] != hidden {
 			r.gaps[lane] = max(r.gaps[lane], neighbour.rows.gaps[lane])

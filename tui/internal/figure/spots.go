@@ -123,10 +123,16 @@ func (p *placer) headsAnother(y, lane int) bool {
 
 // barSpots returns the spots above and under a bar.
 func (p *placer) barSpots(s *sign) []spot {
-	const mostEarly = 8 // columns by which a label may start before its bar, at the edge of the view
+	const leastNamed = 6 // columns of a bar with a label on it
+	const mostEarly = 8  // columns by which a label may start before its bar, at the edge of the view
 	from, to := p.stretch(s)
 	if !p.showsBar(s) {
 		return nil
+	}
+	if s.Label == layout.LabelOn && to-from > leastNamed {
+		on := within(p.rows.y[s.lane], from+1, to-1)
+		on.covers = true
+		return []spot{on}
 	}
 	starts := func(width int) []int {
 		if early := from + width - p.edge; to >= p.now && 0 <= early && early <= mostEarly {
@@ -153,6 +159,9 @@ func (p *placer) lineSpots(s *sign) []spot {
 	spots := []spot{{y: y, starts: apart}, within(y, from+2, to-1)}
 	for i := range spots {
 		spots[i].covers = true
+	}
+	if p.hasSeveralLocks && p.layout.Wordy {
+		spots = append(spots, p.beside(from, y), along(p.rows.above(s.lane), from, to-1))
 	}
 	if s.Rank < layout.RankName {
 		spots = append(spots, along(p.rows.under(s.lane), from, to-1), within(p.rows.above(s.lane), from, to))

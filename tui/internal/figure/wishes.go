@@ -117,7 +117,7 @@ func (r *rows) wishes(run *scene.Run, signs []*sign, o Options) (needs, wishes [
 		grow := func(r *rows) { r.crowd = min(r.crowd+1, maxCrowdRows, minCrowdRows+r.peak/4) }
 		wishes = append(wishes, slices.Repeat([]wish{grow}, maxCrowdRows-minCrowdRows)...)
 	}
-	if len(r.gauged) == 1 && refillsFirst(run.Gauges[0]) && len(states) == 0 {
+	if len(r.gauged) == 1 && refillsFirst(run.Gauges[0]) && run.Gauges[0].Leases[1].Step <= layout.ScaleOf(run).StoryEnd && len(states) == 0 {
 		wishes = append(wishes, func(r *rows) { r.gauge = tallGauge })
 	}
 	if o.Bare && o.Density < Thick && len(states) > 0 { // air would only set it off from its neighbour
