@@ -68,7 +68,7 @@ func (s Scale) beats() []beat {
 	s.addChanges(add)
 	s.addCauses(func(step int, r room) { add(step, r, 0) })
 	for _, in := range s.run.Incidents {
-		if tellsStory(s.run, in) && in.Kind != scene.IncidentDecisive {
+		if tellsStory(s.run, in) && in.Kind != scene.IncidentDecisive && in.Kind != scene.IncidentIdle {
 			add(in.Step, labelled.or(room{briefAfter: change.after + 1}), storyBit)
 		}
 	}
@@ -157,9 +157,12 @@ func (s Scale) addCauses(add func(step int, r room)) {
 	}
 }
 
+// mostChanges is the number of values up to which each one of a row matters.
+const mostChanges = 10
+
 // addRows leaves room for the values of the rows that change only a few times.
 func (s Scale) addRows(add func(step int, r room)) {
-	const mostChanges, widest = 10, 12
+	const widest = 12 // columns
 	for _, row := range s.run.Rows {
 		if row.Kind == scene.RowToken || len(row.Value) > mostChanges {
 			continue

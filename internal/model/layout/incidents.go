@@ -50,6 +50,8 @@ func (p planner) addIncidents() {
 			}
 			split = in.Step
 			continue
+		case style == StyleLapse && p.run.Gauges != nil && p.run.Gauges[0].Session: // not among a server's owners
+			in.Lane = p.run.Gauges[0].Lane
 		case style == StyleNetwork:
 			in.Lane = scene.None
 		}

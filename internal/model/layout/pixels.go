@@ -311,7 +311,7 @@ var Pixels = map[Style]PixelLook{
 	StyleChore:       {Shapes: []Shape{{Stroke: "quiet", Width: 2}}},
 	StyleTransaction: {Shapes: []Shape{{Row: transactions, Stroke: toneFar, Width: 5}}},
 	StyleSide: {
-		OverLines: true, Bold: true, Ground: "plate", Spots: []Spot{{At: AtStart, DX: -0.2, Anchor: 1}, along(level, 0.3)},
+		OverLines: true, Bold: true, Ground: "plate", Spots: []Spot{{At: Inside, DX: 0.3}, {At: Along, DX: 0.3, Open: true}},
 		Shapes: []Shape{{Band: true, Fill: "tone", Opacity: 0.15}},
 	},
 	StyleWalled: {Shapes: []Shape{{Band: true, Fill: "tone", Opacity: 0.15}}},

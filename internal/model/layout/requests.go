@@ -21,7 +21,7 @@ func (p planner) addRequests() {
 	for _, in := range p.run.Incidents {
 		switch style := requestStyles[in.Kind]; {
 		case style == "", p.run.RoleOf(in.Lane) == scene.RoleCrowd && style != StyleDecisive:
-		case style == StyleRenewal && !in.Told && p.run.Gauges == nil && len(p.run.Rows) > 0: // the story is in the rows
+		case style == StyleRenewal && p.run.Gauges == nil && hasState(p.run) && (!in.Told || p.run.Lines == nil): // the story is in the rows
 		case in.To == scene.None && style == StyleRenewal:
 			p.addIncident(StyleRenewed, in)
 		case in.To == scene.None:
@@ -37,8 +37,12 @@ func (p planner) addRequests() {
 	}
 }
 
-// isRoutine reports whether an incident is a holder's renewal in a story that is about something else.
+// isRoutine reports whether an incident is a write before the trouble begins, or a holder's renewal in a
+// story that is about something else.
 func (p planner) isRoutine(in scene.Incident) bool {
+	if in.Kind == scene.IncidentWrite && p.Wordy && len(p.run.Paths) > 0 {
+		return in.Step < p.run.Paths[0].Step
+	}
 	if in.Kind != scene.IncidentRenewal || p.run.Lanes[in.Lane].Status.At(in.Step) == "" {
 		return false
 	}
@@ -82,6 +86,9 @@ func (f *Figure) Passing(step int) (Sign, bool) {
 	}
 	if s.Lane == scene.None || s.Peer == scene.None || s.Request == nil || f.Scene.InCrowd(s) {
 		return Sign{}, false
+	}
+	if f.Wordy && slices.ContainsFunc(f.Scene.Stops, func(stop scene.Stop) bool { return stop.Step == step }) {
+		return Sign{}, false // if it mattered, it would have a sign that stays
 	}
 	for _, path := range f.Scene.Paths {
 		if path.From == sign.Lane && (path.Step == step || path.Arrives == step) {

@@ -93,7 +93,8 @@ func (p planner) addValues() {
 			if c.Value.Text.IsZero() {
 				p.addGone(i, c.Step, c.Value.End)
 			} else {
-				p.add(style, i, c.Step, end, tone, c.Value.Text)
+				restless := style == StyleState && len(lane.Value) > mostChanges
+				p.add(style, i, c.Step, end, tone, c.Value.Text).Routine = restless && !p.lasts(c.Step, end, roundTrip)
 			}
 		}
 	}

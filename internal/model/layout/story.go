@@ -13,7 +13,7 @@ import (
 func tellsStory(run *scene.Run, in scene.Incident) bool {
 	aftermath := len(run.Violations) > 0 && run.Steps[in.Step].At > run.Steps[run.Violations[0].Step].At+briefGap
 	switch in.Kind {
-	case scene.IncidentTurn:
+	case scene.IncidentTurn, scene.IncidentIdle:
 		return true
 	case scene.IncidentDenied, scene.IncidentFailure:
 		return len(in.Labels) > 0 && !aftermath
@@ -21,7 +21,8 @@ func tellsStory(run *scene.Run, in scene.Incident) bool {
 		return len(in.Labels) > 0 && (in.Told && hasState(run) || run.Subject == timeline.SubjectRows && hasState(run) ||
 			isDown(run, in.Step))
 	case scene.IncidentBlocked:
-		return in.Told && in.To == scene.None || len(run.Rows) > 0 && run.Rows[0].Kind == scene.RowGap ||
+		return in.Told && (in.To == scene.None || in.Tone == scene.ToneQuiet && len(in.Labels) > 1) ||
+			len(run.Rows) > 0 && run.Rows[0].Kind == scene.RowGap ||
 			run.Lanes[in.Lane].Status.At(in.Step) == scene.StatusHolds && run.Subject == timeline.SubjectLock
 	case scene.IncidentRequest, scene.IncidentWrite, scene.IncidentDecisive:
 		hasData := slices.ContainsFunc(run.Rows, func(r scene.Row) bool { return r.Kind == scene.RowData && r.Lane == in.To })

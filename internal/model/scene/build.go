@@ -60,7 +60,7 @@ func OfRecording(rec *catalog.Recording, tl *timeline.Timeline, keep ...int) (*R
 	r.Lanes = lanesOf(x, rec.Plans, renewals, r.Paths)
 	r.Incidents = slices.Concat(
 		transactionIncidents(x, likes),
-		waitIncidents(r.Waits),
+		waitIncidents(x, r.Waits),
 		requestIncidents(x, about, past, r.Rows),
 		renewalIncidents(x, renewals),
 		faultIncidents(x, r.Lanes),
@@ -71,7 +71,7 @@ func OfRecording(rec *catalog.Recording, tl *timeline.Timeline, keep ...int) (*R
 		mistakeIncidents(r.Lanes, r.Lasts),
 		leaseIncidents(x, r.Gauges),
 		turnIncidents(x, r.Lanes),
-		errandIncidents(x, about, r.Lanes),
+		errandIncidents(x, r),
 		idleIncidents(x, about),
 	)
 	r.Incidents = mergeIncidents(x, withStory(x, about, r))

@@ -78,14 +78,7 @@ func overdue(a *trace.ActorView, tenure i18n.Text) Incident {
 // only if the attempt's first request reaches a store.
 func reentry(x *index, step int) Incident {
 	client := x.events[step].Actor
-	in := incident(IncidentRequest, ToneQuiet, i18n.New("asks again", "再次加锁"))
-	if act := x.events[step].Act(); slices.Contains(act.Flags, "write") {
-		in.Labels = []i18n.Text{i18n.New("asks to write", "要写锁"), i18n.New("to write", "要写")}
-	} else if slices.Contains(act.Flags, "read") {
-		in.Labels = []i18n.Text{i18n.New("asks to read", "要读锁"), i18n.New("to read", "要读")}
-	} else if key := act.Options["on"]; key != "" {
-		in.Labels = slices.Insert(in.Labels, 0, clipf("asks for %s", "请求 %s", key))
-	}
+	in := incident(IncidentRequest, ToneQuiet, reentryLabels(x.events[step].Act())...)
 	for _, e := range x.events[step:] {
 		if e.Actor != client {
 			continue
@@ -98,6 +91,20 @@ func reentry(x *index, step int) Incident {
 		}
 	}
 	return in.at(step, x.laneOf(client))
+}
+
+// reentryLabels word the attempt of a client that holds a lock already.
+func reentryLabels(act trace.Action) []i18n.Text {
+	again := i18n.New("asks again", "再次加锁")
+	switch {
+	case slices.Contains(act.Flags, "write"):
+		return []i18n.Text{i18n.New("asks to write", "要写锁"), i18n.New("to write", "要写")}
+	case slices.Contains(act.Flags, "read"):
+		return []i18n.Text{i18n.New("asks to read", "要读锁"), i18n.New("to read", "要读")}
+	case act.Options["on"] != "":
+		return []i18n.Text{clipf("asks for %s", "请求 %s", act.Options["on"]), again}
+	}
+	return []i18n.Text{again}
 }
 
 // mistakeIncidents returns the beginning of each wrong belief that lasts.

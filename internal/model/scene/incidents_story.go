@@ -21,6 +21,7 @@ func storyRequests(x *index, about topic, r *Run, told map[int]bool) (list []Inc
 		}
 	}
 	var data []Incident
+	missed := map[string]bool{} // by client: its latest request was a watch that came too late
 	for step, e := range x.events {
 		_, own := x.ownLane(e.Peer)
 		if e.Kind != trace.KindExec || !own || shown[step] || x.tl.Role(e.Actor) != trace.RoleStore || statementOf(about, e) != nil {
@@ -30,11 +31,12 @@ func storyRequests(x *index, about topic, r *Run, told map[int]bool) (list []Inc
 			continue
 		}
 		op := e.Request()
+		looksAgain := missed[e.Peer] && op.Purpose == trace.PurposeRead
+		missed[e.Peer] = op.Purpose == trace.PurposeWait && op.HeldFor == "" && e.Effect == trace.EffectNothing
 		switch {
 		case r.Subject == timeline.SubjectRows && op.Detail == trace.DetailLocking && e.Effect == trace.EffectRefused && op.HeldFor == "":
 			list = append(list, retries(x, r.history, step)...)
-		case told[step] && !speaksForItself(x, about, r, e),
-			op.Purpose == trace.PurposeWait && op.HeldFor == "" && e.Effect == trace.EffectNothing: // a watch comes too late
+		case told[step] && !speaksForItself(x, about, r, e), missed[e.Peer], looksAgain:
 			in := wordedRequest(x, step)
 			if op.Purpose == trace.PurposeTake && grantsAtOnce(r.history, e) { // the client takes it for a success
 				in.Kind = IncidentRequest
@@ -74,7 +76,7 @@ func speaksForItself(x *index, about topic, r *Run, e *trace.Event) bool {
 	case op.Detail == trace.DetailLocking:
 		return e.Effect == trace.EffectDone && !(about.kind == "wait" && len(r.Lines) > 1) // which rows does it want?
 	case op.Purpose == trace.PurposeRelease:
-		return op.Object == trace.ObjectEntry && r.hasRow(RowEntry)
+		return op.Object == trace.ObjectEntry && r.hasRow(RowEntry) || op.Object == trace.ObjectLock && !fails(e)
 	case r.hasRow(RowIndex) && op.Purpose == trace.PurposeWait, r.hasRow(RowClock): // the client compares the reply with those
 		return e.Effect == "" || len(before) == 0 && op.Purpose == trace.PurposeWait && !fails(e)
 	case op.Purpose == trace.PurposeWait:
@@ -151,6 +153,8 @@ func isNoise(x *index, about topic, r *Run, in Incident) bool {
 		return about.lesson && !in.Told && !leavesStuck
 	case in.Kind == IncidentRequest && x.roleOf(in.To) == trace.RoleResource && hasData(r.Rows, in.To):
 		return about.lesson && !in.Told
+	case in.Kind == IncidentRequest && e.Request().Purpose == trace.PurposeTake: // the wait that follows says it
+		return r.waitsAsHolder(in.Lane, x.partOf(e.Msg, trace.KindReceive))
 	case in.Kind == IncidentTurn:
 		return !in.Told && e.Fact.ID() == "reconnected"
 	case in.Kind != IncidentRefusal:

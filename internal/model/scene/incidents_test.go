@@ -59,7 +59,11 @@ func TestIncidents(t *testing.T) {
 		{"etcd/02", "ignored", "B", scene.IncidentRefusal, "5004 refused"},
 		{"choose/01", "redis", "B", scene.IncidentRefusal, ""},       // it joins the queue
 		{"database/04", "host-lost", "B", scene.IncidentRefusal, ""}, // it waits in the database
-		{"redis/26", "retry", "A", scene.IncidentRefusal, "1000 no reply; 1502 refused"},
+		{"redis/26", "retry", "A", scene.IncidentRefusal, "1000 no reply"},
+		{"redis/26", "retry", "A", scene.IncidentFailure, "1502 refused by its own lock"},
+		{"redis/06", "script", "A", scene.IncidentDenied, "3201→redis renew if mine → not mine"},
+		{"database/07", "no-index", "B", scene.IncidentBlocked, "23→A wants cup: waits for mug"},
+		{"etcd/09", "release-on-cancel", "A", scene.IncidentOverdue, "2006 has released, works on"},
 		{"etcd/07", "compare", "A", scene.IncidentDecisive, "17005→etcd delete if mine → not mine"},
 		{"etcd/04", "unseen", "B", scene.IncidentDecisive, ""},
 		{"etcd/04", "unseen", "etcd", scene.IncidentExpiry, "4500 B's lease is revoked"},
@@ -71,7 +75,7 @@ func TestIncidents(t *testing.T) {
 		{"choose/01", "zookeeper", "A", scene.IncidentRenewal, "5005→zookeeper renews"},
 		{"redis/22", "", "A", scene.IncidentCrash, ""},
 		{"redis/22", "", "A", scene.IncidentExit, "2 exits"},
-		{"database/05", "work-inside", "Q", scene.IncidentBlocked, "10 waits for the pool"},
+		{"database/05", "work-inside", "Q", scene.IncidentBlocked, "10 wants cup: waits for the pool"},
 		{"redis/07", "forgotten", "A", scene.IncidentTurn, "5002 work fails"},
 		{"redis/11", "snapshot", "redis", scene.IncidentTurn, "1000 snapshot"},
 		{"etcd/02", "deadline", "A", scene.IncidentTurn, "12000 own deadline: stops"},
@@ -79,8 +83,8 @@ func TestIncidents(t *testing.T) {
 		{"consul/05", "gives-up", "A", scene.IncidentFailure, "3000 unlock: nothing sent"},
 		{"zookeeper/07", "no-second-look", "B", scene.IncidentDenied, "15→zookeeper sets a watch → no such node"},
 		{"database/02", "two-steps", "J", scene.IncidentRequest, "150001→sqlite expired rows? → 1 row"},
-		{"redis/17", "upgrade-waits", "B", scene.IncidentBlocked, "25→A waits for A: deadlock"},
-		{"redis/08", "set-nx-px", "A", scene.IncidentBlocked, "104→A waits for itself: deadlock"},
+		{"redis/17", "upgrade-waits", "B", scene.IncidentBlocked, "25→A asks to write: waits for A"},
+		{"redis/08", "set-nx-px", "A", scene.IncidentBlocked, "104→A asks again: waits for itself"},
 		{"redis/08", "hash-of-counts", "A", scene.IncidentBlocked, ""},
 		{"fencing/01", "late-write", "A", scene.IncidentOverdue, "500 lease over"},
 	} {

@@ -2,10 +2,8 @@ package scene
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -67,23 +65,19 @@ func sleepingOwner(x *index, lanes []Lane, step int) []Incident {
 	return []Incident{incident(IncidentTurn, ToneWrong, i18n.New("still waits", "仍在等待")).at(step, lane)}
 }
 
-// errandIncidents says what each client wants, in a run about waits for rows.
-func errandIncidents(x *index, about topic, lanes []Lane) (list []Incident) {
-	if about.kind != "wait" || x.tl.Subject != timeline.SubjectRows {
+// errandIncidents says for how long the first client works while it has its row, if others wait for a pool.
+func errandIncidents(x *index, r *Run) []Incident {
+	if !r.hasRow(RowPool) || len(r.Lines) == 0 || len(r.Lines[0].Lane) < 2 {
 		return nil
 	}
-	for i, lane := range lanes {
-		if len(lane.Doing) > 0 && x.events[lane.Doing[0].Step].Act().Verb != "work" {
-			step := lane.Doing[0].Step
-			act := x.events[step].Act()
-			labels := []i18n.Text{script(strings.Join(append([]string{act.Verb}, act.Args...), " "))}
-			if work := act.Options["work"]; work != "" {
-				labels = slices.Insert(labels, 0, clipf("%s, %s", "%s，%s", labels[0], script("work "+work)))
-			}
-			list = append(list, incident(IncidentRequest, ToneQuiet, labels...).at(step, i))
-		}
+	first := r.Lines[0].Lane[1]
+	e := x.events[first.Step]
+	work := x.tl.Action(e.Step, e.Peer).Options["work"]
+	if work == "" {
+		return nil
 	}
-	return list
+	labels := []i18n.Text{clipf("%s under the lock", "持锁%s", script("work "+work)), script("work " + work)}
+	return []Incident{incident(IncidentRequest, ToneQuiet, labels...).at(first.Step, first.Value)}
 }
 
 // idleIncidents says for how long the lock has been free before the first waiter gets it, in a run about costs.
@@ -100,7 +94,7 @@ func idleIncidents(x *index, about topic) []Incident {
 			if freed = 0; len(now.world.Waiters()) > 0 {
 				freed = step
 			}
-		case freed > 0:
+		case freed > 0 && x.at(step) > x.at(freed):
 			length := Rounded(x.at(step) - x.at(freed))
 			return []Incident{incident(IncidentIdle, ToneTruth, clipf("free for %s", "空闲 %s", length), Plain(length)).at(step, x.home)}
 		}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -34,7 +35,7 @@ func waitsOf(x *index, past *history) (track Track[[]Wait]) {
 }
 
 // waitIncidents returns the beginning of each wait. The one that closes a circle is the deadlock.
-func waitIncidents(waits Track[[]Wait]) (list []Incident) {
+func waitIncidents(x *index, waits Track[[]Wait]) (list []Incident) {
 	for _, c := range waits {
 		for _, w := range c.Value {
 			same := func(o Wait) bool { return o.Lane == w.Lane && o.Text == w.Text }
@@ -45,11 +46,32 @@ func waitIncidents(waits Track[[]Wait]) (list []Incident) {
 			if deadlock := i18n.New("deadlock", "死锁"); w.Circle {
 				in = incident(IncidentBlocked, ToneWrong, clipf("%s: %s", "%s：%s", w.Text, deadlock), w.Text, deadlock)
 			}
+			if wish := wishOf(x, c.Step, w); !wish.IsZero() {
+				in.Labels = slices.Insert(in.Labels, 0, clipf("%s: %s", "%s：%s", wish, w.Text))
+			}
 			in.To = w.For
 			list = append(list, in.at(c.Step, w.Lane))
 		}
 	}
 	return list
+}
+
+// wishOf says what a client is after, if the wait that it begins at a step does not: another hold, or another row.
+func wishOf(x *index, step int, w Wait) i18n.Text {
+	e, client := x.events[step], x.tl.Header.Actors[x.lanes[w.Lane].actor].Name
+	act := x.tl.Action(e.Step, client)
+	for _, s := range e.Sessions {
+		if s.Actor != client || len(act.Args) != 1 || act.Verb != "buy" && act.Verb != "read" {
+			continue
+		}
+		if row := s.WaitFact.Args(); len(row) != 1 || row[0].String() != act.Args[0] {
+			return clipf("wants %s", "要 %s", act.Args[0])
+		}
+	}
+	if x.tl.Subject == timeline.SubjectLock && believes(x, client, e.Step) && (act.Verb == "acquire" || act.Verb == "try") {
+		return reentryLabels(act)[0]
+	}
+	return i18n.Text{}
 }
 
 // withRefusedWait returns the sessions of w as they would be with the wait that e refuses, because it

@@ -11,6 +11,9 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
 
+// leastTooth is the width of a lease in which a gauge can be seen to drain and be refilled.
+const leastTooth = 4
+
 // drawGauges draws the lease that is left at each server.
 func (p *painter) drawGauges() {
 	for s := range shaped(p.signs, layout.CellGauge) {
@@ -24,11 +27,14 @@ func (p *painter) drawGauges() {
 	}
 }
 
-// drawLevel draws one column of a gauge.
+// drawLevel draws one column of a gauge. Narrow teeth merge into a gauge that stays full.
 func (p *painter) drawLevel(x int, s *sign) {
 	at := max(p.axis.Time(float64(x-p.left+p.first)), p.run.Steps[s.Step].At)
 	if s.End <= p.scale.Last {
 		at = min(at, p.run.Steps[s.End].At)
+		if s.Refilled && p.x(s.End)-p.x(s.Step) < leastTooth {
+			at = p.run.Steps[s.Step].At
+		}
 	}
 	levels := p.glyphs.levels
 	left := max(int(math.Ceil(s.Level(at)*float64(p.rows.gauge*len(levels))-1e-9)), 1)

@@ -28,7 +28,7 @@ func (p *placer) fits(x, width int, at spot) bool {
 			cut++
 		}
 	}
-	return cut <= mostCut
+	return cut <= mostCut || cut <= 2*mostCut && p.current.Rank == layout.RankStory && p.current.to == scene.None
 }
 
 // spares reports whether a label with its margins leaves some of a bar in view.

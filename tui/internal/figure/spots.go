@@ -130,7 +130,7 @@ func (p *placer) barSpots(s *sign) []spot {
 		return nil
 	}
 	if s.Label == layout.LabelOn && to-from > leastNamed {
-		on := within(p.rows.y[s.lane], from+1, to-1)
+		on := within(p.rows.y[s.lane], from+1, min(to-1, from+2*leastNamed))
 		on.covers = true
 		return []spot{on}
 	}

@@ -89,7 +89,7 @@ func (r *rows) borders(run *scene.Run, signs []*sign, o Options) (b borders) {
 			b.resources = append(b.resources, lane)
 		}
 	}
-	if len(r.gauged) == 1 && run.RowOf(r.gauged[0]) == nil {
+	if len(r.gauged) == 1 {
 		b.leases = []int{r.next(r.gauged[0])}
 	}
 	return b
