@@ -7,6 +7,8 @@ import (
 	"unicode/utf8"
 
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // room is the least distance that a beat would like to keep from its neighbours, in columns of a
@@ -160,10 +162,18 @@ func (s Scale) addCauses(add func(step int, r room)) {
 // mostChanges is the number of values up to which each one of a row matters.
 const mostChanges = 10
 
-// addRows leaves room for the values of the rows that change only a few times.
+// addRows leaves room for the values of the rows that change only a few times, and for the long
+// values of resources.
 func (s Scale) addRows(add func(step int, r room)) {
-	const widest = 12 // columns
-	for _, row := range s.run.Rows {
+	const longValue, widest = 7, 12 // columns
+	rows := slices.Clone(s.run.Rows)
+	for _, lane := range s.run.Lanes {
+		long := func(c timeline.Change[scene.Value]) bool { return len(c.Value.Text.En) > longValue }
+		if lane.Role == trace.RoleResource && slices.ContainsFunc(lane.Value, long) {
+			rows = append(rows, scene.Row{Value: lane.Value})
+		}
+	}
+	for _, row := range rows {
 		if row.Kind == scene.RowToken || len(row.Value) > mostChanges {
 			continue
 		}

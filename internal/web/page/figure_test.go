@@ -113,9 +113,7 @@ func showsModes(r reader) {
 
 func showsSides(r reader) {
 	r.lookAt("redis/10-split-brain", "both-grant", "b-granted")
-	for name, side := range map[string]string{"A": "side 1", "primary": "side 1", "B": "side 2", "replica1": "side 2"} {
-		r.readsInRow(name, side)
-	}
+	r.sees("#figures text.fault", "network split")
 }
 
 func showsRejection(r reader) {

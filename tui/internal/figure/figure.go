@@ -42,6 +42,8 @@ type Options struct {
 	// Apart lists steps that get room on both sides, as for markers; see [Figure.Column].
 	Apart   []int
 	Without []layout.Kind // signs to leave out, where they would give an answer away
+
+	compact bool // it takes spare rows only for labels, since air would set it off from its neighbour
 }
 
 // Figure is a run that has been laid out for one size. It is not safe for concurrent use.
@@ -81,6 +83,7 @@ func Pair(layouts [2]*layout.Figure, options [2]Options) (pair [2]*Figure, share
 	heights := [2]int{Height(layouts[0], options[0]), Height(layouts[1], options[1])}
 	most := max(heights[0], heights[1]) + options[0].Spare
 	for i, l := range layouts {
+		options[i].compact = options[i].Density < Thick && (layouts[0].Wordy || layouts[1].Wordy)
 		if l.Wordy { // it may grow as tall as the other
 			options[i].Spare = most - heights[i]
 		}

@@ -111,7 +111,7 @@ func (r *rows) wishes(run *scene.Run, signs []*sign, o Options) (needs, wishes [
 
 	wishes = []wish{gapBefore(1, b.resources), gapBefore(2, b.copies), gapBefore(1, b.copied)}
 	for _, lane := range b.wordy {
-		wishes = append(wishes, gapBefore(2, []int{lane}))
+		wishes = append(wishes, gapBefore(2, []int{lane}), gapBefore(2, []int{r.next(lane)}))
 	}
 	if r.peak > 0 {
 		grow := func(r *rows) { r.crowd = min(r.crowd+1, maxCrowdRows, minCrowdRows+r.peak/4) }
@@ -120,7 +120,7 @@ func (r *rows) wishes(run *scene.Run, signs []*sign, o Options) (needs, wishes [
 	if len(r.gauged) == 1 && refillsFirst(run.Gauges[0]) && run.Gauges[0].Leases[1].Step <= layout.ScaleOf(run).StoryEnd && len(states) == 0 {
 		wishes = append(wishes, func(r *rows) { r.gauge = tallGauge })
 	}
-	if o.Bare && o.Density < Thick && len(states) > 0 { // air would only set it off from its neighbour
+	if o.compact {
 		return needs, wishes
 	}
 	wishes = append(wishes, gapBefore(2, b.first), gapBefore(2, b.clients, b.servers), gapBefore(2, b.resources))
