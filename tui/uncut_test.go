@@ -43,3 +43,18 @@ func TestRoutes_noPictureIsCut(t *testing.T) {
 		}
 	}
 }
+
+func TestRoutes_noPictureIsBlank(t *testing.T) {
+	const signs = "█●○┏╳╱!◆×▚"
+	a := newcomer(t)
+	for _, id := range sweep.Sample(scenarios.List()) {
+		a.OpenLesson(id)
+		screentest.Finish(a, a.Init())
+		takeLesson(t, a, func(frame string) {
+			aboveCard, _, _ := strings.Cut(frame, "\n ╭")
+			if v := viewOf(a); v.Step > 0 && v.End == nil && !strings.ContainsAny(aboveCard, signs) {
+				t.Errorf("%s shows nothing:\n%s", id, frame)
+			}
+		})
+	}
+}
