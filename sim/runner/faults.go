@@ -55,6 +55,7 @@ var effects = map[string]effect{
 	"restart": {node: onNode((*execution).restart), check: (*execution).checkRestart, whileDown: true, endsPause: true},
 	"save":    {node: onNode(func(_ *execution, _ *fault, n interface{ Save() }) { n.Save() }), command: true},
 	"remove":  {node: onNode(func(x *execution, f *fault, n remover) { n.Remove(x.stage.Stored(f.Key.Text)) }), command: true},
+	"evict":   {node: onNode((*execution).evict), command: true},
 	"flush":   {node: onNode(func(_ *execution, _ *fault, n interface{ Flush() }) { n.Flush() }), command: true},
 	"offset": {
 		client: func(x *execution, f *fault, c *kernel.Process) { c.SetOffset(x.noteOffset(f)) },
@@ -194,4 +195,8 @@ func (x *execution) checkDrift(f *fault) error {
 		return fmt.Errorf("a clock cannot gain %v every %v: at most as much again", x.optional(f.By), x.optional(f.Every))
 	}
 	return nil
+}
+
+func (x *execution) evict(f *fault, n interface{ Evict(lock string) }) {
+	n.Evict(x.stage.Stored(f.Key.Text))
 }

@@ -53,6 +53,8 @@ var faultForms = []faultForm{
 		"the node takes a snapshot", "save redis at 1s"},
 	{"remove KEY from NODE at T",
 		"an eviction or an operator deletes the holder's key, node or row; the holder is not told", "remove lock:order:1 from redis at 5s"},
+	{"evict KEY from NODE at T",
+		"Redis: the same as remove, and pictures call it an eviction", "evict lock:order:1 from redis at 5s"},
 	{"flush NODE at T",
 		"Redis: FLUSHALL deletes all keys, the counters of fencing tokens too", "flush redis at 5s"},
 	{"offset ACTOR by D",

@@ -71,7 +71,7 @@ func (e *Event) addEnd(end End) {
 
 // causes gives the cause of the ends in an event that is no request, by the id of its fact.
 var causes = map[string]Cause{
-	"remove": CauseRemoved, "flush": CauseRemoved, "leases-revoked": CauseRevoked,
+	"remove": CauseRemoved, "evict": CauseRemoved, "flush": CauseRemoved, "leases-revoked": CauseRevoked,
 	"copies": CauseCopied, "copies-all": CauseCopied,
 	"record-lease-over": CauseLapsed, "row-lease-over": CauseLapsed, "jump": CauseLapsed,
 }

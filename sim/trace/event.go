@@ -153,6 +153,8 @@ type Event struct {
 	// Result holds details of the reply (KindExec and KindReceive); [Event.Answer] also works without it.
 	Result   *Result   `json:"result,omitempty"`
 	Readings []Reading `json:"readings,omitempty"` // readings that changed
+	// Disk is set when Redis takes a snapshot, or goes down and leaves a log.
+	Disk *Disk `json:"disk,omitempty"`
 }
 
 // Missed is a message from an event's actor that has no events, because it never arrives.
@@ -214,8 +216,6 @@ type KeyChange struct {
 	Queue string `json:"queue,omitempty"`
 	// Number is an entry's sequence number or creating revision, or the version of a Record.
 	Number int64 `json:"number,omitempty"`
-	// Zxid is the transaction of ZooKeeper that has created the node.
-	Zxid int64 `json:"zxid,omitempty"`
 	// Mode is that of an entry of a read-write lock.
 	Mode Mode `json:"mode,omitempty"`
 	// Waiters is the [List] of the clients in a key that is a whole queue, in order.

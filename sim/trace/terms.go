@@ -63,6 +63,14 @@ type Result struct {
 	Version int64  `json:"version,omitempty"`
 	// Owners names the clients of the first [MaxOwners] entries in the reply, in its order.
 	Owners []string `json:"owners,omitempty"`
+	// Lowest names the client with the lowest number in a list of nodes whose counter has overflowed.
+	Lowest string `json:"lowest,omitempty"`
+	// Oldest means that the one node that was read was created before the others in its queue.
+	Oldest bool `json:"oldest,omitempty"`
+	// Scanned means that a locking read had no index to use, and has locked every row on its way.
+	Scanned bool `json:"scanned,omitempty"`
+	// Token is the fencing token in the entry of a log that was read.
+	Token uint64 `json:"token,omitempty"`
 	// Session is the number of the server's session that a pooler has chosen, from 1.
 	Session int64 `json:"session,omitempty"`
 	// Holder is the owner in a lock's row that was read, unless that is a client or one of its grants.

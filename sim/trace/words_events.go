@@ -66,6 +66,8 @@ var eventWords = []wording{
 	predicate("power-cut", "loses power", "机器断电").orShort("no power", "断电"),
 	fact("remove", "{1} is removed", "{1} 被删除").orShort("removed", "被删除|被删").
 		orSentence("Someone deletes {1} from {0}.", "有人从 {0} 删除了 {1}。"),
+	fact("evict", "{1} is removed", "{1} 被淘汰").orShort("evicted", "被淘汰|淘汰").
+		orSentence("{0} is short of memory and evicts {1}.", "{0} 内存不足，淘汰了 {1}。"),
 	predicate("remove-nothing", "has no {1} to remove", "没有 {1} 可删").orShort("no key", "无此键").
 		orSentence("Someone tries to delete {1}, but {0} has no such key.", "有人想删除 {1}，但 {0} 上没有这个键。"),
 	fact("flush", "FLUSHALL removes all keys", "FLUSHALL 清空了所有键").orShort("FLUSHALL|flush", "FLUSHALL|flush").

@@ -239,6 +239,7 @@ var unclassed = Class{Predicates: map[string]i18n.Text{
 	"hold reply": i18n.New("gets its reply only at {until}", "应答到 {until} 才送达"),
 	"duplicate":  i18n.New("arrives twice", "送达两次"),
 	"remove":     i18n.New("loses the lock's entry", "丢失锁的记录"),
+	"evict":      i18n.New("evicts the lock's key", "淘汰锁的键"),
 	"flush":      i18n.New("deletes all keys", "清空所有键"),
 	"drift":      i18n.New("has a clock that gains {length} every {every}", "时钟每 {every} 快 {length}"),
 }}

@@ -91,7 +91,14 @@ var questions = []wording{
 	quoting(`checks token (\d+)`, `^CHECK \S+ token <1> →`),
 	quoting(`who is ahead\?`, `NEWEST .* up to`),
 	quoting(`who is in line\?`, `^(LIST|NEWEST)`),
-	quoting(`expired rows\?`, `^SELECT .*WHERE .*_ms < now`),
+	quoting(`idle rows\?`, `^SELECT .*(WHERE .*_ms < now|idle)`),
+	quoting(`saves top token`, `^INSERT INTO \w+_floor`),
+	quoting(`reads last token`, `^READ \S+ last → .* token`),
+	quoting(`reads (\S+)`, `^SELECT .* WHERE \w+ = '<1>'`),
+	quoting(`lock (\S+)`, ` = '<1>' FOR UPDATE →`),
+	saying(`reads WHO's node`, func(c claim, p []string) bool {
+		return c.proves(`^GET `) && keyOwner(c.after(c.e), strings.TrimPrefix(c.exec().Text, "GET ")) == p[0]
+	}),
 
 	quoting(`counter \+ 1`, `^INCR`),
 	quoting(`counter − 1`, `^DECR`),
@@ -109,6 +116,11 @@ var clauses = []wording{
 	quoting(` if absent`, `if no |if absent|DO NOTHING`),
 	quoting(` if mine`, `if \S+@\d+:|CHECK-SESSION|\.lua .* <0>[# ]| AND \w+ = '<0>[#']`),
 	quoting(` if held for WHO`, ` AND holder = '<1>'`),
+	word(`, scans all`, func(c claim) bool {
+		return slices.ContainsFunc(c.after(c.e).SessionsOf(c.e.Actor), func(s trace.SessionChange) bool {
+			return s.Actor == c.e.Peer && slices.Contains(s.Holds, "all gaps")
+		})
+	}),
 	quoting(` if v(\d+)`, `version (= )?<1>\b|@<1>:`),
 	quoting(` if expired`, `_ms < |= IF\(…\)`),
 	saying(` if > (-?\d+)`, func(c claim, p []string) bool {
@@ -136,6 +148,21 @@ var answers = []wording{
 	quoting(`nothing|no such (?:key|node|row)`, `→ (\(nil\)|0$|\[0 |none|no such node)|DELETE → done`),
 	quoting(`no such lease`, `→ lease not found`),
 	quoting(`no such session`, `→ no such session|^DESTROY`),
+	quoting(`(\S+)`, `→ value <1>, version`),
+	word(`row unchanged`, func(c claim) bool { return c.proves(`^COMMIT`) && len(c.exec().Changes) == 0 }),
+	word(`made first`, func(c claim) bool {
+		w := c.after(c.e)
+		return slices.Contains(owners(w), keyOwner(w, strings.TrimPrefix(c.exec().Text, "GET ")))
+	}),
+	word(`mine is lowest`, func(c claim) bool {
+		var lowest string // the negative numbers have the same length
+		for _, k := range c.after(c.e).KeysOf(c.exec().Actor) {
+			if strings.Contains(k.Key, "--") {
+				lowest = max(lowest, k.Key)
+			}
+		}
+		return keyOwner(c.after(c.e), lowest) == c.exec().Peer
+	}),
 	quoting(`no replicas`, `→ NOREPLICAS`),
 	quoting(`granted`, `→ (true|done|'granted'|1\b)`),
 	quoting(`WHO's key`, `→ refused, <1>#`),

@@ -90,6 +90,9 @@ func TestRules_plantedLies(t *testing.T) {
 		"otherGap":       {"database/12", "absent-mysql", layout.StyleState, labelled("B")},
 		"otherStall":     {"database/12", "absent-mysql", layout.StyleStalls, labelled("waits for the pool")},
 		"longChore":      {"redis/22", "worker-dies", layout.StyleChore, longer},
+		"lockOnDisk":     {"redis/11", "snapshot", layout.StyleState, labelled("has the lock")},
+		"emptyDisk":      {"redis/11", "log-always", layout.StyleState, labelled("no lock (as of 1 s)")},
+		"timelyReplicas": {"redis/10", "min-replicas-late", layout.StyleState, labelled("silent 9 s ≤ 10 s")},
 		"otherTurn":      {"redis/11", "snapshot", layout.StyleTurn, labelled("work fails")},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -38,7 +38,7 @@ var rowWordings = map[scene.RowKind][]wording{
 	scene.RowGap:     {saying(`gap lock = (.+)`, claim.locksGap)},
 	scene.RowEntry: {
 		stored(`node (\d+) = ([^ :]+)(?:: (read|write))?`, `/.*<3>\D0*<1>( of \S+)?=<2>(#|$)`),
-		stored(`czxid \d+ = WHO: (-?\d+)(?:: (read|write))?`, `[a-z]-0*<2>( of \S+)?=<1>(#|$)`),
+		stored(`made \d\w\w = WHO: (-?\d+)(?:: (read|write))?`, `[a-z]-0*<2>( of \S+)?=<1>(#|$)`),
 		saying(`key (\d+) = WHO`, func(c claim, p []string) bool { return c.keepsRevision(p[0], p[1]) }),
 		saying(`(.+)/(-?\d+) = WHO for (\S+?)(?:: (?:read|write))?`, func(c claim, p []string) bool {
 			asked := slices.ContainsFunc(c.events[:c.e.Step], func(e *trace.Event) bool {
@@ -67,21 +67,45 @@ var rowWordings = map[scene.RowKind][]wording{
 		}),
 	},
 	scene.RowHolds: {saying(`WHO's holds = (\d+)`, claim.countsHolds)},
-	scene.RowIndex: {saying(`index = (back to )?(\d+)`, claim.isIndex)},
-	scene.RowPool:  {saying(`pool = (\d+) of (\d+)`, claim.usesPool)},
+	scene.RowIndex: {saying(`(?:index|revision) = (back to )?(\d+)(: deleted)?`, claim.isIndex)},
+	scene.RowPool:  {saying(`pool = (\d+) of (\d+)(?:, (\d+) blocked)?`, claim.usesPool)},
 	scene.RowClock: {
 		saying(`WHO's clock = (.+)`, claim.describesClock),
 		saying(`WHO's timer = TIME`, claim.timesVersion),
 	},
-	scene.RowRequests: {saying(`requests = (\d+)`, func(c claim, p []string) bool {
-		sent := 0
-		for _, e := range c.events[:c.e.Step+1] {
-			if e.Kind == trace.KindSend && c.in(c.Lane, e.Peer) {
-				sent++
-			}
-		}
-		return optional(p[0], sent)
+	scene.RowRequests: {saying(`(requests|wake-ups) = (\d+)`, claim.countsMessages)},
+	scene.RowDisk:     {saying(`on disk = (?:has the lock|no lock \(as of TIME\))`, claim.isOnDisk)},
+	scene.RowReplicas: {saying(`replicas = silent TIME ([≤>]) TIME`, func(c claim, p []string) bool {
+		over := p[1] == ">"
+		return over == (nanoseconds(p[0]) > nanoseconds(p[2])) && c.ownEvent() &&
+			(over && len(c.e.Changes) == 0 || !over && !strings.Contains(c.e.Reply, "NOREPLICAS"))
 	})},
+}
+
+func (c claim) countsMessages(p []string) bool {
+	counts := map[string]int{}
+	for _, e := range c.events[:c.e.Step+1] {
+		if e.Kind == trace.KindSend && c.in(c.Lane, e.Peer) {
+			counts["requests"]++
+		} else if e.Kind == trace.KindReceive && e.Wake {
+			counts["wake-ups"]++
+		}
+	}
+	return optional(p[1], counts[p[0]])
+}
+
+// isOnDisk checks that a server starts without a lock that its disk lacks, and has once had one that its disk has.
+func (c claim) isOnDisk(p []string) bool {
+	sets := func(e *trace.Event) bool {
+		return slices.ContainsFunc(e.Changes, func(k trace.KeyChange) bool {
+			lock := c.trace.Header().Lock
+			return !k.Deleted && (k.Key == lock || k.Key == "{"+lock+"}:readers")
+		})
+	}
+	if p[0] == "" {
+		return slices.ContainsFunc(c.events[:c.e.Step], sets)
+	}
+	return !sets(c.eventOf(c.End)) && (nanoseconds(p[0]) <= float64(c.e.At) || about(p[0], c.e.At))
 }
 
 func (c claim) inRow() bool { return c.run.RowOf(c.Lane) != nil && len(c.Forms) > 0 }
@@ -221,6 +245,9 @@ var statedIndex = regexp.MustCompile(`(?:done at|index) (\d+)`)
 
 // isIndex compares an index with those that the server states while the sign is open.
 func (c claim) isIndex(p []string) bool {
+	if p[2] != "" && !slices.ContainsFunc(c.e.Changes, func(k trace.KeyChange) bool { return k.Deleted }) {
+		return false
+	}
 	return (p[0] == "" || c.e.Kind != trace.KindExec) && c.throughout(func(w *trace.World, a *trace.ActorView) bool {
 		e := c.events[w.Step]
 		m := statedIndex.FindStringSubmatch(e.Text + " " + e.Reply)
@@ -239,7 +266,10 @@ func (c claim) usesPool(p []string) bool {
 		})
 		e := c.events[w.Step]
 		idle := used == 0 && e.Kind == trace.KindSend && e.Peer == a.Name
-		return !idle && len(open) <= used &&
+		blocked := slices.DeleteFunc(w.SessionsOf(a.Name), func(s trace.SessionChange) bool {
+			return !strings.Contains(s.Waits, "row") && !strings.Contains(s.Waits, "gap")
+		})
+		return !idle && optional(p[2], len(blocked)) && len(open) <= used &&
 			(e.Fact.ID() != "pool-wait" || used == size && size == len(e.Sessions[0].For))
 	})
 }

@@ -95,6 +95,13 @@ func lateWriteHeadline(m moment) Headline {
 		return Headline{}
 	}
 	h := Headline{Ask: clipf("Does the %s accept %s's write?", "%s 会接受 %s 的写入吗？", w.Name, w.client), Tone: fate.Tone}
+	op := past.Trace.Event(w.step).Request()
+	if !w.Accepted && op.Detail == trace.DetailSet && op.Terms.If == trace.IfAbsent {
+		// A log compares no tokens.
+		fate.Label, fate.Brief = clipf("%s's write is", "%s 的写入", w.client), clipf("%s's write", "%s 的写入", w.client)
+		h.Sides = []Side{{Tone: ToneTruth, Label: Plain(op.Terms.Key), Value: i18n.New("exists", "已存在")}, fate}
+		return h
+	}
 	own, seen := past.tokenOf(w), past.tokenOf(before)
 	if own == 0 || seen == 0 || m.topic.kind != "tokens" && !before.checked {
 		fate.Label, fate.Brief = clipf("%s's late write is", "%s 迟到的写入", w.client), clipf("%s's write", "%s 的写入", w.client)

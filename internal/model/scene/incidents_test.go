@@ -82,7 +82,7 @@ func TestIncidents(t *testing.T) {
 		{"etcd/02", "ignored", "A", scene.IncidentTurn, ""},
 		{"consul/05", "gives-up", "A", scene.IncidentFailure, "3000 unlock: nothing sent"},
 		{"zookeeper/07", "no-second-look", "B", scene.IncidentDenied, "15→zookeeper sets a watch → no such node"},
-		{"database/02", "two-steps", "J", scene.IncidentRequest, "150001→sqlite expired rows? → 1 row"},
+		{"database/02", "two-steps", "J", scene.IncidentRequest, "150001→sqlite idle rows? → 1 row"},
 		{"redis/17", "upgrade-waits", "B", scene.IncidentBlocked, "25→A asks to write: waits for A"},
 		{"redis/08", "set-nx-px", "A", scene.IncidentBlocked, "104→A asks again: waits for itself"},
 		{"redis/08", "hash-of-counts", "A", scene.IncidentBlocked, ""},

@@ -28,7 +28,9 @@ const (
 	RowClock    RowKind = "clock"    // a clock that differs from the others
 	RowCounter  RowKind = "counter"  // the counter of fencing tokens
 	RowHolds    RowKind = "holds"    // a client's own count of its holds
-	RowRequests RowKind = "requests" // the requests so far, at each release; only if a lesson chooses it
+	RowRequests RowKind = "requests" // requests and wake-ups so far, at each release; only if chosen
+	RowDisk     RowKind = "disk"     // what a server will start from
+	RowReplicas RowKind = "replicas" // for how long a primary has not heard from them
 )
 
 // offer is a row that a run can show.
@@ -44,6 +46,7 @@ func rowsOf(x *index, about topic, chosen []string) (rows []Row) {
 		dataRows(x, about, keys), counterRows(x), tokenCounterRows(x, keys), recordRows(x, keys, meters),
 		clockRows(x, meters), ownerRows(x, keys), holdRows(x, keys, meters), entryRows(x, keys),
 		lapseRows(x), indexRows(x, meters), poolRows(x, meters), requestRows(x),
+		diskRows(x), replicaRows(x, meters),
 	)
 	offers = slices.DeleteFunc(offers, func(o offer) bool { return o.Lane == None || len(o.Value) == 0 })
 	for _, o := range offers {

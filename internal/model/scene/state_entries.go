@@ -28,14 +28,16 @@ func entryRows(x *index, keys []keyLife) (offers []offer) {
 		needed = needed || k[0].Mode != "" || k[0].hasLongNumber() || isSecond(k, entries[:i]) || strays(x, k)
 		several = several || askedFor(x, k[0]) != x.tl.Header.Lock
 	}
-	for _, k := range entries {
-		offers = append(offers, offer{entryRow(x, k, several), needed})
+	for i, k := range entries {
+		offers = append(offers, offer{entryRow(x, k, i, several), needed})
 	}
 	return offers
 }
 
-// entryRow returns the row of an entry. In a run with several locks, it names the entry's path and lock.
-func entryRow(x *index, k keyLife, several bool) Row {
+var ordinals = [maxEntryRows]string{"1st", "2nd", "3rd", "4th"}
+
+// entryRow returns the row of the ith entry. In a run with several locks, it names the entry's path and lock.
+func entryRow(x *index, k keyLife, i int, several bool) Row {
 	first := k[0]
 	name, text := i18n.New("key", "键"), Plain(first.client())
 	if x.tl.Header.Family == trace.FamilyZooKeeper {
@@ -45,8 +47,8 @@ func entryRow(x *index, k keyLife, several bool) Row {
 	case several:
 		name = clipf("%s/%d", "%s/%d", first.Queue, first.Number)
 		text = clipf("%s for %s", "%s 要 %s", text, askedFor(x, first))
-	case first.hasLongNumber() && first.Zxid != 0:
-		name = clipf("czxid %d", "czxid %d", first.Zxid)
+	case first.hasLongNumber():
+		name = clipf("made %[1]s", "第 %[2]d 个建", ordinals[i], i+1)
 		text = clipf("%s: %d", "%s：%d", text, first.Number)
 	default:
 		name = clipf("%s %d", "%s %d", name, first.Number)

@@ -23,17 +23,23 @@ func metersOf(x *index) (meters []meter) {
 	return meters
 }
 
-// indexRows offers Consul's index. It is needed if it goes back.
+// indexRows offers Consul's index or etcd's revision. It is needed if it goes back.
 func indexRows(x *index, meters []meter) (offers []offer) {
 	for _, m := range meters {
 		if m.Meter != trace.MeterIndex {
 			continue
 		}
 		o := offer{Row: Row{Name: i18n.New("index", "索引"), Kind: RowIndex, Lane: x.laneOf(m.Actor)}}
+		etcd := x.tl.Header.Family == trace.FamilyEtcd
+		if etcd {
+			o.Name = i18n.New("revision", "版本")
+		}
 		for i, c := range m.values {
 			text := number(int(c.Value))
 			if i > 0 && c.Value < m.values[i-1].Value {
 				text, o.needed = clipf("back to %s", "退回 %s", text), true
+			} else if changes := x.events[c.Step].Changes; etcd && len(changes) == 1 && changes[0].Deleted {
+				text = clipf("%s: deleted", "%s：删除", text)
 			}
 			o.set(c.Step, Value{Text: text})
 		}
@@ -49,8 +55,15 @@ func poolRows(x *index, meters []meter) (offers []offer) {
 			continue
 		}
 		r := Row{Name: i18n.New("pool", "连接池"), Kind: RowPool, Lane: x.laneOf(m.Actor)}
-		for _, c := range m.values {
-			r.set(c.Step, Value{Text: clipf("%d of %d", "已用 %d/%d", c.Value, m.Limit)})
+		for step, now := range x.replay() {
+			used := m.values.At(step)
+			text := clipf("%d of %d", "已用 %d/%d", used, m.Limit)
+			if n := blockedOnRows(now.world, m.Actor); n > 0 && used == m.Limit {
+				text = clipf("%s, %d blocked", "%s，%d 个在等锁", text, n)
+			}
+			if step >= m.values[0].Step {
+				r.set(step, Value{Text: text})
+			}
 		}
 		dry := happens(x, func(e *trace.Event) bool { return e.Hold != nil && e.Hold.For == trace.ObjectPool })
 		offers = append(offers, offer{r, dry})
@@ -58,13 +71,26 @@ func poolRows(x *index, meters []meter) (offers []offer) {
 	return offers
 }
 
-// requestRows offers the number of requests up to each release.
-func requestRows(x *index) []offer {
-	r := Row{Name: i18n.New("requests", "请求数"), Kind: RowRequests, Lane: x.home}
-	for step, e := range x.allEvents() {
-		if e.Kind == trace.KindReturn && e.Act().Verb == "release" {
-			r.set(step, Value{Text: number(int(x.tl.Counts(x.events[step].Step).Requests))})
+// blockedOnRows counts the sessions of a database that wait for a row, and keep their connections meanwhile.
+func blockedOnRows(w *trace.World, store string) (n int) {
+	for _, s := range w.Sessions {
+		if s.Store == store && s.WaitsOn == trace.ObjectRow {
+			n++
 		}
 	}
-	return []offer{{Row: r}}
+	return n
+}
+
+// requestRows offers the numbers of requests and wake-ups up to each release.
+func requestRows(x *index) []offer {
+	requests := Row{Name: i18n.New("requests", "请求数"), Kind: RowRequests, Lane: x.home}
+	wakes := Row{Name: i18n.New("wake-ups", "唤醒数"), Kind: RowRequests, Lane: x.home}
+	for step, e := range x.allEvents() {
+		if e.Kind == trace.KindReturn && e.Act().Verb == "release" {
+			counts := x.tl.Counts(x.events[step].Step)
+			requests.set(step, Value{Text: number(int(counts.Requests))})
+			wakes.set(step, Value{Text: number(int(counts.Woken))})
+		}
+	}
+	return []offer{{Row: requests}, {Row: wakes}}
 }

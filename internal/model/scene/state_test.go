@@ -1,6 +1,7 @@
 package scene_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -58,6 +59,12 @@ func TestRows_byNeed(t *testing.T) {
 		{"redis/18", "permits-that-end", "expired = A's lease"},
 		{"redis/16", "queue", ""},
 		{"redis/16", "queue-dead-waiter", "queue = B|B, C|B, C, A|A"},
+		{"redis/10", "min-replicas-early", "replicas = silent 9.9 s ≤ 10 s"},
+		{"redis/10", "min-replicas-late", "replicas = silent 10.1 s > 10 s"},
+		{"redis/11", "snapshot", "on disk = no lock (as of 1 s)|"},
+		{"redis/11", "log-power-cut", "on disk = no lock (as of 1 s)|"},
+		{"redis/11", "log-always", "on disk = has the lock|"},
+		{"zookeeper/10", "numeric-signed", "made 1st = A: 2147483647|deleted; made 2nd = B: -2147483648|deleted"},
 		{"etcd/04", "unseen", "key 2 = A|deleted; key 3 = B|revoked; key 4 = C|deleted"},
 		{"zookeeper/12", "node-stays", "node 0 = A|deleted; node 1 = B; node 2 = C"},
 		{"zookeeper/08", "raw", "node 0 = A|deleted; node 1 = B|deleted; node 2 = A|deleted"},
@@ -68,7 +75,7 @@ func TestRows_byNeed(t *testing.T) {
 		{"database/13", "shared-owner", "owner = instance A|instance A ×2|instance A|"},
 		{"database/14", "wrong-session", "owner = session 1"},
 		{"consul/03", "reset", "index = 2|3|4|5"},
-		{"database/05", "work-inside", "pool = 1 of 5|2 of 5|5 of 5|4 of 5"},
+		{"database/05", "work-inside", "pool = 1 of 5|2 of 5|5 of 5|5 of 5, 1 blocked"},
 		{"redis/13", "drift-too-fast", "n3's clock = 5% fast"},
 		{"etcd/10", "timestamp", "expiry = at 15 s|at 31 s|; B's clock = 12 s ahead|says 16 s"},
 		{"etcd/10", "stopwatch", "version = v2|v3|v4|v5; B's timer = 0|3 s|0|3 s; B's clock = 12 s ahead"},
@@ -103,5 +110,20 @@ func TestRows_lessonsChooseExistingKinds(t *testing.T) {
 				}
 			}
 		}
+	}
+}
+
+func TestHeadline_logComparesNoTokens(t *testing.T) {
+	r := truth.Open(t, "fencing/04", "check-token")
+	const want = "log/2 exists [] A's write is rejected (B's result is safe)"
+	if got := headline(r.Scene, r.Scene.StepOf(r.Recording.Trace.StepBefore(8e9))); got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestIncidents_eviction(t *testing.T) {
+	evicted := func(in scene.Incident) bool { return len(in.Labels) > 0 && in.Labels[0].En == "evicted" }
+	if !slices.ContainsFunc(truth.Open(t, "redis/21", "evicted").Scene.Incidents, evicted) {
+		t.Error("no incident is labelled as an eviction")
 	}
 }

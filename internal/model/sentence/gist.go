@@ -175,6 +175,12 @@ func (g gist) reads() i18n.Text {
 		return i18n.New("who is ahead?", "前面是谁？")
 	case g.Object == trace.ObjectQueue:
 		return i18n.New("who is in line?", "谁在排队？")
+	case g.result.Token != 0:
+		return i18n.New("reads last token", "读取最新令牌")
+	case g.Object == trace.ObjectData && g.namesRow():
+		return i18n.Sprintf("reads %s", "读取 %s", g.Terms.Key)
+	case g.result.Oldest && g.other() != "":
+		return i18n.Sprintf("reads %s's node", "读取 %s 的节点", g.other())
 	case g.Object == trace.ObjectEntry:
 		return i18n.Sprintf("reads the %s", "读取%s", g.item())
 	case g.Object == trace.ObjectLock:
@@ -191,6 +197,12 @@ func (g gist) locksRow() i18n.Text {
 		return i18n.New("lock NOWAIT", "加锁 NOWAIT")
 	case trace.ModeSkipLocked:
 		return i18n.Same("SKIP LOCKED")
+	}
+	switch {
+	case g.result.Scanned && g.Terms.Key != "":
+		return i18n.Sprintf("lock %s, scans all", "锁 %s，全表扫描", g.Terms.Key)
+	case g.Object == trace.ObjectData && g.namesRow():
+		return i18n.Sprintf("lock %s", "锁 %s", g.Terms.Key)
 	}
 	return i18n.New("lock row", "锁行")
 }
@@ -224,15 +236,30 @@ func (g gist) writes() i18n.Text {
 	return g.guarded(value, i18n.Sprintf("writes %s", "写入 %s", t.Value))
 }
 
-// dataName names the request's row if the run writes to others of its table, and else the table or resource.
+// dataName names the request's row if that is needed, and else its table or resource.
 func (g gist) dataName() string {
-	for step := 1; g.Terms.Key != "" && step <= g.tl.Len(); step++ {
-		op := g.tl.Trace.Event(step).Op
-		if op != nil && op.Purpose == trace.PurposeWrite && op.Target == g.Target && op.Terms.Key != g.Terms.Key {
-			return g.Terms.Key
-		}
+	if g.namesRow() {
+		return g.Terms.Key
 	}
 	return cmp.Or(g.Terms.Table, g.Target)
+}
+
+// namesRow reports whether the run uses other rows of the request's table, and the row's key is short.
+func (g gist) namesRow() bool {
+	const longest = 10 // bytes
+	key := g.Terms.Key
+	return key != "" && len(key) <= longest &&
+		g.targetGets(func(t trace.Terms) bool { return t.Key != "" && t.Key != key })
+}
+
+// targetGets reports whether any request of the run has the same target, and terms that match.
+func (g gist) targetGets(matches func(trace.Terms) bool) bool {
+	for step := 1; step <= g.tl.Len(); step++ {
+		if op := g.tl.Trace.Event(step).Op; op != nil && op.Target == g.Target && matches(op.Terms) {
+			return true
+		}
+	}
+	return false
 }
 
 func (g gist) tidies() i18n.Text {
@@ -241,8 +268,10 @@ func (g gist) tidies() i18n.Text {
 		return i18n.New("deletes parent", "删除父节点")
 	case g.Terms.Deletes:
 		return g.deletes()
-	case g.Terms.If == trace.IfExpired:
-		return i18n.New("expired rows?", "哪些行过期了？")
+	case g.Object == trace.ObjectToken && g.Detail == trace.DetailInsert:
+		return i18n.New("saves top token", "保存最大令牌")
+	case g.Object == trace.ObjectLock && g.Name == "SELECT":
+		return i18n.New("idle rows?", "哪些行闲置？")
 	}
 	return i18n.Text{}
 }

@@ -37,7 +37,9 @@ func (g gist) gets() i18n.Text {
 		return g.found()
 	case g.Purpose == trace.PurposeTake && g.Object == trace.ObjectLock && !g.inSession(i18n.Text{}).IsZero():
 		return i18n.New("granted", "成功")
-	case r.Rows && (g.Purpose == trace.PurposeWrite || g.Purpose == trace.PurposeHousekeeping):
+	case g.commitsInVain():
+		return i18n.New("row unchanged", "行没有变")
+	case r.Rows && (g.Purpose == trace.PurposeWrite || g.tidiesRows()):
 		return g.rows()
 	}
 	return i18n.Same(r.Value)
@@ -66,7 +68,8 @@ func (g gist) refusal() i18n.Text {
 	case g.e.ShortReply.ID() == "reply-timeout": // the store has not come to the condition
 	case g.result.Rows && g.result.Count == 0 && g.Object == trace.ObjectData:
 		return g.rows()
-	case g.Purpose == trace.PurposeRelease && UnderOtherID(g.tl.Action(g.e.Step, g.client)),
+	case g.Purpose == trace.PurposeRenew && g.Terms.If == trace.IfMine,
+		g.Purpose == trace.PurposeRelease && UnderOtherID(g.tl.Action(g.e.Step, g.client)),
 		g.Purpose == trace.PurposeRelease && g.result.Session != 0:
 		return i18n.New("not the owner", "不是持有者")
 	case g.Terms.If == trace.IfMine:
@@ -99,7 +102,16 @@ func (g gist) absence() i18n.Text {
 // found words the result of a successful read.
 func (g gist) found() i18n.Text {
 	r := g.result
+	if r.Version != 0 && r.Rows && !g.targetGets(func(t trace.Terms) bool { return t.If == trace.IfVersion }) {
+		r.Version = 0 // no write checks it
+	}
 	switch value := cmp.Or(r.Value, g.e.Value); {
+	case r.Token != 0:
+		return i18n.Sprintf("%d", "%d", r.Token)
+	case r.Lowest == g.client && r.Count > 1:
+		return i18n.New("mine is lowest", "自己的序号最小")
+	case r.Oldest && g.other() != "":
+		return i18n.New("made first", "它最先创建")
 	case r.Version != 0 && value != "":
 		return i18n.Sprintf("%s, v%d", "%s，v%d", value, r.Version)
 	case r.Version != 0:
@@ -162,4 +174,16 @@ func (g gist) missesOwnKey() bool {
 		}
 	}
 	return false
+}
+
+// tidiesRows reports whether the rows of a statement are those that a clean-up has found or deleted.
+func (g gist) tidiesRows() bool {
+	return g.Purpose == trace.PurposeHousekeeping && (g.Terms.Deletes || g.Terms.If == trace.IfExpired)
+}
+
+// commitsInVain reports whether a COMMIT in a release changes nothing, and leaves its client the lock.
+func (g gist) commitsInVain() bool {
+	commits := g.e.Kind == trace.KindExec && g.Detail == trace.DetailCommit && g.tl.Header.Family == trace.FamilySQL
+	return commits && len(g.e.Changes)+len(g.e.Holdings) == 0 && g.tl.Action(g.e.Step, g.client).Verb == "release" &&
+		slices.Contains(g.tl.Tally(g.e.Step).Owners, g.client)
 }

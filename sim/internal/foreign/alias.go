@@ -88,6 +88,7 @@ func (a *Adapter) rename(e *trace.Event) {
 		c.Queue, c.Holder = a.text(c.Queue), "" // a part of a random id has no alias
 		return c
 	})
+	e.Disk = nil // the store does not know the keys of an importer's locks
 	e.Value = a.text(e.Value)
 	if e.Kind == trace.KindExec && e.Result != nil {
 		e.Result.Value, e.Result.Holder = a.text(e.Result.Value), ""

@@ -27,6 +27,7 @@ func (n *Node) settle(e *trace.Event) {
 	}
 	n.keys.Settle(e, n.Name(), now)
 	n.judge(e, keys)
+	n.rec.SetReading(trace.Reading{Actor: n.Name(), Meter: trace.MeterIndex, Value: n.machine.Revision()})
 	for _, w := range n.closed {
 		e.Watches = append(e.Watches, w.change(true))
 	}

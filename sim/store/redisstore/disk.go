@@ -57,7 +57,18 @@ func (n *Node) Save() {
 		return
 	}
 	n.disk.snapshot = n.data()
-	n.rec.Add(trace.Event{Actor: n.Name(), Kind: trace.KindNote, Fact: trace.NewFact("save")})
+	saved := n.describeDisk(n.disk.snapshot, n.net.Kernel().Now())
+	n.rec.Add(trace.Event{Actor: n.Name(), Kind: trace.KindNote, Fact: trace.NewFact("save"), Disk: saved})
+}
+
+func (n *Node) describeDisk(d data, asOf kernel.Time) *trace.Disk {
+	disk := &trace.Disk{AsOf: int64(asOf)}
+	for _, lock := range n.cfg.Judge.locks {
+		if d[lock].put != nil || d[readersKey(lock)].put != nil {
+			disk.Locks = append(disk.Locks, lock)
+		}
+	}
+	return disk
 }
 
 // Kill ends the server's process. Its operating system closes the connections and writes
@@ -89,7 +100,11 @@ func (n *Node) die(how trace.Fact, log kernel.Time) {
 	n.disk.kept = n.disk.logUntil(log)
 	n.pushes, n.subs = nil, nil
 	n.mini.FlushAll()
-	n.record(trace.Event{Actor: n.Name(), Kind: trace.KindFault, Fact: how, State: trace.StateCrashed})
+	e := trace.Event{Actor: n.Name(), Kind: trace.KindFault, Fact: how, State: trace.StateCrashed}
+	if n.cfg.Fsync == EverySecond || n.cfg.Fsync == Always {
+		e.Disk = n.describeDisk(n.disk.kept, log)
+	}
+	n.record(e)
 	if n.member != nil {
 		n.member.loseWaits()
 	}

@@ -179,6 +179,9 @@ func (n *Node) execute(c *conn, args []string, req *network.Request) {
 
 // conclude records the execution of a client's command, and passes its changes on.
 func (n *Node) conclude(c *conn, e trace.Event) {
+	if n.member != nil && e.Request().Purpose == trace.PurposeTake {
+		n.member.noteSilence()
+	}
 	n.propagate(n.record(e))
 	if n.member != nil {
 		c.written = n.member.written

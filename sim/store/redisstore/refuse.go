@@ -7,6 +7,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // readCommands are the commands that a server still executes while it refuses
@@ -34,6 +35,18 @@ func (m *member) refusal(command string) string {
 func (m *member) healthy() int {
 	recent := func(heard kernel.Time) bool { return m.group.k.Now()-heard <= kernel.Time(m.group.cfg.MaxLag) }
 	return slicex.Count(slices.Collect(maps.Values(m.heard)), recent)
+}
+
+// noteSilence records for how long a primary has not heard from the replicas that it needs, if it has them.
+func (m *member) noteSilence() {
+	cfg := m.group.cfg
+	if m.primary != nil || cfg.MinReplicas <= 0 || cfg.MinReplicas > len(m.heard) {
+		return
+	}
+	heard := slices.Sorted(maps.Values(m.heard))[len(m.heard)-cfg.MinReplicas]
+	m.rec.SetReading(trace.Reading{
+		Actor: m.Name(), Meter: trace.MeterSilence, Value: int64(m.group.k.Now() - heard), Limit: int64(cfg.MaxLag),
+	})
 }
 
 // hangUp removes a dead member from its primary's count of healthy replicas.

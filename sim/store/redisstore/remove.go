@@ -7,11 +7,19 @@ import (
 
 // Remove deletes the key of a lock and that of its readers, as an eviction or an
 // operator's DEL does. Waiters get no notification.
-func (n *Node) Remove(lock string) {
+func (n *Node) Remove(lock string) { n.remove(lock, "remove") }
+
+// Evict is like [Node.Remove], but the record calls it an eviction.
+func (n *Node) Evict(lock string) { n.remove(lock, "evict") }
+
+func (n *Node) remove(lock, fact string) {
 	n.tick()
 	n.mini.Del(lock)
 	n.mini.Del(readersKey(lock))
 	e := ledger.Removal(n.Name(), lock, n.settle)
+	if len(e.Changes) > 0 {
+		e.Fact = trace.NewFact(fact, lock)
+	}
 	n.rec.Add(e)
 	n.propagate(e.Changes)
 }

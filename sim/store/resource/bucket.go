@@ -34,6 +34,7 @@ func (b *Bucket) Last(ctx context.Context) (int64, fencing.Entry, error) {
 		if n > 0 {
 			last = r.log.entries[n-1]
 			e.Reply, e.Effect, e.Value = r.object(n)+": "+content(last), trace.EffectDone, string(last.Data)
+			e.Result = &trace.Result{Token: uint64(last.Token)}
 		}
 		return n, nil
 	})

@@ -135,7 +135,12 @@ func (db *DB) execute(r *running) (sqlstore.Answer, *wait) {
 		return a, w
 	}
 	if st.verb == "SELECT" {
-		return t.project(st, found), nil
+		a := t.project(st, found)
+		if db.innodb() && st.limit < 0 {
+			path := t.path(st.where)
+			a.Scanned = path.points == nil && path.prefix == nil
+		}
+		return a, nil
 	}
 	return db.modify(r, t, found), nil
 }

@@ -48,6 +48,7 @@ type Answer struct {
 	Err      error
 	Backend  int64 // the server session that a pooler chose, where it matters; otherwise 0
 	Last     bool  // the server has closed the connection
+	Scanned  bool  // a locking read has locked every row, for want of an index
 }
 
 // String returns the answer in a few words.

@@ -4,6 +4,7 @@ import (
 	"database/sql/driver"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/sim/internal/simserver"
@@ -40,6 +41,9 @@ func (c *conn) op(s Statement, row string) trace.Op {
 	case slices.Contains(n.cfg.LeaseTables, op.Target):
 		op.Object, op.Lock = trace.ObjectLock, n.lockIn(s.Args, row)
 		op.Purpose, op.Detail = c.leasePurpose(form, op.Lock)
+		if op.Purpose == trace.PurposeHousekeeping && strings.HasSuffix(op.Target, "_floor") {
+			op.Object, op.Detail = trace.ObjectToken, form.op.Detail // that table keeps the highest token
+		}
 	}
 	return op
 }

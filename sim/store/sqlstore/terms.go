@@ -99,7 +99,7 @@ func (n *Node) resultOf(op *trace.Op, form *shape, a Answer) *trace.Result {
 	case !a.Query:
 		return &trace.Result{Rows: true, Count: int(a.Affected)}
 	}
-	r := &trace.Result{Rows: true, Count: len(a.Rows)}
+	r := &trace.Result{Rows: true, Count: len(a.Rows), Scanned: a.Scanned}
 	if op.Object == trace.ObjectLock && len(a.Rows) == 1 && a.Columns[0] == "owner" && n.keys[op.Lock].Holds > 0 {
 		if holder, _ := a.Rows[0][0].(string); n.cfg.Owner(holder) == "" {
 			r.Holder = holder

@@ -143,7 +143,7 @@ func (s *Store) ephemerals() map[string]entry {
 func (s *Store) newEntry(n state.SessionNode, name string, others map[string]entry) entry {
 	grant, key := s.shown(n.Path)
 	owner := s.owners[n.Owner]
-	c := trace.KeyChange{Key: key, Value: cmp.Or(grant, owner), Session: owner, Zxid: n.Czxid}
+	c := trace.KeyChange{Key: key, Value: cmp.Or(grant, owner), Session: owner}
 	classify(&c, key)
 	if name != "" {
 		c.Key = name

@@ -1,6 +1,7 @@
 package zkstore
 
 import (
+	"cmp"
 	"path"
 	"strconv"
 	"strings"
@@ -35,15 +36,24 @@ func classify(c *trace.KeyChange, shown string) {
 	}
 }
 
-// result returns the entries that a response lists, or nil if the request asks for no list.
+// result returns the entries that a request has read or listed, or nil.
 func (s *Store) result(req state.Request, resp state.Response) *trace.Result {
+	if e, ok := s.entries[req.Path]; ok && req.Op == state.OpGetData && !req.Watch {
+		first := s.holders[e.lock]
+		oldest := cmp.Or(first.Grant, first.Owner) == e.change.Value
+		return &trace.Result{Count: 1, Owners: []string{e.change.Session}, Oldest: oldest}
+	}
 	if req.Op != state.OpGetChildren && req.Op != state.OpGetChildren2 {
 		return nil
 	}
 	r := &trace.Result{Count: len(resp.Children)}
+	var lowest int64
 	for _, child := range resp.Children[:min(r.Count, trace.MaxOwners)] {
 		if e, ok := s.entries[req.Path+"/"+child]; ok {
 			r.Owners = append(r.Owners, e.change.Session)
+			if e.change.Number < lowest && r.Count <= trace.MaxOwners {
+				lowest, r.Lowest = e.change.Number, e.change.Session
+			}
 		}
 	}
 	return r
