@@ -27,7 +27,8 @@ const screensOfPage = `(() => {
 		const {variant, move, event} = lockstep.now(), label = $("#next span").textContent;
 		if (location.hash.includes("ending")) return "ending";
 		if (!move) return [variant, event, !!$(".choices"), label].join(" ");
-		return [move, $("#options [aria-current=true] kbd").textContent, location.hash.includes("pick"), label].join(" ");
+		const option = $("#options [aria-current=true] kbd").textContent;
+		return [move, option, location.hash.includes("pick"), label].join(" ");
 	};
 	const screens = [describe()];
 	while (screens.at(-1) !== "ending" && screens.length < 400) $("#next").click(), screens.push(describe());
@@ -43,7 +44,8 @@ func describeScreen(v *runscreen.View) string {
 	case v.Move != nil:
 		return fmt.Sprintf("%s %d %t %s", v.Move.Name, v.Move.Chosen+1, v.Move.Struck, v.Enter[0])
 	default:
-		return fmt.Sprintf("%s %d %t %s", v.Shown.Name, run.Steps[run.StepUpTo(v.Step)].Event, v.Question != nil, v.Enter[0])
+		event := run.Steps[run.StepUpTo(v.Step)].Event
+		return fmt.Sprintf("%s %d %t %s", v.Shown.Name, event, v.Question != nil, v.Enter[0])
 	}
 }
 

@@ -35,7 +35,8 @@ func eachRoute(t *testing.T, check func(t *testing.T, screens []*route.Screen, r
 				plan, runs := route.Plan{Legs: route.Legs(lesson, nil)}, map[string]route.Recorded{}
 				for _, name := range route.Of(lesson) {
 					runs[name] = open(t, lesson.ID, name)
-					plan.Variants = append(plan.Variants, route.Variant{Name: name, Run: &route.Run{Recorded: runs[name]}})
+					run := &route.Run{Recorded: runs[name]}
+					plan.Variants = append(plan.Variants, route.Variant{Name: name, Run: run})
 				}
 				g := plan.Graph()
 				check(t, onward(t, g, g.Start), runs)

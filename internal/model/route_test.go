@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
@@ -38,7 +39,7 @@ func TestOpening(t *testing.T) {
 	}{
 		{"first difference", "redis/02-del-mis-delete", "del", "compare-and-delete", "a-releases"},
 		{"narration of its own", "fencing/01-stale-write", "plain-resource", "fenced-resource", "b-granted"},
-		{"another answer", "why/05-job-runs-twice", "kept-for-a-while", "clock-differs-more", "lease-over"},
+		{"another clock", "why/05-job-runs-twice", "kept-for-a-while", "clock-differs-more", ""},
 		{"same answers", "zookeeper/05-session-expiry", "paused", "paused-fenced", "b-holds"},
 		{"no shared stop", "etcd/02-keepalive-lost", "ignored", "deadline", ""},
 		{"other actors", "why/02-granularity", "per-post", "per-post-crowd", ""},
@@ -54,6 +55,23 @@ func TestOpening(t *testing.T) {
 				t.Errorf("opens before %q, want %q", next, c.next)
 			}
 		})
+	}
+}
+
+func TestOpening_anotherAnswer(t *testing.T) {
+	const id = "redis/02-del-mis-delete"
+	stop := open(t, id, "del").Timeline.NextStop(0, 1)
+	answering := func(variant string, answer int) route.Recorded {
+		run, questions := open(t, id, variant), []catalog.Prediction{{Event: stop + 1, Answer: answer}}
+		run.Recording = &catalog.Recording{
+			Trace: run.Recording.Trace, Texts: map[i18n.Lang]catalog.Explanations{i18n.English: {Predictions: questions}},
+		}
+		return run
+	}
+	for answer, asksAgain := range []bool{false, true} {
+		if got := route.Opening(answering("compare-and-delete", answer), answering("del", 0)); (got == stop) != asksAgain {
+			t.Errorf("answer %d: it opens at step %d, and the question comes at %d", answer, got, stop)
+		}
 	}
 }
 

@@ -27,7 +27,8 @@ func (p *Player) runView() *runscreen.View {
 		Theme: p.app.Theme, Settings: p.settings, Lang: p.app.Lang, Width: p.app.Width, Height: p.app.Height, Cache: &p.layouts,
 		Lesson: p.lesson, Shown: p.variantOf(p.variant, p.run), Step: p.shownStep(),
 		Question: p.question(), Pointer: p.quiz.pointer, Choose: p.answer, Guesses: p.guesses(),
-		Hits: p.search.Hits, Future: !p.hidesFuture() && !p.presenting(), Presenting: p.presenting(), Outdated: p.outdated(),
+		Hits: p.search.Hits, Future: !p.hidesFuture() && !p.presenting(),
+		Presenting: p.presenting(), Outdated: p.outdated(),
 	}
 	if path := p.app.Path(); slices.Contains(path, p.lesson.ID) {
 		v.Number = fmt.Sprintf("%d/%d", slices.Index(path, p.lesson.ID)+1, len(path))

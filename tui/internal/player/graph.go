@@ -36,7 +36,8 @@ func (p *Player) graph() *route.Graph {
 // plan leaves out the legs that the user has seen fail.
 func (p *Player) plan(shown route.Variant) route.Plan {
 	plan := route.Plan{Games: map[string]route.Game{}, NoQuestions: !p.asks(), StandsAlone: p.standsAlone()}
-	plan.Legs = slices.DeleteFunc(route.Legs(p.lesson, p.moves), func(l route.Leg) bool { return p.unloadable[l.Name()] })
+	failed := func(l route.Leg) bool { return p.unloadable[l.Name()] }
+	plan.Legs = slices.DeleteFunc(route.Legs(p.lesson, p.moves), failed)
 	for _, listed := range p.lesson.Variants {
 		v := route.Variant{Name: listed.Name, Label: i18n.Same(catalog.LabelOf(listed))}
 		if v.Name == shown.Name {

@@ -104,7 +104,8 @@ func (p *Player) recordAnswer(choice int) {
 
 // keepAnswer adds an answer on the route to the user's score. An audience's answers do not count.
 func (p *Player) keepAnswer(choice int) {
-	if q := p.predictionOf(p.step + 1); q != nil && q.Mark != "" && !p.presenting() && slices.Contains(p.route(), p.variant) {
+	q := p.predictionOf(p.step + 1)
+	if q != nil && q.Mark != "" && !p.presenting() && slices.Contains(p.route(), p.variant) {
 		p.app.Progress.Answer(p.lesson.ID, p.scoreName(q), choice == q.Answer)
 	}
 }
