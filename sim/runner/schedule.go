@@ -132,5 +132,22 @@ func (x *execution) announcePartition(f *fault, e effect) {
 		from = trace.NewFact("block", b)
 	}
 	x.strike(f, f.From, func() { x.rec.Add(trace.Event{Actor: actor, Kind: trace.KindFault, Fact: from}) })
-	x.k.At(kernel.Time(x.optional(f.Until)), func() { x.rec.Add(trace.Event{Actor: actor, Kind: trace.KindFault, Fact: until}) })
+	x.k.At(kernel.Time(x.optional(f.Until)), func() {
+		if x.staysCut(f) {
+			until = trace.NewFact("still-cut", a, b)
+		}
+		x.rec.Add(trace.Event{Actor: actor, Kind: trace.KindFault, Fact: until})
+	})
+}
+
+// staysCut reports whether other faults keep the whole first side of a partition from reaching the second.
+func (x *execution) staysCut(f *fault) bool {
+	for _, from := range f.Sides[0] {
+		for _, to := range f.Sides[1] {
+			if !x.net.Cut(from.Text, to.Text) {
+				return false
+			}
+		}
+	}
+	return true
 }

@@ -55,6 +55,9 @@ var eventWords = []wording{
 		orSentence("The network splits: {1} can no longer reach {2}.", "网络分成两侧：一侧是 {1}，另一侧是 {2}。"),
 	fact("group-heal", "{1}: reach {2} again", "{1}：与 {2} 恢复联系").
 		orSentence("The network heals, and both sides can reach each other again.", "网络恢复，两侧又能互相通信了。"),
+	fact("still-cut", "one cut ends, another still parts {1} from {2}", "一次分区结束，但 {1} 与 {2} 仍不通").
+		orShort("still cut off|cut off", "仍失联").
+		orSentence("One cut ends, but {1} still cannot reach {2}.", "一次分区结束了，但 {1} 仍然联系不上 {2}。"),
 	fact("jump", "its clock jumps by {1}", "时钟跳变 {1}").orShort("clock +{1}|+{1}", "时钟 +{1}|+{1}").withDuration(1).
 		orSentence("{0}'s clock jumps ahead by {1}.", "{0} 的时钟向前跳了 {1}。"),
 	fact("set-back", "its clock jumps by -{1}", "时钟跳变 -{1}").orShort("clock -{1}|-{1}", "时钟 -{1}|-{1}").withDuration(1).

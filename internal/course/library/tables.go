@@ -50,13 +50,13 @@ var comparisons = map[string]comparison{
 		{measure: "a-writes", title: i18n.New("A's plain write", "A 直接写入"), judged: true},
 		{measure: "a-writes", title: i18n.New("A's guarded write", "A 带防护写入"), judged: true, twin: true},
 	}, twins: map[string]string{"row-timeout": "row-same-tx", "*": "-fenced"}},
-	"choose/03-cost": {ask: i18n.New("The same work, run on every store: what does a lock cost one client, and 10 that compete?",
-		"同样的工作在每种存储上各跑一遍：一个客户端加锁、十个客户端争抢，开销各有多大？"), rows: lockTitle, columns: []column{
+	"choose/03-cost": {ask: i18n.New("The same work, run on every store: what does a lock cost one client, and 10 that compete from 4 s on?",
+		"同样的工作在每种存储上各跑一遍：一个客户端加锁、十个客户端从 4 s 起争抢，开销各有多大？"), rows: lockTitle, columns: []column{
 		{measure: "next", title: i18n.New("requests", "加解锁请求数")},
 		{measure: "took", title: i18n.New("to lock", "加锁用时")},
 		{measure: "hand-off", title: i18n.New("unlock to grant", "释放到获锁")},
-		{measure: "requests", title: i18n.New("requests of 10", "争抢时的请求数")},
-		{measure: "woken", title: i18n.New("wake-ups of 10", "争抢时的唤醒数")},
+		{measure: "requests", title: i18n.New("10: requests", "争抢时的请求数")},
+		{measure: "woken", title: i18n.New("10: woken", "争抢时的唤醒数")},
 	}},
 }
 

@@ -213,7 +213,8 @@ func (c claim) says(label string) bool {
 		label == fact.String() || slices.Contains(fact.Short("en"), label) {
 		return true
 	}
-	return c.fits(wordings, label) || c.e.Kind == trace.KindExec && c.sumsUp(label)
+	return c.fits(wordings, label) || c.fits(motives, label) || c.saysBoth(label) ||
+		c.e.Kind == trace.KindExec && c.sumsUp(label)
 }
 
 // fits reports whether a label is one of some wordings, and holds.

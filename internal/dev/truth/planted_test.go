@@ -73,7 +73,7 @@ func TestRules_plantedLies(t *testing.T) {
 		"longEntry":      {"etcd/04", "unseen", layout.StyleState, longer},
 		"otherEnd":       {"etcd/04", "unseen", layout.StyleGone, labelled("expired")},
 		"otherNumber":    {"zookeeper/10", "numeric-signed", layout.StyleState, labelled("A: -2147483648")},
-		"otherSharers":   {"redis/17", "upgrade-waits", layout.StyleState, labelled("A, B")},
+		"otherSharers":   {"redis/17", "upgrade-waits", layout.StyleShare, otherLane},
 		"moreHolds":      {"redis/08", "hash-of-counts", layout.StyleState, labelled("A ×2")},
 		"moreOwnHolds":   {"zookeeper/08", "one-node", layout.StyleState, labelled("2")},
 		"otherSession":   {"database/14", "same-session", layout.StyleState, labelled("session 2")},
@@ -81,7 +81,7 @@ func TestRules_plantedLies(t *testing.T) {
 		"earlyDuplicate": {"why/05", "release-at-once", layout.StyleState, labelled("fee-june-2 ×2")},
 		"otherExpiry":    {"database/03", "application-clock", layout.StyleState, labelled("at 35 s")},
 		"staleIndex":     {"consul/03", "reset", layout.StyleState, func(s *layout.Sign) { s.End += 9 }},
-		"emptyPool":      {"database/05", "work-inside", layout.StyleState, labelled("0 of 5")},
+		"emptyPool":      {"database/05", "work-inside", layout.StyleState, labelled("0 of 5 in use")},
 		"shortSession":   {"zookeeper/01", "crash", layout.StyleGauge, func(s *layout.Sign) { s.Due = -1000 }},
 		"longSession":    {"consul/02", "crash", layout.StyleGauge, func(s *layout.Sign) { s.Due += 1000 }},
 		"longSilence":    {"zookeeper/01", "crash", layout.StyleLapse, labelled("expires: 90 s of silence")},
@@ -93,6 +93,7 @@ func TestRules_plantedLies(t *testing.T) {
 		"lockOnDisk":     {"redis/11", "snapshot", layout.StyleState, labelled("has the lock")},
 		"emptyDisk":      {"redis/11", "log-always", layout.StyleState, labelled("no lock (as of 1 s)")},
 		"timelyReplicas": {"redis/10", "min-replicas-late", layout.StyleState, labelled("silent 9 s ≤ 10 s")},
+		"longIdleness":   {"redis/20", "poll", layout.StyleIdle, labelled("free for 200 ms")},
 		"otherTurn":      {"redis/11", "snapshot", layout.StyleTurn, labelled("work fails")},
 	} {
 		t.Run(name, func(t *testing.T) {

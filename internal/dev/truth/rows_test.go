@@ -3,6 +3,7 @@ package truth
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"regexp"
 	"slices"
 	"strconv"
@@ -68,12 +69,12 @@ var rowWordings = map[scene.RowKind][]wording{
 	},
 	scene.RowHolds: {saying(`WHO's holds = (\d+)`, claim.countsHolds)},
 	scene.RowIndex: {saying(`(?:index|revision) = (back to )?(\d+)(: deleted)?`, claim.isIndex)},
-	scene.RowPool:  {saying(`pool = (\d+) of (\d+)(?:, (\d+) blocked)?`, claim.usesPool)},
+	scene.RowPool:  {saying(`pool = (?:(\d+) of (\d+) in use|full)(?:, (\d+) blocked)?`, claim.usesPool)},
 	scene.RowClock: {
 		saying(`WHO's clock = (.+)`, claim.describesClock),
 		saying(`WHO's timer = TIME`, claim.timesVersion),
 	},
-	scene.RowRequests: {saying(`(requests|wake-ups) = (\d+)`, claim.countsMessages)},
+	scene.RowRequests: {saying(`(requests|wake-ups) = (\d+) in all`, claim.countsMessages)},
 	scene.RowDisk:     {saying(`on disk = (?:has the lock|no lock \(as of TIME\))`, claim.isOnDisk)},
 	scene.RowReplicas: {saying(`replicas = silent TIME ([≤>]) TIME`, func(c claim, p []string) bool {
 		over := p[1] == ">"
@@ -260,6 +261,9 @@ func (c claim) isIndex(p []string) bool {
 func (c claim) usesPool(p []string) bool {
 	used, _ := strconv.Atoi(p[0])
 	size, _ := strconv.Atoi(p[1])
+	if p[0] == "" {
+		used, size = math.MaxInt, math.MaxInt // full, at any size
+	}
 	return used <= size && c.throughout(func(w *trace.World, a *trace.ActorView) bool {
 		open := slices.DeleteFunc(w.SessionsOf(a.Name), func(s trace.SessionChange) bool {
 			return strings.HasSuffix(s.Name, "/pool") || actor(w, s.Actor).Action == nil
@@ -270,7 +274,7 @@ func (c claim) usesPool(p []string) bool {
 			return !strings.Contains(s.Waits, "row") && !strings.Contains(s.Waits, "gap")
 		})
 		return !idle && optional(p[2], len(blocked)) && len(open) <= used &&
-			(e.Fact.ID() != "pool-wait" || used == size && size == len(e.Sessions[0].For))
+			(e.Fact.ID() != "pool-wait" || used == size)
 	})
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -92,4 +93,10 @@ func (c claim) lastsFor(length string) bool {
 func (c claim) passesDeadline() bool {
 	due := func(b trace.Belief) bool { return 0 < b.Until && b.Until <= c.e.At }
 	return slices.ContainsFunc(actor(c.before(c.e), c.name()).Beliefs, due) && c.anyIn(c.Lane, owners(c.after(c.e)))
+}
+
+// atServer reports whether the sign stands in the lane of its event's server, or in the row of an ensemble's sessions.
+func (c claim) atServer() bool {
+	row := c.run.RowOf(c.Lane)
+	return c.ownEvent() || row != nil && row.Kind == scene.RowSession && len(c.e.Sessions) > 0
 }

@@ -22,6 +22,7 @@ var rules = map[layout.Style]rule{
 	layout.StyleWorks: {sign: lasting(overdue)},
 
 	layout.StyleStrand:        {sign: claim.owns, label: claim.namesLock},
+	layout.StyleShare:         {sign: claim.owns},
 	layout.StyleOwnStrand:     {sign: lasting(believes), label: claim.namesLock},
 	layout.StyleFreeStrand:    {sign: claim.isFree},
 	layout.StyleBarredStrand:  {sign: claim.isBarred},
@@ -56,8 +57,9 @@ var rules = map[layout.Style]rule{
 
 	layout.StyleRefused:   {sign: claim.turnedDown},
 	layout.StyleDenied:    {sign: claim.denied},
-	layout.StyleFailed:    {sign: returns("not-held")},
-	layout.StyleTurn:      {sign: claim.ownEvent},
+	layout.StyleFailed:    {sign: claim.turnedDown},
+	layout.StyleIdle:      {sign: onlyLabel},
+	layout.StyleTurn:      {sign: onlyLabel},
 	layout.StyleRenewed:   {sign: claim.renews},
 	layout.StyleRemark:    {sign: claim.requested},
 	layout.StyleToken:     {sign: lasting(believes)},
@@ -78,7 +80,7 @@ var rules = map[layout.Style]rule{
 	layout.StyleGauge:       {sign: claim.drains},
 	layout.StyleServerGauge: {sign: claim.drains},
 	layout.StyleExpiry:      {sign: claim.ownEvent},
-	layout.StyleLapse:       {sign: claim.ownEvent},
+	layout.StyleLapse:       {sign: claim.atServer},
 	layout.StyleCopy:        {sign: onlyLabel, label: claim.namesCopy},
 	layout.StyleGaugedCopy:  {sign: onlyLabel, label: claim.namesCopy},
 	layout.StyleValue:       {sign: onlyLabel, label: claim.namesValue},

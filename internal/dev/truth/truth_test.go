@@ -134,7 +134,7 @@ func (v *evidence) missingRings(signs []layout.Sign) (found []string) {
 				return s.Lane == lane && believes(w, actor(w, e.Actor)) && at.Step <= e.Step &&
 					actor(v.after(at), e.Actor).Asks == actor(w, e.Actor).Asks
 			}
-			ring := s.Style == layout.StyleRefused || s.Style == layout.StyleDenied
+			ring := s.Style == layout.StyleRefused || s.Style == layout.StyleDenied || s.Style == layout.StyleFailed
 			return ring && s.Lane == lane && (at.Msg == e.Msg || slices.Contains(round, at))
 		})
 		if !getsOn && !ringed {

@@ -105,7 +105,11 @@ func showMisuse(m moment, h *Headline, believers, owners []string) {
 	}
 	for _, v := range m.timeline.BrokenAt(m.world.Step) {
 		var owner []string
+		takes := m.timeline.Trace.Event(v.Step).Request().Purpose == trace.PurposeTake
 		switch id := v.Fact.ID(); {
+		case id == "taken-away" && takes:
+			truth.Note = clipf("%s overwrote %s's lock", "%s 覆盖了 %s 的锁", who(argument(v, 0)), who(argument(v, 2)))
+			continue
 		case id == "taken-away" && h.Sign == SignDiffer:
 			truth.Note = clipf("%s deleted %s's lock", "%s 删除了 %s 的锁", who(argument(v, 0)), who(argument(v, 2)))
 			continue

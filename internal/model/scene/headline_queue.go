@@ -125,7 +125,7 @@ func costHeadline(m moment) Headline {
 		}
 	}
 	return Headline{Ask: i18n.New("What does the lock cost?", "这把锁的开销有多大？"), Sides: []Side{
-		{Tone: ToneBelief, Label: i18n.New("requests so far", "累计请求"), Brief: i18n.New("requests", "请求"), Value: number(int(m.timeline.Counts(step).Requests))},
+		{Tone: ToneBelief, Label: i18n.New("requests so far", "累计请求"), Brief: i18n.New("all requests", "累计请求"), Value: number(int(m.timeline.Counts(step).Requests))},
 		idle,
 	}}
 }

@@ -9,7 +9,7 @@ import (
 
 var soldAsk = i18n.New("How many items were sold?", "卖出了几件？")
 
-// sales are the figures of the item that the first customer asks for.
+// sales are the figures of the item that is oversold, or else that the first customer asks for.
 type sales struct {
 	had, left, sold int
 	changed         int      // the step of the latest sale
@@ -21,6 +21,11 @@ func (h *history) sales(step int) (s sales, ok bool) {
 	item, taken := h.firstResource, 0 // if no customer gets as far as asking
 	if first := h.first("take", "buy"); first != nil && len(first.Args) > 0 {
 		item = first.Args[0]
+	}
+	if broken := h.broken(0, h.Len(), "no-oversell"); len(broken) > 0 {
+		if changes := h.Trace.Event(broken[0].Step).Changes; len(changes) == 1 {
+			item = changes[0].Key
+		}
 	}
 	had, err := strconv.Atoi(h.initial[item])
 	s.had, s.left = had, had
@@ -67,6 +72,9 @@ type total struct {
 	name       string
 	is, wanted int
 	last       *write // nil before the first
+	// overwritten is the client whose update a write of a given value has replaced unseen. Nobody knows
+	// then what the value should be.
+	overwritten string
 }
 
 // total reports false unless the run adds to a number.
@@ -75,6 +83,12 @@ func (h *history) total(step int) (t total, ok bool) {
 		return t, false
 	}
 	t.name = h.writes[0].Name
+	for _, v := range h.broken(0, h.Len(), "no-oversell", "no-lost-update") {
+		if w := h.Trace.Event(v.Step).Write; w != nil {
+			t.name = w.Name
+			break
+		}
+	}
 	start, err := strconv.Atoi(h.initial[t.name])
 	t.is, t.wanted = start, start
 	for i, w := range h.writesUpTo(step) {
@@ -82,6 +96,10 @@ func (h *history) total(step int) (t total, ok bool) {
 		to, errTo := strconv.Atoi(w.Value)
 		if w.Name != t.name || errTo != nil {
 			continue
+		}
+		outdated := w.Accepted && errFrom == nil && from != t.is && w.before != None
+		if outdated && h.Action(w.step, w.client).Verb == "write" {
+			t.overwritten = h.writes[w.before].client
 		}
 		if t.last = &h.writes[i]; w.Accepted && errFrom == nil {
 			t.is, t.wanted = to, t.wanted+to-from
@@ -102,6 +120,13 @@ func sumHeadline(m moment) Headline {
 		{Tone: ToneBelief, Label: i18n.New("it should be", "应该是"), Brief: i18n.New("should be", "应为"), Value: number(t.wanted)},
 	}}
 	switch h.Sign, h.Tone = equal(t.is == t.wanted); {
+	case t.overwritten != "":
+		h.Sign, h.Tone = "", ToneWrong
+		h.Sides[1] = Side{Tone: ToneWrong, Label: clipf("%s's update is", "%s 的更新", t.overwritten)}
+		h.Sides[1].Value = i18n.New("lost", "丢了")
+	case t.is == t.wanted && len(m.past.broken(0, m.world.Step, "no-oversell")) > 0: // it adds up, but is too low
+		h.Sign, h.Tone, h.Sides = "", ToneWrong, h.Sides[:1]
+		h.Sides[0].Tone, h.Sides[0].Note = ToneWrong, damage("no-oversell")
 	case h.Tone == ToneWrong:
 		h.Sides[0].Tone, h.Sides[1].Note = ToneWrong, damage("no-lost-update")
 	case t.last != nil && !t.last.Accepted:

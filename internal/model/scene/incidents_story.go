@@ -95,7 +95,13 @@ func retries(x *index, past *history, step int) []Incident {
 	if d == nil || d.to == 0 || past.At(d.to)-e.At <= briefWait {
 		return nil
 	}
-	labels := []i18n.Text{i18n.New("busy: retries", "忙：稍后重试"), i18n.New("busy", "忙")}
+	labels := []i18n.Text{i18n.New("busy", "忙")}
+	for next := range eventsBetween(x.tl, e.Step, d.to) {
+		if next.Kind == trace.KindSend && next.Actor == e.Peer && next.Request().Terms == e.Request().Terms {
+			labels = slices.Insert(labels, 0, i18n.New("busy: retries", "忙：稍后重试"))
+			break
+		}
+	}
 	return []Incident{incident(IncidentDenied, ToneQuiet, labels...).withArrow(x, step)}
 }
 

@@ -61,7 +61,7 @@ func TestIncidents(t *testing.T) {
 		{"database/04", "host-lost", "B", scene.IncidentRefusal, ""}, // it waits in the database
 		{"redis/26", "retry", "A", scene.IncidentRefusal, "1000 no reply"},
 		{"redis/26", "retry", "A", scene.IncidentFailure, "1502 refused by its own lock"},
-		{"redis/06", "script", "A", scene.IncidentDenied, "3201→redis renew if mine → not mine"},
+		{"redis/06", "script", "A", scene.IncidentDenied, "3201→redis renew if mine → not the owner"},
 		{"database/07", "no-index", "B", scene.IncidentBlocked, "23→A wants cup: waits for mug"},
 		{"etcd/09", "release-on-cancel", "A", scene.IncidentOverdue, "2006 has released, works on"},
 		{"etcd/07", "compare", "A", scene.IncidentDecisive, "17005→etcd delete if mine → not mine"},

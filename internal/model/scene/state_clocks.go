@@ -50,11 +50,18 @@ func clockRow(x *index, actor string, clock map[trace.Meter]Track[int64]) offer 
 		op := e.Request()
 		if e.Kind == trace.KindSend && e.Actor == actor && op.Purpose == trace.PurposeTake && op.Terms.OwnClock {
 			o.needed = true
+			if rate != 0 && len(x.tl.Tally(e.Step).Owners) == 0 { // it judges no lease, and the drift says more
+				continue
+			}
 			shown := math.Floor(x.at(step)*(1+rate) + ahead) // a request has whole milliseconds
 			if op.Terms.If == trace.IfExpired {
 				shown = millis(op.Terms.Number)
 			}
-			o.set(step, Value{Text: clipf("says %s", "显示 %s", clockTime(shown))})
+			text := clipf("says %s", "显示 %s", clockTime(shown))
+			if rate != 0 {
+				text = clipf("%s, %s", "%s，%s", text, skewText(0, rate))
+			}
+			o.set(step, Value{Text: text})
 		}
 	}
 	return o

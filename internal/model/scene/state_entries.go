@@ -2,6 +2,7 @@ package scene
 
 import (
 	"cmp"
+	"math"
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -9,7 +10,8 @@ import (
 )
 
 const (
-	maxEntryRows   = 4    // a longer queue has no rows
+	maxEntryRows   = 4    // of more entries, only an odd one and its neighbours have rows
+	maxEntries     = 16   // a run with more has no such rows
 	maxShortNumber = 9999 // a larger number does not fit into the name of a row
 )
 
@@ -19,14 +21,21 @@ func entryRows(x *index, keys []keyLife) (offers []offer) {
 		return []offer{{listRow(x, lists[0]), keepsDeadWaiter(x, lists[0])}}
 	}
 	entries := keysFor(trace.ObjectEntry, keys)
-	several := slices.ContainsFunc(entries, func(k keyLife) bool { return k[0].Queue != entries[0][0].Queue })
-	if len(entries) > maxEntryRows {
+	if len(entries) == 0 || len(entries) > maxEntries {
 		return nil
 	}
-	needed := len(entries) > 0 && happens(x, underOtherIdentity)
-	for i, k := range entries {
-		needed = needed || k[0].Mode != "" || k[0].hasLongNumber() || isSecond(k, entries[:i]) || strays(x, k)
-		several = several || askedFor(x, k[0]) != x.tl.Header.Lock
+	odd := oddEntry(x, entries)
+	if len(entries) > maxEntryRows {
+		if odd == None {
+			return nil
+		}
+		first := min(odd, len(entries)-maxEntryRows)
+		entries = entries[first : first+maxEntryRows]
+	}
+	needed, several := odd != None || happens(x, underOtherIdentity), false
+	for _, k := range entries {
+		needed = needed || k[0].Mode != "" || k[0].hasLongNumber()
+		several = several || k[0].Queue != entries[0][0].Queue || askedFor(x, k[0]) != x.tl.Header.Lock
 	}
 	for i, k := range entries {
 		offers = append(offers, offer{entryRow(x, k, i, several), needed})
@@ -75,23 +84,37 @@ func askedFor(x *index, s keyState) string {
 	return cmp.Or(x.tl.Action(sent.Step, s.client()).Options["on"], x.tl.Header.Lock)
 }
 
-// isSecond reports whether an entry's client still has one of the earlier entries in the same queue.
-func isSecond(k keyLife, earlier []keyLife) bool {
-	return slices.ContainsFunc(earlier, func(o keyLife) bool {
-		last := o[len(o)-1]
-		return o[0].client() == k[0].client() && o[0].Queue == k[0].Queue && (!last.Deleted || last.step > k[0].step)
-	})
+// oddEntry returns the index of the first entry that can explain a failure, or [None]. Such an entry
+// strays, or its client makes a second one, or a later one leaves before it in a run with two holders.
+func oddEntry(x *index, entries []keyLife) int {
+	twoHolders := slices.Contains(x.tl.Trace.Broken(), "mutual-exclusion")
+	for i, k := range entries {
+		for _, later := range entries[i+1:] {
+			doubles := later[0].client() == k[0].client() && later[0].event.Step < k.end()
+			if later[0].Queue == k[0].Queue && (doubles || twoHolders && later.end() < k.end()) {
+				return i
+			}
+		}
+		if strays(x, k) {
+			return i
+		}
+	}
+	return None
+}
+
+// end returns the event that deletes the key for good, or the largest int.
+func (k keyLife) end() int {
+	if last := k[len(k)-1]; last.Deleted {
+		return last.event.Step
+	}
+	return math.MaxInt
 }
 
 // strays reports whether an entry and its client's wait part ways: the store ends the entry of a
 // waiter, or the entry outlasts an attempt that has failed.
 func strays(x *index, k keyLife) bool {
-	end := x.tl.Len()
 	last := k[len(k)-1]
-	if last.Deleted {
-		end = last.event.Step
-	}
-	for e := range eventsBetween(x.tl, k[0].event.Step, end) {
+	for e := range eventsBetween(x.tl, k[0].event.Step, min(k.end(), x.tl.Len())) {
 		if e.Actor != k[0].client() {
 			continue
 		}

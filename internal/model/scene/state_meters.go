@@ -57,7 +57,10 @@ func poolRows(x *index, meters []meter) (offers []offer) {
 		r := Row{Name: i18n.New("pool", "连接池"), Kind: RowPool, Lane: x.laneOf(m.Actor)}
 		for step, now := range x.replay() {
 			used := m.values.At(step)
-			text := clipf("%d of %d", "已用 %d/%d", used, m.Limit)
+			text := clipf("%d of %d in use", "已用 %d/%d", used, m.Limit)
+			if used == m.Limit {
+				text = i18n.New("full", "已满")
+			}
 			if n := blockedOnRows(now.world, m.Actor); n > 0 && used == m.Limit {
 				text = clipf("%s, %d blocked", "%s，%d 个在等锁", text, n)
 			}
@@ -88,8 +91,8 @@ func requestRows(x *index) []offer {
 	for step, e := range x.allEvents() {
 		if e.Kind == trace.KindReturn && e.Act().Verb == "release" {
 			counts := x.tl.Counts(x.events[step].Step)
-			requests.set(step, Value{Text: number(int(counts.Requests))})
-			wakes.set(step, Value{Text: number(int(counts.Woken))})
+			requests.set(step, Value{Text: clipf("%d in all", "累计 %d", counts.Requests)})
+			wakes.set(step, Value{Text: clipf("%d in all", "累计 %d", counts.Woken)})
 		}
 	}
 	return []offer{{Row: requests}, {Row: wakes}}

@@ -111,8 +111,9 @@ func cutGrant(name string) (grant, rest string) {
 	case protected && len(rest) > uuid && rest[uuid] == '-' && strings.Trim(rest[:uuid], "0123456789abcdef-") == "":
 		return rest[:uuid], rest[uuid+1:]
 	case protected:
-		grant, rest, _ = strings.Cut(rest, "-")
-		return grant, rest
+		number := strings.Index(rest, "#") + 1 // the client's name before it may contain hyphens
+		tail, kind, _ := strings.Cut(rest[number:], "-")
+		return rest[:number] + tail, kind
 	case strings.Index(name, "__") == hex && strings.Trim(name[:hex], "0123456789abcdef") == "":
 		return name[:hex], name[hex:]
 	}

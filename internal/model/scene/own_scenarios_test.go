@@ -1,0 +1,97 @@
+package scene_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+	"github.com/lockstep-sim/lockstep/sim/runner"
+	"github.com/lockstep-sim/lockstep/sim/script"
+)
+
+// shownFor returns the rows, headlines and steps of a scenario's picture as text.
+func shownFor(t *testing.T, text string) string {
+	t.Helper()
+	sc, err := script.Parse("own", []byte("variant v\n"+text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	result, err := runner.Settings{Scenario: sc, Variant: "v"}.Run(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := scene.OfRecording(&catalog.Recording{Trace: result.Trace}, timeline.New(result.Trace))
+	if err != nil {
+		t.Fatal(err)
+	}
+	lines := []string{rowTexts(r)}
+	for step, s := range r.Steps {
+		lines = append(lines, fmt.Sprintf("%v %s | %s | %s", s.At, s.Text.En, headline(r, step), r.Lanes[0].Status.At(step)))
+	}
+	return strings.Join(lines, "\n")
+}
+
+func TestOfRecording_hyphenInName(t *testing.T) {
+	for _, store := range []string{"redis", "zookeeper", "etcd", "consul", "sqlite", "postgres", "mysql"} {
+		const clients = "\nclient web-1: acquire; work 1s; release\nclient web-2: at 500ms acquire; release"
+		got := strings.ReplaceAll(shownFor(t, "store "+store+clients), "web-", "web_")
+		if want := shownFor(t, "store "+store+strings.ReplaceAll(clients, "-", "_")); got != want {
+			t.Errorf("%s: got\n%s\nwant\n%s", store, got, want)
+		}
+	}
+}
+
+func TestOfRecording_ownScenarios(t *testing.T) {
+	for name, c := range map[string]struct{ shows, hides, text string }{
+		"overlappingCuts": {"8000 reaches redis again", "3000 reaches", `
+store redis
+client A: work 9s
+fault partition A redis from 1s to 8s
+fault partition A redis from 2s to 3s`},
+		"oversoldResource": {"the u is -1 (oversold)", "should be -1", `
+store redis
+resource p=7 min=0
+resource u=1 min=0
+client A: acquire; write p=8; change u=-2; release`},
+		"driftingClock": {"A's clock = 50% fast", "says 0", `
+store sqlite
+param kind=sqlite/application-clock
+client A: acquire; work 1s; release
+fault drift A by 500ms every 1s`},
+		"forgottenNode": {"node 0 = A; node 1 = A", "node 4", `
+store zookeeper
+param kind=zookeeper/unprotected-create ttl=4s bound=3s
+until 10s
+check no-orphan
+client A: acquire; work 1s; release
+client B[3] every 500ms: at 1s acquire; release
+fault break reply of A CREATE`},
+		"predecessorLeaves": {"node 1 = B|deleted", "node 3", `
+store zookeeper
+param kind=zookeeper/predecessor-gone
+resource tickets=1 min=0
+client A: acquire; read tickets; work 4s; take tickets; release
+client B: at 500ms acquire timeout=1500ms; release
+client C: at 1s acquire; read tickets; work 1s; take tickets; release`},
+		"overwrittenLock": {"B overwrote A's lock", "deleted A's", `
+store etcd
+param kind=etcd/cas-timestamp ttl=10s
+resource quota=50
+client A: acquire; read quota; work 3s; write quota=40; release
+client B: at 1s acquire; read quota; work 1s; write quota=45; release
+fault offset B by 20s`},
+		"givenValues": {"B's update is lost", "should be 120", `
+store postgres
+param resource=unversioned
+resource points=100
+client A: read points; work 2s; write points=70
+client B: at 500ms read points; work 500ms; write points=150; at 3s change points=+1`},
+	} {
+		if got := shownFor(t, c.text); !strings.Contains(got, c.shows) || strings.Contains(got, c.hides) {
+			t.Errorf("%s: want %q and no %q in\n%s", name, c.shows, c.hides, got)
+		}
+	}
+}
