@@ -101,7 +101,13 @@ func (s Scale) addChanges(add func(step int, r room, moves uint16)) {
 		add(stop.Step, glance, 0)
 	}
 	for i, line := range s.run.Lines {
-		for _, c := range line.Lane[1:] {
+		for j, c := range line.Lane[1:] {
+			inCrowd := func(j int) bool {
+				return j >= 0 && j < len(line.Lane) && s.run.RoleOf(line.Lane[j].Value) == scene.RoleCrowd
+			}
+			if hasState(s.run) && (inCrowd(j) && inCrowd(j+2) || inCrowd(j-1) && inCrowd(j+1)) {
+				continue // it passes from one member to the next, and the rows need the room
+			}
 			if c.Value == scene.None || line.Own {
 				add(c.Step, glance, 0)
 			} else {

@@ -32,6 +32,9 @@ func (p planner) addIncident(style Style, in scene.Incident) *Sign {
 	}
 	if tellsStory(p.run, in) {
 		s.Rank = min(s.Rank, RankStory)
+		if in.Kind == scene.IncidentDenied && in.Told && len(p.run.Violations) == 0 { // the fix at work
+			s.Rank = RankHarm
+		}
 	}
 	return s
 }

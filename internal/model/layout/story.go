@@ -26,7 +26,7 @@ func tellsStory(run *scene.Run, in scene.Incident) bool {
 			run.Lanes[in.Lane].Status.At(in.Step) == scene.StatusHolds && run.Subject == timeline.SubjectLock
 	case scene.IncidentRequest, scene.IncidentWrite, scene.IncidentDecisive:
 		hasData := slices.ContainsFunc(run.Rows, func(r scene.Row) bool { return r.Kind == scene.RowData && r.Lane == in.To })
-		return (in.Told || len(run.Lines) == 0) && len(in.Labels) > 0 &&
+		return (in.Told || len(run.Lines) == 0 || !in.Result.IsZero()) && len(in.Labels) > 0 &&
 			(run.RoleOf(in.To) == trace.RoleStore || hasData || !in.Result.IsZero())
 	}
 	return false

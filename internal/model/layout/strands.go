@@ -40,10 +40,40 @@ func (p planner) addStrands() {
 			case lane == p.run.Home: // a name would suggest that the server holds the lock
 				style, forms = StyleFreeStrand, nil
 			}
+			if style == StyleStrand {
+				forms = p.jointNames(i, step, forms)
+			}
 			p.add(style, lane, step, steps[j+1], scene.ToneTruth, forms...).Line = i
 			last = lane
 		}
 	}
+}
+
+// jointNames gives the lines that one step moves to the same client a single label, on the first of them.
+func (p planner) jointNames(line, step int, own []i18n.Text) []i18n.Text {
+	lane, together := p.run.Lines[line].Lane.At(step), 0
+	for i, other := range p.run.Lines {
+		if other.Name.IsZero() || other.Lane.At(step) != lane || other.Lane.At(step-1) == lane {
+			continue
+		}
+		if together++; i < line {
+			return nil
+		}
+	}
+	if together < 2 {
+		return own
+	}
+	var briefs i18n.Text
+	for _, other := range p.run.Lines {
+		if names := p.lineNames(other); names != nil && other.Lane.At(step) == lane {
+			brief := names[len(names)-1]
+			if !briefs.IsZero() {
+				brief = i18n.Sprintf("%s, %s", "%s, %s", briefs, brief)
+			}
+			briefs = brief
+		}
+	}
+	return []i18n.Text{briefs, i18n.Sprintf("%d locks", "%d 把锁", together)}
 }
 
 // lineNames returns the forms of a line's name. Locks go by their brief names.

@@ -192,17 +192,14 @@ func (p *played) drawnUpTo(step int) int {
 	return step
 }
 
-// withSequel returns the step of a refusal or a new watch that follows the answer of a fix at once, since
+// withSequel returns the step of a refusal, a look or a new watch that follows the answer of a fix at once, since
 // it shows why that answer holds. Without one it returns step.
 func (p *played) withSequel(step int) int {
 	var sequels []int
 	for _, in := range p.Run.Incidents {
-		if in.Kind == IncidentDenied || in.Kind == IncidentRefusal && (in.Told || len(p.Run.Rows) > 0) {
-			sequels = append(sequels, in.Step)
-		}
-	}
-	for _, in := range p.Run.Incidents {
-		if in.Kind == IncidentRequest && in.Told && hasData(p.Run.Rows, in.To) {
+		refused := in.Kind == IncidentDenied || in.Kind == IncidentRefusal && (in.Told || len(p.Run.Rows) > 0)
+		looks := in.Kind == IncidentRequest && in.To != None && (p.Run.hasRow(RowEntry) || hasData(p.Run.Rows, in.To))
+		if refused || looks {
 			sequels = append(sequels, in.Step)
 		}
 	}

@@ -103,6 +103,10 @@ func mergeIncidents(x *index, all []Incident) (merged []Incident) {
 			}
 			labelled[key] = true
 		}
+		if before := last[in.Lane]; !in.Result.IsZero() && !before.Result.IsZero() && in.Kind == IncidentRequest &&
+			in.Labels[len(in.Labels)-1] == before.Labels[len(before.Labels)-1] { // the same request again
+			in.Labels, in.Result = []i18n.Text{clipf("→ %s", "→ %s", in.Result)}, i18n.Text{}
+		}
 		last[in.Lane] = in
 		merged = append(merged, in)
 	}

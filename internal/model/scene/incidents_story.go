@@ -36,7 +36,7 @@ func storyRequests(x *index, about topic, r *Run, told map[int]bool) (list []Inc
 		switch {
 		case r.Subject == timeline.SubjectRows && op.Detail == trace.DetailLocking && e.Effect == trace.EffectRefused && op.HeldFor == "":
 			list = append(list, retries(x, r.history, step)...)
-		case told[step] && !speaksForItself(x, about, r, e), missed[e.Peer], looksAgain:
+		case told[step] && !speaksForItself(x, about, r, e), missed[e.Peer], looksAgain, ordersQueue(x, e):
 			in := wordedRequest(x, step)
 			if op.Purpose == trace.PurposeTake && grantsAtOnce(r.history, e) { // the client takes it for a success
 				in.Kind = IncidentRequest
@@ -77,7 +77,7 @@ func speaksForItself(x *index, about topic, r *Run, e *trace.Event) bool {
 		return e.Effect == trace.EffectDone && !(about.kind == "wait" && len(r.Lines) > 1) // which rows does it want?
 	case op.Purpose == trace.PurposeRelease:
 		return op.Object == trace.ObjectEntry && r.hasRow(RowEntry) || op.Object == trace.ObjectLock && !fails(e)
-	case r.hasRow(RowIndex) && op.Purpose == trace.PurposeWait, r.hasRow(RowClock): // the client compares the reply with those
+	case r.hasRow(RowIndex) && op.Purpose == trace.PurposeWait && op.HeldFor != "", r.hasRow(RowClock): // the client compares the reply with those
 		return e.Effect == "" || len(before) == 0 && op.Purpose == trace.PurposeWait && !fails(e)
 	case op.Purpose == trace.PurposeWait:
 		return !slices.ContainsFunc(e.Watches, func(w trace.WatchChange) bool { return w.Owner == "" && !w.Gone })
@@ -85,6 +85,12 @@ func speaksForItself(x *index, about topic, r *Run, e *trace.Event) bool {
 	waits := verb == "acquire" || verb == "try" || verb == "do"
 	return op.Purpose == trace.PurposeRead && op.Object != trace.ObjectToken && waits &&
 		!(outsider && (fails(e) || grantsAtOnce(r.history, e)))
+}
+
+// ordersQueue reports whether a waiter learns something about its place that the numbers in the queue do not say.
+func ordersQueue(x *index, e *trace.Event) bool {
+	answer := e.Answer()
+	return (answer.Lowest != "" || answer.Oldest) && !slices.Contains(x.tl.Tally(e.Step).Owners, e.Peer)
 }
 
 // retries returns the ring of a client that finds a row locked at a step and tries again later. The ring of
@@ -127,6 +133,9 @@ func wordedRequest(x *index, step int) Incident {
 func (in Incident) worded(x *index, step int) Incident {
 	e := x.events[step]
 	asks, gets := gistOf(x, step)
+	if e.Request().Detail == trace.DetailLocking && !fails(e) {
+		gets = i18n.Text{} // the line is its result
+	}
 	if op := e.Request(); op.Purpose == trace.PurposeRead && op.Object == trace.ObjectData && !gets.IsZero() && !fails(e) {
 		in.Labels = append(in.Labels, clipf("%s → %s", "%s → %s", asks, gets), clipf("→ %s", "→ %s", gets))
 		return in
