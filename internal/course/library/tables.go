@@ -55,8 +55,8 @@ var comparisons = map[string]comparison{
 		{measure: "next", title: i18n.New("requests", "加解锁请求数")},
 		{measure: "took", title: i18n.New("to lock", "加锁用时")},
 		{measure: "hand-off", title: i18n.New("unlock to grant", "释放到获锁")},
-		{measure: "requests", title: i18n.New("10: requests", "争抢时的请求数")},
-		{measure: "woken", title: i18n.New("10: woken", "争抢时的唤醒数")},
+		{measure: "requests", title: i18n.New("requests of 10", "争抢时的请求数")},
+		{measure: "woken", title: i18n.New("wake-ups", "争抢时的唤醒数")},
 	}},
 }
 

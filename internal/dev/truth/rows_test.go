@@ -74,7 +74,7 @@ var rowWordings = map[scene.RowKind][]wording{
 		saying(`WHO's clock = (.+)`, claim.describesClock),
 		saying(`WHO's timer = TIME`, claim.timesVersion),
 	},
-	scene.RowRequests: {saying(`(requests|wake-ups) = (\d+) in all`, claim.countsMessages)},
+	scene.RowRequests: {saying(`(requests|wake-ups) = \+(\d+)`, claim.countsMessages)},
 	scene.RowDisk:     {saying(`on disk = (?:has the lock|no lock \(as of TIME\))`, claim.isOnDisk)},
 	scene.RowReplicas: {saying(`replicas = silent TIME ([≤>]) TIME`, func(c claim, p []string) bool {
 		over := p[1] == ">"
@@ -84,8 +84,16 @@ var rowWordings = map[scene.RowKind][]wording{
 }
 
 func (c claim) countsMessages(p []string) bool {
-	counts := map[string]int{}
+	counts, users := map[string]int{}, 0
 	for _, e := range c.events[:c.e.Step+1] {
+		switch verb := e.Act().Verb; {
+		case e.Kind == trace.KindCall && verb == "acquire":
+			if users++; users == 1 {
+				clear(counts)
+			}
+		case e.Kind == trace.KindReturn && verb == "release":
+			users--
+		}
 		if e.Kind == trace.KindSend && c.in(c.Lane, e.Peer) {
 			counts["requests"]++
 		} else if e.Kind == trace.KindReceive && e.Wake {

@@ -1,6 +1,8 @@
 package scene
 
 import (
+	"fmt"
+
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -84,15 +86,22 @@ func blockedOnRows(w *trace.World, store string) (n int) {
 	return n
 }
 
-// requestRows offers the numbers of requests and wake-ups up to each release.
+// requestRows offers the numbers of requests and wake-ups of each round, which ends when nobody
+// holds or wants the lock.
 func requestRows(x *index) []offer {
 	requests := Row{Name: i18n.New("requests", "请求数"), Kind: RowRequests, Lane: x.home}
 	wakes := Row{Name: i18n.New("wake-ups", "唤醒数"), Kind: RowRequests, Lane: x.home}
-	for step, e := range x.allEvents() {
-		if e.Kind == trace.KindReturn && e.Act().Verb == "release" {
-			counts := x.tl.Counts(x.events[step].Step)
-			requests.set(step, Value{Text: clipf("%d in all", "累计 %d", counts.Requests)})
-			wakes.set(step, Value{Text: clipf("%d in all", "累计 %d", counts.Woken)})
+	before := x.tl.Counts(0)
+	for step, now := range x.replay() {
+		e := x.events[step]
+		over := len(now.world.Waiters())+len(x.tl.Tally(e.Step).Owners) == 0
+		if counts := x.tl.Counts(e.Step); over && e.Kind == trace.KindReturn && e.Act().Verb == "release" {
+			requests.set(step, Value{Text: Plain(fmt.Sprintf("+%d", counts.Requests-before.Requests))})
+			wakes.set(step, Value{Text: Plain(fmt.Sprintf("+%d", counts.Woken-before.Woken))})
+			before = counts
+		} else if !over {
+			requests.Value.Set(step, Value{})
+			wakes.Value.Set(step, Value{})
 		}
 	}
 	return []offer{{Row: requests}, {Row: wakes}}

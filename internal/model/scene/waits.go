@@ -47,7 +47,7 @@ func waitIncidents(x *index, waits Track[[]Wait]) (list []Incident) {
 				in = incident(IncidentBlocked, ToneWrong, clipf("%s: %s", "%s：%s", w.Text, deadlock), w.Text, deadlock)
 			}
 			if wish := wishOf(x, c.Step, w); !wish.IsZero() {
-				in.Labels = slices.Insert(in.Labels, 0, clipf("%s: %s", "%s：%s", wish, w.Text))
+				in.Labels = slices.Insert(in.Labels, 0, clipf("%s: %s", "%s：%s", wish, w.Text), clipf("%s: waits", "%s：等待", wish))
 			}
 			in.To = w.For
 			list = append(list, in.at(c.Step, w.Lane))

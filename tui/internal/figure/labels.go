@@ -42,7 +42,7 @@ func (p *placer) placeNote(n note) bool {
 	p.current, p.since = n.sign, n.since
 	result := n.sign.Result
 	groups := append([][]spot{n.spots}, p.lastResorts(n)...)
-	if n.sign.Rank == layout.RankStory && n.sign.Shape == layout.CellArrow { // its words matter more than the lines that they cut
+	if p.layout.Wordy && n.sign.Rank <= layout.RankStory && n.sign.Shape == layout.CellArrow { // its words matter more than the lines that they cut
 		groups[0] = slices.Clone(n.spots)
 		for _, at := range n.spots {
 			if at.covers = p.rows.isGap(at.y); at.covers {
