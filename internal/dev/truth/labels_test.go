@@ -160,7 +160,7 @@ var wordings = []wording{
 	word(`woken for nothing`, func(c claim) bool {
 		return c.woken() && !slices.Contains(owners(c.after(c.e)), c.e.Actor)
 	}),
-	saying(`(\d+) (?:woken|waiting|acting without the lock)`, func(c claim, p []string) bool {
+	saying(`(\d+) (?:woken|waiting|wait briefly|acting without the lock)`, func(c claim, p []string) bool {
 		return optional(p[0], c.Count)
 	}),
 	word(`(lock-)?delay`, claim.isBarred),

@@ -15,6 +15,23 @@ var motives = []wording{
 	saying(`work TIME( under the lock)?`, func(c claim, p []string) bool {
 		return nanoseconds(p[0]) == nanoseconds(c.action().Options["work"]) && c.owns()
 	}),
+	word(`waits`, func(c claim) bool { return actor(c.after(c.e), c.name()).Asks != "" || c.e.Hold != nil }),
+	saying(`(?:reads last token →|sees) (\d+): gives up`, func(c claim, p []string) bool {
+		next := c.events[c.part(c.e, trace.KindReceive).Step+1]
+		return strings.HasSuffix(c.e.Reply, "token "+p[0]) && next.Outcome == "rejected"
+	}),
+	saying(`release wakes (\d+) of (\d+)`, func(c claim, p []string) bool {
+		return optional(p[0], c.pushes()) && optional(p[1], len(c.after(c.e).Waiters()))
+	}),
+	saying(`(\d+) wait in the server: no wake-ups`, func(c claim, p []string) bool {
+		waiting := slices.DeleteFunc(c.before(c.e).SessionsOf(c.e.Actor), func(s trace.SessionChange) bool { return s.Waits == "" })
+		return c.pushes() == 0 && optional(p[0], len(waiting))
+	}),
+	word(`own timer(: tries again)?`, func(c claim) bool {
+		return c.e.Kind == trace.KindSend && !slices.ContainsFunc(c.events[:c.e.Step], func(e *trace.Event) bool {
+			return e.At == c.e.At && e.Actor == c.e.Actor
+		})
+	}),
 	word(`still waits`, lasting(waits)),
 	word(`refused by its own lock`, func(c claim) bool {
 		return c.refused() && c.anyIn(c.Lane, owners(c.after(c.e)))
@@ -75,4 +92,14 @@ func (c claim) next(kind trace.Kind) *trace.Event {
 		}
 	}
 	return c.events[0]
+}
+
+// pushes counts the notifications and the answers to held queries that leave in the sign's instant.
+func (c claim) pushes() (n int) {
+	for _, e := range c.events[c.e.Step:] {
+		if e.At == c.e.At && (e.Kind == trace.KindPush || e.Kind == trace.KindExec && strings.Contains(e.Text, ", wait ")) {
+			n++
+		}
+	}
+	return n
 }

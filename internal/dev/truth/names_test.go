@@ -68,6 +68,15 @@ func (c claim) namesHolds(label string) bool {
 
 // namesLock accepts the whole or the brief name of a lock or row of the sign's client.
 func (c claim) namesLock(label string) bool {
+	if first, rest, several := strings.Cut(label, ", "); several && first != "the lock" {
+		return c.namesLock(first) && c.namesLock(rest)
+	}
+	if count, counted := strings.CutSuffix(label, " locks"); counted {
+		return slices.ContainsFunc(c.e.Sessions, func(s trace.SessionChange) bool {
+			rows := slices.DeleteFunc(slices.Clone(s.Holds), func(held string) bool { return strings.Contains(held, "gap") })
+			return s.Actor == c.name() && optional(count, len(rows))
+		})
+	}
 	for id := range c.after(c.e).Holdings {
 		if strings.HasSuffix(id.Lock, ":"+label) && c.namesHolds(id.Lock) {
 			return true

@@ -81,7 +81,7 @@ func TestRules_plantedLies(t *testing.T) {
 		"earlyDuplicate": {"why/05", "release-at-once", layout.StyleState, labelled("fee-june-2 ×2")},
 		"otherExpiry":    {"database/03", "application-clock", layout.StyleState, labelled("at 35 s")},
 		"staleIndex":     {"consul/03", "reset", layout.StyleState, func(s *layout.Sign) { s.End += 9 }},
-		"emptyPool":      {"database/05", "work-inside", layout.StyleState, labelled("0 of 5 in use")},
+		"emptyPool":      {"database/05", "work-inside", layout.StyleState, labelled("0/5")},
 		"shortSession":   {"zookeeper/01", "crash", layout.StyleGauge, func(s *layout.Sign) { s.Due = -1000 }},
 		"longSession":    {"consul/02", "crash", layout.StyleGauge, func(s *layout.Sign) { s.Due += 1000 }},
 		"longSilence":    {"zookeeper/01", "crash", layout.StyleLapse, labelled("expires: 90 s of silence")},

@@ -3,7 +3,6 @@ package truth
 import (
 	"cmp"
 	"fmt"
-	"math"
 	"regexp"
 	"slices"
 	"strconv"
@@ -69,7 +68,7 @@ var rowWordings = map[scene.RowKind][]wording{
 	},
 	scene.RowHolds: {saying(`WHO's holds = (\d+)`, claim.countsHolds)},
 	scene.RowIndex: {saying(`(?:index|revision) = (back to )?(\d+)(: deleted)?`, claim.isIndex)},
-	scene.RowPool:  {saying(`pool = (?:(\d+) of (\d+) in use|full)(?:, (\d+) blocked)?`, claim.usesPool)},
+	scene.RowPool:  {saying(`pool used = (\d+)/(\d+)(?:, (\d+) blocked)?`, claim.usesPool)},
 	scene.RowClock: {
 		saying(`WHO's clock = (.+)`, claim.describesClock),
 		saying(`WHO's timer = TIME`, claim.timesVersion),
@@ -269,9 +268,6 @@ func (c claim) isIndex(p []string) bool {
 func (c claim) usesPool(p []string) bool {
 	used, _ := strconv.Atoi(p[0])
 	size, _ := strconv.Atoi(p[1])
-	if p[0] == "" {
-		used, size = math.MaxInt, math.MaxInt // full, at any size
-	}
 	return used <= size && c.throughout(func(w *trace.World, a *trace.ActorView) bool {
 		open := slices.DeleteFunc(w.SessionsOf(a.Name), func(s trace.SessionChange) bool {
 			return strings.HasSuffix(s.Name, "/pool") || actor(w, s.Actor).Action == nil

@@ -19,8 +19,12 @@ func (p planner) addCrowd() {
 			p.add(StyleHerd, lane, c.Step, c.Step, scene.ToneWrong).Count = c.Value
 		}
 	}
+	text := textWaiting
+	if w := p.run.Crowd.Waiting; len(w) > 0 && w[len(w)-1].Value == 0 && !p.lasts(w[0].Step, w[len(w)-1].Step, 2*briefGap) {
+		text = i18n.New("%d wait briefly", "%d 个稍等片刻")
+	}
 	for c, end := range spans(p, p.run.Crowd.Waiting) {
-		p.add(StyleHeap, lane, c.Step, end, "", textWaiting.With(c.Value)).Count = c.Value
+		p.add(StyleHeap, lane, c.Step, end, "", text.With(c.Value)).Count = c.Value
 	}
 	labelled := false // only the first to be wrong are counted
 	for c, end := range spans(p, p.run.Crowd.Wrong) {

@@ -25,7 +25,7 @@ func (p planner) addRequests() {
 		case in.To == scene.None && style == StyleRenewal:
 			p.addIncident(StyleRenewed, in)
 		case in.To == scene.None:
-			p.addIncident(StyleRemark, in).Routine = p.Wordy && !in.Told && len(p.run.Lines) == 0
+			p.addIncident(StyleRemark, in).Routine = p.Wordy && (!in.Told && len(p.run.Lines) == 0 || p.hasResource())
 		case p.comesByPath(in):
 			if s := p.addIncident(StyleArrival, in); !tellsStory(p.run, in) {
 				s.Rank = traits[style].rank
@@ -33,6 +33,7 @@ func (p planner) addRequests() {
 		default:
 			s := p.addIncident(style, in)
 			s.Points, s.Routine = p.arrowOf(in), p.isRoutine(in)
+			s.Backdrop = p.Wordy && len(p.run.Rows) > 0 && isBackdrop(p.run, in)
 		}
 	}
 }
@@ -40,7 +41,7 @@ func (p planner) addRequests() {
 // isRoutine reports whether an incident is a write before the trouble begins, or a holder's renewal in a
 // story that is about something else.
 func (p planner) isRoutine(in scene.Incident) bool {
-	if in.Kind == scene.IncidentWrite && p.Wordy && len(p.run.Paths) > 0 {
+	if in.Kind == scene.IncidentWrite && p.Wordy && len(p.run.Paths) > 0 && !p.run.Paths[0].Lost {
 		return in.Step < p.run.Paths[0].Step
 	}
 	if in.Kind != scene.IncidentRenewal || p.run.Lanes[in.Lane].Status.At(in.Step) == "" {
@@ -99,4 +100,8 @@ func (f *Figure) Passing(step int) (Sign, bool) {
 		sign.Forms = []i18n.Text{s.Request.Name}
 	}
 	return sign, true
+}
+
+func (p planner) hasResource() bool {
+	return slices.ContainsFunc(p.run.Lanes, func(l scene.Lane) bool { return l.Role == trace.RoleResource })
 }

@@ -20,6 +20,7 @@ type Sign struct {
 	Forms     []i18n.Text // of its label, longest first; the first that finds room is shown
 	Result    i18n.Text   // of a request: the part that the last form lacks, for a second label
 	Joint     i18n.Text   // the label of several such signs that are drawn as one; usually empty
+	Backdrop  bool        // its shape says enough, so a narrow figure leaves out its label
 	Routine   bool        // the story does not need it, so a narrow figure leaves it out
 
 	Count    int     // of a crowd: the clients that are meant

@@ -93,9 +93,8 @@ func (p planner) addValues() {
 			if c.Value.Text.IsZero() {
 				p.addGone(i, c.Step, c.Value.End)
 			} else {
-				late := len(p.run.Violations) > 0 && c.Step > p.run.Violations[0].Step
 				restless := style == StyleState && len(lane.Value) > mostChanges
-				p.add(style, i, c.Step, end, tone, c.Value.Text).Routine = restless && (late || !p.lasts(c.Step, end, roundTrip))
+				p.add(style, i, c.Step, end, tone, c.Value.Text).Routine = restless && !p.lasts(c.Step, end, roundTrip)
 			}
 		}
 	}

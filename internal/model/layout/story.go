@@ -25,11 +25,23 @@ func tellsStory(run *scene.Run, in scene.Incident) bool {
 			len(run.Rows) > 0 && run.Rows[0].Kind == scene.RowGap ||
 			run.Lanes[in.Lane].Status.At(in.Step) == scene.StatusHolds && run.Subject == timeline.SubjectLock
 	case scene.IncidentRequest, scene.IncidentWrite, scene.IncidentDecisive:
+		if isBackdrop(run, in) {
+			return false
+		}
 		hasData := slices.ContainsFunc(run.Rows, func(r scene.Row) bool { return r.Kind == scene.RowData && r.Lane == in.To })
 		return (in.Told || len(run.Lines) == 0 || !in.Result.IsZero()) && len(in.Labels) > 0 &&
 			(run.RoleOf(in.To) == trace.RoleStore || hasData || !in.Result.IsZero())
 	}
 	return false
+}
+
+// isBackdrop reports whether an incident is a holder's write that only sets the stage for a late one.
+func isBackdrop(run *scene.Run, in scene.Incident) bool {
+	late := func(o scene.Incident) bool {
+		return o.Kind == scene.IncidentDecisive && o.To == in.To && o.Step > in.Step &&
+			run.Lanes[o.Lane].Status.At(o.Step) != scene.StatusHolds
+	}
+	return in.Kind == scene.IncidentWrite && len(run.Lines) > 0 && slices.ContainsFunc(run.Incidents, late)
 }
 
 // wordy returns [Figure.Wordy].

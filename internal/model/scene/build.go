@@ -72,7 +72,7 @@ func OfRecording(rec *catalog.Recording, tl *timeline.Timeline, keep ...int) (*R
 		leaseIncidents(x, r.Gauges),
 		turnIncidents(x, r.Lanes),
 		errandIncidents(x, r),
-		idleIncidents(x, about),
+		costIncidents(x, about, past),
 	)
 	r.Incidents = mergeIncidents(x, withStory(x, about, r))
 	for i := range r.Lanes {

@@ -37,7 +37,7 @@ func closing(t *testing.T, name string, lib catalog.Library, id string) string {
 func TestEndingOf_releasedRecordings(t *testing.T) {
 	want := map[string]string{
 		"fencing-01.json":  "Who thinks they have the lock? more than one holder, up to 1.601 s",
-		"exercise-03.json": "What goes wrong? another's lock is deleted, up to 6.113 s",
+		"exercise-03.json": "What goes wrong? another's lock is taken away, up to 6.113 s",
 	}
 	paths, _ := filepath.Glob("../../dev/compat/testdata/*/runs/*.json")
 	if len(paths) < len(want) {

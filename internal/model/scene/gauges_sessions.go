@@ -26,8 +26,8 @@ func (live *liveDeadlines) apply(e *trace.Event) {
 	}
 }
 
-// of returns the deadline on which an owner's claim rests: that of the session which it has had so far,
-// or else of its newest. It returns the zero value if the owner has none.
+// of returns the deadline on which an owner's claim rests: that of the named session, or else of
+// its newest. It returns the zero value if the owner has none.
 func (live liveDeadlines) of(owner, session string) (found trace.Deadline) {
 	for _, d := range live {
 		if d.Owner == owner && d.Name == session {
@@ -53,7 +53,13 @@ func sessionGauge(x *index) (g Gauge, decides bool) {
 		live.apply(e)
 		var d trace.Deadline
 		if owners := x.tl.Tally(e.Step).Owners; len(owners) == 1 {
-			d = live.of(owners[0], shown.Name)
+			session := shown.Name
+			for _, s := range e.Sessions {
+				if slices.Contains(s.Holds, x.tl.Locks[0]) {
+					session = s.Name
+				}
+			}
+			d = live.of(owners[0], session)
 		}
 		open := g.At(len(x.events) - 1)
 		decides = decides || open != nil && endangers(e, shown.Owner) || d.Object == trace.ObjectLock

@@ -12,7 +12,7 @@ import (
 var damages = map[string]i18n.Text{
 	"mutual-exclusion":    i18n.New("more than one holder", "持有者不止一个"),
 	"one-at-work":         i18n.New("two at work at once", "两个客户端同时工作"),
-	"only-owner-releases": i18n.New("another's lock is deleted", "别人的锁被删除"),
+	"only-owner-releases": i18n.New("another's lock is taken away", "别人的锁被夺走"),
 	"only-owner-renews":   i18n.New("another's lock is renewed", "别人的锁被续期"),
 	"eventual-release":    i18n.New("the lock is stuck", "锁卡住了"),
 	"no-stale-write":      i18n.New("a stale write", "过期的写入生效了"),

@@ -24,7 +24,11 @@ func requestIncidents(x *index, about topic, past *history, rows []Row) (list []
 		in, ok := dataIncident(x, about, past, step)
 		if ok && x.tl.Role(e.Actor) == trace.RoleResource && needsGist(x, past, rows, e) && statementOf(about, e) == nil {
 			in.Labels = nil
-			in = in.worded(x, step)
+			if in = in.worded(x, step); givesUpAfter(past, e) {
+				asks, gets := gistOf(x, step)
+				in.Kind, in.Tone = IncidentDecisive, ToneGood
+				in.Labels = []i18n.Text{clipf("%s → %s: gives up", "%s → %s：放弃", asks, gets), clipf("sees %s: gives up", "看到 %s：放弃", gets)}
+			}
 		}
 		if !ok {
 			in, ok = lockIncident(x, about, step)
@@ -32,7 +36,7 @@ func requestIncidents(x *index, about topic, past *history, rows []Row) (list []
 		if !ok && slices.ContainsFunc(x.tl.MarksOn(e.Step), marksRequest) {
 			in, ok = incident(IncidentWrite, ToneQuiet, commandName(e)).withArrow(x, step), true
 		}
-		if len(e.Violations) > 0 {
+		if len(e.Violations) > 0 || rejectsNewerHolder(past, e) {
 			in.Kind, in.Tone = IncidentDecisive, ToneWrong
 		}
 		if ok {
@@ -40,6 +44,23 @@ func requestIncidents(x *index, about topic, past *history, rows []Row) (list []
 		}
 	}
 	return list
+}
+
+// rejectsNewerHolder reports whether e refuses a write for its low token, although its grant is the later one.
+func rejectsNewerHolder(past *history, e *trace.Event) bool {
+	if e.Write == nil || e.Write.Accepted {
+		return false
+	}
+	return slices.ContainsFunc(past.writes, func(w write) bool {
+		return w.step == e.Step && !w.late && w.before != None && w.Token < past.writes[w.before].Token
+	})
+}
+
+// givesUpAfter reports whether e executes a read whose reply makes its sender abandon a write.
+func givesUpAfter(past *history, e *trace.Event) bool {
+	d := past.latest(e.Peer, e.Step, func(d *deed) bool { return d.Verb == "write" })
+	return e.Request().Purpose == trace.PurposeRead && d != nil && d.outcome == "rejected" &&
+		d.to == int(past.Leg(e.Step).Arrives)+1
 }
 
 // needsGist reports whether "reads" and "writes" would hide the point of a request to a resource: it has

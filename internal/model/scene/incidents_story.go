@@ -32,7 +32,8 @@ func storyRequests(x *index, about topic, r *Run, told map[int]bool) (list []Inc
 		}
 		op := e.Request()
 		looksAgain := missed[e.Peer] && op.Purpose == trace.PurposeRead
-		missed[e.Peer] = op.Purpose == trace.PurposeWait && op.HeldFor == "" && e.Effect == trace.EffectNothing
+		missed[e.Peer] = op.Purpose == trace.PurposeWait && op.HeldFor == "" &&
+			(e.Effect == trace.EffectNothing || told[step] && op.Object == trace.ObjectEntry && watchesNobody(e))
 		switch {
 		case r.Subject == timeline.SubjectRows && op.Detail == trace.DetailLocking && e.Effect == trace.EffectRefused && op.HeldFor == "":
 			list = append(list, retries(x, r.history, step)...)
@@ -43,7 +44,7 @@ func storyRequests(x *index, about topic, r *Run, told map[int]bool) (list []Inc
 			}
 			list = append(list, in)
 		case op.Detail == trace.DetailLocking && e.Effect == trace.EffectNothing && x.clients.gapWaits,
-			hasData(r.Rows, x.laneOf(e.Actor)) && op.Object == trace.ObjectData && len(r.Lines) == 0:
+			(hasData(r.Rows, x.laneOf(e.Actor)) || r.hasRow(RowPool)) && op.Object == trace.ObjectData && len(r.Lines) == 0:
 			data = append(data, wordedRequest(x, step))
 		}
 	}
@@ -80,11 +81,16 @@ func speaksForItself(x *index, about topic, r *Run, e *trace.Event) bool {
 	case r.hasRow(RowIndex) && op.Purpose == trace.PurposeWait && op.HeldFor != "", r.hasRow(RowClock): // the client compares the reply with those
 		return e.Effect == "" || len(before) == 0 && op.Purpose == trace.PurposeWait && !fails(e)
 	case op.Purpose == trace.PurposeWait:
-		return !slices.ContainsFunc(e.Watches, func(w trace.WatchChange) bool { return w.Owner == "" && !w.Gone })
+		return !watchesNobody(e)
 	}
 	waits := verb == "acquire" || verb == "try" || verb == "do"
 	return op.Purpose == trace.PurposeRead && op.Object != trace.ObjectToken && waits &&
 		!(outsider && (fails(e) || grantsAtOnce(r.history, e)))
+}
+
+// watchesNobody reports whether e sets a watch on a key that no client has.
+func watchesNobody(e *trace.Event) bool {
+	return slices.ContainsFunc(e.Watches, func(w trace.WatchChange) bool { return w.Owner == "" && !w.Gone })
 }
 
 // ordersQueue reports whether a waiter learns something about its place that the numbers in the queue do not say.

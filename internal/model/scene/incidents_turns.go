@@ -79,25 +79,3 @@ func errandIncidents(x *index, r *Run) []Incident {
 	labels := []i18n.Text{clipf("%s under the lock", "持锁%s", script("work "+work)), script("work " + work)}
 	return []Incident{incident(IncidentRequest, ToneQuiet, labels...).at(first.Step, first.Value)}
 }
-
-// idleIncidents says for how long the lock has been free before the first waiter gets it, in a run about costs.
-func idleIncidents(x *index, about topic) []Incident {
-	if about.kind != "cost" {
-		return nil
-	}
-	freed := 0
-	for step, now := range x.replay() {
-		e := x.events[step]
-		switch {
-		case len(x.tl.OwnerChanges(e.Step)) == 0:
-		case len(x.tl.Tally(e.Step).Owners) == 0:
-			if freed = 0; len(now.world.Waiters()) > 0 {
-				freed = step
-			}
-		case freed > 0 && x.at(step) > x.at(freed):
-			length := Rounded(x.at(step) - x.at(freed))
-			return []Incident{incident(IncidentIdle, ToneTruth, clipf("free for %s", "空闲 %s", length), Plain(length)).at(step, x.home)}
-		}
-	}
-	return nil
-}

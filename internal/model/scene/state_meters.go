@@ -56,13 +56,10 @@ func poolRows(x *index, meters []meter) (offers []offer) {
 		if m.Meter != trace.MeterPool {
 			continue
 		}
-		r := Row{Name: i18n.New("pool", "连接池"), Kind: RowPool, Lane: x.laneOf(m.Actor)}
+		r := Row{Name: i18n.New("pool used", "已用连接"), Kind: RowPool, Lane: x.laneOf(m.Actor)}
 		for step, now := range x.replay() {
 			used := m.values.At(step)
-			text := clipf("%d of %d in use", "已用 %d/%d", used, m.Limit)
-			if used == m.Limit {
-				text = i18n.New("full", "已满")
-			}
+			text := clipf("%d/%d", "%d/%d", used, m.Limit)
 			if n := blockedOnRows(now.world, m.Actor); n > 0 && used == m.Limit {
 				text = clipf("%s, %d blocked", "%s，%d 个在等锁", text, n)
 			}

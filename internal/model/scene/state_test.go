@@ -75,7 +75,7 @@ func TestRows_byNeed(t *testing.T) {
 		{"database/13", "shared-owner", "owner = instance A|instance A ×2|instance A|"},
 		{"database/14", "wrong-session", "owner = session 1"},
 		{"consul/03", "reset", "index = 2|3|4|5"},
-		{"database/05", "work-inside", "pool = 1 of 5 in use|2 of 5 in use|full|full, 1 blocked"},
+		{"database/05", "work-inside", "pool used = 1/5|2/5|5/5|5/5, 1 blocked"},
 		{"redis/13", "drift-too-fast", "n3's clock = 5% fast"},
 		{"etcd/10", "timestamp", "expiry = at 15 s|at 31 s|; B's clock = 12 s ahead|says 16 s"},
 		{"etcd/10", "stopwatch", "version = v2|v3|v4|v5; B's timer = 0|3 s|0|3 s; B's clock = 12 s ahead"},

@@ -42,7 +42,7 @@ func (p *placer) placeNote(n note) bool {
 	p.current, p.since = n.sign, n.since
 	result := n.sign.Result
 	groups := append([][]spot{n.spots}, p.lastResorts(n)...)
-	if p.layout.Wordy && n.sign.Rank <= layout.RankStory && n.sign.Shape == layout.CellArrow { // its words matter more than the lines that they cut
+	if n.sign.Tone == scene.ToneQuiet && n.sign.Rank <= layout.RankStory && n.sign.Shape == layout.CellArrow { // its words matter more than the lines that they cut
 		groups[0] = slices.Clone(n.spots)
 		for _, at := range n.spots {
 			if at.covers = p.rows.isGap(at.y); at.covers {
@@ -88,7 +88,7 @@ func (p *placer) placeResult(n note) bool {
 	}
 	for _, covers := range []bool{false, true} {
 		for _, at := range spots {
-			if at.covers = covers; p.placeLabel(p.text(i18n.Sprintf("→ %s", "→ %s", s.Result)), at) {
+			if at.covers = covers && p.rows.isGap(at.y); p.placeLabel(p.text(i18n.Sprintf("→ %s", "→ %s", s.Result)), at) {
 				return true
 			}
 		}

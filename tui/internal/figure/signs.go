@@ -25,6 +25,10 @@ func signsOf(l *layout.Figure, o Options) []*sign {
 	var all []*sign
 	for i := range l.Signs {
 		s := newSign(l.Scene, &l.Signs[i])
+		if o.Bare && s.Backdrop {
+			mute := *s.Sign
+			mute.Forms, s.Sign = nil, &mute
+		}
 		if s.Shape != 0 && s.lane != scene.None && !slices.Contains(o.Without, s.Style.Kind()) && !(o.Bare && s.Routine) {
 			all = append(all, s)
 		}
@@ -61,7 +65,8 @@ func isOnlyRows(run *scene.Run) bool {
 		return false
 	}
 	struck := slices.ContainsFunc(run.Incidents, func(in scene.Incident) bool { return in.Lane == run.Home })
-	return !struck && run.Rows[0].Lane == run.Home && len(run.Lanes[run.Home].Has) == 0 && run.Gauges == nil
+	return !struck && run.Rows[0].Lane == run.Home && run.Rows[0].Kind != scene.RowPool &&
+		len(run.Lanes[run.Home].Has) == 0 && run.Gauges == nil
 }
 
 // shaped yields the signs of one shape.
