@@ -228,7 +228,7 @@ func (c claim) sumsUp(label string) bool {
 	if question, answer, both := strings.Cut(label, " → "); both {
 		return c.asks(question) && c.fits(answers, answer)
 	}
-	return c.asks(label) || c.fits(answers, strings.TrimPrefix(label, "→ "))
+	return c.asks(label) || c.fits(answers, strings.TrimPrefix(strings.TrimPrefix(label, "→ "), "reads "))
 }
 
 // wrongGists checks the words for every request, because a user's mark can put any of them in a picture.

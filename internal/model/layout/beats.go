@@ -70,6 +70,9 @@ func (s Scale) beats() []beat {
 	s.addChanges(add)
 	s.addCauses(func(step int, r room) { add(step, r, 0) })
 	for _, in := range s.run.Incidents {
+		if in.Kind == scene.IncidentDecisive && hasState(s.run) && s.run.RoleOf(in.To) == trace.RoleResource {
+			add(in.Step, room{before: change.before, briefBefore: change.before}, storyBit)
+		}
 		if tellsStory(s.run, in) && in.Kind != scene.IncidentDecisive && in.Kind != scene.IncidentIdle {
 			add(in.Step, labelled.or(room{briefAfter: change.after + 1}), storyBit)
 		}

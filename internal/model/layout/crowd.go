@@ -14,6 +14,9 @@ func (p planner) addCrowd() {
 		return
 	}
 	for c, end := range spans(p, p.run.Crowd.Woken) {
+		if c.Value == 1 && hasState(p.run) { // a row counts them
+			continue
+		}
 		p.add(StyleWoken, lane, c.Step, end, "", i18n.Sprintf("%d woken", "%d 个被唤醒", c.Value)).Count = c.Value
 		if p.run.Crowd.Herd.At(c.Step) {
 			p.add(StyleHerd, lane, c.Step, c.Step, scene.ToneWrong).Count = c.Value

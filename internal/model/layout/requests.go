@@ -33,7 +33,6 @@ func (p planner) addRequests() {
 		default:
 			s := p.addIncident(style, in)
 			s.Points, s.Routine = p.arrowOf(in), p.isRoutine(in)
-			s.Backdrop = p.Wordy && len(p.run.Rows) > 0 && isBackdrop(p.run, in)
 		}
 	}
 }

@@ -35,13 +35,25 @@ func tellsStory(run *scene.Run, in scene.Incident) bool {
 	return false
 }
 
-// isBackdrop reports whether an incident is a holder's write that only sets the stage for a late one.
+// isBackdrop reports whether an incident only sets the stage for a late request: an earlier write, a
+// grant's token, or the crash of a server that starts again.
 func isBackdrop(run *scene.Run, in scene.Incident) bool {
-	late := func(o scene.Incident) bool {
-		return o.Kind == scene.IncidentDecisive && o.To == in.To && o.Step > in.Step &&
-			run.Lanes[o.Lane].Status.At(o.Step) != scene.StatusHolds
+	i := slices.IndexFunc(run.Incidents, func(o scene.Incident) bool {
+		return o.Kind == scene.IncidentDecisive && o.Step > in.Step && run.Lanes[o.Lane].Status.At(o.Step) != scene.StatusHolds
+	})
+	if i < 0 || len(run.Lines) == 0 {
+		return false
 	}
-	return in.Kind == scene.IncidentWrite && len(run.Lines) > 0 && slices.ContainsFunc(run.Incidents, late)
+	late := run.Incidents[i]
+	switch in.Kind {
+	case scene.IncidentWrite:
+		return in.To == late.To
+	case scene.IncidentDecisive:
+		return in.Lane == late.Lane && in.Tone == scene.ToneGood
+	case scene.IncidentGrant:
+		return in.Lane != late.Lane
+	}
+	return in.Kind == scene.IncidentCrash && in.Lane == run.Home && !isDown(run, late.Step)
 }
 
 // wordy returns [Figure.Wordy].

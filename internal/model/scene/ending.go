@@ -199,7 +199,7 @@ func (p *played) withSequel(step int) int {
 	for _, in := range p.Run.Incidents {
 		refused := in.Kind == IncidentDenied || in.Kind == IncidentRefusal && (in.Told || len(p.Run.Rows) > 0)
 		looks := in.Kind == IncidentRequest && in.To != None && (p.Run.hasRow(RowEntry) || hasData(p.Run.Rows, in.To))
-		if refused || looks {
+		if refused || looks || in.Kind == IncidentDecisive && hasData(p.Run.Rows, in.To) {
 			sequels = append(sequels, in.Step)
 		}
 	}

@@ -100,10 +100,11 @@ func lateWriteHeadline(m moment) Headline {
 		// A log compares no tokens.
 		fate.Label, fate.Brief = clipf("%s's write is", "%s 的写入", w.client), clipf("%s's write", "%s 的写入", w.client)
 		h.Sides = []Side{{Tone: ToneTruth, Label: Plain(op.Terms.Key), Value: i18n.New("exists", "已存在")}, fate}
-		return h
+		return afterOwnCheck(m, h, w, before)
 	}
 	own, seen := past.tokenOf(w), past.tokenOf(before)
-	if own == 0 || seen == 0 || m.topic.kind != "tokens" && !before.checked {
+	inStore := past.Role(past.Trace.Event(w.step).Actor) == trace.RoleStore && !before.checked // it compares no tokens
+	if own == 0 || seen == 0 || inStore || m.topic.kind != "tokens" && !before.checked {
 		fate.Label, fate.Brief = clipf("%s's late write is", "%s 迟到的写入", w.client), clipf("%s's write", "%s 的写入", w.client)
 		h.Sides = []Side{fate}
 		return h
@@ -170,4 +171,19 @@ func writers(m moment) (list []grant) {
 	}
 	slices.Reverse(list)
 	return list
+}
+
+// afterOwnCheck returns the comparison of tokens that has made a writer give up, or else h.
+func afterOwnCheck(m moment, h Headline, w, before *write) Headline {
+	past := m.past
+	for e := range eventsBetween(past.Timeline, w.step, m.world.Step) {
+		if e.Kind == trace.KindExec && e.Peer == w.client && givesUpAfter(past, e) && past.tokenOf(w) < past.tokenOf(before) {
+			h.Sign, h.Sides = SignLess, []Side{
+				{Tone: ToneBelief, Label: clipf("%s has token", "%s 的令牌", w.client), Brief: Plain(w.client), Value: token(past.tokenOf(w))},
+				{Tone: ToneTruth, Label: i18n.New("the last entry has", "最后一条的令牌"), Brief: i18n.New("last entry", "最后一条"), Value: token(past.tokenOf(before))},
+				{Tone: ToneGood, Label: Plain(w.client), Value: i18n.New("gives up", "放弃")},
+			}
+		}
+	}
+	return h
 }

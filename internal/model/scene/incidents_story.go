@@ -143,7 +143,7 @@ func (in Incident) worded(x *index, step int) Incident {
 		gets = i18n.Text{} // the line is its result
 	}
 	if op := e.Request(); op.Purpose == trace.PurposeRead && op.Object == trace.ObjectData && !gets.IsZero() && !fails(e) {
-		in.Labels = append(in.Labels, clipf("%s → %s", "%s → %s", asks, gets), clipf("→ %s", "→ %s", gets))
+		in.Labels = append(in.Labels, clipf("%s → %s", "%s → %s", asks, gets), clipf("reads %s", "读到 %s", gets), asks)
 		return in
 	}
 	if !gets.IsZero() && (fails(e) || e.Request().Purpose != trace.PurposeWrite && len(e.Violations) == 0) {

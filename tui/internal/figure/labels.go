@@ -50,6 +50,9 @@ func (p *placer) placeNote(n note) bool {
 			}
 		}
 	}
+	if !result.IsZero() && n.sign.Rank == layout.RankHarm && p.placeForm(n.forms[:1], slices.Concat(groups[:2]...)) == 0 {
+		return true
+	}
 	for _, spots := range groups {
 		if i := p.placeForm(n.forms, spots); i >= 0 {
 			if i == len(n.forms)-1 && !result.IsZero() {

@@ -66,7 +66,9 @@ func (r *rows) borders(run *scene.Run, signs []*sign, o Options) (b borders) {
 	for _, s := range signs {
 		switch {
 		case s.Shape == layout.CellPath, s.Shape == layout.CellCutPath:
-			b.paths = append(b.paths, r.pathGap(s))
+			if b.paths = append(b.paths, r.pathGap(s)); o.compact && isClient(s.lane) {
+				b.telling = append(b.telling, s.lane)
+			}
 		case s.Shape == layout.CellGhostPath:
 			b.copies, b.copied = append(b.copies, r.next(s.lane)), append(b.copied, s.to)
 		case s.Rank <= layout.RankStory && len(s.Forms) > 0 && isClient(s.lane) && (!o.Bare || s.Step <= o.Until):
