@@ -65,7 +65,7 @@ func TestPath_screensExplainThemselves(t *testing.T) {
 		{"why/01-local-mutex", "The answer: sold out", "B got the lock only after"},
 		{"redis/01-setnx-expire-crash", "refused five times", "no expiry"},
 		{"database/07-missing-index", "The answer: almost", "B wants the cup"}, // a stop between question and answer
-		{"redis/06-renew-without-owner", "Once more, with one change", "Up to here, everything happened as with|s code"},
+		{"redis/06-renew-without-owner", "Once more, with a difference", "Up to here, everything happened as with|s code"},
 		{"redis/02-del-mis-delete", "done. Remember", "3/12|✗ plain DEL ─|✓ compare, then delete ─|─ 452 ms|next: The watchdog renews"},
 		{"zookeeper/02-herd", "done. Remember", "✓ watch the one ahead"},
 		{"fencing/01-stale-write", "done. Remember", "✓ token check ─"},

@@ -202,6 +202,9 @@ func (s Scale) addQueues(add func(step int, r room)) {
 	const leastDepth, perWatch, lead = 4, 2, 6 // watches; columns; columns
 	depths, deepest, step := map[int]int{}, 0, 0
 	for _, w := range s.run.Watches {
+		if hasState(s.run) && s.run.Crowd == nil { // who waits for whom is part of the story
+			add(w.Step, room{before: 2, after: lead})
+		}
 		if _, again := depths[w.Lane]; again {
 			continue
 		}

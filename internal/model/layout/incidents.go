@@ -30,7 +30,7 @@ func (p planner) addIncident(style Style, in scene.Incident) *Sign {
 	if in.Steps != nil {
 		s.Steps = in.Steps
 	}
-	s.Backdrop = p.Wordy && len(p.run.Rows) > 0 && isBackdrop(p.run, in)
+	s.Backdrop = p.Wordy && isBackdrop(p.run, in)
 	if tellsStory(p.run, in) {
 		s.Rank = min(s.Rank, RankStory)
 		if in.Kind == scene.IncidentDenied && in.Told && len(p.run.Violations) == 0 { // the fix at work

@@ -20,6 +20,8 @@ func (p *played) granted() verdict {
 	}
 	if v.wrong = len(p.broken(0, v.step, waitRules...)) > 0; i < 0 && !v.wrong {
 		v.value, v.open = i18n.New("not in this run", "这次运行中没有拿到"), true
+	} else if i < 0 && slices.Contains(p.Tally(v.step).Owners, p.about) {
+		v.value = i18n.New("it never learns that it has it", "它始终不知道锁已归它")
 	}
 	return v
 }

@@ -74,7 +74,7 @@ func holderSide(s *trace.SessionChange, brief bool) Side {
 		side.Value = clipf("%s +%d", "%s +%d", rows[latest], len(rows)-1)
 	}
 	if s.Waits != "" {
-		side.Note = waitText(s)
+		side.Note = clipf("%s %s", "%s %s", s.Name, waitText(s)) // a terminal puts it after the last side
 	}
 	return side
 }

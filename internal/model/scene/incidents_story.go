@@ -161,7 +161,24 @@ func withStory(x *index, about topic, r *Run) []Incident {
 		in := &all[i]
 		in.Told = told[in.Step] || slices.ContainsFunc(in.Steps, func(step int) bool { return told[step] })
 	}
-	return slices.DeleteFunc(all, func(in Incident) bool { return isNoise(x, about, r, in) })
+	all = slices.DeleteFunc(all, func(in Incident) bool { return isNoise(x, about, r, in) })
+	for i := range all {
+		all[i].showAtStop(x, r.Stops)
+	}
+	return all
+}
+
+// showAtStop moves the ring of a failed action back to its request, if the story stops there.
+func (in *Incident) showAtStop(x *index, stops []Stop) {
+	if in.Kind != IncidentRefusal || x.events[in.Step].Kind != trace.KindReturn || len(x.tl.Stores) > 1 {
+		return
+	}
+	exec := decidingRequest(x, in.Step)
+	e := x.events[exec]
+	narrated := slices.ContainsFunc(stops, func(s Stop) bool { return s.Step == exec && len(s.Marks) > 0 })
+	if narrated && e.Effect == trace.EffectRefused && x.events[in.Step].At-e.At <= briefWait {
+		in.Step, in.Steps, in.Told = exec, x.exchangeUpTo(e.Msg, in.Step), true
+	}
 }
 
 // isNoise reports whether an incident would only distract from the story.

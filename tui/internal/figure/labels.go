@@ -134,7 +134,7 @@ func (p *placer) writeLabel(text string, x int, at spot) {
 	if s.Shape == layout.CellBar && p.use(p.xOf(s), p.rows.y[s.lane]) == upright { // a corner hides its first cell
 		p.marks[len(p.marks)-1].passed = min(p.xOf(s)+2, p.now)
 	}
-	if at.covers && s.End > s.Step && s.Rank > layout.RankHarm {
+	if at.covers && s.End > s.Step && s.Rank > layout.RankHarm && s.Label != layout.LabelOn {
 		for i := first; i < len(p.marks); i++ {
 			p.marks[i].passed = end + 1
 		}

@@ -125,6 +125,9 @@ func (p *placer) keepsOrder(x, y, width int) bool {
 		if max(y-m.y, m.y-y) > p.rows.end[s.lane]-p.rows.top[s.lane]+1 { // one of them stands far along its arrow
 			continue
 		}
+		if s.Rank == layout.RankStory && max(y-m.y, m.y-y) > 1 { // each touches its own sign, rows apart
+			continue
+		}
 		order := cmp.Compare(s.Step, m.sign.Step)
 		stacked := x < m.x+cells.Width(m.text) && m.x < x+width // then the upper one is read first
 		follows := order*(x-m.x) > 0
