@@ -350,7 +350,12 @@ func hasFact(ids ...string) func(claim) bool {
 }
 
 func returns(outcomes ...string) func(claim) bool {
-	return func(c claim) bool { return c.ownEvent() && slices.Contains(outcomes, c.e.Outcome) }
+	return func(c claim) bool {
+		if c.e.Kind == trace.KindExec { // the sign stands at the request that has decided the action
+			c.e = c.eventOf(c.Steps[len(c.Steps)-1])
+		}
+		return c.ownEvent() && slices.Contains(outcomes, c.e.Outcome)
+	}
 }
 
 // wokenNow counts the clients of the sign's lane that have been woken in its instant.

@@ -18,7 +18,7 @@ func tellsStory(run *scene.Run, in scene.Incident) bool {
 	case scene.IncidentDenied, scene.IncidentFailure:
 		return len(in.Labels) > 0 && !aftermath
 	case scene.IncidentRefusal:
-		return len(in.Labels) > 0 && (in.Told && hasState(run) || run.Subject == timeline.SubjectRows && hasState(run) ||
+		return len(in.Labels) > 0 && (in.Told && hasState(run) && !aftermath || run.Subject == timeline.SubjectRows && hasState(run) ||
 			isDown(run, in.Step))
 	case scene.IncidentBlocked:
 		return in.Told && (in.To == scene.None || in.Tone == scene.ToneQuiet && len(in.Labels) > 1) ||
@@ -35,7 +35,7 @@ func tellsStory(run *scene.Run, in scene.Incident) bool {
 	return false
 }
 
-// isBackdrop reports whether an incident only sets the stage for a late request: an earlier write, a
+// isBackdrop reports whether an incident only sets the stage for a late request: an earlier write or try, a
 // grant's token, or the crash of a server that starts again.
 func isBackdrop(run *scene.Run, in scene.Incident) bool {
 	i := slices.IndexFunc(run.Incidents, func(o scene.Incident) bool {
@@ -50,6 +50,8 @@ func isBackdrop(run *scene.Run, in scene.Incident) bool {
 		return in.To == late.To
 	case scene.IncidentDecisive:
 		return in.Lane == late.Lane && in.Tone == scene.ToneGood
+	case scene.IncidentRequest:
+		return in.Lane == late.Lane && slices.Equal(in.Labels, late.Labels)
 	case scene.IncidentGrant:
 		return in.Lane != late.Lane
 	}

@@ -73,7 +73,7 @@ func (p planner) jointNames(line, step int, own []i18n.Text) []i18n.Text {
 			briefs = brief
 		}
 	}
-	return []i18n.Text{briefs, i18n.Sprintf("%d locks", "%d 把锁", together)}
+	return append([]i18n.Text{briefs, i18n.Sprintf("%d locks", "%d 把锁", together)}, own...)
 }
 
 // lineNames returns the forms of a line's name. Locks go by their brief names.

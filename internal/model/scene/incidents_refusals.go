@@ -129,7 +129,7 @@ func failure(past *history, e *trace.Event) (labels []i18n.Text, fails bool) {
 			d.answer == answerError, sentence.Unanswered(past.Timeline, e):
 			return []i18n.Text{i18n.New("error", "出错")}, true
 		}
-		if next := min(e.Step+1, past.Len()); past.breaks("no-skipped-job") && past.Trace.Event(next).Outcome == "skipped" {
+		if next := min(e.Step+1, past.Len()); past.breaks("no-skipped-job") && past.Trace.Event(next).Fact.ID() == "skipped" {
 			return []i18n.Text{i18n.New("refused: skips the job", "被拒：跳过任务"), refusedLabel}, true
 		}
 		return []i18n.Text{refusedLabel}, true

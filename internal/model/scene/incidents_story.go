@@ -85,7 +85,7 @@ func speaksForItself(x *index, about topic, r *Run, e *trace.Event) bool {
 	}
 	waits := verb == "acquire" || verb == "try" || verb == "do"
 	return op.Purpose == trace.PurposeRead && op.Object != trace.ObjectToken && waits &&
-		!(outsider && (fails(e) || grantsAtOnce(r.history, e)))
+		!(outsider && (fails(e) || r.hasRow(RowOwner) || grantsAtOnce(r.history, e)))
 }
 
 // watchesNobody reports whether e sets a watch on a key that no client has.
@@ -215,7 +215,8 @@ func withoutEchoes(x *index, all []Incident) []Incident {
 				denied[exec] = true
 			}
 		}
-		if in.Kind == IncidentDenied || in.Kind == IncidentDecisive && in.Tone == ToneGood {
+		if in.Kind == IncidentDenied || in.Kind == IncidentDecisive && in.Tone == ToneGood ||
+			!in.Result.IsZero() && x.events[in.Step].Effect == trace.EffectRefused {
 			denied[in.Step] = true
 		}
 	}

@@ -34,7 +34,7 @@ func toldSteps(x *index, stops []Stop) map[int]bool {
 // the last that failed, or else the last of all. It returns 0 if the action only worked, renewed or tidied up.
 func decidingRequest(x *index, step int) (exec int) {
 	end := x.events[step]
-	if verb := end.Act().Verb; verb == "work" || verb == "sleep" || end.Outcome == "skipped" {
+	if verb := end.Act().Verb; verb == "work" || verb == "sleep" || end.Outcome == "" || end.Outcome == "skipped" {
 		return 0
 	}
 	for i := step - 1; i > 0 && !(x.events[i].Actor == end.Actor && x.events[i].Kind == trace.KindCall); i-- {

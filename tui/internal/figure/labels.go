@@ -117,7 +117,7 @@ func (p *placer) placeLabel(text string, at spot) bool {
 func (p *placer) writeLabel(text string, x int, at spot) {
 	s, first, end := p.current, len(p.marks), x+cells.Width(text)
 	look := looks.Tone(s.Tone)
-	if s.Rank == layout.RankStory && s.Tone == scene.ToneQuiet {
+	if (s.Rank == layout.RankStory || s.Rank == layout.RankHarm) && s.Tone == scene.ToneQuiet {
 		look = looks.Plain
 	} else if s.Quiet {
 		look = looks.Dim
@@ -133,6 +133,9 @@ func (p *placer) writeLabel(text string, x int, at spot) {
 	p.labels = append(p.labels, p.marks[len(p.marks)-1])
 	if s.Shape == layout.CellBar && p.use(p.xOf(s), p.rows.y[s.lane]) == upright { // a corner hides its first cell
 		p.marks[len(p.marks)-1].passed = min(p.xOf(s)+2, p.now)
+	}
+	if s.Shape == layout.CellBar && x > p.xOf(s)+2*layout.Tail && s.Label != layout.LabelOn { // it would float ahead of its bar
+		p.marks[len(p.marks)-1].passed = x
 	}
 	if at.covers && s.End > s.Step && s.Rank > layout.RankHarm && s.Label != layout.LabelOn {
 		for i := first; i < len(p.marks); i++ {

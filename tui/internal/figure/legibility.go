@@ -88,6 +88,8 @@ func (p *placer) mayCover(x int, at spot) bool {
 		return true
 	case c.use == bar && c.sign.Shape == layout.CellUnderlay && s.Shape == layout.CellText:
 		return true
+	case c.use == bar && c.sign.Shape == layout.CellRail && s.Shape == layout.CellHook:
+		return true
 	case at.covers && p.rows.isGap(at.y):
 		text, _ := p.area.At(x, at.y)
 		return c.sign != s && (c.use == upright || c.use == symbol && text == p.glyphs.shaft)
