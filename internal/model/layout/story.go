@@ -35,8 +35,8 @@ func tellsStory(run *scene.Run, in scene.Incident) bool {
 	return false
 }
 
-// isBackdrop reports whether an incident only sets the stage for a late request: an earlier write or try, a
-// grant's token, or the crash of a server that starts again.
+// isBackdrop reports whether an incident only sets the stage for a late request: an earlier write or try, or
+// another's token.
 func isBackdrop(run *scene.Run, in scene.Incident) bool {
 	i := slices.IndexFunc(run.Incidents, func(o scene.Incident) bool {
 		return o.Kind == scene.IncidentDecisive && o.Step > in.Step && run.Lanes[o.Lane].Status.At(o.Step) != scene.StatusHolds
@@ -55,7 +55,7 @@ func isBackdrop(run *scene.Run, in scene.Incident) bool {
 	case scene.IncidentGrant:
 		return in.Lane != late.Lane
 	}
-	return in.Kind == scene.IncidentCrash && in.Lane == run.Home && !isDown(run, late.Step)
+	return false
 }
 
 // wordy returns [Figure.Wordy].

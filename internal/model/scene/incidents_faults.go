@@ -45,6 +45,8 @@ func fault(e *trace.Event) Incident {
 	switch e.Fact.ID() {
 	case "restart-empty", "restart-empty-index":
 		return incident(IncidentFault, ToneFault, i18n.New("restarts, empty", "重启，数据全无"), i18n.New("empty", "清空重启"))
+	case "restart": // with all its data
+		return incident(IncidentRepair, ToneFault, shortForms(e.Fact)...)
 	case "restart-snapshot":
 		return incident(IncidentFault, ToneFault, i18n.New("restarts from a snapshot", "从快照重启"), i18n.New("restart", "重启"))
 	case "vanish":
