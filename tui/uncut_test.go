@@ -1,6 +1,7 @@
 package tui_test
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -45,14 +46,14 @@ func TestRoutes_noPictureIsCut(t *testing.T) {
 }
 
 func TestRoutes_noPictureIsBlank(t *testing.T) {
-	const signs = "█●○┏╳╱!◆×▚"
+	signs := regexp.MustCompile(`[█●○┏╳╱!◆×▚]|  read lock`) // that label can fill its bar
 	a := newcomer(t)
 	for _, id := range sweep.Sample(scenarios.List()) {
 		a.OpenLesson(id)
 		screentest.Finish(a, a.Init())
 		takeLesson(t, a, func(frame string) {
 			aboveCard, _, _ := strings.Cut(frame, "\n ╭")
-			if v := viewOf(a); v.Step > 0 && v.End == nil && !strings.ContainsAny(aboveCard, signs) {
+			if v := viewOf(a); v.Step > 0 && v.End == nil && !signs.MatchString(aboveCard) {
 				t.Errorf("%s shows nothing:\n%s", id, frame)
 			}
 		})

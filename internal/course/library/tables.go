@@ -38,7 +38,7 @@ type column struct {
 var lockTitle = i18n.New("lock", "锁")
 
 var comparisons = map[string]comparison{
-	"redis/20-wake-up": {ask: i18n.New("Of all five variants, which is faster, and what does it cost?", "五个变体中哪种更快，代价是什么？"), rows: i18n.New("variant", "变体"), columns: []column{
+	"redis/20-wake-up": {ask: i18n.New("With one waiter, and run again with nine: how fast, and at what cost?", "一个等待者，再换成九个：多快，代价是什么？"), rows: i18n.New("variant", "变体"), columns: []column{
 		{measure: "hand-off", title: i18n.New("mean hand-off", "平均交接用时")},
 		{measure: "all", title: i18n.New("requests in all", "请求总数")},
 	}},
@@ -55,8 +55,8 @@ var comparisons = map[string]comparison{
 		{measure: "next", title: i18n.New("requests", "加解锁请求数")},
 		{measure: "took", title: i18n.New("to lock", "加锁用时")},
 		{measure: "hand-off", title: i18n.New("unlock to grant", "释放到获锁")},
-		{measure: "requests", title: i18n.New("requests of 10", "争抢时的请求数")},
-		{measure: "woken", title: i18n.New("wake-ups", "争抢时的唤醒数")},
+		{measure: "requests", title: i18n.New("requests of 10", "争抢请求数")},
+		{measure: "woken", title: i18n.New("wake-ups", "争抢唤醒数")},
 	}},
 }
 

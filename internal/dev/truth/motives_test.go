@@ -37,7 +37,7 @@ var motives = []wording{
 		return c.refused() && c.anyIn(c.Lane, owners(c.after(c.e)))
 	}),
 	word(`refused: skips the job`, func(c claim) bool {
-		return c.refused() && c.next(trace.KindReturn).Outcome == "skipped"
+		return c.refused() && strings.Contains(c.events[c.eventOf(c.Steps[len(c.Steps)-1]).Step+1].Text, "skipped")
 	}),
 	word(`(told only )?"no": leaves`, returns("refused")),
 	quoting(`busy`, `NOWAIT → error`),

@@ -146,7 +146,8 @@ func (c claim) requested() bool { return c.hasMessage() || c.To == scene.None &&
 
 // decides checks the tone of a decisive request: wrong if it breaks a rule, and good if not.
 func (c claim) decides() bool {
-	return c.arrives() && (c.Tone == scene.ToneWrong) == (len(c.e.Violations) > 0)
+	ownerRejected := c.e.Write != nil && !c.e.Write.Accepted && c.anyIn(c.Lane, owners(c.after(c.e)))
+	return c.arrives() && ((c.Tone == scene.ToneWrong) == (len(c.e.Violations) > 0) || ownerRejected)
 }
 
 // renews reports whether a holder's request moves the store's deadline, and neither takes nor

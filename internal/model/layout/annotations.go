@@ -93,8 +93,12 @@ func (p planner) explainLock() {
 // addAccesses marks the steps of resources and sentinels in their own lanes: the writes first, and of
 // each group the latest first.
 func (p planner) addAccesses() {
-	tones := map[int]string{} // of the writes, by step
+	tones := map[int]string{}      // of the writes, by step
+	gists := map[int][]i18n.Text{} // of the requests that the story needs
 	for _, in := range p.run.Incidents {
+		if p.run.RoleOf(in.To) == trace.RoleResource && tellsStory(p.run, in) {
+			gists[in.Step] = in.Labels
+		}
 		switch in.Kind {
 		case scene.IncidentDecisive:
 			tones[in.Step] = in.Tone
@@ -107,6 +111,8 @@ func (p planner) addAccesses() {
 		role := p.run.RoleOf(s.Lane)
 		tone, writes := tones[i]
 		switch {
+		case gists[i] != nil:
+			p.add(StyleWritten, s.Lane, i, i, tone, gists[i]...).Rank = RankStory
 		case role == trace.RoleResource && writes:
 			if tone == scene.ToneGood {
 				s.Short = i18n.Sprintf("✓ %s", "✓ %s", s.Short)

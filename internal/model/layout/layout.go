@@ -150,6 +150,8 @@ func (p planner) addHeights() {
 			up, down = 1.4, 0.5
 		case p.hasGauge(i) && i == p.run.Home:
 			up, down = 0.95, 0.5
+		case i == p.run.Home && hasState(p.run): // for the label of an expiry
+			up, down = 0.3, 0.7
 		case slices.ContainsFunc(p.run.Paths, func(path scene.Path) bool { return p.pathLane(path) == i }):
 			down += pathRow.Lanes
 		}

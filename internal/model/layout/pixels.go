@@ -291,8 +291,10 @@ var Pixels = map[Style]PixelLook{
 		Size: 0.86, Bold: true, Ground: "plate", Line: arrow(2.5, TipArrow, false),
 		Spots: slices.Concat(atTail, beside(level)[:1], beside(above), beside(below)),
 	},
-	StyleChange: requestLook(nil),
-	StyleDenied: requestLook(ringShapes),
+	StyleChange:  requestLook(nil),
+	StyleArrival: {OverLines: true, Bold: true, Ground: "plate", Line: arrow(1.5, TipArrow, false), Spots: atTurn[1:]},
+	StyleStalls:  incidentLook(glyph(dot, level), over(above), beside(below)),
+	StyleDenied:  requestLook(ringShapes),
 
 	// Rows.
 	StyleState: {

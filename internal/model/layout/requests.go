@@ -5,6 +5,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -29,6 +30,10 @@ func (p planner) addRequests() {
 		case p.comesByPath(in):
 			if s := p.addIncident(StyleArrival, in); !tellsStory(p.run, in) {
 				s.Rank = traits[style].rank
+			} else if at := p.landing(in.Step, in.To); p.Wordy && p.run.RoleOf(in.To) == trace.RoleStore {
+				from := at
+				from.DY -= aside
+				s.Points = []Point{from, at}
 			}
 		default:
 			s := p.addIncident(style, in)
@@ -37,9 +42,14 @@ func (p planner) addRequests() {
 	}
 }
 
-// isRoutine reports whether an incident is a write before the trouble begins, or a holder's renewal in a
-// story that is about something else.
+// isRoutine reports whether an incident prepares the first grant, is a write before the trouble begins, or
+// is a holder's renewal in a story that is about something else.
 func (p planner) isRoutine(in scene.Incident) bool {
+	if in.Kind == scene.IncidentRequest && len(p.run.Lines) == 1 && len(p.run.Lines[0].Lane) > 1 {
+		first := p.run.Lines[0].Lane[1]
+		return p.Wordy && p.run.Subject == timeline.SubjectLock && p.run.RoleOf(in.To) == trace.RoleStore &&
+			in.Lane == first.Value && in.Step < first.Step
+	}
 	if in.Kind == scene.IncidentWrite && p.Wordy && len(p.run.Paths) > 0 && !p.run.Paths[0].Lost {
 		return in.Step < p.run.Paths[0].Step
 	}

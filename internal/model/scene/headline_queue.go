@@ -120,6 +120,13 @@ func costHeadline(m moment) Headline {
 			last.to, idle.Label = step, i18n.New("the lock has been idle for", "锁已空闲")
 		}
 		idle.Tone, idle.Value = ToneTruth, span(past.At(last.to)-past.At(last.from))
+		if n := len(all); n > 1 && last == all[n-1] {
+			var sum int64
+			for _, i := range all {
+				sum += past.At(i.to) - past.At(i.from)
+			}
+			idle.Label, idle.Value = i18n.New("free between holders, on average", "易主时平均空闲"), Plain(Rounded(millis(sum/int64(n))))
+		}
 		if len(past.broken(last.from, last.to, "no-forgotten-waiter")) > 0 {
 			idle.Tone = ToneWrong
 		}

@@ -48,7 +48,7 @@ func requestIncidents(x *index, about topic, past *history, rows []Row) (list []
 
 // rejectsNewerHolder reports whether e refuses a write for its low token, although its grant is the later one.
 func rejectsNewerHolder(past *history, e *trace.Event) bool {
-	if e.Write == nil || e.Write.Accepted {
+	if e.Write == nil || e.Write.Accepted || !slices.Contains(past.Tally(e.Step).Owners, e.Peer) {
 		return false
 	}
 	return slices.ContainsFunc(past.writes, func(w write) bool {

@@ -68,6 +68,8 @@ func speaksForItself(x *index, about topic, r *Run, e *trace.Event) bool {
 		intrudes := outsider && len(r.Lines) == 1 && len(r.Rows) > 0 && e.Effect != trace.EffectQueued &&
 			(e.Effect == trace.EffectDone || grantsAtOnce(r.history, e))
 		return e.Effect != trace.EffectFailed && e.Effect != trace.EffectNothing && !intrudes
+	case op.Detail == trace.DetailOpen:
+		return false
 	case op.Purpose == trace.PurposeRenew:
 		return !fails(e) || op.Object != trace.ObjectLock
 	case op.Detail == trace.DetailCommit && verb == "release":
@@ -176,7 +178,7 @@ func (in *Incident) showAtStop(x *index, stops []Stop) {
 	exec := decidingRequest(x, in.Step)
 	e := x.events[exec]
 	narrated := slices.ContainsFunc(stops, func(s Stop) bool { return s.Step == exec && len(s.Marks) > 0 })
-	if narrated && e.Effect == trace.EffectRefused && x.events[in.Step].At-e.At <= briefWait {
+	if narrated && e.Effect == trace.EffectRefused && e.Request().HeldFor == "" && x.events[in.Step].At-e.At <= briefWait {
 		in.Step, in.Steps, in.Told = exec, x.exchangeUpTo(e.Msg, in.Step), true
 	}
 }

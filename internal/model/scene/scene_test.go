@@ -63,7 +63,7 @@ func TestNew_headlineAndLines(t *testing.T) {
 		{"redis/05-watchdog", "watchdog", 10001, "A", "the clients believe A [=] redis says A (renewed: 30 s left)"},
 		{"redis/05-watchdog", "no-renewal", 75003, "redis", "the lock is claimed by nobody [=] redis says nobody (earlier: two at work at once)"},
 		{"why/03-lock-and-transaction", "released-inside", 31, "postgres", "likes stored 1 […] wanted 1 (inserted, not committed: A)"},
-		{"database/06-deadlock-order", "call-order-postgres", 5, "A B", "A has mug (waits for cup) [⇄] B has cup (waits for mug)"},
+		{"database/06-deadlock-order", "call-order-postgres", 5, "A B", "A has mug (A waits for cup) [⇄] B has cup (B waits for mug)"},
 		{"database/10-skip-locked", "wait", 25, "W1 postgres postgres postgres", "the longest wait 10 ms [] clients waiting 3"},
 		{"database/11-optimistic-version", "unversioned", 23, "", "the balance is 110 [≠] it should be 130 (an update is lost)"},
 	} {
