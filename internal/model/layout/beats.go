@@ -69,14 +69,7 @@ func (s Scale) beats() []beat {
 	}
 	s.addChanges(add)
 	s.addCauses(func(step int, r room) { add(step, r, 0) })
-	for _, in := range s.run.Incidents {
-		if in.Kind == scene.IncidentDecisive && hasState(s.run) && s.run.RoleOf(in.To) == trace.RoleResource {
-			add(in.Step, room{before: change.before, briefBefore: change.before}, storyBit)
-		}
-		if tellsStory(s.run, in) && in.Kind != scene.IncidentDecisive && in.Kind != scene.IncidentIdle {
-			add(in.Step, labelled.or(room{briefAfter: change.after + 1}), storyBit)
-		}
-	}
+	s.addStory(func(step int, r room) { add(step, r, storyBit) })
 	s.addRows(func(step int, r room) { add(step, r, 0) })
 	s.addQueues(func(step int, r room) { add(step, r, 0) })
 	for _, g := range s.run.Ghosts {
@@ -164,6 +157,21 @@ func (s Scale) addCauses(add func(step int, r room)) {
 			if tag.Kind != scene.TagRenewal {
 				add(tag.Step, labelled)
 			}
+		}
+	}
+}
+
+// addStory adds the requests and turns that the story tells.
+func (s Scale) addStory(add func(step int, r room)) {
+	for _, in := range s.run.Incidents {
+		switch {
+		case in.Kind == scene.IncidentIdle, prepares(s.run, in):
+		case in.Kind == scene.IncidentDecisive:
+			if hasState(s.run) && s.run.RoleOf(in.To) == trace.RoleResource {
+				add(in.Step, room{before: change.before, briefBefore: change.before})
+			}
+		case tellsStory(s.run, in):
+			add(in.Step, labelled.or(room{briefAfter: change.after + 1}))
 		}
 	}
 }

@@ -106,7 +106,8 @@ func (p planner) addPaths() {
 			style, points = StylePath, []Point{from, leaves, turns, to}
 		}
 		s := p.add(style, path.From, path.Step, path.Arrives, scene.ToneFault, path.Labels...)
-		s.Routine = path.Lost && p.Wordy && p.run.Lanes[lane].Status.At(path.Arrives) == scene.StatusWorks // it is too late anyway
+		// It is too late anyway.
+		s.Routine = path.Lost && p.Wordy && p.run.Lanes[lane].Status.At(path.Arrives) == scene.StatusWorks
 		s.To, s.Points, s.BesideTo = path.To, points, lane != path.From
 	}
 }

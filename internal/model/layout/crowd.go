@@ -23,7 +23,8 @@ func (p planner) addCrowd() {
 		}
 	}
 	text := textWaiting
-	if w := p.run.Crowd.Waiting; len(w) > 0 && w[len(w)-1].Value == 0 && !p.lasts(w[0].Step, w[len(w)-1].Step, 2*briefGap) {
+	if w := p.run.Crowd.Waiting; len(w) > 0 && w[len(w)-1].Value == 0 &&
+		!p.lasts(w[0].Step, w[len(w)-1].Step, 2*briefGap) {
 		text = i18n.New("%d wait briefly", "%d 个稍等片刻")
 	}
 	for c, end := range spans(p, p.run.Crowd.Waiting) {

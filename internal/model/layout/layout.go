@@ -103,8 +103,8 @@ func Steady(run *scene.Run, step int) *Figure {
 }
 
 func newPlanner(run *scene.Run) planner {
-	p := planner{&Figure{Scene: run, Busy: len(run.Lanes)-len(run.Rows) > mostCalmLanes, Tagged: tagged(run), Strands: 1}, run}
-	p.Wordy = wordy(run)
+	p := planner{&Figure{Scene: run, Tagged: tagged(run), Wordy: wordy(run), Strands: 1}, run}
+	p.Busy = len(run.Lanes)-len(run.Rows) > mostCalmLanes
 	p.addHeights()
 	if n := len(run.Lines); n > 1 && n <= mostStrands && !run.Lines[0].Own {
 		p.Strands = n
@@ -135,7 +135,8 @@ func tagged(run *scene.Run) bool {
 func (p planner) addHeights() {
 	heights := map[trace.Role]float64{
 		trace.RoleClient: 1, scene.RoleCrowd: 1.7, scene.RoleFree: 0.62,
-		trace.RoleStore: 0.56, trace.RoleMonitor: 0.5, trace.RoleResource: 0.6, scene.RoleState: 0.6, scene.RoleWall: 0.4,
+		trace.RoleStore: 0.56, trace.RoleMonitor: 0.5, trace.RoleResource: 0.6, scene.RoleState: 0.6,
+		scene.RoleWall: 0.4,
 	}
 	switch {
 	case p.Tagged:

@@ -222,7 +222,8 @@ var (
 		Line: &Line{Shape: Shape{Stroke: "tone", Width: 2, Dashes: ghostDashes}, Tip: TipHollow},
 	}
 	lapseLook = PixelLook{
-		Bold: true, Ground: "bare", Spots: append([]Spot{{Row: underGauge, At: AtStart, Anchor: 1}}, over(underGauge)...),
+		Bold: true, Ground: "bare", Spots: append([]Spot{{Row: underGauge, At: AtStart, Anchor: 1}},
+			over(underGauge)...),
 	}
 	bracketLook = PixelLook{Bold: true, Roomy: true, Shapes: glyph(dot, transactions), Spots: statements}
 	rowName     = PixelLook{Size: 0.72, Ground: "bare", Spots: []Spot{{At: AtNames}}}
@@ -300,7 +301,8 @@ var Pixels = map[Style]PixelLook{
 	StyleState: {
 		OverLines: true, Size: 0.86, Bold: true, Ground: "plate", Cut: 14,
 		Shapes: []Shape{{Stroke: "quiet", Width: 2}, {Glyph: "m0-5v10", Stroke: "quiet", Width: 2}},
-		Spots:  []Spot{{At: Inside, DX: 0.2}, {At: Along, DX: 0.2, Open: true}, {At: AtStart, DX: -0.2, Anchor: 1, Open: true}},
+		Spots: []Spot{{At: Inside, DX: 0.2}, {At: Along, DX: 0.2, Open: true},
+			{At: AtStart, DX: -0.2, Anchor: 1, Open: true}},
 	},
 	StyleGone: incidentLook(glyph(diamond, level), beside(level)),
 
@@ -313,12 +315,14 @@ var Pixels = map[Style]PixelLook{
 	StyleChore:       {Shapes: []Shape{{Stroke: "quiet", Width: 2}}},
 	StyleTransaction: {Shapes: []Shape{{Row: transactions, Stroke: toneFar, Width: 5}}},
 	StyleSide: {
-		OverLines: true, Bold: true, Ground: "plate", Spots: []Spot{{At: Inside, DX: 0.3}, {At: Along, DX: 0.3, Open: true}},
+		OverLines: true, Bold: true, Ground: "plate",
+		Spots:  []Spot{{At: Inside, DX: 0.3}, {At: Along, DX: 0.3, Open: true}},
 		Shapes: []Shape{{Band: true, Fill: "tone", Opacity: 0.15}},
 	},
 	StyleWalled: {Shapes: []Shape{{Band: true, Fill: "tone", Opacity: 0.15}}},
 	StyleWall: {
-		OverLines: true, Bold: true, Ground: "plate", Spots: []Spot{along(level, 0.8), {At: AtStart, DX: -0.4, Anchor: 1}},
+		OverLines: true, Bold: true, Ground: "plate",
+		Spots:  []Spot{along(level, 0.8), {At: AtStart, DX: -0.4, Anchor: 1}},
 		Shapes: []Shape{{Stroke: "tone", Width: 6}},
 	},
 	StyleCopy: {

@@ -5,7 +5,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
-	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -22,7 +21,8 @@ func (p planner) addRequests() {
 	for _, in := range p.run.Incidents {
 		switch style := requestStyles[in.Kind]; {
 		case style == "", p.run.RoleOf(in.Lane) == scene.RoleCrowd && style != StyleDecisive:
-		case style == StyleRenewal && p.run.Gauges == nil && hasState(p.run) && (!in.Told || p.run.Lines == nil): // the story is in the rows
+		case style == StyleRenewal && p.run.Gauges == nil && hasState(p.run) && (!in.Told || p.run.Lines == nil):
+			// The story is in the rows.
 		case in.To == scene.None && style == StyleRenewal:
 			p.addIncident(StyleRenewed, in)
 		case in.To == scene.None:
@@ -45,10 +45,8 @@ func (p planner) addRequests() {
 // isRoutine reports whether an incident prepares the first grant, is a write before the trouble begins, or
 // is a holder's renewal in a story that is about something else.
 func (p planner) isRoutine(in scene.Incident) bool {
-	if in.Kind == scene.IncidentRequest && len(p.run.Lines) == 1 && len(p.run.Lines[0].Lane) > 1 {
-		first := p.run.Lines[0].Lane[1]
-		return p.Wordy && p.run.Subject == timeline.SubjectLock && p.run.RoleOf(in.To) == trace.RoleStore &&
-			in.Lane == first.Value && in.Step < first.Step
+	if prepares(p.run, in) {
+		return p.Wordy
 	}
 	if in.Kind == scene.IncidentWrite && p.Wordy && len(p.run.Paths) > 0 && !p.run.Paths[0].Lost {
 		return in.Step < p.run.Paths[0].Step

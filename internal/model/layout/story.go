@@ -11,35 +11,48 @@ import (
 // tellsStory reports whether an incident's label says something that the story needs, and that its sign
 // alone would not. Such a label gets room on the axis, and outlasts all but causes and harms.
 func tellsStory(run *scene.Run, in scene.Incident) bool {
+	if len(in.Labels) == 0 {
+		return false
+	}
 	aftermath := len(run.Violations) > 0 && run.Steps[in.Step].At > run.Steps[run.Violations[0].Step].At+briefGap
 	switch in.Kind {
 	case scene.IncidentTurn, scene.IncidentIdle:
 		return true
 	case scene.IncidentDenied, scene.IncidentFailure:
-		return len(in.Labels) > 0 && !aftermath
+		return !aftermath
 	case scene.IncidentRefusal:
-		return len(in.Labels) > 0 && (in.Told && hasState(run) && !aftermath || run.Subject == timeline.SubjectRows && hasState(run) ||
-			isDown(run, in.Step))
+		matters := in.Told && !aftermath || run.Subject == timeline.SubjectRows
+		return matters && hasState(run) || isDown(run, in.Step)
 	case scene.IncidentBlocked:
-		return in.Told && (in.To == scene.None || in.Tone == scene.ToneQuiet && len(in.Labels) > 1) ||
-			len(run.Rows) > 0 && run.Rows[0].Kind == scene.RowGap ||
-			run.Lanes[in.Lane].Status.At(in.Step) == scene.StatusHolds && run.Subject == timeline.SubjectLock
+		namesWish := in.Tone == scene.ToneQuiet && len(in.Labels) > 1
+		onGap := len(run.Rows) > 0 && run.Rows[0].Kind == scene.RowGap
+		holds := run.Lanes[in.Lane].Status.At(in.Step) == scene.StatusHolds && run.Subject == timeline.SubjectLock
+		return in.Told && (in.To == scene.None || namesWish) || onGap || holds
 	case scene.IncidentRequest, scene.IncidentWrite, scene.IncidentDecisive:
-		if isBackdrop(run, in) {
-			return false
-		}
-		hasData := slices.ContainsFunc(run.Rows, func(r scene.Row) bool { return r.Kind == scene.RowData && r.Lane == in.To })
-		return (in.Told || len(run.Lines) == 0 || !in.Result.IsZero()) && len(in.Labels) > 0 &&
-			(run.RoleOf(in.To) == trace.RoleStore || hasData || !in.Result.IsZero())
+		isTarget := func(r scene.Row) bool { return r.Kind == scene.RowData && r.Lane == in.To }
+		stored := run.RoleOf(in.To) == trace.RoleStore || slices.ContainsFunc(run.Rows, isTarget)
+		matters := !in.Result.IsZero() || stored && (in.Told || len(run.Lines) == 0)
+		return matters && !isBackdrop(run, in)
 	}
 	return false
+}
+
+// prepares reports whether an incident is a request of the first holder before its grant, as for a session.
+func prepares(run *scene.Run, in scene.Incident) bool {
+	if in.Kind != scene.IncidentRequest || len(run.Lines) != 1 || len(run.Lines[0].Lane) < 2 {
+		return false
+	}
+	first := run.Lines[0].Lane[1]
+	toLock := run.Subject == timeline.SubjectLock && run.RoleOf(in.To) == trace.RoleStore
+	return toLock && in.Lane == first.Value && in.Step < first.Step
 }
 
 // isBackdrop reports whether an incident only sets the stage for a late request: an earlier write or try, or
 // another's token.
 func isBackdrop(run *scene.Run, in scene.Incident) bool {
 	i := slices.IndexFunc(run.Incidents, func(o scene.Incident) bool {
-		return o.Kind == scene.IncidentDecisive && o.Step > in.Step && run.Lanes[o.Lane].Status.At(o.Step) != scene.StatusHolds
+		return o.Kind == scene.IncidentDecisive && o.Step > in.Step &&
+			run.Lanes[o.Lane].Status.At(o.Step) != scene.StatusHolds
 	})
 	if i < 0 || len(run.Lines) == 0 {
 		return false

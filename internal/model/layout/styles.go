@@ -106,7 +106,7 @@ var (
 	StyleChore       = newStyle("chore", RankRefusal, "") // an action without a lock
 	StyleTransaction = newStyle("transaction", RankContext, "")
 	StyleWatch       = newStyle("watch", RankContext, KindWatch)  // on the lane To
-	StyleBlocked     = newStyle("blocked", RankTurn, "")          // it waits inside a database or as a holder, for To if that is a lane
+	StyleBlocked     = newStyle("blocked", RankTurn, "")          // it waits in a database or as a holder, for To
 	StyleBlocks      = newStyle("blocks", RankTurn, KindBlocked)  // the step at which such a wait begins
 	StyleStalls      = newStyle("stalls", RankStory, KindBlocked) // the same, where no dots may follow
 )

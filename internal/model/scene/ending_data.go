@@ -35,7 +35,8 @@ func (p *played) stock() verdict {
 		return verdict{}
 	}
 	for _, in := range p.Run.Incidents { // the buyer whom the data refuse
-		if e := p.Trace.Event(p.Run.Steps[in.Step].Event); in.Told && e.Request().Purpose == trace.PurposeWrite && fails(e) {
+		if e := p.Trace.Event(p.Run.Steps[in.Step].Event); in.Told && e.Request().Purpose == trace.PurposeWrite &&
+			fails(e) {
 			s.changed = max(s.changed, e.Step)
 		}
 	}

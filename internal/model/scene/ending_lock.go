@@ -119,7 +119,8 @@ func (p *played) permit() verdict {
 			e := p.Trace.Event(v.step)
 			if len(e.Holdings) > 0 && e.Holdings[0].Count == 0 && !slices.Contains(e.Holdings[0].Owners, crash.Actor) {
 				v.value, v.step = clipf("yes, %s after the crash", "会，在崩溃后 %s", span(e.At-crash.At)), max(v.step, p.lastAnswer())
-				if n := len(p.grantsUpTo(v.step)); n < len(p.grants) && p.At(p.grants[n].step)-p.At(v.step) <= briefWait {
+				if n := len(p.grantsUpTo(v.step)); n < len(p.grants) &&
+					p.At(p.grants[n].step)-p.At(v.step) <= briefWait {
 					v.step = p.grants[n].step
 				}
 				return v

@@ -15,8 +15,9 @@ type Gauge struct {
 	Lane    int     `json:"lane"`
 	Full    float64 `json:"full"` // the longest lease in ms; 0 if no key has an expiry
 	Renewed bool    `json:"renewed,omitempty"`
-	Session bool    `json:"session,omitempty"` // it shows the deadline of a session or a record, not the expiry of a key
-	Leases  []Lease `json:"leases"`            // in order; they do not overlap
+	// It shows the deadline of a session or a record, not the expiry of a key.
+	Session bool    `json:"session,omitempty"`
+	Leases  []Lease `json:"leases"` // in order; they do not overlap
 }
 
 // Lease is a stretch in which a gauge drains towards one deadline. A renewal begins a new one,
@@ -166,5 +167,7 @@ func leaseIncidents(x *index, gauges []Gauge) (list []Incident) {
 // sharesLease reports whether a step ties a key to a lease of etcd, which has been running for a while.
 func sharesLease(x *index, step int) bool {
 	e := x.events[step]
-	return slices.ContainsFunc(e.Changes, func(c trace.KeyChange) bool { return c.Owner != "" && c.Expires-e.At < c.TTL })
+	return slices.ContainsFunc(e.Changes, func(c trace.KeyChange) bool {
+		return c.Owner != "" && c.Expires-e.At < c.TTL
+	})
 }

@@ -76,7 +76,8 @@ func sessionGauge(x *index) (g Gauge, decides bool) {
 				l := Lease{Step: step, End: len(x.events), Expires: millis(d.Until), Full: millis(d.Until - d.Since)}
 				l.Renews = same && d.Until > shown.Until
 				g.Leases, g.Full = append(g.Leases, l), max(g.Full, l.Full)
-				decides = decides || l.Renews && e.Request().Purpose == trace.PurposeRenew && !believes(x, d.Owner, e.Step)
+				decides = decides || l.Renews && e.Request().Purpose == trace.PurposeRenew &&
+					!believes(x, d.Owner, e.Step)
 			}
 		}
 		shown = d
@@ -92,7 +93,8 @@ func sessionGauge(x *index) (g Gauge, decides bool) {
 func lastingDeath(x *index) int {
 	owners := x.tl.Tally(x.tl.Len()).Owners
 	return max(0, slices.IndexFunc(x.events, func(e *trace.Event) bool {
-		return e.Fact.ID() == "vanish" && slices.Contains(owners, e.Actor) && slices.Equal(x.tl.Tally(e.Step).Owners, owners)
+		return e.Fact.ID() == "vanish" && slices.Contains(owners, e.Actor) &&
+			slices.Equal(x.tl.Tally(e.Step).Owners, owners)
 	}))
 }
 
@@ -141,7 +143,8 @@ func silenceLabels(x *index, gauges []Gauge, step int) []i18n.Text {
 	}
 	silence := clipf("%s of silence", "沉默 %s", Rounded(cmp.Or(millis(end.Silence), l.Full)))
 	for _, earlier := range x.events[:step] {
-		if op := earlier.Request(); op.Detail == trace.DetailOpen && earlier.Actor == end.Owner && 2*millis(op.TTL) == l.Full {
+		if op := earlier.Request(); op.Detail == trace.DetailOpen && earlier.Actor == end.Owner &&
+			2*millis(op.TTL) == l.Full {
 			silence = clipf("2 × TTL %s", "2 × TTL %s", Rounded(millis(op.TTL)))
 		}
 	}

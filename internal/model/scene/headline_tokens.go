@@ -177,7 +177,8 @@ func writers(m moment) (list []grant) {
 func afterOwnCheck(m moment, h Headline, w, before *write) Headline {
 	past := m.past
 	for e := range eventsBetween(past.Timeline, w.step, m.world.Step) {
-		if e.Kind == trace.KindExec && e.Peer == w.client && givesUpAfter(past, e) && past.tokenOf(w) < past.tokenOf(before) {
+		if e.Kind == trace.KindExec && e.Peer == w.client && givesUpAfter(past, e) &&
+			past.tokenOf(w) < past.tokenOf(before) {
 			h.Sign, h.Sides = SignLess, []Side{
 				{Tone: ToneBelief, Label: clipf("%s has token", "%s 的令牌", w.client), Brief: Plain(w.client), Value: token(past.tokenOf(w))},
 				{Tone: ToneTruth, Label: i18n.New("the last entry has", "最后一条的令牌"), Brief: i18n.New("last entry", "最后一条"), Value: token(past.tokenOf(before))},

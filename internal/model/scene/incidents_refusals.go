@@ -46,9 +46,11 @@ func refusal(x *index, step int, reply *trace.Event, labels []i18n.Text) Inciden
 		return in
 	}
 	if lock := reply.Request().Lock; len(x.tl.Locks) > 1 && slices.Contains(x.tl.Locks, lock) {
-		in.Labels = slices.Insert(in.Labels, 0, clipf("%s: %s", "%s：%s", withoutNamespace(lock, x.tl.Locks), refusedLabel))
+		in.Labels = slices.Insert(in.Labels, 0,
+			clipf("%s: %s", "%s：%s", withoutNamespace(lock, x.tl.Locks), refusedLabel))
 	}
-	if owners := x.tl.Tally(reply.Step).Owners; len(x.tl.Locks) == 1 && slices.Equal(owners, []string{reply.Actor}) && !believes(x, reply.Actor, reply.Step) {
+	if owners := x.tl.Tally(reply.Step).Owners; len(x.tl.Locks) == 1 && slices.Equal(owners, []string{reply.Actor}) &&
+		!believes(x, reply.Actor, reply.Step) {
 		in.Kind = IncidentFailure
 		in.Labels = slices.Insert(in.Labels, 0, i18n.New("refused by its own lock", "被自己的锁挡住"))
 	}
@@ -129,7 +131,8 @@ func failure(past *history, e *trace.Event) (labels []i18n.Text, fails bool) {
 			d.answer == answerError, sentence.Unanswered(past.Timeline, e):
 			return []i18n.Text{i18n.New("error", "出错")}, true
 		}
-		if next := min(e.Step+1, past.Len()); past.breaks("no-skipped-job") && past.Trace.Event(next).Fact.ID() == "skipped" {
+		if next := min(e.Step+1, past.Len()); past.breaks("no-skipped-job") &&
+			past.Trace.Event(next).Fact.ID() == "skipped" {
 			return []i18n.Text{i18n.New("refused: skips the job", "被拒：跳过任务"), refusedLabel}, true
 		}
 		return []i18n.Text{refusedLabel}, true

@@ -22,7 +22,8 @@ func requestIncidents(x *index, about topic, past *history, rows []Row) (list []
 			continue
 		}
 		in, ok := dataIncident(x, about, past, step)
-		if ok && x.tl.Role(e.Actor) == trace.RoleResource && needsGist(x, past, rows, e) && statementOf(about, e) == nil {
+		if ok && x.tl.Role(e.Actor) == trace.RoleResource && needsGist(x, past, rows, e) &&
+			statementOf(about, e) == nil {
 			in.Labels = nil
 			if in = in.worded(x, step); givesUpAfter(past, e) {
 				asks, gets := gistOf(x, step)
@@ -86,7 +87,8 @@ func dataIncident(x *index, about topic, past *history, step int) (in Incident, 
 		in = incident(IncidentDecisive, ToneGood, i18n.New("write rejected", "写入被拒绝"), i18n.New("rejected", "被拒绝"))
 	case service != nil:
 		in = incident(IncidentWrite, ToneQuiet, service...)
-	case e.Write != nil && e.Request().Detail == trace.DetailInsert && statementOf(about, e) != nil && len(e.Violations) == 0:
+	case e.Write != nil && e.Request().Detail == trace.DetailInsert && statementOf(about, e) != nil &&
+		len(e.Violations) == 0:
 		return in, false // its tag names it
 	case e.Write != nil:
 		in = incident(IncidentWrite, ToneQuiet, writeLabels(e)...)
@@ -115,7 +117,9 @@ func lockIncident(x *index, about topic, step int) (in Incident, ok bool) {
 	switch {
 	case len(e.Violations) > 0:
 		in = incident(IncidentDecisive, ToneWrong, name)
-		if family := x.tl.Header.Family; op.Purpose != "" && family != "" && family != trace.FamilyRedis && !tagged { // only there is a command's name enough
+		family := x.tl.Header.Family
+		nameSuffices := family == "" || family == trace.FamilyRedis
+		if op.Purpose != "" && !nameSuffices && !tagged {
 			return incident(IncidentDecisive, ToneWrong).worded(x, step).withArrow(x, step), true
 		}
 		if len(before) == 1 && !owned && len(now) == 0 {
@@ -139,7 +143,8 @@ func lockIncident(x *index, about topic, step int) (in Incident, ok bool) {
 		return request(clipf("%s: new expiry", "%s：重设过期时间", name), name).withArrow(x, step), true
 	case op.Purpose == "" && op.Lock != "" && !owns && len(now) > 0 && len(e.Changes) == 0:
 		return request(clipf("%s: no change", "%s：没有改动", name), name), true
-	case owned && !owns && op.Purpose == trace.PurposeRelease && (verb == "acquire" || verb == "try") && len(x.tl.Stores) == 1:
+	case owned && !owns && op.Purpose == trace.PurposeRelease && (verb == "acquire" || verb == "try") &&
+		len(x.tl.Stores) == 1:
 		return incident(IncidentRequest, ToneQuiet, withdrawsLabel).withArrow(x, step), true
 	case !owned || verb != "release":
 	case !owns:

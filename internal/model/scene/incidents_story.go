@@ -8,153 +8,6 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// fewRequests is the number of requests for data up to which a picture shows them all.
-const fewRequests = 12
-
-// storyRequests returns the requests that no other sign shows, if the story speaks of them or they concern
-// the data in a row.
-func storyRequests(x *index, about topic, r *Run, told map[int]bool) (list []Incident) {
-	shown := map[int]bool{}
-	for _, in := range r.Incidents {
-		for _, step := range in.Steps {
-			shown[step] = true
-		}
-	}
-	var data []Incident
-	missed := map[string]bool{} // by client: its latest request was a watch that came too late
-	for step, e := range x.events {
-		_, own := x.ownLane(e.Peer)
-		if e.Kind != trace.KindExec || !own || shown[step] || x.tl.Role(e.Actor) != trace.RoleStore || statementOf(about, e) != nil {
-			continue
-		}
-		if len(x.tl.Stores) > 1 && (len(r.Primary) == 0 || e.Effect != trace.EffectFailed) { // the servers' rows show it
-			continue
-		}
-		op := e.Request()
-		looksAgain := missed[e.Peer] && op.Purpose == trace.PurposeRead
-		missed[e.Peer] = op.Purpose == trace.PurposeWait && op.HeldFor == "" &&
-			(e.Effect == trace.EffectNothing || told[step] && op.Object == trace.ObjectEntry && watchesNobody(e))
-		switch {
-		case r.Subject == timeline.SubjectRows && op.Detail == trace.DetailLocking && e.Effect == trace.EffectRefused && op.HeldFor == "":
-			list = append(list, retries(x, r.history, step)...)
-		case told[step] && !speaksForItself(x, about, r, e), missed[e.Peer], looksAgain, ordersQueue(x, e):
-			in := wordedRequest(x, step)
-			if op.Purpose == trace.PurposeTake && grantsAtOnce(r.history, e) { // the client takes it for a success
-				in.Kind = IncidentRequest
-			}
-			list = append(list, in)
-		case op.Detail == trace.DetailLocking && e.Effect == trace.EffectNothing && x.clients.gapWaits,
-			(hasData(r.Rows, x.laneOf(e.Actor)) || r.hasRow(RowPool)) && op.Object == trace.ObjectData && len(r.Lines) == 0:
-			data = append(data, wordedRequest(x, step))
-		}
-	}
-	if len(data) > fewRequests {
-		return list
-	}
-	return append(list, data...)
-}
-
-// speaksForItself reports whether the line, the dots, a gauge or a hook show all that a request has done.
-func speaksForItself(x *index, about topic, r *Run, e *trace.Event) bool {
-	op, verb := e.Request(), x.tl.Action(e.Step, e.Peer).Verb
-	before := x.tl.Tally(e.Step - 1).Owners
-	outsider := len(before) > 0 && !slices.Contains(before, e.Peer)
-	switch {
-	case op.HeldFor == trace.ObjectRow, e.ShortReply.ID() == "reply-deadlock": // its wait shows it
-		return true
-	case r.Subject == timeline.SubjectRows && op.Purpose == trace.PurposeWrite && !fails(e):
-		return !r.hasRow(RowData)
-	case op.Purpose == trace.PurposeTake: // unless it succeeds on another's lock
-		intrudes := outsider && len(r.Lines) == 1 && len(r.Rows) > 0 && e.Effect != trace.EffectQueued &&
-			(e.Effect == trace.EffectDone || grantsAtOnce(r.history, e))
-		return e.Effect != trace.EffectFailed && e.Effect != trace.EffectNothing && !intrudes
-	case op.Detail == trace.DetailOpen:
-		return false
-	case op.Purpose == trace.PurposeRenew:
-		return !fails(e) || op.Object != trace.ObjectLock
-	case op.Detail == trace.DetailCommit && verb == "release":
-		return !slices.Contains(x.tl.Tally(e.Step).Owners, e.Peer)
-	case len(e.Holdings) > 0, isRoutine(op), renews(x.tl, e):
-		return true
-	case op.Detail == trace.DetailLocking:
-		return e.Effect == trace.EffectDone && !(about.kind == "wait" && len(r.Lines) > 1) // which rows does it want?
-	case op.Purpose == trace.PurposeRelease:
-		return op.Object == trace.ObjectEntry && r.hasRow(RowEntry) || op.Object == trace.ObjectLock && !fails(e)
-	case r.hasRow(RowIndex) && op.Purpose == trace.PurposeWait && op.HeldFor != "", r.hasRow(RowClock): // the client compares the reply with those
-		return e.Effect == "" || len(before) == 0 && op.Purpose == trace.PurposeWait && !fails(e)
-	case op.Purpose == trace.PurposeWait:
-		return !watchesNobody(e)
-	}
-	waits := verb == "acquire" || verb == "try" || verb == "do"
-	return op.Purpose == trace.PurposeRead && op.Object != trace.ObjectToken && waits &&
-		!(outsider && (fails(e) || r.hasRow(RowOwner) || grantsAtOnce(r.history, e)))
-}
-
-// watchesNobody reports whether e sets a watch on a key that no client has.
-func watchesNobody(e *trace.Event) bool {
-	return slices.ContainsFunc(e.Watches, func(w trace.WatchChange) bool { return w.Owner == "" && !w.Gone })
-}
-
-// ordersQueue reports whether a waiter learns something about its place that the numbers in the queue do not say.
-func ordersQueue(x *index, e *trace.Event) bool {
-	answer := e.Answer()
-	return (answer.Lowest != "" || answer.Oldest) && !slices.Contains(x.tl.Tally(e.Step).Owners, e.Peer)
-}
-
-// retries returns the ring of a client that finds a row locked at a step and tries again later. The ring of
-// a last attempt comes with the end of its action.
-func retries(x *index, past *history, step int) []Incident {
-	e := x.events[step]
-	d := past.latest(e.Peer, e.Step, func(*deed) bool { return true })
-	if d == nil || d.to == 0 || past.At(d.to)-e.At <= briefWait {
-		return nil
-	}
-	labels := []i18n.Text{i18n.New("busy", "忙")}
-	for next := range eventsBetween(x.tl, e.Step, d.to) {
-		if next.Kind == trace.KindSend && next.Actor == e.Peer && next.Request().Terms == e.Request().Terms {
-			labels = slices.Insert(labels, 0, i18n.New("busy: retries", "忙：稍后重试"))
-			break
-		}
-	}
-	return []Incident{incident(IncidentDenied, ToneQuiet, labels...).withArrow(x, step)}
-}
-
-// grantsAtOnce reports whether the sender of a request believes in the lock a moment later, without a handover.
-func grantsAtOnce(past *history, e *trace.Event) bool {
-	return slices.ContainsFunc(past.grants, func(g grant) bool {
-		return g.Actor == e.Peer && g.step > e.Step && past.At(g.step)-e.At <= briefWait && past.ownerChanged.At(g.step) <= e.Step
-	})
-}
-
-// wordedRequest returns the incident of the request that a step executes. A read that finds nothing has not failed.
-func wordedRequest(x *index, step int) Incident {
-	e, kind := x.events[step], IncidentRequest
-	op := e.Request()
-	looks := op.Purpose == trace.PurposeRead || op.Detail == trace.DetailLocking || op.HeldFor != ""
-	if fails(e) && !(looks && e.Effect == trace.EffectNothing) {
-		kind = IncidentDenied
-	}
-	return incident(kind, ToneQuiet).worded(x, step).withArrow(x, step)
-}
-
-// worded adds the labels that say what the request at a step asked, and what it got.
-func (in Incident) worded(x *index, step int) Incident {
-	e := x.events[step]
-	asks, gets := gistOf(x, step)
-	if e.Request().Detail == trace.DetailLocking && !fails(e) {
-		gets = i18n.Text{} // the line is its result
-	}
-	if op := e.Request(); op.Purpose == trace.PurposeRead && op.Object == trace.ObjectData && !gets.IsZero() && !fails(e) {
-		in.Labels = append(in.Labels, clipf("%s → %s", "%s → %s", asks, gets), clipf("reads %s", "读到 %s", gets), asks)
-		return in
-	}
-	if !gets.IsZero() && (fails(e) || e.Request().Purpose != trace.PurposeWrite && len(e.Violations) == 0) {
-		in.Labels, in.Result = append(in.Labels, clipf("%s → %s", "%s → %s", asks, gets)), gets
-	}
-	in.Labels = append(in.Labels, asks)
-	return in
-}
-
 // withStory adds the requests of the story to a run's incidents, and notes which of them all it tells.
 func withStory(x *index, about topic, r *Run) []Incident {
 	told := toldSteps(x, r.Stops)
@@ -178,7 +31,8 @@ func (in *Incident) showAtStop(x *index, stops []Stop) {
 	exec := decidingRequest(x, in.Step)
 	e := x.events[exec]
 	narrated := slices.ContainsFunc(stops, func(s Stop) bool { return s.Step == exec && len(s.Marks) > 0 })
-	if narrated && e.Effect == trace.EffectRefused && e.Request().HeldFor == "" && x.events[in.Step].At-e.At <= briefWait {
+	if narrated && e.Effect == trace.EffectRefused && e.Request().HeldFor == "" &&
+		x.events[in.Step].At-e.At <= briefWait {
 		in.Step, in.Steps, in.Told = exec, x.exchangeUpTo(e.Msg, in.Step), true
 	}
 }
@@ -187,8 +41,11 @@ func (in *Incident) showAtStop(x *index, stops []Stop) {
 func isNoise(x *index, about topic, r *Run, in Incident) bool {
 	e := x.events[in.Step]
 	switch {
-	case in.Kind == IncidentFailure && in.Steps == nil, in.Kind == IncidentDenied && e.Request().Purpose == trace.PurposeRelease:
-		owns := slices.ContainsFunc(x.tl.Tally(e.Step).Owners, func(name string) bool { return x.laneOf(name) == in.Lane })
+	case in.Kind == IncidentFailure && in.Steps == nil,
+		in.Kind == IncidentDenied && e.Request().Purpose == trace.PurposeRelease:
+		owns := slices.ContainsFunc(x.tl.Tally(e.Step).Owners, func(name string) bool {
+			return x.laneOf(name) == in.Lane
+		})
 		leavesStuck := owns && r.history.breaks(waitRules...)
 		return about.lesson && !in.Told && !leavesStuck
 	case in.Kind == IncidentRequest && x.roleOf(in.To) == trace.RoleResource && hasData(r.Rows, in.To):

@@ -44,7 +44,8 @@ func turnLabels(e *trace.Event) []i18n.Text {
 // stopsInTime reports whether a holder stops at its own deadline, while the store still lists it as the owner.
 func stopsInTime(x *index, lane *Lane, step int) bool {
 	e, until := x.events[step], lane.Until.At(step-1)
-	if lane.Status.At(step-1) != StatusHolds || lane.Status.At(step) == StatusHolds || until == 0 || until > x.at(step) {
+	if lane.Status.At(step-1) != StatusHolds || lane.Status.At(step) == StatusHolds || until == 0 ||
+		until > x.at(step) {
 		return false
 	}
 	settled := x.stepOf(x.tl.Trace.StepBefore(e.At))

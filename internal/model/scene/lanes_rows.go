@@ -97,7 +97,9 @@ func gapRows(x *index) []Row {
 // ownsOf returns [Lane.Owns].
 func ownsOf(x *index, l lines, lane int) (owns Track[bool]) {
 	for step := range x.events {
-		owns.Set(step, lane != x.home && slices.ContainsFunc(l.all, func(line Line) bool { return line.Lane.At(step) == lane }))
+		owns.Set(step, lane != x.home && slices.ContainsFunc(l.all, func(line Line) bool {
+			return line.Lane.At(step) == lane
+		}))
 	}
 	return owns
 }

@@ -42,7 +42,8 @@ func decidingRequest(x *index, step int) (exec int) {
 		if e.Kind != trace.KindExec || e.Peer != end.Actor {
 			continue
 		}
-		if op := e.Request(); isRoutine(op) && end.Act().Verb != "renew" && (op.Detail != trace.DetailCommit || end.Act().Verb != "release") {
+		if op := e.Request(); isRoutine(op) && end.Act().Verb != "renew" &&
+			(op.Detail != trace.DetailCommit || end.Act().Verb != "release") {
 			continue
 		}
 		if fails(e) && end.Outcome != "ok" {
@@ -70,7 +71,8 @@ func premiseOf(x *index, step int) int {
 
 // isRoutine reports whether a request only prepares others, or keeps something alive.
 func isRoutine(op trace.Op) bool {
-	return op.Purpose == trace.PurposeHousekeeping && (op.Object != trace.ObjectLock || op.Detail == trace.DetailClose) ||
+	return op.Purpose == trace.PurposeHousekeeping &&
+		(op.Object != trace.ObjectLock || op.Detail == trace.DetailClose) ||
 		op.Purpose == trace.PurposeTransaction || op.Purpose == trace.PurposeRenew
 }
 

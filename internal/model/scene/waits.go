@@ -68,7 +68,8 @@ func wishOf(x *index, step int, w Wait) i18n.Text {
 			return clipf("wants %s", "要 %s", act.Args[0])
 		}
 	}
-	if x.tl.Subject == timeline.SubjectLock && believes(x, client, e.Step) && (act.Verb == "acquire" || act.Verb == "try") {
+	if x.tl.Subject == timeline.SubjectLock && believes(x, client, e.Step) &&
+		(act.Verb == "acquire" || act.Verb == "try") {
 		return reentryLabels(act)[0]
 	}
 	return i18n.Text{}

@@ -17,7 +17,8 @@ func blockersOf(past *history, w *trace.World, a *trace.ActorView) []string {
 		return nil
 	}
 	d := past.latest(a.Name, w.Step, (*deed).waits)
-	if d == nil || d.answered == 0 || d.answered > w.Step || d.to > 0 && past.At(d.to)-past.At(d.answered) <= briefWait {
+	if d == nil || d.answered == 0 || d.answered > w.Step ||
+		d.to > 0 && past.At(d.to)-past.At(d.answered) <= briefWait {
 		return nil
 	}
 	owners := w.Tally(a.Asks).Owners
@@ -36,7 +37,7 @@ func holderWaits(x *index, past *history, now *Present) (waits []Wait) {
 		}
 		a := &now.world.Actors[head.actor]
 		blockers := blockersOf(past, now.world, a)
-		if len(blockers) == 0 || now.blocked[a.Name] {
+		if len(blockers) == 0 || now.blocked[a.Name] || now.status(head.actor) != StatusHolds {
 			continue
 		}
 		w := Wait{Lane: lane, For: x.laneOf(blockers[0]), Text: clipf("waits for %s", "等待 %s", blockers[0])}

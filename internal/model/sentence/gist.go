@@ -270,7 +270,8 @@ func (g gist) tidies() i18n.Text {
 		return g.deletes()
 	case g.Object == trace.ObjectToken && g.Detail == trace.DetailInsert:
 		return i18n.New("saves top token", "保存最大令牌")
-	case g.Object == trace.ObjectLock && g.Detail == "" && g.tl.Header.Family == trace.FamilySQL && len(g.e.Changes) == 0:
+	case g.Object == trace.ObjectLock && g.Detail == "" && g.tl.Header.Family == trace.FamilySQL &&
+		len(g.e.Changes) == 0:
 		return i18n.New("idle rows?", "哪些行闲置？")
 	}
 	return i18n.Text{}

@@ -42,7 +42,8 @@ func (p *placer) placeNote(n note) bool {
 	p.current, p.since = n.sign, n.since
 	result := n.sign.Result
 	groups := append([][]spot{n.spots}, p.lastResorts(n)...)
-	if n.sign.Tone == scene.ToneQuiet && n.sign.Rank <= layout.RankStory && n.sign.Shape == layout.CellArrow { // its words matter more than the lines that they cut
+	if n.sign.Tone == scene.ToneQuiet && n.sign.Rank <= layout.RankStory && n.sign.Shape == layout.CellArrow {
+		// Its words matter more than the lines that they cut.
 		groups[0] = slices.Clone(n.spots)
 		for _, at := range n.spots {
 			if at.covers = p.rows.isGap(at.y); at.covers {
@@ -50,7 +51,8 @@ func (p *placer) placeNote(n note) bool {
 			}
 		}
 	}
-	if !result.IsZero() && n.sign.Rank == layout.RankHarm && p.placeForm(n.forms[:1], slices.Concat(groups[:2]...)) == 0 {
+	if !result.IsZero() && n.sign.Rank == layout.RankHarm &&
+		p.placeForm(n.forms[:1], slices.Concat(groups[:2]...)) == 0 {
 		return true
 	}
 	for _, spots := range groups {
@@ -89,9 +91,10 @@ func (p *placer) placeResult(n note) bool {
 	if s.to != scene.None {
 		spots = append(spots, p.arrowSpots(x, s.lane, s.to)...)
 	}
+	text := p.text(i18n.Sprintf("→ %s", "→ %s", s.Result))
 	for _, covers := range []bool{false, true} {
 		for _, at := range spots {
-			if at.covers = covers && p.rows.isGap(at.y); p.placeLabel(p.text(i18n.Sprintf("→ %s", "→ %s", s.Result)), at) {
+			if at.covers = covers && p.rows.isGap(at.y); p.placeLabel(text, at) {
 				return true
 			}
 		}
@@ -134,7 +137,8 @@ func (p *placer) writeLabel(text string, x int, at spot) {
 	if s.Shape == layout.CellBar && p.use(p.xOf(s), p.rows.y[s.lane]) == upright { // a corner hides its first cell
 		p.marks[len(p.marks)-1].passed = min(p.xOf(s)+2, p.now)
 	}
-	if s.Shape == layout.CellBar && x > p.xOf(s)+2*layout.Tail && s.Label != layout.LabelOn { // it would float ahead of its bar
+	if s.Shape == layout.CellBar && x > p.xOf(s)+2*layout.Tail && s.Label != layout.LabelOn {
+		// It would float ahead of its bar.
 		p.marks[len(p.marks)-1].passed = x
 	}
 	if at.covers && s.End > s.Step && s.Rank > layout.RankHarm && s.Label != layout.LabelOn {

@@ -52,7 +52,9 @@ func (p *placer) leansOnAnother(x, width int, at spot) bool {
 	if at.covers && p.holdsValue(x-2, at.y) || p.holdsValue(x+width, at.y) {
 		return true
 	}
-	for after := x + width; after < x+width+LabelGap && p.rows.isGap(at.y) && (p.current.Rank >= layout.RankDetail || p.layout.Wordy && width > longLabel && p.current.Shape == layout.CellText); after++ {
+	canShorten := p.layout.Wordy && width > longLabel && p.current.Shape == layout.CellText
+	yields := p.rows.isGap(at.y) && (p.current.Rank >= layout.RankDetail || canShorten)
+	for after := x + width; after < x+width+LabelGap && yields; after++ {
 		if p.isOthersGlyph(after, at.y) && p.cell(after, at.y).sign.lane != p.current.lane {
 			return true
 		}

@@ -217,7 +217,8 @@ func (p *placer) lastResorts(n note) [][]spot {
 	if s.Rank >= layout.RankHarm { // its arrow speaks for it
 		anywhere = nil
 	}
-	if s.Rank == layout.RankStory && (s.End > s.Step || s.Label == layout.LabelAfter || p.run.RoleOf(s.lane) != trace.RoleClient) {
+	if s.Rank == layout.RankStory && (s.End > s.Step || s.Label == layout.LabelAfter ||
+		p.run.RoleOf(s.lane) != trace.RoleClient) {
 		nearby = nil // it would be taken for a client's
 	}
 	return [][]spot{stacked, covering, nearby, anywhere}

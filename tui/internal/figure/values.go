@@ -59,7 +59,8 @@ func (p *placer) placeValues() {
 			p.marks = append(p.marks, mark{
 				sign: s, x: min(from, p.edge-width), y: y, text: text, look: look, use: symbol, since: s.Step, until: s.End,
 			})
-			if p.since = s.End; from < min(to, limit) && from > p.left && p.use(from, y) == blank { // a dot stands for it
+			if p.since = s.End; from < min(to, limit) && from > p.left && p.use(from, y) == blank {
+				// A dot stands for it.
 				p.mark(from, y, p.glyphs.dot, look, symbol)
 			}
 		}

@@ -41,7 +41,8 @@ func gapBefore(height int, lanes ...[]int) wish {
 // deferStates hides the rows of state that a figure can do without, and returns a wish for each.
 func (r *rows) deferStates(run *scene.Run) (wishes []wish) {
 	for lane := range run.Lanes {
-		if row := run.RowOf(lane); row != nil && !row.Kind.Essential() && r.y[lane] != hidden && lane != laneAt(run, run.Home, 0) {
+		if row := run.RowOf(lane); row != nil && !row.Kind.Essential() && r.y[lane] != hidden &&
+			lane != laneAt(run, run.Home, 0) {
 			r.y[lane] = hidden
 			wishes = append(wishes, func(r *rows) { r.y[lane] = 0 })
 		}
@@ -72,7 +73,8 @@ func (r *rows) borders(run *scene.Run, signs []*sign, o Options) (b borders) {
 		case s.Shape == layout.CellGhostPath:
 			b.copies, b.copied = append(b.copies, r.next(s.lane)), append(b.copied, s.to)
 		case s.Rank <= layout.RankStory && len(s.Forms) > 0 && isClient(s.lane) && (!o.Bare || s.Step <= o.Until):
-			if slices.Contains(b.telling, s.lane) && (s.Rank == layout.RankStory || len(run.Rows) > 0 || !s.Result.IsZero()) {
+			if slices.Contains(b.telling, s.lane) &&
+				(s.Rank == layout.RankStory || len(run.Rows) > 0 || !s.Result.IsZero()) {
 				b.wordy = append(b.wordy, s.lane)
 			}
 			b.telling = append(b.telling, s.lane)
@@ -109,7 +111,8 @@ func (r *rows) wishes(run *scene.Run, signs []*sign, o Options) (needs, wishes [
 		needs = append(needs, gapBefore(1, []int{lane}))
 	}
 	needs = append(needs, states[early:]...)
-	needs = append(needs, gapBefore(1, b.first), gapBefore(1, b.clients), gapBefore(1, b.servers), gapBefore(1, b.leases))
+	needs = append(needs, gapBefore(1, b.first), gapBefore(1, b.clients), gapBefore(1, b.servers),
+		gapBefore(1, b.leases))
 
 	wishes = []wish{gapBefore(1, b.resources), gapBefore(2, b.copies), gapBefore(1, b.copied)}
 	for _, lane := range b.wordy {
@@ -119,7 +122,7 @@ func (r *rows) wishes(run *scene.Run, signs []*sign, o Options) (needs, wishes [
 		grow := func(r *rows) { r.crowd = min(r.crowd+1, maxCrowdRows, minCrowdRows+r.peak/4) }
 		wishes = append(wishes, slices.Repeat([]wish{grow}, maxCrowdRows-minCrowdRows)...)
 	}
-	if len(r.gauged) == 1 && refillsFirst(run.Gauges[0]) && run.Gauges[0].Leases[1].Step <= layout.ScaleOf(run).StoryEnd && len(states) == 0 {
+	if len(r.gauged) == 1 && refillsFirst(run) && len(states) == 0 {
 		wishes = append(wishes, func(r *rows) { r.gauge = tallGauge })
 	}
 	if o.compact {
@@ -133,4 +136,7 @@ func (r *rows) wishes(run *scene.Run, signs []*sign, o Options) (needs, wishes [
 }
 
 // refillsFirst reports whether the first holder renews its key, so that the story may be about renewals.
-func refillsFirst(g scene.Gauge) bool { return g.Renewed && g.Leases[1].Renews }
+func refillsFirst(run *scene.Run) bool {
+	g := run.Gauges[0]
+	return g.Renewed && g.Leases[1].Renews && g.Leases[1].Step <= layout.ScaleOf(run).StoryEnd
+}
