@@ -65,7 +65,11 @@ func handoverOf(run *Run) (h Handover, crashAt float64, ok bool) {
 		for _, l := range gauge.Leases {
 			if l.End <= end {
 				to := run.Steps[l.End].At
-				h.Leases = append(h.Leases, Drain{run.Steps[l.Step].At, to, gauge.Level(&l, to)})
+				from := run.Steps[l.Step].At
+				if pinged := min(l.Expires-l.Full, to); pinged-from > 1 { // it stays full until the last ping
+					h.Leases, from = append(h.Leases, Drain{from, pinged, 1}), pinged
+				}
+				h.Leases = append(h.Leases, Drain{from, to, gauge.Level(&l, to)})
 			}
 		}
 	}

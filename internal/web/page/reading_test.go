@@ -76,7 +76,7 @@ func legible(r reader) {
 	html := lessonPage(r.t, "database/14-session-lock", Options{})
 	r.OpenHTML(html, "at=402ms")
 	r.sees("#player #legend", "wrongly believes it")
-	r.sees(".figure", "→ true (session 1)")
+	r.sees(".figure", "lock, session 1 → granted")
 	r.Size(820, 1100)
 	r.OpenHTML(html, "step=999")
 	r.finds(`(s => s.scrollWidth - s.clientWidth)(document.querySelector("#next span"))`, 0)

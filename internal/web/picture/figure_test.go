@@ -73,7 +73,7 @@ func TestSVG_labelsLieInTheirRows(t *testing.T) {
 		"deadlock":  {"database/06", "call-order-postgres", "", map[string]string{"A": "row mug", "B": "row cup"}},
 		"herd":      {"zookeeper/02", "herd-1000", "", map[string]string{"W1": "gets the lock", "W2": "woken", "W3–W999": "997 woken"}},
 		"modes":     {"redis/17", "upgrade-waits", "b-writes", map[string]string{"A": "read lock", "B": "write lock"}},
-		"rows":      {"database/11", "version-on-the-row", "28ms", map[string]string{"balance": "130", "version": "v3"}},
+		"state":     {"database/11", "version-on-the-row", "28ms", map[string]string{"balance": "130", "version": "v3"}},
 		"rejection": {"fencing/01", "fenced-resource", "", map[string]string{"price": "✓ A: rejected"}},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -23,7 +23,7 @@ let taughtSign;
 /** Returns the signs that the screen may explain, the best first. */
 function newSigns() {
   const { screen, on } = here();
-  if (!on || state.presenting || state.compared) return [];
+  if (!on || state.presenting || state.compared || state.ghost) return [];
   const { signs } = state.move?.option.run ?? state.run;
   return (screen.signs ?? [])
     .map((i) => signs[i])
