@@ -136,3 +136,9 @@ require (
 	modernc.org/memory v1.12.1 // indirect
 	sigs.k8s.io/yaml v1.6.0 // indirect
 )
+
+// Maven and npm rewrite these folders, maybe while the go command lists the packages.
+ignore (
+	node_modules
+	target
+)
