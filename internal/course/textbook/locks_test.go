@@ -76,7 +76,11 @@ func TestLocks_stayShort(t *testing.T) {
 }
 
 // calls gives the text that sends a command, where that is not the command's own name.
-var calls = map[string]string{"CREATE": ".Create(", "DELETE": "Delete", "GET": "Get(|.Watch(", "LIST": ".Children(", "SYNC": ".Sync("}
+var calls = map[string]string{
+	"CREATE": ".Create(|.CreateNoChecks(", "DELETE": "Delete", "GET": "Get(|.Watch(", "LIST": ".Children(", "SYNC": ".Sync(",
+	"GRANT": ".Grant(", "KEEPALIVE": ".KeepAlive(", "REVOKE": ".Revoke(", "PUT": ".Put(", "NEWEST": ".Newest(", "WATCH": ".Watch(",
+	"TXN": ".Txn(", "RELEASE": ".KV().Txn(", "RENEW": ".Renew(", "DESTROY": ".Destroy(",
+}
 
 // aboutData matches the code that a lesson's clients run on their data.
 var aboutData = regexp.MustCompile(`^impl/(fencing/|likes/|cache/|seats/|rowlock/(config|intx|tx)\.go)`)
