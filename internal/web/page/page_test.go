@@ -100,8 +100,8 @@ func gzipped(text string) int {
 func TestWrite_sizeOfCode(t *testing.T) {
 	code := playerScript() + playerStyle()
 	t.Logf("%d bytes, %d gzipped", len(code), gzipped(code))
-	if len(code) > 136_000 || gzipped(code) > 42_000 {
-		t.Error("the limits are 136 KB and 42 KB")
+	if len(code) > 137_000 || gzipped(code) > 42_000 {
+		t.Error("the limits are 137 KB and 42 KB")
 	}
 }
 

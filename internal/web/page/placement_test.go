@@ -49,8 +49,8 @@ const misplaced = `() => {
 			if (apartX(rect(note), rect(label)) < 0 && apartY(rect(note), rect(label)) < 0)
 				flaws.push("a hint covers " + label.textContent);
 		const meant = Object.entries({
-			"This line": ".lock", "A bar": ".holds, .read, .write", "Hatching": ".wrong", "Shading": ".works",
-			"Dots": ".waits", "An arrow": ".message, .decisive, .renewal, .request",
+			"This line": ".lock, .share", "A bar": ".holds, .read, .write", "Hatching": ".wrong", "Shading": ".works",
+			"Dots": ".waits", "An arrow": ".message, .decisive, .renewal, .request, .change",
 			"This gauge": ".gauge, .serverGauge",
 			"One slow": ".path", "Dashes": ".ghost, .ghostCopy", "watches": ".watch", "A ring": ".refused",
 			"A cross": ".crash, .down",

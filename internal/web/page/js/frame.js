@@ -64,9 +64,10 @@ function addLayers(parent, { width, height, moving }, left) {
 /** The heights of a figure's lanes. */
 class Rows {
   /** @param {View} view */
-  constructor({ run, height, rem }) {
-    const { heights, middles, commands, strands } = run.layout;
-    this.listsCommands = commands.length > 0 && height > Math.max(heights.length * 1.5 + 4.5, 14) * rem;
+  constructor({ run, height, rem, variants = [run] }) {
+    const { heights, middles, strands } = run.layout;
+    const hasCommands = variants.some(({ layout }) => layout.commands.length);
+    this.listsCommands = hasCommands && height > Math.max(heights.length * 1.5 + 4.5, 14) * rem;
     this.top = 2.1 * rem;
     this.bottom = height - (this.listsCommands ? 2.5 : 0.3) * rem;
     let y = this.top + 0.7 * rem;

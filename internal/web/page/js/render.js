@@ -59,13 +59,13 @@ function arrange(paired) {
   else if (panes.parentNode === spill) byId("run").append(panes);
 }
 
-/** Shrinks the card's text, and where that is not enough, lets the card grow. */
+/** Shrinks the card's text. If a few lines are still hidden, the card grows; with more, it scrolls. */
 function fitCard() {
   const [card, { style }] = [byId("narration"), byId("story")];
   style.removeProperty("--card-height");
   shrinkToFit(card, 0.74);
   const hidden = card.scrollHeight - card.clientHeight;
-  if (hidden > 1) style.setProperty("--card-height", `min(${card.offsetHeight + hidden}px, 45svh)`);
+  if (hidden > 1 && hidden < 4 * remSize()) style.setProperty("--card-height", `${card.offsetHeight + hidden}px`);
 }
 
 export function render() {

@@ -7,7 +7,7 @@ import { drawFigure } from "./figure.js";
 import { leastHeight, roomyHeight } from "./frame.js";
 import { headlineAt, sidesOf } from "./headline.js";
 import { go } from "./moves.js";
-import { brokenAt, data, firstDifference, lastStep, stepAt } from "./runs.js";
+import { brokenAt, data, firstDifference, lastStep, runs, stepAt } from "./runs.js";
 import { state } from "./state.js";
 import { drawExplained } from "./teach.js";
 import { duration, markup, say, variantName } from "./text.js";
@@ -87,7 +87,7 @@ export function drawStage(cursors) {
   shownFrames = cursors.map(({ run, step }, i) => {
     const before = shownFrames[i];
     const moving = before?.run === run && before.step < step && !reducedMotion.matches;
-    const view = { run, step, runs: shown, now, difference, moving, ghost: state.ghost };
+    const view = { run, step, runs: shown, variants: runs, now, difference, moving, ghost: state.ghost };
     return drawExplained(boxes[i], () => drawFigure(boxes[i], { ...view, ...sizeOf(boxes[i]) }));
   });
   if (difference === undefined) return;

@@ -186,6 +186,8 @@ interface View extends Cursor {
   height: number;
   rem: number;
   ghost?: Cursor;
+  /** The runs that the reader can flip between, whose lanes should stay in place. */
+  variants?: Run[];
   /** The time of the first difference from the other run. */
   difference?: number;
   /** Only the history up to now, across the whole width. */
