@@ -112,9 +112,13 @@ func holdsOn(w *trace.World, store, client string) (n int) {
 	return n
 }
 
-// takesFrom reports whether a client has fewer locks on the server of e after it.
+// takesFrom reports whether a client has fewer locks on the server of e after it. An ensemble ends a
+// session on all its servers, of which the one that tells it may not have had the lock yet.
 func (v *evidence) takesFrom(e *trace.Event, client string) bool {
-	return holdsOn(v.after(e), e.Actor, client) < holdsOn(v.before(e), e.Actor, client)
+	on := func(store string) bool {
+		return holdsOn(v.after(e), store, client) < holdsOn(v.before(e), store, client)
+	}
+	return on(e.Actor) || e.Kind == trace.KindExpire && slices.ContainsFunc(v.after(e).Trusted, on)
 }
 
 func command(e *trace.Event) string {

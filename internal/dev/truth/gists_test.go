@@ -144,7 +144,7 @@ var answers = []wording{
 	quoting(`exists`, `(?i)→ .*(exists|duplicate|unique)|if no .* → refused`),
 	quoting(`(deadlock|timeout|aborted)`, `(?i)→ error.*<1>`),
 	quoting(`locked`, `NOWAIT → error`),
-	quoting(`error|fails`, `→ (error|[A-Z]{3,} |\d{3}: |.*(not found|expired))`),
+	quoting(`error|fails`, `→ (error|[A-Z]{3,} |\d{3}: |.*(not found|expired))|^WAIT [1-9].* → 0$`),
 	quoting(`nothing|no such (?:key|node|row)`, `→ (\(nil\)|0$|\[0 |none|no such node)|DELETE → done`),
 	quoting(`no such lease`, `→ lease not found`),
 	quoting(`no such session`, `→ no such session|^DESTROY`),

@@ -72,6 +72,10 @@ func (c claim) namesLock(label string) bool {
 		return c.namesLock(first) && c.namesLock(rest)
 	}
 	if count, counted := strings.CutSuffix(label, " locks"); counted {
+		w := c.after(c.e)
+		if len(w.Sessions) == 0 && len(w.Trusted) == 1 {
+			return optional(count, holdsOn(w, w.Trusted[0], c.name()))
+		}
 		return slices.ContainsFunc(c.e.Sessions, func(s trace.SessionChange) bool {
 			rows := slices.DeleteFunc(slices.Clone(s.Holds), func(held string) bool { return strings.Contains(held, "gap") })
 			return s.Actor == c.name() && optional(count, len(rows))

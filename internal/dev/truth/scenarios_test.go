@@ -13,7 +13,6 @@ import (
 // The random scenarios have neither offsets nor re-entry, and the lessons only their plainest cases.
 func TestSigns_rareRows(t *testing.T) {
 	const (
-		header = "title T\nstore %s\nlock a\nparam ttl=6s %s\nvariant v\n"
 		rivals = "client A: acquire; work 9s; release\nclient B: at 1s acquire timeout=20s; work 1s; release\n"
 		nested = "client A: acquire; acquire; acquire; work 9s; release; release; release\n" +
 			"client B: at 1s acquire timeout=20s; release\n"
@@ -29,23 +28,46 @@ func TestSigns_rareRows(t *testing.T) {
 		"holdsInTable": {"sqlite", "kind=sqlite/record reentry=on", nested + "fault crash A at 2s"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			text := fmt.Sprintf(header, c.store, c.params) + c.story
-			sc, err := script.Parse(name, []byte(text))
-			if err != nil {
-				t.Fatal(err)
-			}
-			result, err := runner.Settings{Scenario: sc, Variant: "v"}.Run(t.Context())
-			if err != nil {
-				t.Fatal(err)
-			}
-			r := runOf(t, &catalog.Recording{Trace: result.Trace}, timeline.New(result.Trace))
-			if len(r.Scene.Rows) == 0 {
+			if r := checkStory(t, c.store, c.params, c.story); len(r.Scene.Rows) == 0 {
 				t.Error("the picture has no row")
-			}
-			v := evidenceOf(r)
-			for _, lie := range append(v.lies(signsOf(r.Scene)), v.wrongGists(r)...) {
-				t.Error(lie)
 			}
 		})
 	}
+}
+
+// In these stories, an unrelated event stands where a label's cause usually does.
+func TestSigns_coincidences(t *testing.T) {
+	for name, c := range map[string]struct{ store, params, story string }{
+		"othersCall": {"redis", "kind=redis/semaphore permits=2", `client A: try; work 8s until-lost; release; exit
+client B: at 1s acquire; work 8s until-lost; release; exit
+fault block A redis from 2.002s to 17.002s`},
+		"renewalAfterRefusal": {"etcd", "kind=etcd/watch-gap", `client A: acquire; work 2s; release
+client B: at 1s try; release
+fault pause B at 1.004s for 15s`},
+		"requestAfterRenewal": {"consul", "kind=consul/session-owner min-ttl=1s", `until 30s
+client A: acquire; work 1s; release; acquire; work 1s
+fault crash A after ACQUIRE#2
+fault drift consul by 7ms every 1s`},
+	} {
+		t.Run(name, func(t *testing.T) { checkStory(t, c.store, c.params, c.story) })
+	}
+}
+
+// checkStory runs some clients and faults, and reports each untrue sign of their picture.
+func checkStory(t *testing.T, store, params, story string) Run {
+	const file = "title T\nstore %s\nlock a\nparam ttl=6s %s\nvariant v\n%s"
+	sc, err := script.Parse(t.Name(), fmt.Appendf(nil, file, store, params, story))
+	if err != nil {
+		t.Fatal(err)
+	}
+	result, err := runner.Settings{Scenario: sc, Variant: "v"}.Run(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	r := runOf(t, &catalog.Recording{Trace: result.Trace}, timeline.New(result.Trace))
+	v := evidenceOf(r)
+	for _, lie := range append(v.lies(signsOf(r.Scene)), v.wrongGists(r)...) {
+		t.Error(lie)
+	}
+	return r
 }

@@ -87,7 +87,7 @@ func (h *history) addAction(e *trace.Event) {
 	if op := e.Request(); e.Kind == trace.KindSend {
 		d.tidies = op.Purpose == trace.PurposeRelease || op.Detail == trace.DetailClose
 	}
-	if !d.tidies {
+	if aside := d.answer == answerTaken && e.Request().Purpose == trace.PurposeRenew; !d.tidies && !aside {
 		d.answer = cmp.Or(answerOf(e), d.answer)
 	}
 	if e.Asks != nil {

@@ -141,12 +141,15 @@ func silenceLabels(x *index, gauges []Gauge, step int) []i18n.Text {
 	if l == nil || !slices.Contains(x.tl.Tally(e.Step-1).Owners, end.Owner) {
 		return nil
 	}
-	silence := clipf("%s of silence", "沉默 %s", Rounded(cmp.Or(millis(end.Silence), l.Full)))
+	if x.tl.Header.Family != trace.FamilyConsul {
+		return []i18n.Text{clipf("expires: %s of silence", "到期：沉默 %s", Rounded(cmp.Or(millis(end.Silence), l.Full)))}
+	}
+	// Consul counts only renewals, so the client need not have been silent.
 	for _, earlier := range x.events[:step] {
 		if op := earlier.Request(); op.Detail == trace.DetailOpen && earlier.Actor == end.Owner &&
 			2*millis(op.TTL) == l.Full {
-			silence = clipf("2 × TTL %s", "2 × TTL %s", Rounded(millis(op.TTL)))
+			return []i18n.Text{clipf("expires: 2 × TTL %s", "到期：2 × TTL %s", Rounded(millis(op.TTL)))}
 		}
 	}
-	return []i18n.Text{clipf("expires: %s", "到期：%s", silence)}
+	return nil
 }

@@ -155,8 +155,8 @@ func failedAction(x *index, step int) (in Incident, ok bool) {
 		return in, false
 	}
 	label := i18n.New("unlock fails", "解锁失败")
-	switch exec := decidingRequest(x, step); {
-	case exec == 0 && x.events[step-1].Kind == trace.KindCall:
+	switch exec, before := decidingRequest(x, step), x.tl.Trace.Event(e.Step-1); {
+	case exec == 0 && before.Kind == trace.KindCall && before.Actor == e.Actor:
 		in = incident(IncidentFailure, ToneQuiet, i18n.New("unlock: nothing sent", "解锁：没发请求"), label)
 	case exec == 0 || len(x.tl.Stores) > 1 || !fails(x.events[exec]):
 		in = incident(IncidentFailure, ToneQuiet, label)
