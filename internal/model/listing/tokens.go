@@ -105,6 +105,17 @@ var (
 		RETURNING SELECT SET SKIP UPDATE VALUES WHERE`)
 )
 
+// Colour classifies a line that stands alone: Go, Lua, SQL or a Redis command.
+func Colour(text string) Line {
+	classes := make([]byte, len(text))
+	fill(classes, Plain)
+	classifyScript(text, classes)
+	if comment := strings.Index(text, "// "); comment >= 0 {
+		fill(classes[comment:], Comment)
+	}
+	return split(text, classes)[0]
+}
+
 // classifyScript handles both Lua and SQL, which write comments and strings alike.
 func classifyScript(text string, classes []byte) {
 	for _, at := range scriptToken.FindAllStringIndex(text, -1) {

@@ -28,6 +28,8 @@ var (
 // Plan holds all that a graph is made from. A view that loads on demand may leave out runs and
 // games. Each then gets only its first screen, and the view builds the graph again before it goes there.
 type Plan struct {
+	Route       []string          // the narrated variants; see [Of]
+	Material    *catalog.Material // nil if the lesson has none, or it is not loaded
 	Legs        []Leg
 	Variants    []Variant       // all of the lesson, also those off the route
 	Games       map[string]Game // by the name of the move
@@ -75,6 +77,9 @@ func (p *part) join(back, onward Way) {
 
 // Graph lays out the screens of a plan.
 func (p *Plan) Graph() *Graph {
+	if p.Legs == nil {
+		return p.graph()
+	}
 	parts := append(p.legParts(), p.endingPart())
 	g := &Graph{Start: parts[0].enter.To, Moves: map[string]ID{}}
 	backFrom := func(leg int) Way {

@@ -18,6 +18,13 @@ const (
 	KindOutcome  Kind = "outcome"  // shows the run of an option
 	KindSummary  Kind = "summary"  // sums up a run that the reader has changed
 	KindEnding   Kind = "ending"   // makes the lesson's point
+
+	KindCode     Kind = "code"     // shows a sheet
+	KindDial     Kind = "dial"     // shows the whole run at a round's dial
+	KindWhy      Kind = "why"      // tells a stop of a round's run
+	KindMend     Kind = "mend"     // offers the patches
+	KindVerdict  Kind = "verdict"  // shows the strips of the lock, of a patch, and of those tried before
+	KindRemember Kind = "remember" // ends a duel's lesson with all strips and the right patch
 )
 
 // ID names a screen in its graph. It is opaque, and no part of a link or a file.
@@ -36,14 +43,26 @@ type Screen struct {
 	Question int    `json:"question,omitempty"` // an index into the run's questions, from 1
 	Move     string `json:"move,omitempty"`     // the name of the move
 	Option   int    `json:"option,omitempty"`   // an index into the move's options, from 0
+
+	// Leg names the leg of a screen that shows material in place of a variant; see [Graph.Legs].
+	Leg   string `json:"leg,omitempty"`
+	Sheet string `json:"sheet,omitempty"`
+	Round string `json:"round,omitempty"` // [Dials.Position] chooses its run
+	Stop  int    `json:"stop,omitempty"`  // an index into that run's stops, from 0
+	Patch int    `json:"patch,omitempty"` // an index into the duel's patches, from 0
+
 	// Signs are indexes into the run's [Signs]. A view explains the first one that is visible and
 	// new to the reader.
 	Signs []int `json:"signs,omitempty"`
 
 	Next Way `json:"next,omitempty"` // from the ending, it starts again
 	Back Way `json:"back,omitempty"` // empty at the beginning
-	Show Way `json:"show,omitempty"` // gives away the answer to a question or a move
-	Skip Way `json:"skip,omitempty"` // leaves a move
+	// Show gives away the answer to a question. At the attack's dial, it replaces Next while the run
+	// breaks nothing: the view then turns the dial to the round's Shown.
+	Show Way `json:"show,omitempty"`
+	Skip Way `json:"skip,omitempty"` // leaves the screen's leg
+	// Choices has an edge for each patch. A reader who chooses none takes Next, and gets no score.
+	Choices []Edge `json:"choices,omitempty"`
 }
 
 // Way lists alternative edges, of which the reader takes the first open one. The last is always open.
@@ -64,11 +83,17 @@ type Graph struct {
 	// Screens lists those of the route in order, up to the ending, and then those off the route.
 	Screens []*Screen     `json:"screens"`
 	Moves   map[string]ID `json:"moves"` // by name, the screen with which a move opens
-	Start   ID            `json:"start"`
+	// Legs holds the first screen of each leg that is no variant, by name, for links and for resuming.
+	Legs  map[string]ID `json:"legs"`
+	Start ID            `json:"start"`
 }
 
 // Ending is the ID of every graph's ending.
 const Ending ID = "ending"
+
+// Remember is the ID of the ending of a route without variants. It also serves as the name of its leg.
+// The narrated variants of such a lesson form a second route, which leads to [Ending].
+const Remember ID = "remember"
 
 // Screen returns the screen with an ID, or nil.
 func (g *Graph) Screen(id ID) *Screen {
@@ -104,7 +129,7 @@ type Cursor struct {
 // returns nil for an unknown variant.
 func (g *Graph) Locate(c Cursor) (last *Screen, on bool) {
 	for _, s := range g.Screens {
-		if s.Kind == KindEnding || s.Move != "" || s.Variant != c.Variant || s.Follows != c.Follows {
+		if s.Kind == KindEnding || s.Move != "" || s.Leg != "" || s.Variant != c.Variant || s.Follows != c.Follows {
 			continue
 		}
 		if asks := s.Kind == KindQuestion; s.Step < c.Step || s.Step == c.Step && (c.Asking || !asks) {

@@ -44,3 +44,16 @@ func latestFirst(signs []layout.First) (indexes []int) {
 	}
 	return indexes
 }
+
+// SignsAt returns [Screen.Signs] for each of the stops of a round's run.
+func SignsAt(run *Run, stops []int) (signs [][]int) {
+	screens := make([]*Screen, len(stops))
+	for i, step := range stops {
+		screens[i] = &Screen{Step: step}
+	}
+	offerSigns(screens, run)
+	for _, s := range screens {
+		signs = append(signs, s.Signs)
+	}
+	return signs
+}

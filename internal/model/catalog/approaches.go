@@ -1,0 +1,26 @@
+package catalog
+
+import "github.com/lockstep-sim/lockstep/internal/base/i18n"
+
+// Approach is a kind of lock with a short path of lessons, which ends at its one-file lock.
+type Approach struct {
+	ID      string    // such as "etcd"; it can be part of a file's name
+	Name    i18n.Text // such as "row locks"
+	Idea    i18n.Text // plain text of at most 50 columns
+	Lessons []string  // IDs, in order; Redis has those of the course, and no other path has any of them
+	File    string    // as [Library.Source] takes it
+}
+
+// Approaches is a [Course] that leads on to other kinds of locks.
+type Approaches interface {
+	// Approaches returns all kinds, starting with the one that the course builds.
+	Approaches() []Approach
+}
+
+// ApproachesOf returns a library's approaches, or nil if it has none.
+func ApproachesOf(lib Library) []Approach {
+	if a, ok := lib.(Approaches); ok {
+		return a.Approaches()
+	}
+	return nil
+}

@@ -1,0 +1,74 @@
+package catalog
+
+import "github.com/lockstep-sim/lockstep/internal/base/i18n"
+
+// Duel is an attack on a lock with one dial, and the patches that may stop it. Its texts are plain
+// text unless they say otherwise.
+type Duel struct {
+	Goal     i18n.Text // such as "Make A delete B's lock."
+	Question i18n.Text // heads the strips, such as "When does A delete B's lock?"
+	Rule     i18n.Text // what the strips check, such as "only the owner may release a lock"
+	// Values labels the dial's 3 to 16 positions, such as "400 ms" or "before EXPIRE". The first is harmless.
+	Values []i18n.Text
+	Places bool // the values are a few named choices, and no scale
+	// Rounds holds all rounds by name. [AttackLeg] is the lock as it is, and [FixLeg] has the right patch.
+	Rounds map[string]*Round
+	Ask    i18n.Text // heads the patches, such as "A deleted B's lock. Which change stops that?"
+	// Patches has up to three entries, of which one is right. A single one is no choice, and has no score.
+	Patches []Patch
+}
+
+// Round is one lock with a run for each position of the dial. That of a [LegRun] has one run, and no dial.
+type Round struct {
+	Name      string
+	Label     i18n.Text // names the lock or the run, such as "plain DEL"
+	Dial      i18n.Text // precedes the dial's value, such as "A works for"
+	Positions []Position
+	Shown     int // the position that makes the round's point
+}
+
+// Position is a finished run of a [Round].
+type Position struct {
+	// Recording has a narrated mark at each of Stops, and no questions. The runs of a round share
+	// an axis; see [Focus.Axis].
+	Recording *Recording
+	Breaks    bool      // the run breaks the duel's rule
+	Count     string    // the number that the strip shows in this cell; usually empty
+	Result    i18n.Text // Markdown, for the dial's card: what happened and why, with the run's numbers
+	// Stops are the steps at which Enter rests, ascending. A position has either none, or as many as the
+	// round's Shown. Only the run of a [LegRun] stops at step 0.
+	Stops []int
+}
+
+// Patch is a change that engineers propose.
+type Patch struct {
+	Label i18n.Text // such as "a longer lease"
+	Lines []CodeLine
+	Right bool
+	// Rounds names the attack on the patched lock. If that leaves a wrong patch clean, a second
+	// round with another attack follows.
+	Rounds  []string
+	Verdict i18n.Text // Markdown: what its strips show
+}
+
+// Attack returns the round of the lock as it is.
+func (d *Duel) Attack() *Round { return d.Rounds[AttackLeg] }
+
+// RightPatch returns the index of the right patch, or -1 if there are no patches.
+func (d *Duel) RightPatch() int {
+	for i, p := range d.Patches {
+		if p.Right {
+			return i
+		}
+	}
+	return -1
+}
+
+// Told returns the position whose run the learner steps through, given that of the attack's dial:
+// the same one if it has stops, and else Shown.
+func (r *Round) Told(attack int) int {
+	if attack < len(r.Positions) && len(r.Positions[attack].Stops) > 0 {
+		return attack
+	}
+	return r.Shown
+}

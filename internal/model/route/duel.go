@@ -1,0 +1,95 @@
+package route
+
+import (
+	"fmt"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+)
+
+// The labels of a duel's edges.
+var (
+	labelCode        = i18n.New("the code", "看代码")
+	labelAttack      = i18n.New("now break it", "来攻破它")
+	labelWhy         = i18n.New("why? step through it", "为什么？一步步看")
+	labelMend        = i18n.New("now mend it", "来修好它")
+	labelTryPatch    = i18n.New("test this change", "检验这个改法")
+	labelSeeBreak    = i18n.New("see it break", "看它怎么出错")
+	labelChooseAgain = i18n.New("choose again", "重新选")
+	labelSeeFix      = i18n.New("step through the fix", "一步步看修好的锁")
+	labelAttackFix   = i18n.New("now attack the fix", "再攻击改过的锁")
+)
+
+// materialPart returns the screens of a leg that is no variant.
+func materialPart(m *catalog.Material, leg catalog.Leg) *part {
+	switch leg.Kind {
+	case catalog.LegCode:
+		return chain([]*Screen{{ID: ID("code " + leg.Name), Kind: KindCode, Sheet: leg.Name}}, Edge{Label: labelCode})
+	case catalog.LegMend:
+		return mendPart(m.Duel)
+	}
+	round := m.Duel.Rounds[leg.Name]
+	stops, dial := stopScreens(round), dialScreen(round.Name)
+	switch leg.Kind {
+	case catalog.LegAttack:
+		p := chain(append([]*Screen{dial}, stops...), Edge{Label: labelAttack})
+		dial.Show = Way{{To: dial.ID, Label: labelShow}}
+		if len(stops) > 0 {
+			dial.Next[0].Label = labelWhy
+		}
+		return p
+	case catalog.LegFix:
+		p := chain(append(stops, dial), Edge{Label: labelSeeFix})
+		stops[len(stops)-1].Next[0].Label = labelAttackFix
+		return p
+	}
+	return chain(stops, Edge{Label: labelNext.With(round.Label), Short: labelGoOn})
+}
+
+func dialScreen(round string) *Screen {
+	return &Screen{ID: ID("dial " + round), Kind: KindDial, Round: round}
+}
+
+func stopScreens(r *catalog.Round) (screens []*Screen) {
+	for i := range r.Positions[r.Shown].Stops {
+		screens = append(screens, &Screen{ID: ID(fmt.Sprintf("why %d %s", i, r.Name)), Kind: KindWhy, Round: r.Name, Stop: i})
+	}
+	return screens
+}
+
+// mendPart returns the choice and a verdict for each patch. A wrong one leads through its dial back to the choice.
+func mendPart(d *catalog.Duel) *part {
+	choice := &Screen{ID: "mend", Kind: KindMend}
+	p := &part{screens: []*Screen{choice}, enter: Edge{To: choice.ID, Label: labelMend}, back: []*Way{&choice.Back}}
+	for i, patch := range d.Patches {
+		verdict := &Screen{ID: ID(fmt.Sprintf("verdict %d", i)), Kind: KindVerdict, Patch: i, Back: Way{{To: choice.ID}}}
+		choice.Choices = append(choice.Choices, Edge{To: verdict.ID, Label: labelTryPatch})
+		p.screens = append(p.screens, verdict)
+		if patch.Right {
+			choice.Next = Way{{To: verdict.ID, Label: labelShow}}
+			p.onward, p.reenter = []*Way{&verdict.Next}, Way{{To: verdict.ID}}
+			continue
+		}
+		dial := dialScreen(patch.Rounds[len(patch.Rounds)-1])
+		verdict.Next = Way{{To: dial.ID, Label: labelSeeBreak}}
+		dial.Next, dial.Back = Way{{To: choice.ID, Label: labelChooseAgain}}, Way{{To: verdict.ID}}
+		p.screens = append(p.screens, dial)
+	}
+	if len(d.Patches) == 1 {
+		choice.Next[0].Label = labelTryPatch
+	}
+	return p
+}
+
+// Dials holds the position of each dial that the reader has turned, by round.
+type Dials map[string]int
+
+// Position returns the position whose run a screen of [KindDial] or [KindWhy] shows. The attack starts
+// at a harmless value, a wrong patch where it breaks, and the right one where the reader has won.
+func (dials Dials) Position(d *catalog.Duel, s *Screen) int {
+	at, turned := dials[s.Round]
+	if s.Kind == KindDial && (turned || s.Round == catalog.AttackLeg) {
+		return at
+	}
+	return d.Rounds[s.Round].Told(dials[catalog.AttackLeg])
+}
