@@ -41,6 +41,9 @@ const (
 // a story with too many beats. If alike is not nil, the axis begins like it for as long as the runs
 // agree, provided that this hardly distorts it.
 func (s Scale) Axis(width float64, alike *Axis) *Axis {
+	if fixed := fixedRuler(s.run); fixed != nil {
+		return s.fixedAxis(fixed, width)
+	}
 	beats := s.beats()
 	own := &Axis{s.run, fit([]knot{{}}, beats, width, s.point())}
 	if alike == nil {

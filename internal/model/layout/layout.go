@@ -32,11 +32,12 @@ type Figure struct {
 	Strands int       `json:"strands"` // the number of lines that run side by side, at least 1
 	Hollow  []bool    `json:"hollow"`  // by line: it belongs to every second lock
 
-	StoryEnd int                  `json:"storyEnd"` // the step at which the figure fills its width
-	Ahead    float64              `json:"ahead"`    // the room that the labels of the present need then, in multiples of the font size
-	Gaps     []float64            `json:"gaps"`     // see [Scale.Gaps]
-	Ticks    []int                `json:"ticks"`    // the steps of [Instants]
-	Cause    scene.Track[float64] `json:"-"`        // the time of the latest fault, or else expiry, which should stay in view
+	StoryEnd int                  `json:"storyEnd"`        // the step at which the figure fills its width
+	Ahead    float64              `json:"ahead"`           // the room that the labels of the present need then, in multiples of the font size
+	Gaps     []float64            `json:"gaps"`            // see [Scale.Gaps]
+	Fixed    *Ruler               `json:"fixed,omitempty"` // replaces Gaps in a run whose axis stays while a dial changes it
+	Ticks    []int                `json:"ticks"`           // the steps of [Instants]
+	Cause    scene.Track[float64] `json:"-"`               // the time of the latest fault, or else expiry, which should stay in view
 
 	// Current lists, by step, the messages to highlight. Each is given as the number of steps since it left.
 	Current   [][]int           `json:"current"`
@@ -52,7 +53,7 @@ type Figure struct {
 func Of(run *scene.Run) *Figure {
 	p := newPlanner(run)
 	p.Gaps, p.Ticks = ScaleOf(run).Gaps(), slicex.Map(Instants(run), func(i Instant) int { return i.Step })
-	p.StoryEnd, p.Ahead = storyEnd(run), roomAhead(run)
+	p.StoryEnd, p.Ahead, p.Fixed = storyEnd(run), roomAhead(run), fixedRuler(run)
 	p.adjustGaps()
 	p.addCause()
 	p.addCommands(false)

@@ -43,6 +43,7 @@ func OfRecording(rec *catalog.Recording, tl *timeline.Timeline, keep ...int) (*R
 		Subject:   tl.Subject,
 		Requests:  int(tl.Counts(tl.Len()).Requests),
 		Changed:   tl.Changed,
+		Axis:      rec.Focus.Axis,
 		history:   past,
 	}
 	r.Violations, r.Broken = violationsOf(x)

@@ -13,6 +13,7 @@ import (
 	"sort"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -44,6 +45,7 @@ type Run struct {
 	Watches   []Watch              `json:"-"`
 	Subject   timeline.Subject     `json:"-"`
 	Requests  int                  `json:"-"` // sent to stores
+	Axis      []catalog.Knot       `json:"-"` // see [catalog.Focus]
 	Changed   bool                 `json:"-"` // by the reader, so its marks do not tell the whole story
 	Tenure    i18n.Text            `json:"-"` // the noun for what a holder's claim rests on: "lease" or "session"
 

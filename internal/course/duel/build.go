@@ -1,0 +1,183 @@
+package duel
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"runtime"
+	"slices"
+
+	"golang.org/x/sync/errgroup"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/scenarios"
+	"github.com/lockstep-sim/lockstep/sim/runner"
+)
+
+// builder makes the material of one lesson.
+type builder struct {
+	*file
+	id    string
+	texts map[i18n.Lang]catalog.Explanations
+	runs  map[string][]*run // by round and position
+}
+
+// Build makes all runs of a lesson that has [Legs]. Each recording gets the texts, with its own narration.
+// It fails if ctx ends, or if a run lacks a stop or a line of code that the file names.
+func Build(ctx context.Context, id string, texts map[i18n.Lang]catalog.Explanations) (*catalog.Material, error) {
+	b := &builder{file: fileOf(id), id: id, texts: texts}
+	if b.file == nil {
+		return nil, fmt.Errorf("%s has only variants on its route", id)
+	}
+	m, err := b.material(ctx)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", id, err)
+	}
+	return m, nil
+}
+
+func (b *builder) material(ctx context.Context) (m *catalog.Material, err error) {
+	m = &catalog.Material{Legs: b.legs(), Sheets: map[string]catalog.Sheet{}}
+	if b.Scenario != "" {
+		if m.Duel, err = b.duel(ctx); err != nil {
+			return nil, err
+		}
+	}
+	for name, s := range b.Sheets {
+		if m.Sheets[name], err = b.sheet(ctx, s); err != nil {
+			return nil, fmt.Errorf("sheet %s: %w", name, err)
+		}
+	}
+	return m, nil
+}
+
+func (b *builder) duel(ctx context.Context) (d *catalog.Duel, err error) {
+	if err := b.runAll(ctx); err != nil {
+		return nil, err
+	}
+	d = &catalog.Duel{
+		Goal: b.Goal, Question: b.Question, Ask: b.Ask, Places: b.Dial.Places != nil,
+		Rule:   i18n.Of(func(lang i18n.Lang) string { return lessons.Rule(b.Rule, lang) }),
+		Rounds: map[string]*catalog.Round{},
+	}
+	_, d.Values = b.Dial.positions()
+	for _, name := range slices.Sorted(maps.Keys(b.Rounds)) {
+		if d.Rounds[name], err = b.round(name); err != nil {
+			return nil, err
+		}
+	}
+	for _, p := range b.Patches {
+		made, err := b.patch(p)
+		if err != nil {
+			return nil, fmt.Errorf("patch %s: %w", p.Rounds[0], err)
+		}
+		d.Patches = append(d.Patches, made)
+	}
+	return d, nil
+}
+
+func (f *file) isSingleRun(round string) bool {
+	return slices.Contains(f.legs(), catalog.Leg{Kind: catalog.LegRun, Name: round})
+}
+
+// runAll makes the runs of all rounds, on all processors.
+func (b *builder) runAll(ctx context.Context) error {
+	b.runs = map[string][]*run{}
+	group, ctx := errgroup.WithContext(ctx)
+	group.SetLimit(runtime.GOMAXPROCS(0))
+	for name, spec := range b.Rounds {
+		values, labels := b.Dial.positions()
+		if b.isSingleRun(name) {
+			values, labels = []string{spec.Shown}, []i18n.Text{i18n.Same(readable(spec.Shown))}
+		}
+		for i, value := range values {
+			r := &run{file: b.file, id: b.id, round: name, value: value, label: labels[i]}
+			b.runs[name] = append(b.runs[name], r)
+			group.Go(func() error { return r.named(r.measure(ctx)) })
+		}
+	}
+	return group.Wait()
+}
+
+// shown returns the position that makes a round's point, or -1 if the dial lacks it.
+func (b *builder) shown(round string) int {
+	return slices.IndexFunc(b.runs[round], func(r *run) bool { return r.value == b.Rounds[round].Shown })
+}
+
+func (b *builder) round(name string) (*catalog.Round, error) {
+	spec := b.Rounds[name]
+	round := &catalog.Round{Name: name, Label: spec.Label, Dial: spec.Dial, Shown: b.shown(name)}
+	if round.Shown < 0 {
+		return nil, fmt.Errorf("round %s: the dial has no value %q", name, spec.Shown)
+	}
+	if round.Dial.IsZero() {
+		round.Dial = b.Dial.Label
+	}
+	for i, r := range b.runs[name] {
+		var stops []stop
+		if b.isSingleRun(name) || b.runs[catalog.AttackLeg][i].breaks() { // the learner can step through it
+			stops = spec.Stops
+		}
+		position, err := r.position(stops, b.texts)
+		if err != nil {
+			return nil, r.named(err)
+		}
+		round.Positions = append(round.Positions, position)
+	}
+	return round, nil
+}
+
+func (b *builder) shownRun(round string) *run { return b.runs[round][b.shown(round)] }
+
+// patch checks the removed lines against the lock as it is, and the others against the patched one.
+func (b *builder) patch(p patch) (catalog.Patch, error) {
+	made := catalog.Patch{
+		Label: b.Rounds[p.Rounds[0]].Label, Right: p.Rounds[0] == catalog.FixLeg, Rounds: p.Rounds,
+		Verdict: b.shownRun(p.Rounds[0]).fill(p.Verdict),
+	}
+	for _, q := range p.Code {
+		round := p.Rounds[0]
+		if q.Sign == "-" {
+			round = catalog.AttackLeg
+		}
+		lines, err := q.lines(b.shownRun(round).Result)
+		if err != nil {
+			return made, err
+		}
+		made.Lines = append(made.Lines, lines...)
+	}
+	return made, nil
+}
+
+func (b *builder) sheet(ctx context.Context, s sheet) (catalog.Sheet, error) {
+	made := catalog.Sheet{Title: s.Title, Text: s.Say}
+	for _, block := range s.Blocks {
+		result, err := b.resultOf(ctx, block.Run)
+		if err != nil {
+			return made, err
+		}
+		lines, err := block.lines(result)
+		if err != nil {
+			return made, err
+		}
+		made.Blocks = append(made.Blocks, catalog.Block{Caption: block.Caption, Lines: lines})
+	}
+	return made, nil
+}
+
+// resultOf returns the shown run of a round, or else runs the lesson's variant of that name.
+func (b *builder) resultOf(ctx context.Context, name string) (*runner.Result, error) {
+	if name == "" {
+		name = catalog.AttackLeg
+	}
+	if b.runs[name] != nil {
+		return b.shownRun(name).Result, nil
+	}
+	sc, err := scenarios.Load(b.id)
+	if err != nil {
+		return nil, err
+	}
+	return runner.Settings{Scenario: sc, Variant: name}.Run(ctx)
+}

@@ -1,0 +1,201 @@
+package duel
+
+import (
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/lessonid"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/scenarios"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// TestBuild_everyLesson makes each lesson's runs once, and checks all that its screens say.
+func TestBuild_everyLesson(t *testing.T) {
+	for _, id := range scenarios.List() {
+		short := lessonid.Short(id)
+		if Legs(id) == nil && wantStrips[short] == "" {
+			continue
+		}
+		t.Run(short, func(t *testing.T) {
+			t.Parallel()
+			b := &builder{file: fileOf(id), id: id}
+			m, err := b.material(t.Context())
+			if err != nil {
+				t.Fatal(err)
+			}
+			if len(m.Sheets) == 0 {
+				t.Error("the route shows no code")
+			}
+			if m.Duel == nil {
+				return
+			}
+			t.Run("strips", func(t *testing.T) { checkStrips(t, m.Duel, wantStrips[short]) })
+			t.Run("claims", func(t *testing.T) { checkClaims(t, b) })
+			t.Run("cards", func(t *testing.T) { checkCards(t, b) })
+			t.Run("runs", func(t *testing.T) { checkRuns(t, b, m.Duel) })
+		})
+	}
+}
+
+func checkClaims(t *testing.T, b *builder) {
+	for _, runs := range b.runs {
+		for _, r := range runs {
+			for _, claim := range falseClaims(t, r) {
+				t.Errorf("%s at %s: false claim: %s", r.round, r.value, claim)
+			}
+		}
+	}
+}
+
+// falseClaims makes a run again, with the claims of its cards as expectations.
+func falseClaims(t *testing.T, r *run) []string {
+	var claims []string
+	for _, c := range r.said {
+		claims = append(claims, conditions(c.Claims)...)
+	}
+	_, met, err := r.execute(t.Context(), nil, claims)
+	if err != nil {
+		t.Fatal(r.named(err))
+	}
+	return slices.DeleteFunc(claims, func(c string) bool { return met[c] })
+}
+
+func TestClaims_plantedLie(t *testing.T) {
+	const id = "redis/02-del-mis-delete"
+	r := &run{file: fileOf(id), id: id, round: catalog.AttackLeg, value: "400ms"}
+	if err := r.measure(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := r.say([]card{{Claims: "breaks; holds; owner at {dial} = A; owner at {dial} = B"}}); err != nil {
+		t.Fatal(err)
+	}
+	if got, want := falseClaims(t, r), []string{"holds", "owner at 400ms = A"}; !slices.Equal(got, want) {
+		t.Errorf("false claims %q, want %q", got, want)
+	}
+}
+
+var (
+	handwrittenTime = regexp.MustCompile(`\d ?m?s\b`)
+	unfilled        = regexp.MustCompile(`[{}]|\bnone\b| -\d|  |^$`)
+)
+
+// checkCards requires that every card appears somewhere, claims something, and takes its times from the run.
+func checkCards(t *testing.T, b *builder) {
+	appears, all := map[i18n.Text]bool{}, slices.Clone(b.Results)
+	for name, round := range b.Rounds {
+		all = append(all, round.Results...)
+		for _, s := range round.Stops {
+			all = append(all, s.cards()...)
+		}
+		for _, r := range b.runs[name] {
+			for _, c := range r.said {
+				appears[c.Say] = true
+				if text := r.fill(c.Say); unfilled.MatchString(text.En) || unfilled.MatchString(text.Zh) {
+					t.Errorf("%s at %s: a value is missing in %q", name, r.value, text)
+				}
+			}
+		}
+	}
+	measured := func(text string) []string {
+		return slices.Compact(slices.Sorted(slices.Values(placeholder.FindAllString(text, -1))))
+	}
+	for _, c := range all {
+		switch {
+		case !appears[c.Say]:
+			t.Errorf("never appears: %s", c.Say.En)
+		case c.Claims == "":
+			t.Errorf("claims nothing: %s", c.Say.En)
+		case handwrittenTime.MatchString(placeholder.ReplaceAllString(c.Say.En+" "+c.Say.Zh, "")):
+			t.Errorf("has a time written by hand: %s", c.Say.En)
+		case c.Say.En == c.Say.Zh || !slices.Equal(measured(c.Say.En), measured(c.Say.Zh)):
+			t.Errorf("its translation has other values: %s", c.Say.En)
+		}
+	}
+}
+
+// checkRuns requires that no run is cut short, which could hide a violation, and that each stop is narrated.
+func checkRuns(t *testing.T, b *builder, d *catalog.Duel) {
+	for name, round := range d.Rounds {
+		for i, p := range round.Positions {
+			tr, axis, at := p.Recording.Trace, p.Recording.Focus.Axis, name+" at "+b.runs[name][i].value
+			if end := axis[len(axis)-1]; end.Share != 1 || end.At*1e6 != float64(tr.Header().End) {
+				t.Errorf("%s: the axis ends at %v, and the run at %s", at, end, trace.Instant(tr.Header().End))
+			}
+			waitsForEver := p.Breaks && b.Rule == "eventual-release"
+			if busy := unfinished(tr); len(busy) > 0 && !waitsForEver {
+				t.Errorf("%s: %v have not finished", at, busy)
+			}
+			told := catalog.TextIn(p.Recording, i18n.English).Narration
+			for _, step := range p.Stops {
+				narrates := func(m trace.Mark) bool { return m.Step == step && told[m.Name].Body != "" }
+				if step > 0 && !slices.ContainsFunc(tr.Marks(), narrates) {
+					t.Errorf("%s: step %d has no narration", at, step)
+				}
+			}
+		}
+	}
+}
+
+// unfinished returns the living clients that are in the middle of an action at the end.
+func unfinished(tr *trace.Trace) []string {
+	busy := map[string]bool{}
+	for step := 1; step <= tr.Len(); step++ {
+		switch e := tr.Event(step); {
+		case e.Kind == trace.KindCall:
+			busy[e.Actor] = true
+		case e.Kind == trace.KindReturn, e.State == trace.StateCrashed:
+			delete(busy, e.Actor)
+		}
+	}
+	return slices.Sorted(maps.Keys(busy))
+}
+
+func checkStrips(t *testing.T, d *catalog.Duel, want string) {
+	cells, got := map[string]string{}, ""
+	for _, s := range d.Strips() {
+		for _, p := range s.Positions {
+			cell := "."
+			if p.Breaks {
+				cell = "x"
+			}
+			cells[s.Name] += cell + p.Count
+		}
+		got += "\n\t\t" + cells[s.Name] + " " + s.Name
+	}
+	if got != want {
+		t.Errorf("got%s\nwant%s", got, want)
+	}
+	if attack := d.Attack(); attack.Positions[0].Breaks || !attack.Positions[attack.Shown].Breaks {
+		t.Error("the dial must start at a harmless value, and show a winning one")
+	}
+	for _, p := range d.Patches {
+		last := d.Rounds[p.Rounds[len(p.Rounds)-1]]
+		if p.Right && strings.Contains(cells[last.Name], "x") || !p.Right && !last.Positions[last.Shown].Breaks {
+			t.Errorf("the runs contradict the verdict on %q", p.Label.En)
+		}
+		if unfilled.MatchString(p.Verdict.En) || unfilled.MatchString(p.Verdict.Zh) {
+			t.Errorf("a value is missing in %q", p.Verdict)
+		}
+	}
+}
+
+// BenchmarkBuild reports the time for all runs of each lesson.
+func BenchmarkBuild(b *testing.B) {
+	for _, id := range scenarios.List() {
+		if Legs(id) == nil {
+			continue
+		}
+		b.Run(lessonid.Short(id), func(b *testing.B) {
+			for b.Loop() {
+				if _, err := Build(b.Context(), id, nil); err != nil {
+					b.Fatal(err)
+				}
+			}
+		})
+	}
+}

@@ -1,0 +1,144 @@
+// Package duel makes a lesson's [catalog.Material] from its file in lessondata/routes. It runs every
+// position of every round, and fills the cards with each run's numbers.
+//
+// file.go describes the format, and docs/extending.md shows an example.
+package duel
+
+import (
+	"strings"
+	"sync"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/lessonid"
+	"github.com/lockstep-sim/lockstep/internal/course/lessondata"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+)
+
+// file is a lesson's route. Each text is a list of the English and the Chinese wording.
+type file struct {
+	Route  []string // "attack", "mend", "fix", or another kind of leg followed by its name
+	Sheets map[string]sheet
+
+	// Scenario has a variant for each round, and {dial} where the dial's value goes. It is empty
+	// if the lesson has no duel.
+	Scenario string
+	Dial     dial
+	Axis     []string // the knots after 0, each as a time and a percentage, such as "300ms 40"
+	Headline string   // as in lessons/routes.txt; empty keeps the lesson's
+	Rows     []string // as in rows.txt; nil keeps the lesson's
+	Keep     []string // the steps whose requests stay in the picture, if a run has them; see findStep
+	Rule     string   // the invariant that the strips check
+	Count    string   // the subject whose value the strips show; usually empty
+
+	Goal, Question, Ask i18n.Text
+	Results             []card // for all rounds, after a round's own
+	Rounds              map[string]round
+	Patches             []patch
+}
+
+type dial struct {
+	Label  i18n.Text
+	Values string // a scale, separated by blanks
+	Places []struct {
+		Value string
+		Label i18n.Text
+	}
+}
+
+type round struct {
+	Label   i18n.Text
+	Dial    i18n.Text // empty keeps the dial's label
+	Shown   string    // a value of the dial; for a single run, any value
+	Axis    []string  // nil keeps the duel's
+	Results []card
+	Stops   []stop
+}
+
+// card is a text with what it claims. In both, {dial} stands for the dial's value, {now} for the time of
+// the stop, {$NAME} for a parameter, and any other {SUBJECT} for a measure of the run.
+type card struct {
+	// If and Claims are conditions separated by semicolons: "breaks", "holds", or what may follow "expect".
+	// The first card of a list whose If is true appears. The tests check its Claims wherever it does.
+	If, Claims string
+	Say        i18n.Text
+}
+
+type stop struct {
+	At string // "start", "broken" for the rule's first violation, or a step after the last stop; see findStep
+	card
+	Else []card
+}
+
+type patch struct {
+	Rounds  []string // the right one has only catalog.FixLeg
+	Code    []quote
+	Verdict i18n.Text
+}
+
+type sheet struct {
+	Title, Say i18n.Text
+	Blocks     []struct {
+		Caption i18n.Text
+		Run     string // the round or variant that runs it; empty for the attack
+		quote
+	}
+}
+
+var files sync.Map // *file by lesson
+
+// fileOf returns the file of a built-in lesson, or nil if it has none.
+func fileOf(id string) *file {
+	if known, ok := files.Load(id); ok {
+		return known.(*file)
+	}
+	var f *file
+	lessondata.MustDecodeRoute(lessonid.Short(id), &f)
+	files.Store(id, f)
+	return f
+}
+
+// Legs returns the legs of a built-in lesson, or nil if its route has only variants.
+func Legs(id string) []catalog.Leg {
+	if f := fileOf(id); f != nil {
+		return f.legs()
+	}
+	return nil
+}
+
+func (f *file) legs() (legs []catalog.Leg) {
+	for _, entry := range f.Route {
+		kind, name, _ := strings.Cut(entry, " ")
+		switch catalog.LegKind(kind) {
+		case catalog.LegAttack:
+			name = catalog.AttackLeg
+		case catalog.LegMend:
+			name = catalog.MendLeg
+		case catalog.LegFix:
+			name = catalog.FixLeg
+		}
+		legs = append(legs, catalog.Leg{Kind: catalog.LegKind(kind), Name: name})
+	}
+	return legs
+}
+
+// positions returns the dial's values as a scenario writes them, and their labels.
+func (d dial) positions() (values []string, labels []i18n.Text) {
+	for _, p := range d.Places {
+		values, labels = append(values, p.Value), append(labels, p.Label)
+	}
+	for value := range strings.FieldsSeq(d.Values) {
+		values, labels = append(values, value), append(labels, i18n.Same(readable(value)))
+	}
+	return values, labels
+}
+
+func (s stop) cards() []card { return append([]card{s.card}, s.Else...) }
+
+func conditions(list string) (all []string) {
+	for c := range strings.SplitSeq(list, ";") {
+		if c = strings.TrimSpace(c); c != "" {
+			all = append(all, c)
+		}
+	}
+	return all
+}

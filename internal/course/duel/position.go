@@ -1,0 +1,139 @@
+package duel
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/lessondata"
+	"github.com/lockstep-sim/lockstep/internal/course/textbook"
+	"github.com/lockstep-sim/lockstep/internal/course/whatif"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// lastMark gives a run a step at the end of its axis.
+const lastMark = "last"
+
+// position returns the run with its result, and with a narrated mark at each stop.
+func (r *run) position(stops []stop, texts map[i18n.Lang]catalog.Explanations) (p catalog.Position, err error) {
+	p = catalog.Position{Breaks: r.breaks(), Count: r.values["{"+r.file.Count+"}"]}
+	if p.Recording, err = r.recording(texts); err != nil {
+		return p, err
+	}
+	if results := r.results(); results != nil {
+		if p.Result, err = r.say(results); err != nil {
+			return p, err
+		}
+	}
+	marks, step := slices.Clone(r.Trace.Marks()), 0
+	for i, s := range stops {
+		name := lessons.Start
+		if s.At != lessons.Start {
+			if step = r.findStep(s.At, step); step == 0 {
+				return p, fmt.Errorf("no step for the stop %q", s.At)
+			}
+			name = fmt.Sprintf("stop-%d", i+1)
+			marks = append(marks, r.markOn(step, name))
+			r.values["{now}"] = time.Duration(r.Trace.Event(step).At).String()
+		}
+		text, err := r.say(s.cards())
+		if err != nil {
+			return p, err
+		}
+		for lang, told := range p.Recording.Texts {
+			told.Narration[name] = catalog.Narration{Body: text.In(lang)}
+		}
+		p.Stops = append(p.Stops, step)
+	}
+	for i, kept := range r.file.Keep {
+		if step := r.findStep(kept, 0); step > 0 && !slices.Contains(p.Stops, step) {
+			marks = append(marks, r.markOn(step, fmt.Sprintf("kept-%d", i+1)))
+		}
+	}
+	r.Trace = withMarks(r.Trace, marks)
+	p.Recording.Trace = r.Trace
+	return p, nil
+}
+
+// recording returns all of a recording but its trace and its narration.
+func (r *run) recording(texts map[i18n.Lang]catalog.Explanations) (*catalog.Recording, error) {
+	params := r.params()
+	rec := &catalog.Recording{
+		Texts: map[i18n.Lang]catalog.Explanations{}, Mistake: textbook.Mistake(params["kind"]),
+		Plans: whatif.Plans(r.Scenario, r.round, params),
+		Focus: catalog.Focus{Headline: cmp.Or(r.file.Headline, lessons.RouteOf(r.id).Headline), Rows: r.file.Rows},
+	}
+	if rec.Focus.Rows == nil {
+		rec.Focus.Rows = lessondata.Rows(r.id)
+	}
+	for _, lang := range lessons.Langs {
+		told := texts[lang]
+		told.Narration = map[string]catalog.Narration{}
+		rec.Texts[lang] = told
+	}
+	axis := r.file.Rounds[r.round].Axis
+	if axis == nil {
+		axis = r.file.Axis
+	}
+	rec.Focus.Axis = []catalog.Knot{{}}
+	for _, knot := range axis {
+		instant, percentage, _ := strings.Cut(knot, " ")
+		at, timeErr := script.ParseDuration(instant)
+		percent, numberErr := strconv.Atoi(percentage)
+		if err := cmp.Or(timeErr, numberErr); err != nil {
+			return nil, fmt.Errorf("the axis: %w", err)
+		}
+		ms := float64(at) / float64(time.Millisecond)
+		rec.Focus.Axis = append(rec.Focus.Axis, catalog.Knot{At: ms, Share: float64(percent) / 100})
+	}
+	return rec, nil
+}
+
+// findStep returns the first step after another that fits a description, or 0. The description is "broken",
+// or an actor, a kind of event, and any further words: the peer, the outcome, the reply, or parts of the
+// text, as in "redis exec A DEL".
+func (r *run) findStep(description string, after int) int {
+	for step := after + 1; step <= r.Trace.Len(); step++ {
+		if r.fits(r.Trace.Event(step), strings.Fields(description)) {
+			return step
+		}
+	}
+	return 0
+}
+
+func (r *run) fits(e *trace.Event, words []string) bool {
+	if words[0] == "broken" {
+		return slices.ContainsFunc(e.Violations, func(v trace.Violation) bool { return v.Invariant == r.file.Rule })
+	}
+	if e.Actor != words[0] || string(e.Kind) != words[1] {
+		return false
+	}
+	for _, word := range words[2:] {
+		isActor := slices.ContainsFunc(r.Trace.Header().Actors, func(a trace.Actor) bool { return a.Name == word })
+		if word != e.Peer && word != e.Outcome && word != e.Reply && (isActor || !strings.Contains(e.Text, word)) {
+			return false
+		}
+	}
+	return true
+}
+
+func (r *run) markOn(step int, name string) trace.Mark {
+	e := r.Trace.Event(step)
+	return trace.Mark{Name: name, At: e.At, Actor: e.Actor, Says: e.Text}
+}
+
+// withMarks returns the same run with other marks.
+func withMarks(t *trace.Trace, marks []trace.Mark) *trace.Trace {
+	events := make([]trace.Event, t.Len())
+	for i := range events {
+		events[i] = *t.Event(i + 1)
+	}
+	return trace.New(t.Header(), events, marks)
+}

@@ -1,0 +1,156 @@
+route: [run meet, code release, attack, mend, fix]
+
+scenario: |
+  store redis
+  lock lock:order:1
+  param kind=redis/textbook-plain-delete ttl=300ms work={dial} renew=off poll=98ms
+  until 3s
+  variant meet
+  variant move
+  variant longer ttl=1s
+  variant check kind=redis/textbook-get-then-delete
+  variant check-paused kind=redis/textbook-get-then-delete work=200ms
+  variant rematch kind=redis/textbook
+  client A: acquire; work $work; release
+  client B: at 101ms acquire ttl=3s; work 1900ms; release
+  client C: at 1900ms try; work 150ms; release
+  fault pause A before DEL for {dial} when variant=check-paused
+dial:
+  label: [A works for, A 工作]
+  values: 150ms 250ms 350ms 450ms 550ms 650ms 750ms 850ms 950ms 1050ms 1150ms 1250ms 1350ms 1450ms 1550ms 1650ms
+axis: [300ms 20, 2200ms 94, 3s 100]
+keep: [redis exec A GET, redis exec A DEL, redis exec A release.lua]
+rule: only-owner-releases
+goal: [Make A delete B's lock., 让 A 删掉 B 的锁。]
+question: ["When does A delete B's lock?", A 什么时候会删掉 B 的锁？]
+ask: ["A deleted B's lock. Which change stops that?", A 删掉了 B 的锁。哪个改法能阻止它？]
+
+sheets:
+  release:
+    title: [How A locks and releases, A 怎样加锁、怎样释放]
+    blocks:
+      - caption: ["Lock: store the owner's id, with a lease", 加锁：写入持有者的 id，并带上租约]
+        of: impl/textbook/wrong/plain_delete.go
+        text: Do(ctx, "SET", key, owner, "NX", "PX", l.TTL.Milliseconds())
+      - caption: ["Release: delete the key", 释放：删除这个键]
+        of: impl/textbook/wrong/plain_delete.go
+        text: Do(ctx, "DEL", h.Key())
+    say:
+      - Between these two lines, A does its work. Nothing will crash this time. You only decide how long the work takes.
+      - A 在这两行之间做自己的工作。这次没有谁会崩溃，你只需要决定工作要做多久。
+
+results:
+  - if: breaks
+    say:
+      - A's lease was over after {$ttl}, so its `DEL` at {violation[only-owner-releases].at} removed B's key. Then C got in beside B.
+      - A 的租约只有 {$ttl}，所以它在 {violation[only-owner-releases].at} 的 `DEL` 删掉的是 B 的键。随后 C 也进来了。
+    claims: A.release.start > {$ttl}; B.acquire.at <= {violation[only-owner-releases].at}; believers at {C.try.at} = B, C
+  - if: A.release = ok
+    say:
+      - A finishes within its lease of {$ttl}, and deletes its own key. B's lock is safe.
+      - A 在 {$ttl} 的租约内做完了，删的是自己的键。B 的锁安然无恙。
+    claims: A.release.at < {$ttl}; B.release = ok
+  - say:
+      - A is late, but its release finds B's id in the key, and deletes nothing. C stays out.
+      - A 超时了，但释放时发现键里是 B 的 id，于是什么也没删。C 进不来。
+    claims: A.release.start > {$ttl}; owner at {A.release.at} = B; C.try = not-acquired; B.release = ok
+
+rounds:
+  meet:
+    label: [all goes well, 一切顺利]
+    shown: 150ms
+    stops:
+      - at: start
+        say:
+          - Three clients share one lock. First watch a run in which all goes well. A has a lease of {$ttl}, and needs only {dial}.
+          - 三个客户端共用一把锁。先看一次一切顺利的运行：A 的租约是 {$ttl}，工作只要 {dial}。
+        claims: holds; A.work.took = {dial}
+      - at: redis exec A DEL
+        say:
+          - A is done in time. It **releases** the lock by deleting the key, so that nobody has to wait for the lease to end.
+          - A 按时做完，删掉键来**释放**锁，别人就不必等到租约结束。
+        claims: A.release = ok; owner at {now} = none
+      - at: C return try
+        say:
+          - B took the lock next, with a longer lease. C finds B's key and is refused, as it should be.
+          - 接着 B 拿到了锁，租约更长。C 看到 B 的键，理应被拒绝。
+        claims: owner at {now} = B; C.try = not-acquired; ttl at {B.acquire.at} > {$ttl}
+  move:
+    label: [plain DEL, 直接 DEL]
+    shown: 750ms
+    stops:
+      - at: redis exec B OK
+        say:
+          - A needs {dial}, but its key expired after {$ttl}. Nothing stops A's work, and Redis gives the lock to B.
+          - A 要做 {dial}，可它的键 {$ttl} 后就过期了。没有谁会叫停 A，而 Redis 把锁给了 B。
+        claims: owner at {now} = B; A.work = ok; A.work.at >= {now}
+      - at: broken
+        say:
+          - A releases at {now}. `DEL` takes only the key's name, and never looks whose it is. Nobody tells B.
+          - A 在 {now} 释放。`DEL` 只认键名，从不看它是谁的。没有人通知 B。
+        claims: A.sends[DEL].reply = 1; owner at {now} = none; believers at {now} = B
+      - at: C return try
+        say:
+          - C finds no key and walks in. B did nothing wrong, and still counts on its lease.
+          - C 没看到键，直接进来了。B 什么也没做错，还指望着自己的租约。
+        claims: believers at {now} = B, C
+  longer:
+    label: [a longer lease, 加长租约]
+    shown: 1350ms
+  check:
+    label: [check before DEL, 先检查再 DEL]
+    shown: 150ms
+  check-paused:
+    label: [but A pauses there, 但 A 在中间暂停]
+    dial: [A pauses for, A 暂停]
+    shown: 750ms
+    results:
+      - say:
+          - A's `GET` saw its own id. Then A paused for {dial}, the lock passed to B, and A's `DEL` removed it.
+          - A 的 `GET` 看到的是自己的 id。随后 A 暂停了 {dial}，锁到了 B 手里，又被 A 的 `DEL` 删掉。
+        claims: breaks; owner at {A.release.start} = A; A.sends[GET] = 1; A.sends[DEL].reply = 1
+  rematch:
+    label: [check in a script, 在脚本里检查]
+    shown: 750ms
+    stops:
+      - at: redis exec A release.lua
+        say:
+          - A again works for {dial}. The script looks for A's id, finds B's, and deletes nothing. Its answer tells A that the lock was lost.
+          - A 还是做了 {dial}。脚本找的是 A 的 id，看到的却是 B 的，于是什么也不删，并告诉 A 锁已经丢了。
+        claims: owner at {now} = B; A.release.reply = 0; A.release = not-held
+      - at: C return try
+        say:
+          - B's key is still there, so C is refused. The release is safe, but A still worked beyond its lease.
+          - B 的键还在，所以 C 被拒绝。释放是安全了，可 A 还是在租约之外工作过。
+        claims: C.try = not-acquired; owner at {now} = B; A.work.at > {$ttl}
+
+patches:
+  - rounds: [longer]
+    code:
+      - {sign: "-", of: A, text: "SET lock:order:1 A#1 NX PX 300"}
+      - {sign: "+", of: A, text: "SET lock:order:1 A#1 NX PX 1000"}
+    verdict:
+      - A lease of {$ttl} only moves the danger. Work can outlast any lease, and `DEL` is as blind as before.
+      - 把租约加到 {$ttl} 只是把危险往后推。再长的租约也可能不够用，而 `DEL` 还是不看主人。
+  - rounds: [rematch]
+    code:
+      - {sign: "-", of: A, text: "DEL lock:order:1"}
+      - sign: "+"
+        of: impl/textbook/onredis/lock.go
+        text: |
+          Eval(… if redis.call("GET", KEYS[1]) == ARGV[1]
+                 then return redis.call("DEL", KEYS[1]) end …)
+    verdict:
+      - The script gets the key as `KEYS[1]` and A's id as `ARGV[1]`. Redis runs it as one step, so the lock cannot change hands between the check and the `DEL`.
+      - 脚本里的 `KEYS[1]` 是键，`ARGV[1]` 是 A 的 id。Redis 一步执行完整个脚本，检查和 `DEL` 之间锁不可能易主。
+  - rounds: [check, check-paused]
+    code:
+      - sign: "+"
+        of: impl/textbook/wrong/get_then_delete.go
+        text: |
+          owner, err := h.Client.Do(ctx, "GET", h.Key()).Text()
+          if … owner != h.Owner() … { return false, nil }
+      - {of: impl/textbook/wrong/get_then_delete.go, text: 'h.Client.Do(ctx, "DEL", h.Key())'}
+    verdict:
+      - That stops your attack, so lockstep tries another. A finishes in time, and pauses between `GET` and `DEL`, as in a garbage collection. The check is then out of date.
+      - 你的攻击被挡住了，于是 lockstep 换了一招：A 按时做完，却在 `GET` 和 `DEL` 之间暂停（比如垃圾回收）。检查的结果就过时了。

@@ -1,0 +1,67 @@
+package library
+
+import (
+	"context"
+	"fmt"
+	"sync"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/duel"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/scenarios"
+)
+
+var _ catalog.Tutor = (*Library)(nil)
+
+// materials keeps the *catalog.Material of built-in lessons by ID, since a duel takes up to a hundred runs.
+var materials sync.Map
+
+// Legs implements [catalog.Tutor]. A user's copy of a lesson has none.
+func (l *Library) Legs(id string) []catalog.Leg {
+	if l.Watches(id) || outlines()[id] == nil {
+		return nil
+	}
+	return duel.Legs(id)
+}
+
+// Material implements [catalog.Tutor].
+func (l *Library) Material(ctx context.Context, id string) (*catalog.Material, error) {
+	if l.Legs(id) == nil {
+		return nil, fmt.Errorf("%s has only variants on its route", id)
+	}
+	if known, ok := materials.Load(id); ok {
+		return known.(*catalog.Material), nil
+	}
+	texts, err := l.sharedTexts(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	m, err := duel.Build(ctx, id, texts)
+	if err == nil {
+		materials.Store(id, m)
+	}
+	return m, err
+}
+
+// sharedTexts returns the texts that all runs of a built-in lesson have in common.
+func (l *Library) sharedTexts(ctx context.Context, id string) (map[i18n.Lang]catalog.Explanations, error) {
+	sc, err := scenarios.Load(id)
+	if err != nil {
+		return nil, err
+	}
+	texts := map[i18n.Lang]catalog.Explanations{}
+	for _, lang := range lessons.Langs {
+		lesson, err := lessons.Load(id, lang)
+		if err != nil {
+			return nil, err
+		}
+		t := commonTexts(lang)
+		t.Summary = lesson.Section("remember")
+		if t.Lesson, err = l.withMeasures(ctx, sc, lesson.Body()); err != nil {
+			return nil, err
+		}
+		texts[lang] = t
+	}
+	return texts, nil
+}
