@@ -93,7 +93,7 @@ func TestCard_keepsItsPlaceInTheCourse(t *testing.T) {
 func TestEnding_drawsWatchesAndHandovers(t *testing.T) {
 	for id, want := range map[string][]string{
 		"zookeeper/02-herd":      {"W1  ·······┤   ! gets the lock", "W9  ·······╯   ! woken for nothing", "W2  ·········╯◂╮"},
-		"choose/01-holder-crash": {"A crashes at 7 s.", "━ 13 s ━", "━ 15 s ━", "╳B 2 ms", "▇▇", "the session of A expires"},
+		"choose/01-holder-crash": {"choose it if", "2 ms", "13.2 s", "13 s", "15 s", "13.5 s", "43 s"},
 	} {
 		a := newcomer(t)
 		a.OpenLesson(id)

@@ -1,12 +1,13 @@
 package transcript
 
 import (
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // logLine describes a step in the released form of lockstep run, with its whole request.
 func (t *transcript) logLine(e *trace.Event) string {
-	fact := t.fact(e.Fact, e.Text)
+	fact, reply := t.fact(e.Fact, e.Text), sentence.Reply(e)
 	switch e.Kind {
 	case trace.KindCall:
 		return t.format("%s begins: %s", "%s 开始：%s", e.Actor, e.Text)
@@ -17,13 +18,13 @@ func (t *transcript) logLine(e *trace.Event) string {
 	case trace.KindSend:
 		return t.format("%s sends to %s: %s", "%s 发给 %s：%s", e.Actor, e.Peer, e.Text) + source(e)
 	case trace.KindExec:
-		return t.format("%s executes for %s: %s; answer: %s", "%s 为 %s 执行：%s；应答：%s", e.Actor, e.Peer, e.Text, e.Reply)
+		return t.format("%s executes for %s: %s; answer: %s", "%s 为 %s 执行：%s；应答：%s", e.Actor, e.Peer, e.Text, reply)
 	case trace.KindReceive:
 		if e.Reply == "" {
 			return t.format("%s gets from %s: %s", "%s 收到 %s 发来的：%s", e.Actor, e.Peer, fact)
 		}
 		return t.format("%s gets from %s the answer to %s: %s",
-			"%s 收到 %s 对 %s 的应答：%s", e.Actor, e.Peer, e.Sent().Name, e.Reply)
+			"%s 收到 %s 对 %s 的应答：%s", e.Actor, e.Peer, e.Sent().Name, reply)
 	case trace.KindPush:
 		return t.format("%s sends to %s unasked: %s", "%s 主动发给 %s：%s", e.Actor, e.Peer, fact)
 	case trace.KindLost, trace.KindResend:

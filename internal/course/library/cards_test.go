@@ -3,7 +3,6 @@ package library
 import (
 	"math/rand/v2"
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/model/drill"
@@ -11,14 +10,17 @@ import (
 	"github.com/lockstep-sim/lockstep/scenarios"
 )
 
-func TestCards_firstMockFollowsTheCourse(t *testing.T) {
+func TestCards_firstMockAsksEachSubjectOnce(t *testing.T) {
 	cards, minutes := New(nil).Cards(lessons.English), 0
-	var ids []string
+	asked := map[string]int{}
 	for _, card := range drill.Mock(cards, func(int) drill.Mastery { return drill.New }, rand.IntN) {
-		ids, minutes = append(ids, cards[card].ID), minutes+drill.Minutes(cards, card)
+		asked[cards[card].Subject]++
+		minutes += drill.Minutes(cards, card)
 	}
-	if got := strings.Join(ids, " "); got != "mutex del renewal redisson failover redlock token" || minutes != drill.MockMinutes {
-		t.Errorf("it asks %s, in %d minutes", got, minutes)
+	for _, c := range cards {
+		if asked[c.Subject] != 1 || minutes != drill.MockMinutes {
+			t.Fatalf("it asks %v, in %d minutes", asked, minutes)
+		}
 	}
 }
 

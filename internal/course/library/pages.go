@@ -33,9 +33,8 @@ func guideAnswer(a lessons.Answer) catalog.Answer {
 // Path implements [catalog.Course].
 func (*Library) Path() []string { return lessons.Path() }
 
-// firstMock lists the cards of the first mock interview. It follows the usual line of an
-// interviewer, from the mutex to the limits of a Redis lock.
-var firstMock = []string{"mutex", "del", "renewal", "redisson", "failover", "redlock", "token"}
+// firstMock lists the cards of the first mock interview: from each subject, one that the course prepares for.
+var firstMock = []string{"mutex", "renewal", "code-release", "token", "zookeeper", "table", "choice"}
 
 // Cards implements [catalog.Course]. It returns nil for an unknown language.
 func (*Library) Cards(lang i18n.Lang) []catalog.Card {

@@ -23,13 +23,12 @@ type comparison struct {
 	columns   []column
 	// twins maps a variant to the one that shares its row. The key "*" gives a suffix for all others.
 	twins map[string]string
-	// routeOnly leaves out the variants that the reader has not met on the route.
-	routeOnly bool
 }
 
-// column shows a measure of the scenario.
+// column shows a measure of the scenario, or words.
 type column struct {
 	measure string
+	words   map[string]i18n.Text // by variant, in place of a measure
 	title   i18n.Text
 	twin    bool // of the row's twin
 	judged  bool // coloured by the variant's verdict
@@ -42,9 +41,26 @@ var comparisons = map[string]comparison{
 		{measure: "hand-off", title: i18n.New("mean hand-off", "平均交接用时")},
 		{measure: "all", title: i18n.New("requests in all", "请求总数")},
 	}},
-	"choose/01-holder-crash": {ask: i18n.New("The same crash on each store: how long does it block the lock?", "同样的崩溃在每种存储上各跑一遍：锁会被占多久？"), rows: lockTitle, columns: []column{
-		{measure: "free", title: i18n.New("from the crash until B has the lock", "从崩溃到 B 拿到锁")},
-	}, routeOnly: true},
+	"choose/01-holder-crash": {ask: i18n.New("Which lock? etcd and Consul, like ZooKeeper, keep it on a majority of servers, so it survives a failover.",
+		"选哪把锁？etcd 和 Consul 跟 ZooKeeper 一样，把锁存在过半的服务器上，经得起故障转移。"), rows: lockTitle, columns: []column{
+		{measure: "free", title: i18n.New("crash to B", "崩溃到接手")},
+		{title: i18n.New("B waits for", "B 在等什么"), words: map[string]i18n.Text{
+			"row":       i18n.New("a closed connection", "连接关闭"),
+			"table":     i18n.New("the lease's end", "租约到期"),
+			"redis":     i18n.New("the lease's end", "租约到期"),
+			"zookeeper": i18n.New("the session's end", "会话过期"),
+			"etcd":      i18n.New("the lease's end", "租约到期"),
+			"consul":    i18n.New("two TTLs, then 15 s", "两个 TTL 再加 15 s"),
+		}},
+		{title: i18n.New("choose it if", "什么时候选它"), words: map[string]i18n.Text{
+			"row":       i18n.New("the work is one transaction", "一个事务就能做完"),
+			"table":     i18n.New("you have only a database", "手头只有数据库"),
+			"redis":     i18n.New("two holders only waste work", "多一个持有者只是白干"),
+			"zookeeper": i18n.New("it must survive a failover", "故障转移也不能丢锁"),
+			"etcd":      i18n.New("the same, and you run etcd", "同上，且已经在用 etcd"),
+			"consul":    i18n.New("the same, and you run Consul", "同上，且已经在用 Consul"),
+		}},
+	}},
 	"choose/02-holder-pause": {ask: i18n.New("The same pause, run on every store: what stops A's late write?", "同样的暂停在每种存储上各跑一遍：什么能挡住 A 迟到的写入？"), rows: lockTitle, columns: []column{
 		{measure: "b-granted", title: i18n.New("pause to B's lock", "暂停到 B 拿到锁")},
 		{measure: "a-writes", title: i18n.New("A's plain write", "A 直接写入"), judged: true},
@@ -80,7 +96,7 @@ func (c *comparison) table(sc *script.Scenario, results []*runner.Result) *catal
 	t := &catalog.Table{Ask: catalog.TranslationsOf(c.ask), Columns: slicex.Map(titles, catalog.TranslationsOf)}
 	var twins []*runner.Result
 	for _, r := range results {
-		if slices.Contains(twins, r) || c.routeOnly && !slices.Contains(lessons.RouteOf(sc.ID).Variants, r.Variant) {
+		if slices.Contains(twins, r) {
 			continue
 		}
 		name := cmp.Or(c.twins[r.Variant], r.Variant+c.twins["*"])
@@ -103,6 +119,9 @@ func (c *comparison) table(sc *script.Scenario, results []*runner.Result) *catal
 func (c *column) cell(sc *script.Scenario, r *runner.Result) catalog.Cell {
 	if r == nil {
 		return catalog.Cell{Text: catalog.TranslationsOf(i18n.New("not needed", "不需要")), Verdict: catalog.Unjudged}
+	}
+	if c.words != nil {
+		return catalog.Cell{Text: catalog.TranslationsOf(c.words[r.Variant]), Verdict: catalog.Unjudged}
 	}
 	value := r.Measure(c.measure)
 	cell, text := catalog.Cell{Verdict: catalog.Unjudged}, i18n.Same(value)

@@ -21,7 +21,7 @@ func effect(base *catalog.Recording, r *runner.Result, step int) (text i18n.Text
 // timedClient returns the client whose wait a lesson asks about, or "".
 func timedClient(f catalog.Focus) string {
 	for _, question := range []string{f.Headline, f.Ending} {
-		if kind, client, _ := strings.Cut(question, ":"); kind == "wait" || kind == "grant" {
+		if kind, client, _ := strings.Cut(question, ":"); kind == "wait" || kind == "outage" || kind == "grant" {
 			return client
 		}
 	}

@@ -6,10 +6,13 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/analysis/search"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/story"
 )
 
 func TestSearch_findsEachWayOnce(t *testing.T) {
@@ -27,7 +30,7 @@ func TestSearch_findsEachWayOnce(t *testing.T) {
 			t.Errorf("%v at step %d gives %+v", r.Change, r.Step, trial)
 		}
 	}
-	want := []string{"Broken by a pause of 4 ms", "Broken by a data loss", "Broken by a clock jump of 200 ms"}
+	want := []string{"Unsafe even without a pause", "Broken by a data loss", "Broken by a clock jump of 200 ms"}
 	if !slices.Equal(titles[:3], want) || titles[len(titles)-1] != "No other way found" {
 		t.Errorf("results: %q", titles)
 	}
@@ -74,8 +77,8 @@ func TestSearch_onlyWrongDataCount(t *testing.T) {
 func TestSearch_nearMiss(t *testing.T) {
 	const prompt = "param ttl=300ms renew=off\nclient A: acquire; work 100ms; release\nclient B: at 10ms acquire; work 1s; release\n"
 	for want, x := range map[string]*Experiment{
-		"With 3 ms that does not happen, but A and B still work at once.": safeRelease(),
-		" ms that does not happen.":                                       must(New(must(script.Parse("prompt.scn", []byte(prompt))), "", catalog.Change{})),
+		"A's work outlasts its lock, so A and B work at once": safeRelease(),
+		" ms that does not happen.":                           must(New(must(script.Parse("prompt.scn", []byte(prompt))), "", catalog.Change{})),
 	} {
 		text := must(x.Search().Next(t.Context(), nil)).Text[i18n.English]
 		for _, part := range []string{"still believes", "cannot notice", want} {
@@ -111,5 +114,28 @@ func TestSearch_alreadyBroken(t *testing.T) {
 	checkWords(t, r.Title, r.Text)
 	if r.Title[i18n.English] != "This run is already broken" || !strings.HasPrefix(r.Text[i18n.English], `As it stands, the run breaks the rule "only one client`) {
 		t.Errorf("got %+v", r)
+	}
+}
+
+func TestSearch_clockJumpBlamesNoPause(t *testing.T) {
+	r := must(experiment("why/03", "lock-outside").Search().Next(t.Context(), nil))
+	checkWords(t, r.Title, r.Text)
+	if text := r.Text[i18n.English]; !strings.Contains(text, "A's lease is over at 40 ms") || strings.Contains(text, "pause") {
+		t.Errorf("got %s", text)
+	}
+}
+
+func TestSearch_tellsFaultsInOrder(t *testing.T) {
+	s := experiment("zookeeper/02", "predecessor").Search()
+	st := story.Story{Base: s.x.settings}
+	s.base = s.run(t.Context(), st)
+	st.Deviations = []story.Deviation{
+		{Class: story.Partition, Actor: "H", Peers: []string{"zookeeper"}, At: 52 * time.Millisecond, Length: time.Millisecond},
+		{Class: story.Expire, Actor: "H", At: 50 * time.Millisecond},
+	}
+	shrinker := search.Shrinker{Best: s.run(t.Context(), st), Run: s.run}
+	text := s.describe(shrinker.Finding(t.Context(), "mutual-exclusion")).Text[i18n.English]
+	if _, rest, _ := strings.Cut(text, "at 50 ms"); !strings.Contains(rest, "at 52 ms") {
+		t.Errorf("got %s", text)
 	}
 }

@@ -25,16 +25,25 @@ func title(st story.Story) i18n.Text {
 func lines(parts ...i18n.Text) i18n.Text { return join("\n", "\n", parts...) }
 
 func (s *Search) describe(f *search.Finding) *catalog.SearchResult {
-	near := nearMiss(f)
+	heading, near, change := title(f.Story), nearMiss(f), s.with(f.Story).change
 	f.Threshold = -1 // near says it in more detail than the sentence would
-	var why i18n.Text
-	if s.x.params()["renew"] == "on" {
+	f.Story.Deviations = inOrder(f.Story.Deviations)
+	why := endedEarly(f.Trace, f.Violation.Step)
+	switch {
+	case !why.IsZero() && f.Limit == search.PausedHolder: // a running holder would not have noticed either
+		f.Limit = search.Revoked
+	case why.IsZero() && s.x.params()["renew"] == "on":
 		why = unrenewed(f.Trace, f.Violation.Step)
 	}
-	text := lines(s.alreadyBroken(), f.Text(), why, avoided(s.base.Trace, f.Trace, true), near, f.Limit.Advice(), s.onlyData())
+	before := s.alreadyBroken()
+	if overlap := overlapsAnyway(s.base.Trace, f); !overlap.IsZero() {
+		heading = i18n.New("Unsafe even without a pause", "不暂停也不安全")
+		before, near = lines(before, overlap), i18n.Text{}
+	}
+	text := lines(before, f.Text(), why, avoided(s.base.Trace, f.Trace, true), near, f.Limit.Advice(), s.onlyData())
 	return &catalog.SearchResult{
-		Title: catalog.TranslationsOf(title(f.Story)), Text: catalog.TranslationsOf(text), Found: true, More: true,
-		Change: s.with(f.Story).change, Step: firstDifference(s.base.Trace, f.Trace),
+		Title: catalog.TranslationsOf(heading), Text: catalog.TranslationsOf(text), Found: true, More: true,
+		Change: change, Step: firstDifference(s.base.Trace, f.Trace),
 	}
 }
 
@@ -46,10 +55,15 @@ func nearMiss(f *search.Finding) i18n.Text {
 	if f.Threshold != last || length <= 0 {
 		return i18n.Text{}
 	}
-	if o, found := timeline.FirstOverlap(f.Neighbour); found {
-		return i18n.Sprintf("With %v that does not happen, but %v and %v still work at once.", "换成 %v 就不会这样，但 %v 和 %v 仍会同时工作。", length, o.First, o.Second)
+	shorter := i18n.Sprintf("With %v", "换成 %v", length)
+	if last > 0 {
+		shorter = i18n.Sprintf("With a %v of %v", "把%v换成 %v", search.ClassOf(f.Story.Deviations[last].Class).Noun, length)
 	}
-	return i18n.Sprintf("With %v that does not happen.", "换成 %v 就不会这样。", length)
+	if o, found := timeline.FirstOverlap(f.Neighbour); found {
+		return i18n.Sprintf("%v that does not happen, but %v and %v still work at once.", "%v 就不会这样，但 %v 和 %v 仍会同时工作。",
+			shorter, o.First, o.Second)
+	}
+	return i18n.Sprintf("%v that does not happen.", "%v 就不会这样。", shorter)
 }
 
 // alreadyBroken names a rule that breaks without the search's faults, unless the data stay right.

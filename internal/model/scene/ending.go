@@ -25,8 +25,6 @@ type Ending struct {
 	Outcomes []Outcome `json:"outcomes"`
 	// Table, unless it is nil, is shown instead of the outcomes.
 	Table *Table `json:"table,omitempty"`
-	// Race, unless it is nil, is the table as a picture.
-	Race *Race `json:"-"`
 }
 
 // Outcome is one variant's answer to the question of an ending.
@@ -68,6 +66,7 @@ var endingKinds = map[string]func(*played) verdict{
 	"lock":    (*played).victim,  // What happens to B's lock?
 	"grant":   (*played).granted, // When does B get the lock?
 	"wait":    (*played).waited,  // How long does B wait?
+	"outage":  (*played).outage,  // How long does B wait after the crash?
 	"result":  (*played).attempt, // How does B's attempt end?
 	"votes":   (*played).attempt,
 	"data":    (*played).data, // Which write does the price keep?
@@ -119,9 +118,6 @@ func EndingOf(route []Played) Ending {
 	}
 	if !slices.ContainsFunc(route, func(p Played) bool { return p.Recording.Focus.Table == nil }) {
 		e.Ask, e.Table = textOf(focus.Table.Ask), comparison(focus.Table)
-		if race, ask := raceOf(route); race != nil {
-			e.Race, e.Ask = race, ask
-		}
 	}
 	return e
 }

@@ -41,7 +41,12 @@ func (p *played) waited() verdict {
 	if d == nil {
 		return verdict{}
 	}
-	v := verdict{ask: waitAsk(p.about), value: span(p.length(d, p.Len())), step: cmp.Or(d.to, p.Len())}
+	return p.waitVerdict(d, waitAsk(p.about), p.length(d, p.Len()))
+}
+
+// waitVerdict says how a wait of ns nanoseconds ends.
+func (p *played) waitVerdict(d *deed, ask i18n.Text, ns int64) verdict {
+	v := verdict{ask: ask, value: span(ns), step: cmp.Or(d.to, p.Len())}
 	v.wrong = p.keptWaiting(d, p.Len())
 	switch {
 	case d.to == 0 && d.cut > 0:
@@ -50,7 +55,7 @@ func (p *played) waited() verdict {
 		v.value, v.open = clipf("%s, and it still waits", "%s，仍在等待", v.value), true
 	case d.outcome == "not-acquired", d.outcome == "timeout":
 		v.value = clipf("%s, then it gives up", "%s，然后放弃", v.value)
-	case p.length(d, p.Len()) == 0:
+	case ns == 0:
 		v.value = i18n.New("not at all", "不用等")
 	}
 	return v

@@ -72,6 +72,7 @@ var headlineKinds = map[string]func(moment) Headline{
 	"circle":  circleHeadline,  // who waits for whom
 	"rows":    rowsHeadline,    // who has which row
 	"wait":    waitHeadline,    // how long a client waits, or the longest wait
+	"outage":  outageHeadline,  // how long a client waits after the holder's crash
 	"order":   orderHeadline,   // the order of grants
 	"votes":   votesHeadline,   // the servers that agree to an attempt
 	"cost":    costHeadline,    // requests, and the time between two holders

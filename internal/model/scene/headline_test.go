@@ -149,3 +149,12 @@ func TestHeadline_keepsAnswerBack(t *testing.T) {
 		}
 	}
 }
+
+func TestHeadline_countsFromTheCrash(t *testing.T) {
+	for variant, want := range map[string]string{"row": "2 ms", "redis": "13 s", "zookeeper": "15 s"} {
+		run := playVariant(t, "choose/01-holder-crash", variant).Run
+		if got := run.Headlines[run.Steps[len(run.Steps)-1].Headline].Sides[0].Value.En; got != want {
+			t.Errorf("%s: B waits for %s, want %s", variant, got, want)
+		}
+	}
+}

@@ -65,7 +65,7 @@ func (r exchanges) add(e *trace.Event) {
 	case e.Kind == trace.KindReceive && e.Wake:
 		r.latest[e.Actor] = x
 	case e.Kind == trace.KindExec:
-		x.replies[e.Actor] = Plain(e.Reply)
+		x.replies[e.Actor] = replyText(e)
 		if e.Write != nil && !e.Write.Accepted && e.Write.Token > 0 {
 			x.tone = ToneGood
 		}

@@ -26,7 +26,9 @@ func stepsOf(x *index, about topic, flights []int) Steps {
 			s.ID = clip(fmt.Sprintf("%d%s %s", id.Earlier, id.Kind, id.Actor))
 		}
 		if e.Kind != trace.KindReturn {
-			s.Reply = Plain(e.Reply)
+			s.Reply = replyText(e)
+		} else if forms, _ := sentence.Label(x.tl, e.Step, i18n.Chinese); len(forms) > 0 {
+			s.Text.Zh = clip(forms[0]) // its fact has the script's English verb
 		}
 		for _, name := range []string{e.Peer, e.Actor} {
 			if lane, own := x.ownLane(name); lane != None && !own {
@@ -60,7 +62,15 @@ func short(x *index, about topic, e *trace.Event) i18n.Text {
 }
 
 // messageText returns an event's text, or the store's gist of it.
-func messageText(e *trace.Event) i18n.Text { return phrase(e.Fact, cmp.Or(e.Gist, e.Text)) }
+func messageText(e *trace.Event) i18n.Text {
+	text := phrase(e.Fact, cmp.Or(e.Gist, e.Text))
+	if e.Kind == trace.KindCall { // a script's words are English
+		text.Zh = script(e.Text).Zh
+	}
+	return text
+}
+
+func replyText(e *trace.Event) i18n.Text { return clipf("%s", "%s", sentence.Reply(e)) }
 
 func stopsOf(x *index, rec *catalog.Recording) (stops []Stop) {
 	for _, event := range x.tl.Stops {

@@ -174,7 +174,8 @@ func (p *Present) actionWords(actor int) Words {
 		return asking("")
 	}
 	if a.Action != nil && !a.Gone() {
-		return Words{Forms: []i18n.Text{cmp.Or(doings[a.Action.Verb], script(a.Doing)), Plain(a.Action.Verb)}}
+		verb := clipf("%s", "%s", sentence.Verb(a.Action.Verb))
+		return Words{Forms: []i18n.Text{cmp.Or(doings[a.Action.Verb], script(a.Doing)), verb}}
 	}
 	if step := p.memory(actor).result; step > 0 {
 		e := p.timeline.Trace.Event(step)

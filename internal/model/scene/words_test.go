@@ -2,6 +2,7 @@ package scene_test
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -75,5 +76,18 @@ func TestNew_leavesOutWaking(t *testing.T) {
 	}
 	if releases == 0 || asides == 0 {
 		t.Errorf("the run has %d releases and %d steps that listen", releases, asides)
+	}
+}
+
+func TestSteps_chineseHasNoScriptWords(t *testing.T) {
+	english := regexp.MustCompile(`\b(work|acquire|rejected)\b[^.]`)
+	for _, s := range playVariant(t, "redis/13-redlock-clock-jump", "marked").Run.Steps {
+		text := s.Text.Zh + " " + s.Reply.Zh + " " + s.Sentence.Zh
+		if s.Request != nil {
+			text += s.Request.Reply.Zh
+		}
+		if english.MatchString(text) {
+			t.Errorf("step %d reads %q", s.Event, text)
+		}
 	}
 }

@@ -13,12 +13,7 @@ import (
 )
 
 // noun names an action by its verb.
-func (t *teller) noun(verb string) string {
-	if t.lang == i18n.Chinese {
-		return cmp.Or(chineseNouns[verb], verb)
-	}
-	return verb
-}
+func (t *teller) noun(verb string) string { return Verb(verb).In(t.lang) }
 
 // begin words the start of an action.
 func (t *teller) begin() {

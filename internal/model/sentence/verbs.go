@@ -1,6 +1,10 @@
 package sentence
 
-import "github.com/lockstep-sim/lockstep/internal/base/i18n"
+import (
+	"cmp"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+)
 
 // beginnings word the start of an action, by verb. They follow the client's name and take the
 // action's object. Sentences use the first of their [Forms].
@@ -104,3 +108,6 @@ var chineseNouns = map[string]string{
 	"acquire": "加锁", "try": "加锁", "release": "释放", "renew": "续期", "work": "工作", "read": "读取", "write": "写入",
 	"change": "修改", "take": "扣减", "buy": "购买", "like": "点赞", "exit": "退出", "crash": "崩溃",
 }
+
+// Verb names an action in one word.
+func Verb(verb string) i18n.Text { return i18n.New(verb, cmp.Or(chineseNouns[verb], verb)) }

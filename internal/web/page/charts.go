@@ -38,40 +38,8 @@ func ems(x float64) string { return fmt.Sprintf("%.2fem", x) }
 
 const (
 	bold      = `font-weight="700" `
-	centred   = `text-anchor="middle" `
 	beliefBar = `stroke-width="1.1em"`
 )
-
-// RaceChart draws a race. label returns the plain text that names a variant.
-func RaceChart(r *scene.Race, label func(variant string) string, lang i18n.Lang) template.HTML {
-	const axis, each = 1.8, 5.2 // ems
-	share := func(at float64) float64 { return 94 * at / r.Until }
-	x := func(at float64) string { return fmt.Sprintf("%.1f%%", share(at)) }
-	c := chart{lang: lang}
-	c.text(i18n.Same("0"), "0", 0.6, "quiet", "")
-	for _, at := range []float64{r.Crash, r.Until} {
-		c.text(i18n.Same(scene.Rounded(at)), x(at), 0.6, "quiet", centred)
-	}
-	for i, h := range r.Rows {
-		y := axis + float64(i)*each + 2.4
-		c.text(i18n.Sprintf("%s: %s", "%s：%s", label(h.Variant), h.Wait), "0", y-1.5, "text", bold)
-		c.line("0", x(r.Crash), y, y, "belief-tint", beliefBar)
-		c.line("0", x(h.Granted), y, y, "truth", `stroke-width="4"`)
-		c.text(h.Holder, ".3em", y, "text", bold+`stroke="var(--belief-tint)" stroke-width=".5em" paint-order="stroke"`)
-		c.text(i18n.Same("✕"), x(r.Crash), y, "wrong", bold+centred)
-		c.text(h.Next, x(h.Granted), y, "belief", bold+`dx=".6em"`)
-		for _, l := range h.Leases {
-			c.add(`<svg x="%s" y="%s" width="%s" height="1em" viewBox="0 0 1 1" preserveAspectRatio="none">`, x(l.From), ems(y+0.7), x(l.To-l.From))
-			c.add(`<path d="M0 0L1 %.2fV1H0z" fill="var(--truth)" opacity=".45"/></svg>`, 1-l.Left)
-		}
-		if share(h.Granted) > 50 {
-			c.text(h.Cause, x(h.Granted), y+1.2+min(float64(len(h.Leases)), 1), "quiet", `text-anchor="end"`)
-		} else {
-			c.text(h.Cause, "0", y+1.2, "quiet", "")
-		}
-	}
-	return c.done(axis + each*float64(len(r.Rows)))
-}
 
 // QueueChart draws who watches whom. Arrows to one client share a column.
 func QueueChart(queue []scene.Queuer, lang i18n.Lang) template.HTML {
@@ -99,13 +67,8 @@ func QueueChart(queue []scene.Queuer, lang i18n.Lang) template.HTML {
 	return c.done(row * float64(len(queue)))
 }
 
-// chartsOf returns an ending's race, or the queue of each outcome, or nil.
-func (p *Page) chartsOf(e scene.Ending) (charts []i18n.Text) {
-	if e.Race != nil {
-		return []i18n.Text{i18n.Of(func(lang i18n.Lang) string {
-			return string(RaceChart(e.Race, func(name string) string { return p.variant(name).Title.In(lang) }, lang))
-		})}
-	}
+// chartsOf returns the queue of each outcome of an ending, or nil.
+func (*Page) chartsOf(e scene.Ending) (charts []i18n.Text) {
 	for _, o := range e.Outcomes {
 		if o.Queue == nil {
 			return nil

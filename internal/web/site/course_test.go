@@ -34,7 +34,7 @@ func TestSite_courseFromFrontPage(t *testing.T) {
 	must(t, s.Write(t.Context(), dir, writer, noProgress))
 	v := visitor{b, t, "file://" + filepath.ToSlash(dir) + "/"}
 
-	charts := map[string]string{"zookeeper/02-herd": "woken for nothing", "choose/01-holder-crash": "ZooKeeper: 15 s"}
+	charts := map[string]string{"zookeeper/02-herd": "woken for nothing"}
 	v.visit(Index)
 	v.follow("#first")
 	for _, id := range lessons.Path() {

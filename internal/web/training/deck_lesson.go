@@ -46,9 +46,6 @@ func (t *training) endingSlide(p *part) slide {
 	if len(runs) == 1 {
 		size.Width = figureSize.Width
 	}
-	if ending.Race != nil {
-		s.Figure = page.RaceChart(ending.Race, func(name string) string { return catalog.LabelIn(p.Lesson, name) }, t.Lang)
-	}
 	var moments []picture.Moment
 	for i, o := range ending.Outcomes {
 		moments = append(moments, picture.Moment{Stills: runs[i].stills, Step: o.Step})

@@ -45,7 +45,7 @@ func (v *View) ending() *pair {
 		v.Cache.ending = &e
 	}
 	e := v.Cache.ending
-	p := &pair{ask: e.Ask.In(v.Lang), table: e.Table, race: e.Race}
+	p := &pair{ask: e.Ask.In(v.Lang), table: e.Table}
 	for _, o := range e.Outcomes {
 		variant := v.Route[v.onRoute(o.Variant)]
 		at := variant.Run.Timeline.At(variant.Run.Scene.Steps[o.Step].Event)

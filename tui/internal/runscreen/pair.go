@@ -24,7 +24,6 @@ type pair struct {
 	ask    string
 	halves []half       // one or two
 	table  *scene.Table // replaces the halves, unless it is nil
-	race   *scene.Race  // replaces the table, if it fits
 }
 
 // half is one variant of a pair.
@@ -105,9 +104,6 @@ func (v *View) heading(h half, width int) []cells.Line {
 // layOutFigures sets the halves side by side with their figures, if those fit in room rows.
 func (f *Frame) layOutFigures(p pair, room int) bool {
 	v := f.view
-	if p.race != nil {
-		return f.layOutRace(p, room)
-	}
 	width := (v.Width-1)/max(len(p.halves), 1) + 1 // neighbours share a blank column
 	if p.table != nil || width-2*margin < figure.MinBareWidth || slices.ContainsFunc(p.halves, func(h half) bool { return h.Run.Scene == nil }) {
 		return false
@@ -171,21 +167,4 @@ func (v *View) markOtherScale(a cells.Area, y int) {
 	if !putIfBlank(a, v.Width, y+1, mark) && !putIfBlank(a, v.Width, y-1, mark) && !putIfBlank(a, v.Width, y+2, mark) {
 		a.Put(v.Width-margin-cells.Width(mark.Text)-1, y+1, " "+mark.Text, mark.Look)
 	}
-}
-
-// layOutRace puts the variants on one axis, if that fits in room rows.
-func (f *Frame) layOutRace(p pair, room int) bool {
-	v := f.view
-	o := figure.Options{Theme: v.Theme, Lang: v.Lang, Width: v.Width - 2*margin}
-	ask := v.askLines(p, o.Width)
-	y := 3 + len(ask)
-	draw, rows := figure.Race(p.race, func(name string) string { return v.Route[v.onRoute(name)].label() }, o, room+1-y)
-	if draw == nil {
-		return false
-	}
-	f.top, f.body = y+rows, func(a cells.Area) {
-		a.PutLines(margin, 2, ask)
-		draw(a.Sub(margin, y, o.Width, rows))
-	}
-	return true
 }

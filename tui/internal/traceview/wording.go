@@ -6,7 +6,9 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
@@ -93,7 +95,7 @@ func (s *stepView) replyForms(e *trace.Event) []string {
 	if _, err := strconv.Atoi(e.Reply); err == nil && e.Sent().Name == "PUBLISH" {
 		return s.forms(listeners, e.Reply)
 	}
-	forms := append(s.elided(e.Reply), s.short(e.Reply)...)
+	forms := append(s.elided(s.tr(sentence.Reply(e))), s.short(e.Reply)...)
 	if e.ShortReply.ID() != "" {
 		forms = append(append(forms, e.ShortReply.In(string(s.Lang))), e.ShortReply.Short(string(s.Lang))...)
 	} else if head, _, more := strings.Cut(forms[len(forms)-1], ", "); more {

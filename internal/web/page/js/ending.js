@@ -24,9 +24,8 @@ export function endingHeadline() {
 }
 
 export function endingTable() {
-  const { table, ask, charts } = data.ending;
+  const { table, ask } = data.ending;
   if (!table) return undefined;
-  if (charts) return markup(charts[0], "div.race");
   const heads = table.columns.map((column) => set(el(column ? "th" : "td", say(column)), column ? { scope: "col" } : {}));
   const rows = table.rows.map((row) =>
     el(
