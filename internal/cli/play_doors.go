@@ -18,7 +18,8 @@ type fullLibrary interface {
 	catalog.Timed
 	catalog.Finder
 	catalog.Lab
-	catalog.Mover
+	catalog.Tutor
+	catalog.Approaches
 	catalog.Files
 	catalog.Reloader
 	catalog.Reals
