@@ -41,8 +41,8 @@ func describeScreen(v *runscreen.View) string {
 	switch run := v.Shown.Run.Scene; {
 	case v.End != nil:
 		return "ending"
-	case v.Move != nil:
-		return fmt.Sprintf("%s %d %t %s", v.Move.Name, v.Move.Chosen+1, v.Move.Struck, v.Enter[0])
+	case v.Board != nil:
+		return fmt.Sprintf("%s %d %s", v.Board.Screen.ID, v.Board.Position, v.Enter[0])
 	default:
 		event := run.Steps[run.StepUpTo(v.Step)].Event
 		return fmt.Sprintf("%s %d %t %s", v.Shown.Name, event, v.Question != nil, v.Enter[0])
@@ -86,7 +86,6 @@ func TestRoute_sameScreensAsThePage(t *testing.T) {
 				b.Eval(screensOfPage, &onPage)
 
 				a := tui.NewApp(t.Context(), lib, tui.Options{Lang: lang, Lesson: id, Variant: variant})
-				a.Tick = nil // a move shows its outcome at once
 				screentest.Finish(a, a.Init())
 				screentest.Resize(a, 120, 40)
 				if diff := cmp.Diff(screensOfTerminal(a), onPage); diff != "" || !slices.Contains(onPage, "ending") {

@@ -51,7 +51,10 @@ func TestRoute_enterAlone(t *testing.T) {
 
 // legNames returns the runs that both views must show for a lesson, in order.
 func legNames(a *screen.App, id string) []string {
-	return slicex.Map(route.Legs(a.Entry(id), catalog.MovesOf(a.Library, id)), route.Leg.Name)
+	if legs := catalog.LegsOf(a.Library, id); legs != nil {
+		return slicex.Map(legs, func(l catalog.Leg) string { return l.Name })
+	}
+	return route.Of(a.Entry(id))
 }
 
 func TestRoute_changedRuns(t *testing.T) {
@@ -106,7 +109,7 @@ func walkToEnd(t *testing.T, a *screen.App) *walk {
 			w.variants = slices.Compact(append(w.variants, v.Shown.Name))
 		}
 		w.readCard()
-		if v.End == nil && v.Move == nil && v.Step > 0 && !v.Follows { // a long opening squeezes the figure
+		if v.End == nil && (v.Board == nil || v.Shows(route.KindWhy)) && v.Step > 0 && !v.Follows { // a long opening squeezes the figure
 			w.checkOwners(v)
 		}
 		if !v.Frame().ReadsOn() {
@@ -186,13 +189,13 @@ func (w *walk) checkCard(v *runscreen.View) {
 	switch {
 	case v.End != nil:
 		markdown = append(markdown, text.Summary)
-	case v.Move != nil && v.Move.Struck:
-		plain = append(plain, v.Move.Options[v.Move.Chosen].Why.In(v.Lang))
-	case v.Move != nil:
-		plain = append(plain, v.Move.Given.In(v.Lang))
-		for _, o := range v.Move.Options {
-			plain = append(plain, o.Label.In(v.Lang))
-		}
+	case v.Shows(route.KindCode):
+		markdown = append(markdown, v.Board.Sheets[v.Board.Screen.Sheet].Text.In(v.Lang))
+	case v.Shows(route.KindDial):
+		markdown = append(markdown, v.Board.Result().Result.In(v.Lang))
+	case v.Shows(route.KindVerdict):
+		markdown = append(markdown, v.Board.Duel.Patches[v.Board.Screen.Patch].Verdict.In(v.Lang))
+	case v.Shows(route.KindMend):
 	case v.Question != nil:
 		plain = append(plain, v.Question.Text)
 		for _, c := range v.Question.Choices {

@@ -55,11 +55,16 @@ func New(theme *looks.Theme, width int, look cells.Look, titles ...string) *Card
 
 // Remark puts a text at the right of the top border or, without room there, on a row.
 func (c *Card) Remark(text string, look cells.Look) {
-	if c.remark.Text != "" || cells.Width(c.title+text)+10 > c.width {
+	if !c.FitsRemark(text) {
 		c.Say(text, look)
 		return
 	}
 	c.remark = cells.Span{Text: text, Look: look}
+}
+
+// FitsRemark reports whether the top border has room for a remark.
+func (c *Card) FitsRemark(text string) bool {
+	return c.remark.Text == "" && cells.Width(c.title+text)+10 <= c.width
 }
 
 // Width returns the number of cells in a row.
@@ -132,13 +137,16 @@ func Key(t *looks.Theme, label string, look cells.Look) cells.Span {
 }
 
 // Prepend adds lines before all others, and an empty row after them.
-func (c *Card) Prepend(lines ...cells.Line) {
-	rest := c.rows
+func (c *Card) Prepend(lines ...cells.Line) { c.PrependWith(func() { c.Add(lines...) }) }
+
+// PrependWith is like [Card.Prepend] for the rows that a function adds.
+func (c *Card) PrependWith(add func()) {
+	rest, chosen := c.rows, c.chosen
 	c.rows = nil
-	c.Add(lines...)
+	add()
 	c.Gap()
-	if c.chosen > 0 {
-		c.chosen += len(c.rows)
+	if chosen > 0 {
+		c.chosen = chosen + len(c.rows)
 	}
 	c.rows = append(c.rows, rest...)
 }

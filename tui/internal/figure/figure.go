@@ -39,6 +39,8 @@ type Options struct {
 	// Alike, if not nil, is another variant whose columns the figure shares up to their first
 	// difference, provided that leaves enough room for the rest.
 	Alike *Figure
+	// Family lists runs that replace each other on the screen, this one among them. Their lanes stay in place.
+	Family []*layout.Figure
 	// Apart lists steps that get room on both sides, as for markers; see [Figure.Column].
 	Apart   []int
 	Without []layout.Kind // signs to leave out, where they would give an answer away
@@ -105,7 +107,7 @@ func newFigure(l *layout.Figure, o Options) *Figure {
 		f.scale = layout.ScaleUpTo(f.run, o.Until)
 	}
 	f.scale.Apart = o.Apart
-	f.rows = layOutRows(f.run, f.signs, o)
+	f.rows = rowsOf(l, f.signs, o)
 	f.left = f.margin() + f.nameLanes() + 2
 	f.width = max(o.Width-f.left-f.margin(), 4)
 	f.followLines()
@@ -139,7 +141,7 @@ func (f *Figure) nameLanes() (width int) {
 			width = max(width, cells.Width(name))
 		}
 	}
-	return width
+	return max(width, min(f.familyNameWidth(), most))
 }
 
 // Height returns the number of rows that the figure takes.

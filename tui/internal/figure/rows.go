@@ -82,7 +82,7 @@ func (r *rows) next(lane int) int {
 // Height returns the least number of rows that a run takes with some options.
 func Height(l *layout.Figure, o Options) int {
 	o.Spare = 0
-	return layOutRows(l.Scene, signsOf(l, o), o).height
+	return rowsOf(l, signsOf(l, o), o).height
 }
 
 // layOutRows grants the wishes that a density includes, and then the others as far as spare rows allow.

@@ -122,7 +122,7 @@ func (r *rows) wishes(run *scene.Run, signs []*sign, o Options) (needs, wishes [
 		grow := func(r *rows) { r.crowd = min(r.crowd+1, maxCrowdRows, minCrowdRows+r.peak/4) }
 		wishes = append(wishes, slices.Repeat([]wish{grow}, maxCrowdRows-minCrowdRows)...)
 	}
-	if len(r.gauged) == 1 && refillsFirst(run) && len(states) == 0 {
+	if len(r.gauged) == 1 && len(run.Gauges) > 0 && refillsFirst(run) && len(states) == 0 {
 		wishes = append(wishes, func(r *rows) { r.gauge = tallGauge })
 	}
 	if o.compact {

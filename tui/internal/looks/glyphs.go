@@ -32,6 +32,7 @@ type Glyphs struct {
 	Surprise      string
 	Unknown       string
 	Full, Rest    string // a bar
+	Clean         string // a position of a strip at which the rule holds
 	Bullet, Quote string
 	Executing     string
 	Changed, Gone string
@@ -57,7 +58,7 @@ var unicodeGlyphs = Glyphs{
 	Fault: "!", Resume: "↻",
 	Broken: "✗", Parted: "≠", Hit: "/",
 
-	Yes: "✓", No: "✗", Surprise: "!", Unknown: "?", Full: "■", Rest: "□",
+	Yes: "✓", No: "✗", Surprise: "!", Unknown: "?", Full: "■", Rest: "□", Clean: "·",
 	Bullet: "•", Quote: "│", Executing: "▶", Changed: "◂", Gone: "−",
 	More: "▼", Up: "▲", Play: "▶", To: "→", Separator: " · ",
 	Selected: "▸", Own: "✎", Less: "◂", Greater: "▸",
@@ -76,7 +77,7 @@ var asciiGlyphs = Glyphs{
 	Fault: "!", Resume: "@",
 	Broken: "x", Parted: "%", Hit: "/",
 
-	Yes: "ok", No: "x", Surprise: "!", Unknown: "?", Full: "=", Rest: ".",
+	Yes: "ok", No: "x", Surprise: "!", Unknown: "?", Full: "=", Rest: ".", Clean: ".",
 	Bullet: "-", Quote: "|", Executing: ">", Changed: "<", Gone: "-",
 	More: "v", Up: "^", Play: ">", To: "->", Separator: " | ",
 	Selected: ">", Own: "&", Less: "<", Greater: ">",

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/moment"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
@@ -23,9 +24,12 @@ func (p *Player) needsCommand() i18n.Text {
 	return cmp.Or(screen.ReasonIf(p.loader.lab == nil, textNoCommand), p.needsRun())
 }
 
-// copyCommand copies and shows the shell command that opens the cursor's step.
+// copyCommand copies and shows the shell command that opens the cursor's step, or the leg of a board.
 func (p *Player) copyCommand() {
 	command := p.loader.lab.Command(p.run.setup, moment.Name(p.run.Trace, p.shownStep()))
+	if p.mode == dueling {
+		command = p.loader.lab.Command(catalog.Setup{Lesson: p.lesson.ID, Variant: p.board().Screen.Leg}, "")
+	}
 	p.app.Copy(command)
 	p.open(&dialog{keys: []screen.Key{p.closeKey(txt.HintBack)}, card: func() *card.Card {
 		b := p.newCard(p.tr(textCommand), looks.Yours)

@@ -36,6 +36,9 @@ func (p *Player) MoveTo(step int) {
 
 // setCursor sets the cursor. A pending question opens at once, unless the step has its own card.
 func (p *Player) setCursor(step int) {
+	if p.mode == dueling {
+		p.settings = runscreen.Settings{Messages: p.lesson.Messages}
+	}
 	p.step = max(0, min(step, p.timeline().Len()+1))
 	p.settings.Scroll, p.settings.CodeScroll, p.quiz.pointer = 0, 0, 0
 	p.mode = reading
@@ -57,6 +60,8 @@ func (p *Player) now() string { return i18n.Duration(time.Duration(p.timeline().
 // stepBy moves by n steps. A single step opens or skips a question on its way.
 func (p *Player) stepBy(n int) {
 	switch open := p.question() != nil; {
+	case p.mode == dueling:
+		p.shiftOnBoard(n)
 	case n == 1 && open:
 		p.recordAnswer(runscreen.Skipped)
 		p.advance(1)

@@ -33,8 +33,16 @@ func (p *Player) runView() *runscreen.View {
 	if path := p.app.Path(); slices.Contains(path, p.lesson.ID) {
 		v.Number = fmt.Sprintf("%d/%d", slices.Index(path, p.lesson.ID)+1, len(path))
 	}
-	if p.mode == attacking {
-		v.ShowMove(&p.turn.Move, p.strike)
+	if p.mode == dueling {
+		v.ShowBoard(p.board())
+		switch v.Board.Screen.Kind {
+		case route.KindDial:
+			v.Choose = p.setDial
+		case route.KindMend:
+			v.Choose = p.choosePatch
+		case route.KindRemember:
+			v.End = p.end(true)
+		}
 		return v
 	}
 	s, on := p.locate(p.step, false)
@@ -48,7 +56,7 @@ func (p *Player) runView() *runscreen.View {
 		v.Playing = p.speedText()
 	}
 	if p.atEnd() {
-		v.End = p.end()
+		v.End = p.end(p.atLessonEnding())
 	}
 	return v
 }

@@ -31,6 +31,9 @@ func (p *Player) remember() {
 	if p.step > 0 && !p.pastLastStop() {
 		resume = progress.Resume{Variant: p.variant, Step: p.step, Time: p.now()}
 	}
+	if p.duel.aside && !route.HasVariants(p.legs) {
+		resume = p.resumeAt(p.graph().Screen(p.duel.screen))
+	}
 	if p.run.trial == nil && (p.origin.variant != p.variant || p.origin.step != p.step) {
 		p.origin = bookmark{variant: p.variant, step: p.step}
 	}
@@ -41,7 +44,7 @@ func (p *Player) remember() {
 func (p *Player) finish() {
 	if p.run.trial == nil {
 		p.app.Progress.Finish(p.lesson, p.variant)
-		p.settleAsides()
+		p.settle(p.isUnasked)
 	}
 }
 
@@ -57,15 +60,15 @@ func (p *Player) atLessonEnding() bool {
 		return false
 	}
 	next := p.target(p.wayOn())
-	for next.Move != "" {
+	for next.Leg != "" {
 		next = p.target(next.Skip)
 	}
 	return next.Kind == route.KindEnding
 }
 
-// end describes the summary, which is the lesson's ending unless the route goes on.
-func (p *Player) end() *runscreen.End {
-	e := &runscreen.End{Lesson: p.atLessonEnding(), Unchecked: p.run.trial != nil || p.standsAlone()}
+// end describes the ending of the lesson, or the summary of a run.
+func (p *Player) end(ofLesson bool) *runscreen.End {
+	e := &runscreen.End{Lesson: ofLesson, Unchecked: p.run.trial != nil || p.standsAlone()}
 	if right, answered := p.score(); answered > 0 {
 		e.Score = p.tr(textScore, right, answered)
 	}
@@ -118,6 +121,14 @@ func (p *Player) onwardFromEnd() onward {
 	if !p.atLessonEnding() {
 		return p.along(p.wayOn(), p.toNextScreen)
 	}
+	if p.duel.aside && !route.HasVariants(p.legs) {
+		return p.onwardTo(textUnchanged, p.toBoard)
+	}
+	return p.onwardFromLesson()
+}
+
+// onwardFromLesson returns the way out of a lesson's ending.
+func (p *Player) onwardFromLesson() onward {
 	if p.imitation() != "" {
 		return p.onwardTo(textUnchanged, p.toImitation)
 	}

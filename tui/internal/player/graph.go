@@ -20,9 +20,8 @@ type builtGraph struct {
 func (p *Player) graph() *route.Graph {
 	shown := route.Variant{Name: p.variant, Run: p.run.OnRoute}
 	plan, old := p.plan(shown), &p.built.plan
-	sameLeg := func(a, b route.Leg) bool { return a.Name() == b.Name() }
-	if p.built.shown == shown && plan.NoQuestions == old.NoQuestions && len(plan.Games) == len(old.Games) &&
-		slices.Equal(plan.Variants, old.Variants) && slices.EqualFunc(plan.Legs, old.Legs, sameLeg) {
+	if p.built.shown == shown && plan.NoQuestions == old.NoQuestions && plan.Material == old.Material &&
+		slices.Equal(plan.Variants, old.Variants) && slices.Equal(plan.Route, old.Route) {
 		return p.built.Graph
 	}
 	g := plan.Graph()
@@ -33,11 +32,12 @@ func (p *Player) graph() *route.Graph {
 	return g
 }
 
-// plan leaves out the legs that the user has seen fail.
+// plan leaves out the variants that the user has seen fail.
 func (p *Player) plan(shown route.Variant) route.Plan {
-	plan := route.Plan{Games: map[string]route.Game{}, NoQuestions: !p.asks(), StandsAlone: p.standsAlone()}
-	failed := func(l route.Leg) bool { return p.unloadable[l.Name()] }
-	plan.Legs = slices.DeleteFunc(route.Legs(p.lesson, p.moves), failed)
+	plan := route.Plan{Route: p.route(), NoQuestions: !p.asks(), StandsAlone: p.standsAlone()}
+	if m := p.duel.material; m != nil {
+		plan.Material = m.Material
+	}
 	for _, listed := range p.lesson.Variants {
 		v := route.Variant{Name: listed.Name, Label: i18n.Same(catalog.LabelOf(listed))}
 		if v.Name == shown.Name {
@@ -50,9 +50,6 @@ func (p *Player) plan(shown route.Variant) route.Plan {
 	if _, listed := catalog.FindVariant(p.lesson, shown.Name); !listed && p.run.trial == nil {
 		plan.Variants = append(plan.Variants, shown)
 	}
-	for name, t := range p.turns {
-		plan.Games[name] = t.OnRoute()
-	}
 	return plan
 }
 
@@ -63,14 +60,10 @@ func (p *Player) route() []string {
 
 // here returns the user's screen or, between two screens, the earlier one; see [route.Graph.Locate].
 func (p *Player) here() (s *route.Screen, on bool) {
-	if p.mode != attacking {
+	if p.mode != dueling {
 		return p.locate(p.step, p.mode == guessing)
 	}
-	kind := route.KindMove
-	if p.turn.Struck {
-		kind = route.KindOutcome
-	}
-	return p.graph().InMove(kind, p.turn.Name, p.turn.Chosen), !p.turn.Struck || p.turn.Step == p.turn.LastStep()
+	return p.board().Screen, p.pastStop() == 0
 }
 
 func (p *Player) locate(step int, asking bool) (s *route.Screen, on bool) {
@@ -92,9 +85,6 @@ func (p *Player) pastLastStop() bool {
 // edge returns the edge of a way that the user takes.
 func (p *Player) edge(way route.Way) route.Edge {
 	return p.graph().Take(way, func(s *route.Screen) bool {
-		if s.Kind == route.KindOutcome {
-			return p.turns[s.Move].Tried[s.Option]
-		}
 		return p.presenting() || p.app.Progress.Lesson(p.lesson.ID).Done || p.app.Progress.Seen(p.lesson.ID, s.Variant)
 	})
 }
@@ -108,8 +98,6 @@ func (p *Player) follow(way func() route.Way) {
 	s, again := p.target(way()), func() { p.follow(way) }
 	switch missing := p.missingFor(s); {
 	case s == nil:
-	case s.Move != "" && p.turns[s.Move] == nil:
-		p.fetchMove(s.Move, again)
 	case missing != "":
 		p.want = missing
 		p.fetch(slotRun, p.setupOf(missing), func(_ *loaded, err error) {
@@ -145,9 +133,9 @@ func (p *Player) missingFor(s *route.Screen) string {
 // arrive shows a screen.
 func (p *Player) arrive(s *route.Screen) {
 	switch {
-	case s.Move != "":
-		p.showMove(s)
-	case s.Kind == route.KindEnding && p.mode == attacking:
+	case s.Leg != "":
+		p.showBoard(s)
+	case s.Kind == route.KindEnding && p.mode == dueling:
 		p.switchTo(s.Variant, p.toEnd)
 	case s.Kind == route.KindEnding:
 		p.toEnd()

@@ -99,8 +99,6 @@ func (p *Player) Receive(msg tea.Msg) {
 		}
 	case tickMsg:
 		p.ticked(msg)
-	case filmMsg:
-		p.filmed(msg)
 	}
 }
 

@@ -13,8 +13,8 @@ import (
 // dialog cover both.
 func (p *Player) Keys() []screen.Key {
 	keys := p.keys
-	if p.mode == attacking {
-		keys = p.turnKeys()
+	if p.mode == dueling {
+		keys = p.duelKeys()
 	}
 	switch {
 	case p.run == nil:
@@ -22,7 +22,7 @@ func (p *Player) Keys() []screen.Key {
 		return p.blankKeys()
 	case p.presenting():
 		keys = cover(p.presentKeys(), slicex.Map(keys, unhinted))
-	case p.dialog != nil || p.showsPane() || p.mode == attacking:
+	case p.dialog != nil || p.showsPane() || p.mode == dueling:
 	case p.question() != nil:
 		keys = cover(p.questionKeys(p.question()), slicex.Map(keys, unhinted))
 	case p.atLessonEnding() && !p.comparing():

@@ -6,7 +6,7 @@ type mode int
 const (
 	reading   mode = iota // a step of the run
 	guessing              // the question about the next step
-	attacking             // a move, which covers the run
+	dueling               // a screen of the material, which covers the run
 	summingUp             // the summary after the last step, which may be the lesson's ending
 )
 
@@ -32,7 +32,7 @@ func (p *Player) stopComparing() {
 	}
 }
 
-// setAsking opens or closes the question about the next step. A move and a summary have none.
+// setAsking opens or closes the question about the next step. A board and a summary have none.
 func (p *Player) setAsking(open bool) {
 	switch {
 	case p.mode == reading && open:

@@ -13,7 +13,6 @@ var (
 	textShowMe    = i18n.New("just show me", "直接看")
 	textAnswer    = i18n.New("answer", "回答")
 	textToStory   = i18n.New("back to the story", "回到讲解")
-	textToVerdict = i18n.New("to the result", "看结果")
 	textFirstHalt = i18n.New("this is the beginning", "已经是开头了")
 )
 
@@ -45,7 +44,7 @@ func (p *Player) goOn() {
 
 // onward returns what enter does. There always is something.
 func (p *Player) onward() onward {
-	switch s, on := p.here(); {
+	switch s, _ := p.here(); {
 	case p.showsPane():
 		return p.onwardTo(textToStory, p.closePane)
 	case p.mode == summingUp:
@@ -54,10 +53,8 @@ func (p *Player) onward() onward {
 		return p.onwardTo(textAnswer, func() { p.answer(p.quiz.pointer - 1) })
 	case p.question() != nil:
 		return p.along(s.Show, func() { p.answer(runscreen.Skipped) })
-	case s.Kind == route.KindMove && p.presenting(): // a clicker cannot choose
-		return p.along(s.Show, p.showMe)
-	case s.Kind == route.KindOutcome && !on:
-		return p.onwardTo(textToVerdict, func() { p.stepInMove(p.turn.LastStep()) })
+	case p.mode == dueling:
+		return p.onwardOnBoard()
 	default:
 		return p.along(s.Next, p.toNextScreen)
 	}
@@ -77,6 +74,9 @@ func (p *Player) along(way route.Way, do func()) onward {
 
 func (p *Player) wayOn() route.Way {
 	s, _ := p.here()
+	if p.pastStop() < 0 {
+		return route.Way{{To: s.ID, Label: textGoOn}}
+	}
 	return s.Next
 }
 
@@ -84,7 +84,7 @@ func (p *Player) wayBack() route.Way {
 	switch s, on := p.here(); {
 	case p.atLessonEnding():
 		return p.graph().Screen(route.Ending).Back
-	case on || p.mode == attacking:
+	case on || p.pastStop() < 0:
 		return s.Back
 	default:
 		return route.Way{{To: s.ID}}

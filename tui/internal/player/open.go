@@ -6,7 +6,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
-	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/moment"
 )
 
@@ -18,7 +17,7 @@ var (
 // selection is the variant that a player shows, and those on their way.
 type selection struct {
 	link       *catalog.Link   // where to start; nil once the first run has arrived
-	linkedMove string          // the move to start with, which covers the link's run; may be empty
+	linkedLeg  string          // the leg to start with, which covers the link's run; may be empty
 	variant    string          // the variant shown
 	want       string          // the variant requested; differs from variant while it loads
 	run        *loaded         // nil until loaded
@@ -35,20 +34,15 @@ func (p *Player) Activate() {
 	p.cancelAll()
 	p.playback.on = false
 	p.takeReloaded()
-	if p.mode == attacking && p.turn.Playing { // the film's ticks went to another screen
-		p.stepInMove(p.turn.LastStep())
-	}
 	switch {
-	case p.link != nil && p.linkedMove != "":
+	case p.link != nil:
 		p.fetch(slotRun, p.linked(), func(run *loaded, err error) {
-			p.fetchMove(p.linkedMove, func() {
-				if p.showLinked(run, err); err == nil {
-					p.follow(func() route.Way { return route.Way{{To: p.graph().Moves[p.linkedMove]}} })
+			p.fetchMaterial(func() {
+				if p.showLinked(run, err); err == nil && p.linkedLeg != "" {
+					p.showBoard(p.graph().Screen(p.graph().Legs[p.linkedLeg]))
 				}
 			})
 		})
-	case p.link != nil:
-		p.fetch(slotRun, p.linked(), p.showLinked)
 	case p.err == nil:
 		p.want = p.variant
 		p.loadBeside()

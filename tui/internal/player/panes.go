@@ -36,7 +36,7 @@ func (p *Player) showRun() bool {
 
 func (p *Player) toggleMessages() {
 	switch p.showRun(); {
-	case p.run.Scene == nil:
+	case p.runView().Shown.Run.Scene == nil:
 		p.notify(textTooLong, scene.MaxSteps)
 	case !p.runView().HasFigure():
 		p.notify(textNoFigure)
@@ -121,7 +121,7 @@ func (p *Player) cancelRun() {
 }
 
 // back undoes the first of these: a typed count, a pane, the code or a comparison, an own
-// variant, the player.
+// variant, a visit to the narrated variants, the player.
 func (p *Player) back() {
 	switch {
 	case p.app.Count > 0:
@@ -130,8 +130,10 @@ func (p *Player) back() {
 	case p.showsPane():
 		p.closePane()
 	case p.showRun():
-	case p.run.trial != nil:
+	case p.run.trial != nil && p.mode != dueling:
 		p.toOrigin()
+	case p.duel.aside:
+		p.toBoard()
 	default:
 		p.leave()
 	}

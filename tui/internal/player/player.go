@@ -8,7 +8,6 @@ import (
 	"sync"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
@@ -26,16 +25,15 @@ type Player struct {
 	loader      *Loader
 	keys        []screen.Key // without those of dialogs and modes
 	lesson      catalog.Lesson
-	moves       []catalog.Move
-	hasExercise func() bool // asks the library once, because the footer needs the answer in every frame
+	legs        []catalog.Leg // nil if the route only leads through variants
+	hasExercise func() bool   // asks the library once, because the footer needs the answer in every frame
 
 	selection // the run that is shown
 	cursor    // the step that is shown
 	display   // how it is shown
 
-	built         builtGraph       // see [Player.graph]
-	turn          *turn            // the move that covers the run while the user is attacking
-	turns         map[string]*turn // the moves that have been opened, by name
+	built         builtGraph // see [Player.graph]
+	duel          duel
 	playback      playback
 	search        screen.TextSearch
 	dialog        *dialog // nil if none is open
@@ -47,23 +45,26 @@ type Player struct {
 }
 
 // New returns a player that opens a link when it is pushed. A link to just a lesson opens its route.
-// In place of a variant, a link can name a move.
+// In place of a variant, a link can name a leg.
 func New(app *screen.App, loader *Loader, link catalog.Link) *Player {
-	l, moves := app.Entry(link.Lesson), catalog.MovesOf(app.Library, link.Lesson)
-	move := slicex.Find(moves, func(m catalog.Move) bool { return m.Name == link.Variant }).Name
-	if move != "" {
+	l, legs := app.Entry(link.Lesson), catalog.LegsOf(app.Library, link.Lesson)
+	leg := linkedLeg(legs, link.Variant)
+	if _, listed := catalog.FindVariant(l, link.Variant); listed {
+		leg = ""
+	} else if leg != "" {
 		link.Variant = ""
 	}
 	if len(l.Variants) > 0 {
 		variant, bare := route.Start(l, link)
-		if first := route.Legs(l, moves)[0]; bare && move == "" && first.Move != nil {
-			move = first.Name()
+		if bare && leg == "" && legs != nil {
+			leg = linkedLeg(legs, legs[0].Name)
 		}
 		link.Variant = variant
 	}
 	p := &Player{
-		app: app, loader: loader, lesson: l, moves: moves, turns: map[string]*turn{}, teaching: teaching{},
-		selection:     selection{link: &link, linkedMove: move, variant: link.Variant, want: link.Variant, unloadable: map[string]bool{}},
+		app: app, loader: loader, lesson: l, legs: legs, teaching: teaching{},
+		duel:          duel{dials: route.Dials{}, visited: map[int]bool{0: true}, tried: map[int]bool{}},
+		selection:     selection{link: &link, linkedLeg: leg, variant: link.Variant, want: link.Variant, unloadable: map[string]bool{}},
 		display:       display{settings: runscreen.Settings{Messages: l.Messages}, staging: loader.staging},
 		playback:      playback{speed: normalSpeed},
 		quiz:          quiz{answers: map[questionID]int{}},

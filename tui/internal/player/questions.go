@@ -3,10 +3,12 @@ package player
 import (
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/tui/internal/progress"
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 )
@@ -30,6 +32,7 @@ type questionID struct {
 type quiz struct {
 	answers map[questionID]int // the index of a choice, or runscreen.Skipped
 	pointer int                // the choice that the arrows are on, from 1; 0 for none
+	patch   *catalog.Patch     // the choice that counts, or nil
 }
 
 // skips counts the questions skipped in a row, across lessons.
@@ -110,14 +113,23 @@ func (p *Player) keepAnswer(choice int) {
 	}
 }
 
-// settleAsides counts a wrong answer as corrected if its question is no longer asked. Otherwise
+// settle counts wrong answers as corrected if the route does not ask their questions. Otherwise
 // the score would recommend the lesson for ever.
-func (p *Player) settleAsides() {
-	for _, q := range p.predictions() {
-		if name := p.scoreName(&q); q.Aside && p.app.Progress.Lesson(p.lesson.ID).Answers[name] == progress.Wrong {
+func (p *Player) settle(offRoute func(question string) bool) {
+	for name, guess := range p.app.Progress.Lesson(p.lesson.ID).Answers {
+		if guess == progress.Wrong && name != catalog.MendLeg && offRoute(name) {
 			p.app.Progress.Answer(p.lesson.ID, name, true)
 		}
 	}
+}
+
+// isUnasked reports whether a question of the progress file is off the route, as far as the shown variant can tell.
+func (p *Player) isUnasked(name string) bool {
+	if !strings.HasPrefix(name, p.variant+" ") {
+		return !slices.ContainsFunc(route.Of(p.lesson), func(v string) bool { return strings.HasPrefix(name, v+" ") })
+	}
+	asks := func(q catalog.Prediction) bool { return !q.Aside && p.scoreName(&q) == name }
+	return !slices.ContainsFunc(p.predictions(), asks)
 }
 
 // scoreName returns the name of a question in the progress file.
@@ -134,8 +146,13 @@ func (p *Player) guesses() map[int]int {
 	return guesses
 }
 
-// score counts the answered questions of all variants, and the right answers among them.
+// score counts the answered questions of all variants and the choice of a patch, and the right answers among them.
 func (p *Player) score() (right, answered int) {
+	if patch := p.quiz.patch; patch != nil {
+		if answered++; patch.Right {
+			right++
+		}
+	}
 	for id, choice := range p.quiz.answers {
 		run := p.loader.known[id.run]
 		if run == nil || choice == runscreen.Skipped {

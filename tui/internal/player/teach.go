@@ -15,7 +15,11 @@ func (p *Player) taughtSign(v *runscreen.View) *layout.First {
 	if !on || p.staging != alone {
 		return nil
 	}
-	for _, i := range s.Signs {
+	signs := s.Signs
+	if s.Kind == route.KindWhy {
+		signs = route.SignsAt(v.Shown.Run.OnRoute, v.Board.Result().Stops)[s.Stop]
+	}
+	for _, i := range signs {
 		sign := &v.Shown.Run.Signs[i]
 		if (!p.app.Progress.Knows(string(sign.Kind)) || p.teaching[s.ID] == sign.Kind) && v.ShowsSign(*sign) {
 			return sign

@@ -24,7 +24,7 @@ type Lesson struct {
 
 // Resume is where the learner left a lesson. The zero value means the beginning.
 type Resume struct {
-	Variant string `json:"variant"`
+	Variant string `json:"variant"` // or the name of a leg, without a step
 	Step    int    `json:"step"`
 	Time    string `json:"time"` // as shown, such as "403 ms"
 }
@@ -82,6 +82,13 @@ func (s *Store) Finish(lesson catalog.Lesson, variant string) {
 		l.Seen = setMember(l.Seen, variant, true)
 		l.Done = l.Done || l.Missing(lesson) == ""
 	})
+}
+
+// SetDone records that the learner has reached the end of a route without variants.
+func (s *Store) SetDone(id string) {
+	if !s.Lesson(id).Done {
+		s.changeLesson(id, func(l *Lesson) { l.Done = true })
+	}
 }
 
 // Missing returns the first variant of the lesson's route that has not been seen, or "".

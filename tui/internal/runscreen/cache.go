@@ -2,6 +2,7 @@ package runscreen
 
 import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	model "github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/tui/internal/figure"
@@ -12,6 +13,7 @@ import (
 type Cache struct {
 	screen  screenKey
 	layouts map[layoutKey]*layout
+	rounds  map[roundKey]*layout
 	cards   map[layoutKey]heights
 	bare    map[bareKey]bareFigures
 	ending  *scene.Ending
@@ -27,6 +29,11 @@ type layoutKey struct {
 	run     *Prepared
 	width   int
 	setting string // see [View.Setting]
+}
+
+type roundKey struct {
+	round *catalog.Round
+	width int
 }
 
 type bareKey struct {
@@ -49,6 +56,7 @@ func (v *View) cache() *Cache {
 	if key := (screenKey{v.Theme, v.Lang, v.Width, v.Height}); v.Cache.screen != key {
 		*v.Cache = Cache{
 			screen: key, layouts: map[layoutKey]*layout{}, cards: map[layoutKey]heights{}, bare: map[bareKey]bareFigures{},
+			rounds: map[roundKey]*layout{},
 		}
 	}
 	return v.Cache

@@ -16,7 +16,7 @@ const (
 
 // mainWidth returns the columns left of the source.
 func (v *View) mainWidth() int {
-	if v.Width < wideScreen || v.Presenting || !v.Shown.Run.HasCode() {
+	if v.Width < wideScreen || v.Presenting || v.Board == nil && !v.Shown.Run.HasCode() {
 		return v.Width
 	}
 	return v.Width - min(v.Width*46/100, widestCode)
@@ -39,8 +39,19 @@ func (v *View) AtDifference() bool {
 }
 
 // drawCodeAround draws the difference under the card, which ends above row y, and the source on the right.
+// A round has its sheet or its patch in one of those places.
 func (f *Frame) drawCodeAround(a cells.Area, y int) {
 	v := f.view
+	if v.Board != nil && !v.Presenting {
+		at := cells.NewRect(margin, y, v.Width-2*margin, v.Height-1-y)
+		if x := v.mainWidth(); x < v.Width {
+			at = cells.NewRect(x+margin, 1, v.Width-x-2*margin, v.Height-2)
+		}
+		if lines := v.companion(at.W, at.H); lines != nil {
+			a.PutLines(at.X, at.Y, lines)
+			return
+		}
+	}
 	if rows := v.Height - 1 - y; rows >= leastChange && v.AtDifference() && v.Dialog == nil && !v.Presenting {
 		if rows > leastChange+1 {
 			y, rows = y+1, rows-2
@@ -86,7 +97,7 @@ func (f *Frame) code() ([]cells.Line, cells.Rect) {
 }
 
 func (v *View) file(width, height int) []cells.Line {
-	file, line := v.Shown.Run.listing.At(v.Step)
+	file, line := v.Shown.Run.listing().At(v.Step)
 	return codeview.File(v.Theme, v.Lang, file, line, width, height)
 }
 

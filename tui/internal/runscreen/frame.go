@@ -3,6 +3,7 @@ package runscreen
 import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	model "github.com/lockstep-sim/lockstep/internal/model/layout"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/figure"
@@ -35,6 +36,19 @@ type Frame struct {
 // Frame lays the view out.
 func (v *View) Frame() *Frame {
 	f := &Frame{view: v, card: v.currentCard(), bottom: v.Height - 1}
+	if v.showsPoster() {
+		f.layOutPoster()
+	} else {
+		f.layOutRun()
+	}
+	if f.Page = f.card.Page(f.bottom-f.top, v.Scroll); f.ReadsOn() {
+		f.card.Enter = []string{v.tr(textReadOn)}
+	}
+	return f
+}
+
+func (f *Frame) layOutRun() {
+	v := f.view
 	switch l := v.layoutOf(v.Shown); {
 	case v.Enlarged:
 		f.top, f.body = 1, func(cells.Area) {}
@@ -42,6 +56,8 @@ func (v *View) Frame() *Frame {
 		f.top, f.body = f.bottom-min(l.cards[card.Dense], max(v.Height/3, leastCard)), f.drawCode
 	case v.paired():
 		f.layOutPair()
+	case v.Shows(route.KindDial) && v.ShowsMessages():
+		f.layOutDialMessages(l)
 	case v.Messages || l.figure == nil:
 		rows := min(l.cards[card.Whole], max(v.Height*2/5, leastCard))
 		if v.Step == 0 { // there are no messages yet
@@ -65,10 +81,6 @@ func (v *View) Frame() *Frame {
 	if v.Dialog != nil || v.Pane != NoPane || v.Move != nil && v.ShowsMessages() {
 		f.top = min(f.top, max(f.bottom-min(f.card.Height(card.Dense), dialogRows), 3))
 	}
-	if f.Page = f.card.Page(f.bottom-f.top, v.Scroll); f.ReadsOn() {
-		f.card.Enter = []string{v.tr(textReadOn)}
-	}
-	return f
 }
 
 // ReadsOn reports whether the story has a further page.
@@ -80,14 +92,14 @@ func (f *Frame) ReadsOn() bool {
 func (f *Frame) Room() int { return max(f.bottom-2-f.top, 1) }
 
 // HasFigure reports whether the run has a figure that fits the screen.
-func (v *View) HasFigure() bool { return v.layoutOf(v.Shown).figure != nil }
+func (v *View) HasFigure() bool { return !v.showsPoster() && v.layoutOf(v.Shown).figure != nil }
 
 // ShowsMessages reports whether the message diagram takes the figure's place.
-func (v *View) ShowsMessages() bool { return v.Messages || !v.HasFigure() }
+func (v *View) ShowsMessages() bool { return !v.showsPoster() && (v.Messages || !v.HasFigure()) }
 
 // ShowsFigure reports whether the figure of the run alone is in view.
 func (v *View) ShowsFigure() bool {
-	return !v.ShowsMessages() && !v.Enlarged && v.Code == NoCode && !v.paired()
+	return v.HasFigure() && !v.Messages && !v.Enlarged && v.Code == NoCode && !v.paired()
 }
 
 // ShowsSign reports whether the screen has a sign for a hint to point at.
@@ -114,12 +126,16 @@ func (v *View) currentCard() (c *card.Card) {
 		c = v.moveCard(width)
 	case v.showsPane():
 		c = v.paneCard(width)
+	case v.showsPoster():
+		c = v.posterCard(width)
+	case v.Shows(route.KindDial):
+		c = v.dialCard(width)
 	case v.End != nil:
 		c = v.endCard(width)
 	default:
 		c = v.story(width)
 	}
-	if c.Enter = v.Enter; v.End == nil && v.Move == nil {
+	if c.Enter = v.Enter; v.End == nil && v.Move == nil && (v.Board == nil || v.Shows(route.KindWhy)) {
 		c.Foot = v.dots()
 	}
 	return c
@@ -135,7 +151,7 @@ func (f *Frame) Draw(a cells.Area) {
 	f.aim(at, func(x, y int) Target {
 		return Target{Card: true, X: x, Y: y, Enter: y == at.H-1 && x > at.W/2 && f.card.Enter != nil}
 	})
-	if !v.Enlarged && v.Code == NoCode && !v.paired() {
+	if !v.Enlarged && v.Code == NoCode && !v.paired() && !v.showsPoster() {
 		f.drawCodeAround(a, at.Y+at.H)
 	}
 }
@@ -175,6 +191,14 @@ func (f *Frame) drawHeadline(a cells.Area, y int, thick bool) {
 	v, run := f.view, f.view.Shown.Run.Scene
 	if v.Move != nil {
 		v.drawGoal(a, y)
+		return
+	}
+	if v.Shows(route.KindDial) {
+		goal := v.goal()
+		if y = max(y+1-len(goal), 0); y == 0 { // the title matters less
+			a.Row(0).Clear()
+		}
+		a.PutLines(margin, y, goal)
 		return
 	}
 	h := run.Headlines[run.Steps[run.StepUpTo(v.Step)].Headline]

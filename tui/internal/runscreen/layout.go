@@ -77,6 +77,9 @@ type layout struct {
 // layoutOf returns a variant's layout. The route's loaded variants share the card's size if there is room.
 // Those with as many rows share their columns up to the first difference, and an own variant follows its origin.
 func (v *View) layoutOf(variant Variant) *layout {
+	if v.Board != nil {
+		return v.roundLayout()
+	}
 	key := layoutKey{variant.Run, v.mainWidth(), v.Setting}
 	if l := v.cache().layouts[key]; l != nil {
 		return l
@@ -102,12 +105,18 @@ func (v *View) layoutOf(variant Variant) *layout {
 	if first >= 0 && v.Route[first].Run != variant.Run {
 		o.Alike = v.layoutOf(v.Route[first]).figure
 	}
-	if l.options = o; v.Height < tallScreen {
-		v.fitShort(l, variant)
-	} else {
-		v.fitTall(l, variant.Run)
-	}
+	l.options = o
+	v.fit(l, variant.Run, v.longestCard(variant))
 	return l
+}
+
+// fit chooses the level and the seat for a run whose cards have the given heights, and makes its figure.
+func (v *View) fit(l *layout, run *Prepared, own heights) {
+	if v.Height < tallScreen {
+		v.fitShort(l, run, own)
+	} else {
+		v.fitTall(l, run)
+	}
 }
 
 // fitTall gives the card its best seat, and the figure the roomiest level above it.
@@ -122,8 +131,7 @@ func (v *View) fitTall(l *layout, run *Prepared) {
 }
 
 // fitShort offers the figure all rows that the variant's cards do not need. The card gets what it leaves.
-func (v *View) fitShort(l *layout, variant Variant) {
-	own := v.longestCard(variant)
+func (v *View) fitShort(l *layout, run *Prepared, own heights) {
 	withRequest := max(own[card.Brief], min(own[card.Dense], usualCard))
 	if v.Number != "" { // in the course, the card keeps its place
 		withRequest = max(withRequest, usualCard)
@@ -140,7 +148,7 @@ func (v *View) fitShort(l *layout, variant Variant) {
 		{tight, min(own[card.Brief], leastCard)},
 	} {
 		l.level, l.seat = try.level, v.lowestSeat(try.rows)
-		if v.tryFigure(l, variant.Run) {
+		if v.tryFigure(l, run) {
 			left := v.Height - 1 - l.top() - l.figure.Height()
 			l.seat = v.lowestSeat(min(left, max(l.cards[card.Brief], usualCard)))
 			return
@@ -196,7 +204,7 @@ func (v Variant) alike(other Variant) bool {
 
 // spareRows returns the rows that the figure may take beyond its height, and whether l fits.
 func (v *View) spareRows(run *Prepared, l *layout) (spare int, fits bool) {
-	spare = l.seat.row - l.top() - figure.Height(run.Layout, figure.Options{Density: l.density})
+	spare = l.seat.row - l.top() - figure.Height(run.Layout, figure.Options{Density: l.density, Family: l.options.Family})
 	canMove := l.seat.row+l.seat.rows < v.Height-1 && v.Number == "" // in the course, the card keeps its place
 	switch {
 	case l.density == figure.Tight && canMove:
@@ -211,6 +219,10 @@ func (h *heights) include(other heights) {
 	for form := range h {
 		h[form] = max(h[form], other[form])
 	}
+}
+
+func (h *heights) measure(c *card.Card) {
+	h.include(heights{c.Height(card.Whole), c.Height(card.Dense), c.Height(card.Brief)})
 }
 
 // maxMeasured limits the cards that a layout looks at. A changed run can have hundreds of stops.
@@ -242,10 +254,7 @@ func (v *View) longestCard(variant Variant) heights {
 	h = heights{leastCard, leastCard, leastCard - 1} // also the steps between the halts have cards
 	for _, halt := range halts[1:min(len(halts), maxMeasured)] {
 		sample.Step, sample.Question = halt.Step, halt.Asks
-		c := sample.story(v.mainWidth() - 2)
-		for form := card.Whole; form <= card.Brief; form++ {
-			h[form] = max(h[form], c.Height(form))
-		}
+		h.measure(sample.story(v.mainWidth() - 2))
 	}
 	v.Cache.cards[key] = h
 	return h

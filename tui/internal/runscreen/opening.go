@@ -22,18 +22,15 @@ func (v *View) opens() bool {
 // openingCard returns the card with which a variant opens.
 func (v *View) openingCard(width int) *card.Card {
 	switch before := v.before(); {
+	case v.Board != nil:
+		return v.roundOpening(width)
 	case v.Shown.Own:
 		return v.ownOpening(width)
 	case v.Follows && before != nil:
 		return v.laterOpening(width, before)
 	}
 	c := card.New(v.Theme, width, looks.Dim)
-	for _, l := range v.Markdown(v.Lesson.Question, c.Measure()) {
-		for i := range l {
-			l[i].Look |= cells.Bold
-		}
-		c.Add(l)
-	}
+	v.addLessonQuestion(c)
 	v.addParagraph(c, v.Lesson.Summary)
 	if start := v.narration(); start != v.Lesson.Summary {
 		v.addParagraph(c, start)
@@ -43,6 +40,15 @@ func (v *View) openingCard(width int) *card.Card {
 		c.Add(lines...)
 	}
 	return c
+}
+
+func (v *View) addLessonQuestion(c *card.Card) {
+	for _, l := range v.Markdown(v.Lesson.Question, c.Measure()) {
+		for i := range l {
+			l[i].Look |= cells.Bold
+		}
+		c.Add(l)
+	}
 }
 
 func (v *View) addParagraph(c *card.Card, markdown string) {

@@ -1,6 +1,8 @@
 package runscreen
 
 import (
+	"sync"
+
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	model "github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/listing"
@@ -19,13 +21,14 @@ type Prepared struct {
 	Signs   []model.First // those that a newcomer is taught
 	OnRoute *route.Run    // the same run, as package route takes it
 
-	listing *listing.Listing
-	change  change // cache of changeFrom
+	listing func() *listing.Listing // made on demand, since most runs of a dial never show their code
+	change  change                  // cache of changeFrom
 }
 
 // Prepare prepares a recording with its timeline. It is slow for a large run.
 func Prepare(rec *catalog.Recording, tl *timeline.Timeline, source func(file string) (string, error)) *Prepared {
-	r := &Prepared{Diagram: traceview.NewDiagram(rec, tl), listing: listing.New(rec, tl, source)}
+	r := &Prepared{Diagram: traceview.NewDiagram(rec, tl)}
+	r.listing = sync.OnceValue(func() *listing.Listing { return listing.New(rec, tl, source) })
 	if s, err := scene.OfRecording(rec, tl); err == nil { // otherwise the message diagram shows the run
 		r.Scene, r.Layout = s, model.Of(s)
 		r.Signs = route.Signs(r.Layout)
@@ -36,7 +39,7 @@ func Prepare(rec *catalog.Recording, tl *timeline.Timeline, source func(file str
 
 // HasCode reports whether the run's lock has a file to show.
 func (r *Prepared) HasCode() bool {
-	file, _ := r.listing.At(r.Timeline.Len())
+	file, _ := r.listing().At(r.Timeline.Len())
 	return file != nil
 }
 
@@ -50,7 +53,7 @@ type change struct {
 func (r *Prepared) changeFrom(other *Prepared) change {
 	if r.change.from != other {
 		step, _, _ := timeline.FirstDifference(r.Timeline, other.Timeline)
-		r.change = change{other, step, listing.Compare(other.listing, r.listing)}
+		r.change = change{other, step, listing.Compare(other.listing(), r.listing())}
 	}
 	return r.change
 }

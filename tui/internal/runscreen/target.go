@@ -10,7 +10,7 @@ import (
 type Target struct {
 	Step    int    // of the trace, in the figure or the diagram
 	Variant string // a tab
-	Option  int    // of a move, from 1
+	Option  int    // a patch, from 1
 	Code    bool
 	Card    bool
 	X, Y    int  // within the card

@@ -35,7 +35,8 @@ type View struct {
 	Follows bool // the variant opens at this step, after the one before it on the route
 	End     *End // nil before the summary
 
-	Move *Move // see [View.ShowMove]; nil on a variant
+	Board *Board // see [View.ShowBoard]; nil on a variant
+	Move  *Move  // see [View.ShowMove]; nil on a variant
 
 	Question *catalog.Prediction // open, about the next step; or nil
 	Setting  string              // Markdown before the question, for those who have not followed the run

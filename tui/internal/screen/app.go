@@ -3,7 +3,6 @@ package screen
 import (
 	"context"
 	"io"
-	"time"
 
 	tea "github.com/charmbracelet/bubbletea"
 	"github.com/charmbracelet/x/ansi"
@@ -42,8 +41,6 @@ type App struct {
 	Open func(catalog.Link)
 	// Terminal receives the sequences of [App.Copy]. It may be nil.
 	Terminal io.Writer
-	// Tick times the frames of an animation, as tea.Tick does. If it is nil, only the last frame shows.
-	Tick func(time.Duration, func(time.Time) tea.Msg) tea.Cmd
 
 	started []tea.Cmd
 	problem *progress.Problem // shown until the next key

@@ -115,7 +115,13 @@ func (a *App) digit(msg tea.KeyMsg) bool {
 }
 
 func (a *App) mouse(e tea.MouseMsg) {
-	if e.Action != tea.MouseActionPress || a.tooSmall() {
+	if a.tooSmall() {
+		return
+	}
+	if d, ok := a.Top().(Dragger); ok && e.Action == tea.MouseActionMotion && e.Button == tea.MouseButtonLeft {
+		d.Drag(e.X)
+	}
+	if e.Action != tea.MouseActionPress {
 		return
 	}
 	switch e.Button {

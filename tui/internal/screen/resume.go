@@ -1,18 +1,27 @@
 package screen
 
 import (
+	"slices"
+
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 )
 
 var (
-	beginText    = i18n.New("begin", "开始")
-	againText    = i18n.New("see it again", "再看一遍")
-	goOnAt       = i18n.New("go on at %s", "从 %s 继续")
-	goOnWithMove = i18n.New("go on with your move", "接着出招")
-	goOnWithIt   = i18n.New("go on with %s", "接着看 %s")
+	beginText  = i18n.New("begin", "开始")
+	againText  = i18n.New("see it again", "再看一遍")
+	goOnAt     = i18n.New("go on at %s", "从 %s 继续")
+	goOnWithIt = i18n.New("go on with %s", "接着看 %s")
 )
+
+var goOnWithLeg = map[catalog.LegKind]i18n.Text{
+	catalog.LegCode:   i18n.New("on to the code", "接着看代码"),
+	catalog.LegRun:    i18n.New("go on", "继续"),
+	catalog.LegAttack: i18n.New("go on: break it", "接着攻破它"),
+	catalog.LegMend:   i18n.New("go on: mend it", "接着修好它"),
+	catalog.LegFix:    i18n.New("on to the fix", "接着看修好的锁"),
+}
 
 // Resume returns where the learner goes on with a lesson, and the words for doing so.
 func (a *App) Resume(lesson catalog.Lesson) (link catalog.Link, text string) {
@@ -20,18 +29,34 @@ func (a *App) Resume(lesson catalog.Lesson) (link catalog.Link, text string) {
 	at, missing := p.Resume, p.Missing(lesson)
 	_, own := p.FindOwn(at.Variant)
 	_, listed := catalog.FindVariant(lesson, at.Variant)
+	legs := catalog.LegsOf(a.Library, lesson.ID)
+	leg := FindLeg(legs, at.Variant)
 	switch {
 	case (own || listed) && at.Step > 0:
 		return catalog.Link{Lesson: lesson.ID, Variant: at.Variant, Step: at.Step}, goOnAt.Format(a.Lang, at.Time)
+	case leg.Name != "":
+		return catalog.Link{Lesson: lesson.ID, Variant: leg.Name}, goOnWithLeg[leg.Kind].In(a.Lang)
 	case p.Done:
 		return catalog.Link{Lesson: lesson.ID}, againText.In(a.Lang)
-	case len(p.Seen) > 0 && missing != "":
-		for _, leg := range route.Legs(lesson, catalog.MovesOf(a.Library, lesson.ID)) {
-			if leg.Move != nil && leg.Move.Before == missing {
-				return catalog.Link{Lesson: lesson.ID, Variant: leg.Name()}, goOnWithMove.In(a.Lang)
-			}
+	case len(p.Seen) > 0 && missing != "" && route.HasVariants(legs):
+		i := slices.Index(legs, catalog.Leg{Kind: catalog.LegVariant, Name: missing}) - 1
+		if i >= 0 && legs[i].Kind != catalog.LegVariant {
+			return catalog.Link{Lesson: lesson.ID, Variant: legs[i].Name}, goOnWithLeg[legs[i].Kind].In(a.Lang)
 		}
 		return catalog.Link{Lesson: lesson.ID, Variant: missing}, goOnWithIt.Format(a.Lang, catalog.LabelIn(lesson, missing))
 	}
 	return catalog.Link{Lesson: lesson.ID}, beginText.In(a.Lang)
+}
+
+// FindLeg returns the leg that a link or a resume point names in place of a variant, or the zero value.
+func FindLeg(legs []catalog.Leg, name string) catalog.Leg {
+	for _, leg := range legs {
+		if leg.Name == name && leg.Kind != catalog.LegVariant {
+			return leg
+		}
+	}
+	if name == catalog.FixLeg { // released links name it in lessons that have no patch
+		return FindLeg(legs, catalog.AttackLeg)
+	}
+	return catalog.Leg{}
 }

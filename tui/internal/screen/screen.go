@@ -31,6 +31,12 @@ type Editor interface {
 	Remark() string
 }
 
+// Dragger is a screen that follows the mouse while its left button is down.
+type Dragger interface {
+	// Drag handles a move to column x.
+	Drag(x int)
+}
+
 // Counter is a screen on which digits before a key set [App.Count].
 type Counter interface {
 	// CountHelp explains counts in the help.

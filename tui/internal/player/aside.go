@@ -1,0 +1,67 @@
+package player
+
+import (
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
+)
+
+var (
+	textAside = i18n.New("This is the narrated run “%s”; q leads back.", "这是带讲解的运行“%s”；按 q 返回。")
+)
+
+// narratedVariant returns the variant that is nearest to the user's screen of the material: the
+// lesson's fix once the lock is mended, and otherwise its mistake.
+func (p *Player) narratedVariant() string {
+	names := p.run.Recording.Focus.Pair
+	if len(names) == 0 {
+		names = route.Of(p.lesson)
+	}
+	b := p.board()
+	switch s := b.Screen; {
+	case route.HasVariants(p.legs):
+		return p.variant
+	case b.Duel.RightPatch() < 0:
+	case p.isAfter(s, catalog.MendLeg), s.Kind == route.KindVerdict && s.Patch == b.Duel.RightPatch():
+		return names[len(names)-1]
+	}
+	return names[0]
+}
+
+// stepAside leaves the material for a variant's opening, says so, and then calls then.
+func (p *Player) stepAside(variant string, then func()) {
+	p.switchTo(variant, func() {
+		p.duel.aside = true
+		p.MoveTo(0)
+		p.notify(textAside, catalog.LabelIn(p.lesson, variant))
+		then()
+	})
+}
+
+// toVariants opens the nearest narrated variant or, after a count, that one.
+func (p *Player) toVariants() {
+	switch all, n := p.variants(), p.app.Count; {
+	case n == 0:
+		p.stepAside(p.narratedVariant(), p.listVariants)
+	case n > len(all):
+		p.notify(textNoSuchVariant, len(all))
+	default:
+		p.stepAside(all[n-1], p.listVariants)
+	}
+}
+
+// onNarrated returns an action that needs a variant. It acts at the first stop of the nearest one.
+func (p *Player) onNarrated(act func()) func() {
+	return func() {
+		p.stepAside(p.narratedVariant(), func() {
+			p.setCursor(p.timeline().NextStop(0, 1))
+			act()
+		})
+	}
+}
+
+// toBoard returns from the narrated variants.
+func (p *Player) toBoard() {
+	p.cancelRun()
+	p.showBoard(p.board().Screen)
+}

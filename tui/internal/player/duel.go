@@ -1,0 +1,208 @@
+package player
+
+import (
+	"context"
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
+	"github.com/lockstep-sim/lockstep/tui/internal/progress"
+	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
+	"github.com/lockstep-sim/lockstep/tui/internal/screen"
+)
+
+var textMaterialFails = i18n.New("Only the narrated variants run: %s", "只能运行带讲解的变体：%s")
+
+// duel is the user's position in the lesson's material. It lasts as long as the player, so going
+// back finds the dials and the patches as they were.
+type duel struct {
+	material *runscreen.Material // nil if the player does not need it, or it has failed
+	screen   route.ID            // the last one shown
+	step     int                 // of a round's run, at or between its stops
+	dials    route.Dials
+	visited  map[int]bool // the positions of the attack's dial
+	tried    map[int]bool // the patches
+	aided    bool         // a screen has given the winning attack away
+	judged   bool         // a screen has judged a patch, so no later choice counts
+	aside    bool         // the user has left for the narrated variants, and can return
+	grip     int          // the card's row in which the mouse was pressed on a dial; 0 for none
+}
+
+// linkedLeg returns the leg that a link names in place of a variant, or "".
+func linkedLeg(legs []catalog.Leg, name string) string {
+	if name == string(route.Remember) && !route.HasVariants(legs) {
+		return name
+	}
+	return screen.FindLeg(legs, name).Name
+}
+
+// fetchMaterial loads the lesson's material if the link's route has any, and then calls then.
+// If that fails, the route leads through the narrated variants.
+func (p *Player) fetchMaterial(then func()) {
+	if p.legs == nil || p.linkedLeg == "" && !route.HasVariants(p.legs) {
+		then()
+		return
+	}
+	lib, id := p.loader.lib, p.lesson.ID
+	p.start(slotRun, func(ctx context.Context) func() {
+		m, err := catalog.MaterialOf(ctx, lib, id)
+		return func() {
+			if err != nil {
+				p.linkedLeg = ""
+				p.notify(textMaterialFails, err.Error())
+			} else {
+				p.duel.material = runscreen.PrepareMaterial(m, lib.Source)
+			}
+			then()
+			p.loadAhead()
+		}
+	})
+}
+
+// board returns what the user sees while dueling.
+func (p *Player) board() *runscreen.Board {
+	d := &p.duel
+	b := &runscreen.Board{
+		Material: d.material, Screen: p.graph().Screen(d.screen), Step: d.step,
+		Visited: d.visited, Tried: d.tried, Unaided: !d.aided && !p.presenting(),
+	}
+	if b.Round() != nil {
+		b.Position = d.dials.Position(b.Duel, b.Screen)
+	}
+	return b
+}
+
+// shows reports whether the user is on a kind of screen of the material.
+func (p *Player) shows(kind route.Kind) bool {
+	return p.mode == dueling && p.board().Screen.Kind == kind
+}
+
+// showBoard shows a screen of the material. The messages or the code stay only from one stop to the next.
+func (p *Player) showBoard(s *route.Screen) {
+	d := &p.duel
+	p.closeDialog()
+	p.closePane()
+	if !p.shows(route.KindWhy) || s.Kind != route.KindWhy {
+		p.showRun()
+		p.settings = runscreen.Settings{}
+	}
+	p.mode, p.playback.on, p.quiz.pointer = dueling, false, 0
+	d.screen, d.aside, d.grip = s.ID, false, 0
+	switch b := p.board(); s.Kind {
+	case route.KindWhy:
+		p.moveInRound(b.Result().Stops[s.Stop])
+	case route.KindVerdict:
+		d.tried[s.Patch], d.judged = true, true
+	case route.KindRemember:
+		p.app.Progress.SetDone(p.lesson.ID)
+		p.settle(func(string) bool { return true })
+	}
+	d.judged = d.judged || p.isAfter(s, catalog.MendLeg)
+	d.aided = d.aided || p.isAfter(s, catalog.AttackLeg)
+	p.app.Progress.SetResume(p.lesson.ID, p.resumeAt(s))
+}
+
+// resumeAt returns where a user goes on who leaves at a screen of the material: at the start of its leg.
+func (p *Player) resumeAt(s *route.Screen) progress.Resume {
+	if s.Leg == p.legs[0].Name || s.Kind == route.KindRemember {
+		return progress.Resume{}
+	}
+	return progress.Resume{Variant: s.Leg}
+}
+
+// isAfter reports whether a screen of the material comes after a leg.
+func (p *Player) isAfter(s *route.Screen, leg string) bool {
+	index := func(name string) int {
+		return slices.IndexFunc(p.legs, func(l catalog.Leg) bool { return l.Name == name })
+	}
+	return s.Kind == route.KindRemember || index(s.Leg) > index(leg)
+}
+
+// setDial turns the dial to a position, or to its nearest end.
+func (p *Player) setDial(position int) {
+	b := p.board()
+	position = max(0, min(position, len(b.Duel.Values)-1))
+	p.duel.dials[b.Screen.Round], p.settings.Scroll = position, 0
+	if b.Screen.Round != catalog.AttackLeg {
+		return
+	}
+	p.duel.visited[position] = true
+	switch breaks := b.Round().Positions[position].Breaks; {
+	case breaks && b.Unaided:
+		p.app.Progress.SetBroke(p.lesson.ID)
+	case breaks:
+		p.duel.aided = true
+	}
+}
+
+// showAttack gives a winning position away.
+func (p *Player) showAttack() {
+	p.duel.aided = true
+	p.setDial(p.board().Round().Shown)
+}
+
+// choosePatch shows the verdict on a patch. The first choice among several counts like a guess.
+func (p *Player) choosePatch(i int) {
+	b := p.board()
+	if patches := b.Duel.Patches; len(patches) > 1 && !p.duel.judged && !p.presenting() {
+		p.quiz.patch = &patches[i]
+		p.app.Progress.Answer(p.lesson.ID, catalog.MendLeg, patches[i].Right)
+	}
+	p.showBoard(p.graph().Screen(b.Screen.Choices[i].To))
+}
+
+// moveInRound puts the cursor on a step of the round's run. Its screen is that of the last stop
+// up to there, or else of the first.
+func (p *Player) moveInRound(step int) {
+	b := p.board()
+	stops := b.Result().Stops
+	p.duel.step = max(min(stops[0], 1), min(step, b.Run().Trace.Len()))
+	p.settings.Scroll, p.settings.CodeScroll = 0, 0
+	for _, s := range p.graph().Screens {
+		if s.Kind == route.KindWhy && s.Round == b.Screen.Round && (s.Stop == 0 || stops[s.Stop] <= p.duel.step) {
+			p.duel.screen = s.ID
+		}
+	}
+}
+
+// pastStop returns the steps by which the cursor has passed the stop of its screen in a round.
+// It is negative before the first stop, and 0 on other screens.
+func (p *Player) pastStop() int {
+	if !p.shows(route.KindWhy) {
+		return 0
+	}
+	b := p.board()
+	return b.Step - b.Result().Stops[b.Screen.Stop]
+}
+
+// shiftOnBoard turns the dial, steps, highlights a patch or scrolls, whichever the screen has.
+func (p *Player) shiftOnBoard(by int) {
+	switch b := p.board(); {
+	case b.Screen.Kind == route.KindDial:
+		p.setDial(b.Position + by)
+	case b.Screen.Kind == route.KindWhy:
+		p.moveInRound(b.Step + by)
+	case len(b.Screen.Choices) > 1:
+		p.pointAt(len(b.Screen.Choices))(by)
+	default:
+		p.settings.Scroll = p.scrolledCard(by)
+	}
+}
+
+// onwardOnBoard returns what enter does while dueling.
+func (p *Player) onwardOnBoard() onward {
+	switch b := p.board(); {
+	case b.Screen.Kind == route.KindRemember:
+		return p.onwardFromLesson()
+	case b.Screen.Show != nil && !b.Result().Breaks:
+		return p.along(b.Screen.Show, p.showAttack)
+	case p.quiz.pointer > 0:
+		i := p.quiz.pointer - 1
+		return p.onwardTo(b.Screen.Choices[i].Label, func() { p.choosePatch(i) })
+	default:
+		return p.along(p.wayOn(), p.toNextScreen)
+	}
+}
+
+func (p *Player) skipLeg() { p.follow(func() route.Way { return p.board().Screen.Skip }) }

@@ -1,0 +1,142 @@
+package runscreen
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/tui/internal/card"
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
+)
+
+var (
+	textTurn     = i18n.New("%s change it", "%s 调一调")
+	textYouBroke = i18n.New("You broke it!", "被你攻破了！")
+	textBreaks   = i18n.New("it breaks", "出错了")
+	textHolds    = i18n.New("it holds", "没出错")
+)
+
+// widestCell limits the columns of one position on a scale.
+const widestCell = 8
+
+// dialCard returns the dial with the result of its position.
+func (v *View) dialCard(width int) *card.Card {
+	b := v.Board
+	look, state := looks.Yours, cells.Span{Text: v.Sign.Yes + " " + v.tr(textHolds), Look: looks.Good}
+	if b.Result().Breaks {
+		look, state = looks.Bad, cells.Span{Text: v.Sign.No + " " + v.tr(textBreaks), Look: looks.Bad | cells.Bold}
+		if b.Unaided && b.Screen.Round == catalog.AttackLeg {
+			state.Text = v.Sign.No + " " + v.tr(textYouBroke)
+		}
+	}
+	value := v.Sign.Less + " " + b.Duel.Values[b.Position].In(v.Lang) + " " + v.Sign.Greater
+	name := b.Round().Dial.In(v.Lang)
+	c := card.New(v.Theme, width, look, name+" "+value, v.Fit(name, max(width-7-cells.Width(value), 1))+" "+value)
+	if c.FitsRemark(state.Text) {
+		c.Remark(state.Text, state.Look)
+	}
+	if !b.Duel.Places || !v.addPlaces(c) {
+		v.addScale(c)
+	}
+	c.Add(v.Markdown(b.Result().Result.In(v.Lang), c.Measure())...)
+	keys := v.Text("← →")
+	if v.Presenting { // a clicker's arrows go on
+		keys = "- +"
+	}
+	if v.Choose != nil {
+		c.Foot = cells.Line{{Text: v.tr(textTurn, keys), Look: looks.Yours | cells.Bold}}
+	}
+	return c
+}
+
+// reveals reports whether the dial shows the result of a position.
+func (b *Board) reveals(position int) bool {
+	return b.Screen.Round != catalog.AttackLeg || b.Visited[position] || position == b.Position
+}
+
+// addScale adds the round's strip with a knob, between its first and its last value.
+func (v *View) addScale(c *card.Card) {
+	b, n := v.Board, len(v.Board.Duel.Values)
+	first, last := b.Duel.Values[0].In(v.Lang)+" ", " "+b.Duel.Values[n-1].In(v.Lang)
+	if b.Duel.Places || c.Width()-cells.Width(first+last) < 2*n {
+		first, last = "", ""
+	}
+	each := max(1, min((c.Width()-cells.Width(first+last))/n, widestCell))
+	line := cells.Line{{Text: first, Look: looks.Dim}}
+	for i, p := range b.Round().Positions {
+		switch {
+		case i == b.Position:
+			line = append(line, v.knob(p, each))
+		case b.reveals(i):
+			line = append(line, v.cell(p, each))
+		default:
+			line = append(line, cells.Span{Text: strings.Repeat(v.Sign.Line, each), Look: looks.Dim})
+		}
+	}
+	c.Item(append(line, cells.Span{Text: last, Look: looks.Dim}), nil, false, func(x int) {
+		v.Choose(max(0, min((x-cells.Width(first))/each, n-1)))
+	})
+}
+
+func (v *View) knob(p catalog.Position, width int) cells.Span {
+	text := v.Theme.Choose(width, "["+cmp.Or(p.Count, v.Sign.End)+"]", v.Sign.End)
+	return cells.Span{Text: centred(text, " ", width), Look: looks.Yours | cells.Bold | cells.Reverse}
+}
+
+// addPlaces adds a row with the names of all positions, and reports false if they do not fit.
+func (v *View) addPlaces(c *card.Card) bool {
+	b := v.Board
+	var line cells.Line
+	var ends []int
+	for i, p := range b.Round().Positions {
+		sign, look := v.Sign.Unknown, looks.Plain
+		if b.reveals(i) && p.Breaks {
+			sign, look = v.Sign.No, looks.Bad
+		} else if b.reveals(i) {
+			sign, look = v.Sign.Yes, looks.Good
+		}
+		text := card.Pad(sign, cells.Width(v.Sign.Yes)+1) + b.Duel.Values[i].In(v.Lang)
+		place := cells.Span{Text: " " + text + " ", Look: look}
+		if i == b.Position {
+			place = cells.Span{Text: "[" + text + "]", Look: look | cells.Bold | cells.Reverse}
+		}
+		line = append(line, place)
+		ends = append(ends, line.Width())
+	}
+	if line.Width() > c.Width() {
+		return false
+	}
+	c.Item(line, nil, false, func(x int) {
+		i, _ := slices.BinarySearch(ends, x+1)
+		v.Choose(min(i, len(ends)-1))
+	})
+	return true
+}
+
+// goal returns the headline of a dial.
+func (v *View) goal() []cells.Line {
+	text := v.Board.Duel.Question
+	if v.Board.Screen.Round == catalog.AttackLeg {
+		text = v.Board.Duel.Goal
+	}
+	return v.say(text, looks.Yours|cells.Bold, v.mainWidth()-2*margin)
+}
+
+// layOutDialMessages lays out a dial without a figure. The messages get the rows that the goal and the card leave.
+func (f *Frame) layOutDialMessages(l *layout) {
+	v, goal := f.view, f.view.goal()
+	y := 1 + len(goal)
+	if f.top = f.bottom - l.cards[card.Brief]; f.top-y < leastDiagram {
+		f.top = y
+	}
+	f.card.Least = f.bottom - f.top
+	f.body = func(a cells.Area) {
+		a.PutLines(margin, 1, goal)
+		if f.top > y {
+			v.Trace().Draw(a.Sub(0, y, v.mainWidth(), f.top-y))
+		}
+	}
+}

@@ -1,0 +1,139 @@
+package runscreen
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
+	"github.com/lockstep-sim/lockstep/tui/internal/card"
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
+)
+
+var textStripLegend = i18n.New("breaks the rule: %s", "违反规则：%s")
+
+// The columns of a position that has a name in place of a number.
+const (
+	leastPlace  = 9
+	widestPlace = 22
+)
+
+// cell returns one position of a strip. Its glyph tells the result without colours.
+func (v *View) cell(p catalog.Position, width int) cells.Span {
+	glyph, look := v.Sign.Clean, looks.Good
+	if p.Breaks {
+		glyph, look = v.Sign.Holds, looks.Bad
+	}
+	count := p.Count
+	if count != "" && cells.Width(count)+4 <= width {
+		count = " " + count + " "
+	} else if cells.Width(count) >= width {
+		count = ""
+	}
+	return cells.Span{Text: centred(count, glyph, width), Look: look}
+}
+
+// centred surrounds a text with a glyph until it is width cells wide.
+func centred(text, glyph string, width int) string {
+	rest := max(width-cells.Width(text), 0)
+	return strings.Repeat(glyph, rest/2) + text + strings.Repeat(glyph, rest-rest/2)
+}
+
+// addStrips adds the duel's question, the strips that are known, and their rule. Each strip keeps its
+// columns when others join it.
+func (v *View) addStrips(p *poster, width int) {
+	b, d := v.Board, v.Board.Duel
+	dial := cells.Line{{Text: d.Attack().Dial.In(v.Lang), Look: looks.Dim}}
+	left := dial.Width() + columnGap
+	for _, s := range d.Strips() {
+		left = max(left, v.stripLabel(s).Width()+columnGap)
+	}
+	n, least, most := len(d.Values), 1, widestCell
+	if d.Places {
+		least, most = leastPlace, widestPlace
+	}
+	if width-left < n*least { // each label takes a row of its own
+		left = 0
+	}
+	each := max(1, min((width-left)/n, most))
+
+	p.add(v.say(d.Question, looks.Title, width)...)
+	p.gap(innerGap)
+	p.add(labelled(dial, v.stripValues(each, width-left), left, width)...)
+	for _, s := range d.Strips() {
+		if v.Shows(route.KindVerdict) && s.Patch >= 0 && s.Patch != b.Screen.Patch && !b.Tried[s.Patch] {
+			continue
+		}
+		var line cells.Line
+		for _, position := range s.Positions {
+			if d.Places {
+				line = append(line, v.cell(position, each-1), cells.Blank(1))
+			} else {
+				line = append(line, v.cell(position, each))
+			}
+		}
+		if s.Verdict != catalog.Unjudged {
+			p.gap(stripGap)
+		}
+		p.add(labelled(v.stripLabel(s), []cells.Line{line}, left, width)...)
+	}
+	p.gap(innerGap)
+	p.add(cells.Hang(cells.Line{
+		{Text: v.Sign.Holds + " ", Look: looks.Bad}, {Text: v.tr(textStripLegend, d.Rule.In(v.Lang)), Look: looks.Dim},
+	}, width, 2)...)
+}
+
+// labelled indents lines by left columns, and puts a label before the first. If left is 0, it goes above them.
+func labelled(label cells.Line, lines []cells.Line, left, width int) []cells.Line {
+	if left == 0 || len(lines) == 0 {
+		return append(cells.Wrap(label, width), lines...)
+	}
+	cells.Indent(lines, cells.Blank(left-label.Width()), cells.Blank(left))
+	lines[0] = slices.Concat(label, lines[0])
+	return lines
+}
+
+func (v *View) stripLabel(s catalog.Strip) cells.Line {
+	name := cells.Span{Text: s.Label.In(v.Lang)}
+	if s.Patch < 0 {
+		return cells.Line{name}
+	}
+	if v.Shows(route.KindVerdict) && s.Patch == v.Board.Screen.Patch {
+		name.Look = looks.Title
+	}
+	sign, look := v.Verdict(s.Verdict)
+	if s.Verdict == catalog.Unjudged {
+		sign = ""
+	}
+	return cells.Line{{Text: card.Pad(sign, cells.Width(v.Sign.Yes)+1), Look: look | cells.Bold}, name}
+}
+
+// stripValues names the positions above strips that give each so many columns: all places, or
+// evenly spaced values of a scale.
+func (v *View) stripValues(each, width int) []cells.Line {
+	d := v.Board.Duel
+	var values []cells.Line
+	widest := 0
+	for _, value := range d.Values {
+		text := value.In(v.Lang)
+		if d.Attack().Positions[0].Count != "" && !d.Places {
+			text = strings.TrimRight(centred(text, " ", each), " ")
+		}
+		values, widest = append(values, cells.Line{{Text: text, Look: looks.Dim}}), max(widest, cells.Width(text))
+	}
+	if d.Places {
+		return cells.TableRow(values, slices.Repeat([]int{each - 1}, len(values)), 1)
+	}
+	last, stride := len(values)-1, 1
+	overhang := max(last*each+values[last].Width()-width, 0)
+	for stride < last && (stride*each < widest+overhang+columnGap || last%stride != 0) {
+		stride++
+	}
+	var line cells.Line
+	for i := 0; i <= last; i += stride {
+		line = append(line, cells.Blank(min(i*each, width-values[i].Width())-line.Width()), values[i][0])
+	}
+	return []cells.Line{line}
+}

@@ -1,0 +1,35 @@
+package tui_test
+
+import (
+	"strconv"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
+	"github.com/lockstep-sim/lockstep/tui/internal/player"
+	"github.com/lockstep-sim/lockstep/tui/internal/screen"
+	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
+)
+
+// takeLesson goes on until it leaves the lesson, as a learner who is right at the first try. It
+// calls see with the screen before each press.
+func takeLesson(t *testing.T, a *screen.App, see func(frame string)) {
+	t.Helper()
+	p := a.Top().(*player.Player)
+	for range 120 {
+		if a.Top() != screen.Screen(p) {
+			return
+		}
+		see(screentest.Seen(a))
+		key := "enter"
+		if q := p.View().Question; q != nil {
+			key = strconv.Itoa(q.Answer + 1)
+		} else if v := p.View(); v.Shows(route.KindMend) && len(v.Board.Duel.Patches) > 1 {
+			key = strconv.Itoa(v.Board.Duel.RightPatch() + 1)
+		} else if v.Shows(route.KindDial) && v.Shown.Name == catalog.AttackLeg && !v.Board.Result().Breaks {
+			key = "right"
+		}
+		screentest.Press(a, key)
+	}
+	t.Fatalf("the lesson does not end:\n%s", screentest.Seen(a))
+}
