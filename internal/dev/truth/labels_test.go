@@ -97,7 +97,6 @@ var wordings = []wording{
 	}),
 
 	// Beliefs.
-	saying(`the lock is with WHO`, func(c claim, p []string) bool { return p[0] == c.name() }),
 	word(`read( lock)?`, lasting(reader)),
 	word(`write( lock)?`, lasting(writer)),
 	word(`is wrong|unaware|thinks it has (it|the lock)|\S+ still counts on it`, lasting(mistaken)),

@@ -105,8 +105,6 @@ var rules = map[layout.Style]rule{
 	layout.StyleLock:      {sign: claim.owns, label: claim.namesLock},
 	layout.StyleFirstHeld: {sign: claim.owns, label: claim.namesHolds},
 	layout.StyleHeld:      {sign: claim.owns, label: claim.namesHolds},
-	layout.StyleMistake:   {sign: lasting(mistaken)},
-	layout.StyleOwner:     {sign: claim.owns},
 }
 
 func TestRules_coverAllStyles(t *testing.T) {

@@ -144,13 +144,6 @@ func (v *evidence) missingRings(signs []layout.Sign) (found []string) {
 	return found
 }
 
-func TestSteady_agreesWithRun(t *testing.T) {
-	r := Open(t, "redis/02", "del")
-	for _, lie := range evidenceOf(r).lies(layout.Steady(r.Scene, len(r.Scene.Steps)-1).Signs) {
-		t.Error(lie)
-	}
-}
-
 func TestSigns_foreignLibrary(t *testing.T) {
 	lib := library.New(nil)
 	for _, story := range reallib.Stories() {

@@ -76,20 +76,6 @@ func (p planner) addChores() {
 	}
 }
 
-// explainLock says what the lock's line means, below its first holder.
-func (p planner) explainLock() {
-	if len(p.run.Lines) == 0 || p.run.Lines[0].Own {
-		return
-	}
-	for _, c := range p.run.Lines[0].Lane {
-		if p.run.RoleOf(c.Value) == trace.RoleClient {
-			text := i18n.Sprintf("the lock is with %s", "锁在 %s 手里", p.nameOf(c.Value))
-			p.add(StyleOwner, c.Value, c.Step, c.Step, scene.ToneTruth, text)
-			return
-		}
-	}
-}
-
 // addAccesses marks the steps of resources and sentinels in their own lanes: the writes first, and of
 // each group the latest first.
 func (p planner) addAccesses() {

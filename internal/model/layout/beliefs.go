@@ -141,14 +141,3 @@ func (b belief) label(client, tenure i18n.Text) (style Style, tone string, forms
 	}
 	return "", "", nil
 }
-
-// explainMistakes says what the hatching means.
-func (p planner) explainMistakes() {
-	for i, lane := range p.run.Lanes {
-		for c, end := range spans(p, lane.Status) {
-			if c.Value == scene.StatusWrong && p.lasts(c.Step, end, roundTrip) {
-				p.add(StyleMistake, i, c.Step, end, scene.ToneWrong, countsOn.With(p.nameOf(i)))
-			}
-		}
-	}
-}

@@ -56,7 +56,7 @@ func Of(run *scene.Run) *Figure {
 	p.StoryEnd, p.Ahead, p.Fixed = storyEnd(run), roomAhead(run), fixedRuler(run)
 	p.adjustGaps()
 	p.addCause()
-	p.addCommands(false)
+	p.addCommands()
 	p.addPlans()
 	p.addWaits()
 	p.addBeliefs()
@@ -77,29 +77,6 @@ func Of(run *scene.Run) *Figure {
 	p.addActions()
 	p.addChores()
 	p.demoteRepeats()
-	return p.Figure
-}
-
-// Steady returns the layout of a run for a slider, which draws it only at one step. It has no axis
-// and no messages, lists only the commands that move a lock, and explains its signs in place of a legend.
-// It suits a few clients on one server, without faults.
-func Steady(run *scene.Run, step int) *Figure {
-	p := newPlanner(run)
-	p.addCommands(true)
-	p.addBeliefs()
-	p.addAccesses()
-	p.addIncidents()
-	p.addStrands()
-	p.explainMistakes()
-	p.addCauses()
-	p.addValues()
-	p.explainLock()
-	p.Commands = slices.DeleteFunc(p.Commands, func(c Command) bool { return c.Step > step })
-	// A slider has no room right of now, where the labels of the present go.
-	p.Signs = slices.DeleteFunc(p.Signs, func(s Sign) bool {
-		spots := Pixels[s.Style].Spots
-		return s.Step > step || len(spots) > 0 && spots[0].Open
-	})
 	return p.Figure
 }
 

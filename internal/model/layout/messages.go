@@ -73,8 +73,8 @@ type Command struct {
 func (c Command) MarshalJSON() ([]byte, error) { return json.Marshal([]any{c.Step, c.Count, c.Reply}) }
 
 // addCommands lists the commands at stops first, and then those that move or renew a lock.
-func (p planner) addCommands(onlyMoves bool) {
-	if p.Tagged || p.Wordy && !onlyMoves || p.run.RoleOf(p.run.Home) != trace.RoleStore {
+func (p planner) addCommands() {
+	if p.Tagged || p.Wordy || p.run.RoleOf(p.run.Home) != trace.RoleStore {
 		return
 	}
 	const moves, stops = 1, 2
@@ -84,15 +84,13 @@ func (p planner) addCommands(onlyMoves bool) {
 			ranks[c.Step] = moves
 		}
 	}
-	if !onlyMoves {
-		for _, lane := range p.run.Lanes {
-			for _, tag := range lane.Tags {
-				ranks[tag.Step] = moves
-			}
+	for _, lane := range p.run.Lanes {
+		for _, tag := range lane.Tags {
+			ranks[tag.Step] = moves
 		}
-		for _, stop := range p.run.Stops {
-			ranks[stop.Step] += stops
-		}
+	}
+	for _, stop := range p.run.Stops {
+		ranks[stop.Step] += stops
 	}
 	type group struct { // equal commands in one instant
 		at   float64
@@ -101,7 +99,7 @@ func (p planner) addCommands(onlyMoves bool) {
 	groups := map[group][]int{}
 	for i, s := range p.run.Steps {
 		listed := s.Lane == p.run.Home && s.Kind != trace.KindFault && !s.Short.IsZero() && s.Member.IsZero()
-		if !listed || onlyMoves && ranks[i] == 0 {
+		if !listed {
 			continue
 		}
 		g := group{s.At, s.Short}
@@ -110,7 +108,7 @@ func (p planner) addCommands(onlyMoves bool) {
 		}
 		groups[g] = append(groups[g], i)
 		count := len(groups[g])
-		p.Commands = append(p.Commands, Command{i, count, count == 1 && !s.Reply.IsZero() && !p.Busy && !onlyMoves})
+		p.Commands = append(p.Commands, Command{i, count, count == 1 && !s.Reply.IsZero() && !p.Busy})
 	}
 	slices.SortStableFunc(p.Commands, func(a, b Command) int { return cmp.Or(ranks[b.Step]-ranks[a.Step], b.Count-a.Count) })
 }

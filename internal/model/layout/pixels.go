@@ -358,8 +358,6 @@ var Pixels = map[Style]PixelLook{
 	// Names of lines and bars.
 	StyleFirstHeld: heldLook(Spot{At: AtStart, DX: -0.6, Anchor: 1}),
 	StyleHeld:      heldLook(),
-	StyleMistake:   {Bold: true, Spots: []Spot{along(above, 0.7), {Row: above, At: AtEnd, Anchor: 1}}},
-	StyleOwner:     {Bold: true, Spots: []Spot{{Row: below, At: AtStart, DX: 0.5}}},
 	StyleLock:      {Late: true, Bold: true, Ground: "plate", Cut: 16, Once: true, Spots: []Spot{{At: Inside, DX: 1.6}}},
 	StyleAction:    {Late: true, Cut: 14, Roomy: true, Spots: []Spot{along(above, 0)}},
 }

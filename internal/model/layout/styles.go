@@ -148,6 +148,4 @@ var (
 	StyleLock      = newStyle("lock", RankName, "")      // the name of the only lock
 	StyleFirstHeld = newStyle("firstHeld", RankName, "") // the name of the first of a client's locks
 	StyleHeld      = newStyle("held", RankName, "")      // the names of a client's locks
-	StyleMistake   = newStyle("mistake", RankState, "")  // explains the hatching
-	StyleOwner     = newStyle("owner", RankName, "")     // explains the line
 )

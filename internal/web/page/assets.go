@@ -106,7 +106,9 @@ var stylesScript = sync.OnceValue(func() string {
 
 var playerStyle = sync.OnceValue(func() string {
 	return BaseStyle() + Styles(assets,
-		"css/headline.css", "css/player.css", "css/story.css", "css/figure.css", "css/panes.css", "css/code.css", "css/java.css", "css/ending.css", "css/game.css", "css/modes.css", "css/small.css", "css/print.css")
+		"css/headline.css", "css/player.css", "css/story.css", "css/figure.css", "css/panes.css", "css/code.css",
+		"css/java.css", "css/ending.css", "css/dial.css", "css/board.css",
+		"css/modes.css", "css/small.css", "css/material.css", "css/print.css")
 })
 
 // Styles joins style sheets without their indents and leading comments. It panics if one is missing.
@@ -122,7 +124,7 @@ func SliderScript() string { return Bundle(assets, "js/slider.js") }
 
 // SliderStyle returns the CSS that the front page's slider needs besides [BaseStyle].
 func SliderStyle() string {
-	return Styles(assets, "css/headline.css", "css/figure.css", "css/slider.css")
+	return Styles(assets, "css/headline.css", "css/figure.css", "css/dial.css", "css/slider.css")
 }
 
 // BaseStyle returns the CSS that all pages share: colours of both schemes, type, buttons,

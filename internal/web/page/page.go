@@ -57,9 +57,11 @@ type lessonData struct {
 	// Layouts are those of the variants. They are much alike, and compress better side by side.
 	Layouts []json.RawMessage `json:"layouts"`
 	Route   []string          `json:"route"`
-	Way     json.RawMessage   `json:"way"` // packed: the graph of screens, and the moves
+	Way     json.RawMessage   `json:"way"` // packed: the graph of screens, and the material
 	Ending  ending            `json:"ending"`
 	Java    i18n.Text         `json:"java,omitzero"` // HTML
+
+	StandsAlone bool `json:"standsAlone,omitempty"` // see [route.Plan]
 }
 
 // Build runs every variant of the source. It fails if the library lacks the ID, if a
@@ -77,6 +79,8 @@ func Build(ctx context.Context, src Source) (*Page, error) {
 		Question: convert(src.question, en.Question, zh.Question),
 		Intro:    convert(p.markdown, en.Summary, zh.Summary),
 		Java:     javaPane(en.Java, src.realOffer()),
+
+		StandsAlone: src.File != "" || chapterEn == "",
 	}
 	for i, v := range en.Variants {
 		rec, err := src.Library.Open(ctx, src.ID, v.Name)

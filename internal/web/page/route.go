@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"fmt"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
@@ -41,38 +40,30 @@ func (d *variantData) toSceneSteps(s *route.Screen) {
 	}
 }
 
-// addGraph records the lesson's moves, and adds the screens of the lesson's own variants.
+// addGraph adds the lesson's material, and the screens of its route and its own variants.
 func (p *Page) addGraph(ctx context.Context) error {
-	_, chapter := p.source.Lesson(i18n.English)
-	p.plan = route.Plan{
-		Legs:  route.Legs(p.entry, catalog.MovesOf(p.source.Library, p.source.ID)),
-		Games: map[string]route.Game{}, StandsAlone: p.source.File != "" || chapter == "",
+	m, err := catalog.MaterialOf(ctx, p.source.Library, p.source.ID)
+	if err != nil {
+		return err
 	}
+	shown, err := p.source.materialOf(m)
+	if err != nil {
+		return err
+	}
+	p.plan = route.Plan{Route: p.lesson.Route, Material: m, StandsAlone: p.lesson.StandsAlone}
 	for _, d := range p.variants {
 		p.plan.Variants = append(p.plan.Variants, d.onRoute())
 	}
-	var games []*game
-	for i, leg := range p.plan.Legs {
-		p.plan.Legs[i].Variant = scene.Clean(leg.Variant)
-		if leg.Move == nil {
-			continue
-		}
-		g, err := p.play(ctx, leg.Name())
-		if err != nil {
-			return fmt.Errorf("the %s: %w", leg.Name(), err)
-		}
-		games, p.plan.Games[g.Name] = append(games, g), g.onRoute
-	}
 	graph := p.plan.Graph()
 	for _, s := range graph.Screens {
-		if s.Move == "" {
+		if s.Leg == "" {
 			p.variant(s.Variant).toSceneSteps(s)
 		}
 	}
 	encoded, err := json.Marshal(struct {
 		*route.Graph
-		Games []*game `json:"games"`
-	}{graph, games})
+		material
+	}{graph, shown})
 	if err == nil {
 		p.lesson.Way = pack(encoded)
 	}

@@ -15,7 +15,7 @@ func enterAlone(r reader) {
 	r.open("")
 	screens := built[misDelete].plan.Graph().Screens
 	for _, s := range screens[:slices.IndexFunc(screens, func(s *route.Screen) bool { return s.ID == route.Ending })] {
-		if s.Move != "" {
+		if s.Leg != "" {
 			continue
 		}
 		if s.Follows && s.Back[0].Unless != nil {

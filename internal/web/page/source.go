@@ -41,6 +41,11 @@ func (s Source) question(text string) string {
 	return Inline(text)
 }
 
+// html converts Markdown in both languages.
+func (s Source) html(text i18n.Text) i18n.Text {
+	return i18n.Of(func(lang i18n.Lang) string { return string(Markdown(text.In(lang), s.Link)) })
+}
+
 func plainHTML(text string) string { return html.EscapeString(scene.Clean(text)) }
 
 // withUnlisted is a library with runs that no chapter lists.

@@ -50,7 +50,7 @@ type pageData struct {
 	Variant      string    `json:"variant"`
 	Step         int       `json:"step"`
 	MomentOf     string    `json:"momentOf"`       // the variant for an address that names only a moment
-	Bare         bool      `json:"bare,omitempty"` // the page opens with the first leg, which may be a move
+	Bare         bool      `json:"bare,omitempty"` // the page opens with the route's first screen
 	Live         bool      `json:"live,omitempty"` // a script of the server makes the changed runs that an address names
 	Links        []Link    `json:"links"`
 	Next         *Link     `json:"next,omitempty"`

@@ -4,11 +4,15 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/drill"
+	"github.com/lockstep-sim/lockstep/internal/practice"
 	"github.com/lockstep-sim/lockstep/lessons"
 )
 
-// score names the document that follows the course. It is not in the top bar.
-const score = "score"
+// These documents follow the course. They are not in the top bar.
+const (
+	score     = "score"
+	exercises = "exercises"
+)
 
 // act is a part of the course.
 type act struct {
@@ -16,7 +20,7 @@ type act struct {
 	Stops []courseLesson
 }
 
-// courseLesson is a lesson of the course; see js/course.js.
+// courseLesson is a lesson of the course or of another path; see js/course.js.
 type courseLesson struct {
 	ID, Href, Title string
 	Number          int // from 1
@@ -24,18 +28,25 @@ type courseLesson struct {
 
 // Acts returns the course.
 func (d document) Acts() (acts []act) {
-	number := 0
+	number := 1
 	for _, a := range lessons.Acts() {
-		var stops []courseLesson
-		for _, id := range a.Lessons {
-			l, _ := d.site.embedded(id).Lesson(d.Lang)
-			number++
-			stops = append(stops, courseLesson{id, coursePath(id) + d.fragment(), l.Title, number})
-		}
-		acts = append(acts, act{a.Title(d.Lang), stops})
+		acts = append(acts, act{a.Title(d.Lang), d.stops(a.Lessons, number)})
+		number += len(a.Lessons)
 	}
 	return acts
 }
+
+// stops numbers some lessons of a path.
+func (d document) stops(ids []string, first int) (stops []courseLesson) {
+	for i, id := range ids {
+		l, _ := d.site.embedded(id).Lesson(d.Lang)
+		stops = append(stops, courseLesson{id, coursePath(id) + d.fragment(), l.Title, first + i})
+	}
+	return stops
+}
+
+// Exercises returns the exercises in code, easiest first.
+func (d document) Exercises() []practice.Exercise { return practice.Exercises(d.Lang) }
 
 // AskedNext returns the lessons that interviewers ask about after the course.
 func (d document) AskedNext() chapter {

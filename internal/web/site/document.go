@@ -42,9 +42,16 @@ type document struct {
 
 func (d document) render(ctx context.Context) ([]byte, error) {
 	var body, whole bytes.Buffer
-	data, err := any(d), error(nil)
-	scripts, title := []string{page.Bundle(assets, "js/main.js")}, words[d.Name+"Title"]
-	css := page.BaseStyle() + page.Styles(assets, "css/frame.css", "css/index.css", "css/reference.css")
+	data, layout, title := any(d), d.Name, words[d.Name+"Title"].In(d.Lang)
+	lock, err := d.oneFile()
+	if err != nil {
+		return nil, err
+	}
+	if lock != nil {
+		data, layout, title = lock, "lock", lock.Title
+	}
+	scripts := []string{page.Bundle(assets, "js/main.js")}
+	css := page.BaseStyle() + page.Styles(assets, "css/frame.css", "css/index.css", "css/paths.css", "css/reference.css")
 	if d.Name == "interview" {
 		scripts, css = append(scripts, page.Bundle(assets, "js/interview/main.js")), css+page.Styles(assets, "css/interview.css")
 	}
@@ -54,14 +61,14 @@ func (d document) render(ctx context.Context) ([]byte, error) {
 			return nil, err
 		}
 	}
-	if err := templates().ExecuteTemplate(&body, d.Name+".html", data); err != nil {
+	if err := templates().ExecuteTemplate(&body, layout+".html", data); err != nil {
 		return nil, err
 	}
 	err = templates().ExecuteTemplate(&whole, "frame.html", map[string]any{
 		"Doc": d, "Documents": documents, "Preferred": d.site.lang, "Body": template.HTML(body.String()),
 		"Generator": template.HTML(page.Generator), "Policy": allowSearch(page.Policy(scripts, []string{css}, false)),
 		"Scripts": slicex.Map(scripts, func(s string) template.JS { return template.JS(s) }), "Style": template.CSS(css),
-		"Preview": page.Preview(d.Lang, title.In(d.Lang), words["description"].In(d.Lang)),
+		"Preview": page.Preview(d.Lang, title, words["description"].In(d.Lang)), "Title": title,
 	})
 	return whole.Bytes(), err
 }

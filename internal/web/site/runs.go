@@ -105,7 +105,7 @@ func (s *Site) addSeries(series []*run, end page.Link) {
 	}
 }
 
-// coursePath returns the path of a lesson's second page, which leads on along [lessons.Path].
+// coursePath returns the path of a lesson's second page, which leads on along the course or an approach's path.
 func coursePath(id string) string { return "path/" + id + ".html" }
 
 func (s *Site) addLessons() {

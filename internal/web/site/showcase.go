@@ -11,7 +11,7 @@ import (
 )
 
 // showcase is the lesson whose slider the front page has.
-const showcase = page.SliderLesson
+const showcase = "redis/02-del-mis-delete"
 
 // hero is the top of the front page.
 type hero struct {
@@ -23,7 +23,7 @@ type hero struct {
 
 func (d document) hero(ctx context.Context) (h hero, err error) {
 	src := d.site.embedded(showcase)
-	data, err := page.SliderData(ctx, d.site.lib, d.Lang)
+	data, err := page.SliderData(ctx, src, d.Lang)
 	if err != nil {
 		return h, err
 	}
@@ -35,7 +35,7 @@ func (d document) hero(ctx context.Context) (h hero, err error) {
 	var svg bytes.Buffer
 	err = picture.SVG(&svg, picture.Selection{ID: showcase, Title: lesson.Title, Recording: rec, Lang: d.Lang})
 	return hero{
-		Href: coursePath(showcase) + d.fragment() + "&variant=" + lesson.Variants[0].Name, Title: lesson.Title,
+		Href: coursePath(showcase) + d.fragment(), Title: lesson.Title,
 		Minutes: d.site.lib.Minutes(showcase), Data: template.JS(data),
 		Picture: template.URL("data:image/svg+xml;base64," + base64.StdEncoding.EncodeToString(svg.Bytes())),
 	}, err

@@ -47,6 +47,7 @@ func New(c Config) (*Site, error) {
 	s := &Site{lang: c.Lang, served: c.Served, lib: library.New(nil), files: map[string]renderer{}, runs: map[string]*run{}}
 	s.addOwn(c.Own)
 	s.addLessons()
+	s.addApproaches()
 	s.addMatrix()
 	s.addReal()
 	guide, err := lessons.Guide(i18n.English) // the targets are the same in every language
@@ -62,7 +63,7 @@ func New(c Config) (*Site, error) {
 	for _, name := range slices.Sorted(maps.Keys(shared)) {
 		s.add(name, func(context.Context) ([]byte, error) { return []byte(shared[name]), nil })
 	}
-	for _, name := range slices.Backward(append(slices.Clone(documents), score)) {
+	for _, name := range slices.Backward(append(slices.Clone(documents), score, exercises)) {
 		for _, lang := range lessons.Langs {
 			s.add(documentPath(name, lang), document{site: s, Name: name, Lang: lang}.render)
 		}

@@ -1,14 +1,15 @@
 // The address names the moment: #variant=del&at=403ms.
 import { byId, fill } from "./dom.js";
-import { showMove } from "./game.js";
-import { gameOf, games, graph, screenOf } from "./graph.js";
+import { graph, screenOf } from "./graph.js";
+import { legParams, openLeg } from "./links.js";
 import { go, showEnding } from "./moves.js";
 import { unchangedRun } from "./notice.js";
-import { openMove } from "./route.js";
+import { arrive } from "./route.js";
 import { data, runNamed, runs, stepAt, stepOfEvent } from "./runs.js";
-import { state } from "./state.js";
+import { material, state } from "./state.js";
 import { attempt } from "./storage.js";
 import { say } from "./text.js";
+import { savedVisit } from "./visit.js";
 import { words } from "./words.js";
 
 /** @type {Record<string, number>} */
@@ -28,15 +29,14 @@ function stepNamed(run, text) {
 /** @param {number} ms */
 const exactTime = (ms) => (ms < 1000 ? `${ms}ms` : `${+(ms / 1000).toFixed(9)}s`);
 
-/** @param {boolean} shared leaves out the reader's pick, so that a friend gets the move to make */
+/** @param {boolean} shared whether it is for another reader */
 function fragment(shared = false) {
-  const { run, compared, ending, move } = state;
+  const { run, compared, ending } = state;
+  const screen = material();
   const step = ending ? 0 : state.step;
-  const params = new URLSearchParams();
+  const params = screen ? legParams(screen, shared) : new URLSearchParams();
   if (ending) params.set("ending", "1");
-  else if (move) params.set("move", `${games.indexOf(move.game) + 1}`);
-  else params.set("variant", run.name);
-  if (move?.struck && !shared) params.set("pick", `${move.index + 1}`);
+  else if (!screen) params.set("variant", run.name);
   const at = exactTime(run.steps[step].at);
   if (step && stepNamed(run, at) === step) params.set("at", at);
   else if (step) params.set("step", `${step}`);
@@ -47,15 +47,8 @@ function fragment(shared = false) {
 }
 
 export function writeAddress() {
-  const visit = { follows: state.follows, finished: [...state.finished].map((run) => run.name) };
   // Safari limits how often the address may change, and previews in chats forbid it.
-  attempt(() => history.replaceState(visit, "", fragment()));
-}
-
-/** After a reload, the route goes on as it would have. */
-export function restoreVisit() {
-  state.follows = !!history.state?.follows;
-  for (const run of runs) if (history.state?.finished?.includes(run.name)) state.finished.add(run);
+  attempt(() => history.replaceState(savedVisit(), "", fragment()));
 }
 
 export function readAddress() {
@@ -73,12 +66,8 @@ export function readAddress() {
   const lacks = (/** @type {string | null} */ name) => name && !runNamed(name) && !(data.live && name.includes("|"));
   const missing = [params.get("variant"), params.get("compare")].find(lacks) ?? "";
   const bare = data.bare && !namesMoment && !["variant", "compare", "ending"].some((key) => params.has(key));
-  const game =
-    games[params.get("ending") === "try" ? 0 : Number(params.get("move")) - 1] ??
-    (bare ? gameOf(screenOf(graph.start)) : undefined);
-  const pick = Number(params.get("pick")) - 1;
-  if (game?.options[pick]) showMove(game, pick, true, { presenting });
-  else if (game) openMove(game, { presenting });
+  const screen = openLeg(params) ?? (bare ? screenOf(graph.start) : undefined);
+  if (screen) arrive(screen, { presenting });
   else if (params.has("ending")) showEnding({ presenting });
   else go(step, { run, compared: runNamed(params.get("compare")), presenting, missing, follows: false });
 }

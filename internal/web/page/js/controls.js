@@ -1,12 +1,15 @@
 // The buttons around the figure.
+
+import { Dial } from "./dial.js";
 import { button, byId, el, fill, set } from "./dom.js";
-import { edgeOf, games, here } from "./graph.js";
+import { attackLeg, dialAt, turn } from "./duel.js";
+import { edgeOf, graph, here } from "./graph.js";
 import { flipTo } from "./moves.js";
 import { nextAction } from "./route.js";
 import { lastStep, route, runs } from "./runs.js";
 import { showsSource } from "./source.js";
-import { aboutOf, state, update } from "./state.js";
-import { markup, say, variantName } from "./text.js";
+import { aboutOf, material, state, update } from "./state.js";
+import { markup, say, titleOf, variantName } from "./text.js";
 import { words } from "./words.js";
 
 /** @param {string} id of a part below the player */
@@ -22,7 +25,7 @@ export function showVariants() {
   while (group.children[runs.length]) group.lastChild?.remove();
   for (const [i, run] of runs.entries()) {
     const pill = /** @type {HTMLElement} */ (group.children[i] ?? group.appendChild(button(() => flipTo(runs[i]))));
-    const shown = run === state.run || run === state.compared;
+    const shown = !material() && (run === state.run || run === state.compared);
     set(fill(pill, variantName(run)), { "aria-pressed": shown && !state.ending, title: markup(aboutOf(run)).textContent });
     pill.classList.toggle("aside", !route.includes(run));
     pill.classList.toggle("to-come", !shown && !state.entered.has(run));
@@ -32,17 +35,38 @@ export function showVariants() {
   for (const id of ["flip", "compare"]) byId(id).hidden = runs.length < 2;
 }
 
+/** Names the lock in the picture, unless the screen does. */
+function subjectOfPicture() {
+  const screen = material();
+  if (screen) return screen.round && say(dialAt(screen).round.label);
+  return !state.ending && !state.compared && runs.length > 1 && titleOf(state.run);
+}
+
+export const lessonDial = graph.duel && new Dial(byId("dial"), graph.duel, turn);
+
+/** @param {boolean} arrived gives it the focus, except from a clicker, whose arrows must go on */
+export function showDial(arrived) {
+  const { screen, visited, presenting } = state;
+  byId("dial").hidden = screen?.kind !== "dial";
+  if (screen?.kind !== "dial") return;
+  const { round, index } = dialAt(screen);
+  lessonDial?.show(round, index, screen.round === attackLeg ? visited : undefined);
+  if (arrived && !presenting) lessonDial?.focus();
+}
+
 export function showControls() {
   fill(byId("next"), el("span", nextAction().text), set(el("kbd", "enter"), { "aria-hidden": true }));
-  fill(byId("position"), !state.ending && !state.move && say(words.step, state.step, lastStep(state.run)));
+  fill(byId("position"), !state.ending && !material() && say(words.step, state.step, lastStep(state.run)));
   fill(byId("copy"), say(words.copy));
   set(byId("play"), { "aria-label": say(state.playing ? words.pause : words.play) });
   set(byId("playIcon"), { d: state.playing ? "M4 3h2v10H4zM10 3h2v10h-2z" : "M4 3l9 5-9 5z" });
   set(byId("compare"), { "aria-pressed": !!state.compared });
-  set(byId("code"), { "aria-pressed": showsSource() }).hidden = state.ending || !!state.move || !state.run.source?.length;
-  byId("toMove").hidden = !games.length || !!state.move;
-  const { skip, next } = here().screen;
+  set(byId("code"), { "aria-pressed": showsSource() }).hidden = state.ending || !state.run.source?.length;
+  byId("toMove").hidden = !graph.legs[attackLeg] || material()?.leg === attackLeg;
+  const { skip, next, back } = here().screen;
+  set(byId("previous"), { "aria-disabled": !back && here().on });
   byId("skip").hidden = !skip || edgeOf(skip)?.to === edgeOf(next)?.to;
-  byId("showMe").hidden = byId("skip").hidden || state.presenting || !!state.move?.game.rematch;
+  set(fill(byId("more"), say(state.more ? words.fewerTools : words.moreTools)), { "aria-expanded": state.more });
+  fill(byId("subject"), subjectOfPicture());
   set(byId("present"), { "aria-pressed": state.presenting });
 }

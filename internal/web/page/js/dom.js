@@ -70,3 +70,6 @@ export function shrinkToFit(node, least) {
 export const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
 
 export const remSize = () => Number.parseFloat(getComputedStyle(document.documentElement).fontSize);
+
+/** Matches a phone, upright or on its side. */
+export const smallWindow = matchMedia("(max-width: 759px), (max-height: 500px)");

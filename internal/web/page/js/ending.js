@@ -2,7 +2,7 @@
 import { el, set } from "./dom.js";
 import { javaOffer } from "./java.js";
 import { data, runNamed } from "./runs.js";
-import { state } from "./state.js";
+import { visitScore } from "./score.js";
 import { markup, say, titleOf } from "./text.js";
 import { words } from "./words.js";
 
@@ -38,8 +38,6 @@ export function endingTable() {
 }
 
 export function endingText() {
-  const guesses = [...state.guesses].filter(([, choice]) => choice !== undefined);
-  const foreseen = guesses.filter(([question, choice]) => choice === question.answer);
-  const score = guesses.length > 0 && ` · ${say(words.score, foreseen.length, guesses.length)}`;
+  const score = visitScore() && ` · ${visitScore()}`;
   return [el("p.when", el("b", say(words.remember)), score, javaOffer()), markup(data.ending.summary)];
 }

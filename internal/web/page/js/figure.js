@@ -1,4 +1,4 @@
-import { drawAxis } from "./axis.js";
+import { drawAxis, drawFixedAxis } from "./axis.js";
 import { el, shape } from "./dom.js";
 import { Frame } from "./frame.js";
 import { drawLanes } from "./lanes.js";
@@ -7,7 +7,6 @@ import { drawGhost, drawLocks } from "./locks.js";
 import { drawCaption, drawCommands, drawMessages } from "./messages.js";
 import { paint } from "./shapes.js";
 import { drawSigns, labelSigns } from "./signs.js";
-import { drawSteadyAxis } from "./steady.js";
 import { say } from "./text.js";
 import { drawCrowd, drawWaits } from "./waiting.js";
 
@@ -20,7 +19,7 @@ import { drawCrowd, drawWaits } from "./waiting.js";
 export function drawFigure(parent, view) {
   const f = new Frame(parent, view);
   drawLanes(f);
-  if (view.steady) drawSteadyAxis(f);
+  if (view.fixed) drawFixedAxis(f, view.fixed);
   else drawAxis(f);
   drawCrowd(f);
   drawWaits(f);
@@ -29,25 +28,25 @@ export function drawFigure(parent, view) {
   avoidLines(f);
   labelSigns(f, false);
   if (view.ghost) drawGhost(f, view.ghost);
-  if (!view.steady) {
-    drawMessages(f);
-    drawCaption(f);
-  }
+  drawMessages(f);
+  if (view.captioned) drawCaption(f);
   labelSigns(f, true);
   drawCommands(f);
   return f;
 }
 
 /**
- * Explains the signs of some runs.
+ * Explains the signs of some runs. Those that appear later keep their room, but give nothing away.
  * @param {Run[]} shown
  */
-export function legend(shown) {
-  const used = new Set(shown.flatMap((run) => run.layout.signs.map(({ style }) => style)));
+export function legend(shown, now = Infinity) {
+  const signs = shown.flatMap((run) => run.layout.signs.map(({ style, step }) => ({ style, at: run.steps[step].at })));
+  const used = new Set(signs.map(({ style }) => style));
+  const seen = new Set(signs.filter(({ at }) => at <= now).map(({ style }) => style));
   const entries = legendKeys
     .filter(({ styles }) => styles.some((style) => used.has(style)))
-    .map(({ sample, meaning }) => {
-      const entry = el("span");
+    .map(({ styles, sample, meaning }) => {
+      const entry = el(styles.some((style) => seen.has(style)) ? "span" : "span.later");
       paint(
         shape(shape(entry, "svg", { viewBox: "-1 -7 26 14", "aria-hidden": "true" }), "path", { d: `M0 0${sample.glyph}` }),
         sample,

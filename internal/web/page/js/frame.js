@@ -25,12 +25,12 @@ export const roomyHeight = (run) => run.layout.heights.reduce((sum, weight) => s
  * @param {View} view
  * @param {boolean} narrow
  */
-function namesWidth({ runs: shown, rem, printed, steady }, narrow) {
+function namesWidth({ runs: shown, rem, printed, fixed }, narrow) {
   const lanes = shown.flatMap((run) => run.lanes);
   const dies = lanes.some((lane) => lane.state?.some(([, state]) => state === "crashed"));
   const longest = Math.max(...lanes.map((lane) => textWidth(say(lane.name), { size: 0.9, weight: 700 }, rem)));
   const widest = longest + (dies ? 1.8 : 1) * rem;
-  return narrow || printed || steady ? Math.min(widest, 6 * rem) : Math.min(Math.max(widest, 8.4 * rem), 12 * rem);
+  return narrow || printed ? Math.min(widest, 6 * rem) : Math.min(Math.max(widest, (fixed ? 6 : 8.4) * rem), 12 * rem);
 }
 
 let patterns = 0; // ids must differ between the figures of a page
@@ -99,7 +99,7 @@ export class Frame extends Rows {
     this.layout = run.layout;
     this.step = step;
     this.rem = rem;
-    this.ended = step === lastStep(run) || !!view.bare;
+    this.ended = step === lastStep(run) || !!view.bare || !!view.whole;
     this.narrow = width < 44 * rem;
     this.left = namesWidth(view, this.narrow);
     this.right = width;

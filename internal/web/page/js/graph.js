@@ -6,8 +6,6 @@ import { state } from "./state.js";
 /** @type {Graph} */
 export const graph = unpack(data.way);
 
-export const { games } = graph;
-
 const screens = () => [...graph.screens, ...(state.run.screens ?? [])];
 
 /** @param {string} id */
@@ -16,31 +14,24 @@ export const screenOf = (id) => /** @type {RouteScreen} */ (screens().find((scre
 /** @param {RouteScreen} screen of a variant */
 export const runOf = (screen) => /** @type {Run} */ (runNamed(screen.variant ?? ""));
 
-/** @param {RouteScreen} screen of a move */
-export const gameOf = (screen) => /** @type {Game} */ (games.find((game) => game.name === screen.move));
-
 /**
  * Returns the reader's screen or, between two screens, the earlier one.
  * @returns {{screen: RouteScreen, on: boolean}}
  */
 export function here() {
-  const { run, step, asking, move, ending, follows } = state;
+  const { run, step, asking, ending, follows } = state;
   /** @param {RouteScreen} s */
   const reached = (s) => {
     if (ending || s.kind === "ending") return ending && s.kind === "ending";
-    if (move) return s.move === move.game.name && (s.option ?? 0) === move.index && (s.kind === "outcome") === move.struck;
-    return !s.move && runOf(s) === run && s.step + (s.question && !asking ? 1 : 0) <= step;
+    return !s.leg && runOf(s) === run && s.step + (s.question && !asking ? 1 : 0) <= step;
   };
   const past = screens().filter(reached);
   const screen = /** @type {RouteScreen} */ (state.screen ?? past.findLast((s) => !!s.follows === follows) ?? past.at(-1));
-  return { screen, on: ending || !!move || (screen.step === step && !screen.question === !asking) };
+  return { screen, on: ending || !!screen.leg || (screen.step === step && !screen.question === !asking) };
 }
 
 /** @param {RouteScreen} screen */
-const isDone = (screen) =>
-  screen.move
-    ? state.tried.has(gameOf(screen).options[screen.option ?? 0])
-    : state.presenting || progressOf(data.lesson ?? "").done || state.finished.has(runOf(screen));
+const isDone = (screen) => state.presenting || progressOf(data.lesson ?? "").done || state.finished.has(runOf(screen));
 
 /**
  * Returns the first open edge of a way.
@@ -52,4 +43,4 @@ export const edgeOf = (way) => way?.find(({ unless }) => !unless?.map(screenOf).
  * Returns the step at which the route enters a run.
  * @param {Run} run
  */
-export const openingOf = (run) => graph.screens.find((screen) => runOf(screen) === run)?.step ?? 0;
+export const openingOf = (run) => graph.screens.find((screen) => !screen.leg && runOf(screen) === run)?.step ?? 0;

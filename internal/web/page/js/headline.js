@@ -1,5 +1,4 @@
 // The answer to the lesson's question, in the largest type of the page.
-import { moveHeadline } from "./board.js";
 import { el, set } from "./dom.js";
 import { endingHeadline } from "./ending.js";
 import { brokenAt, data } from "./runs.js";
@@ -42,12 +41,15 @@ export function sidesOf({ sides, sign = "", tone }, answers = false) {
   return el(sides.length > 2 ? "div.sides.many" : "div.sides", ...columns);
 }
 
-export function headlineParts() {
-  if (state.move) return moveHeadline(state.move);
-  if (state.step === 0 && !state.ending) return [markup(state.run.question ?? data.question, "p.opening")];
-  const headline = currentHeadline();
+/** @param {Headline} headline */
+export function answerParts(headline) {
   if (!headline.sides.length) return [el("p.opening", say(headline.ask))];
   return [el("p.ask", say(headline.ask)), sidesOf(headline, state.ending)];
+}
+
+export function headlineParts() {
+  if (state.step === 0 && !state.ending) return [markup(state.run.question ?? data.question, "p.opening")];
+  return answerParts(currentHeadline());
 }
 
 /** @param {Cursor} cursor */

@@ -11,11 +11,19 @@ import { actorOf, duration, say, titleOf } from "./text.js";
 export const hook = {
   helpers: { button, byId, duration, el, fill, say, set },
   readAddress,
-  /** Returns the position; `event` is a step of the trace, and `at` is in milliseconds. */
+  /** Returns the position; `move` names a leg that is no variant, `event` is a step of the trace, and `at` is in milliseconds. */
   now() {
     const { run, step, lang } = state;
     const { event, at } = run.steps[step];
-    return { variant: run.name, move: state.move?.game.name, event, at, lang, actor: actorOf(run, run.steps[step]) };
+    return {
+      variant: run.name,
+      move: state.screen?.leg,
+      screen: state.screen?.id,
+      event,
+      at,
+      lang,
+      actor: actorOf(run, run.steps[step]),
+    };
   },
   /** @param {string} variant */
   title(variant) {

@@ -1,14 +1,14 @@
 // One table gives the keys their actions and their list.
-import { byId, el, fill } from "./dom.js";
-import { selectNext, strike } from "./game.js";
-import { games } from "./graph.js";
+import { byId, el, fill, selectAll } from "./dom.js";
+import { attackLeg, choose, duel, turn } from "./duel.js";
+import { graph } from "./graph.js";
 import { showJava } from "./java.js";
 import { advance, flip, go, nextStop, stopBefore, toggleBlank, toggleCompare, toggleLanguage, togglePresent } from "./moves.js";
 import { togglePlay } from "./playback.js";
-import { answer, goBack, goOn, openMove } from "./route.js";
+import { answer, arrive, goBack, goOn, openAttack } from "./route.js";
 import { data } from "./runs.js";
 import { toggleSource } from "./source.js";
-import { state } from "./state.js";
+import { material, state } from "./state.js";
 import { say } from "./text.js";
 import { words } from "./words.js";
 
@@ -17,12 +17,12 @@ export const bindings = [
   { keys: ["enter", "space", "PgDn"], label: words.goOnKeys, run: goOn },
   { keys: ["PgUp"], label: words.goBackKeys, run: goBack },
   { keys: ["→", "←"], label: words.stepKeys, run: stepOnce },
-  { keys: ["m", "M"], label: words.momentKeys, run: (back) => (back ? go(stopBefore(state)) : advance(nextStop())) },
+  { keys: ["m", "M"], label: words.momentKeys, run: stepToStop },
   { keys: ["v", "V"], label: words.variantKeys, run: (back) => flip(!!back) },
   { keys: ["P"], label: words.play, run: togglePlay },
-  { keys: ["Home", "End"], label: words.endKeys, run: (end) => go(end ? Infinity : 0) },
-  { keys: ["1", "2", "3", "4", "5"], label: words.answerKeys, run: (i) => (state.move ? strike(i) : answer(i)) },
-  ...(games.length ? [{ keys: ["y"], label: words.yourMove, run: () => openMove(games[0]) }] : []),
+  { keys: ["Home", "End"], label: words.endKeys, run: stepToEnd },
+  { keys: ["1", "2", "3", "4", "5"], label: words.answerKeys, run: pickNumber },
+  ...(graph.legs[attackLeg] ? [{ keys: ["y"], label: words.yourMove, run: openAttack }] : []),
   { keys: ["c"], label: words.compare, run: toggleCompare },
   { keys: ["s"], label: words.source, run: toggleSource },
   ...(data.java ? [{ keys: ["J"], label: words.inJava, run: showJava }] : []),
@@ -33,9 +33,41 @@ export const bindings = [
 
 /** @param {number} back 1 or 0 */
 function stepOnce(back) {
-  if (state.move) selectNext(back ? -1 : 1);
+  const kind = material()?.kind;
+  if (kind === "dial") return; // it turns while it has the focus
+  if (kind === "mend") focusPatch(back);
+  else if (kind) stepToStop(back);
   else if (back) go(state.step - 1);
   else advance(state.step + 1);
+}
+
+/** @param {number} back 1 or 0 */
+function stepToStop(back) {
+  if (material() && back) goBack();
+  else if (back) go(stopBefore(state));
+  else if (!material()) advance(nextStop());
+  else if (material()?.kind !== "remember") goOn();
+}
+
+/** @param {number} end 1 or 0 */
+function stepToEnd(end) {
+  const screen = material();
+  if (!screen) return go(end ? Infinity : 0);
+  arrive(graph.screens.filter(({ kind, round }) => kind === "why" && round === screen.round).at(-end) ?? screen);
+}
+
+/** @param {number} back 1 or 0 */
+function focusPatch(back) {
+  const patches = [...selectAll(".patches button")];
+  const index = patches.findIndex((patch) => patch.matches(":focus"));
+  patches.at(back ? Math.max(index, 0) - 1 : (index + 1) % patches.length)?.focus();
+}
+
+/** @param {number} index */
+function pickNumber(index) {
+  if (state.asking) answer(index);
+  else if (state.screen?.kind === "dial" && duel.places) turn(index);
+  else choose(index);
 }
 
 export const keysDialog = /** @type {HTMLDialogElement} */ (byId("keys"));
@@ -64,17 +96,20 @@ const keyNames = { ArrowRight: "→", ArrowLeft: "←", " ": "space", Enter: "en
 /** @type {Record<string, string>} what a clicker sends */
 const presenterKeys = { ArrowRight: "PgDn", ArrowDown: "PgDn", ArrowLeft: "PgUp", ArrowUp: "PgUp", Escape: "p" };
 
+const inLessonText = () => byId("player").getBoundingClientRect().bottom < innerHeight / 2;
+
 /**
- * Reports whether the browser needs a key: to type, to press the focused element, or to scroll.
+ * Reports whether the browser needs a key: to type, to turn the dial, to press the focused element, or to scroll.
  * @param {string} key
  */
 function belongsToBrowser(key) {
   // A closed dialog keeps the focus until the next frame.
   const focus = document.activeElement?.closest("dialog") ? null : document.activeElement;
-  if (focus?.matches("input, textarea, select, pre, table")) return true;
+  if (focus?.matches("[type=range]") && /^(Arrow.*|Home|End)$/.test(key)) return true;
+  if (focus?.matches("input:not([type=range]), textarea, select, pre, table")) return true;
   if ((key === " " || key === "Enter") && focus?.matches("button, a")) return true;
   if (/^\S$/.test(key)) return !byId("letters").matches(":checked");
-  return /^( |Enter|Home|End|Page.*)$/.test(key) && scrollY > innerHeight / 2; // the reader is in the lesson's text
+  return /^( |Enter|Home|End|Page.*)$/.test(key) && inLessonText();
 }
 
 /** @param {KeyboardEvent} event */

@@ -1,11 +1,11 @@
 // Connects the reader's input to the state, and the state to the page.
-import { copyLink, readAddress, restoreVisit, writeAddress } from "./address.js";
-import { reveal } from "./controls.js";
-import { byId, fill } from "./dom.js";
+import { copyLink, readAddress, writeAddress } from "./address.js";
+import { lessonDial, reveal } from "./controls.js";
+import { byId, fill, smallWindow } from "./dom.js";
 import { prepareHandout } from "./handout.js";
 import { hook } from "./hook.js";
 import { keysDialog, onKey, press } from "./keys.js";
-import { toggleBlank } from "./moves.js";
+import { toggleBlank, toggleMore } from "./moves.js";
 import { spokenText } from "./narration.js";
 import { schedulePlay } from "./playback.js";
 import { recordProgress } from "./progress.js";
@@ -13,7 +13,8 @@ import { render } from "./render.js";
 import { follow } from "./route.js";
 import { data } from "./runs.js";
 import { startScrub } from "./stage.js";
-import { state } from "./state.js";
+import { atLessonEnd, state } from "./state.js";
+import { restoreVisit } from "./visit.js";
 
 const buttonKeys = {
   previous: "PgUp",
@@ -31,7 +32,7 @@ const buttonKeys = {
 };
 for (const [id, key] of Object.entries(buttonKeys)) byId(id).onclick = () => press(key);
 byId("java").hidden = !data.java;
-byId("showMe").onclick = () => follow("show");
+byId("more").onclick = toggleMore;
 byId("skip").onclick = () => follow("skip");
 byId("read").onclick = () => reveal("lesson");
 byId("list").onclick = () => reveal("all");
@@ -39,22 +40,27 @@ byId("copy").onclick = copyLink;
 byId("close").onclick = () => keysDialog.close();
 byId("figures").onpointerdown = startScrub;
 byId("blank").onclick = toggleBlank;
-// After a click with the mouse, Enter goes on instead of pressing that button again.
+// After a click with the mouse, Enter goes on instead of pressing that button again, and the arrows turn the dial.
 addEventListener("click", ({ detail }) => {
-  if (detail && document.activeElement?.matches("main button")) byId("next").focus({ preventScroll: true });
+  const focus = document.activeElement;
+  if (!detail || !focus?.matches("body, main button") || !getSelection()?.isCollapsed) return;
+  if (state.screen?.kind === "dial" && !state.presenting) lessonDial?.focus();
+  else if (focus !== document.body) byId("next").focus({ preventScroll: true });
 });
 
 // Opening the page neither speaks nor changes the address.
 readAddress();
+// A link into a variant, or a run that is no lesson, comes with the stepper's tools.
+state.more = (!!data.standsAlone || (!state.screen && !state.ending)) && !state.presenting && !smallWindow.matches;
 restoreVisit();
 render();
 
 document.addEventListener("lockstep", () => {
-  render();
+  const turned = !render() && state.screen?.kind === "dial";
   writeAddress();
   schedulePlay();
-  if (state.ending) recordProgress(data.lesson, { done: true });
-  if (!state.playing || state.asking) fill(byId("spoken"), spokenText());
+  if (atLessonEnd()) recordProgress(data.lesson, { done: true });
+  if (!state.playing || state.asking) fill(byId("spoken"), spokenText(turned));
 });
 addEventListener("keydown", onKey);
 addEventListener("hashchange", readAddress);

@@ -1,7 +1,8 @@
 // Every way of moving through the runs.
 import { graph, here, runOf } from "./graph.js";
 import { counterpart, laneNames, lastStep, matchingStep, route, runs, runsAfter, sameInstant, stepAt, stopAt } from "./runs.js";
-import { atEnd, state, update } from "./state.js";
+import { guess } from "./score.js";
+import { atEnd, material, state, update } from "./state.js";
 
 /**
  * Shows a step without asking on the way.
@@ -12,13 +13,13 @@ export function go(step, also = {}) {
   if (also.run && also.run !== state.run) state.follows = false;
   Object.assign(
     state,
-    { screen: undefined, ghost: undefined, asking: undefined, playing: false, ending: false, move: undefined, missing: "" },
+    { screen: undefined, ghost: undefined, asking: undefined, playing: false, ending: false, missing: "" },
     also,
   );
   state.step = Math.max(0, Math.min(step, lastStep(state.run)));
   if (state.compared === state.run) state.compared = undefined;
   for (const question of state.run.questions) if (question.step <= state.step) state.passed.add(question);
-  state.entered.add(state.run);
+  if (!material()) state.entered.add(state.run);
   if (atEnd() || here().screen.last) state.finished.add(state.run);
   if (atEnd()) state.playing = false;
   update();
@@ -30,9 +31,9 @@ export function go(step, also = {}) {
  * @param {number} step
  */
 export function advance(step, playing = false) {
-  if (state.ending || state.move) return;
+  if (state.ending || material()) return;
   if (state.asking) {
-    state.guesses.set(state.asking, undefined);
+    guess(state.asking);
     return go(state.asking.step, { playing: state.playing });
   }
   const { run } = state;
@@ -59,7 +60,7 @@ export const stopBefore = ({ run, step }) => run.stops.findLast((stop) => stop.s
  */
 export function flipTo(run) {
   const left = state.run;
-  if (state.ending || state.move) return go(0, { run });
+  if (state.ending || material()) return go(0, { run });
   if (run === left) return;
   if (run === state.compared) return go(shownBeside(run), { run, compared: left });
   if (state.compared) return go(state.step, { compared: run });
@@ -89,6 +90,8 @@ export const shownBeside = (run) => (atEnd() ? lastStep(run) : sameInstant(state
 export const toggleCompare = () => go(state.step, { compared: state.compared ? undefined : counterpart(state.run) });
 
 export const togglePresent = () => update({ presenting: !state.presenting });
+
+export const toggleMore = () => update({ more: !state.more });
 
 export const toggleBlank = () => update({ blank: !state.blank });
 

@@ -1,12 +1,11 @@
 // The text beside the headline, and its spoken form.
-import { moveCard, spokenMove } from "./board.js";
-import { button, el } from "./dom.js";
+import { button, el, selectAll } from "./dom.js";
 import { endingText } from "./ending.js";
 import { here } from "./graph.js";
 import { brokenText, currentHeadline } from "./headline.js";
 import { answer } from "./route.js";
 import { data, stopAt } from "./runs.js";
-import { aboutOf, atEnd, state } from "./state.js";
+import { aboutOf, atEnd, material, state } from "./state.js";
 import { duration, markup, say, sentenceOf, titleOf } from "./text.js";
 import { signWords, words } from "./words.js";
 
@@ -17,17 +16,18 @@ function questionCard({ text, choices }) {
 }
 
 /** Returns the reader's guess until the step that judges it, and there the verdict. */
-function answerText() {
+function answerLine() {
   const { run, step, guesses } = state;
   const index = run.questions.findIndex((q, i) => guesses.has(q) && q.step <= step && step <= run.judged[i]);
-  if (index < 0) return "";
+  if (index < 0) return undefined;
   const question = run.questions[index];
   const choice = guesses.get(question);
   const right = say(question.choices[question.answer]);
-  const guess = choice === undefined ? "" : say(words.guessed, say(question.choices[choice]));
-  if (step < run.judged[index]) return guess;
-  const verdict = choice === question.answer ? say(words.guessedRight, right) : guess + say(words.answer, right);
-  return step < question.answerStep ? verdict + say(words.stepByStep) : verdict;
+  const said = choice === undefined ? "" : say(words.guessed, say(question.choices[choice]));
+  if (step < run.judged[index]) return said ? el("p.answer", said) : undefined;
+  const onward = step < question.answerStep && say(words.stepByStep);
+  if (choice === question.answer) return el("p.answer.good", "✓ ", say(words.guessedRight, right), onward);
+  return el("p.answer", said && el("span.wrong", "✗ ", said), say(words.answer, right), onward);
 }
 
 /** Returns the author's text for the current step, or the run's own summary at its end. */
@@ -55,33 +55,46 @@ function openingParts() {
  */
 export function narrationParts(flipped) {
   const { run, step, asking, ending } = state;
-  if (state.move) return moveCard(state.move);
   if (ending) return endingText();
   if (asking) return [questionCard(asking)];
   if (step === 0) return openingParts();
   const told = run.stops.filter((stop) => !stop.aside);
   const index = told.findIndex((stop) => stop.step === step);
   const opens = atOpening();
-  const count = opens ? say(words.sameSoFar) : index >= 0 && told.length > 1 && say(words.moment, index + 1, told.length);
+  const count = opens
+    ? say(words.sameSoFar)
+    : state.more && index >= 0 && told.length > 1 && say(words.moment, index + 1, told.length);
   const broken = brokenText(!!narrated());
   return [
     el("p.when", el("b", duration(run.steps[step].at)), " ", broken ? el("b.wrong", broken) : count && `· ${count}`),
-    answerText() && el("p.answer", answerText()),
+    answerLine(),
     ...(opens ? openingParts() : [story()]),
     flipped && !opens && !narrated() && markup(aboutOf(run), "div.quiet"),
   ];
 }
 
-/** Returns what a screen reader says after the reader has moved. */
-export function spokenText() {
+/** @param {boolean} turned */
+function spokenMaterial(turned) {
+  const parts = selectAll(turned ? "#narration" : "#headline, #narration, .patches .label, .tested .cells");
+  // biome-ignore lint/performance/useDomNodeTextContent: the words of neighbouring blocks must stay apart
+  return [...parts].map((part) => part.ariaLabel ?? part.innerText).join(" ");
+}
+
+/**
+ * Returns what a screen reader says after the reader has moved.
+ * @param {boolean} turned whether only the dial has moved, which speaks its own value
+ */
+export function spokenText(turned) {
   const { run, step, asking, ending } = state;
-  if (state.move) return spokenMove(state.move);
+  if (material()) return spokenMaterial(turned);
   if (asking) return [say(asking.text), ...asking.choices.map((choice, i) => `${i + 1}: ${say(choice)}.`)].join(" ");
   const about = `${titleOf(run)}. ${markup(aboutOf(run)).textContent}`;
   if (step === 0 && !ending) return about;
   const { ask, sides, sign = "" } = currentHeadline();
   const sentences = [
-    ...(ending ? [say(ask)] : [atOpening() && about, answerText(), duration(run.steps[step].at), story().textContent]),
+    ...(ending
+      ? [say(ask)]
+      : [atOpening() && about, answerLine()?.textContent, duration(run.steps[step].at), story().textContent]),
     sides.map((side) => `${say(side.label)} ${say(side.value)}${side.note ? ` (${say(side.note)})` : ""}`).join(", "),
     say(signWords[sign]),
     brokenText().replaceAll("✗ ", ""),

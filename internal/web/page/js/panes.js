@@ -4,7 +4,7 @@ import { el, set } from "./dom.js";
 import { openingOf } from "./graph.js";
 import { firstDifference, route, runs, valueAt } from "./runs.js";
 import { codeLine } from "./source.js";
-import { aboutOf, isOpen, state } from "./state.js";
+import { aboutOf, isOpen, material, state } from "./state.js";
 import { duration, markup, say, sentenceOf, variantName } from "./text.js";
 import { verdicts, words } from "./words.js";
 
@@ -60,15 +60,14 @@ export function differingPair() {
   const { run, step, compared, ending } = state;
   if (compared) return runs.filter((r) => r === run || r === compared);
   const before = route[route.indexOf(run) - 1];
-  const difference = before && !ending ? firstDifference(before, run) : undefined;
+  const difference = before && !ending && !material() ? firstDifference(before, run) : undefined;
   if (!difference?.code) return undefined;
-  if (state.move) return state.move.game.rematch ? [before, run] : undefined;
   return [openingOf(run), difference.steps[1] - 1, difference.steps[1]].includes(step) ? [before, run] : undefined;
 }
 
 /** @param {Run[]} [pair] */
 export function panesOf(pair) {
-  if (!pair) return [aboutPane(state.run), state.step > 0 && storePane(state)];
+  if (!pair) return state.step ? [aboutPane(state.run), storePane(state)] : []; // the first card describes the variant
   const { code, steps } = firstDifference(pair[0], pair[1]) ?? {};
   if (code) return pair.map((run, i) => codePane(run, code[i]));
   // The same code ran in both, so a setting or a fault makes the difference.

@@ -4,7 +4,7 @@ import { asRecord, attempt, storedRecord } from "./storage.js";
 /**
  * @typedef {object} LessonProgress
  * @property {boolean} done
- * @property {boolean} broke whether the reader has won the lesson's move
+ * @property {boolean} broke whether the reader has broken the lesson's lock unaided
  * @property {Record<string, boolean>} answers whether each first answer was right
  */
 

@@ -1,20 +1,22 @@
 // Brings the page in line with the state.
 import { inLanguage } from "./address.js";
-import { boardOf, showOptions } from "./board.js";
-import { showControls, showVariants } from "./controls.js";
+import { showControls, showDial, showVariants } from "./controls.js";
 import { byId, el, fill, remSize, selectAll, set, shrinkToFit } from "./dom.js";
+import { dialAt } from "./duel.js";
 import { endingPlaces } from "./ending.js";
 import { legend } from "./figure.js";
 import { leastHeight } from "./frame.js";
 import { headlineParts } from "./headline.js";
+import { materialParts } from "./material.js";
 import { shownBeside } from "./moves.js";
 import { narrationParts } from "./narration.js";
 import { missingNotice } from "./notice.js";
 import { differingPair, panesOf } from "./panes.js";
 import { data, runs } from "./runs.js";
+import { sketched } from "./sketch.js";
 import { followSource, showSource } from "./source.js";
 import { drawStage } from "./stage.js";
-import { state } from "./state.js";
+import { material, state } from "./state.js";
 import { listSteps, markStep } from "./steps.js";
 import { markup, requestOf, say } from "./text.js";
 import { words } from "./words.js";
@@ -45,9 +47,8 @@ function renderTexts() {
  */
 function arrange(paired) {
   const phone = innerWidth < 760;
-  const [panes, tools, controls, spill] = ["panes", "tools", "controls", "spill"].map(byId);
-  const toolsHome = phone && !state.presenting ? spill : controls;
-  if (tools.parentNode !== toolsHome) toolsHome.append(tools);
+  const [panes, spill] = ["panes", "spill"].map(byId);
+  byId(phone ? "links" : "title").after(byId("subject"));
   const tallest = Math.max(...runs.map(leastHeight));
   const room = phone ? 0 : innerHeight / remSize();
   const least = state.compared ? 18.4 + 2 * tallest : 26.9 + tallest; // in rem, without the panes
@@ -59,53 +60,89 @@ function arrange(paired) {
   else if (panes.parentNode === spill) byId("run").append(panes);
 }
 
-/** Shrinks the card's text. If a few lines are still hidden, the card grows; with more, it scrolls. */
+/** Shrinks the card's text. If a few lines are still hidden, the card grows; with more, or above a dial, it scrolls. */
 function fitCard() {
   const [card, { style }] = [byId("narration"), byId("story")];
   style.removeProperty("--card-height");
   shrinkToFit(card, 0.74);
   const hidden = card.scrollHeight - card.clientHeight;
-  if (hidden > 1 && hidden < 4 * remSize()) style.setProperty("--card-height", `${card.offsetHeight + hidden}px`);
+  if (state.screen?.kind !== "dial" && hidden > 1 && hidden < 4 * remSize())
+    style.setProperty("--card-height", `${card.offsetHeight + hidden}px`);
 }
 
+/** @param {boolean} paired */
+function setModes(paired) {
+  const { presenting, compared, ending, more } = state;
+  const screen = material();
+  const modes = {
+    scripted: true,
+    presenting,
+    comparing: compared,
+    ending,
+    paired,
+    plain: !more,
+    "in-round": screen?.round,
+    "on-board": screen && !screen.round,
+  };
+  for (const [mode, on] of Object.entries(modes)) document.documentElement.classList.toggle(mode, !!on);
+  byId("blank").hidden = !state.blank;
+}
+
+/** @returns {ScreenParts} */
+const variantParts = () => ({
+  headline: headlineParts(),
+  card: narrationParts(state.step === entered),
+  request: !state.ending && requestOf(state),
+});
+
+/** @param {Cursor[]} cursors */
+function currentLegend(cursors) {
+  const { screen, run, step, ending } = state;
+  if (screen?.round) return legend(dialAt(screen).round.positions.map(sketched));
+  return legend(
+    cursors.map((cursor) => cursor.run),
+    ending ? Infinity : run.steps[step].at,
+  );
+}
+
+/** Reports whether the reader has come to another screen of the route. */
 export function render() {
-  const { run, step, lang, compared, ending } = state;
+  const { run, step, lang, compared, ending, screen } = state;
   const cursors = ending
     ? endingPlaces()
     : runs.flatMap((r) => (r === run ? { run, step } : r === compared ? { run: r, step: shownBeside(r) } : []));
   const pair = differingPair();
-  const { classList } = document.documentElement;
-  classList.add("scripted");
-  classList.toggle("presenting", state.presenting);
-  classList.toggle("comparing", !!compared);
-  classList.toggle("ending", ending);
-  classList.toggle("move", !!state.move);
-  classList.toggle("paired", !!pair);
-  byId("blank").hidden = !state.blank;
+  const arrived = screen !== rendered.screen;
+  if (document.activeElement?.matches(arrived ? ".choices *, #board *, #dial *, #toMove, #skip" : ".choices *"))
+    byId("next").focus({ preventScroll: true });
+  setModes(!!pair);
   arrange(!!pair);
   if (run !== rendered.run || lang !== rendered.lang || compared !== rendered.compared) renderTexts();
   // A variant introduces itself at the step where the reader enters it.
-  if (run !== rendered.run) entered = rendered.run && !ending && !state.screen ? step : -1;
+  if (run !== rendered.run) entered = rendered.run && !ending && !screen ? step : -1;
   else if (ending || step !== rendered.step) entered = -1;
-  rendered = { ...state };
 
-  if (document.activeElement?.matches(".choices *, .move #controls button, #options *, #toMove"))
-    byId("next").focus({ preventScroll: true });
+  const parts = screen?.leg ? materialParts(screen) : variantParts();
   fill(byId("notice"), ...(state.missing ? missingNotice(state.missing) : []));
-  fill(byId("headline"), ...headlineParts());
-  fill(byId("narration"), ...narrationParts(step === entered));
-  const request = fill(byId("request"), !ending && requestOf(state));
+  fill(byId("headline"), ...parts.headline);
+  fill(byId("narration"), ...parts.card);
+  if (arrived || lang !== rendered.lang) fill(byId("board"), ...(parts.board ?? []));
+  rendered = { ...state };
+  const request = fill(byId("request"), parts.request);
   request.title = request.textContent;
-  fill(byId("legend"), legend(state.move ? [boardOf(state.move)] : runs.filter((r) => r === run || r === compared)));
+  fill(byId("legend"), currentLegend(cursors));
   fill(byId("panes"), ...panesOf(pair));
   for (const link of selectAll("[data-site]")) set(link, { href: inLanguage(`${link.getAttribute("href")}`) });
   showVariants();
   showControls();
-  showOptions();
+  showDial(arrived);
   markStep();
   shrinkToFit(byId("headline"), 0.3);
   fitCard();
   showSource();
-  drawStage(cursors);
+  if (parts.board) fill(byId("figures"));
+  else drawStage(cursors);
   followSource();
+  if (arrived && screen) scrollTo({ top: 0, behavior: "instant" });
+  return arrived;
 }

@@ -1,13 +1,14 @@
 // Follows the edges of the graph of screens.
 import { inLanguage } from "./address.js";
-import { showMove, strike } from "./game.js";
-import { edgeOf, gameOf, graph, here, runOf, screenOf } from "./graph.js";
+import { attackLeg, dialAt, showMaterial, showWinner } from "./duel.js";
+import { edgeOf, graph, here, runOf, screenOf } from "./graph.js";
 import { go, showEnding } from "./moves.js";
-import { recordProgress } from "./progress.js";
 import { data } from "./runs.js";
-import { state } from "./state.js";
+import { guess } from "./score.js";
+import { atLessonEnd, state } from "./state.js";
 import { learnSign } from "./teach.js";
 import { say } from "./text.js";
+import { forgetVisit } from "./visit.js";
 
 /**
  * @param {RouteScreen} screen
@@ -15,7 +16,7 @@ import { say } from "./text.js";
  */
 export function arrive(screen, also = {}) {
   if (screen.kind === "ending") return showEnding(also);
-  if (screen.move) return showMove(gameOf(screen), screen.option ?? 0, screen.kind === "outcome", also);
+  if (screen.leg) return showMaterial(screen, also);
   const run = runOf(screen);
   const [asking, compared] = [run.questions[(screen.question ?? 0) - 1], run === state.run ? state.compared : undefined];
   go(screen.step, { run, screen, follows: !!screen.follows, asking, compared, ...also });
@@ -33,14 +34,10 @@ export function follow(way, from = here().screen) {
   else arrive(to);
 }
 
-/**
- * @param {Game} game
- * @param {Partial<typeof state>} also further changes
- */
-export const openMove = (game, also = {}) => arrive(screenOf(graph.moves[game.name]), also);
+export const openAttack = () => arrive(screenOf(graph.legs[attackLeg]));
 
 function startAgain() {
-  for (const seen of [state.passed, state.guesses, state.entered, state.finished, state.tried]) seen.clear();
+  forgetVisit();
   follow("next");
 }
 
@@ -49,14 +46,14 @@ function startAgain() {
  * @returns {{text: string, run(): void}}
  */
 export function nextAction() {
-  const { asking, ending, move, presenting } = state;
-  const { next } = data;
+  const { asking, screen, presenting } = state;
+  const [{ next }, ending] = [data, atLessonEnd()];
   /** @param {"next" | "show"} way */
   const along = (way, run = () => follow(way)) => ({ text: say(edgeOf(here().screen[way])?.label), run });
   if (ending && next)
     return { text: say(next.text), run: () => location.assign(inLanguage(next.href) + (presenting ? "&present=1" : "")) };
   if (ending) return along("next", startAgain);
-  if (move && !move.struck) return presenting ? along("show") : along("next", () => strike(move.index)); // a clicker cannot choose
+  if (screen?.round && screen.show && !dialAt(screen).position.breaks) return along("show", showWinner);
   return asking ? along("show", answer) : along("next");
 }
 
@@ -70,12 +67,10 @@ export function goOn() {
  * @param {number} [choice] none goes on without a guess, and keeps an earlier one
  */
 export function answer(choice) {
-  const { asking: question, playing, guesses } = state;
+  const { asking: question, playing } = state;
   if (!question || (choice ?? 0) >= question.choices.length) return;
   learnSign();
-  guesses.set(question, choice ?? guesses.get(question));
-  const key = `${state.run.name}/${state.run.questions.indexOf(question) + 1}`;
-  if (choice !== undefined) recordProgress(data.lesson, { answers: { [key]: choice === question.answer } });
+  guess(question, choice);
   if (playing) go(question.step, { playing });
   else follow("next");
 }

@@ -11,10 +11,16 @@ export const files = new Map();
  * Reverses Go's pack.
  * @param {Packed} object
  */
-export const unpack = ({ texts, ...packed }) =>
-  JSON.parse(JSON.stringify(packed), (_, value) =>
-    typeof value === "string" && /^~\d+$/.test(value) ? texts[+value.slice(1)] : (value ?? []),
-  );
+export function unpack({ shared, ...packed }) {
+  /** @type {(value: any) => any} each use gets its own copy */
+  const expand = (value) => {
+    const meant = typeof value === "string" && /^~\d+$/.test(value) ? shared[+value.slice(1)] : (value ?? []);
+    if (typeof meant !== "object") return meant;
+    if (Array.isArray(meant)) return meant.map(expand);
+    return Object.fromEntries(Object.entries(meant).map(([key, inner]) => [key, expand(inner)]));
+  };
+  return expand(packed);
+}
 
 /**
  * Turns the columns in which Go writes steps into rows.
@@ -32,7 +38,7 @@ const rowsOf = (columns) =>
  * @param {number} id
  * @returns {Sign}
  */
-function signOf([style, lane = 0, step = 0, length = 0, tone = "", forms = [], rare], id) {
+export function signOf([style, lane = 0, step = 0, length = 0, tone = "", forms = [], rare], id) {
   const [look, end] = [signStyles[style], step + length];
   return { id, style, look, rank: look.rank, lane, to: -1, step, end, tone, forms, points: [], line: 0, count: 0, ...rare };
 }
@@ -41,8 +47,7 @@ function signOf([style, lane = 0, step = 0, length = 0, tone = "", forms = [], r
  * Returns an unpacked run with its steps and signs as objects.
  * @param {any} run
  */
-export const withObjects = (run) => ({
-  stops: [],
+const withObjects = (run) => ({
   ...run,
   steps: rowsOf(run.steps),
   layout: { ...run.layout, signs: run.layout.signs.map(signOf) },

@@ -56,6 +56,20 @@ const alike = (shown) => [
   ...runs.filter((run) => shown.some((other) => laneNames(run) === laneNames(other) && storyEndOf(run) === storyEndOf(other))),
 ];
 
+/** The share of the width that a fixed axis leaves free for the labels at its end. */
+const fixedMargin = 0.05;
+
+/**
+ * @param {Scale} scale
+ * @param {number} width
+ * @param {number} rem
+ * @returns {Fit}
+ */
+function fitFixed({ times, units }, width, rem) {
+  const stretch = ((width * (1 - fixedMargin)) / rem - 0.8) / units[units.length - 1];
+  return { scale: { times, units: units.map((unit) => unit * stretch) }, unit: rem, offset: 0 };
+}
+
 /** The share of the width by which a run that is too long for it moves on. */
 const pageTurn = 0.75;
 
@@ -69,7 +83,7 @@ const pageTurn = 0.75;
 export function fitScale(view, width) {
   const { runs: shown, rem, now } = view;
   const { leastUnit } = measures;
-  if (view.steady) return { scale: { times: [0, now], units: [0, width / rem - 1.5] }, unit: rem, offset: 0 };
+  if (view.fixed) return fitFixed(view.fixed, width, rem);
   const group = view.bare || view.run.layout.tagged ? shown : alike(shown);
   const wanted = Math.max(...group.map(({ layout }) => layout.ahead));
   const ahead = Math.min(wanted * rem, width * (wanted > 10 ? 0.45 : 0.23));

@@ -57,6 +57,14 @@ function fontOf(f, { lane, tone, look: { size = measures.labelSize, bold, ground
 }
 
 /**
+ * Reports whether a spot was for the present only. A whole run has no present, so it keeps the labels inside its bars.
+ * @param {Frame} f
+ * @param {Sign} sign
+ * @param {StyleSpot} spot
+ */
+const isOver = (f, sign, { open, at }) => open && sign.end <= f.step && !(f.view.whole && at === "inside");
+
+/**
  * Writes and returns a sign's label, if it finds a spot.
  * @param {Frame} f
  * @param {Sign} sign
@@ -65,7 +73,7 @@ function putLabel(f, sign) {
   const { overLines = false, ended } = sign.look;
   const spots = sign.look.spots?.map((i) => styleSpots[i]) ?? [];
   if (ended && sign.end > f.step) return undefined;
-  if (spots.every(({ open }) => open && sign.end <= f.step)) return undefined;
+  if (spots.every((spot) => isOver(f, sign, spot))) return undefined;
   if (spots[0].at === "names") {
     const font = fontOf(f, sign);
     const name = sign.forms.find((form) => f.names.width(say(form), font) < f.left - 0.5 * f.rem);
@@ -104,8 +112,8 @@ function tryForms(f, sign, spots, overLines) {
  * @returns {Spot[]}
  */
 function spotsOf(f, sign, spot, width) {
-  const { lane, step, end, points } = sign;
-  if (spot.open && end <= f.step) return [];
+  const { lane, step, points } = sign;
+  if (isOver(f, sign, spot)) return [];
   const { at, anchor = 0 } = spot;
   const [x1, x2, dx] = [f.stepX(step), f.endX(sign), (spot.dx ?? 0) * f.rem];
   if (at === "turn" || at === "names") {

@@ -1,40 +1,29 @@
-// The front page's sentence with a slider and a switch, and the recorded run of their position.
-/** @import { Frame } from "./frame.js" */
-import { byId, el, fill, reducedMotion, remSize, set, shape } from "./dom.js";
-import { drawFigure } from "./figure.js";
-import { data, unpack, withObjects } from "./runs.js";
-import { say } from "./text.js";
+// The front page's dial, with a switch between the lock as it is and the right patch.
+import { Dial } from "./dial.js";
+import { byId, fill, reducedMotion, remSize, set } from "./dom.js";
+import { data, unpack } from "./runs.js";
+import { drawPosition } from "./sketch.js";
+import { markup, say } from "./text.js";
 
-/** @type {SliderData} */
+/** @type {DialData} */
 const slider = unpack(/** @type {Packed} */ (data.slider));
-const [range, cure] = ["work", "cure"].map((id) => /** @type {HTMLInputElement} */ (byId(id)));
+const { move: flawed, rematch: mended } = slider.rounds;
+const frontDial = new Dial(byId("dial"), slider, showPosition);
 
-/**
- * Draws A's release as an arrow to the store, which the figure would omit where it changes nothing.
- * @param {Frame} f
- * @param {Shot} shot
- */
-function drawRelease(f, { at, release }) {
-  const [x, from, to] = [f.x(at), f.ys[0], f.ys[f.run.home] - 4];
-  shape(f.layers.messages, `path.release.${release.tone}`, { d: `M${x} ${from}V${to}m-6 -9l6 9l6 -9` });
-  f.labels.put(say(release.text), [[x + 4, from]], { size: 0.9, weight: 700, tone: release.tone, force: true });
-}
+/** How long the opening animation rests at the first position and at the others, in milliseconds. */
+const [firstRest, restTime] = [1400, 450];
 
-function showPosition() {
-  const { value, runs } = slider.positions[+range.value];
-  const shot = runs[+cure.checked];
-  fill(byId("length"), value);
-  set(range, { "aria-valuetext": value });
-  fill(byId("verdict"), ...shot.verdict.flatMap(({ tone, text }, i) => [el(`${i ? "span" : "b"}.${tone}`, say(text)), " "]));
-  const run = withObjects(shot.figure);
+function showPosition(index = +frontDial.input.value) {
+  const round = byId("cure").matches(":checked") ? mended : flawed;
+  const { breaks, result } = round.positions[index];
+  frontDial.show(round, index);
+  fill(byId("verdict"), markup(result, breaks ? "div.result.breaking" : "div.result.clean"));
   const canvas = fill(byId("figure"));
   const width = Math.max(canvas.clientWidth, 200);
-  const size = { width, height: canvas.clientHeight, rem: remSize() * (width > 900 ? 1.1 : 1) };
-  const whole = { run, step: run.steps.length - 1, runs: [run], now: slider.axis, bare: true };
-  drawRelease(drawFigure(canvas, { ...whole, steady: { at: shot.at }, ...size }), shot);
+  drawPosition(canvas, { width, height: canvas.clientHeight, rem: remSize() * (width > 900 ? 1.1 : 1) }, round, index);
 }
 
-/** Moves the slider once from safe to broken. Touching it leaves it where it is; any other input skips to the end. */
+/** Turns the dial once from safe to broken. Touching it leaves it where it is; any other input skips to the end. */
 function playOnce() {
   let timer = 0;
   const touched = new AbortController();
@@ -42,23 +31,22 @@ function playOnce() {
   function stop(event) {
     clearTimeout(timer);
     touched.abort();
-    if (event?.target !== range) range.value = `${slider.start}`;
-    showPosition();
+    if (!event?.composedPath().includes(byId("dial"))) showPosition(flawed.shown);
     set(byId("verdict"), { role: "status" }); // a screen reader is spared the animation
   }
-  /** @param {number} position */
-  function moveTo(position) {
-    if (position === slider.start) return stop();
-    range.value = `${position}`;
-    showPosition();
-    timer = setTimeout(() => moveTo(position + 1), position ? 330 : 1200);
+  /** @param {number} index */
+  function moveTo(index) {
+    if (index === flawed.shown) return stop();
+    showPosition(index);
+    timer = setTimeout(() => moveTo(index + 1), index ? restTime : firstRest);
   }
   for (const type of ["pointerdown", "keydown"]) addEventListener(type, stop, { signal: touched.signal, capture: true });
-  moveTo(reducedMotion.matches ? slider.start : 0);
+  moveTo(reducedMotion.matches ? flawed.shown : 0);
 }
 
+byId("flaw").after(say(flawed.label));
+byId("cure").after(say(mended.label));
 byId("slider").hidden = false;
-byId("slider").oninput = showPosition;
-range.max = `${slider.positions.length - 1}`;
-addEventListener("resize", showPosition);
+byId("switch").oninput = () => showPosition();
+addEventListener("resize", () => showPosition());
 playOnce();

@@ -1,11 +1,11 @@
 // The lock's file beside the figure, with the line that is running.
 import { byId, el, fill } from "./dom.js";
 import { files, valueAt } from "./runs.js";
-import { state, update } from "./state.js";
+import { material, state, update } from "./state.js";
 import { say } from "./text.js";
 import { words } from "./words.js";
 
-/** From this width in pixels, the source is shown unasked. */
+/** From this width in pixels, the source comes with the other tools. */
 const wideWindow = 1700;
 
 /** @type {Record<string, string>} the tones of keywords, strings and comments, by the letter of a listing.Class */
@@ -15,19 +15,22 @@ const tokenClasses = { k: "belief", s: "truth", c: "quiet" };
 let listedFile;
 
 export const showsSource = () =>
-  !state.ending && !state.move && !!state.run.source?.length && (state.source ?? (innerWidth >= wideWindow && !state.presenting));
+  !state.ending &&
+  !!state.run.source?.length &&
+  (state.source ?? (innerWidth >= wideWindow && state.more && !material() && !state.presenting));
 
 export const toggleSource = () => update({ source: !showsSource() });
+
+/** @param {Line} line */
+export const tokensOf = (line) =>
+  line.map((token) => (tokenClasses[token[0]] ? el(`span.${tokenClasses[token[0]]}`, token.slice(1)) : token.slice(1)));
 
 /**
  * @param {number} number
  * @param {Line} line
  */
 export function codeLine(number, line) {
-  const tokens = line.map((token) =>
-    tokenClasses[token[0]] ? el(`span.${tokenClasses[token[0]]}`, token.slice(1)) : token.slice(1),
-  );
-  const row = el("span.code", el("i", `${number}`), el("span", ...tokens));
+  const row = el("span.code", el("i", `${number}`), el("span", ...tokensOf(line)));
   row.dataset.line = `${number}`;
   return row;
 }

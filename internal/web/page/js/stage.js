@@ -1,13 +1,15 @@
 // The figures on the screen: one, or two in a comparison or an ending. Clicking or dragging them moves now.
 /** @import { Frame } from "./frame.js" */
-import { boardOf, markPlaces } from "./board.js";
-import { byId, el, fill, reducedMotion, remSize } from "./dom.js";
+
+import { byId, el, fill, reducedMotion, remSize, shape } from "./dom.js";
+import { dialAt } from "./duel.js";
 import { endingTable } from "./ending.js";
 import { drawFigure } from "./figure.js";
 import { leastHeight, roomyHeight } from "./frame.js";
 import { headlineAt, sidesOf } from "./headline.js";
 import { go } from "./moves.js";
-import { brokenAt, data, firstDifference, lastStep, runs, stepAt } from "./runs.js";
+import { brokenAt, data, firstDifference, runs, stepAt } from "./runs.js";
+import { drawPosition, sketched } from "./sketch.js";
 import { state } from "./state.js";
 import { drawExplained } from "./teach.js";
 import { duration, markup, say, variantName } from "./text.js";
@@ -58,17 +60,23 @@ function drawEnding(cursors) {
       : { runs: [run], otherScale: i ? otherScale : undefined };
     drawFigure(boxes[i], { run, step, now: run.steps[step].at, bare: true, ...beside, ...sizeOf(boxes[i]) });
   }
-  shownFrames = [];
 }
 
-/** @param {Move} move */
-function drawMove(move) {
-  const run = boardOf(move);
-  const [step, box] = [lastStep(run), canvasFor(run)];
+/**
+ * Draws the run at a dial. At a stop, the rest of a run that the reader has attacked is faint.
+ * @param {RouteScreen} screen
+ */
+function drawRound(screen) {
+  const { round, index, position, stop } = dialAt(screen);
+  const box = canvasFor(sketched(position), () => Math.max(...round.positions.map((p) => leastHeight(sketched(p)))));
   fill(stage, box);
-  const draw = () => drawFigure(box, { run, step, runs: [run], now: run.steps[step].at, bare: true, ...sizeOf(box) });
-  markPlaces(drawExplained(box, draw), move);
-  shownFrames = [];
+  const size = sizeOf(box);
+  const { layers, nowX, bottom } = drawExplained(box, () => drawPosition(box, size, round, index, stop?.step));
+  if (!stop || round.positions.length === 1) return;
+  const whole = drawPosition(el("div"), size, round, index).layers;
+  const width = Math.max(size.width - nowX, 1);
+  const future = shape(layers.ground, "svg.future", { x: nowX, width, height: bottom, viewBox: `${nowX} 0 ${width} ${bottom}` });
+  future.append(whole.hatch, whole.bars, whole.lines, whole.marks);
 }
 
 /**
@@ -77,7 +85,8 @@ function drawMove(move) {
  */
 export function drawStage(cursors) {
   if (!stage.clientWidth) return; // hidden, as while printing
-  if (state.move) return drawMove(state.move);
+  if (state.screen?.leg || state.ending) shownFrames = [];
+  if (state.screen?.round) return drawRound(state.screen);
   if (state.ending) return drawEnding(cursors);
   const shown = cursors.map(({ run }) => run);
   const difference = shown[1] && firstDifference(shown[0], shown[1])?.at;
@@ -87,7 +96,7 @@ export function drawStage(cursors) {
   shownFrames = cursors.map(({ run, step }, i) => {
     const before = shownFrames[i];
     const moving = before?.run === run && before.step < step && !reducedMotion.matches;
-    const view = { run, step, runs: shown, variants: runs, now, difference, moving, ghost: state.ghost };
+    const view = { run, step, runs: shown, variants: runs, now, difference, moving, ghost: state.ghost, captioned: state.more };
     return drawExplained(boxes[i], () => drawFigure(boxes[i], { ...view, ...sizeOf(boxes[i]) }));
   });
   if (difference === undefined) return;

@@ -28,10 +28,20 @@ export const state = {
   finished: new Set(),
   /** Whether the lesson's ending takes the place of the run. */
   ending: false,
-  /** @type {Move | undefined} takes the place of the run */
-  move: undefined,
-  /** @type {Set<GameOption>} */
+  /** @type {Record<string, number>} the position of each dial that has been turned, by round */
+  dials: {},
+  /** @type {Set<number>} the positions of the attack that have been shown */
+  visited: new Set(),
+  /** @type {Set<number>} the patches whose verdict has been shown */
   tried: new Set(),
+  /** @type {Set<string>} the questions and legs whose answer the reader has seen */
+  revealed: new Set(),
+  /** @type {boolean[]} whether each answer that counts was right */
+  answers: [],
+  /** Whether the reader has broken the lock unaided. */
+  broke: false,
+  /** Whether the variants, the tools and the lesson's text are shown. */
+  more: false,
   /** @type {boolean | undefined} whether the source is shown; undefined leaves it to the window's width */
   source: undefined,
   /** A run that the address names and the page lacks. */
@@ -40,6 +50,11 @@ export const state = {
   blank: false,
   playing: false,
 };
+
+/** Returns the screen if it shows a sheet or a part of the duel in place of the run. */
+export const material = () => (state.screen?.leg ? state.screen : undefined);
+
+export const atLessonEnd = () => state.ending || state.screen?.kind === "remember";
 
 export const atEnd = () => state.step === lastStep(state.run);
 
@@ -54,8 +69,8 @@ export function update(changes = {}) {
  * @param {Run} run
  */
 export function isOpen(run) {
-  if (state.ending || state.finished.has(run)) return false;
-  if (state.move) return true;
+  if (atLessonEnd() || state.finished.has(run)) return false;
+  if (material()) return true;
   return (state.entered.has(run) ? [run] : runs).some((r) => r.questions.some((q) => !state.passed.has(q)));
 }
 

@@ -1,7 +1,8 @@
 // Explains each sign where a reader first meets it. The browser's storage remembers which have been explained.
 /** @import { Frame } from "./frame.js" */
 
-import { el, fill } from "./dom.js";
+import { byId, el, fill } from "./dom.js";
+import { dialAt } from "./duel.js";
 import { here } from "./graph.js";
 import { highlightSign, placeNote } from "./hint.js";
 import { state } from "./state.js";
@@ -24,10 +25,8 @@ let taughtSign;
 function newSigns() {
   const { screen, on } = here();
   if (!on || state.presenting || state.compared || state.ghost) return [];
-  const { signs } = state.move?.option.run ?? state.run;
-  return (screen.signs ?? [])
-    .map((i) => signs[i])
-    .filter(({ kind }) => !knownSigns.has(kind) || explainedOn.get(screen) === kind);
+  const signs = screen.round ? dialAt(screen).stop?.signs : screen.signs?.map((i) => state.run.signs[i]);
+  return (signs ?? []).filter(({ kind }) => !knownSigns.has(kind) || explainedOn.get(screen) === kind);
 }
 
 /** Records that the reader has seen the current sign, on leaving it. */
@@ -54,6 +53,10 @@ export function drawExplained(box, draw) {
     taughtSign = sign;
     const note = el("b.sign-note", say(sign.sentence));
     if (placeNote(box, frame, note, glow, sign.lane)) break;
+    if (frame.view.fixed) {
+      byId("request").prepend(note); // which has room, so that the picture stays
+      break;
+    }
     fill(box).after(note);
     const smaller = draw();
     highlightSign(smaller, sign);

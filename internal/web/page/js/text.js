@@ -66,8 +66,11 @@ export const sentenceOf = (step) => say(step.sentence || step.text);
  */
 export function requestOf({ run, step }) {
   const exchange = run.exchanges[run.exchange[step] - 1];
-  if (!exchange) return undefined;
-  const { from, to, text, reply, tone = "truth" } = exchange;
+  return exchange && exchangeOf(exchange);
+}
+
+/** @param {Exchange} exchange */
+export function exchangeOf({ from, to, text, reply, tone = "truth" }) {
   const answer = reply && el(`b.${tone}`, ` → ${say(reply)}`);
   return el("code.request", el("span.quiet", `${say(from)} → ${say(to)} `), say(text), answer);
 }

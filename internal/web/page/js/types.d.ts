@@ -41,6 +41,7 @@ type CodeSide = { name: string; hunks: { n: number; changed?: boolean; line: Lin
 type Stop = { step: number; marks?: string[]; aside?: boolean; text: Markup };
 type Question = { step: number; answerStep: number; text: Words; choices: Words[]; answer: number; aside?: boolean };
 type StoredKey = { name: Words; value?: Words; note?: Words; deleted?: boolean; expires?: number; ttl?: number };
+type Exchange = { from: Words; to: Words; text: Words; reply?: Words; tone?: string };
 type SiteLink = { text: Words; href: string };
 
 interface Run {
@@ -66,7 +67,7 @@ interface Run {
 
   keys: StoredKey[];
   contents: Track<{ store: Words; down?: boolean; keys?: number[]; more?: number; resource?: boolean }>;
-  exchanges: { from: Words; to: Words; text: Words; reply?: Words; tone?: string }[];
+  exchanges: Exchange[];
   exchange: number[];
   files: Record<string, SourceFile>;
   paths: string[];
@@ -80,60 +81,32 @@ interface Run {
 }
 /** A run as Page.Encode writes it. Go writes an empty list as null. */
 type EncodedRun = Omit<Run, "steps"> & Packed & { steps: Columns };
-type Packed = { texts: string[] };
+type Packed = { shared: unknown[] };
 type Columns = { [Field in keyof Step]: Step[Field][] };
-
-/** A slider's run. Its figure has only the fields that a steady view reads. */
-type Shot = { figure: EncodedRun; at: number; release: Chip; verdict: Chip[] };
-interface SliderData {
-  axis: number;
-  start: number;
-  positions: { value: string; runs: Shot[] }[];
-}
 
 type Edge = { to: string; label?: Words; unless?: string[] };
 /** Go's route.Screen, in the steps of the scene. */
 interface RouteScreen {
   id: string;
-  kind: "opening" | "stop" | "question" | "move" | "outcome" | "summary" | "ending";
+  kind: "opening" | "stop" | "question" | "summary" | "ending" | "code" | "dial" | "why" | "mend" | "verdict" | "remember";
   variant?: string;
   follows?: boolean;
   step: number;
   last?: boolean;
   question?: number;
-  move?: string;
-  option?: number;
+  leg?: string;
+  sheet?: string;
+  round?: string;
+  stop?: number;
+  patch?: number;
+  choices?: Edge[];
   signs?: number[];
   next?: Edge[];
   back?: Edge[];
   show?: Edge[];
   skip?: Edge[];
 }
-type Graph = { screens: RouteScreen[]; moves: Record<string, string>; start: string; games: Game[] };
-
-type Place = { lane: number; from: number; to: number };
-/** A move's runs have only the fields that a figure reads. */
-interface Game {
-  name: string;
-  rematch?: boolean;
-  goal: Words;
-  given: Words;
-  options: GameOption[];
-  baselines: Record<string, EncodedRun>;
-}
-interface GameOption {
-  label: Words;
-  variant: string;
-  place: Place;
-  struck: Place;
-  run: EncodedRun;
-  wins?: boolean;
-  title: Words;
-  result: Words;
-  why: Words;
-}
-/** A game with its selected option, before or after that has struck. */
-type Move = { game: Game; index: number; option: GameOption; struck: boolean };
+type Graph = { screens: RouteScreen[]; legs: Record<string, string>; start: string; sheets: Record<string, Sheet>; duel?: Duel };
 
 interface PageData {
   title: Words;
@@ -159,6 +132,7 @@ interface PageData {
     summary: Markup;
     charts?: Markup[];
   };
+  standsAlone?: boolean;
   live?: boolean;
   counterparts: string[];
   java?: Markup;
@@ -192,8 +166,12 @@ interface View extends Cursor {
   difference?: number;
   /** Only the history up to now, across the whole width. */
   bare?: boolean;
-  /** Even time from 0 to now, with a mark at one instant. */
-  steady?: { at: number };
+  /** The axis of a dial's runs. */
+  fixed?: Scale;
+  /** All of a run on a fixed axis, without a now. */
+  whole?: boolean;
+  /** It quotes the current step beside now. */
+  captioned?: boolean;
   /** The scale of a bare figure that stands beside others. */
   scale?: Scale;
   /** Says that its scale differs from that of the figure beside it. */

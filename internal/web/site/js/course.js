@@ -44,6 +44,15 @@ function showScore(course) {
   again.hidden = !missed.length;
 }
 
+/** Points the score's dark button at the first path that is not done. */
+function showNextPath() {
+  const [next] = linksMatching("#next[data-path]");
+  const [lesson] = linksMatching("#approaches [data-lesson]:not(.done)");
+  if (!next || !lesson) return;
+  next.href = lesson.href;
+  next.textContent = `${next.dataset.path}${lesson.closest("section")?.querySelector("h3")?.textContent}`;
+}
+
 export function showProgress() {
   const { done, broke, score } = document.getElementById("path")?.dataset ?? {};
   for (const link of linksMatching("[data-lesson]")) {
@@ -55,4 +64,5 @@ export function showProgress() {
   const course = linksMatching("#path [data-lesson]");
   showWayOn(course);
   showScore(course);
+  showNextPath();
 }

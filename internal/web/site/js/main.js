@@ -9,3 +9,4 @@ showProgress();
 for (const event of ["pageshow", "storage"]) addEventListener(event, showProgress);
 const searchField = document.querySelector("#search input");
 if (searchField instanceof HTMLInputElement) startSearch(searchField);
+document.getElementById("next")?.focus({ preventScroll: true }); // Enter goes on, as in a lesson

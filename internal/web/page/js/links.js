@@ -1,0 +1,43 @@
+// The addresses of the screens that show no variant: #leg=move&screen=2&dial=4. All numbers count from 1.
+import { attackLeg, dialAt, duel, fixLeg } from "./duel.js";
+import { graph } from "./graph.js";
+import { runNamed } from "./runs.js";
+import { state } from "./state.js";
+
+/** @param {string | null | undefined} leg */
+const screensOfLeg = (leg) => graph.screens.filter((screen) => leg && screen.leg === leg);
+
+/**
+ * Returns the round whose dial chooses a screen's run.
+ * @param {RouteScreen} screen
+ */
+const decidingRound = ({ kind, round }) => (kind === "dial" && round ? round : attackLeg);
+
+/**
+ * @param {RouteScreen} screen
+ * @param {boolean} shared leaves out the attack's value, so that a friend gets to find it
+ */
+export function legParams(screen, shared) {
+  const params = new URLSearchParams({ leg: screen.leg ?? "" });
+  const number = screensOfLeg(screen.leg).indexOf(screen) + 1;
+  if (number > 1) params.set("screen", `${number}`);
+  const turns = screen.round && dialAt(screen).round.positions.length > 1;
+  if (turns && !(shared && screen.show)) params.set("dial", `${dialAt(screen).index + 1}`);
+  return params;
+}
+
+/**
+ * Returns the screen that an address names, if it has a leg, and sets its dial.
+ * @param {URLSearchParams} params
+ */
+export function openLeg(params) {
+  const move = params.get("ending") === "try" ? attackLeg : [attackLeg, fixLeg][Number(params.get("move")) - 1];
+  const variant = params.get("variant");
+  const name = move ?? params.get("leg") ?? (runNamed(variant) ? null : variant);
+  const leg = screensOfLeg(name === fixLeg && !graph.legs[fixLeg] ? attackLeg : name);
+  const screen = move ? leg.find(({ kind }) => kind === "dial") : (leg[Number(params.get("screen")) - 1] ?? leg[0]);
+  if (!screen?.round) return screen;
+  const index = duel.picks[Number(params.get("pick")) - 1] ?? Number(params.get("dial")) - 1;
+  if (duel.values[index]) state.dials[decidingRound(screen)] = index;
+  return screen;
+}

@@ -1,0 +1,104 @@
+package page
+
+import (
+	"fmt"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/listing"
+)
+
+// material is a [catalog.Material] as the script reads it; see js/duel-types.d.ts.
+type material struct {
+	Sheets map[string]sheet `json:"sheets,omitempty"`
+	Duel   *duel            `json:"duel,omitempty"`
+}
+
+type sheet struct {
+	Title  i18n.Text `json:"title"`
+	Blocks []block   `json:"blocks"`
+	Text   i18n.Text `json:"text"` // HTML
+}
+
+type block struct {
+	Caption i18n.Text  `json:"caption"`
+	Lines   []codeLine `json:"lines"`
+}
+
+type codeLine struct {
+	Sign   string       `json:"sign,omitempty"`
+	Tokens listing.Line `json:"tokens"`
+}
+
+type duel struct {
+	dial
+	Goal     i18n.Text `json:"goal"`
+	Question i18n.Text `json:"question"`
+	Rule     i18n.Text `json:"rule"`
+	Ask      i18n.Text `json:"ask"`
+	NoProof  i18n.Text `json:"noProof"`
+	Patches  []patch   `json:"patches"`
+	Strips   []strip   `json:"strips"`
+	Picks    []int     `json:"picks"` // see [ReleasedPicks]
+}
+
+type patch struct {
+	Label   i18n.Text  `json:"label"`
+	Lines   []codeLine `json:"lines"`
+	Right   bool       `json:"right,omitempty"`
+	Verdict i18n.Text  `json:"verdict"` // HTML
+}
+
+type strip struct {
+	Round  string `json:"round"`
+	Patch  int    `json:"patch"`
+	Judged bool   `json:"judged,omitempty"` // it carries its patch's sign
+}
+
+// materialOf converts a lesson's material, which may be nil.
+func (s Source) materialOf(m *catalog.Material) (converted material, err error) {
+	if m == nil {
+		return material{}, nil
+	}
+	converted.Sheets = map[string]sheet{}
+	for name, from := range m.Sheets {
+		to := sheet{Title: from.Title, Text: s.html(from.Text)}
+		for _, b := range from.Blocks {
+			to.Blocks = append(to.Blocks, block{b.Caption, coloured(b.Lines)})
+		}
+		converted.Sheets[name] = to
+	}
+	if m.Duel != nil {
+		converted.Duel, err = s.duelOf(m.Duel)
+	}
+	return converted, err
+}
+
+func (s Source) duelOf(from *catalog.Duel) (*duel, error) {
+	d := &duel{
+		dial: newDial(from), Goal: from.Goal, Question: from.Question, Rule: from.Rule, Ask: from.Ask,
+		NoProof: catalog.NoProof, Picks: ReleasedPicks(s.ID, from),
+	}
+	for name, r := range from.Rounds {
+		var err error
+		if d.Rounds[name], err = s.roundOf(from, r); err != nil {
+			return nil, fmt.Errorf("round %s: %w", name, err)
+		}
+	}
+	for _, p := range from.Patches {
+		d.Patches = append(d.Patches, patch{p.Label, coloured(p.Lines), p.Right, s.html(p.Verdict)})
+	}
+	if from.Attack() != nil {
+		for _, row := range from.Strips() {
+			d.Strips = append(d.Strips, strip{row.Name, row.Patch, row.Verdict != catalog.Unjudged})
+		}
+	}
+	return d, nil
+}
+
+func coloured(lines []catalog.CodeLine) (list []codeLine) {
+	for _, line := range lines {
+		list = append(list, codeLine{line.Sign, listing.Colour(line.Text)})
+	}
+	return list
+}
