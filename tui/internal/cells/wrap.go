@@ -12,7 +12,7 @@ import (
 
 // Wrap breaks a line into lines of at most width cells. It follows UAX #14: it breaks at
 // spaces and between Chinese characters, but not before closing punctuation or within "5 s".
-// Longer words are cut.
+// It keeps common Chinese terms whole. Longer words are cut.
 func Wrap(l Line, width int) []Line { return Hang(l, width, 0) }
 
 // Hang is like [Wrap], but indents all lines after the first.
@@ -78,7 +78,7 @@ func breaks(text string, first, rest int) []span {
 		var piece string
 		var must bool
 		piece, left, must, state = uniseg.FirstLineSegmentInString(left, state)
-		if beforeUnit(piece, left) || strings.HasSuffix(piece, " /") && left != "" { // a path keeps its root
+		for left != "" && inseparable(piece, left) {
 			_, left, must, state = uniseg.FirstLineSegmentInString(left, state)
 			piece = text[at : len(text)-len(left)]
 		}
@@ -90,6 +90,11 @@ func breaks(text string, first, rest int) []span {
 	}
 	b.flush(at)
 	return b.lines
+}
+
+// inseparable reports whether a break after a piece would split a duration, a term, or a path from its root.
+func inseparable(piece, rest string) bool {
+	return beforeUnit(piece, rest) || withinTerm(piece, rest) || strings.HasSuffix(piece, " /")
 }
 
 var unit = regexp.MustCompile(`^m?s\b`)

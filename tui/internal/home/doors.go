@@ -9,6 +9,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/door"
 	"github.com/lockstep-sim/lockstep/tui/internal/interview"
+	"github.com/lockstep-sim/lockstep/tui/internal/score"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/training"
 )
@@ -23,6 +24,7 @@ type entrance struct {
 	short       i18n.Text // replaces the name in a narrow terminal; may be empty
 	note, about i18n.Text // beside the name, and on the card
 	help        i18n.Text
+	wide        bool   // it has a row of its own, and always shows its note
 	open        func() // nil if the key is declared elsewhere
 }
 
@@ -67,6 +69,13 @@ func (s *Screen) findDoors() (doors []entrance) {
 			key: "W", name: i18n.New("Which lock?", "怎么选锁"), note: i18n.New("for your case", "按你的场景"),
 			about: i18n.New("Answer a few questions about your case. The advice comes with the runs that justify it.",
 				"回答几个关于场景的问题，得到选型建议，每条建议都有运行记录为证。"),
+		})
+	}
+	if all := catalog.ApproachesOf(app.Library); len(all) > 0 {
+		names := slicex.Map(all, func(a catalog.Approach) i18n.Text { return a.Name })
+		doors = slices.Insert(doors, 0, entrance{
+			key: "p", name: score.PathsTitle, note: i18n.Join(i18n.New(", ", "、"), names...), about: score.PathsAbout,
+			help: i18n.New("a path for each kind of lock", "每种锁的学习路线"), wide: true, open: func() { score.OpenPaths(app) },
 		})
 	}
 	return doors

@@ -130,8 +130,10 @@ func (s *Screen) drawDoor(row cells.Area, i int, withNote bool) {
 		row.Put(0, 0, s.app.Theme.Sign.Selected, on(looks.Accent))
 	}
 	row.Put(1, 0, d.key, on(looks.Accent|cells.Bold))
-	row.Put(3, 0, s.doorName(i), on(look))
+	end := row.Put(3, 0, s.doorName(i), on(look))
 	if withNote {
 		row.Put(noteColumn, 0, d.note.In(s.app.Lang), on(looks.Dim))
+	} else if d.wide {
+		row.Put(end+2, 0, d.note.In(s.app.Lang), on(looks.Store))
 	}
 }

@@ -72,11 +72,11 @@ func (s *Screen) Refit() {
 	s.previews.want(s.lessonID())
 }
 
-// chooseAfter chooses the course's next lesson, or all lessons once the course is done.
+// chooseAfter chooses the course's next lesson, or the other locks or all lessons once the course is done.
 func (s *Screen) chooseAfter(id string) {
 	next, _ := s.app.NextLesson(id)
 	if s.chosen = slices.Index(s.app.Path(), next.ID); s.chosen < 0 {
-		s.chosen = s.firstDoor() + slices.IndexFunc(s.doors, func(d entrance) bool { return d.key == allKey })
+		s.chosen = s.firstDoor() + slices.IndexFunc(s.doors, func(d entrance) bool { return d.wide || d.key == allKey })
 	}
 }
 

@@ -1,6 +1,8 @@
 package home
 
 import (
+	"slices"
+
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
@@ -47,16 +49,20 @@ func (s *Screen) courseRows() int {
 func (s *Screen) roomy(all cells.Rect) (lay layout) {
 	n, columns := s.courseRows(), all.W/doorWidth
 	columns = max(columns, 2)
-	doorRows := (len(s.doors) + columns - 1) / columns
-	around := 3 + 2 + doorRows + 1 // the rows above and below the course
+	wide := slices.IndexFunc(s.doors, func(d entrance) bool { return !d.wide }) // they come first
+	doorRows := (len(s.doors) - wide + columns - 1) / columns
+	around := 3 + 2 + wide + doorRows + 1 // the rows above and below the course
 	body := min(all.H-around, max(1+n+s.gaps(), cardRows))
 	top := (all.H - around - body) / 3
 	lay.header = cells.NewRect(all.X, top, all.W, 2)
 	s.placeBeside(&lay, cells.NewRect(all.X, top+3, all.W, body))
 	lay.more = cells.NewRect(all.X, top+3+body+1, all.W, 1)
-	for i := range s.doors {
+	for i := range wide {
+		lay.doors = append(lay.doors, cells.NewRect(all.X, lay.more.Y+1+i, all.W, 1))
+	}
+	for i := range s.doors[wide:] {
 		x := all.X + i/doorRows*(all.W/columns)
-		lay.doors = append(lay.doors, cells.NewRect(x, lay.more.Y+1+i%doorRows, min(doorWidth, all.W/columns), 1))
+		lay.doors = append(lay.doors, cells.NewRect(x, lay.more.Y+1+wide+i%doorRows, min(doorWidth, all.W/columns), 1))
 	}
 	return lay
 }
@@ -72,6 +78,8 @@ func (s *Screen) tight(all cells.Rect) (lay layout) {
 	body, n := cells.NewRect(0, lay.header.H, all.W, all.H-lay.header.H-doorRows), s.firstDoor()
 	if body.H >= n+10 || all.W >= besideWidth && body.H >= s.courseRows()+3 { // rows to spare for a blank one above and below
 		body.Y, body.H = body.Y+1, min(body.H-2, n+1+cardRows)
+	} else if all.W >= besideWidth && body.H == s.courseRows()+2 {
+		body.Y, body.H = body.Y+1, body.H-1
 	}
 	switch rest := body.H - 1 - n; {
 	case all.W >= besideWidth:
@@ -132,6 +140,9 @@ func (s *Screen) flowDoors(width int) (doors []cells.Rect) {
 	x, y := 0, 0
 	for i := range s.doors {
 		w := cells.Width(s.doorName(i)) + 4
+		if d := &s.doors[i]; d.wide && w+1+cells.Width(d.note.In(s.app.Lang)) <= width {
+			w = width
+		}
 		if x > 0 && x+w > width {
 			x, y = 0, y+1
 		}

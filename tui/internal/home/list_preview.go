@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
@@ -72,9 +73,13 @@ func (l *List) variantLines(lesson catalog.Lesson, width int, described bool) []
 		name = theme.Fit(name, width-cells.Width(sign)-1)
 		lines = append(lines, cells.Line{{Text: sign + " ", Look: look}, {Text: name}})
 	}
+	duel := !route.HasVariants(catalog.LegsOf(l.app.Library, lesson.ID))
 	for _, v := range lesson.Variants {
 		sign, look := theme.Verdict(v.Verdict)
 		hidden := l.guessing(lesson) && v.Verdict != catalog.Unexpected && !l.app.Progress.Seen(lesson.ID, v.Name)
+		if hidden && duel && !l.app.Progress.Lesson(lesson.ID).Done {
+			continue // its name may be that of the right patch
+		}
 		if hidden {
 			sign, look = theme.Sign.Bullet, looks.Dim
 		}

@@ -69,7 +69,7 @@ func (s *Screen) Load(ctx context.Context) {
 
 // load returns nil if the lesson has no picture. Opening the lesson reports why.
 func load(ctx context.Context, lib catalog.Library, lesson catalog.Lesson) *preview {
-	rec, err := lib.Open(ctx, lesson.ID, cmp.Or(route.Of(lesson)...))
+	rec, err := firstRun(ctx, lib, lesson)
 	if err != nil || rec == nil || rec.Trace == nil || ctx.Err() != nil {
 		return nil
 	}
@@ -86,6 +86,20 @@ func load(ctx context.Context, lib catalog.Library, lesson catalog.Lesson) *prev
 		}
 	}
 	return &preview{layout: model.Of(run), until: until}
+}
+
+// firstRun returns the run with which a lesson begins. That of a duel is harmless, so it gives nothing away.
+func firstRun(ctx context.Context, lib catalog.Library, lesson catalog.Lesson) (*catalog.Recording, error) {
+	if route.HasVariants(catalog.LegsOf(lib, lesson.ID)) {
+		return lib.Open(ctx, lesson.ID, cmp.Or(route.Of(lesson)...))
+	}
+	m, err := catalog.MaterialOf(ctx, lib, lesson.ID)
+	if err != nil {
+		return nil, err
+	}
+	rec := *cmp.Or(m.Duel.Rounds[m.Legs[0].Name], m.Duel.Attack()).Positions[0].Recording
+	rec.Focus.Axis = nil // no dial turns here
+	return &rec, nil
 }
 
 // minTime is how long a run must last to make a picture. A preview passes an earlier

@@ -1,4 +1,4 @@
-// Package page is the screen for long texts: a lesson, the glossary and the help. The
+// Package page is the screen for long texts: a lesson, a file, the glossary and the help. The
 // user can scroll and search a page, and open the lessons that it names.
 package page
 
@@ -41,6 +41,10 @@ func toggle(app *screen.App, name string, src source) {
 		}
 		if j, ok := src.(*java); ok {
 			p.keys = j.addKeys(p.keys)
+		}
+		if _, ok := src.(*file); ok {
+			enter := screen.FindKey(p.keys, "enter")
+			*enter = p.readOnKey(*enter)
 		}
 		return p
 	})

@@ -132,6 +132,9 @@ func (p *Player) onwardFromLesson() onward {
 	if p.imitation() != "" {
 		return p.onwardTo(textUnchanged, p.toImitation)
 	}
+	if path, ok := p.app.Opener().(*score.Path); ok {
+		return p.onwardOnPath(path)
+	}
 	if p.endsCourse() {
 		return p.onwardTo(textToScore, func() {
 			p.cancelAll()
@@ -151,6 +154,22 @@ func (p *Player) onwardFromLesson() onward {
 		return p.along(again(), func() { p.follow(again) })
 	}
 	return p.onwardTo(textLeave, p.leave)
+}
+
+// onwardOnPath leads to the next lesson of an approach, and after the last one to its lock.
+func (p *Player) onwardOnPath(path *score.Path) onward {
+	labels := []string{p.tr(textNext, p.tr(score.ReadLock)), p.tr(textGoOn)}
+	next, ok := path.After(p.lesson.ID)
+	if ok {
+		labels = p.lessonLabels(next)
+	}
+	return onward{labels, func() {
+		if ok && p.presenting() {
+			p.loader.staging = presented
+		}
+		p.leave()
+		path.GoOn(p.lesson.ID)
+	}}
 }
 
 // lessonLabels announces the next lesson, with its minutes if the library knows them.

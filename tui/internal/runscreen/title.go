@@ -16,9 +16,6 @@ var (
 	textOutdated = i18n.New("old run: %s", "旧的运行：%s")
 )
 
-// leastTitle is the number of cells that the tabs of an own variant leave to the title.
-const leastTitle = 16
-
 // tab is a variant's name in the title.
 type tab struct {
 	variant string
@@ -42,10 +39,19 @@ func (f *Frame) drawTitle(a cells.Area) {
 	room := v.Width - 2*margin
 	tabs := v.tabs()
 	switch fit := widthOf(tabs) < room-left.Width(); {
-	case !fit && (v.endsLesson() || v.Outdated != nil):
+	case !fit && (v.endsLesson() || v.showsPoster() || v.Outdated != nil):
 		tabs = nil
-	case v.Shown.Own && room >= 4*leastTitle:
-		tabs = v.ownTabs(room - leastTitle)
+	case v.Shown.Own && v.Outdated == nil:
+		if tabs = v.ownTabs(room - left.Width() - 1); tabs == nil { // the change matters more than the title
+			left = cells.Line{{Text: v.Number, Look: looks.Dim}}
+			tabs = v.ownTabs(room - left.Width() - 1)
+		}
+		if tabs == nil {
+			tabs = v.onlyTab(room - left.Width() - 1)
+		}
+	case !fit && v.Board != nil: // the name of the lock under attack matters more than the title
+		left = cells.Line{{Text: v.Number, Look: looks.Dim}}
+		tabs = v.onlyTab(room - left.Width() - 1)
 	case !fit, v.Presenting && !v.endsLesson():
 		tabs = v.onlyTab(max(room/2, room-left.Width()-2))
 	}
@@ -73,11 +79,20 @@ func (v *View) tabs() (tabs []tab) {
 	return tabs
 }
 
-// ownTabs returns the tabs of an own variant's origin and of the change.
+// ownTabs returns the tab of a change, after that of its origin if both fit. It returns nil rather than cut a name.
 func (v *View) ownTabs(room int) []tab {
 	name := v.Shown.Origin
-	origin := append(v.tabLine(Variant{Variant: catalog.Variant{Name: name, Label: catalog.LabelIn(v.Lesson, name)}, Hidden: true}, room/3), cells.Span{Text: "+ ", Look: looks.Dim})
-	return []tab{{name, origin}, {v.Shown.Name, v.tabLine(v.Shown, room-origin.Width())}}
+	origin := Variant{Variant: catalog.Variant{Name: name, Label: catalog.LabelIn(v.Lesson, name)}, Hidden: true}
+	tabs := []tab{
+		{name, append(v.tabLine(origin, v.Width), cells.Span{Text: "+ ", Look: looks.Dim})},
+		{v.Shown.Name, v.tabLine(v.Shown, v.Width)},
+	}
+	for ; len(tabs) > 0; tabs = tabs[1:] {
+		if widthOf(tabs) <= room {
+			return tabs
+		}
+	}
+	return nil
 }
 
 func (v *View) onlyTab(room int) []tab {

@@ -1,112 +1,122 @@
-// Package score is the screen that ends the course: the learner's score, the lessons to see
-// again, and where to go from here.
+// Package score has the screens that lead on from the course: the learner's score with what to do
+// next, and a short path of lessons for each kind of lock.
 package score
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/drill"
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/door"
 	"github.com/lockstep-sim/lockstep/tui/internal/interview"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
-// Screen shows the score.
-type Screen struct {
-	app    *screen.App
-	keys   []screen.Key
-	again  []string // the lessons that had wrong answers when the screen opened
-	chosen int      // an index into the entries
-}
+// Title names the screen.
+var Title = i18n.New("Your score", "你的成绩")
 
-// entry is a line that enter opens.
-type entry struct {
-	heading    i18n.Text // of its group
-	action     i18n.Text // what enter does; empty if the text says so
-	text, note string
-	done       bool
-	open       func()
-}
+var (
+	textFinished  = i18n.New("You have finished the course", "入门课程学完了")
+	textNext      = i18n.New("Next", "接下来")
+	textOthers    = i18n.New("Build another kind of lock", "再造一种锁")
+	textStart     = i18n.New("start this lesson", "开始这一课")
+	textNoAnswers = i18n.New("No answers yet. Your first answer to each question counts; skipped ones do not.",
+		"还没有答过题。每道题只算第一次的回答，跳过的不算。")
+)
 
-// Open pushes the screen.
+// Open pushes the score. Its first entry leads onward, whatever the answers were.
 func Open(app *screen.App) {
-	s := &Screen{app: app, again: slices.DeleteFunc(slices.Clone(app.Path()), func(id string) bool { return app.Progress.Score(id).Wrong == 0 })}
-	s.keys = slices.Concat(
-		[]screen.Key{
-			screen.OpenKey(i18n.New("open what is chosen", "打开选中的一项"), s.open),
-			screen.BackKey(app.Pop, "esc", "q", "left", "h"),
-		},
-		screen.LineKeys(txt.HintChoose, s.move),
-		screen.EndKeys(s.move),
-		app.GlobalKeys(nil),
-	)
-	app.Push(s)
+	again := slicex.Filter(app.Path(), func(id string) bool { return app.Progress.Score(id).Wrong > 0 })
+	head := func(width int) []cells.Line {
+		title := cells.Span{Text: Title.In(app.Lang), Look: looks.Title}
+		if app.EndsPath(app.Path()[0]) {
+			title = cells.Span{Text: app.Theme.Sign.Yes + " " + textFinished.In(app.Lang), Look: looks.Good | cells.Bold}
+		}
+		return append([]cells.Line{{title}}, Summary(app, width)...)
+	}
+	app.Push(newMenu(app, head, func() []entry {
+		paths := pathEntries(app, textOthers)
+		home := entry{text: i18n.New("Back to the start screen", "回到首页").In(app.Lang), open: app.PopAll}
+		return slices.Concat(practice(app), paths[min(len(paths), 1):], seeAgain(app, again), alsoAsked(app), []entry{home})
+	}))
 }
 
 // AfterLesson replaces the screen of a finished lesson with the score. If the lesson was opened
 // from there, the next entry is chosen.
 func AfterLesson(app *screen.App) {
-	app.Pop()
-	if s, ok := app.Top().(*Screen); ok {
-		s.move(1)
-		return
+	if !popToNext(app) {
+		app.PopAll()
+		Open(app)
 	}
-	app.PopAll()
-	Open(app)
 }
 
-// Keys implements [screen.Screen]. The hint for enter says what the chosen entry starts.
-func (s *Screen) Keys() []screen.Key {
-	s.keys[0].Hints[0].Text = cmp.Or(s.entries()[s.chosen].action, txt.HintOpen)
-	return s.keys
+func practice(app *screen.App) (all []entry) {
+	add := func(text i18n.Text, open func()) {
+		all = append(all, entry{heading: textNext, text: text.In(app.Lang), open: open})
+	}
+	if len(door.Exercises(app)) > 0 {
+		add(i18n.New("Exercises: fix a lock in your editor", "练习：在编辑器里修好一把锁"), func() { door.OpenExercises(app, "") })
+	}
+	if c, ok := app.Library.(catalog.Course); ok && len(c.Cards(app.Lang)) > 0 {
+		add(i18n.New("Try an interview", "来一场面试"), func() { interview.Open(app) })
+	}
+	return all
 }
 
-func (s *Screen) open() { s.entries()[s.chosen].open() }
-
-func (s *Screen) move(by int) { s.chosen = max(0, min(s.chosen+by, len(s.entries())-1)) }
-
-func (s *Screen) entries() (all []entry) {
-	app, lang := s.app, s.app.Lang
-	for _, id := range s.again {
-		e := entry{heading: i18n.New("See again", "值得再看"), text: app.Contents.Find(id).Title, open: func() { app.OpenLesson(id) }}
+// seeAgain lists the lessons that had wrong answers when the screen opened.
+func seeAgain(app *screen.App, ids []string) (all []entry) {
+	for _, id := range ids {
+		e := lessonEntry(app, id, i18n.New("See again", "值得再看"))
 		e.action = i18n.New("start this lesson again", "重学这一课")
 		wrong := app.Progress.Score(id).Wrong
 		if e.done = wrong == 0; !e.done {
-			e.note = i18n.New("%d wrong", "错 %d 题").Format(lang, wrong)
+			e.note = i18n.New("%d wrong", "错 %d 题").Format(app.Lang, wrong)
 		}
 		all = append(all, e)
 	}
-	next := i18n.New("Next", "接下来")
-	if c, ok := app.Library.(catalog.Course); ok && len(c.Cards(lang)) > 0 {
-		all = append(all, entry{heading: next, text: i18n.New("Try an interview", "来一场面试").In(lang), open: func() { interview.Open(app) }})
-	}
-	all = append(all, entry{heading: next, text: i18n.New("Back to the start screen", "回到首页").In(lang), open: app.PopAll})
-	lib, ok := app.Library.(catalog.Suggester)
-	if !ok {
-		return all
-	}
-	for _, id := range lib.AskedNext() {
-		if title := app.Contents.Find(id).Title; title != "" {
-			all = append(all, entry{
-				heading: drill.AlsoAsked, action: i18n.New("start this lesson", "开始这一课"), text: title,
-				done: app.Progress.Lesson(id).Done, open: func() { app.OpenLesson(id) },
-			})
+	return all
+}
+
+func alsoAsked(app *screen.App) (all []entry) {
+	if lib, ok := app.Library.(catalog.Suggester); ok {
+		for _, id := range lib.AskedNext() {
+			if e := lessonEntry(app, id, drill.AlsoAsked); e.text != "" {
+				all = append(all, e)
+			}
 		}
 	}
 	return all
 }
 
-// Mouse implements [screen.Screen]. A click opens an entry.
-func (s *Screen) Mouse(_, y, wheel int) {
-	rows := s.rows()
-	switch y -= top; {
-	case wheel != 0:
-		s.move(wheel)
-	case y >= 0 && y < len(rows) && rows[y].entry != nil:
-		s.chosen = rows[y].index
-		s.open()
+func lessonEntry(app *screen.App, id string, heading i18n.Text) entry {
+	return entry{
+		heading: heading, action: textStart, text: app.Contents.Find(id).Title,
+		done: app.Progress.Lesson(id).Done, open: func() { app.OpenLesson(id) },
 	}
+}
+
+// Summary returns the score in words, wrapped to a width.
+func Summary(app *screen.App, width int) (lines []cells.Line) {
+	score := app.Progress.Score(app.Path()...)
+	say := func(look cells.Look, text i18n.Text, args ...any) {
+		lines = append(lines, cells.Wrap(cells.Line{{Text: text.Format(app.Lang, args...), Look: look}}, width)...)
+	}
+	if score.Answered == 0 {
+		say(looks.Plain, textNoAnswers)
+	} else {
+		bar := app.Theme.Bar(min(score.Answered, width), int64(score.Right), int64(score.Answered))
+		lines = append(lines, cells.Line{{Text: bar, Look: looks.Good}})
+		say(looks.Plain, i18n.New("%d of %d right at the first try.", "第一次就答对 %d/%d 题。"), score.Right, score.Answered)
+	}
+	switch {
+	case score.Broke == 1:
+		say(looks.Yours, i18n.New("You broke a lock yourself.", "你亲手攻破了一把锁。"))
+	case score.Broke > 1:
+		say(looks.Yours, i18n.New("You broke %d locks yourself.", "你亲手攻破了 %d 把锁。"), score.Broke)
+	}
+	return lines
 }

@@ -1,0 +1,75 @@
+package score
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/screen"
+	"github.com/lockstep-sim/lockstep/tui/internal/txt"
+)
+
+// menu is a screen with a few lines of text above groups of entries.
+type menu struct {
+	app     *screen.App
+	keys    []screen.Key
+	head    func(width int) []cells.Line
+	entries func() []entry
+	chosen  int // an index into the entries
+}
+
+// entry is a line that enter opens.
+type entry struct {
+	heading    i18n.Text // of its group; may be empty
+	action     i18n.Text // what enter does; empty if the text says so
+	text, note string
+	done       bool
+	open       func()
+}
+
+func newMenu(app *screen.App, head func(width int) []cells.Line, entries func() []entry) *menu {
+	m := &menu{app: app, head: head, entries: entries}
+	m.keys = slices.Concat(
+		[]screen.Key{
+			screen.OpenKey(i18n.New("open what is chosen", "打开选中的一项"), m.open),
+			screen.BackKey(app.Pop, "esc", "q", "left", "h"),
+		},
+		screen.LineKeys(txt.HintChoose, m.move),
+		screen.EndKeys(m.move),
+		app.GlobalKeys(nil),
+	)
+	return m
+}
+
+// Keys implements [screen.Screen]. The hint for enter says what the chosen entry starts.
+func (m *menu) Keys() []screen.Key {
+	m.keys[0].Hints[0].Text = cmp.Or(m.entries()[m.chosen].action, txt.HintOpen)
+	return m.keys
+}
+
+func (m *menu) open() { m.entries()[m.chosen].open() }
+
+func (m *menu) move(by int) { m.chosen = max(0, min(m.chosen+by, len(m.entries())-1)) }
+
+// Mouse implements [screen.Screen]. A click opens an entry.
+func (m *menu) Mouse(_, y, wheel int) {
+	rows, _ := m.rows()
+	switch y -= top; {
+	case wheel != 0:
+		m.move(wheel)
+	case y >= 0 && y < len(rows) && rows[y].entry != nil:
+		m.chosen = rows[y].index
+		m.open()
+	}
+}
+
+// popToNext closes the top screen. If a menu has opened it, popToNext chooses the next entry and reports true.
+func popToNext(app *screen.App) bool {
+	app.Pop()
+	m, ok := app.Top().(*menu)
+	if ok {
+		m.move(1)
+	}
+	return ok
+}
