@@ -3,14 +3,22 @@ package tui_test
 import (
 	"context"
 	"errors"
+	"math/rand/v2"
+	"slices"
+	"strconv"
+	"strings"
 	"testing"
 
+	tea "github.com/charmbracelet/bubbletea"
+
 	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/tui"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/player"
+	"github.com/lockstep-sim/lockstep/tui/internal/progress"
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
@@ -32,6 +40,195 @@ func wantLeg(t *testing.T, a *screen.App, name string) {
 	t.Helper()
 	if got := viewOf(a).Shown.Name; got != name {
 		t.Fatalf("the screen shows %s, want %s:\n%s", got, name, screentest.Seen(a))
+	}
+}
+
+// atAttack enters the course's third lesson from the start screen, and skips to its dial.
+func atAttack(t *testing.T) (*screen.App, *catalog.Duel) {
+	a := newcomer(t)
+	for screentest.Press(a, "j", "j", "enter"); viewOf(a).Shown.Name != catalog.AttackLeg; {
+		screentest.Press(a, "n")
+	}
+	return a, viewOf(a).Board.Duel
+}
+
+// patchKeys returns the keys of the right patch and of a wrong one.
+func patchKeys(d *catalog.Duel) (right, wrong string) {
+	return strconv.Itoa(d.RightPatch() + 1), strconv.Itoa((d.RightPatch()+1)%len(d.Patches) + 1)
+}
+
+func TestDuel_score(t *testing.T) {
+	for keys, want := range map[string]progress.Score{
+		"G":                              {Broke: 1},
+		"right":                          {},
+		"enter G":                        {},
+		"tab G":                          {},
+		"p G p left":                     {},
+		"n pgup pgup pgup pgup pgup n G": {},
+		"n RIGHT":                        {Right: 1, Answered: 1},
+		"n WRONG enter enter RIGHT":      {Wrong: 1, Answered: 1},
+		"n RIGHT pgup WRONG":             {Right: 1, Answered: 1},
+		"n tab pgup RIGHT":               {},
+		"n n pgup pgup RIGHT":            {},
+		"n p RIGHT":                      {},
+		"n WRONG q enter RIGHT":          {Answered: 1},
+	} {
+		a, d := atAttack(t)
+		right, wrong := patchKeys(d)
+		screentest.Press(a, strings.Fields(strings.NewReplacer("RIGHT", right, "WRONG", wrong).Replace(keys))...)
+		if got := a.Progress.Score(delLesson); got != want {
+			t.Errorf("%s: the score is %+v, want %+v", keys, got, want)
+		}
+	}
+}
+
+func TestDuel_wrongPatch(t *testing.T) {
+	a, d := atAttack(t)
+	screentest.Press(a, "n")
+	for _, patch := range d.Patches {
+		if patch.Right {
+			continue
+		}
+		screentest.Click(t, a, patch.Label.En)
+		screentest.WantSeen(t, a, d.Rule.En, "✗ "+d.Rounds[patch.Rounds[0]].Label.En)
+		if seen := screentest.Seen(a); strings.Contains(seen, "✓") {
+			t.Errorf("the verdict shows the right patch:\n%s", seen)
+		}
+		if screentest.Press(a, "enter"); !viewOf(a).Board.Result().Breaks {
+			t.Errorf("the patch does not break:\n%s", screentest.Seen(a))
+		}
+		screentest.Press(a, "enter")
+		screentest.WantSeen(t, a, patch.Label.En+" ✗")
+	}
+	screentest.Press(a, slices.Repeat([]string{"down"}, d.RightPatch()+1)...)
+	screentest.Press(a, "enter")
+	screentest.WantSeen(t, a, "✓ That stops it")
+}
+
+func TestDuel_stepsThroughTheOwnRun(t *testing.T) {
+	a, d := atAttack(t)
+	last := len(d.Values) - 1
+	stops := d.Attack().Positions[last].Stops
+	screentest.Press(a, "G")
+	for _, c := range []struct {
+		key  string
+		step int
+	}{
+		{"enter", stops[0]}, {"left", stops[0] - 1}, {"enter", stops[0]}, {"right", stops[0] + 1}, {"pgup", stops[0]},
+		{"enter", stops[1]}, {"left", stops[1] - 1}, {"L", stops[1] - 1}, {"enter", stops[1]},
+	} {
+		if screentest.Press(a, c.key); viewOf(a).Step != c.step {
+			t.Fatalf("%s leads to step %d, want %d", c.key, viewOf(a).Step, c.step)
+		}
+		wantPosition(t, a, last)
+	}
+	if screentest.Press(a, "d"); !viewOf(a).ShowsMessages() {
+		t.Error("d shows no messages")
+	}
+	screentest.Press(a, "s")
+	screentest.WantSeen(t, a, "plain_delete.go")
+	screentest.Press(a, "n", "n")
+	wantLeg(t, a, catalog.FixLeg)
+	wantPosition(t, a, last)
+}
+
+func TestDuel_clickerGoesOnAndBack(t *testing.T) {
+	for _, id := range []string{delLesson, "choose/01-holder-crash"} {
+		a := inLesson(t, id)
+		var forth, back []string
+		for screentest.Press(a, "p"); viewOf(a).End == nil && len(forth) < 100; screentest.Press(a, "right") {
+			forth = append(forth, viewOf(a).Shown.Name)
+		}
+		for screentest.Press(a, "left"); a.Notice == "" && len(back) < 100; screentest.Press(a, "left") {
+			back = append(back, viewOf(a).Shown.Name)
+		}
+		slices.Reverse(back)
+		forth, back = slices.Compact(forth), slices.Compact(back)
+		if want := legNames(a, id); !slices.Equal(forth, want) || !slices.Equal(back, want) {
+			t.Errorf("going on shows %q, and going back %q; want %q", forth, back, want)
+		}
+	}
+}
+
+func TestDuel_resumes(t *testing.T) {
+	a, _ := atAttack(t)
+	screentest.Press(a, "n", "q")
+	screentest.WantSeen(t, a, "go on: mend it")
+	screentest.Press(a, "enter")
+	wantLeg(t, a, catalog.MendLeg)
+	walkToEnd(t, a)
+	screentest.Press(a, "q", "k")
+	screentest.WantSeen(t, a, "see it again", "1 of 12")
+}
+
+func TestDuel_releasedRematchWithoutPatch(t *testing.T) {
+	wantLeg(t, atLeg(newcomer(t), "redis/15-long-pause", catalog.FixLeg), catalog.AttackLeg)
+}
+
+func TestDuel_visitsTheNarratedVariants(t *testing.T) {
+	a, _ := atAttack(t)
+	screentest.Press(a, "right", "y")
+	screentest.WantSeen(t, a, "--variant move")
+	for key, want := range map[string]string{"v": "q leads back", "w": "What if", "c": "So far"} {
+		screentest.Press(a, key)
+		wantLeg(t, a, "del")
+		screentest.WantSeen(t, a, want, "narrated run")
+		for viewOf(a).Board == nil {
+			screentest.Press(a, "q")
+		}
+		wantPosition(t, a, 1)
+	}
+	screentest.Press(a, "v")
+	enterUntil(t, a, "back to the lesson")
+	screentest.WantSeen(t, a, "✗ plain DEL ─", "✓ compare, then delete ─")
+	screentest.Press(a, "enter")
+	wantPosition(t, a, 1)
+	walkToEnd(t, a)
+	a.Update(screentest.KeyMsg("b"))
+	screentest.WantSeen(t, a, "What breaks this run?")
+	wantLeg(t, a, "compare-and-delete")
+}
+
+func TestDuel_keepsTheCodeInView(t *testing.T) {
+	a := atLeg(newcomer(t), delLesson, catalog.FixLeg)
+	d := viewOf(a).Board.Duel
+	for _, size := range [][2]int{{120, 40}, {200, 50}} {
+		screentest.Resize(a, size[0], size[1])
+		screentest.WantSeen(t, a, d.Patches[d.RightPatch()].Lines[0].Text)
+	}
+}
+
+func TestDuel_everySizeInASCII(t *testing.T) {
+	a := tui.NewApp(t.Context(), library.New(nil), tui.Options{ASCII: true})
+	for _, size := range [][2]int{{40, 12}, {56, 16}, {60, 40}, {200, 50}} {
+		for _, id := range []string{crashLesson, delLesson} {
+			screentest.Resize(a, size[0], size[1])
+			takeWrongPatches(t, atLeg(a, id, ""), func(*runscreen.View) {
+				seen := screentest.Seen(a)
+				if !strings.Contains(seen, "[enter]") || strings.ContainsFunc(seen, func(r rune) bool { return r > '~' }) {
+					t.Fatalf("want ASCII, and a way on:\n%s", seen)
+				}
+			})
+		}
+	}
+}
+
+func TestDuel_anyKeys(t *testing.T) {
+	keys := strings.Fields("enter enter n pgup pgdown left right right up down tab 1 2 3 g G m M d s z u y p L a v c q q " +
+		"backspace + f J t K ?")
+	sizes := [][2]int{{40, 12}, {60, 18}, {80, 24}, {120, 40}, {200, 50}}
+	a, rng := newcomer(t), rand.New(rand.NewPCG(1, 2))
+	for _, id := range sweep.Sample(lessons.Path()) {
+		for _, leg := range catalog.LegsOf(a.Library, id) {
+			a.PopAll()
+			size := sizes[rng.IntN(len(sizes))]
+			screentest.Resize(atLeg(a, id, leg.Name), size[0], size[1])
+			for n := 0; n < 40 && !a.IsFirst(a.Top()); n++ {
+				screentest.MouseAt(a, rng.IntN(size[0]), rng.IntN(size[1]), tea.MouseButtonLeft)
+				screentest.Press(a, keys[rng.IntN(len(keys))])
+				fits(t, n, size, screentest.Seen(a))
+			}
+		}
 	}
 }
 
@@ -65,8 +262,8 @@ func TestEnding_searchesTheFixThatItShows(t *testing.T) {
 }
 
 func TestMessages_beliefKeepsItsColour(t *testing.T) {
-	a := inLesson(t, crashLesson)
-	screentest.Press(a, "v", "v", "G")
+	a := atLeg(newcomer(t), crashLesson, "set-nx-px")
+	screentest.Press(a, "G")
 	for _, view := range []string{"picture", "messages"} {
 		area, bars := a.Theme.Canvas(a.Width, a.Height).Area(), 0
 		a.Top().Draw(area)

@@ -7,6 +7,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/tui/internal/player"
+	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
@@ -28,6 +29,28 @@ func takeLesson(t *testing.T, a *screen.App, see func(frame string)) {
 			key = strconv.Itoa(v.Board.Duel.RightPatch() + 1)
 		} else if v.Shows(route.KindDial) && v.Shown.Name == catalog.AttackLeg && !v.Board.Result().Breaks {
 			key = "right"
+		}
+		screentest.Press(a, key)
+	}
+	t.Fatalf("the lesson does not end:\n%s", screentest.Seen(a))
+}
+
+// takeWrongPatches goes on until it leaves the lesson, as a learner who tries every wrong patch first.
+// It calls see before each press.
+func takeWrongPatches(t *testing.T, a *screen.App, see func(*runscreen.View)) {
+	t.Helper()
+	p := a.Top()
+	for range 300 {
+		if a.Top() != p {
+			return
+		}
+		v, key := viewOf(a), "enter"
+		if see(v); v.Shows(route.KindMend) {
+			for i, patch := range v.Board.Duel.Patches {
+				if !patch.Right && !v.Board.Tried[i] {
+					key = strconv.Itoa(i + 1)
+				}
+			}
 		}
 		screentest.Press(a, key)
 	}

@@ -9,10 +9,11 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"github.com/lockstep-sim/lockstep/internal/course/library"
-	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/tui"
 	"github.com/lockstep-sim/lockstep/tui/internal/player"
+	"github.com/lockstep-sim/lockstep/tui/internal/progress"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
@@ -37,7 +38,7 @@ func enterUntil(t *testing.T, a tea.Model, text string) {
 func TestPath_enterLeadsThroughTheCourse(t *testing.T) {
 	a := newcomer(t)
 	screentest.Press(a, "enter")
-	moves := 0
+	attacks := 0
 	for _, id := range lessons.Path() {
 		if viewOf(a).Lesson.ID != id {
 			t.Fatalf("want the beginning of %s:\n%s", id, screentest.Seen(a))
@@ -47,15 +48,18 @@ func TestPath_enterLeadsThroughTheCourse(t *testing.T) {
 			t.Errorf("%s shows %q, want %q", id, seen, want)
 		}
 		if slices.Contains(seen, "move") {
-			moves++
+			attacks++
 		}
 		screentest.Press(a, "enter")
 	}
-	if moves != 10 {
-		t.Errorf("%d lessons have a move", moves)
+	if attacks != 10 {
+		t.Errorf("%d lessons have an attack", attacks)
 	}
 	screentest.WantSeen(t, a, "finished the course", "No answers yet", "▸ Try an interview")
-	if screentest.Press(a, "j", "enter"); !a.IsFirst(a.Top()) {
+	if got := a.Progress.Score(lessons.Path()...); got != (progress.Score{}) {
+		t.Errorf("enter alone earns %+v", got)
+	}
+	if screentest.Press(a, "G", "enter"); !a.IsFirst(a.Top()) {
 		t.Errorf("enter does not lead to the start screen:\n%s", screentest.Seen(a))
 	}
 }
@@ -72,7 +76,7 @@ func TestPath_screensExplainThemselves(t *testing.T) {
 		{"choose/02-holder-pause", "done. Remember", "ZooKeeper|Consul"},
 	} {
 		a := newcomer(t)
-		a.Open(catalog.Link{Lesson: c.lesson})
+		atLeg(a, c.lesson, route.Of(a.Entry(c.lesson))[0])
 		enterUntil(t, a, c.at)
 		screentest.WantSeen(t, a, strings.Split(c.want, "|")...)
 		if strings.Contains(screentest.Seen(a), "when the run ends") {
@@ -96,7 +100,7 @@ func TestPath_goesOnWhereAWhatIfBegan(t *testing.T) {
 func TestCode_whereItHelps(t *testing.T) {
 	const wrongLine, rightLine = `"DEL", h.Key()`, `redis.call("GET"`
 	a := newcomer(t)
-	a.OpenLesson("redis/02-del-mis-delete")
+	atLeg(a, delLesson, "del")
 	shows := func(want bool, texts ...string) {
 		t.Helper()
 		for _, text := range texts {
@@ -114,8 +118,7 @@ func TestCode_whereItHelps(t *testing.T) {
 	shows(false, ".go")
 	screentest.Press(a, "p")
 	screentest.Resize(a, 120, 40)
-	enterUntil(t, a, "The fix holds")
-	screentest.Press(a, "enter")
+	enterUntil(t, a, "Once more")
 	shows(true, wrongLine, rightLine)
 	screentest.Resize(a, 80, 24)
 	shows(false, ".go")
@@ -146,9 +149,7 @@ func TestCompare_followsTheRoute(t *testing.T) {
 		"redis/09-failover":       "lagging replicas ─.* each token once ─",
 	} {
 		a := newcomer(t)
-		a.OpenLesson(id)
-		screentest.Finish(a, a.Init())
-		screentest.Press(a, "n", "c", "enter") // n skips the move
+		screentest.Press(atLeg(a, id, lessons.Tour(id)[0]), "c", "enter")
 		v := a.Top().(*player.Player).View()
 		if seen := screentest.Seen(a); v.Beside.Verdict == v.Shown.Verdict || !regexp.MustCompile(headings).MatchString(seen) {
 			t.Errorf("want %q, with different verdicts:\n%s", headings, seen)
@@ -166,4 +167,30 @@ func TestCompare_holdsBothSidesBeforeTheAnswer(t *testing.T) {
 	screentest.WantSeen(t, a, "─ 2.202 s")
 	screentest.Press(a, "enter")
 	screentest.WantSeen(t, a, "What happens next?", "─ 2.202 s")
+}
+
+func TestTitle_ownVariantCutsNoName(t *testing.T) {
+	a := atLeg(newcomer(t), delLesson, "compare-and-delete")
+	screentest.Press(a, "enter", "w", "enter")
+	title, _, _ := strings.Cut(screentest.Seen(a), "\n")
+	if v := viewOf(a); !v.Shown.Own || !strings.Contains(title, v.Shown.Name) || strings.Contains(title, "…") {
+		t.Errorf("the title is %q", title)
+	}
+}
+
+func TestGuess_skipsNoStop(t *testing.T) {
+	for _, id := range []string{"database/06-deadlock-order", "database/07-missing-index"} {
+		a := newcomer(t)
+		variant := route.Of(a.Entry(id))[0]
+		missed, asked := route.Told(viewOf(atLeg(a, id, variant)).Shown.Run.OnRoute.Recorded), false
+		takeLesson(t, a, func(string) {
+			if v := viewOf(a); v.Shown.Name == variant {
+				missed = slices.DeleteFunc(missed, func(step int) bool { return step == v.Step && v.Question == nil })
+				asked = asked || v.Question != nil
+			}
+		})
+		if len(missed) > 0 || !asked {
+			t.Errorf("%s: asked %t, and passed the stops %v", id, asked, missed)
+		}
+	}
 }

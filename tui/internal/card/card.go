@@ -18,6 +18,8 @@ type Card struct {
 	Enter []string
 	// Least is the height with the borders that empty rows fill up to, if there is room.
 	Least int
+	// Flush keeps the first row under the top border, however few rows follow.
+	Flush bool
 	// Sideless leaves out the sides of the frame, so that the rows can be selected and pasted.
 	Sideless bool
 	// Name names a choice, counted from 0. It is [Number] unless changed.

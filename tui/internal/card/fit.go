@@ -54,22 +54,22 @@ func (c *Card) Page(height, scroll int) Page {
 		rows, chosen := c.rowsIn(f)
 		switch {
 		case len(rows) <= room:
-			return Page{card: c, rows: filled(rows, min(c.Least-borders, room))}
+			return Page{card: c, rows: c.filled(rows, min(c.Least-borders, room))}
 		case f == Brief:
 			if chosen > 0 {
 				scroll = chosen - room
 			}
 			top := max(0, min(scroll, len(rows)-1))
 			end := min(top+room, len(rows))
-			return Page{top, len(rows) - end, c, filled(rows[top:end], min(c.Least-borders, room))}
+			return Page{top, len(rows) - end, c, c.filled(rows[top:end], min(c.Least-borders, room))}
 		}
 	}
 }
 
 // filled adds empty rows until there are n. A roomy card gets one of them above its text.
-func filled(rows []row, n int) []row {
+func (c *Card) filled(rows []row, n int) []row {
 	const roomy = 6
-	if n >= roomy && len(rows)+2 <= n {
+	if n >= roomy && len(rows)+2 <= n && !c.Flush {
 		rows = slices.Concat([]row{{}}, rows)
 	}
 	return slices.Concat(rows, make([]row, max(n-len(rows), 0)))

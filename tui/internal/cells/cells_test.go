@@ -219,3 +219,10 @@ func TestWrap_unitsAndPaths(t *testing.T) {
 		}
 	}
 }
+
+func TestWrap_keepsChineseTerms(t *testing.T) {
+	lines := Wrap(Line{{Text: "切断了网络和客户端"}}, 8)
+	if len(lines) != 3 || lines[1].Text() != "网络和" {
+		t.Errorf("the lines are %v", lines)
+	}
+}

@@ -25,8 +25,7 @@ type file struct {
 func (f *file) heading() string { return f.code.Path }
 
 func (f *file) document() document {
-	lines := codeview.File(f.app.Theme, f.app.Lang, f.code, 0, f.app.Width-2, 0)
-	return newDocument(column{sections: []section{{lines: lines[1:]}}}) // the page has its own heading
+	return newDocument(column{sections: []section{{lines: codeview.Whole(f.code, f.app.Width-2)}}})
 }
 
 // readOnKey returns an enter that turns the pages, unless the reader has chosen a lesson to open.

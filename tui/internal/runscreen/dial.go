@@ -41,6 +41,9 @@ func (v *View) dialCard(width int) *card.Card {
 	if !b.Duel.Places || !v.addPlaces(c) {
 		v.addScale(c)
 	}
+	if c.Flush = true; v.Height >= tallScreen {
+		c.Gap()
+	}
 	c.Add(v.Markdown(b.Result().Result.In(v.Lang), c.Measure())...)
 	keys := v.Text("← →")
 	if v.Presenting { // a clicker's arrows go on

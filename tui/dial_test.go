@@ -1,0 +1,220 @@
+package tui_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
+	"github.com/lockstep-sim/lockstep/tui"
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
+	"github.com/lockstep-sim/lockstep/tui/internal/screen"
+	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
+)
+
+// atLeg opens a leg of a lesson, as a link does.
+func atLeg(a *screen.App, id, leg string) *screen.App {
+	a.Open(catalog.Link{Lesson: id, Variant: leg})
+	screentest.Finish(a, a.Init())
+	return a
+}
+
+func wantPosition(t *testing.T, a *screen.App, want int) {
+	t.Helper()
+	b := viewOf(a).Board
+	if b.Position != want {
+		t.Fatalf("the dial is at %d, want %d:\n%s", b.Position, want, screentest.Seen(a))
+	}
+	screentest.WantSeen(t, a, b.Duel.Values[want].In(a.Lang))
+}
+
+// cellOf returns the first cell that shows a text, or -1, -1.
+func cellOf(frame, text string) (x, y int) {
+	for y, line := range strings.Split(frame, "\n") {
+		if before, _, ok := strings.Cut(line, text); ok {
+			return cells.Width(before), y
+		}
+	}
+	return -1, -1
+}
+
+func TestDial_keysAndMouse(t *testing.T) {
+	const knob, each = "[●]", 3
+	a := atLeg(newcomer(t), delLesson, catalog.AttackLeg)
+	screentest.Press(a, "left", "right", "right", "left")
+	wantPosition(t, a, 1)
+	screentest.MouseAt(a, 40, 8, tea.MouseButtonWheelDown)
+	wantPosition(t, a, 2)
+	x, y := cellOf(screentest.Seen(a), knob)
+	screentest.MouseAt(a, x+5*each, y, tea.MouseButtonLeft)
+	wantPosition(t, a, 7)
+	drag := func(x int) {
+		a.Update(tea.MouseMsg{X: x, Y: y - 3, Button: tea.MouseButtonLeft, Action: tea.MouseActionMotion})
+	}
+	drag(x + 2*each)
+	wantPosition(t, a, 4)
+	drag(0)
+	wantPosition(t, a, 0)
+	screentest.MouseAt(a, 40, 8, tea.MouseButtonLeft) // on the picture
+	drag(60)
+	wantPosition(t, a, 0)
+	screentest.Press(a, "G", "right")
+	wantPosition(t, a, len(viewOf(a).Board.Duel.Values)-1)
+}
+
+func TestDial_places(t *testing.T) {
+	a := atLeg(newcomer(t), crashLesson, catalog.AttackLeg)
+	screentest.Click(t, a, "? "+viewOf(a).Board.Duel.Values[2].En)
+	wantPosition(t, a, 2)
+}
+
+func TestDial_coloursOnlyVisitedPositions(t *testing.T) {
+	a := atLeg(newcomer(t), delLesson, catalog.AttackLeg)
+	for _, want := range []int{0, 3} {
+		if _, dial, _ := strings.Cut(screentest.Seen(a), "\n ╭"); strings.Count(dial, "█") != want {
+			t.Errorf("want %d red cells:\n%s", want, dial)
+		}
+		screentest.Press(a, "G", "g")
+	}
+}
+
+// It takes every wrong patch, turns every dial to every position, and steps through each of those runs.
+func TestDuels_nothingIsCutOrJumps(t *testing.T) {
+	lib := library.New(nil)
+	for _, id := range lessonIDs(lib) {
+		if catalog.LegsOf(lib, id) == nil {
+			continue
+		}
+		t.Run(id, func(t *testing.T) {
+			t.Parallel()
+			for _, lang := range []tui.Lang{tui.English, tui.Chinese} {
+				a := tui.NewApp(t.Context(), lib, tui.Options{Lang: lang})
+				tui.KnowSigns(a)
+				screentest.Resize(a, 80, 24)
+				c := boardCheck{t, atLeg(a, id, ""), map[string]bool{}}
+				takeWrongPatches(t, a, c.screen)
+			}
+		})
+	}
+}
+
+// boardCheck reports each fault of a screen once.
+type boardCheck struct {
+	*testing.T
+	app      *screen.App
+	reported map[string]bool
+}
+
+func (c boardCheck) report(fault string) {
+	b := viewOf(c.app).Board
+	if key := fmt.Sprintf("%s, %s: %s", c.app.Lang, b.Screen.ID, fault); !c.reported[key] {
+		c.reported[key] = true
+		c.Errorf("%s at position %d:\n%s", key, b.Position, screentest.Seen(c.app))
+	}
+}
+
+func (c boardCheck) screen(v *runscreen.View) {
+	if v.Board == nil {
+		return
+	}
+	if c.uncut(); !v.Shows(route.KindDial) {
+		return
+	}
+	rows := map[string]int{}
+	screentest.Press(c.app, "g")
+	for _, position := range v.Board.Round().Positions {
+		c.still(c.uncut(), rows)
+		if v.Shown.Name == catalog.AttackLeg && position.Breaks {
+			for range position.Stops {
+				screentest.Press(c.app, "enter")
+				c.still(c.uncut(), rows)
+			}
+			screentest.Press(c.app, slices.Repeat([]string{"pgup"}, len(position.Stops))...)
+		}
+		screentest.Press(c.app, "right")
+	}
+	if v.Shown.Name == catalog.AttackLeg {
+		screentest.Press(c.app, "tab")
+	}
+}
+
+// uncut returns the frame, which must show its whole card, its code and its picture.
+func (c boardCheck) uncut() string {
+	v, frame := viewOf(c.app), screentest.Seen(c.app)
+	if v.Frame().Page.Below > 0 {
+		c.report("the card needs a second page")
+	}
+	if v.Board.Round() != nil && !v.ShowsFigure() {
+		c.report("the picture does not fit")
+	}
+	for _, line := range codeOf(v.Board) {
+		if !strings.Contains(squeezed(frame), squeezed(line.Text)) {
+			c.report("the code is cut")
+		}
+	}
+	return frame
+}
+
+func codeOf(b *runscreen.Board) (lines []catalog.CodeLine) {
+	s := b.Screen
+	if s.Kind == route.KindCode {
+		for _, block := range b.Sheets[s.Sheet].Blocks {
+			lines = append(lines, block.Lines...)
+		}
+		return lines
+	}
+	for i, p := range b.Duel.Patches {
+		if s.Kind == route.KindMend || s.Kind == route.KindVerdict && i == s.Patch || s.Kind == route.KindRemember && p.Right {
+			lines = append(lines, p.Lines...)
+		}
+	}
+	return lines
+}
+
+// still checks that the card and the lanes are where earlier frames had them.
+func (c boardCheck) still(frame string, rows map[string]int) {
+	const headRows = 3 // a headline may begin with a name
+	names := []string{"^ ╭", "^ ╰"}
+	for _, lane := range viewOf(c.app).Shown.Run.Scene.Lanes {
+		names = append(names, "^  "+lane.Name.In(c.app.Lang)+"  ")
+	}
+	body := strings.SplitN(strings.ReplaceAll(frame, "\n", "  \n^"), "\n", headRows+1)[headRows]
+	for _, name := range names {
+		_, y := cellOf(body, name)
+		if y < 0 {
+			continue
+		}
+		if before, known := rows[name]; known && before != y {
+			c.report(strings.Trim(name, "^ ") + " jumps")
+		}
+		rows[name] = y
+	}
+}
+
+// BenchmarkDial turns the attack's dial to a position that has not been drawn yet. The limit is 50 ms.
+func BenchmarkDial(b *testing.B) {
+	for _, id := range []string{delLesson, "redis/09-failover", "zookeeper/02-herd"} {
+		b.Run(id, func(b *testing.B) {
+			a := tui.NewApp(b.Context(), library.New(nil), tui.Options{})
+			screentest.Resize(a, 200, 50)
+			turns := len(viewOf(atLeg(a, id, catalog.AttackLeg)).Board.Duel.Values) - 1
+			for i := 0; b.Loop(); i++ {
+				if i%turns == 0 {
+					b.StopTimer()
+					viewOf(a).Cache.Forget()
+					screentest.Press(a, "g")
+					a.View()
+					b.StartTimer()
+				}
+				screentest.Press(a, "right")
+				a.View()
+			}
+		})
+	}
+}
