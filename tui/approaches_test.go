@@ -1,6 +1,7 @@
 package tui_test
 
 import (
+	"fmt"
 	"regexp"
 	"strings"
 	"testing"
@@ -64,7 +65,7 @@ func TestApproaches_enterLeadsToEachLock(t *testing.T) {
 			}
 		}
 		screentest.Press(a, "enter")
-		screentest.WantSeen(t, a, "✓ "+approach.Name.En)
+		screentest.WantSeen(t, a, "Six locks", fmt.Sprintf("%d/%[1]d", len(approach.Lessons)))
 	}
 }
 

@@ -239,11 +239,11 @@ func (brokenMaterial) Material(context.Context, string) (*catalog.Material, erro
 }
 
 func TestDuel_failureDoesNotEndTheRoute(t *testing.T) {
-	a := tui.NewApp(t.Context(), brokenMaterial{library.New(nil)}, tui.Options{Lesson: crashLesson})
+	a := tui.NewApp(t.Context(), brokenMaterial{library.New(nil)}, tui.Options{Lesson: delLesson})
 	screentest.Finish(a, a.Init())
 	screentest.Resize(a, 80, 24)
 	screentest.WantSeen(t, a, "Only the narrated variants run: no store")
-	if walkToEnd(t, a); !a.Progress.Lesson(crashLesson).Done {
+	if walkToEnd(t, a); !a.Progress.Lesson(delLesson).Done {
 		t.Error("the lesson is not done")
 	}
 }

@@ -43,7 +43,7 @@ func TestJava_endingNamesTheKey(t *testing.T) {
 		variants := route.Of(a.Contents.Find(id))
 		p := watching(t, a, catalog.Link{Lesson: id, Variant: variants[len(variants)-1]})
 		for range 100 {
-			if p.atEnd() && p.end().Lesson {
+			if p.atEnd() && p.end(p.atLessonEnding()).Lesson {
 				break
 			}
 			screentest.Press(a, "enter")

@@ -12,7 +12,7 @@ import (
 func walkToEnding(t *testing.T, a *screen.App, p *Player) {
 	t.Helper()
 	for range 200 {
-		if p.atEnd() && p.end().Lesson {
+		if p.atEnd() && p.end(p.atLessonEnding()).Lesson {
 			return
 		}
 		screentest.Press(a, "enter")
