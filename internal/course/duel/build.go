@@ -58,7 +58,7 @@ func (b *builder) duel(ctx context.Context) (d *catalog.Duel, err error) {
 		return nil, err
 	}
 	d = &catalog.Duel{
-		Goal: b.Goal, Question: b.Question, Ask: b.Ask, Places: b.Dial.Places != nil,
+		Places: b.Dial.Places != nil,
 		Rule:   i18n.Of(func(lang i18n.Lang) string { return lessons.Rule(b.Rule, lang) }),
 		Rounds: map[string]*catalog.Round{},
 	}
@@ -68,6 +68,8 @@ func (b *builder) duel(ctx context.Context) (d *catalog.Duel, err error) {
 			return nil, err
 		}
 	}
+	attack := b.shownRun(catalog.AttackLeg)
+	d.Goal, d.Question, d.Ask = attack.fill(b.Goal), attack.fill(b.Question), attack.fill(b.Ask)
 	for _, p := range b.Patches {
 		made, err := b.patch(p)
 		if err != nil {
@@ -89,6 +91,9 @@ func (b *builder) runAll(ctx context.Context) error {
 	group.SetLimit(runtime.GOMAXPROCS(0))
 	for name, spec := range b.Rounds {
 		values, labels := b.Dial.positions()
+		if spec.Values != nil {
+			values = spec.Values
+		}
 		if b.isSingleRun(name) {
 			values, labels = []string{spec.Shown}, []i18n.Text{i18n.Same(readable(spec.Shown))}
 		}
@@ -153,6 +158,9 @@ func (b *builder) patch(p patch) (catalog.Patch, error) {
 
 func (b *builder) sheet(ctx context.Context, s sheet) (catalog.Sheet, error) {
 	made := catalog.Sheet{Title: s.Title, Text: s.Say}
+	if b.runs != nil {
+		made.Text = b.shownRun(catalog.AttackLeg).fill(s.Say)
+	}
 	for _, block := range s.Blocks {
 		result, err := b.resultOf(ctx, block.Run)
 		if err != nil {

@@ -48,6 +48,7 @@ type dial struct {
 type round struct {
 	Label   i18n.Text
 	Dial    i18n.Text // empty keeps the dial's label
+	Values  []string  // the dial's places, if this lock has other commands
 	Shown   string    // a value of the dial; for a single run, any value
 	Axis    []string  // nil keeps the duel's
 	Results []card

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/impl"
+	"github.com/lockstep-sim/lockstep/internal/course/textbook"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -27,7 +28,7 @@ func (q quote) lines(run *runner.Result) (lines []catalog.CodeLine, err error) {
 	case q.Of == "settings":
 		err = checkSettings(text, run)
 	case strings.HasPrefix(q.Of, "impl/"):
-		err = checkSource(text, q.Of, run.Trace)
+		err = checkSource(text, q.Of, run)
 	default:
 		err = checkRequests(text, q.Of, run.Trace)
 	}
@@ -51,17 +52,17 @@ func checkSettings(text string, run *runner.Result) error {
 	return nil
 }
 
-func checkSource(text, file string, t *trace.Trace) error {
+// checkSource also tells the textbook locks apart, whose wrong copies share most lines with the right ones.
+func checkSource(text, file string, run *runner.Result) error {
+	kind := run.Scenario.ParamsOf(run.Scenario.Variant(run.Variant))["kind"]
+	if strings.HasPrefix(file, "impl/textbook/") && file != textbook.File(kind) {
+		return fmt.Errorf("the run uses the lock %s", kind)
+	}
 	source, err := impl.Source(file)
 	if err != nil {
 		return err
 	}
-	for step := 1; step <= t.Len(); step++ {
-		if t.Event(step).Source.File == file {
-			return checkParts(source, strings.Split(text, omission))
-		}
-	}
-	return fmt.Errorf("no step executes %s", file)
+	return checkParts(source, strings.Split(text, omission))
 }
 
 // checkRequests takes one request to a line, in order. An indented line continues the one before.

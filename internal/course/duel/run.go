@@ -25,14 +25,15 @@ type run struct {
 	said   []card            // those that appear, with the placeholders of their claims filled
 }
 
-var placeholder = regexp.MustCompile(`\{[^{}]+\}`)
+// placeholder also matches a subject that contains {dial}, such as {ttl at {dial}}.
+var placeholder = regexp.MustCompile(`\{(?:[^{}]|\{dial\})+\}`)
 
 // measure makes the run, and finds out all that its cards may ask.
 func (r *run) measure(ctx context.Context) (err error) {
 	subjects, ifs := r.needs()
 	var lines []string
 	for i, subject := range subjects {
-		lines = append(lines, fmt.Sprintf("measure m%d = %s", i, strings.Trim(subject, "{}")))
+		lines = append(lines, fmt.Sprintf("measure m%d = %s", i, subject[1:len(subject)-1]))
 	}
 	if r.Result, r.met, err = r.execute(ctx, lines, ifs); err != nil {
 		return err
@@ -81,11 +82,11 @@ func (r *run) execute(ctx context.Context, lines, conditions []string) (*runner.
 	for _, c := range expected {
 		lines = append(lines, "expect "+c)
 	}
-	src := strings.ReplaceAll(r.file.Scenario, "{dial}", r.value)
+	src := r.file.Scenario
 	for _, line := range append(lines, "mark "+lastMark+" at end") {
 		src += line + " when variant=" + r.round + "\n"
 	}
-	sc, err := script.Parse("scenario", []byte(src))
+	sc, err := script.Parse("scenario", []byte(strings.ReplaceAll(src, "{dial}", r.value)))
 	if err != nil {
 		return nil, nil, err
 	}

@@ -2,10 +2,68 @@ package duel
 
 // wantStrips holds the strips on which the verdicts of patches rest. An x breaks the duel's rule,
 // and a number is a cell's count.
-var wantStrips = map[string]string{}	"redis/02": `
+var wantStrips = map[string]string{
+	"choose/01": `
+		..x move`,
+	"consul/04": `
+		.....xxxxxxxxxxx move
+		.........xxxxxxx delay
+		................ rematch`,
+	"database/03": `
+		.....xxxxxxxxxxx move
+		...........xxxxx longer
+		................ rematch`,
+	"database/06": `
+		....xxx move
+		....xxx postgres
+		....... rematch`,
+	"etcd/02": `
+		.....xxxxxxxxxxx move
+		.......xxxxxxxxx longer
+		................ rematch`,
+	"fencing/01": `
+		...xxxxxxxxxxxxx move
+		......xxxxxxxxxx watchdog
+		.......xxxxxxxxx longer
+		................ rematch`,
+	"redis/01": `
+		.x.. move
+		.... rematch`,
+	"redis/02": `
 		..xxxxxxxxxxxxxx move
 		.........xxxxxxx longer
 		................ check
 		xxxxxxxxxxxxxxxx check-paused
+		................ rematch`,
+	"redis/05": `
+		.....xxxxxxxxxxx move
+		...........xxxxx longer
+		.....xxxxxxxxxxx fixed
+		................ rematch`,
+	"redis/09": `
+		.xxxxx.......... move
+		.xxxxx.......... tokens
+		................ wait
+		......xxxxxxxxxx wait-split
+		................ rematch`,
+	"redis/13": `
+		....xxxxxxxxxxxx move
+		....xxxxxxxxxxxx seven
+		.........xxxxxxx longer
+		................ rematch`,
+	"redis/15": `
+		...xxx.......xxx move`,
+	"why/03": `
+		..x. move
+		..x. wrapper
+		.xx. unlock-later
+		.... rematch`,
+	"zookeeper/02": `
+		.1x2x3x4x5x6x7x8 move
+		.1x2x3x4x5x6x7x8 one-node
+		.1.1.1.1.1.1.1.1 rematch`,
+	"zookeeper/05": `
+		......xxxxxxxxxx move
+		............xxxx longer
 		................ rematch`,
 }

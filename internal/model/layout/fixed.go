@@ -42,15 +42,18 @@ func (s Scale) fixedAxis(r *Ruler, width float64) *Axis {
 			total += least[i]
 		}
 	}
-	knots := make([]knot, len(beats))
+	knots, taken := make([]knot, len(beats)), 0.0 // the position of the last beat that needs room
 	for i := 1; i < len(beats); i++ {
 		least[i] *= min(width/max(total, 1), 1)
 		onRuler := r.At(beats[i].at) / r.Length() * width
-		knots[i] = knot{beats[i].step, beats[i].at, max(onRuler, knots[i-1].x+least[i])}
+		knots[i] = knot{beats[i].step, beats[i].at, max(onRuler, knots[i-1].x, taken+least[i])}
+		if least[i] > 0 {
+			taken = knots[i].x
+		}
 	}
-	for i, limit := len(knots)-1, width; i > 0; i-- {
+	for i, limit := len(knots)-1, width; i > 0; i-- { // bring back those that were pushed over the edge
 		knots[i].x = min(knots[i].x, limit)
-		limit = knots[i].x - least[i]
+		limit -= least[i]
 	}
 	return &Axis{s.run, knots}
 }

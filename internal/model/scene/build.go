@@ -34,7 +34,7 @@ func OfRecording(rec *catalog.Recording, tl *timeline.Timeline, keep ...int) (*R
 		Rules:     rulesOf(rec),
 		Waits:     waitsOf(x, past),
 		Crowd:     crowdOf(x),
-		Gauges:    gaugesOf(x),
+		Gauges:    gaugesOf(x, rec.Focus.Axis != nil && about.isLease()),
 		Rows:      rowsOf(x, about, rec.Focus.Rows),
 		Paths:     pathsOf(x, flights),
 		Ghosts:    ghostsOf(x),

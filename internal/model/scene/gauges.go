@@ -10,7 +10,7 @@ import (
 )
 
 // Gauge is the time that the lock's owner has left at one server: the lease of its key, or else of its
-// session. A run has gauges only if that time runs out, is renewed or outlasts its holder.
+// session. A run without a dial has gauges only if that time runs out, is renewed or outlasts its holder.
 type Gauge struct {
 	Lane    int     `json:"lane"`
 	Full    float64 `json:"full"` // the longest lease in ms; 0 if no key has an expiry
@@ -50,7 +50,8 @@ func (g *Gauge) Level(l *Lease, at float64) float64 {
 }
 
 // gaugesOf returns a gauge for each server, if the run has one lock with one holder at a time.
-func gaugesOf(x *index) (gauges []Gauge) {
+// With always, it also returns those that decide nothing, so that they stay while a dial turns.
+func gaugesOf(x *index, always bool) (gauges []Gauge) {
 	if x.clients.storage != byOwner || len(x.tl.Locks) != 1 || x.tl.Subject == timeline.SubjectRows {
 		return nil
 	}
@@ -60,11 +61,11 @@ func gaugesOf(x *index) (gauges []Gauge) {
 	matters := false
 	for _, store := range x.tl.Stores {
 		if g, decides := gaugeOf(x, store); len(g.Leases) > 0 {
-			gauges, matters = append(gauges, g), matters || decides
+			gauges, matters = append(gauges, g), matters || decides || always
 		}
 	}
 	if gauges == nil {
-		if g, decides := sessionGauge(x); decides {
+		if g, decides := sessionGauge(x); decides || always && len(g.Leases) > 0 {
 			labelSessions(x, &g)
 			return []Gauge{g}
 		}

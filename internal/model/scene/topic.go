@@ -31,6 +31,9 @@ func topicOf(rec *catalog.Recording, past *history) topic {
 	return t
 }
 
+// isLease reports whether the run is about who has the lock, so that the time left always matters.
+func (t topic) isLease() bool { return t.kind == "holders" || t.kind == "tokens" }
+
 // fewChecks is the number of rules up to which each one tells what a run is about.
 const fewChecks = 6
 

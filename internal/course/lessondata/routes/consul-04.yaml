@@ -1,0 +1,127 @@
+route: [run meet, code session, attack, mend, fix]
+
+scenario: |
+  store consul
+  lock lock:report
+  resource report=0
+  check mutual-exclusion no-stale-write
+  param ttl=12s lock-delay=0s poll=1m delay-poll=3s
+  until 75s
+  variant meet
+  variant move
+  variant delay lock-delay=15s
+  variant rematch resource=fenced
+  client A: acquire; work 8s; write report=1; release
+  client B: at 2s acquire; write report=2; work 3s; release
+  fault pause A at 5s for {dial} when variant=move,delay,rematch
+dial:
+  label: [A pauses for, A 暂停]
+  values: 4s 8s 12s 16s 20s 24s 28s 32s 36s 40s 44s 48s 52s 56s 60s 64s
+axis: [75s 100]
+rule: no-stale-write
+goal: ["Pause A, so that it overwrites B's report.", 让 A 暂停，使它覆盖 B 写的报表。]
+question: ["When does A overwrite B's report?", A 什么时候会覆盖 B 写的报表？]
+ask: ["A wrote after its session had ended. Which change saves the report?", 会话结束后 A 还在写入。哪个改法能保住报表？]
+
+sheets:
+  session:
+    title: [A's requests, A 发出的请求]
+    blocks:
+      - caption: ["Open a session, which Consul calls A-s1", 创建会话，Consul 叫它 A-s1]
+        of: A
+        text: CREATE session 12s…
+      - caption: ["Lock the key for that session, and renew the session", 以这个会话锁住键，并给会话续期]
+        of: A
+        text: |
+          TXN if no lock:report: LOCK A#1 by A-s1
+          RENEW A-s1
+      - caption: [Write the report, 写报表]
+        of: A
+        text: WRITE report = 1 token 3
+    say:
+      - When a session expires, Consul can keep everybody away from its keys for a while. That time is the **lock-delay**. Here it is turned off.
+      - 会话过期后，Consul 可以让它的键在一段时间内谁也拿不到，这段时间叫**锁延迟**（lock-delay）。这里把它关掉了。
+
+results:
+  - if: breaks
+    say:
+      - B got the lock at {B.acquire.at}, and wrote its report. Then A wakes, and writes an older one over it.
+      - B 在 {B.acquire.at} 拿到锁，写好了报表。随后 A 醒来，用更旧的盖掉了它。
+    claims: B.write.at < {A.write.at}; value report at end = 1
+  - if: A.write = rejected
+    say:
+      - A's write comes last, but its token {A.token} is below B's {B.token}, so it is rejected.
+      - A 的写入最后才到，但它的令牌 {A.token} 小于 B 的 {B.token}，被拒绝了。
+    claims: A.token < {B.token}; value report at end = 2
+  - if: A.release = not-held
+    say:
+      - A wakes after its own deadline, and writes all the same. Consul has not let B in yet, so no harm is done.
+      - A 醒来时已经过了自己的期限，却照样写入。Consul 还没放 B 进来，所以没出事。
+    claims: A.write = ok; A.write.at < {B.acquire.at}
+  - say:
+      - A is back before its session of {$ttl} runs out. It keeps the lock, and B writes afterwards.
+      - A 赶在 {$ttl} 的会话到期之前醒来，保住了锁。之后才轮到 B 写入。
+    claims: A.release = ok; value report at end = 2
+
+rounds:
+  meet:
+    label: [all goes well, 一切顺利]
+    shown: 0s
+    axis: [12s 94, 75s 100]
+    stops:
+      - at: start
+        say:
+          - A writes version 1 of a report, and B then version 2. A's session has a TTL of {$ttl}; Consul ends it after twice that time without a renewal.
+          - A 写报表的第 1 版，随后 B 写第 2 版。A 的会话 TTL 是 {$ttl}；两倍于此的时间没有续期，Consul 就结束它。
+        claims: value report at end = 2
+      - at: report exec B
+        say:
+          - B's newer report stands. Consul numbers all its changes, and the number of the one that locked the key is the holder's token.
+          - 最后留下的是 B 的新报表。Consul 给每次改动编号，加锁那次的编号就是持有者的令牌。
+        claims: A.release = ok; B.token > {A.token}
+  move:
+    label: [no lock-delay, 没有锁延迟]
+    shown: 32s
+    stops:
+      - at: B return acquire
+        say:
+          - Consul has ended A's silent session, and lets B in at once. A is frozen, and cannot hear of it.
+          - Consul 结束了 A 沉默的会话，马上放 B 进来。A 冻结着，无从得知。
+        claims: believers at {now} = A, B; owner at 28s = A; B.acquire.at < 28010ms
+      - at: broken
+        say:
+          - A wakes after {dial}, and sends the write that was next.
+          - A 在 {dial} 后醒来，接着发出了那次写入。
+        claims: value report at {now} = 1
+  delay:
+    label: [a lock-delay, 加上锁延迟]
+    shown: 52s
+  rematch:
+    label: [check the token, 检查令牌]
+    shown: 32s
+    stops:
+      - at: report exec B
+        say:
+          - A loses its session as before. B writes, and the report's storage remembers its token {B.token}.
+          - A 照样丢了会话。B 写入，存报表的一方记下它的令牌 {B.token}。
+        claims: owner at {now} = B; B.write = ok
+      - at: report exec A
+        say:
+          - After the same pause of {dial}, A's token {A.token} is too old. B's report stands.
+          - 同样暂停 {dial} 之后，A 的令牌 {A.token} 已经太旧。B 的报表保住了。
+        claims: A.write = rejected; value report at end = 2
+
+patches:
+  - rounds: [delay]
+    code:
+      - {sign: "-", of: settings, text: lock-delay = 0s}
+      - {sign: "+", of: settings, text: lock-delay = 15s}
+    verdict:
+      - Consul's default of {$lock-delay} covers shorter pauses, and B waits that much longer. But it only moves the danger.
+      - Consul 默认的 {$lock-delay} 挡得住较短的暂停，B 也要多等这么久。但它只是把危险往后推。
+  - rounds: [rematch]
+    code:
+      - {sign: "+", of: impl/fencing/resource.go, text: "if seen := r.seen[name]; token < seen { return … StaleError … }"}
+    verdict:
+      - The check does not depend on the length of the pause. A lock-delay only covers short ones, which helps where the storage cannot check a token.
+      - 检查令牌与暂停多久无关。锁延迟只挡得住较短的暂停，适合存储一方没法检查令牌的场合。

@@ -1,0 +1,25 @@
+route: [variant insert-only, code take, variant take-over]
+
+sheets:
+  take:
+    title: [A lease in one SQL statement, 一条 SQL 语句就是一份租约]
+    blocks:
+      - caption: ["So far: insert the row unless it exists", 刚才：这一行不存在才插入]
+        run: insert-only
+        of: impl/textbook/wrong/insert_only.go
+        text: |
+          INSERT INTO locks (name, owner, token) VALUES ($1, $2, 1) …
+          ON CONFLICT (name) DO NOTHING RETURNING token
+      - caption: ["With a lease: or take the row over if it has expired", 加上租约：这一行过期了就接手]
+        run: take-over
+        of: impl/textbook/intable/lock.go
+        text: |
+          INSERT INTO locks (name, owner, token, expires_ms) …
+          VALUES ($1, $2, 1, now_ms() + $3)
+          ON CONFLICT (name) DO UPDATE
+            SET owner = $2, token = locks.token + 1, expires_ms = now_ms() + $3
+            WHERE locks.expires_ms < now_ms()
+          RETURNING token
+    say:
+      - "`$1` is the lock's name, `$2` the owner and `$3` the TTL. An `INSERT` that updates an existing row is called an **upsert**. This one returns a fencing token, or no row if the lock is taken."
+      - "`$1` 是锁名，`$2` 是持有者，`$3` 是 TTL。遇到已有的行就改为更新的 `INSERT` 叫 **upsert**。它返回栅栏令牌；锁被占着，就不返回任何行。"

@@ -1,0 +1,116 @@
+route: [run meet, code take, attack, mend, fix]
+
+scenario: |
+  store sqlite
+  lock lock:report
+  check mutual-exclusion
+  param kind=sqlite/textbook-application-clock ttl=15s
+  until 5s
+  variant meet
+  variant move
+  variant longer ttl=30s
+  variant rematch kind=sqlite/textbook
+  client A: acquire; work 4500ms; release
+  client B: at 2s try; work 2s; release
+  fault offset B by {dial}
+dial:
+  label: [B's clock is ahead by, B 的时钟快了]
+  values: 2500ms 5s 7500ms 10s 12500ms 15s 17500ms 20s 22500ms 25s 27500ms 30s 32500ms 35s 37500ms 40s
+axis: [5s 100]
+keep: [sqlite exec B INSERT]
+rule: mutual-exclusion
+goal: ["Set B's clock ahead, so that B takes A's lock.", 拨快 B 的时钟，让 B 抢走 A 的锁。]
+question: ["When does B take a lock that A still has?", B 什么时候会抢走还在 A 手里的锁？]
+ask: ["One wrong clock broke the lock. Which change stops that?", 一个不准的时钟就破坏了锁。哪个改法能阻止它？]
+
+sheets:
+  take:
+    title: [How a client takes the row, 客户端怎样拿下这一行]
+    blocks:
+      - caption: ["Insert the row, or take it over if it has expired", 插入这一行；已经过期就接手]
+        of: impl/textbook/wrong/application_clock.go
+        text: |
+          INSERT INTO locks (name, owner, token, expires_ms) …
+          VALUES ($1, $2, 1, $3 + $4)
+          ON CONFLICT (name) DO UPDATE SET owner = $2, …
+            WHERE locks.expires_ms < $3
+      - caption: [The arguments $1 to $4, 参数 $1 到 $4]
+        of: impl/textbook/wrong/application_clock.go
+        text: key, owner, clock.Wall(l.Clock).UnixMilli(), l.TTL.Milliseconds()
+    say:
+      - "`$3` is the current time, which each client reads from its own machine. You will set B's clock."
+      - "`$3` 是当前时间，每个客户端从自己的机器上读取。B 的时钟由你来拨。"
+
+results:
+  - if: breaks
+    say:
+      - By B's clock, A's lease of {$ttl} is over. B takes the row while A is still at work.
+      - 按 B 的时钟，A 那 {$ttl} 的租约已经结束。A 还在工作，B 就接手了这一行。
+    claims: believers at {B.try.at} = A, B; B.try.at < {$ttl}
+  - say:
+      - Even by B's clock, A's lease of {$ttl} has not ended. B is refused.
+      - 即使按 B 的时钟，A 那 {$ttl} 的租约也还没结束。B 被拒绝。
+    claims: B.try = not-acquired
+
+rounds:
+  meet:
+    label: [all goes well, 一切顺利]
+    shown: 1s
+    stops:
+      - at: start
+        say:
+          - The lock is a row in a table, and says when its lease ends. A and B run on different machines, and B's clock is {dial} ahead.
+          - 锁是表里的一行，上面写着租约何时结束。A 和 B 在不同的机器上，B 的时钟快了 {dial}。
+        claims: holds
+      - at: sqlite exec B INSERT
+        say:
+          - The row is A's until {$ttl}. B's statement compares that with the time, and changes nothing.
+          - 这一行到 {$ttl} 为止都归 A。B 的语句拿它和当前时间一比，什么也没改。
+        claims: owner at {now} = A; B.try = not-acquired
+  move:
+    label: [the client's clock, 客户端的时钟]
+    shown: 20s
+    stops:
+      - at: sqlite exec B INSERT
+        say:
+          - A wrote the expiry by its own clock. B compares it with one that is {dial} ahead, and finds it in the past.
+          - 过期时间是 A 按自己的时钟写的。B 用快了 {dial} 的时钟去比，就觉得它已经过去了。
+        claims: owner at {now} = B
+      - at: broken
+        say:
+          - Only {now} of A's {$ttl} have passed. A's clock is right, and it loses the lock all the same.
+          - A 那 {$ttl} 的租约才过去 {now}。A 的时钟是准的，却照样丢了锁。
+        claims: believers at {now} = A, B
+  longer:
+    label: [a longer lease, 加长租约]
+    shown: 35s
+  rematch:
+    label: [the database's clock, 数据库的时钟]
+    shown: 20s
+    results:
+      - say:
+          - B's clock plays no part in the statement. By the database's, A's lease still runs, so B is refused.
+          - 语句里用不到 B 的时钟。按数据库的时钟，A 的租约还没到期，B 被拒绝。
+        claims: B.try = not-acquired; A.release = ok
+    stops:
+      - at: sqlite exec B INSERT
+        say:
+          - B's clock is still {dial} ahead, but nobody asks it. The row stays A's.
+          - B 的时钟还是快了 {dial}，可没有人问它。这一行仍然归 A。
+        claims: owner at {now} = A; B.try = not-acquired
+
+patches:
+  - rounds: [rematch]
+    code:
+      - {sign: "-", of: impl/textbook/wrong/application_clock.go, text: "VALUES ($1, $2, 1, $3 + $4) … WHERE locks.expires_ms < $3"}
+      - {sign: "+", of: impl/textbook/intable/lock.go, text: "VALUES ($1, $2, 1, now_ms() + $3) … WHERE locks.expires_ms < now_ms()"}
+    verdict:
+      - "`now_ms()` is the database's time, so one clock both sets the expiry and judges it. That one clock must still not jump."
+      - "`now_ms()` 是数据库的时间，设定和判断过期用的是同一个时钟。不过这个时钟仍然不能跳变。"
+  - rounds: [longer]
+    code:
+      - {sign: "-", of: settings, text: ttl = 15s}
+      - {sign: "+", of: settings, text: ttl = 30s}
+    verdict:
+      - A lease of {$ttl} only takes a worse clock. One such machine is enough to break the lock for all.
+      - 租约加到 {$ttl}，只是需要更不准的时钟。有一台这样的机器，所有人的锁都不可靠。

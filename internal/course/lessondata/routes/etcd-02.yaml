@@ -1,0 +1,123 @@
+route: [run meet, code keepalive, attack, mend, fix]
+
+scenario: |
+  store etcd
+  lock lock:order:1
+  check mutual-exclusion
+  param kind=etcd/ignore-keepalive ttl=9s
+  until 30s
+  variant meet
+  variant move
+  variant longer ttl=15s
+  variant rematch kind=etcd/textbook
+  client A: acquire; work 24s until-lost; release
+  client B: at 5s acquire; work 4s; release
+  fault partition A etcd from 4s to {dial} when variant=move,longer,rematch
+dial:
+  label: [A is cut off until, A 断网直到]
+  values: 5s 6s 7s 8s 9s 10s 11s 12s 13s 14s 15s 16s 17s 18s 19s 20s
+axis: [30s 100]
+rule: mutual-exclusion
+goal: ["Cut A off from etcd, so that A and B both think they have the lock.", 切断 A 和 etcd 的网络，让 A 和 B 都以为自己持有锁。]
+question: ["When do A and B both think that they have the lock?", A 和 B 什么时候都会以为自己持有锁？]
+ask: ["A never noticed that its lease had ended. Which change mends that?", A 始终没发现租约已经结束。哪个改法能修好它？]
+
+sheets:
+  keepalive:
+    title: [How A keeps its lease, A 怎样保住租约]
+    blocks:
+      - caption: ["After each third of the TTL, in the background", 每过三分之一个 TTL，在后台执行]
+        of: impl/etcdlock/antipattern/ignorekeepalive.go
+        text: _, _ = s.store.KeepAlive(ctx, s.id)
+    say:
+      - A never pauses, and it stops its work as soon as its lock reports a loss. You will cut its network for a while.
+      - A 从不暂停，而且锁一报告丢失，它就停下工作。你来把它的网络切断一段时间。
+
+results:
+  - if: breaks
+    say:
+      - No keep-alive got through for {$ttl}. B has the lock at {B.acquire.at}, and A works on as if nothing had happened.
+      - 整整 {$ttl} 没有一次续期送到。B 在 {B.acquire.at} 拿到了锁，A 却若无其事地继续工作。
+    claims: believers at {B.acquire.at} = A, B; A.work = ok
+  - if: A.work = lost
+    say:
+      - A gets no answer, and stops at its own deadline, at {A.work.at}. B has the lock only at {B.acquire.at}.
+      - A 收不到应答，到了自己的期限 {A.work.at} 就停手。B 到 {B.acquire.at} 才拿到锁。
+    claims: A.work.at < {B.acquire.at}
+  - say:
+      - The network is back in time for a keep-alive to refill the lease. B waits until A is done.
+      - 网络恢复得及时，续期又把租约续满了。B 一直等到 A 做完。
+    claims: A.release = ok; B.acquire.at > {A.work.at}
+
+rounds:
+  meet:
+    label: [all goes well, 一切顺利]
+    shown: 5s
+    stops:
+      - at: start
+        say:
+          - A's key in etcd is tied to a lease of {$ttl}, and its work takes much longer. B will wait for the lock.
+          - A 在 etcd 里的键绑着 {$ttl} 的租约，工作却要久得多。B 会来等锁。
+        claims: A.work.took > {$ttl}
+      - at: etcd exec A KEEPALIVE
+        say:
+          - A sends a **keep-alive**, which is etcd's word for a renewal. etcd answers that the lease is back at {$ttl}.
+          - A 发出 **keep-alive**，也就是 etcd 里的续期。etcd 答复说，租约回到了 {$ttl}。
+        claims: ttl at {now} = {$ttl}
+      - at: B return acquire
+        say:
+          - The keep-alives carried A through its work. B gets the lock only after A's release.
+          - 一次次续期让 A 撑到了工作结束。A 释放之后，B 才拿到锁。
+        claims: A.release = ok; holds
+  move:
+    label: [ignore the answers, 不看应答]
+    shown: 17s
+    stops:
+      - at: etcd expire
+        say:
+          - A's keep-alives did not get through in time, so etcd ends the lease and deletes A's key.
+          - A 的续期没能及时送到，etcd 结束了租约，删掉了 A 的键。
+        claims: owner at {now} = none; believers at {now} = A
+      - at: broken
+        say:
+          - B gets the lock. A's keep-alives have failed, but A throws their results away, and works until {A.work.at}.
+          - B 拿到了锁。A 的续期明明失败了，它却把结果扔掉，一直工作到 {A.work.at}。
+        claims: believers at {now} = A, B; A.work = ok
+  longer:
+    label: [a longer lease, 加长租约]
+    shown: 19s
+  rematch:
+    label: [keep a deadline, 自己记期限]
+    shown: 17s
+    stops:
+      - at: A return work
+        if: A.work = lost
+        say:
+          - A sent its last answered keep-alive {$ttl} ago. It needs no message to know that its time is up, and stops.
+          - 最后一次得到应答的续期是 {$ttl} 前发出的。不用谁来通知，A 就知道时间到了，于是停手。
+        claims: A.work.at = 12s; believers at {now} = none
+      - at: B return acquire
+        say:
+          - B gets the lock only now. A counted from before its request, so its deadline came before etcd's.
+          - B 到现在才拿到锁。A 从发出请求之前算起，所以它的期限比 etcd 的早。
+        claims: believers at {now} = B; A.work = lost
+
+patches:
+  - rounds: [longer]
+    code:
+      - {sign: "-", of: A, text: GRANT lease 1 9s}
+      - {sign: "+", of: A, text: GRANT lease 1 15s}
+    verdict:
+      - A lease of {$ttl} only moves the danger. When it does end, A is as unaware as before.
+      - 把租约加到 {$ttl} 只是把危险往后推。租约真的结束时，A 还是一无所知。
+  - rounds: [rematch]
+    code:
+      - sign: "+"
+        of: impl/textbook/onetcd/lock.go
+        text: |
+          deadline := h.Clock.Now().Add(h.TTL)
+          _, err := h.Store.KeepAlive(ctx, h.session)
+          … return deadline, err
+    verdict:
+      - Only a keep-alive that succeeds moves A's deadline. A can still lose the lock, but it stops before B can start.
+      - 只有续期成功，A 的期限才往后推。A 仍可能丢锁，但会在 B 开始之前停手。

@@ -1,0 +1,174 @@
+route: [run meet, code lease, attack, mend, code watchdog, fix, run crash]
+
+scenario: |
+  store redis
+  lock lock:order:1
+  check one-at-work mutual-exclusion eventual-release
+  param kind=redis/textbook ttl=30s lease=30s renew=off poll=10s
+  until 104s
+  variant meet
+  variant move
+  variant longer ttl=60s
+  variant fixed renew=on
+  variant rematch renew=on
+  variant crash renew=on
+  client A when variant=meet,move,longer,rematch,crash: acquire; work {dial}; release
+  client A when variant=fixed: acquire lease=$lease; work {dial}; release
+  client B: at 1s acquire; work 9s; release
+  fault crash A at 42s when variant=crash
+dial:
+  label: [A works for, A 工作]
+  values: 10s 15s 20s 25s 30s 35s 40s 45s 50s 55s 60s 65s 70s 75s 80s 85s
+axis: [104s 100]
+rule: one-at-work
+goal: [Make A and B work at once., 让 A 和 B 同时工作。]
+question: ["When do A and B work at once?", A 和 B 什么时候会同时工作？]
+ask: ["A's lease ended in the middle of its work. Which change stops that?", A 还没做完，租约就到期了。哪个改法能阻止它？]
+
+sheets:
+  lease:
+    title: [The lease is set once, 租约只设置一次]
+    blocks:
+      - caption: ["Lock, with a lease", 加锁，带上租约]
+        of: A
+        text: "SET lock:order:1 A#1 NX PX 30000"
+      - caption: ["After the work: the script release.lua from the last lesson", 做完之后：上一课的脚本 release.lua]
+        of: impl/textbook/onredis/lock.go
+        text: |
+          if redis.call("GET", KEYS[1]) == ARGV[1]
+          then return redis.call("DEL", KEYS[1]) end
+    say:
+      - The release can no longer harm anybody. But A must choose its lease before it knows how long the work will take.
+      - 释放已经不会伤到别人了。可是 A 必须先定下租约，那时它还不知道工作要做多久。
+  watchdog:
+    title: [The watchdog, 看门狗]
+    blocks:
+      - caption: ["After locking, start it in the background", 加锁之后，在后台启动它]
+        run: rematch
+        of: impl/textbook/onredis/lock.go
+        text: if !request.Fixed { l.Clock.Go(func() { h.watchdog(sent) }) … }
+      - caption: ["It renews after each third of the TTL, until the release", 每过三分之一个 TTL 续期一次，直到释放]
+        run: rematch
+        of: impl/textbook/onredis/lock.go
+        text: |
+          for {
+            due := sent.Add(h.TTL / 3)
+            if h.Clock.Sleep(ctx, due.Sub(h.Clock.Now())) != nil { return }
+            sent = h.Clock.Now()
+            ours, err := h.renew(ctx) … }
+      - caption: ["renew.lua restarts the TTL, but only if the key is still ours", renew.lua 重置 TTL，前提是键还是自己的]
+        run: rematch
+        of: impl/textbook/onredis/lock.go
+        text: |
+          if redis.call("GET", KEYS[1]) == ARGV[1]
+          then return redis.call("PEXPIRE", KEYS[1], ARGV[2]) end
+    say:
+      - "Mind the first line: a caller that asks for a fixed lease gets no watchdog. Redisson, the usual Java library, does the same when you pass a `leaseTime`."
+      - 注意第一行：指定了固定租期，就没有看门狗。常用的 Java 库 Redisson 也一样，传了 `leaseTime` 就不续期。
+
+results:
+  - if: breaks
+    say:
+      - A's lease ends after {$ttl}, and its work goes on. From {B.acquire.at} on, B works too.
+      - A 的租约在 {$ttl} 后到期，工作却还在继续。从 {B.acquire.at} 起，B 也在工作。
+    claims: A.sends[renew.lua] = 0; B.acquire.at > {$ttl}; A.work.at > {B.acquire.at}
+  - if: A.release = not-held
+    say:
+      - A's lease ends just before its work does. That goes unpunished only because B does not ask in that moment.
+      - A 的租约恰好在做完之前到期。没出事，只是因为 B 那一刻没来问。
+    claims: A.work.at > {$ttl}; B.acquire.at > {A.work.at}
+  - if: A.sends[renew.lua] > 0
+    say:
+      - The watchdog keeps refilling the lease, so A has the lock for all {dial}. B gets it afterwards.
+      - 看门狗不断把租约续满，这 {dial} 里锁一直在 A 手里。之后才轮到 B。
+    claims: A.release = ok; B.acquire.at > {A.release.at}
+  - say:
+      - A finishes within its lease of {$ttl}. B gets the lock afterwards.
+      - A 在 {$ttl} 的租约内做完了，之后才轮到 B。
+    claims: A.release.at < {$ttl}; B.acquire.at > {A.release.at}
+
+rounds:
+  meet:
+    label: [all goes well, 一切顺利]
+    shown: 15s
+    stops:
+      - at: start
+        say:
+          - A lock is there so that only one client works at a time. A has a lease of {$ttl} for a job of {dial}. B asks every {$poll}.
+          - 加锁是为了同一时间只有一个客户端在工作。A 的租约是 {$ttl}，工作要做 {dial}。B 每隔 {$poll} 问一次。
+        claims: holds; A.work.took = {dial}
+      - at: B return acquire
+        say:
+          - A was done with time to spare, and B starts only now.
+          - A 做完时租约还有富余，B 到现在才开始。
+        claims: A.release = ok; A.release.at < {now}
+  move:
+    label: [one lease, 租约只设一次]
+    shown: 55s
+    stops:
+      - at: redis expire
+        say:
+          - A needs {dial}, but its lease is over. Redis cannot tell a slow holder from a dead one, and deletes the key.
+          - A 要做 {dial}，可租约已经到期。Redis 分不清持有者是慢了还是死了，直接删掉了键。
+        claims: owner at {now} = none; A.work.at > {now}
+      - at: broken
+        say:
+          - B gets the lock and starts, while A works on until {A.work.at}. Nothing interrupts A.
+          - B 拿到锁开始工作，而 A 要一直做到 {A.work.at}。没有谁会打断 A。
+        claims: owner at {now} = B; A.work = ok; A.work.at > {now}
+  longer:
+    label: [a longer lease, 加长租约]
+    shown: 75s
+  fixed:
+    label: [renew + fixed lease, 续期加固定租期]
+    shown: 55s
+  rematch:
+    label: [renew while working, 边工作边续期]
+    shown: 55s
+    stops:
+      - at: redis exec A renew.lua
+        say:
+          - The watchdog renews, and the lease is back at {$ttl}. Renewals start it afresh; they do not add up.
+          - 看门狗续期，租约回到 {$ttl}。续期是重新计时，不会累加。
+        claims: ttl at {now} = {$ttl}
+      - at: redis exec A release.lua
+        say:
+          - "{A.sends[renew.lua]} renewals carried the lease through your {dial} of work. The release also stops the watchdog."
+          - "{A.sends[renew.lua]} 次续期让租约撑过了 {dial} 的工作。释放时，看门狗也随之停下。"
+        claims: A.release = ok; A.sends[renew.lua] > 1; requests of A from {now} to end = 0
+  crash:
+    label: ["and if A crashes?", A 崩溃了呢？]
+    shown: 75s
+    stops:
+      - at: A fault
+        say:
+          - Does a watchdog keep a dead holder's lock for ever? In this run A crashes at {now}, and its watchdog dies with it.
+          - 看门狗会不会让死去的持有者永远占着锁？这次 A 在 {now} 崩溃，看门狗也跟着没了。
+        claims: requests of A from {now} to end = 0
+      - at: B return acquire
+        say:
+          - The key expired {$ttl} after the last renewal. So the lease can be short, however long the work is.
+          - 键在最后一次续期的 {$ttl} 后过期。所以不管工作多长，租约都可以很短。
+        claims: ttl at 40001ms = {$ttl}; owner at 70001ms = none; owner at {now} = B
+
+patches:
+  - rounds: [rematch]
+    code:
+      - {sign: "-", of: settings, text: renew = off}
+      - {sign: "+", of: settings, text: renew = on}
+    verdict:
+      - "A background task now **renews** the lease: it restarts the TTL for as long as the work runs. Such a task is called a **watchdog**."
+      - 现在有一个后台任务负责**续期**：只要工作还在进行，它就不断重置 TTL。这样的任务叫作**看门狗**。
+  - rounds: [longer]
+    code:
+      - {sign: "-", of: settings, text: ttl = 30s}
+      - {sign: "+", of: settings, text: ttl = 60s}
+    verdict:
+      - A lease of {$ttl} only moves the danger. And after a crash, everybody would wait twice as long.
+      - 把租约加到 {$ttl} 只是把危险往后推。而且一旦崩溃，大家都要多等一倍的时间。
+  - rounds: [fixed]
+    code:
+      - {sign: "+", of: settings, text: "renew = on\nlease = 30s"}
+    verdict:
+      - That looks like having both, but nothing changes. Like many libraries, this lock never renews a lease whose length the caller has fixed.
+      - 看起来两全其美，其实什么也没变。和很多库一样，只要调用方指定了固定租期，这把锁就不再续期。

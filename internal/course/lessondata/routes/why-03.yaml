@@ -1,0 +1,165 @@
+route: [run meet, code order, attack, mend, fix]
+
+scenario: |
+  store postgres
+  lock lock:like:1:ann
+  check mutual-exclusion no-duplicates
+  param ttl=9s pause=30ms isolation=repeatable-read order=inside
+  until 80ms
+  variant meet
+  variant move
+  variant wrapper order=declarative
+  variant unlock-later order=early-snapshot
+  variant rematch order=outside
+  client A: lock-and-like
+  client B: at 16ms lock-and-like
+  fault pause A {dial} for $pause when variant=move,wrapper,unlock-later,rematch
+dial:
+  label: [A pauses, A 暂停于]
+  places:
+    - {value: before BEGIN, label: [before BEGIN, BEGIN 之前]}
+    - {value: "before INSERT#2", label: [before its insert, 插入之前]}
+    - {value: before COMMIT, label: [before COMMIT, COMMIT 之前]}
+    - {value: after COMMIT, label: [after COMMIT, COMMIT 之后]}
+axis: [12ms 33, 16ms 36, 28ms 68, 50ms 98, 80ms 100]
+rule: no-duplicates
+goal: ["Pause A for {$pause}, so that Ann's like counts twice.", "让 A 暂停 {$pause}，使 Ann 的赞被记两次。"]
+question: ["Which pause makes Ann's like count twice?", 在哪里暂停，Ann 的赞会被记两次？]
+ask: ["The lock never failed, and the like counts twice. Which order is right?", 锁一直没出错，赞却记了两次。哪种顺序才对？]
+
+sheets:
+  order:
+    title: [The code of A and B, A 和 B 运行的代码]
+    blocks:
+      - of: impl/likes/antipattern/antipattern.go
+        text: |
+          s.InTx(ctx, func(…) error {
+              return lock.Do(ctx, locker, key, func(…) error {
+                  return s.LikeIn(ctx, tx, l)
+              })
+          })
+    say:
+      - "`InTx` sends `BEGIN`, runs its function, and sends `COMMIT`. `lock.Do` locks, runs its function, and unlocks. `LikeIn` looks for the like, and inserts it if it is missing."
+      - "`InTx` 先 `BEGIN`，运行传入的函数，再 `COMMIT`。`lock.Do` 先加锁，运行传入的函数，再解锁。`LikeIn` 查有没有赞，没有就插入。"
+
+results:
+  - if: breaks
+    say:
+      - A had unlocked, but not committed. B got the lock, could not see A's like, and inserted another.
+      - A 已经解锁，却还没提交。B 拿到了锁，看不到 A 写入的赞，于是又插入了一个。
+    claims: B.lock-and-like = ok; A.lock-and-like = ok; B.lock-and-like.at < {A.lock-and-like.at}
+  - if: A.lock-and-like = already
+    say:
+      - B simply goes first. A then finds B's like, and inserts nothing.
+      - B 只是抢先做完了。A 随后看到 B 写入的赞，就不再插入。
+    claims: B.lock-and-like = ok
+  - if: owner at 20ms = A
+    say:
+      - A still has the lock, so B must wait. By B's turn A has committed, and B finds the like.
+      - 锁还在 A 手里，B 只好等着。轮到 B 时 A 已经提交，B 看得到那个赞。
+    claims: B.lock-and-like = already
+  - say:
+      - A's like is already committed, so B finds it and inserts nothing.
+      - A 的赞已经提交，B 看得到，就不再插入。
+    claims: B.lock-and-like = already
+
+rounds:
+  meet:
+    label: [all goes well, 一切顺利]
+    shown: at 0s
+    axis: [12ms 48, 16ms 54, 28ms 98, 80ms 100]
+    stops:
+      - at: start
+        say:
+          - Ann clicks "like" twice. A and B handle one click each. Under a lock, each looks for her like in PostgreSQL, and inserts it if it is missing.
+          - Ann 连点了两次赞，A 和 B 各处理一次。它们都在锁的保护下到 PostgreSQL 里查她的赞，没有就插入。
+        claims: holds
+      - at: postgres exec A COMMIT
+        say:
+          - A did that in a **transaction**, from `BEGIN` to `COMMIT`. Only now can others see its like. The lock is no part of that transaction.
+          - A 是在一个**事务**里做的，从 `BEGIN` 到 `COMMIT`。到现在别人才看得到这个赞。锁不属于这个事务。
+        claims: A.lock-and-like = ok
+      - at: postgres exec B SELECT
+        say:
+          - B has the lock, finds A's like, and inserts nothing.
+          - B 拿到锁，看到了 A 写入的赞，就不再插入。
+        claims: owner at {now} = B; B.lock-and-like = already
+  move:
+    label: [lock inside, 锁在事务里]
+    shown: before COMMIT
+    stops:
+      - at: A fault
+        say:
+          - The inner function has returned, so A has unlocked. Your pause holds up the `COMMIT`.
+          - 里层的函数已经返回，所以 A 解了锁。你的暂停拖住了 `COMMIT`。
+        claims: owner at {now} = none
+      - at: postgres exec B SELECT
+        say:
+          - B has the lock by right, and finds no like, because A's is not committed yet.
+          - B 正当地拿到了锁，却查不到赞，因为 A 的那个还没提交。
+        claims: owner at {now} = B; B.lock-and-like = ok
+      - at: broken
+        say:
+          - A resumes and commits. Ann now has two likes, although the lock never had two holders.
+          - A 恢复运行并提交。锁从没有过两个持有者，Ann 却有了两个赞。
+        claims: breaks; violation[mutual-exclusion].at = none
+  wrapper:
+    label: [let a wrapper commit, 交给包装函数提交]
+    shown: before COMMIT
+  unlock-later:
+    label: [only unlock later, 只把解锁挪到后面]
+    shown: before COMMIT
+    axis: [12ms 30, 16ms 33, 22ms 46, 40ms 54, 44ms 66, 60ms 69, 72ms 98, 80ms 100]
+    results:
+      - if: breaks
+        say:
+          - B counted the likes before it had the lock. Its transaction keeps seeing that old state, and inserts a second like.
+          - B 在拿到锁之前数过一次赞。它的事务一直看着那时的旧数据，于是又插入了一个。
+        claims: B.lock-and-like = ok; B.lock-and-like.at > {A.lock-and-like.at}; B.sends[SELECT] = 2
+  rematch:
+    label: [lock outside, 锁在事务外]
+    shown: before COMMIT
+    axis: [10ms 32, 38ms 52, 42ms 64, 56ms 67, 68ms 98, 80ms 100]
+    stops:
+      - at: postgres exec A COMMIT
+        say:
+          - A has paused at the same place, but kept the lock until this `COMMIT`. B had to wait.
+          - A 在同一个位置暂停，但一直拿着锁，直到这次 `COMMIT`。B 只能等着。
+        claims: owner at {now} = A; B.lock-and-like.at > {now}
+      - at: postgres exec B SELECT
+        say:
+          - B begins its transaction only once it has the lock, so it finds A's like. An earlier query could have pinned it to the old data.
+          - B 拿到锁之后才开启事务，所以看得到 A 写入的赞。要是更早查询过，就可能一直停留在旧数据上。
+        claims: owner at {now} = B; B.lock-and-like = already
+
+patches:
+  - rounds: [wrapper]
+    code:
+      - sign: "+"
+        of: impl/likes/antipattern/antipattern.go
+        text: |
+          method := func(…) { … Acquire(…) … defer … Release(…) … LikeIn(…) }
+          return Transactional(s, method)(ctx)
+    verdict:
+      - Nothing changes. The wrapper commits after the method has returned, and so after its unlock. Spring's `@Transactional` does just that.
+      - 毫无变化。包装函数要等方法返回才提交，那时已经解锁了。Spring 的 `@Transactional` 正是这样。
+  - rounds: [rematch]
+    code:
+      - sign: "+"
+        of: impl/likes/locked.go
+        text: |
+          lock.Do(ctx, locker, key, func(…) error {
+              return s.InTx(ctx, func(…) error { return s.LikeIn(…) }) })
+    verdict:
+      - The order is lock, `BEGIN`, `COMMIT`, unlock. A wrapper such as Spring's `@Transactional` commits after its method has returned, so lock in that method's caller.
+      - 顺序是：加锁、`BEGIN`、`COMMIT`、解锁。Spring 的 `@Transactional` 这类包装要等方法返回才提交，所以要在调用方加锁。
+  - rounds: [unlock-later]
+    code:
+      - sign: "+"
+        of: impl/likes/antipattern/antipattern.go
+        text: |
+          s.InTx(ctx, func(…) { … s.Total(…) … Acquire(…) … LikeIn(…) })
+          … lease.Release(ctx)
+    verdict:
+      - Now any query before the lock breaks it, such as `Total`, which counts the likes. At the isolation level **repeatable read**, a transaction keeps seeing the data as of its first query.
+      - 这下加锁之前的任何查询都会坏事，比如统计赞数的 `Total`。在**可重复读**隔离级别下，事务看到的始终是第一次查询时的数据。

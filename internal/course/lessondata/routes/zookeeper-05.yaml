@@ -1,0 +1,125 @@
+route: [run meet, code session, attack, mend, fix]
+
+scenario: |
+  store zookeeper
+  lock lock:report
+  resource report=0
+  check mutual-exclusion no-stale-write
+  param kind=zookeeper/textbook ttl=12s
+  until 38s
+  variant meet
+  variant move
+  variant longer ttl=24s
+  variant rematch resource=fenced
+  client A: acquire; work 5s; write report=1; release
+  client B: at 1s acquire; work 2s; write report=2; release
+  fault pause A at 3s for {dial} when variant=move,longer,rematch
+dial:
+  label: [A pauses for, A 暂停]
+  values: 2s 4s 6s 8s 10s 12s 14s 16s 18s 20s 22s 24s 26s 28s 30s 32s
+axis: [38s 100]
+rule: no-stale-write
+goal: ["Pause A, so that it overwrites B's report.", 让 A 暂停，使它覆盖 B 写的报表。]
+question: ["When does A overwrite B's report?", A 什么时候会覆盖 B 写的报表？]
+ask: ["A wrote after its session had ended. Which change saves the report?", 会话结束后 A 还在写入。哪个改法能保住报表？]
+
+sheets:
+  session:
+    title: [How A knows that it has the lock, A 怎么知道自己持有锁]
+    blocks:
+      - caption: [Its token is the number of the change that created its node, 令牌就是创建节点的那次改动的编号]
+        of: impl/textbook/onzookeeper/lock.go
+        text: "Token: lock.Token(h.node.Czxid)"
+      - caption: ["Without an answer for one session timeout, it gives the lock up", 一个会话超时内没有应答，就认定锁已丢失]
+        of: impl/textbook/onzookeeper/lock.go
+        text: deadline := h.Clock.Now().Add(h.Conn.Session().Timeout)
+      - caption: [It also listens for the end of its session, 它还会监听会话的结束]
+        of: impl/textbook/onzookeeper/lock.go
+        text: l.Conn.OnSessionEnd(func(int64) { h.End(lock.ErrSessionExpired) })
+    say:
+      - This lock is careful. But all these lines run in A's process, and so do its heartbeats.
+      - 这把锁已经很小心了。可这些代码都在 A 的进程里运行，心跳也是。
+
+results:
+  - if: breaks
+    say:
+      - A's session ended during the pause, and B wrote its report. Then A wakes, and writes an older one over it.
+      - A 的会话在暂停期间结束，B 写好了报表。随后 A 醒来，用更旧的盖掉了它。
+    claims: B.write.at < {A.write.at}; value report at end = 1
+  - if: A.write = rejected
+    say:
+      - A's write comes last, but its token {A.token} is below B's {B.token}, so it is rejected.
+      - A 的写入最后才到，但它的令牌 {A.token} 小于 B 的 {B.token}，被拒绝了。
+    claims: A.token < {B.token}; value report at end = 2
+  - if: A.release = not-held
+    say:
+      - Close. A wakes after its own deadline, and writes all the same. By luck, B's write comes later.
+      - 就差一点。A 醒来时已经过了自己的期限，却照样写入。只是碰巧 B 写得更晚。
+    claims: A.write = ok; A.write.at > {$ttl}; value report at end = 2
+  - say:
+      - A is back before its session of {$ttl} runs out. It keeps the lock, and B writes afterwards.
+      - A 赶在 {$ttl} 的会话超时之前醒来，保住了锁。之后才轮到 B 写入。
+    claims: A.release = ok; value report at end = 2
+
+rounds:
+  meet:
+    label: [all goes well, 一切顺利]
+    shown: 0s
+    axis: [8s 92, 38s 100]
+    stops:
+      - at: start
+        say:
+          - A writes version 1 of a report, and B then version 2. ZooKeeper ends a session after {$ttl} without a heartbeat, its **session timeout**.
+          - A 写报表的第 1 版，随后 B 写第 2 版。{$ttl} 收不到心跳，ZooKeeper 就结束会话，这就是**会话超时**。
+        claims: value report at end = 2
+      - at: report exec B
+        say:
+          - A wrote and released, and B's newer report stands. Each write carries its holder's token.
+          - A 写完就释放了，最后留下的是 B 的新报表。每次写入都带着持有者的令牌。
+        claims: A.release = ok; B.token > {A.token}
+  move:
+    label: [any write passes, 写入来者不拒]
+    shown: 20s
+    stops:
+      - at: B return acquire
+        say:
+          - No heartbeat came, so ZooKeeper ended A's session and deleted its node. A is frozen, and cannot hear of it.
+          - 心跳没来，ZooKeeper 结束了 A 的会话，删掉了它的节点。A 冻结着，无从得知。
+        claims: believers at {now} = A, B; owner at {now} = B
+      - at: broken
+        say:
+          - A wakes after {dial}, and sends its write before ZooKeeper's news can reach it.
+          - A 在 {dial} 后醒来，ZooKeeper 的通知还没到，写入已经发出去了。
+        claims: value report at {now} = 1; A.release = not-held
+  longer:
+    label: [a longer session, 加长会话超时]
+    shown: 30s
+  rematch:
+    label: [check the token, 检查令牌]
+    shown: 20s
+    stops:
+      - at: report exec B
+        say:
+          - A loses its session as before. B writes, and the report's storage remembers its token {B.token}.
+          - A 照样丢了会话。B 写入，存报表的一方记下它的令牌 {B.token}。
+        claims: owner at {now} = B; B.write = ok
+      - at: report exec A
+        say:
+          - After the same pause of {dial}, A's token {A.token} is too old. B's report stands.
+          - 同样暂停 {dial} 之后，A 的令牌 {A.token} 已经太旧。B 的报表保住了。
+        claims: A.write = rejected; value report at end = 2
+
+patches:
+  - rounds: [rematch]
+    code:
+      - {sign: "+", of: impl/fencing/resource.go, text: "if seen := r.seen[name]; token < seen { return … StaleError … }"}
+    verdict:
+      - ZooKeeper numbers its changes on a majority of its servers. Unlike a counter in Redis, this token does not go back in a failover.
+      - ZooKeeper 的改动编号存在过半的服务器上。和 Redis 里的计数器不同，故障转移不会让这个令牌倒退。
+  - rounds: [longer]
+    code:
+      - {sign: "-", of: settings, text: ttl = 12s}
+      - {sign: "+", of: settings, text: ttl = 24s}
+    verdict:
+      - A session of {$ttl} only moves the danger, like any longer lease.
+      - 把会话超时加到 {$ttl}，和加长租约一样，只是把危险往后推。
