@@ -22,11 +22,11 @@ func TestRoute_cardsAt80x24(t *testing.T) {
 			a := tui.NewApp(t.Context(), lib, tui.Options{})
 			screentest.Resize(a, 80, 24)
 			for range 2 {
-				a.Progress = progress.New()
-				a.OpenLesson(id)
-				screentest.Finish(a, a.Init())
-				checkCards(t, a)
-				a.Pop()
+				for _, variant := range entrances(a, id) {
+					a.Progress = progress.New()
+					checkCards(t, atLeg(a, id, variant))
+					a.Pop()
+				}
 				a.SwitchLang()
 			}
 		})
@@ -49,7 +49,7 @@ func checkCards(t *testing.T, a *screen.App) {
 			}
 			return text != "" && strings.Contains(w.pages, squeezed(text))
 		}
-		if (v.Step == 0 || v.Follows) && v.Question == nil && !says(v.Shown.Text) {
+		if (v.Step == 0 || v.Follows) && v.Question == nil && v.Board == nil && !says(v.Shown.Text) {
 			w.fail("the opening does not say what %s does", catalog.LabelOf(v.Shown.Variant))
 		}
 		if !strings.Contains(w.pages, squeezed(verdict)) {

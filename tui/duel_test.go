@@ -122,6 +122,7 @@ func TestDuel_stepsThroughTheOwnRun(t *testing.T) {
 		}
 		wantPosition(t, a, last)
 	}
+	screentest.WantSeen(t, a, "◂ 此刻")
 	if screentest.Press(a, "d"); !viewOf(a).ShowsMessages() {
 		t.Error("d shows no messages")
 	}

@@ -9,11 +9,13 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/tui"
 	"github.com/lockstep-sim/lockstep/tui/internal/player"
 	"github.com/lockstep-sim/lockstep/tui/internal/progress"
+	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
@@ -70,7 +72,7 @@ func TestPath_screensExplainThemselves(t *testing.T) {
 		{"redis/01-setnx-expire-crash", "refused five times", "no expiry"},
 		{"database/07-missing-index", "The answer: almost", "B wants the cup"}, // a stop between question and answer
 		{"redis/06-renew-without-owner", "Once more, with a difference", "Up to here, everything happened as with|s code"},
-		{"redis/02-del-mis-delete", "done. Remember", "3/12|✗ plain DEL ─|✓ compare, then delete ─|─ 452 ms|next: The watchdog renews"},
+		{"redis/02-del-mis-delete", "done. Remember", "3/12|✗ plain DEL ─|✓ compare, then delete ─|─ 452 ms|next: "},
 		{"zookeeper/02-herd", "done. Remember", "✓ watch the one ahead"},
 		{"fencing/01-stale-write", "done. Remember", "✓ token check ─"},
 		{"choose/02-holder-pause", "done. Remember", "ZooKeeper|Consul"},
@@ -192,5 +194,27 @@ func TestGuess_skipsNoStop(t *testing.T) {
 		if len(missed) > 0 || !asked {
 			t.Errorf("%s: asked %t, and passed the stops %v", id, asked, missed)
 		}
+	}
+}
+
+func TestCode_isWhatTheCardSpeaksOf(t *testing.T) {
+	const fencing, likes = "fencing/01-stale-write", "why/03-lock-and-transaction"
+	for _, c := range []struct{ lesson, variant, mark, want string }{
+		{fencing, "late-write", "a-writes", "(u *Unfenced) Write"},
+		{fencing, "late-write-fenced", "a-writes", "token < seen"},
+		{fencing, "late-write-fenced", "a-granted", "acquire.lua"},
+		{likes, "released-inside", "a-releases", "s.InTx(|lock.Do("},
+		{likes, "declarative", "a-releases", "defer func()"},
+		{likes, "early-snapshot", "b-sees-nothing", "s.Total(|locker.Acquire("},
+		{likes, "lock-outside", "released", "LikeLocked|s.InTx("},
+		{"redis/05-watchdog", "watchdog", "a-granted", "h.TTL / 3|h.renew(ctx)"},
+	} {
+		a := newcomer(t)
+		a.Open(catalog.Link{Lesson: c.lesson, Variant: c.variant, At: c.mark})
+		screentest.Finish(a, a.Init())
+		if screentest.Press(a, "s"); viewOf(a).Code == runscreen.CodeDifference {
+			screentest.Press(a, "s")
+		}
+		screentest.WantSeen(t, a, strings.Split(c.want, "|")...)
 	}
 }

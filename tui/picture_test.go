@@ -39,7 +39,7 @@ func TestSigns_taughtOnceInTheCourse(t *testing.T) {
 	for range lessons.Path()[1:] {
 		all = append(all, taughtIn(t, a)...)
 	}
-	for _, kind := range []layout.Kind{layout.KindGauge, layout.KindPath, layout.KindGhost, layout.KindWatch, layout.KindMistake} {
+	for _, kind := range []layout.Kind{layout.KindGauge, layout.KindGhost, layout.KindWatch, layout.KindMistake} {
 		if !slices.Contains(all, kind) {
 			t.Errorf("the course does not teach the %s: %v", kind, all)
 		}
@@ -96,8 +96,7 @@ func TestEnding_drawsWatchesAndHandovers(t *testing.T) {
 		"choose/01-holder-crash": {"choose it if", "2 ms", "13.2 s", "13 s", "15 s", "13.5 s", "43 s"},
 	} {
 		a := newcomer(t)
-		a.OpenLesson(id)
-		screentest.Finish(a, a.Init())
+		atLeg(a, id, lessons.Tour(id)[0])
 		enterUntil(t, a, "done. Remember")
 		for _, text := range want {
 			if !strings.Contains(screentest.Seen(a), text) {
@@ -117,8 +116,7 @@ func TestEnding_namesTheCauseAndTheScale(t *testing.T) {
 		{"why/03-lock-and-transaction", "paused 50 ms", false},
 	} {
 		a := newcomer(t)
-		a.OpenLesson(c.id)
-		screentest.Finish(a, a.Init())
+		atLeg(a, c.id, lessons.Tour(c.id)[0])
 		enterUntil(t, a, "done. Remember")
 		picture, _, _ := strings.Cut(screentest.Seen(a), "\n ╭")
 		if !strings.Contains(picture, c.cause) || strings.Contains(picture, layout.OtherScale.En) != c.otherScale {

@@ -196,6 +196,8 @@ func (w *walk) checkCard(v *runscreen.View) {
 	case v.Shows(route.KindVerdict):
 		markdown = append(markdown, v.Board.Duel.Patches[v.Board.Screen.Patch].Verdict.In(v.Lang))
 	case v.Shows(route.KindMend):
+	case v.Shows(route.KindWhy) && v.Step == 0:
+		markdown = append(markdown, text.Narration["start"].Body)
 	case v.Question != nil:
 		plain = append(plain, v.Question.Text)
 		for _, c := range v.Question.Choices {

@@ -33,6 +33,9 @@ func TestRoutes_noPictureIsCut(t *testing.T) {
 			screentest.Finish(a, a.Init())
 			reported := map[string]bool{}
 			takeLesson(t, a, func(frame string) {
+				if b := viewOf(a).Board; b != nil && b.Round() == nil {
+					return // an excerpt leaves code out on purpose
+				}
 				aboveCard, _, _ := strings.Cut(frame, "\n ╭")
 				for _, line := range strings.Split(aboveCard, "\n")[1:] {
 					if strings.Contains(strings.Replace(line, pendingSign, "", 1), "…") && !reported[line] {

@@ -67,7 +67,7 @@ func (r *run) recording(texts map[i18n.Lang]catalog.Explanations) (*catalog.Reco
 	params := r.params()
 	rec := &catalog.Recording{
 		Texts: map[i18n.Lang]catalog.Explanations{}, Mistake: textbook.Mistake(params["kind"]),
-		Plans: whatif.Plans(r.Scenario, r.round, params),
+		Plans: whatif.Plans(r.Scenario, r.round, params), Params: params,
 		Focus: catalog.Focus{Headline: cmp.Or(r.file.Headline, lessons.RouteOf(r.id).Headline), Rows: r.file.Rows},
 	}
 	if rec.Focus.Rows == nil {

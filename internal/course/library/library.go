@@ -61,7 +61,10 @@ func (l *Library) Open(ctx context.Context, id, variant string) (*catalog.Record
 	}
 	params := sc.ParamsOf(sc.Variant(r.Variant))
 	kind := params["kind"]
-	rec := &catalog.Recording{Trace: r.Trace, Texts: map[i18n.Lang]catalog.Explanations{}, Mistake: textbook.Mistake(kind), Plans: whatif.Plans(sc, r.Variant, params)}
+	rec := &catalog.Recording{
+		Trace: r.Trace, Texts: map[i18n.Lang]catalog.Explanations{}, Mistake: textbook.Mistake(kind),
+		Plans: whatif.Plans(sc, r.Variant, params), Params: params,
+	}
 	if rec.Focus, err = l.focus(ctx, sc, params); err != nil {
 		return nil, err
 	}

@@ -55,7 +55,7 @@ func (x *Experiment) Try(ctx context.Context, base *catalog.Recording) (*catalog
 	t.Effect = catalog.TranslationsOf(join(" ", "", x.Notice(), summary))
 	t.Recording = &catalog.Recording{
 		Trace: x.withChangeMark(r.Trace, t.Step), Texts: map[i18n.Lang]catalog.Explanations{}, Mistake: textbook.Mistake(x.params()["kind"]),
-		Plans: Plans(x.settings.Scenario, r.Variant, x.params()), Focus: x.focus(base.Focus),
+		Plans: Plans(x.settings.Scenario, r.Variant, x.params()), Params: x.params(), Focus: x.focus(base.Focus),
 	}
 	for lang, text := range base.Texts {
 		t.Recording.Texts[lang] = x.changedText(text, t, lang)

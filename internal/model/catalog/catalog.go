@@ -143,7 +143,9 @@ type Recording struct {
 	Mistake *Mistake
 	// Plans holds each client's script as one line, by the client's name. It may be nil.
 	Plans map[string]string
-	Focus Focus
+	// Params holds the run's parameters by name, without their defaults. It is nil if they are unknown.
+	Params map[string]string
+	Focus  Focus
 }
 
 // Mistake is the difference between a wrong lock and the right one. Outside the edits, the two

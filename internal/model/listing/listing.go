@@ -14,12 +14,13 @@ import (
 
 // Listing holds the code of one run. It is safe for concurrent use.
 type Listing struct {
-	tl      *timeline.Timeline
-	mistake *catalog.Mistake
-	files   map[string]*File       // by path; nil for a file that cannot be read
-	near    map[trace.Source]*File // a copy of its file for each line that runs
-	first   trace.Source           // the first line that runs
-	changed *File                  // a wrong copy, near its first changed line; otherwise nil
+	tl       *timeline.Timeline
+	mistake  *catalog.Mistake
+	files    map[string]*File       // by path; nil for a file that cannot be read
+	near     map[trace.Source]*File // a copy of its file for each line that runs
+	first    trace.Source           // the first line that runs
+	subjects map[int]*File          // by step; see [Listing.findSubjects]
+	changed  *File                  // a wrong copy, near its first changed line; otherwise nil
 }
 
 // New reads the files that a run executes. It leaves out those for which source fails.
@@ -53,6 +54,8 @@ func New(rec *catalog.Recording, tl *timeline.Timeline, source func(file string)
 		f.Near = at.Line
 		l.near[at] = &f
 	}
+	l.subjects = map[int]*File{}
+	l.findSubjects(rec, source)
 	return l
 }
 
@@ -71,11 +74,15 @@ func (l *Listing) read(path string, source func(string) (string, error)) *File {
 // A line runs when its request is sent, executed or answered, and in the return that follows the
 // answer. A script in a file of its own is shown from its execution to that return. While no line
 // runs, a wrong copy rests on its changed lines, and any other lock on the line that ran last.
+// A step that is about a write, the watchdog or the order of lock and commit rests on that code instead.
 //
 // The file is nil if the run has no readable code. Results for the same file differ in
 // [File.Near], so identify a file by its Path and not by the pointer.
 func (l *Listing) At(step int) (file *File, line int) {
 	step = min(max(step, 0), l.tl.Len())
+	if f := l.subjects[max(step, 1)]; f != nil {
+		return f, 0
+	}
 	if f := l.near[l.running(step)]; f != nil {
 		return f, f.Near
 	}

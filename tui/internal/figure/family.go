@@ -6,6 +6,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 )
 
@@ -49,7 +50,7 @@ func lanesIn(head, run *scene.Run) (lanes []int) {
 	}
 	for i, lane := range head.Lanes {
 		next := run.Lanes[len(lanes)]
-		if lane.Role == next.Role && (lane.Name == next.Name || lane.Role == scene.RoleCrowd) {
+		if lane.Role == next.Role && (lane.Name == next.Name || lane.Role == scene.RoleCrowd || lane.Role == trace.RoleStore) {
 			lanes = append(lanes, i)
 		}
 		if len(lanes) == len(run.Lanes) {

@@ -66,3 +66,22 @@ func (p *painter) drawTimes(marks []mark) {
 		}
 	}
 }
+
+// MarkPresent separates the steps to come from the others by a line, on a drawn figure. It is for
+// terminals on which they cannot be faint.
+func (f *Figure) MarkPresent(a cells.Area, step int) {
+	p := f.newPainter(a, step, f.firstColumn(step))
+	if step >= f.scale.Last || p.now >= p.edge {
+		return
+	}
+	for y := f.rows.first; y < f.rows.height; y++ {
+		if isBlank(a, p.now, y, 2) { // a single blank may lie within a label
+			a.Put(p.now, y, f.options.Theme.Sign.Paused, looks.Title)
+		}
+	}
+	text := f.options.Theme.Sign.Less + " " + f.text(i18n.New("now", "此刻"))
+	x := p.x(step) + cells.Width(i18n.Duration(scene.Duration(f.run.Steps[step].At))) + 1
+	if width := cells.Width(text); x+width <= a.Width() && isBlank(a, x, timesRow, width) {
+		a.Put(x, timesRow, text, looks.Title)
+	}
+}

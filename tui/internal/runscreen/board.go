@@ -9,7 +9,6 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
-	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
 
 var (
@@ -95,7 +94,7 @@ func (v *View) ShowBoard(b *Board) {
 		if p := b.patch(); p != nil && p.Rounds[0] != s.Round {
 			label = textAndThen.With(p.Label, label)
 		}
-		v.Step, v.Future = b.Step, b.hasDial() && v.Colors != looks.NoColor // without colours, nothing is faint
+		v.Step, v.Future = b.Step, b.hasDial()
 		if s.Kind == route.KindDial {
 			v.Step, v.Future = b.Run().Trace.Len(), false
 		}

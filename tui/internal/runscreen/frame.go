@@ -7,6 +7,7 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/figure"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
 
 // margin is the number of blank columns beside text. The card's frame takes the inner one.
@@ -170,6 +171,9 @@ func (f *Frame) drawFigure(a cells.Area, l *layout) {
 			y, f.targets = 0, nil
 			a.Row(y).Clear()
 		}
+	}
+	if v.Future && v.Question == nil && v.Colors == looks.NoColor {
+		l.figure.MarkPresent(at.Of(a), step)
 	}
 	f.drawHeadline(a, y, l.density == figure.Thick)
 	f.aim(at, func(x, _ int) Target { return Target{Step: run.Steps[l.figure.StepAt(x, step)].Event} })

@@ -30,7 +30,7 @@ func (v *View) openingCard(width int) *card.Card {
 		return v.laterOpening(width, before)
 	}
 	c := card.New(v.Theme, width, looks.Dim)
-	v.addLessonQuestion(c)
+	c.Add(v.lessonQuestion(c.Measure())...)
 	v.addParagraph(c, v.Lesson.Summary)
 	if start := v.narration(); start != v.Lesson.Summary {
 		v.addParagraph(c, start)
@@ -42,13 +42,14 @@ func (v *View) openingCard(width int) *card.Card {
 	return c
 }
 
-func (v *View) addLessonQuestion(c *card.Card) {
-	for _, l := range v.Markdown(v.Lesson.Question, c.Measure()) {
+func (v *View) lessonQuestion(width int) []cells.Line {
+	lines := v.Markdown(v.Lesson.Question, width)
+	for _, l := range lines {
 		for i := range l {
 			l[i].Look |= cells.Bold
 		}
-		c.Add(l)
 	}
+	return lines
 }
 
 func (v *View) addParagraph(c *card.Card, markdown string) {

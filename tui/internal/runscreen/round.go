@@ -69,13 +69,17 @@ func (v *View) longestInRound() heights {
 	return h
 }
 
-// roundOpening introduces a run without a dial. The lesson's first one also asks its question.
+// roundOpening introduces a run without a dial. The lesson's first one also asks its question, if there is room.
 func (v *View) roundOpening(width int) *card.Card {
 	c := card.New(v.Theme, width, looks.Dim)
-	if v.Board.Legs[0].Name == v.Board.Screen.Round {
-		v.addLessonQuestion(c)
+	start := v.Markdown(v.text().Narration["start"].Body, c.Measure())
+	if question := v.lessonQuestion(c.Measure()); len(start) == 0 {
+		c.Add(question...)
+	} else if v.Board.Legs[0].Name == v.Board.Screen.Round {
+		c.Extra(question...)
 	}
-	v.addParagraph(c, v.narration())
+	c.Gap()
+	c.Add(start...)
 	return c
 }
 

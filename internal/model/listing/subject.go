@@ -1,0 +1,77 @@
+package listing
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// subject names a line that a step is about although the trace does not record it, by a text that
+// occurs in its file first there.
+type subject struct{ file, text string }
+
+// guards holds the line that decides on a write, by the parameter resource. The resources that are
+// missing here send requests, whose lines the trace records.
+var guards = map[string]subject{
+	"plain":            {"impl/fencing/antipattern/unfenced.go", ") Write("},
+	"fenced":           {"impl/fencing/resource.go", "token < seen"},
+	"fenced-by-grant":  {"impl/fencing/bygrant.go", ") updateAs("},
+	"fenced-by-mark":   {"impl/fencing/bymark.go", ") check("},
+	"check-then-write": {"impl/fencing/antipattern/checkthenwrite.go", ") Write("},
+}
+
+// nestings holds the function that orders lock and transaction, by the parameter order.
+var nestings = map[string]subject{
+	"outside":        {"impl/likes/locked.go", ") LikeLocked("},
+	"inside":         {"impl/likes/antipattern/antipattern.go", "func ReleaseInside("},
+	"declarative":    {"impl/likes/antipattern/antipattern.go", "method := func("},
+	"early-snapshot": {"impl/likes/antipattern/antipattern.go", "s.Total("},
+}
+
+var watchdog = subject{"impl/textbook/onredis/lock.go", "h.Clock.Sleep(ctx, due"}
+
+// findSubjects chooses the code for the steps whose point lies elsewhere than in their request.
+func (l *Listing) findSubjects(rec *catalog.Recording, source func(string) (string, error)) {
+	if rec.Params == nil {
+		return
+	}
+	found := map[subject]*File{{}: nil}
+	narration, nests := catalog.TextIn(rec, i18n.English).Narration, false
+	namesWatchdog := func(m trace.Mark) bool { return strings.Contains(narration[m.Name].Body, "watchdog") }
+	for step := 1; step <= l.tl.Len(); step++ {
+		var s subject
+		e := l.tl.Trace.Event(step)
+		switch nests = nests || e.Act().Verb == "lock-and-like"; {
+		case nests:
+			s = nestings[cmp.Or(rec.Params["order"], "outside")]
+		case e.Write != nil && e.Source.File == "":
+			s = guards[cmp.Or(rec.Params["resource"], "plain")]
+		case l.files[watchdog.file] != nil && slices.ContainsFunc(l.tl.MarksOn(step), namesWatchdog):
+			s = watchdog
+		}
+		if _, known := found[s]; !known {
+			found[s] = l.read(s.file, source).nearText(s.text)
+		}
+		if found[s] != nil {
+			l.subjects[step] = found[s]
+		}
+	}
+}
+
+// nearText returns a copy of the file that rests on the first code with a text, or nil.
+func (f *File) nearText(text string) *File {
+	if f == nil {
+		return nil
+	}
+	near := *f
+	near.Near = 1 + slices.IndexFunc(f.Lines, func(l Line) bool { return strings.Contains(l.code(), text) })
+	if near.Near == 0 {
+		return nil
+	}
+	f.use(near.Near)
+	return &near
+}
