@@ -10,6 +10,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/internal/web/page/browsertest"
 	"github.com/lockstep-sim/lockstep/lessons"
@@ -19,19 +20,19 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
 
-// screensOfPage goes on to the ending and back to the beginning, and describes each screen as
-// [describeScreen] does.
+// screensOfPage goes on to the ending, trying the patches in order, and back to the beginning.
+// It describes each screen as [describeScreen] does.
 const screensOfPage = `(() => {
 	const $ = selector => document.querySelector(selector);
 	const describe = () => {
-		const {variant, move, event} = lockstep.now(), label = $("#next span").textContent;
-		if (location.hash.includes("ending")) return "ending";
+		const {variant, move, screen, event} = lockstep.now(), label = $("#next span").textContent;
+		if (/ending=|leg=remember/.test(location.hash)) return "ending";
 		if (!move) return [variant, event, !!$(".choices"), label].join(" ");
-		const option = $("#options [aria-current=true] kbd").textContent;
-		return [move, option, location.hash.includes("pick"), label].join(" ");
+		return [screen, (new URLSearchParams(location.hash).get("dial") ?? 1) - 1, label].join(" ");
 	};
 	const screens = [describe()];
-	while (screens.at(-1) !== "ending" && screens.length < 400) $("#next").click(), screens.push(describe());
+	for (let patch = 0; screens.at(-1) !== "ending" && screens.length < 400; screens.push(describe()))
+		$(lockstep.now().screen === "mend" ? ".patches button:nth-child(" + ++patch + ")" : "#next").click();
 	while ($("#previous").click(), describe() !== screens.at(-1) && screens.length < 400) screens.push(describe());
 	return screens;
 })()`
@@ -39,7 +40,7 @@ const screensOfPage = `(() => {
 // describeScreen names a screen by its position, and by what enter does there.
 func describeScreen(v *runscreen.View) string {
 	switch run := v.Shown.Run.Scene; {
-	case v.End != nil:
+	case v.End != nil, v.Board != nil && v.Board.Screen.ID == route.Remember:
 		return "ending"
 	case v.Board != nil:
 		return fmt.Sprintf("%s %d %s", v.Board.Screen.ID, v.Board.Position, v.Enter[0])
@@ -51,13 +52,20 @@ func describeScreen(v *runscreen.View) string {
 
 func screensOfTerminal(a *screen.App) []string {
 	screens := []string{describeScreen(viewOf(a))}
-	for key := "enter"; len(screens) < 400; screens = append(screens, describeScreen(viewOf(a))) {
-		if viewOf(a).End != nil {
-			key = "pgup"
+	for patch := 0; screens[len(screens)-1] != "ending" && len(screens) < 400; {
+		key := "enter"
+		if board := viewOf(a).Board; board != nil && board.Screen.Kind == route.KindMend {
+			patch++
+			key = fmt.Sprint(patch)
 		}
-		if screentest.Press(a, key); key == "pgup" && describeScreen(viewOf(a)) == screens[len(screens)-1] {
+		screentest.Press(a, key)
+		screens = append(screens, describeScreen(viewOf(a)))
+	}
+	for len(screens) < 400 {
+		if screentest.Press(a, "pgup"); describeScreen(viewOf(a)) == screens[len(screens)-1] {
 			break
 		}
+		screens = append(screens, describeScreen(viewOf(a)))
 	}
 	return screens
 }

@@ -15,21 +15,19 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/lessonid"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/web/page"
 )
 
-// relabelled maps the released label of an option to its current wording.
-var relabelled = map[string]string{}
-
-// TestPlay_releasedLinks checks that "pick=N" means the same option, with the same outcome.
+// TestReleasedPicks_sameOutcome checks that "pick=N" opens a run with the outcome that it had.
 // Package site opens the links in a browser.
-func TestPlay_releasedLinks(t *testing.T) {
+func TestReleasedPicks_sameOutcome(t *testing.T) {
 	each(t, "links.json", func(t *testing.T, file string) {
 		var links []struct {
 			Page, Fragment, Move, Option string
 			Wins                         bool
 		}
 		decodeFile(t, file, &links)
-		lib, games := library.New(nil), map[string]*catalog.Game{}
+		lib := library.New(nil)
 		for _, link := range links {
 			if link.Option == "" {
 				continue
@@ -39,17 +37,14 @@ func TestPlay_releasedLinks(t *testing.T) {
 			pick, err := strconv.Atoi(params.Get("pick"))
 			must(t, err)
 			id := strings.TrimSuffix(strings.TrimPrefix(link.Page, "path/"), ".html")
-			if games[id+link.Move] == nil {
-				games[id+link.Move], err = lib.Play(t.Context(), id, link.Move)
-				must(t, err)
+			m, err := catalog.MaterialOf(t.Context(), lib, id)
+			must(t, err)
+			if m == nil || m.Duel == nil || m.Duel.Rounds[link.Move] == nil {
+				t.Fatalf("%+v: the lesson lacks that round", link)
 			}
-			options := games[id+link.Move].Options
-			if pick > len(options) {
-				t.Fatalf("%+v: the move has only %d options", link, len(options))
-			}
-			o := options[pick-1]
-			if label := o.Label.En; o.Wins != link.Wins || label != link.Option && label != relabelled[link.Option] {
-				t.Errorf("%+v: the option is %q, and wins: %v", link, label, o.Wins)
+			at := page.ReleasedPicks(id, m.Duel)[pick-1]
+			if breaks := m.Duel.Rounds[link.Move].Positions[at].Breaks; breaks != link.Wins {
+				t.Errorf("%+v opens %q, which breaks the rule: %v", link, m.Duel.Values[at].En, breaks)
 			}
 		}
 	})

@@ -11,7 +11,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/web/page/browsertest"
 )
 
-// readCards walks the route and skips its moves. Given what each card must say, it returns the flaws.
+// readCards walks the narrated variants, and skips other legs. Given what each card must say, it returns the flaws.
 const readCards = `%s.flatMap(({Text, Guess}, i, cards) => {
 	const $ = selector => document.querySelector(selector), card = $("#narration"), flaws = [];
 	const squeezed = node => node.textContent.replace(/\s/g, "");
@@ -59,7 +59,7 @@ func wantedCards(p *Page, lang i18n.Lang) (cards []wantedCard) {
 
 func TestPlayer_cardsOnAPhone(t *testing.T) {
 	b := browsertest.Start(t)
-	for _, id := range sweep.Sample(lessonIDs()) {
+	for _, id := range append(sweep.Sample(lessonIDs()), "database/06-deadlock-order") {
 		t.Run(id, func(t *testing.T) {
 			r, html := reader{b.For(t), t}, lessonPage(t, id, Options{})
 			r.Size(390, 664) // what a phone's browser leaves between its bars
@@ -69,7 +69,7 @@ func TestPlayer_cardsOnAPhone(t *testing.T) {
 					t.Fatal(err)
 				}
 				var flaws []string
-				r.OpenHTML(html, "lang="+string(lang))
+				r.OpenHTML(html, "variant="+built[id].lesson.Route[0]+"&lang="+string(lang))
 				if r.Eval(fmt.Sprintf(readCards, cards), &flaws); len(flaws) > 0 {
 					t.Errorf("%q", flaws)
 				}

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/listing"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
@@ -17,9 +18,16 @@ type sourceFile struct {
 	Parts  map[int][]listing.Line `json:"parts"` // by the number of the first line
 }
 
+// runningCode holds the line that runs at each step or stop, and the parts of its file that the page lacks so far.
+type runningCode struct {
+	Files  map[string]sourceFile `json:"files"` // by path
+	Paths  []string              `json:"paths"`
+	Source scene.Track[sourceAt] `json:"source"`
+}
+
 // sourceAt is the file to show at a step.
 type sourceAt struct {
-	File    int    `json:"file"`             // an index into the variant's Paths
+	File    int    `json:"file"`             // an index into Paths
 	Near    int    `json:"near"`             // the line to keep in view
 	Running [2]int `json:"running,omitzero"` // the first and last line of the statement that runs
 }
@@ -30,11 +38,27 @@ type difference struct {
 	Code  []listing.Excerpt `json:"code,omitempty"`
 }
 
+// codeOfRound follows the stops of the run that makes a round's point. Without stops, it takes its end.
+func (p *Page) codeOfRound(r *catalog.Round) *runningCode {
+	shown := r.Positions[r.Shown]
+	tl := timeline.New(shown.Recording.Trace)
+	var steps scene.Steps
+	for _, stop := range shown.Stops {
+		steps = append(steps, scene.Step{Event: stop})
+	}
+	if steps == nil {
+		steps = scene.Steps{{Event: tl.Len(), Kind: scene.KindEnd}}
+	}
+	code := &runningCode{}
+	code.addSource(listing.New(shown.Recording, tl, p.source.Library.Source), steps, p.variants)
+	return code
+}
+
 // addSource adds the running lines, and the code that no earlier variant has brought.
-func (d *variantData) addSource(earlier []*variantData) {
+func (d *runningCode) addSource(l *listing.Listing, steps scene.Steps, earlier []*variantData) {
 	d.Files = map[string]sourceFile{}
-	for i, s := range d.Steps {
-		f, line := d.listing.At(s.Event)
+	for i, s := range steps {
+		f, line := l.At(s.Event)
 		if f == nil {
 			continue
 		}
@@ -52,7 +76,7 @@ func (d *variantData) addSource(earlier []*variantData) {
 	}
 }
 
-func (d *variantData) addFile(path string, f *listing.File, earlier []*variantData) {
+func (d *runningCode) addFile(path string, f *listing.File, earlier []*variantData) {
 	parts := partsOf(f)
 	for _, other := range earlier {
 		for first := range other.Files[path].Parts {

@@ -19,21 +19,21 @@ type dial struct {
 
 // round is a [catalog.Round].
 type round struct {
-	Label     i18n.Text  `json:"label"`
-	Dial      i18n.Text  `json:"dial"`
-	InWords   i18n.Text  `json:"inWords"`
-	Shown     int        `json:"shown"`
-	Positions []position `json:"positions"`
+	Label     i18n.Text    `json:"label"`
+	Dial      i18n.Text    `json:"dial"`
+	InWords   i18n.Text    `json:"inWords"`
+	Shown     int          `json:"shown"`
+	Positions []position   `json:"positions"`
+	Code      *runningCode `json:"code,omitempty"` // by stop
 }
 
 // position is a [catalog.Position].
 type position struct {
-	Variant string     `json:"variant"` // the one that its run changes
-	Breaks  bool       `json:"breaks,omitempty"`
-	Count   string     `json:"count,omitempty"`
-	Result  i18n.Text  `json:"result"` // HTML
-	Sketch  sketch     `json:"sketch"`
-	Stops   []toldStop `json:"stops"`
+	Breaks bool       `json:"breaks,omitempty"`
+	Count  string     `json:"count,omitempty"`
+	Result i18n.Text  `json:"result"` // HTML
+	Sketch sketch     `json:"sketch"`
+	Stops  []toldStop `json:"stops"`
 }
 
 // toldStop is all that the page says at a stop of a position.
@@ -70,7 +70,7 @@ func (s Source) positionOf(from catalog.Position) (position, error) {
 	if err != nil {
 		return position{}, err
 	}
-	p := position{Variant: tl.Header.Variant, Breaks: from.Breaks, Count: from.Count, Result: s.html(from.Result)}
+	p := position{Breaks: from.Breaks, Count: from.Count, Result: s.html(from.Result)}
 	figure := layout.Of(run)
 	told := &route.Run{Recorded: route.Recorded{Recording: rec, Timeline: tl}, Scene: run, Signs: route.Signs(figure)}
 	for i, signs := range route.SignsAt(told, from.Stops) {

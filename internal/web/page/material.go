@@ -56,37 +56,38 @@ type strip struct {
 }
 
 // materialOf converts a lesson's material, which may be nil.
-func (s Source) materialOf(m *catalog.Material) (converted material, err error) {
+func (p *Page) materialOf(m *catalog.Material) (converted material, err error) {
 	if m == nil {
 		return material{}, nil
 	}
 	converted.Sheets = map[string]sheet{}
 	for name, from := range m.Sheets {
-		to := sheet{Title: from.Title, Text: s.html(from.Text)}
+		to := sheet{Title: from.Title, Text: p.source.html(from.Text)}
 		for _, b := range from.Blocks {
 			to.Blocks = append(to.Blocks, block{b.Caption, coloured(b.Lines)})
 		}
 		converted.Sheets[name] = to
 	}
 	if m.Duel != nil {
-		converted.Duel, err = s.duelOf(m.Duel)
+		converted.Duel, err = p.duelOf(m.Duel)
 	}
 	return converted, err
 }
 
-func (s Source) duelOf(from *catalog.Duel) (*duel, error) {
+func (p *Page) duelOf(from *catalog.Duel) (*duel, error) {
 	d := &duel{
 		dial: newDial(from), Goal: from.Goal, Question: from.Question, Rule: from.Rule, Ask: from.Ask,
-		NoProof: catalog.NoProof, Picks: ReleasedPicks(s.ID, from),
+		NoProof: catalog.NoProof, Picks: ReleasedPicks(p.source.ID, from),
 	}
 	for name, r := range from.Rounds {
 		var err error
-		if d.Rounds[name], err = s.roundOf(from, r); err != nil {
+		if d.Rounds[name], err = p.source.roundOf(from, r); err != nil {
 			return nil, fmt.Errorf("round %s: %w", name, err)
 		}
+		d.Rounds[name].Code = p.codeOfRound(r)
 	}
-	for _, p := range from.Patches {
-		d.Patches = append(d.Patches, patch{p.Label, coloured(p.Lines), p.Right, s.html(p.Verdict)})
+	for _, c := range from.Patches {
+		d.Patches = append(d.Patches, patch{c.Label, coloured(c.Lines), c.Right, p.source.html(c.Verdict)})
 	}
 	if from.Attack() != nil {
 		for _, row := range from.Strips() {

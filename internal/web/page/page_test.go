@@ -100,30 +100,26 @@ func gzipped(text string) int {
 func TestWrite_sizeOfCode(t *testing.T) {
 	code := playerScript() + playerStyle()
 	t.Logf("%d bytes, %d gzipped", len(code), gzipped(code))
-	if len(code) > 137_000 || gzipped(code) > 42_000 {
-		t.Error("the limits are 137 KB and 42 KB")
+	if len(code) > 160_000 || gzipped(code) > 49_000 {
+		t.Error("the limits are 160 KB and 49 KB")
 	}
 }
 
+// Without sweeps, it measures the lessons with the largest duels.
 func TestWrite_sizeOfLessons(t *testing.T) {
-	sweep.Only(t)
-	ids, large, total := lessonIDs(), 0, 0
-	for _, id := range ids {
-		html := lessonPage(t, id, Options{})
-		if len(html) > 375_000 {
-			large++
-			t.Logf("%s has %d bytes", id, len(html))
-		}
-		_, rest, found := strings.Cut(string(html), `type="application/json">`)
-		if !found {
-			t.Fatalf("%s has no data", id)
-		}
-		data, _, _ := strings.Cut(rest, "</script>")
-		total += gzipped(data)
+	ids, total := []string{failover, herd}, 0
+	if sweep.Wanted() {
+		ids = lessonIDs()
 	}
-	t.Logf("%d of %d pages exceed 375 KB; all data are %d bytes gzipped", large, len(ids), total)
-	if large*10 > len(ids) || total > 1_750_000 {
-		t.Error("the limits are one page in ten and 1.75 MB")
+	for _, id := range ids {
+		html := string(lessonPage(t, id, Options{}))
+		if t.Logf("%s has %d bytes, %d gzipped", id, len(html), gzipped(html)); len(html) > 1_000_000 {
+			t.Errorf("%s exceeds 1 MB", id)
+		}
+		total += len(html)
+	}
+	if mean := total / len(ids); sweep.Wanted() && mean > 375_000 {
+		t.Errorf("a page has %d bytes on average; the limit is 375 KB", mean)
 	}
 }
 

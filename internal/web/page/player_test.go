@@ -18,7 +18,7 @@ type reader struct {
 	t *testing.T
 }
 
-// open passes over the move with which the lesson begins.
+// open shows a narrated variant in the stepper.
 func (r reader) open(fragment string) {
 	r.OpenHTML(lessonPage(r.t, misDelete, Options{Variant: "del"}), fragment)
 }
@@ -50,7 +50,7 @@ func TestPlayer_inBrowser(t *testing.T) {
 		"enterAlone": enterAlone, "clicker": clicker, "offRoute": offRoute, "code": code, "play": play, "keys": keys, "presentAndPrint": presentAndPrint,
 		"hook": hook, "userText": userText, "noRequest": noRequest, "sample": sample,
 		"changedRun": changedRun, "laterAnswer": laterAnswer, "missingRun": missingRun, "safeData": safeData, "spoiler": spoiler, "legible": legible, "keyAfterDialog": keyAfterDialog,
-		"move": move, "moveLinks": moveLinks, "movePlays": movePlays, "durations": durations, "inJava": inJava,
+		"durations": durations, "inJava": inJava,
 	} {
 		t.Run(name, func(t *testing.T) { test(reader{b.For(t), t}) })
 	}
@@ -70,7 +70,7 @@ func steps(r reader) {
 	r.sees(".figure", "lease: 300 ms")
 	r.finds(`document.querySelectorAll(".figure .wrong").length`, 0) // the future is hidden
 	r.Drag(300, 500, 1390, 500)
-	r.sees("#next", "Now attack the fix")
+	r.sees("#next", "Next: compare, then delete")
 	r.Click("#steps li:nth-child(23) a")
 	r.sees("[aria-current=step]", "A → redis DEL lock:order:1 → 1")
 }
@@ -86,7 +86,7 @@ func questions(r reader) {
 	r.sees("#spoken", q.Text.En)
 	r.Press(fmt.Sprint(wrong + 1))
 	r.isAt("del&at=403ms")
-	r.sees(".answer", fmt.Sprintf("You said “%s”. The answer is “%s”.", q.Choices[wrong].En, q.Choices[q.Answer].En))
+	r.sees(".answer", fmt.Sprintf("✗ You said “%s”. The answer is “%s”.", q.Choices[wrong].En, q.Choices[q.Answer].En))
 	r.Press("Mm")
 	r.isAt("del&at=403ms") // not asked twice
 
@@ -94,7 +94,7 @@ func questions(r reader) {
 	r.sees(".card", "")
 	r.Press(kb.ArrowRight)
 	r.Click(fmt.Sprintf(".choices button:nth-child(%d)", q.Answer+1))
-	r.sees(".answer", "and so it is")
+	r.sees(".answer.good", "and so it is")
 	r.finds("document.activeElement.id", "next")
 }
 

@@ -75,7 +75,7 @@ func safeData(r reader) {
 func legible(r reader) {
 	html := lessonPage(r.t, "database/14-session-lock", Options{})
 	r.OpenHTML(html, "at=402ms")
-	r.sees("#player #legend", "wrongly believes it")
+	r.sees("#player #legend", "believes it")
 	r.sees(".figure", "lock, session 1 → granted")
 	r.Size(820, 1100)
 	r.OpenHTML(html, "step=999")

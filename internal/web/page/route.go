@@ -46,7 +46,7 @@ func (p *Page) addGraph(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	shown, err := p.source.materialOf(m)
+	shown, err := p.materialOf(m)
 	if err != nil {
 		return err
 	}

@@ -1,7 +1,6 @@
 package page
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/chromedp/chromedp/kb"
@@ -18,10 +17,6 @@ func enterAlone(r reader) {
 		if s.Leg != "" {
 			continue
 		}
-		if s.Follows && s.Back[0].Unless != nil {
-			r.finds("lockstep.now().move", "rematch")
-			r.Press(kb.Enter, kb.Enter)
-		}
 		r.finds("[lockstep.now().variant, lockstep.now().event, !!document.querySelector('.card'), "+showsPoints+"]",
 			[]any{s.Variant, s.Step, s.Kind == route.KindQuestion, false})
 		if s.Last { // the page must not forget the variants before
@@ -35,7 +30,7 @@ func enterAlone(r reader) {
 	r.finds(`[...document.querySelectorAll(".outcome:has(.figure) .variant")].map(e => e.textContent)`, "[✗ plain DEL ✓ compare, then delete]")
 	r.sees("#next", "Start again")
 	r.Press(" ")
-	r.finds("location.hash", "#move=1")
+	r.isOn(string(screens[0].ID))
 }
 
 func clicker(r reader) {
@@ -43,20 +38,15 @@ func clicker(r reader) {
 	r.sees("#variants button:not(.to-come)", "✗ plain DEL")
 	r.finds(`document.getElementById("player").innerText.includes("redis.call")`, false)
 	r.Press(kb.ArrowRight)
-	r.sees("#headline", "Your move")
 	r.sees("#player [data-changed=wrong]", `"DEL"`)
 	r.sees("#player [data-changed]", "redis.call")
 	r.Press("b")
 	r.finds(`document.elementFromPoint(700, 400).id`, "blank")
 	r.Press(kb.PageDown) // only ends the blank
-	r.sees("#headline", "Your move")
-	r.Press(kb.PageDown, kb.ArrowRight)
-	r.finds("[lockstep.now().variant, !lockstep.now().move]", "[compare-and-delete true]")
+	r.finds("lockstep.now().variant", "compare-and-delete")
 	r.Press(kb.ArrowLeft)
-	r.sees("#headline", "The fix holds")
-	r.Press(kb.PageUp, kb.PageUp)
-	last := len(built[misDelete].variants[0].Stops)
-	r.sees("#narration", fmt.Sprintf("moment %d of %d", last, last))
+	stops := built[misDelete].variants[0].Stops
+	r.finds("lockstep.now().event", stops[len(stops)-1].Step)
 	r.finds("lockstep.now().variant", "del")
 }
 

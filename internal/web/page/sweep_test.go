@@ -13,23 +13,50 @@ import (
 	"github.com/lockstep-sim/lockstep/lessons"
 )
 
-// readAll presses the main button along the route, looks at the end of the other variants, compares and prints. It returns the flaws.
-const readAll = `(() => {
+// readAll presses the main button along the route, turns each dial all the way and tries the patches.
+// Then it walks the narrated variants, looks at the end of the others, compares and prints. It returns the flaws.
+const readAll = `((...wrongPatches) => {
 	const $ = id => document.getElementById(id), flaws = {};
+	const all = selector => [...document.querySelectorAll(selector)];
+	const boxes = selector => JSON.stringify(all(selector).map(e => e.getBoundingClientRect())), button = boxes("#next");
+	const flaw = (name, found) => { if (found) flaws[name] ??= name + " at " + address };
+	let address = ""; // the browser ignores a flood of changes
+	history.replaceState = (visit, title, fragment) => { address = fragment };
 	const check = () => {
-		const flaw = (name, found) => { if (found) flaws[name] ??= name + " at " + location.hash };
+		flaw("button moved", boxes("#next") != button);
+		flaw("card empty", !$("narration").textContent.trim());
+		flaw("text cut", all(".excerpt, .reading, .cell, .in-round #request, #next span")
+			.some(e => e.scrollWidth > e.clientWidth + 1 || e.scrollHeight > e.clientHeight + 3));
 		flaw("missing value", /undefined|NaN|Infinity|\[object|%!/.test($("player").innerHTML));
 		for (const name of (` + misplaced + `)()) flaw(name, true);
 		flaw("page too wide", document.documentElement.scrollWidth > innerWidth);
 		flaw("headline cut", $("headline").scrollWidth > $("headline").clientWidth + 1);
 		flaw("card cut", $("narration").scrollHeight > $("narration").clientHeight + 1);
-		const scrolls = innerWidth < 760 && location.hash.includes("ending"); // two figures, one below the other
+		const scrolls = innerWidth < 760 && (address.includes("ending") || $("board").hasChildNodes());
 		flaw("player too tall", $("player").offsetHeight > innerHeight && !scrolls);
 	};
-	for (let presses = 0; check(), !location.hash.includes("ending"); presses++) {
-		if (presses > 500) return ["no end"];
-		$("next").click();
-	}
+	const turnDial = () => {
+		const dial = all("#dial input")[0], start = +dial.value, frames = {};
+		for (const value of [...Array(+dial.max + 1).keys(), start]) {
+			dial.value = value;
+			dial.dispatchEvent(new Event("input"));
+			check();
+			const frame = boxes("#narration, .track, .figure .rule");
+			flaw("frame moved", (frames[all(".figure .rule").length] ??= frame) != frame);
+		}
+	};
+	const walk = () => {
+		const turned = new Set();
+		for (let presses = 0; check(), !/ending=|leg=remember/.test(address); presses++) {
+			if (presses > 500) return flaw("no end", true);
+			const {screen} = lockstep.now();
+			if (!$("dial").hidden && !turned.has(screen)) turned.add(screen), turnDial();
+			const wrongPatch = screen == "mend" && all(".patches button")[wrongPatches.pop()];
+			(wrongPatch || $("next")).click();
+		}
+	};
+	walk();
+	if (address.includes("remember")) all("#variants :not(.aside)").find(e => e.matches("button")).click(), walk();
 	for (const pill of document.querySelectorAll("#variants .aside")) {
 		pill.click();
 		lockstep.go(lockstep.now().variant, Infinity);
@@ -42,7 +69,7 @@ const readAll = `(() => {
 	$("handout").className = "measuring";
 	if ($("handout").scrollHeight > $("handout").clientHeight + 1) flaws.handout = "handout too long";
 	return Object.values(flaws);
-})()`
+})`
 
 // Without sweeps, it reads the lessons of the course.
 func TestPlayer_everyLesson(t *testing.T) {
@@ -63,13 +90,21 @@ func sample(r reader) { r.readsLesson("database/06-deadlock-order") }
 
 func (r reader) readsLesson(id string) {
 	html := lessonPage(r.t, id, Options{})
+	wrongPatches := ""
+	if m := built[id].plan.Material; m != nil && m.Duel != nil {
+		for i, p := range m.Duel.Patches {
+			if !p.Right {
+				wrongPatches += fmt.Sprint(i, ",")
+			}
+		}
+	}
 	r.OpenHTML(html, "lang=en")
-	r.finds(readAll, "[]")
+	r.finds(readAll+"("+wrongPatches+")", "[]")
 	r.flipsLikeTimeline(built[id])
 	r.Size(390, 844)
 	r.OpenHTML(html, "lang=zh")
 	r.sees("#read", "课文")
-	r.finds(readAll, "[]")
+	r.finds(readAll+"("+wrongPatches+")", "[]")
 }
 
 // flipsLikeTimeline presses v at each variant's stops and before them. The terminal also

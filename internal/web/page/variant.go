@@ -16,6 +16,7 @@ import (
 type variantData struct {
 	*scene.Run
 	change
+	runningCode
 	Layout  *layout.Figure  `json:"layout,omitempty"` // only from [Page.Encode]; see [lessonData]
 	Name    string          `json:"name"`
 	Title   i18n.Text       `json:"title,omitzero"`
@@ -33,10 +34,6 @@ type variantData struct {
 
 	Exchanges []scene.Request `json:"exchanges"`
 	Exchange  []int           `json:"exchange"` // by step: an index into Exchanges, from 1, or 0
-
-	Files  map[string]sourceFile `json:"files"` // by path
-	Paths  []string              `json:"paths"`
-	Source scene.Track[sourceAt] `json:"source"`
 
 	recording *catalog.Recording
 	timeline  *timeline.Timeline
@@ -84,6 +81,6 @@ func (p *Page) describe(v Variant) (*variantData, error) {
 	}
 	d.addDifferences(p.variants)
 	d.addExchanges()
-	d.addSource(p.variants)
+	d.addSource(d.listing, d.Steps, p.variants)
 	return d, nil
 }

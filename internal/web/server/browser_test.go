@@ -53,9 +53,7 @@ func TestLab_inBrowser(t *testing.T) {
 func move(r reader) {
 	r.open(start(r.t, Config{}))
 	r.Eval(`location.hash = "move=2"`, nil)
-	r.WaitText("#options", "400 ms")
-	r.Press(kb.Enter)
-	r.WaitText("#headline", "The fix holds")
+	r.Wait(`document.activeElement.matches("#dial input")`)
 	r.Press("w")
 	r.panel("What if, at 0 ms")
 }
@@ -160,6 +158,7 @@ func mistakes(r reader) {
 	c := startOwn(r.t, alone)
 	r.Size(390, 844)
 	r.Open(c.URL() + c.page)
+	r.Click("#more")
 	r.Click("#whatIf")
 	r.panel("crashes")
 	r.Click("#fault")

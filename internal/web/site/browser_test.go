@@ -55,6 +55,7 @@ func TestSite_fromDisk(t *testing.T) {
 	for name, visit := range map[string]func(visitor){
 		"lessons": visitLessons, "search": visitSearch, "reference": visitReference, "accessible": visitAccessible,
 		"print": visitPrint, "language": visitLanguage, "slider": visitSlider, "opening": visitOpening, "narrow": visitNarrow, "progress": visitProgress,
+		"fold": visitFold,
 	} {
 		t.Run(name, func(t *testing.T) { visit(visitor{b.For(t), t, "file://" + filepath.ToSlash(dir) + "/"}) })
 	}
@@ -116,6 +117,7 @@ func visitNarrow(v visitor) {
 	const inWindow = `.every(e => (r => r.width && r.left >= 0 && r.right <= innerWidth)(e.getBoundingClientRect()))`
 	v.Size(360, 700)
 	v.visit(coursePath(lessons.Path()[1]))
+	v.Click("#more")
 	v.sees("#bar", "2 of 12 Copy link")
 	v.finds(`[...document.querySelectorAll("#copy, #language, #links a:first-child")]` + inWindow)
 	v.visit("matrix.html")
@@ -153,7 +155,7 @@ func visitLanguage(v visitor) {
 }
 
 func visitAccessible(v visitor) {
-	for _, href := range []string{Index, "index.zh.html#q=redlock", "guide.html#case", "matrix.html", "interview.html#q-mutex", "glossary.zh.html", "score.html", coursePath(lessons.Path()[0]) + "#ending=1"} {
+	for _, href := range []string{Index, "index.zh.html#q=redlock", "guide.html#case", "matrix.html", "interview.html#q-mutex", "glossary.zh.html", "score.html", "lock-etcd.html", "exercises.zh.html", coursePath(lessons.Path()[0]) + "#ending=1"} {
 		v.visit(href)
 		for width, dark := range map[int]bool{1440: false, 360: true} {
 			v.Size(width, 800)

@@ -1,53 +1,86 @@
 package site
 
 import (
+	"fmt"
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strings"
 	"testing"
 
+	"github.com/chromedp/chromedp/kb"
+
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/web/page/browsertest"
 	"github.com/lockstep-sim/lockstep/lessons"
 )
 
-// readToEnding presses only the dark button up to the ending, and returns the legs that it has shown.
-const readToEnding = `(() => {
+// readToEnding takes the given patches, and otherwise presses only the dark button up to the ending.
+// It returns the legs that it has shown.
+const readToEnding = `((...patches) => {
 	const shown = new Set();
-	for (let presses = 0; presses < 500 && !location.hash.includes("ending"); presses++) {
+	for (let presses = 0; presses < 500 && !/ending=|leg=remember/.test(location.hash); presses++) {
 		shown.add(lockstep.now().move ?? lockstep.now().variant);
 		const note = document.querySelector(".sign-note");
 		if (note && !sessionStorage.taught?.endsWith(note.textContent)) sessionStorage.taught = (sessionStorage.taught ?? "") + "|" + note.textContent;
-		document.getElementById("next").click();
+		const offered = document.querySelectorAll(".patches button");
+		(offered.length && offered[patches.pop()] || document.getElementById("next")).click();
 	}
 	return [...shown];
-})()`
+})`
+
+// duelOf returns a lesson's duel, or an empty one.
+func duelOf(t *testing.T, id string) *catalog.Duel {
+	m, err := catalog.MaterialOf(t.Context(), library.New(nil), id)
+	must(t, err)
+	if m == nil || m.Duel == nil {
+		return &catalog.Duel{}
+	}
+	return m.Duel
+}
+
+// takesLesson reads the open lesson with all its wrong patches, and reports whether it has any.
+func (v visitor) takesLesson(s *Site, id string) (scored bool) {
+	v.finds(fmt.Sprintf("location.pathname.endsWith(%q)", coursePath(id)))
+	var want, wrong, shown []string
+	for _, leg := range catalog.LegsOf(s.lib, id) {
+		want = append(want, leg.Name)
+	}
+	if want == nil {
+		lesson, _ := s.embedded(id).Lesson(i18n.English)
+		want = route.Of(lesson)
+	}
+	for i, p := range duelOf(v.t, id).Patches {
+		if !p.Right {
+			wrong = append(wrong, fmt.Sprint(i))
+		}
+	}
+	if v.Eval(readToEnding+"("+strings.Join(wrong, ",")+")", &shown); !slices.Equal(shown, want) {
+		v.t.Errorf("%s shows %q, want its route %q", id, shown, want)
+	}
+	return wrong != nil
+}
 
 func TestSite_courseFromFrontPage(t *testing.T) {
 	b, dir, s := browsertest.Start(t), t.TempDir(), newSite(t)
-	needed := regexp.MustCompile(`^(path/|player\.|(index|score|interview)\.html)`)
+	needed := regexp.MustCompile(`^(path/|player\.|(index|score|interview|lock-[a-z-]+)\.html)`)
 	s.paths = slices.DeleteFunc(s.paths, func(path string) bool {
 		return !needed.MatchString(path)
 	})
 	must(t, s.Write(t.Context(), dir, writer, noProgress))
 	v := visitor{b, t, "file://" + filepath.ToSlash(dir) + "/"}
 
-	charts := map[string]string{"zookeeper/02-herd": "woken for nothing"}
 	v.visit(Index)
 	v.follow("#first")
+	choices := 0
 	for _, id := range lessons.Path() {
-		lesson, _ := s.embedded(id).Lesson(i18n.English)
-		want := slicex.Map(route.Legs(lesson, s.lib.Moves(id)), route.Leg.Name)
-		var shown []string
-		if v.Eval(readToEnding, &shown); !slices.Equal(shown, want) {
-			t.Errorf("%s shows %q, want its route %q", id, shown, want)
+		if v.takesLesson(s, id) {
+			choices++
 		}
-		if want, drawn := charts[id]; drawn {
-			v.sees("#figures", want)
-		}
-		v.follow("#links a:last-child")
+		v.Leave(kb.Enter)
 	}
 	var taught []string
 	v.Eval(`sessionStorage.taught.split("|").slice(1)`, &taught)
@@ -56,7 +89,26 @@ func TestSite_courseFromFrontPage(t *testing.T) {
 		t.Errorf("the signs %q were taught by %q", kinds, taught)
 	}
 	v.finds(`location.pathname.endsWith("/score.html")`)
-	v.sees("#broke", "Locks that you broke yourself: 10.")
+	v.sees("#total", fmt.Sprintf("0 of %d.", choices))
+	v.finds(`broke.textContent == "" && document.querySelectorAll("#path .done").length == 12`)
+	v.finds(`["exercises", "interview"].every(name => document.querySelector("main a[href^=" + name + "]"))`)
+
+	for _, a := range catalog.ApproachesOf(s.lib)[1:] {
+		v.sees("#next", a.Name.En)
+		v.Leave(kb.Enter)
+		for _, id := range a.Lessons {
+			v.takesLesson(s, id)
+			v.Leave(kb.Enter)
+		}
+		source, err := s.lib.Source(a.File)
+		must(t, err)
+		v.sees("pre", strings.Join(strings.Fields(source), " "))
+	}
+	v.Leave(kb.Enter)
+	v.finds(`location.pathname.endsWith("/interview.html")`)
+
+	v.visit(coursePath("zookeeper/02-herd") + "#ending=1")
+	v.sees("#figures", "woken for nothing")
 
 	// A moment without a variant is about the lesson's first variant, which this route shows last.
 	v.visit(coursePath("choose/01-holder-crash") + "#at=1ms")

@@ -14,6 +14,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/internal/web/page/browsertest"
 	"github.com/lockstep-sim/lockstep/lessons"
@@ -72,7 +73,7 @@ func TestPreviewPicture(t *testing.T) {
 			b := browsertest.Start(t)
 			b.Size(width, height)
 			b.OpenHTML([]byte(rendered(t, newSite(t), documentPath("index", lang))), "#lang="+string(lang))
-			b.Eval(`for (const e of document.querySelectorAll("header, .onward, #search, #lists, footer")) e.style.display = "none";
+			b.Eval(`for (const e of document.querySelectorAll("header, #onward, .onward, #search, #lists, footer")) e.style.display = "none";
 				document.documentElement.style.cssText = "font-size: 17px; overflow: hidden"; dispatchEvent(new Event("resize"))`, nil)
 			b.Screenshot(path)
 		}
@@ -93,38 +94,54 @@ func visitSlider(v visitor) {
 	if loaded := v.Requests(); len(loaded) != 1 {
 		v.t.Errorf("the front page loads %q", loaded)
 	}
-	v.sees(".sentence", "A works for 400 ms")
-	v.sees(".hero .lead", "lockstep teaches distributed locks")
-	v.sees("#verdict", "✗ A deletes B's lock. C walks in")
-	v.Eval(`document.querySelector("[type=range]").focus()`, nil)
-	v.Press(strings.Repeat(kb.ArrowLeft, 5))
-	v.sees(".sentence", "275 ms")
-	v.sees("#verdict", "✓ A releases in time")
-	v.Press(kb.ArrowRight)
-	v.sees("#verdict", "✗")
-	v.Click(".options label:last-child input")
-	v.sees("#verdict", "✓ Redis refuses")
-	v.sees(".canvas", "refused")
+	d := duelOf(v.t, showcase)
+	shows := func(r *catalog.Round, at int) {
+		v.t.Helper()
+		v.sees(".reading", r.Dial.En+" "+d.Values[at].En)
+		v.sees("#verdict", page.PlainText(r.Positions[at].Result.En))
+		v.sees("#dialInWords", d.InWords(r).En)
+	}
+	shows(d.Attack(), d.Attack().Shown)
+	v.sees(".canvas", "lease: "+regexp.MustCompile(`\d+ m?s`).FindString(words["given"].En))
+	v.Click(".track")
+	v.Press(kb.Home)
+	shows(d.Attack(), 0)
+	v.Press(kb.End)
+	v.Click("#cure")
+	shows(d.Rounds[catalog.FixLeg], len(d.Values)-1)
+	v.finds(`document.querySelectorAll("#approaches section").length == 6`)
 	v.Size(360, 740)
 	v.finds(`[...document.querySelectorAll(".slider input")].every(e => e.offsetHeight >= 44)`)
 }
 
+func visitFold(v visitor) {
+	for _, size := range [][2]int{{360, 640}, {390, 664}, {390, 844}, {1366, 650}} {
+		for _, lang := range lessons.Langs {
+			v.Size(size[0], size[1])
+			v.visit(documentPath("index", lang))
+			v.finds(`onward.getBoundingClientRect().bottom <= innerHeight`)
+			v.finds(`onward.getBoundingClientRect().top >= verdict.firstChild.getBoundingClientRect().bottom`)
+		}
+	}
+}
+
 func visitOpening(v visitor) {
-	const play = `(ticks => { const seen = [];
-		for (let next; ticks-- && (next = window.tick); next()) { seen.push(verdict.textContent[0]); window.tick = null }
-		return seen.join("") + verdict.textContent[0] })`
+	const play = `(ticks => { const seen = [], sign = () => document.querySelector("#dial .current").textContent;
+		for (let next; ticks-- && (next = window.tick); next()) { seen.push(sign()); window.tick = null }
+		return seen.join("") + sign() })`
 	v.Motion()
 	v.OnLoad(`window.setTimeout = f => { window.tick = f }; window.clearTimeout = () => { window.tick = null }`)
 	v.visit(Index)
 	v.finds(`/^✓+✗+$/.test(` + play + `(99)) && !window.tick`)
-	v.sees(".sentence", "400 ms")
+	d := duelOf(v.t, showcase)
+	v.sees(".reading", d.Values[d.Attack().Shown].En)
 
 	v.visit(Index)
-	v.finds(play + `(2) == "✓✓✓"`)
-	v.Eval(`document.getElementById("work").focus()`, nil)
+	v.Eval(play+"(2)", nil)
+	v.Eval(`document.querySelector("#dial input").focus()`, nil)
 	v.Press(kb.ArrowLeft)
 	v.finds("!window.tick")
-	v.sees(".sentence", "175 ms")
+	v.sees(".reading", d.Values[1].En)
 }
 
 func TestFront_linksToTheDeck(t *testing.T) {
@@ -139,6 +156,20 @@ func TestFront_linksToTheDeck(t *testing.T) {
 	}
 }
 
+// answersOf returns a script's object with the right choices of a lesson, by variant and question.
+func answersOf(t *testing.T, id string) string {
+	src, fields := newSite(t).embedded(id), ""
+	lesson, _ := src.Lesson(i18n.English)
+	for _, variant := range lesson.Variants {
+		rec, err := src.Library.Open(t.Context(), id, variant.Name)
+		must(t, err)
+		for _, q := range catalog.TextIn(rec, i18n.English).Predictions {
+			fields += fmt.Sprintf("%q: %d,", variant.Name+q.Text, q.Answer)
+		}
+	}
+	return "{" + fields + "}"
+}
+
 func visitProgress(v visitor) {
 	course := lessons.Path()
 	v.visit(Index)
@@ -148,21 +179,20 @@ func visitProgress(v visitor) {
 	v.Eval(`localStorage.setItem("lockstep-progress", "{damaged")`, nil)
 
 	// The first visit gets every question wrong, and the second one right.
-	const answerAll = `(right => {
-		const variants = JSON.parse(document.getElementById("data").textContent).variants;
+	const answerAll = `((answers, right) => {
 		let asked = 0;
 		for (let presses = 0; presses < 99 && !location.hash.includes("ending"); presses++) {
-			const text = document.querySelector(".card b")?.textContent, run = variants.find(r => r.name == lockstep.now().variant);
-			const q = run.questions?.find(q => [q.text].flat().map(s => run.texts[s.slice(1)] ?? s).includes(text));
-			asked += +!!q;
-			(q ? document.querySelectorAll(".choices button")[right ? q.answer : +!q.answer] : document.getElementById("next")).click();
+			const answer = answers[lockstep.now().variant + document.querySelector(".card b")?.textContent];
+			const choice = document.querySelectorAll(".choices button")[right ? answer : +!answer];
+			asked += +!!choice;
+			(choice ?? document.getElementById("next")).click();
 		}
 		return asked;
 	})`
 	var asked int
-	for _, right := range []string{"(false)", "(true)"} {
+	for _, right := range []bool{false, true} {
 		v.visit(coursePath(course[0]))
-		v.Eval(answerAll+right, &asked)
+		v.Eval(fmt.Sprintf("%s(%s, %t)", answerAll, answersOf(v.t, course[0]), right), &asked)
 	}
 
 	v.visit(Index)

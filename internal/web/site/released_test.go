@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
-	"strings"
 )
 
 // released reads a file that was recorded from the site of 4ddd3021.
@@ -18,10 +17,13 @@ func (v visitor) released(name string) []byte {
 func visitReleasedLinks(v visitor) {
 	const follow = `new Promise(done => {
 		history.replaceState(null, "", "#elsewhere");
-		addEventListener("hashchange", () => done({...lockstep.now(), hash: location.hash}), {once: true});
+		addEventListener("hashchange", () => done({...lockstep.now(), wins: !!document.querySelector("#dial .current.breaking")}), {once: true});
 		location.hash = %q;
 	})`
-	var links []struct{ Page, Fragment, Move, Variant string }
+	var links []struct {
+		Page, Fragment, Move, Variant, Option string
+		Wins                                  bool
+	}
 	must(v.t, json.Unmarshal(v.released("links.json"), &links))
 	page := ""
 	for _, link := range links {
@@ -30,15 +32,16 @@ func visitReleasedLinks(v visitor) {
 			v.visit(page)
 		}
 		var got struct {
-			Move, Variant, Hash string
-			At                  float64
+			Screen, Variant string
+			Wins            bool
+			At              float64
 		}
 		v.Eval(fmt.Sprintf(follow, link.Fragment), &got)
-		arrived := got.At > 0 // a lock's requests may change, and shift the moment
+		arrived := got.Variant == link.Variant && got.At > 0 // a lock's requests may change, and shift the moment
 		if link.Move != "" {
-			arrived = strings.HasPrefix(got.Hash, "#"+link.Fragment) // the page drops a pick that it lacks
+			arrived = got.Screen == "dial "+link.Move && (link.Option == "" || got.Wins == link.Wins)
 		}
-		if got.Move != link.Move || got.Variant != link.Variant || !arrived {
+		if !arrived {
 			v.t.Errorf("%+v opens %+v", link, got)
 		}
 	}
@@ -57,6 +60,6 @@ func visitReleasedStorage(v visitor) {
 	v.sees("#all", "4 of ")
 	v.sees("#weak", "3")
 	v.visit(coursePath("why/01-local-mutex"))
-	v.Eval("sessionStorage.clear(); "+readToEnding, nil)
+	v.Eval("sessionStorage.clear(); "+readToEnding+"()", nil)
 	v.finds("!sessionStorage.taught") // the reader knows the signs
 }

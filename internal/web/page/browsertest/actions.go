@@ -6,8 +6,10 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"time"
 
 	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
 )
 
@@ -77,6 +79,34 @@ func (b *Browser) Click(selector string) {
 func (b *Browser) Drag(fromX, fromY, toX, toY float64) {
 	b.t.Helper()
 	run(b, "drag", chromedp.DragAndDropXY(fromX, fromY, toX, toY))
+}
+
+// Swipe moves a finger sideways. With equal ends it taps.
+func (b *Browser) Swipe(fromX, toX, y float64) {
+	b.t.Helper()
+	for _, touch := range []input.DispatchTouchEventParams{
+		{Type: "touchStart", TouchPoints: []*input.TouchPoint{{X: fromX, Y: y}}},
+		{Type: "touchMove", TouchPoints: []*input.TouchPoint{{X: toX, Y: y}}},
+		{Type: "touchEnd", TouchPoints: []*input.TouchPoint{}},
+	} {
+		_, err := chromedp.Call(b.ctx, input.DispatchTouchEvent, touch)
+		b.check(err)
+	}
+}
+
+// Leave presses a key that leads to another page, and waits until that has loaded.
+func (b *Browser) Leave(key string) {
+	b.t.Helper()
+	select {
+	case <-b.seen.loads: // of the current page
+	default:
+	}
+	b.Press(key)
+	select {
+	case <-b.seen.loads:
+	case <-time.After(actionTimeout):
+		b.t.Fatalf("%q loads no page", key)
+	}
 }
 
 // Text returns the rendered text of all matching elements, with single spaces between words.

@@ -15,6 +15,7 @@ import (
 
 	"github.com/chromedp/cdproto/log"
 	"github.com/chromedp/cdproto/network"
+	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
 )
@@ -35,6 +36,7 @@ type Browser struct {
 type observed struct {
 	mu               sync.Mutex
 	errors, requests []string
+	loads            chan struct{} // holds a value once a page has loaded
 }
 
 // Start opens a light window of 1440×900 with reduced motion, until the test ends. It skips
@@ -57,7 +59,7 @@ func Start(t testing.TB) *Browser {
 		chromedp.Flag("host-resolver-rules", "MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost"),
 	)...)
 	t.Cleanup(stopBrowser)
-	seen := &observed{}
+	seen := &observed{loads: make(chan struct{}, 1)}
 	ctx, closeTab := chromedp.NewContext(allocator, chromedp.WithListener(seen.note))
 	t.Cleanup(closeTab)
 	if err := chromedp.Do(ctx); err != nil {
@@ -101,6 +103,11 @@ func (o *observed) note(event any) {
 	case *runtime.EventConsoleAPICalled:
 		if e.Type == "error" && len(e.Args) > 0 {
 			o.errors = append(o.errors, fmt.Sprintf("%s%s", e.Args[0].Value, e.Args[0].Description))
+		}
+	case *page.EventLoadEventFired:
+		select {
+		case o.loads <- struct{}{}:
+		default:
 		}
 	case *log.EventEntryAdded:
 		if e.Entry.Level == "error" {

@@ -3,6 +3,7 @@
 type CodeLine = { sign?: "+" | "-"; tokens: Line };
 type Sheet = { title: Words; blocks: { caption: Words; lines: CodeLine[] }[]; text: Markup };
 type Patch = { label: Words; lines: CodeLine[]; right?: boolean; verdict: Markup };
+type RunningCode = Pick<Run, "files" | "paths" | "source">;
 type Strip = { round: string; patch: number; judged?: boolean };
 
 interface DialData {
@@ -26,9 +27,9 @@ interface Round {
   inWords: Words;
   shown: number;
   positions: Position[];
+  code: RunningCode;
 }
 interface Position {
-  variant: string;
   breaks?: boolean;
   count?: string;
   result: Markup;

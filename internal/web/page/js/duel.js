@@ -1,12 +1,14 @@
 // What the reader does in a duel: turn the dial, and choose a patch.
 import { graph, screenOf } from "./graph.js";
 import { go } from "./moves.js";
-import { route, runNamed } from "./runs.js";
+import { addFiles, data, route, runNamed } from "./runs.js";
 import { scoreAnswer, scoreWin } from "./score.js";
 import { state } from "./state.js";
 
 /** Only the screens of a duel may use it. */
 export const duel = /** @type {Duel} */ (graph.duel);
+
+for (const { code } of Object.values(graph.duel?.rounds ?? {})) addFiles(code);
 
 export const [attackLeg, mendLeg, fixLeg] = ["move", "mend", "rematch"];
 
@@ -39,12 +41,22 @@ function noteSeen(screen) {
 }
 
 /**
- * Returns the narrated variant on which the keys for code, comparison and changes act.
+ * Returns the narrated variant on which the keys for comparison and changes act.
  * @param {RouteScreen} screen
  */
 function variantBehind(screen) {
-  const drawn = graph.screens.slice(0, graph.screens.indexOf(screen) + 1).findLast((s) => s.round);
-  return (drawn && runNamed(dialAt(drawn).position.variant)) ?? route[0];
+  const mended = roundBehind(screen) === fixLeg;
+  return (mended && runNamed(data.ending.outcomes?.at(-1)?.variant ?? null)) || route[0];
+}
+
+/**
+ * Returns the name of the round that a screen shows or speaks of, if there is one.
+ * @param {RouteScreen} screen
+ */
+export function roundBehind(screen) {
+  if (screen.kind === "verdict") return duel.strips.find(({ patch }) => patch === (screen.patch ?? 0))?.round;
+  const before = graph.screens.slice(0, graph.screens.indexOf(screen));
+  return screen.round ?? (before.some(({ kind }) => kind === "mend") ? fixLeg : before.findLast((s) => s.round)?.round);
 }
 
 /**

@@ -53,14 +53,19 @@ const withObjects = (run) => ({
   layout: { ...run.layout, signs: run.layout.signs.map(signOf) },
 });
 
+/** @param {RunningCode} code */
+export function addFiles(code) {
+  for (const [path, file] of Object.entries(code.files))
+    files.set(path, { ...file, parts: { ...files.get(path)?.parts, ...file.parts } });
+}
+
 /**
  * @param {EncodedRun} encoded
  * @returns {Run}
  */
 export function decode(encoded) {
   const run = withObjects(unpack(encoded));
-  for (const [path, file] of Object.entries(run.files))
-    files.set(path, { ...file, parts: { ...files.get(path)?.parts, ...file.parts } });
+  addFiles(run);
   for (let i = 1; i < run.steps.length; i++) run.steps[i].event += run.steps[i - 1].event;
   for (const screen of run.screens ?? []) screen.variant = run.name; // the server's script renames its runs
   return run;

@@ -1,5 +1,6 @@
 // The lock's file beside the figure, with the line that is running.
 import { byId, el, fill } from "./dom.js";
+import { duel, roundBehind } from "./duel.js";
 import { files, valueAt } from "./runs.js";
 import { material, state, update } from "./state.js";
 import { say } from "./text.js";
@@ -47,10 +48,18 @@ function listFile({ parts }) {
   fill(byId("lines"), ...rows);
 }
 
+/** Returns the file and the lines for the step or, in a duel, for the stop. */
+function currentSource() {
+  const screen = material();
+  const round = screen && roundBehind(screen);
+  const { paths, source } = round ? duel.rounds[round].code : state.run;
+  const at = valueAt(source, screen?.stop ?? state.step);
+  return at && { ...at, path: paths[at.file], running: screen && screen.kind !== "why" ? undefined : at.running };
+}
+
 export function showSource() {
-  const { run, step } = state;
-  const source = valueAt(run.source, step);
-  const file = showsSource() && source ? files.get(run.paths[source.file]) : undefined;
+  const source = currentSource();
+  const file = showsSource() && source ? files.get(source.path) : undefined;
   byId("source").hidden = !file;
   if (!file || !source) return;
   if (file !== listedFile) listFile(file);
@@ -66,8 +75,7 @@ export function showSource() {
 /** Scrolls to the latest line that ran. Call it when the source has its size. */
 export function followSource() {
   const list = byId("lines");
-  const row =
-    list.querySelector(".running") ?? list.querySelector(`[data-line="${valueAt(state.run.source, state.step)?.near}"]`);
+  const row = list.querySelector(".running") ?? list.querySelector(`[data-line="${currentSource()?.near}"]`);
   if (byId("source").hidden || !(row instanceof HTMLElement)) return;
   const top = row.offsetTop - list.scrollTop;
   if (top < 0 || top > list.clientHeight * 0.7) list.scrollTop = row.offsetTop - list.clientHeight / 3;

@@ -1,0 +1,293 @@
+package page
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/web/page/browsertest"
+)
+
+const (
+	crash    = "redis/01-setnx-expire-crash"
+	failover = "redis/09-failover"
+)
+
+func TestDuel_inBrowser(t *testing.T) {
+	b := browsertest.Start(t)
+	for name, test := range map[string]func(reader){
+		"dialKeys": dialKeys, "dialPointer": dialPointer, "places": places, "ownRun": ownRun, "patches": patches,
+		"score": honestScore, "links": duelLinks, "clicker": duelClicker, "fewControls": fewControls,
+		"wakeUps": wakeUps, "noFuture": noFuture,
+	} {
+		t.Run(name, func(t *testing.T) { test(reader{b.For(t), t}) })
+	}
+}
+
+// openDuel opens a lesson as a reader without progress.
+func (r reader) openDuel(id, fragment string) *catalog.Duel {
+	r.OpenHTML(lessonPage(r.t, id, Options{Lesson: id}), fragment)
+	r.Eval("localStorage.clear()", nil)
+	m := built[id].plan.Material
+	if m == nil {
+		r.t.Fatalf("%s has no duel", id)
+	}
+	return m.Duel
+}
+
+func (r reader) isOn(screen string) {
+	r.t.Helper()
+	r.finds("lockstep.now().screen", screen)
+}
+
+func (r reader) reads(markdown i18n.Text) {
+	r.t.Helper()
+	r.sees("#narration", strings.Join(strings.Fields(PlainText(markdown.En)), " "))
+}
+
+func dialKeys(r reader) {
+	const dial = `document.querySelector("#dial input")`
+	d := r.openDuel(misDelete, "leg=move")
+	r.sees("#headline", d.Goal.En)
+	r.sees("#dialInWords", "") // it would give the answer away
+	for i, p := range d.Attack().Positions[:5] {
+		r.reads(p.Result)
+		r.finds(`document.querySelectorAll("#dial .clean, #dial .breaking").length`, i+1)
+		r.finds(dial+".ariaValueText", d.Values[i].En+": the rule "+map[bool]string{false: "holds", true: "breaks"}[p.Breaks])
+		r.Press(kb.ArrowRight)
+	}
+	r.sees("#spoken", r.Text("#narration"))
+	r.Axe()
+	r.Press(kb.Tab, kb.ArrowRight)
+	r.finds("location.hash", "#leg=move&dial=6")
+	r.Click("#figures")
+	r.Press(kb.Home, "J")
+	r.finds("[location.hash, inJava.open]", "[#leg=move&dial=1 true]")
+
+	r.openDuel(misDelete, "move=2")
+	r.sees("#dialInWords", d.InWords(d.Rounds[catalog.FixLeg]).En)
+	r.finds(`document.querySelectorAll("#dial .clean").length`, len(d.Values))
+}
+
+func dialPointer(r reader) {
+	r.Size(360, 640)
+	d := r.openDuel(misDelete, "leg=move")
+	var track struct{ X, Y, Width, Height float64 }
+	r.Eval(`document.querySelector(".track").getBoundingClientRect().toJSON()`, &track)
+	x := func(cell float64) float64 { return track.X + track.Width*(cell+0.5)/float64(len(d.Values)) }
+	y := track.Y + track.Height/2
+	r.Drag(x(0), y, x(9), y-80)
+	r.sees(".reading b", d.Values[9].En)
+	r.Swipe(x(9), x(4), y)
+	r.sees(".reading b", d.Values[4].En)
+	r.Swipe(x(12), x(12), y)
+	r.Press(kb.ArrowLeft)
+	r.sees(".reading b", d.Values[11].En)
+	if track.Height < 44 {
+		r.t.Errorf("the dial is %v pixels high, too low for a finger", track.Height)
+	}
+}
+
+func places(r reader) {
+	d := r.openDuel(crash, "leg=move")
+	for i, p := range d.Attack().Positions {
+		r.Press(fmt.Sprint(i + 1))
+		r.sees("#dial .current", d.Values[i].En)
+		r.reads(p.Result)
+	}
+	r.openDuel(crash, "leg=mend")
+	r.Press("1")
+	r.isOn("verdict 0")
+	r.finds(`localStorage["lockstep-progress"] ?? ""`, "") // a single patch is no choice
+}
+
+func ownRun(r reader) {
+	const picture = `JSON.stringify([...document.querySelectorAll(".figure .rule")].map(e => e.getBoundingClientRect()))`
+	d := r.openDuel(misDelete, "")
+	r.Press(kb.Enter)
+	r.finds(`!!document.querySelector(".future")`, false)
+	r.Press("y", kb.End)
+	var before string
+	r.Eval(picture, &before)
+	own := d.Attack().Positions[len(d.Values)-1]
+	for _, step := range own.Stops {
+		r.Press(kb.Enter)
+		r.reads(narrationAt(own.Recording, step))
+		r.finds(picture, before)
+		r.finds(`["#headline .sides", ".future .lock"].every(part => document.querySelector(part))`, true)
+		if len(own.Recording.Trace.Event(step).Violations) > 0 && own.Recording.Trace.Event(step).Peer == "A" {
+			r.sees("#request", "DEL")
+			r.Press("s")
+			r.sees(".running", `"DEL"`)
+			r.Press("s")
+		}
+	}
+	r.Reload()
+	r.Press(kb.Enter, kb.Enter, kb.Enter)
+	fixed := d.Rounds[catalog.FixLeg].Positions[len(d.Values)-1]
+	r.reads(narrationAt(fixed.Recording, fixed.Stops[0]))
+}
+
+func patches(r reader) {
+	d := r.openDuel(misDelete, "leg=mend")
+	r.Axe()
+	strips := []string{d.InWords(d.Attack()).En}
+	for i, p := range d.Patches {
+		if p.Right {
+			continue
+		}
+		r.Click(fmt.Sprintf(".patches button:nth-child(%d)", i+1))
+		r.sees("#headline", "✗ "+p.Label.En)
+		r.reads(p.Verdict)
+		for _, name := range p.Rounds {
+			strips = append(strips, d.InWords(d.Rounds[name]).En)
+		}
+		r.finds(`[...document.querySelectorAll(".strips .cells[role=img]")].map(e => e.ariaLabel)`, strips)
+		r.sees(".strips", d.Rule.En)
+		r.Press(kb.Enter)
+		r.finds(`!!document.querySelector("#dial .current.breaking")`, true)
+		r.Press(kb.Enter)
+		r.sees(".patches .label", "✗ "+p.Label.En)
+	}
+	r.Press(strings.Repeat(kb.ArrowRight, d.RightPatch()+1), kb.Enter)
+	r.sees("#headline", "✓ "+d.Patches[d.RightPatch()].Label.En)
+	r.Eval(`location.hash = "leg=remember"`, nil)
+	r.WaitText(".strips", catalog.NoProof.En)
+	r.sees(".tally", "0 of 1")
+	r.Axe()
+	r.Dark(true)
+	r.Axe()
+}
+
+func honestScore(r reader) {
+	const stored = `(p => [!!p?.broke, ...Object.values(p?.answers ?? {})])(
+		Object.values(JSON.parse(localStorage["lockstep-progress"] ?? "{}"))[0])`
+	d := r.openDuel(misDelete, "")
+	right, wrong := fmt.Sprint(d.RightPatch()+1), fmt.Sprint((d.RightPatch()+1)%len(d.Patches)+1)
+	for _, c := range []struct{ fragment, keys, afterReload, want string }{
+		{"leg=move", kb.End, "", "[true]"},
+		{"leg=move", kb.Enter + kb.Home, kb.End, "[false]"},
+		{"move=1&pick=2", kb.End, "", "[false]"},
+		{"leg=move", "p" + kb.End, "", "[false]"},
+		{"leg=mend", right, "", "[false true]"},
+		{"leg=mend", wrong + kb.PageUp, right, "[false false]"},
+		{"leg=mend", kb.Enter + kb.PageUp, right, "[false]"},
+		{"leg=mend&present=1", right, "", "[false]"},
+		{"variant=del", "mmmmm" + kb.Enter + kb.PageUp + "1", "", "[false]"},
+	} {
+		r.openDuel(misDelete, c.fragment)
+		r.Press(c.keys)
+		if c.afterReload != "" {
+			r.Reload()
+			r.Press(c.afterReload)
+		}
+		var got []bool
+		if r.Eval(stored, &got); fmt.Sprint(got) != c.want {
+			r.t.Errorf("%q: the win and the answers are %v", c, got)
+		}
+	}
+}
+
+func duelLinks(r reader) {
+	const copied = `new Promise(done => { navigator.clipboard.writeText = done; document.getElementById("copy").click() })`
+	d := r.openDuel(misDelete, "leg=move&dial=9&lang=zh")
+	r.sees(".reading b", d.Values[8].Zh)
+	r.finds(copied, "#leg=move&lang=zh")
+	r.Press(kb.Enter)
+	r.finds(copied, "#leg=move&screen=2&dial=9&lang=zh")
+	if pages := regexp.MustCompile(`/Type /Page\b`).FindAll(r.PDF(), -1); len(pages) != 1 {
+		r.t.Errorf("the handout has %d pages", len(pages))
+	}
+	start := string(built[misDelete].plan.Graph().Start)
+	for fragment, want := range map[string]string{
+		"ending=try": "dial move", "move=2&pick=9": "dial rematch", "variant=mend": "mend",
+		"leg=move&screen=2&dial=1": "why 0 move", "leg=move&screen=99&dial=-1": "dial move",
+		"move=7&pick=x": start, "leg=__proto__": start, "ending=1": "", "at=2ms": "", "variant=del": "",
+	} {
+		r.openDuel(misDelete, fragment)
+		r.finds(`lockstep.now().screen ?? ""`, want)
+	}
+	r.OpenHTML(lessonPage(r.t, "why/01-local-mutex", Options{}), "ending=try")
+	r.finds(showsPoints, true)
+}
+
+func duelClicker(r reader) {
+	d := r.openDuel(misDelete, "leg=move&present=1")
+	r.Press(kb.ArrowRight)
+	r.sees(".reading b", d.Values[d.Attack().Shown].En)
+	r.Press(kb.ArrowRight)
+	r.isOn("why 0 move")
+	r.Press(kb.ArrowLeft, kb.ArrowRight)
+	r.isOn("why 0 move")
+}
+
+func fewControls(r reader) {
+	const controls = `[...document.querySelectorAll("a, button")].filter(e => e.checkVisibility()).map(e => e.id)`
+	const button = `JSON.stringify(document.getElementById("next").getBoundingClientRect())`
+	for id, width := range map[string]int{misDelete: 360, sideBySide: 1440} {
+		r.Size(width, 800)
+		r.OpenHTML(lessonPage(r.t, id, Options{}), "")
+		r.Press(kb.Enter, kb.PageUp)
+		r.Reload()
+		r.finds(controls, "[language previous next more]")
+		var before string
+		r.Eval(button, &before)
+		r.Click("#more")
+		r.finds(button, before)
+		r.Click("#variants button:nth-child(2)")
+		r.isAt(built[id].variants[1].Name)
+	}
+}
+
+func wakeUps(r reader) {
+	d := r.openDuel(herd, "leg=move")
+	for _, p := range d.Attack().Positions {
+		r.finds(`new Set([...document.querySelectorAll("#figures path.wake")].map(e => e.dataset.sign)).size`, p.Count)
+		r.Press(kb.ArrowRight)
+	}
+}
+
+// noFuture looks at the lessons whose questions are about time.
+func noFuture(r reader) {
+	const later = `[...document.querySelectorAll("#figures text")].filter(e => e.getBBox().y < 25).map(e => e.textContent)
+		.filter(text => parseFloat(text) * (text.endsWith("ms") ? 1 : 1000) > lockstep.now().at + 0.5)`
+	for _, id := range []string{"choose/01-holder-crash", "database/06-deadlock-order"} {
+		r.OpenHTML(lessonPage(r.t, id, Options{}), "step=3")
+		r.finds(later, "[]")
+	}
+	r.open("at=2ms")
+	r.finds(`legend.innerText.includes("wrongly")`, false)
+	r.Press(kb.End)
+	r.sees("#legend", "wrongly")
+}
+
+// BenchmarkDial_turn measures a turn from the input to the painted frame. script-ms/op leaves out
+// painting and the wait for the frame. The limit is 50 ms.
+func BenchmarkDial_turn(b *testing.B) {
+	const turn = `new Promise(done => {
+		const start = performance.now(), dial = document.querySelector("#dial input");
+		dial.value = (+dial.value + 1) % (+dial.max + 1);
+		dial.dispatchEvent(new Event("input"));
+		document.body.offsetHeight;
+		const took = performance.now() - start;
+		requestAnimationFrame(() => setTimeout(done, 0, took));
+	})`
+	browser := browsertest.Start(b)
+	for _, id := range []string{misDelete, failover, "redis/13-redlock-clock-jump", herd} {
+		b.Run(id, func(b *testing.B) {
+			tab := browser.For(b)
+			tab.OpenHTML(lessonPage(b, id, Options{}), "leg=move")
+			var total, ms float64
+			for b.Loop() {
+				tab.Eval(turn, &ms)
+				total += ms
+			}
+			b.ReportMetric(total/float64(b.N), "script-ms/op")
+		})
+	}
+}
