@@ -24,7 +24,7 @@ func TestBuild_eachLineOnce(t *testing.T) {
 				}
 			}
 			for _, at := range v.Source {
-				if line := fmt.Sprint(v.Paths[at.Value.File], ":", at.Value.Near); !brought[line] {
+				if line := fmt.Sprint(v.runningCode.Paths[at.Value.File], ":", at.Value.Near); !brought[line] {
 					t.Errorf("%s, %s runs %s, which the page lacks", id, v.Name, line)
 				}
 			}

@@ -212,6 +212,8 @@ func duelLinks(r reader) {
 		r.openDuel(misDelete, fragment)
 		r.finds(`lockstep.now().screen ?? ""`, want)
 	}
+	r.OpenHTML(lessonPage(r.t, misDelete, Options{Variant: catalog.MendLeg}), "")
+	r.isOn("mend")
 	r.OpenHTML(lessonPage(r.t, "why/01-local-mutex", Options{}), "ending=try")
 	r.finds(showsPoints, true)
 }

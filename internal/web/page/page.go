@@ -44,7 +44,8 @@ type Page struct {
 	lesson   lessonData
 	variants []*variantData
 	plan     route.Plan
-	size     int // of the encoded variants, in bytes
+	legs     map[string]route.ID // see [route.Graph.Legs]
+	size     int                 // of the encoded variants, in bytes
 }
 
 // lessonData is the part of the data that no option changes; see js/types.d.ts.

@@ -55,6 +55,7 @@ func (p *Page) addGraph(ctx context.Context) error {
 		p.plan.Variants = append(p.plan.Variants, d.onRoute())
 	}
 	graph := p.plan.Graph()
+	p.legs = graph.Legs
 	for _, s := range graph.Screens {
 		if s.Leg == "" {
 			p.variant(s.Variant).toSceneSteps(s)
@@ -68,6 +69,14 @@ func (p *Page) addGraph(ctx context.Context) error {
 		p.lesson.Way = pack(encoded)
 	}
 	return err
+}
+
+// hasLeg reports whether a name opens a part of the route that is no variant.
+func (p *Page) hasLeg(name string) bool {
+	if name == catalog.FixLeg && p.legs[name] == "" {
+		name = catalog.AttackLeg
+	}
+	return p.legs[name] != "" && p.variant(name) == nil
 }
 
 // addRoute adds the variants of the lesson's route, and its ending.

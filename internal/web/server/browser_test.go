@@ -55,6 +55,7 @@ func move(r reader) {
 	r.Eval(`location.hash = "move=2"`, nil)
 	r.Wait(`document.activeElement.matches("#dial input")`)
 	r.Press("w")
+	r.Wait(`lockstep.now().variant == "compare-and-delete"`)
 	r.panel("What if, at 0 ms")
 }
 

@@ -66,7 +66,23 @@ func (b *Browser) prefer(scheme, motion string) {
 // Press types each character of the arguments. Chromedp's package kb names the other keys.
 func (b *Browser) Press(keys ...string) {
 	b.t.Helper()
-	run(b, "press", chromedp.KeyEvent(strings.Join(keys, "")))
+	for i, typed := range strings.Split(strings.Join(keys, ""), "\r") {
+		if i > 0 {
+			b.pressEnter()
+		}
+		run(b, "press", chromedp.KeyEvent(typed))
+	}
+}
+
+// pressEnter sends the character with the key, as a keyboard does. Chromedp sends it apart, so it
+// would also press a button that the page has focused in response to the key.
+func (b *Browser) pressEnter() {
+	b.t.Helper()
+	for _, event := range []input.DispatchKeyEventParams{{Type: "keyDown", Text: "\r"}, {Type: "keyUp"}} {
+		event.Key, event.Code, event.WindowsVirtualKeyCode = "Enter", "Enter", '\r'
+		_, err := chromedp.Call(b.ctx, input.DispatchKeyEvent, event)
+		b.check(err)
+	}
 }
 
 // Click waits until the selector matches a visible element, and clicks it.

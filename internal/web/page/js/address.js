@@ -66,6 +66,7 @@ export function readAddress() {
   const lacks = (/** @type {string | null} */ name) => name && !runNamed(name) && !(data.live && name.includes("|"));
   const missing = [params.get("variant"), params.get("compare")].find(lacks) ?? "";
   const bare = data.bare && !namesMoment && !["variant", "compare", "ending"].some((key) => params.has(key));
+  if (bare && data.leg && !params.has("leg")) params.set("leg", data.leg);
   const screen = openLeg(params) ?? (bare ? screenOf(graph.start) : undefined);
   if (screen) arrive(screen, { presenting });
   else if (params.has("ending")) showEnding({ presenting });

@@ -133,6 +133,7 @@ interface PageData {
     charts?: Markup[];
   };
   standsAlone?: boolean;
+  leg?: string;
   live?: boolean;
   counterparts: string[];
   java?: Markup;
