@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -37,11 +38,14 @@ func completeScenarios(_ *cobra.Command, _ []string, word string) ([]cobra.Compl
 	return out, cobra.ShellCompDirectiveDefault
 }
 
-// completeVariant offers the variants of the scenario that is the argument.
-func completeVariant(_ *cobra.Command, args []string, _ string) ([]cobra.Completion, cobra.ShellCompDirective) {
+// completeVariant offers the variants of the scenario that is the argument, and its legs where they can be shown.
+func completeVariant(cmd *cobra.Command, args []string, _ string) ([]cobra.Completion, cobra.ShellCompDirective) {
 	var out []cobra.Completion
 	if sc, ok := argument(args); ok {
 		out = slicex.Map(sc.Variants, func(v script.Variant) string { return v.Name.Text })
+		if slices.Contains([]string{"play", "web", "export"}, cmd.Name()) {
+			out = append(out, legNames(args[0], sc)...)
+		}
 	}
 	return out, cobra.ShellCompDirectiveNoFileComp
 }

@@ -78,9 +78,12 @@ func renderPage(ctx context.Context, w io.Writer, s *subject, f *exportFlags) er
 func renderPicture(draw func(io.Writer, picture.Selection) error) renderer {
 	return func(ctx context.Context, w io.Writer, s *subject, f *exportFlags) (err error) {
 		var v page.Variant
-		if s.setup.Change.IsZero() {
+		switch {
+		case s.isLeg:
+			v, err = s.legRun(ctx)
+		case s.setup.Change.IsZero():
 			v.Recording, err = s.Library.Open(ctx, s.ID, s.setup.Variant)
-		} else {
+		default:
 			v, err = s.Try(ctx, s.setup)
 		}
 		if err != nil {

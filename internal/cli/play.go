@@ -10,6 +10,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/cli/transcript"
 	"github.com/lockstep-sim/lockstep/internal/course/matrix"
 	"github.com/lockstep-sim/lockstep/internal/course/reallib"
+	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/tui"
@@ -25,8 +26,11 @@ those saved by package breaktest.
 that the scenario declares. --at opens the last step up to a time; 102ms#2 means
 the second step at 102ms. In the player, y copies the command for what you see.
 
---plain prints the explanation, every step of the lesson's route, and its
-ending, for screen readers and pipes.
+--variant also takes a part of a lesson's route: move is the attack, mend the
+choice of a patch, and rematch the attack on the fix.
+
+--plain prints the lesson's route and its explanation, for screen readers and
+pipes. It includes the code, the patches and their results.
 
 With -- COMMAND, one variant runs on the lock behind a driver, as in lockstep
 run, and opens as a recorded run.`
@@ -90,6 +94,11 @@ func (a *app) printLesson(ctx context.Context, name string, r runRequest) error 
 	}
 	if s := reallib.Find(name); s != nil && !r.given() {
 		return promptly(ctx, func() error { return a.writeReal(s, r.moment, r.lang) })
+	}
+	if !scenarios.IsFile(name) && !r.given() {
+		if sc, err := openScenario(name); err == nil && r.moment.namesLeg(legNames(name, sc)) {
+			return a.printLeg(ctx, sc, r)
+		}
 	}
 	return a.printRuns(ctx, name, r, func(sc *script.Scenario, results []*runner.Result) (err error) {
 		opts := transcript.Options{Lang: r.lang, At: r.moment.at}

@@ -21,6 +21,7 @@ import (
 type subject struct {
 	page.Source
 	setup catalog.Setup
+	isLeg bool // the setup names a leg of the route in place of a variant
 }
 
 // findSubject reads what name stands for and checks the flags against it.
@@ -31,18 +32,22 @@ func findSubject(name string, m *momentFlags) (*subject, error) {
 			return nil, err
 		}
 		src := page.Source{Library: library.WithRecording(name, r), ID: library.RecordedID, File: name}
-		return &subject{src, catalog.Setup{Lesson: src.ID}}, nil
+		return &subject{Source: src, setup: catalog.Setup{Lesson: src.ID}}, nil
 	}
 	if s := reallib.Find(name); s != nil {
 		r, err := realRun(s, m)
 		if err != nil {
 			return nil, err
 		}
-		return &subject{page.Source{Library: library.New(nil), ID: s.ID}, catalog.Setup{Lesson: s.ID, Variant: r.Variant}}, nil
+		src := page.Source{Library: library.New(nil), ID: s.ID}
+		return &subject{Source: src, setup: catalog.Setup{Lesson: s.ID, Variant: r.Variant}}, nil
 	}
 	sc, err := openScenario(name)
 	if err != nil {
 		return nil, err
+	}
+	if m.namesLeg(legNames(name, sc)) {
+		return legSubject(sc, m)
 	}
 	setup, err := m.setup(sc)
 	if err != nil {
@@ -53,7 +58,7 @@ func findSubject(name string, m *momentFlags) (*subject, error) {
 	if scenarios.IsFile(name) {
 		src.Library, src.File = library.New(sc), name
 	}
-	return &subject{src, setup}, nil
+	return &subject{Source: src, setup: setup}, nil
 }
 
 // prepare prints the notices of all variants and of added faults, and runs a scenario file for its verdicts.

@@ -3,46 +3,50 @@ package transcript
 import (
 	"context"
 	"fmt"
-	"io"
+	"slices"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
-	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 )
 
-// writeEnding names the variants beside the route, and writes the lesson's moves, and its closing question
-// with a line for each answer, or for each row of its table. The lesson's Java follows, and the command
-// that prints its story on a real library.
-func writeEnding(ctx context.Context, w io.Writer, id string, others []string, lang i18n.Lang) error {
-	lib := library.New(nil)
-	lesson := catalog.Contents(lib.Chapters(lang)).Find(id)
-	e, err := endingOf(ctx, lib, lesson)
+var inTheEnd = i18n.New("In the end", "结论")
+
+// ending writes the closing question with a line for each answer, or for each row of its table.
+func (t *lessonText) ending(ctx context.Context, lesson catalog.Lesson) error {
+	e, err := endingOf(ctx, t.lib, lesson)
 	if err != nil {
 		return err
 	}
-	var b strings.Builder
+	if !strings.HasSuffix(t.String(), "\n\n") {
+		t.WriteString("\n")
+	}
+	fmt.Fprintf(t, "## %s\n\n%s\n\n", inTheEnd.In(t.opts.Lang), e.Ask.In(t.opts.Lang))
+	for _, answer := range answers(e) {
+		fmt.Fprintf(t, "- %s\n", answer.In(t.opts.Lang))
+	}
+	return nil
+}
+
+// further names the variants beside the route. The lesson's Java follows, and the command that prints
+// its story on a real library.
+func (t *lessonText) further(lesson catalog.Lesson, legs []catalog.Leg) {
+	lang := t.opts.Lang
+	others := slices.DeleteFunc(catalog.VariantNames(lesson), func(name string) bool {
+		return slices.Contains(legs, catalog.Leg{Kind: catalog.LegVariant, Name: name})
+	})
 	if len(others) > 0 {
 		further := i18n.New("Further variants, each with --variant NAME: %s", "其他变体（用 --variant 名称 查看）：%s")
-		fmt.Fprintf(&b, "\n%s\n", further.Format(lang, strings.Join(others, comma.In(lang))))
+		fmt.Fprintf(t, "\n%s\n", further.Format(lang, strings.Join(others, comma.In(lang))))
 	}
-	if err := writeMoves(ctx, &b, lib, lesson, lang); err != nil {
-		return err
+	t.WriteString(javaText(lesson, lang))
+	if r, ok := catalog.RealOf(t.lib, lesson.ID); ok {
+		fmt.Fprintf(t, "\n%s\n", labelled.Format(lang, r.Offer(), "lockstep play "+r.ID+" --plain"))
 	}
-	fmt.Fprintf(&b, "\n## %s\n\n%s\n\n", i18n.New("In the end", "结论").In(lang), e.Ask.In(lang))
-	for _, answer := range answers(e) {
-		fmt.Fprintf(&b, "- %s\n", answer.In(lang))
-	}
-	b.WriteString(javaText(lesson, lang))
-	if r, ok := catalog.RealOf(lib, id); ok {
-		fmt.Fprintf(&b, "\n%s\n", labelled.Format(lang, r.Offer(), "lockstep play "+r.ID+" --plain"))
-	}
-	_, err = io.WriteString(w, b.String())
-	return err
 }
 
 func endingOf(ctx context.Context, lib catalog.Library, lesson catalog.Lesson) (scene.Ending, error) {

@@ -2,6 +2,7 @@ package transcript
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -10,6 +11,9 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 )
@@ -50,9 +54,8 @@ func writeMeasures(w io.Writer, results []*runner.Result) error {
 	return table.Flush()
 }
 
-// WriteLesson writes a lesson from its question to its source, and then the runs. Given all
-// variants as they are, it writes those of the lesson's route and then its ending. Without a
-// lesson in the options it is [WriteAll].
+// WriteLesson writes a lesson's text and its runs. Given all variants as they are, it follows the
+// lesson's route to its ending. Without a lesson in the options it is [WriteAll].
 func WriteLesson(ctx context.Context, w io.Writer, results []*runner.Result, opts Options) error {
 	l := opts.Lesson
 	if l == nil || len(results) == 0 {
@@ -67,40 +70,81 @@ func WriteLesson(ctx context.Context, w io.Writer, results []*runner.Result, opt
 		caveat := i18n.New("This text describes the run without your change.", "下文讲的是改动之前的运行。")
 		body = caveat.In(opts.Lang) + "\n\n" + body
 	}
-	steps := i18n.New("Step by step", "逐步过程").In(opts.Lang)
-	if _, err := fmt.Fprintf(w, "# %s\n\n%s\n\n%s\n\n## %s\n\n", l.Title, l.Question, body, steps); err != nil {
-		return err
-	}
 	opts.explain = true
-	shown, others := onRoute(l.ID, results)
-	whole := len(shown) > 0 && len(results) == len(results[0].Scenario.Variants) && !changed && opts.At == ""
-	if !whole {
-		shown = results
+	t := &lessonText{lib: library.New(nil), results: results, opts: opts, body: body}
+	fmt.Fprintf(t, "# %s\n\n%s\n\n", l.Title, l.Question)
+	if len(results) == len(results[0].Scenario.Variants) && !changed && opts.At == "" {
+		err = t.route(ctx)
+	} else {
+		t.explanation()
+		err = errors.Join(writeVariants(t, results, opts), t.measures())
 	}
-	if err := writeVariants(w, shown, opts); err != nil {
+	if err == nil {
+		_, err = io.WriteString(w, t.String())
+	}
+	return err
+}
+
+// lessonText collects the Markdown of a lesson.
+type lessonText struct {
+	strings.Builder
+	lib     *library.Library
+	results []*runner.Result
+	opts    Options
+	body    string
+}
+
+// explanation writes the lesson's text, and the heading of the variants that follow it.
+func (t *lessonText) explanation() {
+	fmt.Fprintf(t, "%s\n\n## %s\n\n", t.body, i18n.New("Step by step", "逐步过程").In(t.opts.Lang))
+}
+
+// measures writes the measures, unless the lesson's text has its own table.
+func (t *lessonText) measures() error {
+	if lessons.HasMeasures(t.opts.Lesson.Body()) {
+		return nil
+	}
+	return writeMeasures(t, t.results)
+}
+
+// route writes the legs and the ending. A duel precedes the lesson's text, which tells its solution.
+func (t *lessonText) route(ctx context.Context) error {
+	lang := t.opts.Lang
+	lesson := catalog.Contents(t.lib.Chapters(lang)).Find(t.opts.Lesson.ID)
+	m, err := catalog.MaterialOf(ctx, t.lib, lesson.ID)
+	if err != nil {
 		return err
 	}
-	if !lessons.HasMeasures(l.Body()) { // the lesson has no table of its own
-		if err := writeMeasures(w, results); err != nil {
+	if m == nil {
+		m = &catalog.Material{}
+		for _, name := range route.Of(lesson) {
+			m.Legs = append(m.Legs, catalog.Leg{Kind: catalog.LegVariant, Name: name})
+		}
+	}
+	if route.HasVariants(m.Legs) {
+		t.explanation()
+		err = errors.Join(t.legs(m), t.measures(), t.ending(ctx, lesson))
+	} else {
+		err = errors.Join(t.legs(m), WriteLeg(t, m, string(route.Remember), lang))
+		caveat := i18n.New("The full text follows. Its times are those of the variants that are named after it.",
+			"以下是课文全文，其中的时间来自文后列出的变体。")
+		fmt.Fprintf(t, "%s\n\n%s\n", caveat.In(lang), t.body)
+	}
+	t.further(lesson, m.Legs)
+	return err
+}
+
+func (t *lessonText) legs(m *catalog.Material) (err error) {
+	for _, leg := range m.Legs {
+		if leg.Kind == catalog.LegVariant {
+			err = Write(t, slicex.Find(t.results, func(r *runner.Result) bool { return r.Variant == leg.Name }), t.opts)
+			t.WriteString("\n")
+		} else {
+			err = WriteLeg(t, m, leg.Name, t.opts.Lang)
+		}
+		if err != nil {
 			return err
 		}
 	}
-	if !whole {
-		return nil
-	}
-	return writeEnding(ctx, w, l.ID, others, opts.Lang)
-}
-
-// onRoute returns the results of a lesson's route in its order, and the names of the others.
-func onRoute(id string, results []*runner.Result) (route []*runner.Result, others []string) {
-	names := lessons.RouteOf(id).Variants
-	for _, r := range results {
-		if slices.Contains(names, r.Variant) {
-			route = append(route, r)
-		} else {
-			others = append(others, r.Variant)
-		}
-	}
-	slices.SortFunc(route, func(a, b *runner.Result) int { return slices.Index(names, a.Variant) - slices.Index(names, b.Variant) })
-	return route, others
+	return nil
 }

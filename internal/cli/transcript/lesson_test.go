@@ -6,6 +6,8 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/cli/transcript"
+	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -56,19 +58,39 @@ func wantInOrder(t *testing.T, text string, parts ...string) {
 func TestWriteLesson_routeAndEnding(t *testing.T) {
 	text := plain(t, "redis/10", i18n.English, nil)
 	wantInOrder(t, text, "Variant both-grant,", "Variant min-replicas-late,", "Variant min-replicas-early,",
-		"--variant NAME: dead-replica\n", "\n## In the end\n", "\n- min-replicas-early (wrong): ")
+		"\n## In the end\n", "\n- min-replicas-early (wrong): ", "--variant NAME: dead-replica\n")
 	if strings.Contains(text, "Variant dead-replica") {
 		t.Error("a variant beside the route is written")
 	}
 }
 
 func TestWriteLesson_tableAsLines(t *testing.T) {
-	wantInOrder(t, plain(t, "choose/01", i18n.Chinese, nil), "\n## 结论\n", "\n- 行锁", "\n- Redis", "\n- ZooKeeper")
+	wantInOrder(t, plain(t, "choose/01", i18n.Chinese, nil), "\n## 结论\n", "\n- 行锁", "\n- Redis", "\n- ZooKeeper",
+		"\n- etcd", "13.5 s", "\n- Consul", "43 s")
 }
 
-func TestWriteLesson_moves(t *testing.T) {
-	wantInOrder(t, plain(t, "redis/01", i18n.English, nil), "\n## Your move\n\nCrash A once", "\n- before EXPIRE (wins): A is dead",
-		"\n- after EXPIRE: The lock survived your crash: B has it at 31.01 s.", "on the fix", "\n- after SET: The lock", "\n## In the end\n")
+func TestWriteLesson_duel(t *testing.T) {
+	m, err := library.New(nil).Material(t.Context(), "redis/02-del-mis-delete")
+	if err != nil {
+		t.Fatal(err)
+	}
+	d := m.Duel
+	for _, lang := range []i18n.Lang{i18n.English, i18n.Chinese} {
+		text := plain(t, "redis/02", lang, nil)
+		want := []string{m.Sheets[m.Legs[1].Name].Blocks[0].Lines[0].Text, d.Goal.In(lang), d.InWords(d.Attack()).In(lang)}
+		for _, p := range d.Patches {
+			want = append(want, p.Label.In(lang), p.Lines[0].Text)
+		}
+		for _, p := range d.Patches {
+			want = append(want, p.Verdict.In(lang), d.InWords(d.Rounds[p.Rounds[len(p.Rounds)-1]]).In(lang))
+		}
+		wantInOrder(t, text, append(want, d.Rule.In(lang), catalog.NoProof.In(lang), "--variant", "compare-and-delete")...)
+		for _, r := range d.Rounds {
+			for _, n := range catalog.TextIn(r.Positions[r.Shown].Recording, lang).Narration {
+				wantInOrder(t, text, n.Body)
+			}
+		}
+	}
 }
 
 func TestWriteLesson_oneVariantHasNoEnding(t *testing.T) {

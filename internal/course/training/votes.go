@@ -1,9 +1,6 @@
 package training
 
 import (
-	"context"
-	"errors"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -30,18 +27,4 @@ func chooseVotes(runs []agenda.Showing, src source, lang i18n.Lang) error {
 		}
 	}
 	return nil
-}
-
-// move makes a lesson's first move the room's vote.
-func (s *shelf) move(ctx context.Context, part *agenda.Part, src source) (err error) {
-	moves := s.lessons.Moves(src.name)
-	switch {
-	case len(moves) == 0:
-		return fmt.Errorf("%s has no move", src.name)
-	case len(src.votes) > 0:
-		return errors.New(`with "move", the room votes on the move: remove each "?"`)
-	}
-	part.Compares, part.Needs = len(src.variants) > 0, perMove
-	part.Move, err = s.lessons.Play(ctx, src.name, moves[0].Name)
-	return err
 }

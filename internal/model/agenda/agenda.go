@@ -7,7 +7,9 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/listing"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 )
 
 // Training is a plan, resolved and run, in one language.
@@ -47,8 +49,9 @@ type Part struct {
 	Runs      []Showing      // of a Lesson: the variants to show, in order; of a Legend: an example
 	Cover     string         // of a Lesson: replaces the Title, which may tell an answer, until the votes are over
 	Java      bool           // of a Lesson: the plan has time for its Java
-	Move      *catalog.Game  // of a Lesson, or nil: the vote and its result, which replace the stops of the Runs
-	Compares  bool           // of a Lesson with a Move: it also shows the ending of the Runs
+	Helper    *listing.Panel // of a Lesson, or nil: the method that its Java calls, for the part's last slide
+	Duel      *Duel          // of a Lesson, or nil: it replaces the stops of the Runs
+	Compares  bool           // of a Lesson with a Duel: the ending of the Runs follows that
 	Questions []Task         // of a Room or a Quiz
 	Fixes     string         // of a Room: Markdown that answers [FixesTitle]
 }
@@ -67,13 +70,19 @@ func (p *Part) NotesAt(slide int, last bool) string {
 	return strings.TrimSpace(strings.Join(notes[from:to], "\n\n"))
 }
 
-// WithMove returns the slides of a move and the other slides of its lesson, in the order of the course.
-func WithMove[Slide any](g *catalog.Game, move, others []Slide) []Slide {
-	if g.Before == "" {
-		return append(others, move...)
+// Narration returns the Markdown of the marks at a step, or "".
+func Narration(tl *timeline.Timeline, texts catalog.Explanations, step int) string {
+	var all []string
+	for _, m := range tl.Trace.Marks() {
+		if body := texts.Narration[m.Name].Body; m.Step == step && body != "" {
+			all = append(all, body)
+		}
 	}
-	return append(move, others...)
+	return strings.Join(all, "\n\n")
 }
+
+// RoomChose takes the letter and the text of a wrong choice. It precedes the answer to a question.
+var RoomChose = i18n.New("You chose %s) %s", "大家选的是 %s) %s")
 
 // Letter names a choice of a vote, counted from 0. A capital letter would be mistaken for a client.
 func Letter(choice int) string { return string(rune('a' + choice)) }

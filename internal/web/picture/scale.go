@@ -18,6 +18,9 @@ type scale struct {
 
 // chooseScale returns the scale that the frame asks for, from x1 to x2.
 func (f *figure) chooseScale(x1, x2 float64) scale {
+	if f.layout.Fixed != nil {
+		return fixedScale(f.view, x1, x2)
+	}
 	if r := f.beside.ruler; r != nil {
 		s := scale{times: r.Times, unit: min((x2-x1)/max(r.Length(), 1), mostUnit)}
 		for _, units := range r.Units {
@@ -31,6 +34,16 @@ func (f *figure) chooseScale(x1, x2 float64) scale {
 		}
 	}
 	return newScale(f.view, x1, x2)
+}
+
+// fixedScale returns the scale of a run whose axis stays while a dial changes it. It always fills the width.
+func fixedScale(v *view, x1, x2 float64) scale {
+	r := v.layout.Fixed
+	s := scale{times: r.Times, unit: (x2 - x1) / r.Length()}
+	for _, units := range r.Units {
+		s.xs = append(s.xs, x1+units*s.unit)
+	}
+	return s
 }
 
 func newScale(v *view, x1, x2 float64) scale {

@@ -51,12 +51,6 @@ func NewStills(rec *catalog.Recording, lang i18n.Lang, keep ...int) (*Stills, er
 	return &Stills{v.Run, v}, nil
 }
 
-// HideCauses removes the gauges and the watches, which would give away the answer to a move.
-func (s *Stills) HideCauses() {
-	s.Gauges, s.Watches = nil, nil
-	s.view.layout = layout.Of(s.Run)
-}
-
 // Style returns the CSS of all stills on a page: their font, and their colours in a dark scheme.
 func Style() string { return ".still{font-family:" + sansFonts + "}" + darkStyle() }
 
@@ -137,7 +131,9 @@ func (v *view) frameFor(o Options) frame {
 		room.right = margin + (room.right-margin)*max(height/wanted, 1)
 	}
 	room.ahead = cmp.Or(o.Ahead*(room.right-margin), min(max(v.layout.Ahead*em, captionRoom), (room.right-margin)*0.3))
-	if o.Bare && v.layout.Tagged { // their tags need the room
+	if v.layout.Fixed != nil { // the axis must not depend on the run's labels
+		room.ahead = cmp.Or(o.Ahead*(room.right-margin), captionRoom)
+	} else if o.Bare && v.layout.Tagged { // their tags need the room
 		room.ahead = 30
 	}
 	return room

@@ -29,6 +29,14 @@ type slide struct {
 	Outcomes             []outcome // of the Ending, unless it has a table
 	Code                 []listing.Row
 	Agenda               []agenda.Part
+	Blocks               []catalog.Block
+	Dial                 *dial
+	Strips               *strips
+
+	// The slides that a vote links are given by their distance from this one.
+	Options []option // of a vote
+	Detour  *detour  // nil unless the room's choice changes this slide, or where it leads
+	Misses  []string // on an answer, by choice: what to say if the room chose that; empty for the right one
 
 	Cue    string   // what the speaker should do
 	Notes  []told   // what the speaker can say
@@ -66,9 +74,10 @@ func (t *training) slides() []slide {
 	for _, p := range t.parts {
 		slides := t.partSlides(&p)
 		slides[0].Opens = true
+		t.linkQuestions(slides)
 		title := p.Title
 		for i := len(slides) - 1; i >= 0; i-- {
-			if len(slides[i].Open) > 0 {
+			if len(slides[i].Open) > 0 || p.Duel != nil && p.Duel.Undecided(i) {
 				title = cmp.Or(p.Cover, title)
 			}
 			slides[i].Part = title
@@ -95,7 +104,13 @@ func (t *training) partSlides(p *part) []slide {
 	slides := []slide{{Kind: "heading", Heading: p.Title, Text: p.Text, Minutes: p.Minutes, weight: 2}}
 	switch p.Kind {
 	case agenda.Lesson:
-		return t.lessonSlides(p)
+		slides = t.lessonSlides(p)
+		if h := p.Helper; h != nil {
+			slides = append(slides, slide{
+				Kind: "helper", Label: p.Lesson.Java.Library, Text: h.Caption[t.Lang], Code: h.Rows,
+				Cue: t.say("cueHelper"), weight: 2,
+			})
+		}
 	case agenda.Legend:
 		slides[0].Kind, slides[0].Figure = "legend", whole(p.runs[0].stills)
 	case agenda.Room:

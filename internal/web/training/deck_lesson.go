@@ -1,26 +1,23 @@
 package training
 
 import (
-	"cmp"
+	"slices"
 
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
-	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/listing"
-	"github.com/lockstep-sim/lockstep/internal/model/prose"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/internal/web/picture"
 )
 
 // lessonSlides returns the runs, the ending, the Java and the points. The first run opens with
-// the lesson's question and its scene. A move replaces the runs and the points.
+// the lesson's question and its scene. A duel replaces the runs and the points.
 func (t *training) lessonSlides(p *part) (slides []slide) {
-	if p.Move != nil {
-		if p.Compares {
+	if p.Duel != nil {
+		if slides = slices.Clone(p.boards); p.Compares {
 			slides = append(slides, t.endingSlide(p))
 		}
-		return agenda.WithMove(p.Move, p.vote, append(slides, t.javaSlides(p)...))
+		return append(slides, t.javaSlides(p)...)
 	}
 	for _, r := range p.runs {
 		slides = append(slides, t.runSlides(r, len(p.runs) > 1)...)
@@ -73,30 +70,13 @@ func (t *training) javaSlides(p *part) (slides []slide) {
 	return slides
 }
 
-// moveSlides returns the vote on a move, above the run without it, and the run of the option that wins.
-func (t *training) moveSlides(g *catalog.Game) ([]slide, error) {
-	won := g.Options[g.Shown]
-	before, err := picture.NewStills(won.Baseline, t.Lang)
-	after, afterErr := picture.NewStills(won.Recording, t.Lang)
-	if err := cmp.Or(err, afterErr); err != nil {
-		return nil, err
-	}
-	if g.HideCauses {
-		before.HideCauses()
-	}
-	choices := slicex.Map(g.Options, func(o catalog.Outcome) catalog.Choice { return catalog.Choice{Text: o.Label.In(t.Lang)} })
-	q := &catalog.Prediction{Text: g.Goal.In(t.Lang), Choices: choices, Answer: g.Shown}
-	result, right := "**"+prose.Escape(won.Result.In(t.Lang))+"**\n\n"+prose.Escape(won.Why.In(t.Lang)), []answer{answerTo(q)}
-	return []slide{
-		{Kind: "ask", Setting: prose.Escape(g.Given.In(t.Lang)), Question: q, Figure: whole(before), Cue: t.say("cueAsk"), Open: right, weight: 5},
-		{Kind: "answer", Answers: right, Text: result, Figure: whole(after), weight: 3},
-	}, nil
-}
+// mostLanesWithLegend limits the figures that have room for a legend.
+const mostLanesWithLegend = 6
 
 // runSlides returns a slide for each halt of a run. All share one axis.
 func (t *training) runSlides(r *run, labelled bool) (slides []slide) {
 	halts, size, done := r.Halts(), figureSize, 0
-	size.Legend = len(r.stills.Lanes) <= 6 // more lanes need the room
+	size.Legend = len(r.stills.Lanes) <= mostLanesWithLegend
 	for i, halt := range halts {
 		size.Until, size.Asking = r.step(halts[len(halts)-1].Step), halt.Asks != nil
 		step := r.step(halt.Step)

@@ -1,10 +1,13 @@
 package training
 
 import (
+	"cmp"
 	"html/template"
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/course/whatif"
 	"github.com/lockstep-sim/lockstep/internal/model/agenda"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/listing"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/web/picture"
@@ -19,13 +22,16 @@ type takeaway struct {
 	Outcome        scene.Outcome // the wrong one, if there is one
 	Figure         template.HTML // of Outcome; empty if the ending has a table
 	Library        string
-	Cure           *listing.Panel // nil unless the plan shows the Java
+	Result         string             // Markdown: what a duel's attack does; it replaces the Ending
+	Patch          []catalog.CodeLine // the right one of a duel
+	Cure           *listing.Panel     // nil unless the plan shows the Java
 }
 
 // handout holds the lessons, and the slides with which the plan ends.
 type handout struct {
 	Lessons []takeaway
 	Slides  []agenda.Part
+	Helper  *listing.Panel // the method that their Java calls, or nil
 }
 
 // handout returns nil if there is nothing to take away.
@@ -34,7 +40,11 @@ func (t *training) handout() *handout {
 	for first > 0 && t.Parts[first-1].Kind == agenda.Talk {
 		first--
 	}
-	h := &handout{t.takeaways(), slices.DeleteFunc(slices.Clone(t.Parts[first:]), func(p agenda.Part) bool { return p.Text == "" })}
+	h := &handout{Lessons: t.takeaways()}
+	h.Slides = slices.DeleteFunc(slices.Clone(t.Parts[first:]), func(p agenda.Part) bool { return p.Text == "" })
+	for _, p := range t.parts {
+		h.Helper = cmp.Or(h.Helper, p.Helper)
+	}
 	if len(h.Lessons)+len(h.Slides) == 0 {
 		return nil
 	}
@@ -52,12 +62,31 @@ func (t *training) takeaways() (all []takeaway) {
 		if java := p.Lesson.Java; p.Java {
 			item.Library, item.Cure = java.Library, &listing.Panels(java)[1]
 		}
-		if ending.Table == nil {
+		if p.Duel != nil && ending.Table == nil {
+			item.showDuel(&p)
+		} else if ending.Table == nil {
 			r := runs[shown]
 			item.Command, item.Run = r.command(p.Lesson, ""), t.say("thisRun", r.description())
-			item.Figure = r.stills.Figure(item.Outcome.Step, picture.Options{Width: 320, Height: r.height(135, 23), Type: 8.5, Ahead: 0.26, Bare: true})
+			item.Figure = r.thumbnail(item.Outcome.Step, 0.26)
 		}
 		all = append(all, item)
 	}
 	return all
+}
+
+// showDuel gives a takeaway the attack and the patch that the room has seen.
+func (item *takeaway) showDuel(p *part) {
+	d, r := p.Duel.Material.Duel, p.attack
+	item.Command = whatif.Command(catalog.Setup{Lesson: p.Lesson.ID}, "")
+	item.Result = d.Attack().Positions[d.Attack().Shown].Result.In(r.lang)
+	item.Figure = r.thumbnail(len(r.stills.Steps)-1, duelSize.Ahead)
+	if right := d.RightPatch(); right >= 0 {
+		item.Patch = d.Patches[right].Lines
+	}
+}
+
+// thumbnail draws a run for the handout; see [picture.Options.Ahead].
+func (r *run) thumbnail(step int, ahead float64) template.HTML {
+	size := picture.Options{Width: 320, Height: r.height(135, 23), Type: 8.5, Ahead: ahead, Bare: true}
+	return r.stills.Figure(step, size)
 }

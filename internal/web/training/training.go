@@ -44,12 +44,12 @@ func Files(ctx context.Context, s *agenda.Training) ([]File, error) {
 		items         any
 		style, script string
 	}{
-		{"deck", t.slides(), shared + page.Styles(assets, "css/deck.css", "css/slides.css", "css/speaker.css"), page.Bundle(assets, "js/main.js")},
+		{"deck", t.slides(), shared + page.Styles(assets, "css/deck.css", "css/slides.css", "css/duel.css", "css/speaker.css"), page.Bundle(assets, "js/main.js")},
 		{"handout", t.handout(), paper, ""},
 		{"worksheet", t.tasksOf(agenda.Room), paper, ""},
 		{"quiz", t.tasksOf(agenda.Quiz), paper, ""},
 	}
-	templates := template.Must(template.New("").Funcs(t.funcs()).Parse(page.Styles(assets, "html/parts.html", "html/deck.html", "html/papers.html")))
+	templates := template.Must(template.New("").Funcs(t.funcs()).Parse(page.Styles(assets, "html/parts.html", "html/deck.html", "html/duel.html", "html/papers.html")))
 	var files []File
 	for _, d := range documents {
 		var b bytes.Buffer
@@ -87,9 +87,10 @@ type training struct {
 
 type part struct {
 	*agenda.Part
-	runs  []*run  // of a lesson
-	tasks []task  // of an exercise or a quiz
-	vote  []slide // of a lesson with a move
+	runs   []*run  // of a lesson
+	tasks  []task  // of an exercise or a quiz
+	boards []slide // of a lesson with a duel
+	attack *run    // of a duel: the run that wins
 }
 
 func prepare(ctx context.Context, s *agenda.Training) (*training, error) {
@@ -121,8 +122,8 @@ func (t *training) draw(p *part, asked int) (err error) {
 			return err
 		}
 	}
-	if p.Move != nil {
-		p.vote, err = t.moveSlides(p.Move)
+	if p.Duel != nil {
+		err = t.drawDuel(p)
 	}
 	return err
 }
@@ -135,6 +136,7 @@ func (t *training) funcs() template.FuncMap {
 		"words":    func(w catalog.Translations) string { return w[t.Lang] },
 		"markdown": markdown,
 		"java":     func(rows []listing.Row) template.HTML { return template.HTML(page.JavaRows(rows)) },
+		"code":     codeBlock,
 		"ordinal":  func(index int) int { return index + 1 },
 		"letter":   agenda.Letter,
 		"verdict": func(tone string) string {

@@ -8,8 +8,11 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/sentence"
+	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 )
 
@@ -72,14 +75,43 @@ func (p *presenter) view() *runscreen.View {
 		asks = part.Runs[s.run].Asks
 	}
 	for _, q := range asks {
-		v.Guesses[q.Event] = runscreen.Skipped
+		v.Guesses[q.Event] = p.guess()
 	}
-	if s.move != nil {
-		v.ShowMove(s.move, nil)
-		v.Pointer = 0
+	if p.question() != nil {
+		v.Choose = p.choose
 	}
-	if s.ends {
+	if s.board != nil {
+		p.showBoard(v)
+	}
+	if s.ends || v.Shows(route.KindRemember) {
 		v.End = &runscreen.End{Lesson: true, Title: i18n.New("What to remember", "本课要点").In(v.Lang)}
 	}
 	return v
+}
+
+// showBoard makes a view show the slide's board.
+func (p *presenter) showBoard(v *runscreen.View) {
+	s := p.slide()
+	d, first := p.duel()
+	b := &runscreen.Board{
+		Material: s.stage.material, Screen: &s.board.Screen, Position: s.board.Position, Step: s.board.Step,
+		Tried: map[int]bool{},
+	}
+	tried := p.chosen[first+d.Vote]
+	for i := range b.Duel.Patches {
+		b.Tried[i] = slices.Contains(tried, i) || !d.Undecided(p.at-first)
+	}
+	v.ShowBoard(b)
+	if p.question() == nil || !v.Shows(route.KindDial) {
+		return
+	}
+	var texts []string
+	for i, o := range d.Options {
+		if texts = append(texts, o.Label.In(v.Lang)); slices.Contains(tried, i) && !o.Right {
+			texts[i] += " " + v.Sign.No
+		}
+	}
+	v.Dialog = card.New(v.Theme, v.CardWidth(), looks.Yours, b.Round().Dial.In(v.Lang)+" "+v.Sign.Ellipsis)
+	v.Dialog.Name = agenda.Letter
+	v.Dialog.Choices(texts, 0, p.choose)
 }

@@ -1,6 +1,7 @@
 package training
 
 import (
+	"maps"
 	"slices"
 	"time"
 
@@ -27,6 +28,7 @@ type presenter struct {
 	pages        []int  // the first row of each further page of this slide that has been turned to
 	size         [2]int // of the screen that the pages were cut for
 	notes, blank bool
+	chosen       map[int][]int // the room's choices in order, by the slide of their vote
 }
 
 // Start presents the plan that the library asks for, and reports whether there is one.
@@ -40,7 +42,7 @@ func Start(app *screen.App) bool {
 
 // present opens a plan. It loads the plan if s is nil.
 func present(app *screen.App, plan string, s *show) {
-	p := &presenter{app: app, plan: plan, show: s, cancel: func() {}}
+	p := &presenter{app: app, plan: plan, show: s, cancel: func() {}, chosen: map[int][]int{}}
 	if app.Push(p); s == nil {
 		p.Translate()
 	}
@@ -85,7 +87,8 @@ func (p *presenter) next() {
 	case p.at == len(p.show.slides)-1:
 		p.app.Notice = i18n.New("That was the last slide. q leaves.", "这是最后一页，按 q 退出。").In(p.app.Lang)
 	default:
-		p.moveTo(p.at + 1)
+		next, _ := p.neighbours()
+		p.moveTo(next)
 	}
 }
 
@@ -96,7 +99,8 @@ func (p *presenter) back() {
 	case p.notes:
 		p.toggleNotes()
 	default:
-		p.moveTo(max(p.at-1, 0))
+		_, back := p.neighbours()
+		p.moveTo(max(back, 0))
 	}
 }
 
@@ -107,8 +111,9 @@ func (p *presenter) skip(by int) {
 	}
 }
 
-// moveTo shows a slide. The clock starts when the title is left.
+// moveTo shows a slide. The clock starts when the title is left. Going back beyond a vote forgets it.
 func (p *presenter) moveTo(i int) {
+	maps.DeleteFunc(p.chosen, func(vote int, _ []int) bool { return vote > i })
 	if p.at, p.pages, p.notes = i, nil, false; i > 0 && p.began.IsZero() {
 		p.began = now()
 	}
@@ -133,6 +138,10 @@ func (p *presenter) Keys() []screen.Key {
 		return append(p.app.GlobalKeys(nil), quit)
 	}
 	notes := i18n.New("notes", "备注")
+	votes, blank := p.voteKeys(), []string{".", "b"}
+	if votes != nil { // b is a choice
+		blank = blank[:1]
+	}
 	keys := slices.Concat([]screen.Key{
 		{
 			Names: []string{"enter", " ", "pgdown", "right", "down", "l", "j"}, Help: textNext, Do: p.next,
@@ -142,10 +151,10 @@ func (p *presenter) Keys() []screen.Key {
 		{Names: []string{"tab"}, Help: i18n.New("skip to the next part", "跳到下一个环节"), Do: func() { p.skip(1) }},
 		{Names: []string{"shift+tab"}, Help: i18n.New("to the previous part", "回到上一个环节"), Do: func() { p.skip(-1) }},
 		{Names: []string{"n"}, Help: i18n.New("the speaker's notes", "讲者备注"), Do: p.toggleNotes, Hints: []screen.Hint{{Rank: 30, Text: notes}}},
-		{Names: []string{"b", "."}, Help: i18n.New("blank the screen", "黑屏"), Do: func() { p.blank = true }},
+		{Names: blank, Help: i18n.New("blank the screen", "黑屏"), Do: func() { p.blank = true }},
 		page.JavaKey(p.app, p.java, nil),
 		quit,
-	}, p.app.GlobalKeys(map[string]int{"?": 50}))
+	}, votes, p.app.GlobalKeys(map[string]int{"?": 50}))
 	for i := range keys {
 		if k := &keys[i]; p.blank && !k.Always {
 			k.Do, k.Hints = func() { p.blank = false }, nil
@@ -162,9 +171,16 @@ func (p *presenter) java() *catalog.Java {
 	return nil
 }
 
-// Mouse implements [screen.Screen]. A click goes on.
-func (p *presenter) Mouse(_, _, wheel int) {
-	if p.show != nil && wheel == 0 {
+// Mouse implements [screen.Screen]. A click on a choice plays it, and any other goes on.
+func (p *presenter) Mouse(x, y, wheel int) {
+	if p.show == nil || wheel != 0 {
+		return
+	}
+	at := p.at
+	if p.question() != nil && !p.blank && !p.notes {
+		p.clickVote(x, y)
+	}
+	if p.at == at {
 		p.app.Perform(&p.Keys()[0])
 	}
 }

@@ -26,19 +26,20 @@ type slide struct {
 	stage   *stage // nil for a slide of text
 	run     int    // an index into the stage's variants
 	halt    route.Halt
-	opens   bool            // the first halt of a run
-	ends    bool            // the ending of a lesson
-	sheet   bool            // a picture for the pairs to work on, before any answer
-	covered bool            // a vote of the lesson is still to come
-	fixes   bool            // the end of an exercise
-	task    int             // of an exercise or a quiz, from 1; else 0
-	move    *runscreen.Move // the vote on it, or its result; else nil
-	java    *listing.Panel  // or nil
+	opens   bool           // the first halt of a run
+	ends    bool           // the ending of a lesson
+	sheet   bool           // a picture for the pairs to work on, before any answer
+	covered bool           // a vote of the lesson is still to come
+	fixes   bool           // the end of an exercise
+	task    int            // of an exercise or a quiz, from 1; else 0
+	board   *agenda.Board  // of a duel, or nil
+	java    *listing.Panel // or nil
 }
 
 // stage holds the runs that share a layout: those of a lesson, or that of one question.
 type stage struct {
 	variants []runscreen.Variant
+	material *runscreen.Material // of a duel, or nil
 	layouts  runscreen.Cache
 }
 
@@ -77,30 +78,30 @@ func lessonSlides(part int, p *agenda.Part, source sourceFunc) (slides []slide) 
 	for i := range p.Runs {
 		st.variants = append(st.variants, prepare(&p.Runs[i], p.Runs, source))
 		for j, h := range p.Runs[i].Halts() {
-			if p.Move == nil {
+			if p.Duel == nil {
 				slides = append(slides, slide{part: part, stage: st, run: i, halt: h, opens: j == 0})
 			}
 		}
 	}
-	if last := len(p.Runs) - 1; p.Move == nil || p.Compares {
+	if p.Duel != nil {
+		duel := &stage{variants: st.variants, material: runscreen.PrepareMaterial(p.Duel.Material, source)}
+		for i := range p.Duel.Boards {
+			slides = append(slides, slide{part: part, stage: duel, board: &p.Duel.Boards[i]})
+		}
+	}
+	if last := len(p.Runs) - 1; p.Duel == nil || p.Compares {
 		slides = append(slides, slide{part: part, stage: st, run: last, halt: route.Halt{Step: p.Runs[last].Recording.Trace.Len()}, ends: true})
 	}
 	if p.Java {
 		panels := listing.Panels(p.Lesson.Java)
 		slides = append(slides, slide{part: part, java: &panels[0]}, slide{part: part, java: &panels[1]})
 	}
-	if p.Move != nil {
-		vote := runscreen.PrepareMove(p.Move, source)
-		if p.Move.Rematch {
-			vote.Chosen = p.Move.Shown
-		}
-		result := vote
-		result.Chosen, result.Struck = p.Move.Shown, true
-		result.Step = result.LastStep()
-		slides = agenda.WithMove(p.Move, []slide{{part: part, stage: st, move: &vote}, {part: part, stage: st, move: &result}}, slides)
+	if p.Helper != nil {
+		slides = append(slides, slide{part: part, java: p.Helper})
 	}
 	for i := range slides {
-		slides[i].covered = slices.ContainsFunc(slides[i:], func(s slide) bool { return s.halt.Asks != nil || s.move != nil && !s.move.Struck })
+		slides[i].covered = p.Duel != nil && p.Duel.Undecided(i) ||
+			slices.ContainsFunc(slides[i:], func(s slide) bool { return s.halt.Asks != nil })
 	}
 	return slides
 }

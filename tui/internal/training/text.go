@@ -7,12 +7,14 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/agenda"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/listing"
 	"github.com/lockstep-sim/lockstep/internal/model/prose"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/codeview"
 	"github.com/lockstep-sim/lockstep/tui/internal/figure"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
+	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 )
 
@@ -32,7 +34,7 @@ func (p *presenter) text() []cells.Line {
 			body = panels[0][:len(panels[0])-1] // without the gap to a further panel
 		case s.task > 0:
 			title = fmt.Sprintf("%s  %d/%d", title, s.task, len(part.Questions))
-			body = theme.Markdown(transferText(&part.Questions[s.task-1], s.halt.Asks != nil), width)
+			body = theme.Markdown(p.transferText(&part.Questions[s.task-1]), width)
 		case s.fixes:
 			title, body = agenda.FixesTitle.In(p.show.Lang), p.points(part.Fixes, width)
 		case part.Kind == agenda.Legend:
@@ -50,19 +52,27 @@ func (p *presenter) text() []cells.Line {
 	return append(lines, body...)
 }
 
-// transferText returns the Markdown of a task without a picture: with its choices while it is open, then with its answer.
-func transferText(t *agenda.Task, open bool) string {
+// transferText returns the Markdown of a task without a picture: with its choices while it is open, then with
+// its answer.
+func (p *presenter) transferText(t *agenda.Task) string {
 	q := &t.Prediction
 	text := t.Scene + "\n\n**" + prose.Escape(q.Text) + "**\n\n"
-	for i, c := range q.Choices {
-		if open || i == q.Answer {
-			text += "- " + agenda.Letter(i) + ") " + prose.Escape(c.Text) + "\n"
+	if p.question() != nil {
+		for i := range q.Choices {
+			text += choiceText(q, i)
 		}
-	}
-	if open {
 		return text
 	}
-	return text + "\n" + t.Why
+	sign := p.app.Theme.Sign
+	if guess := p.guess(); guess != runscreen.Skipped && guess != q.Answer {
+		miss := agenda.RoomChose.Format(p.show.Lang, agenda.Letter(guess), q.Choices[guess].Text)
+		text += "- " + prose.Escape(miss+" "+sign.No) + "\n"
+	}
+	return text + strings.TrimSpace(choiceText(q, q.Answer)) + " " + prose.Escape(sign.Yes) + "\n\n" + t.Why
+}
+
+func choiceText(q *catalog.Prediction, i int) string {
+	return "- " + agenda.Letter(i) + ") " + prose.Escape(q.Choices[i].Text) + "\n"
 }
 
 // notesHere returns the plan's notes for the slide, or else a reminder.
@@ -72,7 +82,7 @@ func (p *presenter) notesHere(part *agenda.Part) string {
 	if notes := part.NotesAt(p.at-first, last); notes != "" {
 		return notes
 	}
-	return i18n.New("Read the screen aloud. At a question, take a vote before you go on.", "把屏幕上的内容念出来。遇到提问，先请大家表决，再往下翻。").In(p.show.Lang)
+	return i18n.New("Read the screen aloud. At a question, take a vote, and press the letter that won.", "把屏幕上的内容念出来。遇到提问，先请大家表决，再按下得票最多的字母。").In(p.show.Lang)
 }
 
 // signs explains the line of the lock and the bars of the clients, which lead the legend,
@@ -100,11 +110,14 @@ func (p *presenter) points(markdown string, width int) []cells.Line {
 	return airy
 }
 
+// textTop returns the row at which a text of so many lines begins.
+func (p *presenter) textTop(lines int) int { return max(p.app.TextRows()-lines, 0) * 2 / 5 }
+
 // drawText centres the lines, or else shows a page of them.
 func (p *presenter) drawText(area cells.Area) {
 	lines, rows, width := p.text(), p.app.TextRows(), min(p.app.Width-4, slideWidth)
 	x, top := (area.Width()-width)/2, min(p.scroll(), len(lines)-1)
-	area.Sub(x, max(rows-len(lines), 0)*2/5, width, rows).PutLines(0, 0, lines[top:])
+	area.Sub(x, p.textTop(len(lines)), width, rows).PutLines(0, 0, lines[top:])
 	more := p.app.Theme.More(top, min(rows, len(lines)-top), len(lines))
 	area.Put(x+width-cells.Width(more), rows, more, looks.Accent)
 }

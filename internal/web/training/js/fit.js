@@ -19,5 +19,10 @@ function markWords() {
  */
 export function fitAll(slides) {
   if (document.documentElement.lang.startsWith("zh")) markWords();
-  for (const slide of slides) shrinkToFit(/** @type {HTMLElement} */ (slide.querySelector(".content")), 0.44);
+  for (const slide of slides) {
+    // An answer keeps room for the longest wrong choice.
+    const misses = [...slide.querySelectorAll(".miss")].sort((a, b) => b.innerHTML.length - a.innerHTML.length);
+    misses[0]?.removeAttribute("hidden");
+    shrinkToFit(/** @type {HTMLElement} */ (slide.querySelector(".content")), 0.44);
+  }
 }

@@ -5,10 +5,12 @@ import { fitAll } from "./fit.js";
 import { connect, openNotes, tellOther } from "./link.js";
 import { showClock, showNotes } from "./speaker.js";
 import { plannedStart, slides, speaking, state, update } from "./state.js";
+import { choosing, neighbour, options, showChoices } from "./vote.js";
 
 /** @param {Partial<State>} change */
 function show(change) {
   update(change);
+  showChoices();
   if (speaking) return showNotes();
   for (const [i, slide] of slides.entries()) slide.classList.toggle("shown", i === state.slide);
   document.body.classList.toggle("blank", state.blank);
@@ -24,9 +26,21 @@ function move(change) {
 
 /**
  * A blank screen first returns to its slide.
- * @param {number} by
+ * @param {"next" | "back"} way
  */
-const turn = (by) => move({ slide: state.slide + (state.blank ? 0 : by), blank: false });
+const turn = (way) => move(state.blank ? { blank: false } : { slide: neighbour(way) });
+
+/** @param {number} choice from 0 */
+const choose = (choice) => move(state.blank ? { blank: false } : choosing(choice));
+
+/**
+ * Returns the action of a letter or a digit that names an option of the open vote.
+ * @param {string} key
+ */
+function voteBy(key) {
+  const choice = options().findIndex((option, i) => key === `${i + 1}` || key === option.querySelector("small")?.textContent);
+  return choice < 0 ? undefined : () => choose(choice);
+}
 
 function skip() {
   const slide = slides.findIndex(({ dataset }, i) => i > state.slide && "opens" in dataset);
@@ -39,8 +53,8 @@ function fullScreen() {
 
 /** @type {[keys: string[], action: () => void][]} */
 const actions = [
-  [["pagedown", "arrowright", "arrowdown", " ", "enter"], () => turn(1)],
-  [["pageup", "arrowleft", "arrowup", "backspace"], () => turn(-1)],
+  [["pagedown", "arrowright", "arrowdown", " ", "enter"], () => turn("next")],
+  [["pageup", "arrowleft", "arrowup", "backspace"], () => turn("back")],
   [["home"], () => move({ slide: 0 })],
   [["end"], () => move({ slide: slides.length })],
   [["b", "."], () => move({ blank: !state.blank })],
@@ -51,27 +65,29 @@ const actions = [
 addEventListener("keydown", (event) => {
   const key = event.key.toLowerCase();
   const activates = [" ", "enter"].includes(key) && document.activeElement?.matches("button, a");
-  const action = actions.find(([keys]) => keys.includes(key))?.[1];
+  const action = voteBy(key) ?? actions.find(([keys]) => keys.includes(key))?.[1];
   if (!action || activates || event.ctrlKey || event.metaKey || event.altKey) return;
   event.preventDefault();
   action();
 });
 
-/** @type {Record<string, () => void>} by selector; the first match wins */
+/** @type {Record<string, (target: Element) => void>} by selector; the first match wins */
 const clicks = {
   a: () => {},
+  "[data-choice]": (target) => choose(Number(target.closest("[data-choice]")?.getAttribute("data-choice"))),
+  ".votes": () => {},
   ".open-notes": openNotes,
   "#set-clock": () => move({ started: state.slide && plannedStart() }),
   "#skip": skip,
-  "#back": () => turn(-1),
-  "#next, #previews": () => turn(1),
+  "#back": () => turn("back"),
+  "#next, #previews": () => turn("next"),
   "#speaker": () => {},
-  html: () => turn(1),
+  html: () => turn("next"),
 };
 
 document.documentElement.addEventListener("click", (event) => {
   const target = /** @type {Element} */ (event.target);
-  Object.entries(clicks).find(([selector]) => target.closest(selector))?.[1]();
+  Object.entries(clicks).find(([selector]) => target.closest(selector))?.[1](target);
   if (event.detail) target.closest("button")?.blur(); // or Space would press it again
 });
 

@@ -1,6 +1,7 @@
 // The second window.
 import { byId } from "../../page/js/dom.js";
 import { planned, slides, state } from "./state.js";
+import { neighbour } from "./vote.js";
 
 /** @param {HTMLElement | undefined} slide */
 function preview(slide) {
@@ -26,7 +27,8 @@ export function showNotes() {
   const slide = slides[state.slide];
   const notes = /** @type {HTMLTemplateElement} */ (slide.lastElementChild);
   byId("current").replaceChildren(...preview(slide));
-  byId("coming").replaceChildren(...preview(slides[state.slide + 1]));
+  byId("coming").replaceChildren(...preview(slides[neighbour("next")]));
+  byId("ballot").replaceChildren(slide.querySelector(".votes")?.cloneNode(true) ?? "");
   byId("notes").replaceChildren(notes.content.cloneNode(true));
   byId("notes").scrollTop = 0;
   byId("blanked").hidden = !state.blank;

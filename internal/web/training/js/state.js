@@ -7,6 +7,7 @@ import { attempt } from "../../page/js/storage.js";
  * @property {number} slide from 0
  * @property {boolean} blank whether the room's screen is black
  * @property {number} started when the clock showed 0:00, as from Date.now; 0 before it runs
+ * @property {Record<number, number[]>} chosen the room's choices in order, by the slide of their vote
  */
 
 export const slides = /** @type {HTMLElement[]} */ ([...byId("slides").children]);
@@ -17,7 +18,7 @@ export const notesAddress = "#speaker";
 export const speaking = location.hash === notesAddress;
 
 /** @type {State} */
-export const state = { slide: 0, blank: false, started: 0, ...history.state };
+export const state = { slide: 0, blank: false, started: 0, chosen: {}, ...history.state };
 
 /** Returns the seconds between which the plan shows the current slide. */
 export function planned() {
@@ -32,6 +33,8 @@ export const plannedStart = () => Date.now() - 1000 * planned().from;
 export function update(change) {
   Object.assign(state, change);
   state.slide = Math.max(0, Math.min(state.slide, slides.length - 1));
+  // Going back beyond a vote forgets it, so a rehearsal leaves no marks.
+  state.chosen = Object.fromEntries(Object.entries(state.chosen).filter(([vote]) => Number(vote) <= state.slide));
   // Browsers refuse this for a while if a key is held down.
   attempt(() => history.replaceState(state, "", speaking ? notesAddress : `#${state.slide + 1}`));
 }

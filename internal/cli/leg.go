@@ -1,0 +1,77 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/cli/transcript"
+	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
+	"github.com/lockstep-sim/lockstep/internal/web/page"
+	"github.com/lockstep-sim/lockstep/scenarios"
+	"github.com/lockstep-sim/lockstep/sim/script"
+)
+
+// legNames returns what --variant can name besides a scenario's variants: the other legs of its lesson's route.
+// A user's file has none.
+func legNames(name string, sc *script.Scenario) (names []string) {
+	if scenarios.IsFile(name) {
+		return nil
+	}
+	legs := library.New(nil).Legs(sc.ID)
+	for _, leg := range legs {
+		if leg.Kind != catalog.LegVariant {
+			names = append(names, leg.Name)
+		}
+	}
+	if !route.HasVariants(legs) {
+		names = append(names, string(route.Remember))
+	}
+	return names
+}
+
+// namesLeg reports whether --variant is one of legs. In a duel without a fix, it changes "rematch" to the attack.
+func (m *momentFlags) namesLeg(legs []string) bool {
+	if m.variant == catalog.FixLeg && !slices.Contains(legs, m.variant) && slices.Contains(legs, catalog.AttackLeg) {
+		m.variant = catalog.AttackLeg
+	}
+	return slices.Contains(legs, m.variant)
+}
+
+// legSubject returns a lesson that opens at the leg which --variant names.
+func legSubject(sc *script.Scenario, m *momentFlags) (*subject, error) {
+	if m.at != "" || !m.change().IsZero() {
+		return nil, fmt.Errorf("%q is a part of the lesson's route: --at, --if and --set need a variant, such as %s",
+			m.variant, sc.Variants[0].Name.Text)
+	}
+	src := page.Source{Library: library.New(nil), ID: sc.ID, Scenario: sc}
+	return &subject{Source: src, setup: catalog.Setup{Lesson: sc.ID, Variant: m.variant}, isLeg: true}, nil
+}
+
+// printLeg prints the leg that --variant names.
+func (a *app) printLeg(ctx context.Context, sc *script.Scenario, r runRequest) error {
+	s, err := legSubject(sc, r.moment)
+	if err != nil {
+		return err
+	}
+	m, err := catalog.MaterialOf(ctx, s.Library, s.ID)
+	if err != nil {
+		return err
+	}
+	return transcript.WriteLeg(a.out, m, s.setup.Variant, r.lang)
+}
+
+// legRun returns the run that makes the point of the subject's leg. It fails for a leg without a run.
+func (s *subject) legRun(ctx context.Context) (page.Variant, error) {
+	m, err := catalog.MaterialOf(ctx, s.Library, s.ID)
+	if err != nil {
+		return page.Variant{}, err
+	}
+	if m.Duel == nil || m.Duel.Rounds[s.setup.Variant] == nil {
+		return page.Variant{}, fmt.Errorf("%q has no run to draw: export it with --format html", s.setup.Variant)
+	}
+	r := m.Duel.Rounds[s.setup.Variant]
+	return page.Variant{Label: r.Label, Recording: r.Positions[r.Shown].Recording}, nil
+}

@@ -1,0 +1,170 @@
+package transcript
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/agenda"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+)
+
+// WriteLeg writes the leg of a route that has a name, or the ending for [route.Remember]. The leg must be no variant.
+func WriteLeg(w io.Writer, m *catalog.Material, name string, lang i18n.Lang) error {
+	t := &legText{Material: m, lang: lang}
+	if name == string(route.Remember) {
+		t.ending()
+	}
+	for _, leg := range m.Legs {
+		if leg.Name == name {
+			t.leg(leg)
+		}
+	}
+	_, err := io.WriteString(w, t.String())
+	return err
+}
+
+// legText collects the Markdown of a leg. Each paragraph ends with a blank line.
+type legText struct {
+	strings.Builder
+	*catalog.Material
+	lang i18n.Lang
+}
+
+func (t *legText) say(prefix string, text i18n.Text) {
+	if !text.IsZero() {
+		fmt.Fprintf(t, "%s%s\n\n", prefix, text.In(t.lang))
+	}
+}
+
+func (t *legText) leg(leg catalog.Leg) {
+	switch d := t.Duel; leg.Kind {
+	case catalog.LegCode:
+		sheet := t.Sheets[leg.Name]
+		t.say("## ", sheet.Title)
+		for _, block := range sheet.Blocks {
+			t.say("", block.Caption)
+			t.code(block.Lines)
+		}
+		t.say("", sheet.Text)
+	case catalog.LegRun:
+		t.say("## ", i18n.Sprintf("A run: %s", "运行：%s", d.Rounds[leg.Name].Label))
+		t.stops(d.Rounds[leg.Name])
+	case catalog.LegAttack:
+		t.attack(d.Attack())
+	case catalog.LegMend:
+		t.mend()
+	case catalog.LegFix:
+		fix := d.Rounds[leg.Name]
+		t.say("## ", i18n.Sprintf("The fix: %s", "修好之后：%s", fix.Label))
+		t.result(fix, fix.Shown)
+		t.stops(fix)
+	}
+}
+
+// code writes lines of code. A patch's signs become words, since screen readers skip punctuation.
+func (t *legText) code(lines []catalog.CodeLine) {
+	patches := slices.ContainsFunc(lines, func(l catalog.CodeLine) bool { return l.Sign != "" })
+	for i, line := range lines {
+		if i == 0 || lines[i-1].Sign != line.Sign {
+			if patches {
+				t.say("", signWords[line.Sign])
+			}
+			t.WriteString("```\n")
+		}
+		t.WriteString(line.Text + "\n")
+		if i == len(lines)-1 || lines[i+1].Sign != line.Sign {
+			t.WriteString("```\n\n")
+		}
+	}
+}
+
+var signWords = map[string]i18n.Text{
+	"-": i18n.New("Remove:", "删去："), "+": i18n.New("Add:", "加上："), "": i18n.New("Keep:", "保留："),
+}
+
+// stops writes the narration of a round's shown run.
+func (t *legText) stops(r *catalog.Round) {
+	p := r.Positions[r.Shown]
+	tl, texts := timeline.New(p.Recording.Trace), catalog.TextIn(p.Recording, t.lang)
+	for _, step := range p.Stops {
+		fmt.Fprintf(t, "[%s] %s\n\n", i18n.Duration(time.Duration(tl.At(step))), agenda.Narration(tl, texts, step))
+		if step > 0 {
+			continue
+		}
+		for _, a := range tl.Header.Actors {
+			if plan := p.Recording.Plans[a.Name]; plan != "" {
+				fmt.Fprintf(t, "- %s\n", labelled.Format(t.lang, a.Name, sentence.Script(plan)))
+			}
+		}
+		t.WriteString("\n")
+	}
+}
+
+func (t *legText) result(r *catalog.Round, position int) {
+	t.say("", i18n.Sprintf("%s %s: %s", "%s %s：%s", r.Dial, t.Duel.Values[position], r.Positions[position].Result))
+}
+
+func (t *legText) rule() { t.say("", i18n.Sprintf("The rule: %s.", "规则：%s。", t.Duel.Rule)) }
+
+func (t *legText) strip(r *catalog.Round) {
+	t.say("- ", i18n.Sprintf("%s. %s", "%s。%s", r.Label, t.Duel.InWords(r)))
+}
+
+func (t *legText) attack(r *catalog.Round) {
+	t.say("## ", i18n.New("Break it", "攻破它"))
+	t.say("", t.Duel.Goal)
+	t.rule()
+	t.strip(r)
+	for i := range r.Positions {
+		if i != r.Shown && (i == 0 || t.Duel.Places) {
+			t.result(r, i)
+		}
+	}
+	t.result(r, r.Shown)
+	t.stops(r)
+}
+
+// mend writes all patches before the first verdict, so that the reader can choose.
+func (t *legText) mend() {
+	d := t.Duel
+	t.say("## ", i18n.New("Mend it", "修好它"))
+	t.say("", d.Ask)
+	for i, p := range d.Patches {
+		t.say("### ", i18n.Sprintf("Change %d: %s", "改法 %d：%s", i+1, p.Label))
+		t.code(p.Lines)
+	}
+	t.rule()
+	for i, p := range d.Patches {
+		heading := i18n.New("Change %d still breaks", "改法 %d 还是会出错")
+		if p.Right {
+			heading = i18n.New("Change %d stops it", "改法 %d 挡住了")
+		}
+		t.say("### ", heading.With(i+1))
+		t.say("", p.Verdict)
+		for _, name := range p.Rounds {
+			t.strip(d.Rounds[name])
+		}
+		if last := d.Rounds[p.Rounds[len(p.Rounds)-1]]; !p.Right {
+			t.result(last, last.Shown)
+		}
+	}
+}
+
+func (t *legText) ending() {
+	t.say("## ", inTheEnd)
+	t.say("", t.Duel.Question)
+	t.rule()
+	for _, s := range t.Duel.Strips() {
+		t.strip(s.Round)
+	}
+	if t.Duel.RightPatch() >= 0 {
+		t.say("", catalog.NoProof)
+	}
+}

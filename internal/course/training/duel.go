@@ -1,0 +1,184 @@
+package training
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/internal/model/agenda"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
+)
+
+// perBoard is the time for a slide of a duel, which has one or two sentences.
+const perBoard = 25 * time.Second
+
+// depth says how much of a duel's route gets slides.
+type depth int
+
+const (
+	essentials depth = iota // up to the fix, with the attack as a whole run
+	withStops               // also the attack's stops
+	wholeRoute              // also the legs after the fix
+)
+
+// duel gives a part as much of its lesson's duel as fits its minutes.
+func (s *shelf) duel(ctx context.Context, part *agenda.Part, src source) error {
+	m, err := catalog.MaterialOf(ctx, s.lessons, src.name)
+	switch {
+	case err != nil:
+		return err
+	case m == nil || m.Duel == nil || m.Duel.Attack() == nil:
+		return fmt.Errorf("%s has no move", src.name)
+	case len(src.votes) > 0:
+		return errors.New(`with "move", the room votes on the move: remove each "?"`)
+	}
+	part.Compares, part.Needs = len(src.variants) > 0, perMove
+	var row *boardRow
+	for d := wholeRoute; d >= essentials; d-- {
+		row = layOut(m, d)
+		if part.Duel = &row.Duel; duelTime(part) <= time.Duration(part.Minutes)*time.Minute {
+			break
+		}
+	}
+	placeNotes(part, row.named)
+	return nil
+}
+
+// duelTime returns how long all slides of a part with a duel take.
+func duelTime(p *agenda.Part) time.Duration {
+	total := time.Duration(len(p.Duel.Boards)-1)*perBoard + perVote
+	if p.Compares {
+		total += perStop
+	}
+	if p.Java {
+		total += forJava
+	}
+	if p.Helper != nil {
+		total += perStop
+	}
+	return total
+}
+
+// boardRow is a duel whose slides are being laid out.
+type boardRow struct {
+	agenda.Duel
+	duel  *catalog.Duel
+	named map[slideName]int // indexes into the boards
+}
+
+func layOut(m *catalog.Material, d depth) *boardRow {
+	r := &boardRow{agenda.Duel{Material: m}, m.Duel, map[slideName]int{}}
+	for _, leg := range m.Legs {
+		switch leg.Kind {
+		case catalog.LegCode:
+			r.name(codeSlide)
+			r.add(route.Screen{Kind: route.KindCode, Sheet: leg.Name}, 0)
+		case catalog.LegRun, catalog.LegFix:
+			r.addStops(m.Duel.Rounds[leg.Name])
+		case catalog.LegAttack:
+			if r.addAttack(); d >= withStops {
+				r.addStops(m.Duel.Attack())
+			}
+		case catalog.LegMend:
+			r.addMend()
+		}
+		if leg.Kind == catalog.LegFix && d < wholeRoute {
+			break
+		}
+	}
+	if len(m.Duel.Patches) == 0 && !route.HasVariants(m.Legs) { // no verdict has shown the strip
+		r.add(route.Screen{Kind: route.KindRemember}, 0)
+	}
+	return r
+}
+
+// name gives the next board a name, unless an earlier one has it.
+func (r *boardRow) name(name slideName) {
+	if _, taken := r.named[name]; !taken {
+		r.named[name] = len(r.Boards)
+	}
+}
+
+// add appends a board, and returns its index.
+func (r *boardRow) add(s route.Screen, position int) int {
+	r.Boards = append(r.Boards, agenda.Board{Screen: s, Position: position})
+	return len(r.Boards) - 1
+}
+
+func (r *boardRow) addRun(round *catalog.Round, position int) int {
+	return r.add(route.Screen{Kind: route.KindDial, Round: round.Name}, position)
+}
+
+func (r *boardRow) addStops(round *catalog.Round) {
+	position := round.Told(r.duel.Attack().Shown)
+	for _, step := range round.Positions[position].Stops {
+		i := r.add(route.Screen{Kind: route.KindWhy, Round: round.Name}, position)
+		r.Boards[i].Step = step
+	}
+}
+
+// addAttack adds the goal above a harmless run, and the run that wins. Without a choice of patches,
+// the room votes on the dial in between.
+func (r *boardRow) addAttack() {
+	attack := r.duel.Attack()
+	r.name(attackSlide)
+	if goal := r.addRun(attack, 0); len(r.duel.Patches) < 2 {
+		r.Vote, r.named[voteSlide] = goal, goal
+		for i, position := range ballot(r.duel) {
+			o := agenda.Option{Label: r.duel.Values[position], Right: attack.Positions[position].Breaks}
+			if position == attack.Shown {
+				r.Answer = i
+			} else {
+				o.First = r.addRun(attack, position)
+				o.Last = o.First
+			}
+			r.Options = append(r.Options, o)
+		}
+		r.Options[r.Answer].First, r.Options[r.Answer].Last = len(r.Boards), len(r.Boards)
+	}
+	r.name(resultSlide)
+	r.addRun(attack, attack.Shown)
+}
+
+// ballot returns the positions to vote on, ascending: all places, or else the winning value and up to two
+// harmless ones. It avoids the first value, whose run the room sees while it votes.
+func ballot(d *catalog.Duel) []int {
+	attack := d.Attack()
+	var all, harmless []int
+	for i, p := range attack.Positions {
+		if all = append(all, i); !p.Breaks {
+			harmless = append(harmless, i)
+		}
+	}
+	if d.Places {
+		return all
+	}
+	if n := len(harmless); n > 2 {
+		harmless = []int{harmless[1], harmless[n-1]}
+	}
+	return slices.Sorted(slices.Values(append(harmless, attack.Shown)))
+}
+
+// addMend adds the patches, the verdict and a run of each wrong one, and the verdict of the right one.
+func (r *boardRow) addMend() {
+	r.name(voteSlide)
+	choice, right := r.add(route.Screen{Kind: route.KindMend}, 0), r.duel.RightPatch()
+	var options []agenda.Option
+	for i, p := range r.duel.Patches {
+		o := agenda.Option{Label: p.Label, Right: p.Right}
+		if !p.Right {
+			broken := r.duel.Rounds[p.Rounds[len(p.Rounds)-1]]
+			o.First = r.add(route.Screen{Kind: route.KindVerdict, Patch: i}, 0)
+			o.Last = r.addRun(broken, broken.Shown)
+		}
+		options = append(options, o)
+	}
+	r.name(fixSlide)
+	verdict := r.add(route.Screen{Kind: route.KindVerdict, Patch: right}, 0)
+	if options[right].First, options[right].Last = verdict, verdict; len(options) > 1 {
+		r.Vote, r.Options, r.Answer = choice, options, right
+	}
+}

@@ -1,0 +1,67 @@
+package agenda
+
+import (
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
+)
+
+// Duel is a lesson's duel as a row of slides with one vote. The slides of all options follow the vote, those
+// of the answer last, so a clicker and a printout pass them all.
+type Duel struct {
+	Material *catalog.Material
+	Boards   []Board
+	Vote     int      // an index into Boards: the choice of a patch, or else of a position of the attack's dial
+	Options  []Option // at least two, in the order of their letters
+	Answer   int      // an index into Options
+}
+
+// Board is a slide of a [Duel].
+type Board struct {
+	route.Screen     // only its Kind, and the Sheet, Round or Patch that this kind shows
+	Position     int // of the round's dial, from 0
+	Step         int // of that position's trace; only for [route.KindWhy]
+}
+
+// Option is what the room can vote for.
+type Option struct {
+	Label       i18n.Text // plain text
+	First, Last int       // indexes into the duel's boards: the slides that play it
+	Right       bool      // several positions of a dial can be right
+}
+
+// AfterChoice returns where "next" and "back" lead from a board once the room has made a choice: from a wrong
+// option to the vote, and from there to the answer. The results can lie one beyond the boards.
+func (d *Duel) AfterChoice(board int) (next, back int) {
+	next, back = board+1, board-1
+	answer := d.Options[d.Answer].First
+	if board == d.Vote {
+		next = answer
+	}
+	for i, o := range d.Options {
+		if board == o.First {
+			back = d.Vote
+		}
+		if board == o.Last && !o.Right {
+			next = d.Vote
+		} else if board == o.Last && i != d.Answer {
+			next = answer
+		}
+	}
+	return next, back
+}
+
+// Question returns the vote as a question.
+func (d *Duel) Question(lang i18n.Lang) *catalog.Prediction {
+	q := &catalog.Prediction{Text: d.Material.Duel.Goal.In(lang), Answer: d.Answer}
+	if d.Boards[d.Vote].Kind == route.KindMend {
+		q.Text = d.Material.Duel.Ask.In(lang)
+	}
+	for _, o := range d.Options {
+		q.Choices = append(q.Choices, catalog.Choice{Text: o.Label.In(lang)})
+	}
+	return q
+}
+
+// Undecided reports whether a board precedes the answer to the vote.
+func (d *Duel) Undecided(board int) bool { return board < d.Options[d.Answer].First }

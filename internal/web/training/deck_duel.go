@@ -1,0 +1,143 @@
+package training
+
+import (
+	"cmp"
+	"fmt"
+	"html/template"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/model/agenda"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/listing"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+	"github.com/lockstep-sim/lockstep/internal/web/page"
+	"github.com/lockstep-sim/lockstep/internal/web/picture"
+)
+
+// duelSize is the same on all slides of a duel, so that its axis stays.
+var duelSize = picture.Options{Width: 1472, Height: 500, Type: 21, Ahead: 0.12, Legend: true}
+
+// dial is the setting of a slide's run.
+type dial struct {
+	Name, Value string // plain text
+	Breaks      bool
+}
+
+// drawDuel makes a slide of each board of a part.
+func (t *training) drawDuel(p *part) error {
+	d, runs := p.Duel, map[*catalog.Recording]*run{}
+	for i, b := range d.Boards {
+		var s slide
+		if round := d.Material.Duel.Rounds[b.Round]; round == nil {
+			s = t.poster(p, &b)
+		} else {
+			at := &round.Positions[b.Position]
+			if runs[at.Recording] == nil {
+				r, err := newRun(agenda.Showing{Recording: at.Recording, Stops: at.Stops}, t.Lang)
+				if err != nil {
+					return err
+				}
+				runs[at.Recording] = r
+			}
+			s = t.roundSlide(p, i, runs[at.Recording])
+		}
+		if next, back := d.AfterChoice(i); next != i+1 || back != i-1 {
+			s.Detour = &detour{d.Vote - i, next - i, back - i}
+		}
+		s.weight = 2
+		p.boards = append(p.boards, s)
+	}
+	attack := d.Material.Duel.Attack()
+	p.attack = runs[attack.Positions[attack.Shown].Recording]
+	t.addVote(d, p.boards)
+	return nil
+}
+
+// addVote puts the options on the slide of the vote, and their letters on the slides that play them.
+func (t *training) addVote(d *agenda.Duel, slides []slide) {
+	s := &slides[d.Vote]
+	s.Cue, s.Open, s.weight = t.say("cueChoose"), []answer{answerTo(d.Question(t.Lang))}, 5
+	s.Text, s.Blocks = "", nil
+	for i, o := range d.Options {
+		choice := option{Text: o.Label.In(t.Lang), To: o.First - d.Vote, Fails: !o.Right}
+		if s.Dial == nil {
+			s.Kind, choice.Lines = "mend", d.Material.Duel.Patches[i].Lines
+		}
+		s.Options = append(s.Options, choice)
+		for j := o.First; j <= o.Last; j++ {
+			slides[j].Label = agenda.Letter(i) + ") " + choice.Text
+		}
+		if !o.Right {
+			slides[o.Last].Cue = t.say("cueAgain")
+		}
+	}
+}
+
+// roundSlide returns the slide of a board with a run: a stop, or the whole run with its result.
+func (t *training) roundSlide(p *part, board int, r *run) slide {
+	b, d := &p.Duel.Boards[board], p.Duel.Material.Duel
+	round, size := d.Rounds[b.Round], duelSize
+	size.Legend, size.Until = len(r.stills.Lanes) <= mostLanesWithLegend, len(r.stills.Steps)-1
+	s := slide{Label: round.Label.In(t.Lang), Cue: t.say("cueRead")}
+	if b.Kind == route.KindDial {
+		at := &round.Positions[b.Position]
+		s.Kind, s.Heading, s.Text = "dial", d.Question.In(t.Lang), at.Result.In(t.Lang)
+		if b.Round == catalog.AttackLeg {
+			s.Heading = d.Goal.In(t.Lang)
+		}
+		s.Dial = &dial{round.Dial.In(t.Lang), d.Values[b.Position].In(t.Lang), at.Breaks}
+		size.Bare = true
+		s.Figure, s.Notes = r.stills.Figure(size.Until, size), r.narration(0, r.Recording.Trace.Len())
+		return s
+	}
+	text := agenda.Narration(timeline.New(r.Recording.Trace), r.texts, b.Step)
+	if b.Step == 0 {
+		s.Kind, s.Heading, s.Scene, s.Plans, s.Cue = "lesson", s.Label, text, r.plans(), ""
+		if board == 0 {
+			s.Text, s.Cue = p.Text, t.say("cueLesson")
+		}
+		return s
+	}
+	step := r.step(b.Step)
+	s.Kind, s.Text, s.Broken = "halt", text, r.stills.Broken(step)
+	s.Headline, s.Figure = r.stills.Headline(step, headlineSize), r.stills.Figure(step, size)
+	return s
+}
+
+// poster returns the slide of a board without a run.
+func (t *training) poster(p *part, b *agenda.Board) slide {
+	m := p.Duel.Material
+	switch d := m.Duel; b.Kind {
+	case route.KindCode:
+		sheet := m.Sheets[b.Sheet]
+		return slide{
+			Kind: "excerpt", Heading: sheet.Title.In(t.Lang), Blocks: sheet.Blocks, Text: sheet.Text.In(t.Lang),
+			Cue: t.say("cueCode"),
+		}
+	case route.KindMend: // the only patch; several become the options of the vote
+		blocks := []catalog.Block{{Caption: d.Patches[0].Label, Lines: d.Patches[0].Lines}}
+		return slide{Kind: "excerpt", Heading: d.Ask.In(t.Lang), Blocks: blocks, Cue: t.say("cueCode")}
+	case route.KindVerdict:
+		patch := &d.Patches[b.Patch]
+		return slide{
+			Kind: "verdict", Heading: d.Question.In(t.Lang), Strips: stripsOf(d, b.Patch),
+			Blocks: []catalog.Block{{Lines: patch.Lines}}, Text: patch.Verdict.In(t.Lang), Cue: t.say("cueStrips"),
+		}
+	default:
+		return slide{
+			Kind: "verdict", Heading: d.Question.In(t.Lang), Strips: stripsOf(d, -1), Text: p.remember(),
+			Cue: t.say("cueStrips"),
+		}
+	}
+}
+
+// codeBlock colours lines of code. Those of a patch begin with their signs.
+func codeBlock(lines []catalog.CodeLine) template.HTML {
+	var b strings.Builder
+	for _, l := range lines {
+		tag := cmp.Or(map[string]string{"-": "del", "+": "ins"}[l.Sign], "div")
+		fmt.Fprintf(&b, "<%s>%s</%[1]s>", tag, page.JavaRows([]listing.Row{{Line: listing.Colour(l.Text)}}))
+	}
+	return template.HTML(`<div class="lines-of-code">` + b.String() + "</div>")
+}

@@ -1,0 +1,46 @@
+// The room's choices, and where they lead.
+import { slides, state } from "./state.js";
+
+/**
+ * @param {number} slide
+ * @param {string} selector
+ */
+const within = (slide, selector) => /** @type {HTMLElement[]} */ ([...slides[slide].querySelectorAll(selector)]);
+
+/**
+ * Returns what the room has chosen at the vote that a slide belongs to, the latest choice last.
+ * @param {number} slide
+ */
+const chosenFor = (slide) => state.chosen[slide + Number(slides[slide].dataset.vote ?? 0)] ?? [];
+
+/** Returns the options of the current slide. Only a vote has any. */
+export const options = () => within(state.slide, "[data-choice]");
+
+/**
+ * Returns the slide that follows or precedes the current one.
+ * @param {"next" | "back"} way
+ */
+export function neighbour(way) {
+  const detour = chosenFor(state.slide).length > 0 && slides[state.slide].dataset[way];
+  return state.slide + Number(detour || (way === "next" ? 1 : -1));
+}
+
+/**
+ * Returns the change of state that plays an option, or none if the slide lacks it.
+ * @param {number} choice from 0
+ */
+export function choosing(choice) {
+  const option = options()[choice];
+  if (!option) return {};
+  const chosen = { ...state.chosen, [state.slide]: [...chosenFor(state.slide), choice] };
+  return { chosen, slide: state.slide + Number(option.dataset.leads) };
+}
+
+/** Marks the options that the room has tried, and names a wrong choice beside its answer. */
+export function showChoices() {
+  for (const slide of slides.keys()) {
+    const chosen = chosenFor(slide);
+    for (const [i, option] of within(slide, "[data-choice]").entries()) option.classList.toggle("tried", chosen.includes(i));
+    for (const miss of within(slide, ".miss")) miss.hidden = Number(miss.dataset.miss) !== chosen.at(-1);
+  }
+}

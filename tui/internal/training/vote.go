@@ -1,0 +1,106 @@
+package training
+
+import (
+	"slices"
+	"strconv"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/agenda"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
+	"github.com/lockstep-sim/lockstep/tui/internal/screen"
+)
+
+// duel returns the duel of the shown board, and the index of its first slide. It returns nil on other slides.
+func (p *presenter) duel() (d *agenda.Duel, first int) {
+	shown := p.slide()
+	if shown.board == nil {
+		return nil, 0
+	}
+	first = slices.IndexFunc(p.show.slides, func(s slide) bool { return s.part == shown.part })
+	return p.show.Parts[shown.part].Duel, first
+}
+
+// question returns what the room votes on at this slide, or nil.
+func (p *presenter) question() *catalog.Prediction {
+	if d, first := p.duel(); d != nil && p.at == first+d.Vote {
+		return d.Question(p.show.Lang)
+	}
+	if p.slide().sheet {
+		return nil
+	}
+	return p.slide().halt.Asks
+}
+
+// choose plays the room's choice at the open vote.
+func (p *presenter) choose(choice int) {
+	p.chosen[p.at] = append(p.chosen[p.at], choice)
+	if d, first := p.duel(); d != nil {
+		p.moveTo(first + d.Options[choice].First)
+	} else {
+		p.moveTo(p.at + 1)
+	}
+}
+
+// neighbours returns the slides to which "next" and "back" lead. They can lie one beyond the show.
+func (p *presenter) neighbours() (next, back int) {
+	if d, first := p.duel(); d != nil && len(p.chosen[first+d.Vote]) > 0 {
+		next, back = d.AfterChoice(p.at - first)
+		return first + next, first + back
+	}
+	return p.at + 1, p.at - 1
+}
+
+// guess returns the room's choice at the latest question, or [runscreen.Skipped].
+func (p *presenter) guess() int {
+	asked := p.at
+	for asked > 0 && p.show.slides[asked].halt.Asks == nil {
+		asked--
+	}
+	if chosen := p.chosen[asked]; len(chosen) > 0 {
+		return chosen[len(chosen)-1]
+	}
+	return runscreen.Skipped
+}
+
+// voteKeys returns a letter and a digit for each choice of the open vote.
+func (p *presenter) voteKeys() (keys []screen.Key) {
+	q := p.question()
+	if q == nil {
+		return nil
+	}
+	for i, c := range q.Choices {
+		names := []string{agenda.Letter(i), strconv.Itoa(i + 1)}
+		keys = append(keys, screen.Key{Names: names, Help: i18n.Same(c.Text), Do: func() { p.choose(i) }})
+	}
+	letters := agenda.Letter(0) + "-" + agenda.Letter(len(keys)-1)
+	keys[0].Hints = []screen.Hint{{Rank: 5, Text: i18n.New("vote", "表决"), Keys: []string{letters}}}
+	return keys
+}
+
+// clickVote plays the choice in a cell of the screen, if there is one.
+func (p *presenter) clickVote(x, y int) {
+	if !p.showsRun() {
+		p.clickText(y)
+		return
+	}
+	f := p.view().Frame()
+	if at := f.At(x, y); at.Option > 0 {
+		p.choose(at.Option - 1)
+	} else if at.Card {
+		f.Page.Click(at.X, at.Y)
+	}
+}
+
+// clickText plays the choice in a row of a question without a picture, whose text ends with the choices.
+func (p *presenter) clickText(y int) {
+	q, end := p.question(), len(p.text())
+	row := y - p.textTop(end) + p.scroll()
+	for i := range slices.Backward(q.Choices) {
+		start := end - len(p.app.Theme.Markdown(choiceText(q, i), min(p.app.Width-4, slideWidth)))
+		if start <= row && row < end {
+			p.choose(i)
+		}
+		end = start
+	}
+}
