@@ -103,10 +103,10 @@ func (b *builder) lesson(ctx context.Context, part *agenda.Part, src source) err
 // javaHelper is the method that several cures call. It is the last snippet of their lessons.
 const javaHelper = "withLock"
 
-// addHelper gives the helper a slide in the first lesson whose Java calls it.
+// addHelper gives the helper a slide in the first lesson whose cure mentions it.
 func (b *builder) addHelper(part *agenda.Part) {
 	java := part.Lesson.Java
-	if !part.Java || b.helped || !strings.Contains(java.Mistake.Code+java.Cure.Code, javaHelper+"(") {
+	if !part.Java || b.helped || !strings.Contains(java.Cure.Code+java.Cure.Caption[i18n.English], javaHelper) {
 		return
 	}
 	panels := listing.Panels(java)

@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/agenda"
@@ -94,7 +95,10 @@ func TestBuild_builtIn(t *testing.T) {
 		for _, p := range s.Parts {
 			kinds[p.Kind] = true
 			for _, r := range p.Runs {
-				seen[p.Lesson.ID+r.Variant.Name] = true
+				seen[p.Lesson.ID+r.Variant.Name] = p.Duel == nil
+			}
+			if p.Duel != nil && duelTime(&p) > time.Duration(p.Minutes)*time.Minute {
+				t.Errorf("%s: the slides of %q take %v, and it has %d minutes", name, p.Title, duelTime(&p), p.Minutes)
 			}
 			if p.Needs > p.Minutes || p.Notes == "" {
 				t.Errorf("%s: %q has %d minutes and needs %d, or has no notes", name, p.Title, p.Minutes, p.Needs)
@@ -143,7 +147,7 @@ func TestBuild_keepsThePayoffAndADelay(t *testing.T) {
 }
 
 func TestBuild_notesBySlide(t *testing.T) {
-	parts := mustBuild(t, "5 redis/02 Move\n> a\n> b\n>> c\n> d*\n》》 e\n>> f\n5 redis/02\n> a\n> b").Parts
+	parts := mustBuild(t, "5 redis/02\n> a\n> b\n>> c\n> d*\n》》 e\n>> f\n5 redis/02\n> a\n> b").Parts
 	var got []string
 	for _, p := range parts {
 		got = append(got, p.NotesAt(0, false), p.NotesAt(1, false), p.NotesAt(2, true))

@@ -51,6 +51,11 @@ func TestBuild_releasedPlans(t *testing.T) {
 		name := strings.Split(filepath.Base(file), ".") // MINUTES.LANG.txt
 		s, err := training.Build(t.Context(), file, i18n.Lang(name[1]))
 		must(t, err)
+		for _, p := range s.Parts {
+			if p.Duel != nil && p.Needs > p.Minutes {
+				t.Errorf("%q needs %d minutes, and has %d", p.Title, p.Needs, p.Minutes)
+			}
+		}
 		if last := s.Parts[len(s.Parts)-1]; strconv.Itoa(last.Start+last.Minutes) != name[0] {
 			t.Errorf("the training takes %d minutes, want %s", last.Start+last.Minutes, name[0])
 		}

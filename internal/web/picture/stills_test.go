@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/library"
 )
 
 func stillsOf(t *testing.T, variant string) (s *Stills, stepAt func(mark string) int) {
@@ -101,4 +102,25 @@ func TestStills_size(t *testing.T) {
 		contains(t, string(s.Figure(at("c-tries"), Options{Width: 900, Height: height, Type: 16})), format(`width="900" height="%v"`, height))
 	}
 	contains(t, shown(t, string(s.Headline(at("c-tries"), Options{}))), "|B, C|≠|redis says|C")
+}
+
+func TestStills_fixedAxis(t *testing.T) {
+	m, err := library.New(nil).Material(t.Context(), "redis/02-del-mis-delete")
+	if err != nil {
+		t.Fatal(err)
+	}
+	xs := map[float64]bool{}
+	for _, p := range m.Duel.Attack().Positions {
+		s, err := NewStills(p.Recording, i18n.English)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, step := range []int{1, len(s.Steps) - 1} {
+			v := s.view.at(step)
+			xs[newFigure(v, 0, v.frameFor(Options{Width: 1400})).x(1000)] = true
+		}
+	}
+	if len(xs) != 1 {
+		t.Errorf("1 s lies at %v", xs)
+	}
 }

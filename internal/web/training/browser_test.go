@@ -3,6 +3,7 @@ package training
 import (
 	"bytes"
 	"fmt"
+	"maps"
 	"regexp"
 	"strings"
 	"testing"
@@ -11,6 +12,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
+	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 	"github.com/lockstep-sim/lockstep/internal/web/page/browsertest"
 )
 
@@ -19,6 +21,8 @@ func TestBrowser(t *testing.T) {
 	files, count := written(t, s), len(slidesOf(t, s))
 	t.Run("clicker", func(t *testing.T) { testClicker(t, b.For(t), files["deck"], count) })
 	t.Run("second window", func(t *testing.T) { testSecondWindow(b.For(t), files["deck"]) })
+	t.Run("patches", func(t *testing.T) { testPatches(t, b.For(t)) })
+	t.Run("question", func(t *testing.T) { testQuestion(b.For(t), files["deck"], count) })
 	t.Run("notes", func(t *testing.T) { testNotes(b.For(t), files["deck"]) })
 	t.Run("key", func(t *testing.T) { testKey(t, b.For(t), files["quiz"]) })
 	t.Run("accessible", func(t *testing.T) { testAccessible(t, b.For(t), files) })
@@ -57,6 +61,54 @@ func testClicker(t *testing.T, b *browsertest.Browser, deck []byte, count int) {
 			t.Errorf("requested %s", address)
 		}
 	}
+}
+
+func testPatches(t *testing.T, b *browsertest.Browser) {
+	const first = 3 // after the title and the agenda
+	s := session(t, "8 min redis/02 move", i18n.English)
+	d := s.Parts[0].Duel
+	b.OpenHTML(written(t, s)["deck"], fmt.Sprint(first))
+	for i := range d.Boards { // a clicker passes every slide
+		waitForSlide(b, first+i)
+		b.Press(kb.PageDown)
+	}
+	if n := pages(b); n != first+len(d.Boards) {
+		t.Errorf("%d slides print on %d pages", first+len(d.Boards), n)
+	}
+	for range len(d.Boards) - d.Vote {
+		b.Press(kb.PageUp)
+	}
+	for i, o := range d.Options {
+		for _, key := range []string{agenda.Letter(i), fmt.Sprint(i + 1)} {
+			b.Press(key)
+			waitForSlide(b, first+o.First)
+			b.WaitText(".shown header", o.Label.En)
+			b.Press(kb.PageUp)
+		}
+		if !o.Right {
+			b.Click(fmt.Sprintf(`.shown [data-choice="%d"]`, i))
+			b.Press(kb.PageDown)
+			b.WaitText(".shown .setting", "it breaks")
+			b.Press(kb.PageDown)
+			b.WaitText(fmt.Sprintf(`.shown .tried[data-choice="%d"]`, i), o.Label.En)
+		}
+	}
+	b.Press(kb.PageDown)
+	waitForSlide(b, first+d.Options[d.Answer].First)
+	b.Press(kb.PageUp)
+	notes := b.Popup(func() { b.Press("n") })
+	notes.WaitText("#ballot", d.Options[0].Label.En)
+	notes.Click(`#ballot [data-choice="0"]`)
+	waitForSlide(b, first+d.Options[0].First)
+}
+
+func testQuestion(b *browsertest.Browser, deck []byte, count int) {
+	b.OpenHTML(deck, fmt.Sprint(count-2))
+	b.Press("b")
+	b.WaitText(".shown", "You chose b) now 2 s")
+	b.Press(kb.PageUp, "a")
+	waitForSlide(b, count-1)
+	b.Wait(`!document.querySelector(".blank, .miss:not([hidden])")`)
 }
 
 func testSecondWindow(b *browsertest.Browser, deck []byte) {
@@ -115,6 +167,8 @@ func testKey(t *testing.T, b *browsertest.Browser, quiz []byte) {
 }
 
 func testAccessible(t *testing.T, b *browsertest.Browser, files map[string][]byte) {
+	files = maps.Clone(files)
+	files["duel"] = written(t, session(t, "8 min redis/02 move\n5 min redis/01 move", i18n.English))["deck"]
 	for _, dark := range []bool{false, true} {
 		b.Dark(dark)
 		for _, data := range files {

@@ -162,62 +162,50 @@ func TestSlides_javaWhereThePlanSaysSo(t *testing.T) {
 
 func TestSlides_hourLongPlan(t *testing.T) {
 	s := session(t, "60", i18n.English)
-	slides, cited := slidesOf(t, s), regexp.MustCompile(`[a-z]/\d\d|goroutine|impl/`)
-	if len(slides) > 45 {
-		t.Errorf("%d slides", len(slides))
-	}
-	var kinds []string
-	for i, slide := range slides {
-		kinds = append(kinds, slide.Kind)
+	unknown := regexp.MustCompile(`[a-z]/\d\d|goroutine|impl/|th lesson|Redlock|signer`)
+	for i, slide := range slidesOf(t, s) {
 		notes := fmt.Sprint(slide.Notes)
-		if slide.Kind != "agenda" && slide.Kind != "close" && !strings.Contains(notes, "**") {
-			t.Errorf("slide %d has no notes from the plan", i+1)
+		if slide.Cue == "" && !strings.Contains(notes, "**") {
+			t.Errorf("slide %d has no notes", i+1)
 		}
 		if slide.Open != nil && !(strings.Contains(notes, "Point at") && strings.Contains(notes, "Usual wrong answer")) {
 			t.Errorf("the vote on slide %d has the notes %s", i+1, notes)
 		}
-		if found := cited.FindString(fmt.Sprint(slide.Text, slide.Scene, slide.Setting, slide.Notes)); found != "" {
+		if found := unknown.FindString(fmt.Sprint(slide.Text, slide.Scene, slide.Setting, slide.Notes)); found != "" {
 			t.Errorf("slide %d mentions %q", i+1, found)
 		}
-		if slide.Kind == "answer" && slides[i-1].Kind != "ask" {
-			t.Errorf("slide %d answers without a vote", i+1)
-		}
-		if slide.Kind == "ask" && slices.ContainsFunc(s.Parts, func(p agenda.Part) bool { return p.Lesson.Title == slide.Part }) {
+		if slide.Open != nil && slices.ContainsFunc(s.Parts, func(p agenda.Part) bool { return p.Lesson.Title == slide.Part }) {
 			t.Errorf("slide %d asks below the lesson's title", i+1)
 		}
 	}
-	if all := strings.Join(kinds, " "); strings.Count(all, "ask answer") != 7 || strings.Count(all, "mistake cure") != 5 || strings.Count(all, "transfer") != 8 {
-		t.Errorf("the slides are %s", all)
-	}
-	if !bytes.Contains(written(t, s)["handout"], []byte("Find one lock in our code")) {
-		t.Error("the handout lacks the checklist")
-	}
-}
-
-func TestDeck_marksTheWinningLetter(t *testing.T) {
-	s := session(t, "60", i18n.English)
-	shown := regexp.MustCompile(`(?s)<template>.*?</template>`).ReplaceAllString(string(written(t, s)["deck"]), "")
-	for _, p := range s.Parts {
-		if p.Move == nil {
-			continue
-		}
-		for i, o := range p.Move.Options {
-			choice := agenda.Letter(i) + ") " + o.Label.En
-			if marked := strings.Contains(shown, choice+"</"); marked != o.Wins {
-				t.Errorf("%s: %q is marked: %v, and wins: %v", p.Lesson.ID, choice, marked, o.Wins)
+	files := written(t, s)
+	for _, name := range []string{"deck", "handout"} {
+		for _, text := range []string{"Find one lock in our code", "T withLock("} {
+			if n := bytes.Count(files[name], []byte(text)); n != 1 {
+				t.Errorf("the %s has %q %d times", name, text, n)
 			}
 		}
 	}
 }
 
-func TestSlides_moveHidesItsCause(t *testing.T) {
-	slides := slidesOf(t, session(t, "5 min zookeeper/02 move", i18n.English))
-	vote, result := slides[2], slides[3]
-	if strings.Contains(string(vote.Figure), "watches H") || !strings.Contains(string(result.Figure), "watches H") {
-		t.Error("only the result may show who watches whom")
-	}
-	if got := result.Answers[0].Text; got != "d) H" || len(slides) != 5 {
-		t.Errorf("%d slides, and the answer is %q", len(slides), got)
+func TestSlides_wordsAreExplainedFirst(t *testing.T) {
+	for _, plan := range course.BuiltIn() {
+		slides := slidesOf(t, session(t, plan, i18n.English))
+		for _, word := range []string{"lease", "TTL", "watchdog", "token", "replica", "failover", "session", "ZooKeeper"} {
+			for i, s := range slides {
+				text := s.Scene + " " + s.Setting
+				if s.Kind != "lesson" { // a lesson's question may name its subject
+					text += s.Text
+				}
+				if !strings.Contains(text, word) {
+					continue
+				}
+				if !strings.Contains(text, "**"+word) {
+					t.Errorf("%s: slide %d uses %q before it is explained: %s", plan, i+1, word, text)
+				}
+				break
+			}
+		}
 	}
 }
 

@@ -1,0 +1,32 @@
+package cli
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestVariantFlag_opensALeg(t *testing.T) {
+	for args, want := range map[string]string{
+		"redis/02 --variant move": "move", "redis/02 --variant mend": "mend", "redis/02 --variant rematch": "rematch",
+		"redis/02 --variant remember": "remember", "redis/15 --variant rematch": "move",
+	} {
+		if s, out := onTerminal(t, nil, strings.Fields("play "+args)...); s.opts.Variant != want {
+			t.Errorf("%s opens %q: %+v", args, s.opts.Variant, out)
+		}
+	}
+}
+
+func TestVariantFlag_writesALeg(t *testing.T) {
+	for args, want := range map[string]string{
+		"play redis/02 --variant mend --plain":                "## Mend it",
+		"export redis/02 --variant move -o -":                 "<!doctype html>",
+		"export redis/02 --variant rematch --format svg -o -": "<svg",
+		"export redis/02 --variant mend --format svg -o -":    "has no run to draw",
+		"play redis/02 --variant move --at 1s --plain":        "need a variant",
+		"play redis/10 --variant move --plain":                "has no variant",
+	} {
+		if out := lockstep(strings.Fields(args)...); !strings.Contains(out.stdout+out.stderr, want) {
+			t.Errorf("%s lacks %q: %.200s%s", args, want, out.stdout, out.stderr)
+		}
+	}
+}

@@ -1,0 +1,73 @@
+package training
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/model/agenda"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
+)
+
+func TestBuild_everyOptionPlaysItsOwnRun(t *testing.T) {
+	for _, id := range []string{"redis/01", "redis/02", "redis/15", "zookeeper/02", "choose/01"} {
+		p := mustBuild(t, "3 "+id+" Move").Parts[0]
+		d, duel := p.Duel, p.Duel.Material.Duel
+		if p.Needs > p.Minutes || len(d.Options) < 2 || !d.Options[d.Answer].Right {
+			t.Fatalf("%s needs %d minutes, and has the options %v", id, p.Needs, d.Options)
+		}
+		for i, o := range d.Options {
+			first, last := d.Boards[o.First], d.Boards[o.Last]
+			plays := duel.Values[last.Position] == o.Label && duel.Attack().Positions[last.Position].Breaks == o.Right
+			if len(duel.Patches) > 1 {
+				plays = first.Patch == i && (o.Right ||
+					slices.Contains(duel.Patches[i].Rounds, last.Round) && duel.Rounds[last.Round].Positions[last.Position].Breaks)
+			}
+			if next, _ := d.AfterChoice(o.Last); !plays || (next == d.Vote) == o.Right {
+				t.Errorf("%s: %q plays %+v, and leads to slide %d", id, o.Label.En, last, next)
+			}
+		}
+	}
+}
+
+func TestBuild_duelFollowsTheMinutes(t *testing.T) {
+	p := mustBuild(t, "3 redis/02 move\n20 redis/02 move").Parts
+	explains := func(b agenda.Board) bool { return b.Kind == route.KindWhy && b.Round == catalog.AttackLeg }
+	if slices.ContainsFunc(p[0].Duel.Boards, explains) || !slices.ContainsFunc(p[1].Duel.Boards, explains) {
+		t.Error("only the long part has time for the attack's stops")
+	}
+}
+
+func TestBuild_notesOfADuel(t *testing.T) {
+	const unnamed = " move java\n> a\n>> b\n>> c\n>> d"
+	for plan, want := range map[string]string{
+		"redis/02" + unnamed:      "dial:a dial:b java:c java:d",
+		"redis/05" + unnamed:      "dial:c dial:d java:a java:b",
+		"redis/02 move\n> a\n> b": "why:a end:b",
+		"redis/02 move\n> a\n>> [vote] b\n>> c\n>> [code] d\n>> [cure] e": "why:a code:d mend:b verdict:c end:e",
+	} {
+		p := mustBuild(t, "6 "+plan).Parts[0]
+		var got []string
+		for i := range len(p.Duel.Boards) + 3 {
+			kind := "java"
+			if i < len(p.Duel.Boards) {
+				kind = string(p.Duel.Boards[i].Kind)
+			} else if i == len(p.Duel.Boards)+2 {
+				kind = "end"
+			}
+			if note := p.NotesAt(i, kind == "end"); note != "" {
+				got = append(got, kind+":"+note)
+			}
+		}
+		if strings.Join(got, " ") != want {
+			t.Errorf("%q: got %q, want %q", plan, got, want)
+		}
+	}
+}
+
+func TestBuild_exerciseIsNoPatch(t *testing.T) {
+	if id := mustBuild(t, "8 redis/02 move\n4 exercise").Parts[1].Questions[0].Lesson.ID; id == "redis/03-get-then-del" {
+		t.Errorf("the duel gives %s away", id)
+	}
+}
