@@ -26,7 +26,7 @@ func (s Snippet) Caption(lang Lang) string { return ifKnown(lang, s.caption) }
 
 // JavaOf returns the Java of a lesson, or nil if it has none. The regions of redis/05-watchdog
 // are named "redis/05 mistake" and "redis/05 cure". Any further "redis/05 …" is a part of Other,
-// which ends with the region "withLock" if a snippet calls that.
+// which ends with the region "withLock" if a snippet or its caption mentions that.
 func JavaOf(id string) *Java {
 	var out *Java
 	var callsHelper bool
@@ -38,8 +38,9 @@ func JavaOf(id string) *Java {
 		if out == nil {
 			out = &Java{Library: librariesOf(r.file)}
 		}
-		callsHelper = callsHelper || strings.Contains(r.code, javaHelper+"(")
-		switch s := captioned(r.name); role {
+		s := captioned(r.name)
+		callsHelper = callsHelper || strings.Contains(r.code+s.caption.En, javaHelper)
+		switch role {
 		case "mistake":
 			out.Mistake = s
 		case "cure":

@@ -44,7 +44,7 @@ func TestJavaOf_complete(t *testing.T) {
 
 func TestJavaOf_helperFollowsItsCallers(t *testing.T) {
 	course := Path()
-	for id, want := range map[string]bool{course[len(course)-1]: true, "why/07-hot-cache-entry": true, "redis/05-watchdog": false} {
+	for id, want := range map[string]bool{course[len(course)-1]: true, "why/07-hot-cache-entry": true, "redis/05-watchdog": true, "redis/02-del-mis-delete": false} {
 		other := JavaOf(id).Other
 		if got := len(other) > 0 && strings.Contains(other[len(other)-1].Code, "T withLock("); got != want {
 			t.Errorf("%s ends with withLock: %v, want %v", id, got, want)

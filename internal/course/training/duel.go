@@ -157,7 +157,7 @@ func ballot(d *catalog.Duel) []int {
 		return all
 	}
 	if n := len(harmless); n > 2 {
-		harmless = []int{harmless[1], harmless[n-1]}
+		harmless = []int{harmless[1], harmless[(n+1)/2]}
 	}
 	return slices.Sorted(slices.Values(append(harmless, attack.Shown)))
 }

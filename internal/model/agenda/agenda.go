@@ -70,11 +70,14 @@ func (p *Part) NotesAt(slide int, last bool) string {
 	return strings.TrimSpace(strings.Join(notes[from:to], "\n\n"))
 }
 
-// Narration returns the Markdown of the marks at a step, or "".
+// Narration returns the Markdown of the marks at a step, or "". Step 0 has the run's introduction.
 func Narration(tl *timeline.Timeline, texts catalog.Explanations, step int) string {
+	if step == 0 {
+		return texts.Narration["start"].Body
+	}
 	var all []string
-	for _, m := range tl.Trace.Marks() {
-		if body := texts.Narration[m.Name].Body; m.Step == step && body != "" {
+	for _, m := range tl.MarksOn(step) {
+		if body := texts.Narration[m.Name].Body; body != "" {
 			all = append(all, body)
 		}
 	}

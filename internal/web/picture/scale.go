@@ -39,9 +39,11 @@ func (f *figure) chooseScale(x1, x2 float64) scale {
 // fixedScale returns the scale of a run whose axis stays while a dial changes it. It always fills the width.
 func fixedScale(v *view, x1, x2 float64) scale {
 	r := v.layout.Fixed
-	s := scale{times: r.Times, unit: (x2 - x1) / r.Length()}
-	for _, units := range r.Units {
-		s.xs = append(s.xs, x1+units*s.unit)
+	times := slices.Concat(r.Times, layout.ScaleUpTo(v.Run, v.step).Times()) // a gauge has a corner at each
+	slices.Sort(times)
+	s := scale{times: slices.Compact(times), unit: (x2 - x1) / r.Length()}
+	for _, at := range s.times {
+		s.xs = append(s.xs, x1+r.At(at)*s.unit)
 	}
 	return s
 }

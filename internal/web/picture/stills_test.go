@@ -1,7 +1,9 @@
 package picture
 
 import (
+	"math"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -115,9 +117,13 @@ func TestStills_fixedAxis(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, step := range []int{1, len(s.Steps) - 1} {
+		for _, step := range []int{len(s.Steps) / 2, len(s.Steps) - 1} {
 			v := s.view.at(step)
-			xs[newFigure(v, 0, v.frameFor(Options{Width: 1400})).x(1000)] = true
+			f := newFigure(v, 0, v.frameFor(Options{Width: 1400}))
+			xs[math.Round(f.x(1000))] = true
+			if !slices.Contains(f.times, v.now.At) {
+				t.Errorf("the scale lacks %v ms, so a gauge would end early", v.now.At)
+			}
 		}
 	}
 	if len(xs) != 1 {

@@ -75,7 +75,7 @@ func TestPresent_hour(t *testing.T) {
 			t.Errorf("%s: %d presses for %d slides", lang, len(frames), len(p.show.slides))
 		}
 		all := strings.Join(frames, "\n")
-		for _, want := range []string{"(c)", "T withLock(", "replica1", "redis.delete", "isHeldByCurrentThread", "• c) "} {
+		for _, want := range []string{"a-c", "T withLock(", "replica1", "redis.delete", "isHeldByCurrentThread", "• c) "} {
 			if !strings.Contains(all, want) {
 				t.Errorf("%s: no slide shows %q", lang, want)
 			}
@@ -201,7 +201,7 @@ func TestPresent_choicePlays(t *testing.T) {
 				st.Press(app, "left")
 			}
 			if !o.Right {
-				st.Click(t, app, "("+agenda.Letter(i)+")")
+				st.Click(t, app, agenda.Letter(i)+"  "+o.Label.En)
 				for board := o.First; board <= o.Last; board++ {
 					wantBoard(board)
 					st.Press(app, "enter")
