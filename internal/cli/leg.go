@@ -22,7 +22,7 @@ func legNames(name string, sc *script.Scenario) (names []string) {
 	}
 	legs := library.New(nil).Legs(sc.ID)
 	for _, leg := range legs {
-		if leg.Kind != catalog.LegVariant {
+		if sc.Variant(leg.Name) == nil {
 			names = append(names, leg.Name)
 		}
 	}

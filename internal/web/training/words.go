@@ -26,7 +26,7 @@ var words = map[string]i18n.Text{
 	"breaks":    i18n.New("it breaks", "出错了"),
 	"holds":     i18n.New("it holds", "没出错"),
 	"harmless":  i18n.New("Below, a harmless run: %s %s.", "下图是没出错的一次：%s %s。"),
-	"stripKey":  i18n.New("Each cell is a run. A filled one breaks the rule: %s.", "每一格是一次运行，实心的违反了规则：%s。"),
+	"stripKey":  i18n.New("Each cell is a run. A red one breaks the rule: %s.", "每一格是一次运行，红色的违反了规则：%s。"),
 	"keyFull":   i18n.New("full screen", "全屏"),
 	"blocked":   i18n.New("The browser blocked the window with the notes. Allow pop-ups for this file, then press n again.", "浏览器拦截了讲稿窗口。请允许此文件弹出窗口，再按一次 n。"),
 	"agenda":    i18n.New("Agenda", "议程"),
@@ -38,7 +38,7 @@ var words = map[string]i18n.Text{
 	"cure":      i18n.New("✓ The cure in Java", "✓ Java 里的正确写法"),
 	"remember":  i18n.New("Remember", "要点"),
 	"close":     i18n.New("Now break a lock yourself", "自己动手，把锁弄坏"),
-	"tryCourse": i18n.New("Replay today's runs. Press w to add a crash or a pause.", "重看今天的运行；按 w 加入崩溃或暂停。"),
+	"tryCourse": i18n.New("Make today's attacks yourself, and go on to other locks.", "亲手试试今天的攻击，再看看别的锁。"),
 	"tryWeb":    i18n.New("The same in your browser.", "在浏览器里做同样的事。"),
 	"getIt":     i18n.New("Get the program:", "获取程序："),
 
