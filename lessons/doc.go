@@ -67,10 +67,10 @@
 //
 // # Other content
 //
-// routes.txt has each lesson's level and route. The JSON files in data/ write a text as
-// [English, Chinese]. The Go type that a file is decoded into documents its keys:
+// routes.txt has each lesson's level and route. The files in internal/course/lessondata write
+// a text as [English, Chinese]. The Go type that a file is decoded into documents its keys:
 //
 //	redisson, curator  the stories of real libraries; internal/course/reallib.Story
-//	moves              the faults that the learner picks; internal/model/catalog.Game
+//	routes/*           the duels and the sheets of code; internal/course/duel
 //	asked-next         the lessons that interviewers ask about after the course
 package lessons

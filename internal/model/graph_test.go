@@ -2,12 +2,12 @@ package model_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
-	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 )
 
@@ -16,10 +16,10 @@ func onward(t *testing.T, g *route.Graph, from route.ID) (screens []*route.Scree
 	t.Helper()
 	done := func(s *route.Screen) bool {
 		return slices.ContainsFunc(screens, func(seen *route.Screen) bool {
-			return seen == s && s.Move != "" || seen.Last && seen.Variant == s.Variant
+			return seen.Last && seen.Variant == s.Variant
 		})
 	}
-	for s := g.Screen(from); s.Kind != route.KindEnding; s = g.Screen(g.Take(s.Next, done).To) {
+	for s := g.Screen(from); s.Kind != route.KindEnding && s.Kind != route.KindRemember; s = g.Screen(g.Take(s.Next, done).To) {
 		if screens = append(screens, s); len(screens) > 2*len(g.Screens) {
 			t.Fatalf("no ending after %q", from)
 		}
@@ -27,12 +27,12 @@ func onward(t *testing.T, g *route.Graph, from route.ID) (screens []*route.Scree
 	return screens
 }
 
-// eachRoute calls check with the screens of each lesson's route, without its moves.
+// eachRoute calls check with the screens of each lesson's route, without its material.
 func eachRoute(t *testing.T, check func(t *testing.T, screens []*route.Screen, runs map[string]route.Recorded)) {
 	for _, chapter := range lib.Chapters(i18n.English) {
 		for _, lesson := range sweep.Sample(chapter.Lessons) {
 			t.Run(lesson.ID, func(t *testing.T) {
-				plan, runs := route.Plan{Legs: route.Legs(lesson, nil)}, map[string]route.Recorded{}
+				plan, runs := route.Plan{Route: route.Of(lesson)}, map[string]route.Recorded{}
 				for _, name := range route.Of(lesson) {
 					runs[name] = open(t, lesson.ID, name)
 					run := &route.Run{Recorded: runs[name]}
@@ -99,7 +99,7 @@ func TestGraph_backUndoesNext(t *testing.T) {
 
 func TestGraph_catchesUp(t *testing.T) {
 	plan := route.Plan{
-		Legs:     []route.Leg{{Variant: "a"}, {Variant: "b"}},
+		Route:    []string{"a", "b"},
 		Variants: []route.Variant{{Name: "a"}, {Name: "b"}, {Name: "aside"}},
 	}
 	g := plan.Graph()
@@ -115,21 +115,34 @@ func TestGraph_catchesUp(t *testing.T) {
 	}
 }
 
-func TestGraph_retriesUntilAWin(t *testing.T) {
-	game := &catalog.Game{Move: catalog.Move{Name: "move"}, Options: make([]catalog.Outcome, 4), Shown: 1}
-	plan := route.Plan{
-		Legs:  []route.Leg{{Move: &game.Move}},
-		Games: map[string]route.Game{"move": {Game: game, Signs: make([][]layout.First, 4)}},
+func TestGraph_duel(t *testing.T) {
+	m, err := catalog.MaterialOf(t.Context(), lib, "redis/02-del-mis-delete")
+	if err != nil {
+		t.Fatal(err)
 	}
-	for wins, want := range map[bool][]int{true: {3, 3, 0, 0, 1, 1}, false: {3, 3}} {
-		game.Options[1].Wins = wins
-		var got []int
-		g := plan.Graph()
-		for _, s := range onward(t, g, g.InMove(route.KindMove, "move", 3).ID) {
-			got = append(got, s.Option)
+	g := (&route.Plan{Route: []string{"del"}, Variants: []route.Variant{{Name: "del"}}, Material: m}).Graph()
+	const fromChoice = "mend, verdict, why rematch, dial rematch"
+	choices := g.Screen(g.Legs[catalog.MendLeg]).Choices
+	variant, _ := g.Locate(route.Cursor{Variant: "del"})
+	for from, want := range map[route.ID]string{
+		g.Start:       "why meet, code, dial move, why move, " + fromChoice,
+		choices[0].To: "verdict, dial longer, " + fromChoice,
+		choices[2].To: "verdict, dial check-paused, " + fromChoice,
+		variant.ID:    "opening",
+	} {
+		var got []string
+		for _, s := range onward(t, g, from) {
+			got = append(got, strings.TrimSpace(string(s.Kind)+" "+s.Round))
 		}
-		if !slices.Equal(got, want) {
-			t.Errorf("winnable %t: the options are %v, want %v", wins, got, want)
+		if got := strings.Join(slices.Compact(got), ", "); got != want {
+			t.Errorf("from %q: %s\nwant %s", from, got, want)
+		}
+	}
+
+	fix := g.Screen(g.Legs[catalog.FixLeg])
+	for attack, want := range map[int]int{0: m.Duel.Attack().Shown, 11: 11} {
+		if got := (route.Dials{catalog.AttackLeg: attack}).Position(m.Duel, fix); got != want {
+			t.Errorf("after an attack at %d, the fix tells position %d, want %d", attack, got, want)
 		}
 	}
 }

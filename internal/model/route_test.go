@@ -3,7 +3,6 @@ package model_test
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -92,28 +91,6 @@ func TestHalts(t *testing.T) {
 		}
 		if got != want {
 			t.Errorf("from %d: %q, want %q", opening, got, want)
-		}
-	}
-}
-
-func TestLegs(t *testing.T) {
-	moves := []catalog.Move{
-		{Name: "move", Variant: "flaw", Before: "flaw"},
-		{Name: "rematch", Variant: "cure", Before: "cure", Rematch: true},
-	}
-	for tour, want := range map[string]string{
-		"flaw worse cure": "move flaw worse rematch cure!",
-		"flaw worse":      "move flaw worse",
-		"worse":           "worse move",
-	} {
-		var got []string
-		for _, leg := range route.Legs(catalog.Lesson{Tour: strings.Fields(tour)}, moves) {
-			if got = append(got, leg.Name()); leg.Introduced {
-				got[len(got)-1] += "!"
-			}
-		}
-		if got := strings.Join(got, " "); got != want {
-			t.Errorf("the route %q has the legs %q, want %q", tour, got, want)
 		}
 	}
 }

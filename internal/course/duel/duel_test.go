@@ -90,7 +90,7 @@ func checkCards(t *testing.T, b *builder) {
 	for name, round := range b.Rounds {
 		all = append(all, round.Results...)
 		for _, s := range round.Stops {
-			all = append(all, s.cards()...)
+			all = append(all, s.card)
 		}
 		for _, r := range b.runs[name] {
 			for _, c := range r.said {

@@ -67,7 +67,6 @@ type card struct {
 type stop struct {
 	At string // "start", "broken" for the rule's first violation, or a step after the last stop; see findStep
 	card
-	Else []card
 }
 
 type patch struct {
@@ -132,8 +131,6 @@ func (d dial) positions() (values []string, labels []i18n.Text) {
 	}
 	return values, labels
 }
-
-func (s stop) cards() []card { return append([]card{s.card}, s.Else...) }
 
 func conditions(list string) (all []string) {
 	for c := range strings.SplitSeq(list, ";") {

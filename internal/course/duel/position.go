@@ -43,7 +43,7 @@ func (r *run) position(stops []stop, texts map[i18n.Lang]catalog.Explanations) (
 			marks = append(marks, r.markOn(step, name))
 			r.values["{now}"] = time.Duration(r.Trace.Event(step).At).String()
 		}
-		text, err := r.say(s.cards())
+		text, err := r.say([]card{s.card})
 		if err != nil {
 			return p, err
 		}

@@ -52,7 +52,7 @@ func (r *run) measure(ctx context.Context) (err error) {
 func (r *run) needs() (subjects, ifs []string) {
 	cards := r.results()
 	for _, s := range r.file.Rounds[r.round].Stops {
-		cards = append(cards, s.cards()...)
+		cards = append(cards, s.card)
 	}
 	if r.file.Count != "" {
 		subjects = append(subjects, "{"+r.file.Count+"}")

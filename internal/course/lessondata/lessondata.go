@@ -1,4 +1,4 @@
-// Package lessondata holds the lesson content that is no part of a lesson's text: moves, labels,
+// Package lessondata holds the lesson content that is no part of a lesson's text: duels, labels,
 // the questions of a quiz, and the narration of real libraries.
 package lessondata
 

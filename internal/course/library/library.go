@@ -1,6 +1,6 @@
 // Package library supplies the player with lessons, their runs and the sources of the
-// locks, and makes the questions that a run asks. It keeps no runs; the player keeps those
-// that it has opened.
+// locks, and makes the questions that a run asks. It keeps only the runs of duels; the player keeps
+// the variants that it has opened.
 package library
 
 import (

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/duel"
 	"github.com/lockstep-sim/lockstep/internal/course/lessondata"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
@@ -20,9 +21,13 @@ const (
 	perStop     = 4 * time.Second
 	perQuestion = 15 * time.Second
 	forTheEnd   = 20 * time.Second
-	perMove     = 90 * time.Second // to read, choose, watch, and perhaps try again
-	perRematch  = 45 * time.Second
+	perCodeLine = 3 * time.Second
 )
+
+// toPlay is the time for turning a dial or weighing patches, beyond the reading.
+var toPlay = map[catalog.LegKind]time.Duration{
+	catalog.LegAttack: 20 * time.Second, catalog.LegMend: 25 * time.Second, catalog.LegFix: 10 * time.Second,
+}
 
 // Minutes implements [catalog.Timed]. It reads the English text and runs nothing. A narration
 // that several variants share counts once, since a later one opens where it begins to differ.
@@ -37,16 +42,15 @@ func (l *Library) Minutes(id string) int {
 	}
 	total := reading(text.Question) + reading(text.Section("remember")) + forTheEnd
 	told := map[string]bool{}
-	for i, leg := range route.Legs(cachedLesson(id, i18n.English), l.Moves(id)) {
-		variant := leg.Variant
-		switch {
-		case leg.Move != nil && leg.Move.Rematch:
-			total += perRematch
-			continue
-		case leg.Move != nil:
-			total += perMove
-			continue
-		case i > 0 && !leg.Introduced:
+	legs, variants := l.Legs(id), route.Of(cachedLesson(id, i18n.English))
+	if !route.HasVariants(legs) {
+		variants = nil
+	}
+	for _, leg := range legs {
+		total += materialTime(id, leg)
+	}
+	for i, variant := range variants {
+		if i > 0 {
 			total += reading(text.Variant(variant)) + perStop
 		}
 		for _, mark := range text.Marks() {
@@ -65,6 +69,14 @@ func (l *Library) Minutes(id string) int {
 		}
 	}
 	return max(1, int(total.Round(time.Minute)/time.Minute))
+}
+
+func materialTime(id string, leg catalog.Leg) time.Duration {
+	total := toPlay[leg.Kind]
+	for _, s := range duel.Outline(id, leg) {
+		total += perStop + reading(s.Text.En) + time.Duration(s.CodeLines)*perCodeLine
+	}
+	return total
 }
 
 func hasMark(sc *script.Scenario, variant, name string) bool {

@@ -15,10 +15,11 @@ func TestMinutes_nearTheRoute(t *testing.T) {
 	for _, id := range lib.Path() {
 		lesson := cachedLesson(id, i18n.English)
 		want := reading(lesson.Question) + forTheEnd
-		for _, leg := range route.Legs(lesson, lib.Moves(id)) {
-			if leg.Move != nil {
-				want += map[bool]time.Duration{false: perMove, true: perRematch}[leg.Move.Rematch]
-			}
+		if !route.HasVariants(lib.Legs(id)) {
+			continue
+		}
+		for _, leg := range lib.Legs(id) {
+			want += materialTime(id, leg)
 		}
 		var before route.Recorded
 		for _, variant := range route.Of(lesson) {
@@ -55,13 +56,13 @@ func TestMinutes_nearTheRoute(t *testing.T) {
 	}
 }
 
-// The READMEs, docs/player.md and the front page say "about 45 minutes".
+// The READMEs say "about an hour", which is also the limit.
 func TestMinutes_ofTheCourse(t *testing.T) {
 	lib, total := New(nil), 0
 	for _, id := range lib.Path() {
 		total += lib.Minutes(id)
 	}
-	if total < 40 || total > 50 {
+	if total < 50 || total > 60 {
 		t.Errorf("the course takes %d minutes", total)
 	}
 }

@@ -38,7 +38,7 @@ type Run struct {
 	Scene     *scene.Run
 }
 
-// Each calls check in a subtest for every variant and every option of a move, and for seeded runs
+// Each calls check in a subtest for every variant and every position of a duel, and for seeded runs
 // with random faults. Unless sweeps are wanted, it takes a sample of both. The subtests run in
 // parallel, under names such as lessons/redis/02/del and random/etcd/3.
 func Each(t *testing.T, check func(*testing.T, Run)) {
@@ -83,15 +83,20 @@ func eachOfLesson(t *testing.T, lib *library.Library, lesson catalog.Lesson, che
 	for _, v := range lesson.Variants {
 		t.Run(v.Name, func(t *testing.T) { check(t, open(t, lib, lesson.ID, v.Name)) })
 	}
-	for _, move := range lib.Moves(lesson.ID) {
-		game, err := lib.Play(t.Context(), lesson.ID, move.Name)
-		if err != nil {
-			t.Fatal(err)
-		}
-		for i, o := range game.Options {
-			t.Run(fmt.Sprint(move.Name, i+1), func(t *testing.T) {
-				check(t, runOf(t, o.Recording, timeline.New(o.Recording.Trace).AsChanged()))
-			})
+	material, err := catalog.MaterialOf(t.Context(), lib, lesson.ID)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if material == nil || material.Duel == nil {
+		return
+	}
+	for name, round := range material.Duel.Rounds {
+		for i, p := range round.Positions {
+			if sweep.Wanted() || i == round.Shown {
+				t.Run(fmt.Sprint("duel-", name, i+1), func(t *testing.T) {
+					check(t, runOf(t, p.Recording, timeline.New(p.Recording.Trace)))
+				})
+			}
 		}
 	}
 }

@@ -91,7 +91,6 @@ rounds:
     shown: 17s
     stops:
       - at: A return work
-        if: A.work = lost
         say:
           - A sent its last answered keep-alive {$ttl} ago. It needs no message to know that its time is up, and stops.
           - 最后一次得到应答的续期是 {$ttl} 前发出的。不用谁来通知，A 就知道时间到了，于是停手。

@@ -1,4 +1,4 @@
-package lessons
+package library
 
 import (
 	"regexp"
@@ -6,7 +6,11 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/duel"
 	"github.com/lockstep-sim/lockstep/internal/course/lessondata"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
+	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/scenarios"
 )
 
@@ -16,11 +20,11 @@ var ideas = []struct{ lesson, en, zh string }{
 	{"redis/01", `\bTTL`, `TTL`},
 	{"redis/01", `\bleases?\b`, `租约|租期`},
 	{"redis/05", `watchdog`, `看门狗`},
-	{"redis/05", `reentran|re-ent`, `重入`},
+	{"redis/08", `reentran|re-ent`, `重入`},
 	{"fencing/01", `\btokens?\b|fencing`, `令牌|栅栏`},
 	{"redis/09", `failover|\breplica|sentinel`, `故障转移|副本|哨兵`},
 	{"redis/13", `Redlock`, `Redlock`},
-	{"redis/13", `\bdrift`, `漂移`},
+	{"redis/09", `version column`, `版本号`},
 	{"zookeeper/02", `ZooKeeper`, `ZooKeeper`},
 	{"zookeeper/02", `\bsessions?\b`, `会话`},
 	{"zookeeper/02", `ephemeral`, `临时节点`},
@@ -42,21 +46,23 @@ var ideas = []struct{ lesson, en, zh string }{
 	{"database/12", `gap lock`, `间隙锁`},
 }
 
+var lessonID = regexp.MustCompile(`\b[a-z]+/\d\d[a-z0-9-]*`)
+
 // teachingOrder returns all lessons in the order in which they are taken.
 func teachingOrder() []string {
-	ids := Path()
-	for _, stage := range []Stage{More, Advanced} {
-		for _, c := range Chapters() {
-			ids = append(ids, slices.DeleteFunc(c.Lessons(), func(id string) bool { return StageOf(id) != stage })...)
+	ids := lessons.Path()
+	for _, stage := range []lessons.Stage{lessons.More, lessons.Advanced} {
+		for _, c := range lessons.Chapters() {
+			ids = append(ids, slices.DeleteFunc(c.Lessons(), func(id string) bool { return lessons.StageOf(id) != stage })...)
 		}
 	}
 	return ids
 }
 
 // onRoute returns the texts that a reader meets on a lesson's route.
-func onRoute(t *testing.T, id string, lang Lang) string {
+func onRoute(t *testing.T, id string, lang i18n.Lang) string {
 	t.Helper()
-	l, err := Load(id, lang)
+	l, err := lessons.Load(id, lang)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -64,11 +70,21 @@ func onRoute(t *testing.T, id string, lang Lang) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	all := []string{l.Title, l.Question, l.Intro(), l.Section("remember")}
-	for _, variant := range RouteOf(id).Variants {
+	all := []string{l.Title, l.Question, l.Section("remember")}
+	legs := duel.Legs(id)
+	for _, leg := range legs {
+		for _, s := range duel.Outline(id, leg) {
+			all = append(all, s.Text.In(lang))
+		}
+	}
+	if !route.HasVariants(legs) {
+		return strings.Join(all, "\n")
+	}
+	all = append(all, l.Intro())
+	for _, variant := range lessons.RouteOf(id).Variants {
 		all = append(all, l.Variant(variant))
 		for _, mark := range l.Marks() {
-			if slices.Contains(variantsOf(sc, mark), variant) {
+			if hasMark(sc, variant, mark) {
 				narration, _ := l.Narration(mark, variant)
 				ask, _ := l.Ask(mark)
 				asides := lessondata.Asides(id, variant)
@@ -86,13 +102,13 @@ func onRoute(t *testing.T, id string, lang Lang) string {
 
 func TestOrder_noIdeaBeforeItIsTaught(t *testing.T) {
 	order := teachingOrder()
-	for _, lang := range Langs {
+	for _, lang := range lessons.Langs {
 		var routes []string
 		for _, id := range order {
-			routes = append(routes, neighbour.ReplaceAllString(onRoute(t, id, lang), ""))
+			routes = append(routes, lessonID.ReplaceAllString(onRoute(t, id, lang), ""))
 		}
 		for _, idea := range ideas {
-			words := regexp.MustCompile(`(?i)` + map[Lang]string{English: idea.en, Chinese: idea.zh}[lang])
+			words := regexp.MustCompile(`(?i)` + i18n.New(idea.en, idea.zh).In(lang))
 			taught := slices.IndexFunc(order, func(id string) bool { return strings.HasPrefix(id, idea.lesson+"-") })
 			if taught < 0 || !words.MatchString(routes[taught]) {
 				t.Errorf("%s: the route of %s does not teach %s", lang, idea.lesson, words)
@@ -109,44 +125,11 @@ func TestOrder_noIdeaBeforeItIsTaught(t *testing.T) {
 
 // The course shows its lessons by number, so an ID tells its reader nothing.
 func TestPath_citesNoIDOnItsRoutes(t *testing.T) {
-	for _, lang := range Langs {
-		for _, id := range Path() {
-			if cited := neighbour.FindString(onRoute(t, id, lang)); cited != "" {
+	for _, lang := range lessons.Langs {
+		for _, id := range lessons.Path() {
+			if cited := lessonID.FindString(onRoute(t, id, lang)); cited != "" {
 				t.Errorf("%s: the route of %s cites %s; name the subject instead", lang, id, cited)
 			}
 		}
-	}
-}
-
-func TestStageOf_everyLesson(t *testing.T) {
-	if got := slices.Sorted(slices.Values(teachingOrder())); !slices.Equal(got, scenarios.List()) {
-		t.Errorf("routes.txt must mark the lessons of path.go as course, and all others as more or advanced; it lists %q", got)
-	}
-	order := teachingOrder()
-	for _, c := range Chapters() {
-		if !slices.IsSortedFunc(c.Lessons(), func(a, b string) int { return slices.Index(order, a) - slices.Index(order, b) }) {
-			t.Errorf("routes.txt must list the course, then more, then advanced; it has %q", c.Lessons())
-		}
-	}
-}
-
-func TestPath_tellsThePausedHolderOnce(t *testing.T) {
-	var got []string
-	for _, id := range Path() {
-		sc, err := scenarios.Load(id)
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, variant := range Tour(id) {
-			for _, f := range sc.FaultsOf(variant) {
-				// why/03 pauses a client only to widen a gap, and its lease never ends.
-				if f.Kind.Text == "pause" && id != "why/03-lock-and-transaction" {
-					got = append(got, id)
-				}
-			}
-		}
-	}
-	if got = slices.Compact(got); !slices.Equal(got, []string{"redis/15-long-pause"}) {
-		t.Errorf("a holder pauses in %q", got)
 	}
 }

@@ -1,0 +1,54 @@
+package duel
+
+import (
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+)
+
+// Screen is the wording of a screen, with X in place of each number of a run.
+type Screen struct {
+	Text      i18n.Text
+	CodeLines int
+}
+
+// Outline returns the screens that a reader meets in one of a lesson's [Legs], if the first choice of
+// a patch is right. It runs nothing, and returns nil for a variant.
+func Outline(id string, leg catalog.Leg) (screens []Screen) {
+	f := fileOf(id)
+	var texts []i18n.Text
+	var code []quote
+	switch leg.Kind {
+	case catalog.LegCode:
+		s := f.Sheets[leg.Name]
+		for _, b := range s.Blocks {
+			texts, code = append(texts, b.Caption), append(code, b.quote)
+		}
+		return []Screen{screenOf(code, append(texts, s.Title, s.Say)...)}
+	case catalog.LegMend:
+		var verdict i18n.Text
+		for _, p := range f.Patches {
+			texts, code = append(texts, f.Rounds[p.Rounds[0]].Label), append(code, p.Code...)
+			if p.Rounds[0] == catalog.FixLeg {
+				verdict = p.Verdict
+			}
+		}
+		return []Screen{screenOf(code, append(texts, f.Ask)...), screenOf(nil, f.Question, verdict)}
+	case catalog.LegAttack:
+		screens = append(screens, screenOf(nil, f.Goal, f.Results[0].Say))
+	}
+	for _, s := range f.Rounds[leg.Name].Stops {
+		screens = append(screens, screenOf(nil, s.Say))
+	}
+	return screens
+}
+
+func screenOf(code []quote, texts ...i18n.Text) (s Screen) {
+	all := i18n.Join(i18n.Same("\n"), texts...)
+	s.Text = i18n.Of(func(lang i18n.Lang) string { return placeholder.ReplaceAllString(all.In(lang), "X") })
+	for _, q := range code {
+		s.CodeLines += strings.Count(strings.TrimSpace(q.Text), "\n") + 1
+	}
+	return s
+}

@@ -1,0 +1,39 @@
+package duel
+
+import (
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/scenarios"
+	"github.com/lockstep-sim/lockstep/sim/runner"
+)
+
+func TestQuote_cannotDrift(t *testing.T) {
+	sc, err := scenarios.Load("redis/02-del-mis-delete")
+	if err != nil {
+		t.Fatal(err)
+	}
+	run, err := runner.Settings{Scenario: sc, Variant: "del"}.Run(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	const wrong, right = "impl/textbook/wrong/plain_delete.go", "impl/textbook/onredis/lock.go"
+	for _, c := range []struct {
+		of, text string
+		runs     bool
+	}{
+		{"settings", "ttl = 300ms", true},
+		{"settings", "ttl = 30ms", false},
+		{"settings", "unknown", false},
+		{"A", "SET … PX 300\nDEL\n  lock:order:1", true},
+		{"A", "SET lock:order:1 A#1 NX PX 30", false},
+		{"A", "DEL lock:order:1\nSET …", false},
+		{"B", "SET lock:order:1 A#1 …", false},
+		{wrong, "Do(ctx,\n  \"DEL\", …)", true},
+		{wrong, `Do(ctx, "UNLINK", …)`, false},
+		{right, `Do(ctx, "SET", …)`, false},
+	} {
+		if _, err := (quote{Of: c.of, Text: c.text}).lines(run); (err == nil) != c.runs {
+			t.Errorf("%q of %s: %v", c.text, c.of, err)
+		}
+	}
+}
