@@ -170,7 +170,8 @@ func codeOf(b *runscreen.Board) (lines []catalog.CodeLine) {
 		return lines
 	}
 	for i, p := range b.Duel.Patches {
-		if s.Kind == route.KindMend || s.Kind == route.KindVerdict && i == s.Patch || s.Kind == route.KindRemember && p.Right {
+		if s.Kind == route.KindMend || s.Kind == route.KindVerdict && i == s.Patch ||
+			s.Kind == route.KindRemember && p.Right {
 			lines = append(lines, p.Lines...)
 		}
 	}

@@ -206,7 +206,8 @@ func TestDuel_everySizeInASCII(t *testing.T) {
 			screentest.Resize(a, size[0], size[1])
 			takeWrongPatches(t, atLeg(a, id, ""), func(*runscreen.View) {
 				seen := screentest.Seen(a)
-				if !strings.Contains(seen, "[enter]") || strings.ContainsFunc(seen, func(r rune) bool { return r > '~' }) {
+				if !strings.Contains(seen, "[enter]") ||
+					strings.ContainsFunc(seen, func(r rune) bool { return r > '~' }) {
 					t.Fatalf("want ASCII, and a way on:\n%s", seen)
 				}
 			})
@@ -215,8 +216,8 @@ func TestDuel_everySizeInASCII(t *testing.T) {
 }
 
 func TestDuel_anyKeys(t *testing.T) {
-	keys := strings.Fields("enter enter n pgup pgdown left right right up down tab 1 2 3 g G m M d s z u y p L a v c q q " +
-		"backspace + f J t K ?")
+	keys := strings.Fields("enter enter n pgup pgdown left right right up down tab 1 2 3 g G m M d s z u y p L a v c " +
+		"q q backspace + f J t K ?")
 	sizes := [][2]int{{40, 12}, {60, 18}, {80, 24}, {120, 40}, {200, 50}}
 	a, rng := newcomer(t), rand.New(rand.NewPCG(1, 2))
 	for _, id := range sweep.Sample(lessons.Path()) {

@@ -109,7 +109,8 @@ func walkToEnd(t *testing.T, a *screen.App) *walk {
 			w.variants = slices.Compact(append(w.variants, v.Shown.Name))
 		}
 		w.readCard()
-		if v.End == nil && (v.Board == nil || v.Shows(route.KindWhy)) && v.Step > 0 && !v.Follows { // a long opening squeezes the figure
+		steps := v.Board == nil || v.Shows(route.KindWhy)
+		if steps && v.End == nil && v.Step > 0 && !v.Follows { // a long opening squeezes the figure
 			w.checkOwners(v)
 		}
 		if !v.Frame().ReadsOn() {

@@ -56,7 +56,8 @@ func TestRoutes_noPictureIsBlank(t *testing.T) {
 		screentest.Finish(a, a.Init())
 		takeLesson(t, a, func(frame string) {
 			aboveCard, _, _ := strings.Cut(frame, "\n ╭")
-			if v := viewOf(a); v.Step > 0 && v.End == nil && (v.Board == nil || v.Board.Round() != nil) && !signs.MatchString(aboveCard) {
+			if v := viewOf(a); v.Step > 0 && v.End == nil && (v.Board == nil || v.Board.Round() != nil) &&
+				!signs.MatchString(aboveCard) {
 				t.Errorf("%s shows nothing:\n%s", id, frame)
 			}
 		})

@@ -50,7 +50,8 @@ func lanesIn(head, run *scene.Run) (lanes []int) {
 	}
 	for i, lane := range head.Lanes {
 		next := run.Lanes[len(lanes)]
-		if lane.Role == next.Role && (lane.Name == next.Name || lane.Role == scene.RoleCrowd || lane.Role == trace.RoleStore) {
+		anyName := lane.Role == scene.RoleCrowd || lane.Role == trace.RoleStore // a dial may change these
+		if lane.Role == next.Role && (anyName || lane.Name == next.Name) {
 			lanes = append(lanes, i)
 		}
 		if len(lanes) == len(run.Lanes) {

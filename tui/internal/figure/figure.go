@@ -41,9 +41,6 @@ type Options struct {
 	Alike *Figure
 	// Family lists runs that replace each other on the screen, this one among them. Their lanes stay in place.
 	Family []*layout.Figure
-	// Apart lists steps that get room on both sides, as for markers; see [Figure.Column].
-	Apart   []int
-	Without []layout.Kind // signs to leave out, where they would give an answer away
 
 	compact bool // it takes spare rows only for labels, since air would set it off from its neighbour
 }
@@ -106,7 +103,6 @@ func newFigure(l *layout.Figure, o Options) *Figure {
 	if o.Bare {
 		f.scale = layout.ScaleUpTo(f.run, o.Until)
 	}
-	f.scale.Apart = o.Apart
 	f.rows = rowsOf(l, f.signs, o)
 	f.left = f.margin() + f.nameLanes() + 2
 	f.width = max(o.Width-f.left-f.margin(), 4)
@@ -184,12 +180,6 @@ func (f *Figure) paint(a cells.Area, m Cursor) *painter {
 	}
 	return p
 }
-
-// Column returns the column of a step in the figure as it is drawn at step now.
-func (f *Figure) Column(step, now int) int { return f.left + f.columns.of(step) - f.firstColumn(now) }
-
-// Row returns the row of a lane, or -1 if the figure leaves the lane out.
-func (f *Figure) Row(lane int) int { return f.rows.y[lane] }
 
 // firstColumn returns the first column of the history that is in view at a step. The view
 // jumps by half its width, or to the end of the run.

@@ -189,14 +189,6 @@ func checkStops(t *testing.T, name string, f *Figure) {
 	}
 }
 
-func TestNew_noGauge(t *testing.T) {
-	run, step := open(t, "redis/01", "setnx-expire", "45002ms")
-	c, _ := draw(New(layout.Of(run), Options{Theme: plain, Width: 80, Density: Spaced, Without: []layout.Kind{layout.KindGauge}}), Cursor{Step: step})
-	if strings.Contains(text(c), "▇") || strings.Contains(text(c), "no expiry") {
-		t.Errorf("the gauge shows:\n%s", text(c))
-	}
-}
-
 func TestLegend_hasEverySign(t *testing.T) {
 	for _, m := range slices.Concat(Legend(banded), Legend(ascii)) {
 		if m.Sign == "" || strings.Contains(m.Text.En+m.Text.Zh, "WHO") {

@@ -35,7 +35,6 @@ func (f *Figure) placeMarks(first int) []mark {
 	p.placeValues()
 	notes := p.placeSigns()
 	notes = append(notes, p.placeHooks()...)
-	p.keepApartFree()
 	p.placeLabels(notes)
 	if !f.options.Bare {
 		p.placeTimes()
@@ -91,19 +90,6 @@ func (p *placer) placeSign(s *sign) []spot {
 		return p.placeGhost(s)
 	}
 	return nil
-}
-
-// keepApartFree keeps labels away from the cells in which a lane may get a marker.
-func (p *placer) keepApartFree() {
-	for _, step := range p.options.Apart {
-		for _, y := range p.rows.y {
-			for x := p.x(step) - 1; x <= p.x(step)+1; x++ {
-				if p.use(x, y) < symbol {
-					p.grid[y*p.edge+x].use = symbol
-				}
-			}
-		}
-	}
 }
 
 func (p *placer) mark(x, y int, text string, look cells.Look, u use) {

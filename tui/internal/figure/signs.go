@@ -29,8 +29,7 @@ func signsOf(l *layout.Figure, o Options) []*sign {
 			mute := *s.Sign
 			mute.Forms, s.Sign = nil, &mute
 		}
-		if s.Shape != 0 && s.lane != scene.None && !slices.Contains(o.Without, s.Style.Kind()) &&
-			!(o.Bare && s.Routine) {
+		if s.Shape != 0 && s.lane != scene.None && !(o.Bare && s.Routine) {
 			all = append(all, s)
 		}
 	}

@@ -87,6 +87,7 @@ func (p *Player) boardKeys(b *runscreen.Board) (keys []screen.Key) {
 		keys[0].Hints[0].Keys = []string{"left", forwardKey}
 		if s.Show != nil {
 			add(showMe, p.showAttack, "tab", actionRank)
+			keys[len(keys)-1].Hints[0].When = func() bool { return !b.Result().Breaks }
 		}
 	case len(s.Choices) > 1:
 		keys = answerKeys(len(s.Choices), txt.HintChoose, p.choosePatch)

@@ -63,8 +63,10 @@ func New(app *screen.App, loader *Loader, link catalog.Link) *Player {
 	}
 	p := &Player{
 		app: app, loader: loader, lesson: l, legs: legs, teaching: teaching{},
-		duel:          duel{dials: route.Dials{}, visited: map[int]bool{0: true}, tried: map[int]bool{}},
-		selection:     selection{link: &link, linkedLeg: leg, variant: link.Variant, want: link.Variant, unloadable: map[string]bool{}},
+		duel: duel{dials: route.Dials{}, visited: map[int]bool{0: true}, tried: map[int]bool{}},
+		selection: selection{
+			link: &link, linkedLeg: leg, variant: link.Variant, want: link.Variant, unloadable: map[string]bool{},
+		},
 		display:       display{settings: runscreen.Settings{Messages: l.Messages}, staging: loader.staging},
 		playback:      playback{speed: normalSpeed},
 		quiz:          quiz{answers: map[questionID]int{}},

@@ -79,7 +79,7 @@ func (f *Frame) layOutRun() {
 		}
 		f.top, f.body = l.seat.row, func(a cells.Area) { f.drawFigure(a, l) }
 	}
-	if v.Dialog != nil || v.Pane != NoPane || v.Move != nil && v.ShowsMessages() {
+	if v.Dialog != nil || v.Pane != NoPane {
 		f.top = min(f.top, max(f.bottom-min(f.card.Height(card.Dense), dialogRows), 3))
 	}
 }
@@ -123,8 +123,6 @@ func (v *View) currentCard() (c *card.Card) {
 			v.Dialog.Enter = v.Enter
 		}
 		return v.Dialog
-	case v.Move != nil:
-		c = v.moveCard(width)
 	case v.showsPane():
 		c = v.paneCard(width)
 	case v.showsPoster():
@@ -136,7 +134,7 @@ func (v *View) currentCard() (c *card.Card) {
 	default:
 		c = v.story(width)
 	}
-	if c.Enter = v.Enter; v.End == nil && v.Move == nil && (v.Board == nil || v.Shows(route.KindWhy)) {
+	if c.Enter = v.Enter; v.End == nil && (v.Board == nil || v.Shows(route.KindWhy)) {
 		c.Foot = v.dots()
 	}
 	return c
@@ -177,9 +175,6 @@ func (f *Frame) drawFigure(a cells.Area, l *layout) {
 	}
 	f.drawHeadline(a, y, l.density == figure.Thick)
 	f.aim(at, func(x, _ int) Target { return Target{Step: run.Steps[l.figure.StepAt(x, step)].Event} })
-	if v.choosing() {
-		f.drawPlaces(a, at.Y, l.figure)
-	}
 }
 
 func isEmpty(row cells.Area) bool {
@@ -193,10 +188,6 @@ func isEmpty(row cells.Area) bool {
 
 func (f *Frame) drawHeadline(a cells.Area, y int, thick bool) {
 	v, run := f.view, f.view.Shown.Run.Scene
-	if v.Move != nil {
-		v.drawGoal(a, y)
-		return
-	}
 	if v.Shows(route.KindDial) {
 		goal := v.goal()
 		if y = max(y+1-len(goal), 0); y == 0 { // the title matters less

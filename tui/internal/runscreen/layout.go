@@ -3,8 +3,6 @@ package runscreen
 import (
 	"slices"
 
-	model "github.com/lockstep-sim/lockstep/internal/model/layout"
-
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/figure"
@@ -94,10 +92,7 @@ func (v *View) layoutOf(variant Variant) *layout {
 	if variant.Run.Scene == nil || key.width < figure.MinWidth {
 		return l
 	}
-	o := figure.Options{Theme: v.Theme, Lang: v.Lang, Width: key.width, Apart: v.placeSteps()}
-	if v.choosing() && v.Move.HideCauses {
-		o.Without = []model.Kind{model.KindGauge, model.KindWatch}
-	}
+	o := figure.Options{Theme: v.Theme, Lang: v.Lang, Width: key.width}
 	first := slices.IndexFunc(v.Route, variant.alike)
 	if origin := v.onRoute(variant.Origin); origin >= 0 && variant.alike(v.Route[origin]) {
 		first = origin
@@ -204,7 +199,8 @@ func (v Variant) alike(other Variant) bool {
 
 // spareRows returns the rows that the figure may take beyond its height, and whether l fits.
 func (v *View) spareRows(run *Prepared, l *layout) (spare int, fits bool) {
-	spare = l.seat.row - l.top() - figure.Height(run.Layout, figure.Options{Density: l.density, Family: l.options.Family})
+	o := figure.Options{Density: l.density, Family: l.options.Family}
+	spare = l.seat.row - l.top() - figure.Height(run.Layout, o)
 	canMove := l.seat.row+l.seat.rows < v.Height-1 && v.Number == "" // in the course, the card keeps its place
 	switch {
 	case l.density == figure.Tight && canMove:
@@ -231,9 +227,6 @@ const maxMeasured = 40
 // longestCard measures the cards of a variant's halts, each with its longest verdict. It leaves
 // out the opening, which would cramp all later pictures; see [View.makeRoom].
 func (v *View) longestCard(variant Variant) heights {
-	if v.Move != nil {
-		return heights{moveCardRows, moveCardRows, moveCardRows - 1}
-	}
 	key := layoutKey{variant.Run, v.mainWidth(), v.Setting}
 	h, measured := v.cache().cards[key]
 	if measured {

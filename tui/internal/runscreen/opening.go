@@ -16,7 +16,7 @@ var (
 
 // opens reports whether the card is the variant's opening.
 func (v *View) opens() bool {
-	return (v.Follows || v.Step == 0) && v.Question == nil && v.End == nil && v.Move == nil
+	return (v.Follows || v.Step == 0) && v.Question == nil && v.End == nil
 }
 
 // openingCard returns the card with which a variant opens.

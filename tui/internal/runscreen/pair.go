@@ -168,3 +168,17 @@ func (v *View) markOtherScale(a cells.Area, y int) {
 		a.Put(v.Width-margin-cells.Width(mark.Text)-1, y+1, " "+mark.Text, mark.Look)
 	}
 }
+
+// putIfBlank writes a text from a column on, or as near as the edge allows, unless it would touch another.
+// It reports whether it did.
+func putIfBlank(a cells.Area, x, y int, s cells.Span) bool {
+	width := cells.Width(s.Text)
+	x = min(x, a.Width()-margin-width)
+	for i := x - figure.LabelGap; i < x+width+figure.LabelGap; i++ {
+		if text, _ := a.At(i, y); strings.TrimSpace(text) != "" {
+			return false
+		}
+	}
+	a.Put(x, y, s.Text, s.Look)
+	return true
+}

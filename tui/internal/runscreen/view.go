@@ -36,7 +36,6 @@ type View struct {
 	End     *End // nil before the summary
 
 	Board *Board // see [View.ShowBoard]; nil on a variant
-	Move  *Move  // see [View.ShowMove]; nil on a variant
 
 	Question *catalog.Prediction // open, about the next step; or nil
 	Setting  string              // Markdown before the question, for those who have not followed the run

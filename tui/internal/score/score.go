@@ -40,8 +40,9 @@ func Open(app *screen.App) {
 	}
 	app.Push(newMenu(app, head, func() []entry {
 		paths := pathEntries(app, textOthers)
+		paths = paths[min(len(paths), 1):] // the course has built the first
 		home := entry{text: i18n.New("Back to the start screen", "回到首页").In(app.Lang), open: app.PopAll}
-		return slices.Concat(practice(app), paths[min(len(paths), 1):], seeAgain(app, again), alsoAsked(app), []entry{home})
+		return slices.Concat(practice(app), paths, seeAgain(app, again), alsoAsked(app), []entry{home})
 	}))
 }
 
