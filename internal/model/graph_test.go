@@ -121,7 +121,7 @@ func TestGraph_duel(t *testing.T) {
 		t.Fatal(err)
 	}
 	g := (&route.Plan{Route: []string{"del"}, Variants: []route.Variant{{Name: "del"}}, Material: m}).Graph()
-	const fromChoice = "mend, verdict, why rematch, dial rematch"
+	const fromChoice = "mend, verdict, why race, code, why rematch, dial script-paused"
 	choices := g.Screen(g.Legs[catalog.MendLeg]).Choices
 	variant, _ := g.Locate(route.Cursor{Variant: "del"})
 	for from, want := range map[route.ID]string{

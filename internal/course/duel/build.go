@@ -139,7 +139,7 @@ func (b *builder) shownRun(round string) *run { return b.runs[round][b.shown(rou
 // patch checks the removed lines against the lock as it is, and the others against the patched one.
 func (b *builder) patch(p patch) (catalog.Patch, error) {
 	made := catalog.Patch{
-		Label: b.Rounds[p.Rounds[0]].Label, Right: p.Rounds[0] == catalog.FixLeg, Rounds: p.Rounds,
+		Label: p.Label, Right: p.Rounds[0] == catalog.FixLeg, Rounds: p.Rounds,
 		Verdict: b.shownRun(p.Rounds[0]).fill(p.Verdict),
 	}
 	for _, q := range p.Code {

@@ -174,8 +174,8 @@ func checkStrips(t *testing.T, d *catalog.Duel, want string) {
 		t.Error("the dial must start at a harmless value, and show a winning one")
 	}
 	for _, p := range d.Patches {
-		last := d.Rounds[p.Rounds[len(p.Rounds)-1]]
-		if p.Right && strings.Contains(cells[last.Name], "x") || !p.Right && !last.Positions[last.Shown].Breaks {
+		last := d.Rounds[p.LastRound()]
+		if p.Right && strings.Contains(cells[p.Rounds[0]]+cells[last.Name], "x") || !p.Right && !last.Positions[last.Shown].Breaks {
 			t.Errorf("the runs contradict the verdict on %q", p.Label.En)
 		}
 		if unfilled.MatchString(p.Verdict.En) || unfilled.MatchString(p.Verdict.Zh) {

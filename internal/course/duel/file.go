@@ -70,7 +70,8 @@ type stop struct {
 }
 
 type patch struct {
-	Rounds  []string // the right one has only catalog.FixLeg
+	Label   i18n.Text
+	Rounds  []string // those of the right one begin with catalog.FixLeg
 	Code    []quote
 	Verdict i18n.Text
 }

@@ -29,7 +29,7 @@ func Outline(id string, leg catalog.Leg) (screens []Screen) {
 	case catalog.LegMend:
 		var verdict i18n.Text
 		for _, p := range f.Patches {
-			texts, code = append(texts, f.Rounds[p.Rounds[0]].Label), append(code, p.Code...)
+			texts, code = append(texts, p.Label), append(code, p.Code...)
 			if p.Rounds[0] == catalog.FixLeg {
 				verdict = p.Verdict
 			}

@@ -44,8 +44,9 @@ var wantStrips = map[string]string{
 		.xxxxx.......... move
 		.xxxxx.......... tokens
 		................ wait
+		................ rematch
 		......xxxxxxxxxx wait-split
-		................ rematch`,
+		................ version-split`,
 	"redis/13": `
 		....xxxxxxxxxxxx move
 		....xxxxxxxxxxxx seven

@@ -42,14 +42,17 @@ type Position struct {
 
 // Patch is a change that engineers propose.
 type Patch struct {
-	Label i18n.Text // such as "a longer lease"
+	Label i18n.Text // says what its lines do, in at most 50 columns
 	Lines []CodeLine
 	Right bool
 	// Rounds names the attack on the patched lock. If that leaves a wrong patch clean, a second
-	// round with another attack follows.
+	// round with another attack follows, which the right patch then faces too.
 	Rounds  []string
 	Verdict i18n.Text // Markdown: what its strips show
 }
+
+// LastRound names the hardest attack on the patch.
+func (p Patch) LastRound() string { return p.Rounds[len(p.Rounds)-1] }
 
 // Attack returns the round of the lock as it is.
 func (d *Duel) Attack() *Round { return d.Rounds[AttackLeg] }

@@ -3,30 +3,39 @@ package catalog
 import "github.com/lockstep-sim/lockstep/internal/base/i18n"
 
 // NoProof accompanies the strips of an ending that has a clean one.
-var NoProof = i18n.New("A clean strip is about this attack, and is no proof.", "整行安全只说明挡住了这一种攻击，不等于证明。")
+var NoProof = i18n.New("Surviving these runs is no proof that a lock is safe.", "扛住了这些运行，不等于证明了锁是安全的。")
 
 // Strip is a row with a cell for each position of a round.
 type Strip struct {
 	*Round
-	Patch   int     // an index into the duel's patches, or -1 for the lock as it is
-	Verdict Verdict // of the patch; Unjudged for the lock as it is, and for a second attack
+	Patch int // an index into the duel's patches, or -1 for the lock as it is
+	// Verdict is Unjudged for the lock as it is, and for an attack that a wrong patch survives.
+	Verdict Verdict
+	Second  bool // it shows the second attack, whose Dial heads its strips
 }
 
-// Strips returns the strips of the lock as it is, of the wrong patches, and of the right one.
+// Strips returns the strips of the learner's attack, and then those of the second attack, if there is one.
+// Within each, the right patch comes last.
 func (d *Duel) Strips() []Strip {
-	strips := []Strip{{d.Attack(), -1, Unjudged}}
-	for i, p := range d.Patches {
-		if p.Right {
-			continue
+	strips := []Strip{{Round: d.Attack(), Patch: -1, Verdict: Unjudged}}
+	for attack := range 2 {
+		var right []Strip
+		for i, p := range d.Patches {
+			if attack >= len(p.Rounds) {
+				continue
+			}
+			s := Strip{Round: d.Rounds[p.Rounds[attack]], Patch: i, Verdict: Unjudged, Second: attack > 0}
+			if p.Right {
+				s.Verdict = StaysRight
+				right = append(right, s)
+				continue
+			}
+			if s.Name == p.LastRound() {
+				s.Verdict = GoesWrong
+			}
+			strips = append(strips, s)
 		}
-		verdict := GoesWrong
-		for _, name := range p.Rounds {
-			strips = append(strips, Strip{d.Rounds[name], i, verdict})
-			verdict = Unjudged
-		}
-	}
-	if i := d.RightPatch(); i >= 0 {
-		strips = append(strips, Strip{d.Rounds[FixLeg], i, StaysRight})
+		strips = append(strips, right...)
 	}
 	return strips
 }

@@ -39,6 +39,7 @@ func materialPart(m *catalog.Material, leg catalog.Leg) *part {
 		}
 		return p
 	case catalog.LegFix:
+		dial = dialScreen(m.Duel.Patches[m.Duel.RightPatch()].LastRound())
 		p := chain(append(stops, dial), Edge{Label: labelSeeFix})
 		stops[len(stops)-1].Next[0].Label = labelAttackFix
 		return p
@@ -70,7 +71,7 @@ func mendPart(d *catalog.Duel) *part {
 			p.onward, p.reenter = []*Way{&verdict.Next}, Way{{To: verdict.ID}}
 			continue
 		}
-		dial := dialScreen(patch.Rounds[len(patch.Rounds)-1])
+		dial := dialScreen(patch.LastRound())
 		verdict.Next = Way{{To: dial.ID, Label: labelSeeBreak}}
 		dial.Next, dial.Back = Way{{To: choice.ID, Label: labelChooseAgain}}, Way{{To: verdict.ID}}
 		p.screens = append(p.screens, dial)

@@ -112,14 +112,16 @@ rounds:
         claims: A.write = rejected; value report at end = 2
 
 patches:
-  - rounds: [delay]
+  - label: ["a lock-delay, so that A has time to finish", 加上锁延迟，让 A 来得及做完]
+    rounds: [delay]
     code:
       - {sign: "-", of: settings, text: lock-delay = 0s}
       - {sign: "+", of: settings, text: lock-delay = 15s}
     verdict:
       - Consul's default of {$lock-delay} covers shorter pauses, and B waits that much longer. But it only moves the danger.
       - Consul 默认的 {$lock-delay} 挡得住较短的暂停，B 也要多等这么久。但它只是把危险往后推。
-  - rounds: [rematch]
+  - label: ["let the storage reject older tokens", 让存储一方拒绝旧令牌]
+    rounds: [rematch]
     code:
       - {sign: "+", of: impl/fencing/resource.go, text: "if seen := r.seen[name]; token < seen { return … StaleError … }"}
     verdict:

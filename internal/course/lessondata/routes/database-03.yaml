@@ -100,14 +100,16 @@ rounds:
         claims: owner at {now} = A; B.try = not-acquired
 
 patches:
-  - rounds: [rematch]
+  - label: ["use the database's clock", 改用数据库的时钟]
+    rounds: [rematch]
     code:
       - {sign: "-", of: impl/textbook/wrong/application_clock.go, text: "VALUES ($1, $2, 1, $3 + $4) … WHERE locks.expires_ms < $3"}
       - {sign: "+", of: impl/textbook/intable/lock.go, text: "VALUES ($1, $2, 1, now_ms() + $3) … WHERE locks.expires_ms < now_ms()"}
     verdict:
       - "`now_ms()` is the database's time, so one clock both sets the expiry and judges it. That one clock must still not jump."
       - "`now_ms()` 是数据库的时间，设定和判断过期用的是同一个时钟。不过这个时钟仍然不能跳变。"
-  - rounds: [longer]
+  - label: ["a longer lease, with more time to spare", 加长租约，多留些余量]
+    rounds: [longer]
     code:
       - {sign: "-", of: settings, text: ttl = 15s}
       - {sign: "+", of: settings, text: ttl = 30s}

@@ -105,14 +105,16 @@ rounds:
         claims: A.move = ok; B.move = ok
 
 patches:
-  - rounds: [postgres]
+  - label: ["use PostgreSQL in place of MySQL", 把 MySQL 换成 PostgreSQL]
+    rounds: [postgres]
     code:
       - {sign: "-", of: settings, text: store = mysql}
       - {sign: "+", of: settings, text: store = postgres}
     verdict:
       - The same order gives the same deadlock. PostgreSQL only takes longer to notice it.
       - 顺序不变，死锁也不变。PostgreSQL 只是发现得更晚。
-  - rounds: [rematch]
+  - label: ["lock both rows first, sorted by name", 先按名字的顺序锁住两行]
+    rounds: [rematch]
     code:
       - sign: "+"
         of: impl/rowlock/stock.go

@@ -102,14 +102,16 @@ rounds:
         claims: believers at {now} = B; A.work = lost
 
 patches:
-  - rounds: [longer]
+  - label: ["a longer lease, with more time to spare", 加长租约，多留些余量]
+    rounds: [longer]
     code:
       - {sign: "-", of: A, text: GRANT lease 1 9s}
       - {sign: "+", of: A, text: GRANT lease 1 15s}
     verdict:
       - A lease of {$ttl} only moves the danger. When it does end, A is as unaware as before.
       - 把租约加到 {$ttl} 只是把危险往后推。租约真的结束时，A 还是一无所知。
-  - rounds: [rematch]
+  - label: ["stop one TTL after the last good keep-alive", 上次续期成功后满一个 TTL 就停手]
+    rounds: [rematch]
     code:
       - sign: "+"
         of: impl/textbook/onetcd/lock.go

@@ -149,21 +149,24 @@ rounds:
         claims: A.write = rejected; value price at end = 120
 
 patches:
-  - rounds: [watchdog]
+  - label: ["let a watchdog renew the lease while A works", 让看门狗在 A 工作时续期]
+    rounds: [watchdog]
     code:
       - {sign: "-", of: settings, text: renew = off}
       - {sign: "+", of: settings, text: renew = on}
     verdict:
       - The watchdog freezes with A. Its last renewal buys a little time, which only moves the danger.
       - 看门狗会和 A 一起冻结。最后一次续期争取到一点时间，也只是把危险往后推。
-  - rounds: [longer]
+  - label: ["a longer lease, with more time to spare", 加长租约，多留些余量]
+    rounds: [longer]
     code:
       - {sign: "-", of: settings, text: ttl = 500ms}
       - {sign: "+", of: settings, text: ttl = 1s}
     verdict:
       - A lease of {$ttl} only moves the danger. Nobody can promise how long a pause will be.
       - 把租约加到 {$ttl} 只是把危险往后推。谁也保证不了暂停会有多长。
-  - rounds: [rematch]
+  - label: ["let the storage reject older tokens", 让存储一方拒绝旧令牌]
+    rounds: [rematch]
     code:
       - sign: "+"
         of: impl/fencing/resource.go

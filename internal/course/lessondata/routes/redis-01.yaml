@@ -110,11 +110,12 @@ rounds:
         claims: owner at {$ttl} = A; owner at {now} = B
 
 patches:
-  - rounds: [rematch]
+  - label: ["one SET for the key and its TTL", 用一条 SET 同时写入键和 TTL]
+    rounds: [rematch]
     code:
       - {sign: "-", of: impl/textbook/wrong/setnx_expire.go, text: 'Do(ctx, "SETNX", key, owner)'}
       - {sign: "-", of: impl/textbook/wrong/setnx_expire.go, text: 'Do(ctx, "EXPIRE", key, seconds)'}
       - {sign: "+", of: impl/textbook/onredis/lock.go, text: 'Do(ctx, "SET", key, owner, "NX", "PX", l.TTL.Milliseconds())'}
     verdict:
-      - "lockstep ran each crash on both locks. Each row, or **strip**, shows where a lock breaks. One `SET` is **atomic**: the key and its TTL come together, or not at all."
+      - "lockstep ran each crash on both locks. Each row shows where a lock breaks. One `SET` is **atomic**: the key and its TTL come together, or not at all."
       - lockstep 把每种崩溃都在两把锁上跑了一遍，每一行标出这把锁在哪里出错。一条 `SET` 是**原子**的：键和 TTL 要么都有，要么都没有。

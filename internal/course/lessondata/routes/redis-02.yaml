@@ -1,24 +1,28 @@
-route: [run meet, code release, attack, mend, fix]
+route: [run meet, code release, attack, mend, run race, code script, fix]
 
 scenario: |
   store redis
   lock lock:order:1
   param kind=redis/textbook-plain-delete ttl=300ms work={dial} renew=off poll=98ms
-  until 3s
+  until 2500ms
   variant meet
   variant move
   variant longer ttl=1s
   variant check kind=redis/textbook-get-then-delete
   variant check-paused kind=redis/textbook-get-then-delete work=200ms
+  variant race kind=redis/textbook-get-then-delete work=200ms
   variant rematch kind=redis/textbook
+  variant script-paused kind=redis/textbook work=200ms
   client A: acquire; work $work; release
-  client B: at 101ms acquire ttl=3s; work 1900ms; release
-  client C: at 1900ms try; work 150ms; release
-  fault pause A before DEL for {dial} when variant=check-paused
+  client B when variant=meet,move,longer,check,rematch: at 101ms acquire ttl=3s; work 1450ms; release
+  client B when variant=check-paused,race,script-paused: at 301ms acquire ttl=3s; work 2190ms
+  client C when variant=meet,move,longer,check,rematch: at 1450ms try; work 150ms; release
+  fault pause A before DEL for {dial} when variant=check-paused,race
+  fault pause A before release.lua for {dial} when variant=script-paused
 dial:
   label: [A works for, A 工作]
-  values: 150ms 250ms 350ms 450ms 550ms 650ms 750ms 850ms 950ms 1050ms 1150ms 1250ms 1350ms 1450ms 1550ms 1650ms
-axis: [300ms 20, 2200ms 94, 3s 100]
+  values: 150ms 250ms 350ms 450ms 550ms 650ms 750ms 850ms 950ms 1050ms 1150ms 1250ms
+axis: [300ms 19, 500ms 35, 1800ms 93, 2500ms 100]
 keep: [redis exec A GET, redis exec A DEL, redis exec A release.lua]
 rule: only-owner-releases
 goal: [Make A delete B's lock., 让 A 删掉 B 的锁。]
@@ -32,12 +36,28 @@ sheets:
       - caption: ["Lock: store the owner's id, with a lease", 加锁：写入持有者的 id，并带上租约]
         of: impl/textbook/wrong/plain_delete.go
         text: Do(ctx, "SET", key, owner, "NX", "PX", l.TTL.Milliseconds())
-      - caption: ["Release: delete the key", 释放：删除这个键]
+      - caption: ["Release: the holder h deletes the key", 释放：持有者 h 删除这个键]
         of: impl/textbook/wrong/plain_delete.go
         text: Do(ctx, "DEL", h.Key())
     say:
       - Between these two lines, A does its work. Nothing will crash this time. You only decide how long the work takes.
       - A 在这两行之间做自己的工作。这次没有谁会崩溃，你只需要决定工作要做多久。
+  script:
+    title: [The safe release, 安全的释放]
+    blocks:
+      - caption: ["Eval sends release.lua, a script in the language Lua, to Redis", Eval 把 Lua 脚本 release.lua 发给 Redis]
+        run: rematch
+        of: impl/textbook/onredis/lock.go
+        text: |
+          h.Client.Eval(ctx, `…
+              if redis.call("GET", KEYS[1]) == ARGV[1] then
+                  return redis.call("DEL", KEYS[1])
+              end
+              return 0`,
+              []string{h.Key()}, h.Owner())
+    say:
+      - The last line passes the key as `KEYS[1]`, and A's id as `ARGV[1]`. The answer is 1 for "released", and 0 for "not yours any more".
+      - 最后一行把键传给 `KEYS[1]`，把 A 的 id 传给 `ARGV[1]`。返回 1 表示已释放，0 表示锁已经不是你的了。
 
 results:
   - if: breaks
@@ -67,8 +87,8 @@ rounds:
         claims: holds; A.work.took = {dial}
       - at: redis exec A DEL
         say:
-          - A is done in time. It **releases** the lock by deleting the key, so that nobody has to wait for the lease to end.
-          - A 按时做完，删掉键来**释放**锁，别人就不必等到租约结束。
+          - A is done in time. It releases the lock by deleting the key, so that nobody has to wait for the lease to end.
+          - A 按时做完，删掉键来释放锁，别人就不必等到租约结束。
         claims: A.release = ok; owner at {now} = none
       - at: C return try
         say:
@@ -96,21 +116,45 @@ rounds:
         claims: believers at {now} = B, C
   longer:
     label: [a longer lease, 加长租约]
-    shown: 1350ms
+    shown: 1250ms
   check:
-    label: [check before DEL, 先检查再 DEL]
+    label: ["GET, then DEL", 先 GET 再 DEL]
     shown: 150ms
   check-paused:
-    label: [but A pauses there, 但 A 在中间暂停]
-    dial: [A pauses for, A 暂停]
+    label: ["GET, then DEL", 先 GET 再 DEL]
+    dial: [A's release stalls, A 释放时暂停]
     shown: 750ms
     results:
       - say:
           - A's `GET` saw its own id. Then A paused for {dial}, the lock passed to B, and A's `DEL` removed it.
           - A 的 `GET` 看到的是自己的 id。随后 A 暂停了 {dial}，锁到了 B 手里，又被 A 的 `DEL` 删掉。
         claims: breaks; owner at {A.release.start} = A; A.sends[GET] = 1; A.sends[DEL].reply = 1
+  race:
+    label: ["why not GET, then DEL?", 为什么不先 GET 再 DEL？]
+    shown: 750ms
+    axis: [300ms 35, 1200ms 97, 2500ms 100]
+    stops:
+      - at: redis exec A GET
+        say:
+          - Here A checks by itself, without a script. It is done in time, and its `GET` finds its own id.
+          - 这次 A 不用脚本，自己检查。它按时做完了，`GET` 读到的正是自己的 id。
+        claims: owner at {now} = A
+      - at: broken
+        say:
+          - But A stalled for {dial} before its `DEL`, as in a garbage collection. Meanwhile the lock passed to B, so the check was out of date.
+          - 可是 A 在 `DEL` 之前卡了 {dial}（比如垃圾回收）。这期间锁到了 B 手里，检查的结果已经过时。
+        claims: B.acquire.at < {now}; owner at {now} = none
+  script-paused:
+    label: [one script, 一个脚本]
+    dial: [A's release stalls, A 释放时暂停]
+    shown: 750ms
+    results:
+      - say:
+          - A stalls for {dial} in its release. That can only delay the whole script, which then finds B's id and deletes nothing.
+          - A 在释放时卡了 {dial}。这只能推迟整个脚本，而脚本看到的是 B 的 id，什么也不删。
+        claims: A.release.reply = 0; owner at end = B
   rematch:
-    label: [check in a script, 在脚本里检查]
+    label: [one script, 一个脚本]
     shown: 750ms
     stops:
       - at: redis exec A release.lua
@@ -125,32 +169,31 @@ rounds:
         claims: C.try = not-acquired; owner at {now} = B; A.work.at > {$ttl}
 
 patches:
-  - rounds: [longer]
+  - label: ["a longer lease, with more time to spare", 加长租约，多留些余量]
+    rounds: [longer]
     code:
       - {sign: "-", of: A, text: "SET lock:order:1 A#1 NX PX 300"}
       - {sign: "+", of: A, text: "SET lock:order:1 A#1 NX PX 1000"}
     verdict:
       - A lease of {$ttl} only moves the danger. Work can outlast any lease, and `DEL` is as blind as before.
       - 把租约加到 {$ttl} 只是把危险往后推。再长的租约也可能不够用，而 `DEL` 还是不看主人。
-  - rounds: [rematch]
+  - label: ["compare the id and delete in a script in Redis", 在 Redis 的脚本里比较 id 并删除]
+    rounds: [rematch, script-paused]
     code:
       - {sign: "-", of: A, text: "DEL lock:order:1"}
       - sign: "+"
         of: impl/textbook/onredis/lock.go
         text: |
-          Eval(… if redis.call("GET", KEYS[1]) == ARGV[1]
-                 then return redis.call("DEL", KEYS[1]) end …)
+          if redis.call("GET", KEYS[1]) == ARGV[1]
+          then return redis.call("DEL", KEYS[1]) end
     verdict:
-      - The script gets the key as `KEYS[1]` and A's id as `ARGV[1]`. Redis runs it as one step, so the lock cannot change hands between the check and the `DEL`.
-      - 脚本里的 `KEYS[1]` 是键，`ARGV[1]` 是 A 的 id。Redis 一步执行完整个脚本，检查和 `DEL` 之间锁不可能易主。
-  - rounds: [check, check-paused]
+      - Redis runs a script as one step. So it also survives a second attack, in which A stalls in the middle of its release.
+      - Redis 一步执行完整个脚本。所以它也扛得住第二种攻击：A 在释放的中途卡住。
+  - label: ["GET the key first, and DEL only if it has A's id", 先 GET，键里是 A 的 id 才 DEL]
+    rounds: [check, check-paused]
     code:
-      - sign: "+"
-        of: impl/textbook/wrong/get_then_delete.go
-        text: |
-          owner, err := h.Client.Do(ctx, "GET", h.Key()).Text()
-          if … owner != h.Owner() … { return false, nil }
-      - {of: impl/textbook/wrong/get_then_delete.go, text: 'h.Client.Do(ctx, "DEL", h.Key())'}
+      - {sign: "+", of: A, text: "GET lock:order:1"}
+      - {of: A, text: "DEL lock:order:1"}
     verdict:
-      - That stops your attack, so lockstep tries another. A finishes in time, and pauses between `GET` and `DEL`, as in a garbage collection. The check is then out of date.
-      - 你的攻击被挡住了，于是 lockstep 换了一招：A 按时做完，却在 `GET` 和 `DEL` 之间暂停（比如垃圾回收）。检查的结果就过时了。
+      - That stops your attack. But suppose that A finishes in time, and stalls between its `GET` and its `DEL`. That second attack breaks it.
+      - 你的攻击被挡住了。可要是 A 按时做完，却卡在 `GET` 和 `DEL` 之间呢？这第二种攻击它挡不住。

@@ -152,21 +152,24 @@ rounds:
         claims: ttl at 40001ms = {$ttl}; owner at 70001ms = none; owner at {now} = B
 
 patches:
-  - rounds: [rematch]
+  - label: ["keep restarting the TTL while A works", A 工作期间不断重置 TTL]
+    rounds: [rematch]
     code:
       - {sign: "-", of: settings, text: renew = off}
       - {sign: "+", of: settings, text: renew = on}
     verdict:
       - "A background task now **renews** the lease: it restarts the TTL for as long as the work runs. Such a task is called a **watchdog**."
       - 现在有一个后台任务负责**续期**：只要工作还在进行，它就不断重置 TTL。这样的任务叫作**看门狗**。
-  - rounds: [longer]
+  - label: ["a longer lease, with more time to spare", 加长租约，多留些余量]
+    rounds: [longer]
     code:
       - {sign: "-", of: settings, text: ttl = 30s}
       - {sign: "+", of: settings, text: ttl = 60s}
     verdict:
       - A lease of {$ttl} only moves the danger. And after a crash, everybody would wait twice as long.
       - 把租约加到 {$ttl} 只是把危险往后推。而且一旦崩溃，大家都要多等一倍的时间。
-  - rounds: [fixed]
+  - label: ["turn renewal on, and also ask for a fixed lease", 打开续期，同时指定固定租期]
+    rounds: [fixed]
     code:
       - {sign: "+", of: settings, text: "renew = on\nlease = 30s"}
     verdict:

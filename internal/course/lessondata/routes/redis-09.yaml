@@ -13,13 +13,14 @@ scenario: |
   variant wait kind=redis/replicated request-timeout=1s
   variant wait-split kind=redis/replicated request-timeout=1s
   variant rematch resource=versioned
+  variant version-split resource=versioned
   client A when variant=meet,move,tokens,wait,wait-split: try; work 7s; write price=80; release
   client B when variant=meet,move,tokens,wait,wait-split: at 4s try; work 1s; write price=120; release
-  client A when variant=rematch: try; read price; work 7s; write price=80; release
-  client B when variant=rematch: at 4s try; read price; work 1s; write price=120; release
+  client A when variant=rematch,version-split: try; read price; work 7s; write price=80; release
+  client B when variant=rematch,version-split: at 4s try; read price; work 1s; write price=120; release
   fault kill primary at {dial}
-  fault partition primary replica2 from 0s to 3s when variant=wait-split
-  fault partition replica1 s1,s2,s3 from 0s to 3s when variant=wait-split
+  fault partition primary replica2 from 0s to 3s when variant=wait-split,version-split
+  fault partition replica1 s1,s2,s3 from 0s to 3s when variant=wait-split,version-split
 dial:
   label: [the primary dies at, 主节点宕机于]
   values: 0s 20ms 40ms 60ms 80ms 100ms 120ms 140ms 160ms 180ms 200ms 220ms 240ms 260ms 280ms 300ms
@@ -121,7 +122,8 @@ rounds:
     label: [wait for a replica, 等一个副本确认]
     shown: 60ms
   wait-split:
-    label: [but the other wins, 但另一个副本接任]
+    label: [wait for a replica, 等一个副本确认]
+    dial: ["links cut, it dies at", 断网且宕机于]
     shown: 200ms
     results:
       - if: breaks
@@ -129,6 +131,16 @@ rounds:
           - replica1 confirmed A's key, but the sentinels cannot reach it. They promote replica2, which never got the key.
           - replica1 确认了 A 的键，可哨兵连不上它，于是提升了从没收到这个键的 replica2。
         claims: A.sends[WAIT].reply = 1; owner at 2500ms = none; believers at {B.try.at} = A, B
+  version-split:
+    label: [a version column, 版本号]
+    dial: ["links cut, it dies at", 断网且宕机于]
+    shown: 200ms
+    results:
+      - if: A.try = ok
+        say:
+          - "A harder attack: cut links let replica2 take over, which never gets A's key. You have two holders, but the version saves the price."
+          - 更狠的攻击：断网让始终收不到 A 的键的 replica2 接任。持有者有两个，但版本号保住了价格。
+        claims: believers at {B.try.at} = A, B; A.write = conflict; value price at end = 120
   rematch:
     label: [a version column, 版本号]
     shown: 60ms
@@ -145,14 +157,16 @@ rounds:
         claims: A.write = conflict; value price at end = 120
 
 patches:
-  - rounds: [tokens]
+  - label: ["fencing: Redis counts tokens, the storage checks", 栅栏：Redis 发令牌，存储一方检查]
+    rounds: [tokens]
     code:
       - {sign: "+", of: impl/textbook/onredis/lock.go, text: 'return redis.call("INCR", KEYS[2])'}
       - {sign: "+", of: impl/fencing/resource.go, text: "if seen := r.seen[name]; token < seen { return … StaleError … }"}
     verdict:
       - Nothing changes, because the token counter lives in the same Redis. Fencing needs a counter that never goes back.
       - 毫无变化，因为令牌计数器也在这个 Redis 里。栅栏需要一个永不倒退的计数器。
-  - rounds: [rematch]
+  - label: ["write only if the row is unchanged since our read", 读取之后这一行没变过，才写入]
+    rounds: [rematch, version-split]
     code:
       - sign: "+"
         of: A
@@ -160,12 +174,13 @@ patches:
           SELECT value, version FROM data …
           UPDATE data SET value = 80, version = version + 1 … AND version = 1
     verdict:
-      - The price's row, here in SQLite, counts its changes in a **version**. A write succeeds only if the version is still as it was read. A token counter in Redis would be lost with the lock; this one is not.
-      - 价格所在的行（这里在 SQLite 中）用**版本号**记录改动次数。版本还是读到的那个，写入才成功。Redis 里的令牌计数器会和锁一起丢，版本号不会。
-  - rounds: [wait, wait-split]
+      - The price's row, here in SQLite, counts its changes in a **version**. A failover loses Redis's token counter, but not this one.
+      - 价格所在的行（这里在 SQLite 中）用**版本号**记录改动次数。故障转移会丢掉 Redis 的令牌计数器，却丢不了它。
+  - label: ["wait up to 500 ms until one replica has the key", 最多等 500 ms，直到一个副本收到键]
+    rounds: [wait, wait-split]
     code:
       - {of: A, text: "SET lock:price A#1 NX PX 30000"}
       - {sign: "+", of: A, text: WAIT 1 500}
     verdict:
-      - With `WAIT`, A starts only once one replica has the key. That stops your attack, so lockstep also cuts the network, and the other replica takes over.
-      - 用了 `WAIT`，要等一个副本收到键，A 才开始。你的攻击被挡住了，于是 lockstep 再切断网络，让另一个副本接任。
+      - With `WAIT`, A starts only once one replica has the key. That stops your attack. But if network links are cut too, the other replica can take over.
+      - 用了 `WAIT`，要等一个副本收到键，A 才开始。你的攻击被挡住了。可要是网络也断了，接任的就可能是另一个副本。

@@ -122,20 +122,23 @@ rounds:
         claims: A.write = conflict; value price at end = 120
 
 patches:
-  - rounds: [rematch]
+  - label: ["a version column beside the price", 给价格加上版本号]
+    rounds: [rematch]
     code:
       - {sign: "+", of: A, text: "UPDATE data SET value = 80, version = version + 1 … AND version = 1"}
     verdict:
       - The version needs no clock and no token. It is the same guard that one Redis needed, so five servers have not spared you it.
       - 版本号既不靠时钟，也不靠令牌。一个 Redis 时需要它，用了五个节点照样省不掉。
-  - rounds: [seven]
+  - label: ["seven servers, of which four make a lock", 七个节点，拿下四个才算持有锁]
+    rounds: [seven]
     code:
       - {sign: "-", of: settings, text: nodes = 5}
       - {sign: "+", of: settings, text: nodes = 7}
     verdict:
       - Nothing changes if A reaches just four of the seven. Two majorities may still share only one server.
       - 只要 A 恰好只连得上七个里的四个，就毫无变化。两个多数仍可能只有一个公共节点。
-  - rounds: [longer]
+  - label: ["a longer lease, with more time to spare", 加长租约，多留些余量]
+    rounds: [longer]
     code:
       - {sign: "-", of: A, text: "SET lock:price A#1 NX PX 10000"}
       - {sign: "+", of: A, text: "SET lock:price A#1 NX PX 20000"}

@@ -4,7 +4,7 @@ sheets:
   lock:
     title: [The lock is one command, 加锁只是一条命令]
     blocks:
-      - caption: [The Go code that A ran, A 运行的 Go 代码]
+      - caption: ["The Go code that A ran; l is the lock, and ctx a time limit", A 运行的 Go 代码；l 是锁，ctx 是时限]
         run: shared-lock
         of: impl/textbook/onredis/lock.go
         text: l.Client.Do(ctx, "SET", key, owner, "NX", "PX", l.TTL.Milliseconds())

@@ -128,12 +128,13 @@ rounds:
         claims: owner at {now} = A; B.lock-and-like.at > {now}
       - at: postgres exec B SELECT
         say:
-          - B begins its transaction only once it has the lock, so it finds A's like. An earlier query could have pinned it to the old data.
-          - B 拿到锁之后才开启事务，所以看得到 A 写入的赞。要是更早查询过，就可能一直停留在旧数据上。
+          - B begins only once it has the lock, and finds A's like. That order matters. At the isolation level **repeatable read**, a transaction keeps seeing the data as of its first query.
+          - B 拿到锁之后才开启事务，所以看得到 A 写入的赞。这个顺序很重要：在**可重复读**隔离级别下，事务看到的始终是第一次查询时的数据。
         claims: owner at {now} = B; B.lock-and-like = already
 
 patches:
-  - rounds: [wrapper]
+  - label: ["lock in the method, and let a wrapper commit", 在方法里加锁，由包装函数提交]
+    rounds: [wrapper]
     code:
       - sign: "+"
         of: impl/likes/antipattern/antipattern.go
@@ -143,7 +144,8 @@ patches:
     verdict:
       - Nothing changes. The wrapper commits after the method has returned, and so after its unlock. Spring's `@Transactional` does just that.
       - 毫无变化。包装函数要等方法返回才提交，那时已经解锁了。Spring 的 `@Transactional` 正是这样。
-  - rounds: [rematch]
+  - label: ["lock, BEGIN, like, COMMIT, unlock", 加锁、BEGIN、点赞、COMMIT、解锁]
+    rounds: [rematch]
     code:
       - sign: "+"
         of: impl/likes/locked.go
@@ -153,7 +155,8 @@ patches:
     verdict:
       - The order is lock, `BEGIN`, `COMMIT`, unlock. A wrapper such as Spring's `@Transactional` commits after its method has returned, so lock in that method's caller.
       - 顺序是：加锁、`BEGIN`、`COMMIT`、解锁。Spring 的 `@Transactional` 这类包装要等方法返回才提交，所以要在调用方加锁。
-  - rounds: [unlock-later]
+  - label: ["BEGIN, count likes, lock, like, COMMIT, unlock", BEGIN、数赞、加锁、点赞、COMMIT、解锁]
+    rounds: [unlock-later]
     code:
       - sign: "+"
         of: impl/likes/antipattern/antipattern.go

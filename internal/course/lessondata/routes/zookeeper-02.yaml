@@ -118,14 +118,16 @@ rounds:
         claims: owner at {now} = W1; wakeups from 1s to 1100ms = 1; requests from 1005ms to 1100ms = 1
 
 patches:
-  - rounds: [one-node]
+  - label: ["no queue: all try to create the same node", 不排队：大家抢着创建同一个节点]
+    rounds: [one-node]
     code:
       - {sign: "-", of: H, text: "CREATE lock:order:1/lock- ephemeral sequential"}
       - {sign: "+", of: H, text: "CREATE lock:order:1/lock ephemeral"}
     verdict:
       - That is simpler, like the key in Redis. But all waiters still watch the same node, and they have lost their order too.
       - 这样更简单，就像 Redis 里的那个键。可所有等待者监听的还是同一个节点，连先后顺序也没了。
-  - rounds: [rematch]
+  - label: ["watch the node just ahead of our own", 监听排在自己前面的那个节点]
+    rounds: [rematch]
     code:
       - {sign: "-", of: impl/textbook/wrong/herd.go, text: 'h.awaitDeletion(ctx, h.queue+"/"+nodes[0])'}
       - {sign: "+", of: impl/textbook/onzookeeper/lock.go, text: 'h.awaitDeletion(ctx, h.queue+"/"+nodes[i-1])'}

@@ -110,13 +110,15 @@ rounds:
         claims: A.write = rejected; value report at end = 2
 
 patches:
-  - rounds: [rematch]
+  - label: ["let the storage reject older tokens", 让存储一方拒绝旧令牌]
+    rounds: [rematch]
     code:
       - {sign: "+", of: impl/fencing/resource.go, text: "if seen := r.seen[name]; token < seen { return … StaleError … }"}
     verdict:
       - ZooKeeper numbers its changes on a majority of its servers. Unlike a counter in Redis, this token does not go back in a failover.
       - ZooKeeper 的改动编号存在过半的服务器上。和 Redis 里的计数器不同，故障转移不会让这个令牌倒退。
-  - rounds: [longer]
+  - label: ["a longer session, with more time to spare", 加长会话超时，多留些余量]
+    rounds: [longer]
     code:
       - {sign: "-", of: settings, text: ttl = 12s}
       - {sign: "+", of: settings, text: ttl = 24s}
