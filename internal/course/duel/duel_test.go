@@ -28,6 +28,7 @@ func TestBuild_everyLesson(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
+			checkLegs(t, id, m.Legs)
 			if len(m.Sheets) == 0 {
 				t.Error("the route shows no code")
 			}
@@ -39,6 +40,19 @@ func TestBuild_everyLesson(t *testing.T) {
 			t.Run("cards", func(t *testing.T) { checkCards(t, b) })
 			t.Run("runs", func(t *testing.T) { checkRuns(t, b, m.Duel) })
 		})
+	}
+}
+
+// checkLegs requires names that a link can tell from those of variants.
+func checkLegs(t *testing.T, id string, legs []catalog.Leg) {
+	sc, err := scenarios.Load(id)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, leg := range legs {
+		if isVariant := sc.Variant(leg.Name) != nil; isVariant != (leg.Kind == catalog.LegVariant) {
+			t.Errorf("leg %v: a variant has its name: %t", leg, isVariant)
+		}
 	}
 }
 

@@ -73,7 +73,11 @@ func (r *run) results() []card {
 	if r.file.isSingleRun(r.round) {
 		return nil
 	}
-	return slices.Concat(r.file.Rounds[r.round].Results, r.file.Results)
+	own := r.file.Rounds[r.round].Results
+	if len(own) > 0 && own[len(own)-1].If == "" { // it fits any run
+		return own
+	}
+	return slices.Concat(own, r.file.Results)
 }
 
 // execute runs the scenario with further lines, and reports which conditions it meets.

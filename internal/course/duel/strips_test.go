@@ -30,11 +30,12 @@ var wantStrips = map[string]string{
 		.x.. move
 		.... rematch`,
 	"redis/02": `
-		..xxxxxxxxxxxxxx move
-		.........xxxxxxx longer
-		................ check
-		xxxxxxxxxxxxxxxx check-paused
-		................ rematch`,
+		..xxxxxxxxxx move
+		.........xxx longer
+		............ check
+		............ rematch
+		xxxxxxxxxxxx check-paused
+		............ script-paused`,
 	"redis/05": `
 		.....xxxxxxxxxxx move
 		...........xxxxx longer

@@ -46,9 +46,9 @@ func mean(kind Kind, en, zh string) Meaning { return Meaning{kind, i18n.New(en, 
 // Meanings lists all kinds of signs, the most common first.
 var Meanings = []Meaning{
 	mean(KindLock, "This line is the lock. It goes to the row of its owner.", "这条线是锁。锁归谁，线就到谁的那一行。"),
-	mean(KindBelief, "A bar: WHO believes that it has the lock.", "色条：WHO 认为自己持有锁。"),
+	mean(KindBelief, "This bar: WHO believes that it has the lock.", "色条：WHO 认为自己持有锁。"),
 	mean(KindMistake, "Hatching: WHO wrongly thinks it has the lock.", "斜线：WHO 以为自己持有锁，其实没有。"),
-	mean(KindOverdue, "Shading: WHO's hold is over before it is done.", "阴影：WHO 的持有期已过，事情却没做完。"),
+	mean(KindOverdue, "Shading: WHO's time is up, but it is not done.", "阴影：WHO 的持有期已过，事情却没做完。"),
 	mean(KindWait, "Dots: WHO waits.", "点线：WHO 在等待。"),
 	mean(KindRequest, "An arrow is a request.", "箭头是一个请求。"),
 	mean(KindGauge, "This gauge is the TENURE that is left.", "这个量表是剩余的TENURE。"),

@@ -30,7 +30,7 @@ var Legend = []Key{
 	{[]Style{StyleWaits}, Shape{Glyph: "m1 0h23", Stroke: "quiet", Width: 2.5, Dashes: "0.5 6"}, i18n.New("waits", "等待")},
 	{[]Style{StyleTransaction}, Shape{Glyph: "m2 0h20", Stroke: toneFar, Width: 5}, i18n.New("an open transaction", "未结束的事务")},
 	{[]Style{StyleGauge, StyleServerGauge}, Shape{Glyph: "m0 6v-12l24 12z", Fill: "truth", Opacity: gaugeOpacity, Stroke: "truth", Width: 1.5},
-		i18n.New("lease or session left", "剩余租约或会话")},
+		i18n.New("time left", "剩余时间")},
 	{[]Style{StylePath}, Shape{Glyph: sampleArrow, Stroke: "fault", Width: 2.5}, i18n.New("a slow message", "迟到的消息")},
 	{[]Style{StyleGhost, StyleGhostCopy}, Shape{Glyph: "h24", Stroke: "fault", Width: 2, Dashes: ghostDashes}, i18n.New("did not happen", "没有发生")},
 	{[]Style{StyleWatch}, Shape{Glyph: sampleArrow, Stroke: "belief", Width: 1.8}, i18n.New("a watch", "监听")},

@@ -1,8 +1,6 @@
 package route
 
 import (
-	"slices"
-
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
@@ -15,9 +13,6 @@ var (
 	labelShow        = i18n.New("just show me", "直接看")
 	labelNext        = i18n.New("next: %s", "接下来：%s")
 	labelNextVariant = i18n.New("next variant", "下一个变体")
-	labelMove        = i18n.New("your move", "你来出招")
-	labelRematch     = i18n.New("now attack the fix", "再攻击改过的锁")
-	labelTryAgain    = i18n.New("try again", "再试一次")
 	labelEnding      = i18n.New("what to remember", "本课要点")
 	labelSummary     = i18n.New("summary", "小结")
 	labelBackTo      = i18n.New("back to %s", "回到 %s")
@@ -25,14 +20,12 @@ var (
 	labelAgain       = i18n.New("start again", "从头再看")
 )
 
-// Plan holds all that a graph is made from. A view that loads on demand may leave out runs and
-// games. Each then gets only its first screen, and the view builds the graph again before it goes there.
+// Plan holds all that a graph is made from. A view that loads on demand may leave out runs.
+// Each then gets only its first screen, and the view builds the graph again before it goes there.
 type Plan struct {
 	Route       []string          // the narrated variants; see [Of]
 	Material    *catalog.Material // nil if the lesson has none, or it is not loaded
-	Legs        []Leg
-	Variants    []Variant       // all of the lesson, also those off the route
-	Games       map[string]Game // by the name of the move
+	Variants    []Variant         // all of the lesson, also those off the route
 	NoQuestions bool
 	StandsAlone bool // it is a user's file or a library's recording, which ends with a summary
 }
@@ -51,12 +44,6 @@ type Run struct {
 	Signs []layout.First
 }
 
-// Game is a move with the [Signs] of each option's run.
-type Game struct {
-	*catalog.Game
-	Signs [][]layout.First
-}
-
 // part is a group of linked screens, with the loose ends by which it is joined to its neighbours.
 type part struct {
 	screens []*Screen
@@ -73,94 +60,6 @@ func (p *part) join(back, onward Way) {
 	for _, way := range p.onward {
 		*way = append(*way, onward...)
 	}
-}
-
-// Graph lays out the screens of a plan.
-func (p *Plan) Graph() *Graph {
-	if p.Legs == nil {
-		return p.graph()
-	}
-	parts := append(p.legParts(), p.endingPart())
-	g := &Graph{Start: parts[0].enter.To, Moves: map[string]ID{}}
-	backFrom := func(leg int) Way {
-		if leg <= 0 {
-			return nil
-		}
-		return parts[leg-1].reenter
-	}
-	onwardFrom := func(leg int, variant string) Way {
-		if leg < 0 || leg == len(p.Legs)-1 {
-			return append(p.catchUp(variant), parts[len(p.Legs)].enter)
-		}
-		return Way{parts[leg+1].enter}
-	}
-	add := func(part *part, back, onward Way) {
-		part.join(back, onward)
-		g.Screens = append(g.Screens, part.screens...)
-	}
-	for i, leg := range p.Legs {
-		onward := onwardFrom(i, leg.Name())
-		if leg.Move != nil {
-			g.Moves[leg.Name()] = parts[i].enter.To
-			last := &onward[len(onward)-1] // the variant after a move is the one that it has shown
-			last.Label, last.Short = labelGoOn, i18n.Text{}
-		}
-		add(parts[i], backFrom(i), onward)
-	}
-	add(parts[len(p.Legs)], backFrom(len(p.Legs)), Way{{To: g.Start, Label: labelAgain}})
-	for _, v := range p.Variants {
-		if g.Screen(wholeID(v.Name)) == nil {
-			leg := slices.IndexFunc(p.Legs, func(l Leg) bool { return l.Move == nil && l.Variant == v.Name })
-			add(p.wholePart(v), backFrom(leg), onwardFrom(leg, v.Name))
-		}
-	}
-	return g
-}
-
-// legParts returns a part for each leg.
-func (p *Plan) legParts() (parts []*part) {
-	var earlier []*Run
-	for _, leg := range p.Legs {
-		if leg.Move != nil {
-			parts = append(parts, movePart(leg.Move, p.Games[leg.Name()]))
-			continue
-		}
-		v := p.variant(leg.Variant)
-		if len(earlier) == 0 {
-			parts = append(parts, p.wholePart(v))
-		} else {
-			parts = append(parts, p.followingPart(v, earlier, leg.Introduced))
-		}
-		earlier = append(earlier, v.Run)
-	}
-	return parts
-}
-
-func (p *Plan) endingPart() *part {
-	s, label := &Screen{ID: Ending, Kind: KindEnding}, labelEnding
-	for _, leg := range p.Legs {
-		if leg.Move == nil {
-			s.Variant = leg.Variant
-		}
-	}
-	if p.StandsAlone {
-		label = labelSummary
-	}
-	return chain([]*Screen{s}, Edge{Label: label})
-}
-
-// catchUp returns an edge to each variant of the route but one, for a reader who has left it out.
-// The ending speaks of them all.
-func (p *Plan) catchUp(except string) (way Way) {
-	for _, leg := range p.Legs {
-		if leg.Move == nil && leg.Variant != except {
-			e := announce(p.variant(leg.Variant))
-			e.To = wholeID(leg.Variant)
-			e.Unless = []ID{e.To}
-			way = append(way, e)
-		}
-	}
-	return way
 }
 
 func (p *Plan) variant(name string) Variant {

@@ -14,8 +14,6 @@ const (
 	KindOpening  Kind = "opening"  // says what a variant does
 	KindStop     Kind = "stop"     // tells a step
 	KindQuestion Kind = "question" // asks about the next step
-	KindMove     Kind = "move"     // offers a move's options, with one selected
-	KindOutcome  Kind = "outcome"  // shows the run of an option
 	KindSummary  Kind = "summary"  // sums up a run that the reader has changed
 	KindEnding   Kind = "ending"   // makes the lesson's point
 
@@ -34,15 +32,13 @@ type ID string
 type Screen struct {
 	ID      ID     `json:"id"`
 	Kind    Kind   `json:"kind"`
-	Variant string `json:"variant,omitempty"` // empty in a move; at the ending, the route's last
+	Variant string `json:"variant,omitempty"` // empty if Leg is set; at the ending, the route's last
 	// Follows means that the reader has come from the variants before, so the screens of this variant
 	// leave out what those have told. Every variant also has screens that tell it whole.
-	Follows  bool   `json:"follows,omitempty"`
-	Step     int    `json:"step"`               // for a summary, the one after the last
-	Last     bool   `json:"last,omitempty"`     // with it, the variant has been seen to its end
-	Question int    `json:"question,omitempty"` // an index into the run's questions, from 1
-	Move     string `json:"move,omitempty"`     // the name of the move
-	Option   int    `json:"option,omitempty"`   // an index into the move's options, from 0
+	Follows  bool `json:"follows,omitempty"`
+	Step     int  `json:"step"`               // for a summary, the one after the last
+	Last     bool `json:"last,omitempty"`     // with it, the variant has been seen to its end
+	Question int  `json:"question,omitempty"` // an index into the run's questions, from 1
 
 	// Leg names the leg of a screen that shows material in place of a variant; see [Graph.Legs].
 	Leg   string `json:"leg,omitempty"`
@@ -73,16 +69,15 @@ type Edge struct {
 	To    ID        `json:"to"`
 	Label i18n.Text `json:"label,omitzero"` // for the key or the button; going back has none
 	Short i18n.Text `json:"-"`              // the label without a variant's name; empty if it has none
-	// Unless closes the edge once the reader has done any of these screens. An outcome is done when
-	// it has been seen, and an opening when its variant has been seen to the end.
+	// Unless closes the edge once the reader has done any of these screens. They are openings, each of
+	// which is done when its variant has been seen to the end.
 	Unless []ID `json:"unless,omitempty"`
 }
 
 // Graph holds the screens of a lesson.
 type Graph struct {
 	// Screens lists those of the route in order, up to the ending, and then those off the route.
-	Screens []*Screen     `json:"screens"`
-	Moves   map[string]ID `json:"moves"` // by name, the screen with which a move opens
+	Screens []*Screen `json:"screens"`
 	// Legs holds the first screen of each leg that is no variant, by name, for links and for resuming.
 	Legs  map[string]ID `json:"legs"`
 	Start ID            `json:"start"`
@@ -129,7 +124,7 @@ type Cursor struct {
 // returns nil for an unknown variant.
 func (g *Graph) Locate(c Cursor) (last *Screen, on bool) {
 	for _, s := range g.Screens {
-		if s.Kind == KindEnding || s.Move != "" || s.Leg != "" || s.Variant != c.Variant || s.Follows != c.Follows {
+		if s.Kind == KindEnding || s.Leg != "" || s.Variant != c.Variant || s.Follows != c.Follows {
 			continue
 		}
 		if asks := s.Kind == KindQuestion; s.Step < c.Step || s.Step == c.Step && (c.Asking || !asks) {
@@ -141,9 +136,4 @@ func (g *Graph) Locate(c Cursor) (last *Screen, on bool) {
 		return g.Locate(c)
 	}
 	return last, on
-}
-
-// InMove returns the screen of a move's option, of [KindMove] or [KindOutcome], or nil.
-func (g *Graph) InMove(kind Kind, move string, option int) *Screen {
-	return g.Screen(optionID(kind, move, option))
 }

@@ -12,7 +12,8 @@ func HasVariants(legs []catalog.Leg) bool {
 	return legs == nil || slices.ContainsFunc(legs, func(l catalog.Leg) bool { return l.Kind == catalog.LegVariant })
 }
 
-func (p *Plan) graph() *Graph {
+// Graph lays out the screens of a plan.
+func (p *Plan) Graph() *Graph {
 	g := &Graph{Legs: map[string]ID{}}
 	var legs []catalog.Leg
 	for _, name := range p.Route {
@@ -94,7 +95,7 @@ func (p *Plan) parts(legs []catalog.Leg) (parts []*part) {
 		if len(earlier) == 0 {
 			parts = append(parts, p.wholePart(v))
 		} else {
-			parts = append(parts, p.followingPart(v, earlier, false))
+			parts = append(parts, p.followingPart(v, earlier))
 		}
 		earlier = append(earlier, v.Run)
 	}

@@ -22,6 +22,19 @@ func Of(l catalog.Lesson) []string {
 	return catalog.VariantNames(l)
 }
 
+// Start returns the variant that a link opens in a lesson that has variants. A bare link, which
+// names only the lesson, opens [Graph.Start]; the variant is then the first on the route.
+// A moment or a change without a variant is about the lesson's first variant.
+func Start(l catalog.Lesson, link catalog.Link) (variant string, bare bool) {
+	switch {
+	case link.Variant != "":
+		return link.Variant, false
+	case link.At != "" || link.Step != 0 || !link.IsZero():
+		return l.Variants[0].Name, false
+	}
+	return Of(l)[0], true
+}
+
 // Recorded is a variant's recording with its timeline.
 type Recorded struct {
 	Recording *catalog.Recording

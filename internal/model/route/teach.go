@@ -36,15 +36,6 @@ func offerSigns(screens []*Screen, run *Run) {
 	}
 }
 
-// latestFirst returns the indexes of signs in reverse. A move shows a whole run at once, and its
-// latest sign is nearest to the cause.
-func latestFirst(signs []layout.First) (indexes []int) {
-	for i := range slices.Backward(signs) {
-		indexes = append(indexes, i)
-	}
-	return indexes
-}
-
 // SignsAt returns [Screen.Signs] for each of the stops of a round's run.
 func SignsAt(run *Run, stops []int) (signs [][]int) {
 	screens := make([]*Screen, len(stops))

@@ -32,7 +32,7 @@ func (p *Plan) questions(run *Run) []catalog.Prediction {
 func (p *Plan) wholePart(v Variant) *part { return variantPart(v, p.screensFrom(v.Run, 0), false) }
 
 // followingPart tells what is new in a variant after the earlier runs, which may be nil.
-func (p *Plan) followingPart(v Variant, earlier []*Run, introduced bool) *part {
+func (p *Plan) followingPart(v Variant, earlier []*Run) *part {
 	opening := 0
 	if before := earlier[len(earlier)-1]; before != nil && v.Run != nil {
 		opening = Opening(v.Run.Recorded, before.Recorded)
@@ -42,9 +42,6 @@ func (p *Plan) followingPart(v Variant, earlier []*Run, introduced bool) *part {
 	screens = slices.DeleteFunc(screens, func(s *Screen) bool {
 		return s.Kind == KindStop && s != last && told[narrationAt(v.Run, s.Step)] && !p.decisive(v.Run, s.Step)
 	})
-	if introduced && len(screens) > 1 {
-		screens = screens[1:]
-	}
 	return variantPart(v, screens, true)
 }
 

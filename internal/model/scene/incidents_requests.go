@@ -3,10 +3,8 @@ package scene
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -33,9 +31,6 @@ func requestIncidents(x *index, about topic, past *history, rows []Row) (list []
 		}
 		if !ok {
 			in, ok = lockIncident(x, about, step)
-		}
-		if !ok && slices.ContainsFunc(x.tl.MarksOn(e.Step), marksRequest) {
-			in, ok = incident(IncidentWrite, ToneQuiet, commandName(e)).withArrow(x, step), true
 		}
 		if len(e.Violations) > 0 || rejectsNewerHolder(past, e) {
 			in.Kind, in.Tone = IncidentDecisive, ToneWrong
@@ -184,8 +179,6 @@ func findsLockLost(tl *timeline.Timeline, e *trace.Event) bool {
 	}
 	return false
 }
-
-func marksRequest(m trace.Mark) bool { return strings.HasPrefix(m.Name, catalog.RequestMark) }
 
 // commandName returns the name of an event's command, script or notification.
 func commandName(e *trace.Event) i18n.Text { return Plain(cmp.Or(e.Request().Name, e.Sent().Name)) }

@@ -100,8 +100,8 @@ rounds:
     stops:
       - at: start
         say:
-          - As before, A sets a price to 80, and B then sets it to 120. The lease is {$ttl}. One thing is new in the lock.
-          - 和上一课一样，A 把价格改成 80，随后 B 改成 120。租约是 {$ttl}。这把锁多了一样东西。
+          - A sets a price to 80, and B then sets it to 120. The lease is {$ttl}. One thing is new in the lock.
+          - A 把价格改成 80，随后 B 改成 120。租约是 {$ttl}。这把锁多了一样东西。
         claims: value price at end = 120
       - at: A return acquire
         say:

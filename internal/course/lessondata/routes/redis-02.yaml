@@ -56,8 +56,8 @@ sheets:
               return 0`,
               []string{h.Key()}, h.Owner())
     say:
-      - The last line passes the key as `KEYS[1]`, and A's id as `ARGV[1]`. The answer is 1 for "released", and 0 for "not yours any more".
-      - 最后一行把键传给 `KEYS[1]`，把 A 的 id 传给 `ARGV[1]`。返回 1 表示已释放，0 表示锁已经不是你的了。
+      - The last line passes the key as `KEYS[1]`, and A's id as `ARGV[1]`. That id must be unique, such as a fresh UUID. The answer is 1 for "released", and 0 for "not yours any more".
+      - 最后一行把键传给 `KEYS[1]`，把 A 的 id 传给 `ARGV[1]`。这个 id 必须唯一，比如新生成的 UUID。返回 1 表示已释放，0 表示锁已经不是你的了。
 
 results:
   - if: breaks
@@ -152,7 +152,7 @@ rounds:
       - say:
           - A stalls for {dial} in its release. That can only delay the whole script, which then finds B's id and deletes nothing.
           - A 在释放时卡了 {dial}。这只能推迟整个脚本，而脚本看到的是 B 的 id，什么也不删。
-        claims: A.release.reply = 0; owner at end = B
+        claims: A.sends[release.lua].reply = 0; owner at end = B
   rematch:
     label: [one script, 一个脚本]
     shown: 750ms

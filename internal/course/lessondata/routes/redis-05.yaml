@@ -1,4 +1,4 @@
-route: [run meet, code lease, attack, mend, code watchdog, fix, run crash]
+route: [run meet, code lease, attack, mend, code renewal, fix, run crash]
 
 scenario: |
   store redis
@@ -40,7 +40,7 @@ sheets:
     say:
       - The release can no longer harm anybody. But A must choose its lease before it knows how long the work will take.
       - 释放已经不会伤到别人了。可是 A 必须先定下租约，那时它还不知道工作要做多久。
-  watchdog:
+  renewal:
     title: [The watchdog, 看门狗]
     blocks:
       - caption: ["After locking, start it in the background", 加锁之后，在后台启动它]

@@ -66,8 +66,8 @@ rounds:
     stops:
       - at: start
         say:
-          - Now the lock guards data that lie outside Redis. A price is 100. A will set it to 80. B is next and sets it to 120, so 120 should stand.
-          - 现在锁保护的是 Redis 之外的数据。价格是 100，A 要改成 80；随后 B 改成 120，所以最后应该是 120。
+          - This lock guards data that lie outside Redis. A price is 100. A will set it to 80. B is next and sets it to 120, so 120 should stand.
+          - 这把锁保护的是 Redis 之外的数据。价格是 100，A 要改成 80；随后 B 改成 120，所以最后应该是 120。
         claims: value price at end = 120
       - at: A resume
         say:
