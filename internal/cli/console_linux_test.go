@@ -191,7 +191,7 @@ func TestStoppingGivesTheTerminalToTheShellAndBack(t *testing.T) {
 			shell := exec.CommandContext(t.Context(), "sh", "-c", jobShell, os.Args[0])
 			shell.Env = child(t).Env
 			c := onConsole(t, shell)
-			c.wait("Your move")
+			c.wait("How does a client")
 			stop(c)
 			c.wait(normalScreen)
 			c.wait("stopped\r\n")
@@ -233,7 +233,7 @@ func TestEndingAStoppedProgramLeavesTheTerminalAlone(t *testing.T) {
 		`set -m; "$0" play redis/02; echo; echo stopped; kill %1; fg >/dev/null; echo ended $?`, os.Args[0])
 	shell.Env = child(t).Env
 	c := onConsole(t, shell)
-	c.wait("Your move")
+	c.wait("How does a client")
 	c.write("\x1a")
 	c.wait("stopped\r\n")
 	if out, _ := c.end(); strings.Contains(out, "\x1b") || !strings.HasSuffix(out, "ended 143\r\n") {

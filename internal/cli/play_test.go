@@ -92,8 +92,8 @@ func TestThePlayerOpensBeforeTheRun(t *testing.T) {
 
 func TestPlainTellsTheWholeLesson(t *testing.T) {
 	for lang, wants := range map[string][]string{
-		"en": {"# DEL deletes another's lock\n\nHow does a client", "\n## What to do instead\n", "\n## Where it comes from\n", "Variant del", "[start, 0ms]\n", "It returns 1, like", "Variant compare-and-delete", "Why a script?"},
-		"zh": {"# DEL 删掉了别人的锁\n\n", "\n## 应该怎么做\n", "\n## 出处\n", "变体 del", "[start, 0ms]\n", "`DEL` 只认键名", "变体 compare-and-delete", "为什么要用脚本？"},
+		"en": {"# DEL deletes another's lock\n\nHow does a client", "\n## Break it\n", "\n## Mend it\n", "\n## What to do instead\n", "\n## Where it comes from\n", "del, compare-and-delete"},
+		"zh": {"# DEL 删掉了别人的锁\n\n", "\n## 攻破它\n", "\n## 修好它\n", "\n## 应该怎么做\n", "\n## 出处\n", "del、compare-and-delete"},
 	} {
 		got := lockstep("play", "redis/02", "--plain", "--lang", lang)
 		if got.status != statusOK || got.stderr != "" {
@@ -120,7 +120,7 @@ func TestPlainCanDoWithASCII(t *testing.T) {
 			t.Errorf("%q: %.20q", args, got.stdout[max(i, 0):])
 		}
 	}
-	if got := lockstep("--plain", "--ascii", "redis/02", "--lang", "en"); !strings.Contains(got.stdout, "`SET ... NX PX 300`") {
+	if got := lockstep("play", "--plain", "--ascii", "redis/02", "--variant", "del", "--lang", "en"); !strings.Contains(got.stdout, "`SET ... NX PX 300`") {
 		t.Error("the command is not as it was but for its dots")
 	}
 }
