@@ -77,12 +77,13 @@ func TestWriteLesson_duel(t *testing.T) {
 	d := m.Duel
 	for _, lang := range []i18n.Lang{i18n.English, i18n.Chinese} {
 		text := plain(t, "redis/02", lang, nil)
-		want := []string{m.Sheets[m.Legs[1].Name].Blocks[0].Lines[0].Text, d.Goal.In(lang), d.InWords(d.Attack()).In(lang)}
+		code := m.Sheets[m.Legs[1].Name].Blocks[0].Lines[0].Text
+		want := []string{code, d.Goal.In(lang), d.InWords(d.Attack()).In(lang)}
 		for _, p := range d.Patches {
 			want = append(want, p.Label.In(lang), p.Lines[0].Text)
 		}
 		for _, p := range d.Patches {
-			want = append(want, p.Verdict.In(lang), d.InWords(d.Rounds[p.Rounds[len(p.Rounds)-1]]).In(lang))
+			want = append(want, p.Verdict.In(lang), d.InWords(d.Rounds[p.LastRound()]).In(lang))
 		}
 		wantInOrder(t, text, append(want, d.Rule.In(lang), catalog.NoProof.In(lang), "--variant", "compare-and-delete")...)
 		for _, r := range d.Rounds {

@@ -113,15 +113,19 @@ func (t *legText) result(r *catalog.Round, position int) {
 
 func (t *legText) rule() { t.say("", i18n.Sprintf("The rule: %s.", "规则：%s。", t.Duel.Rule)) }
 
-func (t *legText) strip(r *catalog.Round) {
-	t.say("- ", i18n.Sprintf("%s. %s", "%s。%s", r.Label, t.Duel.InWords(r)))
+func (t *legText) strip(r *catalog.Round, second bool) {
+	label := r.Label
+	if second {
+		label = i18n.Sprintf("%s, in a second attack", "%s，第二种攻击", label)
+	}
+	t.say("- ", i18n.Sprintf("%s. %s", "%s。%s", label, t.Duel.InWords(r)))
 }
 
 func (t *legText) attack(r *catalog.Round) {
 	t.say("## ", i18n.New("Break it", "攻破它"))
 	t.say("", t.Duel.Goal)
 	t.rule()
-	t.strip(r)
+	t.strip(r, false)
 	for i := range r.Positions {
 		if i != r.Shown && (i == 0 || t.Duel.Places) {
 			t.result(r, i)
@@ -148,10 +152,10 @@ func (t *legText) mend() {
 		}
 		t.say("### ", heading.With(i+1))
 		t.say("", p.Verdict)
-		for _, name := range p.Rounds {
-			t.strip(d.Rounds[name])
+		for attack, name := range p.Rounds {
+			t.strip(d.Rounds[name], attack > 0)
 		}
-		if last := d.Rounds[p.Rounds[len(p.Rounds)-1]]; !p.Right {
+		if last := d.Rounds[p.LastRound()]; !p.Right {
 			t.result(last, last.Shown)
 		}
 	}
@@ -162,7 +166,7 @@ func (t *legText) ending() {
 	t.say("", t.Duel.Question)
 	t.rule()
 	for _, s := range t.Duel.Strips() {
-		t.strip(s.Round)
+		t.strip(s.Round, s.Second)
 	}
 	if t.Duel.RightPatch() >= 0 {
 		t.say("", catalog.NoProof)

@@ -21,7 +21,7 @@ type depth int
 const (
 	essentials depth = iota // up to the fix, with the attack as a whole run
 	withStops               // also the attack's stops
-	wholeRoute              // also the legs after the fix
+	wholeRoute              // also the runs after the vote, and the code after the fix
 )
 
 // duel gives a part as much of its lesson's duel as fits its minutes.
@@ -76,7 +76,11 @@ func layOut(m *catalog.Material, d depth) *boardRow {
 		case catalog.LegCode:
 			r.name(codeSlide)
 			r.add(route.Screen{Kind: route.KindCode, Sheet: leg.Name}, 0)
-		case catalog.LegRun, catalog.LegFix:
+		case catalog.LegRun:
+			if _, mended := r.named[fixSlide]; !mended || d == wholeRoute {
+				r.addStops(m.Duel.Rounds[leg.Name])
+			}
+		case catalog.LegFix:
 			r.addStops(m.Duel.Rounds[leg.Name])
 		case catalog.LegAttack:
 			if r.addAttack(); d >= withStops {
@@ -143,7 +147,7 @@ func (r *boardRow) addAttack() {
 	r.addRun(attack, attack.Shown)
 }
 
-// ballot returns the positions to vote on, ascending: all places, or else the winning value and up to two
+// ballot returns the positions to vote on, ascending: the places, or else the winning value and up to two
 // harmless ones. It avoids the first value, whose run the room sees while it votes.
 func ballot(d *catalog.Duel) []int {
 	attack := d.Attack()
@@ -154,7 +158,7 @@ func ballot(d *catalog.Duel) []int {
 		}
 	}
 	if d.Places {
-		return all
+		return all[1:]
 	}
 	if n := len(harmless); n > 2 {
 		harmless = []int{harmless[1], harmless[(n+1)/2]}
@@ -170,7 +174,7 @@ func (r *boardRow) addMend() {
 	for i, p := range r.duel.Patches {
 		o := agenda.Option{Label: p.Label, Right: p.Right}
 		if !p.Right {
-			broken := r.duel.Rounds[p.Rounds[len(p.Rounds)-1]]
+			broken := r.duel.Rounds[p.LastRound()]
 			o.First = r.add(route.Screen{Kind: route.KindVerdict, Patch: i}, 0)
 			o.Last = r.addRun(broken, broken.Shown)
 		}

@@ -22,7 +22,8 @@ func TestBuild_everyOptionPlaysItsOwnRun(t *testing.T) {
 			plays := duel.Values[last.Position] == o.Label && duel.Attack().Positions[last.Position].Breaks == o.Right
 			if len(duel.Patches) > 1 {
 				plays = first.Patch == i && (o.Right ||
-					slices.Contains(duel.Patches[i].Rounds, last.Round) && duel.Rounds[last.Round].Positions[last.Position].Breaks)
+					slices.Contains(duel.Patches[i].Rounds, last.Round) &&
+						duel.Rounds[last.Round].Positions[last.Position].Breaks)
 			}
 			if next, _ := d.AfterChoice(o.Last); !plays || (next == d.Vote) == o.Right {
 				t.Errorf("%s: %q plays %+v, and leads to slide %d", id, o.Label.En, last, next)

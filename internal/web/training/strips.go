@@ -16,8 +16,8 @@ type strips struct {
 
 type strip struct {
 	catalog.Strip
-	Tone      string
-	OtherDial bool // its dial means something else than the attack's
+	Tone  string
+	Opens bool // it is the first of its attack, so the dial and its values precede it
 }
 
 // mostTicks is the number of values that fit above the strips.
@@ -36,7 +36,8 @@ func stripsOf(d *catalog.Duel, patch int) *strips {
 	tones := map[catalog.Verdict]string{catalog.GoesWrong: scene.ToneWrong, catalog.StaysRight: scene.ToneGood}
 	for _, row := range d.Strips() {
 		if right || row.Patch < 0 || row.Patch == patch {
-			s.Rows = append(s.Rows, strip{row, tones[row.Verdict], row.Dial != d.Attack().Dial})
+			opens := len(s.Rows) == 0 || row.Second != s.Rows[len(s.Rows)-1].Second
+			s.Rows = append(s.Rows, strip{row, tones[row.Verdict], opens})
 		}
 	}
 	return s

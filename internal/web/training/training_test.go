@@ -174,7 +174,8 @@ func TestSlides_hourLongPlan(t *testing.T) {
 		if found := unknown.FindString(fmt.Sprint(slide.Text, slide.Scene, slide.Setting, slide.Notes)); found != "" {
 			t.Errorf("slide %d mentions %q", i+1, found)
 		}
-		if slide.Open != nil && slices.ContainsFunc(s.Parts, func(p agenda.Part) bool { return p.Lesson.Title == slide.Part }) {
+		titled := func(p agenda.Part) bool { return p.Lesson.Title == slide.Part }
+		if slide.Open != nil && slices.ContainsFunc(s.Parts, titled) {
 			t.Errorf("slide %d asks below the lesson's title", i+1)
 		}
 	}
