@@ -191,14 +191,16 @@ func glyph(path string, row Row) []Shape {
 }
 
 const (
-	bolt     = "m3-10l-9 11h4.5l-2 9l9-11h-4.5z"
-	dot      = "m0-5a5 5 0 1 0 .1 0z"
-	disc     = "m0-11a11 11 0 1 0 .1 0z"
-	ring     = "m0-4a4 4 0 1 0 .1 0z"
-	cross    = "m-6-6l12 12m0-12l-12 12"
-	diamond  = "m0-6l6 6l-6 6l-6-6z"
-	triangle = "m0-7l7 12h-14z"
-	unequal  = "m-5-2.5h10m-10 5h10m-2.5-8.5l-5 12"
+	bolt      = "m3-10l-9 11h4.5l-2 9l9-11h-4.5z"
+	dot       = "m0-5a5 5 0 1 0 .1 0z"
+	disc      = "m0-11a11 11 0 1 0 .1 0z"
+	smallDisc = "m0-9a9 9 0 1 0 .1 0z"
+	bang      = "m0-5v5m0 4v.5"
+	ring      = "m0-4a4 4 0 1 0 .1 0z"
+	cross     = "m-6-6l12 12m0-12l-12 12"
+	diamond   = "m0-6l6 6l-6 6l-6-6z"
+	triangle  = "m0-7l7 12h-14z"
+	unequal   = "m-5-2.5h10m-10 5h10m-2.5-8.5l-5 12"
 )
 
 const (
@@ -338,6 +340,11 @@ var Pixels = map[Style]PixelLook{
 	StyleRefused: {
 		Roomy: true, Apart: 0.7, Spots: over(Row{DY: 0.9}, Row{DY: -0.9}),
 		Shapes: ringShapes,
+	},
+	StyleWake: {
+		OverLines: true, Bold: true, Ground: "plate",
+		Spots:  []Spot{{At: AtStart, DX: 0.7}, {At: AtStart, DX: -0.7, Anchor: 1}},
+		Shapes: append(glyph(smallDisc, level), Shape{Glyph: bang, Stroke: "page", Width: 2.4}),
 	},
 	StyleFailed:    incidentLook(ringShapes, over(above), beside(below)),
 	StyleTurn:      incidentLook(glyph(diamond, level), over(above), beside(below)),
