@@ -23,7 +23,7 @@ func TestDuel_inBrowser(t *testing.T) {
 	for name, test := range map[string]func(reader){
 		"dialKeys": dialKeys, "dialPointer": dialPointer, "places": places, "ownRun": ownRun, "patches": patches,
 		"score": honestScore, "links": duelLinks, "clicker": duelClicker, "fewControls": fewControls,
-		"wakeUps": wakeUps, "noFuture": noFuture,
+		"wakeUps": wakeUps, "deadlock": deadlock, "noFuture": noFuture,
 	} {
 		t.Run(name, func(t *testing.T) { test(reader{b.For(t), t}) })
 	}
@@ -249,7 +249,16 @@ func fewControls(r reader) {
 func wakeUps(r reader) {
 	d := r.openDuel(herd, "leg=move")
 	for _, p := range d.Attack().Positions {
-		r.finds(`new Set([...document.querySelectorAll("#figures path.wake")].map(e => e.dataset.sign)).size`, p.Count)
+		r.finds(`new Set([...document.querySelectorAll("#figures path.wake")]
+			.map(e => e.transform.baseVal[0].matrix.f)).size`, p.Count) // lanes
+		r.Press(kb.ArrowRight)
+	}
+}
+
+func deadlock(r reader) {
+	d := r.openDuel("database/06-deadlock-order", "leg=move")
+	for _, p := range d.Attack().Positions {
+		r.finds(`document.querySelectorAll("#figures .cross.wrong").length == 2`, p.Breaks)
 		r.Press(kb.ArrowRight)
 	}
 }

@@ -64,12 +64,13 @@ function addLayers(parent, { width, height, moving }, left) {
 /** The heights of a figure's lanes. */
 class Rows {
   /** @param {View} view */
-  constructor({ run, height, rem, variants = [run] }) {
+  constructor({ run, height, rem, fixed, variants = [run] }) {
     const { heights, middles, strands } = run.layout;
     const hasCommands = variants.some(({ layout }) => layout.commands.length);
     this.listsCommands = hasCommands && height > Math.max(heights.length * 1.5 + 4.5, 14) * rem;
     this.top = 2.1 * rem;
-    this.bottom = height - (this.listsCommands ? 2.5 : 0.3) * rem;
+    const commandsHeight = fixed ? 1.5 : 2.5; // without and with the replies
+    this.bottom = height - (this.listsCommands ? commandsHeight : 0.3) * rem;
     let y = this.top + 0.7 * rem;
     const laneHeight = (this.bottom - y) / heights.reduce((a, b) => a + b, 0);
     this.heights = heights.map((weight) => weight * laneHeight);

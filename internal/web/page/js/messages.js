@@ -44,7 +44,9 @@ export function drawMessages(f) {
     const x2 = arrival ? f.x(arrival.at) : f.nowX + Math.min(f.fit.unit * 0.75, 2 * f.rem);
     if (!flight || x2 < f.left) continue;
     const active = current.includes(f.step - i);
-    if (!active && (i === f.step || x2 - f.x(at) < 1 || valueAt(f.layout.fleeting, i))) continue;
+    // A fixed axis gives a write no width, yet the reader must see whose it is.
+    const kept = f.view.fixed && f.run.lanes[peer].role === "resource";
+    if (!active && (i === f.step || (x2 - f.x(at) < 1 && !kept) || valueAt(f.layout.fleeting, i))) continue;
     const [x1, y1] = [f.x(at), f.edge(lane)];
     const y2 = y1 + (f.edge(peer) - y1) * (arrival ? 1 : 0.75);
     let end = arrowHead(x2, y2, Math.atan2(y2 - y1, x2 - x1), active ? currentHead : pastHead);
@@ -54,7 +56,8 @@ export function drawMessages(f) {
       const look = `path.message.active.${f.succeeds(f.step) ? "good" : "ink"}`;
       shape(f.layers.messages, look, { d, pathLength: 1 });
       shape(f.layers.messages, `${look}.tip`, { d: end });
-    } else if (x2 - x1 < measures.leastSlant) past.faint += d;
+    } else if (kept) past.clear += d + end;
+    else if (x2 - x1 < measures.leastSlant) past.faint += d;
     else past[f.layout.busy ? "faint" : "clear"] += d + end;
   }
   for (const [strength, d] of Object.entries(past)) shape(f.layers.messages, `path.message.${strength}`, { d });
@@ -102,7 +105,7 @@ export function drawCommands(f) {
     const look = { mono: true, size: 0.76, ...(i === f.step && { tone: "ink", weight: 700 }) };
     const name = f.labels.cut(say(short), 9 * f.rem, look) + (count > 1 ? ` ×${count}` : "");
     const spots = (reply ? [0.5, 0.25, 0.1] : [0.95]).map((anchor) => /** @type {Spot} */ ([x, f.bottom + 0.7 * f.rem, anchor]));
-    if (!f.labels.put(name, spots, look) || !replies) continue;
+    if (!f.labels.put(name, spots, look) || !replies || f.view.fixed) continue;
     // A reply may reach halfway to its neighbours.
     const gaps = shown.map(([j]) => Math.abs(f.stepX(j) - x) || Infinity);
     const room = Math.min(...gaps, 2 * (x - f.left), 2 * (f.right - x), 12 * f.rem) - 0.5 * f.rem;

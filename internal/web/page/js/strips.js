@@ -6,7 +6,7 @@ import { say, unbroken } from "./text.js";
 import { words } from "./words.js";
 
 /** A scale with more values labels only some. */
-const mostLabels = 6;
+const mostLabels = 8;
 
 /** @param {Patch} patch */
 export const patchSign = ({ right }) =>

@@ -3,12 +3,42 @@
 import { shape } from "./dom.js";
 import { arrowHead } from "./messages.js";
 import { spans } from "./runs.js";
+import { say } from "./text.js";
+
+/**
+ * A whole run has no now, so each client's last wait points at its blocker where it begins. A deadlock wins.
+ * @param {Frame} f
+ */
+function drawPastWaits(f) {
+  const waits = f.signs.filter(({ look, lane, to }) => look.part === "wait" && to >= 0 && to !== lane);
+  const byLane = new Map([...waits, ...waits.filter(({ tone }) => tone === "wrong")].map((wait) => [wait.lane, wait]));
+  for (const { lane, to, step, tone, forms } of byLane.values()) {
+    const down = Math.sign(to - lane);
+    const [x, y1, y2] = [f.stepX(step), f.ys[lane] + down * 0.4 * f.rem, f.ys[to] - down * 0.4 * f.rem];
+    const [side, middle] = [down * f.rem, (y1 + y2) / 2];
+    shape(f.layers.marks, `path.cross.${tone}`, {
+      d: `M${x + side / 2} ${y1}Q${x + 1.5 * side} ${middle} ${x + side / 2} ${y2}`,
+    });
+    shape(f.layers.marks, `path.solid.${tone}`, { d: arrowHead(x + side / 2, y2, Math.atan2(y2 - middle, -side), 10) });
+    const y = f.ys[lane] - down * f.rem;
+    f.labels.put(
+      say(forms[0]),
+      [
+        [x, y, 0.5],
+        [x, y],
+        [x, y, 1],
+      ],
+      { tone, weight: 600, plate: "plate" },
+    );
+  }
+}
 
 /**
  * Draws an arrow from each blocked client to its blocker, right of now.
  * @param {Frame} f
  */
 export function drawWaits(f) {
+  if (f.view.whole) return drawPastWaits(f);
   const waits = f.signs.filter(({ look, end }) => look.part === "wait" && end > f.step);
   const x = f.nowX + 2 * f.rem;
   for (const wait of waits) {
