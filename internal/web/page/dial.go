@@ -105,18 +105,20 @@ func narrationAt(rec *catalog.Recording, step int) i18n.Text {
 
 // alignLanes gives each lane the most room that it needs at any position, so that it stays in place.
 func (r *round) alignLanes() {
-	above, below := map[i18n.Text]float64{}, map[i18n.Text]float64{}
+	type lane struct{ index, of int }
+	above, below := map[lane]float64{}, map[lane]float64{}
 	for _, p := range r.Positions {
-		for i, lane := range p.Sketch.Lanes {
-			f := p.Sketch.Layout
-			above[lane.Name] = max(above[lane.Name], f.Middles[i])
-			below[lane.Name] = max(below[lane.Name], f.Heights[i]-f.Middles[i])
+		f := p.Sketch.Layout
+		for i, height := range f.Heights {
+			l := lane{i, len(f.Heights)}
+			above[l], below[l] = max(above[l], f.Middles[i]), max(below[l], height-f.Middles[i])
 		}
 	}
 	for _, p := range r.Positions {
-		for i, lane := range p.Sketch.Lanes {
-			p.Sketch.Layout.Middles[i] = above[lane.Name]
-			p.Sketch.Layout.Heights[i] = above[lane.Name] + below[lane.Name]
+		f := p.Sketch.Layout
+		for i := range f.Heights {
+			l := lane{i, len(f.Heights)}
+			f.Middles[i], f.Heights[i] = above[l], above[l]+below[l]
 		}
 	}
 }

@@ -13,9 +13,9 @@ import (
 	"github.com/lockstep-sim/lockstep/lessons"
 )
 
-// readAll presses the main button along the route, turns each dial all the way and tries the patches.
+// readAll presses the main button along the route, turns each dial and tries the patches.
 // Then it walks the narrated variants, looks at the end of the others, compares and prints. It returns the flaws.
-const readAll = `((...wrongPatches) => {
+const readAll = `((stride, ...wrongPatches) => {
 	const $ = id => document.getElementById(id), flaws = {};
 	const all = selector => [...document.querySelectorAll(selector)];
 	const boxes = selector => JSON.stringify(all(selector).map(e => e.getBoundingClientRect())), button = boxes("#next");
@@ -37,7 +37,7 @@ const readAll = `((...wrongPatches) => {
 	};
 	const turnDial = () => {
 		const dial = all("#dial input")[0], start = +dial.value, frames = {};
-		for (const value of [...Array(+dial.max + 1).keys(), start]) {
+		for (const value of [...Array(+dial.max + 1).keys()].filter(i => dial.max < 8 || i % stride == 0).concat(start)) {
 			dial.value = value;
 			dial.dispatchEvent(new Event("input"));
 			check();
@@ -90,21 +90,24 @@ func sample(r reader) { r.readsLesson("database/06-deadlock-order") }
 
 func (r reader) readsLesson(id string) {
 	html := lessonPage(r.t, id, Options{})
-	wrongPatches := ""
+	args := "5," // on a long dial, every fifth position
+	if sweep.Wanted() {
+		args = "1,"
+	}
 	if m := built[id].plan.Material; m != nil && m.Duel != nil {
 		for i, p := range m.Duel.Patches {
 			if !p.Right {
-				wrongPatches += fmt.Sprint(i, ",")
+				args += fmt.Sprint(i, ",")
 			}
 		}
 	}
 	r.OpenHTML(html, "lang=en")
-	r.finds(readAll+"("+wrongPatches+")", "[]")
+	r.finds(readAll+"("+args+")", "[]")
 	r.flipsLikeTimeline(built[id])
 	r.Size(390, 844)
 	r.OpenHTML(html, "lang=zh")
 	r.sees("#read", "课文")
-	r.finds(readAll+"("+wrongPatches+")", "[]")
+	r.finds(readAll+"("+args+")", "[]")
 }
 
 // flipsLikeTimeline presses v at each variant's stops and before them. The terminal also
