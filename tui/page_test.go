@@ -54,7 +54,7 @@ func screensOfTerminal(a *screen.App) []string {
 	screens := []string{describeScreen(viewOf(a))}
 	for patch := 0; screens[len(screens)-1] != "ending" && len(screens) < 400; {
 		key := "enter"
-		if board := viewOf(a).Board; board != nil && board.Screen.Kind == route.KindMend {
+		if board := viewOf(a).Board; board != nil && len(board.Screen.Choices) > 1 {
 			patch++
 			key = fmt.Sprint(patch)
 		}

@@ -43,7 +43,7 @@ type toldStop struct {
 	Headline scene.Headline `json:"headline"`
 	Request  *scene.Request `json:"request,omitempty"`
 	Current  []int          `json:"current"` // see [layout.Figure.Current]
-	Signs    []layout.First `json:"signs"`   // those that it may explain, the best first
+	Signs    []layout.First `json:"signs"`   // those that are new since the stop before, the best first
 }
 
 func newDial(d *catalog.Duel) dial { return dial{d.Values, d.Places, map[string]*round{}} }
@@ -80,7 +80,12 @@ func (s Source) positionOf(from catalog.Position) (position, error) {
 			Headline: run.Headlines[run.Steps[step].Headline], Request: run.Steps[step].Request,
 		}
 		for _, sign := range signs {
-			stop.Signs = append(stop.Signs, told.Signs[sign])
+			first := told.Signs[sign]
+			isNew := i == 0 || first.Step > p.Stops[i-1].Step
+			isOver := first.Kind == layout.KindWait && run.Lanes[first.Lane].Status.At(step) != scene.StatusWaits
+			if isNew && !isOver {
+				stop.Signs = append(stop.Signs, first)
+			}
 		}
 		p.Stops = append(p.Stops, stop)
 	}

@@ -58,6 +58,7 @@ func dialKeys(r reader) {
 	for i, p := range d.Attack().Positions[:5] {
 		r.reads(p.Result)
 		r.finds(`document.querySelectorAll("#dial .clean, #dial .breaking").length`, i+1)
+		r.finds(`[headline.textContent.includes("You broke it"), next.matches(".modest")]`, []bool{p.Breaks, !p.Breaks})
 		r.finds(dial+".ariaValueText", d.Values[i].En+": the rule "+map[bool]string{false: "holds", true: "breaks"}[p.Breaks])
 		r.Press(kb.ArrowRight)
 	}
@@ -70,7 +71,7 @@ func dialKeys(r reader) {
 	r.finds("[location.hash, inJava.open]", "[#leg=move&dial=1 true]")
 
 	r.openDuel(misDelete, "move=2")
-	r.sees("#dialInWords", d.InWords(d.Rounds[catalog.FixLeg]).En)
+	r.sees("#dialInWords", d.InWords(d.Rounds[d.Patches[d.RightPatch()].LastRound()]).En)
 	r.finds(`document.querySelectorAll("#dial .clean").length`, len(d.Values))
 }
 
@@ -128,7 +129,7 @@ func ownRun(r reader) {
 		}
 	}
 	r.Reload()
-	r.Press(kb.Enter, kb.Enter, kb.Enter)
+	r.Eval(`for (let i = 0; i < 20 && lockstep.now().move != "rematch"; i++) next.click()`, nil)
 	fixed := d.Rounds[catalog.FixLeg].Positions[len(d.Values)-1]
 	r.reads(narrationAt(fixed.Recording, fixed.Stops[0]))
 }
@@ -136,7 +137,7 @@ func ownRun(r reader) {
 func patches(r reader) {
 	d := r.openDuel(misDelete, "leg=mend")
 	r.Axe()
-	strips := []string{d.InWords(d.Attack()).En}
+	const shown = `[...document.querySelectorAll(".strips .cells[role=img]")].map(e => e.ariaLabel)`
 	for i, p := range d.Patches {
 		if p.Right {
 			continue
@@ -144,10 +145,13 @@ func patches(r reader) {
 		r.Click(fmt.Sprintf(".patches button:nth-child(%d)", i+1))
 		r.sees("#headline", "✗ "+p.Label.En)
 		r.reads(p.Verdict)
-		for _, name := range p.Rounds {
-			strips = append(strips, d.InWords(d.Rounds[name]).En)
+		var tried []string
+		for _, s := range d.Strips() {
+			if s.Patch <= i && s.Patch != d.RightPatch() {
+				tried = append(tried, d.InWords(s.Round).En)
+			}
 		}
-		r.finds(`[...document.querySelectorAll(".strips .cells[role=img]")].map(e => e.ariaLabel)`, strips)
+		r.finds(shown, tried)
 		r.sees(".strips", d.Rule.En)
 		r.Press(kb.Enter)
 		r.finds(`!!document.querySelector("#dial .current.breaking")`, true)
@@ -162,6 +166,11 @@ func patches(r reader) {
 	r.Axe()
 	r.Dark(true)
 	r.Axe()
+
+	r.openDuel(misDelete, "leg=mend")
+	r.Press(kb.Enter)
+	r.finds(shown+".length", len(d.Strips()))
+	r.sees(".scale", "Second attack: "+d.Rounds[d.Patches[d.RightPatch()].LastRound()].Dial.En)
 }
 
 func honestScore(r reader) {
@@ -205,7 +214,7 @@ func duelLinks(r reader) {
 	}
 	start := string(built[misDelete].plan.Graph().Start)
 	for fragment, want := range map[string]string{
-		"ending=try": "dial move", "move=2&pick=9": "dial rematch", "variant=mend": "mend",
+		"ending=try": "dial move", "move=2&pick=9": "dial " + d.Patches[d.RightPatch()].LastRound(), "variant=mend": "mend",
 		"leg=move&screen=2&dial=1": "why 0 move", "leg=move&screen=99&dial=-1": "dial move",
 		"move=7&pick=x": start, "leg=__proto__": start, "ending=1": "", "at=2ms": "", "variant=del": "",
 	} {

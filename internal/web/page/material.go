@@ -53,6 +53,7 @@ type strip struct {
 	Round  string `json:"round"`
 	Patch  int    `json:"patch"`
 	Judged bool   `json:"judged,omitempty"` // it carries its patch's sign
+	Second bool   `json:"second,omitempty"`
 }
 
 // materialOf converts a lesson's material, which may be nil.
@@ -91,7 +92,7 @@ func (p *Page) duelOf(from *catalog.Duel) (*duel, error) {
 	}
 	if from.Attack() != nil {
 		for _, row := range from.Strips() {
-			d.Strips = append(d.Strips, strip{row.Name, row.Patch, row.Verdict != catalog.Unjudged})
+			d.Strips = append(d.Strips, strip{row.Name, row.Patch, row.Verdict != catalog.Unjudged, row.Second})
 		}
 	}
 	return d, nil

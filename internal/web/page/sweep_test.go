@@ -25,7 +25,7 @@ const readAll = `((stride, ...wrongPatches) => {
 	const check = () => {
 		flaw("button moved", boxes("#next") != button);
 		flaw("card empty", !$("narration").textContent.trim());
-		flaw("text cut", all(".excerpt, .reading, .cell, .in-round #request, #next span")
+		flaw("text cut", all(".excerpt, .reading, .places .cell, .in-round #request, #next span")
 			.some(e => e.scrollWidth > e.clientWidth + 1 || e.scrollHeight > e.clientHeight + 3));
 		flaw("missing value", /undefined|NaN|Infinity|\[object|%!/.test($("player").innerHTML));
 		for (const name of (` + misplaced + `)()) flaw(name, true);

@@ -64,7 +64,7 @@ func TestSetupOf_reversesNameOf(t *testing.T) {
 func TestSearch_anotherWay(t *testing.T) {
 	c := start(t, Config{})
 	find := func(id string) string {
-		body := string(c.expect(c.post("search", request{Run: safe, Search: id}), 200, "Broken by"))
+		body := string(c.expect(c.post("search", request{Run: safe, Search: id}), 200, `{"result"`))
 		return decode[struct{ Result struct{ Run string } }]([]byte(body[strings.Index(body, `{"result"`):])).Result.Run
 	}
 	first, second := find("a"), find("a")

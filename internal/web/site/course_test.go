@@ -89,7 +89,7 @@ func TestSite_courseFromFrontPage(t *testing.T) {
 		t.Errorf("the signs %q were taught by %q", kinds, taught)
 	}
 	v.finds(`location.pathname.endsWith("/score.html")`)
-	v.sees("#total", fmt.Sprintf("0 of %d.", choices))
+	v.sees("#total", fmt.Sprintf("0 of %d right", choices))
 	v.finds(`broke.textContent == "" && document.querySelectorAll("#path .done").length == 12`)
 	v.finds(`["exercises", "interview"].every(name => document.querySelector("main a[href^=" + name + "]"))`)
 

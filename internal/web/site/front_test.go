@@ -200,7 +200,7 @@ func visitProgress(v visitor) {
 	v.sees("#onward", "Continue: ")
 	v.finds(fmt.Sprintf(`document.getElementById("onward").href.includes(%q)`, coursePath(course[1])))
 	v.follow("#toScore")
-	v.sees("h1", fmt.Sprintf("You foresaw 0 of %d.", asked))
+	v.sees("h1", fmt.Sprintf("0 of %d right", asked))
 	v.finds(`document.querySelector("#asked-next a").href.includes("redis/08")`)
 	v.finds(fmt.Sprintf(`[...document.querySelectorAll("#again a")].map(a => a.dataset.lesson).join() == %q`, course[0]))
 

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
+	"strings"
 )
 
 // released reads a file that was recorded from the site of 4ddd3021.
@@ -32,14 +33,15 @@ func visitReleasedLinks(v visitor) {
 			v.visit(page)
 		}
 		var got struct {
-			Screen, Variant string
-			Wins            bool
-			At              float64
+			Move, Screen, Variant string
+			Wins                  bool
+			At                    float64
 		}
 		v.Eval(fmt.Sprintf(follow, link.Fragment), &got)
 		arrived := got.Variant == link.Variant && got.At > 0 // a lock's requests may change, and shift the moment
 		if link.Move != "" {
-			arrived = got.Screen == "dial "+link.Move && (link.Option == "" || got.Wins == link.Wins)
+			arrived = got.Move == link.Move && strings.HasPrefix(got.Screen, "dial") &&
+				(link.Option == "" || got.Wins == link.Wins)
 		}
 		if !arrived {
 			v.t.Errorf("%+v opens %+v", link, got)

@@ -58,7 +58,7 @@ var words = map[string]i18n.Text{
 	"noSearch": i18n.New("The search needs the file search.js beside this page.", "搜索需要与本页同目录的 search.js 文件。"),
 
 	"scoreTitle":  i18n.New("Your score", "你的成绩"),
-	"total":       i18n.New("You foresaw {right} of {asked}.", "{asked} 道题，你答对了 {right} 道。"),
+	"total":       i18n.New("{right} of {asked} right at the first try.", "{asked} 道题，你一次答对了 {right} 道。"),
 	"totalBroke":  i18n.New("Locks that you broke yourself: {broke}.", "你亲手攻破了 {broke} 把锁。"),
 	"scoreLead":   i18n.New("Only your first answer to a question counts. It stays in this browser.", "每道题只算第一次作答，记录只保存在这个浏览器里。"),
 	"seeAgain":    i18n.New("See these again", "这几课值得再看一遍"),

@@ -37,6 +37,20 @@ function drawNow(f) {
   shape(f.layers.labels, "path.solid.ink", { d: `M${nowX - 6} ${top - 5}h12v8l-6 5l-6-5z` });
 }
 
+/** The factor by which the pace of an axis may change without a sign. */
+const unmarkedChange = 1.3;
+
+/**
+ * @param {Frame} f
+ * @param {number[]} knots
+ */
+function markChangesOfPace(f, knots) {
+  const paces = knots.slice(1).map((time, i) => (f.x(time) - f.x(knots[i])) / (time - knots[i]));
+  for (let i = 1; i < paces.length; i++)
+    if (Math.max(paces[i] / paces[i - 1], paces[i - 1] / paces[i]) > unmarkedChange)
+      shape(f.layers.ground, "path.fold.pace", { d: `M${f.x(knots[i]) - 4} ${f.top + 5}l4-10m0 10l4-10` });
+}
+
 /**
  * Draws round times, which stay while a dial changes the run. Each stretch between two knots has its own pace.
  * @param {Frame} f
@@ -45,6 +59,7 @@ function drawNow(f) {
 export function drawFixedAxis(f, { times }) {
   shape(f.layers.ground, "path.rule", { d: `M${f.left} ${f.top}H${f.right}` });
   if (!f.view.whole) drawNow(f);
+  markChangesOfPace(f, times);
   const ticks = times.slice(1).flatMap((to, i) => {
     const least = ((to - times[i]) * (f.narrow ? 4 : 6) * f.rem) / (f.x(to) - f.x(times[i]));
     const pitch = [1, 2, 5, 10].map((n) => n * 10 ** Math.floor(Math.log10(least))).find((n) => n >= least) ?? to;
@@ -52,7 +67,7 @@ export function drawFixedAxis(f, { times }) {
     return Array.from({ length: Math.floor(to / pitch) - first + 1 }, (_, n) => (first + n) * pitch);
   });
   for (const time of new Set([...ticks, ...times]))
-    if (f.labels.put(duration(time), [[f.x(time), f.top - 0.85 * f.rem, time ? 0.5 : 0.25]]))
+    if (f.labels.put(duration(time), [[f.x(time), f.top - 0.85 * f.rem, time ? 0.5 : 0.25]]) && !times.includes(time))
       shape(f.layers.ground, "path.fold", { d: `M${f.x(time)} ${f.top - 3}v6` });
 }
 

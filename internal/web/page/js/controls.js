@@ -55,7 +55,9 @@ export function showDial(arrived) {
 }
 
 export function showControls() {
-  fill(byId("next"), el("span", nextAction().text), set(el("kbd", "enter"), { "aria-hidden": true }));
+  const { text, givesAway = false } = nextAction();
+  byId("next").classList.toggle("modest", givesAway);
+  fill(byId("next"), el("span", text), set(el("kbd", "enter"), { "aria-hidden": true }));
   fill(byId("position"), !state.ending && !material() && say(words.step, state.step, lastStep(state.run)));
   fill(byId("copy"), say(words.copy));
   set(byId("play"), { "aria-label": say(state.playing ? words.pause : words.play) });

@@ -63,6 +63,7 @@ export class Dial {
       const cell = cellOf(position, visited?.has(i));
       cell.classList.toggle("current", i === index);
       if (places) cell.append(el("span", unbroken(values[i])));
+      else if (i === index) fill(cell, el("span.handle", ...cell.children));
       return cell;
     });
     const hint = el("small", say(places ? words.pickPlace : words.drag), " ", el("kbd", "←"), " ", el("kbd", "→"));

@@ -4,7 +4,7 @@ type CodeLine = { sign?: "+" | "-"; tokens: Line };
 type Sheet = { title: Words; blocks: { caption: Words; lines: CodeLine[] }[]; text: Markup };
 type Patch = { label: Words; lines: CodeLine[]; right?: boolean; verdict: Markup };
 type RunningCode = Pick<Run, "files" | "paths" | "source">;
-type Strip = { round: string; patch: number; judged?: boolean };
+type Strip = { round: string; patch: number; judged?: boolean; second?: boolean };
 
 interface DialData {
   values: Words[];

@@ -45,7 +45,7 @@ function noteSeen(screen) {
  * @param {RouteScreen} screen
  */
 function variantBehind(screen) {
-  const mended = roundBehind(screen) === fixLeg;
+  const mended = screen.leg === fixLeg || roundBehind(screen) === fixLeg;
   return (mended && runNamed(data.ending.outcomes?.at(-1)?.variant ?? null)) || route[0];
 }
 

@@ -67,8 +67,9 @@ function occupied(f, area) {
  * @param {HTMLElement} note
  * @param {Element} glow
  * @param {number} lane of the sign
+ * @param {number} reach the greatest distance from the glow, in pixels
  */
-export function placeNote(box, f, note, glow, lane) {
+export function placeNote(box, f, note, glow, lane, reach) {
   box.append(note);
   const [area, target] = [box.getBoundingClientRect(), glow.getBoundingClientRect()];
   const [taken, zoom, margin] = [occupied(f, area), area.width / f.right, noteGrid / 2];
@@ -76,7 +77,7 @@ export function placeNote(box, f, note, glow, lane) {
   for (const maxWidth of ["", "12rem"]) {
     note.style.maxWidth = maxWidth;
     const [width, height] = [note.offsetWidth + 2 * margin, note.offsetHeight + 2 * margin];
-    let nearest = Infinity;
+    let nearest = reach;
     for (let top = area.top + f.top * zoom; top + height <= area.bottom; top += margin)
       for (let left = area.left + f.left * zoom; left + width <= area.right; left += noteGrid) {
         const spot = { left, top, right: left + width, bottom: top + height };
@@ -87,7 +88,7 @@ export function placeNote(box, f, note, glow, lane) {
         nearest = distance;
         Object.assign(note.style, { left: `${left + margin - area.left}px`, top: `${top + margin - area.top}px` });
       }
-    if (nearest < Infinity) return true;
+    if (nearest < reach) return true;
   }
   note.style.maxWidth = "";
   return false;

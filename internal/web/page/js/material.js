@@ -25,10 +25,12 @@ function sheetParts({ sheet = "" }) {
 /** @param {RouteScreen} screen */
 function dialParts(screen) {
   const { breaks, result } = dialAt(screen).position;
-  const card = [markup(result, breaks ? "div.result.breaking" : "div.result.clean")];
-  if (screen.round !== attackLeg) return { headline: [largeText(duel.question)], card };
-  const cheer = el("p.ask", el("b.fault", say(breaks && state.broke ? words.didIt : words.yourMove)));
-  return { headline: [cheer, largeText(duel.goal)], card };
+  if (screen.round !== attackLeg)
+    return { headline: [largeText(duel.question)], card: [markup(result, breaks ? "div.result.breaking" : "div.result.clean")] };
+  const headline = breaks
+    ? [el("p.opening.win", say(state.broke ? words.didIt : words.thatBreaks)), el("p.achieved", "✓ ", unbroken(duel.goal))]
+    : [el("p.ask", el("b.fault", say(words.yourMove))), largeText(duel.goal)];
+  return { headline, card: [markup(result)] };
 }
 
 /** @param {RouteScreen} screen */
@@ -56,7 +58,7 @@ function mendParts() {
 /** @param {RouteScreen} screen */
 function verdictParts({ patch: index = 0 }) {
   const patch = duel.patches[index];
-  const strips = duel.strips.filter((strip) => strip.patch < 0 || state.tried.has(strip.patch));
+  const strips = duel.strips.filter((strip) => patch.right || strip.patch < 0 || state.tried.has(strip.patch));
   return {
     headline: [el(patch.right ? "p.opening.good" : "p.opening.wrong", patchSign(patch), unbroken(patch.label))],
     card: [markup(patch.verdict)],

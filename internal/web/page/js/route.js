@@ -43,13 +43,17 @@ function startAgain() {
 
 /**
  * Returns what the main button does now. Pressing only that button shows the whole lesson.
- * @returns {{text: string, run(): void}}
+ * @returns {{text: string, givesAway?: boolean, run(): void}}
  */
 export function nextAction() {
   const { asking, screen, presenting } = state;
   const [{ next }, ending] = [data, atLessonEnd()];
   /** @param {"next" | "show"} way */
-  const along = (way, run = () => follow(way)) => ({ text: say(edgeOf(here().screen[way])?.label), run });
+  const along = (way, run = () => follow(way)) => ({
+    text: say(edgeOf(here().screen[way])?.label),
+    givesAway: way === "show" || (screen?.choices?.length ?? 0) > 1,
+    run,
+  });
   if (ending && next)
     return { text: say(next.text), run: () => location.assign(inLanguage(next.href) + (presenting ? "&present=1" : "")) };
   if (ending) return along("next", startAgain);

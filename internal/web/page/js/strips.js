@@ -12,13 +12,15 @@ const mostLabels = 8;
 export const patchSign = ({ right }) =>
   set(right ? el("b.good", "✓ ") : el("b.wrong", "✗ "), { role: "img", "aria-label": say(right ? words.holds : words.fails) });
 
-/** @param {Round} round */
-function scaleRow(round) {
+/** @param {Strip} strip the first of an attack */
+function scaleRow({ round, second }) {
   const { values, places } = duel;
-  const every = values.length > mostLabels ? Math.ceil((values.length - 1) / 3) : 1;
-  const labels = values.map((value, i) => el("span", i % every === 0 && unbroken(value)));
-  const cells = el(places || every === 1 ? "div.cells" : "div.cells.sparse", ...labels);
-  return set(el("div.strip.scale", el("span", say(round.dial)), cells), { "aria-hidden": true });
+  const sparse = !places && values.length > mostLabels;
+  const thirds = [0, 1, 2, 3].map((n) => Math.round((n * (values.length - 1)) / 3));
+  const labels = values.map((value, i) => el("span", (!sparse || thirds.includes(i)) && unbroken(value)));
+  const cells = el(sparse ? "div.cells.sparse" : "div.cells", ...labels);
+  const name = el("span", second && el("b.fault", say(words.secondAttack)), say(duel.rounds[round].dial));
+  return el("div.strip.scale", name, set(cells, { "aria-hidden": true }));
 }
 
 /**
@@ -30,7 +32,7 @@ function stripRow({ round: name, patch, judged }, fresh) {
   const cells = el("div.cells", ...round.positions.map((position) => cellOf(position)));
   return el(
     fresh ? "div.strip.tested" : "div.strip",
-    el("span", judged ? patchSign(duel.patches[patch]) : patch >= 0 && "↳ ", unbroken(round.label)),
+    el("span", judged && patchSign(duel.patches[patch]), unbroken(round.label)),
     set(cells, { role: "img", "aria-label": say(round.inWords) }),
   );
 }
@@ -41,8 +43,10 @@ function stripRow({ round: name, patch, judged }, fresh) {
  * @param {number} [tested] the patch to stress
  */
 export function stripsOf(strips, tested) {
-  const first = duel.rounds[strips[0].round];
-  const rows = strips.map((strip) => stripRow(strip, strip.patch === tested));
+  const rows = strips.flatMap((strip, i) => [
+    (i === 0 || strip.second !== strips[i - 1].second) && scaleRow(strip),
+    stripRow(strip, strip.patch === tested),
+  ]);
   const rule = el("p.note", say(words.rule, say(duel.rule)));
-  return el("div.strips", el("h2", unbroken(duel.question)), scaleRow(first), ...rows, rule);
+  return el("div.strips", el("h2", unbroken(duel.question)), ...rows, rule);
 }

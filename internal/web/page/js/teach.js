@@ -1,8 +1,8 @@
 // Explains each sign where a reader first meets it. The browser's storage remembers which have been explained.
 /** @import { Frame } from "./frame.js" */
 
-import { byId, el, fill } from "./dom.js";
-import { dialAt } from "./duel.js";
+import { el, fill } from "./dom.js";
+import { dialAt, fixLeg } from "./duel.js";
 import { here } from "./graph.js";
 import { highlightSign, placeNote } from "./hint.js";
 import { state } from "./state.js";
@@ -10,6 +10,9 @@ import { attempt } from "./storage.js";
 import { say } from "./text.js";
 
 const signsKey = "lockstep-signs";
+
+/** How far a note may stand from its sign in a duel's figure, in rem. */
+const noteReach = 2.6;
 
 const storedSigns = () => attempt(() => localStorage.getItem(signsKey))?.split(" ") ?? [];
 
@@ -24,7 +27,7 @@ let taughtSign;
 /** Returns the signs that the screen may explain, the best first. */
 function newSigns() {
   const { screen, on } = here();
-  if (!on || state.presenting || state.compared || state.ghost) return [];
+  if (!on || screen.leg === fixLeg || state.presenting || state.compared || state.ghost) return [];
   const signs = screen.round ? dialAt(screen).stop?.signs : screen.signs?.map((i) => state.run.signs[i]);
   return (signs ?? []).filter(({ kind }) => !knownSigns.has(kind) || explainedOn.get(screen) === kind);
 }
@@ -41,7 +44,7 @@ export function learnSign() {
 
 /**
  * Draws a figure, and explains the first new sign that is visible. Where the figure has no room for the
- * sentence, that goes below it.
+ * sentence, that goes below it. A duel's figure must stay in place, so it leaves that sign to a later screen.
  * @param {HTMLElement} box
  * @param {() => Frame} draw fills the box
  */
@@ -52,10 +55,10 @@ export function drawExplained(box, draw) {
     if (!glow) continue;
     taughtSign = sign;
     const note = el("b.sign-note", say(sign.sentence));
-    if (placeNote(box, frame, note, glow, sign.lane)) break;
+    if (placeNote(box, frame, note, glow, sign.lane, frame.view.fixed ? noteReach * frame.rem : Infinity)) break;
     if (frame.view.fixed) {
-      byId("request").prepend(note); // which has room, so that the picture stays
-      break;
+      for (const node of [note, glow, ...box.querySelectorAll(".example")]) node.remove();
+      continue;
     }
     fill(box).after(note);
     const smaller = draw();
