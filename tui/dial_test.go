@@ -45,13 +45,15 @@ func cellOf(frame, text string) (x, y int) {
 }
 
 func TestDial_keysAndMouse(t *testing.T) {
-	const knob, each = "[●]", 3
+	const knob = "[●]"
 	a := atLeg(newcomer(t), delLesson, catalog.AttackLeg)
 	screentest.Press(a, "left", "right", "right", "left")
 	wantPosition(t, a, 1)
+	before, _ := cellOf(screentest.Seen(a), knob)
 	screentest.MouseAt(a, 40, 8, tea.MouseButtonWheelDown)
 	wantPosition(t, a, 2)
 	x, y := cellOf(screentest.Seen(a), knob)
+	each := x - before
 	screentest.MouseAt(a, x+5*each, y, tea.MouseButtonLeft)
 	wantPosition(t, a, 7)
 	drag := func(x int) {
@@ -76,9 +78,10 @@ func TestDial_places(t *testing.T) {
 
 func TestDial_coloursOnlyVisitedPositions(t *testing.T) {
 	a := atLeg(newcomer(t), delLesson, catalog.AttackLeg)
-	for _, want := range []int{0, 3} {
-		if _, dial, _ := strings.Cut(screentest.Seen(a), "\n ╭"); strings.Count(dial, "█") != want {
-			t.Errorf("want %d red cells:\n%s", want, dial)
+	for _, visited := range []bool{false, true} {
+		_, dial, _ := strings.Cut(screentest.Seen(a), "\n ╭")
+		if strings.Contains(dial, "█") != visited || strings.Contains(dial, "─█") != visited {
+			t.Errorf("want red after an unknown stretch: %t\n%s", visited, dial)
 		}
 		screentest.Press(a, "G", "g")
 	}

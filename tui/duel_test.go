@@ -46,10 +46,32 @@ func wantLeg(t *testing.T, a *screen.App, name string) {
 // atAttack enters the course's third lesson from the start screen, and skips to its dial.
 func atAttack(t *testing.T) (*screen.App, *catalog.Duel) {
 	a := newcomer(t)
-	for screentest.Press(a, "j", "j", "enter"); viewOf(a).Shown.Name != catalog.AttackLeg; {
-		screentest.Press(a, "n")
-	}
+	screentest.Press(a, "j", "j", "enter")
+	skipTo(t, a, catalog.AttackLeg)
 	return a, viewOf(a).Board.Duel
+}
+
+func skipTo(t *testing.T, a *screen.App, leg string) {
+	t.Helper()
+	for range viewOf(a).Board.Legs {
+		if viewOf(a).Shown.Name != leg {
+			screentest.Press(a, "n")
+		}
+	}
+	wantLeg(t, a, leg)
+}
+
+func TestDuel_rightAtOnce(t *testing.T) {
+	a, d := atAttack(t)
+	screentest.Press(a, "G")
+	screentest.WantSeen(t, a, "You broke it!")
+	screentest.Press(a, "n")
+	screentest.WantSeen(t, a, "first pick counts")
+	right, _ := patchKeys(d)
+	screentest.Press(a, right)
+	for _, s := range d.Strips() {
+		screentest.WantSeen(t, a, s.Label.En, s.Dial.En, "A second attack")
+	}
 }
 
 // patchKeys returns the keys of the right patch and of a wrong one.
@@ -90,7 +112,7 @@ func TestDuel_wrongPatch(t *testing.T) {
 			continue
 		}
 		screentest.Click(t, a, patch.Label.En)
-		screentest.WantSeen(t, a, d.Rule.En, "✗ "+d.Rounds[patch.Rounds[0]].Label.En)
+		screentest.WantSeen(t, a, d.Rule.En, "✗ "+d.Rounds[patch.LastRound()].Label.En)
 		if seen := screentest.Seen(a); strings.Contains(seen, "✓") {
 			t.Errorf("the verdict shows the right patch:\n%s", seen)
 		}
@@ -127,9 +149,11 @@ func TestDuel_stepsThroughTheOwnRun(t *testing.T) {
 		t.Error("d shows no messages")
 	}
 	screentest.Press(a, "s")
+	b := viewOf(a).Board
+	screentest.WantSeen(t, a, b.Sheets[b.Legs[1].Name].Blocks[0].Caption.Zh)
+	screentest.Press(a, "s")
 	screentest.WantSeen(t, a, "plain_delete.go")
-	screentest.Press(a, "n", "n")
-	wantLeg(t, a, catalog.FixLeg)
+	skipTo(t, a, catalog.FixLeg)
 	wantPosition(t, a, last)
 }
 

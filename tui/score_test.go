@@ -100,3 +100,12 @@ func TestScore_notWhilePresenting(t *testing.T) {
 		t.Errorf("the score is %+v", got)
 	}
 }
+
+func TestEnding_countsTheFirstTry(t *testing.T) {
+	a := newcomer(t)
+	answer(t, a, "1")
+	screentest.Press(a, "pgup", "2")
+	screentest.WantSeen(t, a, "✓ Right")
+	enterUntil(t, a, "done. Remember")
+	screentest.WantSeen(t, a, "0 of 1 right")
+}

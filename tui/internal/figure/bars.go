@@ -40,6 +40,8 @@ func (p *painter) drawBarCell(s *sign, x, y int) {
 		}
 		if s.Solid && p.banded {
 			p.put(x, y, " ", looks.Plain, bar)
+		} else if s.Solid && p.faint {
+			p.put(x, y, p.glyphs.thin, s.ink(), bar)
 		} else {
 			p.put(x, y, p.glyph(s), s.ink(), bar)
 		}

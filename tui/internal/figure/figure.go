@@ -41,6 +41,8 @@ type Options struct {
 	Alike *Figure
 	// Family lists runs that replace each other on the screen, this one among them. Their lanes stay in place.
 	Family []*layout.Figure
+	// TidyHints keeps the sentences of [Figure.Explain] off all lines.
+	TidyHints bool
 
 	compact bool // it takes spare rows only for labels, since air would set it off from its neighbour
 }

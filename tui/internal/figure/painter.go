@@ -42,6 +42,7 @@ type painter struct {
 	grid    []cell // by y*edge + x
 	current *sign  // the one being drawn
 	banded  bool
+	faint   bool // it draws the steps to come, whose bars must not outweigh the past
 }
 
 func (f *Figure) newPainter(a cells.Area, step, first int) *painter {
@@ -174,7 +175,7 @@ func (p *painter) drawStates() {
 // drawFuture draws the steps to come, without their labels.
 func (p *painter) drawFuture(marks []mark) {
 	future := p.newPainter(p.area, p.scale.Last, p.first)
-	future.banded = false
+	future.banded, future.faint = false, true
 	future.drawStates()
 	future.drawMarks(slices.DeleteFunc(slices.Clone(marks), func(m mark) bool { return m.use == label }))
 	p.area.Restyle(func(cells.Look) cells.Look { return looks.Dim })

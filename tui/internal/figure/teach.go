@@ -46,6 +46,29 @@ type hint struct {
 // no label, time or glyph. Without a visible sign it writes nothing.
 func (f *Figure) Explain(a cells.Area, first layout.First, now int) {
 	const look = looks.Title | cells.Reverse
+	best, _ := f.bestHint(a, first, now)
+	if best.text == "" {
+		return
+	}
+	if best.y == 0 {
+		a.Row(0).Clear()
+	}
+	a.Put(best.x, best.y, best.text, look)
+	if max(best.y-best.target.Y, best.target.Y-best.y) > 1 { // the arrow alone could point at another shape
+		a.Sub(best.target.X, best.target.Y, 1, 1).Restyle(func(cells.Look) cells.Look { return look })
+	}
+}
+
+// HasRoomForHint reports whether a hint can point at a sign with no shape or lane between them.
+func (f *Figure) HasRoomForHint(first layout.First, c Cursor) bool {
+	a := f.options.Theme.Canvas(f.options.Width, 1+f.rows.height).Area()
+	f.Draw(a.Sub(0, 1, a.Width(), f.rows.height), c)
+	_, cost := f.bestHint(a, first, c.Step)
+	return cost < obstacleCost
+}
+
+// bestHint returns the cheapest hint with its cost. Its text is empty if none fits.
+func (f *Figure) bestHint(a cells.Area, first layout.First, now int) (hint, int) {
 	best, least := hint{}, math.MaxInt
 	const mostTried = 40 // cells of a long sign
 	targets := f.cellsOf(first, now)
@@ -57,16 +80,7 @@ func (f *Figure) Explain(a cells.Area, first layout.First, now int) {
 			}
 		}
 	}
-	if best.text == "" {
-		return
-	}
-	if best.y == 0 {
-		a.Row(0).Clear()
-	}
-	a.Put(best.x, best.y, best.text, look)
-	if max(best.y-best.target.Y, best.target.Y-best.y) > 1 { // the arrow alone could point at another shape
-		a.Sub(best.target.X, best.target.Y, 1, 1).Restyle(func(cells.Look) cells.Look { return look })
-	}
+	return best, least
 }
 
 // hintsAt returns the hints that point at a cell: one on each side, and one in each other row.
@@ -118,7 +132,7 @@ func (f *Figure) costOf(a cells.Area, h hint) (cost int, ok bool) {
 			return 0, false
 		}
 	}
-	if cost > mostCovered*coverCost {
+	if cost > mostCovered*coverCost || cost > 0 && f.options.TidyHints {
 		return 0, false
 	}
 	for y := min(h.y, h.target.Y) + 1; y < max(h.y, h.target.Y); y++ {

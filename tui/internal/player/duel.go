@@ -65,7 +65,7 @@ func (p *Player) board() *runscreen.Board {
 	d := &p.duel
 	b := &runscreen.Board{
 		Material: d.material, Screen: p.graph().Screen(d.screen), Step: d.step,
-		Visited: d.visited, Tried: d.tried, Unaided: !d.aided && !p.presenting(),
+		Visited: d.visited, Tried: d.tried, Unaided: !d.aided && !p.presenting(), Scored: !d.judged && !p.presenting(),
 	}
 	if b.Round() != nil {
 		b.Position = d.dials.Position(b.Duel, b.Screen)
@@ -145,7 +145,7 @@ func (p *Player) showAttack() {
 // choosePatch shows the verdict on a patch. The first choice among several counts like a guess.
 func (p *Player) choosePatch(i int) {
 	b := p.board()
-	if patches := b.Duel.Patches; len(patches) > 1 && !p.duel.judged && !p.presenting() {
+	if patches := b.Duel.Patches; len(patches) > 1 && b.Scored {
 		p.quiz.patch = &patches[i]
 		p.app.Progress.Answer(p.lesson.ID, catalog.MendLeg, patches[i].Right)
 	}

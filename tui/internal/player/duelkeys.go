@@ -5,6 +5,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
@@ -16,6 +17,9 @@ var (
 	textNoRunHere    = i18n.New("this screen shows no run; enter goes on", "这一屏没有运行；按 enter 继续")
 	hintTurn         = i18n.New("change the attack", "调整攻击")
 )
+
+// dialHintWidth is the number of columns from which a dial's card always has room to name its keys.
+const dialHintWidth = 60
 
 // duelKeys returns the keys of a screen of the material.
 func (p *Player) duelKeys() []screen.Key {
@@ -46,8 +50,8 @@ func (p *Player) adaptKey(k *screen.Key, b *runscreen.Board) {
 	case "M":
 		k.Do = p.goBack
 	case "J":
-		if b.Screen.Kind == route.KindCode {
-			*k = p.atEnding(*k)
+		if b.Screen.Kind == route.KindCode || b.Screen.Leg == catalog.FixLeg {
+			k.Hints = []screen.Hint{{Rank: 60, Text: endingHints[name].Text}}
 		}
 	case variantKey, "V":
 		k.Do, k.Off, k.Hints = p.toVariants, nil, nil
@@ -85,6 +89,7 @@ func (p *Player) boardKeys(b *runscreen.Board) (keys []screen.Key) {
 		keys = append(keys, action(hintTurn, shift(1), forwardKey, "l", "+", "="),
 			unhinted(action(hintTurn, shift(-1), "left", "h", "-")))
 		keys[0].Hints[0].Keys = []string{"left", forwardKey}
+		keys[0].Hints[0].When = func() bool { return p.app.Width < dialHintWidth }
 		if s.Show != nil {
 			add(showMe, p.showAttack, "tab", actionRank)
 			keys[len(keys)-1].Hints[0].When = func() bool { return !b.Result().Breaks }

@@ -45,11 +45,11 @@ func (p *Player) toggleMessages() {
 	}
 }
 
-// nextCode shows the difference from the previous variant, if there is one, then the lock's file,
+// nextCode shows a round's code or the difference from the previous variant, if any, then the lock's file,
 // and then the run again.
 func (p *Player) nextCode() {
 	s := &p.settings
-	switch differs := p.runView().HasDifference(); {
+	switch differs := p.runView().HasExcerpt(); {
 	case s.Code == runscreen.NoCode && differs:
 		s.Code = runscreen.CodeDifference
 	case s.Code == runscreen.NoCode, s.Code == runscreen.CodeDifference && differs:

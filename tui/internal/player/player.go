@@ -69,7 +69,7 @@ func New(app *screen.App, loader *Loader, link catalog.Link) *Player {
 		},
 		display:       display{settings: runscreen.Settings{Messages: l.Messages}, staging: loader.staging},
 		playback:      playback{speed: normalSpeed},
-		quiz:          quiz{answers: map[questionID]int{}},
+		quiz:          quiz{answers: map[questionID]int{}, first: map[questionID]int{}},
 		edits:         edits{parents: map[runID]catalog.Setup{}},
 		breakSearches: map[runID]*breakSearch{},
 	}

@@ -31,6 +31,7 @@ type questionID struct {
 // quiz holds the user's answers in one lesson.
 type quiz struct {
 	answers map[questionID]int // the index of a choice, or runscreen.Skipped
+	first   map[questionID]int // the choices that count
 	pointer int                // the choice that the arrows are on, from 1; 0 for none
 	patch   *catalog.Patch     // the choice that counts, or nil
 }
@@ -96,6 +97,9 @@ func (p *Player) recordAnswer(choice int) {
 	}
 	if p.quiz.answers[id] = choice; choice != runscreen.Skipped {
 		s.inRow = 0
+		if _, answered := p.quiz.first[id]; !answered {
+			p.quiz.first[id] = choice
+		}
 		p.keepAnswer(choice)
 		return
 	}
@@ -153,9 +157,9 @@ func (p *Player) score() (right, answered int) {
 			right++
 		}
 	}
-	for id, choice := range p.quiz.answers {
+	for id, choice := range p.quiz.first {
 		run := p.loader.known[id.run]
-		if run == nil || choice == runscreen.Skipped {
+		if run == nil {
 			continue
 		}
 		answered++

@@ -85,6 +85,7 @@ func (p *Player) runAgain() {
 	p.cancel(slotBeside)
 	clear(p.breakSearches)
 	clear(p.quiz.answers)
+	clear(p.quiz.first)
 	clear(p.teaching)
 	p.cancel(slotAhead)
 	p.layouts.Forget()

@@ -1,6 +1,9 @@
 package player
 
 import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
@@ -21,11 +24,20 @@ func (p *Player) taughtSign(v *runscreen.View) *layout.First {
 	}
 	for _, i := range signs {
 		sign := &v.Shown.Run.Signs[i]
+		if s.Leg == catalog.FixLeg && inAttack(v.Board, sign.Kind) {
+			continue // the user has been reading it for many screens
+		}
 		if (!p.app.Progress.Knows(string(sign.Kind)) || p.teaching[s.ID] == sign.Kind) && v.ShowsSign(*sign) {
 			return sign
 		}
 	}
 	return nil
+}
+
+// inAttack reports whether the winning attack has a kind of sign.
+func inAttack(b *runscreen.Board, kind layout.Kind) bool {
+	signs := b.Runs(catalog.AttackLeg)[b.Duel.Attack().Shown].Signs
+	return slices.ContainsFunc(signs, func(s layout.First) bool { return s.Kind == kind })
 }
 
 // learn records that the user has seen the screen's sign, on leaving that screen.

@@ -1,6 +1,7 @@
 package runscreen
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -14,7 +15,6 @@ import (
 var (
 	textCodeTab = i18n.New("the code", "代码")
 	textMendTab = i18n.New("your fix", "你来修")
-	textAndThen = i18n.New("%s, %s", "%s，%s")
 )
 
 // Material is a lesson's material for drawing. It prepares the runs of a round when they are first
@@ -50,6 +50,7 @@ type Board struct {
 	Visited  map[int]bool // the positions whose results the attack's dial shows, besides Position
 	Tried    map[int]bool // the patches whose verdicts are known
 	Unaided  bool         // the learner has not been shown where the attack wins
+	Scored   bool         // the next choice of a patch counts
 }
 
 // Round returns the round of a dial or a stop, and nil on other screens.
@@ -90,10 +91,7 @@ func (v *View) ShowBoard(b *Board) {
 	case route.KindRemember:
 		v.Shown.Run = b.Runs(catalog.AttackLeg)[0]
 	default:
-		v.Shown.Name, v.Shown.Run, label = s.Round, b.Run(), b.Round().Label
-		if p := b.patch(); p != nil && p.Rounds[0] != s.Round {
-			label = textAndThen.With(p.Label, label)
-		}
+		v.Shown.Name, v.Shown.Run, label = cmp.Or(s.Leg, s.Round), b.Run(), b.Round().Label
 		v.Step, v.Future = b.Step, b.hasDial()
 		if s.Kind == route.KindDial {
 			v.Step, v.Future = b.Run().Trace.Len(), false

@@ -1,6 +1,7 @@
 package runscreen
 
 import (
+	"math"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
@@ -26,6 +27,11 @@ func (v *View) mainWidth() int {
 func (v *View) HasDifference() bool {
 	before := v.before()
 	return before != nil && v.Shown.Run.changeFrom(before.Run).code != nil
+}
+
+// HasExcerpt reports whether [CodeDifference] has anything to show: the difference, or a round's sheet or patch.
+func (v *View) HasExcerpt() bool {
+	return v.HasDifference() || v.Board != nil && v.companion(v.Width, math.MaxInt) != nil
 }
 
 // AtDifference reports whether the code differs, and the step lies between the variant's opening
@@ -92,6 +98,9 @@ func (f *Frame) code() ([]cells.Line, cells.Rect) {
 	}
 	if v.Code == CodeDifference && v.HasDifference() {
 		return v.difference(at.W, rows), at
+	}
+	if v.Code == CodeDifference && v.HasExcerpt() {
+		return v.companion(at.W, math.MaxInt), at
 	}
 	return v.file(at.W, rows), at
 }

@@ -15,8 +15,8 @@ import (
 var (
 	textTurn     = i18n.New("%s change it", "%s 调一调")
 	textYouBroke = i18n.New("You broke it!", "被你攻破了！")
-	textBreaks   = i18n.New("it breaks", "出错了")
-	textHolds    = i18n.New("it holds", "没出错")
+	textBreaks   = i18n.New("broken", "出错了")
+	textHolds    = i18n.New("no harm", "没出错")
 )
 
 // widestCell limits the columns of one position on a scale.
@@ -28,9 +28,6 @@ func (v *View) dialCard(width int) *card.Card {
 	look, state := looks.Yours, cells.Span{Text: v.Sign.Yes + " " + v.tr(textHolds), Look: looks.Good}
 	if b.Result().Breaks {
 		look, state = looks.Bad, cells.Span{Text: v.Sign.No + " " + v.tr(textBreaks), Look: looks.Bad | cells.Bold}
-		if b.Unaided && b.Screen.Round == catalog.AttackLeg {
-			state.Text = v.Sign.No + " " + v.tr(textYouBroke)
-		}
 	}
 	value := v.Sign.Less + " " + b.Duel.Values[b.Position].In(v.Lang) + " " + v.Sign.Greater
 	name := b.Round().Dial.In(v.Lang)
@@ -119,13 +116,24 @@ func (v *View) addPlaces(c *card.Card) bool {
 	return true
 }
 
-// goal returns the headline of a dial.
+// goal returns the headline of a dial, which also celebrates a win.
 func (v *View) goal() []cells.Line {
 	text := v.Board.Duel.Question
 	if v.Board.Screen.Round == catalog.AttackLeg {
 		text = v.Board.Duel.Goal
 	}
-	return v.say(text, looks.Yours|cells.Bold, v.mainWidth()-2*margin)
+	width := v.mainWidth() - 2*margin
+	lines := v.say(text, looks.Yours|cells.Bold, width)
+	if b := v.Board; b.Screen.Round == catalog.AttackLeg && b.Unaided && b.Result().Breaks {
+		won := cells.Line{card.Key(v.Theme, v.tr(textYouBroke), looks.Yours)}
+		goal := cells.Span{Text: "  " + text.In(v.Lang), Look: looks.Dim}
+		if won.Width()+cells.Width(goal.Text) <= width {
+			won = append(won, goal)
+		}
+		clear(lines) // the rows stay, so that nothing below them moves
+		lines[len(lines)-1] = won
+	}
+	return lines
 }
 
 // layOutDialMessages lays out a dial without a figure. The messages get the rows that the goal and the card leave.

@@ -103,9 +103,17 @@ func (v *View) ShowsFigure() bool {
 	return v.HasFigure() && !v.Messages && !v.Enlarged && v.Code == NoCode && !v.paired()
 }
 
-// ShowsSign reports whether the screen has a sign for a hint to point at.
+// ShowsSign reports whether the screen has a sign for a hint to point at. On a board, the hint
+// also waits for a screen with room beside the sign.
 func (v *View) ShowsSign(sign model.First) bool {
-	return v.ShowsFigure() && v.layoutOf(v.Shown).figure.Shows(sign, v.Shown.Run.Scene.StepUpTo(v.Step))
+	if !v.ShowsFigure() {
+		return false
+	}
+	fig, step := v.layoutOf(v.Shown).figure, v.Shown.Run.Scene.StepUpTo(v.Step)
+	if v.Board != nil {
+		return fig.HasRoomForHint(sign, figure.Cursor{Step: step, Future: v.Future})
+	}
+	return fig.Shows(sign, step)
 }
 
 // CardWidth returns the width of the card with its frame.

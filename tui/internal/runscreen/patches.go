@@ -17,8 +17,9 @@ var (
 		"请投票。lockstep 会对选中的改法把整个攻击重跑一遍。")
 	textOnlyPatch = i18n.New("Does it hold? lockstep runs the whole attack against this change.",
 		"它挡得住吗？lockstep 会对这个改法把整个攻击重跑一遍。")
-	textPatchHolds = i18n.New("That stops it", "挡住了")
-	textPatchFails = i18n.New("It still breaks", "还是会出错")
+	textFirstCounts = i18n.New("Only your first pick counts in your score.", "只有第一次的选择计入成绩。")
+	textPatchHolds  = i18n.New("That stops it", "挡住了")
+	textPatchFails  = i18n.New("It still breaks", "还是会出错")
 )
 
 // addPatches adds the duel's patches as choices. Their labels stand beside the code, unless that would wrap it.
@@ -82,6 +83,9 @@ func (v *View) mendCard(width int) *card.Card {
 		c.Say(v.tr(textVote), looks.Plain)
 	default:
 		c.Say(v.tr(textChoose, n), looks.Plain)
+		if v.Board.Scored {
+			c.Say(v.tr(textFirstCounts), looks.Dim)
+		}
 	}
 	return c
 }

@@ -12,7 +12,10 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
 
-var textStripLegend = i18n.New("breaks the rule: %s", "违反规则：%s")
+var (
+	textStripLegend  = i18n.New("breaks the rule: %s", "违反规则：%s")
+	textSecondAttack = i18n.New("A second attack", "第二种攻击")
+)
 
 // The columns of a position that has a name in place of a number.
 const (
@@ -45,10 +48,10 @@ func centred(text, glyph string, width int) string {
 // columns when others join it.
 func (v *View) addStrips(p *poster, width int) {
 	b, d := v.Board, v.Board.Duel
-	dial := cells.Line{{Text: d.Attack().Dial.In(v.Lang), Look: looks.Dim}}
-	left := dial.Width() + columnGap
+	dial := func(r *catalog.Round) cells.Line { return cells.Line{{Text: r.Dial.In(v.Lang), Look: looks.Dim}} }
+	left := 0
 	for _, s := range d.Strips() {
-		left = max(left, v.stripLabel(s).Width()+columnGap)
+		left = max(left, v.stripLabel(s).Width()+columnGap, dial(s.Round).Width()+columnGap)
 	}
 	n, least, most := len(d.Values), 1, widestCell
 	if d.Places {
@@ -61,10 +64,19 @@ func (v *View) addStrips(p *poster, width int) {
 
 	p.add(v.say(d.Question, looks.Title, width)...)
 	p.gap(innerGap)
-	p.add(labelled(dial, v.stripValues(each, width-left), left, width)...)
+	p.add(labelled(dial(d.Attack()), v.stripValues(each, width-left), left, width)...)
+	all, second := !v.Shows(route.KindVerdict) || b.Screen.Patch == d.RightPatch(), false
 	for _, s := range d.Strips() {
-		if v.Shows(route.KindVerdict) && s.Patch >= 0 && s.Patch != b.Screen.Patch && !b.Tried[s.Patch] {
+		if !all && s.Patch >= 0 && s.Patch != b.Screen.Patch && !b.Tried[s.Patch] {
 			continue
+		}
+		if s.Second && !second {
+			second = true
+			p.gap(partGap)
+			p.add(v.say(textSecondAttack, looks.Title, width)...)
+			p.add(labelled(dial(s.Round), v.stripValues(each, width-left), left, width)...)
+		} else if s.Patch >= 0 {
+			p.gap(stripGap)
 		}
 		var line cells.Line
 		for _, position := range s.Positions {
@@ -73,9 +85,6 @@ func (v *View) addStrips(p *poster, width int) {
 			} else {
 				line = append(line, v.cell(position, each))
 			}
-		}
-		if s.Verdict != catalog.Unjudged {
-			p.gap(stripGap)
 		}
 		p.add(labelled(v.stripLabel(s), []cells.Line{line}, left, width)...)
 	}
@@ -128,11 +137,14 @@ func (v *View) stripValues(each, width int) []cells.Line {
 	}
 	last, stride := len(values)-1, 1
 	overhang := max(last*each+values[last].Width()-width, 0)
-	for stride < last && (stride*each < widest+overhang+columnGap || last%stride != 0) {
+	for stride < last && stride*each < widest+overhang+columnGap {
 		stride++
 	}
 	var line cells.Line
 	for i := 0; i <= last; i += stride {
+		if i > 0 && i+stride > last { // the last value takes the place of a neighbour that would touch it
+			i = last
+		}
 		line = append(line, cells.Blank(min(i*each, width-values[i].Width())-line.Width()), values[i][0])
 	}
 	return []cells.Line{line}
