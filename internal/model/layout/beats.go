@@ -64,9 +64,6 @@ func (s Scale) beats() []beat {
 	for _, step := range []int{s.StoryEnd, s.Last} {
 		add(step, room{}, 0)
 	}
-	for _, step := range s.Apart {
-		add(step, labelled.or(room{briefAfter: labelled.after}), 0)
-	}
 	s.addChanges(add)
 	s.addCauses(func(step int, r room) { add(step, r, 0) })
 	s.addStory(func(step int, r room) { add(step, r, storyBit) })

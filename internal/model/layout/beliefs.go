@@ -9,7 +9,7 @@ import (
 )
 
 var (
-	isWrong  = i18n.New("is wrong", "误以为")
+	unaware  = i18n.New("unaware", "不知情")
 	modeName = i18n.New("%s lock", "%s锁")
 	countsOn = i18n.New("%s still counts on it", "%s 仍以为持有")
 )
@@ -126,9 +126,9 @@ func (b belief) label(client, tenure i18n.Text) (style Style, tone string, forms
 	case b.wake != nil:
 		return StyleAlarm, b.wake.Tone, b.wake.Labels
 	case b.status == scene.StatusWrong && b.until > 0:
-		return StyleAlarm, scene.ToneWrong, []i18n.Text{lasting(countsOn.With(client))[0], countsOn.With(client), isWrong}
+		return StyleAlarm, scene.ToneWrong, []i18n.Text{lasting(countsOn.With(client))[0], countsOn.With(client), unaware}
 	case b.status == scene.StatusWrong:
-		return StyleAlarm, scene.ToneWrong, []i18n.Text{countsOn.With(client), isWrong}
+		return StyleAlarm, scene.ToneWrong, []i18n.Text{countsOn.With(client), unaware}
 	case !b.mode.IsZero() && b.until > 0:
 		return StyleLease, "", []i18n.Text{lasting(modeName.With(b.mode))[0], modeName.With(b.mode)}
 	case !b.mode.IsZero():

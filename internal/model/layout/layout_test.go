@@ -103,12 +103,19 @@ func TestAxis_stretchesOnlyWhatDecides(t *testing.T) {
 	}
 }
 
-func TestAxis_apart(t *testing.T) {
-	r, step := at(t, "redis/02-del-mis-delete", "del", 101)
-	scale := layout.ScaleOf(r)
-	scale.Apart = []int{step, r.StepOf(r.Steps[step].Event + 1)}
-	if axis := scale.Axis(68, nil); axis.Step(scale.Apart[1])-axis.Step(step) < 4 {
-		t.Errorf("two markers stand at %v and %v", axis.Step(step), axis.Step(scale.Apart[1]))
+func TestAxis_fixed(t *testing.T) {
+	for _, variant := range []string{"del", "compare-and-delete"} {
+		r, _ := at(t, "redis/02-del-mis-delete", variant, 0)
+		r.Axis = []catalog.Knot{{}, {At: 1000, Share: 0.8}, {At: 3000, Share: 1}}
+		axis := layout.ScaleOf(r).Axis(100+layout.Tail, nil)
+		for ms, want := range map[float64]float64{403: 32, 1000: 80, 2000: 90, 3000: 100} {
+			if got := axis.At(ms); math.Abs(got-want) > 0.5 {
+				t.Errorf("%s: %v ms stand at %v, want %v", variant, ms, got, want)
+			}
+		}
+		if gap := axis.At(302) - axis.At(301); gap < 1 {
+			t.Errorf("%s: the expiry and the next grant are %v columns apart", variant, gap)
+		}
 	}
 }
 

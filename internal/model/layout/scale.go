@@ -12,9 +12,8 @@ import (
 
 // Scale is the part of a run that an [Axis] shows.
 type Scale struct {
-	Last     int   // the last step on the scale
-	StoryEnd int   // the last stop of a narrated run, and else Last
-	Apart    []int // further steps that get room on both sides, as for a marker
+	Last     int // the last step on the scale
+	StoryEnd int // the last stop of a narrated run, and else Last
 	run      *scene.Run
 }
 

@@ -114,6 +114,9 @@ func gaugeOf(x *index, store string) (g Gauge, decides bool) {
 	return g, decides || g.Renewed
 }
 
+// briefShare is the ratio by which the time before a stretch must exceed it, for the stretch to vanish on an axis.
+const briefShare = 100
+
 func labelLeases(x *index, g *Gauge) {
 	labelled := map[string]bool{}
 	for i := range g.Leases {
@@ -127,6 +130,9 @@ func labelLeases(x *index, g *Gauge) {
 			if lockIsRow(x.tl) {
 				labels[0] = i18n.New("this row never drains", "这一行永不到期")
 			}
+		case l.Expires == 0 && i+1 < len(g.Leases) && g.Leases[i+1].Step == l.End && g.Leases[i+1].Expires > 0 &&
+			x.at(l.End)-at < at/briefShare:
+			continue // its label would stand under the lease that follows at once
 		case l.Expires == 0:
 			kind, labels = "never", []i18n.Text{i18n.New("no expiry", "没有过期时间")}
 		case l.Renews:

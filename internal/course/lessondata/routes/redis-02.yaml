@@ -145,7 +145,7 @@ rounds:
           - 可是 A 在 `DEL` 之前卡了 {dial}（比如垃圾回收）。这期间锁到了 B 手里，检查的结果已经过时。
         claims: B.acquire.at < {now}; owner at {now} = none
   script-paused:
-    label: [one script, 一个脚本]
+    label: [check in a script, 在脚本里检查]
     dial: [A's release stalls, A 释放时暂停]
     shown: 750ms
     results:
@@ -154,7 +154,7 @@ rounds:
           - A 在释放时卡了 {dial}。这只能推迟整个脚本，而脚本看到的是 B 的 id，什么也不删。
         claims: A.sends[release.lua].reply = 0; owner at end = B
   rematch:
-    label: [one script, 一个脚本]
+    label: [check in a script, 在脚本里检查]
     shown: 750ms
     stops:
       - at: redis exec A release.lua

@@ -157,7 +157,7 @@ rounds:
         claims: A.write = conflict; value price at end = 120
 
 patches:
-  - label: ["fencing: Redis counts tokens, the storage checks", 栅栏：Redis 发令牌，存储一方检查]
+  - label: ["let Redis count tokens, and the storage check them", Redis 发令牌，存储一方检查]
     rounds: [tokens]
     code:
       - {sign: "+", of: impl/textbook/onredis/lock.go, text: 'return redis.call("INCR", KEYS[2])'}

@@ -88,8 +88,8 @@ rounds:
         claims: believers at {now} = A, B; owner at {now} = B
       - at: broken
         say:
-          - A wakes after {dial}, and sends its write before ZooKeeper's news can reach it.
-          - A 在 {dial} 后醒来，ZooKeeper 的通知还没到，写入已经发出去了。
+          - A wakes after {dial}, and its write goes out at once. Its next heartbeat, a `SYNC`, is lost with the old connection.
+          - A 在 {dial} 后醒来，写入马上发了出去。它的下一次心跳（`SYNC`）随旧连接一起丢了。
         claims: value report at {now} = 1; A.release = not-held
   longer:
     label: [a longer session, 加长会话超时]
