@@ -32,7 +32,7 @@ var invariants = map[string]struct{ title, rule i18n.Text }{
 	"no-forgotten-waiter": {i18n.New("waiters are told", "等待者会得到通知"),
 		i18n.New("nobody may be left waiting for a free lock", "锁空闲后，不得让客户端一直等下去")},
 	"no-long-wait": {i18n.New("waits are short", "等待不久"),
-		i18n.New("no wait may reach the time limit", "等待必须在时限内结束")},
+		i18n.New("nobody should have to wait this long", "谁都不该等这么久")},
 	"no-conflict-error": {i18n.New("survives conflicts", "冲突不致失败"),
 		i18n.New("an action must not fail because others use the same rows", "操作不得因为别人也在用同样的行而失败")},
 	"no-lost-sale": {i18n.New("sells what is left", "有货就能卖出"),

@@ -38,8 +38,8 @@ var wantStrips = map[string]string{
 		............ script-paused`,
 	"redis/05": `
 		.....xxxxxxxxxxx move
-		...........xxxxx longer
 		.....xxxxxxxxxxx fixed
+		...........xxxxx longer
 		................ rematch`,
 	"redis/09": `
 		.xxxxx.......... move

@@ -45,12 +45,12 @@ var comparisons = map[string]comparison{
 		"选哪把锁？etcd 和 Consul 跟 ZooKeeper 一样，把锁存在过半的服务器上，经得起故障转移。"), rows: lockTitle, columns: []column{
 		{measure: "free", title: i18n.New("crash to B", "崩溃到接手")},
 		{title: i18n.New("B waits for", "B 在等什么"), words: map[string]i18n.Text{
-			"row":       i18n.New("a closed connection", "连接关闭"),
+			"row":       i18n.New("A's host to hang up", "A 的主机关闭连接"),
 			"table":     i18n.New("the lease's end", "租约到期"),
 			"redis":     i18n.New("the lease's end", "租约到期"),
 			"zookeeper": i18n.New("the session's end", "会话过期"),
 			"etcd":      i18n.New("the lease's end", "租约到期"),
-			"consul":    i18n.New("two TTLs, then 15 s", "两个 TTL 再加 15 s"),
+			"consul":    i18n.New("two TTLs, a safety gap", "两个 TTL 加安全间隔"),
 		}},
 		{title: i18n.New("choose it if", "什么时候选它"), words: map[string]i18n.Text{
 			"row":       i18n.New("the work is one transaction", "一个事务就能做完"),

@@ -109,6 +109,9 @@ func gaugeOf(x *index, store string) (g Gauge, decides bool) {
 		l := Lease{Step: step, End: len(x.events), Expires: millis(e.Changes[i].Expires)}
 		l.Renews = open != nil && same && open.Expires > 0 && l.Expires > open.Expires
 		l.Full = max(l.Expires-millis(e.At), 0)
+		if open != nil && same && e.Kind != trace.KindExec && l.Expires > 0 && l.Expires < open.Expires {
+			l.Full = open.Full // the server's clock has jumped, so the gauge drops
+		}
 		g.Leases, g.Full, g.Renewed = append(g.Leases, l), max(g.Full, l.Full), g.Renewed || l.Renews
 	}
 	return g, decides || g.Renewed

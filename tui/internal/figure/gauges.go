@@ -50,7 +50,7 @@ func (p *painter) drawGaugeScale(leases []*sign) {
 	}
 	full := leases[0].Full
 	for _, s := range leases {
-		if s.Full != full && scene.Rounded(s.Full) != scene.Rounded(full) {
+		if full == 0 || s.Full != full && scene.Rounded(s.Full) != scene.Rounded(full) {
 			return
 		}
 	}

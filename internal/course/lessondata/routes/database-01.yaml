@@ -18,8 +18,11 @@ sheets:
           VALUES ($1, $2, 1, now_ms() + $3)
           ON CONFLICT (name) DO UPDATE
             SET owner = $2, token = locks.token + 1, expires_ms = now_ms() + $3
-            WHERE locks.expires_ms < now_ms()
-          RETURNING token
+            WHERE locks.expires_ms < now_ms() RETURNING token
+      - caption: ["Release: keep the row, so that the token never goes back", 释放：保留这一行，令牌才不会倒退]
+        run: take-over
+        of: impl/textbook/intable/lock.go
+        text: UPDATE locks SET owner = '', expires_ms = 0 … WHERE … owner = $2 …
     say:
       - "`$1` is the lock's name, `$2` the owner and `$3` the TTL. An `INSERT` that updates an existing row is called an **upsert**. This one returns a fencing token, or no row if the lock is taken."
       - "`$1` 是锁名，`$2` 是持有者，`$3` 是 TTL。遇到已有的行就改为更新的 `INSERT` 叫 **upsert**。它返回栅栏令牌；锁被占着，就不返回任何行。"

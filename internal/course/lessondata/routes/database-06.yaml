@@ -91,7 +91,7 @@ rounds:
   rematch:
     label: [sort the rows, 给行排序]
     shown: 1ms
-    axis: [22ms 98, 1100ms 100]
+    axis: [3ms 5, 5ms 22, 11ms 48, 13ms 68, 22ms 98, 1100ms 100]
     stops:
       - at: mysql note waits
         say:
@@ -121,5 +121,5 @@ patches:
         text: for _, item := range []string{min(from, to), max(from, to)} {
       - {sign: "+", of: A, text: "    SELECT … FROM stock WHERE item = … FOR UPDATE"}
     verdict:
-      - Every transfer first locks both rows, in the order of their names. Two transactions can then never wait for each other.
-      - 每次调拨都先按名字的顺序锁住两行，两个事务就不可能互相等待了。
+      - Every transfer first locks both rows, in the order of their names. One may still have to wait, but never both.
+      - 每次调拨都先按名字的顺序锁住两行，一方可能还得等，但不会双方都在等。

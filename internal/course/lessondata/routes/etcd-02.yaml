@@ -9,7 +9,8 @@ scenario: |
   variant meet
   variant move
   variant longer ttl=15s
-  variant rematch kind=etcd/textbook
+  # etcd/herd is the same lock on one key, but with a deadline.
+  variant rematch kind=etcd/herd
   client A: acquire; work 24s until-lost; release
   client B: at 5s acquire; work 4s; release
   fault partition A etcd from 4s to {dial} when variant=move,longer,rematch
@@ -34,6 +35,11 @@ sheets:
       - A 从不暂停，而且锁一报告丢失，它就停下工作。你来把它的网络切断一段时间。
 
 results:
+  - if: breaks; owner at {dial} = A
+    say:
+      - The link is back while A still has its key, but TCP resends lost messages only after a pause. The lease ends first, B gets in, and A works on.
+      - 网络恢复时 A 的键还在，可 TCP 要隔一阵才重发丢失的消息。租约先到期了，B 进来了，A 还在工作。
+    claims: believers at {B.acquire.at} = A, B; A.work = ok
   - if: breaks
     say:
       - No keep-alive got through for {$ttl}. B has the lock at {B.acquire.at}, and A works on as if nothing had happened.
@@ -56,8 +62,8 @@ rounds:
     stops:
       - at: start
         say:
-          - A's key in etcd is tied to a lease of {$ttl}, and its work takes much longer. B will wait for the lock.
-          - A 在 etcd 里的键绑着 {$ttl} 的租约，工作却要久得多。B 会来等锁。
+          - Here the lock is a single key, without a queue. A ties it to a lease of {$ttl}, and works much longer.
+          - 这里的锁只是一个键，不排队。A 把它绑在 {$ttl} 的租约上，工作却要久得多。
         claims: A.work.took > {$ttl}
       - at: etcd exec A KEEPALIVE
         say:
@@ -66,8 +72,8 @@ rounds:
         claims: ttl at {now} = {$ttl}
       - at: B return acquire
         say:
-          - The keep-alives carried A through its work. B gets the lock only after A's release.
-          - 一次次续期让 A 撑到了工作结束。A 释放之后，B 才拿到锁。
+          - The keep-alives carried A through its work. B then creates the key with a `TXN`, which checks and writes in one step.
+          - 一次次续期让 A 撑到了工作结束。随后 B 用 `TXN` 创建了键，它把检查和写入合成一步。
         claims: A.release = ok; holds
   move:
     label: [ignore the answers, 不看应答]
@@ -114,11 +120,11 @@ patches:
     rounds: [rematch]
     code:
       - sign: "+"
-        of: impl/textbook/onetcd/lock.go
+        of: impl/etcdlock/antipattern/session.go
         text: |
-          deadline := h.Clock.Now().Add(h.TTL)
-          _, err := h.Store.KeepAlive(ctx, h.session)
-          … return deadline, err
+          sent := s.clk.Now()
+          ttl, err := s.store.KeepAlive(ctx, s.id)
+          … return sent.Add(ttl), err
     verdict:
       - Only a keep-alive that succeeds moves A's deadline. A can still lose the lock, but it stops before B can start.
       - 只有续期成功，A 的期限才往后推。A 仍可能丢锁，但会在 B 开始之前停手。

@@ -38,8 +38,8 @@ sheets:
         of: A
         text: WRITE price = 80 token 33
     say:
-      - A reaches its write well within its lease of {$ttl}, so any check of the lock would pass. You will pause it right there.
-      - A 走到写入这一步时，{$ttl} 的租约还没到期，怎么检查锁都会通过。你就在这里让它暂停。
+      - A reaches its write well within its lease of {$ttl}, so any check of the lock would pass. The attack pauses it right there.
+      - A 走到写入这一步时，{$ttl} 的租约还没到期，怎么检查锁都会通过。攻击就在这里让它暂停。
   together:
     title: [The whole lock that you have built, 你造出的整把锁]
     blocks:
@@ -68,8 +68,8 @@ sheets:
           if redis.call("GET", KEYS[1]) == ARGV[1]
           then return redis.call("DEL", KEYS[1]) end
     say:
-      - "`KEYS` are the lock and its counter, `ARGV` the owner's id and the TTL. Each part answers one of your attacks."
-      - "`KEYS` 是锁和它的计数器，`ARGV` 是持有者的 id 和 TTL。每一部分都对应你的一次攻击。"
+      - "`KEYS` are the lock and its counter, `ARGV` the owner's id and the TTL. If renewals fail for a whole TTL, or the key is not ours, stop working."
+      - "`KEYS` 是锁和它的计数器，`ARGV` 是持有者的 id 和 TTL。续期连续失败满一个 TTL，或者键不是自己的了，就要停手。"
 
 results:
   - if: breaks
@@ -105,8 +105,8 @@ rounds:
         claims: value price at end = 120
       - at: A return acquire
         say:
-          - Redis now numbers the holders of the lock. A gets number {A.token}, its **token**.
-          - 现在 Redis 会给锁的每一任持有者编号。A 拿到 {A.token} 号，这就是它的**令牌**。
+          - The script acquire.lua now locks, and also numbers the holders. A gets number {A.token}, its **token**.
+          - 现在用脚本 acquire.lua 加锁，它还给每一任持有者编号。A 拿到 {A.token} 号，这就是它的**令牌**。
         claims: owner at {now} = A
       - at: price exec B
         say:
@@ -134,7 +134,7 @@ rounds:
     label: [a watchdog, 看门狗]
     shown: 1150ms
   rematch:
-    label: [check at the data, 由数据一方检查]
+    label: [check the token, 检查令牌]
     shown: 850ms
     stops:
       - at: price exec B
@@ -165,7 +165,7 @@ patches:
     verdict:
       - A lease of {$ttl} only moves the danger. Nobody can promise how long a pause will be.
       - 把租约加到 {$ttl} 只是把危险往后推。谁也保证不了暂停会有多长。
-  - label: ["let the storage reject older tokens", 让存储一方拒绝旧令牌]
+  - label: ["reject a token below the highest seen so far", 令牌小于见过的最大值（seen）就拒绝]
     rounds: [rematch]
     code:
       - sign: "+"
@@ -174,5 +174,5 @@ patches:
           if seen := r.seen[name]; token < seen { return … StaleError … }
           r.seen[name] = token
     verdict:
-      - The price's storage remembers the highest token that it has seen, and rejects lower ones. This is called **fencing**. The length of the pause no longer matters.
-      - 存价格的一方记住见过的最大令牌，拒绝更小的。这叫作**栅栏**（fencing）。暂停多久都无所谓了。
+      - The price's storage remembers the highest token that it has seen, and rejects lower ones. This is called **fencing**. In SQL, store the token in the row, and update it `WHERE token <= ?`.
+      - 存价格的一方记住见过的最大令牌，拒绝更小的。这叫作**栅栏**（fencing）。用 SQL 的话，把令牌存进这一行，更新时加上 `WHERE token <= ?`。

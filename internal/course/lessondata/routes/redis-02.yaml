@@ -40,8 +40,8 @@ sheets:
         of: impl/textbook/wrong/plain_delete.go
         text: Do(ctx, "DEL", h.Key())
     say:
-      - Between these two lines, A does its work. Nothing will crash this time. You only decide how long the work takes.
-      - A 在这两行之间做自己的工作。这次没有谁会崩溃，你只需要决定工作要做多久。
+      - Between these two lines, A does its work. The attack needs no crash. It only changes how long that work takes.
+      - A 在这两行之间做自己的工作。这次攻击不需要崩溃，只改变工作的时长。
   script:
     title: [The safe release, 安全的释放]
     blocks:
@@ -126,8 +126,8 @@ rounds:
     shown: 750ms
     results:
       - say:
-          - A's `GET` saw its own id. Then A paused for {dial}, the lock passed to B, and A's `DEL` removed it.
-          - A 的 `GET` 看到的是自己的 id。随后 A 暂停了 {dial}，锁到了 B 手里，又被 A 的 `DEL` 删掉。
+          - A's `GET` saw its own id. Then a garbage collection paused A for {dial}, the lock passed to B, and A's `DEL` removed it.
+          - A 的 `GET` 看到的是自己的 id。随后垃圾回收让 A 暂停了 {dial}，锁到了 B 手里，又被 A 的 `DEL` 删掉。
         claims: breaks; owner at {A.release.start} = A; A.sends[GET] = 1; A.sends[DEL].reply = 1
   race:
     label: ["why not GET, then DEL?", 为什么不先 GET 再 DEL？]
@@ -141,7 +141,7 @@ rounds:
         claims: owner at {now} = A
       - at: broken
         say:
-          - But A stalled for {dial} before its `DEL`, as in a garbage collection. Meanwhile the lock passed to B, so the check was out of date.
+          - But A's process paused for {dial} before its `DEL`, as in a garbage collection. Meanwhile the lock passed to B, so the check was out of date.
           - 可是 A 在 `DEL` 之前卡了 {dial}（比如垃圾回收）。这期间锁到了 B 手里，检查的结果已经过时。
         claims: B.acquire.at < {now}; owner at {now} = none
   script-paused:
@@ -177,15 +177,14 @@ patches:
     verdict:
       - A lease of {$ttl} only moves the danger. Work can outlast any lease, and `DEL` is as blind as before.
       - 把租约加到 {$ttl} 只是把危险往后推。再长的租约也可能不够用，而 `DEL` 还是不看主人。
-  - label: ["compare the id and delete in a script in Redis", 在 Redis 的脚本里比较 id 并删除]
+  - label: ["a script in Redis: if the key has A's id, DEL it", Redis 里的脚本：键里是 A 的 id 才 DEL]
     rounds: [rematch, script-paused]
     code:
       - {sign: "-", of: A, text: "DEL lock:order:1"}
       - sign: "+"
         of: impl/textbook/onredis/lock.go
         text: |
-          if redis.call("GET", KEYS[1]) == ARGV[1]
-          then return redis.call("DEL", KEYS[1]) end
+          if redis.call("GET", …) == … then return redis.call("DEL", …) end
     verdict:
       - Redis runs a script as one step. So it also survives a second attack, in which A stalls in the middle of its release.
       - Redis 一步执行完整个脚本。所以它也扛得住第二种攻击：A 在释放的中途卡住。
@@ -193,7 +192,8 @@ patches:
     rounds: [check, check-paused]
     code:
       - {sign: "+", of: A, text: "GET lock:order:1"}
+      - {sign: "+", of: impl/textbook/wrong/get_then_delete.go, text: "if … != h.Owner() … { return … }"}
       - {of: A, text: "DEL lock:order:1"}
     verdict:
-      - That stops your attack. But suppose that A finishes in time, and stalls between its `GET` and its `DEL`. That second attack breaks it.
-      - 你的攻击被挡住了。可要是 A 按时做完，却卡在 `GET` 和 `DEL` 之间呢？这第二种攻击它挡不住。
+      - That stops the first attack. But suppose that A finishes in time, and stalls between its `GET` and its `DEL`. That second attack breaks it.
+      - 第一种攻击被挡住了。可要是 A 按时做完，却卡在 `GET` 和 `DEL` 之间呢？这第二种攻击它挡不住。

@@ -4,7 +4,7 @@ scenario: |
   store redis
   lock lock:order:1
   check one-at-work mutual-exclusion eventual-release
-  param kind=redis/textbook ttl=30s lease=30s renew=off poll=10s
+  param kind=redis/textbook ttl=30s lease-time=30s renew=off poll=10s
   until 104s
   variant meet
   variant move
@@ -13,7 +13,7 @@ scenario: |
   variant rematch renew=on
   variant crash renew=on
   client A when variant=meet,move,longer,rematch,crash: acquire; work {dial}; release
-  client A when variant=fixed: acquire lease=$lease; work {dial}; release
+  client A when variant=fixed: acquire lease=$lease-time; work {dial}; release
   client B: at 1s acquire; work 9s; release
   fault crash A at 42s when variant=crash
 dial:
@@ -94,13 +94,13 @@ rounds:
     stops:
       - at: start
         say:
-          - A lock is there so that only one client works at a time. A has a lease of {$ttl} for a job of {dial}. B asks every {$poll}.
-          - 加锁是为了同一时间只有一个客户端在工作。A 的租约是 {$ttl}，工作要做 {dial}。B 每隔 {$poll} 问一次。
+          - A lock is there so that only one client works at a time. At first, A's job of {dial} fits its lease of {$ttl}.
+          - 加锁是为了同一时间只有一个客户端在工作。起初，A 的工作只要 {dial}，{$ttl} 的租约够用。
         claims: holds; A.work.took = {dial}
       - at: B return acquire
         say:
-          - A was done with time to spare, and B starts only now.
-          - A 做完时租约还有富余，B 到现在才开始。
+          - A was done with time to spare, as the gauge of its lease in Redis's row shows. B starts only now.
+          - 从 Redis 那一行的量表看得出，A 做完时租约还有富余。B 到现在才开始。
         claims: A.release = ok; A.release.at < {now}
   move:
     label: [one lease, 租约只设一次]
@@ -120,7 +120,7 @@ rounds:
     label: [a longer lease, 加长租约]
     shown: 75s
   fixed:
-    label: [renew + fixed lease, 续期加固定租期]
+    label: [renew + lease time, 续期加固定租期]
     shown: 55s
   rematch:
     label: [renew while working, 边工作边续期]
@@ -128,7 +128,7 @@ rounds:
     stops:
       - at: redis exec A renew.lua
         say:
-          - The watchdog renews, and the lease is back at {$ttl}. Renewals start it afresh; they do not add up.
+          - The watchdog renews, which fills the gauge back to {$ttl}. Renewals start it afresh; they do not add up.
           - 看门狗续期，租约回到 {$ttl}。续期是重新计时，不会累加。
         claims: ttl at {now} = {$ttl}
       - at: redis exec A release.lua
@@ -152,7 +152,7 @@ rounds:
         claims: ttl at 40001ms = {$ttl}; owner at 70001ms = none; owner at {now} = B
 
 patches:
-  - label: ["keep restarting the TTL while A works", A 工作期间不断重置 TTL]
+  - label: ["renew, by restarting the TTL while A works", 续期，即在 A 工作时不断重置 TTL]
     rounds: [rematch]
     code:
       - {sign: "-", of: settings, text: renew = off}
@@ -160,6 +160,13 @@ patches:
     verdict:
       - "A background task now **renews** the lease: it restarts the TTL for as long as the work runs. Such a task is called a **watchdog**."
       - 现在有一个后台任务负责**续期**：只要工作还在进行，它就不断重置 TTL。这样的任务叫作**看门狗**。
+  - label: ["renew, and also pass a lease time when locking", 续期，并在加锁时传入租期]
+    rounds: [fixed]
+    code:
+      - {sign: "+", of: settings, text: "renew = on\nlease-time = 30s"}
+    verdict:
+      - That looks like having both, but nothing changes. Like many libraries, this lock never renews a lease whose length the caller has fixed.
+      - 看起来两全其美，其实什么也没变。和很多库一样，只要调用方指定了固定租期，这把锁就不再续期。
   - label: ["a longer lease, with more time to spare", 加长租约，多留些余量]
     rounds: [longer]
     code:
@@ -168,10 +175,3 @@ patches:
     verdict:
       - A lease of {$ttl} only moves the danger. And after a crash, everybody would wait twice as long.
       - 把租约加到 {$ttl} 只是把危险往后推。而且一旦崩溃，大家都要多等一倍的时间。
-  - label: ["turn renewal on, and also ask for a fixed lease", 打开续期，同时指定固定租期]
-    rounds: [fixed]
-    code:
-      - {sign: "+", of: settings, text: "renew = on\nlease = 30s"}
-    verdict:
-      - That looks like having both, but nothing changes. Like many libraries, this lock never renews a lease whose length the caller has fixed.
-      - 看起来两全其美，其实什么也没变。和很多库一样，只要调用方指定了固定租期，这把锁就不再续期。

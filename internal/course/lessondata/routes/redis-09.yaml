@@ -41,8 +41,8 @@ sheets:
         of: impl/textbook/onredis/lock.go
         text: deadline := sent.Add(l.TTL)
     say:
-      - Nobody pauses this time, and the lease of {$ttl} is ample. You only choose when the primary dies.
-      - 这次没有谁暂停，{$ttl} 的租约也绰绰有余。你只需要选主节点什么时候宕机。
+      - Nobody pauses this time, and the lease of {$ttl} is ample. The attack only changes when the primary dies.
+      - 这次没有谁暂停，{$ttl} 的租约也绰绰有余。攻击只改变主节点宕机的时刻。
 
 results:
   - if: breaks
@@ -82,8 +82,8 @@ rounds:
         claims: A.try.at = 2ms; owner at {now} = A
       - at: replica1 note becomes
         say:
-          - The primary has died. Monitors called **sentinels** notice its silence, and make a replica the new primary. That is a **failover**.
-          - 主节点宕机了。负责监视的**哨兵**发现它没了动静，就把一个副本提升为主节点。这就是**故障转移**。
+          - The primary has died. Monitors called **sentinels** notice its silence, and promote replica1 (▲) to primary. That is a **failover**.
+          - 主节点宕机了。负责监视的**哨兵**发现它没了动静，就把 replica1（▲）提升为主节点。这就是**故障转移**。
         claims: owner at {now} = A
       - at: B return try
         say:
@@ -115,8 +115,8 @@ rounds:
     results:
       - if: breaks
         say:
-          - The counter was lost with the lock, so A and B both have token {A.token}. The storage accepts both writes.
-          - 计数器和锁一起丢了，A 和 B 的令牌都是 {A.token}。两次写入都被接受。
+          - A's `INCR` was lost with its lock, so A and B both have token {A.token}. The storage accepts both writes.
+          - A 的 `INCR` 和锁一起丢了，A 和 B 的令牌都是 {A.token}。两次写入都被接受。
         claims: A.token = {B.token}; A.write = ok; B.write = ok
   wait:
     label: [wait for a replica, 等一个副本确认]
@@ -152,8 +152,8 @@ rounds:
         claims: believers at {now} = A, B; B.write = ok; A.read.at < {now}
       - at: sqlite exec A UPDATE
         say:
-          - A's `UPDATE` still asks for version 1, so it changes no row. A learns of the conflict, and B's price stands.
-          - A 的 `UPDATE` 还在找版本 1，所以一行也没改。A 得知发生了冲突，B 的价格保住了。
+          - A's `UPDATE` still asks for version 1, so it changes no row. A still believes in its lock, but B's price stands.
+          - A 的 `UPDATE` 还在找版本 1，所以一行也没改。A 仍以为自己持有锁，但 B 的价格保住了。
         claims: A.write = conflict; value price at end = 120
 
 patches:
@@ -174,13 +174,13 @@ patches:
           SELECT value, version FROM data …
           UPDATE data SET value = 80, version = version + 1 … AND version = 1
     verdict:
-      - The price's row, here in SQLite, counts its changes in a **version**. A failover loses Redis's token counter, but not this one.
-      - 价格所在的行（这里在 SQLite 中）用**版本号**记录改动次数。故障转移会丢掉 Redis 的令牌计数器，却丢不了它。
+      - The price's row, here in SQLite, counts its changes in a **version**. Redis can lose its last `INCR` and repeat a token, and with network links cut, waiting fails too.
+      - 价格所在的行（这里在 SQLite 中）用**版本号**记录改动次数。Redis 可能丢掉最后一次 `INCR` 而重发令牌；再加上断网，等副本也不管用。
   - label: ["wait up to 500 ms until one replica has the key", 最多等 500 ms，直到一个副本收到键]
     rounds: [wait, wait-split]
     code:
       - {of: A, text: "SET lock:price A#1 NX PX 30000"}
       - {sign: "+", of: A, text: WAIT 1 500}
     verdict:
-      - With `WAIT`, A starts only once one replica has the key. That stops your attack. But if network links are cut too, the other replica can take over.
-      - 用了 `WAIT`，要等一个副本收到键，A 才开始。你的攻击被挡住了。可要是网络也断了，接任的就可能是另一个副本。
+      - With `WAIT`, A starts only once one replica has the key. That stops the first attack. But if network links are cut too, the other replica can take over.
+      - 用了 `WAIT`，要等一个副本收到键，A 才开始。第一种攻击被挡住了。可要是网络也断了，接任的就可能是另一个副本。

@@ -68,13 +68,13 @@ rounds:
     stops:
       - at: start
         say:
-          - "**Redlock** does without replicas and failover. It sets the key on five independent Redis servers, n1 to n5, and any three make a lock."
-          - "**Redlock** 不用副本，也不用故障转移。它把键写到 n1 到 n5 五个独立的 Redis 节点上，拿下任意三个就算持有锁。"
+          - "**Redlock** does without replicas and failover. It sets the key on five independent Redis servers, n1 to n5, and any three make a lock. If nobody has three, it is free."
+          - "**Redlock** 不用副本，也不用故障转移。它把键写到 n1 到 n5 五个独立的 Redis 节点上，拿下任意三个就算持有锁；谁都不够三个，锁就是空闲的。"
         claims: holds
       - at: A return try
         say:
-          - A cannot reach n4 and n5, but three of five are a **majority**. So A has the lock, with a lease of {$ttl}.
-          - A 连不上 n4 和 n5，但五个里的三个已是**多数**。A 拿到了锁，租约 {$ttl}。
+          - A's requests to n4 and n5 are lost (×), but three of five are a **majority**. So A has the lock, with a lease of {$ttl}.
+          - A 发给 n4 和 n5 的请求丢了（×），但五个里的三个已是**多数**。A 拿到了锁，租约 {$ttl}。
         claims: owner at {now} = A; A.try = ok
       - at: B return try
         say:

@@ -38,6 +38,9 @@ sheets:
                   return s.LikeIn(ctx, tx, l)
               })
           })
+      - caption: ["Repeatable read: a transaction keeps seeing the data of its first query", 可重复读：事务看到的始终是第一次查询时的数据]
+        of: settings
+        text: isolation = repeatable-read
     say:
       - "`InTx` sends `BEGIN`, runs its function, and sends `COMMIT`. `lock.Do` locks, runs its function, and unlocks. `LikeIn` looks for the like, and inserts it if it is missing."
       - "`InTx` 先 `BEGIN`，运行传入的函数，再 `COMMIT`。`lock.Do` 先加锁，运行传入的函数，再解锁。`LikeIn` 查有没有赞，没有就插入。"
@@ -76,13 +79,13 @@ rounds:
         claims: holds
       - at: postgres exec A COMMIT
         say:
-          - A did that in a **transaction**, from `BEGIN` to `COMMIT`. Only now can others see its like. The lock is no part of that transaction.
-          - A 是在一个**事务**里做的，从 `BEGIN` 到 `COMMIT`。到现在别人才看得到这个赞。锁不属于这个事务。
+          - A did that in a **transaction**, from `BEGIN` to `COMMIT`. Only now can others see its like. The lock is a row too, but on another connection, outside the transaction.
+          - A 是在一个**事务**里做的，从 `BEGIN` 到 `COMMIT`。到现在别人才看得到这个赞。锁也是一行记录，但走另一个连接，不在这个事务里。
         claims: A.lock-and-like = ok
       - at: postgres exec B SELECT
         say:
-          - B has the lock, finds A's like, and inserts nothing.
-          - B 拿到锁，看到了 A 写入的赞，就不再插入。
+          - B has the lock, finds A's like, and inserts nothing. It will end with `ROLLBACK`, since it has nothing to commit.
+          - B 拿到锁，看到了 A 写入的赞，就不再插入。没有东西要提交，它会以 `ROLLBACK` 结束。
         claims: owner at {now} = B; B.lock-and-like = already
   move:
     label: [lock inside, 锁在事务里]
@@ -104,7 +107,7 @@ rounds:
           - A 恢复运行并提交。锁从没有过两个持有者，Ann 却有了两个赞。
         claims: breaks; violation[mutual-exclusion].at = none
   wrapper:
-    label: [let a wrapper commit, 交给包装函数提交]
+    label: ["@Transactional", "@Transactional"]
     shown: before COMMIT
   unlock-later:
     label: [only unlock later, 只把解锁挪到后面]
@@ -133,17 +136,17 @@ rounds:
         claims: owner at {now} = B; B.lock-and-like = already
 
 patches:
-  - label: ["lock in the method, and let a wrapper commit", 在方法里加锁，由包装函数提交]
+  - label: ["lock in a method with Spring's @Transactional", 在 Spring 的 @Transactional 方法里加锁]
     rounds: [wrapper]
     code:
       - sign: "+"
         of: impl/likes/antipattern/antipattern.go
         text: |
-          method := func(…) { … Acquire(…) … defer … Release(…) … LikeIn(…) }
+          method := func(…) { … Acquire(…) … LikeIn(…) }
           return Transactional(s, method)(ctx)
     verdict:
-      - Nothing changes. The wrapper commits after the method has returned, and so after its unlock. Spring's `@Transactional` does just that.
-      - 毫无变化。包装函数要等方法返回才提交，那时已经解锁了。Spring 的 `@Transactional` 正是这样。
+      - Nothing changes. `@Transactional`, imitated here in Go, wraps the method. It commits after the method has returned, and so after the unlock.
+      - 毫无变化。`@Transactional`（这里用 Go 模仿）包在方法外面，要等方法返回才提交，那时已经解锁了。
   - label: ["lock, BEGIN, like, COMMIT, unlock", 加锁、BEGIN、点赞、COMMIT、解锁]
     rounds: [rematch]
     code:

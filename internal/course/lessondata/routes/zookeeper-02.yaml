@@ -45,8 +45,8 @@ sheets:
 results:
   - if: breaks
     say:
-      - All {dial} waiters wake, and send {requests from 1005ms to 1100ms} requests, for a lock that only one can have.
-      - "{dial} 个等待者全醒了，发出 {requests from 1005ms to 1100ms} 个请求，可锁只有一把。"
+      - "{dial} waiters wake, and send {requests from 1005ms to 1100ms} requests, although only one can have the lock. It stays safe, but that is wasted load."
+      - "{dial} 个等待者全醒了，发出 {requests from 1005ms to 1100ms} 个请求，可锁只有一把。锁仍然安全，只是白白增加了负载。"
     claims: wakeups from 1s to 1100ms = {dial}
   - say:
       - Only W1 wakes, and it gets the lock. Nothing is wasted.
@@ -76,8 +76,8 @@ rounds:
         claims: requests of W1 from {now} to 1s = 0
       - at: W1 return acquire
         say:
-          - H deleted its node. W1 woke, listed the queue, and found itself first.
-          - H 删掉了自己的节点。W1 醒来列出队列，发现自己排在最前面。
+          - H deleted its node. W1 woke (!), listed the queue, and found itself first.
+          - H 删掉了自己的节点。W1 醒来（!），列出队列，发现自己排在最前面。
         claims: owner at {now} = W1; wakeups from 1s to {now} = 1
   move:
     label: [watch the holder, 监听持有者]
@@ -85,7 +85,7 @@ rounds:
     stops:
       - at: zookeeper exec H DELETE
         say:
-          - H releases. All {dial} waiters watch this one node, so ZooKeeper must tell them all.
+          - H releases. Your {dial} waiters all watch this one node, so ZooKeeper must tell them all.
           - H 释放了锁。{dial} 个等待者监听的都是这个节点，ZooKeeper 只好全部通知。
         claims: wakeups from {now} to 1100ms = {dial}
       - at: W1 return acquire
@@ -99,7 +99,7 @@ rounds:
     results:
       - if: breaks
         say:
-          - All {dial} waiters wake, and race to create the same node. Only one can win.
+          - "{dial} waiters wake, and race to create the same node. Only one can win."
           - "{dial} 个等待者全醒了，抢着创建同一个节点，只有一个能成功。"
         claims: wakeups from 1s to 1100ms = {dial}
   rematch:
