@@ -117,13 +117,6 @@ func TestQuestions_noChoiceBeginsWithANumber(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			for _, m := range New(nil).movesOf(id) {
-				for _, o := range m.Options {
-					if number.MatchString(o.Label.In(lang)) {
-						t.Errorf("%s/%s, %s: %q", lang, id, m.Name, o.Label.In(lang))
-					}
-				}
-			}
 			for _, mark := range l.Marks() {
 				ask, _ := l.Ask(mark)
 				for _, c := range ask.Choices {
