@@ -86,9 +86,9 @@ func dialPointer(r reader) {
 	r.sees(".reading b", d.Values[9].En)
 	r.Swipe(x(9), x(4), y)
 	r.sees(".reading b", d.Values[4].En)
-	r.Swipe(x(12), x(12), y)
+	r.Swipe(x(8), x(8), y)
 	r.Press(kb.ArrowLeft)
-	r.sees(".reading b", d.Values[11].En)
+	r.sees(".reading b", d.Values[7].En)
 	if track.Height < 44 {
 		r.t.Errorf("the dial is %v pixels high, too low for a finger", track.Height)
 	}
