@@ -87,6 +87,31 @@ func TestDial_coloursOnlyVisitedPositions(t *testing.T) {
 	}
 }
 
+func TestDial_resultOnTheSmallestScreen(t *testing.T) {
+	for _, id := range []string{crashLesson, "redis/09-failover"} {
+		a := atLeg(newcomer(t), id, catalog.AttackLeg)
+		screentest.Resize(a, 40, 12)
+		screentest.WantSeen(t, a, "✓ no harm")
+		screentest.Press(a, "tab")
+		screentest.WantSeen(t, a, "✗ broken")
+	}
+}
+
+func TestDial_namesItsCounts(t *testing.T) {
+	a := atLeg(newcomer(t), "zookeeper/02-herd", catalog.AttackLeg)
+	screentest.WantSeen(t, a, "│ "+viewOf(a).Board.Duel.Counted.En+": ")
+	screentest.Press(a, "n")
+	screentest.WantSeen(t, a, "Press 1 or 2.")
+}
+
+func TestDial_messagesShareALine(t *testing.T) {
+	a := newcomer(t)
+	screentest.Press(atLeg(a, a.Contents.Resolve("etcd/02"), catalog.AttackLeg), "5", "right")
+	if frame := screentest.Seen(a); strings.Count(frame, "ms late") != 1 || strings.Contains(frame, "└└") {
+		t.Errorf("want one line with one label:\n%s", frame)
+	}
+}
+
 // It takes every wrong patch, turns every dial to every position, and steps through each of those runs.
 func TestDuels_nothingIsCutOrJumps(t *testing.T) {
 	lib := library.New(nil)
@@ -220,5 +245,16 @@ func BenchmarkDial(b *testing.B) {
 				a.View()
 			}
 		})
+	}
+}
+
+// BenchmarkRound draws the first frame of a round that has been prepared. The limit is 50 ms.
+func BenchmarkRound(b *testing.B) {
+	a := tui.NewApp(b.Context(), library.New(nil), tui.Options{})
+	screentest.Resize(a, 80, 24)
+	atLeg(a, a.Path()[7], catalog.AttackLeg)
+	for b.Loop() {
+		viewOf(a).Cache.Forget()
+		a.View()
 	}
 }

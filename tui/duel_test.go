@@ -4,9 +4,12 @@ import (
 	"context"
 	"errors"
 	"math/rand/v2"
+	"path/filepath"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"testing"
 
 	tea "github.com/charmbracelet/bubbletea"
@@ -92,6 +95,11 @@ func TestDuel_score(t *testing.T) {
 		"n RIGHT pgup WRONG":             {Right: 1, Answered: 1},
 		"n tab pgup RIGHT":               {},
 		"n n pgup pgup RIGHT":            {},
+		"tab q enter G":                  {},
+		"n tab q enter RIGHT":            {},
+		"n n q enter pgup pgup RIGHT":    {},
+		"right q enter G":                {Broke: 1},
+		"n q enter RIGHT":                {Right: 1, Answered: 1},
 		"n p RIGHT":                      {},
 		"n WRONG q enter RIGHT":          {Answered: 1},
 	} {
@@ -144,7 +152,6 @@ func TestDuel_stepsThroughTheOwnRun(t *testing.T) {
 		}
 		wantPosition(t, a, last)
 	}
-	screentest.WantSeen(t, a, "◂ 此刻")
 	if screentest.Press(a, "d"); !viewOf(a).ShowsMessages() {
 		t.Error("d shows no messages")
 	}
@@ -305,4 +312,107 @@ func TestMessages_beliefKeepsItsColour(t *testing.T) {
 		}
 		screentest.Press(a, "d")
 	}
+}
+
+func TestDuel_acrossRestarts(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "progress.json")
+	start := func(lesson string) *screen.App {
+		a := tui.NewApp(t.Context(), library.New(nil), tui.Options{Lesson: lesson, ProgressFile: file})
+		screentest.Finish(a, a.Init())
+		screentest.Resize(a, 80, 24)
+		return a
+	}
+	a := start(delLesson)
+	skipTo(t, a, catalog.MendLeg)
+	right, _ := patchKeys(viewOf(a).Board.Duel)
+	screentest.Press(a, "tab", "q")
+	screentest.Press(start(delLesson), "enter", "q")
+
+	a = start("")
+	screentest.Press(a, "enter")
+	wantLeg(t, a, catalog.MendLeg)
+	screentest.Press(a, right)
+	screentest.Press(atLeg(a, delLesson, catalog.AttackLeg), "G")
+	if got := a.Progress.Score(delLesson); got != (progress.Score{}) {
+		t.Errorf("shown answers score %+v", got)
+	}
+}
+
+func TestDuel_keysWhileLoading(t *testing.T) {
+	for _, key := range []string{"v", "V", "2", "h", "enter"} {
+		a := newcomer(t)
+		a.Open(catalog.Link{Lesson: delLesson, Variant: catalog.MendLeg})
+		_, material := a.Update(firstResult(a.Init()))
+		screentest.Press(a, key)
+		screentest.Finish(a, material)
+		if wantLeg(t, a, catalog.MendLeg); a.Count != 0 || a.Notice != "" {
+			t.Errorf("%s leaves the count %d and the notice %q", key, a.Count, a.Notice)
+		}
+	}
+}
+
+// firstResult runs only the first command of a batch.
+func firstResult(cmd tea.Cmd) tea.Msg {
+	msg := cmd()
+	if batch, ok := msg.(tea.BatchMsg); ok {
+		return firstResult(batch[0])
+	}
+	return msg
+}
+
+func TestDuel_preparesRoundsAhead(t *testing.T) {
+	a := newcomer(t)
+	a.Open(catalog.Link{Lesson: delLesson, Variant: catalog.MendLeg})
+	_, material := a.Update(firstResult(a.Init()))
+	_, ahead := a.Update(firstResult(material))
+	screentest.Press(a, "tab")
+	_, awaited := a.Update(screentest.KeyMsg("enter"))
+	screentest.WantSeen(t, a, "loading…")
+	screentest.Press(a, "enter")
+
+	var background sync.WaitGroup
+	background.Go(func() { firstResult(ahead) })
+	screentest.Finish(a, awaited)
+	frame, b := screentest.Seen(a), viewOf(a).Board
+	if b.Round() == nil || b.Screen.Stop != 0 {
+		t.Errorf("want the next run's first stop:\n%s", frame)
+	}
+	background.Wait()
+	for name := range b.Duel.Rounds {
+		if !b.Ready(name) {
+			t.Errorf("%s is not prepared", name)
+		}
+	}
+}
+
+func TestDuel_skipExplainsItself(t *testing.T) {
+	a := atLeg(newcomer(t), delLesson, "remember")
+	screentest.Press(a, "n")
+	screentest.WantSeen(t, a, "nothing to skip")
+	screentest.Press(atLeg(a, "choose/01-holder-crash", catalog.AttackLeg), "tab", "n")
+	screentest.WantSeen(t, a, "The ending needs this run")
+	screentest.Press(a, "n")
+	screentest.WantSeen(t, a, "nothing to skip")
+}
+
+func TestDuel_laterSteps(t *testing.T) {
+	hole := regexp.MustCompile(`━ ━+ ━`)
+	for _, id := range []string{crashLesson, "zookeeper/02-herd"} {
+		a := atLeg(newcomer(t), id, catalog.AttackLeg)
+		if screentest.Press(a, "tab", "enter", "g"); viewOf(a).Future {
+			t.Errorf("%s shows later steps without colours", id)
+		}
+		a.Theme = looks.NewTheme(false, looks.Colors16, looks.BackgroundDark)
+		if frame := screentest.Seen(a); !viewOf(a).Future || hole.MatchString(frame) {
+			t.Errorf("want later steps, with a whole line:\n%s", frame)
+		}
+	}
+	a := atLeg(newcomer(t), delLesson, "del")
+	screentest.Press(a, "right", "f")
+	screentest.WantSeen(t, a, "◂ now   still to come ▸")
+}
+
+func TestOpening_planBesideTheCrowd(t *testing.T) {
+	a := newcomer(t)
+	screentest.WantSeen(t, atLeg(a, a.Contents.Resolve("database/08"), ""), "W3–W12    between")
 }

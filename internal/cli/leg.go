@@ -4,13 +4,16 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 	"github.com/lockstep-sim/lockstep/internal/cli/transcript"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/scenarios"
+	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
@@ -38,6 +41,16 @@ func (m *momentFlags) namesLeg(legs []string) bool {
 		m.variant = catalog.AttackLeg
 	}
 	return slices.Contains(legs, m.variant)
+}
+
+// checkVariant reports a --variant that is neither a variant nor one of legs, and lists both.
+// Without legs, it leaves the check to the runner.
+func (m *momentFlags) checkVariant(sc *script.Scenario, legs []string) error {
+	if len(legs) == 0 || m.variant == "" || sc.Variant(m.variant) != nil || m.namesLeg(legs) {
+		return nil
+	}
+	return fmt.Errorf("%w\n--variant also takes a part of the route: %s%s",
+		runner.Check(sc, m.variant, runner.Options{}), strings.Join(legs, ", "), suggest.DidYouMean(m.variant, legs))
 }
 
 // legSubject returns a lesson that opens at the leg which --variant names.

@@ -24,6 +24,10 @@ func TestVariantFlag_writesALeg(t *testing.T) {
 		"export redis/02 --variant mend --format svg -o -":    "has no run to draw",
 		"play redis/02 --variant move --at 1s --plain":        "need a variant",
 		"play redis/10 --variant move --plain":                "has no variant",
+		"play 3 --variant nonsense":                           "move, mend",
+		"play 3 --variant nonsense --plain":                   "move, mend",
+		"play 12 --variant move --plain":                      "The rule holds (the lock: Redis, ZooKeeper).",
+		"play 9 --variant move --plain":                       "The rule breaks with 2 woken (waiters: 2).",
 	} {
 		if out := lockstep(strings.Fields(args)...); !strings.Contains(out.stdout+out.stderr, want) {
 			t.Errorf("%s lacks %q: %.200s%s", args, want, out.stdout, out.stderr)

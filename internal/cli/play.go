@@ -96,7 +96,15 @@ func (a *app) printLesson(ctx context.Context, name string, r runRequest) error 
 		return promptly(ctx, func() error { return a.writeReal(s, r.moment, r.lang) })
 	}
 	if !scenarios.IsFile(name) && !r.given() {
-		if sc, err := openScenario(name); err == nil && r.moment.namesLeg(legNames(name, sc)) {
+		sc, err := openScenario(name)
+		if err != nil {
+			return err
+		}
+		legs := legNames(name, sc)
+		if err := r.moment.checkVariant(sc, legs); err != nil {
+			return err
+		}
+		if r.moment.namesLeg(legs) {
 			return a.printLeg(ctx, sc, r)
 		}
 	}

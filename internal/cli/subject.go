@@ -46,7 +46,11 @@ func findSubject(name string, m *momentFlags) (*subject, error) {
 	if err != nil {
 		return nil, err
 	}
-	if m.namesLeg(legNames(name, sc)) {
+	legs := legNames(name, sc)
+	if err := m.checkVariant(sc, legs); err != nil {
+		return nil, err
+	}
+	if m.namesLeg(legs) {
 		return legSubject(sc, m)
 	}
 	setup, err := m.setup(sc)

@@ -108,7 +108,7 @@ func (t *legText) stops(r *catalog.Round) {
 }
 
 func (t *legText) result(r *catalog.Round, position int) {
-	t.say("", i18n.Sprintf("%s %s: %s", "%s %s：%s", r.Dial, t.Duel.Values[position], r.Positions[position].Result))
+	t.say("", i18n.Sprintf("[%s] %s", "[%s] %s", r.Setting(t.Duel.Values[position]), r.Positions[position].Result))
 }
 
 func (t *legText) rule() { t.say("", i18n.Sprintf("The rule: %s.", "规则：%s。", t.Duel.Rule)) }
@@ -118,7 +118,7 @@ func (t *legText) strip(r *catalog.Round, second bool) {
 	if second {
 		label = i18n.Sprintf("%s, in a second attack", "%s，第二种攻击", label)
 	}
-	t.say("- ", i18n.Sprintf("%s. %s", "%s。%s", label, t.Duel.InWords(r)))
+	t.say("- ", i18n.Sprintf("%s: %s", "%s：%s", label, t.Duel.InWords(r)))
 }
 
 func (t *legText) attack(r *catalog.Round) {

@@ -70,6 +70,7 @@ func (b *builder) duel(ctx context.Context) (d *catalog.Duel, err error) {
 	}
 	attack := b.shownRun(catalog.AttackLeg)
 	d.Goal, d.Question, d.Ask = attack.fill(b.Goal), attack.fill(b.Question), attack.fill(b.Ask)
+	d.Counted = b.Counted
 	for _, p := range b.Patches {
 		made, err := b.patch(p)
 		if err != nil {

@@ -23,12 +23,13 @@ type file struct {
 	// if the lesson has no duel.
 	Scenario string
 	Dial     dial
-	Axis     []string // the knots after 0, each as a time and a percentage, such as "300ms 40"
-	Headline string   // as in lessons/routes.txt; empty keeps the lesson's
-	Rows     []string // as in rows.txt; nil keeps the lesson's
-	Keep     []string // the steps whose requests stay in the picture, if a run has them; see findStep
-	Rule     string   // the invariant that the strips check
-	Count    string   // the subject whose value the strips show; usually empty
+	Axis     []string  // the knots after 0, each as a time and a percentage, such as "300ms 40"
+	Headline string    // as in lessons/routes.txt; empty keeps the lesson's
+	Rows     []string  // as in rows.txt; nil keeps the lesson's
+	Keep     []string  // the steps whose requests stay in the picture, if a run has them; see findStep
+	Rule     string    // the invariant that the strips check
+	Count    string    // the subject whose value the strips show; usually empty
+	Counted  i18n.Text // follows that value, such as "woken"
 
 	Goal, Question, Ask i18n.Text
 	Results             []card // for all rounds, after a round's own

@@ -139,7 +139,7 @@ var wordings = []wording{
 	saying(`WHO's connection closes|closed`, func(c claim, p []string) bool {
 		return strings.Contains(c.e.Text, "is gone") && (p[0] == "" || c.ends(p[0]))
 	}),
-	saying(`WHO's session stays open|session stays`, func(c claim, p []string) bool {
+	saying(`WHO's session stays open|session open`, func(c claim, p []string) bool {
 		return c.Due == 0 && optional(p[0], c.e.Actor) && slices.Contains(owners(c.after(c.eventOf(c.End))), c.e.Actor)
 	}),
 	word(`closes( its session)?`, hasFact("closes-session")),

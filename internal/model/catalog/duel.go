@@ -9,8 +9,9 @@ type Duel struct {
 	Question i18n.Text // heads the strips, such as "When does A delete B's lock?"
 	Rule     i18n.Text // what the strips check, such as "only the owner may release a lock"
 	// Values labels the dial's 3 to 16 positions, such as "400 ms" or "before EXPIRE". The first is harmless.
-	Values []i18n.Text
-	Places bool // the values are a few named choices, and no scale
+	Values  []i18n.Text
+	Places  bool      // the values are a few named choices, and no scale
+	Counted i18n.Text // what [Position.Count] counts, such as "woken"; usually empty
 	// Rounds holds all rounds by name. [AttackLeg] is the lock as it is, and [FixLeg] has the right patch.
 	Rounds map[string]*Round
 	Ask    i18n.Text // heads the patches, such as "A deleted B's lock. Which change stops that?"

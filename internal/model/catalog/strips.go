@@ -1,6 +1,10 @@
 package catalog
 
-import "github.com/lockstep-sim/lockstep/internal/base/i18n"
+import (
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+)
 
 // NoProof accompanies the strips of an ending that has a clean one.
 var NoProof = i18n.New("Surviving these runs is no proof that a lock is safe.", "扛住了这些运行，不等于证明了锁是安全的。")
@@ -41,7 +45,7 @@ func (d *Duel) Strips() []Strip {
 }
 
 // InWords describes the cells of a round's strip, for a reader who cannot see them:
-// "A works for 100 ms to 200 ms: the rule holds; 300 ms to 1.6 s: the rule breaks."
+// "The rule holds (A works for 100 ms to 200 ms). The rule breaks (A works for 300 ms to 1.6 s)."
 func (d *Duel) InWords(r *Round) i18n.Text {
 	var parts []i18n.Text
 	from := 0
@@ -49,17 +53,25 @@ func (d *Duel) InWords(r *Round) i18n.Text {
 		if next := i + 1; next < len(r.Positions) && r.Positions[next].Breaks == p.Breaks && r.Positions[next].Count == p.Count {
 			continue
 		}
-		result := i18n.New("the rule holds", "规则成立")
+		result := i18n.New("The rule holds", "规则成立")
 		if p.Breaks {
-			result = i18n.New("the rule breaks", "违反规则")
+			result = i18n.New("The rule breaks", "违反规则")
 		}
 		if p.Count != "" {
-			result = i18n.Sprintf("%s, so %s", "%s，%s", p.Count, result)
+			result = i18n.Sprintf("%s with %s %s", "%s，%s 个%s", result, p.Count, d.Counted)
 		}
-		parts = append(parts, i18n.Sprintf("%s: %s", "%s：%s", d.span(from, i), result))
+		parts = append(parts, i18n.Sprintf("%s (%s).", "%s（%s）。", result, r.Setting(d.span(from, i))))
 		from = i + 1
 	}
-	return i18n.Sprintf("%s %s.", "%s %s。", r.Dial, i18n.Join(i18n.New("; ", "；"), parts...))
+	return i18n.Join(i18n.Same(" "), parts...)
+}
+
+// Setting returns the dial's name with a value, such as "A works for 400 ms" or "waiters: 3".
+func (r *Round) Setting(value i18n.Text) i18n.Text {
+	if strings.HasSuffix(r.Dial.Zh, "：") {
+		return i18n.Sprintf("%s %s", "%s%s", r.Dial, value)
+	}
+	return i18n.Sprintf("%s %s", "%s %s", r.Dial, value)
 }
 
 // span names the positions from first to last.

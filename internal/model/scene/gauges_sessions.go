@@ -120,7 +120,7 @@ func labelSessions(x *index, g *Gauge) {
 	owner := who(x.tl.Tally(x.events[l.Step].Step).Owners)
 	switch length := Rounded(l.Full); {
 	case l.Expires == 0:
-		l.Labels = []i18n.Text{clipf("%s's session stays open", "%s 的会话一直开着", owner), i18n.New("session stays", "会话还在")}
+		l.Labels = []i18n.Text{clipf("%s's session stays open", "%s 的会话一直开着", owner), i18n.New("session open", "会话还在")}
 	case x.tl.Header.Family == trace.FamilySQL:
 		l.Labels = []i18n.Text{clipf("idle timeout: %s", "空闲超时：%s", length), clipf("idle: %s", "空闲：%s", length)}
 	case x.clients.tenure == leaseNoun:

@@ -22,13 +22,20 @@ type note struct {
 	spots []spot      // best first
 }
 
-// placeLabels places the labels in order of rank. The only line of a figure is named once.
+// placeLabels places the labels in order of rank. The only line of a figure is named once, and so is
+// the delay of messages that share a line.
 func (p *placer) placeLabels(notes []note) {
 	slices.SortStableFunc(notes, func(a, b note) int {
 		return cmp.Or(cmp.Compare(a.sign.Rank, b.sign.Rank), a.sign.Step-b.sign.Step)
 	})
 	lineNamed := false
 	for _, n := range notes {
+		repeats := func(m mark) bool {
+			return travelTogether(m.sign, n.sign) && slices.Contains(m.sign.Forms, n.forms[len(n.forms)-1])
+		}
+		if slices.ContainsFunc(p.labels, repeats) {
+			continue
+		}
 		if n.sign.Rank != layout.RankName || p.hasSeveralLocks {
 			p.placeNote(n)
 		} else if !lineNamed {

@@ -129,16 +129,23 @@ func (p *painter) put(x, y int, text string, look cells.Look, u use) {
 	}
 }
 
+// nameRow returns the row of a lane's name, which for a crowd is the middle one.
+func (f *Figure) nameRow(lane int) int {
+	y := f.rows.y[lane]
+	if y != hidden && f.run.Lanes[lane].Role == scene.RoleCrowd {
+		y += f.rows.crowd / 2
+	}
+	return y
+}
+
 // drawNames draws the names, and the band behind the servers.
 func (p *painter) drawNames() {
 	for i, lane := range p.run.Lanes {
-		y, look := p.rows.y[i], looks.Title
+		y, look := p.nameRow(i), looks.Title
 		if y == hidden {
 			continue
 		}
 		switch lane.Role {
-		case scene.RoleCrowd:
-			y += p.rows.crowd / 2
 		case scene.RoleFree, scene.RoleState:
 			look = looks.Dim
 		case trace.RoleStore:
@@ -172,12 +179,12 @@ func (p *painter) drawStates() {
 	p.drawValueLines()
 }
 
-// drawFuture draws the steps to come, without their labels.
+// drawFuture draws the steps to come, without their labels and the blanks around those.
 func (p *painter) drawFuture(marks []mark) {
 	future := p.newPainter(p.area, p.scale.Last, p.first)
 	future.banded, future.faint = false, true
 	future.drawStates()
-	future.drawMarks(slices.DeleteFunc(slices.Clone(marks), func(m mark) bool { return m.use == label }))
+	future.drawMarks(slices.DeleteFunc(slices.Clone(marks), func(m mark) bool { return m.use == label || m.text == " " }))
 	p.area.Restyle(func(cells.Look) cells.Look { return looks.Dim })
 	p.area.Sub(0, 0, p.now, p.rows.height).Clear()
 }

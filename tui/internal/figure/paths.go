@@ -21,6 +21,11 @@ func (p *placer) placePath(s *sign) []spot {
 	from, to := p.stretch(s)
 	y, back, on := p.pathRow(s)
 	p.placeShaft(x, sender, y, p.glyphs.shaft, look)
+	for other := range shaped(p.signs, layout.CellPath) {
+		if travelTogether(s, other) && p.xOf(other) < x {
+			back |= armLeft
+		}
+	}
 	p.placeBehind(x, y, p.glyphs.bend[back|armRight], look)
 	for at := from; at < to; at++ {
 		if p.use(at, y) == blank {
@@ -42,6 +47,12 @@ func (p *placer) placePath(s *sign) []spot {
 	}
 	p.since = s.Step
 	return spots
+}
+
+// travelTogether reports whether two signs are slow messages that share a line.
+func travelTogether(a, b *sign) bool {
+	return a.Shape == layout.CellPath && b.Shape == layout.CellPath && a.lane == b.lane && a.to == b.to &&
+		a.Step < b.End && b.Step < a.End
 }
 
 // placeDot marks the start of a message, unless a value stands there.

@@ -79,9 +79,14 @@ func (f *Figure) MarkPresent(a cells.Area, step int) {
 			a.Put(p.now, y, f.options.Theme.Sign.Paused, looks.Title)
 		}
 	}
-	text := f.options.Theme.Sign.Less + " " + f.text(i18n.New("now", "此刻"))
+	sign := f.options.Theme.Sign
+	now := sign.Less + " " + f.text(i18n.New("now", "此刻"))
+	later := f.text(i18n.New("still to come", "尚未发生")) + " " + sign.Greater
 	x := p.x(step) + cells.Width(i18n.Duration(scene.Duration(f.run.Steps[step].At))) + 1
-	if width := cells.Width(text); x+width <= a.Width() && isBlank(a, x, timesRow, width) {
-		a.Put(x, timesRow, text, looks.Title)
+	for _, text := range []string{now + "   " + later, now} {
+		if width := cells.Width(text); x+width <= a.Width() && isBlank(a, x, timesRow, width) {
+			a.Put(x, timesRow, text, looks.Title)
+			return
+		}
 	}
 }

@@ -51,7 +51,10 @@ func newScreen(app *screen.App, id string) *Screen {
 	s.keys = s.declareKeys()
 	if s.chosen = slices.Index(app.Path(), id); s.chosen >= 0 {
 		s.study(id)
-	} else {
+		return s
+	}
+	latest := app.Progress.Latest()
+	if s.chosen = slices.Index(app.Path(), latest); s.chosen < 0 || app.Progress.Lesson(latest).Done {
 		s.chooseAfter("")
 	}
 	return s

@@ -66,3 +66,26 @@ func (p *Player) tookAhead(setup catalog.Setup, run *loaded, err error) {
 		p.layouts.Forget()
 	}
 }
+
+// prepareRounds prepares the duel's runs in the background.
+func (p *Player) prepareRounds() {
+	if m := p.duel.material; m != nil {
+		p.start(slotRounds, func(ctx context.Context) func() {
+			m.PrepareAll(ctx)
+			return func() {}
+		})
+	}
+}
+
+// afterRound calls then once the runs of a screen are prepared, which is at once for most.
+func (p *Player) afterRound(s *route.Screen, then func()) {
+	m := p.duel.material
+	if s == nil || s.Round == "" || m.Ready(s.Round) {
+		then()
+		return
+	}
+	p.start(slotRun, func(context.Context) func() {
+		m.Runs(s.Round)
+		return then
+	})
+}

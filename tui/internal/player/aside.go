@@ -61,7 +61,4 @@ func (p *Player) onNarrated(act func()) func() {
 }
 
 // toBoard returns from the narrated variants.
-func (p *Player) toBoard() {
-	p.cancelRun()
-	p.showBoard(p.board().Screen)
-}
+func (p *Player) toBoard() { p.showBoard(p.board().Screen) }

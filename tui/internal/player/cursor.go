@@ -9,11 +9,12 @@ import (
 
 // cursor is the user's position in the shown run, and the ways back to other variants.
 type cursor struct {
-	step    int // see [Player.MoveTo]
-	mode    mode
-	follows bool           // the route has led here from the variant before; see [route.Screen]
-	left    map[string]int // the step at which each variant was left; moving clears it
-	origin  bookmark
+	step     int // see [Player.MoveTo]
+	mode     mode
+	follows  bool           // the route has led here from the variant before; see [route.Screen]
+	left     map[string]int // the step at which each variant was left; moving clears it
+	origin   bookmark
+	underWay bool // the user has been past the beginning during this visit
 }
 
 // bookmark is the last step in an unchanged variant, to which the user returns after a what-if.

@@ -12,7 +12,10 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 )
 
-var textMaterialFails = i18n.New("Only the narrated variants run: %s", "只能运行带讲解的变体：%s")
+var (
+	textMaterialFails = i18n.New("Only the narrated variants run: %s", "只能运行带讲解的变体：%s")
+	textCatchUp       = i18n.New("The ending needs this run, which you have not seen yet.", "结尾会用到这次运行，你还没看过。")
+)
 
 // duel is the user's position in the lesson's material. It lasts as long as the player, so going
 // back finds the dials and the patches as they were.
@@ -27,6 +30,17 @@ type duel struct {
 	judged   bool         // a screen has judged a patch, so no later choice counts
 	aside    bool         // the user has left for the narrated variants, and can return
 	grip     int          // the card's row in which the mouse was pressed on a dial; 0 for none
+}
+
+// newDuel returns a duel at its start. Answers that were shown before count only for a learner who had
+// already answered, and may win again or correct a choice.
+func newDuel(store *progress.Store, id string) duel {
+	before := store.Lesson(id)
+	return duel{
+		dials: route.Dials{}, visited: map[int]bool{0: true}, tried: map[int]bool{},
+		aided:  store.Shown(id, catalog.AttackLeg) && !before.Broke,
+		judged: store.Shown(id, catalog.MendLeg) && before.Answers[catalog.MendLeg] == "",
+	}
 }
 
 // linkedLeg returns the leg that a link names in place of a variant, or "".
@@ -44,17 +58,22 @@ func (p *Player) fetchMaterial(then func()) {
 		then()
 		return
 	}
-	lib, id := p.loader.lib, p.lesson.ID
+	lib, id, leg := p.loader.lib, p.lesson.ID, p.linkedLeg
 	p.start(slotRun, func(ctx context.Context) func() {
 		m, err := catalog.MaterialOf(ctx, lib, id)
+		var material *runscreen.Material
+		if err == nil {
+			material = runscreen.PrepareMaterial(m, lib.Source)
+			material.Runs(leg)
+		}
 		return func() {
+			p.duel.material, p.app.Notice = material, "" // the notice was about keys that came too early
 			if err != nil {
 				p.linkedLeg = ""
 				p.notify(textMaterialFails, err.Error())
-			} else {
-				p.duel.material = runscreen.PrepareMaterial(m, lib.Source)
 			}
 			then()
+			p.prepareRounds()
 			p.loadAhead()
 		}
 	})
@@ -81,7 +100,7 @@ func (p *Player) shows(kind route.Kind) bool {
 // showBoard shows a screen of the material. The messages or the code stay only from one stop to the next.
 func (p *Player) showBoard(s *route.Screen) {
 	d := &p.duel
-	p.closeDialog()
+	p.cancelRun()
 	p.closePane()
 	if !p.shows(route.KindWhy) || s.Kind != route.KindWhy {
 		p.showRun()
@@ -100,15 +119,24 @@ func (p *Player) showBoard(s *route.Screen) {
 	}
 	d.judged = d.judged || p.isAfter(s, catalog.MendLeg)
 	d.aided = d.aided || p.isAfter(s, catalog.AttackLeg)
-	p.app.Progress.SetResume(p.lesson.ID, p.resumeAt(s))
+	p.keepShown(s)
+	p.rememberLeg(s)
 }
 
-// resumeAt returns where a user goes on who leaves at a screen of the material: at the start of its leg.
-func (p *Player) resumeAt(s *route.Screen) progress.Resume {
-	if s.Leg == p.legs[0].Name || s.Kind == route.KindRemember {
-		return progress.Resume{}
+// keepShown records the answers that a screen gives away, so that they earn nothing on a later visit.
+func (p *Player) keepShown(s *route.Screen) {
+	d := p.duel.material.Duel
+	if d == nil {
+		return
 	}
-	return progress.Resume{Variant: s.Leg}
+	showsPatch := len(d.Patches) > 0 && (s.Kind == route.KindVerdict || p.isAfter(s, catalog.MendLeg))
+	if showsPatch {
+		p.app.Progress.SetShown(p.lesson.ID, catalog.MendLeg)
+	}
+	if showsPatch || s.Kind == route.KindRemember || s.Kind == route.KindWhy && s.Leg == catalog.AttackLeg {
+		p.duel.aided = p.duel.aided || !p.app.Progress.Lesson(p.lesson.ID).Broke
+		p.app.Progress.SetShown(p.lesson.ID, catalog.AttackLeg)
+	}
 }
 
 // isAfter reports whether a screen of the material comes after a leg.
@@ -133,6 +161,7 @@ func (p *Player) setDial(position int) {
 		p.app.Progress.SetBroke(p.lesson.ID)
 	case breaks:
 		p.duel.aided = true
+		p.app.Progress.SetShown(p.lesson.ID, catalog.AttackLeg)
 	}
 }
 
@@ -205,4 +234,11 @@ func (p *Player) onwardOnBoard() onward {
 	}
 }
 
-func (p *Player) skipLeg() { p.follow(func() route.Way { return p.board().Screen.Skip }) }
+// skipLeg leaves the current leg, and says why if that leads back to a variant.
+func (p *Player) skipLeg() {
+	way := func() route.Way { return p.board().Screen.Skip }
+	if len(p.edge(way()).Unless) > 0 {
+		p.notify(textCatchUp)
+	}
+	p.follow(way)
+}

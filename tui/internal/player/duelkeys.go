@@ -15,6 +15,8 @@ import (
 var (
 	textOnlyNarrated = i18n.New("only in the narrated variants; v opens them", "只在带讲解的变体里可用；按 v 打开")
 	textNoRunHere    = i18n.New("this screen shows no run; enter goes on", "这一屏没有运行；按 enter 继续")
+	textNoSkip       = i18n.New("nothing to skip here; enter goes on", "这里没有可跳过的；按 enter 继续")
+	hintSkip         = i18n.New("skip this part", "跳过这一段")
 	hintTurn         = i18n.New("change the attack", "调整攻击")
 )
 
@@ -49,6 +51,9 @@ func (p *Player) adaptKey(k *screen.Key, b *runscreen.Board) {
 		k.Do = p.goOn
 	case "M":
 		k.Do = p.goBack
+	case "n":
+		k.Help = hintSkip
+		off(textNoSkip)
 	case "J":
 		if b.Screen.Kind == route.KindCode || b.Screen.Leg == catalog.FixLeg {
 			k.Hints = []screen.Hint{{Rank: 60, Text: endingHints[name].Text}}
@@ -107,6 +112,6 @@ func (p *Player) boardKeys(b *runscreen.Board) (keys []screen.Key) {
 			return slicex.Map(keys, unhinted)
 		}
 	}
-	add(i18n.New("skip this part", "跳过这一段"), p.skipLeg, "n", 70)
+	add(hintSkip, p.skipLeg, "n", 70)
 	return keys
 }

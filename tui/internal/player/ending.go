@@ -6,7 +6,6 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
-	"github.com/lockstep-sim/lockstep/tui/internal/progress"
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 	"github.com/lockstep-sim/lockstep/tui/internal/score"
 )
@@ -24,21 +23,6 @@ var (
 	textLeave      = i18n.New("leave the lesson", "离开本课")
 	textToScore    = i18n.New("your score", "看成绩")
 )
-
-// remember records where to resume.
-func (p *Player) remember() {
-	var resume progress.Resume
-	if p.step > 0 && !p.pastLastStop() {
-		resume = progress.Resume{Variant: p.variant, Step: p.step, Time: p.now()}
-	}
-	if p.duel.aside && !route.HasVariants(p.legs) {
-		resume = p.resumeAt(p.graph().Screen(p.duel.screen))
-	}
-	if p.run.trial == nil && (p.origin.variant != p.variant || p.origin.step != p.step) {
-		p.origin = bookmark{variant: p.variant, step: p.step}
-	}
-	p.app.Progress.SetResume(p.lesson.ID, resume)
-}
 
 // finish records that the user has seen the variant to its end.
 func (p *Player) finish() {

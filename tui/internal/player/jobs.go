@@ -14,6 +14,7 @@ const (
 	slotRun    slot = iota // the run to show next
 	slotBeside             // the run to compare with
 	slotAhead              // a run of the route that is not needed yet
+	slotRounds             // the runs of a duel that are not needed yet
 	slotDialog             // whatever the open dialog waits for
 	slotSave
 	slotWatch // the user's file

@@ -104,7 +104,7 @@ func (p *Player) searchKeys() []screen.Key {
 		},
 		{
 			Names: []string{"n"}, Help: txt.HelpNextHit,
-			Do: func() { p.moveToHit(p.times(), 1) }, Off: p.needsHits,
+			Do: func() { p.moveToHit(p.times(), 1) }, Off: p.whyNoNextHit,
 		},
 		{
 			Names: []string{"N"}, Help: txt.HelpPrevHit,
@@ -142,6 +142,14 @@ func (p *Player) times() int { return max(p.app.Count, 1) }
 func (p *Player) needsRun() i18n.Text { return screen.ReasonIf(p.run == nil, txt.NothingOpen) }
 
 func (p *Player) needsHits() i18n.Text { return cmp.Or(p.needsRun(), p.search.WhyNoHits()) }
+
+// whyNoNextHit speaks of skipping to a user who has not searched, if the same key skips parts of this route.
+func (p *Player) whyNoNextHit() i18n.Text {
+	if p.duel.material != nil && p.search.Value() == "" {
+		return textNoSkip
+	}
+	return p.needsHits()
+}
 
 func (p *Player) needsVariants() i18n.Text {
 	return screen.ReasonIf(len(p.variants()) < 2, txt.OneVariant)

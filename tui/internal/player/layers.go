@@ -17,6 +17,8 @@ func (p *Player) Keys() []screen.Key {
 		keys = p.duelKeys()
 	}
 	switch {
+	case p.awaitsRoute():
+		keys = slicex.Map(keys, whileLoading)
 	case p.run == nil:
 	case p.staging == blanked:
 		return p.blankKeys()
@@ -40,6 +42,14 @@ func (p *Player) Keys() []screen.Key {
 		return slices.Concat(keys, slicex.Map(p.app.GlobalKeys(nil), unhinted))
 	}
 	return slices.Concat(keys, p.app.GlobalKeys(nil))
+}
+
+// whileLoading switches a key off, unless it leaves the lesson.
+func whileLoading(k screen.Key) screen.Key {
+	if k.Names[0] != "q" {
+		k.Off = func() i18n.Text { return textLoading }
+	}
+	return k
 }
 
 // endingHints are the keys that the footer of a lesson's ending offers.

@@ -95,7 +95,7 @@ func (p *Player) toNextScreen() {
 	if s, _ := p.here(); s.Last { // a link may have opened it
 		p.finish()
 	}
-	p.follow(p.wayOn)
+	p.afterRound(p.target(p.wayOn()), func() { p.follow(p.wayOn) })
 }
 
 // goBack undoes [Player.goOn].

@@ -50,8 +50,19 @@ func (p *Player) Activate() {
 			p.runAgain()
 		}
 	}
+	p.prepareRounds()
 	p.loadAhead()
 	p.watch()
+}
+
+// awaitsRoute reports whether a lesson with legs is loading its first screen, whose keys are not known yet.
+func (p *Player) awaitsRoute() bool { return p.legs != nil && p.link != nil }
+
+// Refit implements [screen.Refitter]. A digit that comes too early must not become a count.
+func (p *Player) Refit() {
+	if p.awaitsRoute() {
+		p.app.Count = 0
+	}
 }
 
 // Load loads and shows the first run synchronously, for use without a terminal. It returns

@@ -63,7 +63,7 @@ func New(app *screen.App, loader *Loader, link catalog.Link) *Player {
 	}
 	p := &Player{
 		app: app, loader: loader, lesson: l, legs: legs, teaching: teaching{},
-		duel: duel{dials: route.Dials{}, visited: map[int]bool{0: true}, tried: map[int]bool{}},
+		duel: newDuel(app.Progress, l.ID),
 		selection: selection{
 			link: &link, linkedLeg: leg, variant: link.Variant, want: link.Variant, unloadable: map[string]bool{},
 		},

@@ -1,6 +1,9 @@
 package progress
 
-import "maps"
+import (
+	"maps"
+	"slices"
+)
 
 // Guess is what became of a question. The score counts the first answer alone.
 type Guess string
@@ -42,6 +45,16 @@ func (a Guess) then(right bool) Guess {
 func (s *Store) SetBroke(id string) {
 	if !s.Lesson(id).Broke {
 		s.changeLesson(id, func(l *Lesson) { l.Broke = true })
+	}
+}
+
+// Shown reports whether the learner has seen the answer of a lesson's leg.
+func (s *Store) Shown(id, leg string) bool { return slices.Contains(s.Lesson(id).Shown, leg) }
+
+// SetShown records that the learner has seen the answer of a lesson's leg.
+func (s *Store) SetShown(id, leg string) {
+	if !s.Shown(id, leg) {
+		s.changeLesson(id, func(l *Lesson) { l.Shown = setMember(l.Shown, leg, true) })
 	}
 }
 

@@ -17,9 +17,10 @@ type Lesson struct {
 	Done   bool     `json:"done,omitempty"`
 	Resume Resume   `json:"resume,omitzero"`
 	Own    []Own    `json:"own,omitempty"`
-	// A program that predates Answers and Broke drops them when it saves.
+	// A program that predates Answers, Broke and Shown drops them when it saves.
 	Answers map[string]Guess `json:"answers,omitempty"`
 	Broke   bool             `json:"broke,omitempty"` // see [Store.SetBroke]
+	Shown   []string         `json:"shown,omitempty"` // the legs whose answers the learner has seen
 }
 
 // Resume is where the learner left a lesson. The zero value means the beginning.
@@ -102,6 +103,16 @@ func (s *Store) SetResume(id string, at Resume) {
 	if s.Lesson(id).Resume != at {
 		s.known.setResume(s.key(id), at)
 		s.moved[s.key(id)] = at
+	}
+}
+
+// Latest returns the ID of the course's lesson in which the learner last moved, or "".
+func (s *Store) Latest() string { return s.known.Latest }
+
+// SetLatest records the lesson for [Store.Latest].
+func (s *Store) SetLatest(id string) {
+	if s.Latest() != id {
+		s.change(func(r *record) { r.Latest = id })
 	}
 }
 

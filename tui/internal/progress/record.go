@@ -27,6 +27,7 @@ type record struct {
 	Version   int               `json:"version"`
 	Settings  Settings          `json:"settings"`
 	Lessons   map[string]Lesson `json:"lessons,omitempty"`
+	Latest    string            `json:"latest,omitempty"`
 	Practised []string          `json:"cards_practised,omitempty"`
 	Again     []string          `json:"cards_again,omitempty"`
 	Signs     []string          `json:"signs,omitempty"` // the kinds that have been explained

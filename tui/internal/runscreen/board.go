@@ -8,37 +8,14 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
-	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
 
 var (
 	textCodeTab = i18n.New("the code", "代码")
 	textMendTab = i18n.New("your fix", "你来修")
 )
-
-// Material is a lesson's material for drawing. It prepares the runs of a round when they are first
-// needed, so only one goroutine may use it at a time.
-type Material struct {
-	*catalog.Material
-	source func(file string) (string, error)
-	runs   map[string][]*Prepared // by round and position
-}
-
-// PrepareMaterial wraps a lesson's material.
-func PrepareMaterial(m *catalog.Material, source func(file string) (string, error)) *Material {
-	return &Material{m, source, map[string][]*Prepared{}}
-}
-
-// Runs returns the run of each position of a round.
-func (m *Material) Runs(round string) []*Prepared {
-	if m.runs[round] == nil {
-		for _, p := range m.Duel.Rounds[round].Positions {
-			m.runs[round] = append(m.runs[round], Prepare(p.Recording, timeline.New(p.Recording.Trace), m.source))
-		}
-	}
-	return m.runs[round]
-}
 
 // Board is a screen of material in place of a variant: a sheet, a dial, a stop, the patches, or their strips.
 type Board struct {
@@ -92,7 +69,7 @@ func (v *View) ShowBoard(b *Board) {
 		v.Shown.Run = b.Runs(catalog.AttackLeg)[0]
 	default:
 		v.Shown.Name, v.Shown.Run, label = cmp.Or(s.Leg, s.Round), b.Run(), b.Round().Label
-		v.Step, v.Future = b.Step, b.hasDial()
+		v.Step, v.Future = b.Step, b.hasDial() && v.Colors != looks.NoColor // only colours make steps faint
 		if s.Kind == route.KindDial {
 			v.Step, v.Future = b.Run().Trace.Len(), false
 		}

@@ -10,6 +10,7 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
+	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 var (
@@ -32,15 +33,13 @@ func (v *View) dialCard(width int) *card.Card {
 	value := v.Sign.Less + " " + b.Duel.Values[b.Position].In(v.Lang) + " " + v.Sign.Greater
 	name := b.Round().Dial.In(v.Lang)
 	c := card.New(v.Theme, width, look, name+" "+value, v.Fit(name, max(width-7-cells.Width(value), 1))+" "+value)
-	if c.FitsRemark(state.Text) {
-		c.Remark(state.Text, state.Look)
-	}
 	if !b.Duel.Places || !v.addPlaces(c) {
 		v.addScale(c)
 	}
 	if c.Flush = true; v.Height >= tallScreen {
 		c.Gap()
 	}
+	c.Remark(state.Text, state.Look) // below the dial if the border is full
 	c.Add(v.Markdown(b.Result().Result.In(v.Lang), c.Measure())...)
 	keys := v.Text("← →")
 	if v.Presenting { // a clicker's arrows go on
@@ -61,6 +60,9 @@ func (b *Board) reveals(position int) bool {
 func (v *View) addScale(c *card.Card) {
 	b, n := v.Board, len(v.Board.Duel.Values)
 	first, last := b.Duel.Values[0].In(v.Lang)+" ", " "+b.Duel.Values[n-1].In(v.Lang)
+	if !b.Duel.Counted.IsZero() { // numbers at the ends would read as counts
+		first, last = b.Duel.Counted.In(v.Lang)+v.tr(txt.Colon), ""
+	}
 	if b.Duel.Places || c.Width()-cells.Width(first+last) < 2*n {
 		first, last = "", ""
 	}

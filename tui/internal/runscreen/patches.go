@@ -11,8 +11,8 @@ import (
 )
 
 var (
-	textChoose = i18n.New("Press 1 to %d. lockstep then runs the whole attack against your choice.",
-		"按 1 到 %d 选一个。lockstep 会对它把整个攻击重跑一遍。")
+	textChoose = i18n.New("Press %s. lockstep then runs the whole attack against your choice.",
+		"按 %s 选一个。lockstep 会对它把整个攻击重跑一遍。")
 	textVote = i18n.New("Vote. lockstep then runs the whole attack against your choice.",
 		"请投票。lockstep 会对选中的改法把整个攻击重跑一遍。")
 	textOnlyPatch = i18n.New("Does it hold? lockstep runs the whole attack against this change.",
@@ -82,7 +82,11 @@ func (v *View) mendCard(width int) *card.Card {
 	case v.Voting:
 		c.Say(v.tr(textVote), looks.Plain)
 	default:
-		c.Say(v.tr(textChoose, n), looks.Plain)
+		digits := i18n.Sprintf("1 to %d", "1 到 %d", n)
+		if n == 2 {
+			digits = i18n.New("1 or 2", "1 或 2")
+		}
+		c.Say(v.tr(textChoose, digits.In(v.Lang)), looks.Plain)
 		if v.Board.Scored {
 			c.Say(v.tr(textFirstCounts), looks.Dim)
 		}

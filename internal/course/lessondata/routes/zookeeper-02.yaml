@@ -18,6 +18,7 @@ dial:
 axis: [100ms 6, 115ms 10, 1s 42, 1010ms 55, 1100ms 68, 2s 100]
 rule: no-herd
 count: wakeups from 1s to 1100ms
+counted: [woken, 被唤醒]
 goal: [Make H's release wake more clients than can have the lock., 让 H 的一次释放吵醒不止一个客户端。]
 question: ["How many waiters does H's release wake?", H 的释放会唤醒几个等待者？]
 ask: ["Each release wakes every waiter. Which change wakes only one?", 每次释放都会吵醒所有等待者。哪个改法只唤醒一个？]

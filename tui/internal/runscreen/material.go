@@ -1,0 +1,71 @@
+package runscreen
+
+import (
+	"context"
+	"sync"
+	"sync/atomic"
+
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+)
+
+// Material is a lesson's material for drawing. Any goroutine may have its runs prepared, but only one may use them.
+type Material struct {
+	*catalog.Material
+	source func(file string) (string, error)
+	rounds map[string]*preparedRound
+}
+
+type preparedRound struct {
+	once  sync.Once
+	ready atomic.Bool
+	runs  []*Prepared // by position
+}
+
+// PrepareMaterial wraps a lesson's material. It prepares no run yet.
+func PrepareMaterial(m *catalog.Material, source func(file string) (string, error)) *Material {
+	rounds := map[string]*preparedRound{}
+	if m.Duel != nil {
+		for name := range m.Duel.Rounds {
+			rounds[name] = &preparedRound{}
+		}
+	}
+	return &Material{m, source, rounds}
+}
+
+// Runs returns the run of each position of a round, or nil if no round has that name. The first call is slow.
+func (m *Material) Runs(round string) []*Prepared {
+	r := m.rounds[round]
+	if r == nil {
+		return nil
+	}
+	r.once.Do(func() {
+		for _, p := range m.Duel.Rounds[round].Positions {
+			r.runs = append(r.runs, Prepare(p.Recording, timeline.New(p.Recording.Trace), m.source))
+		}
+		r.ready.Store(true)
+	})
+	return r.runs
+}
+
+// Ready reports whether [Material.Runs] would return at once.
+func (m *Material) Ready(round string) bool {
+	return m.rounds[round] == nil || m.rounds[round].ready.Load()
+}
+
+// PrepareAll prepares the rounds, those of the legs first, until ctx ends.
+func (m *Material) PrepareAll(ctx context.Context) {
+	var names []string
+	for _, leg := range m.Legs {
+		names = append(names, leg.Name)
+	}
+	for name := range m.rounds {
+		names = append(names, name)
+	}
+	for _, name := range names {
+		if ctx.Err() != nil {
+			return
+		}
+		m.Runs(name)
+	}
+}
