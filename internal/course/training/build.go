@@ -75,7 +75,7 @@ type builder struct {
 	handedOut []source // the spare tasks that earlier exercises took
 	taught    []string // the IDs of the lessons whose variants the room has seen
 	shown     int      // the number of lessons so far
-	helped    bool     // an earlier lesson has shown the Java helper
+	helped    bool     // an earlier lesson has the Java helper
 }
 
 func (b *builder) lesson(ctx context.Context, part *agenda.Part, src source) error {
@@ -103,7 +103,7 @@ func (b *builder) lesson(ctx context.Context, part *agenda.Part, src source) err
 // javaHelper is the method that several cures call. It is the last snippet of their lessons.
 const javaHelper = "withLock"
 
-// addHelper gives the helper a slide in the first lesson whose cure mentions it.
+// addHelper attaches the helper to the first lesson whose cure mentions it.
 func (b *builder) addHelper(part *agenda.Part) {
 	java := part.Lesson.Java
 	if !part.Java || b.helped || !strings.Contains(java.Cure.Code+java.Cure.Caption[i18n.English], javaHelper) {

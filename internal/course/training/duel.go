@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"time"
 
@@ -12,15 +13,18 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 )
 
-// perBoard is the time for a slide of a duel, which has one or two sentences.
-const perBoard = 25 * time.Second
+// The time that the slides of a duel take.
+const (
+	perBoard  = 35 * time.Second // to read one or two sentences aloud, and point at the picture
+	perBallot = 90 * time.Second // to read the patches, think, and count hands
+)
 
 // depth says how much of a duel's route gets slides.
 type depth int
 
 const (
 	essentials depth = iota // up to the fix, with the attack as a whole run
-	withStops               // also the attack's stops
+	withStops               // also the attack's stops, and the runs that repeat it with other numbers
 	wholeRoute              // also the runs after the vote, and the code after the fix
 )
 
@@ -49,15 +53,12 @@ func (s *shelf) duel(ctx context.Context, part *agenda.Part, src source) error {
 
 // duelTime returns how long all slides of a part with a duel take.
 func duelTime(p *agenda.Part) time.Duration {
-	total := time.Duration(len(p.Duel.Boards)-1)*perBoard + perVote
+	total := time.Duration(len(p.Duel.Boards)-1)*perBoard + perBallot
 	if p.Compares {
 		total += perStop
 	}
 	if p.Java {
 		total += forJava
-	}
-	if p.Helper != nil {
-		total += perStop
 	}
 	return total
 }
@@ -87,7 +88,7 @@ func layOut(m *catalog.Material, d depth) *boardRow {
 				r.addStops(m.Duel.Attack())
 			}
 		case catalog.LegMend:
-			r.addMend()
+			r.addMend(d)
 		}
 		if leg.Kind == catalog.LegFix && d < wholeRoute {
 			break
@@ -95,6 +96,9 @@ func layOut(m *catalog.Material, d depth) *boardRow {
 	}
 	if len(m.Duel.Patches) == 0 && !route.HasVariants(m.Legs) { // no verdict has shown the strip
 		r.add(route.Screen{Kind: route.KindRemember}, 0)
+	}
+	for i, o := range r.Options {
+		r.named[slideName(agenda.Letter(i))] = o.Last
 	}
 	return r
 }
@@ -124,13 +128,14 @@ func (r *boardRow) addStops(round *catalog.Round) {
 	}
 }
 
-// addAttack adds the goal above a harmless run, and the run that wins. Without a choice of patches,
-// the room votes on the dial in between.
+// addAttack adds the run that wins. Without a choice of patches, the room first votes on the dial,
+// above a harmless run.
 func (r *boardRow) addAttack() {
 	attack := r.duel.Attack()
-	r.name(attackSlide)
-	if goal := r.addRun(attack, 0); len(r.duel.Patches) < 2 {
-		r.Vote, r.named[voteSlide] = goal, goal
+	r.named[attackSlide] = max(len(r.Boards)-1, 0)
+	if len(r.duel.Patches) < 2 {
+		r.Vote = r.addRun(attack, 0)
+		r.named[attackSlide], r.named[voteSlide] = r.Vote, r.Vote
 		for i, position := range ballot(r.duel) {
 			o := agenda.Option{Label: r.duel.Values[position], Right: attack.Positions[position].Breaks}
 			if position == attack.Shown {
@@ -167,7 +172,7 @@ func ballot(d *catalog.Duel) []int {
 }
 
 // addMend adds the patches, the verdict and a run of each wrong one, and the verdict of the right one.
-func (r *boardRow) addMend() {
+func (r *boardRow) addMend(d depth) {
 	r.name(voteSlide)
 	choice, right := r.add(route.Screen{Kind: route.KindMend}, 0), r.duel.RightPatch()
 	var options []agenda.Option
@@ -176,7 +181,10 @@ func (r *boardRow) addMend() {
 		if !p.Right {
 			broken := r.duel.Rounds[p.LastRound()]
 			o.First = r.add(route.Screen{Kind: route.KindVerdict, Patch: i}, 0)
-			o.Last = r.addRun(broken, broken.Shown)
+			o.Last = o.First
+			if !r.repeatsAttack(broken, d) {
+				o.Last = r.addRun(broken, broken.Shown)
+			}
 		}
 		options = append(options, o)
 	}
@@ -185,4 +193,16 @@ func (r *boardRow) addMend() {
 	if options[right].First, options[right].Last = verdict, verdict; len(options) > 1 {
 		r.Vote, r.Options, r.Answer = choice, options, right
 	}
+}
+
+var quantity = regexp.MustCompile(`\d[\d.]*(?:\pZm?s\b)?`)
+
+// repeatsAttack reports whether a round's run has the result that the room knows from the attack.
+func (r *boardRow) repeatsAttack(round *catalog.Round, d depth) bool {
+	attack := r.duel.Attack()
+	known, result := attack.Positions[attack.Shown].Result.En, round.Positions[round.Shown].Result.En
+	if d == essentials {
+		return quantity.ReplaceAllString(known, "") == quantity.ReplaceAllString(result, "")
+	}
+	return known == result
 }

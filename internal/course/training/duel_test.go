@@ -21,7 +21,7 @@ func TestBuild_everyOptionPlaysItsOwnRun(t *testing.T) {
 			first, last := d.Boards[o.First], d.Boards[o.Last]
 			plays := duel.Values[last.Position] == o.Label && duel.Attack().Positions[last.Position].Breaks == o.Right
 			if len(duel.Patches) > 1 {
-				plays = first.Patch == i && (o.Right ||
+				plays = first.Patch == i && (o.First == o.Last ||
 					slices.Contains(duel.Patches[i].Rounds, last.Round) &&
 						duel.Rounds[last.Round].Positions[last.Position].Breaks)
 			}
@@ -43,9 +43,10 @@ func TestBuild_duelFollowsTheMinutes(t *testing.T) {
 func TestBuild_notesOfADuel(t *testing.T) {
 	const unnamed = " move java\n> a\n>> b\n>> c\n>> d"
 	for plan, want := range map[string]string{
-		"redis/02" + unnamed:      "dial:a dial:b java:c java:d",
-		"redis/05" + unnamed:      "dial:c dial:d java:a java:b",
-		"redis/02 move\n> a\n> b": "why:a end:b",
+		"redis/02" + unnamed:                     "code:a dial:b java:c java:d",
+		"redis/05" + unnamed:                     "code:c dial:d java:a java:b",
+		"redis/02 move\n> a\n>> [c] b\n>> [a] c": "why:a verdict:c dial:b",
+		"redis/02 move\n> a\n> b":                "why:a end:b",
 		"redis/02 move\n> a\n>> [vote] b\n>> c\n>> [code] d\n>> [cure] e": "why:a code:d mend:b verdict:c end:e",
 	} {
 		p := mustBuild(t, "6 "+plan).Parts[0]
@@ -70,5 +71,21 @@ func TestBuild_notesOfADuel(t *testing.T) {
 func TestBuild_exerciseIsNoPatch(t *testing.T) {
 	if id := mustBuild(t, "8 redis/02 move\n4 exercise").Parts[1].Questions[0].Lesson.ID; id == "redis/03-get-then-del" {
 		t.Errorf("the duel gives %s away", id)
+	}
+}
+
+func TestBuild_noRunRepeats(t *testing.T) {
+	for _, p := range mustBuild(t, "20 redis/05 move\n20 why/03 move").Parts {
+		seen := map[string]bool{}
+		for i, b := range p.Duel.Boards {
+			if b.Kind != route.KindDial {
+				continue
+			}
+			at := p.Duel.Material.Duel.Rounds[b.Round].Positions[b.Position]
+			if !at.Breaks || seen[at.Result.En] {
+				t.Errorf("%s: slide %d repeats the good run or the attack: %s", p.Lesson.ID, i, at.Result.En)
+			}
+			seen[at.Result.En] = true
+		}
 	}
 }

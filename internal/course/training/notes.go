@@ -25,6 +25,7 @@ const (
 
 var slideNames = []slideName{
 	codeSlide, attackSlide, resultSlide, voteSlide, fixSlide, endingSlide, mistakeSlide, cureSlide, lastSlide,
+	"a", "b", "c", // the last slide of that option
 }
 
 // attackedLast lists the lessons whose attack comes last in the notes of released plans.

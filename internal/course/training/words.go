@@ -31,11 +31,11 @@ func pairMinutes(p *agenda.Part) int { return max(p.Minutes*2/3, 1) }
 
 func roomText(p *agenda.Part, lang i18n.Lang) string {
 	return i18n.New(`1. Pair up, with a pen and paper. No laptops.
-2. Each picture stops just before the decisive step. Draw how it goes on, and agree on an answer.
+2. A task's picture stops just before the decisive step. Draw how it goes on, and agree on an answer.
 3. If the run goes wrong, write down one change that prevents it.
 
 You have **%d min**. Then we vote.`, `1. 两人一组，备好纸笔，不用电脑。
-2. 每张图都停在关键一步之前。接着往下画，两人商量出一个答案。
+2. 题目的图停在关键一步之前。接着往下画，两人商量出一个答案。
 3. 如果这次运行会出错，写下一处能避免它的改动。
 
 限时 **%d 分钟**，然后举手表决。`).Format(lang, pairMinutes(p))
@@ -43,6 +43,6 @@ You have **%d min**. Then we vote.`, `1. 两人一组，备好纸笔，不用电
 
 func roomNotes(p *agenda.Part, lang i18n.Lang) string {
 	return i18n.New(
-		`Give each pair a worksheet. The slides show its pictures too; allow %d min in all. Walk around, and ask a pair that is stuck: "Whose name is in the lock right now?"`,
+		`Give each pair a worksheet. The slides show the same; allow %d min in all. Walk around, and ask a pair that is stuck: "Whose name is in the lock right now?"`,
 		`每组发一份练习纸。后面的幻灯片上也有同样的图，一共留 %d 分钟。在场内走一走，哪组卡住了就问一句：“此刻锁里写的是谁的名字？”`).Format(lang, pairMinutes(p))
 }

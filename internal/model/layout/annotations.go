@@ -51,10 +51,24 @@ func (p planner) addActions() {
 	for i, lane := range p.run.Lanes {
 		for c, end := range spans(p, lane.Doing) {
 			if p.lasts(c.Step, end, 0) {
-				p.add(StyleAction, i, c.Step, end, scene.ToneQuiet, c.Value)
+				if from := p.underWay(i, c.Step); from < end {
+					p.add(StyleAction, i, from, end, scene.ToneQuiet, c.Value)
+				}
 			}
 		}
 	}
+}
+
+// underWay returns the first step of an action, or the end of a pause that holds it up before it sends anything.
+func (p planner) underWay(lane, step int) int {
+	sends := func(s scene.Step) bool { return s.Lane == lane && s.Kind == trace.KindSend }
+	for c, end := range spans(p, p.run.Lanes[lane].State) {
+		atOnce := c.Step >= step && p.run.Steps[c.Step].At == p.run.Steps[step].At
+		if c.Value == trace.StatePaused && atOnce && !slices.ContainsFunc(p.run.Steps[step:c.Step], sends) {
+			return end
+		}
+	}
+	return step
 }
 
 // addChores shows the long actions of the clients that never hold or await a lock, whose lanes would be empty.

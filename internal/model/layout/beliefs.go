@@ -70,10 +70,23 @@ func (p planner) addBeliefs() {
 		}
 		for c, end := range spans(p, beliefs) {
 			if style, tone, forms := c.Value.label(p.nameOf(i), p.run.Tenure); style != "" {
+				if c.Value.status == scene.StatusWrong {
+					end = p.rejection(i, c.Step, end)
+				}
 				p.add(style, i, c.Step, end, tone, forms...)
 			}
 		}
 	}
+}
+
+// rejection returns the step between two others at which a resource rejects a client's late write, or else end.
+func (p planner) rejection(lane, after, end int) int {
+	for step := after + 1; step < end; step++ {
+		if s := &p.run.Steps[step]; s.Peer == lane && p.run.RoleOf(s.Lane) == trace.RoleResource && p.run.Succeeds(step) {
+			return step
+		}
+	}
+	return end
 }
 
 // addBars adds a bar for each status of a client. A wait of a few round trips gets none.

@@ -104,6 +104,7 @@ const (
 	Inside  Relation = "inside" // all of it lies in the stretch, as near to its anchor's end as possible
 	Ahead   Relation = "ahead"  // anywhere right of the stretch
 	AtTurn  Relation = "turn"   // where the last part of its line begins
+	AtTip   Relation = "tip"    // where its line ends
 	AtNames Relation = "names"  // in the column of names, level with its point
 )
 
@@ -152,6 +153,11 @@ func lossLook() PixelLook {
 	look := pathLook(2, TipCross)
 	look.Ended = true
 	return look
+}
+
+func ghostLook(spots []Spot) PixelLook {
+	line := &Line{Shape: Shape{Stroke: "tone", Width: 2, Dashes: ghostDashes}, Tip: TipHollow}
+	return PixelLook{Size: 0.84, Bold: true, Ground: "plate", Spots: spots, Line: line}
 }
 
 func arrow(width float64, tip string, grows bool) *Line {
@@ -213,17 +219,14 @@ const (
 
 var (
 	atTurn = []Spot{{At: AtTurn, DX: 0.5, Row: Row{DY: 0.8}}, {At: AtTurn, DX: 0.5}, {At: AtTurn, DX: 0.5, Row: Row{DY: 2}}}
+	atTip  = []Spot{{At: AtTip, DX: -0.5, Anchor: 1}, {At: AtTip, DX: 0.5}}
 	atTail = []Spot{{At: AtTurn, DX: 0.3, Row: Row{DY: -0.8}}} // of a straight arrow
 	// The label of a watch that has ended must not slide on to what follows.
 	onWatch     = append([]Spot{{At: Inside, DX: 0.4}, {At: Along, DX: 0.4, Open: true}}, beside(level)...)
 	gaugeLine   = &Line{Shape: Shape{Fill: "tone", Opacity: gaugeOpacity, Stroke: "tone", Width: 1.5}, Grows: true}
 	ringShapes  = []Shape{{Glyph: ring, Fill: "page", Stroke: "tone", Width: 1.5}}
 	crashShapes = []Shape{{Glyph: cross, Stroke: "page", Width: 7}, {Glyph: cross, Stroke: "fault", Width: 3}}
-	ghostLook   = PixelLook{
-		Size: 0.84, Bold: true, Ground: "plate", Spots: atTurn,
-		Line: &Line{Shape: Shape{Stroke: "tone", Width: 2, Dashes: ghostDashes}, Tip: TipHollow},
-	}
-	lapseLook = PixelLook{
+	lapseLook   = PixelLook{
 		Bold: true, Ground: "bare", Spots: append([]Spot{{Row: underGauge, At: AtStart, Anchor: 1}},
 			over(underGauge)...),
 	}
@@ -242,7 +245,7 @@ var Pixels = map[Style]PixelLook{
 	StyleWrong: {Shapes: bar("hatch", "wrong"), Leased: true},
 	StyleBadge: {Shapes: append(glyph(disc, level), Shape{Glyph: unequal, Stroke: "page", Width: 1.8})},
 	StyleWorks: {
-		OverLines: true, Bold: true, Ground: "bare", Spots: []Spot{{At: Inside, DX: 0.3, Anchor: 1}, present(1)},
+		OverLines: true, Bold: true, Ground: "bare", Spots: []Spot{{At: Inside, DX: 0.3, Anchor: 1}, present(1.5)},
 		Shapes: bar("wrong-tint", "wrong"),
 	},
 
@@ -285,8 +288,8 @@ var Pixels = map[Style]PixelLook{
 	StyleLost:      lossLook(),
 	StyleMissed:    lossLook(),
 	StyleLostCopy:  pathLook(2, TipCross),
-	StyleGhost:     ghostLook,
-	StyleGhostCopy: ghostLook,
+	StyleGhost:     ghostLook(atTurn),
+	StyleGhostCopy: ghostLook(atTip),
 	StyleWatch:     {Bold: true, Ground: "plate", Line: arrow(1.8, TipArrow, false), Spots: onWatch},
 	StyleRenewal:   {Bold: true, Line: arrow(1.5, TipArrow, false), Apart: 0.5, Spots: over(above)},
 	StyleRequest:   requestLook(nil),
@@ -335,7 +338,9 @@ var Pixels = map[Style]PixelLook{
 	StyleGaugedCopy: {OverLines: true, Bold: true, Ground: "bare", Spots: []Spot{{At: AtStart, DX: 0.1}, {At: AtStart, DX: -0.2, Anchor: 1}}},
 
 	// Single steps.
-	StylePromoted: incidentLook(glyph(triangle, level), beside(level)[:1], beside(Row{DY: 0.5})),
+StylePromoted: { // the new primary's next key lies to the right
+Bold: true, Ground: "plate", Shapes: glyph(triangle, level), Spots: []Spot{{At: AtStart, DX: -0.5, Anchor: 1}},
+},
 	StyleToken:    {Bold: true, Roomy: true, Spots: slices.Concat(beside(above), []Spot{{Row: below, At: AtStart, DX: 0.5}})},
 	StyleRefused: {
 		Roomy: true, Apart: 0.7, Spots: over(Row{DY: 0.9}, Row{DY: -0.9}),
@@ -366,5 +371,6 @@ var Pixels = map[Style]PixelLook{
 	StyleFirstHeld: heldLook(Spot{At: AtStart, DX: -0.6, Anchor: 1}),
 	StyleHeld:      heldLook(),
 	StyleLock:      {Late: true, Bold: true, Ground: "plate", Cut: 16, Once: true, Spots: []Spot{{At: Inside, DX: 1.6}}},
+	StyleGap:       {Bold: true, Ground: "bare", Spots: []Spot{{At: Inside, DX: 0.3}, along(below, 0)}},
 	StyleAction:    {Late: true, Cut: 14, Roomy: true, Spots: []Spot{along(above, 0)}},
 }

@@ -142,6 +142,7 @@ var (
 	StyleUnderWay  = newStyle("underWay", RankMinor, "")  // a request that a resource has yet to get
 	StyleWritten   = newStyle("written", RankDetail, "")  // a write, in the resource's lane
 	StyleAccess    = newStyle("access", RankMinor, "")    // another step of a resource or a sentinel
+	StyleGap       = newStyle("gap", RankName, "")        // says why the line of a lock is missing
 	StyleAction    = newStyle("action", RankName, "")     // a client's step of its script
 	StyleGaugeName = newStyle("gaugeName", RankContext, "")
 	StyleFree      = newStyle("free", RankName, "")      // the name of a lock before its first owner

@@ -39,6 +39,7 @@ type frame struct {
 	stretch float64 // a factor for the heights of the lanes
 	until   int     // the step at which the axis ends, if that is after now
 	bare    bool    // without messages and commands
+	brief   bool    // without a long caption
 	beside  comparison
 }
 

@@ -79,7 +79,8 @@ func (f *figure) arrow(sent int, head float64) string {
 
 // drawCaption quotes this step's message on a dark plate right of now, near its lanes.
 func (f *figure) drawCaption() {
-	if f.now.Lane == scene.None || f.now.Peer == scene.None {
+	const longText, mostRows = 100, 7 // bytes, and rows of the plate
+	if f.now.Lane == scene.None || f.now.Peer == scene.None || f.brief && len(f.stepText()) > longText {
 		return
 	}
 	const padding, row = 9, 17
@@ -90,7 +91,7 @@ func (f *figure) drawCaption() {
 		plate, replyColour = good, paper
 	}
 	room := f.right - x - 2*padding - 1
-	lines, reply := look.wrap(f.stepText(), room, 4), look.cut(f.reply(), room)
+	lines, reply := look.wrap(f.stepText(), room, mostRows), look.cut(f.reply(), room)
 	if len(lines) == 0 || look.width(lines[len(lines)-1]+reply) > room {
 		lines = append(lines, "")
 	}

@@ -113,8 +113,11 @@ func (f *figure) spotsOf(l layout.Sign, s layout.Spot, width float64) (spots []s
 	x1, x2, dx := f.stepX(l.Step), f.stepX(min(l.End, f.step)), s.DX*em
 	from, to := x1+dx, x1+dx
 	switch s.At {
-	case layout.AtTurn:
+	case layout.AtTurn, layout.AtTip:
 		turn := l.Points[len(l.Points)-2]
+		if s.At == layout.AtTip {
+			turn = l.Points[len(l.Points)-1]
+		}
 		return []spot{{f.x(turn.At) + turn.DX*em + dx, f.rowY(turn.Lane, turn.Row) + s.DY*em, s.Anchor}}
 	case layout.AtEnd:
 		from, to = x2+dx, x2+dx

@@ -36,6 +36,7 @@ type Options struct {
 	// except that Until shapes the axis.
 	Asking bool
 	Bare   bool // leaves out messages and commands
+	Brief  bool // leaves out the quote of a long request
 	Legend bool // explains the signs below the figure
 }
 
@@ -122,7 +123,7 @@ func (f *figure) end(o Options) float64 {
 
 // frameFor returns the room in which the figure has the size that the options ask for.
 func (v *view) frameFor(o Options) frame {
-	room := frame{right: margin + o.pixels()/o.zoom(), stretch: 1, until: o.Until, bare: o.Bare}
+	room := frame{right: margin + o.pixels()/o.zoom(), stretch: 1, until: o.Until, bare: o.Bare, brief: o.Brief}
 	f := newFigure(v, 0, room)
 	lanes, height := f.bottom-f.top-12, f.end(o)-cropped
 	if wanted := o.Height / o.zoom(); wanted > 0 {

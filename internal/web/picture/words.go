@@ -66,8 +66,7 @@ func (v *view) stepText() string {
 	if actor == "" {
 		return text
 	}
-	text = strings.ReplaceAll(text+" ", " "+actor+"#1 ", " "+actor+" ") // the number tells only later grants apart
-	return v.fitNames(oneLine(actor), plain(12.5, ink), 90) + ": " + strings.TrimSpace(text)
+	return v.fitNames(oneLine(actor), plain(12.5, ink), 90) + ": " + text
 }
 
 // reply words the current step's reply, to follow its text.

@@ -65,7 +65,7 @@ func testClicker(t *testing.T, b *browsertest.Browser, deck []byte, count int) {
 
 func testPatches(t *testing.T, b *browsertest.Browser) {
 	const first = 3 // after the title and the agenda
-	s := session(t, "8 min redis/02 move", i18n.English)
+	s := session(t, "12 min redis/02 move", i18n.English)
 	d := s.Parts[0].Duel
 	b.OpenHTML(written(t, s)["deck"], fmt.Sprint(first))
 	for i := range d.Boards { // a clicker passes every slide
@@ -84,6 +84,7 @@ func testPatches(t *testing.T, b *browsertest.Browser) {
 			waitForSlide(b, first+o.First)
 			b.WaitText(".shown header", o.Label.En)
 			b.Press(kb.PageUp)
+			b.WaitText(fmt.Sprintf(`.shown [data-choice="%d"]:not(.tried)`, i), o.Label.En)
 		}
 		if !o.Right {
 			b.Click(fmt.Sprintf(`.shown [data-choice="%d"]`, i))

@@ -3,6 +3,7 @@ package training
 import (
 	"cmp"
 	"html/template"
+	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/agenda"
@@ -59,19 +60,33 @@ type outcome struct {
 var (
 	headlineSize = picture.Options{Width: 740, Type: 20}
 	figureSize   = picture.Options{Width: 1472, Height: 500, Type: 21, Legend: true}
-	wholeSize    = picture.Options{Width: 1472, Height: 470, Type: 21, Ahead: 0.08, Bare: true, Legend: true}
+	legendSize   = picture.Options{Width: 1472, Height: 380, Type: 21, Ahead: 0.25, Bare: true}
 	outcomeSize  = picture.Options{Width: 690, Height: 420, Type: 19, Ahead: 0.27, Bare: true}
 )
 
-// whole draws a run up to its end.
-func whole(s *picture.Stills) template.HTML { return s.Figure(len(s.Steps)-1, wholeSize) }
+// example draws a run until its second holder is at work. A release would give away the first lesson's fix.
+func example(s *picture.Stills) template.HTML {
+	step := 0
+	for step < len(s.Steps)-1 && s.Lanes[1].Status.At(step) != scene.StatusHolds {
+		step++
+	}
+	return s.Figure(step, legendSize)
+}
+
+// opening returns the number of parts before the agenda: the first few slides, which explain its words.
+func (t *training) opening() (n int) {
+	const mostMinutes = 5
+	for n < len(t.Parts)-1 && t.Parts[n].Kind == agenda.Talk && t.Parts[n+1].Start <= mostMinutes {
+		n++
+	}
+	return n
+}
 
 // slides returns the deck. The title and the close take no planned time, and the agenda
-// shares that of the first part.
+// shares that of the next part.
 func (t *training) slides() []slide {
 	deck := []slide{{Kind: "title", Heading: t.Title, Cue: t.say("cueTitle"), Notes: []told{{Text: t.Notes}}}}
-	pending := []slide{{Kind: "agenda", Heading: t.say("agenda"), Agenda: t.Parts, Cue: t.say("cueAgenda"), weight: 1}}
-	for _, p := range t.parts {
+	for n, p := range t.parts {
 		slides := t.partSlides(&p)
 		slides[0].Opens = true
 		t.linkQuestions(slides)
@@ -83,7 +98,14 @@ func (t *training) slides() []slide {
 			slides[i].Part = title
 			slides[i].Notes = append([]told{{Text: p.NotesAt(i, i == len(slides)-1)}}, slides[i].Notes...)
 		}
-		deck, pending = append(deck, timed(append(pending, slides...), p.Part)...), nil
+		if n == t.opening() {
+			rest := slide{Kind: "agenda", Heading: t.say("agenda"), Agenda: t.Parts[n:], Cue: t.say("cueAgenda"), weight: 1}
+			slides = slices.Insert(slides, 0, rest)
+		}
+		deck = append(deck, timed(slides, p.Part)...)
+	}
+	if i := slices.IndexFunc(deck, func(s slide) bool { return s.Kind == "excerpt" }); i >= 0 {
+		deck[i].Setting = t.say("inGo")
 	}
 	end := 60 * t.Minutes
 	return append(deck, slide{Kind: "close", Opens: true, Heading: t.say("close"), Cue: t.say("cueClose"), From: end, To: end})
@@ -105,14 +127,8 @@ func (t *training) partSlides(p *part) []slide {
 	switch p.Kind {
 	case agenda.Lesson:
 		slides = t.lessonSlides(p)
-		if h := p.Helper; h != nil {
-			slides = append(slides, slide{
-				Kind: "helper", Label: p.Lesson.Java.Library, Text: h.Caption[t.Lang], Code: h.Rows,
-				Cue: t.say("cueHelper"), weight: 2,
-			})
-		}
 	case agenda.Legend:
-		slides[0].Kind, slides[0].Figure = "legend", whole(p.runs[0].stills)
+		slides[0].Kind, slides[0].Figure = "legend", example(p.runs[0].stills)
 	case agenda.Room:
 		var answers []slide
 		for _, task := range p.tasks {
@@ -146,7 +162,7 @@ func (t *training) partSlides(p *part) []slide {
 // taskSlides returns a task's scene, its vote and its answer, on one axis.
 func (t *training) taskSlides(task task) (shown, asked, answered slide) {
 	r, q, size := task.run, &task.Prediction, figureSize
-	size.Height, size.Until = 450, r.step(catalog.AnswerStep(q))
+	size.Brief, size.Height, size.Until = true, 450, r.step(catalog.AnswerStep(q))
 	label, before := t.say("question", task.Number), task.before(size)
 	shown = slide{Kind: "task", Label: label, Scene: task.Scene, Setting: task.Setting, Heading: q.Text, Figure: before, Cue: t.say("cueScene"), weight: 2}
 	asked = slide{Kind: "ask", Label: label, Setting: task.Setting, Question: q, Figure: before, Cue: t.say("cueAsk"), Open: []answer{task.Answer()}, weight: 3}

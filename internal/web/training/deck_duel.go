@@ -95,7 +95,7 @@ func (t *training) roundSlide(p *part, board int, r *run) slide {
 	if b.Step == 0 {
 		s.Kind, s.Heading, s.Scene, s.Plans, s.Cue = "lesson", s.Label, text, r.plans(), ""
 		if board == 0 {
-			s.Text, s.Cue = p.Text, t.say("cueLesson")
+			s.Kind, s.Text, s.Cue = "meet", p.Text, t.say("cueLesson")
 		}
 		return s
 	}

@@ -36,7 +36,7 @@ func (t *training) tasksOf(kind agenda.Kind) (all []task) {
 
 // before draws the run up to the question. Its axis ends there too, so it tells nothing of the answer.
 func (t task) before(o picture.Options) template.HTML {
-	o.Asking, o.Legend = true, true
+	o.Asking, o.Legend, o.Brief = true, true, true
 	return t.run.stills.Figure(t.run.step(t.Prediction.Event-1), o)
 }
 

@@ -162,7 +162,7 @@ func TestSlides_javaWhereThePlanSaysSo(t *testing.T) {
 
 func TestSlides_hourLongPlan(t *testing.T) {
 	s := session(t, "60", i18n.English)
-	unknown := regexp.MustCompile(`[a-z]/\d\d|goroutine|impl/|th lesson|Redlock|signer`)
+	unknown := regexp.MustCompile(`[a-z]/\d\d|goroutine|impl/|th lesson|signer`)
 	for i, slide := range slidesOf(t, s) {
 		notes := fmt.Sprint(slide.Notes)
 		if slide.Cue == "" && !strings.Contains(notes, "**") {
@@ -174,29 +174,39 @@ func TestSlides_hourLongPlan(t *testing.T) {
 		if found := unknown.FindString(fmt.Sprint(slide.Text, slide.Scene, slide.Setting, slide.Notes)); found != "" {
 			t.Errorf("slide %d mentions %q", i+1, found)
 		}
+		if slide.Kind == "legend" && strings.Contains(string(slide.Figure), "unlock") {
+			t.Error("the legend gives away the safe release")
+		}
 		titled := func(p agenda.Part) bool { return p.Lesson.Title == slide.Part }
 		if slide.Open != nil && slices.ContainsFunc(s.Parts, titled) {
 			t.Errorf("slide %d asks below the lesson's title", i+1)
 		}
 	}
 	files := written(t, s)
-	for _, name := range []string{"deck", "handout"} {
-		for _, text := range []string{"Find one lock in our code", "T withLock("} {
-			if n := bytes.Count(files[name], []byte(text)); n != 1 {
-				t.Errorf("the %s has %q %d times", name, text, n)
-			}
+	for text, want := range map[string][2]int{"Find one lock in our code": {1, 1}, "T withLock(": {0, 1}} {
+		got := [2]int{bytes.Count(files["deck"], []byte(text)), bytes.Count(files["handout"], []byte(text))}
+		if got != want {
+			t.Errorf("the deck and the handout have %q %v times, want %v", text, got, want)
 		}
+	}
+	if bytes.Contains(files["worksheet"], []byte("CONFLICT")) {
+		t.Error("the lock's SQL takes the worksheet's room for drawing")
 	}
 }
 
 func TestSlides_wordsAreExplainedFirst(t *testing.T) {
 	for _, plan := range course.BuiltIn() {
 		slides := slidesOf(t, session(t, plan, i18n.English))
-		for _, word := range []string{"lease", "TTL", "watchdog", "token", "replica", "failover", "session", "ZooKeeper"} {
+		for _, word := range []string{"lease", "TTL", "watchdog", "token", "replica", "failover", "pause", "session", "ZooKeeper"} {
 			for i, s := range slides {
 				text := s.Scene + " " + s.Setting
-				if s.Kind != "lesson" { // a lesson's question may name its subject
+				if s.Kind != "lesson" && s.Kind != "meet" { // a lesson's question may name its subject
 					text += s.Text
+				}
+				for _, p := range s.Agenda {
+					if word != "ZooKeeper" { // its title says what it is
+						text += p.Title
+					}
 				}
 				if !strings.Contains(text, word) {
 					continue

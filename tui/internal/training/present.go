@@ -100,6 +100,7 @@ func (p *presenter) back() {
 		p.toggleNotes()
 	default:
 		_, back := p.neighbours()
+		p.takeBack()
 		p.moveTo(max(back, 0))
 	}
 }

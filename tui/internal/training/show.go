@@ -96,9 +96,6 @@ func lessonSlides(part int, p *agenda.Part, source sourceFunc) (slides []slide) 
 		panels := listing.Panels(p.Lesson.Java)
 		slides = append(slides, slide{part: part, java: &panels[0]}, slide{part: part, java: &panels[1]})
 	}
-	if p.Helper != nil {
-		slides = append(slides, slide{part: part, java: p.Helper})
-	}
 	for i := range slides {
 		slides[i].covered = p.Duel != nil && p.Duel.Undecided(i) ||
 			slices.ContainsFunc(slides[i:], func(s slide) bool { return s.halt.Asks != nil })

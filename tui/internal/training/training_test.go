@@ -61,9 +61,6 @@ func walk(t *testing.T, app *screen.App) (frames []string) {
 	return frames
 }
 
-// helperPages is the number of further pages that the Java helper takes at 80×24.
-const helperPages = 2
-
 func TestPresent_hour(t *testing.T) {
 	for _, lang := range []i18n.Lang{i18n.English, i18n.Chinese} {
 		app, p, _ := start(t, "60", 80, 24)
@@ -71,11 +68,11 @@ func TestPresent_hour(t *testing.T) {
 			st.Press(app, "L")
 		}
 		frames := walk(t, app)
-		if len(frames) > len(p.show.slides)+helperPages {
+		if len(frames) > len(p.show.slides) {
 			t.Errorf("%s: %d presses for %d slides", lang, len(frames), len(p.show.slides))
 		}
 		all := strings.Join(frames, "\n")
-		for _, want := range []string{"a-c", "T withLock(", "replica1", "redis.delete", "isHeldByCurrentThread", "• c) "} {
+		for _, want := range []string{"a-c", "postgres", "@Transactional", "isHeldByCurrentThread", "• c) "} {
 			if !strings.Contains(all, want) {
 				t.Errorf("%s: no slide shows %q", lang, want)
 			}
@@ -85,9 +82,6 @@ func TestPresent_hour(t *testing.T) {
 
 func TestPresent_nextAloneShowsEverySlide(t *testing.T) {
 	app, p, _ := start(t, "90", 80, 24)
-	p.show.slides = slices.DeleteFunc(p.show.slides, func(s slide) bool {
-		return s.java != nil && s.java == p.show.Parts[s.part].Helper // it takes several pages
-	})
 	frames := walk(t, app)
 	if len(frames) != len(p.show.slides) {
 		t.Errorf("%d presses for %d slides: some do not fit the screen", len(frames), len(p.show.slides))
@@ -198,7 +192,9 @@ func TestPresent_choicePlays(t *testing.T) {
 				st.Press(app, key)
 				wantBoard(o.First)
 				st.WantSeen(t, app, o.Label.En)
-				st.Press(app, "left")
+				if st.Press(app, "left"); slices.Contains(p.chosen[p.at], i) {
+					t.Errorf("%s: going back keeps the choice %s", lesson, key)
+				}
 			}
 			if !o.Right {
 				st.Click(t, app, agenda.Letter(i)+"  "+o.Label.En)

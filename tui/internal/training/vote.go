@@ -42,6 +42,18 @@ func (p *presenter) choose(choice int) {
 	}
 }
 
+// takeBack forgets the room's latest choice if it has led to this slide, so that "back" undoes a wrong key.
+func (p *presenter) takeBack() {
+	d, first := p.duel()
+	if d == nil {
+		return
+	}
+	chosen := p.chosen[first+d.Vote]
+	if last := len(chosen) - 1; last >= 0 && p.at == first+d.Options[chosen[last]].First {
+		p.chosen[first+d.Vote] = chosen[:last]
+	}
+}
+
 // neighbours returns the slides to which "next" and "back" lead. They can lie one beyond the show.
 func (p *presenter) neighbours() (next, back int) {
 	if d, first := p.duel(); d != nil && len(p.chosen[first+d.Vote]) > 0 {

@@ -81,7 +81,7 @@ type Row = { edge?: number; dy?: number; lanes?: number };
 type Point = Row & { at: number; lane: number; dx?: number };
 type SignLine = Shape & { grows?: boolean; tip: "arrow" | "hollow" | "cross" };
 type StyleSpot = Row & {
-  at: "start" | "end" | "along" | "inside" | "ahead" | "turn" | "names";
+  at: "start" | "end" | "along" | "inside" | "ahead" | "turn" | "tip" | "names";
   dx?: number;
   anchor?: number;
   open?: boolean;

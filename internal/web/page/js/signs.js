@@ -116,8 +116,8 @@ function spotsOf(f, sign, spot, width) {
   if (isOver(f, sign, spot)) return [];
   const { at, anchor = 0 } = spot;
   const [x1, x2, dx] = [f.stepX(step), f.endX(sign), (spot.dx ?? 0) * f.rem];
-  if (at === "turn" || at === "names") {
-    const turn = points[points.length - 2];
+  if (at === "turn" || at === "tip" || at === "names") {
+    const turn = points[points.length - (at === "tip" ? 1 : 2)];
     return [[f.x(turn.at) + (turn.dx ?? 0) * f.rem + dx, f.rowY(turn.lane, turn) + (spot.dy ?? 0) * f.rem, anchor]];
   }
   const visible = Math.max(x1, f.left) + dx;

@@ -5,7 +5,7 @@ import { fitAll } from "./fit.js";
 import { connect, openNotes, tellOther } from "./link.js";
 import { showClock, showNotes } from "./speaker.js";
 import { plannedStart, slides, speaking, state, update } from "./state.js";
-import { choosing, neighbour, options, showChoices } from "./vote.js";
+import { choosing, goingBack, neighbour, options, showChoices } from "./vote.js";
 
 /** @param {Partial<State>} change */
 function show(change) {
@@ -28,7 +28,10 @@ function move(change) {
  * A blank screen first returns to its slide.
  * @param {"next" | "back"} way
  */
-const turn = (way) => move(state.blank ? { blank: false } : { slide: neighbour(way) });
+function turn(way) {
+  if (state.blank) return move({ blank: false });
+  move(way === "back" ? goingBack() : { slide: neighbour(way) });
+}
 
 /** @param {number} choice from 0 */
 const choose = (choice) => move(state.blank ? { blank: false } : choosing(choice));

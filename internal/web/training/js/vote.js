@@ -36,6 +36,15 @@ export function choosing(choice) {
   return { chosen, slide: state.slide + Number(option.dataset.leads) };
 }
 
+/** Returns the change of state for "back". It undoes a choice that has led to this slide, which may be a wrong key. */
+export function goingBack() {
+  const slide = neighbour("back");
+  const chosen = state.chosen[slide] ?? [];
+  const latest = within(Math.max(slide, 0), "[data-choice]")[chosen.at(-1) ?? -1];
+  if (slide + Number(latest?.dataset.leads) !== state.slide) return { slide };
+  return { slide, chosen: { ...state.chosen, [slide]: chosen.slice(0, -1) } };
+}
+
 /** Marks the options that the room has tried, and names a wrong choice beside its answer. */
 export function showChoices() {
   for (const slide of slides.keys()) {

@@ -15,7 +15,7 @@ abstract class Failover {
 
     void mistake(long id) {
         // @start region="redis/09 mistake"
-        // On Sentinel or Cluster
+        // On any Redis with replicas
         RLock lock = redisson.getLock("price");
         lock.lock();
         try {
