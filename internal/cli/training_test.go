@@ -17,7 +17,7 @@ func TestTraining_planPrintsAStart(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write(t, "ours.txt", lockstep("training", "30", "--plan").stdout)
 	want := lockstep("training", "30")
-	if got := lockstep("training", "ours.txt"); got != want || !strings.Contains(want.stdout, "0:29    1 min  On Monday") {
+	if got := lockstep("training", "ours.txt"); got != want || !strings.Contains(want.stdout, "0:27    1 min  On Monday") {
 		t.Errorf("got %+v, want %+v", got, want)
 	}
 }

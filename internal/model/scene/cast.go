@@ -53,7 +53,7 @@ func castOf(tl *timeline.Timeline, about topic) cast {
 		c.home = len(c.lanes)
 	}
 	if len(tl.Stores) > 1 {
-		add(i18n.New("no owner", "无人持有"), RoleFree, None)
+		add(i18n.New("nobody", "无人"), RoleFree, None)
 	}
 	addEach(trace.RoleStore)
 	monitors := None // they rarely speak, so they share a lane

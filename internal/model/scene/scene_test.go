@@ -53,7 +53,7 @@ func TestNew_headlineAndLines(t *testing.T) {
 		{"redis/02-del-mis-delete", "del", 403, "redis", "the clients believe B [≠] redis says nobody (A deleted B's lock)"},
 		{"redis/01-setnx-expire-crash", "setnx-expire", 45002, "A", "A has been dead for 45 s [] redis says A"},
 		{"redis/09-failover", "async", 50, "", "the clients believe A […] primary says — (it is down)"},
-		{"redis/09-failover", "async", 2000, "no owner", "the clients believe A [≠] replica1 says nobody"},
+		{"redis/09-failover", "async", 2000, "nobody", "the clients believe A [≠] replica1 says nobody"},
 		{"redis/09-failover", "redlock", 5002, "A", "the clients believe A [=] the majority says A (4 of 5 servers)"},
 		{"redis/18-semaphore-and-latch", "permits-that-end", 3100, "", "the clients believe B, C, D [=] redis says B, C, D (they share it)"},
 		{"redis/18-semaphore-and-latch", "counter", 4000, "", "the clients believe B, C [] redis says 3 taken [] but a permit is lost"},

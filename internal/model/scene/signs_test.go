@@ -187,7 +187,7 @@ func TestPlan_crowd(t *testing.T) {
 
 func TestLanes_sidesAndRows(t *testing.T) {
 	checkSigns(t, []signCase{
-		{"zookeeper/09", "minority", "", "A; zk1; ; B; no owner; zk2; zk3; session"},
+		{"zookeeper/09", "minority", "", "A; zk1; ; B; nobody; zk2; zk3; session"},
 		{"redis/19", "refused", "", "A; B; C; redis; cart; coupon; stock"},
 		{"redis/17", "upgrade-waits", "", "A; B; C; D; redis"},
 		{"database/12", "absent-mysql", "", "A; B; mysql; gap lock"},

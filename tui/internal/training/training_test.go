@@ -116,7 +116,7 @@ func TestPresent_nextAloneShowsEverySlide(t *testing.T) {
 func TestPresent_smallTerminalTurnsPages(t *testing.T) {
 	app, p, _ := start(t, "30", 40, 12)
 	st.Press(app, "L")
-	if frames := walk(t, app); len(frames) <= len(p.show.slides) || !strings.Contains(frames[len(frames)-1], "数据？") {
+	if frames := walk(t, app); len(frames) <= len(p.show.slides) || !strings.Contains(frames[len(frames)-2], "数据？") {
 		t.Errorf("%d frames for %d slides, ending in\n%s", len(frames), len(p.show.slides), frames[len(frames)-1])
 	}
 }
@@ -126,8 +126,8 @@ func TestPresent_clockNotesAndLanguage(t *testing.T) {
 	*moment = moment.Add(time.Hour) // people are still arriving
 	st.Press(app, " ")
 	*moment = moment.Add(3 * time.Minute)
-	st.Press(app, "tab", "tab", "n")
-	st.WantSeen(t, app, "3 min, planned 3-12", "Nobody crashes here")
+	st.Press(app, "tab", "tab", "tab", "n")
+	st.WantSeen(t, app, "3 min, planned 4-13", "Nobody crashes here")
 	st.Press(app, "n", "b")
 	if seen := strings.TrimSpace(st.Seen(app)); seen != "" {
 		t.Errorf("the blank screen shows %q", seen)
@@ -140,14 +140,14 @@ func TestPresent_clockNotesAndLanguage(t *testing.T) {
 }
 
 func TestPresent_java(t *testing.T) {
-	app, p, _ := start(t, "30", 80, 24)
+	app, p, _ := start(t, "90", 80, 24)
 	for p.show.slides[p.at+1].java == nil {
 		st.Press(app, "enter")
 	}
 	st.Press(app, "J")
 	st.WantSeen(t, app, "redis.delete")
 	st.Press(app, "J", "enter", "enter", "n")
-	st.WantSeen(t, app, "the script returns 0")
+	st.WantSeen(t, app, "After a 0")
 	st.Press(app, "n")
 	st.WantSeen(t, app, "The cure")
 }
