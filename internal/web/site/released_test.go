@@ -18,7 +18,8 @@ func (v visitor) released(name string) []byte {
 func visitReleasedLinks(v visitor) {
 	const follow = `new Promise(done => {
 		history.replaceState(null, "", "#elsewhere");
-		addEventListener("hashchange", () => done({...lockstep.now(), wins: !!document.querySelector("#dial .current.breaking")}), {once: true});
+		const wins = () => !!document.querySelector("#dial .current.breaking");
+		addEventListener("hashchange", () => done({...lockstep.now(), wins: wins()}), {once: true});
 		location.hash = %q;
 	})`
 	var links []struct {

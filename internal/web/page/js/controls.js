@@ -31,7 +31,7 @@ export function showVariants() {
     pill.classList.toggle("to-come", !shown && !state.entered.has(run));
   }
   const current = /** @type {HTMLElement} */ (group.children[runs.indexOf(state.run)]);
-  group.scrollLeft = current.offsetLeft - (group.clientWidth - current.offsetWidth) / 2;
+  if (state.more) group.scrollLeft = current.offsetLeft - (group.clientWidth - current.offsetWidth) / 2;
   for (const id of ["flip", "compare"]) byId(id).hidden = runs.length < 2;
 }
 

@@ -13,6 +13,9 @@ import { shape } from "./dom.js";
  */
 /** @typedef {[x: number, y: number, anchor?: number]} Spot anchor: 0 for the text's left end, 1 for its right */
 
+/** @type {Map<string, number>} by font and text */
+const knownWidths = new Map();
+
 const ruler = /** @type {CanvasRenderingContext2D} */ (document.createElement("canvas").getContext("2d"));
 const [sansFonts, monoFonts] = ["--sans", "--mono"].map((name) => getComputedStyle(document.body).getPropertyValue(name));
 
@@ -22,8 +25,14 @@ const [sansFonts, monoFonts] = ["--sans", "--mono"].map((name) => getComputedSty
  * @param {number} rem
  */
 export function textWidth(text, { size = measures.labelSize, weight = 400, mono }, rem) {
-  ruler.font = `${weight} ${size * rem}px ${mono ? monoFonts : sansFonts}`;
-  return ruler.measureText(text).width;
+  const key = `${weight} ${size * rem} ${!mono} ${text}`;
+  let width = knownWidths.get(key);
+  if (width === undefined) {
+    ruler.font = `${weight} ${size * rem}px ${mono ? monoFonts : sansFonts}`;
+    width = ruler.measureText(text).width;
+    knownWidths.set(key, width);
+  }
+  return width;
 }
 
 /**

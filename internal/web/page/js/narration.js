@@ -1,5 +1,5 @@
 // The text beside the headline, and its spoken form.
-import { button, el, selectAll } from "./dom.js";
+import { button, byId, el, selectAll } from "./dom.js";
 import { endingText } from "./ending.js";
 import { here } from "./graph.js";
 import { brokenText, currentHeadline } from "./headline.js";
@@ -75,7 +75,8 @@ export function narrationParts(flipped) {
 
 /** @param {boolean} turned */
 function spokenMaterial(turned) {
-  const parts = selectAll(turned ? "#narration" : "#headline, #narration, .patches .label, .tested .cells");
+  if (turned) return byId("narration").textContent;
+  const parts = selectAll("#headline, #narration, .patches .label, .tested .cells");
   // biome-ignore lint/performance/useDomNodeTextContent: the words of neighbouring blocks must stay apart
   return [...parts].map((part) => part.ariaLabel ?? part.innerText).join(" ");
 }

@@ -48,7 +48,9 @@ function renderTexts() {
 function arrange(paired) {
   const phone = innerWidth < 760;
   const [panes, spill] = ["panes", "spill"].map(byId);
-  byId(phone ? "links" : "title").after(byId("subject"));
+  const neighbour = byId(phone ? "links" : "title");
+  if (neighbour.nextSibling !== byId("subject")) neighbour.after(byId("subject"));
+  if (!state.more && !paired) return;
   const tallest = Math.max(...runs.map(leastHeight));
   const room = phone ? 0 : innerHeight / remSize();
   const least = state.compared ? 18.4 + 2 * tallest : 26.9 + tallest; // in rem, without the panes
@@ -130,7 +132,7 @@ export function render() {
   rendered = { ...state };
   const request = fill(byId("request"), parts.request);
   request.title = request.textContent;
-  fill(byId("legend"), currentLegend(cursors));
+  fill(byId("legend"), state.more && currentLegend(cursors));
   fill(byId("panes"), ...panesOf(pair));
   for (const link of selectAll("[data-site]")) set(link, { href: inLanguage(`${link.getAttribute("href")}`) });
   showVariants();
