@@ -184,7 +184,8 @@ func (p *painter) drawFuture(marks []mark) {
 	future := p.newPainter(p.area, p.scale.Last, p.first)
 	future.banded, future.faint = false, true
 	future.drawStates()
-	future.drawMarks(slices.DeleteFunc(slices.Clone(marks), func(m mark) bool { return m.use == label || m.text == " " }))
+	ofLabel := func(m mark) bool { return m.use == label || m.text == " " }
+	future.drawMarks(slices.DeleteFunc(slices.Clone(marks), ofLabel))
 	p.area.Restyle(func(cells.Look) cells.Look { return looks.Dim })
 	p.area.Sub(0, 0, p.now, p.rows.height).Clear()
 }
