@@ -199,7 +199,7 @@ func testFits(t *testing.T, b *browsertest.Browser, files map[string][]byte) {
 		t.Errorf("the handout has %d pages", n)
 	}
 	b.OpenHTML(files["worksheet"], "")
-	if n, tasks := pages(b), bytes.Count(files["worksheet"], []byte("<article>")); n != tasks {
+	if n, tasks := pages(b), bytes.Count(files["worksheet"], []byte("<article>")); n != max(tasks, 1) {
 		t.Errorf("%d tasks take %d pages", tasks, n)
 	}
 }
