@@ -15,8 +15,7 @@ sheets:
         of: impl/textbook/intable/lock.go
         text: |
           INSERT INTO locks (name, owner, token, expires_ms) …
-          VALUES ($1, $2, 1, now_ms() + $3)
-          ON CONFLICT (name) DO UPDATE
+          VALUES ($1, $2, 1, now_ms() + $3) ON CONFLICT (name) DO UPDATE
             SET owner = $2, token = locks.token + 1, expires_ms = now_ms() + $3
             WHERE locks.expires_ms < now_ms() RETURNING token
       - caption: ["Release: keep the row, so that the token never goes back", 释放：保留这一行，令牌才不会倒退]
