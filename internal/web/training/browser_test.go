@@ -89,6 +89,9 @@ func testPatches(t *testing.T, b *browsertest.Browser) {
 		if !o.Right {
 			b.Click(fmt.Sprintf(`.shown [data-choice="%d"]`, i))
 			b.Press(kb.PageDown)
+			b.Press(agenda.Letter(i)) // the vote is still open
+			waitForSlide(b, first+o.First)
+			b.Press(kb.PageDown)
 			b.WaitText(".shown .setting", "it breaks")
 			b.Press(kb.PageDown)
 			b.WaitText(fmt.Sprintf(`.shown .tried[data-choice="%d"]`, i), o.Label.En)

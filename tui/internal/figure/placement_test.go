@@ -168,7 +168,7 @@ func checkCauses(t *testing.T, l *layout.Figure) {
 func checkHints(t *testing.T, l *layout.Figure) {
 	glyphs := map[layout.Kind]string{
 		layout.KindLock: "┏━┓┃┗┛┣┫┳┻╋", layout.KindBelief: "█", layout.KindMistake: "╱", layout.KindOverdue: "░",
-		layout.KindWait: "·", layout.KindRequest: "●│▼▲", layout.KindGauge: "▁▂▃▄▅▆▇", layout.KindPath: "●│└─┐▼┌┘▲",
+		layout.KindWait: "·", layout.KindRequest: "●│▼▲", layout.KindGauge: "▁▂▃▄▅▆▇", layout.KindPath: "●│└─┐▼┌┘▲┴┬",
 		layout.KindGhost: "╎╌▽△┐┘", layout.KindWatch: "◂╮│┤╯", layout.KindRefusal: "○", layout.KindCrash: "╳",
 	}
 	f := New(l, Options{Theme: plain, Width: 80, Density: Spaced, Spare: 4})

@@ -210,6 +210,15 @@ func TestPresent_choicePlays(t *testing.T) {
 	}
 }
 
+func TestPresent_voteStaysOpenAfterAWrongChoice(t *testing.T) {
+	app, p := atVote(t, "redis/02 move")
+	st.Press(app, "a")
+	st.Press(app, "b")
+	if d, first := p.duel(); p.blank || p.at != first+d.Options[1].First {
+		t.Errorf("b does not play its patch:\n%s", st.Seen(app))
+	}
+}
+
 func TestPresent_answerNamesTheChoice(t *testing.T) {
 	app, _ := atVote(t, "quiz redis/06 script")
 	st.Press(app, "b")

@@ -34,12 +34,12 @@ func (p *presenter) question() *catalog.Prediction {
 
 // choose plays the room's choice at the open vote.
 func (p *presenter) choose(choice int) {
-	p.chosen[p.at] = append(p.chosen[p.at], choice)
+	vote, next := p.at, p.at+1
 	if d, first := p.duel(); d != nil {
-		p.moveTo(first + d.Options[choice].First)
-	} else {
-		p.moveTo(p.at + 1)
+		vote, next = first+d.Vote, first+d.Options[choice].First
 	}
+	p.chosen[vote] = append(p.chosen[vote], choice)
+	p.moveTo(next)
 }
 
 // takeBack forgets the room's latest choice if it has led to this slide, so that "back" undoes a wrong key.
@@ -75,9 +75,12 @@ func (p *presenter) guess() int {
 	return runscreen.Skipped
 }
 
-// voteKeys returns a letter and a digit for each choice of the open vote.
+// voteKeys returns a letter and a digit for each choice of the open vote. It stays open while a wrong choice plays.
 func (p *presenter) voteKeys() (keys []screen.Key) {
 	q := p.question()
+	if d, first := p.duel(); d != nil && first+d.Vote < p.at && p.at < first+d.Options[d.Answer].First {
+		q = d.Question(p.show.Lang)
+	}
 	if q == nil {
 		return nil
 	}

@@ -160,7 +160,7 @@ patches:
     verdict:
       - "A background task now **renews** the lease: it restarts the TTL for as long as the work runs. Such a task is called a **watchdog**."
       - 现在有一个后台任务负责**续期**：只要工作还在进行，它就不断重置 TTL。这样的任务叫作**看门狗**。
-  - label: ["renew, and also pass a lease time when locking", 续期，并在加锁时传入租期]
+  - label: ["renew, and call lock(30 s) in place of lock()", 续期，并把 lock() 改成 lock(30 s)]
     rounds: [fixed]
     code:
       - {sign: "+", of: settings, text: "renew = on\nlease-time = 30s"}

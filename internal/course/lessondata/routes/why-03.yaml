@@ -79,8 +79,8 @@ rounds:
         claims: holds
       - at: postgres exec A COMMIT
         say:
-          - A did that in a **transaction**, from `BEGIN` to `COMMIT`. Only now can others see its like. The lock is a row too, but on another connection, outside the transaction.
-          - A 是在一个**事务**里做的，从 `BEGIN` 到 `COMMIT`。到现在别人才看得到这个赞。锁也是一行记录，但走另一个连接，不在这个事务里。
+          - A did that in a **transaction**, from `BEGIN` to `COMMIT`. Only now can others see its like. The lock is a row too, but another connection writes it, so all see it at once.
+          - A 是在一个**事务**里做的，从 `BEGIN` 到 `COMMIT`。到现在别人才看得到这个赞。锁也是一行记录，但由另一个连接写入，别人立刻就看得到。
         claims: A.lock-and-like = ok
       - at: postgres exec B SELECT
         say:
@@ -110,7 +110,7 @@ rounds:
     label: ["@Transactional", "@Transactional"]
     shown: before COMMIT
   unlock-later:
-    label: [only unlock later, 只把解锁挪到后面]
+    label: [a query before the lock, 加锁前先查询]
     shown: before COMMIT
     axis: [12ms 30, 16ms 33, 22ms 46, 40ms 54, 44ms 66, 60ms 69, 72ms 98, 80ms 100]
     results:
@@ -136,7 +136,7 @@ rounds:
         claims: owner at {now} = B; B.lock-and-like = already
 
 patches:
-  - label: ["lock in a method with Spring's @Transactional", 在 Spring 的 @Transactional 方法里加锁]
+  - label: ["lock in a wrapped method, as with @Transactional", 在类似 @Transactional 包装的方法里加锁]
     rounds: [wrapper]
     code:
       - sign: "+"

@@ -13,8 +13,16 @@ const within = (slide, selector) => /** @type {HTMLElement[]} */ ([...slides[sli
  */
 const chosenFor = (slide) => state.chosen[slide + Number(slides[slide].dataset.vote ?? 0)] ?? [];
 
-/** Returns the options of the current slide. Only a vote has any. */
-export const options = () => within(state.slide, "[data-choice]");
+/** Returns the slide of the open vote, or else the current one. A vote stays open until its last option plays. */
+function openVote() {
+  for (let slide = state.slide; slide >= 0; slide--) {
+    if (within(slide, "[data-choice]").some((option) => slide + Number(option.dataset.leads) > state.slide)) return slide;
+  }
+  return state.slide;
+}
+
+/** Returns the options of the open vote, if there is one. */
+export const options = () => within(openVote(), "[data-choice]");
 
 /**
  * Returns the slide that follows or precedes the current one.
@@ -32,8 +40,9 @@ export function neighbour(way) {
 export function choosing(choice) {
   const option = options()[choice];
   if (!option) return {};
-  const chosen = { ...state.chosen, [state.slide]: [...chosenFor(state.slide), choice] };
-  return { chosen, slide: state.slide + Number(option.dataset.leads) };
+  const vote = openVote();
+  const chosen = { ...state.chosen, [vote]: [...chosenFor(vote), choice] };
+  return { chosen, slide: vote + Number(option.dataset.leads) };
 }
 
 /** Returns the change of state for "back". It undoes a choice that has led to this slide, which may be a wrong key. */
