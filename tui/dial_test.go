@@ -91,7 +91,7 @@ func TestDial_resultOnTheSmallestScreen(t *testing.T) {
 	for _, id := range []string{crashLesson, "redis/09-failover"} {
 		a := atLeg(newcomer(t), id, catalog.AttackLeg)
 		screentest.Resize(a, 40, 12)
-		screentest.WantSeen(t, a, "✓ no harm")
+		screentest.WantSeen(t, a, "✓ attack fails")
 		screentest.Press(a, "tab")
 		screentest.WantSeen(t, a, "✗ broken")
 	}

@@ -53,7 +53,7 @@ var comparisons = map[string]comparison{
 			"consul":    i18n.New("two TTLs, a safety gap", "两个 TTL 加安全间隔"),
 		}},
 		{title: i18n.New("choose it if", "什么时候选它"), words: map[string]i18n.Text{
-			"row":       i18n.New("the work is one transaction", "一个事务就能做完"),
+			"row":       i18n.New("work is short; set a timeout", "工作很短，且设了超时"),
 			"table":     i18n.New("you have only a database", "手头只有数据库"),
 			"redis":     i18n.New("two holders only waste work", "多一个持有者只是白干"),
 			"zookeeper": i18n.New("it must survive a failover", "故障转移也不能丢锁"),

@@ -17,7 +17,7 @@ var (
 	textTurn     = i18n.New("%s change it", "%s 调一调")
 	textYouBroke = i18n.New("You broke it!", "被你攻破了！")
 	textBreaks   = i18n.New("broken", "出错了")
-	textHolds    = i18n.New("no harm", "没出错")
+	textHolds    = i18n.New("attack fails", "没攻破")
 )
 
 // widestCell limits the columns of one position on a scale.

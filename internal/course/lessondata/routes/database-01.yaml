@@ -23,5 +23,5 @@ sheets:
         of: impl/textbook/intable/lock.go
         text: UPDATE locks SET owner = '', expires_ms = 0 … WHERE … owner = $2 …
     say:
-      - "`$1` is the lock's name, `$2` the owner and `$3` the TTL. An `INSERT` that updates an existing row is called an **upsert**. This one returns a fencing token, or no row if the lock is taken."
-      - "`$1` 是锁名，`$2` 是持有者，`$3` 是 TTL。遇到已有的行就改为更新的 `INSERT` 叫 **upsert**。它返回栅栏令牌；锁被占着，就不返回任何行。"
+      - "`$1` is the lock's name, `$2` the owner, `$3` the TTL, and `now_ms()` our function for the database's time. This insert-or-update, an **upsert**, returns a token, or no row if the lock is taken."
+      - "`$1` 是锁名，`$2` 是持有者，`$3` 是 TTL，`now_ms()` 是我们定义的数据库时间函数。遇到已有的行就改为更新的 `INSERT` 叫 **upsert**。它返回栅栏令牌；锁被占着，就不返回任何行。"

@@ -19,8 +19,8 @@ scenario: |
   client A when variant=rematch,version-split: try; read price; work 7s; write price=80; release
   client B when variant=rematch,version-split: at 4s try; read price; work 1s; write price=120; release
   fault kill primary at {dial}
-  fault partition primary replica2 from 0s to 3s when variant=wait-split,version-split
-  fault partition replica1 s1,s2,s3 from 0s to 3s when variant=wait-split,version-split
+  fault partition replica2 primary from 0s to 3s when variant=wait-split,version-split
+  fault partition replica1 s1,s2,s3 from 500ms to 3s when variant=wait-split,version-split
 dial:
   label: [the primary dies at, 主节点宕机于]
   values: 0s 20ms 40ms 60ms 80ms 100ms 120ms 140ms 160ms 180ms 200ms 220ms 240ms 260ms 280ms 300ms
@@ -123,23 +123,23 @@ rounds:
     shown: 60ms
   wait-split:
     label: [wait for a replica, 等一个副本确认]
-    dial: ["links cut, it dies at", 断网且宕机于]
+    dial: ["network split, dies at", 断网且宕机于]
     shown: 200ms
     results:
       - if: breaks
         say:
-          - replica1 confirmed A's key, but the sentinels cannot reach it. They promote replica2, which never got the key.
-          - replica1 确认了 A 的键，可哨兵连不上它，于是提升了从没收到这个键的 replica2。
+          - replica2 is cut off from the primary, so only replica1 confirms A's key. Then the sentinels cannot reach replica1, and promote replica2.
+          - replica2 连不上主节点，只有 replica1 确认了 A 的键。随后哨兵又连不上 replica1，就提升了 replica2。
         claims: A.sends[WAIT].reply = 1; owner at 2500ms = none; believers at {B.try.at} = A, B
   version-split:
     label: [a version column, 版本号]
-    dial: ["links cut, it dies at", 断网且宕机于]
+    dial: ["network split, dies at", 断网且宕机于]
     shown: 200ms
     results:
       - if: A.try = ok
         say:
-          - "A harder attack: cut links let replica2 take over, which never gets A's key. You have two holders, but the version saves the price."
-          - 更狠的攻击：断网让始终收不到 A 的键的 replica2 接任。持有者有两个，但版本号保住了价格。
+          - "A harder attack: replica2 is cut off from the primary, and replica1 from the sentinels. You get two holders, but the version saves the price."
+          - 更狠的攻击：replica2 连不上主节点，replica1 连不上哨兵。持有者有两个，但版本号保住了价格。
         claims: believers at {B.try.at} = A, B; A.write = conflict; value price at end = 120
   rematch:
     label: [a version column, 版本号]
@@ -174,8 +174,8 @@ patches:
           SELECT value, version FROM data …
           UPDATE data SET value = 80, version = version + 1 … AND version = 1
     verdict:
-      - The price's row, here in SQLite, counts its changes in a **version**. Redis can lose its last `INCR` and repeat a token, and with network links cut, waiting fails too.
-      - 价格所在的行（这里在 SQLite 中）用**版本号**记录改动次数。Redis 可能丢掉最后一次 `INCR` 而重发令牌；再加上断网，等副本也不管用。
+      - The price's SQLite row counts its changes in a **version**. Tokens fail, because a failover can repeat one. Waiting for one replica fails if the network splits, and the other is promoted.
+      - 价格所在的行（这里在 SQLite 中）用**版本号**记录改动次数。令牌不行：故障转移可能把它发两次。等一个副本也不行：网络一断，接任的可能是另一个。
   - label: ["wait up to 500 ms until one replica has the key", 最多等 500 ms，直到一个副本收到键]
     rounds: [wait, wait-split]
     code:

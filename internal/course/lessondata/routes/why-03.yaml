@@ -107,7 +107,7 @@ rounds:
           - A 恢复运行并提交。锁从没有过两个持有者，Ann 却有了两个赞。
         claims: breaks; violation[mutual-exclusion].at = none
   wrapper:
-    label: ["@Transactional", "@Transactional"]
+    label: [a wrapped method, 包装起来的方法]
     shown: before COMMIT
   unlock-later:
     label: [a query before the lock, 加锁前先查询]
@@ -136,7 +136,7 @@ rounds:
         claims: owner at {now} = B; B.lock-and-like = already
 
 patches:
-  - label: ["lock in a wrapped method, as with @Transactional", 在类似 @Transactional 包装的方法里加锁]
+  - label: ["lock in a method, and wrap that in a transaction", 在方法里加锁，再把方法包进事务]
     rounds: [wrapper]
     code:
       - sign: "+"
@@ -145,7 +145,7 @@ patches:
           method := func(…) { … Acquire(…) … LikeIn(…) }
           return Transactional(s, method)(ctx)
     verdict:
-      - Nothing changes. `@Transactional`, imitated here in Go, wraps the method. It commits after the method has returned, and so after the unlock.
+      - Nothing changes. The wrapper imitates `@Transactional` of Java's Spring. It commits after the method has returned, and so after the unlock.
       - 毫无变化。`@Transactional`（这里用 Go 模仿）包在方法外面，要等方法返回才提交，那时已经解锁了。
   - label: ["lock, BEGIN, like, COMMIT, unlock", 加锁、BEGIN、点赞、COMMIT、解锁]
     rounds: [rematch]

@@ -40,8 +40,8 @@ sheets:
         of: impl/textbook/wrong/herd.go
         text: h.awaitDeletion(ctx, h.queue+"/"+nodes[0])
     say:
-      - ZooKeeper answers only once most of its servers have a change, so a failover does not lose this queue. This time you need no fault, only more waiters.
-      - 改动写到过半的服务器上，ZooKeeper 才答复，所以故障转移不会丢掉这个队列。这次不需要故障，只要多来几个等待者。
+      - ZooKeeper answers only once most of its servers have a change, so a failover does not lose this queue. It numbers its changes, which gives tokens that never repeat. Your attack needs only more waiters.
+      - 改动写到过半的服务器上，ZooKeeper 才答复，所以故障转移不会丢掉这个队列。它还给每次改动编号，可以当作永不重复的令牌。这次攻击只需要多来几个等待者。
 
 results:
   - if: breaks
