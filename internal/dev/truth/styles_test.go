@@ -99,7 +99,7 @@ var rules = map[layout.Style]rule{
 	layout.StyleUnderWay:  {sign: lasting(isAddressed), label: claim.namesRequest},
 	layout.StyleWritten:   {sign: claim.hasMessage},
 	layout.StyleAccess:    {sign: claim.ownEvent},
-layout.StyleGap: {sign: lasting(lacksServer), label: anyName},
+	layout.StyleGap:       {sign: lasting(lacksServer), label: anyName},
 	layout.StyleAction:    {sign: onlyLabel, label: claim.namesAction},
 	layout.StyleGaugeName: {sign: atStart, label: anyName},
 	layout.StyleFree:      {sign: lasting(unowned), label: anyName},

@@ -338,10 +338,10 @@ var Pixels = map[Style]PixelLook{
 	StyleGaugedCopy: {OverLines: true, Bold: true, Ground: "bare", Spots: []Spot{{At: AtStart, DX: 0.1}, {At: AtStart, DX: -0.2, Anchor: 1}}},
 
 	// Single steps.
-StylePromoted: { // the new primary's next key lies to the right
-Bold: true, Ground: "plate", Shapes: glyph(triangle, level), Spots: []Spot{{At: AtStart, DX: -0.5, Anchor: 1}},
-},
-	StyleToken:    {Bold: true, Roomy: true, Spots: slices.Concat(beside(above), []Spot{{Row: below, At: AtStart, DX: 0.5}})},
+	StylePromoted: { // the new primary's next key lies to the right
+		Bold: true, Ground: "plate", Shapes: glyph(triangle, level), Spots: []Spot{{At: AtStart, DX: -0.5, Anchor: 1}},
+	},
+	StyleToken: {Bold: true, Roomy: true, Spots: slices.Concat(beside(above), []Spot{{Row: below, At: AtStart, DX: 0.5}})},
 	StyleRefused: {
 		Roomy: true, Apart: 0.7, Spots: over(Row{DY: 0.9}, Row{DY: -0.9}),
 		Shapes: ringShapes,
@@ -371,6 +371,6 @@ Bold: true, Ground: "plate", Shapes: glyph(triangle, level), Spots: []Spot{{At: 
 	StyleFirstHeld: heldLook(Spot{At: AtStart, DX: -0.6, Anchor: 1}),
 	StyleHeld:      heldLook(),
 	StyleLock:      {Late: true, Bold: true, Ground: "plate", Cut: 16, Once: true, Spots: []Spot{{At: Inside, DX: 1.6}}},
-	StyleGap:       {Bold: true, Ground: "bare", Spots: []Spot{{At: Inside, DX: 0.3}, along(below, 0)}},
+	StyleGap:       {Bold: true, Ground: "bare", Spots: []Spot{{At: Inside, DX: 0.3}, {Row: below, At: AtEnd, Anchor: 1}}},
 	StyleAction:    {Late: true, Cut: 14, Roomy: true, Spots: []Spot{along(above, 0)}},
 }

@@ -47,6 +47,9 @@ func (r *Run) addRowLanes(tokens, locks []Row) {
 		if row.Lane == r.Home && r.RoleOf(r.Home) == trace.RoleStore {
 			r.Lanes[r.Home].Has = nil // a count, which has a row
 		}
+		if r.RoleOf(row.Lane) == trace.RoleResource && slices.Equal(r.Lanes[row.Lane].Value, row.Value) {
+			r.Lanes[row.Lane].Value = nil
+		}
 		r.Lanes = append(r.Lanes, Lane{Name: row.Name, Role: RoleState, Value: row.Value})
 	}
 }

@@ -27,8 +27,6 @@ func dataRows(x *index, about topic, keys []keyLife) (offers []offer) {
 	switch {
 	case len(rows) == 1 && x.tl.Role(first.Store) == trace.RoleResource:
 		return nil
-	case len(data) == 1 && first.Table != "" && x.tl.Role(first.Store) == trace.RoleResource: // only its version is news
-		rows = rows[1:]
 	case len(rows) == 1 && sells && first.Table != "" && first.Fact.ID() == "": // a number, unlike a seat
 		rows[0].Name = i18n.New("stock", "库存")
 	case isLogEntry(first) && len(data[0]) == 1: // nobody has competed for it

@@ -12,9 +12,10 @@ import (
 
 // dial is the part of a duel that a lesson and the front page share; see js/dial.js.
 type dial struct {
-	Values []i18n.Text       `json:"values"`
-	Places bool              `json:"places,omitempty"`
-	Rounds map[string]*round `json:"rounds"`
+	Values  []i18n.Text       `json:"values"`
+	Counted i18n.Text         `json:"counted,omitzero"` // what the numbers in the cells count
+	Places  bool              `json:"places,omitempty"`
+	Rounds  map[string]*round `json:"rounds"`
 }
 
 // round is a [catalog.Round].
@@ -46,7 +47,9 @@ type toldStop struct {
 	Signs    []layout.First `json:"signs"`   // those that are new since the stop before, the best first
 }
 
-func newDial(d *catalog.Duel) dial { return dial{d.Values, d.Places, map[string]*round{}} }
+func newDial(d *catalog.Duel) dial {
+	return dial{Values: d.Values, Counted: d.Counted, Places: d.Places, Rounds: map[string]*round{}}
+}
 
 func (s Source) roundOf(d *catalog.Duel, from *catalog.Round) (*round, error) {
 	r := &round{Label: from.Label, Dial: from.Dial, Shown: from.Shown}

@@ -60,7 +60,7 @@ var words = map[string]i18n.Text{
 	"scoreTitle":  i18n.New("Your score", "你的成绩"),
 	"total":       i18n.New("{right} of {asked} right at the first try.", "{asked} 道题，你一次答对了 {right} 道。"),
 	"totalBroke":  i18n.New("Locks that you broke yourself: {broke}.", "你亲手攻破了 {broke} 把锁。"),
-	"scoreLead":   i18n.New("Only your first answer to a question counts. It stays in this browser.", "每道题只算第一次作答，记录只保存在这个浏览器里。"),
+	"scoreLead":   i18n.New("This is the end of the course. Only your first answers count, and they stay in this browser.", "课程到这里就结束了。每道题只算第一次作答，记录只保存在这个浏览器里。"),
 	"seeAgain":    i18n.New("See these again", "这几课值得再看一遍"),
 	"toInterview": i18n.New("On to the interview", "去模拟面试"),
 

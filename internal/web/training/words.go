@@ -51,7 +51,7 @@ var words = map[string]i18n.Text{
 	"signLease":   i18n.New("the lease that is left", "剩余的租约"),
 	"signHolds":   i18n.New("the client believes that it has the lock", "客户端认为自己持有锁"),
 	"signPale":    i18n.New("how long it expects to keep it", "它预计还能持有多久"),
-"signWaits": i18n.New("it waits for the lock", "它在等锁"),
+	"signWaits":   i18n.New("it waits for the lock", "它在等锁"),
 	"signWorks":   i18n.New("it could know that the lock is gone, but works on", "它本可以知道锁没了，却还在干活"),
 	"signWrong":   i18n.New("the lock is gone, and it still believes in it", "锁已经没了，它还以为自己持有"),
 	"signUnequal": i18n.New("belief and truth differ", "想法和事实不一致"),

@@ -48,8 +48,8 @@ sheets:
 results:
   - if: breaks
     say:
-      - n3 drops A's key early, and says yes to B as well. Both have a majority, and A overwrites B's price.
-      - n3 提前删掉了 A 的键，又答应了 B。两边都凑够了多数，A 覆盖了 B 写的价格。
+      - n3 drops A's key early, and says yes to B as well. Each has counted a majority, and A overwrites B's price.
+      - n3 提前删掉了 A 的键，又答应了 B。两边都曾数到多数，A 覆盖了 B 写的价格。
     claims: believers at {B.try.at} = A, B; value price at end = 80
   - if: B.try = ok
     say:

@@ -156,7 +156,7 @@ patches:
           lock.Do(ctx, locker, key, func(…) error {
               return s.InTx(ctx, func(…) error { return s.LikeIn(…) }) })
     verdict:
-      - The order is lock, `BEGIN`, `COMMIT`, unlock. A wrapper such as Spring's `@Transactional` commits after its method has returned, so lock in that method's caller.
+      - The order is lock, `BEGIN`, `COMMIT`, unlock. A wrapper such as `@Transactional` in Java's Spring commits after its method has returned, so lock in that method's caller.
       - 顺序是：加锁、`BEGIN`、`COMMIT`、解锁。Spring 的 `@Transactional` 这类包装要等方法返回才提交，所以要在调用方加锁。
   - label: ["BEGIN, count likes, lock, like, COMMIT, unlock", BEGIN、数赞、加锁、点赞、COMMIT、解锁]
     rounds: [unlock-later]

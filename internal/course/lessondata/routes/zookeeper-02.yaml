@@ -50,8 +50,8 @@ results:
       - "{dial} 个等待者全醒了，发出 {requests from 1005ms to 1100ms} 个请求，可锁只有一把。锁仍然安全，只是白白增加了负载。"
     claims: wakeups from 1s to 1100ms = {dial}
   - say:
-      - Only W1 wakes, and it gets the lock. Nothing is wasted.
-      - 只有 W1 被唤醒，拿到锁的也正是它。一点也没浪费。
+      - H's release wakes only W1, which gets the lock. Nothing is wasted.
+      - H 的释放只唤醒 W1，拿到锁的也正是它。一点也没浪费。
     claims: wakeups from 1s to 1100ms = 1; owner at 1050ms = W1
 
 rounds:
@@ -125,8 +125,8 @@ patches:
       - {sign: "-", of: H, text: "CREATE lock:order:1/lock- ephemeral sequential"}
       - {sign: "+", of: H, text: "CREATE lock:order:1/lock ephemeral"}
     verdict:
-      - That is simpler, like the key in Redis. But all waiters still watch the same node, and they have lost their order too.
-      - 这样更简单，就像 Redis 里的那个键。可所有等待者监听的还是同一个节点，连先后顺序也没了。
+      - That is simpler, like the key in Redis. But all waiters still watch the same node, and nothing keeps them in order.
+      - 这样更简单，就像 Redis 里的那个键。可所有等待者监听的还是同一个节点，先后顺序也没了保证。
   - label: ["watch the node just ahead of our own", 监听排在自己前面的那个节点]
     rounds: [rematch]
     code:

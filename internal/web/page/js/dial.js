@@ -58,7 +58,7 @@ export class Dial {
    * @param {Set<number>} [visited] the only positions whose outcome is shown
    */
   show(round, index, visited) {
-    const { values, places } = this.scale;
+    const { values, places, counted } = this.scale;
     const cells = round.positions.map((position, i) => {
       const cell = cellOf(position, visited?.has(i));
       cell.classList.toggle("current", i === index);
@@ -68,7 +68,8 @@ export class Dial {
     });
     const hint = el("small", say(places ? words.pickPlace : words.drag), " ", el("kbd", "←"), " ", el("kbd", "→"));
     fill(this.cells, ...cells);
-    fill(this.reading, el("span", say(round.dial), " ", el("b", unbroken(values[index]))), hint);
+    const count = counted ? ` · ${say(counted)} ${round.positions[index].count}` : "";
+    fill(this.reading, el("span", say(round.dial), " ", el("b", unbroken(values[index])), count), hint);
     fill(this.inWords, !visited && say(round.inWords));
     const outcome = round.positions[index].breaks ? words.breaksAt : words.holdsAt;
     set(this.input, { "aria-label": say(round.dial), "aria-valuetext": say(outcome, say(values[index])) }).value = `${index}`;

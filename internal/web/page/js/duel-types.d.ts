@@ -8,6 +8,7 @@ type Strip = { round: string; patch: number; judged?: boolean; second?: boolean 
 
 interface DialData {
   values: Words[];
+  counted?: Words;
   places?: boolean;
   rounds: Record<string, Round>;
 }
