@@ -46,7 +46,7 @@ func mean(kind Kind, en, zh string) Meaning { return Meaning{kind, i18n.New(en, 
 // Meanings lists all kinds of signs, the most common first.
 var Meanings = []Meaning{
 	mean(KindLock, "This line is the lock. It goes to the row of its owner.", "这条线是锁。锁归谁，线就到谁的那一行。"),
-	mean(KindBelief, "This bar: WHO believes that it has the lock.", "色条：WHO 认为自己持有锁。"),
+	mean(KindBelief, "This bar: while WHO believes it has the lock.", "色条：WHO 自认为持锁的时段。"),
 	mean(KindMistake, "Hatching: WHO wrongly thinks it has the lock.", "斜线：WHO 以为自己持有锁，其实没有。"),
 	mean(KindOverdue, "Shading: WHO's time is up, but it is not done.", "阴影：WHO 的持有期已过，事情却没做完。"),
 	mean(KindWait, "Dots: WHO waits.", "点线：WHO 在等待。"),

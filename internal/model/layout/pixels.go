@@ -29,6 +29,7 @@ type PixelLook struct {
 	// Labels are placed in the order of their ranks, and each keeps clear of those before it.
 	OverLines bool `json:"overLines,omitempty"` // its label may cover lines
 	Late      bool `json:"late,omitempty"`      // its label gives way to the caption of the step
+	First     bool `json:"first,omitempty"`     // it is placed before all ranks, since it is tiny and cannot move
 	OfMessage bool `json:"-"`                   // it is left out where messages are
 
 	Part   Part    `json:"part,omitempty"`
@@ -335,7 +336,10 @@ var Pixels = map[Style]PixelLook{
 		Shapes: []Shape{{Height: 0.75, Fill: "truth-tint", Stroke: "truth", Width: 1.2}},
 	},
 
-	StyleGaugedCopy: {OverLines: true, Bold: true, Ground: "bare", Spots: []Spot{{At: AtStart, DX: 0.1}, {At: AtStart, DX: -0.2, Anchor: 1}}},
+	StyleGaugedCopy: {
+		First: true, OverLines: true, Bold: true, Ground: "bare",
+		Spots: []Spot{{At: AtStart, DX: 0.1}, {At: AtStart, DX: -0.2, Anchor: 1}},
+	},
 
 	// Single steps.
 	StylePromoted: { // the new primary's next key lies to the right

@@ -116,13 +116,13 @@ var (
 	StyleGauge       = newStyle("gauge", RankContext, KindGauge)       // a lease on the only server
 	StyleServerGauge = newStyle("serverGauge", RankContext, KindGauge) // a lease on one of several
 	StyleExpiry      = newStyle("expiry", RankTurn, "")
-	StyleLapse       = newStyle("lapse", RankTurn, "")       // an expiry in a figure that lists no commands
-	StyleIdle        = newStyle("idle", RankTurn, "")        // how long the lock has been free
-	StyleCopy        = newStyle("copy", RankContext, "")     // the owners on one of several servers, or a count
-	StyleGaugedCopy  = newStyle("gaugedCopy", RankCause, "") // the same beside a gauge, where no label may hide it
-	StyleValue       = newStyle("value", RankContext, "")    // of a resource
-	StyleState       = newStyle("state", RankTurn, "")       // of a row
-	StyleGone        = newStyle("gone", RankTurn, "")        // why the thing in a row has ceased to exist
+	StyleLapse       = newStyle("lapse", RankTurn, "")         // an expiry in a figure that lists no commands
+	StyleIdle        = newStyle("idle", RankTurn, "")          // how long the lock has been free
+	StyleCopy        = newStyle("copy", RankContext, "")       // the owners on one of several servers, or a count
+	StyleGaugedCopy  = newStyle("gaugedCopy", RankContext, "") // the same beside a gauge
+	StyleValue       = newStyle("value", RankContext, "")      // of a resource
+	StyleState       = newStyle("state", RankTurn, "")         // of a row
+	StyleGone        = newStyle("gone", RankTurn, "")          // why the thing in a row has ceased to exist
 )
 
 // A crowd. Count says how many of its clients are meant.

@@ -48,7 +48,13 @@ func (f *figure) drawSigns() {
 
 // labelSigns places the labels that come before the caption, or after it, in the order of their ranks.
 func (f *figure) labelSigns(late bool) {
-	byRank := func(a, b layout.Sign) int { return cmp.Compare(a.Rank, b.Rank) }
+	turn := func(s layout.Sign) int {
+		if layout.Pixels[s.Style].First {
+			return -1
+		}
+		return int(s.Rank)
+	}
+	byRank := func(a, b layout.Sign) int { return cmp.Compare(turn(a), turn(b)) }
 	labelled := map[layout.Style]bool{}
 	for _, s := range slices.SortedStableFunc(slices.Values(f.signs), byRank) {
 		look := layout.Pixels[s.Style]

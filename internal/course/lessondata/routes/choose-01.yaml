@@ -45,8 +45,8 @@ sheets:
 results:
   - if: breaks
     say:
-      - The fastest lock has no lease. The database waits for a connection that nobody closes, unless you set a timeout for idle transactions.
-      - 最快的那把锁没有租约。数据库一直等连接关闭，可没有人去关，除非你给空闲事务设了超时。
+      - Nobody closes A's connection, and the database's session has no time limit, so its gauge never drains. Set a timeout for idle transactions.
+      - 没有人关闭 A 的连接，数据库的会话又没有时限，所以量表永远不会见底。要给空闲事务设上超时。
     claims: B.acquire = waiting; owner at end = A
   - say:
       - "{dial} goes by time, and not by the connection. B has the lock {B.acquire.at - 7s} after the power went, as after a crash."

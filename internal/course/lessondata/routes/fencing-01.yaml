@@ -165,7 +165,7 @@ patches:
     verdict:
       - A lease of {$ttl} only moves the danger. Nobody can promise how long a pause will be.
       - 把租约加到 {$ttl} 只是把危险往后推。谁也保证不了暂停会有多长。
-  - label: ["reject a token below the highest seen so far", 令牌小于见过的最大值（seen）就拒绝]
+  - label: ["let the price's storage, r, reject older tokens", 让存价格的一方（r）拒绝旧令牌]
     rounds: [rematch]
     code:
       - sign: "+"

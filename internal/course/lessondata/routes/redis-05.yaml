@@ -38,8 +38,8 @@ sheets:
           if redis.call("GET", KEYS[1]) == ARGV[1]
           then return redis.call("DEL", KEYS[1]) end
     say:
-      - The release can no longer harm anybody. But A must choose its lease before it knows how long the work will take.
-      - 释放已经不会伤到别人了。可是 A 必须先定下租约，那时它还不知道工作要做多久。
+      - A's lease is the library's setting `ttl`. A caller can also ask for a **fixed lease**, which ends at exactly that time. Both are chosen before anybody knows how long the work will take.
+      - A 的租约来自库的设置 `ttl`。调用方也可以指定**固定租期**，到点就结束。两者都得事先定下，那时还不知道工作要做多久。
   renewal:
     title: [The watchdog, 看门狗]
     blocks:
@@ -120,7 +120,7 @@ rounds:
     label: [a longer lease, 加长租约]
     shown: 75s
   fixed:
-    label: [renew + lease time, 续期加固定租期]
+    label: [renew + fixed lease, 续期加固定租期]
     shown: 55s
   rematch:
     label: [renew while working, 边工作边续期]
@@ -160,7 +160,7 @@ patches:
     verdict:
       - "A background task now **renews** the lease: it restarts the TTL for as long as the work runs. Such a task is called a **watchdog**."
       - 现在有一个后台任务负责**续期**：只要工作还在进行，它就不断重置 TTL。这样的任务叫作**看门狗**。
-  - label: ["renew, and call lock(30 s) in place of lock()", 续期，并把 lock() 改成 lock(30 s)]
+  - label: ["renew, but ask for a fixed lease when locking", 续期，但加锁时指定固定租期]
     rounds: [fixed]
     code:
       - {sign: "+", of: settings, text: "renew = on\nlease-time = 30s"}

@@ -28,7 +28,7 @@ axis: [100ms 22, 300ms 40, 2s 50, 4s 60, 8s 100]
 rule: no-stale-write
 goal: ["Kill the primary, so that B gets in and A overwrites its price.", 让主节点宕机，使 B 也拿到锁，写的价格再被 A 覆盖。]
 question: ["When does a failover make A overwrite B's price?", 什么时候宕机，A 会覆盖 B 写的价格？]
-ask: ["The failover lost A's lock. Which change saves the price?", 故障转移弄丢了 A 的锁。哪个改法能保住价格？]
+ask: ["A's lock was lost. What saves the price, even if the network fails too?", A 的锁丢了。就算网络也出故障，哪个改法还能保住价格？]
 
 sheets:
   grant:
@@ -128,7 +128,7 @@ rounds:
     results:
       - if: breaks
         say:
-          - replica2 is cut off from the primary, so only replica1 confirms A's key. Then the sentinels cannot reach replica1, and promote replica2.
+          - replica2 is cut off (!) from the primary, so only replica1 confirms A's key. Then the sentinels cannot reach replica1, and promote replica2.
           - replica2 连不上主节点，只有 replica1 确认了 A 的键。随后哨兵又连不上 replica1，就提升了 replica2。
         claims: A.sends[WAIT].reply = 1; owner at 2500ms = none; believers at {B.try.at} = A, B
   version-split:
@@ -138,7 +138,7 @@ rounds:
     results:
       - if: A.try = ok
         say:
-          - "A harder attack: replica2 is cut off from the primary, and replica1 from the sentinels. You get two holders, but the version saves the price."
+          - "A harder attack: replica2 is cut off (!) from the primary, and replica1 from the sentinels. You get two holders, but the version saves the price."
           - 更狠的攻击：replica2 连不上主节点，replica1 连不上哨兵。持有者有两个，但版本号保住了价格。
         claims: believers at {B.try.at} = A, B; A.write = conflict; value price at end = 120
   rematch:
@@ -174,8 +174,8 @@ patches:
           SELECT value, version FROM data …
           UPDATE data SET value = 80, version = version + 1 … AND version = 1
     verdict:
-      - The price's SQLite row counts its changes in a **version**. Tokens fail, because a failover can repeat one. Waiting for one replica fails if the network splits, and the other is promoted.
-      - 价格所在的行（这里在 SQLite 中）用**版本号**记录改动次数。令牌不行：故障转移可能把它发两次。等一个副本也不行：网络一断，接任的可能是另一个。
+      - The price's SQLite row counts its changes in a **version**. Tokens fail, because a failover can repeat one. Waiting for one replica fails if the other, without the key, is promoted.
+      - 价格所在的行（这里在 SQLite 中）用**版本号**记录改动次数。令牌不行：故障转移可能把它发两次。等一个副本也不行：接任的可能是没收到键的另一个。
   - label: ["wait up to 500 ms until one replica has the key", 最多等 500 ms，直到一个副本收到键]
     rounds: [wait, wait-split]
     code:

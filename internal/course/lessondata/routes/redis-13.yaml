@@ -18,7 +18,7 @@ scenario: |
   client B when variant=rematch: at 2500ms try; read price; work 700ms; write price=120; release
   fault partition A n4,n5 from 0s to 1m when variant=meet,move,longer,rematch
   fault partition A n5,n6,n7 from 0s to 1m when variant=seven
-  fault jump n3 by {dial} at 1500ms when variant=move,longer,seven,rematch
+  fault jump n3 by {dial} at 1100ms when variant=move,longer,seven,rematch
 dial:
   label: [n3's clock jumps by, n3 的时钟拨快]
   values: 1s 3s 5s 7s 9s 11s 13s 15s 17s 19s 21s 23s 25s 27s 29s 31s
@@ -65,6 +65,7 @@ rounds:
   meet:
     label: [all goes well, 一切顺利]
     shown: 0s
+    axis: [60ms 8, 2500ms 45, 2504ms 65, 4200ms 92, 5s 100]
     stops:
       - at: start
         say:
@@ -89,7 +90,7 @@ rounds:
         say:
           - n3's clock has jumped by {dial}, beyond the end of A's lease. So n3 deletes the key, and nobody tells A.
           - n3 的时钟跳了 {dial}，越过了 A 的租约终点。n3 删掉了键，没有人通知 A。
-        claims: owner at 1500ms = none; believers at {now} = A
+        claims: owner at 1100ms = none; believers at {now} = A
       - at: B return try
         say:
           - Two majorities always share a server, and Redlock counts on it to remember. Here that is n3, which has forgotten A.
@@ -127,8 +128,8 @@ patches:
     code:
       - {sign: "+", of: A, text: "UPDATE data SET value = 80, version = version + 1 … AND version = 1"}
     verdict:
-      - The version needs no clock and no token. It is the same guard that one Redis needed, so five servers have not spared you it.
-      - 版本号既不靠时钟，也不靠令牌。一个 Redis 时需要它，用了五个节点照样省不掉。
+      - The version needs no clock and no token. More servers do not spare you this guard. Two majorities of seven can still share just one server.
+      - 版本号既不靠时钟，也不靠令牌。节点再多也省不掉它：七个节点的两个多数，仍可能只有一个公共节点。
   - label: ["seven servers, of which four make a lock", 七个节点，拿下四个才算持有锁]
     rounds: [seven]
     code:

@@ -21,7 +21,7 @@ dial:
     - {value: "before INSERT#2", label: [before its insert, 插入之前]}
     - {value: before COMMIT, label: [before COMMIT, COMMIT 之前]}
     - {value: after COMMIT, label: [after COMMIT, COMMIT 之后]}
-axis: [12ms 33, 16ms 36, 28ms 68, 50ms 98, 80ms 100]
+axis: [12ms 30, 16ms 32, 28ms 76, 50ms 98, 80ms 100]
 rule: no-duplicates
 goal: ["Pause A for {$pause}, so that Ann's like counts twice.", "让 A 暂停 {$pause}，使 Ann 的赞被记两次。"]
 question: ["Which pause makes Ann's like count twice?", 在哪里暂停，Ann 的赞会被记两次？]

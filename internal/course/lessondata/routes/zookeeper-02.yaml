@@ -67,8 +67,8 @@ rounds:
         claims: owner at 500ms = H
       - at: H return acquire
         say:
-          - H's node has no TTL. It is **ephemeral**, and lasts as long as H's **session**. H keeps that alive with heartbeats, much like a watchdog.
-          - H 的节点没有 TTL，它是**临时节点**，随 H 的**会话**存亡。H 靠心跳维持会话，和看门狗差不多。
+          - H has one lease with ZooKeeper, its **session**, which its heartbeats renew. H's node is **ephemeral**, so it ends with that session.
+          - H 和 ZooKeeper 之间有一份靠心跳续期的租约，叫作**会话**。H 的节点是**临时节点**，会话结束它就消失。
         claims: owner at {now} = H
       - at: zookeeper exec W1 watch
         say:

@@ -91,6 +91,7 @@ interface SignStyle {
   kind?: string;
   part?: "strand" | "heap" | "wait";
   overLines?: boolean;
+  first?: boolean;
   late?: boolean;
   size?: number;
   bold?: boolean;

@@ -32,7 +32,8 @@ export function drawSigns(f) {
  */
 export function labelSigns(f, late) {
   const labelled = new Set();
-  for (const sign of f.signs.toSorted((a, b) => a.rank - b.rank)) {
+  const turn = (/** @type {Sign} */ sign) => (sign.look.first ? -1 : sign.rank);
+  for (const sign of f.signs.toSorted((a, b) => turn(a) - turn(b))) {
     const { style, look } = sign;
     if (!!look.late !== late || (look.roomy && !f.roomy) || (look.once && labelled.has(style))) continue;
     const node = putLabel(f, sign);
