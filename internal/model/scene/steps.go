@@ -51,6 +51,8 @@ func short(x *index, about topic, e *trace.Event) i18n.Text {
 		return i18n.Text{}
 	case e.Kind == trace.KindExec && statementOf(about, e) != nil: // its tag names it
 		return i18n.Text{}
+	case e.Kind == trace.KindExec && e.Request().Purpose == trace.PurposeHousekeeping: // faults count a SHOW as a SELECT
+		return commandName(e)
 	case e.Kind == trace.KindExec:
 		return Plain(e.Sent().Name)
 	case e.Kind == trace.KindExpire:

@@ -3,6 +3,7 @@ package page
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -59,7 +60,9 @@ func wantedCards(p *Page, lang i18n.Lang) (cards []wantedCard) {
 
 func TestPlayer_cardsOnAPhone(t *testing.T) {
 	b := browsertest.Start(t)
-	for _, id := range append(sweep.Sample(lessonIDs()), "database/06-deadlock-order") {
+	ids := append(sweep.Sample(lessonIDs()), "database/06-deadlock-order")
+	slices.Sort(ids)
+	for _, id := range slices.Compact(ids) {
 		t.Run(id, func(t *testing.T) {
 			r, html := reader{b.For(t), t}, lessonPage(t, id, Options{})
 			r.Size(390, 664) // what a phone's browser leaves between its bars

@@ -132,6 +132,7 @@ rounds:
     shown: 1150ms
   watchdog:
     label: [a watchdog, 看门狗]
+    axis: [400ms 28, 1s 62, 2s 94, 2100ms 100]
     shown: 1150ms
   rematch:
     label: [check the token, 检查令牌]

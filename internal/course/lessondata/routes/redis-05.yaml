@@ -38,8 +38,8 @@ sheets:
           if redis.call("GET", KEYS[1]) == ARGV[1]
           then return redis.call("DEL", KEYS[1]) end
     say:
-      - A's lease is the library's setting `ttl`. A caller can also ask for a **fixed lease**, which ends at exactly that time. Both are chosen before anybody knows how long the work will take.
-      - A 的租约来自库的设置 `ttl`。调用方也可以指定**固定租期**，到点就结束。两者都得事先定下，那时还不知道工作要做多久。
+      - A leaves its lease to the library, whose setting is `ttl`. A caller can also set a hard limit, a **fixed lease**. Both are chosen before anybody knows how long the work will take.
+      - A 的租约来自库的设置 `ttl`。调用方也可以定一个硬性上限，叫**固定租期**。两者都得事先定下，那时还不知道工作要做多久。
   renewal:
     title: [The watchdog, 看门狗]
     blocks:
@@ -47,7 +47,7 @@ sheets:
         run: rematch
         of: impl/textbook/onredis/lock.go
         text: if !request.Fixed { l.Clock.Go(func() { h.watchdog(sent) }) … }
-      - caption: ["It renews after each third of the TTL, until the release", 每过三分之一个 TTL 续期一次，直到释放]
+      - caption: ["It renews a third of the TTL after its last request was sent", 上次请求发出（sent）后，过三分之一个 TTL 就续期]
         run: rematch
         of: impl/textbook/onredis/lock.go
         text: |
@@ -56,7 +56,7 @@ sheets:
             if h.Clock.Sleep(ctx, due.Sub(h.Clock.Now())) != nil { return }
             sent = h.Clock.Now()
             ours, err := h.renew(ctx) … }
-      - caption: ["renew.lua restarts the TTL, but only if the key is still ours", renew.lua 重置 TTL，前提是键还是自己的]
+      - caption: ["renew.lua: if the key is still ours, PEXPIRE sets its TTL to ARGV[2]", "renew.lua：键还是自己的，就用 PEXPIRE 把 TTL 设回 ARGV[2]"]
         run: rematch
         of: impl/textbook/onredis/lock.go
         text: |

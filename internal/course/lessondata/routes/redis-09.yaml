@@ -123,7 +123,7 @@ rounds:
     shown: 60ms
   wait-split:
     label: [wait for a replica, 等一个副本确认]
-    dial: ["network split, dies at", 断网且宕机于]
+    dial: ["split; primary dies at", 断网且宕机于]
     shown: 200ms
     results:
       - if: breaks
@@ -133,7 +133,7 @@ rounds:
         claims: A.sends[WAIT].reply = 1; owner at 2500ms = none; believers at {B.try.at} = A, B
   version-split:
     label: [a version column, 版本号]
-    dial: ["network split, dies at", 断网且宕机于]
+    dial: ["split; primary dies at", 断网且宕机于]
     shown: 200ms
     results:
       - if: A.try = ok
@@ -147,8 +147,8 @@ rounds:
     stops:
       - at: sqlite exec B UPDATE
         say:
-          - The same crash gives two holders again, and both have read version 1. B writes first, which makes it version 2.
-          - 同样的宕机又造成了两个持有者，读到的版本号都是 1。B 先写入，版本号变成 2。
+          - The same crash gives two holders again, and each will write only if the version is still 1. B is first, which makes it 2.
+          - 同样的宕机又造成了两个持有者，都要求版本号还是 1 才写入。B 先写入，版本号变成 2。
         claims: believers at {now} = A, B; B.write = ok; A.read.at < {now}
       - at: sqlite exec A UPDATE
         say:

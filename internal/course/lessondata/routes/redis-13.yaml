@@ -74,8 +74,8 @@ rounds:
         claims: holds
       - at: A return try
         say:
-          - A's requests to n4 and n5 are lost (×), but three of five are a **majority**. So A has the lock, with a lease of {$ttl}.
-          - A 发给 n4 和 n5 的请求丢了（×），但五个里的三个已是**多数**。A 拿到了锁，租约 {$ttl}。
+          - A is cut off from n4 and n5 (×), but three of five are a **majority**. So A has the lock, with a lease of {$ttl}.
+          - A 连不上 n4 和 n5（×），但五个里的三个已是**多数**。A 拿到了锁，租约 {$ttl}。
         claims: owner at {now} = A; A.try = ok
       - at: B return try
         say:

@@ -112,7 +112,7 @@ rounds:
   unlock-later:
     label: [a query before the lock, 加锁前先查询]
     shown: before COMMIT
-    axis: [12ms 30, 16ms 33, 22ms 46, 40ms 54, 44ms 66, 60ms 69, 72ms 98, 80ms 100]
+    axis: [12ms 26, 16ms 28, 22ms 40, 40ms 46, 44ms 56, 60ms 58, 72ms 98, 80ms 100]
     results:
       - if: breaks
         say:

@@ -62,12 +62,12 @@ rounds:
     stops:
       - at: start
         say:
-          - "**ZooKeeper** stores small entries, called **nodes**. Each client creates a numbered node, and the lowest number has the lock. H holds it; W1 will wait."
-          - "**ZooKeeper** 存的是一个个小条目，叫作**节点**。每个客户端建一个带序号的节点，序号最小的持有锁。H 先持有，W1 来等。"
+          - "**ZooKeeper** is a store on several servers, and calls its keys **nodes**. Each client creates a numbered node, and the lowest has the lock. H is first."
+          - "**ZooKeeper** 是由多台服务器组成的存储，它的键叫作**节点**。每个客户端建一个带序号的节点，序号最小的持有锁。H 先持有，W1 来等。"
         claims: owner at 500ms = H
       - at: H return acquire
         say:
-          - H has one lease with ZooKeeper, its **session**, which its heartbeats renew. H's node is **ephemeral**, so it ends with that session.
+          - H has one lease with ZooKeeper, its **session**, which it renews with regular pings, or heartbeats. H's node is **ephemeral**, so it ends with that session.
           - H 和 ZooKeeper 之间有一份靠心跳续期的租约，叫作**会话**。H 的节点是**临时节点**，会话结束它就消失。
         claims: owner at {now} = H
       - at: zookeeper exec W1 watch
@@ -96,7 +96,7 @@ rounds:
         claims: owner at {now} = W1; wakeups from 1100ms to end > 0
   one-node:
     label: ["one node, no queue", 只用一个节点，不排队]
-    shown: "6"
+    shown: "3"
     results:
       - if: breaks
         say:
