@@ -29,7 +29,7 @@ type PixelLook struct {
 	// Labels are placed in the order of their ranks, and each keeps clear of those before it.
 	OverLines bool `json:"overLines,omitempty"` // its label may cover lines
 	Late      bool `json:"late,omitempty"`      // its label gives way to the caption of the step
-	First     bool `json:"first,omitempty"`     // it is placed before all ranks, since it is tiny and cannot move
+	First     bool `json:"first,omitempty"`     // on a fixed axis, which makes no room for it, it precedes all ranks
 	OfMessage bool `json:"-"`                   // it is left out where messages are
 
 	Part   Part    `json:"part,omitempty"`

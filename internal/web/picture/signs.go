@@ -49,7 +49,7 @@ func (f *figure) drawSigns() {
 // labelSigns places the labels that come before the caption, or after it, in the order of their ranks.
 func (f *figure) labelSigns(late bool) {
 	turn := func(s layout.Sign) int {
-		if layout.Pixels[s.Style].First {
+		if layout.Pixels[s.Style].First && f.layout.Fixed != nil {
 			return -1
 		}
 		return int(s.Rank)

@@ -114,5 +114,5 @@ patches:
       - {sign: "-", of: settings, text: ttl = 15s}
       - {sign: "+", of: settings, text: ttl = 30s}
     verdict:
-      - A lease of {$ttl} only takes a worse clock. One such machine is enough to break the lock for all.
+      - A worse clock breaks a lease of {$ttl} too. One such machine is enough to break the lock for all.
       - 租约加到 {$ttl}，只是需要更不准的时钟。有一台这样的机器，所有人的锁都不可靠。

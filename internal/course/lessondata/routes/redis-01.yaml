@@ -61,7 +61,7 @@ rounds:
     stops:
       - at: start
         say:
-          - Much older code locks with two commands in place of one `SET`. First watch it work. A locks, and B asks every {$poll}.
+          - A lot of old code locks with two commands in place of one `SET`. First watch it work. A locks, and B asks every {$poll}.
           - 不少老代码加锁不用一条 `SET`，而是用两条命令。先看它正常工作：A 加锁，B 每隔 {$poll} 问一次。
         claims: holds
       - at: redis exec A SETNX

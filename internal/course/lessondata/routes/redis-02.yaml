@@ -186,7 +186,7 @@ patches:
         text: |
           if redis.call("GET", …) == … then return redis.call("DEL", …) end
     verdict:
-      - Redis runs a script as one step. So it also survives a second attack, in which A stalls in its release. Between a `GET` and a `DEL`, the lock could then change hands.
+      - Redis runs a script as one step. So it also survives a second attack, in which A stalls in its release. Without it, the lock could pass on between `GET` and `DEL`.
       - Redis 一步执行完整个脚本。所以它也扛得住第二种攻击：A 在释放的中途卡住。换成先 `GET` 再 `DEL`，锁就可能在中间易主。
   - label: ["GET the key first, and DEL only if it has A's id", 先 GET，键里是 A 的 id 才 DEL]
     rounds: [check, check-paused]

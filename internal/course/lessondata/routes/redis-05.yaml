@@ -38,7 +38,7 @@ sheets:
           if redis.call("GET", KEYS[1]) == ARGV[1]
           then return redis.call("DEL", KEYS[1]) end
     say:
-      - A leaves its lease to the library, whose setting is `ttl`. A caller can also set a hard limit, a **fixed lease**. Both are chosen before anybody knows how long the work will take.
+      - A uses the library's default lease, `ttl`. A caller can instead set a hard limit, a **fixed lease**. Both are chosen before anybody knows how long the work will take.
       - A 的租约来自库的设置 `ttl`。调用方也可以定一个硬性上限，叫**固定租期**。两者都得事先定下，那时还不知道工作要做多久。
   renewal:
     title: [The watchdog, 看门狗]
@@ -47,7 +47,7 @@ sheets:
         run: rematch
         of: impl/textbook/onredis/lock.go
         text: if !request.Fixed { l.Clock.Go(func() { h.watchdog(sent) }) … }
-      - caption: ["It renews a third of the TTL after its last request was sent", 上次请求发出（sent）后，过三分之一个 TTL 就续期]
+      - caption: ["A third of the TTL after its last request was sent, it renews", 上次请求发出（sent）后，过三分之一个 TTL 就续期]
         run: rematch
         of: impl/textbook/onredis/lock.go
         text: |

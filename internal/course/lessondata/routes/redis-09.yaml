@@ -174,8 +174,8 @@ patches:
           SELECT value, version FROM data …
           UPDATE data SET value = 80, version = version + 1 … AND version = 1
     verdict:
-      - The price's SQLite row counts its changes in a **version**. Tokens fail, because a failover can repeat one. Waiting for one replica fails if the other, without the key, is promoted.
-      - 价格所在的行（这里在 SQLite 中）用**版本号**记录改动次数。令牌不行：故障转移可能把它发两次。等一个副本也不行：接任的可能是没收到键的另一个。
+      - The price's SQLite row counts its changes in a **version**. Redis's tokens fail, as a failover can repeat one. Waiting for one replica fails if the other, without the key, is promoted.
+      - 价格所在的行（这里在 SQLite 中）用**版本号**记录改动次数。Redis 的令牌不行：故障转移可能把它发两次。等一个副本也不行：接任的可能是没收到键的另一个。
   - label: ["wait up to 500 ms until one replica has the key", 最多等 500 ms，直到一个副本收到键]
     rounds: [wait, wait-split]
     code:

@@ -144,5 +144,5 @@ patches:
       - {sign: "-", of: A, text: "SET lock:price A#1 NX PX 10000"}
       - {sign: "+", of: A, text: "SET lock:price A#1 NX PX 20000"}
     verdict:
-      - A lease of {$ttl} only takes a larger jump. A clock can be wrong by any amount.
+      - A larger jump breaks a lease of {$ttl} too. A clock can be wrong by any amount.
       - 租约加到 {$ttl}，只是需要拨得更多。时钟错多少都有可能。

@@ -32,7 +32,7 @@ export function drawSigns(f) {
  */
 export function labelSigns(f, late) {
   const labelled = new Set();
-  const turn = (/** @type {Sign} */ sign) => (sign.look.first ? -1 : sign.rank);
+  const turn = (/** @type {Sign} */ sign) => (sign.look.first && f.view.fixed ? -1 : sign.rank);
   for (const sign of f.signs.toSorted((a, b) => turn(a) - turn(b))) {
     const { style, look } = sign;
     if (!!look.late !== late || (look.roomy && !f.roomy) || (look.once && labelled.has(style))) continue;
