@@ -42,9 +42,9 @@ var comparisons = map[string]comparison{
 		{measure: "all", title: i18n.New("requests in all", "请求总数")},
 	}},
 	"choose/01-holder-crash": {ask: i18n.New("Which lock? etcd and Consul, like ZooKeeper, keep it on a majority of servers, so it survives a failover. "+
-		"Ticks and times are for a crashed process, not a lost host. Consul waits two TTLs from A's last renewal, and 15 s more.",
+		"These results are for a crashed process, not a lost host. Consul waits two TTLs from A's last renewal, and 15 s more.",
 		"选哪把锁？etcd 和 Consul 跟 ZooKeeper 一样，把锁存在过半的服务器上，经得起故障转移。"+
-			"对勾和用时只针对进程崩溃，不含整机消失。Consul 从 A 最后一次续期起等两个 TTL，再多等 15 s。"), rows: lockTitle, columns: []column{
+			"这些结果只针对进程崩溃，不含整机消失。Consul 从 A 最后一次续期起等两个 TTL，再多等 15 s。"), rows: lockTitle, columns: []column{
 		{measure: "free", title: i18n.New("crash to B", "崩溃到接手")},
 		{title: i18n.New("B waits for", "B 在等什么"), words: map[string]i18n.Text{
 			"row":       i18n.New("A's host to hang up", "A 的主机关闭连接"),

@@ -128,7 +128,7 @@ rounds:
     results:
       - if: breaks
         say:
-          - replica2 is cut off (!) from the primary, so only replica1 confirms A's key. Then the sentinels cannot reach replica1, and promote replica2.
+          - replica2 is cut off from the primary, so only replica1 confirms A's key. Then the sentinels cannot reach replica1, and promote replica2.
           - replica2 连不上主节点，只有 replica1 确认了 A 的键。随后哨兵又连不上 replica1，就提升了 replica2。
         claims: A.sends[WAIT].reply = 1; owner at 2500ms = none; believers at {B.try.at} = A, B
   version-split:
@@ -138,7 +138,7 @@ rounds:
     results:
       - if: A.try = ok
         say:
-          - "A harder attack: replica2 is cut off (!) from the primary, and replica1 from the sentinels. You get two holders, but the version saves the price."
+          - "A harder attack: replica2 is cut off from the primary, and replica1 from the sentinels. You get two holders, but the version saves the price."
           - 更狠的攻击：replica2 连不上主节点，replica1 连不上哨兵。持有者有两个，但版本号保住了价格。
         claims: believers at {B.try.at} = A, B; A.write = conflict; value price at end = 120
   rematch:
