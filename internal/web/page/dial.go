@@ -2,12 +2,12 @@ package page
 
 import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
-	"github.com/lockstep-sim/lockstep/lessons"
 )
 
 // dial is the part of a duel that a lesson and the front page share; see js/dial.js.
@@ -79,7 +79,7 @@ func (s Source) positionOf(from catalog.Position) (position, error) {
 	for i, signs := range route.SignsAt(told, from.Stops) {
 		step := run.StepUpTo(from.Stops[i])
 		stop := toldStop{
-			Step: step, Text: s.html(narrationAt(rec, from.Stops[i])), Current: figure.Current[step],
+			Step: step, Text: s.html(narrationAt(rec, tl, from.Stops[i])), Current: figure.Current[step],
 			Headline: run.Headlines[run.Steps[step].Headline], Request: run.Steps[step].Request,
 		}
 		for _, sign := range signs {
@@ -97,18 +97,8 @@ func (s Source) positionOf(from catalog.Position) (position, error) {
 }
 
 // narrationAt returns the Markdown of the marks at a step of the trace.
-func narrationAt(rec *catalog.Recording, step int) i18n.Text {
-	return i18n.Of(func(lang i18n.Lang) (text string) {
-		if step == 0 {
-			return catalog.TextIn(rec, lang).Narration[lessons.Start].Body
-		}
-		for _, mark := range rec.Trace.Marks() {
-			if mark.Step == step {
-				text += catalog.TextIn(rec, lang).Narration[mark.Name].Body + "\n\n"
-			}
-		}
-		return text
-	})
+func narrationAt(rec *catalog.Recording, tl *timeline.Timeline, step int) i18n.Text {
+	return i18n.Of(func(lang i18n.Lang) string { return agenda.Narration(tl, catalog.TextIn(rec, lang), step) })
 }
 
 // alignLanes gives each lane the most room that it needs at any position, so that it stays in place.

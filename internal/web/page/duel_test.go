@@ -10,6 +10,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/internal/web/page/browsertest"
 )
 
@@ -118,7 +119,7 @@ func ownRun(r reader) {
 	own := d.Attack().Positions[len(d.Values)-1]
 	for _, step := range own.Stops {
 		r.Press(kb.Enter)
-		r.reads(narrationAt(own.Recording, step))
+		r.reads(narrationAt(own.Recording, timeline.New(own.Recording.Trace), step))
 		r.finds(picture, before)
 		r.finds(`["#headline .sides", ".future .lock"].every(part => document.querySelector(part))`, true)
 		if len(own.Recording.Trace.Event(step).Violations) > 0 && own.Recording.Trace.Event(step).Peer == "A" {
@@ -131,7 +132,7 @@ func ownRun(r reader) {
 	r.Reload()
 	r.Eval(`for (let i = 0; i < 20 && lockstep.now().move != "rematch"; i++) next.click()`, nil)
 	fixed := d.Rounds[catalog.FixLeg].Positions[len(d.Values)-1]
-	r.reads(narrationAt(fixed.Recording, fixed.Stops[0]))
+	r.reads(narrationAt(fixed.Recording, timeline.New(fixed.Recording.Trace), fixed.Stops[0]))
 }
 
 func patches(r reader) {

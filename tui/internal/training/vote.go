@@ -78,7 +78,7 @@ func (p *presenter) guess() int {
 // voteKeys returns a letter and a digit for each choice of the open vote. It stays open while a wrong choice plays.
 func (p *presenter) voteKeys() (keys []screen.Key) {
 	q := p.question()
-	if d, first := p.duel(); d != nil && first+d.Vote < p.at && p.at < first+d.Options[d.Answer].First {
+	if d, first := p.duel(); d != nil && first+d.Vote < p.at && d.Undecided(p.at-first) {
 		q = d.Question(p.show.Lang)
 	}
 	if q == nil {
