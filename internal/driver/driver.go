@@ -29,6 +29,9 @@ type Instance interface {
 	// Listen returns n ports on 127.0.0.1 for a new run. It closes the connections of earlier runs,
 	// whose ports then lead nowhere. After an error the instance is closed and replaced.
 	Listen(n int) (ports []int, err error)
+	// Refuse makes connections to a port fail with ECONNREFUSED while closed reports true for it.
+	// The instance calls closed only while the simulation stands still.
+	Refuse(closed func(port int) bool)
 	// Step sets the driver's clocks, hands over in unless it is nil, fires the timers that are due,
 	// and lets the driver work until it is quiet. It returns the output in a repeatable order, and the
 	// time until the next timer, or Forever. An error completes the words "the driver", as in "has

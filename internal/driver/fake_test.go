@@ -73,6 +73,8 @@ func (f *fake) Listen(int) ([]int, error) {
 	return []int{7000}, nil
 }
 
+func (*fake) Refuse(func(int) bool) {}
+
 func (f *fake) Log() (text string) {
 	text, f.log = f.log, ""
 	return text

@@ -52,6 +52,9 @@ func (p *pump) nodes() []string {
 	return []string{""}
 }
 
+// node returns what a port leads to.
+func (p *pump) node(port int) string { return p.nodes()[max(0, slices.Index(p.ports, port))] }
+
 func (p *pump) address(node string) string {
 	return fmt.Sprintf("127.0.0.1:%d", p.ports[max(0, slices.Index(p.nodes(), node))])
 }
@@ -69,6 +72,7 @@ func (p *pump) send(in input) {
 
 // run gives the driver one input at a time, and the time of its timers. It returns only if the driver fails.
 func (p *pump) run() error {
+	p.Refuse(func(port int) bool { return p.env.Wire.Refuses(p.node(port)) })
 	for {
 		var in *Chunk
 		if len(p.inbox) > 0 {
@@ -125,7 +129,7 @@ func (p *pump) recordTrouble() {
 func (p *pump) forward(c Chunk) {
 	conn := p.conns[c.Conn]
 	if conn == nil {
-		conn = p.env.Wire.Dial(p.nodes()[max(0, slices.Index(p.ports, c.Port))], p.address)
+		conn = p.env.Wire.Dial(p.node(c.Port), p.address)
 		p.conns[c.Conn] = conn
 		p.env.Clock.Go(func() { p.read(c.Conn, conn) })
 	}

@@ -35,7 +35,8 @@ type Library struct {
 type LibraryEnv struct {
 	// Addr is the HOST:PORT to configure the client with. Only Dial reaches it.
 	Addr string
-	// Dial connects to the simulated store, whatever the network and the address.
+	// Dial connects to the simulated store, whatever the network and the address. While the
+	// server is dead, it fails with syscall.ECONNREFUSED.
 	Dial func(ctx context.Context, network, addr string) (net.Conn, error)
 	// TTL is the lease time, or the session timeout, that the lock may use. One of its own is measured.
 	TTL time.Duration

@@ -25,6 +25,8 @@ type Library struct {
 	// Endless means that the lock stays taken after its holder's crash, and Connected that it
 	// ends with its holder's connection.
 	Endless, Connected bool
+	// TryOnly means that the lock makes single attempts, and lockstep does the waiting.
+	TryOnly bool
 	// Queue means that in ZooKeeper the lock's key is the parent of its nodes. Runs then begin
 	// with that parent in place, so that the first CREATE of a client is that of its own node.
 	Queue bool
@@ -48,6 +50,8 @@ type Wire struct {
 	// connection carries the store's wire protocol, and only tasks of Process may use it.
 	// Nodes that tell about others get their HOST:PORT from address.
 	Dial func(node string, address func(node string) string) io.ReadWriteCloser
+	// Refuses reports whether the port that Dial would connect to is closed, as that of a killed server is.
+	Refuses func(node string) bool
 	// Log adds a line of the library's log to the run. Only tasks of Process may call it.
 	Log func(line string)
 }

@@ -67,7 +67,9 @@ func (s *streams) drainConns() (err error) {
 func (s *streams) poll() bool {
 	s.fds = append(s.fds[:0], readable(s.stdout.fd), readable(s.stderr.fd))
 	for _, l := range s.current {
-		s.fds = append(s.fds, readable(l.fd))
+		if !l.refusing {
+			s.fds = append(s.fds, readable(l.fd))
+		}
 	}
 	for _, c := range s.open {
 		s.fds = append(s.fds, readable(c.fd))

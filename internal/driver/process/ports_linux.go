@@ -1,7 +1,6 @@
 package process
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
@@ -18,12 +17,11 @@ const (
 // ports has a driver's listeners on loopback, and its connections.
 type ports struct {
 	current, old []listener
-	open         []*conn // in the order of their ids
-	lastID       int     // in this run
-	accepted     int     // in all runs
+	open         []*conn             // in the order of their ids
+	lastID       int                 // in this run
+	accepted     int                 // in all runs
+	refuses      func(port int) bool // may be nil
 }
-
-type listener struct{ fd, port int }
 
 type conn struct {
 	stream
@@ -50,22 +48,19 @@ func (p *ports) listen(n int) (numbers []int, err error) {
 	return numbers, nil
 }
 
-func newListener() (listener, error) {
-	fd, err := unix.Socket(unix.AF_INET, unix.SOCK_STREAM|unix.SOCK_NONBLOCK|unix.SOCK_CLOEXEC, 0)
-	if err != nil {
-		return listener{}, err
+// Refuse implements driver.Instance.
+func (p *ports) Refuse(closed func(port int) bool) { p.refuses = closed }
+
+// followServers closes the ports of dead servers, and opens those of restarted ones. An error
+// completes the words "the driver".
+func (p *ports) followServers() error {
+	for i := range p.current {
+		l := &p.current[i]
+		if err := l.setRefusing(p.refuses != nil && p.refuses(l.port)); err != nil {
+			return fmt.Errorf("cannot be connected: %w", err)
+		}
 	}
-	err = cmp.Or(unix.SetsockoptInt(fd, unix.IPPROTO_TCP, unix.TCP_NODELAY, 1), // connections inherit it
-		unix.Bind(fd, &unix.SockaddrInet4{Addr: [4]byte{127, 0, 0, 1}}))
-	if err == nil {
-		err = unix.Listen(fd, maxConns)
-	}
-	address, nameErr := unix.Getsockname(fd)
-	if err = cmp.Or(err, nameErr); err != nil {
-		_ = unix.Close(fd)
-		return listener{}, err
-	}
-	return listener{fd, address.(*unix.SockaddrInet4).Port}, nil
+	return nil
 }
 
 // accept takes the connections that wait at a port. An error completes the words "the driver".

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 	"golang.org/x/sys/unix"
@@ -44,6 +45,24 @@ func TestStep_connections(t *testing.T) {
 	if said := must(s.give(&driver.Chunk{Conn: 2, Closed: true})); said != "closed" {
 		t.Errorf("at the end of its connection, the driver says %q", said)
 	}
+}
+
+func TestRefuse_untilRestart(t *testing.T) {
+	s := ready(t)
+	ports, dead := must(s.Listen(2)), false
+	s.Refuse(func(port int) bool { return dead && port == ports[0] })
+	s.expect(fmt.Sprint("dial ", ports[0]), "")
+	dead = true
+	s.expect(fmt.Sprint("dial ", ports[0]), "refused")
+	s.expectSent()
+	s.expect(fmt.Sprint("dial ", ports[1]), "")
+	s.expectSent(driver.Chunk{Conn: 2, Port: ports[1]})
+
+	s.expect(fmt.Sprint("redial ", ports[0]), "")
+	s.expectIdle(50 * time.Millisecond)
+	s.now, dead = s.now+s.idle, false
+	s.expect("", "")
+	s.expectSent(driver.Chunk{Conn: 3, Port: ports[0]})
 }
 
 func TestStep_moreThanSocketsHold(t *testing.T) {

@@ -15,6 +15,9 @@ func (p *instance) Step(now driver.Clocks, in *driver.Chunk) (out []driver.Chunk
 	if p.ctx.Err() != nil {
 		return nil, 0, p.exit()
 	}
+	if err := p.followServers(); err != nil {
+		return nil, 0, err
+	}
 	b, monotonic := p.newBudget(), boot+now.Uptime
 	p.page.SetClocks(monotonic, now.Wall)
 	if in != nil {

@@ -81,6 +81,12 @@ func (x *Stage) wire(proc *kernel.Process) *ownlock.Wire {
 		}
 		return x.backend.(*zkstore.Store).Dial(proc, node)
 	}
+	w.Refuses = func(node string) bool {
+		if b, ok := x.backend.(*redisBackend); ok {
+			return b.refuses(proc, node)
+		}
+		return x.backend.(*zkstore.Store).Refuses(proc, node)
+	}
 	return w
 }
 

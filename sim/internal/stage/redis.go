@@ -132,6 +132,14 @@ func (b *redisBackend) dial(proc *kernel.Process, node string, address func(stri
 	return b.servers[max(0, slices.Index(b.x.Nodes, node))].Dial(proc)
 }
 
+// refuses implements ownlock.Wire.Refuses.
+func (b *redisBackend) refuses(proc *kernel.Process, node string) bool {
+	if b.group != nil {
+		return b.group.Refuses(proc, node)
+	}
+	return b.servers[max(0, slices.Index(b.x.Nodes, node))].Refuses()
+}
+
 // keep registers rdb to be closed with the backend.
 func (b *redisBackend) keep(rdb *redis.Client) *redis.Client {
 	b.x.onClose(func() { _ = rdb.Close() }) // an in-memory connection: nothing can fail

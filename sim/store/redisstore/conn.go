@@ -85,7 +85,7 @@ func newConn(net *network.Network, proc *kernel.Process, server string) *conn {
 
 func (n *Node) dial(proc *kernel.Process) *conn {
 	c := newConn(n.net, proc, n.Name())
-	c.node, c.peer, c.refused = n, newPeer(&c.reply), n.down && !n.lost
+	c.node, c.peer, c.refused = n, newPeer(&c.reply), n.Refuses()
 	n.conns = append(n.conns, c)
 	return c
 }

@@ -17,17 +17,42 @@ func (g *Group) Client(proc *kernel.Process) *redis.Client {
 }
 
 func (g *Group) dial(proc *kernel.Process) *conn {
+	if m := g.primaryFor(proc); m != nil {
+		return m.dial(proc)
+	}
+	c := g.members[0].dial(proc)
+	c.refused = true
+	return c
+}
+
+// primaryFor returns the primary that a client would find, or nil if it reaches none of the sentinels.
+func (g *Group) primaryFor(proc *kernel.Process) *member {
 	if len(g.sentinels) == 0 {
-		return g.members[0].dial(proc)
+		return g.members[0]
 	}
 	for _, s := range g.sentinels {
 		if s.connectedTo(proc.Name()) {
-			return s.primary.dial(proc)
+			return s.primary
 		}
 	}
-	c := g.members[0].dial(proc)
-	c.refused = true // no sentinel is reachable
-	return c
+	return nil
+}
+
+// Refuses reports whether the node's port is closed: its process is dead, but its machine is not.
+func (n *Node) Refuses() bool { return n.down && !n.lost }
+
+// Refuses reports whether [Group.Dial] would meet a closed port.
+func (g *Group) Refuses(proc *kernel.Process, node string) bool {
+	if g.Sentinel(node) != nil {
+		return false
+	}
+	for _, m := range g.members {
+		if m.Name() == node {
+			return m.Refuses()
+		}
+	}
+	m := g.primaryFor(proc)
+	return m == nil || m.Refuses()
 }
 
 // refuse fails a connection to a closed port after one round trip. The write does not wait for

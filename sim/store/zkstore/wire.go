@@ -23,17 +23,33 @@ func (s *Store) Dial(proc *kernel.Process, server string) io.ReadWriteCloser {
 		l = &library{peer: s.newPeer(proc, s.rank(proc))}
 		s.libraries[proc] = l
 	}
-	for i := range s.nodes {
-		next := (l.server + i) % len(s.nodes)
-		if n := s.nodes[next]; n.Name() == server || server == "" && l.reaches(n) {
-			l.server = next
-			break
-		}
-	}
+	l.server = l.choose(server)
 	w := &wire{library: l, arrived: proc.Clock().NewSignal()}
 	w.conn = l.dial(func(e state.Event) { w.deliver(jute.AppendEvent(nil, e)) })
 	w.conn.link.OnBreak(w.end)
 	return w
+}
+
+// Refuses reports whether [Store.Dial] would meet the closed port of a killed server. A server that
+// only lacks a majority accepts a connection and then closes it.
+func (s *Store) Refuses(proc *kernel.Process, server string) bool {
+	if l := s.libraries[proc]; l != nil {
+		return s.nodes[l.choose(server)].killed
+	}
+	newcomer := peer{store: s, proc: proc, server: s.rank(proc) % len(s.nodes)}
+	return s.nodes[newcomer.choose(server)].killed
+}
+
+// choose returns the index of the server that [Store.Dial] connects to.
+func (p *peer) choose(server string) int {
+	nodes := p.store.nodes
+	for i := range nodes {
+		next := (p.server + i) % len(nodes)
+		if n := nodes[next]; n.Name() == server || server == "" && p.reaches(n) {
+			return next
+		}
+	}
+	return p.server
 }
 
 // rank returns the number of clients that the run lists before proc. Libraries are spread over

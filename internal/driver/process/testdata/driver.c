@@ -1,6 +1,7 @@
 // A driver for tests. It says "ready", and then does what each line asks.
 #define _GNU_SOURCE
 #include <arpa/inet.h>
+#include <errno.h>
 #include <poll.h>
 #include <pthread.h>
 #include <signal.h>
@@ -67,10 +68,14 @@ static void *contend(void *unused) {
   return unused;
 }
 
-static void dial(int port) {
+// dial returns 0 if the port refuses.
+static int dial(int port) {
   struct sockaddr_in to = {.sin_family = AF_INET, .sin_port = htons(port), .sin_addr = {htonl(INADDR_LOOPBACK)}};
   conn = socket(AF_INET, SOCK_STREAM, 0);
-  if (connect(conn, (struct sockaddr *)&to, sizeof to)) puts("refused");
+  if (connect(conn, (struct sockaddr *)&to, sizeof to) == 0) return 1;
+  if (errno != ECONNREFUSED) abort();
+  close(conn);
+  return 0;
 }
 
 // echo returns n bytes in two writes for each read, which Nagle's algorithm would hold back.
@@ -108,7 +113,8 @@ static void obey(const char *verb, long n) {
     wait(NULL);
   }
   ON("pid") printf("%d\n", getpid());
-  ON("dial") dial(n);
+  ON("dial") { if (!dial(n)) puts("refused"); }
+  ON("redial") while (!dial(n)) {}
   ON("echo") echo(n);
   ON("hangup") close(conn);
   ON("exit") { puts("bye"); fputs("the cause\n", stderr); exit(n); }

@@ -91,6 +91,7 @@ func (b *bubble) advance(next kernel.Time) {
 	var err error
 	for _, c := range b.clients {
 		c.held = c.process.Paused() || c.process.Dead()
+		c.followServer()
 	}
 	b.k.Outside(func() { err = b.inside(func() { b.sleep(next) }) })
 	if err != nil {

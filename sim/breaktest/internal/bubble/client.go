@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/driver"
@@ -16,7 +17,8 @@ type client struct {
 	b       *bubble
 	process *kernel.Process
 	wake    func()
-	held    bool // the process is paused or dead
+	held    bool                // the process is paused or dead
+	refuses func(port int) bool // may be nil
 
 	ctx      context.Context // ends with the run
 	cancel   context.CancelFunc
@@ -32,6 +34,10 @@ type client struct {
 	pending   bool      // there is output for the next step
 	announced bool      // the kernel knows of it
 	frozen    time.Time // since when, or zero; see freeze
+	thawed    sync.Cond // tells of the end of a pause, or of the run
+	refused   bool      // the store's port is closed
+	refusals  int       // in a row, without a pause between them
+	refusedAt time.Time // the last of those
 	over      bool      // the run has ended
 }
 
@@ -43,6 +49,7 @@ type line struct {
 
 func (b *bubble) add(process *kernel.Process, wake func()) *client {
 	c := &client{b: b, process: process, wake: wake, lines: []line{{text: "ready"}}}
+	c.thawed.L = &b.mu
 	b.clients, b.open = append(b.clients, c), b.open+1
 	return c
 }
@@ -63,6 +70,7 @@ func (c *client) Close() {
 // Step implements driver.Instance. The clock is set already, and timers ask for a step through wake.
 func (c *client) Step(_ driver.Clocks, in *driver.Chunk) ([]driver.Chunk, time.Duration, error) {
 	if in != nil {
+		c.followServer()
 		if err := c.b.inside(func() { c.receive(*in) }); err != nil {
 			return nil, 0, err
 		}
@@ -146,6 +154,7 @@ func (c *client) freeze(frozen bool) {
 			conn.resume(c.frozen)
 		}
 		c.frozen = time.Time{}
+		c.thawed.Broadcast()
 	}
 }
 
@@ -158,6 +167,7 @@ func (c *client) disconnect() {
 	c.b.mu.Lock()
 	defer c.b.mu.Unlock()
 	c.over = true
+	c.thawed.Broadcast()
 	for _, conn := range slices.Concat(c.conns, c.dialed) {
 		conn.arrive(nil, true)
 	}

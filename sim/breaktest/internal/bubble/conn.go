@@ -2,8 +2,6 @@ package bubble
 
 import (
 	"bytes"
-	"context"
-	"errors"
 	"io"
 	"net"
 	"os"
@@ -14,8 +12,6 @@ import (
 // address stands for both ends of every connection. It needs no name server, and nothing can listen
 // on it, so a client that ignores the dialer reaches no real server.
 var address = &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)}
-
-var errOver = errors.New("the run is over")
 
 // conn is a library's connection to the simulated store, and is used inside. Writes never block.
 // The bubble's mutex guards it.
@@ -30,21 +26,6 @@ type conn struct {
 
 	deadline time.Time // of reads
 	setAt    time.Time // when the deadline was set
-}
-
-func (c *client) dial(ctx context.Context, _, _ string) (net.Conn, error) {
-	if err := ctx.Err(); err != nil {
-		return nil, opError("dial", err)
-	}
-	c.b.mu.Lock()
-	defer c.b.mu.Unlock()
-	if c.over {
-		return nil, opError("dial", errOver)
-	}
-	n := &conn{c: c, readable: sync.Cond{L: &c.b.mu}}
-	c.dialed = append(c.dialed, n)
-	n.change()
-	return n, nil
 }
 
 func opError(op string, err error) error { return &net.OpError{Op: op, Net: "tcp", Err: err} }

@@ -78,7 +78,7 @@ static int64_t now(clockid_t clock) { return is_wall(clock) ? page()->wall : pag
 
 // How often this thread has done something at the present moment.
 struct streak { int64_t moment, count; };
-static __thread __attribute__((tls_model("initial-exec"))) struct streak readings, empty_waits, short_sleeps;
+static __thread __attribute__((tls_model("initial-exec"))) struct streak readings, empty_waits, short_sleeps, refusals;
 
 static int64_t extend(struct streak *s) {
   if (s->moment != now(CLOCK_MONOTONIC)) *s = (struct streak){now(CLOCK_MONOTONIC), 0};
@@ -368,12 +368,27 @@ ssize_t __recv_chk(int fd, void *to, size_t n, size_t size, int flags) {
   return recv(fd, to, n, flags);
 }
 
+#define INSTANT_REFUSALS 100 // more than a pool has connections
+#define REFUSAL_MS 50
+
+// pace_refusals lets time pass for a thread that reconnects without a pause. Otherwise the dead
+// server would never come back.
+static void pace_refusals(void) {
+  if (extend(&refusals) <= INSTANT_REFUSALS) return;
+  poll(NULL, 0, REFUSAL_MS);
+  refusals.moment = now(CLOCK_MONOTONIC); // the streak goes on
+}
+
 // connect switches off Nagle's algorithm, which holds data back until a timer of the kernel fires.
 int connect(int fd, __CONST_SOCKADDR_ARG to, socklen_t size) {
   int saved = errno;
   if (setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &(int){1}, sizeof(int)) == 0) page()->connects++;
   errno = saved;
-  return REAL(connect)(fd, to, size);
+  if (REAL(connect)(fd, to, size) == 0) return 0;
+  int error = errno;
+  struct pollfd failure = {.fd = fd}; // loopback has answered already
+  if (error == ECONNREFUSED || (error == EINPROGRESS && REAL(poll)(&failure, 1, 0) > 0)) pace_refusals();
+  return errno = error, -1;
 }
 
 // Such a timer would run in real time, and the lock would be blamed for it.
