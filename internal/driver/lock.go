@@ -62,11 +62,11 @@ func Open(ctx context.Context, host Host, opts Options) (*Lock, error) {
 	l := &Lock{pool: p, key: opts.Key, terms: cmp.Or(opts.Terms, protocolTerms)}
 	l.Lock = &ownlock.Lock{
 		Store: opts.Store,
-		New:   func(env ownlock.Env) (lock.Locker, error) { return p.locker(env, false) },
+		New:   func(env ownlock.Env) (lock.Locker, error) { return p.locker(env, l.Library.TTL, false) },
 		Key:   func(name string) string { return strings.ReplaceAll(l.key, Placeholder, name) },
 		Library: &ownlock.Library{
 			Renews: opts.Renews,
-			Afresh: func(env ownlock.Env) (lock.Locker, error) { return p.locker(env, true) },
+			Afresh: func(env ownlock.Env) (lock.Locker, error) { return p.locker(env, l.Library.TTL, true) },
 		},
 	}
 	if host.Reusable() {

@@ -1,6 +1,7 @@
 package driver
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -19,6 +20,7 @@ const endless = time.Hour
 // locker is the lock.Locker of one client. It turns calls into lines.
 type locker struct {
 	*pump
+	ownTTL   time.Duration // see ownlock.Library.TTL
 	answer   *line
 	answered clock.Signal
 	opened   bool
@@ -109,7 +111,33 @@ func (l *locker) acquire(name string, r lock.Request, wait func() time.Duration)
 	if err := l.open(); err != nil {
 		return nil, err
 	}
-	words := []any{"acquire", name, millis(wait())}
+	if l.can(featureTry) {
+		return l.poll(name, r, wait())
+	}
+	return l.request(name, r, wait())
+}
+
+// pollsPerTTL is how often a lock that can only try is asked within one TTL.
+const pollsPerTTL = 10
+
+// poll repeats single attempts while the answer is "no". The last one begins when the wait is over.
+func (l *locker) poll(name string, r lock.Request, wait time.Duration) (lock.Lease, error) {
+	clk := l.env.Clock
+	end := clk.Now().Add(wait)
+	interval := max((cmp.Or(l.ownTTL, l.env.TTL) / pollsPerTTL).Truncate(time.Millisecond), time.Millisecond)
+	for {
+		lease, err := l.request(name, r, 0)
+		left := end.Sub(clk.Now())
+		if !errors.Is(err, lock.ErrHeld) || left <= 0 {
+			return lease, err
+		}
+		_ = clk.Sleep(background, min(interval, left)) // cannot fail
+	}
+}
+
+// request sends one acquire.
+func (l *locker) request(name string, r lock.Request, wait time.Duration) (lock.Lease, error) {
+	words := []any{"acquire", name, millis(wait)}
 	if r.Fixed {
 		words = append(words, millis(r.TTL))
 	}

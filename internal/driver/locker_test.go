@@ -75,6 +75,36 @@ func TestLines(t *testing.T) {
 	}
 }
 
+func TestAcquire_tryOnly(t *testing.T) {
+	for name, c := range map[string]struct {
+		ttl         time.Duration // the lock's own
+		steps, want string
+	}{
+		"until it is free":  {6 * time.Second, "acquire", "ok at 2.206s"},
+		"with its own TTL":  {30 * time.Second, "acquire", "ok at 4.004s"},
+		"until the timeout": {6 * time.Second, "acquire timeout=700ms", "not-acquired at 1.702s"},
+		"once":              {6 * time.Second, "try", "not-acquired at 1.002s"},
+		"until an error":    {6 * time.Second, "acquire\nfault disconnect B at 1603ms", "error at 1.603s"},
+	} {
+		h := &host{ready: "ready 1 try\n", tweak: func(f *fake, line []string) bool {
+			if f.ttl = c.ttl; line[0] == "acquire" && line[2] != "0" {
+				t.Errorf("%s: got the line %q", name, line)
+			}
+			return false
+		}}
+		l, got := mustOpen(t, h), ""
+		tr := mustRun(t, l, "client A: acquire; work 2s; release\nclient B: at 1s "+c.steps)
+		for step := 1; step <= tr.Len(); step++ {
+			if e := tr.Event(step); e.Kind == trace.KindReturn && e.Actor == "B" {
+				got = fmt.Sprint(e.Outcome, " at ", time.Duration(e.At))
+			}
+		}
+		if got != c.want || !l.Library.TryOnly {
+			t.Errorf("%s: got %s, want %s; TryOnly is %t", name, got, c.want, l.Library.TryOnly)
+		}
+	}
+}
+
 func TestRun_refusesWhatTheDriverLacks(t *testing.T) {
 	l := mustOpen(t, &host{})
 	crowd := ""

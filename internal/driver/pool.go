@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
@@ -14,8 +15,9 @@ import (
 
 // pool keeps drivers between runs, because starting one can cost as much as a hundred stories.
 type pool struct {
-	host  Host
-	store string
+	host    Host
+	store   string
+	tryOnly atomic.Bool // the drivers announce featureTry
 
 	mu     sync.Mutex
 	free   []*running
@@ -24,8 +26,9 @@ type pool struct {
 }
 
 // locker implements ownlock.Lock.New and, with afresh, ownlock.Library.Afresh.
-func (p *pool) locker(env ownlock.Env, afresh bool) (lock.Locker, error) {
+func (p *pool) locker(env ownlock.Env, ownTTL time.Duration, afresh bool) (lock.Locker, error) {
 	l, attached := newLocker(env), env.Clock.NewEvent()
+	l.ownTTL = ownTTL
 	env.Clock.Go(func() {
 		var err error
 		if l.k.Outside(func() { err = p.take(l.pump, afresh) }); err == nil {
@@ -82,6 +85,7 @@ func (p *pool) start(to *pump) (*running, error) {
 		defer r.Close()
 		return nil, r.fail(err)
 	}
+	p.tryOnly.Store(r.can(featureTry))
 	return r, nil
 }
 

@@ -36,6 +36,7 @@ func (l *Lock) probe(ctx context.Context, name string) error {
 	if run.owner(run.granted) == "" && !l.Library.Opaque {
 		return l.wrongKey(run)
 	}
+	l.Library.TryOnly = l.pool.tryOnly.Load()
 	l.Library.Queue = l.queues(run)
 	if err := l.measureTTL(ctx, run); err != nil {
 		return err

@@ -19,6 +19,7 @@ const (
 	featureLease     = "lease"     // acquire takes a fixed lease
 	featureNested    = "nested"    // acquire may come while the lock is held
 	featureSentinels = "sentinels" // open takes their addresses
+	featureTry       = "try"       // acquire makes one attempt, and lockstep does the waiting
 )
 
 // maxLine is the longest line of a driver, in bytes.
@@ -66,7 +67,7 @@ func parseReady(words []string) (line, error) {
 			}
 		}
 	}
-	known := []string{featureLease, featureNested, featureSentinels}
+	known := []string{featureLease, featureNested, featureSentinels, featureTry}
 	if word := slicex.Find(words, func(w string) bool { return !slices.Contains(known, w) }); word != "" {
 		return line{}, fmt.Errorf("announces %s, but the features are %s", quote(word), strings.Join(known, ", "))
 	}

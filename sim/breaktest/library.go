@@ -26,6 +26,9 @@ type Library struct {
 	// Renews promises that the lock extends its lease while it is held. A lock that is seen to do
 	// so is held to that without the promise.
 	Renews bool
+	// TryOnly means that the lock cannot wait. Acquire then always gets a wait of zero, and is called
+	// again every tenth of the TTL until it succeeds, returns an error, or the client's time is up.
+	TryOnly bool
 	// Open makes the client of one simulated process. Runs are concurrent, so clients must not
 	// share state. Sharing a channel, a timer or a sync.WaitGroup can crash the test binary.
 	Open func(LibraryEnv) (Adapter, error)
@@ -84,6 +87,7 @@ func runLibrary(t *testing.T, report testing.TB, l Library, opts Options) {
 		a, err := l.Open(LibraryEnv(env))
 		return bubble.Adapter(a), err
 	}, opts.Stall)
+	host.TryOnly = l.TryOnly
 	lock, err := driver.Open(report.Context(), host, driver.Options{Store: l.Store, Key: l.Key, Renews: l.Renews, Terms: terms})
 	if err == nil {
 		defer lock.Close()

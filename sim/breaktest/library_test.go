@@ -52,6 +52,22 @@ func TestRunLibrary_correctLock(t *testing.T) {
 	s.lacks("left behind", "does not repeat", "could not be judged")
 }
 
+func TestRunLibrary_tryOnly(t *testing.T) {
+	var waited atomic.Bool
+	l, _ := changed(func(_ *plainLock, a *Adapter) {
+		acquire := a.Acquire
+		a.Acquire = func(ctx context.Context, name string, wait time.Duration) (bool, error) {
+			waited.CompareAndSwap(false, wait != 0)
+			return acquire(ctx, name, 0)
+		}
+	})
+	l.TryOnly = true
+	tryLibrary(t, l, Options{Runs: 20}).want(false, "no defect found")
+	if waited.Load() {
+		t.Error("Acquire was asked to wait")
+	}
+}
+
 func TestRunLibrary_classicMistakes(t *testing.T) {
 	sweep.Only(t)
 	for m, tt := range map[mistake]struct {

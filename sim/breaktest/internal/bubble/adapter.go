@@ -31,7 +31,7 @@ type Adapter struct {
 }
 
 // obey starts the call that a line of the protocol asks for, inside. The lines are lockstep's own,
-// and a driver without features that is not reused gets only these three.
+// and a driver that is not reused gets only these three.
 func (c *client) obey(text string) {
 	var name string
 	var port, ms int64

@@ -48,7 +48,11 @@ type line struct {
 }
 
 func (b *bubble) add(process *kernel.Process, wake func()) *client {
-	c := &client{b: b, process: process, wake: wake, lines: []line{{text: "ready"}}}
+	ready := "ready"
+	if b.host.TryOnly {
+		ready += " try"
+	}
+	c := &client{b: b, process: process, wake: wake, lines: []line{{text: ready}}}
 	c.thawed.L = &b.mu
 	b.clients, b.open = append(b.clients, c), b.open+1
 	return c

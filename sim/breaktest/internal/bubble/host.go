@@ -17,6 +17,9 @@ import (
 
 // Host implements driver.Host.
 type Host struct {
+	// TryOnly makes the drivers announce the feature "try". Set it before the first run.
+	TryOnly bool
+
 	t     *testing.T
 	open  func(Env) (Adapter, error)
 	stall time.Duration
