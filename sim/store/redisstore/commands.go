@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/sim/ownlock"
+	"github.com/lockstep-sim/lockstep/sim/internal/simserver"
 )
 
 var (
@@ -128,15 +128,6 @@ func (w *wire) miniredis(args ...string) encoded {
 // cannot fails the run, because an error reply that real Redis would not give could make a correct
 // lock look wrong.
 func (w *wire) cannot(what string) failure {
-	w.net.Kernel().Fail(unsupported(what))
+	w.net.Kernel().Fail(simserver.Lacks("Redis", what))
 	return "ERR not simulated"
 }
-
-// unsupported names something that a lock needs and the simulated server lacks.
-type unsupported string
-
-func (u unsupported) Error() string {
-	return fmt.Sprintf("this lock cannot be judged: it uses %.80q, which the simulated Redis does not have", string(u))
-}
-
-func (unsupported) Unwrap() error { return ownlock.ErrDriver }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/sim/internal/simserver"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/network"
 )
@@ -44,6 +45,7 @@ type wire struct {
 
 	opened  kernel.Time
 	instant int  // commands that may still be answered in no time
+	spoken  bool // the client has sent a command
 	garbled bool // the client has left the protocol
 }
 
@@ -85,6 +87,9 @@ func (w *wire) Write(p []byte) (int, error) {
 	}
 	for w.out.Write(p); ; {
 		args, size, ok := parseCommand(w.out.Bytes(), maxCommand)
+		if !ok && !w.spoken {
+			w.net.Kernel().Fail(simserver.Unreadable("Redis", w.out.Bytes()))
+		}
 		if !ok {
 			w.garbled = true
 			w.link.SendQuietly(func() { w.arrive(call{}) })
@@ -93,6 +98,7 @@ func (w *wire) Write(p []byte) (int, error) {
 			return len(p), nil
 		}
 		w.out.Next(size)
+		w.spoken = true
 		args[0] = strings.ToUpper(args[0])
 		w.send(call{args: args})
 	}

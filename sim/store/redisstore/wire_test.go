@@ -106,6 +106,14 @@ func TestDial_otherProtocol(t *testing.T) {
 	}
 }
 
+func TestDial_beginsInOtherProtocol(t *testing.T) {
+	c := alone(t)
+	c.talk("A", "", 0, func(k *talker) { _, _ = k.Write([]byte("srvr")) })
+	if err := c.k.Run(t.Context()); !errors.Is(err, ownlock.ErrDriver) || !strings.Contains(err.Error(), `"srvr"`) {
+		t.Errorf("got %v", err)
+	}
+}
+
 func TestDial_cannotJudge(t *testing.T) {
 	for command, cause := range map[string]string{
 		"BZPOPMIN queue 0": "BZPOPMIN", "XREAD BLOCK 0 STREAMS s $": "XREAD", "FCALL lock 0": "FCALL", "SSUBSCRIBE free": "SSUBSCRIBE",

@@ -16,6 +16,10 @@ func (w *wire) send(frame []byte) error {
 	if err != nil {
 		return err
 	}
+	if name := missing(req); name != "" {
+		w.cannot(name)
+		return nil
+	}
 	done := func(r answer) {
 		w.deliver(jute.AppendResponse(nil, xid, r.Response))
 		if r.Op == state.OpCloseSession || r.Code == state.AuthFailed || r.Code == state.SessionExpired {

@@ -10,6 +10,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/embedded/zk/jute"
 	"github.com/lockstep-sim/lockstep/impl/embedded/zk/state"
+	"github.com/lockstep-sim/lockstep/sim/internal/simserver"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -17,6 +18,7 @@ import (
 // Dial connects a client that speaks ZooKeeper's protocol itself to the named server. For "" it
 // takes the client's last server or, if that is out of reach, the next one that is not. Only tasks
 // of proc may use the connection. Writes never wait, and a malformed frame ends the connection.
+// Another protocol, or a request that cannot be simulated, fails the run with an ownlock.ErrDriver.
 func (s *Store) Dial(proc *kernel.Process, server string) io.ReadWriteCloser {
 	l := s.libraries[proc]
 	if l == nil {
@@ -80,6 +82,7 @@ type wire struct {
 	arrived clock.Signal
 
 	greeted   bool // the handshake is sent
+	sentWord  bool // in place of the handshake
 	inSession bool // the client has a session on this connection, and has not closed it
 	ended     bool
 }
@@ -95,13 +98,22 @@ func (w *wire) Write(p []byte) (int, error) {
 	if w.ended {
 		return 0, io.ErrClosedPipe
 	}
-	for w.out.Write(p); !w.ended && w.out.Len() >= 4; {
-		size := binary.BigEndian.Uint32(w.out.Bytes())
+	for w.out.Write(p); !w.ended && !w.sentWord && w.out.Len() >= 4; {
+		sent, first := w.out.Bytes(), !w.greeted
+		if first && fourLetterWord.Match(sent) {
+			w.sentWord = true
+			w.sendWord(string(sent[:4]))
+			break
+		}
+		size := binary.BigEndian.Uint32(sent)
 		fits := size <= maxHandshake || w.greeted && size <= maxRequest
 		if fits && w.out.Len() < 4+int(size) {
 			break
 		}
 		if !fits || w.send(w.out.Next(4 + int(size))[4:]) != nil {
+			if first {
+				w.proc.Kernel().Fail(simserver.Unreadable("ZooKeeper", sent))
+			}
 			w.conn.link.Break()
 		}
 	}

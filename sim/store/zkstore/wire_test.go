@@ -1,6 +1,8 @@
 package zkstore_test
 
 import (
+	"errors"
+	"io"
 	"slices"
 	"strings"
 	"testing"
@@ -8,6 +10,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/zk/state"
 	"github.com/lockstep-sim/lockstep/sim/network"
+	"github.com/lockstep-sim/lockstep/sim/ownlock"
 )
 
 func TestDial_requests(t *testing.T) {
@@ -22,7 +25,7 @@ func TestDial_requests(t *testing.T) {
 			create(3, "/locks/l/0123456789abcdef0123456789abcdef__lock__", state.EphemeralSequential),
 			frame(int32(4), state.OpExists, "/x\x1b", true),
 			frame(int32(5), state.OpMulti, state.OpDelete, false, int32(-1), "/y", int32(-1), int32(-1), true, int32(-1)),
-			frame(int32(6), int32(107)),
+			frame(int32(6), int32(999)),
 			frame(int32(7), state.OpCloseSession),
 		) {
 			c.send([]byte{b})
@@ -42,7 +45,7 @@ func TestDial_requests(t *testing.T) {
 	got := slices.DeleteFunc(w.run(), func(e string) bool { return !strings.Contains(e, " zk ") })
 	want := []string{
 		"3ms zk CREATE l/lock- ephemeral sequential", "3ms zk CREATE l/__lock__ ephemeral sequential",
-		"3ms zk EXISTS /x\ufffd watch", "3ms zk MULTI DELETE /y", "3ms zk OPCODE 107", "3ms zk the session of A is closed",
+		"3ms zk EXISTS /x\ufffd watch", "3ms zk MULTI DELETE /y", "3ms zk OPCODE 999", "3ms zk the session of A is closed",
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("got %q\nwant %q", got, want)
@@ -138,11 +141,8 @@ func TestDial_ensemble(t *testing.T) {
 func TestDial_wrongBytes(t *testing.T) {
 	hello := frame(int32(0), int64(0), int32(6000), int64(0), "")
 	for name, sent := range map[string][]byte{
-		"Redis":           []byte("*1\r\n$4\r\nPING\r\n"),
-		"long handshake":  {0, 0, 1, 0},
-		"short handshake": frame(int32(0)),
-		"long request":    slices.Concat(hello, []byte{0, 16, 0, 0}),
-		"long path":       slices.Concat(hello, frame(int32(1), state.OpDelete, int32(1<<30))),
+		"long request": slices.Concat(hello, []byte{0, 16, 0, 0}),
+		"long path":    slices.Concat(hello, frame(int32(1), state.OpDelete, int32(1<<30))),
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, &network.Faults{}, "zk")
@@ -156,6 +156,47 @@ func TestDial_wrongBytes(t *testing.T) {
 			w.run()
 		})
 	}
+}
+
+func TestDial_cannotJudge(t *testing.T) {
+	hello := frame(int32(0), int64(0), int32(6000), int64(0), "")
+	for want, sent := range map[string][]byte{
+		`sends "*1\r\n$4\r\nPING`:  []byte("*1\r\n$4\r\nPING\r\n"),
+		`sends "\x00\x00\x01\x00"`: {0, 0, 1, 0},
+		`sends "\x00\x00\x00\x04`:  frame(int32(0)),
+		`uses "mntr"`:              []byte("mntr\n"),
+		`uses "getEphemerals"`:     slices.Concat(hello, frame(int32(1), int32(103), "/")),
+		`uses "createTTL"`:         slices.Concat(hello, frame(int32(1), state.OpMulti, int32(21), false, int32(-1))),
+	} {
+		w := newWorld(t, &network.Faults{}, "zk")
+		w.library("A", func(c *raw) {
+			c.ReadWriteCloser = w.store.Dial(c.proc, "")
+			c.send(sent)
+		})
+		if err := w.k.Run(t.Context()); !errors.Is(err, ownlock.ErrDriver) || !strings.Contains(err.Error(), want) {
+			t.Errorf("got %v, want %s", err, want)
+		}
+	}
+}
+
+func TestDial_fourLetterWords(t *testing.T) {
+	w := newWorld(t, &network.Faults{}, "zk1", "zk2", "zk3")
+	w.library("A", func(c *raw) {
+		ask := func(word, want string) {
+			c.ReadWriteCloser = w.store.Dial(c.proc, "zk3")
+			c.send([]byte(word))
+			if got, err := io.ReadAll(c); err != nil || !strings.Contains(string(got), want) {
+				t.Errorf("%s: got %q, %v; want %q", word, got, err, want)
+			}
+		}
+		ask("srvr", "Zookeeper version: 3.8.0-")
+		ask("srvr\n", "\nMode: follower\n")
+		w.store.Node("zk1").Kill()
+		w.store.Node("zk2").Kill()
+		ask("srvr", "not currently serving")
+		ask("ruok", "imok")
+	})
+	w.run()
 }
 
 func TestRemove_paths(t *testing.T) {
