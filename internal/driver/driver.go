@@ -9,6 +9,7 @@
 package driver
 
 import (
+	"errors"
 	"math"
 	"time"
 
@@ -42,6 +43,10 @@ type Instance interface {
 	// Close ends the driver, and waits until nothing of it is left.
 	Close()
 }
+
+// ErrSpins is an error of [Instance.Step] that spoils only its run: stories in which no connection
+// ends can still be judged.
+var ErrSpins = errors.New("spins on a closed connection: its client reads again and again, and never sees the end")
 
 // Forever is the idle time of a driver without timers.
 const Forever = time.Duration(math.MaxInt64)

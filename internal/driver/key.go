@@ -25,7 +25,7 @@ func (l *Lock) findKey(ctx context.Context, name string) error {
 
 func (l *Lock) lookForKey(ctx context.Context, name string) error {
 	l.key = Placeholder
-	run, err := l.crash(ctx, name, probeTTL, "")
+	run, err := l.crash(ctx, name, probeTTL)
 	if err != nil {
 		return err
 	}

@@ -1,6 +1,7 @@
 package driver_test
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -9,6 +10,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/lockstep-sim/lockstep/internal/driver"
+	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -150,6 +153,18 @@ func TestRun_errorStaysText(t *testing.T) {
 		}
 	}
 	t.Error("no step ends with the driver's error, escaped")
+}
+
+func TestRun_spinSpoilsOnlyItsRun(t *testing.T) {
+	h := &host{}
+	l := mustOpen(t, h)
+	h.tweak = on("release", func(f *fake) { f.err = driver.ErrSpins })
+	_, err := run(t, l, "client A: try; release")
+	if !errors.Is(err, driver.ErrSpins) || errors.Is(err, ownlock.ErrDriver) {
+		t.Errorf("got %v, want a spin that does not end the search", err)
+	}
+	h.tweak = nil
+	mustRun(t, l, "client A: try; release")
 }
 
 func TestPool_reusesOnlyClosedDrivers(t *testing.T) {

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -29,7 +30,7 @@ func (l *Lock) probe(ctx context.Context, name string) error {
 			return err
 		}
 	}
-	run, err := l.crash(ctx, name, probeTTL, "")
+	run, err := l.crash(ctx, name, probeTTL)
 	if err != nil {
 		return err
 	}
@@ -136,9 +137,9 @@ func (l *Lock) lastRequest(r loneRun) string {
 	return fmt.Sprintf("No request has reached the store: is it the right store, and does %s use %s?", l.terms.Driver, l.terms.Port)
 }
 
-// crash runs a client that crashes once it has the lock, and then the lines of others.
-func (l *Lock) crash(ctx context.Context, name string, ttl time.Duration, others string) (loneRun, error) {
-	return l.alone(ctx, name, ttl, "crash\nuntil 11m\n"+others)
+// crash runs a client that crashes once it has the lock.
+func (l *Lock) crash(ctx context.Context, name string, ttl time.Duration) (loneRun, error) {
+	return l.alone(ctx, name, ttl, "crash\nuntil 11m")
 }
 
 // alone runs a client A that acquires the lock. Its further steps, and further lines, follow in then.
@@ -148,12 +149,8 @@ func (l *Lock) alone(ctx context.Context, name string, ttl time.Duration, then s
 		return loneRun{}, err
 	}
 	result, err := runner.Settings{Scenario: sc, Lock: l.Lock, NoSource: true}.Run(ctx)
-	if failure, ok := errors.AsType[*Failure](err); ok {
-		return loneRun{}, failure // without the position in a file that the user has never seen
-	} else if errors.Is(err, ownlock.ErrDriver) { // the store's: it lacks a command
-		return loneRun{}, l.refuse("%w", errors.Unwrap(err))
-	} else if err != nil {
-		return loneRun{}, err
+	if err != nil {
+		return loneRun{}, l.explain(err)
 	}
 	run := loneRun{Trace: result.Trace, name: name}
 	if run.granted = run.returned("A", "acquire"); run.granted == 0 {
@@ -167,4 +164,20 @@ func (l *Lock) alone(ctx context.Context, name string, ttl time.Duration, then s
 	}
 	l.worked = l.worked || run.lastExec() != nil
 	return run, nil
+}
+
+// explain words the error of a run without the position in a file that the user has never seen.
+func (l *Lock) explain(err error) error {
+	if failure, ok := errors.AsType[*Failure](err); ok {
+		return failure
+	}
+	switch limit, limited := errors.AsType[*kernel.LimitError](err); {
+	case errors.Is(err, ownlock.ErrDriver): // the store's: it lacks a command
+		return l.refuse("%w", errors.Unwrap(err))
+	case errors.Is(err, ErrSpins):
+		return l.refuse("%s %w", l.terms.Driver, ErrSpins)
+	case limited && limit.Limit == kernel.LimitEvents:
+		return l.refuse("%s floods the store with requests: does it pause between attempts?", l.terms.Driver)
+	}
+	return err
 }

@@ -65,6 +65,7 @@ func TestOpen_refuses(t *testing.T) {
 			return f.runs > 1 && on("acquire", func(f *fake) { f.say("no") })(f, line)
 		}}, "", "the run before went well"},
 		"dies":            {&host{tweak: on("acquire", func(f *fake) { f.err = errors.New("has exited") })}, "", "the driver has exited\nThe last lines:"},
+		"spins":           {&host{tweak: on("acquire", func(f *fake) { f.err = driver.ErrSpins })}, "", "driver spins"},
 		"later version":   {&host{ready: "ready 2\n"}, "", "speaks version 2"},
 		"unknown feature": {&host{ready: "ready 1 leases\n"}, "", `announces "leases"`},
 		"answer first":    {&host{ready: "ok\n"}, "", `must say "ready" first`},
@@ -78,6 +79,27 @@ func TestOpen_refuses(t *testing.T) {
 				t.Errorf("want a short text with the escaped log, got %q", text)
 			}
 		})
+	}
+}
+
+func TestOpen_endlessLockThatKeepsPolling(t *testing.T) {
+	l := mustOpen(t, &host{
+		set: func(f *fake, name string) []string { return []string{"SET", "lock:" + name, f.id, "NX"} },
+		tweak: func(_ *fake, line []string) bool {
+			if line[0] == "acquire" {
+				line[2] = "3600000"
+			}
+			return false
+		},
+		wait: func(f *fake, again func()) {
+			for range 5 {
+				f.request([]string{"PTTL", "lock:" + f.name}, func(string) {})
+			}
+			f.after(100*time.Millisecond, again)
+		},
+	})
+	if !l.Library.Endless || l.Library.Opaque {
+		t.Errorf("got %+v, want an endless lock with a key", l.Library)
 	}
 }
 

@@ -92,6 +92,9 @@ func (r *running) fail(err error) error {
 	if _, panicked := errors.AsType[*kernel.PanicError](err); stalled || panicked {
 		return err
 	}
+	if errors.Is(err, ErrSpins) {
+		return fmt.Errorf("the driver %w", err)
+	}
 	return &Failure{Cause: fmt.Errorf("the driver %w", err), Output: r.output()}
 }
 

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -20,7 +19,7 @@ func (l *Lock) measureTTL(ctx context.Context, run loneRun) error {
 	if err != nil || lasted == probeTTL || l.Library.Endless || l.Library.Connected {
 		return err
 	}
-	if run, err = l.crash(ctx, run.name, 3*probeTTL, ""); err != nil {
+	if run, err = l.crash(ctx, run.name, 3*probeTTL); err != nil {
 		return err
 	}
 	again, err := l.lasts(ctx, run, 3*probeTTL)
@@ -38,7 +37,10 @@ func (l *Lock) measureTTL(ctx context.Context, run loneRun) error {
 
 // attempts lists the seconds after a crash at which another client tries a lock that no key shows.
 // Each is at most twice the one before it, so the first success overrates the TTL by at most that.
-var attempts = []int{1, 2, 3, 4, 6, 8, 10, 15, 20, 30, 60, 120, 180, 300, 600}
+//
+// Each row has a run of its own, because a client that goes on polling would fill the record of one
+// long run. Late attempts come in pairs, since the first may only clear a stale lock away.
+var attempts = [][]int{{1, 2, 3, 4, 6, 8, 10, 15, 20, 30}, {60, 61}, {120, 121}, {180, 181}, {300, 301}, {600, 601}}
 
 // lasts returns how long the lock outlasts a crashed holder, or 0 if it does so for 10 minutes.
 // A lock that another client gets although its key is still there turns out to be opaque.
@@ -49,11 +51,26 @@ func (l *Lock) lasts(ctx context.Context, run loneRun, ttl time.Duration) (time.
 			return max(time.Duration(run.Event(step).At-run.Event(run.granted).At).Round(precision), precision), nil
 		}
 	}
-	tries := slicex.Map(attempts, func(second int) string { return fmt.Sprintf("at %d100ms try; release", second) })
-	run, err := l.crash(ctx, run.name, ttl, "client B: "+strings.Join(tries, "; "))
+	for _, seconds := range attempts {
+		if lasted, err := l.takeOver(ctx, run.name, ttl, seconds); lasted > 0 || err != nil {
+			l.Library.Opaque = true
+			return lasted, err
+		}
+	}
+	return 0, nil
+}
+
+// takeOver returns when a client that tries at these seconds gets a crashed holder's lock, or 0.
+func (l *Lock) takeOver(ctx context.Context, name string, ttl time.Duration, seconds []int) (time.Duration, error) {
+	const patience = 10 // seconds for the last answer
+	var tries []string
+	for _, second := range seconds {
+		tries = append(tries, fmt.Sprintf("at %d100ms try; release", second))
+	}
+	end := seconds[len(seconds)-1] + patience
+	run, err := l.alone(ctx, name, ttl, fmt.Sprintf("crash\nuntil %ds\nclient B: %s", end, strings.Join(tries, "; ")))
 	for step := 1; err == nil && step <= run.Len(); step++ {
 		if e := run.Event(step); e.Kind == trace.KindReturn && e.Act().Verb == "try" && e.Outcome == "ok" {
-			l.Library.Opaque = true
 			return time.Duration(e.At).Truncate(time.Second), nil
 		}
 	}

@@ -65,6 +65,14 @@ func TestRefuse_untilRestart(t *testing.T) {
 	s.expectSent(driver.Chunk{Conn: 3, Port: ports[0]})
 }
 
+func TestStep_spinsOnClosedConnection(t *testing.T) {
+	s := ready(t)
+	s.expect(fmt.Sprint("dial ", must(s.Listen(1))[0], "\nreread"), "")
+	if _, err := s.give(&driver.Chunk{Conn: 1, Closed: true}); !errors.Is(err, driver.ErrSpins) {
+		t.Errorf("got %v", err)
+	}
+}
+
 func TestStep_moreThanSocketsHold(t *testing.T) {
 	s := ready(t)
 	data := bytes.Repeat([]byte("0123456789"), 1<<20)

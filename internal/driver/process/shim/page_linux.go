@@ -7,6 +7,8 @@ import (
 	"unsafe"
 
 	"golang.org/x/sys/unix"
+
+	"github.com/lockstep-sim/lockstep/internal/driver"
 )
 
 // Variable is the environment variable that gives the library the path of its page.
@@ -17,6 +19,13 @@ const (
 	wakeSignal = 50
 	maxWaiters = 1024
 	futexWait  = 0
+)
+
+// The values of enum trouble in c/page.h, where 0 is none.
+const (
+	tooManyWaiters = iota + 1
+	timerfd
+	spinsAtEnd
 )
 
 // layout is struct page of c/page.h, which explains the fields.
@@ -69,13 +78,14 @@ func (p *Page) Connects() int { return int(p.shared.connects.Load()) }
 // Trouble returns an error that completes the words "the driver" if virtual time has failed.
 func (p *Page) Trouble() error {
 	switch p.shared.trouble.Load() {
-	case 0:
-		return nil
-	case 1:
+	case spinsAtEnd:
+		return driver.ErrSpins
+	case tooManyWaiters:
 		return errors.New("has more than 1024 waiting threads: does it end the threads that it starts?")
-	default:
+	case timerfd:
 		return errors.New("uses a timerfd, which cannot run in virtual time: choose another event loop, such as NIO in netty")
 	}
+	return nil
 }
 
 // Rings counts the waits that the driver's threads have begun, and wraps around.

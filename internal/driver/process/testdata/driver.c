@@ -116,6 +116,7 @@ static void obey(const char *verb, long n) {
   ON("dial") { if (!dial(n)) puts("refused"); }
   ON("redial") while (!dial(n)) {}
   ON("echo") echo(n);
+  ON("reread") while (read(conn, block, 1) == 0) {}
   ON("hangup") close(conn);
   ON("exit") { puts("bye"); fputs("the cause\n", stderr); exit(n); }
   ON("raise") raise(n);

@@ -23,7 +23,7 @@ struct waiter {
 };
 
 // Why the driver cannot go on.
-enum trouble { NO_TROUBLE, TOO_MANY_WAITERS, TIMERFD };
+enum trouble { NO_TROUBLE, TOO_MANY_WAITERS, TIMERFD, SPINS_AT_END };
 
 struct page {
   _Atomic int64_t monotonic, wall; // nanoseconds

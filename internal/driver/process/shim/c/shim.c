@@ -78,7 +78,7 @@ static int64_t now(clockid_t clock) { return is_wall(clock) ? page()->wall : pag
 
 // How often this thread has done something at the present moment.
 struct streak { int64_t moment, count; };
-static __thread __attribute__((tls_model("initial-exec"))) struct streak readings, empty_waits, short_sleeps, refusals;
+static __thread __attribute__((tls_model("initial-exec"))) struct streak readings, empty_waits, short_sleeps, refusals, empty_reads;
 
 static int64_t extend(struct streak *s) {
   if (s->moment != now(CLOCK_MONOTONIC)) *s = (struct streak){now(CLOCK_MONOTONIC), 0};
@@ -313,12 +313,24 @@ int select(int n, fd_set *restrict in, fd_set *restrict out, fd_set *restrict od
   return ready;
 }
 
+#define MAX_EMPTY_READS 10000
+
+// stop_if_spinning stops a thread for good that keeps reading from a socket whose peer has closed it.
+static void stop_if_spinning(int fd) {
+  if (extend(&empty_reads) <= MAX_EMPTY_READS) return;
+  empty_reads.count = 0;
+  if (getsockopt(fd, SOL_SOCKET, SO_TYPE, &(int){0}, &(socklen_t){sizeof(int)})) return; // no socket
+  page()->trouble = SPINS_AT_END;
+  for (;;) poll(NULL, 0, -1);
+}
+
 // READ makes a call that reads from fd. It keeps to a socket's SO_RCVTIMEO in virtual time.
 #define READ(fd, flags, call)                                            \
   ({                                                                     \
     struct wait w;                                                       \
     ssize_t result = begin_read(fd, flags, &w) ? (call) : -1;            \
     end(w);                                                              \
+    if (result == 0) stop_if_spinning(fd);                               \
     result;                                                              \
   })
 
