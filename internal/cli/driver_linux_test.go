@@ -5,6 +5,7 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"regexp"
 	"strconv"
 	"strings"
@@ -172,12 +173,13 @@ func TestDriver_signalEndsEverything(t *testing.T) {
 	}
 }
 
-// documented changes to a new folder, and saves there the code in a language from docs/drivers.md.
-func documented(t *testing.T, language, file string) {
+// documented changes to a new folder, and saves there the code under a heading of docs/drivers.md.
+func documented(t *testing.T, heading, file string) {
 	t.Helper()
-	code := regexp.MustCompile("(?s)```" + language + "\n(.*?)```").FindStringSubmatch(read(t, "../../docs/drivers.md"))
+	block := regexp.MustCompile("(?s)## " + heading + "\n.*?```\\w+\n(.*?)```")
+	code := block.FindStringSubmatch(read(t, "../../docs/drivers.md"))
 	if code == nil {
-		t.Fatalf("docs/drivers.md has no %s", language)
+		t.Fatalf("docs/drivers.md has no code under %q", heading)
 	}
 	t.Chdir(t.TempDir())
 	write(t, file, code[1])
@@ -185,14 +187,42 @@ func documented(t *testing.T, language, file string) {
 
 func TestDriversPage_python(t *testing.T) {
 	python := drivers.Command(t, "redis-py")[0]
-	documented(t, "python", "driver.py")
+	documented(t, "In Python", "driver.py")
 	wantParts(t, lockstep("run", "redis/02", "--", python, "driver.py"), statusOK, "VIOLATION of only-owner-releases")
+}
+
+func TestDriversPage_asyncio(t *testing.T) {
+	python := drivers.Command(t, "redis-py")[0]
+	documented(t, "With asyncio", "driver.py")
+	write(t, "long.scn", `param kind=own ttl=6s
+		variant v expect no-violation
+		client A: acquire; work 15s; release
+		client B: at 1s acquire; work 3s; release
+		expect owner at 14s = A
+		expect owner at 17s = B`)
+	wantParts(t, lockstep("run", "long.scn", "--", python, "driver.py"), statusOK, "PEXPIRE", "Expectations")
+}
+
+func TestDriversPage_node(t *testing.T) {
+	modules := filepath.Join(filepath.Dir(drivers.Command(t, "node-redlock")[1]), "node_modules")
+	documented(t, "In Node", "driver.mjs")
+	if err := os.Symlink(modules, "node_modules"); err != nil {
+		t.Fatal(err)
+	}
+	wantParts(t, commandLine("run redis/02 -- node driver.mjs"), statusOK, "VIOLATION of only-owner-releases")
+
+	write(t, "outage.scn", `param kind=own
+		client A: at 1s acquire; release
+		fault kill redis at 500ms
+		fault restart redis at 2s from empty
+		expect A.acquire = ok`)
+	wantParts(t, commandLine("run outage.scn -- node driver.mjs"), statusOK, "ECONNREFUSED", "Expectations")
 }
 
 func TestDriversPage_java(t *testing.T) {
 	drivers.Need(t, "java", "javac")
 	lock := read(t, "testdata/MyLock.java")
-	documented(t, "java", "Driver.java")
+	documented(t, "In Java", "Driver.java")
 	write(t, "MyLock.java", lock)
 	if out, err := exec.CommandContext(t.Context(), "javac", "Driver.java", "MyLock.java").CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)
