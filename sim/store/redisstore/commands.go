@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/lockstep-sim/lockstep/sim/internal/simserver"
 )
@@ -24,6 +25,9 @@ var (
 // housekeeping reports whether the record leaves a command out. The cases are commands without an
 // effect, with which Redisson learns what kind of server it has.
 func housekeeping(args []string) bool {
+	if args[0] == "CLIENT" && subcommand(args) == "KILL" { // it can take a lock away
+		return false
+	}
 	switch args[0] {
 	case "EVAL":
 		return len(args) == 5 && args[3] == "test1" && args[4] == "test2" // a cluster would refuse two slots
@@ -91,6 +95,8 @@ func (w *wire) do(args []string) any {
 		return w.wait(args)
 	case "BLPOP", "BRPOP":
 		return w.blockingPop(args)
+	case "TTL":
+		return w.ttl(args)
 	}
 	switch {
 	case slices.Contains(housekeepingCommands, name):
@@ -99,6 +105,17 @@ func (w *wire) do(args []string) any {
 		return w.cannot(name)
 	}
 	return w.miniredis(args...)
+}
+
+// ttl answers TTL. Redis rounds to the nearest second, while miniredis rounds down.
+func (w *wire) ttl(args []string) any {
+	reply := w.miniredis(args...)
+	if len(args) == 2 {
+		if left := w.node.mini.TTL(args[1]); left > 0 {
+			return int(left.Round(time.Second) / time.Second)
+		}
+	}
+	return reply
 }
 
 // forbidden returns the error for a write that a member of a group must refuse, or "".

@@ -86,29 +86,6 @@ func (w *wire) hello(args []string) any {
 	return append(reply, "modules", []any{})
 }
 
-func (w *wire) client(args []string) any {
-	switch sub := subcommand(args); sub {
-	case "ID":
-		return w.id
-	case "GETNAME":
-		if w.clientName == "" {
-			return nil
-		}
-		return w.clientName
-	case "SETNAME":
-		if len(args) != 3 {
-			return wrongCount("client|setname")
-		}
-		w.clientName = args[2]
-		return replyOK
-	case "SETINFO", "NO-EVICT", "NO-TOUCH":
-		return replyOK
-	case "CACHING", "INFO", "KILL", "LIST", "PAUSE", "REPLY", "TRACKING", "UNBLOCK":
-		return w.cannot("CLIENT " + sub)
-	}
-	return unknownSubcommand(args) // clients probe for those of later versions
-}
-
 // config answers CONFIG GET for the settings that clients and locks look at.
 func (w *wire) config(args []string) any {
 	if subcommand(args) != "GET" {

@@ -12,6 +12,7 @@ import (
 type session struct {
 	id         int
 	clientName string
+	heard      kernel.Time // when the last command arrived
 	resp3      bool
 	quit       bool
 	scripting  bool
@@ -42,7 +43,7 @@ func (n *Node) admit(w *wire) {
 
 // arrive takes a command at the server. Commands wait behind one that blocks.
 func (w *wire) arrive(c call) {
-	w.queue = append(w.queue, c)
+	w.queue, w.heard = append(w.queue, c), w.net.Kernel().Now()
 	if w.quit || w.node != nil && w.node.down {
 		w.abandon()
 	}

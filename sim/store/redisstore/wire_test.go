@@ -151,6 +151,39 @@ func TestDial_scriptPublishes(t *testing.T) {
 	c.run(3 * sec)
 }
 
+func TestClient_listAndKill(t *testing.T) {
+	c := alone(t)
+	c.talk("A", "", 0, func(k *talker) {
+		k.says("CLIENT SETNAME holder")
+		k.says("SUBSCRIBE lock")
+		_, _ = io.ReadAll(k)
+		k.isAt(3002 * ms)
+	})
+	c.talk("B", "", 3*sec, func(k *talker) {
+		k.says("CLIENT LIST TYPE pubsub", "id=1 ", "name=holder age=3 idle=2 flags=P")
+		if got := k.ask("CLIENT LIST TYPE normal"); got != k.ask("CLIENT INFO") {
+			t.Errorf("the normal clients are %q", got)
+		}
+		k.send("CLIENT KILL ID 1", "CLIENT KILL ID 1", "CLIENT KILL ID 2", "PUBLISH lock x")
+		k.expect(":1 :0 :0 :0")
+	})
+	c.run(4 * sec)
+	if got := c.executed(); !slices.Contains(got, "CLIENT KILL ID 1 = 1") {
+		t.Errorf("the record has %q", got)
+	}
+}
+
+func TestWatch_keyExpires(t *testing.T) {
+	c := alone(t)
+	c.talk("A", "", 0, func(k *talker) {
+		k.send("SET lock A PX 500", "WATCH lock")
+		k.until(sec)
+		k.send("MULTI", "SET lock A", "EXEC")
+		k.expect("+OK +OK +OK +QUEUED *-1")
+	})
+	c.run(2 * sec)
+}
+
 func TestBlockingPop(t *testing.T) {
 	c := alone(t)
 	c.talk("A", "", 0, func(k *talker) {
