@@ -216,7 +216,7 @@ func TestDriversPage_node(t *testing.T) {
 		fault kill redis at 500ms
 		fault restart redis at 2s from empty
 		expect A.acquire = ok`)
-	wantParts(t, commandLine("run outage.scn -- node driver.mjs"), statusOK, "ECONNREFUSED", "Expectations")
+	wantParts(t, commandLine("run outage.scn -- node driver.mjs"), statusOK, "ECONNREFUSED 127.0.0.1:PORT")
 }
 
 func TestDriversPage_java(t *testing.T) {

@@ -155,6 +155,16 @@ func TestRun_errorStaysText(t *testing.T) {
 	t.Error("no step ends with the driver's error, escaped")
 }
 
+func TestRun_errorHidesThePort(t *testing.T) {
+	h := &host{}
+	l := mustOpen(t, h)
+	h.tweak = on("acquire", func(f *fake) { f.say("error localhost:7000 refuses for 17000 ms") })
+	tr := mustRun(t, l, "client A: try")
+	if got := tr.Event(tr.Len()).Reply; got != "localhost:PORT refuses for 17000 ms" {
+		t.Errorf("got %q", got)
+	}
+}
+
 func TestRun_spinSpoilsOnlyItsRun(t *testing.T) {
 	h := &host{}
 	l := mustOpen(t, h)

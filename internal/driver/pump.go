@@ -6,6 +6,7 @@ import (
 	"io"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -103,6 +104,7 @@ func (p *pump) turn(in *Chunk) (idle time.Duration, err error) {
 	}
 	p.recordTrouble()
 	for _, l := range lines {
+		l.text = p.hidePorts(l.text)
 		if err := p.hear(l); err != nil {
 			return 0, err
 		}
@@ -113,6 +115,19 @@ func (p *pump) turn(in *Chunk) (idle time.Duration, err error) {
 	return idle, nil
 }
 
+// portNumber matches the ports that the system hands out.
+var portNumber = regexp.MustCompile(`\b\d{4,5}\b`)
+
+// hidePorts replaces this run's ports in a driver's text, so that the record repeats.
+func (p *pump) hidePorts(text string) string {
+	return portNumber.ReplaceAllStringFunc(text, func(number string) string {
+		if port, _ := strconv.Atoi(number); slices.Contains(p.ports, port) {
+			return "PORT"
+		}
+		return number
+	})
+}
+
 // trouble matches a line of a log that tells of a failure. The lines of a stack are indented.
 var trouble = regexp.MustCompile(`(?im)^(?:\S.*)?(?:error|exception|fail|warn).*`)
 
@@ -121,7 +136,8 @@ func (p *pump) recordTrouble() {
 	const most = 5
 	if lines := trouble.FindAllString(p.news, -1); len(lines) > 0 && p.logged < most {
 		p.logged++
-		p.env.Wire.Log(script.Printable(fmt.Sprintf("%.160s", strings.TrimSpace(lines[len(lines)-1]))))
+		last := p.hidePorts(strings.TrimSpace(lines[len(lines)-1]))
+		p.env.Wire.Log(script.Printable(fmt.Sprintf("%.160s", last)))
 	}
 }
 
