@@ -2,10 +2,9 @@ package judge
 
 import (
 	"fmt"
-	"time"
+	"math"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // check is a run, and the complaint if its expectation fails. Invariants
@@ -49,23 +48,56 @@ client C: at 600ms acquire; work 3s; release`, "owner at 4s = B",
 		i18n.New("B has waited longer than C, but is not next to get the lock.", "B 比 C 等得久，下一个拿到锁的却不是 B。"), inputs{}}
 )
 
-// leaseDetails checks what the tasks on a plain Redis lease ask for beside their defects.
-var leaseDetails = []check{
-	{"client A: try; work 5s; release\nfault crash A at 100ms", "owner at 6200ms = none",
-		i18n.New("A dies, and its lock outlasts the TTL of 6 s.", "A 崩溃后，它的锁过了 6 秒的 TTL 还没有过期。"), inputs{}},
-	{"client A: try; work 5s; release\nfault crash A at 100ms", "owner at 2200ms = none",
-		i18n.New("With m.TTL set to 2 s, the lock lasts longer than that.", "m.TTL 改为 2 秒后，锁却不止保留 2 秒。"), inputs{ttl: 2 * time.Second}},
-	{"client A: at 100ms try\nfault kill redis at 50ms", "A.try = unknown",
-		i18n.New("Redis is down, and TryLock reports that somebody holds the lock. Return the error itself.",
-			"Redis 已经宕机，TryLock 却报告锁被别人持有。请返回错误本身。"), inputs{strict: true}},
-	{alone + "\nclient B: at 100ms try", "B.try = not-acquired",
-		i18n.New("A holds the lock, and B's TryLock does not return lock.ErrHeld.", "锁在 A 手里，B 的 TryLock 却没有返回 lock.ErrHeld。"), inputs{strict: true}},
+var reportsLoss = check{alone + `
+client B: at 600ms try; work 1s; release
+fault evict order:42 from redis at 500ms`, "believers at 3s = none",
+	i18n.New("Redis evicts A's key, and B uses the lock. A's next Extend does not return lock.ErrLost.",
+		"Redis 淘汰了 A 的键，B 随后用过这把锁，A 的下一次 Extend 却没有返回 lock.ErrLost。"), inputs{}}
+
+const (
+	apart      = "client A: try; release\nclient B: at 2s try; release\n"
+	tokensGrow = "violation[tokens-grow].at = none"
+	rival      = alone + "\nclient B: at 100ms try"
+)
+
+// tokensLast checks that the order of tokens does not depend on time.
+var tokensLast = []check{
+	{apart + fmt.Sprintf("fault jump redis by %dh at 1s", int(longestSkew.Hours())), tokensGrow,
+		i18n.Sprintf("Nobody uses the lock for %d days, and then B's token is no larger than A's.",
+			"这把锁闲置 %d 天之后，B 拿到的令牌并不比 A 的大。", int(longestSkew/day)), inputs{}},
+	{apart + "fault set-back redis by 1h at 1s", tokensGrow,
+		i18n.New("Redis's clock is set back, and B's token is no larger than A's.",
+			"Redis 的时钟回拨之后，B 拿到的令牌并不比 A 的大。"), inputs{}},
 }
 
-// anyPadding checks that the number of leading zeros does not matter.
-func anyPadding() []check {
-	return slicex.Map([]int{3, 4, 7, 15}, func(digits int) check {
-		complaint := i18n.Sprintf("A has locked order:42, and B can still lock Order:%s.", "A 已经锁住 order:42，B 却还能锁住 Order:%s。", fmt.Sprintf("%0*d", digits, 42))
-		return check{alone + "\nclient B: at 100ms try", "B.try = not-acquired", complaint, inputs{digits: digits}}
-	})
+// errorChecks checks that TryLock tells a refusal from a failure.
+func errorChecks(server string) []check {
+	return []check{
+		{"client A: at 100ms try\nfault kill " + server + " at 50ms", "A.try = unknown",
+			i18n.New("The store is down, and TryLock does not say so. Return the error itself.",
+				"存储已经宕机，TryLock 却没有如实报告。请返回错误本身。"), inputs{strict: true}},
+		{rival, "B.try = not-acquired",
+			i18n.New("A holds the lock, and B's TryLock does not return lock.ErrHeld.",
+				"锁在 A 手里，B 的 TryLock 却没有返回 lock.ErrHeld。"), inputs{strict: true}},
+	}
+}
+
+// anySpelling checks that each order keeps its own key, however B writes its name.
+func anySpelling() []check {
+	checks := []check{{rival + " on=invoice:42", "B.try = ok",
+		i18n.New("A holds the lock of order 42, which keeps B from locking invoice 42.",
+			"A 锁住的是订单 42，B 却因此锁不了发票 42。"), inputs{}}}
+	// The numbers have zeros inside and at the end, and digits that octal lacks. The last fit no int32 or float64.
+	for _, order := range []int64{usualOrder, 7, 100, 1002, 90817, 1<<32 + 1, math.MaxInt64 - 1} {
+		checks = append(checks, check{alone, "owner at 500ms = A",
+			i18n.Sprintf("A locks order:%d, but no longer in the key lock:order:%d. Checkout's keys must stay as they are.",
+				"A 锁住了 order:%d，用的键却不再是 lock:order:%d。结算服务的键必须保持不变。", order, order), inputs{order: order}})
+		for _, in := range []inputs{{digits: 3}, {digits: 4}, {digits: 7}, {digits: 30}, {spaces: true}} {
+			in.order = order
+			checks = append(checks, check{rival, "B.try = not-acquired",
+				i18n.Sprintf("A has locked %q, and B can still lock %q.", "A 已经锁住 %q，B 却还能锁住 %q。",
+					in.lockName(), in.spelling("B", in.lockName())), in})
+		}
+	}
+	return checks
 }

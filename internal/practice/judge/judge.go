@@ -11,7 +11,6 @@ import (
 	"os"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/search"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -43,7 +42,7 @@ func Main(exercise int, mutex Constructor) {
 	}
 }
 
-// Check runs a lock without faults, and then searches for one fault that breaks it.
+// Check runs a lock without faults, searches for one fault that breaks it, and then runs the trials and details.
 // A lock that cannot be judged, for example because it panics, does not pass.
 func Check(ctx context.Context, exercise int, mutex Constructor, lang i18n.Lang) practice.Verdict {
 	t, known := tasks[exercise]
@@ -56,15 +55,24 @@ func Check(ctx context.Context, exercise int, mutex Constructor, lang i18n.Lang)
 			return v
 		}
 	}
-	searched := j.search(ctx)
-	if searched.Passed {
-		for _, c := range t.details {
-			if v := j.run(ctx, c); !v.Passed {
-				return v
-			}
+	v, report := j.search(ctx)
+	if !v.Passed {
+		return v
+	}
+	stories := report.Tried.Runs()
+	for _, trial := range slices.Concat(t.trials, commonTrials) {
+		v, n := j.try(ctx, trial)
+		if !v.Passed {
+			return v
+		}
+		stories += n
+	}
+	for _, c := range slices.Concat(t.details, errorChecks(t.store)) {
+		if v := j.run(ctx, c); !v.Passed {
+			return v
 		}
 	}
-	return searched
+	return j.passed(stories, report.Best())
 }
 
 type judge struct {
@@ -84,12 +92,14 @@ variant your-lock kind=own
 `
 
 func (j judge) settings(body string) (runner.Settings, error) {
-	locks := "order:42"
-	if strings.Contains(body, "order:420") {
-		locks += " order:420"
+	locks := j.lockName()
+	for _, other := range []string{"order:420", "invoice:42"} {
+		if strings.Contains(body, "on="+other) {
+			locks += " " + other
+		}
 	}
 	title := i18n.Sprintf("Exercise %d", "练习 %d", j.exercise).In(j.lang)
-	sc, err := script.Parse("practice", fmt.Appendf(nil, scenario, title, j.store, locks, cmp.Or(j.ttl, 6*time.Second), body))
+	sc, err := script.Parse("practice", fmt.Appendf(nil, scenario, title, j.store, locks, j.leaseTime(), body))
 	return runner.Settings{Scenario: sc, Lock: j.lock(j.mutex)}, err
 }
 
@@ -103,37 +113,43 @@ func (j judge) run(ctx context.Context, c check) practice.Verdict {
 	switch {
 	case err != nil:
 		return j.aborted(err)
-	case len(r.Trace.Broken()) > 0 && c.inputs == (inputs{}):
+	case len(r.Trace.Broken()) > 0 && c.inputs == (inputs{}) && len(s.Scenario.Faults) == 0:
 		s.Scenario.Expects = nil
-		f, err := search.Explain(ctx, story.Story{Base: s}, r.Trace.Broken()[0])
-		if err != nil {
-			return j.aborted(err)
-		}
-		return j.broken(f)
+		return j.violated(ctx, story.Story{Base: s}, r.Trace.Broken()[0])
 	case !r.OK():
 		return j.failed(c.complaint, c.clients, r.Trace, r.Trace.Len())
 	}
 	return practice.Verdict{Passed: true}
 }
 
-func (j judge) search(ctx context.Context) practice.Verdict {
-	s, err := j.settings(j.workload)
+// violated tells a story that breaks an invariant.
+func (j judge) violated(ctx context.Context, st story.Story, invariant string) practice.Verdict {
+	f, err := search.Explain(ctx, st, invariant)
 	if err != nil {
 		return j.aborted(err)
+	}
+	return j.broken(f)
+}
+
+// search returns a report only with a pass.
+func (j judge) search(ctx context.Context) (practice.Verdict, *search.Report) {
+	s, err := j.settings(j.workload)
+	if err != nil {
+		return j.aborted(err), nil
 	}
 	s.Lock.Limits = search.LimitNames() // an exercise asks for less than the reference lock offers
 	opts := search.Options{Runs: maxRuns, Faults: 1, Skip: []story.Class{story.Drop}}
 	r, err := search.Search(ctx, search.Subject{Kind: j.store, Own: "your-lock", Settings: s}, opts)
 	if err != nil {
-		return j.aborted(err)
+		return j.aborted(err), nil
 	}
 	switch f := slicex.Find(r.Findings, func(f *search.Finding) bool { return f.Verdict != search.KnownLimit }); {
 	case f != nil:
-		return j.broken(f)
+		return j.broken(f), nil
 	case ctx.Err() != nil:
-		return j.aborted(ctx.Err())
+		return j.aborted(ctx.Err()), nil
 	case len(r.Unjudged) > 0:
-		return j.aborted(r.Unjudged[0].Err)
+		return j.aborted(r.Unjudged[0].Err), nil
 	}
-	return j.passed(r)
+	return practice.Verdict{Passed: true}, r
 }

@@ -70,6 +70,9 @@ func TestCheck_exercises(t *testing.T) {
 			if t.Log(v.Text); !v.Passed {
 				t.Error("the model solution does not pass")
 			}
+			if !strings.Contains(v.Text, "up to 10 minutes;\nclocks up to 365 days apart") {
+				t.Error("the pass does not state its limits")
+			}
 		})
 	}
 }
@@ -79,4 +82,9 @@ func wantFailure(t *testing.T, passed bool, text, pattern string) {
 	if passed || !regexp.MustCompile(pattern).MatchString(text) {
 		t.Errorf("passed: %v; want a failure with %q, got:\n%s", passed, pattern, text)
 	}
+}
+
+func TestCheck_chinese(t *testing.T) {
+	v := Check(t.Context(), 2, exercises[1].delivered, i18n.Chinese)
+	wantFailure(t, v.Passed, v.Text, `(?s)删掉了 B 的锁.*场景.*DEL lock:order:42 → 1  \(lock.go:\d+\)`)
 }

@@ -15,11 +15,18 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-func (j judge) passed(r *search.Report) practice.Verdict {
-	text := i18n.Sprintf("Solved: none of %d stories shows a defect. Each had at most one fault, so this is no proof.\n",
-		"通过：%d 个场景都没有暴露缺陷。每个场景最多只有一个故障，所以这并不是证明。\n", r.Tried.Runs())
-	if f := r.Best(); f != nil {
-		text = i18n.Sprintf("%v\nEven a correct lock has limits. %v\n", "%v\n正确的锁也有局限。%v\n", text, f.Limit.Advice())
+// passed says what was tried, and explains the known limit of a finding unless that is nil.
+func (j judge) passed(stories int, limit *search.Finding) practice.Verdict {
+	text := i18n.Sprintf(`Solved: none of %d stories shows a defect.
+Tried: crashes, broken connections and restarts; pauses, delays and outages of up to %d minutes;
+clocks up to %d days apart.
+This is no proof: longer faults and combinations of faults were not searched.
+`, `通过：%d 个场景都没有暴露缺陷。
+已尝试：崩溃、断连和重启；最长 %d 分钟的暂停、延迟和服务中断；最多相差 %d 天的时钟。
+这并不是证明：更长的故障和多个故障的组合不在搜索范围内。
+`, stories, int(longestFault/time.Minute), int(longestSkew/day))
+	if limit != nil {
+		text = i18n.Sprintf("%v\nEven a correct lock has limits. %v\n", "%v\n正确的锁也有局限。%v\n", text, limit.Limit.Advice())
 	}
 	return practice.Verdict{Passed: true, Text: text.In(j.lang)}
 }
