@@ -3,7 +3,6 @@ package judge
 import (
 	"context"
 	"database/sql"
-	"strings"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
@@ -17,10 +16,11 @@ const (
 	liveRow   = `(SELECT 1 FROM locks WHERE name = :name AND expires > ` + dbNow + `)`
 )
 
-var numbered = strings.NewReplacer(":name", "$1", ":me", "$2", ":ttl", "$3", ":wall", "$4").Replace
-
 func (m *mutex) arguments() []any {
-	return []any{m.name, m.owner, m.TTL.Milliseconds(), clock.Wall(m.Clock).UnixMilli()}
+	return []any{
+		sql.Named("name", m.name), sql.Named("me", m.owner),
+		sql.Named("ttl", m.TTL.Milliseconds()), sql.Named("wall", clock.Wall(m.Clock).UnixMilli()),
+	}
 }
 
 // change runs statements in turn, and reports whether the last one changed a row.
@@ -28,7 +28,7 @@ func change(statements ...string) request {
 	return func(ctx context.Context, m *mutex) (ok bool, err error) {
 		var result sql.Result
 		for _, s := range statements {
-			if result, err = m.SQL.ExecContext(ctx, numbered(s), m.arguments()...); err != nil {
+			if result, err = m.SQL.ExecContext(ctx, s, m.arguments()...); err != nil {
 				return false, err
 			}
 		}
@@ -39,7 +39,7 @@ func change(statements ...string) request {
 
 func holds(condition string) request {
 	return func(ctx context.Context, m *mutex) (ok bool, err error) {
-		err = m.SQL.QueryRowContext(ctx, `SELECT `+numbered(condition), m.arguments()...).Scan(&ok)
+		err = m.SQL.QueryRowContext(ctx, `SELECT `+condition, m.arguments()...).Scan(&ok)
 		return ok, err
 	}
 }

@@ -99,7 +99,7 @@ var abridge = memo.Of(func(text string) string {
 })
 
 var (
-	placeholder = regexp.MustCompile(`\?|\$\d+`)
+	placeholder = regexp.MustCompile(`\?\d*|\$\d+`)
 	comment     = regexp.MustCompile(` -- [^'\n]*\n`) // with a quote, it could be part of a literal
 )
 

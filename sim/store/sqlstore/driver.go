@@ -132,7 +132,7 @@ func (c *conn) Close() error {
 func (c *conn) Prepare(string) (driver.Stmt, error) { return nil, errNotPrepared }
 
 func (c *conn) ExecContext(ctx context.Context, statement string, args []driver.NamedValue) (driver.Result, error) {
-	a, err := c.do(ctx, Statement{Text: statement, Args: values(args)})
+	a, err := c.do(ctx, Statement{Text: withoutNames(statement, args), Args: values(args)})
 	if a.Query { // PostgreSQL counts the rows that it returns
 		return driver.RowsAffected(len(a.Rows)), err
 	}
@@ -140,7 +140,7 @@ func (c *conn) ExecContext(ctx context.Context, statement string, args []driver.
 }
 
 func (c *conn) QueryContext(ctx context.Context, statement string, args []driver.NamedValue) (driver.Rows, error) {
-	a, err := c.do(ctx, Statement{Text: statement, Args: values(args), Query: true})
+	a, err := c.do(ctx, Statement{Text: withoutNames(statement, args), Args: values(args), Query: true})
 	if err != nil {
 		return nil, err
 	}
