@@ -22,7 +22,8 @@ import (
 
 const breakLong = `Search for short stories of faults that break a lock. The report tells the
 gravest story in full, with the length at which its fault starts to do harm.
-One sentence follows for each other class of fault, defects first.
+One sentence follows for each other finding, defects first. A pass says what
+the stories have covered.
 
 For a KIND of lock, the search chooses the workloads. For a lesson or a file, it
 keeps the clients, resources and checks, and replaces the faults. The same
@@ -37,7 +38,9 @@ Without --runs or --budget, a search tries its core stories, and goes on until
 
 Exit status: 1 if the search finds a failure, 0 if not. The known limits of all
 leases count as failures for a lesson or a file, but not for a KIND or a driver.
-In CI, add --strict: it also fails an inconclusive search or a slow hand-over.
+In CI, add --strict: it also fails an inconclusive search or a slow hand-over,
+and counts stories instead of seconds, so that every machine tries the same.
+A finding is named INVARIANT/CLASS/CALL; --accept takes * for any part.
 
 Classes of fault, for --only and --skip:
 `
@@ -167,6 +170,10 @@ func (a *app) writeBreak(report *search.Report, flags *breakFlags) error {
 	further := func(f *search.Finding) bool { return f != report.Best() && len(f.Story.Deviations) > 0 }
 	if slices.ContainsFunc(report.Stories, further) && len(flags.opts.Only) != 1 {
 		hint = i18n.Sprintf("%vTo bring another class of fault to the front, add --only CLASS.\n", "%v想先看另一类故障，请加上 --only 类名。\n", hint)
+	}
+	if best := report.Best(); best != nil && best.Err == nil && best.Verdict != search.KnownLimit && flags.driver.given() {
+		hint = i18n.Sprintf("%vTo search past it, add --accept '%v'\n", "%v想接受它并继续搜索，请加上 --accept '%v'\n",
+			hint, best.Name.AnyClass().String())
 	}
 	if *flags.format == formatJSON {
 		return errors.Join(report.WriteJSON(a.out, lang), unsaved)

@@ -43,26 +43,45 @@ func (a *app) addBreakFlags(cmd *cobra.Command) *breakFlags {
 	flags.Func("shard", "do only part `I/N` of the search, such as 3/16", f.setShard)
 	flags.Func("only", "try only the faults of `CLASS,...` (see above)", addClasses(&f.opts.Only))
 	flags.Func("skip", "leave out the faults of `CLASS,...`", addClasses(&f.opts.Skip))
+	flags.Func("accept", "go on past the known findings `NAME,...`", f.accept)
 	completeFunc(cmd, "only", completeClasses)
 	completeFunc(cmd, "skip", completeClasses)
 	completeFunc(cmd, "variant", completeVariant)
-	for _, name := range []string{"seed", "budget", "runs", "faults", "shard"} {
+	for _, name := range []string{"seed", "budget", "runs", "faults", "shard", "accept"} {
 		completeFunc(cmd, name, cobra.NoFileCompletions)
 	}
 	return f
 }
 
-// options returns the options of the search, which gets its core or 20 s unless a flag bounds it.
-// A driver's runs are slower, so its search gets a minute and does not try each class after a defect.
+// How far a search goes unless a flag bounds it. With --strict it counts stories, so that its result
+// does not depend on the machine.
+const (
+	builtInBudget, driverBudget       = 20 * time.Second, time.Minute
+	builtInAfterCore, driverAfterCore = 10_000, 500
+)
+
+// options returns the options of the search. A driver's runs are slower, so after a defect its
+// search ends with the core.
 func (f *breakFlags) options() search.Options {
-	opts, budget := f.opts, time.Minute
+	opts, budget, afterCore := f.opts, driverBudget, driverAfterCore
+	opts.FinishCore = true
 	if !f.driver.given() {
-		opts.EachClass, budget = true, 20*time.Second
+		opts.EachClass, budget, afterCore = true, builtInBudget, builtInAfterCore
 	}
-	if opts.Runs == 0 && opts.Budget == 0 {
+	switch {
+	case opts.Runs > 0 || opts.Budget > 0:
+	case f.strict:
+		opts.AfterCore = afterCore
+	default:
 		opts.Budget, opts.WholeCore = budget, true
 	}
 	return opts
+}
+
+func (f *breakFlags) accept(text string) error {
+	names, err := search.ParseNames(text)
+	f.opts.Accept = append(f.opts.Accept, names...)
+	return err
 }
 
 // addClasses returns a function that adds a comma-separated list to classes.

@@ -9,6 +9,7 @@ package breaktest
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -50,12 +51,15 @@ type Options struct {
 	// Stall is how long the lock's code may block or compute, in real time, before it
 	// counts as stuck; zero means 5 s.
 	Stall time.Duration
+	// Accept names known findings, separated by commas, as in "only-owner-releases/*/release". They
+	// do not fail the test, and the search goes on past them. Delete their saved stories.
+	Accept string
 }
 
 // Run fails the test if it can break the lock in a way that the store's reference lock
 // withstands and that Lock.Limits does not declare, or if the lock panics, leaks, blocks or spins.
 //
-// It reports a defect for each class of fault. It saves the gravest one, and each panic or stall,
+// It reports each defect by name. It saves the gravest one, and each panic or stall,
 // in [Options.Dir], as a scenario file and, if the run came to an end, as a recording for "lockstep
 // play". Later calls replay the saved stories first, and search again only when all of them pass.
 func Run(t testing.TB, l Lock, opts Options) {
@@ -103,8 +107,13 @@ func (s *tester) search(opts Options) error {
 	}
 	subject := search.Subject{Kind: s.base.Lock.Store, Own: s.t.Name(), Settings: s.base}
 	subject.Settings.Params = map[string]string{"kind": ownlock.Kind}
+	accept, err := search.ParseNames(opts.Accept)
+	if err != nil {
+		return fmt.Errorf("the option Accept: %w", err)
+	}
 	report, err := search.Search(s.t.Context(), subject, search.Options{
-		Runs: opts.Runs, Budget: opts.Budget, Seed: opts.Seed, Faults: opts.Faults, EachClass: true, DefectsOnly: true,
+		Runs: opts.Runs, Budget: opts.Budget, Seed: opts.Seed, Faults: opts.Faults, Accept: accept,
+		EachClass: true, DefectsOnly: true,
 	})
 	if err != nil {
 		return err

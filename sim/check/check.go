@@ -61,6 +61,8 @@ type Info struct {
 	// Default means that it is checked if a scenario names no invariants.
 	Default bool
 	New     func(Setup) Invariant
+	// Liveness means that it breaks when a wait exceeds the bound, as a long outage can make any lock do.
+	Liveness bool
 }
 
 // All lists the invariants in the order in which they are shown.
@@ -70,24 +72,24 @@ func All() []Info {
 		define("one-at-work", Lock, "at most one client is between its grant and its release, whatever it believes", false, newOneAtWork),
 		define("only-owner-releases", Lock, "no client removes another owner's lock", true, perLock(newOnlyOwnerReleases)),
 		define("only-owner-renews", Lock, "only its owner prolongs a lock", true, perLock(newOnlyOwnerRenews)),
-		define("eventual-release", Lock, "a lock becomes free within the bound after its holder is gone", true, perLock(newEventualRelease)),
+		define("eventual-release", Lock, "a lock becomes free within the bound after its holder is gone", true, perLock(newEventualRelease)).live(),
 		define("no-stale-write", Data, "a resource accepts no write of an earlier grant after one of a later grant", true, newNoStaleWrite),
 		define("no-oversell", Data, "a resource never falls below its lower bound", true, newNoOversell),
 		define("no-lost-update", Data, "no write is based on a value that another client has changed since it was read", true, newNoLostUpdate),
 		define("no-duplicates", Data, "a table has no duplicate rows", false, newNoDuplicates),
 		define("tokens-grow", Lock, "every grant has a larger fencing token than all before", true, newTokensGrow),
-		define("no-forgotten-waiter", Lock, "no client waits for longer than the bound for a lock that is free", false, perLock(newNoForgottenWaiter)),
+		define("no-forgotten-waiter", Lock, "no client waits for longer than the bound for a lock that is free", false, perLock(newNoForgottenWaiter)).live(),
 		define("no-deadlock", Lock, "no client waits for longer than the bound, directly or through others, for a lock that it holds itself", false, newNoDeadlock),
-		define("no-long-wait", Lock, "no client waits for longer than the bound for one lock, one row or a connection", false, newNoLongWait),
+		define("no-long-wait", Lock, "no client waits for longer than the bound for one lock, one row or a connection", false, newNoLongWait).live(),
 		define("no-conflict-error", Lock, "contention for rows causes only waits and refusals, never errors", false, newNoConflictError),
 		define("no-lost-sale", Lock, "no step ends as sold-out or refused when a resource is above its lower bound", false, newNoLostSale),
-		define("no-orphan", Lock, "no live client owns a lock without knowing it for longer than the bound", false, perLock(newNoOrphan)),
+		define("no-orphan", Lock, "no live client owns a lock without knowing it for longer than the bound", false, perLock(newNoOrphan)).live(),
 		define("no-false-renewal", Lock, "no client moves its deadline more than once after the store has ended its grant", false, perLock(newNoFalseRenewal)),
 		define("no-lost-lease", Lock, "no client's lease ends while it works", false, newNoLostLease),
 		define("no-herd", Lock, "the end of a grant wakes at most one waiter", false, newNoHerd),
 		define("fifo", Lock, "grants follow the order in which clients have asked", false, newFIFO),
 		define("at-most-permits", Beliefs, "the clients that believe they hold a permit never outnumber the permits", false, newAtMostPermits),
-		define("no-lost-permit", Lock, "no client waits for longer than the bound while a permit has no holder", false, newNoLostPermit),
+		define("no-lost-permit", Lock, "no client waits for longer than the bound while a permit has no holder", false, newNoLostPermit).live(),
 		define("no-skipped-job", Lock, "if a client skips its work because it did not get the lock, some client starts work during the run", false, newNoSkippedJob),
 		define("nothing-left-behind", Lock, "at the end the lock is free", false, perLock(newNothingLeftBehind)),
 	}
@@ -101,9 +103,14 @@ func Find(name string) (Info, bool) {
 
 // define returns the row of an invariant that create builds.
 func define(name string, topic Topic, summary string, isDefault bool, create func(base) Invariant) Info {
-	return Info{name, topic, summary, isDefault, func(s Setup) Invariant {
+	return Info{Name: name, Topic: topic, Summary: summary, Default: isDefault, New: func(s Setup) Invariant {
 		return create(base{name: name, lock: s.Lock, more: s.More, permits: s.Permits, bound: s.Bound, min: s.Min})
 	}}
+}
+
+func (i Info) live() Info {
+	i.Liveness = true
+	return i
 }
 
 // base gives invariants their name, their [Setup], their explanation and an end without a verdict.

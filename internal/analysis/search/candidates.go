@@ -86,9 +86,8 @@ type generator struct {
 func newGenerator(o Outcome) *generator {
 	g := &generator{scale: scaleOf(o.Story.Base), clients: o.Story.Base.Scenario.Clients}
 	var untold time.Duration
-	if l := libraryOf(o.Story.Base); l != nil && l.Renews {
-		g.renews = true
-	} else if l != nil {
+	can := probed(o.Story.Base)
+	if g.renews = can.renews; can.foreign && !can.lasts() {
 		untold = g.ttl
 	}
 	g.points = pointsOf(o.Trace, g.latency, untold)
@@ -132,9 +131,12 @@ func aroundLeaseOrBrief(g *generator, p point) []time.Duration {
 // bearable is a length of fault that a lock which renews must get over.
 func (s scale) bearable() time.Duration { return (s.ttl * 3 / 10).Truncate(time.Millisecond) }
 
+// restartTime is the length of an ordinary restart. A longer one is an outage.
+const restartTime = 100 * time.Millisecond
+
 func beyondLease(g *generator, _ point) []time.Duration  { return []time.Duration{g.ttl + g.margin()} }
 func halfTheWork(g *generator, _ point) []time.Duration  { return []time.Duration{g.margin()} }
-func quickRestart(*generator, point) []time.Duration     { return []time.Duration{100 * time.Millisecond} }
+func quickRestart(*generator, point) []time.Duration     { return []time.Duration{restartTime} }
 func snapshotAges(_ *generator, p point) []time.Duration { return []time.Duration{p.At, p.At / 2} }
 
 // The values of [Class.places].

@@ -72,6 +72,13 @@ func (n narrator) lostConnection() i18n.Text {
 	return ofMessage("break")(n)
 }
 
+func (n narrator) restart() i18n.Text {
+	if n.Length == restartTime {
+		return n.fill(i18n.New("{actor} restarts from its log at {until}", "{actor} 在 {until} 时重启并从日志恢复"))
+	}
+	return n.fill(i18n.New("{actor} goes down at {at} for {length}", "{actor} 从 {at} 起宕机 {length}"))
+}
+
 func (n narrator) restore() i18n.Text {
 	return i18n.Sprintf("%v is restored at %v from a snapshot taken at %v", "%v 在 %v 时恢复到 %v 时的快照", n.Actor, n.At, n.At-n.Length)
 }

@@ -166,7 +166,7 @@ var classTable = []Class{
 		cause: says("{actor}'s clock is {length} ahead", "{actor} 的时钟快了 {length}"),
 	},
 	{
-		Name: story.Restart, Summary: "a server restarts from its log",
+		Name: story.Restart, Summary: "a server is down, and restarts from its log",
 		Noun: i18n.New("restart", "存储重启"),
 		Predicates: map[string]i18n.Text{
 			"kill":        i18n.New("crashes", "崩溃"),
@@ -176,7 +176,7 @@ var classTable = []Class{
 			About: i18n.New("One server is down for 100 ms and keeps its data.", "一台服务器停机 100 ms，数据完好。")},
 		optional: true, places: eachServer, lengths: quickRestart, backAt: afterLength,
 		disconnects: true, outage: lengthAndLease,
-		cause: says("{actor} restarts from its log at {until}", "{actor} 在 {until} 时重启并从日志恢复"),
+		cause: narrator.restart,
 	},
 	{
 		Name: story.Restore, Summary: "a server returns to a snapshot",

@@ -9,9 +9,15 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// compare returns how many stories like the suspect's the reference passes, or 0 if it
-// fails one. It is for violations that no known limit explains.
-func (j *referenceJudge) compare(ctx context.Context, n *Suspect) (runs int) {
+// compare returns how many stories like the suspect's the reference passes. It returns 0 if the
+// reference fails one, or if there is no reference.
+func (j *judge) compare(ctx context.Context, n *Suspect) (runs int) {
+	switch {
+	case j.subject.reference() == "":
+		return 0
+	case n.Evidence.Limit != "":
+		return j.compareLimit(ctx, n)
+	}
 	same := Play(ctx, j.onReference(n, n.Story))
 	if same.fails(n.Invariant) {
 		return 0
@@ -31,11 +37,10 @@ func (j *referenceJudge) compare(ctx context.Context, n *Suspect) (runs int) {
 
 // compareLimit is like compare for a violation that a known limit explains. Whether a limit shows
 // in one story can be a matter of timing, so the reference must pass the whole class of
-// fault, and not merely because its waiters are slower. The limit stands if the lock declares it,
-// and in a combination, whose faults can add up to the limit of any lock.
-func (j *referenceJudge) compareLimit(ctx context.Context, n *Suspect) (runs int) {
+// fault, and not merely because its waiters are slower.
+func (j *judge) compareLimit(ctx context.Context, n *Suspect) (runs int) {
 	key := limitKey{n.workload, n.class(), n.Invariant}
-	if n.combined() || j.subject.declares(n.limit) || j.shared[key] {
+	if j.shared[key] {
 		return 0
 	}
 	same := Play(ctx, j.onReference(n, n.Story))
@@ -72,9 +77,9 @@ func falseBelief(t *trace.Trace, at int64) bool {
 }
 
 // referencePasses reports whether the reference gets through a variation of a defect's story.
-func (j *referenceJudge) referencePasses(ctx context.Context, n *Suspect, st story.Story) bool {
+func (j *judge) referencePasses(ctx context.Context, n *Suspect, st story.Story) bool {
 	o := Play(ctx, j.onReference(n, st))
-	if n.limit != "" {
+	if n.Evidence.Limit != "" {
 		return o.Missed || !o.Breaks(n.Invariant)
 	}
 	return !o.fails(n.Invariant)
@@ -82,9 +87,9 @@ func (j *referenceJudge) referencePasses(ctx context.Context, n *Suspect, st sto
 
 // onReference returns a story with the reference in the place of the suspect's lock. A lock
 // with a fixed lease has the limits of a fixed lease, so the reference then does without renewals.
-func (j *referenceJudge) onReference(n *Suspect, st story.Story) story.Story {
+func (j *judge) onReference(n *Suspect, st story.Story) story.Story {
 	st = j.subject.onReference(st)
-	if n.limit != "" && j.fixedLease {
+	if n.Evidence.Limit != "" && !j.subject.isScenario() && !n.workload.can.renews {
 		st.Base.Params["renew"] = "off"
 	}
 	return st
@@ -114,10 +119,10 @@ type surveyKey struct {
 
 const (
 	surveySize      = 150
-	anyRole    Role = "any" // only for compareLimit
+	anyRole    Role = "any" // for a survey of all roles
 )
 
-func (j *referenceJudge) survey(ctx context.Context, n *Suspect, role Role) *survey {
+func (j *judge) survey(ctx context.Context, n *Suspect, role Role) *survey {
 	key := surveyKey{n.workload, n.class(), role}
 	if v := j.surveys[key]; v != nil {
 		return v

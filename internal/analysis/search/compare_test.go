@@ -75,7 +75,7 @@ func TestWorkloads_renewalsNeedARenewingLock(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := workloads[len(workloads)-1].Name == renewals; got != want {
+		if got := workloads[len(workloads)-1].Name == "renewals"; got != want {
 			t.Errorf("renew=%s: has the workload: %v", renew, got)
 		}
 	}

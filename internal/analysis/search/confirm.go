@@ -1,90 +1,125 @@
 package search
 
 import (
+	"cmp"
 	"context"
-	"errors"
 	"slices"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/story"
 )
 
-// maxUnrepeated is the number of stories that do not repeat after which a search gives up.
-const maxUnrepeated = 3
-
-// confirm reports whether a suspect may be shown. That of a library has to repeat, and is
-// explained on the way; if it does not repeat, the report says so.
-func (r *reporter) confirm(ctx context.Context, n *Suspect) (bool, error) {
-	if !r.subject.isLibrary() || n.Err != nil || n.finding != nil {
-		return true, nil
+// explain replays a suspect's shrunk story, and describes it.
+func (r *reporter) explain(ctx context.Context, n *Suspect, st story.Story) (*Finding, error) {
+	o := Play(ctx, st)
+	shrunk := n.in(o)
+	if shrunk == nil || n.slow != nil && shrunk.slow == nil || n.left != nil && shrunk.left == nil {
+		return nil, cmp.Or(o.Err, ErrNotRepeatable)
 	}
-	f, err := r.explain(ctx, n)
-	accuses := r.accuses(n)
-	if err == nil && accuses {
-		err = replayAfresh(ctx, f.Story, n.Invariant, n.limit)
-		f.Replays = freshReplays
+	shrunk.Judgement = n.Judgement
+	f, err := Explain(ctx, shrunk.breaking(), n.Invariant)
+	if err != nil {
+		return nil, err
 	}
+	f.Name, f.Verdict, f.Reason, f.ReferenceRuns = shrunk.name(), n.Verdict, n.Reason, n.Evidence.ReferenceRuns
+	f.setting, f.ownHarm, f.left = n.workload.setting, shrunk.ownHarm(), shrunk.left
+	f.Limit, f.Declared = "", n.Reason == declaredLimit
 	switch {
-	case ctx.Err() != nil && (accuses || err != nil): // a known limit may be shown half shrunk
-		return false, nil
-	case errors.Is(err, ErrNotRepeatable):
-		if accuses {
-			r.report.Unrepeated = append(r.report.Unrepeated, n.Invariant)
-		}
-		return false, nil
-	case err != nil:
-		return false, err
+	case n.Verdict == KnownLimit:
+		f.Limit = n.Evidence.Limit
+	case n.Verdict == Slow:
+		f.Lost = shrunk.slow.length - shrunk.slow.usual
+	case n.Reason == avoidableLimit:
+		f.Avoidable = n.Evidence.Limit
 	}
-	n.finding = f
-	return true, nil
+	if !n.broken { // a threshold would only reflect the tightened bound
+		f.Threshold, f.Neighbour = -1, nil
+	}
+	if f.Verdict == Defect && !n.faultless() {
+		f.usual = Play(ctx, story.Story{Base: st.Base}).Trace
+	}
+	// A foreign lock's run parts from the reference's at its first request.
+	if f.Neighbour == nil && f.Verdict == Defect && !n.workload.can.foreign {
+		if ref := Play(ctx, r.onReference(n, st)); !ref.Missed && !ref.Breaks(n.Invariant) {
+			f.Neighbour = ref.Trace
+		}
+	}
+	return f, nil
 }
 
-// admit adds a suspect that the searcher has returned. A grave one shortens the search, so it is
-// confirmed at once, and the search goes on if it does not repeat.
-func (r *reporter) admit(ctx context.Context, s *Searcher, n *Suspect) error {
-	if n.grave() {
-		confirmed, err := r.confirm(ctx, n)
-		if !confirmed {
-			if len(r.report.Unrepeated) >= maxUnrepeated {
-				s.done = s.done || s.settled
-			} else {
-				s.retract(n, slices.ContainsFunc(r.suspects, (*Suspect).grave))
-				delete(r.seen, r.key(n, n.Invariant))
-			}
-			return err
+// breaking returns the suspect's story, for a waste of time with a bound that it breaks.
+func (n *Suspect) breaking() story.Story {
+	if n.broken {
+		return n.Story
+	}
+	st := rewritten(n.finite(), func(sc *script.Scenario) { sc.Checks = []script.Word{{Text: n.Invariant}} })
+	if n.Verdict == Slow {
+		return withTime(st, "bound", n.slow.bound)
+	}
+	return withTime(st, "bound", n.left.length()-time.Millisecond)
+}
+
+// freshReplays must all agree before a finding is shown, if runs of the lock can differ.
+const freshReplays = 3
+
+// replayAfresh returns [ErrNotRepeatable] unless a suspect's shrunk story gets the same judgement
+// each time, with nothing left of earlier runs.
+func (r *reporter) replayAfresh(ctx context.Context, n *Suspect, st story.Story) error {
+	fresh := *st.Base.Lock
+	fresh.New, st.Base.Lock = n.workload.can.afresh, &fresh
+	for _, o := range PlayAll(ctx, freshReplays, slices.Repeat([]story.Story{st}, freshReplays)) {
+		if !r.upholds(ctx, n, o) {
+			return cmp.Or(o.Err, ErrNotRepeatable)
 		}
 	}
-	r.suspects = append(r.suspects, n)
+	return ctx.Err()
+}
+
+// addMishaps adds a finding for each panic and stuck run.
+func (r *reporter) addMishaps(ctx context.Context) error {
+	for _, n := range r.suspects {
+		if n.Err == nil {
+			continue
+		}
+		st := r.shrink(ctx, n, func(o Outcome) bool {
+			verdict, line := mishap(o.Err)
+			return verdict == n.Verdict && line == n.line
+		})
+		file, err := draft(st)
+		if err != nil {
+			return err
+		}
+		f := &Finding{Verdict: n.Verdict, Story: st, File: file, Threshold: -1, Err: n.Err, Line: n.line, setting: n.workload.setting}
+		if !r.anyStuck() {
+			f.Err = cmp.Or(Play(context.WithoutCancel(ctx), st).Err, n.Err)
+		}
+		r.report.Findings = append(r.report.Findings, f)
+	}
 	return nil
 }
 
-// confirmed returns those of a library's ranked suspects that the report will show, and that
-// repeat. Only the first finding may go on after the end of spare.
-func (r *reporter) confirmed(ctx, spare context.Context, ranked []*Suspect) (kept []*Suspect, err error) {
-	for _, n := range ranked {
-		within := spare
-		if len(kept) == 0 && r.accuses(n) {
-			within = ctx
-		}
-		if n.finding == nil && (within.Err() != nil || !r.wouldShow(n, kept)) {
-			continue
-		}
-		if ok, err := r.confirm(within, n); err != nil {
-			return nil, err
-		} else if ok {
-			kept = append(kept, n)
-		}
-	}
-	return kept, nil
-}
+func (r *reporter) anyStuck() bool { return slices.ContainsFunc(r.suspects, (*Suspect).stuck) }
 
-// wouldShow reports whether a suspect adds to those before it.
-func (r *reporter) wouldShow(n *Suspect, before []*Suspect) bool {
-	repeats := func(same func(*Suspect, *Finding) bool) bool {
-		return slices.ContainsFunc(before, func(b *Suspect) bool { return same(n, b.finding) })
+// shrink returns the smallest story that fails in the same way. It gives up after a stuck run,
+// because each one costs seconds and a goroutine that never ends.
+func (r *reporter) shrink(ctx context.Context, n *Suspect, same func(Outcome) bool) story.Story {
+	if r.anyStuck() || n.Verdict == Slow { // a slowdown is measured against its whole workload
+		return n.Story
 	}
-	switch {
-	case !r.accuses(n):
-		return !r.opts.DefectsOnly && !repeats(sameLimit) && (len(before) == 0 || before[0].verdict == KnownLimit)
-	case len(before) == 0:
-		return true
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	s := Shrinker{Best: n.Outcome, Run: Play, Fails: func(o Outcome) bool {
+		if o.stuck() {
+			r.suspects = append(r.suspects, mishapSuspect(n.workload, o))
+			cancel()
+		}
+		return !o.Missed && same(o)
+	}}
+	s.DropDeviations(ctx)
+	s.dropUnused(ctx)
+	if n.broken || n.Err != nil { // a waste of time has no threshold
+		s.Shorten(ctx)
 	}
-	return r.opts.EachClass && !repeats(sameClass)
+	return s.Best.Story
 }

@@ -2,14 +2,14 @@ package search
 
 import "github.com/lockstep-sim/lockstep/sim/story"
 
-// situation is what tells two single deviations apart for a library's core, which has one story
+// situation is what tells two single deviations apart for a foreign lock's core, which has one story
 // for each: a class of fault at one request, or its answer, in one kind of step.
 type situation struct {
 	class         story.Class
 	verb, command string
 	reply         bool   // the fault strikes the answer; a crash or a pause after it counts as one before the next request
 	waiter        bool   // the client finds the lock taken; once it has it, it does as the first one did
-	special       string // the workload, if it is one whose point is what came before
+	workload      string // its name, if it has a core of its own
 	longWork      bool   // the step is work that outlasts the TTL
 	bearable      bool   // a renewal is late enough to time out, and early enough to keep the lease
 }
@@ -17,10 +17,9 @@ type situation struct {
 // situations holds those that have a story.
 type situations map[situation]bool
 
-// split returns the first candidate of each new situation, and the others. The first one has
-// the length that outlasts the lease. Bearable faults belong at the core's end: one defect is
-// shown for each invariant, and a weak watchdog would hide what a lost lease does to a lock.
-func (seen situations) split(w *Workload, all []Candidate) (likely, bearable, rest []Candidate) {
+// split returns the first trial of each new situation, and the others. The first one has the
+// length that outlasts the lease.
+func (seen situations) split(w *Workload, all []trial) (core, rest []trial) {
 	sc, first := scaleOf(w.Story.Base), w.Story.Base.Scenario.Clients[0].Name.Text
 	for _, c := range all {
 		s := situation{
@@ -30,18 +29,15 @@ func (seen situations) split(w *Workload, all []Candidate) (likely, bearable, re
 			longWork: c.verb == "work" && sc.work > sc.ttl,
 			bearable: c.Class == story.Delay && c.verb == "work" && c.Length == sc.bearable(),
 		}
-		if w.Name == twice || w.Name == overrun {
-			s.special = w.Name
+		if w.ownCore {
+			s.workload = w.Name
 		}
-		switch {
-		case seen[s]:
+		if seen[s] {
 			rest = append(rest, c)
-		case s.bearable:
-			bearable = append(bearable, c)
-		default:
-			likely = append(likely, c)
+		} else {
+			core = append(core, c)
 		}
 		seen[s] = true
 	}
-	return likely, bearable, rest
+	return core, rest
 }

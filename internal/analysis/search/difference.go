@@ -60,7 +60,7 @@ func counterpart(harmful *trace.Event, other *trace.Trace) *trace.Event {
 
 // overdue reports whether an event carries a violation only because a bound had passed by then.
 func overdue(e *trace.Event) bool {
-	return len(e.Violations) > 0 && (e.Kind == trace.KindNote || slices.Contains(liveness, e.Violations[0].Invariant))
+	return len(e.Violations) > 0 && (e.Kind == trace.KindNote || aboutLiveness(e.Violations[0].Invariant))
 }
 
 // eventKey is the part of an event that Difference compares.

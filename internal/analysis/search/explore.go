@@ -5,17 +5,15 @@ import (
 	"math/rand/v2"
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/story"
 )
 
-// batch is a list of deviations to try, one at a time, on top of a story.
+// batch is a list of stories on one workload.
 type batch struct {
-	class      story.Class // empty for combinations
-	workload   *Workload
-	base       story.Story
-	candidates []Candidate
-	core       bool // part of a library's core
+	class    story.Class // empty unless all stories are single deviations of one class
+	workload *Workload
+	trials   []trial
+	core     bool
 }
 
 const (
@@ -28,14 +26,14 @@ const (
 	maxDeadEnds = 200 // prefixes in a row that lead to no story; then the round ends
 )
 
-// queueSingles queues this shard's single deviations. It also samples the classes that are
-// left out, so that a class gets the same stories whichever others are tried.
+// queueSingles queues this shard's single deviations and planned stories. It also samples the classes
+// that are left out, so that a class gets the same stories whichever others are tried.
 func (s *Searcher) queueSingles() {
-	var likely, last []batch
+	var core, planned []batch
 	var passes [3][]batch
 	seen := situations{}
 	random, dealt := rand.New(rand.NewPCG(s.opts.Seed, 0)), 0
-	otherShard := func(Candidate) bool {
+	otherShard := func(trial) bool {
 		dealt++
 		return dealt%s.opts.Shards != s.opts.Shard-1
 	}
@@ -44,33 +42,64 @@ func (s *Searcher) queueSingles() {
 			if !slices.Contains(w.Classes, class) {
 				continue
 			}
-			rest := slices.DeleteFunc(w.Candidates(class), otherShard)
-			if libraryOf(w.Story.Base) != nil && s.opts.wants(class) {
-				b := batch{class: class, workload: w, base: w.Story, core: true}
-				mild := b
-				b.candidates, mild.candidates, rest = seen.split(w, rest)
-				likely, last = append(likely, b), append(last, mild)
+			rest := slices.DeleteFunc(trialsOn(w.Story, w.Candidates(class)), otherShard)
+			// A foreign lock runs too slowly for a core of samples.
+			if w.can.foreign && s.opts.wants(class) {
+				b := batch{class: class, workload: w, core: true}
+				b.trials, rest = seen.split(w, rest)
+				core = append(core, b)
 			}
 			for pass, size := range []int{firstSample, secondSample, len(rest)} {
 				if pass == 0 && !slices.Contains(w.early, class) {
 					continue
 				}
-				b := batch{class: class, workload: w, base: w.Story}
-				if b.candidates, rest = sample(rest, size, random); s.opts.wants(class) {
+				b := batch{class: class, workload: w, core: pass == 0 && !w.can.foreign}
+				switch b.trials, rest = sample(rest, size, random); {
+				case !s.opts.wants(class):
+				case b.core:
+					core = append(core, b)
+				default:
 					passes[pass] = append(passes[pass], b)
 				}
 			}
 		}
 	}
-	s.queue = slices.Concat(likely, last, passes[0], passes[1], passes[2])
-	if likely == nil { // a lock that is no library runs fast enough for a larger core
-		likely = passes[0]
+	for _, w := range s.plan.Workloads {
+		unwanted := func(t trial) bool { return otherShard(t) || !s.opts.allows(t.story()) }
+		planned = append(planned, batch{workload: w, trials: slices.DeleteFunc(slices.Clone(w.planned), unwanted), core: true})
 	}
-	s.core, s.tried.AllSingles = len(s.plan.Workloads)+stories(likely)+stories(last), stories(s.queue)
+	s.queue, s.core = slices.Concat(core, planned, passes[0], passes[1], passes[2]), len(s.plan.Workloads)
+	for _, b := range s.queue {
+		s.expect(b.trials, b.core)
+	}
 }
 
-func stories(batches []batch) int {
-	return slicex.Sum(batches, func(b batch) int { return len(b.candidates) })
+// expect adds queued stories to the totals.
+func (s *Searcher) expect(trials []trial, core bool) {
+	for _, t := range trials {
+		if len(t.base.Deviations) <= 1 {
+			s.tried.AllSingles++
+		}
+	}
+	if core {
+		s.core += len(trials)
+	}
+}
+
+// followUp adds the stories that a run suggests to the core.
+func (s *Searcher) followUp(w *Workload, o Outcome, t trial) {
+	trials := w.witness(o)
+	if t.next != nil {
+		trials = append(trials, t.next(o)...)
+	}
+	s.expect(trials, true)
+	switch last := len(s.suggested) - 1; {
+	case len(trials) == 0:
+	case last >= 0 && s.suggested[last].workload == w: // a longer batch keeps more workers busy
+		s.suggested[last].trials = append(s.suggested[last].trials, trials...)
+	default:
+		s.suggested = append(s.suggested, batch{workload: w, trials: trials, core: true})
+	}
 }
 
 // sample cuts all into n equal stretches and picks one item of each.
@@ -116,7 +145,7 @@ func (s *Searcher) queueCombinations(ctx context.Context) {
 	}
 	s.deadEnds++
 	if last := pick(prefix, followUps); len(last) > 0 && len(prefix.Story.Deviations) >= s.round-1 {
-		s.queue, s.deadEnds = []batch{{workload: w, base: prefix.Story, candidates: last}}, 0
+		s.queue, s.deadEnds = []batch{{workload: w, trials: trialsOn(prefix.Story, last)}}, 0
 	}
 	s.random = source
 }

@@ -16,7 +16,10 @@ import (
 
 // Finding is a story that goes wrong.
 type Finding struct {
+	// Name and Reason are set by [Search], except for a panic or a stuck run.
+	Name    Name
 	Verdict Verdict
+	Reason  Reason
 	// Limit is set for the verdict KnownLimit, and Declared says that the lock declares it.
 	Limit    Limit
 	Declared bool
@@ -45,10 +48,12 @@ type Finding struct {
 	Line string
 
 	setting i18n.Text
-	ownHarm i18n.Text // replaces the words for the violation, unless it is zero
-	untold  untold
+	ownHarm i18n.Text    // replaces the words for the violation, unless it is zero
+	left    *leftover    // or nil
 	usual   *trace.Trace // the run of a defect's story without its faults, or nil
 }
+
+func (f *Finding) run() Outcome { return Outcome{Story: f.Story, Trace: f.Trace} }
 
 // Text returns [Finding.Sentence] in both languages.
 func (f *Finding) Text() i18n.Text { return f.sentence(f.threshold()) }
@@ -79,7 +84,7 @@ func (s *Shrinker) Finding(ctx context.Context, invariant string) *Finding {
 		f.Verdict = KnownLimit
 	}
 	for i, d := range slices.Backward(o.Story.Deviations) {
-		if !ClassOf(d.Class).Threshold {
+		if !hasThreshold(d) {
 			continue
 		}
 		if near := s.Run(ctx, withLength(o.Story, i, d.Length-time.Millisecond)); near.Err == nil && !near.Breaks(invariant) {

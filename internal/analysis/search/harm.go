@@ -56,6 +56,29 @@ func (f *Finding) harm() i18n.Text {
 	return recorded(v.Fact, v.Reason)
 }
 
+// ownHarm words what the suspect's rule has seen. It is zero if the violation says as much.
+func (n *Suspect) ownHarm() i18n.Text {
+	v := n.violation(n.Invariant)
+	switch {
+	case n.Reason == wastedTime && n.faultless():
+		return Details{Length: n.slow.length}.Fill(n.slow.harm)
+	case n.Reason == wastedTime:
+		return i18n.Sprintf("%v, instead of %v", "%v（正常为 %v）", Details{Length: n.slow.length}.Fill(n.slow.harm), n.slow.usual)
+	case n.left != nil:
+		return n.left.harm()
+	case n.Reason == notGranted:
+		return i18n.Sprintf("%v both believe that they hold the lock, which the store never gave to %v",
+			"%v 都以为自己持锁，而存储从未把锁给过 %v", names(n.believers(v.Step)), n.neverGranted(v))
+	case n.Reason == neverTold:
+		return i18n.Sprintf("%v loses the lock, and still believes that it holds it after the store's next answer",
+			"%v 丢了锁，却在存储再次应答之后仍以为自己持有", n.earlierBeliever(v))
+	case n.Reason == toldLate:
+		return i18n.Sprintf("another client gets the lock before %v is told of its loss",
+			"%v 还没得知锁已丢失，另一个客户端就拿到了锁", n.earlierBeliever(v))
+	}
+	return i18n.Text{}
+}
+
 func (s *incident) twoHolders(lock string) (i18n.Text, bool) {
 	earlier := s.before.Believers(lock)
 	joined := slices.DeleteFunc(s.after.Believers(lock), func(name string) bool { return slices.Contains(earlier, name) })
@@ -182,10 +205,5 @@ func (s *incident) herd(string) (i18n.Text, bool) {
 
 // last returns the latest matching event before the violation, or nil.
 func (s *incident) last(matches func(*trace.Event) bool) *trace.Event {
-	for step := s.event.Step - 1; step > 0; step-- {
-		if e := s.trace.Event(step); matches(e) {
-			return e
-		}
-	}
-	return nil
+	return lastEvent(s.trace, s.event.Step-1, matches)
 }

@@ -21,12 +21,17 @@ type reportJSON struct {
 	Stories    []findingJSON `json:"stories"`
 	Slow       []findingJSON `json:"slow,omitempty"`
 	Unrepeated []string      `json:"unrepeated,omitempty"`
+	Accepted   []Name        `json:"accepted,omitempty"`
+	Coverage   Coverage      `json:"coverage"`
 	Tried      Tried         `json:"tried"`
 	Ending     EndReason     `json:"ending"`
 }
 
 type findingJSON struct {
+	Name       Name                `json:"name,omitzero"`
 	Verdict    Verdict             `json:"verdict"`
+	Reason     Reason              `json:"reason,omitempty"`
+	Evidence   evidenceJSON        `json:"evidence"`
 	Limit      Limit               `json:"limit,omitempty"`
 	Classes    []story.Class       `json:"classes"`
 	Sentence   string              `json:"sentence"`
@@ -43,13 +48,18 @@ type findingJSON struct {
 	Scenario string        `json:"scenario"`
 }
 
+type evidenceJSON struct {
+	ReferenceRuns int `json:"reference_runs"`
+	Replays       int `json:"replays"`
+}
+
 // WriteJSON writes the report as described in docs/break.md, with sentences in lang.
 func (r *Report) WriteJSON(w io.Writer, lang i18n.Lang) error {
 	enc := json.NewEncoder(w)
 	enc.SetIndent("", "  ")
 	return enc.Encode(reportJSON{
 		Version: 1, Subject: r.Subject, Reference: r.Reference, Tried: r.Tried, Ending: r.Ending, Unrepeated: r.Unrepeated,
-		Outcome: r.Result(), Core: r.Core,
+		Outcome: r.Result(), Core: r.Core, Accepted: r.Accepted, Coverage: r.Coverage,
 		Findings: encode(r.Findings, lang), Limits: encode(r.Limits, lang), Stories: encode(r.Stories, lang),
 		Slow: encode(r.Slow, lang),
 	})
@@ -59,6 +69,7 @@ func encode(findings []*Finding, lang i18n.Lang) []findingJSON {
 	out := []findingJSON{}
 	for _, f := range findings {
 		j := findingJSON{
+			Name: f.Name, Reason: f.Reason, Evidence: evidenceJSON{f.ReferenceRuns, f.Replays},
 			Verdict: f.Verdict, Limit: f.Limit, Classes: classesOf(f.Story), Sentence: f.Sentence(lang), Violation: f.Violation,
 			Deviations: append([]story.Deviation{}, f.Story.Deviations...), Lost: f.Lost, Line: f.Line, Scenario: string(f.Narrated(lang)),
 		}

@@ -1,9 +1,7 @@
 package search
 
 import (
-	"cmp"
 	"context"
-	"fmt"
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/sim/story"
@@ -14,12 +12,12 @@ type Verdict string
 
 // The verdicts.
 const (
-	// Defect means that the reference lock withstands the same.
+	// Defect means that the lock could have avoided the harm.
 	Defect Verdict = "defect"
 	// KnownLimit means that a correct lock breaks in this way too, or that the lock
 	// declares the [Limit].
 	KnownLimit Verdict = "limit"
-	// Slow means that nothing breaks, but a library's lock is of no use to anybody for half a TTL or more.
+	// Slow means that nothing breaks, but the lock is of no use to anybody for half a TTL or more.
 	Slow Verdict = "slow"
 	// Unexplained means that no known limit applies, and the reference does no better. The
 	// cause may be the lock, or the scenario's steps and checks.
@@ -27,22 +25,43 @@ const (
 	// Panic and Stuck mean that the lock's code did not get through the run.
 	Panic Verdict = "panic"
 	Stuck Verdict = "stuck"
+
+	dismissed Verdict = "not shown"
 )
 
-// Suspect is a story that failed, before it is shrunk.
+// severity says what is at stake in a workload or a rule.
+type severity int
+
+const (
+	harmful severity = iota // two holders, wrong data or a lock that nobody can get
+	costly                  // time, work or a warning; the search goes on for something worse
+)
+
+// Judgement is the result of the first rule that fits a symptom.
+type Judgement struct {
+	Verdict  Verdict
+	Reason   Reason
+	Evidence Evidence
+}
+
+// Evidence holds what a judgement rests on, besides the story's own run.
+type Evidence struct {
+	// Limit is the known limit that fits, if any. A defect has one if the lock could have avoided it.
+	Limit Limit
+	// ReferenceRuns counts the similar stories that the reference lock has run and passed.
+	ReferenceRuns int
+}
+
+// Suspect is a symptom and its story, before that is shrunk.
 type Suspect struct {
 	Outcome
-	// Invariant is the broken one. It is empty if the lock panicked or got stuck.
-	Invariant string
+	symptom
+	Judgement
 
-	workload      *Workload
-	role          Role // of the client that the last deviation strikes
-	verdict       Verdict
-	limit         Limit // the known limit that fits, if any; a Defect has one if the reference avoids it
-	referenceRuns int   // similar stories that the reference has passed
-	untold        untold
-	line          string // of the panic or the stuck run
-	finding       *Finding
+	workload *Workload
+	role     Role   // of the client that the last deviation strikes
+	line     string // of the panic or the stuck run
+	finding  *Finding
 }
 
 // mishapSuspect returns the suspect for a panic or a stuck run, and nil for any other outcome.
@@ -51,9 +70,11 @@ func mishapSuspect(w *Workload, o Outcome) *Suspect {
 	if verdict == "" {
 		return nil
 	}
-	return &Suspect{Outcome: Outcome{Story: o.finite(), Err: o.Err}, workload: w, verdict: verdict, line: line}
+	run := Outcome{Story: o.finite(), Err: o.Err}
+	return &Suspect{Outcome: run, Judgement: Judgement{Verdict: verdict}, workload: w, line: line}
 }
 
+func (n *Suspect) name() Name      { return nameOf(n.symptom, n.Story) }
 func (n *Suspect) faultless() bool { return len(n.Story.Deviations) == 0 }
 func (n *Suspect) combined() bool  { return len(n.Story.Deviations) > 1 }
 
@@ -65,102 +86,78 @@ func (n *Suspect) class() story.Class {
 	return n.Story.Deviations[len(n.Story.Deviations)-1].Class
 }
 
-// grave reports whether the suspect is a defect that does harm, rather than one that costs
-// time or work, or only comes with a known limit.
+// grave reports whether the suspect is a defect that does harm.
 func (n *Suspect) grave() bool {
-	return n.verdict == Defect && n.workload.Name != crowd && n.workload.Name != renewals && n.untold != toldLate
+	return n.Verdict == Defect && n.workload.severity == harmful && n.Reason.rule().severity == harmful
 }
 
-// referenceJudge gives verdicts by comparing the subject with its reference lock. An
-// interrupted comparison stays in its caches, so its search must not continue after that.
-type referenceJudge struct {
-	subject    Subject
-	opts       Options
-	fixedLease bool // the subject never renews
-	surveys    map[surveyKey]*survey
-	shared     map[limitKey]bool // the known limits that the reference has too
-	seen       map[string]bool   // one suspect stands for all with the same key
-}
-
-func newReferenceJudge(subject Subject, workloads []*Workload, opts Options) *referenceJudge {
-	renews := slices.ContainsFunc(workloads, func(w *Workload) bool { return w.Name == renewals })
-	return &referenceJudge{
-		subject: subject, opts: opts, fixedLease: !subject.isScenario() && !renews,
-		surveys: map[surveyKey]*survey{}, shared: map[limitKey]bool{}, seen: map[string]bool{},
+// in returns the same symptom in another run, not judged yet, or nil if that run does not have it.
+func (n *Suspect) in(o Outcome) *Suspect {
+	symptoms := n.workload.symptoms(o)
+	i := slices.IndexFunc(symptoms, n.like)
+	if i < 0 {
+		return nil
 	}
+	return &Suspect{Outcome: o, symptom: symptoms[i], workload: n.workload, role: n.role}
 }
 
-// accept implements [Plan.Judge].
-func (j *referenceJudge) accept(ctx context.Context, n *Suspect) bool {
-	if n.Err == nil {
-		if j.setVerdict(ctx, n); ctx.Err() != nil { // the comparison is incomplete
-			return false
+// hearing is what a rule may look at.
+type hearing struct {
+	*Suspect
+	subject Subject
+	// referenceDoesBetter runs the reference lock, which takes time.
+	referenceDoesBetter func() bool
+}
+
+// decide sets the suspect's judgement.
+func (h *hearing) decide() {
+	h.Evidence = Evidence{Limit: Leftover}
+	if h.broken {
+		h.Evidence.Limit = h.Limit(h.Invariant)
+	}
+	for _, r := range rules {
+		if r.fits(h) {
+			h.Verdict, h.Reason = r.verdict, r.reason
+			break
 		}
 	}
-	if n.verdict == Unexplained && j.subject.isLibrary() && !j.subject.isScenario() {
-		return false // the reference does no better, in a workload that the library's author did not choose
-	}
-	key, broken := j.key(n, n.Invariant), n.Broken()
-	follows := func(earlier string) bool { return j.seen[j.key(n, earlier)] && n.Limit(earlier) == "" }
-	isNew := !j.seen[key] && !slices.ContainsFunc(broken[:max(0, slices.Index(broken, n.Invariant))], follows)
-	j.seen[key], n.Trace = j.seen[key] || isNew, nil // a trace can be large, and a finding replays its story
-	return isNew
-}
-
-// key is equal for suspects of which one can stand for all. It takes long to confirm a library's
-// defect, so one for each invariant is enough, unless each class is asked for.
-func (j *referenceJudge) key(n *Suspect, invariant string) string {
-	if n.grave() && j.subject.isLibrary() && !j.opts.EachClass {
-		return invariant
-	}
-	if n.Err != nil {
-		return fmt.Sprintf("%s %s", n.verdict, n.line)
-	}
-	return fmt.Sprintf("%s %s %d %s", n.verdict, n.limit, j.rank(n), classesOf(n.Story))
-}
-
-func (j *referenceJudge) setVerdict(ctx context.Context, n *Suspect) {
-	switch n.limit, n.untold = n.Limit(n.Invariant), n.Outcome.untold(n.Invariant); {
-	case j.subject.reference() == "":
-	case n.limit == "":
-		n.referenceRuns = j.compare(ctx, n)
-	case j.subject.isLibrary():
-		n.referenceRuns = j.compareLibrary(ctx, n)
-	default:
-		n.referenceRuns = j.compareLimit(ctx, n)
-	}
-	switch {
-	case n.referenceRuns > 0:
-		n.verdict = Defect
-	case n.limit != "":
-		n.verdict = KnownLimit
-	default:
-		n.verdict = Unexplained
+	if !h.broken && h.Verdict != KnownLimit {
+		h.Evidence.Limit = ""
 	}
 }
 
-// rank orders suspects by how much they say; lower is better. Defects come first, those that no limit
-// would explain before the others. Among the rest, single faults come before combinations.
-func (j *referenceJudge) rank(n *Suspect) int {
-	asked := !n.faultless() || len(j.opts.Only) == 0 // with Only, the chosen classes come first
-	first := []bool{
-		n.grave() && asked && n.limit == "",
-		n.grave() && asked,
-		n.grave(),
-		n.verdict == Defect && asked,
-		n.verdict == Defect,
-		n.faultless() && asked && (n.verdict == Unexplained || j.subject.reference() == ""),
-		n.verdict == Unexplained && asked && !n.combined() && aboutSafety(n.Invariant),
+// judge applies the rules. An interrupted comparison with the reference lock stays in its caches,
+// so its search must not continue after that.
+type judge struct {
+	subject Subject
+	opts    Options
+	surveys map[surveyKey]*survey
+	shared  map[limitKey]bool // the known limits that the reference has too
+}
+
+func newJudge(subject Subject, opts Options) *judge {
+	return &judge{subject: subject, opts: opts, surveys: map[surveyKey]*survey{}, shared: map[limitKey]bool{}}
+}
+
+// hear sets a suspect's judgement, which is incomplete if ctx ends.
+func (j *judge) hear(ctx context.Context, n *Suspect) {
+	h := hearing{Suspect: n, subject: j.subject, referenceDoesBetter: func() bool {
+		n.Evidence.ReferenceRuns = j.compare(ctx, n)
+		return n.Evidence.ReferenceRuns > 0
+	}}
+	h.decide()
+}
+
+// upholds reports whether a variation of a suspect's story gets the same judgement. The reference
+// runs only that variation: the similar stories have not changed.
+func (j *judge) upholds(ctx context.Context, n *Suspect, variation Outcome) bool {
+	other := n.in(variation)
+	if other == nil || other.broken != n.broken {
+		return false
 	}
-	if i := slices.Index(first, true); i >= 0 {
-		return i
-	}
-	harm := slices.Index(limitsByHarm, cmp.Or(n.limit, Outage))
-	if n.verdict == Unexplained && aboutSafety(n.Invariant) {
-		harm = -1
-	}
-	if n.combined() || !asked {
-		harm += len(limitsByHarm) + 1
-	}
-	return len(first) + harm
+	h := hearing{Suspect: other, subject: j.subject, referenceDoesBetter: func() bool {
+		return n.Evidence.ReferenceRuns > 0 && j.referencePasses(ctx, n, variation.Story)
+	}}
+	h.decide()
+	return other.Reason == n.Reason && other.Evidence.Limit == n.Evidence.Limit
 }

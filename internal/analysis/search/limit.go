@@ -32,6 +32,8 @@ const (
 	Unreplicated Limit = "unreplicated"
 	// LostLease means that a fault costs a working holder its lease.
 	LostLease Limit = "lost-lease"
+	// Leftover means that a fault leaves the lock taken by a client that is done with it, until its lease ends.
+	Leftover Limit = "leftover"
 )
 
 type advisedLimit struct {
@@ -58,6 +60,8 @@ var limitTable = []advisedLimit{
 		"故障本身加上等待租约到期的时间，超过了 bound 允许的时长。")},
 	{LostLease, i18n.New("A holder that cannot renew its lease in time loses it. Stop the work when the lease ends.",
 		"持有者来不及续期，就会失去租约。租约结束时请停止工作。")},
+	{Leftover, i18n.New("A call that fails can leave the lock taken until its lease ends. Choose a TTL that the others can wait for.",
+		"调用失败后，锁可能一直被占到租约到期。请选一个其他客户端等得起的 TTL。")},
 }
 
 // limitsByHarm lists the known limits, the most harmful first.
@@ -75,10 +79,12 @@ func (l Limit) Advice() i18n.Text {
 
 // Limit returns the known limit that explains why the run broke an invariant, or "" if
 // none does. The run must have broken it.
-func (o Outcome) Limit(invariant string) Limit {
-	v := o.violation(invariant)
+func (o Outcome) Limit(invariant string) Limit { return o.limitOf(o.violation(invariant)) }
+
+func (o Outcome) limitOf(v trace.StepViolation) Limit {
+	invariant := v.Invariant
 	info, _ := check.Find(invariant)
-	if slices.Contains(liveness, invariant) {
+	if info.Liveness {
 		return o.outage(invariant)
 	}
 	acts := info.Topic == check.Data || invariant == "one-at-work"
@@ -86,19 +92,21 @@ func (o Outcome) Limit(invariant string) Limit {
 	world := o.Trace.At(v.Step)
 	forgets := overlap || invariant == "tokens-grow" || invariant == "no-false-renewal"
 	switch {
+	case o.undisturbed(v):
+		return ""
 	case invariant == "no-lost-lease":
 		return LostLease
 	case forgets && o.struck(v, reveals(LostState)):
 		return LostState
 	case forgets && o.struck(v, reveals(Unreplicated)):
 		return Unreplicated
-	case invariant == "no-stale-write" && o.fenced(), !overlap:
+	case invariant == "no-stale-write" && o.fenced(), !overlap, o.neverGranted(v) != "":
 		return ""
 	case acts && o.lostGrant(v):
 		return Unfenced
 	case slices.ContainsFunc(world.Actors, pausedHolder):
 		return PausedHolder
-	case o.struck(v, reveals(Revoked)), o.connectionBound() && o.struck(v, func(c *Class) bool { return c.disconnects }):
+	case o.struck(v, reveals(Revoked)), probed(o.Story.Base).connectionBound && o.struck(v, disconnects):
 		return Revoked
 	case o.unnoticed(v):
 		return Unnoticed
@@ -106,8 +114,7 @@ func (o Outcome) Limit(invariant string) Limit {
 	return ""
 }
 
-// liveness lists the invariants that break when something takes longer than the bound.
-var liveness = []string{"eventual-release", "no-forgotten-waiter", "no-orphan", "no-long-wait", "no-lost-permit"}
+func disconnects(c *Class) bool { return c.disconnects }
 
 func pausedHolder(a trace.ActorView) bool { return a.State == trace.StatePaused && len(a.Beliefs) > 0 }
 
@@ -123,13 +130,6 @@ func (o Outcome) struck(v trace.StepViolation, matches func(*Class) bool) bool {
 func (o Outcome) fenced() bool {
 	resource := paramsOf(o.Story.Base)["resource"]
 	return resource == "fenced" || resource == "fenced-by-grant"
-}
-
-// connectionBound reports whether the lock ends with its connection.
-func (o Outcome) connectionBound() bool {
-	reference := ReferenceOf(paramsOf(o.Story.Base)["kind"])
-	l := libraryOf(o.Story.Base)
-	return reference == "rowlock" || reference == "sessionlock" || l != nil && l.Connected
 }
 
 // lostGrant reports whether the store had ended a grant before the violation, without
@@ -197,4 +197,9 @@ func revivedGrant(d story.Deviation, sc scale, invariant string) time.Duration {
 func aboutSafety(invariant string) bool {
 	info, _ := check.Find(invariant)
 	return info.Topic != check.Lock
+}
+
+func aboutLiveness(invariant string) bool {
+	info, _ := check.Find(invariant)
+	return info.Liveness
 }

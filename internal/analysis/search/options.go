@@ -31,6 +31,8 @@ type Options struct {
 	Budget time.Duration
 	// WholeCore keeps the Budget from ending the search before its core is done: see [Report.Core].
 	WholeCore bool
+	// AfterCore is the most stories to try after the core; 0 means no limit.
+	AfterCore int
 	// Seed chooses the samples and combinations. The runs themselves do not use it.
 	Seed uint64
 	// Faults is the most deviations in a story, up to MaxFaults; 0 means DefaultFaults.
@@ -38,8 +40,11 @@ type Options struct {
 	// Only, unless empty, lists the classes of [AllClasses] to try, and Skip those to leave
 	// out. The workloads always run once without a deviation.
 	Only, Skip []story.Class
-	// EachClass makes the search go on after a defect, until it has tried the single
-	// deviations of the other classes, and fills [Report.Stories].
+	// Accept names the findings that do not count. The search goes on past them.
+	Accept []Name
+	// FinishCore makes the search try the rest of its core after a defect, and fills [Report.Stories].
+	FinishCore bool
+	// EachClass does the same, and also tries all single deviations of the classes without a defect.
 	EachClass bool
 	// DefectsOnly keeps all but defects out of [Report.Stories], which saves shrinking the rest.
 	DefectsOnly bool
@@ -48,7 +53,7 @@ type Options struct {
 	// Workers is the number of concurrent runs; 0 means one for each processor, up to 16.
 	Workers int
 	// Progress, unless nil, is called after each story, on the caller's goroutine. See [Report.Core].
-	// found means that a library's defect is confirmed, and only the rest of its core is left.
+	// found means that a defect is confirmed, and only the rest of the core is left.
 	Progress func(t Tried, core int, found bool)
 }
 
@@ -75,6 +80,16 @@ func (o Options) wants(c story.Class) bool {
 	return (len(o.Only) == 0 || slices.Contains(o.Only, c)) && !slices.Contains(o.Skip, c)
 }
 
+// allows reports whether a planned story is wanted. One without a fault belongs to no class of Only.
+func (o Options) allows(st story.Story) bool {
+	for _, d := range st.Deviations {
+		if !o.wants(d.Class) {
+			return false
+		}
+	}
+	return len(st.Deviations) <= o.Faults && (len(st.Deviations) > 0 || len(o.Only) == 0)
+}
+
 // within returns a context that ends after the given time, if there is a Budget.
 func (o Options) within(ctx context.Context, left time.Duration) (context.Context, context.CancelFunc) {
 	if o.Budget == 0 {
@@ -92,7 +107,7 @@ func (o Options) workersFor(w *Workload) int {
 // Tried counts the stories of a search.
 type Tried struct {
 	Workloads int `json:"workloads"` // stories without a deviation
-	Singles   int `json:"singles"`   // with one
+	Singles   int `json:"singles"`   // with one, or with other times for the clients
 	// AllSingles is the number of single deviations that the search, or its shard, could try.
 	AllSingles   int `json:"all_singles"`
 	Combinations int `json:"combinations"` // with several
@@ -104,11 +119,11 @@ type Tried struct {
 // Runs returns the number of stories, which [Options.Runs] bounds.
 func (t Tried) Runs() int { return t.Workloads + t.Singles + t.Combinations }
 
-func (t *Tried) add(o Outcome) {
-	switch len(o.Story.Deviations) {
-	case 0:
+func (t *Tried) add(o Outcome, of trial) {
+	switch {
+	case of.base == nil:
 		t.Workloads++
-	case 1:
+	case len(o.Story.Deviations) <= 1:
 		t.Singles++
 	default:
 		t.Combinations++

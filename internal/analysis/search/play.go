@@ -3,7 +3,6 @@ package search
 import (
 	"context"
 	"errors"
-	"iter"
 	"slices"
 	"time"
 
@@ -94,9 +93,30 @@ func (o Outcome) Broken() []string {
 // Breaks reports whether the run broke an invariant.
 func (o Outcome) Breaks(invariant string) bool { return slices.Contains(o.Broken(), invariant) }
 
-// violation returns the first violation of an invariant, which the run must have broken.
-func (o Outcome) violation(invariant string) trace.StepViolation {
-	return slicex.Find(o.Trace.Violations(), func(v trace.StepViolation) bool { return v.Invariant == invariant })
+// violation returns the first violation of an invariant, which the run must have broken. One that
+// no fault can excuse comes first, so that a known limit does not hide it.
+func (o Outcome) violation(invariant string) (first trace.StepViolation) {
+	for _, v := range o.Trace.Violations() {
+		switch {
+		case v.Invariant != invariant:
+		case o.undisturbed(v), o.neverGranted(v) != "":
+			return v
+		case first.Invariant == "":
+			first = v
+		}
+	}
+	return first
+}
+
+// lock returns the name of the story's main lock.
+func (o Outcome) lock() string { return o.Story.Base.Scenario.Lock() }
+
+// end returns the time at which the run was cut off, or else that of its last event.
+func (o Outcome) end() time.Duration {
+	if until := o.finite().Base.Scenario.Until; until != nil {
+		return duration(paramsOf(o.Story.Base), until.Text)
+	}
+	return time.Duration(o.Trace.Event(o.Trace.Len()).At)
 }
 
 func (o Outcome) stuck() bool { return is[*kernel.StallError](o.Err) }
@@ -116,21 +136,4 @@ func mishap(err error) (verdict Verdict, line string) {
 func is[E error](err error) bool {
 	_, ok := errors.AsType[E](err)
 	return ok
-}
-
-func events(t *trace.Trace) iter.Seq[*trace.Event] {
-	return func(yield func(*trace.Event) bool) {
-		for step := 1; step <= t.Len() && yield(t.Event(step)); step++ {
-		}
-	}
-}
-
-// firstEvent returns the first event that matches, or nil.
-func firstEvent(t *trace.Trace, matches func(*trace.Event) bool) *trace.Event {
-	for e := range events(t) {
-		if matches(e) {
-			return e
-		}
-	}
-	return nil
 }

@@ -1,8 +1,3 @@
-// Package search looks for short stories of faults that break a lock. It knows what each
-// kind of lock offers and which reference it imitates, but nothing of its defects.
-//
-// A [Searcher] explores stories and returns the failures that a judge accepts, and a
-// [Shrinker] makes them small. [Search] joins the two, with the reference lock as the judge.
 package search
 
 import (
@@ -28,6 +23,8 @@ type Plan struct {
 	// RoundRuns, if positive, is the length of round n > 1, whose stories have n deviations each.
 	// With 0, the second round is the last one, has no fixed length, and mixes all sizes.
 	RoundRuns int
+
+	observe func(*Workload, Outcome) // unless nil, it gets each run that can be judged
 }
 
 // Searcher explores stories in rounds: first the workloads and every single deviation, then
@@ -40,21 +37,22 @@ type Searcher struct {
 	roundEnd  int         // the value of tried.Combinations that ends the round, with RoundRuns
 	workloads []*Workload // not judged yet
 	queue     []batch
-	pool      pool // runs the first batch of the queue
+	suggested []batch // by the runs of the first batch, which they will follow
+	pool      pool    // runs the first batch of the queue
 	random    rand.PCG
 	deadEnds  int // see maxDeadEnds
 
 	accepted []*Suspect    // not returned yet
 	defect   bool          // a defect was accepted, so combinations are needless
 	finished []story.Class // these have shown a grave defect
-	settled  bool          // the same once a library's core is done, which may show a further defect
+	settled  bool          // a grave defect was accepted, so the search ends with its core
 	done     bool          // further stories cannot improve the answer
 	failure  error         // of a library's driver; it ends the search
 
 	core     int // see Report.Core
 	tried    Tried
 	unjudged []Outcome
-	slow     []slowStory
+	gaps     int           // see Report.gaps
 	spent    time.Duration // of the budget
 }
 
@@ -96,7 +94,7 @@ func (s *Searcher) Next(ctx context.Context) (*Suspect, EndReason) {
 			ending = s.step(budget)
 		} else if i := slices.IndexFunc(s.workloads, (*Workload).stuck); i >= 0 {
 			// This run has left a goroutine behind, so it is reported whatever ends the search.
-			s.record(budget, s.workloads[i], s.workloads[i].Outcome, "")
+			s.record(budget, s.workloads[i], s.workloads[i].Outcome, trial{})
 			s.workloads, ending = nil, ""
 		}
 		if ending != "" {
@@ -123,7 +121,10 @@ func (s *Searcher) ending(ctx, budget context.Context) EndReason {
 	return ""
 }
 
-func (s *Searcher) outOfRuns() bool { return s.opts.Runs > 0 && s.tried.Runs() >= s.opts.Runs }
+func (s *Searcher) outOfRuns() bool {
+	runs := s.tried.Runs()
+	return s.opts.Runs > 0 && runs >= s.opts.Runs || s.opts.AfterCore > 0 && runs >= s.core+s.opts.AfterCore
+}
 
 func (s *Searcher) roundIsFull() bool {
 	return s.round > 1 && s.plan.RoundRuns > 0 && s.tried.Combinations >= s.roundEnd
@@ -133,7 +134,7 @@ func (s *Searcher) roundIsFull() bool {
 func (s *Searcher) step(ctx context.Context) EndReason {
 	switch {
 	case len(s.workloads) > 0:
-		if w := s.workloads[0]; s.record(ctx, w, w.Outcome, "") {
+		if w := s.workloads[0]; s.record(ctx, w, w.Outcome, trial{}) {
 			s.workloads = s.workloads[1:]
 		}
 	case len(s.queue) > 0:
@@ -164,15 +165,15 @@ func (s *Searcher) runBatch(ctx context.Context) {
 	if s.done = s.settled && !b.core; s.done {
 		return
 	}
-	if len(b.candidates) == 0 || slices.Contains(s.finished, b.class) || s.roundIsFull() {
-		s.queue, s.pool = s.queue[1:], pool{}
+	if len(b.trials) == 0 || !b.core && slices.Contains(s.finished, b.class) || s.roundIsFull() {
+		s.queue, s.suggested, s.pool = append(s.suggested, s.queue[1:]...), nil, pool{}
 		return
 	}
-	candidates := b.candidates
-	run := func(i int) Outcome { return s.plan.Run(ctx, b.base.With(candidates[i].Deviation)) }
-	for i, o := range s.pool.outcomes(ctx, s.opts.workersFor(b.workload), len(candidates), run) {
-		if s.record(ctx, b.workload, o, candidates[i].Role) {
-			b.candidates = candidates[i+1:]
+	trials := b.trials
+	run := func(i int) Outcome { return s.plan.Run(ctx, trials[i].story()) }
+	for i, o := range s.pool.outcomes(ctx, s.opts.workersFor(b.workload), len(trials), run) {
+		if s.record(ctx, b.workload, o, trials[i]) {
+			b.trials = trials[i+1:]
 		}
 		if len(s.accepted) > 0 || s.done || ctx.Err() != nil || s.outOfRuns() || s.roundIsFull() {
 			return
@@ -180,35 +181,51 @@ func (s *Searcher) runBatch(ctx context.Context) {
 	}
 }
 
-// record judges a story and counts it. It returns false if the end of ctx has cut the judging short.
-func (s *Searcher) record(ctx context.Context, w *Workload, o Outcome, role Role) bool {
-	err := o.driverFailure()
-	if err != nil && o.Err == nil { // with jitter, a fault may have struck earlier than planned
-		err = s.plan.Run(ctx, w.Story).driverFailure()
-	}
-	if err != nil && ctx.Err() == nil {
-		s.failure, s.done = err, true
-		return false
+// record judges the run of a trial, or for the zero trial that of the workload, and counts it. It
+// returns false if the end of ctx or the driver's failure has cut that short.
+func (s *Searcher) record(ctx context.Context, w *Workload, o Outcome, t trial) bool {
+	if err := s.driverFailure(ctx, o); err != nil && ctx.Err() == nil {
+		// A driver that cannot stand an everyday fault needs mending before anything else. One that
+		// fails in a planned story, or after a defect, must not take the other results with it.
+		if w.tested == "" && !s.defect {
+			s.failure, s.done = err, true
+			return false
+		}
+		s.gaps++
+		o.Trace, o.Err = nil, err
 	}
 	s.judge(ctx, mishapSuspect(w, o))
-	for _, invariant := range o.Broken() {
-		inherited := len(o.Story.Deviations) > 0 && w.Breaks(invariant)
-		if !s.done && !o.Missed && !inherited {
-			s.judge(ctx, &Suspect{Outcome: o, Invariant: invariant, workload: w, role: role})
+	for _, found := range w.symptoms(o) {
+		inherited := t.base != nil && slices.ContainsFunc(w.faultless, found.like)
+		if !s.done && !inherited {
+			s.judge(ctx, &Suspect{Outcome: o, symptom: found, workload: w, role: t.Role})
 		}
 	}
 	if ctx.Err() != nil && !o.stuck() {
 		return false
 	}
-	s.tried.add(o)
-	s.noteSlowness(w, o)
+	s.tried.add(o, t)
 	if o.Err != nil && len(s.unjudged) < maxUnjudged {
 		s.unjudged = append(s.unjudged, o)
 	}
+	if o.judged() {
+		s.followUp(w, o, t)
+		if s.plan.observe != nil {
+			s.plan.observe(w, o)
+		}
+	}
 	if s.opts.Progress != nil {
-		s.opts.Progress(s.tried, s.core, s.settled && len(s.accepted) == 0)
+		s.opts.Progress(s.tried, s.core, s.settled)
 	}
 	return true
+}
+
+func (s *Searcher) driverFailure(ctx context.Context, o Outcome) error {
+	err := o.driverFailure()
+	if err != nil && o.Err == nil { // with jitter, a fault may have struck earlier than planned
+		return s.plan.Run(ctx, story.Story{Base: o.Story.Base}).driverFailure()
+	}
+	return err
 }
 
 // judge passes a suspect, unless it is nil, to the judge, and skips the stories that its verdict makes needless.
@@ -217,20 +234,16 @@ func (s *Searcher) judge(ctx context.Context, n *Suspect) {
 		return
 	}
 	s.accepted = append(s.accepted, n)
-	s.defect = s.defect || n.verdict == Defect
+	s.defect = s.defect || n.Verdict == Defect
 	switch {
-	case n.grave() && !n.combined() && !s.opts.EachClass && libraryOf(n.Story.Base) != nil:
-		s.settled = true
-	case n.verdict == Stuck, n.grave() && (n.combined() || !s.opts.EachClass):
+	case n.Verdict == Stuck:
 		s.done = true
-	case n.grave() && !n.faultless():
+	case !n.grave():
+	case s.round == 1 && s.opts.EachClass:
 		s.finished = append(s.finished, n.class())
+	case s.round == 1 && s.opts.FinishCore:
+		s.settled = true
+	default:
+		s.done = true
 	}
-}
-
-// retract undoes the effect of a grave suspect that has turned out not to count.
-// Another one may have counted before it.
-func (s *Searcher) retract(n *Suspect, another bool) {
-	s.done, s.defect, s.settled = s.failure != nil, another, s.settled && another
-	s.finished = slices.DeleteFunc(s.finished, func(c story.Class) bool { return c == n.class() })
 }

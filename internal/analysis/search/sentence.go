@@ -21,7 +21,7 @@ func (f *Finding) sentence(threshold i18n.Text) i18n.Text {
 		}
 		return i18n.Sprintf("%v, and %v; no fault is needed.", "%v，结果 %v；不需要任何故障。", f.setting, f.harm())
 	}
-	return i18n.Sprintf("%v, and %v%v.", "%v，结果 %v%v。", Outcome{Story: f.Story, Trace: f.Trace}.Causes(), f.harm(), threshold)
+	return i18n.Sprintf("%v, and %v%v.", "%v，结果 %v%v。", f.run().Causes(), f.harm(), threshold)
 }
 
 // Causes tells the story's deviations, without a full stop. It must have at least one.

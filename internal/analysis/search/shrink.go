@@ -114,10 +114,15 @@ func removable(steps []script.Step) int {
 // Shorten makes each deviation that has a threshold end as early as it can.
 func (s *Shrinker) Shorten(ctx context.Context) {
 	for i, d := range s.Best.Story.Deviations {
-		if ClassOf(d.Class).Threshold {
+		if hasThreshold(d) {
 			s.bisect(ctx, i, false)
 		}
 	}
+}
+
+// hasThreshold reports whether a deviation gets worse with its length.
+func hasThreshold(d story.Deviation) bool {
+	return ClassOf(d.Class).Threshold || d.Class == story.Restart && d.Length != restartTime
 }
 
 // Postpone makes each deviation that lasts for an interval begin as late as it can.

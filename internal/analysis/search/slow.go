@@ -1,12 +1,10 @@
 package search
 
 import (
-	"context"
 	"slices"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/story"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -15,6 +13,7 @@ import (
 type slowness struct {
 	// invariant is what a short bound makes of it.
 	invariant string
+	call      Call
 	// classes lists the faults that cannot account for the time themselves.
 	classes []story.Class
 	// watch returns a test that is given the world after each event of one run.
@@ -25,11 +24,11 @@ type slowness struct {
 }
 
 var slownesses = []slowness{
-	{"no-forgotten-waiter", []story.Class{story.Shift, story.Pause}, idle, 0,
+	{"no-forgotten-waiter", Acquire, []story.Class{story.Shift, story.Pause}, idle, 0,
 		i18n.New("a client waits {length} for a lock that has been released", "锁已释放，客户端却还等了 {length}")},
-	{"no-orphan", []story.Class{story.Shift, story.Break, story.Delay, story.Pause, story.Restart}, kept, 0,
+	{"no-orphan", Release, []story.Class{story.Shift, story.Break, story.Delay, story.Pause, story.Restart}, kept, 0,
 		i18n.New("the lock stays taken for {length} after its release has reported success", "释放已报告成功，锁却仍被占用了 {length}")},
-	{"eventual-release", []story.Class{story.Crash, story.Exit}, outlives, 1,
+	{"eventual-release", Hold, []story.Class{story.Crash, story.Exit}, outlives, 1,
 		i18n.New("the lock outlasts its holder by {length}", "持有者退出后，锁还存在了 {length}")},
 }
 
@@ -79,50 +78,29 @@ func (s slowness) longest(o Outcome) (longest time.Duration) {
 	return longest
 }
 
-// slowStory is a story that loses half a TTL or more against its workload.
-type slowStory struct {
+// slowdown is a slowness that lasts half a TTL longer than in the workload's own run.
+type slowdown struct {
 	slowness
-	story       story.Story
-	lost, usual time.Duration
+	length, usual, bound time.Duration
 }
 
-// noteSlowness keeps the first story of each slowness.
-func (s *Searcher) noteSlowness(w *Workload, o Outcome) {
-	faults := o.Story.Deviations
-	if l := libraryOf(o.Story.Base); l == nil || l.Opaque || l.Endless || !o.judged() || len(faults) > 1 || len(o.Broken()) > 0 {
-		return
+// slowdowns returns the slownesses of a run with at most one deviation. The faults of planned
+// stories are long enough to account for any wait.
+func (w *Workload) slowdowns(o Outcome) (out []symptom) {
+	if w.can.endless || w.tested != "" || len(o.Broken()) > 0 {
+		return nil
 	}
+	faults, ttl := o.Story.Deviations, scaleOf(o.Story.Base).ttl
 	for _, kind := range slownesses {
-		known := slices.ContainsFunc(s.slow, func(n slowStory) bool { return n.invariant == kind.invariant })
-		if known || len(faults) > 0 && !slices.Contains(kind.classes, faults[0].Class) {
+		if len(faults) > 0 && !slices.Contains(kind.classes, faults[0].Class) {
 			continue
 		}
-		n := slowStory{slowness: kind, story: o.finite(), lost: kind.longest(o)}
+		s := slowdown{slowness: kind, length: kind.longest(o)}
 		if len(faults) > 0 {
-			n.usual = max(kind.longest(w.Outcome), kind.ttls*scaleOf(o.Story.Base).ttl)
+			s.usual = max(kind.longest(w.Outcome), kind.ttls*ttl)
 		}
-		if n.lost > n.bound() {
-			s.slow = append(s.slow, n)
-		}
-	}
-}
-
-func (n slowStory) bound() time.Duration {
-	return (n.usual + scaleOf(n.story.Base).ttl/2).Truncate(time.Millisecond)
-}
-
-// slowFindings returns the stories that repeat, each with a bound that it breaks.
-func slowFindings(ctx context.Context, stories []slowStory) (out []*Finding) {
-	for _, n := range stories {
-		st := rewritten(n.story, func(sc *script.Scenario) { sc.Checks = []script.Word{{Text: n.invariant}} })
-		st.Base = withParam(st.Base, "bound", n.bound())
-		if f, err := Explain(ctx, st, n.invariant); err == nil {
-			f.Verdict, f.Limit, f.Threshold, f.Neighbour, f.Lost = Slow, "", -1, nil, n.lost-n.usual
-			f.ownHarm = Details{Length: n.lost}.Fill(n.harm)
-			if len(st.Deviations) > 0 {
-				f.ownHarm = i18n.Sprintf("%v, instead of %v", "%v（正常为 %v）", f.ownHarm, n.usual)
-			}
-			out = append(out, f)
+		if s.bound = (s.usual + ttl/2).Truncate(time.Millisecond); s.length > s.bound {
+			out = append(out, symptom{Invariant: kind.invariant, call: kind.call, slow: &s})
 		}
 	}
 	return out

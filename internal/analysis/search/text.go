@@ -8,7 +8,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
-	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/story"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -27,25 +26,23 @@ func (r *Report) Wrapped(lang i18n.Lang, width int) string {
 	if len(r.Findings) == 0 {
 		p.line(0, r.withoutFinding())
 		p.gap()
+		p.coverage(r)
 	}
+	p.accepted(r)
 	if len(r.Slow) > 0 {
 		p.line(0, i18n.New("Slow hand-overs, which break nothing but cost time:", "交接缓慢，不会出错，但浪费时间："))
 		for _, f := range r.Slow {
-			p.item(f.label(), f.Text())
+			p.named(f, f.Text())
 		}
 		p.gap()
 	}
 	p.further(r)
-	if r.library != nil {
-		p.measured(r.library)
+	if len(r.Findings) > 0 && r.can.foreign {
+		p.coverage(r)
 	}
 	if len(r.Unrepeated) > 0 {
 		p.line(0, i18n.Sprintf("A story broke %v, but does not repeat. Likely causes: jitter that is not seeded, or state that an earlier run has left in the driver.",
 			"有一个场景违反了 %v，但无法重现。可能的原因：随机退避没有固定种子，或者驱动程序里残留着上一次运行的状态。", r.Unrepeated[0]))
-	}
-	if len(r.Unjudged) > 0 && r.library != nil {
-		reason, _, _ := strings.Cut(r.Unjudged[0].Err.Error(), "\n")
-		p.line(0, i18n.Sprintf("The first story that could not be judged: %v", "第一个无法判定的场景：%v", reason))
 	}
 	if len(r.inapplicable) > 0 {
 		p.line(0, i18n.Sprintf("Not tried, because it cannot happen with this store and these clients: %v.",
@@ -59,23 +56,27 @@ func (r *Report) Wrapped(lang i18n.Lang, width int) string {
 	return p.String()
 }
 
-// measured says what the search has learnt about a library, and what it has left out for that reason.
-func (p *page) measured(l *ownlock.Library) {
-	if l.TTL > 0 {
-		p.line(0, i18n.Sprintf("The lock keeps its own TTL of %v, and the stories were fitted to it.", "这把锁使用自己的 TTL（%v），各场景已据此调整。", l.TTL))
+// named adds a story under the name by which it can be accepted.
+func (p *page) named(f *Finding, text i18n.Text) {
+	p.line(2, i18n.Same(f.Name.String()))
+	p.line(4, text)
+}
+
+// accepted lists the findings that do not count, and the accepted names that no story has had.
+func (p *page) accepted(r *Report) {
+	list := func(heading i18n.Text, names []Name) {
+		if len(names) == 0 {
+			return
+		}
+		p.line(0, heading)
+		for _, name := range names {
+			p.line(2, i18n.Same(name.String()))
+		}
+		p.gap()
 	}
-	if l.Opaque {
-		p.line(0, i18n.New("No key shows the lock's owner, so only two believers count. Not judged: a lock that stays taken, and who releases or renews it.",
-			"没有哪个键能表明锁归谁，因此只检查是否有两个客户端同时自认为持锁。未检查：锁是否一直被占，以及由谁释放或续期。"))
-	}
-	if l.Renews && !l.Tells && !l.Endless && !l.Opaque {
-		p.line(0, i18n.New("The lock reports no lost lease. Not judged: whether a holder is warned in time.",
-			"这把锁不会报告租约丢失。未检查：持有者能否及时得到警告。"))
-	}
-	if l.Endless {
-		p.line(0, i18n.New("The lock has no expiry, so a crash or a lost release blocks everybody for ever. Waiting was therefore not judged.",
-			"这把锁不会过期，一次崩溃或一次丢失的释放就会让所有人永远等下去，因此没有检查等待。"))
-	}
+	list(i18n.New("Found, but accepted:", "已发现，但已被接受："), r.Accepted)
+	found := func(name Name) bool { return slices.ContainsFunc(r.Accepted, name.covers) }
+	list(i18n.New("Accepted, but not found:", "已被接受，但没有发现："), slices.DeleteFunc(slices.Clone(r.accept), found))
 }
 
 // withoutFinding returns the first sentence of a report that has no story to tell.
@@ -84,8 +85,14 @@ func (r *Report) withoutFinding() i18n.Text {
 	case r.Tried.Runs() < r.Core:
 		return i18n.Sprintf("%v: inconclusive: no defect found, but only %v of the %v core stories were tried. Let the search run longer.",
 			"%v：尚无结论：没有找到缺陷，但只试了 %v 个核心场景（共 %v 个）。请让搜索多运行一会儿。", r.Subject, i18n.Count(r.Tried.Runs()), i18n.Count(r.Core))
+	case r.gaps > 0:
+		return i18n.Sprintf("%v: inconclusive: no defect found, but the driver failed in %v of the %v core stories.",
+			"%v：尚无结论：没有找到缺陷，但驱动程序在 %v 个核心场景中出了故障（共 %v 个）。", r.Subject, i18n.Count(r.gaps), i18n.Count(r.Core))
 	case r.Result() == Inconclusive:
 		return i18n.Sprintf("%v: inconclusive: no defect found that repeats.", "%v：尚无结论：没有找到能够重现的缺陷。", r.Subject)
+	case len(r.Accepted) > 0:
+		return i18n.Sprintf("%v: no defect found besides the accepted findings, and all %v core stories were tried.",
+			"%v：试完了全部 %v 个核心场景，除已接受的发现之外，没有找到缺陷。", r.Subject, i18n.Count(r.Core))
 	}
 	return i18n.Sprintf("%v: no defect found, and all %v core stories were tried. That does not prove that there is none.",
 		"%v：试完了全部 %v 个核心场景，没有找到缺陷，但这不能证明它没有缺陷。", r.Subject, i18n.Count(r.Core))
@@ -106,9 +113,12 @@ func (p *page) further(r *Report) {
 	for _, heading := range slicex.Unique(slicex.Map(rest, func(f *Finding) i18n.Text { return f.heading(advise) })) {
 		p.line(0, heading)
 		for _, f := range slicex.Filter(rest, func(f *Finding) bool { return f.heading(advise) == heading }) {
-			if len(r.Findings) > 0 {
+			switch {
+			case f.Verdict == Defect, len(r.Findings) > 0 && f.Verdict == Unexplained:
+				p.named(f, f.sentence(i18n.Text{}))
+			case len(r.Findings) > 0:
 				p.item(f.label(), f.sentence(i18n.Text{}))
-			} else {
+			default:
 				p.item(f.label(), f.Text())
 			}
 		}
@@ -120,12 +130,12 @@ func (p *page) further(r *Report) {
 func (f *Finding) heading(advise bool) i18n.Text {
 	switch {
 	case f.Verdict == Defect:
-		return i18n.New("It also breaks in these cases, and the reference lock does not:", "下列情况下它也会出错，参考实现则不会：")
+		return i18n.New("Further defects, or the same one under other faults:", "其他缺陷，或同一缺陷在其他故障下的表现：")
 	case f.Verdict == Unexplained:
 		return i18n.New("No known limit explains these, and a reference lock does no better:", "下列情况不属于已知的局限，参考实现也无法避免：")
 	case f.Declared:
 		return f.caveat()
-	case advise && f.Limit == Unnoticed: // a lock that tells its deadline does not have it
+	case advise && (f.Limit == Unnoticed || f.Limit == Leftover): // other locks avoid them
 		return i18n.Sprintf("Known limit of this lock (%v): %v", "这把锁的已知局限（%v）：%v", string(f.Limit), f.Limit.Advice())
 	case advise:
 		return i18n.Sprintf("Known limit of any such lock (%v): %v", "这类锁的已知局限（%v）：%v", string(f.Limit), f.Limit.Advice())
@@ -181,6 +191,9 @@ func (f *Finding) caveat() i18n.Text {
 
 func (p *page) finding(r *Report, f *Finding) {
 	p.line(0, i18n.Sprintf("%v: %v. %v", "%v：%v。%v", r.Subject, resultWords[r.Result()], f.Text()))
+	if f.Err == nil {
+		p.line(0, i18n.Sprintf("Its name: %v", "名称：%v", f.Name.String()))
+	}
 	p.gap()
 	if f.Err != nil {
 		message, _, _ := strings.Cut(f.Err.Error(), "\ngoroutine ") // a stack differs from run to run
@@ -206,8 +219,10 @@ func (f *Finding) meaning(reference string) i18n.Text {
 	case f.Verdict == KnownLimit:
 		return f.caveat()
 	case f.Verdict == Unexplained:
-		return i18n.New("No known limit explains this, and a reference lock does no better. Look at the clients' steps and the checks first.",
-			"这不属于已知的局限，参考实现也无法避免。请先检查客户端的步骤和 check 设置。")
+		return i18n.Sprintf("%v Look at the clients' steps and the checks first.", "%v请先检查客户端的步骤和 check 设置。",
+			noExplanation.rule().text)
+	case f.ReferenceRuns == 0:
+		return i18n.Sprintf("This is a defect. %v", "这是缺陷。%v", f.Reason.rule().text)
 	case f.ReferenceRuns > 1:
 		return i18n.Sprintf("This is a defect: the reference lock, %v, did not show it in %v similar runs.",
 			"这是缺陷：参考实现 %v 在 %v 次类似的运行中都没有这个问题。", reference, i18n.Count(f.ReferenceRuns))

@@ -1,23 +1,17 @@
 package search
 
 import (
-	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
-	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/story"
-	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // Workload is a story without deviations, and its run.
@@ -28,8 +22,10 @@ type Workload struct {
 	// Classes lists the deviations that suit the workload and that its store can suffer.
 	Classes []story.Class
 
-	early   []story.Class
-	setting i18n.Text
+	template
+	can       capabilities
+	faultless []symptom // those of its own run, which its stories inherit
+	planned   []trial
 }
 
 // Workloads returns the subject's workloads, each run once. A panic or a stuck
@@ -41,28 +37,27 @@ func (s Subject) Workloads(ctx context.Context) ([]*Workload, error) {
 	if _, known := script.Kinds[s.Kind]; !known {
 		return nil, fmt.Errorf("unknown kind of lock %q%s", s.Kind, suggest.DidYouMean(s.Kind, slices.Sorted(maps.Keys(script.Kinds))))
 	}
-	var out []*Workload
+	can, out, err := s.measure(ctx)
+	if err != nil {
+		return nil, err
+	}
+	seen := map[requestKind]bool{}
 	for _, t := range catalogue {
-		if !t.suits(ReferenceOf(s.Kind)) || s.leavesOut(t.name) {
+		if !t.suits(s, can) || slices.ContainsFunc(out, (*Workload).stuck) {
 			continue
 		}
-		base := s.Settings
-		var err error
-		if base.Scenario, err = t.scenario(s); err != nil {
-			return nil, err
-		}
-		w, err := t.start(ctx, base)
+		w, err := t.start(ctx, s, can)
 		switch {
-		case err != nil && (len(out) == 0 || ctx.Err() != nil || errors.Is(err, ownlock.ErrDriver)):
+		case endsSearch(ctx, err), err != nil && len(out) == 0:
 			return nil, err
-		case err != nil, w.Err == nil && (t.name == fenced && !hasTokens(w.Trace) || t.name == renewals && w.outlivesFixedLease()):
+		case err != nil: // the lock cannot perform the steps
 			continue
-		case w.Err == nil && t.name == fullLease && s.isLibrary() && !tellsDeadline(w.Trace):
-			continue
+		case w.Err == nil:
+			for _, plan := range t.plans {
+				w.planned = append(w.planned, plan(w, seen)...)
+			}
 		}
-		if out = append(out, w); w.stuck() {
-			break
-		}
+		out = append(out, w)
 	}
 	return out, nil
 }
@@ -72,21 +67,33 @@ func (s Subject) scenarioWorkloads(ctx context.Context) ([]*Workload, error) {
 	if err != nil {
 		return nil, err
 	}
-	if l := libraryOf(base); l != nil && l.TTL > 0 {
-		base = withParam(base, "ttl", l.TTL)
+	can := probed(base)
+	if can.ownTTL > 0 {
+		base = withParam(base, "ttl", can.ownTTL)
 	}
 	t := template{name: variantOf(base).Name.Text, early: AllClasses}
-	w, err := t.start(ctx, base)
+	w, err := t.run(ctx, base, can)
 	if err != nil {
 		return nil, err
 	}
 	return []*Workload{w}, nil
 }
 
-// start runs a workload without deviations.
-func (t template) start(ctx context.Context, base runner.Settings) (*Workload, error) {
-	w := &Workload{Name: t.name, Outcome: Play(ctx, story.Story{Base: base}), early: t.early, setting: t.setting}
+// start runs the workload on a kind of lock, without deviations.
+func (t template) start(ctx context.Context, s Subject, can capabilities) (_ *Workload, err error) {
+	base := s.Settings
+	if base.Scenario, err = t.scenario(s, can); err != nil {
+		return nil, err
+	}
+	return t.run(ctx, base, can)
+}
+
+func (t template) run(ctx context.Context, base runner.Settings, can capabilities) (*Workload, error) {
+	w := &Workload{Name: t.name, Outcome: Play(ctx, story.Story{Base: base}), template: t, can: can}
+	w.faultless = w.symptoms(w.Outcome)
 	switch verdict, _ := mishap(w.Err); {
+	case t.plans != nil: // its errors leave a gap in the core
+		return w, ctx.Err()
 	case w.driverFailure() != nil:
 		return nil, w.driverFailure()
 	case verdict != "":
@@ -118,21 +125,14 @@ func (w *Workload) supports(ctx context.Context, class story.Class) bool {
 	return !is[script.Errors](err)
 }
 
-func hasTokens(t *trace.Trace) bool {
-	return firstEvent(t, func(e *trace.Event) bool { return e.Write != nil && e.Write.Token != 0 }) != nil
-}
-
-// outlivesFixedLease reports whether the work outlasts a lease that was never extended.
-func (w *Workload) outlivesFixedLease() bool {
-	var first int64
-	for e := range events(w.Trace) {
-		for _, b := range e.Beliefs {
-			if first = cmp.Or(first, b.Until); b.Until > first {
-				return false
-			}
+// hasPlaceFor reports whether any story on the workload has a fault of the class.
+func (w *Workload) hasPlaceFor(class story.Class) bool {
+	for _, t := range w.planned {
+		if slices.Contains(classesOf(t.story()), class) {
+			return true
 		}
 	}
-	return first != 0 && w.Breaks("no-lost-lease")
+	return slices.Contains(w.Classes, class) && len(w.Candidates(class)) > 0
 }
 
 // clientsOnly returns settings for the variant alone, without its faults and expectations.
@@ -153,61 +153,4 @@ func clientsOnly(s runner.Settings) (runner.Settings, error) {
 	}
 	s.Scenario, s.Faults = &sc, nil
 	return story.Story{Base: s, Deviations: starts}.Settings()
-}
-
-// withParam returns the settings with another value for a parameter.
-func withParam(s runner.Settings, name string, value time.Duration) runner.Settings {
-	params := map[string]string{}
-	maps.Copy(params, s.Params)
-	params[name], s.Params = trace.Instant(int64(value)), params
-	return s
-}
-
-// duration resolves a literal or a $parameter that the parser has checked.
-func duration(params map[string]string, text string) time.Duration {
-	if name, isRef := strings.CutPrefix(text, "$"); isRef {
-		text = params[name]
-	}
-	d, _ := script.ParseDuration(text)
-	return d
-}
-
-// scale holds the lengths of time that matter in a scenario.
-type scale struct {
-	ttl, latency, bound time.Duration
-	// lag is that of a replica, and downAfter how long the sentinels wait before a failover.
-	lag, downAfter time.Duration
-	// linger is how long the store may keep others out after a lease has ended.
-	linger time.Duration
-	work   time.Duration // the longest work
-	span   time.Duration // all work in a row, after the latest start
-}
-
-// recovery returns how long the store can take to free the lock of a dead holder.
-func (sc scale) recovery() time.Duration { return sc.ttl + sc.linger }
-
-func scaleOf(s runner.Settings) scale {
-	params := paramsOf(s)
-	sc := scale{ttl: duration(params, "$ttl"), latency: duration(params, "$latency"), bound: duration(params, "$bound")}
-	sc.lag, sc.downAfter = duration(params, "$lag"), duration(params, "$down-after")
-	if s.Scenario.StoreOf(params) == "consul" {
-		sc.linger = sc.ttl + duration(params, "$lock-delay")
-	}
-	var latest time.Duration
-	for _, c := range s.Scenario.Clients {
-		for _, step := range c.Steps {
-			if step.At != nil {
-				latest = max(latest, duration(params, step.At.Text))
-			}
-			if step.After != nil {
-				sc.span += duration(params, step.After.Text)
-			}
-			if verb := step.Verb.Text; verb == "work" || verb == "do" {
-				work := duration(params, step.Args[0].Text)
-				sc.work, sc.span = max(sc.work, work), sc.span+work
-			}
-		}
-	}
-	sc.span += latest
-	return sc
 }

@@ -1,0 +1,88 @@
+package search
+
+import (
+	"errors"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/sim/ownlock"
+)
+
+// coverage says what the stories have reached, and what they have not.
+func (p *page) coverage(r *Report) {
+	c := r.Coverage
+	p.line(0, i18n.New("What the search covers:", "本次搜索的覆盖范围："))
+	p.item(i18n.Same("TTL"), c.ttlText(r.can))
+	p.item(i18n.New("renewal", "续期"), c.renewalText(r.can))
+	p.item(i18n.New("lost lock", "丢锁"), c.lossText())
+	p.item(i18n.New("errors", "出错"), c.errorText())
+	if r.can.opaque {
+		p.item(i18n.New("owner", "所有者"), i18n.New(
+			"No key shows it, so only two believers count. Not judged: a lock that stays taken, and who releases or renews it.",
+			"没有哪个键能表明锁归谁，因此只检查是否有两个客户端同时自认为持锁。未检查：锁是否一直被占，以及由谁释放或续期。"))
+	}
+	p.item(i18n.New("not searched", "未搜索"), i18n.New("Threads that share a lock within one process.", "同一进程内多个线程共用一把锁的情况。"))
+	for _, remark := range []i18n.Text{c.restless, c.spent} {
+		if !remark.IsZero() {
+			p.item(i18n.New("worth a look", "值得留意"), remark)
+		}
+	}
+	if len(r.Unjudged) > 0 {
+		o := r.Unjudged[0]
+		reason, output, _ := strings.Cut(o.Err.Error(), "\n")
+		text := i18n.Same(reason)
+		if len(o.Story.Deviations) > 0 {
+			text = i18n.Sprintf("%v: %v", "%v：%v", o.Causes(), reason)
+		}
+		p.item(i18n.New("not judged", "无法判定"), text)
+		if errors.Is(o.Err, ownlock.ErrDriver) {
+			p.block(output)
+		}
+	}
+	p.gap()
+}
+
+func (c Coverage) ttlText(can capabilities) i18n.Text {
+	switch {
+	case can.endless && c.TTL > 0:
+		return i18n.Sprintf("%v, which outlasts every story. Not judged: waiting, and the end of a lease.",
+			"%v，比任何场景都长。未检查：等待，以及租约到期之后的情况。", c.TTL)
+	case can.endless:
+		return i18n.New("None seen: the lock outlasts a crashed holder by 10 minutes or more.", "没有看到：持有者崩溃 10 分钟后，锁依然存在。")
+	case c.TTL == 0:
+		return i18n.New("None: the lock ends with its connection.", "没有：锁随连接一起结束。")
+	case can.ownTTL > 0:
+		return i18n.Sprintf("The lock keeps its own TTL of %v; the stories fit that.", "这把锁使用自己的 TTL（%v），各场景已据此调整。", c.TTL)
+	}
+	return i18n.Sprintf("%v.", "%v。", c.TTL)
+}
+
+func (c Coverage) renewalText(can capabilities) i18n.Text {
+	switch {
+	case c.Renewal:
+		return i18n.New("Seen.", "看到了续期。")
+	case can.foreign && !can.lasts():
+		return i18n.New("No renewal was seen. If the lock has a heartbeat, it has not run or has no effect.",
+			"没有看到续期。如果这把锁有心跳，那么它没有运行，或者没有生效。")
+	}
+	return i18n.New("No renewal was seen.", "没有看到续期。")
+}
+
+func (c Coverage) lossText() i18n.Text {
+	if c.Loss {
+		return i18n.New("A holder was told of a loss.", "看到了持有者得知丢锁。")
+	}
+	return i18n.New("No loss was reported, so no warning was judged.", "从未报告丢锁，因此没有检查警告是否及时。")
+}
+
+func (c Coverage) errorText() i18n.Text {
+	failed := i18n.New("Both acquire and release have failed.", "acquire 和 release 都出过错。")
+	switch len(c.NeverFailed) {
+	case 1:
+		failed = i18n.Sprintf("The call %v never failed.", "%v 从未报错。", string(c.NeverFailed[0]))
+	case 2:
+		failed = i18n.New("The calls acquire and release never failed.", "acquire 和 release 都从未报错。")
+	}
+	return i18n.Sprintf("%v The longest outage was %v, and the longest delay %v.", "%v最长宕机 %v，最长延迟 %v。",
+		failed, c.Outage, c.Delay)
+}

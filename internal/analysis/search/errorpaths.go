@@ -1,0 +1,102 @@
+package search
+
+import (
+	"time"
+
+	"github.com/lockstep-sim/lockstep/sim/story"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// patience returns the longest outage or delay. It is twice the longest default timeout among the
+// common clients, Lettuce's 60 s.
+func (sc scale) patience() time.Duration { return max(2*time.Minute, 2*sc.ttl) }
+
+// afterGivingUp is how long a fault goes on once the lock has given up. The next call fits into it.
+const afterGivingUp = 100 * time.Millisecond
+
+// errorPaths makes each kind of request fail that no earlier workload has, and then goes on using
+// its client. Clients retry by themselves, so a short fault never reaches the lock's error handling.
+func errorPaths(w *Workload, seen map[requestKind]bool) (out []trial) {
+	sc := scaleOf(w.Story.Base)
+	for _, r := range w.firstRound() {
+		if seen[r.requestKind] || r.client != w.tested {
+			continue
+		}
+		seen[r.requestKind] = true
+		out = append(out,
+			trialOf(askingAgain(w.Story.With(r.fault(story.Break, r.writes, 0)), r.sent)),
+			lengthened(w.Story, r, w.storeDown(r.sent, 0)),
+			lengthened(w.Story, r, r.fault(story.Delay, true, 0)))
+		if r.writes {
+			out = append(out, lengthened(w.Story, r, r.fault(story.Delay, false, 0)))
+		}
+		if r.writes && r.call == Acquire { // the server dies between the write and its reply
+			unanswered := w.Story.With(r.fault(story.Break, true, 0))
+			out = append(out, lengthened(unanswered, r, w.storeDown(r.sent+2*sc.latency, 0)))
+		}
+		if r.call == Hold { // a watchdog gives up in silence, so only an outage that it must survive can show that
+			out = append(out, trialOf(w.Story.With(w.storeDown(r.sent, sc.bearable()/2))))
+		}
+	}
+	return out
+}
+
+// lostHolds takes the lock from a holder in ways that need no request, and then goes on using it.
+func lostHolds(w *Workload, _ map[requestKind]bool) []trial {
+	sc := scaleOf(w.Story.Base)
+	work := firstEvent(w.Trace, func(e *trace.Event) bool { return begins(e, Hold) })
+	if work == nil {
+		return nil
+	}
+	at := roundBetween(time.Duration(work.At), time.Duration(work.At)+min(sc.ttl/6, time.Second))
+	pause := story.Deviation{Class: story.Pause, Actor: work.Actor, At: at, Length: sc.recovery() * 3 / 2}
+	// In the one story a renewal discovers the loss, and in the other one the release.
+	paused, resumes := w.Story.With(pause), at+pause.Length
+	return []trial{
+		trialOf(askingAgain(withTime(paused, "first", resumes+sc.ttl/2), resumes+sc.ttl)),
+		trialOf(askingAgain(withTime(paused, "first", 2*at), resumes+afterGivingUp)),
+		lengthened(w.Story, request{client: work.Actor, sent: at}, w.storeDown(at, 0)),
+	}
+}
+
+// storeDown returns a fault that stops the store, which keeps its data.
+func (w *Workload) storeDown(at, length time.Duration) story.Deviation {
+	d := story.Deviation{Class: story.Restart, At: at.Truncate(time.Millisecond), Length: length.Truncate(time.Millisecond)}
+	for _, a := range w.Trace.Header().Actors {
+		if a.Role == trace.RoleStore {
+			d.Actor = a.Name
+			break
+		}
+	}
+	return d
+}
+
+// lengthened tries a fault at its greatest length. If the lock gives up meanwhile, two more stories
+// end the fault just after that, while the lease may still be alive.
+func lengthened(base story.Story, r request, fault story.Deviation) trial {
+	sc := scaleOf(base.Base)
+	lasting := func(length time.Duration) story.Story {
+		d := fault
+		d.Length = length.Truncate(time.Millisecond)
+		// A client that doubles its back-off, with jitter, can stay away for twice the fault again.
+		return withTime(base.With(d), "bound", sc.bound+3*length)
+	}
+	t := trialOf(askingAgain(lasting(sc.patience()), r.sent+sc.patience()+sc.ttl))
+	t.next = func(o Outcome) []trial {
+		gaveUp := firstEvent(o.Trace, func(e *trace.Event) bool {
+			over := ends(e, Acquire) || ends(e, Release) || endsBelief(e, r.client)
+			return over && e.Actor == r.client && time.Duration(e.At) > r.sent
+		})
+		if gaveUp == nil || time.Duration(gaveUp.At) >= r.sent+sc.patience() {
+			return nil
+		}
+		end := time.Duration(gaveUp.At) + afterGivingUp
+		again := end + afterGivingUp
+		if fault.Class == story.Delay { // the next call overtakes the late message
+			again = time.Duration(gaveUp.At)
+		}
+		st := lasting(end - r.sent)
+		return []trial{trialOf(resting(st, end)), trialOf(askingAgain(st, again))}
+	}
+	return t
+}

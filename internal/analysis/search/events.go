@@ -1,0 +1,66 @@
+package search
+
+import (
+	"iter"
+	"slices"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+func events(t *trace.Trace) iter.Seq[*trace.Event] {
+	return func(yield func(*trace.Event) bool) {
+		for step := 1; step <= t.Len() && yield(t.Event(step)); step++ {
+		}
+	}
+}
+
+// firstEvent returns the first event that matches, or nil.
+func firstEvent(t *trace.Trace, matches func(*trace.Event) bool) *trace.Event {
+	for e := range events(t) {
+		if matches(e) {
+			return e
+		}
+	}
+	return nil
+}
+
+// lastEvent returns the last event up to a step that matches, or nil.
+func lastEvent(t *trace.Trace, step int, matches func(*trace.Event) bool) *trace.Event {
+	for ; step > 0; step-- {
+		if e := t.Event(step); matches(e) {
+			return e
+		}
+	}
+	return nil
+}
+
+// calls maps a client's verbs to the calls of its lock.
+var calls = map[string]Call{"acquire": Acquire, "try": Acquire, "work": Hold, "release": Release}
+
+func begins(e *trace.Event, c Call) bool { return e.Kind == trace.KindCall && calls[e.Act().Verb] == c }
+func ends(e *trace.Event, c Call) bool   { return e.Kind == trace.KindReturn && calls[e.Act().Verb] == c }
+
+func endsBelief(e *trace.Event, client string) bool {
+	return slices.ContainsFunc(e.Beliefs, func(b trace.Belief) bool { return b.Actor == client && !b.Holds })
+}
+
+func makesOwner(e *trace.Event, client string) bool {
+	return slices.ContainsFunc(e.Truths, func(t trace.Truth) bool { return t.Owner == client })
+}
+
+// concerns reports whether an event's request names the lock, or a key that is named after it.
+func concerns(e *trace.Event, lock string) bool {
+	named := func(arg string) bool { return strings.Contains(arg, lock) }
+	return e.Request().Lock == lock || slices.ContainsFunc(e.Sent().Args, named)
+}
+
+// lockKey returns the new state of a lock's key, if the event changes it.
+func lockKey(e *trace.Event, lock string) (key trace.KeyChange, changed bool) {
+	for _, c := range e.Changes {
+		if c.Key == lock || c.Lock == lock {
+			return c, true
+		}
+	}
+	return key, false
+}

@@ -1,0 +1,55 @@
+package search
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/sim/ownlock"
+	"github.com/lockstep-sim/lockstep/sim/story"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// endsSearch reports whether the error of a workload is more than a step that the lock cannot perform.
+func endsSearch(ctx context.Context, err error) bool {
+	return err != nil && (ctx.Err() != nil || errors.Is(err, ownlock.ErrDriver))
+}
+
+// groundlessRefusal returns an error if a library's attempt fails before any fault has struck. A
+// lock that nobody gets breaks no invariant, so it would pass.
+func (o Outcome) groundlessRefusal() error {
+	if o.Trace == nil || !probed(o.Story.Base).foreign {
+		return nil
+	}
+	for e := range events(o.Trace) {
+		if slices.ContainsFunc(o.Story.Deviations, func(d story.Deviation) bool { return int64(d.At) <= e.At }) {
+			return nil
+		}
+		switch a := e.Act(); {
+		case !ends(e, Acquire), a.Options["timeout"] != "":
+		case e.Outcome == "error":
+			return fmt.Errorf("%w: without any fault, %s's attempt ends in an error: %s", ownlock.ErrDriver, e.Actor, e.Reply)
+		case e.Outcome == "not-acquired" && a.Verb == "acquire":
+			return fmt.Errorf("%w: %s was told to wait for the lock, but has given up at %s: retry until the wait is over",
+				ownlock.ErrDriver, e.Actor, trace.Instant(e.At))
+		}
+	}
+	return nil
+}
+
+// driverFailure returns an error that names the story if its driver has failed, and otherwise nil.
+func (o Outcome) driverFailure() error {
+	if !errors.Is(o.Err, ownlock.ErrDriver) {
+		return o.groundlessRefusal()
+	}
+	cause := o.Err
+	if inner := errors.Unwrap(cause); errors.Is(inner, ownlock.ErrDriver) {
+		cause = inner // without the position in a workload
+	}
+	settings, err := o.Story.Settings()
+	if err != nil || len(settings.Faults) == 0 {
+		return cause
+	}
+	return fmt.Errorf("%w\nThe story's faults, which may not have struck yet: %q", cause, settings.Faults)
+}

@@ -1,0 +1,132 @@
+package search
+
+import (
+	"time"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// leftover is a stretch of a run in which the lock's owner is a living client that is done with
+// it: its attempt has failed, or its release is over.
+type leftover struct {
+	client string
+	after  Call // Acquire or Release
+	// outcome is that of the call. It is empty for a release that never returns.
+	outcome  string
+	from, to time.Duration
+	open     bool // it lasts to the end of the run
+
+	expires  bool // the key has a time to live
+	renewals int  // after the faults
+	// leases is the length of the stretch after the faults, in TTLs.
+	leases float64
+}
+
+func (l *leftover) length() time.Duration { return l.to - l.from }
+
+func (l *leftover) spans(at int64) bool { return int64(l.from) <= at && at <= int64(l.to) }
+
+// renewed allows for one renewal that was under way.
+func (l *leftover) renewed() bool { return l.renewals > 1 && l.leases > 1 }
+
+// permanent allows for an abandoned session, which its store ends up to a tick late.
+func (l *leftover) permanent() bool { return !l.expires && l.leases > 2 }
+
+// cleanUp returns the time that a client gets to clean up in the background.
+func (sc scale) cleanUp() time.Duration { return min(time.Second, sc.ttl/4).Truncate(time.Millisecond) }
+
+// leftover returns the run's longest leftover, or nil if none outlasts a clean-up.
+func (o Outcome) leftover() *leftover {
+	sc, calm, lock := scaleOf(o.Story.Base), o.calm(), o.lock()
+	var longest, current *leftover
+	finish := func(at time.Duration) {
+		current.to = at
+		current.leases = float64(at-max(current.from, calm)) / float64(sc.ttl)
+		if current.length() > sc.cleanUp() && (longest == nil || current.length() > longest.length()) {
+			longest = current
+		}
+		current = nil
+	}
+	header, clients := o.Trace.Header(), newCallLog(o.Trace)
+	world := header.Start()
+	var expiry int64
+	for e := range events(o.Trace) {
+		world.Apply(e)
+		clients.apply(e)
+		now, before := time.Duration(e.At), expiry
+		if key, changed := lockKey(e, lock); changed {
+			expiry = key.Expires
+		}
+		owner, _ := world.Actor(world.Truth[lock].Owner)
+		unaware := !owner.Gone() && len(owner.Beliefs) == 0
+		if current != nil && (owner.Name != current.client || !unaware) {
+			finish(now)
+		}
+		if last := clients.done[owner.Name]; current == nil && last != nil && unaware {
+			current = &leftover{client: owner.Name, after: calls[last.Act().Verb], outcome: last.Outcome, from: now}
+		} else if current != nil && expiry > before && now > calm {
+			current.renewals++
+		}
+		if current != nil {
+			current.expires = expiry != 0
+		}
+	}
+	if current != nil {
+		current.open = true
+		finish(o.end())
+	}
+	return longest
+}
+
+// callLog follows the clients' calls through a run.
+type callLog struct {
+	// done holds, for each client that neither holds nor asks, the last event of its last call.
+	done       map[string]*trace.Event
+	holds      map[string]int
+	lastReturn map[string]int // the step, in the whole run
+}
+
+func newCallLog(t *trace.Trace) callLog {
+	c := callLog{done: map[string]*trace.Event{}, holds: map[string]int{}, lastReturn: map[string]int{}}
+	for e := range events(t) {
+		if e.Kind == trace.KindReturn {
+			c.lastReturn[e.Actor] = e.Step
+		}
+	}
+	return c
+}
+
+func (c callLog) apply(e *trace.Event) {
+	over := ends(e, Acquire) || ends(e, Release)
+	switch {
+	case begins(e, Acquire):
+		delete(c.done, e.Actor)
+	case ends(e, Acquire) && e.Outcome == "ok":
+		c.holds[e.Actor]++
+	case begins(e, Release):
+		c.holds[e.Actor]--
+		over = c.lastReturn[e.Actor] < e.Step // it hangs
+	}
+	if over && c.holds[e.Actor] == 0 {
+		c.done[e.Actor] = e
+	}
+}
+
+func (l *leftover) harm() i18n.Text {
+	cause := i18n.New("its release has failed", "释放失败")
+	switch {
+	case l.outcome == "not-acquired":
+		cause = i18n.New("its acquire has said no", "得到“未获得锁”的答复")
+	case l.after == Acquire:
+		cause = i18n.New("its acquire has failed", "加锁失败")
+	case l.outcome == "ok":
+		cause = i18n.New("its release has reported success", "释放报告成功")
+	case l.outcome == "":
+		cause = i18n.New("it has called release, which hangs", "调用释放（一直没有返回）")
+	}
+	if l.open {
+		return i18n.Sprintf("%v still owns the lock at the end of the story, although %v", "%v 在%v之后，直到场景结束仍占着锁", l.client, cause)
+	}
+	return i18n.Sprintf("%v owns the lock for %v although %v", "%[1]v 在%[3]v之后，又占着锁达 %[2]v", l.client, l.length(), cause)
+}

@@ -1,0 +1,71 @@
+package search
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/sim/story"
+)
+
+// ranked returns the suspects that have a run, those that say most first. The best finding leads.
+func (r *reporter) ranked() []*Suspect {
+	out := slices.DeleteFunc(slices.Clone(r.suspects), func(n *Suspect) bool { return n.Err != nil })
+	slices.SortStableFunc(out, func(a, b *Suspect) int { return r.rank(a) - r.rank(b) })
+	if best := slices.IndexFunc(out, r.accuses); best > 0 {
+		return slices.Concat(out[best:best+1], out[:best], out[best+1:])
+	}
+	return out
+}
+
+// rank orders suspects by how much they say; lower is better. Defects come first, those that no limit
+// would explain before the others. Among the rest, single faults come before combinations.
+func (r *reporter) rank(n *Suspect) int {
+	asked := !n.faultless() || len(r.opts.Only) == 0 // with Only, the chosen classes come first
+	first := []bool{
+		n.grave() && asked && n.Evidence.Limit == "",
+		n.grave() && asked,
+		n.grave(),
+		n.Verdict == Defect && asked,
+		n.Verdict == Defect,
+		n.faultless() && asked && (n.Verdict == Unexplained || r.subject.reference() == ""),
+		n.Verdict == Unexplained && asked && !n.combined() && aboutSafety(n.Invariant),
+	}
+	if i := slices.Index(first, true); i >= 0 {
+		return i
+	}
+	harm := slices.Index(limitsByHarm, cmp.Or(n.Evidence.Limit, Outage))
+	if n.Verdict == Unexplained && aboutSafety(n.Invariant) {
+		harm = -1
+	}
+	if n.combined() || !asked {
+		harm += len(limitsByHarm) + 1
+	}
+	return len(first) + harm
+}
+
+// sameness reports whether a suspect adds nothing to a finding.
+type sameness func(*Suspect, *Finding) bool
+
+func sameName(n *Suspect, f *Finding) bool  { return f.Name.covers(n.name()) && n.Reason == f.Reason }
+func sameLimit(n *Suspect, f *Finding) bool { return n.Evidence.Limit == f.Limit }
+
+// sameStory keeps a defect for each name, and of the other stories one for each class of fault.
+func sameStory(n *Suspect, f *Finding) bool {
+	if n.Verdict == Defect {
+		return sameName(n, f)
+	}
+	return sameClass(n, f)
+}
+
+// sameClass reports whether a suspect shares a class of fault with a finding. Almost any two
+// faults can add up to an outage or a lost lease, so one story of each is enough.
+func sameClass(n *Suspect, f *Finding) bool {
+	if n.combined() && sameLimit(n, f) && (n.Evidence.Limit == Outage || n.Evidence.Limit == LostLease) {
+		return true
+	}
+	classes := classesOf(f.Story)
+	if n.faultless() {
+		return len(classes) == 0
+	}
+	return slices.ContainsFunc(n.Story.Deviations, func(d story.Deviation) bool { return slices.Contains(classes, d.Class) })
+}

@@ -1,0 +1,68 @@
+package search
+
+import (
+	"maps"
+	"strings"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/sim/runner"
+	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// withParam returns the settings with another value for a parameter.
+func withParam(s runner.Settings, name string, value time.Duration) runner.Settings {
+	params := map[string]string{}
+	maps.Copy(params, s.Params)
+	params[name], s.Params = trace.Instant(int64(value)), params
+	return s
+}
+
+// duration resolves a literal or a $parameter that the parser has checked.
+func duration(params map[string]string, text string) time.Duration {
+	if name, isRef := strings.CutPrefix(text, "$"); isRef {
+		text = params[name]
+	}
+	d, _ := script.ParseDuration(text)
+	return d
+}
+
+// scale holds the lengths of time that matter in a scenario.
+type scale struct {
+	ttl, latency, bound time.Duration
+	// lag is that of a replica, and downAfter how long the sentinels wait before a failover.
+	lag, downAfter time.Duration
+	// linger is how long the store may keep others out after a lease has ended.
+	linger time.Duration
+	work   time.Duration // the longest work
+	span   time.Duration // all work in a row, after the latest start
+}
+
+// recovery returns how long the store can take to free the lock of a dead holder.
+func (sc scale) recovery() time.Duration { return sc.ttl + sc.linger }
+
+func scaleOf(s runner.Settings) scale {
+	params := paramsOf(s)
+	sc := scale{ttl: duration(params, "$ttl"), latency: duration(params, "$latency"), bound: duration(params, "$bound")}
+	sc.lag, sc.downAfter = duration(params, "$lag"), duration(params, "$down-after")
+	if s.Scenario.StoreOf(params) == "consul" {
+		sc.linger = sc.ttl + duration(params, "$lock-delay")
+	}
+	var latest time.Duration
+	for _, c := range s.Scenario.Clients {
+		for _, step := range c.Steps {
+			if step.At != nil {
+				latest = max(latest, duration(params, step.At.Text))
+			}
+			if step.After != nil {
+				sc.span += duration(params, step.After.Text)
+			}
+			if verb := step.Verb.Text; verb == "work" || verb == "do" {
+				work := duration(params, step.Args[0].Text)
+				sc.work, sc.span = max(sc.work, work), sc.span+work
+			}
+		}
+	}
+	sc.span += latest
+	return sc
+}
