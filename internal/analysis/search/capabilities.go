@@ -46,7 +46,7 @@ func probed(s runner.Settings) capabilities {
 	return capabilities{
 		foreign: true, renews: l.Renews && !l.Endless && !l.Connected, tellsLoss: l.Tells,
 		opaque: l.Opaque, endless: l.Endless, connectionBound: l.Connected,
-		ownTTL: l.TTL, afresh: l.Afresh,
+		tryOnly: l.TryOnly, ownTTL: l.TTL, afresh: l.Afresh,
 	}
 }
 

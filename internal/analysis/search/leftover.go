@@ -58,13 +58,14 @@ func (o Outcome) leftover() *leftover {
 		if key, changed := lockKey(e, lock); changed {
 			expiry = key.Expires
 		}
-		owner, _ := world.Actor(world.Truth[lock].Owner)
-		unaware := !owner.Gone() && len(owner.Beliefs) == 0
-		if current != nil && (owner.Name != current.client || !unaware) {
+		owner := world.Truth[lock].Owner
+		a, owned := world.Actor(owner)
+		unaware := owned && !a.Gone() && len(a.Beliefs) == 0
+		if current != nil && (owner != current.client || !unaware) {
 			finish(now)
 		}
-		if last := clients.done[owner.Name]; current == nil && last != nil && unaware {
-			current = &leftover{client: owner.Name, after: calls[last.Act().Verb], outcome: last.Outcome, from: now}
+		if last := clients.done[owner]; current == nil && last != nil && unaware {
+			current = &leftover{client: owner, after: calls[last.Act().Verb], outcome: last.Outcome, from: now}
 		} else if current != nil && expiry > before && now > calm {
 			current.renewals++
 		}
