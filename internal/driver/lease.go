@@ -45,6 +45,7 @@ func (h *lease) Release(context.Context) error {
 		return unsupported("a driver is asked to release only what it has acquired")
 	}
 	a := l.ask(func() {
+		l.released = len(l.leases) == 1 && h.Err() == nil
 		h.End(lock.ErrReleased)
 		l.leases, l.held = slices.Delete(l.leases, i, i+1), l.held-1
 	}, "release")

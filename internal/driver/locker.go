@@ -24,6 +24,7 @@ type locker struct {
 	answer   *line
 	answered clock.Signal
 	opened   bool
+	released bool      // the last call has ended the last hold while that was valid
 	refused  bool      // an attempt has failed
 	name     string    // of the lock that was asked for last
 	valid    time.Time // as told since the last acquire; zero if not
@@ -58,6 +59,10 @@ func (l *locker) await() line {
 func (l *locker) hear(said line) error {
 	switch {
 	case said.word == "lost":
+		if l.released {
+			l.released = false
+			l.env.Wire.Log(ownlock.LateLoss)
+		}
 		for _, h := range l.leases {
 			h.End(lock.ErrLost)
 		}
@@ -141,7 +146,7 @@ func (l *locker) request(name string, r lock.Request, wait time.Duration) (lock.
 	if r.Fixed {
 		words = append(words, millis(r.TTL))
 	}
-	l.name, l.valid = name, time.Time{}
+	l.name, l.valid, l.released = name, time.Time{}, false
 	switch a := l.ask(nil, words...); a.word {
 	case "ok":
 		return l.leases[len(l.leases)-1], nil

@@ -25,7 +25,7 @@ var found = map[homegrown.Mistake]struct {
 	homegrown.RenewalInSeconds:    {30, []string{"eventual-release"}},
 	homegrown.SelectThenWrite:     {30, []string{"only-owner-releases"}},
 	homegrown.LeaseAttachedLater:  {120, []string{"eventual-release"}},
-	homegrown.SessionWithoutTTL:   {150, []string{"eventual-release", "It also breaks in these cases"}},
+	homegrown.SessionWithoutTTL:   {150, []string{"eventual-release", "Further defects"}},
 	homegrown.TakeOverKeepsExpiry: {120, []string{"mutual-exclusion"}},
 	homegrown.ErrorMeansGranted:   {200, []string{"mutual-exclusion"}},
 	homegrown.DeadlineFromReply:   {400, []string{"mutual-exclusion"}},

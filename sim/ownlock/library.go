@@ -40,6 +40,9 @@ type Library struct {
 // broken its protocol. Such a run says nothing about the lock, and ends a search.
 var ErrDriver = errors.New("the driver failed")
 
+// LateLoss is the line for [Wire.Log] when a library reports the loss of a lock that it has released.
+const LateLoss = "lost, after its release"
+
 // Wire connects a library's own client to the simulated store.
 type Wire struct {
 	// Process is the simulated client.

@@ -35,11 +35,10 @@ type template struct {
 // kinds of request that earlier workloads have marked as seen.
 type planner func(w *Workload, seen map[requestKind]bool) []trial
 
-// What workloads need.
-func native(c capabilities) bool          { return !c.foreign }
-func foreign(c capabilities) bool         { return c.foreign }
-func foreignWatchdog(c capabilities) bool { return c.foreign && c.renews }
-func foreignWaiter(c capabilities) bool   { return c.foreign && !c.tryOnly }
+func native(c capabilities) bool { return !c.foreign }
+
+// leaseLocks lists the references that are exclusive leases on one server.
+var leaseLocks = []string{"redis", "zookeeper", "etcd", "sqlite", "postgres", "consul"}
 
 const (
 	threeInTurn = `lock job
@@ -132,7 +131,8 @@ client B: at 100ms await timeout=1m`},
 		needs: func(c capabilities) bool { return native(c) && c.renews }, severity: costly,
 		early: []story.Class{story.Break, story.Drop}, earlyOnly: true, checks: "no-lost-lease", body: loneHolder},
 	{name: "long-wait", setting: i18n.New("B waits for longer than one TTL", "B 的等待超过了一个 TTL"),
-		needs: foreignWatchdog, earlyOnly: true, checks: "mutual-exclusion no-lost-lease", body: `lock job
+		needs:     func(c capabilities) bool { return c.foreign && c.renews },
+		earlyOnly: true, checks: "mutual-exclusion no-lost-lease", body: `lock job
 client A: acquire; work 8s until-lost; release
 client B: at 100ms acquire; work 8s until-lost; release`},
 	{name: "overrun", setting: i18n.New("Two clients ask at once, and work for longer than a lease", "两个客户端同时加锁，而且工作时间都超过租约"),
@@ -147,13 +147,15 @@ until 6s
 client A: try; work $work; release
 client B: at 2s try; release`},
 	{name: "twice", setting: i18n.New("A takes the lock twice", "A 先后两次加锁"),
-		needs: foreign, plans: []planner{errorPaths, lostHolds}, tested: "A", body: holderTwice},
+		only: leaseLocks, plans: []planner{errorPaths, lostHolds}, tested: "A", body: holderTwice},
 	{name: "waits-twice", setting: i18n.New("B waits for the lock, and later takes it again", "B 等到了锁，稍后再次加锁"),
-		needs: foreign, plans: []planner{errorPaths}, tested: "B", body: waiterTwice},
+		only: leaseLocks, plans: []planner{errorPaths}, tested: "B", body: waiterTwice},
 	{name: "impatient", setting: i18n.New("B gives up waiting", "B 放弃等待"),
-		needs: foreign, plans: []planner{errorPaths}, tested: "B", params: "wait=450ms", body: impatientTwice},
+		only: leaseLocks, plans: []planner{errorPaths}, tested: "B", params: "wait=450ms", body: impatientTwice},
 	{name: "release-at-renewal", setting: i18n.New("A releases just as a renewal is due", "A 恰好在续期的时刻释放锁"),
-		needs: foreignWatchdog, plans: []planner{releaseMeetsRenewal}, tested: "A", body: holderTwice},
+		only: leaseLocks, needs: func(c capabilities) bool { return c.renews },
+		plans: []planner{releaseMeetsRenewal}, tested: "A", body: holderTwice},
 	{name: "timeout-at-retry", setting: i18n.New("B's wait ends just as its turn comes", "恰好轮到 B 的时候，它的等待到期了"),
-		needs: foreignWaiter, plans: []planner{timeoutMeetsRetry}, tested: "B", body: impatientTwice},
+		only: leaseLocks, needs: func(c capabilities) bool { return !c.tryOnly },
+		plans: []planner{timeoutMeetsRetry}, tested: "B", body: impatientTwice},
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/story"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -17,7 +18,7 @@ type Coverage struct {
 	// Renewal means that a lease was extended, and Loss that a working holder learnt of its end.
 	Renewal bool `json:"renewal_seen"`
 	Loss    bool `json:"loss_reported"`
-	// NeverFailed lists the calls that have never ended in an error.
+	// NeverFailed lists the calls that have never ended in an error, or given up before their time.
 	NeverFailed []Call `json:"never_failed"`
 	// Outage and Delay are the longest faults of their classes; 0 means none.
 	Outage time.Duration `json:"longest_outage_ns"`
@@ -51,7 +52,7 @@ func (c *Coverage) add(w *Workload, o Outcome) {
 		if e.Kind == trace.KindCall || e.Kind == trace.KindReturn {
 			working[e.Actor] = begins(e, Hold)
 		}
-		if e.Outcome == "error" || e.Outcome == "unknown" {
+		if e.Outcome == "error" || e.Outcome == "unknown" || givesUpEarly(e) {
 			c.NeverFailed = slices.DeleteFunc(c.NeverFailed, func(call Call) bool { return ends(e, call) })
 		}
 	}
@@ -86,10 +87,14 @@ func (o Outcome) renewed() bool {
 	return false
 }
 
-// restless words a request about the lock that a client sends a whole TTL after its last call.
+// restless words a request about the lock that a client sends a whole TTL after its last call, or
+// a loss that it reports after its release.
 func (o Outcome) restless() i18n.Text {
 	clients, ttl := newCallLog(o.Trace), scaleOf(o.Story.Base).ttl
 	for e := range events(o.Trace) {
+		if e.Fact == trace.NewFact("logs", ownlock.LateLoss) {
+			return i18n.Sprintf("Without any fault, %v reports a loss after its release.", "没有任何故障，%v 却在释放之后报告丢锁。", e.Actor)
+		}
 		clients.apply(e)
 		last := clients.done[e.Actor]
 		if last != nil && e.Kind == trace.KindSend && concerns(e, o.lock()) && time.Duration(e.At-last.At) > ttl {
@@ -101,11 +106,11 @@ func (o Outcome) restless() i18n.Text {
 	return i18n.Text{}
 }
 
-// spent words an attempt that ends in an error two TTLs after the faults.
+// spent words an attempt that fails two TTLs after the faults.
 func (o Outcome) spent(client string) i18n.Text {
 	asked := o.attempt(client, o.Trace.Len())
 	failed := firstEvent(o.Trace, func(e *trace.Event) bool {
-		return e.Step > asked.Step && e.Actor == client && ends(e, Acquire) && e.Outcome == "error"
+		return e.Step > asked.Step && e.Actor == client && ends(e, Acquire) && e.Outcome != "ok"
 	})
 	if failed == nil || time.Duration(asked.At)-o.calm() < 2*scaleOf(o.Story.Base).ttl {
 		return i18n.Text{}

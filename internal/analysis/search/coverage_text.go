@@ -1,6 +1,7 @@
 package search
 
 import (
+	"cmp"
 	"errors"
 	"strings"
 
@@ -29,7 +30,11 @@ func (p *page) coverage(r *Report) {
 	}
 	if len(r.Unjudged) > 0 {
 		o := r.Unjudged[0]
-		reason, output, _ := strings.Cut(o.Err.Error(), "\n")
+		err := o.Err
+		if !errors.Is(err, ownlock.ErrDriver) {
+			err = cmp.Or(errors.Unwrap(err), err) // without the position in a workload
+		}
+		reason, output, _ := strings.Cut(err.Error(), "\n")
 		text := i18n.Same(reason)
 		if len(o.Story.Deviations) > 0 {
 			text = i18n.Sprintf("%v: %v", "%v：%v", o.Causes(), reason)

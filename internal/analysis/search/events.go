@@ -39,7 +39,11 @@ func lastEvent(t *trace.Trace, step int, matches func(*trace.Event) bool) *trace
 var calls = map[string]Call{"acquire": Acquire, "try": Acquire, "work": Hold, "release": Release}
 
 func begins(e *trace.Event, c Call) bool { return e.Kind == trace.KindCall && calls[e.Act().Verb] == c }
-func ends(e *trace.Event, c Call) bool   { return e.Kind == trace.KindReturn && calls[e.Act().Verb] == c }
+
+// ends reports whether the event is the return of a call. A skipped step has no outcome.
+func ends(e *trace.Event, c Call) bool {
+	return e.Kind == trace.KindReturn && e.Outcome != "" && calls[e.Act().Verb] == c
+}
 
 func endsBelief(e *trace.Event, client string) bool {
 	return slices.ContainsFunc(e.Beliefs, func(b trace.Belief) bool { return b.Actor == client && !b.Holds })
@@ -63,4 +67,9 @@ func lockKey(e *trace.Event, lock string) (key trace.KeyChange, changed bool) {
 		}
 	}
 	return key, false
+}
+
+// givesUpEarly reports whether the event ends a wait without a time limit, and without the lock.
+func givesUpEarly(e *trace.Event) bool {
+	return e.Outcome == "not-acquired" && e.Act().Verb == "acquire" && e.Act().Options["timeout"] == ""
 }

@@ -14,7 +14,7 @@ import (
 func (p *page) explanation(f *Finding) {
 	for _, m := range f.moments() {
 		if m.repeats > 0 {
-			m.text = i18n.Sprintf("%v (and %v more like it)", "%v（另有 %v 次类似请求）", m.text, m.repeats)
+			m.text = i18n.Sprintf("%v (and %v more like it)", "%v（另有 %v 次类似情况）", m.text, m.repeats)
 		}
 		p.hang("  ", 4, m.text)
 	}
@@ -40,25 +40,33 @@ type moment struct {
 const maxMoments = 8
 
 // moments returns the last faults, expiries, lines of a driver's log and requests about the lock, up to
-// the violation. Within one step of a client, a request that changes no owner counts as a repeat.
+// the violation. Within one step of a client, a further log line, or a request that changes no owner,
+// counts as a repeat.
 func (f *Finding) moments() (out []moment) {
-	lock := f.Story.Base.Scenario.Lock()
+	lock, unbacked := f.run().lock(), f.run().neverGranted(f.Violation)
 	first := map[string]map[string]int{} // the place in out, by client and request
 	for step := 1; step <= f.Violation.Step; step++ {
 		e := f.Trace.Event(step)
-		matters := len(e.Truths)+len(e.Violations) > 0
-		switch request := e.Sent().Name; {
+		client, request := e.Peer, e.Sent().Name
+		logs := e.Fact.ID() == "logs"
+		if logs {
+			client, request = e.Actor, "logs"
+		}
+		// A call matters if its result is not the store's.
+		misleads := ends(e, Acquire) && e.Outcome == "ok" && e.Actor == unbacked
+		leaves := f.left != nil && e.Actor == f.left.client && ends(e, f.left.after) && e.Outcome == f.left.outcome
+		switch {
 		case e.Kind == trace.KindCall:
 			first[e.Actor] = map[string]int{}
 			continue
-		case e.Kind == trace.KindFault, e.Fact.ID() == "logs", matters:
-		case e.Kind != trace.KindExec, !concerns(e, lock), first[e.Peer] == nil:
+		case e.Kind == trace.KindFault, len(e.Truths)+len(e.Violations) > 0, misleads, leaves:
+		case !logs && (e.Kind != trace.KindExec || !concerns(e, lock)), first[client] == nil:
 			continue
-		case first[e.Peer][request] > 0:
-			out[first[e.Peer][request]-1].repeats++
+		case first[client][request] > 0:
+			out[first[client][request]-1].repeats++
 			continue
 		default:
-			first[e.Peer][request] = len(out) + 1
+			first[client][request] = len(out) + 1
 		}
 		out = append(out, moment{at: e.At, text: describe(e)})
 	}

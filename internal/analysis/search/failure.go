@@ -30,7 +30,7 @@ func (o Outcome) groundlessRefusal() error {
 		case !ends(e, Acquire), a.Options["timeout"] != "":
 		case e.Outcome == "error":
 			return fmt.Errorf("%w: without any fault, %s's attempt ends in an error: %s", ownlock.ErrDriver, e.Actor, e.Reply)
-		case e.Outcome == "not-acquired" && a.Verb == "acquire":
+		case givesUpEarly(e):
 			return fmt.Errorf("%w: %s was told to wait for the lock, but has given up at %s: retry until the wait is over",
 				ownlock.ErrDriver, e.Actor, trace.Instant(e.At))
 		}

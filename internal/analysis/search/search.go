@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/story"
 )
 
@@ -191,7 +192,6 @@ func (s *Searcher) record(ctx context.Context, w *Workload, o Outcome, t trial) 
 			s.failure, s.done = err, true
 			return false
 		}
-		s.gaps++
 		o.Trace, o.Err = nil, err
 	}
 	s.judge(ctx, mishapSuspect(w, o))
@@ -203,6 +203,9 @@ func (s *Searcher) record(ctx context.Context, w *Workload, o Outcome, t trial) 
 	}
 	if ctx.Err() != nil && !o.stuck() {
 		return false
+	}
+	if o.Err != nil && w.can.foreign && !is[*kernel.LimitError](o.Err) && s.tried.Runs() < s.core {
+		s.gaps++
 	}
 	s.tried.add(o, t)
 	if o.Err != nil && len(s.unjudged) < maxUnjudged {

@@ -72,7 +72,7 @@ func (t template) checksFor(reference string, can capabilities) []string {
 	switch {
 	case reference == "redis/semaphore" && checks != "no-lost-lease":
 		checks = semaphoreChecks
-	case t.plans != nil && can.renews:
+	case t.plans != nil && can.renews && can.foreign: // other locks have the workload "renewals"
 		checks += " no-lost-lease"
 	}
 	return slicex.Filter(strings.Fields(checks), can.canJudge)

@@ -1,6 +1,7 @@
 package search
 
 import (
+	"slices"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/sim/story"
@@ -31,6 +32,8 @@ func (t trial) story() story.Story {
 	}
 	return t.base.With(t.Deviation)
 }
+
+func (t trial) has(class story.Class) bool { return slices.Contains(classesOf(t.story()), class) }
 
 // request is a request about the lock in a workload's run.
 type request struct {

@@ -56,6 +56,9 @@ func (s Subject) Workloads(ctx context.Context) ([]*Workload, error) {
 			for _, plan := range t.plans {
 				w.planned = append(w.planned, plan(w, seen)...)
 			}
+			if len(w.planned) > 0 && !w.supports(ctx, story.Restart) {
+				w.planned = slices.DeleteFunc(w.planned, func(t trial) bool { return t.has(story.Restart) })
+			}
 		}
 		out = append(out, w)
 	}
@@ -128,7 +131,7 @@ func (w *Workload) supports(ctx context.Context, class story.Class) bool {
 // hasPlaceFor reports whether any story on the workload has a fault of the class.
 func (w *Workload) hasPlaceFor(class story.Class) bool {
 	for _, t := range w.planned {
-		if slices.Contains(classesOf(t.story()), class) {
+		if t.has(class) {
 			return true
 		}
 	}
