@@ -116,3 +116,22 @@ func TestBreak_wrongUsage(t *testing.T) {
 		}
 	}
 }
+
+func TestBreak_accept(t *testing.T) {
+	args := []string{"break", "redis/get-then-delete", "--only", "pause", "--runs", "80"}
+	const name = "only-owner-releases/pause/release"
+	if got := lockstep(args...); got.status != statusDiffers || !strings.Contains(got.stdout, "Its name: "+name) {
+		t.Errorf("got %+v", got)
+	}
+	got := lockstep(append(args, "--accept", name)...)
+	if got.status != statusOK || !strings.Contains(got.stdout, "Found, but accepted:\n  "+name) {
+		t.Errorf("accepted: got %+v", got)
+	}
+}
+
+func TestBreak_strictHasNoClock(t *testing.T) {
+	flags := breakFlags{strict: true, driver: &driverFlags{}}
+	if opts := flags.options(); opts.Budget != 0 || opts.AfterCore == 0 {
+		t.Errorf("got %+v, want a number of stories and no budget", opts)
+	}
+}

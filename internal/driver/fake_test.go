@@ -27,6 +27,7 @@ type host struct {
 	set      func(f *fake, name string) []string
 	release  func(f *fake) []string
 	wait     func(f *fake, again func()) // between two attempts; nil means to poll
+	refused  func(f *fake)               // after it has said no, unless nil
 	renews   bool
 	saysLost bool          // when a renewal is refused
 	renewFor int64         // in TTLs; 0 means one
@@ -183,6 +184,9 @@ func (f *fake) attempt(end time.Duration) {
 			f.watch()
 		case f.now >= end:
 			f.say("no")
+			if f.refused != nil {
+				f.refused(f)
+			}
 		case f.wait != nil:
 			f.wait(f, func() { f.attempt(end) })
 		default:

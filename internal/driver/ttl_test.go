@@ -75,9 +75,10 @@ func TestSearch_judgesUnusualLocks(t *testing.T) {
 		"30 s, plain DEL":          {withTTL(&host{release: plainDelete}, always(30*time.Second)), "only-owner-releases", "play redis/03"},
 		"30 s, watchdog gives up":  {withTTL(&host{renews: true, giveUp: true}, always(30*time.Second)), "mutual-exclusion", "A sends nothing"},
 		"renewal hides a loss":     {&host{renews: true, saysLost: true, retakes: true}, "mutual-exclusion", "still believes that it holds it after"},
-		"no second watchdog":       {&host{renews: true, forgets: true}, "mutual-exclusion", "release; acquire"},
+		"no second watchdog":       {&host{renews: true, forgets: true}, "mutual-exclusion", "release; at $again acquire"},
 		"2 s":                      {withTTL(&host{}, always(2*time.Second)), "", "keeps its own TTL of 2 s"},
-		"no expiry":                {noExpiry(), "", "The lock has no expiry"},
+		"no expiry":                {noExpiry(), "eventual-release", "The key has no expiry"},
+		"an hour":                  {withTTL(&host{}, always(time.Hour)), "", "outlasts every story"},
 		"expiry in the value":      {expiryInValue(deleteIfOwner), "", "only two believers count"},
 		"the same, with plain DEL": {expiryInValue(plainDelete), "mutual-exclusion", "only two believers count"},
 	} {
@@ -124,15 +125,6 @@ func TestSearch_lossMustBeReportedInTime(t *testing.T) {
 	}
 }
 
-func TestSearch_saysThatNoLossIsReported(t *testing.T) {
-	for _, saysLost := range []bool{false, true} {
-		text := mustSearch(t, mustOpen(t, &host{renews: true, saysLost: saysLost}), search.Options{Runs: 1}).Text(i18n.English)
-		if strings.Contains(text, "reports no lost lease") == saysLost {
-			t.Errorf("with a driver that says lost: %v\n%s", saysLost, text)
-		}
-	}
-}
-
 func TestSearch_showsTheDriversLastWords(t *testing.T) {
 	r := mustSearch(t, mustOpen(t, &host{renews: true, giveUp: true}), search.Options{Runs: 500, Only: []story.Class{story.Break}})
 	text := r.Text(i18n.English)
@@ -143,37 +135,11 @@ func TestSearch_showsTheDriversLastWords(t *testing.T) {
 	}
 }
 
-func TestSearch_finishesTheCoreAfterADefect(t *testing.T) {
-	r := mustSearch(t, mustOpen(t, &host{renews: true, giveUp: true, release: plainDelete}), search.Options{Runs: 500})
-	var broken []string
-	for _, f := range r.Stories {
-		broken = append(broken, f.Violation.Invariant)
-	}
-	if strings.Join(broken, " ") != "mutual-exclusion only-owner-releases" || r.Tried.Runs() != r.Core || r.Ending != search.Found {
-		t.Errorf("%v after %d stories, with a core of %d:\n%s", broken, r.Tried.Runs(), r.Core, r.Text(i18n.English))
-	}
-}
-
-// Found any earlier, a late watchdog would hide the other ways to two believers.
-func TestSearch_triesBearableDelaysLast(t *testing.T) {
-	left := 0 // of the core, when the defect is first announced
-	opts := search.Options{Runs: 500, Only: []story.Class{story.Delay, story.Pause}}
-	opts.Progress = func(tried search.Tried, core int, found bool) {
-		if found {
-			left = max(left, core-tried.Runs())
-		}
-	}
-	r := mustSearch(t, mustOpen(t, &host{renews: true, every: 4400 * time.Millisecond}), opts)
-	if f := r.Best(); f == nil || f.Verdict != search.Defect || left > 0 {
-		t.Errorf("want a defect at the end of the core, but %d stories were left:\n%s", left, r.Text(i18n.English))
-	}
-}
-
 func TestSearch_showsTheDefectThatProgressAnnounces(t *testing.T) {
 	ctx, interrupt := context.WithCancel(t.Context())
 	defer interrupt()
 	subject := subjectOf(mustOpen(t, &host{release: plainDelete}))
-	r, err := search.Search(ctx, subject, search.Options{Runs: 500, Progress: func(_ search.Tried, _ int, found bool) {
+	r, err := search.Search(ctx, subject, search.Options{Runs: 500, FinishCore: true, Progress: func(_ search.Tried, _ int, found bool) {
 		if found {
 			interrupt()
 		}

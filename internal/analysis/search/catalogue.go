@@ -62,7 +62,7 @@ client A: acquire; work $work; release; at $look try; release
 client B: at 100ms acquire; work 1s; release; at $again acquire; work $hold; release`
 	impatientTwice = `lock job
 client A: acquire; work $work; release; at $look try; release
-client B: at 100ms acquire timeout=$wait; work 1s; release; at $again acquire; work $hold; release`
+client B: at 100ms acquire timeout=$patience; work 1s; release; at $again acquire; work $hold; release`
 )
 
 // catalogue lists the workloads. The first one that suits a lock must run; the others are
@@ -151,7 +151,7 @@ client B: at 2s try; release`},
 	{name: "waits-twice", setting: i18n.New("B waits for the lock, and later takes it again", "B 等到了锁，稍后再次加锁"),
 		only: leaseLocks, plans: []planner{errorPaths}, tested: "B", body: waiterTwice},
 	{name: "impatient", setting: i18n.New("B gives up waiting", "B 放弃等待"),
-		only: leaseLocks, plans: []planner{errorPaths}, tested: "B", params: "wait=450ms", body: impatientTwice},
+		only: leaseLocks, plans: []planner{errorPaths}, tested: "B", params: "patience=450ms", body: impatientTwice},
 	{name: "release-at-renewal", setting: i18n.New("A releases just as a renewal is due", "A 恰好在续期的时刻释放锁"),
 		only: leaseLocks, needs: func(c capabilities) bool { return c.renews },
 		plans: []planner{releaseMeetsRenewal}, tested: "A", body: holderTwice},

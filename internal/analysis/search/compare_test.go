@@ -1,6 +1,7 @@
 package search
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -75,7 +76,7 @@ func TestWorkloads_renewalsNeedARenewingLock(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := workloads[len(workloads)-1].Name == "renewals"; got != want {
+		if got := slices.ContainsFunc(workloads, func(w *Workload) bool { return w.Name == "renewals" }); got != want {
 			t.Errorf("renew=%s: has the workload: %v", renew, got)
 		}
 	}

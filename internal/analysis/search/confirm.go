@@ -57,7 +57,9 @@ func (n *Suspect) breaking() story.Story {
 	if n.Verdict == Slow {
 		return withTime(st, "bound", n.slow.bound)
 	}
-	return withTime(st, "bound", n.left.length()-time.Millisecond)
+	// A client that is refused near the leftover's end shows the harm.
+	asks := (n.left.to - 2*briefDelay).Truncate(time.Millisecond)
+	return withTime(withWitness(st, "try", asks, time.Second), "bound", asks-n.left.from)
 }
 
 // freshReplays must all agree before a finding is shown, if runs of the lock can differ.

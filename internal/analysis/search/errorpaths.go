@@ -7,9 +7,9 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// patience returns the longest outage or delay. It is twice the longest default timeout among the
+// longestFault returns the longest outage or delay. It is twice the longest default timeout among the
 // common clients, Lettuce's 60 s.
-func (sc scale) patience() time.Duration { return max(2*time.Minute, 2*sc.ttl) }
+func (sc scale) longestFault() time.Duration { return max(2*time.Minute, 2*sc.ttl) }
 
 // afterGivingUp is how long a fault goes on once the lock has given up. The next call fits into it.
 const afterGivingUp = 100 * time.Millisecond
@@ -81,13 +81,14 @@ func lengthened(base story.Story, r request, fault story.Deviation) trial {
 		// A client that doubles its back-off, with jitter, can stay away for twice the fault again.
 		return withTime(base.With(d), "bound", sc.bound+3*length)
 	}
-	t := trialOf(askingAgain(lasting(sc.patience()), r.sent+sc.patience()+sc.ttl))
+	t := trialOf(askingAgain(lasting(sc.longestFault()), r.sent+sc.longestFault()+sc.ttl))
 	t.next = func(o Outcome) []trial {
 		gaveUp := firstEvent(o.Trace, func(e *trace.Event) bool {
-			over := ends(e, Acquire) || ends(e, Release) || endsBelief(e, r.client)
-			return over && e.Actor == r.client && time.Duration(e.At) > r.sent
+			at := time.Duration(e.At)
+			returns := (ends(e, Acquire) || ends(e, Release)) && at >= r.sent // a dead server refuses at once
+			return e.Actor == r.client && (returns || endsBelief(e, r.client) && at > r.sent)
 		})
-		if gaveUp == nil || time.Duration(gaveUp.At) >= r.sent+sc.patience() {
+		if gaveUp == nil || time.Duration(gaveUp.At) >= r.sent+sc.longestFault() {
 			return nil
 		}
 		end := time.Duration(gaveUp.At) + afterGivingUp

@@ -132,7 +132,7 @@ func (r *reporter) findingOf(ctx context.Context, n *Suspect) *Finding {
 	case err == nil:
 		n.finding = f
 	case varies && ctx.Err() != nil:
-	case varies && (errors.Is(err, ErrNotRepeatable) || n.workload.tested != ""):
+	case varies && (errors.Is(err, ErrNotRepeatable) || n.workload.tested != "" || !r.accuses(n)):
 		if r.accuses(n) && len(r.report.Unrepeated) < maxUnrepeated {
 			r.report.Unrepeated = append(r.report.Unrepeated, n.Invariant)
 		}

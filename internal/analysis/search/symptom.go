@@ -1,7 +1,9 @@
 package search
 
 import (
+	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -29,7 +31,7 @@ func (w *Workload) symptoms(o Outcome) (out []symptom) {
 		return nil
 	}
 	var left *leftover
-	if w.can.showsWaste() {
+	if w.can.showsWaste() && strings.Contains(cmp.Or(w.checks, lockChecks), "no-orphan") {
 		left = o.leftover()
 	}
 	for _, invariant := range o.Broken() {

@@ -61,9 +61,9 @@ func (s Subject) handOverBound(can capabilities) string {
 // plannedTimes returns the parameters that planners change. A hold outlasts a lease if it can.
 func plannedTimes(can capabilities) string {
 	if can.renews {
-		return "first=8s hold=8s wait=12s again=18s look=25s"
+		return "first=8s hold=8s patience=12s again=18s look=25s"
 	}
-	return "first=3s hold=3s wait=12s again=18s look=25s"
+	return "first=3s hold=3s patience=12s again=18s look=25s"
 }
 
 // checksFor returns the invariants that the workload checks on a lock.

@@ -36,7 +36,7 @@ func timeoutMeetsRetry(w *Workload, _ map[requestKind]bool) []trial {
 	}
 	// In a queue, the waiter only reads that its turn has come.
 	winner := max(0, slices.IndexFunc(retries, func(r request) bool { return r.writes }))
-	return meetings(w.Story, "wait", retries[winner])
+	return meetings(w.Story, "patience", retries[winner])
 }
 
 // meetings ends a step, whose length is the parameter, just before a request of the lock's timer, with

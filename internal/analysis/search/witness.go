@@ -5,22 +5,22 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/story"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// witnessName is that of the client which a story gets to turn a false belief into two believers.
+// witnessName is that of the client which a story gets to show the harm of a false belief or a leftover.
 const witnessName = "W"
 
 // witness returns a further story if a client believes in a lock that nobody owns, and no known
 // limit would excuse that. Whether such a run breaks an invariant must not depend on the luck
 // that another client asks just then.
 func (w *Workload) witness(o Outcome) []trial {
-	clients := o.Story.Base.Scenario.Clients
-	if w.tested == "" || w.can.opaque || !o.judged() || clients[len(clients)-1].Name.Text == witnessName {
+	if w.tested == "" || w.can.opaque || hasWitness(o.Story) || o.fails("mutual-exclusion") {
 		return nil
 	}
-	if o.fails("mutual-exclusion") {
-		return nil
+	asking := func(verb string, at time.Duration) []trial {
+		return []trial{trialOf(withWitness(o.Story, verb, at, scaleOf(o.Story.Base).ttl/2))}
 	}
 	header, calm := o.Trace.Header(), o.calm()
 	world := header.Start()
@@ -38,10 +38,10 @@ func (w *Workload) witness(o Outcome) []trial {
 		switch {
 		case down && o.neverGranted(v) != "": // a second client must fail in the same way
 			asked := o.attempt(believers[0], step)
-			return o.withWitness(asked.Act().Verb, time.Duration(asked.At))
+			return asking(asked.Act().Verb, time.Duration(asked.At))
 		case down:
 		case o.limitOf(v) == "", w.can.tellsLoss && o.believesOn(believers[0], step):
-			return o.withWitness("try", at)
+			return asking("try", at)
 		}
 	}
 	return nil
@@ -49,12 +49,19 @@ func (w *Workload) witness(o Outcome) []trial {
 
 func isDownStore(a trace.ActorView) bool { return a.Role == trace.RoleStore && a.Gone() }
 
-func (o Outcome) withWitness(verb string, at time.Duration) []trial {
+func hasWitness(st story.Story) bool {
+	return slices.ContainsFunc(st.Base.Scenario.Clients, func(c script.Client) bool { return c.Name.Text == witnessName })
+}
+
+// withWitness adds a client that asks for the lock at a time, unless the story has one.
+func withWitness(st story.Story, verb string, at, work time.Duration) story.Story {
+	if hasWitness(st) {
+		return st
+	}
 	witness := script.Client{Name: script.Word{Text: witnessName}, Steps: []script.Step{
 		{At: &script.Value{Text: trace.Instant(int64(at))}, Verb: script.Word{Text: verb}},
-		{Verb: script.Word{Text: "work"}, Args: []script.Value{{Text: "$work"}}},
+		{Verb: script.Word{Text: "work"}, Args: []script.Value{{Text: trace.Instant(int64(work))}}},
 		{Verb: script.Word{Text: "release"}},
 	}}
-	st := rewritten(o.Story, func(sc *script.Scenario) { sc.Clients = append(slices.Clone(sc.Clients), witness) })
-	return []trial{trialOf(st)}
+	return rewritten(st, func(sc *script.Scenario) { sc.Clients = append(slices.Clone(sc.Clients), witness) })
 }

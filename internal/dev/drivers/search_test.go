@@ -4,6 +4,7 @@ import (
 	"flag"
 	"os"
 	"path/filepath"
+	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -41,7 +42,7 @@ func open(t testing.TB, store, key string, command []string) runner.Settings {
 func searchLock(t testing.TB, store, key string, command []string, opts search.Options) *search.Report {
 	t.Helper()
 	began := time.Now()
-	opts.Seed = *seed
+	opts.Seed, opts.FinishCore = *seed, true
 	logFound := sync.OnceFunc(func() { t.Logf("%s: a defect is confirmed after %.1f s", t.Name(), time.Since(began).Seconds()) })
 	opts.Progress = func(_ search.Tried, _ int, found bool) {
 		if found {
@@ -61,6 +62,11 @@ func searchLock(t testing.TB, store, key string, command []string, opts search.O
 func wantNoAlarm(t *testing.T, store, key string, command []string, stories int) {
 	t.Helper()
 	r := searchLock(t, store, key, command, search.Options{Runs: stories})
+	for _, f := range r.Slow {
+		if !strings.HasSuffix(t.Name(), "/redisson") || f.Name.Call != search.Release { // see docs/libraries.md
+			t.Errorf("--strict would fail with %v: %s", f.Name, f.Sentence(i18n.English))
+		}
+	}
 	if len(r.Findings) > 0 || len(r.Unrepeated) > 0 || r.Tried.Unjudged > 0 || r.Tried.Runs() < stories {
 		t.Errorf("want %d stories, all judged and none suspect:\n%s", stories, r.Wrapped(i18n.English, 120))
 	}
