@@ -28,6 +28,7 @@ type pump struct {
 	inbox  []input
 	wake   clock.Signal
 	hear   func(line) error
+	stale  int // the connections up to this one belong to an earlier run, and end when they are used
 	logged int // lines of the driver's log that the run has recorded
 }
 
@@ -143,6 +144,12 @@ func (p *pump) recordTrouble() {
 
 // forward passes a chunk to the store. The connection's reader reports its end to the driver.
 func (p *pump) forward(c Chunk) {
+	if c.Conn <= p.stale {
+		if !c.Closed {
+			p.send(input{Chunk: Chunk{Conn: c.Conn, Closed: true}})
+		}
+		return
+	}
 	conn := p.conns[c.Conn]
 	if conn == nil {
 		conn = p.env.Wire.Dial(p.node(c.Port), p.address)

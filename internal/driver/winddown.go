@@ -25,6 +25,9 @@ func (old *locker) windDown(store string) (closed bool) {
 		l := newLocker(env)
 		l.attach(old.running)
 		l.ports = old.ports[:1]
+		if store == "zookeeper" { // the new server has not seen their handshakes
+			l.stale = len(old.conns)
+		}
 		env.Clock.Go(func() { l.k.Fail(l.run()) })
 		if l.asked != "" { // it may wait for a reply that the old run has taken with it
 			for id := range len(old.conns) {

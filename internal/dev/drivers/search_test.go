@@ -13,6 +13,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/driver"
 	"github.com/lockstep-sim/lockstep/internal/driver/process"
+	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 )
 
@@ -118,5 +119,34 @@ func TestExamples_leaseEndedOnArrival(t *testing.T) {
 	f := r.Best()
 	if r.Result() != search.Defective || f.Violation.Invariant != "no-lost-lease" || len(f.Story.Deviations) > 0 {
 		t.Fatalf("want a lost lease without a fault:\n%s", r.Wrapped(i18n.English, 120))
+	}
+}
+
+// countingHost counts the drivers that it starts.
+type countingHost struct {
+	driver.Host
+	started int
+}
+
+func (h *countingHost) Start(client *kernel.Process, wake func()) (driver.Instance, error) {
+	h.started++
+	return h.Host.Start(client, wake)
+}
+
+// Starting a driver for each story would make a search twenty times slower.
+func TestOpen_reusesZooKeeperDrivers(t *testing.T) {
+	host, err := process.New(t.Context(), Command(t, "kazoo"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer host.Close()
+	counting := &countingHost{Host: host}
+	l, err := driver.Open(t.Context(), counting, driver.Options{Store: "zookeeper"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer l.Close()
+	if counting.started != 2 {
+		t.Errorf("the probe has started %d drivers for its two clients", counting.started)
 	}
 }
