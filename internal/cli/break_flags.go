@@ -43,7 +43,7 @@ func (a *app) addBreakFlags(cmd *cobra.Command) *breakFlags {
 	flags.Func("shard", "do only part `I/N` of the search, such as 3/16", f.setShard)
 	flags.Func("only", "try only the faults of `CLASS,...` (see above)", addClasses(&f.opts.Only))
 	flags.Func("skip", "leave out the faults of `CLASS,...`", addClasses(&f.opts.Skip))
-	flags.Func("accept", "go on past the known findings `NAME,...`", f.accept)
+	flags.Func("accept", "go on past the known finding `NAME` (repeatable)", f.accept)
 	completeFunc(cmd, "only", completeClasses)
 	completeFunc(cmd, "skip", completeClasses)
 	completeFunc(cmd, "variant", completeVariant)

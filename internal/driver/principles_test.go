@@ -164,6 +164,8 @@ func TestSearch_principles(t *testing.T) {
 			"no-orphan/none/acquire left-without-fault timeout-at-retry", "take back"},
 		"a release meets a renewal": {skipsReleaseWhileRenewing(),
 			"no-orphan/none/release left-without-fault release-at-renewal", "should leave nothing"},
+		"a renewal comes after the lease": {&host{renews: true, saysLost: true, every: 12 * time.Second},
+			"mutual-exclusion/none/hold told-late long-work", "well before the lease ends"},
 		"a renewal has the wrong unit": {&host{renews: true, renewFor: 1000},
 			"eventual-release/exit/hold reference-holds turns", "Check its unit"},
 	} {

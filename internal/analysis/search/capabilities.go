@@ -20,7 +20,6 @@ type capabilities struct {
 
 	renews          bool
 	tellsLoss       bool // of a lease that it renews
-	tellsDeadline   bool
 	timesFixedLease bool // it takes a fixed lease, and tells its deadline
 	givesTokens     bool
 	tryOnly         bool // it cannot wait by itself
@@ -111,10 +110,8 @@ func (s Subject) measure(ctx context.Context) (c capabilities, mishaps []*Worklo
 
 // readLease reads the run of a client that works for longer than the TTL.
 func readLease(c *capabilities, o Outcome) {
-	told := deadlines(o.Trace)
-	c.tellsDeadline = len(told) > 0
 	if !c.foreign { // a foreign holder can believe without renewing
-		c.renews = len(told) != 1 || !o.Breaks("no-lost-lease")
+		c.renews = len(deadlines(o.Trace)) != 1 || !o.Breaks("no-lost-lease")
 	}
 	for e := range events(o.Trace) {
 		if key, changed := lockKey(e, o.lock()); changed {

@@ -70,8 +70,7 @@ client B: at 100ms acquire timeout=$patience; work 1s; release; at $again acquir
 var catalogue = []template{
 	{name: "hand-over", early: []story.Class{story.Shift}, earlyOnly: true, params: "bound=HANDOVER", body: twoInTurn},
 	{name: "turns", early: Classes, body: threeInTurn},
-	{name: "long-work", setting: i18n.New("A holds the lock through several renewals", "A 长时间持锁并多次续期"),
-		needs: func(c capabilities) bool { return c.lasts() || c.tellsDeadline },
+	{name: "long-work", setting: i18n.New("A works for longer than one TTL", "A 的工作时间超过了一个 TTL"),
 		early: []story.Class{story.Partition, story.Expire, story.StoreClock}, checks: lockChecks + " no-false-renewal", body: `lock job
 client A: acquire; work $long until-lost; release
 client B: at 1s acquire; work $work; release`},

@@ -99,8 +99,8 @@ var remedies = []remedy{
 		"An acquire should report success only after the store has granted the lock. A refusal, an error and a timeout all mean no.",
 		"只有存储授予了锁，加锁才能报告成功。被拒绝、出错和超时都意味着没拿到锁。")},
 	{"mutual-exclusion", removesOwnGrant, "redis/03", "", i18n.New(
-		"The holder's own request has removed its lock. Give each hold an owner value of its own, and remove nothing while it lasts.",
-		"持有者自己的请求删掉了它的锁。每次持锁都应使用新的所有者标识，而且持锁期间不要删除任何东西。")},
+		"The holder's own request has removed its lock. Only a release should do that, and only to its own hold: give each hold a new owner value.",
+		"持有者自己的请求删掉了它的锁。只有释放才可以删锁，而且只能删对应的那一次持锁：每次加锁都应使用新的所有者标识。")},
 	{"mutual-exclusion", because(neverTold), "redis/06", "zookeeper/05", i18n.New(
 		"A renewal that does not find the holder's own grant should tell the holder at once.", "续期时如果找不到持有者自己的锁，应当立即通知持有者。")},
 	{"mutual-exclusion", fallsSilent, "redis/23", "zookeeper/05", i18n.New(
@@ -109,6 +109,8 @@ var remedies = []remedy{
 		"Only the store's clock should end a lease, never a client's time of day.", "租约只应由存储的时钟来结束，不能依赖客户端的墙上时间。")},
 	{"mutual-exclusion", both(inCall(Hold), under(story.Partition)), "redis/23", "zookeeper/05", i18n.New(
 		"A holder that cannot reach the store should give up by its own clock, before its lease ends.", "连不上存储的持有者应当按自己的时钟，在租约到期之前放弃。")},
+	{"mutual-exclusion", because(toldLate), "redis/05", "", i18n.New(
+		"A renewal, or else the warning, should come well before the lease ends.", "续期应当远早于租约到期；不续期的话，警告也应如此。")},
 	{"mutual-exclusion", under(story.Delay), "redis/24", "zookeeper/05", i18n.New(
 		"A late message should change nothing: count a lease from when its request was sent, and check the owner in each write.",
 		"迟到的消息不应造成影响：租约要从发出请求时算起，每次写入都要检查所有者。")},

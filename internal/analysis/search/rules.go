@@ -1,8 +1,11 @@
 package search
 
 import (
+	"time"
+
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/story"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // Reason names the rule that has given a verdict.
@@ -69,12 +72,9 @@ var rules = []rule{
 		},
 		i18n.New("The lock can report a loss, but its holder still believes after the store's next answer.",
 			"这把锁能够报告丢锁，可存储再次应答之后，持有者仍以为自己持锁。")},
-	{toldLate, Defect, costly,
-		func(h *hearing) bool {
-			return h.owesWarning() && h.class() == story.Partition && h.Evidence.Limit == Unnoticed
-		},
-		i18n.New("The lock can report a loss, but does not warn a cut-off holder before its lease ends.",
-			"这把锁能够报告丢锁，却没有在租约到期之前警告失联的持有者。")},
+	{toldLate, Defect, costly, (*hearing).warnsLate,
+		i18n.New("The lock can report a loss, and nothing holds its process up, but the warning comes after the lease has ended.",
+			"这把锁能够报告丢锁，进程也没有停顿，警告却在租约到期之后才来。")},
 	{referenceHolds, Defect, harmful,
 		func(h *hearing) bool { return h.Evidence.Limit == "" && h.referenceDoesBetter() },
 		i18n.New("No known limit explains it, and the reference lock does better.",
@@ -115,4 +115,20 @@ func (r Reason) rule() rule {
 func (h *hearing) owesWarning() bool {
 	lost := h.Invariant == "mutual-exclusion" && h.Evidence.Limit != ""
 	return lost && h.workload.can.tellsLoss && len(h.Story.Deviations) == 1
+}
+
+// warnsLate reports whether a holder's own clock could have warned it: it is only cut off, or there
+// is no fault and its warning is later than a timer's imprecision can explain.
+func (h *hearing) warnsLate() bool {
+	if h.Invariant != "mutual-exclusion" || h.Evidence.Limit != Unnoticed {
+		return false
+	}
+	if hasFault(h.Story) {
+		return h.owesWarning() && h.class() == story.Partition
+	}
+	v := h.violation(h.Invariant)
+	holder := h.earlierBeliever(v)
+	end := firstEvent(h.Trace, func(e *trace.Event) bool { return e.Step > v.Step && endsBelief(e, holder) })
+	warned := end != nil && end.State == "" && h.latestCall(holder, end.Step) == Hold
+	return warned && time.Duration(end.At-v.At) > scaleOf(h.Story.Base).ttl/2
 }

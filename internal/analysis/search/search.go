@@ -196,7 +196,7 @@ func (s *Searcher) record(ctx context.Context, w *Workload, o Outcome, t trial) 
 	}
 	s.judge(ctx, mishapSuspect(w, o))
 	for _, found := range w.symptoms(o) {
-		inherited := t.base != nil && slices.ContainsFunc(w.faultless, found.like)
+		inherited := t.base != nil && w.hasWithoutFault(o, found)
 		if !s.done && !inherited {
 			s.judge(ctx, &Suspect{Outcome: o, symptom: found, workload: w, role: t.Role})
 		}

@@ -62,6 +62,16 @@ func (w *Workload) symptoms(o Outcome) (out []symptom) {
 	return append(out, s)
 }
 
+// hasWithoutFault reports whether the workload's own run has a story's symptom too. A known limit
+// there does not stand for a symptom that no limit explains.
+func (w *Workload) hasWithoutFault(o Outcome, s symptom) bool {
+	i := slices.IndexFunc(w.faultless, s.like)
+	if i < 0 || !s.broken {
+		return i >= 0
+	}
+	return w.faultless[i].broken && (w.Limit(s.Invariant) == "" || o.Limit(s.Invariant) != "")
+}
+
 // callToBlame returns the call that has led to a violation.
 func (o Outcome) callToBlame(v trace.StepViolation) Call {
 	e, world := o.Trace.Event(v.Step), o.Trace.At(v.Step)
