@@ -17,42 +17,82 @@ type check struct {
 
 const alone = "client A: try; work 5s until-lost; release"
 
-var basics = []check{
-	{alone, "A.try = ok",
-		i18n.New("A asks for a free lock and does not get it.", "锁明明空着，A 却没有拿到。"), inputs{}},
-	{alone, "owner at 500ms = A",
-		i18n.New("TryLock succeeds, but the store shows no owner. Keep the lock where README.md says.",
-			"TryLock 返回成功，存储里却没有持有者。请把锁存放在 README.md 指定的位置。"), inputs{}},
-	{alone, "A.work = ok",
-		i18n.New("The lease is too short: with a TTL of 6 s, A cannot finish 5 s of work.", "租约太短：TTL 为 6 秒，A 却做不完 5 秒的工作。"), inputs{}},
-	{alone, "owner at 5500ms = none",
-		i18n.New("A calls Unlock, but the lock stays taken.", "A 调用了 Unlock，锁却仍被占着。"), inputs{}},
-	{inTurn, "owner at 5s = B",
-		i18n.New("A releases the lock, but B does not get it.", "A 释放了锁，B 却没有拿到。"), inputs{}},
-	{"client A: acquire; work 8s; release\nclient B: at 100ms acquire; work 3s; release", "B.acquire = ok",
-		i18n.New("A works for longer than the TTL, and B never gets the lock.", "A 的工作时间超过了 TTL，B 始终没有拿到锁。"), inputs{}},
-	{alone + "\nclient B: at 100ms try on=order:420; release on=order:420", "B.try = ok",
-		i18n.New("A holds the lock of order 42, which keeps B from locking order 420.", "A 锁住的是订单 42，B 却因此锁不了订单 420。"), inputs{}},
-	{"client A: try on=order:420; work 3s; release on=order:420\nclient B: at 100ms try on=order:420; release on=order:420", "B.try = not-acquired",
-		i18n.New("B is not refused although A has asked for order 420 first.", "A 先申请了订单 420 的锁，B 却没有被拒绝。"), inputs{}},
-}
+var basics = []check{{
+	clients: alone,
+	expect:  "A.try = ok",
+	complaint: i18n.New("A asks for a free lock and does not get it.",
+		"锁明明空着，A 却没有拿到。"),
+}, {
+	clients: alone,
+	expect:  "owner at 500ms = A",
+	complaint: i18n.New("TryLock succeeds, but the store shows no owner. Keep the lock where README.md says.",
+		"TryLock 返回成功，存储里却没有持有者。请把锁存放在 README.md 指定的位置。"),
+}, {
+	clients: alone,
+	expect:  "A.work = ok",
+	complaint: i18n.New("The lease is too short: with a TTL of 6 s, A cannot finish 5 s of work.",
+		"租约太短：TTL 为 6 秒，A 却做不完 5 秒的工作。"),
+}, {
+	clients: alone,
+	expect:  "owner at 5500ms = none",
+	complaint: i18n.New("A calls Unlock, but the lock stays taken.",
+		"A 调用了 Unlock，锁却仍被占着。"),
+}, {
+	clients: inTurn,
+	expect:  "owner at 5s = B",
+	complaint: i18n.New("A releases the lock, but B does not get it.",
+		"A 释放了锁，B 却没有拿到。"),
+}, {
+	clients: `client A: acquire; work 8s; release
+client B: at 100ms acquire; work 3s; release`,
+	expect: "B.acquire = ok",
+	complaint: i18n.New("A works for longer than the TTL, and B never gets the lock.",
+		"A 的工作时间超过了 TTL，B 始终没有拿到锁。"),
+}, {
+	clients: alone + "\nclient B: at 100ms try on=order:420; release on=order:420",
+	expect:  "B.try = ok",
+	complaint: i18n.New("A holds the lock of order 42, which keeps B from locking order 420.",
+		"A 锁住的是订单 42，B 却因此锁不了订单 420。"),
+}, {
+	clients: `client A: try on=order:420; work 3s; release on=order:420
+client B: at 100ms try on=order:420; release on=order:420`,
+	expect: "B.try = not-acquired",
+	complaint: i18n.New("B is not refused although A has asked for order 420 first.",
+		"A 先申请了订单 420 的锁，B 却没有被拒绝。"),
+}}
 
 var (
-	renews = check{"client A: acquire; work 15s until-lost; release\nclient B: at 100ms acquire; release", "A.work = ok",
-		i18n.New("A loses the lock during 15 s of work. Extend must renew the lease.", "A 在 15 秒的工作中丢了锁。Extend 必须为租约续期。"), inputs{}}
-	fences = check{inTurn, "B.token > 1",
-		i18n.New("Token must return a positive number that grows with each grant.", "Token 必须返回正数，而且每次加锁都比上一次大。"), inputs{}}
-	fair = check{`client A: acquire; work 2300ms; release
+	renews = check{
+		clients: `client A: acquire; work 15s until-lost; release
+client B: at 100ms acquire; release`,
+		expect: "A.work = ok",
+		complaint: i18n.New("A loses the lock during 15 s of work. Extend must renew the lease.",
+			"A 在 15 秒的工作中丢了锁。Extend 必须为租约续期。"),
+	}
+	fences = check{
+		clients: inTurn,
+		expect:  "B.token > 1",
+		complaint: i18n.New("Token must return a positive number that grows with each grant.",
+			"Token 必须返回正数，而且每次加锁都比上一次大。"),
+	}
+	fair = check{
+		clients: `client A: acquire; work 2300ms; release
 client B: at 100ms acquire; work 3s; release
-client C: at 600ms acquire; work 3s; release`, "owner at 4s = B",
-		i18n.New("B has waited longer than C, but is not next to get the lock.", "B 比 C 等得久，下一个拿到锁的却不是 B。"), inputs{}}
+client C: at 600ms acquire; work 3s; release`,
+		expect: "owner at 4s = B",
+		complaint: i18n.New("B has waited longer than C, but is not next to get the lock.",
+			"B 比 C 等得久，下一个拿到锁的却不是 B。"),
+	}
 )
 
-var reportsLoss = check{alone + `
+var reportsLoss = check{
+	clients: alone + `
 client B: at 600ms try; work 1s; release
-fault evict order:42 from redis at 500ms`, "believers at 3s = none",
-	i18n.New("Redis evicts A's key, and B uses the lock. A's next Extend does not return lock.ErrLost.",
-		"Redis 淘汰了 A 的键，B 随后用过这把锁，A 的下一次 Extend 却没有返回 lock.ErrLost。"), inputs{}}
+fault evict order:42 from redis at 500ms`,
+	expect: "believers at 3s = none",
+	complaint: i18n.New("Redis evicts A's key, and B uses the lock. A's next Extend does not return lock.ErrLost.",
+		"Redis 淘汰了 A 的键，B 随后用过这把锁，A 的下一次 Extend 却没有返回 lock.ErrLost。"),
+}
 
 const (
 	apart      = "client A: try; release\nclient B: at 2s try; release\n"
@@ -61,42 +101,62 @@ const (
 )
 
 // tokensLast checks that the order of tokens does not depend on time.
-var tokensLast = []check{
-	{apart + fmt.Sprintf("fault jump redis by %dh at 1s", int(longestSkew.Hours())), tokensGrow,
-		i18n.Sprintf("Nobody uses the lock for %d days, and then B's token is no larger than A's.",
-			"这把锁闲置 %d 天之后，B 拿到的令牌并不比 A 的大。", int(longestSkew/day)), inputs{}},
-	{apart + "fault set-back redis by 1h at 1s", tokensGrow,
-		i18n.New("Redis's clock is set back, and B's token is no larger than A's.",
-			"Redis 的时钟回拨之后，B 拿到的令牌并不比 A 的大。"), inputs{}},
-}
+var tokensLast = []check{{
+	clients: apart + fmt.Sprintf("fault jump redis by %dh at 1s", int(longestSkew.Hours())),
+	expect:  tokensGrow,
+	complaint: i18n.Sprintf("Nobody uses the lock for %d days, and then B's token is no larger than A's.",
+		"这把锁闲置 %d 天之后，B 拿到的令牌并不比 A 的大。", int(longestSkew/day)),
+}, {
+	clients: apart + "fault set-back redis by 1h at 1s",
+	expect:  tokensGrow,
+	complaint: i18n.New("Redis's clock is set back, and B's token is no larger than A's.",
+		"Redis 的时钟回拨之后，B 拿到的令牌并不比 A 的大。"),
+}}
 
 // errorChecks checks that TryLock tells a refusal from a failure.
 func errorChecks(server string) []check {
-	return []check{
-		{"client A: at 100ms try\nfault kill " + server + " at 50ms", "A.try = unknown",
-			i18n.New("The store is down, and TryLock does not say so. Return the error itself.",
-				"存储已经宕机，TryLock 却没有如实报告。请返回错误本身。"), inputs{strict: true}},
-		{rival, "B.try = not-acquired",
-			i18n.New("A holds the lock, and B's TryLock does not return lock.ErrHeld.",
-				"锁在 A 手里，B 的 TryLock 却没有返回 lock.ErrHeld。"), inputs{strict: true}},
-	}
+	return []check{{
+		clients: "client A: at 100ms try\nfault kill " + server + " at 50ms",
+		inputs:  inputs{strict: true},
+		expect:  "A.try = unknown",
+		complaint: i18n.New("The store is down, and TryLock does not say so. Return the error itself.",
+			"存储已经宕机，TryLock 却没有如实报告。请返回错误本身。"),
+	}, {
+		clients: rival,
+		inputs:  inputs{strict: true},
+		expect:  "B.try = not-acquired",
+		complaint: i18n.New("A holds the lock, and B's TryLock does not return lock.ErrHeld.",
+			"锁在 A 手里，B 的 TryLock 却没有返回 lock.ErrHeld。"),
+	}}
 }
 
 // anySpelling checks that each order keeps its own key, however B writes its name.
 func anySpelling() []check {
-	checks := []check{{rival + " on=invoice:42", "B.try = ok",
-		i18n.New("A holds the lock of order 42, which keeps B from locking invoice 42.",
-			"A 锁住的是订单 42，B 却因此锁不了发票 42。"), inputs{}}}
+	checks := []check{{
+		clients: rival + " on=invoice:42",
+		expect:  "B.try = ok",
+		complaint: i18n.New("A holds the lock of order 42, which keeps B from locking invoice 42.",
+			"A 锁住的是订单 42，B 却因此锁不了发票 42。"),
+	}}
 	// The numbers have zeros inside and at the end, and digits that octal lacks. The last fit no int32 or float64.
 	for _, order := range []int64{usualOrder, 7, 100, 1002, 90817, 1<<32 + 1, math.MaxInt64 - 1} {
-		checks = append(checks, check{alone, "owner at 500ms = A",
-			i18n.Sprintf("A locks order:%d, but no longer in the key lock:order:%d. Checkout's keys must stay as they are.",
-				"A 锁住了 order:%d，用的键却不再是 lock:order:%d。结算服务的键必须保持不变。", order, order), inputs{order: order}})
+		checks = append(checks, check{
+			clients: alone,
+			inputs:  inputs{order: order},
+			expect:  "owner at 500ms = A",
+			complaint: i18n.Sprintf("A locks order:%d, but no longer in the key lock:order:%d. Checkout's keys must stay as they are.",
+				"A 锁住了 order:%d，用的键却不再是 lock:order:%d。结算服务的键必须保持不变。", order, order),
+		})
 		for _, in := range []inputs{{digits: 3}, {digits: 4}, {digits: 7}, {digits: 30}, {spaces: true}} {
 			in.order = order
-			checks = append(checks, check{rival, "B.try = not-acquired",
-				i18n.Sprintf("A has locked %q, and B can still lock %q.", "A 已经锁住 %q，B 却还能锁住 %q。",
-					in.lockName(), in.spelling("B", in.lockName())), in})
+			checks = append(checks, check{
+				clients: rival,
+				inputs:  in,
+				expect:  "B.try = not-acquired",
+				complaint: i18n.Sprintf("A has locked %q, and B can still lock %q.",
+					"A 已经锁住 %q，B 却还能锁住 %q。",
+					in.lockName(), in.spelling("B", in.lockName())),
+			})
 		}
 	}
 	return checks

@@ -14,7 +14,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/search"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/practice"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -103,6 +102,7 @@ func (j judge) settings(body string) (runner.Settings, error) {
 	return runner.Settings{Scenario: sc, Lock: j.lock(j.mutex)}, err
 }
 
+// run runs a check. With the usual inputs and no fault, it reports a broken invariant in place of the complaint.
 func (j judge) run(ctx context.Context, c check) practice.Verdict {
 	j.inputs = cmp.Or(c.inputs, j.inputs)
 	s, err := j.settings(c.clients + "\nuntil 20s\nexpect " + c.expect)
@@ -131,7 +131,7 @@ func (j judge) violated(ctx context.Context, st story.Story, invariant string) p
 	return j.broken(f)
 }
 
-// search returns a report only with a pass.
+// search looks for one fault that breaks the lock. It returns a report only with a pass.
 func (j judge) search(ctx context.Context) (practice.Verdict, *search.Report) {
 	s, err := j.settings(j.workload)
 	if err != nil {
@@ -143,9 +143,12 @@ func (j judge) search(ctx context.Context) (practice.Verdict, *search.Report) {
 	if err != nil {
 		return j.aborted(err), nil
 	}
-	switch f := slicex.Find(r.Findings, func(f *search.Finding) bool { return f.Verdict != search.KnownLimit }); {
-	case f != nil:
-		return j.broken(f), nil
+	for _, f := range r.Findings {
+		if f.Verdict != search.KnownLimit {
+			return j.broken(f), nil
+		}
+	}
+	switch {
 	case ctx.Err() != nil:
 		return j.aborted(ctx.Err()), nil
 	case len(r.Unjudged) > 0:

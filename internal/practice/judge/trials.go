@@ -35,30 +35,46 @@ var (
 const overrun = "client A: at 700ms acquire; work 9s until-lost; release"
 
 // commonTrials apply to every exercise.
-var commonTrials = []trial{
+var commonTrials = []trial{{
 	// Each clock is wrong in turn.
-	{clients: overrun + "\nclient B: at 800ms acquire; exit",
-		classes: []story.Class{story.ClientClock}, lengths: []time.Duration{3 * time.Second, time.Minute, longestSkew}},
+	clients: overrun + "\nclient B: at 800ms acquire; exit",
+	classes: []story.Class{story.ClientClock},
+	lengths: []time.Duration{3 * time.Second, time.Minute, longestSkew},
+}, {
 	// A holder uses all of its lease.
-	{clients: overrun, classes: clientFaults},
-	{clients: overrun, classes: []story.Class{story.Crash}, ttl: 3 * time.Second},
-	{clients: overrun, ttl: 20 * time.Second},
+	clients: overrun,
+	classes: clientFaults,
+}, {
+	clients: overrun,
+	classes: []story.Class{story.Crash},
+	ttl:     3 * time.Second,
+}, {
+	clients: overrun,
+	ttl:     20 * time.Second,
+}, {
 	// A client meets the late requests of its previous turn.
-	{clients: "client A: acquire; work 3s; release; acquire; work 3s; release", classes: clientFaults},
+	clients: "client A: acquire; work 3s; release; acquire; work 3s; release",
+	classes: clientFaults,
+}, {
 	// Two clients compete for a dead holder's lock.
-	{clients: `client A: at 8s acquire; work 1s; release
+	clients: `client A: at 8s acquire; work 1s; release
 client B: at 8100ms acquire; work 1s; release
-client C: acquire; exit`, classes: []story.Class{story.Delay, story.Break}},
+client C: acquire; exit`,
+	classes: []story.Class{story.Delay, story.Break},
+}, {
 	// B holds the lock when A comes back from the longest fault.
-	{clients: fmt.Sprintf("client A: acquire; work 3s; release\nclient B: at %v acquire; work 5s; release",
+	clients: fmt.Sprintf("client A: acquire; work 3s; release\nclient B: at %v acquire; work 5s; release",
 		longestFault-time.Second),
-		classes: []story.Class{story.Delay, story.Pause}, lengths: []time.Duration{longestFault},
-		until: longestFault + time.Minute},
+	classes: []story.Class{story.Delay, story.Pause},
+	lengths: []time.Duration{longestFault},
+	until:   longestFault + time.Minute,
+}, {
 	// An outage outlasts the lock's retries.
-	{clients: inTurn + "\nparam fsync=always",
-		classes: []story.Class{story.Partition, story.Restart}, lengths: []time.Duration{longestFault},
-		until: longestFault + time.Minute},
-}
+	clients: inTurn + "\nparam fsync=always",
+	classes: []story.Class{story.Partition, story.Restart},
+	lengths: []time.Duration{longestFault},
+	until:   longestFault + time.Minute,
+}}
 
 // earlyEnd checks fencing where it is needed: the holder's clock cannot tell that its lease has ended.
 var earlyEnd = trial{

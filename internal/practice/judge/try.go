@@ -27,30 +27,28 @@ func (j judge) try(ctx context.Context, t trial) (practice.Verdict, int) {
 	}
 	stories := j.stories(t, search.Play(ctx, story.Story{Base: s}))
 	var failure search.Outcome
-	var broken rule
+	broken := len(rules) // the index of the rule that failure breaks
 	for _, o := range search.PlayAll(ctx, runtime.GOMAXPROCS(0), stories) {
 		if o.Err != nil {
 			return j.aborted(o.Err), 0
 		}
-		for i, r := range rules {
-			if j.breaks(o, r) {
-				failure, broken, rules = o, r, rules[:i]
-				break
-			}
+		if i := slices.IndexFunc(rules[:broken], func(r rule) bool { return j.breaks(o, r) }); i >= 0 {
+			failure, broken = o, i
 		}
-		if len(rules) == 0 {
+		if broken == 0 { // no later story can be more telling
 			break
 		}
 	}
 	switch {
 	case ctx.Err() != nil:
 		return j.aborted(ctx.Err()), 0
-	case broken != nil:
-		return j.explain(ctx, t, failure, broken), 0
+	case broken < len(rules):
+		return j.explain(ctx, t, failure, rules[broken]), 0
 	}
 	return practice.Verdict{Passed: true}, len(stories)
 }
 
+// breaks reports whether a run was completed, met its fault and broke a rule.
 func (j judge) breaks(o search.Outcome, r rule) bool {
 	return o.Err == nil && !o.Missed && r(j, o) != nil
 }
