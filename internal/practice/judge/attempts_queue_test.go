@@ -56,6 +56,11 @@ var attempts12 = []attempt{{
 	name: "rejoin every 30 tries", fails: `overtakes`,
 	try: rejoinEvery(30),
 }, {
+	// Wrong: Redis may still remember an earlier waiter.
+	name: "rejoin at the front", fails: `forgets only C`,
+	try: take(both(joinOnce,
+		lua(`if not redis.call("LPOS", queue, me) then redis.call("LPUSH", queue, me) end`+serveQueue))),
+}, {
 	// Right: only the first entry counts, and Unlock removes all.
 	name: "join at every try",
 	try:  take(lua(joinQueue + serveQueue)),

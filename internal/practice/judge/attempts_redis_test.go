@@ -193,6 +193,18 @@ var attempts03 = []attempt{{
 		return m.Redis.Watch(ctx, func(*redis.Tx) error { return deleteIf(isOwner)(ctx, m) }, m.key)
 	},
 }, {
+	// Wrong: the key can change before WATCH.
+	name: "WATCH after GET", fails: `GET.* removes B's lock`,
+	unlock: func(ctx context.Context, m *mutex) error {
+		if ok, err := isOwner(ctx, m); !ok {
+			return err
+		}
+		return m.Redis.Watch(ctx, func(tx *redis.Tx) error {
+			_, err := tx.TxPipelined(ctx, func(p redis.Pipeliner) error { return p.Del(ctx, m.key).Err() })
+			return err
+		}, m.key)
+	},
+}, {
 	// Wrong: the error path has no check.
 	name: "DEL if the script fails", fails: `EVAL.* DEL removes B's lock`,
 	unlock: func(ctx context.Context, m *mutex) error {

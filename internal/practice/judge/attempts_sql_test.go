@@ -98,6 +98,9 @@ var attempts05 = []attempt{{
 		WHERE NOT EXISTS ` + liveRow)),
 }}
 
+// wallIfClose is the client's time if that is within 2 s of the database's, and otherwise the database's.
+const wallIfClose = `iif(abs(:wall - ` + dbNow + `) <= 2000, :wall, ` + dbNow + `)`
+
 var attempts07 = []attempt{{
 	// Wrong: a client with a slow clock writes a short lease.
 	name: "database compares only", fails: `sqlite's clock is .* ahead`, sample: true,
@@ -114,6 +117,10 @@ var attempts07 = []attempt{{
 	// Wrong: a client with a fast clock writes a lease that long outlives it.
 	name: "later of both clocks", fails: `clock is .* ahead, and B still owns`,
 	try: take(upsert(`max(:wall, `+dbNow+`)`, dbNow)),
+}, {
+	// Wrong: a small difference between the clocks shortens the lease, too.
+	name: "own clock if it is close", fails: `clock is .* ahead.* believes`,
+	try: take(upsert(wallIfClose, wallIfClose)),
 }, {
 	// Right: the reading is no older than the start of the client's lease, and an old one only delays a takeover.
 	name: "read the time first",

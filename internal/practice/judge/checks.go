@@ -94,6 +94,19 @@ fault evict order:42 from redis at 500ms`,
 		"Redis 淘汰了 A 的键，B 随后用过这把锁，A 的下一次 Extend 却没有返回 lock.ErrLost。"),
 }
 
+// rejoinsBehind checks the part of the order of arrival that survives a loss of data.
+var rejoinsBehind = check{
+	clients: `client A: acquire; work 4300ms; release
+client B: at 100ms acquire; work 3s; release
+client C: at 600ms acquire; work 3s; release
+fault save redis at 300ms
+fault kill redis at 800ms
+fault restart redis at 800ms from snapshot`,
+	expect: "owner at 6s = B",
+	complaint: i18n.New("Redis restarts and forgets only C. B has waited longer, but is not next to get the lock.",
+		"Redis 重启后只忘掉了 C。B 等得更久，下一个拿到锁的却不是 B。"),
+}
+
 const (
 	apart      = "client A: try; release\nclient B: at 2s try; release\n"
 	tokensGrow = "violation[tokens-grow].at = none"

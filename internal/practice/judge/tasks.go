@@ -65,7 +65,7 @@ var tasks = map[int]task{
 	10: {store: "zookeeper", workload: inTurn, checks: []check{renews, fair}, queues: true,
 		trials: []trial{busyQueue(story.GiveUp, story.Crash, story.Break)}},
 	11: {store: "redis", workload: inTurn, inputs: inputs{digits: 6}, details: anySpelling()},
-	12: {store: "redis", workload: inTurn, checks: []check{fair}, queues: true,
+	12: {store: "redis", workload: inTurn, checks: []check{fair}, details: []check{rejoinsBehind}, queues: true,
 		trials: []trial{busyQueue(story.GiveUp, story.Crash, story.Wipe, story.Restore)}},
 }
 

@@ -36,10 +36,10 @@ const overrun = "client A: at 700ms acquire; work 9s until-lost; release"
 
 // commonTrials apply to every exercise.
 var commonTrials = []trial{{
-	// Each clock is wrong in turn.
+	// Each clock is wrong in turn, by a little or a lot.
 	clients: overrun + "\nclient B: at 800ms acquire; exit",
 	classes: []story.Class{story.ClientClock},
-	lengths: []time.Duration{3 * time.Second, time.Minute, longestSkew},
+	lengths: []time.Duration{10 * time.Millisecond, 3 * time.Second, time.Minute, longestSkew},
 }, {
 	// A holder uses all of its lease.
 	clients: overrun,
@@ -55,6 +55,11 @@ var commonTrials = []trial{{
 	// A client meets the late requests of its previous turn.
 	clients: "client A: acquire; work 3s; release; acquire; work 3s; release",
 	classes: clientFaults,
+}, {
+	// The lock changes hands during Unlock. The fault is shorter than callTimeout, so all further requests are sent.
+	clients: "client A: acquire; work 5s; release\nclient B: at 6100ms acquire; work 3s; release",
+	classes: []story.Class{story.Delay, story.Pause},
+	lengths: []time.Duration{1500 * time.Millisecond},
 }, {
 	// Two clients compete for a dead holder's lock.
 	clients: `client A: at 8s acquire; work 1s; release
