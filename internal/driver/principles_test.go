@@ -62,6 +62,16 @@ func afterOutage(react func(*fake)) *host {
 	})}
 }
 
+// withOwnTTL gives a lock a lease that outlasts its client's retries.
+func withOwnTTL(h *host) *host {
+	tweak := h.tweak
+	h.tweak = func(f *fake, line []string) bool {
+		f.ttl = time.Minute
+		return tweak(f, line)
+	}
+	return h
+}
+
 // retriesAfterNo returns a lock whose timeout does not stop its retries.
 func retriesAfterNo() *host {
 	var retry func(f *fake)
@@ -154,6 +164,9 @@ func TestSearch_principles(t *testing.T) {
 	}{
 		"an outage lets everybody in": {afterOutage(func(f *fake) { f.say("ok") }),
 			"mutual-exclusion/restart/acquire not-granted twice", "an error and a timeout all mean no"},
+		"a failed acquire deletes the key": {withOwnTTL(afterOutage(func(f *fake) {
+			f.stubborn(19, plainDelete(f), func(string) { f.say("error down") })
+		})), "only-owner-releases/restart/acquire reference-holds waits-twice", "check its owner"},
 		"a failed release spoils the next acquire": {trustsItsFlag(),
 			"mutual-exclusion/break/acquire not-granted twice", "which the store never gave to A"},
 		"retries go on after no": {retriesAfterNo(),
@@ -254,5 +267,25 @@ func TestSearch_namesAndAccept(t *testing.T) {
 	if r.Result() != search.NothingFound || len(r.Slow) > 0 || r.Tried.Runs() != r.Core+20 ||
 		!strings.Contains(text, "Accepted, but not found:\n  fifo/none/hold\n\n") {
 		t.Errorf("all accepted:\n%s", text)
+	}
+}
+
+// The lock refuses a reply that is very late, so only a slightly late one shows its mistake.
+func TestSearch_leaseCountedFromReply(t *testing.T) {
+	h := &host{ready: "ready 1 try\n", tweak: on("acquire", func(f *fake) {
+		sent := f.now
+		f.name = "job"
+		f.request(f.take(), func(reply string) {
+			if reply != "+OK" || f.now-sent > time.Second {
+				f.say("no")
+				return
+			}
+			f.say("valid 5900")
+			f.say("ok")
+		})
+	})}
+	r := searchCore(t, h, story.Delay, story.Partition)
+	if text := r.Text(i18n.English); r.Result() != search.Defective || !strings.Contains(text, "play redis/24") {
+		t.Error(text)
 	}
 }

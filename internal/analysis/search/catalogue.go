@@ -35,6 +35,8 @@ type template struct {
 // kinds of request that earlier workloads have marked as seen.
 type planner func(w *Workload, seen map[requestKind]bool) []trial
 
+// Common needs.
+func renews(c capabilities) bool { return c.renews }
 func native(c capabilities) bool { return !c.foreign }
 
 // leaseLocks lists the references that are exclusive leases on one server.
@@ -130,7 +132,7 @@ client B: at 100ms await timeout=1m`},
 		needs: func(c capabilities) bool { return native(c) && c.renews }, severity: costly,
 		early: []story.Class{story.Break, story.Drop}, earlyOnly: true, checks: "no-lost-lease", body: loneHolder},
 	{name: "long-wait", setting: i18n.New("B waits for longer than one TTL", "B 的等待超过了一个 TTL"),
-		needs:     func(c capabilities) bool { return c.foreign && c.renews },
+		only: leaseLocks, needs: renews,
 		earlyOnly: true, checks: "mutual-exclusion no-lost-lease", body: `lock job
 client A: acquire; work 8s until-lost; release
 client B: at 100ms acquire; work 8s until-lost; release`},
@@ -152,7 +154,7 @@ client B: at 2s try; release`},
 	{name: "impatient", setting: i18n.New("B gives up waiting", "B 放弃等待"),
 		only: leaseLocks, plans: []planner{errorPaths}, tested: "B", params: "patience=450ms", body: impatientTwice},
 	{name: "release-at-renewal", setting: i18n.New("A releases just as a renewal is due", "A 恰好在续期的时刻释放锁"),
-		only: leaseLocks, needs: func(c capabilities) bool { return c.renews },
+		only: leaseLocks, needs: renews,
 		plans: []planner{releaseMeetsRenewal}, tested: "A", body: holderTwice},
 	{name: "timeout-at-retry", setting: i18n.New("B's wait ends just as its turn comes", "恰好轮到 B 的时候，它的等待到期了"),
 		only: leaseLocks, needs: func(c capabilities) bool { return !c.tryOnly },

@@ -10,6 +10,16 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/story"
 )
 
+// confirm returns the finding for a suspect's story, if asked only after replays with new drivers.
+func (r *reporter) confirm(ctx context.Context, n *Suspect, st story.Story, afresh bool) (*Finding, error) {
+	f, err := r.explain(context.WithoutCancel(ctx), n, st)
+	if err != nil || !afresh {
+		return f, err
+	}
+	f.Replays = freshReplays
+	return f, r.replayAfresh(ctx, n, st)
+}
+
 // explain replays a suspect's shrunk story, and describes it.
 func (r *reporter) explain(ctx context.Context, n *Suspect, st story.Story) (*Finding, error) {
 	o := Play(ctx, st)

@@ -10,7 +10,7 @@ type situation struct {
 	reply         bool   // the fault strikes the answer; a crash or a pause after it counts as one before the next request
 	waiter        bool   // the client finds the lock taken; once it has it, it does as the first one did
 	workload      string // its name, if it has a core of its own
-	longWork      bool   // it strikes in work that outlasts the TTL, or at its end
+	longWork      bool   // the work outlasts the TTL, and the fault strikes it or no step at all
 	bearable      bool   // a renewal is late enough to time out, and early enough to keep the lease
 }
 
@@ -26,7 +26,7 @@ func (seen situations) split(w *Workload, all []trial) (core, rest []trial) {
 			class: c.Class, verb: c.verb, command: c.Command,
 			reply:    c.Reply && c.Class != story.Crash && c.Class != story.Pause,
 			waiter:   c.Actor != first && c.verb != "work" && c.verb != "release",
-			longWork: (c.verb == "work" || c.Class == story.Exit) && sc.work > sc.ttl,
+			longWork: (c.verb == "work" || c.verb == "") && sc.work > sc.ttl,
 			bearable: c.Class == story.Delay && c.verb == "work" && c.Length == sc.bearable(),
 		}
 		if w.ownCore {

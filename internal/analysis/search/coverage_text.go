@@ -66,7 +66,7 @@ func (c Coverage) renewalText(can capabilities) i18n.Text {
 	switch {
 	case c.Renewal:
 		return i18n.New("Seen.", "看到了续期。")
-	case can.foreign && !can.lasts():
+	case c.TTL > 0 && !can.endless:
 		return i18n.New("No renewal was seen. If the lock has a heartbeat, it has not run or has no effect.",
 			"没有看到续期。如果这把锁有心跳，那么它没有运行，或者没有生效。")
 	}

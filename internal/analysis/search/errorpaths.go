@@ -12,7 +12,7 @@ import (
 func (sc scale) longestFault() time.Duration { return max(2*time.Minute, 2*sc.ttl) }
 
 // afterGivingUp is how long a fault goes on once the lock has given up. The next call fits into it.
-const afterGivingUp = 100 * time.Millisecond
+const afterGivingUp = 200 * time.Millisecond
 
 // errorPaths makes each kind of request fail that no earlier workload has, and then goes on using
 // its client. Clients retry by themselves, so a short fault never reaches the lock's error handling.
@@ -33,6 +33,9 @@ func errorPaths(w *Workload, seen map[requestKind]bool) (out []trial) {
 		if r.writes && r.call == Acquire { // the server dies between the write and its reply
 			unanswered := w.Story.With(r.fault(story.Break, true, 0))
 			out = append(out, lengthened(unanswered, r, w.storeDown(r.sent+2*sc.latency, 0)))
+		}
+		if r.writes && r.call != Release && !r.contended { // a lease that is counted from the reply outlasts the store's
+			out = append(out, trialOf(w.lastReplyLate(r)))
 		}
 		if r.call == Hold { // a watchdog gives up in silence, so only an outage that it must survive can show that
 			out = append(out, trialOf(w.Story.With(w.storeDown(r.sent, sc.bearable()/2))))
@@ -59,19 +62,32 @@ func lostHolds(w *Workload, _ map[requestKind]bool) []trial {
 	}
 }
 
-// storeDown returns a fault that stops the store, which keeps its data.
-func (w *Workload) storeDown(at, length time.Duration) story.Deviation {
-	d := story.Deviation{Class: story.Restart, At: at.Truncate(time.Millisecond), Length: length.Truncate(time.Millisecond)}
-	for _, a := range w.Trace.Header().Actors {
-		if a.Role == trace.RoleStore {
-			d.Actor = a.Name
-			break
-		}
-	}
-	return d
+// lastReplyLate delays a reply by less than the usual timeouts, and then cuts its client off.
+func (w *Workload) lastReplyLate(r request) story.Story {
+	ttl := scaleOf(w.Story.Base).ttl
+	late := r.fault(story.Delay, true, min(ttl/10, 900*time.Millisecond).Truncate(time.Millisecond))
+	at := (r.sent + late.Length + briefDelay).Truncate(time.Millisecond)
+	cut := story.Deviation{Class: story.Partition, Actor: r.client, Peers: []string{w.server()}, At: at, Length: ttl * 3 / 2}
+	return askingAgain(withTime(w.Story.With(late, cut), "first", 2*ttl), at+3*ttl)
 }
 
-// lengthened tries a fault at its greatest length. If the lock gives up meanwhile, two more stories
+// storeDown returns a fault that stops the store, which keeps its data.
+func (w *Workload) storeDown(at, length time.Duration) story.Deviation {
+	at, length = at.Truncate(time.Millisecond), length.Truncate(time.Millisecond)
+	return story.Deviation{Class: story.Restart, Actor: w.server(), At: at, Length: length}
+}
+
+// server returns the name of the store's first server, or "" for a lock without a store.
+func (w *Workload) server() string {
+	for _, a := range w.Trace.Header().Actors {
+		if a.Role == trace.RoleStore {
+			return a.Name
+		}
+	}
+	return ""
+}
+
+// lengthened tries a fault at its greatest length. If the lock gives up meanwhile, further stories
 // end the fault just after that, while the lease may still be alive.
 func lengthened(base story.Story, r request, fault story.Deviation) trial {
 	sc := scaleOf(base.Base)
@@ -97,7 +113,15 @@ func lengthened(base story.Story, r request, fault story.Deviation) trial {
 			again = time.Duration(gaveUp.At)
 		}
 		st := lasting(end - r.sent)
-		return []trial{trialOf(resting(st, end)), trialOf(askingAgain(st, again))}
+		rests := resting(st, end)
+		out := []trial{trialOf(rests), trialOf(askingAgain(st, again))}
+		switch { // the error path also runs while the other client holds the lock
+		case r.contended && !r.writes:
+			out = append(out, trialOf(withTime(rests, "work", end+sc.ttl/2)))
+		case r.writes && !r.contended && fault.Class == story.Delay:
+			out = append(out, trialOf(withTime(rests, "look", max(0, end-2*afterGivingUp))))
+		}
+		return out
 	}
 	return t
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/sim/story"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -59,7 +60,7 @@ func (f *Finding) moments() (out []moment) {
 		case e.Kind == trace.KindCall:
 			first[e.Actor] = map[string]int{}
 			continue
-		case e.Kind == trace.KindFault, len(e.Truths)+len(e.Violations) > 0, misleads, leaves:
+		case e.Kind == trace.KindFault, e.Kind == trace.KindLost && under(story.Break)(f), len(e.Truths)+len(e.Violations) > 0, misleads, leaves:
 		case !logs && (e.Kind != trace.KindExec || !concerns(e, lock)), first[client] == nil:
 			continue
 		case first[client][request] > 0:

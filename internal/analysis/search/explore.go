@@ -43,8 +43,8 @@ func (s *Searcher) queueSingles() {
 				continue
 			}
 			rest := slices.DeleteFunc(trialsOn(w.Story, w.Candidates(class)), otherShard)
-			// A foreign lock runs too slowly for a core of samples.
-			if w.can.foreign && s.opts.wants(class) {
+			byRequest := w.can.foreign // it runs too slowly for a core of samples
+			if byRequest && s.opts.wants(class) {
 				b := batch{class: class, workload: w, core: true}
 				b.trials, rest = seen.split(w, rest)
 				core = append(core, b)
@@ -53,7 +53,7 @@ func (s *Searcher) queueSingles() {
 				if pass == 0 && !slices.Contains(w.early, class) {
 					continue
 				}
-				b := batch{class: class, workload: w, core: pass == 0 && !w.can.foreign}
+				b := batch{class: class, workload: w, core: pass == 0 && !byRequest}
 				switch b.trials, rest = sample(rest, size, random); {
 				case !s.opts.wants(class):
 				case b.core:

@@ -6,7 +6,9 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
+	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/story"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -52,4 +54,10 @@ func (o Outcome) driverFailure() error {
 		return cause
 	}
 	return fmt.Errorf("%w\nThe story's faults, which may not have struck yet: %q", cause, settings.Faults)
+}
+
+// leavesGap reports whether the lock or its driver, rather than the simulator, has kept the story
+// from being judged.
+func (o Outcome) leavesGap() bool {
+	return o.Err != nil && !is[*kernel.LimitError](o.Err) && !is[script.Errors](o.Err)
 }

@@ -95,7 +95,7 @@ var remedies = []remedy{
 		"Whatever removes the lock should check its owner in the same step on the server.", "删除锁的请求应当在服务器上的同一步里检查锁的所有者。")},
 	{"only-owner-renews", nil, "redis/06", "", i18n.New(
 		"A renewal should check the owner in the same step on the server, and stop at the release.", "续期应当在服务器上的同一步里检查所有者，并在释放时停止。")},
-	{"mutual-exclusion", because(notGranted), "redis/15", "zookeeper/04", i18n.New(
+	{"mutual-exclusion", because(notGranted), "redis/25", "zookeeper/04", i18n.New(
 		"An acquire should report success only after the store has granted the lock. A refusal, an error and a timeout all mean no.",
 		"只有存储授予了锁，加锁才能报告成功。被拒绝、出错和超时都意味着没拿到锁。")},
 	{"mutual-exclusion", removesOwnGrant, "redis/03", "", i18n.New(
@@ -107,6 +107,8 @@ var remedies = []remedy{
 		"Whatever has failed before, a holder should go on renewing, or stop believing.", "无论之前出过什么错，持有者都应当继续续期，否则就不该再认为自己持锁。")},
 	{"mutual-exclusion", under(story.ClientClock), "database/03", "", i18n.New(
 		"Only the store's clock should end a lease, never a client's time of day.", "租约只应由存储的时钟来结束，不能依赖客户端的墙上时间。")},
+	{"mutual-exclusion", both(under(story.Delay), under(story.Partition)), "redis/24", "zookeeper/05", i18n.New(
+		"A lease should count from when its request was sent, not from the reply.", "租约应当从发出请求时算起，而不是从收到应答时算起。")},
 	{"mutual-exclusion", both(inCall(Hold), under(story.Partition)), "redis/23", "zookeeper/05", i18n.New(
 		"A holder that cannot reach the store should give up by its own clock, before its lease ends.", "连不上存储的持有者应当按自己的时钟，在租约到期之前放弃。")},
 	{"mutual-exclusion", because(toldLate), "redis/05", "", i18n.New(

@@ -123,17 +123,17 @@ func (r *reporter) findingOf(ctx context.Context, n *Suspect) *Finding {
 	if !confirmed {
 		st = r.shrink(ctx, n, func(o Outcome) bool { return r.upholds(ctx, n, o) })
 	}
-	f, err := r.explain(context.WithoutCancel(ctx), n, st)
-	if err == nil && varies && !confirmed && r.accuses(n) {
-		f.Replays = freshReplays
-		err = r.replayAfresh(ctx, n, st)
+	afresh := varies && !confirmed && r.accuses(n)
+	f, err := r.confirm(ctx, n, st, afresh)
+	if afresh && errors.Is(err, ErrNotRepeatable) { // jitter can spoil a story that is 1 ms past its threshold
+		f, err = r.confirm(ctx, n, n.Story, afresh)
 	}
 	switch {
 	case err == nil:
 		n.finding = f
 	case varies && ctx.Err() != nil:
 	case varies && (errors.Is(err, ErrNotRepeatable) || n.workload.tested != "" || !r.accuses(n)):
-		if r.accuses(n) && len(r.report.Unrepeated) < maxUnrepeated {
+		if afresh && len(r.report.Unrepeated) < maxUnrepeated {
 			r.report.Unrepeated = append(r.report.Unrepeated, n.Invariant)
 		}
 	default:

@@ -4,7 +4,6 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/sim/story"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -124,7 +123,7 @@ func (h *hearing) warnsLate() bool {
 		return false
 	}
 	if hasFault(h.Story) {
-		return h.owesWarning() && h.class() == story.Partition
+		return h.workload.can.tellsLoss && h.workload.onlyCutsOff(h.Story)
 	}
 	v := h.violation(h.Invariant)
 	holder := h.earlierBeliever(v)

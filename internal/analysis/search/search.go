@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/story"
 )
 
@@ -204,7 +203,7 @@ func (s *Searcher) record(ctx context.Context, w *Workload, o Outcome, t trial) 
 	if ctx.Err() != nil && !o.stuck() {
 		return false
 	}
-	if o.Err != nil && w.can.foreign && !is[*kernel.LimitError](o.Err) && s.tried.Runs() < s.core {
+	if o.leavesGap() && s.tried.Runs() < s.core {
 		s.gaps++
 	}
 	s.tried.add(o, t)

@@ -37,12 +37,12 @@ func (r *Report) Wrapped(lang i18n.Lang, width int) string {
 		p.gap()
 	}
 	p.further(r)
-	if len(r.Findings) > 0 && r.can.foreign {
+	if len(r.Findings) > 0 && r.Best().Err == nil && (r.can.opaque || r.gaps > 0) {
 		p.coverage(r)
 	}
 	if len(r.Unrepeated) > 0 {
-		p.line(0, i18n.Sprintf("A story broke %v, but does not repeat. Likely causes: jitter that is not seeded, or state that an earlier run has left in the driver.",
-			"有一个场景违反了 %v，但无法重现。可能的原因：随机退避没有固定种子，或者驱动程序里残留着上一次运行的状态。", r.Unrepeated[0]))
+		p.line(0, i18n.Sprintf("A story that is not shown broke %v, but does not repeat. Likely causes: jitter that is not seeded, or state that an earlier run has left in the driver.",
+			"有一个未列出的场景违反了 %v，但无法重现。可能的原因：随机退避没有固定种子，或者驱动程序里残留着上一次运行的状态。", r.Unrepeated[0]))
 	}
 	if len(r.inapplicable) > 0 {
 		p.line(0, i18n.Sprintf("Not tried, because it cannot happen with this store and these clients: %v.",
@@ -83,8 +83,8 @@ func (p *page) accepted(r *Report) {
 func (r *Report) withoutFinding() i18n.Text {
 	switch {
 	case r.Tried.Runs() < r.Core:
-		return i18n.Sprintf("%v: inconclusive: no defect found, but only %v of the %v core stories were tried. Let the search run longer.",
-			"%v：尚无结论：没有找到缺陷，但只试了 %v 个核心场景（共 %v 个）。请让搜索多运行一会儿。", r.Subject, i18n.Count(r.Tried.Runs()), i18n.Count(r.Core))
+		return i18n.Sprintf("%v: inconclusive: no defect found, but only %v of at least %v core stories were tried. Let the search run longer.",
+			"%v：尚无结论：没有找到缺陷，但只试了 %v 个核心场景（至少有 %v 个）。请让搜索多运行一会儿。", r.Subject, i18n.Count(r.Tried.Runs()), i18n.Count(r.Core))
 	case r.gaps > 0:
 		return i18n.Sprintf("%v: inconclusive: no defect found, but the driver failed in %v of the %v core stories.",
 			"%v：尚无结论：没有找到缺陷，但驱动程序在 %v 个核心场景中出了故障（共 %v 个）。", r.Subject, i18n.Count(r.gaps), i18n.Count(r.Core))

@@ -40,7 +40,7 @@ func (w *Workload) witness(o Outcome) []trial {
 			asked := o.attempt(believers[0], step)
 			return asking(asked.Act().Verb, time.Duration(asked.At))
 		case down:
-		case o.limitOf(v) == "", w.can.tellsLoss && o.believesOn(believers[0], step):
+		case o.limitOf(v) == "", w.can.tellsLoss && (w.onlyCutsOff(o.Story) || o.believesOn(believers[0], step)):
 			return asking("try", at)
 		}
 	}
