@@ -159,7 +159,7 @@ func (a *app) writeBreak(report *search.Report, flags *breakFlags) error {
 	case best != nil && flags.save != "":
 		hint, unsaved = saveStory(best, flags)
 	case best != nil && flags.driver.given():
-		hint = i18n.New("To see the first story, put --save story.scn before --, then: lockstep play story.json\n",
+		hint = i18n.New("For the first story, put --save story.scn before --, then: lockstep play story.json\n",
 			"想逐步查看第一个场景，请在 -- 之前加上 --save story.scn，再执行 lockstep play story.json\n")
 	case best != nil:
 		hint = i18n.New("To see the first story, add --save story.scn, then: lockstep play story.scn\n",

@@ -75,7 +75,7 @@ func TestSearch_judgesUnusualLocks(t *testing.T) {
 		"30 s, plain DEL":          {withTTL(&host{release: plainDelete}, always(30*time.Second)), "only-owner-releases", "play redis/03"},
 		"30 s, watchdog gives up":  {withTTL(&host{renews: true, giveUp: true}, always(30*time.Second)), "mutual-exclusion", "A sends nothing"},
 		"renewal hides a loss":     {&host{renews: true, saysLost: true, retakes: true}, "mutual-exclusion", "still believes that it holds it after"},
-		"no second watchdog":       {&host{renews: true, forgets: true}, "mutual-exclusion", "release; at $again acquire"},
+		"no second watchdog":       {&host{renews: true, forgets: true}, "mutual-exclusion", "A's next hold runs out"},
 		"2 s":                      {withTTL(&host{}, always(2*time.Second)), "", "keeps its own TTL of 2 s"},
 		"no expiry":                {noExpiry(), "eventual-release", "The key has no expiry"},
 		"an hour":                  {withTTL(&host{}, always(time.Hour)), "", "outlasts every story"},

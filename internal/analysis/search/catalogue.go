@@ -132,7 +132,7 @@ client B: at 100ms await timeout=1m`},
 		needs: func(c capabilities) bool { return native(c) && c.renews }, severity: costly,
 		early: []story.Class{story.Break, story.Drop}, earlyOnly: true, checks: "no-lost-lease", body: loneHolder},
 	{name: "long-wait", setting: i18n.New("B waits for longer than one TTL", "B 的等待超过了一个 TTL"),
-		only: leaseLocks, needs: renews,
+		only: leaseLocks, needs: renews, severity: costly,
 		earlyOnly: true, checks: "mutual-exclusion no-lost-lease", body: `lock job
 client A: acquire; work 8s until-lost; release
 client B: at 100ms acquire; work 8s until-lost; release`},

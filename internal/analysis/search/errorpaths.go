@@ -117,7 +117,10 @@ func lengthened(base story.Story, r request, fault story.Deviation) trial {
 		out := []trial{trialOf(rests), trialOf(askingAgain(st, again))}
 		switch { // the error path also runs while the other client holds the lock
 		case r.contended && !r.writes:
-			out = append(out, trialOf(withTime(rests, "work", end+sc.ttl/2)))
+			// A clean-up within the call may have failed as slowly as the request. A shorter fault lets it through.
+			for _, held := range []story.Story{rests, resting(lasting((end-r.sent)*3/4), end)} {
+				out = append(out, trialOf(withTime(held, "work", end+sc.ttl/2)))
+			}
 		case r.writes && !r.contended && fault.Class == story.Delay:
 			out = append(out, trialOf(withTime(rests, "look", max(0, end-2*afterGivingUp))))
 		}

@@ -69,6 +69,9 @@ func (n *Suspect) ownHarm() i18n.Text {
 	case n.Reason == notGranted:
 		return i18n.Sprintf("%v both believe that they hold the lock, which the store never gave to %v",
 			"%v 都以为自己持锁，而存储从未把锁给过 %v", names(n.believers(v.Step)), n.neverGranted(v))
+	case n.Reason == notRenewed:
+		return i18n.Sprintf("%v's next hold runs out without a further fault, so that %v both believe that they hold the lock",
+			"%v 的下一次持锁在没有新故障的情况下到期，%v 都以为自己持锁", n.earlierBeliever(v), names(n.believers(v.Step)))
 	case n.Reason == neverTold:
 		return i18n.Sprintf("%v loses the lock, and still believes that it holds it after the store's next answer",
 			"%v 丢了锁，却在存储再次应答之后仍以为自己持有", n.earlierBeliever(v))

@@ -101,6 +101,8 @@ var remedies = []remedy{
 	{"mutual-exclusion", removesOwnGrant, "redis/03", "", i18n.New(
 		"The holder's own request has removed its lock. Only a release should do that, and only to its own hold: give each hold a new owner value.",
 		"持有者自己的请求删掉了它的锁。只有释放才可以删锁，而且只能删对应的那一次持锁：每次加锁都应使用新的所有者标识。")},
+	{"mutual-exclusion", because(notRenewed), "redis/23", "zookeeper/05", i18n.New(
+		"Each hold should start its renewals afresh, however the last call has ended.", "无论上一次调用如何结束，每次持锁都应当重新启动续期。")},
 	{"mutual-exclusion", because(neverTold), "redis/06", "zookeeper/05", i18n.New(
 		"A renewal that does not find the holder's own grant should tell the holder at once.", "续期时如果找不到持有者自己的锁，应当立即通知持有者。")},
 	{"mutual-exclusion", fallsSilent, "redis/23", "zookeeper/05", i18n.New(

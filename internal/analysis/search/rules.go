@@ -18,6 +18,7 @@ const (
 	wastedTime       Reason = "wasted-time"
 	leftToExpire     Reason = "left-to-expire"
 	notGranted       Reason = "not-granted"
+	notRenewed       Reason = "not-renewed"
 	neverTold        Reason = "never-told"
 	toldLate         Reason = "told-late"
 	referenceHolds   Reason = "reference-holds"
@@ -64,6 +65,9 @@ var rules = []rule{
 		func(h *hearing) bool { return h.Evidence.Limit == "" && h.neverGranted(h.violation(h.Invariant)) != "" },
 		i18n.New("An acquire reports success, although the store has not granted the lock.",
 			"存储并没有授予锁，加锁却报告成功。")},
+	{notRenewed, Defect, harmful, (*hearing).losesLaterHold,
+		i18n.New("The lock renews, but a hold that began after the faults runs out.",
+			"这把锁会续期，但故障结束之后才开始的一次持锁却到期了。")},
 	{neverTold, Defect, harmful,
 		func(h *hearing) bool {
 			v := h.violation(h.Invariant)
@@ -108,6 +112,15 @@ func (r Reason) rule() rule {
 		}
 	}
 	return rule{}
+}
+
+// losesLaterHold reports whether faults that are over have cost a client the renewals of its next hold.
+func (h *hearing) losesLaterHold() bool {
+	if h.Invariant != "mutual-exclusion" || h.calm() == 0 {
+		return false
+	}
+	v := h.violation(h.Invariant)
+	return h.undisturbed(v) && h.storeEnded(h.earlierBeliever(v), v.Step)
 }
 
 // owesWarning reports whether one fault has cost a holder a lock that can report losses.
