@@ -113,7 +113,8 @@ func (o Outcome) leaseEnded(client string, v trace.StepViolation) bool {
 		return o.storeEnded(client, v.Step)
 	}
 	age := time.Duration(v.At) + silence(o.Story, client)
-	if e := lastEvent(o.Trace, v.Step, func(e *trace.Event) bool { return e.Actor == client && ends(e, Acquire) }); e != nil {
+	acquired := func(e *trace.Event) bool { return e.Actor == client && ends(e, Acquire) }
+	if e := lastEvent(o.Trace, v.Step, acquired); e != nil {
 		age -= time.Duration(e.At)
 	}
 	return !can.endless && 2*age >= scaleOf(o.Story.Base).ttl

@@ -88,5 +88,5 @@ func silence(st story.Story, client string) (total time.Duration) {
 // onlyCutsOff reports whether a story's fault is a partition. In a planned story, a slow reply may precede it.
 func (w *Workload) onlyCutsOff(st story.Story) bool {
 	n := len(st.Deviations)
-	return n > 0 && st.Deviations[n-1].Class == story.Partition && (n == 1 || w.tested != "")
+	return n > 0 && st.Deviations[n-1].Class == story.Partition && (n == 1 || w.isPlanned())
 }

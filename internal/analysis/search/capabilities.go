@@ -11,11 +11,10 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// capabilities says what a lock can do, and what a run shows of it. Workloads and rules consult
-// it, and nothing else, to tell one lock from another.
+// capabilities says what a lock can do, and what a run shows of it. Workloads and rules consult it.
 type capabilities struct {
-	// foreign means that the lock has not promised all that lock.Lease does. It answers for what
-	// it is seen to offer, and not for every limit that the reference avoids.
+	// foreign means that the lock is an unmodified library, which has not promised all that lock.Lease
+	// does. It answers for what it is seen to offer, and not for every limit that the reference avoids.
 	foreign bool
 
 	renews          bool

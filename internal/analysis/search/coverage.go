@@ -59,10 +59,10 @@ func (c *Coverage) add(w *Workload, o Outcome) {
 	if !hasFault(o.Story) {
 		c.Renewal = c.Renewal || c.TTL > 0 && (w.can.opaque && w.can.renews || o.renewed())
 	}
-	if w.tested != "" && c.restless.IsZero() && !hasFault(o.Story) {
+	if w.isPlanned() && c.restless.IsZero() && !hasFault(o.Story) {
 		c.restless = o.restless()
 	}
-	if w.tested != "" && c.spent.IsZero() && hasFault(o.Story) {
+	if w.isPlanned() && c.spent.IsZero() && hasFault(o.Story) {
 		c.spent = o.spent(w.tested)
 	}
 }

@@ -67,7 +67,8 @@ func (w *Workload) lastReplyLate(r request) story.Story {
 	ttl := scaleOf(w.Story.Base).ttl
 	late := r.fault(story.Delay, true, min(ttl/10, 900*time.Millisecond).Truncate(time.Millisecond))
 	at := (r.sent + late.Length + briefDelay).Truncate(time.Millisecond)
-	cut := story.Deviation{Class: story.Partition, Actor: r.client, Peers: []string{w.server()}, At: at, Length: ttl * 3 / 2}
+	cut := story.Deviation{Class: story.Partition, Actor: r.client, At: at, Length: ttl * 3 / 2}
+	cut.Peers = []string{w.server()}
 	return askingAgain(withTime(w.Story.With(late, cut), "first", 2*ttl), at+3*ttl)
 }
 

@@ -60,7 +60,8 @@ func (f *Finding) moments() (out []moment) {
 		case e.Kind == trace.KindCall:
 			first[e.Actor] = map[string]int{}
 			continue
-		case e.Kind == trace.KindFault, e.Kind == trace.KindLost && under(story.Break)(f), len(e.Truths)+len(e.Violations) > 0, misleads, leaves:
+		case e.Kind == trace.KindFault, e.Kind == trace.KindLost && under(story.Break)(f):
+		case len(e.Truths)+len(e.Violations) > 0, misleads, leaves:
 		case !logs && (e.Kind != trace.KindExec || !concerns(e, lock)), first[client] == nil:
 			continue
 		case first[client][request] > 0:

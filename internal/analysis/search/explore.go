@@ -66,7 +66,8 @@ func (s *Searcher) queueSingles() {
 	}
 	for _, w := range s.plan.Workloads {
 		unwanted := func(t trial) bool { return otherShard(t) || !s.opts.allows(t.story()) }
-		planned = append(planned, batch{workload: w, trials: slices.DeleteFunc(slices.Clone(w.planned), unwanted), core: true})
+		trials := slices.DeleteFunc(slices.Clone(w.planned), unwanted)
+		planned = append(planned, batch{workload: w, trials: trials, core: true})
 	}
 	s.queue, s.core = slices.Concat(core, planned, passes[0], passes[1], passes[2]), len(s.plan.Workloads)
 	for _, b := range s.queue {

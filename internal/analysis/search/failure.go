@@ -33,7 +33,8 @@ func (o Outcome) groundlessRefusal() error {
 		case e.Outcome == "error":
 			return fmt.Errorf("%w: without any fault, %s's attempt ends in an error: %s", ownlock.ErrDriver, e.Actor, e.Reply)
 		case givesUpEarly(e):
-			return fmt.Errorf("%w: %s was told to wait for the lock, but has given up at %s: retry until the wait is over",
+			return fmt.Errorf("%w: %s was told to wait for the lock, but has given up at %s: "+
+				"retry until the wait is over, or announce the feature try (in Go, set TryOnly)",
 				ownlock.ErrDriver, e.Actor, trace.Instant(e.At))
 		}
 	}

@@ -53,7 +53,10 @@ func removesOwnGrant(f *Finding) bool {
 	holder := f.run().earlierBeliever(f.Violation)
 	freed := lastEvent(f.Trace, f.Violation.Step, func(e *trace.Event) bool { return makesOwner(e, "") })
 	granted := f.run().grant(holder, f.Violation.Step)
-	return freed != nil && granted != nil && freed.Step > granted.Step && freed.Kind == trace.KindExec && freed.Peer == holder
+	if freed == nil || granted == nil {
+		return false
+	}
+	return freed.Step > granted.Step && freed.Kind == trace.KindExec && freed.Peer == holder
 }
 
 // lastKey returns the state of the lock's key at the violation, and the event that has set it, or nil.

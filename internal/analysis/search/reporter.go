@@ -82,7 +82,7 @@ func (r *reporter) counts(ctx context.Context, n *Suspect) bool {
 
 // dropNeedlessFaults keeps the faults that a defect does not need out of its name.
 func (r *reporter) dropNeedlessFaults(ctx context.Context, n *Suspect) {
-	if !n.combined() && n.workload.tested == "" { // the workload itself has been tried
+	if !n.combined() && !n.workload.isPlanned() { // the workload itself has been tried
 		return
 	}
 	for i := len(n.Story.Deviations) - 1; i >= 0; i-- {
@@ -132,7 +132,7 @@ func (r *reporter) findingOf(ctx context.Context, n *Suspect) *Finding {
 	case err == nil:
 		n.finding = f
 	case varies && ctx.Err() != nil:
-	case varies && (errors.Is(err, ErrNotRepeatable) || n.workload.tested != "" || !r.accuses(n)):
+	case varies && (errors.Is(err, ErrNotRepeatable) || n.workload.isPlanned() || !r.accuses(n)):
 		if afresh && len(r.report.Unrepeated) < maxUnrepeated {
 			r.report.Unrepeated = append(r.report.Unrepeated, n.Invariant)
 		}

@@ -187,7 +187,7 @@ func (s *Searcher) record(ctx context.Context, w *Workload, o Outcome, t trial) 
 	if err := s.driverFailure(ctx, o); err != nil && ctx.Err() == nil {
 		// A driver that cannot stand an everyday fault needs mending before anything else. One that
 		// fails in a planned story, or after a defect, must not take the other results with it.
-		if w.tested == "" && !s.defect {
+		if !w.isPlanned() && !s.defect {
 			s.failure, s.done = err, true
 			return false
 		}

@@ -87,7 +87,7 @@ type slowdown struct {
 // slowdowns returns the slownesses of a run with at most one deviation. The faults of planned
 // stories are long enough to account for any wait.
 func (w *Workload) slowdowns(o Outcome) (out []symptom) {
-	if w.can.endless || w.tested != "" || len(o.Broken()) > 0 {
+	if w.can.endless || w.isPlanned() || len(o.Broken()) > 0 {
 		return nil
 	}
 	faults, ttl := o.Story.Deviations, scaleOf(o.Story.Base).ttl

@@ -12,6 +12,9 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
+// isPlanned reports whether planners, and not the classes of fault, make the workload's stories.
+func (t template) isPlanned() bool { return t.plans != nil }
+
 // suits reports whether the workload can say anything about the subject.
 func (t template) suits(s Subject, can capabilities) bool {
 	reference := ReferenceOf(s.Kind)
@@ -52,7 +55,8 @@ func (s Subject) handOverBound(can capabilities) string {
 	if can.foreign {
 		return "10s" // more than the TTL: its interval is a setting, not a defect
 	}
-	if s.Own != "" || s.omissions().polls || slices.Contains([]string{"sqlite", "sqlite/record", "postgres", "redis/redlock", "etcd/cas"}, ReferenceOf(s.Kind)) {
+	polling := []string{"sqlite", "sqlite/record", "postgres", "redis/redlock", "etcd/cas"}
+	if s.Own != "" || s.omissions().polls || slices.Contains(polling, ReferenceOf(s.Kind)) {
 		return "2s"
 	}
 	return "50ms"
@@ -72,7 +76,7 @@ func (t template) checksFor(reference string, can capabilities) []string {
 	switch {
 	case reference == "redis/semaphore" && checks != "no-lost-lease":
 		checks = semaphoreChecks
-	case t.plans != nil && can.renews && can.foreign: // other locks have the workload "renewals"
+	case t.isPlanned() && can.renews && can.foreign: // other locks have the workload "renewals"
 		checks += " no-lost-lease"
 	}
 	return slicex.Filter(strings.Fields(checks), can.canJudge)
@@ -91,7 +95,7 @@ func (t template) paramsFor(s Subject, can capabilities) (params []string) {
 	if s.omissions().polls && reference != "consul" { // which polls at delay-poll
 		params = append(params, "poll=1s")
 	}
-	if t.plans != nil && reference == "redis" { // so that an outage loses no data
+	if t.isPlanned() && reference == "redis" { // so that an outage loses no data
 		params = append(params, "fsync=always")
 	}
 	return params

@@ -16,7 +16,7 @@ const witnessName = "W"
 // limit would excuse that. Whether such a run breaks an invariant must not depend on the luck
 // that another client asks just then.
 func (w *Workload) witness(o Outcome) []trial {
-	if w.tested == "" || w.can.opaque || hasWitness(o.Story) || o.fails("mutual-exclusion") {
+	if !w.isPlanned() || w.can.opaque || hasWitness(o.Story) || o.fails("mutual-exclusion") {
 		return nil
 	}
 	asking := func(verb string, at time.Duration) []trial {

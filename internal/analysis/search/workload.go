@@ -95,7 +95,7 @@ func (t template) run(ctx context.Context, base runner.Settings, can capabilitie
 	w := &Workload{Name: t.name, Outcome: Play(ctx, story.Story{Base: base}), template: t, can: can}
 	w.faultless = w.symptoms(w.Outcome)
 	switch verdict, _ := mishap(w.Err); {
-	case t.plans != nil: // its errors leave a gap in the core
+	case t.isPlanned(): // its errors leave a gap in the core
 		return w, ctx.Err()
 	case w.driverFailure() != nil:
 		return nil, w.driverFailure()
