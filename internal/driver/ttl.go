@@ -3,6 +3,7 @@ package driver
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -45,19 +46,41 @@ var attempts = [][]int{{1, 2, 3, 4, 6, 8, 10, 15, 20, 30}, {60, 61}, {120, 121},
 // lasts returns how long the lock outlasts a crashed holder, or 0 if it does so for 10 minutes.
 // A lock that another client gets although its key is still there turns out to be opaque.
 func (l *Lock) lasts(ctx context.Context, run loneRun, ttl time.Duration) (time.Duration, error) {
-	const precision = 100 * time.Millisecond
-	for step := run.granted; step <= run.Len() && !l.Library.Opaque; step++ {
-		if run.owner(step) == "" {
-			return max(time.Duration(run.Event(step).At-run.Event(run.granted).At).Round(precision), precision), nil
-		}
+	var keyLasts time.Duration
+	if !l.Library.Opaque {
+		keyLasts = run.keyLasts()
 	}
+	if keyLasts > 0 && (l.Store != "redis" || keyLasts == ttl) {
+		return keyLasts, nil
+	}
+	// The key's expiry may only collect garbage, while the lease is in its value.
+	tooLate := func(second int) bool { return keyLasts > 0 && time.Duration(second)*time.Second > keyLasts/2 }
 	for _, seconds := range attempts {
-		if lasted, err := l.takeOver(ctx, run.name, ttl, seconds); lasted > 0 || err != nil {
+		if seconds = slices.DeleteFunc(slices.Clone(seconds), tooLate); len(seconds) == 0 {
+			break
+		}
+		lasted, err := l.takeOver(ctx, run.name, ttl, seconds)
+		// A lock that keeps nobody out, waits for the key's end or fails is left to the search.
+		if keyLasts > 0 && (lasted == time.Second || lasted > keyLasts*3/4 || err != nil) {
+			break
+		}
+		if lasted > 0 || err != nil {
 			l.Library.Opaque = true
 			return lasted, err
 		}
 	}
-	return 0, nil
+	return keyLasts, ctx.Err()
+}
+
+// keyLasts returns how long the key outlasts the grant, or 0 if it stays.
+func (r loneRun) keyLasts() time.Duration {
+	const precision = 100 * time.Millisecond
+	for step := r.granted; step <= r.Len(); step++ {
+		if r.owner(step) == "" {
+			return max(time.Duration(r.Event(step).At-r.Event(r.granted).At).Round(precision), precision)
+		}
+	}
+	return 0
 }
 
 // takeOver returns when a client that tries at these seconds gets a crashed holder's lock, or 0.

@@ -36,6 +36,17 @@ func expiryInValue(release func(*fake) []string) *host {
 	return &host{release: release, set: func(f *fake, name string) []string { return []string{"EVAL", take, "1", "lock:" + name, f.px(), f.id} }}
 }
 
+// withGarbageCollection gives the key of expiryInValue an expiry of a minute too.
+func withGarbageCollection(h *host) *host {
+	set := h.set
+	h.set = func(f *fake, name string) []string {
+		args := set(f, name)
+		args[1] = strings.Replace(args[1], "return {ok", "redis.call('pexpire', KEYS[1], 60000) return {ok", 1)
+		return args
+	}
+	return h
+}
+
 func deleteIfOwner(f *fake) []string {
 	return []string{"EVAL", "if redis.call('hget', KEYS[1], 'owner') == ARGV[1] then redis.call('del', KEYS[1]) end return 0", "1", "lock:" + f.name, f.id}
 }
@@ -55,6 +66,7 @@ func TestOpen_measuresTheTTL(t *testing.T) {
 		"its own, renews": {withTTL(&host{renews: true}, always(time.Minute)), "ttl 1m0s renews"},
 		"no expiry":       {noExpiry(), "ttl 0s renews endless"},
 		"in the value":    {expiryInValue(plainDelete), "ttl 0s opaque"},
+		"a longer key":    {withGarbageCollection(expiryInValue(plainDelete)), "ttl 0s opaque"},
 		"its own, hidden": {withTTL(expiryInValue(plainDelete), always(25*time.Second)), "ttl 30s opaque"},
 	} {
 		l := mustOpen(t, c.host).Library

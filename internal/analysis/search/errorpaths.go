@@ -35,7 +35,9 @@ func errorPaths(w *Workload, seen map[requestKind]bool) (out []trial) {
 			out = append(out, lengthened(unanswered, r, w.storeDown(r.sent+2*sc.latency, 0)))
 		}
 		if r.writes && r.call != Release && !r.contended { // a lease that is counted from the reply outlasts the store's
-			out = append(out, trialOf(w.lastReplyLate(r)))
+			for _, by := range sc.slowReplies() {
+				out = append(out, trialOf(w.lastReplyLate(r, by)))
+			}
 		}
 		if r.call == Hold { // a watchdog gives up in silence, so only an outage that it must survive can show that
 			out = append(out, trialOf(w.Story.With(w.storeDown(r.sent, sc.bearable()/2))))
@@ -62,10 +64,15 @@ func lostHolds(w *Workload, _ map[requestKind]bool) []trial {
 	}
 }
 
-// lastReplyLate delays a reply by less than the usual timeouts, and then cuts its client off.
-func (w *Workload) lastReplyLate(r request) story.Story {
+// slowReplies returns two delays, so that one may lie above a lock's margin and below its timeout.
+func (sc scale) slowReplies() []time.Duration {
+	return []time.Duration{sc.ttl / 10, min(sc.ttl/25, 900*time.Millisecond)}
+}
+
+// lastReplyLate delays a reply, and then cuts its client off.
+func (w *Workload) lastReplyLate(r request, by time.Duration) story.Story {
 	ttl := scaleOf(w.Story.Base).ttl
-	late := r.fault(story.Delay, true, min(ttl/10, 900*time.Millisecond).Truncate(time.Millisecond))
+	late := r.fault(story.Delay, true, by.Truncate(time.Millisecond))
 	at := (r.sent + late.Length + briefDelay).Truncate(time.Millisecond)
 	cut := story.Deviation{Class: story.Partition, Actor: r.client, At: at, Length: ttl * 3 / 2}
 	cut.Peers = []string{w.server()}

@@ -140,8 +140,8 @@ func TestWorkloads_references(t *testing.T) {
 
 func TestSearch_referenceHasLimits(t *testing.T) {
 	t.Parallel()
-	r := search(t, Subject{Kind: "etcd"}, Options{Runs: 640})
-	if len(r.Findings) > 0 || r.Tried.Unjudged > 0 || r.Tried.Runs() != 640 || r.Ending != OutOfRuns {
+	r := search(t, Subject{Kind: "etcd"}, Options{Runs: 660})
+	if len(r.Findings) > 0 || r.Tried.Unjudged > 0 || r.Tried.Runs() != 660 || r.Ending != OutOfRuns {
 		t.Fatal(r.Text(i18n.English))
 	}
 	for _, f := range r.Limits {

@@ -123,6 +123,8 @@ var remedies = []remedy{
 		"迟到的消息不应造成影响：租约要从发出请求时算起，每次写入都要检查所有者。")},
 	{"mutual-exclusion", nil, "redis/15", "zookeeper/04", i18n.New(
 		"A client should believe only what the store has granted to it alone, and only while that lasts.", "客户端只应相信存储单独授予它的锁，而且只在授予有效期间相信。")},
+	{"no-false-renewal", nil, "redis/06", "zookeeper/05", i18n.New(
+		"A holder should move its deadline only if the store has confirmed the renewal.", "只有存储确认了续期，持有者才可以推迟自己的截止时间。")},
 	{"no-lost-lease", nil, "redis/24", "", i18n.New(
 		"A lease should count from the attempt that won it, and be renewed in time.", "租约应当从成功的那次尝试算起，并及时续期。")},
 	{stays, leaseTooLong, "redis/06", "", i18n.New(
