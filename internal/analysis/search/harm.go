@@ -181,9 +181,7 @@ func (s *incident) lostPermit(lock string) (i18n.Text, bool) {
 
 func (s *incident) overwritten(string) (i18n.Text, bool) {
 	stale := s.event.Write
-	if s.last(func(e *trace.Event) bool {
-		return slices.ContainsFunc(e.Truths, func(t trace.Truth) bool { return t.Owner == s.event.Peer })
-	}) == nil {
+	if s.last(func(e *trace.Event) bool { return makesOwner(e, s.event.Peer) }) == nil {
 		return i18n.Sprintf("%v writes as the holder although the store never made it the owner", "%v 以持有者的身份写入，可存储从未把它记为所有者", s.event.Peer), true
 	}
 	newer := s.last(func(e *trace.Event) bool {

@@ -65,7 +65,7 @@ func outlives(lock string) func(*trace.World, *trace.Event) bool {
 
 // longest returns the longest stretch of a run that the slowness lasts.
 func (s slowness) longest(o Outcome) (longest time.Duration) {
-	header, holds := o.Trace.Header(), s.watch(o.Story.Base.Scenario.Lock())
+	header, holds := o.Trace.Header(), s.watch(o.lock())
 	world, since, lasting := header.Start(), int64(0), false
 	for e := range events(o.Trace) {
 		if !lasting {
