@@ -26,7 +26,7 @@ const pageHead = `# Lessons
 
 Every lesson is a scenario that runs real lock code, in the variants named here: ✗ marks those in which
 something goes wrong, ≠ those in which two clients believe that they hold the lock and the data stay right all the same.
-` + "`go run . play ID`" + ` steps through one, ` + "`go run . run ID`" + ` prints it, ` + "`go run . --plain ID`" + ` is the text.
+` + "`go run . play ID`" + ` steps through one, ` + "`go run . run ID`" + ` prints its steps, and ` + "`go run . --plain ID`" + ` prints its text.
 
 Take the course first, by its numbers. Then take those marked "more", and then the advanced ones, each from top to bottom.
 In this order no idea is used before it is taught.
@@ -58,7 +58,7 @@ const realHead = `
 ## With the real library
 
 These are recordings of unmodified libraries, and ` + "`go run . play ID`" + ` opens them without Java. Tests run the libraries again,
-and hold the lessons' sentences about them to the results.
+and check what the lessons say about them.
 
 | id | library | lesson | question |
 |---|---|---|---|
