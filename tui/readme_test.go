@@ -1,0 +1,67 @@
+package tui_test
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/dev/termsvg"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/tui"
+	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
+)
+
+// TestReadme_picture plays the duel of redis/02 until the lock breaks, and draws that screen.
+func TestReadme_picture(t *testing.T) {
+	const width, height = 80, 24
+	for _, tt := range []struct {
+		lang             tui.Lang
+		file, won, title string
+	}{
+		{tui.English, "terminal.svg", "You broke it!", "A duel in lockstep: A works longer than its lease, and its DEL removes B's lock"},
+		{tui.Chinese, "terminal.zh.svg", "攻破", "在 lockstep 里攻破一把锁：A 干活超过了租约，它的 DEL 删掉了 B 的锁"},
+	} {
+		opts := tui.Options{Lang: tt.lang, ProgressFile: filepath.Join(t.TempDir(), "progress.json")}
+		if err := os.WriteFile(opts.ProgressFile, []byte(`{"version": 1, "settings": {"theme": "dark"}}`), 0o644); err != nil {
+			t.Fatal(err)
+		}
+		a := tui.NewColoredApp(t.Context(), library.New(nil), opts)
+		screentest.Resize(a, width, height)
+		screentest.Press(a, "j", "j", "enter")
+		skipTo(t, a, catalog.AttackLeg)
+		screentest.Press(a, "right", "right", "right", "right", "right", "right")
+		screentest.WantSeen(t, a, tt.won)
+
+		svg, err := termsvg.Render(a.View(), width, height, tt.title)
+		if err != nil {
+			t.Fatal(err)
+		}
+		file := "../docs/pictures/" + tt.file
+		if *tui.Update {
+			if err := os.WriteFile(file, []byte(svg), 0o644); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if old, err := os.ReadFile(file); err != nil || string(old) != svg {
+			t.Errorf("%s is out of date (%v): run scripts/pictures and look at it. The screen is\n%s", file, err, screentest.Seen(a))
+		}
+	}
+}
+
+func TestArchitecture_screen(t *testing.T) {
+	page, err := os.ReadFile("../docs/architecture.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, rest, _ := strings.Cut(string(page), "```screen\n")
+	excerpt, _, found := strings.Cut(rest, "\n```")
+	if !found {
+		t.Fatal("docs/architecture.md shows no screen")
+	}
+	a := tui.NewApp(t.Context(), library.New(nil), tui.Options{Lesson: delLesson, Variant: "del", At: "403ms"})
+	screentest.Resize(a, 80, 24)
+	screentest.Finish(a, a.Init())
+	screentest.WantSeen(t, a, strings.Split(excerpt, "\n")...)
+}
