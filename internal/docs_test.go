@@ -1,0 +1,112 @@
+package internal_test
+
+import (
+	"io/fs"
+	"os"
+	"path"
+	"regexp"
+	"strings"
+	"testing"
+)
+
+var checkout = os.DirFS("..")
+
+func readText(t *testing.T, name string) string {
+	t.Helper()
+	data, err := fs.ReadFile(checkout, name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(data)
+}
+
+func glob(t *testing.T, pattern string) []string {
+	t.Helper()
+	names, err := fs.Glob(checkout, pattern)
+	if err != nil || len(names) == 0 {
+		t.Fatalf("nothing matches %s: %v", pattern, err)
+	}
+	return names
+}
+
+// bare removes trailing comments from code, and reduces all white space to single spaces.
+func bare(code string) string {
+	code = regexp.MustCompile(` // .*`).ReplaceAllString(code, "")
+	return strings.Join(strings.Fields(code), " ")
+}
+
+func TestDocs_snippetIsAnExample(t *testing.T) {
+	const example = "impl/redislock/example_do_test.go"
+	snippet := regexp.MustCompile("```go\n(server := [^`]+)```")
+	for _, page := range []string{"README.md", "README.zh.md", "docs/implementations.md"} {
+		found := snippet.FindStringSubmatch(readText(t, page))
+		if found == nil || !strings.Contains(bare(readText(t, example)), bare(found[1])) {
+			t.Errorf("the snippet of %s is not in %s: %q", page, example, found)
+		}
+	}
+}
+
+// An excerpt starts with a comment that names its file. Its lines occur there in the same order.
+func TestDocs_excerpts(t *testing.T) {
+	block := regexp.MustCompile("```\\w*\n(?://|#) (\\S+)\n([^`]+)```")
+	excerpts := block.FindAllStringSubmatch(readText(t, "docs/architecture.md"), -1)
+	if len(excerpts) == 0 {
+		t.Fatal("docs/architecture.md has no excerpts")
+	}
+	for _, excerpt := range excerpts {
+		file, lines := excerpt[1], strings.ReplaceAll(excerpt[2], "…", "")
+		source := bare(readText(t, file))
+		for line := range strings.Lines(lines) {
+			_, rest, found := strings.Cut(source, bare(line))
+			if !found {
+				t.Errorf("docs/architecture.md quotes a line that %s lacks: %s", file, line)
+				break
+			}
+			source = rest
+		}
+	}
+}
+
+func TestDocs_indexHasEveryPage(t *testing.T) {
+	const index = "docs/README.md"
+	for _, page := range glob(t, "docs/*.md") {
+		if page != index && !strings.Contains(readText(t, index), "]("+path.Base(page)+")") {
+			t.Errorf("%s does not link to %s", index, page)
+		}
+	}
+}
+
+func TestDocs_links(t *testing.T) {
+	code := regexp.MustCompile("(?s)```.*?```")
+	link := regexp.MustCompile(`\]\(([\w./-]*)(?:#([^)\s]+))?\)`)
+	for _, page := range append(glob(t, "*.md"), glob(t, "*/*.md")...) {
+		prose := code.ReplaceAllString(readText(t, page), "")
+		for _, found := range link.FindAllStringSubmatch(prose, -1) {
+			target, anchor := page, found[2]
+			if found[1] != "" {
+				target = path.Join(path.Dir(page), found[1])
+			}
+			if _, err := fs.Stat(checkout, target); err != nil {
+				t.Errorf("%s: %v", page, err)
+			} else if anchor != "" && !hasAnchor(readText(t, target), anchor) {
+				t.Errorf("%s: %s has no heading #%s", page, target, anchor)
+			}
+		}
+	}
+}
+
+var notInAnchor = regexp.MustCompile(`[^\pL\pN _-]`)
+
+// hasAnchor reports whether GitHub gives one of the page's headings this anchor.
+func hasAnchor(page, anchor string) bool {
+	for line := range strings.Lines(page) {
+		if !strings.HasPrefix(line, "#") {
+			continue
+		}
+		title := strings.ToLower(strings.TrimLeft(line, "# "))
+		if strings.ReplaceAll(notInAnchor.ReplaceAllString(title, ""), " ", "-") == anchor {
+			return true
+		}
+	}
+	return false
+}
