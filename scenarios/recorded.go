@@ -48,16 +48,21 @@ func (r *Report) compareTrace(res *runner.Result) {
 func compareOutcomes(res *runner.Result, top int, recorded, now []string) (failures []Failure) {
 	const none = "none" // the value of a subject that a trace says nothing about
 	before, after := outcome.Read(res.Scenario, res.Variant, recorded), outcome.Read(res.Scenario, res.Variant, now)
-	values := map[string]string{}
+	current := map[string]outcome.Fact{}
 	for _, f := range after {
-		values[f.Subject] = f.Value
+		current[f.Subject] = f
 		if !slices.ContainsFunc(before, func(old outcome.Fact) bool { return old.Subject == f.Subject }) {
 			before = append(before, outcome.Fact{Subject: f.Subject, Value: none, Line: len(recorded)})
 		}
 	}
 	for _, f := range before {
-		if got := cmp.Or(values[f.Subject], none); got != f.Value {
-			failures = append(failures, Failure{res.Variant, top + f.Line, f.Subject + " = " + f.Value + " as recorded", got})
+		got, at := none, outcome.Time(recorded, f.Line)
+		if found, ok := current[f.Subject]; ok {
+			got, at = cmp.Or(found.Value, none), outcome.Time(now, found.Line)
+		}
+		if got != f.Value {
+			text := f.Subject + " = " + f.Value + " as recorded"
+			failures = append(failures, Failure{Variant: res.Variant, Line: top + f.Line, Text: text, Got: got, At: at})
 		}
 	}
 	return failures

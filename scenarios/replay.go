@@ -6,9 +6,12 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/shell"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // maxRecorded is the length, in steps, of the longest run that gets a recorded trace.
@@ -34,14 +37,22 @@ type Report struct {
 // Failure is a difference between a scenario and its replay.
 type Failure struct {
 	Variant string
-	Line    int    // in the scenario file
-	Text    string // what was expected there
-	Got     string // what the replay gave
+	Line    int           // in the scenario file
+	Text    string        // what was expected there
+	Got     string        // what the replay gave
+	At      time.Duration // the virtual time at which the replay shows it
 }
 
 // String returns "VARIANT, line N: expected TEXT, got GOT".
 func (f Failure) String() string {
 	return fmt.Sprintf("%s, line %d: expected %s, got %s", f.Variant, f.Line, f.Text, f.Got)
+}
+
+// Command returns the shell command that opens the failure's moment in the player. The name is the
+// scenario's path or ID.
+func (f Failure) Command(name string) string {
+	at := trace.Instant(int64(f.At))
+	return fmt.Sprintf("lockstep play %s --variant %s --at %s", shell.Path(name), shell.Word(f.Variant), at)
 }
 
 // Replay runs every variant and compares it with its expectations and recorded trace, if
@@ -59,7 +70,8 @@ func Replay(ctx context.Context, sc *script.Scenario) (*Report, error) {
 	for _, res := range results {
 		for _, o := range res.Expects {
 			if o.Status == runner.Failed {
-				r.Failures = append(r.Failures, Failure{Variant: res.Variant, Line: o.Line, Text: o.Text, Got: o.Found()})
+				f := Failure{Variant: res.Variant, Line: o.Line, Text: o.Text, Got: o.Found(), At: o.At}
+				r.Failures = append(r.Failures, f)
 			}
 		}
 		r.compareTrace(res)
@@ -77,6 +89,15 @@ func (r *Report) OK() bool { return len(r.Failures) == 0 }
 // traces say.
 func (r *Report) Expected() bool {
 	return !slices.ContainsFunc(r.Results, func(res *runner.Result) bool { return !res.OK() })
+}
+
+// Outdated reports whether a recorded trace differs from its run although all expectations are met.
+// [Report.Update] mends that.
+func (r *Report) Outdated() bool {
+	return r.Expected() && slices.ContainsFunc(r.Results, func(res *runner.Result) bool {
+		recorded := r.Scenario.Golden(res.Variant)
+		return recorded != nil && !slices.Equal(recorded.Lines, runner.Golden(res.Trace))
+	})
 }
 
 // Updated returns the formatted scenario file with the traces of this replay.

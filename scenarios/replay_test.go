@@ -48,24 +48,11 @@ func each(t *testing.T, test func(*testing.T, *script.Scenario)) {
 
 func path(sc *script.Scenario) string { return strings.TrimPrefix(sc.File, "scenarios/") }
 
-func TestScenariosReplayAsTheyExpect(t *testing.T) {
-	each(t, func(t *testing.T, sc *script.Scenario) {
-		report := sharedReplay(t, sc)
-		if *update {
-			if _, err := report.Update(path(sc)); err != nil {
-				t.Error(err)
-			}
-			if report.Expected() {
-				return
-			}
-		}
-		for _, f := range report.Failures {
-			t.Errorf("%s: %v", sc.File, f)
-		}
-		for _, n := range report.Notices { // the lessons' own traces are exact
-			t.Errorf("%s: %v", sc.File, n)
-		}
-	})
+func TestLessons(t *testing.T) {
+	if *update {
+		t.Setenv("LOCKSTEP_UPDATE", "1")
+	}
+	scenarios.Verify(t, ".")
 }
 
 func TestBrokenVariantsViolateAndFixedOnesDoNot(t *testing.T) {
@@ -196,6 +183,9 @@ func TestRewriteChangesNothing(t *testing.T) {
 			t.Skip("the files are being rewritten")
 		}
 		report := sharedReplay(t, sc)
+		for _, n := range report.Notices {
+			t.Errorf("%s: %v", sc.File, n)
+		}
 		rewritten, err := report.Updated()
 		if err != nil {
 			t.Fatal(err)

@@ -1,5 +1,10 @@
-// Package scenarios holds the scenario files of the lessons and finds them by name. It
-// replays them, and users' files, against their expectations and recorded traces.
+// Package scenarios replays scenario files against their expectations and recorded traces.
+// In a test, that is one line:
+//
+//	func TestScenarios(t *testing.T) { scenarios.Verify(t, "testdata") }
+//
+// Outside a test, use [LoadFile] and [Replay]. The package also holds the scenarios of the
+// lessons, which [List] names and [Load] parses.
 package scenarios
 
 import (
@@ -28,7 +33,9 @@ var ids = sync.OnceValue(func() []string {
 	if err != nil {
 		panic(fmt.Sprintf("listing the embedded scenarios: %v", err)) // the pattern is malformed
 	}
-	names = slicex.Map(names, func(name string) string { return strings.TrimSuffix(name, Ext) })
+	for i, name := range names {
+		names[i] = strings.TrimSuffix(name, Ext)
+	}
 	slices.Sort(names)
 	return names
 })
@@ -71,7 +78,10 @@ func Load(name string) (*script.Scenario, error) {
 
 // unknown returns the error for a name. It suggests the nearest full or short ID.
 func unknown(name string) error {
-	known := slices.Concat(ids(), slicex.Map(ids(), lessonid.Short))
+	known := List()
+	for _, id := range ids() {
+		known = append(known, lessonid.Short(id))
+	}
 	near, ok := suggest.Nearest(name, known)
 	if !ok {
 		return fmt.Errorf("no scenario %q: \"lockstep lessons\" lists them", name)

@@ -13,6 +13,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/search"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/shell"
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -193,7 +194,7 @@ func saveStory(f *search.Finding, flags *breakFlags) (hint i18n.Text, err error)
 }
 
 func stepThrough(path string) i18n.Text {
-	return i18n.Sprintf("Step through it: lockstep play %s\n", "逐步查看：lockstep play %s\n", shellWord(path))
+	return i18n.Sprintf("Step through it: lockstep play %s\n", "逐步查看：lockstep play %s\n", shell.Path(path))
 }
 
 func oneSubject(cmd *cobra.Command, args []string) error {

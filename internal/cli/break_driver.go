@@ -12,6 +12,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/analysis/recording"
 	"github.com/lockstep-sim/lockstep/internal/analysis/search"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/shell"
 	"github.com/lockstep-sim/lockstep/internal/base/wholefile"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -79,7 +80,7 @@ func checkRecording(story string) error {
 
 // saveRecording writes a finding's run beside its story, and returns how to open both.
 func saveRecording(f *search.Finding, flags *breakFlags) (hint i18n.Text, err error) {
-	hint = i18n.Sprintf("Run it again: lockstep run %s%s\n", "再次运行：lockstep run %s%s\n", shellWord(flags.save), flags.driver.suffix())
+	hint = i18n.Sprintf("Run it again: lockstep run %s%s\n", "再次运行：lockstep run %s%s\n", shell.Path(flags.save), flags.driver.suffix())
 	if f.Trace == nil {
 		return hint, nil
 	}

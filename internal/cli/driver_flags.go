@@ -11,8 +11,8 @@ import (
 	"github.com/charmbracelet/x/ansi"
 	"github.com/spf13/cobra"
 
+	"github.com/lockstep-sim/lockstep/internal/base/shell"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
-	"github.com/lockstep-sim/lockstep/internal/course/whatif"
 	"github.com/lockstep-sim/lockstep/internal/driver"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
@@ -148,7 +148,7 @@ func (d *driverFlags) suffix() string {
 	}
 	var text string
 	if d.Key != "" {
-		text = " --key " + whatif.Quote(d.Key)
+		text = " --key " + shell.Word(d.Key)
 	}
-	return text + " -- " + strings.Join(slicex.Map(d.command, whatif.Quote), " ")
+	return text + " -- " + strings.Join(slicex.Map(d.command, shell.Word), " ")
 }

@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/shell"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/practice"
 	"github.com/lockstep-sim/lockstep/lessons"
@@ -29,7 +30,7 @@ func listForDoor(lib catalog.Library) map[i18n.Lang][]catalog.Exercise {
 			dir := filepath.Join(workDir, practice.DefaultDir(e.Number))
 			all[lang] = append(all[lang], catalog.Exercise{
 				Number: e.Number, Title: e.Title, Store: e.Store, Symptom: e.Symptom, Lesson: contents.Resolve(e.Lesson),
-				Folder: dir, Commands: []string{"cd " + shellWord(dir), "lockstep practice check"},
+				Folder: dir, Commands: []string{"cd " + shell.Path(dir), "lockstep practice check"},
 			})
 		}
 	}

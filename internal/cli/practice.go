@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/shell"
 	"github.com/lockstep-sim/lockstep/internal/practice"
 )
 
@@ -137,7 +138,7 @@ func (a *app) startExercise(ctx context.Context, f practice.Folder, args []strin
 // howToBegin says what to do with an exercise that has just been written.
 func howToBegin(f practice.Folder, e practice.Exercise) string {
 	return fmt.Sprintf(i18n.New("Exercise %d: %s\n\nREADME.md has the task, and lock.go the code to fix. First see it break:\n\n  cd %s\n  lockstep practice check\n",
-		"练习 %d：%s\n\n题目在 README.md，要修改的代码在 lock.go。先看看它怎么出错：\n\n  cd %s\n  lockstep practice check\n").In(f.Lang), e.Number, e.Title, shellWord(f.Dir))
+		"练习 %d：%s\n\n题目在 README.md，要修改的代码在 lock.go。先看看它怎么出错：\n\n  cd %s\n  lockstep practice check\n").In(f.Lang), e.Number, e.Title, shell.Path(f.Dir))
 }
 
 func (a *app) hintExercise(_ context.Context, f practice.Folder, _ []string) (text string, err error) {
@@ -164,10 +165,10 @@ func (a *app) checkExercise(ctx context.Context, f practice.Folder, _ []string) 
 		return v.Text + i18n.New("\nThat was the last exercise.\n", "\n这是最后一道练习。\n").In(f.Lang), nil
 	case v.Passed:
 		return v.Text + i18n.New("\nNext: lockstep practice start %d %s\n", "\n下一题：lockstep practice start %d %s\n").Format(f.Lang,
-			next, shellWord(filepath.Join(f.Dir, "..", practice.DefaultDir(next)))), nil
+			next, shell.Path(filepath.Join(f.Dir, "..", practice.DefaultDir(next)))), nil
 	case v.Recording != nil:
 		v.Text += fmt.Sprintf(i18n.New("\nStep through it: lockstep play %s\nFor a hint:      lockstep practice hint %s\n",
-			"\n逐步查看：lockstep play %s\n查看提示：lockstep practice hint %s\n").In(f.Lang), shellWord(f.Story()), shellWord(f.Dir))
+			"\n逐步查看：lockstep play %s\n查看提示：lockstep practice hint %s\n").In(f.Lang), shell.Path(f.Story()), shell.Path(f.Dir))
 	}
 	return v.Text, negativeResult(i18n.New("exercise %d is not solved yet", "练习 %d 尚未通过").Format(f.Lang, e.Number))
 }

@@ -11,7 +11,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/cli/transcript"
 	"github.com/lockstep-sim/lockstep/internal/course/whatif"
 	"github.com/lockstep-sim/lockstep/lessons"
@@ -159,14 +158,7 @@ func (a *app) runVariant(ctx context.Context, sc *script.Scenario, m *momentFlag
 // noteParams prints the likely mistakes in a file, and each notice about a variant's parameters
 // once. An empty name means all variants.
 func (a *app) noteParams(sc *script.Scenario, variant string, set map[string]string) {
-	noticeEach(a, sc.Doubts())
-	var all []runner.Notice
-	for _, v := range sc.Variants {
-		if variant == "" || variant == v.Name.Text {
-			all = append(all, runner.Settings{Scenario: sc, Variant: v.Name.Text, Params: set}.Notices()...)
-		}
-	}
-	noticeEach(a, slicex.Unique(all))
+	noticeEach(a, runner.Doubts(sc, variant, runner.Options{Set: set}))
 }
 
 // verdict returns an error if a variant is not as expected.

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 	"unicode/utf16"
+
+	"github.com/lockstep-sim/lockstep/internal/base/shell"
 )
 
 // Files and arguments as people really type and save them.
@@ -123,7 +125,7 @@ func TestExport_tilde(t *testing.T) {
 
 func TestShellWord(t *testing.T) {
 	for path, want := range map[string]string{"a/b.scn": "a/b.scn", "-e": "./-e", "it's": `'it'\''s'`, "a\u202eb": `$'a\342\200\256b'`} {
-		if got := shellWord(path); got != want {
+		if got := shell.Path(path); got != want {
 			t.Errorf("%q: got %s, want %s", path, got, want)
 		}
 	}

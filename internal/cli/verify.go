@@ -5,16 +5,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/base/shell"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/scenarios"
-	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
@@ -132,29 +130,43 @@ func (v *verification) verify(ctx context.Context, name string) error {
 
 // differences prints the harmless differences of a scenario that has passed.
 func (v *verification) differences(report *scenarios.Report, name string) error {
-	strayMarks := slices.Concat(slicex.Map(report.Results, func(r *runner.Result) script.Errors { return r.StrayMarks })...)
-	if v.update || len(report.Notices) == len(strayMarks) { // the traces are up to date
-		noticeEach(v.app, strayMarks)
+	if v.update || !report.Outdated() {
+		for _, r := range report.Results {
+			noticeEach(v.app, r.StrayMarks)
+		}
 		return nil
 	}
-	details := slicex.Map(report.Notices, func(n scenarios.Notice) any { return "notice: " + n.String() })
-	return v.details(details, report, name)
+	var lines []string
+	for _, n := range report.Notices {
+		lines = append(lines, "notice: "+n.String())
+	}
+	return v.details(lines, report, name)
 }
 
 // details prints lines below a result, and the command that records the file again if that is possible.
-func (v *verification) details(lines []any, report *scenarios.Report, name string) error {
-	if scenarios.IsFile(name) && report.Expected() {
-		lines = append(lines, "to record it again: lockstep verify --update "+shellWord(name))
+func (v *verification) details(lines []string, report *scenarios.Report, name string) error {
+	if scenarios.IsFile(name) && report.Outdated() {
+		lines = append(lines, "to record it again: lockstep verify --update "+shell.Path(name))
 	}
-	return v.printf(strings.Repeat("         %v\n", len(lines)), lines...)
+	for _, line := range lines {
+		if err := v.printf("         %s\n", line); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // failures prints and counts the failures of a scenario.
 func (v *verification) failures(report *scenarios.Report, name string) error {
+	var lines []string
+	variants := map[string]bool{}
+	for _, f := range report.Failures {
+		lines = append(lines, f.String(), "  to see it: "+f.Command(name))
+		variants[f.Variant] = true
+	}
 	v.failed++
-	variants := slicex.Map(report.Failures, func(f scenarios.Failure) string { return f.Variant })
-	v.failedVariants += len(slices.Compact(variants)) // the failures are in the order of the variants
-	return v.details(slicex.Map(report.Failures, func(f scenarios.Failure) any { return f }), report, name)
+	v.failedVariants += len(variants)
+	return v.details(lines, report, name)
 }
 
 func (v *verification) replay(ctx context.Context, name string) (*scenarios.Report, error) {

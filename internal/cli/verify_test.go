@@ -52,7 +52,8 @@ func TestVerifyTellsWhatFailed(t *testing.T) {
 	write(t, "b.scn", mine)
 	got := lockstep("verify", ".")
 	want := output{
-		stdout: "FAILED   a.scn\n         script, line 9: expected A.release = ok, got not-held\nok       b.scn\n" +
+		stdout: "FAILED   a.scn\n         script, line 9: expected A.release = ok, got not-held\n" +
+			"           to see it: lockstep play a.scn --variant script --at 404ms\nok       b.scn\n" +
 			"2 scenarios, 4 variants: 1 variant failed\n",
 		stderr: "lockstep: not as expected: 1 scenario\n",
 		status: statusDiffers,

@@ -14,6 +14,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/analysis/recording"
 	"github.com/lockstep-sim/lockstep/internal/analysis/search"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/shell"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/story"
@@ -60,7 +61,7 @@ func (s *tester) record(scenario string, run *trace.Trace, summary string) error
 		err = os.WriteFile(recordingOf(scenario), data, 0o666)
 	}
 	if err == nil {
-		s.t.Logf("Step through it: lockstep play %s", script.Printable(recordingOf(scenario)))
+		s.t.Logf("Step through it: lockstep play %s", shell.Path(recordingOf(scenario)))
 	}
 	return err
 }

@@ -32,6 +32,8 @@ type Outcome struct {
 	Got    string // in the words of the language
 	// Why explains Got where needed; usually empty.
 	Why string
+	// At is the virtual time of the step that shows why the expectation is not met; 0 if it is met.
+	At time.Duration
 }
 
 // Found returns Got together with Why.
@@ -52,7 +54,7 @@ func (x *execution) judge(t *trace.Trace) []Outcome {
 		got := x.observe(t, &e.Subject)
 		o := Outcome{Line: e.Pos.Line, Text: e.String(), Got: got.text, Status: Met}
 		if !x.holds(got, &e) {
-			o.Status = x.failure()
+			o.Status, o.At = x.failure(), x.momentOf(t, &e.Subject)
 		}
 		out = append(out, o)
 	}
@@ -75,9 +77,11 @@ func (x *execution) judgeVerdict(t *trace.Trace) Outcome {
 		Line: x.variant.Name.Pos.Line, Status: Met,
 		Text: verdict(x.variant.Verdict, wanted), Got: verdict(x.variant.Verdict, broken),
 	}
-	if slices.ContainsFunc(broken, func(name string) bool { return !slices.Contains(wanted, name) }) {
-		o.Status, o.Got = Failed, verdict(script.GoesWrong, broken)
-		return o
+	for _, v := range t.Violations() {
+		if !slices.Contains(wanted, v.Invariant) {
+			o.Status, o.Got, o.At = Failed, verdict(script.GoesWrong, broken), time.Duration(v.At)
+			return o
+		}
 	}
 	if slices.ContainsFunc(wanted, func(name string) bool { return !slices.Contains(broken, name) }) {
 		o.Status = x.failure()
@@ -85,6 +89,9 @@ func (x *execution) judgeVerdict(t *trace.Trace) Outcome {
 	// Data that nobody writes stay right under any lock.
 	if x.variant.Verdict == script.DataRight && !t.Writes() {
 		o.Status, o.Got, o.Why = x.failure(), verdict(script.GoesWrong, broken), "nothing is written"
+	}
+	if o.Status != Met {
+		o.At = timeOf(t, t.Len())
 	}
 	return o
 }

@@ -8,7 +8,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
-// Notice reports a parameter that a run does not use as written. It is not an error.
+// Notice reports a likely mistake, such as a parameter that a run does not use as written. It is not an error.
 type Notice struct {
 	File string
 	Pos  script.Pos // zero for a parameter from [Settings.Params]
@@ -45,6 +45,21 @@ func (s Settings) Notices() []Notice {
 		}
 	}
 	return out
+}
+
+// Doubts returns the likely mistakes in a scenario's text, and then the notices about a variant's
+// parameters, each once. An empty name means all variants. It runs nothing.
+func Doubts(sc *script.Scenario, variant string, opts Options) []Notice {
+	var all []Notice
+	for _, d := range sc.Doubts() {
+		all = append(all, Notice{File: d.File, Pos: d.Pos, Text: d.Msg})
+	}
+	for _, v := range sc.Variants {
+		if variant == "" || variant == v.Name.Text {
+			all = append(all, Settings{Scenario: sc, Variant: v.Name.Text, Params: opts.Set}.Notices()...)
+		}
+	}
+	return slicex.Unique(all)
 }
 
 // unstarted returns the plan and the configured stage, or nil for invalid settings.

@@ -145,22 +145,4 @@ func checkRequests(t *testing.T, run string, tr *trace.Trace, file string) {
 }
 
 // The scenarios in testdata hold the points that a short lock most easily gets wrong.
-func TestLocks_pitfalls(t *testing.T) {
-	files, problems := scenarios.Files("testdata")
-	if len(problems) > 0 || len(files) == 0 {
-		t.Fatal(files, problems)
-	}
-	for _, file := range files {
-		sc, err := scenarios.LoadFile(file)
-		if err != nil {
-			t.Fatal(err)
-		}
-		report, err := scenarios.Replay(t.Context(), sc)
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, f := range report.Failures {
-			t.Errorf("%s: %v", file, f)
-		}
-	}
-}
+func TestLocks_pitfalls(t *testing.T) { scenarios.Verify(t, "testdata") }

@@ -9,7 +9,7 @@ import (
 	"sync"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/course/whatif"
+	"github.com/lockstep-sim/lockstep/internal/base/shell"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
@@ -80,7 +80,7 @@ func (p *Page) Write(w io.Writer, o Options) error {
 	data := pageData{
 		lessonData: p.lesson, Lang: o.Lang, Variant: v.Name, MomentOf: momentOf, Bare: bare, Leg: leg,
 		Live: o.Script != "", Links: o.Links, Next: o.Next,
-		Command: scene.Plain("lockstep " + whatif.Quote(p.source.Name())), Counterparts: p.counterparts(), Lesson: o.Lesson,
+		Command: scene.Plain("lockstep " + shell.Word(p.source.Name())), Counterparts: p.counterparts(), Lesson: o.Lesson,
 	}
 	event, _, err := moment.Find(v.timeline.Trace, o.Moment)
 	if err != nil {

@@ -58,6 +58,14 @@ func Read(sc *script.Scenario, variant string, lines []string) []Fact {
 	return facts
 }
 
+// Time returns the time of a trace's line, or 0 if the line is missing or damaged.
+func Time(lines []string, index int) time.Duration {
+	if index < 0 || index >= len(lines) {
+		return 0
+	}
+	return max(parseLine(index, lines[index]).at, 0)
+}
+
 // line is "TIME ACTOR TEXT  | CHANGES".
 type line struct {
 	index                int
