@@ -88,6 +88,9 @@ func (c Coverage) errorText() i18n.Text {
 	case 2:
 		failed = i18n.New("The calls acquire and release never failed.", "acquire 和 release 都从未报错。")
 	}
+	if c.Outage == 0 && c.Delay == 0 {
+		return i18n.Sprintf("%v No outage or delay was tried.", "%v没有尝试宕机或延迟。", failed)
+	}
 	return i18n.Sprintf("%v The longest outage was %v, and the longest delay %v.", "%v最长宕机 %v，最长延迟 %v。",
 		failed, c.Outage, c.Delay)
 }
