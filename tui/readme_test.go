@@ -60,8 +60,9 @@ func TestArchitecture_screen(t *testing.T) {
 	if !found {
 		t.Fatal("docs/architecture.md shows no screen")
 	}
-	a := tui.NewApp(t.Context(), library.New(nil), tui.Options{Lesson: delLesson, Variant: "del", At: "403ms"})
-	screentest.Resize(a, 80, 24)
+	a := newcomer(t)
+	tui.KnowSigns(a)
+	a.Open(catalog.Link{Lesson: delLesson, Variant: "del", At: "403ms"})
 	screentest.Finish(a, a.Init())
 	screentest.WantSeen(t, a, strings.Split(excerpt, "\n")...)
 }
