@@ -41,7 +41,7 @@ func Outcomes() []Entry {
 		{Name: "not-held", Summary: "the lock was no longer the client's (lock.ErrNotHeld)"},
 		{Name: "failed", Summary: "the work failed, as it was told to"},
 		{Name: "lost", Summary: "the lease ended during the work"},
-		{Name: "rejected", Summary: "the resource refused an old token, or a mark or hold that has been replaced"},
+		{Name: "rejected", Summary: "the resource refused the write: the token is old, or the client's mark or its hold on the seat has been replaced"},
 		{Name: "sold-out", Summary: "there was nothing to take or to book"},
 		{Name: "already", Summary: "the work was already done and was not repeated"},
 		{Name: "conflict", Summary: "the row has changed since it was read (sqllock.ErrConflict)"},

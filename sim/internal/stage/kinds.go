@@ -153,7 +153,7 @@ var Kinds = []Kind{
 	{"etcd/textbook", on(inEtcd, textbookEtcd),
 		"the textbook lock, impl/textbook/onetcd: like etcd, but with a lease for each attempt"},
 	{"etcd/unconditional-delete", onEtcd(etcdanti.NewUnconditionalDelete),
-		"the release is a deletion, whoever created the key"},
+		"the release deletes the key, whoever created it"},
 	{"etcd/watch-gap", onEtcd(etcdanti.NewWatchGap),
 		"a refused client opens a watch without checking the lock again"},
 	{"etcd/watch-past", onEtcd(etcdanti.NewWatchPast),
@@ -168,7 +168,7 @@ var Kinds = []Kind{
 	{"consul/stuck-index", onConsul(consulanti.NewStuckIndex),
 		"a waiter keeps the largest index that it has seen"},
 	{"consul/textbook", on(inConsul, textbookConsul),
-		"the textbook lock, impl/textbook/onconsul: PUT ?acquire and PUT ?release, with a session for each attempt"},
+		"the textbook lock, impl/textbook/onconsul: like consul, but it reads the key first, and has a session for each attempt"},
 
 	{"sqlite", onTable(inSQLite, sqllock.New),
 		"the reference: a row with an owner and an expiry, taken, renewed and freed by one statement each"},
@@ -204,7 +204,7 @@ var Kinds = []Kind{
 		"the textbook lock, impl/textbook/inrow: like rowlock, but the holder never checks its connection"},
 
 	{"sessionlock", onDBSession(sessionlock.New),
-		"the reference: pg_advisory_lock or GET_LOCK on a connection that the holder keeps"},
+		"the production lock: pg_advisory_lock or GET_LOCK on a connection that the holder keeps"},
 	{"sessionlock/pooled", onDBSession(newPooledLocker),
 		"lock and unlock run in whichever session the pool offers"},
 
