@@ -4,63 +4,92 @@ import (
 	"cmp"
 	"strings"
 	"unicode"
+	"unicode/utf8"
 
+	"github.com/charmbracelet/bubbles/cursor"
+	"github.com/charmbracelet/bubbles/key"
+	"github.com/charmbracelet/bubbles/textinput"
 	tea "github.com/charmbracelet/bubbletea"
+	"github.com/rivo/uniseg"
 
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
 
-// Prompt is a line of input in the footer.
+const defaultPromptLimit = 80
+
+// Prompt is a line of input in the footer. The zero value is empty and ready to use.
 type Prompt struct {
 	Active bool
 	Label  string // shown before the text; empty means "/"
 	Limit  int    // the most characters of typed and pasted text; 0 means 80
-	text   []rune
+
+	input  textinput.Model
+	scroll int // cells of the text that are hidden on the left
+}
+
+// Value returns the text.
+func (p *Prompt) Value() string { return p.input.Value() }
+
+// SetValue replaces the text, and puts the cursor at its end.
+func (p *Prompt) SetValue(text string) {
+	p.input = textinput.New()
+	p.input.Cursor.SetMode(cursor.CursorStatic)
+	p.input.KeyMap.Paste.SetEnabled(false) // ctrl+v would run a clipboard program; the terminal pastes instead
+	p.input.Focus()
+	p.input.SetValue(text)
 }
 
 // Edit applies a key to the text. The screen handles enter and escape itself.
 func (p *Prompt) Edit(msg tea.KeyMsg) {
-	switch msg.Type {
-	case tea.KeyBackspace:
-		p.text = p.text[:max(len(p.text)-1, 0)]
-	case tea.KeyCtrlU:
-		p.text = nil
-	case tea.KeyCtrlW:
-		p.deleteWord()
-	case tea.KeyRunes, tea.KeySpace:
-		for _, r := range msg.Runes {
-			if unicode.IsSpace(r) {
-				r = ' '
-			}
-			if !unicode.In(r, unicode.Cc, unicode.Bidi_Control) && len(p.text) < cmp.Or(p.Limit, 80) {
-				p.text = append(p.text, r)
-			}
-		}
+	if !p.input.Focused() { // the zero value
+		p.SetValue("")
 	}
+	onLast := p.input.Position() == utf8.RuneCountInString(p.Value())-1
+	if onLast && key.Matches(msg, p.input.KeyMap.DeleteWordForward) {
+		msg = tea.KeyMsg{Type: tea.KeyDelete} // bubbles v1.0.0 would read past the end and panic
+	}
+	msg.Runes = []rune(strings.Map(plainRune, string(msg.Runes)))
+	p.input.CharLimit = cmp.Or(p.Limit, defaultPromptLimit)
+	p.input, _ = p.input.Update(msg) // only blinking and ctrl+v return commands
 }
 
-func (p *Prompt) deleteWord() {
-	text := strings.TrimRight(p.Value(), " ")
-	p.SetValue(text[:strings.LastIndexByte(text, ' ')+1])
+// plainRune turns every space into a blank and drops the marks that reorder text.
+// The text input drops control characters itself.
+func plainRune(r rune) rune {
+	switch {
+	case unicode.IsSpace(r):
+		return ' '
+	case unicode.Is(unicode.Bidi_Control, r):
+		return -1
+	}
+	return r
 }
 
-// Value returns the text.
-func (p *Prompt) Value() string { return string(p.text) }
-
-// SetValue replaces the text.
-func (p *Prompt) SetValue(text string) { p.text = []rune(text) }
-
-// draw writes the prompt and a right-aligned remark. A long text shows its end.
+// draw writes the prompt and a right-aligned remark. A long text scrolls to keep the cursor in view.
+// It does not use the text input's View, because a canvas takes no escape sequences.
 func (p *Prompt) draw(a cells.Area, remark string) {
-	label := cmp.Or(p.Label, "/")
-	room := a.Width() - cells.Width(label) - cells.Width(remark) - 3
-	text := p.text[len(p.text)-min(len(p.text), max(room, 0)):]
-	for len(text) > 0 && cells.Width(string(text)) > room {
-		text = text[1:]
+	left := a.Put(1, 0, cmp.Or(p.Label, "/"), looks.Accent|cells.Bold)
+	right := a.PutRight(0, remark, looks.Dim) - 1
+	field := a.Sub(left, 0, right-left, 1)
+
+	text := p.Value() + " " // for the cursor at the end
+	x, char := charAt(text, p.input.Position())
+	p.scroll = min(p.scroll, x, cells.Width(text)-field.Width())
+	p.scroll = max(p.scroll, x+cells.Width(char)-field.Width(), 0)
+	field.Put(-p.scroll, 0, text, looks.Plain)
+	field.Put(x-p.scroll, 0, char, cells.Reverse)
+}
+
+// charAt returns the visible character that contains or follows the nth rune of text, and its column.
+func charAt(text string, n int) (x int, char string) {
+	for chars := uniseg.NewGraphemes(text); chars.Next(); {
+		width := cells.Width(chars.Str())
+		n -= len(chars.Runes())
+		if n < 0 && width > 0 {
+			return x, chars.Str()
+		}
+		x += width
 	}
-	x := a.Put(1, 0, label, looks.Accent|cells.Bold)
-	x = a.Put(x, 0, string(text), looks.Plain)
-	a.Put(x, 0, " ", cells.Reverse)
-	a.PutRight(0, remark, looks.Dim)
+	return x, " "
 }

@@ -15,12 +15,13 @@ type TextSearch struct {
 	Prompt
 	Hits   match.Hits
 	Origin int    // the step or offset at which the search began
-	before []rune // the previous query, which escape restores
+	before string // the previous query, which escape restores
 }
 
 // Begin opens the prompt for a new query at a step or offset.
 func (s *TextSearch) Begin(at int) {
-	s.before, s.text = s.text, nil
+	s.before = s.Value()
+	s.SetValue("")
 	s.Active, s.Hits, s.Origin = true, nil, at
 }
 
@@ -35,7 +36,8 @@ func (s *TextSearch) Take(msg tea.KeyMsg, lang i18n.Lang, find func(query string
 		}
 		return -1, notice
 	case tea.KeyEsc:
-		s.Active, s.text = false, s.before
+		s.Active = false
+		s.SetValue(s.before)
 	default:
 		s.Edit(msg)
 	}
