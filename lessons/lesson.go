@@ -86,11 +86,20 @@ func (l *Lesson) Narration(name, variant string) (string, bool) {
 
 // Marks returns the marks that have a narration, in the order of the file.
 func (l *Lesson) Marks() []string {
-	return slicex.Unique(slicex.Map(l.marks, func(m mark) string { return m.name }))
+	var names []string
+	for _, m := range l.marks {
+		if !slices.Contains(names, m.name) {
+			names = append(names, m.name)
+		}
+	}
+	return names
 }
 
 // Body returns the sections as one Markdown text with headings.
 func (l *Lesson) Body() string {
-	parts := slicex.Map(sections, func(s section) string { return "## " + s.heading.In(l.Lang) + "\n\n" + l.sections[s.key] })
+	var parts []string
+	for _, s := range sections {
+		parts = append(parts, "## "+s.heading.In(l.Lang)+"\n\n"+l.sections[s.key])
+	}
 	return strings.Join(parts, "\n\n")
 }

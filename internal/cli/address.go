@@ -11,7 +11,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // takesURL is the annotation of commands that connect to a server.
@@ -70,10 +69,12 @@ func redactArgs(message string, args []string) string {
 
 // values returns the arguments, with --flag=value reduced to its value.
 func values(args []string) []string {
-	return slicex.Map(args, func(arg string) string {
+	var out []string
+	for _, arg := range args {
 		if name, value, ok := strings.Cut(arg, "="); ok && strings.HasPrefix(name, "-") && !strings.Contains(name, ":") {
-			return value
+			arg = value
 		}
-		return arg
-	})
+		out = append(out, arg)
+	}
+	return out
 }

@@ -92,7 +92,9 @@ func addClasses(classes *[]story.Class) func(string) error {
 			if name = strings.TrimSpace(name); !slices.Contains(known, name) {
 				return fmt.Errorf("unknown class of fault %q%s (the classes are %s)", name, suggest.DidYouMean(name, known), strings.Join(known, ", "))
 			}
-			*classes = slicex.Unique(append(*classes, story.Class(name)))
+			if class := story.Class(name); !slices.Contains(*classes, class) {
+				*classes = append(*classes, class)
+			}
 		}
 		return nil
 	}

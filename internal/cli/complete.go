@@ -62,7 +62,9 @@ func completeSetting(_ *cobra.Command, args []string, word string) ([]cobra.Comp
 		switch {
 		case !p.Declared:
 		case hasValue && p.Name == name:
-			out = append(out, slicex.Map(p.Choices, func(c string) string { return p.Name + "=" + c })...)
+			for _, choice := range p.Choices {
+				out = append(out, p.Name+"="+choice)
+			}
 		case !hasValue:
 			out = append(out, cobra.CompletionWithDesc(p.Name+"=", "now "+p.Default))
 		}

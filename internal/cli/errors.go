@@ -11,7 +11,6 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 	"github.com/lockstep-sim/lockstep/internal/driver"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -118,12 +117,23 @@ func unknownFlag(cmd *cobra.Command, e *pflag.NotExistError) error {
 
 // commandsWith lists the commands that have a flag.
 func commandsWith(root *cobra.Command, flag string) []string {
-	owners := slicex.Filter(root.Commands(), func(c *cobra.Command) bool { return c.Flags().Lookup(flag) != nil })
-	return slices.Sorted(slices.Values(slicex.Map(owners, (*cobra.Command).CommandPath)))
+	var paths []string
+	for _, c := range root.Commands() {
+		if c.Flags().Lookup(flag) != nil {
+			paths = append(paths, c.CommandPath())
+		}
+	}
+	slices.Sort(paths)
+	return paths
 }
 
 func unknownCommand(cmd *cobra.Command, name string) error {
-	known := slicex.Map(slicex.Filter(cmd.Commands(), (*cobra.Command).IsAvailableCommand), (*cobra.Command).Name)
+	var known []string
+	for _, c := range cmd.Commands() {
+		if c.IsAvailableCommand() {
+			known = append(known, c.Name())
+		}
+	}
 	slices.Sort(known)
 	return unknown("command", name, known)
 }

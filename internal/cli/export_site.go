@@ -18,7 +18,8 @@ import (
 )
 
 func (a *app) exportSite(cmd *cobra.Command, names []string, f *exportFlags) error {
-	if name := slicex.Find([]string{"variant", "at", "if", "set", "output", "format"}, cmd.Flags().Changed); name != "" {
+	forOneRun := []string{"variant", "at", "if", "set", "output", "format"}
+	if name := slicex.Find(forOneRun, cmd.Flags().Changed); name != "" {
 		return fmt.Errorf("--%s applies to a single page, not to --site", name)
 	}
 	if err := checkFolder("--site", f.site); err != nil {

@@ -5,8 +5,6 @@ import (
 	"fmt"
 
 	"github.com/spf13/cobra"
-
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // setHelp keeps the error from writing a help text, which cobra would only print.
@@ -37,8 +35,12 @@ func helpCommand() *cobra.Command {
 			return found.Help()
 		},
 		ValidArgsFunction: func(cmd *cobra.Command, args []string, _ string) ([]cobra.Completion, cobra.ShellCompDirective) {
-			offered := slicex.Filter(cmd.Root().Commands(), func(c *cobra.Command) bool { return len(args) == 0 && c.IsAvailableCommand() })
-			names := slicex.Map(offered, func(c *cobra.Command) string { return cobra.CompletionWithDesc(c.Name(), c.Short) })
+			var names []cobra.Completion
+			for _, c := range cmd.Root().Commands() {
+				if len(args) == 0 && c.IsAvailableCommand() {
+					names = append(names, cobra.CompletionWithDesc(c.Name(), c.Short))
+				}
+			}
 			return names, cobra.ShellCompDirectiveNoFileComp
 		},
 	}

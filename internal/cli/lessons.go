@@ -9,7 +9,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
@@ -37,9 +36,12 @@ func (a *app) lessonsCommand() *cobra.Command {
 
 func (a *app) listLessons(lang i18n.Lang) error {
 	chapters := library.New(nil).Chapters(lang)
-	width := slicex.Max(chapters, func(c catalog.Chapter) int {
-		return slicex.Max(c.Lessons, func(l catalog.Lesson) int { return len(l.ID) })
-	})
+	width := 0
+	for _, c := range chapters {
+		for _, l := range c.Lessons {
+			width = max(width, len(l.ID))
+		}
+	}
 	var b strings.Builder
 	for i, c := range chapters {
 		if i > 0 {

@@ -9,7 +9,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/course/whatif"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/moment"
@@ -39,8 +38,11 @@ func (m *momentFlags) add(cmd *cobra.Command) {
 }
 
 func (m *momentFlags) change() catalog.Change {
-	setting := func(name string) string { return name + "=" + m.set[name] }
-	return catalog.Change{If: m.faults, Set: slicex.Map(slices.Sorted(maps.Keys(m.set)), setting)}
+	change := catalog.Change{If: m.faults}
+	for _, name := range slices.Sorted(maps.Keys(m.set)) {
+		change.Set = append(change.Set, name+"="+m.set[name])
+	}
+	return change
 }
 
 // setup checks the flags against a scenario, without running it.
@@ -93,7 +95,11 @@ func (m *momentFlags) marks(sc *script.Scenario, variant string) (out []trace.Ma
 func completeMark(_ *cobra.Command, args []string, _ string) ([]cobra.Completion, cobra.ShellCompDirective) {
 	var out []cobra.Completion
 	if sc, ok := argument(args); ok {
-		out = slicex.Unique(slicex.Map(sc.Marks, func(m script.Mark) string { return m.Name.Text }))
+		for _, m := range sc.Marks {
+			if !slices.Contains(out, m.Name.Text) {
+				out = append(out, m.Name.Text)
+			}
+		}
 	}
 	return out, cobra.ShellCompDirectiveNoFileComp
 }

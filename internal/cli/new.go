@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"cmp"
 	"embed"
 	"errors"
 	"fmt"
@@ -55,7 +54,10 @@ func writeStarter(args []string, lang i18n.Lang) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	path := cmp.Or(cmp.Or(args...), ".")
+	path := "."
+	if len(args) > 0 && args[0] != "" {
+		path = args[0]
+	}
 	if info, err := os.Stat(path); err == nil && info.IsDir() {
 		return whatif.Create(filepath.Join(path, "mine"), text)
 	}

@@ -88,7 +88,9 @@ func (r runRequest) runAll(ctx context.Context, variants []recast.Variant, own *
 		}
 		results, remarks = append(results, result), append(remarks, v.Remarks(own.Library)...)
 		remarks = append(remarks, errorAnswers(result.Trace)...)
-		remarks = append(remarks, slicex.Map(result.Missed, script.Error.Error)...)
+		for _, missed := range result.Missed {
+			remarks = append(remarks, missed.Error())
+		}
 		if r.first {
 			break
 		}

@@ -9,7 +9,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/lockstep-sim/lockstep/impl"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 	"github.com/lockstep-sim/lockstep/internal/course/textbook"
 	"github.com/lockstep-sim/lockstep/scenarios"
@@ -89,10 +88,12 @@ func explainShow(name string, err error) error {
 
 // textbookFile returns the file of a textbook package or mistake that is named without its path, or "".
 func textbookFile(name string) string {
-	return slicex.Find([]string{"impl/textbook/" + name + "/lock.go", "impl/textbook/wrong/" + name}, func(file string) bool {
-		_, err := impl.Source(file)
-		return err == nil
-	})
+	for _, file := range []string{"impl/textbook/" + name + "/lock.go", "impl/textbook/wrong/" + name} {
+		if _, err := impl.Source(file); err == nil {
+			return file
+		}
+	}
+	return ""
 }
 
 var (

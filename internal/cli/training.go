@@ -11,7 +11,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/course/training"
 	"github.com/lockstep-sim/lockstep/internal/model/agenda"
@@ -77,8 +76,13 @@ func (a *app) trainingCommand() *cobra.Command {
 
 // completePlan offers the built-in plans, and leaves any other word to the shell.
 func completePlan(_ *cobra.Command, _ []string, word string) ([]cobra.Completion, cobra.ShellCompDirective) {
-	plans := slicex.Filter(training.BuiltIn(), func(name string) bool { return strings.HasPrefix(name, word) })
-	return slicex.Map(plans, func(name string) string { return name + "\tminutes" }), cobra.ShellCompDirectiveDefault
+	var plans []cobra.Completion
+	for _, name := range training.BuiltIn() {
+		if strings.HasPrefix(name, word) {
+			plans = append(plans, name+"\tminutes")
+		}
+	}
+	return plans, cobra.ShellCompDirectiveDefault
 }
 
 func (a *app) train(ctx context.Context, name string, f *trainingFlags) error {

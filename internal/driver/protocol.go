@@ -7,8 +7,6 @@ import (
 	"strconv"
 	"strings"
 	"time"
-
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // Version is that of the protocol.
@@ -68,8 +66,10 @@ func parseReady(words []string) (line, error) {
 		}
 	}
 	known := []string{featureLease, featureNested, featureSentinels, featureTry}
-	if word := slicex.Find(words, func(w string) bool { return !slices.Contains(known, w) }); word != "" {
-		return line{}, fmt.Errorf("announces %s, but the features are %s", quote(word), strings.Join(known, ", "))
+	for _, word := range words {
+		if !slices.Contains(known, word) {
+			return line{}, fmt.Errorf("announces %s, but the features are %s", quote(word), strings.Join(known, ", "))
+		}
 	}
 	return line{word: "ready", features: words}, nil
 }

@@ -7,8 +7,6 @@ import (
 	"os"
 	"strings"
 	"time"
-
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 type options struct {
@@ -45,8 +43,11 @@ func parse() options {
 	flag.DurationVar(&o.handoff, "handoff", 3*time.Second, "time of each contender's hand-off measurement, and again of the relay")
 	flag.DurationVar(&o.limit, "limit", 20*time.Minute, "end the whole run after this time")
 	flag.Parse()
-	names := slicex.Map(strings.Split(*only, ","), strings.TrimSpace)
-	o.only = slicex.Filter(names, func(name string) bool { return name != "" })
+	for name := range strings.SplitSeq(*only, ",") {
+		if name = strings.TrimSpace(name); name != "" {
+			o.only = append(o.only, name)
+		}
+	}
 	if *show {
 		o.show = flag.Args()
 	}

@@ -1,7 +1,6 @@
 package check
 
 import (
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -60,10 +59,12 @@ func readyWaiters(w *trace.World, lock string) []string {
 		}
 	}
 	t := w.Tally(lock)
-	silent := t.Down + slicex.Count(w.Trusted, func(name string) bool {
-		a, ok := w.Actor(name)
-		return ok && a.State == trace.StatePaused
-	})
+	silent := t.Down
+	for _, name := range w.Trusted {
+		if a, ok := w.Actor(name); ok && a.State == trace.StatePaused {
+			silent++
+		}
+	}
 	if silent > 0 && t.Of-silent < t.Quorum() {
 		return nil
 	}

@@ -78,9 +78,14 @@ func (x *execution) invariants() []check.Invariant {
 func (x *execution) judgedBy() []check.Info {
 	wanted := texts(x.sc.Checks)
 	harmless := x.variant.Verdict == script.DataRight // every invariant about data must confirm this
-	return slicex.Filter(check.All(), func(info check.Info) bool {
-		return slices.Contains(wanted, info.Name) || len(wanted) == 0 && info.Default || harmless && info.Topic == check.Data
-	})
+	var infos []check.Info
+	for _, info := range check.All() {
+		chosen := slices.Contains(wanted, info.Name) || len(wanted) == 0 && info.Default
+		if chosen || harmless && info.Topic == check.Data {
+			infos = append(infos, info)
+		}
+	}
+	return infos
 }
 
 func (x *execution) run(ctx context.Context) (*trace.Trace, error) {
@@ -104,10 +109,12 @@ func (x *execution) close() {
 
 // impossible reports the steps that the variant's lock or store cannot perform.
 func (x *execution) impossible() script.Errors {
-	return slicex.Map(x.stage.Impossible, func(m stage.Impossible) script.Error {
-		return script.Error{
+	var errs script.Errors
+	for _, m := range x.stage.Impossible {
+		errs = append(errs, script.Error{
 			File: x.sc.File, Pos: script.Pos{Line: m.Step.Line, Col: m.Step.Col},
 			Msg: fmt.Sprintf("variant %s cannot %s: %s", x.variant.Name.Text, m.Step.Verb.Name, m.Why),
-		}
-	})
+		})
+	}
+	return errs
 }

@@ -51,8 +51,13 @@ func (x *execution) file(t *trace.Trace) ([]byte, error) {
 }
 
 func (x *execution) struckFaults() []script.Fault {
-	struck := slicex.Filter(x.faults, func(f *fault) bool { return !f.unreached() && f.due == nil })
-	return slicex.Map(struck, func(f *fault) script.Fault { return f.Fault })
+	var struck []script.Fault
+	for _, f := range x.faults {
+		if !f.unreached() && f.due == nil {
+			struck = append(struck, f.Fault)
+		}
+	}
+	return struck
 }
 
 // reachedMarks returns the marks up to the end of the run. A mark whose step is missing
@@ -73,9 +78,12 @@ func (x *execution) reachedMarks(t *trace.Trace) []script.Mark {
 // metExpects returns the expectations that hold. Verification needs at least one, so the
 // lock's last owner serves if there is no other.
 func (x *execution) metExpects(t *trace.Trace) []script.Expect {
-	out := slicex.Filter(x.expects(), func(e script.Expect) bool {
-		return x.observable(t, &e.Subject) && x.holds(x.observe(t, &e.Subject), &e)
-	})
+	var out []script.Expect
+	for _, e := range x.expects() {
+		if x.observable(t, &e.Subject) && x.holds(x.observe(t, &e.Subject), &e) {
+			out = append(out, e)
+		}
+	}
 	if len(out) > 0 {
 		return out
 	}

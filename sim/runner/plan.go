@@ -191,15 +191,21 @@ func (p *plan) override(set map[string]string) error {
 	if err != nil {
 		return &UsageError{err.Error()}
 	}
-	differs := func(name string) bool { return p.params[name] != set[name] }
-	p.changed = slicex.Filter(slices.Sorted(maps.Keys(set)), differs)
+	for _, name := range slices.Sorted(maps.Keys(set)) {
+		if p.params[name] != set[name] {
+			p.changed = append(p.changed, name)
+		}
+	}
 	p.variant, p.params = v, p.sc.ParamsOf(v)
 	return nil
 }
 
 // flags formats overridden parameters as on the command line.
 func flags(set map[string]string) string {
-	out := slicex.Map(slices.Sorted(maps.Keys(set)), func(name string) string { return "--set " + name + "=" + set[name] })
+	var out []string
+	for _, name := range slices.Sorted(maps.Keys(set)) {
+		out = append(out, "--set "+name+"="+set[name])
+	}
 	return strings.Join(out, " ") + ": "
 }
 

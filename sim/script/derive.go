@@ -5,7 +5,6 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/base/textfile"
 )
 
@@ -75,7 +74,10 @@ func (s *Scenario) FormatVariant(v *Variant) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	needed := append(paramNames(Params()), slicex.Map(draft.refs, func(r paramRef) string { return r.name })...)
+	needed := paramNames(Params())
+	for _, ref := range draft.refs {
+		needed = append(needed, ref.name)
+	}
 	unused := func(set Setting) bool { return !slices.Contains(needed, set.Name.Text) }
 	out.Params = slices.DeleteFunc(slices.Clone(s.Params), unused)
 	out.Variants[0].Set = slices.DeleteFunc(slices.Clone(v.Set), unused)

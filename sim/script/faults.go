@@ -3,8 +3,6 @@ package script
 import (
 	"slices"
 	"strings"
-
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // faultForm is one way to write a fault; sim/runner/faults.go gives it its meaning. In the
@@ -74,10 +72,12 @@ var faultForms = []faultForm{
 // Faults returns the forms of fault lines. Name is the kind, which can have several forms, and
 // Args is the rest of the pattern.
 func Faults() []Entry {
-	return slicex.Map(faultForms, func(f faultForm) Entry {
+	var entries []Entry
+	for _, f := range faultForms {
 		kind, args, _ := strings.Cut(f.pattern, " ")
-		return Entry{Name: kind, Args: args, Summary: f.summary, Example: f.example}
-	})
+		entries = append(entries, Entry{Name: kind, Args: args, Summary: f.summary, Example: f.example})
+	}
+	return entries
 }
 
 // words returns the words of the pattern after the kind.
@@ -85,7 +85,13 @@ func (f faultForm) words() []string { return strings.Fields(f.pattern)[1:] }
 
 func (f faultForm) kind() string { return f.pattern[:strings.Index(f.pattern, " ")] }
 
-func faultKinds() []string { return slices.Compact(slicex.Map(faultForms, faultForm.kind)) }
+func faultKinds() []string {
+	var kinds []string
+	for _, f := range faultForms {
+		kinds = append(kinds, f.kind())
+	}
+	return slices.Compact(kinds)
+}
 
 // choices lists the words of the slots that have a fixed choice.
 var choices = map[string][]string{

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/internal/stage"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
 )
@@ -30,7 +29,12 @@ func builtInKinds() map[string]Kind {
 
 // defaultKind returns the reference lock of a store, or "" for an unknown store.
 func defaultKind(store string) string {
-	return slicex.Find(stage.Kinds, func(k stage.Kind) bool { return slices.Contains(Kinds[k.Name].Stores, store) }).Name
+	for _, k := range stage.Kinds {
+		if slices.Contains(Kinds[k.Name].Stores, store) {
+			return k.Name
+		}
+	}
+	return ""
 }
 
 // kindOf looks a name up in [Kinds], and also knows the kind of an importer's lock.

@@ -43,7 +43,13 @@ func (s *Scenario) Narration(mark, variant string) string {
 
 // AsksOf returns a variant's questions. One without a condition is asked wherever its mark is set.
 func (s *Scenario) AsksOf(variant string) []Ask {
-	return slicex.Filter(s.Asks, func(a Ask) bool { return applies(a.When, variant) && s.hasMark(a.Mark.Text, variant) })
+	var asks []Ask
+	for _, a := range s.Asks {
+		if applies(a.When, variant) && s.hasMark(a.Mark.Text, variant) {
+			asks = append(asks, a)
+		}
+	}
+	return asks
 }
 
 // Expected returns the value in a variant's line "expect SUBJECT = VALUE" as written, or "".

@@ -43,7 +43,8 @@ func (r *Range) String() string { return fmt.Sprintf("%d to %d", r.From, r.To) }
 
 // Params returns the parameters that every scenario has, declared or not.
 func Params() []Param {
-	return slicex.Map(stage.Params, func(row stage.Param) Param {
+	params := make([]Param, len(stage.Params))
+	for i, row := range stage.Params {
 		p := Param{
 			Name: row.Name, Default: row.Default, Summary: row.Summary,
 			Type: Type(row.Type), Choices: slices.Clone(row.Choices), Least: row.Least,
@@ -56,8 +57,9 @@ func Params() []Param {
 		case p.Type == TypeInteger:
 			p.Range = &Range{row.From, row.To}
 		}
-		return p
-	})
+		params[i] = p
+	}
+	return params
 }
 
 // Check returns an error unless the parameter accepts value.

@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 )
 
@@ -49,8 +48,13 @@ var targets = map[string]useKind{"CLIENT": useClient, "ACTOR": useActor, "NODE":
 
 // wordsAt returns the distinct words at index i of the forms' patterns.
 func wordsAt(forms []faultForm, i int) []string {
-	long := slicex.Filter(forms, func(f faultForm) bool { return i < len(f.words()) })
-	return slicex.Unique(slicex.Map(long, func(f faultForm) string { return f.words()[i] }))
+	var found []string
+	for _, f := range forms {
+		if words := f.words(); i < len(words) && !slices.Contains(found, words[i]) {
+			found = append(found, words[i])
+		}
+	}
+	return found
 }
 
 // match returns the pattern word that accepts the next token.
@@ -72,7 +76,9 @@ func (c *cursor) match(words []string) (string, bool) {
 			return w, true
 		}
 	}
-	help = append(help, slicex.Map(known, strconv.Quote)...)
+	for _, word := range known {
+		help = append(help, strconv.Quote(word))
+	}
 	c.fail(t.pos, "expected %s, found %s%s", either(help), t.describe(), suggest.DidYouMean(t.text, known))
 	return "", false
 }

@@ -1,7 +1,6 @@
 package script
 
 import (
-	"slices"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
@@ -95,8 +94,14 @@ func (st Step) String() string {
 		parts = append(parts, "after", st.After.Text)
 	}
 	parts = append(parts, st.Verb.Text)
-	args := slicex.Map(st.Args, func(a Value) string { return a.Text })
-	return strings.Join(slices.Concat(parts, args, slicex.Map(st.Opts, printSetting), texts(st.Flags)), " ")
+	for _, arg := range st.Args {
+		parts = append(parts, arg.Text)
+	}
+	for _, opt := range st.Opts {
+		parts = append(parts, printSetting(opt))
+	}
+	parts = append(parts, texts(st.Flags)...)
+	return strings.Join(parts, " ")
 }
 
 // String returns the expectation as written, without "expect" and the condition.

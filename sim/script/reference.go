@@ -51,9 +51,12 @@ func Reference() []byte {
 }
 
 func kindEntries() []Entry {
-	return slicex.Map(kindNames(), func(k string) Entry {
-		return Entry{Name: k, Args: strings.Join(kindOf(k).Stores, ", "), Summary: kindOf(k).Summary}
-	})
+	var entries []Entry
+	for _, name := range kindNames() {
+		kind := kindOf(name)
+		entries = append(entries, Entry{Name: name, Args: strings.Join(kind.Stores, ", "), Summary: kind.Summary})
+	}
+	return entries
 }
 
 // entryTable shows the syntax, meaning and example of each row.
@@ -103,8 +106,13 @@ func summaryTable(name, summary string, rows []Entry) string {
 
 func markdownTable[T any](head []string, rows []T, cells func(T) []string) string {
 	line := func(cells []string) string { return "| " + strings.Join(cells, " | ") + " |\n" }
-	body := slicex.Map(slicex.Map(rows, cells), line)
-	return line(head) + "|" + strings.Repeat("---|", len(head)) + "\n" + strings.Join(body, "")
+	var b strings.Builder
+	b.WriteString(line(head))
+	b.WriteString("|" + strings.Repeat("---|", len(head)) + "\n")
+	for _, row := range rows {
+		b.WriteString(line(cells(row)))
+	}
+	return b.String()
 }
 
 func paramType(p Param) string {

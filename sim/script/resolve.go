@@ -19,7 +19,12 @@ func (s *Scenario) StoreOf(params map[string]string) string {
 	if named := params["store"]; named != "" && named != stage.AnyStore && len(kind.Stores) > 0 {
 		return named
 	}
-	return slicex.Find(s.Stores, func(st Word) bool { return slices.Contains(kind.Stores, st.Text) }).Text
+	for _, store := range s.Stores {
+		if slices.Contains(kind.Stores, store.Text) {
+			return store.Text
+		}
+	}
+	return ""
 }
 
 // MaxTime is how long a run can last, in virtual time.

@@ -23,13 +23,17 @@ func newRoster(s *Scenario) *roster {
 	for v, params := range s.variantParams(nil) {
 		members := s.Members(v.Name.Text, params)
 		r.members = append(r.members, members)
-		r.clients = append(r.clients, slicex.Map(members, func(m Member) string { return m.Name })...)
+		for _, m := range members {
+			r.clients = append(r.clients, m.Name)
+		}
 		r.locks = append(r.locks, s.LocksOf(members)...)
 		for _, st := range s.Stores {
 			r.nodes = append(r.nodes, NodesOf(st.Text, counts(params))...)
 		}
 	}
-	r.clients, r.locks, r.nodes = slicex.Unique(r.clients), slicex.Unique(r.locks), slicex.Unique(r.nodes)
+	r.clients = slicex.Unique(r.clients)
+	r.locks = slicex.Unique(r.locks)
+	r.nodes = slicex.Unique(r.nodes)
 	return r
 }
 
@@ -76,7 +80,9 @@ func (s *Scenario) suits(v *Variant, params map[string]string) bool {
 	var verbs []string
 	for _, c := range s.Clients {
 		if applies(c.When, v.Name.Text) {
-			verbs = append(verbs, slicex.Map(c.Steps, func(st Step) string { return st.Verb.Text })...)
+			for _, st := range c.Steps {
+				verbs = append(verbs, st.Verb.Text)
+			}
 		}
 	}
 	resource := params["resource"]

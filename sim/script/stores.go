@@ -103,8 +103,13 @@ func storeNames() []string { return slicex.Map(Stores(), func(s Store) string { 
 // reported elsewhere.
 func commands(stores []string) []string {
 	unknown := slices.ContainsFunc(stores, func(s string) bool { return !slices.Contains(storeNames(), s) })
-	named := slicex.Filter(Stores(), func(s Store) bool { return unknown || slices.Contains(stores, s.Name) })
-	return slices.Concat(resourceCommands, slices.Concat(slicex.Map(named, func(s Store) []string { return s.Commands })...))
+	all := slices.Clone(resourceCommands)
+	for _, s := range Stores() {
+		if unknown || slices.Contains(stores, s.Name) {
+			all = append(all, s.Commands...)
+		}
+	}
+	return all
 }
 
 // zkNodes names the servers of an ensemble.

@@ -71,8 +71,13 @@ func findSubject(name, field string) *subject {
 
 // fields returns the fields that can follow a subject after a dot.
 func fields(name string) []string {
-	rows := slicex.Filter(subjects, func(s subject) bool { return s.name == name && s.field != "" })
-	return slicex.Map(rows, func(s subject) string { return s.field })
+	var fields []string
+	for _, s := range subjects {
+		if s.name == name && s.field != "" {
+			fields = append(fields, s.field)
+		}
+	}
+	return fields
 }
 
 // subjectWords are the first words of subjects that do not begin with a client.

@@ -155,8 +155,13 @@ func fits(t, want Type) bool {
 
 // variantsOf lists the variants that a condition admits.
 func (s *Scenario) variantsOf(when []Word) []string {
-	all := slicex.Map(s.Variants, func(v Variant) string { return v.Name.Text })
-	return slicex.Filter(all, func(name string) bool { return applies(when, name) })
+	var names []string
+	for _, v := range s.Variants {
+		if applies(when, v.Name.Text) {
+			names = append(names, v.Name.Text)
+		}
+	}
+	return names
 }
 
 // applies reports whether a line with this condition holds in a variant.

@@ -8,7 +8,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/internal/stage"
 )
 
@@ -92,8 +91,10 @@ func (t Type) check(s string) error {
 
 // typeOf infers the type of a literal.
 func typeOf(s string) (Type, error) {
-	if t := slicex.Find([]Type{TypeInteger, TypeDuration, TypeWord}, func(t Type) bool { return t.check(s) == nil }); t != "" {
-		return t, nil
+	for _, t := range []Type{TypeInteger, TypeDuration, TypeWord} {
+		if t.check(s) == nil {
+			return t, nil
+		}
 	}
 	return "", fmt.Errorf("bad value %q: neither a duration (400ms) nor a number nor a word", s)
 }

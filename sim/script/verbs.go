@@ -12,8 +12,13 @@ func Verbs() []Entry { return append(verbEntries(false), verbEntries(true)...) }
 
 // verbEntries returns the verbs of the example services, or those of the core.
 func verbEntries(service bool) []Entry {
-	verbs := slicex.Filter(stage.Verbs, func(v stage.Verb) bool { return v.Service == service })
-	return slicex.Map(verbs, func(v stage.Verb) Entry { return Entry{v.Name, usage(&v), v.Summary, v.Example} })
+	var entries []Entry
+	for _, v := range stage.Verbs {
+		if v.Service == service {
+			entries = append(entries, Entry{v.Name, usage(&v), v.Summary, v.Example})
+		}
+	}
+	return entries
 }
 
 var verbNames = names(Verbs())
@@ -24,8 +29,13 @@ func usage(v *stage.Verb) string {
 	if v.Assign {
 		parts[0] += "=VALUE"
 	}
-	options := slicex.Map(v.Options, func(o stage.Arg) string { return o.Name + "=" + Type(o.Type).placeholder() })
-	optional := slicex.Map(append(options, v.Flags...), func(word string) string { return "[" + word + "]" })
+	var optional []string
+	for _, o := range v.Options {
+		optional = append(optional, "["+o.Name+"="+Type(o.Type).placeholder()+"]")
+	}
+	for _, flag := range v.Flags {
+		optional = append(optional, "["+flag+"]")
+	}
 	return strings.Join(append(parts, optional...), " ")
 }
 

@@ -3,7 +3,6 @@ package script
 import (
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/check"
 )
 
@@ -43,7 +42,11 @@ func (p *parser) harmless(v *Variant) {
 
 // Invariants returns the invariants of package check. Args holds the topic of each.
 func Invariants() []Entry {
-	return slicex.Map(check.All(), func(i check.Info) Entry { return Entry{Name: i.Name, Args: string(i.Topic), Summary: i.Summary} })
+	var entries []Entry
+	for _, info := range check.All() {
+		entries = append(entries, Entry{Name: info.Name, Args: string(info.Topic), Summary: info.Summary})
+	}
+	return entries
 }
 
 // defaultInvariants returns the invariants that apply without a check line.
@@ -52,5 +55,11 @@ func defaultInvariants() []string {
 }
 
 func invariantNames(matches func(check.Info) bool) []string {
-	return slicex.Map(slicex.Filter(check.All(), matches), func(i check.Info) string { return i.Name })
+	var names []string
+	for _, info := range check.All() {
+		if matches(info) {
+			names = append(names, info.Name)
+		}
+	}
+	return names
 }

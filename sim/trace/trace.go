@@ -144,7 +144,11 @@ func (t *Trace) Violations() []StepViolation {
 // Broken returns the names of the broken invariants, each once, in the order in
 // which they broke.
 func (t *Trace) Broken() []string {
-	return slicex.Unique(slicex.Map(t.Violations(), func(v StepViolation) string { return v.Invariant }))
+	var names []string
+	for _, v := range t.Violations() {
+		names = append(names, v.Invariant)
+	}
+	return slicex.Unique(names)
 }
 
 // StepViolation is a violation with the step and virtual time of its first

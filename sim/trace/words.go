@@ -107,7 +107,11 @@ func (f Fact) Short(lang string) []string {
 		return nil
 	}
 	args := f.appendArgs(nil, l)
-	return slicex.Map(strings.Split(short.In(l), "|"), func(form string) string { return fill(i18n.Same(form), l, "", args) })
+	var filled []string
+	for form := range strings.SplitSeq(short.In(l), "|") {
+		filled = append(filled, fill(i18n.Same(form), l, "", args))
+	}
+	return filled
 }
 
 // Sentence returns a whole sentence for an event of actor, or "" if this kind of fact has

@@ -174,7 +174,11 @@ func atSteps(verb string) func(*generator) []point {
 }
 
 func eachClient(g *generator) []point {
-	return slicex.Map(g.clients, func(c script.Client) point { return point{Deviation: story.Deviation{Actor: c.Name.Text}} })
+	var points []point
+	for _, c := range g.clients {
+		points = append(points, point{Deviation: story.Deviation{Actor: c.Name.Text}})
+	}
+	return points
 }
 
 // eachServer returns a point for each server in each quiet stretch.
@@ -193,8 +197,13 @@ func failovers(g *generator) (out []point) {
 	if len(g.sentinels) == 0 || len(g.servers) < 2 {
 		return nil
 	}
-	instants := slicex.Map(g.grants, func(at time.Duration) time.Duration { return roundBetween(at, at+g.lag) })
-	instants = append(instants, slicex.Map(g.quiet, func(p point) time.Duration { return p.At })...)
+	var instants []time.Duration
+	for _, at := range g.grants {
+		instants = append(instants, roundBetween(at, at+g.lag))
+	}
+	for _, p := range g.quiet {
+		instants = append(instants, p.At)
+	}
 	slices.Sort(instants)
 	primary, others := g.servers[0], slices.Concat(g.servers[1:], g.sentinels)
 	for _, at := range slices.Compact(instants) {

@@ -252,8 +252,13 @@ var Classes = classNames(inAll)
 var AllClasses = classNames(inAll, inSpecial)
 
 func classNames(scopes ...scope) []story.Class {
-	within := slicex.Filter(classTable, func(c Class) bool { return slices.Contains(scopes, c.scope) })
-	return slicex.Map(within, func(c Class) story.Class { return c.Name })
+	var names []story.Class
+	for _, c := range classTable {
+		if slices.Contains(scopes, c.scope) {
+			names = append(names, c.Name)
+		}
+	}
+	return names
 }
 
 // ClassOf returns the class with a name. For an unknown name, the result has no Name. Callers
@@ -268,7 +273,12 @@ func ClassOfFault(form string) *Class {
 }
 
 func findClass(matches func(*Class) bool) *Class {
-	return cmp.Or(slicex.FindPointer(classTable, matches), &unclassed)
+	for i := range classTable {
+		if c := &classTable[i]; matches(c) {
+			return c
+		}
+	}
+	return &unclassed
 }
 
 // Columns returns the classes of the matrix from left to right, each with its label.

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -154,8 +153,13 @@ func (s *incident) blocked(lock string) i18n.Text {
 }
 
 func (s *incident) waiters(lock string) []string {
-	waiting := slicex.Filter(s.before.Actors, func(a trace.ActorView) bool { return a.Asks == lock && !a.Gone() })
-	return slicex.Map(waiting, func(a trace.ActorView) string { return a.Name })
+	var waiting []string
+	for _, a := range s.before.Actors {
+		if a.Asks == lock && !a.Gone() {
+			waiting = append(waiting, a.Name)
+		}
+	}
+	return waiting
 }
 
 func (s *incident) forgotten(lock string) (i18n.Text, bool) {

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/story"
@@ -59,7 +58,10 @@ func skipsExit(st story.Story, t *trace.Trace) bool {
 // horizon returns a time by which the story has recovered from its deviations, if it ever does.
 func horizon(st story.Story) time.Duration {
 	sc := scaleOf(st.Base)
-	faults := slicex.Sum(st.Deviations, func(d story.Deviation) time.Duration { return d.At + d.Length })
+	var faults time.Duration
+	for _, d := range st.Deviations {
+		faults += d.At + d.Length
+	}
 	end := sc.span + sc.recovery() + sc.bound + faults
 	return min(end.Truncate(10*time.Second)+10*time.Second, script.MaxTime)
 }

@@ -110,9 +110,18 @@ func (p *page) further(r *Report) {
 		p.line(0, i18n.New("Other faults break it too.", "其他故障也会让它出错。"))
 		p.gap()
 	}
-	for _, heading := range slicex.Unique(slicex.Map(rest, func(f *Finding) i18n.Text { return f.heading(advise) })) {
+	var headings []i18n.Text
+	under := map[i18n.Text][]*Finding{}
+	for _, f := range rest {
+		heading := f.heading(advise)
+		if under[heading] == nil {
+			headings = append(headings, heading)
+		}
+		under[heading] = append(under[heading], f)
+	}
+	for _, heading := range headings {
 		p.line(0, heading)
-		for _, f := range slicex.Filter(rest, func(f *Finding) bool { return f.heading(advise) == heading }) {
+		for _, f := range under[heading] {
 			switch {
 			case f.Verdict == Defect, len(r.Findings) > 0 && f.Verdict == Unexplained:
 				p.named(f, f.sentence(i18n.Text{}))

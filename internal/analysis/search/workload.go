@@ -7,7 +7,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -105,9 +104,14 @@ func (t template) run(ctx context.Context, base runner.Settings, can capabilitie
 	case t.earlyOnly:
 		w.Classes = t.early
 	default:
-		w.Classes = slicex.Filter(AllClasses, func(c story.Class) bool {
-			return (slices.Contains(Classes, c) || slices.Contains(t.early, c)) && w.supports(ctx, c)
-		})
+		var classes []story.Class
+		for _, c := range AllClasses {
+			wanted := slices.Contains(Classes, c) || slices.Contains(t.early, c)
+			if wanted && w.supports(ctx, c) {
+				classes = append(classes, c)
+			}
+		}
+		w.Classes = classes
 	}
 	return w, nil
 }

@@ -1,4 +1,5 @@
-// Package slicex adds mapping, filtering, counting, summing and finding to the standard package slices.
+// Package slicex adds mapping, filtering, counting and finding to the standard package slices.
+// Use it for one short call without side effects. Where calls would nest or chain, write a loop.
 package slicex
 
 import "slices"
@@ -38,25 +39,6 @@ func Filter[T any](items []T, matches func(T) bool) (out []T) {
 		}
 	}
 	return out
-}
-
-// Sum adds up f of each item.
-func Sum[T any, N ~int | ~int64 | ~float64](items []T, f func(T) N) (sum N) {
-	for _, item := range items {
-		sum += f(item)
-	}
-	return sum
-}
-
-// Total adds up numbers.
-func Total(numbers []float64) float64 { return Sum(numbers, func(n float64) float64 { return n }) }
-
-// Max returns the greatest f of any item, and at least 0.
-func Max[T any, N int | float64](items []T, f func(T) N) (most N) {
-	for _, item := range items {
-		most = max(most, f(item))
-	}
-	return most
 }
 
 // Unique returns the first occurrence of each item, in order.

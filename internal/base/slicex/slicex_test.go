@@ -9,13 +9,13 @@ func Example() {
 	even := func(n int) bool { return n%2 == 0 }
 	for _, numbers := range [][]int{{1, 2, 3, 4, 5}, {}} {
 		fmt.Printf("%#v %#v\n", Map(numbers, strconv.Itoa), Filter(numbers, even))
-		fmt.Println(Find(numbers, even), LastIndex(numbers, even), Count(numbers, even), Sum(numbers, func(n int) int { return n * n }))
+		fmt.Println(Find(numbers, even), LastIndex(numbers, even), Count(numbers, even))
 	}
 	// Output:
 	// []string{"1", "2", "3", "4", "5"} []int{2, 4}
-	// 2 3 2 55
+	// 2 3 2
 	// []string(nil) []int(nil)
-	// 0 -1 0 0
+	// 0 -1 0
 }
 
 func ExampleFindPointer() {
@@ -23,17 +23,6 @@ func ExampleFindPointer() {
 	*FindPointer(numbers, func(n *int) bool { return *n == 2 }) = 7
 	fmt.Println(numbers, FindPointer(numbers, func(n *int) bool { return *n == 9 }))
 	// Output: [1 7 2] <nil>
-}
-
-func ExampleMax() {
-	length := func(s string) int { return len(s) }
-	fmt.Println(Max([]string{"a", "abc", "ab"}, length), Max(nil, length))
-	// Output: 3 0
-}
-
-func ExampleTotal() {
-	fmt.Println(Total([]float64{0.5, 2}))
-	// Output: 2.5
 }
 
 func ExampleUnique() {

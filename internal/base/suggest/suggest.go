@@ -2,7 +2,6 @@
 package suggest
 
 import (
-	"cmp"
 	"strconv"
 	"strings"
 
@@ -51,7 +50,11 @@ func OneTypo(a, b string) bool { return distance([]rune(a), []rune(b), 1) <= 1 }
 // containing finds the only known word with part in it.
 func containing(part string, known []string) (string, bool) {
 	found := slicex.Filter(known, func(k string) bool { return strings.Contains(strings.ToLower(k), part) })
-	return cmp.Or(found...), len(found) == 1 && len(part) >= 3
+	if len(found) == 0 {
+		return "", false
+	}
+	const shortestPart = 3
+	return found[0], len(found) == 1 && len(part) >= shortestPart
 }
 
 func fold(s string) []rune { return []rune(strings.ToLower(s)) }

@@ -9,7 +9,6 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/cli/demo/contest"
 )
 
@@ -46,7 +45,9 @@ func (l *live) picture(now, earlier contest.Snapshot) string {
 		l.lost(now),
 	}
 	facts := l.session.facts(now, now.RateSince(earlier))
-	lines = append(lines, slicex.Map(facts, func(f fact) string { return l.line(f.name, f.value) })...)
+	for _, f := range facts {
+		lines = append(lines, l.line(f.name, f.value))
+	}
 	keys := l.style.dim.Render("q ends it")
 	if room := l.height - 1; len(lines) > room {
 		lines = lines[:room]

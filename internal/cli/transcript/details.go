@@ -1,10 +1,7 @@
 package transcript
 
 import (
-	"slices"
-
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -23,7 +20,13 @@ func (t *transcript) details(e *trace.Event) []string {
 	for _, c := range t.timeline.OwnerChanges(e.Step) {
 		out = append(out, t.tally(e.Actor, c.Lock, &c.Tally))
 	}
-	return slices.Concat(out, slicex.Map(e.Beliefs, t.belief), slicex.Map(e.Violations, t.violation))
+	for _, b := range e.Beliefs {
+		out = append(out, t.belief(b))
+	}
+	for _, v := range e.Violations {
+		out = append(out, t.violation(v))
+	}
+	return out
 }
 
 func (t *transcript) change(c trace.KeyChange) string {
@@ -79,7 +82,10 @@ func (t *transcript) tally(store, lock string, v *trace.Tally) string {
 	case owners != "":
 		return t.format("%s: %s belongs to %s", "%s：%s 属于 %s", store, lock, owners)
 	case len(v.Votes) > 0:
-		votes := slicex.Map(v.Votes, func(o trace.Vote) string { return t.format("%s has %d", "%s 有 %d 台", o.Owner, o.Servers) })
+		var votes []string
+		for _, vote := range v.Votes {
+			votes = append(votes, t.format("%s has %d", "%s 有 %d 台", vote.Owner, vote.Servers))
+		}
 		if v.Down > 0 {
 			votes = append(votes, t.format("%d down", "停机 %d 台", v.Down))
 		}

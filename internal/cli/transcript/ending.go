@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
@@ -68,10 +67,11 @@ func endingOf(ctx context.Context, lib catalog.Library, lesson catalog.Lesson) (
 
 func answers(e scene.Ending) (lines []i18n.Text) {
 	if e.Table == nil {
-		return slicex.Map(e.Outcomes, func(o scene.Outcome) i18n.Text {
+		for _, o := range e.Outcomes {
 			answer := i18n.Join(semicolon, o.Answer.Value, o.Answer.Note)
-			return labelled.With(judged(i18n.Same(o.Variant), o.Answer.Tone), answer)
-		})
+			lines = append(lines, labelled.With(judged(i18n.Same(o.Variant), o.Answer.Tone), answer))
+		}
+		return lines
 	}
 	for _, row := range e.Table.Rows {
 		var cells []i18n.Text

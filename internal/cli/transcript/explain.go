@@ -3,7 +3,6 @@ package transcript
 import (
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -21,7 +20,10 @@ func (t *transcript) explainedStops() []int {
 // explain writes what the other views say of a step.
 func (t *transcript) explain(e *trace.Event) {
 	reason := func(v trace.Violation) string { return sentence.Reason(t.timeline, e.Step, v, t.opts.Lang, nil) }
-	parts := append([]string{sentence.Of(t.timeline, e.Step, t.opts.Lang, nil)}, slicex.Map(e.Violations, reason)...)
+	parts := []string{sentence.Of(t.timeline, e.Step, t.opts.Lang, nil)}
+	for _, v := range e.Violations {
+		parts = append(parts, reason(v))
+	}
 	t.gap()
 	t.line("[%s]", trace.Instant(e.At))
 	t.line("%s", strings.Join(parts, sentence.Gap(t.opts.Lang)))

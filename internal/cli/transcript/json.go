@@ -63,7 +63,10 @@ type (
 // WriteJSON writes the variants of a scenario that were run as one line of JSON,
 // the same in every language; docs/trace-format.md describes it.
 func WriteJSON(w io.Writer, sc *script.Scenario, results []*runner.Result) error {
-	doc := document{Version: Version, Scenario: sc.ID, Variants: append([]variant{}, slicex.Map(results, encode)...)}
+	doc := document{Version: Version, Scenario: sc.ID, Variants: []variant{}}
+	for _, r := range results {
+		doc.Variants = append(doc.Variants, encode(r))
+	}
 	enc := json.NewEncoder(w)
 	enc.SetEscapeHTML(false)
 	return enc.Encode(doc)

@@ -137,7 +137,8 @@ func (t *lessonText) route(ctx context.Context) error {
 func (t *lessonText) legs(m *catalog.Material) (err error) {
 	for _, leg := range m.Legs {
 		if leg.Kind == catalog.LegVariant {
-			err = Write(t, slicex.Find(t.results, func(r *runner.Result) bool { return r.Variant == leg.Name }), t.opts)
+			result := slicex.Find(t.results, func(r *runner.Result) bool { return r.Variant == leg.Name })
+			err = Write(t, result, t.opts)
 			t.WriteString("\n")
 		} else {
 			err = WriteLeg(t, m, leg.Name, t.opts.Lang)

@@ -1,7 +1,6 @@
 package library
 
 import (
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/course/lookup"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
@@ -12,8 +11,13 @@ func (*Library) Find(query string) []string {
 	if err != nil {
 		return nil // opening the malformed lesson reports the error
 	}
-	found := slicex.Filter(index.Parse(query).Find(), func(m lookup.Match) bool { return m.Kind == lookup.Lesson })
-	return slicex.Map(found, func(m lookup.Match) string { return m.ID })
+	var ids []string
+	for _, m := range index.Parse(query).Find() {
+		if m.Kind == lookup.Lesson {
+			ids = append(ids, m.ID)
+		}
+	}
+	return ids
 }
 
 var _ catalog.Finder = (*Library)(nil)

@@ -14,7 +14,10 @@ func javaOf(id string) *catalog.Java {
 		return nil
 	}
 	return &catalog.Java{
-		Library: java.Library, Mistake: snippet(java.Mistake), Cure: snippet(java.Cure), Other: slicex.Map(java.Other, snippet),
+		Library: java.Library,
+		Mistake: snippet(java.Mistake),
+		Cure:    snippet(java.Cure),
+		Other:   slicex.Map(java.Other, snippet),
 	}
 }
 

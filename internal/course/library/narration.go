@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/course/lessondata"
 	"github.com/lockstep-sim/lockstep/internal/course/matrix"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
@@ -47,8 +46,11 @@ func lessonTexts(r *runner.Result, lesson *lessons.Lesson) catalog.Explanations 
 func (l *Library) ownPredictions(ctx context.Context, r *runner.Result, lang i18n.Lang) []catalog.Prediction {
 	var all []*runner.Result
 	if o := l.own.Load(); o != nil && o.sc == r.Scenario {
-		all = slicex.Map(o.outcomes(ctx), func(out outcome) *runner.Result { return out.run })
-		all = slicex.Filter(all, func(run *runner.Result) bool { return run != nil })
+		for _, out := range o.outcomes(ctx) {
+			if out.run != nil {
+				all = append(all, out.run)
+			}
+		}
 	}
 	return ownQuestions(r, all, lang)
 }

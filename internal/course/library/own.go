@@ -54,7 +54,9 @@ func (o *own) learn(ctx context.Context, r *runner.Result) {
 // It returns early when ctx ends. Without it the first listing runs the scenario, which cannot be interrupted.
 func (l *Library) Prepare(ctx context.Context) (strayMarks script.Errors) {
 	if own := l.own.Load(); own != nil {
-		strayMarks = slices.Concat(slicex.Map(own.outcomes(ctx), func(o outcome) script.Errors { return o.stray })...)
+		for _, o := range own.outcomes(ctx) {
+			strayMarks = append(strayMarks, o.stray...)
+		}
 	}
 	return strayMarks
 }

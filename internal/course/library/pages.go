@@ -21,9 +21,12 @@ func (*Library) Guide(lang i18n.Lang) []catalog.Question {
 	if err != nil {
 		return nil
 	}
-	return slicex.Map(withMatrix(questions, lang), func(q lessons.Question) catalog.Question {
-		return catalog.Question{ID: q.ID, Title: q.Title, Text: q.Text, Answers: slicex.Map(q.Answers, guideAnswer)}
-	})
+	var out []catalog.Question
+	for _, q := range withMatrix(questions, lang) {
+		answers := slicex.Map(q.Answers, guideAnswer)
+		out = append(out, catalog.Question{ID: q.ID, Title: q.Title, Text: q.Text, Answers: answers})
+	}
+	return out
 }
 
 func guideAnswer(a lessons.Answer) catalog.Answer {
@@ -39,7 +42,8 @@ var firstMock = []string{"mutex", "renewal", "code-release", "token", "zookeeper
 // Cards implements [catalog.Course]. It returns nil for an unknown language.
 func (*Library) Cards(lang i18n.Lang) []catalog.Card {
 	cards, _ := lessons.Cards(lang) // nil after an error
-	return slicex.Map(cards, func(c lessons.Card) catalog.Card {
+	var out []catalog.Card
+	for _, c := range cards {
 		card := catalog.Card{
 			ID: c.ID, Subject: c.Subject, Level: c.Level.Title(lang),
 			Question: c.Question, Code: c.Code, Points: c.Points, Answer: c.Answer, See: catalog.Sight(c.See),
@@ -50,8 +54,9 @@ func (*Library) Cards(lang i18n.Lang) []catalog.Card {
 		} else if lessons.StageOf(c.See.Lesson) != lessons.InCourse {
 			card.Difficulty += 3 // after all three levels of the course's cards
 		}
-		return card
-	})
+		out = append(out, card)
+	}
+	return out
 }
 
 func followUp(f lessons.FollowUp) catalog.FollowUp { return catalog.FollowUp(f) }

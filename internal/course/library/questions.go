@@ -101,9 +101,9 @@ func (q question) appendTo(list []catalog.Prediction, r *runner.Result, words le
 		return list
 	}
 	p.Explained = q.explainedAt(r.Trace)
-	p.Choices = slicex.Map(words.Choices, func(c lessons.Choice) catalog.Choice {
-		return catalog.Choice{Value: c.Value, Text: c.Text}
-	})
+	for _, c := range words.Choices {
+		p.Choices = append(p.Choices, catalog.Choice{Value: c.Value, Text: c.Text})
+	}
 	for _, v := range r.Scenario.Variants {
 		if i := words.Find(q.answers[v.Name.Text]); i >= 0 {
 			p.Choices[i].Variants = append(p.Choices[i].Variants, v.Name.Text)
@@ -136,8 +136,13 @@ func (q question) values(t *trace.Trace) []string {
 func plausible(s script.Subject, t *trace.Trace) []string {
 	switch {
 	case namesClients(s):
-		clients := slicex.Filter(t.Header().Actors, func(a trace.Actor) bool { return a.Role == trace.RoleClient })
-		return append([]string{none}, slicex.Map(clients, func(a trace.Actor) string { return a.Name })...)
+		names := []string{none}
+		for _, a := range t.Header().Actors {
+			if a.Role == trace.RoleClient {
+				names = append(names, a.Name)
+			}
+		}
+		return names
 	case s.Name != "step" || s.Field != "":
 		return nil
 	case s.Verb == "acquire" || s.Verb == "try":

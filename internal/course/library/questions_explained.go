@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -40,8 +39,12 @@ func answerBeforeNext(list []catalog.Prediction, t *trace.Trace) {
 		if p.Explained < next {
 			continue
 		}
-		earlier := slicex.Filter(t.Marks(), func(m trace.Mark) bool { return m.Step < next })
-		p.Explained = max(p.Event, slicex.Max(earlier, func(m trace.Mark) int { return m.Step }))
+		p.Explained = p.Event
+		for _, m := range t.Marks() {
+			if m.Step < next {
+				p.Explained = max(p.Explained, m.Step)
+			}
+		}
 	}
 }
 

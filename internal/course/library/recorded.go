@@ -31,7 +31,8 @@ func WithRecording(path string, run *recording.Stored) catalog.Library {
 
 func (r *recorded) outcome() outcome {
 	t := r.run.Trace
-	return outcome{variant: inCode(t.Header().Variant), open: true, overlap: overlapOf(t), broken: slicex.Map(t.Broken(), inCode)}
+	broken := slicex.Map(t.Broken(), inCode)
+	return outcome{variant: inCode(t.Header().Variant), open: true, overlap: overlapOf(t), broken: broken}
 }
 
 func (r *recorded) Chapters(lang i18n.Lang) []catalog.Chapter {

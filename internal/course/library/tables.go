@@ -94,8 +94,11 @@ func (l *Library) focus(ctx context.Context, sc *script.Scenario, params map[str
 }
 
 func (c *comparison) table(sc *script.Scenario, results []*runner.Result) *catalog.Table {
-	titles := append([]i18n.Text{c.rows}, slicex.Map(c.columns, func(col column) i18n.Text { return col.title })...)
-	t := &catalog.Table{Ask: catalog.TranslationsOf(c.ask), Columns: slicex.Map(titles, catalog.TranslationsOf)}
+	t := &catalog.Table{Ask: catalog.TranslationsOf(c.ask)}
+	t.Columns = append(t.Columns, catalog.TranslationsOf(c.rows))
+	for _, col := range c.columns {
+		t.Columns = append(t.Columns, catalog.TranslationsOf(col.title))
+	}
 	var twins []*runner.Result
 	for _, r := range results {
 		if slices.Contains(twins, r) {

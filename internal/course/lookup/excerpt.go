@@ -6,8 +6,6 @@ import (
 	"unicode"
 
 	"github.com/charmbracelet/x/ansi"
-
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 var sentenceEnds = strings.NewReplacer(". ", ".\n", "? ", "?\n", "。", "。\n", "？", "？\n")
@@ -52,6 +50,10 @@ func (q Query) hits(sentence string) (n, first int) {
 	}
 	terms = q.index.withSynonyms(terms)
 	occurs := func(term string) bool { return slices.Contains(terms, term) }
-	n = slicex.Count(q.wanted, func(wanted []string) bool { return slices.ContainsFunc(wanted, occurs) })
+	for _, wanted := range q.wanted {
+		if slices.ContainsFunc(wanted, occurs) {
+			n++
+		}
+	}
 	return n, ansi.StringWidth(sentence[:max(at, 0)])
 }

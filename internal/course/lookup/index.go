@@ -8,8 +8,6 @@ import (
 	"strings"
 
 	"github.com/kljensen/snowball/english"
-
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 //go:embed synonyms.txt
@@ -60,8 +58,14 @@ func New(entries []Entry) *Index {
 
 // rows returns the lines of a table, without comments and empty lines.
 func rows(table string) []string {
-	lines := slicex.Map(strings.Split(table, "\n"), strings.TrimSpace)
-	return slicex.Filter(lines, func(line string) bool { return line != "" && line[0] != '#' })
+	var lines []string
+	for line := range strings.Lines(table) {
+		line = strings.TrimSpace(line)
+		if line != "" && line[0] != '#' {
+			lines = append(lines, line)
+		}
+	}
+	return lines
 }
 
 // learn returns the terms of a text, and remembers the stems of its words.

@@ -8,7 +8,6 @@ import (
 
 	"github.com/rivo/uniseg"
 
-	"github.com/lockstep-sim/lockstep/internal/analysis/search"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/lessonid"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
@@ -84,9 +83,11 @@ func (p page) linked(label string, r Evidence, broken bool) string {
 }
 
 func (p page) faults() string {
-	return strings.Join(slicex.Map(columns, func(f search.Class) string {
-		return "- " + f.Column.Label.In(p.lang) + colon.In(p.lang) + f.Column.About.In(p.lang)
-	}), "\n")
+	var items []string
+	for _, f := range columns {
+		items = append(items, "- "+f.Column.Label.In(p.lang)+colon.In(p.lang)+f.Column.About.In(p.lang))
+	}
+	return strings.Join(items, "\n")
 }
 
 func (p page) details(l Lock) string {

@@ -45,8 +45,12 @@ func Find(name string) (Evidence, bool) {
 	if !strings.HasPrefix(name, Prefix) {
 		return Evidence{}, false
 	}
-	r := slicex.Find(Runs(), func(r Evidence) bool { return r.Name == name || r.Property != "" && path.Dir(r.Name) == name })
-	return r, r.Name != ""
+	for _, r := range Runs() {
+		if r.Name == name || r.Property != "" && path.Dir(r.Name) == name {
+			return r, true
+		}
+	}
+	return Evidence{}, false
 }
 
 // Load returns the scenario of the run with a name. The error for an unknown name suggests

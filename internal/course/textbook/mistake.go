@@ -11,7 +11,6 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/impl"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
 
@@ -96,8 +95,13 @@ func (c *wrongCopy) apply(right, hunks []string) (wrong []string, err error) {
 
 // linesWith returns the lines of a hunk that begin with one of the signs, without it.
 func linesWith(hunk []string, signs string) []string {
-	signed := slicex.Filter(hunk, func(line string) bool { return line != "" && strings.Contains(signs, line[:1]) })
-	return slicex.Map(signed, func(line string) string { return line[1:] })
+	var lines []string
+	for _, line := range hunk {
+		if line != "" && strings.Contains(signs, line[:1]) {
+			lines = append(lines, line[1:])
+		}
+	}
+	return lines
 }
 
 // standardImport matches the import of a standard package, and captures its name.

@@ -6,8 +6,6 @@ import (
 	"maps"
 	"slices"
 	"strings"
-
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // folder holds the locks, and wrongFolder their copies and mistakes.
@@ -24,7 +22,11 @@ var packages = map[string]string{
 
 // Kinds returns the names of the right textbook locks, sorted.
 func Kinds() []string {
-	return slicex.Map(slices.Sorted(maps.Keys(packages)), func(production string) string { return production + "/textbook" })
+	var kinds []string
+	for _, production := range slices.Sorted(maps.Keys(packages)) {
+		kinds = append(kinds, production+"/textbook")
+	}
+	return kinds
 }
 
 // Production returns the kind that does the same with a production lock: redis for

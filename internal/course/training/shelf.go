@@ -68,13 +68,15 @@ func (s *shelf) open(ctx context.Context, src source) (catalog.Lesson, []agenda.
 
 // asSpelledIn returns the names in the letter case of the lesson's variants, where that is unambiguous.
 func asSpelledIn(l catalog.Lesson, names []string) []string {
-	return slicex.Map(names, func(name string) string {
+	var spelled []string
+	for _, name := range names {
 		alike := slicex.Filter(l.Variants, func(v catalog.Variant) bool { return strings.EqualFold(v.Name, name) })
 		if len(alike) == 1 {
-			return alike[0].Name
+			name = alike[0].Name
 		}
-		return name
-	})
+		spelled = append(spelled, name)
+	}
+	return spelled
 }
 
 // find returns the entry of a source, and the library that runs it.
@@ -93,7 +95,11 @@ func (s *shelf) find(ctx context.Context, src source) (*library.Library, catalog
 		return nil, catalog.Lesson{}, err
 	}
 	lib := library.New(sc)
-	s.notices = slicex.Unique(append(s.notices, slicex.Map(lib.Prepare(ctx), script.Error.Error)...))
+	for _, stray := range lib.Prepare(ctx) {
+		if notice := stray.Error(); !slices.Contains(s.notices, notice) {
+			s.notices = append(s.notices, notice)
+		}
+	}
 	l := catalog.Contents(lib.Chapters(s.lang)).Find(sc.ID)
 	if l.Title == "" {
 		l.Title = filepath.Base(path)

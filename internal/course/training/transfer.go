@@ -4,7 +4,6 @@ import (
 	"regexp"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/course/lessondata"
 	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
@@ -25,13 +24,18 @@ var javaComment = regexp.MustCompile(`(?m)^ *//.*\n| +//.*`)
 func (s *shelf) transfers() []agenda.Task {
 	var all []transfer
 	lessondata.MustDecode("transfer", &all)
-	return slicex.Map(all, func(t transfer) agenda.Task {
+	var tasks []agenda.Task
+	for _, t := range all {
 		q := agenda.Task{Lesson: s.contents.Find(t.Lesson), Scene: t.Scene.In(s.lang), Why: t.Why.In(s.lang)}
-		if q.Run.Variant.Name = t.Variant; q.Scene == "" {
+		q.Run.Variant.Name = t.Variant
+		if q.Scene == "" {
 			q.Scene = "```java\n" + javaComment.ReplaceAllString(q.Lesson.Java.Mistake.Code, "") + "\n```"
 		}
-		choices := slicex.Map(t.Choices, func(c i18n.Text) catalog.Choice { return catalog.Choice{Text: c.In(s.lang)} })
-		q.Prediction = catalog.Prediction{Text: t.Question.In(s.lang), Choices: choices, Answer: t.Answer}
-		return q
-	})
+		q.Prediction = catalog.Prediction{Text: t.Question.In(s.lang), Answer: t.Answer}
+		for _, c := range t.Choices {
+			q.Prediction.Choices = append(q.Prediction.Choices, catalog.Choice{Text: c.In(s.lang)})
+		}
+		tasks = append(tasks, q)
+	}
+	return tasks
 }

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -64,8 +63,13 @@ func (c *cursor) clients() []trace.ActorView {
 }
 
 func (c *cursor) stores() []string {
-	stores := slicex.Filter(c.world.Actors, func(a trace.ActorView) bool { return a.Role == trace.RoleStore })
-	return slicex.Map(stores, func(a trace.ActorView) string { return a.Name })
+	var stores []string
+	for _, a := range c.world.Actors {
+		if a.Role == trace.RoleStore {
+			stores = append(stores, a.Name)
+		}
+	}
+	return stores
 }
 
 // servers returns living servers, starting with the one at the cursor.

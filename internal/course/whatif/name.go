@@ -18,10 +18,11 @@ func (x *Experiment) Name() i18n.Text {
 	if x.change.IsZero() {
 		return i18n.Same(x.settings.Variant)
 	}
-	parts := slicex.Map(x.change.Set, func(text string) i18n.Text {
+	var parts []i18n.Text
+	for _, text := range x.change.Set {
 		name, value, _ := strings.Cut(text, "=")
-		return setting(name, value)
-	})
+		parts = append(parts, setting(name, value))
+	}
 	var previous i18n.Text
 	for _, f := range x.parse(x.change.If...) {
 		what := i18n.Sprintf("%v%v", "%[2]v%[1]v", x.predicate(f), x.when(f))

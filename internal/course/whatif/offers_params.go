@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
 
@@ -48,7 +47,13 @@ func (m *menu) otherValues(name string) []string {
 	}
 	now := m.x.duration("$" + name)
 	others := []time.Duration{(now / 2).Truncate(time.Millisecond), 2 * now, 4 * now}
-	return slicex.Map(slicex.Filter(others, func(d time.Duration) bool { return d >= m.x.least(name) }), instant)
+	var allowed []string
+	for _, d := range others {
+		if d >= m.x.least(name) {
+			allowed = append(allowed, instant(d))
+		}
+	}
+	return allowed
 }
 
 // least returns the shortest value of a parameter that the store takes.

@@ -77,10 +77,19 @@ func withTodaysNames(sc *script.Scenario, fault string) string {
 // and times as they are printed.
 func split(text string) []string {
 	faults := strings.Split(strings.TrimRight(strings.ReplaceAll(text, "；", ";"), "; "), ";")
-	return slicex.Map(faults, func(f string) string { return moment.Compact(strings.TrimPrefix(strings.TrimSpace(f), "fault ")) })
+	for i, f := range faults {
+		faults[i] = moment.Compact(strings.TrimPrefix(strings.TrimSpace(f), "fault "))
+	}
+	return faults
 }
 
-func splitAll(texts []string) []string { return slices.Concat(slicex.Map(texts, split)...) }
+func splitAll(texts []string) []string {
+	var faults []string
+	for _, text := range texts {
+		faults = append(faults, split(text)...)
+	}
+	return faults
+}
 
 // withFaults returns the experiment with other faults, unchecked. Its runs record no source lines.
 func (x *Experiment) withFaults(texts []string) *Experiment {

@@ -6,8 +6,6 @@ import (
 	"iter"
 	"slices"
 	"strings"
-
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // A printer writes the types of one symbol. Unlike types.TypeString, it leaves out
@@ -114,7 +112,11 @@ func (p *printer) typeParams(params *types.TypeParamList) string {
 }
 
 func list[T any](items iter.Seq[T], text func(T) string) string {
-	return strings.Join(slicex.Map(slices.Collect(items), text), ", ")
+	var texts []string
+	for item := range items {
+		texts = append(texts, text(item))
+	}
+	return strings.Join(texts, ", ")
 }
 
 func enclose(left, text, right string) string {

@@ -4,10 +4,7 @@ package sweep
 
 import (
 	"os"
-	"slices"
 	"testing"
-
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 const variable = "LOCKSTEP_SWEEPS"
@@ -31,5 +28,9 @@ func Sample[T any](items []T) []T {
 	if Wanted() {
 		return items
 	}
-	return slicex.Map(slices.Collect(slices.Chunk(items, sampleStep)), func(chunk []T) T { return chunk[0] })
+	var sample []T
+	for i := 0; i < len(items); i += sampleStep {
+		sample = append(sample, items[i])
+	}
+	return sample
 }

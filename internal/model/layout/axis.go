@@ -5,7 +5,6 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 )
 
@@ -112,7 +111,12 @@ func (s Scale) point() float64 {
 			broken[v.Invariant], step = true, v.Step
 		}
 	}
-	step = max(step, slicex.Find(s.run.Incidents, func(in scene.Incident) bool { return in.Kind == scene.IncidentDecisive }).Step)
+	for _, in := range s.run.Incidents {
+		if in.Kind == scene.IncidentDecisive {
+			step = max(step, in.Step)
+			break
+		}
+	}
 	if step == 0 || s.run.Changed {
 		step = s.Last
 	}
@@ -169,9 +173,12 @@ func gapsOf(beats []beat, story int, factor float64) []gap {
 // share returns the part of their wishes that gaps get, from 0 to 1, and the columns for each
 // millisecond with which they then fill the room.
 func share(gaps []gap, room float64) (granted, perMs float64) {
-	least := slicex.Sum(gaps, func(g gap) float64 { return g.least })
-	wished := slicex.Sum(gaps, func(g gap) float64 { return g.wish })
-	ms := slicex.Sum(gaps, func(g gap) float64 { return g.ms })
+	var least, wished, ms float64
+	for _, g := range gaps {
+		least += g.least
+		wished += g.wish
+		ms += g.ms
+	}
 	if granted = 1; wished > least {
 		granted = max(0, min((mostStretched*room-least)/(wished-least), 1))
 	}
@@ -182,8 +189,11 @@ func share(gaps []gap, room float64) (granted, perMs float64) {
 		room = 2 * least
 	}
 	for by := room / ms; by > room/ms/1e6; by /= 2 {
-		length := func(g gap) float64 { return max(g.least+granted*(g.wish-g.least), (perMs+by)*g.ms) }
-		if slicex.Sum(gaps, length) <= room {
+		length := 0.0
+		for _, g := range gaps {
+			length += max(g.least+granted*(g.wish-g.least), (perMs+by)*g.ms)
+		}
+		if length <= room {
 			perMs += by
 		}
 	}

@@ -52,7 +52,8 @@ type Figure struct {
 // Of returns the layout of a run.
 func Of(run *scene.Run) *Figure {
 	p := newPlanner(run)
-	p.Gaps, p.Ticks = ScaleOf(run).Gaps(), slicex.Map(Instants(run), func(i Instant) int { return i.Step })
+	p.Gaps = ScaleOf(run).Gaps()
+	p.Ticks = slicex.Map(Instants(run), func(i Instant) int { return i.Step })
 	p.StoryEnd, p.Ahead, p.Fixed = storyEnd(run), roomAhead(run), fixedRuler(run)
 	p.adjustGaps()
 	p.addCause()

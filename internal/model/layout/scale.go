@@ -45,7 +45,11 @@ func Weight(ms float64) float64 { return math.Log10(1 + min(ms, longestGap)/shor
 
 // Times returns the instants on the scale, in order.
 func (s Scale) Times() []float64 {
-	return slices.Compact(slicex.Map(s.run.Steps[:s.Last+1], func(step scene.Step) float64 { return step.At }))
+	times := make([]float64, s.Last+1)
+	for i := range times {
+		times[i] = s.run.Steps[i].At
+	}
+	return slices.Compact(times)
 }
 
 const columnsPerUnit = 2
@@ -64,7 +68,10 @@ func (s Scale) Gaps() []float64 {
 
 // Shrink narrows gaps in proportion until they take no more than so many units.
 func Shrink(gaps []float64, most float64) {
-	total := slicex.Total(gaps)
+	total := 0.0
+	for _, gap := range gaps {
+		total += gap
+	}
 	for i := range gaps {
 		gaps[i] *= min(most/total, 1)
 	}

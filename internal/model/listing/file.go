@@ -1,15 +1,12 @@
 package listing
 
 import (
-	"cmp"
 	"go/ast"
 	"go/parser"
 	"go/token"
 	"path"
 	"slices"
 	"strings"
-
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // File is a source file, prepared for showing. Callers must not modify it.
@@ -66,7 +63,12 @@ func Parse(name, text string) *File {
 // Statement returns the lines of the statement that contains a line, such as a call with its
 // SQL. Of an if, a for or a switch, only the head counts.
 func (f *File) Statement(line int) Range {
-	return cmp.Or(slicex.Find(f.Statements, func(r Range) bool { return r.Has(line) }), Range{line, line})
+	for _, r := range f.Statements {
+		if r.Has(line) {
+			return r
+		}
+	}
+	return Range{line, line}
 }
 
 func isScript(name string) bool { return path.Ext(name) == ".lua" || path.Ext(name) == ".sql" }

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
 
@@ -25,7 +24,11 @@ type Panel struct {
 // further. If mistake and cure are mostly the same, the lines that differ are marked.
 func Panels(j *catalog.Java) []Panel {
 	panel := func(title i18n.Text, s catalog.Snippet) Panel {
-		return Panel{Title: title, Caption: s.Caption, Rows: slicex.Map(Java(s.Code), func(l Line) Row { return Row{Line: l} })}
+		p := Panel{Title: title, Caption: s.Caption}
+		for _, line := range Java(s.Code) {
+			p.Rows = append(p.Rows, Row{Line: line})
+		}
+		return p
 	}
 	mistake, cure := panel(i18n.New("The mistake", "错误写法"), j.Mistake), panel(i18n.New("The cure", "正确写法"), j.Cure)
 	mistake.Wrong = true

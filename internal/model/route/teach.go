@@ -3,7 +3,6 @@ package route
 import (
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 )
 
@@ -15,7 +14,13 @@ var taught = []layout.Kind{
 
 // Signs returns the signs of a figure that a newcomer is taught, in the order in which they appear.
 func Signs(figure *layout.Figure) []layout.First {
-	return slicex.Filter(figure.Firsts(), func(f layout.First) bool { return slices.Contains(taught, f.Kind) })
+	var signs []layout.First
+	for _, f := range figure.Firsts() {
+		if slices.Contains(taught, f.Kind) {
+			signs = append(signs, f)
+		}
+	}
+	return signs
 }
 
 // offerSigns lists on each screen of a run the signs that have appeared by then. Those that are new

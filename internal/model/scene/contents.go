@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -23,9 +22,12 @@ func contentsOf(x *index) (keys []Key, contents Track[Stored]) {
 		for e := range x.eventsIn(step) {
 			changed = changed || len(e.Changes) > 0 || e.Trusted != nil || e.State != ""
 			if len(e.Changes) > 0 {
-				deleted = slicex.Filter(e.Changes, func(c trace.KeyChange) bool {
-					return c.Deleted && !e.Unreachable(c)
-				})
+				deleted = nil
+				for _, c := range e.Changes {
+					if c.Deleted && !e.Unreachable(c) {
+						deleted = append(deleted, c)
+					}
+				}
 			}
 		}
 		if !changed {

@@ -36,7 +36,8 @@ func crowdOf(x *index) *Crowd {
 	c := &Crowd{Size: len(x.members)}
 	for step, now := range x.replay() {
 		contradicts := func(actor int) bool { return x.tl.State(now.world.Step, actor).Holder.Contradicts() }
-		waiting, woken := slicex.Count(x.members, now.Waits), slicex.Count(x.members, now.woken)
+		waiting := slicex.Count(x.members, now.Waits)
+		woken := slicex.Count(x.members, now.woken)
 		c.Waiting.Set(step, waiting)
 		c.Woken.Set(step, woken)
 		c.Wrong.Set(step, slicex.Count(x.members, contradicts))
@@ -49,9 +50,12 @@ func crowdOf(x *index) *Crowd {
 // crowdName names a crowd by its first and last member, unless other clients lie between them.
 func crowdName(actors []trace.Actor, crowd []int) i18n.Text {
 	first, last := actors[crowd[0]].Name, actors[crowd[len(crowd)-1]].Name
-	clients := slicex.Count(actors[crowd[0]:crowd[len(crowd)-1]+1], func(a trace.Actor) bool {
-		return a.Role == trace.RoleClient
-	})
+	clients := 0
+	for _, a := range actors[crowd[0] : crowd[len(crowd)-1]+1] {
+		if a.Role == trace.RoleClient {
+			clients++
+		}
+	}
 	if clients > len(crowd) || timeline.Group(first) != timeline.Group(last) {
 		return i18n.Sprintf("%d others", "其他 %d 个", len(crowd))
 	}

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -127,7 +126,12 @@ func (h *history) latest(client string, step int, matches func(*deed) bool) *dee
 
 // first returns the run's first action with one of the verbs, or nil.
 func (h *history) first(verbs ...string) *deed {
-	return slicex.FindPointer(h.actions, func(d *deed) bool { return slices.Contains(verbs, d.Verb) })
+	for i := range h.actions {
+		if d := &h.actions[i]; slices.Contains(verbs, d.Verb) {
+			return d
+		}
+	}
+	return nil
 }
 
 func (d *deed) asksForLock() bool { return d.Verb == "try" || d.Verb == "acquire" }

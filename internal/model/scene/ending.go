@@ -136,9 +136,10 @@ func pairOf(route []Played) (pair []*played) {
 		first = 0
 	}
 	chosen := slices.Compact([]int{first, last})
-	named := slicex.Map(route[0].Recording.Focus.Pair, func(name string) int {
-		return slices.IndexFunc(route, func(p Played) bool { return p.Name == name })
-	})
+	var named []int
+	for _, name := range route[0].Recording.Focus.Pair {
+		named = append(named, slices.IndexFunc(route, func(p Played) bool { return p.Name == name }))
+	}
 	if len(named) == 2 && !slices.Contains(named, -1) {
 		chosen = named
 	}
@@ -223,9 +224,11 @@ func textOf(w catalog.Translations) i18n.Text {
 func comparison(table *catalog.Table) *Table {
 	t := &Table{Columns: slicex.Map(table.Columns, textOf)}
 	for _, row := range table.Rows {
-		t.Rows = append(t.Rows, slicex.Map(row, func(c catalog.Cell) Chip {
-			return Chip{verdictTones[c.Verdict], textOf(c.Text)}
-		}))
+		var chips []Chip
+		for _, c := range row {
+			chips = append(chips, Chip{verdictTones[c.Verdict], textOf(c.Text)})
+		}
+		t.Rows = append(t.Rows, chips)
 	}
 	return t
 }

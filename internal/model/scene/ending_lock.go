@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -62,8 +61,12 @@ func (p *played) holders() verdict {
 		return v
 	}
 	v.step = p.counterStep("mutual-exclusion")
-	actors := slicex.Filter(p.Trace.At(v.step).Actors, func(a trace.ActorView) bool { return len(a.Beliefs) > 0 })
-	believers := slicex.Map(actors, func(a trace.ActorView) string { return a.Name })
+	var believers []string
+	for _, a := range p.Trace.At(v.step).Actors {
+		if len(a.Beliefs) > 0 {
+			believers = append(believers, a.Name)
+		}
+	}
 	if v.value = both(believers); len(believers) == 1 {
 		v.value = clipf("only %s", "只有 %s", believers[0])
 	}
@@ -139,8 +142,12 @@ func (p *played) deadlock() verdict {
 	if i < 0 {
 		return v
 	}
-	waits := slicex.Filter(p.Run.Waits.At(i), func(w Wait) bool { return w.Circle })
-	circle := slicex.Map(waits, func(w Wait) string { return p.Run.Lanes[w.Lane].Name.En })
+	var circle []string
+	for _, w := range p.Run.Waits.At(i) {
+		if w.Circle {
+			circle = append(circle, p.Run.Lanes[w.Lane].Name.En)
+		}
+	}
 	v.wrong, v.step = true, p.Run.Steps[i].Event
 	if broken, ok := p.firstBroken("no-deadlock", "no-orphan"); ok && len(circle) == 0 {
 		if circle, v.step = argument(broken, 0), broken.Step; broken.Invariant == "no-orphan" {

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 func (p *played) granted() verdict {
@@ -90,9 +89,12 @@ func (p *played) woken() verdict {
 		return verdict{}
 	}
 	v := verdict{ask: wokenAsk, wrong: p.breaks("no-herd"), step: largest[len(largest)-1], queue: p.queue()}
-	waiting := slicex.Count(p.actions, func(d deed) bool {
-		return d.asksForLock() && d.from < v.step && !d.endedBy(largest[0])
-	})
+	waiting := 0
+	for _, d := range p.actions {
+		if d.asksForLock() && d.from < v.step && !d.endedBy(largest[0]) {
+			waiting++
+		}
+	}
 	if v.value = clipf("%d of %d waiters", "%d 个（共 %d 个在等）", len(largest), max(waiting, len(largest))); len(p.wakes) > len(largest) {
 		v.note = clipf("%d in all", "累计 %d 次", len(p.wakes))
 	}

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -166,7 +165,10 @@ func compare(m moment, believers []string, tally *timeline.Tally, truth *Side) s
 		}
 		return SignAgree
 	case len(tally.Owners) == 0 && len(tally.Votes) > 0:
-		votes := slicex.Map(tally.Votes, func(v trace.Vote) i18n.Text { return clipf("%s has %d", "%s 占 %d 台", v.Owner, v.Servers) })
+		var votes []i18n.Text
+		for _, v := range tally.Votes {
+			votes = append(votes, clipf("%s has %d", "%s 占 %d 台", v.Owner, v.Servers))
+		}
 		truth.Note = clipf("%s of %d", "%s，共 %d 台", some(votes), tally.Of)
 		if undecided(&tally.Tally) {
 			truth.Value, truth.Note = Plain("—"), clipf("%s; %d down", "%s，%d 台宕机", truth.Note, tally.Down)

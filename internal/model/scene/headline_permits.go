@@ -19,10 +19,12 @@ func permitsHeadline(m moment) Headline {
 	}
 	alive, dead := permitHolders(m)
 	held := Side{Tone: ToneBelief, Label: i18n.New("permits", "许可")}
-	held.Chips = slicex.Map(dead, func(name string) Chip { return Chip{ToneWrong, clipf("%s: dead", "%s 已崩溃", name)} })
-	held.Chips = append(held.Chips, slicex.Map(alive, func(name string) Chip {
-		return Chip{ToneBelief, Plain(name)}
-	})...)
+	for _, name := range dead {
+		held.Chips = append(held.Chips, Chip{ToneWrong, clipf("%s: dead", "%s 已崩溃", name)})
+	}
+	for _, name := range alive {
+		held.Chips = append(held.Chips, Chip{ToneBelief, Plain(name)})
+	}
 	for len(held.Chips) < permits {
 		held.Chips = append(held.Chips, Chip{ToneQuiet, i18n.New("free", "空闲")})
 	}

@@ -14,9 +14,12 @@ const maxSides = 4
 func rowsHeadline(m moment) Headline {
 	h := Headline{Ask: i18n.New("Who has which row?", "谁持有哪一行？")}
 	sessions := m.sessions
-	circle := slicex.Filter(sessions, func(s trace.SessionChange) bool {
-		return len(s.Holds) > 0 && waitsFor(sessions, &s, s.Name)
-	})
+	var circle []trace.SessionChange
+	for _, s := range sessions {
+		if len(s.Holds) > 0 && waitsFor(sessions, &s, s.Name) {
+			circle = append(circle, s)
+		}
+	}
 	if len(circle) > 0 {
 		sessions, h.Ask, h.Sign, h.Tone = circle, circleAsk, SignDeadlock, ToneWrong
 	}
@@ -37,7 +40,10 @@ func rowsHeadline(m moment) Headline {
 		h.Sides = []Side{{Tone: ToneTruth, Label: i18n.New("locked rows", "被锁住的行"), Value: i18n.New("none", "无")}}
 	}
 	if len(waiters) > 0 {
-		h.Sides = append(h.Sides, Side{Tone: ToneBelief, Label: i18n.New("waiting", "等待中"), Value: who(waiters), Note: clipf("for %s", "等待 %s", some(slicex.Unique(wanted)))})
+		h.Sides = append(h.Sides, Side{
+			Tone: ToneBelief, Label: i18n.New("waiting", "等待中"), Value: who(waiters),
+			Note: clipf("for %s", "等待 %s", some(slicex.Unique(wanted))),
+		})
 	}
 	if len(circle) == 0 {
 		showVictim(m, &h)

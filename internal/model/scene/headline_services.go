@@ -34,10 +34,13 @@ func (h *history) seatBuyers(step int) (buyers []string, since int) {
 
 // refunded returns the clients whose booking has ended in a refund.
 func (h *history) refunded(step int) []string {
-	refunds := slicex.Filter(h.actions, func(d deed) bool {
-		return d.Verb == "book" && d.outcome == "rejected" && d.endedBy(step)
-	})
-	return slicex.Unique(slicex.Map(refunds, func(d deed) string { return d.client }))
+	var clients []string
+	for _, d := range h.actions {
+		if d.Verb == "book" && d.outcome == "rejected" && d.endedBy(step) {
+			clients = append(clients, d.client)
+		}
+	}
+	return slicex.Unique(clients)
 }
 
 func seatHeadline(m moment) Headline {

@@ -1,7 +1,6 @@
 package scene
 
 import (
-	"maps"
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -21,7 +20,12 @@ func (h *history) addVotes(e *trace.Event) {
 		}
 		client := holding.Owners[0]
 		owners[holding.Store] = client
-		agree := slicex.Count(slices.Collect(maps.Values(owners)), func(owner string) bool { return owner == client })
+		agree := 0
+		for _, owner := range owners {
+			if owner == client {
+				agree++
+			}
+		}
 		if d := h.running(client); d != nil && agree > len(d.votes) {
 			d.votes = append(d.votes, e.Step)
 		}

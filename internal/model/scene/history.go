@@ -107,9 +107,13 @@ func (h *history) addChange(c change) {
 // broken returns the violations of some rules from one step to another, both included.
 func (h *history) broken(from, to int, rules ...string) []trace.StepViolation {
 	past := upTo(h.violations, to, func(v trace.StepViolation) int { return v.Step })
-	return slicex.Filter(past, func(v trace.StepViolation) bool {
-		return v.Step >= from && slices.Contains(rules, v.Invariant)
-	})
+	var found []trace.StepViolation
+	for _, v := range past {
+		if v.Step >= from && slices.Contains(rules, v.Invariant) {
+			found = append(found, v)
+		}
+	}
+	return found
 }
 
 // breaks reports whether the run ever breaks one of the rules.

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -107,9 +106,11 @@ func pathLabels(e *trace.Event, w *trace.Write, fate i18n.Text) []i18n.Text {
 	case e.Sent().Name != "":
 		names = []i18n.Text{commandName(e)}
 	}
-	return append(slicex.Map(names, func(name i18n.Text) i18n.Text {
-		return clipf("%s: %s", "%s：%s", name, fate)
-	}), fate)
+	var labels []i18n.Text
+	for _, name := range names {
+		labels = append(labels, clipf("%s: %s", "%s：%s", name, fate))
+	}
+	return append(labels, fate)
 }
 
 func copyLabels(h trace.Holding) []i18n.Text {

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -128,9 +127,12 @@ func (p *Present) rowsOf(client string) (rows []i18n.Text) {
 
 // blockedSession returns the session in which a client waits, or nil.
 func (p *Present) blockedSession(client string) *trace.SessionChange {
-	return slicex.FindPointer(p.sessions, func(s *trace.SessionChange) bool {
-		return s.Actor == client && s.Waits != ""
-	})
+	for i := range p.sessions {
+		if s := &p.sessions[i]; s.Actor == client && s.Waits != "" {
+			return s
+		}
+	}
+	return nil
 }
 
 // sessionWords describe a client that holds rows or waits for one.

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -84,7 +83,11 @@ func (t *teller) lockOf(a trace.Action) i18n.Text {
 
 // listOf is [list] for facts.
 func (t *teller) listOf(facts []trace.Fact) string {
-	return list(slicex.Map(facts, func(f trace.Fact) string { return t.name(f.In(string(t.lang))) })).In(t.lang)
+	var names []string
+	for _, f := range facts {
+		names = append(names, t.name(f.In(string(t.lang))))
+	}
+	return list(names).In(t.lang)
 }
 
 // list joins names, and counts those of a crowd.

@@ -4,7 +4,6 @@ import (
 	"reflect"
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -51,8 +50,15 @@ func (t *Timeline) SameInstant(other *Timeline, step int) int {
 
 // sameMark returns the first step of t that shares a mark with the other run's step, or 0.
 func (t *Timeline) sameMark(other *Timeline, step int) int {
-	wanted := slicex.Map(other.MarksOn(step), func(m trace.Mark) string { return m.Name })
-	return slicex.Find(t.Trace.Marks(), func(m trace.Mark) bool { return slices.Contains(wanted, m.Name) }).Step
+	wanted := other.MarksOn(step)
+	for _, m := range t.Trace.Marks() {
+		for _, w := range wanted {
+			if m.Name == w.Name {
+				return m.Step
+			}
+		}
+	}
+	return 0
 }
 
 // StepID identifies a step within its instant, in a way that holds across variants.

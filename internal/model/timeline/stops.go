@@ -4,7 +4,6 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -48,7 +47,10 @@ func (t *Timeline) NextStop(step, direction int) int {
 // AsChanged returns the timeline of a run that a reader has changed. Its marks end at the
 // change, so the steps after them get the stops of a run without marks.
 func (t *Timeline) AsChanged() *Timeline {
-	last := slicex.Max(t.Trace.Marks(), func(m trace.Mark) int { return m.Step })
+	last := 0
+	for _, m := range t.Trace.Marks() {
+		last = max(last, m.Step)
+	}
 	changed := *t
 	changed.Stops, changed.Changed = t.findStops(last+1), true
 	return &changed

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/listing"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
@@ -102,9 +101,10 @@ func partsOf(f *listing.File) map[int][]listing.Line {
 		if fold >= 0 && f.Folds[fold].First == i+1 {
 			first = i + 1
 		}
-		cleaned := slicex.Map(line, func(t listing.Token) listing.Token { // the file of a saved run may contain anything
-			return listing.Token{Class: t.Class, Text: scene.Plain(t.Text).En}
-		})
+		var cleaned listing.Line
+		for _, t := range line { // the file of a saved run may contain anything
+			cleaned = append(cleaned, listing.Token{Class: t.Class, Text: scene.Plain(t.Text).En})
+		}
 		parts[first] = append(parts[first], cleaned)
 	}
 	return parts

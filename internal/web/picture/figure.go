@@ -46,7 +46,11 @@ type frame struct {
 func newFigure(v *view, y float64, room frame) *figure {
 	f := &figure{view: v, frame: room, top: float64(int(y)) + 36.5, left: max(v.namesEnd(), room.beside.left)}
 	f.labels.right = f.right
-	lane := max(min(usualLane, mostLanes/slicex.Total(v.layout.Heights)), leastLane)
+	total := 0.0
+	for _, height := range v.layout.Heights {
+		total += height
+	}
+	lane := max(min(usualLane, mostLanes/total), leastLane)
 	f.bottom, f.barHeight, f.roomy = f.top+12, min(0.55*lane, 26), lane > 3*em
 	for i, height := range v.layout.Heights {
 		height = max(height*lane, leastLane) * f.stretch

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 )
@@ -96,7 +95,11 @@ func (f *figure) drawCaption() {
 		lines = append(lines, "")
 	}
 	last := len(lines) - 1
-	w, h := max(look.width(lines[last]+reply), slicex.Max(lines, look.width)), float64(len(lines))*row+padding
+	w := look.width(lines[last] + reply)
+	for _, line := range lines {
+		w = max(w, look.width(line))
+	}
+	h := float64(len(lines))*row + padding
 	var spots []spot
 	for away := 0.0; away < f.bottom-f.top; away += 4 {
 		spots = append(spots, spot{x, y + away, atStart}, spot{x, y - away, atStart})

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 )
@@ -58,7 +57,11 @@ func (f *figure) deadlineX(lane int) float64 {
 	until := f.Lanes[lane].Until.At(f.step)
 	x := max(f.x(until), f.nowX)
 	if end := f.times[len(f.times)-1]; until > end {
-		longest := max(1000, slicex.Max(f.Lanes, func(l scene.Lane) float64 { return l.Until.At(f.step) - end }))
+		const leastSpan = 1000.0 // milliseconds
+		longest := leastSpan
+		for _, l := range f.Lanes {
+			longest = max(longest, l.Until.At(f.step)-end)
+		}
 		x += (f.right - x) * layout.Weight(until-end) / layout.Weight(longest)
 	}
 	return x

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
 
@@ -18,8 +17,11 @@ var (
 // nameOf spells out a run, such as "del|ttl=1s|pause A at 2ms for 3s". The name is part of
 // the page's address, so a changed run survives a reload without any state in the server.
 func nameOf(variant string, c catalog.Change) string {
-	parts := slicex.Map(slices.Concat(c.Set, c.If), escape.Replace)
-	return strings.Join(append([]string{variant}, parts...), "|")
+	parts := []string{variant}
+	for _, part := range slices.Concat(c.Set, c.If) {
+		parts = append(parts, escape.Replace(part))
+	}
+	return strings.Join(parts, "|")
 }
 
 // setupOf reverses nameOf, unchecked. The first part can also name the changed run that

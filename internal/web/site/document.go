@@ -10,7 +10,6 @@ import (
 	"sync"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 )
@@ -64,10 +63,14 @@ func (d document) render(ctx context.Context) ([]byte, error) {
 	if err := templates().ExecuteTemplate(&body, layout+".html", data); err != nil {
 		return nil, err
 	}
+	var trusted []template.JS
+	for _, s := range scripts {
+		trusted = append(trusted, template.JS(s))
+	}
 	err = templates().ExecuteTemplate(&whole, "frame.html", map[string]any{
 		"Doc": d, "Documents": documents, "Preferred": d.site.lang, "Body": template.HTML(body.String()),
 		"Generator": template.HTML(page.Generator), "Policy": allowSearch(page.Policy(scripts, []string{css}, false)),
-		"Scripts": slicex.Map(scripts, func(s string) template.JS { return template.JS(s) }), "Style": template.CSS(css),
+		"Scripts": trusted, "Style": template.CSS(css),
 		"Preview": page.Preview(d.Lang, title, words["description"].In(d.Lang)), "Title": title,
 	})
 	return whole.Bytes(), err

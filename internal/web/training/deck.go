@@ -5,7 +5,6 @@ import (
 	"html/template"
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/listing"
@@ -113,7 +112,10 @@ func (t *training) slides() []slide {
 
 // timed divides a part's minutes among its slides.
 func timed(slides []slide, p *agenda.Part) []slide {
-	total, done := slicex.Sum(slides, func(s slide) int { return s.weight }), 0
+	total, done := 0, 0
+	for _, s := range slides {
+		total += s.weight
+	}
 	for i := range slides {
 		slides[i].From = 60*p.Start + 60*p.Minutes*done/total
 		done += slides[i].weight

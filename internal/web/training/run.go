@@ -7,12 +7,10 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/course/whatif"
 	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/prose"
-	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/web/picture"
 	"github.com/lockstep-sim/lockstep/scenarios"
@@ -27,7 +25,9 @@ type run struct {
 }
 
 func newRun(shown agenda.Showing, lang i18n.Lang, keep ...int) (*run, error) {
-	keep = append(keep, slicex.Map(shown.Halts(), func(h route.Halt) int { return h.Step })...)
+	for _, h := range shown.Halts() {
+		keep = append(keep, h.Step)
+	}
 	stills, err := picture.NewStills(shown.Recording, lang, keep...)
 	if err != nil {
 		return nil, fmt.Errorf("the run is %w; end it earlier with `until`, or use fewer clients", err)
@@ -103,9 +103,11 @@ func (r *run) command(lesson catalog.Lesson, at string) string {
 
 // ending returns the point of a lesson, and the run of each outcome.
 func (p *part) ending() (e scene.Ending, runs []*run) {
-	e = scene.EndingOf(slicex.Map(p.runs, func(r *run) scene.Played {
-		return scene.Played{Variant: r.Variant, Recording: r.Recording, Run: r.stills.Run}
-	}))
+	var played []scene.Played
+	for _, r := range p.runs {
+		played = append(played, scene.Played{Variant: r.Variant, Recording: r.Recording, Run: r.stills.Run})
+	}
+	e = scene.EndingOf(played)
 	for _, o := range e.Outcomes {
 		runs = append(runs, p.runs[slices.IndexFunc(p.runs, func(r *run) bool { return r.Variant.Name == o.Variant })])
 	}

@@ -83,11 +83,13 @@ func (a *Adapter) rename(e *trace.Event) {
 	if c := e.Command; c != nil {
 		e.Command = &trace.Command{Name: a.text(c.Name), Args: slicex.Map(c.Args, a.text)}
 	}
-	e.Changes = slicex.Map(e.Changes, func(c trace.KeyChange) trace.KeyChange {
+	var changes []trace.KeyChange
+	for _, c := range e.Changes {
 		c.Key, c.Value, c.Fact = a.text(c.Key), a.text(c.Value), a.fact(c.Fact)
 		c.Queue, c.Holder = a.text(c.Queue), "" // a part of a random id has no alias
-		return c
-	})
+		changes = append(changes, c)
+	}
+	e.Changes = changes
 	e.Disk = nil // the store does not know the keys of an importer's locks
 	e.Value = a.text(e.Value)
 	if e.Kind == trace.KindExec && e.Result != nil {
@@ -99,14 +101,18 @@ func (a *Adapter) rename(e *trace.Event) {
 	for i := range e.Ends {
 		e.Ends[i].Name = a.text(e.Ends[i].Name)
 	}
-	e.Watches = slicex.Map(e.Watches, func(w trace.WatchChange) trace.WatchChange {
+	var watches []trace.WatchChange
+	for _, w := range e.Watches {
 		w.Key = a.text(w.Key)
-		return w
-	})
-	e.Sessions = slicex.Map(e.Sessions, func(s trace.SessionChange) trace.SessionChange {
+		watches = append(watches, w)
+	}
+	e.Watches = watches
+	var sessions []trace.SessionChange
+	for _, s := range e.Sessions {
 		s.Holds = slicex.Map(s.Holds, a.text)
-		return s
-	})
+		sessions = append(sessions, s)
+	}
+	e.Sessions = sessions
 }
 
 func (a *Adapter) text(s string) string {

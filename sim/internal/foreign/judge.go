@@ -1,11 +1,9 @@
 package foreign
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/store/ledger"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -53,8 +51,12 @@ func (a *Adapter) majority(servers []string, lock string) trace.Truth {
 }
 
 func (a *Adapter) owner(server, lock string) trace.Truth {
-	live := func(n entry) bool { return n.Store == server && n.owner.Lock == lock && !a.expired(n) }
-	return cmp.Or(slicex.Find(a.entries, live).owner, trace.Truth{Lock: lock})
+	for _, n := range a.entries {
+		if n.Store == server && n.owner.Lock == lock && !a.expired(n) {
+			return n.owner
+		}
+	}
+	return trace.Truth{Lock: lock}
 }
 
 // lockOf returns the lock that a key belongs to; the longest match wins.

@@ -75,8 +75,13 @@ func (b Backends) has(other Backends) bool { return b&other != 0 }
 
 // Stores returns the names of the stores in the set.
 func (b Backends) Stores() []string {
-	in := slicex.Filter(models, func(m model) bool { return b.has(m.id) && m.store != "" })
-	return slices.Compact(slicex.Map(in, func(m model) string { return m.store }))
+	var stores []string
+	for _, m := range models {
+		if b.has(m.id) && m.store != "" {
+			stores = append(stores, m.store)
+		}
+	}
+	return slices.Compact(stores)
 }
 
 // String lists the set for readers, such as "redis, postgres (lock table)".

@@ -11,7 +11,6 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/redislock"
 	redisanti "github.com/lockstep-sim/lockstep/impl/redislock/antipattern"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/store/redisstore"
 )
@@ -108,7 +107,10 @@ func tokenKey(lock string) string { return lock + ":token" }
 
 // newRedlock connects the client to every server.
 func newRedlock(b *redisBackend, c *Client) (lock.Locker, error) {
-	servers := slicex.Map(b.servers, func(n *redisstore.Node) redislock.Client { return b.keep(n.Client(c.Proc)) })
+	var servers []redislock.Client
+	for _, n := range b.servers {
+		servers = append(servers, b.keep(n.Client(c.Proc)))
+	}
 	return redislock.NewRedlock(servers, b.config(c))
 }
 

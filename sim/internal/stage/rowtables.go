@@ -53,9 +53,12 @@ func (b *rowBackend) prepareStock(rows *rowlock.DB) error {
 	} else {
 		err = stockIn(rows).CreateSchema(background)
 	}
-	return errors.Join(err, b.engine.Run(slicex.Map(b.x.Resources, func(r Resource) string {
-		return fmt.Sprintf("INSERT INTO %s (item, quantity) VALUES (%s, %d)", stockTable, quoted(r.Name), r.Initial)
-	})...))
+	const insert = "INSERT INTO %s (item, quantity) VALUES (%s, %d)"
+	var statements []string
+	for _, r := range b.x.Resources {
+		statements = append(statements, fmt.Sprintf(insert, stockTable, quoted(r.Name), r.Initial))
+	}
+	return errors.Join(err, b.engine.Run(statements...))
 }
 
 func (b *rowBackend) prepareCoupons(rows *rowlock.DB) error {

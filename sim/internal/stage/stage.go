@@ -167,7 +167,10 @@ func (x *Stage) Checks() check.Setup {
 // Actors returns the lanes of the timeline: half of the clients, the store, the other
 // clients, the resources. In this order arrows cross few lanes.
 func (x *Stage) Actors() []trace.Actor {
-	clients := slicex.Map(x.Roles, func(r Role) trace.Actor { return trace.Actor{Name: r.Name, Role: trace.RoleClient} })
+	var clients []trace.Actor
+	for _, r := range x.Roles {
+		clients = append(clients, trace.Actor{Name: r.Name, Role: trace.RoleClient})
+	}
 	nodes := append(lanes(trace.RoleStore, x.servers()...), lanes(trace.RoleMonitor, x.sentinels()...)...)
 	var resources []trace.Actor
 	if x.dataApart() { // it has no say in who owns a lock

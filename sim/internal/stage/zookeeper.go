@@ -9,6 +9,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/zklock"
 	"github.com/lockstep-sim/lockstep/impl/zklock/zkconn"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/store/zkstore"
 )
 
@@ -32,7 +33,10 @@ const zkBase = "/lockstep"
 
 // newZooKeeper starts one ZooKeeper server or an ensemble.
 func newZooKeeper(x *Stage, _ assignment) (backend, error) {
-	procs := slicex.Map(x.Nodes, x.newServer)
+	var procs []*kernel.Process
+	for _, name := range x.Nodes {
+		procs = append(procs, x.newServer(name))
+	}
 	store := zkstore.New(procs, x.net, x.rec, zkstore.Config{Base: zkBase, Wrap: x.cfg.wrap, ReportAlone: x.cfg.skipList, NewestFirst: x.Own != nil})
 	for _, name := range x.Nodes {
 		x.addNode(store.Node(name))

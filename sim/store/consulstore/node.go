@@ -2,7 +2,6 @@ package consulstore
 
 import (
 	"fmt"
-	"maps"
 	"net/http"
 	"slices"
 	"time"
@@ -10,7 +9,6 @@ import (
 	"github.com/hashicorp/consul/api"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/consul"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/internal/simserver"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/network"
@@ -103,7 +101,13 @@ func (n *Node) ExpireSession(client string) bool {
 	if n.killed {
 		return false
 	}
-	ids := slicex.Filter(slices.Sorted(maps.Keys(n.sessions)), func(id string) bool { return n.clients[id] == client })
+	var ids []string
+	for id := range n.sessions {
+		if n.clients[id] == client {
+			ids = append(ids, id)
+		}
+	}
+	slices.Sort(ids)
 	for _, id := range ids {
 		_ = n.store.DestroySession(id) // fails only where the server is closed
 	}

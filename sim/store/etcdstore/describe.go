@@ -110,9 +110,13 @@ func leaseName(id etcdlock.LeaseID) string { return "lease " + strconv.FormatInt
 
 // keysOf returns the keys and prefixes that a transaction names, sorted.
 func keysOf(txn etcdlock.Txn) []string {
-	compared := slicex.Map(txn.If, func(c etcdlock.Compare) string { return c.Key })
-	used := slicex.Map(slices.Concat(txn.Then, txn.Else), func(o etcdlock.Op) string { return o.Key })
-	keys := append(compared, used...)
+	var keys []string
+	for _, c := range txn.If {
+		keys = append(keys, c.Key)
+	}
+	for _, op := range slices.Concat(txn.Then, txn.Else) {
+		keys = append(keys, op.Key)
+	}
 	slices.Sort(keys)
 	return slices.Compact(keys)
 }

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/etcdlock"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/internal/simserver"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/network"
@@ -114,10 +113,12 @@ func (n *Node) ExpireSession(client string) bool {
 	if n.killed {
 		return false
 	}
-	ids := slicex.Filter(slices.Sorted(maps.Keys(n.granted)), func(id etcdlock.LeaseID) bool {
-		_, _, alive := n.machine.Lease(id)
-		return alive && n.granted[id] == client
-	})
+	var ids []etcdlock.LeaseID
+	for _, id := range slices.Sorted(maps.Keys(n.granted)) {
+		if _, _, alive := n.machine.Lease(id); alive && n.granted[id] == client {
+			ids = append(ids, id)
+		}
+	}
 	for _, id := range ids {
 		_ = n.machine.Revoke(id) // it was just found
 	}

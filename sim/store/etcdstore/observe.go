@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/impl/etcdlock"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/internal/simserver"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/store/etcdstore/model"
@@ -71,9 +70,13 @@ func (n *Node) judge(e *trace.Event, keys []model.Entry) {
 // oldest returns the oldest key of a lock that has a lease.
 func oldest(keys []model.Entry, lock string) (model.Entry, bool) {
 	escaped := url.PathEscape(lock) // as the textbook lock writes it
-	queue := slicex.Filter(keys, func(k model.Entry) bool {
-		return k.Lease != 0 && (k.Key == lock || strings.HasPrefix(k.Key, lock+"/") || strings.HasPrefix(k.Key, escaped+"/"))
-	})
+	var queue []model.Entry
+	for _, k := range keys {
+		ofLock := k.Key == lock || strings.HasPrefix(k.Key, lock+"/") || strings.HasPrefix(k.Key, escaped+"/")
+		if ofLock && k.Lease != 0 {
+			queue = append(queue, k)
+		}
+	}
 	if len(queue) == 0 {
 		return model.Entry{}, false
 	}
@@ -94,7 +97,9 @@ func (n *Node) write(txn etcdlock.Txn, res etcdlock.Result, w trace.Write) *trac
 
 // leases lists leases for the timeline.
 func leases(ids []etcdlock.LeaseID) trace.Fact {
-	return trace.List(slicex.Map(ids, func(id etcdlock.LeaseID) trace.Fact {
-		return trace.NewFact("lease", strconv.FormatInt(int64(id), 16))
-	}))
+	var facts []trace.Fact
+	for _, id := range ids {
+		facts = append(facts, trace.NewFact("lease", strconv.FormatInt(int64(id), 16)))
+	}
+	return trace.List(facts)
 }

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -94,5 +93,9 @@ func Removal(server, lock string, settle func(*trace.Event)) trace.Event {
 
 // Initial describes the keys that a store has at the start of a run.
 func Initial(keys ...trace.KeyChange) trace.Fact {
-	return trace.List(slicex.Map(keys, func(c trace.KeyChange) trace.Fact { return trace.NewFact("key-is", c.Key, c.Value) }))
+	var facts []trace.Fact
+	for _, c := range keys {
+		facts = append(facts, trace.NewFact("key-is", c.Key, c.Value))
+	}
+	return trace.List(facts)
 }

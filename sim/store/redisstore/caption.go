@@ -29,7 +29,10 @@ func (n *Node) libraryRequest(args []string) (r *network.Request, short []string
 	case name == "SCRIPT" && subcommand(args) == "LOAD" && len(args) == 3:
 		args, short = []string{name, "LOAD", scriptCaption(args[2])}, []string{"SCRIPT LOAD", "LOAD"}
 	case name == "SCRIPT" && subcommand(args) == "EXISTS":
-		args = slices.Concat(args[:2], slicex.Map(args[2:], abridged))
+		args = slices.Clone(args)
+		for i := 2; i < len(args); i++ {
+			args[i] = abridged(args[i])
+		}
 	default:
 		return n.request(args)
 	}
@@ -44,7 +47,12 @@ var luaCall = regexp.MustCompile(`\.p?call\s*\(\s*['"](\w+)['"]`)
 // without any it returns the reading ones, or else the hash.
 func scriptCaption(source string) string {
 	calls := luaCall.FindAllStringSubmatch(source, -1)
-	all := slicex.Unique(slicex.Map(calls, func(match []string) string { return strings.ToLower(match[1]) }))
+	var all []string
+	for _, match := range calls {
+		if name := strings.ToLower(match[1]); !slices.Contains(all, name) {
+			all = append(all, name)
+		}
+	}
 	switch writing := slicex.Filter(all, func(name string) bool { return writes(strings.ToUpper(name)) }); {
 	case len(writing) > 0:
 		return "(" + strings.Join(writing, " ") + ")"

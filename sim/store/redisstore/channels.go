@@ -4,8 +4,6 @@ import (
 	"path"
 	"slices"
 	"strings"
-
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 func (s *session) subscriptions() int { return len(s.channels) + len(s.patterns) }
@@ -84,7 +82,12 @@ func (w *wire) pubsub(args []string) any {
 	case "NUMSUB":
 		counts := []any{}
 		for _, channel := range args[2:] {
-			count := slicex.Count(w.node.wires, func(o *wire) bool { return slices.Contains(o.channels, channel) })
+			count := 0
+			for _, other := range w.node.wires {
+				if slices.Contains(other.channels, channel) {
+					count++
+				}
+			}
 			counts = append(counts, channel, count)
 		}
 		return counts

@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
-
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 func sha(text string) string { return fmt.Sprintf("%x", sha1.Sum([]byte(text))) }
@@ -62,10 +60,12 @@ func (w *wire) script(args []string) any {
 	case sub == "LOAD" && len(args) == 3:
 		return w.load(args[2], func(*sandbox) any { return sha(args[2]) })
 	case sub == "EXISTS":
-		return slicex.Map(args[2:], func(hash string) any {
+		var replies []any
+		for _, hash := range args[2:] {
 			_, known := w.node.loaded[strings.ToLower(hash)]
-			return choose(known, 1, 0)
-		})
+			replies = append(replies, choose(known, 1, 0))
+		}
+		return replies
 	case sub == "FLUSH":
 		clear(w.node.loaded)
 		return replyOK

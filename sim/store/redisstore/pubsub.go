@@ -76,7 +76,8 @@ func (n *Node) subscribe(c *conn, cmd string, channels []string) {
 		} else if !slices.Contains(n.subs, s) {
 			n.subs = append(n.subs, s)
 		}
-		c.peer.WriteRaw(string(encode(nil, pushed{strings.ToLower(cmd), ch, slicex.Count(n.subs, c.has)}, c.peer.Resp3)))
+		count := slicex.Count(n.subs, c.has)
+		c.peer.WriteRaw(string(encode(nil, pushed{strings.ToLower(cmd), ch, count}, c.peer.Resp3)))
 	}
 }
 

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -33,8 +32,13 @@ func (m *member) refusal(command string) string {
 // healthy counts the replicas that have reported recently. A primary that is cut off does not know
 // that they may follow another primary.
 func (m *member) healthy() int {
-	recent := func(heard kernel.Time) bool { return m.group.k.Now()-heard <= kernel.Time(m.group.cfg.MaxLag) }
-	return slicex.Count(slices.Collect(maps.Values(m.heard)), recent)
+	n := 0
+	for _, heard := range m.heard {
+		if m.group.k.Now()-heard <= kernel.Time(m.group.cfg.MaxLag) {
+			n++
+		}
+	}
+	return n
 }
 
 // noteSilence records for how long a primary has not heard from the replicas that it needs, if it has them.

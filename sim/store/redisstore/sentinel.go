@@ -93,9 +93,12 @@ func (s *Sentinel) watch() {
 
 // failOver promotes a replica if enough sentinels agree.
 func (s *Sentinel) failOver() {
-	agree := slicex.Count(s.group.sentinels, func(o *Sentinel) bool {
-		return o == s || s.connectedTo(o.name) && o.down && o.primary == s.primary
-	})
+	agree := 0
+	for _, o := range s.group.sentinels {
+		if o == s || s.connectedTo(o.name) && o.down && o.primary == s.primary {
+			agree++
+		}
+	}
 	candidates := slicex.Filter(s.primary.replicas(), s.reaches)
 	if agree <= len(s.group.sentinels)/2 || len(candidates) == 0 {
 		return

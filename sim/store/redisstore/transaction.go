@@ -1,7 +1,5 @@
 package redisstore
 
-import "github.com/lockstep-sim/lockstep/internal/base/slicex"
-
 // transaction holds the commands since MULTI. miniredis cannot queue those that it does not run itself.
 type transaction struct {
 	commands [][]string
@@ -44,5 +42,9 @@ func (w *wire) commit(t *transaction) any {
 	case !unchanged:
 		return noArray{}
 	}
-	return slicex.Map(t.commands, w.doAtOnce)
+	var replies []any
+	for _, command := range t.commands {
+		replies = append(replies, w.doAtOnce(command))
+	}
+	return replies
 }

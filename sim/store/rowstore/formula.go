@@ -3,7 +3,6 @@ package rowstore
 import (
 	"database/sql/driver"
 
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/store/sqlstore"
 )
 
@@ -30,7 +29,10 @@ func (r *running) compute() (sqlstore.Answer, *wait) {
 // beginning, and then reuses the results of its earlier calls.
 func invoke(f function, args []formula) formula {
 	return func(r *running) driver.Value {
-		values := slicex.Map(args, func(arg formula) driver.Value { return arg(r) })
+		var values []driver.Value
+		for _, arg := range args {
+			values = append(values, arg(r))
+		}
 		if r.wants == nil && r.calls == len(r.results) {
 			if result := f.call(r, values); r.wants == nil {
 				r.results = append(r.results, result)

@@ -180,7 +180,11 @@ func (db *DB) wake() {
 // granted dequeues the unblocked waits and locks their rows.
 func (db *DB) granted() (ready []*wait) {
 	free := func(w *wait) bool { return !db.blocked(w) }
-	for w := slicex.Find(db.waits, free); w != nil; w = slicex.Find(db.waits, free) {
+	for {
+		w := slicex.Find(db.waits, free)
+		if w == nil {
+			break
+		}
 		db.forget(w)
 		if w.row != nil && !w.inserts {
 			w.running.tx.lock(w.row)

@@ -182,10 +182,13 @@ func (t *table) path(where []condition) path {
 
 // equality returns the condition that compares a column with constants.
 func (t *table) equality(where []condition, column int) *condition {
-	return slicex.FindPointer(where, func(c *condition) bool {
+	for i, c := range where {
 		constant := !slices.ContainsFunc(c.values, func(e expr) bool { return e.column != "" || e.op != "" })
-		return constant && (c.op == "=" || c.op == "IN") && t.column(c.column) == column
-	})
+		if constant && (c.op == "=" || c.op == "IN") && t.column(c.column) == column {
+			return &where[i]
+		}
+	}
+	return nil
 }
 
 // entry is one row in an index.

@@ -6,7 +6,6 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/store/sqlstore"
 )
 
@@ -207,7 +206,9 @@ func (s *session) State() sqlstore.SessionState {
 	}
 	if w := s.waiting; w != nil {
 		out.Wait(w.name())
-		out.For = slicex.Map(s.db.blockers(w, sqlstore.MaxFor+1), func(b *transaction) sqlstore.Session { return b.session })
+		for _, blocker := range s.db.blockers(w, sqlstore.MaxFor+1) {
+			out.For = append(out.For, blocker.session)
+		}
 	}
 	return out
 }

@@ -8,7 +8,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // LeftToRight is SQLite with the upsert of MySQL: in INSERT … ON DUPLICATE KEY
@@ -71,7 +70,9 @@ func parseUpsert(st Statement) (upsert, bool) {
 	}
 	u := upsert{table: m[2], key: m[3], insert: take(m[1])}
 	u.insert.Text += " ON CONFLICT DO NOTHING"
-	u.assign = slicex.Map(splitList(m[4]), take)
+	for _, assignment := range splitList(m[4]) {
+		u.assign = append(u.assign, take(assignment))
+	}
 	return u, true
 }
 

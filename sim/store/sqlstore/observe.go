@@ -82,8 +82,12 @@ func valueFact(value string, columns []driver.Value) trace.Fact {
 	if len(columns) == 0 {
 		return trace.Term(value)
 	}
-	given := slicex.Filter(columns[1:], func(v driver.Value) bool { return v != nil })
-	args := slicex.Map(given, func(v driver.Value) any { return v })
+	var args []any
+	for _, v := range columns[1:] {
+		if v != nil {
+			args = append(args, v)
+		}
+	}
 	return trace.NewFact(fmt.Sprint(columns[0]), args...)
 }
 

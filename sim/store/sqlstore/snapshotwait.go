@@ -53,7 +53,11 @@ func (db *Snapshots) unblock(b *blockedStatement) {
 // wake executes the statements whose key has become free, oldest first.
 func (db *Snapshots) wake() {
 	free := func(b *blockedStatement) bool { return !b.holder.holds(b.key) }
-	for b := slicex.Find(db.blocked, free); b != nil; b = slicex.Find(db.blocked, free) {
+	for {
+		b := slicex.Find(db.blocked, free)
+		if b == nil {
+			break
+		}
 		db.unblock(b)
 		b.session.attempt(b.statement, b.done)
 	}

@@ -8,8 +8,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 var writtenTable = regexp.MustCompile(`^\s*(?:INSERT INTO|UPDATE|DELETE FROM) (\w+)`)
@@ -58,8 +56,10 @@ func (s *snapshotSession) write(target *SQLite, st Statement) (Answer, *conflict
 
 func (s *snapshotSession) conflict(keys []rowKey) *conflict {
 	for _, key := range keys {
-		if other := slicex.Find(s.db.sessions, func(o *snapshotSession) bool { return o != s && o.holds(key) }); other != nil {
-			return &conflict{key, other}
+		for _, other := range s.db.sessions {
+			if other != s && other.holds(key) {
+				return &conflict{key, other}
+			}
 		}
 	}
 	return nil

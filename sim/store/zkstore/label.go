@@ -7,7 +7,6 @@ import (
 	"unicode"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/zk/state"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/network"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -60,7 +59,10 @@ func (s *Store) describe(r state.Response) string {
 	case r.Path != "" && r.Op != state.OpSync:
 		return s.key(r.Path)
 	case len(r.Children) > 0:
-		names := slicex.Map(r.Children[:min(3, len(r.Children))], func(c string) string { return s.key(s.cfg.Base + "/" + c) })
+		var names []string
+		for _, child := range r.Children[:min(3, len(r.Children))] {
+			names = append(names, s.key(s.cfg.Base+"/"+child))
+		}
 		if len(r.Children) > len(names) {
 			names = append(names, fmt.Sprintf("… %d in all", len(r.Children)))
 		}

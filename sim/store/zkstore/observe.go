@@ -8,7 +8,6 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/zk/state"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -93,7 +92,12 @@ func (n *Node) catchUp(e *trace.Event) {
 
 // paths returns the matching paths of entries, sorted.
 func paths(entries map[string]entry, matches func(path string) bool) []string {
-	found := slicex.Filter(slices.Collect(maps.Keys(entries)), matches)
+	var found []string
+	for path := range entries {
+		if matches(path) {
+			found = append(found, path)
+		}
+	}
 	slices.Sort(found)
 	return found
 }

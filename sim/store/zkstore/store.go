@@ -148,10 +148,13 @@ func (n *Node) serving() bool {
 	if n.killed {
 		return false
 	}
-	reached := slicex.Count(n.store.nodes, func(o *Node) bool {
+	reached := 0
+	for _, o := range n.store.nodes {
 		cut := n.store.net.Cut(n.Name(), o.Name()) || n.store.net.Cut(o.Name(), n.Name())
-		return o == n || !o.killed && !cut
-	})
+		if o == n || !o.killed && !cut {
+			reached++
+		}
+	}
 	return 2*reached > len(n.store.nodes)
 }
 

@@ -3,12 +3,10 @@ package zkstore
 import (
 	"cmp"
 	"context"
-	"maps"
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/zk/state"
 	"github.com/lockstep-sim/lockstep/impl/zklock/zkconn"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // watched is the target of a watch: a node or its children.
@@ -78,7 +76,12 @@ func (c *Client) fireAll() {
 
 // open returns the targets that have watchers, sorted by path.
 func (c *Client) open() []watched {
-	out := slicex.Filter(slices.Collect(maps.Keys(c.watchers)), func(k watched) bool { return len(c.watchers[k]) > 0 })
+	var out []watched
+	for k, watchers := range c.watchers {
+		if len(watchers) > 0 {
+			out = append(out, k)
+		}
+	}
 	slices.SortFunc(out, func(a, b watched) int { return cmp.Or(cmp.Compare(a.path, b.path), cmp.Compare(a.op, b.op)) })
 	return out
 }

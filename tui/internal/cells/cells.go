@@ -100,7 +100,13 @@ func (l Line) Text() string {
 }
 
 // Width returns the number of cells that the line takes.
-func (l Line) Width() int { return slicex.Sum(l, func(s Span) int { return Width(s.Text) }) }
+func (l Line) Width() int {
+	width := 0
+	for _, s := range l {
+		width += Width(s.Text)
+	}
+	return width
+}
 
 // Fit truncates l to width cells and marks the cut with tail, in the look of the removed text.
 func (l Line) Fit(width int, tail string) Line {

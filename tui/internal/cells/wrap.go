@@ -6,8 +6,6 @@ import (
 	"strings"
 
 	"github.com/rivo/uniseg"
-
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // Wrap breaks a line into lines of at most width cells. It follows UAX #14: it breaks at
@@ -17,8 +15,11 @@ func Wrap(l Line, width int) []Line { return Hang(l, width, 0) }
 
 // Hang is like [Wrap], but indents all lines after the first.
 func Hang(l Line, width, indent int) []Line {
-	parts := breaks(l.Text(), max(width, 2), max(width-indent, 2))
-	return Indent(slicex.Map(parts, func(r span) Line { return l.Slice(r.from, r.to) }), Span{}, Blank(indent))
+	var lines []Line
+	for _, r := range breaks(l.Text(), max(width, 2), max(width-indent, 2)) {
+		lines = append(lines, l.Slice(r.from, r.to))
+	}
+	return Indent(lines, Span{}, Blank(indent))
 }
 
 // TableRow wraps each text to the width of its column, and sets them side by side, gap cells apart.

@@ -107,7 +107,13 @@ func (l *layout) items() []item {
 	return out
 }
 
-func total(items []item) int { return slicex.Sum(items, func(it item) int { return it.rows }) }
+func total(items []item) int {
+	rows := 0
+	for _, it := range items {
+		rows += it.rows
+	}
+	return rows
+}
 
 // window cuts items to height rows. It keeps the focus, then the rest of its declaration.
 func window(items []item, declaration, focus listing.Range, height int) []item {

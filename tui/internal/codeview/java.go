@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/listing"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -14,8 +13,12 @@ import (
 // to wrap, and otherwise one. It returns the rows of each panel, and the offset of the second
 // column, or 0. Panels alternate between the columns, and neighbours are equally tall.
 func Columns(t *looks.Theme, lang i18n.Lang, panels []listing.Panel, width int) (rows [][]cells.Line, second int) {
-	widthOf := func(r listing.Row) int { return cells.Width(r.Line.Text()) }
-	longest := slicex.Max(panels, func(p listing.Panel) int { return slicex.Max(p.Rows, widthOf) })
+	longest := 0
+	for _, p := range panels {
+		for _, r := range p.Rows {
+			longest = max(longest, cells.Width(r.Line.Text()))
+		}
+	}
 	perRow := 1
 	if half := (width - gutter) / 2; width >= sideBySide && half >= longest {
 		perRow, width = 2, min(half, widestPanel)
@@ -40,7 +43,10 @@ const widestPanel = 72
 
 // pad makes all blocks one row taller than the tallest.
 func pad(blocks [][]cells.Line) {
-	tallest := slicex.Max(blocks, func(b []cells.Line) int { return len(b) })
+	tallest := 0
+	for _, block := range blocks {
+		tallest = max(tallest, len(block))
+	}
 	for i, b := range blocks {
 		blocks[i] = append(b, make([]cells.Line, tallest+1-len(b))...)
 	}

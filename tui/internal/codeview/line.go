@@ -3,7 +3,6 @@ package codeview
 import (
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/listing"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -18,9 +17,10 @@ var classLooks = map[listing.Class]cells.Look{listing.Keyword: looks.Yours, list
 
 // wrap returns the rows of a line of code.
 func wrap(code listing.Line, width int) []cells.Line {
-	var line cells.Line = slicex.Map(code, func(t listing.Token) cells.Span {
-		return cells.Span{Text: t.Text, Look: classLooks[t.Class]}
-	})
+	var line cells.Line
+	for _, t := range code {
+		line = append(line, cells.Span{Text: t.Text, Look: classLooks[t.Class]})
+	}
 	parts, indent := breakCode(code.Text(), width)
 	rows := make([]cells.Line, len(parts))
 	for i, p := range parts {

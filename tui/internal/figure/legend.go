@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -37,9 +36,12 @@ func Legend(t *looks.Theme) []looks.Meaning {
 	if t.Banded() {
 		samples[layout.KindBelief] = cells.Span{Text: samples[layout.KindLock].Text, Look: looks.Store | looks.BeliefBand}
 	}
-	return slicex.Map(layout.Meanings, func(m layout.Meaning) looks.Meaning {
-		return looks.Meaning{Sign: samples[m.Kind].Text, Look: samples[m.Kind].Look, Text: m.General()}
-	})
+	var legend []looks.Meaning
+	for _, m := range layout.Meanings {
+		sample := samples[m.Kind]
+		legend = append(legend, looks.Meaning{Sign: sample.Text, Look: sample.Look, Text: m.General()})
+	}
+	return legend
 }
 
 // sampleOf returns a look's glyph, repeated if it makes a stretch.

@@ -1,7 +1,6 @@
 package figure
 
 import (
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
@@ -12,7 +11,10 @@ import (
 // herd looks like a comb, and a queue like a staircase.
 func Queue(a cells.Area, queue []scene.Queuer, o Options) {
 	const bar = 6 // cells of the holder's
-	s, left := glyphsOf(o.Theme), slicex.Max(queue, func(q scene.Queuer) int { return cells.Width(q.Name.In(o.Lang)) + 2 })
+	s, left := glyphsOf(o.Theme), 0
+	for _, q := range queue {
+		left = max(left, cells.Width(q.Name.In(o.Lang))+2)
+	}
 	column := func(q scene.Queuer) int { return left + bar - 1 + 2*q.Depth } // of the arrow that leaves it
 	for y, q := range queue {
 		a.Put(0, y, q.Name.In(o.Lang), looks.Title)

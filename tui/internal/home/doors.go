@@ -82,7 +82,10 @@ func (s *Screen) findDoors() (doors []entrance) {
 }
 
 func (s *Screen) allLessons() entrance {
-	n := slicex.Sum(s.app.Contents, func(c catalog.Chapter) int { return len(c.Lessons) })
+	n := 0
+	for _, c := range s.app.Contents {
+		n += len(c.Lessons)
+	}
 	return entrance{
 		key: allKey, name: i18n.New("All lessons", "全部课程"), note: i18n.Sprintf("%d, by chapter", "%d 课，按章排列", n),
 		about: i18n.Sprintf("All %d lessons by chapter, those of the course among them. Take them in any order.",

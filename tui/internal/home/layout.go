@@ -42,7 +42,7 @@ func (s *Screen) layout() layout {
 
 // courseRows returns the height of the course with the titles of its acts.
 func (s *Screen) courseRows() int {
-	return s.firstDoor() + len(slicex.Filter(s.lessons, func(l catalog.Lesson) bool { return l.Act != "" }))
+	return s.firstDoor() + slicex.Count(s.lessons, func(l catalog.Lesson) bool { return l.Act != "" })
 }
 
 // roomy puts the card beside the course, and the doors in columns below both.
@@ -97,7 +97,10 @@ func (s *Screen) tight(all cells.Rect) (lay layout) {
 }
 
 func (s *Screen) placeBeside(lay *layout, body cells.Rect) {
-	widest := slicex.Max(s.lessons, func(l catalog.Lesson) int { return cells.Width(l.Title) })
+	widest := 0
+	for _, l := range s.lessons {
+		widest = max(widest, cells.Width(l.Title))
+	}
 	width := max(minutesWidth, widest+besideTitle+1)
 	if body.W >= 100 {
 		width += 4

@@ -91,7 +91,11 @@ func load(ctx context.Context, lib catalog.Library, lesson catalog.Lesson) *prev
 // firstRun returns the run with which a lesson begins. That of a duel is harmless, so it gives nothing away.
 func firstRun(ctx context.Context, lib catalog.Library, lesson catalog.Lesson) (*catalog.Recording, error) {
 	if route.HasVariants(catalog.LegsOf(lib, lesson.ID)) {
-		return lib.Open(ctx, lesson.ID, cmp.Or(route.Of(lesson)...))
+		variant := ""
+		if variants := route.Of(lesson); len(variants) > 0 {
+			variant = variants[0]
+		}
+		return lib.Open(ctx, lesson.ID, variant)
 	}
 	m, err := catalog.MaterialOf(ctx, lib, lesson.ID)
 	if err != nil {

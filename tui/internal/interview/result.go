@@ -35,7 +35,8 @@ func newResult(r *round) *result {
 		}
 	}
 	e.again = slicex.Filter(last, func(t *turn) bool { return !t.scored || r.isWeak(t) })
-	e.scored, e.well = slicex.Count(last, func(t *turn) bool { return t.scored }), len(last)-len(e.again)
+	e.scored = slicex.Count(last, func(t *turn) bool { return t.scored })
+	e.well = len(last) - len(e.again)
 	if r.isMock() {
 		e.took = r.minutes()
 	}

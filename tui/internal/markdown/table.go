@@ -77,18 +77,24 @@ func (l layout) columnWidths(rows [][]ast.Node) (widths []int, ok bool) {
 
 // wordWidth returns the width of the longest word.
 func wordWidth(text string) int {
-	return slicex.Max(strings.Fields(text), func(word string) int {
+	widest := 0
+	for word := range strings.FieldsSeq(text) {
 		w := cells.Width(word)
 		if w > len([]rune(word)) {
-			return min(w, widestWord)
+			w = min(w, widestWord)
 		}
-		return w
-	})
+		widest = max(widest, w)
+	}
+	return widest
 }
 
 // tableRow lays out a row, over as many lines as its tallest cell needs.
 func (l layout) tableRow(row []ast.Node, widths []int) []cells.Line {
-	return cells.TableRow(slicex.Map(row, func(n ast.Node) cells.Line { return l.inline(nil, n) }), widths, tableGap)
+	var texts []cells.Line
+	for _, n := range row {
+		texts = append(texts, l.inline(nil, n))
+	}
+	return cells.TableRow(texts, widths, tableGap)
 }
 
 // tableList lays out each row as a list under its first cell.

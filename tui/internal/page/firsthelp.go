@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/figure"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -36,7 +35,11 @@ func (h firstHelp) document() document {
 		signs, _ = s.Legend()
 		signs = signs[:min(len(signs), figure.FirstSigns)]
 	}
-	at := 2 + max(widestSign(signs), slicex.Max(slicex.Map(keys, h.label), cells.Width))
+	widest := widestSign(signs)
+	for _, k := range keys {
+		widest = max(widest, cells.Width(h.label(k)))
+	}
+	at := 2 + widest
 	out := []section{h.rule(i18n.New("Keys to begin with", "常用按键"), width)}
 	for _, k := range keys {
 		name := cells.Span{Text: h.label(k), Look: looks.Accent | cells.Bold}

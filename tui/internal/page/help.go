@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
@@ -113,7 +112,11 @@ func (h help) signs(signs []looks.Meaning, at, width int) (out []section) {
 }
 
 func widestSign(signs []looks.Meaning) int {
-	return slicex.Max(signs, func(m looks.Meaning) int { return cells.Width(m.Sign) })
+	widest := 0
+	for _, m := range signs {
+		widest = max(widest, cells.Width(m.Sign))
+	}
+	return widest
 }
 
 func (h help) subheading(text i18n.Text) section {

@@ -101,7 +101,7 @@ func isAlphanumeric(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit
 
 // letters counts letters and digits, which line breaking does not change.
 func letters(text string) int {
-	return len(slicex.Filter([]rune(text), isAlphanumeric))
+	return slicex.Count([]rune(text), isAlphanumeric)
 }
 
 // afterLetters returns the offset of the letter or digit that follows the first n.

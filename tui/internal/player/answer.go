@@ -4,7 +4,6 @@ import (
 	"strconv"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
@@ -31,7 +30,10 @@ func (p *Player) questionKeys(q *catalog.Prediction) []screen.Key {
 	if p.scrolls() {
 		return keys
 	}
-	return append(keys, slicex.Map(screen.LineKeys(txt.HintChoose, p.pointAt(len(q.Choices))), unhinted)...)
+	for _, k := range screen.LineKeys(txt.HintChoose, p.pointAt(len(q.Choices))) {
+		keys = append(keys, unhinted(k))
+	}
+	return keys
 }
 
 // pointAt returns the function that moves the pointer among n choices.

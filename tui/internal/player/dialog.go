@@ -1,8 +1,9 @@
 package player
 
 import (
+	"slices"
+
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -55,12 +56,12 @@ func (p *Player) newCard(title string, look cells.Look) *card.Card {
 // dialogKeys returns a dialog's keys, with the arrows if it has a use for them. The card's
 // border has the hint for enter.
 func (p *Player) dialogKeys(d *dialog) []screen.Key {
-	keys := slicex.Map(d.keys, func(k screen.Key) screen.Key {
+	keys := slices.Clone(d.keys)
+	for i, k := range keys {
 		if k.Names[0] == "enter" {
-			return unhinted(k)
+			keys[i] = unhinted(k)
 		}
-		return k
-	})
+	}
 	switch page := p.frame().Page; {
 	case d.move != nil:
 		arrows := screen.LineKeys(txt.HintChoose, d.move)

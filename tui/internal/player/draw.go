@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
@@ -47,7 +46,9 @@ func (p *Player) runView() *runscreen.View {
 	}
 	s, on := p.locate(p.step, false)
 	v.Follows = on && s.Follows && s.Kind == route.KindOpening
-	v.Route = slicex.Map(route.Of(p.lesson), func(name string) runscreen.Variant { return p.variantOf(name, p.known(name)) })
+	for _, name := range route.Of(p.lesson) {
+		v.Route = append(v.Route, p.variantOf(name, p.known(name)))
+	}
 	if p.beside.run != nil {
 		beside := p.variantOf(p.beside.variant, p.beside.run)
 		v.Beside = &beside

@@ -39,7 +39,8 @@ func (p *Player) Keys() []screen.Key {
 		keys = cover([]screen.Key{{Names: []string{"esc"}, Help: i18n.New("cancel the run", "取消运行"), Do: p.cancelRun}}, keys)
 	}
 	if p.presenting() {
-		return slices.Concat(keys, slicex.Map(p.app.GlobalKeys(nil), unhinted))
+		global := slicex.Map(p.app.GlobalKeys(nil), unhinted)
+		return slices.Concat(keys, global)
 	}
 	return slices.Concat(keys, p.app.GlobalKeys(nil))
 }

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
@@ -38,10 +37,12 @@ func (p *Player) presentKeys() []screen.Key {
 
 // blankKeys make every key bring the screen back, and leave the footer empty.
 func (p *Player) blankKeys() []screen.Key {
-	return slicex.Map(slices.Concat(cover(p.presentKeys(), p.keys), p.app.Global), func(k screen.Key) screen.Key {
+	keys := slices.Concat(cover(p.presentKeys(), p.keys), p.app.Global)
+	for i, k := range keys {
 		if !k.Always {
 			k.Do, k.Off = func() { p.staging = presented }, nil
 		}
-		return unhinted(k)
-	})
+		keys[i] = unhinted(k)
+	}
+	return keys
 }

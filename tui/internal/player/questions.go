@@ -66,9 +66,16 @@ func (p *Player) predictionOf(step int) *catalog.Prediction {
 // sameQuestion returns the same question in another run. It returns nil if there is none, or if q
 // is nil.
 func (p *Player) sameQuestion(q *catalog.Prediction, run *loaded) *catalog.Prediction {
-	return slicex.FindPointer(run.Text(p.app.Lang).Predictions, func(other *catalog.Prediction) bool {
-		return q != nil && other.Mark == q.Mark && other.Text == q.Text
-	})
+	if q == nil {
+		return nil
+	}
+	others := run.Text(p.app.Lang).Predictions
+	for i, other := range others {
+		if other.Mark == q.Mark && other.Text == q.Text {
+			return &others[i]
+		}
+	}
+	return nil
 }
 
 func (p *Player) questionID(step int) questionID { return questionID{idOf(p.run.setup), step} }

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
@@ -139,7 +138,11 @@ func (p *Player) choose(e *entry) {
 
 func (p *Player) menuCard(m *menu) *card.Card {
 	b := p.newCard(p.tr(textWhatIf, p.now()), looks.Yours)
-	width := min(slicex.Max(m.entries, func(e *entry) int { return cells.Width(p.words(e.Subject)) + 2 }), p.app.Width/4)
+	width := 0
+	for _, e := range m.entries {
+		width = max(width, cells.Width(p.words(e.Subject))+2)
+	}
+	width = min(width, p.app.Width/4)
 	for i, e := range m.entries {
 		subject := cells.FitMiddle(p.words(e.Subject), width-1, p.app.Theme.Sign.Ellipsis)
 		if i > 0 && i != m.at && p.words(m.entries[i-1].Subject) == p.words(e.Subject) {

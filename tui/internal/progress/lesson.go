@@ -6,7 +6,6 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 )
@@ -94,7 +93,12 @@ func (s *Store) SetDone(id string) {
 
 // Missing returns the first variant of the lesson's route that has not been seen, or "".
 func (l Lesson) Missing(lesson catalog.Lesson) string {
-	return slicex.Find(route.Of(lesson), func(name string) bool { return !slices.Contains(l.Seen, name) })
+	for _, name := range route.Of(lesson) {
+		if !slices.Contains(l.Seen, name) {
+			return name
+		}
+	}
+	return ""
 }
 
 // SetResume records where to go on. Positions change with every key, so they are saved

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
@@ -49,9 +48,12 @@ func (b *Board) hasDial() bool { return len(b.Round().Positions) > 1 }
 
 // patch returns the patch that the round attacks, or nil.
 func (b *Board) patch() *catalog.Patch {
-	return slicex.FindPointer(b.Duel.Patches, func(p *catalog.Patch) bool {
-		return slices.Contains(p.Rounds, b.Screen.Round)
-	})
+	for i := range b.Duel.Patches {
+		if p := &b.Duel.Patches[i]; slices.Contains(p.Rounds, b.Screen.Round) {
+			return p
+		}
+	}
+	return nil
 }
 
 // ShowBoard makes the view show a board. Choose then receives the position or the patch that is clicked,

@@ -6,7 +6,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
-	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
@@ -94,5 +93,9 @@ func (v *View) addComparison(c *card.Card) {
 
 // brokenUpTo returns the invariants that a run has broken up to a step.
 func brokenUpTo(run *Prepared, step int) []string {
-	return slicex.Unique(slicex.Map(run.Trace.At(step).Violations, func(v trace.StepViolation) string { return v.Invariant }))
+	var names []string
+	for _, v := range run.Trace.At(step).Violations {
+		names = append(names, v.Invariant)
+	}
+	return slicex.Unique(names)
 }

@@ -2,7 +2,6 @@ package runscreen
 
 import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/codeview"
@@ -28,7 +27,9 @@ func (v *View) addPatches(p *poster, width int) {
 	d, left, code := v.Board.Duel, 0, 0
 	for i, patch := range d.Patches {
 		left = max(left, v.patchLabel(i).Width()+columnGap)
-		code = max(code, slicex.Max(codeview.Excerpt(patch.Lines, width), cells.Line.Width))
+		for _, line := range codeview.Excerpt(patch.Lines, width) {
+			code = max(code, line.Width())
+		}
 	}
 	p.add(v.say(d.Ask, looks.Yours|cells.Bold, width)...)
 	for i, patch := range d.Patches {

@@ -15,9 +15,10 @@ const columnGap = 2
 
 // tableLines returns a table in lines of at most width cells. Headings wrap first, and then cells.
 func tableLines(t *looks.Theme, lang i18n.Lang, table *scene.Table, width int) (lines []cells.Line) {
-	headings := slicex.Map(table.Columns, func(h i18n.Text) cells.Span {
-		return cells.Span{Text: t.Text(h.In(lang)), Look: looks.Dim}
-	})
+	var headings []cells.Span
+	for _, h := range table.Columns {
+		headings = append(headings, cells.Span{Text: t.Text(h.In(lang)), Look: looks.Dim})
+	}
 	rows := [][]cells.Span{headings}
 	for _, row := range table.Rows {
 		var spans []cells.Span

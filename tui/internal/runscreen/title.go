@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -63,7 +62,13 @@ func (f *Frame) drawTitle(a cells.Area) {
 	}
 }
 
-func widthOf(tabs []tab) int { return slicex.Sum(tabs, func(t tab) int { return t.line.Width() }) }
+func widthOf(tabs []tab) int {
+	width := 0
+	for _, t := range tabs {
+		width += t.line.Width()
+	}
+	return width
+}
 
 // tabs returns a tab for each variant of the route, and for a shown one that is off it.
 func (v *View) tabs() (tabs []tab) {

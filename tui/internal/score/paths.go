@@ -38,9 +38,12 @@ func titled(app *screen.App, title, text i18n.Text) func(width int) []cells.Line
 
 func pathEntries(app *screen.App, heading i18n.Text) (all []entry) {
 	approaches := catalog.ApproachesOf(app.Library)
-	width := slicex.Max(approaches, func(a catalog.Approach) int { return cells.Width(a.Name.In(app.Lang)) })
+	width := 0
 	for _, a := range approaches {
-		done := len(slicex.Filter(a.Lessons, func(id string) bool { return app.Progress.Lesson(id).Done }))
+		width = max(width, cells.Width(a.Name.In(app.Lang)))
+	}
+	for _, a := range approaches {
+		done := slicex.Count(a.Lessons, func(id string) bool { return app.Progress.Lesson(id).Done })
 		all = append(all, entry{
 			heading: heading, text: card.Pad(a.Name.In(app.Lang), width+2) + a.Idea.In(app.Lang),
 			note: fmt.Sprintf("%d/%d", done, len(a.Lessons)), done: done == len(a.Lessons),

@@ -7,8 +7,6 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 	"github.com/charmbracelet/x/ansi"
-
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 var pastedBreaks = strings.NewReplacer("\r\n", " ", "\r", " ", "\n", " ", "\t", " ")
@@ -76,7 +74,12 @@ func (a *App) GlobalKey(name string) *Key { return FindKey(a.Global, name) }
 
 // FindKey returns the key with a name, or nil.
 func FindKey(keys []Key, name string) *Key {
-	return slicex.FindPointer(keys, func(k *Key) bool { return slices.Contains(k.Names, name) })
+	for i := range keys {
+		if slices.Contains(keys[i].Names, name) {
+			return &keys[i]
+		}
+	}
+	return nil
 }
 
 // Perform runs a key's action, or shows why the key is unavailable.

@@ -1,11 +1,9 @@
 package traceview
 
 import (
-	"maps"
 	"slices"
 	"strconv"
 
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 )
@@ -38,7 +36,10 @@ func (plan *lanePlan) arrange(r *Diagram) {
 // spread divides the width. The gaps between clients and servers get most, because they
 // carry the labels of the arrows.
 func (plan *lanePlan) spread(r *Diagram) {
-	tag := max(1, slicex.Max(slices.Collect(maps.Values(plan.tags)), cells.Width))
+	tag := 1
+	for _, text := range plan.tags {
+		tag = max(tag, cells.Width(text))
+	}
 	weights := make([]int, len(plan.lanes))
 	room, total := plan.width, 0
 	crowded := len(plan.lanes)*tightLane > plan.width && !slices.ContainsFunc(plan.lanes, func(l lane) bool { return l.voter })

@@ -3,7 +3,6 @@ package traceview
 import (
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -57,7 +56,9 @@ func (r *Diagram) planFor(key planKey) *lanePlan {
 	plan := &lanePlan{planKey: key}
 	ranks := r.rank(key.first)
 	roomy, most := key.width/roomyLane, key.width/tightLane
-	plan.lanes = slicex.Map(ranks.voters, func(a int) lane { return lane{role: trace.RoleStore, actor: a, voter: true} })
+	for _, actor := range ranks.voters {
+		plan.lanes = append(plan.lanes, lane{role: trace.RoleStore, actor: actor, voter: true})
+	}
 	if n := len(ranks.voters); n > 0 { // together they take the room of two lanes
 		roomy, most = roomy+n-2, most+n-2
 	}

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -102,9 +101,11 @@ func (s *stepView) storages() []storage {
 }
 
 func (s *stepView) keyRows(store string) []keyRow {
-	rows := slicex.Map(s.world.KeysOf(store), func(k trace.KeyChange) keyRow {
-		return keyRow{KeyChange: k, changedAt: s.timeline.ChangedAt(s.Step, trace.KeyID{Store: store, Key: k.Key})}
-	})
+	var rows []keyRow
+	for _, k := range s.world.KeysOf(store) {
+		changedAt := s.timeline.ChangedAt(s.Step, trace.KeyID{Store: store, Key: k.Key})
+		rows = append(rows, keyRow{KeyChange: k, changedAt: changedAt})
+	}
 	for _, c := range s.event().Changes {
 		if c.Deleted && c.Store == store {
 			rows = append(rows, keyRow{c, s.Step, s.event().Unreachable(c)})

@@ -1,7 +1,6 @@
 package traceview
 
 import (
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -16,7 +15,11 @@ type strip struct {
 }
 
 func (s *stepView) newStrip(a cells.Area, r row) *strip {
-	return &strip{s, a, r, slicex.Map(s.plan.lanes, func(l lane) laneSign { return s.laneSignAt(&l, r.step) })}
+	signs := make([]laneSign, len(s.plan.lanes))
+	for i := range signs {
+		signs[i] = s.laneSignAt(&s.plan.lanes[i], r.step)
+	}
+	return &strip{stepView: s, area: a, row: r, signs: signs}
 }
 
 func (p *strip) draw() {

@@ -6,7 +6,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
@@ -67,7 +66,9 @@ func (s *stepView) commandForms(e *trace.Event) []string {
 		tail := lock[strings.IndexByte(lock, ':')+1:]
 		return []string{forms[0], name + " " + lock, name + " " + tail, tail}
 	case e.Short != nil:
-		forms = append(forms, slicex.Map(e.Short, strings.NewReplacer("…", s.Sign.Ellipsis).Replace)...)
+		for _, form := range e.Short {
+			forms = append(forms, strings.ReplaceAll(form, "…", s.Sign.Ellipsis))
+		}
 	case name == "SET" && len(args) > 2: // recorded without short forms
 		options := strings.Join(args[2:], " ")
 		forms = append(forms, "SET "+s.Sign.Ellipsis+" "+options, "SET "+options, "SET "+args[2])

@@ -12,8 +12,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 //go:embed c
@@ -133,7 +131,12 @@ func explain(cc string, output []byte, err error) error {
 		return errors.New("a driver needs a 64-bit Linux with glibc 2.31 or later, which this is not (Alpine has musl): " +
 			"run lockstep in a Debian or Ubuntu container")
 	}
-	complains := func(line string) bool { return strings.Contains(line, "error") || strings.Contains(line, "cannot") }
-	cause := cmp.Or(slicex.Find(strings.Split(string(output), "\n"), complains), err.Error())
+	cause := err.Error()
+	for line := range strings.SplitSeq(string(output), "\n") {
+		if strings.Contains(line, "error") || strings.Contains(line, "cannot") {
+			cause = line
+			break
+		}
+	}
 	return fmt.Errorf("%s cannot build the clock shim (%.200q): %s", cc, cause, installHint)
 }
