@@ -80,10 +80,7 @@ type fileView struct {
 // codeWidth is what the margin leaves: a sign, the number and a blank after each.
 func (v *fileView) codeWidth() int { return v.width - v.digits - 3 }
 
-func (v *fileView) rows(number int) int {
-	parts, _ := breakCode(v.file.Lines[number-1].Text(), v.codeWidth())
-	return len(parts)
-}
+func (v *fileView) rows(number int) int { return countRows(v.file.Lines[number-1], v.codeWidth()) }
 
 func (v *fileView) draw(it item) []cells.Line {
 	if it.fold != nil {

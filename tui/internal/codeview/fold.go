@@ -78,15 +78,16 @@ func enclosing(f *listing.File, focus listing.Range) listing.Range {
 
 // layout is a file with some of its folds open.
 type layout struct {
-	file *listing.File
-	rows []int // by line
-	open []bool
+	file   *listing.File
+	rows   []int // by line
+	open   []bool
+	buffer []item
 }
 
-// items returns what the layout shows. It leaves out empty lines
+// items returns what the layout shows, valid until the next call. It leaves out empty lines
 // between closed folds, at the start, and after another empty line.
 func (l *layout) items() []item {
-	out, next, gap := make([]item, 0, len(l.rows)), 0, 0
+	out, next, gap := l.buffer[:0], 0, 0
 	for n := 1; n <= len(l.file.Lines); n++ {
 		it := item{number: n, rows: l.rows[n]}
 		if next < len(l.open) && l.file.Folds[next].First == n {
@@ -104,6 +105,7 @@ func (l *layout) items() []item {
 		}
 		out, gap = append(out, it), 0
 	}
+	l.buffer = out
 	return out
 }
 

@@ -32,6 +32,19 @@ func wrap(code listing.Line, width int) []cells.Line {
 	return rows
 }
 
+// countRows returns the number of rows that wrap returns.
+func countRows(code listing.Line, width int) int {
+	size := 0
+	for _, t := range code {
+		size += len(t.Text)
+	}
+	if size <= width { // no character takes more cells than bytes
+		return 1
+	}
+	parts, _ := breakCode(code.Text(), width)
+	return len(parts)
+}
+
 // part is a range of bytes.
 type part struct{ from, to int }
 
