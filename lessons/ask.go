@@ -43,7 +43,8 @@ func (c Choice) covers(value string) bool {
 		}
 		low, hasLow := quantity(from)
 		high, hasHigh := quantity(to)
-		if one == value || numeric && hasLow && hasHigh && low <= n && n <= high {
+		inRange := hasLow && hasHigh && low <= n && n <= high
+		if one == value || numeric && inRange {
 			return true
 		}
 	}

@@ -28,7 +28,8 @@ func TestCards_completeAndAlike(t *testing.T) {
 		var last Card
 		seen := map[string]bool{}
 		for _, c := range mustCards(t, lang) {
-			if len(c.Points) != 4 || len(c.FollowUps) != 2 || c.Answer == "" || c.Subject == "" || c.See.Text == "" || seen[c.ID] {
+			hasTexts := c.Answer != "" && c.Subject != "" && c.See.Text != ""
+			if len(c.Points) != 4 || len(c.FollowUps) != 2 || !hasTexts || seen[c.ID] {
 				t.Errorf("%s: incomplete or repeated: %+v", lang, c)
 			}
 			same := c.Subject == last.Subject

@@ -52,5 +52,7 @@ func oneLine(text string) string {
 // endsWide reports whether s ends in a Chinese character or punctuation mark.
 func endsWide(s string) bool {
 	r, _ := utf8.DecodeLastRuneInString(s)
-	return unicode.Is(unicode.Han, r) || r >= 0x3000 && r <= 0x303F || r >= 0xFF00 && r <= 0xFFEF
+	cjkSymbol := r >= 0x3000 && r <= 0x303F
+	fullWidth := r >= 0xFF00 && r <= 0xFFEF
+	return unicode.Is(unicode.Han, r) || cjkSymbol || fullWidth
 }

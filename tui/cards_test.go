@@ -49,7 +49,8 @@ func checkCards(t *testing.T, a *screen.App) {
 			}
 			return text != "" && strings.Contains(w.pages, squeezed(text))
 		}
-		if (v.Step == 0 || v.Follows) && v.Question == nil && v.Board == nil && !says(v.Shown.Text) {
+		opening := (v.Step == 0 || v.Follows) && v.Question == nil && v.Board == nil
+		if opening && !says(v.Shown.Text) {
 			w.fail("the opening does not say what %s does", catalog.LabelOf(v.Shown.Variant))
 		}
 		if !strings.Contains(w.pages, squeezed(verdict)) {

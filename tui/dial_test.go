@@ -198,8 +198,9 @@ func codeOf(b *runscreen.Board) (lines []catalog.CodeLine) {
 		return lines
 	}
 	for i, p := range b.Duel.Patches {
-		if s.Kind == route.KindMend || s.Kind == route.KindVerdict && i == s.Patch ||
-			s.Kind == route.KindRemember && p.Right {
+		judged := s.Kind == route.KindVerdict && i == s.Patch
+		remembered := s.Kind == route.KindRemember && p.Right
+		if s.Kind == route.KindMend || judged || remembered {
 			lines = append(lines, p.Lines...)
 		}
 	}

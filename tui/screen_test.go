@@ -91,7 +91,7 @@ func TestView_noColour(t *testing.T) {
 		screentest.Press(a, s.keys...)
 		for _, m := range sgr.FindAllStringSubmatch(a.View(), -1) {
 			for code := range strings.SplitSeq(m[1], ";") {
-				if code != "" && code != "0" && code != "1" && code != "4" && code != "7" {
+				if !slices.Contains([]string{"", "0", "1", "4", "7"}, code) {
 					t.Errorf("%s: sequence %q is none of bold, underline and reverse", s.name, m[0])
 				}
 			}

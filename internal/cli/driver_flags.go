@@ -96,7 +96,8 @@ func (d *driverFlags) split(cmd *cobra.Command, args []string) (own []string, er
 
 // checkAbsence reports a command line that is meant for a driver, but starts none.
 func (d *driverFlags) checkAbsence(cmd *cobra.Command, args []string) error {
-	if cmd.ArgsLenAtDash() == 0 && len(args) > 0 && (len(args) > 1 || d.Key != "" || d.Renews) && isProgram(args[0]) {
+	meansDriver := len(args) > 1 || d.Key != "" || d.Renews
+	if cmd.ArgsLenAtDash() == 0 && len(args) > 0 && meansDriver && isProgram(args[0]) {
 		if cmd.Flags().Lookup("store") != nil {
 			return errors.New("a driver needs --store redis, --store zookeeper, an ID or a file before --")
 		}

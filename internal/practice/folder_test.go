@@ -60,7 +60,9 @@ func TestExercises_complete(t *testing.T) {
 			f := Folder{Dir: t.TempDir(), Lang: lang}
 			must(t, f.Start(t.Context(), e, Self()))
 			page := read(t, f.path("README.md"))
-			if len(e.Hints) != 3 || !strings.Contains(page, e.Symptom) || strings.Contains(page, e.Hints[0]) || e.Store != en[i].Store || e.Lesson != en[i].Lesson {
+			likeEnglish := e.Store == en[i].Store && e.Lesson == en[i].Lesson
+			onlySymptom := len(e.Hints) == 3 && strings.Contains(page, e.Symptom) && !strings.Contains(page, e.Hints[0])
+			if !likeEnglish || !onlySymptom {
 				t.Errorf("%+v has the page:\n%s", e, page)
 			}
 			for _, text := range append(e.Hints, e.Title, e.Symptom) {

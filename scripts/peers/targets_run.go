@@ -36,8 +36,8 @@ func runTargets(ctx context.Context, w io.Writer, o options) error {
 func needed(ts []target, backend string, l load) []entry {
 	return slices.DeleteFunc(selectEntries(backend, nil), func(e entry) bool {
 		return !slices.ContainsFunc(ts, func(t target) bool {
-			return t.backend == backend && t.metric.load == l &&
-				(slices.Contains(t.contenders(), e.name) || l <= distant && e.name == floorName)
+			isFloor := l <= distant && e.name == floorName
+			return t.backend == backend && t.metric.load == l && (isFloor || slices.Contains(t.contenders(), e.name))
 		})
 	})
 }

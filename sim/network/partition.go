@@ -20,8 +20,9 @@ func (p *Partition) cuts(from, to string, at kernel.Time) bool {
 	if at < kernel.Time(p.From) || at >= kernel.Time(p.Until) {
 		return false
 	}
-	return slices.Contains(p.A, from) && slices.Contains(p.B, to) ||
-		!p.OneWay && slices.Contains(p.B, from) && slices.Contains(p.A, to)
+	forward := slices.Contains(p.A, from) && slices.Contains(p.B, to)
+	backward := slices.Contains(p.B, from) && slices.Contains(p.A, to)
+	return forward || backward && !p.OneWay
 }
 
 // healed returns the first instant, at or after at, when messages pass from one

@@ -37,7 +37,10 @@ func (s Settings) Notices() []Notice {
 		if set == nil {
 			set, shared = findSetting(p.sc.Params, param.Name), true
 		}
-		if set == nil || st.Ignores(param) && (p.sc.RefersTo(param.Name) || shared && anyVariantUses(p.sc, param)) {
+		if set == nil {
+			continue
+		}
+		if st.Ignores(param) && (p.sc.RefersTo(param.Name) || shared && anyVariantUses(p.sc, param)) {
 			continue
 		}
 		if text := st.Caveat(param); text != "" {

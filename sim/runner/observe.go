@@ -57,7 +57,9 @@ func (x *execution) count(t *trace.Trace, s *script.Subject, wanted func(*trace.
 	n := int64(0)
 	for i := t.StepAt(from); i <= t.Len() && i > 0; i++ {
 		e := t.Event(i)
-		if e.At >= from && e.At < to && (s.Actor == "" || s.Actor == e.Actor) && wanted(e) {
+		inWindow := e.At >= from && e.At < to
+		byActor := s.Actor == "" || s.Actor == e.Actor
+		if inWindow && byActor && wanted(e) {
 			n++
 		}
 	}

@@ -31,7 +31,8 @@ func (c *cursor) spaceAfterColon() {
 		}
 		before, after, glued := strings.Cut(t.text, ":")
 		isVerb := stage.FindVerb(after) != nil
-		if glued && (n == 0 || isVerb || after == "at" || after == "after") {
+		beginsStep := isVerb || after == "at" || after == "after"
+		if glued && (n == 0 || beginsStep) {
 			c.fail(t.pos.shift(len(before)+1), "a blank is missing after the colon")
 			return
 		}

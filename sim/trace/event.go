@@ -339,6 +339,8 @@ type Mark struct {
 // Meets reports whether an event matches the mark. Says may also be the name by which faults
 // find the event's command.
 func (m Mark) Meets(e *Event) bool {
-	return e.At == m.At && (m.Actor == "" || e.Actor == m.Actor) &&
-		(strings.Contains(e.Text, m.Says) || e.Command != nil && e.Command.Name == m.Says)
+	if e.At != m.At || m.Actor != "" && e.Actor != m.Actor {
+		return false
+	}
+	return strings.Contains(e.Text, m.Says) || e.Command != nil && e.Command.Name == m.Says
 }

@@ -20,11 +20,17 @@ func (r *reporter) confirm(ctx context.Context, n *Suspect, st story.Story, afre
 	return f, r.replayAfresh(ctx, n, st)
 }
 
+// hasEvidenceOf reports whether n has every kind of evidence that original has.
+func (n *Suspect) hasEvidenceOf(original *Suspect) bool {
+	return (original.slow == nil || n.slow != nil) && (original.left == nil || n.left != nil)
+}
+
 // explain replays a suspect's shrunk story, and describes it.
 func (r *reporter) explain(ctx context.Context, n *Suspect, st story.Story) (*Finding, error) {
 	o := Play(ctx, st)
 	shrunk := n.in(o)
-	if shrunk == nil || n.slow != nil && shrunk.slow == nil || n.left != nil && shrunk.left == nil {
+	repeats := shrunk != nil && shrunk.hasEvidenceOf(n)
+	if !repeats {
 		return nil, cmp.Or(o.Err, ErrNotRepeatable)
 	}
 	shrunk.Judgement = n.Judgement

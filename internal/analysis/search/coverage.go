@@ -57,7 +57,9 @@ func (c *Coverage) add(w *Workload, o Outcome) {
 		}
 	}
 	if !hasFault(o.Story) {
-		c.Renewal = c.Renewal || c.TTL > 0 && (w.can.opaque && w.can.renews || o.renewed())
+		if !c.Renewal && c.TTL > 0 {
+			c.Renewal = w.can.opaque && w.can.renews || o.renewed()
+		}
 	}
 	if w.isPlanned() && c.restless.IsZero() && !hasFault(o.Story) {
 		c.restless = o.restless()

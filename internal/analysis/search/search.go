@@ -175,7 +175,8 @@ func (s *Searcher) runBatch(ctx context.Context) {
 		if s.record(ctx, b.workload, o, trials[i]) {
 			b.trials = trials[i+1:]
 		}
-		if len(s.accepted) > 0 || s.done || ctx.Err() != nil || s.outOfRuns() || s.roundIsFull() {
+		answered := len(s.accepted) > 0 || s.done
+		if answered || ctx.Err() != nil || s.outOfRuns() || s.roundIsFull() {
 			return
 		}
 	}

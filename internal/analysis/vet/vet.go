@@ -95,7 +95,8 @@ func load(path string) ([]source, error) {
 }
 
 func ignored(name string) bool {
-	return name == "testdata" || name == "vendor" || name[0] == '.' || name[0] == '_' || strings.HasSuffix(name, "_test.go")
+	hidden := name[0] == '.' || name[0] == '_'
+	return hidden || name == "testdata" || name == "vendor" || strings.HasSuffix(name, "_test.go")
 }
 
 func supportsTests(files []source) bool {

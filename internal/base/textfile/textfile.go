@@ -85,8 +85,9 @@ func joinsEmoji(line string, i int) bool {
 	rest, joiner := strings.CutPrefix(line[i:], "\u200d")
 	before, _ := utf8.DecodeLastRuneInString(line[:i])
 	after, _ := utf8.DecodeRuneInString(rest)
-	return joiner && i > 0 && rest != "" && before > unicode.MaxASCII &&
-		unicode.In(before, unicode.So, unicode.Sk, unicode.Variation_Selector) && unicode.Is(unicode.So, after)
+	inside := i > 0 && rest != ""
+	followsEmoji := before > unicode.MaxASCII && unicode.In(before, unicode.So, unicode.Sk, unicode.Variation_Selector)
+	return joiner && inside && followsEmoji && unicode.Is(unicode.So, after)
 }
 
 // Decode returns a file as UTF-8 without a byte order mark. Lines end in LF or CR LF.

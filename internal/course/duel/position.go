@@ -117,7 +117,9 @@ func (r *run) fits(e *trace.Event, words []string) bool {
 	}
 	for _, word := range words[2:] {
 		isActor := slices.ContainsFunc(r.Trace.Header().Actors, func(a trace.Actor) bool { return a.Name == word })
-		if word != e.Peer && word != e.Outcome && word != e.Reply && (isActor || !strings.Contains(e.Text, word)) {
+		isField := word == e.Peer || word == e.Outcome || word == e.Reply
+		inText := !isActor && strings.Contains(e.Text, word)
+		if !isField && !inText {
 			return false
 		}
 	}

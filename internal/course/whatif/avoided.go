@@ -23,7 +23,8 @@ func avoided(base, changed *trace.Trace, sameParams bool) i18n.Text {
 	fresh := newViolations(base, changed)
 	for _, e := range own {
 		i := slices.IndexFunc(struck, func(o *trace.Event) bool {
-			return o.Actor == e.Actor && o.Fact.ID() == e.Fact.ID() && (!sameParams || e.State != trace.StatePaused || o.Fact == e.Fact)
+			exact := sameParams && e.State == trace.StatePaused
+			return o.Actor == e.Actor && o.Fact.ID() == e.Fact.ID() && (!exact || o.Fact == e.Fact)
 		})
 		switch {
 		case i < 0:

@@ -157,7 +157,8 @@ func (m *menu) faults() []script.Fault {
 // untouched reports whether no fault strikes a client's request or its reply yet.
 func (m *menu) untouched(client string, p *script.Place) bool {
 	return !slices.ContainsFunc(m.faults(), func(f script.Fault) bool {
-		return f.Place != nil && f.Target.Text == client && command(f.Place) == command(p) && (f.OnMessage() || f.Place.Before)
+		sameCommand := f.Place != nil && f.Target.Text == client && command(f.Place) == command(p)
+		return sameCommand && (f.OnMessage() || f.Place.Before)
 	})
 }
 

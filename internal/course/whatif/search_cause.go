@@ -53,8 +53,9 @@ func endedEarly(t *trace.Trace, step int) i18n.Text {
 func overlapsAnyway(base *trace.Trace, f *search.Finding) i18n.Text {
 	o, found := timeline.FirstOverlap(base)
 	clients, faults := involved(f.Trace, f.Violation), f.Story.Deviations
-	if !found || f.Limit != search.PausedHolder || len(faults) > 1 || faults[0].Class != story.Pause ||
-		!slices.Contains(clients, o.First) || !slices.Contains(clients, o.Second) {
+	onePause := f.Limit == search.PausedHolder && len(faults) == 1 && faults[0].Class == story.Pause
+	sameClients := found && slices.Contains(clients, o.First) && slices.Contains(clients, o.Second)
+	if !onePause || !sameClients {
 		return i18n.Text{}
 	}
 	return i18n.Sprintf("%[1]v's work outlasts its lock, so %[1]v and %[2]v work at once from %[3]v on. A pause only hides that from %[1]v:",

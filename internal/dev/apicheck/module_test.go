@@ -70,7 +70,8 @@ func load(t *testing.T, dir string) Module {
 	// The test cache does not see what go list reads. Listing the folders makes
 	// a changed source file invalidate the cached result.
 	must(t, filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
-		if err == nil && d.IsDir() && path != dir && (strings.HasPrefix(d.Name(), ".") || d.Name() == "testdata") {
+		isSubfolder := err == nil && d.IsDir() && path != dir
+		if isSubfolder && (strings.HasPrefix(d.Name(), ".") || d.Name() == "testdata") {
 			return fs.SkipDir
 		}
 		return err

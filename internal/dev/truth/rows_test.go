@@ -77,8 +77,8 @@ var rowWordings = map[scene.RowKind][]wording{
 	scene.RowDisk:     {saying(`on disk = (?:has the lock|no lock \(as of TIME\))`, claim.isOnDisk)},
 	scene.RowReplicas: {saying(`replicas = silent TIME ([≤>]) TIME`, func(c claim, p []string) bool {
 		over := p[1] == ">"
-		return over == (nanoseconds(p[0]) > nanoseconds(p[2])) && c.ownEvent() &&
-			(over && len(c.e.Changes) == 0 || !over && !strings.Contains(c.e.Reply, "NOREPLICAS"))
+		fitsReply := over && len(c.e.Changes) == 0 || !over && !strings.Contains(c.e.Reply, "NOREPLICAS")
+		return over == (nanoseconds(p[0]) > nanoseconds(p[2])) && c.ownEvent() && fitsReply
 	})},
 }
 
@@ -277,8 +277,8 @@ func (c claim) usesPool(p []string) bool {
 		blocked := slices.DeleteFunc(w.SessionsOf(a.Name), func(s trace.SessionChange) bool {
 			return !strings.Contains(s.Waits, "row") && !strings.Contains(s.Waits, "gap")
 		})
-		return !idle && optional(p[2], len(blocked)) && len(open) <= used &&
-			(e.Fact.ID() != "pool-wait" || used == size)
+		fullIfWaiting := e.Fact.ID() != "pool-wait" || used == size
+		return !idle && optional(p[2], len(blocked)) && len(open) <= used && fullIfWaiting
 	})
 }
 

@@ -165,7 +165,9 @@ func (c claim) renews() bool {
 	}
 	for _, k := range exec.Changes {
 		old, existed := c.before(exec).Keys[trace.KeyID{Store: k.Store, Key: k.Key}]
-		if existed && !k.Deleted && (k.Expires > exec.At && old.Expires > 0 || k.Expires == 0 && k.Value != old.Value) {
+		prolonged := existed && k.Expires > exec.At && old.Expires > 0
+		rewritten := existed && k.Expires == 0 && k.Value != old.Value
+		if !k.Deleted && (prolonged || rewritten) {
 			return !c.takesFrom(exec, exec.Peer)
 		}
 	}
@@ -320,8 +322,8 @@ func (c claim) drains() bool {
 // travels reports whether one message leaves at the sign's step, and arrives later at its end.
 func (c claim) travels() bool {
 	end := c.eventOf(c.End)
-	return c.leaves() && end.At > c.e.At && end.Kind != trace.KindLost && end.Actor == c.e.Peer &&
-		(end.Msg == c.e.Msg || end.Kind == trace.KindNote)
+	arrives := end.At > c.e.At && end.Kind != trace.KindLost && end.Actor == c.e.Peer
+	return c.leaves() && arrives && (end.Msg == c.e.Msg || end.Kind == trace.KindNote)
 }
 
 func (c claim) isLost() bool {

@@ -37,8 +37,9 @@ func (c claim) sessionDrains() bool {
 				stated = append(stated, math.Abs(float64(k.Expires)-deadline))
 			}
 		}
-		return slices.Equal(w.Tally(lock).Owners, names) && (stated == nil || slices.Min(stated) < 1) &&
-			(c.Due == 0 || float64(w.At) <= deadline+sweepDelay || c.serverStruck(w.Step))
+		drained := stated == nil || slices.Min(stated) < 1
+		inTime := c.Due == 0 || float64(w.At) <= deadline+sweepDelay || c.serverStruck(w.Step)
+		return slices.Equal(w.Tally(lock).Owners, names) && drained && inTime
 	})
 }
 
@@ -46,7 +47,10 @@ func (c claim) sessionDrains() bool {
 // that ends a session of ZooKeeper looks the same, but for the recorded cause.
 func (c claim) timesOut(client string) bool {
 	forced := len(c.e.Ends) > 0 && c.e.Ends[0].Cause == trace.CauseRevoked
-	return c.takesFrom(c.e, client) && !forced && (c.expires() || c.idles() || c.e.Fact.ID() == "record-lease-over")
+	if forced || !c.takesFrom(c.e, client) {
+		return false
+	}
+	return c.expires() || c.idles() || c.e.Fact.ID() == "record-lease-over"
 }
 
 func (c claim) idles() bool { return c.e.Kind == trace.KindNote && strings.Contains(c.e.Text, "idle") }

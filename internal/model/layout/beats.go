@@ -79,7 +79,9 @@ func (s Scale) beats() []beat {
 	for _, b := range all {
 		last := &beats[len(beats)-1]
 		apart := (b.moves|last.moves)&storyBit != 0 && b.moves != 0 && last.moves != 0 && b.step != last.step
-		if b.at > last.at || apart || b.moves&last.moves != 0 || len(beats) == 1 && b.moves != 0 {
+		movesAgain := b.moves&last.moves != 0
+		firstMove := len(beats) == 1 && b.moves != 0
+		if b.at > last.at || apart || movesAgain || firstMove {
 			beats = append(beats, b)
 		} else {
 			last.room, last.moves = last.or(b.room), last.moves|b.moves
@@ -98,7 +100,8 @@ func (s Scale) addChanges(add func(step int, r room, moves uint16)) {
 			inCrowd := func(j int) bool {
 				return j >= 0 && j < len(line.Lane) && s.run.RoleOf(line.Lane[j].Value) == scene.RoleCrowd
 			}
-			if hasState(s.run) && (inCrowd(j) && inCrowd(j+2) || inCrowd(j-1) && inCrowd(j+1)) {
+			betweenMembers := inCrowd(j) && inCrowd(j+2) || inCrowd(j-1) && inCrowd(j+1)
+			if betweenMembers && hasState(s.run) {
 				continue // it passes from one member to the next, and the rows need the room
 			}
 			if c.Value == scene.None || line.Own {

@@ -22,8 +22,9 @@ func (p planner) addMessages() {
 			continue
 		}
 		delayed := p.hasPath(sent)
-		fleeting := delayed || s.Flight < 0 || p.Tagged || p.Wordy && !p.touchesResource(s) ||
-			p.run.InCrowd(s) || p.Busy && p.run.Watches != nil
+		crowdsLabels := p.Tagged || p.Wordy && !p.touchesResource(s)
+		oneOfMany := p.run.InCrowd(s) || p.Busy && p.run.Watches != nil
+		fleeting := delayed || s.Flight < 0 || crowdsLabels || oneOfMany
 		if p.Fleeting.Set(sent, fleeting); delayed {
 			continue
 		}

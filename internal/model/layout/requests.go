@@ -19,9 +19,10 @@ var requestStyles = map[scene.IncidentKind]Style{
 // addRequests adds the requests that the story needs. Of a crowd, it keeps only the decisive ones.
 func (p planner) addRequests() {
 	for _, in := range p.run.Incidents {
+		toldOnLine := in.Told && p.run.Lines != nil
 		switch style := requestStyles[in.Kind]; {
 		case style == "", p.run.RoleOf(in.Lane) == scene.RoleCrowd && style != StyleDecisive:
-		case style == StyleRenewal && p.run.Gauges == nil && hasState(p.run) && (!in.Told || p.run.Lines == nil):
+		case style == StyleRenewal && p.run.Gauges == nil && hasState(p.run) && !toldOnLine:
 			// The story is in the rows.
 		case in.To == scene.None && style == StyleRenewal:
 			p.addIncident(StyleRenewed, in)

@@ -27,7 +27,8 @@ func tellsStory(run *scene.Run, in scene.Incident) bool {
 		namesWish := in.Tone == scene.ToneQuiet && len(in.Labels) > 1
 		onGap := len(run.Rows) > 0 && run.Rows[0].Kind == scene.RowGap
 		holds := run.Lanes[in.Lane].Status.At(in.Step) == scene.StatusHolds && run.Subject == timeline.SubjectLock
-		return in.Told && (in.To == scene.None || namesWish) || onGap || holds
+		narrated := in.Told && (in.To == scene.None || namesWish)
+		return narrated || onGap || holds
 	case scene.IncidentRequest, scene.IncidentWrite, scene.IncidentDecisive:
 		isTarget := func(r scene.Row) bool { return r.Kind == scene.RowData && r.Lane == in.To }
 		stored := run.RoleOf(in.To) == trace.RoleStore || slices.ContainsFunc(run.Rows, isTarget)

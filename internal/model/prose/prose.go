@@ -89,7 +89,9 @@ func joinChineseLines(n ast.Node, src []byte) {
 func chinese(r rune) bool { return unicode.Is(unicode.Han, r) || chinesePunctuation(r) }
 
 func chinesePunctuation(r rune) bool {
-	return unicode.IsPunct(r) && ('\u3000' <= r && r <= '\u303f' || '\uff00' <= r && r <= '\uff60')
+	cjkSymbol := '\u3000' <= r && r <= '\u303f'
+	fullWidth := '\uff00' <= r && r <= '\uff60'
+	return (cjkSymbol || fullWidth) && unicode.IsPunct(r)
 }
 
 func alphanumeric(r rune) bool { return r < utf8.RuneSelf && util.IsAlphaNumeric(byte(r)) }

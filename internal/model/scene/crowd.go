@@ -85,7 +85,8 @@ func keptEvents(tl *timeline.Timeline, c *cast, required map[int]bool) (kept []*
 		notable = notable || e.Wake || tl.GapBefore(event) >= pause
 		sample := gap >= pause || gap > 0 && (notable || event-last > n/crowdSamples)
 		ownLanes := !c.inCrowd(e.Actor) && !c.inCrowd(e.Peer)
-		if ownLanes || sample || required[event] || event == n || len(tl.OwnerChanges(event)) > 0 {
+		essential := required[event] || event == n || len(tl.OwnerChanges(event)) > 0
+		if ownLanes || sample || essential {
 			kept = append(kept, e)
 			last, notable = event, false
 		}

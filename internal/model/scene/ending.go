@@ -163,7 +163,9 @@ func answers(pair []*played, question func(*played) verdict, about string) (e En
 		p.about = about
 		v := question(p)
 		e.Ask = cmp.Or(e.Ask, v.ask)
-		ok = ok && !v.ask.IsZero() && v.ask == e.Ask && (v.wrong || p.Verdict != catalog.GoesWrong)
+		sameQuestion := !v.ask.IsZero() && v.ask == e.Ask
+		fitsVerdict := v.wrong || p.Verdict != catalog.GoesWrong
+		ok = ok && sameQuestion && fitsVerdict
 		answer := Side{Tone: ToneGood, Value: v.value, Note: v.note}
 		if v.wrong {
 			answer.Tone = ToneWrong

@@ -19,8 +19,8 @@ func flightsOf(x *index) []int {
 		}
 		arrival := next[e.Msg]
 		way := route{e.Actor, e.Peer}
-		if e.Kind == trace.KindSend && e.Request().HeldFor != "" && held[way] > 0 &&
-			(arrival == 0 || held[way] < arrival) {
+		parked := e.Kind == trace.KindSend && e.Request().HeldFor != "" && held[way] > 0
+		if parked && (arrival == 0 || held[way] < arrival) {
 			arrival = held[way]
 			delete(held, way)
 		}

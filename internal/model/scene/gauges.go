@@ -103,13 +103,15 @@ func gaugeOf(x *index, store string) (g Gauge, decides bool) {
 		if open != nil && (i >= 0 || !held) {
 			open.End, decides = step, decides || e.Kind == trace.KindExpire || firstEnd(e).Cause == trace.CauseRemoved
 		}
-		if i < 0 || !held || e.Changes[i].Deleted || onSession(e.Changes[i]) || e.Changes[i].Record {
+		written := i >= 0 && !e.Changes[i].Deleted
+		if !held || !written || onSession(e.Changes[i]) || e.Changes[i].Record {
 			continue
 		}
 		l := Lease{Step: step, End: len(x.events), Expires: millis(e.Changes[i].Expires)}
 		l.Renews = open != nil && same && open.Expires > 0 && l.Expires > open.Expires
 		l.Full = max(l.Expires-millis(e.At), 0)
-		if open != nil && same && e.Kind != trace.KindExec && l.Expires > 0 && l.Expires < open.Expires {
+		shortened := open != nil && same && l.Expires > 0 && l.Expires < open.Expires
+		if shortened && e.Kind != trace.KindExec {
 			l.Full = open.Full // the server's clock has jumped, so the gauge drops
 		}
 		g.Leases, g.Full, g.Renewed = append(g.Leases, l), max(g.Full, l.Full), g.Renewed || l.Renews
@@ -133,8 +135,7 @@ func labelLeases(x *index, g *Gauge) {
 			if lockIsRow(x.tl) {
 				labels[0] = i18n.New("this row never drains", "这一行永不到期")
 			}
-		case l.Expires == 0 && i+1 < len(g.Leases) && g.Leases[i+1].Step == l.End && g.Leases[i+1].Expires > 0 &&
-			x.at(l.End)-at < at/briefShare:
+		case l.Expires == 0 && g.expiryFollows(i) && x.at(l.End)-at < at/briefShare:
 			continue // its label would stand under the lease that follows at once
 		case l.Expires == 0:
 			kind, labels = "never", []i18n.Text{i18n.New("no expiry", "没有过期时间")}
@@ -159,8 +160,8 @@ func leaseIncidents(x *index, gauges []Gauge) (list []Incident) {
 	g := &gauges[0]
 	for i, l := range g.Leases {
 		e := x.events[l.Step]
-		if l.Renews && e.Kind == trace.KindExec && e.Request().Purpose == trace.PurposeRenew &&
-			slices.Contains(x.tl.Tally(e.Step).Owners, e.Peer) && !believes(x, e.Peer, e.Step) {
+		renewal := l.Renews && e.Kind == trace.KindExec && e.Request().Purpose == trace.PurposeRenew
+		if renewal && slices.Contains(x.tl.Tally(e.Step).Owners, e.Peer) && !believes(x, e.Peer, e.Step) {
 			list = append(list, incident(IncidentRenewal, ToneTruth, renewsLabel).withArrow(x, l.Step))
 		}
 		in := incident(IncidentRequest, ToneQuiet, commandName(e)).atRequest(x, l.Step)
@@ -180,4 +181,9 @@ func sharesLease(x *index, step int) bool {
 	return slices.ContainsFunc(e.Changes, func(c trace.KeyChange) bool {
 		return c.Owner != "" && c.Expires-e.At < c.TTL
 	})
+}
+
+// expiryFollows reports whether a lease that expires begins where the ith lease ends.
+func (g *Gauge) expiryFollows(i int) bool {
+	return i+1 < len(g.Leases) && g.Leases[i+1].Step == g.Leases[i].End && g.Leases[i+1].Expires > 0
 }

@@ -45,8 +45,8 @@ func (h *history) jobRuns(step int) (n, since int) {
 	}
 	for _, d := range h.actions {
 		// It starts with the grant.
-		if d.Verb == "work" && d.outcome != "skipped" && !d.cutBy(step) && d.from <= step+1 &&
-			h.At(d.from) <= h.At(step) {
+		works := d.Verb == "work" && d.outcome != "skipped" && !d.cutBy(step)
+		if works && d.from <= step+1 && h.At(d.from) <= h.At(step) {
 			n, since = n+1, d.from
 		}
 	}

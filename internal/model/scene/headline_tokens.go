@@ -104,7 +104,8 @@ func lateWriteHeadline(m moment) Headline {
 	}
 	own, seen := past.tokenOf(w), past.tokenOf(before)
 	inStore := past.Role(past.Trace.Event(w.step).Actor) == trace.RoleStore && !before.checked // it compares no tokens
-	if own == 0 || seen == 0 || inStore || m.topic.kind != "tokens" && !before.checked {
+	twoTokens := own != 0 && seen != 0
+	if !twoTokens || inStore || m.topic.kind != "tokens" && !before.checked {
 		fate.Label, fate.Brief = clipf("%s's late write is", "%s 迟到的写入", w.client), clipf("%s's write", "%s 的写入", w.client)
 		h.Sides = []Side{fate}
 		return h

@@ -64,8 +64,8 @@ func givesUpAfter(past *history, e *trace.Event) bool {
 func needsGist(x *index, past *history, rows []Row, e *trace.Event) bool {
 	op := e.Request()
 	_, isTable := past.rows[op.Target]
-	return hasData(rows, x.laneOf(e.Actor)) ||
-		isTable && op.Purpose == trace.PurposeWrite && op.Detail == "" && serviceLabels(past, e) == nil
+	writesTable := isTable && op.Purpose == trace.PurposeWrite && op.Detail == ""
+	return hasData(rows, x.laneOf(e.Actor)) || writesTable && serviceLabels(past, e) == nil
 }
 
 // dataIncident returns the incident of a write, or of a read of a resource.
@@ -106,6 +106,9 @@ func lockIncident(x *index, about topic, step int) (in Incident, ok bool) {
 	before, now := x.tl.Tally(e.Step-1).Owners, x.tl.Tally(e.Step).Owners
 	owned, owns := slices.Contains(before, e.Peer), slices.Contains(now, e.Peer)
 	verb := x.tl.Action(e.Step, e.Peer).Verb
+	acquiring := verb == "acquire" || verb == "try"
+	anotherOwns := !owns && len(now) > 0
+	released := owned && !owns && op.Purpose == trace.PurposeRelease
 	request := func(labels ...i18n.Text) Incident {
 		return incident(IncidentRequest, ToneQuiet, labels...).atRequest(x, step)
 	}
@@ -136,10 +139,9 @@ func lockIncident(x *index, about topic, step int) (in Incident, ok bool) {
 		return request(clipf("%s: lock set", "%s：锁被写入", name), name), true
 	case op.Purpose == "" && owns && prolongs(e, x.tl.Header.Lock):
 		return request(clipf("%s: new expiry", "%s：重设过期时间", name), name).withArrow(x, step), true
-	case op.Purpose == "" && op.Lock != "" && !owns && len(now) > 0 && len(e.Changes) == 0:
+	case op.Purpose == "" && op.Lock != "" && anotherOwns && len(e.Changes) == 0:
 		return request(clipf("%s: no change", "%s：没有改动", name), name), true
-	case owned && !owns && op.Purpose == trace.PurposeRelease && (verb == "acquire" || verb == "try") &&
-		len(x.tl.Stores) == 1:
+	case released && acquiring && len(x.tl.Stores) == 1:
 		return incident(IncidentRequest, ToneQuiet, withdrawsLabel).withArrow(x, step), true
 	case !owned || verb != "release":
 	case !owns:

@@ -74,14 +74,15 @@ func withoutEchoes(x *index, all []Incident) []Incident {
 				denied[exec] = true
 			}
 		}
-		if in.Kind == IncidentDenied || in.Kind == IncidentDecisive && in.Tone == ToneGood ||
-			!in.Result.IsZero() && x.events[in.Step].Effect == trace.EffectRefused {
+		averted := in.Kind == IncidentDecisive && in.Tone == ToneGood
+		refused := !in.Result.IsZero() && x.events[in.Step].Effect == trace.EffectRefused
+		if in.Kind == IncidentDenied || averted || refused {
 			denied[in.Step] = true
 		}
 	}
 	return slices.DeleteFunc(all, func(in Incident) bool {
 		e := x.events[in.Step]
-		return in.Kind == IncidentRefusal && e.Kind == trace.KindReturn && len(e.Violations) == 0 &&
-			in.Steps == nil && denied[decidingRequest(x, in.Step)]
+		harmlessReturn := e.Kind == trace.KindReturn && len(e.Violations) == 0
+		return in.Kind == IncidentRefusal && harmlessReturn && in.Steps == nil && denied[decidingRequest(x, in.Step)]
 	})
 }

@@ -24,8 +24,8 @@ func storyRequests(x *index, about topic, r *Run, told map[int]bool) (list []Inc
 	missed := map[string]bool{} // by client: its latest request was a watch that came too late
 	for step, e := range x.events {
 		_, own := x.ownLane(e.Peer)
-		if e.Kind != trace.KindExec || !own || shown[step] || x.tl.Role(e.Actor) != trace.RoleStore ||
-			statementOf(about, e) != nil {
+		atStore := e.Kind == trace.KindExec && x.tl.Role(e.Actor) == trace.RoleStore
+		if !atStore || !own || shown[step] || statementOf(about, e) != nil {
 			continue
 		}
 		if len(x.tl.Stores) > 1 && (len(r.Primary) == 0 || e.Effect != trace.EffectFailed) {
@@ -34,8 +34,9 @@ func storyRequests(x *index, about topic, r *Run, told map[int]bool) (list []Inc
 		}
 		op := e.Request()
 		looksAgain := missed[e.Peer] && op.Purpose == trace.PurposeRead
-		missed[e.Peer] = op.Purpose == trace.PurposeWait && op.HeldFor == "" &&
-			(e.Effect == trace.EffectNothing || told[step] && op.Object == trace.ObjectEntry && watchesNobody(e))
+		isWatch := op.Purpose == trace.PurposeWait && op.HeldFor == ""
+		toldEntry := told[step] && op.Object == trace.ObjectEntry
+		missed[e.Peer] = isWatch && (e.Effect == trace.EffectNothing || toldEntry && watchesNobody(e))
 		switch {
 		case r.Subject == timeline.SubjectRows && op.Detail == trace.DetailLocking &&
 			e.Effect == trace.EffectRefused && op.HeldFor == "":
@@ -69,8 +70,8 @@ func speaksForItself(x *index, about topic, r *Run, e *trace.Event) bool {
 	case r.Subject == timeline.SubjectRows && op.Purpose == trace.PurposeWrite && !fails(e):
 		return !r.hasRow(RowData)
 	case op.Purpose == trace.PurposeTake: // unless it succeeds on another's lock
-		intrudes := outsider && len(r.Lines) == 1 && len(r.Rows) > 0 && e.Effect != trace.EffectQueued &&
-			(e.Effect == trace.EffectDone || grantsAtOnce(r.history, e))
+		challenges := outsider && len(r.Lines) == 1 && len(r.Rows) > 0 && e.Effect != trace.EffectQueued
+		intrudes := challenges && (e.Effect == trace.EffectDone || grantsAtOnce(r.history, e))
 		return e.Effect != trace.EffectFailed && e.Effect != trace.EffectNothing && !intrudes
 	case op.Detail == trace.DetailOpen:
 		return false
@@ -91,8 +92,12 @@ func speaksForItself(x *index, about topic, r *Run, e *trace.Event) bool {
 		return !watchesNobody(e)
 	}
 	waits := verb == "acquire" || verb == "try" || verb == "do"
-	return op.Purpose == trace.PurposeRead && op.Object != trace.ObjectToken && waits &&
-		!(outsider && (fails(e) || r.hasRow(RowOwner) || grantsAtOnce(r.history, e)))
+	polls := op.Purpose == trace.PurposeRead && op.Object != trace.ObjectToken && waits
+	if !polls {
+		return false
+	}
+	matters := outsider && (fails(e) || r.hasRow(RowOwner) || grantsAtOnce(r.history, e))
+	return !matters
 }
 
 // watchesNobody reports whether e sets a watch on a key that no client has.

@@ -112,7 +112,8 @@ func action(a *trace.ActorView) (verb, text string) {
 		return "", ""
 	}
 	verb = a.Action.Verb
-	if (verb == "acquire" || verb == "try" || verb == "release") && !namesMode(*a.Action) || verb == "lock-and-like" {
+	onLock := verb == "acquire" || verb == "try" || verb == "release"
+	if onLock && !namesMode(*a.Action) || verb == "lock-and-like" {
 		return verb, ""
 	}
 	return verb, a.Doing

@@ -71,9 +71,10 @@ func premiseOf(x *index, step int) int {
 
 // isRoutine reports whether a request only prepares others, or keeps something alive.
 func isRoutine(op trace.Op) bool {
-	return op.Purpose == trace.PurposeHousekeeping &&
-		(op.Object != trace.ObjectLock || op.Detail == trace.DetailClose) ||
-		op.Purpose == trace.PurposeTransaction || op.Purpose == trace.PurposeRenew
+	if op.Purpose == trace.PurposeHousekeeping {
+		return op.Object != trace.ObjectLock || op.Detail == trace.DetailClose
+	}
+	return op.Purpose == trace.PurposeTransaction || op.Purpose == trace.PurposeRenew
 }
 
 // fails reports whether a store has not done what a request asked.

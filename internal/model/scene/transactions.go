@@ -97,7 +97,8 @@ func transactionsOf(x *index, about topic) transactions {
 		}
 		s := statementOf(about, e)
 		lane, own := x.ownLane(e.Peer)
-		if s == nil || !own || e.Kind != trace.KindExec || s.kind == TagLock && len(x.tl.OwnerChanges(e.Step)) == 0 {
+		executed := s != nil && own && e.Kind == trace.KindExec
+		if !executed || s.kind == TagLock && len(x.tl.OwnerChanges(e.Step)) == 0 {
 			continue
 		}
 		t.tags[lane] = append(t.tags[lane], Tag{step, s.kind, s.name})

@@ -17,8 +17,8 @@ func blockersOf(past *history, w *trace.World, a *trace.ActorView) []string {
 		return nil
 	}
 	d := past.latest(a.Name, w.Step, (*deed).waits)
-	if d == nil || d.answered == 0 || d.answered > w.Step ||
-		d.to > 0 && past.At(d.to)-past.At(d.answered) <= briefWait {
+	answered := d != nil && d.answered != 0 && d.answered <= w.Step
+	if !answered || d.to > 0 && past.At(d.to)-past.At(d.answered) <= briefWait {
 		return nil
 	}
 	owners := w.Tally(a.Asks).Owners

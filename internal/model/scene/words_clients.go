@@ -73,7 +73,8 @@ func (p *Present) justAsks(actor int) bool {
 	owners := p.timeline.Tally(p.world.Step).Owners
 	arrives := int(p.timeline.Leg(request).Arrives)
 	undecided := len(owners) == 0 && (arrives == 0 || arrives > p.world.Step)
-	return a.Asks != "" && (request == 0 || undecided || a.Performs("try") || slices.Contains(owners, a.Name))
+	unanswered := request == 0 || undecided
+	return a.Asks != "" && (unanswered || a.Performs("try") || slices.Contains(owners, a.Name))
 }
 
 // wakeTone returns the tone of an instant's wake-ups: wrong for a herd.

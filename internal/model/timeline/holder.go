@@ -48,7 +48,8 @@ func (b *builder) holder(w *trace.World, actor int, before Holder) Holder {
 		return HolderNone
 	}
 	busy := slices.ContainsFunc(guardedVerbs, a.Performs)
-	if before == HolderUnleased && (busy || b.goesOn(w, a.Name)) || busy && !b.stopsAtOnce(w, a.Name) {
+	staysUnleased := before == HolderUnleased && (busy || b.goesOn(w, a.Name))
+	if staysUnleased || busy && !b.stopsAtOnce(w, a.Name) {
 		return HolderUnleased
 	}
 	return HolderNone

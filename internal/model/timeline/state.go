@@ -21,7 +21,10 @@ type ServerLocks struct {
 }
 
 func (h *ServerLocks) equal(o *ServerLocks) bool {
-	return h == o || h != nil && o != nil && h.Count == o.Count && slices.Equal(h.Owners, o.Owners)
+	if h == nil || o == nil {
+		return h == o
+	}
+	return h.Count == o.Count && slices.Equal(h.Owners, o.Owners)
 }
 
 // Alive reports whether the actor can still act.

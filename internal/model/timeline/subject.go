@@ -45,6 +45,10 @@ func subjectOf(tr *trace.Trace) Subject {
 
 // mentions reports whether an event asks for a lock, changes its key, or is a request about it.
 func mentions(e *trace.Event, lock string) bool {
-	return lock != "" && (e.Act().Options["on"] == lock || e.Request().Lock == lock || e.Asks != nil && *e.Asks == lock ||
-		slices.ContainsFunc(e.Changes, func(c trace.KeyChange) bool { return c.Key == lock }))
+	if lock == "" {
+		return false
+	}
+	named := e.Act().Options["on"] == lock || e.Request().Lock == lock
+	asked := e.Asks != nil && *e.Asks == lock
+	return named || asked || slices.ContainsFunc(e.Changes, func(c trace.KeyChange) bool { return c.Key == lock })
 }

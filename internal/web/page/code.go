@@ -94,7 +94,8 @@ func partsOf(f *listing.File) map[int][]listing.Line {
 	parts, first := map[int][]listing.Line{}, 1
 	for i, line := range f.Lines {
 		fold := slices.IndexFunc(f.Folds, func(fold listing.Fold) bool { return fold.Has(i + 1) })
-		if len(line) == 0 || fold >= 0 && !f.Folds[fold].Used && (fold == 0 || !whole) {
+		unused := fold >= 0 && !f.Folds[fold].Used
+		if len(line) == 0 || unused && (fold == 0 || !whole) {
 			first = i + 2
 			continue
 		}

@@ -16,7 +16,9 @@ const em = 15.4
 // visibleSigns returns the signs between the start of the scale and now, each in the lane of its look.
 func (f *figure) visibleSigns() (signs []layout.Sign) {
 	for _, s := range f.layout.Signs {
-		if s.Step <= f.step && s.End >= f.first && s.InPixels() && !(f.bare && layout.Pixels[s.Style].OfMessage) {
+		onScale := s.Step <= f.step && s.End >= f.first
+		omitted := f.bare && layout.Pixels[s.Style].OfMessage
+		if onScale && s.InPixels() && !omitted {
 			s.Lane = s.PixelLane()
 			signs = append(signs, s)
 		}
@@ -58,7 +60,9 @@ func (f *figure) labelSigns(late bool) {
 	labelled := map[layout.Style]bool{}
 	for _, s := range slices.SortedStableFunc(slices.Values(f.signs), byRank) {
 		look := layout.Pixels[s.Style]
-		if look.Late == late && (f.roomy || !look.Roomy) && !(look.Once && labelled[s.Style]) {
+		hasRoom := f.roomy || !look.Roomy
+		repeated := look.Once && labelled[s.Style]
+		if look.Late == late && hasRoom && !repeated {
 			labelled[s.Style] = f.putLabel(s, look)
 		}
 	}

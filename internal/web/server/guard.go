@@ -25,7 +25,9 @@ func guard(port int, next http.Handler) http.Handler {
 
 func ownHost(host string, port int) bool {
 	u := url.URL{Host: strings.ToLower(host)}
-	return (u.Hostname() == "127.0.0.1" || u.Hostname() == "localhost") && (u.Port() == strconv.Itoa(port) || u.Port() == "" && port == 80)
+	loopback := u.Hostname() == "127.0.0.1" || u.Hostname() == "localhost"
+	samePort := u.Port() == strconv.Itoa(port) || u.Port() == "" && port == 80
+	return loopback && samePort
 }
 
 func ownOrigin(r *http.Request) bool {

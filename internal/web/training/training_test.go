@@ -131,7 +131,8 @@ func TestSlides_everyQuestionIsAnswered(t *testing.T) {
 				t.Errorf("the notes of slide %d lack the answer", i+1)
 			}
 		}
-		if open -= len(s.Answers); open < 0 || open > 0 && (s.Kind == "ending" || s.Kind == "heading" || s.Kind == "close") {
+		concludes := s.Kind == "ending" || s.Kind == "heading" || s.Kind == "close"
+		if open -= len(s.Answers); open < 0 || open > 0 && concludes {
 			t.Fatalf("%d questions are open at slide %d", open, i+1)
 		}
 	}

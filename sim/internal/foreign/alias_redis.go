@@ -50,7 +50,8 @@ func (a *Adapter) learnScript(c trace.Command) {
 func (a *Adapter) learnTokens(c trace.Command, client string) {
 	sets := (c.Name == "SET" || c.Name == "SETNX") && len(c.Args) > 1 && a.lockOf(c.Args[0]).Name != ""
 	for i, arg := range c.Args {
-		if len(arg) >= shortestToken && (binary(arg) || sets && i == 1 && mixed.MatchString(arg)) {
+		isValue := sets && i == 1
+		if len(arg) >= shortestToken && (binary(arg) || isValue && mixed.MatchString(arg)) {
 			a.name(arg, a.attempt(client))
 		}
 	}

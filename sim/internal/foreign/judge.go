@@ -83,7 +83,8 @@ func (a *Adapter) apply(e *trace.Event, c *trace.KeyChange) {
 		a.holdings[c.Store] = ledger.Holdings{}
 	}
 	same := func(n entry) bool { return n.Store == c.Store && n.Key == c.Key }
-	if c.Deleted || a.store == "consul" && c.Session == "" || a.store == "sqlite" && c.Value == "" {
+	vacated := a.store == "consul" && c.Session == "" || a.store == "sqlite" && c.Value == ""
+	if c.Deleted || vacated {
 		a.entries = slices.DeleteFunc(a.entries, same)
 		return
 	}

@@ -60,10 +60,11 @@ func choose(condition, then, otherwise formula) formula {
 
 // binary applies one of AND, =, <>, || and +.
 func binary(op string, left, right formula) formula {
+	isFalse := func(v driver.Value) bool { return v != nil && !isTrue(v) }
 	return func(r *running) driver.Value {
 		a, b := left(r), right(r)
 		switch {
-		case op == "AND" && (a != nil && !isTrue(a) || b != nil && !isTrue(b)):
+		case op == "AND" && (isFalse(a) || isFalse(b)):
 			return r.boolean(false)
 		case a == nil || b == nil:
 			return nil

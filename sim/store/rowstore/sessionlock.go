@@ -62,7 +62,8 @@ func (r *running) lock(key driver.Value, withTx bool, limit time.Duration, grant
 func (r *running) unlock(key driver.Value) bool {
 	s, found := r.session, -1
 	for i, h := range s.db.holds {
-		if h.key == key && h.backend == s.backend && !h.withTx && (found < 0 || h.tx.session == s) {
+		releasable := h.key == key && h.backend == s.backend && !h.withTx
+		if releasable && (found < 0 || h.tx.session == s) {
 			found = i
 		}
 	}

@@ -162,8 +162,9 @@ func (n *Node) observe(e *trace.Event) {
 
 // same reports whether a session still has its recorded state.
 func same(recorded, now trace.SessionChange) bool {
-	return recorded.Gone == now.Gone && recorded.State == now.State && recorded.Sees == now.Sees && recorded.Waits == now.Waits &&
-		slices.Equal(recorded.Holds, now.Holds) && slices.Equal(recorded.For, now.For)
+	sameState := recorded.Gone == now.Gone && recorded.State == now.State && recorded.Sees == now.Sees
+	sameWait := recorded.Waits == now.Waits && slices.Equal(recorded.For, now.For)
+	return sameState && sameWait && slices.Equal(recorded.Holds, now.Holds)
 }
 
 // rows returns the committed rows of each readable view.

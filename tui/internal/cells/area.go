@@ -99,7 +99,8 @@ func (a Area) Clear() {
 }
 
 func (a Area) set(x, y, w int, text string, look Look) {
-	if y < 0 || y >= a.h || x < 0 || x+w > a.w || w > 2 {
+	outside := y < 0 || y >= a.h || x < 0 || x+w > a.w
+	if outside || w > 2 {
 		return
 	}
 	if a.canvas.replace != nil && text[0] >= 0x80 {

@@ -103,7 +103,8 @@ var unit = regexp.MustCompile(`^m?s\b`)
 // beforeUnit reports whether a piece ends with a number whose unit of time comes next.
 func beforeUnit(piece, rest string) bool {
 	n := len(piece)
-	return n > 1 && piece[n-1] == ' ' && '0' <= piece[n-2] && piece[n-2] <= '9' && unit.MatchString(rest)
+	afterNumber := n > 1 && piece[n-1] == ' ' && '0' <= piece[n-2] && piece[n-2] <= '9'
+	return afterNumber && unit.MatchString(rest)
 }
 
 // add appends a piece that begins at byte at, on a new line if need be.

@@ -113,8 +113,11 @@ func (p *placer) placeResult(n note) bool {
 func (p *placer) placeLabel(text string, at spot) bool {
 	width := cells.Width(text)
 	for _, x := range at.starts(width) {
-		if p.fits(x, width, at) && !p.leansOnAnother(x, width, at) && !p.captionsAnother(x, at.y, width) &&
-			p.standsAlone(x, at.y, width) && p.keepsOrder(x, at.y, width) {
+		if !p.fits(x, width, at) {
+			continue
+		}
+		misleads := p.leansOnAnother(x, width, at) || p.captionsAnother(x, at.y, width)
+		if !misleads && p.standsAlone(x, at.y, width) && p.keepsOrder(x, at.y, width) {
 			p.writeLabel(text, x, at)
 			return true
 		}

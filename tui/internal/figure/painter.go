@@ -103,7 +103,11 @@ func (p *painter) contains(x, y int) bool {
 	if x < 0 || x >= p.edge || y < p.rows.first || y >= p.rows.height {
 		return false
 	}
-	return x >= p.left || x >= margin && p.options.Bare && p.layout.Wordy && p.first == 0 && p.rows.isGap(y)
+	if x >= p.left {
+		return true
+	}
+	mayOverhang := p.options.Bare && p.layout.Wordy && p.first == 0
+	return mayOverhang && x >= margin && p.rows.isGap(y)
 }
 
 // cell returns what a cell holds. Outside the history, all is taken.

@@ -51,8 +51,10 @@ func (p *placer) placePath(s *sign) []spot {
 
 // travelTogether reports whether two signs are slow messages that share a line.
 func travelTogether(a, b *sign) bool {
-	return a.Shape == layout.CellPath && b.Shape == layout.CellPath && a.lane == b.lane && a.to == b.to &&
-		a.Step < b.End && b.Step < a.End
+	bothPaths := a.Shape == layout.CellPath && b.Shape == layout.CellPath
+	sameWay := a.lane == b.lane && a.to == b.to
+	overlap := a.Step < b.End && b.Step < a.End
+	return bothPaths && sameWay && overlap
 }
 
 // placeDot marks the start of a message, unless a value stands there.

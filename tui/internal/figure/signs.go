@@ -65,8 +65,8 @@ func isOnlyRows(run *scene.Run) bool {
 		return false
 	}
 	struck := slices.ContainsFunc(run.Incidents, func(in scene.Incident) bool { return in.Lane == run.Home })
-	return !struck && run.Rows[0].Lane == run.Home && run.Rows[0].Kind != scene.RowPool &&
-		len(run.Lanes[run.Home].Has) == 0 && run.Gauges == nil
+	rowsAtHome := run.Rows[0].Lane == run.Home && run.Rows[0].Kind != scene.RowPool
+	return !struck && rowsAtHome && len(run.Lanes[run.Home].Has) == 0 && run.Gauges == nil
 }
 
 // shaped yields the signs of one shape.

@@ -65,6 +65,7 @@ func (r *rows) borders(run *scene.Run, signs []*sign, o Options) (b borders) {
 		return run.RoleOf(lane) == trace.RoleClient || run.RoleOf(lane) == scene.RoleCrowd
 	}
 	for _, s := range signs {
+		shown := !o.Bare || s.Step <= o.Until
 		switch {
 		case s.Shape == layout.CellPath, s.Shape == layout.CellCutPath:
 			if b.paths = append(b.paths, r.pathGap(s)); o.compact && isClient(s.lane) {
@@ -72,7 +73,7 @@ func (r *rows) borders(run *scene.Run, signs []*sign, o Options) (b borders) {
 			}
 		case s.Shape == layout.CellGhostPath:
 			b.copies, b.copied = append(b.copies, r.next(s.lane)), append(b.copied, s.to)
-		case s.Rank <= layout.RankStory && len(s.Forms) > 0 && isClient(s.lane) && (!o.Bare || s.Step <= o.Until):
+		case s.Rank <= layout.RankStory && len(s.Forms) > 0 && isClient(s.lane) && shown:
 			if slices.Contains(b.telling, s.lane) &&
 				(s.Rank == layout.RankStory || len(run.Rows) > 0 || !s.Result.IsZero()) {
 				b.wordy = append(b.wordy, s.lane)

@@ -21,8 +21,9 @@ const (
 func BackgroundFrom(colorFGBG string) Background {
 	parts := strings.Split(colorFGBG, ";")
 	number, err := strconv.Atoi(parts[len(parts)-1])
+	isColour := err == nil && 0 <= number && number <= 15
 	switch {
-	case len(parts) < 2 || parts[0] == "" || err != nil || number < 0 || number > 15:
+	case len(parts) < 2 || parts[0] == "" || !isColour:
 		return BackgroundUnknown
 	case number == 7 || number > 8: // white and the bright colours; 8 is grey
 		return BackgroundLight

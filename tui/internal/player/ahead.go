@@ -31,7 +31,8 @@ func (p *Player) unloaded() []string {
 // loadAhead loads the rest of the route, one variant at a time. Runs that the user waits for go first.
 func (p *Player) loadAhead() {
 	missing := p.unloaded()
-	if p.run == nil || len(missing) == 0 || p.busy(slotAhead) || p.busy(slotRun) || p.busy(slotBeside) {
+	loading := p.busy(slotAhead) || p.busy(slotRun) || p.busy(slotBeside)
+	if p.run == nil || len(missing) == 0 || loading {
 		return
 	}
 	l, ahead := p.loader, &pendingRun{setup: p.setupOf(missing[0])}

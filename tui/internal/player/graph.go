@@ -20,8 +20,9 @@ type builtGraph struct {
 func (p *Player) graph() *route.Graph {
 	shown := route.Variant{Name: p.variant, Run: p.run.OnRoute}
 	plan, old := p.plan(shown), &p.built.plan
-	if p.built.shown == shown && plan.NoQuestions == old.NoQuestions && plan.Material == old.Material &&
-		slices.Equal(plan.Variants, old.Variants) && slices.Equal(plan.Route, old.Route) {
+	samePlan := plan.NoQuestions == old.NoQuestions && plan.Material == old.Material &&
+		slices.Equal(plan.Variants, old.Variants) && slices.Equal(plan.Route, old.Route)
+	if p.built.shown == shown && samePlan {
 		return p.built.Graph
 	}
 	g := plan.Graph()

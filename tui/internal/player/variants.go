@@ -95,8 +95,8 @@ func (p *Player) matchingStep(run *loaded) int {
 // hidesVerdict reports whether a variant's sign would give the answers away.
 func (p *Player) hidesVerdict(variant string) bool {
 	v, ok := catalog.FindVariant(p.lesson, variant)
-	return ok && v.Verdict != catalog.Unexpected && v.Verdict != catalog.Unjudged &&
-		p.asks() && !p.app.Progress.Seen(p.lesson.ID, variant)
+	judged := ok && v.Verdict != catalog.Unexpected && v.Verdict != catalog.Unjudged
+	return judged && p.asks() && !p.app.Progress.Seen(p.lesson.ID, variant)
 }
 
 // sign returns the sign of a variant, which is empty while it is hidden.

@@ -100,7 +100,8 @@ func (v *View) ShowsMessages() bool { return !v.showsPoster() && (v.Messages || 
 
 // ShowsFigure reports whether the figure of the run alone is in view.
 func (v *View) ShowsFigure() bool {
-	return v.HasFigure() && !v.Messages && !v.Enlarged && v.Code == NoCode && !v.paired()
+	otherView := v.Messages || v.Enlarged || v.Code != NoCode
+	return v.HasFigure() && !otherView && !v.paired()
 }
 
 // ShowsSign reports whether the screen has a sign for a hint to point at. On a board, the hint

@@ -97,7 +97,8 @@ func target(e *trace.Event) string {
 // next in the other.
 func (s *stepView) continues(ends, begins int) bool {
 	a, b := s.timeline.Trace.Event(ends), s.timeline.Trace.Event(begins)
-	return a.Kind == trace.KindReturn && b.Kind == trace.KindCall && a.Actor == b.Actor && a.At == b.At && b.State != trace.StateCrashed
+	nextCall := a.Kind == trace.KindReturn && b.Kind == trace.KindCall && a.Actor == b.Actor
+	return nextCall && a.At == b.At && b.State != trace.StateCrashed
 }
 
 // inCrowd reports whether a step is a routine one of a client in the shared lane.
