@@ -52,13 +52,11 @@ func (o Outcome) calm() (at time.Duration) {
 
 // arrival returns when the exchange that a deviation delays is over, or would have been.
 func (o Outcome) arrival(d story.Deviation) (at time.Duration) {
-	var seen, msg int
+	sent, msg := numbering{}, 0
 	for e := range events(o.Trace) {
-		opens := e.Kind == trace.KindSend && e.Actor == d.Actor || e.Kind == trace.KindPush && e.Peer == d.Actor
-		if opens && e.Sent().Name == d.Command {
-			if seen++; seen == max(d.Nth, 1) {
-				msg, at = e.Msg, time.Duration(e.At)+d.Length
-			}
+		place, opens := sent.next(e)
+		if opens && place.Actor == d.Actor && place.Command == d.Command && place.Nth == max(d.Nth, 1) {
+			msg, at = e.Msg, time.Duration(e.At)+d.Length
 		}
 		if msg != 0 && e.Msg == msg {
 			at = max(at, time.Duration(e.At))

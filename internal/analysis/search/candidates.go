@@ -85,12 +85,12 @@ type generator struct {
 
 func newGenerator(o Outcome) *generator {
 	g := &generator{scale: scaleOf(o.Story.Base), clients: o.Story.Base.Scenario.Clients}
-	var untold time.Duration
+	var assumedTTL time.Duration
 	can := probed(o.Story.Base)
 	if g.renews = can.renews; can.foreign && !can.lasts() {
-		untold = g.ttl
+		assumedTTL = g.ttl
 	}
-	g.points = pointsOf(o.Trace, g.latency, untold)
+	g.points = pointsOf(o.Trace, g.latency, assumedTTL)
 	for _, a := range o.Trace.Header().Actors {
 		switch a.Role {
 		case trace.RoleStore:

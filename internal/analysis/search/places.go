@@ -45,12 +45,12 @@ const maxRepeats = 3
 // collector gathers the points from the events of a run.
 type collector struct {
 	points
-	world     trace.World
-	sent      map[[2]string]int         // by client and command
-	inStep    map[string]map[string]int // the same, since the client's step began or ended
-	exchanges map[int]exchange
-	leaseEnds map[string]time.Duration
-	untold    time.Duration
+	world      trace.World
+	sent       numbering
+	inStep     map[string]map[string]int // exchanges by client and command, since the client's step began or ended
+	exchanges  map[int]exchange
+	leaseEnds  map[string]time.Duration
+	assumedTTL time.Duration // see pointsOf
 	// skipped holds each client's latest repeated request and its answer. They become points
 	// if they turn out to be the last of their step.
 	skipped map[string][]point
@@ -61,12 +61,33 @@ type exchange struct {
 	repeated bool
 }
 
-// pointsOf takes a lease whose holder knows no deadline to last for untold, unless that is 0.
-func pointsOf(t *trace.Trace, latency, untold time.Duration) points {
+// numbering counts the exchanges of a run by client and command, as the #N of a fault line does.
+type numbering map[[2]string]int
+
+// next counts the exchange that e opens, and returns its place. Only requests and pushed messages open one.
+func (n numbering) next(e *trace.Event) (place story.Deviation, opens bool) {
+	switch e.Kind {
+	case trace.KindSend:
+		place.Actor = e.Actor
+	case trace.KindPush:
+		place.Actor = e.Peer
+	default:
+		return place, false
+	}
+	place.Command = e.Sent().Name
+	key := [2]string{place.Actor, place.Command}
+	n[key]++
+	place.Nth = n[key]
+	return place, true
+}
+
+// pointsOf returns the points of a run. A lease whose holder knows no deadline lasts assumedTTL, unless that is 0.
+func pointsOf(t *trace.Trace, latency, assumedTTL time.Duration) points {
 	header := t.Header()
 	c := collector{
-		world: header.Start(), sent: map[[2]string]int{}, inStep: map[string]map[string]int{},
-		exchanges: map[int]exchange{}, leaseEnds: map[string]time.Duration{}, skipped: map[string][]point{}, untold: untold,
+		world: header.Start(), sent: numbering{}, inStep: map[string]map[string]int{},
+		exchanges: map[int]exchange{}, leaseEnds: map[string]time.Duration{}, skipped: map[string][]point{},
+		assumedTTL: assumedTTL,
 	}
 	var since time.Duration // of the quiet stretch
 	for e := range events(t) {
@@ -105,8 +126,8 @@ func (c *collector) addQuiet(at time.Duration) {
 
 func (c *collector) visit(e *trace.Event) {
 	for _, b := range e.Beliefs {
-		if b.Holds && b.Until == 0 && c.untold > 0 {
-			c.leaseEnds[b.Actor] = time.Duration(e.At) + c.untold
+		if b.Holds && b.Until == 0 && c.assumedTTL > 0 {
+			c.leaseEnds[b.Actor] = time.Duration(e.At) + c.assumedTTL
 		} else if b.Holds {
 			c.leaseEnds[b.Actor] = time.Duration(b.Until)
 		}
@@ -123,9 +144,9 @@ func (c *collector) visit(e *trace.Event) {
 		delete(c.inStep, e.Actor)
 	case trace.KindSend:
 		delete(c.skipped, e.Actor)
-		c.add(c.open(e.Actor, e))
+		c.add(c.open(e))
 	case trace.KindPush:
-		c.open(e.Peer, e)
+		c.open(e)
 	case trace.KindReceive:
 		x := c.exchanges[e.Msg]
 		x.place.Reply = true
@@ -133,18 +154,15 @@ func (c *collector) visit(e *trace.Event) {
 	}
 }
 
-// open numbers a new exchange as the #N of a fault line does.
-func (c *collector) open(client string, e *trace.Event) exchange {
-	command := e.Sent().Name
+// open records the exchange that a request or a pushed message begins.
+func (c *collector) open(e *trace.Event) exchange {
+	place, _ := c.sent.next(e)
+	client, command := place.Actor, place.Command
 	if c.inStep[client] == nil {
 		c.inStep[client] = map[string]int{}
 	}
 	c.inStep[client][command]++
-	c.sent[[2]string{client, command}]++
-	c.exchanges[e.Msg] = exchange{
-		place:    story.Deviation{Actor: client, Command: command, Nth: c.sent[[2]string{client, command}]},
-		repeated: c.inStep[client][command] > maxRepeats,
-	}
+	c.exchanges[e.Msg] = exchange{place: place, repeated: c.inStep[client][command] > maxRepeats}
 	return c.exchanges[e.Msg]
 }
 

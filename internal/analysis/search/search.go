@@ -37,15 +37,15 @@ type Searcher struct {
 	roundEnd  int         // the value of tried.Combinations that ends the round, with RoundRuns
 	workloads []*Workload // not judged yet
 	queue     []batch
-	suggested []batch // by the runs of the first batch, which they will follow
+	suggested []batch // follow-ups to the runs of the first batch; they run after it
 	pool      pool    // runs the first batch of the queue
 	random    rand.PCG
 	deadEnds  int // see maxDeadEnds
 
-	accepted []*Suspect    // not returned yet
+	accepted []*Suspect    // failures that Next has not returned yet
 	defect   bool          // a defect was accepted, so combinations are needless
-	finished []story.Class // these have shown a grave defect
-	settled  bool          // a grave defect was accepted, so the search ends with its core
+	finished []story.Class // the classes that have shown a grave defect
+	settled  bool          // a grave defect was accepted, so the search ends after the core stories
 	done     bool          // further stories cannot improve the answer
 	failure  error         // of a library's driver; it ends the search
 

@@ -65,8 +65,9 @@ func (w *Workload) firstRound() (out []request) {
 			executed[e.Msg] = e
 		}
 	}
-	steps, attempts, sent := map[string]request{}, map[string]int{}, map[[2]string]int{}
+	steps, attempts, sent := map[string]request{}, map[string]int{}, numbering{}
 	for e := range events(w.Trace) {
+		place, _ := sent.next(e)
 		switch e.Kind {
 		case trace.KindCall:
 			r := request{requestKind: requestKind{call: calls[e.Act().Verb]}, client: e.Actor, began: time.Duration(e.At)}
@@ -77,9 +78,7 @@ func (w *Workload) firstRound() (out []request) {
 			steps[e.Actor] = r
 		case trace.KindSend:
 			r, exec := steps[e.Actor], executed[e.Msg]
-			r.command, r.sent = e.Sent().Name, time.Duration(e.At)
-			sent[[2]string{r.client, r.command}]++
-			r.nth = sent[[2]string{r.client, r.command}]
+			r.command, r.nth, r.sent = place.Command, place.Nth, time.Duration(e.At)
 			if exec == nil || attempts[r.client] > 1 || exec.Effect == trace.EffectFailed {
 				continue
 			}
