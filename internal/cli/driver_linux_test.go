@@ -116,7 +116,7 @@ func TestRun_driverMustKeepAFilesInvariants(t *testing.T) {
 
 func TestPlay_driver(t *testing.T) {
 	besideDriver(t)
-	inSession(t, func(d doors) {
+	inSession(t, func(d sessionLibrary) {
 		wantNoDrivers(t)
 		seen, err := tui.Frame(t.Context(), d, tui.Options{Lesson: library.RecordedID, NoColor: true}, 120, 40, 1)
 		if err != nil || !strings.Contains(seen, "python3 driver.py") || strings.Contains(seen, "what if") {

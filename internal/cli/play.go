@@ -84,7 +84,7 @@ func (a *app) play(ctx context.Context, name string, m *momentFlags, opts tui.Op
 	if !s.setup.Change.IsZero() {
 		opts.Changes = &s.setup.Change
 	}
-	return a.showWithDoors(ctx, s.Source, opts)
+	return a.showSession(ctx, s.Source, opts)
 }
 
 // printLesson prints a lesson as text, with one variant or all of them.

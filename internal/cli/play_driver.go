@@ -34,7 +34,7 @@ func (a *app) playOnDriver(ctx context.Context, name string, r runRequest, opts 
 		suffix:      r.suffix(),
 	}
 	opts.Lesson, opts.At = library.RecordedID, r.moment.at
-	return a.showWithDoors(ctx, page.Source{Library: lib, ID: library.RecordedID, File: file}, opts)
+	return a.showSession(ctx, page.Source{Library: lib, ID: library.RecordedID, File: file}, opts)
 }
 
 // onDriver is a library whose recorded run was made on a driver, and has no file.

@@ -14,15 +14,15 @@ import (
 	"github.com/lockstep-sim/lockstep/lessons"
 )
 
-// practiceDoor implements [catalog.Practice] with the folders of lockstep practice start.
-type practiceDoor struct {
+// sessionPractice implements [catalog.Practice] with the folders of lockstep practice start.
+type sessionPractice struct {
 	list func() map[i18n.Lang][]catalog.Exercise
 
 	writing sync.Mutex
 	last    string // how to begin the exercise that was written last
 }
 
-func listForDoor(lib catalog.Library) map[i18n.Lang][]catalog.Exercise {
+func exercisesByLang(lib catalog.Library) map[i18n.Lang][]catalog.Exercise {
 	all, contents := map[i18n.Lang][]catalog.Exercise{}, catalog.Contents(lib.Chapters(i18n.English))
 	workDir, _ := os.Getwd() // without one, the folders stay relative
 	for _, lang := range lessons.Langs {
@@ -37,14 +37,14 @@ func listForDoor(lib catalog.Library) map[i18n.Lang][]catalog.Exercise {
 	return all
 }
 
-func (p *practiceDoor) Exercises(lang i18n.Lang) []catalog.Exercise { return p.list()[lang] }
+func (p *sessionPractice) Exercises(lang i18n.Lang) []catalog.Exercise { return p.list()[lang] }
 
-func (*practiceDoor) Started(number int) bool {
+func (*sessionPractice) Started(number int) bool {
 	e, _, err := practice.Folder{Dir: practice.DefaultDir(number), Lang: i18n.English}.Exercise()
 	return err == nil && e.Number == number
 }
 
-func (p *practiceDoor) StartExercise(ctx context.Context, number int, lang i18n.Lang) (warning string, err error) {
+func (p *sessionPractice) StartExercise(ctx context.Context, number int, lang i18n.Lang) (warning string, err error) {
 	p.writing.Lock()
 	defer p.writing.Unlock()
 	if err := ctx.Err(); err != nil {
@@ -65,7 +65,7 @@ func (p *practiceDoor) StartExercise(ctx context.Context, number int, lang i18n.
 }
 
 // nextSteps waits for an exercise that is being written, and returns how to begin the last one.
-func (p *practiceDoor) nextSteps() string {
+func (p *sessionPractice) nextSteps() string {
 	p.writing.Lock()
 	defer p.writing.Unlock()
 	return p.last

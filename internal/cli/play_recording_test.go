@@ -20,7 +20,7 @@ func TestPlay_recording(t *testing.T) {
 }
 
 func TestPlay_recordingOffersNoChanges(t *testing.T) {
-	inSession(t, func(d doors) {
+	inSession(t, func(d sessionLibrary) {
 		for id, want := range map[string]bool{library.RecordedID: false, "redis/02-del-mis-delete": true} {
 			seen, err := tui.Frame(t.Context(), d, tui.Options{Lesson: id, NoColor: true}, 120, 40, 1)
 			if err != nil || strings.Contains(seen, "what if") != want || strings.Contains(seen, "break it") != want {

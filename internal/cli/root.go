@@ -87,7 +87,7 @@ func (a *app) root() *cobra.Command {
 		case !a.terminal():
 			return a.printf("%s", withoutTerminal.In(lang.lang))
 		}
-		return a.showWithDoors(cmd.Context(), page.Source{Library: library.New(nil)}, opts)
+		return a.showSession(cmd.Context(), page.Source{Library: library.New(nil)}, opts)
 	}
 	cmd.ValidArgsFunction = func(cmd *cobra.Command, args []string, word string) ([]cobra.Completion, cobra.ShellCompDirective) {
 		if !plain && word == "" {

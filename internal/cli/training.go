@@ -110,7 +110,7 @@ func (a *app) train(ctx context.Context, name string, f *trainingFlags) error {
 	case !a.terminal():
 		return a.printAgenda(s)
 	}
-	return a.show(ctx, presenting{library.New(nil), trainingDoor{name, s}}, opts)
+	return a.show(ctx, presenting{library.New(nil), sessionTrainings{name, s}}, opts)
 }
 
 // readPlan returns a plan with its text, and recognizes names that were meant as something else.
@@ -129,8 +129,8 @@ func readPlan(name string, lang i18n.Lang) ([]byte, *training.Plan, error) {
 	return src, plan, err
 }
 
-// trainingDoor implements [agenda.Trainer].
-type trainingDoor struct {
+// sessionTrainings implements [agenda.Trainer].
+type sessionTrainings struct {
 	plan    string           // to present at once; may be empty
 	session *agenda.Training // of that plan
 }
@@ -138,16 +138,16 @@ type trainingDoor struct {
 // presenting is the library of the command "training".
 type presenting struct {
 	*library.Library
-	trainingDoor
+	sessionTrainings
 }
 
 var _ agenda.Trainer = presenting{}
 
-func (trainingDoor) Plans() []string { return training.BuiltIn() }
+func (sessionTrainings) Plans() []string { return training.BuiltIn() }
 
-func (d trainingDoor) Presents() string { return d.plan }
+func (d sessionTrainings) Presents() string { return d.plan }
 
-func (d trainingDoor) Training(ctx context.Context, plan string, lang i18n.Lang) (*agenda.Training, error) {
+func (d sessionTrainings) Training(ctx context.Context, plan string, lang i18n.Lang) (*agenda.Training, error) {
 	if d.session != nil && plan == d.plan && lang == d.session.Lang {
 		return d.session, nil
 	}

@@ -11,8 +11,8 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/web/server"
 )
 
-// webDoor implements [catalog.Browser]. It starts the server of lockstep web when it is first needed.
-type webDoor struct {
+// sessionBrowser implements [catalog.Browser]. It starts the server of lockstep web when it is first needed.
+type sessionBrowser struct {
 	source page.Source // served too if it is a file
 
 	mu      sync.Mutex
@@ -22,7 +22,7 @@ type webDoor struct {
 	stopped bool
 }
 
-func (w *webDoor) Browse(ctx context.Context, id string, lang i18n.Lang) (address string, started bool, err error) {
+func (w *sessionBrowser) Browse(ctx context.Context, id string, lang i18n.Lang) (address string, started bool, err error) {
 	if err := w.serve(ctx, lang); err != nil {
 		return "", false, err
 	}
@@ -45,7 +45,7 @@ func (w *webDoor) Browse(ctx context.Context, id string, lang i18n.Lang) (addres
 }
 
 // serve starts the server unless it runs. The server outlasts ctx.
-func (w *webDoor) serve(ctx context.Context, lang i18n.Lang) error {
+func (w *sessionBrowser) serve(ctx context.Context, lang i18n.Lang) error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	switch {
@@ -76,7 +76,7 @@ func (w *webDoor) serve(ctx context.Context, lang i18n.Lang) error {
 }
 
 // stopServing ends the server for good, and waits for it. Call it once.
-func (w *webDoor) stopServing() error {
+func (w *sessionBrowser) stopServing() error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if w.stopped = true; w.stop == nil {

@@ -10,9 +10,9 @@ import (
 	"github.com/lockstep-sim/lockstep/lessons"
 )
 
-var _ catalog.Reals = (*Library)(nil)
+var _ catalog.RealRuns = (*Library)(nil)
 
-// Real implements [catalog.Reals].
+// Real implements [catalog.RealRuns].
 func (*Library) Real(id string) (catalog.Real, bool) {
 	s := cmp.Or(reallib.Find(id), reallib.OfLesson(id))
 	if s == nil {

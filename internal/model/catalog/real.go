@@ -13,16 +13,16 @@ func (r Real) Offer() i18n.Text {
 	return i18n.Sprintf("The same with real %s %s (a recording)", "换成真实的 %s %s 再看一遍（实录）", r.Library, r.Version)
 }
 
-// Reals is a [Library] with recorded runs of real libraries.
-type Reals interface {
+// RealRuns is a [Library] with recorded runs of real libraries.
+type RealRuns interface {
 	// Real finds such runs by their own ID or by their lesson's.
 	Real(id string) (Real, bool)
 }
 
 // RealOf returns the recorded runs that repeat a lesson, if the library has any.
 func RealOf(lib Library, lesson string) (Real, bool) {
-	if reals, ok := lib.(Reals); ok {
-		if r, ok := reals.Real(lesson); ok && r.Lesson == lesson {
+	if runs, ok := lib.(RealRuns); ok {
+		if r, ok := runs.Real(lesson); ok && r.Lesson == lesson {
 			return r, true
 		}
 	}

@@ -10,7 +10,7 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
-// drawCard shows the chosen lesson's question and run, the score, or what lies behind the chosen door.
+// drawCard shows the chosen lesson's question and run, the score, or what lies behind the chosen menu item.
 // Its bottom border says what enter does.
 func (s *Screen) drawCard(area cells.Area) {
 	theme, lang := s.app.Theme, s.app.Lang
@@ -20,8 +20,8 @@ func (s *Screen) drawCard(area cells.Area) {
 	}
 	if s.lessonID() == "" {
 		name, about := score.Title, score.Summary(s.app, inside.Width())
-		if i := s.chosen - s.firstDoor(); i >= 0 {
-			name, about = s.doors[i].name, cells.Wrap(cells.Line{{Text: s.doors[i].about.In(lang)}}, inside.Width())
+		if i := s.chosen - s.firstItem(); i >= 0 {
+			name, about = s.menu[i].name, cells.Wrap(cells.Line{{Text: s.menu[i].about.In(lang)}}, inside.Width())
 		}
 		s.drawFrame(area, txt.HintOpen.In(lang))
 		if inside.Height() > 4 {

@@ -32,8 +32,8 @@ func (s *Screen) Draw(area cells.Area) {
 		s.drawCard(lay.card.Of(area))
 	}
 	lay.more.Of(area).Put(1, 0, i18n.New("More", "更多").In(s.app.Lang), looks.Title)
-	for i, r := range lay.doors {
-		s.drawDoor(r.Of(area), i, lay.more.H > 0)
+	for i, r := range lay.menu {
+		s.drawItem(r.Of(area), i, lay.more.H > 0)
 	}
 }
 
@@ -119,18 +119,18 @@ func (s *Screen) drawScore(row cells.Area) {
 	}
 }
 
-// noteColumn is where the note of a door begins.
+// noteColumn is where the note of a menu item begins.
 const noteColumn = 20
 
-func (s *Screen) drawDoor(row cells.Area, i int, withNote bool) {
-	d, on := &s.doors[i], func(look cells.Look) cells.Look { return look }
+func (s *Screen) drawItem(row cells.Area, i int, withNote bool) {
+	d, on := &s.menu[i], func(look cells.Look) cells.Look { return look }
 	look := looks.Plain
-	if s.firstDoor()+i == s.chosen { // the key takes the place of the sign, which moves aside
+	if s.firstItem()+i == s.chosen { // the key takes the place of the sign, which moves aside
 		on, look = s.app.DrawChoice(row), cells.Bold
 		row.Put(0, 0, s.app.Theme.Sign.Selected, on(looks.Accent))
 	}
 	row.Put(1, 0, d.key, on(looks.Accent|cells.Bold))
-	end := row.Put(3, 0, s.doorName(i), on(look))
+	end := row.Put(3, 0, s.itemName(i), on(look))
 	if withNote {
 		row.Put(noteColumn, 0, d.note.In(s.app.Lang), on(looks.Dim))
 	} else if d.wide {

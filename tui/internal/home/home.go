@@ -1,4 +1,4 @@
-// Package home is the start screen: the course, a preview of the chosen lesson, and the doors
+// Package home is the start screen: the course, a preview of the chosen lesson, and the menu items
 // to everything else. It also has the list of all lessons.
 package home
 
@@ -20,8 +20,8 @@ type Screen struct {
 	keys     []screen.Key
 	lessons  []catalog.Lesson // the course, in the current language
 	minutes  []int            // of each lesson; 0 if unknown
-	doors    []entrance
-	chosen   int    // an index into lessons; after them come the score and the doors
+	menu     []menuItem
+	chosen   int    // an index into lessons; after them come the score and the menu items
 	studying string // the unfinished lesson that is open above this screen
 	previews previews
 }
@@ -62,7 +62,7 @@ func newScreen(app *screen.App, id string) *Screen {
 
 // Translate implements [screen.Translator].
 func (s *Screen) Translate() {
-	s.lessons, s.doors = slicex.Map(s.app.Path(), s.app.Contents.Find), s.findDoors()
+	s.lessons, s.menu = slicex.Map(s.app.Path(), s.app.Contents.Find), s.offeredMenu()
 }
 
 // Refit implements [screen.Refitter]. It chooses the next lesson when the user returns from
@@ -79,7 +79,7 @@ func (s *Screen) Refit() {
 func (s *Screen) chooseAfter(id string) {
 	next, _ := s.app.NextLesson(id)
 	if s.chosen = slices.Index(s.app.Path(), next.ID); s.chosen < 0 {
-		s.chosen = s.firstDoor() + slices.IndexFunc(s.doors, func(d entrance) bool { return d.wide || d.key == allKey })
+		s.chosen = s.firstItem() + slices.IndexFunc(s.menu, func(d menuItem) bool { return d.wide || d.key == allKey })
 	}
 }
 
@@ -98,18 +98,18 @@ func (s *Screen) lessonID() string {
 	return ""
 }
 
-// firstDoor is the number of rows in the course: its lessons and the score.
-func (s *Screen) firstDoor() int { return len(s.lessons) + 1 }
+// firstItem is the number of rows in the course: its lessons and the score.
+func (s *Screen) firstItem() int { return len(s.lessons) + 1 }
 
-func (s *Screen) move(by int) { s.chosen = max(0, min(s.chosen+by, s.firstDoor()+len(s.doors)-1)) }
+func (s *Screen) move(by int) { s.chosen = max(0, min(s.chosen+by, s.firstItem()+len(s.menu)-1)) }
 
 func (s *Screen) open() {
 	switch {
 	case s.chosen == len(s.lessons):
 		score.Open(s.app)
 		return
-	case s.chosen >= s.firstDoor():
-		s.enter(s.chosen - s.firstDoor())
+	case s.chosen >= s.firstItem():
+		s.enter(s.chosen - s.firstItem())
 		return
 	}
 	link, _ := s.app.Resume(s.lessons[s.chosen])
@@ -130,7 +130,7 @@ func (s *Screen) declareKeys() []screen.Key {
 		screen.LineKeys(txt.HintChoose, s.move),
 		screen.PageKeys(func() int { return len(s.lessons) }, s.move),
 		[]screen.Key{
-			{Names: []string{"tab", "]"}, Help: i18n.New("to the entries below the course", "跳到课程下方的入口"), Do: func() { s.chosen = s.firstDoor() }},
+			{Names: []string{"tab", "]"}, Help: i18n.New("to the entries below the course", "跳到课程下方的入口"), Do: func() { s.chosen = s.firstItem() }},
 			{Names: []string{"shift+tab", "["}, Help: i18n.New("to the course", "跳到课程"), Do: func() { s.chosen = 0 }},
 			{
 				Names: []string{"/"}, Help: i18n.New("search all lessons", "搜索全部课程"),
@@ -138,14 +138,14 @@ func (s *Screen) declareKeys() []screen.Key {
 				Hints: []screen.Hint{{Rank: 30, Text: txt.HintSearch}},
 			},
 		},
-		s.doorKeys(),
+		s.menuKeys(),
 		door.BrowserKeys(s.app, s.lessonID),
 		[]screen.Key{{Names: []string{"q"}, Help: quit, Do: s.app.Quit, Hints: []screen.Hint{{Rank: 50, Text: quit}}}},
 		s.app.GlobalKeys(map[string]int{"K": 40}),
 	)
 }
 
-// Mouse implements [screen.Screen]. A click opens a door, the card or the chosen lesson, and
+// Mouse implements [screen.Screen]. A click opens a menu item, the card or the chosen lesson, and
 // chooses any other lesson.
 func (s *Screen) Mouse(x, y, wheel int) {
 	if wheel != 0 {
@@ -154,7 +154,7 @@ func (s *Screen) Mouse(x, y, wheel int) {
 	}
 	lay := s.layout()
 	lesson := slices.IndexFunc(lay.lessons, containing(x, y))
-	switch i := slices.IndexFunc(lay.doors, containing(x, y)); {
+	switch i := slices.IndexFunc(lay.menu, containing(x, y)); {
 	case i >= 0:
 		s.enter(i)
 	case lesson == s.chosen || lay.card.Contains(x, y):

@@ -83,7 +83,7 @@ func TestOpen_choosesWhatComesNext(t *testing.T) {
 	screentest.WantSeen(t, a, "▸ Failover")
 }
 
-func TestDoors_openByKeyChoiceAndClick(t *testing.T) {
+func TestMenu_openByKeyChoiceAndClick(t *testing.T) {
 	for i, d := range []struct{ key, name, want string }{
 		{"i", "Interview", "All questions"}, {"e", "Exercises", "Broken lock 1"}, {"o", "Browser", "http://127.0.0.1"},
 		{"A", "All lessons", "Locks on Redis"}, {"W", "Which lock?", "What if it is done twice?"},
@@ -102,7 +102,7 @@ func TestDoors_openByKeyChoiceAndClick(t *testing.T) {
 	}
 }
 
-func TestDoors_browserOpensTheChosenLesson(t *testing.T) {
+func TestMenu_browserOpensTheChosenLesson(t *testing.T) {
 	lib := &screentest.Doors{}
 	a, _ := returning(lib)
 	screentest.Press(a, "o", "q", "A", "j", "o", "q", "q", "G", "o")
@@ -111,7 +111,7 @@ func TestDoors_browserOpensTheChosenLesson(t *testing.T) {
 	}
 }
 
-func TestDoors_onlyThoseOffered(t *testing.T) {
+func TestMenu_onlyThoseOffered(t *testing.T) {
 	a, _ := returning(&screentest.Course{})
 	screentest.Press(a, "e", "o")
 	screentest.WantSeen(t, a, "8 questions", "All lessons")
@@ -157,7 +157,7 @@ type long struct{ screentest.Doors }
 
 func (*long) Path() []string { return slices.Repeat([]string{first, second}, 6) }
 
-func TestLayout_showsTheChoiceAndAllDoors(t *testing.T) {
+func TestLayout_showsTheChoiceAndTheWholeMenu(t *testing.T) {
 	a, _ := returning(&long{})
 	s := a.Top().(*Screen)
 	s.lessons[0].Act, s.lessons[4].Act, s.lessons[8].Act = "One", "Two", "Three"
@@ -169,7 +169,7 @@ func TestLayout_showsTheChoiceAndAllDoors(t *testing.T) {
 					t.Fatalf("%dx%d hides the chosen lesson", a.Width, a.Height)
 				}
 				var taken []image.Rectangle
-				for _, r := range append(slices.Concat(lay.lessons, lay.acts, lay.doors), lay.header, lay.heading, lay.card, lay.more) {
+				for _, r := range append(slices.Concat(lay.lessons, lay.acts, lay.menu), lay.header, lay.heading, lay.card, lay.more) {
 					part := image.Rect(r.X, r.Y, r.X+r.W, r.Y+r.H)
 					if slices.ContainsFunc(taken, part.Overlaps) || !part.In(image.Rect(0, 0, a.Width, a.Height-1)) {
 						t.Fatalf("%dx%d: %v overlaps or lies outside:\n%s", a.Width, a.Height, r, screentest.Seen(a))

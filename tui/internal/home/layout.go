@@ -15,17 +15,17 @@ const (
 	minCard      = 30
 	minutesWidth = 44 // from here on, a lesson's row has its minutes
 	cardRows     = 16 // enough for a question and most figures
-	doorWidth    = 38 // with its note
+	itemWidth    = 38 // with its note
 	besideTitle  = 13 // the sign, the number and the minutes of a lesson
 )
 
 // layout places the parts of the screen. A part that is not shown is empty.
 type layout struct {
 	header, heading, card cells.Rect
-	more                  cells.Rect   // the heading of the doors, which then have their notes
+	more                  cells.Rect   // the heading of the menu items, which then have their notes
 	lessons               []cells.Rect // and the score after them
 	acts                  []cells.Rect // by the lesson that follows the title
-	doors                 []cells.Rect
+	menu                  []cells.Rect
 }
 
 func containing(x, y int) func(cells.Rect) bool {
@@ -42,40 +42,40 @@ func (s *Screen) layout() layout {
 
 // courseRows returns the height of the course with the titles of its acts.
 func (s *Screen) courseRows() int {
-	return s.firstDoor() + slicex.Count(s.lessons, func(l catalog.Lesson) bool { return l.Act != "" })
+	return s.firstItem() + slicex.Count(s.lessons, func(l catalog.Lesson) bool { return l.Act != "" })
 }
 
-// roomy puts the card beside the course, and the doors in columns below both.
+// roomy puts the card beside the course, and the menu items in columns below both.
 func (s *Screen) roomy(all cells.Rect) (lay layout) {
-	n, columns := s.courseRows(), all.W/doorWidth
+	n, columns := s.courseRows(), all.W/itemWidth
 	columns = max(columns, 2)
-	wide := slices.IndexFunc(s.doors, func(d entrance) bool { return !d.wide }) // they come first
-	doorRows := (len(s.doors) - wide + columns - 1) / columns
-	around := 3 + 2 + wide + doorRows + 1 // the rows above and below the course
+	wide := slices.IndexFunc(s.menu, func(d menuItem) bool { return !d.wide }) // they come first
+	menuRows := (len(s.menu) - wide + columns - 1) / columns
+	around := 3 + 2 + wide + menuRows + 1 // the rows above and below the course
 	body := min(all.H-around, max(1+n+s.gaps(), cardRows))
 	top := (all.H - around - body) / 3
 	lay.header = cells.NewRect(all.X, top, all.W, 2)
 	s.placeBeside(&lay, cells.NewRect(all.X, top+3, all.W, body))
 	lay.more = cells.NewRect(all.X, top+3+body+1, all.W, 1)
 	for i := range wide {
-		lay.doors = append(lay.doors, cells.NewRect(all.X, lay.more.Y+1+i, all.W, 1))
+		lay.menu = append(lay.menu, cells.NewRect(all.X, lay.more.Y+1+i, all.W, 1))
 	}
-	for i := range s.doors[wide:] {
-		x := all.X + i/doorRows*(all.W/columns)
-		lay.doors = append(lay.doors, cells.NewRect(x, lay.more.Y+1+wide+i%doorRows, min(doorWidth, all.W/columns), 1))
+	for i := range s.menu[wide:] {
+		x := all.X + i/menuRows*(all.W/columns)
+		lay.menu = append(lay.menu, cells.NewRect(x, lay.more.Y+1+wide+i%menuRows, min(itemWidth, all.W/columns), 1))
 	}
 	return lay
 }
 
-// tight runs the doors together at the bottom. The card gets what the course leaves.
+// tight runs the menu items together at the bottom. The card gets what the course leaves.
 func (s *Screen) tight(all cells.Rect) (lay layout) {
 	lay.header = cells.NewRect(0, 0, all.W, 1)
 	if all.H >= 16 {
 		lay.header.H = 2
 	}
-	lay.doors = s.flowDoors(all.W)
-	doorRows := lay.doors[len(lay.doors)-1].Y + 1
-	body, n := cells.NewRect(0, lay.header.H, all.W, all.H-lay.header.H-doorRows), s.firstDoor()
+	lay.menu = s.flowMenu(all.W)
+	menuRows := lay.menu[len(lay.menu)-1].Y + 1
+	body, n := cells.NewRect(0, lay.header.H, all.W, all.H-lay.header.H-menuRows), s.firstItem()
 	if body.H >= n+10 || all.W >= besideWidth && body.H >= s.courseRows()+3 { // rows to spare for a blank one above and below
 		body.Y, body.H = body.Y+1, min(body.H-2, n+1+cardRows)
 	} else if all.W >= besideWidth && body.H == s.courseRows()+2 {
@@ -90,8 +90,8 @@ func (s *Screen) tight(all cells.Rect) (lay layout) {
 	default:
 		s.placeCourse(&lay, cells.NewRect(0, body.Y, all.W, body.H-1))
 	}
-	for i := range lay.doors {
-		lay.doors[i].Y += body.Y + body.H
+	for i := range lay.menu {
+		lay.menu[i].Y += body.Y + body.H
 	}
 	return lay
 }
@@ -116,7 +116,7 @@ func (s *Screen) gaps() int { return s.courseRows() - len(s.lessons) }
 // placeCourse puts the heading at the top of r and the course below it. Without enough rows it
 // leaves out the gaps, then the acts, and then scrolls to keep the choice near the middle.
 func (s *Screen) placeCourse(lay *layout, r cells.Rect) {
-	n, room := s.firstDoor(), r.H-1
+	n, room := s.firstItem(), r.H-1
 	lay.heading = cells.NewRect(r.X, r.Y, r.W, 1)
 	lay.lessons, lay.acts = make([]cells.Rect, n), make([]cells.Rect, n)
 	rows, y := min(room, n), r.Y
@@ -138,26 +138,26 @@ func (s *Screen) placeCourse(lay *layout, r cells.Rect) {
 	}
 }
 
-// flowDoors places the doors like words, from row 0 on.
-func (s *Screen) flowDoors(width int) (doors []cells.Rect) {
+// flowMenu places the menu items like words, from row 0 on.
+func (s *Screen) flowMenu(width int) (menu []cells.Rect) {
 	x, y := 0, 0
-	for i := range s.doors {
-		w := cells.Width(s.doorName(i)) + 4
-		if d := &s.doors[i]; d.wide && w+1+cells.Width(d.note.In(s.app.Lang)) <= width {
+	for i := range s.menu {
+		w := cells.Width(s.itemName(i)) + 4
+		if d := &s.menu[i]; d.wide && w+1+cells.Width(d.note.In(s.app.Lang)) <= width {
 			w = width
 		}
 		if x > 0 && x+w > width {
 			x, y = 0, y+1
 		}
-		doors = append(doors, cells.NewRect(x, y, w, 1))
+		menu = append(menu, cells.NewRect(x, y, w, 1))
 		x += w
 	}
-	return doors
+	return menu
 }
 
-func (s *Screen) doorName(i int) string {
-	if d := &s.doors[i]; s.app.Width < 90 && !d.short.IsZero() {
+func (s *Screen) itemName(i int) string {
+	if d := &s.menu[i]; s.app.Width < 90 && !d.short.IsZero() {
 		return d.short.In(s.app.Lang)
 	}
-	return s.doors[i].name.In(s.app.Lang)
+	return s.menu[i].name.In(s.app.Lang)
 }

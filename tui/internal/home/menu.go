@@ -17,8 +17,8 @@ import (
 // allKey opens the list of all lessons.
 const allKey = "A"
 
-// entrance is a door of the start screen.
-type entrance struct {
+// menuItem leads from the start screen to a part of the program outside the course.
+type menuItem struct {
 	key         string
 	name        i18n.Text
 	short       i18n.Text // replaces the name in a narrow terminal; may be empty
@@ -28,11 +28,11 @@ type entrance struct {
 	open        func() // nil if the key is declared elsewhere
 }
 
-// findDoors returns the doors that the library offers.
-func (s *Screen) findDoors() (doors []entrance) {
+// offeredMenu returns the menu items that the library offers.
+func (s *Screen) offeredMenu() (menu []menuItem) {
 	app := s.app
 	if n := len(app.Library.(catalog.Course).Cards(app.Lang)); n > 0 {
-		doors = append(doors, entrance{
+		menu = append(menu, menuItem{
 			key: "i", name: i18n.New("Interview", "面试"), note: i18n.Sprintf("%d questions", "%d 道题", n),
 			about: i18n.New("A mock interview of twenty minutes, or one question at a time. Answer aloud, then compare with a model answer.",
 				"二十分钟的模拟面试，也可以逐题练习。先自己说，再对照参考回答。"),
@@ -40,7 +40,7 @@ func (s *Screen) findDoors() (doors []entrance) {
 		})
 	}
 	if n := len(door.Exercises(app)); n > 0 {
-		doors = append(doors, entrance{
+		menu = append(menu, menuItem{
 			key: "e", name: i18n.New("Exercises", "练习"), note: i18n.Sprintf("fix %d locks", "修好 %d 把锁", n),
 			about: i18n.New("Short locks in Go, each with one defect. You fix it, and lockstep tries to break your code.",
 				"几把用 Go 写的小锁，各有一个缺陷。你来修，lockstep 负责找你代码里的漏洞。"),
@@ -48,7 +48,7 @@ func (s *Screen) findDoors() (doors []entrance) {
 		})
 	}
 	if _, ok := app.Library.(agenda.Trainer); ok {
-		doors = append(doors, entrance{
+		menu = append(menu, menuItem{
 			key: "T", name: i18n.New("Training", "培训"), note: i18n.New("teach your team", "讲给团队听"),
 			about: i18n.New("A ready session of 30, 60 or 90 minutes, with an exercise and a quiz. You only press enter.",
 				"现成的 30、60 或 90 分钟培训，带练习和测验。你只需要按回车。"),
@@ -56,16 +56,16 @@ func (s *Screen) findDoors() (doors []entrance) {
 		})
 	}
 	if _, ok := app.Library.(catalog.Browser); ok {
-		doors = append(doors, entrance{
+		menu = append(menu, menuItem{
 			key: "o", name: i18n.New("In the browser", "在浏览器中"), short: i18n.New("Browser", "浏览器"),
 			note: i18n.New("the same runs", "同样的运行"),
 			about: i18n.New("The same lessons as web pages, served to this computer alone. You can change and break runs there too.",
 				"同样的课程，换成网页来看，只对本机开放。在网页里也能改动运行、找锁的漏洞。"),
 		})
 	}
-	doors = append(doors, s.allLessons())
+	menu = append(menu, s.allLessons())
 	if app.GlobalKey("W") != nil && len(app.Library.Guide(app.Lang)) > 0 {
-		doors = append(doors, entrance{
+		menu = append(menu, menuItem{
 			key: "W", name: i18n.New("Which lock?", "怎么选锁"), note: i18n.New("for your case", "按你的场景"),
 			about: i18n.New("Answer a few questions about your case. The advice comes with the runs that justify it.",
 				"回答几个关于场景的问题，得到选型建议，每条建议都有运行记录为证。"),
@@ -73,20 +73,20 @@ func (s *Screen) findDoors() (doors []entrance) {
 	}
 	if all := catalog.ApproachesOf(app.Library); len(all) > 0 {
 		names := slicex.Map(all, func(a catalog.Approach) i18n.Text { return a.Name })
-		doors = slices.Insert(doors, 0, entrance{
+		menu = slices.Insert(menu, 0, menuItem{
 			key: "p", name: score.PathsTitle, note: i18n.Join(i18n.New(", ", "、"), names...), about: score.PathsAbout,
 			help: i18n.New("a path for each kind of lock", "每种锁的学习路线"), wide: true, open: func() { score.OpenPaths(app) },
 		})
 	}
-	return doors
+	return menu
 }
 
-func (s *Screen) allLessons() entrance {
+func (s *Screen) allLessons() menuItem {
 	n := 0
 	for _, c := range s.app.Contents {
 		n += len(c.Lessons)
 	}
-	return entrance{
+	return menuItem{
 		key: allKey, name: i18n.New("All lessons", "全部课程"), note: i18n.Sprintf("%d, by chapter", "%d 课，按章排列", n),
 		about: i18n.Sprintf("All %d lessons by chapter, those of the course among them. Take them in any order.",
 			"全部 %d 课按章排列，入门课程也在其中。想学哪课就学哪课。", n),
@@ -94,16 +94,16 @@ func (s *Screen) allLessons() entrance {
 	}
 }
 
-func (s *Screen) doorKeys() (keys []screen.Key) {
-	for i := range s.doors {
-		if d := &s.doors[i]; d.open != nil {
+func (s *Screen) menuKeys() (keys []screen.Key) {
+	for i := range s.menu {
+		if d := &s.menu[i]; d.open != nil {
 			keys = append(keys, screen.Key{Names: []string{d.key}, Help: d.help, Do: d.open})
 		}
 	}
 	return keys
 }
 
-// enter does what the key of a door does.
+// enter does what the key of a menu item does.
 func (s *Screen) enter(i int) {
-	s.app.Perform(&s.keys[slices.IndexFunc(s.keys, func(k screen.Key) bool { return k.Names[0] == s.doors[i].key })])
+	s.app.Perform(&s.keys[slices.IndexFunc(s.keys, func(k screen.Key) bool { return k.Names[0] == s.menu[i].key })])
 }

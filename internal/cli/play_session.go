@@ -22,30 +22,30 @@ type fullLibrary interface {
 	catalog.Approaches
 	catalog.Files
 	catalog.Reloader
-	catalog.Reals
+	catalog.RealRuns
 	catalog.Suggester
 	Unlisted(id string, lang i18n.Lang) (catalog.Lesson, bool)
 }
 
-// doors adds the browser, the exercises and the trainings to a library, for one session in the terminal.
-type doors struct {
+// sessionLibrary adds the browser, the exercises and the trainings to a library, for one session in the terminal.
+type sessionLibrary struct {
 	fullLibrary
-	*webDoor
-	*practiceDoor
-	trainingDoor
+	*sessionBrowser
+	*sessionPractice
+	sessionTrainings
 }
 
 var (
-	_ catalog.Browser  = doors{}
-	_ catalog.Practice = doors{}
+	_ catalog.Browser  = sessionLibrary{}
+	_ catalog.Practice = sessionLibrary{}
 )
 
-// showWithDoors opens the terminal interface on a source's library. Afterwards it stops the
+// showSession opens the terminal interface on a source's library. Afterwards it stops the
 // pages, and repeats how to begin a new exercise, since the screen that said so is gone.
-func (a *app) showWithDoors(ctx context.Context, src page.Source, opts tui.Options) error {
+func (a *app) showSession(ctx context.Context, src page.Source, opts tui.Options) error {
 	lib := src.Library.(fullLibrary)
-	d := doors{lib, &webDoor{source: src}, &practiceDoor{}, trainingDoor{}}
-	d.list = sync.OnceValue(func() map[i18n.Lang][]catalog.Exercise { return listForDoor(lib) })
+	d := sessionLibrary{lib, &sessionBrowser{source: src}, &sessionPractice{}, sessionTrainings{}}
+	d.list = sync.OnceValue(func() map[i18n.Lang][]catalog.Exercise { return exercisesByLang(lib) })
 	err := errors.Join(a.show(ctx, d, opts), d.stopServing())
 	if text := d.nextSteps(); text != "" && err == nil {
 		return a.printf("%s", text)

@@ -19,14 +19,14 @@ import (
 
 // inSession executes a command line, with use in place of the terminal interface. It returns
 // what is printed afterwards.
-func inSession(t *testing.T, use func(doors), args ...string) string {
+func inSession(t *testing.T, use func(sessionLibrary), args ...string) string {
 	t.Helper()
 	var out bytes.Buffer
 	a := &app{
 		in: strings.NewReader(""), out: &pipeWriter{w: &out}, errOut: &out, lang: i18n.English,
 		terminal: func() bool { return true },
 		show: func(_ context.Context, lib catalog.Library, _ tui.Options) error {
-			use(lib.(doors))
+			use(lib.(sessionLibrary))
 			return nil
 		},
 	}
@@ -37,10 +37,10 @@ func inSession(t *testing.T, use func(doors), args ...string) string {
 }
 
 // The terminal finds a library's abilities by type assertions, which fail in silence.
-func TestDoors_keepTheLibrarysMethods(t *testing.T) {
+func TestSessionLibrary_keepTheLibrarysMethods(t *testing.T) {
 	for _, lib := range []catalog.Library{library.New(nil), library.WithRecording("run.json", nil)} {
 		for m := range reflect.TypeOf(lib).Methods() {
-			if _, ok := reflect.TypeFor[doors]().MethodByName(m.Name); !ok && m.Name != "Prepare" {
+			if _, ok := reflect.TypeFor[sessionLibrary]().MethodByName(m.Name); !ok && m.Name != "Prepare" {
 				t.Errorf("fullLibrary lacks %s of %T", m.Name, lib)
 			}
 		}
@@ -52,9 +52,9 @@ func TestBrowse_servesUntilTheSessionEnds(t *testing.T) {
 	t.Setenv("BROWSER", "./missing")
 	write(t, "mine.scn", mine)
 	client := &http.Client{Transport: &http.Transport{DisableKeepAlives: true}}
-	var session doors
+	var session sessionLibrary
 	var address string
-	inSession(t, func(d doors) {
+	inSession(t, func(d sessionLibrary) {
 		session = d
 		for id, want := range map[string]string{"": "redis/02", "redis/02-del-mis-delete": "<title>DEL", "mine.scn": "<title>One lock"} {
 			ctx, cancel := context.WithCancel(t.Context())
@@ -89,7 +89,7 @@ func TestStartExercise_neverOverwrites(t *testing.T) {
 		t.Fatal(err)
 	}
 	write(t, "practice-01/lock.go", "mine")
-	printed := inSession(t, func(d doors) {
+	printed := inSession(t, func(d sessionLibrary) {
 		if _, err := d.StartExercise(t.Context(), 1, i18n.English); err == nil || !strings.Contains(err.Error(), "start 1 FOLDER") {
 			t.Errorf("into a folder that is in use: %v", err)
 		}
