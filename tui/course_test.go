@@ -18,12 +18,10 @@ func TestCourse_fits80x24(t *testing.T) {
 		screentest.Resize(a, 80, 24)
 		screentest.Press(a, "i", "j", "enter")
 		for _, c := range lib.Cards(opts.Lang) {
-			// The card's run comes last, and the question is still above it.
-			for presses := 0; presses < 12 && !strings.Contains(screentest.Seen(a), c.See.Text); presses++ {
-				screentest.Press(a, "enter")
-			}
+			// docs/player.md promises five presses: four up to the card's run, and one to the next question.
+			screentest.Press(a, "enter", "4", "enter", "enter")
 			screentest.WantSeen(t, a, c.Level, c.Question, c.See.Text)
-			screentest.Press(a, "tab")
+			screentest.Press(a, "enter")
 		}
 	}
 }
