@@ -98,7 +98,9 @@ type layer struct{ strings.Builder }
 func (l *layer) add(pattern string, args ...any) { l.WriteString(format(pattern, args...) + "\n") }
 
 func (l *layer) rect(b box, fill paint, more string) {
-	l.add(`<rect x="%v" y="%v" width="%v" height="%v" fill="%s"%s/>`, b.x1, b.y1, max(b.x2-b.x1, 2), b.y2-b.y1, fill, more)
+	const leastWidth = 2
+	w, h := max(b.x2-b.x1, leastWidth), b.y2-b.y1
+	l.add(`<rect x="%v" y="%v" width="%v" height="%v" fill="%s"%s/>`, b.x1, b.y1, w, h, fill, more)
 }
 
 func (l *layer) path(d string, fill paint, more string) {
@@ -109,16 +111,17 @@ func (l *layer) path(d string, fill paint, more string) {
 
 // hatch rules a box diagonally. Unlike a pattern it needs no id, so a page can hold many pictures.
 func (l *layer) hatch(b box, more string) {
+	const spacing = 10
 	var d strings.Builder
-	for x, h := b.x1+5, b.y2-b.y1; x < b.x2+h; x += 10 {
+	for x, h := b.x1+spacing/2, b.y2-b.y1; x < b.x2+h; x += spacing {
 		from, to := max(x-h, b.x1), min(x, b.x2)
 		d.WriteString(format("M%v %vl%v %v", from, b.y1+x-from, to-from, from-to))
 	}
-	l.path(d.String(), none, stroke(wrong, 2)+more)
+	l.path(d.String(), none, stroke(wrong, thickLine)+more)
 }
 
 func (l *layer) dot(x, y, radius float64, fill paint) {
-	l.add(`<circle cx="%v" cy="%v" r="%v" fill="%s"%s/>`, x, y, radius, fill, stroke(paper, 1.5))
+	l.add(`<circle cx="%v" cy="%v" r="%v" fill="%s"%s/>`, x, y, radius, fill, stroke(paper, thinLine))
 }
 
 func (l *layer) text(text string, f font, at spot) { l.markup(escapeXML(text), f, at) }
@@ -134,7 +137,9 @@ func (l *layer) markup(escaped string, f font, at spot) {
 	if f.mono {
 		more += ` font-family="` + monoFonts + `"`
 	}
-	l.add(`<text x="%v" y="%v" font-size="%v" fill="%s"%s>%s</text>`, at.x, at.y+0.36*f.size, f.size, f.colour, more, escaped)
+	const baseline = 0.36 // below the middle, as a fraction of the font size
+	y := at.y + baseline*f.size
+	l.add(`<text x="%v" y="%v" font-size="%v" fill="%s"%s>%s</text>`, at.x, y, f.size, f.colour, more, escaped)
 }
 
 func stroke(colour paint, width float64) string {

@@ -44,21 +44,28 @@ type frame struct {
 }
 
 func newFigure(v *view, y float64, room frame) *figure {
-	f := &figure{view: v, frame: room, top: float64(int(y)) + 36.5, left: max(v.namesEnd(), room.beside.left)}
+	const (
+		barShare    = 0.55 // of a lane's height
+		tallestBar  = 26
+		scaleIndent = 8
+	)
+	f := &figure{view: v, frame: room, top: float64(int(y)) + aboveAxis, left: max(v.namesEnd(), room.beside.left)}
 	f.labels.right = f.right
 	total := 0.0
 	for _, height := range v.layout.Heights {
 		total += height
 	}
 	lane := max(min(usualLane, mostLanes/total), leastLane)
-	f.bottom, f.barHeight, f.roomy = f.top+12, min(0.55*lane, 26), lane > 3*em
+	f.bottom = f.top + belowAxis
+	f.barHeight = min(barShare*lane, tallestBar)
+	f.roomy = lane > 3*em
 	for i, height := range v.layout.Heights {
 		height = max(height*lane, leastLane) * f.stretch
 		f.ys = append(f.ys, f.bottom+height*v.layout.Middles[i]/v.layout.Heights[i])
 		f.tops, f.heights = append(f.tops, f.bottom), append(f.heights, height)
 		f.bottom += height
 	}
-	f.scale = f.chooseScale(f.left+8, f.right-f.ahead)
+	f.scale = f.chooseScale(f.left+scaleIndent, f.right-f.ahead)
 	f.first = slices.IndexFunc(v.Steps, func(s scene.Step) bool { return s.At >= f.times[0] })
 	f.nowX = f.x(v.now.At)
 	f.signs = f.visibleSigns()
@@ -93,7 +100,7 @@ func (f *figure) draw(l *layer) float64 {
 	for _, part := range []*layer{&f.ground, &f.bars, &f.messages, &f.locks, &f.marks, &f.labels.layer} {
 		l.WriteString(part.String())
 	}
-	return below + 13.5
+	return below + belowFigure
 }
 
 func (v *view) isClient(lane int) bool {
@@ -136,29 +143,33 @@ func stretches[T any](f *figure, track scene.Track[T]) (list []stretch[T]) {
 
 // drawAxis draws times, past violations and now.
 func (f *figure) drawAxis() {
-	f.ground.path(format("M%v %vH%v", f.left, f.top, f.right), none, stroke(rule, 1))
-	f.ground.rect(box{f.nowX - 14, f.top, f.nowX + 14, f.bottom}, ink, ` opacity=".06"`)
-	f.labels.put(timeText(f.now.At), bold(14, ink), spot{f.nowX, f.top - 16, atMiddle})
+	const timeRise, nowRise = 14, 16 // of the labels above the axis
+	timeFont, timeY := plain(smallType, quiet), f.top-timeRise
+	f.ground.path(format("M%v %vH%v", f.left, f.top, f.right), none, stroke(rule, hairline))
+	f.ground.rect(box{f.nowX - nowReach, f.top, f.nowX + nowReach, f.bottom}, ink, ` opacity=".06"`)
+	f.labels.put(timeText(f.now.At), bold(bodyType, ink), spot{f.nowX, f.top - nowRise, atMiddle})
 	if f.beside.otherScale {
-		f.labels.put(f.in(layout.OtherScale), bold(12, ink), spot{margin, f.top - 14, atStart})
+		f.labels.put(f.in(layout.OtherScale), bold(smallType, ink), spot{margin, timeY, atStart})
 	}
 	if f.first > 0 {
-		f.labels.put("… "+timeText(f.times[0]), plain(12, quiet), spot{f.xs[0], f.top - 14, atMiddle})
+		f.labels.put("… "+timeText(f.times[0]), timeFont, spot{f.xs[0], timeY, atMiddle})
 	}
 	named := slicex.Map(f.layout.Ticks, func(step int) float64 { return f.Steps[step].At })
 	ticks := ""
 	for _, at := range append(named, f.times...) {
-		if at >= f.times[0] && at <= f.now.At && f.labels.put(timeText(at), plain(12, quiet), spot{f.x(at), f.top - 14, atMiddle}) {
+		if at >= f.times[0] && at <= f.now.At && f.labels.put(timeText(at), timeFont, spot{f.x(at), timeY, atMiddle}) {
 			ticks += format("M%v %vv-4", f.x(at), f.top)
 		}
 	}
-	f.ground.path(ticks, none, stroke(quiet, 1))
+	f.ground.path(ticks, none, stroke(quiet, hairline))
 	for _, broken := range f.Violations {
 		if x := f.stepX(broken.Step); broken.Step >= f.first && x < f.nowX {
-			f.marks.path(cross(x, f.top), none, stroke(wrong, 2))
+			f.marks.path(cross(x, f.top), none, stroke(wrong, thickLine))
 		}
 	}
-	f.marks.path(format("M%v %vh12v7l-6 5l-6-5z", f.nowX-6, f.top-5), ink, "")
+	f.marks.path(pointer(f.nowX, f.top), ink, "")
 }
 
 func cross(x, y float64) string { return format("M%v %vl8 8m0-8l-8 8", x-4, y-4) }
+
+func pointer(x, y float64) string { return format("M%v %vh12v7l-6 5l-6-5z", x-6, y-5) }

@@ -25,6 +25,18 @@ type font struct {
 func plain(size float64, colour paint) font { return font{size: size, colour: colour} }
 func bold(size float64, colour paint) font  { return font{size: size, colour: colour, bold: true} }
 
+// Widths of characters, as fractions of the font size.
+const (
+	thinAdvance    = 0.27
+	narrowAdvance  = 0.38
+	usualAdvance   = 0.59
+	monoAdvance    = 0.605
+	capitalAdvance = 0.69
+	wideAdvance    = 0.94
+
+	boldFactor = 1.05
+)
+
 // advance returns a character's width as a fraction of the font size.
 func (f font) advance(r rune) float64 {
 	if r > unicode.MaxASCII {
@@ -32,21 +44,21 @@ func (f font) advance(r rune) float64 {
 			return min(float64(cells), 1)
 		}
 	}
-	em := 0.59
+	em := usualAdvance
 	switch {
 	case f.mono:
-		return 0.605
+		return monoAdvance
 	case strings.ContainsRune(" \u00a0ijlI.,:;'!|·", r):
-		em = 0.27
+		em = thinAdvance
 	case strings.ContainsRune("frt()[]/-", r):
-		em = 0.38
+		em = narrowAdvance
 	case strings.ContainsRune("mwMW@%…→⇄—", r):
-		em = 0.94
+		em = wideAdvance
 	case unicode.IsUpper(r):
-		em = 0.69
+		em = capitalAdvance
 	}
 	if f.bold {
-		em *= 1.05
+		em *= boldFactor
 	}
 	return em
 }
@@ -61,7 +73,7 @@ func (f font) width(text string) (w float64) {
 // prefix returns the longest beginning of text that fits in room.
 func (f font) prefix(text string, room float64) string {
 	for i, r := range text {
-		if room -= f.advance(r) * f.size; room < -0.01 {
+		if room -= f.advance(r) * f.size; room < -tolerance {
 			return text[:i]
 		}
 	}

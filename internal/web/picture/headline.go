@@ -18,7 +18,17 @@ type headline struct {
 	widths []float64 // of the sides
 }
 
-var labelFont, noteFont = bold(14, ink), plain(13, quiet)
+// Sizes in a headline, in pixels.
+const (
+	largestValue = 54.0
+	valueStep    = 2   // between the sizes that are tried
+	widestNote   = 130 // a longer note wraps, and does not widen its side
+	noteOverhang = 14  // a note may reach this far beyond its side
+	sideGap      = 28
+	signPadding  = 10
+)
+
+var labelFont, noteFont = bold(bodyType, ink), plain(noteType, quiet)
 
 // signBefore returns the sign left of a side, or "".
 func signBefore(h scene.Headline, side int) string {
@@ -34,10 +44,11 @@ func (v *view) layOutHeadline(room, least float64) (h *headline, fits bool) {
 	h = &headline{view: v, Headline: v.Headlines[v.now.Headline], room: room}
 	h.widths = make([]float64, len(h.Sides))
 	var sides, gaps float64
-	for size := 54.0; size >= least; size -= 2 {
+	for size := largestValue; size >= least; size -= valueStep {
 		h.value, sides, gaps = bold(size, ink), 0, 0
 		for i, side := range h.Sides {
-			h.widths[i] = max(labelFont.width(v.in(side.Label)), h.valueWidth(side), min(noteFont.width(v.in(side.Note)), 130))
+			note := min(noteFont.width(v.in(side.Note)), widestNote)
+			h.widths[i] = max(labelFont.width(v.in(side.Label)), h.valueWidth(side), note)
 			sides, gaps = sides+h.widths[i], gaps+h.gapBefore(i)
 		}
 		if sides+gaps <= room {
@@ -56,9 +67,9 @@ func (h *headline) gapBefore(side int) float64 {
 	case side == 0:
 		return 0
 	case signBefore(h.Headline, side) != "":
-		return h.value.size + 10
+		return h.value.size + signPadding
 	}
-	return 28
+	return sideGap
 }
 
 func (h *headline) valueWidth(side scene.Side) (width float64) {
@@ -74,23 +85,30 @@ func (h *headline) valueWidth(side scene.Side) (width float64) {
 
 // draw returns the y below the headline.
 func (h *headline) draw(l *layer, y float64) float64 {
-	ask := plain(14, quiet)
-	l.text(ask.cut(h.in(h.Ask), h.room), ask, spot{margin, y + 10, atStart})
-	x, middle, below := margin, y+50+h.value.size/2, y+66+h.value.size
+	const (
+		askY, labelY, valueY  = 10, 36, 50 // below y
+		noteY                 = 66         // below y, without the height of the values
+		noteRow, mostNoteRows = 17, 2
+		signShare             = 0.85 // of the values' size
+	)
+	ask := plain(bodyType, quiet)
+	l.text(ask.cut(h.in(h.Ask), h.room), ask, spot{margin, y + askY, atStart})
+	x, middle, below := margin, y+valueY+h.value.size/2, y+noteY+h.value.size
 	bottom := below
 	for i, side := range h.Sides {
 		gap, room := h.gapBefore(i), h.widths[i]
-		l.text(signBefore(h.Headline, i), bold(h.value.size*0.85, tones[h.Tone]), spot{x + gap/2, middle + 2, atMiddle})
+		signFont := bold(h.value.size*signShare, tones[h.Tone])
+		l.text(signBefore(h.Headline, i), signFont, spot{x + gap/2, middle + 2, atMiddle})
 		x += gap
 		label := h.in(side.Label)
 		if labelFont.width(label) > room {
 			label = h.fitNames(cmp.Or(h.in(side.Brief), label), labelFont, room)
 		}
-		l.text(label, bold(labelFont.size, tones[side.Tone]), spot{x, y + 36, atStart})
+		l.text(label, bold(labelFont.size, tones[side.Tone]), spot{x, y + labelY, atStart})
 		h.drawValue(l, side, x, middle, room)
-		for row, line := range noteFont.wrap(h.in(side.Note), room+14, 2) {
-			l.text(line, noteFont, spot{x, below + 17*float64(row), atStart})
-			bottom = max(bottom, below+17*float64(row+1))
+		for row, line := range noteFont.wrap(h.in(side.Note), room+noteOverhang, mostNoteRows) {
+			l.text(line, noteFont, spot{x, below + noteRow*float64(row), atStart})
+			bottom = max(bottom, below+noteRow*float64(row+1))
 		}
 		x += room
 	}
@@ -99,7 +117,7 @@ func (h *headline) draw(l *layer, y float64) float64 {
 
 // drawValue draws a side's chips if they fit, or else its value. Only a verdict is coloured.
 func (h *headline) drawValue(l *layer, side scene.Side, x, y, room float64) {
-	if len(side.Chips) == 0 || h.valueWidth(side) > room+0.01 {
+	if len(side.Chips) == 0 || h.valueWidth(side) > room+tolerance {
 		look := h.value
 		if side.Tone == scene.ToneGood || side.Tone == scene.ToneWrong {
 			look.colour = tones[side.Tone]
@@ -109,24 +127,28 @@ func (h *headline) drawValue(l *layer, side scene.Side, x, y, room float64) {
 	}
 	for _, chip := range side.Chips {
 		text, look, width := h.chip(chip)
-		fill := map[string]paint{scene.ToneBelief: beliefTint, scene.ToneTruth: truthTint, scene.ToneWrong: wrongTint}[chip.Tone]
 		radius := h.value.size / 2
-		l.rect(box{x, y - radius, x + width, y + radius}, cmp.Or(fill, paper), format(` rx="%v"`, radius)+stroke(tones[chip.Tone], 2.5))
+		outline := format(` rx="%v"`, radius) + stroke(tones[chip.Tone], heavyLine)
+		l.rect(box{x, y - radius, x + width, y + radius}, cmp.Or(chipFills[chip.Tone], paper), outline)
 		l.text(text, look, spot{x + width/2, y, atMiddle})
 		x += width + chipGap
 	}
 }
 
+var chipFills = map[string]paint{scene.ToneBelief: beliefTint, scene.ToneTruth: truthTint, scene.ToneWrong: wrongTint}
+
 const chipGap = 8 // pixels
 
 // chip returns the text, the font and the width of a circle, which a long text stretches.
 func (h *headline) chip(c scene.Chip) (text string, look font, width float64) {
-	look = bold(max(h.value.size*0.42, 12), ink)
+	const typeShare, paddingShare = 0.42, 0.4 // of the values' size
+	const widestText = 160
+	look = bold(max(h.value.size*typeShare, smallType), ink)
 	if c.Tone == scene.ToneQuiet {
 		look.colour = quiet
 	}
-	text = h.fitNames(h.in(c.Text), look, 160)
-	return text, look, max(h.value.size, look.width(text)+h.value.size*0.4)
+	text = h.fitNames(h.in(c.Text), look, widestText)
+	return text, look, max(h.value.size, look.width(text)+h.value.size*paddingShare)
 }
 
 // fitNames shortens the lanes' names in a text until it fits, and cuts it only after that.
@@ -134,7 +156,8 @@ func (v *view) fitNames(text string, f font, room float64) string {
 	lanes := slices.Clone(v.Lanes)
 	slices.SortStableFunc(lanes, func(a, b scene.Lane) int { return len(b.Name.En) - len(a.Name.En) }) // one may begin another
 	fitted := text
-	for most := 20; most > 4 && f.width(fitted) > room+0.01; most -= 3 {
+	const longest, shortest, step = 20, 5, 3 // characters of a name
+	for most := longest; most >= shortest && f.width(fitted) > room+tolerance; most -= step {
 		var pairs []string
 		for _, lane := range lanes {
 			form := lane.NameThat(func(name i18n.Text) bool { return len([]rune(name.En)) <= most })

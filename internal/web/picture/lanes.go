@@ -11,7 +11,7 @@ const nameRoom = 130
 
 // rowTitle returns the text left of a lane.
 func (v *view) rowTitle(lane int) string {
-	fits := func(name i18n.Text) bool { return bold(12, ink).width(v.in(name)) <= nameRoom }
+	fits := func(name i18n.Text) bool { return bold(smallType, ink).width(v.in(name)) <= nameRoom }
 	name := v.in(v.Lanes[lane].NameThat(fits))
 	if v.Lanes[lane].State.At(v.step) == trace.StateCrashed {
 		return name + " †"
@@ -21,16 +21,17 @@ func (v *view) rowTitle(lane int) string {
 
 // namesEnd returns the x right of the column of names.
 func (v *view) namesEnd() float64 {
-	const leastName, padding = 56.0, 20
+	const leastName = 56.0
 	widest := leastName
 	for i := range v.Lanes {
-		widest = max(widest, bold(15, ink).width(v.rowTitle(i)))
+		widest = max(widest, bold(nameType, ink).width(v.rowTitle(i)))
 	}
-	return margin + min(widest, nameRoom) + padding
+	return margin + min(widest, nameRoom) + 2*namePadding
 }
 
 // drawLanes draws the rows with their names.
 func (f *figure) drawLanes() {
+	const clientType, leastType = 21, 10
 	for i, lane := range f.Lanes {
 		y := f.ys[i]
 		if !f.isClient(i) && (i == 0 || f.isClient(i-1)) {
@@ -39,17 +40,17 @@ func (f *figure) drawLanes() {
 		if lane.Role == scene.RoleWall {
 			continue
 		}
-		f.ground.path(format("M%v %vH%v", f.left, y, f.right), none, stroke(rule, 1))
-		name, room := bold(15, ink), f.left-margin-20
+		f.ground.path(format("M%v %vH%v", f.left, y, f.right), none, stroke(rule, hairline))
+		name, room := bold(nameType, ink), f.left-margin-2*namePadding
 		switch {
 		case lane.Role == trace.RoleStore || lane.Role == scene.RoleFree:
 			name.colour = truth
 		case lane.Role == scene.RoleState:
-			name = bold(13, quiet)
+			name = bold(noteType, quiet)
 		case lane.Role == trace.RoleClient && f.roomy:
-			name.size = 21
+			name.size = clientType
 		}
-		f.labels.text(f.rowTitle(i), name.fit(f.rowTitle(i), room, 10), spot{margin + 10, y, atStart})
+		f.labels.text(f.rowTitle(i), name.fit(f.rowTitle(i), room, leastType), spot{margin + namePadding, y, atStart})
 	}
 }
 

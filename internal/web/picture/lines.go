@@ -59,19 +59,21 @@ func (f *figure) drawLine(sign layout.Sign, line *layout.Line) {
 	if line.Grows && sign.End > f.step {
 		tip = ""
 	}
-	head := arrowHead(before.x, before.y, last.x, last.y, layout.Measures.HeadLength+layout.Measures.HeadGrowth*s.Width)
+	const endRadius, startRim = 4, 1.5 // of the dots
+	headSize := layout.Measures.HeadLength + layout.Measures.HeadGrowth*s.Width
+	head := arrowHead(before.x, before.y, last.x, last.y, headSize)
 	switch tip {
 	case layout.TipArrow:
-		f.marks.path(head, colour, stroke(colour, 1))
+		f.marks.path(head, colour, stroke(colour, hairline))
 	case layout.TipHollow:
-		f.marks.path(head, paper, stroke(colour, 1.5))
+		f.marks.path(head, paper, stroke(colour, thinLine))
 	case layout.TipCross:
-		f.marks.path(cross(last.x, last.y), none, stroke(colour, 2.5))
+		f.marks.path(cross(last.x, last.y), none, stroke(colour, heavyLine))
 	default:
-		f.marks.dot(last.x, last.y, 4, colour)
+		f.marks.dot(last.x, last.y, endRadius, colour)
 	}
 	if line.Tip != layout.TipHollow {
-		f.marks.dot(first.x, first.y, 1.5+s.Width, colour)
+		f.marks.dot(first.x, first.y, startRim+s.Width, colour)
 	}
 }
 

@@ -16,7 +16,11 @@ type level struct {
 }
 
 // pitch returns the distance of lines that run side by side.
-func (f *figure) pitch() float64 { return min(8, f.barHeight*0.9/float64(f.layout.Strands)) }
+func (f *figure) pitch() float64 {
+	const widest = 8     // pixels
+	const barShare = 0.9 // all strands together fill this much of a bar
+	return min(widest, f.barHeight*barShare/float64(f.layout.Strands))
+}
 
 // turnX returns where a strand turns that is shifted from x. It stays nearer to x than to any other of
 // the turns, which are sorted, so that strands change hands in their order.
@@ -90,7 +94,8 @@ func (f *figure) drawLocks() {
 		}
 		for j, l := range levels {
 			if l.open {
-				f.locks.dot(l.x2, l.y, thickness*(1+0.6/float64(f.layout.Strands)), truth)
+				const swell = 0.6 // of a single strand's dot, relative to its line
+				f.locks.dot(l.x2, l.y, thickness*(1+swell/float64(f.layout.Strands)), truth)
 			}
 			if l.joined {
 				f.avoidLine(corner{l.x1 - thickness/2, levels[j-1].y}, corner{l.x1 + thickness/2, l.y})

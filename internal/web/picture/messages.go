@@ -30,26 +30,27 @@ func (v *view) arrival(sent int) int {
 
 // drawMessages draws the current messages dark, and earlier ones pale.
 func (f *figure) drawMessages() {
+	const currentHead, pastHead, faintHead = 7, 4.5, 3 // sizes of arrowheads
 	var current, past, faint strings.Builder
 	for i := f.first; i <= f.step; i++ {
 		switch arrival := f.arrival(i); {
 		case slices.Contains(f.layout.Current[f.step], f.step-i):
-			current.WriteString(f.arrow(i, 7))
+			current.WriteString(f.arrow(i, currentHead))
 		case f.Steps[i].Flight == 0 || i == f.step || f.layout.Fleeting.At(i):
 		case arrival > 0 && f.stepX(arrival)-f.stepX(i) < 1: // the scale gives noise no room
 		case f.layout.Busy || arrival > 0 && f.stepX(arrival)-f.stepX(i) < layout.Measures.LeastSlant:
-			faint.WriteString(f.arrow(i, 3))
+			faint.WriteString(f.arrow(i, faintHead))
 		default:
-			past.WriteString(f.arrow(i, 4.5))
+			past.WriteString(f.arrow(i, pastHead))
 		}
 	}
-	f.messages.path(faint.String(), quiet, stroke(quiet, 1)+` opacity=".28"`)
-	f.messages.path(past.String(), quiet, stroke(quiet, 1)+` opacity=".6"`)
+	f.messages.path(faint.String(), quiet, stroke(quiet, hairline)+` opacity=".28"`)
+	f.messages.path(past.String(), quiet, stroke(quiet, hairline)+` opacity=".6"`)
 	colour := ink
 	if slices.Contains(f.layout.Successes, f.step) {
 		colour = good
 	}
-	f.messages.path(current.String(), colour, stroke(colour, 2))
+	f.messages.path(current.String(), colour, stroke(colour, thickLine))
 }
 
 // edge returns the height at which messages leave and reach a lane.
@@ -70,7 +71,8 @@ func (f *figure) arrow(sent int, head float64) string {
 	x1, y1, x2, y2 := f.stepX(sent), f.edge(s.Lane), f.stepX(arrival), f.edge(s.Peer)
 	end := arrowHead(x1, y1, x2, y2, head)
 	if arrival == 0 {
-		x2, y2 = f.nowX+12, y2-math.Copysign(min(math.Abs(y2-y1)/4, shortOf), y2-y1)
+		const pastNow = 12
+		x2, y2 = f.nowX+pastNow, y2-math.Copysign(min(math.Abs(y2-y1)/4, shortOf), y2-y1)
 		end = "m0-2a2 2 0 1 0 .1 0"
 	}
 	return format("M%v %vL%v %vM%[3]v %[4]v", x1, y1, x2, y2) + end
@@ -82,9 +84,16 @@ func (f *figure) drawCaption() {
 	if f.now.Lane == scene.None || f.now.Peer == scene.None || f.brief && len(f.stepText()) > longText {
 		return
 	}
-	const padding, row = 9, 17
-	look := font{size: 12.5, colour: paper, bold: true, mono: true}
-	x, y := f.nowX+20, (f.ys[f.now.Lane]+f.ys[f.now.Peer])/2
+	const ( // pixels
+		captionType  = 12.5
+		padding, row = 9, 17
+		indent       = 20 // right of now
+		slide        = 4  // between the spots that are tried
+		overhang     = 8  // below the lanes
+		clearance    = 5  // above and below the plate
+	)
+	look := font{size: captionType, colour: paper, bold: true, mono: true}
+	x, y := f.nowX+indent, (f.ys[f.now.Lane]+f.ys[f.now.Peer])/2
 	plate, replyColour := ink, truthInverse
 	if slices.Contains(f.layout.Successes, f.step) {
 		plate, replyColour = good, paper
@@ -101,11 +110,11 @@ func (f *figure) drawCaption() {
 	}
 	h := float64(len(lines))*row + padding
 	var spots []spot
-	for away := 0.0; away < f.bottom-f.top; away += 4 {
+	for away := 0.0; away < f.bottom-f.top; away += slide {
 		spots = append(spots, spot{x, y + away, atStart}, spot{x, y - away, atStart})
 	}
-	spots = slices.DeleteFunc(spots, func(s spot) bool { return s.y-h/2 < f.top || s.y+h/2 > f.bottom+8 })
-	at, b, ok := f.labels.reserve(w, h+10, padding, false, spots)
+	spots = slices.DeleteFunc(spots, func(s spot) bool { return s.y-h/2 < f.top || s.y+h/2 > f.bottom+overhang })
+	at, b, ok := f.labels.reserve(w, h+2*clearance, padding, false, spots)
 	if !ok {
 		return
 	}
@@ -123,6 +132,12 @@ func (f *figure) listsCommands() bool { return !f.bare && len(f.layout.Commands)
 
 // drawCommands lists commands and replies below the lanes, and returns the y below them.
 func (f *figure) drawCommands() (below float64) {
+	const ( // pixels
+		commandType           = 11.5
+		commandY, row, height = 13, 16, 34
+		commandRoom           = 130
+		leastReply, mostReply = 72, 140.0
+	)
 	hidden := func(c layout.Command) bool { return f.bare || c.Step < f.first || c.Step > f.step }
 	shown := slices.DeleteFunc(slices.Clone(f.layout.Commands), hidden)
 	if len(shown) == 0 {
@@ -132,11 +147,11 @@ func (f *figure) drawCommands() (below float64) {
 		shown = slices.Concat(shown[i:i+1], shown[:i], shown[i+1:])
 	}
 	for _, c := range shown {
-		s, look := f.Steps[c.Step], font{size: 11.5, colour: quiet, mono: true}
+		s, look := f.Steps[c.Step], font{size: commandType, colour: quiet, mono: true}
 		if c.Step == f.step {
 			look.colour, look.bold = ink, true
 		}
-		at, name := spot{f.stepX(c.Step), f.bottom + 13, atMiddle}, look.cut(f.in(s.Short), 130)
+		at, name := spot{f.stepX(c.Step), f.bottom + commandY, atMiddle}, look.cut(f.in(s.Short), commandRoom)
 		if s.Reply.IsZero() { // an expiry leaves room for the grant that usually follows
 			at.anchor = atEnd
 		}
@@ -146,13 +161,13 @@ func (f *figure) drawCommands() (below float64) {
 		if !f.labels.put(name, look, at) || !c.Reply {
 			continue
 		}
-		room := 140.0 // a reply may reach halfway to its neighbours
+		room := mostReply // a reply may reach halfway to its neighbours
 		for _, other := range shown {
 			if gap := math.Abs(f.stepX(other.Step) - at.x); gap > 0 {
 				room = min(room, gap)
 			}
 		}
-		f.labels.put(look.cut("→ "+f.in(s.Reply), max(room, 72)), look, spot{at.x, at.y + 16, atMiddle})
+		f.labels.put(look.cut("→ "+f.in(s.Reply), max(room, leastReply)), look, spot{at.x, at.y + row, atMiddle})
 	}
-	return f.bottom + 34
+	return f.bottom + height
 }

@@ -13,7 +13,9 @@ import (
 func (f *figure) drawShapes(sign layout.Sign, style layout.PixelLook) {
 	x := f.stepX(sign.Step)
 	if sign.Lane == scene.None {
-		f.bars.path(format("M%v %v", x, f.top)+strings.Repeat("l3 5l-3 5", int(f.bottom-f.top)/10), none, stroke(quiet, 1))
+		const tooth, toothHeight = "l3 5l-3 5", 10
+		zigzag := strings.Repeat(tooth, int(f.bottom-f.top)/toothHeight)
+		f.bars.path(format("M%v %v", x, f.top)+zigzag, none, stroke(quiet, hairline))
 	}
 	if style.Line != nil {
 		f.drawLine(sign, style.Line)

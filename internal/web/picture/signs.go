@@ -75,7 +75,8 @@ func (f *figure) putLabel(s layout.Sign, look layout.PixelLook) bool {
 		return false
 	}
 	if look.Spots[0].At == layout.AtNames {
-		f.labels.text(f.in(s.Forms[0]), fontOf(s, look), spot{margin + 10, f.rowY(s.Lane, s.Points[0].Row), atStart})
+		at := spot{margin + namePadding, f.rowY(s.Lane, s.Points[0].Row), atStart}
+		f.labels.text(f.in(s.Forms[0]), fontOf(s, look), at)
 		return true
 	}
 	if f.tryForms(s, look, look.OverLines) {

@@ -55,7 +55,7 @@ func NewStills(rec *catalog.Recording, lang i18n.Lang, keep ...int) (*Stills, er
 // Style returns the CSS of all stills on a page: their font, and their colours in a dark scheme.
 func Style() string { return ".still{font-family:" + sansFonts + "}" + darkStyle() }
 
-func (o Options) zoom() float64 { return cmp.Or(o.Type, 12) / 12 }
+func (o Options) zoom() float64 { return cmp.Or(o.Type, smallType) / smallType }
 
 // Figure draws the lanes up to a step. Its text alternative is the time and the headline.
 func (s *Stills) Figure(step int, o Options) template.HTML {
@@ -81,7 +81,7 @@ type comparison struct {
 func SideBySide(moments []Moment, o Options) (figures []template.HTML) {
 	const taggedType = 0.78 // leaves room for the statements of all runs on one scale
 	if len(moments) > 1 && moments[0].Stills.view.layout.Tagged {
-		o.Type = cmp.Or(o.Type, 12) * taggedType
+		o.Type = cmp.Or(o.Type, smallType) * taggedType
 	}
 	var views []*view
 	var rulers []layout.Ruler
@@ -123,19 +123,25 @@ func (f *figure) end(o Options) float64 {
 
 // frameFor returns the room in which the figure has the size that the options ask for.
 func (v *view) frameFor(o Options) frame {
+	const (
+		leastStretch, mostStretch = 0.85, 1.5
+		mostAhead                 = 0.3 // of the width
+		taggedAhead               = 30  // pixels
+	)
 	room := frame{right: margin + o.pixels()/o.zoom(), stretch: 1, until: o.Until, bare: o.Bare, brief: o.Brief}
 	f := newFigure(v, 0, room)
-	lanes, height := f.bottom-f.top-12, f.end(o)-cropped
+	lanes, height := f.bottom-f.top-belowAxis, f.end(o)-cropped
 	if wanted := o.Height / o.zoom(); wanted > 0 {
-		room.stretch = min(max((wanted-height+lanes)/lanes, 0.85), 1.5)
+		room.stretch = min(max((wanted-height+lanes)/lanes, leastStretch), mostStretch)
 		height += lanes * (room.stretch - 1)
 		room.right = margin + (room.right-margin)*max(height/wanted, 1)
 	}
-	room.ahead = cmp.Or(o.Ahead*(room.right-margin), min(max(v.layout.Ahead*em, captionRoom), (room.right-margin)*0.3))
+	usualAhead := min(max(v.layout.Ahead*em, captionRoom), (room.right-margin)*mostAhead)
+	room.ahead = cmp.Or(o.Ahead*(room.right-margin), usualAhead)
 	if v.layout.Fixed != nil { // the axis must not depend on the run's labels
 		room.ahead = cmp.Or(o.Ahead*(room.right-margin), captionRoom)
 	} else if o.Bare && v.layout.Tagged { // their tags need the room
-		room.ahead = 30
+		room.ahead = taggedAhead
 	}
 	return room
 }
@@ -145,22 +151,27 @@ func (v *view) still(room frame, o Options) template.HTML {
 	var body layer
 	f.draw(&body)
 	if o.Asking {
-		body.text("?", bold(26, belief), spot{f.nowX + bold(14, ink).width(timeText(v.now.At))/2 + 14, f.top - 15, atStart})
+		const size, gap, rise = 26, 14, 15
+		timeEnd := f.nowX + bold(bodyType, ink).width(timeText(v.now.At))/2
+		body.text("?", bold(size, belief), spot{timeEnd + gap, f.top - rise, atStart})
 	}
 	if o.Legend {
-		f.drawLegend(&body, f.end(o)-10, f.right)
+		const rise = 10
+		f.drawLegend(&body, f.end(o)-rise, f.right)
 	}
 	return inline(&body, box{margin, cropped, f.right, f.end(o)}, o.pixels(), timeText(v.now.At)+". "+v.headline())
 }
 
 // Headline draws the answer to the lesson's question at a step. Of o it reads Width and Type.
 func (s *Stills) Headline(step int, o Options) template.HTML {
+	const leastValue = 24 // pixels
+	const widening, mostWidenings = 1.1, 4
 	v, pixels := s.view.at(step), o.pixels()
 	room := pixels / o.zoom()
-	h, fits := v.layOutHeadline(room-14, 24)
-	for wider := 0; !fits && wider < 4; wider++ { // smaller type is better than cut words
-		room *= 1.1
-		h, fits = v.layOutHeadline(room-14, 24)
+	h, fits := v.layOutHeadline(room-noteOverhang, leastValue)
+	for wider := 0; !fits && wider < mostWidenings; wider++ { // smaller type is better than cut words
+		room *= widening
+		h, fits = v.layOutHeadline(room-noteOverhang, leastValue)
 	}
 	var body layer
 	height := h.draw(&body, 0)

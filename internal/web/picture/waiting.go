@@ -10,6 +10,15 @@ import (
 
 // drawWaits draws an arrow from each client that is blocked in a database to its blocker.
 func (f *figure) drawWaits() {
+	const ( // pixels
+		indent   = 44 // from the start of the labels to the middle between the arrows
+		spread   = 20 // arrows down run this far right of the middle, and arrows up left of it
+		bulge    = 18
+		startGap = 10 // from the waiter's lane
+		endGap   = 11 // from the blocker's lane
+		headSize = 8
+		reserved = 80 // the width that other labels avoid
+	)
 	waits := slices.DeleteFunc(f.signsOf(layout.PartWait), func(s layout.Sign) bool { return s.End <= f.step })
 	x := f.nowX + 2*em
 	for _, wait := range waits {
@@ -18,14 +27,17 @@ func (f *figure) drawWaits() {
 		}
 		colour, y := tones[wait.Tone], f.ys[wait.Lane]
 		down := math.Copysign(1, f.ys[wait.To]-y)
-		from := x + 44 + 20*down
-		bendX, bendY, endX, endY := from, f.ys[wait.To], f.nowX+14, f.ys[wait.To]
+		from := corner{x + indent + spread*down, y + startGap*down}
+		bend := corner{from.x, f.ys[wait.To]}
+		end := corner{f.nowX + nowReach, f.ys[wait.To]}
 		if slices.ContainsFunc(waits, func(w layout.Sign) bool { return w.Lane == wait.To }) { // end at its label
-			bendX, bendY, endX, endY = from+18*down, (y+endY)/2, from, endY-11*down
+			bend = corner{from.x + bulge*down, (y + end.y) / 2}
+			end = corner{from.x, end.y - endGap*down}
 		}
-		f.marks.path(format("M%v %vQ%v %v %v %v", from, y+10*down, bendX, bendY, endX, endY), none, stroke(colour, 2))
-		f.marks.path(arrowHead(bendX, bendY, endX, endY, 8), colour, stroke(colour, 2))
-		f.avoid(box{x, min(y, endY), x + 80, max(y, endY)})
+		pen := stroke(colour, thickLine)
+		f.marks.path(format("M%v %vQ%v %v %v %v", from.x, from.y, bend.x, bend.y, end.x, end.y), none, pen)
+		f.marks.path(arrowHead(bend.x, bend.y, end.x, end.y, headSize), colour, pen)
+		f.avoid(box{x, min(y, end.y), x + reserved, max(y, end.y)})
 	}
 }
 
@@ -45,7 +57,7 @@ func (f *figure) drawCrowd() {
 			outline += format("H%vV%v", f.stepX(min(s.End, f.step)), floor)
 		}
 	}
-	f.bars.path(outline+"z", rule, stroke(quiet, 1))
+	f.bars.path(outline+"z", rule, stroke(quiet, hairline))
 	for _, s := range stretches(f, f.layout.Wedges) {
 		if s.Value > 0 && (s.open || s.x2 > s.x1) {
 			f.messages.path(format("M%v %vL%v %vV%vz", s.x1-f.unit, f.ys[f.Home], s.x1, floor, level(s.Value)), ink, "")
