@@ -10,7 +10,9 @@ export const duel = /** @type {Duel} */ (graph.duel);
 
 for (const { code } of Object.values(graph.duel?.rounds ?? {})) addFiles(code);
 
-export const [attackLeg, mendLeg, fixLeg] = ["move", "mend", "rematch"];
+export const attackLeg = "move";
+export const mendLeg = "mend";
+export const fixLeg = "rematch";
 
 /**
  * Looks up Go's route.Dials.Position.

@@ -48,7 +48,12 @@ function addLayers(parent, { width, height, moving }, left) {
     shape(svg, "svg", { x: left, width: width - left, height, viewBox: `${left} 0 ${width - left} ${height}` }),
     "g",
   );
-  const [bars, messages, lines, marks, labels, names] = [plot, plot, plot, plot, plot, svg].map((layer) => shape(layer, "g"));
+  const bars = shape(plot, "g");
+  const messages = shape(plot, "g");
+  const lines = shape(plot, "g");
+  const marks = shape(plot, "g");
+  const labels = shape(plot, "g");
+  const names = shape(svg, "g");
   const tile = { width: 7, height: 7 };
   const hatch = shape(ground, "pattern", {
     id: `hatch${patterns++}`,

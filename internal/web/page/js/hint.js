@@ -5,7 +5,8 @@ import { overlap } from "./labels.js";
 import { drawRequest } from "./messages.js";
 
 /** Pixels: a narrower bar or gauge cannot be told from a line, and a note tries positions this far apart. */
-const [leastExample, noteGrid] = [8, 8];
+const leastExample = 8;
+const noteGrid = 8;
 
 /**
  * Returns the paths of the first sign of a kind that can be made out in a lane. There may be none.
@@ -71,12 +72,16 @@ function occupied(f, area) {
  */
 export function placeNote(box, f, note, glow, lane, reach) {
   box.append(note);
-  const [area, target] = [box.getBoundingClientRect(), glow.getBoundingClientRect()];
-  const [taken, zoom, margin] = [occupied(f, area), area.width / f.right, noteGrid / 2];
+  const area = box.getBoundingClientRect();
+  const target = glow.getBoundingClientRect();
+  const taken = occupied(f, area);
+  const zoom = area.width / f.right;
+  const margin = noteGrid / 2;
   const otherRows = f.ys.filter((_, i) => i !== lane).map((y) => area.top + y * zoom);
   for (const maxWidth of ["", "12rem"]) {
     note.style.maxWidth = maxWidth;
-    const [width, height] = [note.offsetWidth + 2 * margin, note.offsetHeight + 2 * margin];
+    const width = note.offsetWidth + 2 * margin;
+    const height = note.offsetHeight + 2 * margin;
     let nearest = reach;
     for (let top = area.top + f.top * zoom; top + height <= area.bottom; top += margin)
       for (let left = area.left + f.left * zoom; left + width <= area.right; left += noteGrid) {

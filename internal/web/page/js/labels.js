@@ -76,10 +76,12 @@ export class Labels {
 
   /**
    * Keeps labels off a line, given as the box between two corners.
-   * @param {number[]} corners left, a y, right, the other y
+   * @param {number} left
+   * @param {number} y1
+   * @param {number} right
+   * @param {number} y2
    */
-  avoid(...corners) {
-    const [left, y1, right, y2] = corners;
+  avoid(left, y1, right, y2) {
     this.lines.push({ left, top: Math.min(y1, y2), right, bottom: Math.max(y1, y2) });
   }
 

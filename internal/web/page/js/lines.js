@@ -15,7 +15,8 @@ export function cornersOf(f, points, until = Infinity) {
   const corners = [];
   const { times } = f.fit.scale;
   for (const [i, p] of points.entries()) {
-    const [before, y] = [points[i - 1] ?? p, f.rowY(p.lane, p)];
+    const before = points[i - 1] ?? p;
+    const y = f.rowY(p.lane, p);
     if (before.at < p.at && (before.lane === p.lane || p.at > until)) {
       const from = f.rowY(before.lane, before);
       for (const at of [...times.filter((time) => time < until), until])
@@ -39,7 +40,9 @@ export function drawLine(f, sign, line) {
   const { end, tone, points } = sign;
   const open = line.grows && end > f.step;
   const corners = cornersOf(f, points, open ? f.view.now : line.grows ? f.run.steps[end].at : Infinity);
-  const [[x1, y1], [x, y], before] = [corners[0], corners[corners.length - 1], corners.at(-2) ?? corners[0]];
+  const [x1, y1] = corners[0];
+  const [x, y] = corners[corners.length - 1];
+  const before = corners.at(-2) ?? corners[0];
   if (line.fill) {
     paint(signPath(f.layers.bars, sign, `M${corners.join("L")}V${y1}`), { ...line, stroke: "" });
     paint(signPath(f.layers.bars, sign, `M${corners.slice(1).join("L")}`), { ...line, fill: "" });

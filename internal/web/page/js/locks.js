@@ -59,7 +59,8 @@ function pathOf(levels) {
     const r = Math.min(measures.corner, (x2 - x1) / 2);
     /** @param {Level} other */
     const towards = (other) => y + Math.sign(other.y - y) * r;
-    const [before, after] = [joined && towards(levels[i - 1]), levels[i + 1]?.joined && towards(levels[i + 1])];
+    const before = joined && towards(levels[i - 1]);
+    const after = levels[i + 1]?.joined && towards(levels[i + 1]);
     return (
       (before ? `V${before}Q${x1} ${y} ${x1 + r} ${y}` : `M${x1} ${y}`) +
       (after ? `H${x2 - r}Q${x2} ${y} ${x2} ${after}` : `H${x2}`)

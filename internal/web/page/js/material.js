@@ -67,7 +67,8 @@ function verdictParts({ patch: index = 0 }) {
 }
 
 function rememberParts() {
-  const [right, strips] = [duel.patches.find((patch) => patch.right), stripsOf(duel.strips)];
+  const right = duel.patches.find((patch) => patch.right);
+  const strips = stripsOf(duel.strips);
   if (right) strips.append(el("p.note", say(duel.noProof)));
   return {
     headline: [largeText(words.remember), el("p.tally", el("span", visitScore()), javaOffer())],

@@ -18,7 +18,8 @@ export function arrowHead(x, y, angle, size) {
 }
 
 /** The lengths of the heads of messages, in pixels. */
-const [currentHead, pastHead] = [7, 4.5];
+const currentHead = 7;
+const pastHead = 4.5;
 
 /**
  * Draws and returns the request that arrives in a step, which the figure may have left out as noise.
@@ -28,7 +29,10 @@ const [currentHead, pastHead] = [7, 4.5];
 export function drawRequest(f, arrival) {
   const sent = f.run.steps.find(({ kind, flight }, i) => kind === "send" && flight > 0 && i + flight === arrival);
   if (!sent || f.x(sent.at) < f.left) return undefined;
-  const [x1, y1, x2, y2] = [f.x(sent.at), f.edge(sent.lane), f.stepX(arrival), f.edge(sent.peer)];
+  const x1 = f.x(sent.at);
+  const y1 = f.edge(sent.lane);
+  const x2 = f.stepX(arrival);
+  const y2 = f.edge(sent.peer);
   const head = arrowHead(x2, y2, Math.atan2(y2 - y1, x2 - x1), 2 * currentHead);
   return shape(f.layers.lines, "path.message.example", { d: `M${x1} ${y1}L${x2} ${y2}${head}` });
 }
@@ -47,7 +51,8 @@ export function drawMessages(f) {
     // A fixed axis gives a write no width, yet the reader must see whose it is.
     const kept = f.view.fixed && f.run.lanes[peer].role === "resource";
     if (!active && (i === f.step || (x2 - f.x(at) < 1 && !kept) || valueAt(f.layout.fleeting, i))) continue;
-    const [x1, y1] = [f.x(at), f.edge(lane)];
+    const x1 = f.x(at);
+    const y1 = f.edge(lane);
     const y2 = y1 + (f.edge(peer) - y1) * (arrival ? 1 : 0.75);
     let end = arrowHead(x2, y2, Math.atan2(y2 - y1, x2 - x1), active ? currentHead : pastHead);
     if (!arrival) end = `M${x2} ${y2 - 3}a3 3 0 1 0 .1 0`;
@@ -94,8 +99,11 @@ export function drawCaption(f) {
  */
 export function drawCommands(f) {
   if (!f.listsCommands) return;
-  const shown = f.layout.commands.filter(([i]) => i <= f.step && f.stepX(i) > f.left);
-  for (const [i, count, replies] of shown.toSorted(([a], [b]) => +(b === f.step) - +(a === f.step)).slice(0, 150)) {
+  const mostCommands = 150;
+  const commands = f.layout.commands.map(([step, count, replies]) => ({ step, count, replies }));
+  const shown = commands.filter(({ step }) => step <= f.step && f.stepX(step) > f.left);
+  const currentFirst = shown.toSorted((a, b) => +(b.step === f.step) - +(a.step === f.step));
+  for (const { step: i, count, replies } of currentFirst.slice(0, mostCommands)) {
     const { short, reply } = f.run.steps[i];
     const x = f.stepX(i);
     const look = { mono: true, size: 0.76, ...(i === f.step && { tone: "ink", weight: 700 }) };
@@ -103,7 +111,7 @@ export function drawCommands(f) {
     const spots = (reply ? [0.5, 0.25, 0.1] : [0.95]).map((anchor) => /** @type {Spot} */ ([x, f.bottom + 0.7 * f.rem, anchor]));
     if (!f.labels.put(name, spots, look) || !replies || f.view.fixed) continue;
     // A reply may reach halfway to its neighbours.
-    const gaps = shown.map(([j]) => Math.abs(f.stepX(j) - x) || Infinity);
+    const gaps = shown.map(({ step }) => Math.abs(f.stepX(step) - x) || Infinity);
     const room = Math.min(...gaps, 2 * (x - f.left), 2 * (f.right - x), 12 * f.rem) - 0.5 * f.rem;
     f.labels.put(f.labels.cut(`→ ${say(reply)}`, Math.max(room, 4.8 * f.rem), look), [[x, f.bottom + 1.75 * f.rem, 0.5]], look);
   }

@@ -64,7 +64,8 @@ function arrange(paired) {
 
 /** Shrinks the card's text. If a few lines are still hidden, the card grows; with more, or above a dial, it scrolls. */
 function fitCard() {
-  const [card, { style }] = [byId("narration"), byId("story")];
+  const card = byId("narration");
+  const { style } = byId("story");
   style.removeProperty("--card-height");
   shrinkToFit(card, 0.74);
   const hidden = card.scrollHeight - card.clientHeight;

@@ -18,7 +18,8 @@ export function arrive(screen, also = {}) {
   if (screen.kind === "ending") return showEnding(also);
   if (screen.leg) return showMaterial(screen, also);
   const run = runOf(screen);
-  const [asking, compared] = [run.questions[(screen.question ?? 0) - 1], run === state.run ? state.compared : undefined];
+  const asking = run.questions[(screen.question ?? 0) - 1];
+  const compared = run === state.run ? state.compared : undefined;
   go(screen.step, { run, screen, follows: !!screen.follows, asking, compared, ...also });
 }
 
@@ -47,7 +48,8 @@ function startAgain() {
  */
 export function nextAction() {
   const { asking, screen, presenting } = state;
-  const [{ next }, ending] = [data, atLessonEnd()];
+  const { next } = data;
+  const ending = atLessonEnd();
   /** @param {"next" | "show"} way */
   const along = (way, run = () => follow(way)) => ({
     text: say(edgeOf(here().screen[way])?.label),

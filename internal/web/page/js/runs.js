@@ -39,7 +39,8 @@ const rowsOf = (columns) =>
  * @returns {Sign}
  */
 export function signOf([style, lane = 0, step = 0, length = 0, tone = "", forms = [], rare], id) {
-  const [look, end] = [signStyles[style], step + length];
+  const look = signStyles[style];
+  const end = step + length;
   return { id, style, look, rank: look.rank, lane, to: -1, step, end, tone, forms, points: [], line: 0, count: 0, ...rare };
 }
 

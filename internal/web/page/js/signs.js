@@ -48,7 +48,8 @@ export function labelSigns(f, late) {
  * @param {Sign} sign
  */
 function fontOf(f, { lane, tone, look: { size = measures.labelSize, bold, ground } }) {
-  const [largestOnPhone, lineHeight] = [0.85, 1.35];
+  const largestOnPhone = 0.85;
+  const lineHeight = 1.35;
   return {
     size: Math.min(f.narrow && !bold ? largestOnPhone : size, size, (f.heights[lane] ?? Infinity) / f.rem / lineHeight),
     weight: bold ? 600 : 400,
@@ -92,7 +93,8 @@ function putLabel(f, sign) {
  * @param {boolean} overLines
  */
 function tryForms(f, sign, spots, overLines) {
-  const [font, { cut }] = [fontOf(f, sign), sign.look];
+  const font = fontOf(f, sign);
+  const { cut } = sign.look;
   const room = spots[0].open ? f.right - f.nowX - ((spots[0].dx ?? 0) + 1.3) * f.rem : 0.6 * (f.right - f.left);
   for (const form of sign.forms) {
     const text = cut && form === sign.forms.at(-1) ? f.labels.cut(say(form), Math.min(cut * f.rem, room), font) : say(form);
@@ -116,7 +118,9 @@ function spotsOf(f, sign, spot, width) {
   const { lane, step, points } = sign;
   if (isOver(f, sign, spot)) return [];
   const { at, anchor = 0 } = spot;
-  const [x1, x2, dx] = [f.stepX(step), f.endX(sign), (spot.dx ?? 0) * f.rem];
+  const x1 = f.stepX(step);
+  const x2 = f.endX(sign);
+  const dx = (spot.dx ?? 0) * f.rem;
   if (at === "turn" || at === "tip" || at === "names") {
     const turn = points[points.length - (at === "tip" ? 1 : 2)];
     return [[f.x(turn.at) + (turn.dx ?? 0) * f.rem + dx, f.rowY(turn.lane, turn) + (spot.dy ?? 0) * f.rem, anchor]];

@@ -36,7 +36,8 @@ export function sketched(position) {
  * @param {number} [stop] the step to draw up to; none draws the whole run
  */
 export function drawPosition(box, size, { positions }, index, stop) {
-  const [run, { fixed }] = [sketched(positions[index]), positions[index].sketch.layout];
+  const run = sketched(positions[index]);
+  const { fixed } = positions[index].sketch.layout;
   const whole = stop === undefined;
   const now = whole ? fixed.times[fixed.times.length - 1] : run.steps[stop].at;
   const runs = positions.map(sketched);

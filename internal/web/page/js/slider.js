@@ -11,7 +11,8 @@ const { move: flawed, rematch: mended } = slider.rounds;
 const frontDial = new Dial(byId("dial"), slider, showPosition);
 
 /** How long the opening animation rests at the first position and at the others, in milliseconds. */
-const [firstRest, restTime] = [1400, 450];
+const firstRest = 1400;
+const restTime = 450;
 
 function showPosition(index = +frontDial.input.value) {
   const round = byId("cure").matches(":checked") ? mended : flawed;

@@ -14,8 +14,11 @@ function drawPastWaits(f) {
   const byLane = new Map([...waits, ...waits.filter(({ tone }) => tone === "wrong")].map((wait) => [wait.lane, wait]));
   for (const { lane, to, step, tone, forms } of byLane.values()) {
     const down = Math.sign(to - lane);
-    const [x, y1, y2] = [f.stepX(step), f.ys[lane] + down * 0.4 * f.rem, f.ys[to] - down * 0.4 * f.rem];
-    const [side, middle] = [down * f.rem, (y1 + y2) / 2];
+    const x = f.stepX(step);
+    const y1 = f.ys[lane] + down * 0.4 * f.rem;
+    const y2 = f.ys[to] - down * 0.4 * f.rem;
+    const side = down * f.rem;
+    const middle = (y1 + y2) / 2;
     shape(f.layers.marks, `path.cross.${tone}`, {
       d: `M${x + side / 2} ${y1}Q${x + 1.5 * side} ${middle} ${x + side / 2} ${y2}`,
     });
@@ -43,7 +46,8 @@ export function drawWaits(f) {
   const x = f.nowX + 2 * f.rem;
   for (const wait of waits) {
     const { tone } = wait;
-    const [y1, y2] = [f.ys[wait.lane], f.ys[wait.to]];
+    const y1 = f.ys[wait.lane];
+    const y2 = f.ys[wait.to];
     if (wait.to < 0 || y1 === y2) continue;
     const down = Math.sign(y2 - y1);
     const from = x + (3 + 1.4 * down) * f.rem;

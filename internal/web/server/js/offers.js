@@ -16,7 +16,8 @@ function offerRow({ subject, options, chosen }, above) {
     button(() => change(options[chosen].run)),
     { class: "offer", "aria-live": "polite" },
   );
-  const [less, more] = [button(() => lengthen(-1), "−"), button(() => lengthen(1), "+")];
+  const less = button(() => lengthen(-1), "−");
+  const more = button(() => lengthen(1), "+");
   /** @param {number} by */
   function lengthen(by) {
     chosen = Math.max(0, Math.min(chosen + by, options.length - 1));
