@@ -41,8 +41,12 @@ func withCards(guide []Question, cards []Card, lang Lang) []Question {
 		c := &cards[i]
 		if i == 0 || c.Subject != cards[i-1].Subject {
 			subject = GuideInterview + "-" + c.ID
-			guide = addGuidePage(guide, Question{ID: GuideInterview, Answers: []Answer{{Text: c.Subject, Next: subject}}})
-			guide = append(guide, Question{ID: subject, Title: subjectPrefix.In(lang) + c.Subject, Text: subjectAdvice.In(lang)})
+			guide = addGuidePage(guide, Question{
+				ID: GuideInterview, Answers: []Answer{{Text: c.Subject, Next: subject}},
+			})
+			guide = append(guide, Question{
+				ID: subject, Title: subjectPrefix.In(lang) + c.Subject, Text: subjectAdvice.In(lang),
+			})
 		}
 		page := Question{ID: "q-" + c.ID, Title: c.Question, Text: c.solution(), Answers: []Answer{c.See.answer()}}
 		for _, f := range c.FollowUps {

@@ -29,7 +29,9 @@ func Glossary(lang Lang) ([]Term, error) {
 		out = append(out, Term{ID: id, Name: name, Text: b.text})
 	}
 	if lang == English {
-		slices.SortFunc(out, func(a, b Term) int { return strings.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name)) })
+		slices.SortFunc(out, func(a, b Term) int {
+			return strings.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name))
+		})
 	}
 	return out, nil
 }

@@ -25,7 +25,11 @@ func (e Error) Error() string { return fmt.Sprintf("%s:%d: %s", e.File, e.Line, 
 // Parse reads the text of a lesson. The file name is only used in messages. The
 // error joins an [Error] for every mistake.
 func Parse(file string, src []byte) (*Lesson, error) {
-	p := &parser{file: file, lesson: &Lesson{sections: map[string]string{}, variants: map[string]string{}, asks: map[string]Ask{}}, sectionAt: map[string]int{}}
+	p := &parser{
+		file:      file,
+		lesson:    &Lesson{sections: map[string]string{}, variants: map[string]string{}, asks: map[string]Ask{}},
+		sectionAt: map[string]int{},
+	}
 	for _, b := range blocks(string(src)) {
 		p.block(b)
 	}

@@ -119,7 +119,8 @@ func breakSubject(name, variant string) (search.Subject, error) {
 	}
 	sc, err := openScenario(name)
 	if err != nil && !scenarios.IsFile(name) {
-		if near := suggest.DidYouMean(name, slices.Sorted(maps.Keys(script.Kinds))); near != "" && !strings.ContainsAny(name, "0123456789") {
+		near := suggest.DidYouMean(name, slices.Sorted(maps.Keys(script.Kinds)))
+		if near != "" && !strings.ContainsAny(name, "0123456789") {
 			err = fmt.Errorf("unknown kind of lock %q%s", name, near)
 		}
 	}

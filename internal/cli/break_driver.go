@@ -45,7 +45,11 @@ func driverSubject(name string, flags *breakFlags) (search.Subject, error) {
 	case name == "" && flags.variant != "":
 		return search.Subject{}, errors.New("--variant needs a lesson or a file")
 	case name == "":
-		return search.Subject{Kind: d.Store, Own: d.name(), Settings: runner.Settings{Params: map[string]string{"kind": ownlock.Kind}}}, nil
+		return search.Subject{
+			Kind:     d.Store,
+			Own:      d.name(),
+			Settings: runner.Settings{Params: map[string]string{"kind": ownlock.Kind}},
+		}, nil
 	}
 	sc, err := openForDriver(name)
 	if err != nil {

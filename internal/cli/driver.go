@@ -42,7 +42,9 @@ func (a *app) withDriver(ctx context.Context, d *driverFlags, lang i18n.Lang, us
 
 // recast returns the variants that the driver can run, at least one, and why it cannot run the others.
 // It takes the store and the lock's name from the scenario.
-func (d *driverFlags) recast(sc *script.Scenario, variant string, set map[string]string, lang i18n.Lang) (fit []recast.Variant, refusals []string, err error) {
+func (d *driverFlags) recast(
+	sc *script.Scenario, variant string, set map[string]string, lang i18n.Lang,
+) (fit []recast.Variant, refusals []string, err error) {
 	title := i18n.Sprintf("with the lock of %s", "改用 %s 的锁", d.name())
 	all, err := recast.Variants(sc, variant, set, title.In(lang))
 	if err != nil {

@@ -135,7 +135,8 @@ func (d *driverFlags) name() string {
 	const most = 40 // cells; a title has at most 60
 	var words []string
 	for i, word := range d.command {
-		if !strings.HasPrefix(word, "-") && (i == 0 || !slices.Contains([]string{"-cp", "-classpath", "--class-path"}, d.command[i-1])) {
+		isClassPath := i > 0 && slices.Contains([]string{"-cp", "-classpath", "--class-path"}, d.command[i-1])
+		if !strings.HasPrefix(word, "-") && !isClassPath {
 			words = append(words, filepath.Base(word))
 		}
 	}

@@ -140,7 +140,8 @@ func unknownCommand(cmd *cobra.Command, name string) error {
 
 // unknown suggests the nearest of the known names, or else lists them.
 func unknown(what, name string, known []string) error {
-	return fmt.Errorf("unknown %s %q%s", what, name, cmp.Or(suggest.DidYouMean(name, known), ": there are "+strings.Join(known, ", ")))
+	hint := cmp.Or(suggest.DidYouMean(name, known), ": there are "+strings.Join(known, ", "))
+	return fmt.Errorf("unknown %s %q%s", what, name, hint)
 }
 
 func noArgs(cmd *cobra.Command, args []string) error {

@@ -92,6 +92,8 @@ func renderPicture(draw func(io.Writer, picture.Selection) error) renderer {
 		lang := f.lang.lang
 		lesson, _ := s.Lesson(lang)
 		label := cmp.Or(v.Label.In(lang), catalog.LabelIn(lesson, v.Recording.Trace.Header().Variant))
-		return draw(w, picture.Selection{ID: s.Name(), Title: lesson.Title, Variant: label, Recording: v.Recording, Lang: lang, At: f.at})
+		return draw(w, picture.Selection{
+			ID: s.Name(), Title: lesson.Title, Variant: label, Recording: v.Recording, Lang: lang, At: f.at,
+		})
 	}
 }

@@ -167,7 +167,9 @@ func (in *inspection) chosen() (holders []*holderReport, err error) {
 		return all, nil
 	}
 	for _, value := range in.only {
-		i := slices.IndexFunc(all, func(h *holderReport) bool { return h.Value == value || script.Printable(h.Value) == value })
+		i := slices.IndexFunc(all, func(h *holderReport) bool {
+			return h.Value == value || script.Printable(h.Value) == value
+		})
 		if i < 0 {
 			return nil, negativeResult(fmt.Sprintf("nothing freed: no holder has the value %q", value))
 		}

@@ -29,7 +29,8 @@ func exercisesByLang(lib catalog.Library) map[i18n.Lang][]catalog.Exercise {
 		for _, e := range practice.Exercises(lang) {
 			dir := filepath.Join(workDir, practice.DefaultDir(e.Number))
 			all[lang] = append(all[lang], catalog.Exercise{
-				Number: e.Number, Title: e.Title, Store: e.Store, Symptom: e.Symptom, Lesson: contents.Resolve(e.Lesson),
+				Number: e.Number, Title: e.Title, Store: e.Store,
+				Symptom: e.Symptom, Lesson: contents.Resolve(e.Lesson),
 				Folder: dir, Commands: []string{"cd " + shell.Path(dir), "lockstep practice check"},
 			})
 		}

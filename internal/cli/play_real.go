@@ -41,10 +41,13 @@ func (a *app) writeReal(s *reallib.Story, m *momentFlags, lang i18n.Lang) error 
 	for _, r := range runs {
 		r.Scenario.Title = s.Variants[r.Variant].In(lang)
 		for _, mark := range r.Trace.Marks() {
-			r.Scenario.Tells = append(r.Scenario.Tells, script.Tell{Mark: script.Word{Text: mark.Name}, Text: s.Narration(mark.Name, r.Variant).In(lang)})
+			r.Scenario.Tells = append(r.Scenario.Tells, script.Tell{
+				Mark: script.Word{Text: mark.Name}, Text: s.Narration(mark.Name, r.Variant).In(lang),
+			})
 		}
 	}
-	if err := a.printf("# %s\n\n%s\n\n%s\n\n%s\n\n%s\n\n", s.Title().In(lang), s.Origin().In(lang), s.Question.In(lang), s.Intro.In(lang), s.Summary.In(lang)); err != nil {
+	if err := a.printf("# %s\n\n%s\n\n%s\n\n%s\n\n%s\n\n", s.Title().In(lang), s.Origin().In(lang),
+		s.Question.In(lang), s.Intro.In(lang), s.Summary.In(lang)); err != nil {
 		return err
 	}
 	return transcript.WriteAll(a.out, runs, transcript.Options{Lang: lang, At: m.at})

@@ -42,5 +42,6 @@ func (a *app) writeRecording(path string, m *momentFlags, lang i18n.Lang) error 
 		ID: script.Printable(filepath.Base(path)), Title: cmp.Or(r.Summary, h.Scenario),
 		Variants: []script.Variant{{Name: script.Word{Text: h.Variant}, Verdict: script.NoVerdict}},
 	}
-	return transcript.Write(a.out, &runner.Result{Scenario: sc, Variant: h.Variant, Trace: r.Trace}, transcript.Options{Lang: lang, At: m.at})
+	result := &runner.Result{Scenario: sc, Variant: h.Variant, Trace: r.Trace}
+	return transcript.Write(a.out, result, transcript.Options{Lang: lang, At: m.at})
 }

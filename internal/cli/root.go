@@ -79,7 +79,9 @@ func (a *app) root() *cobra.Command {
 		opts, lang := a.screenOptions(screen), screen.lang
 		switch {
 		case plain && len(args) == 1:
-			return a.printLesson(cmd.Context(), args[0], runRequest{driverFlags: &driverFlags{}, moment: &momentFlags{}, lang: lang.lang})
+			return a.printLesson(cmd.Context(), args[0], runRequest{
+				driverFlags: &driverFlags{}, moment: &momentFlags{}, lang: lang.lang,
+			})
 		case plain:
 			return a.listLessons(lang.lang)
 		case len(args) == 1:

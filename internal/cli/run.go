@@ -84,7 +84,9 @@ func (a *app) runCommand() *cobra.Command {
 
 // printRuns runs a scenario, on the driver if there is one, and prints the results with write.
 // It fails if they are not as expected.
-func (a *app) printRuns(ctx context.Context, name string, r runRequest, write func(*script.Scenario, []*runner.Result) error) error {
+func (a *app) printRuns(
+	ctx context.Context, name string, r runRequest, write func(*script.Scenario, []*runner.Result) error,
+) error {
 	if r.given() {
 		sc, results, err := a.runOnDriver(ctx, name, r)
 		if err != nil {
@@ -138,7 +140,9 @@ func (a *app) runVariants(ctx context.Context, sc *script.Scenario, m *momentFla
 	return results, nil
 }
 
-func (a *app) runVariant(ctx context.Context, sc *script.Scenario, m *momentFlags, variant string, seed uint64) (*runner.Result, error) {
+func (a *app) runVariant(
+	ctx context.Context, sc *script.Scenario, m *momentFlags, variant string, seed uint64,
+) (*runner.Result, error) {
 	if len(m.faults) == 0 { // then every fault of the file has to reach its place
 		return runner.Run(ctx, sc, variant, runner.Options{Set: m.set, Seed: seed})
 	}

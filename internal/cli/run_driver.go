@@ -29,7 +29,9 @@ type runRequest struct {
 }
 
 // runOnDriver returns at least one run, prints its notices, and leaves no process behind.
-func (a *app) runOnDriver(ctx context.Context, name string, r runRequest) (sc *script.Scenario, results []*runner.Result, err error) {
+func (a *app) runOnDriver(
+	ctx context.Context, name string, r runRequest,
+) (sc *script.Scenario, results []*runner.Result, err error) {
 	if sc, err = openForDriver(name); err != nil {
 		return nil, nil, err
 	}
@@ -75,7 +77,9 @@ func (a *app) runOnDriver(ctx context.Context, name string, r runRequest) (sc *s
 
 // runAll leaves out the recast variants that the driver cannot perform. If that leaves none, the
 // error is the first one's.
-func (r runRequest) runAll(ctx context.Context, variants []recast.Variant, own *ownlock.Lock) (results []*runner.Result, remarks []string, err error) {
+func (r runRequest) runAll(
+	ctx context.Context, variants []recast.Variant, own *ownlock.Lock,
+) (results []*runner.Result, remarks []string, err error) {
 	var refused error
 	for _, v := range variants {
 		result, err := r.run(ctx, &v, own)
@@ -124,7 +128,9 @@ func (r runRequest) check(sc *script.Scenario, v *recast.Variant) error {
 func (r runRequest) experiment(v *recast.Variant, own *ownlock.Lock) (*whatif.Experiment, error) {
 	s := v.Settings
 	if s.Seed, s.Lock, s.NoSource = r.seed, own, true; own == nil {
-		s.Lock = &ownlock.Lock{Store: v.Store, New: func(ownlock.Env) (lock.Locker, error) { return nil, errors.ErrUnsupported }}
+		s.Lock = &ownlock.Lock{
+			Store: v.Store, New: func(ownlock.Env) (lock.Locker, error) { return nil, errors.ErrUnsupported },
+		}
 	}
 	return whatif.On(s, r.moment.faults)
 }

@@ -94,7 +94,8 @@ func matchLines(query lookup.Query, m lookup.Match, lang i18n.Lang) string {
 	case lookup.Lesson, lookup.Term:
 		return "  " + library.ShortID(m.ID) + text
 	case lookup.Card:
-		return text + "    " + whatif.Command(catalog.Setup{Lesson: library.ShortID(m.See.Lesson), Variant: m.See.Variant}, m.See.Mark) + "\n"
+		setup := catalog.Setup{Lesson: library.ShortID(m.See.Lesson), Variant: m.See.Variant}
+		return text + "    " + whatif.Command(setup, m.See.Mark) + "\n"
 	}
 	return text
 }

@@ -70,8 +70,11 @@ func explainShow(name string, err error) error {
 	_, isKind := script.Kinds[name]
 	switch path := strings.TrimSuffix(sourceFile(name), "/"); {
 	case strings.HasPrefix(path, "impl/") && !strings.HasSuffix(path, scenarios.Ext):
-		if inside := slices.DeleteFunc(impl.Files(), func(f string) bool { return !strings.HasPrefix(f, path+"/") }); len(inside) > 0 {
-			nearest := slices.MinFunc(inside, func(a, b string) int { return strings.Count(a, "/") - strings.Count(b, "/") })
+		inside := slices.DeleteFunc(impl.Files(), func(f string) bool { return !strings.HasPrefix(f, path+"/") })
+		if len(inside) > 0 {
+			nearest := slices.MinFunc(inside, func(a, b string) int {
+				return strings.Count(a, "/") - strings.Count(b, "/")
+			})
 			return fmt.Errorf("%s is a folder: name a file in it, such as %s", path, nearest)
 		}
 		return fmt.Errorf("there is no source file %q%s", name, suggest.DidYouMean(path, impl.Files()))
@@ -80,7 +83,8 @@ func explainShow(name string, err error) error {
 		return fmt.Errorf("%s is not a lock of one file. For one to read, try: lockstep show %s/textbook", name, store)
 	case textbookFile(name) != "":
 		return fmt.Errorf("source code needs its whole path: lockstep show %s", textbookFile(name))
-	case strings.Contains(strings.ToLower(name), "textbook"), suggest.DidYouMean(name, textbook.Kinds()) != "" && strings.Contains(name, "/t"):
+	case strings.Contains(strings.ToLower(name), "textbook"),
+		suggest.DidYouMean(name, textbook.Kinds()) != "" && strings.Contains(name, "/t"):
 		return fmt.Errorf("there is no textbook lock %q: use one of %s", name, strings.Join(textbook.Kinds(), ", "))
 	}
 	return err

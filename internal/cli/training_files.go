@@ -67,7 +67,9 @@ func (a *app) writeTraining(ctx context.Context, s *agenda.Training, f *training
 	var files []outfile.File
 	var list strings.Builder
 	for _, r := range rendered {
-		files = append(files, outfile.File{Path: filepath.Join(f.dir, r.Name), Content: outfile.Seal(r.Data, page.Generator)})
+		files = append(files, outfile.File{
+			Path: filepath.Join(f.dir, r.Name), Content: outfile.Seal(r.Data, page.Generator),
+		})
 		fmt.Fprintf(&list, "  %-16s%s\n", r.Name, trainingFiles[r.Name].In(s.Lang))
 	}
 	if err := f.writer.WriteAll(files); err != nil {

@@ -31,7 +31,9 @@ func (l *Lock) lookForKey(ctx context.Context, name string) error {
 	}
 	keys := l.written(run, run.granted)
 	if lasting := l.written(run, run.Len()); len(keys) > 1 { // a counter outlives the lock, and a heartbeat lacks its name
-		keys = slices.DeleteFunc(keys, func(key string) bool { return slices.Contains(lasting, key) || !strings.Contains(key, Placeholder) })
+		keys = slices.DeleteFunc(keys, func(key string) bool {
+			return slices.Contains(lasting, key) || !strings.Contains(key, Placeholder)
+		})
 	}
 	switch {
 	case run.lastExec() == nil:

@@ -44,7 +44,9 @@ type Terms struct {
 	Silent string
 }
 
-var protocolTerms = Terms{Driver: "the driver", TTL: "the TTL of open", Port: "the port of open", Key: "--key", Silent: flushHint}
+var protocolTerms = Terms{
+	Driver: "the driver", TTL: "the TTL of open", Port: "the port of open", Key: "--key", Silent: flushHint,
+}
 
 // Lock is a library's lock for runner.Settings. It is safe for concurrent runs.
 type Lock struct {

@@ -43,7 +43,13 @@ type input struct {
 var background = context.Background()
 
 func newPump(env ownlock.Env, hear func(line) error) *pump {
-	return &pump{env: env, k: env.Wire.Process.Kernel(), conns: map[int]io.ReadWriteCloser{}, wake: env.Clock.NewSignal(), hear: hear}
+	return &pump{
+		env:   env,
+		k:     env.Wire.Process.Kernel(),
+		conns: map[int]io.ReadWriteCloser{},
+		wake:  env.Clock.NewSignal(),
+		hear:  hear,
+	}
 }
 
 // nodes returns what each port leads to. The first one is the port of "open".

@@ -36,7 +36,14 @@ func Exercises(lang i18n.Lang) []Exercise {
 	for i, block := range strings.Split(strings.TrimSpace(embedded("text/exercises."+string(lang)+".md")), "\n\n") {
 		heading, body, _ := strings.Cut(strings.TrimPrefix(block, "# "), "\n")
 		head, parts := strings.Split(heading, " | "), strings.Split(body, "\n- ")
-		all = append(all, Exercise{Number: i + 1, Title: head[0], Store: head[1], Lesson: head[2], Symptom: parts[0], Hints: parts[1:]})
+		all = append(all, Exercise{
+			Number:  i + 1,
+			Title:   head[0],
+			Store:   head[1],
+			Lesson:  head[2],
+			Symptom: parts[0],
+			Hints:   parts[1:],
+		})
 	}
 	return all
 }

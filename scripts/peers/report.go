@@ -58,7 +58,8 @@ var measured = []string{
 
 func newReport(o options) *Report {
 	r := &Report{
-		Date: time.Now().Format(time.DateOnly), Go: runtime.Version(), Cores: runtime.NumCPU(), Modules: map[string]string{},
+		Date: time.Now().Format(time.DateOnly), Go: runtime.Version(),
+		Cores: runtime.NumCPU(), Modules: map[string]string{},
 		Rounds: o.rounds, SliceMS: float64(o.slice) / 1e6,
 		Contenders: o.contenders, HoldMS: float64(o.hold) / 1e6, HandoffS: o.handoff.Seconds(),
 		FdatasyncP50: micros(fdatasync()),

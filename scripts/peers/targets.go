@@ -27,7 +27,9 @@ type metric struct {
 }
 
 var (
-	speed         = metric{"uncontended, × bare requests", alone, func(r *Result) float64 { return r.Uncontended.ToFloor }}
+	speed = metric{"uncontended, × bare requests", alone, func(r *Result) float64 {
+		return r.Uncontended.ToFloor
+	}}
 	distantSpeed  = metric{"the same, 0.5 ms away", distant, speed.of}
 	requests      = metric{"requests per grant", relayed, func(r *Result) float64 { return r.Relay.Requests }}
 	crowdRequests = metric{fmt.Sprintf("requests per grant, %d waiters", crowdSize), crowded, requests.of}

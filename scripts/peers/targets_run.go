@@ -11,7 +11,9 @@ import (
 
 // runTargets measures what the selected targets need and prints the verdicts.
 func runTargets(ctx context.Context, w io.Writer, o options) error {
-	ts := slices.DeleteFunc(slices.Clone(targets), func(t target) bool { return !selected(o.only, t.backend, t.contender) })
+	ts := slices.DeleteFunc(slices.Clone(targets), func(t target) bool {
+		return !selected(o.only, t.backend, t.contender)
+	})
 	if len(ts) == 0 {
 		return errors.New("-only selects no target; targets use lockstep on redis and on the -nofsync backends")
 	}

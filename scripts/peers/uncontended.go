@@ -38,7 +38,9 @@ const turn = 20 * time.Millisecond
 // measureUncontended runs every entry for slice in each round, in short turns, so that a slow spell of the
 // machine strikes all alike. Before, it runs rounds that are thrown away until warm has passed. It returns
 // the results by contender and the median round trip.
-func measureUncontended(ctx context.Context, srv *server, es []entry, rounds int, slice, warm time.Duration) (map[string]*Uncontended, time.Duration, error) {
+func measureUncontended(
+	ctx context.Context, srv *server, es []entry, rounds int, slice, warm time.Duration,
+) (map[string]*Uncontended, time.Duration, error) {
 	ping := &lane{name: "ping", counted: counts{}, once: func() error { return srv.ping(ctx) }}
 	lanes := []*lane{ping}
 	for _, e := range es {

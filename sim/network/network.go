@@ -159,7 +159,8 @@ func (l *Link) Answer(r *Request, text string, receive func()) {
 			r.Op.Learned = trace.LearnedTooLate
 		}
 		l.n.rec.Add(trace.Event{
-			Actor: l.client.Name(), Kind: trace.KindReceive, Text: r.Text, Reply: text, Peer: l.server, Msg: r.ID, Wake: r.Wakes,
+			Actor: l.client.Name(), Kind: trace.KindReceive, Text: r.Text, Reply: text,
+			Peer: l.server, Msg: r.ID, Wake: r.Wakes,
 		})
 		receive()
 		l.n.strike(rules, AfterReceive, l.client)
@@ -178,9 +179,20 @@ func (l *Link) Notify(command string, fact trace.Fact, receive func()) {
 	n.visit(l.client.Name(), command)
 	rules := n.faults.match(l.client.Name(), command)
 	id, sent := n.rec.NewMessage(), &trace.Command{Name: command}
-	n.rec.Add(trace.Event{Actor: l.server, Kind: trace.KindPush, Fact: fact, Command: sent, Peer: l.client.Name(), Msg: id})
-	l.transmit(message{id: id, direction: toClient, what: trace.NewFact("message")}, append(rules.of(OnRequest), rules.of(OnReply)...), func() {
-		n.rec.Add(trace.Event{Actor: l.client.Name(), Kind: trace.KindReceive, Fact: fact, Command: sent, Peer: l.server, Msg: id, Wake: true})
+	n.rec.Add(trace.Event{
+		Actor: l.server, Kind: trace.KindPush, Fact: fact, Command: sent, Peer: l.client.Name(), Msg: id,
+	})
+	bothWays := append(rules.of(OnRequest), rules.of(OnReply)...)
+	l.transmit(message{id: id, direction: toClient, what: trace.NewFact("message")}, bothWays, func() {
+		n.rec.Add(trace.Event{
+			Actor:   l.client.Name(),
+			Kind:    trace.KindReceive,
+			Fact:    fact,
+			Command: sent,
+			Peer:    l.server,
+			Msg:     id,
+			Wake:    true,
+		})
 		receive()
 		n.strike(rules, AfterReceive, l.client)
 	})

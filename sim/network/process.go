@@ -55,9 +55,16 @@ func (n *Network) PauseProcess(proc *kernel.Process, d time.Duration) {
 		n.beforePause[proc] = a.State
 	}
 	proc.Pause(d, func() {
-		n.rec.Add(trace.Event{Actor: proc.Name(), Kind: trace.KindResume, Fact: trace.NewFact("resume"), State: n.beforePause[proc]})
+		n.rec.Add(trace.Event{
+			Actor: proc.Name(),
+			Kind:  trace.KindResume,
+			Fact:  trace.NewFact("resume"),
+			State: n.beforePause[proc],
+		})
 	})
-	n.rec.Add(trace.Event{Actor: proc.Name(), Kind: trace.KindFault, Fact: trace.NewFact("pause", d), State: trace.StatePaused})
+	n.rec.Add(trace.Event{
+		Actor: proc.Name(), Kind: trace.KindFault, Fact: trace.NewFact("pause", d), State: trace.StatePaused,
+	})
 }
 
 // EndProcess lets proc exit or crash by itself. The caller records the event.

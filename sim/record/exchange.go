@@ -38,7 +38,9 @@ func (r *Recorder) Abbreviate(msg int, forms []string) {
 
 // abbreviates reports whether text contains every word of form.
 func abbreviates(form, text string) bool {
-	return !slices.ContainsFunc(strings.Fields(form), func(word string) bool { return !strings.Contains(text, strings.Trim(word, "…:")) })
+	return !slices.ContainsFunc(strings.Fields(form), func(word string) bool {
+		return !strings.Contains(text, strings.Trim(word, "…:"))
+	})
 }
 
 // complete sets the source position of the next event, and the fields that it shares with the

@@ -9,7 +9,9 @@ import (
 
 // Mark names an instant, or a step of it. It must not lie in the past.
 func (r *Recorder) Mark(m trace.Mark) {
-	i, _ := slices.BinarySearchFunc(r.marks, m, func(a, b trace.Mark) int { return cmp.Or(cmp.Compare(a.At, b.At), -1) })
+	i, _ := slices.BinarySearchFunc(r.marks, m, func(a, b trace.Mark) int {
+		return cmp.Or(cmp.Compare(a.At, b.At), -1)
+	})
 	r.marks = slices.Insert(r.marks, i, m)
 }
 

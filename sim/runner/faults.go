@@ -54,9 +54,12 @@ var effects = map[string]effect{
 	"kill":    {node: onNode(func(_ *execution, _ *fault, n killable) { n.Kill() }), endsPause: true},
 	"restart": {node: onNode((*execution).restart), check: (*execution).checkRestart, whileDown: true, endsPause: true},
 	"save":    {node: onNode(func(_ *execution, _ *fault, n interface{ Save() }) { n.Save() }), command: true},
-	"remove":  {node: onNode(func(x *execution, f *fault, n remover) { n.Remove(x.stage.Stored(f.Key.Text)) }), command: true},
-	"evict":   {node: onNode((*execution).evict), command: true},
-	"flush":   {node: onNode(func(_ *execution, _ *fault, n interface{ Flush() }) { n.Flush() }), command: true},
+	"remove": {
+		node:    onNode(func(x *execution, f *fault, n remover) { n.Remove(x.stage.Stored(f.Key.Text)) }),
+		command: true,
+	},
+	"evict": {node: onNode((*execution).evict), command: true},
+	"flush": {node: onNode(func(_ *execution, _ *fault, n interface{ Flush() }) { n.Flush() }), command: true},
 	"offset": {
 		client: func(x *execution, f *fault, c *kernel.Process) { c.SetOffset(x.noteOffset(f)) },
 		node:   onNode(func(x *execution, f *fault, n clocked) { n.SetOffset(x.noteOffset(f)) }),

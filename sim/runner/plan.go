@@ -97,7 +97,9 @@ func (p *plan) altered() bool { return len(p.changed)+len(p.settings.Faults) > 0
 func (p *plan) checkTargets() error {
 	var errs script.Errors
 	missing := func(file string, pos script.Pos, what string) {
-		errs = append(errs, script.Error{File: file, Pos: pos, Msg: fmt.Sprintf("variant %s has no %s", p.variant.Name.Text, what)})
+		errs = append(errs, script.Error{
+			File: file, Pos: pos, Msg: fmt.Sprintf("variant %s has no %s", p.variant.Name.Text, what),
+		})
 	}
 	for _, f := range p.faults {
 		for _, w := range f.Actors() {
@@ -226,7 +228,9 @@ func (p *plan) integer(v script.Value) int64 { return stage.MustInteger(p.text(v
 
 // applies reports whether something with this condition is part of the variant.
 func (p *plan) applies(when []script.Word) bool {
-	return len(when) == 0 || slices.ContainsFunc(when, func(w script.Word) bool { return w.Text == p.variant.Name.Text })
+	return len(when) == 0 || slices.ContainsFunc(when, func(w script.Word) bool {
+		return w.Text == p.variant.Name.Text
+	})
 }
 
 func texts(words []script.Word) []string {

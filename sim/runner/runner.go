@@ -69,7 +69,15 @@ func (o Options) settings(sc *script.Scenario, variant string) (Settings, error)
 			return Settings{}, &UsageError{fmt.Sprintf("--set %s=%s: %v", name, o.Set[name], err)}
 		}
 	}
-	return Settings{Scenario: sc, Variant: variant, Params: o.Set, Seed: o.Seed, Limits: o.Limits, NoSource: o.NoSource, Lock: o.Lock}, nil
+	return Settings{
+		Scenario: sc,
+		Variant:  variant,
+		Params:   o.Set,
+		Seed:     o.Seed,
+		Limits:   o.Limits,
+		NoSource: o.NoSource,
+		Lock:     o.Lock,
+	}, nil
 }
 
 // Check returns the errors of [Run] that show without running, such as an unknown name.

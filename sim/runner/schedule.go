@@ -19,11 +19,13 @@ func (p *plan) networkFaults() *network.Faults {
 		switch e := effects[f.Kind.Text]; {
 		case e.cuts:
 			out.Partitions = append(out.Partitions, network.Partition{
-				A: texts(f.Sides[0]), B: texts(f.Sides[1]), From: p.optional(f.From), Until: p.optional(f.Until), OneWay: e.oneWay,
+				A: texts(f.Sides[0]), B: texts(f.Sides[1]), From: p.optional(f.From),
+				Until: p.optional(f.Until), OneWay: e.oneWay,
 			})
 		case f.Place != nil:
 			f.rule = &network.Rule{
-				Actor: f.Target.Text, Command: p.command(f.Place.Command.Text), Nth: f.Place.Nth, Point: point(f), Do: e.message(p, f),
+				Actor: f.Target.Text, Command: p.command(f.Place.Command.Text), Nth: f.Place.Nth,
+				Point: point(f), Do: e.message(p, f),
 			}
 			out.Rules = append(out.Rules, f.rule)
 		}

@@ -12,7 +12,14 @@ import (
 
 // stageSetup returns the plan as the stage takes it, with all parameters resolved.
 func (p *plan) stageSetup() stage.Setup {
-	s := stage.Setup{Store: p.store, Stores: texts(p.sc.Stores), Nodes: p.nodes, Params: p.params, Own: p.own, Locks: p.sc.LocksOf(p.members)}
+	s := stage.Setup{
+		Store:  p.store,
+		Stores: texts(p.sc.Stores),
+		Nodes:  p.nodes,
+		Params: p.params,
+		Own:    p.own,
+		Locks:  p.sc.LocksOf(p.members),
+	}
 	for _, r := range p.sc.Resources {
 		s.Resources = append(s.Resources, stage.Resource{Name: r.Name.Text, Initial: p.integer(r.Initial)})
 	}
@@ -21,7 +28,9 @@ func (p *plan) stageSetup() stage.Setup {
 		if m.Index == 0 || p.sc.HasMemberKeys(m.Client) { // otherwise a group shares its steps
 			steps = slicex.Map(p.sc.StepsOf(m), p.resolve)
 		}
-		s.Roles = append(s.Roles, stage.Role{Name: m.Name, Start: time.Duration(m.Index) * p.optional(m.Every), Steps: steps})
+		s.Roles = append(s.Roles, stage.Role{
+			Name: m.Name, Start: time.Duration(m.Index) * p.optional(m.Every), Steps: steps,
+		})
 	}
 	return s
 }

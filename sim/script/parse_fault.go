@@ -14,7 +14,9 @@ import (
 func (p *parser) fault(src source) {
 	c := src.cursor(p)
 	f := Fault{Pos: src.name.Pos, Kind: c.oneOf("fault", faultKinds())}
-	forms := slices.DeleteFunc(slices.Clone(faultForms), func(form faultForm) bool { return form.kind() != f.Kind.Text })
+	forms := slices.DeleteFunc(slices.Clone(faultForms), func(form faultForm) bool {
+		return form.kind() != f.Kind.Text
+	})
 	before := ""
 	for i := 0; !c.failed; i++ {
 		next := wordsAt(forms, i)

@@ -40,7 +40,8 @@ func Reference() []byte {
 	// Writing to memory cannot fail, and the tests catch mistakes in the template.
 	_ = t.Execute(&out, map[string]any{
 		"Example": example, "Mistakes": fmt.Sprintln(mistakes),
-		"Directives": Directives(), "Verdicts": Verdicts(), "Verbs": verbEntries(false), "ServiceVerbs": verbEntries(true), "Outcomes": Outcomes(),
+		"Directives": Directives(), "Verdicts": Verdicts(), "Verbs": verbEntries(false),
+		"ServiceVerbs": verbEntries(true), "Outcomes": Outcomes(),
 		"Faults": Faults(), "Subjects": Subjects(), "Invariants": Invariants(),
 		"DefaultInvariants": defaultInvariants(),
 		"Params":            Params(), "Kinds": kindEntries(), "Stores": Stores(),

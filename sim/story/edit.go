@@ -59,15 +59,21 @@ func (d Deviation) edit(steps []script.Step, params map[string]string) ([]script
 		if err != nil {
 			return nil, err
 		}
-		opts := slices.DeleteFunc(slices.Clone(steps[i].Opts), func(o script.Setting) bool { return o.Name.Text == "timeout" })
-		steps[i].Opts = append(opts, script.Setting{Name: script.Word{Text: "timeout"}, Value: script.Value{Text: instant(d.Length)}})
+		opts := slices.DeleteFunc(slices.Clone(steps[i].Opts), func(o script.Setting) bool {
+			return o.Name.Text == "timeout"
+		})
+		steps[i].Opts = append(opts, script.Setting{
+			Name: script.Word{Text: "timeout"}, Value: script.Value{Text: instant(d.Length)},
+		})
 		return steps, nil
 	case Exit:
 		i, err := d.find(steps, "release")
 		if err != nil {
 			return nil, err
 		}
-		return append(steps[:i], script.Step{At: steps[i].At, After: steps[i].After, Verb: script.Word{Text: "exit"}}), nil
+		return append(steps[:i], script.Step{
+			At: steps[i].At, After: steps[i].After, Verb: script.Word{Text: "exit"},
+		}), nil
 	}
 	return nil, errors.New("unknown class")
 }

@@ -59,7 +59,9 @@ func New(h Header, events []Event, marks []Mark) *Trace {
 	for i := range t.marks {
 		t.marks[i].Step = t.markStep(t.marks[i])
 	}
-	slices.SortStableFunc(t.marks, func(a, b Mark) int { return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.Step, b.Step)) })
+	slices.SortStableFunc(t.marks, func(a, b Mark) int {
+		return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.Step, b.Step))
+	})
 	return t
 }
 

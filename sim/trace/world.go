@@ -74,7 +74,9 @@ func (w *World) Waiters() []string {
 			inStore[s.Actor] = true
 		}
 	}
-	return w.names(func(a *ActorView) bool { return a.Role == RoleClient && !a.Gone() && (a.Asks != "" || inStore[a.Name]) })
+	return w.names(func(a *ActorView) bool {
+		return a.Role == RoleClient && !a.Gone() && (a.Asks != "" || inStore[a.Name])
+	})
 }
 
 // names returns the names of the matching actors, in lane order.

@@ -36,7 +36,8 @@ func ReadFile(path string) (*Stored, error) {
 
 // Parse reads the content of such a file.
 func Parse(data []byte) (*Stored, error) {
-	if len(data) > maxBytes || bytes.Count(data, []byte(","))+bytes.Count(data, []byte("{"))+bytes.Count(data, []byte("[")) > maxValues {
+	values := bytes.Count(data, []byte(",")) + bytes.Count(data, []byte("{")) + bytes.Count(data, []byte("["))
+	if len(data) > maxBytes || values > maxValues {
 		return nil, fmt.Errorf("too large: a recorded run has at most %d MiB and %d values", maxBytes>>20, maxValues)
 	}
 	if bytes.HasPrefix(data, []byte("\xff\xfe")) || bytes.HasPrefix(data, []byte("\xfe\xff")) {
@@ -53,7 +54,11 @@ func Parse(data []byte) (*Stored, error) {
 		return nil, err
 	}
 	shareOps(d.Events)
-	r := &Stored{Trace: trace.New(d.Header, d.Events, d.Marks), Summary: d.Summary, sources: map[string]map[int]string{}}
+	r := &Stored{
+		Trace:   trace.New(d.Header, d.Events, d.Marks),
+		Summary: d.Summary,
+		sources: map[string]map[int]string{},
+	}
 	for _, l := range d.Sources {
 		if r.sources[l.At.File] == nil {
 			r.sources[l.At.File] = map[int]string{}

@@ -95,7 +95,8 @@ func owners(w *trace.World, e *trace.Event) (n int) {
 }
 
 func size(w *trace.World) int {
-	n := len(w.Keys) + len(w.Truth) + len(w.Holdings) + len(w.Watches) + len(w.Sessions) + len(w.InFlight) + len(w.Violations) + len(w.Trusted)
+	n := len(w.Keys) + len(w.Truth) + len(w.Holdings) + len(w.Watches) + len(w.Sessions) +
+		len(w.InFlight) + len(w.Violations) + len(w.Trusted)
 	for _, a := range w.Actors {
 		n += 1 + len(a.Beliefs)
 	}

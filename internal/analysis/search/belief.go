@@ -155,7 +155,9 @@ func (o Outcome) believesOn(client string, step int) bool {
 	if world := o.Trace.At(step); world.Truth[o.lock()].Owner == client && !probed(o.Story.Base).opaque {
 		return false // the other believer is the mistaken one
 	}
-	answer := firstEvent(o.Trace, func(e *trace.Event) bool { return e.Kind == trace.KindReceive && e.Msg == asked.Msg })
+	answer := firstEvent(o.Trace, func(e *trace.Event) bool {
+		return e.Kind == trace.KindReceive && e.Msg == asked.Msg
+	})
 	end := firstEvent(o.Trace, func(e *trace.Event) bool { return e.Step > step && endsBelief(e, client) })
 	return answer != nil && end != nil && time.Duration(end.At-answer.At) > time.Second
 }

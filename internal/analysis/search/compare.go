@@ -130,7 +130,9 @@ func (j *judge) survey(ctx context.Context, n *Suspect, role Role) *survey {
 	v := &survey{broke: map[string]bool{}, failed: map[string]bool{}}
 	j.surveys[key] = v
 	base := Play(ctx, j.onReference(n, n.workload.Story))
-	alike := slices.DeleteFunc(base.Candidates(key.class), func(c Candidate) bool { return role != anyRole && c.Role != role })
+	alike := slices.DeleteFunc(base.Candidates(key.class), func(c Candidate) bool {
+		return role != anyRole && c.Role != role
+	})
 	alike, _ = sample(alike, surveySize, rand.New(rand.NewPCG(j.opts.Seed, 0)))
 	run := func(i int) Outcome { return Play(ctx, base.Story.With(alike[i].Deviation)) }
 	for _, o := range new(pool).outcomes(ctx, j.opts.workersFor(n.workload), len(alike), run) {

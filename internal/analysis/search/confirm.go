@@ -108,7 +108,15 @@ func (r *reporter) addMishaps(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		f := &Finding{Verdict: n.Verdict, Story: st, File: file, Threshold: -1, Err: n.Err, Line: n.line, setting: n.workload.setting}
+		f := &Finding{
+			Verdict:   n.Verdict,
+			Story:     st,
+			File:      file,
+			Threshold: -1,
+			Err:       n.Err,
+			Line:      n.line,
+			setting:   n.workload.setting,
+		}
 		if !r.anyStuck() {
 			f.Err = cmp.Or(Play(context.WithoutCancel(ctx), st).Err, n.Err)
 		}

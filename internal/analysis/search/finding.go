@@ -79,7 +79,13 @@ var ErrNotRepeatable = errors.New("the story does not repeat: does the lock use 
 // KnownLimit or Unexplained, and File is empty.
 func (s *Shrinker) Finding(ctx context.Context, invariant string) *Finding {
 	o := s.Best
-	f := &Finding{Verdict: Unexplained, Story: o.finite(), Trace: o.Trace, Violation: o.violation(invariant), Threshold: -1}
+	f := &Finding{
+		Verdict:   Unexplained,
+		Story:     o.finite(),
+		Trace:     o.Trace,
+		Violation: o.violation(invariant),
+		Threshold: -1,
+	}
 	if f.Limit = o.Limit(invariant); f.Limit != "" {
 		f.Verdict = KnownLimit
 	}

@@ -83,7 +83,9 @@ func (n *Suspect) ownHarm() i18n.Text {
 
 func (s *incident) twoHolders(lock string) (i18n.Text, bool) {
 	earlier := s.before.Believers(lock)
-	joined := slices.DeleteFunc(s.after.Believers(lock), func(name string) bool { return slices.Contains(earlier, name) })
+	joined := slices.DeleteFunc(s.after.Believers(lock), func(name string) bool {
+		return slices.Contains(earlier, name)
+	})
 	if len(earlier) != 1 || len(joined) != 1 {
 		return i18n.Text{}, false
 	}
@@ -172,7 +174,9 @@ func (s *incident) forgotten(lock string) (i18n.Text, bool) {
 		return i18n.Sprintf("%v goes on waiting although the lock is free", "锁已经空出来了，%v 却还在等", a.Name), true
 	}
 	since := s.last(func(e *trace.Event) bool {
-		return e.Actor == waiters[0] && e.Asks != nil || slices.ContainsFunc(e.Truths, func(t trace.Truth) bool { return t.Lock == lock })
+		return e.Actor == waiters[0] && e.Asks != nil || slices.ContainsFunc(e.Truths, func(t trace.Truth) bool {
+			return t.Lock == lock
+		})
 	})
 	return i18n.Sprintf("%v waits at least %v for the lock %q although it is free", "锁 %[3]v 明明空着，%[1]v 却等了至少 %[2]v",
 		waiters[0], time.Duration(s.event.At-cmp.Or(since, s.event).At), lock), true

@@ -58,7 +58,8 @@ func (r *Report) WriteJSON(w io.Writer, lang i18n.Lang) error {
 	enc := json.NewEncoder(w)
 	enc.SetIndent("", "  ")
 	return enc.Encode(reportJSON{
-		Version: 1, Subject: r.Subject, Reference: r.Reference, Tried: r.Tried, Ending: r.Ending, Unrepeated: r.Unrepeated,
+		Version: 1, Subject: r.Subject, Reference: r.Reference,
+		Tried: r.Tried, Ending: r.Ending, Unrepeated: r.Unrepeated,
 		Outcome: r.Result(), Core: r.Core, Accepted: r.Accepted, Coverage: r.Coverage,
 		Findings: encode(r.Findings, lang), Limits: encode(r.Limits, lang), Stories: encode(r.Stories, lang),
 		Slow: encode(r.Slow, lang),
@@ -70,8 +71,10 @@ func encode(findings []*Finding, lang i18n.Lang) []findingJSON {
 	for _, f := range findings {
 		j := findingJSON{
 			Name: f.Name, Reason: f.Reason, Evidence: evidenceJSON{f.ReferenceRuns, f.Replays},
-			Verdict: f.Verdict, Limit: f.Limit, Classes: classesOf(f.Story), Sentence: f.Sentence(lang), Violation: f.Violation,
-			Deviations: append([]story.Deviation{}, f.Story.Deviations...), Lost: f.Lost, Line: f.Line, Scenario: string(f.Narrated(lang)),
+			Verdict: f.Verdict, Limit: f.Limit, Classes: classesOf(f.Story),
+			Sentence: f.Sentence(lang), Violation: f.Violation,
+			Deviations: append([]story.Deviation{}, f.Story.Deviations...), Lost: f.Lost,
+			Line: f.Line, Scenario: string(f.Narrated(lang)),
 		}
 		j.Difference.Broken, j.Difference.Harmless = f.Difference()
 		if f.Threshold >= 0 {

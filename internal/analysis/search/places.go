@@ -177,7 +177,12 @@ func (c *collector) add(x exchange) {
 }
 
 func (c *collector) point(d story.Deviation) point {
-	p := point{Deviation: d, role: roleOf(&c.world, d.Actor), now: time.Duration(c.world.At), leaseEnd: c.leaseEnds[d.Actor]}
+	p := point{
+		Deviation: d,
+		role:      roleOf(&c.world, d.Actor),
+		now:       time.Duration(c.world.At),
+		leaseEnd:  c.leaseEnds[d.Actor],
+	}
 	if a, ok := c.world.Actor(d.Actor); ok && a.Action != nil {
 		p.verb = a.Action.Verb
 	}

@@ -67,5 +67,7 @@ func sameClass(n *Suspect, f *Finding) bool {
 	if n.faultless() {
 		return len(classes) == 0
 	}
-	return slices.ContainsFunc(n.Story.Deviations, func(d story.Deviation) bool { return slices.Contains(classes, d.Class) })
+	return slices.ContainsFunc(n.Story.Deviations, func(d story.Deviation) bool {
+		return slices.Contains(classes, d.Class)
+	})
 }

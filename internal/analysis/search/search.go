@@ -68,7 +68,13 @@ func New(plan Plan, opts Options) (*Searcher, error) {
 	if plan.Order == nil {
 		plan.Order = AllClasses
 	}
-	s := &Searcher{plan: plan, opts: opts, round: 1, workloads: plan.Workloads, random: *rand.NewPCG(opts.Seed, uint64(opts.Shard))}
+	s := &Searcher{
+		plan:      plan,
+		opts:      opts,
+		round:     1,
+		workloads: plan.Workloads,
+		random:    *rand.NewPCG(opts.Seed, uint64(opts.Shard)),
+	}
 	s.queueSingles()
 	return s, nil
 }

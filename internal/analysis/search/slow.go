@@ -40,7 +40,9 @@ func idle(lock string) func(*trace.World, *trace.Event) bool {
 			released = e.Kind == trace.KindExec && w.Truth[lock].Owner == ""
 		}
 		waits := slices.ContainsFunc(w.Actors, func(a trace.ActorView) bool { return a.Asks == lock })
-		return released && waits && !slices.ContainsFunc(w.Actors, func(a trace.ActorView) bool { return a.State == trace.StatePaused })
+		return released && waits && !slices.ContainsFunc(w.Actors, func(a trace.ActorView) bool {
+			return a.State == trace.StatePaused
+		})
 	}
 }
 

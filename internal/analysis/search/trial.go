@@ -70,7 +70,11 @@ func (w *Workload) firstRound() (out []request) {
 		place, _ := sent.next(e)
 		switch e.Kind {
 		case trace.KindCall:
-			r := request{requestKind: requestKind{call: calls[e.Act().Verb]}, client: e.Actor, began: time.Duration(e.At)}
+			r := request{
+				requestKind: requestKind{call: calls[e.Act().Verb]},
+				client:      e.Actor,
+				began:       time.Duration(e.At),
+			}
 			if r.call == Acquire {
 				attempts[e.Actor]++
 				r.contended = len(w.believers(e.Step)) > 0

@@ -50,7 +50,9 @@ func (w *Workload) witness(o Outcome) []trial {
 func isDownStore(a trace.ActorView) bool { return a.Role == trace.RoleStore && a.Gone() }
 
 func hasWitness(st story.Story) bool {
-	return slices.ContainsFunc(st.Base.Scenario.Clients, func(c script.Client) bool { return c.Name.Text == witnessName })
+	return slices.ContainsFunc(st.Base.Scenario.Clients, func(c script.Client) bool {
+		return c.Name.Text == witnessName
+	})
 }
 
 // withWitness adds a client that asks for the lock at a time, unless the story has one.

@@ -34,7 +34,8 @@ func (s Subject) Workloads(ctx context.Context) ([]*Workload, error) {
 		return s.scenarioWorkloads(ctx)
 	}
 	if _, known := script.Kinds[s.Kind]; !known {
-		return nil, fmt.Errorf("unknown kind of lock %q%s", s.Kind, suggest.DidYouMean(s.Kind, slices.Sorted(maps.Keys(script.Kinds))))
+		near := suggest.DidYouMean(s.Kind, slices.Sorted(maps.Keys(script.Kinds)))
+		return nil, fmt.Errorf("unknown kind of lock %q%s", s.Kind, near)
 	}
 	can, out, err := s.measure(ctx)
 	if err != nil {
@@ -155,7 +156,11 @@ func clientsOnly(s runner.Settings) (runner.Settings, error) {
 	for _, m := range s.Scenario.Members(v.Name.Text, params) {
 		sc.Clients = append(sc.Clients, script.Client{Name: script.Word{Text: m.Name}, Steps: m.Steps})
 		if m.Index > 0 && m.Every != nil {
-			starts = append(starts, story.Deviation{Class: story.Shift, Actor: m.Name, Length: time.Duration(m.Index) * duration(params, m.Every.Text)})
+			starts = append(starts, story.Deviation{
+				Class:  story.Shift,
+				Actor:  m.Name,
+				Length: time.Duration(m.Index) * duration(params, m.Every.Text),
+			})
 		}
 	}
 	s.Scenario, s.Faults = &sc, nil

@@ -57,7 +57,9 @@ func Check(paths ...string) (Report, error) {
 		}
 	}
 	r.Files = len(seen)
-	slices.SortStableFunc(r.Breaches, func(a, b Breach) int { return cmp.Or(cmp.Compare(a.File, b.File), a.Line-b.Line) })
+	slices.SortStableFunc(r.Breaches, func(a, b Breach) int {
+		return cmp.Or(cmp.Compare(a.File, b.File), a.Line-b.Line)
+	})
 	return r, nil
 }
 

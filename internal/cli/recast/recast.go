@@ -67,7 +67,11 @@ func Variants(sc *script.Scenario, name string, set map[string]string, title str
 func recast(sc *script.Scenario, original *script.Variant, set map[string]string, title string) Variant {
 	name, params := original.Name.Text, sc.ParamsOf(original)
 	maps.Copy(params, set)
-	v := Variant{Settings: runner.Settings{Scenario: sc, Variant: name, Params: maps.Clone(set)}, Original: name, Store: sc.StoreOf(params)}
+	v := Variant{
+		Settings: runner.Settings{Scenario: sc, Variant: name, Params: maps.Clone(set)},
+		Original: name,
+		Store:    sc.StoreOf(params),
+	}
 	if v.Unfit = unfit(sc, name, params); params["kind"] == ownlock.Kind {
 		return v
 	}
@@ -99,7 +103,9 @@ func (v *Variant) rename(name string) {
 func (v *Variant) withOneTTL(steps []script.Step) []script.Step {
 	steps = slices.Clone(steps)
 	for i, s := range steps {
-		steps[i].Opts = slices.DeleteFunc(slices.Clone(s.Opts), func(o script.Setting) bool { return o.Name.Text == "ttl" })
+		steps[i].Opts = slices.DeleteFunc(slices.Clone(s.Opts), func(o script.Setting) bool {
+			return o.Name.Text == "ttl"
+		})
 		v.ownTTL = v.ownTTL || len(steps[i].Opts) < len(s.Opts)
 	}
 	return steps

@@ -82,7 +82,9 @@ func (r *run) results() []card {
 
 // execute runs the scenario with further lines, and reports which conditions it meets.
 func (r *run) execute(ctx context.Context, lines, conditions []string) (*runner.Result, map[string]bool, error) {
-	expected := slices.DeleteFunc(slices.Clone(conditions), func(c string) bool { return c == "breaks" || c == "holds" })
+	expected := slices.DeleteFunc(slices.Clone(conditions), func(c string) bool {
+		return c == "breaks" || c == "holds"
+	})
 	for _, c := range expected {
 		lines = append(lines, "expect "+c)
 	}

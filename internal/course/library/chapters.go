@@ -47,7 +47,9 @@ func cachedLesson(id string, lang i18n.Lang) catalog.Lesson {
 // opening the lesson reports the error.
 func lesson(id string, lang i18n.Lang) catalog.Lesson {
 	route := lessons.RouteOf(id)
-	out := catalog.Lesson{ID: id, Title: id, Tour: route.Variants, Messages: route.Messages, Level: levels[lessons.StageOf(id)]}
+	out := catalog.Lesson{
+		ID: id, Title: id, Tour: route.Variants, Messages: route.Messages, Level: levels[lessons.StageOf(id)],
+	}
 	out.Act = slicex.Find(lessons.Acts(), func(a lessons.Act) bool { return a.Lessons[0] == id }).Title(lang)
 	if outline := outlines()[id]; outline != nil {
 		out.Title, out.Variants = outline.Title, slices.Clone(outline.Variants)

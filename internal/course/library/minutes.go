@@ -81,7 +81,8 @@ func materialTime(id string, leg catalog.Leg) time.Duration {
 
 func hasMark(sc *script.Scenario, variant, name string) bool {
 	return name == lessons.Start || slices.ContainsFunc(sc.Marks, func(m script.Mark) bool {
-		return m.Name.Text == name && (len(m.When) == 0 || slices.ContainsFunc(m.When, func(w script.Word) bool { return w.Text == variant }))
+		isVariant := func(w script.Word) bool { return w.Text == variant }
+		return m.Name.Text == name && (len(m.When) == 0 || slices.ContainsFunc(m.When, isVariant))
 	})
 }
 

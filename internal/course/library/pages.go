@@ -30,7 +30,14 @@ func (*Library) Guide(lang i18n.Lang) []catalog.Question {
 }
 
 func guideAnswer(a lessons.Answer) catalog.Answer {
-	return catalog.Answer{Text: a.Text, Next: a.Next, Lesson: a.Lesson, Variant: a.Variant, At: a.At, Changes: (*catalog.Change)(a.Changes)}
+	return catalog.Answer{
+		Text:    a.Text,
+		Next:    a.Next,
+		Lesson:  a.Lesson,
+		Variant: a.Variant,
+		At:      a.At,
+		Changes: (*catalog.Change)(a.Changes),
+	}
 }
 
 // Path implements [catalog.Course].

@@ -96,7 +96,9 @@ func writtenQuestion(r *runner.Result, a script.Ask) question {
 // appendTo adds the question in step order, unless it has no answer or its step is taken.
 func (q question) appendTo(list []catalog.Prediction, r *runner.Result, words lessons.Ask) []catalog.Prediction {
 	p := catalog.Prediction{Mark: q.mark, Event: q.step, Text: words.Text, Answer: words.Find(q.answer), Aside: q.aside}
-	at, taken := slices.BinarySearchFunc(list, q.step, func(p catalog.Prediction, step int) int { return p.Event - step })
+	at, taken := slices.BinarySearchFunc(list, q.step, func(p catalog.Prediction, step int) int {
+		return p.Event - step
+	})
 	if p.Answer < 0 || q.step < 1 || taken {
 		return list
 	}

@@ -64,7 +64,12 @@ func (p probe) firstDifference(own *timeline.Timeline, all map[string]*timeline.
 		if !p.fits(e) {
 			continue
 		}
-		q := question{ask: script.Ask{Subject: p.subject(e)}, step: step, answer: p.answer(own, e), answers: map[string]string{}}
+		q := question{
+			ask:     script.Ask{Subject: p.subject(e)},
+			step:    step,
+			answer:  p.answer(own, e),
+			answers: map[string]string{},
+		}
 		differs := false
 		for variant, t := range all {
 			answer := p.answer(t, e)

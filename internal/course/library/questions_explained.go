@@ -72,7 +72,9 @@ func outcomeStep(t *trace.Trace, s script.Subject) int {
 		}
 	case "value":
 		settles = func(e *trace.Event) bool {
-			return e.Write != nil || slices.ContainsFunc(e.Changes, func(c trace.KeyChange) bool { return c.Key == s.Arg })
+			return e.Write != nil || slices.ContainsFunc(e.Changes, func(c trace.KeyChange) bool {
+				return c.Key == s.Arg
+			})
 		}
 	case "wakeups":
 		settles = func(e *trace.Event) bool { return e.Wake && (s.Actor == "" || e.Actor == s.Actor) }

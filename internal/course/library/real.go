@@ -42,7 +42,8 @@ func openReal(s *reallib.Story, variant string) (*catalog.Recording, error) {
 	}
 	sc := r.Scenario
 	rec := &catalog.Recording{
-		Trace: r.Trace, Texts: map[i18n.Lang]catalog.Explanations{}, Focus: catalog.Focus{Headline: s.Headline, Ending: s.Ending, Pair: s.Pair},
+		Trace: r.Trace, Texts: map[i18n.Lang]catalog.Explanations{},
+		Focus: catalog.Focus{Headline: s.Headline, Ending: s.Ending, Pair: s.Pair},
 		Plans: whatif.Plans(sc, r.Variant, sc.ParamsOf(sc.Variant(r.Variant))),
 	}
 	for _, lang := range lessons.Langs {

@@ -17,7 +17,9 @@ const (
 	lateNotice = "late-notice"
 )
 
-var twoFaultLabels = map[string]i18n.Text{lateWrite: i18n.New("late write", "写入迟到"), lateNotice: i18n.New("late notice", "通知迟到")}
+var twoFaultLabels = map[string]i18n.Text{
+	lateWrite: i18n.New("late write", "写入迟到"), lateNotice: i18n.New("late notice", "通知迟到"),
+}
 
 // twoFaults returns the summary's runs that add two faults to a lock's workload.
 var twoFaults = sync.OnceValue(func() (runs []Evidence) {
@@ -27,7 +29,14 @@ var twoFaults = sync.OnceValue(func() (runs []Evidence) {
 			for _, row := range summary {
 				if slices.ContainsFunc(row.Entries, func(e Entry) bool { return e.Run == name }) {
 					base := l.Cells[0].Runs[0].Base + lines
-					runs = append(runs, Evidence{Name: name, Kind: l.Kind, Fault: fault, Invariant: invariant, Sentence: sentence, Base: base})
+					runs = append(runs, Evidence{
+						Name:      name,
+						Kind:      l.Kind,
+						Fault:     fault,
+						Invariant: invariant,
+						Sentence:  sentence,
+						Base:      base,
+					})
 				}
 			}
 		}

@@ -16,7 +16,8 @@ import (
 
 var kinds = map[string]agenda.Kind{
 	"slide": agenda.Talk, "exercise": agenda.Room, "quiz": agenda.Quiz, "legend": agenda.Legend,
-	"幻灯片": agenda.Talk, "标题": agenda.Talk, "练习": agenda.Room, "测验": agenda.Quiz, "小测验": agenda.Quiz, "图例": agenda.Legend,
+	"幻灯片": agenda.Talk, "标题": agenda.Talk, "练习": agenda.Room,
+	"测验": agenda.Quiz, "小测验": agenda.Quiz, "图例": agenda.Legend,
 }
 
 const quotes = `"'“”‘’「」`
@@ -48,7 +49,9 @@ func (it *item) parseSubject(text string) error {
 	if it.kind != agenda.Lesson {
 		list = slices.DeleteFunc(split(" "+rest, sourceEnd), func(s string) bool { return strings.TrimSpace(s) == "" })
 	}
-	if it.transfers = it.kind == agenda.Quiz && len(list) == 1 && slices.Equal(words(strings.ToLower(list[0])), []string{"transfer"}); it.transfers {
+	it.transfers = it.kind == agenda.Quiz && len(list) == 1 &&
+		slices.Equal(words(strings.ToLower(list[0])), []string{"transfer"})
+	if it.transfers {
 		return nil
 	}
 	if it.kind == agenda.Legend && len(list) > 0 {
@@ -88,7 +91,8 @@ func parseSource(text string) (source, error) {
 		return source{}, errors.New("nothing follows the minutes: name a lesson, a .scn file, slide, exercise or quiz")
 	}
 	if !strings.Contains(all[0], "/") && !library.IsCourseNumber(all[0]) {
-		if near := suggest.DidYouMean(all[0], slices.Sorted(maps.Keys(kinds))); near != "" && kinds[strings.ToLower(all[0])] == agenda.Lesson {
+		near := suggest.DidYouMean(all[0], slices.Sorted(maps.Keys(kinds)))
+		if near != "" && kinds[strings.ToLower(all[0])] == agenda.Lesson {
 			return source{}, fmt.Errorf("unknown word %q%s", all[0], near)
 		}
 		return source{}, fmt.Errorf(`%q is neither a lesson, such as redis/02, nor a .scn file; a heading follows the word "slide"`, text)

@@ -15,7 +15,9 @@ func chooseVotes(runs []agenda.Showing, src source, lang i18n.Lang) error {
 	for i := range runs {
 		r := &runs[i]
 		all := catalog.TextIn(r.Recording, lang).Predictions
-		marked := slices.ContainsFunc(src.votes, func(name string) bool { return strings.EqualFold(name, r.Variant.Name) })
+		marked := slices.ContainsFunc(src.votes, func(name string) bool {
+			return strings.EqualFold(name, r.Variant.Name)
+		})
 		switch {
 		case marked && len(all) == 0:
 			return noQuestion(source{name: src.name, variants: []string{r.Variant.Name}}, nil)

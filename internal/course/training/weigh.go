@@ -56,7 +56,13 @@ func (w *weigher) outline(r *agenda.Showing) outline {
 	for _, q := range r.Asks {
 		opening = min(opening, q.Event-1)
 	}
-	o := outline{tl: tl, stops: route.Stops(tl, questions, opening), decisive: []int{opening}, outcome: -1, votes: r.Asks}
+	o := outline{
+		tl:       tl,
+		stops:    route.Stops(tl, questions, opening),
+		decisive: []int{opening},
+		outcome:  -1,
+		votes:    r.Asks,
+	}
 	last := o.stops[len(o.stops)-1]
 	if len(questions) == 0 {
 		o.decisive = append(o.decisive, last)

@@ -99,7 +99,9 @@ func otherViolation(base, t *trace.Trace) (text i18n.Text) {
 // involved returns the clients that a violation names, in its order.
 func involved(t *trace.Trace, v trace.StepViolation) (clients []string) {
 	for todo := []trace.Fact{v.Fact}; len(todo) > 0; todo = append(todo[1:], todo[0].Args()...) {
-		if name := todo[0].String(); slices.ContainsFunc(t.Header().Actors, func(a trace.Actor) bool { return a.Name == name && a.Role == trace.RoleClient }) {
+		name := todo[0].String()
+		isClient := func(a trace.Actor) bool { return a.Name == name && a.Role == trace.RoleClient }
+		if slices.ContainsFunc(t.Header().Actors, isClient) {
 			clients = append(clients, name)
 		}
 	}

@@ -21,7 +21,9 @@ type length struct {
 // Where the scenario has a fixed end, the fault is over by then.
 func (m *menu) lengths(client string, at time.Duration) []length {
 	rest := time.Duration(m.run.Header().End) - at
-	out := slices.DeleteFunc(m.byLease(client, at), func(l length) bool { return m.x.settings.Scenario.Until != nil && l.d >= rest })
+	out := slices.DeleteFunc(m.byLease(client, at), func(l length) bool {
+		return m.x.settings.Scenario.Until != nil && l.d >= rest
+	})
 	if len(out) > 0 {
 		return out
 	}

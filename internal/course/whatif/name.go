@@ -86,7 +86,9 @@ func (x *Experiment) predicate(f script.Fault) i18n.Text {
 	if search.ClassOfFault(form).Predicates[form].IsZero() || f.OnMessage() && isNotification(f.Place.Command.Text) {
 		form = f.Kind.Text
 	}
-	details := search.Details{Peers: side(f.Sides[1]), Until: x.value(f.Until), Length: x.length(f), Every: x.value(f.Every)}
+	details := search.Details{
+		Peers: side(f.Sides[1]), Until: x.value(f.Until), Length: x.length(f), Every: x.value(f.Every),
+	}
 	return details.Fill(search.ClassOfFault(form).Predicates[form])
 }
 

@@ -87,7 +87,11 @@ func (m *menu) ranged(ctx context.Context, lengths []length, write func(time.Dur
 		if len(faults) > 1 {
 			text = i18n.Sprintf("%v and %v after %v", "%[1]v，%[3]v 后%[2]v", text, m.x.predicate(faults[1]), l.d)
 		}
-		option := catalog.OfferOption{Text: catalog.TranslationsOf(text), Note: catalog.TranslationsOf(l.note), Change: m.x.plus(change).change}
+		option := catalog.OfferOption{
+			Text:   catalog.TranslationsOf(text),
+			Note:   catalog.TranslationsOf(l.note),
+			Change: m.x.plus(change).change,
+		}
 		if l.d > 0 {
 			option.Length = i18n.Duration(l.d)
 		}
@@ -167,7 +171,8 @@ func (m *menu) untouched(client string, p *script.Place) bool {
 func (m *menu) restarts(server string, from, to time.Duration) bool {
 	return slices.ContainsFunc(m.faults(), func(f script.Fault) bool {
 		at := m.x.value(f.At)
-		return f.Target.Text == server && from <= at && at <= to && slices.Contains([]string{"kill", "vanish", "restart"}, f.Kind.Text)
+		stops := slices.Contains([]string{"kill", "vanish", "restart"}, f.Kind.Text)
+		return stops && f.Target.Text == server && from <= at && at <= to
 	})
 }
 

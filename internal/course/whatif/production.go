@@ -44,7 +44,9 @@ func Open(ctx context.Context, sc *script.Scenario, variant string, change catal
 // missedPlaces returns the added faults whose request the run never sends. It reports false if
 // the run fails.
 func (x *Experiment) missedPlaces(ctx context.Context) (missed []string, ok bool) {
-	placed := slices.DeleteFunc(slices.Clone(x.settings.Faults), func(text string) bool { return x.parse(text)[0].Place == nil })
+	placed := slices.DeleteFunc(slices.Clone(x.settings.Faults), func(text string) bool {
+		return x.parse(text)[0].Place == nil
+	})
 	if len(placed) == 0 {
 		return nil, true
 	}
@@ -53,7 +55,9 @@ func (x *Experiment) missedPlaces(ctx context.Context) (missed []string, ok bool
 		return nil, false
 	}
 	return slices.DeleteFunc(placed, func(text string) bool {
-		return !slices.ContainsFunc(r.Missed, func(e script.Error) bool { return strings.HasSuffix(e.File, strconv.Quote(text)) })
+		return !slices.ContainsFunc(r.Missed, func(e script.Error) bool {
+			return strings.HasSuffix(e.File, strconv.Quote(text))
+		})
 	}), true
 }
 

@@ -95,7 +95,9 @@ func firstDifference(base, changed *trace.Trace) int {
 // newViolations returns the violations in t of rules that hold in base.
 func newViolations(base, t *trace.Trace) []trace.StepViolation {
 	known := base.Broken()
-	return slices.DeleteFunc(slices.Clone(t.Violations()), func(v trace.StepViolation) bool { return slices.Contains(known, v.Invariant) })
+	return slices.DeleteFunc(slices.Clone(t.Violations()), func(v trace.StepViolation) bool {
+		return slices.Contains(known, v.Invariant)
+	})
 }
 
 func topic(invariant string) check.Topic {

@@ -61,7 +61,9 @@ func titleOf(text string) string {
 
 // stemOf returns a file name without extension that needs no quotes.
 func stemOf(title string) string {
-	words := strings.FieldsFunc(strings.ToLower(title), func(r rune) bool { return !unicode.In(r, unicode.L, unicode.N) })
+	words := strings.FieldsFunc(strings.ToLower(title), func(r rune) bool {
+		return !unicode.In(r, unicode.L, unicode.N)
+	})
 	stem := []rune(strings.Join(words, "-"))
 	return cmp.Or(strings.TrimRight(string(stem[:min(len(stem), maxStem)]), "-"), "variant")
 }

@@ -154,7 +154,9 @@ func (s *Search) counts(o search.Outcome, invariant string) bool {
 }
 
 func (s *Search) shrinker(n *search.Suspect) *search.Shrinker {
-	return &search.Shrinker{Best: n.Outcome, Run: s.run, Fails: func(o search.Outcome) bool { return s.counts(o, n.Invariant) }}
+	return &search.Shrinker{
+		Best: n.Outcome, Run: s.run, Fails: func(o search.Outcome) bool { return s.counts(o, n.Invariant) },
+	}
 }
 
 // finding makes each fault end as early and begin as late as it can, and describes the result.

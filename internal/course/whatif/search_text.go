@@ -85,7 +85,9 @@ func (s *Search) onlyData() i18n.Text {
 // endOfRound sums up the rounds so far.
 func (s *Search) endOfRound(more bool) *catalog.SearchResult {
 	p, tried := s.progress, s.searcher.Tried()
-	r := &catalog.SearchResult{Title: catalog.TranslationsOf(i18n.New("This run did not break", "这次运行没有出错")), More: more}
+	r := &catalog.SearchResult{
+		Title: catalog.TranslationsOf(i18n.New("This run did not break", "这次运行没有出错")), More: more,
+	}
 	var text i18n.Text
 	if len(s.found) > 0 {
 		r.Title = catalog.TranslationsOf(i18n.New("No other way found", "没有找到别的办法"))
@@ -111,5 +113,9 @@ func (s *Search) stopped() *catalog.SearchResult {
 	if len(s.found) > 0 {
 		text = i18n.New("No other way found so far.", "目前还没有找到别的办法。")
 	}
-	return &catalog.SearchResult{Title: catalog.TranslationsOf(i18n.Sprintf("Stopped after %v runs", "运行 %v 次后停止", s.progress.Runs)), Text: catalog.TranslationsOf(text), More: true}
+	return &catalog.SearchResult{
+		Title: catalog.TranslationsOf(i18n.Sprintf("Stopped after %v runs", "运行 %v 次后停止", s.progress.Runs)),
+		Text:  catalog.TranslationsOf(text),
+		More:  true,
+	}
 }

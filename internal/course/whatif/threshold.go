@@ -109,7 +109,9 @@ func (x *Experiment) paramThreshold(ctx context.Context, name string) (*catalog.
 
 // firstThatMatters tries lengths in order, and bisects between the first that matters and the
 // one before it, which is harmless at first. If none matters, it returns the last one.
-func firstThatMatters(harmless time.Duration, lengths []time.Duration, matters func(time.Duration) bool) (d time.Duration, found bool) {
+func firstThatMatters(
+	harmless time.Duration, lengths []time.Duration, matters func(time.Duration) bool,
+) (d time.Duration, found bool) {
 	for _, d := range lengths {
 		if matters(d) {
 			return search.BisectLength(harmless, d, matters), true

@@ -27,7 +27,11 @@ const (
 // variant. The errors are those of [Experiment.Run].
 func (x *Experiment) Try(ctx context.Context, base *catalog.Recording) (*catalog.Trial, error) {
 	if x.lacking != "" { // the effect of the change must not include that of the other lock
-		unchanged := runner.Settings{Scenario: x.settings.Scenario, Variant: x.settings.Variant, Params: productionParams(x.settings.Params["kind"])}
+		unchanged := runner.Settings{
+			Scenario: x.settings.Scenario,
+			Variant:  x.settings.Variant,
+			Params:   productionParams(x.settings.Params["kind"]),
+		}
 		r, err := unchanged.Run(ctx)
 		if err != nil {
 			return nil, err
@@ -54,8 +58,9 @@ func (x *Experiment) Try(ctx context.Context, base *catalog.Recording) (*catalog
 	}
 	t.Effect = catalog.TranslationsOf(join(" ", "", x.Notice(), summary))
 	t.Recording = &catalog.Recording{
-		Trace: x.withChangeMark(r.Trace, t.Step), Texts: map[i18n.Lang]catalog.Explanations{}, Mistake: textbook.Mistake(x.params()["kind"]),
-		Plans: Plans(x.settings.Scenario, r.Variant, x.params()), Params: x.params(), Focus: x.focus(base.Focus),
+		Trace: x.withChangeMark(r.Trace, t.Step), Texts: map[i18n.Lang]catalog.Explanations{},
+		Mistake: textbook.Mistake(x.params()["kind"]),
+		Plans:   Plans(x.settings.Scenario, r.Variant, x.params()), Params: x.params(), Focus: x.focus(base.Focus),
 	}
 	for lang, text := range base.Texts {
 		t.Recording.Texts[lang] = x.changedText(text, t, lang)

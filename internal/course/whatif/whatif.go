@@ -106,7 +106,9 @@ func (x *Experiment) plus(texts ...string) *Experiment {
 // withParam returns the experiment with another value for a parameter, unchecked.
 func (x *Experiment) withParam(name, value string) *Experiment {
 	y := x.plus()
-	y.change.Set = slices.DeleteFunc(slices.Clone(x.change.Set), func(s string) bool { return strings.HasPrefix(s, name+"=") })
+	y.change.Set = slices.DeleteFunc(slices.Clone(x.change.Set), func(s string) bool {
+		return strings.HasPrefix(s, name+"=")
+	})
 	y.change.Set = append(y.change.Set, name+"="+value)
 	y.settings.Params, y.baseEnd = maps.Clone(x.settings.Params), new(atomic.Int64)
 	y.settings.Params[name] = value

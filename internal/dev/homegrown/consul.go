@@ -28,7 +28,9 @@ func within(ctx context.Context) *api.WriteOptions { return new(api.WriteOptions
 func (c *consulClaim) take(ctx context.Context) (bool, error) {
 	alive, err := c.keepAlive(ctx)
 	if err == nil && !alive {
-		entry := &api.SessionEntry{TTL: c.cfg.TTL.String(), Behavior: api.SessionBehaviorDelete, LockDelay: time.Millisecond}
+		entry := &api.SessionEntry{
+			TTL: c.cfg.TTL.String(), Behavior: api.SessionBehaviorDelete, LockDelay: time.Millisecond,
+		}
 		if c.cfg.Mistake == SessionWithoutTTL {
 			entry.TTL = ""
 		}

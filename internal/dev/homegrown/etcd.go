@@ -12,7 +12,13 @@ import (
 // Etcd returns a lock on the key "/mutex/NAME", with an etcd lease for each attempt.
 func Etcd(store etcdlock.Store, cfg Config) lock.Locker {
 	return &locker{cfg, func(key, owner string) claim {
-		c := &etcdClaim{store: store, cfg: cfg, key: "/mutex/" + key, owner: owner, id: etcdlock.LeaseID(rand.Int64() | 1)}
+		c := &etcdClaim{
+			store: store,
+			cfg:   cfg,
+			key:   "/mutex/" + key,
+			owner: owner,
+			id:    etcdlock.LeaseID(rand.Int64() | 1),
+		}
 		return claim{take: c.take, renew: c.renew, free: c.free}
 	}}
 }

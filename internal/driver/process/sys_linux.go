@@ -22,7 +22,8 @@ func transfer(call uintptr, fd int, data []byte) (int, error) {
 func pollNow(fds ...unix.PollFd) bool {
 	for {
 		var none unix.Timespec
-		n, _, errno := unix.RawSyscall6(unix.SYS_PPOLL, uintptr(unsafe.Pointer(&fds[0])), uintptr(len(fds)), uintptr(unsafe.Pointer(&none)), 0, 0, 0)
+		n, _, errno := unix.RawSyscall6(unix.SYS_PPOLL,
+			uintptr(unsafe.Pointer(&fds[0])), uintptr(len(fds)), uintptr(unsafe.Pointer(&none)), 0, 0, 0)
 		if errno != unix.EINTR {
 			return errno == 0 && n > 0
 		}

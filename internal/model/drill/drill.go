@@ -74,7 +74,9 @@ func Mock(cards []catalog.Card, state func(card int) Mastery, random func(n int)
 	}
 	asked := map[string]int{} // by subject
 	for minutes := MockMinutes; ; {
-		left = slices.DeleteFunc(left, func(card int) bool { return Minutes(cards, card) > minutes || slices.Contains(mock, card) })
+		left = slices.DeleteFunc(left, func(card int) bool {
+			return Minutes(cards, card) > minutes || slices.Contains(mock, card)
+		})
 		if len(left) == 0 {
 			slices.Sort(mock)
 			return mock

@@ -36,8 +36,10 @@ var (
 
 // rooms holds the incidents that are beats. The others lie where their time puts them.
 var rooms = map[scene.IncidentKind]room{
-	scene.IncidentCrash: decisive, scene.IncidentPause: cause, scene.IncidentFault: cause, scene.IncidentPromotion: cause,
-	scene.IncidentDecisive: change, scene.IncidentExpiry: change, scene.IncidentWrite: change, scene.IncidentBlocked: change,
+	scene.IncidentCrash: decisive, scene.IncidentPause: cause,
+	scene.IncidentFault: cause, scene.IncidentPromotion: cause,
+	scene.IncidentDecisive: change, scene.IncidentExpiry: change,
+	scene.IncidentWrite: change, scene.IncidentBlocked: change,
 	scene.IncidentRepair: glance, scene.IncidentExit: decisive,
 }
 
@@ -70,7 +72,8 @@ func (s Scale) beats() []beat {
 	s.addRows(func(step int, r room) { add(step, r, 0) })
 	s.addQueues(func(step int, r room) { add(step, r, 0) })
 	for _, g := range s.run.Ghosts {
-		if step := sort.Search(len(s.run.Steps), func(i int) bool { return s.run.Steps[i].At >= g.Due }); g.Step <= s.Last && step > g.Step {
+		step := sort.Search(len(s.run.Steps), func(i int) bool { return s.run.Steps[i].At >= g.Due })
+		if g.Step <= s.Last && step > g.Step {
 			all = append(all, beat{cause.or(room{before: 15}), step, g.Due, 0, g.Step > s.StoryEnd})
 		}
 	}

@@ -58,7 +58,9 @@ func (p planner) addGauges() {
 			style = StyleGauge
 		}
 		for i, l := range g.Leases {
-			level := func(at float64) Point { return Point{Row: p.gaugeRow(g.Lane, g.Level(&l, at)), At: at, Lane: g.Lane} }
+			level := func(at float64) Point {
+				return Point{Row: p.gaugeRow(g.Lane, g.Level(&l, at)), At: at, Lane: g.Lane}
+			}
 			tone, until := scene.ToneTruth, l.Expires
 			if until == 0 {
 				tone, until = scene.ToneWrong, last

@@ -20,25 +20,43 @@ const (
 
 // Legend explains the signs that have no label of their own, or not everywhere.
 var Legend = []Key{
-	{[]Style{StyleLock, StyleShare, StyleHeld, StyleFirstHeld}, Shape{Glyph: "m2 0h20", Stroke: "truth", Width: 5}, i18n.New("the lock", "锁")},
+	{
+		[]Style{StyleLock, StyleShare, StyleHeld, StyleFirstHeld},
+		Shape{Glyph: "m2 0h20", Stroke: "truth", Width: 5},
+		i18n.New("the lock", "锁"),
+	},
 	{[]Style{StyleHolds, StyleRead, StyleWrite}, Shape{Glyph: sampleBar, Fill: "belief-tint", Stroke: "belief", Width: 1.5},
 		i18n.New("believes it has the lock", "认为自己持有锁")},
 	{[]Style{StyleWrong}, Shape{Glyph: sampleBar + "m0 12l8-12m0 12l8-12m0 12l8-12", Fill: "wrong-tint", Stroke: "wrong", Width: 1.5},
 		i18n.New("wrongly believes it", "误以为持有锁")},
 	{[]Style{StyleWorks}, Shape{Glyph: sampleBar, Fill: "wrong-tint", Stroke: "wrong", Width: 1.5},
 		i18n.New("busy without the lock", "没有锁，事情未完")},
-	{[]Style{StyleWaits}, Shape{Glyph: "m1 0h23", Stroke: "quiet", Width: 2.5, Dashes: "0.5 6"}, i18n.New("waits", "等待")},
-	{[]Style{StyleTransaction}, Shape{Glyph: "m2 0h20", Stroke: toneFar, Width: 5}, i18n.New("an open transaction", "未结束的事务")},
+	{
+		[]Style{StyleWaits},
+		Shape{Glyph: "m1 0h23", Stroke: "quiet", Width: 2.5, Dashes: "0.5 6"},
+		i18n.New("waits", "等待"),
+	},
+	{
+		[]Style{StyleTransaction},
+		Shape{Glyph: "m2 0h20", Stroke: toneFar, Width: 5},
+		i18n.New("an open transaction", "未结束的事务"),
+	},
 	{[]Style{StyleGauge, StyleServerGauge}, Shape{Glyph: "m0 6v-12l24 12z", Fill: "truth", Opacity: gaugeOpacity, Stroke: "truth", Width: 1.5},
 		i18n.New("time left", "剩余时间")},
 	{[]Style{StylePath}, Shape{Glyph: sampleArrow, Stroke: "fault", Width: 2.5}, i18n.New("a slow message", "迟到的消息")},
-	{[]Style{StyleGhost, StyleGhostCopy}, Shape{Glyph: "h24", Stroke: "fault", Width: 2, Dashes: ghostDashes}, i18n.New("did not happen", "没有发生")},
+	{
+		[]Style{StyleGhost, StyleGhostCopy},
+		Shape{Glyph: "h24", Stroke: "fault", Width: 2, Dashes: ghostDashes},
+		i18n.New("did not happen", "没有发生"),
+	},
 	{[]Style{StyleWatch}, Shape{Glyph: sampleArrow, Stroke: "belief", Width: 1.8}, i18n.New("a watch", "监听")},
 }
 
 // Keys returns the entries of the legend for the signs up to a step.
 func (f *Figure) Keys(step int) []Key {
 	return slices.DeleteFunc(slices.Clone(Legend), func(k Key) bool {
-		return !slices.ContainsFunc(f.Signs, func(s Sign) bool { return s.Step <= step && slices.Contains(k.Styles, s.Style) })
+		return !slices.ContainsFunc(f.Signs, func(s Sign) bool {
+			return s.Step <= step && slices.Contains(k.Styles, s.Style)
+		})
 	})
 }

@@ -111,5 +111,7 @@ func (p planner) addCommands() {
 		count := len(groups[g])
 		p.Commands = append(p.Commands, Command{i, count, count == 1 && !s.Reply.IsZero() && !p.Busy})
 	}
-	slices.SortStableFunc(p.Commands, func(a, b Command) int { return cmp.Or(ranks[b.Step]-ranks[a.Step], b.Count-a.Count) })
+	slices.SortStableFunc(p.Commands, func(a, b Command) int {
+		return cmp.Or(ranks[b.Step]-ranks[a.Step], b.Count-a.Count)
+	})
 }

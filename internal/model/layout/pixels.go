@@ -219,7 +219,11 @@ const (
 )
 
 var (
-	atTurn = []Spot{{At: AtTurn, DX: 0.5, Row: Row{DY: 0.8}}, {At: AtTurn, DX: 0.5}, {At: AtTurn, DX: 0.5, Row: Row{DY: 2}}}
+	atTurn = []Spot{
+		{At: AtTurn, DX: 0.5, Row: Row{DY: 0.8}},
+		{At: AtTurn, DX: 0.5},
+		{At: AtTurn, DX: 0.5, Row: Row{DY: 2}},
+	}
 	atTip  = []Spot{{At: AtTip, DX: -0.5, Anchor: 1}, {At: AtTip, DX: 0.5}}
 	atTail = []Spot{{At: AtTurn, DX: 0.3, Row: Row{DY: -0.8}}} // of a straight arrow
 	// The label of a watch that has ended must not slide on to what follows.
@@ -256,8 +260,9 @@ var Pixels = map[Style]PixelLook{
 	StyleShare:      {Shapes: []Shape{{Stroke: "truth", Width: 4}}},
 	StyleFreeStrand: {Part: PartStrand},
 	StyleBarredStrand: {
-		Part: PartStrand, Shapes: []Shape{{Height: 0.7, Fill: "truth", Opacity: gaugeOpacity, Stroke: "truth", Width: 1.5}},
-		Bold: true, Ground: "plate", Spots: []Spot{{At: Inside, DX: 0.6}, present(1.2), along(Row{DY: -1.2}, 0.3)},
+		Part:   PartStrand,
+		Shapes: []Shape{{Height: 0.7, Fill: "truth", Opacity: gaugeOpacity, Stroke: "truth", Width: 1.5}},
+		Bold:   true, Ground: "plate", Spots: []Spot{{At: Inside, DX: 0.6}, present(1.2), along(Row{DY: -1.2}, 0.3)},
 	},
 	StyleHeap:       {Part: PartHeap},
 	StyleWrongCrowd: {Bold: true, Ground: "plate", Spots: []Spot{{Row: above, At: AtEnd, Anchor: 1, Open: true}}},
@@ -271,10 +276,20 @@ var Pixels = map[Style]PixelLook{
 	StyleAlarm: {OverLines: true, Size: 0.82, Bold: true, Ground: "plate", Spots: []Spot{
 		present(1.1), present(0.4), {At: Inside, DX: 0.9, Anchor: 1, Open: true},
 	}},
-	StyleWoken:    {OverLines: true, Size: 1.45, Bold: true, Spots: []Spot{present(0.9), {At: AtEnd, Anchor: 1, Open: true}}},
-	StyleWaiting:  {OverLines: true, Size: 0.95, Bold: true, Ground: "bare", Spots: []Spot{onHeap, present(1.2)}},
-	StyleUnderWay: {OfMessage: true, Bold: true, Ground: "plate", Spots: []Spot{{Row: Row{DY: -0.5}, At: AtEnd, DX: 2.2, Open: true}}},
-	StyleFree:     {Late: true, Bold: true, Cut: toFit, Spots: []Spot{present(1.7)}},
+	StyleWoken: {
+		OverLines: true,
+		Size:      1.45,
+		Bold:      true,
+		Spots:     []Spot{present(0.9), {At: AtEnd, Anchor: 1, Open: true}},
+	},
+	StyleWaiting: {OverLines: true, Size: 0.95, Bold: true, Ground: "bare", Spots: []Spot{onHeap, present(1.2)}},
+	StyleUnderWay: {
+		OfMessage: true,
+		Bold:      true,
+		Ground:    "plate",
+		Spots:     []Spot{{Row: Row{DY: -0.5}, At: AtEnd, DX: 2.2, Open: true}},
+	},
+	StyleFree: {Late: true, Bold: true, Cut: toFit, Spots: []Spot{present(1.7)}},
 
 	// Causes.
 	StyleServerGauge: {Line: gaugeLine},
@@ -316,7 +331,9 @@ var Pixels = map[Style]PixelLook{
 	StyleCrashed: {Shapes: []Shape{{Stroke: "page", Width: 3}}},
 	StylePaused: {
 		OverLines: true, Bold: true, Spots: slices.Concat(beside(above), beside(below)),
-		Shapes: append(glyph(bolt, above), Shape{Height: 1.16, Fill: "quiet", Opacity: 0.35, Stroke: "text", Width: 1.5}),
+		Shapes: append(glyph(bolt, above), Shape{
+			Height: 1.16, Fill: "quiet", Opacity: 0.35, Stroke: "text", Width: 1.5,
+		}),
 	},
 	StyleChore:       {Shapes: []Shape{{Stroke: "quiet", Width: 2}}},
 	StyleTransaction: {Shapes: []Shape{{Row: transactions, Stroke: toneFar, Width: 5}}},
@@ -332,7 +349,8 @@ var Pixels = map[Style]PixelLook{
 		Shapes: []Shape{{Stroke: "tone", Width: 6}},
 	},
 	StyleCopy: {
-		OverLines: true, Bold: true, Ground: "bare", Spots: []Spot{{At: Inside, DX: 0.2}, {At: Along, DX: 0.2, Open: true}},
+		OverLines: true, Bold: true,
+		Ground: "bare", Spots: []Spot{{At: Inside, DX: 0.2}, {At: Along, DX: 0.2, Open: true}},
 		Shapes: []Shape{{Height: 0.75, Fill: "truth-tint", Stroke: "truth", Width: 1.2}},
 	},
 
@@ -345,7 +363,11 @@ var Pixels = map[Style]PixelLook{
 	StylePromoted: { // the new primary's next key lies to the right
 		Bold: true, Ground: "plate", Shapes: glyph(triangle, level), Spots: []Spot{{At: AtStart, DX: -0.5, Anchor: 1}},
 	},
-	StyleToken: {Bold: true, Roomy: true, Spots: slices.Concat(beside(above), []Spot{{Row: below, At: AtStart, DX: 0.5}})},
+	StyleToken: {
+		Bold:  true,
+		Roomy: true,
+		Spots: slices.Concat(beside(above), []Spot{{Row: below, At: AtStart, DX: 0.5}}),
+	},
 	StyleRefused: {
 		Roomy: true, Apart: 0.7, Spots: over(Row{DY: 0.9}, Row{DY: -0.9}),
 		Shapes: ringShapes,
@@ -374,7 +396,11 @@ var Pixels = map[Style]PixelLook{
 	// Names of lines and bars.
 	StyleFirstHeld: heldLook(Spot{At: AtStart, DX: -0.6, Anchor: 1}),
 	StyleHeld:      heldLook(),
-	StyleLock:      {Late: true, Bold: true, Ground: "plate", Cut: 16, Once: true, Spots: []Spot{{At: Inside, DX: 1.6}}},
-	StyleGap:       {Bold: true, Ground: "bare", Spots: []Spot{{At: Inside, DX: 0.3}, {Row: below, At: AtEnd, Anchor: 1}}},
-	StyleAction:    {Late: true, Cut: 14, Roomy: true, Spots: []Spot{along(above, 0)}},
+	StyleLock: {
+		Late: true, Bold: true, Ground: "plate", Cut: 16, Once: true, Spots: []Spot{{At: Inside, DX: 1.6}},
+	},
+	StyleGap: {
+		Bold: true, Ground: "bare", Spots: []Spot{{At: Inside, DX: 0.3}, {Row: below, At: AtEnd, Anchor: 1}},
+	},
+	StyleAction: {Late: true, Cut: 14, Roomy: true, Spots: []Spot{along(above, 0)}},
 }

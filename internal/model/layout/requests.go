@@ -87,7 +87,15 @@ func (p planner) arrowOf(in scene.Incident) []Point {
 // during that step. It reports false if there is none, or another sign shows it.
 func (f *Figure) Passing(step int) (Sign, bool) {
 	s := f.Scene.Steps[step]
-	sign := Sign{Style: StyleLeaving, Rank: RankMinor, Lane: s.Lane, To: s.Peer, Step: step, End: step, Steps: []int{step}}
+	sign := Sign{
+		Style: StyleLeaving,
+		Rank:  RankMinor,
+		Lane:  s.Lane,
+		To:    s.Peer,
+		Step:  step,
+		End:   step,
+		Steps: []int{step},
+	}
 	if s.Kind == trace.KindExec {
 		sign.Style, sign.Lane, sign.To = StyleRequest, s.Peer, s.Lane
 	} else if s.Flight == 0 {

@@ -32,7 +32,8 @@ func Panels(j *catalog.Java) []Panel {
 	}
 	mistake, cure := panel(i18n.New("The mistake", "错误写法"), j.Mistake), panel(i18n.New("The cure", "正确写法"), j.Cure)
 	mistake.Wrong = true
-	if a, b := unmatched(mistake.Rows, cure.Rows), unmatched(cure.Rows, mistake.Rows); 2*len(a) < len(mistake.Rows) && 2*len(b) < len(cure.Rows) {
+	a, b := unmatched(mistake.Rows, cure.Rows), unmatched(cure.Rows, mistake.Rows)
+	if 2*len(a) < len(mistake.Rows) && 2*len(b) < len(cure.Rows) {
 		for _, row := range append(a, b...) {
 			row.Changed = true
 		}

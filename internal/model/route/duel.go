@@ -53,7 +53,9 @@ func dialScreen(round string) *Screen {
 
 func stopScreens(r *catalog.Round) (screens []*Screen) {
 	for i := range r.Positions[r.Shown].Stops {
-		screens = append(screens, &Screen{ID: ID(fmt.Sprintf("why %d %s", i, r.Name)), Kind: KindWhy, Round: r.Name, Stop: i})
+		screens = append(screens, &Screen{
+			ID: ID(fmt.Sprintf("why %d %s", i, r.Name)), Kind: KindWhy, Round: r.Name, Stop: i,
+		})
 	}
 	return screens
 }
@@ -63,7 +65,9 @@ func mendPart(d *catalog.Duel) *part {
 	choice := &Screen{ID: "mend", Kind: KindMend}
 	p := &part{screens: []*Screen{choice}, enter: Edge{To: choice.ID, Label: labelMend}, back: []*Way{&choice.Back}}
 	for i, patch := range d.Patches {
-		verdict := &Screen{ID: ID(fmt.Sprintf("verdict %d", i)), Kind: KindVerdict, Patch: i, Back: Way{{To: choice.ID}}}
+		verdict := &Screen{
+			ID: ID(fmt.Sprintf("verdict %d", i)), Kind: KindVerdict, Patch: i, Back: Way{{To: choice.ID}},
+		}
 		choice.Choices = append(choice.Choices, Edge{To: verdict.ID, Label: labelTryPatch})
 		p.screens = append(p.screens, verdict)
 		if patch.Right {

@@ -63,7 +63,12 @@ func (p *played) sum() verdict {
 	if !ok || t.last == nil {
 		return verdict{}
 	}
-	v := verdict{ask: clipf("What is the %s in the end?", "%s 最后是多少？", t.name), value: number(t.is), wrong: t.is != t.wanted, step: t.last.step}
+	v := verdict{
+		ask:   clipf("What is the %s in the end?", "%s 最后是多少？", t.name),
+		value: number(t.is),
+		wrong: t.is != t.wanted,
+		step:  t.last.step,
+	}
 	if t.overwritten != "" {
 		v.value, v.wrong = clipf("%d, without %s's update", "%d，丢了 %s 的更新", t.is, t.overwritten), true
 	} else if v.wrong {

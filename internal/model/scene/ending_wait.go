@@ -71,7 +71,12 @@ func (p *played) attempt() verdict {
 	if servers := len(p.Trace.At(d.to).Trusted); servers > 1 {
 		value = clipf("%s, with %d of %d servers", "%s，拿到 %d/%d 台", value, min(len(d.votes), servers), servers)
 	}
-	v := verdict{ask: clipf("How does %s's attempt end?", "%s 的尝试结果如何？", p.about), value: value, wrong: tone == ToneWrong, step: d.to}
+	v := verdict{
+		ask:   clipf("How does %s's attempt end?", "%s 的尝试结果如何？", p.about),
+		value: value,
+		wrong: tone == ToneWrong,
+		step:  d.to,
+	}
 	if d.outcome == "deadlock" && len(p.deadlocks) > 0 {
 		v.step = p.deadlocks[0]
 	}

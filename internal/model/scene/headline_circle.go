@@ -21,14 +21,25 @@ func circleHeadline(m moment) Headline {
 	case 1:
 		lock := i18n.New("the lock", "这把锁")
 		h.Sides = []Side{
-			{Tone: ToneTruth, Label: clipf("%s holds", "%s 持有", circle[0]), Brief: clipf("%s has", "%s 持有", circle[0]), Value: lock},
-			{Tone: ToneWrong, Label: clipf("%s waits for", "%s 在等", circle[0]), Brief: i18n.New("awaits", "在等"), Value: i18n.New("itself", "自己")},
+			{
+				Tone:  ToneTruth,
+				Label: clipf("%s holds", "%s 持有", circle[0]),
+				Brief: clipf("%s has", "%s 持有", circle[0]),
+				Value: lock,
+			},
+			{
+				Tone:  ToneWrong,
+				Label: clipf("%s waits for", "%s 在等", circle[0]),
+				Brief: i18n.New("awaits", "在等"),
+				Value: i18n.New("itself", "自己"),
+			},
 		}
 		return h
 	}
 	for i, name := range circle[:min(len(circle), maxSides)] {
 		h.Sides = append(h.Sides, Side{
-			Tone: ToneWrong, Label: clipf("%s waits for", "%s 在等", name), Brief: clipf("%s awaits", "%s 等", name), Value: Plain(circle[(i+1)%len(circle)]),
+			Tone: ToneWrong, Label: clipf("%s waits for", "%s 在等", name),
+			Brief: clipf("%s awaits", "%s 等", name), Value: Plain(circle[(i+1)%len(circle)]),
 		})
 	}
 	return h
@@ -49,7 +60,10 @@ func noCircleHeadline(m moment) Headline {
 		}
 	}
 	slices.Sort(holders)
-	return Headline{Ask: circleAsk, Sides: []Side{{Tone: ToneTruth, Label: i18n.New("holding", "持有"), Value: who(holders)}, waitingSide(waiters)}}
+	return Headline{
+		Ask:   circleAsk,
+		Sides: []Side{{Tone: ToneTruth, Label: i18n.New("holding", "持有"), Value: who(holders)}, waitingSide(waiters)},
+	}
 }
 
 // lockCircle returns holders of which each waits for a lock of the next, or nil. An attempt

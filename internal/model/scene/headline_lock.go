@@ -92,10 +92,19 @@ func showMisuse(m moment, h *Headline, believers, owners []string) {
 	belief, truth := &h.Sides[0], &h.Sides[1]
 	if len(owners) > 0 && stuck(m) {
 		if h.Sign = SignDiffer; slices.Equal(believers, owners) {
-			*belief = Side{Tone: ToneBelief, Label: i18n.New("using the lock", "在用锁的"), Brief: i18n.New("using it", "在用"), Value: who(nil)}
+			*belief = Side{
+				Tone:  ToneBelief,
+				Label: i18n.New("using the lock", "在用锁的"),
+				Brief: i18n.New("using it", "在用"),
+				Value: who(nil),
+			}
 			truth.Note = clipf("%s does not release it", "%s 一直不释放", who(owners))
 		} else if dead, ok := deadFor(m, owners[0]); ok && len(believers) == 0 {
-			*belief = Side{Tone: ToneWrong, Label: clipf("%s has been dead for", "%s 已崩溃", owners[0]), Value: Plain(Rounded(dead))}
+			*belief = Side{
+				Tone:  ToneWrong,
+				Label: clipf("%s has been dead for", "%s 已崩溃", owners[0]),
+				Value: Plain(Rounded(dead)),
+			}
 			belief.Brief, truth.Note = clipf("%s dead", "%s 已崩溃", owners[0]), i18n.Text{}
 			h.Sign, h.Tone = "", ToneWrong // a time and a name cannot be compared
 		} else if a, ok := m.world.Actor(owners[0]); ok && !a.Gone() && len(a.Beliefs) == 0 {

@@ -32,7 +32,10 @@ func permitsHeadline(m moment) Headline {
 	if held.Value = some(texts); len(held.Chips) > maxChips {
 		held.Chips = nil
 	}
-	h := Headline{Ask: clipf("Who has the %d permits?", "%d 个许可在谁手里？", permits), Sides: []Side{held, waitingSide(m.world.Waiters())}}
+	h := Headline{
+		Ask:   clipf("Who has the %d permits?", "%d 个许可在谁手里？", permits),
+		Sides: []Side{held, waitingSide(m.world.Waiters())},
+	}
 	switch {
 	case len(alive) > permits:
 		h.Tone, h.Sides[0].Tone, h.Sides[1].Note = ToneWrong, ToneWrong, damage("at-most-permits")
@@ -65,6 +68,11 @@ func countHeadline(m moment) Headline {
 	waiting := slicex.Count(m.world.Actors, func(a trace.ActorView) bool { return a.Performs("await") || a.Asks != "" })
 	return Headline{Ask: i18n.New("How many wait, and what is the count?", "几个在等待，计数是多少？"), Sides: []Side{
 		{Tone: ToneBelief, Label: i18n.New("waiting", "等待中"), Value: number(waiting)},
-		{Tone: ToneTruth, Label: i18n.New("the count is", "计数"), Brief: i18n.New("count", "计数"), Value: number(m.timeline.Tally(m.world.Step).Count)},
+		{
+			Tone:  ToneTruth,
+			Label: i18n.New("the count is", "计数"),
+			Brief: i18n.New("count", "计数"),
+			Value: number(m.timeline.Tally(m.world.Step).Count),
+		},
 	}}
 }

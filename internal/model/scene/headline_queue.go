@@ -36,7 +36,12 @@ func wokenHeadline(m moment) Headline {
 	if woken == 0 {
 		h.Sides = []Side{
 			{Tone: ToneBelief, Label: i18n.New("waiting", "等待中"), Value: number(int(counts.Waiting))},
-			{Tone: ToneQuiet, Label: i18n.New("woken so far", "已被唤醒"), Brief: i18n.New("woken", "被唤醒"), Value: number(0)},
+			{
+				Tone:  ToneQuiet,
+				Label: i18n.New("woken so far", "已被唤醒"),
+				Brief: i18n.New("woken", "被唤醒"),
+				Value: number(0),
+			},
 		}
 		return h
 	}
@@ -48,7 +53,12 @@ func wokenHeadline(m moment) Headline {
 	h.Sign, h.Tone = compared(woken, 1)
 	h.Sides = []Side{
 		{Tone: h.Tone, Label: label, Brief: i18n.New("woken", "被唤醒"), Value: number(woken)},
-		{Tone: ToneTruth, Label: i18n.New("can get the lock", "能拿到锁"), Brief: i18n.New("can get it", "能拿到"), Value: number(1)},
+		{
+			Tone:  ToneTruth,
+			Label: i18n.New("can get the lock", "能拿到锁"),
+			Brief: i18n.New("can get it", "能拿到"),
+			Value: number(1),
+		},
 	}
 	if int(counts.Woken) > woken {
 		h.Sides[1].Note = clipf("%d wake-ups so far", "累计唤醒 %d 次", counts.Woken)
@@ -74,7 +84,12 @@ func served(grants []grant) i18n.Text {
 func orderHeadline(m moment) Headline {
 	grants := m.past.grantsUpTo(m.world.Step)
 	h := Headline{Ask: i18n.New("Who is served, and in which order?", "按什么顺序拿到锁？"), Sides: []Side{
-		{Tone: ToneTruth, Label: i18n.New("served in turn", "依次拿到锁"), Brief: i18n.New("served", "顺序"), Value: served(grants)},
+		{
+			Tone:  ToneTruth,
+			Label: i18n.New("served in turn", "依次拿到锁"),
+			Brief: i18n.New("served", "顺序"),
+			Value: served(grants),
+		},
 		waitingSide(m.world.Waiters()),
 	}}
 	if len(grants) == 0 {
@@ -132,7 +147,12 @@ func costHeadline(m moment) Headline {
 		}
 	}
 	return Headline{Ask: i18n.New("What does the lock cost?", "这把锁的开销有多大？"), Sides: []Side{
-		{Tone: ToneBelief, Label: i18n.New("requests so far", "累计请求"), Brief: i18n.New("all requests", "累计请求"), Value: number(int(m.timeline.Counts(step).Requests))},
+		{
+			Tone:  ToneBelief,
+			Label: i18n.New("requests so far", "累计请求"),
+			Brief: i18n.New("all requests", "累计请求"),
+			Value: number(int(m.timeline.Counts(step).Requests)),
+		},
 		idle,
 	}}
 }

@@ -34,7 +34,9 @@ func rowsHeadline(m moment) Headline {
 		holders, h.Sides = append(holders, s.Name), append(h.Sides, holderSide(&s, crowded))
 	}
 	if room := maxSides - min(len(waiters), 1); len(holders) > room {
-		h.Sides = append(h.Sides[:room-1], Side{Tone: ToneTruth, Label: i18n.New("more holders", "其他持有者"), Value: who(holders[room-1:])})
+		h.Sides = append(h.Sides[:room-1], Side{
+			Tone: ToneTruth, Label: i18n.New("more holders", "其他持有者"), Value: who(holders[room-1:]),
+		})
 	}
 	if len(holders) == 0 {
 		h.Sides = []Side{{Tone: ToneTruth, Label: i18n.New("locked rows", "被锁住的行"), Value: i18n.New("none", "无")}}
@@ -75,7 +77,12 @@ func holderSide(s *trace.SessionChange, brief bool) Side {
 			latest = i
 		}
 	}
-	side := Side{Tone: ToneTruth, Label: clipf("%s has", "%s 持有", s.Name), Brief: clipf("%s:", "%s:", s.Name), Value: some(rows)}
+	side := Side{
+		Tone:  ToneTruth,
+		Label: clipf("%s has", "%s 持有", s.Name),
+		Brief: clipf("%s:", "%s:", s.Name),
+		Value: some(rows),
+	}
 	if brief && len(rows) > 1 {
 		side.Value = clipf("%s +%d", "%s +%d", rows[latest], len(rows)-1)
 	}

@@ -79,7 +79,9 @@ func withBrokenRules(m moment, h Headline) Headline {
 	if h.Sign == SignUnsettled {
 		h.Sign = ""
 	}
-	h.Sides = append(slices.Clone(h.Sides[:min(len(h.Sides), 2)]), Side{Tone: ToneWrong, Label: i18n.New("but", "但是"), Value: damage(broken[0].Invariant)})
+	h.Sides = append(slices.Clone(h.Sides[:min(len(h.Sides), 2)]), Side{
+		Tone: ToneWrong, Label: i18n.New("but", "但是"), Value: damage(broken[0].Invariant),
+	})
 	for i := range h.Sides {
 		h.Sides[i].Note = i18n.Text{}
 	}

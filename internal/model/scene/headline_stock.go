@@ -52,13 +52,22 @@ func stockHeadline(m moment) Headline {
 	if !ok {
 		return Headline{}
 	}
-	sold := Side{Tone: ToneBelief, Label: i18n.New("sold", "已卖出"), Value: clipf("%d of %d", "%d 件，共 %d 件", s.sold, s.had)}
+	sold := Side{
+		Tone:  ToneBelief,
+		Label: i18n.New("sold", "已卖出"),
+		Value: clipf("%d of %d", "%d 件，共 %d 件", s.sold, s.had),
+	}
 	_, tone := compared(s.sold, s.had)
 	if tone != ToneWrong {
 		sold.Note = clipf("stock now: %d", "现在库存：%d", s.left)
 	}
 	if tone != ToneWrong && len(s.sentAway) > 0 {
-		lost := Side{Tone: ToneWrong, Label: i18n.New("wrongly sent away", "有货却被拒"), Brief: i18n.New("lost", "被拒"), Value: who(s.sentAway)}
+		lost := Side{
+			Tone:  ToneWrong,
+			Label: i18n.New("wrongly sent away", "有货却被拒"),
+			Brief: i18n.New("lost", "被拒"),
+			Value: who(s.sentAway),
+		}
 		return Headline{Ask: soldAsk, Tone: ToneWrong, Sides: []Side{sold, lost}}
 	}
 	if tone != ToneQuiet {
@@ -117,7 +126,12 @@ func sumHeadline(m moment) Headline {
 	}
 	h := Headline{Ask: clipf("Does the %s add up?", "%s 算对了吗？", t.name), Sides: []Side{
 		{Tone: ToneTruth, Label: clipf("the %s is", "%s 是", t.name), Brief: i18n.New("is", "实际"), Value: number(t.is)},
-		{Tone: ToneBelief, Label: i18n.New("it should be", "应该是"), Brief: i18n.New("should be", "应为"), Value: number(t.wanted)},
+		{
+			Tone:  ToneBelief,
+			Label: i18n.New("it should be", "应该是"),
+			Brief: i18n.New("should be", "应为"),
+			Value: number(t.wanted),
+		},
 	}}
 	switch h.Sign, h.Tone = equal(t.is == t.wanted); {
 	case t.overwritten != "":

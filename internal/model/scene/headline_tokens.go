@@ -80,7 +80,12 @@ func lateWriteHeadline(m moment) Headline {
 		return Headline{}
 	}
 	before := &writes[w.before]
-	fate := Side{Tone: ToneGood, Label: i18n.New("the write is", "写入"), Brief: i18n.New("write", "写入"), Value: i18n.New("rejected", "被拒绝")}
+	fate := Side{
+		Tone:  ToneGood,
+		Label: i18n.New("the write is", "写入"),
+		Brief: i18n.New("write", "写入"),
+		Value: i18n.New("rejected", "被拒绝"),
+	}
 	switch {
 	case w.late && w.Accepted:
 		fate.Tone, fate.Value, fate.Note = ToneWrong, i18n.New("accepted", "被接受"), clipf("%s's result is lost", "%s 的结果丢了", before.client)
@@ -112,7 +117,12 @@ func lateWriteHeadline(m moment) Headline {
 	}
 	h.Sides = []Side{
 		{Tone: ToneBelief, Label: clipf("%s has token", "%s 的令牌", w.client), Brief: Plain(w.client), Value: token(own)},
-		{Tone: ToneTruth, Label: clipf("%s wrote with", "%s 写入时用的是", before.client), Brief: Plain(before.client), Value: token(seen)},
+		{
+			Tone:  ToneTruth,
+			Label: clipf("%s wrote with", "%s 写入时用的是", before.client),
+			Brief: Plain(before.client),
+			Value: token(seen),
+		},
 		fate,
 	}
 	if before.checked {
@@ -138,7 +148,12 @@ func tokensHeadline(m moment) Headline {
 		writers = []grant{writers[0], writers[len(writers)-1]}
 	}
 	for _, g := range writers {
-		s := Side{Tone: ToneBelief, Label: clipf("%s has token", "%s 的令牌", g.Actor), Brief: Plain(g.Actor), Value: token(g.Token)}
+		s := Side{
+			Tone:  ToneBelief,
+			Label: clipf("%s has token", "%s 的令牌", g.Actor),
+			Brief: Plain(g.Actor),
+			Value: token(g.Token),
+		}
 		if g.Token == 0 {
 			s.Label, s.Value = clipf("%s has", "%s", g.Actor), i18n.New("no token", "没有令牌")
 		}
@@ -149,7 +164,12 @@ func tokensHeadline(m moment) Headline {
 	} else if len(writers) == 2 && writers[0].Token < writers[1].Token {
 		h.Sign, h.Tone = SignLess, ToneQuiet
 	}
-	stored := Side{Tone: ToneTruth, Label: clipf("the %s has", "%s 里是", name), Brief: Plain(name), Value: i18n.New("no result yet", "还没有结果")}
+	stored := Side{
+		Tone:  ToneTruth,
+		Label: clipf("the %s has", "%s 里是", name),
+		Brief: Plain(name),
+		Value: i18n.New("no result yet", "还没有结果"),
+	}
 	writes := past.writesUpTo(m.world.Step)
 	if i := lastAccepted(writes, name); i != None {
 		if stored.Value, stored.Tone = writes[i].content(); writes[i].checked {
@@ -181,7 +201,12 @@ func afterOwnCheck(m moment, h Headline, w, before *write) Headline {
 		if e.Kind == trace.KindExec && e.Peer == w.client && givesUpAfter(past, e) &&
 			past.tokenOf(w) < past.tokenOf(before) {
 			h.Sign, h.Sides = SignLess, []Side{
-				{Tone: ToneBelief, Label: clipf("%s has token", "%s 的令牌", w.client), Brief: Plain(w.client), Value: token(past.tokenOf(w))},
+				{
+					Tone:  ToneBelief,
+					Label: clipf("%s has token", "%s 的令牌", w.client),
+					Brief: Plain(w.client),
+					Value: token(past.tokenOf(w)),
+				},
 				{Tone: ToneTruth, Label: i18n.New("the last entry has", "最后一条的令牌"), Brief: i18n.New("last entry", "最后一条"), Value: token(past.tokenOf(before))},
 				{Tone: ToneGood, Label: Plain(w.client), Value: i18n.New("gives up", "放弃")},
 			}

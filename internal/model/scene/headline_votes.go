@@ -50,13 +50,19 @@ func votesHeadline(m moment) Headline {
 		if m.world.Gone(d.client) || votes >= tally.Quorum() && !refused && !slices.Contains(tally.Owners, d.client) {
 			return Headline{}
 		}
-		h.Sides[0] = Side{Tone: ToneBelief, Label: clipf("%s won", "%s 拿到", d.client), Value: clipf("%d of %d", "%d/%d", votes, tally.Of)}
+		h.Sides[0] = Side{
+			Tone:  ToneBelief,
+			Label: clipf("%s won", "%s 拿到", d.client),
+			Value: clipf("%d of %d", "%d/%d", votes, tally.Of),
+		}
 		if h.Sign, h.Tone = compared(votes, tally.Quorum()); h.Sign == SignGreater {
 			h.Tone = ToneGood
 		}
 		if d.endedBy(step) {
 			value, tone := d.result()
-			h.Sides = append(h.Sides, Side{Tone: tone, Label: i18n.New("the lock is", "加锁"), Brief: i18n.New("lock", "加锁"), Value: value})
+			h.Sides = append(h.Sides, Side{
+				Tone: tone, Label: i18n.New("the lock is", "加锁"), Brief: i18n.New("lock", "加锁"), Value: value,
+			})
 		}
 	}
 	return h

@@ -54,7 +54,12 @@ func waitHeadline(m moment) Headline {
 	if _, takesPart := m.timeline.Actor(client); !takesPart {
 		client = ""
 	}
-	waited := Side{Tone: ToneQuiet, Label: clipf("%s has waited", "%s 已等待", client), Brief: clipf("%s waits", "%s 等待", client), Value: span(0)}
+	waited := Side{
+		Tone:  ToneQuiet,
+		Label: clipf("%s has waited", "%s 已等待", client),
+		Brief: clipf("%s waits", "%s 等待", client),
+		Value: span(0),
+	}
 	d := past.longestWait(client, step)
 	if d != nil {
 		waited.Tone, waited.Value = ToneBelief, span(past.length(d, step))
@@ -85,7 +90,12 @@ func obstacle(m moment, client string, d *deed) Side {
 		}
 		tally := m.world.Tally(lock)
 		owners := tally.Owners
-		s := Side{Tone: ToneTruth, Label: i18n.New("the lock is with", "持有者"), Brief: i18n.New("owner", "持有者"), Value: who(owners)}
+		s := Side{
+			Tone:  ToneTruth,
+			Label: i18n.New("the lock is with", "持有者"),
+			Brief: i18n.New("owner", "持有者"),
+			Value: who(owners),
+		}
 		if tally.Silent() || len(owners) == 0 && undecided(&tally) {
 			s.Value, s.Note = Plain("—"), i18n.New("the store is down", "存储已宕机")
 		} else if len(owners) == 0 {

@@ -28,7 +28,8 @@ func idleIncidents(x *index) []Incident {
 			}
 		case freed > 0 && x.at(step) > x.at(freed):
 			length := Rounded(x.at(step) - x.at(freed))
-			return []Incident{incident(IncidentIdle, ToneTruth, clipf("free for %s", "空闲 %s", length), Plain(length)).at(step, x.home)}
+			idle := incident(IncidentIdle, ToneTruth, clipf("free for %s", "空闲 %s", length), Plain(length))
+			return []Incident{idle.at(step, x.home)}
 		}
 	}
 	return nil

@@ -130,7 +130,8 @@ func (t *teller) grant(a trace.Action) {
 // rivals names the clients that act as holders beside one that rightly gets the lock.
 func (t *teller) rivals() {
 	step := t.e.Step
-	if since := t.ContradictedSince(step); since == 0 || since == step || len(t.Locks) > 1 || t.holder(step, t.e.Actor) != timeline.HolderValid {
+	since := t.ContradictedSince(step)
+	if since == 0 || since == step || len(t.Locks) > 1 || t.holder(step, t.e.Actor) != timeline.HolderValid {
 		return
 	}
 	if names := t.Holders(step, timeline.HolderMistaken); len(names) > 0 {

@@ -98,7 +98,8 @@ func list(names []string) i18n.Text {
 	case n > 1 && names[n-1] == trace.AndMore:
 		return i18n.Sprintf("%s and others", "%s 等", names[0])
 	case n > 1:
-		return i18n.Sprintf("%s and %s", "%s 和 %s", i18n.New(strings.Join(names[:n-1], ", "), strings.Join(names[:n-1], "、")), names[n-1])
+		allButLast := i18n.New(strings.Join(names[:n-1], ", "), strings.Join(names[:n-1], "、"))
+		return i18n.Sprintf("%s and %s", "%s 和 %s", allButLast, names[n-1])
 	}
 	return i18n.Same(strings.Join(names, ""))
 }

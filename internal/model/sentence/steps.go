@@ -98,7 +98,9 @@ func sharedStep(each []string) i18n.Text {
 	var shared i18n.Text
 	var times []time.Duration
 	for i, step := range each {
-		words := slices.DeleteFunc(strings.Fields(step), func(word string) bool { return strings.HasPrefix(word, "on=") })
+		words := slices.DeleteFunc(strings.Fields(step), func(word string) bool {
+			return strings.HasPrefix(word, "on=")
+		})
 		if len(words) > 2 && words[0] == "at" {
 			if at, err := time.ParseDuration(words[1]); err == nil {
 				times, words = append(times, at), words[2:]

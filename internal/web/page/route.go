@@ -87,7 +87,9 @@ func (p *Page) addRoute(names []string) {
 		d := p.variant(name)
 		last = d
 		p.lesson.Route = append(p.lesson.Route, d.Name)
-		played = append(played, scene.Played{Variant: catalog.Variant{Name: d.Name, Verdict: d.Verdict}, Recording: d.recording, Run: d.Run})
+		played = append(played, scene.Played{
+			Variant: catalog.Variant{Name: d.Name, Verdict: d.Verdict}, Recording: d.recording, Run: d.Run,
+		})
 	}
 	e := scene.EndingOf(played)
 	p.lesson.Ending = ending{Ending: e, Summary: last.Summary, Charts: p.chartsOf(e)}

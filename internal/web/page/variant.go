@@ -58,7 +58,8 @@ func (p *Page) describe(v Variant) (*variantData, error) {
 	}
 	en, zh := catalog.TextIn(v.Recording, i18n.English), catalog.TextIn(v.Recording, i18n.Chinese)
 	d := &variantData{
-		Run: run, change: v.change, Name: scene.Clean(v.Name), Title: v.Label, Verdict: v.Verdict, Spoiler: v.Spoiler, timeline: tl,
+		Run: run, change: v.change, Name: scene.Clean(v.Name), Title: v.Label,
+		Verdict: v.Verdict, Spoiler: v.Spoiler, timeline: tl,
 		About:     convert(p.markdown, v.Text.En, v.Text.Zh),
 		Lesson:    convert(p.markdown, en.Lesson, zh.Lesson),
 		Summary:   convert(p.markdown, en.Summary, zh.Summary),

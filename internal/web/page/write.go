@@ -80,7 +80,8 @@ func (p *Page) Write(w io.Writer, o Options) error {
 	data := pageData{
 		lessonData: p.lesson, Lang: o.Lang, Variant: v.Name, MomentOf: momentOf, Bare: bare, Leg: leg,
 		Live: o.Script != "", Links: o.Links, Next: o.Next,
-		Command: scene.Plain("lockstep " + shell.Word(p.source.Name())), Counterparts: p.counterparts(), Lesson: o.Lesson,
+		Command: scene.Plain("lockstep " + shell.Word(p.source.Name())), Counterparts: p.counterparts(),
+		Lesson: o.Lesson,
 	}
 	event, _, err := moment.Find(v.timeline.Trace, o.Moment)
 	if err != nil {
@@ -102,13 +103,16 @@ func (p *Page) Write(w io.Writer, o Options) error {
 	lang := cmp.Or(o.Lang, i18n.English)
 	return pageTemplate().Execute(w, map[string]any{
 		"Generator": template.HTML(Generator), "Policy": policy, "Shared": shared, "Version": sharedVersion(),
-		"Style": template.CSS(style), "Script": template.JS(scripts[0]), "Extra": template.JS(o.Script), "Data": template.JS(encoded),
-		"Chinese": o.Lang == i18n.Chinese, "Home": o.Home, "Title": p.lesson.Title.In(lang), "Chapter": p.lesson.Chapter.In(lang),
-		"Question": template.HTML(cmp.Or(v.Question, p.lesson.Question).In(lang)),
-		"Intro":    template.HTML(cmp.Or(v.Intro, p.lesson.Intro).In(lang)),
-		"Lesson":   template.HTML(cmp.Or(v.Lesson, p.variants[0].Lesson).In(lang)),
-		"Preview":  Preview(lang, p.lesson.Title.In(lang), withoutTags(p.lesson.Question.In(lang))), "Repository": Repository,
-		"Variant": v.Name, "Steps": listSteps(v.Run, lang),
+		"Style": template.CSS(style), "Script": template.JS(scripts[0]),
+		"Extra": template.JS(o.Script), "Data": template.JS(encoded),
+		"Chinese": o.Lang == i18n.Chinese, "Home": o.Home,
+		"Title": p.lesson.Title.In(lang), "Chapter": p.lesson.Chapter.In(lang),
+		"Question":   template.HTML(cmp.Or(v.Question, p.lesson.Question).In(lang)),
+		"Intro":      template.HTML(cmp.Or(v.Intro, p.lesson.Intro).In(lang)),
+		"Lesson":     template.HTML(cmp.Or(v.Lesson, p.variants[0].Lesson).In(lang)),
+		"Preview":    Preview(lang, p.lesson.Title.In(lang), withoutTags(p.lesson.Question.In(lang))),
+		"Repository": Repository,
+		"Variant":    v.Name, "Steps": listSteps(v.Run, lang),
 	})
 }
 

@@ -87,7 +87,11 @@ func (f *figure) putLabel(s layout.Sign, look layout.PixelLook) bool {
 }
 
 func fontOf(s layout.Sign, look layout.PixelLook) font {
-	f := font{size: math.Round(cmp.Or(look.Size, layout.Measures.LabelSize) * em), colour: tones[s.Tone], bold: look.Bold}
+	f := font{
+		size:   math.Round(cmp.Or(look.Size, layout.Measures.LabelSize) * em),
+		colour: tones[s.Tone],
+		bold:   look.Bold,
+	}
 	if look.Ground != "bare" && (look.Ground != "" || look.Spots[0].Edge == 0) {
 		f.plate = paper
 	}

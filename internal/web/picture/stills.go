@@ -43,7 +43,11 @@ type Options struct {
 // NewStills prepares a run. The steps of the trace in keep can be drawn even among a crowd's
 // folded events. It fails with [scene.ErrTooLarge].
 func NewStills(rec *catalog.Recording, lang i18n.Lang, keep ...int) (*Stills, error) {
-	v := &view{source: Selection{Recording: rec, Lang: lang}, timeline: timeline.New(rec.Trace), texts: catalog.TextIn(rec, lang)}
+	v := &view{
+		source:   Selection{Recording: rec, Lang: lang},
+		timeline: timeline.New(rec.Trace),
+		texts:    catalog.TextIn(rec, lang),
+	}
 	var err error
 	if v.Run, err = scene.OfRecording(rec, v.timeline, keep...); err != nil {
 		return nil, err

@@ -81,7 +81,13 @@ func (d document) level(name string, mark catalog.Level) level {
 		var entries []entry
 		for _, l := range c.Lessons {
 			if l.Level == mark {
-				entries = append(entries, entry{Href: d.Run(l.ID, "", ""), Label: library.ShortID(l.ID), Title: l.Title, Text: l.Question, ID: l.ID})
+				entries = append(entries, entry{
+					Href:  d.Run(l.ID, "", ""),
+					Label: library.ShortID(l.ID),
+					Title: l.Title,
+					Text:  l.Question,
+					ID:    l.ID,
+				})
 			}
 		}
 		if len(entries) > 0 {

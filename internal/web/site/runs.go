@@ -118,7 +118,9 @@ func (s *Site) addLessons() {
 	ids := lessons.Path()
 	for i, id := range ids {
 		position := words["onPath"].With(i+1, len(ids))
-		course = append(course, &run{path: coursePath(id), source: s.embedded(id), back: page.Link{Text: position, Href: Index}})
+		course = append(course, &run{
+			path: coursePath(id), source: s.embedded(id), back: page.Link{Text: position, Href: Index},
+		})
 	}
 	s.addSeries(all, toIndex)
 	s.addSeries(course, page.Link{Text: words["scoreTitle"], Href: score + ".html"})
@@ -126,7 +128,11 @@ func (s *Site) addLessons() {
 
 func (s *Site) addMatrix() {
 	for _, r := range matrix.Runs() {
-		s.addRun(&run{path: r.Name + ".html", source: s.embedded(r.Name), back: page.Link{Text: words["matrixTitle"], Href: "matrix.html"}})
+		s.addRun(&run{
+			path:   r.Name + ".html",
+			source: s.embedded(r.Name),
+			back:   page.Link{Text: words["matrixTitle"], Href: "matrix.html"},
+		})
 	}
 }
 

@@ -65,7 +65,9 @@ func embeddedEntry(e lookup.Entry) searchEntry {
 	out := searchEntry{Kind: e.Kind, Title: e.Title, Text: e.Text}
 	if home, ok := referencePages[e.Kind]; ok {
 		out.Label = words[home.document]
-		out.Href = i18n.Of(func(lang i18n.Lang) string { return documentPath(home.document, lang) + home.anchor + e.ID })
+		out.Href = i18n.Of(func(lang i18n.Lang) string {
+			return documentPath(home.document, lang) + home.anchor + e.ID
+		})
 	} else {
 		out.Label, out.Href = i18n.Same(library.ShortID(e.ID)), inEachLanguage(embeddedPath(e.ID))
 	}

@@ -44,7 +44,13 @@ type renderer func(context.Context) ([]byte, error)
 
 // New lists the files of a site without running anything. It fails if an embedded text is malformed.
 func New(c Config) (*Site, error) {
-	s := &Site{lang: c.Lang, served: c.Served, lib: library.New(nil), files: map[string]renderer{}, runs: map[string]*run{}}
+	s := &Site{
+		lang:   c.Lang,
+		served: c.Served,
+		lib:    library.New(nil),
+		files:  map[string]renderer{},
+		runs:   map[string]*run{},
+	}
 	s.addOwn(c.Own)
 	s.addLessons()
 	s.addApproaches()

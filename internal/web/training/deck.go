@@ -98,7 +98,13 @@ func (t *training) slides() []slide {
 			slides[i].Notes = append([]told{{Text: p.NotesAt(i, i == len(slides)-1)}}, slides[i].Notes...)
 		}
 		if n == t.opening() {
-			rest := slide{Kind: "agenda", Heading: t.say("agenda"), Agenda: t.Parts[n:], Cue: t.say("cueAgenda"), weight: 1}
+			rest := slide{
+				Kind:    "agenda",
+				Heading: t.say("agenda"),
+				Agenda:  t.Parts[n:],
+				Cue:     t.say("cueAgenda"),
+				weight:  1,
+			}
 			slides = slices.Insert(slides, 0, rest)
 		}
 		deck = append(deck, timed(slides, p.Part)...)
@@ -107,7 +113,9 @@ func (t *training) slides() []slide {
 		deck[i].Setting = t.say("inGo")
 	}
 	end := 60 * t.Minutes
-	return append(deck, slide{Kind: "close", Opens: true, Heading: t.say("close"), Cue: t.say("cueClose"), From: end, To: end})
+	return append(deck, slide{
+		Kind: "close", Opens: true, Heading: t.say("close"), Cue: t.say("cueClose"), From: end, To: end,
+	})
 }
 
 // timed divides a part's minutes among its slides.
@@ -140,7 +148,9 @@ func (t *training) partSlides(p *part) []slide {
 			slides, answers = append(slides, shown), append(answers, asked, answered)
 		}
 		if slides = append(slides, answers...); p.Fixes != "" {
-			slides = append(slides, slide{Kind: "remember", Heading: agenda.FixesTitle.In(t.Lang), Text: p.Fixes, weight: 2})
+			slides = append(slides, slide{
+				Kind: "remember", Heading: agenda.FixesTitle.In(t.Lang), Text: p.Fixes, weight: 2,
+			})
 		}
 	case agenda.Quiz:
 		slides[0].weight = 1
@@ -166,10 +176,29 @@ func (t *training) taskSlides(task task) (shown, asked, answered slide) {
 	r, q, size := task.run, &task.Prediction, figureSize
 	size.Brief, size.Height, size.Until = true, 450, r.step(catalog.AnswerStep(q))
 	label, before := t.say("question", task.Number), task.before(size)
-	shown = slide{Kind: "task", Label: label, Scene: task.Scene, Setting: task.Setting, Heading: q.Text, Figure: before, Cue: t.say("cueScene"), weight: 2}
-	asked = slide{Kind: "ask", Label: label, Setting: task.Setting, Question: q, Figure: before, Cue: t.say("cueAsk"), Open: []answer{task.Answer()}, weight: 3}
+	shown = slide{
+		Kind:    "task",
+		Label:   label,
+		Scene:   task.Scene,
+		Setting: task.Setting,
+		Heading: q.Text,
+		Figure:  before,
+		Cue:     t.say("cueScene"),
+		weight:  2,
+	}
+	asked = slide{
+		Kind:     "ask",
+		Label:    label,
+		Setting:  task.Setting,
+		Question: q,
+		Figure:   before,
+		Cue:      t.say("cueAsk"),
+		Open:     []answer{task.Answer()},
+		weight:   3,
+	}
 	answered = slide{
-		Kind: "answer", Label: label, Answers: asked.Open, Text: lead(task.Why), Figure: r.stills.Figure(size.Until, size),
+		Kind: "answer", Label: label, Answers: asked.Open,
+		Text: lead(task.Why), Figure: r.stills.Figure(size.Until, size),
 		Notes: []told{{Text: task.Why}}, Broken: r.stills.Broken(size.Until), weight: 2,
 	}
 	return shown, asked, answered
@@ -177,7 +206,13 @@ func (t *training) taskSlides(task task) (shown, asked, answered slide) {
 
 // transferSlides returns the vote on a task without a picture, and its answer.
 func (t *training) transferSlides(task task) []slide {
-	asked := slide{Kind: "transfer", Label: t.say("question", task.Number), Scene: task.Scene, Question: &task.Prediction, weight: 2}
+	asked := slide{
+		Kind:     "transfer",
+		Label:    t.say("question", task.Number),
+		Scene:    task.Scene,
+		Question: &task.Prediction,
+		weight:   2,
+	}
 	answered := asked
 	asked.Open, answered.Answers, answered.Text = []answer{task.Answer()}, []answer{task.Answer()}, task.Why
 	return []slide{asked, answered}

@@ -65,7 +65,14 @@ func (t *training) javaSlides(p *part) (slides []slide) {
 	}
 	for i, kind := range []string{"mistake", "cure"} {
 		panel := listing.Panels(p.Lesson.Java)[i]
-		slides = append(slides, slide{Kind: kind, Label: p.Lesson.Java.Library, Heading: t.say(kind), Text: panel.Caption[t.Lang], Code: panel.Rows, weight: 3})
+		slides = append(slides, slide{
+			Kind:    kind,
+			Label:   p.Lesson.Java.Library,
+			Heading: t.say(kind),
+			Text:    panel.Caption[t.Lang],
+			Code:    panel.Rows,
+			weight:  3,
+		})
 	}
 	return slides
 }

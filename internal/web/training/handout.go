@@ -58,7 +58,13 @@ func (t *training) takeaways() (all []takeaway) {
 		}
 		ending, runs := p.ending()
 		shown := max(slices.IndexFunc(ending.Outcomes, func(o scene.Outcome) bool { return o.Answer.Tone == scene.ToneWrong }), 0)
-		item := takeaway{Title: p.Title, Command: p.runs[0].command(p.Lesson, ""), Remember: p.remember(), Ending: ending, Outcome: ending.Outcomes[shown]}
+		item := takeaway{
+			Title:    p.Title,
+			Command:  p.runs[0].command(p.Lesson, ""),
+			Remember: p.remember(),
+			Ending:   ending,
+			Outcome:  ending.Outcomes[shown],
+		}
 		if java := p.Lesson.Java; p.Java {
 			item.Library, item.Cure = java.Library, &listing.Panels(java)[1]
 		}

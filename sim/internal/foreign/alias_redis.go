@@ -32,7 +32,8 @@ func (a *Adapter) learnScript(c trace.Command) {
 	case c.Name == "SCRIPT" && len(c.Args) == 2 && strings.EqualFold(c.Args[0], "LOAD"):
 		script = c.Args[1]
 	}
-	if script == "" || captioned.MatchString(script) || slices.ContainsFunc(a.aliases, func(known alias) bool { return known.raw == script }) {
+	isScript := func(known alias) bool { return known.raw == script }
+	if script == "" || captioned.MatchString(script) || slices.ContainsFunc(a.aliases, isScript) {
 		return
 	}
 	hash := script

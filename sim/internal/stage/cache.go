@@ -15,7 +15,9 @@ var errCached = errors.New("found in the cache")
 
 // fetch reads a value through a cache, and rebuilds the entry if it is missing.
 func (c *Client) fetch(s *Step) (err error) {
-	e := &cacheEntry{c: c, cache: c.resources[s.Args[0]], source: c.resources[s.Args[1]], takes: MustDuration(s.Args[2])}
+	e := &cacheEntry{
+		c: c, cache: c.resources[s.Args[0]], source: c.resources[s.Args[1]], takes: MustDuration(s.Args[2]),
+	}
 	c.pruneGrants()
 	switch {
 	case s.flag("no-lock"):

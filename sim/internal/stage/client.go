@@ -134,7 +134,15 @@ func ending(last bool) trace.ActorState {
 
 // finish records the end of an action, with the error as the code returned it.
 func (c *Client) finish(a *trace.Action, result trace.Fact, err error, state trace.ActorState) {
-	e := trace.Event{Actor: c.Name, Kind: trace.KindReturn, Action: a, Fact: result, Outcome: outcome(err), Doing: new(string), State: state}
+	e := trace.Event{
+		Actor:   c.Name,
+		Kind:    trace.KindReturn,
+		Action:  a,
+		Fact:    result,
+		Outcome: outcome(err),
+		Doing:   new(string),
+		State:   state,
+	}
 	if err != nil {
 		e.Reply = err.Error()
 	}

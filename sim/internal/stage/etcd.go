@@ -29,7 +29,12 @@ func (b *etcdBackend) config(c *Client) etcdlock.Config {
 // onCAS builds the lock of package caslock, which "as" may make wrong.
 func onCAS(as func(caslock.Locker) lock.Locker) builder {
 	cas := on(inEtcd, func(b *etcdBackend, c *Client) (lock.Locker, error) {
-		return as(caslock.Locker{Store: caslock.Etcd{KV: b.store.Client(c.Proc)}, TTL: b.x.cfg.ttl, Clock: c.clk, Owners: c.newOwner}), nil
+		return as(caslock.Locker{
+			Store:  caslock.Etcd{KV: b.store.Client(c.Proc)},
+			TTL:    b.x.cfg.ttl,
+			Clock:  c.clk,
+			Owners: c.newOwner,
+		}), nil
 	})
 	cas.records = true
 	return cas

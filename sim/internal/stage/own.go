@@ -58,7 +58,9 @@ func (x *Stage) Stored(lock string) string {
 
 func newOwn(c *Client) (_ lock.Locker, err error) {
 	x := c.x
-	env := ownlock.Env{Clock: c.clk, TTL: x.cfg.ttl, Process: c.Name, Rand: rand.New(rand.NewPCG(x.k.Rand().Uint64(), 0))}
+	env := ownlock.Env{
+		Clock: c.clk, TTL: x.cfg.ttl, Process: c.Name, Rand: rand.New(rand.NewPCG(x.k.Rand().Uint64(), 0)),
+	}
 	if x.isLibrary() {
 		env.Wire = x.wire(c.Proc)
 	} else {

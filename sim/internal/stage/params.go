@@ -148,7 +148,9 @@ var Params = []Param{
 		ignored: ignoresPoll},
 	{Name: "lock-delay", Default: "15s", On: inConsul,
 		Summary: "how long nobody can take a key after its holder's session is invalidated; 0s: no delay",
-		Value:   duration(0, func(c *config, d time.Duration) { c.consul.LockDelay = cmp.Or(d, consullock.NoLockDelay) })},
+		Value: duration(0, func(c *config, d time.Duration) {
+			c.consul.LockDelay = cmp.Or(d, consullock.NoLockDelay)
+		})},
 	{Name: "delay-poll", Default: "1s", On: inConsul,
 		Summary: "the time between two attempts on a key in its lock-delay",
 		Value:   duration(time.Millisecond, func(c *config, d time.Duration) { c.consul.DelayPoll = d })},

@@ -45,6 +45,7 @@ var scriptUses = map[string]struct {
 func newScript(name, source, file string, line int) redisstore.Script {
 	use := scriptUses[name]
 	return redisstore.Script{
-		Name: name, File: file, Line: line, Source: source, Purpose: use.purpose, Object: use.object, TTLArg: use.ttlArg,
+		Name: name, File: file, Line: line, Source: source,
+		Purpose: use.purpose, Object: use.object, TTLArg: use.ttlArg,
 	}
 }

@@ -45,7 +45,8 @@ func newRowStore(x *Stage, d assignment) (backend, error) {
 	})
 	views := b.views()
 	b.store = sqlstore.New(proc, x.net, x.rec, b.engine, sqlstore.Config{
-		Locks: d.locks, Owner: x.owners.client, LockTable: rowTable, Views: views, Rows: views, SessionKeys: b.sessionKeys(),
+		Locks: d.locks, Owner: x.owners.client, LockTable: rowTable,
+		Views: views, Rows: views, SessionKeys: b.sessionKeys(),
 	})
 	x.addNode(b.store)
 	x.onClose(b.store.Close)

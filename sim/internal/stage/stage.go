@@ -82,7 +82,14 @@ func New(s Setup) (*Stage, error) {
 	if !ok {
 		return nil, fmt.Errorf("store %q has no lock of kind=%s", s.Store, s.Params["kind"])
 	}
-	x := &Stage{Setup: s, kind: kind, model: m, dataModel: s.dataModel(m), owners: newOwners(s.Roles), resources: map[string]*resource.Resource{}}
+	x := &Stage{
+		Setup:     s,
+		kind:      kind,
+		model:     m,
+		dataModel: s.dataModel(m),
+		owners:    newOwners(s.Roles),
+		resources: map[string]*resource.Resource{},
+	}
 	if err := x.configure(); err != nil {
 		return nil, err
 	}

@@ -97,7 +97,8 @@ func buySlowly(c *Client, rows *rowlock.DB, item string, work time.Duration, w r
 func (c *Client) buyEither(s *Step, rows *rowlock.DB) error {
 	items := []string{s.Args[0], s.Args[1]}
 	if s.flag("no-savepoint") {
-		_, err := rowanti.NoSavepoint{DB: c.x.data.(*rowBackend).db(c), Dialect: rows.Dialect(), Table: stockTable}.DeductEither(background, items)
+		noSavepoint := rowanti.NoSavepoint{DB: c.x.data.(*rowBackend).db(c), Dialect: rows.Dialect(), Table: stockTable}
+		_, err := noSavepoint.DeductEither(background, items)
 		return err
 	}
 	_, err := stockIn(rows).DeductEither(background, items, 1)

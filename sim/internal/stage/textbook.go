@@ -28,7 +28,9 @@ func textbookZooKeeper(as func(onzookeeper.Locker) lock.Locker) builder {
 func textbookTable(where Backends, as func(intable.Locker) lock.Locker) builder {
 	return on(where, func(b *tableBackend, c *Client) (lock.Locker, error) {
 		cfg := b.x.cfg
-		return cfg.renewal(as(intable.Locker{DB: b.db(c), TTL: cfg.ttl, Poll: cfg.poll, Clock: c.clk, Owners: c.newOwner})), nil
+		return cfg.renewal(as(intable.Locker{
+			DB: b.db(c), TTL: cfg.ttl, Poll: cfg.poll, Clock: c.clk, Owners: c.newOwner,
+		})), nil
 	})
 }
 
@@ -40,7 +42,13 @@ func textbookRow(b *rowBackend, c *Client) (lock.Locker, error) {
 }
 
 func textbookEtcd(b *etcdBackend, c *Client) (lock.Locker, error) {
-	return onetcd.Locker{Store: b.store.Client(c.Proc), TTL: b.x.cfg.ttl, Clock: c.clk, Owners: c.newOwner, LeaseIDs: b.nextLease}, nil
+	return onetcd.Locker{
+		Store:    b.store.Client(c.Proc),
+		TTL:      b.x.cfg.ttl,
+		Clock:    c.clk,
+		Owners:   c.newOwner,
+		LeaseIDs: b.nextLease,
+	}, nil
 }
 
 func textbookConsul(b *consulBackend, c *Client) (lock.Locker, error) {
@@ -50,7 +58,8 @@ func textbookConsul(b *consulBackend, c *Client) (lock.Locker, error) {
 		delay = time.Millisecond // the client leaves zero out of its request, which means 15 s
 	}
 	return onconsul.Locker{
-		Client: client, TTL: c.x.cfg.ttl, LockDelay: delay, Poll: c.x.cfg.consul.DelayPoll, Clock: c.clk, Owners: c.newOwner,
+		Client: client, TTL: c.x.cfg.ttl, LockDelay: delay,
+		Poll: c.x.cfg.consul.DelayPoll, Clock: c.clk, Owners: c.newOwner,
 	}, err
 }
 

@@ -37,7 +37,9 @@ func newZooKeeper(x *Stage, _ assignment) (backend, error) {
 	for _, name := range x.Nodes {
 		procs = append(procs, x.newServer(name))
 	}
-	store := zkstore.New(procs, x.net, x.rec, zkstore.Config{Base: zkBase, Wrap: x.cfg.wrap, ReportAlone: x.cfg.skipList, NewestFirst: x.Own != nil})
+	store := zkstore.New(procs, x.net, x.rec, zkstore.Config{
+		Base: zkBase, Wrap: x.cfg.wrap, ReportAlone: x.cfg.skipList, NewestFirst: x.Own != nil,
+	})
 	for _, name := range x.Nodes {
 		x.addNode(store.Node(name))
 	}

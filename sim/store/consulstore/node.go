@@ -136,7 +136,9 @@ func (n *Node) Save() {
 func (n *Node) Kill() {
 	n.killed = true
 	n.logged = n.store.Snapshot()
-	n.rec.Add(trace.Event{Actor: n.Name(), Kind: trace.KindFault, Fact: trace.NewFact("kill"), State: trace.StateCrashed})
+	n.rec.Add(trace.Event{
+		Actor: n.Name(), Kind: trace.KindFault, Fact: trace.NewFact("kill"), State: trace.StateCrashed,
+	})
 	n.net.BreakAll(n.Name())
 }
 

@@ -82,7 +82,8 @@ func effect(resp *http.Response, body []byte) trace.Effect {
 func (n *Node) noteSession(id string) {
 	if ends, _, ok := n.store.SessionEnd(id); ok {
 		n.rec.SetDeadline(trace.Deadline{
-			Store: n.Name(), Object: trace.ObjectSession, Name: id, Owner: n.clients[id], Until: int64(n.proc.Virtual(ends)),
+			Store: n.Name(), Object: trace.ObjectSession, Name: id,
+			Owner: n.clients[id], Until: int64(n.proc.Virtual(ends)),
 		})
 	}
 }

@@ -65,7 +65,8 @@ func (n *Node) hold(x *exchange) {
 	x.message.Op.HeldFor = trace.ObjectLock
 	n.rec.Add(trace.Event{
 		Actor: n.Name(), Kind: trace.KindNote, Fact: trace.NewFact("holds-query", x.client, watch.Key),
-		Watches: []trace.WatchChange{watch}, Hold: &trace.Hold{Client: x.client, Msg: x.message.ID, For: trace.ObjectLock},
+		Watches: []trace.WatchChange{watch},
+		Hold:    &trace.Hold{Client: x.client, Msg: x.message.ID, For: trace.ObjectLock},
 	})
 	end := n.net.Kernel().Now() + kernel.Time(waitOf(x.http))
 	n.proc.Go("query", func() {

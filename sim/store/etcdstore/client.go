@@ -154,7 +154,9 @@ func (c *Client) arrive(link *network.Link, r *network.Request, pending *call, e
 
 // Grant implements etcdlock.Store.
 func (c *Client) Grant(ctx context.Context, id etcdlock.LeaseID, ttl time.Duration) (granted time.Duration, err error) {
-	r := leaseRequest("GRANT", id, trace.Op{Purpose: trace.PurposeHousekeeping, Detail: trace.DetailOpen, TTL: int64(ttl)})
+	r := leaseRequest("GRANT", id, trace.Op{
+		Purpose: trace.PurposeHousekeeping, Detail: trace.DetailOpen, TTL: int64(ttl),
+	})
 	r.Text += " " + trace.Instant(int64(ttl))
 	err = c.send(ctx, r, func(e *trace.Event) error {
 		granted = c.node.machine.Grant(c.node.now(), id, ttl)

@@ -84,7 +84,9 @@ func (n *Node) SetDrift(rate float64) { n.proc.SetDrift(rate) }
 // Kill ends the node's process. Connections break.
 func (n *Node) Kill() {
 	n.killed = true
-	n.rec.Add(trace.Event{Actor: n.Name(), Kind: trace.KindFault, Fact: trace.NewFact("kill"), State: trace.StateCrashed})
+	n.rec.Add(trace.Event{
+		Actor: n.Name(), Kind: trace.KindFault, Fact: trace.NewFact("kill"), State: trace.StateCrashed,
+	})
 	n.net.BreakAll(n.Name())
 	n.ended(trace.Fact{}, "", nil) // loses the pending keep-alives
 }

@@ -27,7 +27,9 @@ func (w *wire) eval(args []string) any {
 		return failure("NOSCRIPT No matching script. Please use EVAL.")
 	default:
 		readOnly := strings.HasSuffix(args[0], "_RO")
-		return w.load(source, func(box *sandbox) any { return box.eval(w, source, rest[:count], rest[count:], readOnly) })
+		return w.load(source, func(box *sandbox) any {
+			return box.eval(w, source, rest[:count], rest[count:], readOnly)
+		})
 	}
 }
 

@@ -26,12 +26,18 @@ var interpreters = sync.Pool{New: func() any { return newInterpreter() }}
 
 func newInterpreter() *interpreter {
 	l, pipe := lua.NewState(lua.Options{SkipOpenLibs: true}), new(bytes.Buffer)
-	in := &interpreter{state: l, compiled: map[string]*lua.LFunction{}, peer: newPeer(pipe), replies: bufio.NewReader(pipe)}
+	in := &interpreter{
+		state: l, compiled: map[string]*lua.LFunction{}, peer: newPeer(pipe), replies: bufio.NewReader(pipe),
+	}
 	for _, open := range []lua.LGFunction{lua.OpenBase, lua.OpenTable, lua.OpenString, lua.OpenMath} {
 		l.Pop(open(l))
 	}
-	l.SetGlobal("redis", l.SetFuncs(l.NewTable(), map[string]lua.LGFunction{"call": in.call(true), "pcall": in.call(false)}))
-	l.SetMetatable(l.G.Global, l.SetFuncs(l.NewTable(), map[string]lua.LGFunction{"__index": noGlobal, "__newindex": noGlobal}))
+	l.SetGlobal("redis", l.SetFuncs(l.NewTable(), map[string]lua.LGFunction{
+		"call": in.call(true), "pcall": in.call(false),
+	}))
+	l.SetMetatable(l.G.Global, l.SetFuncs(l.NewTable(), map[string]lua.LGFunction{
+		"__index": noGlobal, "__newindex": noGlobal,
+	}))
 	return in
 }
 

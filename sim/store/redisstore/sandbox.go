@@ -66,7 +66,9 @@ func newSandbox() *sandbox {
 		}
 		return noGlobal(l)
 	}})
-	l.SetFuncs(globals.RawGetString("math").(*lua.LTable), map[string]lua.LGFunction{"random": returns(s.random), "randomseed": ignored})
+	l.SetFuncs(globals.RawGetString("math").(*lua.LTable), map[string]lua.LGFunction{
+		"random": returns(s.random), "randomseed": ignored,
+	})
 	return s
 }
 

@@ -62,7 +62,13 @@ func (b *Bucket) put(ctx context.Context, n int64, entry fencing.Entry, conditio
 	}
 	_, err := b.Client.call(ctx, request{op: op, text: text}, func(e *trace.Event) (int64, error) {
 		next := int64(len(r.log.entries)) + 1
-		e.Write = &trace.Write{Name: r.name, Value: string(entry.Data), Grant: b.Grant, Token: uint64(entry.Token), Adds: n == next}
+		e.Write = &trace.Write{
+			Name:  r.name,
+			Value: string(entry.Data),
+			Grant: b.Grant,
+			Token: uint64(entry.Token),
+			Adds:  n == next,
+		}
 		switch {
 		case n < 1 || n > next:
 			return 0, fs.ErrInvalid

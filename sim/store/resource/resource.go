@@ -222,7 +222,13 @@ func (c *Client) call(ctx context.Context, r request, execute func(*trace.Event)
 // State returns the event that shows the register before anything has happened.
 func (r *Resource) State() trace.Event {
 	fact := trace.NewFact("key-is", r.name, r.regs.Read(r.name))
-	return trace.Event{Actor: r.name, Kind: trace.KindNote, Text: fact.String(), Fact: fact, Changes: []trace.KeyChange{r.state()}}
+	return trace.Event{
+		Actor:   r.name,
+		Kind:    trace.KindNote,
+		Text:    fact.String(),
+		Fact:    fact,
+		Changes: []trace.KeyChange{r.state()},
+	}
 }
 
 func (r *Resource) state() trace.KeyChange {

@@ -20,12 +20,16 @@ var functions = map[string]function{
 	"COALESCE": {-1, coalesce},
 	"CONCAT":   {-1, concat},
 
-	"PG_BACKEND_PID":            {0, backendID},
-	"PG_IS_IN_RECOVERY":         {0, func(*running, []driver.Value) driver.Value { return false }},
-	"CURRENT_SETTING":           {2, currentSetting},
-	"SET_CONFIG":                {3, setConfig},
-	"PG_ADVISORY_LOCK":          {1, func(r *running, a []driver.Value) driver.Value { return r.lock(a[0], false, r.lockTimeout(), "") }},
-	"PG_ADVISORY_XACT_LOCK":     {1, func(r *running, a []driver.Value) driver.Value { return r.lock(a[0], true, r.lockTimeout(), "") }},
+	"PG_BACKEND_PID":    {0, backendID},
+	"PG_IS_IN_RECOVERY": {0, func(*running, []driver.Value) driver.Value { return false }},
+	"CURRENT_SETTING":   {2, currentSetting},
+	"SET_CONFIG":        {3, setConfig},
+	"PG_ADVISORY_LOCK": {1, func(r *running, a []driver.Value) driver.Value {
+		return r.lock(a[0], false, r.lockTimeout(), "")
+	}},
+	"PG_ADVISORY_XACT_LOCK": {1, func(r *running, a []driver.Value) driver.Value {
+		return r.lock(a[0], true, r.lockTimeout(), "")
+	}},
 	"PG_TRY_ADVISORY_LOCK":      {1, func(r *running, a []driver.Value) driver.Value { return r.tryLock(a[0], false) }},
 	"PG_TRY_ADVISORY_XACT_LOCK": {1, func(r *running, a []driver.Value) driver.Value { return r.tryLock(a[0], true) }},
 	"PG_ADVISORY_UNLOCK":        {1, func(r *running, a []driver.Value) driver.Value { return r.unlock(a[0]) }},

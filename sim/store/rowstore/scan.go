@@ -91,7 +91,9 @@ func (db *DB) scan(r *running, t *table) (found []hit, w *wait, err error) {
 // seek returns the position of the first entry that is not below key, and a gap that begins
 // after the entry before it.
 func (t *table) seek(index int, entries []entry, key []driver.Value) (int, gap) {
-	i, _ := slices.BinarySearchFunc(entries, key, func(e entry, key []driver.Value) int { return compareAll(e.key, key) })
+	i, _ := slices.BinarySearchFunc(entries, key, func(e entry, key []driver.Value) int {
+		return compareAll(e.key, key)
+	})
 	g := gap{table: t, index: index}
 	if i > 0 {
 		g.lo = entries[i-1].key

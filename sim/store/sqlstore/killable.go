@@ -18,7 +18,9 @@ func (n Killable) Kill() {
 	if db, ok := n.engine.(*Snapshots); ok {
 		db.abandonWaits() // or they would be executed as the sessions end one by one
 	}
-	n.rec.Add(trace.Event{Actor: n.Name(), Kind: trace.KindFault, Fact: trace.NewFact("kill"), State: trace.StateCrashed})
+	n.rec.Add(trace.Event{
+		Actor: n.Name(), Kind: trace.KindFault, Fact: trace.NewFact("kill"), State: trace.StateCrashed,
+	})
 	n.net.BreakAll(n.Name())
 }
 
@@ -31,6 +33,8 @@ func (n Killable) Restart(state string) error {
 		return err
 	}
 	n.down = false
-	n.record(trace.Event{Actor: n.Name(), Kind: trace.KindNote, Fact: trace.NewFact("restart-log"), State: trace.StateRunning})
+	n.record(trace.Event{
+		Actor: n.Name(), Kind: trace.KindNote, Fact: trace.NewFact("restart-log"), State: trace.StateRunning,
+	})
 	return nil
 }

@@ -117,5 +117,7 @@ func (u upsert) run(s *sqliteSession) Answer {
 }
 
 func (u upsert) row(key driver.Value) Statement {
-	return Statement{Text: "SELECT * FROM " + u.table + " WHERE " + u.key + " = ?", Args: []driver.Value{key}, Query: true}
+	return Statement{
+		Text: "SELECT * FROM " + u.table + " WHERE " + u.key + " = ?", Args: []driver.Value{key}, Query: true,
+	}
 }

@@ -64,7 +64,8 @@ type Node struct {
 func New(proc *kernel.Process, net *network.Network, rec *record.Recorder, engine Engine, cfg Config) *Node {
 	n := &Node{
 		proc: proc, net: net, rec: rec, engine: engine, cfg: cfg, clientOf: map[Session]string{},
-		conns: map[string]int{}, connOf: map[Session]*conn{}, keys: ledger.Keys{}, ends: map[string]int64{}, truths: ledger.Truths{},
+		conns: map[string]int{}, connOf: map[Session]*conn{}, keys: ledger.Keys{},
+		ends: map[string]int64{}, truths: ledger.Truths{},
 	}
 	if s, ok := engine.(Spontaneous); ok {
 		s.OnChange(n.sessionEnded)

@@ -75,7 +75,11 @@ func (n *Node) sessionEnded(text string, s Session) {
 	if c == nil {
 		return
 	}
-	e := trace.Event{Actor: n.Name(), Kind: trace.KindNote, Fact: trace.NewFact("session-ended", c.name, trace.Term(text).Or(text))}
+	e := trace.Event{
+		Actor: n.Name(),
+		Kind:  trace.KindNote,
+		Fact:  trace.NewFact("session-ended", c.name, trace.Term(text).Or(text)),
+	}
 	switch {
 	case text == IdleSession:
 		e.Fact = trace.NewFact("session-idle", c.name)

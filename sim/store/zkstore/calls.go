@@ -8,7 +8,9 @@ import (
 )
 
 // flags gives those of each kind of node that ends with its session.
-var flags = map[zkconn.Mode]int32{zkconn.Ephemeral: state.Ephemeral, zkconn.EphemeralSequential: state.EphemeralSequential}
+var flags = map[zkconn.Mode]int32{
+	zkconn.Ephemeral: state.Ephemeral, zkconn.EphemeralSequential: state.EphemeralSequential,
+}
 
 // Create implements zkconn.Conn.
 func (c *Client) Create(ctx context.Context, p string, mode zkconn.Mode) (zkconn.Node, error) {

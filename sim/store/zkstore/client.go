@@ -51,7 +51,12 @@ const minTimeout, maxTimeout = 4 * time.Second, 40 * time.Second
 // Client opens a session for proc. Like a server with the default settings, it keeps the timeout
 // between 4 s and 40 s. It is connected from the start.
 func (s *Store) Client(proc *kernel.Process, timeout time.Duration) (*Client, error) {
-	c := &Client{peer: s.newPeer(proc, len(s.peers)), clk: proc.Clock(), timeout: timeout, watchers: map[watched][]*watcher{}}
+	c := &Client{
+		peer:     s.newPeer(proc, len(s.peers)),
+		clk:      proc.Clock(),
+		timeout:  timeout,
+		watchers: map[watched][]*watcher{},
+	}
 	c.connected = c.clk.NewEvent()
 	if err := c.connect(); err != nil {
 		return nil, err

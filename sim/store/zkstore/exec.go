@@ -77,7 +77,9 @@ func (a *connection) closeSession(session int64) (resp state.Response) {
 func (s *Store) fired(e *trace.Event) {
 	for _, p := range s.pushes {
 		if !p.hangUp {
-			e.Watches = append(e.Watches, trace.WatchChange{Store: p.to.node.Name(), Actor: p.to.proc.Name(), Key: s.key(p.event.Path), Gone: true})
+			e.Watches = append(e.Watches, trace.WatchChange{
+				Store: p.to.node.Name(), Actor: p.to.proc.Name(), Key: s.key(p.event.Path), Gone: true,
+			})
 		}
 	}
 }
@@ -89,6 +91,8 @@ func (a *connection) watched(e *trace.Event, req state.Request, resp state.Respo
 	set := req.Watch || req.Op == state.OpAddWatch
 	gone := req.Op == state.OpRemoveWatches
 	if (set || gone) && (resp.Code == state.OK || req.Op == state.OpExists) { // which also watches a missing node
-		e.Watches = append(e.Watches, trace.WatchChange{Store: a.node.Name(), Actor: a.proc.Name(), Key: s.key(req.Path), Gone: gone})
+		e.Watches = append(e.Watches, trace.WatchChange{
+			Store: a.node.Name(), Actor: a.proc.Name(), Key: s.key(req.Path), Gone: gone,
+		})
 	}
 }

@@ -100,7 +100,9 @@ func (n *Node) Jump(d time.Duration) {
 // Kill ends the server's process. Its clients look for another one.
 func (n *Node) Kill() {
 	n.killed = true
-	n.store.rec.Add(trace.Event{Actor: n.Name(), Kind: trace.KindFault, Fact: trace.NewFact("kill"), State: trace.StateCrashed})
+	n.store.rec.Add(trace.Event{
+		Actor: n.Name(), Kind: trace.KindFault, Fact: trace.NewFact("kill"), State: trace.StateCrashed,
+	})
 	n.store.net.BreakAll(n.Name())
 	if n.store.majority() == nil {
 		n.store.machine.Suspend()
@@ -120,7 +122,9 @@ func (n *Node) Restart(state string) error {
 	}
 	lost := n.store.majority() == nil
 	n.killed = false
-	n.store.rec.Add(trace.Event{Actor: n.Name(), Kind: trace.KindNote, Fact: trace.NewFact("restart"), State: trace.StateRunning})
+	n.store.rec.Add(trace.Event{
+		Actor: n.Name(), Kind: trace.KindNote, Fact: trace.NewFact("restart"), State: trace.StateRunning,
+	})
 	if lost && n.store.majority() != nil {
 		n.store.machine.Resume()
 		n.store.noteSessions()

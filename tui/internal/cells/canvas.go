@@ -24,7 +24,12 @@ type cell struct {
 // NewCanvas returns a blank canvas. Every character that is not plain ASCII is
 // passed through replace, unless that is nil; replace must keep the width.
 func NewCanvas(width, height int, replace func(string) string) *Canvas {
-	return &Canvas{width: width, height: height, cells: slices.Repeat([]cell{{text: " "}}, width*height), replace: replace}
+	return &Canvas{
+		width:   width,
+		height:  height,
+		cells:   slices.Repeat([]cell{{text: " "}}, width*height),
+		replace: replace,
+	}
 }
 
 // Area returns the whole canvas.

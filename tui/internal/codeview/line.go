@@ -13,7 +13,9 @@ const (
 	minCodeWidth = 8
 )
 
-var classLooks = map[listing.Class]cells.Look{listing.Keyword: looks.Yours, listing.String: looks.Store, listing.Comment: looks.Dim}
+var classLooks = map[listing.Class]cells.Look{
+	listing.Keyword: looks.Yours, listing.String: looks.Store, listing.Comment: looks.Dim,
+}
 
 // wrap returns the rows of a line of code.
 func wrap(code listing.Line, width int) []cells.Line {

@@ -34,7 +34,11 @@ func BrowserKeys(app *screen.App, lesson func() string) []screen.Key {
 
 func newBrowser(app *screen.App, lib catalog.Browser, id string) *browser {
 	b, lang := &browser{}, app.Lang
-	b.note = note{app: app, write: b.write, heading: func() string { return i18n.New("in the browser", "在浏览器中").In(app.Lang) }}
+	b.note = note{
+		app:     app,
+		write:   b.write,
+		heading: func() string { return i18n.New("in the browser", "在浏览器中").In(app.Lang) },
+	}
 	b.declareKeys(
 		b.copyKey(i18n.New("copy the address", "复制地址"), func() string { return b.address }),
 		screen.Key{Names: []string{"enter"}, Help: txt.HelpBack, Do: b.close},

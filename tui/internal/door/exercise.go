@@ -26,9 +26,11 @@ func newExercise(list *exercises) *exercise {
 	e.declareKeys(
 		screen.Key{
 			Names: []string{"enter"}, Help: i18n.New("write the exercise into its folder; then back", "把练习写入目录；写好后返回"),
-			Do:    e.goOn,
-			Off:   screen.OffIf(func() bool { return e.writing }, writingText),
-			Hints: []screen.Hint{{Rank: 10, Text: i18n.New("write the folder", "写入目录"), When: func() bool { return !e.started() }}},
+			Do:  e.goOn,
+			Off: screen.OffIf(func() bool { return e.writing }, writingText),
+			Hints: []screen.Hint{{Rank: 10, Text: i18n.New("write the folder", "写入目录"), When: func() bool {
+				return !e.started()
+			}}},
 		},
 		e.copyKey(i18n.New("copy the commands", "复制命令"), e.commands),
 	)

@@ -102,7 +102,8 @@ func (x *exercises) Draw(area cells.Area) {
 	below := area.Sub(1, r.Y+r.H+1, min(x.app.TextWidth(), 78), area.Height()-r.Y-r.H-2)
 	lines := theme.Markdown(x.all[x.chosen].Symptom, below.Width())
 	if last := below.Height() - 1; len(lines) > last+1 {
-		lines[last] = append(lines[last], cells.Blank(below.Width())).Fit(min(lines[last].Width()+2, below.Width()), theme.Sign.Ellipsis)
+		padded := min(lines[last].Width()+2, below.Width())
+		lines[last] = append(lines[last], cells.Blank(below.Width())).Fit(padded, theme.Sign.Ellipsis)
 	}
 	below.PutLines(0, 0, lines)
 }

@@ -18,9 +18,12 @@ func Legend(t *looks.Theme) []looks.Meaning {
 	thin, gauge := strings.Repeat(s.thin, 4), slices.Clone(s.levels[max(len(s.levels)-6, 0):])
 	slices.Reverse(gauge)
 	samples := map[layout.Kind]cells.Span{
-		layout.KindRequest:     {Text: s.dot + s.shaft + s.down},
-		layout.KindGauge:       {Text: strings.Join(gauge, ""), Look: looks.Store},
-		layout.KindPath:        {Text: s.dot + s.bend[armUp|armRight] + s.thin + s.bend[armLeft|armDown] + s.down, Look: looks.Yours},
+		layout.KindRequest: {Text: s.dot + s.shaft + s.down},
+		layout.KindGauge:   {Text: strings.Join(gauge, ""), Look: looks.Store},
+		layout.KindPath: {
+			Text: s.dot + s.bend[armUp|armRight] + s.thin + s.bend[armLeft|armDown] + s.down,
+			Look: looks.Yours,
+		},
 		layout.KindGhost:       {Text: strings.Repeat(s.ghost, 3) + s.ghostShaft + s.ghostDown, Look: looks.Yours},
 		layout.KindWatch:       {Text: s.watch + s.curve[armLeft|armDown], Look: looks.Belief},
 		layout.KindPause:       {Text: s.curve[armRight|armDown] + thin + s.curve[armLeft|armDown], Look: looks.Yours},
@@ -34,7 +37,9 @@ func Legend(t *looks.Theme) []looks.Meaning {
 		}
 	}
 	if t.Banded() {
-		samples[layout.KindBelief] = cells.Span{Text: samples[layout.KindLock].Text, Look: looks.Store | looks.BeliefBand}
+		samples[layout.KindBelief] = cells.Span{
+			Text: samples[layout.KindLock].Text, Look: looks.Store | looks.BeliefBand,
+		}
 	}
 	var legend []looks.Meaning
 	for _, m := range layout.Meanings {

@@ -46,7 +46,14 @@ type painter struct {
 }
 
 func (f *Figure) newPainter(a cells.Area, step, first int) *painter {
-	p := &painter{Figure: f, area: a, step: step, first: first, edge: f.left + f.width, banded: f.options.Theme.Banded()}
+	p := &painter{
+		Figure: f,
+		area:   a,
+		step:   step,
+		first:  first,
+		edge:   f.left + f.width,
+		banded: f.options.Theme.Banded(),
+	}
 	tail := min(column(f.axis.Next(step))-f.columns.of(step)-1, layout.Tail)
 	p.now = max(p.left, min(p.x(step)+1+max(tail, 0), p.edge))
 	if step == 0 {
@@ -158,7 +165,9 @@ func (p *painter) drawNames() {
 			look = looks.Dim | p.serverBand()
 		}
 		if edge := p.margin() / 2; look.Band() != 0 {
-			p.area.Sub(edge, y, p.options.Width-2*edge, 1).Restyle(func(l cells.Look) cells.Look { return l | look.Band() })
+			p.area.Sub(edge, y, p.options.Width-2*edge, 1).Restyle(func(l cells.Look) cells.Look {
+				return l | look.Band()
+			})
 		}
 		p.area.Put(p.margin(), y, p.names[i], look)
 		if p.first > 0 {

@@ -57,7 +57,8 @@ func (p *placer) placeValues() {
 			limits[y] = x - 1
 		} else if p.use(from, y) != upright {
 			p.marks = append(p.marks, mark{
-				sign: s, x: min(from, p.edge-width), y: y, text: text, look: look, use: symbol, since: s.Step, until: s.End,
+				sign: s, x: min(from, p.edge-width), y: y, text: text,
+				look: look, use: symbol, since: s.Step, until: s.End,
 			})
 			if p.since = s.End; from < min(to, limit) && from > p.left && p.use(from, y) == blank {
 				// A dot stands for it.

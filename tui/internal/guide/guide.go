@@ -155,5 +155,6 @@ func (g *guide) answerLines(answer catalog.Answer, chosen bool, width int) []cel
 	if g.app.Contents.Resolve(answer.Lesson) != "" { // a run of the matrix has only a technical name
 		text = append(text, cells.Span{Text: " " + g.app.Theme.Sign.To + " " + answer.Lesson, Look: looks.Accent})
 	}
-	return cells.Indent(cells.Wrap(text, width-2), cells.Span{Text: sign, Look: looks.Accent}, cells.Span{Text: "  ", Look: looks.Accent})
+	return cells.Indent(cells.Wrap(text, width-2),
+		cells.Span{Text: sign, Look: looks.Accent}, cells.Span{Text: "  ", Look: looks.Accent})
 }

@@ -48,7 +48,11 @@ func (s *Screen) drawHeader(area cells.Area) {
 			top, left, right = "+"+strings.Repeat("=", len(name))+"+", "==+", "+=="
 		}
 		area.Put(x+2, 0, top, looks.Store)
-		x = area.PutLine(x, 1, cells.Line{{Text: left, Look: looks.Store}, {Text: name, Look: looks.Title}, {Text: right, Look: looks.Store}})
+		x = area.PutLine(x, 1, cells.Line{
+			{Text: left, Look: looks.Store},
+			{Text: name, Look: looks.Title},
+			{Text: right, Look: looks.Store},
+		})
 	}
 	hint := languageHint(s.app)
 	end := area.Width() - 1 - hint.Width()

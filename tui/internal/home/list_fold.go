@@ -25,7 +25,9 @@ func (l *List) addChapter(index int, c catalog.Chapter) {
 	}
 	l.addHeading(c.Title)
 	for _, level := range []catalog.Level{catalog.Unmarked, catalog.More, catalog.Advanced} {
-		lessons := slices.DeleteFunc(slices.Clone(c.Lessons), func(other catalog.Lesson) bool { return other.Level != level })
+		lessons := slices.DeleteFunc(slices.Clone(c.Lessons), func(other catalog.Lesson) bool {
+			return other.Level != level
+		})
 		if level != catalog.Unmarked && len(lessons) > 0 {
 			f := &fold{fmt.Sprintf("fold %d %d", index, level), level, lessons}
 			l.entries = append(l.entries, listEntry{fold: f})
@@ -68,7 +70,10 @@ func (l *List) foldPreview(f *fold, width int) (lines []cells.Line, action strin
 	}
 	lines = append(cells.Wrap(cells.Line{{Text: about.In(lang), Look: looks.Title}}, width), nil)
 	for i := range f.lessons {
-		lines = append(lines, cells.Line{{Text: theme.Sign.Bullet + " ", Look: looks.Dim}, {Text: theme.Fit(f.lessons[i].Title, width-2)}})
+		lines = append(lines, cells.Line{
+			{Text: theme.Sign.Bullet + " ", Look: looks.Dim},
+			{Text: theme.Fit(f.lessons[i].Title, width-2)},
+		})
 	}
 	if l.unfolded[f.id] {
 		return lines, i18n.New("fold away", "收起").In(lang)

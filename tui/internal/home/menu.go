@@ -75,7 +75,8 @@ func (s *Screen) offeredMenu() (menu []menuItem) {
 		names := slicex.Map(all, func(a catalog.Approach) i18n.Text { return a.Name })
 		menu = slices.Insert(menu, 0, menuItem{
 			key: "p", name: score.PathsTitle, note: i18n.Join(i18n.New(", ", "、"), names...), about: score.PathsAbout,
-			help: i18n.New("a path for each kind of lock", "每种锁的学习路线"), wide: true, open: func() { score.OpenPaths(app) },
+			help: i18n.New("a path for each kind of lock", "每种锁的学习路线"), wide: true,
+			open: func() { score.OpenPaths(app) },
 		})
 	}
 	return menu

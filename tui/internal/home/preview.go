@@ -146,7 +146,9 @@ func (v *preview) drawShortened(area cells.Area) {
 // layOut returns the roomiest figure that fits, or else the tightest.
 func (v *preview) layOut(r room) (f *figure.Figure) {
 	for _, density := range []figure.Density{figure.Thick, figure.Spaced, figure.Tight} {
-		f = figure.New(v.layout, figure.Options{Theme: r.theme, Lang: r.lang, Width: r.width, Density: density, Bare: true, Until: v.until.Step})
+		f = figure.New(v.layout, figure.Options{
+			Theme: r.theme, Lang: r.lang, Width: r.width, Density: density, Bare: true, Until: v.until.Step,
+		})
 		if f.Height() <= r.height {
 			break
 		}

@@ -60,11 +60,13 @@ func (r *round) scoreKeys() (keys []screen.Key) {
 	for n := range most + 1 {
 		keys = append(keys, screen.Key{
 			Names: []string{strconv.Itoa(n)}, Help: i18n.Sprintf("score: you had %d of the points", "计分：答出了 %d 条要点", n),
-			Do: func() { r.score(n) }, Off: screen.OffIf(func() bool { return r.turn().phase().kind < points }, tooEarly),
+			Do:  func() { r.score(n) },
+			Off: screen.OffIf(func() bool { return r.turn().phase().kind < points }, tooEarly),
 		})
 	}
 	keys[0].Hints = []screen.Hint{{
-		Rank: 5, Text: i18n.New("score", "计分"), Keys: []string{"0-" + strconv.Itoa(most)}, When: func() bool { return !r.turn().scored },
+		Rank: 5, Text: i18n.New("score", "计分"),
+		Keys: []string{"0-" + strconv.Itoa(most)}, When: func() bool { return !r.turn().scored },
 	}}
 	return keys
 }

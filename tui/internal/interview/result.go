@@ -47,8 +47,18 @@ func newResult(r *round) *result {
 func (e *result) Keys() []screen.Key { return e.keys }
 
 func (e *result) declareKeys() []screen.Key {
-	back := screen.Key{Names: []string{"esc", "q"}, Help: txt.HelpBack, Do: e.app.Pop, Hints: []screen.Hint{{Rank: 50, Text: txt.HintBack}}}
-	enter := screen.Key{Names: []string{"enter"}, Help: txt.HelpBack, Do: e.app.Pop, Hints: []screen.Hint{{Rank: 10, Text: goOn}}}
+	back := screen.Key{
+		Names: []string{"esc", "q"},
+		Help:  txt.HelpBack,
+		Do:    e.app.Pop,
+		Hints: []screen.Hint{{Rank: 50, Text: txt.HintBack}},
+	}
+	enter := screen.Key{
+		Names: []string{"enter"},
+		Help:  txt.HelpBack,
+		Do:    e.app.Pop,
+		Hints: []screen.Hint{{Rank: 10, Text: goOn}},
+	}
 	if len(e.again) == 0 {
 		return append([]screen.Key{enter, back}, e.app.GlobalKeys(nil)...)
 	}

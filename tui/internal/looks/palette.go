@@ -39,7 +39,8 @@ var (
 
 // withoutColor holds the attributes that stand in for colours.
 var withoutColor = [numRoles]cells.Look{
-	Title: cells.Bold, Accent: cells.Bold, Doubtful: cells.Bold, Bad: cells.Bold, Yours: cells.Bold, Code: cells.Underline,
+	Title: cells.Bold, Accent: cells.Bold, Doubtful: cells.Bold,
+	Bad: cells.Bold, Yours: cells.Bold, Code: cells.Underline,
 }
 
 // style returns a role's style on the band with the given number.

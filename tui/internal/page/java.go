@@ -61,7 +61,10 @@ func (j *java) document() document {
 		for i := range columns {
 			columns[i].sections = []section{{"offer" + strconv.Itoa(i), make([]cells.Line, 2)}}
 		}
-		columns[0].sections[0].lines[0] = cells.Line{{Text: "enter  ", Look: looks.Accent | cells.Bold}, {Text: j.offer.Offer().In(j.app.Lang), Look: looks.Title}}
+		columns[0].sections[0].lines[0] = cells.Line{
+			{Text: "enter  ", Look: looks.Accent | cells.Bold},
+			{Text: j.offer.Offer().In(j.app.Lang), Look: looks.Title},
+		}
 	}
 	for i, lines := range panels {
 		c := &columns[i%len(columns)]

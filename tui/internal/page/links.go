@@ -22,7 +22,9 @@ func (d *document) unfolded(s span) string {
 
 // lessonsIn returns the page's links: the spans that name a known lesson.
 func (p *page) lessonsIn(d *document) []span {
-	return slices.DeleteFunc(d.find(lessonPattern), func(s span) bool { return p.app.Contents.Resolve(d.unfolded(s)) == "" })
+	return slices.DeleteFunc(d.find(lessonPattern), func(s span) bool {
+		return p.app.Contents.Resolve(d.unfolded(s)) == ""
+	})
 }
 
 // chosenLesson returns the ID of the lesson whose link is chosen, or "".

@@ -43,7 +43,12 @@ func (p *page) Refit() {
 func (p *page) takeBookmark(d document) {
 	top := d.startOf(p.scroll)
 	at := max(p.at, top)
-	m := bookmark{passage: d.passageAt(at), chosen: p.chosenLesson(d), found: p.at >= top, line: d.lineAt(at) - p.scroll}
+	m := bookmark{
+		passage: d.passageAt(at),
+		chosen:  p.chosenLesson(d),
+		found:   p.at >= top,
+		line:    d.lineAt(at) - p.scroll,
+	}
 	from, to := d.bounds(m.passage)
 	m.read, m.of = letters(d.text[from:at]), letters(d.text[from:to])
 	p.bookmark = m

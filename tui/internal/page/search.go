@@ -18,7 +18,9 @@ func (p *page) Remark() string { return p.currentSearch().Remark(p.at) }
 
 func (p *page) Type(msg tea.KeyMsg) {
 	d := p.document()
-	at, notice := p.currentSearch().Take(msg, p.app.Lang, func(query string) match.Hits { return startsOf(d.found(query)) })
+	at, notice := p.currentSearch().Take(msg, p.app.Lang, func(query string) match.Hits {
+		return startsOf(d.found(query))
+	})
 	p.app.Notice = notice
 	if at >= 0 {
 		p.scroll = d.lineAt(p.search.Origin)

@@ -24,7 +24,11 @@ func (p *Player) variantKeys() []screen.Key {
 			Do: p.toggleCompare, Off: func() i18n.Text { return cmp.Or(p.needsRun(), p.needsVariants()) },
 			Hints: []screen.Hint{
 				{Rank: 20, Text: i18n.New("one variant", "结束对比"), When: p.comparing},
-				{Rank: 94, Text: i18n.New("compare", "对比"), When: func() bool { return p.hasWideFooter() && !p.comparing() }},
+				{
+					Rank: 94,
+					Text: i18n.New("compare", "对比"),
+					When: func() bool { return p.hasWideFooter() && !p.comparing() },
+				},
 			},
 		},
 	}

@@ -23,7 +23,8 @@ type display struct {
 // runView returns the run at the cursor, without a dialog and without what enter does.
 func (p *Player) runView() *runscreen.View {
 	v := &runscreen.View{
-		Theme: p.app.Theme, Settings: p.settings, Lang: p.app.Lang, Width: p.app.Width, Height: p.app.Height, Cache: &p.layouts,
+		Theme: p.app.Theme, Settings: p.settings, Lang: p.app.Lang,
+		Width: p.app.Width, Height: p.app.Height, Cache: &p.layouts,
 		Lesson: p.lesson, Shown: p.variantOf(p.variant, p.run), Step: p.shownStep(),
 		Question: p.question(), Pointer: p.quiz.pointer, Choose: p.answer, Guesses: p.guesses(),
 		Hits: p.search.Hits, Future: !p.hidesFuture() && !p.presenting(),

@@ -26,7 +26,8 @@ var (
 )
 
 func (p *Player) declareKeys() []screen.Key {
-	return slices.Concat(p.routeKeys(), p.stepKeys(), p.variantKeys(), p.viewKeys(), p.actKeys(), p.playKeys(), p.searchKeys(), p.otherKeys())
+	return slices.Concat(p.routeKeys(), p.stepKeys(), p.variantKeys(), p.viewKeys(),
+		p.actKeys(), p.playKeys(), p.searchKeys(), p.otherKeys())
 }
 
 func (p *Player) routeKeys() []screen.Key {

@@ -170,7 +170,8 @@ func (p *Player) score() (right, answered int) {
 			continue
 		}
 		answered++
-		if slices.ContainsFunc(run.Text(p.app.Lang).Predictions, func(q catalog.Prediction) bool { return q.Event == id.step && q.Answer == choice }) {
+		isRight := func(q catalog.Prediction) bool { return q.Event == id.step && q.Answer == choice }
+		if slices.ContainsFunc(run.Text(p.app.Lang).Predictions, isRight) {
 			right++
 		}
 	}

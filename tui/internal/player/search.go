@@ -48,7 +48,13 @@ func (p *Player) Type(msg tea.KeyMsg) {
 
 // find searches the steps that have been shown. Going back to a hit does not hide the others.
 func (p *Player) find(query string) match.Hits {
-	v := traceview.View{Theme: p.app.Theme, Lang: p.app.Lang, Run: p.run.Diagram, Step: max(p.step, p.search.Origin), Future: !p.hidesFuture()}
+	v := traceview.View{
+		Theme:  p.app.Theme,
+		Lang:   p.app.Lang,
+		Run:    p.run.Diagram,
+		Step:   max(p.step, p.search.Origin),
+		Future: !p.hidesFuture(),
+	}
 	return v.Find(query)
 }
 

@@ -55,7 +55,8 @@ func (p *Player) try(setup catalog.Setup, then func()) {
 		}
 		step := 0
 		if p.run != nil {
-			if step = run.Timeline.SameInstant(p.timeline(), p.shownStep()); run.Timeline.At(step) != p.timeline().At(p.shownStep()) {
+			step = run.Timeline.SameInstant(p.timeline(), p.shownStep())
+			if run.Timeline.At(step) != p.timeline().At(p.shownStep()) {
 				p.notify(textInstantGone, p.now())
 			}
 		}

@@ -15,20 +15,40 @@ func (p *Player) viewKeys() []screen.Key {
 			First: i18n.New("the messages, one by one; again: the picture", "逐条看消息；再按回到图"),
 			Do:    p.toggleMessages, Off: p.needsRun,
 			Hints: []screen.Hint{
-				{Rank: 55, Text: i18n.New("messages", "消息图"), When: func() bool { return !p.runView().ShowsMessages() }},
-				{Rank: 55, Text: i18n.New("picture", "全景图"), When: func() bool { return p.settings.Messages && p.runView().HasFigure() }},
+				{
+					Rank: 55,
+					Text: i18n.New("messages", "消息图"),
+					When: func() bool { return !p.runView().ShowsMessages() },
+				},
+				{
+					Rank: 55,
+					Text: i18n.New("picture", "全景图"),
+					When: func() bool { return p.settings.Messages && p.runView().HasFigure() },
+				},
 			},
 		},
 		{
 			Names: []string{"s"}, Help: i18n.New("the changed lines, then the lock's source", "先看改动的代码，再看锁的源码"),
 			Do: p.nextCode, Off: p.needsRun,
 			Hints: []screen.Hint{
-				{Rank: 20, Text: i18n.New("code", "代码"), When: func() bool { return !showsCode() && p.runView().AtDifference() }},
+				{
+					Rank: 20,
+					Text: i18n.New("code", "代码"),
+					When: func() bool { return !showsCode() && p.runView().AtDifference() },
+				},
 				{Rank: 92, Text: i18n.New("code", "代码"), When: func() bool {
 					return p.hasWideFooter() && !showsCode() && p.run.HasCode() && !p.runView().AtDifference()
 				}},
-				{Rank: 20, Text: i18n.New("whole file", "整个文件"), When: func() bool { return p.settings.Code == runscreen.CodeDifference }},
-				{Rank: 20, Text: i18n.New("close", "关闭"), When: func() bool { return p.settings.Code == runscreen.CodeFile }},
+				{
+					Rank: 20,
+					Text: i18n.New("whole file", "整个文件"),
+					When: func() bool { return p.settings.Code == runscreen.CodeDifference },
+				},
+				{
+					Rank: 20,
+					Text: i18n.New("close", "关闭"),
+					When: func() bool { return p.settings.Code == runscreen.CodeFile },
+				},
 			},
 		},
 		{

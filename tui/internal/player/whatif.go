@@ -37,7 +37,8 @@ type entry struct {
 func (e *entry) option() catalog.OfferOption { return e.Options[e.Default] }
 
 func actionEntry(subject, text i18n.Text, do func()) *entry {
-	return &entry{catalog.Offer{Subject: catalog.TranslationsOf(subject), Options: []catalog.OfferOption{{Text: catalog.TranslationsOf(text)}}}, do}
+	options := []catalog.OfferOption{{Text: catalog.TranslationsOf(text)}}
+	return &entry{catalog.Offer{Subject: catalog.TranslationsOf(subject), Options: options}, do}
 }
 
 // with applies a key to the chosen entry, as soon as there is one.

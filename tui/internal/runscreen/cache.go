@@ -55,7 +55,8 @@ func (c *Cache) Forget() { *c = Cache{} }
 func (v *View) cache() *Cache {
 	if key := (screenKey{v.Theme, v.Lang, v.Width, v.Height}); v.Cache.screen != key {
 		*v.Cache = Cache{
-			screen: key, layouts: map[layoutKey]*layout{}, cards: map[layoutKey]heights{}, bare: map[bareKey]bareFigures{},
+			screen: key, layouts: map[layoutKey]*layout{},
+			cards: map[layoutKey]heights{}, bare: map[bareKey]bareFigures{},
 			rounds: map[roundKey]*layout{},
 		}
 	}

@@ -35,7 +35,9 @@ func (v *View) ending() *pair {
 		if variant.Run == nil || variant.Run.Scene == nil {
 			return nil
 		}
-		played = append(played, scene.Played{Variant: variant.Variant, Recording: variant.Run.Recording, Run: variant.Run.Scene})
+		played = append(played, scene.Played{
+			Variant: variant.Variant, Recording: variant.Run.Recording, Run: variant.Run.Scene,
+		})
 	}
 	if played == nil {
 		return nil

@@ -50,7 +50,8 @@ func (f *Frame) layOutPair() {
 	}
 	defer f.keepSeat(need)
 	room, seat := v.Height-2, v.layoutOf(v.Shown).seat
-	if f.layOutFigures(p, min(room-need, seat.row-1)) || f.layOutFigures(p, room-need) || f.layOutFigures(p, room-min(need, leastCard+1)) {
+	if f.layOutFigures(p, min(room-need, seat.row-1)) || f.layOutFigures(p, room-need) ||
+		f.layOutFigures(p, room-min(need, leastCard+1)) {
 		return
 	}
 	lines := v.pairLines(p, v.Width-2*margin)
@@ -105,7 +106,8 @@ func (v *View) heading(h half, width int) []cells.Line {
 func (f *Frame) layOutFigures(p pair, room int) bool {
 	v := f.view
 	width := (v.Width-1)/max(len(p.halves), 1) + 1 // neighbours share a blank column
-	if p.table != nil || width-2*margin < figure.MinBareWidth || slices.ContainsFunc(p.halves, func(h half) bool { return h.Run.Scene == nil }) {
+	lacksScene := func(h half) bool { return h.Run.Scene == nil }
+	if p.table != nil || width-2*margin < figure.MinBareWidth || slices.ContainsFunc(p.halves, lacksScene) {
 		return false
 	}
 	width = min(width, v.Width)

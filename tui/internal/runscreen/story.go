@@ -124,7 +124,8 @@ func (v *View) addRequest(c *card.Card) {
 		{Text: r.Text.In(v.Lang), Look: looks.Title},
 	}
 	if reply := r.Reply.In(v.Lang); reply != "" {
-		line = append(line, cells.Span{Text: "  " + v.Sign.To + " ", Look: looks.Dim}, cells.Span{Text: reply, Look: looks.Tone(r.Tone) | cells.Bold})
+		line = append(line, cells.Span{Text: "  " + v.Sign.To + " ", Look: looks.Dim})
+		line = append(line, cells.Span{Text: reply, Look: looks.Tone(r.Tone) | cells.Bold})
 	} else if r.OnItsWay {
 		line = append(line, cells.Span{Text: "  " + v.tr(textOnItsWay), Look: looks.Dim})
 	}

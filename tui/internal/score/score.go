@@ -34,7 +34,9 @@ func Open(app *screen.App) {
 	head := func(width int) []cells.Line {
 		title := cells.Span{Text: Title.In(app.Lang), Look: looks.Title}
 		if app.EndsPath(app.Path()[0]) {
-			title = cells.Span{Text: app.Theme.Sign.Yes + " " + textFinished.In(app.Lang), Look: looks.Good | cells.Bold}
+			title = cells.Span{
+				Text: app.Theme.Sign.Yes + " " + textFinished.In(app.Lang), Look: looks.Good | cells.Bold,
+			}
 		}
 		return append([]cells.Line{{title}}, Summary(app, width)...)
 	}

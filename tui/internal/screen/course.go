@@ -21,7 +21,9 @@ func (a *App) Path() []string {
 // EndsPath reports whether a lesson is on the path and the whole path is done.
 func (a *App) EndsPath(id string) bool {
 	path := a.Path()
-	return slices.Contains(path, id) && !slices.ContainsFunc(path, func(other string) bool { return !a.Progress.Lesson(other).Done })
+	return slices.Contains(path, id) && !slices.ContainsFunc(path, func(other string) bool {
+		return !a.Progress.Lesson(other).Done
+	})
 }
 
 // NextLesson returns the lesson to take after id: the path's next unfinished lesson if

@@ -79,7 +79,12 @@ func (a *App) GlobalKeys(ranks map[string]int) []Key {
 
 // OpenKey returns the key that opens the chosen entry of a list.
 func OpenKey(help i18n.Text, open func()) Key {
-	return Key{Names: []string{"enter", "right", "l"}, Help: help, Do: open, Hints: []Hint{{Rank: 20, Text: txt.HintOpen}}}
+	return Key{
+		Names: []string{"enter", "right", "l"},
+		Help:  help,
+		Do:    open,
+		Hints: []Hint{{Rank: 20, Text: txt.HintOpen}},
+	}
 }
 
 // BackKey returns the key that leaves a screen. Its hint shows the first name.

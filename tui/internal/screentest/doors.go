@@ -34,7 +34,8 @@ func (*Doors) Exercises(lang i18n.Lang) (all []catalog.Exercise) {
 	for i, lesson := range []string{"redis/09-failover", tracetest.MisDeleteID} {
 		folder := fmt.Sprintf("/home/me/practice-%02d", i+1)
 		all = append(all, catalog.Exercise{
-			Number: i + 1, Store: "Redis", Lesson: lesson, Folder: folder, Commands: []string{"cd " + folder, "lockstep practice check"},
+			Number: i + 1, Store: "Redis", Lesson: lesson,
+			Folder: folder, Commands: []string{"cd " + folder, "lockstep practice check"},
 			Title:   i18n.New("Broken lock %d", "第 %d 把坏锁").Format(lang, i+1),
 			Symptom: i18n.New("Job %d loses its lock.", "任务 %d 丢了锁。").Format(lang, i+1),
 		})

@@ -42,7 +42,9 @@ func (plan *lanePlan) spread(r *Diagram) {
 	}
 	weights := make([]int, len(plan.lanes))
 	room, total := plan.width, 0
-	crowded := len(plan.lanes)*tightLane > plan.width && !slices.ContainsFunc(plan.lanes, func(l lane) bool { return l.voter })
+	crowded := len(plan.lanes)*tightLane > plan.width && !slices.ContainsFunc(plan.lanes, func(l lane) bool {
+		return l.voter
+	})
 	for i := range plan.lanes {
 		l := &plan.lanes[i]
 		switch {

@@ -19,7 +19,8 @@ type ranking struct {
 
 // actorsByRole returns the actors in the order in which Settings.FirstLane counts them.
 func (r *Diagram) actorsByRole() []int {
-	return slices.Concat(r.withRole(trace.RoleClient), r.withRole(trace.RoleStore), r.withRole(trace.RoleResource), r.withRole(trace.RoleMonitor))
+	return slices.Concat(r.withRole(trace.RoleClient), r.withRole(trace.RoleStore),
+		r.withRole(trace.RoleResource), r.withRole(trace.RoleMonitor))
 }
 
 func (r *Diagram) withRole(role trace.Role) []int {

@@ -112,7 +112,9 @@ func (s *stepView) interleave(steps []row, spaced bool) []row {
 	var rows []row
 	for i, r := range steps {
 		if i > 0 && spaced && s.timeline.At(r.step)-s.timeline.At(steps[i-1].step) >= longGap {
-			rows = append(rows, row{space: true, step: max(steps[i-1].step, s.timeline.Trace.StepAt(s.timeline.At(r.step))-1)})
+			rows = append(rows, row{
+				space: true, step: max(steps[i-1].step, s.timeline.Trace.StepAt(s.timeline.At(r.step))-1),
+			})
 		}
 		rows = append(rows, r)
 	}

@@ -16,7 +16,9 @@ import (
 func (s *stepView) sessionLines(store string, width, limit int) []cells.Line {
 	var lines []cells.Line
 	sessions := s.world.SessionsOf(store)
-	slices.SortStableFunc(sessions, func(a, b trace.SessionChange) int { return s.timeline.CompareActors(a.Actor, b.Actor) })
+	slices.SortStableFunc(sessions, func(a, b trace.SessionChange) int {
+		return s.timeline.CompareActors(a.Actor, b.Actor)
+	})
 	for _, c := range sessions {
 		if len(lines) > limit {
 			break

@@ -151,7 +151,9 @@ func (s *stepView) crowdStatus(crowd []int) status {
 // what a few of them do. It returns "" if there are none.
 func (v View) Unfinished(width int) string {
 	s := newStepView(v)
-	actors := slices.DeleteFunc(s.Run.withRole(trace.RoleClient), func(a int) bool { return !s.world.Actors[a].Unfinished() })
+	actors := slices.DeleteFunc(s.Run.withRole(trace.RoleClient), func(a int) bool {
+		return !s.world.Actors[a].Unfinished()
+	})
 	names := s.Run.names(actors)
 	for i := 0; len(actors) <= maxNamed && i < len(actors); i++ {
 		if w := s.clients.Words(actors[i]); w.Forms != nil {

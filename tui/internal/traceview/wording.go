@@ -61,7 +61,8 @@ func (s *stepView) commandForms(e *trace.Event) []string {
 	first, _, _ := strings.Cut(e.Text, " ")
 	name, args := strings.TrimSuffix(first, ".lua"), e.Sent().Args
 	switch {
-	case len(s.timeline.Locks) > 1 && len(args) > 0 && slices.Contains(s.timeline.Locks, args[0]) && !slices.Contains(e.Short, args[0]):
+	case len(s.timeline.Locks) > 1 && len(args) > 0 &&
+		slices.Contains(s.timeline.Locks, args[0]) && !slices.Contains(e.Short, args[0]):
 		lock := args[0]
 		tail := lock[strings.IndexByte(lock, ':')+1:]
 		return []string{forms[0], name + " " + lock, name + " " + tail, tail}

@@ -54,12 +54,22 @@ func (m *menu) start() { present(m.app, m.plans[m.chosen], m.show) }
 func (m *menu) Keys() []screen.Key {
 	start := i18n.New("present", "开始演示")
 	return slices.Concat([]screen.Key{
-		{Names: []string{"enter", " ", "pgdown"}, Help: start, Do: m.start, Hints: []screen.Hint{{Rank: 20, Text: start}}},
 		{
-			Names: []string{"left", "up", "h", "k"}, Help: i18n.New("a shorter training", "更短的培训"), Do: func() { m.move(-1) },
+			Names: []string{"enter", " ", "pgdown"},
+			Help:  start,
+			Do:    m.start,
+			Hints: []screen.Hint{{Rank: 20, Text: start}},
+		},
+		{
+			Names: []string{"left", "up", "h", "k"}, Help: i18n.New("a shorter training", "更短的培训"),
+			Do:    func() { m.move(-1) },
 			Hints: []screen.Hint{{Rank: 10, Text: txt.HintChoose, Keys: []string{"left", "right"}}},
 		},
-		{Names: []string{"right", "down", "l", "j"}, Help: i18n.New("a longer training", "更长的培训"), Do: func() { m.move(1) }},
+		{
+			Names: []string{"right", "down", "l", "j"},
+			Help:  i18n.New("a longer training", "更长的培训"),
+			Do:    func() { m.move(1) },
+		},
 		screen.BackKey(m.app.Pop, "q", "esc"),
 	}, m.app.GlobalKeys(nil))
 }

@@ -90,7 +90,13 @@ func lessonSlides(part int, p *agenda.Part, source sourceFunc) (slides []slide) 
 		}
 	}
 	if last := len(p.Runs) - 1; p.Duel == nil || p.Compares {
-		slides = append(slides, slide{part: part, stage: st, run: last, halt: route.Halt{Step: p.Runs[last].Recording.Trace.Len()}, ends: true})
+		slides = append(slides, slide{
+			part:  part,
+			stage: st,
+			run:   last,
+			halt:  route.Halt{Step: p.Runs[last].Recording.Trace.Len()},
+			ends:  true,
+		})
 	}
 	if p.Java {
 		panels := listing.Panels(p.Lesson.Java)
@@ -110,7 +116,8 @@ func taskSlides(part int, p *agenda.Part, source sourceFunc) []slide {
 	for i := range p.Questions {
 		q := &p.Questions[i]
 		if q.Run.Recording == nil {
-			answers = append(answers, slide{part: part, task: i + 1, halt: route.Halt{Asks: &q.Prediction}}, slide{part: part, task: i + 1})
+			answers = append(answers, slide{part: part, task: i + 1, halt: route.Halt{Asks: &q.Prediction}})
+			answers = append(answers, slide{part: part, task: i + 1})
 			continue
 		}
 		variant := prepare(&q.Run, nil, source)

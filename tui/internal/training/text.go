@@ -88,7 +88,11 @@ func (p *presenter) notesHere(part *agenda.Part) string {
 // signs explains the line of the lock and the bars of the clients, which lead the legend,
 // and the mark of a broken rule.
 func (p *presenter) signs(width int) (lines []cells.Line) {
-	broken := looks.Meaning{Sign: p.app.Theme.Sign.Broken + "     ", Look: looks.Bad, Text: i18n.New("a rule breaks here", "这里违反了规则")}
+	broken := looks.Meaning{
+		Sign: p.app.Theme.Sign.Broken + "     ",
+		Look: looks.Bad,
+		Text: i18n.New("a rule breaks here", "这里违反了规则"),
+	}
 	for _, m := range append(figure.Legend(p.app.Theme)[:5], broken) {
 		line := cells.Line{{Text: m.Sign, Look: m.Look}, {Text: "  " + m.Text.In(p.show.Lang)}}
 		lines = append(lines, cells.Hang(line, width, cells.Width(m.Sign)+2)...)

@@ -25,7 +25,9 @@ func MisDelete(variant string) *trace.Trace {
 	t.Call(100, "B", "try")
 	t.exchange(100, "B", "redis", "SET "+LockKey+" B#1 NX PX 5000", "(nil)", AcquireGo, 12)
 	t.ret(102, "B", trace.NewFact("not-acquired", "try"))
-	t.Add(300, trace.Event{Actor: "A", Kind: trace.KindBelief, Text: "its lease is over: lock lost", Beliefs: noBelief("A")})
+	t.Add(300, trace.Event{
+		Actor: "A", Kind: trace.KindBelief, Text: "its lease is over: lock lost", Beliefs: noBelief("A"),
+	})
 	freed(t.Add(301, trace.Event{Actor: "redis", Kind: trace.KindExpire, Text: LockKey + " expires"}))
 	t.acquire(350, "B", "acquire ttl=5s", "B#2", 5000)
 	t.Call(352, "B", "work 2s")
@@ -96,11 +98,15 @@ func LongPause() *trace.Trace {
 	renew.Text = "the request is lost"
 	t.one(12001, trace.KindLost, renew)
 	t.Add(15500, trace.Event{Actor: "A", Kind: trace.KindResume, Text: "resumes", State: trace.StateRunning})
-	t.Add(15500, trace.Event{Actor: "A", Kind: trace.KindBelief, Text: "its lease is over: lock lost", Beliefs: noBelief("A")})
+	t.Add(15500, trace.Event{
+		Actor: "A", Kind: trace.KindBelief, Text: "its lease is over: lock lost", Beliefs: noBelief("A"),
+	})
 	t.Call(15501, "A", "write stock=3")
 	t.exchange(15501, "A", "stock", "WRITE stock = 3 token 33", "rejected", "impl/fencing/resource.go", 4)
 	t.abbreviate("WRITE 3 token 33", "3, token 33")
-	t.Add(16000, trace.Event{Actor: "B", Kind: trace.KindFault, Text: "crashes", State: trace.StateCrashed, Beliefs: noBelief("B")})
+	t.Add(16000, trace.Event{
+		Actor: "B", Kind: trace.KindFault, Text: "crashes", State: trace.StateCrashed, Beliefs: noBelief("B"),
+	})
 	t.one(16500, trace.KindSend, trace.Event{Actor: "A", Peer: "redis", Text: "GET " + LockKey})
 	return t.Trace(trace.Header{
 		Scenario: "redis/15-long-pause", Variant: "fenced", Lock: LockKey,

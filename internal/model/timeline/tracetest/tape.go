@@ -47,8 +47,24 @@ func (t *Tape) exchange(at int64, client, store, command, reply, source string, 
 	src := trace.Source{File: source, Line: line}
 	t.Add(at, trace.Event{Actor: client, Peer: store, Kind: trace.KindSend, Text: command, Msg: t.msg, Source: src})
 	n := len(t.events)
-	t.Add(at+1, trace.Event{Actor: store, Peer: client, Kind: trace.KindExec, Text: command, Reply: reply, Msg: t.msg, Source: src})
-	t.Add(at+2, trace.Event{Actor: client, Peer: store, Kind: trace.KindReceive, Text: command, Reply: reply, Msg: t.msg, Source: src})
+	t.Add(at+1, trace.Event{
+		Actor:  store,
+		Peer:   client,
+		Kind:   trace.KindExec,
+		Text:   command,
+		Reply:  reply,
+		Msg:    t.msg,
+		Source: src,
+	})
+	t.Add(at+2, trace.Event{
+		Actor:  client,
+		Peer:   store,
+		Kind:   trace.KindReceive,
+		Text:   command,
+		Reply:  reply,
+		Msg:    t.msg,
+		Source: src,
+	})
 	return &t.events[n], &t.events[n+1]
 }
 
@@ -76,7 +92,9 @@ func (t *Tape) Call(at int64, client, doing string) *trace.Event {
 
 func (t *Tape) ret(at int64, client string, result trace.Fact) *trace.Event {
 	idle := ""
-	return t.Add(at, trace.Event{Actor: client, Kind: trace.KindReturn, Text: result.String(), Fact: result, Doing: &idle, Asks: &idle})
+	return t.Add(at, trace.Event{
+		Actor: client, Kind: trace.KindReturn, Text: result.String(), Fact: result, Doing: &idle, Asks: &idle,
+	})
 }
 
 // acquire adds a successful SET NX PX and returns the event that grants the lock.

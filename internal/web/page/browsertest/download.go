@@ -14,7 +14,9 @@ import (
 func (b *Browser) Download(glob string, start func()) string {
 	b.t.Helper()
 	dir := b.t.TempDir()
-	_, err := chromedp.Call(b.ctx, browser.SetDownloadBehavior, browser.SetDownloadBehaviorParams{Behavior: "allow", DownloadPath: dir})
+	_, err := chromedp.Call(b.ctx, browser.SetDownloadBehavior, browser.SetDownloadBehaviorParams{
+		Behavior: "allow", DownloadPath: dir,
+	})
 	b.check(err)
 	start()
 	for began := time.Now(); time.Since(began) < actionTimeout; b.Eval("new Promise(requestAnimationFrame)", nil) {

@@ -19,7 +19,9 @@ func (b *Browser) Paper() {
 func (b *Browser) Language(tag string) {
 	b.t.Helper()
 	prefer := func(tag string) {
-		_, err := chromedp.Call(b.ctx, emulation.SetUserAgentOverride, emulation.SetUserAgentOverrideParams{UserAgent: "test", AcceptLanguage: tag})
+		_, err := chromedp.Call(b.ctx, emulation.SetUserAgentOverride, emulation.SetUserAgentOverrideParams{
+			UserAgent: "test", AcceptLanguage: tag,
+		})
 		b.check(err)
 	}
 	prefer(tag)

@@ -21,7 +21,9 @@ func (s *Store) Txn(txn etcdlock.Txn) (etcdlock.Result, error) {
 	if res.Succeeded {
 		ops = txn.Then
 	}
-	lacksLease := func(o etcdlock.Op) bool { return o.Kind == etcdlock.OpPut && o.Lease != 0 && s.leases[o.Lease] == nil }
+	lacksLease := func(o etcdlock.Op) bool {
+		return o.Kind == etcdlock.OpPut && o.Lease != 0 && s.leases[o.Lease] == nil
+	}
 	if slices.ContainsFunc(ops, lacksLease) {
 		return etcdlock.Result{}, etcdlock.ErrLeaseNotFound
 	}
