@@ -54,7 +54,7 @@ func TestJavaOf_helperFollowsItsCallers(t *testing.T) {
 
 func TestJavaSnippet_size(t *testing.T) {
 	longer := map[string]int{
-		"why/03 aspect": 16, "zookeeper/02 listener": 18, "choose/01 together": 18, javaHelper: 38,
+		"why/03 aspect": 14, "why/03 key": 15, "zookeeper/02 listener": 21, "choose/01 together": 20, javaHelper: 44,
 		"try-finally": 14, "zookeeper-loop": 22,
 	}
 	seen := map[string]bool{}

@@ -63,14 +63,17 @@ final class Herd {
             if (!state.isConnected()) lost.set(true);
         };
         var states = curator.getConnectionStateListenable();
-        states.addListener(listener);
+        var zk = curator.getZookeeperClient();
         try {
-            run(() -> steps.forEach(step -> {
-                if (lost.get()) {
-                    throw new LockLostException();
+            run(() -> { // listen only after the grant
+                states.addListener(listener);
+                for (Runnable step : steps) {
+                    if (lost.get() || !zk.isConnected()) {
+                        throw new LockLostException();
+                    }
+                    step.run();
                 }
-                step.run();
-            }));
+            });
         } finally {
             states.removeListener(listener);
         }

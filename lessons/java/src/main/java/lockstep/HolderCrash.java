@@ -1,11 +1,14 @@
 package lockstep;
 
+import static org.springframework.transaction.TransactionDefinition.PROPAGATION_REQUIRES_NEW;
+
 import lockstep.Prices.Price;
 import org.apache.curator.RetryPolicy;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.redisson.config.Config;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 abstract class HolderCrash {
@@ -46,7 +49,7 @@ abstract class HolderCrash {
     /** The course's last snippet: the lock, the transaction inside it, and a guarded write. */
     abstract static class Shop {
         Locks locks;
-        TransactionTemplate transaction;
+        PlatformTransactionManager manager;
         JdbcTemplate jdbc;
         Prices prices;
 
@@ -56,8 +59,10 @@ abstract class HolderCrash {
 
         // @start region="choose/01 together"
         long reprice(long id) {
+            var tx = new TransactionTemplate(manager);
+            tx.setPropagationBehavior(PROPAGATION_REQUIRES_NEW);
             return locks.withLock("price:" + id,
-                () -> transaction.execute(tx -> write(id)));
+                () -> tx.execute(status -> write(id)));
         }
 
         private long write(long id) {

@@ -1,9 +1,10 @@
 package lockstep;
 
-import java.util.Collections;
+import static java.util.Comparator.comparing;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooDefs.Ids;
@@ -26,9 +27,9 @@ abstract class Interview {
         // @start region="try-finally"
         RLock lock = redisson.getLock("lock:order:" + id);
         // Wait 3 s. No leaseTime, so the watchdog renews.
-        if (!lock.tryLock(3, TimeUnit.SECONDS)) { // an interrupt can leak it
-            throw new BusyException();
-        }
+        boolean locked = lock.tryLockAsync(3, SECONDS).toCompletableFuture()
+            .orTimeout(10, SECONDS).join(); // waits through an interrupt
+        if (!locked) throw new BusyException();
         try {
             process(id);
         } finally {
@@ -48,7 +49,7 @@ abstract class Interview {
         try {
             while (true) { // list again: the one ahead may have given up
                 List<String> queue = zk.getChildren(dir, false);
-                Collections.sort(queue);
+                queue.sort(comparing(n -> n.substring(n.length() - 10)));
                 int place = queue.indexOf(path.substring(dir.length() + 1));
                 if (place < 0) throw new LockLostException();
                 if (place == 0) return path; // delete it to unlock
@@ -57,16 +58,16 @@ abstract class Interview {
                     event -> gone.countDown()) != null) gone.await();
             }
         } catch (Exception e) { // our node would block everybody behind
-            deleteWithRetries(path); // our session may outlive an outage
+            deleteWithRetries(zk, path); // our session may outlive an outage
             throw e;
         }
         // @end
     }
 
     /** Deletes a node in the background, and tries again after each lost connection. */
-    private void deleteWithRetries(String path) {
+    static void deleteWithRetries(ZooKeeper zk, String path) {
         zk.delete(path, -1, (code, node, context) -> {
-            if (Code.get(code) == Code.CONNECTIONLOSS) deleteWithRetries(path);
+            if (Code.get(code) == Code.CONNECTIONLOSS) deleteWithRetries(zk, path);
         }, null);
     }
 }

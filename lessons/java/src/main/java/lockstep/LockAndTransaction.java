@@ -1,9 +1,14 @@
 package lockstep;
 
+import static org.springframework.transaction.TransactionDefinition.PROPAGATION_REQUIRES_NEW;
+
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import java.lang.reflect.Method;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
 import lockstep.LockAndTransaction.Annotated.Locked;
 import org.aspectj.lang.ProceedingJoinPoint;
 import org.aspectj.lang.annotation.Around;
@@ -11,13 +16,18 @@ import org.aspectj.lang.annotation.Aspect;
 import org.aspectj.lang.reflect.MethodSignature;
 import org.redisson.api.RLock;
 import org.redisson.api.RedissonClient;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.context.expression.MethodBasedEvaluationContext;
 import org.springframework.core.DefaultParameterNameDiscoverer;
+import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.core.annotation.Order;
 import org.springframework.expression.spel.standard.SpelExpressionParser;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.Assert;
 
 class LockAndTransaction {
     interface Likes {
@@ -27,13 +37,13 @@ class LockAndTransaction {
 
     private final RedissonClient redisson;
     private final Locks locks;
-    private final TransactionTemplate transactionTemplate;
+    private final PlatformTransactionManager manager;
     private final Likes likes;
 
-    LockAndTransaction(RedissonClient redisson, TransactionTemplate template, Likes likes) {
+    LockAndTransaction(RedissonClient redisson, PlatformTransactionManager manager, Likes likes) {
         this.redisson = redisson;
         this.locks = new Locks(redisson);
-        this.transactionTemplate = template;
+        this.manager = manager;
         this.likes = likes;
     }
 
@@ -57,11 +67,11 @@ class LockAndTransaction {
         // @start region="why/03 cure"
         public boolean like(long post, long user) {
             String key = "like:" + post + ":" + user;
-            return locks.withLock(key, () -> {
-                // BEGIN and COMMIT, both inside the lock
-                return transactionTemplate.execute(
-                    tx -> likes.insertIfMissing(post, user));
-            });
+            var tx = new TransactionTemplate(manager);
+            tx.setPropagationBehavior(PROPAGATION_REQUIRES_NEW);
+            // BEGIN and COMMIT, both inside the lock
+            return locks.withLock(key, () -> tx.execute(
+                status -> likes.insertIfMissing(post, user)));
         }
         // @end
     }
@@ -75,7 +85,7 @@ class LockAndTransaction {
         }
 
         @Locked("'like:' + #post + ':' + #user")
-        @Transactional
+        @Transactional(propagation = Propagation.REQUIRES_NEW)
         public boolean like(long post, long user) {
             return likes.insertIfMissing(post, user);
         }
@@ -89,14 +99,41 @@ class LockAndTransaction {
         Object around(ProceedingJoinPoint pjp, Locked locked)
                 throws Throwable {
             var sig = (MethodSignature) pjp.getSignature();
-            var args = new MethodBasedEvaluationContext(
-                null, sig.getMethod(), pjp.getArgs(),
-                new DefaultParameterNameDiscoverer());
-            String key = new SpelExpressionParser()
-                .parseExpression(locked.value())
-                .getValue(args, String.class);
+            // An interface may use other parameter names.
+            Method method = AopUtils.getMostSpecificMethod(
+                sig.getMethod(), pjp.getTarget().getClass());
+            refuseAsync(method.getReturnType());
+            String key = key(locked, method, pjp.getArgs());
             return locks.withLock(key, () -> pjp.proceed());
         }
+    }
+    // @end
+
+    // @start region="why/03 key"
+    String key(Locked locked, Method method, Object[] args) {
+        var names = new DefaultParameterNameDiscoverer();
+        var context = new MethodBasedEvaluationContext(
+                null, method, args, names) {
+            @Override
+            public Object lookupVariable(String name) {
+                Object value = super.lookupVariable(name);
+                Assert.notNull(value, "no value: #" + name);
+                return value;
+            }
+        };
+        return new SpelExpressionParser()
+            .parseExpression(locked.value())
+            .getValue(context, String.class);
+    }
+    // @end
+
+    // @start region="why/03 async"
+    void refuseAsync(Class<?> result) {
+        boolean async = Future.class.isAssignableFrom(result)
+            || CompletionStage.class.isAssignableFrom(result)
+            || ReactiveAdapterRegistry.getSharedInstance()
+                .getAdapter(result) != null; // Mono, Flux
+        Assert.isTrue(!async, "@Locked on an async method");
     }
     // @end
 }

@@ -51,5 +51,15 @@ abstract class LockRow {
             return rows == 1;
         }
         // @end
+
+        // @start region="database/01 release"
+        boolean unlock(String name, String owner) {
+            int rows = jdbc.update("""
+                UPDATE locks SET expires = '2000-01-01'
+                WHERE name = ? AND owner = ?
+                """, name, owner);
+            return rows == 1; // false: it has a new owner
+        }
+        // @end
     }
 }

@@ -3,6 +3,7 @@ package lockstep;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadLocalRandom;
 import org.redisson.api.RFuture;
 import org.redisson.api.RLock;
@@ -15,7 +16,14 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * Runs work under a Redisson lock. {@code withLock} returns the work's result or throws its
  * exception. Without starting the work, it throws {@link BusyException} after the wait,
  * {@link CancellationException} if an interrupted thread gets the lock, {@link IllegalStateException}
- * inside a transaction, and a {@code CompletionException} if Redis fails or 10 s pass without an answer.
+ * inside a transaction, and {@link LockStoreException} if Redis fails or 10 s pass without an answer.
+ * The lock ends when the work returns, so it does not cover a future that the work has only started.
+ *
+ * <p>A loss that only the unlock finds is logged. The work is done by then, and an exception would
+ * invite the caller to repeat it.
+ *
+ * <p>A {@code @TransactionalEventListener} may call it after the commit. Spring still binds the finished
+ * transaction to that thread, so the work must write with {@code REQUIRES_NEW} to commit inside the lock.
  *
  * <p>It is not reentrant. A failed unlock or a late reply leaves the key until its TTL. If the thread
  * were the owner, each of its later calls would re-enter that key and reset the TTL, and no other
@@ -39,7 +47,9 @@ final class Locks {
             String key, Work<T, E> work) throws E {
         // An open transaction would commit after the unlock.
         if (TransactionSynchronizationManager
-                .isActualTransactionActive()) {
+                .isActualTransactionActive()
+            && TransactionSynchronizationManager
+                .isSynchronizationActive()) { // not yet over
             throw new IllegalStateException("lock first");
         }
         RLock lock = redisson.getLock(key);
@@ -66,8 +76,12 @@ final class Locks {
     // Waits through an interrupt. Interrupted, tryLock()
     // can throw and still leave the lock held and renewed.
     static <T> T await(RFuture<T> reply) {
-        return reply.toCompletableFuture()
-            .orTimeout(10, SECONDS).join();
+        try {
+            return reply.toCompletableFuture()
+                .orTimeout(10, SECONDS).join();
+        } catch (CompletionException e) {
+            throw new LockStoreException(e.getCause());
+        }
     }
     // @end
 

@@ -28,5 +28,18 @@ abstract class StaleWrite {
             }
         }
         // @end
+
+        // @start region="fencing/01 read"
+        long read(long id, long token) {
+            int rows = jdbc.update("""
+                UPDATE price SET token = ?
+                WHERE id = ? AND token <= ?
+                """, token, id, token);
+            if (rows == 0) throw new LockLostException();
+            return jdbc.queryForObject(
+                "SELECT cents FROM price WHERE id = ?",
+                Long.class, id);
+        }
+        // @end
     }
 }

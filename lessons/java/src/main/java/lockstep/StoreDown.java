@@ -1,6 +1,5 @@
 package lockstep;
 
-import java.util.concurrent.CompletionException;
 import org.redisson.api.RLock;
 import org.redisson.client.RedisException;
 
@@ -36,7 +35,7 @@ abstract class StoreDown {
         try {
             // BusyException if the lock is held
             return locks.withLock("stock", this::readAndSell);
-        } catch (CompletionException down) {
+        } catch (LockStoreException down) {
             alert(down);
             throw unavailable(down); // HTTP 503
         }

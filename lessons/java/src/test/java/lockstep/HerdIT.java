@@ -124,6 +124,41 @@ class HerdIT {
     }
 
     @Test
+    void listenerIgnoresADisconnectThatEndedBeforeTheGrant() throws Exception {
+        var holder = new InterProcessMutex(zoo.curator(), DIR);
+        holder.acquire();
+        var steps = new AtomicInteger();
+        Future<?> waiter = background(() -> {
+            herd.runSteps(List.of(steps::incrementAndGet));
+            return null;
+        });
+        zoo.awaitWatchers(DIR, 1);
+        awaitState(ConnectionState.RECONNECTED, () -> zoo.disconnect(curator));
+        holder.release();
+        waiter.get();
+        assertEquals(1, steps.get());
+    }
+
+    @Test
+    void listenerStopsTheWorkAfterADisconnectSinceTheGrant() {
+        Runnable outage = () -> awaitState(ConnectionState.RECONNECTED, () -> zoo.disconnect(curator));
+        assertThrows(LockLostException.class, () -> herd.runSteps(List.of(outage, () -> fail("worked on"))));
+    }
+
+    /** Re-entry asks no server, so it stages a disconnect between the grant and addListener. */
+    @Test
+    void listenerStartsNoWorkDuringADisconnectThatItMissed() throws Exception {
+        herd.run(() -> {
+            awaitState(ConnectionState.SUSPENDED, zoo::stop);
+            try {
+                assertThrows(LockLostException.class, () -> herd.runSteps(List.of(() -> fail("worked"))));
+            } finally {
+                zoo.start();
+            }
+        });
+    }
+
+    @Test
     void listenerLeavesHealthyWorkAlone() throws Exception {
         var steps = new AtomicInteger();
         herd.runSteps(List.of(steps::incrementAndGet, steps::incrementAndGet));
@@ -139,13 +174,17 @@ class HerdIT {
 
     /** Ends the session, and returns once another client has the lock and this one has reconnected. */
     private void loseTheLock() {
-        var back = new CountDownLatch(1);
-        curator.getConnectionStateListenable().addListener((client, state) -> {
-            if (state == ConnectionState.RECONNECTED) back.countDown();
-        });
-        zoo.expire(curator);
+        awaitState(ConnectionState.RECONNECTED, () -> zoo.expire(curator));
         assertTrue(unchecked(() -> new InterProcessMutex(zoo.curator(), DIR).acquire(10, SECONDS)));
-        assertTrue(unchecked(() -> back.await(30, SECONDS)));
+    }
+
+    private void awaitState(ConnectionState wanted, Runnable cause) {
+        var reached = new CountDownLatch(1);
+        curator.getConnectionStateListenable().addListener((client, state) -> {
+            if (state == wanted) reached.countDown();
+        });
+        cause.run();
+        assertTrue(unchecked(() -> reached.await(30, SECONDS)));
     }
 
     private static String enqueue(ZooKeeper zk) throws Exception {

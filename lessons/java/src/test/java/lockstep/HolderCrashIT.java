@@ -28,7 +28,6 @@ import org.redisson.config.Config;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
-import org.springframework.transaction.support.TransactionTemplate;
 
 /** choose/01: how long a dead holder blocks the others, and the course's last snippet. */
 class HolderCrashIT {
@@ -94,7 +93,7 @@ class HolderCrashIT {
         shop.locks = new Locks(redis.client());
         shop.jdbc = table.jdbc;
         shop.prices = table;
-        shop.transaction = new TransactionTemplate(new DataSourceTransactionManager(table.jdbc.getDataSource()));
+        shop.manager = new DataSourceTransactionManager(table.jdbc.getDataSource());
         return shop;
     }
 

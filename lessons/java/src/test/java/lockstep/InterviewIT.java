@@ -2,7 +2,9 @@ package lockstep;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static lockstep.Threads.background;
+import static lockstep.Threads.elsewhere;
 import static lockstep.Threads.eventually;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -10,12 +12,16 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import org.apache.curator.framework.CuratorFramework;
+import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.ConnectionLossException;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** The Java of the interview cards. */
 class InterviewIT {
@@ -42,6 +48,58 @@ class InterviewIT {
         candidate(Thread.currentThread()::interrupt).tryFinally(1);
         assertTrue(Thread.interrupted());
         candidate(() -> {}).tryFinally(1);
+    }
+
+    @Test
+    void tryFinallyLeavesNoLockWhenTheWaitIsInterrupted() throws Exception {
+        Interview interrupted = candidate(() -> {});
+        redis.delayRepliesAndInterrupt();
+        try {
+            interrupted.tryFinally(1);
+        } finally {
+            assertTrue(Thread.interrupted());
+            eventually("the request arrives", () -> redis.send("INFO", "commandstats").contains("hincrby:"));
+            assertTrue(redis.client().getLock("lock:order:1").tryLock(10, SECONDS), "the lock has leaked");
+        }
+    }
+
+    @Test
+    void lostLockKeepsTheResultAsTheCardsSay() {
+        Printed.says("interview", "The work's own result.", "照常返回业务的结果。");
+        Printed.says("interview", "I log a 0 as an error, but keep the work's result", "返回 0 我会记错误日志，但不改业务结果");
+        assertDoesNotThrow(() -> candidate(() -> redis.expire("lock:order:1")).tryFinally(1));
+        assertEquals("sold", new Locks(redis.client()).withLock("key", () -> {
+            redis.expire("key");
+            return "sold";
+        }));
+    }
+
+    @Test
+    void tryFinallyHoldsTheLockUntilATransactionInsideItCommits() throws Exception {
+        var table = new PriceTable();
+        var transaction = new TransactionTemplate(new DataSourceTransactionManager(table.jdbc.getDataSource()));
+        transaction.executeWithoutResult(tx -> {
+            assertDoesNotThrow(() -> candidate(() -> table.save(1, 110)).tryFinally(1));
+            assertFalse(redis.has("lock:order:1"));
+            assertEquals(100, elsewhere(table::cents), "a transaction outside commits too late");
+        });
+        candidate(() -> {
+            transaction.executeWithoutResult(tx -> table.save(1, 120));
+            assertEquals(120, elsewhere(table::cents));
+            assertTrue(redis.has("lock:order:1"));
+        }).tryFinally(1);
+    }
+
+    @Test
+    void loopWaitsForAHolderWhoseIdSortsLast() throws Exception {
+        CuratorFramework admin = zoo.curator();
+        String holder = admin.create().creatingParentsIfNeeded().withMode(CreateMode.EPHEMERAL_SEQUENTIAL)
+            .forPath("/lock/lock-" + new UUID(-1, -1) + "-");
+        Future<String> second = joinQueue();
+        eventually("it decides", () -> second.isDone() || !zoo.watchers("/lock").isEmpty());
+        assertFalse(second.isDone(), "two holders");
+        admin.delete().forPath(holder);
+        assertEquals("/lock/lock-0000000001", second.get());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package lockstep;
 
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static lockstep.Threads.elsewhere;
 import static lockstep.Threads.once;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -7,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.concurrent.FutureTask;
 import java.util.function.BiPredicate;
 import lockstep.LockAndTransaction.Annotated;
 import lockstep.LockAndTransaction.Cure;
@@ -18,6 +20,7 @@ import org.springframework.context.annotation.AnnotationConfigApplicationContext
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -50,6 +53,50 @@ class LockAndTransactionIT {
         storesOneLike(start(Annotated.class)::like);
     }
 
+    @Test
+    void cureWorksInAListenerAfterTheCommit() throws Exception {
+        Cure service = start(Cure.class);
+        inListener(() -> storesOneLike(service::like));
+    }
+
+    @Test
+    void annotationWorksInAListenerAfterTheCommit() throws Exception {
+        Annotated service = start(Annotated.class);
+        inListener(() -> storesOneLike(service::like));
+    }
+
+    /** The reason for REQUIRES_NEW. */
+    @Test
+    void defaultPropagationInAListenerHasNotCommittedAtTheUnlock() throws Exception {
+        start(Cure.class);
+        inListener(() -> {
+            new Locks(redis.client()).withLock("like:1:2",
+                () -> transaction().execute(tx -> jdbc.update("INSERT INTO likes VALUES (1, 2)")));
+            assertEquals(0, elsewhere(this::likes));
+        });
+    }
+
+    static class Listener {
+        @TransactionalEventListener
+        public void on(Runnable event) {
+            event.run();
+        }
+    }
+
+    /** Runs the checks in a default listener, and throws the failure that Spring would only log. */
+    private void inListener(Runnable checks) throws Exception {
+        var event = new FutureTask<>(checks, null);
+        transaction().executeWithoutResult(tx -> {
+            spring.publishEvent(event);
+            assertFalse(event.isDone());
+        });
+        event.get(0, SECONDS);
+    }
+
+    private TransactionTemplate transaction() {
+        return new TransactionTemplate(spring.getBean(PlatformTransactionManager.class));
+    }
+
     private void storesOneLike(BiPredicate<Long, Long> like) {
         beforeCommit = once(() -> {
             assertTrue(redis.has("like:1:2"));
@@ -57,6 +104,7 @@ class LockAndTransactionIT {
             assertTrue(elsewhere(() -> like.test(1L, 3L)), "another person has another key");
         });
         assertTrue(like.test(1L, 2L));
+        assertEquals(1, elsewhere(this::likes), "the next holder sees the like");
         assertFalse(like.test(1L, 2L));
         assertEquals(1, likes());
     }
@@ -80,8 +128,8 @@ class LockAndTransactionIT {
         var manager = new DataSourceTransactionManager(jdbc.getDataSource());
         spring.registerBean(PlatformTransactionManager.class, () -> manager);
         spring.registerBean(LockAndTransaction.class, () -> new LockAndTransaction(
-            redis.client(), new TransactionTemplate(manager), this::insertIfMissing));
-        spring.register(LockAndTransactionTest.Proxies.class, service, LockAspect.class);
+            redis.client(), manager, this::insertIfMissing));
+        spring.register(LockAndTransactionTest.Proxies.class, service, LockAspect.class, Listener.class);
         spring.refresh();
         return spring.getBean(service);
     }

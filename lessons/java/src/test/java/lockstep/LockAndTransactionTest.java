@@ -122,7 +122,7 @@ class LockAndTransactionTest {
         var manager = recording(PlatformTransactionManager.class, new SimpleTransactionStatus());
         spring.registerBean(PlatformTransactionManager.class, () -> manager);
         spring.registerBean(LockAndTransaction.class, () -> new LockAndTransaction(
-            redisson, new TransactionTemplate(manager), (post, user) -> calls.add("insert")));
+            redisson, manager, (post, user) -> calls.add("insert")));
         spring.getBeanFactory().registerSingleton("test", this);
         spring.register(Proxies.class, service, aspect);
         spring.refresh();
@@ -140,7 +140,7 @@ class LockAndTransactionTest {
         });
     }
 
-    private static <T> T fake(Class<T> type, InvocationHandler handler) {
+    static <T> T fake(Class<T> type, InvocationHandler handler) {
         return type.cast(
             Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
     }

@@ -63,6 +63,19 @@ class LockRowIT {
         oneTakesOverAfterNineSeconds(row.new OnMySql()::tryLock);
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"MYSQL", "POSTGRESQL"})
+    void releaseExpiresOnlyItsOwnRow(Database db) throws Exception {
+        create(db);
+        LockRow.OnMySql lock = row.new OnMySql();
+        BiPredicate<String, String> tryLock = db == Database.MYSQL ? lock::tryLock : row.new Cure()::tryLock;
+        assertTrue(tryLock.test("job", "A"));
+        assertTrue(lock.unlock("job", "A"));
+        assertEquals(1, winnersOfARace(tryLock));
+        assertFalse(lock.unlock("job", "A"));
+        assertFalse(tryLock.test("job", "C"));
+    }
+
     private void oneTakesOverAfterNineSeconds(BiPredicate<String, String> tryLock) throws Exception {
         Instant began = Instant.now();
         assertEquals(1, winnersOfARace(tryLock));

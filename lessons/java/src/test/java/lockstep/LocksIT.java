@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -78,7 +77,7 @@ class LocksIT {
     @Test
     void refusesWhileRedisIsDown() {
         redis.crash();
-        assertThrows(CompletionException.class, () -> locks.withLock("key", () -> fail("worked")));
+        assertThrows(LockStoreException.class, () -> locks.withLock("key", () -> fail("worked")));
     }
 
     @Test
@@ -149,7 +148,7 @@ class LocksIT {
     void waitEndsThoughTheClientShutsDown() {
         rival.lock();
         var waiter = background(() ->
-            assertThrows(CompletionException.class, () -> locks.withLock("key", () -> fail("worked"))));
+            assertThrows(LockStoreException.class, () -> locks.withLock("key", () -> fail("worked"))));
         eventually("the waiter subscribes", () -> redis.send("PUBSUB", "CHANNELS").contains("key"));
         redisson.shutdown();
         assertDoesNotThrow(() -> waiter.get(30, SECONDS));
@@ -161,7 +160,7 @@ class LocksIT {
         config.useSingleServer().setTimeout(60_000).setPingConnectionInterval(0);
         var patient = new Locks(redis.client(config));
         redis.send("CLIENT", "PAUSE", "60000", "WRITE");
-        assertThrows(CompletionException.class, () -> patient.withLock("key", () -> fail("worked")));
+        assertThrows(LockStoreException.class, () -> patient.withLock("key", () -> fail("worked")));
         redis.send("CLIENT", "UNPAUSE");
         eventually("the release is published", () -> redis.send("INFO", "commandstats").contains("publish:"));
         assertFalse(redis.has("key"));

@@ -79,8 +79,11 @@ class LongPauseIT {
         fenced.save(1, read + 10, 34);
         assertEquals(110, table.cents()); // the accepted 80 is lost
 
-        table.jdbc.update("UPDATE price SET token = 36 WHERE id = 1 AND token <= 36");
+        read = fenced.read(1, 36);
+        assertThrows(LockLostException.class, () -> fenced.read(1, 35));
         assertThrows(LockLostException.class, () -> fenced.save(1, 80, 35));
+        fenced.save(1, read + 10, 36);
+        assertEquals(120, table.cents());
     }
 
     @Test

@@ -4,9 +4,11 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static lockstep.Threads.elsewhere;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.redisson.api.RLock;
@@ -40,6 +42,12 @@ class OtherThreadIT extends OtherThread {
     void cureFreesTheLock() throws Exception {
         assertEquals("done under the lock", cure().get());
         assertTrue(rival.tryLock());
+    }
+
+    @Test
+    void cureReportsARefusalThroughItsFuture() {
+        rival.lock();
+        assertInstanceOf(BusyException.class, assertThrows(ExecutionException.class, cure()::get).getCause());
     }
 
     @Test

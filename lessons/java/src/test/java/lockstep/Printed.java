@@ -28,10 +28,14 @@ final class Printed {
 
     /** Returns sql, after checking that the page prints it inside a sentence. */
     static String inline(String page, String sql) {
-        for (String lang : List.of("en", "zh")) {
-            assertTrue(text(lang, page).contains(sql), () -> lang + "/" + page + " lacks " + sql);
-        }
+        says(page, sql, sql);
         return sql;
+    }
+
+    /** Checks that a page still gives the advice that a test follows. */
+    static void says(String page, String english, String chinese) {
+        assertTrue(text("en", page).contains(english), () -> "en/" + page + " lacks " + english);
+        assertTrue(text("zh", page).contains(chinese), () -> "zh/" + page + " lacks " + chinese);
     }
 
     /** Returns the pages that have an SQL block. */

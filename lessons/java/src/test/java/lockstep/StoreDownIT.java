@@ -2,13 +2,16 @@ package lockstep;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.redisson.api.RLock;
+import org.redisson.client.RedisException;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** redis/25: Redis goes down, and one item is left. */
@@ -17,15 +20,20 @@ class StoreDownIT {
     final JdbcTemplate jdbc = Database.MYSQL.table("stock", "quantity INT", "(1)");
     final RLock a = redis.client().getLock("stock");
     final RLock b = redis.client().getLock("stock");
+    String sale = "UPDATE stock SET quantity = quantity - 1";
     int alerts;
 
     @Test
     void mistakeOversells() {
-        StoreDown second = shop(() -> {});
-        StoreDown first = shop(() -> second.mistake(b));
-        redis.crash();
-        first.mistake(a);
+        sellTwiceWithoutRedis();
         assertEquals(-1, left());
+    }
+
+    @Test
+    void carryingOnIsSafeIfTheUpdateChecksTheStock() {
+        sale += " WHERE quantity >= 1";
+        sellTwiceWithoutRedis();
+        assertEquals(0, left());
     }
 
     @Test
@@ -41,6 +49,16 @@ class StoreDownIT {
     void cureTellsBusyFromDown() {
         shop(() -> assertThrows(BusyException.class, shop(() -> {})::cure)).cure();
         assertEquals(0, left());
+        assertEquals(0, alerts);
+    }
+
+    @Test
+    void cureTellsAFailureOfTheWorkFromDown() {
+        var own = new CompletionException(new RedisException("the work's own cache"));
+        StoreDown shop = shop(() -> {
+            throw own;
+        });
+        assertSame(own, assertThrows(RuntimeException.class, shop::cure));
         assertEquals(0, alerts);
     }
 
@@ -70,6 +88,13 @@ class StoreDownIT {
         assertFalse(redis.has("stock"));
     }
 
+    private void sellTwiceWithoutRedis() {
+        StoreDown second = shop(() -> {});
+        StoreDown first = shop(() -> second.mistake(b));
+        redis.crash();
+        first.mistake(a);
+    }
+
     private int left() {
         return jdbc.queryForObject("SELECT quantity FROM stock", Integer.class);
     }
@@ -80,7 +105,7 @@ class StoreDownIT {
             boolean readAndSell() {
                 if (left() == 0) return false;
                 afterRead.run();
-                return jdbc.update("UPDATE stock SET quantity = quantity - 1") == 1;
+                return jdbc.update(sale) == 1;
             }
 
             @Override

@@ -15,6 +15,7 @@ import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryOneTime;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.server.ServerCnxn.DisconnectReason;
 import org.apache.zookeeper.server.ServerCnxnFactory;
 import org.apache.zookeeper.server.ZooKeeperServer;
 
@@ -78,6 +79,11 @@ final class Zoo implements AutoCloseable {
 
     void expire(CuratorFramework client) {
         server.expire(handleOf(client).getSessionId());
+    }
+
+    /** Closes a client's connection. Its session lives on, and it reconnects. */
+    void disconnect(CuratorFramework client) {
+        assertTrue(listener.closeSession(handleOf(client).getSessionId(), DisconnectReason.CONNECTION_CLOSE_FORCED));
     }
 
     /** Moves a client to a socket that never answers. The server sees what it sees of a crash. */
