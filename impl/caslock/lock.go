@@ -1,14 +1,3 @@
-// Package caslock is a lease made of compare-and-swap alone, for a store without expiry or
-// sessions. One record names the holder and its TTL, and the holder keeps rewriting it. A waiter
-// takes it over once it has seen the same version for that TTL, so no two clocks are ever compared.
-//
-// It is written to be read ("lockstep etcd/10" opens its lesson), and leaves some things out:
-//   - Waiters poll, in no order, and a lost reply can leave the record held for one TTL.
-//   - Records are never deleted.
-//   - With Owners set, other data in the key counts as a holder's id, and is overwritten.
-//
-// Clocks may differ, but must run at the same rate. A paused holder can outlive its lease, so
-// the storage must check fencing tokens (fencing/01).
 package caslock
 
 import (

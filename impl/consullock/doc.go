@@ -1,68 +1,68 @@
-// Package consullock implements a [Mutex] and a [Semaphore] with Consul's sessions and
-// keys, on the official client github.com/hashicorp/consul/api.
+// Package consullock provides a distributed [Mutex] and [Semaphore] on Consul.
 //
-// # How it works
+//	client, err := api.NewClient(&api.Config{Address: addr})
+//	if err != nil {
+//		log.Fatal(err)
+//	}
+//	locker, err := consullock.New(client, consullock.Config{})
+//	if err != nil {
+//		log.Fatal(err)
+//	}
+//	defer locker.Close()
+//	err = lock.Do(ctx, locker, "order:42", func(ctx context.Context) error {
+//		fmt.Println("shipping order 42") // your work; ctx ends if the lock is lost
+//		return nil
+//	})
+//	fmt.Println("error:", err)
 //
-// A Locker has one session, created with the first grant and renewed by a
-// watchdog until Close. A lock is a key that the session
-// holds. It is taken in one transaction: "the key does not exist" (or "is still
-// the free key that I saw"), and "lock it". It is freed in another one: "the key
-// still has the index of my grant", and "delete it". So an uncontended lock and
-// unlock is 1 + 1 requests.
+// Here addr is an agent's address, such as "localhost:8500". The code also imports:
 //
-// The plain way, PUT ?acquire=session and PUT ?release=session, is not used,
-// because a Locker's grants share one session. Consul grants a key again to
-// the session that holds it: two goroutines would both get the lock. And a
-// release that arrives late, or is retried because its answer was lost, would
-// free whatever the session holds by then. The conditions of the transactions
-// name the grant instead. Each grant writes a random owner as the value, which
-// shows whether an unanswered request was applied.
+//	github.com/lockstep-sim/lockstep/impl/lock
+//	github.com/hashicorp/consul/api
 //
-// The waiters of one Locker queue for each key, and only the first watches it with
-// a blocking query. There is no order between Lockers. A Locker watches up to 32
-// keys and polls further ones: a Mutex every 250 ms, 64 keys to a request, a
-// Semaphore every second. It has at most 96 requests under way, because an agent
-// accepts 200 connections from one address. Share one Locker within a process.
+// # Guarantees
 //
-// # When a holder dies
+// A mutex has one holder at a time, also among the goroutines of one locker. The locker renews
+// its session in the background. If it dies, Consul ends the session after one to two TTLs, and
+// then refuses its keys for the lock-delay. With the default [Config], that adds up to about 45 s.
 //
-// The server ends the session about two TTLs, and at least one, after its last renewal,
-// and then refuses its keys for the lock-delay. A holder that is only paused comes back
-// to a lease that has ended. If the pause was shorter than TTL and lock-delay together,
-// nobody else has had the lock. For longer pauses there is the token.
+// Every grant has a larger fencing token than the one before. The token is the key's ModifyIndex,
+// because its LockIndex starts again when the key is deleted.
 //
-// # When a session ends early
+// # Limits
 //
-// A session belongs to the agent that created it, and ends at once when that agent
-// leaves, as a client agent does on SIGTERM. So the holder counts its leases as lost
-// one TTL or one lock-delay, whichever is shorter, after it sent the last successful
-// renewal. It renews three times in that span. See [Config] for the default lock-delay.
+// A holder that is paused for longer than its lease keeps working until it checks its context.
+// If a late write would do harm, let the resource refuse old tokens; see package fencing.
+// Tokens go back if the cluster is rebuilt from an old snapshot.
 //
+// A session ends at once when its agent leaves, as a client agent does on SIGTERM. Only the
+// lock-delay then keeps the next holder out. So a holder ends its leases one TTL or one lock-delay,
+// whichever is shorter, after it sent the last successful renewal.
 // With a lock-delay below 1 s, or a fixed lease above its lock-delay, two holders can
 // overlap. The first such grant with an observer gets a lock.EventWarning.
 //
-// Sessions have no health checks: with Consul's default, serfHealth, a flap of the gossip would end them.
+// If somebody destroys a holder's session or deletes its key, the holder notices only at its
+// next renewal. A deleted key has no lock-delay.
 //
-// Every renewal also reads the keys that the session has held. A holder therefore
-// notices by the next renewal that its session was destroyed or its key
-// deleted; only the former starts a lock-delay. A released key that a restored
-// snapshot has brought back is freed. After 256 different keys, further grants get
-// a new session.
+// Waiters of different lockers are served in no order. A locker watches up to 32 keys and polls
+// further ones: a Mutex every 250 ms, a Semaphore every second. It has at most 96 requests under
+// way, because an agent accepts 200 connections from one address. Share one locker within a process.
 //
-// # The token
+// # How it works
 //
-// The token is the ModifyIndex of the key at the grant, which is its position in
-// the Raft log and only grows. LockIndex is not enough:
-// it counts the acquisitions in one life of the key, and starts again when the
-// key is deleted (as a session with BehaviorDelete does) or written plainly. The
-// log goes back only when the cluster is built anew from an old snapshot, and
-// then tokens do too.
+// A lock is a key that the locker's session holds. One transaction checks that the key is free and
+// locks it. Another checks that the key still has the index of this grant and deletes it. Each is
+// one commit in Raft. The key's value is a random owner, which shows whether an unanswered request
+// was applied. Among the waiters of one locker, only the first watches the key with a blocking query.
 //
-// # What it costs
+// The plain PUT ?acquire and PUT ?release would not do, because a locker's grants share one
+// session. Consul would grant the key to two of its goroutines, and a late release would free
+// whatever the session holds by then.
 //
-// Besides the requests for the grants: every third of the TTL (or of a shorter lock-delay) one renewal and one
-// read for each 64 keys, and one request in Config.Wait for each key with waiters.
-// Writes go through Raft, so a lock costs two commits by a majority.
+// The session has no health checks, since a brief failure of Consul's default, serfHealth, would
+// end it. It is renewed three times in each lease. Every renewal also reads the keys that the
+// session has held, 64 to a request, and frees any that a restored snapshot has brought back.
+// After 256 different keys, further grants get a new session.
 //
 // # Read in this order
 //

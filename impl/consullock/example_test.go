@@ -13,32 +13,30 @@ import (
 )
 
 func Example() {
-	// A Consul in the process; yours is at api.DefaultConfig().
-	server, err := consul.Start(consul.Options{})
+	ctx := context.Background()
+	server, err := consul.Start(consul.Options{}) // stands in for your server
 	if err != nil {
 		log.Fatal(err)
 	}
 	defer server.Close()
-	client, err := api.NewClient(&api.Config{Address: server.Addr()})
+	addr := server.Addr()
+
+	client, err := api.NewClient(&api.Config{Address: addr})
 	if err != nil {
 		log.Fatal(err)
 	}
-
-	locks, err := consullock.New(client, consullock.Config{})
+	locker, err := consullock.New(client, consullock.Config{})
 	if err != nil {
 		log.Fatal(err)
 	}
-	defer locks.Close()
-
-	ctx := context.Background()
-	err = lock.Do(ctx, locks, "order/1", func(ctx context.Context) error {
-		// ctx ends when the lock is lost.
-		fmt.Println("working on order 1")
-		return ctx.Err()
+	defer locker.Close()
+	err = lock.Do(ctx, locker, "order:42", func(ctx context.Context) error {
+		fmt.Println("shipping order 42") // your work; ctx ends if the lock is lost
+		return nil
 	})
 	fmt.Println("error:", err)
 	// Output:
-	// working on order 1
+	// shipping order 42
 	// error: <nil>
 }
 

@@ -1,5 +1,23 @@
-// Package drivers has no code. Each package below it registers one backend with lock.Open
-// and documents its URLs, so a program links only the backends that it imports.
+// Package drivers lists the backends that lock.Open can reach by a URL.
+//
+//	locker, err := lock.Open(ctx, "redis://"+addr+"?ttl=10s&prefix=shop/")
+//	if err != nil {
+//		log.Fatal(err)
+//	}
+//	defer locker.Close()
+//	err = lock.Do(ctx, locker, "order:42", func(ctx context.Context) error {
+//		fmt.Println("shipping order 42") // your work; ctx ends if the lock is lost
+//		return nil
+//	})
+//	fmt.Println("error:", err)
+//
+// Here addr is an address such as "localhost:6379". Import package lock and the driver of your
+// backend. This package itself has no code.
+//
+//	import "github.com/lockstep-sim/lockstep/impl/lock"
+//	import _ "github.com/lockstep-sim/lockstep/impl/drivers/redis"
+//
+// Each driver's comment describes its URLs. These are the drivers and their schemes:
 //
 //	redis             redis and rediss, also with +sentinel or +cluster; redlock
 //	zk                zk
@@ -10,28 +28,39 @@
 //	mysql             mysql, also with +session
 //	embedded/redis    embedded:redis, and so on for zk, etcd, consul and sqlite
 //
-// Every scheme takes these parameters; the value after the comma is the default:
+// # Guarantees
 //
-//	dial         limit of lock.Open, 5s
-//	prefix       prepended to every key, such as staging/, none
+// A program links only the backends that it imports. An unknown parameter is an error.
+// A URL that works, but probably not as meant, sends one lock.EventWarning to the
+// first call that has an observer.
 //
-// With a prefix, leases and events have the caller's key, but a lease does not have its
-// backend's own type. All clients of a lock need the same prefix. A prefix that makes
+// # Limits
+//
+// All backends share an interface, but they differ in fairness, in fencing tokens and in what a
+// failover does. Read the comment of the lock behind the URL, such as package redislock.
+//
+// # Parameters
+//
+// Write the characters @ / ? & # % + ; within a part of a URL as %40 %2F %3F %26 %23 %25 %2B %3B.
+// In each driver's list of parameters, the value after the last comma is the default.
+// Every scheme takes these:
+//
+//	dial         time limit of lock.Open; 5s by default
+//	prefix       text to put before every key, such as staging/
+//
+// With a prefix, leases and events still report the key without it, but a lease cannot be converted
+// to its backend's own type. All clients of a lock need the same prefix. A prefix that makes
 // every key invalid is lock.ErrInvalid.
 //
 // Every scheme with a host also takes:
 //
 //	user         alternative to the user before the @
 //	password     alternative to the password before the @
-//	sslrootcert  PEM file of the CA that signed the server's certificate, the system's
-//	sslcert      PEM file of the client's certificate, none
-//	sslkey       PEM file of its key, none
+//	sslrootcert  PEM file of the CA that signed the server's certificate; by default the system's CAs
+//	sslcert      PEM file of the client's certificate
+//	sslkey       PEM file of its key
 //
 // Each of the three files turns TLS on, unless PostgreSQL's sslmode, PGSSLMODE or service
 // sets the mode: with sslmode=prefer, the client checks no certificate and falls back to
-// plain text. An unknown parameter is an error. Write the characters @ / ? & # % + ; within
-// a part as %40 %2F %3F %26 %23 %25 %2B %3B.
-//
-// A URL that works, but probably not as meant, sends one lock.EventWarning to the
-// first call that has an observer.
+// plain text.
 package drivers

@@ -1,19 +1,51 @@
-// Package etcdlock is a fair lock on etcd: a queue of keys, ordered by create
-// revision, each bound to a lease.
+// Package etcdlock provides a fair distributed lock on etcd.
 //
-// Every acquisition puts its own key under the lock's name, in one transaction that also
-// reads its predecessor. The oldest key holds the lock. Every other watches its
-// predecessor, so a release wakes one waiter. The key's create revision is the fencing token.
+//	client, err := etcdlock.NewClient(clientv3.Config{Endpoints: []string{addr}})
+//	if err != nil {
+//		log.Fatal(err)
+//	}
+//	defer client.Close()
+//	locker, err := etcdlock.New(client, etcdlock.Config{TTL: 10 * time.Second})
+//	if err != nil {
+//		log.Fatal(err)
+//	}
+//	defer locker.Close()
+//	err = lock.Do(ctx, locker, "order:42", func(ctx context.Context) error {
+//		fmt.Println("shipping order 42") // your work; ctx ends if the lock is lost
+//		return nil
+//	})
+//	fmt.Println("error:", err)
 //
-// A [Locker] keeps one etcd lease (its session) for all its grants and renews it in the
-// background, so an uncontended lock and unlock cost one request each. A grant ends when
-// it is released, when etcd reports that its key or session is gone, or when the
-// session's local deadline passes without a renewal.
+// Here addr is an address such as "localhost:2379". The code also imports:
 //
-// The queue is compatible with etcd's concurrency.Mutex and "etcdctl lock": on the same
-// name they exclude each other. Unlike those, it never watches from a past revision (see
-// [Store.Watch]), two goroutines of one Locker exclude each other, and a waiter whose
-// lease has ended is never granted the lock.
+//	github.com/lockstep-sim/lockstep/impl/lock
+//	go.etcd.io/etcd/client/v3
+//
+// # Guarantees
+//
+// A lock has one holder at a time, also among the goroutines of one [Locker]. Waiters get it in
+// the order in which their requests reached etcd, and a release wakes only one of them. A waiter
+// whose lease has ended is never granted the lock. A dead holder blocks the others for one TTL
+// and about half a second. Every grant has a larger fencing token than the one before.
+//
+// On the same name, this lock, etcd's concurrency.Mutex and "etcdctl lock" exclude each other.
+//
+// # Limits
+//
+// A holder that is paused for longer than its lease keeps working until it checks its context.
+// If a late write would do harm, let the resource refuse old tokens; see package fencing.
+// For data in the same etcd, [GuardedPut] and [GuardedTxn] write only while the lock is held.
+//
+// A TTL is a whole number of seconds. The grants of a Locker share one etcd lease, its session,
+// and are all lost when that ends. If somebody deletes a holder's key or revokes its session,
+// the holder notices only at its next renewal, up to a third of the TTL later.
+//
+// # How it works
+//
+// Every acquisition puts its own key under the lock's name, in one transaction that also reads
+// its predecessor. The oldest key holds the lock, and every other watches its predecessor. The
+// key's create revision is the token. The session is renewed in the background, so an
+// uncontended lock and unlock cost one request each.
 //
 // # Read in this order
 //

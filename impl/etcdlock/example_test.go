@@ -5,6 +5,9 @@ import (
 	"errors"
 	"fmt"
 	"log"
+	"time"
+
+	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/etcd"
 	"github.com/lockstep-sim/lockstep/impl/etcdlock"
@@ -13,31 +16,30 @@ import (
 
 func Example() {
 	ctx := context.Background()
-	server, err := etcd.Start(ctx) // a real etcd, in this process
+	server, err := etcd.Start(ctx) // stands in for your server
 	if err != nil {
 		log.Fatal(err)
 	}
 	defer server.Close()
-	client, err := server.NewClient() // or clientv3.New, with the addresses of yours
+	addr := server.Endpoint()
+
+	client, err := etcdlock.NewClient(clientv3.Config{Endpoints: []string{addr}})
 	if err != nil {
 		log.Fatal(err)
 	}
 	defer client.Close()
-
-	locker, err := etcdlock.New(client, etcdlock.Config{})
+	locker, err := etcdlock.New(client, etcdlock.Config{TTL: 10 * time.Second})
 	if err != nil {
 		log.Fatal(err)
 	}
 	defer locker.Close()
-
 	err = lock.Do(ctx, locker, "order:42", func(ctx context.Context) error {
-		_, err := locker.TryAcquire(ctx, "order:42")
-		fmt.Println("anybody else:", errors.Is(err, lock.ErrNotAcquired))
-		return nil // ctx ends if the lock is lost, so pass it on
+		fmt.Println("shipping order 42") // your work; ctx ends if the lock is lost
+		return nil
 	})
 	fmt.Println("error:", err)
 	// Output:
-	// anybody else: true
+	// shipping order 42
 	// error: <nil>
 }
 

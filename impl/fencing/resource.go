@@ -1,10 +1,3 @@
-// Package fencing protects a resource from holders that have lost their lock. Every write
-// carries the grant's fencing token or, if the lock has none, its owner ([ByMark]).
-//
-// A lock cannot stop a holder that pauses beyond its lease and then writes. The resource
-// can, if tokens only grow and it checks the token of every write: see Martin Kleppmann,
-// "How to do distributed locking" (8 February 2016),
-// https://martin.kleppmann.com/2016/02/08/how-to-do-distributed-locking.html.
 package fencing
 
 import (

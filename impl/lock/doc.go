@@ -1,24 +1,36 @@
-// Package lock defines the interfaces that every lock of this module implements, and helpers
-// that work with any of them.
+// Package lock runs work under a distributed lock, with one interface for every backend.
 //
-// # Usage
-//
-// Get a [Locker] from a backend's package, such as redislock, or from a URL with [Open].
-// Then let [Do] acquire the lock, run the work and release it:
-//
-//	err := lock.Do(ctx, locker, "order:42", func(ctx context.Context) error {
-//		return ship(ctx) // ctx ends if the lock is lost
+//	rdb := redis.NewClient(&redis.Options{Addr: addr, ContextTimeoutEnabled: true})
+//	defer rdb.Close()
+//	locker, err := redislock.New(rdb, redislock.Config{})
+//	if err != nil {
+//		log.Fatal(err)
+//	}
+//	err = lock.Do(ctx, locker, "order:42", func(ctx context.Context) error {
+//		fmt.Println("shipping order 42") // your work; ctx ends if the lock is lost
+//		return nil
 //	})
+//	fmt.Println("error:", err)
 //
+// Here addr is an address such as "localhost:6379". The code also imports:
+//
+//	github.com/lockstep-sim/lockstep/impl/redislock
+//	github.com/redis/go-redis/v9
+//
+// Any other [Locker] works the same way. [Open] returns one for a URL; see package drivers.
+//
+// [Do] waits for the lock, runs the work and releases the lock.
 // [DoTx] adds a transaction, and [Guard] derives the key from an argument. [Within] limits
 // the wait, [Multi] takes several locks, and [Observe] reports events.
 //
-// # Leases
+// # Guarantees
 //
 // Acquire returns a [Lease]: the lock, granted to one random owner. The backend frees the
 // lock of a dead holder when its TTL, session or connection ends. A live holder renews in the
 // background. It also keeps a local deadline, so its lease ends in time even if the backend
 // is unreachable. An ended lease is never revived.
+//
+// # Limits
 //
 // A lease reduces conflicts; it does not make a write safe. A holder that is paused for
 // longer than its lease keeps working until it checks. Where a stale write would do harm,

@@ -8,11 +8,38 @@ import (
 	"log"
 	"time"
 
+	"github.com/redis/go-redis/v9"
+
 	"github.com/lockstep-sim/lockstep/impl/embedded/redisd"
 	"github.com/lockstep-sim/lockstep/impl/embedded/sqlite"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/redislock"
 )
+
+func Example() {
+	ctx := context.Background()
+	server, err := redisd.Listen() // stands in for your server
+	if err != nil {
+		log.Fatal(err)
+	}
+	defer server.Close()
+	addr := server.Addr()
+
+	rdb := redis.NewClient(&redis.Options{Addr: addr, ContextTimeoutEnabled: true})
+	defer rdb.Close()
+	locker, err := redislock.New(rdb, redislock.Config{})
+	if err != nil {
+		log.Fatal(err)
+	}
+	err = lock.Do(ctx, locker, "order:42", func(ctx context.Context) error {
+		fmt.Println("shipping order 42") // your work; ctx ends if the lock is lost
+		return nil
+	})
+	fmt.Println("error:", err)
+	// Output:
+	// shipping order 42
+	// error: <nil>
+}
 
 // newLocker makes a lock on a Redis within the process.
 func newLocker() (lock.Locker, func()) {

@@ -1,15 +1,54 @@
-// Package rowlock uses a database's row locks, which last as long as a transaction.
+// Package rowlock locks rows of an SQL database for the length of a transaction.
 //
-// [DB.InTx] runs a short transaction whose SELECTs may lock their rows: with a bounded
-// wait, with NOWAIT, or with SKIP LOCKED. [Stock] and [Queue] are examples. [Mutex] keeps
-// a transaction open while the lock is held, and [InLease] writes in that transaction.
-// [Record] is a reentrant lease, stored in a row, that outlives the transaction.
+//	db, err := sql.Open("pgx", dsn) // a pool for locks only
+//	if err != nil {
+//		log.Fatal(err)
+//	}
+//	defer db.Close()
+//	locker, err := rowlock.NewMutex(db, rowlock.MutexConfig{Dialect: dialect.Postgres()})
+//	if err != nil {
+//		log.Fatal(err)
+//	}
+//	defer locker.Close()
+//	if err := locker.CreateSchema(ctx); err != nil {
+//		log.Fatal(err)
+//	}
+//	err = lock.Do(ctx, locker, "order:42", func(ctx context.Context) error {
+//		fmt.Println("shipping order 42") // your work; ctx ends if the lock is lost
+//		return nil
+//	})
+//	fmt.Println("error:", err)
 //
-// The database frees a holder's rows when its connection ends. If the process dies, that
-// happens at once, or at the end of a running statement. If its host is lost or cut off,
-// it takes a timeout of TCP or of the server. Set the server's keep-alive
-// (tcp_keepalives_idle on PostgreSQL) and its limit for idle transactions
-// (idle_in_transaction_session_timeout, idle_transaction_timeout on MariaDB) accordingly.
+// Here dsn is an address such as "postgres://user:password@host/shop". The code also imports:
+//
+//	github.com/lockstep-sim/lockstep/impl/lock
+//	github.com/lockstep-sim/lockstep/impl/sqllock/dialect
+//	github.com/jackc/pgx/v5/stdlib
+//
+// For MySQL or MariaDB, import github.com/go-sql-driver/mysql, and use "mysql", dialect.MySQL()
+// and "user:password@tcp(host)/shop".
+//
+// There are three ways to lock:
+//
+//   - [Mutex] keeps a transaction open while the lock is held. [InLease] writes in that transaction.
+//   - [DB.InTx] runs a short transaction that locks rows of your own tables: with a bounded wait,
+//     with NOWAIT, or with SKIP LOCKED. [Stock] and [Queue] are built on it.
+//   - [Record] is a reentrant lease, stored in a row, that outlives the transaction.
+//
+// # Guarantees
+//
+// One transaction at a time holds a row. The lock has no TTL, and writes in its transaction are
+// rolled back if it is lost. If the holder's process dies, the database frees its rows at once,
+// or at the end of a running statement.
+//
+// # Limits
+//
+// A Mutex has no fencing token, so nothing stops a former holder's writes outside the transaction.
+// Each holder and each waiter occupies a connection.
+//
+// If the holder's host is lost or cut off, its rows stay locked until a timeout ends the connection.
+// So set the server's keep-alive (tcp_keepalives_idle on PostgreSQL) and its limit for idle
+// transactions (idle_in_transaction_session_timeout, or idle_transaction_timeout on MariaDB).
 //
 // All clients must use one writing node: Galera and multi-primary Group Replication do
 // not share row locks, so each node would grant the lock. MySQL tables must use InnoDB.

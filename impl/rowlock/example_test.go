@@ -2,16 +2,48 @@ package rowlock_test
 
 import (
 	"context"
+	"database/sql"
 	"errors"
 	"fmt"
 	"log"
+	"os"
+	"testing"
+
+	_ "github.com/jackc/pgx/v5/stdlib"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/sqlite"
+	"github.com/lockstep-sim/lockstep/impl/internal/sqltest"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
+	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
+// This example needs a PostgreSQL at DATABASE_URL.
 func Example() {
+	ctx := context.Background()
+	dsn := os.Getenv("DATABASE_URL")
+
+	db, err := sql.Open("pgx", dsn) // a pool for locks only
+	if err != nil {
+		log.Fatal(err)
+	}
+	defer db.Close()
+	locker, err := rowlock.NewMutex(db, rowlock.MutexConfig{Dialect: dialect.Postgres()})
+	if err != nil {
+		log.Fatal(err)
+	}
+	defer locker.Close()
+	if err := locker.CreateSchema(ctx); err != nil {
+		log.Fatal(err)
+	}
+	err = lock.Do(ctx, locker, "order:42", func(ctx context.Context) error {
+		fmt.Println("shipping order 42") // your work; ctx ends if the lock is lost
+		return nil
+	})
+	fmt.Println("error:", err)
+}
+
+func ExampleStock() {
 	ctx := context.Background()
 	db, err := sqlite.Open(ctx, sqlite.Config{}) // or a *sql.DB of PostgreSQL, MySQL or MariaDB
 	if err != nil {
@@ -91,4 +123,8 @@ func ExampleRecord() {
 	// Output:
 	// anybody else: true
 	// <nil> <nil>
+}
+
+func TestExample_postgres(t *testing.T) {
+	sqltest.Postgres(t).RunExample(t, Example, "shipping order 42\nerror: <nil>\n")
 }

@@ -1,16 +1,49 @@
-// Package sessionlock locks with pg_advisory_lock on PostgreSQL and with GET_LOCK on
-// MySQL and MariaDB. These locks belong to a database session, so each lease keeps
-// its connection out of the pool until the release.
+// Package sessionlock locks with pg_advisory_lock on PostgreSQL, and with GET_LOCK on MySQL and MariaDB.
 //
-// The lock needs no table and has no lease time or fencing token. The server frees
-// it when the connection ends: at once if the holder's process dies, but only after
-// a timeout if its host is cut off. Set idle_session_timeout (PostgreSQL 14 and
-// later) or wait_timeout (MySQL) to more than CheckEvery + RequestTimeout.
+//	db, err := sql.Open("pgx", dsn) // a pool for locks only
+//	if err != nil {
+//		log.Fatal(err)
+//	}
+//	defer db.Close()
+//	locker, err := sessionlock.New(db, sessionlock.Config{Dialect: dialect.Postgres()})
+//	if err != nil {
+//		log.Fatal(err)
+//	}
+//	defer locker.Close()
+//	err = lock.Do(ctx, locker, "order:42", func(ctx context.Context) error {
+//		fmt.Println("shipping order 42") // your work; ctx ends if the lock is lost
+//		return nil
+//	})
+//	fmt.Println("error:", err)
+//
+// Here dsn is an address such as "postgres://user:password@host/shop". The code also imports:
+//
+//	github.com/lockstep-sim/lockstep/impl/lock
+//	github.com/lockstep-sim/lockstep/impl/sqllock/dialect
+//	github.com/jackc/pgx/v5/stdlib
+//
+// For MySQL or MariaDB, import github.com/go-sql-driver/mysql, and use "mysql", dialect.MySQL()
+// and "user:password@tcp(host)/shop".
+//
+// # Guarantees
+//
+// One database session at a time holds a lock. The lock needs no table and has no TTL. The server
+// frees it when the connection ends, which is at once if the holder's process dies. A holder checks
+// its session, and learns of a loss within Config.CheckEvery + Config.RequestTimeout, by default 4 s.
+//
+// # Limits
+//
+// There is no fencing token, so nothing stops the writes of a holder that has not yet noticed its
+// loss. Each holder and each waiter occupies a connection.
+//
+// If the holder's host is cut off, the lock stays taken until a timeout ends the connection. Set
+// idle_session_timeout (PostgreSQL 14 and later) or wait_timeout (MySQL) to limit that, but keep it
+// above CheckEvery + RequestTimeout.
 //
 // Session locks are not replicated. All clients must use the same server, also on
 // Galera, and a failover drops every lock. A standby or a read-only server is refused at
 // every attempt, and a lease ends when its server turns read-only; docs/production.md names
-// the blind spots.
+// the cases that the lock cannot detect.
 //
 // A MySQL replica is writable by default. It is refused with
 // lock.ErrUnsafeServer if the mutex sees it replicate before its first lock. On MySQL

@@ -1,27 +1,66 @@
-// Package sqllock keeps locks in a table of SQLite, PostgreSQL, MySQL or MariaDB, through
-// database/sql. [Versioned] is the optimistic alternative that needs no lock.
+// Package sqllock keeps distributed locks in a table of PostgreSQL, MySQL, MariaDB or SQLite.
 //
-// A lock is a row with a name, an owner, a fencing token and an expiry. Acquire, renew
-// and release are one autocommitted statement each, and the last two check the owner. The
-// database's clock decides what has expired, inside the statement, so a client that
-// pauses or has a wrong clock cannot take a lock early.
+//	db, err := sql.Open("sqlite", dsn)
+//	if err != nil {
+//		log.Fatal(err)
+//	}
+//	defer db.Close()
+//	locker, err := sqllock.New(db, sqllock.Config{Dialect: dialect.SQLite()})
+//	if err != nil {
+//		log.Fatal(err)
+//	}
+//	defer locker.Close()
+//	if err := locker.CreateSchema(ctx); err != nil {
+//		log.Fatal(err)
+//	}
+//	err = lock.Do(ctx, locker, "order:42", func(ctx context.Context) error {
+//		fmt.Println("shipping order 42") // your work; ctx ends if the lock is lost
+//		return nil
+//	})
+//	fmt.Println("error:", err)
 //
-// The locks are as safe as the database: a failover to an asynchronous replica loses the
-// latest grants, and setting its clock back lengthens every lease. Take the lock outside
-// the transaction that it guards, and release it after the commit; that is why New takes
-// a *sql.DB and not a *sql.Tx.
+// The code also imports:
 //
-// To free a stuck lock use [Mutex.Free] or "lockstep locks URL KEY --free". Never delete
-// its row: the holder notices that too, but fencing tokens start again, and a fence then
-// prefers the old holder to its successors. All clients must write to the same server,
-// also on Galera.
+//	github.com/lockstep-sim/lockstep/impl/lock
+//	github.com/lockstep-sim/lockstep/impl/sqllock/dialect
+//
+// Import your database's driver too, and use its name, dialect and form of dsn:
+//
+//   - github.com/jackc/pgx/v5/stdlib: "pgx", dialect.Postgres(), "postgres://user:password@host/shop"
+//   - github.com/go-sql-driver/mysql: "mysql", dialect.MySQL(), "user:password@tcp(host)/shop"
+//   - modernc.org/sqlite: "sqlite", dialect.SQLite(), "locks.db"
+//
+// [Versioned] is the optimistic alternative, which needs no lock.
+//
+// # Guarantees
+//
+// A lock has one holder at a time, and only that holder can renew or release it. The lease is
+// renewed in the background, and a dead holder blocks the others for one TTL, by default 30 s.
+// The database's clock decides what has expired, so a client with a wrong clock cannot take a
+// lock early. Every grant has a larger fencing token than the one before.
+//
+// # Limits
+//
+// A holder that is paused for longer than its lease keeps working until it checks its context.
+// If a late write would do harm, let the resource refuse old tokens; see package fencing.
+//
+// A failover to an asynchronous replica loses the latest grants. A jump of the database's clock
+// ends leases early or late. All clients must write to the same server, also on Galera.
+//
+// Take the lock outside the transaction that it guards, and release it after the commit, as
+// lock.DoTx does. A pool with autocommit off is refused.
 //
 // Waiters poll with jittered exponential backoff, so the lock is not fair. Release wakes
 // a waiter of the same process at once; see [Config.Notify] for other processes.
 //
-// The tested drivers are jackc/pgx/v5/stdlib, go-sql-driver/mysql and modernc.org/sqlite.
-// For MySQL set interpolateParams=true in the data source name, or every statement costs
-// three requests. A pool with autocommit off is refused.
+// To free a stuck lock, use [Mutex.Free] or "lockstep locks URL KEY --free". Never delete its row:
+// the tokens would start again, and a fenced resource would prefer the old holder to its successors.
+//
+// # How it works
+//
+// A lock is a row with a name, an owner, a token and an expiry. Acquire, renew and release are one
+// autocommitted statement each. On MySQL, add interpolateParams=true to the dsn, or every statement
+// costs three requests.
 //
 // # Read in this order
 //

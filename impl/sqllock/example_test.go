@@ -2,16 +2,54 @@ package sqllock_test
 
 import (
 	"context"
+	"database/sql"
 	"fmt"
 	"log"
+	"os"
+	"path/filepath"
 	"time"
+
+	_ "modernc.org/sqlite"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/sqlite"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock"
+	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
 func Example() {
+	ctx := context.Background()
+	dir, err := os.MkdirTemp("", "sqllock")
+	if err != nil {
+		log.Fatal(err)
+	}
+	defer os.RemoveAll(dir)
+	dsn := filepath.Join(dir, "locks.db")
+
+	db, err := sql.Open("sqlite", dsn)
+	if err != nil {
+		log.Fatal(err)
+	}
+	defer db.Close()
+	locker, err := sqllock.New(db, sqllock.Config{Dialect: dialect.SQLite()})
+	if err != nil {
+		log.Fatal(err)
+	}
+	defer locker.Close()
+	if err := locker.CreateSchema(ctx); err != nil {
+		log.Fatal(err)
+	}
+	err = lock.Do(ctx, locker, "order:42", func(ctx context.Context) error {
+		fmt.Println("shipping order 42") // your work; ctx ends if the lock is lost
+		return nil
+	})
+	fmt.Println("error:", err)
+	// Output:
+	// shipping order 42
+	// error: <nil>
+}
+
+func ExampleMutex() {
 	ctx := context.Background()
 	db, err := sqlite.Open(ctx, sqlite.Config{}) // any *sql.DB with its dialect will do
 	if err != nil {

@@ -1,21 +1,43 @@
-// Package zklock is a set of fair locks on ZooKeeper: a mutex, which can be
-// re-entered, a read-write lock and a semaphore.
+// Package zklock provides fair distributed locks on ZooKeeper.
 //
-// # How it works
+//	locker, err := zklock.Open(ctx, "zk://"+addr+"/locks")
+//	if err != nil {
+//		log.Fatal(err)
+//	}
+//	defer locker.Close()
+//	err = lock.Do(ctx, locker, "order:42", func(ctx context.Context) error {
+//		fmt.Println("shipping order 42") // your work; ctx ends if the lock is lost
+//		return nil
+//	})
+//	fmt.Println("error:", err)
 //
-// Each key has a node, whose ephemeral sequential children are the queue. The oldest
-// child holds the lock. Every other watches its predecessor, and lists the queue again
-// when that is deleted. So grants follow the order in which the requests reached
-// ZooKeeper, and a release wakes one waiter. This is ZooKeeper's own recipe
-// (https://zookeeper.apache.org/doc/current/recipes.html#sc_recipes_Locks). On the
-// same base path and key, [Mutex] and the Lock of go-zookeeper exclude each other.
+// Here addr is an address such as "localhost:2181", or several with commas between them.
+// The code also imports:
 //
-// The name of a node contains a random id, by which the client finds the node if the
-// answer to its create is lost. An orphan would block the lock until the session ends.
+//	github.com/lockstep-sim/lockstep/impl/lock
 //
-// An uncontended lock and unlock takes three requests, as in the recipe: create, list
-// and delete. On a zkconn.Client the list follows the create without waiting for its
-// answer, so they take two round trips.
+// [Open] connects and returns a mutex, which its owner can re-enter. [New], [NewReadWrite] and
+// [NewSemaphore] take a connection from zkconn.Dial, which several locks can share.
+//
+// # Guarantees
+//
+// A mutex has one holder at a time. Waiters get it in the order in which their requests reached
+// ZooKeeper, and a release wakes only one of them. A dead holder blocks the others until its
+// session expires, by default after about 10 s. A short disconnection does not lose the lock.
+//
+// Every grant has a larger fencing token than the one before. The token is the id of the
+// transaction that created the holder's node, its czxid.
+//
+// On the same base path and key, [Mutex] and the Lock of go-zookeeper exclude each other.
+//
+// # Limits
+//
+// A holder that is paused for longer than its lease keeps working until it checks its context.
+// If a late write would do harm, let the resource refuse old tokens; see package fencing.
+//
+// All locks of one client share its session. When it expires, all of them are
+// lost at once, and the client goes on with a new session. The server keeps the session
+// timeout between 2 and 20 of its ticks, whatever the client asks for.
 //
 // # The node of a key
 //
@@ -29,37 +51,24 @@
 // Persistent nodes stay until [Mutex.Forget]. The lock makes such nodes on ZooKeeper 3.4,
 // and through a zkconn.Conn without the method CreateContainer.
 //
-// # Sessions
+// # How it works
 //
-// A node lives as long as its session. The server expires a session at the first tick
-// after it has been silent for the session timeout, which is 2 to 20 ticks whatever the
-// client asks for. A disconnection alone does not lose the lock, but a disconnected
-// holder cannot see the expiry. So it keeps a local deadline: one session timeout after
-// it sent the last answered request. It renews every third of the timeout with a sync,
-// which only the leader of an ensemble can answer. (A sync needs no majority: a leader
-// that has just been cut off answers until it notices.)
+// Each key has a node, whose ephemeral sequential children are the queue. The oldest child holds
+// the lock, and every other watches its predecessor. This is ZooKeeper's own recipe
+// (https://zookeeper.apache.org/doc/current/recipes.html#sc_recipes_Locks). A child's name contains
+// a random id, by which the client finds it if the answer to its create is lost. An uncontended
+// lock and unlock take three requests: create, list and delete. A zkconn.Client sends the first
+// two in one round trip.
+//
+// A disconnected holder cannot see its session expire. So it ends its lease by itself, one session
+// timeout after it sent the last answered request. It renews every third of the timeout with a
+// sync, which only the leader can answer. A leader that has just been cut off still answers until
+// it notices. If a request goes unanswered until the next renewal, the client reconnects.
 //
 // On an ensemble the leader hears of a request up to half a tick late, or never if
 // the follower dies. There the lease counts from a request or ping that is a
 // quarter of the timeout older (see zkconn.Session.Lag), and is renewed every sixth
 // of the timeout.
-//
-// If a request goes unanswered for the time between two renewals, the client connects
-// again. So one silent connection costs no lease while a server can be reached.
-//
-// All locks of one client share its session. When it expires, all of them are
-// lost at once, and the client goes on with a new session.
-//
-// # The token
-//
-// The token is the node's czxid, the id of the transaction that created it. It grows
-// across the whole ensemble, so it exceeds the token of every earlier grant of the lock.
-//
-// # What it does not do
-//
-// A process that was paused for longer than its session keeps working until it checks
-// Done. If a stale write would do harm, let the resource refuse old tokens; see
-// package fencing.
 //
 // # Read in this order
 //

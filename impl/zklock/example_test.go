@@ -13,6 +13,30 @@ import (
 )
 
 func Example() {
+	ctx := context.Background()
+	server, err := zk.Listen(zk.Options{}) // stands in for your server
+	if err != nil {
+		log.Fatal(err)
+	}
+	defer server.Close()
+	addr := server.Addr()
+
+	locker, err := zklock.Open(ctx, "zk://"+addr+"/locks")
+	if err != nil {
+		log.Fatal(err)
+	}
+	defer locker.Close()
+	err = lock.Do(ctx, locker, "order:42", func(ctx context.Context) error {
+		fmt.Println("shipping order 42") // your work; ctx ends if the lock is lost
+		return nil
+	})
+	fmt.Println("error:", err)
+	// Output:
+	// shipping order 42
+	// error: <nil>
+}
+
+func ExampleNew() {
 	server, err := zk.Listen(zk.Options{}) // or any ZooKeeper
 	if err != nil {
 		log.Fatal(err)

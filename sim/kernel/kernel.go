@@ -1,11 +1,3 @@
-// Package kernel runs concurrent code in virtual time, one step after the other
-// and always in the same order.
-//
-// A simulated process is a set of tasks. A task is a coroutine: it runs until it
-// waits in one of the primitives of impl/clock, and exactly one task runs at any
-// moment. Time stands still while a task runs, and jumps to the next event when
-// none can. Where several events are due at one instant, the order is a choice
-// point, answered by the order of scheduling unless a [Chooser] is set.
 package kernel
 
 import (

@@ -1,6 +1,3 @@
-// Package ownlock describes a lock that you wrote, so that the simulator can run it in
-// scenarios with kind=own. Package breaktest searches for its defects; docs/own-lock.md
-// explains what such a lock may and may not do.
 package ownlock
 
 import (

@@ -5,6 +5,8 @@ import (
 	"database/sql"
 	"fmt"
 	"log"
+	"os"
+	"testing"
 
 	_ "github.com/jackc/pgx/v5/stdlib"
 
@@ -14,7 +16,7 @@ import (
 
 func Example() {
 	ctx := context.Background()
-	db, err := sql.Open("pgx", "postgres://localhost/shop") // with the table lockstep_rows
+	db, err := sql.Open("pgx", os.Getenv("DATABASE_URL")) // with the table lockstep_rows
 	if err != nil {
 		log.Fatal(err)
 	}
@@ -31,4 +33,9 @@ func Example() {
 	if err != nil {
 		log.Fatal(err) // lock.ErrNotHeld means that the lock may have been lost during the work
 	}
+}
+
+func TestExample_postgres(t *testing.T) {
+	const want = "shipping order 42\nanybody else: lock not acquired: another owner holds it\n"
+	postgres(t).RunExample(t, Example, want)
 }

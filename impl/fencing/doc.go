@@ -1,0 +1,39 @@
+// Package fencing protects a resource from holders that have lost their lock.
+//
+//	locker, err := lock.Open(ctx, "redis://"+addr+"?fencing=true")
+//	if err != nil {
+//		log.Fatal(err)
+//	}
+//	defer locker.Close()
+//	stock := fencing.NewResource(map[string]int64{"mugs": 10})
+//	sell := func(ctx context.Context) error {
+//		token, _ := lock.TokenFrom(ctx)
+//		_, err := stock.Add("mugs", -1, token)
+//		return err
+//	}
+//	fmt.Println(lock.Do(ctx, locker, "mugs", sell)) // writes with token 1
+//	fmt.Println(lock.Do(ctx, locker, "mugs", sell)) // writes with token 2
+//	fmt.Println(stock.Write("mugs", 9, 1))          // a late write with token 1 is refused
+//
+// Here addr is an address such as "localhost:6379". The code also imports:
+//
+//	github.com/lockstep-sim/lockstep/impl/drivers/redis
+//	github.com/lockstep-sim/lockstep/impl/lock
+//
+// # Guarantees
+//
+// A lock cannot stop a holder that pauses beyond its lease and then writes, but the resource can.
+// [Resource] refuses a write with [ErrStale] if it has accepted a larger token for that name. The
+// check and the write are atomic. See Martin Kleppmann, "How to do distributed locking",
+// https://martin.kleppmann.com/2016/02/08/how-to-do-distributed-locking.html.
+//
+// # Limits
+//
+// The check must happen where the data is, and a Resource keeps its data in memory. For rows in a
+// database, use package fencing/sqlfencing or fencing/pgxfencing.
+//
+// A former holder's write is still accepted until its successor has written.
+//
+// Tokens must only grow, but a failover of Redis can repeat one. [ByGrant] also refuses a second
+// owner with the same token. [ByMark] is for locks that have no tokens.
+package fencing

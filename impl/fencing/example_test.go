@@ -1,0 +1,41 @@
+package fencing_test
+
+import (
+	"context"
+	"fmt"
+	"log"
+
+	_ "github.com/lockstep-sim/lockstep/impl/drivers/redis"
+	"github.com/lockstep-sim/lockstep/impl/embedded/redisd"
+	"github.com/lockstep-sim/lockstep/impl/fencing"
+	"github.com/lockstep-sim/lockstep/impl/lock"
+)
+
+func Example() {
+	ctx := context.Background()
+	server, err := redisd.Listen() // stands in for your server
+	if err != nil {
+		log.Fatal(err)
+	}
+	defer server.Close()
+	addr := server.Addr()
+
+	locker, err := lock.Open(ctx, "redis://"+addr+"?fencing=true")
+	if err != nil {
+		log.Fatal(err)
+	}
+	defer locker.Close()
+	stock := fencing.NewResource(map[string]int64{"mugs": 10})
+	sell := func(ctx context.Context) error {
+		token, _ := lock.TokenFrom(ctx)
+		_, err := stock.Add("mugs", -1, token)
+		return err
+	}
+	fmt.Println(lock.Do(ctx, locker, "mugs", sell)) // writes with token 1
+	fmt.Println(lock.Do(ctx, locker, "mugs", sell)) // writes with token 2
+	fmt.Println(stock.Write("mugs", 9, 1))          // a late write with token 1 is refused
+	// Output:
+	// <nil>
+	// <nil>
+	// write to "mugs" refused: stale fencing token: 1 after 2
+}
