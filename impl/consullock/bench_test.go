@@ -122,7 +122,7 @@ func benchHandOff(b *testing.B, store *consul.Store, blocked int, free func(), n
 	for b.Loop() {
 		got := make(chan error)
 		go func() { got <- next() }()
-		untilBlocked(store, blocked)
+		untilBlocked(b, store, blocked)
 		start := time.Now()
 		free()
 		if err := <-got; err != nil {

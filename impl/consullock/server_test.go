@@ -83,7 +83,7 @@ func TestLeaseAndWaiterSurviveARestartOfTheServer(t *testing.T) {
 		l, err := b.Acquire(background, "k")
 		got <- result{l, err}
 	}()
-	untilBlocked(store, 1)
+	untilBlocked(t, store, 1)
 	if err := srv.Close(); err != nil {
 		t.Fatal(err)
 	}
@@ -131,11 +131,15 @@ func TestUnreachableServerIsToldAtOnce(t *testing.T) {
 }
 
 // untilBlocked waits until n blocking queries wait for news of the store.
-func untilBlocked(store *consul.Store, n int) {
-	look := time.NewTicker(time.Millisecond)
-	defer look.Stop()
+func untilBlocked(t testing.TB, store *consul.Store, n int) {
+	t.Helper()
+	look, limit := time.Tick(time.Millisecond), time.After(30*time.Second)
 	for store.Blocked() != n {
-		<-look.C
+		select {
+		case <-look:
+		case <-limit:
+			t.Fatalf("%d queries are blocked, want %d", store.Blocked(), n)
+		}
 	}
 }
 

@@ -85,9 +85,9 @@ func works(t *testing.T, rawURL string) {
 
 func TestEmbeddedBackendsOpen(t *testing.T) {
 	for _, rawURL := range []string{
-		"embedded:redis", "embedded:redis?ttl=5s&fencing=true&kind=fair", "embedded:redis?kind=reentrant&renew=false",
-		"embedded:zk", "embedded:zk?ttl=10s", "embedded:etcd?ttl=5s", "embedded:consul", "embedded:consul?ttl=3s&lockdelay=1s",
-		"embedded:sqlite", "embedded:sqlite?ttl=5s&table=my_locks",
+		"embedded:redis", "embedded:redis?ttl=1m&fencing=true&kind=fair", "embedded:redis?kind=reentrant&renew=false",
+		"embedded:zk", "embedded:zk?ttl=30s", "embedded:etcd?ttl=1m", "embedded:consul", "embedded:consul?ttl=1m&lockdelay=30s",
+		"embedded:sqlite", "embedded:sqlite?ttl=1m&table=my_locks",
 	} {
 		t.Run(rawURL, func(t *testing.T) { works(t, rawURL) })
 	}
@@ -100,14 +100,14 @@ func TestServersOpen(t *testing.T) {
 	})
 	t.Run("redis", func(t *testing.T) {
 		server := listenRedis(t)
-		works(t, server+"/0?ttl=5s")
+		works(t, server+"/0?ttl=1m")
 	})
 	t.Run("redlock", func(t *testing.T) {
 		hosts := []string{"127.0.0.1:1"} // one of them is down
 		for range 4 {
 			hosts = append(hosts, strings.TrimPrefix(listenRedis(t), "redis://"))
 		}
-		works(t, "redlock://"+strings.Join(hosts, ",")+"?timeout=1s&ttl=10s")
+		works(t, "redlock://"+strings.Join(hosts, ",")+"?timeout=10s&ttl=2m")
 	})
 	t.Run("zk", func(t *testing.T) {
 		server, err := zk.Listen(zk.Options{})
@@ -131,7 +131,7 @@ func TestServersOpen(t *testing.T) {
 			t.Fatal(err)
 		}
 		t.Cleanup(func() { _ = server.Close() })
-		works(t, "consul://:token@"+server.Addr()+"?ttl=2s&minttl=1s&lockdelay=0s")
+		works(t, "consul://:token@"+server.Addr()+"?ttl=9s&minttl=1s&lockdelay=0s")
 	})
 }
 

@@ -48,7 +48,7 @@ func TestOpen_etcdRestrictedUser(t *testing.T) {
 		}
 	}
 
-	client, err := lock.Open(ctx, "etcd://app:secret@"+host+"&ttl=5s")
+	client, err := lock.Open(ctx, "etcd://app:secret@"+host+"&ttl=6s&timeout=5s")
 	must(nil, err)
 	defer client.Close()
 	if _, err := client.Acquire(ctx, "other"); !errors.Is(err, etcdlock.ErrRefused) || errors.Is(err, lock.ErrUnknownOutcome) {

@@ -93,24 +93,22 @@ func TestWatchGapWaitsForALockThatIsFree(t *testing.T) {
 		{"etcdlock", correct, false},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			w := newWrongWorld(t)
-			holder, _ := w.lock(tc.kind, etcdlock.Config{})
-			held := w.acquire(holder)
-			waiter, s := w.lock(tc.kind, etcdlock.Config{})
-			s.beforeWatch = func() { w.release(held) }
-			wait := 10 * time.Second
-			if tc.stuck {
-				wait = 300 * time.Millisecond
-			}
-			ctx, cancel := context.WithTimeout(t.Context(), wait)
-			defer cancel()
-			lease, err := waiter.Acquire(ctx, key)
-			if stuck := errors.Is(err, context.DeadlineExceeded); stuck != tc.stuck {
-				t.Fatalf("Acquire = %v, want stuck %v", err, tc.stuck)
-			}
-			if !tc.stuck {
-				w.release(lease)
-			}
+			inVirtualTime(t, func(t *testing.T, virtual *world) {
+				w := &wrongWorld{virtual}
+				holder, _ := w.lock(tc.kind, etcdlock.Config{})
+				held := w.acquire(holder)
+				waiter, s := w.lock(tc.kind, etcdlock.Config{})
+				s.beforeWatch = func() { w.release(held) }
+				ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)
+				defer cancel()
+				lease, err := waiter.Acquire(ctx, key)
+				if stuck := errors.Is(err, context.DeadlineExceeded); stuck != tc.stuck {
+					t.Fatalf("Acquire = %v, want stuck %v", err, tc.stuck)
+				}
+				if !tc.stuck {
+					w.release(lease)
+				}
+			})
 		})
 	}
 }
@@ -127,36 +125,38 @@ func TestGrantedWithoutKeyLetsTwoIn(t *testing.T) {
 		{"etcdlock", correct, 2, false},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			w := newWrongWorld(t)
-			first, _ := w.lock(tc.kind, etcdlock.Config{})
-			held := w.acquire(first)
-			before := w.keys()
-			second, s := w.lock(tc.kind, etcdlock.Config{})
-			waiting := w.wait(t.Context(), second, s, tc.looks)
-			w.expire(before)
-			w.release(held)
-			got := <-waiting
-			if !tc.broken {
-				if !errors.Is(got.err, lock.ErrSessionExpired) {
-					t.Errorf("Acquire = %v, want ErrSessionExpired", got.err)
+			inVirtualTime(t, func(t *testing.T, virtual *world) {
+				w := &wrongWorld{virtual}
+				first, _ := w.lock(tc.kind, etcdlock.Config{})
+				held := w.acquire(first)
+				before := w.keys()
+				second, s := w.lock(tc.kind, etcdlock.Config{})
+				waiting := w.wait(t.Context(), second, s, tc.looks)
+				w.expire(before)
+				w.release(held)
+				got := <-waiting
+				if !tc.broken {
+					if !errors.Is(got.err, lock.ErrSessionExpired) {
+						t.Errorf("Acquire = %v, want ErrSessionExpired", got.err)
+					}
+					return
 				}
-				return
-			}
-			if got.err != nil || got.lease.Err() != nil {
-				t.Fatalf("Acquire = %v; the mistake is to grant it", got.err)
-			}
-			if keys := w.keys(); len(keys) != 0 {
-				t.Errorf("keys %v; the mistake is that there is none", keys)
-			}
-			third, _ := w.lock(tc.kind, etcdlock.Config{})
-			other := w.acquire(third)
-			if got.lease.Err() != nil || other.Err() != nil {
-				t.Error("two clients were to believe in the lock at once")
-			}
-			if err := got.lease.Release(t.Context()); !errors.Is(err, lock.ErrNotHeld) {
-				t.Errorf("Release without a key = %v, want ErrNotHeld", err)
-			}
-			w.release(other)
+				if got.err != nil || got.lease.Err() != nil {
+					t.Fatalf("Acquire = %v; the mistake is to grant it", got.err)
+				}
+				if keys := w.keys(); len(keys) != 0 {
+					t.Errorf("keys %v; the mistake is that there is none", keys)
+				}
+				third, _ := w.lock(tc.kind, etcdlock.Config{})
+				other := w.acquire(third)
+				if got.lease.Err() != nil || other.Err() != nil {
+					t.Error("two clients were to believe in the lock at once")
+				}
+				if err := got.lease.Release(t.Context()); !errors.Is(err, lock.ErrNotHeld) {
+					t.Errorf("Release without a key = %v, want ErrNotHeld", err)
+				}
+				w.release(other)
+			})
 		})
 	}
 }
@@ -211,25 +211,26 @@ func TestIgnoreKeepAliveGoesOnWithoutALease(t *testing.T) {
 		{"etcdlock", correct, false},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			w := newWrongWorld(t)
-			// The wrong locks do not retry, so a slow request must not time out.
-			l, s := w.lock(tc.kind, etcdlock.Config{TTL: 2 * time.Second, RequestTimeout: 1900 * time.Millisecond})
-			a := w.acquire(l)
-			w.expire(nil)
-			sent := s.keepAlives.Load()
-			successor, _ := w.lock(tc.kind, etcdlock.Config{})
-			b := w.acquire(successor)
-			// The first keep-alive may predate the expiry. The third shows that the
-			// holder has acted on the answer to the second.
-			w.eventually("three more keep-alives", func() bool { return s.keepAlives.Load() >= sent+3 || a.Err() != nil })
-			if goesOn := a.Err() == nil; goesOn != tc.broken {
-				t.Errorf("three keep-alives later the lapsed lease says %v", a.Err())
-			}
-			if b.Err() != nil {
-				t.Errorf("the successor's lease says %v", b.Err())
-			}
-			_ = a.Release(t.Context())
-			w.release(b)
+			inVirtualTime(t, func(t *testing.T, virtual *world) {
+				w := &wrongWorld{virtual}
+				l, s := w.lock(tc.kind, etcdlock.Config{TTL: 2 * time.Second})
+				a := w.acquire(l)
+				w.expire(nil)
+				sent := s.keepAlives.Load()
+				successor, _ := w.lock(tc.kind, etcdlock.Config{})
+				b := w.acquire(successor)
+				// The first keep-alive may predate the expiry. The third shows that the
+				// holder has acted on the answer to the second.
+				w.eventually("three more keep-alives", func() bool { return s.keepAlives.Load() >= sent+3 || a.Err() != nil })
+				if goesOn := a.Err() == nil; goesOn != tc.broken {
+					t.Errorf("three keep-alives later the lapsed lease says %v", a.Err())
+				}
+				if b.Err() != nil {
+					t.Errorf("the successor's lease says %v", b.Err())
+				}
+				_ = a.Release(t.Context())
+				w.release(b)
+			})
 		})
 	}
 }

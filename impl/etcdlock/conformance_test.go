@@ -2,6 +2,7 @@ package etcdlock_test
 
 import (
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/etcd"
@@ -11,8 +12,8 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/locktest"
 )
 
-// Only the checks run in parallel: the one that counts goroutines needs the other tests at rest.
-func TestConformance(t *testing.T) { conform(t, etcdlock.MinTTL, contract.InParallel, newWorld) }
+// It is not parallel: the check that counts goroutines needs the other tests at rest.
+func TestConformance(t *testing.T) { conform(t, etcdlock.MinTTL, synctest.Test, newVirtualWorld) }
 
 // Its checks run one after the other, since three members need the processor.
 func testClusterConformance(t *testing.T, cluster *etcd.Cluster) {

@@ -107,28 +107,27 @@ func TestAcquire_declined(t *testing.T) {
 
 func TestAcquire_givesUp(t *testing.T) {
 	t.Parallel()
-	w := newOwnWorld(t)
-	cfg := etcdlock.Config{TTL: time.Minute, RequestTimeout: 500 * time.Millisecond}
-	w.acquire(w.locker(cfg), "k")
-	giveUp := func(meanwhile func()) error {
-		l := w.locker(cfg)
-		ctx, cancel := context.WithCancel(t.Context())
-		defer cancel()
-		waits, observer := observe(lock.EventWaiting)
-		waiter := w.enqueue(ctx, l, "k", observer)
-		await(t, "the wait", waits)
-		meanwhile()
-		cancel()
-		return await(t, "the end of the wait", waiter).err
-	}
-	// On a stalled machine the withdrawal takes so long that it counts as an outage.
-	w.eventually("a wait for a busy lock ends with ErrHeld", func() bool {
-		err := giveUp(func() {})
-		return errors.Is(err, lock.ErrHeld) && errors.Is(err, context.Canceled)
+	inVirtualTime(t, func(t *testing.T, w *world) {
+		cfg := etcdlock.Config{TTL: time.Minute, RequestTimeout: 500 * time.Millisecond}
+		w.acquire(w.locker(cfg), "k")
+		giveUp := func(meanwhile func()) error {
+			l := w.locker(cfg)
+			ctx, cancel := context.WithCancel(t.Context())
+			defer cancel()
+			waits, observer := observe(lock.EventWaiting)
+			waiter := w.enqueue(ctx, l, "k", observer)
+			await(t, "the wait", waits)
+			meanwhile()
+			cancel()
+			return await(t, "the end of the wait", waiter).err
+		}
+		if err := giveUp(func() {}); !errors.Is(err, lock.ErrHeld) || !errors.Is(err, context.Canceled) {
+			t.Errorf("Acquire of a busy lock = %v, want context.Canceled and ErrHeld", err)
+		}
+		if err := giveUp(w.stopServer); errors.Is(err, lock.ErrHeld) || !errors.Is(err, context.Canceled) {
+			t.Errorf("Acquire in an outage = %v, want context.Canceled without ErrHeld", err)
+		}
 	})
-	if err := giveUp(func() { _ = w.server.Stop() }); errors.Is(err, lock.ErrHeld) || !errors.Is(err, context.Canceled) {
-		t.Errorf("Acquire in an outage = %v, want context.Canceled without ErrHeld", err)
-	}
 }
 
 // etcd's keys are bytes, so every name is a lock of its own, and none touches data.

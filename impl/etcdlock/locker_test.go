@@ -172,40 +172,42 @@ func TestWaitersAreServedInTheirOrder(t *testing.T) {
 
 func TestAWaiterThatGivesUpLetsTheNextProceed(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	l := w.locker(etcdlock.Config{})
-	a := w.acquire(l, "k")
-	ctx, cancel := context.WithCancel(t.Context())
-	b := w.enqueue(ctx, l, "k")
-	c := w.enqueue(t.Context(), w.locker(etcdlock.Config{}), "k")
-	cancel()
-	got := await(t, "the end of the cancelled wait", b)
-	if !errors.Is(got.err, lock.ErrNotAcquired) || !errors.Is(got.err, context.Canceled) {
-		t.Errorf("cancelled Acquire = %v, want ErrNotAcquired and context.Canceled", got.err)
-	}
-	if keys := w.keys("k/"); len(keys) != 2 {
-		t.Errorf("queue after one gave up: %v, want two keys", keys)
-	}
-	w.release(a)
-	if got := await(t, "the grant of the last waiter", c); got.err != nil {
-		t.Error(got.err)
-	}
+	inVirtualTime(t, func(t *testing.T, w *world) {
+		l := w.locker(etcdlock.Config{})
+		a := w.acquire(l, "k")
+		ctx, cancel := context.WithCancel(t.Context())
+		b := w.enqueue(ctx, l, "k")
+		c := w.enqueue(t.Context(), w.locker(etcdlock.Config{}), "k")
+		cancel()
+		got := await(t, "the end of the cancelled wait", b)
+		if !errors.Is(got.err, lock.ErrNotAcquired) || !errors.Is(got.err, context.Canceled) {
+			t.Errorf("cancelled Acquire = %v, want ErrNotAcquired and context.Canceled", got.err)
+		}
+		if keys := w.keys("k/"); len(keys) != 2 {
+			t.Errorf("queue after one gave up: %v, want two keys", keys)
+		}
+		w.release(a)
+		if got := await(t, "the grant of the last waiter", c); got.err != nil {
+			t.Error(got.err)
+		}
+	})
 }
 
 func TestAcquireUnderAnEndedContextAsksNothing(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	wire := newWire()
-	l := w.locker(etcdlock.Config{}, wire.options()...)
-	ctx, cancel := context.WithCancel(t.Context())
-	cancel()
-	_, err := l.Acquire(ctx, "k")
-	if !errors.Is(err, context.Canceled) || !errors.Is(err, lock.ErrNotAcquired) {
-		t.Errorf("Acquire = %v", err)
-	}
-	if n := wire.total(); n != 0 {
-		t.Errorf("%d requests were sent", n)
-	}
+	inVirtualTime(t, func(t *testing.T, w *world) {
+		wire := newWire()
+		l := w.locker(etcdlock.Config{}, wire.options()...)
+		ctx, cancel := context.WithCancel(t.Context())
+		cancel()
+		_, err := l.Acquire(ctx, "k")
+		if !errors.Is(err, context.Canceled) || !errors.Is(err, lock.ErrNotAcquired) {
+			t.Errorf("Acquire = %v", err)
+		}
+		if n := wire.total(); n != 0 {
+			t.Errorf("%d requests were sent", n)
+		}
+	})
 }
 
 func TestStrayKeysBlockNobody(t *testing.T) {

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
@@ -18,6 +19,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/etcdlock"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/internal/dev/testflag"
+	"github.com/lockstep-sim/lockstep/internal/dev/virtualetcd"
 )
 
 func TestMain(m *testing.M) {
@@ -48,15 +50,29 @@ const hang = time.Minute
 
 // world is a real etcd server with a client that nothing interferes with.
 type world struct {
-	t         testing.TB
-	server    *etcd.Server // nil unless it is the test's own
-	client    *clientv3.Client
-	newClient clientMaker
+	t          testing.TB
+	server     *etcd.Server // nil unless it is the test's own
+	client     *clientv3.Client
+	newClient  clientMaker
+	stopServer func() // nil outside virtual time
 }
 
 type clientMaker func(...grpc.DialOption) (*clientv3.Client, error)
 
-// newWorld returns a namespace of its own on the shared server.
+// inVirtualTime runs test on a server of its own in a synctest bubble. Every test that depends on
+// a TTL, a timeout or lifecycle.Grace belongs here, where a busy machine cannot make it late.
+func inVirtualTime(t *testing.T, test func(*testing.T, *world)) {
+	synctest.Test(t, func(t *testing.T) { test(t, newVirtualWorld(t)) })
+}
+
+func newVirtualWorld(t testing.TB) *world {
+	server := virtualetcd.Start(t)
+	w := &world{t: t, newClient: server.NewClient, stopServer: server.Stop}
+	w.client = w.connect()
+	return w
+}
+
+// newWorld returns a namespace of its own on the shared server, which runs in real time.
 func newWorld(t testing.TB) *world {
 	t.Helper()
 	shared.Do(func() { shared.server, shared.err = etcd.Start(context.Background()) })
@@ -222,9 +238,10 @@ func (w *world) enqueue(ctx context.Context, l lock.Locker, key string, opts ...
 func (w *world) eventually(what string, holds func() bool) {
 	w.t.Helper()
 	timeout := time.After(hang)
-	for tick := time.Tick(2 * time.Millisecond); !holds(); {
+	const longestPause = 50 * time.Millisecond
+	for pause := time.Millisecond; !holds(); pause = min(2*pause, longestPause) {
 		select {
-		case <-tick:
+		case <-time.After(pause):
 		case <-timeout:
 			w.t.Fatalf("never happened: %s", what)
 		}

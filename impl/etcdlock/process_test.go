@@ -17,13 +17,13 @@ import (
 
 func init() { holdertest.RunIfHolder(openHolder) }
 
-// openHolder takes the server's endpoint.
+// openHolder takes the server's endpoint. Its session is long, and the tests end it themselves.
 func openHolder(_ context.Context, args []string) (lock.Locker, error) {
 	client, err := clientv3.New(clientv3.Config{Endpoints: args, Logger: zap.NewNop()})
 	if err != nil {
 		return nil, err
 	}
-	l, err := etcdlock.New(client, etcdlock.Config{TTL: time.Second})
+	l, err := etcdlock.New(client, etcdlock.Config{TTL: time.Hour})
 	return guardedWriter{l}, err
 }
 
@@ -34,12 +34,17 @@ func (guardedWriter) Write(ctx context.Context, lease lock.Lease) error {
 	return etcdlock.GuardedPut(ctx, lease, "data", "stale")
 }
 
-func TestAKilledHolderIsSucceededByTheTTL(t *testing.T) {
+func TestHolder_killed(t *testing.T) {
 	t.Parallel()
 	w := newOwnWorld(t)
 	h := holdertest.Start(t, "k", w.server.Endpoint())
+	session := w.leaseOf(w.keys("k/")[0])
 	next := w.enqueue(t.Context(), w.locker(etcdlock.Config{}), "k")
 	h.Kill()
+	if keys := w.keys("k/"); len(keys) != 2 {
+		t.Errorf("queue holds %v, want the dead holder until its session ends, and the waiter", keys)
+	}
+	w.revoke(session)
 	got := await(t, "the grant after the holder's death", next)
 	if got.err != nil {
 		t.Fatal(got.err)
@@ -51,7 +56,9 @@ func TestAStoppedHolderFindsItselfSucceeded(t *testing.T) {
 	t.Parallel()
 	w := newOwnWorld(t)
 	h := holdertest.Start(t, "k", w.server.Endpoint())
+	h.RenewsAtOnce = true
 	h.Stop()
+	w.revoke(w.leaseOf(w.keys("k/")[0]))
 	successor := w.acquire(w.locker(etcdlock.Config{}), "k")
 	if err := etcdlock.GuardedPut(t.Context(), successor, "data", "fresh"); err != nil {
 		t.Fatal(err)

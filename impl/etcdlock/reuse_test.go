@@ -30,27 +30,28 @@ func TestAcquire_reusedKey(t *testing.T) {
 
 func TestLocker_revivedKey(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	l := w.locker(etcdlock.Config{TTL: 5 * time.Second})
-	first := w.acquire(l, "k")
-	session := clientv3.WithLease(w.leaseOf(first.EntryKey()))
-	put := func(key string) lock.Token {
-		res, err := w.client.Put(t.Context(), key, first.Owner(), session)
-		if err != nil {
-			t.Fatal(err)
+	inVirtualTime(t, func(t *testing.T, w *world) {
+		l := w.locker(etcdlock.Config{TTL: 5 * time.Second})
+		first := w.acquire(l, "k")
+		session := clientv3.WithLease(w.leaseOf(first.EntryKey()))
+		put := func(key string) lock.Token {
+			res, err := w.client.Put(t.Context(), key, first.Owner(), session)
+			if err != nil {
+				t.Fatal(err)
+			}
+			return lock.Token(res.Header.Revision)
 		}
-		return lock.Token(res.Header.Revision)
-	}
-	w.release(first)
-	revived := put(first.EntryKey())
-	second := w.acquire(l, "k")
-	if token, _ := second.Token(); token <= revived {
-		t.Errorf("token %d: it adopted the revived key", token)
-	}
-	w.release(second)
+		w.release(first)
+		revived := put(first.EntryKey())
+		second := w.acquire(l, "k")
+		if token, _ := second.Token(); token <= revived {
+			t.Errorf("token %d: it adopted the revived key", token)
+		}
+		w.release(second)
 
-	data := first.EntryKey() + "/data"
-	put(first.EntryKey())
-	put(data)
-	w.eventually("a renewal deletes only the entry", func() bool { return slices.Equal(w.keys("k/"), []string{data}) })
+		data := first.EntryKey() + "/data"
+		put(first.EntryKey())
+		put(data)
+		w.eventually("a renewal deletes only the entry", func() bool { return slices.Equal(w.keys("k/"), []string{data}) })
+	})
 }

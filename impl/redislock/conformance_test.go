@@ -87,7 +87,7 @@ func TestConformance_realServer(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			addr := realserver.Redis(t).Addr()
-			locktest.Run(t, k.suite(patientClock{clock.Real()}, func(t *testing.T) *redis.Options {
+			locktest.Run(t, k.suite(realserver.PatientClock(), func(t *testing.T) *redis.Options {
 				o := redisd.InMemory().Options()
 				o.Addr, o.Dialer = addr, nil
 				connect(t, o).FlushAll(t.Context())
@@ -119,9 +119,7 @@ func (k exclusive) suite(clk clock.Clock, options func(t *testing.T) *redis.Opti
 	}}
 }
 
-// conformanceTTL is waited out on a real server as well. A renewed lease survives a
-// pause of two thirds of it.
-const conformanceTTL = 600 * time.Millisecond
+const conformanceTTL = realserver.TTL
 
 func inMemory(t *testing.T) *redis.Options {
 	server := redisd.InMemory()

@@ -53,15 +53,6 @@ type store struct {
 	virtual bool        // the test runs in a synctest bubble
 }
 
-// patientClock lifts the time limit of requests. That limit is a third of the TTL,
-// and a busy machine does not always answer within a third of a short lease.
-type patientClock struct{ clock.Clock }
-
-// WithTimeout implements clock.Clock.
-func (c patientClock) WithTimeout(ctx context.Context, d time.Duration) (context.Context, context.CancelFunc) {
-	return c.Clock.WithTimeout(ctx, max(d, patience))
-}
-
 // onEachStore runs a test on both. On miniredis it runs in a synctest bubble.
 func onEachStore(t *testing.T, test func(t *testing.T, s *store)) {
 	t.Run("miniredis", func(t *testing.T) { inVirtualTime(t, test) })
@@ -78,7 +69,7 @@ func onRealServer(t *testing.T, test func(t *testing.T, s *store, server *realse
 		o.Addr, o.Dialer = server.Addr(), nil
 		return o
 	})
-	s.clock = patientClock{clock.Real()}
+	s.clock = realserver.PatientClock()
 	test(t, s, server)
 }
 

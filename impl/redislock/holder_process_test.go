@@ -22,7 +22,7 @@ import (
 // The lease of a holder in another process is short enough to be waited out, and
 // renewed so often that it outlasts the pauses of a slow machine.
 const (
-	holderTTL    = 1200 * time.Millisecond
+	holderTTL    = realserver.TTL
 	holderRenews = 100 * time.Millisecond
 )
 
@@ -32,7 +32,9 @@ func init() { holdertest.RunIfHolder(openHolder) }
 func openHolder(_ context.Context, args []string) (lock.Locker, error) {
 	logging.Disable()
 	rdb := redis.NewClient(&redis.Options{Addr: args[1], ContextTimeoutEnabled: true})
-	return holderKinds[args[0]].open(rdb, redislock.Config{TTL: holderTTL, RenewEvery: holderRenews, Fencing: true})
+	return holderKinds[args[0]].open(rdb, redislock.Config{
+		TTL: holderTTL, RenewEvery: holderRenews, Fencing: true, Clock: realserver.PatientClock(),
+	})
 }
 
 // holderKind is a kind of lock, and how its lease stands in Redis.

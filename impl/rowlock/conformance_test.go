@@ -4,7 +4,6 @@ import (
 	"context"
 	"database/sql"
 	"testing"
-	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/internal/contract"
 	"github.com/lockstep-sim/lockstep/impl/internal/pinned/pinnedtest"
@@ -13,11 +12,10 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/locktest"
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
+	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
 
-// conformanceTTL is waited out in real time. A request may take a third of it, which
-// must be enough to connect on a busy machine.
-const conformanceTTL = 1200 * time.Millisecond
+const conformanceTTL = realserver.TTL
 
 // kind is a lock of this package.
 type kind struct {
@@ -41,7 +39,9 @@ var conforming = map[string]kind{
 	"record": {
 		contract.Full(locktest.Capabilities{TTL: conformanceTTL, Fencing: true, Reentrant: true}),
 		func(db *sql.DB, d dialect.Dialect) (schemaLocker, error) {
-			return rowlock.NewRecord(db, rowlock.RecordConfig{Dialect: d, TTL: conformanceTTL})
+			return rowlock.NewRecord(db, rowlock.RecordConfig{
+				Dialect: d, TTL: conformanceTTL, Clock: realserver.PatientClock(),
+			})
 		},
 	},
 }

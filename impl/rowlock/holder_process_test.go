@@ -15,6 +15,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 	"github.com/lockstep-sim/lockstep/internal/dev/holdertest"
+	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
 
 var holderTests = suite{
@@ -27,7 +28,7 @@ var holderTests = suite{
 const (
 	// The lease of a record is short enough to be waited out, and renewed so
 	// often that it outlasts the pauses of a slow machine.
-	holderTTL    = 1200 * time.Millisecond
+	holderTTL    = realserver.TTL
 	holderRenews = 100 * time.Millisecond
 	// idleLimit is how long a server lets a transaction do nothing.
 	idleLimit = 2 * time.Second
@@ -45,7 +46,7 @@ func openHolder(_ context.Context, args []string) (lock.Locker, error) {
 	switch args[0] {
 	case "record":
 		return rowlock.NewRecord(db, rowlock.RecordConfig{
-			Dialect: d, Table: args[1], TTL: holderTTL, RenewEvery: holderRenews,
+			Dialect: d, Table: args[1], TTL: holderTTL, RenewEvery: holderRenews, Clock: realserver.PatientClock(),
 		})
 	case "row":
 		return rowlock.NewMutex(db, rowlock.MutexConfig{Dialect: d, Table: args[1], CheckEvery: holderRenews})

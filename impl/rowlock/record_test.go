@@ -110,9 +110,9 @@ func reentryKeepsLease(t *testing.T, w *world) {
 	r := w.record(t, rowlock.RecordConfig{NoRenew: true})
 	me := lock.WithOwner("me")
 	outer := acquire(t, r, me, lock.WithTTL(time.Hour))
-	inner := acquire(t, r, me, lock.WithTTL(time.Second))
+	inner := acquire(t, r, me, lock.WithTTL(time.Minute))
 	if _, _, left := w.recordRow(t); left < 59*time.Minute {
-		t.Errorf("%v left after a re-entry for a second", left)
+		t.Errorf("%v left after a re-entry for a minute", left)
 	}
 	release(t, inner)
 	release(t, outer)

@@ -18,6 +18,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/locktest"
 	"github.com/lockstep-sim/lockstep/impl/sessionlock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
+	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 	"github.com/lockstep-sim/lockstep/internal/dev/testflag"
 )
 
@@ -110,7 +111,7 @@ func (s server) subject() pinnedtest.Subject {
 }
 
 func (s server) conformance(t *testing.T) {
-	const ttl = 500 * time.Millisecond
+	const ttl = realserver.TTL
 	client := func(t *testing.T) (lock.Locker, func()) {
 		var w pinnedtest.Wires
 		db := w.Open(t, s.Backend)

@@ -47,7 +47,7 @@ func (w *world) names(t *testing.T) (n int) {
 func cleanUpDeletesIdleRows(t *testing.T, w *world) {
 	m := w.mutex(t, sqllock.Config{})
 	use(t, m, "released long ago")
-	expired, err := m.TryAcquire(t.Context(), "expired long ago", lock.WithFixedLease(time.Second))
+	expired, err := m.TryAcquire(t.Context(), "expired long ago", lock.WithFixedLease(time.Minute))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -55,11 +55,11 @@ func cleanUpDeletesIdleRows(t *testing.T, w *world) {
 	if n := cleanUp(t, m); n != 0 {
 		t.Errorf("%d rows deleted while none was idle", n)
 	}
-	w.age(t, idle+2*time.Second)
+	w.age(t, idle+2*time.Minute)
 	if n := cleanUp(t, m); n != 0 {
 		t.Errorf("%d rows deleted before their tokens were put into the floor", n)
 	}
-	w.age(t, idle+2*time.Second)
+	w.age(t, idle+2*time.Minute)
 	use(t, m, "released just now")
 	if n := cleanUp(t, m); n != 2 {
 		t.Errorf("%d rows deleted, want the two that were idle", n)

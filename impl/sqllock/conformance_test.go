@@ -6,7 +6,6 @@ import (
 	"runtime"
 	"testing"
 	"testing/synctest"
-	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/embedded/sqlite"
@@ -19,9 +18,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
 
-// conformanceTTL passes in real time on files and servers. A request may take a third of
-// it, which must be enough to connect on a busy machine.
-const conformanceTTL = 1200 * time.Millisecond
+const conformanceTTL = realserver.TTL
 
 // TestConformance runs in virtual time, which the database reads too.
 func TestConformance(t *testing.T) {
@@ -80,7 +77,7 @@ func TestConformanceOnServers(t *testing.T) {
 
 func onDatabase(t *testing.T, connect func(*testing.T) *sql.DB, d dialect.Dialect) locktest.Backend {
 	make := func(t *testing.T, db *sql.DB) *sqllock.Mutex {
-		m, err := sqllock.New(db, sqllock.Config{Dialect: d, TTL: conformanceTTL})
+		m, err := sqllock.New(db, sqllock.Config{Dialect: d, TTL: conformanceTTL, Clock: realserver.PatientClock()})
 		if err != nil {
 			t.Fatal(err)
 		}

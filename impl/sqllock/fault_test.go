@@ -93,7 +93,7 @@ func requestOfReleaseLost(t *testing.T, w *world) {
 }
 
 func releaseFails(t *testing.T, w *world) {
-	lease := acquire(t, w.mutex(t, sqllock.Config{TTL: short}))
+	lease := acquire(t, w.mutex(t, sqllock.Config{TTL: time.Hour}))
 	for range 2 {
 		w.Tap.LoseRequest("SET owner = ''") // "UPDATE" would also match a renewal
 	}
@@ -101,12 +101,20 @@ func releaseFails(t *testing.T, w *world) {
 	wantErr(t, "Release", err, sqltest.ErrCut)
 	wantErr(t, "Release", err, lock.ErrUnknownOutcome)
 	wantErr(t, "Err", lease.Err(), lock.ErrReleased)
-	// Nothing renews it: the next one gets in when the TTL is over.
-	next, err := w.mutex(t, sqllock.Config{}).Acquire(t.Context(), key)
-	if err != nil {
-		t.Fatal(err)
-	}
-	release(t, next)
+	w.age(t, 2*time.Hour)
+	release(t, acquire(t, w.mutex(t, sqllock.Config{})))
+}
+
+func TestRelease_failureStopsRenewal(t *testing.T) {
+	inVirtualTime(t, func(t *testing.T, w *world, _ *shifted) {
+		lease := acquire(t, w.mutex(t, sqllock.Config{TTL: time.Minute}))
+		for range 2 {
+			w.Tap.LoseRequest("SET owner = ''")
+		}
+		wantErr(t, "Release", lease.Release(t.Context()), lock.ErrUnknownOutcome)
+		time.Sleep(time.Minute + time.Second)
+		release(t, acquire(t, w.mutex(t, sqllock.Config{})))
+	})
 }
 
 func secondReleaseAfterNewGrant(t *testing.T, w *world) {
@@ -191,7 +199,7 @@ func missingTable(t *testing.T, w *world) {
 }
 
 func renewalFailsForAWhile(t *testing.T, w *world) {
-	m := w.mutex(t, sqllock.Config{TTL: 5 * time.Second, RenewEvery: 10 * time.Millisecond})
+	m := w.mutex(t, sqllock.Config{TTL: time.Minute, RenewEvery: 10 * time.Millisecond})
 	lease := acquire(t, m)
 	renewed := make(chan struct{})
 	w.Tap.LoseRequest("UPDATE")

@@ -23,10 +23,6 @@ func TestMain(m *testing.M) {
 
 const key = "lock:order:1"
 
-// short is a lease that a test waits out in real time. A request may take a third of
-// it, which must be enough to connect on a busy machine.
-const short = 1500 * time.Millisecond
-
 // world is one database with a lock table that no other test uses.
 type world struct {
 	sqltest.Backend

@@ -14,6 +14,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock"
 	"github.com/lockstep-sim/lockstep/internal/dev/holdertest"
+	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
 
 var processTests = suite{
@@ -29,7 +30,10 @@ func openHolder(_ context.Context, args []string) (lock.Locker, error) {
 	if err != nil {
 		return nil, err
 	}
-	return sqllock.New(db, sqllock.Config{Dialect: d, Table: args[0], TTL: short, RenewEvery: 100 * time.Millisecond})
+	return sqllock.New(db, sqllock.Config{
+		Dialect: d, Table: args[0], TTL: realserver.TTL, RenewEvery: 100 * time.Millisecond,
+		Clock: realserver.PatientClock(),
+	})
 }
 
 // holders describes the lock for other processes, beside a resource in the same database.
@@ -41,7 +45,7 @@ func (w *world) holders(t *testing.T) holdertest.Backend {
 	resource := sqlfencing.NewResource(rows, w.table+"_data")
 	must(t, errors.Join(resource.CreateSchema(t.Context()), resource.Create(t.Context(), "x", 0)))
 	return holdertest.Backend{
-		Key: key, Args: []string{w.table, w.Name, w.Server.DSN()}, TTL: short,
+		Key: key, Args: []string{w.table, w.Name, w.Server.DSN()}, TTL: realserver.TTL,
 		Next: w.mutex(t, sqllock.Config{PollMax: 10 * time.Millisecond}),
 		Look: func(t testing.TB) (s holdertest.Standing) {
 			var ends int64

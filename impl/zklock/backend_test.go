@@ -17,6 +17,7 @@ import (
 	client "github.com/go-zookeeper/zk"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/zk"
+	"github.com/lockstep-sim/lockstep/impl/embedded/zk/state"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/zklock"
 	"github.com/lockstep-sim/lockstep/impl/zklock/zkconn"
@@ -29,12 +30,13 @@ type backend struct {
 	addr    string
 	real    bool
 	restart func(t *testing.T)
-	session time.Duration // the clients' session timeout; zero means limit
+	session time.Duration  // the clients' session timeout; zero means limit
+	machine *state.Machine // nil on the real server
 }
 
-// brief is the timeout of a session that a test lets expire. Other sessions are long,
-// so that they survive the pauses of a busy machine.
-const brief = time.Second
+// brief is the timeout of a session that a test waits out on the real server. A request may take a
+// third of it, whatever the lock's clock says.
+const brief = 2 * realserver.TTL
 
 // limit bounds every wait for what has to happen.
 const limit = 30 * time.Second
@@ -44,7 +46,7 @@ func onEveryServer(t *testing.T, f func(t *testing.T, b backend)) {
 		t.Parallel()
 		srv := must(zk.Listen(zk.Options{Tick: realserver.ZooKeeperTick, MaxTimeout: time.Minute, ContainerCheck: 100 * time.Millisecond}))
 		t.Cleanup(func() { _ = srv.Close() })
-		f(t, backend{addr: srv.Addr(), restart: func(t *testing.T) {
+		f(t, backend{addr: srv.Addr(), machine: srv.Machine(), restart: func(t *testing.T) {
 			if err := srv.Restart(); err != nil {
 				t.Fatal(err)
 			}

@@ -4,9 +4,9 @@ package zklock_test
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"testing"
-	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/fencing"
 	"github.com/lockstep-sim/lockstep/impl/lock"
@@ -16,7 +16,7 @@ import (
 
 func init() {
 	holdertest.RunIfHolder(func(ctx context.Context, args []string) (lock.Locker, error) {
-		return zklock.Open(ctx, fmt.Sprintf("zk://%s?timeout=%v", args[0], brief))
+		return zklock.Open(ctx, fmt.Sprintf("zk://%s?timeout=%s", args[0], args[1]))
 	})
 }
 
@@ -28,24 +28,37 @@ func TestHolderProcess(t *testing.T) {
 	})
 }
 
+// startHolder starts a process that holds key. On the embedded server its session is long, and
+// expire ends it. On the real one it is brief, and expire does nothing.
+func (b backend) startHolder(t *testing.T, key string) (h *holdertest.Holder, expire func()) {
+	if b.real {
+		return holdertest.Start(t, key, b.addr, brief.String()), func() {}
+	}
+	h = holdertest.Start(t, key, b.addr, limit.String())
+	nodes := b.machine.Ephemerals()
+	if len(nodes) != 1 {
+		t.Fatalf("the ephemeral nodes are %v, want only the holder's", nodes)
+	}
+	return h, func() { b.machine.ExpireSession(nodes[0].Owner) }
+}
+
 func killedHolder(t *testing.T, b backend) {
 	m, _ := b.mutex(t)
-	h := holdertest.Start(t, "killed", b.addr)
-	next := start(m, "killed")
-	killed := time.Now()
+	h, expire := b.startHolder(t, "killed")
 	h.Kill()
-	if _, err := next.result(); err != nil {
-		t.Fatal(err)
+	if _, err := m.TryAcquire(t.Context(), "killed"); !errors.Is(err, lock.ErrHeld) {
+		t.Fatalf("TryAcquire before the session has ended = %v, want ErrHeld", err)
 	}
-	// The holder was heard of at most a third of the timeout before.
-	if after := time.Since(killed); after < brief/2 {
-		t.Errorf("succeeded after %v, before its session could end", after)
+	expire()
+	if err := b.acquire(t, m, "killed").Release(t.Context()); err != nil {
+		t.Error(err)
 	}
 }
 
 func stoppedHolder(t *testing.T, b backend) {
-	h := holdertest.Start(t, "stopped", b.addr)
+	h, expire := b.startHolder(t, "stopped")
 	h.Stop()
+	expire()
 	m, _ := b.mutex(t)
 	lease := b.acquire(t, m, "stopped")
 	resource := fencing.NewResource(nil)

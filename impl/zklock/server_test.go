@@ -22,7 +22,6 @@ func TestOnServers(t *testing.T) {
 			"order of arrival":              orderOfArrival,
 			"waiter in the middle leaves":   middleLeaves,
 			"lost answers":                  lostAnswers,
-			"cut off holder":                cutOffHolder,
 			"readers, writers, a downgrade": readersAndWriters,
 			"node with data":                nodeWithData,
 			"key nodes go away":             keyNodesGoAway,
@@ -31,7 +30,8 @@ func TestOnServers(t *testing.T) {
 		} {
 			t.Run(name, func(t *testing.T) { f(t, b) })
 		}
-		if b.real { // the embedded server has no quotas
+		if b.real { // the embedded server has no quotas, and session_test.go cuts it off in virtual time
+			t.Run("cut off holder", func(t *testing.T) { cutOffHolder(t, b) })
 			t.Run("quota", func(t *testing.T) { quota(t, b) })
 		}
 		t.Run("restart", func(t *testing.T) { restart(t, b) })

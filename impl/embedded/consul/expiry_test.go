@@ -1,7 +1,9 @@
 package consul_test
 
 import (
+	"net/http"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/hashicorp/consul/api"
@@ -14,37 +16,44 @@ import (
 // The documentation promises no more than that a session lives for its TTL. Locks
 // are free only when the server has given it twice that time.
 func TestASessionThatIsNotRenewedEndsAfterTwoTTLs(t *testing.T) {
-	const ttl = time.Second
-	for name, start := range map[string]func(t *testing.T) *api.Client{
-		"embedded": func(t *testing.T) *api.Client { return embedded(t, consul.Options{MinTTL: ttl}) },
-		"consul": func(t *testing.T) *api.Client {
-			return clientAt(t, realserver.Consul(t, func(c *testutil.TestServerConfig) {
-				c.Args = append(c.Args, "-hcl", `session_ttl_min = "`+ttl.String()+`"`)
-			}).Addr())
-		},
-	} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			d := &dialogue{Client: start(t)}
-			var said string
-			before := time.Now()
-			if d.a, said = d.session(api.SessionEntry{TTL: ttl.String()}); said != "created" {
-				t.Fatal("no session")
-			}
-			if ok, _, err := d.KV().Acquire(pair(d.a, "", 0), nil); !ok || err != nil {
-				t.Fatal(ok, err)
-			}
-			_, meta, err := d.KV().Get("o/k", nil)
+	t.Run("embedded", func(t *testing.T) {
+		synctest.Test(t, func(t *testing.T) {
+			store := consul.NewStore(consul.Options{MinTTL: realserver.TTL})
+			defer store.Close()
+			client, err := api.NewClient(&api.Config{HttpClient: &http.Client{Transport: consul.Transport(store)}})
 			if err != nil {
 				t.Fatal(err)
 			}
-			e, _, err := d.KV().Get("o/k", &api.QueryOptions{WaitIndex: meta.LastIndex, WaitTime: 10 * ttl})
-			if err != nil || e.Session != "" {
-				t.Fatalf("after %v: %+v, %v, want a key that nobody holds", time.Since(before), e, err)
-			}
-			if lived := time.Since(before); lived < 2*ttl {
-				t.Errorf("the session lived for %v, want %v", lived, 2*ttl)
-			}
+			checkExpiry(t, client, realserver.TTL)
 		})
+	})
+	t.Run("consul", func(t *testing.T) {
+		server := realserver.Consul(t, func(c *testutil.TestServerConfig) {
+			c.Args = append(c.Args, "-hcl", `session_ttl_min = "1s"`)
+		})
+		checkExpiry(t, clientAt(t, server.Addr()), realserver.TTL)
+	})
+}
+
+func checkExpiry(t *testing.T, client *api.Client, ttl time.Duration) {
+	d := &dialogue{Client: client}
+	var said string
+	before := time.Now()
+	if d.a, said = d.session(api.SessionEntry{TTL: ttl.String()}); said != "created" {
+		t.Fatal("no session")
+	}
+	if ok, _, err := d.KV().Acquire(pair(d.a, "", 0), nil); !ok || err != nil {
+		t.Fatal(ok, err)
+	}
+	_, meta, err := d.KV().Get("o/k", nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	e, _, err := d.KV().Get("o/k", &api.QueryOptions{WaitIndex: meta.LastIndex, WaitTime: 10 * ttl})
+	if err != nil || e.Session != "" {
+		t.Fatalf("after %v: %+v, %v, want a key that nobody holds", time.Since(before), e, err)
+	}
+	if lived := time.Since(before); lived < 2*ttl {
+		t.Errorf("the session lived for %v, want %v", lived, 2*ttl)
 	}
 }

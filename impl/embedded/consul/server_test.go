@@ -2,6 +2,7 @@ package consul
 
 import (
 	"context"
+	"errors"
 	"testing"
 	"time"
 
@@ -52,7 +53,7 @@ func TestCloseCutsBlockingQueries(t *testing.T) {
 		_, _, err := c.KV().Get("k", &api.QueryOptions{WaitIndex: 99})
 		ended <- err
 	}()
-	untilWatched(srv.Store(), 1)
+	untilWatched(t, srv.Store(), 1)
 	if err := srv.Close(); err != nil {
 		t.Fatal(err)
 	}
@@ -69,10 +70,12 @@ func TestCancelledQueryEndsOnTheServerToo(t *testing.T) {
 		_, _, err := c.KV().Get("k", (&api.QueryOptions{WaitIndex: 99}).WithContext(ctx))
 		ended <- err
 	}()
-	untilWatched(srv.Store(), 1)
+	untilWatched(t, srv.Store(), 1)
 	cancel()
-	<-ended
-	untilWatched(srv.Store(), 0)
+	if err := <-ended; !errors.Is(err, context.Canceled) {
+		t.Errorf("the query ended with %v, want context.Canceled", err)
+	}
+	untilWatched(t, srv.Store(), 0)
 }
 
 func TestRestartKeepsTheState(t *testing.T) {
@@ -103,10 +106,14 @@ func TestServeReportsATakenPort(t *testing.T) {
 }
 
 // untilWatched waits until n reads are blocked.
-func untilWatched(s *Store, n int) {
-	look := time.NewTicker(time.Millisecond)
-	defer look.Stop()
-	for s.Blocked() != n {
-		<-look.C
+func untilWatched(t testing.TB, store *Store, n int) {
+	t.Helper()
+	look, limit := time.Tick(time.Millisecond), time.After(30*time.Second)
+	for store.Blocked() != n {
+		select {
+		case <-look:
+		case <-limit:
+			t.Fatalf("%d queries are blocked, want %d", store.Blocked(), n)
+		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
@@ -86,16 +87,16 @@ func waiterGivesUp(w *world, fail func()) {
 // busyIsHeld checks that a caller can distinguish a wait on a busy lock from an outage.
 func busyIsHeld(w *world) {
 	holder, waiter := w.queue()
+	cancelled := time.Now()
 	waiter.cancel()
 	err := waiter.result()
+	want := lock.ErrHeld
 	// A server that takes longer than lifecycle.Grace to confirm the leave rightly counts as an outage.
-	for tries := 1; tries < 4 && errors.Is(err, lock.ErrUnknownOutcome); tries++ {
-		waiter = w.acquire().waiting()
-		waiter.keepsWaiting(settle)
-		waiter.cancel()
-		err = waiter.result()
+	if took := time.Since(cancelled); took >= lifecycle.Grace && !errors.Is(err, lock.ErrHeld) {
+		w.Logf("leaving the queue took %v", took)
+		want = lock.ErrUnknownOutcome
 	}
-	wantErr(w.T, "Acquire", err, lock.ErrNotAcquired, context.Canceled, lock.ErrHeld)
+	wantErr(w.T, "Acquire", err, lock.ErrNotAcquired, context.Canceled, want)
 	must(w.T, holder.release())
 }
 

@@ -37,7 +37,7 @@ const key = "order:1"
 
 // ttl passes in real time on PostgreSQL. A request may take a third of it, which must be
 // enough to connect on a busy machine.
-const ttl = 2400 * time.Millisecond
+const ttl = 6 * time.Second
 
 var capabilities = locktest.Capabilities{TTL: ttl, Fencing: true, ReportsHeld: true, FinishesRelease: true}
 

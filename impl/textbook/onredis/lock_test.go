@@ -30,7 +30,7 @@ const key = "order:1"
 
 // ttl passes in real time on a real server. A request may take a third of it, which must be
 // enough on a busy machine.
-const ttl = 1500 * time.Millisecond
+const ttl = 6 * time.Second
 
 func TestConformance(t *testing.T) {
 	for _, fencing := range []bool{false, true} {

@@ -88,7 +88,8 @@ func hold(ctx context.Context, a assignment, open func(context.Context, []string
 		return err
 	}
 	var o Outcome
-	if err := parent.Decode(&struct{}{}); err != nil { // the word to go on
+	var renew bool
+	if err := parent.Decode(&renew); err != nil { // the word to go on
 		return err
 	}
 	if writer != nil {
@@ -97,6 +98,9 @@ func hold(ctx context.Context, a assignment, open func(context.Context, []string
 		if err := errors.Join(parent.Encode(g.Token), parent.Decode(&o.Refused)); err != nil {
 			return err
 		}
+	}
+	if renew {
+		_ = lease.(lock.Renewer).Renew(ctx) // the lease shows the outcome
 	}
 	<-lease.Done()
 	ended, release := lease.Err(), lease.Release(ctx)

@@ -23,6 +23,9 @@ const timeout = time.Minute
 type Holder struct {
 	// Grant is what the process was granted.
 	Grant Grant
+	// RenewsAtOnce makes the process renew after its write in GoOn. Set it if the test has ended a
+	// long session on the server, so that the process need not wait for its watchdog to find out.
+	RenewsAtOnce bool
 
 	t    testing.TB
 	cmd  *exec.Cmd
@@ -85,7 +88,7 @@ func (h *Holder) Stop() {
 // fencing.ErrStale; any other error fails the test.
 func (h *Holder) GoOn(write func(token lock.Token) error) Outcome {
 	h.t.Helper()
-	h.say(struct{}{}) // while it is stopped, so that this is the first thing it does
+	h.say(h.RenewsAtOnce) // while it is stopped, so that this is the first thing it does
 	h.signal(syscall.SIGCONT)
 	if h.Grant.Fenced {
 		var token lock.Token
