@@ -24,35 +24,36 @@ func TestHerdWatchWakesEveryWaiterAtARelease(t *testing.T) {
 		{"etcdlock", correct, 2, 1},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			w := newWrongWorld(t)
-			holder, _ := w.lock(tc.kind, etcdlock.Config{})
-			held := w.acquire(holder)
-			var spies []*spy
-			var waiting []<-chan result
-			for range waiters {
-				l, s := w.lock(tc.kind, etcdlock.Config{})
-				waiting = append(waiting, w.wait(t.Context(), l, s, tc.looks))
-				spies = append(spies, s)
-			}
-			woken := func() (n int) {
-				for _, s := range spies {
-					if s.txns.Load() > tc.looks {
-						n++
-					}
+			inWrongWorld(t, func(t *testing.T, w *wrongWorld) {
+				holder, _ := w.lock(tc.kind, etcdlock.Config{})
+				held := w.acquire(holder)
+				var spies []*spy
+				var waiting []<-chan result
+				for range waiters {
+					l, s := w.lock(tc.kind, etcdlock.Config{})
+					waiting = append(waiting, w.wait(t.Context(), l, s, tc.looks))
+					spies = append(spies, s)
 				}
-				return n
-			}
-			w.release(held)
-			w.eventually("the wake-ups", func() bool { return woken() >= tc.wakes })
-			// The others must not have been woken by the grant of one.
-			first := firstOf(t, waiting)
-			if got := woken(); got != tc.wakes {
-				t.Errorf("%d of %d waiters woke at one release, want %d", got, waiters, tc.wakes)
-			}
-			w.release(first)
-			for range waiters - 1 {
-				w.release(firstOf(t, waiting))
-			}
+				woken := func() (n int) {
+					for _, s := range spies {
+						if s.txns.Load() > tc.looks {
+							n++
+						}
+					}
+					return n
+				}
+				w.release(held)
+				w.eventually("the wake-ups", func() bool { return woken() >= tc.wakes })
+				// The others must not have been woken by the grant of one.
+				first := firstOf(t, waiting)
+				if got := woken(); got != tc.wakes {
+					t.Errorf("%d of %d waiters woke at one release, want %d", got, waiters, tc.wakes)
+				}
+				w.release(first)
+				for range waiters - 1 {
+					w.release(firstOf(t, waiting))
+				}
+			})
 		})
 	}
 }
@@ -93,8 +94,7 @@ func TestWatchGapWaitsForALockThatIsFree(t *testing.T) {
 		{"etcdlock", correct, false},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			inVirtualTime(t, func(t *testing.T, virtual *world) {
-				w := &wrongWorld{virtual}
+			inWrongWorld(t, func(t *testing.T, w *wrongWorld) {
 				holder, _ := w.lock(tc.kind, etcdlock.Config{})
 				held := w.acquire(holder)
 				waiter, s := w.lock(tc.kind, etcdlock.Config{})
@@ -125,8 +125,7 @@ func TestGrantedWithoutKeyLetsTwoIn(t *testing.T) {
 		{"etcdlock", correct, 2, false},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			inVirtualTime(t, func(t *testing.T, virtual *world) {
-				w := &wrongWorld{virtual}
+			inWrongWorld(t, func(t *testing.T, w *wrongWorld) {
 				first, _ := w.lock(tc.kind, etcdlock.Config{})
 				held := w.acquire(first)
 				before := w.keys()
@@ -173,28 +172,29 @@ func TestUnconditionalDeleteFreesTheSuccessorsLock(t *testing.T) {
 		{"etcdlock", correct, false},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			w := newWrongWorld(t)
-			l, _ := w.lock(tc.kind, etcdlock.Config{})
-			a := w.acquire(l)
-			w.expire(nil)
-			second, _ := w.lock(tc.kind, etcdlock.Config{})
-			b := w.acquire(second)
-			err := a.Release(t.Context())
-			if notHeld := errors.Is(err, lock.ErrNotHeld); notHeld == tc.broken {
-				t.Errorf("Release of a lapsed lease = %v", err)
-			}
-			third, _ := w.lock(tc.kind, etcdlock.Config{})
-			c, err := third.TryAcquire(t.Context(), key)
-			if got := err == nil; got != tc.broken {
-				t.Fatalf("a third client beside the second: %v", err)
-			}
-			if tc.broken {
-				if b.Err() != nil || c.Err() != nil {
-					t.Error("two clients were to believe in the lock at once")
+			inWrongWorld(t, func(t *testing.T, w *wrongWorld) {
+				l, _ := w.lock(tc.kind, etcdlock.Config{})
+				a := w.acquire(l)
+				w.expire(nil)
+				second, _ := w.lock(tc.kind, etcdlock.Config{})
+				b := w.acquire(second)
+				err := a.Release(t.Context())
+				if notHeld := errors.Is(err, lock.ErrNotHeld); notHeld == tc.broken {
+					t.Errorf("Release of a lapsed lease = %v", err)
 				}
-				_ = c.Release(t.Context())
-			}
-			_ = b.Release(t.Context())
+				third, _ := w.lock(tc.kind, etcdlock.Config{})
+				c, err := third.TryAcquire(t.Context(), key)
+				if got := err == nil; got != tc.broken {
+					t.Fatalf("a third client beside the second: %v", err)
+				}
+				if tc.broken {
+					if b.Err() != nil || c.Err() != nil {
+						t.Error("two clients were to believe in the lock at once")
+					}
+					_ = c.Release(t.Context())
+				}
+				_ = b.Release(t.Context())
+			})
 		})
 	}
 }
@@ -211,8 +211,7 @@ func TestIgnoreKeepAliveGoesOnWithoutALease(t *testing.T) {
 		{"etcdlock", correct, false},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			inVirtualTime(t, func(t *testing.T, virtual *world) {
-				w := &wrongWorld{virtual}
+			inWrongWorld(t, func(t *testing.T, w *wrongWorld) {
 				l, s := w.lock(tc.kind, etcdlock.Config{TTL: 2 * time.Second})
 				a := w.acquire(l)
 				w.expire(nil)
@@ -237,24 +236,26 @@ func TestIgnoreKeepAliveGoesOnWithoutALease(t *testing.T) {
 
 func TestPlainPutWritesWithoutTheLock(t *testing.T) {
 	t.Parallel()
-	w := newWrongWorld(t)
-	l, s := w.lock(correct, etcdlock.Config{})
-	a := w.acquire(l)
-	w.expire(nil)
-	if err := etcdlock.GuardedPut(t.Context(), a, "report", "1"); !errors.Is(err, lock.ErrNotHeld) {
-		t.Errorf("GuardedPut = %v", err)
-	}
-	if err := antipattern.PlainPut(t.Context(), s, "report", "1"); err != nil {
-		t.Errorf("PlainPut = %v; the mistake is to write", err)
-	}
+	inWrongWorld(t, func(t *testing.T, w *wrongWorld) {
+		l, s := w.lock(correct, etcdlock.Config{})
+		a := w.acquire(l)
+		w.expire(nil)
+		if err := etcdlock.GuardedPut(t.Context(), a, "report", "1"); !errors.Is(err, lock.ErrNotHeld) {
+			t.Errorf("GuardedPut = %v", err)
+		}
+		if err := antipattern.PlainPut(t.Context(), s, "report", "1"); err != nil {
+			t.Errorf("PlainPut = %v; the mistake is to write", err)
+		}
+	})
 }
 
 func TestWatchPastNeedsWatchesFromThePast(t *testing.T) {
 	t.Parallel()
-	w := newWrongWorld(t)
-	var onlyNow struct{ etcdlock.Store }
-	onlyNow.Store = etcdlock.NewStore(w.client)
-	if _, err := antipattern.NewWatchPast(onlyNow, etcdlock.Config{}); !errors.Is(err, lock.ErrInvalid) {
-		t.Errorf("NewWatchPast = %v", err)
-	}
+	inWrongWorld(t, func(t *testing.T, w *wrongWorld) {
+		var onlyNow struct{ etcdlock.Store }
+		onlyNow.Store = etcdlock.NewStore(w.client)
+		if _, err := antipattern.NewWatchPast(onlyNow, etcdlock.Config{}); !errors.Is(err, lock.ErrInvalid) {
+			t.Errorf("NewWatchPast = %v", err)
+		}
+	})
 }

@@ -41,7 +41,9 @@ const key = "lock:order:1"
 // wrongWorld is a world whose locks are built by a maker and use one key.
 type wrongWorld struct{ *world }
 
-func newWrongWorld(t *testing.T) *wrongWorld { return &wrongWorld{newWorld(t)} }
+func inWrongWorld(t *testing.T, test func(*testing.T, *wrongWorld)) {
+	inVirtualTime(t, func(t *testing.T, w *world) { test(t, &wrongWorld{w}) })
+}
 
 // spy is a store of one client: it counts, and can be made to act before a
 // watch is opened.
@@ -168,39 +170,40 @@ func TestWithoutFaultsEachIsALock(t *testing.T) {
 	t.Parallel()
 	for name, construct := range wrongLocks {
 		t.Run(name, func(t *testing.T) {
-			w := &wrongWorld{newOwnWorld(t)}
-			l, _ := w.lock(construct, etcdlock.Config{})
-			a := w.acquire(l)
-			if _, err := l.TryAcquire(t.Context(), key); !errors.Is(err, lock.ErrNotAcquired) {
-				t.Errorf("TryAcquire of a held lock = %v, want ErrNotAcquired", err)
-			}
-			// A context that ends during a request is a fault: it can leave a lease behind.
-			ctx, cancel := context.WithCancel(t.Context())
-			quitter, requests := w.lock(construct, etcdlock.Config{})
-			quitting := w.wait(ctx, quitter, requests, looks(name))
-			cancel()
-			if err := (<-quitting).err; !errors.Is(err, lock.ErrNotAcquired) || !errors.Is(err, context.Canceled) {
-				t.Errorf("Acquire of a held lock = %v, want ErrNotAcquired and Canceled", err)
-			}
-			if got := len(w.keys()); got != 1 {
-				t.Errorf("%d keys after a refused and a cancelled call, want the holder's", got)
-			}
-			second, spy := w.lock(construct, etcdlock.Config{})
-			waiting := w.wait(t.Context(), second, spy, looks(name))
-			w.release(a)
-			b := w.granted(waiting)
-			ta, _ := a.Token()
-			if tb, ok := b.Token(); !ok || tb <= ta {
-				t.Errorf("tokens %d, then %d: they must grow", ta, tb)
-			}
-			w.release(b)
-			leases, err := w.client.Leases(t.Context())
-			if err != nil {
-				t.Fatal(err)
-			}
-			if len(w.keys()) != 0 || len(leases.Leases) != 0 {
-				t.Errorf("left behind: keys %v, leases %v", w.keys(), leases.Leases)
-			}
+			inWrongWorld(t, func(t *testing.T, w *wrongWorld) {
+				l, _ := w.lock(construct, etcdlock.Config{})
+				a := w.acquire(l)
+				if _, err := l.TryAcquire(t.Context(), key); !errors.Is(err, lock.ErrNotAcquired) {
+					t.Errorf("TryAcquire of a held lock = %v, want ErrNotAcquired", err)
+				}
+				// A context that ends during a request is a fault: it can leave a lease behind.
+				ctx, cancel := context.WithCancel(t.Context())
+				quitter, requests := w.lock(construct, etcdlock.Config{})
+				quitting := w.wait(ctx, quitter, requests, looks(name))
+				cancel()
+				if err := (<-quitting).err; !errors.Is(err, lock.ErrNotAcquired) || !errors.Is(err, context.Canceled) {
+					t.Errorf("Acquire of a held lock = %v, want ErrNotAcquired and Canceled", err)
+				}
+				if got := len(w.keys()); got != 1 {
+					t.Errorf("%d keys after a refused and a cancelled call, want the holder's", got)
+				}
+				second, spy := w.lock(construct, etcdlock.Config{})
+				waiting := w.wait(t.Context(), second, spy, looks(name))
+				w.release(a)
+				b := w.granted(waiting)
+				ta, _ := a.Token()
+				if tb, ok := b.Token(); !ok || tb <= ta {
+					t.Errorf("tokens %d, then %d: they must grow", ta, tb)
+				}
+				w.release(b)
+				leases, err := w.client.Leases(t.Context())
+				if err != nil {
+					t.Fatal(err)
+				}
+				if len(w.keys()) != 0 || len(leases.Leases) != 0 {
+					t.Errorf("left behind: keys %v, leases %v", w.keys(), leases.Leases)
+				}
+			})
 		})
 	}
 }
@@ -218,19 +221,20 @@ func looks(name string) int32 {
 
 func TestEachRefusesWhatItDoesNotSupport(t *testing.T) {
 	t.Parallel()
-	w := newWrongWorld(t)
-	for name, construct := range wrongLocks {
-		l, _ := w.lock(construct, etcdlock.Config{})
-		for _, opt := range []lock.Option{lock.WithOwner("me"), lock.WithFixedLease(time.Second)} {
-			if _, err := l.Acquire(t.Context(), key, opt); !errors.Is(err, lock.ErrInvalid) {
-				t.Errorf("%s: Acquire = %v, want ErrInvalid", name, err)
+	inWrongWorld(t, func(t *testing.T, w *wrongWorld) {
+		for name, construct := range wrongLocks {
+			l, _ := w.lock(construct, etcdlock.Config{})
+			for _, opt := range []lock.Option{lock.WithOwner("me"), lock.WithFixedLease(time.Second)} {
+				if _, err := l.Acquire(t.Context(), key, opt); !errors.Is(err, lock.ErrInvalid) {
+					t.Errorf("%s: Acquire = %v, want ErrInvalid", name, err)
+				}
+			}
+			if _, err := l.TryAcquire(t.Context(), ""); !errors.Is(err, lock.ErrInvalid) {
+				t.Errorf("%s: TryAcquire without a key = %v, want ErrInvalid", name, err)
+			}
+			if _, err := construct(etcdlock.NewStore(w.client), etcdlock.Config{TTL: 1}); !errors.Is(err, lock.ErrInvalid) {
+				t.Errorf("%s: a TTL of 1ns = %v, want ErrInvalid", name, err)
 			}
 		}
-		if _, err := l.TryAcquire(t.Context(), ""); !errors.Is(err, lock.ErrInvalid) {
-			t.Errorf("%s: TryAcquire without a key = %v, want ErrInvalid", name, err)
-		}
-		if _, err := construct(etcdlock.NewStore(w.client), etcdlock.Config{TTL: 1}); !errors.Is(err, lock.ErrInvalid) {
-			t.Errorf("%s: a TTL of 1ns = %v, want ErrInvalid", name, err)
-		}
-	}
+	})
 }

@@ -15,7 +15,7 @@ import (
 // BenchmarkUncontended is a lock and an unlock that nobody disturbs, beside the
 // requests that it is made of and beside etcd's own mutex.
 func BenchmarkUncontended(b *testing.B) {
-	w := newOwnWorld(b)
+	w := newRealTimeWorld(b)
 	ctx := b.Context()
 	b.Run("bare=Put", func(b *testing.B) {
 		for b.Loop() {
@@ -65,7 +65,7 @@ func BenchmarkUncontended(b *testing.B) {
 func BenchmarkHandOff(b *testing.B) {
 	for _, contenders := range []int{2, 4, 8} {
 		b.Run(fmt.Sprintf("lock=etcdlock/contenders=%d", contenders), func(b *testing.B) {
-			w := newOwnWorld(b)
+			w := newRealTimeWorld(b)
 			contend(b, contenders, func() func(context.Context) error {
 				l := w.locker(etcdlock.Config{})
 				return func(ctx context.Context) error {
@@ -78,7 +78,7 @@ func BenchmarkHandOff(b *testing.B) {
 			})
 		})
 		b.Run(fmt.Sprintf("lock=concurrency.Mutex/contenders=%d", contenders), func(b *testing.B) {
-			w := newOwnWorld(b)
+			w := newRealTimeWorld(b)
 			contend(b, contenders, func() func(context.Context) error {
 				s, err := concurrency.NewSession(w.connect())
 				if err != nil {

@@ -18,7 +18,7 @@ import (
 )
 
 func TestCluster(t *testing.T) {
-	realserver.Slow(t) // not parallel: three members would starve the tests with short leases
+	realserver.Slow(t) // not parallel: three members need the processor
 	cluster, err := etcd.StartCluster(t.Context())
 	if err != nil {
 		t.Fatal(err)
@@ -38,7 +38,7 @@ func TestCluster(t *testing.T) {
 }
 
 func testOtherCluster(w *world, cluster *etcd.Cluster) {
-	stranger := newOwnWorld(w.t).server.Endpoint()
+	stranger := newRealTimeWorld(w.t).server.Endpoint()
 	ping := func(endpoints ...string) (pinged, tried error) {
 		client, err := clientv3.New(clientv3.Config{Endpoints: endpoints, Logger: zap.NewNop()})
 		if err != nil {

@@ -33,7 +33,7 @@ func (w *world) alarm(action pb.AlarmRequest_AlarmAction) {
 
 func TestLocker_writeCrossesQuota(t *testing.T) {
 	t.Parallel()
-	testWriteCrossesQuota(newWorld(t))
+	inVirtualTime(t, func(_ *testing.T, w *world) { testWriteCrossesQuota(w) })
 }
 
 func testWriteCrossesQuota(w *world) {
@@ -59,7 +59,7 @@ func testWriteCrossesQuota(w *world) {
 
 func TestAcquire_fullDatabase(t *testing.T) {
 	t.Parallel()
-	testFullDatabase(newOwnWorld(t))
+	inVirtualTime(t, func(_ *testing.T, w *world) { testFullDatabase(w) })
 }
 
 func testFullDatabase(w *world) {
@@ -90,19 +90,20 @@ func testFullDatabase(w *world) {
 // A declined request has changed nothing, so it is repeated on the same session.
 func TestAcquire_declined(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	wire := newWire()
-	l := w.locker(etcdlock.Config{TTL: time.Minute}, wire.options()...)
-	first := w.acquire(l, "first")
-	for _, answer := range []error{rpctypes.ErrGRPCNotCapable, rpctypes.ErrGRPCNoLeader, rpctypes.ErrGRPCRequestTooManyRequests} {
-		wire.onNth(1, func(context.Context, func(context.Context) error) error { return answer })
-		w.release(w.acquire(l, "k"))
-		next := w.acquire(l, "k")
-		if w.leaseOf(next.EntryKey()) != w.leaseOf(first.EntryKey()) {
-			t.Errorf("after %v the Locker has another session", answer)
+	inVirtualTime(t, func(t *testing.T, w *world) {
+		wire := newWire()
+		l := w.locker(etcdlock.Config{TTL: time.Minute}, wire.options()...)
+		first := w.acquire(l, "first")
+		for _, answer := range []error{rpctypes.ErrGRPCNotCapable, rpctypes.ErrGRPCNoLeader, rpctypes.ErrGRPCRequestTooManyRequests} {
+			wire.onNth(1, func(context.Context, func(context.Context) error) error { return answer })
+			w.release(w.acquire(l, "k"))
+			next := w.acquire(l, "k")
+			if w.leaseOf(next.EntryKey()) != w.leaseOf(first.EntryKey()) {
+				t.Errorf("after %v the Locker has another session", answer)
+			}
+			w.release(next)
 		}
-		w.release(next)
-	}
+	})
 }
 
 func TestAcquire_givesUp(t *testing.T) {
@@ -133,7 +134,7 @@ func TestAcquire_givesUp(t *testing.T) {
 // etcd's keys are bytes, so every name is a lock of its own, and none touches data.
 func TestTryAcquire_oddKeys(t *testing.T) {
 	t.Parallel()
-	testOddKeys(newOwnWorld(t))
+	inVirtualTime(t, func(_ *testing.T, w *world) { testOddKeys(w) })
 }
 
 func testOddKeys(w *world) {

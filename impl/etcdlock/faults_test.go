@@ -43,29 +43,30 @@ func TestAnAcquireWhoseAnswerIsLostStillGetsItsLock(t *testing.T) {
 		"TryAcquire": func(l lock.Locker, ctx context.Context) (lock.Lease, error) { return l.TryAcquire(ctx, "k") },
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t)
-			wire := newWire()
-			l := w.locker(etcdlock.Config{}, wire.options()...)
-			wire.onNth(1, answerLost)
-			lease, err := take(l, t.Context())
-			if err != nil {
-				t.Fatal(err)
-			}
-			keys := w.keys("k/")
-			if len(keys) != 1 || keys[0] != lease.(*etcdlock.Lease).EntryKey() {
-				t.Fatalf("queue holds %v, want the grant's key", keys)
-			}
-			res, err := w.client.Get(t.Context(), keys[0])
-			if err != nil {
-				t.Fatal(err)
-			}
-			if token, _ := lease.Token(); token != lock.Token(res.Kvs[0].CreateRevision) {
-				t.Errorf("token %d, the key was created at %d", token, res.Kvs[0].CreateRevision)
-			}
-			w.release(lease)
-			if left := w.keys("k/"); len(left) != 0 {
-				t.Errorf("left behind: %v", left)
-			}
+			inVirtualTime(t, func(t *testing.T, w *world) {
+				wire := newWire()
+				l := w.locker(etcdlock.Config{}, wire.options()...)
+				wire.onNth(1, answerLost)
+				lease, err := take(l, t.Context())
+				if err != nil {
+					t.Fatal(err)
+				}
+				keys := w.keys("k/")
+				if len(keys) != 1 || keys[0] != lease.(*etcdlock.Lease).EntryKey() {
+					t.Fatalf("queue holds %v, want the grant's key", keys)
+				}
+				res, err := w.client.Get(t.Context(), keys[0])
+				if err != nil {
+					t.Fatal(err)
+				}
+				if token, _ := lease.Token(); token != lock.Token(res.Kvs[0].CreateRevision) {
+					t.Errorf("token %d, the key was created at %d", token, res.Kvs[0].CreateRevision)
+				}
+				w.release(lease)
+				if left := w.keys("k/"); len(left) != 0 {
+					t.Errorf("left behind: %v", left)
+				}
+			})
 		})
 	}
 }

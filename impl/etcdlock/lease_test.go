@@ -74,17 +74,18 @@ func TestAPassingRenewalErrorIsRetried(t *testing.T) {
 
 func TestAnExpiredHolderCannotReleaseItsSuccessor(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	a := w.acquire(w.locker(etcdlock.Config{}), "k")
-	w.revoke(w.leaseOf(a.EntryKey()))
-	b := w.acquire(w.locker(etcdlock.Config{}), "k")
-	if err := a.Release(t.Context()); !errors.Is(err, lock.ErrNotHeld) {
-		t.Errorf("Release after expiry = %v, want ErrNotHeld", err)
-	}
-	if keys := w.keys("k/"); len(keys) != 1 || keys[0] != b.EntryKey() {
-		t.Errorf("queue holds %v, want the successor's key", keys)
-	}
-	w.release(b)
+	inVirtualTime(t, func(t *testing.T, w *world) {
+		a := w.acquire(w.locker(etcdlock.Config{}), "k")
+		w.revoke(w.leaseOf(a.EntryKey()))
+		b := w.acquire(w.locker(etcdlock.Config{}), "k")
+		if err := a.Release(t.Context()); !errors.Is(err, lock.ErrNotHeld) {
+			t.Errorf("Release after expiry = %v, want ErrNotHeld", err)
+		}
+		if keys := w.keys("k/"); len(keys) != 1 || keys[0] != b.EntryKey() {
+			t.Errorf("queue holds %v, want the successor's key", keys)
+		}
+		w.release(b)
+	})
 }
 
 func TestALostSessionEndsItsLeasesAtTheNextRenewal(t *testing.T) {

@@ -22,8 +22,9 @@ import (
 
 func TestGoroutinesOfOneLockerExcludeEachOther(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	exclude(t, []*etcdlock.Locker{w.locker(etcdlock.Config{})}, 8, 20)
+	inVirtualTime(t, func(t *testing.T, w *world) {
+		exclude(t, []*etcdlock.Locker{w.locker(etcdlock.Config{})}, 8, 20)
+	})
 }
 
 // exclude has workers increment a counter that nothing but the lock protects.
@@ -64,110 +65,115 @@ func exclude(t *testing.T, lockers []*etcdlock.Locker, workersEach, rounds int) 
 
 func TestRequestsPerLockAndUnlock(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	wire := newWire()
-	l := w.locker(etcdlock.Config{TTL: time.Minute}, wire.options()...)
-	w.release(w.acquire(l, "opens the session"))
+	inVirtualTime(t, func(t *testing.T, w *world) {
+		wire := newWire()
+		l := w.locker(etcdlock.Config{TTL: time.Minute}, wire.options()...)
+		w.release(w.acquire(l, "opens the session"))
 
-	wire.reset()
-	lease := w.acquire(l, "k")
-	if n := wire.total(); n != 1 {
-		t.Errorf("an uncontended Acquire took %d requests %v, want 1", n, wire.counts)
-	}
-	wire.reset()
-	w.release(lease)
-	if n := wire.total(); n != 1 {
-		t.Errorf("a Release took %d requests %v, want 1", n, wire.counts)
-	}
-	wire.reset()
-	lease2, err := l.TryAcquire(t.Context(), "k")
-	if n := wire.total(); err != nil || n != 1 {
-		t.Errorf("a TryAcquire took %d requests %v (%v), want 1", n, wire.counts, err)
-	}
-	wire.reset()
-	if _, err := l.TryAcquire(t.Context(), "k"); !errors.Is(err, lock.ErrNotAcquired) {
-		t.Errorf("TryAcquire of a held lock = %v", err)
-	}
-	if n := wire.total(); n != 1 {
-		t.Errorf("a refused TryAcquire took %d requests %v, want 1", n, wire.counts)
-	}
-	w.release(lease2)
+		wire.reset()
+		lease := w.acquire(l, "k")
+		if n := wire.total(); n != 1 {
+			t.Errorf("an uncontended Acquire took %d requests %v, want 1", n, wire.counts)
+		}
+		wire.reset()
+		w.release(lease)
+		if n := wire.total(); n != 1 {
+			t.Errorf("a Release took %d requests %v, want 1", n, wire.counts)
+		}
+		wire.reset()
+		lease2, err := l.TryAcquire(t.Context(), "k")
+		if n := wire.total(); err != nil || n != 1 {
+			t.Errorf("a TryAcquire took %d requests %v (%v), want 1", n, wire.counts, err)
+		}
+		wire.reset()
+		if _, err := l.TryAcquire(t.Context(), "k"); !errors.Is(err, lock.ErrNotAcquired) {
+			t.Errorf("TryAcquire of a held lock = %v", err)
+		}
+		if n := wire.total(); n != 1 {
+			t.Errorf("a refused TryAcquire took %d requests %v, want 1", n, wire.counts)
+		}
+		w.release(lease2)
+	})
 }
 
 // After the release the waiter asks once whether it is its turn: with the event
 // of the watch, the hand-off takes two round trips.
 func TestAHandOffTakesOneRequestOnEitherSide(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	holding, waiting := newWire(), newWire()
-	a := w.acquire(w.locker(etcdlock.Config{TTL: time.Minute}, holding.options()...), "k")
-	b := w.enqueue(t.Context(), w.locker(etcdlock.Config{TTL: time.Minute}, waiting.options()...), "k")
-	w.eventually("status, session, entry, watch and second look", func() bool { return waiting.total() == 5 })
-	holding.reset()
-	waiting.reset()
-	w.release(a)
-	if got := await(t, "the grant", b); got.err != nil {
-		t.Fatal(got.err)
-	}
-	if h, n := holding.total(), waiting.total(); h != 1 || n != 1 {
-		t.Errorf("a hand-off took %d requests %v of the holder and %d %v of the waiter, want 1 each",
-			h, holding.counts, n, waiting.counts)
-	}
+	inVirtualTime(t, func(t *testing.T, w *world) {
+		holding, waiting := newWire(), newWire()
+		a := w.acquire(w.locker(etcdlock.Config{TTL: time.Minute}, holding.options()...), "k")
+		b := w.enqueue(t.Context(), w.locker(etcdlock.Config{TTL: time.Minute}, waiting.options()...), "k")
+		w.eventually("status, session, entry, watch and second look", func() bool { return waiting.total() == 5 })
+		holding.reset()
+		waiting.reset()
+		w.release(a)
+		if got := await(t, "the grant", b); got.err != nil {
+			t.Fatal(got.err)
+		}
+		if h, n := holding.total(), waiting.total(); h != 1 || n != 1 {
+			t.Errorf("a hand-off took %d requests %v of the holder and %d %v of the waiter, want 1 each",
+				h, holding.counts, n, waiting.counts)
+		}
+	})
 }
 
 func TestGoroutinesThatComeAtOnceShareOneSession(t *testing.T) {
 	t.Parallel()
-	w := newOwnWorld(t)
-	l := w.locker(etcdlock.Config{})
-	var wg sync.WaitGroup
-	for i := range 10 {
-		wg.Go(func() {
-			if _, err := l.Acquire(t.Context(), fmt.Sprint("k", i)); err != nil {
-				t.Error(err)
-			}
-		})
-	}
-	wg.Wait()
-	if got := w.leases(); len(got) != 1 {
-		t.Errorf("%d sessions were opened, want 1", len(got))
-	}
+	inVirtualTime(t, func(t *testing.T, w *world) {
+		l := w.locker(etcdlock.Config{})
+		var wg sync.WaitGroup
+		for i := range 10 {
+			wg.Go(func() {
+				if _, err := l.Acquire(t.Context(), fmt.Sprint("k", i)); err != nil {
+					t.Error(err)
+				}
+			})
+		}
+		wg.Wait()
+		if got := w.leases(); len(got) != 1 {
+			t.Errorf("%d sessions were opened, want 1", len(got))
+		}
+	})
 }
 
 func TestTryAcquireLeavesNoTraceWhenRefused(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	a := w.acquire(w.locker(etcdlock.Config{}), "k")
-	_, err := w.locker(etcdlock.Config{}).TryAcquire(t.Context(), "k")
-	if !errors.Is(err, lock.ErrNotAcquired) {
-		t.Fatalf("TryAcquire of a held lock = %v", err)
-	}
-	if got := w.keys("k/"); len(got) != 1 || got[0] != a.EntryKey() {
-		t.Errorf("queue holds %v, want the holder's key only", got)
-	}
+	inVirtualTime(t, func(t *testing.T, w *world) {
+		a := w.acquire(w.locker(etcdlock.Config{}), "k")
+		_, err := w.locker(etcdlock.Config{}).TryAcquire(t.Context(), "k")
+		if !errors.Is(err, lock.ErrNotAcquired) {
+			t.Fatalf("TryAcquire of a held lock = %v", err)
+		}
+		if got := w.keys("k/"); len(got) != 1 || got[0] != a.EntryKey() {
+			t.Errorf("queue holds %v, want the holder's key only", got)
+		}
+	})
 }
 
 func TestWaitersAreServedInTheirOrder(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	l := w.locker(etcdlock.Config{})
-	a := w.acquire(l, "k")
-	var waiting []<-chan result
-	for range 5 {
-		waiting = append(waiting, w.enqueue(t.Context(), l, "k"))
-	}
-	w.release(a)
-	for i, c := range waiting {
-		got := await(t, "the next in the queue", c)
-		if got.err != nil {
-			t.Fatal(got.err)
+	inVirtualTime(t, func(t *testing.T, w *world) {
+		l := w.locker(etcdlock.Config{})
+		a := w.acquire(l, "k")
+		var waiting []<-chan result
+		for range 5 {
+			waiting = append(waiting, w.enqueue(t.Context(), l, "k"))
 		}
-		for j, later := range waiting[i+1:] {
-			if len(later) > 0 {
-				t.Fatalf("waiter %d was granted the lock before waiter %d released it", i+1+j, i)
+		w.release(a)
+		for i, c := range waiting {
+			got := await(t, "the next in the queue", c)
+			if got.err != nil {
+				t.Fatal(got.err)
 			}
+			for j, later := range waiting[i+1:] {
+				if len(later) > 0 {
+					t.Fatalf("waiter %d was granted the lock before waiter %d released it", i+1+j, i)
+				}
+			}
+			w.release(got.lease)
 		}
-		w.release(got.lease)
-	}
+	})
 }
 
 func TestAWaiterThatGivesUpLetsTheNextProceed(t *testing.T) {
@@ -212,47 +218,48 @@ func TestAcquireUnderAnEndedContextAsksNothing(t *testing.T) {
 
 func TestStrayKeysBlockNobody(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	grant, err := w.client.Grant(t.Context(), 60)
-	if err != nil {
-		t.Fatal(err)
-	}
-	for i := range 4 { // enough to fill a limited read
-		if _, err := w.client.Put(t.Context(), fmt.Sprintf("k/stray%d", i), ""); err != nil {
+	inVirtualTime(t, func(t *testing.T, w *world) {
+		grant, err := w.client.Grant(t.Context(), 60)
+		if err != nil {
 			t.Fatal(err)
 		}
-		key := fmt.Sprintf("k/leased%d", i)
-		if _, err := w.client.Put(t.Context(), key, "", clientv3.WithLease(grant.ID)); err != nil {
-			t.Fatal(err)
+		for i := range 4 { // enough to fill a limited read
+			if _, err := w.client.Put(t.Context(), fmt.Sprintf("k/stray%d", i), ""); err != nil {
+				t.Fatal(err)
+			}
+			key := fmt.Sprintf("k/leased%d", i)
+			if _, err := w.client.Put(t.Context(), key, "", clientv3.WithLease(grant.ID)); err != nil {
+				t.Fatal(err)
+			}
 		}
-	}
-	l := w.locker(etcdlock.Config{})
-	nested := w.acquire(l, "k/other")
-	a := w.acquire(l, "k")
-	w.release(a)
-	b, err := l.TryAcquire(t.Context(), "k")
-	if err != nil {
-		t.Fatalf("TryAcquire among stray keys = %v", err)
-	}
-	if _, err := l.TryAcquire(t.Context(), "k"); !errors.Is(err, lock.ErrNotAcquired) {
-		t.Errorf("stray keys hide the holder: TryAcquire = %v", err)
-	}
-	c := w.enqueue(t.Context(), l, "k")
-	w.release(b)
-	got := await(t, "the grant among stray keys", c)
-	if got.err != nil {
-		t.Fatal(got.err)
-	}
-	w.release(got.lease)
-	w.release(nested)
-	if left := w.keys("k/"); len(left) != 8 {
-		t.Errorf("left under the prefix: %v, want the eight stray keys", left)
-	}
+		l := w.locker(etcdlock.Config{})
+		nested := w.acquire(l, "k/other")
+		a := w.acquire(l, "k")
+		w.release(a)
+		b, err := l.TryAcquire(t.Context(), "k")
+		if err != nil {
+			t.Fatalf("TryAcquire among stray keys = %v", err)
+		}
+		if _, err := l.TryAcquire(t.Context(), "k"); !errors.Is(err, lock.ErrNotAcquired) {
+			t.Errorf("stray keys hide the holder: TryAcquire = %v", err)
+		}
+		c := w.enqueue(t.Context(), l, "k")
+		w.release(b)
+		got := await(t, "the grant among stray keys", c)
+		if got.err != nil {
+			t.Fatal(got.err)
+		}
+		w.release(got.lease)
+		w.release(nested)
+		if left := w.keys("k/"); len(left) != 8 {
+			t.Errorf("left under the prefix: %v, want the eight stray keys", left)
+		}
+	})
 }
 
 func TestRefusesBadRequestsAtOnce(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
+	w := newRealTimeWorld(t)
 	wire := newWire()
 	l := w.locker(etcdlock.Config{}, wire.options()...)
 	for name, tc := range map[string]struct {
@@ -338,16 +345,18 @@ func testUnreachableServer(t *testing.T) {
 
 func TestClose_endsLeasesFirst(t *testing.T) {
 	t.Parallel()
-	w, sent := newWorld(t), newWire()
-	l := w.locker(etcdlock.Config{TTL: time.Hour}, sent.options()...)
-	shared, own := w.acquire(l, "shared"), w.acquire(l, "own", lock.WithTTL(time.Hour))
-	sent.onSend(func(ctx context.Context, method string, send func(context.Context) error) error {
-		if (method == "Txn" || method == "LeaseRevoke") && (shared.Err() == nil || own.Err() == nil) {
-			t.Errorf("Close sends %s while a lease is live", method)
+	inVirtualTime(t, func(t *testing.T, w *world) {
+		sent := newWire()
+		l := w.locker(etcdlock.Config{TTL: time.Hour}, sent.options()...)
+		shared, own := w.acquire(l, "shared"), w.acquire(l, "own", lock.WithTTL(time.Hour))
+		sent.onSend(func(ctx context.Context, method string, send func(context.Context) error) error {
+			if (method == "Txn" || method == "LeaseRevoke") && (shared.Err() == nil || own.Err() == nil) {
+				t.Errorf("Close sends %s while a lease is live", method)
+			}
+			return send(ctx)
+		})
+		if err := l.Close(); err != nil {
+			t.Error(err)
 		}
-		return send(ctx)
 	})
-	if err := l.Close(); err != nil {
-		t.Error(err)
-	}
 }

@@ -13,7 +13,7 @@ import (
 // Setting a password voids the user's tokens, as their expiry does.
 func TestWatch_expiredLogin(t *testing.T) {
 	t.Parallel()
-	w, ctx, sent := newOwnWorld(t), t.Context(), newWire()
+	w, ctx, sent := newRealTimeWorld(t), t.Context(), newWire()
 	must := func(_ any, err error) {
 		t.Helper()
 		if err != nil {

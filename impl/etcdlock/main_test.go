@@ -24,25 +24,7 @@ import (
 
 func TestMain(m *testing.M) {
 	testflag.MostlyWaitingWithoutRace()
-	goleak.VerifyTestMain(closing{m})
-}
-
-// shared is the server of all tests that need none of their own. The first one starts it.
-var shared struct {
-	sync.Once
-	server *etcd.Server
-	err    error
-}
-
-// closing runs the tests and then closes the shared server.
-type closing struct{ *testing.M }
-
-func (m closing) Run() int {
-	code := m.M.Run()
-	if shared.server != nil {
-		_ = shared.server.Close()
-	}
-	return code
+	goleak.VerifyTestMain(m)
 }
 
 // hang is the time after which a wait counts as endless. No test relies on its length.
@@ -51,7 +33,7 @@ const hang = time.Minute
 // world is a real etcd server with a client that nothing interferes with.
 type world struct {
 	t          testing.TB
-	server     *etcd.Server // nil unless it is the test's own
+	server     *etcd.Server // set by newRealTimeWorld
 	client     *clientv3.Client
 	newClient  clientMaker
 	stopServer func() // nil outside virtual time
@@ -59,8 +41,8 @@ type world struct {
 
 type clientMaker func(...grpc.DialOption) (*clientv3.Client, error)
 
-// inVirtualTime runs test on a server of its own in a synctest bubble. Every test that depends on
-// a TTL, a timeout or lifecycle.Grace belongs here, where a busy machine cannot make it late.
+// inVirtualTime runs test on a server of its own in a synctest bubble, where a busy machine cannot
+// make a lease or a request run out.
 func inVirtualTime(t *testing.T, test func(*testing.T, *world)) {
 	synctest.Test(t, func(t *testing.T) { test(t, newVirtualWorld(t)) })
 }
@@ -70,16 +52,6 @@ func newVirtualWorld(t testing.TB) *world {
 	w := &world{t: t, newClient: server.NewClient, stopServer: server.Stop}
 	w.client = w.connect()
 	return w
-}
-
-// newWorld returns a namespace of its own on the shared server, which runs in real time.
-func newWorld(t testing.TB) *world {
-	t.Helper()
-	shared.Do(func() { shared.server, shared.err = etcd.Start(context.Background()) })
-	if shared.err != nil {
-		t.Fatal(shared.err)
-	}
-	return inNamespace(t, shared.server.NewClient)
 }
 
 // inNamespace returns a world whose clients see only each other's keys.
@@ -107,9 +79,8 @@ type closableWatcher struct {
 
 func (w closableWatcher) Close() error { return w.own.Close() }
 
-// newOwnWorld starts a server, for a test that stops it, needs its address, or touches
-// what has no namespace: the list of leases, alarms, compaction.
-func newOwnWorld(t testing.TB) *world {
+// newRealTimeWorld starts a server in real time, for a test that needs its address, a restart or subtests.
+func newRealTimeWorld(t testing.TB) *world {
 	t.Helper()
 	server, err := etcd.Start(t.Context())
 	if err != nil {

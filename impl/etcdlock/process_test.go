@@ -36,7 +36,7 @@ func (guardedWriter) Write(ctx context.Context, lease lock.Lease) error {
 
 func TestHolder_killed(t *testing.T) {
 	t.Parallel()
-	w := newOwnWorld(t)
+	w := newRealTimeWorld(t)
 	h := holdertest.Start(t, "k", w.server.Endpoint())
 	session := w.leaseOf(w.keys("k/")[0])
 	next := w.enqueue(t.Context(), w.locker(etcdlock.Config{}), "k")
@@ -54,7 +54,7 @@ func TestHolder_killed(t *testing.T) {
 
 func TestAStoppedHolderFindsItselfSucceeded(t *testing.T) {
 	t.Parallel()
-	w := newOwnWorld(t)
+	w := newRealTimeWorld(t)
 	h := holdertest.Start(t, "k", w.server.Endpoint())
 	h.RenewsAtOnce = true
 	h.Stop()

@@ -34,7 +34,7 @@ func (c *mutedConn) Write(p []byte) (int, error) {
 func TestNewClient_silentConnection(t *testing.T) {
 	realserver.Slow(t)
 	t.Parallel()
-	w := newOwnWorld(t)
+	w := newRealTimeWorld(t)
 	var latest atomic.Pointer[mutedConn]
 	client, err := etcdlock.NewClient(clientv3.Config{
 		Endpoints: []string{w.server.Endpoint()}, Logger: zap.NewNop(),
@@ -74,7 +74,7 @@ func TestNewClient_silentConnection(t *testing.T) {
 
 func TestNewClient_tls(t *testing.T) {
 	t.Parallel()
-	host := strings.TrimPrefix(newOwnWorld(t).server.Endpoint(), "http://")
+	host := strings.TrimPrefix(newRealTimeWorld(t).server.Endpoint(), "http://")
 	for _, c := range []struct {
 		scheme string
 		tls    *tls.Config

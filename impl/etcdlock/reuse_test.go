@@ -14,18 +14,19 @@ import (
 
 func TestAcquire_reusedKey(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	l := w.locker(etcdlock.Config{})
-	first := w.acquire(l, "k")
-	w.release(first)
-	second := w.acquire(l, "k")
-	if first.EntryKey() != second.EntryKey() {
-		t.Errorf("keys %s and %s: each stays in etcd's index", first.EntryKey(), second.EntryKey())
-	}
-	if err := etcdlock.GuardedPut(t.Context(), first, "data", "x"); !errors.Is(err, lock.ErrNotHeld) {
-		t.Errorf("write of the first holder = %v, want ErrNotHeld", err)
-	}
-	w.release(second)
+	inVirtualTime(t, func(t *testing.T, w *world) {
+		l := w.locker(etcdlock.Config{})
+		first := w.acquire(l, "k")
+		w.release(first)
+		second := w.acquire(l, "k")
+		if first.EntryKey() != second.EntryKey() {
+			t.Errorf("keys %s and %s: each stays in etcd's index", first.EntryKey(), second.EntryKey())
+		}
+		if err := etcdlock.GuardedPut(t.Context(), first, "data", "x"); !errors.Is(err, lock.ErrNotHeld) {
+			t.Errorf("write of the first holder = %v, want ErrNotHeld", err)
+		}
+		w.release(second)
+	})
 }
 
 func TestLocker_revivedKey(t *testing.T) {

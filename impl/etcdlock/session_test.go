@@ -12,20 +12,21 @@ import (
 
 func TestASessionWhoseGrantIsNotAnsweredIsUsedAllTheSame(t *testing.T) {
 	t.Parallel()
-	w := newOwnWorld(t)
-	wire := newWire()
-	l := w.locker(etcdlock.Config{}, wire.options()...)
-	var sent atomic.Int32
-	wire.onSend(func(ctx context.Context, method string, send func(context.Context) error) error {
-		if method == "LeaseGrant" && sent.Add(1) == 1 {
-			return answerLost(ctx, send)
+	inVirtualTime(t, func(t *testing.T, w *world) {
+		wire := newWire()
+		l := w.locker(etcdlock.Config{}, wire.options()...)
+		var sent atomic.Int32
+		wire.onSend(func(ctx context.Context, method string, send func(context.Context) error) error {
+			if method == "LeaseGrant" && sent.Add(1) == 1 {
+				return answerLost(ctx, send)
+			}
+			return send(ctx)
+		})
+		lease := w.acquire(l, "k")
+		if got := w.leases(); len(got) != 1 || got[0] != w.leaseOf(lease.EntryKey()) {
+			t.Errorf("leases %v after %d requests for one, want the one in use", got, sent.Load())
 		}
-		return send(ctx)
 	})
-	lease := w.acquire(l, "k")
-	if got := w.leases(); len(got) != 1 || got[0] != w.leaseOf(lease.EntryKey()) {
-		t.Errorf("leases %v after %d requests for one, want the one in use", got, sent.Load())
-	}
 }
 
 func TestASessionThatWasGivenUpIsRevoked(t *testing.T) {
@@ -108,7 +109,7 @@ func TestAnEndedSessionIsReplacedUnnoticed(t *testing.T) {
 
 func TestARestartOfTheServerCostsNoLock(t *testing.T) {
 	t.Parallel()
-	w := newOwnWorld(t)
+	w := newRealTimeWorld(t)
 	a := w.acquire(w.locker(etcdlock.Config{}), "k")
 	b := w.enqueue(t.Context(), w.locker(etcdlock.Config{}), "k")
 	if err := w.server.Restart(t.Context()); err != nil {

@@ -14,37 +14,39 @@ import (
 
 func TestALostWatchIsOpenedAnew(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	store := &deafStore{Store: etcdlock.NewStore(w.connect())}
-	store.deaf.Store(2)
-	l, err := etcdlock.NewOnStore(store, etcdlock.Config{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer l.Close()
-	a := w.acquire(w.locker(etcdlock.Config{}), "k")
-	b := w.enqueue(t.Context(), l, "k")
-	w.eventually("both watches are lost", func() bool { return store.deaf.Load() <= 0 })
-	w.release(a)
-	if got := await(t, "the grant after two lost watches", b); got.err != nil {
-		t.Error(got.err)
-	}
+	inVirtualTime(t, func(t *testing.T, w *world) {
+		store := &deafStore{Store: etcdlock.NewStore(w.connect())}
+		store.deaf.Store(2)
+		l, err := etcdlock.NewOnStore(store, etcdlock.Config{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer l.Close()
+		a := w.acquire(w.locker(etcdlock.Config{}), "k")
+		b := w.enqueue(t.Context(), l, "k")
+		w.eventually("both watches are lost", func() bool { return store.deaf.Load() <= 0 })
+		w.release(a)
+		if got := await(t, "the grant after two lost watches", b); got.err != nil {
+			t.Error(got.err)
+		}
+	})
 }
 
 func TestWithoutWatchesAWaiterLooksNowAndThen(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	l, err := etcdlock.NewOnStore(&blindStore{etcdlock.NewStore(w.connect())}, etcdlock.Config{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer l.Close()
-	a := w.acquire(w.locker(etcdlock.Config{}), "k")
-	b := w.enqueue(t.Context(), l, "k")
-	w.release(a)
-	if got := await(t, "the grant without a watch", b); got.err != nil {
-		t.Error(got.err)
-	}
+	inVirtualTime(t, func(t *testing.T, w *world) {
+		l, err := etcdlock.NewOnStore(&blindStore{etcdlock.NewStore(w.connect())}, etcdlock.Config{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer l.Close()
+		a := w.acquire(w.locker(etcdlock.Config{}), "k")
+		b := w.enqueue(t.Context(), l, "k")
+		w.release(a)
+		if got := await(t, "the grant without a watch", b); got.err != nil {
+			t.Error(got.err)
+		}
+	})
 }
 
 // blindStore has no watches.
@@ -74,15 +76,16 @@ func (deafWatch) WaitDeleted(context.Context) error { return etcdlock.ErrWatchLo
 
 func TestAKeyThatGoesBeforeTheWatchIsNotWaitedFor(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	a := w.acquire(w.locker(etcdlock.Config{}), "k")
-	store := &slowWatchStore{Store: etcdlock.NewStore(w.connect()), before: func() { w.release(a) }}
-	l, err := etcdlock.NewOnStore(store, etcdlock.Config{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer l.Close()
-	w.release(w.acquire(l, "k"))
+	inVirtualTime(t, func(t *testing.T, w *world) {
+		a := w.acquire(w.locker(etcdlock.Config{}), "k")
+		store := &slowWatchStore{Store: etcdlock.NewStore(w.connect()), before: func() { w.release(a) }}
+		l, err := etcdlock.NewOnStore(store, etcdlock.Config{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer l.Close()
+		w.release(w.acquire(l, "k"))
+	})
 }
 
 // slowWatchStore lets something happen before a watch is opened.
@@ -100,42 +103,43 @@ func (s *slowWatchStore) Watch(ctx context.Context, key string) (etcdlock.Watch,
 // compacted away in the meantime, the watch is lost, not the waiter.
 func TestAWatchThatIsCompactedAwayLosesNoWaiter(t *testing.T) {
 	t.Parallel()
-	w := newOwnWorld(t)
-	breaker := newWatchBreaker()
-	store := &watchedStore{
-		Store:  etcdlock.NewStore(w.connect(grpc.WithChainStreamInterceptor(breaker.intercept))),
-		opened: make(chan struct{}, 10), lost: make(chan error, 10),
-	}
-	l, err := etcdlock.NewOnStore(store, etcdlock.Config{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer l.Close()
-	a := w.acquire(w.locker(etcdlock.Config{}), "k")
-	b := w.enqueue(t.Context(), l, "k")
-	await(t, "the opening of the watch", store.opened)
-
-	breaker.cut()
-	var revision int64
-	for range 10 {
-		res, err := w.client.Put(t.Context(), "unrelated", "")
+	inVirtualTime(t, func(t *testing.T, w *world) {
+		breaker := newWatchBreaker()
+		store := &watchedStore{
+			Store:  etcdlock.NewStore(w.connect(grpc.WithChainStreamInterceptor(breaker.intercept))),
+			opened: make(chan struct{}, 10), lost: make(chan error, 10),
+		}
+		l, err := etcdlock.NewOnStore(store, etcdlock.Config{})
 		if err != nil {
 			t.Fatal(err)
 		}
-		revision = res.Header.Revision
-	}
-	if _, err := w.client.Compact(t.Context(), revision); err != nil {
-		t.Fatal(err)
-	}
-	breaker.mend()
-	err = await(t, "the loss of the watch", store.lost)
-	if !errors.Is(err, etcdlock.ErrWatchLost) || !errors.Is(err, rpctypes.ErrCompacted) {
-		t.Fatalf("the watch ended with %v, want ErrWatchLost by compaction", err)
-	}
-	w.release(a)
-	if got := await(t, "the grant after the compaction", b); got.err != nil {
-		t.Error(got.err)
-	}
+		defer l.Close()
+		a := w.acquire(w.locker(etcdlock.Config{}), "k")
+		b := w.enqueue(t.Context(), l, "k")
+		await(t, "the opening of the watch", store.opened)
+
+		breaker.cut()
+		var revision int64
+		for range 10 {
+			res, err := w.client.Put(t.Context(), "unrelated", "")
+			if err != nil {
+				t.Fatal(err)
+			}
+			revision = res.Header.Revision
+		}
+		if _, err := w.client.Compact(t.Context(), revision); err != nil {
+			t.Fatal(err)
+		}
+		breaker.mend()
+		err = await(t, "the loss of the watch", store.lost)
+		if !errors.Is(err, etcdlock.ErrWatchLost) || !errors.Is(err, rpctypes.ErrCompacted) {
+			t.Fatalf("the watch ended with %v, want ErrWatchLost by compaction", err)
+		}
+		w.release(a)
+		if got := await(t, "the grant after the compaction", b); got.err != nil {
+			t.Error(got.err)
+		}
+	})
 }
 
 // watchedStore reports when a watch is open and how one was lost.

@@ -3,7 +3,7 @@
 //
 //	func TestConformance(t *testing.T) {
 //		locktest.Run(t, locktest.Suite{
-//			Capabilities: locktest.Capabilities{TTL: time.Second, Fencing: true},
+//			Capabilities: locktest.Capabilities{TTL: 3 * time.Second, Fencing: true},
 //			Start: func(t *testing.T) locktest.Backend {
 //				server := startServer(t)
 //				return locktest.Backend{Client: func(t *testing.T) (lock.Locker, func()) {

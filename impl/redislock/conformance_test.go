@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 	"testing/synctest"
-	"time"
 
 	"github.com/redis/go-redis/v9"
 
@@ -160,7 +159,7 @@ func TestConformanceOfRedlock(t *testing.T) {
 						rdb := connect(t, o)
 						servers, crashes = append(servers, rdb), append(crashes, rdb.Close)
 					}
-					l, err := redislock.NewRedlock(servers, redislock.Config{TTL: conformanceTTL, Poll: 10 * time.Millisecond})
+					l, err := redislock.NewRedlock(servers, redislock.Config{TTL: conformanceTTL, Poll: conformanceTTL / 60})
 					if err != nil {
 						t.Fatal(err)
 					}

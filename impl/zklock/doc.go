@@ -36,7 +36,7 @@
 // If a late write would do harm, let the resource refuse old tokens; see package fencing.
 //
 // All locks of one client share its session. When it expires, all of them are
-// lost at once, and the client goes on with a new session. The server keeps the session
+// lost at once, and the client goes on with a new session. By default the server keeps the session
 // timeout between 2 and 20 of its ticks, whatever the client asks for.
 //
 // # The node of a key

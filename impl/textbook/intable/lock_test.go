@@ -68,7 +68,7 @@ func backend(t *testing.T, database driver.Connector) locktest.Backend {
 	return locktest.Backend{
 		Client: func(t *testing.T) (lock.Locker, func()) {
 			db := connect(t, database)
-			return intable.Locker{DB: db, TTL: ttl, Poll: 10 * time.Millisecond}, func() {
+			return intable.Locker{DB: db, TTL: ttl, Poll: ttl / 100}, func() {
 				_ = db.Close()
 				for db.Stats().InUse > 0 { // Close lets a running statement finish
 					runtime.Gosched()

@@ -54,7 +54,7 @@ func backend(t *testing.T, options redis.Options, fencing bool) locktest.Backend
 	return locktest.Backend{
 		Client: func(t *testing.T) (lock.Locker, func()) {
 			client := connect(t, options)
-			return onredis.Locker{Client: client, TTL: ttl, Poll: 10 * time.Millisecond, Fencing: fencing}, func() { _ = client.Close() }
+			return onredis.Locker{Client: client, TTL: ttl, Poll: ttl / 100, Fencing: fencing}, func() { _ = client.Close() }
 		},
 		Left: func(t *testing.T) []string {
 			keys, err := admin.Keys(t.Context(), "*").Result()
