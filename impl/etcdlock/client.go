@@ -146,9 +146,10 @@ type localDeadline struct{ context.Context }
 func (localDeadline) Deadline() (time.Time, bool) { return time.Time{}, false }
 
 func (c *client) Txn(ctx context.Context, txn Txn) (Result, error) {
+	conditions := slicex.Map(txn.If, comparison)
 	var reply *clientv3.TxnResponse
 	err := c.send(localDeadline{ctx}, func(ctx context.Context) (err error) {
-		reply, err = c.kv.Txn(ctx).If(slicex.Map(txn.If, comparison)...).Then(ops(txn.Then)...).Else(ops(txn.Else)...).Commit()
+		reply, err = c.kv.Txn(ctx).If(conditions...).Then(ops(txn.Then)...).Else(ops(txn.Else)...).Commit()
 		return err
 	})
 	if err != nil {

@@ -3,12 +3,10 @@ package etcdlock
 import (
 	"context"
 	"fmt"
-	"slices"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/lock"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // join attaches a ticket to the shared session or, if the request asks for a TTL
@@ -91,8 +89,15 @@ func (l *Locker) register(s *session) bool {
 		l.mu.Unlock()
 		return false
 	}
-	ended := slicex.Filter(l.sessions, func(old *session) bool { return old.grant.Err() != nil })
-	l.sessions = append(slicex.Filter(l.sessions, func(old *session) bool { return !slices.Contains(ended, old) }), s)
+	var live, ended []*session
+	for _, old := range l.sessions {
+		if old.grant.Err() == nil {
+			live = append(live, old)
+		} else {
+			ended = append(ended, old)
+		}
+	}
+	l.sessions = append(live, s)
 	l.mu.Unlock()
 	for _, old := range ended {
 		old.watchdog.Stop()

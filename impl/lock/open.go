@@ -12,7 +12,6 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 )
 
@@ -85,7 +84,11 @@ func Open(ctx context.Context, rawURL string) (Client, error) {
 
 // oneLine joins the lines of a driver's error.
 func oneLine(text string) string {
-	return strings.Join(slicex.Map(strings.Split(text, "\n"), strings.TrimSpace), " ")
+	lines := strings.Split(text, "\n")
+	for i, line := range lines {
+		lines[i] = strings.TrimSpace(line)
+	}
+	return strings.Join(lines, " ")
 }
 
 func open(ctx context.Context, a Address) (Client, error) {

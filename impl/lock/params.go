@@ -8,7 +8,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 )
 
@@ -53,7 +52,12 @@ func (p *Params) read(name string) (found param, given bool) {
 		p.known = append(p.known, name)
 		p.Ignore(p.aliases[name]...)
 	}
-	all := slicex.Filter(p.given, func(g param) bool { return g.name == name || slices.Contains(p.aliases[name], g.name) })
+	var all []param
+	for _, g := range p.given {
+		if g.name == name || slices.Contains(p.aliases[name], g.name) {
+			all = append(all, g)
+		}
+	}
 	switch {
 	case len(all) == 0:
 		return param{}, false

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"go.uber.org/goleak"
@@ -297,35 +298,39 @@ func TestPanicOfATaskIsAnError(t *testing.T) {
 }
 
 func TestTaskThatBlocksOutsideTheKernelIsReported(t *testing.T) {
-	k := New(1, Limits{Stall: 20 * time.Millisecond})
-	release := make(chan struct{})
-	k.NewProcess("A").Go("main", func() { blockOutside(release) })
-	err := k.Run(t.Context())
-	var stall *StallError
-	if !errors.As(err, &stall) || stall.Task != "task main of A" || !strings.HasPrefix(stall.Place, "sim/kernel.blockOutside (kernel_test.go:") {
-		t.Errorf("got %v", err)
-	}
-	close(release) // so that no goroutine is left behind
-	k.Close()
+	synctest.Test(t, func(t *testing.T) {
+		k := New(1, Limits{Stall: 20 * time.Millisecond})
+		release := make(chan struct{})
+		k.NewProcess("A").Go("main", func() { blockOutside(release) })
+		err := k.Run(t.Context())
+		var stall *StallError
+		if !errors.As(err, &stall) || stall.Task != "task main of A" || !strings.HasPrefix(stall.Place, "sim/kernel.blockOutside (kernel_test.go:") {
+			t.Errorf("got %v", err)
+		}
+		close(release) // so that no goroutine is left behind
+		k.Close()
+	})
 }
 
 func TestClose_deferredCallBlocks(t *testing.T) {
-	k := New(1, Limits{})
-	release := make(chan struct{})
-	defer close(release)
-	p := k.NewProcess("A")
-	p.Go("main", func() {
-		defer blockOutside(release)
-		_ = p.Clock().NewEvent().Wait(bg, clock.NoLimit)
+	synctest.Test(t, func(t *testing.T) {
+		k := New(1, Limits{})
+		release := make(chan struct{})
+		defer close(release)
+		p := k.NewProcess("A")
+		p.Go("main", func() {
+			defer blockOutside(release)
+			_ = p.Clock().NewEvent().Wait(bg, clock.NoLimit)
+		})
+		if err := k.Run(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		k.limits.Stall = 20 * time.Millisecond
+		k.Close()
+		if _, ok := errors.AsType[*StallError](k.Stalled()); !ok {
+			t.Errorf("Stalled() = %v", k.Stalled())
+		}
 	})
-	if err := k.Run(t.Context()); err != nil {
-		t.Fatal(err)
-	}
-	k.limits.Stall = 20 * time.Millisecond
-	k.Close()
-	if _, ok := errors.AsType[*StallError](k.Stalled()); !ok {
-		t.Errorf("Stalled() = %v", k.Stalled())
-	}
 }
 
 func blockOutside(c chan struct{}) { <-c }

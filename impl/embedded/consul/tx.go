@@ -7,8 +7,6 @@ import (
 	"strings"
 
 	"github.com/hashicorp/consul/api"
-
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // tx is a pending entry of the log: writes on top of the Store that commit atomically.
@@ -38,9 +36,15 @@ func (t *tx) get(key string) *api.KVPair {
 // list returns the entries whose keys start with prefix, in the order of keys. It is never nil.
 func (t *tx) list(prefix string) api.KVPairs {
 	keys := slices.AppendSeq(slices.Collect(maps.Keys(t.s.kv)), maps.Keys(t.writes))
-	keys = slicex.Filter(keys, func(key string) bool { return strings.HasPrefix(key, prefix) && t.get(key) != nil })
+	keys = slices.DeleteFunc(keys, func(key string) bool { return !strings.HasPrefix(key, prefix) })
 	slices.Sort(keys)
-	return append(api.KVPairs{}, slicex.Map(slices.Compact(keys), t.get)...)
+	entries := api.KVPairs{}
+	for _, key := range slices.Compact(keys) {
+		if entry := t.get(key); entry != nil {
+			entries = append(entries, entry)
+		}
+	}
+	return entries
 }
 
 // put stores e with new indexes. A write that changes nothing keeps its ModifyIndex.

@@ -182,9 +182,17 @@ func readText(ctx context.Context, conn *sql.Conn, statement string, args []any)
 	defer rows.Close()
 	columns, err := rows.Columns()
 	for err == nil && rows.Next() {
-		dest := slicex.Map(columns, func(string) any { return new(sql.NullString) })
+		values := make([]sql.NullString, len(columns))
+		dest := make([]any, len(columns))
+		for i := range values {
+			dest[i] = &values[i]
+		}
 		err = rows.Scan(dest...)
-		all = append(all, slicex.Map(dest, func(d any) string { return d.(*sql.NullString).String }))
+		row := make([]string, len(columns))
+		for i, value := range values {
+			row[i] = value.String
+		}
+		all = append(all, row)
 	}
 	return all, cmp.Or(err, rows.Err())
 }

@@ -87,7 +87,8 @@ func (s *steps) grant(lock string, l line) {
 // lockOf returns the lock of a client's nth step with a verb.
 func (s *steps) lockOf(client, verb string, nth int) string {
 	var on script.Value
-	if same := slicex.Filter(s.scripts[client], func(st script.Step) bool { return st.Verb.Text == verb }); nth <= len(same) {
+	same := slicex.Filter(s.scripts[client], func(st script.Step) bool { return st.Verb.Text == verb })
+	if nth <= len(same) {
 		on, _ = same[nth-1].Option("on")
 	}
 	return cmp.Or(on.Text, s.mainLock)

@@ -6,8 +6,6 @@ import (
 	"maps"
 	"slices"
 	"time"
-
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // Node is a snapshot of a node.
@@ -21,10 +19,12 @@ type Node struct {
 func (m *Machine) Tree() []Node {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	return slicex.Map(slices.Sorted(maps.Keys(m.nodes)), func(path string) Node {
+	var tree []Node
+	for _, path := range slices.Sorted(maps.Keys(m.nodes)) {
 		n := m.nodes[path]
-		return Node{Path: path, Data: bytes.Clone(n.data), Stat: n.fullStat()}
-	})
+		tree = append(tree, Node{Path: path, Data: bytes.Clone(n.data), Stat: n.fullStat()})
+	}
+	return tree
 }
 
 // SessionNode is a node that lives as long as a session.
