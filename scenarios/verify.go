@@ -67,10 +67,12 @@ func verifyFile(t *testing.T, file string, update bool) {
 	}
 	if update {
 		changed, err := report.Update(file)
-		if err != nil && !errors.Is(err, ErrFailing) { // the variants report failing expectations
+		switch {
+		case errors.Is(err, ErrFailing):
+			t.Error(err) // the variants say which one
+		case err != nil:
 			t.Fatal(err)
-		}
-		if changed {
+		case changed:
 			t.Log("updated", script.Printable(file))
 			report = replayFile(t, file)
 		}

@@ -116,6 +116,7 @@ func TestVerify_outsideTheCheckout(t *testing.T) {
 			"to see it: lockstep play '"+file+"' --variant del --at 403ms",
 			"--- FAIL: TestScenarios/more/late_del.scn/del", "--- PASS: TestScenarios/more/late_del.scn/safe")
 	}
+	m.want("1", false, "not updated: an expectation fails")
 	if contents(t, file) != failing {
 		t.Error("a file with a failing expectation was rewritten")
 	}

@@ -20,6 +20,9 @@
 //	github.com/lockstep-sim/lockstep/impl/lock
 //	github.com/hashicorp/consul/api
 //
+// To try it without a server, call
+// consul.Start(consul.Options{}) from impl/embedded/consul, and use its Addr().
+//
 // # Guarantees
 //
 // A mutex has one holder at a time, also among the goroutines of one locker. The locker renews

@@ -21,6 +21,9 @@
 //	github.com/lockstep-sim/lockstep/impl/lock
 //	go.etcd.io/etcd/client/v3
 //
+// To try it without a server, call
+// etcd.Start(ctx) from impl/embedded/etcd, and use its Endpoint().
+//
 // # Guarantees
 //
 // A lock has one holder at a time, also among the goroutines of one [Locker]. Waiters get it in

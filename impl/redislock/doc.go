@@ -17,6 +17,9 @@
 //	github.com/lockstep-sim/lockstep/impl/lock
 //	github.com/redis/go-redis/v9
 //
+// To try it without a server, call
+// redisd.Listen() from impl/embedded/redisd, and use its Addr().
+//
 // # Guarantees
 //
 // A mutex has one holder at a time, as long as Redis keeps its data. Only that holder can renew

@@ -19,6 +19,9 @@
 // [Open] connects and returns a mutex, which its owner can re-enter. [New], [NewReadWrite] and
 // [NewSemaphore] take a connection from zkconn.Dial, which several locks can share.
 //
+// To try it without a server, call
+// zk.Listen(zk.Options{}) from impl/embedded/zk, and use its Addr().
+//
 // # Guarantees
 //
 // A mutex has one holder at a time. Waiters get it in the order in which their requests reached

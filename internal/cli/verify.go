@@ -70,7 +70,7 @@ func targets(args []string, update bool) (out []string, problems []error, err er
 		if !scenarios.IsFile(arg) {
 			id, err := library.Resolve(arg)
 			if err != nil {
-				return nil, nil, err
+				return nil, nil, fmt.Errorf("%w (no file or folder has that name)", err)
 			}
 			if update {
 				return nil, nil, fmt.Errorf("--update needs files or folders: %s is embedded and cannot be rewritten", id)
@@ -163,6 +163,9 @@ func (v *verification) failures(report *scenarios.Report, name string) error {
 	for _, f := range report.Failures {
 		lines = append(lines, f.String(), "  to see it: "+f.Command(name))
 		variants[f.Variant] = true
+	}
+	if v.update {
+		lines = append(lines, scenarios.ErrFailing.Error())
 	}
 	v.failed++
 	v.failedVariants += len(variants)

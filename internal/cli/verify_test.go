@@ -152,9 +152,7 @@ func TestUpdateLeavesFilesAloneThatCannotBeRecorded(t *testing.T) {
 	if err != nil || len(entries) != 4 {
 		t.Errorf("something was left behind: %v, %v", entries, err)
 	}
-	if got := lockstep("verify", "--update", "failing.scn"); got.status != statusDiffers {
-		t.Errorf("%+v", got)
-	}
+	wantOutput(t, "verify --update failing.scn", statusDiffers, "not updated: an expectation fails")
 }
 
 func TestVerify_notice(t *testing.T) {

@@ -89,7 +89,7 @@ func isFence(text string) bool { return strings.TrimRight(text, " \t") == fence 
 
 func (p *parser) trace(src source) {
 	c := src.cursor(p)
-	variant := c.use(useVariant)
+	variant := c.word("a variant")
 	c.finish()
 	p.scn.Goldens = append(p.scn.Goldens, Golden{Variant: variant, Lines: src.body})
 }

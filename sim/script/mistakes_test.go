@@ -211,7 +211,7 @@ func TestMistakesInOneLine(t *testing.T) {
 
 		{"trace one", `13:1: a line ---- has to follow the trace line`},
 		{"trace one\n----\nmore", `12:1: the trace is not closed by a line ----`},
-		{"trace three\n----\n----", `12:7: unknown variant "three": known: one, two`},
+		{"trace three\n----\n----", `12:7: there is no variant "three": rename this trace, or delete it up to its second ----`},
 		{"trace one\n----\n----\ntrace one\n----\n----", `15:7: variant "one" has a second trace`},
 		{"trace two\n----\n----\ntrace one\n----\n----", `15:7: the traces have to stand in the order of the variants: one, two`},
 		{"trace one\n----\n----\nmark m at 5s", `15:1: only traces can follow a trace: move this line up`},

@@ -210,7 +210,11 @@ func (p *parser) goldens() {
 	for _, g := range p.scn.Goldens {
 		i := slices.Index(order, g.Variant.Text)
 		switch {
-		case i < 0: // not known, which is reported where that is checked
+		case i < 0:
+			if p.parsed("variant", "trace") {
+				p.fail(g.Variant.Pos, "there is no variant %q: rename this trace, or delete it up to its second %s",
+					g.Variant.Text, fence)
+			}
 		case i == last:
 			p.fail(g.Variant.Pos, "variant %q has a second trace", g.Variant.Text)
 		case i < last:
