@@ -147,7 +147,7 @@ func TestWrongUsage(t *testing.T) {
 		{"run mine.scn", "mine.scn: no such file or directory"},
 		{"verify mine.scn", "mine.scn: no such file or directory"},
 		{"verify .", ".: no .scn file in this folder or below"},
-		{"verify redis/O2", `no scenario "redis/O2": did you mean "redis/02-del-mis-delete"?`},
+		{"verify redis/O2", `no such file or folder, and no scenario "redis/O2": did you mean "redis/02-del-mis-delete"?`},
 		{"verify --update", "--update needs files or folders: the embedded scenarios cannot be rewritten"},
 		{"verify --update redis/02", "--update needs files or folders: redis/02-del-mis-delete is embedded and cannot be rewritten"},
 		{"run redis/02 --seed -1", `--seed: "-1" is not a whole number from 0 to 2^64-1`},

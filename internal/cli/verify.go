@@ -70,7 +70,7 @@ func targets(args []string, update bool) (out []string, problems []error, err er
 		if !scenarios.IsFile(arg) {
 			id, err := library.Resolve(arg)
 			if err != nil {
-				return nil, nil, fmt.Errorf("%w (no file or folder has that name)", err)
+				return nil, nil, fmt.Errorf("no such file or folder, and %w", err)
 			}
 			if update {
 				return nil, nil, fmt.Errorf("--update needs files or folders: %s is embedded and cannot be rewritten", id)
