@@ -31,10 +31,10 @@ const (
 	maxLines     = 160
 )
 
-// each runs a test for every embedded scenario, in parallel.
+// each runs a test for a sample of the embedded scenarios, in parallel. TestLessons always replays all of them.
 func each(t *testing.T, test func(*testing.T, *script.Scenario)) {
 	t.Helper()
-	for _, id := range scenarios.List() {
+	for _, id := range sweep.Sample(scenarios.List()) {
 		t.Run(id, func(t *testing.T) {
 			t.Parallel()
 			sc, err := scenarios.Load(id)

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/tui"
@@ -40,6 +41,7 @@ func TestStart_previewsSpoilNoDuel(t *testing.T) {
 }
 
 func TestApproaches_enterLeadsToEachLock(t *testing.T) {
+	sweep.Only(t)
 	a := newcomer(t)
 	screentest.Press(a, "p")
 	for _, approach := range catalog.ApproachesOf(a.Library) {

@@ -9,6 +9,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/tui"
@@ -114,8 +115,11 @@ func TestDial_messagesShareALine(t *testing.T) {
 
 // It takes every wrong patch, turns every dial to every position, and steps through each of those runs.
 func TestDuels_nothingIsCutOrJumps(t *testing.T) {
-	lib := library.New(nil)
-	for _, id := range lessonIDs(lib) {
+	lib, ids := library.New(nil), []string{delLesson}
+	if sweep.Wanted() {
+		ids = lessonIDs(lib)
+	}
+	for _, id := range ids {
 		if catalog.LegsOf(lib, id) == nil {
 			continue
 		}

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/tui"
@@ -30,6 +31,7 @@ func taughtIn(t *testing.T, a *screen.App) (kinds []layout.Kind) {
 }
 
 func TestSigns_taughtOnceInTheCourse(t *testing.T) {
+	sweep.Only(t)
 	a := newcomer(t)
 	screentest.Press(a, "enter")
 	all := taughtIn(t, a)
@@ -68,6 +70,7 @@ func TestSigns_rememberedFromAnyLesson(t *testing.T) {
 }
 
 func TestCard_keepsItsPlaceInTheCourse(t *testing.T) {
+	sweep.Only(t)
 	for i, size := range [][2]int{{80, 24}, {120, 40}, {80, 24}, {120, 40}} {
 		a, want := newcomer(t), [2]int{}
 		if i >= 2 {

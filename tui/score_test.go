@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/tui/internal/progress"
@@ -57,6 +58,7 @@ func TestScore_firstAnswersAndWhatToSeeAgain(t *testing.T) {
 // Each file is that of a learner who finished a release's course. Most of the 30 questions of 01572ea9
 // are no longer asked, and must not keep their lessons on the list for ever.
 func TestScore_releasedProgress(t *testing.T) {
+	sweep.Only(t)
 	for file, want := range map[string]progress.Score{
 		"01572ea9/course-progress.json": {Right: 10, Answered: 30, Wrong: 20},
 		"4ddd3021/progress.json":        {Right: 4, Answered: 7, Wrong: 2, Broke: 10},

@@ -10,6 +10,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/search"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/sim/story"
 )
 
@@ -79,6 +80,7 @@ func TestOpen_measuresTheTTL(t *testing.T) {
 }
 
 func TestSearch_judgesUnusualLocks(t *testing.T) {
+	sweep.Only(t)
 	for name, c := range map[string]struct {
 		host            *host
 		invariant, says string // of the defect, or none

@@ -71,6 +71,9 @@ func replayAll(t *testing.T, files fs.FS, pattern string) {
 	}
 	for _, name := range names {
 		t.Run(name, func(t *testing.T) {
+			if strings.Contains(name, "herd") { // a thousand clients
+				sweep.Only(t)
+			}
 			t.Parallel()
 			text, err := fs.ReadFile(files, name)
 			must(t, err)

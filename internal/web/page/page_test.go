@@ -107,10 +107,8 @@ func TestWrite_sizeOfCode(t *testing.T) {
 
 // Without sweeps, it measures the lessons with the largest duels.
 func TestWrite_sizeOfLessons(t *testing.T) {
-	ids, total := []string{failover, herd}, 0
-	if sweep.Wanted() {
-		ids = lessonIDs()
-	}
+	sweep.Only(t)
+	ids, total := lessonIDs(), 0
 	for _, id := range ids {
 		html := string(lessonPage(t, id, Options{}))
 		if t.Logf("%s has %d bytes, %d gzipped", id, len(html), gzipped(html)); len(html) > 1_000_000 {
@@ -118,7 +116,7 @@ func TestWrite_sizeOfLessons(t *testing.T) {
 		}
 		total += len(html)
 	}
-	if mean := total / len(ids); sweep.Wanted() && mean > 375_000 {
+	if mean := total / len(ids); mean > 375_000 {
 		t.Errorf("a page has %d bytes on average; the limit is 375 KB", mean)
 	}
 }
