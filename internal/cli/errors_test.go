@@ -35,7 +35,7 @@ func TestErrorsStayOnOneLine(t *testing.T) {
 		{[]string{"run", "failing" + odd + ".scn", "--variant", odd}, `"failing` + quoted[1:] + `.scn" has no variant ` + quoted + `", it has: del, script`},
 		{[]string{"run", "redis/02", "--set", odd + "=1"}, `--set: ` + quoted + `=1" has a character that no parameter has`},
 		{[]string{"run", "redis/02", "--set", odd}, `--set: ` + quoted + `" is not of the form name=value`},
-		{[]string{"verify", odd + ".txt"}, `no scenario ` + quoted + `.txt"`},
+		{[]string{"verify", odd + ".txt"}, `no such file or folder, and no scenario ` + quoted + `.txt"`},
 	} {
 		got := lockstep(tt.args...)
 		first, rest, _ := strings.Cut(got.stderr, "\n")
