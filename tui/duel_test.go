@@ -83,6 +83,7 @@ func patchKeys(d *catalog.Duel) (right, wrong string) {
 }
 
 func TestDuel_score(t *testing.T) {
+	sweep.Only(t)
 	for keys, want := range map[string]progress.Score{
 		"G":                              {Broke: 1},
 		"right":                          {},
@@ -231,6 +232,7 @@ func TestDuel_keepsTheCodeInView(t *testing.T) {
 }
 
 func TestDuel_everySizeInASCII(t *testing.T) {
+	sweep.Only(t)
 	a := tui.NewApp(t.Context(), library.New(nil), tui.Options{ASCII: true})
 	for _, size := range [][2]int{{40, 12}, {56, 16}, {60, 40}, {200, 50}} {
 		for _, id := range []string{crashLesson, delLesson} {

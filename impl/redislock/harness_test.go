@@ -345,3 +345,19 @@ func requestName(cmd redis.Cmder) string {
 	}
 	return name
 }
+
+// The tests' wrappers embed these interfaces. For each type that embeds a whole go-redis client,
+// Go generates over a thousand methods, which takes seconds.
+type (
+	singleClient interface {
+		redislock.Client
+		Options() *redis.Options
+	}
+	ringClient interface {
+		redislock.Client
+		GetShardClientForKey(key string) (*redis.Client, error)
+		GetShardClients() []*redis.Client
+		SetAddrs(addrs map[string]string)
+		Close() error
+	}
+)

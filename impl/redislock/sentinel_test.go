@@ -56,7 +56,7 @@ func TestAcquire_plannedFailover(t *testing.T) {
 }
 
 // failoverLike passes for a client that follows sentinels.
-type failoverLike struct{ *redis.Client }
+type failoverLike struct{ singleClient }
 
 func (failoverLike) Options() *redis.Options { return &redis.Options{Addr: "FailoverClient"} }
 

@@ -21,7 +21,7 @@ import (
 
 // radio is a client whose subscriber connections can have faults.
 type radio struct {
-	*redis.Client
+	singleClient
 	subscriber *redis.Client
 	wire       *wire
 	dials      atomic.Int32
@@ -32,7 +32,7 @@ type radio struct {
 
 func (s *store) radio() (*redislock.Mutex, *radio) {
 	r := &radio{}
-	r.Client, r.wire = s.client()
+	r.singleClient, r.wire = s.client()
 	o := s.options()
 	dial := o.Dialer
 	o.Dialer = func(ctx context.Context, network, addr string) (net.Conn, error) {
@@ -233,7 +233,7 @@ func (all nodes) ring() *redis.Ring {
 
 func TestAcquire_ring(t *testing.T) {
 	fiveInVirtualTime(t, func(t *testing.T, all nodes) {
-		for _, rdb := range []redislock.Client{all.ring(), struct{ *redis.Ring }{all.ring()}} {
+		for _, rdb := range []redislock.Client{all.ring(), struct{ ringClient }{all.ring()}} {
 			m, _ := redislock.New(rdb, redislock.Config{Fencing: true})
 			for range 2 { // the second round's subscriptions linger
 				handOverMany(t, m, 8)
@@ -250,11 +250,11 @@ func TestAcquire_ring(t *testing.T) {
 }
 
 // closingRing is closed just before it subscribes, which makes go-redis panic.
-type closingRing struct{ *redis.Ring }
+type closingRing struct{ ringClient }
 
 func (r closingRing) Subscribe(ctx context.Context, channels ...string) *redis.PubSub {
 	_ = r.Close()
-	return r.Ring.Subscribe(ctx, channels...)
+	return r.ringClient.Subscribe(ctx, channels...)
 }
 
 func TestAcquire_ringIsClosed(t *testing.T) {

@@ -158,7 +158,7 @@ func TestWaitingGoesOnWithoutASubscription(t *testing.T) {
 
 // deaf is a client whose subscriptions never get a connection.
 type deaf struct {
-	*redis.Client
+	singleClient
 	s *store
 }
 

@@ -26,9 +26,7 @@ var (
 
 // sample lists the lessons of a plain "go test": those whose requests are the easiest to mistake.
 var sample = []string{
-	"why/03", "redis/02", "redis/08", "redis/20", "redis/22", "redis/26", "fencing/01", "zookeeper/08",
-	"etcd/03", "etcd/04", "etcd/07", "etcd/10", "consul/02", "database/05",
-	"why/05", "redis/10", "redis/17", "zookeeper/01", "zookeeper/10", "consul/03", "database/11", "database/14",
+	"why/03", "redis/02", "redis/20", "fencing/01", "zookeeper/08", "etcd/03", "consul/02", "database/05",
 }
 
 // Run is a recording and its picture.
