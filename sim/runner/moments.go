@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/sim/internal/stage"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -23,7 +22,7 @@ func (x *execution) momentOf(t *trace.Trace, s *script.Subject) time.Duration {
 func (x *execution) stepOf(t *trace.Trace, s *script.Subject) int {
 	switch s.Name {
 	case "step":
-		r := x.nthResult(s, func(r *stage.StepResult) bool { return r.Verb == s.Verb })
+		r := x.nthStep(s)
 		if r == nil {
 			return 0
 		}
@@ -32,7 +31,7 @@ func (x *execution) stepOf(t *trace.Trace, s *script.Subject) int {
 		}
 		return r.Last
 	case "token":
-		if r := x.nthResult(s, func(r *stage.StepResult) bool { return r.Lease != nil }); r != nil {
+		if r := x.nthGrant(s); r != nil {
 			return r.Last
 		}
 	case "sends":

@@ -119,8 +119,18 @@ func (x *execution) nthResult(s *script.Subject, matches func(*stage.StepResult)
 	return nil
 }
 
+// nthStep returns the client's Nth step with the subject's verb, or nil.
+func (x *execution) nthStep(s *script.Subject) *stage.StepResult {
+	return x.nthResult(s, func(r *stage.StepResult) bool { return r.Verb == s.Verb })
+}
+
+// nthGrant returns the client's Nth step that got a lease, or nil.
+func (x *execution) nthGrant(s *script.Subject) *stage.StepResult {
+	return x.nthResult(s, func(r *stage.StepResult) bool { return r.Lease != nil })
+}
+
 func (x *execution) observeStep(t *trace.Trace, s *script.Subject) observed {
-	r := x.nthResult(s, func(r *stage.StepResult) bool { return r.Verb == s.Verb })
+	r := x.nthStep(s)
 	if r == nil {
 		return word("waiting") // an earlier step has not ended
 	}
@@ -179,7 +189,7 @@ func (x *execution) observeSends(t *trace.Trace, s *script.Subject) observed {
 }
 
 func (x *execution) observeToken(s *script.Subject) observed {
-	if r := x.nthResult(s, func(r *stage.StepResult) bool { return r.Lease != nil }); r != nil {
+	if r := x.nthGrant(s); r != nil {
 		if token, ok := r.Lease.Token(); ok {
 			return number(int64(token))
 		}
