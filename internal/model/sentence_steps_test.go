@@ -1,9 +1,10 @@
-package sentence
+package model_test
 
 import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 )
 
 func TestScript(t *testing.T) {
@@ -17,7 +18,7 @@ func TestScript(t *testing.T) {
 		"juggle 3":                          i18n.Same("juggle 3"),
 		"":                                  {},
 	} {
-		if got := Script(script); got != want {
+		if got := sentence.Script(script); got != want {
 			t.Errorf("Script(%q) = %q, want %q", script, got, want)
 		}
 	}
@@ -31,7 +32,7 @@ func TestSharedScript(t *testing.T) {
 		{"acquire · work 1s · release", "at 2s acquire · work 2s · release", "lock"},
 		{"acquire", "", ""},
 	} {
-		if got := SharedScript([]string{c.first, c.second}).En; got != c.want {
+		if got := sentence.SharedScript([]string{c.first, c.second}).En; got != c.want {
 			t.Errorf("%q and %q: got %q, want %q", c.first, c.second, got, c.want)
 		}
 	}

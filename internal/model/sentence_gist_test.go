@@ -1,4 +1,4 @@
-package sentence_test
+package model_test
 
 import (
 	"slices"
