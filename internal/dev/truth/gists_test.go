@@ -139,7 +139,7 @@ var clauses = []wording{
 // answers lists the words for the result of a request.
 var answers = []wording{
 	quoting(`refused|not mine|not the owner`,
-		`→ (\(nil\)|0$|-\d|\[0 |\[-|false|refused|'held'|'read|node (exists|has)|0 rows|no row|<nil>)|ON DUPLICATE KEY`),
+		`→ (\(nil\)|0$|-\d|\[0 |\[-|false|refused|'held'|'shared'|'read|node (exists|has)|0 rows|no row|<nil>)|ON DUPLICATE KEY`),
 	quoting(`rejected`, `→ rejected`),
 	quoting(`exists`, `(?i)→ .*(exists|duplicate|unique)|if no .* → refused`),
 	quoting(`(deadlock|timeout|aborted)`, `(?i)→ error.*<1>`),

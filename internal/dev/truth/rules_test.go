@@ -197,8 +197,26 @@ func (c claim) turnedDown() bool {
 
 // refused is turnedDown, except for a call that ends because no answer came.
 func (c claim) refused() bool {
-	return c.turnedDown() && !c.unanswered() &&
+	return c.turnedDown() && (!c.unanswered() || c.countsBack()) &&
 		(c.e.Kind != trace.KindReturn || c.e.Outcome == "not-acquired")
+}
+
+// countsBack reports whether the sign's call has heard the result of its INCR, and then undoes it.
+// The refusal stands, whatever becomes of that DECR.
+func (c claim) countsBack() bool {
+	undone := false
+	for _, e := range slices.Backward(c.events[:c.e.Step]) {
+		switch {
+		case e.Actor != c.e.Actor:
+		case e.Kind == trace.KindCall:
+			return false
+		case e.Kind == trace.KindSend:
+			undone = command(e) == "DECR"
+		case e.Kind == trace.KindReceive && command(c.part(e, trace.KindExec)) == "INCR":
+			return undone
+		}
+	}
+	return false
 }
 
 // unanswered reports whether a call ends with an error of its connection.

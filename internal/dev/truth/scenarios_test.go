@@ -48,6 +48,12 @@ fault pause B at 1.004s for 15s`},
 client A: acquire; work 1s; release; acquire; work 1s
 fault crash A after ACQUIRE#2
 fault drift consul by 7ms every 1s`},
+		"clockBackAndForth": {"mysql", "kind=mysql/expiry-first", `client A: acquire; work 1s; release
+fault set-back mysql by 15s at 166ms
+fault jump mysql by 7s at 327ms`},
+		"silenceAfterRefusal": {"redis", "kind=redis/counted-permits permits=1", `client A: acquire; work 8s; release
+client B: at 1s try; release
+fault delay reply of B DECR#1 by 4s`},
 	} {
 		t.Run(name, func(t *testing.T) { checkStory(t, c.store, c.params, c.story) })
 	}

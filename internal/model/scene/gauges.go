@@ -139,6 +139,8 @@ func labelLeases(x *index, g *Gauge) {
 			continue // its label would stand under the lease that follows at once
 		case l.Expires == 0:
 			kind, labels = "never", []i18n.Text{i18n.New("no expiry", "没有过期时间")}
+		case g.drops(i):
+			continue // less than its length is left
 		case l.Renews:
 			left := Rounded(max(g.Leases[i-1].Expires-at, 0))
 			kind, labels = "renews", []i18n.Text{
@@ -181,6 +183,11 @@ func sharesLease(x *index, step int) bool {
 	return slices.ContainsFunc(e.Changes, func(c trace.KeyChange) bool {
 		return c.Owner != "" && c.Expires-e.At < c.TTL
 	})
+}
+
+// drops reports whether the ith lease is what a jump of the server's clock has left of the one before.
+func (g *Gauge) drops(i int) bool {
+	return i > 0 && g.Leases[i].Full == g.Leases[i-1].Full && g.Leases[i].Expires < g.Leases[i-1].Expires
 }
 
 // expiryFollows reports whether a lease that expires begins where the ith lease ends.
