@@ -2,6 +2,7 @@ package player
 
 import (
 	"cmp"
+	"strings"
 	"testing"
 	"time"
 
@@ -63,6 +64,14 @@ func TestWhatIf_names(t *testing.T) {
 		s.press("er enter L", "✎ longer")
 		s.press("2 v")
 		s.wantOwn("改long", "longer")
+	})
+}
+
+func TestWhatIf_nameAtItsLimit(t *testing.T) {
+	inSession(t, &fakeLab{}, func(s *session) {
+		s.press("a w enter w up up enter ctrl+u "+strings.Repeat("x", 100), "at most 80 characters")
+		s.press("enter")
+		s.wantOwn(strings.Repeat("x", 80))
 	})
 }
 

@@ -18,10 +18,21 @@ const (
 	hintGap      = 3
 )
 
+var textPromptFull = i18n.New("at most %d characters", "最多 %d 个字符")
+
+// remarkOf returns an editor's remark. It starts with the prompt's limit once that is reached.
+func (a *App) remarkOf(e Editor) string {
+	if !e.Prompt().full() {
+		return e.Remark()
+	}
+	limit := textPromptFull.With(e.Prompt().limit())
+	return i18n.Join(i18n.Same(a.Theme.Sign.Separator), limit, i18n.Same(e.Remark())).In(a.Lang)
+}
+
 // drawFooter draws the active prompt, or else a notice, a status or the hints.
 func (a *App) drawFooter(area cells.Area) {
 	if e := a.editing(); e != nil {
-		e.Prompt().draw(area, e.Remark())
+		e.Prompt().draw(area, a.remarkOf(e))
 		return
 	}
 	message := a.Notice

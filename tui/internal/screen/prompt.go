@@ -50,9 +50,14 @@ func (p *Prompt) Edit(msg tea.KeyMsg) {
 		msg = tea.KeyMsg{Type: tea.KeyDelete} // bubbles v1.0.0 would read past the end and panic
 	}
 	msg.Runes = []rune(strings.Map(plainRune, string(msg.Runes)))
-	p.input.CharLimit = cmp.Or(p.Limit, defaultPromptLimit)
+	p.input.CharLimit = p.limit()
 	p.input, _ = p.input.Update(msg) // only blinking and ctrl+v return commands
 }
+
+func (p *Prompt) limit() int { return cmp.Or(p.Limit, defaultPromptLimit) }
+
+// full reports whether further characters would be dropped.
+func (p *Prompt) full() bool { return utf8.RuneCountInString(p.Value()) >= p.limit() }
 
 // plainRune turns every space into a blank and drops the marks that reorder text.
 // The text input drops control characters itself.
