@@ -77,7 +77,7 @@ func firstBad(line string, orInvisible bool) (at int, why string) {
 
 // invisible reports whether r, which is at i in line, shows nothing.
 func invisible(line string, i int, r rune) bool {
-	return unicode.In(r, unicode.Cf, unicode.Zl, unicode.Zp) && !joinsEmoji(line, i)
+	return r > unicode.MaxASCII && unicode.In(r, unicode.Cf, unicode.Zl, unicode.Zp) && !joinsEmoji(line, i)
 }
 
 // joinsEmoji reports whether line has a zero-width joiner between two symbols at i.

@@ -3,6 +3,7 @@ package library
 import (
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -29,9 +30,24 @@ var toPlay = map[catalog.LegKind]time.Duration{
 	catalog.LegAttack: 20 * time.Second, catalog.LegMend: 25 * time.Second, catalog.LegFix: 10 * time.Second,
 }
 
-// Minutes implements [catalog.Timed]. It reads the English text and runs nothing. A narration
-// that several variants share counts once, since a later one opens where it begins to differ.
+// estimates caches the lessons' minutes, which the start screen and every ending show.
+var estimates sync.Map // ID → int
+
+// Minutes implements [catalog.Timed].
 func (l *Library) Minutes(id string) int {
+	if l.Watches(id) || outlines()[id] == nil {
+		return 0
+	}
+	minutes, ok := estimates.Load(id)
+	if !ok {
+		minutes, _ = estimates.LoadOrStore(id, estimateMinutes(id))
+	}
+	return minutes.(int)
+}
+
+// estimateMinutes reads a built-in lesson's English text and runs nothing. A narration that
+// several variants share counts once, since a later one opens where it begins to differ.
+func estimateMinutes(id string) int {
 	text, err := lessons.Load(id, i18n.English)
 	if err != nil {
 		return 0
@@ -42,7 +58,7 @@ func (l *Library) Minutes(id string) int {
 	}
 	total := reading(text.Question) + reading(text.Section("remember")) + forTheEnd
 	told := map[string]bool{}
-	legs, variants := l.Legs(id), route.Of(cachedLesson(id, i18n.English))
+	legs, variants := duel.Legs(id), route.Of(cachedLesson(id, i18n.English))
 	if !route.HasVariants(legs) {
 		variants = nil
 	}

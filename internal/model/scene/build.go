@@ -1,7 +1,6 @@
 package scene
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -88,9 +87,6 @@ func OfRecording(rec *catalog.Recording, tl *timeline.Timeline, keep ...int) (*R
 	}
 	r.addRowLanes(tokenRows(x), append(locks, gapRows(x)...))
 
-	known := map[string]int{}
-	for step, h := range headlinesOf(x, evidence{past, about, renewals, likes.uncommitted, r.Keys, r.Contents}) {
-		r.Steps[step].Headline = intern(&r.Headlines, known, fmt.Sprint(h), h)
-	}
+	r.addHeadlines(x, evidence{past, about, renewals, likes.uncommitted, r.Keys, r.Contents})
 	return r, nil
 }

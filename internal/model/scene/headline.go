@@ -1,6 +1,8 @@
 package scene
 
 import (
+	"fmt"
+	"reflect"
 	"slices"
 	"time"
 
@@ -95,13 +97,16 @@ type moment struct {
 	step int
 }
 
-// headlinesOf returns the headline of each step.
-func headlinesOf(x *index, known evidence) []Headline {
-	headlines := make([]Headline, len(x.events))
+// addHeadlines gives each step its headline. Equal headlines are stored once.
+func (r *Run) addHeadlines(x *index, known evidence) {
+	stored, current := map[string]int{}, None
 	for step, now := range x.replay() {
-		headlines[step] = headline(moment{now, &known, step})
+		h := headline(moment{now, &known, step})
+		if current == None || !reflect.DeepEqual(h, r.Headlines[current]) { // most steps keep the headline
+			current = intern(&r.Headlines, stored, fmt.Sprint(h), h)
+		}
+		r.Steps[step].Headline = current
 	}
-	return headlines
 }
 
 func headline(m moment) (h Headline) {

@@ -17,10 +17,17 @@ func lanesOf(x *index, plans map[string]string, renewals renewals, paths []Path)
 			Side: sidesOf(x, i), Value: valuesOf(x, i),
 		}
 	}
+	worded := make([]activity, len(lanes)) // an action lasts for many steps, and is worded once
 	for step, now := range x.replay() {
 		for i, head := range x.lanes {
-			if head.actor != None {
-				lanes[i].follow(step, now, head.actor, renewals)
+			if head.actor == None {
+				continue
+			}
+			lanes[i].follow(step, now, head.actor, renewals)
+			if a := activityOf(&now.world.Actors[head.actor]); a != worded[i] {
+				worded[i] = a
+				lanes[i].Verb.Set(step, Plain(a.verb))
+				lanes[i].Doing.Set(step, script(a.text))
 			}
 		}
 	}
@@ -35,10 +42,7 @@ func lanesOf(x *index, plans map[string]string, renewals renewals, paths []Path)
 // follow records the state of the lane's actor after a step.
 func (l *Lane) follow(step int, now *Present, actor int, renewals renewals) {
 	a := &now.world.Actors[actor]
-	verb, doing := action(a)
 	l.Status.Set(step, now.status(actor))
-	l.Verb.Set(step, Plain(verb))
-	l.Doing.Set(step, script(doing))
 	l.State.Set(step, halted(a.State))
 	l.Until.Set(step, millis(renewals.deadline(a, now.world.Step)))
 	l.Has.Set(step, has(now.timeline, now.world.Step, actor))
@@ -104,19 +108,21 @@ func primaryOf(x *index) (lanes Track[int]) {
 	return lanes
 }
 
-// action returns the verb of a client's action, and its text. The text is empty for taking
-// or releasing an ordinary lock, which the status and the lock line show, and for an action
-// that its tags spell out.
-func action(a *trace.ActorView) (verb, text string) {
+// activity is a client's action as its script writes it.
+type activity struct{ verb, text string }
+
+// activityOf returns a client's action. Its text is empty for taking or releasing an ordinary lock,
+// which the status and the lock line show, and for an action that its tags spell out.
+func activityOf(a *trace.ActorView) activity {
 	if a.Gone() || a.Action == nil {
-		return "", ""
+		return activity{}
 	}
-	verb = a.Action.Verb
+	verb := a.Action.Verb
 	onLock := verb == "acquire" || verb == "try" || verb == "release"
 	if onLock && !namesMode(*a.Action) || verb == "lock-and-like" {
-		return verb, ""
+		return activity{verb: verb}
 	}
-	return verb, a.Doing
+	return activity{verb, a.Doing}
 }
 
 // has words a server's holding unless the lock line shows it already.
