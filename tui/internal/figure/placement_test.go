@@ -105,7 +105,12 @@ func touches(p *painter, m mark) bool {
 		}
 	}
 	top, end := p.rows.top[s.lane], p.rows.end[s.lane]
-	if s.to != scene.None && s.Shape != layout.CellText { // its arrow may run behind a line
+	// The arrow of a late request is the end of its path, which is another sign.
+	arrives := func(path *sign) bool {
+		return path.Shape == layout.CellPath && path.End == s.Step && path.lane == s.lane && path.to == s.to
+	}
+	hasArrow := s.Shape != layout.CellText || slices.ContainsFunc(p.signs, arrives)
+	if s.to != scene.None && hasArrow { // it may run behind a line
 		top, end = min(top, p.rows.top[s.to]), max(end, p.rows.end[s.to])
 	}
 	return around.Overlaps(image.Rect(p.xOf(s), top, p.x(s.End)+1, end))
