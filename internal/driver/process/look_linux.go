@@ -87,6 +87,11 @@ func (t *tree) state(th *thread) (state byte, fields []byte) {
 	return gone, nil
 }
 
+func (t *tree) sleeps(th *thread) bool {
+	state, _ := t.state(th)
+	return state == 'S'
+}
+
 // The numbers of two fields of a stat file, counted from the state.
 const (
 	threadsField = 17

@@ -8,10 +8,11 @@ import (
 // limits end a step that would go on for ever.
 type limits struct {
 	cpu     time.Duration // of the driver, which load does not change
+	spin    time.Duration // CPU time after which short sleeps end; see endShortSleeps
 	waiting time.Duration // in real time, for a driver that is stopped or stuck in the kernel
 }
 
-var defaultLimits = limits{cpu: 20 * time.Second, waiting: 3 * time.Minute}
+var defaultLimits = limits{cpu: 20 * time.Second, spin: 100 * time.Millisecond, waiting: 3 * time.Minute}
 
 // budget is what one step has used.
 type budget struct {
@@ -33,11 +34,16 @@ const (
 func (p *instance) settle(b *budget) error {
 	p.page.ForgetRinger()
 	nap, unrung, yielded := p.nap, false, p.page.Rings()
+	busySince := p.tree.cpu
 	for {
 		if b.looks++; b.looks%64 == 0 {
 			if err := p.checkBudget(b); err != nil {
 				return err
 			}
+		}
+		if p.tree.cpu-busySince > p.limits.spin {
+			p.endShortSleeps()
+			busySince = p.tree.cpu
 		}
 		rings := p.page.Rings()
 		awake, quiet, err := p.tree.look()
@@ -64,6 +70,22 @@ func (p *instance) settle(b *budget) error {
 		default:
 			p.page.AwaitRing(rings, minNap)
 			b.waited += minNap
+		}
+	}
+}
+
+// endShortSleeps wakes the threads of a busy driver that sleep for less than a millisecond. A JVM
+// sleeps so while it holds a spin lock, and is never quiet once another thread wants that lock.
+func (p *instance) endShortSleeps() {
+	waiters := p.page.Waiters()
+	for i := range waiters {
+		w := &waiters[i]
+		id := w.ShortSleeper()
+		if id == 0 {
+			continue
+		}
+		if th := p.tree.find(id); th != nil && p.tree.sleeps(th) { // an earlier signal would be lost
+			w.Fire(th.pid)
 		}
 	}
 }

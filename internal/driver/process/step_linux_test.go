@@ -39,6 +39,14 @@ func TestStep_shortSleeps(t *testing.T) {
 	s.expectIdle(100 * time.Microsecond)
 }
 
+func TestStep_spinsForAThreadInAShortSleep(t *testing.T) {
+	s := ready(t)
+	s.limits.spin = time.Millisecond
+	s.expect("alarm 1000", "")      // a longer sleep must go on
+	s.expect("spinlock 25", "done") // more than the 20 sleeps that take no time
+	s.expectIdle(time.Second)
+}
+
 func TestStep_waitsUntilPastTheDeadline(t *testing.T) {
 	s := ready(t)
 	s.expect("overstay 1000", "")

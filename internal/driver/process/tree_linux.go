@@ -83,6 +83,16 @@ func (t *tree) list(p *process) error {
 	return err
 }
 
+// find returns a thread of a known process, or nil. It may be one that no look has got to yet.
+func (t *tree) find(id int) *thread {
+	if t.threads[id] == nil {
+		for _, p := range slices.Clone(t.processes) {
+			_ = t.list(p) // the next full look meets the error again
+		}
+	}
+	return t.threads[id]
+}
+
 func isGone(err error) bool { return errors.Is(err, unix.ENOENT) || errors.Is(err, unix.ESRCH) }
 
 func (t *tree) add(p *process, id int) (err error) {

@@ -117,6 +117,7 @@ type Waiter struct {
 	thread, parked atomic.Int32
 	until, cond    atomic.Int64
 	limit          [2]atomic.Int64
+	shortSleeper   atomic.Int64
 }
 
 // Thread returns the id of the waiting thread, or 0 if the entry is free.
@@ -124,6 +125,10 @@ func (w *Waiter) Thread() int { return int(w.thread.Load()) }
 
 // Until returns the end of the wait on the monotonic clock; 0 if it has none, or after [Waiter.Fire].
 func (w *Waiter) Until() time.Duration { return time.Duration(w.until.Load()) }
+
+// ShortSleeper is like [Waiter.Thread] for a sleep of less than 1 ms. It returns 0 for other waits,
+// and after [Waiter.Fire]. It may be called while the driver runs.
+func (w *Waiter) ShortSleeper() int { return int(w.shortSleeper.Load()) }
 
 // Park notes that the thread was seen asleep.
 func (w *Waiter) Park() { w.parked.Store(1) }
@@ -134,6 +139,7 @@ func (w *Waiter) Parked() bool { return w.parked.Load() != 0 && w.cond.Load() !=
 // Fire ends the wait as timed out. The thread belongs to the process pid.
 func (w *Waiter) Fire(pid int) {
 	thread := w.Thread()
+	w.shortSleeper.Store(0)
 	w.until.Store(0)
 	w.cond.Store(0)
 	w.limit[0].Store(0)
@@ -142,6 +148,7 @@ func (w *Waiter) Fire(pid int) {
 
 // Free gives back the entry of a thread that has died in its wait.
 func (w *Waiter) Free() {
+	w.shortSleeper.Store(0)
 	w.parked.Store(0)
 	w.thread.Store(0)
 }

@@ -18,6 +18,7 @@ static pthread_cond_t turns[8]; // zero is PTHREAD_COND_INITIALIZER
 static long turn = -1, laps;
 static char block[1 << 16];
 static int conn;
+static _Atomic int dozed;
 
 static long millis(clockid_t clock) {
   struct timespec t;
@@ -68,6 +69,13 @@ static void *contend(void *unused) {
   return unused;
 }
 
+// doze sleeps so many times for a microsecond, and then ends the spinning of the main thread.
+static void *doze(void *times) {
+  for (long n = (long)times; n > 0; n--) usleep(1);
+  dozed = 1;
+  return NULL;
+}
+
 // dial returns 0 if the port refuses.
 static int dial(int port) {
   struct sockaddr_in to = {.sin_family = AF_INET, .sin_port = htons(port), .sin_addr = {htonl(INADDR_LOOPBACK)}};
@@ -92,6 +100,7 @@ static void obey(const char *verb, long n) {
   ON("clocks") printf("%ld %ld\n", millis(CLOCK_MONOTONIC), millis(CLOCK_REALTIME));
   ON("alarm") start(alarm_after, n);
   ON("backoff") { while (n--) usleep(100); puts("done"); }
+  ON("spinlock") { dozed = 0; start(doze, n); while (!dozed) {} puts("done"); }
   ON("overstay") { // as Ruby sleeps
     long end = millis(CLOCK_MONOTONIC) + n;
     for (long now; (now = millis(CLOCK_MONOTONIC)) <= end;) poll(NULL, 0, end - now);

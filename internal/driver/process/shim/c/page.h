@@ -20,6 +20,8 @@ struct waiter {
   _Atomic int64_t until;  // on the monotonic clock; 0 for no limit
   void *_Atomic cond;     // the condition variable, as long as nothing has signalled it
   struct timespec limit;  // the timeout that glibc is given: decades, or none
+
+  _Atomic int64_t short_sleeper; // the thread, if its wait is a sleep of less than 1 ms; otherwise 0
 };
 
 // Why the driver cannot go on.

@@ -174,8 +174,8 @@ static void ring(int32_t thread) {
   if (atomic_exchange(&p->listening, 0)) syscall(SYS_futex, &p->bell, FUTEX_WAKE, 1);
 }
 
-// block announces a wait; cond may be NULL. Lockstep ends a wait only while all threads sleep, so
-// its signal cannot come before the thread is inside the call.
+// block announces a wait; cond may be NULL. Lockstep ends a wait only while its thread sleeps, so
+// the signal cannot come before the thread is inside the call.
 static struct wait block(int64_t until, void *cond) {
   static const struct timespec endless = {DECADES, 0};
   struct wait w = {.thread = gettid(), .limit = &endless};
@@ -209,6 +209,7 @@ static bool end(struct wait w) {
   bool expired = w.limit->tv_sec == 0;
   atomic_compare_exchange_strong(&page()->ringer, &w.thread, 0);
   if (w.entry) {
+    w.entry->short_sleeper = 0;
     w.entry->parked = false;
     w.entry->thread = 0;
   }
@@ -234,6 +235,7 @@ int clock_nanosleep(clockid_t clock, int flags, const struct timespec *t, struct
   int64_t until = absolute ? at(clock, t) : after(t);
   int saved = errno;
   struct wait w = !absolute && is_backoff(left(until)) ? block(now(CLOCK_MONOTONIC), NULL) : begin(until, NULL);
+  if (w.entry && !absolute && left(until) < MILLISECOND) w.entry->short_sleeper = w.thread;
   REAL(ppoll)(NULL, 0, w.limit, NULL);
   errno = saved;
   if (end(w)) return 0;
