@@ -59,8 +59,8 @@
 // # How it works
 //
 // A lock is a row with a name, an owner, a token and an expiry. Acquire, renew and release are one
-// autocommitted statement each. On MySQL, add interpolateParams=true to the dsn, or every statement
-// costs three requests.
+// autocommitted statement each. On MySQL, a second statement reads the token of a grant. There, add
+// interpolateParams=true to the dsn, or every statement costs three requests.
 //
 // # Read in this order
 //

@@ -40,8 +40,8 @@ func New(db *sql.DB, cfg Config) (*Mutex, error) {
 	return &Mutex{engine: sqlengine.Admin{Engine: engine}, protocol: protocol}, nil
 }
 
-// Acquire implements lock.Locker. Without contention it sends one statement; otherwise it
-// retries with backoff.
+// Acquire implements lock.Locker. Without contention it sends one statement, or two on MySQL;
+// otherwise it retries with backoff.
 //
 // A key that is empty, longer than [MaxKey] bytes, not UTF-8 or with a NUL in
 // it, and a TTL below 10 ms, is lock.ErrInvalid. Acquire waits through
@@ -56,7 +56,7 @@ func (m *Mutex) Acquire(ctx context.Context, key string, opts ...lock.Option) (l
 	return m.engine.Acquire(ctx, key, opts...)
 }
 
-// TryAcquire implements lock.Locker. It sends one statement, and retries up to three
+// TryAcquire implements lock.Locker. It asks once, and retries up to three
 // times after a busy database or a deadlock, which then is part of the error. It returns
 // lock.ErrHeld if another owner has the lock, and does not wait through an outage. See
 // Acquire for other errors.

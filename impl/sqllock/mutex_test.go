@@ -2,6 +2,7 @@ package sqllock_test
 
 import (
 	"context"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -9,6 +10,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock"
+	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
 var mutexTests = suite{
@@ -30,8 +32,11 @@ func oneStatementEach(t *testing.T, w *world) {
 	release(t, acquire(t, m)) // opens the connection; pgx prepares each statement once
 	w.Tap.Requests()
 	release(t, acquire(t, m))
-	got := w.Tap.Requests()
-	if len(got) != 2 || !strings.HasPrefix(got[0], "INSERT") || !strings.HasPrefix(got[1], "UPDATE") {
+	got, want := w.Tap.Requests(), []string{"INSERT", "UPDATE"}
+	if w.Kind() == dialect.KindMySQL {
+		want = []string{"INSERT", "SELECT", "UPDATE"}
+	}
+	if !slices.EqualFunc(got, want, strings.HasPrefix) {
 		t.Errorf("lock and unlock sent %d requests:\n%s", len(got), strings.Join(got, "\n--\n"))
 	}
 }

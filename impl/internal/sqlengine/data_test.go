@@ -19,6 +19,9 @@ var dataCases = []serverCase{
 	{"Put_longNames", mysqlFamily, longNames},
 	{"Acquire_autoIncrement", mysqlFamily, autoIncrement},
 	{"Acquire_raisedFloor", mysqlFamily, raisedFloor},
+	{"Acquire_triggerSetsColumn", mysqlFamily, triggerSetsColumn},
+	{"Acquire_auditTriggers", mysqlFamily, auditTriggers},
+	{"Acquire_autoIncrementAndAudit", mysqlFamily, func(w *world) { w.addID(); auditTriggers(w) }},
 	{"CleanUp_busyRows", everywhere, cleanUpBusyRows},
 	{"Lease_concurrentIndex", "postgres", concurrentIndex},
 	{"Lease_concurrentIndexBehindPooler", "postgres", func(w *world) {
@@ -135,8 +138,14 @@ func (w *world) wantToken(l lock.Locker, key string, want lock.Token) {
 	must(w, lease.Release(w.Context()))
 }
 
-func autoIncrement(w *world) {
-	w.alterAll("DROP PRIMARY KEY, ADD id BIGINT AUTO_INCREMENT PRIMARY KEY, ADD UNIQUE (name), AUTO_INCREMENT = 10")
+// addID gives the tables an AUTO_INCREMENT column, whose first value equals the first token.
+func (w *world) addID() {
+	w.alterAll("DROP PRIMARY KEY, ADD id BIGINT AUTO_INCREMENT PRIMARY KEY, ADD UNIQUE (name)")
+}
+
+// wantTokensToCount checks the locks that have tokens, with each way of counting rows and sending statements.
+func (w *world) wantTokensToCount() {
+	w.Helper()
 	for _, kind := range []string{table, record} {
 		for _, params := range []string{"&clientFoundRows=false", "&clientFoundRows=true", "&interpolateParams=false"} {
 			l := w.locker(kind, w.pool(params))
@@ -145,21 +154,51 @@ func autoIncrement(w *world) {
 			}
 		}
 	}
+}
+
+func (w *world) addTriggers(event, body string) {
+	for _, kind := range []string{table, record} {
+		name := w.table(kind) + "_" + strings.ReplaceAll(event, " ", "_")
+		w.exec("CREATE TRIGGER " + name + " " + event + " ON " + w.table(kind) + " FOR EACH ROW " + body)
+	}
+}
+
+func autoIncrement(w *world) {
+	w.addID()
+	w.wantTokensToCount()
 
 	// The row is taken when the reading of its token fails, so the waiter must release it.
 	deadlock := &mysql.MySQLError{Number: 1213}
-	w.b.Tap.On("LAST_INSERT_ID(token)", func(context.Context, func() error) error { return deadlock })
+	w.b.Tap.On("FOR UPDATE", func(context.Context, func() error) error { return deadlock })
 	defer w.b.Tap.Clear()
 	w.wantToken(w.locker(table, w.b.DB), "interrupted", 2)
 }
 
+// The trigger changes the row even when the lock is refused.
+func triggerSetsColumn(w *world) {
+	w.addID()
+	w.alterAll("ADD updated_at DATETIME(6)")
+	w.addTriggers("BEFORE UPDATE", "SET NEW.updated_at = NOW(6)")
+	w.wantTokensToCount()
+}
+
+func auditTriggers(w *world) {
+	audit := w.table("audit")
+	w.exec("CREATE TABLE " + audit + " (id BIGINT AUTO_INCREMENT PRIMARY KEY, name VARBINARY(255))")
+	for _, event := range []string{"AFTER INSERT", "AFTER UPDATE"} {
+		w.addTriggers(event, "INSERT INTO "+audit+" (name) VALUES (NEW.name)")
+	}
+	w.wantTokensToCount()
+}
+
 func raisedFloor(w *world) {
-	w.exec("INSERT INTO " + w.table(table) + "_floor VALUES (1, 40, 0)")
+	w.addID()
+	w.exec("INSERT INTO " + w.table(table) + "_floor VALUES (1, 500, 0)")
 	l := w.locker(table, w.b.DB)
-	w.wantToken(l, "first", 41)
+	w.wantToken(l, "first", 501)
 	w.b.Tap.Requests()
-	w.wantToken(l, "second", 41)
-	if sent := w.b.Tap.Requests(); len(sent) != 3 {
-		w.Errorf("a grant, a refusal and a release sent %q", sent)
+	w.wantToken(l, "second", 501)
+	if sent := w.b.Tap.Requests(); len(sent) != 4 {
+		w.Errorf("a grant, its token, a refusal and a release took %q", sent)
 	}
 }

@@ -58,6 +58,6 @@ func NewProtocol(db *sql.DB, c Config) (Protocol, error) {
 	}
 	return Protocol{
 		Pool: sqlengine.Pool{DB: db}, Dialect: c.Dialect, Table: sqlengine.NewTable(c.Dialect, table, table+"_floor"),
-		notify: c.Notify, knownFloor: new(atomic.Int64), cached: new(atomic.Pointer[statements]),
+		notify: c.Notify, cached: new(atomic.Pointer[statements]),
 	}, nil
 }

@@ -15,9 +15,8 @@ type Protocol struct {
 	Dialect dialect.Dialect
 	Table   *sqlengine.Table
 
-	notify     bool
-	knownFloor *atomic.Int64 // see tokenOfNewRow
-	cached     *atomic.Pointer[statements]
+	notify bool
+	cached *atomic.Pointer[statements]
 }
 
 // Grant implements sqlengine.Protocol. A refusal returns no row: an upsert whose

@@ -24,17 +24,16 @@ RETURNING token`
 	// right, so each assignment sees the new values of the earlier ones. The expiry
 	// therefore comes last, and detects a takeover by the new owner, which is unique to
 	// this grant. This also works with MariaDB's SIMULTANEOUS_ASSIGNMENT.
-	//
-	// LAST_INSERT_ID(x) returns x to the client with the result: the token of a grant, or 0
-	// for a refusal. The count of affected rows is ambiguous: with the clientFoundRows
-	// option it is 1 both for an inserted row and for an unchanged one.
 	acquireMySQL = `
 INSERT INTO {table} (name, owner, token, expires_ms)
-VALUES (?, ?, LAST_INSERT_ID(COALESCE((SELECT token FROM {floor}), 0) + 1), {now} + ?)
+VALUES (?, ?, COALESCE((SELECT token FROM {floor}), 0) + 1, {now} + ?)
 ON DUPLICATE KEY UPDATE
-token = IF(owner = '' OR expires_ms < {now}, LAST_INSERT_ID(token + 1), token + LAST_INSERT_ID(0)),
+token = IF(owner = '' OR expires_ms < {now}, token + 1, token),
 owner = IF(owner = '' OR expires_ms < {now}, ?, owner),
 expires_ms = IF(owner IN (?, '') OR expires_ms < {now}, {now} + ?, expires_ms)`
+
+	// A proxy that splits reads from writes sends FOR UPDATE to the primary.
+	readTokenMySQL = "SELECT token FROM {table} WHERE name = ? AND owner = ? FOR UPDATE"
 
 	// A renewal never shortens a lease. It always changes the row, if only by
 	// a millisecond, because MySQL counts changed rows, not found ones.
@@ -56,7 +55,7 @@ RETURNING pg_notify('{channel}', name)`
 )
 
 // statements contains the statements above for one name of the table, in one dialect.
-type statements struct{ table, acquire, renew, release string }
+type statements struct{ table, acquire, readToken, renew, release string }
 
 // statements returns the statements for the table's present name, which changes at most once.
 func (p Protocol) statements() *statements {
@@ -71,7 +70,7 @@ func (p Protocol) statements() *statements {
 	if p.notify && p.Dialect.Kind() == dialect.KindPostgres {
 		releaseText = strings.Replace(releaseNotify, "{channel}", sqlengine.Channel(p.Table.Configured()), 1)
 	}
-	s := &statements{table, p.Rewrite(acquireText), p.Rewrite(renew), p.Rewrite(releaseText)}
+	s := &statements{table, p.Rewrite(acquireText), p.Rewrite(readTokenMySQL), p.Rewrite(renew), p.Rewrite(releaseText)}
 	p.cached.Store(s)
 	return s
 }
