@@ -34,9 +34,11 @@ var whichTable = []struct{ want, rolePath, params string }{
 	{"shop    shop!   shop    shop!   shop!   shop!   shop!  ", "shop", ""},
 	{"shop    shop!   shop    shop!   shop!   shop!   shop!  ", "", "&search_path=shop"},
 	{"shop    public  shop    shop!   shop!   refused shop!  ", "", "&options=--search_path%3Dshop,public"},
-	{"locks   locks   locks   locks   locks   locks   locks  ", "", "&schema=locks"},
+	{"locks   locks!  locks   locks   locks   locks!  locks  ", `"$user", public`, "&schema=locks"},
+	{"locks   locks!  locks!  locks   locks   locks!  locks! ", "shop, public", "&schema=locks"},
+	{"locks   locks   locks!  locks   locks   locks!  locks! ", "shop", "&schema=locks"},
 	{"locks   locks   locks   locks   locks   locks   locks  ", "", "&schema=locks&search_path=locks"},
-	{"locks   locks   locks   locks   locks   locks   locks  ", "", "&schema=locks&options=--search_path%3Dshop"},
+	{"locks   locks   locks!  locks   locks   locks!  locks! ", "", "&schema=locks&options=--search_path%3Dshop"},
 	{"locks!  locks!  shop!   locks!  locks!  refused refused", "", "&schema=locks&search_path=shop"},
 	{"locks!  locks!  shop!   locks!  locks!  refused refused", "", "&schema=locks&currentSchema=shop"},
 	{"locks   locks   locks   locks   locks   locks   locks  ", "", "&table=locks.lockstep_locks&schema=shop"},
@@ -119,6 +121,45 @@ func (s shop) logged(l lock.Locker) (table, warnings string) {
 		table, warnings = entry.Table, warnings+entry.Error
 	}
 	return table, warnings
+}
+
+func TestOpen_schemaLikeAFlag(t *testing.T) {
+	withSchema := func(s shop, name string) (url string) {
+		s.exec(`CREATE SCHEMA "` + name + `"; GRANT ALL ON SCHEMA "` + name + `" TO PUBLIC`)
+		s.Cleanup(func() { s.exec(`DROP SCHEMA "` + name + `" CASCADE`) })
+		return s.url("postgres") + "&schema=" + name
+	}
+	inShop(t, map[string]func(shop){
+		"it is a name": func(s shop) {
+			for _, name := range []string{"t", "T", "1", "f", "F", "0"} {
+				url := withSchema(s, name)
+				s.wantOneLock(url, s.url("postgres")+"&table=%22"+name+"%22.lockstep_locks")
+				s.wantWarning(url, "earlier releases")
+			}
+		},
+		"there is no such schema": func(s shop) {
+			sqltest.Refused(s, s.url("postgres")+"&schema=f", "does not exist")
+			s.wantOneLock(s.url("postgres")+"&schema=t", s.url("postgres")+"&schema=0")
+			s.wantTablesIn("public")
+		},
+		"an earlier release has read it as true": func(s shop) {
+			url := withSchema(s, "t")
+			s.install("public")
+			s.install("shop") // another tenant
+			s.wantOneLock(url, s.url("postgres")+"&schema=true")
+			s.wantWarning(url, "stay in public.lockstep_locks")
+			s.install("t")
+			s.wantUnsafe(url, migration)
+		},
+	})
+}
+
+func TestOpen_temporarySchemaFirst(t *testing.T) {
+	inShop(t, map[string]func(shop){"": func(s shop) {
+		url := s.url("postgres") + "&search_path=pg_temp,public"
+		s.wantUnsafe(url, "put pg_temp last")
+		s.wantOneLock(s.url("postgres")+"&search_path=public,pg_temp", url)
+	}})
 }
 
 // The test holds the creators' advisory lock until all of them have taken their snapshots.

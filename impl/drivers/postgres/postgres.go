@@ -12,7 +12,8 @@
 //	timeout   see sqllock.Config.RequestTimeout
 //	table     name of the table
 //	schema    whether to create a missing table, true; any other value
-//	          is the schema of the table, as in Prisma's URLs
+//	          is the schema of the table, as in Prisma's URLs, and so are
+//	          t, f, 1 and 0 if the database has a schema of that name
 //	notify    whether to use LISTEN and NOTIFY for releases, true
 //	pool      most connections, 10; listening takes one more
 //
@@ -72,7 +73,15 @@ func openTable(ctx context.Context, a lock.Address) (lock.Client, error) {
 		return nil, err
 	}
 	db := sqlurl.Pool(c, a, size)
-	location, err := c.locate(ctx, db, a, settings)
+	if _, err := sqllock.New(db, settings.Lock); err != nil { // a bad setting must not create a table
+		return handle.Fail(err, db.Close)
+	}
+	named, err := namedSchema(ctx, db, a.Params)
+	if err != nil {
+		return handle.Fail(markUnsafe(err), db.Close)
+	}
+	settings.Schema = settings.Schema || named != ""
+	location, err := c.locate(ctx, db, a, settings, named)
 	if err != nil {
 		return handle.Fail(markUnsafe(err), db.Close)
 	}

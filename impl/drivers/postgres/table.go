@@ -3,6 +3,7 @@ package postgres
 import (
 	"context"
 	"database/sql"
+	"fmt"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/impl/drivers/internal/sqlurl"
@@ -11,20 +12,33 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sqllock"
 )
 
+// namedSchema returns the schema that the URL names, or "". A value such as t or 0 is a name
+// only if the database has that schema, and otherwise true or false.
+func namedSchema(ctx context.Context, db *sql.DB, p *lock.Params) (string, error) {
+	name := p.String("schema", "")
+	if !sqlengine.LooksLikeFlag(name) {
+		return sqlurl.SchemaName(p), nil
+	}
+	var exists bool
+	err := db.QueryRowContext(ctx, "SELECT to_regnamespace(quote_ident($1)) IS NOT NULL", name).Scan(&exists)
+	if !exists {
+		return "", err
+	}
+	return name, nil
+}
+
 // locate returns the schema of the URL's lock table, unless the table's name contains one.
 func (c *connector) locate(
-	ctx context.Context, db *sql.DB, a lock.Address, s sqlurl.Settings,
+	ctx context.Context, db *sql.DB, a lock.Address, s sqlurl.Settings, named string,
 ) (sqlengine.Location, error) {
-	table, named, params := s.Lock.Table, sqlurl.SchemaName(a.Params), c.hosts[0].RuntimeParams
-	if _, err := sqllock.New(db, s.Lock); err != nil { // a bad setting must not create a table
-		return sqlengine.Location{}, err
-	}
+	table, params := s.Lock.Table, c.hosts[0].RuntimeParams
 	statements, err := sqllock.Schema(s.Lock)
 	if err != nil || strings.Contains(table, ".") {
 		return sqlengine.Location{}, err
 	}
-	if named != "" && params["search_path"] == "" {
-		return sqlengine.Location{Schema: named}, c.refuseStrayTable(ctx, db, a, named, table)
+	if named != "" && params["search_path"] == "" && !sqlengine.LooksLikeFlag(named) {
+		location := sqlengine.Location{Schema: named, Warning: tableOnPath(ctx, db, named, table)}
+		return location, c.refuseStrayTable(ctx, db, a, named, table)
 	}
 	if err := verifyPath(ctx, db, askedPath(params)); err != nil {
 		return sqlengine.Location{}, err
@@ -41,4 +55,14 @@ func (c *connector) locate(
 		return sqlengine.Location{}, err
 	}
 	return location, nil
+}
+
+// tableOnPath returns a warning if the same URL without schema= leads to a table in another schema.
+func tableOnPath(ctx context.Context, db *sql.DB, named, table string) error {
+	other, err := schemaOf(ctx, db, table)
+	if err != nil || other == "" || other == named { // a user who may not read the catalogue can still lock
+		return nil
+	}
+	return fmt.Errorf("clients without schema=%s lock in %s.%s, and do not share these locks: %s, as in table=SCHEMA.%[3]s",
+		named, other, table, sqlengine.Migration)
 }

@@ -5,6 +5,8 @@ import (
 	"encoding/json"
 	"fmt"
 	"strings"
+
+	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
 // A namespace is a schema of PostgreSQL, as one session sees it.
@@ -58,6 +60,14 @@ END $lockstep$`
 // createFirst creates the first table in the session's default schema. Of several users
 // whom one search_path leads to different schemas, only the first creates it.
 func (s Schema) createFirst(ctx context.Context, all []namespace) error {
+	var target string
+	if err := s.Read(ctx, "SELECT COALESCE(current_schema()::text, '')", nil, &target); err != nil {
+		return err
+	}
+	if strings.HasPrefix(target, "pg_temp_") {
+		return fmt.Errorf("%w: the search_path begins with pg_temp, so each connection would get a temporary table %s: "+
+			"put pg_temp last, or name the table, as in table=SCHEMA.%[2]s", lock.ErrUnsafeServer, s.Tables[0])
+	}
 	var reachable []string
 	for _, n := range all {
 		if n.Searched || n.Personal {

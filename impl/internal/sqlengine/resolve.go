@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
@@ -76,8 +77,13 @@ func (s Schema) Resolve(ctx context.Context, named string, create bool) (Locatio
 	return location, err
 }
 
+// LooksLikeFlag reports whether a value of schema= is one of t, T, 1, f, F and 0. Releases 1 to 5
+// read these as true or false, even if a schema has that name.
+func LooksLikeFlag(schema string) bool { return len(schema) == 1 && strings.Contains("tT1fF0", schema) }
+
 // choose picks the schema whose table is on the search_path, or else the named one. An existing
-// table comes first because releases 3 and 4 follow a URL's search_path in spite of its schema=.
+// table comes first because earlier releases lock there in spite of schema=, if the URL also has
+// a search_path or the name [LooksLikeFlag].
 func choose(table, named string, all []namespace) (Location, error) {
 	var onPath []string
 	chosen, usable := named, true
@@ -98,6 +104,9 @@ func choose(table, named string, all []namespace) (Location, error) {
 		}
 	}
 	overruled := named != "" && chosen != named
+	if LooksLikeFlag(named) { // clients of this URL cannot have locked in a third schema
+		namesakes = slices.DeleteFunc(namesakes, func(schema string) bool { return schema != named })
+	}
 
 	location := Location{Schema: chosen}
 	switch {
@@ -114,10 +123,10 @@ func choose(table, named string, all []namespace) (Location, error) {
 			"run GRANT USAGE ON SCHEMA %[3]s", lock.ErrUnsafeServer, table, showSchema(chosen))
 	case overruled:
 		location.Warning = fmt.Errorf("the locks stay in %s.%s in spite of schema=%s, because earlier releases "+
-			"follow this URL's search_path: give all clients table=%[1]s.%[2]s", showSchema(chosen), table, named)
+			"lock there with this URL: give all clients table=%[1]s.%[2]s", showSchema(chosen), table, named)
 	case named != "" && !namedOnPath:
-		location.Warning = fmt.Errorf("the locks are in %s.%s, but earlier releases follow this URL's search_path "+
-			"to another table, which gives two holders: give all clients the same table=", showSchema(chosen), table)
+		location.Warning = fmt.Errorf("the locks are in %s.%s, but with this URL earlier releases follow the "+
+			"search_path to another table, which gives two holders: give all clients the same table=", showSchema(chosen), table)
 	case named == "" && len(namesakes) > 0:
 		location.Warning = fmt.Errorf("there is a table %s in another schema (%s), whose clients do not share "+
 			"these locks: name the table that you mean, as in table=SCHEMA.%[1]s", table, listSchemas(namesakes))
