@@ -97,7 +97,8 @@ func (d *DB) Exec(ctx context.Context, statement string, args ...any) (changed i
 	if err := d.requireAutocommit(ctx); err != nil {
 		return 0, err
 	}
-	r, err := d.db.ExecContext(ctx, d.cfg.Dialect.Rewrite(statement, nil), args...) // the caller's statement, in no transaction
+	pool := sqlengine.Pool{DB: d.db}
+	r, err := pool.Exec(ctx, d.cfg.Dialect.Rewrite(statement, nil), args...) // the caller's statement, in no transaction
 	return sqlengine.Changed(r, err)
 }
 

@@ -55,7 +55,9 @@ func (d *DB) runOnce(ctx context.Context, w Wait, work func(context.Context, *Tx
 	}
 	committed := false
 	defer func() { // also if work panics
-		if !committed {
+		if sqlengine.ReadOnly(err) {
+			sqlengine.Discard(tx.conn) // the server rolls back
+		} else if !committed {
 			tx.rollback(ctx)
 		}
 	}()

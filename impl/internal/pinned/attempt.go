@@ -31,8 +31,13 @@ type request struct {
 	blocker atomic.Int32 // what blocked the statement when it was interrupted
 }
 
-// attempt asks for the lock on one connection, and sets c.lease if it succeeds.
+// attempt asks the primary for the lock, and sets c.lease if it succeeds.
 func (c *call) attempt(ctx context.Context, wait time.Duration) error {
+	return sqlengine.OnPrimary(ctx, c.locker.db, func() error { return c.attemptOnce(ctx, wait) })
+}
+
+// attemptOnce is attempt with the first connection that the pool gives.
+func (c *call) attemptOnce(ctx context.Context, wait time.Duration) error {
 	l := c.locker
 	s, err := l.begin(ctx, c.key, wait)
 	if err != nil {

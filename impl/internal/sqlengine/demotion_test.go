@@ -91,3 +91,52 @@ func demotionBetweenUses(w *world) {
 	}
 	w.want("InLease", err, lock.ErrNotHeld, lock.ErrSessionExpired)
 }
+
+// staleConnections is more than any locker keeps by default.
+const staleConnections = 12
+
+// goStale fills db with idle connections that refuse writes, as those to a demoted primary do.
+func (w *world) goStale(db *sql.DB) {
+	db.SetMaxIdleConns(2 * staleConnections)
+	statement := "SET SESSION TRANSACTION READ ONLY"
+	if w.postgres() {
+		statement = "SET default_transaction_read_only = on"
+	}
+	for range staleConnections {
+		conn, err := db.Conn(w.Context())
+		must(w, err)
+		defer conn.Close()
+		_, err = conn.ExecContext(w.Context(), statement)
+		must(w, err)
+	}
+}
+
+func stalePool(w *world) {
+	for _, kind := range []string{table, record, row} {
+		db := w.pool("")
+		l := w.locker(kind, db)
+		w.goStale(db)
+		lease, err := l.TryAcquire(w.Context(), w.key)
+		must(w, err)
+		if renewer, ok := lease.(lock.Renewer); ok {
+			w.goStale(db)
+			must(w, renewer.Renew(w.Context()))
+		}
+		w.goStale(db)
+		must(w, lease.Release(w.Context()))
+	}
+}
+
+// Between a demotion and the promotion, pgx finds no host that it may connect to.
+func noWritableHost(w *world) {
+	for _, kind := range kinds {
+		db := w.pool("&target_session_attrs=read-write")
+		db.SetMaxIdleConns(0)
+		l := w.locker(kind, db)
+		must(w, l.Ping(w.Context()))
+		undo := w.demote()
+		waiter := w.acquire(l).waiting("read only connection")
+		undo()
+		waiter.granted()
+	}
+}

@@ -15,9 +15,6 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
-// ErrReadOnly is the error for a server that does not accept writes.
-var ErrReadOnly = errors.New("the server is a standby or read-only; locks need the primary")
-
 // Outage reports whether a waiter should retry after err: a lost connection, a request
 // that was interrupted or got no answer, or a server that is starting, stopping, full or
 // read-only. Refusals count only once k has reached the server; before that the address
@@ -26,7 +23,7 @@ func Outage(k *lifecycle.Keeper, d dialect.Dialect, err error) bool {
 	switch {
 	case interrupted.match(err), TimedOut(err):
 		return true
-	case unavailable.match(err), readOnly(err):
+	case unavailable.match(err), ReadOnly(err):
 		return k.HasReached()
 	case d.Class(err) != dialect.Unknown:
 		return false
@@ -139,14 +136,6 @@ func (c codes) match(err error) bool {
 	state, number := codeOf(err)
 	return slices.Contains(c.numbers, number) ||
 		slices.ContainsFunc(c.states, func(prefix string) bool { return strings.HasPrefix(state, prefix) })
-}
-
-// readOnly reports whether err comes from a server that does not accept writes.
-func readOnly(err error) bool {
-	if !fromServer(err) {
-		return errors.Is(err, ErrReadOnly)
-	}
-	return writesRefused.match(err)
 }
 
 // permanent reports whether the server will give the same error next time, as for

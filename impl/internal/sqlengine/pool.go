@@ -110,7 +110,7 @@ func (p Pool) useOnce(ctx context.Context, send func(*sql.Conn) error) error {
 		return NoEffect(err)
 	}
 	defer conn.Close()
-	if err = send(conn); err != nil && readOnly(err) {
+	if err = send(conn); ReadOnly(err) {
 		Discard(conn)
 	}
 	return err

@@ -79,7 +79,7 @@ func (r *request) Renew(ctx context.Context) (bool, error) {
 func (r *request) Release(ctx context.Context) (bool, error) {
 	release := func(ctx context.Context) (bool, error) { return r.protocol.Release(ctx, r.spec) }
 	released, err := send(ctx, r.engine, r.spec, release)
-	if err != nil && r.ChangedNothing(err) && (r.engine.class(err) == dialect.Unknown || readOnly(err)) {
+	if err != nil && r.ChangedNothing(err) && r.engine.class(err) == dialect.Unknown {
 		released, err = send(ctx, r.engine, r.spec, release)
 	}
 	if released {

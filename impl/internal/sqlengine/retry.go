@@ -62,11 +62,15 @@ func send[T any](ctx context.Context, e *Engine, spec LeaseSpec, request func(co
 }
 
 // sendToTable pins the table, and then runs request with retries.
-func sendToTable[T any](ctx context.Context, e *Engine, request func(context.Context) (T, error)) (none T, _ error) {
+func sendToTable[T any](ctx context.Context, e *Engine, request func(context.Context) (T, error)) (result T, err error) {
 	if err := e.cfg.Server.Table.Pin(ctx); err != nil {
-		return none, NoEffect(err)
+		return result, NoEffect(err)
 	}
-	return Retry(ctx, e.clk, e.backoff(), maxTries, e.transient, request)
+	err = OnPrimary(ctx, e.cfg.Server.DB, func() (err error) {
+		result, err = Retry(ctx, e.clk, e.backoff(), maxTries, e.transient, request)
+		return err
+	})
+	return result, err
 }
 
 // Do runs a request that belongs to no lease, such as a clean-up. It applies the request

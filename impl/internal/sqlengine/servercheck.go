@@ -155,8 +155,7 @@ func (s Server) Check(clk clock.Clock, timeout time.Duration) lifecycle.Check {
 		}
 		ctx, cancel := clk.WithTimeout(ctx, timeout)
 		defer cancel()
-		facts, err := s.facts(ctx)
-		v := s.evaluate(facts)
+		v, err := s.verdict(ctx)
 		if err != nil || v.Refusal != nil {
 			return v, err
 		}
@@ -165,6 +164,17 @@ func (s Server) Check(clk clock.Clock, timeout time.Duration) lifecycle.Check {
 		}
 		return v, err
 	}
+}
+
+// verdict judges the primary, even if the pool has idle connections to its predecessor.
+func (s Server) verdict(ctx context.Context) (v lifecycle.Verdict, err error) {
+	_ = OnPrimary(ctx, s.DB, func() error { // the results keep its error
+		var facts []fact
+		facts, err = s.facts(ctx)
+		v = s.evaluate(facts)
+		return v.Refusal
+	})
+	return v, err
 }
 
 func (s Server) evaluate(facts []fact) (v lifecycle.Verdict) {

@@ -64,6 +64,8 @@ var settingCases = []serverCase{
 var roleCases = []serverCase{
 	{"Lease_switchover", mysqlFamily, switchover},
 	{"Lease_demotion", "postgres", demotion},
+	{"Lease_stalePool", everywhere, stalePool},
+	{"Acquire_noWritableHost", "postgres", noWritableHost},
 	{"Lease_readOnlyRole", "postgres", readOnlyRole},
 	{"InLease_demotion", "postgres", demotionBetweenUses},
 	{"Check_standby", "postgres", func(w *world) {

@@ -108,6 +108,9 @@ func (p *proxy) away() {
 	})
 }
 
+// moveTo sends new connections to another server, as a changed DNS name does.
+func (p *proxy) moveTo(server string) { p.locked(func() { p.ports[0].server = server }) }
+
 // hang holds back everything in both directions, even the end of a connection.
 func (p *proxy) hang() { p.locked(func() { p.hanging = true }) }
 
@@ -156,7 +159,9 @@ func (p *proxy) accept(port *port, listener net.Listener) {
 		if err != nil {
 			return
 		}
-		server, err := net.Dial("tcp", port.server)
+		var addr string
+		p.locked(func() { addr = port.server })
+		server, err := net.Dial("tcp", addr)
 		if err != nil {
 			client.Close()
 			continue

@@ -79,7 +79,7 @@ func (rs redisServers) store() store {
 
 func (rs redisServers) storeAt(at target) store {
 	return store{
-		at: at, stall: rs.freeze,
+		at: at, stall: rs.freeze, pair: redisPair,
 		data: map[string]planter{
 			"string": rs.plant("SET", precious),
 			"hash":   rs.plant("HSET", precious, 1),

@@ -25,21 +25,12 @@ func postgresStore(t *testing.T) store {
 	execute(t, template, textbookSchema)
 	hangUp()
 	at.Space = newDatabase(t, admin)
-	setReadOnly := func(t *testing.T, value string) {
-		execute(t, admin, "ALTER SYSTEM SET default_transaction_read_only = "+value, "SELECT pg_reload_conf()")
-		eventually(t, func() error { // a new session has the setting only after all others were signalled
-			db, hangUp, err := dialPostgres(t.Context(), at)
-			must(t, err)
-			defer hangUp()
-			return db.QueryRow("SELECT 1 WHERE current_setting('transaction_read_only') = $1", value).Scan(new(int))
-		})
-	}
 	return store{
-		at: at, stall: server.Freeze, data: inColumn(dialPostgres),
+		at: at, stall: server.Freeze, data: inColumn(dialPostgres), pair: postgresPair,
 		newSpace: func(t *testing.T) string { return newDatabase(t, admin) },
 		demote: func(t *testing.T) func() {
-			setReadOnly(t, "on")
-			return func() { setReadOnly(t, "off") }
+			setReadOnly(t, admin, at, "on")
+			return func() { setReadOnly(t, admin, at, "off") }
 		},
 		login: func(t *testing.T) (target, func()) {
 			at := at
@@ -51,26 +42,49 @@ func postgresStore(t *testing.T) store {
 	}
 }
 
-func mysqlStore(t *testing.T) store   { return mysqlStoreAt(t, realserver.MySQL(t).Addr()) }
-func mariadbStore(t *testing.T) store { return mysqlStoreAt(t, realserver.MariaDB(t).Addr()) }
+func setReadOnly(t *testing.T, admin *sql.DB, at target, value string) {
+	execute(t, admin, "ALTER SYSTEM SET default_transaction_read_only = "+value, "SELECT pg_reload_conf()")
+	eventually(t, func() error { // a new session has the setting only after all others were signalled
+		db, hangUp, err := dialPostgres(t.Context(), at)
+		must(t, err)
+		defer hangUp()
+		return db.QueryRow("SELECT 1 WHERE current_setting('transaction_read_only') = $1", value).Scan(new(int))
+	})
+}
 
-func mysqlStoreAt(t *testing.T, addr string) store {
+func mysqlStore(t *testing.T) store {
+	return mysqlStoreOf(t, func(t *testing.T) string { return realserver.MySQL(t).Addr() })
+}
+
+func mariadbStore(t *testing.T) store {
+	return mysqlStoreOf(t, func(t *testing.T) string { return realserver.MariaDB(t).Addr() })
+}
+
+// createMySQLUser creates a user whom read_only stops.
+func createMySQLUser(t *testing.T, admin *sql.DB, user string) (account string) {
+	account = user + "@'127.0.0.1'"
+	execute(t, admin, "CREATE USER "+account+" IDENTIFIED BY '"+password+"'",
+		"GRANT CREATE, INDEX, SELECT, INSERT, UPDATE, DELETE ON *.* TO "+account)
+	return account
+}
+
+func mysqlStoreOf(t *testing.T, start func(*testing.T) (addr string)) store {
+	addr := start(t)
 	admin := mariadb.admin(t, addr)
 	execute(t, admin, "SET GLOBAL max_connections = 400, max_connect_errors = 100000")
 	login := func(t *testing.T) (target, func()) {
 		at := target{Hosts: []string{addr}, User: newName(), Password: password, Space: "lockstep"}
-		account := at.User + "@'127.0.0.1'"
-		execute(t, admin, "CREATE USER "+account+" IDENTIFIED BY '"+password+"'",
-			"GRANT CREATE, INDEX, SELECT, INSERT, UPDATE, DELETE ON *.* TO "+account)
+		account := createMySQLUser(t, admin, at.User)
 		return at, func() { execute(t, admin, "ALTER USER "+account+" PASSWORD EXPIRE") }
 	}
-	at, _ := login(t) // read_only does not stop a privileged user
+	at, _ := login(t)
 	asAdmin := func(ctx context.Context, at target) (*sql.DB, func(), error) {
 		at.User, at.Password = "lockstep", "lockstep"
 		return dialMySQL(ctx, at)
 	}
 	return store{
 		at: at, login: login, data: inColumn(asAdmin),
+		pair:     func(t *testing.T) serverPair { return mysqlPair(t, start(t), start(t)) },
 		stall:    blockWrites(admin, "FLUSH TABLES WITH READ LOCK", "UNLOCK TABLES"),
 		newSpace: func(t *testing.T) string { return newDatabase(t, admin) },
 		demote: func(t *testing.T) func() {

@@ -40,6 +40,8 @@ type store struct {
 	// demote makes the server read-only. A cluster has handOver instead, which changes its leader.
 	demote   func(*testing.T) (promote func())
 	handOver func(*testing.T)
+	// pair starts two more servers, for a switchover.
+	pair func(*testing.T) serverPair
 	// login creates a user. If logsInAgain is set, expire ends its tokens and its password stays valid.
 	login       func(*testing.T) (at target, expire func())
 	logsInAgain bool

@@ -93,15 +93,23 @@ func dialPostgres(_ context.Context, at target) (*sql.DB, func(), error) {
 	params := "sslmode=disable"
 	if len(at.Hosts) > 1 {
 		params += "&connect_timeout=1" // or pgx spends all of a request's time on a silent host
+		params += "&target_session_attrs=read-write"
 	}
-	db, _, err := sqltest.Dial("postgres", at.url("postgres", params))
-	return db, func() { _ = db.Close() }, err
+	return dialSQL("postgres", at.url("postgres", params))
 }
 
 func dialMySQL(_ context.Context, at target) (*sql.DB, func(), error) {
 	dsn := fmt.Sprintf("%s:%s@tcp(%s)/%s?interpolateParams=true", at.User, at.Password, at.Hosts[0], at.Space)
-	db, _, err := sqltest.Dial("mysql", dsn)
-	return db, func() { _ = db.Close() }, err
+	return dialSQL("mysql", dsn)
+}
+
+func dialSQL(name, dsn string) (*sql.DB, func(), error) {
+	db, _, err := sqltest.Dial(name, dsn)
+	if err != nil {
+		return nil, nil, err
+	}
+	db.SetMaxIdleConns(poolSize)
+	return db, func() { _ = db.Close() }, nil
 }
 
 func dialZooKeeper(ctx context.Context, at target) (*zkconn.Client, func(), error) {

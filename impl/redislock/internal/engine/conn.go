@@ -31,12 +31,18 @@ type Conn struct {
 	honorsDeadline bool
 	// cluster is set if rdb is a cluster client, or embeds one.
 	cluster cluster
+	// pool is set if rdb can count its idle connections without asking a server.
+	pool pool
 }
+
+type pool interface{ PoolStats() *redis.PoolStats }
 
 // NewConn returns a Conn. A nil clock means the real one.
 func NewConn(rdb Client, clk clock.Clock) Conn {
 	c := Conn{rdb: rdb, clk: clock.Or(clk)}
-	c.cluster, _ = rdb.(cluster)
+	if c.cluster, _ = rdb.(cluster); c.cluster == nil {
+		c.pool, _ = rdb.(pool)
+	}
 	switch r := rdb.(type) {
 	case *redis.Client:
 		// A negative ReadTimeout switches all deadlines off.
@@ -61,18 +67,36 @@ func (c Conn) Through(wrapper Client) Conn {
 }
 
 // Do sends one command and waits at most s.Timeout for the reply. It repeats the command only
-// if a moving slot has kept it from taking effect, regardless of MaxRetries.
+// if a moving slot or a demoted primary has kept it from taking effect, regardless of MaxRetries.
 func (c Conn) Do(ctx context.Context, s Spec, args ...any) *redis.Cmd {
 	ctx, cancel := c.clk.WithTimeout(ctx, s.Timeout)
 	defer cancel()
 	for {
-		cmd := c.send(ctx, args)
+		cmd := c.sendToPrimary(ctx, args)
 		err := cmd.Err()
 		again := keyLeft(err) || SlotMoving(err) && !s.failFast
 		if !again || c.clk.Sleep(ctx, tryAgainPause) != nil {
 			return cmd
 		}
 	}
+}
+
+// sendToPrimary repeats a command at once while the reply is READONLY. After a switchover, all idle
+// connections lead to the old primary, and go-redis closes one for each such reply. If a new
+// connection is refused too, there is no primary yet, and sendToPrimary returns that refusal.
+func (c Conn) sendToPrimary(ctx context.Context, args []any) *redis.Cmd {
+	cmd := c.send(ctx, args)
+	if !hasCode(cmd.Err(), "READONLY") {
+		return cmd
+	}
+	left := 1
+	if c.pool != nil {
+		left += int(c.pool.PoolStats().IdleConns)
+	}
+	for ; left > 0 && hasCode(cmd.Err(), "READONLY") && ctx.Err() == nil; left-- {
+		cmd = c.send(ctx, args)
+	}
+	return cmd
 }
 
 // send enforces the deadline for a client that ignores it, as go-redis does by
