@@ -41,7 +41,8 @@
 //
 // # Parameters
 //
-// Write the characters @ / ? & # % + ; within a part of a URL as %40 %2F %3F %26 %23 %25 %2B %3B.
+// Write the characters @ / ? & # % + ; = and a space within a part of a URL as
+// %40 %2F %3F %26 %23 %25 %2B %3B %3D %20.
 // In each driver's list of parameters, the value after the last comma is the default.
 // Every scheme takes these:
 //

@@ -168,7 +168,7 @@ func TestURLsThatCannotWorkAreOneClearError(t *testing.T) {
 	for rawURL, say := range map[string]string{
 		"redis://localhost?ttl=0s":                            "ttl=0s is not a duration above zero",
 		"redis://localhost?ttl=1ms":                           "below the minimum of 10ms",
-		"redis://localhost?ttl=soon":                          "ttl=soon is not a duration",
+		"redis://localhost?ttl=soon":                          "ttl=… is not a duration",
 		"redis://localhost?tll=5s":                            `did you mean "ttl"?`,
 		"redis://localhost?ttl=5s&ttl=6s":                     "given 2 times",
 		"redis://localhost?fencing=perhaps":                   "neither true nor false",

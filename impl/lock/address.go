@@ -27,8 +27,11 @@ type Address struct {
 	// Params are the parameters after the question mark.
 	Params *Params
 
-	unprintable bool // any part may be a credential; see misplaced
+	unprintable bool // any part may be a credential; see wellFormed
 }
+
+const urlForm = "the URL must have the form scheme://user:password@host:port/path?name=value; " +
+	"within a part, write @ / ? & # % = and a space as %40 %2F %3F %26 %23 %25 %3D %20"
 
 // errMalformed quotes nothing: in a malformed URL, any part may be the password.
 var errMalformed = fmt.Errorf("%w: %s", ErrInvalid, urlForm)
@@ -58,7 +61,7 @@ func ParseAddress(rawURL string) (Address, error) {
 	if i := slices.IndexFunc(a.Hosts, invalidHost); i >= 0 {
 		return Address{}, fmt.Errorf("%w: host number %d is not host or host:port; %s", ErrInvalid, i+1, urlForm)
 	}
-	a.unprintable = a.misplaced(rest)
+	a.unprintable = !a.wellFormed(rest)
 	return a, nil
 }
 
@@ -127,18 +130,16 @@ func (a Address) HostPort(port string) (string, error) {
 	return all[0], nil
 }
 
-// String returns the URL without user, password and parameters. It also leaves out
-// any other part that may be a credential.
+// String returns the URL without user, password and parameters. Like [Redact], it returns only
+// the scheme and "…" if the address is not well-formed, and only "…" if the scheme is unknown.
 func (a Address) String() string {
 	switch {
-	case a.unprintable && !isScheme(a.Scheme): // user:password@host
+	case !isScheme(a.Scheme): // user:password@host
 		return hidden
-	case a.unprintable:
+	case !a.printable():
 		return a.Scheme + "://" + hidden
-	case a.Name == "":
-		return a.Scheme + "://" + strings.Join(a.Hosts, ",") + a.Path
-	case !isScheme(a.Scheme):
-		return a.Scheme + ":" + hidden
+	case a.Name != "":
+		return a.Scheme + ":" + a.Name
 	}
-	return a.Scheme + ":" + a.Name
+	return a.Scheme + "://" + strings.Join(a.Hosts, ",") + a.Path
 }

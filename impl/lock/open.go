@@ -69,13 +69,17 @@ func Schemes() []string {
 //
 // An invalid URL or parameter is [ErrInvalid]. The text of an error never
 // contains the user, the password or a secret parameter; see [Address.Redact]. Write
-// the characters @ / ? & # % in them as %40 %2F %3F %26 %23 %25.
+// the characters @ / ? & # % = and a space in them as %40 %2F %3F %26 %23 %25 %3D %20.
 func Open(ctx context.Context, rawURL string) (Client, error) {
 	a, err := ParseAddress(rawURL)
 	if err != nil {
 		return nil, fmt.Errorf("lock: open: %w", err)
 	}
-	c, err := open(ctx, a)
+	opener, err := findDriver(a.Driver())
+	if err != nil {
+		return nil, fmt.Errorf("lock: open %s: %w", a, err)
+	}
+	c, err := open(ctx, opener, a)
 	if err != nil {
 		return nil, &rewordedError{fmt.Sprintf("lock: open %s: %s", a, oneLine(a.Redact(err).Error())), err}
 	}
@@ -91,11 +95,7 @@ func oneLine(text string) string {
 	return strings.Join(lines, " ")
 }
 
-func open(ctx context.Context, a Address) (Client, error) {
-	opener, err := findDriver(a.Driver())
-	if err != nil {
-		return nil, err
-	}
+func open(ctx context.Context, opener Opener, a Address) (Client, error) {
 	limit := a.Params.Duration("dial", defaultDial)
 	ctx, cancel := clock.Real().WithTimeout(ctx, limit)
 	defer cancel()
@@ -106,6 +106,7 @@ func open(ctx context.Context, a Address) (Client, error) {
 	return c, err
 }
 
+// findDriver does not quote an unknown scheme, which may be a user or a token.
 func findDriver(scheme string) (Opener, error) {
 	driversMu.RLock()
 	opener, ok := drivers[scheme]
@@ -118,9 +119,9 @@ func findDriver(scheme string) (Opener, error) {
 	}
 	known := slices.Concat(Schemes(), slices.Sorted(maps.Keys(driverPackages)))
 	if hint := suggest.DidYouMean(scheme, known); hint != "" {
-		return nil, fmt.Errorf("%w: unknown scheme %q%s", ErrInvalid, scheme, hint)
+		return nil, fmt.Errorf("%w: unknown scheme%s", ErrInvalid, hint)
 	}
-	return nil, fmt.Errorf("%w: unknown scheme %q; registered are %s", ErrInvalid, scheme, listed(Schemes()))
+	return nil, fmt.Errorf("%w: unknown scheme; registered are %s; %s", ErrInvalid, listed(Schemes()), urlForm)
 }
 
 // isScheme reports whether a driver is registered for scheme, or this module has one.

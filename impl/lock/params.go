@@ -23,6 +23,8 @@ type Params struct {
 
 type param struct{ name, value string }
 
+func (p param) String() string { return p.name + "=" + p.value }
+
 func parseParams(query string) (p *Params, ok bool) {
 	p = &Params{aliases: map[string][]string{}}
 	for pair := range strings.SplitSeq(query, "&") {
@@ -127,20 +129,15 @@ func (p *Params) Bool(name string, fallback bool) bool {
 }
 
 // Err returns [ErrInvalid] for the first parameter that had a wrong value or that
-// nobody asked for, and otherwise nil.
+// nobody asked for, and otherwise nil. It names an unknown parameter by its position,
+// because the name may be a piece of a password.
 func (p *Params) Err() error {
 	if len(p.errs) > 0 {
 		return p.errs[0]
 	}
-	secret := ""
-	for _, g := range p.given {
-		switch {
-		case !p.knows(g.name) && secret != "":
-			return fmt.Errorf("%w: unknown parameter after %s (write an & in its value as %%26)%s", ErrInvalid, secret, p.hint(g.name))
-		case !p.knows(g.name):
-			return fmt.Errorf("%w: unknown parameter %q%s", ErrInvalid, g.name, p.hint(g.name))
-		case secret == "" && isSecret(g.name):
-			secret = g.name
+	for i, g := range p.given {
+		if !p.knows(g.name) {
+			return fmt.Errorf("%w: unknown parameter number %d%s", ErrInvalid, i+1, p.hint(g.name))
 		}
 	}
 	return nil
@@ -155,5 +152,5 @@ func (p *Params) hint(name string) string {
 	if hint := suggest.DidYouMean(name, candidates); hint != "" {
 		return hint
 	}
-	return "; there are " + listed(slices.Sorted(slices.Values(p.known)))
+	return " (write an & in a value as %26); there are " + listed(slices.Sorted(slices.Values(p.known)))
 }

@@ -1,211 +1,110 @@
 package lock
 
 import (
-	"cmp"
-	"errors"
-	"net/url"
 	"regexp"
-	"slices"
-	"strconv"
 	"strings"
-	"unicode"
-	"unicode/utf8"
 )
 
-// This file keeps the credentials of an address out of errors.
+// hidden stands for text that may be a credential.
+const hidden = "…"
 
+// The grammar of a well-formed address. Open also accepts other URLs, but nothing after their scheme
+// is printed: in redis://me:12/ab@db, the host, the port and the path are pieces of a login.
 const (
-	passwordNames = `password|passwd|pass|pwd|secret|token|ssl[-_]?key`
-	userNames     = `user|username`
-
-	// minSecret is the length below which an unknown parameter's value is hidden only where it
-	// stands alone, so that retries=1 leaves 127.0.0.1 readable.
-	minSecret = 4
-
-	// hidden replaces a credential.
-	hidden = "…"
-
-	urlForm = "the URL must have the form scheme://user:password@host:port/path?name=value; " +
-		"within a part, write @ / ? & # % as %40 %2F %3F %26 %23 %25"
+	wordForm  = `[\pL\d_.~-]+`
+	pathForm  = `[\pL\d_.~/-]*`
+	fileForm  = `(/?[A-Za-z]:[/\\])?[\pL\d_.~/\\-]*`
+	hostForm  = `(` + wordForm + `|\[[\da-fA-F:.]+(%[a-z]\w*)?\])(:\d{1,5})?`
+	hostsForm = hostForm + `(,` + hostForm + `)*`
+	// A login contains = only in a password that cannot begin with a port.
+	// Otherwise //db:6379,password=p@ss would have the host ss.
+	loginForm = `([^/=]*|:[^/@]*|[^/=@:]+:[^/@\d][^/@]*)@`
 )
 
 var (
-	passwordName = regexp.MustCompile(`(?i)(` + passwordNames + `)$`)
-	userName     = regexp.MustCompile(`(?i)(` + userNames + `)$`)
-	// nestedParam matches a parameter that has become part of another's value.
-	nestedParam = regexp.MustCompile(`(?i)(\?` + paramName + `|` + passwordNames + `|` + userNames + `)\s*=`)
-	// strayParam matches a parameter before the question mark.
-	strayParam = regexp.MustCompile(`[&;,]` + paramName + `=`)
-	// strayFlag matches a flag that was copied with the URL from a command line, as in "-a PASSWORD".
-	strayFlag = regexp.MustCompile(`\s--?\pL`)
-	// gluedSecret matches a secret that has lost the = after its name.
-	gluedSecret = regexp.MustCompile(`(?i)(password|secret|token).`)
-	plainName   = regexp.MustCompile(`^\s*(` + paramName + `)?\s*$`)
+	// serverForm and nameForm match the text between the scheme's colon and the query.
+	serverForm = whole(`//(` + loginForm + `)?(` + hostsForm + `|tcp\(` + hostForm + `\))?(/` + pathForm + `)?`)
+	nameForm   = whole(wordForm + pathForm)
+	queryForm  = whole(`[^@\s]*`)
+	plainFile  = whole(fileForm)
+
+	// paramForm matches an unescaped name=value that cannot contain a second parameter or a flag.
+	// Only the listed parameters take any text, because the drivers never quote a piece of it.
+	paramForm = whole(
+		`[\w.-]+=([^?&;=\s]|, )*`,
+		`(?is:\w*(password|token|user|username|application_?name|client_name|options)=.*)`,
+		`(?is:(ssl[\w-]*(ca|certs?|key|file)|passfile|servicefile)=.*)`,
+	)
+
+	// harmlessParam matches the parameters that may be printed.
+	harmlessParam = whole(
+		`(check|dial|lockdelay|minttl|poll|session|slice|timeout|ttl|wait)=-?([\d.]{1,6}(ns|us|ms|s|m|h)?){1,3}`,
+		`(connect_timeout|db|pool|port)=\d{1,5}`,
+		`(fencing|notify|raw|renew|replica|skip_verify|ssl)=(true|false)`,
+		`(currentSchema|dbname|kind|schema|search_path|service|table)=`+wordForm,
+		`(gssencmode|ssl-mode|ssl_cert_reqs|sslmode|target_session_attrs|tls)=`+wordForm,
+		`(host|socket|sslcert|sslrootcert)=`+fileForm,
+		`prefix=(`+wordForm+`|([\pL\d_.{}-]*[:/])+)`,
+	)
 )
 
-// Redact returns an error that wraps err and whose text contains none of the
-// address's credentials. It returns err itself if there is nothing to hide. [Open]
-// redacts its errors; a driver calls Redact for the later errors of its client.
+// whole returns an expression that matches a whole text in any of the forms.
+func whole(forms ...string) *regexp.Regexp {
+	return regexp.MustCompile(`^(` + strings.Join(forms, "|") + `)$`)
+}
+
+// Redact returns a URL of [Open] in a form that is safe to print. It builds the result from the
+// parts that it knows to be harmless:
 //
-// If a password may have run over into other parts of the URL, the whole text is
-// replaced by advice on escaping.
-func (a Address) Redact(err error) error {
-	if err == nil {
-		return nil
+//	redis://db:6379/0?ttl=5s         unchanged: scheme, hosts, path and known settings
+//	redis://me:pw@db:6379/0?ttl=5s   redis://db:6379/0, as with any parameter that may be secret
+//	redis://db:6379 -a pw            redis://…, as with anything but one well-formed address
+//	me:pw@db                         …, as with any text that does not begin with a known scheme
+//
+// The known schemes are those of this module's drivers and the registered ones. Redact cannot
+// recognise a secret that is a valid host, path or setting, as in redis://SECRET.
+func Redact(s string) string {
+	a, err := ParseAddress(s)
+	if err != nil {
+		scheme, _, _ := strings.Cut(s, ":")
+		a = Address{Scheme: strings.ToLower(scheme), unprintable: true}
 	}
-	if a.unprintable {
-		return &rewordedError{"the cause is hidden because it may quote a password: " + urlForm, err}
+	if !a.printable() || a.User != nil {
+		return a.String()
 	}
-	text := err.Error()
-	passwords, users := a.credentials()
-	if a.Params != nil && errors.Is(err, ErrInvalid) {
-		passwords = append(passwords, a.Params.afterSecret()...)
-	}
-	for _, user := range users {
-		if hide(user, passwords, wholeWord) != user { // hiding the password within it would leave the rest
-			passwords = append(passwords, user)
-		}
-	}
-	text = hide(hide(text, passwords, wholeWord), users, wholeName)
-	if text == err.Error() {
-		return err
-	}
-	return &rewordedError{text, err}
-}
-
-// credentials returns the passwords and the user names of the address. Every parameter
-// counts as one unless it is known to be harmless.
-func (a Address) credentials() (passwords, users []string) {
-	if a.User != nil {
-		users = append(users, a.User.Username())
-		if password, _ := a.User.Password(); password != "" {
-			passwords = append(passwords, password, a.User.Username()+":"+password, a.User.String())
-		}
-	}
-	if a.Params == nil {
-		return passwords, users
-	}
+	query, separator := "", "?"
 	for _, p := range a.Params.given {
-		switch {
-		case p.harmless():
-		case userName.MatchString(p.name), len(p.value) < minSecret && !passwordName.MatchString(p.name):
-			users = append(users, p.value)
-		default:
-			passwords = append(passwords, p.value)
+		if !p.harmless() {
+			return a.String()
 		}
+		query += separator + p.String()
+		separator = "&"
 	}
-	return passwords, users
+	return a.String() + query
 }
 
-// afterSecret returns the unknown names and the values that follow a parameter that may be
-// secret. An unescaped & in the secret makes them part of it.
-func (p *Params) afterSecret() (pieces []string) {
-	after := false
-	for _, g := range p.given {
-		if after {
-			pieces = append(pieces, g.value)
-			if !p.knows(g.name) {
-				pieces = append(pieces, g.name)
-			}
-		}
-		after = after || !g.harmless()
-	}
-	return pieces
-}
-
-func isSecret(name string) bool { return passwordName.MatchString(name) || userName.MatchString(name) }
-
-// misplaced reports whether credentials may have ended up in the hosts, path or
-// parameters of a, which was parsed from rest. An unescaped / or ? in a password
-// does that: redis://me:12/ab@db has the host me and the port 12. Such a URL may also
-// be intended, so it is opened, but no message shows any part of it.
-func (a Address) misplaced(rest string) bool {
-	authority, tail := "", rest
-	if after, ok := strings.CutPrefix(rest, "//"); ok {
-		authority, tail = cutAuthority(after)
-	}
-	isFile := a.Scheme == "sqlite" && authority == ""
-	if strings.Contains(tail, "@") && !isFile {
-		return true
-	}
+// wellFormed reports whether rest, the text after the scheme's colon from which a was parsed,
+// follows the grammar. An SQLite file may have any name; see plainName.
+func (a Address) wellFormed(rest string) bool {
 	for _, p := range a.Params.given {
-		if p.hasValueInName() || !isSecret(p.name) && nestedParam.MatchString(p.value) {
-			return true
-		}
-		if p.name != "options" && strayFlag.MatchString(p.value) { // PostgreSQL's options are flags
-			return true
+		if !paramForm.MatchString(p.String()) {
+			return false
 		}
 	}
-	path := a.Path + a.Name
-	if strayParam.MatchString(authority+path) || nestedParam.MatchString(authority) || strayFlag.MatchString(path) {
-		return true
+	base, query, _ := strings.Cut(rest, "?")
+	isFile := a.Scheme == "sqlite" && len(a.Hosts) == 0
+	return (isFile || serverForm.MatchString(base) || nameForm.MatchString(base)) && queryForm.MatchString(query)
+}
+
+// printable reports whether the scheme, the hosts, the path and the name of a are harmless.
+func (a Address) printable() bool { return isScheme(a.Scheme) && !a.unprintable && a.plainName() }
+
+// plainName reports false if a names a file or a backend, and that name may contain a credential.
+func (a Address) plainName() bool {
+	if a.Scheme == "sqlite" {
+		return plainFile.MatchString(a.Path + a.Name)
 	}
-	return strings.Contains(strings.Join(a.Hosts, ","), "%40") || strings.Contains(path, "=") && !isFile
+	return a.Name == "" || a.Scheme == "embedded" && isScheme(a.Driver())
 }
 
-// hasValueInName reports whether a secret may have run into p's name after a mistyped or missing =.
-func (p param) hasValueInName() bool {
-	if name, value, _ := strings.Cut(p.name, ":"); (param{name, value}).harmless() {
-		return false
-	}
-	return !plainName.MatchString(p.name) || p.value == "" && gluedSecret.MatchString(p.name)
-}
-
-// hide replaces the secrets in text, also in their quoted and escaped forms, wherever
-// standsAlone accepts the text before and after them.
-func hide(text string, secrets []string, standsAlone func(before, after string) bool) string {
-	var forms []string
-	for _, s := range secrets {
-		if quoted := strconv.Quote(s); s != "" {
-			forms = append(forms, s, quoted[1:len(quoted)-1], url.QueryEscape(s), url.User(s).String())
-		}
-	}
-	slices.SortFunc(forms, func(a, b string) int { return cmp.Compare(len(b), len(a)) }) // one may contain another
-	for _, form := range forms {
-		for from := 0; ; {
-			i := strings.Index(text[from:], form)
-			if i < 0 {
-				break
-			}
-			before, after := text[:from+i], text[from+i+len(form):]
-			from += i + 1
-			if standsAlone(before, after) {
-				text, from = before+hidden+after, len(before)+len(hidden)
-			}
-		}
-	}
-	return text
-}
-
-// wholeWord keeps a short password from hiding parts of words.
-func wholeWord(before, after string) bool {
-	last, _ := utf8.DecodeLastRuneInString(before)
-	next, _ := utf8.DecodeRuneInString(after)
-	return !inWord(last) && !inWord(next)
-}
-
-// wholeName also spares hosts and keys that contain a user's name, such as app.internal and app:42.
-func wholeName(before, after string) bool {
-	const joiners = ".-:/+"
-	if before != "" && strings.Contains(joiners, before[len(before)-1:]) {
-		before = before[:len(before)-1]
-	}
-	if after != "" && strings.Contains(joiners, after[:1]) {
-		after = after[1:]
-	}
-	return wholeWord(before, after)
-}
-
-func inWord(r rune) bool {
-	return r < utf8.RuneSelf && (r == '_' || unicode.IsLetter(r) || unicode.IsDigit(r))
-}
-
-// rewordedError is an error with another text.
-type rewordedError struct {
-	text  string
-	cause error
-}
-
-func (e *rewordedError) Error() string { return e.text }
-
-func (e *rewordedError) Unwrap() error { return e.cause }
+func (p param) harmless() bool { return harmlessParam.MatchString(p.String()) }

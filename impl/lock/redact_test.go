@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"net/url"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -19,6 +20,7 @@ var registerEcho = sync.OnceFunc(func() {
 		password, _ := a.User.Password()
 		secret := a.Params.String("sentinelpassword", "")
 		a.Params.Duration("ttl", 0)
+		a.Params.Bool("renew", false)
 		if err := a.Params.Err(); err != nil {
 			return nil, err
 		}
@@ -29,93 +31,117 @@ var registerEcho = sync.OnceFunc(func() {
 
 var errEcho = errors.New("echo")
 
-// randomSecret joins recognisable words with the characters that end a part of a URL.
-func randomSecret(r *rand.Rand) string {
-	words := []string{"Qx7", "Zk9w", "4711", "ttl=Vv3"}
-	signs := []string{"/", "?", "&", "#", "@", "%", ":", "=", ",", ";", " ", "+", "\"", "\\", "[", "]", "%2F", "%40", "://", "é", "\n", ""}
-	var b strings.Builder
-	for i := range 1 + r.IntN(4) {
-		if i > 0 || r.IntN(4) == 0 {
-			b.WriteString(signs[r.IntN(len(signs))])
-		}
-		b.WriteString(words[r.IntN(len(words))])
-	}
-	return b.String()
-}
-
-func showsSecret(text string) bool {
-	for _, word := range []string{"qx7", "zk9w", "4711", "vv3", "us3r"} {
-		if strings.Contains(strings.ToLower(text), word) {
-			return true
-		}
-	}
-	return false
-}
-
-// Only the echo driver is registered here, so no half of a password is ever dialled.
-func TestOpen_neverShowsCredentials(t *testing.T) {
-	registerEcho()
-	r := rand.New(rand.NewPCG(1, 2))
-	forms := []string{
-		"SCHEME://us3r:SECRET@db:1/path?ttl=1s", "SCHEME://:SECRET@db", "SCHEME://SECRET@db,other", "SCHEME://us3r:SECRET@tcp(db:1)/path",
-		"SCHEME://db?sentinelpassword=SECRET", "SCHEME://db?ttl=1s&password=SECRET&user=us3r", "SCHEME://db/0&password=SECRET",
-		"SCHEME://db?ttl=1s?token=SECRET", "SCHEME://db:1,password=SECRET", "SCHEME:/us3r:SECRET@db", "us3r:SECRET@tcp(db)/path",
-		"host=db user=us3r password=SECRET", "jdbc:SCHEME://db?password=SECRET",
-	}
-	schemes := []string{"unreserved", "unreserved", "unreserved", "redis", "postgres", "embedded", "misspelt"}
-	for range 10000 {
-		secret := randomSecret(r)
-		if r.IntN(4) == 0 {
-			secret = url.QueryEscape(secret)
-		}
-		rawURL := strings.NewReplacer("SCHEME", schemes[r.IntN(len(schemes))], "SECRET", secret).Replace(forms[r.IntN(len(forms))])
-		_, err := lock.Open(t.Context(), rawURL)
-		a, _ := lock.ParseAddress(rawURL)
-		for _, text := range []string{err.Error(), a.String(), lock.Redact(rawURL)} {
-			if showsSecret(text) {
-				t.Fatalf("%q is shown as %q", rawURL, text)
-			}
-		}
-	}
-}
-
-func TestOpen_flagAfterTheURL(t *testing.T) {
-	registerEcho()
-	for _, rawURL := range []string{"unreserved://db/0 -a Qx7", "unreserved://db?ttl=1s --pass Qx7"} {
-		if _, err := lock.Open(t.Context(), rawURL); showsSecret(err.Error()) {
-			t.Errorf("Open(%q) = %v", rawURL, err)
-		}
-	}
-}
-
-func TestOpen_keepsTheCause(t *testing.T) {
-	registerEcho()
-	for rawURL, want := range map[string]string{
-		"unreserved://db:x@db.internal/path": `lock: open unreserved://db.internal/path: [db.internal] /path : user "…" (…) with "…" (…) or "" is refused: echo`,
-		"unreserved://db:1/path@home":        "lock: open unreserved://…: the cause is hidden",
-	} {
-		if _, err := lock.Open(t.Context(), rawURL); !errors.Is(err, errEcho) || !strings.HasPrefix(err.Error(), want) {
-			t.Errorf("Open(%s) = %v, want the driver's error as %s", rawURL, err, want)
-		}
-	}
-}
-
 func TestRedact(t *testing.T) {
-	for _, s := range []string{"redis/02", `C:\runs\a@2.scn`, "dir/a@b:c", "token=3", "key=user:1@eu", "redis://db/0?ttl=1s", "sqlite:a.db", "crash A: at@1s"} {
-		if got := lock.Redact(s); got != s {
-			t.Errorf("Redact(%q) = %q, want it unchanged", s, got)
-		}
-	}
 	for s, want := range map[string]string{
-		"redis://me:pw@db:1/0?ttl=1s": "redis://db:1/0",
-		"redis://me:12/pw@db":         "redis://…",
-		"me:pw@tcp(db)/app":           "…",
-		"sqlite:///a@b.db":            "sqlite:///a@b.db",
+		"redis://me:pw@db:1/0?ttl=1s":          "redis://db:1/0",
+		"REDIS://t0ken@db":                     "redis://db",
+		"rediss://:1aGk=@db:6380":              "rediss://db:6380",
+		"postgres://me:p@s$=@db/app":           "postgres://…",
+		"postgres://me:p@s$%3D@db/app":         "postgres://db/app",
+		"postgres://db/app?options=-c%20a%3Db": "postgres://db/app",
+		"postgres://db?sslkey=a%20b&ttl=1s":    "postgres://db",
+		"mysql://me:pw@tcp(db:3306)/app":       "mysql://db:3306/app",
+		"mysql://me@/app?socket=%2Frun%2Fdb":   "mysql:///app",
+		"consul://db?ttl=1s&acl-token=pw":      "consul://db",
+		"redis://db?ttl=1spw":                  "redis://db",
+		"redis://me:12/pw@db":                  "redis://…",
+		"redis://me:pwdb":                      "redis://…",
+		"redis://db#pw":                        "redis://…",
+		"redis:pw":                             "redis://…",
+		"embedded:pw":                          "embedded://…",
+		"sqlite:///a@b.db":                     "sqlite://…",
+		"redis://h:6379 -a S3CRET":             "redis://…",
+		"consul://h:8500 -token=S3CRET":        "consul://…",
+		"etcd://h:2379 --user root:S3CRET":     "etcd://…",
+		"mysql://h/db -pS3CRET":                "mysql://…",
+		"postgres://h/db%3Fpassword%3DS3CRET":  "postgres://…",
+		"me:pw@tcp(db)/app":                    "…",
+		"https://example.com/hooks/pw":         "…",
+		"pw://db":                              "…",
+		"pw":                                   "…",
 	} {
 		if got := lock.Redact(s); got != want {
 			t.Errorf("Redact(%q) = %q, want %q", s, got, want)
 		}
 	}
+}
+
+func TestRedact_harmlessAddress(t *testing.T) {
+	for _, s := range []string{
+		"redis://", "redis://localhost:6379?prefix=staging/", "redis://db/0?ttl=1m30s&fencing=true&kind=fair",
+		"redis+sentinel://one:26379,two/mymaster/2", "redis+cluster://one,two?prefix={shop}:lock:",
+		"etcd://[::1]:2379,[fe80::1%eth0],10.0.0.2?sslrootcert=/etc/ca.pem", "zk://zk-0.zk/app/locks?session=10s",
+		"postgres+session://db/app?sslmode=verify-full", "postgres:///app?host=/run/postgresql",
+		"sqlite:locks.db", "sqlite:///数据/a.db?table=locks", `sqlite:C:\data\a.db`, "embedded:redis?ttl=0.5s",
+	} {
+		if got := lock.Redact(s); got != s {
+			t.Errorf("Redact(%q) = %q, want it unchanged", s, got)
+		}
+	}
+}
+
+// secretWords are the words that the generated secrets and users consist of.
+var secretWords = []string{"qx7", "zk9w", "4711", "vv3", "us3r"}
+
+func contains(text, word string) bool { return strings.Contains(strings.ToLower(text), word) }
+
+// secretForms are the ways to write a secret. SECRET may contain any character, and Qx7 is a plain one.
+var secretForms = []string{
+	// logins
+	"SCHEME://us3r:SECRET@db:1/path?ttl=1s", "SCHEME://:SECRET@db", "SCHEME://SECRET@db,other",
+	"SCHEME://us3r:SECRET@tcp(db:1)/path", "SCHEME://us3r:SECRET@[::1]:1", "SCHEME://us3r:Qx7db/path",
+	// parameters
+	"SCHEME://db?sentinelpassword=SECRET", "SCHEME://db?ttl=1s&password=SECRET&user=us3r", "SCHEME://db:1?NAME=SECRET",
+	"SCHEME://db/0?ttl=1s&NAME=SECRET&poll=1s", "SCHEME:a.db?NAME=SECRET", "SCHEME://db#SECRET",
+	// wrong, missing and escaped separators
+	"SCHEME://db/0&NAME=SECRET", "SCHEME://db/0;NAME=SECRET", "SCHEME://db:1,NAME=SECRET",
+	"SCHEME://db?ttl=1s?NAME=SECRET", "SCHEME://db?prefix=a?NAME=SECRET", "SCHEME://db?ttl=1s& key=SECRET",
+	"SCHEME://db?NAME:SECRET", "SCHEME://db?passwordSECRET", "SCHEME://db?SECRET", "SCHEME://db?ttl=1sQx7",
+	"SCHEME://db?renew=trueQx7", "SCHEME://db?NAME%3DSECRET", "SCHEME://db/app%3FNAME%3DSECRET",
+	"SCHEME:///a.db%3FNAME%3DQx7", "SCHEME://us3r%3AQx7%40db", "SCHEME%3A%2F%2F%3AQx7%40db",
+	"SCHEME:/us3r:SECRET@db", "SCHEME:us3r:SECRET@db", "SCHEME//db?NAME=SECRET",
+	// flags
+	"SCHEME://db:1 -a SECRET", "SCHEME://db:1 -NAME=SECRET", "SCHEME://db --user us3r:SECRET", "SCHEME://db/app SECRET",
+	"SCHEME://db/app -pSECRET", "SCHEME://db/app\t-pSECRET", "SCHEME://db/app%20-pQx7", "SCHEME:a.db -key Qx7",
+	"SCHEME://db?ttl=1s --pass SECRET", "SCHEME://db?prefix=a+-a+Qx7", "SCHEME://db\nSECRET",
+	// no scheme of Open
+	"SECRET", "Qx7://db", "us3r:SECRET", "us3r:SECRET@tcp(db)/app", "us3r:Qx7tcp(db)/app", "Qx7@db:6379",
+	"jdbc:SCHEME://db;NAME=SECRET", "db:6379,ssl=true,NAME=SECRET", "host=db NAME=SECRET", "Server=db;NAME=SECRET;",
+}
+
+func fill(form, scheme, name, secret string) string {
+	return strings.NewReplacer("SCHEME", scheme, "NAME", name, "SECRET", secret).Replace(form)
+}
+
+// plantedSecrets returns texts in which all of secretWords are secret.
+func plantedSecrets() (texts []string) {
+	r := rand.New(rand.NewPCG(1, 2))
+	pick := func(from ...string) string { return from[r.IntN(len(from))] }
+	for range 20000 {
+		secret := ""
+		for i := range 1 + r.IntN(4) {
+			if i > 0 || r.IntN(4) == 0 {
+				secret += pick("/", "?", "&", "#", "@", "%", ":", "=", ",", ";", " ", "+", `"`, `\`, "[", "]",
+					"%2F", "%40", "://", "é", "\n", "")
+			}
+			secret += pick("Qx7", "Zk9w", "4711", "ttl=Vv3")
+		}
+		if r.IntN(4) == 0 {
+			secret = url.QueryEscape(secret)
+		}
+		scheme := pick("unreserved", "unreserved", "unreserved", "redis", "sqlite", "embedded", "misspelt")
+		name := pick("password", "token", "acl-token", "X-Consul-Token", "sig", "api.key", "p%61ssword", "auth[0]")
+		around := pick("%s", "%s", "%s", "%s", "DSN=%s", `export URL="%s"`, "open %s: refused", "redis://db %s")
+		texts = append(texts, fmt.Sprintf(around, fill(pick(secretForms...), scheme, name, secret)))
+	}
+	for _, rawURL := range []string{
+		"unreserved://us3r:Qx7@db/shop", "unreserved://us3r:Qx7@db:5432/shop?ttl=1s", "unreserved://:Qx7@db",
+		"unreserved://us3r:Qx7@tcp(db:3306)/shop", "unreserved://us3r:Qx7@one:2379,two:2379",
+		"unreserved://db:1/0?password=Qx7", "unreserved://db?ttl=1s&token=Qx7", "unreserved://db/shop -p Qx7",
+	} {
+		texts = append(texts, typos(rawURL)...)
+	}
+	return texts
 }
 
 // typos returns text with one character left out, doubled, replaced, or swapped with the next, in every way.
@@ -133,78 +159,41 @@ func typos(text string) (all []string) {
 	return all
 }
 
-func TestRedact_anyTypo(t *testing.T) {
-	for _, rawURL := range []string{
-		"postgres://app:SECRET@db/shop", "postgres://app:SECRET@db:5432/shop?ttl=1s", "redis://:SECRET@db",
-		"mysql://app:SECRET@tcp(db:3306)/shop", "etcd://app:SECRET@one:2379,two:2379",
-	} {
-		_, withoutScheme, _ := strings.Cut(rawURL, ":")
-		for _, text := range append(typos(rawURL), withoutScheme) {
-			if got := lock.Redact(text); strings.Contains(got, "SECRET") {
-				t.Errorf("Redact(%q) = %q", text, got)
+// No real driver is registered here, so nothing is dialled.
+func TestRedact_plantedSecret(t *testing.T) {
+	registerEcho()
+	for _, text := range plantedSecrets() {
+		a, _ := lock.ParseAddress(text)
+		_, err := lock.Open(t.Context(), text)
+		for _, shown := range []string{lock.Redact(text), a.String(), err.Error()} {
+			if slices.ContainsFunc(secretWords, func(word string) bool { return contains(shown, word) }) {
+				t.Fatalf("%q is shown as %q", text, shown)
 			}
 		}
 	}
 }
 
-// randomName returns the name of a parameter that no list of secrets could foresee.
-func randomName(r *rand.Rand) string {
-	if r.IntN(3) == 0 {
-		names := []string{"acl-token", "X-Consul-Token", "auth", "sig", "api.key", "key", "p%61ssword", "auth[0]"}
-		return names[r.IntN(len(names))]
-	}
-	const letters = "abcdefghijklmnopqrstuvwxyzABCXYZ_-."
-	name := []byte{'y'}
-	for range r.IntN(12) {
-		name = append(name, letters[r.IntN(len(letters))])
-	}
-	return string(name)
-}
-
-func TestRedact_anyNameAndSurroundings(t *testing.T) {
+func TestOpen_keepsTheCause(t *testing.T) {
 	registerEcho()
-	r := rand.New(rand.NewPCG(3, 4))
-	forms := []string{
-		"SCHEME://db:1?NAME=SECRET", "SCHEME://db/0?ttl=1s&NAME=SECRET&poll=1s", "SCHEME://db/0&NAME=SECRET",
-		"SCHEME://db/0;NAME=SECRET", "SCHEME://db:1,NAME=SECRET", "SCHEME://db?ttl=1s?NAME=SECRET",
-		"SCHEME://db#SECRET", "SCHEME://us3r:SECRET@db", "SCHEME://SECRET@db", "SCHEME:a.db?NAME=SECRET",
-		"jdbc:SCHEME://db;NAME=SECRET", "SCHEME//db?NAME=SECRET", "db:1?NAME=SECRET", "db:6379,ssl=true,NAME=SECRET",
-		"us3r:SECRET@tcp(db)/app", "us3r:SECRET@unix(/run/db)/app", "us3r:Qx7@db/app", "tcp(db)/app?NAME=SECRET",
-		"host=db NAME=SECRET", "NAME = 'SECRET' dbname = app", "Server=db;NAME=SECRET;", "Data Source=db; NAME=SECRET",
-		"jdbc:oracle:thin:us3r/Qx7@db", "SCHEME://db?ttl=1s& key=SECRET", "SCHEME:a.db?2NAME=SECRET",
-		"us3r:Qx7tcp(db)/app", "SCHEME://db?NAME:Qx7", "SCHEME://db?NAME%3DQx7", "AccountName=a;NAME=SECRET",
-		"SCHEME://db?passwordQx7", "Qx7@db:6379", "us3r/Qx7@db:1521/app", "SCHEME%3A%2F%2F%3AQx7%40db",
-	}
-	surroundings := []string{"%s", "%s", "DSN=%s", "--store=%s", `export URL="%s"`, "open %s: refused", `{"url":"%s"}`}
-	schemes := []string{"unreserved", "consul", "sqlite", "https"}
-	for range 20000 {
-		parts := strings.NewReplacer(
-			"SCHEME", schemes[r.IntN(len(schemes))], "NAME", randomName(r), "SECRET", randomSecret(r))
-		bare := parts.Replace(forms[r.IntN(len(forms))])
-		text := fmt.Sprintf(surroundings[r.IntN(len(surroundings))], bare)
-		if got := lock.Redact(text); showsSecret(got) {
-			t.Fatalf("Redact(%q) = %q", text, got)
-		}
-		if !strings.HasPrefix(bare, "unreserved:") {
-			continue
-		}
-		if _, err := lock.Open(t.Context(), bare); showsSecret(err.Error()) {
-			t.Fatalf("Open(%q) = %v", bare, err)
+	for rawURL, want := range map[string]string{
+		"unreserved://db:x@db.internal/path": `lock: open unreserved://db.internal/path: ` +
+			`[db.internal] /path : user "…" (…) with "…" (…) or "" is refused: echo`,
+		"unreserved://db:1/path@home": "lock: open unreserved://…: the cause is hidden",
+	} {
+		if _, err := lock.Open(t.Context(), rawURL); !errors.Is(err, errEcho) || !strings.HasPrefix(err.Error(), want) {
+			t.Errorf("Open(%s) = %v, want the driver's error as %s", rawURL, err, want)
 		}
 	}
 }
 
-func TestRedact_harmlessText(t *testing.T) {
-	for _, s := range []string{
-		"", "why?", "ttl=3s,token=4", "a=lock:1,b=2", "at 12:30 ask bob@example.com", "A=1 B=2 node driver.js",
-		"java -cp lib/*:. -Dmode=fair Driver", "npx ioredis@5", `out=C:\runs\a@2.scn`, "host=db port=5432 dbname=app",
-		"see https://example.com/docs, then retry", `URL="redis://db:1/0"`, "etcd://[::1]:2379,two:2379?prefix=app/",
-		"mysql://tcp(db:3306)/app?parseTime=true", "sqlite:///数据/a.db?table=locks", "jdbc:postgresql://db/app",
-		"node driver.js --host=db --mode=fair", "redis://", "node driver.js redis://$ADDR",
-	} {
-		if got := lock.Redact(s); got != s {
-			t.Errorf("Redact(%q) = %q, want it unchanged", s, got)
-		}
+func TestAddressRedact_oddFileName(t *testing.T) {
+	a, err := lock.ParseAddress("sqlite:My%20Files/a.db")
+	if err != nil {
+		t.Fatal(err)
+	}
+	const want = `open "/home/…": disk full`
+	if got := a.Redact(errors.New(`open "/home/My Files/a.db": disk full`)); got.Error() != want {
+		t.Errorf("Redact = %q, want %q", got, want)
 	}
 }
 

@@ -29,16 +29,29 @@ func refuseCredentials(root *cobra.Command, args []string) error {
 	return nil
 }
 
-// credentialSigns matches a login, also one that has lost its @, and a parameter that is named like a secret.
-// It spares a setting such as image=app:1@sha256.
-var credentialSigns = regexp.MustCompile(`(?is)^[^=]*@|/.*@|@.*[/(]|%40|//[^/\s\[]*:\d*\pL|` +
-	`(password|passwd|pass|pwd|secret|token|ssl[-_]?key|user|username)\s*=`)
+// lock.Redact hides all text but an address, so these expressions choose the arguments to give it.
+// Keys, searches, settings and commands must stay readable.
+var (
+	// credentialSigns matches a login, also one that has lost its @, and a parameter that is named like a secret.
+	credentialSigns = regexp.MustCompile(`(?is)` +
+		`//.*(@|%40)|%2F%2F.*%40|//[^/\s\[]*:\d*\pL` + // in a URL
+		`|^[^=\s]*:.*@|^[^=]*:\S*@|:\S*@.*[/(]|^[^=]*@[\w.-]+:\d{4}` + // without a scheme; not image=app:1@sha256
+		`|(password|passwd|pwd)\s*=|(://|\?|:.*[;,]|host=).*(pass|secret|token|ssl[-_]?key|user|username)\s*=`)
+	// addressSigns matches a URL or a connection string, whose secret may have any name.
+	addressSigns = regexp.MustCompile(`(?i)//|%2F|:\S*@|(tcp|unix)\(|[?&;]\s*\S+=|:\d{4,5},|\b(host|dbname)\s*=`)
+	// drive matches the beginning of C:\dir@2, which is no login.
+	drive = regexp.MustCompile(`(^|[\s="'])[A-Za-z]:(\\|/\b)`)
+)
 
-// hasCredentials reports whether an argument must be refused. lock.Redact also hides all that it
-// does not know, but a key or a search may well contain the address of a page.
+// hasCredentials reports whether an argument must be refused: it has the signs of a credential,
+// or it is a backend's URL of which lock.Redact hides a part.
 func hasCredentials(arg string) bool {
-	return lock.Redact(arg) != arg && credentialSigns.MatchString(arg)
+	safe := lock.Redact(arg)
+	isBackend := strings.Contains(arg, "://") && strings.Contains(safe, "://")
+	return safe != arg && (isBackend || credentialSigns.MatchString(withoutDrives(arg)))
 }
+
+func withoutDrives(arg string) string { return drive.ReplaceAllString(arg, "$1/") }
 
 // refuseAddresses reports a URL in the place of a file.
 func refuseAddresses(cmd *cobra.Command, args []string) error {
@@ -60,7 +73,8 @@ func exists(path string) bool {
 // redactArgs hides the credentials of every argument that a message quotes.
 func redactArgs(message string, args []string) string {
 	for _, value := range values(args) {
-		if safe := lock.Redact(value); safe != value && !exists(value) {
+		if (hasCredentials(value) || addressSigns.MatchString(withoutDrives(value))) && !exists(value) {
+			safe := lock.Redact(value)
 			message = strings.NewReplacer(strconv.Quote(value), strconv.Quote(safe), value, safe).Replace(message)
 		}
 	}

@@ -3,6 +3,7 @@ package cli
 import (
 	"context"
 	"errors"
+	"fmt"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -68,11 +69,15 @@ func (a *app) demoCommand() *cobra.Command {
 	return cmd
 }
 
-func oneBackend(cmd *cobra.Command, args []string) error {
-	if len(args) == 0 {
+// oneBackend never quotes an argument, since any of them may be a password.
+func oneBackend(_ *cobra.Command, args []string) error {
+	switch {
+	case len(args) == 0:
 		return errors.New("demo needs the name of a backend, such as redis, or a URL")
+	case len(args) > 1:
+		return fmt.Errorf("demo takes one backend, not %d", len(args))
 	}
-	return atMostOne(cmd, args, "backend")
+	return nil
 }
 
 // runDemo runs a demo and turns lost updates into an error.

@@ -63,8 +63,8 @@ func TestADemoEndsWithItsReader(t *testing.T) {
 func TestWrongUsageOfDemo(t *testing.T) {
 	for _, tt := range []struct{ args, want string }{
 		{"demo", "demo needs the name of a backend, such as redis, or a URL"},
-		{"demo redis zk", `demo takes one backend: "zk" is too much`},
-		{"demo redid", `invalid lock request: unknown backend "redid": did you mean "redis"?`},
+		{"demo redis zk", "demo takes one backend, not 2"},
+		{"demo redid", `invalid lock request: unknown backend: did you mean "redis"?`},
 		{"demo redis --workers 0", `--workers: "0" is not a whole number from 1 to 500`},
 		{"demo redis --workers many", `--workers: "many" is not a whole number from 1 to 500`},
 		{"demo redis --duration 0s", `--duration: "0s" is not a positive duration such as 20s or 5m`},

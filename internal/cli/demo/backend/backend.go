@@ -67,14 +67,15 @@ func Open(ctx context.Context, target string, ttl time.Duration) (*Backend, erro
 		return b, nil
 	}
 	if !strings.Contains(target, ":") || name != target {
-		return nil, unknown(strings.TrimPrefix(lock.Redact(target), prefix))
+		return nil, unknown(name)
 	}
 	return openURL(target, ttl)
 }
 
+// unknown does not quote the name, which may be a mistyped URL with a password.
 func unknown(name string) error {
 	all := ": there are " + strings.Join(Names(), ", ") + ", or a URL such as redis://localhost:6379"
-	return fmt.Errorf("%w: unknown backend %q%s", lock.ErrInvalid, name, cmp.Or(suggest.DidYouMean(name, Names()), all))
+	return fmt.Errorf("%w: unknown backend%s", lock.ErrInvalid, cmp.Or(suggest.DidYouMean(name, Names()), all))
 }
 
 // Connect returns a locker with a client of its own, as another process would

@@ -133,11 +133,11 @@ func TestWhatCannotBeOpened(t *testing.T) {
 		want    string
 		invalid bool
 	}{
-		{"redid", 0, `unknown backend "redid": did you mean "redis"?`, true},
-		{"embedded:redid", 0, `unknown backend "redid": did you mean "redis"?`, true},
-		{"oracle", 0, `unknown backend "oracle": there are consul, etcd, redis, sqlite, zk, or a URL such as redis://localhost:6379`, true},
-		{"", 0, `unknown backend "": there are`, true},
-		{"oracle://host", 0, `unknown scheme "oracle"`, true},
+		{"redid", 0, `unknown backend: did you mean "redis"?`, true},
+		{"embedded:redid", 0, `unknown backend: did you mean "redis"?`, true},
+		{"oracle", 0, `unknown backend: there are consul, etcd, redis, sqlite, zk, or a URL such as redis://localhost:6379`, true},
+		{"", 0, `unknown backend: there are`, true},
+		{"oracle://host", 0, `unknown scheme`, true},
 		{"redis://u:secret@host:port", 0, "is not host or host:port", true},
 		{"etcd", 1500 * time.Millisecond, "TTL 1.5s: etcd leases last whole seconds", true},
 		{"consul", time.Millisecond, "TTL 1ms is not between 1s and 24h", true},
