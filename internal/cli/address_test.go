@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -49,6 +50,45 @@ func TestRedactArgs(t *testing.T) {
 	for _, url := range urlsWithCredentials {
 		if got := lockstep("demo", url); got.status != statusUsage || leaks(got) {
 			t.Errorf("demo %s: %+v", url, got)
+		}
+	}
+}
+
+func TestHasCredentials(t *testing.T) {
+	for _, arg := range []string{
+		"redis/02", `C:\runs\a@2.scn`, `out=C:\runs\a@2.scn`, "dir/a@b:c", "ttl=3s,token=4", "key=user:1@eu",
+		"crash A: at@1s", "at 12:30 ask bob@example.com", "npx ioredis@5 redis://db",
+		"java -cp lib/*:. -Dmode=fair Driver", "node driver.js redis://$ADDR", "redis://db/0?ttl=1s", "sqlite:a.db",
+		"zk:order:1", "https://example.com/a?page=2",
+	} {
+		if hasCredentials(arg) {
+			t.Errorf("%q is refused", arg)
+		}
+	}
+	for _, arg := range []string{
+		"mysql://db/app -ps3cret", "redis://db?sig=s3cret", "DSN=me:s3cret@db/app", "s3cret@db:6379", "u:s3cret@db",
+		"postgres//me:s3cret@db", "db:6379,token=s3cret", "https://example.com?token=s3cret",
+	} {
+		if !hasCredentials(arg) {
+			t.Errorf("%q is accepted", arg)
+		}
+	}
+}
+
+func TestURLCommands_secretBesideTheURL(t *testing.T) {
+	t.Chdir(t.TempDir())
+	server := redisURL(t)
+	for _, args := range [][]string{
+		{server + " -a s3cret"}, {server + "/0 s3cret"}, {server + "/0%3Fpassword%3Ds3cret"}, {server + "?s3cret"},
+		{server, "-ps3cret"}, {server, "-token=s3cret"}, {server, "-a", "s3cret"}, {server, "s3cret", "k"},
+		{"s3cret"}, {"us3r:s3cret"}, {"embedded:s3cret"}, {"sqlite:missing/a.db -key s3cret"},
+		{"sqlite:missing/a.db%3Fkey%3Ds3cret"},
+	} {
+		demo, locks := slices.Concat([]string{"demo"}, args), slices.Concat([]string{"locks"}, args, []string{"k"})
+		for _, line := range [][]string{demo, locks} {
+			if got := lockstep(line...); got.status == statusOK || leaks(got) {
+				t.Errorf("%q: %+v", line, got)
+			}
 		}
 	}
 }

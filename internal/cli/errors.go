@@ -94,8 +94,11 @@ func flagError(cmd *cobra.Command, err error) error {
 }
 
 func unknownFlag(cmd *cobra.Command, e *pflag.NotExistError) error {
-	if e.GetSpecifiedShortnames() != "" {
-		return fmt.Errorf("unknown flag %s: see %s --help", script.Printable("-"+e.GetSpecifiedShortnames()), cmd.CommandPath())
+	if letters := e.GetSpecifiedShortnames(); letters != "" {
+		if cmd.Annotations[takesURL] != "" { // the rest may be a password, as in -pSECRET
+			letters = e.GetSpecifiedName()
+		}
+		return fmt.Errorf("unknown flag %s: see %s --help", script.Printable("-"+letters), cmd.CommandPath())
 	}
 	name := script.Printable("--" + e.GetSpecifiedName())
 	if name == "--plain" { // of a command without a live view

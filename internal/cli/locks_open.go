@@ -8,6 +8,7 @@ import (
 	"io"
 	"net/url"
 	"os"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -52,7 +53,7 @@ func readOnlyURL(rawURL string) (string, error) {
 	case a.Scheme == "embedded":
 		return "", errors.New("an embedded backend cannot be seen from another process: name a server, such as redis://localhost:6379")
 	case a.Scheme == "sqlite":
-		return withoutSchema(base, query), checkSQLiteFile(a)
+		return withoutSchema(base, query), a.Redact(checkSQLiteFile(a))
 	case a.Scheme == "postgres" || a.Scheme == "postgresql" || a.Scheme == "mysql":
 		return withoutSchema(base, query), nil
 	}
@@ -60,19 +61,26 @@ func readOnlyURL(rawURL string) (string, error) {
 }
 
 // withoutSchema sets schema=false. It leaves the rest of the query as it is written,
-// because lock.Open recognises a badly escaped password by its form. A value other than
-// true or false is a schema's name, as in the drivers' sqlurl.SchemaName.
+// because lock.Open recognises a badly escaped password by its form, and names a parameter by its
+// position. A value other than true or false is a schema's name, as in the drivers' sqlurl.SchemaName.
 func withoutSchema(base, query string) string {
+	const off = "schema=false"
 	var params []string
 	for param := range strings.SplitSeq(query, "&") {
 		value, isSchema := strings.CutPrefix(param, "schema=")
-		if _, notBool := strconv.ParseBool(value); isSchema && notBool != nil {
+		switch _, notBool := strconv.ParseBool(value); {
+		case isSchema && notBool != nil:
 			params = append(params, "currentSchema=%22"+value+"%22") // Prisma's way to name a schema
-		} else if !isSchema && param != "" {
+		case isSchema:
+			params = append(params, off)
+		case param != "":
 			params = append(params, param)
 		}
 	}
-	return base + "?" + strings.Join(append(params, "schema=false"), "&")
+	if !slices.Contains(params, off) {
+		params = append(params, off)
+	}
+	return base + "?" + strings.Join(params, "&")
 }
 
 // checkSQLiteFile refuses files that the driver would change by opening them: it

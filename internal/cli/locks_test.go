@@ -145,7 +145,7 @@ func TestLocks_wrongUsageHidesPasswords(t *testing.T) {
 func TestWithoutSchema(t *testing.T) {
 	for query, want := range map[string]string{
 		"":                   "schema=false",
-		"schema=true&ttl=5s": "ttl=5s&schema=false",
+		"schema=true&ttl=5s": "schema=false&ttl=5s",
 		"schema=shop":        "currentSchema=%22shop%22&schema=false",
 	} {
 		if got := withoutSchema("postgres://db", query); got != "postgres://db?"+want {
