@@ -68,6 +68,7 @@ var (
 		"consullock/internal/engine.API.txn",
 		"etcdlock.caller.", "etcdlock/antipattern.base.ask", "etcdlock/antipattern.base.txn",
 		"internal/sqlengine.Retry", "internal/sqlengine.sendToTable", "internal/sqlengine.(*Engine).Do",
+		"internal/sqlengine.OnPrimary",
 		"redislock/internal/engine.Conn.",
 		"sessionlock.(*session).",
 		"sqllock/internal/table.Protocol.changed",
