@@ -16,9 +16,9 @@ const (
 	fileForm  = `(/?[A-Za-z]:[/\\])?[\pL\d_.~/\\-]*`
 	hostForm  = `(` + wordForm + `|\[[\da-fA-F:.]+(%[a-z]\w*)?\])(:\d{1,5})?`
 	hostsForm = hostForm + `(,` + hostForm + `)*`
-	// A login contains = only in a password that cannot begin with a port.
+	// A login contains = only as the padding of Base64, or in a password that cannot begin with a port.
 	// Otherwise //db:6379,password=p@ss would have the host ss.
-	loginForm = `([^/=]*|:[^/@]*|[^/=@:]+:[^/@\d][^/@]*)@`
+	loginForm = `([^/=]*|[\w.-]+:[\w+%-]+==?|:[^/@]*|[^/=@:]+:[^/@\d][^/@]*)@`
 )
 
 var (

@@ -36,6 +36,7 @@ func TestRedact(t *testing.T) {
 		"redis://me:pw@db:1/0?ttl=1s":          "redis://db:1/0",
 		"REDIS://t0ken@db":                     "redis://db",
 		"rediss://:1aGk=@db:6380":              "rediss://db:6380",
+		"rediss://me:1aGk=@db:6380":            "rediss://db:6380",
 		"postgres://me:p@s$=@db/app":           "postgres://…",
 		"postgres://me:p@s$%3D@db/app":         "postgres://db/app",
 		"postgres://db/app?options=-c%20a%3Db": "postgres://db/app",
