@@ -20,19 +20,15 @@ import (
 // withInspector connects to a server for the duration of use, which also gets the
 // server's name without credentials.
 func (a *app) withInspector(ctx context.Context, rawURL string, use func(server string, i lock.Inspector) error) error {
-	rawURL, err := readOnlyURL(rawURL)
+	urls, err := readOnlyURLs(rawURL)
 	if err != nil {
 		return err
 	}
-	b, err := backend.Open(ctx, rawURL, 0)
-	if err != nil {
-		return err
-	}
-	defer b.Close() // it holds nothing, so a failure changes no result
-	client, err := b.Connect(ctx)
+	b, client, err := connectFirst(ctx, urls)
 	if err != nil {
 		return cmp.Or(ctx.Err(), err)
 	}
+	defer b.Close() // it holds nothing, so a failure changes no result
 	if b.Warning != nil {
 		a.warn(b.Warning)
 	}
@@ -43,33 +39,55 @@ func (a *app) withInspector(ctx context.Context, rawURL string, use func(server 
 	return use(b.Name, inspector)
 }
 
-// readOnlyURL checks a URL and changes it so that opening it creates nothing.
-func readOnlyURL(rawURL string) (string, error) {
-	a, err := lock.ParseAddress(rawURL)
-	base, query, _ := strings.Cut(strings.TrimSuffix(rawURL, "#"), "?")
-	switch {
-	case err != nil:
-		return "", err
-	case a.Scheme == "embedded":
-		return "", errors.New("an embedded backend cannot be seen from another process: name a server, such as redis://localhost:6379")
-	case a.Scheme == "sqlite":
-		return withoutSchema(base, query), a.Redact(checkSQLiteFile(a))
-	case a.Scheme == "postgres" || a.Scheme == "postgresql" || a.Scheme == "mysql":
-		return withoutSchema(base, query), nil
+// connectFirst connects to the first URL that works, or returns the error of the last.
+func connectFirst(ctx context.Context, urls []string) (b *backend.Backend, client lock.Locker, err error) {
+	for _, rawURL := range urls {
+		if b, err = backend.Open(ctx, rawURL, 0); err != nil {
+			continue
+		}
+		if client, err = b.Connect(ctx); err == nil {
+			return b, client, nil
+		}
+		_ = b.Close() // err says what matters
 	}
-	return rawURL, nil
+	return nil, nil, err
 }
 
-// withoutSchema sets schema=false. It leaves the rest of the query as it is written,
-// because lock.Open recognises a badly escaped password by its form, and names a parameter by its
-// position. A value other than true or false is a schema's name, as in the drivers' sqlurl.SchemaName.
-func withoutSchema(base, query string) string {
+// readOnlyURLs checks a URL, and returns the forms of it to try, none of which creates anything.
+func readOnlyURLs(rawURL string) ([]string, error) {
+	a, err := lock.ParseAddress(rawURL)
+	if err != nil {
+		return nil, err
+	}
+	base, query, _ := strings.Cut(strings.TrimSuffix(rawURL, "#"), "?")
+	schema := a.Params.String("schema", "true")
+	_, notBool := strconv.ParseBool(schema)
+	asFlag, asName := withoutSchema(base, query, false), withoutSchema(base, query, true)
+	postgres := a.Scheme == "postgres" || a.Scheme == "postgresql"
+	switch {
+	case a.Scheme == "embedded":
+		return nil, errors.New("an embedded backend cannot be seen from another process: name a server, such as redis://localhost:6379")
+	case !postgres && a.Scheme != "mysql" && a.Scheme != "sqlite":
+		return []string{rawURL}, nil
+	case notBool != nil:
+		return []string{asName}, nil
+	case a.Scheme == "sqlite":
+		return []string{asFlag}, a.Redact(checkSQLiteFile(a))
+	case postgres && len(schema) == 1: // such as t, which is a name if that schema has the table
+		return []string{asName, asFlag}, nil
+	}
+	return []string{asFlag}, nil
+}
+
+// withoutSchema sets schema=false, and keeps the old value as the search_path if it is a name. It leaves
+// the rest of the query as it is written, because lock.Open recognises a badly escaped password by its
+// form, and names a parameter by its position.
+func withoutSchema(base, query string, isName bool) string {
 	const off = "schema=false"
 	var params []string
 	for param := range strings.SplitSeq(query, "&") {
-		value, isSchema := strings.CutPrefix(param, "schema=")
-		switch _, notBool := strconv.ParseBool(value); {
-		case isSchema && notBool != nil:
+		switch value, isSchema := strings.CutPrefix(param, "schema="); {
+		case isSchema && isName:
 			params = append(params, "currentSchema=%22"+value+"%22") // Prisma's way to name a schema
 		case isSchema:
 			params = append(params, off)

@@ -117,6 +117,17 @@ func TestLocks_servers(t *testing.T) {
 	}
 }
 
+func TestLocks_schemaLikeAFlag(t *testing.T) {
+	url := realserver.Postgres(t).DSN()
+	db, err := sql.Open("pgx", url)
+	closeAfter(t, db, err)
+	if _, err := db.Exec("CREATE SCHEMA t"); err != nil {
+		t.Fatal(err)
+	}
+	showAndFree(t, url+"&schema=t")
+	showAndFree(t, url+"&schema=1") // there is no such schema
+}
+
 func TestLocks_leavesFilesAlone(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write(t, "empty.db", "")
