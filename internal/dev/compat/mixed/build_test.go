@@ -16,6 +16,7 @@ var releases = []struct{ name, commit string }{
 	{"19a8ac36", "19a8ac36d593c92ff09279a47f347cb45f16fe53"},
 	{"01572ea9", "01572ea91017c4bee909947371de6e7a648a0c1f"},
 	{"4ddd3021", "4ddd3021ab83aa6856c9ad25b4d1da92777fdfe0"},
+	{"74c40cf2", "74c40cf2140c26b8eac4c4f36a51a913bb0c5db4"},
 }
 
 // buildReleased builds the worker against the source of a commit and returns its path.
