@@ -59,15 +59,35 @@ func TestScore_firstAnswersAndWhatToSeeAgain(t *testing.T) {
 // are no longer asked, and must not keep their lessons on the list for ever.
 func TestScore_releasedProgress(t *testing.T) {
 	sweep.Only(t)
-	for file, want := range map[string]progress.Score{
-		"01572ea9/course-progress.json": {Right: 10, Answered: 30, Wrong: 20},
-		"4ddd3021/progress.json":        {Right: 4, Answered: 7, Wrong: 2, Broke: 10},
+	for file, c := range map[string]struct {
+		stored       progress.Score
+		added, broke int // after a second time: the least number of new answers, and the locks broken
+	}{
+		"01572ea9/course-progress.json": {progress.Score{Right: 10, Answered: 30, Wrong: 20}, 1, 10},
+		"4ddd3021/progress.json":        {progress.Score{Right: 4, Answered: 7, Wrong: 2, Broke: 10}, 1, 10},
+		// This learner has seen every patch, and was shown two attacks, which can no longer count.
+		"74c40cf2/progress.json": {progress.Score{Right: 5, Answered: 10, Wrong: 3, Broke: 8}, 0, 8},
 	} {
-		t.Run(file, func(t *testing.T) { retakeCourse(t, file, want) })
+		t.Run(file, func(t *testing.T) { retakeCourse(t, file, c.stored, c.added, c.broke) })
 	}
 }
 
-func retakeCourse(t *testing.T, file string, stored progress.Score) {
+// TestResume_releasedProgress goes on with the duels that a learner left halfway.
+func TestResume_releasedProgress(t *testing.T) {
+	a := returning(t, "74c40cf2/progress.json")
+	for id, leg := range map[string]string{
+		"database/06-deadlock-order": catalog.AttackLeg,
+		"consul/04-lock-delay":       catalog.MendLeg,
+		"database/03-clock":          catalog.FixLeg,
+	} {
+		if link, _ := a.Resume(a.Contents.Find(id)); link.Lesson != id || link.Variant != leg {
+			t.Errorf("%s goes on at %+v, want %q", id, link, leg)
+		}
+	}
+}
+
+// returning opens the start screen with a copy of a release's progress file.
+func returning(t *testing.T, file string) *screen.App {
 	data, err := os.ReadFile("../internal/dev/compat/testdata/" + file)
 	path := filepath.Join(t.TempDir(), "progress.json")
 	if err != nil || os.WriteFile(path, data, 0o600) != nil {
@@ -75,6 +95,11 @@ func retakeCourse(t *testing.T, file string, stored progress.Score) {
 	}
 	a := newcomer(t)
 	a.Progress, _ = progress.Open(path)
+	return a
+}
+
+func retakeCourse(t *testing.T, file string, stored progress.Score, leastAdded, broke int) {
+	a := returning(t, file)
 	if got := a.Progress.Score(lessons.Path()...); got != stored {
 		t.Fatalf("the score is %+v, want %+v", got, stored)
 	}
@@ -87,8 +112,8 @@ func retakeCourse(t *testing.T, file string, stored progress.Score) {
 		a.PopAll()
 	}
 	got := a.Progress.Score(lessons.Path()...)
-	added := max(got.Answered-stored.Answered, 1) // the patches are new
-	retaken := progress.Score{Right: stored.Right + added, Answered: stored.Answered + added, Broke: 10}
+	added := max(got.Answered-stored.Answered, leastAdded)
+	retaken := progress.Score{Right: stored.Right + added, Answered: stored.Answered + added, Broke: broke}
 	if got != retaken {
 		t.Errorf("after a second time without mistakes, the score is %+v, want %+v", got, retaken)
 	}

@@ -99,14 +99,15 @@ func wantKept(t *testing.T, path string, want, got any) {
 	}
 }
 
-// TestProgress_releasedNames checks that the lessons, variants, questions, changes, cards and signs
+// TestProgress_releasedNames checks that the lessons, variants, questions, legs, changes, cards and signs
 // in a progress file still exist. Package progress tests the file's format.
 func TestProgress_releasedNames(t *testing.T) {
 	each(t, "progress.json", func(t *testing.T, file string) {
 		var progress struct {
 			Lessons map[string]struct {
 				Seen    []string
-				Answers map[string]string // by "VARIANT MARK"
+				Answers map[string]string // by "VARIANT MARK", or by leg for the choice of a patch
+				Shown   []string
 				Own     []struct {
 					Base string
 					catalog.Change
@@ -123,12 +124,22 @@ func TestProgress_releasedNames(t *testing.T) {
 				_, err := lib.Open(t.Context(), id, variant)
 				must(t, err)
 			}
+			legs := lesson.Shown
 			for question := range lesson.Answers {
-				variant, mark, _ := strings.Cut(question, " ")
+				variant, mark, ok := strings.Cut(question, " ")
+				if !ok {
+					legs = append(legs, question)
+					continue
+				}
 				r, err := lib.Open(t.Context(), id, variant)
 				must(t, err)
 				if !slices.ContainsFunc(r.Trace.Marks(), func(m trace.Mark) bool { return m.Name == mark }) {
 					t.Errorf("%s has no mark for the answer to %q", id, question)
+				}
+			}
+			for _, leg := range legs {
+				if !slices.ContainsFunc(catalog.LegsOf(lib, id), func(l catalog.Leg) bool { return l.Name == leg }) {
+					t.Errorf("%s has no leg %q", id, leg)
 				}
 			}
 			for _, own := range lesson.Own {

@@ -70,6 +70,29 @@ func TestOpen_releasedCourse(t *testing.T) {
 	wantFile(t, path, string(data))
 }
 
+// TestOpen_releasedDuels reads a file of 74c40cf2, which added the patches, the answers shown and the latest lesson.
+// Its player has been through the course and every card, and has left some duels halfway.
+func TestOpen_releasedDuels(t *testing.T) {
+	data, err := os.ReadFile("../../../internal/dev/compat/testdata/74c40cf2/progress.json")
+	must(t, err)
+	path := fileWith(t, string(data))
+	s := open(t, path)
+
+	wantEqual(t, s.Lesson("redis/02-del-mis-delete"), Lesson{
+		Done: true, Broke: true, Resume: Resume{Variant: "race"},
+		Answers: map[string]Guess{"mend": Corrected}, Shown: []string{"move", "mend"},
+	})
+	wantEqual(t, s.Lesson("redis/09-failover"), Lesson{Done: true, Shown: []string{"move", "mend"}})
+	wantEqual(t, s.Latest(), "redis/05-watchdog")
+	wantEqual(t, s.Card("service"), CardResult{Practised: true})
+	wantEqual(t, s.Card("redlock"), CardResult{Again: true})
+
+	must(t, os.Remove(path))
+	s.SetLang("zh")
+	wantNone(t, s.Save())
+	wantFile(t, path, string(data))
+}
+
 // The player of 19a8ac36 ignores unknown fields, but does not save to a file of a higher version.
 func TestSetTheme_keepsTheReleasedVersion(t *testing.T) {
 	path := fileWith(t, `{"version": 1}`)
