@@ -23,17 +23,17 @@ import (
 func TestReleasedPicks_sameOutcome(t *testing.T) {
 	each(t, "links.json", func(t *testing.T, file string) {
 		var links []struct {
-			Page, Fragment, Move, Option string
-			Wins                         bool
+			Page, Fragment, Move string
+			Wins                 bool
 		}
 		decodeFile(t, file, &links)
 		lib := library.New(nil)
 		for _, link := range links {
-			if link.Option == "" {
-				continue
-			}
 			params, err := url.ParseQuery(link.Fragment)
 			must(t, err)
+			if !params.Has("pick") {
+				continue
+			}
 			pick, err := strconv.Atoi(params.Get("pick"))
 			must(t, err)
 			id := strings.TrimSuffix(strings.TrimPrefix(link.Page, "path/"), ".html")
@@ -52,24 +52,49 @@ func TestReleasedPicks_sameOutcome(t *testing.T) {
 
 // A browser stores an answer under the number of its question, so a variant's questions must keep their order.
 func TestProgress_releasedQuestionNumbers(t *testing.T) {
-	want := []string{
-		"choose/01 row/1 b-waits",
-		"database/01 insert-only/1 a-crashes",
-		"redis/05 watchdog-crash/1 a-crashes",
-		"redis/05 watchdog/1 first-renewal",
-		"redis/09 lost-token/1 a-writes",
-		"why/01 local-mutex/1 two-hold",
-		"why/01 shared-lock/1 others-wait",
-		"why/03 early-snapshot/1 b-sees-nothing",
+	for commit, want := range map[string][]string{
+		"4ddd3021": {
+			"choose/01 row/1 b-waits",
+			"database/01 insert-only/1 a-crashes",
+			"redis/05 watchdog-crash/1 a-crashes",
+			"redis/05 watchdog/1 first-renewal",
+			"redis/09 lost-token/1 a-writes",
+			"why/01 local-mutex/1 two-hold",
+			"why/01 shared-lock/1 others-wait",
+			"why/03 early-snapshot/1 b-sees-nothing",
+		},
+		"74c40cf2": {
+			"choose/01 row/1 b-waits",
+			"consul/01 shared-session/1 a-again",
+			"consul/01 shared-session/2 a-frees",
+			"database/01 insert-only/1 a-crashes",
+			"etcd/01 textbook-crash/2 lease-over",
+			"etcd/01 textbook/1 b-queues",
+			"why/01 local-mutex/1 two-hold",
+			"why/01 shared-lock/1 others-wait",
+		},
+	} {
+		t.Run(commit, func(t *testing.T) {
+			if diff := cmp.Diff(want, storedQuestions(t, commit)); diff != "" {
+				t.Error(diff)
+			}
+		})
 	}
+}
+
+// storedQuestions returns the questions that a release's browser has answered, sorted, each with its present mark.
+func storedQuestions(t *testing.T, commit string) []string {
 	var storage map[string]string
-	decodeFile(t, "testdata/4ddd3021/storage.json", &storage)
+	decodeFile(t, "testdata/"+commit+"/storage.json", &storage)
 	var progress map[string]struct{ Answers map[string]bool }
 	must(t, json.Unmarshal([]byte(storage["lockstep-progress"]), &progress))
 	lib := library.New(nil)
 	var got []string
 	for id, lesson := range progress {
 		for key := range lesson.Answers {
+			if key == catalog.MendLeg { // the choice of a patch
+				continue
+			}
 			variant, _, _ := strings.Cut(key, "/")
 			r, err := lib.Open(t.Context(), id, variant)
 			must(t, err)
@@ -81,7 +106,5 @@ func TestProgress_releasedQuestionNumbers(t *testing.T) {
 		}
 	}
 	slices.Sort(got)
-	if diff := cmp.Diff(want, got); diff != "" {
-		t.Error(diff)
-	}
+	return got
 }

@@ -114,6 +114,8 @@ func TestSite_courseFromFrontPage(t *testing.T) {
 	v.visit(coursePath("choose/01-holder-crash") + "#at=1ms")
 	v.finds(`lockstep.now().variant === "row"`)
 
-	t.Run("releasedLinks", func(t *testing.T) { visitReleasedLinks(visitor{b.For(t), t, v.root}) })
-	t.Run("releasedStorage", func(t *testing.T) { visitReleasedStorage(visitor{b.For(t), t, v.root}) })
+	for _, r := range releases {
+		t.Run("releasedLinks/"+r.commit, func(t *testing.T) { r.visitLinks(visitor{b.For(t), t, v.root}, s.lib) })
+		t.Run("releasedStorage/"+r.commit, func(t *testing.T) { r.visitStorage(visitor{b.For(t), t, v.root}) })
+	}
 }

@@ -3,65 +3,141 @@ package site
 import (
 	"encoding/json"
 	"fmt"
+	"net/url"
 	"os"
+	"slices"
 	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
 )
 
-// released reads a file that was recorded from the site of 4ddd3021.
-func (v visitor) released(name string) []byte {
-	data, err := os.ReadFile("../../dev/compat/testdata/4ddd3021/" + name)
+// release names a released site, and what that site showed for its storage.json.
+type release struct {
+	commit          string
+	total, broke    string   // on the score's page
+	again           []string // the lessons with a wrong answer
+	practised, weak string   // the numbers of cards
+}
+
+var releases = []release{
+	{
+		commit: "4ddd3021", total: "7 of 8", broke: "10", practised: "4", weak: "3",
+		again: []string{"why/03-lock-and-transaction"},
+	},
+	{
+		commit: "74c40cf2", total: "5 of 10", broke: "7", practised: "46", weak: "3",
+		again: []string{
+			"why/01-local-mutex", "redis/02-del-mis-delete", "fencing/01-stale-write",
+			"why/03-lock-and-transaction", "choose/01-holder-crash",
+		},
+	},
+}
+
+// read returns a file that was recorded from the release's site.
+func (r release) read(v visitor, name string) []byte {
+	data, err := os.ReadFile("../../dev/compat/testdata/" + r.commit + "/" + name)
 	must(v.t, err)
 	return data
 }
 
-// visitReleasedLinks opens a link to every move and option of the course, and to a moment of each run on its routes.
-func visitReleasedLinks(v visitor) {
+// view is what a lesson's page shows.
+type view struct {
+	Variant      string
+	Move, Screen string // the leg and the screen's id; Move is empty in a narrated variant
+	Option       string // the value of the dial, if the screen has one
+	Wins         bool   // that value breaks the lock
+}
+
+// releasedLink is an address, and what the release showed there.
+type releasedLink struct {
+	Page, Fragment string
+	view
+}
+
+// arrival is what an address opens now.
+type arrival struct {
+	view
+	At     float64 // in milliseconds
+	Notice string  // says that the page cannot follow the address
+}
+
+// visitLinks opens the release's links to moves, to the screens of duels, and to a moment of each run on its routes.
+func (r release) visitLinks(v visitor, lib catalog.Library) {
 	const follow = `new Promise(done => {
 		history.replaceState(null, "", "#elsewhere");
-		const wins = () => !!document.querySelector("#dial .current.breaking");
-		addEventListener("hashchange", () => done({...lockstep.now(), wins: wins()}), {once: true});
+		addEventListener("hashchange", () => done({
+			...lockstep.now(),
+			option: document.querySelector("#dial .reading b")?.textContent.replaceAll("\xa0", " "),
+			wins: !!document.querySelector("#dial .current.breaking"),
+			notice: document.querySelector("#notice").textContent,
+		}), {once: true});
 		location.hash = %q;
 	})`
-	var links []struct {
-		Page, Fragment, Move, Variant, Option string
-		Wins                                  bool
-	}
-	must(v.t, json.Unmarshal(v.released("links.json"), &links))
+	var links []releasedLink
+	must(v.t, json.Unmarshal(r.read(v, "links.json"), &links))
 	page := ""
 	for _, link := range links {
 		if link.Page != page {
 			page = link.Page
 			v.visit(page)
 		}
-		var got struct {
-			Move, Screen, Variant string
-			Wins                  bool
-			At                    float64
-		}
+		params, err := url.ParseQuery(link.Fragment)
+		must(v.t, err)
+		legs := catalog.LegsOf(lib, strings.TrimSuffix(strings.TrimPrefix(page, "path/"), ".html"))
+		var got arrival
 		v.Eval(fmt.Sprintf(follow, link.Fragment), &got)
-		arrived := got.Variant == link.Variant && got.At > 0 // a lock's requests may change, and shift the moment
-		if link.Move != "" {
-			arrived = got.Move == link.Move && strings.HasPrefix(got.Screen, "dial") &&
-				(link.Option == "" || got.Wins == link.Wins)
-		}
-		if !arrived {
+		if !link.keepsPromise(params, legs, got) {
 			v.t.Errorf("%+v opens %+v", link, got)
+		} else if params.Has("leg") && !link.keepsPosition(params, got) {
+			v.t.Errorf("%+v opens another screen or value: %+v", link, got)
 		}
 	}
 }
 
-// visitReleasedStorage returns with the local storage of a reader who has taken the course and a mock interview.
-func visitReleasedStorage(v visitor) {
+// keepsPromise reports whether the link opens what every later release must: its variant, its leg if the lesson
+// still has that, and with "pick=" the same outcome.
+func (link releasedLink) keepsPromise(params url.Values, legs []catalog.Leg, got arrival) bool {
+	hasLeg := link.Move == string(route.Remember) ||
+		slices.ContainsFunc(legs, func(l catalog.Leg) bool { return l.Name == link.Move })
+	switch {
+	case got.Notice != "":
+		return false
+	case link.Move == "":
+		return got.Variant == link.Variant && got.At > 0 // a lock's requests may change, and shift the moment
+	case params.Has("move"):
+		sameOutcome := !params.Has("pick") || got.Wins == link.Wins
+		return got.Move == link.Move && strings.HasPrefix(got.Screen, "dial") && sameOutcome
+	}
+	return got.Move == link.Move || !hasLeg
+}
+
+// keepsPosition reports whether "screen=" and "dial=" open the same screen, value and outcome.
+// That is no promise: a release that rewrites a duel may clamp both, and then relaxes this check.
+func (link releasedLink) keepsPosition(params url.Values, got arrival) bool {
+	if link.Option != "" && params.Has("dial") && (got.Option != link.Option || got.Wins != link.Wins) {
+		return false
+	}
+	return got.Screen == link.Screen
+}
+
+// visitStorage returns with the local storage of a reader who has taken the course and a mock interview.
+func (r release) visitStorage(v visitor) {
 	v.visit(Index)
-	v.Eval(fmt.Sprintf("localStorage.clear(); Object.assign(localStorage, %s); 0", v.released("storage.json")), nil)
+	v.Eval(fmt.Sprintf("localStorage.clear(); Object.assign(localStorage, %s); 0", r.read(v, "storage.json")), nil)
 	v.visit("score.html#lang=en")
-	v.sees("#total", "7 of 8")
-	v.sees("#broke", "10")
+	v.sees("#total", r.total)
+	v.sees("#broke", r.broke)
 	v.finds(`document.querySelectorAll("#path .done").length == 12`)
-	v.finds(`document.querySelector("#again a").dataset.lesson == "why/03-lock-and-transaction"`)
+	var again []string
+	v.Eval(`[...document.querySelectorAll("#again a")].map(a => a.dataset.lesson)`, &again)
+	if !slices.Equal(again, r.again) {
+		v.t.Errorf("the lessons to see again are %q, want %q", again, r.again)
+	}
 	v.visit("interview.html#lang=en")
-	v.sees("#all", "4 of ")
-	v.sees("#weak", "3")
+	v.sees("#all", r.practised+" of ")
+	v.sees("#weak", r.weak)
+	v.finds(`Object.keys(JSON.parse(localStorage["lockstep-cards"])).every(id => document.getElementById("q-" + id))`)
 	v.visit(coursePath("why/01-local-mutex"))
 	v.Eval("sessionStorage.clear(); "+readToEnding+"()", nil)
 	v.finds("!sessionStorage.taught") // the reader knows the signs
