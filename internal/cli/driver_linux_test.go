@@ -237,9 +237,10 @@ func TestRun_driverWithAFaultAtItsOwnCommand(t *testing.T) {
 }
 
 // TestRun_releasedDriver replays the stories that releases saved, on the drivers that they were found with.
+// The driver of 74c40cf2 announces the feature "try".
 func TestRun_releasedDriver(t *testing.T) {
 	drivers.Need(t, "python3")
-	for _, commit := range []string{"01572ea9", "4ddd3021"} {
+	for _, commit := range []string{"01572ea9", "4ddd3021", "74c40cf2"} {
 		t.Run(commit, func(t *testing.T) {
 			dir := t.TempDir()
 			if err := os.CopyFS(dir, os.DirFS("../dev/compat/testdata/"+commit+"/driver")); err != nil {

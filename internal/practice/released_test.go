@@ -14,7 +14,7 @@ import (
 // TestCheck_releasedFolder goes on with the folders that releases wrote, after the checkout
 // that they point to was updated. Commit ab955ea had no exercises.
 func TestCheck_releasedFolder(t *testing.T) {
-	for _, commit := range []string{"19a8ac36", "01572ea9", "4ddd3021"} {
+	for _, commit := range []string{"19a8ac36", "01572ea9", "4ddd3021", "74c40cf2"} {
 		t.Run(commit, func(t *testing.T) {
 			f := releasedFolder(t, commit)
 			if e, open, err := f.Hint(); err != nil || e.Number != 3 || open != 2 || !strings.HasPrefix(e.Lesson, "redis/03") {
@@ -31,6 +31,26 @@ func TestCheck_releasedFolder(t *testing.T) {
 			})
 		})
 	}
+}
+
+// TestCheck_releasedSolution checks that a solved exercise keeps its tick, and still passes.
+func TestCheck_releasedSolution(t *testing.T) {
+	f := releasedFolder(t, "74c40cf2") // for its module files, which are the same in every exercise
+	for _, name := range []string{"lock.go", "check/main.go", "practice.json"} {
+		must(t, os.WriteFile(f.path(name), []byte(read(t, "../dev/compat/testdata/74c40cf2/solved/"+name)), 0o600))
+	}
+	if e, open, err := f.Exercise(); err != nil || !strings.HasPrefix(e.Lesson, "zookeeper/06") || open != 2 {
+		t.Fatalf("Exercise = %+v, %d, %v; want the exercise on zookeeper/06 with two hints", e, open, err)
+	}
+	if !f.Solved() {
+		t.Error("the exercise has lost its tick")
+	}
+	t.Run("check", func(t *testing.T) {
+		sweep.Only(t)
+		if v, err := f.Check(t.Context()); err != nil || !v.Passed {
+			t.Errorf("Check = %q, %v; want a pass", v.Text, err)
+		}
+	})
 }
 
 // releasedFolder copies a release's folder. The fixture hides its module files from the go command.
