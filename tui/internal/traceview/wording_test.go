@@ -1,6 +1,7 @@
 package traceview_test
 
 import (
+	"cmp"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -12,8 +13,10 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// Released versions recorded no short forms.
+// Every request of a released run has a label, although the early releases recorded no short forms.
 func TestDraw_releasedRuns(t *testing.T) {
+	// A label names its command, or else says what a request to a queue is for.
+	purposes := map[string]string{"LIST": "who is in line?", "CREATE": "joins the queue"}
 	files, _ := filepath.Glob("../../../internal/dev/compat/testdata/*/runs/*.json")
 	if len(files) == 0 {
 		t.Fatal("no recorded runs")
@@ -26,7 +29,9 @@ func TestDraw_releasedRuns(t *testing.T) {
 		v := open(t, library.WithRecording(file, r), library.RecordedID, "")
 		for v.Step = 1; v.Step <= r.Trace.Len(); v.Step++ {
 			frame, e := strings.Join(strings.Fields(draw(v)), " "), r.Trace.Event(v.Step)
-			if e.Kind == trace.KindSend && !strings.Contains(frame, strings.TrimSuffix(e.Sent().Name, ".lua")) || strings.Contains(frame, "%!") {
+			name := strings.TrimSuffix(e.Sent().Name, ".lua")
+			labelled := strings.Contains(frame, name) || strings.Contains(frame, cmp.Or(purposes[name], name))
+			if e.Kind == trace.KindSend && !labelled || strings.Contains(frame, "%!") {
 				t.Fatalf("%s, step %d (%s):\n%s", file, v.Step, e.Text, draw(v))
 			}
 		}
