@@ -73,5 +73,5 @@ func (l locker) Free(ctx context.Context, key string, h lock.Holder) error {
 
 // Close ends every attempt under way with lock.ErrClosed, releases every lease and destroys
 // the session. If the server does not answer, the keys stay until the session expires.
-// Closing again does nothing.
+// A second call waits for the first.
 func (l locker) Close() error { return l.engine.Close() }

@@ -18,8 +18,9 @@ import (
 // They are not reentrant.
 type Locker struct {
 	caller
-	cfg    Config
-	shared lifecycle.SharedSession[session]
+	cfg       Config
+	shared    lifecycle.SharedSession[session]
+	closeOnce lifecycle.CloseOnce
 
 	mu       sync.Mutex
 	sessions []*session // all that Close has to end
@@ -99,8 +100,10 @@ func (l *Locker) Ping(ctx context.Context) error {
 }
 
 // Close ends all leases and waits of this Locker with [lock.ErrClosed] and revokes its
-// sessions. After an error a session lasts until its TTL ends. Closing again does nothing.
-func (l *Locker) Close() error {
+// sessions. After an error a session lasts until its TTL ends. A second call waits for the first.
+func (l *Locker) Close() error { return l.closeOnce.Do(l.clk, l.close) }
+
+func (l *Locker) close() error {
 	l.mu.Lock()
 	l.closed = true
 	sessions := l.sessions

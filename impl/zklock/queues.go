@@ -44,5 +44,5 @@ func (q queues) Forget(ctx context.Context, key string) error {
 
 // Close ends the leases and waits of this locker with lock.ErrClosed and deletes their
 // nodes. If the server cannot be reached, the nodes stay until the session ends.
-// Closing again does nothing.
+// A second call waits for the first.
 func (q queues) Close() error { return q.engine.Close() }

@@ -5,6 +5,9 @@ import (
 	"time"
 
 	"github.com/go-zookeeper/zk"
+
+	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 )
 
 // Client is a [Conn] on github.com/go-zookeeper/zk.
@@ -19,6 +22,8 @@ type Client struct {
 	containers     bool          // the server has container nodes
 	requested      time.Duration // the session timeout that the client asked for
 	severalServers bool          // at the first look-up of the names
+
+	closeOnce lifecycle.CloseOnce
 
 	mu     sync.Mutex
 	closed bool
@@ -35,26 +40,20 @@ func (c *Client) OnSessionEnd(f func(id int64)) (stop func()) { return c.session
 
 // Close notifies OnSessionEnd, so that leases end before their locks are free. It then ends the
 // session, which deletes its ephemeral nodes at once, and waits for the client's goroutines. Without
-// a connection it gives up after a second, and the session expires. Closing again does nothing.
-func (c *Client) Close() {
-	if !c.markClosed() {
-		return
-	}
+// a connection it gives up after a second, and the session expires. A second call waits for the first.
+func (c *Client) Close() { _ = c.closeOnce.Do(clock.Real(), c.close) }
+
+func (c *Client) close() error {
+	c.mu.Lock()
+	c.closed = true
+	c.mu.Unlock()
 	c.sessions.close()
 	c.zk.Close()
 	c.calls.Wait() // the calls have ended with the client
 	for running := true; running; {
 		_, running = <-c.events //lockstep:bare-wait the closed client closes the channel
 	}
-}
-
-// markClosed refuses new calls. It reports false if the client was already closed.
-func (c *Client) markClosed() bool {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	open := !c.closed
-	c.closed = true
-	return open
+	return nil
 }
 
 func (c *Client) isClosed() bool {

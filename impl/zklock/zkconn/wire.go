@@ -95,7 +95,10 @@ func (w *wire) handshake(content []byte) {
 		w.sessions.traffic.restart(w.dialled, s.Timeout)
 	}
 	w.sessions.opened(s)
-	w.stall.established(func() time.Duration { return w.sessions.get().answerLimit() })
+	w.stall.established(func() time.Duration {
+		// During Close there is no session, but the connection has yet to end it on the server.
+		return cmp.Or(w.sessions.get().answerLimit(), minHandshake)
+	})
 }
 
 // Write implements net.Conn. The client writes each frame in one call.

@@ -18,13 +18,14 @@ import (
 
 // Engine is one locker: its sessions, its waiters and its leases.
 type Engine struct {
-	clk     clock.Clock
-	cfg     Config
-	backend Backend
-	keeper  *lifecycle.Keeper
-	reached atomic.Bool // the server has answered, so its address is right
-	closed  atomic.Bool
-	warned  atomic.Bool // of a lease that outlasts its lock-delay
+	clk       clock.Clock
+	cfg       Config
+	backend   Backend
+	keeper    *lifecycle.Keeper
+	reached   atomic.Bool // the server has answered, so its address is right
+	closed    atomic.Bool
+	closeOnce lifecycle.CloseOnce
+	warned    atomic.Bool // of a lease that outlasts its lock-delay
 
 	shared lifecycle.SharedSession[session] // for grants without their own TTL; never call it under mu
 
@@ -63,11 +64,11 @@ func (en *Engine) Ping(ctx context.Context) error {
 }
 
 // Close ends all waits with lock.ErrClosed, releases all leases and destroys the
-// sessions. Closing again does nothing.
-func (en *Engine) Close() error {
-	if en.closed.Swap(true) {
-		return nil
-	}
+// sessions. A second call waits for the first.
+func (en *Engine) Close() error { return en.closeOnce.Do(en.clk, en.close) }
+
+func (en *Engine) close() error {
+	en.closed.Store(true)
 	var results []func() error
 	for _, s := range en.sessions() {
 		for _, h := range en.granted(s) {

@@ -9,15 +9,18 @@ import (
 	"slices"
 	"sync/atomic"
 
+	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/internal/urlopt"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
 // Handle implements lock.Client.
 type Handle struct {
-	locker lock.Locker
-	close  []func() error
-	closed atomic.Bool
+	locker    lock.Locker
+	close     []func() error
+	closed    atomic.Bool
+	closeOnce lifecycle.CloseOnce
 
 	address lock.Address
 	prefix  string
@@ -126,12 +129,10 @@ func (h *Handle) acquire(ctx context.Context, key string, opts []lock.Option, me
 	return lease, h.address.Redact(err)
 }
 
-// Close implements lock.Client. Closing again does nothing.
+// Close implements lock.Client. A second call waits for the first.
 func (h *Handle) Close() error {
-	if h.closed.Swap(true) {
-		return nil
-	}
-	return h.address.Redact(closeAll(h.close))
+	h.closed.Store(true)
+	return h.closeOnce.Do(clock.Real(), func() error { return h.address.Redact(closeAll(h.close)) })
 }
 
 // closeAll calls all closers in reverse order, even after an error.

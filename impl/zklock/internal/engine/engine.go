@@ -24,6 +24,7 @@ type Engine struct {
 	keeper     *lifecycle.Keeper
 	stopEvents func()
 	closed     atomic.Bool
+	closeOnce  lifecycle.CloseOnce
 
 	mu    sync.Mutex
 	live  map[*hold]struct{} // every hold that has not ended
@@ -119,11 +120,11 @@ func (t *Ticket) requeue(cause error) error {
 }
 
 // Close ends every hold and every wait with lock.ErrClosed, deletes their nodes if the
-// server can be reached, and waits for background work. Closing again does nothing.
-func (e *Engine) Close() error {
-	if e.closed.Swap(true) {
-		return nil
-	}
+// server can be reached, and waits for background work. A second call waits for the first.
+func (e *Engine) Close() error { return e.closeOnce.Do(e.clk, e.close) }
+
+func (e *Engine) close() error {
+	e.closed.Store(true)
 	for _, h := range e.holds() {
 		h.close()
 	}
