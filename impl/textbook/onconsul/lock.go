@@ -118,7 +118,7 @@ func (h *holder) write(ctx context.Context, verb api.KVOp, value string, index u
 	if index == 0 {
 		check.Verb = api.KVCheckNotExists
 	}
-	change := &api.KVTxnOp{Verb: verb, Key: h.path, Session: h.session, Value: []byte(value)}
+	change := &api.KVTxnOp{Verb: verb, Key: h.path, Session: h.session, Value: []byte(value), Flags: api.LockFlagValue}
 	ok, reply, _, err := h.Client.KV().Txn(api.KVTxnOps{check, change}, new(api.QueryOptions).WithContext(ctx))
 	switch {
 	case err != nil:

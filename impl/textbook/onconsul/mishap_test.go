@@ -9,6 +9,7 @@ import (
 
 	"github.com/hashicorp/consul/api"
 
+	"github.com/lockstep-sim/lockstep/impl/consullock"
 	"github.com/lockstep-sim/lockstep/impl/embedded/consul"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/textbook/onconsul"
@@ -34,7 +35,7 @@ func (m *meddler) RoundTrip(r *http.Request) (*http.Response, error) {
 func TestLocker_mishaps(t *testing.T) {
 	run := func(t *testing.T, addr string, network http.RoundTripper) {
 		for name, test := range map[string]func(*testing.T, onconsul.Locker, *meddler){
-			"data": testData, "flags": testFlags,
+			"data": testData, "flags": testFlags, "otherLocks": testOtherLocks, "earlierRelease": testEarlierRelease,
 			"leftovers": testLeftovers, "oddKeys": testOddKeys, "lockDelay": testLockDelay,
 		} {
 			t.Run(name, func(t *testing.T) {
@@ -92,6 +93,55 @@ func testFlags(t *testing.T, l onconsul.Locker, _ *meddler) {
 	must(t, err)
 	if _, err := l.TryAcquire(t.Context(), "flags"); !errors.Is(err, lock.ErrInvalid) {
 		t.Errorf("TryAcquire = %v, want ErrInvalid", err)
+	}
+}
+
+// The key is shared with consullock and with the Lock of Consul's own client.
+func testOtherLocks(t *testing.T, l onconsul.Locker, _ *meddler) {
+	const key = "shared"
+	production, err := consullock.New(l.Client, consullock.Config{})
+	must(t, err)
+	defer production.Close()
+	official, err := l.Client.LockOpts(&api.LockOptions{Key: key, SessionOpts: &api.SessionEntry{TTL: "1m"}})
+	must(t, err)
+
+	lease, err := l.TryAcquire(t.Context(), key)
+	must(t, err)
+	if _, err := production.TryAcquire(t.Context(), key); !errors.Is(err, lock.ErrHeld) {
+		t.Errorf("consullock's TryAcquire of the held key = %v, want ErrHeld", err)
+	}
+	must(t, lease.Release(t.Context()))
+	for _, next := range []lock.Locker{production, l} {
+		lease, err := next.TryAcquire(t.Context(), key)
+		must(t, err)
+		must(t, lease.Release(t.Context()))
+	}
+	_, err = official.Lock(nil)
+	must(t, err)
+	must(t, official.Unlock())
+}
+
+// Earlier releases hold and leave the key with flags 0.
+func testEarlierRelease(t *testing.T, l onconsul.Locker, _ *meddler) {
+	session, _, err := l.Client.Session().CreateNoChecks(nil, nil)
+	must(t, err)
+	old := &api.KVPair{Key: "earlier", Session: session, Value: []byte("owner")}
+	_, _, err = l.Client.KV().Acquire(old, nil)
+	must(t, err)
+	if _, err := l.TryAcquire(t.Context(), old.Key); !errors.Is(err, lock.ErrHeld) {
+		t.Errorf("TryAcquire of the held key = %v, want ErrHeld", err)
+	}
+	old.Value = nil
+	_, _, err = l.Client.KV().Release(old, nil)
+	must(t, err)
+
+	lease, err := l.TryAcquire(t.Context(), old.Key)
+	must(t, err)
+	must(t, lease.Release(t.Context()))
+	pair, _, err := l.Client.KV().Get(old.Key, nil)
+	must(t, err)
+	if pair.Flags != api.LockFlagValue {
+		t.Errorf("the released key has the flags %d, want those of a lock", pair.Flags)
 	}
 }
 
