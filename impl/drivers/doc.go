@@ -48,6 +48,12 @@
 //
 //	dial         time limit of lock.Open; 5s by default
 //	prefix       text to put before every key, such as staging/
+//	timeout      time limit of a request
+//	ttl          length of a lease or session; the +session schemes ignore it, with a warning
+//	renew        whether leases are renewed, true; zk, etcd, consul and +session refuse false
+//	fencing      whether leases must have tokens, false; redlock and +session refuse true
+//
+// Redis gives tokens only with fencing=true. The other locks with tokens always give them.
 //
 // With a prefix, leases and events still report the key without it, but a lease cannot be converted
 // to its backend's own type. All clients of a lock need the same prefix. A prefix that makes

@@ -15,7 +15,8 @@ import (
 var ErrNoRow = rowlock.ErrNoRow
 
 // ErrNoToken means that the context has no lease, or that its lock gives no fencing tokens.
-var ErrNoToken = errors.New("no fencing token in the context")
+var ErrNoToken = errors.New("no fencing token in the context: pass the context of lock.Do, " +
+	"and use a lock with tokens (on Redis, set fencing=true in the URL, or Config.Fencing)")
 
 // Fence guards the rows of the caller's table, which needs a column for the largest token
 // that has written each row.

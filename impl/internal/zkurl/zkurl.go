@@ -40,6 +40,7 @@ func Parse(a lock.Address) (Settings, error) {
 	servers, errHosts := a.HostPorts(defaultPort)
 	secure, errTLS := urlopt.TLS(p, false)
 	user, password, errLogin := urlopt.Login(a)
+	_, errCommon := urlopt.Common(a) // zklock.Open has not read them
 	s := Settings{
 		Conn:           zkconn.Config{Servers: servers, SessionTimeout: urlopt.Session(p, 0), DialTimeout: p.Duration("dial", 0)},
 		Base:           strings.TrimSuffix(a.Path, "/"),
@@ -54,7 +55,7 @@ func Parse(a lock.Address) (Settings, error) {
 	if secure != nil {
 		s.Conn.Dialer = dialTLS(secure, servers)
 	}
-	return s, cmp.Or(errHosts, p.Err(), errLogin, errTLS)
+	return s, cmp.Or(errHosts, p.Err(), errCommon, errLogin, errTLS)
 }
 
 // Dial connects and waits for a session.

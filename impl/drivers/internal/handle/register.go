@@ -1,25 +1,33 @@
 package handle
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/impl/internal/urlopt"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
 // Register is lock.Register for an opener that returns a client of [New]. That client
-// applies the URL's prefix, and keeps its credentials out of errors and events.
+// applies the URL's prefix, and keeps its credentials out of errors and events. The scheme
+// accepts the parameters of urlopt.Common.
 func Register(scheme string, open lock.Opener) {
 	lock.Register(scheme, func(ctx context.Context, a lock.Address) (lock.Client, error) {
 		prefix := a.Params.String("prefix", "")
+		warning, err := urlopt.Common(a)
+		if err != nil {
+			return nil, err
+		}
 		c, err := open(ctx, a)
 		if err != nil {
 			return nil, err
 		}
 		h := of(c)
 		h.address, h.prefix = a, prefix
+		h.warning.Err = cmp.Or(h.warning.Err, warning)
 		if err := h.checkPrefix(ctx); err != nil {
 			return Fail(err, c.Close)
 		}
