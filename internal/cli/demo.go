@@ -16,13 +16,13 @@ import (
 const demoLong = `Let workers compete for a real lock to increment a counter. Each worker reads
 the counter, waits briefly and writes it back. An overlap loses an update.
 
-NAME starts an embedded server: consul, etcd, redis, sqlite or zk. To use your
-own, give a URL with a scheme such as consul, etcd, mysql, postgres, redis,
-rediss, redlock, sqlite or zk. The demo releases its lock, "lockstep-demo", but
-may leave an empty node or a lock table behind.
+NAME starts an embedded server: consul, etcd, redis, sqlite or zk (zookeeper).
+To use your own, give a URL with a scheme such as consul, etcd, mysql, postgres,
+redis, rediss, redlock, sqlite or zk. The demo releases its lock,
+"lockstep-demo", but may leave an empty node or a lock table behind.
 
 The report shows:
-  wait        time from asking for the lock to getting it
+  wait        time from asking for the lock to getting it, or to the end
   hand-off    time from one worker's Release until another has the lock
   to itself   how often the lock went back to the worker that just released it
   requests    requests per lock and unlock, alone and under contention,

@@ -8,11 +8,14 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"go.uber.org/goleak"
 
+	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/embedded/redisd"
+	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/internal/cli/demo/contest"
 )
 
@@ -190,4 +193,40 @@ func TestTheVerdictAgreesWithItsFigures(t *testing.T) {
 			t.Errorf("%v:\n%s", err, &out)
 		}
 	}
+}
+
+// unfair grants the lock at once, or never if starves is set.
+type unfair struct {
+	lock.Locker
+	starves bool
+}
+
+func (u unfair) Acquire(ctx context.Context, _ string, _ ...lock.Option) (lock.Lease, error) {
+	if u.starves {
+		<-ctx.Done()
+		return nil, ctx.Err()
+	}
+	return localLease{lock.NewGrant(clock.Real(), lock.GrantInfo{})}, nil
+}
+
+type localLease struct{ *lock.Grant }
+
+func (localLease) Release(context.Context) error { return nil }
+
+func TestWriteVerdict_starvedWorkers(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		lockers := []lock.Locker{unfair{}, unfair{starves: true}, unfair{starves: true}}
+		c := contest.New(contest.Config{Duration: time.Second}, lockers)
+		c.Run(t.Context())
+		var out bytes.Buffer
+		s := session{Options: Options{Duration: time.Second, Out: &out}}
+		if err := s.writeVerdict(c.Snapshot()); err != nil {
+			t.Fatal(err)
+		}
+		for _, want := range []string{", max 1 s\n", "\n2 of 3 workers starved: "} {
+			if !strings.Contains(out.String(), want) {
+				t.Errorf("no %q in\n%s", want, &out)
+			}
+		}
+	})
 }

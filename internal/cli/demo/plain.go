@@ -51,7 +51,7 @@ func (s *session) progress(now, earlier contest.Snapshot) string {
 		parts[1] = fmt.Sprintf("%.0f increments/s", now.RateSince(earlier))
 		return strings.Join(append(parts, fmt.Sprintf("lost %d", now.Lost())), "; ")
 	}
-	parts = append(parts, "wait "+quantiles(now.WaitP50, now.WaitP99), "hand-off "+quantiles(now.HandOffP50, now.HandOffP99))
+	parts = append(parts, "wait "+waits(now), "hand-off "+quantiles(now.HandOffP50, now.HandOffP99))
 	if now.Failures > 0 {
 		parts = append(parts, fmt.Sprintf("%d errors", now.Failures))
 	}

@@ -21,7 +21,7 @@ func (s *session) facts(now contest.Snapshot, rate float64) []fact {
 		return list
 	}
 	list = append(list,
-		fact{"wait", quantiles(now.WaitP50, now.WaitP99)},
+		fact{"wait", waits(now)},
 		fact{"hand-off", quantiles(now.HandOffP50, now.HandOffP99)},
 		fact{"to itself", percent(now.Kept, now.Grants)},
 	)
@@ -64,6 +64,14 @@ func spread(perWorker []int64) string {
 		return fmt.Sprint(most)
 	}
 	return fmt.Sprintf("%d to %d", least, most)
+}
+
+func waits(now contest.Snapshot) string {
+	text := quantiles(now.WaitP50, now.WaitP99)
+	if now.WaitMax > 0 {
+		text += ", max " + roughly(now.WaitMax)
+	}
+	return text
 }
 
 func quantiles(p50, p99 time.Duration) string {

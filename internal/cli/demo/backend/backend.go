@@ -58,6 +58,9 @@ var silenceClients = sync.OnceFunc(func() {
 func Open(ctx context.Context, target string, ttl time.Duration) (*Backend, error) {
 	silenceClients()
 	name := strings.TrimPrefix(target, prefix)
+	if name == "zookeeper" { // as in scenarios
+		return Open(ctx, "zk", ttl)
+	}
 	if start, ok := embedded[name]; ok {
 		b := &Backend{Name: "embedded " + name, Embedded: true}
 		if err := start(ctx, b, ttl); err != nil {
@@ -74,8 +77,13 @@ func Open(ctx context.Context, target string, ttl time.Duration) (*Backend, erro
 
 // unknown does not quote the name, which may be a mistyped URL with a password.
 func unknown(name string) error {
+	if name == "mysql" || name == "postgres" {
+		return fmt.Errorf("%w: there is no embedded %s: give the URL of a server, such as %[2]s://user@localhost/app",
+			lock.ErrInvalid, name)
+	}
+	hint := suggest.DidYouMean(name, append(Names(), "zookeeper"))
 	all := ": there are " + strings.Join(Names(), ", ") + ", or a URL such as redis://localhost:6379"
-	return fmt.Errorf("%w: unknown backend%s", lock.ErrInvalid, cmp.Or(suggest.DidYouMean(name, Names()), all))
+	return fmt.Errorf("%w: unknown backend%s", lock.ErrInvalid, cmp.Or(hint, all))
 }
 
 // Connect returns a locker with a client of its own, as another process would

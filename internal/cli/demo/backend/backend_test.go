@@ -97,6 +97,22 @@ func eventually(t *testing.T, what string, ok func() bool) {
 	}
 }
 
+func TestOpen_scenarioNames(t *testing.T) {
+	for _, name := range []string{"zookeeper", "embedded:zookeeper"} {
+		acquire(t, connect(t, open(t, name, 0)))
+	}
+	for name, want := range map[string]string{
+		"mysql":    "give the URL of a server, such as mysql://user@localhost/app",
+		"postgres": "give the URL of a server, such as postgres://user@localhost/app",
+		"zookeper": `did you mean "zookeeper"?`,
+	} {
+		_, err := Open(t.Context(), name, 0)
+		if !errors.Is(err, lock.ErrInvalid) || !strings.Contains(err.Error(), want) {
+			t.Errorf("Open(%s) = %v, want %q", name, err, want)
+		}
+	}
+}
+
 func TestURL(t *testing.T) {
 	server, err := redisd.Listen()
 	if err != nil {

@@ -111,12 +111,12 @@ func over(ctx context.Context) bool {
 // attempt lets a worker try once to increment the counter.
 func (c *Contest) attempt(ctx context.Context, worker int, l lock.Locker) {
 	if c.cfg.NoLock {
-		c.stats.enter(worker, 0)
+		c.stats.enter(worker)
 		c.increment(nil)
 		c.stats.leave(worker)
 		return
 	}
-	asked := time.Now()
+	c.stats.ask(worker)
 	lease, err := l.Acquire(ctx, Key, lock.WithObserver(&c.stats))
 	if err != nil {
 		if !over(ctx) {
@@ -124,7 +124,7 @@ func (c *Contest) attempt(ctx context.Context, worker int, l lock.Locker) {
 		}
 		return
 	}
-	c.stats.enter(worker, time.Since(asked))
+	c.stats.enter(worker)
 	c.increment(lease)
 	c.stats.leave(worker)
 	// Release even if the time is over.

@@ -19,7 +19,8 @@ type Snapshot struct {
 	Kept       int64 // grants to the worker that had released last
 	Losses     int64 // leases that ended before their release
 
-	WaitP50, WaitP99       time.Duration // from the call of Acquire to its return
+	WaitP50, WaitP99       time.Duration // from the call of Acquire to the grant, or until now
+	WaitMax                time.Duration // shows a starved worker, whose one wait hardly moves a quantile
 	HandOffP50, HandOffP99 time.Duration // from one worker's call of Release to the return of another's Acquire
 
 	Counted bool    // whether the following are known
@@ -68,7 +69,13 @@ func (st *stats) snapshot() Snapshot {
 	defer st.mu.Unlock()
 	s := st.sofar
 	s.Elapsed, s.PerWorker = st.elapsed(), slices.Clone(s.PerWorker)
-	s.WaitP50, s.WaitP99 = st.waits.quantile(0.5), st.waits.quantile(0.99)
+	waits := st.waits // a copy, to add the waits that have not ended
+	for _, asked := range st.asked {
+		if !asked.IsZero() {
+			waits.add(s.Elapsed - asked.Sub(st.began))
+		}
+	}
+	s.WaitP50, s.WaitP99, s.WaitMax = waits.quantile(0.5), waits.quantile(0.99), waits.max
 	s.HandOffP50, s.HandOffP99 = st.handOffs.quantile(0.5), st.handOffs.quantile(0.99)
 	s.Idle = s.Elapsed - max(st.releasedAt.Sub(st.began), 0)
 	return s

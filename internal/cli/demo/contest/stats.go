@@ -15,11 +15,12 @@ const nobody = -1
 // its Acquire to its call of Release.
 type stats struct {
 	mu         sync.Mutex
-	sofar      Snapshot  // the counted figures; snapshot derives the others
-	began      time.Time // zero before the start
-	ended      time.Time // zero until the end
-	inside     int       // workers that hold the lock now
-	waits      histogram
+	sofar      Snapshot    // the counted figures; snapshot derives the others
+	began      time.Time   // zero before the start
+	ended      time.Time   // zero until the end
+	inside     int         // workers that hold the lock now
+	asked      []time.Time // when each worker began to wait; zero unless it waits
+	waits      histogram   // those that ended with a grant
 	handOffs   histogram
 	releasedBy int       // worker that released last
 	releasedAt time.Time // when it did
@@ -37,6 +38,7 @@ func (st *stats) start(workers int, now time.Time, requests int64) {
 	defer st.mu.Unlock()
 	st.began, st.sofar.base, st.sofar.PerWorker = now, requests, make([]int64, workers)
 	st.sofar.Holder, st.releasedBy = nobody, nobody
+	st.asked = make([]time.Time, workers)
 }
 
 func (st *stats) finish(now time.Time) {
@@ -45,13 +47,25 @@ func (st *stats) finish(now time.Time) {
 	st.ended = now
 }
 
+// ask notes that a worker waits for the lock. A retry after an error continues its wait.
+func (st *stats) ask(worker int) {
+	st.mu.Lock()
+	defer st.mu.Unlock()
+	if st.asked[worker].IsZero() {
+		st.asked[worker] = time.Now()
+	}
+}
+
 // enter notes a grant.
-func (st *stats) enter(worker int, wait time.Duration) {
+func (st *stats) enter(worker int) {
 	st.mu.Lock()
 	defer st.mu.Unlock()
 	st.sofar.PerWorker[worker]++
 	st.sofar.Grants++
-	st.waits.add(wait)
+	if asked := st.asked[worker]; !asked.IsZero() {
+		st.waits.add(time.Since(asked))
+		st.asked[worker] = time.Time{}
+	}
 	switch {
 	case st.inside > 0:
 		st.sofar.Overlaps++
