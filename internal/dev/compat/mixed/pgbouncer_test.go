@@ -80,6 +80,22 @@ func TestDeployment_upgradeBehindPgBouncer(t *testing.T) {
 	}
 }
 
+// Released processes read schema=t as true, and lock in public.
+func TestDeployment_schemaLikeAFlag(t *testing.T) {
+	sweep.Only(t)
+	server := realserver.Postgres(t)
+	db, err := sql.Open("pgx", server.DSN())
+	must(t, err)
+	defer db.Close()
+	_, err = db.Exec("CREATE SCHEMA t")
+	must(t, err)
+	url := server.DSN() + "&" + settings[1:] + "&schema=t"
+	for _, r := range releases[2:] {
+		old := releasedVersion(r.name, buildReleased(t, r.commit)).start(t, "url", url)
+		roll(t, old, current.start(t, "url", url))
+	}
+}
+
 // roll hands a lock from an old process to a new one and back.
 func roll(t *testing.T, old, next *worker) {
 	first, second := handOver(old, next, keyFor(t))
