@@ -39,18 +39,21 @@ func (a *app) withInspector(ctx context.Context, rawURL string, use func(server 
 	return use(b.Name, inspector)
 }
 
-// connectFirst connects to the first URL that works, or returns the error of the last.
-func connectFirst(ctx context.Context, urls []string) (b *backend.Backend, client lock.Locker, err error) {
+// connectFirst connects to the first URL that works, or returns the error of the first.
+func connectFirst(ctx context.Context, urls []string) (_ *backend.Backend, _ lock.Locker, firstErr error) {
 	for _, rawURL := range urls {
-		if b, err = backend.Open(ctx, rawURL, 0); err != nil {
-			continue
+		b, err := backend.Open(ctx, rawURL, 0)
+		if err != nil {
+			return nil, nil, cmp.Or(firstErr, err)
 		}
-		if client, err = b.Connect(ctx); err == nil {
+		client, err := b.Connect(ctx)
+		if err == nil {
 			return b, client, nil
 		}
 		_ = b.Close() // err says what matters
+		firstErr = cmp.Or(firstErr, err)
 	}
-	return nil, nil, err
+	return nil, nil, firstErr
 }
 
 // readOnlyURLs checks a URL, and returns the forms of it to try, none of which creates anything.
@@ -73,8 +76,8 @@ func readOnlyURLs(rawURL string) ([]string, error) {
 		return []string{asName}, nil
 	case a.Scheme == "sqlite":
 		return []string{asFlag}, a.Redact(checkSQLiteFile(a))
-	case postgres && len(schema) == 1: // such as t, which is a name if that schema has the table
-		return []string{asName, asFlag}, nil
+	case postgres && len(schema) == 1: // such as t: as in lock.Open, a table on the search_path comes first
+		return []string{asFlag, asName}, nil
 	}
 	return []string{asFlag}, nil
 }

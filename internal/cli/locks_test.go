@@ -147,7 +147,7 @@ func TestReadOnlyURLs(t *testing.T) {
 		"":                   "schema=false",
 		"schema=true&ttl=5s": "schema=false&ttl=5s",
 		"schema=shop":        "currentSchema=%22shop%22&schema=false",
-		"schema=t":           "currentSchema=%22t%22&schema=false schema=false",
+		"schema=t":           "schema=false currentSchema=%22t%22&schema=false",
 	} {
 		urls, err := readOnlyURLs("postgres://db?" + query)
 		if got := strings.ReplaceAll(strings.Join(urls, " "), "postgres://db?", ""); got != want || err != nil {
