@@ -13,7 +13,7 @@
 //	table     name of the table
 //	schema    whether to create a missing table, true; any other value
 //	          is the schema of the table, as in Prisma's URLs, and so are
-//	          t, f, 1 and 0 if the database has a schema of that name
+//	          t, T, f, F, 1 and 0 if the database has a schema of that name
 //	notify    whether to use LISTEN and NOTIFY for releases, true
 //	pool      most connections, 10; listening takes one more
 //

@@ -38,8 +38,8 @@ type Terms struct {
 	RenewEvery time.Duration
 	// Timeout limits one renewal.
 	Timeout time.Duration
-	// Resend sends an unanswered release once more. Without it the caller may call
-	// Release again.
+	// Resend sends an unanswered release once more. With it, a further Release sends a
+	// request only if an earlier one has failed.
 	Resend bool
 }
 

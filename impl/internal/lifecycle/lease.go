@@ -36,8 +36,8 @@ type Lease struct {
 	granted   time.Time   // set only for an observer
 	reported  atomic.Bool // the observer has had lock.EventAcquired
 	releasing atomic.Bool
-	// retryable lets every Release reach the hold, so that the caller can retry.
-	retryable bool
+	// retryable lets a further Release reach the hold, so that the caller can retry.
+	retryable atomic.Bool
 	// interruptible means that the hold's Release returns as soon as its context ends.
 	interruptible bool
 }

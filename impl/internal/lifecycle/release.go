@@ -24,7 +24,7 @@ func (l *Lease) Release(ctx context.Context) error {
 	if l.Err() == errHandedOver {
 		return nil
 	}
-	if l.releasing.Swap(true) && !(l.retryable && open) {
+	if l.releasing.Swap(true) && !(l.retryable.Load() && open) {
 		return l.describe("release", l.notHeld())
 	}
 	if !l.beforeDeadline() {

@@ -20,7 +20,7 @@ func (c *Call) startWithTTL(claim Claim, t Terms, a Answer, sent time.Time) *Lea
 	h.lease = c.Start(lock.GrantInfo{
 		Key: c.key, Owner: t.Owner, Token: a.Token, HasToken: a.HasToken, Deadline: t.deadline(sent),
 	}, h)
-	h.lease.retryable = !t.Resend
+	h.lease.retryable.Store(!t.Resend)
 	if t.RenewEvery > 0 {
 		h.lease.watchdog = lock.StartWatchdog(c.keeper.clk, h.lease.Grant, lock.Renewal{
 			From: sent, Every: t.RenewEvery, Timeout: t.Timeout, Renew: h.lease.renewHold,
@@ -61,6 +61,7 @@ func (h *ttlHold) Release(ctx context.Context, lost bool) error {
 		released, err = h.resend(ctx, err)
 	}
 	if err != nil {
+		h.lease.retryable.Store(true)
 		err = Also(ctx.Err(), err) // see Interruptible
 	}
 	if lost {

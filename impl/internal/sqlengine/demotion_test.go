@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/internal/pinned/pinnedtest"
+	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
 )
@@ -124,6 +125,22 @@ func stalePool(w *world) {
 		}
 		w.goStale(db)
 		must(w, lease.Release(w.Context()))
+	}
+}
+
+func releaseWithoutPrimary(w *world) {
+	for _, kind := range []string{table, record} {
+		l := w.locker(kind, w.b.DB)
+		lease := w.take(l)
+		undo := w.demote()
+		if err := lease.Release(w.Context()); !sqlengine.ReadOnly(err) {
+			w.Errorf("%s: Release = %v, want a read-only refusal", kind, err)
+		}
+		undo()
+		must(w, lease.Release(w.Context()))
+		next, err := l.TryAcquire(w.Context(), w.key)
+		must(w, err)
+		must(w, next.Release(w.Context()))
 	}
 }
 

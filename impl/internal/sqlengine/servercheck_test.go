@@ -65,6 +65,7 @@ var roleCases = []serverCase{
 	{"Lease_switchover", mysqlFamily, switchover},
 	{"Lease_demotion", "postgres", demotion},
 	{"Lease_stalePool", everywhere, stalePool},
+	{"Release_withoutPrimary", "postgres", releaseWithoutPrimary},
 	{"Acquire_noWritableHost", "postgres", noWritableHost},
 	{"Lease_readOnlyRole", "postgres", readOnlyRole},
 	{"InLease_demotion", "postgres", demotionBetweenUses},
