@@ -161,7 +161,7 @@ func TestParamsAreRead(t *testing.T) {
 	if on, off := p.Bool("on", false), p.Bool("off", true); !on || !off {
 		t.Errorf("booleans %v and %v", on, off)
 	}
-	if err := p.Err(); !errors.Is(err, lock.ErrInvalid) || !strings.Contains(err.Error(), "unknown parameter number 3") {
+	if err := p.Err(); !errors.Is(err, lock.ErrInvalid) || !strings.Contains(err.Error(), "unknown parameter (the 3rd)") {
 		t.Errorf("Err before name was asked for = %v", err)
 	}
 	if name, nick := p.String("name", ""), p.String("nick", "x"); name != "a&b" || nick != "x" {

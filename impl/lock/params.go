@@ -137,10 +137,19 @@ func (p *Params) Err() error {
 	}
 	for i, g := range p.given {
 		if !p.knows(g.name) {
-			return fmt.Errorf("%w: unknown parameter number %d%s", ErrInvalid, i+1, p.hint(g.name))
+			return fmt.Errorf("%w: unknown parameter (the %s)%s", ErrInvalid, ordinal(i+1), p.hint(g.name))
 		}
 	}
 	return nil
+}
+
+// ordinal returns "1st" for 1. [Address.Redact] would hide a bare number that is also a parameter's value.
+func ordinal(n int) string {
+	suffix := "th"
+	if last := n % 10; last >= 1 && last <= 3 && n%100/10 != 1 {
+		suffix = []string{"st", "nd", "rd"}[last-1]
+	}
+	return strconv.Itoa(n) + suffix
 }
 
 // hint suggests a known parameter for an unknown one.
@@ -152,5 +161,5 @@ func (p *Params) hint(name string) string {
 	if hint := suggest.DidYouMean(name, candidates); hint != "" {
 		return hint
 	}
-	return " (write an & in a value as %26); there are " + listed(slices.Sorted(slices.Values(p.known)))
+	return "; write an & in a value as %26; there are " + listed(slices.Sorted(slices.Values(p.known)))
 }

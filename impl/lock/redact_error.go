@@ -9,6 +9,9 @@ import (
 	"strings"
 )
 
+const causeHidden = "the cause is hidden because it may quote a password: look for a stray space, quote or ? " +
+	"in the URL, and for punctuation in its path or in a parameter's value; " + urlForm
+
 // Redact returns an error that wraps err and whose text contains none of the
 // address's credentials. It returns err itself if there is nothing to hide. [Open]
 // redacts its errors; a driver calls Redact for the later errors of its client.
@@ -20,7 +23,7 @@ func (a Address) Redact(err error) error {
 		return nil
 	}
 	if a.unprintable {
-		return &rewordedError{"the cause is hidden because it may quote a password: " + urlForm, err}
+		return &rewordedError{causeHidden, err}
 	}
 	secrets := a.secrets(errors.Is(err, ErrInvalid))
 	// One secret may contain another.

@@ -187,6 +187,14 @@ func TestOpen_keepsTheCause(t *testing.T) {
 	}
 }
 
+func TestOpen_keepsThePositionOfAParameter(t *testing.T) {
+	registerEcho()
+	const want = "unknown parameter (the 1st)"
+	if _, err := lock.Open(t.Context(), "unreserved://db?foo=1"); !strings.Contains(fmt.Sprint(err), want) {
+		t.Errorf("Open = %v, want %q", err, want)
+	}
+}
+
 func TestAddressRedact_oddFileName(t *testing.T) {
 	a, err := lock.ParseAddress("sqlite:My%20Files/a.db")
 	if err != nil {

@@ -81,6 +81,7 @@ func TestURLCommands_secretBesideTheURL(t *testing.T) {
 	for _, args := range [][]string{
 		{server + " -a s3cret"}, {server + "/0 s3cret"}, {server + "/0%3Fpassword%3Ds3cret"}, {server + "?s3cret"},
 		{server, "-ps3cret"}, {server, "-token=s3cret"}, {server, "-a", "s3cret"}, {server, "s3cret", "k"},
+		{server, "--password:s3cret"}, {server, "--password＝s3cret"},
 		{"s3cret"}, {"us3r:s3cret"}, {"embedded:s3cret"}, {"sqlite:missing/a.db -key s3cret"},
 		{"sqlite:missing/a.db%3Fkey%3Ds3cret"},
 	} {

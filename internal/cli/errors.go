@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -93,21 +94,24 @@ func flagError(cmd *cobra.Command, err error) error {
 	return err
 }
 
+var flagName = regexp.MustCompile(`^[\w-]*`)
+
 func unknownFlag(cmd *cobra.Command, e *pflag.NotExistError) error {
-	if letters := e.GetSpecifiedShortnames(); letters != "" {
-		if cmd.Annotations[takesURL] != "" { // the rest may be a password, as in -pSECRET
-			letters = e.GetSpecifiedName()
-		}
+	letters, long := e.GetSpecifiedShortnames(), e.GetSpecifiedName()
+	if cmd.Annotations[takesURL] != "" { // the rest may be a password, as in -pSECRET or --password:SECRET
+		letters, long = letters[:min(len(letters), len(long))], flagName.FindString(long)
+	}
+	if letters != "" {
 		return fmt.Errorf("unknown flag %s: see %s --help", script.Printable("-"+letters), cmd.CommandPath())
 	}
-	name := script.Printable("--" + e.GetSpecifiedName())
+	name := script.Printable("--" + long)
 	if name == "--plain" { // of a command without a live view
 		return fmt.Errorf("unknown flag %s: %s writes plain text anyway; lockstep play --plain tells a whole lesson", name, cmd.CommandPath())
 	}
 	if name == "--json" && cmd.Flags().Lookup("format") != nil {
 		return fmt.Errorf("unknown flag %s: write --format json", name)
 	}
-	if owners := commandsWith(cmd.Root(), e.GetSpecifiedName()); len(owners) > 0 {
+	if owners := commandsWith(cmd.Root(), long); len(owners) > 0 {
 		return fmt.Errorf("unknown flag %s: it belongs to %s", name, strings.Join(owners, ", "))
 	}
 	var known []string
