@@ -60,7 +60,8 @@ type Lease interface {
 	// Release frees the lock and ends the lease. It returns [ErrNotHeld]
 	// when the lease had ended before: the work may have overlapped with that
 	// of another holder and must be treated so. Any other error means that the
-	// backend may still hold the lock until its time runs out.
+	// backend may still hold the lock until its time runs out. On Redis and
+	// in a lock table, another call then tries again.
 	//
 	// Every request has a time limit, so ctx needs no deadline. If ctx ends first,
 	// Release returns [ErrUnknownOutcome] and finishes in the background. A ctx that

@@ -38,7 +38,7 @@ func single(a lock.Address) (*client, error) {
 
 func sentinel(a lock.Address) (*client, error) {
 	name, db, _ := strings.Cut(strings.TrimPrefix(a.Path, "/"), "/")
-	if name == "" || strings.ContainsAny(name, "= ") { // go-redis would log a password that follows the name
+	if name == "" || strings.ContainsAny(name, "=, ") { // go-redis would log a password that follows the name
 		return nil, fmt.Errorf("%w: the URL needs the name of the primary, as in %s://host/mymaster",
 			lock.ErrInvalid, a.Scheme)
 	}
