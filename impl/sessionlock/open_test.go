@@ -34,7 +34,7 @@ func (s server) restrictedUser(t *testing.T) {
 	addr := s.Server.(interface{ Addr() string }).Addr()
 	url := either(s, "postgres+session://plain@"+addr+"/postgres", "mysql+session://plain@"+addr)
 	s.lockCancelFree(t, url)
-	_, err := lock.Open(t.Context(), url+"?ttl=1s")
+	_, err := lock.Open(t.Context(), url+"?renew=false")
 	want(t, err, lock.ErrInvalid)
 	if _, err := lock.Open(t.Context(), strings.Replace(url, "plain", "stranger", 1)); err == nil {
 		t.Error("Open accepted an unknown user")
