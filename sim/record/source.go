@@ -68,7 +68,8 @@ var (
 		"consullock/internal/engine.API.txn",
 		"etcdlock.caller.", "etcdlock/antipattern.base.ask", "etcdlock/antipattern.base.txn",
 		"internal/sqlengine.Retry", "internal/sqlengine.sendToTable", "internal/sqlengine.(*Engine).Do",
-		"internal/sqlengine.OnPrimary",
+		"internal/sqlengine.OnPrimary", "internal/sqlengine.Pool.",
+		"internal/sqlengine.queryDriver", "internal/sqlengine.queryConn",
 		"redislock/internal/engine.Conn.",
 		"sessionlock.(*session).",
 		"sqllock/internal/table.Protocol.changed",
@@ -76,7 +77,7 @@ var (
 	// plumbingClosures lists functions that return such a closure. They match anywhere in
 	// a name, because inlining adds a prefix.
 	plumbingClosures = []string{"Protocol.Exec"}
-	sqlHelperFiles   = []string{"impl/internal/sqlengine/pool.go", "impl/rowlock/tx.go", "impl/rowlock/config.go"}
+	sqlHelperFiles   = []string{"impl/rowlock/tx.go", "impl/rowlock/config.go"}
 )
 
 func roleOf(f runtime.Frame) role {
