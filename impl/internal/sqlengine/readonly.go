@@ -17,10 +17,13 @@ var noPrimary = regexp.MustCompile(`read only connection|session is read-only|se
 // ReadOnly reports whether err comes from a server that does not accept writes. Such a refusal has
 // changed nothing. The connection must be closed with [Discard], so that the pool finds the new primary.
 func ReadOnly(err error) bool {
-	if fromServer(err) {
+	switch {
+	case err == nil: // every request asks, and the look at an error's code allocates
+		return false
+	case fromServer(err):
 		return writesRefused.match(err)
 	}
-	return err != nil && (errors.Is(err, ErrReadOnly) || noPrimary.MatchString(err.Error()))
+	return errors.Is(err, ErrReadOnly) || noPrimary.MatchString(err.Error())
 }
 
 // OnPrimary calls request, and repeats it at once while the error is [ReadOnly]. After a switchover,
