@@ -1,6 +1,7 @@
 package browsertest
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
 	"os"
@@ -23,13 +24,33 @@ func (b *Browser) check(err error) {
 // Open loads an address. It must differ from the current one in more than its fragment.
 func (b *Browser) Open(url string) {
 	b.t.Helper()
-	run(b, "open "+url, chromedp.Navigate(url))
+	b.load("open "+url, chromedp.Navigate(url))
 }
 
 // Reload loads the current address again.
 func (b *Browser) Reload() {
 	b.t.Helper()
-	run(b, "reload", chromedp.Reload())
+	b.load("reload", chromedp.Reload())
+}
+
+// load returns when navigate has replaced the document. Chromedp alone returns too early if it first
+// hears of a history.replaceState in the old one, which a key may have caused just before.
+func (b *Browser) load(what string, navigate chromedp.Action[chromedp.Void]) {
+	b.t.Helper()
+	b.Eval("document.outgoing = true", nil)
+	run(b, what, navigate)
+	ctx, cancel := context.WithTimeout(b.ctx, actionTimeout)
+	defer cancel()
+	isLoaded := chromedp.Evaluate[bool](`!document.outgoing && document.readyState == "complete"`)
+	for {
+		loaded, err := chromedp.Run(ctx, isLoaded) // it fails while the documents change
+		if loaded {
+			return
+		}
+		if ctx.Err() != nil {
+			b.t.Fatalf("%.200s: no new document: %v", what, err)
+		}
+	}
 }
 
 // OpenHTML saves a page and opens it from disk. The fragment may be empty.
