@@ -65,21 +65,21 @@ func readOnlyURLs(rawURL string) ([]string, error) {
 	base, query, _ := strings.Cut(strings.TrimSuffix(rawURL, "#"), "?")
 	schema := a.Params.String("schema", "true")
 	_, notBool := strconv.ParseBool(schema)
-	asFlag, asName := withoutSchema(base, query, false), withoutSchema(base, query, true)
-	postgres := a.Scheme == "postgres" || a.Scheme == "postgresql"
-	switch {
-	case a.Scheme == "embedded":
+	urls := []string{withoutSchema(base, query, notBool != nil)}
+	switch a.Scheme {
+	case "embedded":
 		return nil, errors.New("an embedded backend cannot be seen from another process: name a server, such as redis://localhost:6379")
-	case !postgres && a.Scheme != "mysql" && a.Scheme != "sqlite":
-		return []string{rawURL}, nil
-	case notBool != nil:
-		return []string{asName}, nil
-	case a.Scheme == "sqlite":
-		return []string{asFlag}, a.Redact(checkSQLiteFile(a))
-	case postgres && len(schema) == 1: // such as t: as in lock.Open, a table on the search_path comes first
-		return []string{asFlag, asName}, nil
+	case "sqlite":
+		return urls, a.Redact(checkSQLiteFile(a))
+	case "mysql":
+		return urls, nil
+	case "postgres", "postgresql":
+		if notBool == nil && len(schema) == 1 { // such as t: as in lock.Open, a table on the search_path comes first
+			urls = append(urls, withoutSchema(base, query, true))
+		}
+		return urls, nil
 	}
-	return []string{asFlag}, nil
+	return []string{rawURL}, nil
 }
 
 // withoutSchema sets schema=false, and keeps the old value as the search_path if it is a name. It leaves
