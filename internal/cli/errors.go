@@ -94,15 +94,20 @@ func flagError(cmd *cobra.Command, err error) error {
 	return err
 }
 
+// flagName matches a long flag's name, without what a typo has joined to it.
 var flagName = regexp.MustCompile(`^[\w-]*`)
 
 func unknownFlag(cmd *cobra.Command, e *pflag.NotExistError) error {
-	letters, long := e.GetSpecifiedShortnames(), e.GetSpecifiedName()
-	if cmd.Annotations[takesURL] != "" { // the rest may be a password, as in -pSECRET or --password:SECRET
-		letters, long = letters[:min(len(letters), len(long))], flagName.FindString(long)
-	}
-	if letters != "" {
+	mayHavePassword := cmd.Annotations[takesURL] != "" // as in -pSECRET or --password:SECRET
+	if letters := e.GetSpecifiedShortnames(); letters != "" {
+		if mayHavePassword {
+			letters = string([]rune(letters)[:1])
+		}
 		return fmt.Errorf("unknown flag %s: see %s --help", script.Printable("-"+letters), cmd.CommandPath())
+	}
+	long := e.GetSpecifiedName()
+	if mayHavePassword {
+		long = flagName.FindString(long)
 	}
 	name := script.Printable("--" + long)
 	if name == "--plain" { // of a command without a live view
