@@ -2,6 +2,7 @@ package impl_test
 
 import (
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -14,8 +15,8 @@ func TestImpl_threeRules(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, b := range r.Breaches {
-		// The real clock and the embedded servers run in real time.
-		if folder, _, _ := strings.Cut(filepath.ToSlash(b.File), "/"); folder != "clock" && folder != "embedded" {
+		// These run in real time. The simulator runs a translation of the plain locks.
+		if folder, _, _ := strings.Cut(filepath.ToSlash(b.File), "/"); !slices.Contains([]string{"clock", "embedded", "plain"}, folder) {
 			t.Error(b)
 		}
 	}

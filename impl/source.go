@@ -11,7 +11,7 @@ import (
 
 // sources are the folders with lock code. The servers in embedded are never shown.
 //
-//go:embed *lock cache fencing internal likes seats textbook
+//go:embed *lock cache fencing internal likes plain seats textbook
 var sources embed.FS
 
 // root is the folder of sources within the module.

@@ -1,0 +1,153 @@
+// Package inrow is a lock on a row of PostgreSQL: an open transaction that
+// has selected the row FOR UPDATE. Nothing expires; the database queues
+// the waiters, and frees the row when the transaction or connection ends.
+//
+//	CREATE TABLE lockstep_rows (name text PRIMARY KEY);
+package inrow
+
+import (
+	"cmp"
+	"context"
+	"database/sql"
+	"errors"
+	"fmt"
+	"time"
+)
+
+var (
+	// ErrHeld means that somebody else has the lock, and Wait is over.
+	ErrHeld = errors.New("the lock is held")
+	// ErrLost means that the lock ended before we released it.
+	ErrLost = errors.New("the lock was lost")
+)
+
+// Lock describes a lock. Set every field; only Wait may be zero.
+type Lock struct {
+	DB   *sql.DB       // has the table above; try the driver pgx/stdlib
+	Key  string        // the lock's name
+	Wait time.Duration // how long to wait for the lock; 0 tries once
+}
+
+// Work runs under the lock. It must stop as soon as ctx ends, because the
+// lock is then lost (the cause is ErrLost) or no longer watched. There is
+// no token with which a storage could refuse a former holder's write.
+type Work func(ctx context.Context) error
+
+// FOR UPDATE on a missing row would lock nothing, so Do inserts it first.
+const insertSQL = `INSERT INTO lockstep_rows (name) VALUES ($1)
+	ON CONFLICT (name) DO NOTHING`
+
+// Do takes the lock, calls work, and releases the lock. It returns the
+// first error, so nil means that work had the lock from start to end.
+func (l Lock) Do(ctx context.Context, work Work) (err error) {
+	if l.Key == "" {
+		return errors.New("the lock needs a Key")
+	}
+	if _, err := l.DB.ExecContext(ctx, insertSQL, l.Key); err != nil {
+		return err
+	}
+	// Not BeginTx: it rolls back when ctx ends, perhaps while work runs.
+	tx, err := l.DB.Begin()
+	if err != nil {
+		return err
+	}
+	defer func() { err = cmp.Or(err, release(tx)) }()
+	if err := l.acquire(ctx, tx); err != nil {
+		return err
+	}
+	return hold(ctx, tx, work)
+}
+
+const lockSQL = `SELECT name FROM lockstep_rows WHERE name = $1 FOR UPDATE`
+
+// postgresError matches the errors of both pgx and lib/pq.
+type postgresError interface{ SQLState() string }
+
+const lockNotAvailable = "55P03" // PostgreSQL's code: the row stayed locked
+
+// acquire locks the row. The waiting is done by the database.
+func (l Lock) acquire(ctx context.Context, tx *sql.Tx) error {
+	query := lockSQL + " NOWAIT"
+	if ms := l.Wait.Milliseconds(); ms > 0 {
+		query = lockSQL
+		setLimit := fmt.Sprintf("SET LOCAL lock_timeout = %d", ms)
+		if _, err := tx.ExecContext(ctx, setLimit); err != nil {
+			return err
+		}
+	}
+	_, err := tx.ExecContext(ctx, query, l.Key)
+	var pg postgresError
+	if errors.As(err, &pg) && pg.SQLState() == lockNotAvailable {
+		return ErrHeld
+	}
+	return err
+}
+
+// hold calls work, with a watchdog beside it.
+func hold(ctx context.Context, tx *sql.Tx, work Work) error {
+	held, stop := context.WithCancelCause(ctx)
+	stopped := make(chan struct{})
+	go func() {
+		defer close(stopped)
+		watchdog(held, tx, func() { stop(ErrLost) })
+	}()
+	defer func() {
+		stop(nil)
+		<-stopped // so that tx is free for the release
+	}()
+	err := work(held)
+	return cmp.Or(context.Cause(held), err) // the first that is not nil
+}
+
+// watchdog pings every second until ctx ends, so that the transaction
+// never looks idle. It calls lost if the connection is broken or silent.
+func watchdog(ctx context.Context, tx *sql.Tx, lost func()) {
+	for sleepUntil(ctx, time.Now().Add(time.Second)) {
+		if err := ping(ctx, tx); err != nil {
+			lost()
+			return
+		}
+	}
+}
+
+func ping(ctx context.Context, tx *sql.Tx) error {
+	// Cancelling a statement would end the transaction, and the lock.
+	ctx = context.WithoutCancel(ctx)
+	ctx, cancel := context.WithTimeout(ctx, 3*time.Second)
+	defer cancel()
+	_, err := tx.ExecContext(ctx, "SELECT 1")
+	return err
+}
+
+// release ends the transaction, which has written nothing. If that fails,
+// the connection is broken, and the row may have been free for a while.
+func release(tx *sql.Tx) error {
+	if err := tx.Rollback(); err != nil {
+		return fmt.Errorf("%w: %w", ErrLost, err)
+	}
+	return nil
+}
+
+// sleepUntil waits until t. It returns false if ctx ends first.
+func sleepUntil(ctx context.Context, t time.Time) bool {
+	select {
+	case <-time.After(time.Until(t)):
+	case <-ctx.Done():
+	}
+	return ctx.Err() == nil
+}
+
+// Limits, each with the lesson that shows it. To watch one, get
+// github.com/lockstep-sim/lockstep and run "lockstep choose/02".
+//
+//   - A holder learns of a loss only at its next ping, and no token stops
+//     its writes (choose/02). For data in this database, lock the data's
+//     own row instead, and write in that transaction (database/09).
+//   - If the holder's host vanishes, the row can stay locked for hours.
+//     Set idle_in_transaction_session_timeout above 1 s (database/04).
+//   - Every holder and waiter occupies a connection. Wait does not bound
+//     the wait for one (database/05), and behind other waiters PostgreSQL
+//     can take a multiple of Wait to give up (database/08).
+//   - The row must be this lock's alone, and nobody may delete it
+//     (database/12).
+//   - A holder that asks again waits for itself (database/06).
