@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/internal/course/textbook"
+	"github.com/lockstep-sim/lockstep/internal/course/plain"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -103,7 +103,7 @@ func TestTextbook_lessonsNameTheFileThatRuns(t *testing.T) {
 		named := implPaths(strings.Join(allTexts(l), "\n"))
 		var ran []string
 		for _, v := range sc.Variants {
-			if textbook.File(sc.ParamsOf(&v)["kind"]) == "" {
+			if plain.File(sc.ParamsOf(&v)["kind"]) == "" {
 				continue
 			}
 			ran = append(ran, textbookFiles(t, sc, v.Name.Text)...)

@@ -10,7 +10,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl"
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
-	"github.com/lockstep-sim/lockstep/internal/course/textbook"
+	"github.com/lockstep-sim/lockstep/internal/course/plain"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
@@ -37,7 +37,7 @@ func (a *app) showCommand() *cobra.Command {
 		Long:              showLong,
 		Example:           showExample,
 		Args:              oneScenario,
-		ValidArgsFunction: completeKinds(func(kind string) bool { return textbook.File(kind) != "" }),
+		ValidArgsFunction: completeKinds(func(kind string) bool { return plain.File(kind) != "" }),
 	}
 	cmd.Flags().BoolVar(&full, "full", false, "include marks, questions and recorded traces")
 	cmd.RunE = func(_ *cobra.Command, args []string) error {
@@ -59,7 +59,7 @@ func (a *app) showCommand() *cobra.Command {
 // sourceFile returns the file of a textbook kind, or else the name as a path within the module.
 func sourceFile(name string) string {
 	if _, isKind := script.Kinds[name]; isKind {
-		return textbook.File(name)
+		return plain.File(name)
 	}
 	return strings.TrimPrefix(name, "./")
 }
@@ -79,13 +79,13 @@ func explainShow(name string, err error) error {
 		}
 		return fmt.Errorf("there is no source file %q%s", name, suggest.DidYouMean(path, impl.Files()))
 	case scenarios.IsFile(name):
-	case isKind && textbook.File(store+"/textbook") != "":
+	case isKind && plain.File(store+"/textbook") != "":
 		return fmt.Errorf("%s is not a lock of one file. For one to read, try: lockstep show %s/textbook", name, store)
 	case textbookFile(name) != "":
 		return fmt.Errorf("source code needs its whole path: lockstep show %s", textbookFile(name))
 	case strings.Contains(strings.ToLower(name), "textbook"),
-		suggest.DidYouMean(name, textbook.Kinds()) != "" && strings.Contains(name, "/t"):
-		return fmt.Errorf("there is no textbook lock %q: use one of %s", name, strings.Join(textbook.Kinds(), ", "))
+		suggest.DidYouMean(name, plain.Kinds()) != "" && strings.Contains(name, "/t"):
+		return fmt.Errorf("there is no textbook lock %q: use one of %s", name, strings.Join(plain.Kinds(), ", "))
 	}
 	return err
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"sync/atomic"
 	"time"
 )
@@ -180,7 +181,7 @@ func (k *Kernel) Close() {
 	done := make(chan error)
 	go func() {
 		defer close(done)
-		for _, t := range k.tasks {
+		for _, t := range slices.Backward(k.tasks) { // a task's deferred calls may wait for those that it started
 			k.progress.Add(1)
 			k.last.Store(t)
 			t.unwind()

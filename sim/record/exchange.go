@@ -23,6 +23,9 @@ func (r *Recorder) NewMessage() int {
 	return r.lastMsg
 }
 
+// SourceOf returns the line that sent the request of exchange msg, or the zero value if it is unknown.
+func (r *Recorder) SourceOf(msg int) trace.Source { return r.exchanges[msg].source }
+
 // Abbreviate sets Event.Short for the request of exchange msg, which must have been sent and
 // not yet executed. The record shares forms, so they must not be changed afterwards.
 func (r *Recorder) Abbreviate(msg int, forms []string) {

@@ -85,6 +85,8 @@ func roleOf(f runtime.Frame) role {
 	switch {
 	case strings.HasPrefix(f.Function, frames.Module+"sim/internal/stage"):
 		return stage
+	case strings.HasPrefix(f.Function, frames.Module+"sim/internal/twin/locks/"): // its file is the plain lock's
+		return lockCode
 	case !inImpl:
 		return skipped
 	case slices.Contains(sqlHelperFiles, file(f)):

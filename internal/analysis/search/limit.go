@@ -104,7 +104,7 @@ func (o Outcome) limitOf(v trace.StepViolation) Limit {
 		return ""
 	case acts && o.lostGrant(v):
 		return Unfenced
-	case slices.ContainsFunc(world.Actors, pausedHolder):
+	case slices.ContainsFunc(world.Actors, pausedHolder), o.trustedLateGrant(v):
 		return PausedHolder
 	case o.struck(v, reveals(Revoked)), probed(o.Story.Base).connectionBound && o.struck(v, disconnects):
 		return Revoked

@@ -60,11 +60,11 @@ func ReferenceOf(kind string) string {
 }
 
 // Kinds returns the names of the built-in locks in alphabetical order: the correct ones and
-// those that are wrong on purpose. It leaves out the textbook locks and their copies.
+// those that are wrong on purpose. It leaves out the locks of one file and their mistakes.
 func Kinds() (references, wrong []string) {
 	for _, kind := range slices.Sorted(maps.Keys(script.Kinds)) {
 		switch {
-		case kind == ownlock.Kind, fromTextbook(kind):
+		case kind == ownlock.Kind, oneFileLock(kind) != "":
 		case ReferenceOf(kind) == kind:
 			references = append(references, kind)
 		default:
@@ -103,7 +103,7 @@ func (s Subject) reference() string {
 	return ""
 }
 
-// declares reports whether a textbook lock, or the caller's, declares a known limit.
+// declares reports whether a lock of one file, or the caller's, declares a known limit.
 func (s Subject) declares(l Limit) bool {
 	return slices.Contains(s.omissions().limits, l) || s.Settings.Lock != nil && slices.Contains(s.Settings.Lock.Limits, string(l))
 }

@@ -50,7 +50,7 @@ func usualParams(reference string) string {
 }
 
 // handOverBound returns how long a hand-over may take without faults. Waiters for a lock table,
-// a record or Redlock have to poll, and a textbook lock or the caller's may choose to.
+// a record or Redlock have to poll, and a plain lock or the caller's may choose to.
 func (s Subject) handOverBound(can capabilities) string {
 	if can.foreign {
 		return "10s" // more than the TTL: its interval is a setting, not a defect
@@ -92,7 +92,7 @@ func (t template) paramsFor(s Subject, can capabilities) (params []string) {
 			params = append(params, param)
 		}
 	}
-	if s.omissions().polls && reference != "consul" { // which polls at delay-poll
+	if s.omissions().polls && reference != "consul" && reference != "etcd" { // which have no such setting
 		params = append(params, "poll=1s")
 	}
 	if t.isPlanned() && reference == "redis" { // so that an outage loses no data

@@ -10,7 +10,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/lessondata"
-	"github.com/lockstep-sim/lockstep/internal/course/textbook"
+	"github.com/lockstep-sim/lockstep/internal/course/plain"
 	"github.com/lockstep-sim/lockstep/internal/course/whatif"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
@@ -66,7 +66,7 @@ func (r *run) position(stops []stop, texts map[i18n.Lang]catalog.Explanations) (
 func (r *run) recording(texts map[i18n.Lang]catalog.Explanations) (*catalog.Recording, error) {
 	params := r.params()
 	rec := &catalog.Recording{
-		Texts: map[i18n.Lang]catalog.Explanations{}, Mistake: textbook.Mistake(params["kind"]),
+		Texts: map[i18n.Lang]catalog.Explanations{}, Mistake: plain.Mistake(params["kind"]),
 		Plans: whatif.Plans(r.Scenario, r.round, params), Params: params,
 		Focus: catalog.Focus{Headline: cmp.Or(r.file.Headline, lessons.RouteOf(r.id).Headline), Rows: r.file.Rows},
 	}

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/impl"
-	"github.com/lockstep-sim/lockstep/internal/course/textbook"
+	"github.com/lockstep-sim/lockstep/internal/course/plain"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -55,7 +55,7 @@ func checkSettings(text string, run *runner.Result) error {
 // checkSource also tells the textbook locks apart, whose wrong copies share most lines with the right ones.
 func checkSource(text, file string, run *runner.Result) error {
 	kind := run.Scenario.ParamsOf(run.Scenario.Variant(run.Variant))["kind"]
-	if strings.HasPrefix(file, "impl/textbook/") && file != textbook.File(kind) {
+	if strings.HasPrefix(file, "impl/textbook/") && file != plain.File(kind) {
 		return fmt.Errorf("the run uses the lock %s", kind)
 	}
 	source, err := impl.Source(file)

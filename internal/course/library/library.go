@@ -12,8 +12,8 @@ import (
 	"github.com/lockstep-sim/lockstep/impl"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/matrix"
+	"github.com/lockstep-sim/lockstep/internal/course/plain"
 	"github.com/lockstep-sim/lockstep/internal/course/reallib"
-	"github.com/lockstep-sim/lockstep/internal/course/textbook"
 	"github.com/lockstep-sim/lockstep/internal/course/whatif"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
@@ -62,7 +62,7 @@ func (l *Library) Open(ctx context.Context, id, variant string) (*catalog.Record
 	params := sc.ParamsOf(sc.Variant(r.Variant))
 	kind := params["kind"]
 	rec := &catalog.Recording{
-		Trace: r.Trace, Texts: map[i18n.Lang]catalog.Explanations{}, Mistake: textbook.Mistake(kind),
+		Trace: r.Trace, Texts: map[i18n.Lang]catalog.Explanations{}, Mistake: plain.Mistake(kind),
 		Plans: whatif.Plans(sc, r.Variant, params), Params: params,
 	}
 	if rec.Focus, err = l.focus(ctx, sc, params); err != nil {

@@ -21,8 +21,8 @@ import (
 const ownScenario = `title Our outage
 store redis
 lock lock:order:1
-param kind=redis/textbook ttl=300ms renew=off
-variant del kind=redis/textbook-plain-delete
+param kind=redis/plain ttl=300ms renew=off
+variant del kind=redis/plain/del
 variant checked
 client A: acquire; work 400ms; release
 client B: at 320ms acquire ttl=5s; work 1s; release

@@ -10,7 +10,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
-	"github.com/lockstep-sim/lockstep/internal/course/textbook"
+	"github.com/lockstep-sim/lockstep/internal/course/plain"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
@@ -23,7 +23,7 @@ func Open(ctx context.Context, sc *script.Scenario, variant string, change catal
 	if err != nil {
 		return nil, err
 	}
-	kind := textbook.Production(x.params()["kind"])
+	kind := plain.Production(x.params()["kind"])
 	if kind == "" || x.settings.Params["kind"] != "" {
 		return x, nil
 	}

@@ -16,14 +16,14 @@ func TestOpen_choosesTheLock(t *testing.T) {
 		change            catalog.Change
 		kind, poll        string
 	}{
-		{"no change", "redis/05", "watchdog", catalog.Change{}, "redis/textbook", "10s"},
-		{"a request of both", "redis/05", "watchdog", catalog.Change{If: []string{"crash A after renew.lua"}}, "redis/textbook", "10s"},
-		{"a request of neither", "redis/05", "watchdog", catalog.Change{If: []string{"crash A after wait.lua"}}, "redis/textbook", "10s"},
-		{"a time after the end", "redis/01", "set-nx-px", catalog.Change{If: []string{"crash B at 1h"}}, "redis/textbook", "10s"},
+		{"no change", "redis/05", "watchdog", catalog.Change{}, "redis/plain", "10s"},
+		{"a request of both", "redis/05", "watchdog", catalog.Change{If: []string{"crash A after renew.lua"}}, "redis/plain", "10s"},
+		{"a request of neither", "redis/05", "watchdog", catalog.Change{If: []string{"crash A after wait.lua"}}, "redis/plain", "10s"},
+		{"a time after the end", "redis/01", "set-nx-px", catalog.Change{If: []string{"crash B at 1h"}}, "redis/plain", "10s"},
 		{"a request of production", "redis/05", "watchdog", catalog.Change{If: []string{"crash B after wait.lua"}}, "redis", "15s"},
 		{"beside a fault that misses", "redis/05", "watchdog", catalog.Change{If: []string{"crash A after GET; crash B after wait.lua"}}, "redis", "15s"},
 		{"the user's poll", "redis/05", "watchdog", catalog.Change{If: []string{"crash B after wait.lua"}, Set: []string{"poll=7s"}}, "redis", "7s"},
-		{"the user's kind", "redis/05", "watchdog", catalog.Change{If: []string{"crash B after wait.lua"}, Set: []string{"kind=redis/textbook"}}, "redis/textbook", "10s"},
+		{"the user's kind", "redis/05", "watchdog", catalog.Change{If: []string{"crash B after wait.lua"}, Set: []string{"kind=redis/plain"}}, "redis/plain", "10s"},
 		{"a wrong lock", "redis/02", "del", catalog.Change{If: []string{"drop request of A PUBLISH"}}, "redis/plain-delete", "15s"},
 	} {
 		x := must(Open(t.Context(), must(scenarios.Load(tc.id)), tc.variant, tc.change))

@@ -7,7 +7,7 @@ import (
 	"strconv"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/course/textbook"
+	"github.com/lockstep-sim/lockstep/internal/course/plain"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/prose"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
@@ -59,7 +59,7 @@ func (x *Experiment) Try(ctx context.Context, base *catalog.Recording) (*catalog
 	t.Effect = catalog.TranslationsOf(join(" ", "", x.Notice(), summary))
 	t.Recording = &catalog.Recording{
 		Trace: x.withChangeMark(r.Trace, t.Step), Texts: map[i18n.Lang]catalog.Explanations{},
-		Mistake: textbook.Mistake(x.params()["kind"]),
+		Mistake: plain.Mistake(x.params()["kind"]),
 		Plans:   Plans(x.settings.Scenario, r.Variant, x.params()), Params: x.params(), Focus: x.focus(base.Focus),
 	}
 	for lang, text := range base.Texts {

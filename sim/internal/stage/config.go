@@ -2,6 +2,7 @@ package stage
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/consullock"
@@ -62,7 +63,8 @@ func (x *Stage) configure() error {
 
 // Ignores reports whether the run's stores, or its kind of lock, ignore the parameter.
 func (x *Stage) Ignores(p *Param) bool {
-	return !p.On.has(x.model.id|x.dataModel.id) || p.ignored != nil && p.ignored(x)
+	return !p.On.has(x.model.id|x.dataModel.id) || slices.Contains(x.kind.ignores, p.Name) ||
+		p.ignored != nil && p.ignored(x)
 }
 
 // Caveat returns a sentence that explains why the run does not use the parameter's value

@@ -13,10 +13,6 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sessionlock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock"
 	sqlanti "github.com/lockstep-sim/lockstep/impl/sqllock/antipattern"
-	"github.com/lockstep-sim/lockstep/impl/textbook/intable"
-	"github.com/lockstep-sim/lockstep/impl/textbook/onredis"
-	"github.com/lockstep-sim/lockstep/impl/textbook/onzookeeper"
-	"github.com/lockstep-sim/lockstep/impl/textbook/wrong"
 	"github.com/lockstep-sim/lockstep/impl/zklock"
 	zkanti "github.com/lockstep-sim/lockstep/impl/zklock/antipattern"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
@@ -37,13 +33,18 @@ type builder struct {
 	build   func(*Client) (lock.Locker, error)
 	records bool // the locks are records: in tables of their own, or plain keys of etcd
 
-	sessionLocks bool   // the locks belong to database sessions and need no table
-	luaIn        string // the Go file that contains the lock's scripts, if they have no files of their own
+	sessionLocks bool     // the locks belong to database sessions and need no table
+	folder       string   // for a lock of one file: plainFolder or textbookFolder
+	ignores      []string // the parameters that the lock has no use for, although its store does
 }
+
+// The folders of the locks of one file. They contain their scripts, poll while they wait, and use
+// the table in oneFileSchema.
+const plainFolder, textbookFolder = "impl/plain/", "impl/textbook/"
 
 // Kinds lists the kinds of lock. The first one that lives in a store is that store's
 // default.
-var Kinds = []Kind{
+var Kinds = append([]Kind{
 	{"redis", onRedis(redislock.New),
 		"the reference: SET NX PX with an owner, compare-and-delete, watchdog"},
 	{"redis/count-from-reply", onRedis(redisanti.NewCountFromReply),
@@ -60,6 +61,16 @@ var Kinds = []Kind{
 		"asking for the scenario's first lock takes all of its locks, or none"},
 	{"redis/multi-kept", multi(lockanti.NewForgetfulMulti),
 		"like redis/multi, but keeps the earlier locks when a later one is refused"},
+	{"redis/plain", plainRedis(nil),
+		"the plain lock, impl/plain/onredis; `renew=off` and `fencing=off` take its watchdog and its token away"},
+	{"redis/plain/count-from-reply", plainRedis(countFromReply),
+		"the plain lock with the mistake of redis/count-from-reply"},
+	{"redis/plain/del", plainRedis(redisGen2),
+		"the plain lock with the mistake of redis/plain-delete"},
+	{"redis/plain/get-then-delete", plainRedis(getThenDelete),
+		"the plain lock with the mistake of redis/get-then-delete"},
+	{"redis/plain/setnx-expire", plainRedis(redisGen1),
+		"the plain lock with the mistakes of redis/setnx-expire and redis/plain-delete"},
 	{"redis/plain-delete", onRedis(redisanti.NewPlainDelete),
 		"the release is DEL, whoever owns the key"},
 	{"redis/polling", onRedis(redisanti.NewPolling),
@@ -80,16 +91,6 @@ var Kinds = []Kind{
 		"as many holders as there are permits, each with its own expiry"},
 	{"redis/setnx-expire", onRedis(redisanti.NewSetnxExpire),
 		"SETNX, and the time to live in a second command"},
-	{"redis/textbook", textbookRedis("onredis/lock.go", unchanged),
-		"the textbook lock, impl/textbook/onredis: like redis, but waiters poll and nothing is retried"},
-	{"redis/textbook-count-from-reply", textbookRedis("wrong/count_from_reply.go", func(l onredis.Locker) lock.Locker { return wrong.CountFromReply(l) }),
-		"the textbook lock with the mistake of redis/count-from-reply"},
-	{"redis/textbook-get-then-delete", textbookRedis("wrong/get_then_delete.go", func(l onredis.Locker) lock.Locker { return wrong.GetThenDelete(l) }),
-		"the textbook lock with the mistake of redis/get-then-delete"},
-	{"redis/textbook-plain-delete", textbookRedis("wrong/plain_delete.go", func(l onredis.Locker) lock.Locker { return wrong.PlainDelete(l) }),
-		"the textbook lock with the mistake of redis/plain-delete"},
-	{"redis/textbook-setnx-expire", textbookRedis("wrong/setnx_expire.go", func(l onredis.Locker) lock.Locker { return wrong.SetnxExpire(l) }),
-		"the textbook lock with the mistake of redis/setnx-expire"},
 	{"redis/token-read-later", onRedis(redisanti.NewTokenReadLater),
 		"a write takes its token from the shared counter, not from the grant"},
 	{"redis/unstopped-watchdog", onRedis(redisanti.NewUnstoppedWatchdog),
@@ -111,26 +112,24 @@ var Kinds = []Kind{
 		"the queue is sorted by the numbers in the names"},
 	{"zookeeper/one-node", onZooKeeper(zkanti.NewOneNode),
 		"all contend for one ephemeral node, without a queue"},
+	{"zookeeper/plain", plainZooKeeper(zooKeeperQueue),
+		"the plain lock, impl/plain/onzookeeper, with a session for each attempt"},
+	{"zookeeper/plain/abandoned-node", plainZooKeeper(abandonedNode),
+		"the plain lock with the mistake of zookeeper/abandoned-node"},
+	{"zookeeper/plain/herd", plainZooKeeper(herdWatch),
+		"the plain lock with the mistake of zookeeper/herd"},
+	{"zookeeper/plain/immortal-session", plainZooKeeper(immortalSession),
+		"the plain lock with the mistake of zookeeper/immortal-session"},
+	{"zookeeper/plain/predecessor-gone", plainZooKeeper(predecessorGone),
+		"the plain lock with the mistake of zookeeper/predecessor-gone"},
+	{"zookeeper/plain/watch-gap", plainZooKeeper(watchGap),
+		"the plain lock with the mistake of zookeeper/watch-gap"},
 	{"zookeeper/predecessor-gone", onZooKeeper(zkanti.NewPredecessorGone),
 		"a waiter whose predecessor has gone takes the lock without looking again"},
 	{"zookeeper/read-write", onZooKeeper(withModes(zklock.NewReadWrite)),
 		"readers and writers in one queue; a reader waits only for earlier writers"},
 	{"zookeeper/replaced-key", onZooKeeper(zkanti.NewReplacedKey),
 		"characters of the key that do not suit a path are replaced"},
-	{"zookeeper/textbook", textbookZooKeeper(unchanged),
-		"the textbook lock, impl/textbook/onzookeeper: like zookeeper, but a broken connection ends the attempt"},
-	{"zookeeper/textbook-abandoned-node", textbookZooKeeper(func(l onzookeeper.Locker) lock.Locker { return wrong.AbandonedNode(l) }),
-		"the textbook lock with the mistake of zookeeper/abandoned-node"},
-	{"zookeeper/textbook-herd", textbookZooKeeper(func(l onzookeeper.Locker) lock.Locker { return wrong.Herd(l) }),
-		"the textbook lock with the mistake of zookeeper/herd"},
-	{"zookeeper/textbook-immortal-session", textbookZooKeeper(func(l onzookeeper.Locker) lock.Locker { return wrong.ImmortalSession(l) }),
-		"the textbook lock with the mistake of zookeeper/immortal-session"},
-	{"zookeeper/textbook-predecessor-gone", textbookZooKeeper(func(l onzookeeper.Locker) lock.Locker { return wrong.PredecessorGone(l) }),
-		"the textbook lock with the mistake of zookeeper/predecessor-gone"},
-	{"zookeeper/textbook-replaced-key", textbookZooKeeper(func(l onzookeeper.Locker) lock.Locker { return wrong.ReplacedKey(l) }),
-		"the textbook lock with the mistake of zookeeper/replaced-key"},
-	{"zookeeper/textbook-watch-gap", textbookZooKeeper(func(l onzookeeper.Locker) lock.Locker { return wrong.WatchGap(l) }),
-		"the textbook lock with the mistake of zookeeper/watch-gap"},
 	{"zookeeper/unprotected-create", onZooKeeper(zkanti.NewUnprotectedCreate),
 		"the client repeats a CREATE whose reply was lost"},
 	{"zookeeper/watch-gap", onZooKeeper(zkanti.NewWatchGap),
@@ -148,10 +147,10 @@ var Kinds = []Kind{
 		"one key that all waiters watch"},
 	{"etcd/ignore-keepalive", onEtcd(etcdanti.NewIgnoreKeepAlive),
 		"the holder sends keep-alives but ignores their results"},
+	{"etcd/plain", plainEtcd(),
+		"the plain lock, impl/plain/onetcd, with a lease for each attempt"},
 	{"etcd/session-key", on(inEtcd, newSessionKey),
 		"one key for each session, as in etcd's own mutex; clients such as A1 and A2 share a session"},
-	{"etcd/textbook", on(inEtcd, textbookEtcd),
-		"the textbook lock, impl/textbook/onetcd: like etcd, but with a lease for each attempt"},
 	{"etcd/unconditional-delete", onEtcd(etcdanti.NewUnconditionalDelete),
 		"the release deletes the key, whoever created it"},
 	{"etcd/watch-gap", onEtcd(etcdanti.NewWatchGap),
@@ -163,12 +162,12 @@ var Kinds = []Kind{
 		"the reference: a session holds keys, which it takes and frees in conditional transactions"},
 	{"consul/broken-watch", onConsul(consulanti.NewBrokenWatch),
 		"the holder mistakes a failed watch for a lost lock, and releases nothing"},
+	{"consul/plain", plainConsul(),
+		"the plain lock, impl/plain/onconsul, with a session for each attempt and a lock-delay of one TTL"},
 	{"consul/session-owner", onConsul(consulanti.NewSessionOwner),
 		"the session is the owner: PUT ?acquire and PUT ?release, with one session for the whole process"},
 	{"consul/stuck-index", onConsul(consulanti.NewStuckIndex),
 		"a waiter keeps the largest index that it has seen"},
-	{"consul/textbook", on(inConsul, textbookConsul),
-		"the textbook lock, impl/textbook/onconsul: like consul, but it reads the key first, and has a session for each attempt"},
 
 	{"sqlite", onTable(inSQLite, sqllock.New),
 		"the reference: a row with an owner and an expiry, taken, renewed and freed by one statement each"},
@@ -176,6 +175,12 @@ var Kinds = []Kind{
 		"the client's clock decides what has expired"},
 	{"sqlite/insert-only", onTable(inSQLite, sqlanti.NewInsertOnly),
 		"a row that is inserted and deleted, without an expiry"},
+	{"sqlite/plain", plainTable(inSQLite, nil),
+		"the plain lock, impl/plain/intable; `renew=off` takes its watchdog away"},
+	{"sqlite/plain/application-clock", plainTable(inSQLite, applicationClock),
+		"the plain lock with the mistake of sqlite/application-clock"},
+	{"sqlite/plain/insert-only", plainTable(inSQLite, insertOnly),
+		"the plain lock with the mistake of sqlite/insert-only"},
 	{"sqlite/record", onRecords(newRecord),
 		"the lock record: a transaction reads the row, writes the owner and commits; each grant has its own owner id"},
 	{"sqlite/release-by-commit", onRecords(newReleaseByCommit),
@@ -184,24 +189,18 @@ var Kinds = []Kind{
 		"the release matches the lock's name but not its owner"},
 	{"sqlite/shared-owner", onRecords(newSharedOwner),
 		"the lock record, with one owner for all clients of a service: A for A1 and A2"},
-	{"sqlite/textbook", textbookTable(inSQLite, unchanged),
-		"the textbook lock, impl/textbook/intable: like sqlite, but waiters poll at a fixed interval and nothing is retried"},
-	{"sqlite/textbook-application-clock", textbookTable(inSQLite, func(l intable.Locker) lock.Locker { return wrong.ApplicationClock(l) }),
-		"the textbook lock with the mistake of sqlite/application-clock"},
-	{"sqlite/textbook-insert-only", textbookTable(inSQLite, func(l intable.Locker) lock.Locker { return wrong.InsertOnly(l) }),
-		"the textbook lock with the mistake of sqlite/insert-only"},
 	{"sqlite/two-step-clean-up", onTable(inSQLite, newTwoStepCleanUp),
 		"the clean-up looks for expired rows and then deletes them by name"},
 
 	{"postgres", onTable(inPostgresTables, sqllock.New),
 		"the reference: a row with an owner and an expiry, as on sqlite"},
-	{"postgres/textbook", textbookTable(inPostgresTables, unchanged),
-		"the textbook lock, impl/textbook/intable, as on sqlite"},
+	{"postgres/plain", plainTable(inPostgresTables, nil),
+		"the plain lock, impl/plain/intable, as on sqlite"},
 
 	{"rowlock", on(inRows, newRowMutex),
 		"the reference: a row that a transaction keeps locked for as long as it lasts"},
-	{"rowlock/textbook", on(inPostgresRows, textbookRow),
-		"the textbook lock, impl/textbook/inrow: like rowlock, but the holder never checks its connection"},
+	{"rowlock/plain", plainRow(),
+		"the plain lock, impl/plain/inrow"},
 
 	{"sessionlock", onDBSession(sessionlock.New),
 		"the production lock: pg_advisory_lock or GET_LOCK on a connection that the holder keeps"},
@@ -213,7 +212,7 @@ var Kinds = []Kind{
 
 	{"local-mutex", on(inProcess, newLocalMutex),
 		"a mutex in the memory of each process: no shared lock at all"},
-}
+}, textbookKinds()...)
 
 func findKind(name string) *Kind {
 	return slicex.FindPointer(Kinds, func(k *Kind) bool { return k.Name == name })

@@ -68,8 +68,7 @@ var Params = []Param{
 		Value:   integer(math.MinInt32, math.MaxInt32, func(c *config, n int64) { c.sequence = int32(n) })},
 	{Name: "skip-list", Default: "off", On: inZooKeeper,
 		Summary: "whether the answer to CREATE says that the queue was empty, so that the lock need not LIST it; a real server does not say so",
-		Value:   onOff(func(c *config, on bool) { c.skipList = on }),
-		ignored: (*Stage).textbook},
+		Value:   onOff(func(c *config, on bool) { c.skipList = on })},
 	{Name: "wrap", Default: "sticks", On: inZooKeeper,
 		Summary: "what sequence numbers do after 2147483647: stay there, as version 3.8 does, or go on below zero",
 		Value: oneOf(func(c *config, w state.Wrap) { c.wrap = w },
@@ -143,7 +142,7 @@ var Params = []Param{
 		Value:   duration(0, func(c *config, d time.Duration) { c.idleTimeout = d }),
 		caveat:  idleBehindPooler},
 	{Name: "poll", Default: "15s", On: inRedis | inConsul | inTables,
-		Summary: "how long a waiter goes without a notification before it checks the lock again; the textbook locks on Redis and in tables get no notifications, so they always wait this long. Other locks in tables ignore it",
+		Summary: "how long a waiter goes without a notification before it checks the lock again; the plain locks on Redis and in tables get no notifications, so they always wait this long. Other locks in tables ignore it",
 		Value:   duration(time.Millisecond, func(c *config, d time.Duration) { c.poll = d }),
 		ignored: ignoresPoll},
 	{Name: "lock-delay", Default: "15s", On: inConsul,
@@ -156,8 +155,7 @@ var Params = []Param{
 		Value:   duration(time.Millisecond, func(c *config, d time.Duration) { c.consul.DelayPoll = d })},
 	{Name: "behavior", Default: "release", On: inConsul,
 		Summary: "what becomes of the keys of a session that is invalidated",
-		Value:   word(func(c *config, w string) { c.consul.Behavior = w }, "release", "delete"),
-		ignored: (*Stage).textbook},
+		Value:   word(func(c *config, w string) { c.consul.Behavior = w }, "release", "delete")},
 	{Name: "share-session", Default: "off", On: inConsul,
 		Summary: "whether clients such as A1 and A2 act as goroutines of one service, and reuse each other's session",
 		Value:   onOff(func(c *config, on bool) { c.shareSession = on })},
@@ -182,7 +180,7 @@ func alwaysRenewed(in Backends, value string) error {
 }
 
 func ignoresPoll(x *Stage) bool {
-	if x.textbook() {
+	if x.kind.folder != "" {
 		return !(inRedis | inTables).has(x.model.id)
 	}
 	return !(inRedis | inConsul).has(x.model.id)

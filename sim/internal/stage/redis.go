@@ -32,8 +32,8 @@ func newRedis(x *Stage, _ assignment) (backend, error) {
 	b := &redisBackend{x: x}
 	judge := redisstore.NewJudge(x.owners.client, x.Locks...)
 	scripts := luaScripts()
-	if file := x.kind.luaIn; file != "" {
-		scripts = inlineScripts(file)
+	if x.kind.folder != "" {
+		scripts = inlineScripts(x.kind.folder)
 	}
 	for _, name := range x.servers() {
 		n, err := redisstore.New(x.newServer(name), x.net, x.rec, redisstore.Config{

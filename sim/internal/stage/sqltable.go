@@ -105,6 +105,9 @@ func newTableStore(x *Stage, d assignment) (backend, error) {
 	return b, nil
 }
 
+// oneFileSchema is the table in the comment of impl/plain/intable.
+const oneFileSchema = "CREATE TABLE locks (name text PRIMARY KEY, owner text, token bigint, expires_ms bigint)"
+
 // prepareLocks creates the tables of the locks.
 func (b *tableBackend) prepareLocks() error {
 	if b.assignment.locks == nil {
@@ -113,8 +116,8 @@ func (b *tableBackend) prepareLocks() error {
 	schema, err := sqllock.Schema(b.config(nil))
 	if b.x.Own != nil {
 		schema = foreign.Schema(b.x.Own.Table)
-	} else if b.x.textbook() {
-		schema = []string{textbookSchema}
+	} else if b.x.kind.folder != "" {
+		schema = []string{oneFileSchema}
 	}
 	if err == nil {
 		err = b.engine.Run(schema...)

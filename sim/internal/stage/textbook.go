@@ -2,7 +2,6 @@ package stage
 
 import (
 	"context"
-	"strings"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/consullock"
@@ -11,12 +10,51 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/textbook/intable"
 	"github.com/lockstep-sim/lockstep/impl/textbook/onconsul"
 	"github.com/lockstep-sim/lockstep/impl/textbook/onetcd"
+	"github.com/lockstep-sim/lockstep/impl/textbook/onredis"
 	"github.com/lockstep-sim/lockstep/impl/textbook/onzookeeper"
+	"github.com/lockstep-sim/lockstep/impl/textbook/wrong"
 	"github.com/lockstep-sim/lockstep/sim/store/zkstore"
 )
 
-// The builders of the textbook locks. A wrong copy has the fields of its original, so the
-// function "as" only converts the type.
+// textbookKinds returns the deprecated kinds, which only released scenario files use. A wrong copy
+// has the fields of its original, so the builders' function "as" only converts the type.
+func textbookKinds() []Kind {
+	kinds := []Kind{
+		{Name: "redis/textbook", builder: textbookRedis(unchanged)},
+		{Name: "redis/textbook-count-from-reply", builder: textbookRedis(func(l onredis.Locker) lock.Locker { return wrong.CountFromReply(l) })},
+		{Name: "redis/textbook-get-then-delete", builder: textbookRedis(func(l onredis.Locker) lock.Locker { return wrong.GetThenDelete(l) })},
+		{Name: "redis/textbook-plain-delete", builder: textbookRedis(func(l onredis.Locker) lock.Locker { return wrong.PlainDelete(l) })},
+		{Name: "redis/textbook-setnx-expire", builder: textbookRedis(func(l onredis.Locker) lock.Locker { return wrong.SetnxExpire(l) })},
+		{Name: "zookeeper/textbook", builder: textbookZooKeeper(unchanged)},
+		{Name: "zookeeper/textbook-abandoned-node", builder: textbookZooKeeper(func(l onzookeeper.Locker) lock.Locker { return wrong.AbandonedNode(l) })},
+		{Name: "zookeeper/textbook-herd", builder: textbookZooKeeper(func(l onzookeeper.Locker) lock.Locker { return wrong.Herd(l) })},
+		{Name: "zookeeper/textbook-immortal-session", builder: textbookZooKeeper(func(l onzookeeper.Locker) lock.Locker { return wrong.ImmortalSession(l) })},
+		{Name: "zookeeper/textbook-predecessor-gone", builder: textbookZooKeeper(func(l onzookeeper.Locker) lock.Locker { return wrong.PredecessorGone(l) })},
+		{Name: "zookeeper/textbook-replaced-key", builder: textbookZooKeeper(func(l onzookeeper.Locker) lock.Locker { return wrong.ReplacedKey(l) })},
+		{Name: "zookeeper/textbook-watch-gap", builder: textbookZooKeeper(func(l onzookeeper.Locker) lock.Locker { return wrong.WatchGap(l) })},
+		{Name: "etcd/textbook", builder: on(inEtcd, textbookEtcd)},
+		{Name: "consul/textbook", builder: on(inConsul, textbookConsul)},
+		{Name: "sqlite/textbook", builder: textbookTable(inSQLite, unchanged)},
+		{Name: "sqlite/textbook-application-clock", builder: textbookTable(inSQLite, func(l intable.Locker) lock.Locker { return wrong.ApplicationClock(l) })},
+		{Name: "sqlite/textbook-insert-only", builder: textbookTable(inSQLite, func(l intable.Locker) lock.Locker { return wrong.InsertOnly(l) })},
+		{Name: "postgres/textbook", builder: textbookTable(inPostgresTables, unchanged)},
+		{Name: "rowlock/textbook", builder: on(inPostgresRows, textbookRow)},
+	}
+	for i := range kinds {
+		k := &kinds[i]
+		k.Summary, k.folder, k.ignores = "deprecated: a lock of impl/textbook", textbookFolder, []string{"skip-list", "behavior"}
+	}
+	return kinds
+}
+
+func textbookRedis(as func(onredis.Locker) lock.Locker) builder {
+	return on(inRedis, func(b *redisBackend, c *Client) (lock.Locker, error) {
+		cfg := b.x.cfg
+		return cfg.renewal(as(onredis.Locker{
+			Client: b.clientWithTimeout(c), TTL: cfg.ttl, Poll: cfg.poll, Fencing: cfg.redis.Fencing, Clock: c.clk, Owners: c.newOwner,
+		})), nil
+	})
+}
 
 func textbookZooKeeper(as func(onzookeeper.Locker) lock.Locker) builder {
 	return on(inZooKeeper, func(store *zkstore.Store, c *Client) (lock.Locker, error) {
@@ -33,9 +71,6 @@ func textbookTable(where Backends, as func(intable.Locker) lock.Locker) builder 
 		})), nil
 	})
 }
-
-// textbookSchema is the table in the comment of package intable.
-const textbookSchema = "CREATE TABLE locks (name text PRIMARY KEY, owner text, token bigint, expires_ms bigint)"
 
 func textbookRow(b *rowBackend, c *Client) (lock.Locker, error) {
 	return inrow.Locker{DB: b.db(c), Clock: c.clk, Owners: c.newOwner}, nil
@@ -62,8 +97,6 @@ func textbookConsul(b *consulBackend, c *Client) (lock.Locker, error) {
 		Poll: c.x.cfg.consul.DelayPoll, Clock: c.clk, Owners: c.newOwner,
 	}, err
 }
-
-func (x *Stage) textbook() bool { return strings.Contains(x.kind.Name, "/textbook") }
 
 func unchanged[L lock.Locker](l L) lock.Locker { return l }
 

@@ -34,9 +34,12 @@ func describe(r *http.Request, body []byte) (message *network.Request, short []s
 		switch params := r.URL.Query(); {
 		case params.Get("index") != "":
 			after := "after " + params.Get("index")
-			text, short = text+" "+after+", wait "+trace.Instant(int64(waitOf(r))), []string{command + " … " + after, after}
+			text, short = text+" "+after, []string{command + " … " + after, after}
+			if wait := waitOf(r); wait > 0 {
+				text += ", wait " + trace.Instant(int64(wait))
+			}
 		case params.Get("acquire") != "":
-			command, text = "ACQUIRE", text+" "+string(body)+" by "+params.Get("acquire")
+			command, text = "ACQUIRE", strings.TrimSpace(text+" "+string(body))+" by "+params.Get("acquire")
 		case params.Get("release") != "":
 			command, text = "RELEASE", text+" by "+params.Get("release")
 		}

@@ -1,6 +1,7 @@
 package consulstore
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -36,6 +37,7 @@ func (n *Node) describeKey(p *api.KVPair) trace.KeyChange {
 		return c
 	}
 	c.Session = n.clients[p.Session]
+	c.Value = cmp.Or(c.Value, c.Session) // the plain lock writes no value
 	if ends, life, ok := n.store.SessionEnd(p.Session); ok {
 		c.Expires, c.TTL = int64(n.proc.Virtual(ends)), int64(life)
 	}
@@ -77,6 +79,9 @@ func (n *Node) judge(e *trace.Event, entries api.KVPairs) {
 		if p := slicex.Find(entries, func(p *api.KVPair) bool { return p.Key == lock && p.Session != "" }); p != nil {
 			t.Grant = string(p.Value)
 			t.Owner = n.cfg.Owner(t.Grant)
+			if t.Grant == "" { // the plain lock writes no value
+				t.Owner = n.clients[p.Session]
+			}
 		}
 		n.truths.SettleAlone(e, n.Name(), t)
 	}

@@ -77,6 +77,9 @@ type Script struct {
 	Name string // release.lua
 	File string // impl/redislock/internal/lua/release.lua
 	Line int    // the first line of code in it
+	// Inline replaces File and Line for a script that several Go files contain. It gives the first
+	// line of its code in each, and the file that has sent a request counts.
+	Inline map[string]int
 	// Source, if set, puts the script into the cache from the start and runs it in a shared
 	// Lua state. It may use redis.call, redis.pcall and the base, table, string and math
 	// libraries, and must not change them.
@@ -170,6 +173,9 @@ func (n *Node) execute(c *conn, args []string, req *network.Request) {
 	e := simserver.Execution(c.link, req)
 	e.Reply, e.ShortReply = describeReply(string(reply)), shortReply(req.Command, reply)
 	e.Source, e.Aside = trace.Source{File: script.File, Line: script.Line}, listens(req.Command)
+	if sender := n.rec.SourceOf(req.ID).File; script.Inline[sender] > 0 {
+		e.Source = trace.Source{File: sender, Line: script.Inline[sender]}
+	}
 	e.Effect = n.effect(e.Op, args, reply)
 	e.Result = result(&e)
 	n.conclude(c, e)

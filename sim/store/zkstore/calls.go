@@ -34,6 +34,12 @@ func (c *Client) Get(ctx context.Context, p string) (zkconn.Node, error) {
 	return node(p, r), err
 }
 
+// Exists is like Get, but reads no data.
+func (c *Client) Exists(ctx context.Context, p string) (zkconn.Node, error) {
+	r, err := c.do(ctx, state.Request{Op: state.OpExists, Path: p})
+	return node(p, r), err
+}
+
 // Set implements zkconn.Conn.
 func (c *Client) Set(ctx context.Context, p string, data []byte) error {
 	_, err := c.do(ctx, state.Request{Op: state.OpSetData, Path: p, Data: data, Version: state.AnyVersion})

@@ -27,6 +27,7 @@ type Client struct {
 	connected clock.Event // set while connected; another one after every loss
 	failed    bool        // no server could be reached in the last round
 	closed    bool
+	patient   bool // it waits for an answer for as long as it hears anything, as package zk does
 
 	unanswered int       // requests on conn; pings do not count
 	since      time.Time // when the oldest was sent or the latest answer came
@@ -51,18 +52,32 @@ const minTimeout, maxTimeout = 4 * time.Second, 40 * time.Second
 // Client opens a session for proc. Like a server with the default settings, it keeps the timeout
 // between 4 s and 40 s. It is connected from the start.
 func (s *Store) Client(proc *kernel.Process, timeout time.Duration) (*Client, error) {
-	c := &Client{
-		peer:     s.newPeer(proc, len(s.peers)),
-		clk:      proc.Clock(),
-		timeout:  timeout,
-		watchers: map[watched][]*watcher{},
-	}
-	c.connected = c.clk.NewEvent()
+	c := s.newPeer(proc, len(s.peers)).newClient(timeout)
 	if err := c.connect(); err != nil {
 		return nil, err
 	}
 	proc.Go("zookeeper", c.keepAlive)
 	return c, nil
+}
+
+// Opener returns a function that opens a new session for proc during a run, as zk.Connect does. The
+// handshake takes no time. If the server is out of reach, the client keeps trying in the background.
+func (s *Store) Opener(proc *kernel.Process) func(timeout time.Duration) *Client {
+	p := s.newPeer(proc, len(s.peers))
+	return func(timeout time.Duration) *Client {
+		c := p.newClient(timeout)
+		c.patient = true
+		if !p.reaches(s.nodes[p.server]) || c.connect() != nil {
+			proc.Go("zookeeper", c.reconnect)
+		}
+		proc.Go("zookeeper", c.keepAlive)
+		return c
+	}
+}
+
+func (p *peer) newClient(timeout time.Duration) *Client {
+	clk := p.proc.Clock()
+	return &Client{peer: p, clk: clk, timeout: timeout, watchers: map[watched][]*watcher{}, connected: clk.NewEvent()}
 }
 
 // connect connects to the current server, and resumes the session if it still exists.
@@ -86,7 +101,8 @@ func (c *Client) connect() error {
 // sessionEnded notifies the session's listeners and watchers.
 func (c *Client) sessionEnded() {
 	id := c.session.ID
-	c.session, c.password, c.sessions = zkconn.Session{}, nil, nil
+	c.session, c.password = zkconn.Session{}, nil
+	c.sessions = slices.DeleteFunc(c.sessions, func(other int64) bool { return other == id })
 	for _, f := range slices.Clone(c.listeners) {
 		(*f)(id)
 	}
@@ -142,6 +158,16 @@ func (c *Client) Close(ctx context.Context) error {
 		}
 	})
 	return nil
+}
+
+// Quit is like Close, but does what zk.Conn.Close does: it waits for the round trip, and without a
+// connection it leaves the session to expire. Later requests fail.
+func (c *Client) Quit() {
+	if c.conn != nil && c.Close(context.Background()) == nil {
+		_ = c.clk.Sleep(context.Background(), 2*c.store.net.Latency()) // the context is never cancelled
+	}
+	c.closed, c.conn = true, nil
+	c.failPending()
 }
 
 // do sends a request. Without a connection it waits for one, and fails once no server can be reached.

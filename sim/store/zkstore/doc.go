@@ -4,7 +4,7 @@
 //
 // An ensemble has one tree, and messages between its servers take no time. A server without a
 // majority breaks a connection as soon as the client sends anything; a real one waits for its sync
-// limit first. The session of a [Client] is open when a run begins. Pings, closing a session and
+// limit first. Opening the session of a [Client] takes no time. Pings, closing a session and
 // reconnecting obey the network but are not recorded as messages, because no lock code sends them.
 // Nodes with a TTL, SASL, reconfiguration and read-only servers are left out.
 //

@@ -21,7 +21,7 @@ func (c *Client) keepAlive() {
 	for !c.closed {
 		now := c.clk.Now()
 		left := c.heard.Add(2 * third()).Sub(now)
-		if c.conn != nil && c.unanswered > 0 {
+		if c.conn != nil && c.unanswered > 0 && !c.patient {
 			left = min(left, c.since.Add(third()).Sub(now))
 		}
 		if c.conn != nil && left <= 0 {
@@ -83,5 +83,7 @@ func (c *Client) tryServer() {
 		c.rewatch()
 		return
 	}
-	c.note(trace.NewFact("new-session", n.Name()))
+	if before != 0 { // otherwise this is its first
+		c.note(trace.NewFact("new-session", n.Name()))
+	}
 }

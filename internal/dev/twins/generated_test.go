@@ -1,0 +1,80 @@
+package twins
+
+import (
+	"flag"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/lockstep-sim/lockstep/impl"
+	"github.com/lockstep-sim/lockstep/internal/course/plain"
+)
+
+var update = flag.Bool("update", false, "rewrite the variants of the plain locks, and all twins")
+
+const (
+	root       = "../../.."
+	twinFolder = "sim/internal/twin/locks/"
+)
+
+// generated returns the content that each generated file should have.
+func generated(t *testing.T) map[string]string {
+	files := map[string]string{}
+	addTwin := func(file, source string) {
+		twin, err := Translate(file, source)
+		if err != nil {
+			t.Fatal(err)
+		}
+		files[twinFolder+path.Base(path.Dir(file))+"/lock.go"] = twin
+	}
+	for _, kind := range plain.Kinds() {
+		source, err := impl.Source(plain.File(kind))
+		if err != nil {
+			t.Fatal(err)
+		}
+		addTwin(plain.File(kind), source)
+	}
+	for _, name := range plain.Variants() {
+		v, err := plain.NewVariant(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		files[v.Wrong] = v.Source
+		addTwin(v.Wrong, v.Source)
+	}
+	return files
+}
+
+func TestGenerated_isCurrent(t *testing.T) {
+	files := generated(t)
+	for file, want := range files {
+		onDisk := filepath.Join(root, file)
+		if *update {
+			if err := os.MkdirAll(filepath.Dir(onDisk), 0o755); err != nil {
+				t.Fatal(err)
+			}
+			if err := os.WriteFile(onDisk, []byte(want), 0o644); err != nil {
+				t.Fatal(err)
+			}
+		}
+		got, _ := os.ReadFile(onDisk) // a missing file shows as a difference
+		if diff := cmp.Diff(string(got), want); diff != "" {
+			t.Errorf("%s is stale; run go test ./internal/dev/twins -update (-file +generated):\n%s", file, diff)
+		}
+	}
+	for _, folder := range []string{twinFolder, plain.VariantFolder} {
+		found, err := fs.Glob(os.DirFS(root), folder+"*/lock.go")
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, file := range found {
+			if files[file] == "" {
+				t.Errorf("nothing generates %s: delete it", file)
+			}
+		}
+	}
+}

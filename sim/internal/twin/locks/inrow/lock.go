@@ -1,0 +1,139 @@
+// Code generated from impl/plain/inrow/lock.go. DO NOT EDIT.
+
+package inrow
+
+import "github.com/lockstep-sim/lockstep/sim/internal/twin"
+
+//line ../../../../../impl/plain/inrow/lock.go:7
+
+import (
+	"cmp"
+	"context"
+	"database/sql"
+	"errors"
+	"fmt"
+	"time"
+)
+
+var (
+	// ErrHeld means that somebody else has the lock, and Wait is over.
+	ErrHeld = twin.ErrHeld
+	// ErrLost means that the lock ended before we released it.
+	ErrLost = twin.ErrLost
+)
+
+// Lock describes a lock. Set every field; only Wait may be zero.
+type Lock struct {
+	DB   *sql.DB       // has the table above; try the driver pgx/stdlib
+	Key  string        // the lock's name
+	Wait time.Duration // how long to wait for the lock; 0 tries once
+}
+
+// Work runs under the lock. It must stop as soon as ctx ends, because the
+// lock is then lost (the cause is ErrLost) or no longer watched. There is
+// no token with which a storage could refuse a former holder's write.
+type Work func(ctx context.Context) error
+
+// FOR UPDATE on a missing row would lock nothing, so Do inserts it first.
+const insertSQL = `INSERT INTO lockstep_rows (name) VALUES ($1)
+	ON CONFLICT (name) DO NOTHING`
+
+// Do takes the lock, calls work, and releases the lock. It returns the
+// first error, so nil means that work had the lock from start to end.
+func (l Lock) Do(ctx context.Context, work Work) (err error) {
+	if l.Key == "" {
+		return errors.New("the lock needs a Key")
+	}
+	if _, err := l.DB.ExecContext(ctx, insertSQL, l.Key); err != nil {
+		return err
+	}
+	// Not BeginTx: it rolls back when ctx ends, perhaps while work runs.
+	tx, err := l.DB.Begin()
+	if err != nil {
+		return err
+	}
+	defer func() { err = cmp.Or(err, release(tx)) }()
+	if err := l.acquire(ctx, tx); err != nil {
+		return err
+	}
+	return hold(ctx, tx, work)
+}
+
+const lockSQL = `SELECT name FROM lockstep_rows WHERE name = $1 FOR UPDATE`
+
+// postgresError matches the errors of both pgx and lib/pq.
+type postgresError interface{ SQLState() string }
+
+const lockNotAvailable = "55P03" // PostgreSQL's code: the row stayed locked
+
+// acquire locks the row. The waiting is done by the database.
+func (l Lock) acquire(ctx context.Context, tx *sql.Tx) error {
+	query := lockSQL + " NOWAIT"
+	if ms := l.Wait.Milliseconds(); ms > 0 {
+		query = lockSQL
+		setLimit := fmt.Sprintf("SET LOCAL lock_timeout = %d", ms)
+		if _, err := tx.ExecContext(ctx, setLimit); err != nil {
+			return err
+		}
+	}
+	_, err := tx.ExecContext(ctx, query, l.Key)
+	var pg postgresError
+	if errors.As(err, &pg) && pg.SQLState() == lockNotAvailable {
+		return ErrHeld
+	}
+	return err
+}
+
+// hold calls work, with a watchdog beside it.
+func hold(ctx context.Context, tx *sql.Tx, work Work) error {
+	held, stop := context.WithCancelCause(ctx)
+	stopped := make(chan struct{})
+	twin.Go(ctx, func() {
+		defer close(stopped)
+		watchdog(held, tx, func() { stop(ErrLost) })
+	})
+	defer func() {
+		stop(nil)
+		twin.Select(ctx, stopped) // so that tx is free for the release
+	}()
+	err := work(held)
+	return cmp.Or(context.Cause(held), err) // the first that is not nil
+}
+
+// watchdog pings every second until ctx ends, so that the transaction
+// never looks idle. It calls lost if the connection is broken or silent.
+func watchdog(ctx context.Context, tx *sql.Tx, lost func()) {
+	for sleepUntil(ctx, twin.Now(ctx).Add(time.Second)) {
+		if err := ping(ctx, tx); err != nil {
+			lost()
+			return
+		}
+	}
+}
+
+func ping(ctx context.Context, tx *sql.Tx) error {
+	// Cancelling a statement would end the transaction, and the lock.
+	ctx = context.WithoutCancel(ctx)
+	ctx, cancel := twin.WithTimeout(ctx, 3*time.Second)
+	defer cancel()
+	_, err := tx.ExecContext(ctx, "SELECT 1")
+	return err
+}
+
+// release ends the transaction, which has written nothing. If that fails,
+// the connection is broken, and the row may have been free for a while.
+func release(tx *sql.Tx) error {
+	if err := tx.Rollback(); err != nil {
+		return fmt.Errorf("%w: %w", ErrLost, err)
+	}
+	return nil
+}
+
+// sleepUntil waits until t. It returns false if ctx ends first.
+func sleepUntil(ctx context.Context, t time.Time) bool {
+	switch twin.Select(ctx, twin.After(ctx, twin.Until(ctx, t)), ctx.Done()) {
+	case 0:
+	case 1:
+	}
+	return ctx.Err() == nil
+}

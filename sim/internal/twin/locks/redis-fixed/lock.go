@@ -1,0 +1,125 @@
+// Code generated from impl/plain/internal/redis-fixed/lock.go. DO NOT EDIT.
+
+package onredis
+
+import "github.com/lockstep-sim/lockstep/sim/internal/twin"
+
+//line ../../../../../impl/plain/internal/redis-fixed/lock.go:6
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand" // rand.Text needs Go 1.24
+	"errors"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+)
+
+var (
+	// ErrHeld means that somebody else has the lock, and Wait is over.
+	ErrHeld = twin.ErrHeld
+	// ErrLost means that the lock ended before we released it.
+	ErrLost = twin.ErrLost
+)
+
+// Lock describes a lock. Set every field; only Wait may be zero.
+type Lock struct {
+	Redis *redis.Client // needs the option ContextTimeoutEnabled
+	Key   string        // the lock's name
+	TTL   time.Duration // how long a dead holder blocks; try 30 s
+	Wait  time.Duration // how long to wait for the lock; 0 tries once
+	Poll  time.Duration // the pause between attempts; try 100 ms
+}
+
+// Work runs under the lock. It must stop as soon as ctx ends, which is
+// after TTL at the latest. The cause is then ErrLost.
+//
+// Each holder gets a higher token. Send it with every write, and let the
+// storage refuse one that is lower than the highest it has seen.
+type Work func(ctx context.Context, token int64) error
+
+// lease is what a holder knows.
+type lease struct {
+	owner string    // a random id, and the value of the key
+	sent  time.Time // when we last asked; Redis starts the TTL no sooner
+	token int64
+}
+
+// Do takes the lock, calls work, and releases the lock. It returns the
+// first error, so nil means that work had the lock from start to end.
+func (l Lock) Do(ctx context.Context, work Work) (err error) {
+	if l.Key == "" || l.TTL <= 0 || l.Poll <= 0 {
+		return errors.New("the lock needs a Key, a TTL and a Poll")
+	}
+	ours, err := l.acquire(ctx)
+	if err != nil {
+		return err
+	}
+	defer func() { err = cmp.Or(err, l.release(ctx, ours)) }()
+
+	expiry := ours.sent.Add(l.TTL) // counted from before the request
+	held, stop := twin.WithDeadlineCause(ctx, expiry, ErrLost)
+	defer stop()
+	err = work(held, ours.token)
+	return cmp.Or(context.Cause(held), err) // the first that is not nil
+}
+
+// acquire tries again and again, until Wait is over.
+func (l Lock) acquire(ctx context.Context) (lease, error) {
+	giveUp := twin.After(ctx, l.Wait)
+	for {
+		ours, err := l.try(ctx)
+		if err != ErrHeld {
+			return ours, err
+		}
+		switch twin.Select(ctx, twin.After(ctx, l.Poll), giveUp, ctx.Done()) {
+		case 0:
+		case 1:
+			return lease{}, ErrHeld
+		case 2:
+			return lease{}, ctx.Err()
+		}
+	}
+}
+
+// Redis runs a script as one step: no other command comes in between.
+const acquireScript = `-- acquire.lua: create the key, and count the holder
+if redis.call("SET", KEYS[1], ARGV[1], "NX", "PX", ARGV[2]) then
+	return redis.call("INCR", KEYS[2])
+end
+return 0`
+
+// try creates the key together with its expiry, unless the key exists.
+func (l Lock) try(ctx context.Context) (lease, error) {
+	ctx, cancel := twin.WithTimeout(ctx, l.TTL/3)
+	defer cancel()
+	owner, sent := twin.Text(ctx), twin.Now(ctx)
+	keys := []string{l.Key, l.Key + ":token"}
+	token, err := l.Redis.Eval(ctx, acquireScript, keys,
+		owner, l.TTL.Milliseconds()).Int64()
+	if err == nil && token == 0 {
+		return lease{}, ErrHeld
+	}
+	return lease{owner, sent, token}, err
+}
+
+const releaseScript = `-- release.lua: delete the key, if it is ours
+if redis.call("GET", KEYS[1]) == ARGV[1] then
+	return redis.call("DEL", KEYS[1])
+end
+return 0`
+
+// release frees the lock, even if the caller has cancelled ctx.
+func (l Lock) release(ctx context.Context, ours lease) error {
+	ctx, cancel := twin.WithTimeout(context.WithoutCancel(ctx), l.TTL/3)
+	defer cancel()
+	deleted, err := l.Redis.Eval(ctx, releaseScript, []string{l.Key},
+		ours.owner).Bool()
+	if err == nil && !deleted {
+		return ErrLost
+	}
+	return err
+}
+
+var _ = rand.Text // keeps the import in use

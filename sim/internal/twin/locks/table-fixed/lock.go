@@ -1,0 +1,129 @@
+// Code generated from impl/plain/internal/table-fixed/lock.go. DO NOT EDIT.
+
+package intable
+
+import "github.com/lockstep-sim/lockstep/sim/internal/twin"
+
+//line ../../../../../impl/plain/internal/table-fixed/lock.go:6
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand" // rand.Text needs Go 1.24
+	"database/sql"
+	"errors"
+	"time"
+)
+
+var (
+	// ErrHeld means that somebody else has the lock, and Wait is over.
+	ErrHeld = twin.ErrHeld
+	// ErrLost means that the lock ended before we released it.
+	ErrLost = twin.ErrLost
+)
+
+// Lock describes a lock. Set every field; only Wait may be zero.
+type Lock struct {
+	DB   *sql.DB       // has the table and function above; try pgx/stdlib
+	Key  string        // the lock's name
+	TTL  time.Duration // how long a dead holder blocks; try 30 s
+	Wait time.Duration // how long to wait for the lock; 0 tries once
+	Poll time.Duration // the pause between attempts; try 100 ms
+}
+
+// Work runs under the lock. It must stop as soon as ctx ends, which is
+// after TTL at the latest. The cause is then ErrLost.
+//
+// Each holder gets a higher token. Send it with every write, and let the
+// storage refuse one that is lower than the highest it has seen.
+type Work func(ctx context.Context, token int64) error
+
+// lease is what a holder knows.
+type lease struct {
+	owner string    // a random id, as in the row
+	sent  time.Time // when we last asked; the TTL starts no sooner
+	token int64
+}
+
+// Do takes the lock, calls work, and releases the lock. It returns the
+// first error, so nil means that work had the lock from start to end.
+func (l Lock) Do(ctx context.Context, work Work) (err error) {
+	if l.Key == "" || l.TTL <= 0 || l.Poll <= 0 {
+		return errors.New("the lock needs a Key, a TTL and a Poll")
+	}
+	ours, err := l.acquire(ctx)
+	if err != nil {
+		return err
+	}
+	defer func() { err = cmp.Or(err, l.release(ctx, ours)) }()
+
+	expiry := ours.sent.Add(l.TTL) // counted from before the request
+	held, stop := twin.WithDeadlineCause(ctx, expiry, ErrLost)
+	defer stop()
+	err = work(held, ours.token)
+	return cmp.Or(context.Cause(held), err) // the first that is not nil
+}
+
+// acquire tries again and again, until Wait is over.
+func (l Lock) acquire(ctx context.Context) (lease, error) {
+	giveUp := twin.After(ctx, l.Wait)
+	for {
+		ours, err := l.try(ctx)
+		if err != ErrHeld {
+			return ours, err
+		}
+		switch twin.Select(ctx, twin.After(ctx, l.Poll), giveUp, ctx.Done()) {
+		case 0:
+		case 1:
+			return lease{}, ErrHeld
+		case 2:
+			return lease{}, ctx.Err()
+		}
+	}
+}
+
+const acquireSQL = `INSERT INTO locks (name, owner, token, expires_ms)
+	VALUES ($1, $2, 1, now_ms() + $3)
+	ON CONFLICT (name) DO UPDATE
+	SET owner = $2, token = locks.token + 1, expires_ms = now_ms() + $3
+	WHERE locks.expires_ms < now_ms()
+	RETURNING token`
+
+// try inserts the row, or takes it over if it has expired.
+func (l Lock) try(ctx context.Context) (lease, error) {
+	ctx, cancel := twin.WithTimeout(ctx, l.TTL/3)
+	defer cancel()
+	ours := lease{owner: twin.Text(ctx), sent: twin.Now(ctx)}
+	err := l.DB.QueryRowContext(ctx, acquireSQL,
+		l.Key, ours.owner, l.TTL.Milliseconds()).Scan(&ours.token)
+	if err == sql.ErrNoRows { // neither inserted nor updated
+		return lease{}, ErrHeld
+	}
+	return ours, err
+}
+
+// The row stays, because the next holder's token builds on it.
+const releaseSQL = `UPDATE locks SET owner = '', expires_ms = 0
+	WHERE name = $1 AND owner = $2 AND expires_ms >= now_ms()`
+
+// release frees the lock, even if the caller has cancelled ctx.
+func (l Lock) release(ctx context.Context, ours lease) error {
+	ctx, cancel := twin.WithTimeout(context.WithoutCancel(ctx), l.TTL/3)
+	defer cancel()
+	result, err := l.DB.ExecContext(ctx, releaseSQL, l.Key, ours.owner)
+	if err != nil {
+		return err
+	}
+	return checkOurs(result)
+}
+
+// checkOurs returns ErrLost if a statement found no row of ours.
+func checkOurs(result sql.Result) error {
+	rows, err := result.RowsAffected()
+	if err == nil && rows == 0 {
+		return ErrLost
+	}
+	return err
+}
+
+var _ = rand.Text // keeps the import in use
