@@ -3,6 +3,7 @@ package lessons
 import (
 	"io/fs"
 	"os"
+	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -59,9 +60,21 @@ var repository = os.DirFS("..")
 func TestImplPaths_exist(t *testing.T) {
 	for _, lang := range Langs {
 		eachText(t, lang, func(t *testing.T, _, text string) {
-			for _, path := range implPaths(text) {
-				if _, err := fs.Stat(repository, path); err != nil {
+			for _, file := range implPaths(text) {
+				if _, err := fs.Stat(repository, file); err != nil {
 					t.Error(err)
+				}
+			}
+		})
+	}
+}
+
+func TestImplPaths_notDeprecated(t *testing.T) {
+	for _, lang := range Langs {
+		eachText(t, lang, func(t *testing.T, _, text string) {
+			for _, file := range implPaths(text) {
+				if strings.HasPrefix(file, "impl/textbook") {
+					t.Errorf("%s is deprecated; name a file of %s", file, plain.Folder)
 				}
 			}
 		})
@@ -79,7 +92,7 @@ func TestImplPaths_sameInBothLanguages(t *testing.T) {
 
 // TestImplPaths_containTheNames checks phrases such as "`take` and `free` in `impl/x/lock.go`".
 func TestImplPaths_containTheNames(t *testing.T) {
-	phrase := regexp.MustCompile("((?:`\\w+`(?:, | and )?)+) in `(impl/[\\w/]+\\.go)`")
+	phrase := regexp.MustCompile("((?:`\\w+`(?:, | and )?)+) in `(impl/[\\w/-]+\\.go)`")
 	comment := regexp.MustCompile(`(?m)(^|\s)//.*`)
 	quoted := regexp.MustCompile("`(\\w+)`")
 	eachText(t, English, func(t *testing.T, _, text string) {
@@ -94,7 +107,7 @@ func TestImplPaths_containTheNames(t *testing.T) {
 	})
 }
 
-func TestTextbook_lessonsNameTheFileThatRuns(t *testing.T) {
+func TestPlain_lessonsNameTheFileThatRuns(t *testing.T) {
 	each(t, English, func(t *testing.T, l *Lesson) {
 		sc, err := scenarios.Load(l.ID)
 		if err != nil {
@@ -106,7 +119,7 @@ func TestTextbook_lessonsNameTheFileThatRuns(t *testing.T) {
 			if plain.File(sc.ParamsOf(&v)["kind"]) == "" {
 				continue
 			}
-			ran = append(ran, textbookFiles(t, sc, v.Name.Text)...)
+			ran = append(ran, plainFiles(t, sc, v.Name.Text)...)
 			if slices.ContainsFunc(ran, func(file string) bool { return slices.Contains(named, file) }) {
 				return
 			}
@@ -118,9 +131,9 @@ func TestTextbook_lessonsNameTheFileThatRuns(t *testing.T) {
 	})
 }
 
-// textbookFiles returns the files of impl/textbook that a variant executes, and the .diff of
-// each wrong copy among them.
-func textbookFiles(t *testing.T, sc *script.Scenario, variant string) []string {
+// plainFiles returns the files of impl/plain that a variant executes, and the .diff of each
+// generated file among them.
+func plainFiles(t *testing.T, sc *script.Scenario, variant string) []string {
 	t.Helper()
 	r, err := runner.Settings{Scenario: sc, Variant: variant}.Run(t.Context())
 	if err != nil {
@@ -129,22 +142,22 @@ func textbookFiles(t *testing.T, sc *script.Scenario, variant string) []string {
 	var files []string
 	for step := 1; step <= r.Trace.Len(); step++ {
 		file := r.Trace.Event(step).Source.File
-		if !strings.HasPrefix(file, "impl/textbook/") || slices.Contains(files, file) {
+		if !strings.HasPrefix(file, plain.Folder) || slices.Contains(files, file) {
 			continue
 		}
 		files = append(files, file)
-		if strings.HasPrefix(file, "impl/textbook/wrong/") {
-			files = append(files, strings.TrimSuffix(file, ".go")+".diff")
+		if strings.HasPrefix(file, plain.VariantFolder) {
+			files = append(files, path.Dir(file)+".diff")
 		}
 	}
 	if files == nil {
-		t.Fatalf("variant %s executes no line of impl/textbook", variant)
+		t.Fatalf("variant %s executes no line of impl/plain", variant)
 	}
 	return files
 }
 
-func TestTextbook_namesExistingLessons(t *testing.T) {
-	for _, pattern := range []string{"impl/textbook/*/lock.go", "impl/textbook/wrong/*.diff"} {
+func TestPlain_namesExistingLessons(t *testing.T) {
+	for _, pattern := range []string{plain.Folder + "*/lock.go", plain.VariantFolder + "*.diff"} {
 		files, err := fs.Glob(repository, pattern)
 		if err != nil || len(files) == 0 {
 			t.Fatalf("nothing matches %s: %v", pattern, err)

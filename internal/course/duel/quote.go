@@ -1,6 +1,7 @@
 package duel
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 
@@ -52,17 +53,25 @@ func checkSettings(text string, run *runner.Result) error {
 	return nil
 }
 
-// checkSource also tells the textbook locks apart, whose wrong copies share most lines with the right ones.
+// checkSource accepts a plain lock's file only if the run executes it, because its variants share most lines.
 func checkSource(text, file string, run *runner.Result) error {
-	kind := run.Scenario.ParamsOf(run.Scenario.Variant(run.Variant))["kind"]
-	if strings.HasPrefix(file, "impl/textbook/") && file != plain.File(kind) {
-		return fmt.Errorf("the run uses the lock %s", kind)
+	if strings.HasPrefix(file, plain.Folder) && !executes(run.Trace, file) {
+		return errors.New("the run does not execute this file")
 	}
 	source, err := impl.Source(file)
 	if err != nil {
 		return err
 	}
 	return checkParts(source, strings.Split(text, omission))
+}
+
+func executes(t *trace.Trace, file string) bool {
+	for step := 1; step <= t.Len(); step++ {
+		if t.Event(step).Source.File == file {
+			return true
+		}
+	}
+	return false
 }
 
 // checkRequests takes one request to a line, in order. An indented line continues the one before.

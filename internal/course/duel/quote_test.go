@@ -16,7 +16,7 @@ func TestQuote_cannotDrift(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	const wrong, right = "impl/textbook/wrong/plain_delete.go", "impl/textbook/onredis/lock.go"
+	const wrong, right = "impl/plain/internal/redis2/lock.go", "impl/plain/internal/redis3/lock.go"
 	for _, c := range []struct {
 		of, text string
 		runs     bool
@@ -34,6 +34,26 @@ func TestQuote_cannotDrift(t *testing.T) {
 	} {
 		if _, err := (quote{Of: c.of, Text: c.text}).lines(run); (err == nil) != c.runs {
 			t.Errorf("%q of %s: %v", c.text, c.of, err)
+		}
+	}
+}
+
+func TestQuote_settingsChooseThePlainFile(t *testing.T) {
+	sc, err := scenarios.Load("redis/02-del-mis-delete")
+	if err != nil {
+		t.Fatal(err)
+	}
+	run, err := runner.Settings{Scenario: sc, Variant: "compare-and-delete"}.Run(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	for file, runs := range map[string]bool{
+		"impl/plain/internal/redis3/lock.go": true,
+		"impl/plain/internal/redis4/lock.go": false,
+		"impl/plain/onredis/lock.go":         false,
+	} {
+		if _, err := (quote{Of: file, Text: `redis.call("DEL", KEYS[1])`}).lines(run); (err == nil) != runs {
+			t.Errorf("%s: %v", file, err)
 		}
 	}
 }
