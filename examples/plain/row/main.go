@@ -1,0 +1,45 @@
+// Three workers compete for a locked row. It needs PostgreSQL, where it creates the schema lockstep_example.
+//
+//	go run ./examples/plain/row postgres://user@localhost/app
+package main
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/stdlib"
+
+	"github.com/lockstep-sim/lockstep/examples/plain/internal/example"
+	"github.com/lockstep-sim/lockstep/impl/plain/inrow"
+)
+
+const setUp = `CREATE SCHEMA IF NOT EXISTS lockstep_example;
+	CREATE TABLE IF NOT EXISTS lockstep_rows (name text PRIMARY KEY)`
+
+const noServer = `No embedded database has row locks. Give the address of PostgreSQL, such as postgres://user@localhost/app.
+Or watch the same file run in the simulator: go run . database/04`
+
+func main() { example.Main("postgres://user@localhost/app", run) }
+
+func run(address string) error {
+	if address == "" {
+		return errors.New(noServer)
+	}
+	config, err := pgx.ParseConfig(address)
+	if err != nil {
+		return err
+	}
+	config.RuntimeParams["search_path"] = "lockstep_example"
+	db := stdlib.OpenDB(*config)
+	defer db.Close()
+	if _, err := db.Exec(setUp); err != nil {
+		return err
+	}
+
+	lock := inrow.Lock{DB: db, Key: example.Key, Wait: time.Minute}
+	return example.Compete(func(ctx context.Context, work func(context.Context, int64) error) error {
+		return lock.Do(ctx, func(held context.Context) error { return work(held, 0) }) // it has no token
+	})
+}
