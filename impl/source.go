@@ -6,6 +6,7 @@ import (
 	"embed"
 	"fmt"
 	"io/fs"
+	"slices"
 	"strings"
 )
 
@@ -38,6 +39,7 @@ func Files() []string {
 		}
 		return nil
 	})
+	slices.Sort(out)
 	return out
 }
 

@@ -63,7 +63,7 @@ func (a *app) breakCommand() *cobra.Command {
 		Long:              breakLong + classList(),
 		Example:           breakExample,
 		Args:              oneSubject,
-		ValidArgsFunction: completeKinds(func(string) bool { return true }),
+		ValidArgsFunction: completeKinds(func(kind string) bool { return !strings.Contains(kind, "/textbook") }),
 	}
 	flags := a.addBreakFlags(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {

@@ -11,8 +11,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/cli/transcript"
 	"github.com/lockstep-sim/lockstep/internal/course/whatif"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -121,7 +123,7 @@ func (a *app) runVariants(ctx context.Context, sc *script.Scenario, m *momentFla
 	if _, err := m.setup(sc); err != nil {
 		return nil, err
 	}
-	a.noteParams(sc, m.variant, m.set)
+	a.noteParams(ctx, sc, m.variant, m)
 	var results []*runner.Result
 	for _, v := range sc.Variants {
 		if m.variant != "" && m.variant != v.Name.Text {
@@ -143,9 +145,6 @@ func (a *app) runVariants(ctx context.Context, sc *script.Scenario, m *momentFla
 func (a *app) runVariant(
 	ctx context.Context, sc *script.Scenario, m *momentFlags, variant string, seed uint64,
 ) (*runner.Result, error) {
-	if len(m.faults) == 0 { // then every fault of the file has to reach its place
-		return runner.Run(ctx, sc, variant, runner.Options{Set: m.set, Seed: seed})
-	}
 	if err := runner.Check(sc, variant, runner.Options{Set: m.set}); err != nil { // only declared parameters
 		return nil, err
 	}
@@ -155,14 +154,27 @@ func (a *app) runVariant(
 	}
 	if notice := x.Notice(); !notice.IsZero() {
 		a.notice("variant " + cmp.Or(variant, sc.Variants[0].Name.Text) + ": " + notice.En)
+	} else if len(m.faults) == 0 { // then every fault of the file has to reach its place
+		return runner.Run(ctx, sc, variant, runner.Options{Set: m.set, Seed: seed})
 	}
 	return x.WithSeed(seed).Run(ctx)
 }
 
 // noteParams prints the likely mistakes in a file, and each notice about a variant's parameters
 // once. An empty name means all variants.
-func (a *app) noteParams(sc *script.Scenario, variant string, set map[string]string) {
-	noticeEach(a, runner.Doubts(sc, variant, runner.Options{Set: set}))
+func (a *app) noteParams(ctx context.Context, sc *script.Scenario, variant string, m *momentFlags) {
+	var notices []runner.Notice
+	for _, v := range sc.Variants {
+		if variant != "" && variant != v.Name.Text {
+			continue
+		}
+		opts := runner.Options{Set: m.set}
+		if x, err := whatif.Open(ctx, sc, v.Name.Text, catalog.Change{Set: m.change().Set}); err == nil && !x.Notice().IsZero() {
+			opts.Set = nil // the production lock runs instead, and does not ignore them
+		}
+		notices = append(notices, runner.Doubts(sc, v.Name.Text, opts)...)
+	}
+	noticeEach(a, slicex.Unique(notices))
 }
 
 // verdict returns an error if a variant is not as expected.

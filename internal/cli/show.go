@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -22,12 +23,12 @@ A scenario comes without its recorded traces, and without the marks and
 questions that tie the lesson's text to exact times. --full prints it as it is.
 
 For source, give any file below impl/ that a lesson names, or the KIND of a
-textbook lock: redis/textbook, zookeeper/textbook, etcd/textbook,
-consul/textbook, postgres/textbook (a lock table) or rowlock/textbook.`
+plain lock: redis/plain, zookeeper/plain, etcd/plain, consul/plain,
+postgres/plain (a lock table) or rowlock/plain.`
 
 const showExample = `  lockstep show redis/02 > mine.scn
-  lockstep show redis/textbook
-  lockstep show impl/textbook/wrong/plain_delete.diff`
+  lockstep show redis/plain > lock.go
+  lockstep show impl/plain/internal/herd.diff`
 
 func (a *app) showCommand() *cobra.Command {
 	var full bool
@@ -56,10 +57,11 @@ func (a *app) showCommand() *cobra.Command {
 	return interruptible(cmd)
 }
 
-// sourceFile returns the file of a textbook kind, or else the name as a path within the module.
+// sourceFile returns the file of a kind, or else the name as a path within the module.
 func sourceFile(name string) string {
 	if _, isKind := script.Kinds[name]; isKind {
-		return plain.File(name)
+		deprecated, _ := plain.Textbook(name)
+		return cmp.Or(plain.File(name), deprecated)
 	}
 	return strings.TrimPrefix(name, "./")
 }
@@ -79,20 +81,20 @@ func explainShow(name string, err error) error {
 		}
 		return fmt.Errorf("there is no source file %q%s", name, suggest.DidYouMean(path, impl.Files()))
 	case scenarios.IsFile(name):
-	case isKind && plain.File(store+"/textbook") != "":
-		return fmt.Errorf("%s is not a lock of one file. For one to read, try: lockstep show %s/textbook", name, store)
-	case textbookFile(name) != "":
-		return fmt.Errorf("source code needs its whole path: lockstep show %s", textbookFile(name))
-	case strings.Contains(strings.ToLower(name), "textbook"),
-		suggest.DidYouMean(name, plain.Kinds()) != "" && strings.Contains(name, "/t"):
-		return fmt.Errorf("there is no textbook lock %q: use one of %s", name, strings.Join(plain.Kinds(), ", "))
+	case isKind && plain.File(store+"/plain") != "":
+		return fmt.Errorf("%s is not a lock of one file. For one to read, try: lockstep show %s/plain", name, store)
+	case plainFile(name) != "":
+		return fmt.Errorf("source code needs its whole path: lockstep show %s", plainFile(name))
+	case strings.Contains(strings.ToLower(name), "plain"), strings.Contains(strings.ToLower(name), "textbook"),
+		suggest.DidYouMean(name, plain.Kinds()) != "" && strings.Contains(name, "/p"):
+		return fmt.Errorf("there is no plain lock %q: use one of %s", name, strings.Join(plain.Kinds(), ", "))
 	}
 	return err
 }
 
-// textbookFile returns the file of a textbook package or mistake that is named without its path, or "".
-func textbookFile(name string) string {
-	for _, file := range []string{"impl/textbook/" + name + "/lock.go", "impl/textbook/wrong/" + name} {
+// plainFile returns the file of a plain lock, a variant or a diff that is named without its path, or "".
+func plainFile(name string) string {
+	for _, file := range []string{plain.Folder + name + "/lock.go", plain.VariantFolder + name + "/lock.go", plain.VariantFolder + name} {
 		if _, err := impl.Source(file); err == nil {
 			return file
 		}

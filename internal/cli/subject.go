@@ -68,7 +68,7 @@ func findSubject(name string, m *momentFlags) (*subject, error) {
 // prepare prints the notices of all variants and of added faults, and runs a scenario file for its verdicts.
 func (a *app) prepare(ctx context.Context, s *subject, m *momentFlags) {
 	if lib, ok := s.Library.(*library.Library); ok && s.Scenario != nil {
-		a.noteParams(s.Scenario, "", m.set)
+		a.noteParams(ctx, s.Scenario, "", m)
 		if len(m.faults) > 0 {
 			if r, err := a.runVariant(ctx, s.Scenario, m, s.setup.Variant, 0); err == nil { // the command reports an error
 				noticeEach(a, r.Missed)

@@ -13,6 +13,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/shell"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/scenarios"
+	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
@@ -177,7 +178,7 @@ func (v *verification) replay(ctx context.Context, name string) (*scenarios.Repo
 	if err != nil {
 		return nil, err
 	}
-	v.noteParams(sc, "", nil)
+	noticeEach(v.app, runner.Doubts(sc, "", runner.Options{}))
 	return scenarios.Replay(ctx, sc)
 }
 

@@ -4,7 +4,7 @@
 //	mine := &ownlock.Lock{
 //		Store: "redis",
 //		New: func(env ownlock.Env) (lock.Locker, error) { // call your own constructor here
-//			return onredis.Locker{Client: env.Redis, Clock: env.Clock, TTL: env.TTL}, nil
+//			return redislock.New(env.Redis, redislock.Config{Clock: env.Clock, TTL: env.TTL})
 //		},
 //	}
 //	result, err := runner.Run(ctx, scenario, "crash", runner.Options{Lock: mine})

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
-	"github.com/lockstep-sim/lockstep/impl/textbook/onredis"
+	"github.com/lockstep-sim/lockstep/impl/redislock"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -59,7 +59,7 @@ expect owner at 6s = B
 	mine := &ownlock.Lock{
 		Store: "redis",
 		New: func(env ownlock.Env) (lock.Locker, error) { // call your own constructor here
-			return onredis.Locker{Client: env.Redis, Clock: env.Clock, TTL: env.TTL}, nil
+			return redislock.New(env.Redis, redislock.Config{Clock: env.Clock, TTL: env.TTL})
 		},
 	}
 	result, err := runner.Run(ctx, scenario, "crash", runner.Options{Lock: mine})

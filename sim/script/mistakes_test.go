@@ -29,7 +29,7 @@ func TestMistakesInOneLine(t *testing.T) {
 		{"param bound=0s", `12:13: bound: duration "0s" is too short: at least 1ms`},
 		{"param pause=10001h", `12:13: bad value "10001h": neither a duration (400ms) nor a number nor a word`},
 		{"param renew=yes", `12:13: unknown value of renew "yes": known: on, off`},
-		{"param kind=redis/plain-del", `12:12: unknown value of kind "redis/plain-del": did you mean "redis/plain-delete"?`},
+		{"param kind=redis/plain-delet", `12:12: unknown value of kind "redis/plain-delet": did you mean "redis/plain-delete"?`},
 		{"param w=2s", `12:7: parameter "w" is defined twice: first on line 4`},
 		{"param x=$w", `12:9: a parameter is set to a value, not to another parameter`},
 		{"param 1x=2", `12:7: bad name "1x": a letter from a to z or A to Z, then such letters, digits, _ and -`},

@@ -54,6 +54,9 @@ func Reference() []byte {
 func kindEntries() []Entry {
 	var entries []Entry
 	for _, name := range kindNames() {
+		if strings.Contains(name, "/textbook") { // deprecated; see docs/upgrading.md
+			continue
+		}
 		kind := kindOf(name)
 		entries = append(entries, Entry{Name: name, Args: strings.Join(kind.Stores, ", "), Summary: kind.Summary})
 	}

@@ -18,7 +18,7 @@ func TestReferenceIsComplete(t *testing.T) {
 		words = append(words, names(rows)...)
 	}
 	words = append(words, paramNames(Params())...)
-	words = append(words, kindNames()...)
+	words = append(words, slices.DeleteFunc(kindNames(), func(name string) bool { return strings.Contains(name, "/textbook") })...)
 	words = append(words, storeNames()...)
 	words = append(words, commands([]string{"redis"})...)
 	for _, w := range words {

@@ -113,9 +113,9 @@ func (l Lock) awaitTurn(ctx context.Context, revision int64) error {
 		}
 		ahead := string(got.Kvs[1].Key)
 		sinceRead := clientv3.WithRev(got.Header.Revision + 1) // no gap
+		changed := l.Etcd.Watch(ctx, ahead, sinceRead)
 		select {
-		case <-l.Etcd.Watch(ctx, ahead, sinceRead):
-			// Whatever has happened, read again: a waiter may have left.
+		case <-changed: // read again: it may be a waiter that gave up
 		case <-giveUp:
 			return ErrHeld
 		}

@@ -7,15 +7,19 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/plain"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
+	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/story"
 )
 
-func textbookKinds() (right, wrong []string) {
+// oneFileKinds returns the right locks of one file whose names have a suffix, and their mistakes.
+func oneFileKinds(suffix string) (right, wrong []string) {
 	for _, kind := range slices.Sorted(maps.Keys(script.Kinds)) {
-		if strings.HasSuffix(kind, "/textbook") {
+		if strings.HasSuffix(kind, suffix) {
 			right = append(right, kind)
-		} else if fromTextbook(kind) {
+		} else if strings.HasSuffix(oneFileLock(kind), suffix) {
 			wrong = append(wrong, kind)
 		}
 	}
@@ -23,12 +27,14 @@ func textbookKinds() (right, wrong []string) {
 }
 
 // scripts/references is the long form of this search.
-func TestSearch_textbookLocks(t *testing.T) {
+func TestSearch_oneFileLocks(t *testing.T) {
 	sweep.Only(t)
 	t.Parallel()
-	right, _ := textbookKinds()
-	if len(right) != len(textbooks) {
-		t.Errorf("the kinds %q do not match the rows of textbooks", right)
+	plainLocks, _ := oneFileKinds("/plain")
+	textbookLocks, _ := oneFileKinds("/textbook")
+	right := append(plainLocks, textbookLocks...)
+	if len(right) != len(omitted) {
+		t.Errorf("the kinds %q do not match the rows of omitted", right)
 	}
 	for _, kind := range right {
 		r := search(t, Subject{Kind: kind}, Options{Runs: 300})
@@ -38,18 +44,41 @@ func TestSearch_textbookLocks(t *testing.T) {
 	}
 }
 
-// A copy must break the same invariant as the production lock with its mistake.
-func TestSearch_textbookCopies(t *testing.T) {
+// A mistake must break the same invariant as it does in the production lock.
+func TestSearch_oneFileMistakes(t *testing.T) {
 	sweep.Only(t)
 	t.Parallel()
-	_, wrong := textbookKinds()
-	for _, kind := range wrong {
+	_, plainMistakes := oneFileKinds("/plain")
+	_, textbookMistakes := oneFileKinds("/textbook")
+	for _, kind := range append(plainMistakes, textbookMistakes...) {
 		f := search(t, Subject{Kind: kind}, Options{Runs: 500}).Best()
-		want := defects[strings.Replace(kind, "textbook-", "", 1)].invariant
+		want := defects[plain.Production(kind)].invariant
 		if f == nil {
 			t.Errorf("%s: nothing found, want a defect that breaks %s", kind, want)
 		} else if f.Verdict != Defect || f.Violation.Invariant != want {
 			t.Errorf("%s: found a %s that breaks %s, want a defect that breaks %s", kind, f.Verdict, f.Violation.Invariant, want)
+		}
+	}
+}
+
+// Only a lock that declares it may begin its work after a pause has used up its lease.
+func TestLimit_lateGrant(t *testing.T) {
+	for kind, want := range map[string]Limit{"redis/plain": PausedHolder, "redis/count-from-reply": ""} {
+		sc, err := script.Parse("late.scn", []byte("param kind="+kind+` ttl=6s poll=1s
+client A: acquire; work 3s; release
+client B: at 100ms acquire; work 3s; release
+fault pause A after SET for 7s`))
+		if err != nil {
+			t.Fatal(err)
+		}
+		base := runner.Settings{Scenario: sc}
+		r, err := base.Run(t.Context())
+		if err != nil {
+			t.Fatal(err)
+		}
+		o := Outcome{Story: story.Story{Base: base, Deviations: []story.Deviation{{Class: story.Pause}}}, Trace: r.Trace}
+		if got := o.Limit("mutual-exclusion"); got != want {
+			t.Errorf("%s: the limit is %q, want %q", kind, got, want)
 		}
 	}
 }

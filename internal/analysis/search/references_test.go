@@ -15,16 +15,16 @@ var (
 )
 
 // TestSearch_allReferences fails on everything but a known limit, including a run that
-// cannot be judged. It includes the textbook locks.
+// cannot be judged. It includes the plain locks.
 func TestSearch_allReferences(t *testing.T) {
 	if *referenceRuns == 0 {
 		t.Skip("scripts/references runs this search")
 	}
 	opts := Options{Runs: *referenceRuns, Seed: *referenceSeed, Shard: *referenceShard, Shards: *referenceShards, Faults: 3}
 	references, _ := Kinds()
-	textbook, _ := textbookKinds()
+	plainLocks, _ := oneFileKinds("/plain")
 	total := 0
-	for _, kind := range append(references, textbook...) {
+	for _, kind := range append(references, plainLocks...) {
 		t.Run(kind, func(t *testing.T) {
 			r := search(t, Subject{Kind: kind}, opts)
 			total += r.Tried.Runs()

@@ -3,6 +3,7 @@
 package plain
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
@@ -45,12 +46,10 @@ var right, wrong = map[string]lock{
 func Kinds() []string { return slices.Sorted(maps.Keys(right)) }
 
 // Production returns the kind that does the same with a production lock, such as redis for
-// redis/plain. It returns "" if kind is no plain lock.
+// redis/plain. It returns "" if kind is neither a plain lock nor a [Textbook] one.
 func Production(kind string) string {
-	if l, ok := right[kind]; ok {
-		return l.production
-	}
-	return wrong[kind].production
+	_, formerly := Textbook(kind)
+	return cmp.Or(right[kind].production, wrong[kind].production, formerly)
 }
 
 // File returns the source file of a kind as impl.Source takes it, or "" if kind is no plain lock.

@@ -69,7 +69,15 @@ func (m *menu) affects(ctx context.Context, y *Experiment) bool {
 	if m.run.Len() >= longRun {
 		return y.possible(ctx)
 	}
+	before := m.run
+	if production := y.onProduction(); production != nil && y.ignoredSetting(production) != "" {
+		r, err := m.x.onProduction().Run(ctx)
+		if err != nil {
+			return false
+		}
+		before, y = r.Trace, production
+	}
 	y.settings.Limits.Steps = 20 * longRun // in case it never comes to rest
 	r, err := y.Run(ctx)
-	return err == nil && firstDifference(m.run, r.Trace) > 0
+	return err == nil && firstDifference(before, r.Trace) > 0
 }

@@ -12,26 +12,30 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/course/plain"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
-// Open is like [New], and also chooses the lock. If the variant has a textbook lock, and the change
-// names a request that only the production lock sends, such as wait.lua, the production lock takes its
-// place. Finding that out takes one or two runs. A change that sets the kind is left alone.
+// Open is like [New], and also chooses the lock. If the variant has a plain lock that cannot run the
+// change, the production lock takes its place. That is so for a parameter that only the production lock
+// uses, and for a request that only it sends, such as wait.lua. Finding that out takes two runs at most.
+// A change that sets the kind is left alone.
 func Open(ctx context.Context, sc *script.Scenario, variant string, change catalog.Change) (*Experiment, error) {
 	x, err := New(sc, variant, change)
 	if err != nil {
 		return nil, err
 	}
-	kind := plain.Production(x.params()["kind"])
-	if kind == "" || x.settings.Params["kind"] != "" {
+	y := x.onProduction()
+	if y == nil {
 		return x, nil
+	}
+	if y.lacking = x.ignoredSetting(y); y.lacking != "" {
+		return y, nil
 	}
 	missed, _ := x.missedPlaces(ctx)
 	if len(missed) == 0 {
 		return x, nil // if the run has failed, it fails again for the caller
 	}
-	y := x.onProduction(kind)
 	still, ok := y.missedPlaces(ctx)
 	if !ok || len(still) >= len(missed) {
 		return x, ctx.Err()
@@ -39,6 +43,26 @@ func Open(ctx context.Context, sc *script.Scenario, variant string, change catal
 	reached := slices.IndexFunc(missed, func(text string) bool { return !slices.Contains(still, text) })
 	y.lacking = command(x.parse(missed[reached])[0].Place)
 	return y, nil
+}
+
+// ignoredSetting returns a changed parameter that counts only in production, as NAME=VALUE, or "".
+func (x *Experiment) ignoredSetting(production *Experiment) string {
+	sc := x.settings.Scenario
+	unchanged := sc.ParamsOf(sc.Variant(x.settings.Variant))
+	for _, name := range slices.Sorted(maps.Keys(x.settings.Params)) {
+		setting := name + "=" + x.settings.Params[name]
+		if unchanged[name] != x.settings.Params[name] && x.doubts(setting) && !production.doubts(setting) {
+			return setting
+		}
+	}
+	return ""
+}
+
+// doubts reports whether the run does not use a setting as it is written.
+func (x *Experiment) doubts(setting string) bool {
+	return slices.ContainsFunc(x.settings.Notices(), func(n runner.Notice) bool {
+		return strings.HasPrefix(n.Text, setting+" ")
+	})
 }
 
 // missedPlaces returns the added faults whose request the run never sends. It reports false if
@@ -62,24 +86,36 @@ func (x *Experiment) missedPlaces(ctx context.Context) (missed []string, ok bool
 }
 
 // productionParams returns the parameters that put a production lock into a variant. A lesson's
-// poll is the pace of a textbook waiter; the production lock's is only a safety net.
+// poll is the pace of a plain lock's waiter; the production lock's is only a safety net.
 func productionParams(kind string) map[string]string {
 	poll := slicex.Find(script.Params(), func(p script.Param) bool { return p.Name == "poll" })
 	return map[string]string{"kind": kind, "poll": poll.Default}
 }
 
-func (x *Experiment) onProduction(kind string) *Experiment {
+// onProduction returns the experiment with the production lock in the place of a lock of one file. It
+// returns nil for any other lock, and if the change sets the kind.
+func (x *Experiment) onProduction() *Experiment {
+	kind := plain.Production(x.params()["kind"])
+	if kind == "" || x.settings.Params["kind"] != "" {
+		return nil
+	}
 	y := *x
 	y.settings.Params, y.baseEnd = productionParams(kind), new(atomic.Int64)
 	maps.Copy(y.settings.Params, x.settings.Params)
 	return &y
 }
 
-// Notice says that the production lock has taken the textbook lock's place, or is empty.
+// unchangedOnProduction runs the variant without the change, on the lock that [Open] has chosen.
+func (x *Experiment) unchangedOnProduction(ctx context.Context) (*runner.Result, error) {
+	s := x.settings
+	return runner.Settings{Scenario: s.Scenario, Variant: s.Variant, Params: productionParams(s.Params["kind"])}.Run(ctx)
+}
+
+// Notice says that the production lock has taken the plain lock's place, or is empty.
 func (x *Experiment) Notice() i18n.Text {
 	if x.lacking == "" {
 		return i18n.Text{}
 	}
-	return i18n.Sprintf("The textbook lock has no %v here, so this run uses the production lock (kind=%v).",
-		"教科书版的锁在这里没有 %v，所以这次运行改用生产版的锁（kind=%v）。", x.lacking, x.settings.Params["kind"])
+	return i18n.Sprintf("The plain lock has no %v here, so this run uses the production lock (kind=%v).",
+		"简明版的锁在这里没有 %v，所以这次运行改用生产版的锁（kind=%v）。", x.lacking, x.settings.Params["kind"])
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/prose"
 	"github.com/lockstep-sim/lockstep/scenarios"
+	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
 func TestOpen_choosesTheLock(t *testing.T) {
@@ -25,9 +26,14 @@ func TestOpen_choosesTheLock(t *testing.T) {
 		{"the user's poll", "redis/05", "watchdog", catalog.Change{If: []string{"crash B after wait.lua"}, Set: []string{"poll=7s"}}, "redis", "7s"},
 		{"the user's kind", "redis/05", "watchdog", catalog.Change{If: []string{"crash B after wait.lua"}, Set: []string{"kind=redis/plain"}}, "redis/plain", "10s"},
 		{"a wrong lock", "redis/02", "del", catalog.Change{If: []string{"drop request of A PUBLISH"}}, "redis/plain-delete", "15s"},
+		{"a setting that another file runs", "redis/02", "compare-and-delete", catalog.Change{Set: []string{"renew=on"}}, "redis/plain", "100ms"},
+		{"a setting that no file runs", "redis/02", "del", catalog.Change{Set: []string{"renew=on"}}, "redis/plain-delete", "15s"},
+		{"the setting that it has", "redis/02", "del", catalog.Change{Set: []string{"renew=off"}}, "redis/plain/del", "100ms"},
+		{"a setting of neither", "redis/02", "del", catalog.Change{Set: []string{"lock-delay=1s"}}, "redis/plain/del", "100ms"},
+		{"a lock-delay", "consul/01", "session-each", catalog.Change{Set: []string{"lock-delay=1s"}}, "consul", "15s"},
 	} {
 		x := must(Open(t.Context(), must(scenarios.Load(tc.id)), tc.variant, tc.change))
-		if got := x.params(); got["kind"] != tc.kind || got["poll"] != tc.poll || x.Notice().IsZero() != strings.Contains(tc.kind, "textbook") {
+		if got := x.params(); got["kind"] != tc.kind || got["poll"] != tc.poll || x.Notice().IsZero() != strings.Contains(tc.kind+"/", "/plain/") {
 			t.Errorf("%s: kind=%s poll=%s, notice %q; want kind=%s poll=%s", tc.name, got["kind"], got["poll"], x.Notice().En, tc.kind, tc.poll)
 		}
 	}
@@ -52,5 +58,13 @@ func TestTry_onProduction(t *testing.T) {
 	checkWords(t, trial.Effect)
 	if _, file, err := x.File(t.Context(), ""); err != nil || !strings.Contains(string(file), "kind=redis/plain-delete") {
 		t.Errorf("error %v, file:\n%s", err, file)
+	}
+}
+
+func TestOpen_textbookKind(t *testing.T) {
+	sc := must(script.Parse("old.scn", []byte("param kind=redis/textbook\nclient A: acquire; work 1s; release\nclient B: acquire; release")))
+	x := must(Open(t.Context(), sc, "", catalog.Change{If: []string{"crash B after wait.lua"}}))
+	if kind := x.params()["kind"]; kind != "redis" || x.Notice().IsZero() {
+		t.Errorf("kind=%s with the notice %q, want redis and a notice", kind, x.Notice().En)
 	}
 }

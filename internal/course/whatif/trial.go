@@ -27,12 +27,7 @@ const (
 // variant. The errors are those of [Experiment.Run].
 func (x *Experiment) Try(ctx context.Context, base *catalog.Recording) (*catalog.Trial, error) {
 	if x.lacking != "" { // the effect of the change must not include that of the other lock
-		unchanged := runner.Settings{
-			Scenario: x.settings.Scenario,
-			Variant:  x.settings.Variant,
-			Params:   productionParams(x.settings.Params["kind"]),
-		}
-		r, err := unchanged.Run(ctx)
+		r, err := x.unchangedOnProduction(ctx)
 		if err != nil {
 			return nil, err
 		}

@@ -27,7 +27,7 @@ type Experiment struct {
 	change   catalog.Change
 	settings runner.Settings
 	baseEnd  *atomic.Int64 // the end of the run without added faults; 0 until it is known
-	lacking  string        // the request for which the production lock replaces the textbook's; see [Open]
+	lacking  string        // the request or setting for which the production lock replaces the plain one; see [Open]
 }
 
 // New checks a change against a variant; an empty name means the first. One text of

@@ -186,7 +186,7 @@ func TestProgress_productionRequests(t *testing.T) {
 					production = production || strings.HasPrefix(trial.Recording.Trace.Event(step).Source.File, "impl/redislock/")
 				}
 				says := strings.Contains(trial.Effect[i18n.English], "production lock") && strings.Contains(trial.Effect[i18n.Chinese], "生产版")
-				want := !strings.Contains(own.If[0], "release.lua") // the textbook lock sends that too
+				want := !strings.Contains(own.If[0], "release.lua") // the plain lock sends that too
 				if trial.Step == 0 || production != want || says != want {
 					t.Errorf("%s, %q: differs at step %d, on the production lock: %v, effect %q", id, own.Name, trial.Step, production, trial.Effect)
 				}

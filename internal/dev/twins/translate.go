@@ -123,7 +123,7 @@ func (t *translator) replacement(n ast.Node) (text string, end token.Pos) {
 		if n.Op == token.ARROW {
 			t.refuse(n)
 		}
-	case *ast.SendStmt:
+	case *ast.SendStmt, *ast.RangeStmt: // without types, any range could be over a channel
 		t.refuse(n)
 	}
 	return "", token.NoPos

@@ -1,5 +1,7 @@
 package stage
 
+//lint:file-ignore SA1019 The textbook locks are released, and must keep working.
+
 import (
 	"context"
 	"time"

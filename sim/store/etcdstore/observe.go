@@ -69,7 +69,7 @@ func (n *Node) judge(e *trace.Event, keys []model.Entry) {
 
 // oldest returns the oldest key of a lock that has a lease.
 func oldest(keys []model.Entry, lock string) (model.Entry, bool) {
-	escaped := url.PathEscape(lock) // as the textbook lock writes it
+	escaped := url.PathEscape(lock) // as impl/textbook writes it
 	var queue []model.Entry
 	for _, k := range keys {
 		ofLock := k.Key == lock || strings.HasPrefix(k.Key, lock+"/") || strings.HasPrefix(k.Key, escaped+"/")

@@ -77,6 +77,9 @@ func Open(ctx context.Context, target string, ttl time.Duration) (*Backend, erro
 
 // unknown does not quote the name, which may be a mistyped URL with a password.
 func unknown(name string) error {
+	if name == "rowlock" {
+		return fmt.Errorf("%w: no embedded database has row locks. To watch one in the simulator, run: lockstep database/04", lock.ErrInvalid)
+	}
 	if name == "mysql" || name == "postgres" {
 		return fmt.Errorf("%w: there is no embedded %s: give the URL of a server, such as %[2]s://user@localhost/app",
 			lock.ErrInvalid, name)

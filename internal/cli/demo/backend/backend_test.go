@@ -104,6 +104,7 @@ func TestOpen_scenarioNames(t *testing.T) {
 	for name, want := range map[string]string{
 		"mysql":    "give the URL of a server, such as mysql://user@localhost/app",
 		"postgres": "give the URL of a server, such as postgres://user@localhost/app",
+		"rowlock":  "run: lockstep database/04",
 		"zookeper": `did you mean "zookeeper"?`,
 	} {
 		_, err := Open(t.Context(), name, 0)

@@ -116,9 +116,9 @@ func (l Lock) awaitTurn(ctx context.Context, revision int64) error {
 		}
 		ahead := string(got.Kvs[1].Key)
 		sinceRead := clientv3.WithRev(got.Header.Revision + 1) // no gap
-		switch twin.Select(ctx, l.Etcd.Watch(ctx, ahead, sinceRead), giveUp) {
-		case 0:
-			// Whatever has happened, read again: a waiter may have left.
+		changed := l.Etcd.Watch(ctx, ahead, sinceRead)
+		switch twin.Select(ctx, changed, giveUp) {
+		case 0: // read again: it may be a waiter that gave up
 		case 1:
 			return ErrHeld
 		}
