@@ -266,3 +266,6 @@ func roles(tr *trace.Trace, role trace.Role) map[string]bool {
 	}
 	return out
 }
+
+// The files hold the points that the frozen textbook locks once got wrong.
+func TestVerify_textbookLocks(t *testing.T) { scenarios.Verify(t, "testdata/textbook") }

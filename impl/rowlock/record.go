@@ -29,7 +29,7 @@ type RecordConfig struct {
 	NewOwner         func() string
 }
 
-// Record is the textbook lock record: a transaction locks the lock's row with SELECT …
+// Record is the classic lock record: a transaction locks the lock's row with SELECT …
 // FOR UPDATE, checks the owner, writes the new owner and commits. The stored owner is the
 // lock; the row lock only protects the update. So the lock is a lease, and a release is
 // another write.

@@ -63,7 +63,7 @@ func TestBook_latePayer(t *testing.T) {
 // Some SQLite drivers bind arguments in the order in which their placeholders first appear.
 func TestStatements_placeholdersInOrder(t *testing.T) {
 	for _, file := range impl.Files() {
-		if !strings.HasPrefix(file, "impl/seats/") && !strings.HasPrefix(file, "impl/textbook/") {
+		if !strings.HasPrefix(file, "impl/seats/") && !strings.HasPrefix(file, "impl/plain/") {
 			continue
 		}
 		source, err := impl.Source(file)

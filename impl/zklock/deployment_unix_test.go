@@ -2,6 +2,8 @@
 
 package zklock_test
 
+//lint:file-ignore SA1019 The textbook locks are released, and must keep working.
+
 import (
 	"context"
 	"encoding/binary"

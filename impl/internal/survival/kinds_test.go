@@ -1,5 +1,7 @@
 package survival
 
+//lint:file-ignore SA1019 The textbook locks are released, and must keep working.
+
 import (
 	"context"
 	"database/sql"

@@ -4,7 +4,7 @@ package survival
 //
 //	run    TestMishaps plays it
 //	long   TestDeployment_mishaps plays it, because it needs a cluster or a standby
-//	docs   a textbook lock does not withstand it, and docs/textbook.md says what happens
+//	docs   a textbook lock does not withstand it, and impl/textbook/README.md says what happens
 //
 // Any other word is one of the [reasons] why the mishap does not apply.
 const list = `

@@ -40,7 +40,7 @@ func readList(t *testing.T) map[pair]string {
 
 func TestList_everyPair(t *testing.T) {
 	cells := readList(t)
-	docs, err := os.ReadFile("../../../docs/textbook.md")
+	docs, err := os.ReadFile("../../textbook/README.md")
 	must(t, err)
 	for name := range kinds {
 		storeName, short := path.Split(name)
@@ -52,7 +52,7 @@ func TestList_everyPair(t *testing.T) {
 			inDocs := strings.Contains(string(docs), row)
 			switch {
 			case inDocs != (cell == documented):
-				t.Errorf("%s, %s: the list says %q; docs/textbook.md has %q: %v", name, mishap, cell, row, inDocs)
+				t.Errorf("%s, %s: the list says %q; impl/textbook/README.md has %q: %v", name, mishap, cell, row, inDocs)
 			case isTextbook(short) && mishap == "data" && cell != runs:
 				t.Errorf("%s: nothing excuses lost data", name)
 			case cell == documented && !isTextbook(short):
@@ -69,7 +69,7 @@ func isTextbook(name string) bool {
 	return err == nil
 }
 
-// A new textbook lock or driver needs a row that is named after its folder.
+// Each textbook lock and each driver needs a row that is named after its folder.
 func TestList_everyLock(t *testing.T) {
 	named := map[string]bool{}
 	for name := range kinds {

@@ -17,6 +17,8 @@
 //
 // Neither package has fencing tokens to stop a former holder's writes (choose/02). Every holder
 // and every waiter occupies a connection (database/05).
+//
+// Deprecated: read and copy impl/plain/inrow, or import impl/rowlock.
 package inrow
 
 import (

@@ -13,6 +13,8 @@
 //
 // With either package, a paused holder can outlive its lease, so the storage must check fencing
 // tokens (fencing/01). A jump of the database's clock ends leases early or late (database/03).
+//
+// Deprecated: read and copy impl/plain/intable, or import impl/sqllock.
 package intable
 
 import (

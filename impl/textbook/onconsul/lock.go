@@ -8,6 +8,8 @@
 //
 // With either package, a release wakes all waiters, in no order (choose/03). A paused holder
 // can outlive both session and lock-delay, so the storage must check tokens (consul/04).
+//
+// Deprecated: read and copy impl/plain/onconsul, or import impl/consullock.
 package onconsul
 
 import (

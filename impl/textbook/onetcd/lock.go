@@ -8,6 +8,8 @@
 //   - One session for all locks (etcd/01), fenced writes (etcd/05), Inspect (why/06), events and Close.
 //
 // With either package, a paused holder can outlive its session, so the storage must check tokens (etcd/05).
+//
+// Deprecated: read and copy impl/plain/onetcd, or import impl/etcdlock.
 package onetcd
 
 import (

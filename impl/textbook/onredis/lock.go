@@ -9,6 +9,8 @@
 //
 // With either package, a paused holder can outlive its lease (redis/15), so the storage must check
 // fencing tokens (fencing/01). A failover can lose the key, and repeat a token (redis/09).
+//
+// Deprecated: read and copy impl/plain/onredis, or import impl/redislock.
 package onredis
 
 import (

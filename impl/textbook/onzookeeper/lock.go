@@ -9,6 +9,8 @@
 //   - Re-entry (zookeeper/08), readers (zookeeper/13), Inspect (why/06), events and Close.
 //
 // With either package, a paused holder can outlive its session, so the storage must check tokens (zookeeper/05).
+//
+// Deprecated: read and copy impl/plain/onzookeeper, or import impl/zklock.
 package onzookeeper
 
 import (

@@ -1,4 +1,4 @@
-// Code generated from impl/textbook/onzookeeper/lock.go and abandoned_node.diff. DO NOT EDIT.
+// Code generated from impl/textbook/onzookeeper/lock.go, and now frozen. DO NOT EDIT.
 
 // WRONG ON PURPOSE. A failed attempt leaves its node in the queue (lesson zookeeper/12).
 

@@ -1,4 +1,4 @@
-// Code generated from impl/textbook/intable/lock.go and application_clock.diff. DO NOT EDIT.
+// Code generated from impl/textbook/intable/lock.go, and now frozen. DO NOT EDIT.
 
 // WRONG ON PURPOSE. The client's clock decides what has expired (lesson database/03).
 

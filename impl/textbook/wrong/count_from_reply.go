@@ -1,4 +1,4 @@
-// Code generated from impl/textbook/onredis/lock.go and count_from_reply.diff. DO NOT EDIT.
+// Code generated from impl/textbook/onredis/lock.go, and now frozen. DO NOT EDIT.
 
 // WRONG ON PURPOSE. The holder counts its lease from the reply instead of from the request (lesson redis/24).
 

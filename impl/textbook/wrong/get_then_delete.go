@@ -1,4 +1,4 @@
-// Code generated from impl/textbook/onredis/lock.go and get_then_delete.diff. DO NOT EDIT.
+// Code generated from impl/textbook/onredis/lock.go, and now frozen. DO NOT EDIT.
 
 // WRONG ON PURPOSE. The release compares the owner and deletes the key in two commands (lesson redis/03).
 

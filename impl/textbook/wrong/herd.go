@@ -1,4 +1,4 @@
-// Code generated from impl/textbook/onzookeeper/lock.go and herd.diff. DO NOT EDIT.
+// Code generated from impl/textbook/onzookeeper/lock.go, and now frozen. DO NOT EDIT.
 
 // WRONG ON PURPOSE. Every waiter watches the holder's node (lesson zookeeper/02).
 

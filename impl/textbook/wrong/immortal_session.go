@@ -1,4 +1,4 @@
-// Code generated from impl/textbook/onzookeeper/lock.go and immortal_session.diff. DO NOT EDIT.
+// Code generated from impl/textbook/onzookeeper/lock.go, and now frozen. DO NOT EDIT.
 
 // WRONG ON PURPOSE. The holder assumes that its session never expires (lesson zookeeper/05).
 

@@ -1,4 +1,4 @@
-// Code generated from impl/textbook/intable/lock.go and insert_only.diff. DO NOT EDIT.
+// Code generated from impl/textbook/intable/lock.go, and now frozen. DO NOT EDIT.
 
 // WRONG ON PURPOSE. The row has no expiry, so nothing frees the lock of a dead holder (lesson database/01).
 

@@ -1,4 +1,4 @@
-// Code generated from impl/textbook/onredis/lock.go and plain_delete.diff. DO NOT EDIT.
+// Code generated from impl/textbook/onredis/lock.go, and now frozen. DO NOT EDIT.
 
 // WRONG ON PURPOSE. The release is DEL, whoever owns the key (lesson redis/02).
 

@@ -1,4 +1,4 @@
-// Code generated from impl/textbook/onzookeeper/lock.go and predecessor_gone.diff. DO NOT EDIT.
+// Code generated from impl/textbook/onzookeeper/lock.go, and now frozen. DO NOT EDIT.
 
 // WRONG ON PURPOSE. A waiter whose predecessor has gone takes the lock without listing the queue again (lesson zookeeper/04).
 

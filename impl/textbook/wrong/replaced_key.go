@@ -1,4 +1,4 @@
-// Code generated from impl/textbook/onzookeeper/lock.go and replaced_key.diff. DO NOT EDIT.
+// Code generated from impl/textbook/onzookeeper/lock.go, and now frozen. DO NOT EDIT.
 
 // WRONG ON PURPOSE. Characters of the key that do not suit a path are replaced, so two keys can share a queue (lesson zookeeper/11).
 

@@ -1,4 +1,4 @@
-// Code generated from impl/textbook/onredis/lock.go and setnx_expire.diff. DO NOT EDIT.
+// Code generated from impl/textbook/onredis/lock.go, and now frozen. DO NOT EDIT.
 
 // WRONG ON PURPOSE. One command sets the key, and a second its expiry (lesson redis/01).
 

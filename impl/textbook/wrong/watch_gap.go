@@ -1,4 +1,4 @@
-// Code generated from impl/textbook/onzookeeper/lock.go and watch_gap.diff. DO NOT EDIT.
+// Code generated from impl/textbook/onzookeeper/lock.go, and now frozen. DO NOT EDIT.
 
 // WRONG ON PURPOSE. A waiter goes on waiting for a node that had gone before its watch was set (lesson zookeeper/07).
 
