@@ -2,7 +2,7 @@ package lessons
 
 import "fmt"
 
-// cardScripts are the scripts of impl/textbook/onredis, laid out for a narrow screen. A test
+// cardScripts are the scripts of impl/plain/onredis, laid out for a narrow screen. A test
 // holds them equal.
 var cardScripts = map[string]string{
 	"release.lua": `-- EVAL script 1 key owner

@@ -65,8 +65,8 @@ func TestCards_answersTakeAMinute(t *testing.T) {
 	}
 }
 
-func TestCardScripts_equalTheTextbook(t *testing.T) {
-	source := readText(t, repository, "impl/textbook/onredis/lock.go")
+func TestCardScripts_equalThePlainLock(t *testing.T) {
+	source := readText(t, repository, "impl/plain/onredis/lock.go")
 	for name, shown := range cardScripts {
 		_, script, _ := strings.Cut(source, "`-- "+name)
 		script, _, _ = strings.Cut(script, "`")

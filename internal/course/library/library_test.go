@@ -172,7 +172,7 @@ func TestOpen_mistake(t *testing.T) {
 	for !strings.HasPrefix(wrong.Trace.Event(step).Text, "DEL") || wrong.Trace.Event(step).Source.File == "" {
 		step--
 	}
-	if got, m := wrong.Trace.Event(step).Source, wrong.Mistake; got.File != m.Wrong || got.Line != m.Edits[0].Wrong.First {
+	if got, m := wrong.Trace.Event(step).Source, wrong.Mistake; got.File != m.Wrong || got.Line != m.Edits[len(m.Edits)-1].Wrong.First {
 		t.Errorf("the harmful DEL comes from %v, but the mistake is %+v", got, m)
 	}
 }

@@ -4,12 +4,12 @@ scenario: |
   store sqlite
   lock lock:report
   check mutual-exclusion
-  param kind=sqlite/textbook-application-clock ttl=15s
+  param kind=sqlite/plain/application-clock ttl=15s
   until 5s
   variant meet
   variant move
   variant longer ttl=30s
-  variant rematch kind=sqlite/textbook
+  variant rematch kind=sqlite/plain
   client A: acquire; work 4500ms; release
   client B: at 2s try; work 2s; release
   fault offset B by {dial}
@@ -28,18 +28,18 @@ sheets:
     title: [How a client takes the row, 客户端怎样拿下这一行]
     blocks:
       - caption: ["Insert the row, or take it over if it has expired", 插入这一行；已经过期就接手]
-        of: impl/textbook/wrong/application_clock.go
+        of: impl/plain/internal/application-clock/lock.go
         text: |
-          INSERT INTO locks (name, owner, token, expires_ms) …
-          VALUES ($1, $2, 1, $3 + $4)
+          INSERT INTO locks (name, owner, token, expires_ms)
+          VALUES ($1, $2, 1, $4 + $3)
           ON CONFLICT (name) DO UPDATE SET owner = $2, …
-            WHERE locks.expires_ms < $3
+            WHERE locks.expires_ms < $4
       - caption: [The arguments $1 to $4, 参数 $1 到 $4]
-        of: impl/textbook/wrong/application_clock.go
-        text: key, owner, clock.Wall(l.Clock).UnixMilli(), l.TTL.Milliseconds()
+        of: impl/plain/internal/application-clock/lock.go
+        text: l.Key, ours.owner, l.TTL.Milliseconds(), now
     say:
-      - "`$3` is the current time, which each client reads from its own machine. You will set B's clock."
-      - "`$3` 是当前时间，每个客户端从自己的机器上读取。B 的时钟由你来拨。"
+      - "`$4` is the current time, which each client reads from its own machine. You will set B's clock."
+      - "`$4` 是当前时间，每个客户端从自己的机器上读取。B 的时钟由你来拨。"
 
 results:
   - if: breaks
@@ -103,8 +103,8 @@ patches:
   - label: ["use the database's clock", 改用数据库的时钟]
     rounds: [rematch]
     code:
-      - {sign: "-", of: impl/textbook/wrong/application_clock.go, text: "VALUES ($1, $2, 1, $3 + $4) … WHERE locks.expires_ms < $3"}
-      - {sign: "+", of: impl/textbook/intable/lock.go, text: "VALUES ($1, $2, 1, now_ms() + $3) … WHERE locks.expires_ms < now_ms()"}
+      - {sign: "-", of: impl/plain/internal/application-clock/lock.go, text: "VALUES ($1, $2, 1, $4 + $3) … WHERE locks.expires_ms < $4"}
+      - {sign: "+", of: impl/plain/intable/lock.go, text: "VALUES ($1, $2, 1, now_ms() + $3) … WHERE locks.expires_ms < now_ms()"}
     verdict:
       - "`now_ms()` is the database's time, so one clock both sets the expiry and judges it. That one clock must still not jump."
       - "`now_ms()` 是数据库的时间，设定和判断过期用的是同一个时钟。不过这个时钟仍然不能跳变。"

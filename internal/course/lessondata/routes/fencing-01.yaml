@@ -5,7 +5,7 @@ scenario: |
   lock lock:price
   resource price=100
   check no-stale-write tokens-grow
-  param kind=redis/textbook ttl=500ms renew=off fencing=on first-token=33 poll=100ms
+  param kind=redis/plain ttl=500ms renew=off fencing=on first-token=33 poll=100ms
   until 2100ms
   variant meet
   variant move
@@ -29,11 +29,11 @@ sheets:
     title: [Where the token comes from, 令牌从哪里来]
     blocks:
       - caption: ["acquire.lua: take the lock, then count up in a second key", acquire.lua：先加锁，再把另一个键加一]
-        of: impl/textbook/onredis/lock.go
+        of: impl/plain/internal/redis-fixed/lock.go
         text: |
-          if not redis.call("SET", KEYS[1], ARGV[1], "NX", "PX", ARGV[2])
-          then return false end
-          return redis.call("INCR", KEYS[2])
+          if redis.call("SET", KEYS[1], ARGV[1], "NX", "PX", ARGV[2])
+          then return redis.call("INCR", KEYS[2]) end
+          return 0
       - caption: ["A's write, which goes to the price's storage and not to Redis", A 的写入，发给存价格的一方，不经过 Redis]
         of: A
         text: WRITE price = 80 token 33
@@ -44,14 +44,14 @@ sheets:
     title: [The whole lock that you have built, 你造出的整把锁]
     blocks:
       - caption: ["Acquire: owner and lease in one step, and a token", 加锁：一步写入持有者和租约，再发令牌]
-        run: rematch
-        of: impl/textbook/onredis/lock.go
+        run: watchdog
+        of: impl/plain/onredis/lock.go
         text: |
-          if not redis.call("SET", KEYS[1], ARGV[1], "NX", "PX", ARGV[2])
-          then return false end  return redis.call("INCR", KEYS[2])
+          if redis.call("SET", KEYS[1], ARGV[1], "NX", "PX", ARGV[2])
+          then return redis.call("INCR", KEYS[2]) end
       - caption: ["Watchdog: after each third of the TTL, if the key is still ours", 看门狗：每过三分之一个 TTL，键还是自己的就续期]
         run: watchdog
-        of: impl/textbook/onredis/lock.go
+        of: impl/plain/onredis/lock.go
         text: |
           if redis.call("GET", KEYS[1]) == ARGV[1]
           then return redis.call("PEXPIRE", KEYS[1], ARGV[2]) end
@@ -62,8 +62,8 @@ sheets:
           if seen := r.seen[name]; token < seen { return … StaleError … }
           r.seen[name] = token
       - caption: ["Release: only if the key is still ours", 释放：键还是自己的才删]
-        run: rematch
-        of: impl/textbook/onredis/lock.go
+        run: watchdog
+        of: impl/plain/onredis/lock.go
         text: |
           if redis.call("GET", KEYS[1]) == ARGV[1]
           then return redis.call("DEL", KEYS[1]) end

@@ -3,11 +3,11 @@ route: [run meet, code take, attack, mend, fix]
 scenario: |
   store redis
   lock lock:order:1
-  param kind=redis/textbook-setnx-expire ttl=30s renew=off poll=10s bound=45s
+  param kind=redis/plain/setnx-expire ttl=30s renew=off poll=10s bound=45s
   until 50s
   variant meet
   variant move
-  variant rematch kind=redis/textbook
+  variant rematch kind=redis/plain
   client A: acquire; work 15s; release
   client B: at 1s acquire; work 5s; release
   fault crash A {dial} when variant=move,rematch
@@ -17,7 +17,7 @@ dial:
     - {value: before SETNX, label: [at the start, 一开始]}
     - {value: before EXPIRE, label: [after one command, 第一条命令后]}
     - {value: at 5s, label: [at work, 工作中]}
-    - {value: before release.lua, label: [before release, 释放前]}
+    - {value: before DEL, label: [before release, 释放前]}
 axis: [1ms 6, 4ms 32, 50s 100]
 rule: eventual-release
 goal: ["Crash A once, so that B never gets the lock.", 让 A 崩溃一次，使 B 永远拿不到锁。]
@@ -29,11 +29,11 @@ sheets:
     title: [How A locks, A 怎样加锁]
     blocks:
       - caption: ["Create the key, unless it exists", 键不存在才创建]
-        of: impl/textbook/wrong/setnx_expire.go
-        text: created, err := l.Client.Do(ctx, "SETNX", key, owner).Bool()
+        of: impl/plain/internal/redis1/lock.go
+        text: created, err := l.Redis.Do(ctx, "SETNX", l.Key, owner).Bool()
       - caption: ["If that worked, give it a time to live", 成功了，再设置存活时间]
-        of: impl/textbook/wrong/setnx_expire.go
-        text: l.Client.Do(ctx, "EXPIRE", key, seconds)
+        of: impl/plain/internal/redis1/lock.go
+        text: err = l.Redis.Do(ctx, "EXPIRE", l.Key, seconds).Err()
     say:
       - A process can **crash** at any moment, and then runs no further line, not even its release. The lease is meant to cover that. You choose the moment.
       - 进程随时可能**崩溃**，之后一行代码也不会再执行，包括释放。租约就是为此准备的。崩溃的时机由你来选。
@@ -52,7 +52,7 @@ results:
   - say:
       - A never releases, but its key expires after {$ttl}. B has the lock at {B.acquire.at}.
       - A 没能释放，但它的键在 {$ttl} 后过期了。B 在 {B.acquire.at} 拿到了锁。
-    claims: A.sends[release.lua] = 0; owner at {$ttl} = A; B.acquire = ok
+    claims: A.sends[DEL] = 0; A.sends[release.lua] = 0; owner at {$ttl} = A; B.acquire = ok
 
 rounds:
   meet:
@@ -113,9 +113,9 @@ patches:
   - label: ["one SET for the key and its TTL", 用一条 SET 同时写入键和 TTL]
     rounds: [rematch]
     code:
-      - {sign: "-", of: impl/textbook/wrong/setnx_expire.go, text: 'Do(ctx, "SETNX", key, owner)'}
-      - {sign: "-", of: impl/textbook/wrong/setnx_expire.go, text: 'Do(ctx, "EXPIRE", key, seconds)'}
-      - {sign: "+", of: impl/textbook/onredis/lock.go, text: 'Do(ctx, "SET", key, owner, "NX", "PX", l.TTL.Milliseconds())'}
+      - {sign: "-", of: impl/plain/internal/redis1/lock.go, text: 'Do(ctx, "SETNX", l.Key, owner)'}
+      - {sign: "-", of: impl/plain/internal/redis1/lock.go, text: 'Do(ctx, "EXPIRE", l.Key, seconds)'}
+      - {sign: "+", of: impl/plain/internal/redis3/lock.go, text: 'Do(ctx, "SET", l.Key, owner, "NX", "PX", l.TTL.Milliseconds())'}
     verdict:
       - "lockstep ran each crash on both locks. Each row shows where a lock breaks. One `SET` is **atomic**: the key and its TTL come together, or not at all."
       - lockstep 把每种崩溃都在两把锁上跑了一遍，每一行标出这把锁在哪里出错。一条 `SET` 是**原子**的：键和 TTL 要么都有，要么都没有。

@@ -3,16 +3,16 @@ route: [run meet, code release, attack, mend, run race, code script, fix]
 scenario: |
   store redis
   lock lock:order:1
-  param kind=redis/textbook-plain-delete ttl=300ms work={dial} renew=off poll=98ms
+  param kind=redis/plain/del ttl=300ms work={dial} renew=off poll=98ms
   until 2500ms
   variant meet
   variant move
   variant longer ttl=1s
-  variant check kind=redis/textbook-get-then-delete
-  variant check-paused kind=redis/textbook-get-then-delete work=200ms
-  variant race kind=redis/textbook-get-then-delete work=200ms
-  variant rematch kind=redis/textbook
-  variant script-paused kind=redis/textbook work=200ms
+  variant check kind=redis/plain/get-then-delete
+  variant check-paused kind=redis/plain/get-then-delete work=200ms
+  variant race kind=redis/plain/get-then-delete work=200ms
+  variant rematch kind=redis/plain
+  variant script-paused kind=redis/plain work=200ms
   client A: acquire; work $work; release
   client B when variant=meet,move,longer,check,rematch: at 101ms acquire ttl=3s; work 1450ms; release
   client B when variant=check-paused,race,script-paused: at 301ms acquire ttl=3s; work 2190ms
@@ -34,27 +34,29 @@ sheets:
     title: [How A locks and releases, A 怎样加锁、怎样释放]
     blocks:
       - caption: ["Lock: store the owner's id, with a lease", 加锁：写入持有者的 id，并带上租约]
-        of: impl/textbook/wrong/plain_delete.go
-        text: Do(ctx, "SET", key, owner, "NX", "PX", l.TTL.Milliseconds())
-      - caption: ["Release: the holder h deletes the key", 释放：持有者 h 删除这个键]
-        of: impl/textbook/wrong/plain_delete.go
-        text: Do(ctx, "DEL", h.Key())
+        of: impl/plain/internal/redis2/lock.go
+        text: l.Redis.Do(ctx, "SET", l.Key, owner, "NX", "PX", l.TTL.Milliseconds())
+      - caption: ["Release: the holder deletes the key", 释放：持有者删除这个键]
+        of: impl/plain/internal/redis2/lock.go
+        text: l.Redis.Do(ctx, "DEL", l.Key)
     say:
       - Between these two lines, A does its work. The attack needs no crash. It only changes how long that work takes.
       - A 在这两行之间做自己的工作。这次攻击不需要崩溃，只改变工作的时长。
   script:
     title: [The safe release, 安全的释放]
     blocks:
-      - caption: ["Eval sends release.lua, a script in the language Lua, to Redis", Eval 把 Lua 脚本 release.lua 发给 Redis]
+      - caption: ["release.lua, a script in the language Lua", release.lua：一段 Lua 脚本]
         run: rematch
-        of: impl/textbook/onredis/lock.go
+        of: impl/plain/internal/redis3/lock.go
         text: |
-          h.Client.Eval(ctx, `…
-              if redis.call("GET", KEYS[1]) == ARGV[1] then
-                  return redis.call("DEL", KEYS[1])
-              end
-              return 0`,
-              []string{h.Key()}, h.Owner())
+          if redis.call("GET", KEYS[1]) == ARGV[1] then
+              return redis.call("DEL", KEYS[1])
+          end
+          return 0
+      - caption: ["Eval sends it to Redis", Eval 把它发给 Redis]
+        run: rematch
+        of: impl/plain/internal/redis3/lock.go
+        text: l.Redis.Eval(ctx, releaseScript, []string{l.Key}, ours.owner)
     say:
       - The last line passes the key as `KEYS[1]`, and A's id as `ARGV[1]`. That id must be unique, such as a fresh UUID. The answer is 1 for "released", and 0 for "not yours any more".
       - 最后一行把键传给 `KEYS[1]`，把 A 的 id 传给 `ARGV[1]`。这个 id 必须唯一，比如新生成的 UUID。返回 1 表示已释放，0 表示锁已经不是你的了。
@@ -182,7 +184,7 @@ patches:
     code:
       - {sign: "-", of: A, text: "DEL lock:order:1"}
       - sign: "+"
-        of: impl/textbook/onredis/lock.go
+        of: impl/plain/internal/redis3/lock.go
         text: |
           if redis.call("GET", …) == … then return redis.call("DEL", …) end
     verdict:
@@ -192,7 +194,7 @@ patches:
     rounds: [check, check-paused]
     code:
       - {sign: "+", of: A, text: "GET lock:order:1"}
-      - {sign: "+", of: impl/textbook/wrong/get_then_delete.go, text: "if … != h.Owner() … { return … }"}
+      - {sign: "+", of: impl/plain/internal/get-then-delete/lock.go, text: "if owner != ours.owner { return ErrLost }"}
       - {of: A, text: "DEL lock:order:1"}
     verdict:
       - That stops the first attack. But suppose that A finishes in time, and stalls between its `GET` and its `DEL`. That second attack breaks it.

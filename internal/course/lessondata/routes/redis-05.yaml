@@ -4,7 +4,7 @@ scenario: |
   store redis
   lock lock:order:1
   check one-at-work mutual-exclusion eventual-release
-  param kind=redis/textbook ttl=30s lease-time=30s renew=off poll=10s
+  param kind=redis/plain ttl=30s lease-time=30s renew=off poll=10s
   until 104s
   variant meet
   variant move
@@ -33,7 +33,7 @@ sheets:
         of: A
         text: "SET lock:order:1 A#1 NX PX 30000"
       - caption: ["After the work: the script release.lua from the last lesson", 做完之后：上一课的脚本 release.lua]
-        of: impl/textbook/onredis/lock.go
+        of: impl/plain/internal/redis3/lock.go
         text: |
           if redis.call("GET", KEYS[1]) == ARGV[1]
           then return redis.call("DEL", KEYS[1]) end
@@ -45,26 +45,24 @@ sheets:
     blocks:
       - caption: ["After locking, start it in the background", 加锁之后，在后台启动它]
         run: rematch
-        of: impl/textbook/onredis/lock.go
-        text: if !request.Fixed { l.Clock.Go(func() { h.watchdog(sent) }) … }
+        of: impl/plain/internal/redis4/lock.go
+        text: go l.watchdog(held, ours, func() { stop(ErrLost) })
       - caption: ["A third of the TTL after its last request was sent, it renews", 上次请求发出（sent）后，过三分之一个 TTL 就续期]
         run: rematch
-        of: impl/textbook/onredis/lock.go
+        of: impl/plain/internal/redis4/lock.go
         text: |
-          for {
-            due := sent.Add(h.TTL / 3)
-            if h.Clock.Sleep(ctx, due.Sub(h.Clock.Now())) != nil { return }
-            sent = h.Clock.Now()
-            ours, err := h.renew(ctx) … }
+          for sleepUntil(ctx, ours.sent.Add(l.TTL/3)) {
+            ours.sent = time.Now()
+            err := l.renew(ctx, ours) … }
       - caption: ["renew.lua: if the key is still ours, PEXPIRE sets its TTL to ARGV[2]", "renew.lua：键还是自己的，就用 PEXPIRE 把 TTL 设回 ARGV[2]"]
         run: rematch
-        of: impl/textbook/onredis/lock.go
+        of: impl/plain/internal/redis4/lock.go
         text: |
           if redis.call("GET", KEYS[1]) == ARGV[1]
           then return redis.call("PEXPIRE", KEYS[1], ARGV[2]) end
     say:
-      - "Mind the first line: a caller that asks for a fixed lease gets no watchdog. Redisson, the usual Java library, does the same when you pass a `leaseTime`."
-      - 注意第一行：指定了固定租期，就没有看门狗。常用的 Java 库 Redisson 也一样，传了 `leaseTime` 就不续期。
+      - "Without the first line, the lease is fixed: nothing renews it. Redisson, the usual Java library, leaves its watchdog out when you pass a `leaseTime`."
+      - 去掉第一行，就成了固定租期，没有人续期。常用的 Java 库 Redisson 只要收到 `leaseTime`，就不启动看门狗。
 
 results:
   - if: breaks
@@ -165,8 +163,8 @@ patches:
     code:
       - {sign: "+", of: settings, text: "renew = on\nlease-time = 30s"}
     verdict:
-      - That looks like having both, but nothing changes. Like many libraries, this lock never renews a lease whose length the caller has fixed.
-      - 看起来两全其美，其实什么也没变。和很多库一样，只要调用方指定了固定租期，这把锁就不再续期。
+      - That looks like having both, but nothing changes. Here, as in many libraries, a lease whose length the caller has fixed is never renewed.
+      - 看起来两全其美，其实什么也没变。和很多库一样，只要调用方指定了固定租期，这里就不再续期。
   - label: ["a longer lease, with more time to spare", 加长租约，多留些余量]
     rounds: [longer]
     code:

@@ -5,7 +5,7 @@ scenario: |
   lock lock:price
   resource price=100
   check mutual-exclusion no-stale-write
-  param kind=redis/textbook replicas=2 sentinels=3 lag=100ms down-after=2s ttl=30s renew=off
+  param kind=redis/plain replicas=2 sentinels=3 lag=100ms down-after=2s ttl=30s renew=off
   until 8s
   variant meet
   variant move
@@ -35,11 +35,11 @@ sheets:
     title: [What A relies on, A 依靠的是什么]
     blocks:
       - caption: ["A sends one command, to the primary", A 只向主节点发一条命令]
-        of: impl/textbook/onredis/lock.go
-        text: l.Client.Do(ctx, "SET", key, owner, "NX", "PX", l.TTL.Milliseconds())
+        of: impl/plain/internal/redis3/lock.go
+        text: l.Redis.Do(ctx, "SET", l.Key, owner, "NX", "PX", l.TTL.Milliseconds())
       - caption: ["After an OK, it counts on the lock for the whole lease", 收到 OK，它就认定整个租约内锁都是自己的]
-        of: impl/textbook/onredis/lock.go
-        text: deadline := sent.Add(l.TTL)
+        of: impl/plain/internal/redis3/lock.go
+        text: expiry := ours.sent.Add(l.TTL)
     say:
       - Nobody pauses this time, and the lease of {$ttl} is ample. The attack only changes when the primary dies.
       - 这次没有谁暂停，{$ttl} 的租约也绰绰有余。攻击只改变主节点宕机的时刻。
@@ -160,7 +160,7 @@ patches:
   - label: ["let Redis count tokens, and the storage check them", Redis 发令牌，存储一方检查]
     rounds: [tokens]
     code:
-      - {sign: "+", of: impl/textbook/onredis/lock.go, text: 'return redis.call("INCR", KEYS[2])'}
+      - {sign: "+", of: impl/plain/internal/redis-fixed/lock.go, text: 'return redis.call("INCR", KEYS[2])'}
       - {sign: "+", of: impl/fencing/resource.go, text: "if seen := r.seen[name]; token < seen { return … StaleError … }"}
     verdict:
       - Nothing changes, because the token counter lives in the same Redis. Fencing needs a counter that never goes back.

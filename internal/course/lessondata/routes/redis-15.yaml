@@ -5,7 +5,7 @@ scenario: |
   lock lock:price
   resource price=100
   check mutual-exclusion no-stale-write
-  param kind=redis/textbook ttl=30s pause=25s renew=on poll=5s
+  param kind=redis/plain ttl=30s pause=25s renew=on poll=5s
   until 50s
   variant meet pause=8s
   variant move
@@ -25,13 +25,11 @@ sheets:
     title: [Both run in A's process, 两者都在 A 的进程里]
     blocks:
       - caption: [The watchdog, 看门狗]
-        of: impl/textbook/onredis/lock.go
+        of: impl/plain/internal/redis4/lock.go
         text: |
-          for {
-            due := sent.Add(h.TTL / 3)
-            if h.Clock.Sleep(ctx, due.Sub(h.Clock.Now())) != nil { return }
-            sent = h.Clock.Now()
-            ours, err := h.renew(ctx) … }
+          for sleepUntil(ctx, ours.sent.Add(l.TTL/3)) {
+            ours.sent = time.Now()
+            err := l.renew(ctx, ours) … }
       - caption: [The requests of the job, 业务代码发出的请求]
         of: A
         text: |

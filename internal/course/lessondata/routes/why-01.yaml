@@ -6,8 +6,8 @@ sheets:
     blocks:
       - caption: ["The Go code that A ran; l is the lock, and ctx a time limit", A 运行的 Go 代码；l 是锁，ctx 是时限]
         run: shared-lock
-        of: impl/textbook/onredis/lock.go
-        text: l.Client.Do(ctx, "SET", key, owner, "NX", "PX", l.TTL.Milliseconds())
+        of: impl/plain/internal/redis3/lock.go
+        text: l.Redis.Do(ctx, "SET", l.Key, owner, "NX", "PX", l.TTL.Milliseconds())
       - caption: [What Redis received, Redis 收到的命令]
         run: shared-lock
         of: A
