@@ -160,7 +160,7 @@ func TestDuel_stepsThroughTheOwnRun(t *testing.T) {
 	b := viewOf(a).Board
 	screentest.WantSeen(t, a, b.Sheets[b.Legs[1].Name].Blocks[0].Caption.Zh)
 	screentest.Press(a, "s")
-	screentest.WantSeen(t, a, "plain_delete.go")
+	screentest.WantSeen(t, a, "redis2/lock.go")
 	skipTo(t, a, catalog.FixLeg)
 	wantPosition(t, a, last)
 }

@@ -100,7 +100,7 @@ func TestPath_goesOnWhereAWhatIfBegan(t *testing.T) {
 }
 
 func TestCode_whereItHelps(t *testing.T) {
-	const wrongLine, rightLine = `"DEL", h.Key()`, `redis.call("GET"`
+	const wrongLine, rightLine = `"DEL", l.Key`, `redis.call("GET"`
 	a := newcomer(t)
 	atLeg(a, delLesson, "del")
 	shows := func(want bool, texts ...string) {
@@ -125,7 +125,7 @@ func TestCode_whereItHelps(t *testing.T) {
 	screentest.Resize(a, 80, 24)
 	shows(false, ".go")
 	screentest.Press(a, "s")
-	shows(true, "h.Key()", "redis.call")
+	shows(true, "l.Key", "redis.call")
 	screentest.Press(a, "q")
 	screentest.Resize(a, 120, 40)
 	enterUntil(t, a, "done. Remember")
@@ -207,7 +207,7 @@ func TestCode_isWhatTheCardSpeaksOf(t *testing.T) {
 		{likes, "declarative", "a-releases", "defer func()"},
 		{likes, "early-snapshot", "b-sees-nothing", "s.Total(|locker.Acquire("},
 		{likes, "lock-outside", "released", "LikeLocked|s.InTx("},
-		{"redis/05-watchdog", "watchdog", "a-granted", "h.TTL / 3|h.renew(ctx)"},
+		{"redis/05-watchdog", "watchdog", "a-granted", "l.TTL/3|l.renew(ctx, ours)"},
 	} {
 		a := newcomer(t)
 		a.Open(catalog.Link{Lesson: c.lesson, Variant: c.variant, At: c.mark})

@@ -22,13 +22,15 @@ func TestCompare(t *testing.T) {
 		hunks            int
 		beginsA, beginsB string // the changed lines of the first hunk
 	}{
-		{"redis/02", "del", "compare-and-delete", 1, `return h.Client.Do(ctx, "DEL"`, "return h.Client.Eval("},
-		{"redis/02", "compare-and-delete", "del", 1, "return h.Client.Eval(", `return h.Client.Do(ctx, "DEL"`},
-		{"redis/03", "get-then-del", "script", 1, "owner, err :=", "return h.Client.Eval("},
-		{"zookeeper/09", "still-believes", "minority", 1, "Key: key, Owner: owner, Token: lock.Token(h.node.Czxid), HasToken: true})",
-			"Key: key, Owner: owner, Token: lock.Token(h.node.Czxid), HasToken: true, Deadline"},
-		{"zookeeper/12", "node-stays", "node-deleted", 1, "", "_ = h.leave()"},
-		{"database/01", "insert-only", "take-over", 2, "err = l.DB.QueryRowContext(ctx, `INSERT", "err = l.DB.QueryRowContext(ctx, `INSERT"},
+		{"redis/01", "setnx-expire", "set-nx-px", 1, `created, err := l.Redis.Do(ctx, "SETNX"`, `err := l.Redis.Do(ctx, "SET"`},
+		{"redis/02", "del", "compare-and-delete", 1, `deleted, err := l.Redis.Do(ctx, "DEL"`, "const releaseScript"},
+		{"redis/02", "compare-and-delete", "del", 1, "const releaseScript", `deleted, err := l.Redis.Do(ctx, "DEL"`},
+		{"redis/03", "get-then-del", "script", 1, "owner, err :=", "const releaseScript"},
+		{"redis/24", "from-reply", "from-request", 1, "expiry := time.Now()", "expiry := ours.sent"},
+		{"zookeeper/05", "cut-off-immortal", "cut-off", 1, "return work(ctx", "held, stop :="},
+		{"zookeeper/12", "node-stays", "node-deleted", 1, "defer conn.Close() // too late", "defer conn.Close()"},
+		{"database/01", "insert-only", "take-over", 2, "const acquireSQL", "const acquireSQL"},
+		{"database/03", "application-clock", "database-clock", 3, "VALUES ($1, $2, 1, $4", "VALUES ($1, $2, 1, now_ms()"},
 		{"redis/06", "pexpire", "script", 1, `return p.Conn.Do(ctx, s, "PEXPIRE"`, `if redis.call("GET"`},
 	} {
 		d := listing.Compare(list(record(t, c.id, c.a)), list(record(t, c.id, c.b)))
@@ -40,6 +42,19 @@ func TestCompare(t *testing.T) {
 		if !strings.HasPrefix(a, c.beginsA) || (a == "") != (c.beginsA == "") || !strings.HasPrefix(b, c.beginsB) {
 			t.Errorf("%s: got\n%s\nagainst\n%s", c.id, a, b)
 		}
+	}
+}
+
+// A view may drop the context, so the changed rows must not end inside a block.
+func TestCompare_wholeStatements(t *testing.T) {
+	d := listing.Compare(list(record(t, "redis/03", "get-then-del")), list(record(t, "redis/03", "script")))
+	want := `owner, err := l.Redis.Get(ctx, l.Key).Result()
+if err != nil && err != redis.Nil { return err }
+if owner != ours.owner { return ErrLost }
+return l.Redis.Del(ctx, l.Key).Err()
+`
+	if got := changed(d.A.Hunks[0]); got != want {
+		t.Errorf("got\n%swant\n%s", got, want)
 	}
 }
 

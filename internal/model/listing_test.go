@@ -12,6 +12,8 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/listing"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+	"github.com/lockstep-sim/lockstep/sim/runner"
+	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -50,7 +52,8 @@ func find(t *testing.T, rec *catalog.Recording, kind trace.Kind, prefix string) 
 }
 
 func TestAt(t *testing.T) {
-	const wrong, right, mutex = "wrong/plain_delete.go", "onredis/lock.go", "redislock/engine/mutex.go"
+	const wrong, right, mutex = "redis2/lock.go", "redis3/lock.go", "redislock/engine/mutex.go"
+	const finished = "onredis/lock.go"
 	for _, c := range []struct {
 		id, variant      string
 		kind             trace.Kind
@@ -67,6 +70,10 @@ func TestAt(t *testing.T) {
 		{"redis/02", "compare-and-delete", trace.KindReturn, "release: skipped", right, ""},
 		{"redis/02", "compare-and-delete", trace.KindReceive, "release.lua", right, `redis.call("GET"`},
 		{"redis/03", "script", trace.KindFault, "", right, ""},
+		{"redis/21", "evicted", trace.KindSend, "acquire.lua", finished, "Eval(ctx, acquireScript"},
+		{"redis/21", "evicted", trace.KindExec, "acquire.lua", finished, `redis.call("SET"`},
+		{"database/03", "database-clock", trace.KindSend, "INSERT", "intable/lock.go", "QueryRowContext("},
+		{"database/03", "database-clock", trace.KindExec, "INSERT", "intable/lock.go", "INSERT INTO"},
 		{"redis/20", "poll", trace.KindSend, "release.lua", mutex, "lua.Release"},
 		{"redis/20", "poll", trace.KindReturn, "release", "redislock/lua/release.lua", `redis.call("GET"`},
 		{"etcd/02", "ignored", trace.KindLost, "", "etcdlock/antipattern/ignorekeepalive.go", ""},
@@ -77,8 +84,8 @@ func TestAt(t *testing.T) {
 		if f.Name != c.file || (line > 0) != (c.code != "") || line > 0 && !strings.Contains(f.Lines[line-1].Text(), c.code) {
 			t.Errorf("%s %s, %s %q: got %s:%d, want %s with %q", c.id, c.variant, c.kind, c.step, f.Name, line, c.file, c.code)
 		}
-		if (f.CopyOf == right) != (c.file == wrong) {
-			t.Errorf("%s is called a copy of %q", f.Name, f.CopyOf)
+		if (f.CopyOf == finished) != (c.file == wrong) || (f.PartOf == finished) != (c.file == right) {
+			t.Errorf("%s is called a wrong copy of %q, and a part of %q", f.Name, f.CopyOf, f.PartOf)
 		}
 	}
 }
@@ -88,13 +95,49 @@ func TestAt_whileNoLineRuns(t *testing.T) {
 		{"redis/02", "compare-and-delete", "work", `"SET"`},
 		{"redis/01", "setnx-expire", "acquire", `"SETNX"`},
 		{"redis/02", "del", "work", `"DEL"`},
-		{"zookeeper/04", "predecessor-gone", "release", "h.awaitDeletion("},
+		{"redis/03", "get-then-del", "work", ".Get("},
+		{"database/01", "insert-only", "work", "INSERT INTO"},
+		{"zookeeper/04", "predecessor-gone", "release", "case <-changed"},
 	} {
 		rec := record(t, c.id, c.variant)
 		f, line := list(rec).At(find(t, rec, trace.KindCall, c.call))
 		if got := f.Lines[f.Near-1].Text(); line != 0 || !strings.Contains(got, c.near) {
 			t.Errorf("%s %s: line %d runs near %q; want none near %q", c.id, c.variant, line, got, c.near)
 		}
+	}
+}
+
+func TestAt_watchdog(t *testing.T) {
+	rec := record(t, "redis/05", "watchdog-crash")
+	f, _ := list(rec).At(find(t, rec, trace.KindFault, ""))
+	if got := f.Lines[f.Near-1].Text(); f.Name != "redis4/lock.go" || !strings.Contains(got, "for sleepUntil(") {
+		t.Errorf("got %q of %s, want the watchdog's loop", got, f.Name)
+	}
+}
+
+func TestAt_deprecatedKind(t *testing.T) {
+	sc, err := script.Parse("old.scn", []byte("param kind=redis/textbook-plain-delete\nclient A: acquire; release\n"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	run, err := runner.Settings{Scenario: sc}.Run(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	rec := &catalog.Recording{Trace: run.Trace}
+	f, line := list(rec).At(find(t, rec, trace.KindSend, "DEL"))
+	if f.Name != "textbook/wrong/plain_delete.go" || f.CopyOf != "" || !strings.Contains(f.Lines[line-1].Text(), `"DEL"`) {
+		t.Errorf("got %s:%d, a copy of %q", f.Name, line, f.CopyOf)
+	}
+}
+
+func TestParse_scriptAboveItsFunction(t *testing.T) {
+	f := listing.Parse("impl/plain/p/lock.go", "package p\n\nconst ask = `SELECT a\n\tFROM t`\n\nfunc F() {\n\tdb.Do(ask)\n}\n")
+	if got, want := f.Statement(4), (listing.Range{First: 3, Last: 4}); got != want {
+		t.Errorf("the statement is %v, want %v", got, want)
+	}
+	if want := (listing.Fold{Range: listing.Range{First: 3, Last: 8}, Title: "func F"}); len(f.Folds) != 2 || f.Folds[1] != want {
+		t.Errorf("the folds are %v, want the header and %v", f.Folds, want)
 	}
 }
 

@@ -139,7 +139,7 @@ type Answer struct {
 type Recording struct {
 	Trace *trace.Trace
 	Texts map[i18n.Lang]Explanations
-	// Mistake is nil unless the run's lock is a textbook lock with a mistake.
+	// Mistake is nil unless the run's lock is a plain lock with a mistake.
 	Mistake *Mistake
 	// Plans holds each client's script as one line, by the client's name. It may be nil.
 	Plans map[string]string
@@ -148,8 +148,8 @@ type Recording struct {
 	Focus  Focus
 }
 
-// Mistake is the difference between a wrong lock and the right one. Outside the edits, the two
-// files differ only in their headers and in the names of their types.
+// Mistake is the difference between a wrong lock and the file that it was made from. Outside the
+// edits, the two files differ only in their opening and closing comments.
 type Mistake struct {
 	Right, Wrong string // as [Library.Source] takes them
 	Edits        []Edit // from top to bottom

@@ -1,6 +1,7 @@
 package listing
 
 import (
+	"math"
 	"slices"
 	"strings"
 
@@ -25,14 +26,14 @@ type Hunk []Row
 
 // Row is a line of a hunk.
 type Row struct {
-	Number  int  `json:"n"`
+	Number  int  `json:"n"`                 // 0 for a row that stands for omitted lines
 	Changed bool `json:"changed,omitempty"` // otherwise the line is context
 	Line    Line `json:"line"`
 }
 
 // Compare returns the lines in which two variants differ, or nil if their code does not. For a
-// wrong copy and its textbook lock these are the edits of the mistake. For other locks they are
-// the statements or scripts that run at the first difference of the runs, if one replaces the other.
+// wrong copy of a plain lock these are the lines of the mistake. For other locks they are the
+// statements or scripts that run at the first difference of the runs, if one replaces the other.
 func Compare(a, b *Listing) *Difference {
 	if a == nil || b == nil {
 		return nil
@@ -40,9 +41,9 @@ func Compare(a, b *Listing) *Difference {
 	stepA, stepB, differ := timeline.FirstDifference(a.tl, b.tl)
 	switch {
 	case a.isCopyOf(b):
-		return compareEdits(a, b, a.running(stepA), b.running(stepB))
+		return compareMistake(a, b, a.running(stepA), b.running(stepB))
 	case b.isCopyOf(a):
-		if d := compareEdits(b, a, b.running(stepB), a.running(stepA)); d != nil {
+		if d := compareMistake(b, a, b.running(stepB), a.running(stepA)); d != nil {
 			return &Difference{d.B, d.A}
 		}
 	case differ:
@@ -61,23 +62,33 @@ func (f *File) code(r Range) (code []string) {
 	return code
 }
 
-// hunk returns the lines of shown that are not empty, and marks those in changed.
-func (f *File) hunk(shown, changed Range) Hunk {
-	h, indent := Hunk{}, -1
-	for n := shown.First; n <= shown.Last; n++ {
-		if !f.has(n) {
-			continue
-		}
-		h = append(h, Row{n, changed.Has(n), slices.Clone(f.Lines[n-1])})
-		first := f.Lines[n-1][0].Text
-		if own := len(first) - len(strings.TrimLeft(first, " ")); indent < 0 || own < indent {
-			indent = own
+// rows returns the lines of a range that are not empty, all marked as changed.
+func (f *File) rows(r Range) Hunk {
+	h := Hunk{}
+	for n := r.First; n <= r.Last; n++ {
+		if f.has(n) {
+			h = append(h, Row{n, true, slices.Clone(f.Lines[n-1])})
 		}
 	}
+	return h
+}
+
+// unindented removes the indent that all rows share, in place.
+func (h Hunk) unindented() Hunk {
+	shared := math.MaxInt
+	for _, row := range h {
+		shared = min(shared, len(indentOf(row.Line)))
+	}
 	for i, row := range h {
-		if row.Line[0].Text = row.Line[0].Text[indent:]; row.Line[0].Text == "" {
+		if row.Line[0].Text = row.Line[0].Text[shared:]; row.Line[0].Text == "" {
 			h[i].Line = row.Line[1:]
 		}
 	}
 	return h
+}
+
+// indentOf returns the leading blanks of a line that is not empty.
+func indentOf(l Line) string {
+	text := l[0].Text
+	return text[:len(text)-len(strings.TrimLeft(text, " "))]
 }

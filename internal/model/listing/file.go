@@ -13,14 +13,26 @@ import (
 type File struct {
 	Path   string `json:"path"`             // as the trace names it
 	Name   string `json:"name"`             // for a heading, such as onredis/lock.go
-	CopyOf string `json:"copyOf,omitempty"` // for a wrong copy of a textbook lock, the Name of the right file
+	CopyOf string `json:"copyOf,omitempty"` // for a wrong copy of a plain lock, the Name of the finished lock
+	PartOf string `json:"partOf,omitempty"` // likewise for a correct copy that lacks the watchdog or the token
 	// Lines has blanks for tabs. A recorded run carries only some lines; the others are empty.
 	Lines      []Line  `json:"lines"`
 	Folds      []Fold  `json:"folds,omitempty"`      // from top to bottom
 	Statements []Range `json:"statements,omitempty"` // those of several lines; see [File.Statement]
 	// Near is the line to keep in view while none runs; see [Listing.At].
 	Near int `json:"-"`
+
+	sends map[int]int // from a line that sends a constant to the constant's first line
 }
+
+// plainFolder holds the plain locks, and variantFolder their earlier generations and mistakes.
+const (
+	plainFolder   = "impl/plain/"
+	variantFolder = plainFolder + "internal/"
+)
+
+// IsPlain reports whether the file is a plain lock or a variant of one.
+func (f *File) IsPlain() bool { return strings.HasPrefix(f.Path, plainFolder) }
 
 // Range is a part of a file, including both ends.
 type Range struct {
@@ -32,10 +44,11 @@ type Range struct {
 func (r Range) Has(line int) bool { return r.First <= line && line <= r.Last }
 
 // Fold is a part of a file that a view may replace by its title: a declaration with its
-// comment, or the header with the imports, which begins in line 1.
+// comment, or the header with the imports, which begins in line 1. In a plain lock, a function's
+// fold includes the script or SQL above it.
 type Fold struct {
 	Range
-	Title string `json:"title"` // such as "func (l Locker) Acquire" or "package onredis"
+	Title string `json:"title"` // such as "func (l Lock) Do" or "package onredis"
 	// Used means that the run executes a line of it, or that it contains a wrong copy's mistake.
 	Used bool `json:"used,omitempty"`
 }
@@ -79,7 +92,7 @@ func shortName(name string) string {
 	if !ours {
 		return name
 	}
-	return strings.ReplaceAll(strings.TrimPrefix(short, "textbook/"), "internal/", "")
+	return strings.ReplaceAll(strings.TrimPrefix(short, "plain/"), "internal/", "")
 }
 
 // has reports whether the file could be read and has text in a line.
@@ -104,6 +117,9 @@ func (f *File) outline(text string) {
 	line := func(p token.Pos) int { return file.PositionFor(p, false).Line }
 	between := func(from, to token.Pos) string {
 		return strings.Join(strings.Fields(text[file.Offset(from):file.Offset(to)]), " ")
+	}
+	if strings.HasPrefix(f.Path, variantFolder) {
+		f.PartOf = tree.Name.Name + "/lock.go"
 	}
 	f.Folds = []Fold{{Range: Range{1, line(tree.Name.End())}, Title: "package " + tree.Name.Name}}
 	for _, d := range tree.Decls {
@@ -132,6 +148,52 @@ func (f *File) outline(text string) {
 		}
 		return true
 	})
+	if f.IsPlain() {
+		f.linkConstants(tree, line)
+	}
+}
+
+// linkConstants makes each script or SQL constant one statement, and finds the lines that send it.
+// It joins the constant's fold to the next one if that contains such a line.
+func (f *File) linkConstants(tree *ast.File, line func(token.Pos) int) {
+	constants := map[string]int{}
+	f.sends = map[int]int{}
+	ast.Inspect(tree, func(n ast.Node) bool {
+		switch n := n.(type) {
+		case *ast.ValueSpec:
+			if holdsScript(n) {
+				constants[n.Names[0].Name] = line(n.Pos())
+				f.Statements = append(f.Statements, Range{line(n.Pos()), line(n.End())})
+				return false
+			}
+		case *ast.Ident:
+			if constant, ok := constants[n.Name]; ok {
+				s := f.Statement(line(n.Pos()))
+				for sender := s.First; sender <= s.Last; sender++ {
+					f.sends[sender] = constant
+				}
+				f.joinFolds(constant, s.First)
+			}
+		}
+		return true
+	})
+}
+
+func holdsScript(s *ast.ValueSpec) bool {
+	if len(s.Values) != 1 {
+		return false
+	}
+	literal, ok := s.Values[0].(*ast.BasicLit)
+	return ok && embedded.MatchString(literal.Value)
+}
+
+// joinFolds extends the fold of a lower line over that of an upper line, if they are neighbours.
+func (f *File) joinFolds(upper, lower int) {
+	i := slices.IndexFunc(f.Folds, func(fold Fold) bool { return fold.Has(lower) })
+	if i > 0 && f.Folds[i-1].Has(upper) {
+		f.Folds[i].First = f.Folds[i-1].First
+		f.Folds = slices.Delete(f.Folds, i-1, i)
+	}
 }
 
 func firstName(d *ast.GenDecl) string {

@@ -20,7 +20,8 @@ type Listing struct {
 	near     map[trace.Source]*File // a copy of its file for each line that runs
 	first    trace.Source           // the first line that runs
 	subjects map[int]*File          // by step; see [Listing.findSubjects]
-	changed  *File                  // a wrong copy, near its first changed line; otherwise nil
+	lock     *File                  // the first plain lock that runs, or nil
+	changed  *File                  // a wrong copy, near its mistake; otherwise nil
 }
 
 // New reads the files that a run executes. It leaves out those for which source fails.
@@ -29,25 +30,21 @@ func New(rec *catalog.Recording, tl *timeline.Timeline, source func(file string)
 	seen := map[trace.Source]bool{}
 	var lines []trace.Source
 	for step := 1; step <= tl.Len(); step++ {
-		at := tl.Trace.Event(step).Source
-		if at.File == "" || seen[at] {
+		e := tl.Trace.Event(step)
+		if e.Source.File == "" {
 			continue
 		}
-		seen[at] = true
-		if f := l.read(at.File, source); f.has(at.Line) {
+		f := l.read(e.Source.File, source)
+		if at := l.sourceOf(e); !seen[at] && f.has(at.Line) {
+			seen[at] = true
 			f.use(at.Line)
 			lines = append(lines, at)
 		}
-	}
-	if m := l.mistake; m != nil && l.files[m.Wrong] != nil {
-		l.files[m.Wrong].CopyOf = shortName(m.Right)
-		for _, e := range m.Edits {
-			if e.Wrong.Count > 0 {
-				l.files[m.Wrong].use(e.Wrong.First)
-			}
+		if l.lock == nil && f != nil && f.IsPlain() {
+			l.lock = f
 		}
-		l.changed = l.files[m.Wrong].nearFirst(m.Edits)
 	}
+	l.markMistake(lines)
 	for _, at := range lines {
 		l.first = cmp.Or(l.first, at)
 		f := *l.files[at.File]
@@ -70,9 +67,18 @@ func (l *Listing) read(path string, source func(string) (string, error)) *File {
 	return f
 }
 
+// sourceOf returns the line of an event. A server executes the constant that the line sends, if any.
+func (l *Listing) sourceOf(e *trace.Event) trace.Source {
+	at := e.Source
+	if f := l.files[at.File]; f != nil && e.Kind == trace.KindExec {
+		at.Line = cmp.Or(f.sends[at.Line], at.Line)
+	}
+	return at
+}
+
 // At returns the file to show at a step, and its running line, or 0 if none runs in this step.
 // A line runs when its request is sent, executed or answered, and in the return that follows the
-// answer. A script in a file of its own is shown from its execution to that return. While no line
+// answer. A script, or a constant with SQL, is shown from its execution to that return. While no line
 // runs, a wrong copy rests on its changed lines, and any other lock on the line that ran last.
 // A step that is about a write, the watchdog or the order of lock and commit rests on that code instead.
 //
@@ -108,11 +114,12 @@ func (l *Listing) running(step int) trace.Source {
 	}
 	switch e := l.tl.Trace.Event(step); e.Kind {
 	case trace.KindSend, trace.KindExec:
-		return e.Source
+		return l.sourceOf(e)
 	case trace.KindReceive:
 		if left := int(l.tl.Leg(step).Left); left > 0 {
-			if executed := l.tl.Trace.Event(left); executed.Kind == trace.KindExec && l.near[executed.Source] != nil {
-				return executed.Source // a script explains its reply better than the line that sent it
+			executed := l.tl.Trace.Event(left)
+			if at := l.sourceOf(executed); executed.Kind == trace.KindExec && l.near[at] != nil {
+				return at // a script explains its reply better than the line that sent it
 			}
 		}
 		return e.Source

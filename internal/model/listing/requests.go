@@ -27,11 +27,9 @@ func compareRequests(a, b *Listing, stepA, stepB int) *Difference {
 	if slices.Equal(codeA, codeB) || max(len(codeA), len(codeB)) > longestExcerpt {
 		return nil
 	}
-	copies := a.mistake != nil && b.mistake != nil && a.mistake.Right == b.mistake.Right
 	switch {
 	case a.inOneFunction(ra.Source, rb.Source): // a parameter chooses the branch
 		return nil
-	case copies:
 	case !a.sharesLine(b): // separate locks first differ in some detail
 		return nil
 	case a.repeatedIn(b, ra.Source) || b.repeatedIn(a, rb.Source): // a request is added or moved
@@ -40,10 +38,11 @@ func compareRequests(a, b *Listing, stepA, stepB int) *Difference {
 	return &Difference{ra.side(), rb.side()}
 }
 
-func (r *request) side() Excerpt { return Excerpt{r.file.Name, []Hunk{r.file.hunk(r.lines, r.lines)}} }
+func (r *request) side() Excerpt {
+	return Excerpt{r.file.Name, []Hunk{r.file.rows(r.lines).unindented()}}
+}
 
-// request returns the request that a step sends, or nil. In a wrong copy, its lines extend to
-// the edit around them.
+// request returns the request that a step sends, or nil.
 func (l *Listing) request(step int) *request {
 	if step < 1 || step > l.tl.Len() || l.tl.Trace.Event(step).Kind != trace.KindSend {
 		return nil
@@ -57,13 +56,6 @@ func (l *Listing) request(step int) *request {
 		return nil
 	}
 	r.lines = r.file.Statement(at.Line)
-	if l.mistake != nil && l.mistake.Wrong == at.File {
-		for _, e := range l.mistake.Edits {
-			if edit := rangeOf(e.Wrong); r.file.touches(edit, at) {
-				r.lines = Range{min(r.lines.First, edit.First), max(r.lines.Last, edit.Last)}
-			}
-		}
-	}
 	return r
 }
 

@@ -32,7 +32,8 @@ var nestings = map[string]subject{
 	"early-snapshot": {"impl/likes/antipattern/antipattern.go", "s.Total("},
 }
 
-var watchdog = subject{"impl/textbook/onredis/lock.go", "h.Clock.Sleep(ctx, due"}
+// watchdogLoop is the line in which a plain lock's watchdog waits.
+const watchdogLoop = "for sleepUntil("
 
 // findSubjects chooses the code for the steps whose point lies elsewhere than in their request.
 func (l *Listing) findSubjects(rec *catalog.Recording, source func(string) (string, error)) {
@@ -50,8 +51,8 @@ func (l *Listing) findSubjects(rec *catalog.Recording, source func(string) (stri
 			s = nestings[cmp.Or(rec.Params["order"], "outside")]
 		case e.Write != nil && e.Source.File == "":
 			s = guards[cmp.Or(rec.Params["resource"], "plain")]
-		case l.files[watchdog.file] != nil && slices.ContainsFunc(l.tl.MarksOn(step), namesWatchdog):
-			s = watchdog
+		case l.lock != nil && slices.ContainsFunc(l.tl.MarksOn(step), namesWatchdog):
+			s = subject{l.lock.Path, watchdogLoop}
 		}
 		if _, known := found[s]; !known {
 			found[s] = l.read(s.file, source).nearText(s.text)

@@ -2,7 +2,6 @@ package page
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/listing"
@@ -14,6 +13,7 @@ import (
 type sourceFile struct {
 	Name   string                 `json:"name"`
 	CopyOf string                 `json:"copyOf,omitempty"`
+	PartOf string                 `json:"partOf,omitempty"`
 	Parts  map[int][]listing.Line `json:"parts"` // by the number of the first line
 }
 
@@ -83,19 +83,18 @@ func (d *runningCode) addFile(path string, f *listing.File, earlier []*variantDa
 		}
 	}
 	if len(parts) > 0 {
-		d.Files[path] = sourceFile{scene.Plain(f.Name).En, f.CopyOf, parts}
+		d.Files[path] = sourceFile{scene.Plain(f.Name).En, f.CopyOf, f.PartOf, parts}
 	}
 }
 
-// partsOf returns the paragraphs of a file without its imports. A textbook lock is meant to be
+// partsOf returns the paragraphs of a file without its imports. A plain lock is meant to be
 // read whole; of other files, only the declarations that run are kept.
 func partsOf(f *listing.File) map[int][]listing.Line {
-	whole := strings.HasPrefix(f.Path, "impl/textbook/")
 	parts, first := map[int][]listing.Line{}, 1
 	for i, line := range f.Lines {
 		fold := slices.IndexFunc(f.Folds, func(fold listing.Fold) bool { return fold.Has(i + 1) })
 		unused := fold >= 0 && !f.Folds[fold].Used
-		if len(line) == 0 || unused && (fold == 0 || !whole) {
+		if len(line) == 0 || unused && (fold == 0 || !f.IsPlain()) {
 			first = i + 2
 			continue
 		}

@@ -34,7 +34,7 @@ func checkSize(t *testing.T, lines []cells.Line, width, height int) {
 
 // sample returns a file whose functions take and free are used.
 func sample() *listing.File {
-	f := listing.Parse("impl/textbook/wrong/x.go", strings.ReplaceAll(`package p
+	f := listing.Parse("impl/wrong/x.go", strings.ReplaceAll(`package p
 
 import "db"
 
@@ -94,7 +94,7 @@ func TestFile_movesOnlyIfItMust(t *testing.T) {
 
 func TestFile_showsTheRunningStatementWhole(t *testing.T) {
 	squeeze := strings.NewReplacer(" ", "", "\n", "", "│", "").Replace
-	for _, name := range []string{"impl/textbook/intable/lock.go", "impl/redislock/internal/lua/renew.lua"} {
+	for _, name := range []string{"impl/plain/intable/lock.go", "impl/redislock/internal/lua/renew.lua"} {
 		code, err := impl.Source(name)
 		if err != nil {
 			t.Fatal(err)
@@ -172,7 +172,7 @@ func TestPair(t *testing.T) {
 
 // BenchmarkFile should take well under 1 ms.
 func BenchmarkFile(b *testing.B) {
-	code, _ := impl.Source("impl/textbook/onzookeeper/lock.go")
+	code, _ := impl.Source("impl/plain/onzookeeper/lock.go")
 	f := listing.Parse("lock.go", code)
 	for b.Loop() {
 		File(colored, i18n.English, f, 115, 80, 46)

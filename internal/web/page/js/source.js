@@ -64,7 +64,8 @@ export function showSource() {
   if (!file || !source) return;
   if (file !== listedFile) listFile(file);
   listedFile = file;
-  fill(byId("file"), el("b", file.name), file.copyOf && ` · ${say(words.copyOf, file.copyOf)}`);
+  const note = file.copyOf ? say(words.copyOf, file.copyOf) : file.partOf && say(words.partOf, file.partOf);
+  fill(byId("file"), el("b", file.name), note && ` · ${note}`);
   const [from, to] = source.running ?? [0, -1];
   for (const row of /** @type {Iterable<HTMLElement>} */ (byId("lines").children)) {
     const number = Number(row.dataset.line);

@@ -36,7 +36,7 @@ type Headline = { ask: Words; sides: Side[]; sign?: string; tone?: string };
 type FirstSign = { kind: string; step: number; lane: number; sentence: Words };
 /** Each token begins with the letter of its class. */
 type Line = string[];
-type SourceFile = { name: string; copyOf?: string; parts: Record<number, Line[]> };
+type SourceFile = { name: string; copyOf?: string; partOf?: string; parts: Record<number, Line[]> };
 type CodeSide = { name: string; hunks: { n: number; changed?: boolean; line: Line }[][] };
 type Stop = { step: number; marks?: string[]; aside?: boolean; text: Markup };
 type Question = { step: number; answerStep: number; text: Words; choices: Words[]; answer: number; aside?: boolean };

@@ -70,6 +70,7 @@ export const words = {
   ghost: ["with {0}", "{0} 时"],
   difference: ["first difference · {0}", "第一处不同 · {0}"],
   copyOf: ["{0} with a mistake", "{0} 的错误版本"],
+  partOf: ["a reduced copy of {0}", "{0} 的删减版本"],
   inStore: ["in {0}", "{0} 的内容"],
   inBoth: ["in {0} and in the resource", "{0} 和资源的内容"],
   empty: ["nothing stored", "没有数据"],
