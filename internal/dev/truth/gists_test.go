@@ -80,7 +80,7 @@ var questions = []wording{
 	quoting(`awaits replicas`, `^WAIT`),
 	quoting(`listens`, `^(P?SUBSCRIBE|B[LR]POP)`),
 	quoting(`asks to be woken`, `^wait\.lua`),
-	quoting(`wait for index > (\d+)`, ` after <1>,`),
+	quoting(`wait for index > (\d+)`, ` after <1>(,| →)`),
 	quoting(`watch from rev (\d+)`, `^WATCH \S+ from <1> →`),
 	quoting(`watch from now`, `^WATCH \S+ →`),
 	quoting(`sets a watch`, ` watch →|^WATCH`),

@@ -47,9 +47,24 @@ func signsOf(run *scene.Run) []layout.Sign {
 // lies describes all that some signs say against the evidence.
 func (v *evidence) lies(signs []layout.Sign) (found []string) {
 	for _, s := range signs {
-		found = append(found, claim{s, v, v.eventOf(s.Step)}.lies()...)
+		found = append(found, claim{s, v, v.subjectOf(s)}.lies()...)
 	}
 	return append(found, v.missingRings(signs)...)
+}
+
+// subjectOf returns the event that a sign speaks of. A refusal that stands where its client
+// closes the session speaks of that client's next event, the end of the action.
+func (v *evidence) subjectOf(s layout.Sign) *trace.Event {
+	e := v.eventOf(s.Step)
+	if s.Style != layout.StyleRefused || e.Fact.ID() != "closes-session" {
+		return e
+	}
+	for _, next := range v.events[e.Step+1:] {
+		if next.Actor == e.Actor {
+			return next
+		}
+	}
+	return e
 }
 
 func describe(e *trace.Event) string {

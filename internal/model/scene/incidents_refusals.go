@@ -19,7 +19,7 @@ func refusalIncidents(x *index, past *history) (list []Incident) {
 	causes := map[int]*trace.Event{} // by the event that ends an action: the refusal that has led to it
 	for step, e := range x.events {
 		if labels, fails := failure(past, e); fails {
-			list = append(list, refusal(x, step, causes[e.Step], labels))
+			list = append(list, refusal(x, beforeClosing(x, step), causes[e.Step], labels))
 			continue
 		}
 		if in, ok := failedAction(x, step); ok {
@@ -36,6 +36,22 @@ func refusalIncidents(x *index, past *history) (list []Incident) {
 		}
 	}
 	return list
+}
+
+// beforeClosing returns the step at which a failed action begins to close its session, or else
+// the step that ends the action. By then the client has given up, and others may be acting on that.
+func beforeClosing(x *index, end int) int {
+	for step := end - 1; step > 0; step-- {
+		e := x.events[step]
+		if e.Actor != x.events[end].Actor {
+			continue
+		}
+		if e.Fact.ID() == "closes-session" {
+			return step
+		}
+		break
+	}
+	return end
 }
 
 // refusal returns the incident of a failure that a client learns of at a step; reply may be nil.

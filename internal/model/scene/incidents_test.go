@@ -81,7 +81,7 @@ func TestIncidents(t *testing.T) {
 		{"etcd/02", "deadline", "A", scene.IncidentTurn, "12000 own deadline: stops"},
 		{"etcd/02", "ignored", "A", scene.IncidentTurn, ""},
 		{"consul/05", "gives-up", "A", scene.IncidentFailure, "3000 unlock: nothing sent"},
-		{"zookeeper/07", "no-second-look", "B", scene.IncidentDenied, "15→zookeeper sets a watch → no such node"},
+		{"zookeeper/07", "no-second-look", "B", scene.IncidentDenied, "17→zookeeper sets a watch → no such node"},
 		{"database/02", "two-steps", "J", scene.IncidentRequest, "150001→sqlite idle rows? → 1 row"},
 		{"redis/17", "upgrade-waits", "B", scene.IncidentBlocked, "25→A asks to write: waits for A"},
 		{"redis/08", "set-nx-px", "A", scene.IncidentBlocked, "104→A asks again: waits for itself"},
@@ -165,6 +165,36 @@ client B: at 1s try
 fault pause B at 1004ms for 7s`))
 	if got := d.incidents("B", scene.IncidentRefusal); !strings.HasSuffix(got, " error") {
 		t.Errorf("got %q, want an error and no refusal", got)
+	}
+}
+
+func TestIncidents_sessionPerCall(t *testing.T) {
+	d := sceneOf(t, traceOf(t, `store zookeeper
+param kind=zookeeper/plain
+client A: acquire; work 1s; release
+client B: at 100ms try; acquire timeout=100ms`))
+	for _, client := range []string{"A", "B"} {
+		if got := d.incidents(client, scene.IncidentTurn); got != "" {
+			t.Errorf("%s has the turns %q, want none", client, got)
+		}
+	}
+	d = describer{playWith(t, "zookeeper/01", "close", "")}
+	if got := d.incidents("A", scene.IncidentTurn); !strings.HasSuffix(got, "closes its session") {
+		t.Errorf("got %q, want the session that A closes on purpose", got)
+	}
+}
+
+func TestIncidents_givesUpBeforeClosing(t *testing.T) {
+	d := describer{playWith(t, "zookeeper/04", "predecessor-gone", "")}
+	if got, want := d.incidents("B", scene.IncidentRefusal), "216 gives up"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestLasts_threeRoundTrips(t *testing.T) {
+	r := playWith(t, "zookeeper/05", "crash", "")
+	if a := r.Lanes[0].Status; a[0].Value != scene.StatusWaits || r.Lasts(a, 0) {
+		t.Errorf("A has the statuses %v, want a first wait that does not last", a)
 	}
 }
 

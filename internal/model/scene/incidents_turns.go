@@ -15,7 +15,7 @@ func turnIncidents(x *index, lanes []Lane) (list []Incident) {
 		if !own {
 			continue
 		}
-		labels := turnLabels(e)
+		labels := turnLabels(x, e)
 		if stopsInTime(x, &lanes[lane], step) {
 			labels = []i18n.Text{i18n.New("own deadline: stops", "自己的期限到了：停手"), i18n.New("own deadline", "自己的期限")}
 		}
@@ -26,7 +26,7 @@ func turnIncidents(x *index, lanes []Lane) (list []Incident) {
 	return list
 }
 
-func turnLabels(e *trace.Event) []i18n.Text {
+func turnLabels(x *index, e *trace.Event) []i18n.Text {
 	if e.Kind == trace.KindReturn && e.Outcome == "failed" && e.Act().Verb != "do" { // its work has said so
 		return []i18n.Text{i18n.New("work fails", "工作失败")}
 	}
@@ -34,6 +34,9 @@ func turnLabels(e *trace.Event) []i18n.Text {
 	case "save", "save-index":
 		return []i18n.Text{i18n.New("snapshot", "快照")}
 	case "closes-session":
+		if verb := x.tl.Action(e.Step, e.Actor).Verb; verb == "acquire" || verb == "try" || verb == "release" {
+			return nil // routine for a lock with a session per call
+		}
 		return []i18n.Text{i18n.New("closes its session", "关闭会话"), i18n.New("closes", "关闭")}
 	case "reconnected":
 		return []i18n.Text{i18n.New("back, same session", "重连，会话不变"), i18n.New("back", "重连")}

@@ -210,7 +210,7 @@ func (r *Run) Succeeds(step int) bool {
 	return slices.ContainsFunc(r.Incidents, func(in Incident) bool { return in.Step == step && in.Tone == ToneGood })
 }
 
-// Lasts reports whether the ith status of a lane is more than the noise of a few round trips. In a
+// Lasts reports whether the ith status of a lane is more than the noise of three round trips. In a
 // story of milliseconds, more than one will do.
 func (r *Run) Lasts(status Track[Status], i int) bool {
 	if i+1 >= len(status) {
@@ -218,7 +218,7 @@ func (r *Run) Lasts(status Track[Status], i int) bool {
 	}
 	ms := r.Steps[status[i+1].Step].At - r.Steps[status[i].Step].At
 	brief := len(r.Stops) > 0 && r.Steps[r.Stops[len(r.Stops)-1].Step].At < 200
-	return ms > 5 || ms > 2 && brief
+	return ms > 6 || ms > 2 && brief
 }
 
 // CrowdLane returns the crowd's lane, or [None].

@@ -53,7 +53,7 @@ func TestGauges(t *testing.T) {
 		{"consul/02", "crash", "", "consul 3–5001 A's session; consul 5001–35001; consul 50013–50115"},
 		{"consul/02", "release", "", ""},
 		{"zookeeper/01", "crash", "", "zookeeper 1–4001 A's session; zookeeper 4001–18000; zookeeper 18002–18104; zookeeper 18106–18208"},
-		{"database/04", "host-lost", "", "postgres 3–1005 idle timeout: 3 s; postgres 1005–4005; postgres 4005–5007"},
+		{"database/04", "host-lost", "", "postgres 5–1007 idle timeout: 3 s; postgres 1007–4007; postgres 4007–5009; postgres 5009–5011"},
 		{"database/04", "host-lost-for-ever", "", "postgres 1500– A's session stays open"},
 		{"zookeeper/02", "herd", "crash H at 1s", "zookeeper 1– H's session"},
 	}, func(d describer) (all []string) {
