@@ -137,7 +137,7 @@ func TestOps_decisiveSteps(t *testing.T) {
 		"etcd/07":      {"A TXN release lock refused learned reply", "A REVOKE housekeeping close session nothing learned reply"},
 		"etcd/10":      {"A lock until 15.003s", "A lock lapsed", "A lock taken-over"},
 		"consul/02":    {"B RENEW renew session done learned reply", "A session until 35.001s", "A lock-delay until 50.001s"},
-		"database/04":  {"A session until 4.005s", "A session expired", "A lock disconnected", "B waits for row"},
+		"database/04":  {"A session until 4.007s", "A session expired", "A lock disconnected", "B waits for row"},
 		"zookeeper/01": {"A session expired", "A entry closed"},
 		"database/05":  {"Q waits for pool"},
 	} {

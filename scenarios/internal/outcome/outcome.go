@@ -48,7 +48,7 @@ func Read(sc *script.Scenario, variant string, lines []string) []Fact {
 	}
 	for _, lock := range sc.LocksOf(members) {
 		owner := keys.owner(lock)
-		if params["kind"] == "rowlock" { // no key names the owner
+		if kind := params["kind"]; kind == "rowlock" || kind == "rowlock/plain" { // no key names the owner
 			owner = steps.holders[lock]
 		}
 		if steps.isClient(owner) {

@@ -4,18 +4,18 @@ scenario: |
   store zookeeper
   lock lock:order:1
   check mutual-exclusion no-herd
-  param kind=zookeeper/textbook-herd waiters={dial} ttl=30s
+  param kind=zookeeper/plain/herd waiters={dial} ttl=30s
   until 2s
   variant meet
   variant move
   variant one-node kind=zookeeper/one-node
-  variant rematch kind=zookeeper/textbook
+  variant rematch kind=zookeeper/plain
   client H: acquire; work 1s; release
   client W[$waiters] every 1ms: at 100ms acquire; work 100ms; release
 dial:
   label: ["waiters:", 等待者人数：]
   values: 1 2 3 4 5 6 7 8
-axis: [100ms 6, 115ms 10, 1s 42, 1010ms 55, 1100ms 68, 2s 100]
+axis: [100ms 6, 115ms 10, 1s 42, 1012ms 55, 1100ms 68, 2s 100]
 rule: no-herd
 count: wakeups from 1s to 1100ms
 counted: [woken, 被唤醒]
@@ -28,17 +28,17 @@ sheets:
     title: [A lock on ZooKeeper, ZooKeeper 上的锁]
     blocks:
       - caption: ["Join the queue, with a numbered node that ends with our session", 排队：创建一个带序号、随会话消失的节点]
-        of: impl/textbook/wrong/herd.go
-        text: h.Conn.Create(ctx, h.queue+"/"+h.prefix, zkconn.EphemeralSequential)
+        of: impl/plain/internal/herd/lock.go
+        text: node, err := conn.Create(l.Key+"/lock-", nil, flags, acl)
       - caption: ["List the queue. At position 0, we have the lock", 列出队列。排在第 0 位，就拿到了锁]
-        of: impl/textbook/wrong/herd.go
+        of: impl/plain/internal/herd/lock.go
         text: |
-          nodes, err := h.Conn.Children(ctx, h.queue) …
-          i := slices.Index(nodes, path.Base(h.node.Path)) …
-          case i == 0: return nil
-      - caption: ["Otherwise watch the holder's node, sleep, and list again", 否则监听持有者的节点，休眠，醒来再列一次]
-        of: impl/textbook/wrong/herd.go
-        text: h.awaitDeletion(ctx, h.queue+"/"+nodes[0])
+          queue, _, err := ours.conn.Children(l.Key) …
+          place := slices.Index(queue, path.Base(ours.node)) …
+          case 0: return "", nil
+      - caption: ["Otherwise this is the node to watch, the holder's. Sleep, and list again", 否则要监听的是它，即持有者的节点。休眠，醒来再列一次]
+        of: impl/plain/internal/herd/lock.go
+        text: return l.Key + "/" + queue[0], nil
     say:
       - ZooKeeper answers only once most of its servers have a change, so a failover does not lose this queue. It numbers its changes, which gives tokens that never repeat. Your attack needs only more waiters.
       - 改动写到过半的服务器上，ZooKeeper 才答复，所以故障转移不会丢掉这个队列。它还给每次改动编号，可以当作永不重复的令牌。这次攻击只需要多来几个等待者。
@@ -46,8 +46,8 @@ sheets:
 results:
   - if: breaks
     say:
-      - "{dial} waiters wake, and send {requests from 1005ms to 1100ms} requests, although only one can have the lock. It stays safe, but that is wasted load."
-      - "{dial} 个等待者全醒了，发出 {requests from 1005ms to 1100ms} 个请求，可锁只有一把。锁仍然安全，只是白白增加了负载。"
+      - "{dial} waiters wake, and send {requests from 1007ms to 1100ms} requests, although only one can have the lock. It stays safe, but that is wasted load."
+      - "{dial} 个等待者全醒了，发出 {requests from 1007ms to 1100ms} 个请求，可锁只有一把。锁仍然安全，只是白白增加了负载。"
     claims: wakeups from 1s to 1100ms = {dial}
   - say:
       - H's release wakes only W1, which gets the lock. Nothing is wasted.
@@ -58,7 +58,7 @@ rounds:
   meet:
     label: [one waiter, 一个等待者]
     shown: "1"
-    axis: [5ms 14, 100ms 22, 110ms 40, 1s 55, 1010ms 75, 1120ms 95, 2s 100]
+    axis: [5ms 14, 100ms 22, 110ms 40, 1s 55, 1012ms 75, 1120ms 95, 2s 100]
     stops:
       - at: start
         say:
@@ -116,7 +116,7 @@ rounds:
         say:
           - W1 has the lock, after one wake-up and one request. Nobody else has stirred.
           - 一次唤醒、一个请求，W1 就拿到了锁。其他人都没被惊动。
-        claims: owner at {now} = W1; wakeups from 1s to 1100ms = 1; requests from 1005ms to 1100ms = 1
+        claims: owner at {now} = W1; wakeups from 1s to 1100ms = 1; requests from 1007ms to 1100ms = 1
 
 patches:
   - label: ["no queue: all try to create the same node", 不排队：大家抢着创建同一个节点]
@@ -130,8 +130,8 @@ patches:
   - label: ["watch the node just ahead of our own", 监听排在自己前面的那个节点]
     rounds: [rematch]
     code:
-      - {sign: "-", of: impl/textbook/wrong/herd.go, text: 'h.awaitDeletion(ctx, h.queue+"/"+nodes[0])'}
-      - {sign: "+", of: impl/textbook/onzookeeper/lock.go, text: 'h.awaitDeletion(ctx, h.queue+"/"+nodes[i-1])'}
+      - {sign: "-", of: impl/plain/internal/herd/lock.go, text: 'return l.Key + "/" + queue[0], nil'}
+      - {sign: "+", of: impl/plain/onzookeeper/lock.go, text: 'return l.Key + "/" + queue[place-1], nil'}
     verdict:
       - A waiter's turn cannot come before the one ahead of it has left. So that node, its **predecessor**, is the only one worth watching.
       - 排在前面的那个不走，就轮不到自己。所以只有这个节点，也就是**前驱**，才值得监听。

@@ -5,7 +5,7 @@ scenario: |
   lock lock:report
   resource report=0
   check mutual-exclusion no-stale-write
-  param kind=zookeeper/textbook ttl=12s
+  param kind=zookeeper/plain ttl=12s
   until 38s
   variant meet
   variant move
@@ -28,14 +28,14 @@ sheets:
     title: [How A knows that it has the lock, A 怎么知道自己持有锁]
     blocks:
       - caption: [Its token is the number of the change that created its node, 令牌就是创建节点的那次改动的编号]
-        of: impl/textbook/onzookeeper/lock.go
-        text: "Token: lock.Token(h.node.Czxid)"
+        of: impl/plain/onzookeeper/lock.go
+        text: err = work(held, stat.Czxid)
       - caption: ["Without an answer for one session timeout, it gives the lock up", 一个会话超时内没有应答，就认定锁已丢失]
-        of: impl/textbook/onzookeeper/lock.go
-        text: deadline := h.Clock.Now().Add(h.Conn.Session().Timeout)
-      - caption: [It also listens for the end of its session, 它还会监听会话的结束]
-        of: impl/textbook/onzookeeper/lock.go
-        text: l.Conn.OnSessionEnd(func(int64) { h.End(lock.ErrSessionExpired) })
+        of: impl/plain/onzookeeper/lock.go
+        text: expiry := time.AfterFunc(time.Until(ours.sent.Add(l.TTL)), lost)
+      - caption: [A watchdog also checks that its node is still there, 看门狗还会定期检查节点是否还在]
+        of: impl/plain/onzookeeper/lock.go
+        text: go l.watchdog(held, ours, func() { stop(ErrLost) })
     say:
       - This lock is careful. But all these lines run in A's process, and so do its heartbeats.
       - 这把锁已经很小心了。可这些代码都在 A 的进程里运行，心跳也是。
