@@ -1,0 +1,66 @@
+package plain_test
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"io"
+	"net"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+
+	"github.com/lockstep-sim/lockstep/impl/embedded/redisd"
+	"github.com/lockstep-sim/lockstep/impl/plain/onredis"
+)
+
+func TestDo_lostRenewalReplyOnRedis(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		server := redisd.InMemory()
+		defer server.Close()
+		options := server.Options()
+		options.ReadTimeout = -1 // only the lock's own time limit can end the wait
+		dial, dropped := options.Dialer, new(atomic.Bool)
+		options.Dialer = func(ctx context.Context, network, addr string) (net.Conn, error) {
+			conn, err := dial(ctx, network, addr)
+			return &droppingConn{Conn: conn, dropped: dropped}, err
+		}
+		client := redis.NewClient(options)
+		defer client.Close()
+
+		lock := onredis.Lock{Redis: client, Key: "job", TTL: ttl, Poll: ttl}
+		err := lock.Do(t.Context(), func(context.Context, int64) error {
+			time.Sleep(3 * ttl)
+			return nil
+		})
+		wantError(t, "Do", err, nil)
+		if !dropped.Load() {
+			t.Error("the lock has sent no renewal")
+		}
+	})
+}
+
+// droppingConn goes silent after the first renewal of any connection has reached the server.
+type droppingConn struct {
+	net.Conn
+	dropped *atomic.Bool
+	silent  bool
+}
+
+func (c *droppingConn) Write(p []byte) (int, error) {
+	if bytes.Contains(p, []byte("renew.lua")) && !c.dropped.Swap(true) {
+		c.silent = true
+	}
+	return c.Conn.Write(p)
+}
+
+func (c *droppingConn) Read(p []byte) (int, error) {
+	if c.silent {
+		_, err := io.Copy(io.Discard, c.Conn) // until the deadline
+		return 0, cmp.Or(err, io.EOF)
+	}
+	return c.Conn.Read(p)
+}
