@@ -130,7 +130,7 @@ func command(e *trace.Event) string {
 
 // refusals matches "COMMAND reply" where a store denies a request.
 var refusals = regexp.MustCompile(`^(` + strings.Join([]string{
-	`SET \(nil\)`, `SETNX 0`, `(\w*acquire|rw_write) (\(nil\)|\[0 |\[-)`, `ACQUIRE false`, `CREATE node exists`,
+	`SET \(nil\)`, `SETNX 0`, `(\w*acquire|rw_write) (\(nil\)|0$|\[0 |\[-)`, `ACQUIRE false`, `CREATE node exists`,
 	`TXN refused`, `(INSERT|UPDATE) (0 rows|no row|error: UNIQUE)`,
 	`SELECT ('held'|false|0$|error: .*could not (obtain|be acquired))`,
 }, "|") + `)`)

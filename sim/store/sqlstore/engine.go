@@ -76,7 +76,10 @@ func (a Answer) String() string {
 func (a Answer) row(values []driver.Value) string {
 	parts := make([]string, len(values))
 	for i, v := range values {
-		parts[i] = strings.TrimPrefix(abridge(a.Columns[i])+" "+literal(v), " ") // a computed column has no name
+		parts[i] = literal(v)
+		if name := abridge(a.Columns[i]); name != "" && name != parts[i] { // a computed column has none
+			parts[i] = name + " " + parts[i]
+		}
 	}
 	return strings.Join(parts, ", ")
 }
