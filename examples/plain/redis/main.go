@@ -26,7 +26,7 @@ func run(address string) error {
 		address = server.Addr()
 	}
 	logging.Disable() // the client would repeat its errors
-	client := redis.NewClient(&redis.Options{Addr: address, ContextTimeoutEnabled: true})
+	client := redis.NewClient(&redis.Options{Addr: address, ContextTimeoutEnabled: true, MaxRetries: -1})
 	defer client.Close()
 
 	lock := onredis.Lock{

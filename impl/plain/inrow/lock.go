@@ -38,7 +38,7 @@ const insertSQL = `INSERT INTO lockstep_rows (name) VALUES ($1)
 	ON CONFLICT (name) DO NOTHING`
 
 // Do takes the lock, calls work, and releases the lock. It returns the
-// first error, so nil means that work had the lock from start to end.
+// first error, such as ErrHeld, ErrLost, or the one from work.
 func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if l.Key == "" {
 		return errors.New("the lock needs a Key")
@@ -148,6 +148,7 @@ func sleepUntil(ctx context.Context, t time.Time) bool {
 //   - Every holder and waiter occupies a connection. Wait does not bound
 //     the wait for one (database/05), and behind other waiters PostgreSQL
 //     can take a multiple of Wait to give up (database/08).
+//   - Begin and Rollback have no time limit, so Do can hang on a silent
+//     connection (database/04).
 //   - The row must be this lock's alone, and nobody may delete it
-//     (database/12).
-//   - A holder that asks again waits for itself (database/06).
+//     (database/12). A holder that asks again waits for itself (redis/08).

@@ -1,6 +1,6 @@
-// Package intable is a lock in a table of PostgreSQL: a row with an owner
-// and an expiry. Anybody can take the row over once it has expired by the
-// database's clock, so its holder keeps renewing it.
+// Package intable is a lock in a table of PostgreSQL 14 or later: a row
+// with an owner and an expiry. Anybody can take the row over once it has
+// expired by the database's clock, so its holder keeps renewing it.
 //
 //	CREATE TABLE locks (name text PRIMARY KEY, owner text,
 //		token bigint, expires_ms bigint);
@@ -48,7 +48,7 @@ type lease struct {
 }
 
 // Do takes the lock, calls work, and releases the lock. It returns the
-// first error, so nil means that work had the lock from start to end.
+// first error, such as ErrHeld, ErrLost, or the one from work.
 func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if l.Key == "" || l.TTL <= 0 || l.Poll <= 0 {
 		return errors.New("the lock needs a Key, a TTL and a Poll")

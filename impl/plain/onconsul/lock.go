@@ -41,7 +41,7 @@ type session struct {
 }
 
 // Do takes the lock, calls work, and releases the lock. It returns the
-// first error, so nil means that work had the lock from start to end.
+// first error, such as ErrHeld, ErrLost, or the one from work.
 func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if l.Key == "" || l.TTL <= 0 {
 		return errors.New("the lock needs a Key and a TTL")
@@ -188,11 +188,11 @@ func sleepUntil(ctx context.Context, t time.Time) bool {
 //
 //   - A paused holder can outlive its session and the lock-delay. Only a
 //     storage that checks the token stops its late write (consul/04).
-//   - A dead holder blocks for up to three TTLs: Consul lets a session live
+//   - A dead holder can block for three TTLs: Consul lets a session live
 //     twice its TTL, and then comes the lock-delay (consul/02). It refuses
 //     a TTL below 10 s, and cuts a lock-delay to 60 s.
 //   - Key must be this lock's alone: Acquire erases its value. If somebody
 //     deletes it, the holder finds out only at its release (consul/05).
-//   - An error ends the call (consul/03). A release wakes all waiters, in
-//     no order (choose/03).
+//   - An error ends the call, and can close the key for the lock-delay
+//     (consul/03). A release wakes all waiters, in no order (choose/03).
 //   - A holder that asks again waits for itself (redis/08).

@@ -44,7 +44,7 @@ type lease struct {
 }
 
 // Do takes the lock, calls work, and releases the lock. It returns the
-// first error, so nil means that work had the lock from start to end.
+// first error, such as ErrHeld, ErrLost, or the one from work.
 func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if l.Key == "" || l.TTL <= 0 {
 		return errors.New("the lock needs a Key and a TTL")
@@ -188,7 +188,7 @@ func sleepUntil(ctx context.Context, t time.Time) bool {
 //     somebody deletes just its key, it never notices (etcd/04).
 //   - All keys below Key+"/" must be this lock's alone, so "a" and "a/b"
 //     cannot both be locks (zookeeper/11).
-//   - An error ends the call, and a connection that is stuck can cost a
-//     holder the lock (redis/23).
+//   - An error ends the call, and Wait does not end a request that hangs.
+//     A connection that is stuck can cost a holder the lock (redis/23).
 //   - A watch that begins in the past can be 100 ms late (etcd/06). A
 //     holder that asks again waits for itself (redis/08).

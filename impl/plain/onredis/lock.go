@@ -21,7 +21,7 @@ var (
 
 // Lock describes a lock. Set every field; only Wait may be zero.
 type Lock struct {
-	Redis *redis.Client // needs the option ContextTimeoutEnabled
+	Redis *redis.Client // set ContextTimeoutEnabled, and MaxRetries to -1
 	Key   string        // the lock's name
 	TTL   time.Duration // how long a dead holder blocks; try 30 s
 	Wait  time.Duration // how long to wait for the lock; 0 tries once
@@ -43,7 +43,7 @@ type lease struct {
 }
 
 // Do takes the lock, calls work, and releases the lock. It returns the
-// first error, so nil means that work had the lock from start to end.
+// first error, such as ErrHeld, ErrLost, or the one from work.
 func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if l.Key == "" || l.TTL <= 0 || l.Poll <= 0 {
 		return errors.New("the lock needs a Key, a TTL and a Poll")
@@ -168,7 +168,7 @@ func sleepUntil(ctx context.Context, t time.Time) bool {
 //   - A paused holder can outlive its lease (redis/15). Only a storage
 //     that checks the token stops its late write (fencing/01).
 //   - A failover or a restart can lose the key, and repeat a token
-//     (redis/09, redis/11).
+//     (redis/09). A jump of Redis' clock can end it early (redis/13).
 //   - Key and Key+":token" must be this lock's alone, on a server that
 //     evicts no keys. The second one stays for ever (redis/21).
 //   - If the reply to try is lost, Do fails although the key is ours. It

@@ -46,7 +46,7 @@ type lease struct {
 }
 
 // Do takes the lock, calls work, and releases the lock. It returns the
-// first error, so nil means that work had the lock from start to end.
+// first error, such as ErrHeld, ErrLost, or the one from work.
 func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if l.Key == "" || l.TTL <= 0 {
 		return errors.New("the lock needs a Key and a TTL")
@@ -192,12 +192,13 @@ func sleepUntil(ctx context.Context, t time.Time) bool {
 // Limits, each with the lesson that shows it. To watch one, get
 // github.com/lockstep-sim/lockstep and run "lockstep zookeeper/05".
 //
-//   - A paused holder can outlive its session. Only a storage that checks
-//     the token stops its late write (zookeeper/05).
+//   - A holder notices a loss only at its next check, and a paused one not
+//     at all. Only a storage that checks the token stops its late write
+//     (zookeeper/05).
 //   - TTL must not exceed the server's longest session timeout, which is
-//     40 s by default (zookeeper/01).
-//   - Key must be this lock's alone (zookeeper/11), and its parent must
-//     exist. After 2^31 nodes, its numbers overflow (zookeeper/10).
+//     usually 40 s (zookeeper/01).
+//   - Key must be this lock's alone (zookeeper/11). Its parent must exist,
+//     and it stays for ever; after 2^31 nodes it overflows (zookeeper/10).
 //   - Neither ctx nor Wait ends a request that hangs. A broken connection
-//     can fail Do, and leave our node for one TTL (zookeeper/06).
+//     can fail Do, and leave our node for about a TTL (zookeeper/06).
 //   - A holder that asks again waits for itself (zookeeper/08).

@@ -31,13 +31,13 @@ type redisBackend struct {
 func newRedis(x *Stage, _ assignment) (backend, error) {
 	b := &redisBackend{x: x}
 	judge := redisstore.NewJudge(x.owners.client, x.Locks...)
-	scripts := luaScripts()
+	scripts := scriptSet{bySHA: luaScripts()}
 	if x.kind.folder != "" {
 		scripts = inlineScripts(x.kind.folder)
 	}
 	for _, name := range x.servers() {
 		n, err := redisstore.New(x.newServer(name), x.net, x.rec, redisstore.Config{
-			Lock: x.Locks[0], Owner: x.owners.client, Scripts: scripts,
+			Lock: x.Locks[0], Owner: x.owners.client, Scripts: scripts.bySHA, Inline: scripts.inline,
 			Judge: judge, Fsync: x.cfg.fsync,
 		})
 		if err != nil {

@@ -49,24 +49,26 @@ func (requestTimeout) ProcessPipelineHook(next redis.ProcessPipelineHook) redis.
 // inlineScript matches a script in Go code whose first line is a comment with its name.
 var inlineScript = regexp.MustCompile("`(-- (\\w+\\.lua)[^`]*)`")
 
-// inlineScripts returns the scripts in the Go files below a folder of impl/, by SHA.
-var inlineScripts = memo.Of(func(folder string) map[string]redisstore.Script {
-	scripts := map[string]redisstore.Script{}
+// scriptSet holds the fields Scripts and Inline of a [redisstore.Config].
+type scriptSet struct {
+	bySHA  map[string]redisstore.Script
+	inline map[string]map[string]int
+}
+
+// inlineScripts returns the scripts in the Go files below a folder of impl/.
+var inlineScripts = memo.Of(func(folder string) scriptSet {
+	scripts := scriptSet{map[string]redisstore.Script{}, map[string]map[string]int{}}
 	for _, file := range impl.Files() {
 		if !strings.HasPrefix(file, folder) || !strings.HasSuffix(file, ".go") {
 			continue
 		}
 		text, _ := impl.Source(file)              // it has just listed the file
 		text = strings.ReplaceAll(text, "\r", "") // as the compiler does, after a checkout on Windows
+		scripts.inline[file] = map[string]int{}
 		for _, at := range inlineScript.FindAllStringSubmatchIndex(text, -1) {
 			source, name := text[at[2]:at[3]], text[at[4]:at[5]]
-			sha := redis.NewScript(source).Hash()
-			if _, known := scripts[sha]; !known {
-				script := newScript(name, source, "", 0)
-				script.Inline = map[string]int{}
-				scripts[sha] = script
-			}
-			scripts[sha].Inline[file] = strings.Count(text[:at[2]], "\n") + firstCode(source)
+			scripts.bySHA[redis.NewScript(source).Hash()] = newScript(name, source, "", 0)
+			scripts.inline[file][name] = strings.Count(text[:at[2]], "\n") + firstCode(source)
 		}
 	}
 	return scripts

@@ -66,6 +66,9 @@ type Config struct {
 	Owner func(grant string) (client string)
 	// Scripts are the Lua scripts by SHA, for readable commands.
 	Scripts map[string]Script
+	// Inline gives the first line of a script's code in each Go file that contains it, by the file and
+	// the script's name. For a request from such a file, it replaces the script's File and Line.
+	Inline map[string]map[string]int
 	// Judge decides who owns the lock across all nodes. Nil means that this node decides alone.
 	Judge *Judge
 	// Fsync is the sync policy of the append-only log. Empty means [NoLog].
@@ -77,9 +80,6 @@ type Script struct {
 	Name string // release.lua
 	File string // impl/redislock/internal/lua/release.lua
 	Line int    // the first line of code in it
-	// Inline replaces File and Line for a script that several Go files contain. It gives the first
-	// line of its code in each, and the file that has sent a request counts.
-	Inline map[string]int
 	// Source, if set, puts the script into the cache from the start and runs it in a shared
 	// Lua state. It may use redis.call, redis.pcall and the base, table, string and math
 	// libraries, and must not change them.
@@ -173,8 +173,8 @@ func (n *Node) execute(c *conn, args []string, req *network.Request) {
 	e := simserver.Execution(c.link, req)
 	e.Reply, e.ShortReply = describeReply(string(reply)), shortReply(req.Command, reply)
 	e.Source, e.Aside = trace.Source{File: script.File, Line: script.Line}, listens(req.Command)
-	if sender := n.rec.SourceOf(req.ID).File; script.Inline[sender] > 0 {
-		e.Source = trace.Source{File: sender, Line: script.Inline[sender]}
+	if sender := n.rec.SourceOf(req.ID).File; n.cfg.Inline[sender][script.Name] > 0 {
+		e.Source = trace.Source{File: sender, Line: n.cfg.Inline[sender][script.Name]}
 	}
 	e.Effect = n.effect(e.Op, args, reply)
 	e.Result = result(&e)

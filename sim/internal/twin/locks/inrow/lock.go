@@ -39,7 +39,7 @@ const insertSQL = `INSERT INTO lockstep_rows (name) VALUES ($1)
 	ON CONFLICT (name) DO NOTHING`
 
 // Do takes the lock, calls work, and releases the lock. It returns the
-// first error, so nil means that work had the lock from start to end.
+// first error, such as ErrHeld, ErrLost, or the one from work.
 func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if l.Key == "" {
 		return errors.New("the lock needs a Key")

@@ -45,7 +45,7 @@ type lease struct {
 }
 
 // Do takes the lock, calls work, and releases the lock. It returns the
-// first error, so nil means that work had the lock from start to end.
+// first error, such as ErrHeld, ErrLost, or the one from work.
 func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if l.Key == "" || l.TTL <= 0 || l.Poll <= 0 {
 		return errors.New("the lock needs a Key, a TTL and a Poll")

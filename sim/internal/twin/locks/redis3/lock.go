@@ -25,7 +25,7 @@ var (
 
 // Lock describes a lock. Set every field; only Wait may be zero.
 type Lock struct {
-	Redis *redis.Client // needs the option ContextTimeoutEnabled
+	Redis *redis.Client // set ContextTimeoutEnabled, and MaxRetries to -1
 	Key   string        // the lock's name
 	TTL   time.Duration // how long a dead holder blocks; try 30 s
 	Wait  time.Duration // how long to wait for the lock; 0 tries once
@@ -43,7 +43,7 @@ type lease struct {
 }
 
 // Do takes the lock, calls work, and releases the lock. It returns the
-// first error, so nil means that work had the lock from start to end.
+// first error, such as ErrHeld, ErrLost, or the one from work.
 func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if l.Key == "" || l.TTL <= 0 || l.Poll <= 0 {
 		return errors.New("the lock needs a Key, a TTL and a Poll")
