@@ -51,7 +51,7 @@ func TestRun_faultOfTheProductionLock(t *testing.T) {
 func TestRun_settingOfTheProductionLock(t *testing.T) {
 	got := lockstep("run", "redis/02", "--variant", "del", "--set", "renew=on")
 	if !strings.Contains(got.stdout, "renew.lua") || strings.Contains(got.stderr, "ignored") ||
-		!strings.Contains(got.stderr, "no renew=on here, so this run uses the production lock (kind=redis/plain-delete)") {
+		!strings.Contains(got.stderr, "no renew=on here, so this run uses the production lock with the same mistake (kind=redis/plain-delete)") {
 		t.Errorf("%+v", got)
 	}
 }

@@ -5,7 +5,7 @@ package main
 
 import (
 	"context"
-	"errors"
+	"log"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -25,7 +25,7 @@ func main() { example.Main("postgres://user@localhost/app", run) }
 
 func run(address string) error {
 	if address == "" {
-		return errors.New(noServer)
+		log.Fatal(noServer)
 	}
 	config, err := pgx.ParseConfig(address)
 	if err != nil {

@@ -15,7 +15,7 @@ import (
 )
 
 var (
-	// ErrHeld means that somebody else has the lock, and Wait is over.
+	// ErrHeld means that no try within Wait found the lock free.
 	ErrHeld = errors.New("the lock is held")
 	// ErrLost means that the lock ended before we released it.
 	ErrLost = errors.New("the lock was lost")
@@ -29,7 +29,7 @@ type Lock struct {
 }
 
 // Work runs under the lock. It must stop as soon as ctx ends, because the
-// lock is then lost (the cause is ErrLost) or no longer watched. There is
+// lock is then lost (the cause is ErrLost) or no longer checked. There is
 // no token with which a storage could refuse a former holder's write.
 type Work func(ctx context.Context) error
 
@@ -37,8 +37,8 @@ type Work func(ctx context.Context) error
 const insertSQL = `INSERT INTO lockstep_rows (name) VALUES ($1)
 	ON CONFLICT (name) DO NOTHING`
 
-// Do takes the lock, calls work, and releases the lock. It returns the
-// first error, such as ErrHeld, ErrLost, or the one from work.
+// Do takes the lock, calls work, and releases the lock. If the lock is
+// lost or ctx ends meanwhile, it returns that cause, and not work's error.
 func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if l.Key == "" {
 		return errors.New("the lock needs a Key")
@@ -111,7 +111,7 @@ func watchdog(ctx context.Context, tx *sql.Tx, lost func()) {
 }
 
 func ping(ctx context.Context, tx *sql.Tx) error {
-	// Cancelling a statement would end the transaction, and the lock.
+	// A cancelled ping would end the transaction. Only silence may do so.
 	ctx = context.WithoutCancel(ctx)
 	ctx, cancel := context.WithTimeout(ctx, 3*time.Second)
 	defer cancel()
@@ -144,7 +144,7 @@ func sleepUntil(ctx context.Context, t time.Time) bool {
 //     its writes (choose/02). For data in this database, lock the data's
 //     own row instead, and write in that transaction (database/09).
 //   - If the holder's host vanishes, the row can stay locked for hours.
-//     Set idle_in_transaction_session_timeout above 1 s (database/04).
+//     Set idle_in_transaction_session_timeout, say to 10 s (database/04).
 //   - Every holder and waiter occupies a connection. Wait does not bound
 //     the wait for one (database/05), and behind other waiters PostgreSQL
 //     can take a multiple of Wait to give up (database/08).

@@ -13,9 +13,9 @@ import (
 )
 
 var (
-	// ErrHeld means that the lock is not free, and Wait is over.
+	// ErrHeld means that no try within Wait found the lock free.
 	ErrHeld = errors.New("the lock is held")
-	// ErrLost means that the lock ended before we released it.
+	// ErrLost means that the lock, or our wait for it, ended early.
 	ErrLost = errors.New("the lock was lost")
 )
 
@@ -37,11 +37,11 @@ type Work func(ctx context.Context, token int64) error
 // session is a countdown in Consul. When it ends, it loses its keys.
 type session struct {
 	id   string
-	sent time.Time // when we last asked; Consul starts the TTL no sooner
+	sent time.Time // when we sent the request that began the TTL
 }
 
-// Do takes the lock, calls work, and releases the lock. It returns the
-// first error, such as ErrHeld, ErrLost, or the one from work.
+// Do takes the lock, calls work, and releases the lock. If the lock is
+// lost or ctx ends meanwhile, it returns that cause, and not work's error.
 func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if l.Key == "" || l.TTL <= 0 {
 		return errors.New("the lock needs a Key and a TTL")
@@ -57,14 +57,15 @@ func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	defer stop(nil)
 	go l.watchdog(held, ours, func() { stop(ErrLost) })
 
-	// "consul lock" and api.Lock refuse a key without these flags.
+	// The flags mark the key as a lock, as Consul's own tools expect.
 	key := &api.KVPair{Key: l.Key, Flags: api.LockFlagValue}
 	key.Session = ours.id
 	token, err := l.acquire(held, key)
-	if err == nil {
-		defer func() { err = cmp.Or(err, l.release(ctx, key)) }()
-		err = work(held, token)
+	if err != nil {
+		return cmp.Or(context.Cause(held), err)
 	}
+	defer func() { err = cmp.Or(err, l.release(ctx, key)) }()
+	err = work(held, token)
 	return cmp.Or(context.Cause(held), err) // the first that is not nil
 }
 
@@ -83,11 +84,12 @@ func (l Lock) open(ctx context.Context) (session, error) {
 func (l Lock) acquire(ctx context.Context, key *api.KVPair) (int64, error) {
 	giveUp := time.Now().Add(l.Wait)
 	for {
+		// Acquire answers only yes or no. Reading the key tells us that
+		// too, and gives us its ModifyIndex, which is the token.
 		_, _, err := l.Consul.KV().Acquire(key, writeOptions(ctx))
 		if err != nil {
 			return 0, err
 		}
-		// Acquire says only yes or no. The key also has the token.
 		current, _, err := l.Consul.KV().Get(l.Key, queryOptions(ctx))
 		switch {
 		case err != nil:
@@ -106,7 +108,7 @@ func (l Lock) await(ctx context.Context, k *api.KVPair, giveUp time.Time) {
 	ctx, cancel := context.WithTimeout(ctx, time.Until(giveUp))
 	defer cancel()
 	if k == nil || k.Session == "" {
-		// The key may be in its lock-delay, whose end wakes nobody.
+		// Consul does not tell us when a lock-delay ends, so we poll.
 		sleepUntil(ctx, time.Now().Add(time.Second))
 		return
 	}
@@ -119,6 +121,7 @@ func (l Lock) await(ctx context.Context, k *api.KVPair, giveUp time.Time) {
 
 // watchdog renews the session every third of its TTL, until ctx ends. It
 // calls lost if the session is gone, or if a TTL passes without renewal.
+// After any other error, the next try may still be in time.
 func (l Lock) watchdog(ctx context.Context, ours session, lost func()) {
 	// This timer fires on time even while Consul does not answer.
 	expiry := time.AfterFunc(time.Until(ours.sent.Add(l.TTL)), lost)
@@ -131,7 +134,7 @@ func (l Lock) watchdog(ctx context.Context, ours session, lost func()) {
 		} else if err == ErrLost {
 			lost()
 			return
-		} // After any other error, the next try may still be in time.
+		}
 	}
 }
 
@@ -193,6 +196,6 @@ func sleepUntil(ctx context.Context, t time.Time) bool {
 //     a TTL below 10 s, and cuts a lock-delay to 60 s.
 //   - Key must be this lock's alone: Acquire erases its value. If somebody
 //     deletes it, the holder finds out only at its release (consul/05).
-//   - An error ends the call, and can close the key for the lock-delay
+//   - An error ends the call, and can block others for the lock-delay
 //     (consul/03). A release wakes all waiters, in no order (choose/03).
 //   - A holder that asks again waits for itself (redis/08).

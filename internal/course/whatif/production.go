@@ -116,6 +116,11 @@ func (x *Experiment) Notice() i18n.Text {
 	if x.lacking == "" {
 		return i18n.Text{}
 	}
-	return i18n.Sprintf("The plain lock has no %v here, so this run uses the production lock (kind=%v).",
-		"简明版的锁在这里没有 %v，所以这次运行改用生产版的锁（kind=%v）。", x.lacking, x.settings.Params["kind"])
+	kind := x.settings.Params["kind"]
+	other := i18n.New("the production lock", "生产版的锁")
+	if strings.Contains(kind, "/") {
+		other = i18n.New("the production lock with the same mistake", "带有同样错误的生产版锁")
+	}
+	return i18n.Sprintf("The plain lock has no %v here, so this run uses %v (kind=%v).",
+		"简明版的锁在这里没有 %v，所以这次运行改用%v（kind=%v）。", x.lacking, other, kind)
 }

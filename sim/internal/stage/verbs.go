@@ -101,7 +101,7 @@ var Verbs = []Verb{
 		Summary: "wait until the latch is open, at most for `timeout`",
 		Example: "await timeout=1s",
 		run:     withLock((*Client).await), waits: true},
-	{Name: "close", On: inSessions, refusal: "this lock has no session to close",
+	{Name: "close", On: inSessions, refusal: "this lock keeps no session between its calls",
 		Summary: "close the client's session cleanly, as on shutdown",
 		Example: "close",
 		run:     withLock((*Client).closeSession)},

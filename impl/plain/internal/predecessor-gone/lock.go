@@ -16,9 +16,9 @@ import (
 )
 
 var (
-	// ErrHeld means that somebody else has the lock, and Wait is over.
+	// ErrHeld means that no try within Wait found the lock free.
 	ErrHeld = errors.New("the lock is held")
-	// ErrLost means that the lock ended before we released it.
+	// ErrLost means that the lock, or our wait for it, ended early.
 	ErrLost = errors.New("the lock was lost")
 )
 
@@ -33,7 +33,7 @@ type Lock struct {
 }
 
 // Work runs under the lock. It must stop as soon as ctx ends, because the
-// lock is then lost (the cause is ErrLost) or no longer renewed.
+// lock is then lost (the cause is ErrLost) or no longer checked.
 //
 // Each holder gets a higher token. Send it with every write, and let the
 // storage refuse one that is lower than the highest it has seen.
@@ -43,11 +43,11 @@ type Work func(ctx context.Context, token int64) error
 type lease struct {
 	conn *zk.Conn
 	node string    // ours, such as "/order-42/lock-0000000007"
-	sent time.Time // when we last asked; the timeout starts no sooner
+	sent time.Time // when we sent the latest request that saw our node
 }
 
-// Do takes the lock, calls work, and releases the lock. It returns the
-// first error, such as ErrHeld, ErrLost, or the one from work.
+// Do takes the lock, calls work, and releases the lock. If the lock is
+// lost or ctx ends meanwhile, it returns that cause, and not work's error.
 func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if l.Key == "" || l.TTL <= 0 {
 		return errors.New("the lock needs a Key and a TTL")
@@ -66,10 +66,12 @@ func (l Lock) Do(ctx context.Context, work Work) (err error) {
 
 	// The token is the id of the write that created our node. Unlike the
 	// node's own number, it grows even if somebody deletes the queue.
-	_, stat, err := conn.Exists(ours.node) // if not, awaitTurn will fail
+	_, stat, err := conn.Exists(ours.node) // only to read its stat
 	if err != nil {
 		return err
 	}
+	token := stat.Czxid
+
 	if err := l.awaitTurn(ctx, &ours); err != nil {
 		return err
 	}
@@ -77,7 +79,7 @@ func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	held, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
 	go l.watchdog(held, ours, func() { stop(ErrLost) })
-	err = work(held, stat.Czxid)
+	err = work(held, token)
 	return cmp.Or(context.Cause(held), err) // the first that is not nil
 }
 
@@ -97,16 +99,19 @@ func (l Lock) join(conn *zk.Conn) (string, error) {
 	return l.join(conn)
 }
 
-// awaitTurn returns once our node is the first, or Wait is over.
+// awaitTurn returns once our node is the first, or Wait is over. It sets
+// ours.sent, from which the watchdog counts.
 func (l Lock) awaitTurn(ctx context.Context, ours *lease) error {
 	giveUp := time.After(l.Wait)
 	for ctx.Err() == nil {
 		ours.sent = time.Now()
 		ahead, err := l.predecessor(*ours)
-		if err != nil || ahead == "" {
+		switch {
+		case err != nil:
 			return err
-		}
-		if l.Wait == 0 {
+		case ahead == "":
+			return nil // we have the lock
+		case l.Wait == 0:
 			return ErrHeld
 		}
 		_, _, changed, err := ours.conn.GetW(ahead) // sets a watch
@@ -146,6 +151,7 @@ func (l Lock) predecessor(ours lease) (string, error) {
 
 // watchdog checks our node every third of the TTL, until ctx ends. It
 // calls lost if the node is gone, or if a TTL passes without a sign of it.
+// After any other error, the next try may still be in time.
 func (l Lock) watchdog(ctx context.Context, ours lease, lost func()) {
 	// This timer fires on time even while ZooKeeper does not answer.
 	expiry := time.AfterFunc(time.Until(ours.sent.Add(l.TTL)), lost)
@@ -158,7 +164,7 @@ func (l Lock) watchdog(ctx context.Context, ours lease, lost func()) {
 		} else if err == zk.ErrNoNode || err == zk.ErrSessionExpired {
 			lost()
 			return
-		} // After any other error, the next try may still be in time.
+		}
 	}
 }
 

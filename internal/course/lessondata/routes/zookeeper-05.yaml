@@ -29,7 +29,7 @@ sheets:
     blocks:
       - caption: [Its token is the number of the change that created its node, 令牌就是创建节点的那次改动的编号]
         of: impl/plain/onzookeeper/lock.go
-        text: err = work(held, stat.Czxid)
+        text: "token := stat.Czxid"
       - caption: ["Without an answer for one session timeout, it gives the lock up", 一个会话超时内没有应答，就认定锁已丢失]
         of: impl/plain/onzookeeper/lock.go
         text: expiry := time.AfterFunc(time.Until(ours.sent.Add(l.TTL)), lost)

@@ -18,9 +18,9 @@ import (
 )
 
 var (
-	// ErrHeld means that somebody else has the lock, and Wait is over.
+	// ErrHeld means that no try within Wait found the lock free.
 	ErrHeld = twin.ErrHeld
-	// ErrLost means that the lock ended before we released it.
+	// ErrLost means that the lock, or our wait for it, ended early.
 	ErrLost = twin.ErrLost
 )
 
@@ -35,7 +35,7 @@ type Lock struct {
 }
 
 // Work runs under the lock. It must stop as soon as ctx ends, because the
-// lock is then lost (the cause is ErrLost) or no longer renewed.
+// lock is then lost (the cause is ErrLost) or no longer checked.
 //
 // Each holder gets a higher token. Send it with every write, and let the
 // storage refuse one that is lower than the highest it has seen.
@@ -45,11 +45,11 @@ type Work func(ctx context.Context, token int64) error
 type lease struct {
 	conn *twin.ZooKeeper
 	node string    // ours, such as "/order-42/lock-0000000007"
-	sent time.Time // when we last asked; the timeout starts no sooner
+	sent time.Time // when we sent the latest request that saw our node
 }
 
-// Do takes the lock, calls work, and releases the lock. It returns the
-// first error, such as ErrHeld, ErrLost, or the one from work.
+// Do takes the lock, calls work, and releases the lock. If the lock is
+// lost or ctx ends meanwhile, it returns that cause, and not work's error.
 func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if l.Key == "" || l.TTL <= 0 {
 		return errors.New("the lock needs a Key and a TTL")
@@ -68,15 +68,17 @@ func (l Lock) Do(ctx context.Context, work Work) (err error) {
 
 	// The token is the id of the write that created our node. Unlike the
 	// node's own number, it grows even if somebody deletes the queue.
-	_, stat, err := conn.Exists(ours.node) // if not, awaitTurn will fail
+	_, stat, err := conn.Exists(ours.node) // only to read its stat
 	if err != nil {
 		return err
 	}
+	token := stat.Czxid
+
 	if err := l.awaitTurn(ctx, &ours); err != nil {
 		return err
 	}
 
-	return work(ctx, stat.Czxid) // no deadline, and no checks
+	return work(ctx, token) // no deadline, and no checks
 }
 
 // join creates our node. ZooKeeper appends the next number to its name.
@@ -95,16 +97,19 @@ func (l Lock) join(conn *twin.ZooKeeper) (string, error) {
 	return l.join(conn)
 }
 
-// awaitTurn returns once our node is the first, or Wait is over.
+// awaitTurn returns once our node is the first, or Wait is over. It sets
+// ours.sent, from which the watchdog counts.
 func (l Lock) awaitTurn(ctx context.Context, ours *lease) error {
 	giveUp := twin.After(ctx, l.Wait)
 	for ctx.Err() == nil {
 		ours.sent = twin.Now(ctx)
 		ahead, err := l.predecessor(*ours)
-		if err != nil || ahead == "" {
+		switch {
+		case err != nil:
 			return err
-		}
-		if l.Wait == 0 {
+		case ahead == "":
+			return nil // we have the lock
+		case l.Wait == 0:
 			return ErrHeld
 		}
 		_, _, changed, err := ours.conn.GetW(ahead) // sets a watch

@@ -16,9 +16,9 @@ import (
 )
 
 var (
-	// ErrHeld means that the lock is not free, and Wait is over.
+	// ErrHeld means that no try within Wait found the lock free.
 	ErrHeld = twin.ErrHeld
-	// ErrLost means that the lock ended before we released it.
+	// ErrLost means that the lock, or our wait for it, ended early.
 	ErrLost = twin.ErrLost
 )
 
@@ -40,11 +40,11 @@ type Work func(ctx context.Context, token int64) error
 // session is a countdown in Consul. When it ends, it loses its keys.
 type session struct {
 	id   string
-	sent time.Time // when we last asked; Consul starts the TTL no sooner
+	sent time.Time // when we sent the request that began the TTL
 }
 
-// Do takes the lock, calls work, and releases the lock. It returns the
-// first error, such as ErrHeld, ErrLost, or the one from work.
+// Do takes the lock, calls work, and releases the lock. If the lock is
+// lost or ctx ends meanwhile, it returns that cause, and not work's error.
 func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if l.Key == "" || l.TTL <= 0 {
 		return errors.New("the lock needs a Key and a TTL")
@@ -60,14 +60,15 @@ func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	defer stop(nil)
 	twin.Go(ctx, l.watchdog, held, ours, func() { stop(ErrLost) })
 
-	// "consul lock" and api.Lock refuse a key without these flags.
+	// The flags mark the key as a lock, as Consul's own tools expect.
 	key := &api.KVPair{Key: l.Key, Flags: api.LockFlagValue}
 	key.Session = ours.id
 	token, err := l.acquire(held, key)
-	if err == nil {
-		defer func() { err = cmp.Or(err, l.release(ctx, key)) }()
-		err = work(held, token)
+	if err != nil {
+		return cmp.Or(context.Cause(held), err)
 	}
+	defer func() { err = cmp.Or(err, l.release(ctx, key)) }()
+	err = work(held, token)
 	return cmp.Or(context.Cause(held), err) // the first that is not nil
 }
 
@@ -86,11 +87,12 @@ func (l Lock) open(ctx context.Context) (session, error) {
 func (l Lock) acquire(ctx context.Context, key *api.KVPair) (int64, error) {
 	giveUp := twin.Now(ctx).Add(l.Wait)
 	for {
+		// Acquire answers only yes or no. Reading the key tells us that
+		// too, and gives us its ModifyIndex, which is the token.
 		_, _, err := l.Consul.KV().Acquire(key, writeOptions(ctx))
 		if err != nil {
 			return 0, err
 		}
-		// Acquire says only yes or no. The key also has the token.
 		current, _, err := l.Consul.KV().Get(l.Key, queryOptions(ctx))
 		switch {
 		case err != nil:
@@ -109,7 +111,7 @@ func (l Lock) await(ctx context.Context, k *api.KVPair, giveUp time.Time) {
 	ctx, cancel := twin.WithTimeout(ctx, twin.Until(ctx, giveUp))
 	defer cancel()
 	if k == nil || k.Session == "" {
-		// The key may be in its lock-delay, whose end wakes nobody.
+		// Consul does not tell us when a lock-delay ends, so we poll.
 		sleepUntil(ctx, twin.Now(ctx).Add(time.Second))
 		return
 	}
@@ -122,6 +124,7 @@ func (l Lock) await(ctx context.Context, k *api.KVPair, giveUp time.Time) {
 
 // watchdog renews the session every third of its TTL, until ctx ends. It
 // calls lost if the session is gone, or if a TTL passes without renewal.
+// After any other error, the next try may still be in time.
 func (l Lock) watchdog(ctx context.Context, ours session, lost func()) {
 	// This timer fires on time even while Consul does not answer.
 	expiry := twin.AfterFunc(ctx, twin.Until(ctx, ours.sent.Add(l.TTL)), lost)
@@ -134,7 +137,7 @@ func (l Lock) watchdog(ctx context.Context, ours session, lost func()) {
 		} else if err == ErrLost {
 			lost()
 			return
-		} // After any other error, the next try may still be in time.
+		}
 	}
 }
 

@@ -19,9 +19,9 @@ import (
 )
 
 var (
-	// ErrHeld means that somebody else has the lock, and Wait is over.
+	// ErrHeld means that no try within Wait found the lock free.
 	ErrHeld = twin.ErrHeld
-	// ErrLost means that the lock ended before we released it.
+	// ErrLost means that the lock, or our wait for it, ended early.
 	ErrLost = twin.ErrLost
 )
 
@@ -43,11 +43,11 @@ type Work func(ctx context.Context, token int64) error
 // lease is a countdown in etcd. When it ends, etcd deletes its keys.
 type lease struct {
 	id   clientv3.LeaseID
-	sent time.Time // when we last asked; etcd starts the TTL no sooner
+	sent time.Time // when we sent the request that began the TTL
 }
 
-// Do takes the lock, calls work, and releases the lock. It returns the
-// first error, such as ErrHeld, ErrLost, or the one from work.
+// Do takes the lock, calls work, and releases the lock. If the lock is
+// lost or ctx ends meanwhile, it returns that cause, and not work's error.
 func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if l.Key == "" || l.TTL <= 0 {
 		return errors.New("the lock needs a Key and a TTL")
@@ -103,6 +103,7 @@ func (l Lock) awaitTurn(ctx context.Context, revision int64) error {
 	defer cancel() // ends our watches
 	giveUp := twin.After(ctx, l.Wait)
 	for {
+		// Read our own key, and then the one just before it.
 		got, err := l.Etcd.Get(ctx, l.Key+"/", upTo(revision)...)
 		switch {
 		case err != nil:
@@ -114,9 +115,10 @@ func (l Lock) awaitTurn(ctx context.Context, revision int64) error {
 		case l.Wait == 0:
 			return ErrHeld
 		}
-		ahead := string(got.Kvs[1].Key)
-		sinceRead := clientv3.WithRev(got.Header.Revision + 1) // no gap
-		changed := l.Etcd.Watch(ctx, ahead, sinceRead)
+		// Watch from just after our read, so that we miss no change. The
+		// channel is also closed when ctx ends.
+		ahead, next := string(got.Kvs[1].Key), got.Header.Revision+1
+		changed := l.Etcd.Watch(ctx, ahead, clientv3.WithRev(next))
 		switch twin.Select(ctx, changed, giveUp) {
 		case 0: // read again: it may be a waiter that gave up
 		case 1:
@@ -125,7 +127,7 @@ func (l Lock) awaitTurn(ctx context.Context, revision int64) error {
 	}
 }
 
-// upTo makes Get return our own key, and then the one just before it.
+// upTo selects the two newest keys that were created up to a revision.
 func upTo(revision int64) []clientv3.OpOption {
 	const byAge = clientv3.SortByCreateRevision
 	return []clientv3.OpOption{
@@ -138,6 +140,7 @@ func upTo(revision int64) []clientv3.OpOption {
 
 // watchdog renews the lease every third of its TTL, until ctx ends. It
 // calls lost if the lease is gone, or if a TTL passes without renewal.
+// After any other error, the next try may still be in time.
 func (l Lock) watchdog(ctx context.Context, ours lease, lost func()) {
 	// This timer fires on time even while etcd does not answer.
 	expiry := twin.AfterFunc(ctx, twin.Until(ctx, ours.sent.Add(l.TTL)), lost)
@@ -150,7 +153,7 @@ func (l Lock) watchdog(ctx context.Context, ours lease, lost func()) {
 		} else if err == rpctypes.ErrLeaseNotFound {
 			lost()
 			return
-		} // After any other error, the next try may still be in time.
+		}
 	}
 }
 

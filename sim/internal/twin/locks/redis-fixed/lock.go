@@ -17,7 +17,7 @@ import (
 )
 
 var (
-	// ErrHeld means that somebody else has the lock, and Wait is over.
+	// ErrHeld means that no try within Wait found the lock free.
 	ErrHeld = twin.ErrHeld
 	// ErrLost means that the lock ended before we released it.
 	ErrLost = twin.ErrLost
@@ -25,11 +25,14 @@ var (
 
 // Lock describes a lock. Set every field; only Wait may be zero.
 type Lock struct {
-	Redis *redis.Client // set ContextTimeoutEnabled, and MaxRetries to -1
-	Key   string        // the lock's name
-	TTL   time.Duration // how long a dead holder blocks; try 30 s
-	Wait  time.Duration // how long to wait for the lock; 0 tries once
-	Poll  time.Duration // the pause between attempts; try 100 ms
+	// Redis needs the options ContextTimeoutEnabled, for our time limits,
+	// and MaxRetries -1 (off): a repeated try would wait for its own key.
+	Redis *redis.Client
+
+	Key  string        // the lock's name
+	TTL  time.Duration // how long a dead holder blocks; try 30 s
+	Wait time.Duration // how long to wait for the lock; 0 tries once
+	Poll time.Duration // the pause between attempts; try 100 ms
 }
 
 // Work runs under the lock. It must stop as soon as ctx ends, which is
@@ -42,12 +45,12 @@ type Work func(ctx context.Context, token int64) error
 // lease is what a holder knows.
 type lease struct {
 	owner string    // a random id, and the value of the key
-	sent  time.Time // when we last asked; Redis starts the TTL no sooner
+	sent  time.Time // when we sent the request that began the TTL
 	token int64
 }
 
-// Do takes the lock, calls work, and releases the lock. It returns the
-// first error, such as ErrHeld, ErrLost, or the one from work.
+// Do takes the lock, calls work, and releases the lock. If the lock is
+// lost or ctx ends meanwhile, it returns that cause, and not work's error.
 func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if l.Key == "" || l.TTL <= 0 || l.Poll <= 0 {
 		return errors.New("the lock needs a Key, a TTL and a Poll")
@@ -84,13 +87,13 @@ func (l Lock) acquire(ctx context.Context) (lease, error) {
 }
 
 // Redis runs a script as one step: no other command comes in between.
-const acquireScript = `-- acquire.lua: create the key, and count the holder
+const acquireScript = `-- acquire.lua: create the key, and return a token
 if redis.call("SET", KEYS[1], ARGV[1], "NX", "PX", ARGV[2]) then
 	return redis.call("INCR", KEYS[2])
 end
 return 0`
 
-// try creates the key together with its expiry, unless the key exists.
+// try creates the key with an expiry in ms (PX), unless it exists (NX).
 func (l Lock) try(ctx context.Context) (lease, error) {
 	ctx, cancel := twin.WithTimeout(ctx, l.TTL/3)
 	defer cancel()

@@ -16,7 +16,7 @@ import (
 )
 
 var (
-	// ErrHeld means that somebody else has the lock, and Wait is over.
+	// ErrHeld means that no try within Wait found the lock free.
 	ErrHeld = twin.ErrHeld
 	// ErrLost means that the lock ended before we released it.
 	ErrLost = twin.ErrLost
@@ -41,12 +41,12 @@ type Work func(ctx context.Context, token int64) error
 // lease is what a holder knows.
 type lease struct {
 	owner string    // a random id, as in the row
-	sent  time.Time // when we last asked; the TTL starts no sooner
+	sent  time.Time // when we sent the request that began the TTL
 	token int64
 }
 
-// Do takes the lock, calls work, and releases the lock. It returns the
-// first error, such as ErrHeld, ErrLost, or the one from work.
+// Do takes the lock, calls work, and releases the lock. If the lock is
+// lost or ctx ends meanwhile, it returns that cause, and not work's error.
 func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if l.Key == "" || l.TTL <= 0 || l.Poll <= 0 {
 		return errors.New("the lock needs a Key, a TTL and a Poll")
