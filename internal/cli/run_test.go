@@ -194,7 +194,7 @@ func decode(t *testing.T, text string, into any) {
 	}
 }
 
-var sourceForm = regexp.MustCompile(`^impl/[a-z_/]+\.(go|lua):[1-9][0-9]*$`)
+var sourceForm = regexp.MustCompile(`^impl/[a-z0-9_/-]+\.(go|lua):[1-9][0-9]*$`)
 
 func TestRunJSON(t *testing.T) {
 	for _, id := range sweep.Sample(scenarios.List()) {

@@ -30,7 +30,7 @@ func TestCompare(t *testing.T) {
 		{"zookeeper/05", "cut-off-immortal", "cut-off", 1, "return work(ctx", "held, stop :="},
 		{"zookeeper/12", "node-stays", "node-deleted", 1, "defer conn.Close() // too late", "defer conn.Close()"},
 		{"database/01", "insert-only", "take-over", 2, "const acquireSQL", "const acquireSQL"},
-		{"database/03", "application-clock", "database-clock", 3, "VALUES ($1, $2, 1, $4", "VALUES ($1, $2, 1, now_ms()"},
+		{"database/03", "application-clock", "database-clock", 3, "VALUES ($1, $2, 1, $3", "VALUES ($1, $2, 1, now_ms()"},
 		{"redis/06", "pexpire", "script", 1, `return p.Conn.Do(ctx, s, "PEXPIRE"`, `if redis.call("GET"`},
 	} {
 		d := listing.Compare(list(record(t, c.id, c.a)), list(record(t, c.id, c.b)))

@@ -1,6 +1,7 @@
 package layout
 
 import (
+	"cmp"
 	"slices"
 	"sort"
 	"strings"
@@ -18,7 +19,7 @@ type First struct {
 	Sentence i18n.Text `json:"sentence"` // names that lane, where the meaning depends on it
 }
 
-// Firsts returns the first sign of each kind, in the order of their steps. It leaves out a crowd's
+// Firsts returns the first sign of each kind, by time and then in the order of [Meanings]. It leaves out a crowd's
 // signs, and mistakes that do not last.
 func (f *Figure) Firsts() []First {
 	first := map[Kind]*Sign{}
@@ -38,7 +39,9 @@ func (f *Figure) Firsts() []First {
 			all = append(all, First{m.Kind, s.Style, s.Step, s.Lane, sentence})
 		}
 	}
-	slices.SortStableFunc(all, func(a, b First) int { return a.Step - b.Step })
+	slices.SortStableFunc(all, func(a, b First) int {
+		return cmp.Compare(f.Scene.Steps[a.Step].At, f.Scene.Steps[b.Step].At)
+	})
 	return all
 }
 

@@ -50,7 +50,7 @@ func showsSignsOnPhone(r reader) {
 	for _, c := range []struct{ id, variant, at, style, label string }{
 		{"redis/01-setnx-expire-crash", "setnx-expire", "45.002s", "ghost", "never sent"},
 		{"redis/05-watchdog", "watchdog", "75s", "gauge", "lease: 30 s"},
-		{herd, "herd", "3.006s", "watch", "watches H"},
+		{herd, "herd", "3.008s", "watch", "watches H"},
 		{"fencing/01-stale-write", "late-write-fenced", "1.603s", "path", "1.2 s late"},
 		{"why/03-lock-and-transaction", "released-inside", "20ms", "transaction", "unlock"},
 	} {

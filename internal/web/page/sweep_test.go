@@ -157,7 +157,7 @@ func TestPlayer_accessible(t *testing.T) {
 // painted frame. script-ms/op leaves out painting and the wait for the frame. The limit is 50 ms.
 func BenchmarkPlayer_stepOf1000Clients(b *testing.B) {
 	browser := browsertest.Start(b)
-	browser.OpenHTML(lessonPage(b, herd, Options{}), "variant=herd-1000&at=3.006s")
+	browser.OpenHTML(lessonPage(b, herd, Options{}), "variant=herd-1000&at=3.008s")
 	var total, ms float64
 	for b.Loop() {
 		browser.Eval(`new Promise(done => {

@@ -86,8 +86,8 @@ func TestDraw_gallery(t *testing.T) {
 		{"why/03", "released-inside", "31ms", usual},
 		{"why/07", "no-lock", "44ms", usual},
 		{"database/06", "call-order-postgres", "5ms", usual},
-		{"zookeeper/02", "herd", "3006ms", with(func(o *Options) { o.Density = Tight })},
-		{"zookeeper/02", "herd-1000", "3006ms", with(func(o *Options) { o.Density, o.Spare = Tight, 5 })},
+		{"zookeeper/02", "herd", "3008ms", with(func(o *Options) { o.Density = Tight })},
+		{"zookeeper/02", "herd-1000", "3008ms", with(func(o *Options) { o.Density, o.Spare = Tight, 5 })},
 	} {
 		run, step := open(t, c.id, c.variant, c.at)
 		c.Until = step
@@ -136,8 +136,8 @@ func TestDraw_showsTheCause(t *testing.T) {
 		{"redis/02", "del", "452ms", "▂▁|lease: 300 ms|expires|lease over|DEL removes B's lock|╱╱"},
 		{"redis/05", "watchdog", "81018ms", "renews|▼|▂▁▇|refilled from 20 s to 30 s|releases"},
 		{"redis/09", "async", "5002ms", "┛A──|╳ dies|└─ copy|┏██|×╌╌╌|never arrives|▽|promoted, without A's key|thinks it has"},
-		{"zookeeper/02", "herd", "3006ms", "◂╮|┤ each watches H|! gets the lock|! woken for nothing"},
-		{"zookeeper/02", "predecessor", "3006ms", "╯◂╮ watches W1|╯ watches W8"},
+		{"zookeeper/02", "herd", "3008ms", "◂╮|┤ each watches H|! gets the lock|! woken for nothing"},
+		{"zookeeper/02", "predecessor", "3008ms", "╯◂╮ watches W1|╯ watches W8"},
 		{"fencing/01", "late-write-fenced", "1603ms", "token 33: 1.2 s late|─┐|token 34|rejected ▼|top token|33 < 34"},
 		{"database/06", "call-order-postgres", "5ms", "waits for cup|waits for mug: deadlock"},
 	} {

@@ -81,10 +81,10 @@ func (l Lock) acquire(ctx context.Context) (lease, error) {
 }
 
 const acquireSQL = `INSERT INTO locks (name, owner, token, expires_ms)
-	VALUES ($1, $2, 1, $4 + $3)
+	VALUES ($1, $2, 1, $3 + $4)
 	ON CONFLICT (name) DO UPDATE
-	SET owner = $2, token = locks.token + 1, expires_ms = $4 + $3
-	WHERE locks.expires_ms < $4
+	SET owner = $2, token = locks.token + 1, expires_ms = $3 + $4
+	WHERE locks.expires_ms < $3
 	RETURNING token`
 
 // try inserts the row, or takes it over if it has expired.
@@ -94,7 +94,7 @@ func (l Lock) try(ctx context.Context) (lease, error) {
 	ours := lease{owner: rand.Text(), sent: time.Now()}
 	now := time.Now().UnixMilli()
 	err := l.DB.QueryRowContext(ctx, acquireSQL,
-		l.Key, ours.owner, l.TTL.Milliseconds(), now).Scan(&ours.token)
+		l.Key, ours.owner, now, l.TTL.Milliseconds()).Scan(&ours.token)
 	if err == sql.ErrNoRows { // neither inserted nor updated
 		return lease{}, ErrHeld
 	}
@@ -120,14 +120,14 @@ func (l Lock) watchdog(ctx context.Context, ours lease, lost func()) {
 	}
 }
 
-const renewSQL = `UPDATE locks SET expires_ms = $4 + $3
-	WHERE name = $1 AND owner = $2 AND expires_ms >= $4`
+const renewSQL = `UPDATE locks SET expires_ms = $1 + $2
+	WHERE name = $3 AND owner = $4 AND expires_ms >= $1`
 
 func (l Lock) renew(ctx context.Context, ours lease) error {
 	ctx, cancel := context.WithTimeout(ctx, l.TTL/3)
 	defer cancel()
 	result, err := l.DB.ExecContext(ctx, renewSQL,
-		l.Key, ours.owner, l.TTL.Milliseconds(), time.Now().UnixMilli())
+		time.Now().UnixMilli(), l.TTL.Milliseconds(), l.Key, ours.owner)
 	if err != nil {
 		return err
 	}

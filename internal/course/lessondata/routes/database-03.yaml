@@ -31,15 +31,15 @@ sheets:
         of: impl/plain/internal/application-clock/lock.go
         text: |
           INSERT INTO locks (name, owner, token, expires_ms)
-          VALUES ($1, $2, 1, $4 + $3)
+          VALUES ($1, $2, 1, $3 + $4)
           ON CONFLICT (name) DO UPDATE SET owner = $2, …
-            WHERE locks.expires_ms < $4
+            WHERE locks.expires_ms < $3
       - caption: [The arguments $1 to $4, 参数 $1 到 $4]
         of: impl/plain/internal/application-clock/lock.go
-        text: l.Key, ours.owner, l.TTL.Milliseconds(), now
+        text: l.Key, ours.owner, now, l.TTL.Milliseconds()
     say:
-      - "`$4` is the current time, which each client reads from its own machine. You will set B's clock."
-      - "`$4` 是当前时间，每个客户端从自己的机器上读取。B 的时钟由你来拨。"
+      - "`$3` is the current time, which each client reads from its own machine. You will set B's clock."
+      - "`$3` 是当前时间，每个客户端从自己的机器上读取。B 的时钟由你来拨。"
 
 results:
   - if: breaks
@@ -103,7 +103,7 @@ patches:
   - label: ["use the database's clock", 改用数据库的时钟]
     rounds: [rematch]
     code:
-      - {sign: "-", of: impl/plain/internal/application-clock/lock.go, text: "VALUES ($1, $2, 1, $4 + $3) … WHERE locks.expires_ms < $4"}
+      - {sign: "-", of: impl/plain/internal/application-clock/lock.go, text: "VALUES ($1, $2, 1, $3 + $4) … WHERE locks.expires_ms < $3"}
       - {sign: "+", of: impl/plain/intable/lock.go, text: "VALUES ($1, $2, 1, now_ms() + $3) … WHERE locks.expires_ms < now_ms()"}
     verdict:
       - "`now_ms()` is the database's time, so one clock both sets the expiry and judges it. That one clock must still not jump."

@@ -121,14 +121,14 @@ func (l Lock) watchdog(ctx context.Context, ours lease, lost func()) {
 	}
 }
 
-const renewSQL = `UPDATE locks SET expires_ms = now_ms() + $3
-	WHERE name = $1 AND owner = $2 AND expires_ms >= now_ms()`
+const renewSQL = `UPDATE locks SET expires_ms = now_ms() + $1
+	WHERE name = $2 AND owner = $3 AND expires_ms >= now_ms()`
 
 func (l Lock) renew(ctx context.Context, ours lease) error {
 	ctx, cancel := twin.WithTimeout(ctx, l.TTL/3)
 	defer cancel()
 	result, err := l.DB.ExecContext(ctx, renewSQL,
-		l.Key, ours.owner, l.TTL.Milliseconds())
+		l.TTL.Milliseconds(), l.Key, ours.owner)
 	if err != nil {
 		return err
 	}
