@@ -40,7 +40,7 @@ func checkOffers(t *testing.T, x *Experiment, base *trace.Trace, step int) {
 	for i, offer := range must(x.Offers(t.Context(), step)) {
 		o := offer.Options[(i+step)%len(offer.Options)]
 		where := fmt.Sprintf("%s %s, step %d, %q", x.settings.Scenario.ID, x.settings.Variant, step, o.Change)
-		trial, err := changed(x, o.Change).plus().Try(t.Context(), &catalog.Recording{Trace: base})
+		trial, err := must(Open(t.Context(), x.settings.Scenario, x.settings.Variant, o.Change)).plus().Try(t.Context(), &catalog.Recording{Trace: base})
 		if err != nil {
 			t.Errorf("%s: %v", where, err)
 			continue

@@ -83,8 +83,23 @@ func (c claim) silentFor(length string) bool {
 			})
 		}
 		quiet := c.e.At - c.lastHeard(client)
-		return c.timesOut(client) && (nanoseconds(length) <= float64(quiet) || about(length, quiet))
+		return c.timesOut(client) && (nanoseconds(length) <= float64(quiet) || about(length, quiet) || c.leftSession(client, length))
 	})
+}
+
+// leftSession reports whether a plain lock, which opens a session for each call, has begun a further
+// call during the silence. Its requests then say nothing about the session that expires.
+func (c claim) leftSession(client, length string) bool {
+	const rounding = 1.01
+	began, calls := c.e.At-int64(rounding*nanoseconds(length)), 0
+	for _, e := range c.events[:c.e.Step] {
+		if e.Kind == trace.KindSend && e.Actor == client && command(e) == "CREATE" && strings.HasPrefix(e.Source.File, "impl/plain/") {
+			if calls++; calls > 1 && e.At >= began {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // lastsFor checks the length of a session's first stretch, or of the running lease that a new key is tied to.

@@ -63,10 +63,9 @@ func (a *connection) execute(r *network.Request, req state.Request, done func(an
 func (a *connection) closeSession(session int64) (resp state.Response) {
 	s := a.store
 	s.machine.Do(session, a, state.Request{Op: state.OpCloseSession}, func(got state.Response) { resp = got })
-	delete(s.owners, session)
 	client := a.proc.Name()
 	e := trace.Event{Actor: a.node.Name(), Kind: trace.KindNote, Fact: trace.NewFact("session-closed", client)}
-	s.endSession(&e, client, trace.CauseClosed)
+	s.endSession(&e, session, client, trace.CauseClosed)
 	s.changes(&e)
 	s.rec.Add(e)
 	s.flush()

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/zk/state"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -20,13 +21,14 @@ type push struct {
 
 // settle records the sessions that ended without a request.
 func (s *Store) settle(cause trace.Cause) {
-	if names := s.ended(); len(names) > 0 {
+	if ended := s.ended(); len(ended) > 0 {
+		names := slicex.Map(ended, func(id int64) string { return s.owners[id] })
 		e := trace.Event{Kind: trace.KindExpire, Fact: trace.NewFact("session-expires", trace.List(names))}
 		if n := s.majority(); n != nil {
 			e.Actor = n.Name()
 		}
-		for _, n := range names {
-			s.endSession(&e, n, cause)
+		for i, id := range ended {
+			s.endSession(&e, id, names[i], cause)
 		}
 		s.changes(&e)
 		s.rec.Add(e)
@@ -34,9 +36,9 @@ func (s *Store) settle(cause trace.Cause) {
 	s.flush()
 }
 
-// ended returns the clients whose sessions have ended since the last call. Missing nodes
+// ended returns the sessions that have ended, but are not yet recorded so. Missing nodes
 // cannot show this, because a server that catches up also drops nodes deleted long ago.
-func (s *Store) ended() []string {
+func (s *Store) ended() []int64 {
 	if s.machine.Zxid() == s.seen {
 		return nil // the end of a session is a transaction
 	}
@@ -44,14 +46,7 @@ func (s *Store) ended() []string {
 	for _, session := range s.machine.Sessions() {
 		alive[session.ID] = true
 	}
-	var names []string
-	for _, id := range slices.Sorted(maps.Keys(s.owners)) {
-		if !alive[id] {
-			names = append(names, s.owners[id])
-			delete(s.owners, id)
-		}
-	}
-	return names
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(s.owners)), func(id int64) bool { return alive[id] })
 }
 
 // changes adds to e the created and deleted ephemeral nodes at each server of the majority.

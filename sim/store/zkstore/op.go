@@ -91,7 +91,7 @@ func (s *Store) noteSession(id int64) {
 
 // hear notes a request or a ping of a session.
 func (s *Store) hear(id int64) {
-	s.heard[s.owners[id]] = s.net.Kernel().Now()
+	s.heard[id] = s.net.Kernel().Now()
 	s.noteSession(id)
 }
 
@@ -102,11 +102,19 @@ func (s *Store) noteSessions() {
 	}
 }
 
-// endSession adds the end of a client's session to e.
-func (s *Store) endSession(e *trace.Event, client string, cause trace.Cause) {
+// endSession forgets a session, and adds its end to e. The record names a session after its client,
+// so another session of that client takes over the deadline.
+func (s *Store) endSession(e *trace.Event, id int64, client string, cause trace.Cause) {
 	e.Sessions = append(e.Sessions, trace.SessionChange{Store: e.Actor, Name: client, Actor: client, Gone: true})
 	simserver.EndSession(s.rec, e, trace.End{
 		Store: s.nodes[0].Name(), Name: client, Owner: client, Cause: cause,
-		Silence: int64(s.net.Kernel().Now() - s.heard[client]),
+		Silence: int64(s.net.Kernel().Now() - s.heard[id]),
 	})
+	delete(s.owners, id)
+	delete(s.heard, id)
+	for _, other := range slices.Sorted(maps.Keys(s.owners)) {
+		if s.owners[other] == client {
+			s.noteSession(other)
+		}
+	}
 }

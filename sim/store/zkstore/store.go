@@ -31,7 +31,7 @@ type Store struct {
 	holders map[string]trace.Truth // of the locks that are taken
 	seen    int64                  // the zxid of entries and holders
 	owners  map[int64]string       // clients by live session
-	heard   map[string]kernel.Time // by client: its last request or ping
+	heard   map[int64]kernel.Time  // by session: its last request or ping
 	queues  map[string]bool        // the parents of ephemeral nodes, and whether those are sequential
 }
 
@@ -64,7 +64,7 @@ func New(procs []*kernel.Process, net *network.Network, rec *record.Recorder, cf
 	s := &Store{
 		net: net, rec: rec, cfg: cfg,
 		entries: map[string]entry{}, truths: ledger.Truths{}, owners: map[int64]string{},
-		heard:     map[string]kernel.Time{},
+		heard:     map[int64]kernel.Time{},
 		libraries: map[*kernel.Process]*library{}, queues: map[string]bool{},
 	}
 	for _, p := range procs {

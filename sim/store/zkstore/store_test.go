@@ -236,3 +236,28 @@ func TestARequestWithoutAnyServerFails(t *testing.T) {
 	})
 	w.run()
 }
+
+// A client that quits without a connection leaves its session behind, and its next one does not prolong that.
+func TestOpener_sessionsOfOneClient(t *testing.T) {
+	w := newWorld(t, &network.Faults{}, "zk")
+	p := w.k.NewProcess("A")
+	open := w.store.Opener(p)
+	p.Go("main", func() {
+		first := open(timeout)
+		w.place(first)
+		w.net.Disconnect("A")
+		_ = p.Clock().Sleep(bg, time.Millisecond)
+		first.Quit()
+		w.place(open(timeout))
+	})
+	w.k.At(kernel.Time(time.Minute), w.k.Stop)
+	w.must(w.k.Run(t.Context()))
+	var ends []trace.End
+	run := w.rec.Finish(false)
+	for i := 1; i <= run.Len(); i++ {
+		ends = append(ends, run.Event(i).Ends...)
+	}
+	if len(ends) != 1 || time.Duration(ends[0].Silence) != 7999*time.Millisecond {
+		t.Errorf("the ends are %+v, want one after 7.999 s of silence", ends)
+	}
+}
