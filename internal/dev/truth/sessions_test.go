@@ -83,7 +83,8 @@ func (c claim) silentFor(length string) bool {
 			})
 		}
 		quiet := c.e.At - c.lastHeard(client)
-		return c.timesOut(client) && (nanoseconds(length) <= float64(quiet) || about(length, quiet) || c.leftSession(client, length))
+		return c.timesOut(client) && (nanoseconds(length) <= float64(quiet) || about(length, quiet)) ||
+			c.expires() && c.leftSession(client, length)
 	})
 }
 
