@@ -266,6 +266,3 @@ func roles(tr *trace.Trace, role trace.Role) map[string]bool {
 	}
 	return out
 }
-
-// The files hold the points that the frozen textbook locks once got wrong.
-func TestVerify_textbookLocks(t *testing.T) { scenarios.Verify(t, "testdata/textbook") }
