@@ -1,7 +1,6 @@
 package lessons
 
 import (
-	"cmp"
 	"embed"
 	"fmt"
 	"io/fs"
@@ -10,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/scenarios"
+	"github.com/lockstep-sim/lockstep/internal/manifest"
 )
 
 //go:embed en zh
@@ -45,9 +44,7 @@ func (c *Chapter) Title(lang Lang) string { return ifKnown(lang, c.title) }
 
 // Lessons returns the IDs of the chapter's lessons, in the order in which they are taken.
 func (c *Chapter) Lessons() []string {
-	ids := slices.DeleteFunc(scenarios.List(), func(id string) bool { return !strings.HasPrefix(id, c.ID+"/") })
-	slices.SortStableFunc(ids, func(a, b string) int { return cmp.Compare(listingOf(a).line, listingOf(b).line) })
-	return ids
+	return slices.DeleteFunc(manifest.Order(), func(id string) bool { return !strings.HasPrefix(id, c.ID+"/") })
 }
 
 // Load reads the text of a lesson by the ID of its scenario. The error wraps

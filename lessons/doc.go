@@ -67,8 +67,9 @@
 //
 // # Other content
 //
-// routes.txt has each lesson's level and route. The files in internal/course/lessondata write
-// a text as [English, Chinese]. The Go type that a file is decoded into documents its keys:
+// Each lesson's level, route, labels and keywords are in its manifest; see internal/manifest.
+// The files in internal/course/lessondata write a text as [English, Chinese]. The Go type that
+// a file is decoded into documents its keys:
 //
 //	redisson, curator  the stories of real libraries; internal/course/reallib.Story
 //	routes/*           the duels and the sheets of code; internal/course/duel

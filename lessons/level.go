@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/manifest"
 )
 
 // Stage is the level of a lesson: it says when to take it.
@@ -17,7 +18,7 @@ const (
 )
 
 // StageOf returns a lesson's level, or "" for an unknown ID.
-func StageOf(id string) Stage { return listingOf(id).level }
+func StageOf(id string) Stage { return Stage(manifest.Of(id).Level) }
 
 // Place words a lesson's level: "course 3/12", "more" or "advanced". It returns "" for an unknown ID.
 func Place(id string, lang Lang) string {

@@ -20,12 +20,12 @@ func teachingOrder() []string {
 
 func TestStageOf_everyLesson(t *testing.T) {
 	if got := slices.Sorted(slices.Values(teachingOrder())); !slices.Equal(got, scenarios.List()) {
-		t.Errorf("routes.txt must mark the lessons of path.go as course, and all others as more or advanced; it lists %q", got)
+		t.Errorf("the manifests must mark the lessons of path.go as course, and all others as more or advanced; they give %q", got)
 	}
 	order := teachingOrder()
 	for _, c := range Chapters() {
 		if !slices.IsSortedFunc(c.Lessons(), func(a, b string) int { return slices.Index(order, a) - slices.Index(order, b) }) {
-			t.Errorf("routes.txt must list the course, then more, then advanced; it has %q", c.Lessons())
+			t.Errorf("internal/manifest/order.yaml must list the course, then more, then advanced; it has %q", c.Lessons())
 		}
 	}
 }

@@ -24,8 +24,8 @@ type file struct {
 	Scenario string
 	Dial     dial
 	Axis     []string  // the knots after 0, each as a time and a percentage, such as "300ms 40"
-	Headline string    // as in lessons/routes.txt; empty keeps the lesson's
-	Rows     []string  // as in rows.txt; nil keeps the lesson's
+	Headline string    // as in a manifest; empty keeps the lesson's
+	Rows     []string  // as in a manifest; nil keeps the lesson's
 	Keep     []string  // the steps whose requests stay in the picture, if a run has them; see findStep
 	Rule     string    // the invariant that the strips check
 	Count    string    // the subject whose value the strips show; usually empty

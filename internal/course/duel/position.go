@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/course/lessondata"
 	"github.com/lockstep-sim/lockstep/internal/course/plain"
 	"github.com/lockstep-sim/lockstep/internal/course/whatif"
+	"github.com/lockstep-sim/lockstep/internal/manifest"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -71,7 +71,7 @@ func (r *run) recording(texts map[i18n.Lang]catalog.Explanations) (*catalog.Reco
 		Focus: catalog.Focus{Headline: cmp.Or(r.file.Headline, lessons.RouteOf(r.id).Headline), Rows: r.file.Rows},
 	}
 	if rec.Focus.Rows == nil {
-		rec.Focus.Rows = lessondata.Rows(r.id)
+		rec.Focus.Rows = slices.Clone(manifest.Of(r.id).Rows)
 	}
 	for _, lang := range lessons.Langs {
 		told := texts[lang]

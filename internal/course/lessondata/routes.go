@@ -2,24 +2,23 @@ package lessondata
 
 import (
 	"embed"
-	"fmt"
 	"strings"
 
-	"sigs.k8s.io/yaml"
+	"github.com/lockstep-sim/lockstep/internal/base/yamlfile"
 )
 
 //go:embed routes/*.yaml
 var routeFiles embed.FS
 
 // MustDecodeRoute decodes the route of a lesson, such as redis/02, into v. It leaves v alone if the lesson
-// has no file in routes/, and panics if the file has a key that v lacks.
+// has no file in routes/, and panics if the file has a mistake.
 func MustDecodeRoute(shortID string, v any) {
 	name := "routes/" + strings.ReplaceAll(shortID, "/", "-") + ".yaml"
 	src, err := routeFiles.ReadFile(name)
 	if err != nil {
 		return
 	}
-	if err := yaml.UnmarshalStrict(src, v); err != nil {
-		panic(fmt.Errorf("lessondata/%s: %w", name, err))
+	if _, err := yamlfile.Decode("internal/course/lessondata/"+name, src, v); err != nil {
+		panic(err)
 	}
 }

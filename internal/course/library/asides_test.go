@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/course/lessondata"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
@@ -17,24 +16,6 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
-
-func TestAsides_nameMarksAndQuestions(t *testing.T) {
-	for _, id := range scenarios.List() {
-		sc, err := scenarios.Load(id)
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, v := range sc.Variants {
-			for _, name := range lessondata.Asides(id, v.Name.Text) {
-				mark, isQuestion := strings.CutSuffix(name, "?")
-				asked := slices.ContainsFunc(sc.AsksOf(v.Name.Text), func(a script.Ask) bool { return a.Mark.Text == mark })
-				if !hasMark(sc, v.Name.Text, mark) || isQuestion && !asked {
-					t.Errorf("%s %s has no %s", id, v.Name.Text, name)
-				}
-			}
-		}
-	}
-}
 
 // eachQuestion calls check for each question that a reader gets in any variant of the lessons.
 func eachQuestion(t *testing.T, ids []string, check func(r *runner.Result, run route.Recorded, q *catalog.Prediction)) {

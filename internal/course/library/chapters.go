@@ -7,7 +7,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
-	"github.com/lockstep-sim/lockstep/internal/course/lessondata"
+	"github.com/lockstep-sim/lockstep/internal/manifest"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/scenarios"
@@ -60,14 +60,14 @@ func lesson(id string, lang i18n.Lang) catalog.Lesson {
 			out.Variants[i].Text = text.Variant(out.Variants[i].Name)
 		}
 	}
-	return labelled(out, lang)
+	return labelled(out, lang, func(variant string) i18n.Text { return manifest.Of(id).Variants[variant].Label })
 }
 
 // labelled gives a lesson's variants their labels, also where one's description cites another.
-func labelled(l catalog.Lesson, lang i18n.Lang) catalog.Lesson {
+func labelled(l catalog.Lesson, lang i18n.Lang, label func(variant string) i18n.Text) catalog.Lesson {
 	var citations []string
 	for i, v := range l.Variants {
-		l.Variants[i].Label = lessondata.Label(l.ID, v.Name).In(lang)
+		l.Variants[i].Label = label(v.Name).In(lang)
 		citations = append(citations, "`"+v.Name+"`", "“"+catalog.LabelOf(l.Variants[i])+"”")
 	}
 	replacer := strings.NewReplacer(citations...)

@@ -8,7 +8,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/duel"
-	"github.com/lockstep-sim/lockstep/internal/course/lessondata"
+	"github.com/lockstep-sim/lockstep/internal/manifest"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/scenarios"
@@ -87,11 +87,11 @@ func onRoute(t *testing.T, id string, lang i18n.Lang) string {
 			if hasMark(sc, variant, mark) {
 				narration, _ := l.Narration(mark, variant)
 				ask, _ := l.Ask(mark)
-				asides := lessondata.Asides(id, variant)
-				if !slices.Contains(asides, mark) {
+				entry := manifest.Of(id).Variants[variant]
+				if !slices.Contains(entry.AsideMarks, mark) {
 					all = append(all, narration)
 				}
-				if !slices.Contains(asides, mark+"?") {
+				if !slices.Contains(entry.AsideQuestions, mark) {
 					all = append(all, ask.Text)
 				}
 			}

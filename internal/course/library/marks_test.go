@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/course/lessondata"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/scenarios"
@@ -47,7 +46,7 @@ func TestQuestions_postponed(t *testing.T) {
 	found := 0
 	eachRouteRun(t, func(id, variant string, run *trace.Trace, text catalog.Explanations) {
 		for _, q := range text.Predictions {
-			step := lessondata.PostponedTo(id, q.Mark, run)
+			step := postponedTo(id, q.Mark, run)
 			if step == 0 || q.Aside {
 				continue
 			}

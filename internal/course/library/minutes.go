@@ -8,7 +8,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/duel"
-	"github.com/lockstep-sim/lockstep/internal/course/lessondata"
+	"github.com/lockstep-sim/lockstep/internal/manifest"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/lessons"
@@ -71,7 +71,7 @@ func estimateMinutes(id string) int {
 		}
 		for _, mark := range text.Marks() {
 			narration, ok := text.Narration(mark, variant)
-			aside := slices.Contains(lessondata.Asides(id, variant), mark)
+			aside := slices.Contains(manifest.Of(id).Variants[variant].AsideMarks, mark)
 			if !ok || aside || told[narration] || !hasMark(sc, variant, mark) {
 				continue
 			}

@@ -4,10 +4,11 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
-	"github.com/lockstep-sim/lockstep/internal/course/lessondata"
+	"github.com/lockstep-sim/lockstep/internal/manifest"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -28,7 +29,7 @@ func lessonQuestions(r *runner.Result, l *lessons.Lesson) []catalog.Prediction {
 				}
 			}
 		}
-		q.step = max(q.step, lessondata.PostponedTo(l.ID, q.mark, r.Trace))
+		q.step = max(q.step, postponedTo(l.ID, q.mark, r.Trace))
 		words, _ := l.Ask(q.mark)
 		q.aside = !asks(r.Scenario, l, r.Variant, q.mark)
 		out = q.appendTo(out, r, words)
@@ -36,10 +37,27 @@ func lessonQuestions(r *runner.Result, l *lessons.Lesson) []catalog.Prediction {
 	return out
 }
 
+// postponedTo returns the step of a lesson's run before which a question is asked, or 0 if it is
+// asked at its own mark.
+func postponedTo(id, question string, t *trace.Trace) int {
+	moment := manifest.Of(id).Postponed[question]
+	if at, err := time.ParseDuration(moment); err == nil && int64(at) <= t.Header().End {
+		return t.StepAt(int64(at))
+	}
+	for _, m := range t.Marks() {
+		if m.Name == moment {
+			return m.Step
+		}
+	}
+	return 0
+}
+
 // asks reports whether a reader gets a variant's question: it is no aside, and no earlier variant
 // of the route has asked the same.
 func asks(sc *script.Scenario, l *lessons.Lesson, variant, mark string) bool {
-	isAside := func(variant, mark string) bool { return slices.Contains(lessondata.Asides(l.ID, variant), mark+"?") }
+	isAside := func(variant, mark string) bool {
+		return slices.Contains(manifest.Of(l.ID).Variants[variant].AsideQuestions, mark)
+	}
 	words, _ := l.Ask(mark)
 	route := lessons.RouteOf(l.ID).Variants
 	for _, earlier := range route[:max(slices.Index(route, variant), 0)] {

@@ -31,7 +31,7 @@ func realEntry(s *reallib.Story, lang i18n.Lang) catalog.Lesson {
 	for i, v := range out.Variants {
 		out.Variants[i].Text = s.Variants[v.Name].In(lang)
 	}
-	return labelled(out, lang)
+	return labelled(out, lang, func(variant string) i18n.Text { return s.Labels[variant] })
 }
 
 // openReal reads the recorded run of a variant, and adds its texts.

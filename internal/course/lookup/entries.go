@@ -3,7 +3,6 @@
 package lookup
 
 import (
-	_ "embed"
 	"errors"
 	"fmt"
 	"slices"
@@ -12,11 +11,9 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/lessonid"
+	"github.com/lockstep-sim/lockstep/internal/manifest"
 	"github.com/lockstep-sim/lockstep/lessons"
 )
-
-//go:embed keywords.txt
-var keywords string
 
 // Kind is a sort of text.
 type Kind int
@@ -117,7 +114,7 @@ func read(lang i18n.Lang) ([]Entry, error) {
 // readLessons returns the lessons. The interview questions that lead to one count as its own,
 // and so does its Java.
 func readLessons(lang i18n.Lang, cards []lessons.Card) (out []Entry, err error) {
-	asked, answered, keys := map[string]string{}, map[string]string{}, map[string]string{}
+	asked, answered := map[string]string{}, map[string]string{}
 	for _, c := range cards {
 		asked[c.See.Lesson] += c.Question + "\n"
 		answered[c.See.Lesson] += c.Answer + "\n"
@@ -125,10 +122,6 @@ func readLessons(lang i18n.Lang, cards []lessons.Card) (out []Entry, err error) 
 			asked[f.Lesson] += f.Question + "\n"
 			answered[f.Lesson] += f.Answer + "\n"
 		}
-	}
-	for _, row := range rows(keywords) {
-		number, words, _ := strings.Cut(row, " ")
-		keys[number] += words + "\n"
 	}
 	for _, chapter := range lessons.Chapters() {
 		for _, id := range chapter.Lessons() {
@@ -138,7 +131,8 @@ func readLessons(lang i18n.Lang, cards []lessons.Card) (out []Entry, err error) 
 			}
 			number := lessonid.Short(id)
 			e := newEntry(Lesson, id, l.Title, l.Question+"\n"+l.Body())
-			e.keywords, e.questions = keys[number], l.Question+"\n"+asked[id]
+			e.keywords = strings.Join(manifest.Of(id).Keywords, "\n")
+			e.questions = l.Question + "\n" + asked[id]
 			e.related, e.numbers = answered[id], []string{number, strings.Replace(number, "/0", "/", 1)}
 			e.related += variantTexts(l)
 			if n := slices.Index(lessons.Path(), id) + 1; n > 0 {

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/scenarios"
 )
 
 func TestPlain_tableAndCode(t *testing.T) {
@@ -91,15 +90,6 @@ func TestEmbedded_textsHaveNoMarkup(t *testing.T) {
 	for _, e := range mustEmbedded(t).Entries {
 		if line := markup.FindString(strings.Join([]string{e.Title.En, e.Title.Zh, e.Text.En, e.Text.Zh}, "\n")); line != "" {
 			t.Errorf("%s: %q", e.ID, line)
-		}
-	}
-}
-
-func TestKeywords_nameLessons(t *testing.T) {
-	for _, row := range rows(keywords) {
-		number, _, _ := strings.Cut(row, " ")
-		if id, err := scenarios.Resolve(number); err != nil || !strings.HasPrefix(id, number+"-") {
-			t.Errorf("%s is no lesson", number)
 		}
 	}
 }

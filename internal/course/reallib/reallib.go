@@ -34,11 +34,12 @@ type Story struct {
 	ID      string  // such as redisson/05: the folder of the driver in examples/, and the lesson's number
 	Lesson  string  // the full ID
 	Library Release `json:"-"`
-	// Headline, Ending and Pair are as in lessons/routes.txt.
+	// Headline, Ending and Pair are as in a lesson's manifest.
 	Headline, Ending string
 	Pair             []string
 
 	Topic, Question, Intro, Summary i18n.Text
+	Labels                          map[string]i18n.Text // what readers call each variant
 	Variants                        map[string]i18n.Text // how each differs from the others
 
 	Marks []narratedMark

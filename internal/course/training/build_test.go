@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/manifest"
 	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
@@ -104,8 +105,7 @@ func TestBuild_builtIn(t *testing.T) {
 				t.Errorf("%s: %q has %d minutes and needs %d, or has no notes", name, p.Title, p.Minutes, p.Needs)
 			}
 			for _, q := range p.Questions {
-				short, _, _ := strings.Cut(q.Lesson.ID, "-")
-				if seen[q.Lesson.ID+q.Run.Variant.Name] || slices.Contains(telling, short) || q.Setting+q.Scene == "" || q.Why == "" {
+				if seen[q.Lesson.ID+q.Run.Variant.Name] || manifest.Of(q.Lesson.ID).NoQuiz || q.Setting+q.Scene == "" || q.Why == "" {
 					t.Errorf("%s: the question on %s is known to the room, gives itself away or lacks a text", name, q.Lesson.ID)
 				}
 				seen[q.Lesson.ID+q.Run.Variant.Name] = true

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/manifest"
 	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 	"github.com/lockstep-sim/lockstep/internal/model/prose"
 )
@@ -28,9 +29,6 @@ var slideNames = []slideName{
 	"a", "b", "c", // the last slide of that option
 }
 
-// attackedLast lists the lessons whose attack comes last in the notes of released plans.
-var attackedLast = []string{"redis/05-watchdog", "choose/01-holder-crash"}
-
 // placeNotes moves the notes of a part with a duel to their slides, given the boards that have names.
 // If the plan names no slide, its notes are for the attack, its result, the ending and the Java.
 func placeNotes(p *agenda.Part, named map[slideName]int) {
@@ -48,7 +46,7 @@ func placeNotes(p *agenda.Part, named map[slideName]int) {
 		named[name] = len(p.Duel.Boards) + i
 	}
 	order := append([]slideName{attackSlide, resultSlide}, after...)
-	if slices.Contains(attackedLast, p.Lesson.ID) {
+	if manifest.Of(p.Lesson.ID).Released.AttackLast {
 		order = append(after, attackSlide, resultSlide)
 	}
 	byName := slices.ContainsFunc(p.Further, func(note string) bool { name, _ := cutName(note); return name != "" })

@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/internal/base/lessonid"
+	"github.com/lockstep-sim/lockstep/internal/manifest"
 	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/prose"
@@ -33,10 +33,6 @@ var spareTasks = []source{
 	{name: "database/03-clock", variants: []string{"database-clock"}},
 	{name: "redis/11-restart-without-persistence", variants: []string{"snapshot"}},
 }
-
-// telling lists the lessons with a question whose picture gives the answer away. A quiz
-// does not choose them by itself.
-var telling = []string{"etcd/08", "zookeeper/05", "zookeeper/09", "redis/04", "redis/12", "redis/13", "redis/18"}
 
 func (b *builder) room(ctx context.Context, part *agenda.Part, sources []source) (err error) {
 	if len(sources) == 0 {
@@ -93,7 +89,7 @@ func (b *builder) review(earlier []agenda.Part, n int) (out []agenda.Task) {
 	var stacks [][]agenda.Task
 	for i := range earlier {
 		p := &earlier[i]
-		if p.Kind != agenda.Lesson || slices.Contains(telling, lessonid.Short(p.Lesson.ID)) {
+		if p.Kind != agenda.Lesson || manifest.Of(p.Lesson.ID).NoQuiz {
 			continue
 		}
 		if all := b.askable(p.Lesson, p.Runs); len(all) > 0 {

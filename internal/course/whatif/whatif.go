@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/manifest"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/moment"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -62,15 +63,13 @@ func On(s runner.Settings, faults []string) (*Experiment, error) {
 	return &Experiment{change: catalog.Change{If: faults}, settings: s, baseEnd: new(atomic.Int64)}, nil
 }
 
-// withPrice lists the lessons whose key lock:price was lock:report up to release 3. The faults in
-// links and progress files may still name it so.
-var withPrice = []string{"redis/09-failover", "redis/13-redlock-clock-jump", "redis/15-long-pause", "fencing/01-stale-write"}
-
+// withTodaysNames replaces the former names of a lesson's keys, which the faults in links and
+// progress files may still use.
 func withTodaysNames(sc *script.Scenario, fault string) string {
-	if !slices.Contains(withPrice, sc.ID) {
-		return fault
+	for former, present := range manifest.Of(sc.ID).Released.Renamed {
+		fault = strings.ReplaceAll(fault, former, present)
 	}
-	return strings.ReplaceAll(fault, "lock:report", "lock:price")
+	return fault
 }
 
 // split returns the faults of one text, at least one. It accepts lines copied from a file,

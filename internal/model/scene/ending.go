@@ -59,7 +59,7 @@ type verdict struct {
 	queue            []Queuer
 }
 
-// endingKinds are the closing questions that lessons/routes.txt can name, besides "table".
+// endingKinds are the closing questions that a manifest can name, besides "table".
 var endingKinds = map[string]func(*played) verdict{
 	"holders": (*played).holders, // Who thinks they have the lock?
 	"workers": (*played).workers, // Who is at work?

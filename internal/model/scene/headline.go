@@ -58,7 +58,7 @@ type Chip struct {
 	Text i18n.Text `json:"text"`
 }
 
-// headlineKinds are the kinds that lessons/routes.txt can name. A kind returns a headline
+// headlineKinds are the kinds that a manifest can name. A kind returns a headline
 // without sides at a step about which it has nothing to say.
 var headlineKinds = map[string]func(moment) Headline{
 	"holders": holdersHeadline, // who believes in the lock, and who owns it

@@ -86,7 +86,7 @@ func TestLessons(t *testing.T) {
 				played = append(played, all[name])
 			}
 			if focus := played[0].Recording.Focus; !scene.Knows(focus) {
-				t.Errorf("%s: routes.txt names an unknown kind: %+v", lesson.ID, focus)
+				t.Errorf("%s: the manifest names an unknown kind: %+v", lesson.ID, focus)
 			}
 			fmt.Fprintf(&endings, "%s: %s\n%s\n", lesson.ID, lesson.Question, describeEnding(t, scene.EndingOf(played), all))
 		}

@@ -6,9 +6,9 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/course/lessondata"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/dev/truth"
+	"github.com/lockstep-sim/lockstep/internal/manifest"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 )
@@ -100,13 +100,13 @@ func TestRows_chosenKinds(t *testing.T) {
 func TestRows_lessonsChooseExistingKinds(t *testing.T) {
 	for _, chapter := range library.New(nil).Chapters(i18n.English) {
 		for _, lesson := range chapter.Lessons {
-			for _, kind := range lessondata.Rows(lesson.ID) {
+			for _, kind := range manifest.Of(lesson.ID).Rows {
 				shown := false
 				for _, v := range lesson.Variants {
 					shown = shown || rowTexts(withRows(t, lesson.ID, v.Name, []string{kind})) != ""
 				}
 				if !shown {
-					t.Errorf("no variant of %s has a row of the kind %q", lesson.ID, kind)
+					t.Error(manifest.Of(lesson.ID).Errorf("rows", "no variant has a row of the kind %q", kind))
 				}
 			}
 		}

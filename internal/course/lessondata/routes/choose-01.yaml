@@ -12,8 +12,8 @@ scenario: |
 dial:
   label: ["the lock:", 锁：]
   places:
-    - {value: redis, label: Redis}
-    - {value: zookeeper, label: ZooKeeper}
+    - {value: redis, label: [Redis, Redis]}
+    - {value: zookeeper, label: [ZooKeeper, ZooKeeper]}
     - {value: rowlock, label: [row lock, 行锁]}
 axis: [30s 80, 55s 100]
 rule: eventual-release

@@ -1,0 +1,176 @@
+package manifest
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/suggest"
+	"github.com/lockstep-sim/lockstep/sim/script"
+)
+
+// maxRoute is the most variants that a route may have.
+const maxRoute = 4
+
+// startMark is the mark before the first step, which every scenario has.
+const startMark = "start"
+
+var levels = []string{"course", "more", "advanced"}
+
+// checker collects the mistakes in a manifest.
+type checker struct {
+	*Lesson
+	errs []error
+}
+
+func (c *checker) fail(path, format string, args ...any) {
+	c.errs = append(c.errs, c.Errorf(path, format, args...))
+}
+
+// name checks that the name at path is one of those known. The noun says what it names.
+func (c *checker) name(path, noun, name string, known []string) {
+	if !slices.Contains(known, name) {
+		c.fail(path, "unknown %s %q%s", noun, name, suggest.DidYouMean(name, known))
+	}
+}
+
+// names checks that the list at path has only known names, and none twice.
+func (c *checker) names(path, noun string, names, known []string) {
+	for i, name := range names {
+		item := fmt.Sprintf("%s.%d", path, i)
+		if slices.Index(names, name) < i {
+			c.fail(item, "the %s %q is listed twice", noun, name)
+		} else {
+			c.name(item, noun, name, known)
+		}
+	}
+}
+
+// require checks that the value at path is present.
+func (c *checker) require(path string, present bool) {
+	if !present {
+		c.fail(path, "%s is missing", path)
+	}
+}
+
+func hasText(t i18n.Text) bool { return t != i18n.Text{} }
+
+func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }
+
+// validate checks that the manifest is complete and agrees with itself.
+func (l *Lesson) validate() error {
+	c := checker{Lesson: l}
+	c.require("level", l.Level != "")
+	if l.Level != "" {
+		c.name("level", "level", l.Level, levels)
+	}
+	c.require("headline", l.Headline != "")
+	variants := sortedKeys(l.Variants)
+	if len(l.Route) == 0 || len(l.Route) > maxRoute {
+		c.fail("route", "route must have 1 to %d variants", maxRoute)
+	}
+	c.names("route", "variant", l.Route, variants)
+	if l.Pair != nil && len(l.Pair) != 2 {
+		c.fail("pair", "pair must have two variants")
+	}
+	c.names("pair", "variant of the route", l.Pair, l.Route)
+	for _, name := range variants {
+		c.require("variants."+name+".label", hasText(l.Variants[name].Label))
+	}
+	switch {
+	case l.Table == nil && l.Ending == "table":
+		c.fail("ending", `the ending "table" needs the key table`)
+	case l.Table != nil && l.Ending != "table":
+		c.fail("table", `a table needs the ending "table"`)
+	case l.Table != nil:
+		c.table(variants)
+	}
+	return errors.Join(c.errs...)
+}
+
+func (c *checker) table(variants []string) {
+	t := c.Table
+	c.require("table.ask", hasText(t.Ask))
+	c.require("table.title", hasText(t.Title))
+	c.require("table.columns", len(t.Columns) > 0)
+	for i, column := range t.Columns {
+		path := fmt.Sprintf("table.columns.%d", i)
+		c.require(path+".title", hasText(column.Title))
+		if (column.Measure == "") == (column.Words == nil) {
+			c.fail(path, "a column needs either a measure or words")
+		}
+		for _, name := range sortedKeys(column.Words) {
+			c.name(path+".words."+name, "variant", name, variants)
+		}
+	}
+	for _, name := range sortedKeys(t.Twins) {
+		c.name("table.twins."+name, "variant", name, variants)
+		c.name("table.twins."+name, "variant", t.Twins[name], variants)
+	}
+}
+
+// Check compares the manifest with the lesson's scenario. It reports each variant, mark, question
+// and measure that the scenario lacks, and each variant that the manifest lacks.
+func (l *Lesson) Check(sc *script.Scenario) error {
+	c := checker{Lesson: l}
+	var variants, marks, questions []string
+	for _, v := range sc.Variants {
+		name := v.Name.Text
+		variants = append(variants, name)
+		marks = append(marks, marksOf(sc, name)...)
+		questions = append(questions, questionsOf(sc, name)...)
+
+		path := "variants." + name
+		entry, ok := l.Variants[name]
+		c.require(path, ok)
+		c.names(path+".aside-marks", "mark", entry.AsideMarks, marksOf(sc, name))
+		c.names(path+".aside-questions", "question", entry.AsideQuestions, questionsOf(sc, name))
+	}
+	for _, name := range sortedKeys(l.Variants) {
+		c.name("variants."+name, "variant", name, variants)
+	}
+	for _, question := range sortedKeys(l.Postponed) {
+		path, moment := "postponed."+question, l.Postponed[question]
+		c.name(path, "question", question, questions)
+		if _, err := time.ParseDuration(moment); err != nil {
+			c.name(path, "mark or time", moment, marks)
+		}
+	}
+	if l.Table != nil {
+		c.measures(sc)
+	}
+	return errors.Join(c.errs...)
+}
+
+func (c *checker) measures(sc *script.Scenario) {
+	var known []string
+	for _, m := range sc.Measures {
+		known = append(known, m.Name.Text)
+	}
+	for i, column := range c.Table.Columns {
+		if column.Measure != "" {
+			c.name(fmt.Sprintf("table.columns.%d.measure", i), "measure", column.Measure, known)
+		}
+	}
+}
+
+func marksOf(sc *script.Scenario, variant string) []string {
+	isVariant := func(w script.Word) bool { return w.Text == variant }
+	names := []string{startMark}
+	for _, m := range sc.Marks {
+		if len(m.When) == 0 || slices.ContainsFunc(m.When, isVariant) {
+			names = append(names, m.Name.Text)
+		}
+	}
+	return names
+}
+
+func questionsOf(sc *script.Scenario, variant string) (marks []string) {
+	for _, a := range sc.AsksOf(variant) {
+		marks = append(marks, a.Mark.Text)
+	}
+	return marks
+}

@@ -1,0 +1,97 @@
+package manifest
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/sim/script"
+)
+
+const scenario = `store redis
+lock key
+variant bad
+variant good
+variant spare
+client A: acquire; release
+mark granted at 1ms
+mark released at 3ms when variant=good
+ask granted owner at 2ms
+expect owner at 2ms = A
+measure took = A.acquire.took
+`
+
+const valid = `level: more
+headline: holders
+ending: table
+route: [bad, good]
+pair: [bad, good]
+variants:
+  bad:
+    label: [wrong, 错]
+    aside-marks: [start, granted]
+    aside-questions: [granted]
+  good:
+    label: [right, 对]
+  spare: {label: [other, 其他]}
+postponed:
+  granted: released
+table:
+  ask: [Which, 哪个]
+  title: [lock, 锁]
+  columns:
+    - title: [time, 用时]
+      measure: took
+    - title: [note, 备注]
+      words:
+        bad: [slow, 慢]
+  twins:
+    bad: good
+`
+
+// Each case replaces one piece of the valid manifest.
+func TestParseAndCheck(t *testing.T) {
+	sc, err := script.Parse("test.scn", []byte(scenario))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct{ name, old, new, want string }{
+		{"valid", "", "", ""},
+		{"postponed to a time", "granted: released", "granted: 2ms", ""},
+		{"unknown key", "pair:", "pairs:", `m.yaml:5: unknown key "pairs": did you mean "pair"?`},
+		{"no level", "level: more\n", "", "m.yaml:1: level is missing"},
+		{"unknown level", "more", "mroe", `m.yaml:1: unknown level "mroe": did you mean "more"?`},
+		{"no headline", "headline: holders\n", "", "m.yaml:1: headline is missing"},
+		{"empty route", "[bad, good]\npair: [bad, good]", "[]", "m.yaml:4: route must have 1 to 4 variants"},
+		{"unknown in route", "route: [", "route: [zzz, ", `m.yaml:4: unknown variant "zzz"`},
+		{"twice in route", "route: [", "route: [bad, ", `m.yaml:4: the variant "bad" is listed twice`},
+		{"half a pair", "pair: [bad, ", "pair: [", "m.yaml:5: pair must have two variants"},
+		{"pair off the route", "pair: [bad", "pair: [spare", `m.yaml:5: unknown variant of the route "spare"`},
+		{"no label", "    label: [wrong, 错]\n", "", "m.yaml:7: variants.bad.label is missing"},
+		{"one language", "[right, 对]", "[right]", "m.yaml:12: variants.good.label must be [English, Chinese]; " +
+			"quote a text that has a comma or a colon"},
+		{"other variant", "spare:", "zzz:", "m.yaml:6: variants.spare is missing\n" + `m.yaml:13: unknown variant "zzz"`},
+		{"another variant's mark", "[start, ", "[released, ", `m.yaml:9: unknown mark "released"`},
+		{"mark without question", "questions: [granted]", "questions: [start]", `m.yaml:10: unknown question "start"`},
+		{"unknown postponed", "granted: released", "zzz: released", `m.yaml:15: unknown question "zzz"`},
+		{"unknown moment", "granted: released", "granted: 2001", `m.yaml:15: unknown mark or time "2001"`},
+		{"table without ending", "ending: table", "ending: data", `m.yaml:16: a table needs the ending "table"`},
+		{"ending without table", valid[strings.Index(valid, "table:"):], "", `m.yaml:3: the ending "table" needs the key table`},
+		{"table without question", "  ask: [Which, 哪个]\n", "", "m.yaml:16: table.ask is missing"},
+		{"empty column", "      measure: took\n", "", "m.yaml:20: a column needs either a measure or words"},
+		{"unknown measure", "measure: took", "measure: zzz", `m.yaml:21: unknown measure "zzz"`},
+		{"words for nobody", "bad: [slow", "zzz: [slow", `m.yaml:24: unknown variant "zzz"`},
+		{"unknown twin", "bad: good", "bad: zzz", `m.yaml:26: unknown variant "zzz"`},
+	} {
+		l, err := Parse("m.yaml", []byte(strings.Replace(valid, c.old, c.new, 1)))
+		if err == nil {
+			err = l.Check(sc)
+		}
+		got := ""
+		if err != nil {
+			got = err.Error()
+		}
+		if got != c.want {
+			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
+		}
+	}
+}

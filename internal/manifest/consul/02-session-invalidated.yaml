@@ -1,0 +1,16 @@
+level: more
+headline: wait:B
+ending: grant:B
+route: [release, crash]
+
+variants:
+  release:
+    label: [A releases, A 释放]
+  crash:
+    label: [A crashes, A 崩溃]
+  delete:
+    label: ["crash, delete keys", 崩溃后删除键]
+
+keywords:
+  - session TTL, invalidated, twice the TTL, health check, serfHealth, behavior delete, 会话失效, 健康检查
+  - lock not released after the process dies, session expiry takes longer, destroy

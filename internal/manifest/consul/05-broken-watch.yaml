@@ -1,0 +1,15 @@
+level: advanced
+headline: holders
+ending: grant:B
+route: [gives-up, carries-on]
+
+variants:
+  gives-up:
+    label: [stop on error, 出错就停]
+  carries-on:
+    label: [carry on, 继续工作]
+  session-ends:
+    label: [the session ends, 会话结束]
+
+keywords:
+  - MonitorRetries, lost leadership, No cluster leader, 500 error, lock channel closed, 误判锁丢失

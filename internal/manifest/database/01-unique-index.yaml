@@ -1,0 +1,19 @@
+level: course
+headline: holders
+ending: grant:B
+route: [insert-only, take-over]
+
+variants:
+  insert-only:
+    label: [no expiry, 不会过期]
+    aside-marks: [a-granted, b-refused, a-crashes, lease-over, b-tries-again, c-tries, overdue]
+  expiry-first:
+    label: [expiry assigned first, 先改过期时间]
+  take-over:
+    label: [expiry and take-over, 过期后接管]
+    aside-marks: [a-granted, a-crashes, lease-over, c-tries, much-later]
+    aside-questions: [lease-over]
+
+keywords:
+  - lock table, INSERT, Duplicate entry, DuplicateKeyException, JdbcLockRegistry, ShedLock, implement with a database, 数据库实现分布式锁, 锁表, 唯一索引
+  - MySQL distributed lock, unique constraint, drawbacks, row stays after a crash, 缺点

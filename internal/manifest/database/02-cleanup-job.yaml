@@ -1,0 +1,13 @@
+level: advanced
+headline: holders
+ending: lock:B
+route: [two-steps, one-statement]
+
+variants:
+  two-steps:
+    label: ["select, then delete", 先查再删]
+  one-statement:
+    label: [one statement, 一条语句]
+
+keywords:
+  - deleteExpired, purge, stale rows, 定时清理

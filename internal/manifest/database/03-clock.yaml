@@ -1,0 +1,17 @@
+level: more
+headline: holders
+route: [application-clock, database-clock]
+rows: [data, clock]
+
+variants:
+  application-clock:
+    label: [each client's clock, 客户端的时钟]
+    aside-marks: [a-releases] # The stop adds little to the story.
+  database-clock:
+    label: [the database's clock, 数据库的时钟]
+    aside-marks: [a-releases] # The stop adds little to the story.
+  set-back:
+    label: [clock set back, 时钟回拨]
+
+keywords:
+  - usingDbTime, time zone, clock skew, NOW(), 时区, 数据库时间

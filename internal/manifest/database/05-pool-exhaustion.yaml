@@ -1,0 +1,15 @@
+level: more
+headline: wait:Q
+route: [work-inside, short]
+rows: [pool]
+
+variants:
+  work-inside:
+    label: [call under the lock, 锁内调用]
+  nowait:
+    label: [NOWAIT, 使用 NOWAIT]
+  short:
+    label: [call first, 先调用再加锁]
+
+keywords:
+  - pool exhausted, Connection is not available, too many connections, hot row, HikariCP, 连接池耗尽, 热点行

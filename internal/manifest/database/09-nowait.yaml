@@ -1,0 +1,27 @@
+level: more
+headline: stock
+ending: sales
+route: [for-update, one-answer, nowait, conditional-update]
+pair: [one-answer, conditional-update]
+
+variants:
+  one-answer:
+    label: [only yes or no, 只答成败]
+  for-update:
+    label: [FOR UPDATE, 普通 FOR UPDATE]
+    aside-questions: [a-holds] # Too much happens before the answer.
+  nowait:
+    label: [busy or sold out, 区分繁忙和售罄]
+  no-savepoint:
+    label: [no savepoint, 无保存点]
+  savepoint:
+    label: [with savepoints, 有保存点]
+  conditional-update:
+    label: [conditional update, 条件更新]
+    aside-marks: [three-ask] # The stop adds little to the story.
+
+postponed:
+  a-holds: 13ms
+
+keywords:
+  - NOWAIT, could not obtain lock on row, 55P03, 3572, deduct stock, fail fast, 扣库存, 快速失败, savepoint, 保存点

@@ -1,0 +1,18 @@
+level: advanced
+headline: rows
+ending: result:B
+route: [absent-mysql, row-exists]
+
+variants:
+  absent-mysql:
+    label: ["no row, MySQL", 行不存在，MySQL]
+  absent-postgres:
+    label: ["no row, PostgreSQL", 行不存在，PostgreSQL]
+  row-exists:
+    label: [the row exists, 行已存在]
+
+postponed:
+  both-insert: inserts
+
+keywords:
+  - gap lock, next-key lock, insert intention, missing row, phantom, 间隙锁, 记录不存在

@@ -1,0 +1,21 @@
+level: more
+headline: holders
+route: [same-session, wrong-session, pinned]
+rows: [owner]
+
+variants:
+  same-session:
+    label: [idle pool, 空闲的连接池]
+  wrong-session:
+    label: [busy pool, 繁忙的连接池]
+  pinned:
+    label: [keep the connection, 固定连接]
+    aside-marks: [probe] # The stop adds little to the story.
+  in-transaction:
+    label: [in a transaction, 放在事务里]
+  mysql-crash:
+    label: ["GET_LOCK, crash", GET_LOCK，崩溃]
+
+keywords:
+  - pg_advisory_lock, pg_advisory_unlock, GET_LOCK, PgBouncer, you don't own a lock of type ExclusiveLock, migration lock, Flyway, pooler in transaction mode, 事务模式
+  - session level versus transaction level, pg_try_advisory_xact_lock, RELEASE_LOCK, different connection, ConcurrentMigrationError, Timed out trying to acquire a postgres advisory lock

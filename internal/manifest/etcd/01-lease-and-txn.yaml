@@ -1,0 +1,18 @@
+level: more
+headline: holders
+ending: grant:B
+route: [textbook, textbook-crash]
+rows: [entry]
+
+variants:
+  release:
+    label: ["production: A releases", 生产版：A 释放]
+  crash:
+    label: ["production: A crashes", 生产版：A 崩溃]
+  textbook:
+    label: [A releases, A 释放]
+  textbook-crash:
+    label: [A crashes, A 崩溃]
+
+keywords:
+  - concurrency.Mutex, NewSession, lease, Txn, KeepAlive, how it works, implement, jetcd, 实现原理, 租约

@@ -1,0 +1,14 @@
+level: more
+headline: holders
+route: [ignored, deadline]
+
+variants:
+  ignored:
+    label: [no deadline, 不设期限]
+    aside-questions: [a-cut-off] # Too much happens before the answer.
+  deadline:
+    label: [own deadline, 自设期限]
+    aside-questions: [a-cut-off] # Too much happens before the answer.
+
+keywords:
+  - Session.Done, network partition, two holders, 网络抖动, 同时持有, lock lost, detect, keepalive channel closed, no longer held, 感知锁丢失, 续约失败

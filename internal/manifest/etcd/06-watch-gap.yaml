@@ -1,0 +1,17 @@
+level: advanced
+headline: wait:B
+route: [gap, from-the-past, watch-then-look]
+pair: [gap, from-the-past]
+rows: [index]
+
+variants:
+  gap:
+    label: [watch from now, 从现在监听]
+  from-the-past:
+    label: [from the revision, 从修订版本监听]
+  watch-then-look:
+    label: ["watch, then read", 监听后再读]
+    aside-marks: [a-granted] # The stop adds little to the story.
+
+keywords:
+  - WithRev, missed event, compacted, 错过事件

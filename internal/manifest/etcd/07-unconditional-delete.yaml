@@ -1,0 +1,13 @@
+level: advanced
+headline: holders
+ending: lock:B
+route: [delete, compare]
+
+variants:
+  delete:
+    label: [plain delete, 直接删除]
+  compare:
+    label: ["compare, then delete", 先比较再删除]
+
+keywords:
+  - Unlock deletes another's key, 误删

@@ -1,0 +1,25 @@
+level: course
+headline: tokens
+ending: data
+route: [late-write, late-write-fenced]
+
+variants:
+  plain-resource:
+    label: ["pause, no tokens", 暂停，无令牌]
+  fenced-resource:
+    label: ["pause, tokens", 暂停，查令牌]
+  late-write:
+    label: [no token check, 不查令牌]
+    aside-marks: [a-granted, a-expires, b-granted, b-writes]
+    aside-questions: [a-writes]
+  late-write-fenced:
+    label: [token check, 检查令牌]
+    aside-marks: [a-granted, a-expires, b-granted]
+    aside-questions: [a-writes]
+
+keywords:
+  - fencing token, Kleppmann, stale write, monotonic, reject old requests, 栅栏令牌, 单调递增, 旧请求
+
+released:
+  renamed:
+    lock:report: lock:price # up to release 3

@@ -1,0 +1,28 @@
+level: advanced
+headline: tokens
+ending: data
+route: [read-later, counter-lost, etcd]
+rows: [counter]
+
+variants:
+  read-later:
+    label: [token read later, 事后读令牌]
+  counter-lost:
+    label: [counter in memory, 计数器不落盘]
+  redis:
+    label: [Redis counter, Redis 计数器]
+  etcd:
+    label: [etcd revision, etcd 修订版本]
+  zookeeper:
+    label: [ZooKeeper czxid, ZooKeeper 事务号]
+  consul:
+    label: [Consul index, Consul 索引]
+  sqlite:
+    label: [SQL column, SQL 列]
+
+postponed:
+  restarted: c-writes
+  a-wakes: a-writes
+
+keywords:
+  - generate the token, INCR, zxid, revision, counter, 令牌生成, 自增

@@ -1,0 +1,110 @@
+package manifest
+
+import (
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/yamlfile"
+)
+
+// Lesson is a lesson's manifest. A field's key in the file is its tag, or else its name in lower
+// case. Level, Headline, Route and Variants are required.
+type Lesson struct {
+	// Level is one of:
+	//   - course: a lesson of lessons/path.go
+	//   - more: needs the course, and the "more" lessons before it in order.yaml
+	//   - advanced: needs the course, all "more" lessons, and the "advanced" ones before it
+	Level string
+
+	// Headline is the kind of headline at every step, and Ending the kind of closing question; see
+	// headline.go and ending.go in internal/model/scene. An empty Ending takes the headline's kind.
+	// After a colon, either names the client or the resource that it is about: "wait:B".
+	Headline, Ending string
+
+	// Route has the one to four variants that make the lesson's point, in the order in which Enter
+	// walks them. It ends on the real fix, or else on the lesson's table or warning. A file in
+	// internal/course/lessondata/routes adds code, or a duel that takes their place.
+	Route []string
+
+	// Pair has the two variants of the route that the ending compares. Without it, the ending
+	// compares the first wrong variant with the last one.
+	Pair []string
+
+	// Messages opens the lesson as a message diagram.
+	Messages bool
+
+	// Rows has the kinds of state rows in the pictures, the most needed first; see scene.RowKind.
+	// Nil gives each run the rows that it needs, and an empty list gives none. Choose rows if the
+	// fix needs the same ones as the fault.
+	Rows []string
+
+	// Variants has an entry for each variant of the scenario, by name.
+	Variants map[string]Variant
+
+	// Postponed moves questions to a later moment, so that the next stop answers them. A question
+	// keeps the name of its mark, because progress files store answers under it. It comes just
+	// before the moment: another mark, or the first step at a time such as 2001ms. In a variant
+	// without that moment, it stays at its own mark.
+	Postponed map[string]string
+
+	// NoQuiz keeps a training's quiz from choosing the lesson by itself. Set it if a picture gives
+	// the answer to a question away.
+	NoQuiz bool `yaml:"no-quiz"`
+
+	// Table is required by the ending "table", and is nil otherwise.
+	Table *Table
+
+	// Keywords are other people's words for the subject: names from libraries, their error messages,
+	// and the field's terms. They help the look-up to find the lesson, and are never shown.
+	Keywords []string
+
+	// Released keeps the links and files of earlier releases working. A new lesson needs none.
+	Released Released
+
+	source yamlfile.Source
+}
+
+// Variant says how a variant of the scenario is presented.
+type Variant struct {
+	// Label is what readers call the variant; files, flags and addresses use its name. It says what
+	// differs, not how the run ends, and takes at most 24 cells.
+	Label i18n.Text
+
+	// AsideMarks are the marks at which Enter does not rest. Links, --at, stepping and training plans
+	// still reach them.
+	AsideMarks []string `yaml:"aside-marks"`
+
+	// AsideQuestions are the questions that the route skips, by their marks. List those that a duel or
+	// the screen answers. A question that an earlier variant of the route has asked needs no entry.
+	// An answer also tells the stops that lie before it: none on the course, at most two elsewhere.
+	AsideQuestions []string `yaml:"aside-questions"`
+}
+
+// Table lays out the table that ends a lesson, with a row for each variant. It must fit 76 cells.
+type Table struct {
+	Ask     i18n.Text // the question above it
+	Title   i18n.Text // of the first column, which has the variants' labels
+	Columns []Column
+
+	// Twins maps a variant to the one that shares its row. The twin of any other variant has that
+	// variant's name followed by TwinSuffix.
+	Twins      map[string]string
+	TwinSuffix string `yaml:"twin-suffix"`
+}
+
+// Column shows either a measure of the scenario or words.
+type Column struct {
+	Title   i18n.Text
+	Measure string
+	Words   map[string]i18n.Text // by variant
+	Twin    bool                 // shows the row's twin
+	Judged  bool                 // is coloured by the variant's verdict
+}
+
+// Released says how a lesson differed in earlier releases.
+type Released struct {
+	// Renamed maps a key's former name to its present one. The faults in links and progress files
+	// may still use the former.
+	Renamed map[string]string
+
+	// AttackLast says that the attack comes last in the notes of released training plans.
+	AttackLast bool `yaml:"attack-last"`
+}

@@ -1,0 +1,66 @@
+package manifest
+
+import (
+	"io/fs"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/scenarios"
+)
+
+func TestManifests_matchTheLessons(t *testing.T) {
+	for _, id := range scenarios.List() {
+		sc, err := scenarios.Load(id)
+		if err != nil {
+			t.Fatal(err)
+		}
+		src, err := files.ReadFile(id + ".yaml")
+		if err != nil {
+			t.Errorf("the lesson %s needs the manifest %s%s.yaml", id, folder, id)
+			continue
+		}
+		l, err := Parse(folder+id+".yaml", src)
+		if err == nil {
+			err = l.Check(sc)
+		}
+		if err != nil {
+			t.Error(err)
+		}
+	}
+	names, err := fs.Glob(files, "*/*")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, name := range names {
+		if !slices.Contains(scenarios.List(), strings.TrimSuffix(name, ".yaml")) {
+			t.Errorf("%s%s belongs to no lesson", folder, name)
+		}
+	}
+}
+
+func TestOrder_hasEachLessonOnce(t *testing.T) {
+	ids, source, err := readOrder()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i, id := range ids {
+		if !slices.Contains(scenarios.List(), id) || slices.Index(ids, id) < i {
+			t.Error(source.Errorf(strconv.Itoa(i), "the lesson %q is unknown or listed twice", id))
+		}
+	}
+	for _, id := range scenarios.List() {
+		if !slices.Contains(ids, id) {
+			t.Errorf("%s%s lacks %s", folder, orderFile, id)
+		}
+	}
+}
+
+func TestOf_unknownID(t *testing.T) {
+	for _, id := range []string{"", "order", "redis", "redis/02", "redis/02-mine", "./redis/02-del-mis-delete"} {
+		if l := Of(id); l.Level != "" || l.Variants != nil {
+			t.Errorf("%q has the manifest %+v", id, l)
+		}
+	}
+}

@@ -1,0 +1,18 @@
+level: course
+headline: holders
+ending: grant:B
+route: [setnx-expire, set-nx-px]
+
+variants:
+  setnx-expire:
+    label: ["SETNX, EXPIRE", SETNX 加 EXPIRE]
+    aside-marks: [a-granted, b-refused, b-waits, ttl-ends]
+    aside-questions: [a-granted]
+  set-nx-px:
+    label: [one SET, 一条 SET]
+    aside-marks: [a-granted, a-crashes, b-refused, ttl-ends, b-granted, b-releases]
+    aside-questions: [a-granted]
+
+keywords:
+  - SETNX, EXPIRE, SET NX PX, SET NX EX, setIfAbsent, not atomic, never expires, deadlock, simplest Redis lock, implement, 原子性, 死锁, 宕机, 实现分布式锁
+  - how to implement a distributed lock with Redis, which commands, RedisTemplate, Jedis, holder crashes without releasing, 如何用 Redis 实现, 命令

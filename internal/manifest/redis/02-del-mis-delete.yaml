@@ -1,0 +1,18 @@
+level: course
+headline: holders
+ending: lock:B
+route: [del, compare-and-delete]
+
+variants:
+  del:
+    label: [plain DEL, 直接 DEL]
+    aside-marks: [a-granted, b-refused, a-expires, a-told, b-releases]
+    aside-questions: [a-releases, a-told]
+  compare-and-delete:
+    label: ["compare, then delete", 先比较再删除]
+    aside-marks: [a-granted, b-refused, a-expires, a-told, c-tries, b-releases]
+    aside-questions: [a-releases, a-told]
+
+keywords:
+  - release another client's lock, unique value, uuid, owner check, LockNotOwnedError, 误删, 释放别人的锁, 唯一标识
+  - why a random value, Cannot release a lock that is no longer owned, delete by mistake, 为何要唯一值

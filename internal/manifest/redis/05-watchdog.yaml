@@ -1,0 +1,26 @@
+level: course
+headline: holders
+ending: workers
+route: [no-renewal, watchdog, watchdog-crash]
+pair: [no-renewal, watchdog]
+
+variants:
+  no-renewal:
+    label: [no renewal, 不续期]
+    aside-marks: [a-granted, b-waits, lease-over, a-releases]
+    aside-questions: [b-waits]
+  explicit-lease:
+    label: [fixed lease, 固定租约]
+  watchdog:
+    label: [watchdog, 看门狗]
+    aside-marks: [a-granted, b-waits, b-asks-again]
+  watchdog-crash:
+    label: [A crashes, A 崩溃]
+    aside-marks: [a-granted, b-waits, b-asks-again, a-crashes]
+
+keywords:
+  - Redisson watchdog, lockWatchdogTimeout, leaseTime, waitTime, tryLock, automatic renewal, business logic runs longer, 看门狗, 自动续期, 业务没执行完, 指定过期时间不生效
+  - how the watchdog works, renewal interval, 30 seconds, 10 seconds, extend automatically, heartbeat, daemon thread, 续期原理, 守护线程
+
+released:
+  attack-last: true

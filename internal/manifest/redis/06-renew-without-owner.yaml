@@ -1,0 +1,13 @@
+level: more
+headline: holders
+ending: lock:B
+route: [pexpire, script]
+
+variants:
+  pexpire:
+    label: [plain PEXPIRE, 直接 PEXPIRE]
+  script:
+    label: ["check, then renew", 先检查再续期]
+
+keywords:
+  - extend another client's lock, PEXPIRE, renewal checks the owner, 续期校验持有者

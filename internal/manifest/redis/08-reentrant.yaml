@@ -1,0 +1,13 @@
+level: more
+headline: circle
+route: [set-nx-px, hash-of-counts]
+
+variants:
+  set-nx-px:
+    label: [plain SET, 普通 SET]
+  hash-of-counts:
+    label: [count the holds, 记录重入次数]
+
+keywords:
+  - reentrant, hash, hold count, HINCRBY, same thread locks twice, 可重入, 计数
+  - how Redisson implements reentrancy, data structure, nested call blocks itself, self-deadlock, ThreadLocal, 重入原理, 数据结构

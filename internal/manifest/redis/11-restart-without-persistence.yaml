@@ -1,0 +1,17 @@
+level: more
+headline: holders
+route: [snapshot, log-power-cut, log-always]
+
+variants:
+  snapshot:
+    label: [snapshots, 快照]
+  log-process-dies:
+    label: ["log, process dies", 日志，进程崩溃]
+  log-power-cut:
+    label: ["log, power cut", 日志，断电]
+    aside-marks: [a-releases] # The stop adds little to the story.
+  log-always:
+    label: [sync each write, 每次写都落盘]
+
+keywords:
+  - restart, persistence, AOF, RDB, appendfsync, 重启丢锁, 持久化

@@ -1,0 +1,31 @@
+level: course
+headline: holders
+ending: data
+route: [watchdog-early, watchdog-late-25s]
+pair: [watchdog-early, watchdog-late-25s]
+
+variants:
+  lease-10s:
+    label: [10 s lease, 10 s 租约]
+  lease-10s-fenced:
+    label: ["10 s lease, tokens", 10 s 租约加令牌]
+  watchdog-early:
+    label: ["15 s pause, early", 早暂停 15 s]
+    aside-marks: [a-granted, b-asks, b-in-turn]
+    aside-questions: [b-asks]
+  watchdog-late:
+    label: ["15 s pause, late", 晚暂停 15 s]
+  watchdog-early-25s:
+    label: ["25 s pause, early", 早暂停 25 s]
+  watchdog-late-25s:
+    label: ["25 s pause, late", 晚暂停 25 s]
+    aside-marks: [a-granted, a-paused, b-asks, lease-over, b-writes, a-wakes]
+    aside-questions: [b-asks]
+
+keywords:
+  - GC pause, stop the world, full GC, JVM frozen, CPU starved, watchdog cannot run, Kleppmann, 长时间停顿, 进程卡住
+  - STW, VM migration, event loop blocked, swap, debugger, stalled process still thinks it holds the lock
+
+released:
+  renamed:
+    lock:report: lock:price # up to release 3

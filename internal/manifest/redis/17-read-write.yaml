@@ -1,0 +1,16 @@
+level: advanced
+headline: circle
+route: [upgrade-waits, upgrade-refused, downgrade]
+pair: [upgrade-waits, upgrade-refused]
+
+variants:
+  upgrade-waits:
+    label: [upgrades wait, 升级时等待]
+  upgrade-refused:
+    label: [no upgrades, 拒绝升级]
+  downgrade:
+    label: [a downgrade, 降级]
+    aside-marks: [a-writes] # The stop adds little to the story.
+
+keywords:
+  - RReadWriteLock, upgrade, downgrade, 读写锁, 锁升级, 锁降级

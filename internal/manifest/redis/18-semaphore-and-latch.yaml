@@ -1,0 +1,16 @@
+level: advanced
+headline: permits
+route: [counter, permits-that-end]
+no-quiz: true # A picture gives an answer away.
+
+variants:
+  counter:
+    label: [a counter, 计数器]
+    aside-questions: [permit-lost] # The screen shows the answer before the question.
+  permits-that-end:
+    label: [permits expire, 许可会过期]
+  latch:
+    label: [a latch, 闩锁]
+
+keywords:
+  - RSemaphore, RPermitExpirableSemaphore, RCountDownLatch, permits leak, limit concurrency, 信号量, 限流, latch, gate, 闩锁, 闸门, 计数

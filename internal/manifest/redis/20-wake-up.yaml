@@ -1,0 +1,33 @@
+level: more
+headline: cost
+ending: table
+route: [poll, subscribe, message-lost]
+
+variants:
+  poll:
+    label: [polling, 轮询]
+    aside-marks: [third-time, fourth-time, fifth-time] # The stops add little to the story.
+  subscribe:
+    label: [subscribing, 订阅]
+    aside-marks: [second-time, third-time, fourth-time, fifth-time] # The stops add little to the story.
+  poll-crowd:
+    label: ["9 waiters, polling", 9 个等待者轮询]
+  subscribe-crowd:
+    label: ["9 waiters, subscribing", 9 个等待者订阅]
+  message-lost:
+    label: [lost message, 消息丢失]
+
+table:
+  ask:
+    - "With one waiter, and run again with nine: how fast, and at what cost?"
+    - 一个等待者，再换成九个：多快，代价是什么？
+  title: [variant, 变体]
+  columns:
+    - title: [mean hand-off, 平均交接用时]
+      measure: hand-off
+    - title: [requests in all, 请求总数]
+      measure: all
+
+keywords:
+  - how Redisson waits and learns of a release, 没抢到锁, retry, spin, polling, pub/sub, waitTime, blocking, wake up, Subscribe timeout, Unable to acquire subscription lock, 自旋, 重试, 阻塞等待, 唤醒
+  - missed or lost wake-up, unlock message missed, waiter not notified, sleeps although the lock is free, 唤醒丢失, 错过解锁消息

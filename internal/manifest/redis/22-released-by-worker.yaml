@@ -1,0 +1,24 @@
+level: advanced
+headline: holders
+ending: lock:B
+route: [worker-dies, late-del, late-owner-id]
+pair: [late-del, late-owner-id]
+rows: [owner]
+
+variants:
+  worker-dies:
+    label: ["crash, 24 h lease", 崩溃，24 小时租约]
+  short-lease:
+    label: ["crash, 30 s lease", 崩溃，30 s 租约]
+  late-del:
+    label: ["late, plain DEL", 迟到，直接 DEL]
+  late-owner-id:
+    label: ["late, by owner id", 迟到，凭持有者 ID]
+  in-time:
+    label: [in time, 按时完成]
+
+postponed:
+  w-dies: b-asks
+
+keywords:
+  - unique jobs, ShouldBeUnique, sidekiq-unique-jobs, celery-once, restoreLock, queue worker, across processes, 队列任务, 跨进程释放

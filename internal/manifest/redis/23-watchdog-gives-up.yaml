@@ -1,0 +1,17 @@
+level: advanced
+headline: holders
+route: [gives-up, retries]
+
+variants:
+  gives-up:
+    label: [stop on error, 出错就停]
+  retries:
+    label: [retry, 重试]
+  long-outage:
+    label: [long outage, 长时间中断]
+
+postponed:
+  renewal-fails: 31001ms
+
+keywords:
+  - renewal fails once, sometimes does not renew, 偶尔不续期, Can't update lock expiration, network blip, watchdog stops, 续期失败, 网络抖动

@@ -1,0 +1,16 @@
+level: course
+headline: stock
+route: [local-mutex, shared-lock]
+
+variants:
+  local-mutex:
+    label: [a mutex each, 各用各的锁]
+    aside-marks: [granted, sold-once, oversold]
+    aside-questions: [sold-once]
+  shared-lock:
+    label: [one lock in Redis, 共用 Redis 锁]
+    aside-marks: [others-wait, a-sells, released]
+
+keywords:
+  - why need a distributed lock, synchronized, ReentrantLock, sync.Mutex, local lock, cluster, several JVMs, oversell, 本地锁, 单机锁, 集群, 多实例, 超卖, 为何需要分布式锁
+  - what is a distributed lock, when is it needed, use cases, multiple instances, microservices, load balancer, race condition, 什么是分布式锁, 使用场景, 负载均衡

@@ -1,0 +1,20 @@
+level: course
+headline: likes
+route: [released-inside, early-snapshot, lock-outside]
+
+variants:
+  released-inside:
+    label: [lock inside, 锁在事务里]
+    aside-marks: [a-locks, a-looks, b-commits]
+    aside-questions: [b-looks]
+  declarative:
+    label: ["@Transactional", "@Transactional 注解"]
+  early-snapshot:
+    label: [query before lock, 先查询再加锁]
+    aside-marks: [a-inserts, b-snapshot, b-refused, a-has-committed, b-granted, b-sees-nothing]
+  lock-outside:
+    label: [lock outside, 锁在事务外]
+    aside-marks: [a-looks, b-waits, committed, released]
+
+keywords:
+  - "@Transactional and a lock, still oversold, stock negative, 加锁仍然超卖, @Order, AOP, aspect, annotation, TransactionTemplate, Spring, released before commit, 注解, 切面, 事务提交前释放, 锁失效"

@@ -1,0 +1,16 @@
+level: advanced
+headline: runs
+route: [check-takes-lock, job-waits, checker-crashes, check-reads]
+
+variants:
+  check-takes-lock:
+    label: [check by locking, 用加锁来检查]
+  job-waits:
+    label: [the job waits, 任务等一等]
+  checker-crashes:
+    label: [the checker crashes, 检查者崩溃]
+  check-reads:
+    label: [check by reading, 只读检查]
+
+keywords:
+  - isLocked, check whether running or available without acquiring, probe, peek, 判断是否在运行, 探测, withoutOverlapping, job skipped, 任务被跳过, 判断是否加锁

@@ -1,0 +1,14 @@
+level: more
+headline: holders
+route: [predecessor-gone, look-again]
+rows: [entry]
+
+variants:
+  predecessor-gone:
+    label: [trust the wake-up, 唤醒即持有]
+    aside-marks: [a-releases] # The stop adds little to the story.
+  look-again:
+    label: [look again, 再看一次]
+
+keywords:
+  - a waiter times out or dies, predecessor deleted, getChildren again, 中间节点, 前驱节点被删

@@ -1,0 +1,26 @@
+level: more
+headline: holders
+ending: data
+route: [cut-off, paused, paused-fenced]
+no-quiz: true # A picture gives an answer away.
+
+variants:
+  crash:
+    label: [A crashes, A 崩溃]
+    aside-questions: [b-holds] # The screen shows the answer before the question.
+  cut-off:
+    label: [cut off, 断网]
+    aside-questions: [b-holds] # The screen shows the answer before the question.
+  cut-off-immortal:
+    label: ["cut off, no deadline", 断网，不设期限]
+    aside-questions: [b-holds] # The screen shows the answer before the question.
+  paused:
+    label: [A pauses, A 暂停]
+    aside-questions: [b-holds] # The screen shows the answer before the question.
+  paused-fenced:
+    label: ["pause, tokens", 暂停，查令牌]
+    aside-questions: [b-holds] # The screen shows the answer before the question.
+
+keywords:
+  - SessionExpiredException, SUSPENDED, LOST, session lost while holding, 会话断开, ConnectionStateListener, session timeout, two holders, 会话过期, 会话超时
+  - connection lost while holding the lock, network partition, reconnect, is a ZooKeeper lock safe, 网络断开, 安全

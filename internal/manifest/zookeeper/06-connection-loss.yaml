@@ -1,0 +1,15 @@
+level: more
+headline: holders
+ending: grant:B
+route: [create-again, find-it]
+rows: [entry]
+
+variants:
+  create-again:
+    label: [create again, 再建一个]
+  find-it:
+    label: [look for it first, 先找一找]
+
+keywords:
+  - ConnectionLossException, withProtection, protected mode, GUID, orphan znode, retry create, 连接丢失, 孤儿节点
+  - CONNECTIONLOSS during create, duplicate node, deadlock after reconnect, 重复节点

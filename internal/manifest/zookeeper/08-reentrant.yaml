@@ -1,0 +1,13 @@
+level: more
+headline: circle
+route: [raw, one-node]
+rows: [holds, entry]
+
+variants:
+  raw:
+    label: [ask ZooKeeper twice, 再问一次服务端]
+  one-node:
+    label: [count the holds, 记录重入次数]
+
+keywords:
+  - InterProcessMutex, InterProcessSemaphoreMutex, reentrant, threadData, You do not own the lock, 可重入

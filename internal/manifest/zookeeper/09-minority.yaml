@@ -1,0 +1,16 @@
+level: advanced
+headline: holders
+route: [still-believes, minority]
+no-quiz: true # A picture gives an answer away.
+
+variants:
+  minority:
+    label: [own deadline, 自设期限]
+    aside-marks: [healed] # The stop adds little to the story.
+    aside-questions: [b-holds] # The screen shows the answer before the question.
+  still-believes:
+    label: [no deadline, 不设期限]
+    aside-questions: [b-holds] # The screen shows the answer before the question.
+
+keywords:
+  - ensemble, quorum lost, partition, CP, split brain, 少数派, 脑裂
