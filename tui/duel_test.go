@@ -213,7 +213,7 @@ func TestDuel_visitsTheNarratedVariants(t *testing.T) {
 	}
 	screentest.Press(a, "v")
 	enterUntil(t, a, "back to the lesson")
-	screentest.WantSeen(t, a, "✗ plain DEL ─", "✓ compare, then delete ─")
+	screentest.WantSeen(t, a, "✗ plain DEL  A deletes it", "✓ compare, then delete  it stays")
 	screentest.Press(a, "enter")
 	wantPosition(t, a, 1)
 	walkToEnd(t, a)

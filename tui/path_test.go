@@ -72,9 +72,9 @@ func TestPath_screensExplainThemselves(t *testing.T) {
 		{"redis/01-setnx-expire-crash", "refused five times", "no expiry"},
 		{"database/07-missing-index", "The answer: almost", "B wants the cup"}, // a stop between question and answer
 		{"redis/06-renew-without-owner", "Once more, with a difference", "Up to here, everything happened as with|s code"},
-		{"redis/02-del-mis-delete", "done. Remember", "3/12|✗ plain DEL ─|✓ compare, then delete ─|─ 452 ms|next: "},
+		{"redis/02-del-mis-delete", "done. Remember", "3/12|✗ plain DEL  A deletes it|✓ compare, then delete  it stays|─ 452 ms|next: "},
 		{"zookeeper/02-herd", "done. Remember", "✓ watch the one ahead"},
-		{"fencing/01-stale-write", "done. Remember", "✓ token check ─"},
+		{"fencing/01-stale-write", "done. Remember", "✓ token check  B's result"},
 		{"choose/02-holder-pause", "done. Remember", "ZooKeeper|Consul"},
 	} {
 		a := newcomer(t)

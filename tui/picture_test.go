@@ -109,21 +109,67 @@ func TestEnding_drawsWatchesAndHandovers(t *testing.T) {
 	}
 }
 
+// endingOf opens the ending of a lesson's narrated variants, and returns the rows above its card.
+func endingOf(t *testing.T, id string, width, height int) string {
+	t.Helper()
+	a := inLesson(t, id)
+	if tour := lessons.Tour(id); tour != nil {
+		atLeg(a, id, tour[0])
+	}
+	enterUntil(t, a, "Remember ─")
+	screentest.Resize(a, width, height)
+	_, below, _ := strings.Cut(screentest.Seen(a), "\n")
+	picture, _, _ := strings.Cut(below, "\n ╭")
+	return picture
+}
+
 func TestEnding_namesTheCauseAndTheScale(t *testing.T) {
 	for _, c := range []struct {
 		id, cause  string
 		otherScale bool
 	}{
 		{"redis/01-setnx-expire-crash", "never sent", true},
-		{"redis/13-redlock-clock-jump", "clock +20 s", false},
+		{"redis/23-watchdog-gives-up", "renew: lost", false},
 		{"why/03-lock-and-transaction", "paused 50 ms", false},
 	} {
-		a := newcomer(t)
-		atLeg(a, c.id, lessons.Tour(c.id)[0])
-		enterUntil(t, a, "done. Remember")
-		picture, _, _ := strings.Cut(screentest.Seen(a), "\n ╭")
+		picture := endingOf(t, c.id, 80, 24)
 		if !strings.Contains(picture, c.cause) || strings.Contains(picture, layout.OtherScale.En) != c.otherScale {
 			t.Errorf("want %q, and a note on the scale: %t\n%s", c.cause, c.otherScale, picture)
+		}
+	}
+}
+
+func TestEnding_arrangement(t *testing.T) {
+	for _, c := range []struct {
+		id                  string
+		width, height       int
+		sideBySide, figures bool
+	}{
+		{"redis/06-renew-without-owner", 80, 24, false, true},
+		{"redis/06-renew-without-owner", 119, 40, false, true},
+		{"redis/06-renew-without-owner", 120, 40, true, true},
+		{"fencing/03-where-tokens-come-from", 80, 24, false, false},
+		{"fencing/03-where-tokens-come-from", 80, 40, false, true},
+	} {
+		picture := endingOf(t, c.id, c.width, c.height)
+		_, wrong := cellOf(picture, "✗")
+		_, right := cellOf(picture, "✓")
+		if wrong < 0 || right < 0 || (wrong == right) != c.sideBySide || strings.Contains(picture, "┏") != c.figures {
+			t.Errorf("want %+v:\n%s", c, picture)
+		}
+	}
+}
+
+func TestEnding_labelsOnlyDifferences(t *testing.T) {
+	for id, counts := range map[string]map[string]int{
+		"redis/06-renew-without-owner": {"not the owner": 1, "own deadline": 0, "expires": 0},
+		"consul/03-blocking-query":     {"wait for index": 1, "restored": 2},
+	} {
+		picture := endingOf(t, id, 80, 24)
+		for label, want := range counts {
+			if got := strings.Count(picture, label); got != want {
+				t.Errorf("%q occurs %d times, want %d:\n%s", label, got, want, picture)
+			}
 		}
 	}
 }

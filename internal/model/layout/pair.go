@@ -7,13 +7,13 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 )
 
-// OtherScale marks the second of two runs side by side that do not share a scale.
+// OtherScale marks the second of two runs that do not share a scale.
 var OtherScale = i18n.New("other time scale", "时间比例不同")
 
 // leastShared is the share of the width that the shorter of two runs needs on their common scale.
 const leastShared = 0.5
 
-// Pair returns the axes of two runs that stand side by side, each so many columns wide. If shared is
+// Pair returns the axes of two runs that are shown together, each so many columns wide. If shared is
 // true, a time has the same position on both. Otherwise that would squeeze one of them, each has its
 // own scale, and the painter must show [OtherScale].
 func Pair(scales [2]Scale, width float64) (axes [2]*Axis, shared bool) {

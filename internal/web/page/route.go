@@ -17,6 +17,8 @@ type ending struct {
 	scene.Ending
 	Summary i18n.Text   `json:"summary"`          // HTML
 	Charts  []i18n.Text `json:"charts,omitempty"` // HTML: one in place of the table, or one for each outcome in place of its run
+	// Signs replaces the signs of each of two outcomes; see [layout.Contrast].
+	Signs []layout.Signs `json:"signs,omitempty"`
 	// The runs of the outcomes share Scale. Without one, all but the first show OtherScale.
 	Scale      *layout.Ruler `json:"scale,omitempty"`
 	OtherScale i18n.Text     `json:"otherScale,omitzero"`
@@ -93,7 +95,7 @@ func (p *Page) addRoute(names []string) {
 	}
 	e := scene.EndingOf(played)
 	p.lesson.Ending = ending{Ending: e, Summary: last.Summary, Charts: p.chartsOf(e)}
-	p.addEndingScale()
+	p.layOutEnding()
 	for _, d := range p.variants {
 		if d.Summary == p.lesson.Ending.Summary {
 			d.Summary = i18n.Text{}
@@ -103,15 +105,21 @@ func (p *Page) addRoute(names []string) {
 	summary.En, summary.Zh = summary.En+offer.En, summary.Zh+offer.Zh
 }
 
-// addEndingScale chooses the scale of an ending that draws its runs.
-func (p *Page) addEndingScale() {
+// layOutEnding chooses the signs and the scale of an ending that draws its runs.
+func (p *Page) layOutEnding() {
 	e := &p.lesson.Ending
 	if e.Table != nil || e.Charts != nil {
 		return
 	}
+	var figures []*layout.Figure
 	var rulers []layout.Ruler
 	for _, o := range e.Outcomes {
-		rulers = append(rulers, layout.Of(p.variant(o.Variant).Run).Ruler(o.Step))
+		f := layout.Of(p.variant(o.Variant).Run)
+		figures, rulers = append(figures, f), append(rulers, f.Ruler(o.Step))
+	}
+	if len(figures) == 2 {
+		reduced := layout.Contrast([2]*layout.Figure(figures), [2]int{e.Outcomes[0].Step, e.Outcomes[1].Step})
+		e.Signs = []layout.Signs{reduced[0].Signs, reduced[1].Signs}
 	}
 	if e.Scale = layout.CommonRuler(rulers); e.Scale == nil {
 		e.OtherScale = layout.OtherScale

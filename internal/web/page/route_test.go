@@ -28,6 +28,8 @@ func enterAlone(r reader) {
 	r.finds(showsPoints, true)
 	r.sees("#headline", built[misDelete].lesson.Ending.Ask.En)
 	r.finds(`[...document.querySelectorAll(".outcome:has(.figure) .variant")].map(e => e.textContent)`, "[✗ plain DEL ✓ compare, then delete]")
+	r.sees(".outcome", "DEL")
+	r.finds(`document.getElementById("figures").textContent.includes("expires")`, false) // both runs have that
 	r.sees("#next", "Start again")
 	r.Press(" ")
 	r.isOn(string(screens[0].ID))

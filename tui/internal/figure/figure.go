@@ -43,8 +43,6 @@ type Options struct {
 	Family []*layout.Figure
 	// TidyHints keeps the sentences of [Figure.Explain] off all lines.
 	TidyHints bool
-
-	compact bool // it takes spare rows only for labels, since air would set it off from its neighbour
 }
 
 // Figure is a run that has been laid out for one size. It is not safe for concurrent use.
@@ -79,20 +77,14 @@ func New(l *layout.Figure, o Options) *Figure {
 	return f
 }
 
-// Pair lays two runs out to stand side by side, and reports whether they share a scale; see [layout.Pair].
+// Pair lays two runs out to stand side by side or one above the other, and reports whether they share a scale; see [layout.Pair].
 func Pair(layouts [2]*layout.Figure, options [2]Options) (pair [2]*Figure, shared bool) {
-	heights := [2]int{Height(layouts[0], options[0]), Height(layouts[1], options[1])}
-	most := max(heights[0], heights[1]) + options[0].Spare
-	for i, l := range layouts {
-		options[i].compact = options[i].Density < Thick && (layouts[0].Wordy || layouts[1].Wordy)
-		if l.Wordy { // it may grow as tall as the other
-			options[i].Spare = most - heights[i]
-		}
-	}
 	a, b := newFigure(layouts[0], options[0]), newFigure(layouts[1], options[1])
-	alignClients(a, b, most)
-	alignClients(b, a, most)
-	axes, shared := layout.Pair([2]layout.Scale{a.scale, b.scale}, float64(min(a.width, b.width)-1))
+	a.left, a.width = max(a.left, b.left), min(a.width, b.width)
+	b.left, b.width = a.left, a.width
+	alignClients(a, b)
+	alignClients(b, a)
+	axes, shared := layout.Pair([2]layout.Scale{a.scale, b.scale}, float64(a.width-1))
 	a.place(axes[0])
 	b.place(axes[1])
 	return [2]*Figure{a, b}, shared

@@ -148,13 +148,9 @@ func (p *placer) keepsOrder(x, y, width int) bool {
 }
 
 // captionsAnother reports whether a label would stand just above the bar of another client, where that
-// client's labels go. The label on a path is part of it, and one that touches its arrow may use an unused row.
+// client's labels go. The label on a path is part of it.
 func (p *placer) captionsAnother(x, y, width int) bool {
 	if p.cell(x, y).sign == p.current {
-		return false
-	}
-	compactStory := p.options.compact && p.current.Rank == layout.RankStory
-	if compactStory && p.cell(x+width, y).sign == p.current && !p.headsAnother(y, p.current.lane) {
 		return false
 	}
 	for lane := range p.run.Lanes {

@@ -85,6 +85,17 @@ func Height(l *layout.Figure, o Options) int {
 	return rowsOf(l, signsOf(l, o), o).height
 }
 
+// FullHeight is [Height] with the rows of state that a tight figure may leave out.
+func FullHeight(l *layout.Figure, o Options) int {
+	signs, lanes := signsOf(l, o), 0
+	for lane := range l.Scene.Lanes {
+		if !needless(l.Scene, signs, lane, o) {
+			lanes++
+		}
+	}
+	return max(Height(l, o), lanes)
+}
+
 // layOutRows grants the wishes that a density includes, and then the others as far as spare rows allow.
 func layOutRows(run *scene.Run, signs []*sign, o Options) rows {
 	n := len(run.Lanes)
@@ -161,9 +172,9 @@ func (r *rows) stack(run *scene.Run) {
 }
 
 // alignClients gives the clients of a figure the gaps that they have in its neighbour, and its gauge no
-// more height than there, if it then stays within so many rows.
-func alignClients(f, neighbour *Figure, most int) {
-	r := f.rows
+// more height than there, if it then stays within its spare rows.
+func alignClients(f, neighbour *Figure) {
+	r, most := f.rows, Height(f.layout, f.options)+f.options.Spare
 	r.y, r.gaps = slices.Clone(r.y), slices.Clone(r.gaps)
 	if len(neighbour.rows.gauged) == 1 {
 		r.gauge = min(r.gauge, neighbour.rows.gauge)

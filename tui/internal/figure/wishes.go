@@ -68,9 +68,7 @@ func (r *rows) borders(run *scene.Run, signs []*sign, o Options) (b borders) {
 		shown := !o.Bare || s.Step <= o.Until
 		switch {
 		case s.Shape == layout.CellPath, s.Shape == layout.CellCutPath:
-			if b.paths = append(b.paths, r.pathGap(s)); o.compact && isClient(s.lane) {
-				b.telling = append(b.telling, s.lane)
-			}
+			b.paths = append(b.paths, r.pathGap(s))
 		case s.Shape == layout.CellGhostPath:
 			b.copies, b.copied = append(b.copies, r.next(s.lane)), append(b.copied, s.to)
 		case s.Rank <= layout.RankStory && len(s.Forms) > 0 && isClient(s.lane) && shown:
@@ -125,9 +123,6 @@ func (r *rows) wishes(run *scene.Run, signs []*sign, o Options) (needs, wishes [
 	}
 	if len(r.gauged) == 1 && len(run.Gauges) > 0 && refillsFirst(run) && len(states) == 0 {
 		wishes = append(wishes, func(r *rows) { r.gauge = tallGauge })
-	}
-	if o.compact {
-		return needs, wishes
 	}
 	wishes = append(wishes, gapBefore(2, b.first), gapBefore(2, b.clients, b.servers), gapBefore(2, b.resources))
 	if !r.thick {

@@ -4,7 +4,6 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	model "github.com/lockstep-sim/lockstep/internal/model/layout"
-	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/tui/internal/figure"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
@@ -16,7 +15,7 @@ type Cache struct {
 	rounds  map[roundKey]*layout
 	cards   map[layoutKey]heights
 	bare    map[bareKey]bareFigures
-	ending  *scene.Ending
+	ending  *pair
 }
 
 type screenKey struct {
@@ -37,7 +36,7 @@ type roundKey struct {
 }
 
 type bareKey struct {
-	runs         [2]*Prepared
+	layouts      [2]*model.Figure
 	until        [2]int
 	width, spare int
 	density      figure.Density
@@ -65,19 +64,18 @@ func (v *View) cache() *Cache {
 
 func (v *View) bareFigures(halves []half, o figure.Options) bareFigures {
 	key := bareKey{width: o.Width, spare: o.Spare, density: o.Density}
-	layouts, options := [2]*model.Figure{}, [2]figure.Options{o, o}
+	options := [2]figure.Options{o, o}
 	for i, h := range halves {
-		key.runs[i], key.until[i] = h.Run, h.until
-		layouts[i], options[i].Until = h.Run.Layout, h.until
+		key.layouts[i], key.until[i], options[i].Until = h.layout, h.until, h.until
 	}
 	bare, known := v.cache().bare[key]
 	if known {
 		return bare
 	}
 	if len(halves) == 1 {
-		bare.figures[0] = figure.New(layouts[0], options[0])
+		bare.figures[0] = figure.New(key.layouts[0], options[0])
 	} else {
-		bare.figures, bare.shared = figure.Pair(layouts, options)
+		bare.figures, bare.shared = figure.Pair(key.layouts, options)
 	}
 	v.Cache.bare[key] = bare
 	return bare

@@ -56,7 +56,7 @@ func (v *View) comparison() pair {
 }
 
 func (v *View) halfAt(variant Variant, step int) half {
-	h, run := half{Variant: variant, at: variant.Run.Timeline.At(step)}, variant.Run.Scene
+	h, run := half{Variant: variant, layout: variant.Run.Layout, at: variant.Run.Timeline.At(step)}, variant.Run.Scene
 	if run != nil {
 		h.step, h.until = run.StepUpTo(step), len(run.Steps)-1
 		h.answer = run.Headlines[run.Steps[h.step].Headline]

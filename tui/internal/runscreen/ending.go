@@ -2,6 +2,7 @@ package runscreen
 
 import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	model "github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
@@ -39,19 +40,28 @@ func (v *View) ending() *pair {
 			Variant: variant.Variant, Recording: variant.Run.Recording, Run: variant.Run.Scene,
 		})
 	}
-	if played == nil {
-		return nil
+	if played != nil && v.cache().ending == nil {
+		v.Cache.ending = v.pairOf(scene.EndingOf(played))
 	}
-	if v.cache().ending == nil {
-		e := scene.EndingOf(played)
-		v.Cache.ending = &e
-	}
-	e := v.Cache.ending
+	return v.cache().ending
+}
+
+// pairOf returns the outcomes of an ending. Two runs are reduced to their differences.
+func (v *View) pairOf(e scene.Ending) *pair {
 	p := &pair{ask: e.Ask.In(v.Lang), table: e.Table}
 	for _, o := range e.Outcomes {
 		variant := v.Route[v.onRoute(o.Variant)]
-		at := variant.Run.Timeline.At(variant.Run.Scene.Steps[o.Step].Event)
-		p.halves = append(p.halves, half{variant, o.Step, o.Step, at, scene.Headline{Sides: []scene.Side{o.Answer}}, o.Queue})
+		p.halves = append(p.halves, half{
+			Variant: variant, layout: variant.Run.Layout, step: o.Step, until: o.Step,
+			at:     variant.Run.Timeline.At(variant.Run.Scene.Steps[o.Step].Event),
+			answer: scene.Headline{Sides: []scene.Side{o.Answer}}, queue: o.Queue,
+		})
+	}
+	if len(p.halves) == 2 {
+		a, b := &p.halves[0], &p.halves[1]
+		reduced := model.Contrast([2]*model.Figure{a.layout, b.layout}, [2]int{a.until, b.until})
+		a.layout, b.layout = reduced[0], reduced[1]
+		p.stacked = v.Width < pairScreen && a.queue == nil && b.queue == nil
 	}
 	return p
 }

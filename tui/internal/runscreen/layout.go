@@ -10,9 +10,10 @@ import (
 
 // Sizes in cells.
 const (
-	tallScreen = 30 // rows from which the figure has a ruler and thick bars
-	codeScreen = 36 // rows from which the code's difference has room under the card
-	leastCard  = 5  // rows of a card that is read page by page
+	pairScreen = 120 // columns from which the runs of an ending stand side by side
+	tallScreen = 30  // rows from which the figure has a ruler and thick bars
+	codeScreen = 36  // rows from which the code's difference has room under the card
+	leastCard  = 5   // rows of a card that is read page by page
 	usualCard  = 6
 	tallCard   = 8 // on a tall screen
 	crowdRows  = 8 // rows that a crowd gets before the others get gaps

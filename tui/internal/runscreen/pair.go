@@ -16,7 +16,7 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
 
-// labelRows is the number of spare rows that go to the figures of a pair before any is left empty.
+// labelRows is the number of spare rows that a figure of a pair needs for its labels.
 const labelRows = 2
 
 // pair is what stands above the card of an ending or a comparison.
@@ -24,18 +24,23 @@ type pair struct {
 	ask    string
 	halves []half       // one or two
 	table  *scene.Table // replaces the halves, unless it is nil
+	// stacked means that one half stands above the other. Otherwise they stand side by side.
+	stacked bool
 }
 
 // half is one variant of a pair.
 type half struct {
 	Variant
+	layout      *model.Figure  // nil if the run has no scene
 	step, until int            // of its scene: the one to draw, and the last one to leave room for
 	at          int64          // the time of the step shown
 	answer      scene.Headline // empty if the run has no scene
 	queue       []scene.Queuer // replaces its figure, unless it is nil
 }
 
-// paired reports whether the screen shows variants side by side.
+func (h half) time() string { return i18n.Duration(time.Duration(h.at)) }
+
+// paired reports whether the screen shows an ending or a comparison.
 func (v *View) paired() bool { return v.Beside != nil || v.endsLesson() && v.ending() != nil }
 
 // layOutPair puts the card below the pair. The figures give way before the card's last rows
@@ -50,16 +55,21 @@ func (f *Frame) layOutPair() {
 	}
 	defer f.keepSeat(need)
 	room, seat := v.Height-2, v.layoutOf(v.Shown).seat
-	if f.layOutFigures(p, min(room-need, seat.row-1)) || f.layOutFigures(p, room-need) ||
-		f.layOutFigures(p, room-min(need, leastCard+1)) {
-		return
+	layOut := f.layOutColumns
+	if p.stacked {
+		layOut = f.layOutStack
 	}
-	lines := v.pairLines(p, v.Width-2*margin)
-	if len(lines)+2+need <= room {
-		lines = slices.Concat([]cells.Line{nil}, lines, []cells.Line{nil})
+	for _, rows := range []int{min(room-need, seat.row-1), room - need, room - min(need, leastCard+1)} {
+		if p.table == nil && layOut(p, rows) {
+			return
+		}
+	}
+	lines := v.pairLines(p, v.Width-2*margin, true)
+	if len(lines)+need > room {
+		lines = v.pairLines(p, v.Width-2*margin, false)
 	}
 	if len(lines)+min(need, leastCard) > room {
-		f.card.Prepend(v.pairLines(p, f.card.Width())...)
+		f.card.Prepend(v.pairLines(p, f.card.Width(), false)...)
 		lines = nil
 	}
 	f.top, f.body = 1+len(lines), func(a cells.Area) { a.PutLines(margin, 1, lines) }
@@ -71,16 +81,24 @@ func (f *Frame) keepSeat(need int) {
 	f.top, f.card.Least = max(f.top, min(seat.row, f.bottom-need)), seat.rows
 }
 
-// pairLines returns a pair without its figures.
-func (v *View) pairLines(p pair, width int) []cells.Line {
-	lines := v.askLines(p, width)
+// pairLines returns a pair without its figures. If airy, empty lines set its parts off.
+func (v *View) pairLines(p pair, width int, airy bool) []cells.Line {
+	var air []cells.Line
+	if airy {
+		air = []cells.Line{nil}
+	}
+	lines := slices.Concat(air, v.askLines(p, width))
 	if p.table != nil {
-		return append(lines, tableLines(v.Theme, v.Lang, p.table, width)...)
+		return slices.Concat(lines, tableLines(v.Theme, v.Lang, p.table, width), air)
 	}
 	for _, h := range p.halves {
-		lines = append(lines, v.heading(h, width)...)
+		note := h.time()
+		if v.Beside == nil { // an ending's time only says where its figure stops
+			note = ""
+		}
+		lines = slices.Concat(lines, air, v.heading(h, width, note))
 	}
-	return lines
+	return append(lines, air...)
 }
 
 func (v *View) askLines(p pair, width int) []cells.Line {
@@ -90,24 +108,73 @@ func (v *View) askLines(p pair, width int) []cells.Line {
 	return cells.Wrap(cells.Line{{Text: p.ask, Look: looks.Title}}, width)
 }
 
-// heading returns a variant's sign and name on a rule, which ends with the time at which its figure stops,
-// and below that its answer.
-func (v *View) heading(h half, width int) []cells.Line {
-	answer := headlineLines(v.Theme, v.Lang, h.answer, width, false)[0]
-	sign, look := v.signOf(h.Variant)
-	at := " " + i18n.Duration(time.Duration(h.at))
-	width -= cells.Width(at)
-	line := cells.Line{{Text: sign + v.nameOf(h.Variant, width-cells.Width(sign)-1) + " ", Look: look | cells.Bold}}
-	rule := strings.Repeat(v.Sign.Rule, max(width-line.Width(), 0))
-	return []cells.Line{append(line, cells.Span{Text: rule, Look: looks.Ghost}, cells.Span{Text: at, Look: looks.Dim}), answer}
+// heading returns a variant's name on a rule that ends with a note, and below that its answer.
+func (v *View) heading(h half, width int, note string) []cells.Line {
+	name := v.signedName(h, width-cells.Width(note)-2)
+	return []cells.Line{v.ruled(name, width, note), headlineLines(v.Theme, v.Lang, h.answer, width, false)[0]}
 }
 
-// layOutFigures sets the halves side by side with their figures, if those fit in room rows.
-func (f *Frame) layOutFigures(p pair, room int) bool {
+// stackedHeading is [View.heading] in one line, with the answer on the rule.
+func (v *View) stackedHeading(h half, width int, note string) cells.Line {
+	line := append(v.signedName(h, width/2), cells.Blank(1))
+	answer := headlineLines(v.Theme, v.Lang, h.answer, width-line.Width()-cells.Width(note)-2, false)[0]
+	return v.ruled(append(line, answer...), width, note)
+}
+
+func (v *View) signedName(h half, width int) cells.Line {
+	sign, look := v.signOf(h.Variant)
+	return cells.Line{{Text: sign + v.nameOf(h.Variant, width-cells.Width(sign)), Look: look | cells.Bold}}
+}
+
+// ruled continues a line with a rule, and ends it with a note, which may be empty.
+func (v *View) ruled(line cells.Line, width int, note string) cells.Line {
+	if note != "" {
+		note = " " + note
+	}
+	rule := " " + strings.Repeat(v.Sign.Rule, max(width-line.Width()-cells.Width(note)-1, 0))
+	return append(line, cells.Span{Text: rule, Look: looks.Ghost}, cells.Span{Text: note, Look: looks.Dim})
+}
+
+// layOutStack sets one half above the other at full width, if their figures fit in room rows.
+func (f *Frame) layOutStack(p pair, room int) bool {
+	v := f.view
+	o := figure.Options{Theme: v.Theme, Lang: v.Lang, Width: v.Width - 2*margin, Density: figure.Tight, Bare: true}
+	ask := v.askLines(p, o.Width)
+	spare, need := room-len(ask), len(ask)
+	for _, h := range p.halves {
+		o.Until = h.until
+		spare -= 1 + figure.Height(h.layout, o)
+		need += 1 + figure.FullHeight(h.layout, o) + labelRows
+	}
+	if need > room || v.Width < figure.MinWidth {
+		return false
+	}
+	o.Spare = spare / 2
+	bare := v.bareFigures(p.halves, o)
+	notes := [2]string{p.halves[0].time(), p.halves[1].time()}
+	if !bare.shared {
+		notes[1] += " (" + v.tr(model.OtherScale) + ")"
+	}
+	f.top = 1 + room
+	f.body = func(a cells.Area) {
+		a.PutLines(margin, 1, ask)
+		y := 1 + len(ask)
+		for i, h := range p.halves {
+			fig := bare.figures[i]
+			a.PutLines(margin, y, []cells.Line{v.stackedHeading(h, o.Width, notes[i])})
+			fig.Draw(a.Sub(margin, y+1, o.Width, fig.Height()), figure.Cursor{Step: h.step})
+			y += 1 + fig.Height() + spare%2
+		}
+	}
+	return true
+}
+
+// layOutColumns sets the halves side by side with their figures, if those fit in room rows.
+func (f *Frame) layOutColumns(p pair, room int) bool {
 	v := f.view
 	width := (v.Width-1)/max(len(p.halves), 1) + 1 // neighbours share a blank column
 	lacksScene := func(h half) bool { return h.Run.Scene == nil }
-	if p.table != nil || width-2*margin < figure.MinBareWidth || slices.ContainsFunc(p.halves, lacksScene) {
+	if width-2*margin < figure.MinBareWidth || slices.ContainsFunc(p.halves, lacksScene) {
 		return false
 	}
 	width = min(width, v.Width)
@@ -117,22 +184,21 @@ func (f *Frame) layOutFigures(p pair, room int) bool {
 			continue
 		}
 		o := figure.Options{Theme: v.Theme, Lang: v.Lang, Width: width - 2*margin, Density: density, Bare: true}
-		rows, wordy := 0, false
+		rows := 0
 		for _, h := range p.halves {
-			o.Until, wordy = h.until, wordy || h.Run.Layout.Wordy
-			rows = max(rows, cmp.Or(len(h.queue), figure.Height(h.Run.Layout, o)))
+			o.Until = h.until
+			rows = max(rows, cmp.Or(len(h.queue), figure.Height(h.layout, o)))
 		}
 		spare := room - len(ask) - 2 - rows
 		if spare < 0 {
 			continue
 		}
-		air := func() int { // an empty row, while there are any
-			if wordy && (density == figure.Tight || spare <= labelRows) { // the labels need them
+		air := func() int { // an empty row, unless the labels need it
+			if spare <= labelRows {
 				return 0
 			}
-			n := min(spare, 1)
-			spare -= n
-			return n
+			spare--
+			return 1
 		}
 		first, last, afterAsk, afterAnswer := air(), air(), min(len(ask), 1)*air(), air()
 		y := 1 + first + len(ask) + afterAsk
@@ -147,7 +213,7 @@ func (f *Frame) layOutFigures(p pair, room int) bool {
 			a.PutLines(margin, 1+first, ask)
 			for i, h := range p.halves {
 				x := i * (v.Width - width)
-				a.PutLines(x+margin, y, v.heading(h, o.Width))
+				a.PutLines(x+margin, y, v.heading(h, o.Width, h.time()))
 				if area := a.Sub(x+margin, y+2+afterAnswer, width-2*margin, rows); h.queue != nil {
 					figure.Queue(area, h.queue, figure.Options{Theme: v.Theme, Lang: v.Lang})
 				} else {

@@ -1,16 +1,31 @@
-// The point of the lesson: wrong and right side by side, or a table of the variants.
+// The point of the lesson: the wrong run and the right one, or a table of the variants.
 import { el, set } from "./dom.js";
 import { javaOffer } from "./java.js";
-import { data, runNamed } from "./runs.js";
+import { data, runNamed, signOf, unpack } from "./runs.js";
 import { visitScore } from "./score.js";
 import { markup, say, titleOf } from "./text.js";
 import { words } from "./words.js";
 
+/**
+ * Returns the run of an outcome. Of two, each has only the signs in which it differs, and lists no commands.
+ * @param {Run} run
+ * @param {number} outcome
+ * @returns {Run}
+ */
+function reduced(run, outcome) {
+  const signs = unpack({ ...data.ending, shared: [] }).signs?.[outcome];
+  return signs ? { ...run, layout: { ...run.layout, signs: signs.map(signOf), commands: [] } } : run;
+}
+
 /** @returns {Cursor[]} the steps to draw */
-export const endingPlaces = () =>
-  data.ending.table
-    ? []
-    : (data.ending.outcomes ?? []).flatMap(({ variant, step }) => [runNamed(variant) ?? []].flat().map((run) => ({ run, step })));
+export function endingPlaces() {
+  const { table, outcomes } = data.ending;
+  if (table || !outcomes) return [];
+  return outcomes.flatMap(({ variant, step }, i) => {
+    const run = runNamed(variant);
+    return run ? [{ run: reduced(run, i), step }] : [];
+  });
+}
 
 /** @returns {Headline} */
 export function endingHeadline() {

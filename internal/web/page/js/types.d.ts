@@ -124,6 +124,7 @@ interface PageData {
   way: Packed;
   bare?: boolean;
   ending: {
+    signs?: EncodedSign[][];
     scale?: Scale;
     otherScale?: Words;
     ask: Words;
