@@ -13,11 +13,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-const (
-	mostCalmLanes = 8 // a figure with more is busy
-	mostStrands   = 5 // more lines side by side would be hairlines, so they overlap
-	leastWedge    = 3 // clients of a crowd that are woken at once
-)
+const mostStrands = 5 // more lines side by side would be hairlines, so they overlap
 
 // Figure is the layout of a run. It covers all steps, and the painter
 // leaves out what lies after the step that it draws.
@@ -26,9 +22,8 @@ type Figure struct {
 
 	Heights []float64 `json:"heights"` // by lane, relative to each other
 	Middles []float64 `json:"middles"` // by lane: the distance of its line from its top
-	Busy    bool      `json:"busy"`    // it has many lanes, so earlier messages are faint and replies are left out
 	Tagged  bool      `json:"tagged"`  // labels name its SQL statements, which should all stay in view
-	Wordy   bool      `json:"wordy"`   // labels and rows tell its story, so it lists no commands and keeps no messages
+	Wordy   bool      `json:"wordy"`   // labels and rows tell its story, so it lists no commands
 	Strands int       `json:"strands"` // the number of lines that run side by side, at least 1
 	Hollow  []bool    `json:"hollow"`  // by line: it belongs to every second lock
 
@@ -39,14 +34,11 @@ type Figure struct {
 	Ticks    []int                `json:"ticks"`           // the steps of [Instants]
 	Cause    scene.Track[float64] `json:"-"`               // the time of the latest fault, or else expiry, which should stay in view
 
-	// Current lists, by step, the messages to highlight. Each is given as the number of steps since it left.
-	Current   [][]int           `json:"current"`
-	Fleeting  scene.Track[bool] `json:"fleeting"`  // by the step at which a message leaves: it is drawn only while current
-	Wedges    scene.Track[int]  `json:"wedges"`    // the size of a mass wake-up, or 0
-	Peak      int               `json:"peak"`      // the count that fills a crowd's lane, at least 1 if there is one
-	Successes []int             `json:"successes"` // the steps whose message and caption have the good tone
-	Commands  []Command         `json:"commands"`  // where they collide, the current step wins, and then the earlier in this list
-	Signs     Signs             `json:"signs"`     // where labels of one rank collide, the earlier wins
+	// Current lists, by step, the messages to draw. Each is given as the number of steps since it left.
+	Current   [][]int   `json:"current"`
+	Successes []int     `json:"successes"` // the steps whose message and caption have the good tone
+	Commands  []Command `json:"commands"`  // where they collide, the current step wins, and then the earlier in this list
+	Signs     Signs     `json:"signs"`     // where labels of one rank collide, the earlier wins
 }
 
 // Of returns the layout of a run.
@@ -77,13 +69,13 @@ func Of(run *scene.Run) *Figure {
 	p.addLockName()
 	p.addActions()
 	p.addChores()
+	p.addPoints()
 	p.demoteRepeats()
 	return p.Figure
 }
 
 func newPlanner(run *scene.Run) planner {
 	p := planner{&Figure{Scene: run, Tagged: tagged(run), Wordy: wordy(run), Strands: 1}, run}
-	p.Busy = len(run.Lanes)-len(run.Rows) > mostCalmLanes
 	p.addHeights()
 	if n := len(run.Lines); n > 1 && n <= mostStrands && !run.Lines[0].Own {
 		p.Strands = n
@@ -94,15 +86,6 @@ func newPlanner(run *scene.Run) planner {
 			locks++
 		}
 		p.Hollow = append(p.Hollow, p.Strands > 1 && locks%2 == 0)
-	}
-	if run.Crowd != nil {
-		p.Peak = max(run.Crowd.Peak, 1)
-		for _, c := range run.Crowd.Woken {
-			if c.Value < leastWedge || run.Home == scene.None {
-				c.Value = 0
-			}
-			p.Wedges.Set(c.Step, c.Value)
-		}
 	}
 	return p
 }

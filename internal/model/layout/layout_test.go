@@ -55,12 +55,11 @@ func TestLayout_leaseLabels(t *testing.T) {
 	}
 }
 
-func TestLayout_busy(t *testing.T) {
-	for id, want := range map[string]bool{"redis/02-del-mis-delete": false, "zookeeper/02-herd": true} {
+func TestLayout_gaps(t *testing.T) {
+	for _, id := range []string{"redis/02-del-mis-delete", "zookeeper/02-herd"} {
 		r, _ := at(t, id, "", 0)
-		f := layout.Of(r)
-		if instants := len(layout.ScaleOf(r).Times()); f.Busy != want || len(f.Gaps) != instants-1 {
-			t.Errorf("%s: busy is %t, with %d gaps between %d instants", id, f.Busy, len(f.Gaps), instants)
+		if gaps, instants := len(layout.Of(r).Gaps), len(layout.ScaleOf(r).Times()); gaps != instants-1 {
+			t.Errorf("%s: %d gaps between %d instants", id, gaps, instants)
 		}
 	}
 }

@@ -14,17 +14,16 @@ var Measures = struct {
 	Corner      float64 `json:"corner"`      // the radius of a lock's line where it turns, in pixels
 	StrandShare float64 `json:"strandShare"` // the thickness of a strand, as a share of their distance
 	CoreShare   float64 `json:"coreShare"`   // the core of a hollow strand, as a share of its thickness
-	HeapShare   float64 `json:"heapShare"`   // the height of a full crowd, as a share of its lane
-	HeadLength  float64 `json:"headLength"`  // of an arrow's head in pixels, before its line's width is added
-	HeadGrowth  float64 `json:"headGrowth"`  // pixels of head for each pixel of that width
-	HeadAngle   float64 `json:"headAngle"`   // between the shaft and each side of the head, in radians
-	LeastSlant  float64 `json:"leastSlant"`  // pixels; a past message that is narrower is faint
+	Halo        float64 `json:"halo"`        // pixels by which the gap that a strand cuts into other signs is wider than it
+	Knob        float64 `json:"knob"`        // the radius of the dot at a strand's end, as a multiple of its thickness
+	UnderWay    float64 `json:"underWay"`    // a message that has yet to arrive ends this far right of now, and short of its lane
+	Message     *Line   `json:"message"`     // the look of the messages in [Figure.Current]
 
 	// A label up to this rank may cover lines, and try LastSpots, before it is dropped.
 	Insistent Rank   `json:"insistent"`
 	LastSpots []Spot `json:"lastSpots"`
 }{
 	LeastUnit: 2.5, LabelSize: 0.78, LabelGap: 0.75, SlideStep: 6, GlyphRoom: 4, LineRoom: 2, Stub: 1.1, Promise: 0.4,
-	Corner: 7, StrandShare: 0.66, CoreShare: 0.4, HeapShare: 0.76, HeadLength: 5, HeadGrowth: 1.8, HeadAngle: 0.4,
-	LeastSlant: 6, Insistent: RankStory, LastSpots: append(beside(level), over(above, below)...),
+	Corner: 7, StrandShare: 0.66, CoreShare: 0.4, Halo: 3, Knob: 1.4, UnderWay: 0.7, Message: arrow(1.8, arrowhead),
+	Insistent: RankStory, LastSpots: append(beside(level), over(above, below)...),
 }

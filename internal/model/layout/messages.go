@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -18,14 +17,7 @@ func (p planner) addMessages() {
 		if s.Kind == trace.KindExec && p.run.Succeeds(sent) {
 			p.Successes = append(p.Successes, sent)
 		}
-		if s.Flight == 0 {
-			continue
-		}
-		delayed := p.hasPath(sent)
-		crowdsLabels := p.Tagged || p.Wordy && !p.touchesResource(s)
-		oneOfMany := p.run.InCrowd(s) || p.Busy && p.run.Watches != nil
-		fleeting := delayed || s.Flight < 0 || crowdsLabels || oneOfMany
-		if p.Fleeting.Set(sent, fleeting); delayed {
+		if s.Flight == 0 || p.hasPath(sent) {
 			continue
 		}
 		arrives := len(steps)
@@ -40,19 +32,15 @@ func (p planner) addMessages() {
 	}
 }
 
-// touchesResource reports whether a message goes to a resource. No sign draws such an arrow in pixels.
-func (p planner) touchesResource(s scene.Step) bool {
-	return p.run.RoleOf(s.Peer) == trace.RoleResource
-}
-
 // highlight makes a message current when it arrives, and when it leaves, together with those that
 // its sender sends in the same instant. A reply that leaves is not shown, because it would hide the
-// lock's move. Pushes that arrive in one instant stay current together.
+// lock's move. Pushes, or one client's requests, that arrive in one instant stay current together.
 func (p planner) highlight(sent, arrives int, awaited bool) {
 	s := p.run.Steps[sent]
 	for i := sent; i < len(p.run.Steps); i++ {
 		now := &p.run.Steps[i]
-		if i > arrives && (s.Kind != trace.KindPush || now.At > p.run.Steps[arrives].At) {
+		together := s.Kind == trace.KindPush || s.Kind == trace.KindSend && now.Peer == s.Lane
+		if i > arrives && (!together || now.At > p.run.Steps[arrives].At) {
 			return
 		}
 		leaves := now.At == s.At && now.Lane == s.Lane && now.Kind == s.Kind && s.Kind != trace.KindExec
@@ -79,6 +67,8 @@ func (p planner) addCommands() {
 		return
 	}
 	const moves, stops = 1, 2
+	const mostCalmLanes = 8 // a figure with more lists no replies
+	calm := len(p.run.Lanes)-len(p.run.Rows) <= mostCalmLanes
 	ranks := make([]int, len(p.run.Steps))
 	for _, line := range p.run.Lines {
 		for _, c := range line.Lane {
@@ -109,7 +99,7 @@ func (p planner) addCommands() {
 		}
 		groups[g] = append(groups[g], i)
 		count := len(groups[g])
-		p.Commands = append(p.Commands, Command{i, count, count == 1 && !s.Reply.IsZero() && !p.Busy})
+		p.Commands = append(p.Commands, Command{i, count, count == 1 && !s.Reply.IsZero() && calm})
 	}
 	slices.SortStableFunc(p.Commands, func(a, b Command) int {
 		return cmp.Or(ranks[b.Step]-ranks[a.Step], b.Count-a.Count)

@@ -32,10 +32,10 @@ type PixelLook struct {
 	First     bool `json:"first,omitempty"`     // on a fixed axis, which makes no room for it, it precedes all ranks
 	OfMessage bool `json:"-"`                   // it is left out where messages are
 
-	Part   Part    `json:"part,omitempty"`
+	Strand bool    `json:"strand,omitempty"` // it is a stretch of a lock's line
 	Shapes []Shape `json:"shapes,omitempty"`
 	Line   *Line   `json:"line,omitempty"`
-	Leased bool    `json:"leased,omitempty"` // while it is open, its first shape goes on faintly to the lane's deadline
+	Leased bool    `json:"leased,omitempty"` // while it is open, its bar or area goes on faintly to the deadline
 	Apart  float64 `json:"apart,omitempty"`  // without a label, a sign is left out if it ends this close to the start of its neighbour
 }
 
@@ -53,30 +53,13 @@ type Shape struct {
 	Dashes  string  `json:"dashes,omitempty"`
 }
 
-// Line joins a sign's points. One with a fill is the area down to its first point, and any other
-// begins with a dot.
+// Line joins a sign's points, if it has several. One with a fill is the area down to its first point.
 type Line struct {
 	Shape
-	Grows bool   `json:"grows,omitempty"` // it stops at the sign's end, and at now while the sign is open
-	Tip   string `json:"tip,omitempty"`
+	Grows bool  `json:"grows,omitempty"` // it stops at the sign's end; while the sign is open, at now with its tail's glyph
+	Tail  Shape `json:"tail,omitzero"`   // a glyph at its first point
+	Tip   Shape `json:"tip,omitzero"`    // a glyph at its last point, turned from the right to the line's direction
 }
-
-// The tips of lines.
-const (
-	TipArrow  = "arrow"
-	TipHollow = "hollow"
-	TipCross  = "cross"
-)
-
-// Part names a drawing that several signs form together.
-type Part string
-
-// The parts.
-const (
-	PartStrand Part = "strand" // the line of a lock
-	PartHeap   Part = "heap"   // the area of a crowd, as high as the sign's count
-	PartWait   Part = "wait"   // while the sign is open, an arrow right of now to the lane that it points at
-)
 
 // Row is a height in relation to the line of a lane.
 type Row struct {
@@ -123,6 +106,9 @@ var (
 // present returns the spot right of now.
 func present(dx float64) Spot { return Spot{At: AtEnd, DX: dx, Open: true} }
 
+// overTurn returns a spot that is centred above or below the turn of an open sign's line.
+func overTurn(dy float64) Spot { return Spot{Row: Row{DY: dy}, At: AtTurn, Anchor: 0.5, Open: true} }
+
 func along(row Row, dx float64) Spot { return Spot{Row: row, At: Along, DX: dx} }
 
 // beside returns the spots right and left of a sign.
@@ -142,7 +128,9 @@ func over(rows ...Row) (spots []Spot) {
 
 // pathLook writes the label on the path, or else beside it.
 func pathLook(width float64, tip string) PixelLook {
-	return PixelLook{Bold: true, Ground: "plate", Line: arrow(width, tip, true), Spots: []Spot{
+	line := arrow(width, tip)
+	line.Grows = true
+	return PixelLook{Bold: true, Ground: "plate", Line: line, Spots: []Spot{
 		{Row: pathRow, At: Inside, DX: 0.7}, {Row: pathRow, At: Inside, DX: 0.1},
 		{Row: pathRow, At: AtEnd, DX: 0.6},
 		{Row: pathRow, At: AtEnd, DX: 0.6 + aside}, {Row: pathRow, At: AtStart, DX: -0.4, Anchor: 1},
@@ -151,18 +139,27 @@ func pathLook(width float64, tip string) PixelLook {
 
 // lossLook calls no message lost while it is under way.
 func lossLook() PixelLook {
-	look := pathLook(2, TipCross)
+	look := pathLook(2, smallCross)
 	look.Ended = true
 	return look
 }
 
 func ghostLook(spots []Spot) PixelLook {
-	line := &Line{Shape: Shape{Stroke: "tone", Width: 2, Dashes: ghostDashes}, Tip: TipHollow}
+	line := &Line{Shape: Shape{Stroke: "tone", Width: 2, Dashes: ghostDashes}}
+	line.Tip = Shape{Glyph: arrowhead, Fill: "page", Stroke: "tone", Width: 1.5}
 	return PixelLook{Size: 0.84, Bold: true, Ground: "plate", Spots: spots, Line: line}
 }
 
-func arrow(width float64, tip string, grows bool) *Line {
-	return &Line{Shape{Stroke: "tone", Width: width}, grows, tip}
+func arrow(width float64, tip string) *Line {
+	pen := func(glyph string) Shape { return Shape{Glyph: glyph, Fill: "tone", Stroke: "tone", Width: width} }
+	return &Line{Shape: Shape{Stroke: "tone", Width: width}, Tail: pen(smallDot), Tip: pen(tip)}
+}
+
+// accessLook joins a step of a resource to its client with a hairline.
+func accessLook(spots ...[]Spot) PixelLook {
+	look := incidentLook(glyph(dot, level), spots...)
+	look.Line = &Line{Shape: Shape{Stroke: "quiet", Width: 1}}
+	return look
 }
 
 // heldLook keeps a label in the client's own row, because between two rows it could belong to either.
@@ -184,7 +181,7 @@ func incidentLook(shapes []Shape, spots ...[]Spot) PixelLook {
 
 func requestLook(shapes []Shape) PixelLook {
 	return PixelLook{
-		Bold: true, Ground: "plate", Shapes: shapes, Line: arrow(1.5, TipArrow, false), Apart: 0.5,
+		Bold: true, Ground: "plate", Shapes: shapes, Line: arrow(1.5, arrowhead), Apart: 0.5,
 		Spots: slices.Concat(over(above), beside(below)),
 	}
 }
@@ -198,16 +195,19 @@ func glyph(path string, row Row) []Shape {
 }
 
 const (
-	bolt      = "m3-10l-9 11h4.5l-2 9l9-11h-4.5z"
-	dot       = "m0-5a5 5 0 1 0 .1 0z"
-	disc      = "m0-11a11 11 0 1 0 .1 0z"
-	smallDisc = "m0-9a9 9 0 1 0 .1 0z"
-	bang      = "m0-5v5m0 4v.5"
-	ring      = "m0-4a4 4 0 1 0 .1 0z"
-	cross     = "m-6-6l12 12m0-12l-12 12"
-	diamond   = "m0-6l6 6l-6 6l-6-6z"
-	triangle  = "m0-7l7 12h-14z"
-	unequal   = "m-5-2.5h10m-10 5h10m-2.5-8.5l-5 12"
+	bolt       = "m3-10l-9 11h4.5l-2 9l9-11h-4.5z"
+	dot        = "m0-5a5 5 0 1 0 .1 0z"
+	smallDot   = "m0-2a2 2 0 1 0 .1 0z"
+	disc       = "m0-11a11 11 0 1 0 .1 0z"
+	smallDisc  = "m0-9a9 9 0 1 0 .1 0z"
+	bang       = "m0-5v5m0 4v.5"
+	ring       = "m0-4a4 4 0 1 0 .1 0z"
+	cross      = "m-6-6l12 12m0-12l-12 12"
+	smallCross = "m-4-4l8 8m0-8l-8 8"
+	arrowhead  = "l-7-3v6z"
+	diamond    = "m0-6l6 6l-6 6l-6-6z"
+	triangle   = "m0-7l7 12h-14z"
+	unequal    = "m-5-2.5h10m-10 5h10m-2.5-8.5l-5 12"
 )
 
 const (
@@ -239,8 +239,7 @@ var (
 	rowName     = PixelLook{Size: 0.72, Ground: "bare", Spots: []Spot{{At: AtNames}}}
 )
 
-// Pixels holds the looks of signs on the page and in the SVG. Those painters skip a style without one:
-// they draw every message and command, so they need no arrow for a selected request.
+// Pixels holds the looks of signs on the page and in the SVG. Those painters skip a style without one.
 var Pixels = map[Style]PixelLook{
 	// Beliefs.
 	StyleWaits: {Shapes: []Shape{{Stroke: "quiet", Width: 2.5, Dashes: "0.5 6"}}},
@@ -255,22 +254,23 @@ var Pixels = map[Style]PixelLook{
 	},
 
 	// The lines of locks, which have a gap where no server can say, and crowds.
-	StyleStrand:     {Part: PartStrand},
-	StyleOwnStrand:  {Part: PartStrand},
+	StyleStrand:     {Strand: true},
+	StyleOwnStrand:  {Strand: true},
 	StyleShare:      {Shapes: []Shape{{Stroke: "truth", Width: 4}}},
-	StyleFreeStrand: {Part: PartStrand},
+	StyleFreeStrand: {Strand: true},
 	StyleBarredStrand: {
-		Part:   PartStrand,
+		Strand: true,
 		Shapes: []Shape{{Height: 0.7, Fill: "truth", Opacity: gaugeOpacity, Stroke: "truth", Width: 1.5}},
 		Bold:   true, Ground: "plate", Spots: []Spot{{At: Inside, DX: 0.6}, present(1.2), along(Row{DY: -1.2}, 0.3)},
 	},
-	StyleHeap:       {Part: PartHeap},
+	StyleHeap:       {Line: &Line{Shape: Shape{Fill: "rule", Stroke: "quiet", Width: 1.5}, Grows: true}},
 	StyleWrongCrowd: {Bold: true, Ground: "plate", Spots: []Spot{{Row: above, At: AtEnd, Anchor: 1, Open: true}}},
 
 	// The present, right of now.
 	StylePlan: {OverLines: true, Size: 1, Ground: "plate", Cut: toFit, Spots: []Spot{present(1.5)}},
 	StyleBlocked: {
-		Part: PartWait, OverLines: true, Size: 0.86, Bold: true, Ground: "pill", Cut: toFit, Spots: []Spot{present(2)},
+		OverLines: true, Size: 0.86, Bold: true, Ground: "pill", Cut: toFit, Line: arrow(2, arrowhead),
+		Spots: []Spot{present(2), overTurn(-1.4), overTurn(1.4)},
 	},
 	StyleLease: {OverLines: true, Size: 0.82, Ground: "plate", Spots: []Spot{present(1.1)}},
 	StyleAlarm: {OverLines: true, Size: 0.82, Bold: true, Ground: "plate", Spots: []Spot{
@@ -292,29 +292,29 @@ var Pixels = map[Style]PixelLook{
 	StyleFree: {Late: true, Bold: true, Cut: toFit, Spots: []Spot{present(1.7)}},
 
 	// Causes.
-	StyleServerGauge: {Line: gaugeLine},
+	StyleServerGauge: {Line: gaugeLine, Leased: true},
 	StyleGauge: {
 		Bold: true, Ground: "bare", Spots: []Spot{along(underGauge, 0), {Row: underGauge, At: AtEnd, Anchor: 1}},
-		Line: gaugeLine,
+		Line: gaugeLine, Leased: true,
 	},
 	StyleLapse:     lapseLook,
 	StyleIdle:      lapseLook,
 	StyleGaugeName: rowName,
-	StylePath:      pathLook(2.5, TipArrow),
+	StylePath:      pathLook(2.5, arrowhead),
 	StyleLost:      lossLook(),
 	StyleMissed:    lossLook(),
-	StyleLostCopy:  pathLook(2, TipCross),
+	StyleLostCopy:  pathLook(2, smallCross),
 	StyleGhost:     ghostLook(atTurn),
 	StyleGhostCopy: ghostLook(atTip),
-	StyleWatch:     {Bold: true, Ground: "plate", Line: arrow(1.8, TipArrow, false), Spots: onWatch},
-	StyleRenewal:   {Bold: true, Line: arrow(1.5, TipArrow, false), Apart: 0.5, Spots: over(above)},
+	StyleWatch:     {Bold: true, Ground: "plate", Line: arrow(1.8, arrowhead), Spots: onWatch},
+	StyleRenewal:   {Bold: true, Line: arrow(1.5, arrowhead), Apart: 0.5, Spots: over(above)},
 	StyleRequest:   requestLook(nil),
 	StyleDecisive: {
-		Size: 0.86, Bold: true, Ground: "plate", Line: arrow(2.5, TipArrow, false),
+		Size: 0.86, Bold: true, Ground: "plate", Line: arrow(2.5, arrowhead),
 		Spots: slices.Concat(atTail, beside(level)[:1], beside(above), beside(below)),
 	},
 	StyleChange:  requestLook(nil),
-	StyleArrival: {OverLines: true, Bold: true, Ground: "plate", Line: arrow(1.5, TipArrow, false), Spots: atTurn[1:]},
+	StyleArrival: {OverLines: true, Bold: true, Ground: "plate", Line: arrow(1.5, arrowhead), Spots: atTurn[1:]},
 	StyleStalls:  incidentLook(glyph(dot, level), over(above), beside(below)),
 	StyleDenied:  requestLook(ringShapes),
 
@@ -386,8 +386,8 @@ var Pixels = map[Style]PixelLook{
 	StyleStruck:    incidentLook(glyph(bolt, above), beside(above), beside(below)),
 	StyleDowntime:  incidentLook(glyph(bolt, level), beside(level)),
 	StyleNetwork:   incidentLook(nil, beside(level)),
-	StyleAccess:    incidentLook(glyph(dot, level), beside(level)),
-	StyleWritten:   incidentLook(glyph(dot, level), beside(level), over(Row{DY: -1.05})),
+	StyleAccess:    accessLook(beside(level)),
+	StyleWritten:   accessLook(beside(level), over(Row{DY: -1.05})),
 	StyleBegin:     bracketLook,
 	StyleEnd:       bracketLook,
 	StyleStatement: {Roomy: true, Shapes: glyph(dot, transactions), Spots: statements},

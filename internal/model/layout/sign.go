@@ -92,9 +92,7 @@ type Signs []Sign
 // rareFields are the fields that most signs on a page do without.
 type rareFields struct {
 	Rank   *Rank   `json:"rank,omitempty"` // unless it is that of the style
-	To     *int    `json:"to,omitempty"`
 	Line   int     `json:"line,omitempty"`
-	Count  int     `json:"count,omitempty"`
 	Points []Point `json:"points,omitempty"`
 }
 
@@ -110,15 +108,8 @@ func (all Signs) MarshalJSON() ([]byte, error) {
 		if s.Rank != s.Style.Rank() {
 			rare.Rank = &s.Rank
 		}
-		switch look.Part {
-		case PartWait:
-			rare.To = &s.To
-		case PartStrand:
-			if look.Spots == nil {
-				s.Tone = "" // all lines have one colour
-			}
-		case PartHeap:
-			rare.Count = s.Count
+		if look.Strand && look.Spots == nil {
+			s.Tone = "" // all lines have one colour
 		}
 		if look.Spots == nil {
 			s.Forms = nil

@@ -16,14 +16,21 @@ func (p planner) addPlans() {
 	}
 }
 
+// addWaits adds each wait of a client for another. A wait begins anew when it becomes part of a deadlock.
 func (p planner) addWaits() {
 	for i, c := range p.run.Waits {
 		for _, wait := range c.Value {
-			tone := scene.ToneBelief
-			if wait.Circle {
-				tone = scene.ToneWrong
+			if i > 0 && slices.Contains(p.run.Waits[i-1].Value, wait) {
+				continue
 			}
-			p.add(StyleBlocked, wait.Lane, c.Step, endOf(p, p.run.Waits, i), tone, wait.Text).To = wait.For
+			last := i
+			for last+1 < len(p.run.Waits) && slices.Contains(p.run.Waits[last+1].Value, wait) {
+				last++
+			}
+			s := p.add(StyleBlocked, wait.Lane, c.Step, endOf(p, p.run.Waits, last), scene.ToneBelief, wait.Text)
+			if s.To = wait.For; wait.Circle {
+				s.Tone, s.Rank = scene.ToneWrong, RankStory
+			}
 		}
 	}
 }

@@ -268,7 +268,7 @@ func wakeUps(r reader) {
 func deadlock(r reader) {
 	d := r.openDuel("database/06-deadlock-order", "leg=move")
 	for _, p := range d.Attack().Positions {
-		r.finds(`document.querySelectorAll("#figures .cross.wrong").length == 2`, p.Breaks)
+		r.finds(`document.querySelectorAll("#figures path.blocked.wrong").length == 2`, p.Breaks)
 		r.Press(kb.ArrowRight)
 	}
 }

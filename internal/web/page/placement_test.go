@@ -14,9 +14,9 @@ const misplaced = `() => {
 	const apartY = (a, b) => Math.max(a.top - b.bottom, b.top - a.bottom);
 	const figures = all("#figures .figure");
 	for (const figure of figures) {
-		// A decisive arrow ends at its step, and all other signs begin there.
+		// The line of a decisive request or an access ends at its step, and all other signs begin there.
 		const signs = all("path[data-step]:not(.promise)", figure).map(path => {
-			const point = path.getPointAtLength(path.matches(".decisive") ? path.getTotalLength() : 0);
+			const point = path.getPointAtLength(path.matches(".decisive, .access, .written") ? path.getTotalLength() : 0);
 			const x = path.transform.baseVal[0]?.matrix.e ?? point.x;
 			return {step: +path.dataset.step, x: Math.max(x, 0), name: path.classList[0]};
 		}).sort((a, b) => a.step - b.step);

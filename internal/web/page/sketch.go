@@ -4,7 +4,6 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
-	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // sketch is the part of a run that its figure needs, whole or at a stop; see js/sketch.js.
@@ -18,12 +17,11 @@ type sketch struct {
 
 // drawnStep has some fields of a [scene.Step].
 type drawnStep struct {
-	Kind   trace.Kind `json:"kind,omitempty"`
-	Lane   int        `json:"lane,omitempty"`
-	Peer   int        `json:"peer,omitempty"`
-	Flight int        `json:"flight,omitempty"`
-	Short  i18n.Text  `json:"short,omitzero"`
-	Reply  i18n.Text  `json:"reply,omitzero"`
+	Lane   int       `json:"lane,omitempty"`
+	Peer   int       `json:"peer,omitempty"`
+	Flight int       `json:"flight,omitempty"`
+	Short  i18n.Text `json:"short,omitzero"`
+	Reply  i18n.Text `json:"reply,omitzero"`
 }
 
 func sketchOf(f *layout.Figure, stops []toldStop) sketch {
@@ -46,8 +44,8 @@ func sketchOf(f *layout.Figure, stops []toldStop) sketch {
 	}
 	for i, step := range run.Steps {
 		s.Times = append(s.Times, step.At)
-		if current[i] || step.Flight != 0 && step.Kind == trace.KindSend && !f.Fleeting.At(i) {
-			s.Drawn[i] = drawnStep{Kind: step.Kind, Lane: step.Lane, Peer: step.Peer, Flight: step.Flight}
+		if current[i] {
+			s.Drawn[i] = drawnStep{Lane: step.Lane, Peer: step.Peer, Flight: step.Flight}
 		}
 	}
 	for _, c := range f.Commands {

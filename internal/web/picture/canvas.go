@@ -50,7 +50,7 @@ var tones = map[string]paint{
 var colours = map[string]paint{
 	"page": paper, "text": ink, "quiet": quiet, "belief": belief, "belief-tint": beliefTint,
 	"truth": truth, "truth-tint": truthTint, "wrong": wrong, "hatch": wrongTint, "far-side": farSide,
-	"wrong-tint": wrongTint, "fault": fault,
+	"wrong-tint": wrongTint, "fault": fault, "rule": rule,
 }
 
 // darkStyle overrides the light colours. Those are attributes, so that a viewer without CSS shows them.

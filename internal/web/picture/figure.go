@@ -6,7 +6,6 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
-	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -85,8 +84,6 @@ func (v *view) roomAhead() float64 {
 func (f *figure) draw(l *layer) float64 {
 	f.drawLanes()
 	f.drawAxis()
-	f.drawCrowd()
-	f.drawWaits()
 	f.drawLocks()
 	f.drawSigns()
 	f.avoidLines()
@@ -119,27 +116,6 @@ func (f *figure) rowY(lane int, row layout.Row) float64 {
 
 // avoid keeps labels off a line.
 func (f *figure) avoid(b box) { f.labels.lines = append(f.labels.lines, b) }
-
-// stretch is a visible part of a track with one value.
-type stretch[T any] struct {
-	timeline.Change[T]
-	x1, x2 float64
-	open   bool // it has not ended yet
-}
-
-func stretches[T any](f *figure, track scene.Track[T]) (list []stretch[T]) {
-	for i, change := range track {
-		switch {
-		case change.Step > f.step:
-			return list
-		case i+1 == len(track) || track[i+1].Step > f.step:
-			list = append(list, stretch[T]{change, f.stepX(change.Step), f.nowX, true})
-		case track[i+1].Step >= f.first:
-			list = append(list, stretch[T]{change, f.stepX(change.Step), f.stepX(track[i+1].Step), false})
-		}
-	}
-	return list
-}
 
 // drawAxis draws times, past violations and now.
 func (f *figure) drawAxis() {

@@ -1,7 +1,6 @@
 package picture
 
 import (
-	"cmp"
 	"math"
 	"slices"
 	"strings"
@@ -34,54 +33,43 @@ func (f *figure) corners(points []layout.Point, until float64) (corners []corner
 	return slices.Compact(corners)
 }
 
-// drawLine draws a sign's line as far as it has come.
-func (f *figure) drawLine(sign layout.Sign, line *layout.Line) {
+// drawLine draws a sign's line as far as it has come. An area lies on the ground, whatever the layer.
+func (f *figure) drawLine(l *layer, sign layout.Sign, line *layout.Line) {
 	until := math.Inf(1)
 	if line.Grows {
 		until = f.Steps[min(sign.End, f.step)].At
 	}
 	corners := f.corners(sign.Points, until)
 	first, last, before := corners[0], corners[len(corners)-1], corners[max(len(corners)-2, 0)]
-	s := line.Shape
-	for _, c := range corners[1:] {
-		s.Glyph += format("L%v %v", c.x, c.y)
-	}
-	if s.Fill != "" {
-		area := layout.Shape{Glyph: s.Glyph + format("V%v", first.y), Fill: s.Fill, Opacity: s.Opacity}
-		f.ground.shape(area, box{x1: first.x, y1: first.y}, sign.Tone)
-		s.Fill, s.Glyph = "", strings.Replace(s.Glyph, "L", "M", 1)
-		f.ground.shape(s, box{x1: first.x, y1: first.y}, sign.Tone)
+	if line.Fill != "" {
+		area := layout.Shape{Fill: line.Fill, Opacity: line.Opacity}
+		f.ground.path(through(corners)+format("V%v", first.y), colourOf(area.Fill, sign.Tone), pen(area, sign.Tone))
+		f.ground.path(through(corners[1:]), none, pen(line.Shape, sign.Tone))
 		return
 	}
-	colour, tip := tones[sign.Tone], line.Tip
-	s.Glyph = cmp.Or(s.Glyph, "h0")
-	f.locks.shape(s, box{x1: first.x, y1: first.y}, sign.Tone)
+	tip := line.Tip
 	if line.Grows && sign.End > f.step {
-		tip = ""
+		tip = line.Tail
 	}
-	const endRadius, startRim = 4, 1.5 // of the dots
-	headSize := layout.Measures.HeadLength + layout.Measures.HeadGrowth*s.Width
-	head := arrowHead(before.x, before.y, last.x, last.y, headSize)
-	switch tip {
-	case layout.TipArrow:
-		f.marks.path(head, colour, stroke(colour, hairline))
-	case layout.TipHollow:
-		f.marks.path(head, paper, stroke(colour, thinLine))
-	case layout.TipCross:
-		f.marks.path(cross(last.x, last.y), none, stroke(colour, heavyLine))
-	default:
-		f.marks.dot(last.x, last.y, endRadius, colour)
-	}
-	if line.Tip != layout.TipHollow {
-		f.marks.dot(first.x, first.y, startRim+s.Width, colour)
-	}
+	l.path(through(corners), none, pen(line.Shape, sign.Tone))
+	l.glyph(tip, last, math.Atan2(last.y-before.y, last.x-before.x), sign.Tone)
+	l.glyph(line.Tail, first, 0, sign.Tone)
 }
 
-// avoidLines keeps labels off the upright parts of the signs' lines.
+// through returns a path through some corners.
+func through(corners []corner) string {
+	var d strings.Builder
+	for _, c := range corners {
+		d.WriteString(format("L%v %v", c.x, c.y))
+	}
+	return strings.Replace(d.String(), "L", "M", 1)
+}
+
+// avoidLines keeps labels off the upright parts of arrows.
 func (f *figure) avoidLines() {
 	for _, sign := range f.layout.Signs {
 		line := layout.Pixels[sign.Style].Line
-		if line != nil && sign.InPixels() && line.Fill == "" && sign.Step <= max(f.step, f.until) {
+		if line != nil && sign.InPixels() && line.Tip.Glyph != "" && sign.Step <= max(f.step, f.until) {
 			corners := f.corners(sign.Points, math.Inf(1))
 			for i, c := range corners[1:] {
 				if from := corners[i]; from.y != c.y {

@@ -2,7 +2,6 @@ package picture
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
@@ -22,36 +21,17 @@ func (f *figure) pitch() float64 {
 	return min(widest, f.barHeight*barShare/float64(f.layout.Strands))
 }
 
-// turnX returns where a strand turns that is shifted from x. It stays nearer to x than to any other of
-// the turns, which are sorted, so that strands change hands in their order.
-func turnX(turns []float64, x, shift float64) float64 {
-	i, _ := slices.BinarySearch(turns, x)
-	if i > 0 {
-		shift = max(shift, (turns[i-1]-x)/2)
-	}
-	if i+1 < len(turns) {
-		shift = min(shift, (turns[i+1]-x)/2)
-	}
-	return x + shift
-}
-
 // levels returns the levels of each line.
 func (f *figure) levels() [][]level {
-	strands, lines := f.signsOf(layout.PartStrand), make([][]level, len(f.layout.Hollow))
-	var turns []float64
-	for _, s := range strands {
-		turns = append(turns, f.stepX(s.Step), f.stepX(min(s.End, f.step)))
-	}
-	slices.Sort(turns)
-	turns = slices.Compact(turns)
-	for _, s := range strands {
-		shift := (float64(s.Line%f.layout.Strands) - float64(f.layout.Strands-1)/2) * f.pitch()
-		l := level{x1: turnX(turns, f.stepX(s.Step), shift), y: f.ys[s.Lane] + shift, open: s.End > f.step}
-		if s.Step == 0 || s.Step < f.first {
-			l.x1 = min(l.x1, f.left)
+	lines := make([][]level, len(f.layout.Hollow))
+	for _, s := range f.signs {
+		if !layout.Pixels[s.Style].Strand {
+			continue
 		}
-		if l.x2 = max(l.x1, f.nowX); !l.open {
-			l.x2 = turnX(turns, f.stepX(s.End), shift)
+		shift := (float64(s.Line%f.layout.Strands) - float64(f.layout.Strands-1)/2) * f.pitch()
+		l := level{x1: f.stepX(s.Step), x2: f.stepX(min(s.End, f.step)), y: f.ys[s.Lane] + shift, open: s.End > f.step}
+		if s.Step == 0 || s.Step < f.first {
+			l.x1 = f.left
 		}
 		before := lines[s.Line]
 		l.joined = len(before) > 0 && before[len(before)-1].x2 == l.x1
@@ -82,10 +62,9 @@ func join(levels []level) string {
 
 // drawLocks draws each lock as a line in its owner's row.
 func (f *figure) drawLocks() {
-	const halo = 3 // pixels
 	lines, thickness := f.levels(), f.pitch()*layout.Measures.StrandShare
 	for _, levels := range lines {
-		f.locks.path(join(levels), none, stroke(paper, thickness+halo))
+		f.locks.path(join(levels), none, stroke(paper, thickness+layout.Measures.Halo))
 	}
 	for i, levels := range lines {
 		f.locks.path(join(levels), none, stroke(truth, thickness))
@@ -94,8 +73,7 @@ func (f *figure) drawLocks() {
 		}
 		for j, l := range levels {
 			if l.open {
-				const swell = 0.6 // of a single strand's dot, relative to its line
-				f.locks.dot(l.x2, l.y, thickness*(1+swell/float64(f.layout.Strands)), truth)
+				f.locks.dot(l.x2, l.y, thickness*layout.Measures.Knob, truth)
 			}
 			if l.joined {
 				f.avoidLine(corner{l.x1 - thickness/2, levels[j-1].y}, corner{l.x1 + thickness/2, l.y})

@@ -3,21 +3,10 @@ package picture
 import (
 	"math"
 	"slices"
-	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 )
-
-// arrowHead returns the tip of an arrow that points from x1, y1 to x2, y2.
-func arrowHead(x1, y1, x2, y2, size float64) string {
-	d := format("M%v %v", x2, y2)
-	for _, turn := range []float64{-layout.Measures.HeadAngle, layout.Measures.HeadAngle} {
-		sin, cos := math.Sincos(math.Atan2(y2-y1, x2-x1) + turn)
-		d += format("L%v %v", x2-size*cos, y2-size*sin)
-	}
-	return d + "z"
-}
 
 // arrival returns the step at which the message sent in a step arrives or is lost, or 0 if
 // that has not happened yet.
@@ -28,54 +17,23 @@ func (v *view) arrival(sent int) int {
 	return 0
 }
 
-// drawMessages draws the current messages dark, and earlier ones pale.
+// drawMessages draws the current messages. One that is under way ends in a dot, short of its receiver.
 func (f *figure) drawMessages() {
-	const currentHead, pastHead, faintHead = 7, 4.5, 3 // sizes of arrowheads
-	var current, past, faint strings.Builder
-	for i := f.first; i <= f.step; i++ {
-		switch arrival := f.arrival(i); {
-		case slices.Contains(f.layout.Current[f.step], f.step-i):
-			current.WriteString(f.arrow(i, currentHead))
-		case f.Steps[i].Flight == 0 || i == f.step || f.layout.Fleeting.At(i):
-		case arrival > 0 && f.stepX(arrival)-f.stepX(i) < 1: // the scale gives noise no room
-		case f.layout.Busy || arrival > 0 && f.stepX(arrival)-f.stepX(i) < layout.Measures.LeastSlant:
-			faint.WriteString(f.arrow(i, faintHead))
-		default:
-			past.WriteString(f.arrow(i, pastHead))
-		}
-	}
-	f.messages.path(faint.String(), quiet, stroke(quiet, hairline)+` opacity=".28"`)
-	f.messages.path(past.String(), quiet, stroke(quiet, hairline)+` opacity=".6"`)
-	colour := ink
+	var message layout.Sign
 	if slices.Contains(f.layout.Successes, f.step) {
-		colour = good
+		message.Tone = scene.ToneGood
 	}
-	f.messages.path(current.String(), colour, stroke(colour, thickLine))
-}
-
-// edge returns the height at which messages leave and reach a lane.
-func (f *figure) edge(lane int) float64 {
-	if f.isClient(lane) {
-		return f.ys[lane] + f.barHeight/2
+	for _, age := range f.layout.Current[f.step] {
+		s, line := f.Steps[f.step-age], *layout.Measures.Message
+		down, arrival := math.Copysign(1, float64(s.Peer-s.Lane)), f.arrival(f.step-age)
+		to := layout.Point{At: f.Steps[arrival].At, Lane: s.Peer, Row: layout.Row{Edge: -down}}
+		if arrival == 0 {
+			to.At, to.DX, to.DY = f.now.At, layout.Measures.UnderWay, -down*layout.Measures.UnderWay
+			line.Tip = line.Tail
+		}
+		message.Points = []layout.Point{{At: s.At, Lane: s.Lane, Row: layout.Row{Edge: down}}, to}
+		f.drawLine(&f.messages, message, &line)
 	}
-	return f.ys[lane]
-}
-
-// shortOf is the most pixels between a message under way and its receiver's row. With more, it
-// could end in another row.
-const shortOf = 8
-
-// arrow returns the path of a message. It ends in a dot while under way.
-func (f *figure) arrow(sent int, head float64) string {
-	s, arrival := f.Steps[sent], f.arrival(sent)
-	x1, y1, x2, y2 := f.stepX(sent), f.edge(s.Lane), f.stepX(arrival), f.edge(s.Peer)
-	end := arrowHead(x1, y1, x2, y2, head)
-	if arrival == 0 {
-		const pastNow = 12
-		x2, y2 = f.nowX+pastNow, y2-math.Copysign(min(math.Abs(y2-y1)/4, shortOf), y2-y1)
-		end = "m0-2a2 2 0 1 0 .1 0"
-	}
-	return format("M%v %vL%v %vM%[3]v %[4]v", x1, y1, x2, y2) + end
 }
 
 // drawCaption quotes this step's message on a dark plate right of now, near its lanes.

@@ -53,7 +53,7 @@ func checkOrder(t *testing.T, all []placed) {
 
 func TestFigure_order(t *testing.T) {
 	eachFigure(t, func(t *testing.T, f *figure) {
-		var shapes, turns []placed
+		var shapes []placed
 		for _, s := range f.signs {
 			f.ground, f.bars, f.locks, f.marks = layer{}, layer{}, layer{}, layer{}
 			f.drawShapes(s, layout.Pixels[s.Style])
@@ -71,14 +71,7 @@ func TestFigure_order(t *testing.T) {
 				t.Errorf("the line of %+v runs backwards", p)
 			}
 		}
-		lines := f.levels()
-		for _, s := range f.signsOf(layout.PartStrand) {
-			// Strands that turn at one position of the scale lie side by side.
-			turns = append(turns, placed{f.stepX(s.Step), lines[s.Line][0].x1, s.Style})
-			lines[s.Line] = lines[s.Line][1:]
-		}
 		checkOrder(t, shapes)
-		checkOrder(t, turns)
 	})
 }
 

@@ -3,6 +3,7 @@ package picture
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
@@ -17,8 +18,8 @@ func (f *figure) drawShapes(sign layout.Sign, style layout.PixelLook) {
 		zigzag := strings.Repeat(tooth, int(f.bottom-f.top)/toothHeight)
 		f.bars.path(format("M%v %v", x, f.top)+zigzag, none, stroke(quiet, hairline))
 	}
-	if style.Line != nil {
-		f.drawLine(sign, style.Line)
+	if style.Line != nil && len(sign.Points) > 1 {
+		f.drawLine(&f.locks, sign, style.Line)
 	}
 	open := sign.End > f.step
 	for _, s := range style.Shapes {
@@ -69,28 +70,46 @@ func (f *figure) deadlineX(lane int) float64 {
 	return x
 }
 
-// shape draws a shape in a box, whose height is 0 for a glyph or a line.
-func (l *layer) shape(s layout.Shape, b box, tone string) {
-	colour := func(name string) paint {
-		if name == "tone" {
-			return tones[tone]
-		}
-		return cmp.Or(colours[name], none)
+// colourOf returns the colour that a shape names, for a sign of some tone.
+func colourOf(name, tone string) paint {
+	if name == "tone" {
+		return tones[tone]
 	}
-	look := stroke(colour(s.Stroke), s.Width) + ` stroke-linecap="round"`
+	return cmp.Or(colours[name], none)
+}
+
+// pen returns the attributes of a shape, except for the colour of its fill.
+func pen(s layout.Shape, tone string) string {
+	look := stroke(colourOf(s.Stroke, tone), s.Width) + ` stroke-linecap="round"`
 	if s.Dashes != "" {
 		look += dashes(s.Dashes)
 	}
 	if s.Opacity > 0 {
 		look += fmt.Sprintf(` fill-opacity="%v"`, s.Opacity)
 	}
+	return look
+}
+
+// glyph draws a shape's glyph, if it has one, turned clockwise by an angle in radians.
+func (l *layer) glyph(s layout.Shape, at corner, angle float64, tone string) {
+	look := pen(s, tone)
+	if angle != 0 {
+		look += format(` transform="rotate(%v %v %v)"`, angle*180/math.Pi, at.x, at.y)
+	}
+	if s.Glyph != "" {
+		l.path(format("M%v %v%s", at.x, at.y, s.Glyph), colourOf(s.Fill, tone), look)
+	}
+}
+
+// shape draws a shape in a box, whose height is 0 for a glyph or a line.
+func (l *layer) shape(s layout.Shape, b box, tone string) {
 	switch {
 	case s.Glyph != "":
-		l.path(format("M%v %v%s", b.x1, b.y1, s.Glyph), colour(s.Fill), look)
+		l.glyph(s, corner{b.x1, b.y1}, 0, tone)
 	case b.y1 == b.y2:
-		l.path(format("M%v %vH%v", b.x1, b.y1, b.x2), none, look)
+		l.path(format("M%v %vH%v", b.x1, b.y1, b.x2), none, pen(s, tone))
 	default:
-		l.rect(b, colour(s.Fill), look)
+		l.rect(b, colourOf(s.Fill, tone), pen(s, tone))
 	}
 	if s.Fill == "hatch" {
 		l.hatch(b, ` opacity=".7"`)

@@ -5,7 +5,6 @@ import (
 	"math"
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 )
@@ -24,11 +23,6 @@ func (f *figure) visibleSigns() (signs []layout.Sign) {
 		}
 	}
 	return signs
-}
-
-// signsOf returns the visible signs that form a part.
-func (f *figure) signsOf(part layout.Part) []layout.Sign {
-	return slicex.Filter(f.signs, func(s layout.Sign) bool { return layout.Pixels[s.Style].Part == part })
 }
 
 // drawSigns draws the shapes of the signs.
@@ -129,7 +123,7 @@ func (f *figure) spotsOf(l layout.Sign, s layout.Spot, width float64) (spots []s
 	from, to := x1+dx, x1+dx
 	switch s.At {
 	case layout.AtTurn, layout.AtTip:
-		turn := l.Points[len(l.Points)-2]
+		turn := l.Points[max(len(l.Points)-2, 0)]
 		if s.At == layout.AtTip {
 			turn = l.Points[len(l.Points)-1]
 		}

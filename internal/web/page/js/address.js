@@ -73,9 +73,6 @@ export function readAddress() {
   else go(step, { run, compared: runNamed(params.get("compare")), presenting, missing, follows: false });
 }
 
-/** @param {string} href another page of the site */
-export const inLanguage = (href) => `${href.split("#")[0]}#lang=${state.lang}`;
-
 /** Never copies the path of a file, which is private and useless to others. */
 export async function copyLink() {
   const base = location.protocol.startsWith("http") ? location.href.split("#")[0] : "";

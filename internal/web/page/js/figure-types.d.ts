@@ -10,7 +10,7 @@ interface Run {
 declare const signStyles: Record<string, SignStyle>;
 declare const styleSpots: StyleSpot[];
 declare const legendKeys: { styles: string[]; sample: Shape; meaning: Words }[];
-declare const measures: { lastSpots: StyleSpot[] } & Record<
+declare const measures: { lastSpots: StyleSpot[]; message: SignLine } & Record<
   | "leastUnit"
   | "labelSize"
   | "labelGap"
@@ -22,11 +22,9 @@ declare const measures: { lastSpots: StyleSpot[] } & Record<
   | "corner"
   | "strandShare"
   | "coreShare"
-  | "heapShare"
-  | "headLength"
-  | "headGrowth"
-  | "headAngle"
-  | "leastSlant"
+  | "halo"
+  | "knob"
+  | "underWay"
   | "insistent",
   number
 >;
@@ -36,18 +34,14 @@ interface Layout {
   middles: number[];
   storyEnd: number;
   ahead: number;
-  busy: boolean;
   tagged: boolean;
   wordy: boolean;
   strands: number;
   hollow: boolean[];
-  peak: number;
   successes: number[];
   gaps: number[];
   ticks: number[];
   current: number[][];
-  fleeting: Track<boolean>;
-  wedges: Track<number>;
   commands: [step: number, count: number, reply: boolean][];
   signs: Sign[];
 }
@@ -58,14 +52,12 @@ interface Sign {
   look: SignStyle;
   rank: number;
   lane: number;
-  to: number;
   step: number;
   end: number;
   tone: string;
   forms: Words[];
   points: Point[];
   line: number;
-  count: number;
 }
 type EncodedSign = [
   style: string,
@@ -79,7 +71,7 @@ type EncodedSign = [
 type Box = { left: number; top: number; right: number; bottom: number };
 type Row = { edge?: number; dy?: number; lanes?: number };
 type Point = Row & { at: number; lane: number; dx?: number };
-type SignLine = Shape & { grows?: boolean; tip: "arrow" | "hollow" | "cross" };
+type SignLine = Shape & { grows?: boolean; tail?: Shape; tip?: Shape };
 type StyleSpot = Row & {
   at: "start" | "end" | "along" | "inside" | "ahead" | "turn" | "tip" | "names";
   dx?: number;
@@ -89,7 +81,7 @@ type StyleSpot = Row & {
 interface SignStyle {
   rank: number;
   kind?: string;
-  part?: "strand" | "heap" | "wait";
+  strand?: boolean;
   overLines?: boolean;
   first?: boolean;
   late?: boolean;

@@ -8,7 +8,6 @@ import { drawCaption, drawCommands, drawMessages } from "./messages.js";
 import { paint } from "./shapes.js";
 import { drawSigns, labelSigns } from "./signs.js";
 import { say } from "./text.js";
-import { drawCrowd, drawWaits } from "./waiting.js";
 
 /**
  * Appends the figure of a run. A label keeps clear of the labels and lines before it, and the
@@ -21,8 +20,6 @@ export function drawFigure(parent, view) {
   drawLanes(f);
   if (view.fixed) drawFixedAxis(f, view.fixed);
   else drawAxis(f);
-  drawCrowd(f);
-  drawWaits(f);
   drawLocks(f);
   drawSigns(f);
   avoidLines(f);

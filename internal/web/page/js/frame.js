@@ -147,14 +147,6 @@ export class Frame extends Rows {
   }
 
   /**
-   * Returns the height at which messages leave and reach a lane.
-   * @param {number} lane
-   */
-  edge(lane) {
-    return this.ys[lane] + (isClient(this.run.lanes[lane]) ? this.barHeight / 2 : 0);
-  }
-
-  /**
    * Reports whether a step is a success, such as the rejection of a stale write.
    * @param {number} step
    */

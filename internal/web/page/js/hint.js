@@ -2,7 +2,6 @@
 /** @import { Frame } from "./frame.js" */
 import { shape } from "./dom.js";
 import { overlap } from "./labels.js";
-import { drawRequest } from "./messages.js";
 
 /** Pixels: a narrower bar or gauge cannot be told from a line, and a note tries positions this far apart. */
 const leastExample = 8;
@@ -18,13 +17,12 @@ function exampleOf(f, { kind, lane, step }) {
   for (const sign of f.signs) {
     const { look } = sign;
     if (look.kind !== kind || (sign.lane !== lane && sign.step !== step)) continue;
-    const selector = look.part === "strand" ? `[data-line="${sign.line}"]` : `path[data-sign="${sign.id}"]`;
+    const selector = look.strand ? `[data-line="${sign.line}"]` : `path[data-sign="${sign.id}"]`;
     const paths = [...f.layers.plot.querySelectorAll(selector)];
     const needsWidth = look.line?.fill || look.shapes?.some((s) => !s.glyph);
     if (paths.some((path) => !needsWidth || path.getBoundingClientRect().width >= leastExample)) return paths;
   }
-  const request = kind === "request" && drawRequest(f, step);
-  return request ? [request] : [];
+  return [];
 }
 
 /**
@@ -50,7 +48,7 @@ export function highlightSign(f, first) {
  */
 function occupied(f, area) {
   const zoom = area.width / f.right;
-  const nodes = f.layers.plot.querySelectorAll("text, rect, circle, [data-sign], .active, .example, .crowd");
+  const nodes = f.layers.plot.querySelectorAll("text, rect, circle, [data-sign], .message");
   const lanes = f.ys.map((y) => ({ left: 0, top: y - f.pitch, right: f.nowX, bottom: y + f.pitch }));
   const lines = [...lanes, ...f.labels.lines.filter(({ left }) => left <= f.nowX + 2 * f.rem)].map((box) => ({
     left: area.left + box.left * zoom,

@@ -1,7 +1,6 @@
-// The lines of signs: gauges, paths, ghosts, watches and requests.
+// The lines of signs: gauges, crowds, paths, ghosts, watches, waits and requests.
 /** @import { Frame } from "./frame.js" */
 import { set, shape } from "./dom.js";
-import { arrowHead } from "./messages.js";
 import { paint, signPath } from "./shapes.js";
 
 /**
@@ -31,7 +30,41 @@ export function cornersOf(f, points, until = Infinity) {
 }
 
 /**
- * Draws a sign's line as far as it has come. An area that is open goes on faintly.
+ * Draws the area below a sign's line. That of an open lease goes on faintly.
+ * @param {Frame} f
+ * @param {Sign} sign
+ * @param {SignLine} line
+ * @param {number[][]} corners
+ */
+function drawArea(f, sign, line, corners) {
+  const floor = corners[0][1];
+  paint(signPath(f.layers.bars, sign, `M${corners.join("L")}V${floor}`), { ...line, stroke: "" });
+  paint(signPath(f.layers.bars, sign, `M${corners.slice(1).join("L")}`), { ...line, fill: "" });
+  if (sign.end <= f.step || !sign.look.leased) return;
+  const [x, y] = corners[corners.length - 1];
+  const rest = cornersOf(f, sign.points, f.fit.scale.times.at(-1)).filter(([later]) => later > x);
+  const promise = signPath(f.layers.bars, sign, `M${[[x, floor], [x, y], ...rest].join("L")}V${floor}`, ".promise");
+  paint(set(promise, { opacity: measures.promise }), { ...line, stroke: "" });
+}
+
+/**
+ * Draws the glyphs at both ends of a line.
+ * @param {Element} layer
+ * @param {SignLine} line
+ * @param {number[][]} corners
+ * @param {string} tone
+ */
+export function drawEnds(layer, { tail, tip }, corners, tone) {
+  const [x, y] = corners[corners.length - 1];
+  const before = corners.at(-2) ?? corners[0];
+  const degrees = (Math.atan2(y - before[1], x - before[0]) * 180) / Math.PI;
+  if (tip)
+    paint(shape(layer, `path.tip.${tone}`, { d: `M${x} ${y}${tip.glyph}`, transform: `rotate(${degrees} ${x} ${y})` }), tip);
+  if (tail) paint(shape(layer, `path.tail.${tone}`, { d: `M${corners[0]}${tail.glyph}` }), tail);
+}
+
+/**
+ * Draws a sign's line as far as it has come.
  * @param {Frame} f
  * @param {Sign} sign
  * @param {SignLine} line
@@ -40,34 +73,18 @@ export function drawLine(f, sign, line) {
   const { end, tone, points } = sign;
   const open = line.grows && end > f.step;
   const corners = cornersOf(f, points, open ? f.view.now : line.grows ? f.run.steps[end].at : Infinity);
-  const [x1, y1] = corners[0];
-  const [x, y] = corners[corners.length - 1];
-  const before = corners.at(-2) ?? corners[0];
-  if (line.fill) {
-    paint(signPath(f.layers.bars, sign, `M${corners.join("L")}V${y1}`), { ...line, stroke: "" });
-    paint(signPath(f.layers.bars, sign, `M${corners.slice(1).join("L")}`), { ...line, fill: "" });
-    if (!open) return;
-    const rest = cornersOf(f, points, f.fit.scale.times.at(-1)).filter(([later]) => later > x);
-    const promise = signPath(f.layers.bars, sign, `M${[[x, y1], [x, y], ...rest].join("L")}V${y1}`, ".promise");
-    return paint(set(promise, { opacity: measures.promise }), { ...line, stroke: "" });
-  }
+  if (line.fill) return drawArea(f, sign, line, corners);
   paint(signPath(f.layers.lines, sign, `M${corners.join("L")}`), line);
-  const width = line.width ?? 0;
-  const head = arrowHead(x, y, Math.atan2(y - before[1], x - before[0]), measures.headLength + measures.headGrowth * width);
-  const tip = open ? "dot" : line.tip;
-  const d = { arrow: head, hollow: head, cross: `M${x - 4} ${y - 4}l8 8m0-8l-8 8`, dot: `M${x} ${y - 3}a3 3 0 1 0 .1 0` }[tip];
-  shape(f.layers.marks, `path.end-${tip}.${tone}`, { d });
-  if (tip !== "hollow") shape(f.layers.marks, `circle.${tone}`, { cx: x1, cy: y1, r: 1 + width });
+  drawEnds(f.layers.lines, open ? { ...line, tip: line.tail } : line, corners, tone || "ink");
 }
 
 /**
- * Keeps labels off the upright parts of all lines, so that a later line does not displace one.
+ * Keeps labels off the upright parts of all arrows, so that a later arrow does not displace one.
  * @param {Frame} f
  */
 export function avoidLines(f) {
   for (const { look, points } of f.layout.signs) {
-    const { line } = look;
-    const corners = line && !line.fill ? cornersOf(f, points) : [];
+    const corners = look.line?.tip ? cornersOf(f, points) : [];
     for (const [i, [x, y]] of corners.slice(1).entries())
       if (y !== corners[i][1]) f.labels.avoid(corners[i][0] - measures.lineRoom, corners[i][1], x + measures.lineRoom, y);
   }

@@ -1,4 +1,4 @@
-// The addresses of the screens that show no variant: #leg=move&screen=2&dial=4. All numbers count from 1.
+// The addresses of other pages, and of the screens that show no variant: #leg=move&screen=2&dial=4. All numbers count from 1.
 import { attackLeg, dialAt, duel, fixLeg } from "./duel.js";
 import { graph } from "./graph.js";
 import { runNamed } from "./runs.js";
@@ -41,3 +41,6 @@ export function openLeg(params) {
   if (duel.values[index]) state.dials[decidingRound(screen)] = index;
   return screen;
 }
+
+/** @param {string} href another page of the site */
+export const inLanguage = (href) => `${href.split("#")[0]}#lang=${state.lang}`;

@@ -15,19 +15,6 @@ import { words } from "./words.js";
  */
 
 /**
- * Returns where a strand turns that is shifted from x. It stays nearer to x than to any other turn, so that
- * strands change hands in their order.
- * @param {number[]} turns ascending
- * @param {number} x
- * @param {number} shift
- */
-function turnX(turns, x, shift) {
-  if (!shift) return x;
-  const i = turns.indexOf(x);
-  return Math.min(Math.max(x + shift, ((turns[i - 1] ?? -Infinity) + x) / 2), ((turns[i + 1] ?? Infinity) + x) / 2);
-}
-
-/**
  * Returns the levels of each line.
  * @param {Frame} f
  * @param {Cursor} cursor
@@ -36,15 +23,14 @@ function levelsOf(f, { run, step }) {
   const { strands } = f.layout;
   /** @param {number} s */
   const x = (s) => Math.max(f.x(run.steps[Math.min(s, step)].at), -f.right);
-  const signs = run.layout.signs.filter((s) => s.look.part === "strand" && s.step <= step && (s.end > step || x(s.end) > 0));
-  const turns = [...new Set(signs.flatMap((sign) => [x(sign.step), x(sign.end)]))].sort((a, b) => a - b);
+  const signs = run.layout.signs.filter((s) => s.look.strand && s.step <= step && (s.end > step || x(s.end) > 0));
   /** @type {Level[][]} */
   const lines = run.layout.hollow.map(() => []);
   for (const sign of signs) {
-    const shift = strands > 1 ? (sign.line - (strands - 1) / 2) * f.pitch : 0;
+    const shift = ((sign.line % strands) - (strands - 1) / 2) * f.pitch;
     const open = sign.end > step;
-    const x1 = sign.step ? turnX(turns, x(sign.step), shift) : x(0) - 3;
-    const x2 = open ? Math.max(f.nowX, x1) : turnX(turns, x(sign.end), shift);
+    const x1 = sign.step ? x(sign.step) : x(0) - 3;
+    const x2 = open ? Math.max(f.nowX, x1) : x(sign.end);
     lines[sign.line].push({ sign, x1, x2, y: f.ys[sign.lane] + shift, open, joined: lines[sign.line].at(-1)?.x2 === x1 });
   }
   return lines;
@@ -71,19 +57,18 @@ function pathOf(levels) {
 
 /** @param {Frame} f */
 export function drawLocks(f) {
-  const { strands, hollow } = f.layout;
-  const thickness = strands > 1 ? f.pitch * measures.strandShare : f.pitch - 2.5;
+  const thickness = f.pitch * measures.strandShare;
   const halos = shape(f.layers.lines, "g");
   for (const [i, levels] of levelsOf(f, f).entries()) {
     const last = levels.at(-1);
     const attributes = { d: pathOf(levels), "stroke-width": thickness };
-    shape(halos, "path.halo", { ...attributes, "stroke-width": thickness + 3 });
+    shape(halos, "path.halo", { ...attributes, "stroke-width": thickness + measures.halo });
     const path = shape(f.layers.lines, "path.lock", { ...attributes, "data-line": i });
-    if (hollow[i]) shape(f.layers.lines, "path.halo", { ...attributes, "stroke-width": thickness * measures.coreShare });
+    if (f.layout.hollow[i]) shape(f.layers.lines, "path.halo", { ...attributes, "stroke-width": thickness * measures.coreShare });
     for (const [j, { x1, y, joined }] of levels.entries())
       if (joined) f.labels.avoid(x1 - measures.lineRoom, y, x1 + measures.lineRoom, levels[j - 1].y);
     if (!last?.open) continue;
-    const dot = shape(f.layers.lines, "circle.knob.truth", { cx: last.x2, cy: last.y, r: thickness * (strands > 1 ? 1.2 : 1.6) });
+    const dot = shape(f.layers.lines, "circle.knob.truth", { cx: last.x2, cy: last.y, r: thickness * measures.knob });
     const fall = last.joined && last.y - levels[levels.length - 2].y;
     if (f.view.moving && last.sign.step === f.step && fall) animateFall(/** @type {SVGPathElement} */ (path), dot, fall);
   }

@@ -2,70 +2,31 @@
 /** @import { Frame } from "./frame.js" */
 /** @import { Spot } from "./labels.js" */
 import { shape } from "./dom.js";
-import { valueAt } from "./runs.js";
+import { cornersOf, drawEnds } from "./lines.js";
+import { paint } from "./shapes.js";
 import { actorOf, say } from "./text.js";
 
 /**
- * Returns the outline of an arrow's head.
- * @param {number} x
- * @param {number} y
- * @param {number} angle
- * @param {number} size
- */
-export function arrowHead(x, y, angle, size) {
-  const sides = [angle - measures.headAngle, angle + measures.headAngle];
-  return `M${x} ${y}${sides.map((side) => `L${x - size * Math.cos(side)} ${y - size * Math.sin(side)}`).join("")}z`;
-}
-
-/** The lengths of the heads of messages, in pixels. */
-const currentHead = 7;
-const pastHead = 4.5;
-
-/**
- * Draws and returns the request that arrives in a step, which the figure may have left out as noise.
+ * Draws the current messages. One that is under way ends in a dot, short of its receiver.
  * @param {Frame} f
- * @param {number} arrival
  */
-export function drawRequest(f, arrival) {
-  const sent = f.run.steps.find(({ kind, flight }, i) => kind === "send" && flight > 0 && i + flight === arrival);
-  if (!sent || f.x(sent.at) < f.left) return undefined;
-  const x1 = f.x(sent.at);
-  const y1 = f.edge(sent.lane);
-  const x2 = f.stepX(arrival);
-  const y2 = f.edge(sent.peer);
-  const head = arrowHead(x2, y2, Math.atan2(y2 - y1, x2 - x1), 2 * currentHead);
-  return shape(f.layers.lines, "path.message.example", { d: `M${x1} ${y1}L${x2} ${y2}${head}` });
-}
-
-/** @param {Frame} f */
 export function drawMessages(f) {
   const { steps } = f.run;
-  const current = !f.ended && steps[f.step].at === f.view.now ? f.layout.current[f.step] : [];
-  const past = { clear: "", faint: "" };
-  for (let i = 1; i <= f.step; i++) {
-    const { flight, lane, peer, at } = steps[i];
-    const arrival = flight > 0 && i + flight <= f.step ? steps[i + flight] : undefined;
-    const x2 = arrival ? f.x(arrival.at) : f.nowX + Math.min(f.fit.unit * 0.75, 2 * f.rem);
-    if (!flight || x2 < f.left) continue;
-    const active = current.includes(f.step - i);
-    // A fixed axis gives a write no width, yet the reader must see whose it is.
-    const kept = f.view.fixed && f.run.lanes[peer].role === "resource";
-    if (!active && (i === f.step || (x2 - f.x(at) < 1 && !kept) || valueAt(f.layout.fleeting, i))) continue;
-    const x1 = f.x(at);
-    const y1 = f.edge(lane);
-    const y2 = y1 + (f.edge(peer) - y1) * (arrival ? 1 : 0.75);
-    let end = arrowHead(x2, y2, Math.atan2(y2 - y1, x2 - x1), active ? currentHead : pastHead);
-    if (!arrival) end = `M${x2} ${y2 - 3}a3 3 0 1 0 .1 0`;
-    const d = `M${x1} ${y1}L${x2} ${y2}`;
-    if (active) {
-      const look = `path.message.active.${f.succeeds(f.step) ? "good" : "ink"}`;
-      shape(f.layers.messages, look, { d, pathLength: 1 });
-      shape(f.layers.messages, `${look}.tip`, { d: end });
-    } else if (kept) past.clear += d + end;
-    else if (x2 - x1 < measures.leastSlant) past.faint += d;
-    else past[f.layout.busy ? "faint" : "clear"] += d + end;
+  if (f.ended || steps[f.step].at !== f.view.now) return;
+  const { message, underWay } = measures;
+  const tone = f.succeeds(f.step) ? "good" : "ink";
+  for (const age of f.layout.current[f.step]) {
+    const { flight, lane, peer, at } = steps[f.step - age];
+    const down = Math.sign(peer - lane);
+    const arrived = flight > 0 && flight <= age;
+    const end = arrived ? { at: steps[f.step - age + flight].at } : { at: f.view.now, dx: underWay, dy: -down * underWay };
+    const corners = cornersOf(f, [
+      { at, lane, edge: down },
+      { ...end, lane: peer, edge: -down },
+    ]);
+    paint(shape(f.layers.messages, `path.message.${tone}`, { d: `M${corners.join("L")}`, pathLength: 1 }), message);
+    drawEnds(f.layers.messages, arrived ? message : { ...message, tip: message.tail }, corners, tone);
   }
-  for (const [strength, d] of Object.entries(past)) shape(f.layers.messages, `path.message.${strength}`, { d });
 }
 
 /** @param {Frame} f */

@@ -1,5 +1,5 @@
 // Brings the page in line with the state.
-import { inLanguage } from "./address.js";
+
 import { showControls, showDial, showVariants } from "./controls.js";
 import { byId, el, fill, remSize, selectAll, set, shrinkToFit } from "./dom.js";
 import { dialAt } from "./duel.js";
@@ -7,6 +7,7 @@ import { endingPlaces } from "./ending.js";
 import { legend } from "./figure.js";
 import { leastHeight } from "./frame.js";
 import { headlineParts } from "./headline.js";
+import { inLanguage } from "./links.js";
 import { materialParts } from "./material.js";
 import { shownBeside } from "./moves.js";
 import { narrationParts } from "./narration.js";

@@ -1,7 +1,8 @@
 // Follows the edges of the graph of screens.
-import { inLanguage } from "./address.js";
+
 import { attackLeg, dialAt, showMaterial, showWinner } from "./duel.js";
 import { edgeOf, graph, here, runOf, screenOf } from "./graph.js";
+import { inLanguage } from "./links.js";
 import { go, showEnding } from "./moves.js";
 import { data } from "./runs.js";
 import { guess } from "./score.js";

@@ -41,7 +41,7 @@ const rowsOf = (columns) =>
 export function signOf([style, lane = 0, step = 0, length = 0, tone = "", forms = [], rare], id) {
   const look = signStyles[style];
   const end = step + length;
-  return { id, style, look, rank: look.rank, lane, to: -1, step, end, tone, forms, points: [], line: 0, count: 0, ...rare };
+  return { id, style, look, rank: look.rank, lane, step, end, tone, forms, points: [], line: 0, ...rare };
 }
 
 /**
@@ -92,15 +92,6 @@ export const laneNames = (run) => run.lanes.flatMap(({ role, name }) => (role ==
  * @param {number} step
  */
 export const valueAt = (track, step) => track?.findLast((change) => change[0] <= step)?.[1];
-
-/**
- * Returns the stretches of a track up to a step.
- * @template T
- * @param {Track<T>} track
- * @param {number} step
- */
-export const spans = (track, step) =>
-  (track ?? []).filter(([from]) => from <= step).map(([from, value], i, past) => ({ from, to: past.at(i + 1)?.[0], value }));
 
 /**
  * Returns the last step up to a time.

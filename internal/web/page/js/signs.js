@@ -21,7 +21,7 @@ export function drawSigns(f) {
     if (crowded && sign.end <= f.step && !sign.forms.length) continue;
     previous.set(style + lane, f.stepX(sign.step));
     drawShapes(f, sign);
-    if (look.line) drawLine(f, sign, look.line);
+    if (look.line && sign.points.length > 1) drawLine(f, sign, look.line);
   }
 }
 
@@ -59,12 +59,13 @@ function fontOf(f, { lane, tone, look: { size = measures.labelSize, bold, ground
 }
 
 /**
- * Reports whether a spot was for the present only. A whole run has no present, so it keeps the labels inside its bars.
+ * Reports whether a spot was for the present only. A whole run has no present, so it keeps the labels on its bars
+ * and arrows.
  * @param {Frame} f
  * @param {Sign} sign
  * @param {StyleSpot} spot
  */
-const isOver = (f, sign, { open, at }) => open && sign.end <= f.step && !(f.view.whole && at === "inside");
+const isOver = (f, sign, { open, at }) => open && sign.end <= f.step && !(f.view.whole && (at === "inside" || at === "turn"));
 
 /**
  * Writes and returns a sign's label, if it finds a spot.
@@ -95,7 +96,8 @@ function putLabel(f, sign) {
 function tryForms(f, sign, spots, overLines) {
   const font = fontOf(f, sign);
   const { cut } = sign.look;
-  const room = spots[0].open ? f.right - f.nowX - ((spots[0].dx ?? 0) + 1.3) * f.rem : 0.6 * (f.right - f.left);
+  const room =
+    spots[0].open && sign.end > f.step ? f.right - f.nowX - ((spots[0].dx ?? 0) + 1.3) * f.rem : 0.6 * (f.right - f.left);
   for (const form of sign.forms) {
     const text = cut && form === sign.forms.at(-1) ? f.labels.cut(say(form), Math.min(cut * f.rem, room), font) : say(form);
     const width = f.labels.width(text, font) + (font.plate ? 0.9 : 0.2) * f.rem;
@@ -122,7 +124,7 @@ function spotsOf(f, sign, spot, width) {
   const x2 = f.endX(sign);
   const dx = (spot.dx ?? 0) * f.rem;
   if (at === "turn" || at === "tip" || at === "names") {
-    const turn = points[points.length - (at === "tip" ? 1 : 2)];
+    const turn = points.at(at === "tip" ? -1 : -2) ?? points[0];
     return [[f.x(turn.at) + (turn.dx ?? 0) * f.rem + dx, f.rowY(turn.lane, turn) + (spot.dy ?? 0) * f.rem, anchor]];
   }
   const visible = Math.max(x1, f.left) + dx;

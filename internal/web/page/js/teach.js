@@ -57,7 +57,8 @@ export function drawExplained(box, draw) {
     const note = el("b.sign-note", say(sign.sentence));
     if (placeNote(box, frame, note, glow, sign.lane, frame.view.fixed ? noteReach * frame.rem : Infinity)) break;
     if (frame.view.fixed) {
-      for (const node of [note, glow, ...box.querySelectorAll(".example")]) node.remove();
+      note.remove();
+      glow.remove();
       continue;
     }
     fill(box).after(note);
