@@ -22,7 +22,7 @@ func taughtIn(t *testing.T, a *screen.App) (kinds []layout.Kind) {
 	takeLesson(t, a, func(frame string) {
 		if sign := viewOf(a).Teaches; sign != nil {
 			kinds = append(kinds, sign.Kind)
-			if !strings.Contains(strings.NewReplacer(" ↓ ", " ", " ↑ ", " ").Replace(frame), sign.Sentence.In(a.Lang)) {
+			if !strings.Contains(frame, sign.Sentence.In(a.Lang)) {
 				t.Errorf("the screen lacks %q:\n%s", sign.Sentence.En, frame)
 			}
 		}

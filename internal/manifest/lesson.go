@@ -39,7 +39,7 @@ type Lesson struct {
 	// Variants has an entry for each variant of the scenario, by name.
 	Variants map[string]Variant
 
-	// Postponed moves questions to a later moment, so that the next stop answers them. A question
+	// Postponed moves questions to a later moment, so that the answer follows soon. A question
 	// keeps the name of its mark, because progress files store answers under it. It comes just
 	// before the moment: another mark, or the first step at a time such as 2001ms. In a variant
 	// without that moment, it stays at its own mark.

@@ -8,7 +8,9 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
 )
 
 // onward takes the edges from a screen to the ending, as a reader who has done nothing yet.
@@ -35,7 +37,11 @@ func eachRoute(t *testing.T, check func(t *testing.T, screens []*route.Screen, r
 				plan, runs := route.Plan{Route: route.Of(lesson)}, map[string]route.Recorded{}
 				for _, name := range route.Of(lesson) {
 					runs[name] = open(t, lesson.ID, name)
-					run := &route.Run{Recorded: runs[name]}
+					s, err := scene.OfRecording(runs[name].Recording, runs[name].Timeline)
+					if err != nil {
+						t.Fatal(err)
+					}
+					run := &route.Run{Recorded: runs[name], Scene: s, Signs: route.Signs(layout.Of(s))}
 					plan.Variants = append(plan.Variants, route.Variant{Name: name, Run: run})
 				}
 				g := plan.Graph()
@@ -92,6 +98,20 @@ func TestGraph_backUndoesNext(t *testing.T) {
 		for i, s := range screens[1:] {
 			if len(s.Back) != 1 || s.Back[0].To != screens[i].ID {
 				t.Errorf("%q follows %q, but leads back to %v", s.ID, screens[i].ID, s.Back)
+			}
+		}
+	})
+}
+
+func TestGraph_hintsWaitForAQuietScreen(t *testing.T) {
+	eachRoute(t, func(t *testing.T, screens []*route.Screen, runs map[string]route.Recorded) {
+		for _, s := range screens {
+			run := runs[s.Variant]
+			answers := slices.ContainsFunc(run.Recording.Texts[i18n.English].Predictions, func(q catalog.Prediction) bool {
+				return !q.Aside && catalog.AnswerStep(&q) == s.Step
+			})
+			if s.Signs != nil && (s.Last || answers || run.Timeline.BrokenAt(s.Step) != nil) {
+				t.Errorf("%s offers a hint at step %d", s.Variant, s.Step)
 			}
 		}
 	})

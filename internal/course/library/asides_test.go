@@ -1,6 +1,7 @@
 package library
 
 import (
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -49,12 +50,20 @@ func eachQuestion(t *testing.T, ids []string, check func(r *runner.Result, run r
 	}
 }
 
-func TestQuestions_judgedOnTheNextScreen(t *testing.T) {
-	eachQuestion(t, append(lessons.Path(), sweep.Sample(scenarios.List())...), func(r *runner.Result, run route.Recorded, q *catalog.Prediction) {
+func subjectOf(r *runner.Result, q *catalog.Prediction) script.Subject {
+	asks := r.Scenario.AsksOf(r.Variant)
+	return asks[slices.IndexFunc(asks, func(a script.Ask) bool { return a.Mark.Text == q.Mark })].Subject
+}
+
+// A guess is judged on the screen that shows the answer, before the reader has forgotten the question.
+func TestQuestions_answeredSoon(t *testing.T) {
+	const mostBetween = 3 // screens
+	eachQuestion(t, scenarios.List(), func(r *runner.Result, run route.Recorded, q *catalog.Prediction) {
 		halts := route.Halts(run, run.Recording.Texts[i18n.English].Predictions, 0)
-		next := halts[slices.IndexFunc(halts, func(h route.Halt) bool { return h.Asks == q })+1]
-		if next != (route.Halt{Step: route.VerdictStep(run, q)}) {
-			t.Errorf("%s %s: after %s comes %+v, not its verdict", r.Scenario.ID, r.Variant, q.Mark, next)
+		asked := slices.IndexFunc(halts, func(h route.Halt) bool { return h.Asks == q })
+		answered := slices.Index(halts, route.Halt{Step: catalog.AnswerStep(q)})
+		if between := answered - asked - 1; between < 0 || between > mostBetween {
+			t.Errorf("%s %s: %d screens lie between %s and its answer", r.Scenario.ID, r.Variant, between, q.Mark)
 		}
 		if catalog.IsAside(run.Recording, run.Timeline.MarksOn(catalog.AnswerStep(q))) {
 			t.Errorf("%s %s: the answer to %s is an aside", r.Scenario.ID, r.Variant, q.Mark)
@@ -62,12 +71,44 @@ func TestQuestions_judgedOnTheNextScreen(t *testing.T) {
 	})
 }
 
+// The step that judges a guess shows its answer. A count or a value has reached it, but for a reply on its
+// way, and no client gains or loses the lock between that step and the time that the question names.
+func TestQuestions_pictureShowsTheAnswer(t *testing.T) {
+	eachQuestion(t, scenarios.List(), func(r *runner.Result, run route.Recorded, q *catalog.Prediction) {
+		subject, judged := subjectOf(r, q), catalog.AnswerStep(q)
+		tl, outcome := run.Timeline, max(outcomeStep(r.Trace, subject), judged)
+		early := tl.At(outcome)-tl.At(judged) > markLag
+		switch subject.Name {
+		case "owner":
+			early = !slices.Equal(tl.Tally(judged).Owners, tl.Tally(outcome).Owners)
+		case "believers":
+			early = !maps.Equal(believersAt(tl, judged), believersAt(tl, outcome))
+		}
+		// These questions are about a wait, which the picture shows before their subject is settled.
+		aboutWait := subject.Field == "took" || r.Scenario.ID == "redis/05-watchdog" && q.Mark == "a-crashes"
+		if early && !aboutWait {
+			t.Errorf("%s %s: %s is judged at step %d, but settled at step %d", r.Scenario.ID, r.Variant, q.Mark, judged, outcome)
+		}
+	})
+}
+
+func believersAt(tl *timeline.Timeline, step int) map[string]bool {
+	believers := map[string]bool{}
+	for i := 1; i <= step; i++ {
+		for _, b := range tl.Trace.Event(i).Beliefs {
+			if believers[b.Actor] = true; !b.Holds {
+				delete(believers, b.Actor)
+			}
+		}
+	}
+	return believers
+}
+
 // The screen names the lock's owner. So a question about who gets the lock comes too late once the
 // store has decided, and only the reply is missing. If the answer is another one, it is a fair trap.
 func TestQuestions_answerIsNotOnTheScreen(t *testing.T) {
 	eachQuestion(t, append(lessons.Path(), sweep.Sample(scenarios.List())...), func(r *runner.Result, run route.Recorded, q *catalog.Prediction) {
-		asks := r.Scenario.AsksOf(r.Variant)
-		subject := asks[slices.IndexFunc(asks, func(a script.Ask) bool { return a.Mark.Text == q.Mark })].Subject
+		subject := subjectOf(r, q)
 		owner, since := "", 0
 		for step := 1; step < q.Event; step++ {
 			for _, truth := range r.Trace.Event(step).Truths {

@@ -13,7 +13,8 @@ import (
 const markLag = int64(10 * time.Millisecond)
 
 // explainedAt returns the step whose narration explains the answer: of the marks from the
-// question's own on, the one nearest to the outcome.
+// question's own on, the one nearest to the outcome. If that is too early to show the outcome,
+// it is the next mark, if any.
 func (q question) explainedAt(t *trace.Trace) int {
 	outcome := outcomeStep(t, q.ask.Subject)
 	if outcome <= q.step {
@@ -27,6 +28,11 @@ func (q question) explainedAt(t *trace.Trace) int {
 	for _, m := range t.Marks() {
 		if m.Step > q.step && after(m.Step) <= markLag && slices.Compare(distance(m.Step), distance(best)) < 0 {
 			best = m.Step
+		}
+	}
+	if after(best) < -markLag && !namesClients(q.ask.Subject) { // clients may have their parts long before
+		if i := slices.IndexFunc(t.Marks(), func(m trace.Mark) bool { return m.Step > outcome }); i >= 0 {
+			return t.Marks()[i].Step
 		}
 	}
 	return best

@@ -48,7 +48,7 @@ type Screen struct {
 	Patch int    `json:"patch,omitempty"` // an index into the duel's patches, from 0
 
 	// Signs are indexes into the run's [Signs]. A view explains the first one that is visible and
-	// new to the reader.
+	// new to the reader. A screen that makes its variant's point has none.
 	Signs []int `json:"signs,omitempty"`
 
 	Next Way `json:"next,omitempty"` // from the ending, it starts again

@@ -104,17 +104,6 @@ func Awaits(q *catalog.Prediction, step int) bool {
 	return q.Event <= step && step < catalog.AnswerStep(q)
 }
 
-// VerdictStep returns the step at which a reader's guess is judged: the first halt after the
-// question, even if the run takes further stops to reach the answer.
-func VerdictStep(run Recorded, q *catalog.Prediction) int {
-	for _, stop := range Told(run) {
-		if Awaits(q, stop) {
-			return stop
-		}
-	}
-	return catalog.AnswerStep(q)
-}
-
 // Stops returns the stops of a run in order: its opening, the timeline's later stops, and the
 // answer to each later question. If that leaves only the opening, the run's last step follows it.
 func Stops(tl *timeline.Timeline, questions []catalog.Prediction, opening int) []int {

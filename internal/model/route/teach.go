@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
 )
 
 // taught lists the kinds of signs that a newcomer is taught. The others come with a label.
@@ -39,6 +40,26 @@ func offerSigns(screens []*Screen, run *Run) {
 		}
 		s.Signs, shownUpTo = append(s.Signs, older...), s.Step
 	}
+}
+
+// keepHintsOffThePoint takes the signs off the screens that make a variant's point, so that their hints
+// wait for a quiet one. The point is the last screen, a broken rule, an answer, or a decisive request.
+func (p *Plan) keepHintsOffThePoint(screens []*Screen, run *Run) {
+	shownUpTo := 0
+	for _, s := range screens {
+		if s.Signs != nil && (s.Last || p.decisive(run, s.Step) || run.hasDecisiveRequest(shownUpTo, s.Step)) {
+			s.Signs = nil
+		}
+		shownUpTo = s.Step
+	}
+}
+
+// hasDecisiveRequest reports whether such a request lands after one step, and no later than another.
+func (r *Run) hasDecisiveRequest(after, upTo int) bool {
+	return slices.ContainsFunc(r.Scene.Incidents, func(in scene.Incident) bool {
+		step := r.Scene.Steps[in.Step].Event
+		return in.Kind == scene.IncidentDecisive && after < step && step <= upTo
+	})
 }
 
 // SignsAt returns [Screen.Signs] for each of the stops of a round's run.

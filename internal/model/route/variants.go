@@ -29,7 +29,7 @@ func (p *Plan) questions(run *Run) []catalog.Prediction {
 }
 
 // wholePart tells a variant to a reader who has seen no other.
-func (p *Plan) wholePart(v Variant) *part { return variantPart(v, p.screensFrom(v.Run, 0), false) }
+func (p *Plan) wholePart(v Variant) *part { return p.variantPart(v, p.screensFrom(v.Run, 0), false) }
 
 // followingPart tells what is new in a variant after the earlier runs, which may be nil.
 func (p *Plan) followingPart(v Variant, earlier []*Run) *part {
@@ -42,7 +42,7 @@ func (p *Plan) followingPart(v Variant, earlier []*Run) *part {
 	screens = slices.DeleteFunc(screens, func(s *Screen) bool {
 		return s.Kind == KindStop && s != last && told[narrationAt(v.Run, s.Step)] && !p.decisive(v.Run, s.Step)
 	})
-	return variantPart(v, screens, true)
+	return p.variantPart(v, screens, true)
 }
 
 // screensFrom returns an unlinked screen for each halt of a run, which may be nil.
@@ -64,22 +64,23 @@ func (p *Plan) screensFrom(run *Run, opening int) []*Screen {
 	return screens
 }
 
-func variantPart(v Variant, screens []*Screen, follows bool) *part {
+func (p *Plan) variantPart(v Variant, screens []*Screen, follows bool) *part {
 	for i, s := range screens {
 		s.ID, s.Variant, s.Follows = screenID(v.Name, follows, i), v.Name, follows
 	}
 	screens[len(screens)-1].Last = true
 	if v.Run != nil {
 		offerSigns(screens, v.Run)
+		p.keepHintsOffThePoint(screens, v.Run)
 	}
 	return chain(screens, announce(v))
 }
 
 // decisive reports whether a stop must be seen even if its narration is not new: it breaks a rule,
-// judges a guess, or shows the answer.
+// or shows the answer to a question.
 func (p *Plan) decisive(run *Run, stop int) bool {
 	for _, q := range p.questions(run) {
-		if !q.Aside && (stop == VerdictStep(run.Recorded, &q) || stop == catalog.AnswerStep(&q)) {
+		if !q.Aside && stop == catalog.AnswerStep(&q) {
 			return true
 		}
 	}

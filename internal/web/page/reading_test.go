@@ -31,7 +31,7 @@ func changedRun(r reader) {
 	r.finds(command, "lockstep "+misDelete)
 }
 
-// Stops lie between this question and its answer. The first gives the verdict, and none is skipped.
+// Stops lie between this question and its answer. None is skipped, and the verdict waits for the answer.
 func laterAnswer(r reader) {
 	const run = "client A: acquire; work 1s; release\nmark granted at 2ms\nmark released at 1003ms\n" +
 		"ask granted owner at 1003ms or A: Who has it in the end?\n"
@@ -39,11 +39,12 @@ func laterAnswer(r reader) {
 	r.Press("m")
 	r.sees(".card", "Who has it in the end?")
 	r.Press("1")
-	r.sees(".answer", "Step by step")
+	r.sees(".answer", "You said")
+	r.finds(`document.querySelector(".answer.good, .answer .wrong") === null`, true)
 	r.finds("lockstep.now().at", 2)
 	r.Click("#next")
 	r.finds("lockstep.now().at", 1003)
-	r.sees(".answer", "")
+	r.sees(".answer", "nobody")
 }
 
 func spoiler(r reader) {

@@ -29,7 +29,6 @@ type variantData struct {
 
 	Signs   []layout.First        `json:"signs"`             // those that a newcomer is taught
 	Screens []*route.Screen       `json:"screens,omitempty"` // only of a run that the lesson's graph lacks
-	Judged  []int                 `json:"judged"`            // by question: the step of its verdict
 	Differs map[string]difference `json:"differs"`           // by earlier variant
 
 	Exchanges []scene.Request `json:"exchanges"`
@@ -77,9 +76,6 @@ func (p *Page) describe(v Variant) (*variantData, error) {
 		d.Stops = append(d.Stops, narrated)
 	}
 	d.Signs = route.Signs(layout.Of(run))
-	for _, q := range en.Predictions {
-		d.Judged = append(d.Judged, run.StepUpTo(route.VerdictStep(d.onRoute().Run.Recorded, &q)))
-	}
 	d.addDifferences(p.variants)
 	d.addExchanges()
 	d.addSource(d.listing, d.Steps, p.variants)

@@ -41,8 +41,6 @@ type Options struct {
 	Alike *Figure
 	// Family lists runs that replace each other on the screen, this one among them. Their lanes stay in place.
 	Family []*layout.Figure
-	// TidyHints keeps the sentences of [Figure.Explain] off all lines.
-	TidyHints bool
 }
 
 // Figure is a run that has been laid out for one size. It is not safe for concurrent use.

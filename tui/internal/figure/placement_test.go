@@ -169,7 +169,7 @@ func checkCauses(t *testing.T, l *layout.Figure) {
 	}
 }
 
-// checkHints checks that each hint points at a sign of its kind, and hides only that and upright lines.
+// checkHints checks that each hint points at a sign of its kind, and hides nothing.
 func checkHints(t *testing.T, l *layout.Figure) {
 	glyphs := map[layout.Kind]string{
 		layout.KindLock: "┏━┓┃┗┛┣┫┳┻╋", layout.KindBelief: "█", layout.KindMistake: "╱", layout.KindOverdue: "░",
@@ -184,8 +184,8 @@ func checkHints(t *testing.T, l *layout.Figure) {
 			f.Draw(c.Area().Sub(0, 1, 80, f.Height()), Cursor{Step: now})
 			f.Explain(c.Area(), first, now)
 			target, covered := readHint(c.Area(), bare.Area())
-			if (target != "") != f.Shows(first, now) || !strings.Contains(glyphs[first.Kind], target) ||
-				strings.Trim(covered, " │┃"+target) != "" {
+			if (target != "") != f.HasRoomForHint(first, Cursor{Step: now}) || !strings.Contains(glyphs[first.Kind], target) ||
+				strings.TrimSpace(covered) != "" {
 				t.Errorf("the hint for %s points at %q and covers %q:\n%s", first.Kind, target, covered, text(c))
 			}
 		}

@@ -5,7 +5,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
-	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
@@ -57,7 +56,7 @@ func answerKeys(n int, text i18n.Text, answer func(choice int)) []screen.Key {
 func (p *Player) verdictKeys() []screen.Key {
 	for _, q := range p.predictions() {
 		choice, answered := p.quiz.answers[p.questionID(q.Event)]
-		judged := route.VerdictStep(p.run.OnRoute.Recorded, &q) == p.step
+		judged := catalog.AnswerStep(&q) == p.step
 		if !answered || !judged || choice == runscreen.Skipped || choice == q.Answer {
 			continue
 		}

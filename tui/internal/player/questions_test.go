@@ -26,12 +26,13 @@ func TestQuestions_answers(t *testing.T) {
 	})
 }
 
-func TestQuestions_judgedOnTheNextScreen(t *testing.T) {
+func TestQuestions_judgedWhereTheRunAnswers(t *testing.T) {
 	inSession(t, &fakeLab{}, func(s *session) {
 		playerOf(s.App).predictions()[0].Explained = 21
-		s.press("7 G 2", "!Your guess", "You said “B”. The answer: nobody. Step by step:")
+		s.press("7 G 2", "Your guess: B", "!The answer")
 		s.wantAt(wrong, 12)
-		s.press("enter", "!Your guess", "!The answer")
+		s.press("enter", "!Your guess", "You said “B”. The answer: nobody.")
+		s.wantAt(wrong, 21)
 		s.press("9 G", "Your guess: B", "!The answer")
 	})
 }

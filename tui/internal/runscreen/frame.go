@@ -104,17 +104,13 @@ func (v *View) ShowsFigure() bool {
 	return v.HasFigure() && !otherView && !v.paired()
 }
 
-// ShowsSign reports whether the screen has a sign for a hint to point at. On a board, the hint
-// also waits for a screen with room beside the sign.
+// ShowsSign reports whether the screen has a sign for a hint to point at, and room beside it.
 func (v *View) ShowsSign(sign model.First) bool {
 	if !v.ShowsFigure() {
 		return false
 	}
 	fig, step := v.layoutOf(v.Shown).figure, v.Shown.Run.Scene.StepUpTo(v.Step)
-	if v.Board != nil {
-		return fig.HasRoomForHint(sign, figure.Cursor{Step: step, Future: v.Future})
-	}
-	return fig.Shows(sign, step)
+	return fig.HasRoomForHint(sign, figure.Cursor{Step: step, Asking: v.Question != nil, Future: v.Future})
 }
 
 // CardWidth returns the width of the card with its frame.

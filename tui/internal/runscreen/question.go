@@ -16,7 +16,6 @@ var (
 	textGuess    = i18n.New("Your guess: %s", "你猜：%s")
 	textRight    = i18n.New("Right: %s.", "答对了：%s。")
 	textWrong    = i18n.New("You said “%s”. The answer: %s.", "你猜的是“%s”，答案是：%s。")
-	textHow      = i18n.New("Step by step:", "一步步来看：")
 	textAnswer   = i18n.New("The answer: %s.", "答案：%s。")
 )
 
@@ -33,33 +32,21 @@ func (v *View) questionCard(width int) *card.Card {
 	return c
 }
 
-// addGuess keeps the user's guess in the border until its verdict.
+// addGuess keeps the user's guess in the border until the run shows the answer.
 func (v *View) addGuess(c *card.Card) {
 	for _, q := range v.text().Predictions {
-		if guess, ok := v.Guesses[q.Event]; ok && guess != Skipped && q.Event <= v.Step && v.Step < v.verdictStep(&q) {
+		if guess, ok := v.Guesses[q.Event]; ok && guess != Skipped && route.Awaits(&q, v.Step) {
 			c.Remark(v.tr(textGuess, q.Choices[guess].Text), looks.Yours)
 		}
 	}
-}
-
-func (v *View) verdictStep(q *catalog.Prediction) int {
-	if v.Voting {
-		return catalog.AnswerStep(q)
-	}
-	return route.VerdictStep(v.Shown.Run.OnRoute.Recorded, q)
 }
 
 // verdicts returns the opening of a narration that judges guesses.
 func (v *View) verdicts() (line cells.Line) {
 	gap := cells.Span{Text: sentence.Gap(v.Lang)}
 	for _, q := range v.text().Predictions {
-		guess, asked := v.Guesses[q.Event]
-		if !asked || v.verdictStep(&q) != v.Step {
-			continue
-		}
-		line = append(line, v.Judge(&q, guess), gap)
-		if route.Awaits(&q, v.Step) { // the picture does not show the answer yet
-			line = append(line, cells.Span{Text: v.tr(textHow), Look: looks.Dim}, gap)
+		if guess, asked := v.Guesses[q.Event]; asked && catalog.AnswerStep(&q) == v.Step {
+			line = append(line, v.Judge(&q, guess), gap)
 		}
 	}
 	return line

@@ -33,7 +33,6 @@ func (v *View) sharedLayout() *layout {
 		return l
 	}
 	l := &layout{cards: v.longestInRound(), options: figure.Options{Theme: v.Theme, Lang: v.Lang, Width: key.width}}
-	l.options.TidyHints = true
 	v.Cache.rounds[key] = l
 	runs := v.Board.Runs(key.round.Name)
 	for _, run := range runs {

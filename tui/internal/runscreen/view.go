@@ -41,7 +41,7 @@ type View struct {
 	Setting  string              // Markdown before the question, for those who have not followed the run
 	Pointer  int                 // the highlighted choice, from 1; 0 for none
 	Choose   func(choice int)    // handles a click on a choice
-	Voting   bool                // a room votes: choices have letters, and a verdict waits for the answer
+	Voting   bool                // a room votes: choices have letters
 	Guesses  map[int]int         // by a question's step: the index of a choice, or [Skipped]
 
 	Enter      []string     // what that key does next, in several forms, longest first

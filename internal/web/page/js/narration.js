@@ -15,19 +15,17 @@ function questionCard({ text, choices }) {
   return el("div.card", el("b", say(text)), el("div.choices", ...buttons));
 }
 
-/** Returns the reader's guess until the step that judges it, and there the verdict. */
+/** Returns the reader's guess until the step that shows the answer, and there the verdict. */
 function answerLine() {
   const { run, step, guesses } = state;
-  const index = run.questions.findIndex((q, i) => guesses.has(q) && q.step <= step && step <= run.judged[i]);
-  if (index < 0) return undefined;
-  const question = run.questions[index];
+  const question = run.questions.find((q) => guesses.has(q) && q.step <= step && step <= q.answerStep);
+  if (!question) return undefined;
   const choice = guesses.get(question);
   const right = say(question.choices[question.answer]);
   const said = choice === undefined ? "" : say(words.guessed, say(question.choices[choice]));
-  if (step < run.judged[index]) return said ? el("p.answer", said) : undefined;
-  const onward = step < question.answerStep && say(words.stepByStep);
-  if (choice === question.answer) return el("p.answer.good", "✓ ", say(words.guessedRight, right), onward);
-  return el("p.answer", said && el("span.wrong", "✗ ", said), say(words.answer, right), onward);
+  if (step < question.answerStep) return said ? el("p.answer", said) : undefined;
+  if (choice === question.answer) return el("p.answer.good", "✓ ", say(words.guessedRight, right));
+  return el("p.answer", said && el("span.wrong", "✗ ", said), say(words.answer, right));
 }
 
 /** Returns the author's text for the current step, or the run's own summary at its end. */

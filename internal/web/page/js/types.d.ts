@@ -73,7 +73,6 @@ interface Run {
   paths: string[];
   source: Track<{ file: number; near: number; running?: number[] }>;
   screens?: RouteScreen[];
-  judged: number[];
   signs: FirstSign[];
   stops: Stop[];
   questions: Question[];

@@ -57,7 +57,6 @@ export const words = {
   sameSoFar: ["the same up to here", "到这里为止都一样"],
   guessed: ["You said “{0}”. ", "你选了“{0}”。"],
   answer: ["The answer is “{0}”.", "答案是“{0}”。"],
-  stepByStep: [" Step by step:", "一步步来看："],
   named: ["{0}: ", "{0}："],
   broken: ["broken: ", "违反："],
   noVariant: ["This page has no variant “{0}”.", "本页没有变体“{0}”。"],
