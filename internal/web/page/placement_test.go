@@ -27,8 +27,8 @@ const misplaced = `() => {
 		for (const [i, {node, box, text}] of labels.entries()) {
 			for (const other of labels.slice(0, i))
 				if (apartX(box, other.box) < 8 && apartY(box, other.box) < -5) flaws.push(text + " runs into " + other.text);
-			// A watch goes on along the dots of its lane.
-			const extent = path => path.matches(".watch") ? {...rect(path).toJSON(), right: Infinity} : rect(path);
+			// A watch or a wait goes on along the dots of its lane.
+			const extent = path => path.matches(".watch, .blocked") ? {...rect(path).toJSON(), right: Infinity} : rect(path);
 			const own = all('path[data-sign="' + node.dataset.sign + '"]', figure).map(extent);
 			if (own.length && !own.some(sign => apartX(box, sign) < 32 && apartY(box, sign) < 32))
 				flaws.push(text + " is far from its sign");
