@@ -15,7 +15,7 @@ type Lesson struct {
 	Level string
 
 	// Headline is the kind of headline at every step, and Ending the kind of closing question; see
-	// headline.go and ending.go in internal/model/scene. An empty Ending takes the headline's kind.
+	// headline.go in internal/model/scene. An empty Ending takes the headline's kind.
 	// After a colon, either names the client or the resource that it is about: "wait:B".
 	Headline, Ending string
 

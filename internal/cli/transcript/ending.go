@@ -49,7 +49,7 @@ func (t *lessonText) further(lesson catalog.Lesson, legs []catalog.Leg) {
 }
 
 func endingOf(ctx context.Context, lib catalog.Library, lesson catalog.Lesson) (scene.Ending, error) {
-	var played []scene.Played
+	var variants []scene.Variant
 	for _, name := range route.Of(lesson) {
 		rec, err := lib.Open(ctx, lesson.ID, name)
 		if err != nil {
@@ -60,9 +60,9 @@ func endingOf(ctx context.Context, lib catalog.Library, lesson catalog.Lesson) (
 			return scene.Ending{}, err
 		}
 		variant, _ := catalog.FindVariant(lesson, name)
-		played = append(played, scene.Played{Variant: variant, Recording: rec, Run: run})
+		variants = append(variants, scene.Variant{Variant: variant, Recording: rec, Run: run})
 	}
-	return scene.EndingOf(played), nil
+	return scene.EndingOf(variants), nil
 }
 
 func answers(e scene.Ending) (lines []i18n.Text) {

@@ -87,6 +87,6 @@ func OfRecording(rec *catalog.Recording, tl *timeline.Timeline, keep ...int) (*R
 	}
 	r.addRowLanes(tokenRows(x), append(locks, gapRows(x)...))
 
-	r.addHeadlines(x, evidence{past, about, renewals, likes.uncommitted, r.Keys, r.Contents})
+	r.addHeadlines(x, evidence{past, about, renewals, likes.uncommitted, r})
 	return r, nil
 }

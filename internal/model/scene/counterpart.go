@@ -8,8 +8,9 @@ import (
 
 // Variant is one of the runs of a lesson.
 type Variant struct {
-	*Run
-	Verdict catalog.Verdict
+	catalog.Variant
+	Recording *catalog.Recording
+	Run       *Run
 }
 
 // Counterpart returns the index of the variant to set beside all[i], or [None] if it is the
@@ -26,7 +27,7 @@ func Counterpart(all []Variant, i int) int {
 		if all[other].Verdict != all[i].Verdict {
 			score += 2
 		}
-		if slices.EqualFunc(all[other].Lanes, all[i].Lanes, func(a, b Lane) bool { return a.Name == b.Name }) {
+		if slices.EqualFunc(all[other].Run.Lanes, all[i].Run.Lanes, func(a, b Lane) bool { return a.Name == b.Name }) {
 			score++
 		}
 		if score > bestScore {

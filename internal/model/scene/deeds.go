@@ -14,7 +14,6 @@ type deed struct {
 	client, lock string // lock is the one that it asks for, if any
 	from, to     int    // to is 0 if it never returns
 	answered     int    // the step of the first reply, or 0
-	votes        []int  // the steps at which more servers than before name the client as owner
 	cut          int    // the step at which the client's process ends during the action, or 0
 	outcome      string
 	answer       answer
@@ -78,7 +77,6 @@ func (h *history) addAction(e *trace.Event) {
 		h.byClient[e.Actor] = append(h.byClient[e.Actor], len(h.actions))
 		h.actions = append(h.actions, deed{Action: e.Act(), client: e.Actor, from: e.Step})
 	}
-	h.addVotes(e)
 	d := h.running(e.Actor)
 	if d == nil {
 		return

@@ -10,13 +10,6 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
 
-// Played is a variant with its run.
-type Played struct {
-	catalog.Variant
-	Recording *catalog.Recording
-	Run       *Run
-}
-
 // Ending is the point of a lesson, shown after the last variant of its route.
 type Ending struct {
 	Ask i18n.Text `json:"ask"`
@@ -42,47 +35,21 @@ type Table struct {
 	Rows    [][]Chip    `json:"rows"`    // a cell for each column
 }
 
-// played is a variant whose ending is being worked out.
-type played struct {
-	Played
+// endingRun is a variant that an ending asks its question of.
+type endingRun struct {
+	Variant
 	*history
-	about string
-	wrong *played // the variant that goes wrong, if that is another one
+	client string     // the one that the question is about; may be empty
+	wrong  *endingRun // the variant that goes wrong, if that is another one
 }
 
-// verdict is a variant's answer to a closing question.
-type verdict struct {
+// result is a variant's answer to the question of an ending.
+type result struct {
 	ask, value, note i18n.Text // all empty if the question does not apply to the run
 	wrong            bool
 	open             bool // neither right nor wrong
 	step             int  // of the trace
 	queue            []Queuer
-}
-
-// endingKinds are the closing questions that a manifest can name, besides "table".
-var endingKinds = map[string]func(*played) verdict{
-	"holders": (*played).holders, // Who thinks they have the lock?
-	"workers": (*played).workers, // Who is at work?
-	"lock":    (*played).victim,  // What happens to B's lock?
-	"grant":   (*played).granted, // When does B get the lock?
-	"wait":    (*played).waited,  // How long does B wait?
-	"outage":  (*played).outage,  // How long does B wait after the crash?
-	"result":  (*played).attempt, // How does B's attempt end?
-	"votes":   (*played).attempt,
-	"data":    (*played).data, // Which write does the price keep?
-	"tokens":  (*played).data,
-	"stock":   (*played).stock,     // How many items were sold?
-	"sales":   (*played).lostSales, // Who is sent away while items are left?
-	"sum":     (*played).sum,       // What is the balance?
-	"likes":   (*played).likes,     // How often is the like stored?
-	"runs":    (*played).runs,      // How often is the job done?
-	"queries": (*played).queries,   // How often is the database queried?
-	"seat":    (*played).seat,      // How often is the seat sold?
-	"permits": (*played).permit,    // Does A's permit come back?
-	"woken":   (*played).woken,     // How many does a release wake?
-	"circle":  (*played).deadlock,  // Is there a deadlock?
-	"cost":    (*played).requests,  // How many requests does the run take?
-	"order":   (*played).order,     // In which order is the lock granted?
 }
 
 // endingsByRule give a run without a lesson its closing question. Damaged data come first.
@@ -92,31 +59,27 @@ var endingsByRule = []struct{ rule, kind string }{
 }
 
 // EndingOf returns the ending of a route, given its variants in order, at least one.
-func EndingOf(route []Played) Ending {
+func EndingOf(route []Variant) Ending {
 	pair := pairOf(route)
 	focus := pair[0].Recording.Focus
-	kinds := []string{cmp.Or(focus.Ending, focus.Headline)}
+	names := []string{cmp.Or(focus.Ending, focus.Headline)}
+	if own := headlineKind(focus, pair[0].history); focus.Headline == "" && own != "holders" {
+		names = slices.Insert(names, 0, own)
+	}
 	for _, by := range endingsByRule {
-		if slices.ContainsFunc(pair, func(p *played) bool { return p.breaks(by.rule) }) {
-			kinds = append(kinds, by.kind)
+		if slices.ContainsFunc(pair, func(p *endingRun) bool { return p.breaks(by.rule) }) {
+			names = append(names, by.kind)
 		}
 	}
-	if focus.Headline != "" {
-		kinds = append(kinds, focus.Headline)
-	} else {
-		kinds = slices.Insert(kinds, 0, strings.TrimPrefix(headlineKind(focus, pair[0].history), "holders"))
-	}
-	e, ok := Ending{}, false
-	for _, kind := range kinds {
-		name, about, _ := strings.Cut(kind, ":")
-		if e, ok = answers(pair, endingKinds[name], about); ok {
+	e, _ := answers(pair, (*endingRun).damage, "")
+	for _, name := range append(names, focus.Headline) {
+		name, client, _ := strings.Cut(name, ":")
+		if fitting, ok := answers(pair, kinds[name].ending, client); ok {
+			e = fitting
 			break
 		}
 	}
-	if !ok {
-		e, _ = answers(pair, (*played).damage, "")
-	}
-	if !slices.ContainsFunc(route, func(p Played) bool { return p.Recording.Focus.Table == nil }) {
+	if !slices.ContainsFunc(route, func(p Variant) bool { return p.Recording.Focus.Table == nil }) {
 		e.Ask, e.Table = textOf(focus.Table.Ask), comparison(focus.Table)
 	}
 	return e
@@ -124,8 +87,8 @@ func EndingOf(route []Played) Ending {
 
 // pairOf returns the two variants that the lesson names, or else the first wrong one and the
 // last one with another verdict.
-func pairOf(route []Played) (pair []*played) {
-	goesWrong := func(p Played) bool { return p.Verdict == catalog.GoesWrong }
+func pairOf(route []Variant) (pair []*endingRun) {
+	goesWrong := func(p Variant) bool { return p.Verdict == catalog.GoesWrong }
 	first, last := max(slices.IndexFunc(route, goesWrong), 0), len(route)-1
 	for i, p := range route {
 		if goesWrong(route[first]) && !goesWrong(p) {
@@ -138,14 +101,14 @@ func pairOf(route []Played) (pair []*played) {
 	chosen := slices.Compact([]int{first, last})
 	var named []int
 	for _, name := range route[0].Recording.Focus.Pair {
-		named = append(named, slices.IndexFunc(route, func(p Played) bool { return p.Name == name }))
+		named = append(named, slices.IndexFunc(route, func(p Variant) bool { return p.Name == name }))
 	}
 	if len(named) == 2 && !slices.Contains(named, -1) {
 		chosen = named
 	}
-	pair = slicex.Map(chosen, func(i int) *played { return &played{Played: route[i], history: route[i].Run.history} })
+	pair = slicex.Map(chosen, func(i int) *endingRun { return &endingRun{Variant: route[i], history: route[i].Run.history} })
 	for i, p := range pair {
-		if other := pair[len(pair)-1-i]; other != p && goesWrong(other.Played) {
+		if other := pair[len(pair)-1-i]; other != p && goesWrong(other.Variant) {
 			p.wrong = other
 		}
 	}
@@ -154,13 +117,13 @@ func pairOf(route []Played) (pair []*played) {
 
 // answers asks each variant one question. It reports false if that does not apply to all of
 // them, or misses what goes wrong in one.
-func answers(pair []*played, question func(*played) verdict, about string) (e Ending, ok bool) {
+func answers(pair []*endingRun, question func(*endingRun) result, client string) (e Ending, ok bool) {
 	if question == nil {
 		return e, false
 	}
 	ok = true
 	for _, p := range pair {
-		p.about = about
+		p.client = client
 		v := question(p)
 		e.Ask = cmp.Or(e.Ask, v.ask)
 		sameQuestion := !v.ask.IsZero() && v.ask == e.Ask
@@ -179,10 +142,10 @@ func answers(pair []*played, question func(*played) verdict, about string) (e En
 
 // drawnUpTo returns the step up to which an answer's run is drawn. A lesson chooses its step.
 // Any other run is drawn whole if no rule breaks, and otherwise includes a late write.
-func (p *played) drawnUpTo(step int) int {
+func (p *endingRun) drawnUpTo(step int) int {
 	switch late := slices.IndexFunc(p.writes, func(w write) bool { return w.late }); {
 	case p.Recording.Focus.Headline != "":
-		return p.withSequel(step)
+		return p.withAftermath(step)
 	case len(p.violations) == 0 && p.wrong == nil:
 		return p.Len()
 	case late >= 0:
@@ -191,22 +154,13 @@ func (p *played) drawnUpTo(step int) int {
 	return step
 }
 
-// withSequel returns the step of a refusal, a look or a new watch that follows the answer of a fix at once, since
-// it shows why that answer holds. Without one it returns step.
-func (p *played) withSequel(step int) int {
-	var sequels []int
-	for _, in := range p.Run.Incidents {
-		refused := in.Kind == IncidentDenied || in.Kind == IncidentRefusal && (in.Told || len(p.Run.Rows) > 0)
-		looks := in.Kind == IncidentRequest && in.To != None && (p.Run.hasRow(RowEntry) || hasData(p.Run.Rows, in.To))
-		if refused || looks || in.Kind == IncidentDecisive && hasData(p.Run.Rows, in.To) {
-			sequels = append(sequels, in.Step)
-		}
-	}
-	for _, w := range p.Run.Watches {
-		sequels = append(sequels, w.Step)
-	}
+// withAftermath extends a fix to its last incident or watch within a few round trips of a step, unless the lock
+// changes hands. A refusal or a look there shows why the fix holds.
+func (p *endingRun) withAftermath(step int) int {
+	incidents := slicex.Map(p.Run.Incidents, func(in Incident) int { return in.Step })
+	watches := slicex.Map(p.Run.Watches, func(w Watch) int { return w.Step })
 	last := step
-	for _, s := range sequels {
+	for _, s := range append(incidents, watches...) {
 		event := p.Run.Steps[s].Event
 		if p.wrong != nil && p.At(event)-p.At(step) <= briefWait && p.ownerChanged.At(event) <= step {
 			last = max(last, event)

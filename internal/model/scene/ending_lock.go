@@ -10,7 +10,7 @@ import (
 )
 
 // firstBroken returns the first violation of some rules, and whether there is one.
-func (p *played) firstBroken(rules ...string) (v trace.StepViolation, ok bool) {
+func (p *endingRun) firstBroken(rules ...string) (v trace.StepViolation, ok bool) {
 	if found := p.broken(0, p.Len(), rules...); len(found) > 0 {
 		return found[0], true
 	}
@@ -18,7 +18,7 @@ func (p *played) firstBroken(rules ...string) (v trace.StepViolation, ok bool) {
 }
 
 // lastAnswer returns the step that answers the run's last question, or else its last stop.
-func (p *played) lastAnswer() int {
+func (p *endingRun) lastAnswer() int {
 	if n := len(p.Run.Questions); n > 0 {
 		return p.Run.Steps[p.Run.Questions[n-1].AnswerStep].Event
 	}
@@ -30,7 +30,7 @@ func (p *played) lastAnswer() int {
 
 // counterStep returns the step that shows a rule being kept: the time at which the wrong
 // variant breaks it, or else the last answer.
-func (p *played) counterStep(rules ...string) int {
+func (p *endingRun) counterStep(rules ...string) int {
 	if p.wrong != nil {
 		if v, ok := p.wrong.firstBroken(rules...); ok {
 			return p.Trace.StepBefore(v.At)
@@ -40,8 +40,8 @@ func (p *played) counterStep(rules ...string) int {
 }
 
 // damage is the question that applies to every run.
-func (p *played) damage() verdict {
-	v := verdict{ask: i18n.New("What goes wrong?", "出了什么问题？"), value: i18n.New("no rule breaks", "没有违反规则"), step: p.Len()}
+func (p *endingRun) damage() result {
+	v := result{ask: i18n.New("What goes wrong?", "出了什么问题？"), value: i18n.New("no rule breaks", "没有违反规则"), step: p.Len()}
 	switch o, overlaps := timeline.UncheckedOverlap(p.Trace); {
 	case len(p.violations) > 0:
 		v.value, v.wrong, v.step = damage(p.violations[0].Invariant), true, p.violations[0].Step
@@ -54,8 +54,8 @@ func (p *played) damage() verdict {
 	return v
 }
 
-func (p *played) holders() verdict {
-	v := verdict{ask: i18n.New("Who thinks they have the lock?", "谁认为自己持有锁？")}
+func (p *endingRun) holders() result {
+	v := result{ask: i18n.New("Who thinks they have the lock?", "谁认为自己持有锁？")}
 	if broken, ok := p.firstBroken("mutual-exclusion"); ok {
 		v.value, v.wrong, v.step = blame(broken, "%s at once", "%s 同时持有", 0), true, broken.Step
 		return v
@@ -73,25 +73,54 @@ func (p *played) holders() verdict {
 	return v
 }
 
-func (p *played) workers() verdict {
-	v := verdict{ask: i18n.New("Who is at work?", "谁在工作？"), value: i18n.New("one at a time", "一次只有一个")}
-	v.step = max(p.counterStep("one-at-work"), p.lastAnswer())
-	if broken, ok := p.firstBroken("one-at-work"); ok {
-		v.value, v.wrong, v.step = blame(broken, "%s at once", "%s 同时工作", 0), true, max(broken.Step, p.lastAnswer())
+// breach is a closing question that asks whether a rule breaks.
+type breach struct {
+	rule      string
+	ask, kept i18n.Text
+	// broken is the answer if the rule breaks. With named, it is a format for the violation's clients.
+	broken i18n.Text
+	named  bool
+}
+
+var (
+	twoAtWork = breach{
+		rule: "one-at-work", ask: i18n.New("Who is at work?", "谁在工作？"),
+		kept: i18n.New("one at a time", "一次只有一个"), broken: i18n.New("%s at once", "%s 同时工作"), named: true,
+	}
+	permitLost = breach{
+		rule: "no-lost-permit", ask: i18n.New("Is a permit lost for good?", "有许可永远丢了吗？"),
+		kept: i18n.New("no", "没有"), broken: i18n.New("yes", "有"),
+	}
+	saleLost = breach{
+		rule: "no-lost-sale", ask: i18n.New("Is a buyer sent away while items are left?", "有人在还有货时被拒绝吗？"),
+		kept: i18n.New("no", "没有"), broken: i18n.New("yes", "有"),
+	}
+)
+
+func (b breach) ending(p *endingRun) result {
+	if !slices.Contains(p.Header.Checks, b.rule) {
+		return result{}
+	}
+	v := result{ask: b.ask, value: b.kept, step: max(p.counterStep(b.rule), p.lastAnswer())}
+	if broken, ok := p.firstBroken(b.rule); ok {
+		v.value, v.wrong, v.step = b.broken, true, max(broken.Step, p.lastAnswer())
+		if b.named {
+			v.value = blame(broken, b.broken.En, b.broken.Zh, 0)
+		}
 	}
 	return v
 }
 
 // victim tells whether another client has changed the lock of the one in question.
-func (p *played) victim() verdict {
+func (p *endingRun) victim() result {
 	rules := []string{"only-owner-releases", "only-owner-renews"}
-	v := verdict{ask: clipf("What happens to %s's lock?", "%s 的锁怎么样了？", p.about), value: i18n.New("it stays untouched", "原封不动"), step: p.counterStep(rules...)}
+	v := result{ask: clipf("What happens to %s's lock?", "%s 的锁怎么样了？", p.client), value: i18n.New("it stays untouched", "原封不动"), step: p.counterStep(rules...)}
 	for _, broken := range p.broken(0, p.Len(), rules...) {
 		owner, value := argument(broken, 2), clipf("%s deletes it", "被 %s 删除", who(argument(broken, 0)))
 		if broken.Invariant == "only-owner-renews" {
 			owner, value = argument(broken, 1), clipf("%s extends it", "被 %s 续期", who(argument(broken, 0)))
 		}
-		if slices.Contains(owner, p.about) {
+		if slices.Contains(owner, p.client) {
 			v.value, v.wrong, v.step = value, true, broken.Step
 			break
 		}
@@ -100,41 +129,14 @@ func (p *played) victim() verdict {
 	if answer := p.lastAnswer(); answer > v.step && p.At(answer) < p.At(v.step)*3/2 {
 		v.step = answer
 	}
-	if !slices.ContainsFunc(p.grants, func(g grant) bool { return g.Actor == p.about }) {
-		return verdict{}
+	if !slices.ContainsFunc(p.grants, func(g grant) bool { return g.Actor == p.client }) {
+		return result{}
 	}
 	return v
 }
 
-func (p *played) permit() verdict {
-	for step := 1; step <= p.Len(); step++ {
-		crash := p.Trace.Event(step)
-		own := func(g grant) bool { return g.Actor == crash.Actor }
-		if crash.State != trace.StateCrashed || !slices.ContainsFunc(p.grantsUpTo(step), own) {
-			continue
-		}
-		v := verdict{ask: clipf("Does %s's permit come back?", "%s 的许可会回来吗？", crash.Actor)}
-		if broken, ok := p.firstBroken("no-lost-permit"); ok {
-			v.value, v.wrong, v.step = i18n.New("no, it is lost", "不会，它丢了"), true, broken.Step
-			return v
-		}
-		for v.step = step; v.step <= p.Len(); v.step++ {
-			e := p.Trace.Event(v.step)
-			if len(e.Holdings) > 0 && e.Holdings[0].Count == 0 && !slices.Contains(e.Holdings[0].Owners, crash.Actor) {
-				v.value, v.step = clipf("yes, %s after the crash", "会，在崩溃后 %s", span(e.At-crash.At)), max(v.step, p.lastAnswer())
-				if n := len(p.grantsUpTo(v.step)); n < len(p.grants) &&
-					p.At(p.grants[n].step)-p.At(v.step) <= briefWait {
-					v.step = p.grants[n].step
-				}
-				return v
-			}
-		}
-	}
-	return verdict{}
-}
-
-func (p *played) deadlock() verdict {
-	v := verdict{ask: i18n.New("Is there a deadlock?", "会死锁吗？"), value: i18n.New("no", "不会"), step: p.Len()}
+func (p *endingRun) deadlock() result {
+	v := result{ask: i18n.New("Is there a deadlock?", "会死锁吗？"), value: i18n.New("no", "不会"), step: p.Len()}
 	if n := len(p.grants); n > 0 {
 		v.step = p.grants[n-1].step
 	}
@@ -142,22 +144,15 @@ func (p *played) deadlock() verdict {
 	if i < 0 {
 		return v
 	}
-	var circle []string
-	for _, w := range p.Run.Waits.At(i) {
-		if w.Circle {
-			circle = append(circle, p.Run.Lanes[w.Lane].Name.En)
-		}
-	}
+	circle := p.Run.circleAt(i)
 	v.wrong, v.step = true, p.Run.Steps[i].Event
-	if broken, ok := p.firstBroken("no-deadlock", "no-orphan"); ok && len(circle) == 0 {
-		if circle, v.step = argument(broken, 0), broken.Step; broken.Invariant == "no-orphan" {
-			circle = argument(broken, 1)
-		}
-	}
-	if v.value = clipf("%s wait for each other", "%s 互相等待", both(circle)); len(circle) == 1 {
-		v.value = clipf("%s waits for itself", "%s 在等自己", circle[0])
-	} else if len(circle) == 0 {
+	switch len(circle) {
+	case 0: // its clients have no lanes of their own
 		v.value = i18n.New("yes", "会")
+	case 1:
+		v.value = clipf("%s waits for itself", "%s 在等自己", circle[0])
+	default:
+		v.value = clipf("%s wait for each other", "%s 互相等待", both(circle))
 	}
 	return v
 }

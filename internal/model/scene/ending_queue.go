@@ -19,7 +19,7 @@ type Queuer struct {
 }
 
 // queue returns the watches before a run's largest wake-up. It returns nil unless they all lead to one client.
-func (p *played) queue() []Queuer {
+func (p *endingRun) queue() []Queuer {
 	run, burst := p.Run, p.largestBurst(p.Len())
 	if len(burst) == 0 || run.Crowd != nil {
 		return nil

@@ -26,7 +26,7 @@ func closing(t *testing.T, name string, lib catalog.Library, id string) string {
 	}
 	p := playRecording(t, v, rec)
 	checkHeadlines(t, name, p.Run)
-	e := scene.EndingOf([]scene.Played{p})
+	e := scene.EndingOf([]scene.Variant{p})
 	o := e.Outcomes[0]
 	if v.Verdict == catalog.GoesWrong && o.Answer.Tone != scene.ToneWrong {
 		t.Errorf("%s: %q hides a broken rule", name, o.Answer.Value.En)
@@ -74,7 +74,7 @@ func TestEndingOf_waitsAndResults(t *testing.T) {
 		{"database/07", "index", "not at all"},
 		{"redis/12", "two-of-five", "not confirmed, with 2 of 5 servers"},
 	} {
-		e := scene.EndingOf([]scene.Played{playVariant(t, c.id, c.variant)})
+		e := scene.EndingOf([]scene.Variant{playVariant(t, c.id, c.variant)})
 		if got := e.Outcomes[0].Answer.Value.En; got != c.want {
 			t.Errorf("%s %s: %s %s, want %q", c.id, c.variant, e.Ask.En, got, c.want)
 		}

@@ -7,26 +7,26 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 )
 
-func (p *played) granted() verdict {
-	if p.byClient[p.about] == nil {
-		return verdict{}
+func (p *endingRun) granted() result {
+	if p.byClient[p.client] == nil {
+		return result{}
 	}
-	v := verdict{ask: clipf("When does %s get the lock?", "%s 什么时候拿到锁？", p.about), value: i18n.New("never", "一直拿不到"), step: p.lastAlarm()}
-	i := slices.IndexFunc(p.grants, func(g grant) bool { return g.Actor == p.about })
+	v := result{ask: clipf("When does %s get the lock?", "%s 什么时候拿到锁？", p.client), value: i18n.New("never", "一直拿不到"), step: p.lastAlarm()}
+	i := slices.IndexFunc(p.grants, func(g grant) bool { return g.Actor == p.client })
 	if i >= 0 {
 		v.step = p.grants[i].step
 		v.value = clipf("at %s", "在 %s", span(p.At(v.step)))
 	}
 	if v.wrong = len(p.broken(0, v.step, waitRules...)) > 0; i < 0 && !v.wrong {
 		v.value, v.open = i18n.New("not in this run", "这次运行中没有拿到"), true
-	} else if i < 0 && slices.Contains(p.Tally(v.step).Owners, p.about) {
+	} else if i < 0 && slices.Contains(p.Tally(v.step).Owners, p.client) {
 		v.value = i18n.New("it never learns that it has it", "它始终不知道锁已归它")
 	}
 	return v
 }
 
 // lastAlarm returns the last step whose headline shows something wrong, or else the run's last.
-func (p *played) lastAlarm() int {
+func (p *endingRun) lastAlarm() int {
 	for _, s := range slices.Backward(p.Run.Steps) {
 		if p.Run.Headlines[s.Headline].alarms() {
 			return s.Event
@@ -35,17 +35,13 @@ func (p *played) lastAlarm() int {
 	return p.Len()
 }
 
-func (p *played) waited() verdict {
-	d := p.longestWait(p.about, p.Len())
+func (p *endingRun) waited() result {
+	d := p.longestWait(p.client, p.Len())
 	if d == nil {
-		return verdict{}
+		return result{}
 	}
-	return p.waitVerdict(d, waitAsk(p.about), p.length(d, p.Len()))
-}
-
-// waitVerdict says how a wait of ns nanoseconds ends.
-func (p *played) waitVerdict(d *deed, ask i18n.Text, ns int64) verdict {
-	v := verdict{ask: ask, value: span(ns), step: cmp.Or(d.to, p.Len())}
+	ns := p.length(d, p.Len())
+	v := result{ask: waitAsk(p.client), value: span(ns), step: cmp.Or(d.to, p.Len())}
 	v.wrong = p.keptWaiting(d, p.Len())
 	switch {
 	case d.to == 0 && d.cut > 0:
@@ -61,18 +57,18 @@ func (p *played) waitVerdict(d *deed, ask i18n.Text, ns int64) verdict {
 }
 
 // attempt tells how the first action of a client ends.
-func (p *played) attempt() verdict {
-	own := p.byClient[p.about]
+func (p *endingRun) attempt() result {
+	own := p.byClient[p.client]
 	if len(own) == 0 || p.actions[own[0]].to == 0 {
-		return verdict{}
+		return result{}
 	}
 	d := &p.actions[own[0]]
 	value, tone := d.result()
 	if servers := len(p.Trace.At(d.to).Trusted); servers > 1 {
-		value = clipf("%s, with %d of %d servers", "%s，拿到 %d/%d 台", value, min(len(d.votes), servers), servers)
+		value = clipf("%s, with %d of %d servers", "%s，拿到 %d/%d 台", value, p.votes(d), servers)
 	}
-	v := verdict{
-		ask:   clipf("How does %s's attempt end?", "%s 的尝试结果如何？", p.about),
+	v := result{
+		ask:   clipf("How does %s's attempt end?", "%s 的尝试结果如何？", p.client),
 		value: value,
 		wrong: tone == ToneWrong,
 		step:  d.to,
@@ -83,17 +79,31 @@ func (p *played) attempt() verdict {
 	return v
 }
 
-func (p *played) requests() verdict {
-	wrong := p.breaks(waitRules...)
-	return verdict{ask: i18n.New("How many requests does the run take?", "一共发出多少请求？"), value: number(p.Run.Requests), wrong: wrong, step: p.Len()}
+// votes returns the most servers that have named a client as owner at one time during its finished action.
+func (h *history) votes(d *deed) (most int) {
+	for s := d.from; s <= d.to; s++ {
+		agree := 0
+		for _, v := range h.Tally(s).Votes {
+			if v.Owner == d.client {
+				agree += v.Servers
+			}
+		}
+		most = max(most, agree)
+	}
+	return most
 }
 
-func (p *played) woken() verdict {
+func (p *endingRun) requests() result {
+	wrong := p.breaks(waitRules...)
+	return result{ask: i18n.New("How many requests does the run take?", "一共发出多少请求？"), value: number(p.Run.Requests), wrong: wrong, step: p.Len()}
+}
+
+func (p *endingRun) woken() result {
 	largest := p.largestBurst(p.Len())
 	if largest == nil {
-		return verdict{}
+		return result{}
 	}
-	v := verdict{ask: wokenAsk, wrong: p.breaks("no-herd"), step: largest[len(largest)-1], queue: p.queue()}
+	v := result{ask: wokenAsk, wrong: p.breaks("no-herd"), step: largest[len(largest)-1], queue: p.queue()}
 	waiting := 0
 	for _, d := range p.actions {
 		if d.asksForLock() && d.from < v.step && !d.endedBy(largest[0]) {
@@ -106,13 +116,13 @@ func (p *played) woken() verdict {
 	return v
 }
 
-func (p *played) order() verdict {
+func (p *endingRun) order() result {
 	if len(p.grants) == 0 {
-		return verdict{}
+		return result{}
 	}
 	wrong := p.breaks("fifo")
 	first := p.grants[:min(len(p.grants), maxServed)]
-	v := verdict{ask: i18n.New("In which order is the lock granted?", "按什么顺序拿到锁？"), value: served(first), wrong: wrong, step: first[len(first)-1].step}
+	v := result{ask: i18n.New("In which order is the lock granted?", "按什么顺序拿到锁？"), value: served(first), wrong: wrong, step: first[len(first)-1].step}
 	if len(p.grants) > len(first) {
 		v.value = clipf("%s, %d more", "%s, 另有 %d 次", v.value, len(p.grants)-len(first))
 	}

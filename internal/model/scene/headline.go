@@ -58,26 +58,38 @@ type Chip struct {
 	Text i18n.Text `json:"text"`
 }
 
-// headlineKinds are the kinds that a manifest can name. A kind returns a headline
-// without sides at a step about which it has nothing to say.
-var headlineKinds = map[string]func(moment) Headline{
-	"holders": holdersHeadline, // who believes in the lock, and who owns it
-	"tokens":  tokensHeadline,  // the clients' tokens, and what the resource accepts
-	"stock":   stockHeadline,   // items sold, and items there were
-	"sum":     sumHeadline,     // a value, and the sum of its updates
-	"likes":   likesHeadline,   // how often one like is stored
-	"runs":    runsHeadline,    // how often a job has run
-	"queries": queriesHeadline, // how often a cache entry is rebuilt
-	"seat":    seatHeadline,    // how often one seat is sold
-	"permits": permitsHeadline, // the holder of each permit
-	"woken":   wokenHeadline,   // the waiters that a release wakes
-	"circle":  circleHeadline,  // who waits for whom
-	"rows":    rowsHeadline,    // who has which row
-	"wait":    waitHeadline,    // how long a client waits, or the longest wait
-	"outage":  outageHeadline,  // how long a client waits after the holder's crash
-	"order":   orderHeadline,   // the order of grants
-	"votes":   votesHeadline,   // the servers that agree to an attempt
-	"cost":    costHeadline,    // requests, and the time between two holders
+// kind is a question that a lesson can ask. It has a headline, an ending, or both.
+type kind struct {
+	// headline returns no sides at a step about which it has nothing to say.
+	headline func(moment) Headline
+	ending   func(*endingRun) result
+}
+
+// kinds holds the questions by the names that manifests give them. The ending "table" is no kind.
+var kinds = map[string]kind{
+	"holders": {holdersHeadline, (*endingRun).holders}, // who believes in the lock, and who owns it
+	"tokens":  {tokensHeadline, (*endingRun).data},     // the clients' tokens, and what the resource accepts
+	"stock":   {stockHeadline, (*endingRun).stock},     // items sold, and items there were
+	"sum":     {sumHeadline, (*endingRun).sum},         // a value, and the sum of its updates
+	"likes":   {likesStored.headline, likesStored.ending},
+	"runs":    {jobsDone.headline, jobsDone.ending},
+	"queries": {queriesMade.headline, queriesMade.ending},
+	"seat":    {seatsSold.headline, seatsSold.ending},
+	"permits": {permitsHeadline, permitLost.ending},    // the holder of each permit
+	"woken":   {wokenHeadline, (*endingRun).woken},     // the waiters that a release wakes
+	"circle":  {circleHeadline, (*endingRun).deadlock}, // who waits for whom
+	"wait":    {waitHeadline, (*endingRun).waited},     // how long a client waits, or the longest wait
+	"outage":  {outageHeadline, (*endingRun).waited},   // the same; the headline counts from the holder's crash
+	"order":   {orderHeadline, (*endingRun).order},     // the order of grants
+	"votes":   {holdersHeadline, (*endingRun).attempt}, // the servers that agree to an attempt
+	"cost":    {costHeadline, (*endingRun).requests},   // the number of requests
+	"rows":    {headline: rowsHeadline},                // who has which row
+	"workers": {ending: twoAtWork.ending},
+	"sales":   {ending: saleLost.ending},
+	"lock":    {ending: (*endingRun).victim},  // what happens to a client's lock
+	"grant":   {ending: (*endingRun).granted}, // when a client gets the lock
+	"result":  {ending: (*endingRun).attempt}, // how a client's attempt ends
+	"data":    {ending: (*endingRun).data},    // which write the resource keeps
 }
 
 // evidence is what the headlines know of a whole run.
@@ -86,8 +98,7 @@ type evidence struct {
 	topic       topic
 	renewals    renewals
 	uncommitted Track[[]string] // see [transactions]
-	keys        []Key
-	contents    Track[Stored]
+	run         *Run            // all but its headlines
 }
 
 // moment is the input of a headline: the state after one step, and the evidence. Headlines only read it.
@@ -110,8 +121,8 @@ func (r *Run) addHeadlines(x *index, known evidence) {
 }
 
 func headline(m moment) (h Headline) {
-	if kind := headlineKinds[m.topic.kind]; kind != nil {
-		h = kind(m)
+	if own := kinds[m.topic.kind].headline; own != nil {
+		h = own(m)
 	}
 	if len(h.Sides) == 0 {
 		h = holdersHeadline(m)
@@ -161,6 +172,13 @@ func (h *Headline) alarms() bool {
 
 func waitingSide(waiters []string) Side {
 	return Side{Tone: ToneBelief, Label: i18n.New("waiting", "等待中"), Value: who(waiters)}
+}
+
+func waitingCount(m moment) Side {
+	return Side{
+		Tone: ToneBelief, Label: i18n.New("clients waiting", "等待中的客户端"), Brief: i18n.New("waiting", "等待中"),
+		Value: number(int(m.timeline.Counts(m.world.Step).Waiting)),
+	}
 }
 
 // span words nanoseconds, to a tenth of a second from ten seconds on.

@@ -185,8 +185,10 @@ func compare(m moment, believers []string, tally *timeline.Tally, truth *Side) s
 		}
 	case len(tally.Owners) == 0 && m.past.delays.bars(m.timeline.Header.Lock, m.world):
 		truth.Note = barredNote
-	case len(tally.Owners) == 0 && m.recordStays():
-		truth.Note = i18n.New("the record stays", "记录还在")
+	case len(tally.Owners) == 0 && m.lapsedOwner() != "":
+		truth.Label, truth.Brief = i18n.New("the record names", "记录里是"), i18n.New("record", "记录")
+		truth.Value = clipf("%s, expired", "%s，已过期", m.lapsedOwner())
+		return ""
 	case tally.Agree > 0:
 		truth.Note = clipf("%d of %d servers", "%d/%d 台服务器", tally.Agree, tally.Of)
 	case tally.Shared:
@@ -228,12 +230,18 @@ func renewalNote(m moment, owners []string) i18n.Text {
 	return i18n.Text{}
 }
 
-// recordStays reports whether the latest change of any key or owner is a lease that lapses inside its record or row.
-func (m moment) recordStays() bool {
+// lapsedOwner returns the client whose lease has lapsed inside a record or row that still names it. It returns ""
+// unless that is the latest change of any key or owner.
+func (m moment) lapsedOwner() string {
 	for event := m.world.Step; event > 0; event-- {
-		if e := m.timeline.Trace.Event(event); len(e.Changes)+len(e.Holdings) > 0 {
-			return firstEnd(e).Cause == trace.CauseLapsed && !slices.ContainsFunc(e.Changes, func(c trace.KeyChange) bool { return c.Deleted })
+		e := m.timeline.Trace.Event(event)
+		deletes := slices.ContainsFunc(e.Changes, func(c trace.KeyChange) bool { return c.Deleted })
+		if firstEnd(e).Cause == trace.CauseLapsed && !deletes {
+			return firstEnd(e).Owner
+		}
+		if len(e.Changes)+len(e.Holdings) > 0 {
+			break
 		}
 	}
-	return false
+	return ""
 }

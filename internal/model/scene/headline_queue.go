@@ -5,7 +5,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
-	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 var wokenAsk = i18n.New("How many does a release wake?", "一次释放唤醒几个？")
@@ -102,57 +101,12 @@ func orderHeadline(m moment) Headline {
 	return h
 }
 
-// idleness is a time in which the lock has no owner although a client is asking for it.
-type idleness struct{ from, to int } // to is 0 while it lasts
-
-func (h *history) addIdleness(e *trace.Event) {
-	for _, t := range e.Truths {
-		if t.Lock != h.Header.Lock {
-			continue
-		}
-		waited := slices.ContainsFunc(h.actions, func(d deed) bool {
-			return d.to == 0 && d.Verb == "acquire" && d.client != t.Owner
-		})
-		switch n := len(h.idle); {
-		case n > 0 && h.idle[n-1].to == 0:
-			if t.Owner != "" {
-				h.idle[n-1].to = e.Step
-			}
-		case t.Owner == "" && waited:
-			h.idle = append(h.idle, idleness{from: e.Step})
-		case t.Owner != "" && e.Peer != t.Owner: // it passes straight to the next in the queue
-			h.idle = append(h.idle, idleness{e.Step, e.Step})
-		}
-	}
-}
-
 func costHeadline(m moment) Headline {
-	past, step := m.past, m.world.Step
-	idle := Side{Tone: ToneQuiet, Label: i18n.New("free between holders", "易主时空闲"), Brief: i18n.New("free for", "空闲"), Value: Plain("—")}
-	if all := upTo(past.idle, step, func(i idleness) int { return i.from }); len(all) > 0 {
-		last := all[len(all)-1]
-		if last.to == 0 || last.to > step {
-			last.to, idle.Label = step, i18n.New("the lock has been idle for", "锁已空闲")
-		}
-		idle.Tone, idle.Value = ToneTruth, span(past.At(last.to)-past.At(last.from))
-		if n := len(all); n > 1 && last == all[n-1] {
-			var sum int64
-			for _, i := range all {
-				sum += past.At(i.to) - past.At(i.from)
-			}
-			idle.Label, idle.Value = i18n.New("free between holders, on average", "易主时平均空闲"), Plain(Rounded(millis(sum/int64(n))))
-		}
-		if len(past.broken(last.from, last.to, "no-forgotten-waiter")) > 0 {
-			idle.Tone = ToneWrong
-		}
+	requests := Side{
+		Tone:  ToneBelief,
+		Label: i18n.New("requests so far", "累计请求"),
+		Brief: i18n.New("all requests", "累计请求"),
+		Value: number(int(m.timeline.Counts(m.world.Step).Requests)),
 	}
-	return Headline{Ask: i18n.New("What does the lock cost?", "这把锁的开销有多大？"), Sides: []Side{
-		{
-			Tone:  ToneBelief,
-			Label: i18n.New("requests so far", "累计请求"),
-			Brief: i18n.New("all requests", "累计请求"),
-			Value: number(int(m.timeline.Counts(step).Requests)),
-		},
-		idle,
-	}}
+	return Headline{Ask: i18n.New("What does the lock cost?", "这把锁的开销有多大？"), Sides: []Side{requests, waitingCount(m)}}
 }

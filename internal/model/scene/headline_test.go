@@ -12,7 +12,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
-func playVariant(t *testing.T, id, variant string) scene.Played {
+func playVariant(t *testing.T, id, variant string) scene.Variant {
 	t.Helper()
 	rec, err := library.New(nil).Open(t.Context(), id, variant)
 	if err != nil {
@@ -22,7 +22,7 @@ func playVariant(t *testing.T, id, variant string) scene.Played {
 }
 
 // headlineAt returns the headline of the last step up to a time in milliseconds.
-func headlineAt(p scene.Played, ms float64) scene.Headline {
+func headlineAt(p scene.Variant, ms float64) scene.Headline {
 	return p.Run.Headlines[p.Run.Steps[p.Run.StepOf(p.Recording.Trace.StepBefore(int64(ms*1e6)))].Headline]
 }
 
@@ -37,9 +37,9 @@ func TestHeadline_kinds(t *testing.T) {
 		{"redis/25-store-down", "fail-closed", 202, "sold [0 of 1]"},
 		{"redis/07-watchdog-leak", "forgotten", 70000, "✗ using the lock [nobody] ≠ redis says [A]"},
 		{"redis/17-read-write", "upgrade-waits", 1023, "✗ A waits for [B] ⇄ B waits for [A]"},
-		{"redis/08-reentrant", "hash-of-counts", 103, "holding [A] waiting [A, B]"},
+		{"redis/08-reentrant", "set-nx-px", 104, "✗ A holds [the lock] ⇄ A waits for [itself]"},
 		{"redis/18-semaphore-and-latch", "counter", 4000, "✗ permits [A: dead, B, C] waiting [D, E]"},
-		{"redis/20-wake-up", "poll", 1000, "requests so far [7] free between holders [91 ms]"},
+		{"redis/20-wake-up", "poll", 1000, "requests so far [7] clients waiting [1]"},
 		{"etcd/03-herd-and-queue", "herd", 2000, "✗ woken at worst [9] > can get the lock [1]"},
 		{"database/10-skip-locked", "skip-locked-mysql", 15, "W1 has [row 1] W2 has [row 2] W3 has [row 3] W4 has [row 4]"},
 	} {
@@ -92,7 +92,7 @@ func TestEndingOf_ownScenario(t *testing.T) {
 		lib := library.New(sc)
 		lesson := lib.Chapters(i18n.English)[0].Lessons[0]
 		p := playAll(t, lib, lesson)[lesson.Variants[0].Name]
-		e := scene.EndingOf([]scene.Played{p})
+		e := scene.EndingOf([]scene.Variant{p})
 		ending := e.Ask.En + " " + toneMarks[e.Outcomes[0].Answer.Tone] + e.Outcomes[0].Answer.Value.En
 		if ask := headlineAt(p, 0).Ask.En; ask != c.headline || ending != c.ending {
 			t.Errorf("%s\nasks %q and ends with %q", c.src, ask, ending)
@@ -113,7 +113,7 @@ func TestHeadline_changedRun(t *testing.T) {
 	if ask := headlineAt(changed, 0).Ask.En; !strings.HasPrefix(ask, "How long does B") {
 		t.Errorf("the changed run asks %q", ask)
 	}
-	if e := scene.EndingOf([]scene.Played{playVariant(t, id, "redis"), changed}); e.Table != nil || len(e.Outcomes) != 2 {
+	if e := scene.EndingOf([]scene.Variant{playVariant(t, id, "redis"), changed}); e.Table != nil || len(e.Outcomes) != 2 {
 		t.Errorf("ending %+v, want both runs and no table of unchanged ones", e)
 	}
 }

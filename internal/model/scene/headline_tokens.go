@@ -49,6 +49,13 @@ func (h *history) writesUpTo(step int) []write {
 	return upTo(h.writes, step, func(w write) int { return w.step })
 }
 
+// wasRejected reports whether a write of an action has been rejected by a step.
+func (h *history) wasRejected(d *deed, step int) bool {
+	return slices.ContainsFunc(h.writesUpTo(step), func(w write) bool {
+		return w.client == d.client && w.step > d.from && !w.Accepted
+	})
+}
+
 // content words what an accepted write leaves in its resource.
 func (w *write) content() (text i18n.Text, tone string) {
 	if w.late {
@@ -66,6 +73,14 @@ func (h *history) tokenOf(w *write) uint64 {
 }
 
 func token(t uint64) i18n.Text { return Plain(strconv.FormatUint(t, 10)) }
+
+func tokenSide(client string, t uint64) Side {
+	s := Side{Tone: ToneBelief, Label: clipf("%s has token", "%s 的令牌", client), Brief: Plain(client), Value: token(t)}
+	if t == 0 {
+		s.Label, s.Value = clipf("%s has", "%s", client), i18n.New("no token", "没有令牌")
+	}
+	return s
+}
 
 // lateWriteHeadline shows the fate of a write that came after a later holder's, or that had too
 // low a token. It stays until the next write or grant.
@@ -100,23 +115,17 @@ func lateWriteHeadline(m moment) Headline {
 		return Headline{}
 	}
 	h := Headline{Ask: clipf("Does the %s accept %s's write?", "%s 会接受 %s 的写入吗？", w.Name, w.client), Tone: fate.Tone}
-	op := past.Trace.Event(w.step).Request()
-	if !w.Accepted && op.Detail == trace.DetailSet && op.Terms.If == trace.IfAbsent {
-		// A log compares no tokens.
-		fate.Label, fate.Brief = clipf("%s's write is", "%s 的写入", w.client), clipf("%s's write", "%s 的写入", w.client)
-		h.Sides = []Side{{Tone: ToneTruth, Label: Plain(op.Terms.Key), Value: i18n.New("exists", "已存在")}, fate}
-		return afterOwnCheck(m, h, w, before)
-	}
 	own, seen := past.tokenOf(w), past.tokenOf(before)
 	inStore := past.Role(past.Trace.Event(w.step).Actor) == trace.RoleStore && !before.checked // it compares no tokens
+	appends := !w.Accepted && past.Trace.Event(w.step).Request().Terms.If == trace.IfAbsent    // nor does a log
 	twoTokens := own != 0 && seen != 0
-	if !twoTokens || inStore || m.topic.kind != "tokens" && !before.checked {
+	if !twoTokens || inStore || appends || m.topic.kind != "tokens" && !before.checked {
 		fate.Label, fate.Brief = clipf("%s's late write is", "%s 迟到的写入", w.client), clipf("%s's write", "%s 的写入", w.client)
 		h.Sides = []Side{fate}
 		return h
 	}
 	h.Sides = []Side{
-		{Tone: ToneBelief, Label: clipf("%s has token", "%s 的令牌", w.client), Brief: Plain(w.client), Value: token(own)},
+		tokenSide(w.client, own),
 		{
 			Tone:  ToneTruth,
 			Label: clipf("%s wrote with", "%s 写入时用的是", before.client),
@@ -148,16 +157,7 @@ func tokensHeadline(m moment) Headline {
 		writers = []grant{writers[0], writers[len(writers)-1]}
 	}
 	for _, g := range writers {
-		s := Side{
-			Tone:  ToneBelief,
-			Label: clipf("%s has token", "%s 的令牌", g.Actor),
-			Brief: Plain(g.Actor),
-			Value: token(g.Token),
-		}
-		if g.Token == 0 {
-			s.Label, s.Value = clipf("%s has", "%s", g.Actor), i18n.New("no token", "没有令牌")
-		}
-		h.Sides = append(h.Sides, s)
+		h.Sides = append(h.Sides, tokenSide(g.Actor, g.Token))
 	}
 	if len(writers) == 0 {
 		h.Sides = []Side{{Tone: ToneBelief, Label: i18n.New("acting as holder", "按持有者行事"), Brief: i18n.New("at work", "在工作"), Value: who(nil)}}
@@ -192,25 +192,4 @@ func writers(m moment) (list []grant) {
 	}
 	slices.Reverse(list)
 	return list
-}
-
-// afterOwnCheck returns the comparison of tokens that has made a writer give up, or else h.
-func afterOwnCheck(m moment, h Headline, w, before *write) Headline {
-	past := m.past
-	for e := range eventsBetween(past.Timeline, w.step, m.world.Step) {
-		if e.Kind == trace.KindExec && e.Peer == w.client && givesUpAfter(past, e) &&
-			past.tokenOf(w) < past.tokenOf(before) {
-			h.Sign, h.Sides = SignLess, []Side{
-				{
-					Tone:  ToneBelief,
-					Label: clipf("%s has token", "%s 的令牌", w.client),
-					Brief: Plain(w.client),
-					Value: token(past.tokenOf(w)),
-				},
-				{Tone: ToneTruth, Label: i18n.New("the last entry has", "最后一条的令牌"), Brief: i18n.New("last entry", "最后一条"), Value: token(past.tokenOf(before))},
-				{Tone: ToneGood, Label: Plain(w.client), Value: i18n.New("gives up", "放弃")},
-			}
-		}
-	}
-	return h
 }

@@ -17,20 +17,18 @@ type history struct {
 	grants        []grant
 	writes        []write
 	actions       []deed
-	byClient      map[string][]int // indexes into actions
-	wakes         []int            // steps
-	deadlocks     []int            // the steps at which a database reports one
-	crashes       []int            // steps
-	ownerChanged  Track[int]       // the step of the latest change of an owner
-	idle          []idleness
+	byClient      map[string][]int    // indexes into actions
+	wakes         []int               // steps
+	deadlocks     []int               // the steps at which a database reports one
+	crashes       []int               // steps
+	ownerChanged  Track[int]          // the step of the latest change of an owner
 	initial       map[string]string   // the first value of each key
 	changes       map[string][]change // by key
 	rows          map[string][]change // by table
 	seatSales     []change
 	firstResource string // the first key of any resource
 	delays        lockDelays
-	trusted       []string                     // the servers that decide at the start, unless all do
-	owners        map[string]map[string]string // by lock and server, while the history is being made
+	trusted       []string // the servers that decide at the start, unless all do
 }
 
 // grant is a lock as its client learns of it.
@@ -49,7 +47,7 @@ func newHistory(tl *timeline.Timeline) *history {
 	h := &history{
 		Timeline: tl, violations: tl.Trace.Violations(), byClient: map[string][]int{},
 		rows: map[string][]change{}, delays: lockDelaysOf(tl),
-		initial: map[string]string{}, changes: map[string][]change{}, owners: map[string]map[string]string{},
+		initial: map[string]string{}, changes: map[string][]change{},
 	}
 	held := map[[2]string]string{} // grants by client and lock
 	for step := 1; step <= tl.Len(); step++ {
@@ -83,7 +81,6 @@ func newHistory(tl *timeline.Timeline) *history {
 		h.addBlocks(e)
 		h.addAction(e)
 		h.addWrite(e)
-		h.addIdleness(e)
 	}
 	return h
 }

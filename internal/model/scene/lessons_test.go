@@ -30,19 +30,19 @@ const (
 
 var bothLangs = []i18n.Lang{i18n.English, i18n.Chinese}
 
-func playRecording(t *testing.T, v catalog.Variant, rec *catalog.Recording) scene.Played {
+func playRecording(t *testing.T, v catalog.Variant, rec *catalog.Recording) scene.Variant {
 	t.Helper()
 	run, err := scene.OfRecording(rec, timeline.New(rec.Trace))
 	if err != nil {
 		t.Fatal(err)
 	}
-	return scene.Played{Variant: v, Recording: rec, Run: run}
+	return scene.Variant{Variant: v, Recording: rec, Run: run}
 }
 
 // playAll returns the variants of a lesson by name.
-func playAll(t *testing.T, lib catalog.Library, lesson catalog.Lesson) map[string]scene.Played {
+func playAll(t *testing.T, lib catalog.Library, lesson catalog.Lesson) map[string]scene.Variant {
 	t.Helper()
-	all := map[string]scene.Played{}
+	all := map[string]scene.Variant{}
 	for _, v := range lesson.Variants {
 		rec, err := lib.Open(t.Context(), lesson.ID, v.Name)
 		if err != nil {
@@ -81,14 +81,11 @@ func TestLessons(t *testing.T) {
 			for name, p := range all {
 				checkHeadlines(t, lesson.ID+" "+name, p.Run)
 			}
-			var played []scene.Played
+			var variants []scene.Variant
 			for _, name := range route.Of(lesson) {
-				played = append(played, all[name])
+				variants = append(variants, all[name])
 			}
-			if focus := played[0].Recording.Focus; !scene.Knows(focus) {
-				t.Errorf("%s: the manifest names an unknown kind: %+v", lesson.ID, focus)
-			}
-			fmt.Fprintf(&endings, "%s: %s\n%s\n", lesson.ID, lesson.Question, describeEnding(t, scene.EndingOf(played), all))
+			fmt.Fprintf(&endings, "%s: %s\n%s\n", lesson.ID, lesson.Question, describeEnding(t, scene.EndingOf(variants), all))
 		}
 	}
 	const golden = "testdata/endings.golden"
@@ -132,7 +129,7 @@ func checkHeadlines(t *testing.T, name string, run *scene.Run) {
 	}
 }
 
-func describeEnding(t *testing.T, e scene.Ending, all map[string]scene.Played) string {
+func describeEnding(t *testing.T, e scene.Ending, all map[string]scene.Variant) string {
 	t.Helper()
 	text := "  " + e.Ask.En + "\n"
 	if e.Table != nil {

@@ -11,10 +11,10 @@ import (
 func TestManifests_nameKnownKinds(t *testing.T) {
 	for _, id := range manifest.Order() {
 		m := manifest.Of(id)
-		if kind, _, _ := strings.Cut(m.Headline, ":"); headlineKinds[kind] == nil {
+		if kind, _, _ := strings.Cut(m.Headline, ":"); kinds[kind].headline == nil {
 			t.Error(m.Errorf("headline", "unknown kind of headline %q", kind))
 		}
-		if kind, _, _ := strings.Cut(cmp.Or(m.Ending, m.Headline), ":"); endingKinds[kind] == nil && kind != "table" {
+		if kind, _, _ := strings.Cut(cmp.Or(m.Ending, m.Headline), ":"); kinds[kind].ending == nil && kind != "table" {
 			t.Error(m.Errorf("ending", "unknown kind of ending %q", kind))
 		}
 	}

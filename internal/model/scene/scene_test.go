@@ -146,9 +146,9 @@ func TestNew_blockedRequestHasArrived(t *testing.T) {
 func TestCounterpart_prefersAnotherVerdict(t *testing.T) {
 	two := &scene.Run{Lanes: []scene.Lane{{Name: scene.Plain("A")}, {Name: scene.Plain("B")}}}
 	one := &scene.Run{Lanes: two.Lanes[:1]}
+	wrong, right := catalog.Variant{Verdict: catalog.GoesWrong}, catalog.Variant{Verdict: catalog.StaysRight}
 	all := []scene.Variant{
-		{Run: two, Verdict: catalog.GoesWrong}, {Run: two, Verdict: catalog.GoesWrong},
-		{Run: one, Verdict: catalog.StaysRight}, {Run: two, Verdict: catalog.StaysRight},
+		{Run: two, Variant: wrong}, {Run: two, Variant: wrong}, {Run: one, Variant: right}, {Run: two, Variant: right},
 	}
 	for i, want := range []int{3, 3, 1, 1} {
 		if got := scene.Counterpart(all, i); got != want {
@@ -161,7 +161,7 @@ func TestCounterpart_prefersAnotherVerdict(t *testing.T) {
 }
 
 func TestHeadline_lapsedRecord(t *testing.T) {
-	if got := headline(at(t, "etcd/10-cas-lease", "holder-crashes", 20005)); !strings.Contains(got, "nobody (the record stays)") {
+	if got := headline(at(t, "etcd/10-cas-lease", "holder-crashes", 20005)); !strings.Contains(got, "the record names A, expired") {
 		t.Errorf("got %q", got)
 	}
 }

@@ -115,7 +115,7 @@ func TestRows_lessonsChooseExistingKinds(t *testing.T) {
 
 func TestHeadline_logComparesNoTokens(t *testing.T) {
 	r := truth.Open(t, "fencing/04", "check-token")
-	const want = "log/2 exists [] A's write is rejected (B's result is safe)"
+	const want = "A's late write is rejected (B's result is safe)"
 	if got := headline(r.Scene, r.Scene.StepOf(r.Recording.Trace.StepBefore(8e9))); got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}

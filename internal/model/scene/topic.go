@@ -10,7 +10,7 @@ import (
 
 // topic says what a run is about, and thus which details its picture includes.
 type topic struct {
-	kind      string // a key of headlineKinds
+	kind      string // a key of kinds
 	client    string // the client that the headline asks about; may be empty
 	permits   int    // of a semaphore, or 0
 	lesson    bool   // its author has chosen what to tell

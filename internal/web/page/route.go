@@ -83,17 +83,17 @@ func (p *Page) hasLeg(name string) bool {
 
 // addRoute adds the variants of the lesson's route, and its ending.
 func (p *Page) addRoute(names []string) {
-	var played []scene.Played
+	var variants []scene.Variant
 	var last *variantData
 	for _, name := range names {
 		d := p.variant(name)
 		last = d
 		p.lesson.Route = append(p.lesson.Route, d.Name)
-		played = append(played, scene.Played{
+		variants = append(variants, scene.Variant{
 			Variant: catalog.Variant{Name: d.Name, Verdict: d.Verdict}, Recording: d.recording, Run: d.Run,
 		})
 	}
-	e := scene.EndingOf(played)
+	e := scene.EndingOf(variants)
 	p.lesson.Ending = ending{Ending: e, Summary: last.Summary, Charts: p.chartsOf(e)}
 	p.layOutEnding()
 	for _, d := range p.variants {

@@ -121,7 +121,7 @@ func (p *Page) counterparts() []string {
 	var variants []scene.Variant
 	for _, v := range p.variants {
 		if v.Base == "" {
-			variants = append(variants, scene.Variant{Run: v.Run, Verdict: v.Verdict})
+			variants = append(variants, scene.Variant{Variant: catalog.Variant{Verdict: v.Verdict}, Run: v.Run})
 		}
 	}
 	names := make([]string, len(variants))

@@ -103,11 +103,11 @@ func (r *run) command(lesson catalog.Lesson, at string) string {
 
 // ending returns the point of a lesson, and the run of each outcome.
 func (p *part) ending() (e scene.Ending, runs []*run) {
-	var played []scene.Played
+	var variants []scene.Variant
 	for _, r := range p.runs {
-		played = append(played, scene.Played{Variant: r.Variant, Recording: r.Recording, Run: r.stills.Run})
+		variants = append(variants, scene.Variant{Variant: r.Variant, Recording: r.Recording, Run: r.stills.Run})
 	}
-	e = scene.EndingOf(played)
+	e = scene.EndingOf(variants)
 	for _, o := range e.Outcomes {
 		runs = append(runs, p.runs[slices.IndexFunc(p.runs, func(r *run) bool { return r.Variant.Name == o.Variant })])
 	}

@@ -36,7 +36,7 @@ func (p *Player) counterpart() string {
 	all := make([]scene.Variant, len(names))
 	for i, name := range names {
 		listed, _ := catalog.FindVariant(p.lesson, name)
-		all[i] = scene.Variant{Run: &scene.Run{}, Verdict: listed.Verdict}
+		all[i] = scene.Variant{Variant: listed, Run: &scene.Run{}}
 		if run := p.known(name); run != nil && run.Scene != nil {
 			all[i].Run = run.Scene
 		}

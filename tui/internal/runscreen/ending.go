@@ -31,17 +31,17 @@ func (v *View) endsLesson() bool { return v.End != nil && v.End.Lesson }
 
 // ending returns the point of the route, or nil while a variant has no scene.
 func (v *View) ending() *pair {
-	var played []scene.Played
+	var variants []scene.Variant
 	for _, variant := range v.Route {
 		if variant.Run == nil || variant.Run.Scene == nil {
 			return nil
 		}
-		played = append(played, scene.Played{
+		variants = append(variants, scene.Variant{
 			Variant: variant.Variant, Recording: variant.Run.Recording, Run: variant.Run.Scene,
 		})
 	}
-	if played != nil && v.cache().ending == nil {
-		v.Cache.ending = v.pairOf(scene.EndingOf(played))
+	if variants != nil && v.cache().ending == nil {
+		v.Cache.ending = v.pairOf(scene.EndingOf(variants))
 	}
 	return v.cache().ending
 }
