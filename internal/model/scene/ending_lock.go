@@ -89,11 +89,11 @@ var (
 	}
 	permitLost = breach{
 		rule: "no-lost-permit", ask: i18n.New("Is a permit lost for good?", "有许可永远丢了吗？"),
-		kept: i18n.New("no", "没有"), broken: i18n.New("yes", "有"),
+		kept: i18n.New("no, permits come back", "没有，许可都会回来"), broken: i18n.New("yes, it never comes back", "有，它再也回不来"),
 	}
 	saleLost = breach{
 		rule: "no-lost-sale", ask: i18n.New("Is a buyer sent away while items are left?", "有人在还有货时被拒绝吗？"),
-		kept: i18n.New("no", "没有"), broken: i18n.New("yes", "有"),
+		kept: i18n.New("nobody is", "没有人"), broken: i18n.New("%s is sent away", "%s 被拒绝了"), named: true,
 	}
 )
 
