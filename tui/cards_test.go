@@ -34,9 +34,9 @@ func TestRoute_cardsAt80x24(t *testing.T) {
 }
 
 // checkCards checks that each card up to the ending is whole, that an opening describes its variant,
-// and that the card after a guess judges it and tells no other stop.
+// and that a guess is judged at the step that answers it, on a card that tells no other stop.
 func checkCards(t *testing.T, a *screen.App) {
-	verdict := ""
+	verdict, answerStep := "", 0
 	for v := viewOf(a); v.End == nil; v = viewOf(a) {
 		w := &walk{T: t, frame: screentest.Seen(a)}
 		if w.readCard(); v.Frame().Page.Below > 0 {
@@ -53,16 +53,21 @@ func checkCards(t *testing.T, a *screen.App) {
 		if opening && !says(v.Shown.Text) {
 			w.fail("the opening does not say what %s does", catalog.LabelOf(v.Shown.Variant))
 		}
-		if !strings.Contains(w.pages, squeezed(verdict)) {
-			w.fail("the card lacks the verdict %q", verdict)
+		judges := verdict != "" && (v.Step >= answerStep || v.Question != nil || opening)
+		if verdict != "" && judges != strings.Contains(w.pages, squeezed(verdict)) {
+			w.fail("the verdict %q belongs to step %d", verdict, answerStep)
 		}
 		for _, m := range v.Shown.Run.Trace.Marks() {
-			if verdict != "" && m.Step != v.Step && says(v.Shown.Run.Text(v.Lang).Narration[m.Name].Body) {
+			if judges && m.Step != v.Step && says(v.Shown.Run.Text(v.Lang).Narration[m.Name].Body) {
 				w.fail("the verdict also tells the stop %s", m.Name)
 			}
 		}
+		if judges {
+			verdict = ""
+		}
 		key := "enter"
-		if verdict = ""; v.Question != nil {
+		if v.Question != nil {
+			answerStep = catalog.AnswerStep(v.Question)
 			wrong := (v.Question.Answer + 1) % len(v.Question.Choices)
 			key, verdict = strconv.Itoa(wrong+1), v.Judge(v.Question, wrong).Text
 		}

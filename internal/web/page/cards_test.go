@@ -13,7 +13,7 @@ import (
 )
 
 // readCards walks the narrated variants, and skips other legs. Given what each card must say, it returns the flaws.
-const readCards = `%s.flatMap(({Text, Guess}, i, cards) => {
+const readCards = `%s.flatMap(({Text, Guess, Judges}) => {
 	const $ = selector => document.querySelector(selector), card = $("#narration"), flaws = [];
 	const squeezed = node => node.textContent.replace(/\s/g, "");
 	while (lockstep.now().move) $("#skip").click();
@@ -21,8 +21,8 @@ const readCards = `%s.flatMap(({Text, Guess}, i, cards) => {
 	const want = squeezed(new DOMParser().parseFromString(Text, "text/html").body);
 	flaw("text missing", !squeezed(card).includes(want));
 	flaw("card cut", card.scrollHeight > card.clientHeight + 1 || card.getBoundingClientRect().bottom > innerHeight);
-	if (cards[i - 1]?.Guess) {
-		flaw("no verdict", !/The answer is|答案是/.test($("#narration .answer")?.textContent));
+	flaw("verdict out of place", Judges !== /The answer is|答案是/.test($("#narration .answer")?.textContent));
+	if (Judges) {
 		flaw("joined texts", card.querySelectorAll(".answer ~ *").length > 1);
 	}
 	$(Guess ? ".choices button:nth-child(" + Guess + ")" : "#next").click();
@@ -31,20 +31,24 @@ const readCards = `%s.flatMap(({Text, Guess}, i, cards) => {
 
 // wantedCard is what the card of a screen must say.
 type wantedCard struct {
-	Text  string // HTML
-	Guess int    // for a question, a wrong choice, from 1
+	Text   string // HTML
+	Guess  int    // for a question, a wrong choice, from 1
+	Judges bool   // it answers the last question
 }
 
 func wantedCards(p *Page, lang i18n.Lang) (cards []wantedCard) {
+	answerStep := -1
 	for _, s := range p.plan.Graph().Screens {
 		switch v := p.variant(s.Variant); s.Kind {
 		case route.KindOpening:
+			answerStep = -1
 			cards = append(cards, wantedCard{Text: v.About.In(lang)})
 		case route.KindQuestion:
 			q := v.Questions[s.Question-1]
-			cards = append(cards, wantedCard{plainHTML(q.Text.In(lang)), (q.Answer+1)%len(q.Choices) + 1})
+			cards = append(cards, wantedCard{Text: plainHTML(q.Text.In(lang)), Guess: (q.Answer+1)%len(q.Choices) + 1})
+			answerStep = q.AnswerStep
 		case route.KindStop:
-			var c wantedCard
+			c := wantedCard{Judges: v.StepUpTo(s.Step) == answerStep}
 			for _, stop := range v.Stops {
 				if stop.Step == v.StepUpTo(s.Step) {
 					c.Text = stop.Text.In(lang)
