@@ -23,16 +23,19 @@ var rowWordings = map[scene.RowKind][]wording{
 			return c.keeps(` version=<1>$`, p[0]) && c.proves(`version = <1> → 0 rows`, p[1])
 		}),
 		saying(`(\w+) = (\d+) rows?`, claim.countsRows),
+		saying(`(\w+) = (\d+) rows?, unique`, func(c claim, p []string) bool {
+			return c.countsRows(p) && c.proves(`^INSERT INTO <1> .*(→ 0 rows|[Dd]uplicate|UNIQUE)`, p[0])
+		}),
 		stored(`stock = (-?\d+)`, `=<1>$`),
 		saying(`(\S+) = WHO: (\S+)`, func(c claim, p []string) bool {
 			return c.e.Peer == p[1] && c.keeps(`^<1>=<3>\b`, p...)
 		}),
-		saying(`(?:counter|in use) = (-?\d+)`, func(c claim, p []string) bool {
+		saying(`counter = (-?\d+)(?: taken)?`, func(c claim, p []string) bool {
 			return c.keeps(`=<1>$|count: <1>\b`, p[0]) || p[0] == "0" && c.namesCopy("0")
 		}),
-		saying(`expiry = at (-?)TIME`, claim.spellsExpiry),
+		stored(`lock row = exists`, `=a row$`),
 	},
-	scene.RowCounter: {stored(`counter = (\d+)`, `:token=<1>$`)},
+	scene.RowCounter: {stored(`counter = (\d+)`, `:token=<1>$`), stored(`floor = (\d+)`, `^floor=<1>$`)},
 	scene.RowToken:   {saying(`.+ = (.+)`, func(c claim, p []string) bool { return c.namesTopToken(p[0]) })},
 	scene.RowLock:    {saying(`(.+) = (.+)`, claim.listsOwners)},
 	scene.RowGap:     {saying(`gap lock = (.+)`, claim.locksGap)},
@@ -68,9 +71,20 @@ var rowWordings = map[scene.RowKind][]wording{
 	},
 	scene.RowHolds: {saying(`WHO's holds = (\d+)`, claim.countsHolds)},
 	scene.RowIndex: {saying(`(?:index|revision) = (back to )?(\d+)(: deleted)?`, claim.isIndex)},
-	scene.RowPool:  {saying(`pool used = (\d+)/(\d+)(?:, (\d+) blocked)?`, claim.usesPool)},
+	scene.RowPool: {
+		saying(`pool used = (\d+)/(\d+)(?:, (\d+) blocked)?`, claim.usesPool),
+		saying(`pool = WHO: session (\d+)`, func(c claim, p []string) bool {
+			return c.e.Peer == p[0] && c.proves(`session <1>\b`, p[1])
+		}),
+	},
+	scene.RowWatch: {saying(`watch = WHO watches its key`, func(c claim, p []string) bool {
+		return c.throughout(func(w *trace.World, a *trace.ActorView) bool {
+			return w.Watches[trace.WatchID{Store: a.Name, Actor: p[0], Key: c.trace.Header().Lock}].Owner == p[0]
+		})
+	})},
 	scene.RowClock: {
 		saying(`WHO's clock = (.+)`, claim.describesClock),
+		saying(`expiry = at (-?)TIME`, claim.spellsExpiry),
 		saying(`WHO's timer = TIME`, claim.timesVersion),
 	},
 	scene.RowRequests: {saying(`(requests|wake-ups) = \+(\d+)`, claim.countsMessages)},

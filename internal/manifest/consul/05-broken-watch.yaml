@@ -2,6 +2,7 @@ level: advanced
 headline: holders
 ending: grant:B
 route: [gives-up, carries-on]
+rows: [watch]
 
 variants:
   gives-up:

@@ -2,6 +2,7 @@ level: advanced
 headline: holders
 ending: lock:B
 route: [two-steps, one-statement]
+rows: [counter]
 
 variants:
   two-steps:

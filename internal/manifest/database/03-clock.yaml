@@ -1,7 +1,7 @@
 level: more
 headline: holders
 route: [application-clock, database-clock]
-rows: [data, clock]
+rows: [clock]
 
 variants:
   application-clock:

@@ -2,6 +2,7 @@ level: advanced
 headline: rows
 ending: result:B
 route: [absent-mysql, row-exists]
+rows: [data]
 
 variants:
   absent-mysql:

@@ -1,7 +1,7 @@
 level: more
 headline: order
 route: [barging, queue]
-rows: []
+rows: [entry]
 
 variants:
   barging:

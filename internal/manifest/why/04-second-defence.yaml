@@ -1,6 +1,7 @@
 level: more
 headline: likes
 route: [no-defence, unique-index]
+rows: [data]
 
 variants:
   no-defence:

@@ -190,7 +190,7 @@ func TestLanes_sidesAndRows(t *testing.T) {
 		{"zookeeper/09", "minority", "", "A; zk1; ; B; nobody; zk2; zk3; session"},
 		{"redis/19", "refused", "", "A; B; C; redis; cart; coupon; stock"},
 		{"redis/17", "upgrade-waits", "", "A; B; C; D; redis"},
-		{"database/12", "absent-mysql", "", "A; B; mysql; gap lock"},
+		{"database/12", "absent-mysql", "", "A; B; mysql; gap lock; claims"},
 		{"redis/02", "del", "", "A; B; C; redis"},
 	}, func(d describer) (all []string) {
 		for i := range d.Lanes {

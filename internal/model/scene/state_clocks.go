@@ -96,7 +96,7 @@ func clockTime(ms float64) string {
 func recordRows(x *index, keys []keyLife, meters []meter) []offer {
 	k := lockKey(x, keys)
 	if slices.ContainsFunc(k, func(s keyState) bool { return s.Stamp != 0 }) {
-		r := k.row(x, RowData, i18n.New("expiry", "到期时间"), func(s keyState) i18n.Text {
+		r := k.row(x, RowClock, i18n.New("expiry", "到期时间"), func(s keyState) i18n.Text {
 			if s.Stamp == 0 {
 				return i18n.Text{}
 			}

@@ -63,11 +63,14 @@ func valueRows(x *index, data []keyLife) (rows []Row) {
 
 func isLogEntry(s keyState) bool { return s.event.Request().Detail == trace.DetailSet }
 
-// tableRow counts the rows of a table.
+// tableRow counts the rows of a table, and says when a unique index has refused another.
 func tableRow(x *index, store, table string) Row {
 	r := Row{Name: Plain(table), Kind: RowData, Lane: x.laneOf(store)}
 	keys := map[string]bool{}
 	for step, e := range x.allEvents() {
+		if op := e.Request(); e.Effect == trace.EffectRefused && op.Detail == trace.DetailInsert && op.Target == table {
+			r.set(step, Value{Text: clipf("%s, unique", "%s，唯一", rowCount(len(keys)))})
+		}
 		for _, c := range e.Changes {
 			if c.Store != store || c.Table != table {
 				continue
@@ -77,12 +80,24 @@ func tableRow(x *index, store, table string) Row {
 			}
 			var now Value
 			if n := len(keys); n > 0 {
-				now = Value{Text: i18n.New(i18n.Plural(n, "row"), i18n.Count(n)+" 行"), Wrong: len(e.Violations) > 0}
+				now = Value{Text: rowCount(n), Wrong: len(e.Violations) > 0}
 			}
 			r.set(step, now)
 		}
 	}
 	return r
+}
+
+func rowCount(n int) i18n.Text { return i18n.New(i18n.Plural(n, "row"), i18n.Count(n)+" 行") }
+
+// lockRowRows offers the row that clients lock, if it has no value but only has to exist.
+func lockRowRows(x *index, keys []keyLife) []offer {
+	k := lockKey(x, keys)
+	if k == nil || k[0].Fact.ID() != "some-row" {
+		return nil
+	}
+	exists := func(keyState) i18n.Text { return i18n.New("exists", "已存在") }
+	return []offer{{Row: k.row(x, RowData, i18n.New("lock row", "锁行"), exists)}}
 }
 
 // versionRow returns the row of a version. That of the only value reads "v2 ≠ v1" once it refuses a write.
@@ -116,15 +131,15 @@ func counterRows(x *index) []offer {
 		return nil
 	}
 	r := Row{Name: counterName, Kind: RowData, Lane: x.home}
-	if happens(x, func(e *trace.Event) bool { return len(e.Beliefs) > 0 }) {
-		r.Name = i18n.New("in use", "已占用")
-	}
+	permits := happens(x, func(e *trace.Event) bool { return len(e.Beliefs) > 0 })
 	for step, e := range x.allEvents() {
 		for _, h := range e.Holdings {
 			switch {
 			case h.Lock != x.tl.Header.Lock:
 			case e.Kind != trace.KindExec && h.Count == 0: // the key is gone
 				r.set(step, Value{})
+			case permits:
+				r.set(step, Value{Text: clipf("%d taken", "已占 %d 个", h.Count)})
 			default:
 				r.set(step, Value{Text: number(h.Count)})
 			}
@@ -148,5 +163,9 @@ func tokenCounterRows(x *index, keys []keyLife) []offer {
 			needed, top = needed || n < top || n == top && s.requested(), n
 		}
 	}
-	return []offer{{counters[0].row(x, RowCounter, counterName, keyState.content), needed}}
+	name := counterName
+	if counters[0][0].Table != "" { // each lock's row counts for itself, and new rows start above this
+		name = i18n.New("floor", "令牌下限")
+	}
+	return []offer{{counters[0].row(x, RowCounter, name, keyState.content), needed}}
 }

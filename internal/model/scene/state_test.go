@@ -55,7 +55,7 @@ func TestRows_byNeed(t *testing.T) {
 		{"why/08", "late-but-free", "seat = free|held for A|sold to A"},
 		{"fencing/03", "counter-lost", "counter = 1|2|down|1"},
 		{"fencing/04", "plain-write", "log/2 = B: 20|A: 11"},
-		{"redis/18", "counter", "in use = 1|2|3|4"},
+		{"redis/18", "counter", "counter = 1 taken|2 taken|3 taken|4 taken"},
 		{"redis/18", "permits-that-end", "expired = A's lease"},
 		{"redis/16", "queue", ""},
 		{"redis/16", "queue-dead-waiter", "queue = B|B, C|B, C, A|A"},

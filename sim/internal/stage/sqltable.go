@@ -91,6 +91,10 @@ func newTableStore(x *Stage, d assignment) (backend, error) {
 	if d.locks != nil {
 		cfg.Views, cfg.LeaseTables = append(cfg.Views, view), b.leaseTables()
 	}
+	if d.locks != nil && x.uses("clean-up") {
+		cfg.Floors = []string{"SELECT 'floor', token, NULL FROM " + lockTable + "_floor"}
+		cfg.Views = append(cfg.Views, cfg.Floors...)
+	}
 	b.store = sqlstore.New(proc, x.net, x.rec, engine, cfg)
 	x.onClose(b.store.Close)
 	if server := (sqlstore.Killable{Node: b.store}); d.locks == nil {

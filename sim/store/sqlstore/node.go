@@ -23,6 +23,8 @@ type Config struct {
 	Rows []string
 	// Versions lists the views whose values are the versions of other rows.
 	Versions []string
+	// Floors lists the views whose values are the token above which new lock rows start.
+	Floors []string
 	// Locks are the names of the locks. The row that is shown under the name of
 	// a lock has the identity of its grant as its value; more may follow in
 	// parentheses.

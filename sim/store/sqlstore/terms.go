@@ -123,6 +123,8 @@ func (n *Node) classify(c *trace.KeyChange, view string) {
 	switch {
 	case slices.Contains(n.cfg.Versions, view):
 		c.Use = trace.ObjectVersion
+	case slices.Contains(n.cfg.Floors, view):
+		c.Use = trace.ObjectToken
 	case slices.Contains(n.cfg.Rows, view) && c.Table != n.cfg.LockTable:
 		c.Use = trace.ObjectData
 	case slices.Contains(n.cfg.Locks, c.Key):

@@ -83,8 +83,8 @@ rounds:
     stops:
       - at: B return acquire
         say:
-          - No heartbeat came, so ZooKeeper ended A's session and deleted its node. A is frozen, and cannot hear of it.
-          - 心跳没来，ZooKeeper 结束了 A 的会话，删掉了它的节点。A 冻结着，无从得知。
+          - ZooKeeper rounded the timeout of {$ttl} up to its next tick. Then it ended A's session and deleted its node. A is frozen, and cannot hear of it.
+          - 会话已超过 {$ttl} 的时限。ZooKeeper 定期检查，到下一次检查时才结束了 A 的会话，删掉了它的节点。A 冻结着，无从得知。
         claims: believers at {now} = A, B; owner at {now} = B
       - at: broken
         say:
