@@ -245,3 +245,13 @@ func (w *walk) checkHeadline(v *runscreen.View) {
 		w.fail("the headline says that all is well over a broken rule")
 	}
 }
+
+func TestRoute_showsTheClientsMistake(t *testing.T) {
+	a := newcomer(t)
+	atLeg(a, "zookeeper/04-middle-leaves", "predecessor-gone")
+	if footer := "w what if   s code   q back"; !strings.Contains(screentest.Seen(a), footer) {
+		t.Errorf("the footer lacks %q:\n%s", footer, screentest.Seen(a))
+	}
+	enterUntil(t, a, "return nil // that node has gone")
+	enterUntil(t, a, "done. Remember")
+}

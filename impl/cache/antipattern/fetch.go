@@ -32,5 +32,5 @@ func FetchWithoutRecheck[V any](ctx context.Context, e cache.Entry[V], l lock.Lo
 	}
 	defer func() { _ = lease.Release(ctx) }()
 
-	return cache.Rebuild(ctx, e) // WRONG: the miss is older than the wait for the lock
+	return cache.Rebuild(ctx, e) // WRONG: the miss is older than the lock
 }

@@ -63,7 +63,7 @@ func (e *entry) lockWithoutOwnKey(ctx context.Context, waits bool) error {
 	}
 	e.revision = revision
 	for {
-		// The mistake: it reads the keys that are older than its own, and not its own.
+		// The mistake: it reads only older keys, and not its own.
 		res, err := e.txn(ctx, etcdlock.Txn{Then: []etcdlock.Op{etcdlock.Newest(e.prefix, 1, revision-1)}})
 		switch {
 		case err != nil, len(res.Read[0]) == 0:

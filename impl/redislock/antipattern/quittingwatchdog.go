@@ -27,7 +27,7 @@ type quitter struct{ clk clock.Clock }
 
 func (q quitter) watch(l *engine.Lease, r lock.Renewal) (stop func()) {
 	due := l.Deadline().Add(r.Every - engine.SpecOf(l).TTL)
-	l.Extend(due.AddDate(100, 0, 0)) // from now on only the watchdog ends the lease
+	l.Extend(due.AddDate(100, 0, 0)) // now only the watchdog can end it
 	ctx, cancel := context.WithCancel(context.Background())
 	q.clk.Go(func() {
 		for q.clk.Sleep(ctx, due.Sub(q.clk.Now())) == nil {

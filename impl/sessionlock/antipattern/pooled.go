@@ -23,7 +23,7 @@ type Pooled struct {
 // TryLock reports whether some session of the pool got the lock.
 func (p Pooled) TryLock(ctx context.Context, key string) (granted bool, err error) {
 	query, arg := p.choose(key, "SELECT pg_try_advisory_lock($1)", "SELECT GET_LOCK(?, 0)")
-	// The mistake: the connection returns to the pool and takes the lock with it.
+	// The mistake: the connection returns to the pool with the lock.
 	err = p.DB.QueryRowContext(ctx, query, arg).Scan(&granted)
 	return granted, err
 }

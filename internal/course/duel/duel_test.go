@@ -10,6 +10,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/lessonid"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -33,6 +34,7 @@ func TestBuild_everyLesson(t *testing.T) {
 				t.Error("the route shows no code")
 			}
 			if m.Duel == nil {
+				checkVariants(t, id, m.Legs)
 				return
 			}
 			t.Run("strips", func(t *testing.T) { checkStrips(t, m.Duel, wantStrips[short]) })
@@ -53,6 +55,19 @@ func checkLegs(t *testing.T, id string, legs []catalog.Leg) {
 		if isVariant := sc.Variant(leg.Name) != nil; isVariant != (leg.Kind == catalog.LegVariant) {
 			t.Errorf("leg %v: a variant has its name: %t", leg, isVariant)
 		}
+	}
+}
+
+// checkVariants requires the variants of the manifest's route, in its order.
+func checkVariants(t *testing.T, id string, legs []catalog.Leg) {
+	var got []string
+	for _, leg := range legs {
+		if leg.Kind == catalog.LegVariant {
+			got = append(got, leg.Name)
+		}
+	}
+	if want := lessons.RouteOf(id).Variants; !slices.Equal(got, want) {
+		t.Errorf("the route has the variants %q, but the manifest has %q", got, want)
 	}
 }
 

@@ -47,7 +47,9 @@ func (p *Player) actKeys() []screen.Key {
 			Names: []string{"b"}, Help: i18n.New("break this lock; while presenting: blank the screen", "让这把锁出错；演示时为黑屏"),
 			First: i18n.New("break this lock: search for the shortest fault", "找漏洞：搜索让这把锁出错的最短故障"),
 			Do:    p.onFix(p.breakIt), Off: p.needsLab,
-			Hints: []screen.Hint{{Rank: 70, Text: i18n.New("break it", "找漏洞")}},
+			Hints: []screen.Hint{{
+				Rank: 70, Text: i18n.New("break it", "找漏洞"), When: func() bool { return !p.prefersCodeHint() },
+			}},
 		},
 		{
 			Names: []string{"backspace"}, Help: i18n.New("undo the last change", "撤销上一次改动"),

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/door"
 	"github.com/lockstep-sim/lockstep/tui/internal/page"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
@@ -136,6 +137,12 @@ func (p *Player) otherKeys() []screen.Key {
 const wideFooter = 120
 
 func (p *Player) hasWideFooter() bool { return p.app.Width >= wideFooter }
+
+// prefersCodeHint reports whether a narrow footer offers the code in place of the search for a fault. It does
+// so after the course, which has taught the search. Every ending offers that again.
+func (p *Player) prefersCodeHint() bool {
+	return !p.hasWideFooter() && p.lesson.Level != catalog.Unmarked && p.run != nil && p.run.HasCode()
+}
 
 // times returns how often to repeat the current key.
 func (p *Player) times() int { return max(p.app.Count, 1) }

@@ -39,6 +39,9 @@ func (p *Player) viewKeys() []screen.Key {
 				{Rank: 92, Text: i18n.New("code", "代码"), When: func() bool {
 					return p.hasWideFooter() && !showsCode() && p.run.HasCode() && !p.runView().AtDifference()
 				}},
+				{Rank: 70, Text: i18n.New("code", "代码"), When: func() bool {
+					return p.prefersCodeHint() && !showsCode() && !p.runView().AtDifference()
+				}},
 				{
 					Rank: 20,
 					Text: i18n.New("whole file", "整个文件"),

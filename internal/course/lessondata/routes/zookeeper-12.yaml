@@ -1,0 +1,28 @@
+route: [variant node-stays, code clean-up, variant node-deleted]
+
+sheets:
+  clean-up:
+    title: ["A clean-up that comes too late", "来得太晚的清理"]
+    blocks:
+      - caption: ["In Do, after the node has joined the queue", "Do 里的一段，此时节点已在队列中"]
+        run: node-stays
+        of: impl/plain/internal/abandoned-node/lock.go
+        text: |
+          if err := l.awaitTurn(ctx, &ours); err != nil {
+            return err
+          }
+          defer conn.Close() // too late for a waiter that gives up
+          defer func() { err = cmp.Or(err, release(ours)) }()
+      - caption: ["The fix defers both before the wait", "改法：两个 defer 都放在等待之前"]
+        run: node-deleted
+        of: impl/plain/onzookeeper/lock.go
+        text: |
+          defer conn.Close() // whatever fails, our node ends with the session
+          ours := lease{conn: conn}
+          if ours.node, err = l.join(conn); err != nil {
+            return err
+          }
+          defer func() { err = cmp.Or(err, release(ours)) }()
+    say:
+      - "A waiter that gives up returns before either `defer` is set. Its session stays open, so its node stays in the queue."
+      - "放弃等待的客户端还没执行到 `defer` 就返回了。会话没关，它的节点就一直留在队列里。"
