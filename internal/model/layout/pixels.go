@@ -106,9 +106,6 @@ var (
 // present returns the spot right of now.
 func present(dx float64) Spot { return Spot{At: AtEnd, DX: dx, Open: true} }
 
-// overTurn returns a spot that is centred above or below the turn of an open sign's line.
-func overTurn(dy float64) Spot { return Spot{Row: Row{DY: dy}, At: AtTurn, Anchor: 0.5, Open: true} }
-
 func along(row Row, dx float64) Spot { return Spot{Row: row, At: Along, DX: dx} }
 
 // beside returns the spots right and left of a sign.
@@ -270,7 +267,11 @@ var Pixels = map[Style]PixelLook{
 	StylePlan: {OverLines: true, Size: 1, Ground: "plate", Cut: toFit, Spots: []Spot{present(1.5)}},
 	StyleBlocked: {
 		OverLines: true, Size: 0.86, Bold: true, Ground: "pill", Cut: toFit, Line: arrow(2, arrowhead),
-		Spots: []Spot{present(2), overTurn(-1.4), overTurn(1.4)},
+		Spots: []Spot{
+			present(2), {At: AtTurn, DX: 1.1, Open: true},
+			{Row: Row{DY: 1.4}, At: AtTurn, Anchor: 0.5, Open: true},
+			{Row: Row{DY: -1.4}, At: AtTurn, Anchor: 0.5, Open: true},
+		},
 	},
 	StyleLease: {OverLines: true, Size: 0.82, Ground: "plate", Spots: []Spot{present(1.1)}},
 	StyleAlarm: {OverLines: true, Size: 0.82, Bold: true, Ground: "plate", Spots: []Spot{

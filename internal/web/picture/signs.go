@@ -123,7 +123,10 @@ func (f *figure) spotsOf(l layout.Sign, s layout.Spot, width float64) (spots []s
 	from, to := x1+dx, x1+dx
 	switch s.At {
 	case layout.AtTurn, layout.AtTip:
-		turn := l.Points[max(len(l.Points)-2, 0)]
+		if len(l.Points) < 2 {
+			return nil
+		}
+		turn := l.Points[len(l.Points)-2]
 		if s.At == layout.AtTip {
 			turn = l.Points[len(l.Points)-1]
 		}

@@ -124,7 +124,8 @@ function spotsOf(f, sign, spot, width) {
   const x2 = f.endX(sign);
   const dx = (spot.dx ?? 0) * f.rem;
   if (at === "turn" || at === "tip" || at === "names") {
-    const turn = points.at(at === "tip" ? -1 : -2) ?? points[0];
+    if (points.length < 2) return [];
+    const turn = points[points.length - (at === "tip" ? 1 : 2)];
     return [[f.x(turn.at) + (turn.dx ?? 0) * f.rem + dx, f.rowY(turn.lane, turn) + (spot.dy ?? 0) * f.rem, anchor]];
   }
   const visible = Math.max(x1, f.left) + dx;
