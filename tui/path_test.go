@@ -70,7 +70,7 @@ func TestPath_screensExplainThemselves(t *testing.T) {
 	for _, c := range []struct{ lesson, at, want string }{
 		{"why/01-local-mutex", "The answer: sold out", "B got the lock only after"},
 		{"redis/01-setnx-expire-crash", "refused five times", "no expiry"},
-		{"database/07-missing-index", "The answer: almost", "B wants the cup"}, // a stop between question and answer
+		{"database/07-missing-index", "The answer: almost", "Only now"}, // the verdict waits for the answer
 		{"redis/06-renew-without-owner", "Once more, with a difference", "Up to here, everything happened as with|s code"},
 		{"redis/02-del-mis-delete", "done. Remember", "3/12|✗ plain DEL  A deletes it|✓ compare, then delete  it stays|─ 452 ms|next: "},
 		{"zookeeper/02-herd", "done. Remember", "✓ watch the one ahead"},
