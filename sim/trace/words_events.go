@@ -47,7 +47,7 @@ var eventWords = []wording{
 		orSentence("{0}'s machine goes down without closing its connections.", "{0} 所在的机器突然消失，连接都没来得及关闭。"),
 	predicate("pause", "is paused for {1}", "暂停 {1}").orShort("paused {1}|pause", "停 {1}|暂停").withDuration(1),
 	predicate("resume", "resumes", "恢复运行"),
-	predicate("disconnect", "loses its connections", "连接断开").orShort("cut off", "断开"),
+	predicate("disconnect", "loses its connections", "连接断开").orShort("connection breaks|breaks", "连接断开|断开"),
 	predicate("partition", "is cut off from {1}", "与 {1} 失去联系").orShort("cut off", "失联"),
 	predicate("block", "no longer reaches {1}", "发出的消息到不了 {1}").orShort("cut off", "失联"),
 	predicate("heal", "reaches {1} again", "与 {1} 恢复联系").orShort("back", "恢复"),
@@ -115,7 +115,7 @@ var eventWords = []wording{
 		orSentence("With {2} of {3} sentinels in agreement, {0} promotes {1}.", "{3} 个哨兵中有 {2} 个同意，{0} 把 {1} 提升为主节点。"),
 
 	// ZooKeeper.
-	predicate("disconnected", "is disconnected from {1}", "与 {1} 的连接断开").orShort("cut off", "断开"),
+	predicate("disconnected", "is disconnected from {1}", "与 {1} 的连接断开").orShort("disconnected", "断开"),
 	predicate("reconnected", "is connected to {1}, its session goes on", "连上 {1}，会话继续").orShort("reconnected", "重连").
 		orSentence("{0} reconnects to {1} in time to keep its session.", "{0} 及时连回 {1}，会话保住了。"),
 	predicate("new-session", "is connected to {1}: its session has expired, it has a new one", "连上 {1}：原会话已过期，已新建会话").orShort("new session", "新会话").

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -16,6 +17,7 @@ import (
 type evidence struct {
 	run       *scene.Run
 	trace     *trace.Trace
+	timeline  *timeline.Timeline     // only for gists
 	events    []*trace.Event         // by their numbers; the first is empty
 	exchanges map[int][]*trace.Event // by message
 	worlds    map[int]*trace.World   // a cache, by event
@@ -24,7 +26,7 @@ type evidence struct {
 
 func evidenceOf(r Run) *evidence {
 	v := &evidence{
-		run: r.Scene, trace: r.Recording.Trace, events: []*trace.Event{{}},
+		run: r.Scene, trace: r.Recording.Trace, timeline: r.Timeline, events: []*trace.Event{{}},
 		exchanges: map[int][]*trace.Event{}, worlds: map[int]*trace.World{}, lanes: map[string]int{},
 	}
 	for i := 1; i <= v.trace.Len(); i++ {

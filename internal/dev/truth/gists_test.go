@@ -182,8 +182,11 @@ var answers = []wording{
 	quoting(`(\S+)`, `→ (.* )?'?<1>'?$|→ \S+: <1> token`),
 	quoting(`behind WHO`, `→ done at \d+, \S+, <1>#`),
 	quoting(`nobody`, `→ (none|ok|no such node|<0>#\d+@\d+)$`),
-	quoting(`WHO`, `NEWEST .* → (done at \d+, )?(<0>#\S+, )?<1>#`),
-	saying(`(.+)`, func(c claim, p []string) bool { return c.lists(strings.Split(p[0], ", ")) }),
+	word(`nobody`, claim.findsOnlyOwnKey),
+	saying(`WHO`, func(c claim, p []string) bool {
+		return !c.findsOnlyOwnKey() && c.proves(`NEWEST .* → (done at \d+, )?(\S+#\S+, )?<1>#`, p...)
+	}),
+	saying(`(.+)`, func(c claim, p []string) bool { return !c.findsOnlyOwnKey() && c.lists(strings.Split(p[0], ", ")) }),
 	word(`queued`, func(c claim) bool {
 		e := c.exec()
 		return holdsOn(c.after(e), e.Actor, e.Peer) == holdsOn(c.before(e), e.Actor, e.Peer) &&
@@ -193,6 +196,13 @@ var answers = []wording{
 		e := c.exec()
 		return holdsOn(c.after(e), e.Actor, cmp.Or(p[0], e.Peer)) > 0
 	}),
+}
+
+// findsOnlyOwnKey reports whether a look at the queue up to a revision finds just the key of that revision,
+// whoever has made it.
+func (c claim) findsOnlyOwnKey() bool {
+	_, revision, _ := strings.Cut(c.exec().Text, " up to ")
+	return revision != "" && c.proves(`→ \S+@<1>$`, revision)
 }
 
 // lists reports whether the reply lists entries of exactly these clients, in order.
@@ -218,17 +228,6 @@ func (c claim) asks(label string) bool {
 		}
 	}
 	return c.namesCommand(label) || c.fits(questions, label)
-}
-
-// sumsUp reports whether a label words the sign's request, its result, or both.
-func (c claim) sumsUp(label string) bool {
-	if c.exec().Step == 0 {
-		return false
-	}
-	if question, answer, both := strings.Cut(label, " → "); both {
-		return c.asks(question) && c.fits(answers, answer)
-	}
-	return c.asks(label) || c.fits(answers, strings.TrimPrefix(strings.TrimPrefix(label, "→ "), "reads "))
 }
 
 // wrongGists checks the words for every request, because a user's mark can put any of them in a picture.

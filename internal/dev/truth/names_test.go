@@ -12,13 +12,6 @@ import (
 // anyName is the rule of a label that states nothing about the run.
 func anyName(claim, string) bool { return true }
 
-func (c claim) namesRequest(label string) bool {
-	name, _, _ := strings.Cut(label, " ")
-	return slices.ContainsFunc(c.after(c.e).InFlight, func(m trace.Message) bool {
-		return strings.HasPrefix(m.Text, name)
-	})
-}
-
 func (c claim) namesAction(label string) bool {
 	a := actor(c.after(c.e), c.name())
 	return label == sentence.Script(a.Doing).En || a.Performs(label)
@@ -87,6 +80,14 @@ func (c claim) namesLock(label string) bool {
 		}
 	}
 	return strings.HasPrefix(label, "the lock") || c.namesHolds(label) || c.namesHolds("row "+label)
+}
+
+// namesContent checks the value of a resource or of a row.
+func (c claim) namesContent(label string) bool {
+	if c.run.RowOf(c.Lane) == nil {
+		return c.namesValue(label)
+	}
+	return c.inRow() && c.namesState(label)
 }
 
 func (c claim) namesValue(label string) bool {

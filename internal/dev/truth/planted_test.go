@@ -6,6 +6,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 )
 
 // lie changes a true sign into a false one.
@@ -19,11 +20,16 @@ func labelled(text string) lie {
 	return func(s *layout.Sign) { s.Forms = []i18n.Text{i18n.Same(text)} }
 }
 
+func claiming(id string, args ...any) lie {
+	return func(s *layout.Sign) {
+		s.Says = sentence.Say(id, args...)
+		s.Forms = s.Says.Forms
+	}
+}
+
 func otherLane(s *layout.Sign) { s.Lane ^= 1 }
 
 func otherTarget(s *layout.Sign) { s.To, s.Forms, s.Joint = s.To^1, nil, i18n.Text{} }
-
-func otherReply(s *layout.Sign) { s.Result = i18n.Same("120, v2") }
 
 func longer(s *layout.Sign) { s.End++ }
 
@@ -34,10 +40,10 @@ func TestRules_plantedLies(t *testing.T) {
 		lie             lie
 	}{
 		"renewalAsRefusal": {"redis/05", "watchdog", layout.StyleRenewal, restyled(layout.StyleRefused)},
-		"renewalAsRelease": {"redis/05", "watchdog", layout.StyleRenewal, labelled("releases")},
+		"renewalAsRelease": {"redis/05", "watchdog", layout.StyleRenewal, claiming("releases")},
 		"releaseAsRenewal": {"redis/02", "del", layout.StyleDecisive, restyled(layout.StyleRenewal)},
-		"removalAsSparing": {"redis/02", "del", layout.StyleDecisive, labelled("DEL spares B's lock")},
-		"otherVictim":      {"redis/02", "del", layout.StyleDecisive, labelled("DEL removes C's lock")},
+		"removalAsSparing": {"redis/02", "del", layout.StyleDecisive, claiming("spares", "DEL", "B")},
+		"otherVictim":      {"redis/02", "del", layout.StyleDecisive, claiming("removes", "DEL", "C")},
 		"otherSender":      {"redis/02", "del", layout.StyleDecisive, otherLane},
 		"unknownLabel":     {"redis/02", "del", layout.StyleDecisive, labelled("is fine")},
 		"unknownStyle":     {"redis/02", "del", layout.StyleDecisive, restyled("new")},
@@ -47,54 +53,57 @@ func TestRules_plantedLies(t *testing.T) {
 		"otherOwner":       {"redis/02", "del", layout.StyleStrand, otherLane},
 		"longFreedom":      {"redis/02", "del", layout.StyleFreeStrand, longer},
 		"laterDeadline":    {"redis/02", "del", layout.StyleGauge, func(s *layout.Sign) { s.Due++ }},
-		"otherLease":       {"redis/02", "del", layout.StyleGauge, labelled("lease: 400 ms")},
-		"endlessLease":     {"redis/02", "del", layout.StyleGauge, labelled("no expiry")},
-		"timeoutAsRefusal": {"redis/26", "give-up", layout.StyleRefused, labelled("refused")},
+		"otherLease":       {"redis/02", "del", layout.StyleGauge, claiming("lease", "400 ms")},
+		"endlessLease":     {"redis/02", "del", layout.StyleGauge, claiming("no-expiry")},
+		"timeoutAsRefusal": {"redis/26", "give-up", layout.StyleRefused, claiming("refused")},
 		"exitAsCrash":      {"redis/22", "", layout.StyleExit, restyled(layout.StyleCrash)},
-		"otherGhost":       {"redis/01", "setnx-expire", layout.StyleGhost, labelled("DEL: never sent")},
+		"otherGhost":       {"redis/01", "setnx-expire", layout.StyleGhost, claiming("never-sent", "DEL")},
 		"longPause":        {"redis/15", "", layout.StylePaused, longer},
 		"slowAsLost":       {"fencing/01", "late-write-fenced", layout.StylePath, restyled(layout.StyleLost)},
-		"otherDelay":       {"fencing/01", "late-write-fenced", layout.StylePath, labelled("2 s late")},
-		"staleValue":       {"fencing/01", "late-write-fenced", layout.StyleValue, longer},
+		"otherDelay":       {"fencing/01", "late-write-fenced", layout.StylePath, claiming("write-late", "A", "2 s")},
+		"staleValue":       {"fencing/01", "late-write-fenced", layout.StyleState, longer},
 		"otherWatch":       {"etcd/03", "queue", layout.StyleWatch, otherTarget},
-		"revokedAsExpired": {"etcd/04", "unseen", layout.StyleLapse, labelled("expires")},
+		"revokedAsExpired": {"etcd/04", "unseen", layout.StyleExpiry, claiming("expires")},
 		"barredAsFree":     {"consul/02", "crash", layout.StyleBarredStrand, restyled(layout.StyleFreeStrand)},
 		"otherBlocker":     {"database/06", "", layout.StyleBlocked, otherTarget},
 
-		"otherBalance":   {"database/11", "version-on-the-row", layout.StyleState, labelled("120")},
-		"staleBalance":   {"database/11", "version-on-the-row", layout.StyleState, longer},
-		"otherRow":       {"database/11", "version-on-the-row", layout.StyleState, func(s *layout.Sign) { s.Lane++ }},
-		"otherRead":      {"database/11", "version-on-the-row", layout.StyleRequest, labelled("reads → 100, v2")},
-		"otherReply":     {"database/11", "version-on-the-row", layout.StyleRequest, otherReply},
-		"readAsDenied":   {"database/11", "version-on-the-row", layout.StyleRequest, restyled(layout.StyleDenied)},
-		"otherVersion":   {"database/11", "version-on-the-row", layout.StyleDecisive, labelled("110 if v2 → 0 rows")},
-		"otherResult":    {"database/11", "version-on-the-row", layout.StyleDecisive, labelled("110 if v1 → 1 row")},
-		"otherEntry":     {"etcd/04", "unseen", layout.StyleState, labelled("B")},
-		"longEntry":      {"etcd/04", "unseen", layout.StyleState, longer},
-		"otherEnd":       {"etcd/04", "unseen", layout.StyleGone, labelled("expired")},
-		"otherNumber":    {"zookeeper/10", "numeric-signed", layout.StyleState, labelled("A: -2147483648")},
-		"otherSharers":   {"redis/17", "upgrade-waits", layout.StyleShare, otherLane},
-		"moreHolds":      {"redis/08", "hash-of-counts", layout.StyleState, labelled("A ×2")},
-		"moreOwnHolds":   {"zookeeper/08", "one-node", layout.StyleState, labelled("2")},
-		"otherSession":   {"database/14", "same-session", layout.StyleState, labelled("session 2")},
-		"otherUnlock":    {"database/14", "wrong-session", layout.StyleDenied, labelled("unlock, session 1")},
-		"earlyDuplicate": {"why/05", "release-at-once", layout.StyleState, labelled("fee-june-2 ×2")},
-		"otherExpiry":    {"database/03", "application-clock", layout.StyleState, labelled("at 35 s")},
-		"staleIndex":     {"consul/03", "reset", layout.StyleState, func(s *layout.Sign) { s.End += 9 }},
-		"emptyPool":      {"database/05", "work-inside", layout.StyleState, labelled("0/5")},
-		"shortSession":   {"zookeeper/01", "crash", layout.StyleGauge, func(s *layout.Sign) { s.Due = -1000 }},
-		"longSession":    {"consul/02", "crash", layout.StyleGauge, func(s *layout.Sign) { s.Due += 1000 }},
-		"longSilence":    {"zookeeper/01", "crash", layout.StyleLapse, labelled("expires: 90 s of silence")},
-		"otherHolder":    {"redis/08", "set-nx-px", layout.StyleBlocked, otherTarget},
-		"otherSides":     {"zookeeper/09", "minority", layout.StyleWall, func(s *layout.Sign) { s.Lane-- }},
-		"otherGap":       {"database/12", "absent-mysql", layout.StyleState, labelled("B")},
-		"otherStall":     {"database/12", "absent-mysql", layout.StyleStalls, labelled("waits for the pool")},
-		"longChore":      {"redis/22", "worker-dies", layout.StyleChore, longer},
-		"lockOnDisk":     {"redis/11", "snapshot", layout.StyleState, labelled("has the lock")},
-		"emptyDisk":      {"redis/11", "log-always", layout.StyleState, labelled("no lock (as of 1 s)")},
-		"timelyReplicas": {"redis/10", "min-replicas-late", layout.StyleState, labelled("silent 9 s ≤ 10 s")},
-		"longIdleness":   {"redis/20", "poll", layout.StyleIdle, labelled("free for 200 ms")},
-		"otherTurn":      {"redis/11", "snapshot", layout.StyleTurn, labelled("work fails")},
+		"otherBalance":      {"database/11", "version-on-the-row", layout.StyleState, labelled("120")},
+		"staleBalance":      {"database/11", "version-on-the-row", layout.StyleState, longer},
+		"otherRow":          {"database/11", "version-on-the-row", layout.StyleState, func(s *layout.Sign) { s.Lane++ }},
+		"otherRead":         {"database/11", "version-on-the-row", layout.StyleRequest, claiming("read-result", "reads", "100, v2")},
+		"readAsDenied":      {"database/11", "version-on-the-row", layout.StyleRequest, restyled(layout.StyleDenied)},
+		"otherVersion":      {"database/11", "version-on-the-row", layout.StyleDecisive, claiming("result", "110 if v2", "0 rows")},
+		"otherResult":       {"database/11", "version-on-the-row", layout.StyleDecisive, claiming("result", "110 if v1", "1 row")},
+		"otherEntry":        {"etcd/04", "unseen", layout.StyleState, labelled("B")},
+		"longEntry":         {"etcd/04", "unseen", layout.StyleState, longer},
+		"otherEnd":          {"etcd/04", "unseen", layout.StyleGone, labelled("expired")},
+		"otherNumber":       {"zookeeper/10", "numeric-signed", layout.StyleState, labelled("A: -2147483648")},
+		"otherSharers":      {"redis/17", "upgrade-waits", layout.StyleShare, otherLane},
+		"moreHolds":         {"redis/08", "hash-of-counts", layout.StyleState, labelled("A ×2")},
+		"moreOwnHolds":      {"zookeeper/08", "one-node", layout.StyleState, labelled("2")},
+		"otherSession":      {"database/14", "same-session", layout.StyleState, labelled("session 2")},
+		"otherUnlock":       {"database/14", "wrong-session", layout.StyleDenied, claiming("request", "unlock, session 1")},
+		"earlyDuplicate":    {"why/05", "release-at-once", layout.StyleState, labelled("fee-june-2 ×2")},
+		"otherExpiry":       {"database/03", "application-clock", layout.StyleState, labelled("at 35 s")},
+		"staleIndex":        {"consul/03", "reset", layout.StyleState, func(s *layout.Sign) { s.End += 9 }},
+		"emptyPool":         {"database/05", "work-inside", layout.StyleState, labelled("0/5")},
+		"shortSession":      {"zookeeper/01", "crash", layout.StyleGauge, func(s *layout.Sign) { s.Due = -1000 }},
+		"longSession":       {"consul/02", "crash", layout.StyleGauge, func(s *layout.Sign) { s.Due += 1000 }},
+		"longSilence":       {"zookeeper/01", "crash", layout.StyleExpiry, claiming("silence", "90 s")},
+		"otherHolder":       {"redis/08", "set-nx-px", layout.StyleBlocked, otherTarget},
+		"otherSides":        {"zookeeper/09", "minority", layout.StyleWall, func(s *layout.Sign) { s.Lane-- }},
+		"otherGap":          {"database/12", "absent-mysql", layout.StyleState, labelled("B")},
+		"otherStall":        {"database/12", "absent-mysql", layout.StyleStalls, claiming("waits-for-pool")},
+		"longChore":         {"redis/22", "worker-dies", layout.StyleChore, longer},
+		"lockOnDisk":        {"redis/11", "snapshot", layout.StyleState, labelled("has the lock")},
+		"emptyDisk":         {"redis/11", "log-always", layout.StyleState, labelled("no lock (as of 1 s)")},
+		"timelyReplicas":    {"redis/10", "min-replicas-late", layout.StyleState, labelled("silent 9 s ≤ 10 s")},
+		"longIdleness":      {"redis/20", "poll", layout.StyleIdle, claiming("free-for", "200 ms")},
+		"otherPeriod":       {"redis/05", "watchdog", layout.StyleRenewal, claiming("renews-every", "3 s")},
+		"refusalAsGivingUp": {"redis/17", "upgrade-refused", layout.StyleDenied, claiming("gives-up")},
+		"unlockAsTry":       {"redis/14", "at-once", layout.StyleFailed, restyled(layout.StyleRefused)},
+		"otherCrowd":        {"database/08", "default", layout.StyleState, labelled("10")},
+		"otherTurn":         {"redis/11", "snapshot", layout.StyleTurn, claiming("work-fails")},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := Open(t, c.lesson, c.variant)

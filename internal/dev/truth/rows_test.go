@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -37,8 +38,13 @@ var rowWordings = map[scene.RowKind][]wording{
 	},
 	scene.RowCounter: {stored(`counter = (\d+)`, `:token=<1>$`), stored(`floor = (\d+)`, `^floor=<1>$`)},
 	scene.RowToken:   {saying(`.+ = (.+)`, func(c claim, p []string) bool { return c.namesTopToken(p[0]) })},
-	scene.RowLock:    {saying(`(.+) = (.+)`, claim.listsOwners)},
-	scene.RowGap:     {saying(`gap lock = (.+)`, claim.locksGap)},
+	scene.RowWaiting: {saying(`waiting = (\d+)`, func(c claim, p []string) bool {
+		w := c.after(c.e)
+		waiting := slicex.Count(w.Actors, func(a trace.ActorView) bool { return waits(w, &a) })
+		return optional(p[0], waiting)
+	})},
+	scene.RowLock: {saying(`(.+) = (.+)`, claim.listsOwners)},
+	scene.RowGap:  {saying(`gap lock = (.+)`, claim.locksGap)},
 	scene.RowEntry: {
 		stored(`node (\d+) = ([^ :]+)(?:: (read|write))?`, `/.*<3>\D0*<1>( of \S+)?=<2>(#|$)`),
 		stored(`made \d\w\w = WHO: (-?\d+)(?:: (read|write))?`, `[a-z]-0*<2>( of \S+)?=<1>(#|$)`),

@@ -93,10 +93,6 @@ func unowned(w *trace.World, _ *trace.ActorView) bool {
 	return true
 }
 
-func isAddressed(w *trace.World, a *trace.ActorView) bool {
-	return slices.ContainsFunc(w.InFlight, func(m trace.Message) bool { return m.To == a.Name })
-}
-
 func lacksServer(w *trace.World, _ *trace.ActorView) bool {
 	return slices.ContainsFunc(w.Trusted, w.Gone)
 }
@@ -194,6 +190,9 @@ func (c claim) turnedDown() bool {
 	inVain := strings.Contains(exec.Text, "ON DUPLICATE KEY") && !c.anyIn(c.Lane, owners(c.after(exec)))
 	return c.hasMessage() && (refuses(exec) || inVain)
 }
+
+// failsToTake is turnedDown, except for an unlock: a hint calls such a ring a try.
+func (c claim) failsToTake() bool { return c.turnedDown() && c.e.Act().Verb != "release" }
 
 // refused is turnedDown, except for a call that ends because no answer came.
 func (c claim) refused() bool {
@@ -394,14 +393,6 @@ func (c claim) wokenNow() int {
 }
 
 func (c claim) woken() bool { return c.wokenNow() > 0 }
-
-func (c claim) countsWoken() bool { return c.Count == c.wokenNow() }
-
-func (c claim) countsWaiters() bool { return c.Count == c.count(waits) }
-
-func (c claim) countsStrays() bool {
-	return 0 < c.Count && c.Count <= c.count(mistaken)+c.count(overdue)
-}
 
 // count counts the clients of the sign's lane that are in some state.
 func (c claim) count(holds func(*trace.World, *trace.ActorView) bool) (n int) {

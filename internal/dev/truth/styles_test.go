@@ -10,7 +10,7 @@ import (
 // rule says when a sign of some style is true.
 type rule struct {
 	sign  func(claim) bool         // whatever its label says
-	label func(claim, string) bool // for a label that is a name or a value; nil looks it up in the wordings
+	label func(claim, string) bool // for a label that is a name or a value; nil checks its claim
 }
 
 var rules = map[layout.Style]rule{
@@ -55,7 +55,7 @@ var rules = map[layout.Style]rule{
 	layout.StyleRenewal:   {sign: claim.renews},
 	layout.StyleLeaving:   {sign: claim.leaves},
 
-	layout.StyleRefused:   {sign: claim.turnedDown},
+	layout.StyleRefused:   {sign: claim.failsToTake},
 	layout.StyleDenied:    {sign: claim.denied},
 	layout.StyleFailed:    {sign: claim.turnedDown},
 	layout.StyleIdle:      {sign: onlyLabel},
@@ -79,28 +79,19 @@ var rules = map[layout.Style]rule{
 
 	layout.StyleGauge:       {sign: claim.drains},
 	layout.StyleServerGauge: {sign: claim.drains},
-	layout.StyleExpiry:      {sign: claim.ownEvent},
-	layout.StyleLapse:       {sign: claim.atServer},
+	layout.StyleExpiry:      {sign: claim.atServer},
 	layout.StyleCopy:        {sign: onlyLabel, label: claim.namesCopy},
 	layout.StyleGaugedCopy:  {sign: onlyLabel, label: claim.namesCopy},
-	layout.StyleValue:       {sign: onlyLabel, label: claim.namesValue},
-	layout.StyleState:       {sign: claim.inRow, label: claim.namesState},
+	layout.StyleState:       {sign: onlyLabel, label: claim.namesContent},
 	layout.StyleGone:        {sign: claim.inRow, label: claim.namesEnd},
 
-	layout.StyleHeap:       {sign: claim.countsWaiters},
-	layout.StyleWoken:      {sign: claim.countsWoken},
-	layout.StyleHerd:       {sign: claim.countsWoken},
-	layout.StyleWrongCrowd: {sign: claim.countsStrays},
+	layout.StyleWrongCrowd: {sign: onlyLabel},
 
 	layout.StyleBadge:     {sign: lasting(mistaken)},
 	layout.StyleAlarm:     {sign: onlyLabel},
 	layout.StyleLease:     {sign: lasting(believes)},
-	layout.StyleWaiting:   {sign: claim.countsWaiters},
-	layout.StyleUnderWay:  {sign: lasting(isAddressed), label: claim.namesRequest},
-	layout.StyleWritten:   {sign: claim.hasMessage},
-	layout.StyleAccess:    {sign: claim.ownEvent},
+	layout.StyleMonitor:   {sign: claim.ownEvent},
 	layout.StyleGap:       {sign: lasting(lacksServer), label: anyName},
-	layout.StyleAction:    {sign: onlyLabel, label: claim.namesAction},
 	layout.StyleGaugeName: {sign: atStart, label: anyName},
 	layout.StyleFree:      {sign: lasting(unowned), label: anyName},
 	layout.StyleLock:      {sign: claim.owns, label: claim.namesLock},

@@ -7,7 +7,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/course/reallib"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
@@ -25,8 +24,7 @@ func TestSigns_agreeWithRun(t *testing.T) {
 	})
 }
 
-// signsOf returns the signs of a run, with the arrows that the terminal shows for one step. The commands
-// that the page lists below a server count as its accesses.
+// signsOf returns the signs of a run, with the arrows that the terminal shows for one step.
 func signsOf(run *scene.Run) []layout.Sign {
 	figure := layout.Of(run)
 	signs := figure.Signs
@@ -34,12 +32,6 @@ func signsOf(run *scene.Run) []layout.Sign {
 		if s, ok := figure.Passing(step); ok {
 			signs = append(signs, s)
 		}
-	}
-	for _, c := range figure.Commands {
-		signs = append(signs, layout.Sign{
-			Style: layout.StyleAccess, Lane: run.Home, To: scene.None, Step: c.Step, End: c.Step,
-			Steps: []int{c.Step}, Forms: []i18n.Text{run.Steps[c.Step].Short},
-		})
 	}
 	return signs
 }
@@ -84,17 +76,16 @@ func (c claim) lies() (found []string) {
 	if !slices.IsSorted(c.Steps) || !slices.Contains(c.Steps, c.Step) || c.End < c.Step {
 		report(fmt.Sprintf("it lasts from step %d to %d, but stands for %v", c.Step, c.End, c.Steps))
 	}
-	if !c.Result.IsZero() && !c.fits(answers, c.Result.En) {
-		report(fmt.Sprintf("the result %q is untrue", c.Result.En))
-	}
-	says := claim.says
-	if own := rules[c.Style].label; own != nil {
-		says = own
-	}
-	for _, form := range append(slices.Clip(c.Forms), c.Joint) {
-		if !form.IsZero() && !says(c, form.En) {
-			report(fmt.Sprintf("the label %q is untrue, or not among the wordings", form.En))
+	for _, form := range c.Forms {
+		if strings.Contains(form.En+form.Zh, "%!") {
+			report(fmt.Sprintf("the label %q has the wrong operands", form))
 		}
+		if names := rules[c.Style].label; names != nil && !names(c, form.En) {
+			report(fmt.Sprintf("the name or value %q is untrue", form.En))
+		}
+	}
+	if len(c.Forms) > 0 && rules[c.Style].label == nil && !(slices.Equal(c.Forms, c.Says.Forms) && c.says(c.Says)) {
+		report(fmt.Sprintf("the label %q, which claims %s %v, is untrue", c.Forms[0].En, c.Says.ID, c.Says.Args))
 	}
 	return found
 }
@@ -148,6 +139,9 @@ func (v *evidence) missingRings(signs []layout.Sign) (found []string) {
 			if s.Style == layout.StyleBlocked { // a holder's wait stands for its refusals
 				return s.Lane == lane && believes(w, actor(w, e.Actor)) && at.Step <= e.Step &&
 					actor(v.after(at), e.Actor).Asks == actor(w, e.Actor).Asks
+			}
+			if s.Style == layout.StyleWatch { // and so does the watch that follows
+				return s.Lane == lane && at.Step > e.Step && at.At-e.At < patience
 			}
 			ring := s.Style == layout.StyleRefused || s.Style == layout.StyleDenied || s.Style == layout.StyleFailed
 			return ring && s.Lane == lane && (at.Msg == e.Msg || slices.Contains(round, at))

@@ -46,31 +46,6 @@ func (p planner) addLockName() {
 	}
 }
 
-// addActions names the actions that the bars and the lock line do not already show.
-func (p planner) addActions() {
-	for i, lane := range p.run.Lanes {
-		for c, end := range spans(p, lane.Doing) {
-			if p.lasts(c.Step, end, 0) {
-				if from := p.underWay(i, c.Step); from < end {
-					p.add(StyleAction, i, from, end, scene.ToneQuiet, c.Value)
-				}
-			}
-		}
-	}
-}
-
-// underWay returns the first step of an action, or the end of a pause that holds it up before it sends anything.
-func (p planner) underWay(lane, step int) int {
-	sends := func(s scene.Step) bool { return s.Lane == lane && s.Kind == trace.KindSend }
-	for c, end := range spans(p, p.run.Lanes[lane].State) {
-		atOnce := c.Step >= step && p.run.Steps[c.Step].At == p.run.Steps[step].At
-		if c.Value == trace.StatePaused && atOnce && !slices.ContainsFunc(p.run.Steps[step:c.Step], sends) {
-			return end
-		}
-	}
-	return step
-}
-
 // addChores shows the long actions of the clients that never hold or await a lock, whose lanes would be empty.
 func (p planner) addChores() {
 	const long = 50 // ms
@@ -90,41 +65,11 @@ func (p planner) addChores() {
 	}
 }
 
-// addAccesses marks the steps of resources and sentinels in their own lanes: the writes first, and of
-// each group the latest first.
-func (p planner) addAccesses() {
-	tones := map[int]string{}      // of the writes, by step
-	gists := map[int][]i18n.Text{} // of the requests that the story needs
-	for _, in := range p.run.Incidents {
-		if p.run.RoleOf(in.To) == trace.RoleResource && tellsStory(p.run, in) {
-			gists[in.Step] = in.Labels
+// addMonitors marks the steps of sentinels in their lane.
+func (p planner) addMonitors() {
+	for i, s := range p.run.Steps {
+		if p.run.RoleOf(s.Lane) == trace.RoleMonitor && s.Kind != trace.KindFault {
+			p.say(StyleMonitor, s.Lane, i, i, "", s.Label)
 		}
-		switch in.Kind {
-		case scene.IncidentDecisive:
-			tones[in.Step] = in.Tone
-		case scene.IncidentWrite:
-			tones[in.Step] = ""
-		}
-	}
-	var others []int
-	for i, s := range slices.Backward(p.run.Steps) {
-		role := p.run.RoleOf(s.Lane)
-		tone, writes := tones[i]
-		switch {
-		case gists[i] != nil:
-			p.add(StyleWritten, s.Lane, i, i, tone, gists[i]...).Rank = RankStory
-		case role == trace.RoleResource && writes:
-			if tone == scene.ToneGood {
-				s.Short = i18n.Sprintf("✓ %s", "✓ %s", s.Short)
-			}
-			if sign := p.add(StyleWritten, s.Lane, i, i, tone, s.Short); tone != "" {
-				sign.Rank = RankHarm
-			}
-		case role == trace.RoleResource && s.Kind == trace.KindExec, role == trace.RoleMonitor && s.Kind != trace.KindFault:
-			others = append(others, i)
-		}
-	}
-	for _, i := range others {
-		p.add(StyleAccess, p.run.Steps[i].Lane, i, i, "", p.run.Steps[i].Short)
 	}
 }

@@ -70,7 +70,7 @@ func (s Scale) beats() []beat {
 	s.addCauses(func(step int, r room) { add(step, r, 0) })
 	s.addStory(func(step int, r room) { add(step, r, storyBit) })
 	s.addRows(func(step int, r room) { add(step, r, 0) })
-	s.addQueues(func(step int, r room) { add(step, r, 0) })
+	s.addWatches(add)
 	for _, g := range s.run.Ghosts {
 		step := sort.Search(len(s.run.Steps), func(i int) bool { return s.run.Steps[i].At >= g.Due })
 		if g.Step <= s.Last && step > g.Step {
@@ -104,7 +104,7 @@ func (s Scale) addChanges(add func(step int, r room, moves uint16)) {
 				return j >= 0 && j < len(line.Lane) && s.run.RoleOf(line.Lane[j].Value) == scene.RoleCrowd
 			}
 			betweenMembers := inCrowd(j) && inCrowd(j+2) || inCrowd(j-1) && inCrowd(j+1)
-			if betweenMembers && hasState(s.run) {
+			if betweenMembers {
 				continue // it passes from one member to the next, and the rows need the room
 			}
 			if c.Value == scene.None || line.Own {
@@ -117,6 +117,11 @@ func (s Scale) addChanges(add func(step int, r room, moves uint16)) {
 	for _, lane := range s.run.Lanes {
 		for _, c := range lane.Has {
 			add(c.Step, glance.or(room{briefBefore: 1}), 0)
+		}
+		for _, c := range lane.Mode {
+			if !c.Value.IsZero() && !lane.Mode.At(c.Step-1).IsZero() { // the new mode needs its name
+				add(c.Step, labelled.or(room{briefAfter: labelled.after}), 0)
+			}
 		}
 		for _, c := range lane.Status {
 			if len(s.run.Lines) == 0 {
@@ -157,9 +162,7 @@ func (s Scale) addCauses(add func(step int, r room)) {
 	}
 	for _, lane := range s.run.Lanes {
 		for _, tag := range lane.Tags {
-			if tag.Kind != scene.TagRenewal {
-				add(tag.Step, labelled)
-			}
+			add(tag.Step, labelled)
 		}
 	}
 }
@@ -208,22 +211,16 @@ func (s Scale) addRows(add func(step int, r room)) {
 	}
 }
 
-// addQueues leaves room after a long chain of watches, which is drawn as a staircase.
-func (s Scale) addQueues(add func(step int, r room)) {
-	const leastDepth, perWatch, lead = 4, 2, 6 // watches; columns; columns
-	depths, deepest, step := map[int]int{}, 0, 0
-	for _, w := range s.run.Watches {
-		if hasState(s.run) && s.run.Crowd == nil { // who waits for whom is part of the story
-			add(w.Step, room{before: 2, after: lead})
+// addWatches gives each watch on a waiter a column of its own, so that a queue makes a staircase.
+func (s Scale) addWatches(add func(step int, r room, moves uint16)) {
+	const hook = 2 // columns
+	for i, w := range s.run.Watches {
+		switch {
+		case i > 0 && s.run.Watches[i-1].On == w.On: // they may share a column
+		case s.run.Lanes[w.On].Status.At(w.Step) == scene.StatusWaits:
+			add(w.Step, room{before: hook, briefBefore: hook}, storyBit)
+		default:
+			add(w.Step, room{before: hook}, 0)
 		}
-		if _, again := depths[w.Lane]; again {
-			continue
-		}
-		if depths[w.Lane] = depths[w.On] + 1; depths[w.Lane] > deepest {
-			deepest, step = depths[w.Lane], w.Step
-		}
-	}
-	if deepest >= leastDepth {
-		add(step, room{before: 2, after: float64(lead + perWatch*deepest)})
 	}
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -66,7 +67,7 @@ func (p planner) addGauges() {
 				tone, until = scene.ToneWrong, last
 			}
 			floor := p.point(l.Step, g.Lane, p.gaugeRow(g.Lane, 0))
-			s := p.add(style, g.Lane, l.Step, l.End, tone, l.Labels...)
+			s := p.say(style, g.Lane, l.Step, l.End, tone, l.Label)
 			s.Due, s.Full, s.Points = l.Expires, l.Full, []Point{floor, level(floor.At), level(until)}
 			if pinged := l.Expires - l.Full; pinged > floor.At+roundTrip { // it stays full until the last ping
 				s.Points = slices.Insert(s.Points, 2, level(pinged))
@@ -107,9 +108,7 @@ func (p planner) addPaths() {
 			}
 			style, points = StylePath, []Point{from, leaves, turns, to}
 		}
-		s := p.add(style, path.From, path.Step, path.Arrives, scene.ToneFault, path.Labels...)
-		// It is too late anyway.
-		s.Routine = path.Lost && p.Wordy && p.run.Lanes[lane].Status.At(path.Arrives) == scene.StatusWorks
+		s := p.say(style, path.From, path.Step, path.Arrives, scene.ToneFault, path.Label)
 		s.To, s.Points, s.BesideTo = path.To, points, lane != path.From
 	}
 }
@@ -118,7 +117,7 @@ func (p planner) addPaths() {
 // its path, and a little further, because the scale may have no room for the time that was left.
 func (p planner) addGhosts() {
 	for _, g := range p.run.Ghosts {
-		labels := g.Labels
+		label := g.Label
 		for _, lane := range g.To {
 			from, to := p.point(g.Step, g.From, Row{Edge: 1}), p.landing(g.Step, lane)
 			style, points := StyleGhost, []Point{from, to}
@@ -127,9 +126,9 @@ func (p planner) addGhosts() {
 				turn := Point{Row: pathRow, At: g.Due, Lane: g.From, DX: ghostReach}
 				points = []Point{from, turn, {At: g.Due, Lane: lane, DX: ghostReach}}
 			}
-			s := p.add(style, g.From, g.Step, g.Step, scene.ToneFault, labels...)
+			s := p.say(style, g.From, g.Step, g.Step, scene.ToneFault, label)
 			s.To, s.Due, s.Points = lane, g.Due, points
-			labels = nil
+			label = sentence.Phrase{}
 		}
 	}
 }
@@ -146,7 +145,8 @@ func (p planner) addWatches() {
 		s.To, s.Points = w.On, []Point{p.point(w.Step, w.Lane, level), p.point(w.Step, w.On, facing(w.On, w.Lane))}
 		if lanes := [2]int{w.Lane, w.On}; !labelled[lanes] {
 			labelled[lanes] = true
-			s.Forms = []i18n.Text{i18n.Sprintf("watches %s", "监听 %s", p.nameOf(w.On))}
+			s.Says = sentence.Say("watches", p.nameOf(w.On))
+			s.Forms = s.Says.Forms
 			if w.Woken == 0 && len(p.run.Violations) > 0 && hasState(p.run) { // it waits in vain
 				s.Rank = RankTurn
 			}

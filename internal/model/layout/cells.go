@@ -12,7 +12,7 @@ type CellLook struct {
 	Quiet        bool // its label is dim, whatever its tone
 	Band         bool // a bar has a coloured ground, on terminals that show one
 	Solid        bool // that ground replaces its glyph
-	Terse        bool // an arrow without a label is drawn only towards a gauge; otherwise its glyph will do
+	Mark         bool // its glyph stays when a fleeting sign fades
 	Apart        int  // the least distance of two such signs in a lane, in columns
 	Label        CellLabel
 }
@@ -30,7 +30,6 @@ const (
 	CellLine                            // a heavy line that turns from the lane of the stretch before
 	CellRail                            // a heavy line that stays in its lane
 	CellGauge                           // blocks as high as [Sign.Level]
-	CellHeap                            // the glyph, piled as high as Count
 	CellValue                           // the label, followed by a thin line
 	CellBracket                         // above the lane
 	CellHook                            // an arrow to To, anywhere in the stretch
@@ -52,14 +51,13 @@ type CellLabel uint8
 
 // The positions of labels.
 const (
-	LabelNear    CellLabel = iota // wherever the shape suggests
-	LabelNone                     // it has none
-	LabelAfter                    // right of the sign
-	LabelBefore                   // left of it
-	LabelUnder                    // below its lane
-	LabelOn                       // on the start of its bar
-	LabelAtHead                   // beside the head of an arrow to To, with the name of its actor
-	LabelLargest                  // only for the sign of its style with the largest Count
+	LabelNear   CellLabel = iota // wherever the shape suggests
+	LabelNone                    // it has none
+	LabelAfter                   // right of the sign
+	LabelBefore                  // left of it
+	LabelUnder                   // below its lane
+	LabelOn                      // on the start of its bar
+	LabelAtHead                  // beside the head of an arrow to To, with the name of its actor
 )
 
 var (
@@ -118,7 +116,7 @@ var Cells = map[Style]CellLook{
 	StyleChange:    {Shape: CellArrow, Glyph: "●", ASCII: "o"},
 	StyleRequest:   {Shape: CellArrow, Glyph: "●", ASCII: "o", Apart: 2},
 	StyleDenied:    {Shape: CellArrow, Glyph: "○", ASCII: "o", Apart: 2},
-	StyleRenewal:   {Shape: CellArrow, Glyph: "●", ASCII: "o", Apart: 4, Terse: true},
+	StyleRenewal:   {Shape: CellArrow, Glyph: "●", ASCII: "o", Apart: 4, Mark: true},
 	StyleLeaving:   {Shape: CellShaft, Glyph: "●", ASCII: "o"},
 
 	StyleRefused:   {Shape: CellGlyph, Glyph: "○", ASCII: "o", Apart: 5, Label: LabelAfter},
@@ -143,16 +141,11 @@ var Cells = map[Style]CellLook{
 	StyleGauge:       {Shape: CellGauge},
 	StyleServerGauge: {Shape: CellGauge},
 	StyleExpiry:      {Shape: CellText, Label: LabelBefore}, // on its right, it would seem to be about the next owner
-	StyleLapse:       {Shape: CellText, Label: LabelBefore},
 	StyleIdle:        {Shape: CellText, Label: LabelBefore},
 	StyleCopy:        {Shape: CellValue, Ink: scene.ToneTruth},
 	StyleGaugedCopy:  {Shape: CellValue, Ink: scene.ToneTruth},
-	StyleValue:       {Shape: CellValue},
 	StyleState:       {Shape: CellValue},
 	StyleGone:        {Shape: CellGlyph, Glyph: "┤", ASCII: "|", Label: LabelAfter},
 
-	StyleHeap:       {Shape: CellHeap, Glyph: "·", ASCII: ".", Ink: scene.ToneQuiet, Label: LabelLargest},
-	StyleWoken:      {Shape: CellText, Label: LabelLargest},
-	StyleHerd:       {Shape: CellHeap, Glyph: "!", ASCII: "!", Reverse: true},
-	StyleWrongCrowd: {Shape: CellBar, Glyph: "╱", ASCII: "/", Ink: scene.ToneWrong, Band: true, Label: LabelLargest},
+	StyleWrongCrowd: {Shape: CellBar, Glyph: "╱", ASCII: "/", Ink: scene.ToneWrong, Band: true},
 }

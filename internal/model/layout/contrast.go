@@ -70,7 +70,10 @@ func (f *Figure) reduced(shared map[statement]bool, labels []i18n.Text) *Figure 
 			if isEvent := Cells[s.Style].Shape >= CellText; isEvent && !chosen && s.Style != StyleChange {
 				continue
 			}
-			s.Forms, s.Result, s.Joint = nil, i18n.Text{}, i18n.Text{}
+			s.Forms, s.Joint = nil, i18n.Text{}
+		}
+		if len(s.Forms) > 0 {
+			s.Fades = [2]int{} // the few that are left all stay
 		}
 		rest.Signs = append(rest.Signs, s)
 	}
@@ -82,7 +85,7 @@ func (f *Figure) leadingLabels(shared map[statement]bool) (labels []i18n.Text) {
 	ranked := slices.Clone(f.Signs)
 	slices.SortStableFunc(ranked, func(a, b Sign) int { return cmp.Or(cmp.Compare(a.Rank, b.Rank), b.Step-a.Step) })
 	for _, s := range ranked {
-		if len(s.Forms) == 0 || s.Routine || s.Backdrop || s.Style == StylePlan || f.alwaysStays(s) {
+		if len(s.Forms) == 0 || s.Style == StylePlan || f.alwaysStays(s) {
 			continue
 		}
 		if !shared[f.statementOf(s)] && !slices.Contains(labels, s.Forms[0]) {

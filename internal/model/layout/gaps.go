@@ -44,9 +44,7 @@ func (p planner) adjustGaps() {
 	}
 	for _, lane := range p.run.Lanes {
 		for _, tag := range lane.Tags {
-			if tag.Kind != scene.TagRenewal {
-				widen(tag.Step, statementUnits)
-			}
+			widen(tag.Step, statementUnits)
 		}
 	}
 }

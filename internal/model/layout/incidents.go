@@ -16,6 +16,7 @@ var incidentStyles = map[scene.IncidentKind]Style{
 	scene.IncidentPromotion: StylePromoted,
 	scene.IncidentExpiry:    StyleExpiry,
 	scene.IncidentIdle:      StyleIdle,
+	scene.IncidentGrant:     StyleToken,
 	scene.IncidentWake:      StyleWake,
 	scene.IncidentRefusal:   StyleRefused,
 	scene.IncidentFailure:   StyleFailed,
@@ -25,12 +26,11 @@ var incidentStyles = map[scene.IncidentKind]Style{
 
 // addIncident adds the sign of an incident.
 func (p planner) addIncident(style Style, in scene.Incident) *Sign {
-	s := p.add(style, in.Lane, in.Step, in.Step, in.Tone, in.Labels...)
-	s.To, s.Result = in.To, in.Result
+	s := p.say(style, in.Lane, in.Step, in.Step, in.Tone, in.Label)
+	s.To = in.To
 	if in.Steps != nil {
 		s.Steps = in.Steps
 	}
-	s.Backdrop = p.Wordy && isBackdrop(p.run, in)
 	if tellsStory(p.run, in) {
 		s.Rank = min(s.Rank, RankStory)
 		if in.Kind == scene.IncidentDenied && in.Told && len(p.run.Violations) == 0 { // the fix at work
@@ -40,21 +40,22 @@ func (p planner) addIncident(style Style, in scene.Incident) *Sign {
 	return s
 }
 
-// addIncidents adds the incidents that are no requests. Of a crowd, it keeps only the faults.
+// addIncidents adds the incidents that are no requests. Of a crowd, it keeps only faults and failed actions.
 func (p planner) addIncidents() {
 	split := 0 // the step of the latest
 	for _, in := range p.run.Incidents {
 		style := p.incidentStyle(in)
+		gaveUp := style == StyleRefused && p.run.Steps[in.Step].Kind == trace.KindReturn
 		switch {
-		case style == "", p.run.RoleOf(in.Lane) == scene.RoleCrowd && traits[style].rank > RankHarm:
+		case style == "", p.run.RoleOf(in.Lane) == scene.RoleCrowd && style.Rank() > RankHarm && !gaveUp:
 			continue
 		case style == StyleSplit:
 			if in.Step != split && p.wall() == scene.None {
-				p.add(style, scene.None, in.Step, in.Step, in.Tone, p.run.Steps[in.Step].Short)
+				p.say(style, scene.None, in.Step, in.Step, in.Tone, p.run.Steps[in.Step].Label)
 			}
 			split = in.Step
 			continue
-		case style == StyleLapse && p.run.Gauges != nil && p.run.Gauges[0].Session: // not among a server's owners
+		case style == StyleExpiry && p.run.Gauges != nil && p.run.Gauges[0].Session: // not among a server's owners
 			in.Lane = p.run.Gauges[0].Lane
 		case style == StyleNetwork:
 			in.Lane = scene.None
@@ -80,14 +81,6 @@ func (p planner) incidentStyle(in scene.Incident) Style {
 	case scene.IncidentBlocked:
 		if tellsStory(p.run, in) {
 			return StyleStalls
-		}
-	case scene.IncidentExpiry:
-		if p.Wordy {
-			return StyleLapse
-		}
-	case scene.IncidentGrant:
-		if lane.Mode.At(in.Step).IsZero() { // otherwise its bar names the mode
-			return StyleToken
 		}
 	case scene.IncidentPause:
 		if lane.State.At(in.Step) == lane.State.At(in.Step-1) { // it begins no stretch, as in a shared lane
@@ -122,9 +115,7 @@ func (p planner) addTags() {
 	first := len(p.Signs)
 	for i, lane := range p.run.Lanes {
 		for _, tag := range lane.Tags {
-			if t, ok := tags[tag.Kind]; ok {
-				p.add(t.style, i, tag.Step, tag.Step, t.tone, tag.Text)
-			}
+			p.say(tags[tag.Kind].style, i, tag.Step, tag.Step, tags[tag.Kind].tone, tag.Label)
 		}
 	}
 	slices.SortStableFunc(p.Signs[first:], func(a, b Sign) int { return cmp.Compare(a.Rank, b.Rank) })

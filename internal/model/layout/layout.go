@@ -23,7 +23,6 @@ type Figure struct {
 	Heights []float64 `json:"heights"` // by lane, relative to each other
 	Middles []float64 `json:"middles"` // by lane: the distance of its line from its top
 	Tagged  bool      `json:"tagged"`  // labels name its SQL statements, which should all stay in view
-	Wordy   bool      `json:"wordy"`   // labels and rows tell its story, so it lists no commands
 	Strands int       `json:"strands"` // the number of lines that run side by side, at least 1
 	Hollow  []bool    `json:"hollow"`  // by line: it belongs to every second lock
 
@@ -35,10 +34,9 @@ type Figure struct {
 	Cause    scene.Track[float64] `json:"-"`               // the time of the latest fault, or else expiry, which should stay in view
 
 	// Current lists, by step, the messages to draw. Each is given as the number of steps since it left.
-	Current   [][]int   `json:"current"`
-	Successes []int     `json:"successes"` // the steps whose message and caption have the good tone
-	Commands  []Command `json:"commands"`  // where they collide, the current step wins, and then the earlier in this list
-	Signs     Signs     `json:"signs"`     // where labels of one rank collide, the earlier wins
+	Current   [][]int `json:"current"`
+	Successes []int   `json:"successes"` // the steps whose message and caption have the good tone
+	Signs     Signs   `json:"signs"`     // where labels of one rank collide, the earlier wins
 }
 
 // Of returns the layout of a run.
@@ -49,14 +47,13 @@ func Of(run *scene.Run) *Figure {
 	p.StoryEnd, p.Ahead, p.Fixed = storyEnd(run), roomAhead(run), fixedRuler(run)
 	p.adjustGaps()
 	p.addCause()
-	p.addCommands()
 	p.addPlans()
 	p.addWaits()
 	p.addBeliefs()
 	p.addCrowd()
 	p.addSides()
 	p.addStates()
-	p.addAccesses()
+	p.addMonitors()
 	p.addIncidents()
 	p.addStrands()
 	p.addCopies()
@@ -67,15 +64,15 @@ func Of(run *scene.Run) *Figure {
 	p.addTags()
 	p.addMessages()
 	p.addLockName()
-	p.addActions()
 	p.addChores()
-	p.addPoints()
 	p.demoteRepeats()
+	p.spendBudget(Small)
+	p.spendBudget(Large)
 	return p.Figure
 }
 
 func newPlanner(run *scene.Run) planner {
-	p := planner{&Figure{Scene: run, Tagged: tagged(run), Wordy: wordy(run), Strands: 1}, run}
+	p := planner{&Figure{Scene: run, Tagged: tagged(run), Strands: 1}, run}
 	p.addHeights()
 	if n := len(run.Lines); n > 1 && n <= mostStrands && !run.Lines[0].Own {
 		p.Strands = n
@@ -96,7 +93,7 @@ func tagged(run *scene.Run) bool {
 
 func (p planner) addHeights() {
 	heights := map[trace.Role]float64{
-		trace.RoleClient: 1, scene.RoleCrowd: 1.7, scene.RoleFree: 0.62,
+		trace.RoleClient: 1, scene.RoleCrowd: 1, scene.RoleFree: 0.62,
 		trace.RoleStore: 0.56, trace.RoleMonitor: 0.5, trace.RoleResource: 0.6, scene.RoleState: 0.6,
 		scene.RoleWall: 0.4,
 	}
@@ -148,10 +145,11 @@ func roomAhead(run *scene.Run) float64 {
 
 func (p planner) addCause() {
 	faulted := false
-	for i, s := range p.run.Steps {
+	for _, in := range p.run.Incidents {
+		s := &p.run.Steps[in.Step]
 		faulted = faulted || s.Kind == trace.KindFault
-		if s.Kind == trace.KindFault || s.Kind == trace.KindExpire && !faulted && !s.Short.IsZero() {
-			p.Cause.Set(i, s.At)
+		if s.Kind == trace.KindFault || in.Kind == scene.IncidentExpiry && !faulted {
+			p.Cause.Set(in.Step, s.At)
 		}
 	}
 }

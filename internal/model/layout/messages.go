@@ -1,11 +1,8 @@
 package layout
 
 import (
-	"cmp"
-	"encoding/json"
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -25,9 +22,6 @@ func (p planner) addMessages() {
 			arrives = sent + s.Flight
 		}
 		awaited := !p.Tagged && !p.run.InCrowd(s) && p.run.RoleOf(s.Peer) == trace.RoleResource // it stays current until it arrives
-		if awaited && arrives > sent+1 {
-			p.add(StyleUnderWay, s.Peer, sent+1, arrives, "", s.Text)
-		}
 		p.highlight(sent, arrives, awaited)
 	}
 }
@@ -49,59 +43,4 @@ func (p planner) highlight(sent, arrives int, awaited bool) {
 			p.Current[i] = append(p.Current[i], i-sent)
 		}
 	}
-}
-
-// Command is a step of the only server, listed below the lanes by its short text.
-type Command struct {
-	Step  int
-	Count int  // of the equal commands in the instant, up to this one
-	Reply bool // its reply is listed too
-}
-
-// MarshalJSON writes the fields as an array.
-func (c Command) MarshalJSON() ([]byte, error) { return json.Marshal([]any{c.Step, c.Count, c.Reply}) }
-
-// addCommands lists the commands at stops first, and then those that move or renew a lock.
-func (p planner) addCommands() {
-	if p.Tagged || p.Wordy || p.run.RoleOf(p.run.Home) != trace.RoleStore {
-		return
-	}
-	const moves, stops = 1, 2
-	const mostCalmLanes = 8 // a figure with more lists no replies
-	calm := len(p.run.Lanes)-len(p.run.Rows) <= mostCalmLanes
-	ranks := make([]int, len(p.run.Steps))
-	for _, line := range p.run.Lines {
-		for _, c := range line.Lane {
-			ranks[c.Step] = moves
-		}
-	}
-	for _, lane := range p.run.Lanes {
-		for _, tag := range lane.Tags {
-			ranks[tag.Step] = moves
-		}
-	}
-	for _, stop := range p.run.Stops {
-		ranks[stop.Step] += stops
-	}
-	type group struct { // equal commands in one instant
-		at   float64
-		name i18n.Text
-	}
-	groups := map[group][]int{}
-	for i, s := range p.run.Steps {
-		listed := s.Lane == p.run.Home && s.Kind != trace.KindFault && !s.Short.IsZero() && s.Member.IsZero()
-		if !listed {
-			continue
-		}
-		g := group{s.At, s.Short}
-		for _, earlier := range groups[g] { // the highest count so far must win
-			ranks[i] = max(ranks[i], ranks[earlier])
-		}
-		groups[g] = append(groups[g], i)
-		count := len(groups[g])
-		p.Commands = append(p.Commands, Command{i, count, count == 1 && !s.Reply.IsZero() && calm})
-	}
-	slices.SortStableFunc(p.Commands, func(a, b Command) int {
-		return cmp.Or(ranks[b.Step]-ranks[a.Step], b.Count-a.Count)
-	})
 }

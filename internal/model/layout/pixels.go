@@ -30,7 +30,6 @@ type PixelLook struct {
 	OverLines bool `json:"overLines,omitempty"` // its label may cover lines
 	Late      bool `json:"late,omitempty"`      // its label gives way to the caption of the step
 	First     bool `json:"first,omitempty"`     // on a fixed axis, which makes no room for it, it precedes all ranks
-	OfMessage bool `json:"-"`                   // it is left out where messages are
 
 	Strand bool    `json:"strand,omitempty"` // it is a stretch of a lock's line
 	Shapes []Shape `json:"shapes,omitempty"`
@@ -98,7 +97,6 @@ var (
 	below        = Row{Edge: 1, DY: 0.55}
 	transactions = Row{Edge: 1, DY: 0.45}
 	statements   = over(Row{Edge: 1, DY: 1.25}, Row{Edge: 1, DY: 2.3})
-	onHeap       = Spot{Row: Row{Edge: 1}, At: AtEnd, DX: -2.5, Anchor: 1, Open: true} // of a crowd
 	pathRow      = Row{Edge: 1, Lanes: 0.3}
 	underGauge   = Row{DY: 0.75}
 )
@@ -152,13 +150,6 @@ func arrow(width float64, tip string) *Line {
 	return &Line{Shape: Shape{Stroke: "tone", Width: width}, Tail: pen(smallDot), Tip: pen(tip)}
 }
 
-// accessLook joins a step of a resource to its client with a hairline.
-func accessLook(spots ...[]Spot) PixelLook {
-	look := incidentLook(glyph(dot, level), spots...)
-	look.Line = &Line{Shape: Shape{Stroke: "quiet", Width: 1}}
-	return look
-}
-
 // heldLook keeps a label in the client's own row, because between two rows it could belong to either.
 func heldLook(before ...Spot) PixelLook {
 	spots := append([]Spot{{At: Inside, DX: 0.7}, present(0.9)}, before...)
@@ -168,7 +159,7 @@ func heldLook(before ...Spot) PixelLook {
 
 // modeLook is a hollow bar for a read lock, and a solid one for a write lock.
 func modeLook(fill string) PixelLook {
-	spots := []Spot{{At: Inside, DX: 0.4}}
+	spots := []Spot{{At: Inside, DX: 0.4}, present(1.1)}
 	return PixelLook{Bold: true, Ground: "plate", Spots: spots, Shapes: bar(fill, "belief"), Leased: true}
 }
 
@@ -221,14 +212,15 @@ var (
 		{At: AtTurn, DX: 0.5},
 		{At: AtTurn, DX: 0.5, Row: Row{DY: 2}},
 	}
-	atTip  = []Spot{{At: AtTip, DX: -0.5, Anchor: 1}, {At: AtTip, DX: 0.5}}
-	atTail = []Spot{{At: AtTurn, DX: 0.3, Row: Row{DY: -0.8}}} // of a straight arrow
+	atTip   = []Spot{{At: AtTip, DX: -0.5, Anchor: 1}, {At: AtTip, DX: 0.5}}
+	overTip = []Spot{{Row: Row{DY: -0.9}, At: AtTip, DX: -0.5, Anchor: 1}, {Row: Row{DY: -0.9}, At: AtTip, DX: 0.5}}
+	atTail  = []Spot{{At: AtTurn, DX: 0.3, Row: Row{DY: -0.8}}} // of a straight arrow
 	// The label of a watch that has ended must not slide on to what follows.
 	onWatch     = append([]Spot{{At: Inside, DX: 0.4}, {At: Along, DX: 0.4, Open: true}}, beside(level)...)
 	gaugeLine   = &Line{Shape: Shape{Fill: "tone", Opacity: gaugeOpacity, Stroke: "tone", Width: 1.5}, Grows: true}
 	ringShapes  = []Shape{{Glyph: ring, Fill: "page", Stroke: "tone", Width: 1.5}}
 	crashShapes = []Shape{{Glyph: cross, Stroke: "page", Width: 7}, {Glyph: cross, Stroke: "fault", Width: 3}}
-	lapseLook   = PixelLook{
+	expiryLook  = PixelLook{
 		Bold: true, Ground: "bare", Spots: append([]Spot{{Row: underGauge, At: AtStart, Anchor: 1}},
 			over(underGauge)...),
 	}
@@ -260,7 +252,6 @@ var Pixels = map[Style]PixelLook{
 		Shapes: []Shape{{Height: 0.7, Fill: "truth", Opacity: gaugeOpacity, Stroke: "truth", Width: 1.5}},
 		Bold:   true, Ground: "plate", Spots: []Spot{{At: Inside, DX: 0.6}, present(1.2), along(Row{DY: -1.2}, 0.3)},
 	},
-	StyleHeap:       {Line: &Line{Shape: Shape{Fill: "rule", Stroke: "quiet", Width: 1.5}, Grows: true}},
 	StyleWrongCrowd: {Bold: true, Ground: "plate", Spots: []Spot{{Row: above, At: AtEnd, Anchor: 1, Open: true}}},
 
 	// The present, right of now.
@@ -277,19 +268,6 @@ var Pixels = map[Style]PixelLook{
 	StyleAlarm: {OverLines: true, Size: 0.82, Bold: true, Ground: "plate", Spots: []Spot{
 		present(1.1), present(0.4), {At: Inside, DX: 0.9, Anchor: 1, Open: true},
 	}},
-	StyleWoken: {
-		OverLines: true,
-		Size:      1.45,
-		Bold:      true,
-		Spots:     []Spot{present(0.9), {At: AtEnd, Anchor: 1, Open: true}},
-	},
-	StyleWaiting: {OverLines: true, Size: 0.95, Bold: true, Ground: "bare", Spots: []Spot{onHeap, present(1.2)}},
-	StyleUnderWay: {
-		OfMessage: true,
-		Bold:      true,
-		Ground:    "plate",
-		Spots:     []Spot{{Row: Row{DY: -0.5}, At: AtEnd, DX: 2.2, Open: true}},
-	},
 	StyleFree: {Late: true, Bold: true, Cut: toFit, Spots: []Spot{present(1.7)}},
 
 	// Causes.
@@ -298,8 +276,8 @@ var Pixels = map[Style]PixelLook{
 		Bold: true, Ground: "bare", Spots: []Spot{along(underGauge, 0), {Row: underGauge, At: AtEnd, Anchor: 1}},
 		Line: gaugeLine, Leased: true,
 	},
-	StyleLapse:     lapseLook,
-	StyleIdle:      lapseLook,
+	StyleExpiry:    expiryLook,
+	StyleIdle:      expiryLook,
 	StyleGaugeName: rowName,
 	StylePath:      pathLook(2.5, arrowhead),
 	StyleLost:      lossLook(),
@@ -315,7 +293,7 @@ var Pixels = map[Style]PixelLook{
 		Spots: slices.Concat(atTail, beside(level)[:1], beside(above), beside(below)),
 	},
 	StyleChange:  requestLook(nil),
-	StyleArrival: {OverLines: true, Bold: true, Ground: "plate", Line: arrow(1.5, arrowhead), Spots: atTurn[1:]},
+	StyleArrival: {OverLines: true, Bold: true, Ground: "plate", Spots: overTip},
 	StyleStalls:  incidentLook(glyph(dot, level), over(above), beside(below)),
 	StyleDenied:  requestLook(ringShapes),
 
@@ -323,8 +301,7 @@ var Pixels = map[Style]PixelLook{
 	StyleState: {
 		OverLines: true, Size: 0.86, Bold: true, Ground: "plate", Cut: 14,
 		Shapes: []Shape{{Stroke: "quiet", Width: 2}, {Glyph: "m0-5v10", Stroke: "quiet", Width: 2}},
-		Spots: []Spot{{At: Inside, DX: 0.2}, {At: Along, DX: 0.2, Open: true},
-			{At: AtStart, DX: -0.2, Anchor: 1, Open: true}},
+		Spots:  []Spot{{At: Inside, DX: 0.2}, {At: Along, DX: 0.2, Open: true}},
 	},
 	StyleGone: incidentLook(glyph(diamond, level), beside(level)),
 
@@ -336,7 +313,7 @@ var Pixels = map[Style]PixelLook{
 			Height: 1.16, Fill: "quiet", Opacity: 0.35, Stroke: "text", Width: 1.5,
 		}),
 	},
-	StyleChore:       {Shapes: []Shape{{Stroke: "quiet", Width: 2}}},
+	StyleChore:       {Roomy: true, Cut: 14, Spots: []Spot{along(above, 0)}, Shapes: []Shape{{Stroke: "quiet", Width: 2}}},
 	StyleTransaction: {Shapes: []Shape{{Row: transactions, Stroke: toneFar, Width: 5}}},
 	StyleSide: {
 		OverLines: true, Bold: true, Ground: "plate",
@@ -387,8 +364,9 @@ var Pixels = map[Style]PixelLook{
 	StyleStruck:    incidentLook(glyph(bolt, above), beside(above), beside(below)),
 	StyleDowntime:  incidentLook(glyph(bolt, level), beside(level)),
 	StyleNetwork:   incidentLook(nil, beside(level)),
-	StyleAccess:    accessLook(beside(level)),
-	StyleWritten:   accessLook(beside(level), over(Row{DY: -1.05})),
+	StyleMonitor:   incidentLook(glyph(dot, level), beside(level)),
+	StyleRemark:    {Bold: true, Roomy: true, Spots: over(above)},
+	StyleRenewed:   {Bold: true, Shapes: glyph(dot, level), Apart: 0.5, Spots: over(above)},
 	StyleBegin:     bracketLook,
 	StyleEnd:       bracketLook,
 	StyleStatement: {Roomy: true, Shapes: glyph(dot, transactions), Spots: statements},
@@ -403,5 +381,4 @@ var Pixels = map[Style]PixelLook{
 	StyleGap: {
 		Bold: true, Ground: "bare", Spots: []Spot{{At: Inside, DX: 0.3}, {Row: below, At: AtEnd, Anchor: 1}},
 	},
-	StyleAction: {Late: true, Cut: 14, Roomy: true, Spots: []Spot{along(above, 0)}},
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 )
 
@@ -29,16 +30,23 @@ func (p planner) add(style Style, lane, step, end int, tone string, forms ...i18
 	return &p.Signs[len(p.Signs)-1]
 }
 
-// labelsOf returns the labels of a lane's incident at a step, or nil.
-func (p planner) labelsOf(kind scene.IncidentKind, lane, step int) []i18n.Text {
+// say is like add, for a sign whose label makes a claim.
+func (p planner) say(style Style, lane, step, end int, tone string, label sentence.Phrase) *Sign {
+	s := p.add(style, lane, step, end, tone, label.Forms...)
+	s.Says = label
+	return s
+}
+
+// labelOf returns the label of a lane's incident at a step, or none.
+func (p planner) labelOf(kind scene.IncidentKind, lane, step int) sentence.Phrase {
 	all := p.run.Incidents
 	first := sort.Search(len(all), func(i int) bool { return all[i].Step >= step })
 	for i := first; i < len(all) && all[i].Step == step; i++ {
 		if all[i].Kind == kind && all[i].Lane == lane {
-			return all[i].Labels
+			return all[i].Label
 		}
 	}
-	return nil
+	return sentence.Phrase{}
 }
 
 // spans yields each change of a track to a value other than zero, and the step at which it ends.

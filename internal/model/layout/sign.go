@@ -6,24 +6,24 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 )
 
 // Sign is one statement of a picture: a shape, a label, or both. It appears at Step, and is open until End.
 type Sign struct {
 	Style     Style
 	Rank      Rank
-	Lane      int         // of its actor, or [scene.None] if it concerns all lanes
-	To        int         // the lane that it points at, or [scene.None]
-	Step, End int         // equal for a single step; End is the number of steps if it never ends
-	Steps     []int       // all steps that it stands for, ascending
-	Tone      string      // a tone of the scene, or "far-side"; empty for plain
-	Forms     []i18n.Text // of its label, longest first; the first that finds room is shown
-	Result    i18n.Text   // of a request: the part that the last form lacks, for a second label
-	Joint     i18n.Text   // the label of several such signs that are drawn as one; usually empty
-	Backdrop  bool        // its shape says enough, so a narrow figure leaves out its label
-	Routine   bool        // the story does not need it, so a narrow figure leaves it out
+	Lane      int             // of its actor, or [scene.None] if it concerns all lanes
+	To        int             // the lane that it points at, or [scene.None]
+	Step, End int             // equal for a single step; End is the number of steps if it never ends
+	Steps     []int           // all steps that it stands for, ascending
+	Tone      string          // a tone of the scene, or "far-side"; empty for plain
+	Forms     []i18n.Text     // of its label, longest first; the first that finds room is shown
+	Joint     i18n.Text       // the label of several such signs that are drawn as one; usually empty
+	Says      sentence.Phrase // the claim that Forms make; zero for a name or a value
+	// Fades holds, by [Screen], the step from which it has no label, and no shape if it is fleeting; 0 means never.
+	Fades [2]int
 
-	Count    int     // of a crowd: the clients that are meant
 	Line     int     // of a strand: the index of its line
 	Due      float64 // in ms: the deadline of a gauge, 0 for none; the time at which a ghost would have arrived
 	Full     float64 // of a gauge: the ms that fill it
@@ -41,9 +41,9 @@ const (
 	RankCause   Rank = iota // a fault, or a message that it has held up or prevented
 	RankHarm                // the request that does the damage, or narrowly does not
 	RankStory               // a request or a turn at which the story stops
-	RankLoss                // a lost message, the end of a fault, or a cause that another label has named
+	RankState               // a wrong belief
 	RankTurn                // a turn of the story, such as an expiry
-	RankState               // a wrong belief or a wake-up
+	RankLoss                // a lost message, the end of a fault, or a cause that another label has named
 	RankContext             // a lease, a watch or a statement
 	RankDetail              // a write, a token or a mode
 	RankMinor               // any other request
@@ -93,6 +93,7 @@ type Signs []Sign
 type rareFields struct {
 	Rank   *Rank   `json:"rank,omitempty"` // unless it is that of the style
 	Line   int     `json:"line,omitempty"`
+	Fades  [2]int  `json:"fades,omitzero"`
 	Points []Point `json:"points,omitempty"`
 }
 
@@ -113,6 +114,9 @@ func (all Signs) MarshalJSON() ([]byte, error) {
 		}
 		if look.Spots == nil {
 			s.Forms = nil
+		}
+		if len(s.Forms) > 0 || s.Style.Fleeting() {
+			rare.Fades = s.Fades
 		}
 		fields := []any{s.Style, s.PixelLane(), s.Step, s.End - s.Step, s.Tone, s.Forms, rare}
 		for reflect.ValueOf(fields[len(fields)-1]).IsZero() {

@@ -5,6 +5,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -12,25 +13,6 @@ func (p planner) addPlans() {
 	for i, lane := range p.run.Lanes {
 		if !lane.Plan.IsZero() {
 			p.add(StylePlan, i, 0, 1, scene.ToneQuiet, lane.Plan)
-		}
-	}
-}
-
-// addWaits adds each wait of a client for another. A wait begins anew when it becomes part of a deadlock.
-func (p planner) addWaits() {
-	for i, c := range p.run.Waits {
-		for _, wait := range c.Value {
-			if i > 0 && slices.Contains(p.run.Waits[i-1].Value, wait) {
-				continue
-			}
-			last := i
-			for last+1 < len(p.run.Waits) && slices.Contains(p.run.Waits[last+1].Value, wait) {
-				last++
-			}
-			s := p.add(StyleBlocked, wait.Lane, c.Step, endOf(p, p.run.Waits, last), scene.ToneBelief, wait.Text)
-			if s.To = wait.For; wait.Circle {
-				s.Tone, s.Rank = scene.ToneWrong, RankStory
-			}
 		}
 	}
 }
@@ -46,11 +28,11 @@ func (p planner) addSides() {
 	for i, lane := range p.run.Lanes {
 		for c, end := range spans(p, lane.Side) {
 			if wall == scene.None {
-				p.add(StyleSide, i, c.Step, end, tones[c.Value], p.labelsOf(scene.IncidentFault, i, c.Step)...)
+				p.say(StyleSide, i, c.Step, end, tones[c.Value], p.labelOf(scene.IncidentFault, i, c.Step))
 				continue
 			}
 			if p.add(StyleWalled, i, c.Step, end, tones[c.Value]); i == wall-1 {
-				p.add(StyleWall, wall, c.Step, end, scene.ToneFault, i18n.New("network split", "网络分区"), i18n.New("split", "分区"))
+				p.say(StyleWall, wall, c.Step, end, scene.ToneFault, sentence.Say("split"))
 			}
 		}
 	}
@@ -61,7 +43,7 @@ func (p planner) addStates() {
 	for i, lane := range p.run.Lanes {
 		for c, end := range spans(p, lane.State) {
 			if c.Value == trace.StatePaused {
-				p.add(StylePaused, i, c.Step, end, scene.ToneFault, p.labelsOf(scene.IncidentPause, i, c.Step)...)
+				p.say(StylePaused, i, c.Step, end, scene.ToneFault, p.labelOf(scene.IncidentPause, i, c.Step))
 			} else {
 				p.add(StyleCrashed, i, c.Step, end, "")
 			}
@@ -88,10 +70,6 @@ func (p planner) addCopies() {
 // addValues adds the contents of resources and rows.
 func (p planner) addValues() {
 	for i, lane := range p.run.Lanes {
-		style := StyleValue
-		if lane.Role == scene.RoleState {
-			style = StyleState
-		}
 		for c, end := range spans(p, lane.Value) {
 			tone := p.successTone(c.Step)
 			if c.Value.Wrong {
@@ -100,8 +78,7 @@ func (p planner) addValues() {
 			if c.Value.Text.IsZero() {
 				p.addGone(i, c.Step, c.Value.End)
 			} else {
-				restless := style == StyleState && len(lane.Value) > mostChanges
-				p.add(style, i, c.Step, end, tone, c.Value.Text).Routine = restless && !p.lasts(c.Step, end, roundTrip)
+				p.add(StyleState, i, c.Step, end, tone, c.Value.Text)
 			}
 		}
 	}

@@ -11,7 +11,7 @@ import (
 // tellsStory reports whether an incident's label says something that the story needs, and that its sign
 // alone would not. Such a label gets room on the axis, and outlasts all but causes and harms.
 func tellsStory(run *scene.Run, in scene.Incident) bool {
-	if len(in.Labels) == 0 {
+	if in.Label.IsZero() {
 		return false
 	}
 	aftermath := len(run.Violations) > 0 && run.Steps[in.Step].At > run.Steps[run.Violations[0].Step].At+briefGap
@@ -24,7 +24,7 @@ func tellsStory(run *scene.Run, in scene.Incident) bool {
 		matters := in.Told && !aftermath || run.Subject == timeline.SubjectRows
 		return matters && hasState(run) || isDown(run, in.Step)
 	case scene.IncidentBlocked:
-		namesWish := in.Tone == scene.ToneQuiet && len(in.Labels) > 1
+		namesWish := in.Tone == scene.ToneQuiet && in.Label.ID == "waits-to"
 		onGap := len(run.Rows) > 0 && run.Rows[0].Kind == scene.RowGap
 		holds := run.Lanes[in.Lane].Status.At(in.Step) == scene.StatusHolds && run.Subject == timeline.SubjectLock
 		narrated := in.Told && (in.To == scene.None || namesWish)
@@ -32,8 +32,7 @@ func tellsStory(run *scene.Run, in scene.Incident) bool {
 	case scene.IncidentRequest, scene.IncidentWrite, scene.IncidentDecisive:
 		isTarget := func(r scene.Row) bool { return r.Kind == scene.RowData && r.Lane == in.To }
 		stored := run.RoleOf(in.To) == trace.RoleStore || slices.ContainsFunc(run.Rows, isTarget)
-		matters := !in.Result.IsZero() || stored && (in.Told || len(run.Lines) == 0)
-		return matters && !isBackdrop(run, in)
+		return in.Label.ID == "result" || stored && (in.Told || len(run.Lines) == 0)
 	}
 	return false
 }
@@ -48,44 +47,11 @@ func prepares(run *scene.Run, in scene.Incident) bool {
 	return toLock && in.Lane == first.Value && in.Step < first.Step
 }
 
-// isBackdrop reports whether an incident only sets the stage for a late request: an earlier write or try, or
-// another's token.
-func isBackdrop(run *scene.Run, in scene.Incident) bool {
-	i := slices.IndexFunc(run.Incidents, func(o scene.Incident) bool {
-		return o.Kind == scene.IncidentDecisive && o.Step > in.Step &&
-			run.Lanes[o.Lane].Status.At(o.Step) != scene.StatusHolds
-	})
-	if i < 0 || len(run.Lines) == 0 {
-		return false
-	}
-	late := run.Incidents[i]
-	switch in.Kind {
-	case scene.IncidentWrite:
-		return in.To == late.To
-	case scene.IncidentDecisive:
-		return in.Lane == late.Lane && in.Tone == scene.ToneGood
-	case scene.IncidentRequest:
-		return in.Lane == late.Lane && slices.Equal(in.Labels, late.Labels)
-	case scene.IncidentGrant:
-		return in.Lane != late.Lane
-	}
-	return false
-}
-
-// wordy returns [Figure.Wordy].
-func wordy(run *scene.Run) bool {
-	if hasState(run) || run.Gauges != nil && run.Gauges[0].Session {
-		return true
-	}
-	end := storyEnd(run)
-	return slices.ContainsFunc(run.Incidents, func(in scene.Incident) bool {
-		return tellsStory(run, in) && in.Kind != scene.IncidentDecisive && in.Step <= end
-	})
-}
-
-// hasState reports whether a run has rows besides the top token of a resource.
+// hasState reports whether a run has rows besides the top token of a resource and the count of a crowd.
 func hasState(run *scene.Run) bool {
-	return slices.ContainsFunc(run.Rows, func(row scene.Row) bool { return row.Kind != scene.RowToken })
+	return slices.ContainsFunc(run.Rows, func(row scene.Row) bool {
+		return row.Kind != scene.RowToken && row.Kind != scene.RowWaiting
+	})
 }
 
 // isDown reports whether the only store is down after a step.

@@ -5,6 +5,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 )
 
@@ -18,6 +19,9 @@ func (p planner) addStrands() {
 	for i, line := range p.run.Lines {
 		var steps []int
 		for _, c := range line.Lane {
+			steps = append(steps, c.Step)
+		}
+		for _, c := range line.Member {
 			steps = append(steps, c.Step)
 		}
 		for _, c := range line.Barred {
@@ -40,14 +44,18 @@ func (p planner) addStrands() {
 			case line.Own:
 				style = StyleOwnStrand
 			case line.Barred.At(step):
-				style, forms = StyleBarredStrand, []i18n.Text{i18n.New("lock-delay", "锁延迟"), i18n.New("delay", "延迟")}
+				style = StyleBarredStrand
 			case lane == p.run.Home: // a name would suggest that the server holds the lock
 				style, forms = StyleFreeStrand, nil
 			}
 			if style == StyleStrand {
 				forms = p.jointNames(i, step, forms)
 			}
-			p.add(style, lane, step, steps[j+1], scene.ToneTruth, forms...).Line = i
+			s := p.add(style, lane, step, steps[j+1], scene.ToneTruth, forms...)
+			if s.Line = i; style == StyleBarredStrand {
+				s.Says = sentence.Say("lock-delay")
+				s.Forms = s.Says.Forms
+			}
 			last = lane
 		}
 	}
@@ -80,14 +88,14 @@ func (p planner) jointNames(line, step int, own []i18n.Text) []i18n.Text {
 	return append([]i18n.Text{briefs, i18n.Sprintf("%d locks", "%d 把锁", together)}, own...)
 }
 
-// lineNames returns the forms of a line's name. Locks go by their brief names.
+// lineNames returns the forms of a line's name. Locks go by their brief names, and so do several rows.
 func (p planner) lineNames(line scene.Line) []i18n.Text {
 	switch {
 	case line.Name.IsZero():
 		return nil
 	case line.Brief.IsZero():
 		return []i18n.Text{line.Name}
-	case p.run.Subject == timeline.SubjectLock:
+	case p.run.Subject == timeline.SubjectLock, len(p.run.Lines) > 1:
 		return []i18n.Text{line.Brief}
 	}
 	return []i18n.Text{line.Name, line.Brief}

@@ -39,6 +39,8 @@ var (
 	StyleWrite = newStyle("write", RankDetail, KindBelief) // it holds the lock in write mode
 	StyleWrong = newStyle("wrong", RankState, KindMistake) // it believes that it holds the lock, and does not
 	StyleWorks = newStyle("works", RankState, KindOverdue) // it works after its lease has ended
+
+	StyleWrongCrowd = newStyle("wrongCrowd", RankHarm, "") // some clients of a crowd act without the lock
 )
 
 // A stretch of a lock's line in one lane.
@@ -116,34 +118,20 @@ var (
 	StyleGauge       = newStyle("gauge", RankContext, KindGauge)       // a lease on the only server
 	StyleServerGauge = newStyle("serverGauge", RankContext, KindGauge) // a lease on one of several
 	StyleExpiry      = newStyle("expiry", RankTurn, "")
-	StyleLapse       = newStyle("lapse", RankTurn, "")         // an expiry in a figure that lists no commands
 	StyleIdle        = newStyle("idle", RankTurn, "")          // how long the lock has been free
 	StyleCopy        = newStyle("copy", RankContext, "")       // the owners on one of several servers, or a count
 	StyleGaugedCopy  = newStyle("gaugedCopy", RankContext, "") // the same beside a gauge
-	StyleValue       = newStyle("value", RankContext, "")      // of a resource
-	StyleState       = newStyle("state", RankTurn, "")         // of a row
+	StyleState       = newStyle("state", RankTurn, "")         // of a resource or a row
 	StyleGone        = newStyle("gone", RankTurn, "")          // why the thing in a row has ceased to exist
-)
-
-// A crowd. Count says how many of its clients are meant.
-var (
-	StyleHeap       = newStyle("heap", RankContext, "") // they wait
-	StyleWoken      = newStyle("woken", RankState, "")
-	StyleHerd       = newStyle("herd", RankState, "")      // their wake-up breaks a rule
-	StyleWrongCrowd = newStyle("wrongCrowd", RankHarm, "") // they act without the lock
 )
 
 // Annotations that repeat other signs, where a painter has room for them.
 var (
-	StyleBadge     = newStyle("badge", RankState, "")     // the start of a wrong belief
-	StyleAlarm     = newStyle("alarm", RankState, "")     // a client is wrong or woken at present
-	StyleLease     = newStyle("lease", RankContext, "")   // a client's deadline or mode at present
-	StyleWaiting   = newStyle("waiting", RankContext, "") // the waiters of a crowd at present
-	StyleUnderWay  = newStyle("underWay", RankMinor, "")  // a request that a resource has yet to get
-	StyleWritten   = newStyle("written", RankDetail, "")  // a write, in the resource's lane
-	StyleAccess    = newStyle("access", RankMinor, "")    // another step of a resource or a sentinel
-	StyleGap       = newStyle("gap", RankName, "")        // says why the line of a lock is missing
-	StyleAction    = newStyle("action", RankName, "")     // a client's step of its script
+	StyleBadge     = newStyle("badge", RankState, "")   // the start of a wrong belief
+	StyleAlarm     = newStyle("alarm", RankState, "")   // a client is wrong at present
+	StyleLease     = newStyle("lease", RankContext, "") // a client's deadline at present
+	StyleMonitor   = newStyle("monitor", RankMinor, "") // a step of a sentinel
+	StyleGap       = newStyle("gap", RankName, "")      // says why the line of a lock is missing
 	StyleGaugeName = newStyle("gaugeName", RankContext, "")
 	StyleFree      = newStyle("free", RankName, "")      // the name of a lock before its first owner
 	StyleLock      = newStyle("lock", RankName, "")      // the name of the only lock

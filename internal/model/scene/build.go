@@ -57,9 +57,8 @@ func OfRecording(rec *catalog.Recording, tl *timeline.Timeline, keep ...int) (*R
 	} else {
 		r.Lines = lines.all
 	}
-	r.Lanes = lanesOf(x, rec.Plans, renewals, r.Paths)
+	r.Lanes = lanesOf(x, rec.Plans, renewals)
 	r.Incidents = slices.Concat(
-		transactionIncidents(x, likes),
 		waitIncidents(x, r.Waits),
 		requestIncidents(x, about, past, r.Rows),
 		renewalIncidents(x, renewals),
@@ -75,6 +74,7 @@ func OfRecording(rec *catalog.Recording, tl *timeline.Timeline, keep ...int) (*R
 		costIncidents(x, about, past),
 	)
 	r.Incidents = mergeIncidents(x, withStory(x, about, r))
+	labelRenewals(x, r.Incidents)
 	for i := range r.Lanes {
 		lane := &r.Lanes[i]
 		if knotted {
@@ -83,9 +83,9 @@ func OfRecording(rec *catalog.Recording, tl *timeline.Timeline, keep ...int) (*R
 			lane.Holds = holdsOf(x, lines, i)
 		}
 		lane.Transaction = likes.open[i]
-		lane.Tags = tagsOf(i, likes, r.Incidents)
+		lane.Tags = likes.tags[i]
 	}
-	r.addRowLanes(tokenRows(x), append(locks, gapRows(x)...))
+	r.addRowLanes(append(tokenRows(x), waitingRows(x)...), append(locks, gapRows(x)...))
 
 	r.addHeadlines(x, evidence{past, about, renewals, likes.uncommitted, r})
 	return r, nil

@@ -20,12 +20,10 @@ const (
 
 // Crowd counts the clients that share a lane. Those with a lane of their own are left out.
 type Crowd struct {
-	Size    int         `json:"size"`
-	Waiting Track[int]  `json:"waiting"`
-	Woken   Track[int]  `json:"woken"` // in the instant
-	Herd    Track[bool] `json:"herd"`  // the instant's wake-ups break a rule
-	Wrong   Track[int]  `json:"-"`     // act as holders, at odds with the store
-	Peak    int         `json:"peak"`  // the most that ever wait or are woken
+	Size  int
+	Woken Track[int]  // in the instant
+	Herd  Track[bool] // the instant's wake-ups break a rule
+	Wrong Track[int]  // act as holders, at odds with the store
 }
 
 // crowdOf returns nil if every client has a lane of its own.
@@ -36,15 +34,35 @@ func crowdOf(x *index) *Crowd {
 	c := &Crowd{Size: len(x.members)}
 	for step, now := range x.replay() {
 		contradicts := func(actor int) bool { return x.tl.State(now.world.Step, actor).Holder.Contradicts() }
-		waiting := slicex.Count(x.members, now.Waits)
 		woken := slicex.Count(x.members, now.woken)
-		c.Waiting.Set(step, waiting)
 		c.Woken.Set(step, woken)
 		c.Wrong.Set(step, slicex.Count(x.members, contradicts))
 		c.Herd.Set(step, woken > 0 && wakeTone(x.tl, now.world.At) == ToneWrong)
-		c.Peak = max(c.Peak, waiting, woken)
 	}
 	return c
+}
+
+// waitingRows returns a row that counts all waiting clients, from the first wait of one in the crowd.
+func waitingRows(x *index) []Row {
+	if x.crowd == None {
+		return nil
+	}
+	row := Row{Name: i18n.New("waiting", "等待数"), Kind: RowWaiting, Lane: x.crowd}
+	for step, now := range x.replay() {
+		waiting := 0
+		for actor := range now.world.Actors {
+			if now.Waits(actor) {
+				waiting++
+			}
+		}
+		if len(row.Value) > 0 || slices.ContainsFunc(x.members, now.Waits) {
+			row.set(step, Value{Text: number(waiting)})
+		}
+	}
+	if len(row.Value) == 0 {
+		return nil
+	}
+	return []Row{row}
 }
 
 // crowdName names a crowd by its first and last member, unless other clients lie between them.

@@ -5,6 +5,7 @@ import (
 	"sort"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -27,9 +28,9 @@ type Lease struct {
 	End     int     `json:"end"`     // the step that ends it, or the number of steps
 	Expires float64 `json:"expires"` // 0 means never: the gauge is full, flat and wrong
 	// Full is the ms that fill the gauge: its own length, so that a short lease drains visibly too.
-	Full   float64     `json:"full"`
-	Renews bool        `json:"renews,omitempty"`
-	Labels []i18n.Text `json:"labels,omitempty"` // longest first; only the first lease of its kind and length has any
+	Full   float64         `json:"full"`
+	Renews bool            `json:"renews,omitempty"`
+	Label  sentence.Phrase `json:"-"` // only the first lease of its kind has one
 }
 
 // At returns the lease after a step, or nil.
@@ -123,34 +124,30 @@ func gaugeOf(x *index, store string) (g Gauge, decides bool) {
 const briefShare = 100
 
 func labelLeases(x *index, g *Gauge) {
-	labelled := map[string]bool{}
+	labelled := map[i18n.Text]bool{}
 	for i := range g.Leases {
-		l := &g.Leases[i]
-		at := x.at(l.Step)
-		length := Rounded(l.Full)
-		kind, labels := length, []i18n.Text{clipf("lease: %s", "租约：%s", length), Plain(length)}
-		switch {
-		case l.Expires == 0 && x.laneOf(x.events[l.Step].Actor) != g.Lane:
-			kind, labels = "orphan", []i18n.Text{i18n.New("this key never drains", "这个键永不到期")}
-			if lockIsRow(x.tl) {
-				labels[0] = i18n.New("this row never drains", "这一行永不到期")
-			}
-		case l.Expires == 0 && g.expiryFollows(i) && x.at(l.End)-at < at/briefShare:
-			continue // its label would stand under the lease that follows at once
-		case l.Expires == 0:
-			kind, labels = "never", []i18n.Text{i18n.New("no expiry", "没有过期时间")}
-		case g.drops(i):
-			continue // less than its length is left
-		case l.Renews:
-			left := Rounded(max(g.Leases[i-1].Expires-at, 0))
-			kind, labels = "renews", []i18n.Text{
-				clipf("refilled from %s to %s", "从 %s 续回 %s", left, length), clipf("refilled to %s", "续回 %s", length),
-			}
-		}
-		if !labelled[kind] && (kind != length || i == 0 || !sharesLease(x, l.Step)) {
-			labelled[kind], l.Labels = true, labels
+		if l := leaseLabel(x, g, i); !labelled[l.Text()] {
+			labelled[l.Text()], g.Leases[i].Label = true, l
 		}
 	}
+}
+
+// leaseLabel returns the label of a gauge's ith lease, which may be none.
+func leaseLabel(x *index, g *Gauge, i int) sentence.Phrase {
+	l, at := &g.Leases[i], x.at(g.Leases[i].Step)
+	orphaned := l.Expires == 0 && x.laneOf(x.events[l.Step].Actor) != g.Lane
+	switch {
+	case orphaned && lockIsRow(x.tl):
+		return label("row-stays")
+	case orphaned:
+		return label("key-stays")
+	case l.Expires == 0 && g.expiryFollows(i) && x.at(l.End)-at < at/briefShare: // its expiry follows at once
+	case l.Expires == 0:
+		return label("no-expiry")
+	case i == 0 || g.Leases[i-1].Expires == 0: // later lengths would take the attention from the first
+		return label("lease", Rounded(l.Full))
+	}
+	return sentence.Phrase{}
 }
 
 // leaseIncidents names the command that makes a key without an expiry, and the one that adds it.
@@ -164,9 +161,9 @@ func leaseIncidents(x *index, gauges []Gauge) (list []Incident) {
 		e := x.events[l.Step]
 		renewal := l.Renews && e.Kind == trace.KindExec && e.Request().Purpose == trace.PurposeRenew
 		if renewal && slices.Contains(x.tl.Tally(e.Step).Owners, e.Peer) && !believes(x, e.Peer, e.Step) {
-			list = append(list, incident(IncidentRenewal, ToneTruth, renewsLabel).withArrow(x, l.Step))
+			list = append(list, renewalIncident.withArrow(x, l.Step))
 		}
-		in := incident(IncidentRequest, ToneQuiet, commandName(e)).atRequest(x, l.Step)
+		in := incident(IncidentRequest, ToneQuiet, label("command", commandName(e))).atRequest(x, l.Step)
 		if i > 0 && g.Leases[i-1].Expires == 0 && g.Leases[i-1].End == l.Step {
 			in.To = g.Lane
 		}
@@ -175,19 +172,6 @@ func leaseIncidents(x *index, gauges []Gauge) (list []Incident) {
 		}
 	}
 	return list
-}
-
-// sharesLease reports whether a step ties a key to a lease of etcd, which has been running for a while.
-func sharesLease(x *index, step int) bool {
-	e := x.events[step]
-	return slices.ContainsFunc(e.Changes, func(c trace.KeyChange) bool {
-		return c.Owner != "" && c.Expires-e.At < c.TTL
-	})
-}
-
-// drops reports whether the ith lease is what a jump of the server's clock has left of the one before.
-func (g *Gauge) drops(i int) bool {
-	return i > 0 && g.Leases[i].Full == g.Leases[i-1].Full && g.Leases[i].Expires < g.Leases[i-1].Expires
 }
 
 // expiryFollows reports whether a lease that expires begins where the ith lease ends.

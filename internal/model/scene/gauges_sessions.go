@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -120,36 +120,36 @@ func labelSessions(x *index, g *Gauge) {
 	owner := who(x.tl.Tally(x.events[l.Step].Step).Owners)
 	switch length := Rounded(l.Full); {
 	case l.Expires == 0:
-		l.Labels = []i18n.Text{clipf("%s's session stays open", "%s 的会话一直开着", owner), i18n.New("session open", "会话还在")}
+		l.Label = label("session-stays", owner)
 	case x.tl.Header.Family == trace.FamilySQL:
-		l.Labels = []i18n.Text{clipf("idle timeout: %s", "空闲超时：%s", length), clipf("idle: %s", "空闲：%s", length)}
+		l.Label = label("idle-timeout", length)
 	case x.clients.tenure == leaseNoun:
-		l.Labels = []i18n.Text{clipf("lease: %s", "租约：%s", length), Plain(length)}
+		l.Label = label("lease", length)
 	default:
-		l.Labels = []i18n.Text{clipf("%s's session", "%s 的会话", owner), sessionNoun}
+		l.Label = label("session", owner)
 	}
 }
 
-// silenceLabels say for how long the store had not heard of the session that expires at a step.
-func silenceLabels(x *index, gauges []Gauge, step int) []i18n.Text {
+// silenceLabel says for how long the store had not heard of the session that expires at a step.
+func silenceLabel(x *index, gauges []Gauge, step int) (none sentence.Phrase) {
 	e := x.events[step]
 	end := firstEnd(e)
 	if len(gauges) == 0 || !gauges[0].Session || end.Cause != trace.CauseExpired || x.clients.tenure != sessionNoun {
-		return nil
+		return none
 	}
 	l := gauges[0].At(step - 1)
 	if l == nil || !slices.Contains(x.tl.Tally(e.Step-1).Owners, end.Owner) {
-		return nil
+		return none
 	}
 	if x.tl.Header.Family != trace.FamilyConsul {
-		return []i18n.Text{clipf("expires: %s of silence", "到期：沉默 %s", Rounded(cmp.Or(millis(end.Silence), l.Full)))}
+		return label("silence", Rounded(cmp.Or(millis(end.Silence), l.Full)))
 	}
 	// Consul counts only renewals, so the client need not have been silent.
 	for _, earlier := range x.events[:step] {
 		if op := earlier.Request(); op.Detail == trace.DetailOpen && earlier.Actor == end.Owner &&
 			2*millis(op.TTL) == l.Full {
-			return []i18n.Text{clipf("expires: 2 × TTL %s", "到期：2 × TTL %s", Rounded(millis(op.TTL)))}
+			return label("twice-ttl", Rounded(millis(op.TTL)))
 		}
 	}
-	return nil
+	return none
 }

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -16,8 +16,8 @@ type Ghost struct {
 	To   []int `json:"to"`   // one lane for a request, and for a copy each replica that misses it
 	// Due is the time at which a copy would have arrived, which need not be that of any step. For
 	// a request it is the time of Step.
-	Due    float64     `json:"due"`
-	Labels []i18n.Text `json:"labels"` // longest first
+	Due   float64         `json:"due"`
+	Label sentence.Phrase `json:"-"`
 }
 
 func ghostsOf(x *index) (ghosts []Ghost) {
@@ -43,12 +43,16 @@ func ghostOf(x *index, step int) (g Ghost, ok bool) {
 	case g.To == nil || g.From == None || g.From == x.crowd:
 		return Ghost{}, false
 	case e.Missed[0].Command != nil:
-		g.Labels = unsentLabels(e.Missed[0].Op)
+		name := e.Missed[0].Command.Name
+		if op := e.Missed[0].Op; op != nil {
+			name = cmp.Or(op.Brief, op.Name)
+		}
+		g.Label = label("never-sent", name)
 	case len(e.Holdings) == 0:
 		return Ghost{}, false
 	default:
 		g.Step = lossOfCopy(x, step, g.Due)
-		g.Labels = []i18n.Text{i18n.New("never arrives", "永远到不了"), i18n.New("lost", "丢失")}
+		g.Label = label("never-arrives")
 	}
 	return g, true
 }
@@ -62,13 +66,4 @@ func lossOfCopy(x *index, left int, due float64) (step int) {
 		}
 	}
 	return left
-}
-
-// unsentLabels names a request that a crash has prevented; op may be nil.
-func unsentLabels(op *trace.Op) []i18n.Text {
-	unsent := i18n.New("never sent", "没能发出")
-	if op == nil {
-		return []i18n.Text{unsent}
-	}
-	return []i18n.Text{clipf("%s: %s", "%s：%s", cmp.Or(op.Brief, op.Name), unsent), unsent}
 }

@@ -1,6 +1,7 @@
 package scene_test
 
 import (
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -9,6 +10,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
@@ -57,10 +59,10 @@ func TestHeadline_deadlockRefusedAtOnce(t *testing.T) {
 		t.Fatal("no step has the circle")
 	}
 	want := []scene.Wait{
-		{Lane: 0, For: 1, Text: i18n.New("waits for cup", "等待 cup"), Circle: true},
-		{Lane: 1, For: 0, Text: i18n.New("waits for mug", "等待 mug"), Circle: true},
+		{Lane: 0, For: 1, Label: sentence.Say("waits-for", i18n.Same("cup")), Circle: true},
+		{Lane: 1, For: 0, Label: sentence.Say("waits-for", i18n.Same("mug")), Circle: true},
 	}
-	if got := run.Waits.At(step); !slices.Equal(got, want) {
+	if got := run.Waits.At(step); !reflect.DeepEqual(got, want) {
 		t.Errorf("waits %+v, want %+v", got, want)
 	}
 	if got := run.Waits.At(step + 1); len(got) > 0 {

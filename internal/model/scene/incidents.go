@@ -4,21 +4,21 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 )
 
 // Incident is something that leaves a sign or a label in a lane's history.
 type Incident struct {
-	Step   int          `json:"step"`
-	Lane   int          `json:"-"`
-	Kind   IncidentKind `json:"-"`
-	Tone   string       `json:"tone,omitempty"` // empty for plain
-	Labels []i18n.Text  `json:"-"`              // longest first; may be empty
-	To     int          `json:"-"`              // the lane that a request goes to, or None
+	Step  int             `json:"step"`
+	Lane  int             `json:"-"`
+	Kind  IncidentKind    `json:"-"`
+	Tone  string          `json:"tone,omitempty"` // empty for plain
+	Label sentence.Phrase `json:"-"`              // may be zero
+	To    int             `json:"-"`              // the lane that a request goes to, or None
 	// Steps are the steps that it stands for, ascending: of a request, those that send, execute and
 	// answer it. Nil means only Step.
-	Steps  []int     `json:"-"`
-	Result i18n.Text `json:"-"` // of a request; all its labels but the last include it
-	Told   bool      `json:"-"` // the story stops at one of its steps
+	Steps []int `json:"-"`
+	Told  bool  `json:"-"` // the story stops at one of its steps
 }
 
 // IncidentKind says what happened. The kinds are ordered by how much their labels matter.
@@ -33,8 +33,6 @@ const (
 	IncidentFault
 	IncidentRepair  // the end of a fault
 	IncidentBlocked // by a row's holder, to whom it points
-	IncidentEnd     // of a transaction
-	IncidentBegin
 	IncidentPromotion
 	IncidentExpiry
 	IncidentIdle    // a waiter gets a lock that has been free
@@ -52,8 +50,8 @@ const (
 )
 
 // incident returns an incident that points nowhere. [Incident.at] gives it its step and lane.
-func incident(kind IncidentKind, tone string, labels ...i18n.Text) Incident {
-	return Incident{Lane: None, Kind: kind, Tone: tone, Labels: labels, To: None}
+func incident(kind IncidentKind, tone string, label sentence.Phrase) Incident {
+	return Incident{Lane: None, Kind: kind, Tone: tone, Label: label, To: None}
 }
 
 func (in Incident) at(step, lane int) Incident {
@@ -78,7 +76,7 @@ func (in Incident) withArrow(x *index, step int) Incident {
 const fewLanes = 6
 
 // mergeIncidents orders incidents by their steps, stably. Of those that
-// recur, such as renewals, only the first keeps its labels. It drops incidents without a lane, and
+// recur, such as refusals, only the first keeps its label. It drops incidents without a lane, and
 // a wait that only repeats its lane's last incident.
 func mergeIncidents(x *index, all []Incident) (merged []Incident) {
 	type recurring struct {
@@ -89,23 +87,19 @@ func mergeIncidents(x *index, all []Incident) (merged []Incident) {
 	labelled := map[recurring]bool{}
 	last := map[int]Incident{} // by lane
 	for _, in := range all {
-		repeats := last[in.Lane].Kind == in.Kind && slices.Equal(last[in.Lane].Labels, in.Labels)
+		repeats := last[in.Lane].Kind == in.Kind && last[in.Lane].Label.Text() == in.Label.Text()
 		if in.Lane == None || in.Kind == IncidentBlocked && in.Tone == ToneQuiet && repeats {
 			continue
 		}
-		if in.Kind >= IncidentDenied && len(in.Labels) > 0 {
-			key := recurring{None, in.Labels[0]}
-			if len(x.lanes) <= fewLanes && in.Kind != IncidentRenewal && (in.Kind != IncidentRequest || in.To != None) {
+		if in.Kind >= IncidentDenied && !in.Label.IsZero() {
+			key := recurring{None, in.Label.Text()}
+			if len(x.lanes) <= fewLanes && (in.Kind != IncidentRequest || in.To != None) {
 				key.lane = in.Lane
 			}
 			if labelled[key] {
-				in.Labels, in.Result = nil, i18n.Text{}
+				in.Label = sentence.Phrase{}
 			}
 			labelled[key] = true
-		}
-		if before := last[in.Lane]; !in.Result.IsZero() && !before.Result.IsZero() && in.Kind == IncidentRequest &&
-			in.Labels[len(in.Labels)-1] == before.Labels[len(before.Labels)-1] { // the same request again
-			in.Labels, in.Result = []i18n.Text{clipf("→ %s", "→ %s", in.Result)}, i18n.Text{}
 		}
 		last[in.Lane] = in
 		merged = append(merged, in)

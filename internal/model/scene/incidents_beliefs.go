@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -27,10 +28,10 @@ func beliefIncidents(x *index, past *history, lanes []Lane) (list []Incident) {
 		case l.Status.At(step) == StatusWorks && before != StatusWorks:
 			in = overdue(&now.world.Actors[x.lanes[lane].actor], now.tenure)
 			if hasReleased(past, e) {
-				in.Labels = []i18n.Text{i18n.New("has released, works on", "已释放，仍在工作"), i18n.New("released", "已释放")}
+				in.Label = label("works-after")
 			}
 		case !mode.IsZero() && mode != l.Mode.At(step-1):
-			in = incident(IncidentGrant, ToneBelief, clipf("%s lock", "%s锁", mode), mode)
+			continue // its bar names the mode
 		case believed && e.Asks != nil && slices.Contains(now.world.Believers(*e.Asks), e.Actor):
 			list = append(list, reentry(x, step))
 			continue
@@ -42,7 +43,7 @@ func beliefIncidents(x *index, past *history, lanes []Lane) (list []Incident) {
 			}
 			continue
 		case !believed && e.Beliefs[0].Token > 0 && tokensMatter:
-			in = incident(IncidentGrant, ToneBelief, clipf("token %d", "令牌 %d", e.Beliefs[0].Token))
+			in = incident(IncidentGrant, ToneBelief, label("token", e.Beliefs[0].Token))
 		default:
 			continue
 		}
@@ -67,18 +68,20 @@ func overNoun(tenure i18n.Text) i18n.Text {
 }
 
 func overdue(a *trace.ActorView, tenure i18n.Text) Incident {
-	labels := []i18n.Text{clipf("%s over", "%s已结束", overNoun(tenure)), i18n.New("overdue", "已超期")}
-	if !awaitsReply(a) {
-		labels = slices.Insert(labels, 0, clipf("works on, %s", "%s，仍在工作", labels[0]))
+	switch {
+	case tenure == sessionNoun: // the store may keep the session for longer
+		return incident(IncidentOverdue, ToneQuiet, label("time-is-up"))
+	case awaitsReply(a):
+		return incident(IncidentOverdue, ToneQuiet, label("lease-over"))
 	}
-	return incident(IncidentOverdue, ToneQuiet, labels...)
+	return incident(IncidentOverdue, ToneQuiet, label("works-on"))
 }
 
 // reentry returns the incident of a holder that asks for its lock again at a step. It has an arrow
 // only if the attempt's first request reaches a store.
 func reentry(x *index, step int) Incident {
 	client := x.events[step].Actor
-	in := incident(IncidentRequest, ToneQuiet, reentryLabels(x.events[step].Act())...)
+	in := incident(IncidentRequest, ToneQuiet, reentryLabel(x.events[step].Act()))
 	for _, e := range x.events[step:] {
 		if e.Actor != client {
 			continue
@@ -87,30 +90,38 @@ func reentry(x *index, step int) Incident {
 			break
 		}
 		if exec := x.partOf(e.Msg, trace.KindExec); exec > step && e.Request().Purpose != trace.PurposeRenew {
+			if endsAttempt(x, exec) {
+				return wordedRequest(x, exec)
+			}
 			return in.withArrow(x, exec)
 		}
 	}
 	return in.at(step, x.laneOf(client))
 }
 
-// reentryLabels word the attempt of a client that holds a lock already.
-func reentryLabels(act trace.Action) []i18n.Text {
-	again := i18n.New("asks again", "再次加锁")
+// endsAttempt reports whether the store refuses the request of a step, and its client fails on hearing that.
+func endsAttempt(x *index, step int) bool {
+	e := x.events[step]
+	next := min(int(x.tl.Leg(e.Step).Arrives)+1, x.tl.Len())
+	return e.Effect == trace.EffectRefused && x.tl.Trace.Event(next).Outcome == "not-acquired"
+}
+
+// reentryLabel words the attempt of a client that holds a lock already.
+func reentryLabel(act trace.Action) sentence.Phrase {
 	switch {
 	case slices.Contains(act.Flags, "write"):
-		return []i18n.Text{i18n.New("asks to write", "要写锁"), i18n.New("to write", "要写")}
+		return label("asks-to-write")
 	case slices.Contains(act.Flags, "read"):
-		return []i18n.Text{i18n.New("asks to read", "要读锁"), i18n.New("to read", "要读")}
+		return label("asks-to-read")
 	case act.Options["on"] != "":
-		return []i18n.Text{clipf("asks for %s", "请求 %s", act.Options["on"]), again}
+		return label("asks-for", act.Options["on"])
 	}
-	return []i18n.Text{again}
+	return label("asks-again")
 }
 
 // mistakeIncidents returns the beginning of each wrong belief that lasts.
 func mistakeIncidents(lanes []Lane, lasts func(Track[Status], int) bool) (list []Incident) {
-	mistake := incident(IncidentMistake, ToneWrong,
-		i18n.New("thinks it has the lock", "以为自己持有锁"), i18n.New("thinks it has it", "以为持有"), i18n.New("unaware", "不知情"))
+	mistake := incident(IncidentMistake, ToneWrong, label("mistaken"))
 	for i, lane := range lanes {
 		for j, c := range lane.Status {
 			if c.Value == StatusWrong && lasts(lane.Status, j) {

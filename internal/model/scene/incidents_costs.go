@@ -3,7 +3,6 @@ package scene
 import (
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -27,8 +26,7 @@ func idleIncidents(x *index) []Incident {
 				freed = step
 			}
 		case freed > 0 && x.at(step) > x.at(freed):
-			length := Rounded(x.at(step) - x.at(freed))
-			idle := incident(IncidentIdle, ToneTruth, clipf("free for %s", "空闲 %s", length), Plain(length))
+			idle := incident(IncidentIdle, ToneTruth, label("free-for", Rounded(x.at(step)-x.at(freed))))
 			return []Incident{idle.at(step, x.home)}
 		}
 	}
@@ -44,12 +42,11 @@ func busiestRelease(x *index, past *history) (list []Incident) {
 			continue
 		}
 		heard := past.Trace.StepBefore(e.At + fastestMessage(x.tl))
-		label := clipf("release wakes %d of %d", "释放唤醒 %d/%d 个", past.Counts(heard).Woken-past.Counts(e.Step).Woken, waiters)
-		labels := []i18n.Text{label}
+		effect := label("wakes", int(past.Counts(heard).Woken-past.Counts(e.Step).Woken), waiters)
 		if now.blocked[now.world.Waiters()[waiters-1]] {
-			labels = slices.Insert(labels, 0, clipf("%d wait in the server: no wake-ups", "%d 个在服务器里等：无需唤醒", waiters))
+			effect = label("waits-in-server", waiters)
 		}
-		most, list = waiters, []Incident{incident(IncidentTurn, "", labels...).atRequest(x, step)}
+		most, list = waiters, []Incident{incident(IncidentTurn, "", effect).atRequest(x, step)}
 	}
 	return list
 }
@@ -65,8 +62,7 @@ func timerIncidents(x *index) (list []Incident) {
 			delete(missed, e.Actor)
 		case missed[e.Actor] && e.Kind == trace.KindSend && e.Request().Purpose == trace.PurposeTake:
 			delete(missed, e.Actor)
-			labels := []i18n.Text{i18n.New("own timer: tries again", "定时器到点：重试"), i18n.New("own timer", "定时器")}
-			list = append(list, incident(IncidentTurn, "", labels...).at(step, x.laneOf(e.Actor)))
+			list = append(list, incident(IncidentTurn, "", label("own-timer")).at(step, x.laneOf(e.Actor)))
 		}
 	}
 	return list

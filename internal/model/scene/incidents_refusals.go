@@ -3,13 +3,10 @@ package scene
 import (
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
-
-var refusedLabel = i18n.New("refused", "被拒")
 
 // refusalIncidents returns the refusals of a lock that a client hears of, and the actions that fail.
 // A refusal that ends its action is one incident. A client that joins a queue, or has waited inside
@@ -18,8 +15,8 @@ func refusalIncidents(x *index, past *history) (list []Incident) {
 	patience := 2 * delayFactor * fastestMessage(x.tl)
 	causes := map[int]*trace.Event{} // by the event that ends an action: the refusal that has led to it
 	for step, e := range x.events {
-		if labels, fails := failure(past, e); fails {
-			list = append(list, refusal(x, beforeClosing(x, step), causes[e.Step], labels))
+		if failed := failure(past, e, causes[e.Step]); !failed.IsZero() {
+			list = append(list, refusal(x, beforeClosing(x, step), causes[e.Step], failed))
 			continue
 		}
 		if in, ok := failedAction(x, step); ok {
@@ -30,7 +27,7 @@ func refusalIncidents(x *index, past *history) (list []Incident) {
 		}
 		switch next := sequel(x.tl, e, patience); {
 		case next == nil:
-			list = append(list, refusal(x, step, e, []i18n.Text{refusedLabel}))
+			list = append(list, refusal(x, step, e, label("refused")))
 		case next.Kind == trace.KindReturn:
 			causes[next.Step] = e
 		}
@@ -56,19 +53,17 @@ func beforeClosing(x *index, end int) int {
 
 // refusal returns the incident of a failure that a client learns of at a step; reply may be nil.
 // If the lock has changed hands since the store refused it, the incident stands at the store's step.
-func refusal(x *index, step int, reply *trace.Event, labels []i18n.Text) Incident {
-	in := incident(IncidentRefusal, ToneQuiet, labels...).at(step, x.laneOf(x.events[step].Actor))
-	if reply == nil || !slices.Contains(labels, refusedLabel) {
+func refusal(x *index, step int, reply *trace.Event, failed sentence.Phrase) Incident {
+	in := incident(IncidentRefusal, ToneQuiet, failed).at(step, x.laneOf(x.events[step].Actor))
+	if reply == nil || failed.ID != "refused" && failed.ID != "skips-job" {
 		return in
 	}
 	if lock := reply.Request().Lock; len(x.tl.Locks) > 1 && slices.Contains(x.tl.Locks, lock) {
-		in.Labels = slices.Insert(in.Labels, 0,
-			clipf("%s: %s", "%s：%s", withoutNamespace(lock, x.tl.Locks), refusedLabel))
+		in.Label = label("lock-refused", withoutNamespace(lock, x.tl.Locks))
 	}
 	if owners := x.tl.Tally(reply.Step).Owners; len(x.tl.Locks) == 1 && slices.Equal(owners, []string{reply.Actor}) &&
 		!believes(x, reply.Actor, reply.Step) {
-		in.Kind = IncidentFailure
-		in.Labels = slices.Insert(in.Labels, 0, i18n.New("refused by its own lock", "被自己的锁挡住"))
+		in.Kind, in.Label = IncidentFailure, label("refused-by-own")
 	}
 	in.Steps = x.exchangeUpTo(reply.Msg, step)
 	changesOwner := func(e *trace.Event) bool { return len(x.tl.OwnerChanges(e.Step)) > 0 }
@@ -130,52 +125,57 @@ func sequel(tl *timeline.Timeline, reply *trace.Event, patience int64) *trace.Ev
 	return nil
 }
 
-// failure reports whether e ends an action that has failed, and words that.
-func failure(past *history, e *trace.Event) (labels []i18n.Text, fails bool) {
+// failure returns the label of an action that fails with e, or else none. refusal is the reply that
+// has led to it, or nil.
+func failure(past *history, e, refusal *trace.Event) sentence.Phrase {
 	if e.Kind != trace.KindReturn {
-		return nil, false
+		return sentence.Phrase{}
 	}
 	switch e.Outcome {
 	case "not-acquired":
-		d := past.latest(e.Actor, e.Step, func(d *deed) bool { return d.to == e.Step })
-		switch {
-		case d == nil || d.Verb == "acquire" || d.answer == answerPaused:
-			return []i18n.Text{i18n.New("gives up", "放弃")}, true
-		case d.answer == answerMissing:
-			return []i18n.Text{i18n.New("no reply", "没有应答")}, true
-		case d.answered == 0 && past.Counts(past.Len()).Requests > 0, // no store has answered, and it is no local mutex
-			d.answer == answerError, sentence.Unanswered(past.Timeline, e):
-			return []i18n.Text{i18n.New("error", "出错")}, true
-		}
-		if next := min(e.Step+1, past.Len()); past.breaks("no-skipped-job") &&
-			past.Trace.Event(next).Fact.ID() == "skipped" {
-			return []i18n.Text{i18n.New("refused: skips the job", "被拒：跳过任务"), refusedLabel}, true
-		}
-		return []i18n.Text{refusedLabel}, true
+		return notAcquired(past, e, refusal)
 	case "deadlock":
-		return []i18n.Text{i18n.New("rolled back", "被回滚")}, true
+		return label("rolled-back")
 	case "timeout", "busy", "conflict", "sold-out", "already", "duplicate", "aborted":
-		return shortForms(e.Fact), true
+		return factLabel(e)
 	case "refused":
-		return []i18n.Text{i18n.New("told only \"no\": leaves", "只听到“不行”：离开"), i18n.New("\"no\": leaves", "“不行”：离开")}, true
-	case "unknown":
-		return []i18n.Text{i18n.New("not confirmed", "未确认")}, true
+		return label("sent-away")
 	}
-	return nil, false
+	return sentence.Phrase{}
 }
 
-// failedAction returns the incident of an unlock that fails at a step, unless its request shows that.
+// notAcquired says why an attempt ends with e, and without the lock.
+func notAcquired(past *history, e, refusal *trace.Event) sentence.Phrase {
+	d := past.latest(e.Actor, e.Step, func(d *deed) bool { return d.to == e.Step })
+	outright := refusal != nil && refusal.Step == e.Step-1
+	switch {
+	case d == nil, d.answer == answerPaused, d.Verb == "acquire" && !outright:
+		return label("gives-up")
+	case d.answer == answerMissing:
+		return label("no-reply")
+	case d.answered == 0 && past.Counts(past.Len()).Requests > 0, // no store has answered, and it is no local mutex
+		d.answer == answerError, sentence.Unanswered(past.Timeline, e):
+		return label("error")
+	case past.breaks("no-skipped-job") && past.Trace.Event(min(e.Step+1, past.Len())).Fact.ID() == "skipped":
+		return label("skips-job")
+	}
+	return label("refused")
+}
+
+// failedAction returns the incident of an action whose outcome is unknown at a step, or of an unlock
+// that fails there, unless its request shows that.
 func failedAction(x *index, step int) (in Incident, ok bool) {
 	e := x.events[step]
-	if e.Kind != trace.KindReturn || e.Outcome != "not-held" || e.Act().Verb != "release" {
+	if e.Kind != trace.KindReturn || e.Outcome != "unknown" && (e.Outcome != "not-held" || e.Act().Verb != "release") {
 		return in, false
 	}
-	label := i18n.New("unlock fails", "解锁失败")
 	switch exec, before := decidingRequest(x, step), x.tl.Trace.Event(e.Step-1); {
+	case e.Outcome == "unknown":
+		in = incident(IncidentFailure, ToneQuiet, label("not-confirmed"))
 	case exec == 0 && before.Kind == trace.KindCall && before.Actor == e.Actor:
-		in = incident(IncidentFailure, ToneQuiet, i18n.New("unlock: nothing sent", "解锁：没发请求"), label)
+		in = incident(IncidentFailure, ToneQuiet, label("unlock-unsent"))
 	case exec == 0 || len(x.tl.Stores) > 1 || !fails(x.events[exec]):
-		in = incident(IncidentFailure, ToneQuiet, label)
+		in = incident(IncidentFailure, ToneQuiet, label("unlock-fails"))
 	case sparesAnother(x.tl, x.events[exec]):
 		return in, false
 	default:

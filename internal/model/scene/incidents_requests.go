@@ -5,11 +5,10 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
-
-var withdrawsLabel = i18n.New("withdraws", "撤回")
 
 // requestIncidents returns the requests that break a rule or reach a resource, the releases, a
 // late release that leaves another client its lock, the requests of unknown purpose on behalf
@@ -22,11 +21,9 @@ func requestIncidents(x *index, about topic, past *history, rows []Row) (list []
 		in, ok := dataIncident(x, about, past, step)
 		if ok && x.tl.Role(e.Actor) == trace.RoleResource && needsGist(x, past, rows, e) &&
 			statementOf(about, e) == nil {
-			in.Labels = nil
-			if in = in.worded(x, step); givesUpAfter(past, e) {
+			if in.Label = requestLabel(x, step); givesUpAfter(past, e) {
 				asks, gets := gistOf(x, step)
-				in.Kind, in.Tone = IncidentDecisive, ToneGood
-				in.Labels = []i18n.Text{clipf("%s → %s: gives up", "%s → %s：放弃", asks, gets), clipf("sees %s: gives up", "看到 %s：放弃", gets)}
+				in.Kind, in.Tone, in.Label = IncidentDecisive, ToneGood, label("abandons", asks, gets)
 			}
 		}
 		if !ok {
@@ -65,36 +62,36 @@ func needsGist(x *index, past *history, rows []Row, e *trace.Event) bool {
 	op := e.Request()
 	_, isTable := past.rows[op.Target]
 	writesTable := isTable && op.Purpose == trace.PurposeWrite && op.Detail == ""
-	return hasData(rows, x.laneOf(e.Actor)) || writesTable && serviceLabels(past, e) == nil
+	return hasData(rows, x.laneOf(e.Actor)) || writesTable && serviceLabel(past, e).IsZero()
 }
 
 // dataIncident returns the incident of a write, or of a read of a resource.
 func dataIncident(x *index, about topic, past *history, step int) (in Incident, ok bool) {
 	e := x.events[step]
-	op, service := e.Request(), serviceLabels(past, e)
+	op, service := e.Request(), serviceLabel(past, e)
 	_, isTable := past.rows[op.Target]
 	switch {
-	case e.Write != nil && service == nil && x.tl.Role(e.Actor) == trace.RoleStore && statementOf(about, e) == nil:
-		if in = incident(IncidentWrite, ToneQuiet).worded(x, step); !e.Write.Accepted {
+	case e.Write != nil && service.IsZero() && x.tl.Role(e.Actor) == trace.RoleStore && statementOf(about, e) == nil:
+		if in = incident(IncidentWrite, ToneQuiet, requestLabel(x, step)); !e.Write.Accepted {
 			in.Kind, in.Tone = IncidentDecisive, ToneGood
 		}
 	case e.Write != nil && !e.Write.Accepted:
-		in = incident(IncidentDecisive, ToneGood, i18n.New("write rejected", "写入被拒绝"), i18n.New("rejected", "被拒绝"))
-	case service != nil:
-		in = incident(IncidentWrite, ToneQuiet, service...)
+		in = incident(IncidentDecisive, ToneGood, label("write-rejected"))
+	case !service.IsZero():
+		in = incident(IncidentWrite, ToneQuiet, service)
 	case e.Write != nil && e.Request().Detail == trace.DetailInsert && statementOf(about, e) != nil &&
 		len(e.Violations) == 0:
 		return in, false // its tag names it
 	case e.Write != nil:
-		in = incident(IncidentWrite, ToneQuiet, writeLabels(e)...)
+		in = incident(IncidentWrite, ToneQuiet, writeLabel(e))
 	case x.tl.Role(e.Actor) != trace.RoleResource || len(x.tl.Stores) > 1 || statementOf(about, e) != nil:
 		return in, false
 	case op.Purpose == trace.PurposeRead && isTable:
 		return in, false
 	case op.Purpose == trace.PurposeRead && op.Detail == "":
-		in = incident(IncidentRequest, ToneQuiet, clipf("reads %s", "读到 %s", e.Reply), i18n.New("reads", "读取"))
+		in = incident(IncidentRequest, ToneQuiet, label("reads", e.Reply))
 	default:
-		in = incident(IncidentRequest, ToneQuiet, commandName(e))
+		in = incident(IncidentRequest, ToneQuiet, label("command", commandName(e)))
 	}
 	return in.withArrow(x, step), true
 }
@@ -109,45 +106,45 @@ func lockIncident(x *index, about topic, step int) (in Incident, ok bool) {
 	acquiring := verb == "acquire" || verb == "try"
 	anotherOwns := !owns && len(now) > 0
 	released := owned && !owns && op.Purpose == trace.PurposeRelease
-	request := func(labels ...i18n.Text) Incident {
-		return incident(IncidentRequest, ToneQuiet, labels...).atRequest(x, step)
+	request := func(id string, args ...any) Incident {
+		return incident(IncidentRequest, ToneQuiet, label(id, args...)).atRequest(x, step)
 	}
 	switch {
 	case len(e.Violations) > 0:
-		in = incident(IncidentDecisive, ToneWrong, name)
 		family := x.tl.Header.Family
-		nameSuffices := family == "" || family == trace.FamilyRedis
-		if op.Purpose != "" && !nameSuffices && !tagged {
-			return incident(IncidentDecisive, ToneWrong).worded(x, step).withArrow(x, step), true
-		}
-		if len(before) == 1 && !owned && len(now) == 0 {
-			in.Labels = []i18n.Text{clipf("%s removes %s's lock", "%s 删掉了 %s 的锁", name, before[0]), name}
-		} else if tagged {
-			in.Labels = nil
+		nameSuffices := op.Purpose == "" || family == "" || family == trace.FamilyRedis
+		plainDelete := op.Terms.Deletes && op.Terms.Key == "" && op.Terms.If == ""
+		in = incident(IncidentDecisive, ToneWrong, requestLabel(x, step))
+		switch removes := len(before) == 1 && !owned && len(now) == 0; {
+		case removes && (nameSuffices || plainDelete || tagged):
+			in.Label = label("removes", name, before[0])
+		case tagged:
+			in.Label = sentence.Phrase{}
+		case nameSuffices:
+			in.Label = label("command", name)
 		}
 		return in.withArrow(x, step), true
 	case sparesAnother(x.tl, e):
 		if op.Purpose != "" {
-			return incident(IncidentDecisive, ToneGood).worded(x, step).withArrow(x, step), true
+			return incident(IncidentDecisive, ToneGood, requestLabel(x, step)).withArrow(x, step), true
 		}
-		spares := clipf("%s spares %s's lock", "%s 没动 %s 的锁", name, who(now))
-		return incident(IncidentDecisive, ToneGood, spares, name).withArrow(x, step), true
+		return incident(IncidentDecisive, ToneGood, label("spares", name, who(now))).withArrow(x, step), true
 	case tagged:
 	case op.Purpose == "" && owned && !owns:
-		return request(clipf("%s: lock removed", "%s：锁被删除", name), name), true
+		return request("lock-removed", name), true
 	case op.Purpose == "" && owns && !owned:
-		return request(clipf("%s: lock set", "%s：锁被写入", name), name), true
+		return request("lock-set", name), true
 	case op.Purpose == "" && owns && prolongs(e, x.tl.Header.Lock):
-		return request(clipf("%s: new expiry", "%s：重设过期时间", name), name).withArrow(x, step), true
+		return request("new-expiry", name).withArrow(x, step), true
 	case op.Purpose == "" && op.Lock != "" && anotherOwns && len(e.Changes) == 0:
-		return request(clipf("%s: no change", "%s：没有改动", name), name), true
+		return request("no-change", name), true
 	case released && acquiring && len(x.tl.Stores) == 1:
-		return incident(IncidentRequest, ToneQuiet, withdrawsLabel).withArrow(x, step), true
+		return request("withdraws").withArrow(x, step), true
 	case !owned || verb != "release":
 	case !owns:
-		return request(i18n.New("releases", "释放")), true
+		return request("releases"), true
 	case op.Purpose == trace.PurposeRelease && op.Object == trace.ObjectLock && keepsKey(e):
-		return request(i18n.New("releases one hold", "释放一层"), i18n.New("one hold less", "少一层")), true
+		return request("releases-one"), true
 	}
 	return in, false
 }
@@ -185,38 +182,36 @@ func findsLockLost(tl *timeline.Timeline, e *trace.Event) bool {
 // commandName returns the name of an event's command, script or notification.
 func commandName(e *trace.Event) i18n.Text { return Plain(cmp.Or(e.Request().Name, e.Sent().Name)) }
 
-// writeLabels word an accepted write.
-func writeLabels(e *trace.Event) []i18n.Text {
+// writeLabel words an accepted write.
+func writeLabel(e *trace.Event) sentence.Phrase {
 	switch op := e.Request(); {
+	case op.Detail == trace.DetailSet && op.Token > 0:
+		return label("writes-token", e.Write.Value, op.Token)
 	case op.Detail == trace.DetailSet:
-		labels := []i18n.Text{clipf("writes %s", "写入 %s", e.Write.Value), i18n.New("writes", "写入")}
-		if op.Token > 0 {
-			return slices.Insert(labels, 0, clipf("%s, token %d", "%s，令牌 %d", labels[0], op.Token))
-		}
-		return labels
+		return label("writes", e.Write.Value)
 	case op.Detail == trace.DetailAdd && op.Amount < 0:
-		return []i18n.Text{clipf("takes %d", "扣减 %d", -op.Amount)}
+		return label("takes", -op.Amount)
 	}
-	return []i18n.Text{commandName(e)}
+	return label("command", commandName(e))
 }
 
-// serviceLabels names the request that e executes, if a headline counts it: the query of a
+// serviceLabel names the request that e executes, if a headline counts it: the query of a
 // fetch, or a step of a booking.
-func serviceLabels(past *history, e *trace.Event) []i18n.Text {
+func serviceLabel(past *history, e *trace.Event) sentence.Phrase {
 	d := past.latest(e.Peer, e.Step, func(d *deed) bool { return d.Verb != "work" })
 	switch {
 	case d == nil:
 	case d.Verb == "fetch" && len(d.Args) > 1 && d.Args[1] == e.Actor:
-		return []i18n.Text{i18n.New("query", "查库")}
+		return label("query")
 	case d.Verb != "book" || e.Write == nil:
 	case e.Request().Detail == trace.DetailAdd && past.wasRejected(d, e.Step):
-		return []i18n.Text{i18n.New("refund", "退款")}
+		return label("refund")
 	case e.Request().Detail == trace.DetailAdd:
-		return []i18n.Text{i18n.New("pays", "付款")}
+		return label("pays")
 	case len(e.Changes) > 0 && e.Changes[0].Fact.ID() == "seat-held":
-		return []i18n.Text{i18n.New("holds", "占座")}
+		return label("holds-seat")
 	default:
-		return []i18n.Text{i18n.New("buys", "出票")}
+		return label("buys")
 	}
-	return nil
+	return sentence.Phrase{}
 }

@@ -3,7 +3,6 @@ package scene
 import (
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -59,30 +58,26 @@ func isNoise(x *index, about topic, r *Run, in Incident) bool {
 	case e.Outcome == "sold-out", e.Outcome == "already": // the read before it says so
 		return r.Subject == timeline.SubjectLock
 	}
-	return e.Kind != trace.KindReturn && r.waitsAsHolder(in.Lane, in.Step)
+	watchesNext := func(w Watch) bool {
+		return w.Lane == in.Lane && w.Step > in.Step && x.events[w.Step].At-e.At <= briefWait
+	}
+	return e.Kind != trace.KindReturn && (r.waitsAsHolder(in.Lane, in.Step) || slices.ContainsFunc(r.Watches, watchesNext))
 }
 
 // withoutEchoes drops the ring of a failed action if its request, a moment earlier, shows the failure.
 func withoutEchoes(x *index, all []Incident) []Incident {
 	denied := map[int]bool{} // by step
 	for _, in := range all {
-		if in.Kind == IncidentRefusal && in.Steps == nil && x.events[in.Step].Kind == trace.KindReturn {
-			exec := decidingRequest(x, in.Step)
-			withdrawal := func(o Incident) bool { return o.Step == exec && slices.Contains(o.Labels, withdrawsLabel) }
-			if i := slices.IndexFunc(all, withdrawal); i >= 0 && len(in.Labels) > 0 { // the failure has come first
-				all[i].Labels = []i18n.Text{clipf("%s: %s", "%s：%s", in.Labels[0], withdrawsLabel), withdrawsLabel}
-				denied[exec] = true
-			}
-		}
 		averted := in.Kind == IncidentDecisive && in.Tone == ToneGood
-		refused := !in.Result.IsZero() && x.events[in.Step].Effect == trace.EffectRefused
+		refused := in.Label.ID == "result" && x.events[in.Step].Effect == trace.EffectRefused
 		if in.Kind == IncidentDenied || averted || refused {
 			denied[in.Step] = true
 		}
 	}
 	return slices.DeleteFunc(all, func(in Incident) bool {
-		e := x.events[in.Step]
-		harmlessReturn := e.Kind == trace.KindReturn && len(e.Violations) == 0
-		return in.Kind == IncidentRefusal && harmlessReturn && in.Steps == nil && denied[decidingRequest(x, in.Step)]
+		if e := x.events[in.Step]; e.Kind == trace.KindReturn && len(e.Violations) == 0 && in.Steps == nil {
+			return in.Kind == IncidentRefusal && denied[decidingRequest(x, in.Step)]
+		}
+		return in.Kind == IncidentRefusal && slices.ContainsFunc(in.Steps, func(step int) bool { return denied[step] })
 	})
 }

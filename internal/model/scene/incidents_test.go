@@ -25,7 +25,7 @@ func (d describer) incidents(lane string, kinds ...scene.IncidentKind) string {
 		if in.To != scene.None {
 			text += "→" + d.lane(in.To)
 		}
-		all = append(all, text+longest(in.Labels))
+		all = append(all, text+longest(in.Label.Forms))
 	}
 	return strings.Join(all, "; ")
 }
@@ -54,9 +54,8 @@ func TestIncidents(t *testing.T) {
 		kind              scene.IncidentKind
 		want              string
 	}{
-		{"consul/02", "crash", "B", scene.IncidentRefusal, "6004 refused; 35004; 38006; 41008; 44010; 47012"},
-		{"consul/04", "delay-15s", "B", scene.IncidentRefusal, "2004 refused; 28004; 31006; 34008; 37010; 40012"},
-		{"etcd/02", "ignored", "B", scene.IncidentRefusal, "5004 refused"},
+		{"consul/02", "crash", "B", scene.IncidentRefusal, "35004 refused; 38006; 41008; 44010; 47012"},
+		{"consul/04", "delay-15s", "B", scene.IncidentRefusal, "28004 refused; 31006; 34008; 37010; 40012"},
 		{"choose/01", "redis", "B", scene.IncidentRefusal, ""},       // it joins the queue
 		{"database/04", "host-lost", "B", scene.IncidentRefusal, ""}, // it waits in the database
 		{"redis/26", "retry", "A", scene.IncidentRefusal, "1000 no reply"},

@@ -3,7 +3,7 @@ package scene
 import (
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -15,40 +15,39 @@ func turnIncidents(x *index, lanes []Lane) (list []Incident) {
 		if !own {
 			continue
 		}
-		labels := turnLabels(x, e)
+		turn := turnLabel(x, e)
 		if stopsInTime(x, &lanes[lane], step) {
-			labels = []i18n.Text{i18n.New("own deadline: stops", "自己的期限到了：停手"), i18n.New("own deadline", "自己的期限")}
+			turn = label("own-deadline")
 		}
-		if labels != nil {
-			list = append(list, incident(IncidentTurn, "", labels...).at(step, lane))
+		if !turn.IsZero() {
+			list = append(list, incident(IncidentTurn, "", turn).at(step, lane))
 		}
 	}
 	return list
 }
 
-func turnLabels(x *index, e *trace.Event) []i18n.Text {
-	if e.Kind == trace.KindReturn && e.Outcome == "failed" && e.Act().Verb != "do" { // its work has said so
-		return []i18n.Text{i18n.New("work fails", "工作失败")}
-	}
-	switch e.Fact.ID() {
-	case "save", "save-index":
-		return []i18n.Text{i18n.New("snapshot", "快照")}
-	case "closes-session":
-		if verb := x.tl.Action(e.Step, e.Actor).Verb; verb == "acquire" || verb == "try" || verb == "release" {
-			return nil // routine for a lock with a session per call
+func turnLabel(x *index, e *trace.Event) sentence.Phrase {
+	switch id := e.Fact.ID(); {
+	case e.Kind == trace.KindReturn && e.Outcome == "failed" && e.Act().Verb != "do": // its work has said so
+		return label("work-fails")
+	case id == "save", id == "save-index":
+		return label("snapshot")
+	case id == "reconnected":
+		return label("reconnects")
+	case id == "closes-session":
+		// It is routine within the calls of a lock that has a session for each.
+		if verb := x.tl.Action(e.Step, e.Actor).Verb; verb != "acquire" && verb != "try" && verb != "release" {
+			return label("closes")
 		}
-		return []i18n.Text{i18n.New("closes its session", "关闭会话"), i18n.New("closes", "关闭")}
-	case "reconnected":
-		return []i18n.Text{i18n.New("back, same session", "重连，会话不变"), i18n.New("back", "重连")}
 	}
-	return nil
+	return sentence.Phrase{}
 }
 
-// stopsInTime reports whether a holder stops at its own deadline, while the store still lists it as the owner.
+// stopsInTime reports whether a busy holder stops at its own deadline, while the store still lists it as the owner.
 func stopsInTime(x *index, lane *Lane, step int) bool {
 	e, until := x.events[step], lane.Until.At(step-1)
 	if lane.Status.At(step-1) != StatusHolds || lane.Status.At(step) == StatusHolds || until == 0 ||
-		until > x.at(step) {
+		until > x.at(step) || lane.Verb.At(step-1).IsZero() {
 		return false
 	}
 	settled := x.stepOf(x.tl.Trace.StepBefore(e.At))
@@ -66,7 +65,7 @@ func sleepingOwner(x *index, lanes []Lane, step int) []Incident {
 	if !own || lanes[lane].Status.At(step) != StatusWaits {
 		return nil
 	}
-	return []Incident{incident(IncidentTurn, ToneWrong, i18n.New("still waits", "仍在等待")).at(step, lane)}
+	return []Incident{incident(IncidentTurn, ToneWrong, label("still-waits")).at(step, lane)}
 }
 
 // errandIncidents says for how long the first client works while it has its row, if others wait for a pool.
@@ -80,6 +79,6 @@ func errandIncidents(x *index, r *Run) []Incident {
 	if work == "" {
 		return nil
 	}
-	labels := []i18n.Text{clipf("%s under the lock", "持锁%s", script("work "+work)), script("work " + work)}
-	return []Incident{incident(IncidentRequest, ToneQuiet, labels...).at(first.Step, first.Value)}
+	works := incident(IncidentRequest, ToneQuiet, label("works-holding", script("work "+work)))
+	return []Incident{works.at(first.Step, first.Value)}
 }

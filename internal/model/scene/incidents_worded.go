@@ -1,7 +1,7 @@
 package scene
 
 import (
-	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -13,24 +13,25 @@ func wordedRequest(x *index, step int) Incident {
 	if fails(e) && !(looks && e.Effect == trace.EffectNothing) {
 		kind = IncidentDenied
 	}
-	return incident(kind, ToneQuiet).worded(x, step).withArrow(x, step)
+	return incident(kind, ToneQuiet, requestLabel(x, step)).withArrow(x, step)
 }
 
-// worded adds the labels that say what the request at a step asked, and what it got.
-func (in Incident) worded(x *index, step int) Incident {
+// requestLabel says what the request at a step asked, and what it got.
+func requestLabel(x *index, step int) sentence.Phrase {
 	e := x.events[step]
 	asks, gets := gistOf(x, step)
-	if e.Request().Detail == trace.DetailLocking && !fails(e) {
-		gets = i18n.Text{} // the line is its result
+	switch op := e.Request(); {
+	case gets.IsZero():
+	case fails(e):
+		return label("result", asks, gets)
+	case op.Detail == trace.DetailLocking: // the line is its result
+	case op.Purpose == trace.PurposeRead && op.Object == trace.ObjectData:
+		return label("read-result", asks, gets)
+	case op.Purpose != trace.PurposeWrite && len(e.Violations) == 0:
+		return label("result", asks, gets)
 	}
-	if op := e.Request(); op.Purpose == trace.PurposeRead && op.Object == trace.ObjectData && !gets.IsZero() &&
-		!fails(e) {
-		in.Labels = append(in.Labels, clipf("%s → %s", "%s → %s", asks, gets), clipf("reads %s", "读到 %s", gets), asks)
-		return in
+	if period := renewalPeriod(x, e); period != "" {
+		return label("repeats", asks, period)
 	}
-	if !gets.IsZero() && (fails(e) || e.Request().Purpose != trace.PurposeWrite && len(e.Violations) == 0) {
-		in.Labels, in.Result = append(in.Labels, clipf("%s → %s", "%s → %s", asks, gets)), gets
-	}
-	in.Labels = append(in.Labels, asks)
-	return in
+	return label("request", asks)
 }

@@ -9,7 +9,7 @@ import (
 )
 
 // lanesOf returns the lanes without their holds, tags and transactions.
-func lanesOf(x *index, plans map[string]string, renewals renewals, paths []Path) []Lane {
+func lanesOf(x *index, plans map[string]string, renewals renewals) []Lane {
 	lanes := make([]Lane, len(x.lanes))
 	for i, head := range x.lanes {
 		lanes[i] = Lane{
@@ -31,11 +31,6 @@ func lanesOf(x *index, plans map[string]string, renewals renewals, paths []Path)
 			}
 		}
 	}
-	for _, p := range paths {
-		if e := x.events[p.Step]; !p.Lost && x.tl.Action(e.Step, e.Actor).Verb == "write" {
-			lanes[p.From].dropDoing(p.Step) // the path shows when it wrote
-		}
-	}
 	return lanes
 }
 
@@ -49,13 +44,6 @@ func (l *Lane) follow(step int, now *Present, actor int, renewals renewals) {
 	l.Woken.Set(step, now.woken(actor))
 	l.Mode.Set(step, now.mode(actor))
 	l.Shared.Set(step, now.reads(actor))
-}
-
-// dropDoing removes the text of the action that is under way at a step.
-func (l *Lane) dropDoing(step int) {
-	if i := slicex.LastIndex(l.Doing, func(c timeline.Change[i18n.Text]) bool { return c.Step <= step }); i >= 0 {
-		l.Doing[i].Value = i18n.Text{}
-	}
 }
 
 // halted returns the state of a paused or crashed process, and "" for any other.

@@ -15,13 +15,14 @@ const maxRows = 5
 const (
 	RowLock    RowKind = "lock"    // the owners of a lock that has no line
 	RowGap     RowKind = "gap"     // the clients that have locked a gap in a table
+	RowWaiting RowKind = "waiting" // the number of clients that wait, in a run with a crowd
 	RowToken   RowKind = "token"   // the highest token that a fenced resource has seen
 	RowSession RowKind = "session" // it has no value, but the gauge of an ensemble
 )
 
 // Essential reports whether a picture needs a kind of row at any size.
 func (k RowKind) Essential() bool {
-	return k == RowLock || k == RowGap || k == RowToken || k == RowSession
+	return k == RowLock || k == RowGap || k == RowWaiting || k == RowToken || k == RowSession
 }
 
 // RowOf returns the row that a lane shows, or nil for any other lane.
@@ -33,8 +34,7 @@ func (r *Run) RowOf(lane int) *Row {
 }
 
 // addRowLanes completes the rows, and gives each a lane below all others.
-func (r *Run) addRowLanes(tokens, locks []Row) {
-	rows := tokens
+func (r *Run) addRowLanes(rows, locks []Row) {
 	if len(r.Gauges) == 1 && r.Gauges[0].Lane == None {
 		r.Gauges[0].Lane = len(r.Lanes) + len(rows)
 		rows = append(rows, Row{Name: sessionNoun, Kind: RowSession, Lane: r.Home})

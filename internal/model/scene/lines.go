@@ -67,6 +67,9 @@ func linesOf(x *index, delays lockDelays, isRow bool) (l lines) {
 				}
 				line := &l.all[b.lines[i]]
 				line.Lane.Set(step, lane)
+				if x.inCrowd(owner) {
+					line.Member.Set(step, owner)
+				}
 				line.Barred.Set(step, lane == x.home && delays.bars(c.lock, now.world))
 			}
 		}

@@ -4,20 +4,20 @@ import (
 	"math"
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // Path is a message that the network holds up or loses, or a primary's copy that fails.
 type Path struct {
-	Step    int         `json:"step"`    // of its departure
-	Arrives int         `json:"arrives"` // the step at which it arrives or is lost; it may equal Step
-	From    int         `json:"from"`    // a lane
-	To      int         `json:"to"`
-	Lost    bool        `json:"lost,omitempty"`
-	Copy    bool        `json:"copy,omitempty"`   // it is lost, and a [Ghost] goes on from there
-	Labels  []i18n.Text `json:"labels,omitempty"` // longest first; of a lane's lost messages only the first has any
+	Step    int             `json:"step"`    // of its departure
+	Arrives int             `json:"arrives"` // the step at which it arrives or is lost; it may equal Step
+	From    int             `json:"from"`    // a lane
+	To      int             `json:"to"`
+	Lost    bool            `json:"lost,omitempty"`
+	Copy    bool            `json:"copy,omitempty"` // it is lost, and a [Ghost] goes on from there
+	Label   sentence.Phrase `json:"-"`              // of a lane's lost messages only the first has one
 }
 
 // delayFactor is how many times longer than the fastest message a slow one takes at least.
@@ -55,13 +55,10 @@ func messagePaths(x *index, flights []int) (paths []Path) {
 		switch p.Lost = arrival.Kind == trace.KindLost; {
 		case p.Lost && !lostBefore[p.From]:
 			lostBefore[p.From] = true
-			p.Labels = pathLabels(e, nil, i18n.New("lost", "丢失"))
+			p.Label = lossLabel(e)
 		case p.Lost:
 		case took > delayFactor*latency && !waitsAtReceiver(x.tl, e, arrival):
-			p.Labels = pathLabels(e, arrival.Write, clipf("%s late", "晚到 %s", Rounded(millis(took-latency))))
-			if arrival.Kind == trace.KindExec && e.Request().Purpose == trace.PurposeWait { // its own sign names it
-				p.Labels = p.Labels[len(p.Labels)-1:]
-			}
+			p.Label = delayLabel(e, arrival.Write, Rounded(millis(took-latency)))
 		default:
 			continue
 		}
@@ -76,7 +73,7 @@ func copyPaths(x *index) (paths []Path) {
 		if g, ok := ghostOf(x, step); ok && e.Missed[0].Command == nil {
 			paths = append(paths, Path{
 				Step: step, Arrives: g.Step, From: g.From, To: g.To[0],
-				Lost: true, Copy: true, Labels: copyLabels(e.Holdings[0]),
+				Lost: true, Copy: true, Label: copyLabel(e.Holdings[0]),
 			})
 		}
 	}
@@ -93,30 +90,30 @@ func waitsAtReceiver(tl *timeline.Timeline, e, arrival *trace.Event) bool {
 	return halted(tl.State(tl.Trace.StepBefore(arrival.At-1), receiver).Process) != ""
 }
 
-// pathLabels names the message that leaves with e, and its fate. w is the write that it carries, or nil.
-func pathLabels(e *trace.Event, w *trace.Write, fate i18n.Text) []i18n.Text {
-	var names []i18n.Text
-	switch {
-	case e.Kind == trace.KindExec:
-		names = []i18n.Text{clipf("reply to %s", "%s 的应答", commandName(e)), i18n.New("reply", "应答")}
-	case w != nil && e.Request().Token > 0:
-		names = []i18n.Text{clipf("%s's write, token %d", "%s 的写入，令牌 %d", e.Actor, w.Token), clipf("token %d", "令牌 %d", w.Token)}
-	case w != nil:
-		names = []i18n.Text{clipf("%s's write", "%s 的写入", e.Actor), i18n.New("write", "写入")}
-	case e.Sent().Name != "":
-		names = []i18n.Text{commandName(e)}
+// lossLabel names the lost message that leaves with e.
+func lossLabel(e *trace.Event) sentence.Phrase {
+	if e.Kind == trace.KindExec {
+		return label("reply-lost", commandName(e))
 	}
-	var labels []i18n.Text
-	for _, name := range names {
-		labels = append(labels, clipf("%s: %s", "%s：%s", name, fate))
-	}
-	return append(labels, fate)
+	return label("lost", commandName(e))
 }
 
-func copyLabels(h trace.Holding) []i18n.Text {
-	short := i18n.New("copy", "复制")
-	if len(h.Owners) == 0 {
-		return []i18n.Text{i18n.New("copy of the release", "复制这次释放"), short}
+// delayLabel names the slow message that leaves with e. w is the write that it carries, or nil.
+func delayLabel(e *trace.Event, w *trace.Write, delay string) sentence.Phrase {
+	switch {
+	case e.Kind == trace.KindExec:
+		return label("reply-late", commandName(e), delay)
+	case w != nil && e.Request().Token > 0:
+		return label("token-late", e.Actor, delay, w.Token)
+	case w != nil:
+		return label("write-late", e.Actor, delay)
 	}
-	return []i18n.Text{clipf("copy of %s's key", "复制 %s 的键", who(h.Owners)), clipf("copy of %s", "复制 %s", who(h.Owners)), short}
+	return label("late", commandName(e), delay)
+}
+
+func copyLabel(h trace.Holding) sentence.Phrase {
+	if len(h.Owners) == 0 {
+		return label("copy-of-release")
+	}
+	return label("copy-of-key", who(h.Owners))
 }

@@ -2,9 +2,10 @@ package scene
 
 import (
 	"cmp"
+	"math"
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -122,16 +123,58 @@ func (all renewals) executes(client string, event int) bool {
 	return event > 0 && all[client].At(event).executed == event
 }
 
-var renewsLabel = i18n.New("renews", "续期")
+// labelRenewals labels the first renewal of each client. The others speak for themselves.
+func labelRenewals(x *index, incidents []Incident) {
+	labelled := map[int]bool{} // by lane
+	for i, in := range incidents {
+		if in.Kind != IncidentRenewal || labelled[in.Lane] {
+			continue
+		}
+		labelled[in.Lane], incidents[i].Label = true, label("renews")
+		if period := renewalPeriod(x, x.events[in.Step]); period != "" {
+			incidents[i].Label = label("renews-every", period)
+		}
+	}
+}
+
+// renewalPeriod words the time between the repetitions of the renewal that e executes or answers. It
+// returns "" unless there are several, evenly spaced.
+func renewalPeriod(x *index, e *trace.Event) string {
+	const least, tolerance = 3, 0.05 // renewals; of the period
+	if e.Request().Purpose != trace.PurposeRenew {
+		return ""
+	}
+	var times []float64
+	for _, o := range x.events {
+		samePair := o.Actor == e.Actor && o.Peer == e.Peer || o.Actor == e.Peer && o.Peer == e.Actor
+		if op := o.Request(); o.Kind == trace.KindExec && samePair && op.Purpose == trace.PurposeRenew &&
+			op.Lock == e.Request().Lock && op.Target == e.Request().Target {
+			times = append(times, millis(o.At))
+		}
+	}
+	if len(times) < least {
+		return ""
+	}
+	period := (times[len(times)-1] - times[0]) / float64(len(times)-1)
+	for i, at := range times[1:] {
+		if math.Abs(at-times[i]-period) >= tolerance*period {
+			return ""
+		}
+	}
+	return Rounded(period)
+}
 
 func renewalIncidents(x *index, all renewals) (list []Incident) {
 	for step, e := range x.events {
 		if _, own := x.ownLane(e.Peer); own && all.executes(e.Peer, e.Step) {
-			list = append(list, incident(IncidentRenewal, ToneTruth, renewsLabel).withArrow(x, step))
+			list = append(list, renewalIncident.withArrow(x, step))
 		}
 	}
 	return list
 }
+
+// renewalIncident gets its label from [labelRenewals].
+var renewalIncident = incident(IncidentRenewal, ToneTruth, sentence.Phrase{})
 
 // heardRenewal returns the incident of a client whose deadline moves at a step, as after a late reply
 // or the replies of a majority. It reports false unless the reply to a renewal moves it.
@@ -140,7 +183,7 @@ func heardRenewal(x *index, step int) (in Incident, ok bool) {
 	if reply == nil || !renews(x.tl, reply) {
 		return in, false
 	}
-	in = incident(IncidentRenewal, ToneTruth, renewsLabel).at(x.stepOf(reply.Step), x.laneOf(reply.Actor))
+	in = renewalIncident.at(x.stepOf(reply.Step), x.laneOf(reply.Actor))
 	in.Steps = x.exchangeUpTo(reply.Msg, step)
 	return in, true
 }

@@ -14,6 +14,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -107,6 +108,8 @@ type Line struct {
 	Brief i18n.Text  `json:"-"`             // a shorter name, if there is one
 	Own   bool       `json:"own,omitempty"` // a mutex inside one client, which never leaves its lane
 	Lane  Track[int] `json:"lane"`          // begins at step 0; None while no server can answer
+	// Member is its owner while it lies in the lane of a crowd.
+	Member Track[string] `json:"-"`
 	// Barred is true while nobody holds the lock and nobody can, as during Consul's lock-delay.
 	Barred Track[bool] `json:"barred,omitempty"`
 }
@@ -131,13 +134,13 @@ type Step struct {
 	Member i18n.Text  `json:"member"` // the actor or peer, if it shares its lane
 	Text   i18n.Text  `json:"text"`
 	Reply  i18n.Text  `json:"reply"`
-	Gist   i18n.Text  `json:"gist"`  // Text and Reply in plain words, for a caption; usually empty
-	Short  i18n.Text  `json:"short"` // an executed command's name, or a fault or a write in brief
+	Gist   i18n.Text  `json:"gist"` // Text and Reply in plain words, for a caption; usually empty
 	// Flight counts the steps until the message to Peer arrives or is lost; 0: none leaves; -1: never.
-	Flight   int       `json:"flight"`
-	Headline int       `json:"headline"` // an index into Run.Headlines
-	Sentence i18n.Text `json:"sentence"` // what happens and what follows from it, for a step without narration
-	Request  *Request  `json:"-"`        // nil if the step belongs to none
+	Flight   int             `json:"flight"`
+	Headline int             `json:"headline"` // an index into Run.Headlines
+	Sentence i18n.Text       `json:"sentence"` // what happens and what follows from it, for a step without narration
+	Label    sentence.Phrase `json:"-"`        // of a fault, or a step of a sentinel
+	Request  *Request        `json:"-"`        // nil if the step belongs to none
 }
 
 // Stop is a step at which a reader stops; see [timeline.Timeline.Stops].
@@ -156,10 +159,15 @@ type Violation struct {
 
 // Wait is a client that is blocked inside a database, or waits while it holds a lock.
 type Wait struct {
-	Lane   int       `json:"lane"`
-	For    int       `json:"for"` // the blocker's lane, or None
-	Text   i18n.Text `json:"text"`
-	Circle bool      `json:"circle,omitempty"` // part of a deadlock
+	Lane   int             `json:"lane"`
+	For    int             `json:"for"` // the blocker's lane, or None
+	Label  sentence.Phrase `json:"-"`
+	Circle bool            `json:"circle,omitempty"` // part of a deadlock
+}
+
+// Equal reports whether two waits are the same.
+func (w Wait) Equal(o Wait) bool {
+	return w.Lane == o.Lane && w.For == o.For && w.Circle == o.Circle && w.Label.Text() == o.Label.Text()
 }
 
 // Stored lists the most relevant keys of the trusted server and of the resources.

@@ -13,7 +13,6 @@ import (
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
-	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // at returns a lesson's scene and its last step up to a time in milliseconds.
@@ -105,12 +104,12 @@ client B: at 1s acquire; work 2s; write report=2; release`))
 		}
 	}
 	var expiries []string
-	for _, s := range r.Steps {
-		if s.Kind == trace.KindExpire {
-			expiries = append(expiries, s.Short.En)
+	for _, in := range r.Incidents {
+		if in.Kind == scene.IncidentExpiry {
+			expiries = append(expiries, in.Label.Text().En)
 		}
 	}
-	if want := []string{"expires", ""}; !slices.Equal(expiries, want) {
+	if want := []string{"expires"}; !slices.Equal(expiries, want) {
 		t.Errorf("labels %q, want one for the lock and none for its queue of waiters", expiries)
 	}
 }
@@ -127,11 +126,12 @@ func TestNew_contentsOfTheResource(t *testing.T) {
 func TestNew_crowdAsCounts(t *testing.T) {
 	sweep.Only(t)
 	r, step := at(t, "zookeeper/02-herd", "herd-1000", 3008)
-	if len(r.Lanes) != 5 || r.Lanes[3].Name.En != "W3–W999" || len(r.Steps) > 150 {
+	if len(r.Lanes) != 6 || r.Lanes[3].Name.En != "W3–W999" || len(r.Steps) > 150 {
 		t.Errorf("%d lanes and %d steps", len(r.Lanes), len(r.Steps))
 	}
-	if h := headline(r, step); h != "woken 999 [>] can get the lock 1" || r.Crowd.Woken.At(step) != 997 || r.Crowd.Waiting.At(step) != 997 {
-		t.Errorf("headline %q, %d woken, %d waiting", h, r.Crowd.Woken.At(step), r.Crowd.Waiting.At(step))
+	waiting := r.Rows[0].Value.At(step).Text.En
+	if h := headline(r, step); h != "woken 999 [>] can get the lock 1" || r.Crowd.Woken.At(step) != 997 || waiting != "999" {
+		t.Errorf("headline %q, %d woken, %s waiting", h, r.Crowd.Woken.At(step), waiting)
 	}
 }
 

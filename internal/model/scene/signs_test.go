@@ -43,8 +43,8 @@ func checkSigns(t *testing.T, cases []signCase, describe func(describer) []strin
 func TestGauges(t *testing.T) {
 	checkSigns(t, []signCase{
 		{"redis/01", "setnx-expire", "", "redis 1–2 no expiry; redis 2– this key never drains"},
-		{"redis/02", "del", "", "redis 1–301 lease: 300 ms; redis 302–403 lease: 5 s; redis 451–1453"},
-		{"redis/05", "watchdog", "crash A at 12s", "redis 1–10001 lease: 30 s; redis 10001–40001 refilled from 20 s to 30 s; redis 41009–46011"},
+		{"redis/02", "del", "", "redis 1–301 lease: 300 ms; redis 302–403; redis 451–1453"},
+		{"redis/05", "watchdog", "crash A at 12s", "redis 1–10001 lease: 30 s; redis 10001–40001; redis 41009–46011"},
 		{"redis/09", "async", "", ""},
 		{"redis/13", "jump", "", "n1 1–4055 lease: 10 s; n2 1–4055; n3 1–2000; n3 3001–3507; n4 3001–3507; n5 3001–3507"},
 		{"database/01", "", "", "sqlite 1–1002 no expiry; sqlite 1002– this row never drains"},
@@ -59,7 +59,7 @@ func TestGauges(t *testing.T) {
 	}, func(d describer) (all []string) {
 		for _, g := range d.Gauges {
 			for _, l := range g.Leases {
-				all = append(all, d.lane(g.Lane)+" "+d.span(l.Step, l.End)+longest(l.Labels))
+				all = append(all, d.lane(g.Lane)+" "+d.span(l.Step, l.End)+longest(l.Label.Forms))
 			}
 		}
 		return all
@@ -86,7 +86,7 @@ func TestPaths(t *testing.T) {
 			if p.Lost {
 				way += " lost"
 			}
-			all = append(all, way+" "+d.span(p.Step, p.Arrives)+longest(p.Labels))
+			all = append(all, way+" "+d.span(p.Step, p.Arrives)+longest(p.Label.Forms))
 		}
 		return all
 	})
@@ -104,7 +104,7 @@ func TestGhosts(t *testing.T) {
 			for _, lane := range g.To {
 				to = append(to, d.lane(lane))
 			}
-			all = append(all, fmt.Sprintf("%s→%s at %v, due %v%s", d.lane(g.From), to, d.Steps[g.Step].At, g.Due, longest(g.Labels)))
+			all = append(all, fmt.Sprintf("%s→%s at %v, due %v%s", d.lane(g.From), to, d.Steps[g.Step].At, g.Due, longest(g.Label.Forms)))
 		}
 		return all
 	})

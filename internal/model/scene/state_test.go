@@ -122,7 +122,7 @@ func TestHeadline_logComparesNoTokens(t *testing.T) {
 }
 
 func TestIncidents_eviction(t *testing.T) {
-	evicted := func(in scene.Incident) bool { return len(in.Labels) > 0 && in.Labels[0].En == "evicted" }
+	evicted := func(in scene.Incident) bool { return in.Label.Text().En == "evicted" }
 	if !slices.ContainsFunc(truth.Open(t, "redis/21", "evicted").Scene.Incidents, evicted) {
 		t.Error("no incident is labelled as an eviction")
 	}

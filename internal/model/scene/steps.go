@@ -17,8 +17,11 @@ func stepsOf(x *index, about topic, flights []int) Steps {
 	for i, e := range x.events {
 		s := Step{
 			Event: e.Step, At: millis(e.At), Kind: e.Kind, Lane: x.laneOf(e.Actor), Peer: x.laneOf(e.Peer),
-			Text: messageText(e), Gist: gist(about, e), Short: short(x, about, e),
+			Text: messageText(e), Gist: gist(about, e),
 			Flight: flights[i], Request: requests[i],
+		}
+		if e.Kind == trace.KindFault || x.tl.Role(e.Actor) == trace.RoleMonitor {
+			s.Label = factLabel(e)
 		}
 		if e.Step > 0 && e.Kind != KindEnd {
 			s.Sentence = i18n.Of(func(lang i18n.Lang) string { return clip(sentence.Of(x.tl, e.Step, lang, nil)) })
@@ -38,29 +41,6 @@ func stepsOf(x *index, about topic, flights []int) Steps {
 		steps[i] = s
 	}
 	return steps
-}
-
-// short returns the label that an event leaves in the figure, if any.
-func short(x *index, about topic, e *trace.Event) i18n.Text {
-	switch {
-	case e.Write != nil && !e.Write.Accepted:
-		return clipf("%s: rejected", "%s：被拒绝", e.Peer)
-	case e.Write != nil:
-		return clipf("%s: %s", "%s: %s", e.Peer, e.Write.Value)
-	case e.Aside && (e.Kind == trace.KindExpire || !about.waking && about.kind != "cost"):
-		return i18n.Text{}
-	case e.Kind == trace.KindExec && statementOf(about, e) != nil: // its tag names it
-		return i18n.Text{}
-	case e.Kind == trace.KindExec && e.Request().Purpose == trace.PurposeHousekeeping: // faults count a SHOW as a SELECT
-		return commandName(e)
-	case e.Kind == trace.KindExec:
-		return Plain(e.Sent().Name)
-	case e.Kind == trace.KindExpire:
-		return endWord(e)
-	case e.Kind != trace.KindFault && x.tl.Role(e.Actor) != trace.RoleMonitor:
-		return i18n.Text{}
-	}
-	return append(shortForms(e.Fact), phrase(e.Fact, e.Text))[0]
 }
 
 // messageText returns an event's text, or the store's gist of it.

@@ -8,6 +8,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 func TestTags_orderOfLockAndTransaction(t *testing.T) {
@@ -19,10 +20,11 @@ func TestTags_orderOfLockAndTransaction(t *testing.T) {
 		b := playVariant(t, "why/03", variant).Run.Lanes[1]
 		var words []string // in brackets while the transaction is open
 		for _, tag := range b.Tags {
+			word := tag.Label.Text().En
 			if b.Transaction.At(tag.Step) {
-				tag.Text.En = "[" + tag.Text.En + "]"
+				word = "[" + word + "]"
 			}
-			words = append(words, tag.Text.En)
+			words = append(words, word)
 		}
 		if got := strings.Join(words, " "); got != want {
 			t.Errorf("%s: B does %q, want %q", variant, got, want)
@@ -41,7 +43,7 @@ func TestDelays_onlyTheNetwork(t *testing.T) {
 		var got string
 		for _, d := range playWith(t, c.id, c.variant, c.fault).Paths {
 			if !d.Lost {
-				got += d.Labels[0].En
+				got += d.Label.Text().En
 			}
 		}
 		if got != c.want {
@@ -53,7 +55,7 @@ func TestDelays_onlyTheNetwork(t *testing.T) {
 func TestUntil_renewal(t *testing.T) {
 	for fault, want := range map[string]float64{"": 40000, "drop reply of A renew.lua#1": 30000, "delay reply of A renew.lua#1 by 1s": 30000} {
 		run := playWith(t, "redis/05", "watchdog", fault)
-		step := slices.IndexFunc(run.Steps, func(s scene.Step) bool { return s.Short.En == "renew.lua" })
+		step := slices.IndexFunc(run.Steps, func(s scene.Step) bool { return s.Kind == trace.KindExec && strings.HasPrefix(s.Text.En, "renew.lua") })
 		if got := run.Lanes[0].Until.At(step); got != want {
 			t.Errorf("with %q, the lease ends at %v ms once the store has renewed it, want %v", fault, got, want)
 		}

@@ -59,6 +59,24 @@ func clipf(en, zh string, args ...any) i18n.Text {
 	return i18n.New(clip(t.En), clip(t.Zh))
 }
 
+// label is [sentence.Say] for operands that may come from a user's file.
+func label(id string, args ...any) sentence.Phrase {
+	p := sentence.Say(id, args...)
+	for i, form := range p.Forms {
+		p.Forms[i] = clipf("%s", "%s", form)
+	}
+	return p
+}
+
+// factLabel returns a label in the words of an event's own fact, abbreviated if possible.
+func factLabel(e *trace.Event) sentence.Phrase {
+	forms := shortForms(e.Fact)
+	if forms == nil {
+		forms = []i18n.Text{phrase(e.Fact, e.Text)}
+	}
+	return sentence.Phrase{ID: "fact", Args: []any{e.Fact.ID()}, Forms: forms}
+}
+
 func number(n int) i18n.Text { return Plain(strconv.Itoa(n)) }
 
 // some joins texts, and counts those after the third if there are more than four.

@@ -5,24 +5,26 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // statement is an SQL statement of a like, in plain words.
 type statement struct {
-	kind       TagKind
-	name, gist i18n.Text
+	kind TagKind
+	name sentence.Phrase
+	gist i18n.Text
 }
 
 var (
-	beginStatement    = &statement{kind: TagBegin, name: Plain("BEGIN")}
-	commitStatement   = &statement{kind: TagEnd, name: Plain("COMMIT")}
-	rollbackStatement = &statement{kind: TagEnd, name: Plain("ROLLBACK")}
-	insertStatement   = &statement{TagStatement, i18n.New("insert", "插入"), i18n.New("inserts the like", "插入点赞")}
-	checkStatement    = &statement{TagStatement, i18n.New("check", "查询"), i18n.New("checks for the like", "查询有没有赞过")}
-	countStatement    = &statement{TagStatement, i18n.New("count", "计数"), i18n.New("counts the likes", "统计点赞数")}
-	lockStatement     = &statement{TagLock, i18n.New("lock", "加锁"), i18n.New("asks for the lock", "请求加锁")}
-	unlockStatement   = &statement{TagLock, i18n.New("unlock", "释放"), i18n.New("releases the lock", "释放锁")}
+	beginStatement    = &statement{kind: TagBegin, name: label("command", "BEGIN")}
+	commitStatement   = &statement{kind: TagEnd, name: label("command", "COMMIT")}
+	rollbackStatement = &statement{kind: TagEnd, name: label("command", "ROLLBACK")}
+	insertStatement   = &statement{TagStatement, label("insert"), i18n.New("inserts the like", "插入点赞")}
+	checkStatement    = &statement{TagStatement, label("check"), i18n.New("checks for the like", "查询有没有赞过")}
+	countStatement    = &statement{TagStatement, label("count"), i18n.New("counts the likes", "统计点赞数")}
+	lockStatement     = &statement{TagLock, label("lock"), i18n.New("asks for the lock", "请求加锁")}
+	unlockStatement   = &statement{TagLock, label("unlock"), i18n.New("releases the lock", "释放锁")}
 )
 
 // statementOf returns the statement that a message belongs to. It returns nil unless the run is
@@ -69,7 +71,7 @@ func (s *statement) result(e *trace.Event) i18n.Text {
 	case s == lockStatement && e.Effect == trace.EffectDone:
 		return i18n.New("granted", "成功")
 	case s == lockStatement && e.Effect == trace.EffectRefused:
-		return refusedLabel
+		return label("refused").Text()
 	case s == checkStatement && e.Value == "0":
 		return i18n.New("none", "没有")
 	case s == checkStatement && e.Value != "":
@@ -112,19 +114,4 @@ func transactionsOf(x *index, about topic) transactions {
 		}
 	}
 	return t
-}
-
-// transactionIncidents returns the beginning and the end of each transaction.
-func transactionIncidents(x *index, t transactions) (list []Incident) {
-	for _, tags := range t.tags {
-		for _, tag := range tags {
-			switch tag.Kind {
-			case TagBegin:
-				list = append(list, incident(IncidentBegin, "", tag.Text).atRequest(x, tag.Step))
-			case TagEnd:
-				list = append(list, incident(IncidentEnd, "", tag.Text).atRequest(x, tag.Step))
-			}
-		}
-	}
-	return list
 }

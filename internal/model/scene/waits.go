@@ -3,8 +3,8 @@ package scene
 import (
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -18,14 +18,14 @@ func waitsOf(x *index, past *history) (track Track[[]Wait]) {
 			if s.Waits == "" || !own {
 				continue
 			}
-			w := Wait{Lane: lane, For: None, Text: waitText(&s), Circle: waitsFor(now.sessions, &s, s.Name)}
+			w := Wait{Lane: lane, For: None, Label: label("waits-for", rowName(s.WaitFact, s.Waits)), Circle: waitsFor(now.sessions, &s, s.Name)}
 			if len(s.For) > 0 && s.WaitsOn != trace.ObjectPool { // any connection will do
 				w.For = x.laneOf(findSession(now.sessions, s.Store, s.For[0]).Actor)
 			}
 			if s.WaitsOn == trace.ObjectPool {
-				w.Text = i18n.New("waits for the pool", "等连接池")
+				w.Label = label("waits-for-pool")
 			} else if isGap(s.WaitFact) {
-				w.Text = i18n.New("insert waits", "插入被阻塞") // a gap blocks nothing else
+				w.Label = label("insert-waits") // a gap blocks nothing else
 			}
 			waits = append(waits, w)
 		}
@@ -38,16 +38,16 @@ func waitsOf(x *index, past *history) (track Track[[]Wait]) {
 func waitIncidents(x *index, waits Track[[]Wait]) (list []Incident) {
 	for _, c := range waits {
 		for _, w := range c.Value {
-			same := func(o Wait) bool { return o.Lane == w.Lane && o.Text == w.Text }
+			same := func(o Wait) bool { return o.Lane == w.Lane && o.Label.Text() == w.Label.Text() }
 			if slices.ContainsFunc(waits.At(c.Step-1), same) {
 				continue
 			}
-			in := incident(IncidentBlocked, ToneQuiet, w.Text)
-			if deadlock := i18n.New("deadlock", "死锁"); w.Circle {
-				in = incident(IncidentBlocked, ToneWrong, clipf("%s: %s", "%s：%s", w.Text, deadlock), w.Text, deadlock)
+			in := incident(IncidentBlocked, ToneQuiet, w.Label)
+			if w.Circle {
+				in = incident(IncidentBlocked, ToneWrong, label("deadlock", w.Label))
 			}
 			if wish := wishOf(x, c.Step, w); !wish.IsZero() {
-				in.Labels = slices.Insert(in.Labels, 0, clipf("%s: %s", "%s：%s", wish, w.Text), clipf("%s: waits", "%s：等待", wish))
+				in.Label = label("waits-to", wish, w.Label)
 			}
 			in.To = w.For
 			list = append(list, in.at(c.Step, w.Lane))
@@ -57,7 +57,7 @@ func waitIncidents(x *index, waits Track[[]Wait]) (list []Incident) {
 }
 
 // wishOf says what a client is after, if the wait that it begins at a step does not: another hold, or another row.
-func wishOf(x *index, step int, w Wait) i18n.Text {
+func wishOf(x *index, step int, w Wait) sentence.Phrase {
 	e, client := x.events[step], x.tl.Header.Actors[x.lanes[w.Lane].actor].Name
 	act := x.tl.Action(e.Step, client)
 	for _, s := range e.Sessions {
@@ -65,14 +65,14 @@ func wishOf(x *index, step int, w Wait) i18n.Text {
 			continue
 		}
 		if row := s.WaitFact.Args(); len(row) != 1 || row[0].String() != act.Args[0] {
-			return clipf("wants %s", "要 %s", act.Args[0])
+			return label("wants", act.Args[0])
 		}
 	}
 	if x.tl.Subject == timeline.SubjectLock && believes(x, client, e.Step) &&
 		(act.Verb == "acquire" || act.Verb == "try") {
-		return reentryLabels(act)[0]
+		return reentryLabel(act)
 	}
-	return i18n.Text{}
+	return sentence.Phrase{}
 }
 
 // withRefusedWait returns the sessions of w as they would be with the wait that e refuses, because it

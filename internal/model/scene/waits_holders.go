@@ -3,7 +3,6 @@ package scene
 import (
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -40,9 +39,9 @@ func holderWaits(x *index, past *history, now *Present) (waits []Wait) {
 		if len(blockers) == 0 || now.blocked[a.Name] || now.status(head.actor) != StatusHolds {
 			continue
 		}
-		w := Wait{Lane: lane, For: x.laneOf(blockers[0]), Text: clipf("waits for %s", "等待 %s", blockers[0])}
+		w := Wait{Lane: lane, For: x.laneOf(blockers[0]), Label: label("waits-for", blockers[0])}
 		if w.For == lane {
-			w.Text = i18n.New("waits for itself", "在等自己")
+			w.Label = label("waits-for-self")
 		}
 		waits = append(waits, w)
 	}

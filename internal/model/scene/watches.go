@@ -3,7 +3,6 @@ package scene
 import (
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -69,17 +68,16 @@ func watchesOf(x *index) (watches []Watch) {
 
 // wakeIncidents returns the wake-ups of a run that is about waking.
 func wakeIncidents(x *index, about topic) (list []Incident) {
-	woken := i18n.New("woken", "被唤醒")
 	for step, e := range x.events {
 		if !about.waking || e.Kind != trace.KindReceive || !e.Wake {
 			continue
 		}
-		in := incident(IncidentWake, wakeTone(x.tl, e.At), woken)
+		in := incident(IncidentWake, wakeTone(x.tl, e.At), label("woken"))
 		switch owners := x.tl.Tally(e.Step).Owners; {
 		case slices.Contains(owners, e.Actor):
-			in = incident(IncidentWake, ToneTruth, i18n.New("gets the lock", "得到锁"), woken)
+			in = incident(IncidentWake, ToneTruth, label("woken-to-own"))
 		case len(owners) > 0:
-			in.Labels = []i18n.Text{i18n.New("woken for nothing", "白白被唤醒"), woken}
+			in.Label = label("woken-in-vain")
 		}
 		list = append(list, in.at(step, x.laneOf(e.Actor)))
 	}

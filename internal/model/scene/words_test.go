@@ -62,15 +62,15 @@ func TestNew_rejectedWriteIsGood(t *testing.T) {
 func TestNew_leavesOutWaking(t *testing.T) {
 	r, _ := at(t, "redis/04-ttl-dilemma", "", 0)
 	var releases, asides int
-	for _, s := range r.Steps {
+	for step, s := range r.Steps {
 		switch name, _, _ := strings.Cut(s.Text.En, " "); {
 		case name == "release.lua" && strings.Contains(s.Text.En, ":released"):
 			t.Errorf("a %s names the channel: %s", s.Kind, s.Text.En)
 		case name == "release.lua":
 			releases++
 		case name == "SUBSCRIBE" || name == "wait.lua":
-			if asides++; !s.Short.IsZero() {
-				t.Errorf("%s has the label %q", s.Text.En, s.Short.En)
+			if asides++; slices.ContainsFunc(r.Incidents, func(in scene.Incident) bool { return in.Step == step }) {
+				t.Errorf("%s has a sign", s.Text.En)
 			}
 		}
 	}

@@ -137,12 +137,25 @@ func (g gist) queue() i18n.Text {
 		return i18n.Sprintf("%d in line", "%d 个在排队", g.result.Count)
 	}
 	if g.Terms.If == trace.IfOlder { // the newest comes first
-		if len(owners) > 0 && owners[0] == g.client {
+		if len(owners) > 0 && owners[0] == cmp.Or(g.entryOwner(g.Terms.Number), g.client) {
 			owners = owners[1:]
 		}
 		owners = owners[:min(len(owners), 1)]
 	}
 	return cmp.Or(i18n.Same(strings.Join(owners, ", ")), i18n.New("nobody", "没有人"))
+}
+
+// entryOwner returns the client that has made the queue's entry with a number, or "". A client that
+// shares its session with that one takes the entry for its own.
+func (g gist) entryOwner(number int64) string {
+	for step := g.e.Step; step > 0; step-- {
+		for _, c := range g.tl.Trace.Event(step).Changes {
+			if c.Use == trace.ObjectEntry && c.Number == number && !c.Deleted {
+				return c.Owner
+			}
+		}
+	}
+	return ""
 }
 
 // holder names the owner that a read of the run's only lock has found, if there is just one.

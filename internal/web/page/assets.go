@@ -84,14 +84,15 @@ func Bundle(files fs.FS, entry string) string {
 var stylesScript = sync.OnceValue(func() string {
 	type signStyle struct {
 		layout.PixelLook
-		Rank  layout.Rank `json:"rank"`
-		Kind  layout.Kind `json:"kind,omitempty"`
-		Spots []int       `json:"spots,omitempty"` // indexes into spots, of which many styles share most
+		Rank     layout.Rank `json:"rank"`
+		Kind     layout.Kind `json:"kind,omitempty"`
+		Fleeting bool        `json:"fleeting,omitempty"`
+		Spots    []int       `json:"spots,omitempty"` // indexes into spots, of which many styles share most
 	}
 	styles := map[layout.Style]signStyle{}
 	var spots []layout.Spot
 	for _, style := range slices.Sorted(maps.Keys(layout.Pixels)) {
-		s := signStyle{PixelLook: layout.Pixels[style], Rank: style.Rank(), Kind: style.Kind()}
+		s := signStyle{PixelLook: layout.Pixels[style], Rank: style.Rank(), Kind: style.Kind(), Fleeting: style.Fleeting()}
 		for _, spot := range s.PixelLook.Spots {
 			if !slices.Contains(spots, spot) {
 				spots = append(spots, spot)

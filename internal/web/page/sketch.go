@@ -1,7 +1,6 @@
 package page
 
 import (
-	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 )
@@ -12,16 +11,14 @@ type sketch struct {
 	Home   int               `json:"home"`
 	Layout layout.Figure     `json:"layout"`
 	Times  []float64         `json:"times"` // by step, in ms
-	Drawn  map[int]drawnStep `json:"drawn"` // the steps with a message or a command in the figure
+	Drawn  map[int]drawnStep `json:"drawn"` // the steps with a message in the figure
 }
 
 // drawnStep has some fields of a [scene.Step].
 type drawnStep struct {
-	Lane   int       `json:"lane,omitempty"`
-	Peer   int       `json:"peer,omitempty"`
-	Flight int       `json:"flight,omitempty"`
-	Short  i18n.Text `json:"short,omitzero"`
-	Reply  i18n.Text `json:"reply,omitzero"`
+	Lane   int `json:"lane,omitempty"`
+	Peer   int `json:"peer,omitempty"`
+	Flight int `json:"flight,omitempty"`
 }
 
 func sketchOf(f *layout.Figure, stops []toldStop) sketch {
@@ -47,11 +44,6 @@ func sketchOf(f *layout.Figure, stops []toldStop) sketch {
 		if current[i] {
 			s.Drawn[i] = drawnStep{Lane: step.Lane, Peer: step.Peer, Flight: step.Flight}
 		}
-	}
-	for _, c := range f.Commands {
-		drawn := s.Drawn[c.Step]
-		drawn.Short, drawn.Reply = run.Steps[c.Step].Short, run.Steps[c.Step].Reply
-		s.Drawn[c.Step] = drawn
 	}
 	return s
 }

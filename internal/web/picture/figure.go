@@ -37,7 +37,7 @@ type frame struct {
 	ahead   float64 // the width right of the axis
 	stretch float64 // a factor for the heights of the lanes
 	until   int     // the step at which the axis ends, if that is after now
-	bare    bool    // without messages and commands
+	bare    bool    // without messages
 	brief   bool    // without a long caption
 	beside  comparison
 }
@@ -93,11 +93,10 @@ func (f *figure) draw(l *layer) float64 {
 		f.drawCaption()
 	}
 	f.labelSigns(true)
-	below := f.drawCommands()
 	for _, part := range []*layer{&f.ground, &f.bars, &f.messages, &f.locks, &f.marks, &f.labels.layer} {
 		l.WriteString(part.String())
 	}
-	return below + belowFigure
+	return f.bottom + belowFigure
 }
 
 func (v *view) isClient(lane int) bool {

@@ -4,6 +4,7 @@ import (
 	"encoding/xml"
 	"math"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -74,7 +75,7 @@ func TestSVG_labelsLieInTheirRows(t *testing.T) {
 		"herd":      {"zookeeper/02", "herd-1000", "", map[string]string{"W1": "gets the lock", "W2": "woken", "W3–W999": "997 woken"}},
 		"modes":     {"redis/17", "upgrade-waits", "b-writes", map[string]string{"A": "read lock", "B": "write lock"}},
 		"state":     {"database/11", "version-on-the-row", "28ms", map[string]string{"balance": "130", "version": "v3"}},
-		"rejection": {"fencing/01", "fenced-resource", "", map[string]string{"price": "✓ A: rejected"}},
+		"rejection": {"fencing/01", "fenced-resource", "", map[string]string{"price": "120", "top token": "33 < 34"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			got := rows(t, lesson(t, c.id, c.variant, c.at, i18n.English))
@@ -92,7 +93,7 @@ func TestSVG_showsCauses(t *testing.T) {
 	}{
 		{"redis/01", "setnx-expire", []string{"EXPIRE 30: never sent", "this key never drains", "did not happen"}},
 		{"redis/02", "del", []string{"lease: 300 ms", "DEL removes B's lock"}},
-		{"redis/05", "watchdog", []string{"refilled from 20 s to 30 s"}},
+		{"redis/05", "watchdog", []string{"renews every 10 s"}},
 		{"redis/09", "async", []string{"copy of A's key", "never arrives"}},
 		{"zookeeper/02", "herd", []string{"watches H", "woken for nothing"}},
 		{"fencing/01", "late-write-fenced", []string{"token 33: 1.2 s late", "top token", "33 < 34"}},
@@ -126,7 +127,7 @@ func TestSVG_rejectedWriteIsGreen(t *testing.T) {
 	for variant, want := range map[string]paint{"fenced-resource": good, "plain-resource": wrong} {
 		var got paint
 		for _, text := range drawnTexts(t, written(t, SVG, lesson(t, "fencing/01", variant, "a-writes", i18n.English))) {
-			if text.Text == "✓ A: rejected" || text.Text == "A: 80" {
+			if text.Text == "write rejected" || strings.HasPrefix(text.Text, "writes 80") {
 				got = text.Fill
 			}
 		}

@@ -69,7 +69,7 @@ func through(corners []corner) string {
 func (f *figure) avoidLines() {
 	for _, sign := range f.layout.Signs {
 		line := layout.Pixels[sign.Style].Line
-		if line != nil && sign.InPixels() && line.Tip.Glyph != "" && sign.Step <= max(f.step, f.until) {
+		if line != nil && sign.InPixels() && !f.gone(sign) && line.Tip.Glyph != "" && sign.Step <= max(f.step, f.until) {
 			corners := f.corners(sign.Points, math.Inf(1))
 			for i, c := range corners[1:] {
 				if from := corners[i]; from.y != c.y {

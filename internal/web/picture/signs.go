@@ -16,14 +16,25 @@ const em = 15.4
 func (f *figure) visibleSigns() (signs []layout.Sign) {
 	for _, s := range f.layout.Signs {
 		onScale := s.Step <= f.step && s.End >= f.first
-		omitted := f.bare && layout.Pixels[s.Style].OfMessage
-		if onScale && s.InPixels() && !omitted {
+		if onScale && s.InPixels() && !f.gone(s) {
 			s.Lane = s.PixelLane()
 			signs = append(signs, s)
 		}
 	}
 	return signs
 }
+
+// faded reports whether the budget has taken a sign's label by now.
+func (f *figure) faded(s layout.Sign) bool {
+	const leastLarge = 44 * em // pixels
+	if f.right < leastLarge {
+		return s.Faded(layout.Small, f.step)
+	}
+	return s.Faded(layout.Large, f.step)
+}
+
+// gone reports whether the budget has taken all of a sign by now.
+func (f *figure) gone(s layout.Sign) bool { return s.Style.Fleeting() && f.faded(s) }
 
 // drawSigns draws the shapes of the signs.
 func (f *figure) drawSigns() {
@@ -65,7 +76,7 @@ func (f *figure) labelSigns(late bool) {
 // putLabel writes a sign's label, and reports whether it has found a spot.
 func (f *figure) putLabel(s layout.Sign, look layout.PixelLook) bool {
 	applies := func(spot layout.Spot) bool { return !spot.Open || s.End > f.step }
-	if len(s.Forms) == 0 || look.Ended && s.End > f.step || !slices.ContainsFunc(look.Spots, applies) {
+	if len(s.Forms) == 0 || f.faded(s) || look.Ended && s.End > f.step || !slices.ContainsFunc(look.Spots, applies) {
 		return false
 	}
 	if look.Spots[0].At == layout.AtNames {

@@ -35,7 +35,7 @@ type Options struct {
 	// Asking puts a question mark after the current time. No still shows anything of a later step,
 	// except that Until shapes the axis.
 	Asking bool
-	Bare   bool // leaves out messages and commands
+	Bare   bool // leaves out messages
 	Brief  bool // leaves out the quote of a long request
 	Legend bool // explains the signs below the figure
 }
@@ -112,13 +112,10 @@ const cropped = 8
 
 func (o Options) pixels() float64 { return cmp.Or(o.Width, right-margin) }
 
-// end returns the y at which a still ends, below its commands and its legend.
+// end returns the y at which a still ends, below its legend.
 func (f *figure) end(o Options) float64 {
-	const padding, commands, legend = 4, 36, 24
+	const padding, legend = 4, 24
 	y := f.bottom + padding
-	if f.listsCommands() {
-		y += commands
-	}
 	if o.Legend {
 		y += legend
 	}

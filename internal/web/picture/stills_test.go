@@ -52,7 +52,7 @@ func TestStills_bareKeepsThePoint(t *testing.T) {
 		id, variant string
 		want        []string
 	}{
-		{"redis/05", "watchdog", []string{"|renews|"}},
+		{"redis/05", "watchdog", []string{"|renews every 10 s|"}},
 		{"fencing/01", "late-write", []string{"token 33: 1.2 s late|"}},
 		{"why/03", "released-inside", []string{"|COMMIT|", "|BEGIN|", "|check|", "|insert|", "|lock|", "|unlock|"}},
 	} {
@@ -76,7 +76,7 @@ func TestStills_narrow(t *testing.T) {
 		id, variant, text string
 		want              int
 	}{
-		{"why/01", "local-mutex", ">A: 0<", 1},
+		{"why/01", "local-mutex", ">takes 1<", 2},
 		{"why/03", "lock-outside", ">unlock<", 2},
 	} {
 		s, err := NewStills(lesson(t, c.id, c.variant, "", i18n.English).Recording, i18n.English)
@@ -87,15 +87,6 @@ func TestStills_narrow(t *testing.T) {
 			t.Errorf("%s shows %s %d times, want %d", c.id, c.text, got, c.want)
 		}
 	}
-}
-
-func TestStills_writeUnderWay(t *testing.T) {
-	s, err := NewStills(lesson(t, "fencing/01", "fenced-resource", "", i18n.English).Recording, i18n.English)
-	if err != nil {
-		t.Fatal(err)
-	}
-	before := s.StepUpTo(s.view.texts.Predictions[0].Event - 1)
-	contains(t, shown(t, string(s.Figure(before, Options{}))), "WRITE price = 80 token 33")
 }
 
 func TestStills_size(t *testing.T) {

@@ -17,7 +17,11 @@ func (p *painter) drawBars() {
 	for _, shape := range shapes {
 		for s := range shaped(p.signs, shape) {
 			p.current = s
-			for x, to := p.stretch(s); x < to; x++ {
+			x, to := p.stretch(s)
+			if s.Label == layout.LabelOn && p.cell(x-1, p.rows.y[s.lane]).ground != nil {
+				x++ // the name of one mode must not run on into the next
+			}
+			for ; x < to; x++ {
 				p.drawBarCell(s, x, p.rows.y[s.lane])
 			}
 		}

@@ -15,6 +15,7 @@ type columns struct {
 	x     []int // by slot
 	home  []int // by slot: its column on the axis
 	width int   // a slot that is in view at first stays in view
+	limit int   // and it does not move right beyond this column
 	gaps  []gap // by their left slots
 }
 
@@ -29,9 +30,9 @@ const (
 // slotOf returns a step's own slot.
 func slotOf(step int) int { return step*slotsPerStep + 1 }
 
-func newColumns(axis *layout.Axis, last, width int) *columns {
-	c := &columns{width: width}
-	for step := 0; step <= last; step++ {
+func newColumns(axis *layout.Axis, scale layout.Scale, width int) *columns {
+	c := &columns{width: width, limit: min(column(axis.Step(scale.StoryEnd))+1, width-1)}
+	for step := 0; step <= scale.Last; step++ {
 		x := column(axis.Step(step))
 		c.home = append(c.home, x, x, x)
 	}
@@ -94,7 +95,7 @@ func (c *columns) moved(g gap, direction int) []int {
 		c.pushLeft(x, g)
 	}
 	for slot, home := range c.home {
-		if max(x[slot]-home, home-x[slot]) > mostDrift || x[slot] < 0 || home < c.width && x[slot] >= c.width {
+		if max(x[slot]-home, home-x[slot]) > mostDrift || x[slot] < 0 || home < c.width && x[slot] > max(home, c.limit) {
 			return nil
 		}
 	}

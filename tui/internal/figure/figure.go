@@ -1,7 +1,7 @@
 // Package figure draws the signs of a [layout.Figure] in the terminal: a row for each lane, with time running to the right.
 //
 // Rows, columns, signs and labels are placed for the whole picture, and each is shown from its
-// step on. So going on moves nothing. The cost of a frame depends on the size of the figure,
+// step on. So going on moves nothing, and only labels and routine arrows fade. The cost of a frame depends on the size of the figure,
 // hardly on the length of the run.
 package figure
 
@@ -43,6 +43,15 @@ type Options struct {
 	Family []*layout.Figure
 }
 
+// screen returns the class of the terminal, which decides the budget of labels.
+func (o Options) screen() layout.Screen {
+	const leastLarge = 120 // cells
+	if o.Width < leastLarge {
+		return layout.Small
+	}
+	return layout.Large
+}
+
 // Figure is a run that has been laid out for one size. It is not safe for concurrent use.
 type Figure struct {
 	layout  *layout.Figure
@@ -71,7 +80,12 @@ func New(l *layout.Figure, o Options) *Figure {
 	if other := o.Alike; other != nil && other.left == f.left && other.width == f.width {
 		alike = other.axis
 	}
-	f.place(f.scale.Axis(float64(f.width-1), alike))
+	width := float64(f.width - 1)
+	axis := f.scale.Axis(width, alike)
+	if over := f.overhang(axis); over > 0 {
+		axis = f.scale.Axis(width-over, alike)
+	}
+	f.place(axis)
 	return f
 }
 
@@ -104,7 +118,7 @@ func newFigure(l *layout.Figure, o Options) *Figure {
 
 // place gives the steps their columns on an axis, and the signs their cells.
 func (f *Figure) place(axis *layout.Axis) {
-	f.axis, f.columns = axis, newColumns(axis, f.scale.Last, f.width)
+	f.axis, f.columns = axis, newColumns(axis, f.scale, f.width)
 	f.seatSigns()
 	f.marks = f.placeMarks(0)
 }

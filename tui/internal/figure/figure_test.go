@@ -114,13 +114,16 @@ func TestDraw_goingOnMovesNothing(t *testing.T) {
 			if s := run.Steps[step]; s.Flight != 0 || s.Kind == trace.KindExec {
 				continue // its request shows only in passing
 			}
-			c, _ := draw(f, Cursor{Step: step})
+			c := plain.Canvas(80, f.Height())
+			p := f.paint(c.Area(), Cursor{Step: step})
 			for y := 1; y < f.Height(); y++ {
 				for x := range 80 {
 					was, _ := c.Area().At(x, y)
 					is, _ := last.Area().At(x, y)
+					s := p.cell(x, y).sign
+					fades := s != nil && (s.Faded(layout.Small, f.scale.StoryEnd) || s.Shape == layout.CellValue)
 					stays := strings.Contains("┃┏┓┗┛▼▽╎", was) || strings.ContainsFunc(was, unicode.IsLetter)
-					if stays && is != was && !strings.Contains("●╳!○▲", is) {
+					if stays && !fades && is != was && !strings.Contains("●╳!○▲", is) {
 						t.Fatalf("%s, step %d: %s at (%d, %d) becomes %s\n%s\n%s", id, step, was, x, y, is, text(c), text(last))
 					}
 				}
@@ -132,13 +135,13 @@ func TestDraw_goingOnMovesNothing(t *testing.T) {
 // The picture alone, in the rows that 80×24 has for it, must say why each of these happens.
 func TestDraw_showsTheCause(t *testing.T) {
 	for _, c := range []struct{ id, variant, at, want string }{
-		{"redis/01", "setnx-expire", "45002ms", "SETNX|╳|╎ EXPIRE 30: never sent|▽|▇▇▇▇▇▇▇▇▇▇▇▇|no expiry|this key never drains|refused"},
+		{"redis/01", "setnx-expire", "45002ms", "SETNX|╳|╎ EXPIRE 30: never sent|▽|▇▇▇▇▇▇▇▇▇▇▇▇|no expiry|this key never drains|○"},
 		{"redis/02", "del", "452ms", "▂▁|lease: 300 ms|expires|lease over|DEL removes B's lock|╱╱"},
-		{"redis/05", "watchdog", "81018ms", "renews|▼|▂▁▇|refilled from 20 s to 30 s|releases"},
+		{"redis/05", "watchdog", "81018ms", "renews every 10 s|▼|▂▁▇|lease: 30 s|releases"},
 		{"redis/09", "async", "5002ms", "┛A──|╳ dies|└─ copy|┏██|×╌╌╌|never arrives|▽|promoted, without A's key|thinks it has"},
 		{"zookeeper/02", "herd", "3008ms", "◂╮|┤ each watches H|! gets the lock|! woken for nothing"},
 		{"zookeeper/02", "predecessor", "3008ms", "╯◂╮ watches W1|╯ watches W8"},
-		{"fencing/01", "late-write-fenced", "1603ms", "token 33: 1.2 s late|─┐|token 34|rejected ▼|top token|33 < 34"},
+		{"fencing/01", "late-write-fenced", "1603ms", "token 33: 1.2 s late|─┐|rejected ▼|top token|33 < 34"},
 		{"database/06", "call-order-postgres", "5ms", "waits for cup|waits for mug: deadlock"},
 	} {
 		run, step := open(t, c.id, c.variant, c.at)

@@ -46,8 +46,10 @@ func (p *placer) placeLabels(notes []note) {
 
 // placeNote places the longest form that has room at its sign, or else further away. It reports whether one had.
 func (p *placer) placeNote(n note) bool {
-	p.current, p.since = n.sign, n.since
-	result := n.sign.Result
+	p.current, p.since, p.until = n.sign, n.since, n.sign.fades
+	if p.states != nil {
+		p.recall()
+	}
 	groups := append([][]spot{n.spots}, p.lastResorts(n)...)
 	if n.sign.Tone == scene.ToneQuiet && n.sign.Rank <= layout.RankStory && n.sign.Shape == layout.CellArrow {
 		// Its words matter more than the lines that they cut.
@@ -58,23 +60,14 @@ func (p *placer) placeNote(n note) bool {
 			}
 		}
 	}
-	if !result.IsZero() && n.sign.Rank == layout.RankHarm &&
-		p.placeForm(n.forms[:1], slices.Concat(groups[:2]...)) == 0 {
+	if n.sign.Rank == layout.RankHarm && p.placeForm(n.forms[:1], slices.Concat(groups[:2]...)) {
 		return true
 	}
-	for _, spots := range groups {
-		if i := p.placeForm(n.forms, spots); i >= 0 {
-			if i == len(n.forms)-1 && !result.IsZero() {
-				p.placeResult(n)
-			}
-			return true
-		}
-	}
-	return !result.IsZero() && n.sign.Style != layout.StyleRequest && p.placeResult(n)
+	return slices.ContainsFunc(groups, func(spots []spot) bool { return p.placeForm(n.forms, spots) })
 }
 
-// placeForm places the first form that has room at one of the spots, and returns its index, or -1.
-func (p *placer) placeForm(forms []i18n.Text, spots []spot) int {
+// placeForm places the first form that has room at one of the spots, and reports whether one had.
+func (p *placer) placeForm(forms []i18n.Text, spots []spot) bool {
 	named := p.layout.Named(p.current.Sign)
 	for i, form := range forms {
 		for _, s := range spots {
@@ -83,25 +76,6 @@ func (p *placer) placeForm(forms []i18n.Text, spots []spot) int {
 				text = named[i]
 			}
 			if p.placeLabel(p.text(text), s) {
-				return i
-			}
-		}
-	}
-	return -1
-}
-
-// placeResult writes the result of a request beside its dot or its arrow, and reports whether that had room.
-func (p *placer) placeResult(n note) bool {
-	s := n.sign
-	x := p.xOf(s)
-	spots := []spot{p.beside(x, p.rows.y[s.lane])}
-	if s.to != scene.None {
-		spots = append(spots, p.arrowSpots(x, s.lane, s.to)...)
-	}
-	text := p.text(i18n.Sprintf("→ %s", "→ %s", s.Result))
-	for _, covers := range []bool{false, true} {
-		for _, at := range spots {
-			if at.covers = covers && p.rows.isGap(at.y); p.placeLabel(text, at) {
 				return true
 			}
 		}
@@ -116,7 +90,7 @@ func (p *placer) placeLabel(text string, at spot) bool {
 		if !p.fits(x, width, at) {
 			continue
 		}
-		misleads := p.leansOnAnother(x, width, at) || p.captionsAnother(x, at.y, width)
+		misleads := p.leansOnAnother(x, width, at) || p.captionsAnother(x, at.y, width) || p.standsOnAnother(x, at.y, width)
 		if !misleads && p.standsAlone(x, at.y, width) && p.keepsOrder(x, at.y, width) {
 			p.writeLabel(text, x, at)
 			return true

@@ -52,7 +52,7 @@ func (p *placer) leansOnAnother(x, width int, at spot) bool {
 	if at.covers && p.holdsValue(x-2, at.y) || p.holdsValue(x+width, at.y) {
 		return true
 	}
-	canShorten := p.layout.Wordy && width > longLabel && p.current.Shape == layout.CellText
+	canShorten := width > longLabel && p.current.Shape == layout.CellText
 	yields := p.rows.isGap(at.y) && (p.current.Rank >= layout.RankDetail || canShorten)
 	for after := x + width; after < x+width+LabelGap && yields; after++ {
 		if p.isOthersGlyph(after, at.y) && p.cell(after, at.y).sign.lane != p.current.lane {
@@ -70,14 +70,27 @@ func (p *placer) leansOnAnother(x, width int, at spot) bool {
 	return p.isOthersGlyph(x+width, at.y)
 }
 
+// standsOnAnother reports whether the label of a single step would stand right above the dot of another
+// request. It may in its own lane, if it stands above its own sign too.
+func (p *placer) standsOnAnother(x, y, width int) bool {
+	s, own := p.current, p.xOf(p.current)
+	for i := x; i < x+width && s.End == s.Step; i++ {
+		c := p.cell(i, y+1)
+		isDot := c.use == symbol && c.sign != nil && c.sign.Shape == layout.CellArrow && p.rows.y[c.sign.lane] == y+1
+		if isDot && c.sign.Step != s.Step && (c.sign.lane != s.lane || own < x || own >= x+width) {
+			return true
+		}
+	}
+	return false
+}
+
 // isOthersGlyph reports whether a cell holds a glyph that stands for another step than the current sign's.
 func (p *placer) isOthersGlyph(x, y int) bool {
 	c := p.cell(x, y)
 	if c.use != symbol || c.sign == nil || c.sign.Shape == layout.CellBracket {
 		return false
 	}
-	text, _ := p.area.At(x, y)
-	striking := text != p.glyphs.shaft || c.sign.Rank == layout.RankHarm && p.current.Shape == layout.CellText
+	striking := !c.shaft || c.sign.Rank == layout.RankHarm && p.current.Shape == layout.CellText
 	return striking && c.sign.Step != p.current.Step && c.sign.End != p.current.Step
 }
 
@@ -93,8 +106,7 @@ func (p *placer) mayCover(x int, at spot) bool {
 	case c.use == bar && c.sign.Shape == layout.CellRail && s.Shape == layout.CellHook:
 		return true
 	case at.covers && p.rows.isGap(at.y):
-		text, _ := p.area.At(x, at.y)
-		return c.sign != s && (c.use == upright || c.use == symbol && text == p.glyphs.shaft)
+		return c.sign != s && (c.use == upright || c.shaft)
 	case !at.covers || c.use > bar:
 		return false
 	case s.Shape == layout.CellLine && c.sign.Shape != layout.CellLine:
@@ -125,7 +137,7 @@ func (p *placer) standsAlone(x, y, width int) bool {
 func (p *placer) keepsOrder(x, y, width int) bool {
 	s := p.current
 	for _, m := range p.labels {
-		if m.sign.lane != s.lane || s.End != s.Step || m.sign.End != m.sign.Step || s.Rank <= layout.RankHarm {
+		if !p.meets(m) || m.sign.lane != s.lane || s.End != s.Step || m.sign.End != m.sign.Step || s.Rank <= layout.RankHarm {
 			continue
 		}
 		if max(y-m.y, m.y-y) > p.rows.end[s.lane]-p.rows.top[s.lane]+1 { // one of them stands far along its arrow

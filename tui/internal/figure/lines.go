@@ -42,6 +42,7 @@ func (f *Figure) followLines() {
 type piece struct {
 	arms            uint8
 	corner, through bool
+	anew            bool // another hold begins, and the line's way there is too short to draw
 	strand          *sign
 }
 
@@ -62,6 +63,8 @@ func (p *painter) drawLines() {
 			case c.corner:
 				p.put(x, y, p.glyphs.line[c.arms], looks.Store, upright)
 			case c.arms == 0 || p.hidesLine(x, y):
+			case c.anew:
+				p.put(x, y, p.glyphs.stub, looks.Store, bar)
 			default:
 				p.put(x, y, p.glyph(c.strand), looks.Store, bar)
 			}
@@ -91,6 +94,7 @@ func (p *painter) addPieces(column []piece, from, to position) {
 	end := &column[p.rows.y[to.lane]]
 	if from.lane == to.lane || from.strand == nil {
 		end.arms, end.strand = end.arms|armLeft|armRight, cmp.Or(end.strand, to.strand)
+		end.anew = from.strand != nil && from.strand != to.strand && to.strand.Style == layout.StyleStrand
 		return
 	}
 	top, bottom := p.rows.y[from.lane], p.rows.y[to.lane]

@@ -25,6 +25,8 @@ type placer struct {
 	marks  []mark
 	labels []mark // those of the marks
 	since  int    // of the marks that are being placed
+	until  int
+	states []cell // the grid without any mark
 }
 
 // placeMarks returns the marks of the view that begins with a column of the history.
@@ -32,6 +34,7 @@ func (f *Figure) placeMarks(first int) []mark {
 	area := f.options.Theme.Canvas(f.left+f.width, f.rows.height).Area()
 	p := &placer{painter: f.newPainter(area, f.scale.Last, first)}
 	p.drawStates()
+	p.states = slices.Clone(p.grid)
 	p.placeValues()
 	notes := p.placeSigns()
 	notes = append(notes, p.placeHooks()...)
@@ -44,25 +47,44 @@ func (f *Figure) placeMarks(first int) []mark {
 
 // placeSigns places the shapes, the most important last, and returns their labels.
 func (p *placer) placeSigns() (notes []note) {
-	largest := p.largest()
 	for _, s := range slices.Backward(p.signs) {
 		if from, to := p.stretch(s); from >= to && !p.inView(s) {
 			continue
 		}
-		p.current, p.since = s, s.Step
-		spots := p.placeSign(s)
-		switch {
-		case largest[s.Style] == s:
-			spots = append(p.crowdSpots(s), spots...)
-		case s.Label == layout.LabelLargest, s.Label == layout.LabelNone:
-			continue
-		}
-		if len(spots) > 0 && len(s.Forms) > 0 {
+		p.begin(s)
+		if spots := p.placeSign(s); len(spots) > 0 && len(s.Forms) > 0 && s.Label != layout.LabelNone {
 			notes = append(notes, note{s, p.since, s.Forms, spots})
 		}
 	}
 	slices.Reverse(notes)
 	return notes
+}
+
+// begin starts the marks of a sign's shape.
+func (p *placer) begin(s *sign) {
+	p.current, p.since, p.until = s, s.Step, 0
+	if s.Style.Fleeting() {
+		p.until = s.fades
+	}
+}
+
+// recall takes the marks off the grid that never show together with those that are being placed.
+func (p *placer) recall() {
+	copy(p.grid, p.states)
+	for _, m := range p.marks {
+		if !p.meets(m) || !p.contains(m.x, m.y) {
+			continue
+		}
+		for x := m.x; x < min(m.x+cells.Width(m.text), p.edge); x++ {
+			c := &p.grid[m.y*p.edge+x]
+			c.use, c.sign, c.shaft = m.use, m.sign, m.text == p.glyphs.shaft
+		}
+	}
+}
+
+// meets reports whether a mark shows at some step together with those that are being placed.
+func (p *placer) meets(m mark) bool {
+	return (m.until == 0 || p.since < m.until) && (p.until == 0 || m.since < p.until)
 }
 
 // placeSign places the shape of a sign, unless each frame draws that, and returns the spots for its label.
@@ -94,7 +116,7 @@ func (p *placer) placeSign(s *sign) []spot {
 
 func (p *placer) mark(x, y int, text string, look cells.Look, u use) {
 	p.put(x, y, text, look, u)
-	p.marks = append(p.marks, mark{sign: p.current, x: x, y: y, text: text, look: look, use: u, since: p.since})
+	p.marks = append(p.marks, mark{sign: p.current, x: x, y: y, text: text, look: look, use: u, since: p.since, until: p.until})
 }
 
 // trail places a mark that is a part of something that grows with time.

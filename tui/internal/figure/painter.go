@@ -26,6 +26,7 @@ const (
 // cell is what has been drawn in one cell.
 type cell struct {
 	use    use
+	shaft  bool  // it is the shaft of an arrow
 	sign   *sign // on top
 	ground *sign // the bar behind it
 }
@@ -104,17 +105,9 @@ func (p *painter) stretch(s *sign) (from, to int) {
 
 func (p *painter) use(x, y int) use { return p.cell(x, y).use }
 
-// contains reports whether a cell belongs to the history. Between the names of a narrow figure
-// with many words, so does their column.
+// contains reports whether a cell belongs to the history.
 func (p *painter) contains(x, y int) bool {
-	if x < 0 || x >= p.edge || y < p.rows.first || y >= p.rows.height {
-		return false
-	}
-	if x >= p.left {
-		return true
-	}
-	mayOverhang := p.options.Bare && p.layout.Wordy && p.first == 0
-	return mayOverhang && x >= margin && p.rows.isGap(y)
+	return p.left <= x && x < p.edge && p.rows.first <= y && y < p.rows.height
 }
 
 // cell returns what a cell holds. Outside the history, all is taken.
@@ -136,23 +129,14 @@ func (p *painter) put(x, y int, text string, look cells.Look, u use) {
 	}
 	for end := min(p.area.Sub(0, 0, p.edge, p.rows.height).Put(x, y, text, look), p.edge); x < end; x++ {
 		c := &p.grid[y*p.edge+x]
-		c.use, c.sign = u, p.current
+		c.use, c.sign, c.shaft = u, p.current, text == p.glyphs.shaft
 	}
-}
-
-// nameRow returns the row of a lane's name, which for a crowd is the middle one.
-func (f *Figure) nameRow(lane int) int {
-	y := f.rows.y[lane]
-	if y != hidden && f.run.Lanes[lane].Role == scene.RoleCrowd {
-		y += f.rows.crowd / 2
-	}
-	return y
 }
 
 // drawNames draws the names, and the band behind the servers.
 func (p *painter) drawNames() {
 	for i, lane := range p.run.Lanes {
-		y, look := p.nameRow(i), looks.Title
+		y, look := p.rows.y[i], looks.Title
 		if y == hidden {
 			continue
 		}
@@ -186,7 +170,6 @@ func (p *painter) serverBand() cells.Look {
 // drawStates draws what lasts, up to the present.
 func (p *painter) drawStates() {
 	p.drawBars()
-	p.drawHeaps()
 	p.drawGauges()
 	p.drawLines()
 	p.drawValueLines()

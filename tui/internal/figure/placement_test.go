@@ -49,6 +49,8 @@ func stepsOfCell(c cell) (first, last int, ok bool) {
 		return 0, 0, false
 	case s.Shape == layout.CellGhostPath, s.Shape == layout.CellValue: // the future; a text
 		return 0, 0, false
+	case s.Shape == layout.CellHook: // those of one moment share a column; see checkWatches
+		return 0, 0, false
 	case c.use == upright:
 		return s.Step, s.Step, s.Style == layout.StyleStrand
 	}
@@ -72,23 +74,6 @@ func checkOrder(p *painter) error {
 			}
 		}
 		latest = next
-	}
-	return checkHooks(p)
-}
-
-// checkHooks checks that no watch stands right of a later glyph or arrow. A staircase of watches may
-// reach past the start of a later stretch, and a comb past its members' refusals.
-func checkHooks(p *painter) error {
-	for _, m := range p.marks {
-		if m.use != symbol || m.sign.Shape != layout.CellHook {
-			continue
-		}
-		for _, s := range p.signs {
-			point := s.Shape == layout.CellGlyph || s.Shape == layout.CellArrow
-			if point && s.Rank < layout.RankRefusal && s.Step > m.sign.Step && p.xOf(s) < m.x {
-				return fmt.Errorf("the watch of step %d stands right of %s of step %d", m.sign.Step, s.Style, s.Step)
-			}
-		}
 	}
 	return nil
 }
@@ -118,7 +103,8 @@ func touches(p *painter, m mark) bool {
 
 // checkLabels checks that each label belongs to its sign, and stands apart from the others.
 func checkLabels(p *painter) error {
-	for _, m := range p.marks {
+	shown := onScreen(p)
+	for _, m := range shown {
 		if m.use != label {
 			continue
 		}
@@ -128,7 +114,7 @@ func checkLabels(p *painter) error {
 		if !named && !touches(p, m) {
 			return fmt.Errorf("%q neither touches its sign nor names its actor", m.text)
 		}
-		for _, other := range p.marks {
+		for _, other := range shown {
 			if other.use != label || other.y != m.y || other.x <= m.x {
 				continue
 			}
@@ -137,8 +123,7 @@ func checkLabels(p *painter) error {
 			parted := slices.ContainsFunc(span(end, min(other.x, end+LabelGap)-1), func(x int) bool {
 				return !isBlank(p.area, x, m.y, 1)
 			})
-			shown := p.cell(m.x, m.y).sign == m.sign && p.use(other.x, m.y) == label
-			if shown && between < LabelGap && !parted {
+			if between < LabelGap && !parted {
 				return fmt.Errorf("%q and %q read as one", m.text, other.text)
 			}
 		}

@@ -2,7 +2,6 @@ package figure
 
 import (
 	"cmp"
-	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
@@ -15,7 +14,7 @@ func (p *placer) placeGlyph(s *sign) []spot {
 		y, p.since = p.rows.y[s.to], s.End
 	}
 	look := s.ink()
-	if (s.Rank > layout.RankLoss || s.Rank == layout.RankStory) && !s.Reverse {
+	if s.Rank > layout.RankHarm && s.Rank != layout.RankLoss && !s.Reverse {
 		look = p.onBar(x, y, look)
 	}
 	p.mark(x, y, p.glyph(s), look, symbol)
@@ -30,9 +29,6 @@ func (p *placer) placeRequest(s *sign) []spot {
 		}
 		return p.pointSpots(s)
 	}
-	if s.Terse && len(s.Forms) == 0 && !slices.Contains(p.rows.gauged, s.to) {
-		return p.placeGlyph(s)
-	}
 	x, y := p.xOf(s), p.rows.y[s.lane]
 	if head := p.use(x, p.headRow(y, s.to)); s.Glyph == "" && (head == bar || head == upright) {
 		return p.pointSpots(s) // a bare shaft would say nothing
@@ -41,6 +37,9 @@ func (p *placer) placeRequest(s *sign) []spot {
 		p.placeShaft(x, y, p.headRow(y, s.to)+cmp.Compare(s.to, s.lane), p.glyphs.shaft, s.ink())
 	} else {
 		p.placeArrow(x, y, s.to, s.ink())
+	}
+	if s.Mark {
+		p.until = 0
 	}
 	if s.Glyph != "" {
 		p.mark(x, y, p.glyph(s), p.onBar(x, y, s.ink()), symbol)

@@ -13,7 +13,7 @@ import (
 func (p *painter) drawPlans() {
 	for s := range shaped(p.signs, layout.CellScript) {
 		p.current = s
-		y, height := p.nameRow(s.lane), 1
+		y, height := p.rows.y[s.lane], 1
 		if y < slices.Max(p.rows.y) && !slices.Contains(p.rows.top, y+1) {
 			height = 2
 		}

@@ -19,24 +19,18 @@ const (
 	Thick                 // also bars that are two rows high, on terminals that show bands
 )
 
-// Heights in rows.
-const (
-	minCrowdRows = 2
-	maxCrowdRows = 7
-	tallGauge    = 3 // one row barely shows what a renewal refills
-)
+// tallGauge is the height of a gauge that shows what a renewal refills, in rows.
+const tallGauge = 3
 
 // hidden stands for a row that the figure does not have.
 const hidden = -1
 
 // rows positions the lanes.
 type rows struct {
-	y      []int // by lane; a crowd's first row, and a gauge's last
+	y      []int // by lane; a gauge's last row
 	top    []int // by lane: its first row
 	end    []int // by lane: the row after its last
 	gaps   []int // by lane: the blank rows before it; one more for those after the last lane
-	crowd  int   // the number of the crowd's rows
-	peak   int   // the largest count of a crowd
 	gauged []int // the lanes with a gauge
 	gauge  int   // the number of a gauge's rows
 	ruler  int   // its row
@@ -99,10 +93,9 @@ func FullHeight(l *layout.Figure, o Options) int {
 // layOutRows grants the wishes that a density includes, and then the others as far as spare rows allow.
 func layOutRows(run *scene.Run, signs []*sign, o Options) rows {
 	n := len(run.Lanes)
-	r := rows{y: make([]int, n), gaps: make([]int, n+1), crowd: minCrowdRows, gauge: 1, ruler: hidden}
+	r := rows{y: make([]int, n), gaps: make([]int, n+1), gauge: 1, ruler: hidden}
 	r.thick = o.Density == Thick && run.CrowdLane() == scene.None
 	for _, s := range signs {
-		r.peak = max(r.peak, s.Count)
 		if s.Shape == layout.CellGauge && !slices.Contains(r.gauged, s.lane) {
 			r.gauged = append(r.gauged, s.lane)
 		}
@@ -156,8 +149,6 @@ func (r *rows) stack(run *scene.Run) {
 		}
 		before, after := 0, 0
 		switch {
-		case lane.Role == scene.RoleCrowd:
-			after = r.crowd - 1
 		case lane.Role == trace.RoleClient && r.thick:
 			before, after = 1, 1
 		case slices.Contains(r.gauged, i):

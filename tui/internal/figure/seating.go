@@ -12,9 +12,8 @@ import (
 // seating gives each sign of a single step a cell of its own, and drops the lesser ones where columns run out.
 type seating struct {
 	*Figure
-	taken  [][]int              // by lane: the slots that have a cell in its row, ascending
-	alike  map[likeness][]*sign // those that have a cell
-	lesser map[int]bool         // by slot: its sign ranks with refusals or lower
+	taken [][]int              // by lane: the slots that have a cell in its row, ascending
+	alike map[likeness][]*sign // those that have a cell
 }
 
 // likeness is equal for signs that repeat each other.
@@ -25,7 +24,7 @@ type likeness struct {
 
 // seatSigns adjusts the columns, and removes the signs that the figure cannot show.
 func (f *Figure) seatSigns() {
-	t := seating{f, make([][]int, len(f.run.Lanes)), map[likeness][]*sign{}, map[int]bool{}}
+	t := seating{f, make([][]int, len(f.run.Lanes)), map[likeness][]*sign{}}
 	f.signs = slices.DeleteFunc(f.signs, func(s *sign) bool { return s.Step > f.scale.Last || !f.hasRows(s) })
 	t.seatLines()
 	for s := range shaped(f.signs, layout.CellBar) {
@@ -38,9 +37,6 @@ func (f *Figure) seatSigns() {
 		}
 	}
 	f.signs = seated
-	for s := range shaped(f.signs, layout.CellHook) {
-		t.seatHook(s)
-	}
 }
 
 func (f *Figure) hasRows(s *sign) bool {
@@ -73,6 +69,8 @@ func (t seating) seat(s *sign) bool {
 	case layout.CellPath, layout.CellCutPath:
 		t.seatIn(s.lane, s)
 		t.columns.open(gap{s.slot, slotOf(s.End), 1}, 1)
+	case layout.CellHook:
+		return t.seatHook(s)
 	case layout.CellGlyphAtTo:
 		s.slot = slotOf(s.End)
 		return s.End <= t.scale.Last && t.seatPoint(s.to, s)
@@ -102,7 +100,6 @@ func (t seating) seatPoint(lane int, s *sign) bool {
 		return false
 	}
 	t.take(lane, s.slot)
-	t.lesser[s.slot] = s.Rank >= layout.RankRefusal
 	t.alike[key] = append(t.alike[key], s)
 	return true
 }
@@ -137,22 +134,18 @@ func (t seating) isArrival(lane, step int) bool {
 	return false
 }
 
-// seatHook makes room for a hook before the next sign in any row. The refusals of other clients do
-// not count, or the watches of a herd could not share one arrow.
-func (t seating) seatHook(s *sign) {
-	const width = 2 // its head and its corner
-	for lane, taken := range t.taken {
-		i, _ := slices.BinarySearch(taken, s.slot+1)
-		for i < len(taken) && lane != s.lane && t.lesser[taken[i]] {
-			i++
-		}
-		if i < len(taken) && (s.before == 0 || taken[i] < s.before) {
-			s.before = taken[i]
-		}
+// seatHook takes a cell in the watcher's row, makes room for the head, and reports whether both have worked.
+func (t seating) seatHook(s *sign) bool {
+	const head = 2 // columns
+	taken := t.taken[s.to]
+	i, _ := slices.BinarySearch(taken, s.slot)
+	if i > 0 && !t.columns.open(gap{taken[i-1], s.slot, head}, 1) {
+		return false
 	}
-	if len(s.Forms) > 0 {
-		t.columns.open(gap{s.slot, s.before, width}, -1)
+	if i < len(taken) && !t.columns.open(gap{s.slot, taken[i], 1}, -1) {
+		return false
 	}
+	return t.seatIn(s.lane, s)
 }
 
 // seatValue keeps a value off a line's corner, and makes room for its text unless it is replaced at once.

@@ -17,7 +17,7 @@ type sign struct {
 	layout.CellLook
 	lane, to int // the lanes whose rows stand for Lane and To
 	slot     int // see [columns]
-	before   int // of a hook: the slot that it must stay left of, or 0
+	fades    int // see [layout.Sign.Fades]
 }
 
 // signsOf returns the signs that a terminal can draw, the most important first.
@@ -25,11 +25,8 @@ func signsOf(l *layout.Figure, o Options) []*sign {
 	var all []*sign
 	for i := range l.Signs {
 		s := newSign(l.Scene, &l.Signs[i])
-		if o.Bare && s.Backdrop {
-			mute := *s.Sign
-			mute.Forms, s.Sign = nil, &mute
-		}
-		if s.Shape != 0 && s.lane != scene.None && !(o.Bare && s.Routine) {
+		s.fades = s.Fades[o.screen()]
+		if s.Shape != 0 && s.lane != scene.None {
 			all = append(all, s)
 		}
 	}

@@ -75,9 +75,7 @@ func (p *placer) over(x, y, lane int) spot {
 func (p *placer) pointSpots(s *sign) []spot {
 	x, y, top, bottom := p.xOf(s), p.rows.y[s.lane], p.rows.above(s.lane), p.rows.under(s.lane)
 	above, level, under := p.over(x, top, s.lane), p.beside(x, y), p.over(x, bottom, s.lane)
-	if p.layout.Wordy && p.headsAnother(bottom, s.lane) {
-		under.named = true
-	}
+	under.named = p.headsAnother(bottom, s.lane)
 	switch {
 	case s.Label == layout.LabelAtHead:
 		spots := append(p.arrowSpots(x, s.lane, s.to), p.over(x, p.rows.under(s.to), s.to))
@@ -107,7 +105,7 @@ func (p *placer) pointSpots(s *sign) []spot {
 // arrowSpots returns the spots beside an arrow in the rows between two lanes, from its head back.
 func (p *placer) arrowSpots(x, from, to int) (spots []spot) {
 	for y := p.rows.y[to]; y != p.rows.y[from]; y += cmp.Compare(from, to) {
-		if p.rows.isGap(y) && !(p.layout.Wordy && p.headsAnother(y, from)) {
+		if p.rows.isGap(y) && !p.headsAnother(y, from) {
 			spots = append(spots, p.beside(x, y))
 		}
 	}
@@ -152,6 +150,11 @@ func (p *placer) barSpots(s *sign) []spot {
 func (p *placer) lineSpots(s *sign) []spot {
 	from, to := p.stretch(s)
 	y := p.rows.y[s.lane]
+	for next := range shaped(p.signs, layout.CellLine) { // after another lock's turn, it would name that
+		if next.lane == s.lane && p.xOf(next) > p.xOf(s) {
+			to = min(to, p.xOf(next))
+		}
+	}
 	apart := func(width int) []int {
 		followsSign := func(x int) bool { return max(p.use(x-3, y), p.use(x-2, y)) > bar }
 		return slices.DeleteFunc(span(from+4, to-2-width), followsSign)
@@ -160,7 +163,7 @@ func (p *placer) lineSpots(s *sign) []spot {
 	for i := range spots {
 		spots[i].covers = true
 	}
-	if p.hasSeveralLocks && p.layout.Wordy {
+	if p.hasSeveralLocks {
 		spots = append(spots, p.beside(from, y), along(p.rows.above(s.lane), from, to-1))
 	}
 	if s.Rank < layout.RankName {
@@ -179,11 +182,8 @@ func (p *placer) lastResorts(n note) [][]spot {
 		return spot{y: row, named: true, starts: func(width int) []int { return centred(x, width, reach) }}
 	}
 	var stacked []spot
-	if p.rows.gaps[s.lane] > 1 && p.run.RoleOf(s.lane) == trace.RoleClient && s.Rank <= layout.RankMinor {
+	if p.rows.gaps[s.lane] > 1 && p.run.RoleOf(s.lane) == trace.RoleClient && s.Rank <= layout.RankStory {
 		stacked = []spot{named(p.rows.above(s.lane)-1, near)}
-	}
-	if p.layout.Wordy && s.Rank > layout.RankStory {
-		stacked = nil
 	}
 	if s.Label == layout.LabelUnder {
 		stacked = nil
@@ -214,7 +214,7 @@ func (p *placer) lastResorts(n note) [][]spot {
 			nearby, anywhere = append(nearby, at), append(anywhere, named(row, far))
 		}
 	}
-	if s.Rank >= layout.RankHarm { // its arrow speaks for it
+	if s.Rank >= layout.RankHarm && s.Shape != layout.CellBar { // its arrow speaks for it
 		anywhere = nil
 	}
 	if s.Rank == layout.RankStory && (s.End > s.Step || s.Label == layout.LabelAfter ||

@@ -2,6 +2,7 @@ package figure
 
 import (
 	"cmp"
+	"math"
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
@@ -27,42 +28,52 @@ func (p *painter) drawValueLines() {
 }
 
 func (f *Figure) valueText(s *sign) string {
-	if text := f.text(s.Forms[0]); cells.Width(text) <= longestValue {
-		return text
-	}
-	return f.glyphs.dot
+	return f.options.Theme.Fit(s.Forms[0].In(f.options.Lang), longestValue)
 }
 
-// placeValues writes each value where it begins, the later ones first. One without room there goes
-// before a dot in that column. If that fails too, it shows only until the next one replaces it.
-func (p *placer) placeValues() {
-	limits := map[int]int{} // by y: the x after the last free cell
-	for _, s := range slices.Backward(slices.Collect(shaped(p.signs, layout.CellValue))) {
-		from, to := p.stretch(s)
-		y, text := p.rows.y[s.lane], p.valueText(s)
-		if from >= p.edge || to < p.left || p.repeats(s) {
-			continue
+// overhang returns the columns by which an axis must shrink, so that the values at the end of the story have
+// room. A fixed axis stays.
+func (f *Figure) overhang(axis *layout.Axis) (over float64) {
+	width := float64(f.width)
+	for s := range shaped(f.signs, layout.CellValue) {
+		if x := axis.Step(min(s.Step, f.scale.Last)); s.Step <= f.scale.StoryEnd && f.scale.StoryEnd < s.End && x > 0 {
+			over = max(over, (x+1+float64(cells.Width(f.valueText(s)))-width)*width/x)
 		}
-		for from+1 < to && p.use(from, y) >= upright { // it is true anywhere in its stretch
+	}
+	if f.layout.Fixed != nil {
+		return 0
+	}
+	return math.Ceil(min(over, width/3))
+}
+
+// placeValues writes each value within its stretch. One that is too long for that shows only while it
+// lasts, and then leaves an ellipsis.
+func (p *placer) placeValues() {
+	last := map[int]string{} // by lane: the text that stands furthest right, unless an ellipsis has ended it
+	byStep := func(a, b *sign) int { return a.Step - b.Step }
+	for _, s := range slices.SortedStableFunc(shaped(p.signs, layout.CellValue), byStep) {
+		from, to := p.stretch(s)
+		y, text, look := p.rows.y[s.lane], p.valueText(s), s.ink()|cells.Bold
+		for from+1 < to && p.use(from, y) == upright { // it is true anywhere in its stretch
 			from++
 		}
-		width, look, limit := cells.Width(text), s.ink()|cells.Bold, cmp.Or(limits[y], p.edge)
-		x, lasting := min(from, limit-width), text
-		if from-x > width/2 && limit < p.edge {
-			x, lasting = from-width, text+p.glyphs.dot
+		if from >= p.edge || to < p.left || p.use(from, y) == upright {
+			continue
 		}
-		p.current, p.since = s, s.Step
-		if from < min(to, limit) && x >= p.left && p.use(x, y) < upright {
-			p.mark(x, y, lasting, look, symbol)
-			limits[y] = x - 1
-		} else if p.use(from, y) != upright {
-			p.marks = append(p.marks, mark{
-				sign: s, x: min(from, p.edge-width), y: y, text: text,
-				look: look, use: symbol, since: s.Step, until: s.End,
-			})
-			if p.since = s.End; from < min(to, limit) && from > p.left && p.use(from, y) == blank {
-				// A dot stands for it.
-				p.mark(from, y, p.glyphs.dot, look, symbol)
+		p.begin(s)
+		switch {
+		case text == last[s.lane] && p.repeats(s):
+		case s.End > p.step || to >= p.edge:
+			p.mark(from, y, p.options.Theme.Fit(text, p.edge-from), look, symbol)
+		case from+cells.Width(text) < to:
+			p.mark(from, y, text, look, symbol)
+			last[s.lane] = text
+		default:
+			p.until = s.End
+			p.mark(from, y, p.options.Theme.Fit(text, p.edge-from), look, symbol)
+			if p.since, p.until = s.End, 0; from < to && last[s.lane] != "" {
+				p.mark(from, y, p.glyphs.omitted, looks.Dim, symbol)
+				last[s.lane] = ""
 			}
 		}
 	}
@@ -71,7 +82,7 @@ func (p *placer) placeValues() {
 // repeats reports whether a value has changed back within its column.
 func (p *placer) repeats(s *sign) bool {
 	before := p.cell(p.xOf(s)-1, p.rows.y[s.lane]).sign
-	return before != nil && before.Style == s.Style && before.Tone == s.Tone && before.Forms[0] == s.Forms[0]
+	return before != nil && before.Style == s.Style && before.Tone == s.Tone
 }
 
 // holdsValue reports whether a cell holds the text of a value.

@@ -6,11 +6,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
-	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
-
-// watchLead is the distance from the start of a watch to its arrow, in columns.
-const watchLead = 4
 
 // comb is the watches on one lane that share an arrow.
 type comb struct {
@@ -20,41 +16,24 @@ type comb struct {
 	arms     map[int]int // by y
 }
 
-// placeHooks places an arrow from each watcher to what it watches, and returns their labels. Those
-// that begin together and watch the same lane make a comb, and a queue makes a staircase.
+// placeHooks places an arrow from each watcher to what it watches, where the watch is set, and returns
+// their labels. Those that begin together and watch the same lane make a comb, and a queue makes a staircase.
 func (p *placer) placeHooks() (notes []note) {
-	combs, own := map[int]*comb{}, map[int]int{} // the latest, by the watched lane; its x, by the watcher's
-	drawn := map[[2]int]bool{}                   // a watch that is set again needs no second arrow
+	combs := map[int]*comb{}   // the latest, by the watched lane
+	drawn := map[[2]int]bool{} // a watch that is set again needs no second arrow
 	byStep := func(a, b *sign) int { return a.Step - b.Step }
 	for _, w := range slices.SortedStableFunc(shaped(p.signs, layout.CellHook), byStep) {
 		if !p.inView(w) || drawn[[2]int{w.lane, w.to}] {
 			continue
 		}
-		c, end := combs[w.to], p.edge
-		if w.before > 0 {
-			end = min(p.left+p.columns.at(w.before)-p.first, end)
+		c := combs[w.to]
+		if c == nil || c.x < p.xOf(w)-1 || c.watchers[0].End <= w.Step {
+			c = &comb{x: p.xOf(w), arms: map[int]int{}}
 		}
-		if w.End <= p.step {
-			end = min(p.x(w.End), end)
-		}
-		if c == nil || c.x <= p.x(w.Step) || c.x >= end {
-			c = &comb{x: max(min(p.x(w.Step)+watchLead, end-1), own[w.to]+2), arms: map[int]int{}}
-			if c.x >= end { // the rest of the staircase has no room
-				own[w.lane] = own[w.to]
-				continue
-			}
-			for y := p.rows.y[w.to]; c.x+1 < end && max(p.use(c.x-1, y), p.use(c.x, y)) > bar; {
-				c.x++
-			}
-		}
-		headless := p.use(c.x-1, p.rows.y[w.to]) == upright
-		if headless || c.x <= p.x(w.Step) || p.use(c.x, p.rows.y[w.lane]) > bar && c.watchers == nil {
-			continue
-		}
-		combs[w.to], own[w.lane], drawn[[2]int{w.lane, w.to}] = c, c.x, true
+		combs[w.to], drawn[[2]int{w.lane, w.to}] = c, true
 		p.placeTooth(c, w)
 		middle := c.watchers[len(c.watchers)/2]
-		n := note{middle, w.Step, middle.Forms, []spot{along(p.rows.y[middle.lane], c.x+2, c.x+watchLead)}}
+		n := note{middle, w.Step, middle.Forms, []spot{along(p.rows.y[middle.lane], c.x+2, c.x+4)}}
 		if len(c.watchers) == 1 {
 			c.note, notes = len(notes), append(notes, n)
 		} else if !middle.Joint.IsZero() {
@@ -67,13 +46,8 @@ func (p *placer) placeHooks() (notes []note) {
 
 // placeTooth adds a watch to a comb.
 func (p *placer) placeTooth(c *comb, w *sign) {
-	p.current, p.since = w, w.Step
+	p.begin(w)
 	from, to := p.rows.y[w.lane], p.rows.y[w.to]
-	for x := p.x(w.Step) + 1; x < c.x; x++ {
-		if p.use(x, from) == blank {
-			p.mark(x, from, p.glyphs.lead, looks.Dim, blank)
-		}
-	}
 	c.watchers = append(c.watchers, w)
 	if p.use(c.x-1, to) < symbol {
 		p.mark(c.x-1, to, p.glyphs.watch, p.onBar(c.x-1, to, w.ink()|cells.Bold), symbol)

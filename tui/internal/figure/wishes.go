@@ -72,8 +72,7 @@ func (r *rows) borders(run *scene.Run, signs []*sign, o Options) (b borders) {
 		case s.Shape == layout.CellGhostPath:
 			b.copies, b.copied = append(b.copies, r.next(s.lane)), append(b.copied, s.to)
 		case s.Rank <= layout.RankStory && len(s.Forms) > 0 && isClient(s.lane) && shown:
-			if slices.Contains(b.telling, s.lane) &&
-				(s.Rank == layout.RankStory || len(run.Rows) > 0 || !s.Result.IsZero()) {
+			if slices.Contains(b.telling, s.lane) && (s.Rank == layout.RankStory || len(run.Rows) > 0) {
 				b.wordy = append(b.wordy, s.lane)
 			}
 			b.telling = append(b.telling, s.lane)
@@ -116,10 +115,6 @@ func (r *rows) wishes(run *scene.Run, signs []*sign, o Options) (needs, wishes [
 	wishes = []wish{gapBefore(1, b.resources), gapBefore(2, b.copies), gapBefore(1, b.copied)}
 	for _, lane := range b.wordy {
 		wishes = append(wishes, gapBefore(2, []int{lane}), gapBefore(2, []int{r.next(lane)}))
-	}
-	if r.peak > 0 {
-		grow := func(r *rows) { r.crowd = min(r.crowd+1, maxCrowdRows, minCrowdRows+r.peak/4) }
-		wishes = append(wishes, slices.Repeat([]wish{grow}, maxCrowdRows-minCrowdRows)...)
 	}
 	if len(r.gauged) == 1 && len(run.Gauges) > 0 && refillsFirst(run) && len(states) == 0 {
 		wishes = append(wishes, func(r *rows) { r.gauge = tallGauge })

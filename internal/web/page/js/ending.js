@@ -7,14 +7,14 @@ import { markup, say, titleOf } from "./text.js";
 import { words } from "./words.js";
 
 /**
- * Returns the run of an outcome. Of two, each has only the signs in which it differs, and lists no commands.
+ * Returns the run of an outcome. Of two, each has only the signs in which it differs.
  * @param {Run} run
  * @param {number} outcome
  * @returns {Run}
  */
 function reduced(run, outcome) {
   const signs = unpack({ ...data.ending, shared: [] }).signs?.[outcome];
-  return signs ? { ...run, layout: { ...run.layout, signs: signs.map(signOf), commands: [] } } : run;
+  return signs ? { ...run, layout: { ...run.layout, signs: signs.map(signOf) } } : run;
 }
 
 /** @returns {Cursor[]} the steps to draw */

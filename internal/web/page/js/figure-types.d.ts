@@ -35,14 +35,12 @@ interface Layout {
   storyEnd: number;
   ahead: number;
   tagged: boolean;
-  wordy: boolean;
   strands: number;
   hollow: boolean[];
   successes: number[];
   gaps: number[];
   ticks: number[];
   current: number[][];
-  commands: [step: number, count: number, reply: boolean][];
   signs: Sign[];
 }
 interface Sign {
@@ -58,6 +56,8 @@ interface Sign {
   forms: Words[];
   points: Point[];
   line: number;
+  /** The steps from which a small and a large screen leave out its label; 0 means never. */
+  fades?: [number, number];
 }
 type EncodedSign = [
   style: string,
@@ -94,6 +94,7 @@ interface SignStyle {
   /** Indexes into styleSpots. */
   spots?: number[];
   ended?: boolean;
+  fleeting?: boolean;
   shapes?: Shape[];
   line?: SignLine;
   leased?: boolean;

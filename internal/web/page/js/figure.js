@@ -4,7 +4,7 @@ import { Frame } from "./frame.js";
 import { drawLanes } from "./lanes.js";
 import { avoidLines } from "./lines.js";
 import { drawGhost, drawLocks } from "./locks.js";
-import { drawCaption, drawCommands, drawMessages } from "./messages.js";
+import { drawCaption, drawMessages } from "./messages.js";
 import { paint } from "./shapes.js";
 import { drawSigns, labelSigns } from "./signs.js";
 import { say } from "./text.js";
@@ -28,7 +28,6 @@ export function drawFigure(parent, view) {
   drawMessages(f);
   if (view.captioned) drawCaption(f);
   labelSigns(f, true);
-  drawCommands(f);
   return f;
 }
 

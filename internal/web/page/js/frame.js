@@ -69,13 +69,10 @@ function addLayers(parent, { width, height, moving }, left) {
 /** The heights of a figure's lanes. */
 class Rows {
   /** @param {View} view */
-  constructor({ run, height, rem, fixed, variants = [run] }) {
+  constructor({ run, height, rem }) {
     const { heights, middles, strands } = run.layout;
-    const hasCommands = variants.some(({ layout }) => layout.commands.length);
-    this.listsCommands = hasCommands && height > Math.max(heights.length * 1.5 + 4.5, 14) * rem;
     this.top = 2.1 * rem;
-    const commandsHeight = fixed ? 1.5 : 2.5; // without and with the replies
-    this.bottom = height - (this.listsCommands ? commandsHeight : 0.3) * rem;
+    this.bottom = height - 0.3 * rem;
     let y = this.top + 0.7 * rem;
     const laneHeight = (this.bottom - y) / heights.reduce((a, b) => a + b, 0);
     this.heights = heights.map((weight) => weight * laneHeight);
@@ -111,10 +108,20 @@ export class Frame extends Rows {
     this.right = width;
     this.fit = fitScale(view, width - this.left);
     this.nowX = this.x(view.now);
-    this.signs = run.layout.signs.filter((sign) => sign.step <= step && this.endX(sign) >= this.left);
+    this.remaining = run.layout.signs.filter((sign) => !(sign.look.fleeting && this.faded(sign)));
+    this.signs = this.remaining.filter((sign) => sign.step <= step && this.endX(sign) >= this.left);
     this.layers = addLayers(parent, view, this.left);
     this.labels = new Labels(this.layers.labels, rem, this.left, width);
     this.names = new Labels(this.layers.names, rem, 0, width);
+  }
+
+  /**
+   * Reports whether the budget has taken a sign's label by now.
+   * @param {Sign} sign
+   */
+  faded(sign) {
+    const from = sign.fades?.[this.narrow ? 0 : 1];
+    return !!from && from <= this.step;
   }
 
   /** @param {number} time */

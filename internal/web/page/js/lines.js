@@ -83,7 +83,7 @@ export function drawLine(f, sign, line) {
  * @param {Frame} f
  */
 export function avoidLines(f) {
-  for (const { look, points } of f.layout.signs) {
+  for (const { look, points } of f.remaining) {
     const corners = look.line?.tip ? cornersOf(f, points) : [];
     for (const [i, [x, y]] of corners.slice(1).entries())
       if (y !== corners[i][1]) f.labels.avoid(corners[i][0] - measures.lineRoom, corners[i][1], x + measures.lineRoom, y);

@@ -29,9 +29,12 @@ function levelsOf(f, { run, step }) {
   for (const sign of signs) {
     const shift = ((sign.line % strands) - (strands - 1) / 2) * f.pitch;
     const open = sign.end > step;
-    const x1 = sign.step ? x(sign.step) : x(0) - 3;
-    const x2 = open ? Math.max(f.nowX, x1) : x(sign.end);
-    lines[sign.line].push({ sign, x1, x2, y: f.ys[sign.lane] + shift, open, joined: lines[sign.line].at(-1)?.x2 === x1 });
+    const y = f.ys[sign.lane] + shift;
+    const before = lines[sign.line].at(-1);
+    const start = sign.step ? x(sign.step) : x(0) - 3;
+    const x2 = open ? Math.max(f.nowX, start) : x(sign.end);
+    const x1 = before?.y === y ? Math.min(start + measures.corner, x2) : start; // another hold in the same lane
+    lines[sign.line].push({ sign, x1, x2, y, open, joined: before?.x2 === x1 });
   }
   return lines;
 }

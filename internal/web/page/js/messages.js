@@ -1,4 +1,4 @@
-// Messages between lanes, the caption of this step, and what the server was asked.
+// Messages between lanes, and the caption of this step.
 /** @import { Frame } from "./frame.js" */
 /** @import { Spot } from "./labels.js" */
 import { shape } from "./dom.js";
@@ -52,28 +52,4 @@ export function drawCaption(f) {
   if (!node) return;
   node.textContent = text;
   shape(node, "tspan").textContent = reply;
-}
-
-/**
- * Lists commands and replies below the lanes, that of this step first.
- * @param {Frame} f
- */
-export function drawCommands(f) {
-  if (!f.listsCommands) return;
-  const mostCommands = 150;
-  const commands = f.layout.commands.map(([step, count, replies]) => ({ step, count, replies }));
-  const shown = commands.filter(({ step }) => step <= f.step && f.stepX(step) > f.left);
-  const currentFirst = shown.toSorted((a, b) => +(b.step === f.step) - +(a.step === f.step));
-  for (const { step: i, count, replies } of currentFirst.slice(0, mostCommands)) {
-    const { short, reply } = f.run.steps[i];
-    const x = f.stepX(i);
-    const look = { mono: true, size: 0.76, ...(i === f.step && { tone: "ink", weight: 700 }) };
-    const name = f.labels.cut(say(short), 9 * f.rem, look) + (count > 1 ? ` ×${count}` : "");
-    const spots = (reply ? [0.5, 0.25, 0.1] : [0.95]).map((anchor) => /** @type {Spot} */ ([x, f.bottom + 0.7 * f.rem, anchor]));
-    if (!f.labels.put(name, spots, look) || !replies || f.view.fixed) continue;
-    // A reply may reach halfway to its neighbours.
-    const gaps = shown.map(({ step }) => Math.abs(f.stepX(step) - x) || Infinity);
-    const room = Math.min(...gaps, 2 * (x - f.left), 2 * (f.right - x), 12 * f.rem) - 0.5 * f.rem;
-    f.labels.put(f.labels.cut(`→ ${say(reply)}`, Math.max(room, 4.8 * f.rem), look), [[x, f.bottom + 1.75 * f.rem, 0.5]], look);
-  }
 }

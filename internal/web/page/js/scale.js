@@ -86,7 +86,7 @@ export function fitScale(view, width) {
   if (view.fixed) return fitFixed(view.fixed, width, rem);
   const group = view.bare || view.run.layout.tagged ? shown : alike(shown);
   const wanted = Math.max(...group.map(({ layout }) => layout.ahead));
-  const ahead = Math.min(wanted * rem, width * (wanted > 10 ? 0.45 : 0.23));
+  const ahead = Math.min(wanted * rem, width * (wanted > 10 ? 0.45 : 0.28));
   const room = width - ahead - 0.8 * rem;
   const { times, units } = view.scale ?? sharedScale(group, view.bare ? now : Infinity);
   const storyEnd = Math.max(...shown.map(storyEndOf));

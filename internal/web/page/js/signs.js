@@ -75,7 +75,7 @@ const isOver = (f, sign, { open, at }) => open && sign.end <= f.step && !(f.view
 function putLabel(f, sign) {
   const { overLines = false, ended } = sign.look;
   const spots = sign.look.spots?.map((i) => styleSpots[i]) ?? [];
-  if (ended && sign.end > f.step) return undefined;
+  if (f.faded(sign) || (ended && sign.end > f.step)) return undefined;
   if (spots.every((spot) => isOver(f, sign, spot))) return undefined;
   if (spots[0].at === "names") {
     const font = fontOf(f, sign);

@@ -41,5 +41,5 @@ export function drawPosition(box, size, { positions }, index, stop) {
   const whole = stop === undefined;
   const now = whole ? fixed.times[fixed.times.length - 1] : run.steps[stop].at;
   const runs = positions.map(sketched);
-  return drawFigure(box, { run, step: stop ?? stepAt(run, now), now, runs, variants: runs, fixed, whole, ...size });
+  return drawFigure(box, { run, step: stop ?? stepAt(run, now), now, runs, fixed, whole, ...size });
 }

@@ -8,7 +8,7 @@ import { drawFigure } from "./figure.js";
 import { leastHeight, roomyHeight } from "./frame.js";
 import { headlineAt, sidesOf } from "./headline.js";
 import { go } from "./moves.js";
-import { brokenAt, data, firstDifference, runs, stepAt } from "./runs.js";
+import { brokenAt, data, firstDifference, stepAt } from "./runs.js";
 import { drawPosition, sketched } from "./sketch.js";
 import { state } from "./state.js";
 import { drawExplained } from "./teach.js";
@@ -51,7 +51,7 @@ function sizeOf(box) {
  */
 function drawEnding(cursors) {
   const { charts, scale, otherScale } = data.ending;
-  const height = cursors.some(({ run }) => run.layout.wordy) ? roomyHeight : leastHeight;
+  const height = cursors.some(({ run }) => run.lanes.some(({ role }) => role === "state")) ? roomyHeight : leastHeight;
   const boxes = cursors.map(({ run }, i) => (charts ? markup(charts[i]) : canvasFor(run, height)));
   fill(stage, endingTable(), ...cursors.map(({ run }, i) => el("div.outcome", el("div.compared", variantName(run)), boxes[i])));
   for (const [i, { run, step }] of charts ? [] : cursors.entries()) {
@@ -96,7 +96,7 @@ export function drawStage(cursors) {
   shownFrames = cursors.map(({ run, step }, i) => {
     const before = shownFrames[i];
     const moving = before?.run === run && before.step < step && !reducedMotion.matches;
-    const view = { run, step, runs: shown, variants: runs, now, difference, moving, ghost: state.ghost, captioned: state.more };
+    const view = { run, step, runs: shown, now, difference, moving, ghost: state.ghost, captioned: state.more };
     return drawExplained(boxes[i], () => drawFigure(boxes[i], { ...view, ...sizeOf(boxes[i]) }));
   });
   if (difference === undefined) return;

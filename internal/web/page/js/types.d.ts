@@ -18,7 +18,6 @@ interface Step {
   text: Words;
   reply: Words;
   gist: Words;
-  short: Words;
   flight: number;
   headline: number;
   sentence: Words;
@@ -161,8 +160,6 @@ interface View extends Cursor {
   height: number;
   rem: number;
   ghost?: Cursor;
-  /** The runs that the reader can flip between, whose lanes should stay in place. */
-  variants?: Run[];
   /** The time of the first difference from the other run. */
   difference?: number;
   /** Only the history up to now, across the whole width. */

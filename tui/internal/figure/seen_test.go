@@ -1,0 +1,177 @@
+package figure
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/truth"
+	"github.com/lockstep-sim/lockstep/internal/model/layout"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+)
+
+// Package truth checks each sign against its run. These tests check the cells that are left of the signs
+// once the painter has merged, moved and dropped them.
+
+func TestDraw_saysWhatItsSignsSay(t *testing.T) { truth.Each(t, checkStopsSeen) }
+
+// These runs crowd their values, locks, watches and clients, so every test run includes them.
+func TestDraw_crowdedRuns(t *testing.T) {
+	for _, name := range []string{
+		"why/08 lock-as-hold", "why/08 hold-as-data", "database/06 ", "database/05 work-inside", "redis/17 upgrade-waits",
+		"database/08 bounded", "database/08 default", "fencing/03 read-later", "zookeeper/08 raw",
+		"zookeeper/09 minority", "zookeeper/12 node-deleted", "zookeeper/13 any-writer", "choose/03 zookeeper",
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			lesson, variant, _ := strings.Cut(name, " ")
+			checkStopsSeen(t, truth.Open(t, lesson, variant))
+		})
+	}
+}
+
+func checkStopsSeen(t *testing.T, r truth.Run) {
+	l, last := layout.Of(r.Scene), len(r.Scene.Steps)-1
+	for _, o := range []Options{
+		{Theme: plain, Lang: i18n.English, Width: 80, Density: Spaced, Spare: 4},
+		{Theme: plain, Lang: i18n.Chinese, Width: 120, Density: Ruled, Spare: 9},
+		{Theme: plain, Lang: i18n.English, Width: 38, Spare: 3, Bare: true, Until: layout.ScaleOf(r.Scene).StoryEnd},
+	} {
+		f := New(l, o)
+		for _, stop := range append(slices.Clone(r.Scene.Stops), scene.Stop{Step: last}) {
+			c := o.Theme.Canvas(o.Width, f.Height())
+			p := f.paint(c.Area(), Cursor{Step: stop.Step})
+			err := errors.Join(checkValues(p), checkWatches(p), checkLockNames(p), checkModes(p), checkOwnStep(p), checkCrowd(p, r))
+			if err != nil {
+				t.Errorf("width %d, step %d: %v\n%s", o.Width, stop.Step, err, text(c))
+				break
+			}
+		}
+	}
+}
+
+// onScreen returns the marks that the frame shows.
+func onScreen(p *painter) (shown []mark) {
+	for _, m := range p.marks {
+		due := m.since <= p.step && (m.until == 0 || p.step < m.until) && m.passed <= p.now
+		if due && m.sign != nil && m.text != " " && p.cell(m.x, m.y).sign == m.sign {
+			shown = append(shown, m)
+		}
+	}
+	return shown
+}
+
+// checkValues checks that a row shows, in each column, the value that it had there. A reader takes the
+// nearest text to the left for that value.
+func checkValues(p *painter) error {
+	for s := range shaped(p.signs, layout.CellValue) {
+		from, to := p.stretch(s)
+		var nearest *mark
+		for _, m := range onScreen(p) {
+			if m.sign.Shape != layout.CellValue || m.sign.lane != s.lane {
+				continue
+			}
+			if end := m.x + cells.Width(m.text); m.sign == s && (m.x < from || s.End <= p.step && end > max(to, from+1)) {
+				return fmt.Errorf("the value %q takes the columns %d to %d, but lasts from %d to %d", m.text, m.x, end, from, to)
+			}
+			if m.x < to && (nearest == nil || m.x > nearest.x) {
+				nearest = &m
+			}
+		}
+		drawn := from < to && p.cell(to-1, p.rows.y[s.lane]).sign == s
+		if drawn && nearest != nil && nearest.text != p.glyphs.omitted && nearest.sign.Forms[0] != s.Forms[0] {
+			return fmt.Errorf("%q goes on where the value is %q", nearest.text, s.Forms[0].En)
+		}
+	}
+	return nil
+}
+
+// checkWatches checks that a watch leaves its client's row in the column in which it was set.
+func checkWatches(p *painter) error {
+	for _, m := range onScreen(p) {
+		corner := m.sign.Shape == layout.CellHook && m.use == symbol && m.y == p.rows.y[m.sign.lane]
+		if set := p.x(m.sign.Step); corner && (m.x < set-1 || m.x > set+1) {
+			return fmt.Errorf("a watch that is set in column %d stands in column %d", set, m.x)
+		}
+	}
+	return nil
+}
+
+// checkLockNames checks that the name of one of several locks follows the turn that brings that lock.
+func checkLockNames(p *painter) error {
+	for _, m := range onScreen(p) {
+		if m.use != label || m.sign.Shape != layout.CellLine || !p.hasSeveralLocks || m.y != p.rows.y[m.sign.lane] {
+			continue
+		}
+		for s := range shaped(p.signs, layout.CellLine) {
+			if s.lane == m.sign.lane && s.Step > m.sign.Step && p.xOf(s) > p.xOf(m.sign) && p.xOf(s) < m.x {
+				return fmt.Errorf("%q stands after the turn of another lock", m.text)
+			}
+		}
+	}
+	return nil
+}
+
+// checkModes checks that the name of a mode does not run on into a bar of another mode.
+func checkModes(p *painter) error {
+	named := func(s *sign) bool {
+		return slices.ContainsFunc(onScreen(p), func(m mark) bool { return m.sign == s && m.use == label })
+	}
+	for s := range shaped(p.signs, layout.CellBar) {
+		x, y := p.xOf(s), p.rows.y[s.lane]
+		before := p.cell(x-1, y).ground
+		follows := p.inView(s) && p.cell(x, y).sign == s && before != nil && before.Style != s.Style
+		if follows && s.Label == layout.LabelOn && before.Label == layout.LabelOn && named(before) && !named(s) {
+			return fmt.Errorf("%q goes on where the mode is %q", before.Forms[0].En, s.Forms[0].En)
+		}
+	}
+	return nil
+}
+
+// checkOwnStep checks that the label of a single step touches its own sign, if it stands right above the
+// dot of another step.
+func checkOwnStep(p *painter) error {
+	for _, m := range onScreen(p) {
+		if m.use != label || m.sign.End != m.sign.Step {
+			continue
+		}
+		end, own := m.x+cells.Width(m.text), p.xOf(m.sign)
+		for x := m.x; x < end; x++ {
+			glyph, _ := p.area.At(x, m.y+1)
+			below := p.cell(x, m.y+1).sign
+			if glyph != p.glyphs.dot || !slices.Contains(p.signs, below) || below.Shape != layout.CellArrow || below.Step == m.sign.Step {
+				continue
+			}
+			if below.lane != m.sign.lane || own < m.x || own >= end {
+				return fmt.Errorf("%q stands on the dot of step %d", m.text, below.Step)
+			}
+		}
+	}
+	return nil
+}
+
+// checkCrowd checks that a crowd's row shows no wait and no hold that is made of those of several clients.
+func checkCrowd(p *painter, r truth.Run) error {
+	lane := p.run.CrowdLane()
+	if lane == scene.None {
+		return nil
+	}
+	owners := func(x int) []string { return r.Timeline.Tally(p.run.Steps[p.steps[x]].Event).Owners }
+	for x := p.left + 1; x < p.now; x++ {
+		for y := p.rows.top[lane]; y < p.rows.end[lane]; y++ {
+			glyph, _ := p.area.At(x, y)
+			if glyph == p.glyphs.lead {
+				return fmt.Errorf("the crowd has a wait in column %d", x)
+			}
+			if len(p.lines) == 1 && glyph == p.glyphs.line[armLeft|armRight] && p.cell(x, y).sign.Style == layout.StyleStrand &&
+				!slices.Equal(owners(x-1), owners(x)) {
+				return fmt.Errorf("one line joins the holds of %v and %v", owners(x-1), owners(x))
+			}
+		}
+	}
+	return nil
+}
