@@ -67,19 +67,17 @@ func (f *Figure) spendBudget(on Screen) {
 	}
 }
 
-// fade ends the labels that are beyond the budget at a step, or that a later one replaces in their lane:
-// an equal label, or the next wrong belief. The signs are in the order of their claims.
+// fade ends the labels that are beyond the budget at a step, or that a later one repeats in their lane.
+// The signs are in the order of their claims.
 func (f *Figure) fade(signs []*Sign, lasting map[i18n.Text]bool, on Screen, step int) {
 	left := budgets[on] - len(lasting)
 	var kept []*Sign
 	for _, s := range signs {
 		equal := func(o *Sign) bool { return o.Forms[0] == s.Forms[0] }
-		replaces := func(o *Sign) bool {
-			return o.Lane == s.Lane && (equal(o) || o.Rank == RankState && s.Rank == RankState)
-		}
+		repeated := slices.ContainsFunc(kept, func(o *Sign) bool { return equal(o) && o.Lane == s.Lane })
 		counted := lasting[s.Forms[0]] || slices.ContainsFunc(kept, equal)
 		switch {
-		case slices.ContainsFunc(kept, replaces), !counted && left <= 0 && step >= f.pastFrom(s):
+		case repeated, !counted && left <= 0 && step >= f.pastFrom(s):
 			s.Fades[on] = step
 			continue
 		case !counted:

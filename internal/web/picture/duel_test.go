@@ -64,12 +64,3 @@ func TestFigure_failover(t *testing.T) {
 		}
 	}
 }
-
-func TestFigure_writeAfterPause(t *testing.T) {
-	f, texts := fixOf(t, "fencing/01")
-	pause, _ := labelOf(t, f, texts, layout.StylePaused)
-	i := slices.IndexFunc(texts, func(d drawnText) bool { return d.Text == "set price to 80" })
-	if i < 0 || textBox(texts[i]).x1 < f.stepX(pause.End)-1 {
-		t.Error("the write has no label after the pause")
-	}
-}

@@ -76,7 +76,7 @@ func TestStills_narrow(t *testing.T) {
 		id, variant, text string
 		want              int
 	}{
-		{"why/01", "local-mutex", ">takes 1<", 2},
+		{"why/01", "local-mutex", ">takes 1<", 3},
 		{"why/03", "lock-outside", ">unlock<", 2},
 	} {
 		s, err := NewStills(lesson(t, c.id, c.variant, "", i18n.English).Recording, i18n.English)

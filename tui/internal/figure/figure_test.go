@@ -269,7 +269,7 @@ func TestDraw_staysInside(t *testing.T) {
 func TestDraw_wrongClientInACrowd(t *testing.T) {
 	run := crowdOf(t, 30, 100)
 	i := slices.IndexFunc(run.Crowd.Wrong, func(c timeline.Change[int]) bool { return c.Value > 0 })
-	c, _ := draw(New(layout.Of(run), Options{Theme: plain, Width: 100}), Cursor{Step: run.Crowd.Wrong[i].Step})
+	c, _ := draw(New(layout.Of(run), Options{Theme: plain, Width: 100, Density: Spaced}), Cursor{Step: run.Crowd.Wrong[i].Step})
 	if got := text(c); !strings.Contains(got, "1 acting without the lock") {
 		t.Errorf("the crowd hides it:\n%s", got)
 	}

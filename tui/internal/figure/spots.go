@@ -214,7 +214,7 @@ func (p *placer) lastResorts(n note) [][]spot {
 			nearby, anywhere = append(nearby, at), append(anywhere, named(row, far))
 		}
 	}
-	if s.Rank >= layout.RankHarm && s.Shape != layout.CellBar { // its arrow speaks for it
+	if s.Rank >= layout.RankHarm { // its arrow speaks for it
 		anywhere = nil
 	}
 	if s.Rank == layout.RankStory && (s.End > s.Step || s.Label == layout.LabelAfter ||
