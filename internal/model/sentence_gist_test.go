@@ -42,7 +42,8 @@ func TestGist_keepsThePoint(t *testing.T) {
 		{"etcd/04", "looks", "who is ahead? → own key gone"},
 		{"etcd/06", "from-the-past", "watch from rev 3 → "},
 		{"etcd/07", "compare", "delete if mine → not mine"},
-		{"etcd/08", "shared-session", "joins, A1's lease → A1's key"},
+		{"etcd/08", "shared-session", "joins on A1's lease → finds A1's key"},
+		{"etcd/10", "timestamp", "A expired, by B's clock → "},
 		{"consul/01", "shared-session", "lock, A1's session → granted"},
 		{"consul/03", "reset", "wait for index > 3 → index 1"},
 	} {
@@ -51,7 +52,7 @@ func TestGist_keepsThePoint(t *testing.T) {
 		for step := 1; step <= tl.Len(); step++ {
 			if tl.Trace.Event(step).Kind == trace.KindExec {
 				asks, gets := sentence.Gist(tl, step)
-				got = append(got, asks.En+" → "+gets.En)
+				got = append(got, asks.Text().En+" → "+gets.Text().En)
 			}
 		}
 		if !slices.Contains(got, c.want) {
@@ -69,7 +70,7 @@ func TestGist_timeoutIsNoFailedCondition(t *testing.T) {
 		Step: 1, Actor: "db", Peer: "A", Kind: trace.KindExec, Op: op,
 		Effect: trace.EffectRefused, ShortReply: trace.NewFact("reply-timeout"),
 	}}
-	if _, gets := sentence.Gist(timeline.New(trace.New(header, events, nil)), 1); gets.En != "timeout" {
-		t.Errorf("got %q, want timeout", gets.En)
+	if _, gets := sentence.Gist(timeline.New(trace.New(header, events, nil)), 1); gets.Text().En != "timeout" {
+		t.Errorf("got %q, want timeout", gets.Text().En)
 	}
 }

@@ -9,16 +9,8 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
-	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
-
-// hasGist reports whether the sign's request has these words for what it asks, and for what it gets.
-// wrongGists checks those words.
-func (c claim) hasGist(p []string) bool {
-	asks, gets := sentence.Gist(c.timeline, c.e.Step)
-	return c.e.Kind == trace.KindExec && p[0] == asks.En && (len(p) == 1 || p[1] == gets.En)
-}
 
 // recursEvery reports whether the sign's client sends its command to that server again after a length of time.
 func (c claim) recursEvery(length string) bool {

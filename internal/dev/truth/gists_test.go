@@ -1,7 +1,6 @@
 package truth
 
 import (
-	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -13,11 +12,13 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// quoting returns a wording that holds if "REQUEST → REPLY" matches proof. In proof, <1> and <2>
-// stand for the groups of the label, and <0> for the client.
-func quoting(label, proof string) wording {
-	return saying(label, func(c claim, parts []string) bool { return c.proves(proof, parts...) })
+// quoting returns a check that holds if "REQUEST → REPLY" matches proof. In proof, <1> and <2>
+// stand for the operands of the label, and <0> for the client.
+func quoting(proof string) check {
+	return func(c claim, p []string) bool { return c.proves(proof, p...) }
 }
+
+func (c claim) isExecution() bool { return c.e.Kind == trace.KindExec }
 
 var proofs sync.Map // compiled patterns, by their source
 
@@ -37,124 +38,163 @@ func patternOf(proof, client string, parts []string) *regexp.Regexp {
 	return pattern.(*regexp.Regexp)
 }
 
-// The requests that take and that release a lock.
+// Patterns of requests and replies that several checks share.
 const (
 	taking = `^(SET .* (?i:NX)|SETNX|\w*acquire|rw_write|ACQUIRE|CREATE .* ephemeral|TXN .*: (LOCK|PUT [^"])|INSERT|` +
 		`UPDATE \w+ SET owner = '[^']|SELECT (GET_LOCK|pg_\w*_lock))`
 	releasing = `^(\w*release|free|RELEASE|TXN .* PUT ""|UPDATE \w+ SET owner = ''|SELECT (RELEASE_LOCK|pg_\w*_unlock))`
+	renewing  = `renew|SET expires_ms|has version \d+: PUT <0>#`
+	reading   = `^(READ|GET|SELECT|CHECK|EXISTS|P?TTL|inspect|latch_look)|: GET`
+	writing   = `^WRITE (\S+ = )?<1> |PUT \S+ <1> →| SET (\w+ = '?<1>[', ]|<1> = true)`
+	deleting  = `^(DEL|UNLINK|DELETE) |: DELETE`
+	ifMine    = `if \S+@\d+:|CHECK-SESSION|\.lua .* <0>[# ]| AND \w+ = '<0>[#']`
+	refusal   = `→ (\(nil\)|0$|-\d|\[0 |\[-|false|refused|'held'|'shared'|'read|node (exists|has)|0 rows|no row|<nil>)|` +
+		`ON DUPLICATE KEY`
+	duplicate = `(?i)→ .*(exists|duplicate|unique)|if no .* → refused`
+	failure   = `→ (error|[A-Z]{3,} |\d{3}: |.*(not found|expired))|^WAIT [1-9].* → 0$`
+	absence   = `→ (\(nil\)|0$|\[0 |none|no such node)|DELETE → done`
 )
 
-// questions lists the words for what a request asks.
-var questions = []wording{
-	quoting(`lock`, taking),
-	quoting(`lock by own clock`, `PUT \S+ until |_ms < -?\d|, -?[\d.]+m?s \+ `),
-	saying(`lock as instance WHO`, func(c claim, p []string) bool {
+// questionChecks holds the rules for what a request asks.
+var questionChecks = map[string]check{
+	"ask-lock": quoting(taking),
+	"ask-lock-as": func(c claim, p []string) bool {
 		return p[0] == strings.TrimRight(c.exec().Peer, "0123456789") && c.proves(`^(UPDATE|INSERT INTO) records`)
-	}),
-	quoting(`lock NOWAIT`, `NOWAIT →`),
-	quoting(`lock row`, `FOR UPDATE →`),
-	quoting(`SKIP LOCKED`, `SKIP LOCKED →`),
-	saying(`take if expiry < TIME`, func(c claim, p []string) bool {
+	},
+	"ask-expiry":     quoting(`SET expires_ms`),
+	"ask-read-lock":  quoting(`/read- | read |^rw_read`),
+	"ask-write-lock": quoting(`/write- | write |^rw_write`),
+	"ask-take-before": func(c claim, p []string) bool {
 		m := sentTime.FindStringSubmatch(c.exec().Text)
 		return m != nil && about(p[0], int64(nanoseconds(m[1]))) || c.proves(`= IF\(…\)`)
-	}),
-	quoting(`(P?EXPIRE) (\d+)`, `^<1> \S+ <2> `),
-	quoting(`joins(?: the queue)?`, `^CREATE .* sequential|PUT .*with lease`),
-	quoting(`asks to (read|write)`, `/<1>- | <1> |^rw_<1>`),
-	quoting(`sets the expiry`, `SET expires_ms`),
-	quoting(`renews?`, `renew|SET expires_ms|has version \d+: PUT <0>#`),
-	quoting(`renews lease`, `^KEEPALIVE`),
-	quoting(`renews session`, `^(RENEW|SYNC)`),
-	quoting(`opens a (lease|session)`, `^(GRANT|CREATE) <1>`),
-	quoting(`ends its lease`, `^REVOKE`),
-	quoting(`ends its session`, `^DESTROY`),
-	quoting(`unlock`, releasing),
-	quoting(`unlock as WHO`, `release\.lua .*<1> `),
-	quoting(`leaves the queue`, `^fair_(leave|release)`),
-	quoting(`delete|deletes the key`, `^(DEL|UNLINK|DELETE) |: DELETE`),
-	quoting(`deletes the node`, `^DELETE \S+/`),
-	quoting(`deletes parent`, `^DELETE [^/ ]+ →`),
-	quoting(`delete by name`, `^DELETE FROM \w+ WHERE name = '[^']*' →`),
-	quoting(`deletes the row`, `^DELETE FROM`),
+	},
+	"ask-take-over":   func(c claim, p []string) bool { return p[1] == c.exec().Peer && c.replacesRecordOf(p[0]) },
+	"ask-join":        quoting(`^CREATE .* sequential|PUT .*with lease`),
+	"ask-join-shared": func(c claim, p []string) bool { return c.proves(`PUT `) && c.usesSessionOf(p[0], p[1]) },
+	"ask-nowait":      quoting(`NOWAIT →`),
+	"ask-skip-locked": quoting(`SKIP LOCKED →`),
+	"ask-lock-row":    quoting(`FOR UPDATE →`),
+	"ask-lock-key":    quoting(` = '<1>' FOR UPDATE →`),
+	"ask-lock-scan": func(c claim, p []string) bool {
+		locksAll := func(s trace.SessionChange) bool { return s.Actor == c.e.Peer && slices.Contains(s.Holds, "all gaps") }
+		return c.proves(` = '<1>' FOR UPDATE →`, p...) && slices.ContainsFunc(c.after(c.e).SessionsOf(c.e.Actor), locksAll)
+	},
+	"ask-renew":         quoting(renewing),
+	"ask-renews":        quoting(renewing),
+	"ask-renew-session": byOperand(map[string]string{"lease": `^KEEPALIVE`, "session": `^(RENEW|SYNC)`}),
+	"ask-unlock":        quoting(releasing),
+	"ask-unlock-as":     quoting(`release\.lua .*<1> `),
+	"ask-leave":         quoting(`^fair_(leave|release)`),
+	"ask-delete":        quoting(deleting),
+	"ask-delete-item":   byOperand(map[string]string{"key": deleting, "node": `^DELETE \S+/`, "row": `^DELETE FROM`}),
+	"ask-delete-named":  quoting(`^DELETE FROM \w+ WHERE name = '[^']*' →`),
+	"ask-delete-parent": quoting(`^DELETE [^/ ]+ →`),
+	"ask-open":          quoting(`^(GRANT|CREATE) <1>`),
+	"ask-close":         byOperand(map[string]string{"lease": `^REVOKE`, "session": `^DESTROY`}),
+	"ask-save-token":    quoting(`^INSERT INTO \w+_floor`),
+	"ask-idle-rows":     quoting(`^SELECT .*(WHERE .*_ms < now|idle)`),
 
-	quoting(`awaits replicas`, `^WAIT`),
-	quoting(`listens`, `^(P?SUBSCRIBE|B[LR]POP)`),
-	quoting(`asks to be woken`, `^wait\.lua`),
-	quoting(`wait for index > (\d+)`, ` after <1>(,| →)`),
-	quoting(`watch from rev (\d+)`, `^WATCH \S+ from <1> →`),
-	quoting(`watch from now`, `^WATCH \S+ →`),
-	quoting(`sets a watch`, ` watch →|^WATCH`),
+	"ask-replicas":   quoting(`^WAIT`),
+	"ask-listen":     quoting(`^(P?SUBSCRIBE|B[LR]POP)`),
+	"ask-wake":       quoting(`^wait\.lua`),
+	"ask-index":      quoting(` after <1>(,| →)`),
+	"ask-watch-from": quoting(`^WATCH \S+ from <1> →`),
+	"ask-watch-now":  quoting(`^WATCH \S+ →`),
+	"ask-watch":      quoting(` watch →|^WATCH`),
 
-	quoting(`reads(?: the (?:lock|key|node))?`, `^(READ|GET|SELECT|CHECK|EXISTS|P?TTL|inspect|latch_look)|: GET`),
-	quoting(`reads counter`, `^GET \S+:token`),
-	quoting(`counts`, `^SELECT COUNT`),
-	quoting(`checks token (\d+)`, `^CHECK \S+ token <1> →`),
-	quoting(`who is ahead\?`, `NEWEST .* up to`),
-	quoting(`who is in line\?`, `^(LIST|NEWEST)`),
-	quoting(`idle rows\?`, `^SELECT .*(WHERE .*_ms < now|idle)`),
-	quoting(`saves top token`, `^INSERT INTO \w+_floor`),
-	quoting(`reads last token`, `^READ \S+ last → .* token`),
-	quoting(`reads (\S+)`, `^SELECT .* WHERE \w+ = '<1>'`),
-	quoting(`lock (\S+)`, ` = '<1>' FOR UPDATE →`),
-	saying(`reads WHO's node`, func(c claim, p []string) bool {
+	"ask-read":         quoting(reading),
+	"ask-read-item":    quoting(reading),
+	"ask-look":         quoting(reading),
+	"ask-read-counter": quoting(`^GET \S+:token`),
+	"ask-count":        quoting(`^SELECT COUNT`),
+	"ask-check-token":  quoting(`^CHECK \S+ token <1> →`),
+	"ask-ahead":        quoting(`NEWEST .* up to`),
+	"ask-queue":        quoting(`^(LIST|NEWEST)`),
+	"ask-last-token":   quoting(`^READ \S+ last → .* token`),
+	"ask-read-key":     quoting(`^SELECT .* WHERE \w+ = '<1>'`),
+	"ask-read-node": func(c claim, p []string) bool {
 		return c.proves(`^GET `) && keyOwner(c.after(c.e), strings.TrimPrefix(c.exec().Text, "GET ")) == p[0]
-	}),
+	},
 
-	quoting(`counter \+ 1`, `^INCR`),
-	quoting(`counter − 1`, `^DECR`),
-	quoting(`(\S+) \+ (\d+)`, `^ADD <1> \+<2> |\+ <2> WHERE .*'<1>'|^UPDATE <1> .* \+ <2> `),
-	quoting(`(\S+) − (\d+)`, `^ADD <1> -<2> |(- ?<2>|SET …) WHERE .*'<1>'|^UPDATE <1> .*(- ?|>= )<2> `),
-	quoting(`(?:writes? )?(\S+)`, `^WRITE (\S+ = )?<1> |PUT \S+ <1> →| SET (\w+ = '?<1>[', ]|<1> = true)`),
-	quoting(`(\S+), token (\d+)`, `^WRITE \S+ = <1> token <2> `),
-	quoting(`create (\S+)`, `^WRITE <1> = .* if absent`),
-	quoting(`(INSERT|UPDATE) (\w+)`, `^<1> (INTO )?<2> `),
-	quoting(`hold if free`, `SET holder = '<0>'.* until_ms < now`),
+	"ask-count-up":   func(c claim, p []string) bool { return p[0] == "1" && c.proves(`^INCR`) },
+	"ask-count-down": func(c claim, p []string) bool { return p[0] == "1" && c.proves(`^DECR`) },
+	"ask-add":        quoting(`^ADD <1> \+<2> |\+ <2> WHERE .*'<1>'|^UPDATE <1> .* \+ <2> `),
+	"ask-subtract":   quoting(`^ADD <1> -<2> |(- ?<2>|SET …) WHERE .*'<1>'|^UPDATE <1> .*(- ?|>= )<2> `),
+	"ask-value":      quoting(writing),
+	"ask-write":      quoting(writing),
+	"ask-create":     quoting(`^WRITE <1> = .* if absent`),
+	"ask-statement":  quoting(`^<1> (INTO )?<2> `),
+	"ask-hold":       quoting(`SET holder = '<0>'.* until_ms < now`),
 }
 
-// clauses lists the words that may follow a question.
-var clauses = []wording{
-	quoting(` if absent`, `if no |if absent|DO NOTHING`),
-	quoting(` if mine`, `if \S+@\d+:|CHECK-SESSION|\.lua .* <0>[# ]| AND \w+ = '<0>[#']`),
-	quoting(` if held for WHO`, ` AND holder = '<1>'`),
-	word(`, scans all`, func(c claim) bool {
-		return slices.ContainsFunc(c.after(c.e).SessionsOf(c.e.Actor), func(s trace.SessionChange) bool {
-			return s.Actor == c.e.Peer && slices.Contains(s.Holds, "all gaps")
-		})
-	}),
-	quoting(` if v(\d+)`, `version (= )?<1>\b|@<1>:`),
-	quoting(` if expired`, `_ms < |= IF\(…\)`),
-	saying(` if > (-?\d+)`, func(c claim, p []string) bool {
+// clauseChecks holds the rules for the words that follow a question.
+var clauseChecks = map[string]check{
+	"if-absent":    quoting(`if no |if absent|DO NOTHING`),
+	"if-mine":      quoting(ifMine),
+	"if-lock-mine": quoting(ifMine),
+	"if-held-for":  quoting(` AND holder = '<1>'`),
+	"if-version":   quoting(`version (= )?<1>\b|@<1>:`),
+	"if-expired":   quoting(`_ms < |= IF\(…\)`),
+	"if-above": func(c claim, p []string) bool {
 		n, _ := strconv.Atoi(p[0])
 		return c.proves(`>= <1> →`, strconv.Itoa(n+1))
-	}),
-	quoting(`, session (\d+)`, `\(session <1>\)$`),
-	quoting(`, WHO's session`, ` by <1>-s`),
-	saying(`, WHO's lease`, func(c claim, p []string) bool {
-		return slices.ContainsFunc(c.events[:c.e.Step], func(e *trace.Event) bool {
-			return e.Actor == p[0] && command(e) == "GRANT" && c.proves(`with lease <1>\b`, strings.Fields(e.Text)[2])
-		})
-	}),
+	},
+	"with-token":    quoting(`^WRITE \S+ = \S+ token <1> `),
+	"in-session":    quoting(`\(session <1>\)$`),
+	"in-session-of": func(c claim, p []string) bool { return c.usesSessionOf(p[0], p[1]) },
 }
 
-// answers lists the words for the result of a request.
-var answers = []wording{
-	quoting(`refused|not mine|not the owner`,
-		`→ (\(nil\)|0$|-\d|\[0 |\[-|false|refused|'held'|'shared'|'read|node (exists|has)|0 rows|no row|<nil>)|ON DUPLICATE KEY`),
-	quoting(`rejected`, `→ rejected`),
-	quoting(`exists`, `(?i)→ .*(exists|duplicate|unique)|if no .* → refused`),
-	quoting(`(deadlock|timeout|aborted)`, `(?i)→ error.*<1>`),
-	quoting(`locked`, `NOWAIT → error`),
-	quoting(`error|fails`, `→ (error|[A-Z]{3,} |\d{3}: |.*(not found|expired))|^WAIT [1-9].* → 0$`),
-	quoting(`nothing|no such (?:key|node|row)`, `→ (\(nil\)|0$|\[0 |none|no such node)|DELETE → done`),
-	quoting(`no such lease`, `→ lease not found`),
-	quoting(`no such session`, `→ no such session|^DESTROY`),
-	quoting(`(\S+)`, `→ value <1>, version`),
-	word(`row unchanged`, func(c claim) bool { return c.proves(`^COMMIT`) && len(c.exec().Changes) == 0 }),
-	word(`made first`, func(c claim) bool {
+// answerChecks holds the rules for the result of a request.
+var answerChecks = map[string]check{
+	"got-refused":   quoting(refusal),
+	"got-not-mine":  quoting(refusal),
+	"got-not-owner": quoting(refusal),
+	"got-exists":    quoting(duplicate),
+	"got-error":     quoting(failure),
+	"got-short-reply": byOperand(map[string]string{
+		"reply-refused": refusal, "reply-rejected": `→ rejected`, "reply-exists": duplicate, "reply-error": failure,
+		"reply-deadlock": `(?i)→ error.*deadlock`, "reply-timeout": `(?i)→ error.*timeout`,
+		"reply-aborted": `(?i)→ error.*aborted`, "reply-locked": `NOWAIT → error`,
+	}),
+	"got-no-replicas": quoting(`→ NOREPLICAS`),
+	"got-nothing":     quoting(absence),
+	"got-no-row":      quoting(`→ (0 rows|no row)$`),
+	"got-no-such": byOperand(map[string]string{
+		"key": absence, "node": absence, "row": absence,
+		"lease": `→ lease not found`, "session": `→ no such session|^DESTROY`,
+	}),
+	"got-key-gone": plainly(func(c claim) bool {
+		_, revision, _ := strings.Cut(c.exec().Text, " up to ")
+		put := func(e *trace.Event) bool {
+			return e.Peer == c.exec().Peer && strings.HasPrefix(e.Reply+",", "done at "+revision+",")
+		}
+		return slices.ContainsFunc(c.events, put) && !c.proves(`@<1>\b`, revision)
+	}),
+	"got-unchanged": plainly(func(c claim) bool { return c.proves(`^COMMIT`) && len(c.exec().Changes) == 0 }),
+	"got-queued": plainly(func(c claim) bool {
+		e := c.exec()
+		return holdsOn(c.after(e), e.Actor, e.Peer) == holdsOn(c.before(e), e.Actor, e.Peer) &&
+			c.proves(`^fair_acquire|sequential|with lease`)
+	}),
+	"got-behind": quoting(`→ done at \d+, \S+, <1>#`),
+	"got-key-of": quoting(`→ refused, <1>#`),
+
+	"got-value": quoting(`→ value <1>, version|→ (.* )?'?<1>'?$|→ \S+: <1> token`),
+	"got-row":   quoting(`→ 1 row$|^SELECT .* → \w+ ['\d]`),
+	"got-rows": func(c claim, p []string) bool {
+		return c.proves(`→ <1> rows`, p...) || p[0] == "0" && c.proves(`→ no row$`)
+	},
+	"got-granted":   quoting(`→ (true|done|'granted'|1\b)`),
+	"got-index":     quoting(`→ .*(@|at )<1>\b`),
+	"got-versioned": quoting(`→ .*<1>, version <2>$`),
+	"got-version":   quoting(`→ .*, version <1>$`),
+	"got-in-line":   quoting(`→ <1> rows|<1> in all$`),
+	"got-owner":     quoting(`→ owner '<1>'`),
+	"got-oldest": plainly(func(c claim) bool {
 		w := c.after(c.e)
 		return slices.Contains(owners(w), keyOwner(w, strings.TrimPrefix(c.exec().Text, "GET ")))
 	}),
-	word(`mine is lowest`, func(c claim) bool {
+	"got-lowest": plainly(func(c claim) bool {
 		var lowest string // the negative numbers have the same length
 		for _, k := range c.after(c.e).KeysOf(c.exec().Actor) {
 			if strings.Contains(k.Key, "--") {
@@ -163,39 +203,41 @@ var answers = []wording{
 		}
 		return keyOwner(c.after(c.e), lowest) == c.exec().Peer
 	}),
-	quoting(`no replicas`, `→ NOREPLICAS`),
-	quoting(`granted`, `→ (true|done|'granted'|1\b)`),
-	quoting(`WHO's key`, `→ refused, <1>#`),
-	quoting(`owner WHO`, `→ owner '<1>'`),
-	word(`own key gone`, func(c claim) bool {
-		_, revision, _ := strings.Cut(c.exec().Text, " up to ")
-		put := func(e *trace.Event) bool {
-			return e.Peer == c.exec().Peer && strings.HasPrefix(e.Reply+",", "done at "+revision+",")
-		}
-		return slices.ContainsFunc(c.events, put) && !c.proves(`@<1>\b`, revision)
+	"got-nobody": plainly(func(c claim) bool {
+		return c.proves(`→ (none|ok|no such node|<0>#\d+@\d+)$`) || c.findsOnlyOwnKey()
 	}),
-	quoting(`0 rows|no row`, `→ (0 rows|no row)$`),
-	quoting(`1 row`, `→ 1 row$|^SELECT .* → \w+ ['\d]`),
-	quoting(`(\d+) (?:rows|in line)`, `→ <1> rows|<1> in all$`),
-	quoting(`index (\d+)`, `→ .*(@|at )<1>\b`),
-	quoting(`(?:(\S+), )?v(\d+)`, `→ .*<1>, version <2>$`),
-	quoting(`(\S+)`, `→ (.* )?'?<1>'?$|→ \S+: <1> token`),
-	quoting(`behind WHO`, `→ done at \d+, \S+, <1>#`),
-	quoting(`nobody`, `→ (none|ok|no such node|<0>#\d+@\d+)$`),
-	word(`nobody`, claim.findsOnlyOwnKey),
-	saying(`WHO`, func(c claim, p []string) bool {
-		return !c.findsOnlyOwnKey() && c.proves(`NEWEST .* → (done at \d+, )?(\S+#\S+, )?<1>#`, p...)
-	}),
-	saying(`(.+)`, func(c claim, p []string) bool { return !c.findsOnlyOwnKey() && c.lists(strings.Split(p[0], ", ")) }),
-	word(`queued`, func(c claim) bool {
-		e := c.exec()
-		return holdsOn(c.after(e), e.Actor, e.Peer) == holdsOn(c.before(e), e.Actor, e.Peer) &&
-			c.proves(`^fair_acquire|sequential|with lease`)
-	}),
-	saying(`mine|WHO has it`, func(c claim, p []string) bool {
-		e := c.exec()
-		return holdsOn(c.after(e), e.Actor, cmp.Or(p[0], e.Peer)) > 0
-	}),
+	"got-entries": func(c claim, p []string) bool {
+		ahead := c.proves(`NEWEST .* → (done at \d+, )?(\S+#\S+, )?<1>#`, p...)
+		return !c.findsOnlyOwnKey() && (ahead || c.lists(strings.Split(p[0], ", ")))
+	},
+	"got-mine": plainly(func(c claim) bool { return holdsOn(c.after(c.exec()), c.exec().Actor, c.exec().Peer) > 0 }),
+	"got-held": func(c claim, p []string) bool { return holdsOn(c.after(c.exec()), c.exec().Actor, p[0]) > 0 },
+}
+
+// byOperand is [quoting] with a proof for each value of the label's only operand.
+func byOperand(proofs map[string]string) check {
+	return func(c claim, p []string) bool { return proofs[p[0]] != "" && c.proves(proofs[p[0]]) }
+}
+
+// usesSessionOf reports whether the request names a client's session, or its lease in etcd.
+func (c claim) usesSessionOf(client, kind string) bool {
+	if kind == "session" {
+		return c.proves(` by <1>-s`, client)
+	}
+	return slices.ContainsFunc(c.events[:c.e.Step], func(e *trace.Event) bool {
+		return e.Actor == client && command(e) == "GRANT" && c.proves(`with lease <1>\b`, strings.Fields(e.Text)[2])
+	})
+}
+
+var stampedRecord = regexp.MustCompile(`^(\S+)#\d+ until \S+, version (\d+)$`)
+
+// replacesRecordOf reports whether the request's condition is the version in which its sender has
+// read another client's deadline.
+func (c claim) replacesRecordOf(owner string) bool {
+	return slices.ContainsFunc(c.events[:c.e.Step], func(e *trace.Event) bool {
+		m := stampedRecord.FindStringSubmatch(e.Reply)
+		return m != nil && e.Actor == c.exec().Peer && m[1] == owner && c.proves(`has version <1>: PUT <0>#\d+ until `, m[2])
+	})
 }
 
 // findsOnlyOwnKey reports whether a look at the queue up to a revision finds just the key of that revision,
@@ -220,16 +262,6 @@ func (c claim) lists(clients []string) bool {
 	})
 }
 
-// asks reports whether a label says what the sign's request asks.
-func (c claim) asks(label string) bool {
-	for _, start := range []string{" if ", ", "} {
-		if i := strings.Index(label, start); i > 0 && c.fits(clauses, label[i:]) && c.asks(label[:i]) {
-			return true
-		}
-	}
-	return c.namesCommand(label) || c.fits(questions, label)
-}
-
 // wrongGists checks the words for every request, because a user's mark can put any of them in a picture.
 func (v *evidence) wrongGists(r Run) (found []string) {
 	for _, e := range v.events {
@@ -238,8 +270,10 @@ func (v *evidence) wrongGists(r Run) (found []string) {
 		}
 		c := claim{evidence: v, e: e}
 		asks, gets := sentence.Gist(r.Timeline, e.Step)
-		if !c.asks(asks.En) || !gets.IsZero() && !c.fits(answers, gets.En) || strings.Contains(asks.Zh+gets.Zh, "%!") {
-			found = append(found, fmt.Sprintf("the gist %q is untrue; %s", asks.En+" → "+gets.En, describe(e)))
+		for _, gist := range []sentence.Phrase{asks, gets} {
+			if text := gist.Text(); gist.ID != "" && (text.IsZero() || strings.Contains(text.En+text.Zh, "%!") || !c.says(gist)) {
+				found = append(found, fmt.Sprintf("the gist %q, which claims %s, is untrue; %s", text.En, gist.ID, describe(e)))
+			}
 		}
 	}
 	return found

@@ -26,7 +26,10 @@ func plainly(holds func(claim) bool) check {
 var checks = map[string]check{}
 
 func init() {
-	for _, group := range []map[string]check{requestChecks, dataChecks, failureChecks, beliefChecks, leaseChecks, waitChecks, faultChecks} {
+	for _, group := range []map[string]check{
+		requestChecks, dataChecks, failureChecks, beliefChecks, leaseChecks, waitChecks, faultChecks,
+		questionChecks, clauseChecks, answerChecks,
+	} {
 		maps.Copy(checks, group)
 	}
 }
@@ -40,6 +43,8 @@ func (c claim) says(label sentence.Phrase) bool {
 			if !c.says(arg) {
 				return false
 			}
+		case trace.Fact:
+			operands = append(operands, arg.ID())
 		case i18n.Text:
 			operands = append(operands, arg.En)
 		default:
@@ -59,12 +64,15 @@ func TestChecks_haveWords(t *testing.T) {
 }
 
 var requestChecks = map[string]check{
-	"command": func(c claim, p []string) bool { return c.e.Msg != 0 && c.namesCommand(p[0]) },
-	"request": claim.hasGist, "result": claim.hasGist, "read-result": claim.hasGist,
-	"abandons": func(c claim, p []string) bool {
-		return c.hasGist(p) && c.events[c.part(c.e, trace.KindReceive).Step+1].Outcome == "rejected"
+	"command": func(c claim, p []string) bool {
+		name, ttl, hasTTL := strings.Cut(p[0], " ")
+		return c.e.Msg != 0 && (c.namesCommand(p[0]) || hasTTL && c.proves(`^<1> \S+ <2> `, name, ttl))
 	},
-	"repeats": func(c claim, p []string) bool { return c.hasGist(p[:1]) && c.recursEvery(p[1]) },
+	"result": plainly(claim.isExecution), "read-result": plainly(claim.isExecution),
+	"abandons": func(c claim, _ []string) bool {
+		return c.isExecution() && c.events[c.part(c.e, trace.KindReceive).Step+1].Outcome == "rejected"
+	},
+	"repeats": func(c claim, p []string) bool { return c.isExecution() && c.recursEvery(p[0]) },
 	"removes": func(c claim, p []string) bool {
 		return p[0] == command(c.e) && p[1] != c.e.Peer && c.takesFrom(c.e, p[1])
 	},

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// wording is a value or a gist in English, and the condition under which it is true.
+// wording is the value of a row in English, and the condition under which it is true.
 type wording struct {
 	pattern *regexp.Regexp
 	holds   func(c claim, parts []string) bool // parts are the pattern's groups

@@ -319,8 +319,8 @@ func (c claim) separates() bool {
 
 // denied reports whether the reply to the sign's request says that the store has not carried it out.
 func (c claim) denied() bool {
-	failures := []string{"refused", "rejected", "error", "nothing", "no such lease", "no such session"}
-	return c.arrives() && slices.ContainsFunc(failures, func(word string) bool { return c.fits(answers, word) })
+	failures := []string{refusal, `→ rejected`, failure, absence, `→ no such session|^DESTROY`}
+	return c.arrives() && c.proves(strings.Join(failures, "|"))
 }
 
 // drains reports whether the server has an owner, and a key that ends when the gauge is empty.

@@ -19,7 +19,7 @@ func wordedRequest(x *index, step int) Incident {
 // requestLabel says what the request at a step asked, and what it got.
 func requestLabel(x *index, step int) sentence.Phrase {
 	e := x.events[step]
-	asks, gets := gistOf(x, step)
+	asks, gets := sentence.Gist(x.tl, e.Step)
 	switch op := e.Request(); {
 	case gets.IsZero():
 	case fails(e):
@@ -33,5 +33,5 @@ func requestLabel(x *index, step int) sentence.Phrase {
 	if period := renewalPeriod(x, e); period != "" {
 		return label("repeats", asks, period)
 	}
-	return label("request", asks)
+	return label(asks.ID, asks.Args...)
 }

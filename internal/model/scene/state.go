@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 )
 
 // Row is a named thing with a value over time, such as a balance, a queue entry or a clock.
@@ -73,11 +72,4 @@ func (r *Row) set(step int, v Value) {
 	if r.Value.At(step).Text != v.Text || v.Wrong {
 		r.Value.Set(step, v)
 	}
-}
-
-// gistOf words the request that a step executes, in about 16 cells, and its result, in about 12.
-// The result of a plain success is empty.
-func gistOf(x *index, step int) (asks, gets i18n.Text) {
-	asks, gets = sentence.Gist(x.tl, x.events[step].Step)
-	return clipf("%s", "%s", asks), clipf("%s", "%s", gets)
 }

@@ -11,15 +11,15 @@ import (
 )
 
 // Gist words the request that a step sends, executes or answers in about 16 cells, and its result
-// in about 12. The result is empty before the execution, and for a plain success. A request of
-// unknown purpose keeps its name. Both texts may contain names from a user's file.
-func Gist(tl *timeline.Timeline, step int) (asks, gets i18n.Text) {
+// in about 12. The result is zero before the execution, and for a plain success. A request of
+// unknown purpose keeps its name.
+func Gist(tl *timeline.Timeline, step int) (asks, gets Phrase) {
 	e := tl.Trace.Event(step)
 	g := gist{Op: e.Request(), tl: tl, e: e, client: e.Actor, result: e.Answer()}
 	if e.Kind == trace.KindExec {
 		g.client = e.Peer
 	}
-	return cmp.Or(g.asks(), i18n.Same(cmp.Or(g.Brief, g.Name, e.Sent().Name))), g.gets()
+	return g.asks().or(Say("command", cmp.Or(g.Brief, g.Name, e.Sent().Name))), g.gets()
 }
 
 // gist is a request at one of its events.
@@ -31,19 +31,19 @@ type gist struct {
 	result trace.Result
 }
 
-// asks returns the zero Text if the command's name says it best.
-func (g gist) asks() i18n.Text {
+// asks returns the zero Phrase if the command's name says it best.
+func (g gist) asks() Phrase {
 	switch {
 	case g.Purpose == "", g.Brief != "", g.Detail == trace.DetailCommit, g.Detail == trace.DetailRollback:
-		return i18n.Text{}
+		return Phrase{}
 	case g.Detail == trace.DetailOpen:
-		return i18n.Sprintf("opens a %s", "创建%s", g.session())
+		return Say("ask-open", g.session())
 	case g.Detail == trace.DetailClose && g.Object == trace.ObjectSession:
-		return i18n.Sprintf("ends its %s", "结束%s", g.session())
+		return Say("ask-close", g.session())
 	case g.Detail == trace.DetailLocking:
 		return g.locksRow()
 	case g.Detail == trace.DetailAdd && g.Object == trace.ObjectLock:
-		return sum(i18n.New("counter", "计数"), g.Amount)
+		return g.counts()
 	}
 	switch g.Purpose {
 	case trace.PurposeTake:
@@ -61,77 +61,97 @@ func (g gist) asks() i18n.Text {
 	case trace.PurposeHousekeeping:
 		return g.tidies()
 	}
-	return i18n.Text{}
+	return Phrase{}
 }
 
 // guarded adds the request's condition to a verb or a value. Without one it returns plain.
-func (g gist) guarded(what, plain i18n.Text) i18n.Text {
+func (g gist) guarded(what, plain Phrase) Phrase {
 	switch n := g.Terms.Number; g.Terms.If {
 	case trace.IfAbsent:
-		return i18n.Sprintf("%s if absent", "不存在才%s", what)
+		return Say("if-absent", what)
 	case trace.IfMine:
-		return i18n.Sprintf("%s if mine", "是自己的才%s", what)
+		return Say("if-mine", what)
 	case trace.IfVersion:
-		return i18n.Sprintf("%s if v%d", "是 v%[2]d 才%[1]s", what, n)
+		return Say("if-version", what, n)
 	case trace.IfAtLeast:
-		return i18n.Sprintf("%s if > %d", "> %[2]d 才 %[1]s", what, n-1)
+		return Say("if-above", what, n-1)
 	case trace.IfExpired:
-		return i18n.Sprintf("%s if expired", "已过期才%s", what)
+		return Say("if-expired", what)
 	}
 	return plain
 }
 
-// inSession adds the session to a verb, if it is not simply the client's own. Otherwise it returns
-// the zero Text.
-func (g gist) inSession(verb i18n.Text) i18n.Text {
-	switch owner := g.Terms.Session; {
+// inSession adds the session to a verb, if it is not simply the client's own.
+func (g gist) inSession(verb Phrase) Phrase {
+	switch {
 	case g.result.Session != 0:
-		return i18n.Sprintf("%s, session %d", "%s，会话 %d", verb, g.result.Session)
-	case owner != "" && owner != g.client:
-		return i18n.Sprintf("%s, %s's %s", "%s，用 %s 的%s", verb, owner, g.session())
+		return Say("in-session", verb, g.result.Session)
+	case g.sharesSession():
+		return Say("in-session-of", verb, g.Terms.Session, g.session())
 	}
-	return i18n.Text{}
+	return verb
 }
 
-func (g gist) takes() i18n.Text {
-	lock, flags := i18n.New("lock", "加锁"), g.tl.Action(g.e.Step, g.client).Flags
+// sharesSession reports whether the request names a session that another client has opened.
+func (g gist) sharesSession() bool { return g.Terms.Session != "" && g.Terms.Session != g.client }
+
+func (g gist) takes() Phrase {
+	lock, flags := Say("ask-lock"), g.tl.Action(g.e.Step, g.client).Flags
 	switch {
 	case g.Terms.As != "":
-		return i18n.Sprintf("lock as instance %s", "以实例 %s 加锁", g.Terms.As)
+		return Say("ask-lock-as", g.Terms.As)
 	case g.Detail == trace.DetailExpiry:
-		return i18n.New("sets the expiry", "设置过期时间")
+		return Say("ask-expiry")
 	case g.Terms.Mode == trace.ModeRead, slices.Contains(flags, string(trace.ModeRead)):
-		return i18n.New("asks to read", "请求读锁")
+		return Say("ask-read-lock")
 	case g.Terms.Mode == trace.ModeWrite, slices.Contains(flags, string(trace.ModeWrite)):
-		return i18n.New("asks to write", "请求写锁")
+		return Say("ask-write-lock")
 	case g.Terms.OwnClock && g.Terms.If == trace.IfExpired && g.Terms.Number > 0:
-		return i18n.Sprintf("take if expiry < %s", "到期时间 < %s 就抢", i18n.Duration(time.Duration(g.Terms.Number)))
-	case g.Terms.OwnClock:
-		return i18n.New("lock by own clock", "按自己的时钟加锁")
+		return Say("ask-take-before", i18n.Duration(time.Duration(g.Terms.Number)))
+	case g.Terms.OwnClock && g.overdueOwner() != "":
+		return Say("ask-take-over", g.overdueOwner(), g.client)
+	case g.Object == trace.ObjectEntry && g.sharesSession():
+		return Say("ask-join-shared", g.Terms.Session, g.session())
 	case g.Object == trace.ObjectEntry:
-		return cmp.Or(g.inSession(i18n.New("joins", "排队")), i18n.New("joins the queue", "排队"))
+		return Say("ask-join")
 	}
-	return g.guarded(lock, cmp.Or(g.inSession(lock), lock))
+	return g.guarded(lock, g.inSession(lock))
 }
 
-func (g gist) renews() i18n.Text {
+// overdueOwner returns the other client whose record the request means to replace, or "".
+func (g gist) overdueOwner() string {
+	if g.Terms.If != trace.IfVersion {
+		return ""
+	}
+	for step := g.e.Step - 1; step > 0; step-- {
+		e := g.tl.Trace.Event(step)
+		for _, c := range e.Changes {
+			if c.Record && c.Number == g.Terms.Number && c.Stamp != 0 && e.Kind == trace.KindExec && e.Peer != g.client {
+				return e.Peer
+			}
+		}
+	}
+	return ""
+}
+
+func (g gist) renews() Phrase {
 	if g.Object == trace.ObjectSession {
-		return i18n.Sprintf("renews %s", "%s续期", g.session())
+		return Say("ask-renew-session", g.session())
 	}
-	return g.guarded(i18n.New("renew", "续期"), i18n.New("renews", "续期"))
+	return g.guarded(Say("ask-renew"), Say("ask-renews"))
 }
 
-func (g gist) releases() i18n.Text {
-	unlock := i18n.New("unlock", "解锁")
+func (g gist) releases() Phrase {
+	unlock := Say("ask-unlock")
 	switch {
 	case g.Terms.As != "" && UnderOtherID(g.tl.Action(g.e.Step, g.client)):
-		return i18n.Sprintf("unlock as %s", "以 %s 解锁", g.Terms.As)
+		return Say("ask-unlock-as", g.Terms.As)
 	case g.Terms.Deletes:
 		return g.deletes()
 	case g.Object == trace.ObjectEntry:
-		return i18n.New("leaves the queue", "退出队列")
+		return Say("ask-leave")
 	}
-	return g.guarded(unlock, cmp.Or(g.inSession(unlock), unlock))
+	return g.guarded(unlock, g.inSession(unlock))
 }
 
 // UnderOtherID reports whether an action releases a lock under an owner id that is not from its
@@ -140,100 +160,100 @@ func UnderOtherID(a trace.Action) bool {
 	return a.Verb == "release" && (a.Options["of"] != "" || slices.Contains(a.Flags, "wrong-id"))
 }
 
-func (g gist) deletes() i18n.Text {
+func (g gist) deletes() Phrase {
 	if g.Terms.If == "" && g.Terms.Key != "" {
-		return i18n.New("delete by name", "按名字删除")
+		return Say("ask-delete-named")
 	}
-	return g.guarded(i18n.New("delete", "删除"), i18n.Sprintf("deletes the %s", "删除%s", g.item()))
+	return g.guarded(Say("ask-delete"), Say("ask-delete-item", g.item()))
 }
 
-func (g gist) waits() i18n.Text {
+func (g gist) waits() Phrase {
 	switch {
 	case g.Object == trace.ObjectReplicas:
-		return i18n.New("awaits replicas", "等待副本确认")
+		return Say("ask-replicas")
 	case g.Object == trace.ObjectChannel:
-		return i18n.New("listens", "等待通知")
+		return Say("ask-listen")
 	case g.Terms.If == trace.IfIndex:
-		return i18n.Sprintf("wait for index > %d", "等待索引 > %d", g.Terms.Number)
+		return Say("ask-index", g.Terms.Number)
 	case g.Terms.Number > 0:
-		return i18n.Sprintf("watch from rev %d", "从版本 %d 起监听", g.Terms.Number)
+		return Say("ask-watch-from", g.Terms.Number)
 	case g.tl.Header.Family == trace.FamilyEtcd:
-		return i18n.New("watch from now", "从现在起监听")
+		return Say("ask-watch-now")
 	case g.tl.Header.Family == trace.FamilyZooKeeper:
-		return i18n.New("sets a watch", "设置监听")
+		return Say("ask-watch")
 	}
-	return i18n.New("asks to be woken", "登记等待")
+	return Say("ask-wake")
 }
 
-func (g gist) reads() i18n.Text {
+func (g gist) reads() Phrase {
 	switch {
 	case g.Detail == trace.DetailCheck:
-		return i18n.Sprintf("checks token %d", "检查令牌 %d", g.Token)
+		return Say("ask-check-token", g.Token)
 	case g.Detail == trace.DetailCount:
-		return i18n.New("counts", "计数")
+		return Say("ask-count")
 	case g.Terms.If == trace.IfOlder:
-		return i18n.New("who is ahead?", "前面是谁？")
+		return Say("ask-ahead")
 	case g.Object == trace.ObjectQueue:
-		return i18n.New("who is in line?", "谁在排队？")
+		return Say("ask-queue")
 	case g.result.Token != 0:
-		return i18n.New("reads last token", "读取最新令牌")
+		return Say("ask-last-token")
 	case g.Object == trace.ObjectData && g.namesRow():
-		return i18n.Sprintf("reads %s", "读取 %s", g.Terms.Key)
+		return Say("ask-read-key", g.Terms.Key)
 	case g.result.Oldest && g.other() != "":
-		return i18n.Sprintf("reads %s's node", "读取 %s 的节点", g.other())
+		return Say("ask-read-node", g.other())
 	case g.Object == trace.ObjectEntry:
-		return i18n.Sprintf("reads the %s", "读取%s", g.item())
+		return Say("ask-read-item", g.item())
 	case g.Object == trace.ObjectLock:
-		return i18n.New("reads the lock", "查看锁")
+		return Say("ask-look")
 	case g.Object == trace.ObjectToken:
-		return i18n.New("reads counter", "读取计数器")
+		return Say("ask-read-counter")
 	}
-	return i18n.New("reads", "读取")
+	return Say("ask-read")
 }
 
-func (g gist) locksRow() i18n.Text {
+func (g gist) locksRow() Phrase {
 	switch g.Terms.Mode {
 	case trace.ModeNoWait:
-		return i18n.New("lock NOWAIT", "加锁 NOWAIT")
+		return Say("ask-nowait")
 	case trace.ModeSkipLocked:
-		return i18n.Same("SKIP LOCKED")
+		return Say("ask-skip-locked")
 	}
 	switch {
 	case g.result.Scanned && g.Terms.Key != "":
-		return i18n.Sprintf("lock %s, scans all", "锁 %s，全表扫描", g.Terms.Key)
+		return Say("ask-lock-scan", g.Terms.Key)
 	case g.Object == trace.ObjectData && g.namesRow():
-		return i18n.Sprintf("lock %s", "锁 %s", g.Terms.Key)
+		return Say("ask-lock-key", g.Terms.Key)
 	}
-	return i18n.New("lock row", "锁行")
+	return Say("ask-lock-row")
 }
 
-func (g gist) writes() i18n.Text {
+func (g gist) writes() Phrase {
 	t := g.Terms
-	value := i18n.Sprintf("%s", "写 %s", t.Value)
+	value := Say("ask-value", t.Value)
 	switch {
 	case g.Object != trace.ObjectData:
-		return i18n.Text{}
+		return Phrase{}
 	case t.Deletes:
 		return g.deletes()
 	case t.Delta != 0, g.Detail == trace.DetailAdd:
-		change := sum(i18n.Same(g.dataName()), cmp.Or(t.Delta, g.Amount))
+		change := sum(g.dataName(), cmp.Or(t.Delta, g.Amount))
 		return g.guarded(change, change)
 	case t.Value == "":
-		return g.guarded(i18n.Sprintf("%s", " %s", g.Name), i18n.Same(g.Name+" "+cmp.Or(t.Table, g.Target)))
+		return g.guarded(Say("command", g.Name), Say("ask-statement", g.Name, cmp.Or(t.Table, g.Target)))
 	case g.Detail == trace.DetailSet && t.If == trace.IfAbsent:
-		return i18n.Sprintf("create %s", "新建 %s", t.Key)
+		return Say("ask-create", t.Key)
 	case g.Detail == trace.DetailSet && t.Key != "":
-		return i18n.Sprintf("writes %s", "写入 %s", t.Key)
+		return Say("ask-write", t.Key)
 	case g.Token != 0:
-		return i18n.Sprintf("%s, token %d", "%s，令牌 %d", value, g.Token)
+		return Say("with-token", value, g.Token)
 	case t.If == trace.IfMine && t.Key == "": // the condition is about the lock, not about a row
-		return i18n.Sprintf("write %s if mine", "仍持锁才%s", value)
+		return Say("if-lock-mine", value)
 	case t.If == trace.IfMine:
-		return i18n.Sprintf("%s if held for %s", "仍为 %[2]s 保留才%[1]s", value, g.client)
+		return Say("if-held-for", value, g.client)
 	case t.If == trace.IfExpired:
-		return i18n.New("hold if free", "空闲才占用")
+		return Say("ask-hold")
 	}
-	return g.guarded(value, i18n.Sprintf("writes %s", "写入 %s", t.Value))
+	return g.guarded(value, Say("ask-write", t.Value))
 }
 
 // dataName names the request's row if that is needed, and else its table or resource.
@@ -262,26 +282,33 @@ func (g gist) targetGets(matches func(trace.Terms) bool) bool {
 	return false
 }
 
-func (g gist) tidies() i18n.Text {
+func (g gist) tidies() Phrase {
 	switch {
 	case g.Terms.Deletes && g.Object == trace.ObjectQueue:
-		return i18n.New("deletes parent", "删除父节点")
+		return Say("ask-delete-parent")
 	case g.Terms.Deletes:
 		return g.deletes()
 	case g.Object == trace.ObjectToken && g.Detail == trace.DetailInsert:
-		return i18n.New("saves top token", "保存最大令牌")
+		return Say("ask-save-token")
 	case g.Object == trace.ObjectLock && g.Detail == "" && g.tl.Header.Family == trace.FamilySQL &&
 		len(g.e.Changes) == 0:
-		return i18n.New("idle rows?", "哪些行闲置？")
+		return Say("ask-idle-rows")
 	}
-	return i18n.Text{}
+	return Phrase{}
 }
 
-func sum(name i18n.Text, delta int64) i18n.Text {
-	if delta < 0 {
-		return i18n.Sprintf("%s − %d", "%s − %d", name, uint64(-delta))
+func (g gist) counts() Phrase {
+	if g.Amount < 0 {
+		return Say("ask-count-down", uint64(-g.Amount))
 	}
-	return i18n.Sprintf("%s + %d", "%s + %d", name, delta)
+	return Say("ask-count-up", g.Amount)
+}
+
+func sum(name string, delta int64) Phrase {
+	if delta < 0 {
+		return Say("ask-subtract", name, uint64(-delta))
+	}
+	return Say("ask-add", name, delta)
 }
 
 // session returns the store's word for a session.

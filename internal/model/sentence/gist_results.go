@@ -3,6 +3,7 @@ package sentence
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -10,47 +11,56 @@ import (
 )
 
 // gets words the result of the request.
-func (g gist) gets() i18n.Text {
+func (g gist) gets() Phrase {
 	r := g.result
 	switch {
 	case r.Lacks == trace.ObjectReplicas:
-		return i18n.New("no replicas", "副本不足")
+		return Say("got-no-replicas")
 	case g.e.Effect == trace.EffectFailed:
-		return g.shortReply(i18n.New("fails", "失败"))
+		return g.shortReply(Say("got-error"))
 	case g.Purpose == "":
-		return i18n.Text{}
+		return Phrase{}
 	case g.Terms.If == trace.IfIndex && r.Version > 0:
-		return i18n.Sprintf("index %d", "索引 %d", r.Version)
+		return Say("got-index", r.Version)
 	case g.e.Effect == trace.EffectRefused:
 		return g.refusal()
 	case g.missesOwnKey():
-		return i18n.New("own key gone", "自己的键没了")
+		return Say("got-key-gone")
 	case g.e.Effect == trace.EffectNothing:
 		return g.absence()
 	case g.e.Effect == trace.EffectQueued && g.other() != "":
-		return i18n.Sprintf("behind %s", "排在 %s 后", g.other())
+		return Say("got-behind", g.other())
 	case g.e.Effect == trace.EffectQueued:
-		return i18n.New("queued", "已排队")
+		return Say("got-queued")
 	case g.e.Effect != trace.EffectDone:
-		return i18n.Text{}
+		return Phrase{}
 	case g.Purpose == trace.PurposeRead:
 		return g.found()
-	case g.Purpose == trace.PurposeTake && g.Object == trace.ObjectLock && !g.inSession(i18n.Text{}).IsZero():
-		return i18n.New("granted", "成功")
+	case g.Purpose == trace.PurposeTake && g.Object == trace.ObjectLock && (r.Session != 0 || g.sharesSession()):
+		return Say("got-granted")
 	case g.commitsInVain():
-		return i18n.New("row unchanged", "行没有变")
+		return Say("got-unchanged")
 	case r.Rows && (g.Purpose == trace.PurposeWrite || g.tidiesRows()):
 		return g.rows()
+	case r.Value != "":
+		return Say("got-value", r.Value)
 	}
-	return i18n.Same(r.Value)
+	return Phrase{}
 }
 
-func (g gist) shortReply(otherwise i18n.Text) i18n.Text {
-	return cmp.Or(i18n.Of(func(lang i18n.Lang) string { return g.e.ShortReply.In(string(lang)) }), otherwise)
+// shortReply returns the store's own word for the reply, if it has one.
+func (g gist) shortReply(otherwise Phrase) Phrase {
+	if g.e.ShortReply.ID() == "" {
+		return otherwise
+	}
+	return Say("got-short-reply", g.e.ShortReply)
 }
 
-func (g gist) rows() i18n.Text {
-	return i18n.New(i18n.Plural(g.result.Count, "row"), i18n.Count(g.result.Count)+" 行")
+func (g gist) rows() Phrase {
+	if g.result.Count == 1 {
+		return Say("got-row")
+	}
+	return Say("got-rows", i18n.Count(g.result.Count))
 }
 
 // other returns the first other client whose entry the reply lists, or "".
@@ -63,7 +73,7 @@ func (g gist) other() string {
 	return ""
 }
 
-func (g gist) refusal() i18n.Text {
+func (g gist) refusal() Phrase {
 	switch {
 	case g.e.ShortReply.ID() == "reply-timeout": // the store has not come to the condition
 	case g.result.Rows && g.result.Count == 0 && g.Object == trace.ObjectData:
@@ -71,70 +81,70 @@ func (g gist) refusal() i18n.Text {
 	case g.Purpose == trace.PurposeRenew && g.Terms.If == trace.IfMine,
 		g.Purpose == trace.PurposeRelease && UnderOtherID(g.tl.Action(g.e.Step, g.client)),
 		g.Purpose == trace.PurposeRelease && g.result.Session != 0:
-		return i18n.New("not the owner", "不是持有者")
+		return Say("got-not-owner")
 	case g.Terms.If == trace.IfMine:
-		return i18n.New("not mine", "不是自己的")
+		return Say("got-not-mine")
 	case g.Object == trace.ObjectEntry && g.other() != "" && g.other() == g.Terms.Session:
-		return i18n.Sprintf("%s's key", "%s 的键", g.other())
+		return Say("got-key-of", g.other())
 	case g.Terms.If == trace.IfAbsent && g.Object != trace.ObjectLock:
-		return i18n.New("exists", "已存在")
+		return Say("got-exists")
 	}
-	return g.shortReply(i18n.New("refused", "被拒绝"))
+	return g.shortReply(Say("got-refused"))
 }
 
-func (g gist) absence() i18n.Text {
+func (g gist) absence() Phrase {
 	switch {
 	case g.result.Rows && g.Purpose == trace.PurposeRead:
-		return i18n.New("no row", "没有这行")
+		return Say("got-no-row")
 	case g.result.Rows:
 		return g.rows()
 	case g.Object == trace.ObjectSession && g.tl.Header.Family != trace.FamilySQL,
 		g.result.Lacks == trace.ObjectSession:
-		return i18n.Sprintf("no such %s", "%s不存在", g.session())
+		return Say("got-no-such", g.session())
 	case g.Object == trace.ObjectQueue:
-		return i18n.New("nobody", "没有人")
+		return Say("got-nobody")
 	case g.Object == trace.ObjectLock, g.Object == trace.ObjectEntry:
-		return i18n.Sprintf("no such %s", "%s不存在", g.item())
+		return Say("got-no-such", g.item())
 	}
-	return i18n.New("nothing", "没有")
+	return Say("got-nothing")
 }
 
 // found words the result of a successful read.
-func (g gist) found() i18n.Text {
+func (g gist) found() Phrase {
 	r := g.result
 	if r.Version != 0 && r.Rows && !g.targetGets(func(t trace.Terms) bool { return t.If == trace.IfVersion }) {
 		r.Version = 0 // no write checks it
 	}
 	switch value := cmp.Or(r.Value, g.e.Value); {
 	case r.Token != 0:
-		return i18n.Sprintf("%d", "%d", r.Token)
+		return Say("got-value", strconv.FormatUint(r.Token, 10))
 	case r.Lowest == g.client && r.Count > 1:
-		return i18n.New("mine is lowest", "自己的序号最小")
+		return Say("got-lowest")
 	case r.Oldest && g.other() != "":
-		return i18n.New("made first", "它最先创建")
+		return Say("got-oldest")
 	case r.Version != 0 && value != "":
-		return i18n.Sprintf("%s, v%d", "%s，v%d", value, r.Version)
+		return Say("got-versioned", value, r.Version)
 	case r.Version != 0:
-		return i18n.Sprintf("v%d", "v%d", r.Version)
+		return Say("got-version", r.Version)
 	case value != "":
-		return i18n.Same(value)
+		return Say("got-value", value)
 	case g.Object == trace.ObjectQueue && g.e.Result != nil:
 		return g.queue()
 	case r.Holder != "":
-		return i18n.Sprintf("owner %s", "持有者 %s", r.Holder)
+		return Say("got-owner", r.Holder)
 	case g.Object == trace.ObjectLock:
 		return g.holder()
 	case r.Rows:
 		return g.rows()
 	}
-	return i18n.Text{}
+	return Phrase{}
 }
 
 // queue words the entries that a read has listed.
-func (g gist) queue() i18n.Text {
+func (g gist) queue() Phrase {
 	owners := g.result.Owners
 	if len(owners) < g.result.Count {
-		return i18n.Sprintf("%d in line", "%d 个在排队", g.result.Count)
+		return Say("got-in-line", g.result.Count)
 	}
 	if g.Terms.If == trace.IfOlder { // the newest comes first
 		if len(owners) > 0 && owners[0] == cmp.Or(g.entryOwner(g.Terms.Number), g.client) {
@@ -142,7 +152,10 @@ func (g gist) queue() i18n.Text {
 		}
 		owners = owners[:min(len(owners), 1)]
 	}
-	return cmp.Or(i18n.Same(strings.Join(owners, ", ")), i18n.New("nobody", "没有人"))
+	if len(owners) == 0 {
+		return Say("got-nobody")
+	}
+	return Say("got-entries", strings.Join(owners, ", "))
 }
 
 // entryOwner returns the client that has made the queue's entry with a number, or "". A client that
@@ -159,18 +172,18 @@ func (g gist) entryOwner(number int64) string {
 }
 
 // holder names the owner that a read of the run's only lock has found, if there is just one.
-func (g gist) holder() i18n.Text {
+func (g gist) holder() Phrase {
 	server, known := g.tl.Actor(g.e.Actor)
 	if g.e.Kind != trace.KindExec || !known || !slices.Equal(g.tl.Locks, []string{g.Lock}) {
-		return i18n.Text{}
+		return Phrase{}
 	}
 	switch h := g.tl.State(g.e.Step, server).Holding; {
 	case h == nil || len(h.Owners) != 1:
-		return i18n.Text{}
+		return Phrase{}
 	case slices.Contains(h.Owners, g.client):
-		return i18n.New("mine", "是自己的")
+		return Say("got-mine")
 	default:
-		return i18n.Sprintf("%s has it", "%s 持有", h.Owners[0])
+		return Say("got-held", h.Owners[0])
 	}
 }
 

@@ -15,7 +15,7 @@ type Phrase struct {
 	Forms []i18n.Text // longest first; they may contain names from a user's file
 }
 
-// Say returns the phrase with an ID from phrases.go and the operands that it lists. An unknown ID has no forms.
+// Say returns the phrase with an ID from phrases*.go and the operands that it lists. An unknown ID has no forms.
 func Say(id string, args ...any) Phrase {
 	p := Phrase{ID: id, Args: args}
 	words := slices.Clone(args)
@@ -26,9 +26,29 @@ func Say(id string, args ...any) Phrase {
 	}
 	words = append(words, "")
 	optional := fmt.Sprintf("%%[%d]s", len(words)) // once an operand is numbered, fmt lets a form leave others out
-	for _, pair := range phrases[id] {
+	for _, pair := range formatsOf(id) {
 		form := i18n.Sprintf(pair[0]+optional, pair[1]+optional, words...)
 		p.Forms = append(p.Forms, form)
+	}
+	return p
+}
+
+// phrasebook maps IDs to formats in English and Chinese, longest first.
+type phrasebook map[string][][2]string
+
+func formatsOf(id string) [][2]string {
+	for _, book := range []phrasebook{phrases, gists} {
+		if formats, ok := book[id]; ok {
+			return formats
+		}
+	}
+	return nil
+}
+
+// or returns p, or other if p is zero.
+func (p Phrase) or(other Phrase) Phrase {
+	if p.IsZero() {
+		return other
 	}
 	return p
 }

@@ -2,10 +2,9 @@ package sentence
 
 // phrases holds the labels of pictures in English and Chinese, longest first. A form that leaves out an
 // operand numbers the others. Each ID has a rule in internal/dev/truth.
-var phrases = map[string][][2]string{
+var phrases = phrasebook{
 	// Requests, by their command or their [Gist].
 	"command":      {{"%s", "%s"}},
-	"request":      {{"%s", "%s"}},
 	"result":       {{"%s → %s", "%s → %s"}, {"%[1]s", "%[1]s"}},
 	"read-result":  {{"%s → %s", "%s → %s"}, {"reads %[2]s", "读到 %[2]s"}, {"%[1]s", "%[1]s"}},
 	"abandons":     {{"%s → %s: gives up", "%s → %s：放弃"}, {"sees %[2]s: gives up", "看到 %[2]s：放弃"}},

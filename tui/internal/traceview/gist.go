@@ -35,7 +35,7 @@ func (s *stepView) understood(e *trace.Event) bool {
 func (s *stepView) wordedCommand(e *trace.Event) []string {
 	op := e.Request()
 	asks, _ := sentence.Gist(s.timeline, e.Step)
-	words := []string{asks.In(s.Lang)}
+	words := []string{asks.Text().In(s.Lang)}
 	if len(s.timeline.Locks) > 1 && op.Lock != "" && op.Terms.Key == "" {
 		tail := op.Lock[strings.IndexByte(op.Lock, ':')+1:]
 		named := []string{op.Name + " " + op.Lock, op.Name + " " + tail, tail}
@@ -78,7 +78,7 @@ var effectWords = map[trace.Effect]i18n.Text{
 // wordedReply replaces the cut forms of a reply by words. The last form is the bare effect.
 func (s *stepView) wordedReply(e *trace.Event, forms []string) []string {
 	_, gets := sentence.Gist(s.timeline, e.Step)
-	words := gets.In(s.Lang)
+	words := gets.Text().In(s.Lang)
 	if op := e.Request(); op.Object == trace.ObjectQueue && op.Purpose == trace.PurposeRead && words != "" {
 		words = "[" + words + "]" // sets the names off from the owner's beside them
 		if s.Width < exactWidth {
