@@ -96,7 +96,11 @@ func Pair(layouts [2]*layout.Figure, options [2]Options) (pair [2]*Figure, share
 	b.left, b.width = a.left, a.width
 	alignClients(a, b)
 	alignClients(b, a)
-	axes, shared := layout.Pair([2]layout.Scale{a.scale, b.scale}, float64(a.width-1))
+	scales, width := [2]layout.Scale{a.scale, b.scale}, float64(a.width-1)
+	axes, shared := layout.Pair(scales, width)
+	if over := max(a.overhang(axes[0]), b.overhang(axes[1])); over > 0 {
+		axes, shared = layout.Pair(scales, width-over)
+	}
 	a.place(axes[0])
 	b.place(axes[1])
 	return [2]*Figure{a, b}, shared

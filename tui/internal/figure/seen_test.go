@@ -34,6 +34,22 @@ func TestDraw_crowdedRuns(t *testing.T) {
 	}
 }
 
+func TestPair_saysWhatItsSignsSay(t *testing.T) {
+	for _, names := range [][3]string{{"why/08", "lock-as-hold", "hold-as-data"}, {"fencing/03", "read-later", "etcd"}} {
+		runs := [2]truth.Run{truth.Open(t, names[0], names[1]), truth.Open(t, names[0], names[2])}
+		for _, width := range []int{38, 78} {
+			var options [2]Options
+			for i, r := range runs {
+				options[i] = Options{Theme: plain, Width: width, Spare: 3, Bare: true, Until: layout.ScaleOf(r.Scene).StoryEnd}
+			}
+			pair, _ := Pair([2]*layout.Figure{layout.Of(runs[0].Scene), layout.Of(runs[1].Scene)}, options)
+			for i, f := range pair {
+				checkSeen(t, f, runs[i], options[i].Until)
+			}
+		}
+	}
+}
+
 func checkStopsSeen(t *testing.T, r truth.Run) {
 	l, last := layout.Of(r.Scene), len(r.Scene.Steps)-1
 	for _, o := range []Options{
@@ -43,14 +59,17 @@ func checkStopsSeen(t *testing.T, r truth.Run) {
 	} {
 		f := New(l, o)
 		for _, stop := range append(slices.Clone(r.Scene.Stops), scene.Stop{Step: last}) {
-			c := o.Theme.Canvas(o.Width, f.Height())
-			p := f.paint(c.Area(), Cursor{Step: stop.Step})
-			err := errors.Join(checkValues(p), checkWatches(p), checkLockNames(p), checkModes(p), checkOwnStep(p), checkCrowd(p, r))
-			if err != nil {
-				t.Errorf("width %d, step %d: %v\n%s", o.Width, stop.Step, err, text(c))
-				break
-			}
+			checkSeen(t, f, r, stop.Step)
 		}
+	}
+}
+
+func checkSeen(t *testing.T, f *Figure, r truth.Run, step int) {
+	c := f.options.Theme.Canvas(f.options.Width, f.Height())
+	p := f.paint(c.Area(), Cursor{Step: step})
+	err := errors.Join(checkValues(p), checkWatches(p), checkLockNames(p), checkModes(p), checkOwnStep(p), checkCrowd(p, r))
+	if err != nil {
+		t.Fatalf("width %d, step %d: %v\n%s", f.options.Width, step, err, text(c))
 	}
 }
 
