@@ -115,6 +115,9 @@ func (p planner) addTags() {
 	first := len(p.Signs)
 	for i, lane := range p.run.Lanes {
 		for _, tag := range lane.Tags {
+			if !p.labelOf(scene.IncidentDecisive, i, tag.Step).IsZero() { // its arrow names it
+				continue
+			}
 			p.say(tags[tag.Kind].style, i, tag.Step, tag.Step, tags[tag.Kind].tone, tag.Label)
 		}
 	}

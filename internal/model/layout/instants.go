@@ -43,6 +43,9 @@ func Instants(run *scene.Run) (all []Instant) {
 	for _, step := range Ticks(run) {
 		add(step)
 	}
+	for _, w := range run.Watches {
+		add(w.Step)
+	}
 	addIncidents(scene.IncidentRefusal, scene.IncidentDenied, scene.IncidentFailure, scene.IncidentRequest)
 	return all
 }

@@ -21,7 +21,8 @@ type deed struct {
 	blocks       []block
 }
 
-// answer is the latest obstacle that an action has met. Tidying up after a failure does not count.
+// answer is the latest obstacle that an action has met. A pause outweighs later ones, and tidying up
+// after a failure does not count.
 type answer uint8
 
 const (
@@ -84,7 +85,7 @@ func (h *history) addAction(e *trace.Event) {
 	if op := e.Request(); e.Kind == trace.KindSend {
 		d.tidies = op.Purpose == trace.PurposeRelease || op.Detail == trace.DetailClose
 	}
-	if aside := d.answer == answerTaken && e.Request().Purpose == trace.PurposeRenew; !d.tidies && !aside {
+	if aside := d.answer == answerTaken && e.Request().Purpose == trace.PurposeRenew; !d.tidies && !aside && d.answer != answerPaused {
 		d.answer = cmp.Or(answerOf(e), d.answer)
 	}
 	if e.Asks != nil {

@@ -90,7 +90,7 @@ func overdueNote(m moment, clients []string) i18n.Text {
 // showMisuse marks a lock that is stuck, or that another client than its owner has just changed.
 func showMisuse(m moment, h *Headline, believers, owners []string) {
 	belief, truth := &h.Sides[0], &h.Sides[1]
-	if len(owners) > 0 && stuck(m) {
+	if len(owners) > 0 && stuck(m) && m.topic.kind != "circle" { // in a deadlock, the owner is still at work
 		if h.Sign = SignDiffer; slices.Equal(believers, owners) {
 			*belief = Side{
 				Tone:  ToneBelief,

@@ -55,6 +55,9 @@ func beforeClosing(x *index, end int) int {
 // If the lock has changed hands since the store refused it, the incident stands at the store's step.
 func refusal(x *index, step int, reply *trace.Event, failed sentence.Phrase) Incident {
 	in := incident(IncidentRefusal, ToneQuiet, failed).at(step, x.laneOf(x.events[step].Actor))
+	if x.events[step].Act().Verb == "release" { // no attempt, as the hint for a ring would say
+		in.Kind = IncidentFailure
+	}
 	if reply == nil || failed.ID != "refused" && failed.ID != "skips-job" {
 		return in
 	}

@@ -120,7 +120,7 @@ func lockIncident(x *index, about topic, step int) (in Incident, ok bool) {
 			in.Label = label("removes", name, before[0])
 		case tagged:
 			in.Label = sentence.Phrase{}
-		case nameSuffices:
+		case nameSuffices && in.Label.ID != "repeats":
 			in.Label = label("command", name)
 		}
 		return in.withArrow(x, step), true

@@ -68,7 +68,8 @@ func tableRow(x *index, store, table string) Row {
 	r := Row{Name: Plain(table), Kind: RowData, Lane: x.laneOf(store)}
 	keys := map[string]bool{}
 	for step, e := range x.allEvents() {
-		if op := e.Request(); e.Effect == trace.EffectRefused && op.Detail == trace.DetailInsert && op.Target == table {
+		refused := e.Effect == trace.EffectRefused && e.ShortReply.ID() != "reply-timeout"
+		if op := e.Request(); refused && op.Detail == trace.DetailInsert && op.Target == table {
 			r.set(step, Value{Text: clipf("%s, unique", "%s，唯一", rowCount(len(keys)))})
 		}
 		for _, c := range e.Changes {

@@ -47,8 +47,9 @@ func (f *Figure) overhang(axis *layout.Axis) (over float64) {
 }
 
 // placeValues writes each value within its stretch. One that is too long for that shows only while it
-// lasts, and then leaves an ellipsis.
+// lasts, and is then cut, or leaves only an ellipsis.
 func (p *placer) placeValues() {
+	const leastCut = 7       // columns
 	last := map[int]string{} // by lane: the text that stands furthest right, unless an ellipsis has ended it
 	byStep := func(a, b *sign) int { return a.Step - b.Step }
 	for _, s := range slices.SortedStableFunc(shaped(p.signs, layout.CellValue), byStep) {
@@ -71,7 +72,10 @@ func (p *placer) placeValues() {
 		default:
 			p.until = s.End
 			p.mark(from, y, p.options.Theme.Fit(text, p.edge-from), look, symbol)
-			if p.since, p.until = s.End, 0; from < to && last[s.lane] != "" {
+			if p.since, p.until = s.End, 0; to-from > leastCut {
+				p.mark(from, y, p.options.Theme.Fit(text, to-from-1), look, symbol)
+				last[s.lane] = text
+			} else if from < to && last[s.lane] != "" {
 				p.mark(from, y, p.glyphs.omitted, looks.Dim, symbol)
 				last[s.lane] = ""
 			}
