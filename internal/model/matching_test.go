@@ -29,14 +29,14 @@ var interpreters = []string{"timeline", "sentence", "scene"}
 
 // ownTexts lists the files and functions that look into a text which does not describe an event.
 var ownTexts = map[string]string{
-	"timeline.Group":     "the number of a group's member",
-	"sentence.Forms":     "its own formats",
-	"sentence/names.go":  "whether a name takes an article",
-	"sentence/steps.go":  "catalog.Recording.Plans, which are scripts",
-	"scene.EndingOf":     "catalog.Focus, such as wait:B",
-	"scene.topicOf":      "catalog.Focus",
-	"scene.marksRequest": "the names that moves give their marks",
-	"scene/names.go":     "abbreviations of the names of lanes and locks",
+	"timeline.Group":            "the number of a group's member",
+	"sentence/abbreviations.go": "shorter forms of a text, which mean the same",
+	"sentence/names.go":         "whether a name takes an article",
+	"sentence/scripts.go":       "catalog.Recording.Plans, which are scripts",
+	"scene.EndingOf":            "catalog.Focus, such as wait:B",
+	"scene.topicOf":             "catalog.Focus",
+	"scene.marksRequest":        "the names that moves give their marks",
+	"scene/names.go":            "abbreviations of the names of lanes and locks",
 }
 
 // TestModel_matchesNoText keeps meaning in the trace's typed data. If a picture needs more, let the

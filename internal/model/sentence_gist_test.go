@@ -50,8 +50,8 @@ func TestGist_keepsThePoint(t *testing.T) {
 		tl := truth.Open(t, c.lesson, c.variant).Timeline
 		var got []string
 		for step := 1; step <= tl.Len(); step++ {
-			if tl.Trace.Event(step).Kind == trace.KindExec {
-				asks, gets := sentence.Gist(tl, step)
+			if e := tl.Trace.Event(step); e.Kind == trace.KindExec {
+				asks, gets := sentence.StepOf(tl, e).Gist()
 				got = append(got, asks.Text().En+" → "+gets.Text().En)
 			}
 		}
@@ -70,7 +70,8 @@ func TestGist_timeoutIsNoFailedCondition(t *testing.T) {
 		Step: 1, Actor: "db", Peer: "A", Kind: trace.KindExec, Op: op,
 		Effect: trace.EffectRefused, ShortReply: trace.NewFact("reply-timeout"),
 	}}
-	if _, gets := sentence.Gist(timeline.New(trace.New(header, events, nil)), 1); gets.Text().En != "timeout" {
+	tl := timeline.New(trace.New(header, events, nil))
+	if _, gets := sentence.StepOf(tl, tl.Trace.Event(1)).Gist(); gets.Text().En != "timeout" {
 		t.Errorf("got %q, want timeout", gets.Text().En)
 	}
 }

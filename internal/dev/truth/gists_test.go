@@ -269,7 +269,7 @@ func (v *evidence) wrongGists(r Run) (found []string) {
 			continue
 		}
 		c := claim{evidence: v, e: e}
-		asks, gets := sentence.Gist(r.Timeline, e.Step)
+		asks, gets := sentence.StepOf(r.Timeline, e).Gist()
 		for _, gist := range []sentence.Phrase{asks, gets} {
 			if text := gist.Text(); gist.ID != "" && (text.IsZero() || strings.Contains(text.En+text.Zh, "%!") || !c.says(gist)) {
 				found = append(found, fmt.Sprintf("the gist %q, which claims %s, is untrue; %s", text.En, gist.ID, describe(e)))

@@ -22,7 +22,7 @@ func requestIncidents(x *index, about topic, past *history, rows []Row) (list []
 		if ok && x.tl.Role(e.Actor) == trace.RoleResource && needsGist(x, past, rows, e) &&
 			statementOf(about, e) == nil {
 			if in.Label = requestLabel(x, step); givesUpAfter(past, e) {
-				asks, gets := sentence.Gist(x.tl, e.Step)
+				asks, gets := sentence.StepOf(x.tl, e).Gist()
 				in.Kind, in.Tone, in.Label = IncidentDecisive, ToneGood, label("abandons", asks, gets)
 			}
 		}

@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -28,7 +30,7 @@ func requestsOf(x *index, about topic) []*Request {
 	for step, e := range x.allEvents() {
 		open.add(e)
 		if own := open.of(e); own != nil && e == x.events[step] {
-			requests[step] = own.request(about, e)
+			requests[step] = own.request(x.tl, about, e)
 		}
 	}
 	return requests
@@ -65,7 +67,7 @@ func (r exchanges) add(e *trace.Event) {
 	case e.Kind == trace.KindReceive && e.Wake:
 		r.latest[e.Actor] = x
 	case e.Kind == trace.KindExec:
-		x.replies[e.Actor] = replyText(e)
+		x.replies[e.Actor] = clipped(sentence.Reply(e))
 		if e.Write != nil && !e.Write.Accepted && e.Write.Token > 0 {
 			x.tone = ToneGood
 		}
@@ -93,10 +95,8 @@ func (r exchanges) of(e *trace.Event) *exchange {
 }
 
 // request words the exchange as far as it has come with e.
-func (x *exchange) request(about topic, e *trace.Event) *Request {
-	r := &Request{
-		From: Plain(x.first.Actor), To: Plain(strings.Join(x.servers, ", ")), Text: messageText(x.first), Tone: x.tone,
-	}
+func (x *exchange) request(tl *timeline.Timeline, about topic, e *trace.Event) *Request {
+	r := &Request{From: Plain(x.first.Actor), To: Plain(strings.Join(x.servers, ", ")), Tone: x.tone}
 	if statementOf(about, x.first) == nil {
 		r.Name = commandName(x.first)
 	}
@@ -104,7 +104,7 @@ func (x *exchange) request(about topic, e *trace.Event) *Request {
 		r.Text = gist
 		return r
 	}
-	r.Text = cmp.Or(gist(about, x.first), r.Text)
+	r.Text = cmp.Or(gist(about, x.first), clipped(sentence.StepOf(tl, x.first).Text()))
 	if signed := x.first.Request().Signed; signed != "" {
 		r.Text = Plain(signed)
 	}

@@ -1,7 +1,6 @@
 package scene
 
 import (
-	"cmp"
 	"fmt"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -17,7 +16,7 @@ func stepsOf(x *index, about topic, flights []int) Steps {
 	for i, e := range x.events {
 		s := Step{
 			Event: e.Step, At: millis(e.At), Kind: e.Kind, Lane: x.laneOf(e.Actor), Peer: x.laneOf(e.Peer),
-			Text: messageText(e), Gist: gist(about, e),
+			Text: clipped(sentence.StepOf(x.tl, e).Text()), Gist: gist(about, e),
 			Flight: flights[i], Request: requests[i],
 		}
 		if e.Kind == trace.KindFault || x.tl.Role(e.Actor) == trace.RoleMonitor {
@@ -29,9 +28,7 @@ func stepsOf(x *index, about topic, flights []int) Steps {
 			s.ID = clip(fmt.Sprintf("%d%s %s", id.Earlier, id.Kind, id.Actor))
 		}
 		if e.Kind != trace.KindReturn {
-			s.Reply = replyText(e)
-		} else if forms, _ := sentence.Label(x.tl, e.Step, i18n.Chinese); len(forms) > 0 {
-			s.Text.Zh = clip(forms[0]) // its fact has the script's English verb
+			s.Reply = clipped(sentence.Reply(e))
 		}
 		for _, name := range []string{e.Peer, e.Actor} {
 			if lane, own := x.ownLane(name); lane != None && !own {
@@ -42,17 +39,6 @@ func stepsOf(x *index, about topic, flights []int) Steps {
 	}
 	return steps
 }
-
-// messageText returns an event's text, or the store's gist of it.
-func messageText(e *trace.Event) i18n.Text {
-	text := phrase(e.Fact, cmp.Or(e.Gist, e.Text))
-	if e.Kind == trace.KindCall { // a script's words are English
-		text.Zh = script(e.Text).Zh
-	}
-	return text
-}
-
-func replyText(e *trace.Event) i18n.Text { return clipf("%s", "%s", sentence.Reply(e)) }
 
 func stopsOf(x *index, rec *catalog.Recording) (stops []Stop) {
 	for _, event := range x.tl.Stops {

@@ -44,34 +44,26 @@ func clip(s string) string {
 func Duration(ms float64) time.Duration { return time.Duration(math.Round(ms * 1e6)) }
 
 // phrase translates a text of the run by its fact.
-func phrase(f trace.Fact, text string) i18n.Text {
-	f = f.Or(text).ForReaders()
-	return i18n.Of(func(lang i18n.Lang) string { return clip(f.In(string(lang))) })
-}
+func phrase(f trace.Fact, text string) i18n.Text { return clipped(sentence.Translate(f, text)) }
 
 // script words a step of a client's script, or all of them.
-func script(text string) i18n.Text { return clipf("%s", "%s", sentence.Script(text)) }
+func script(text string) i18n.Text { return clipped(sentence.Script(text)) }
 
 // clipf is [i18n.Sprintf] for arguments that may come from a user's file: it cleans and cuts
 // the result as [Plain] does.
-func clipf(en, zh string, args ...any) i18n.Text {
-	t := i18n.Sprintf(en, zh, args...)
-	return i18n.New(clip(t.En), clip(t.Zh))
-}
+func clipf(en, zh string, args ...any) i18n.Text { return clipped(i18n.Sprintf(en, zh, args...)) }
 
 // label is [sentence.Say] for operands that may come from a user's file.
 func label(id string, args ...any) sentence.Phrase {
 	p := sentence.Say(id, args...)
-	for i, form := range p.Forms {
-		p.Forms[i] = clipf("%s", "%s", form)
-	}
+	p.Forms = slicex.Map(p.Forms, clipped)
 	return p
 }
 
 // factLabel returns a label in the words of an event's own fact, abbreviated if possible.
 func factLabel(e *trace.Event) sentence.Phrase {
-	forms := shortForms(e.Fact)
-	if forms == nil {
+	forms := slicex.Map(sentence.Abbreviations(e.Fact), clipped)
+	if len(forms) == 0 {
 		forms = []i18n.Text{phrase(e.Fact, e.Text)}
 	}
 	return sentence.Phrase{ID: "fact", Args: []any{e.Fact.ID()}, Forms: forms}

@@ -13,18 +13,18 @@ import (
 type statement struct {
 	kind TagKind
 	name sentence.Phrase
-	gist i18n.Text
+	gist sentence.Phrase
 }
 
 var (
 	beginStatement    = &statement{kind: TagBegin, name: label("command", "BEGIN")}
 	commitStatement   = &statement{kind: TagEnd, name: label("command", "COMMIT")}
 	rollbackStatement = &statement{kind: TagEnd, name: label("command", "ROLLBACK")}
-	insertStatement   = &statement{TagStatement, label("insert"), i18n.New("inserts the like", "插入点赞")}
-	checkStatement    = &statement{TagStatement, label("check"), i18n.New("checks for the like", "查询有没有赞过")}
-	countStatement    = &statement{TagStatement, label("count"), i18n.New("counts the likes", "统计点赞数")}
-	lockStatement     = &statement{TagLock, label("lock"), i18n.New("asks for the lock", "请求加锁")}
-	unlockStatement   = &statement{TagLock, label("unlock"), i18n.New("releases the lock", "释放锁")}
+	insertStatement   = &statement{TagStatement, label("insert"), label("like-insert")}
+	checkStatement    = &statement{TagStatement, label("check"), label("like-check")}
+	countStatement    = &statement{TagStatement, label("count"), label("like-count")}
+	lockStatement     = &statement{TagLock, label("lock"), label("like-lock")}
+	unlockStatement   = &statement{TagLock, label("unlock"), label("like-unlock")}
 )
 
 // statementOf returns the statement that a message belongs to. It returns nil unless the run is
@@ -60,24 +60,24 @@ func gist(about topic, e *trace.Event) i18n.Text {
 	case s == nil || s.gist.IsZero():
 		return i18n.Text{}
 	case e.Reply == "":
-		return s.gist
+		return s.gist.Text()
 	}
-	return clipf("%s → %s", "%s → %s", s.gist, s.result(e))
+	return label("result", s.gist, s.result(e)).Text()
 }
 
 // result words the reply that e carries.
-func (s *statement) result(e *trace.Event) i18n.Text {
+func (s *statement) result(e *trace.Event) sentence.Phrase {
 	switch {
 	case s == lockStatement && e.Effect == trace.EffectDone:
-		return i18n.New("granted", "成功")
+		return label("got-granted")
 	case s == lockStatement && e.Effect == trace.EffectRefused:
-		return label("refused").Text()
+		return label("refused")
 	case s == checkStatement && e.Value == "0":
-		return i18n.New("none", "没有")
+		return label("like-absent")
 	case s == checkStatement && e.Value != "":
-		return i18n.New("found", "已有")
+		return label("like-found")
 	}
-	return phrase(e.ShortReply, e.Reply)
+	return label("got-value", phrase(e.ShortReply, e.Reply))
 }
 
 // transactions describe the likes of a run. They are empty if it is about something else.

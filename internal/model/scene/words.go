@@ -4,13 +4,13 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/sim/trace"
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 )
 
 // Words describe a client's present.
 type Words struct {
-	Forms []i18n.Text // longest first
-	Tone  string      // empty for plain text
+	Forms sentence.Forms
+	Tone  string // empty for plain text
 	// Believes means that the client counts on holding something; Tone says whether it may.
 	Believes bool
 }
@@ -29,31 +29,16 @@ func Rounded(ms float64) string {
 	return i18n.Duration(d)
 }
 
-// say returns words of a tone, given pairs of English and Chinese forms.
-func say(tone string, pairs ...string) Words {
-	w := Words{Tone: tone}
-	for i := 0; i < len(pairs); i += 2 {
-		w.Forms = append(w.Forms, i18n.New(pairs[i], pairs[i+1]))
-	}
+// say returns the words of a phrase in a tone.
+func say(tone, id string, args ...any) Words {
+	return Words{Forms: label(id, args...).Forms, Tone: tone}
+}
+
+// after returns the words with the forms of a phrase before their own.
+func (w Words) after(id string, args ...any) Words {
+	w.Forms = append(label(id, args...).Forms, w.Forms...)
 	return w
 }
 
-// after returns the words with longer forms before their own.
-func (w Words) after(forms ...i18n.Text) Words {
-	w.Forms = append(forms, w.Forms...)
-	return w
-}
-
-// shortForms returns the abbreviations of a fact, longest first.
-func shortForms(f trace.Fact) []i18n.Text {
-	f = f.ForReaders()
-	return bilingual(f.Short("en"), f.Short("zh"))
-}
-
-// bilingual pairs the forms of two languages. The shorter list repeats its last form.
-func bilingual(en, zh []string) (forms []i18n.Text) {
-	for i := 0; len(en) > 0 && len(zh) > 0 && i < max(len(en), len(zh)); i++ {
-		forms = append(forms, i18n.New(clip(en[min(i, len(en)-1)]), clip(zh[min(i, len(zh)-1)])))
-	}
-	return forms
-}
+// clipped cleans and cuts a text as [Plain] does.
+func clipped(t i18n.Text) i18n.Text { return i18n.New(clip(t.En), clip(t.Zh)) }

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -24,22 +23,22 @@ func (t *teller) begin() {
 }
 
 // does adds a sentence about the event's actor, given the forms of its predicate.
-func (t *teller) does(forms []string) { t.say("%s %s.", "%s %s。", t.e.Actor, forms[0]) }
+func (t *teller) does(forms Forms) { t.say("%s %s.", "%s %s。", t.e.Actor, forms[0]) }
 
 func withoutOptions(a trace.Action) string {
 	return strings.Join(append([]string{a.Verb}, a.Args...), " ")
 }
 
 // beginning returns the forms of the start of an action. For a verb without words, it quotes script.
-func (t *teller) beginning(script string) []string {
+func (t *teller) beginning(script string) Forms {
 	a := t.e.Act()
-	if text, known := beginnings[a.Verb]; known {
-		return Forms(text, t.lang, t.objectOf(a))
+	if words, known := beginnings[a.Verb]; known {
+		return words.with(t.objectOf(a))
 	}
-	if step := Step(script); step.En != script {
-		return Forms(i18n.New("starts to %s|%s", "开始%s|%s"), t.lang, step)
+	if step := scriptStep(script); step.En != script {
+		return Say("starts-to", step).Forms
 	}
-	return append(Forms(i18n.New("starts “%s”", "开始执行 %s"), t.lang, script), withoutOptions(a), a.Verb)
+	return Say("starts", script, withoutOptions(a), a.Verb).Forms
 }
 
 // end words the end of an action.
@@ -73,15 +72,15 @@ func (t *teller) succeeds() bool {
 }
 
 // success returns the forms of the successful end of an action.
-func (t *teller) success() []string {
+func (t *teller) success() Forms {
 	a := t.e.Act()
 	if t.grants() {
-		return Forms(gets, t.lang, t.lockOf(a))
+		return gets.with(t.lockOf(a))
 	}
-	if text, known := successes[a.Verb]; known {
-		return Forms(text, t.lang, t.objectOf(a))
+	if words, known := successes[a.Verb]; known {
+		return words.with(t.objectOf(a))
 	}
-	return Forms(i18n.New("finishes “%s”|%s: ok|ok", "完成了 %s|完成"), t.lang, a.Verb)
+	return Say("finishes", a.Verb).Forms
 }
 
 // failure returns the words for the end of an action that does not succeed, if it has any.

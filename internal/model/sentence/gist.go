@@ -10,16 +10,16 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// Gist words the request that a step sends, executes or answers in about 16 cells, and its result
+// Gist words the request that the step sends, executes or answers in about 16 cells, and its result
 // in about 12. The result is zero before the execution, and for a plain success. A request of
 // unknown purpose keeps its name.
-func Gist(tl *timeline.Timeline, step int) (asks, gets Phrase) {
-	e := tl.Trace.Event(step)
-	g := gist{Op: e.Request(), tl: tl, e: e, client: e.Actor, result: e.Answer()}
+func (s Step) Gist() (asks, gets Phrase) {
+	e := s.e
+	g := gist{Op: e.Request(), tl: s.tl, e: e, client: e.Actor, result: e.Answer()}
 	if e.Kind == trace.KindExec {
 		g.client = e.Peer
 	}
-	return g.asks().or(Say("command", cmp.Or(g.Brief, g.Name, e.Sent().Name))), g.gets()
+	return g.asks().or(Say("command", cmp.Or(g.Brief, s.commandName()))), g.gets()
 }
 
 // gist is a request at one of its events.
@@ -123,12 +123,11 @@ func (g gist) overdueOwner() string {
 	if g.Terms.If != trace.IfVersion {
 		return ""
 	}
+	isReplaced := func(c trace.KeyChange) bool { return c.Record && c.Number == g.Terms.Number && c.Stamp != 0 }
 	for step := g.e.Step - 1; step > 0; step-- {
 		e := g.tl.Trace.Event(step)
-		for _, c := range e.Changes {
-			if c.Record && c.Number == g.Terms.Number && c.Stamp != 0 && e.Kind == trace.KindExec && e.Peer != g.client {
-				return e.Peer
-			}
+		if e.Kind == trace.KindExec && e.Peer != g.client && slices.ContainsFunc(e.Changes, isReplaced) {
+			return e.Peer
 		}
 	}
 	return ""

@@ -31,19 +31,19 @@ func (t *teller) name(actor string) string {
 }
 
 // subject is name for the start of a sentence: "The report".
-func (t *teller) subject(actor string) string { return t.withArticle("The", actor) }
+func (t *teller) subject(actor string) i18n.Text { return t.withArticle("The", actor) }
 
 // object is name for the middle of a sentence: "the report".
-func (t *teller) object(actor string) string { return t.withArticle("the", actor) }
+func (t *teller) object(actor string) i18n.Text { return t.withArticle("the", actor) }
 
 // withArticle is name, but in English it puts an article before a common noun in the singular.
-func (t *teller) withArticle(article, actor string) string {
+func (t *teller) withArticle(article, actor string) i18n.Text {
 	noun := t.Role(actor) == trace.RoleResource && len(actor) > 2 && !strings.HasSuffix(actor, "s") &&
 		strings.Trim(actor, "abcdefghijklmnopqrstuvwxyz") == ""
-	if noun && t.lang != i18n.Chinese {
-		return article + " " + actor
+	if noun {
+		return i18n.New(article+" "+actor, actor)
 	}
-	return t.name(actor)
+	return i18n.Same(t.name(actor))
 }
 
 // holder classifies a client after a step.

@@ -1,7 +1,6 @@
 package sentence
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -12,34 +11,28 @@ import (
 type Phrase struct {
 	ID    string
 	Args  []any
-	Forms []i18n.Text // longest first; they may contain names from a user's file
+	Forms Forms
 }
 
-// Say returns the phrase with an ID from phrases*.go and the operands that it lists. An unknown ID has no forms.
+// Say returns the phrase with an ID from phrases*.go and the operands that it lists. An operand may be
+// another phrase. An unknown ID has no forms.
 func Say(id string, args ...any) Phrase {
-	p := Phrase{ID: id, Args: args}
 	words := slices.Clone(args)
 	for i, arg := range args {
 		if inner, ok := arg.(Phrase); ok {
 			words[i] = inner.Text()
 		}
 	}
-	words = append(words, "")
-	optional := fmt.Sprintf("%%[%d]s", len(words)) // once an operand is numbered, fmt lets a form leave others out
-	for _, pair := range formatsOf(id) {
-		form := i18n.Sprintf(pair[0]+optional, pair[1]+optional, words...)
-		p.Forms = append(p.Forms, form)
-	}
-	return p
+	return Phrase{ID: id, Args: args, Forms: formatsOf(id).with(words...)}
 }
 
-// phrasebook maps IDs to formats in English and Chinese, longest first.
-type phrasebook map[string][][2]string
+// phrasebook maps IDs or verbs to their words.
+type phrasebook map[string]formats
 
-func formatsOf(id string) [][2]string {
-	for _, book := range []phrasebook{phrases, gists} {
-		if formats, ok := book[id]; ok {
-			return formats
+func formatsOf(id string) formats {
+	for _, book := range []phrasebook{phrases, gists, captions} {
+		if f, ok := book[id]; ok {
+			return f
 		}
 	}
 	return nil

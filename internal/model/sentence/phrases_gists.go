@@ -1,6 +1,6 @@
 package sentence
 
-// gists holds the phrases of [Gist]. Each ID has a rule in internal/dev/truth.
+// gists holds the phrases of [Step.Gist]. Each ID has a rule in internal/dev/truth.
 var gists = phrasebook{
 	// What a request asks of a lock or a session.
 	"ask-lock":          {{"lock", "加锁"}},

@@ -1,5 +1,5 @@
 // Package sentence words the steps of a run for readers: as sentences, where a lesson has no
-// narration, and as labels for pictures.
+// narration, as the [Forms] of a [Step], and as the labels of pictures, each a [Phrase].
 // A sentence says what happens and what it means. It names at most the command of a request,
 // because views show the whole request beside it.
 package sentence

@@ -1,8 +1,6 @@
 package traceview
 
 import (
-	"slices"
-
 	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -26,43 +24,33 @@ func (s *stepView) message(r row) (m message, ok bool) {
 	left := int(s.timeline.Leg(r.step).Left)
 	switch {
 	case e.Kind == trace.KindSend, e.Kind == trace.KindPush:
-		m = message{from: e.Actor, to: e.Peer, labels: s.commandForms(e), flying: true}
+		m = message{from: e.Actor, to: e.Peer, labels: s.request(e), flying: true}
 	case e.Kind == trace.KindExec:
-		if m.labels = s.commandForms(e); !r.mixed {
-			m.replies = s.replyForms(e)
+		if m.labels = s.request(e); !r.mixed {
+			m.replies = s.reply(e)
 		}
 	case e.Kind == trace.KindReceive:
-		if m.labels = s.replyForms(e); m.labels == nil {
-			m.labels = s.commandForms(e)
+		if m.labels = s.reply(e); m.labels == nil {
+			m.labels = s.request(e)
 		}
 		if e.Wake {
-			m.replies = s.forms(isWoken)
+			m.replies = s.say("is-woken")
 		}
 	case e.Kind == trace.KindLost && left > 0:
 		sent := s.timeline.Trace.Event(left)
-		m = message{from: sent.Actor, to: sent.Peer, labels: s.replyForms(sent), lost: true}
+		m = message{from: sent.Actor, to: sent.Peer, labels: s.reply(sent), lost: true}
 		if m.labels == nil {
-			m.labels = s.commandForms(sent)
+			m.labels = s.request(sent)
 		}
-		m.replies = s.factForms(e)
+		m.replies, _ = s.incident(e)
 		m.replies = m.replies[len(m.replies)-1:]
 	default:
 		return message{}, false
 	}
 	if r.apart { // one client's key would seem to be everybody's
-		if m.labels = s.forms(variousKeys, e.Sent().Name); s.setsWatch(e) {
-			m.labels = s.forms(variousWatches)
-		}
+		m.labels = s.spell(s.words(e).Various())
 	}
 	return m, true
-}
-
-// setsWatch reports whether the request that e sends or executes begins to watch a key.
-func (s *stepView) setsWatch(e *trace.Event) bool {
-	if arrives := int(s.timeline.Leg(e.Step).Arrives); e.Kind == trace.KindSend && arrives > 0 {
-		e = s.timeline.Trace.Event(arrives)
-	}
-	return slices.ContainsFunc(e.Watches, func(w trace.WatchChange) bool { return !w.Gone })
 }
 
 // drawArrow draws a message between two lanes, with the reply at its head.
@@ -117,7 +105,7 @@ func (p *strip) drawReply(m message, from, to int) (head int, labels []string) {
 	const around = 3 // the arrowhead, and a blank on each side of the label
 	room, labels := p.plan.end(to)-p.edge(to)-2, m.labels
 	if from == to+1 {
-		label, reply := telling(m.labels), telling(m.replies)
+		label, reply := informativeWidth(m.labels), informativeWidth(m.replies)
 		switch {
 		case label+around+reply <= room:
 			room -= cells.Width(p.choose(room-around-reply, labels)) + around

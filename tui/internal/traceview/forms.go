@@ -4,14 +4,48 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/sentence"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 )
 
-// forms returns the forms of a text, which bars separate, with args filled in.
-func (s *stepView) forms(text i18n.Text, args ...any) []string {
-	return sentence.Forms(text, s.Lang, args...)
+// exactWidth is the least width, in cells, at which a notation that readers do not know comes before
+// words. Below it, one request would read differently from row to row.
+const exactWidth = 120
+
+// words returns the model's words for an event.
+func (s *stepView) words(e *trace.Event) sentence.Step {
+	return sentence.StepOf(s.timeline, e).TranslatedBy(s.Run.Recording)
+}
+
+// spell returns forms in the view's language and with its ellipsis.
+func (s *stepView) spell(forms sentence.Forms) []string {
+	texts := forms.In(s.Lang)
+	for i, text := range texts {
+		texts[i] = strings.ReplaceAll(text, sentence.Omission, s.Sign.Ellipsis)
+	}
+	return texts
+}
+
+// say returns the forms of a phrase; see [sentence.Say].
+func (s *stepView) say(id string, args ...any) []string {
+	return s.spell(sentence.Say(id, args...).Forms)
+}
+
+func (s *stepView) request(e *trace.Event) []string {
+	return s.spell(s.words(e).Request(s.Width >= exactWidth))
+}
+
+func (s *stepView) reply(e *trace.Event) []string {
+	return s.spell(s.words(e).Reply(s.Width >= exactWidth))
+}
+
+// phrase returns a value or a reason as the library translates it, or else rendered from its fact.
+func (s *stepView) phrase(f trace.Fact, text string) string {
+	if translate := s.Run.Text(s.Lang).Phrase; translate != nil {
+		return translate(text)
+	}
+	return s.tr(sentence.Translate(f, text))
 }
 
 func fits(width int, forms []string) bool {
@@ -28,8 +62,8 @@ func narrowest(forms []string) (width int) {
 	return width
 }
 
-// telling returns the least width in which a text need not fall back on its last form.
-func telling(forms []string) int {
+// informativeWidth returns the least width in which a text need not fall back on its last form.
+func informativeWidth(forms []string) int {
 	if len(forms) > 1 {
 		forms = forms[:len(forms)-1]
 	}

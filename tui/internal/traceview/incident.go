@@ -5,22 +5,24 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/internal/model/sentence"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
+)
+
+var (
+	clause    = i18n.New(", ", "，")
+	withReply = i18n.New(", reply: ", "，应答：")
 )
 
 // incident returns the forms of what happens in a step without an arrow, and the text that
 // joins them to the actor's name.
 func (s *stepView) incident(e *trace.Event) (forms []string, separator string) {
-	forms, predicate := sentence.Label(s.timeline, e.Step, s.Lang)
-	if forms == nil {
-		forms = s.factForms(e)
-	}
+	label, predicate := s.words(e).Label()
 	if predicate {
-		return forms, " "
+		return s.spell(label), " "
 	}
-	return forms, s.tr(txt.Colon)
+	return s.spell(label), s.tr(txt.Colon)
 }
 
 // notes returns the forms of a row without an arrow. If an action ends in it and the next
@@ -81,7 +83,7 @@ func (s *stepView) brief(r row) []string {
 	}
 	switch e := s.timeline.Trace.Event(r.step); {
 	case e.Kind != trace.KindExec:
-	case e.Write != nil && e.Write.Accepted && e.Sent().Name == "WRITE": // the reply only repeats the value
+	case s.words(e).Echoes():
 		m.replies = nil
 	case strings.Contains(e.Text, " = "): // a second equals sign would be misread
 		separator = s.tr(withReply)

@@ -61,11 +61,11 @@ func (s *stepView) drawHead(a cells.Area) {
 		st := s.statusOf(c.actors)
 		a.Put(gutter+c.x, 1, s.choose(c.width, st.forms), st.look)
 		if left, total := s.leaseOf(c.actors[0]); len(c.actors) == 1 && left > 0 {
-			forms := s.forms(timeLeft, timeText(left))
+			forms := s.say("has-left", timeText(left))
 			forms = slices.Insert(forms, 0, s.Bar(5, left, total)+" "+forms[0])
 			a.Put(gutter+c.x, 2, s.choose(c.width, forms), looks.Dim)
 		} else if keys := s.resourceKeys(c.actors[0]); len(keys) == 1 && keys[0].Seen > 0 {
-			a.Put(gutter+c.x, 2, s.choose(c.width, s.forms(largestToken, keys[0].Seen)), looks.Store)
+			a.Put(gutter+c.x, 2, s.choose(c.width, s.say("largest-token", keys[0].Seen)), looks.Store)
 		}
 	}
 }
@@ -131,6 +131,6 @@ func (s *stepView) drawOtherServers(a cells.Area) {
 	}
 	x := gutter
 	for _, owner := range owners {
-		x = a.Put(x, 0, s.choose(a.Width()-x, s.forms(keyOn, owner, ranges(servers[owner]))), looks.Store) + 3
+		x = a.Put(x, 0, s.choose(a.Width()-x, s.say("key-on", owner, ranges(servers[owner]))), looks.Store) + 3
 	}
 }

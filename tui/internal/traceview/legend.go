@@ -2,6 +2,7 @@ package traceview
 
 import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
 
@@ -15,8 +16,8 @@ func Legend(t *looks.Theme) []looks.Meaning {
 		{Sign: g.Store + "A", Look: looks.Store, Text: i18n.New("on this server A owns the lock", "在这台服务器上，锁归 A")},
 		{Sign: g.Store + "A+2", Look: looks.Store, Text: i18n.New("A and two others own locks there", "那里的锁归 A 和另外两个客户端")},
 		{Sign: "A#1", Look: looks.Store, Text: i18n.New("the store's name for A's first attempt", "A 第一次加锁在存储里的名字")},
-		{Sign: g.Paused + g.PausedMark, Look: looks.Dim, Text: isPaused},
-		{Sign: g.Crashed, Look: looks.Bad, Text: isCrashed},
+		{Sign: g.Paused + g.PausedMark, Look: looks.Dim, Text: sentence.Say("is-paused").Text()},
+		{Sign: g.Crashed, Look: looks.Bad, Text: sentence.Say("is-crashed").Text()},
 		{Sign: g.End + g.Line + g.Right, Text: i18n.New("a request, with the reply at its head", "请求，箭头处是应答")},
 		{Sign: g.End + g.Dash + g.OpenRight, Text: i18n.New("a message on its way", "在途的消息")},
 		{Sign: g.End + g.Dash + g.Lost, Look: looks.Bad, Text: i18n.New("a lost message", "丢失的消息")},

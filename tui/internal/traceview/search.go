@@ -61,7 +61,7 @@ func (s *stepView) textsOfStep() []string {
 		forms, _ := s.incident(e)
 		texts = append(texts, forms...)
 	} else if e.Kind == trace.KindExec {
-		texts = append(texts, s.replyForms(e)...)
+		texts = append(texts, s.reply(e)...)
 	}
 	for _, v := range e.Violations {
 		texts = append(texts, s.trf(ruleBroken, s.invariant(v.Invariant)), s.phrase(v.Fact, v.Reason))

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
@@ -23,8 +22,8 @@ type status struct {
 // wrongBelief is the look of a wrong belief, and of nothing else.
 const wrongBelief = looks.Bad | cells.Reverse
 
-func (s *stepView) says(look cells.Look, text i18n.Text, args ...any) status {
-	return status{s.forms(text, args...), look}
+func (s *stepView) says(look cells.Look, id string, args ...any) status {
+	return status{s.say(id, args...), look}
 }
 
 // status returns the line under an actor's name. It has no forms if there is nothing to say.
@@ -33,9 +32,9 @@ func (s *stepView) status(actor int) status {
 	case a.Role == trace.RoleClient:
 		return s.client(actor)
 	case a.State == trace.StateCrashed:
-		return status{prefixed(s.Sign.Crashed+" ", s.forms(isCrashed)), looks.Plain}
+		return status{prefixed(s.Sign.Crashed+" ", s.say("is-crashed")), looks.Plain}
 	case a.State == trace.StatePaused:
-		return s.says(looks.Plain, isPaused)
+		return s.says(looks.Plain, "is-paused")
 	case a.Role == trace.RoleStore:
 		return s.truth(actor)
 	default:
@@ -57,7 +56,7 @@ func (s *stepView) client(actor int) status {
 	case w.Tone == scene.ToneQuiet:
 		st.look = looks.Dim
 	}
-	st.forms = slicex.Map(w.Forms, func(form i18n.Text) string { return sign + s.Theme.Text(s.tr(form)) })
+	st.forms = slicex.Map(w.Forms.In(s.Lang), func(form string) string { return sign + s.Theme.Text(form) })
 	return st
 }
 
@@ -68,33 +67,33 @@ func (s *stepView) truth(store int) status {
 	case s.timeline.Subject == timeline.SubjectRows, s.timeline.Subject == timeline.SubjectNone:
 		return s.values(s.Run.name(store))
 	case h == nil && s.timeline.Subject == timeline.SubjectCount:
-		return s.says(looks.Store, countIs, 0)
+		return s.says(looks.Store, "count-is", 0)
 	case h == nil:
-		return s.says(looks.Store, lockFree)
+		return s.says(looks.Store, "is-free")
 	case len(h.Owners) == 0:
-		return s.says(looks.Store, countIs, h.Count)
+		return s.says(looks.Store, "count-is", h.Count)
 	case v.Primary != "" && v.Primary != s.Run.name(store):
-		return s.says(looks.Dim, onlyHere, s.plan.tag(h))
+		return s.says(looks.Dim, "not-counted", s.plan.tag(h))
 	case len(s.timeline.Locks) > 1:
-		return s.says(looks.Store, locksOf, some(h.Owners), s.plan.tag(h))
+		return s.says(looks.Store, "locks-of", some(h.Owners), s.plan.tag(h))
 	case len(h.Owners) > 1:
-		return s.says(looks.Store, shareLock, some(h.Owners), s.plan.tag(h))
+		return s.says(looks.Store, "shared-by", some(h.Owners), s.plan.tag(h))
 	}
 	if owner, known := s.timeline.Actor(h.Owners[0]); known && s.timeline.Superseded(s.Step, owner) {
-		return s.says(looks.Store, ownsLock, v.Grant, v.Grant)
+		return s.says(looks.Store, "owned-by", v.Grant, v.Grant)
 	}
-	return s.says(looks.Store, ownsLock, h.Owners[0], s.plan.tag(h))
+	return s.says(looks.Store, "owned-by", h.Owners[0], s.plan.tag(h))
 }
 
 // quorum returns the joint answer of servers of which a majority must agree.
 func (s *stepView) quorum() status {
 	switch v := s.timeline.Tally(s.Step); {
 	case len(v.Owners) > 0:
-		return s.says(looks.Store, ownsMajority, some(v.Owners), v.Agree, v.Of)
+		return s.says(looks.Store, "majority-of", some(v.Owners), v.Agree, v.Of)
 	case len(v.Votes) > 0 || v.Of-v.Down < v.Quorum():
-		return s.says(looks.Store, noMajority)
+		return s.says(looks.Store, "no-majority")
 	}
-	return s.says(looks.Store, lockFree)
+	return s.says(looks.Store, "is-free")
 }
 
 // values returns the first values that a resource or store keeps.
@@ -138,11 +137,11 @@ func (s *stepView) crowdStatus(crowd []int) status {
 		st := s.client(best)
 		return status{prefixed(s.Run.name(best)+" ", st.forms), st.look}
 	case waiting > 0:
-		return s.says(looks.Plain, manyWaiting, waiting)
+		return s.says(looks.Plain, "many-waiting", waiting)
 	case busy > 0:
-		return s.says(looks.Plain, manyBusy, busy)
+		return s.says(looks.Plain, "many-busy", busy)
 	case done == len(crowd):
-		return s.says(looks.Dim, isDone)
+		return s.says(looks.Dim, "is-done")
 	}
 	return status{}
 }

@@ -1,6 +1,7 @@
 // Package traceview draws the parts of the run screen that come straight from the trace: the
-// message diagram, and the lists of the store, the rules and the counters. It handles no input,
-// and its cost does not depend on the length of the run.
+// message diagram, and the lists of the store, the rules and the counters. It takes the words for
+// steps and actors from package sentence, and picks the forms that fit. It handles no input, and
+// its cost does not depend on the length of the run.
 //
 // The diagram has a lane for each actor, with time running down. A lanePlan fixes the lanes for
 // the whole run. A step keeps its row only if no later row repeats it, so a request and its
@@ -22,6 +23,13 @@ import (
 
 // laneScreen is the width from which the diagram has lanes instead of a list of sentences.
 const laneScreen = 80
+
+// The texts of the panes.
+var (
+	ruleBroken = i18n.New("Rule broken: %s.", "违反规则：%s。")
+	rulesTitle = i18n.New("rules so far", "规则（至此）")
+	keyExpired = i18n.New("%s expired", "%s 已过期")
+)
 
 // Diagram is a recording prepared for drawing. Drawing fills its caches, so only one
 // goroutine may use it at a time.

@@ -38,12 +38,12 @@ var details = map[string]i18n.Text{
 
 var starts = map[string]i18n.Text{"at": i18n.New("at %[2]s %[1]s", "%[2]s 时%[1]s"), "after": i18n.New("after %[2]s %[1]s", "%[2]s 后%[1]s")}
 
-// Step words a step of a script, such as "at 1s work 4s until-lost", in a few words. An unknown
+// scriptStep words a step of a script, such as "at 1s work 4s until-lost", in a few words. An unknown
 // step stays as it is.
-func Step(script string) i18n.Text {
+func scriptStep(script string) i18n.Text {
 	words := strings.Fields(script)
 	if len(words) > 2 && !starts[words[0]].IsZero() {
-		return fill(starts[words[0]], Step(strings.Join(words[2:], " ")), valueOf(words[1]))
+		return fill(starts[words[0]], scriptStep(strings.Join(words[2:], " ")), valueOf(words[1]))
 	}
 	if len(words) == 0 || steps[words[0]].IsZero() {
 		return i18n.Same(script)
@@ -69,7 +69,7 @@ const between = " · "
 
 // Script words the steps of a script that are joined by " · ".
 func Script(line string) i18n.Text {
-	return i18n.Join(i18n.Same(between), slicex.Map(strings.Split(line, between), Step)...)
+	return i18n.Join(i18n.Same(between), slicex.Map(strings.Split(line, between), scriptStep)...)
 }
 
 // SharedScript words what the scripts of a crowd have in common, and the range of their times. It
@@ -93,7 +93,7 @@ func SharedScript(lines []string) i18n.Text {
 // sharedStep words steps that differ at most in their times and their locks. It is empty for others.
 func sharedStep(each []string) i18n.Text {
 	if !slices.ContainsFunc(each, func(step string) bool { return step != each[0] }) {
-		return Step(each[0])
+		return scriptStep(each[0])
 	}
 	var shared i18n.Text
 	var times []time.Duration
@@ -106,7 +106,7 @@ func sharedStep(each []string) i18n.Text {
 				times, words = append(times, at), words[2:]
 			}
 		}
-		text := Step(strings.Join(words, " "))
+		text := scriptStep(strings.Join(words, " "))
 		if i > 0 && text != shared {
 			return i18n.Text{}
 		}
