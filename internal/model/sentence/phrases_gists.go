@@ -9,7 +9,7 @@ var gists = phrasebook{
 	"ask-read-lock":     {{"asks to read", "请求读锁"}},
 	"ask-write-lock":    {{"asks to write", "请求写锁"}},
 	"ask-take-before":   {{"take if expiry < %s", "到期时间 < %s 就抢"}},
-	"ask-take-over":     {{"%s expired, by %s's clock", "按 %[2]s 的时钟，%[1]s 已过期"}},
+	"ask-take-over":     {{"%s expired, by %s's clock", "按 %[2]s 的时钟，%[1]s 已过期"}, {"takes over", "接管"}},
 	"ask-join":          {{"joins the queue", "排队"}},
 	"ask-join-shared":   {{"joins on %s's %s", "用 %s 的%s排队"}},
 	"ask-nowait":        {{"lock NOWAIT", "加锁 NOWAIT"}},
