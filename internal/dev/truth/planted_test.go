@@ -97,7 +97,7 @@ func TestRules_plantedLies(t *testing.T) {
 		"longChore":         {"redis/22", "worker-dies", layout.StyleChore, longer},
 		"lockOnDisk":        {"redis/11", "snapshot", layout.StyleState, labelled("has the lock")},
 		"emptyDisk":         {"redis/11", "log-always", layout.StyleState, labelled("no lock (as of 1 s)")},
-		"timelyReplicas":    {"redis/10", "min-replicas-late", layout.StyleState, labelled("silent 9 s ≤ 10 s")},
+		"timelyReplicas":    {"redis/10", "min-replicas-late", layout.StyleState, labelled("were silent 9 s ≤ 10 s")},
 		"longIdleness":      {"redis/20", "poll", layout.StyleIdle, claiming("free-for", "200 ms")},
 		"otherPeriod":       {"redis/05", "watchdog", layout.StyleRenewal, claiming("renews-every", "3 s")},
 		"refusalAsGivingUp": {"redis/17", "upgrade-refused", layout.StyleDenied, claiming("gives-up")},

@@ -77,13 +77,8 @@ var rowWordings = map[scene.RowKind][]wording{
 	},
 	scene.RowHolds: {saying(`WHO's holds = (\d+)`, claim.countsHolds)},
 	scene.RowIndex: {saying(`(?:index|revision) = (back to )?(\d+)(: deleted)?`, claim.isIndex)},
-	scene.RowPool: {
-		saying(`pool used = (\d+)/(\d+)(?:, (\d+) blocked)?`, claim.usesPool),
-		saying(`pool = WHO: session (\d+)`, func(c claim, p []string) bool {
-			return c.e.Peer == p[0] && c.proves(`session <1>\b`, p[1])
-		}),
-	},
-	scene.RowWatch: {saying(`watch = WHO watches its key`, func(c claim, p []string) bool {
+	scene.RowPool:  {saying(`pool used = (\d+)/(\d+)(?:, (\d+) blocked)?`, claim.usesPool)},
+	scene.RowWatch: {saying(`watch = WHO's`, func(c claim, p []string) bool {
 		return c.throughout(func(w *trace.World, a *trace.ActorView) bool {
 			return w.Watches[trace.WatchID{Store: a.Name, Actor: p[0], Key: c.trace.Header().Lock}].Owner == p[0]
 		})
@@ -95,7 +90,7 @@ var rowWordings = map[scene.RowKind][]wording{
 	},
 	scene.RowRequests: {saying(`(requests|wake-ups) = \+(\d+)`, claim.countsMessages)},
 	scene.RowDisk:     {saying(`on disk = (?:has the lock|no lock \(as of TIME\))`, claim.isOnDisk)},
-	scene.RowReplicas: {saying(`replicas = silent TIME ([≤>]) TIME`, func(c claim, p []string) bool {
+	scene.RowReplicas: {saying(`replicas = were silent TIME ([≤>]) TIME`, func(c claim, p []string) bool {
 		over := p[1] == ">"
 		fitsReply := over && len(c.e.Changes) == 0 || !over && !strings.Contains(c.e.Reply, "NOREPLICAS")
 		return over == (nanoseconds(p[0]) > nanoseconds(p[2])) && c.ownEvent() && fitsReply

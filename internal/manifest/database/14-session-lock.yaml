@@ -1,7 +1,7 @@
 level: more
 headline: holders
 route: [same-session, wrong-session, pinned]
-rows: [owner, pool]
+rows: [owner]
 
 variants:
   same-session:

@@ -107,7 +107,7 @@ func fit(knots []knot, beats []beat, width, point float64) []knot {
 func (s Scale) point() float64 {
 	step, broken := 0, map[string]bool{}
 	for _, v := range s.run.Violations {
-		if !broken[v.Invariant] {
+		if !broken[v.Invariant] && v.Invariant != "no-long-wait" { // such a wait goes on, and its length is the point
 			broken[v.Invariant], step = true, v.Step
 		}
 	}

@@ -69,10 +69,14 @@ func (p planner) addBars(i int) {
 		switch end := endOf(p, lane.Status, j); c.Value {
 		case scene.StatusWaits:
 			if p.run.Lasts(lane.Status, j) {
-				p.add(StyleWaits, i, c.Step, end, scene.ToneQuiet)
+				p.add(StyleWaits, i, c.Step, p.givesUp(i, c.Step, end), scene.ToneQuiet)
 			}
 		case scene.StatusWorks:
-			p.say(StyleWorks, i, c.Step, end, scene.ToneWrong, p.labelOf(scene.IncidentOverdue, i, c.Step))
+			label := p.labelOf(scene.IncidentOverdue, i, c.Step)
+			if j > 0 && lane.Status[j-1].Value == scene.StatusWrong && p.run.Lasts(lane.Status, j-1) {
+				label = sentence.Phrase{} // that of its mistake is enough
+			}
+			p.say(StyleWorks, i, c.Step, end, scene.ToneWrong, label)
 		case scene.StatusWrong:
 			p.say(StyleWrong, i, c.Step, end, scene.ToneWrong, p.labelOf(scene.IncidentMistake, i, c.Step))
 			p.add(StyleBadge, i, c.Step, c.Step, scene.ToneWrong)
@@ -87,6 +91,16 @@ func (p planner) addBars(i int) {
 			p.addHold(i, from, end)
 		}
 	}
+}
+
+// givesUp returns the step between two others at which a waiter gives up and begins to tidy up, or else end.
+func (p planner) givesUp(lane, after, end int) int {
+	for step := after + 1; step < end; step++ {
+		if p.labelOf(scene.IncidentRefusal, lane, step).ID == "gives-up" {
+			return step
+		}
+	}
+	return end
 }
 
 // addHold adds a stretch in which a client holds the lock in one mode.

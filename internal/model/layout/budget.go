@@ -55,7 +55,7 @@ func (f *Figure) spendBudget(on Screen) {
 	var shown []*Sign
 	for step := range f.Scene.Steps {
 		for _, s := range arriving[step] {
-			if s.Rank <= RankHarm || s.Style.isTag() {
+			if s.Rank <= RankHarm || s.Style.isTag() || lasting[s.Forms[0]] {
 				lasting[s.Forms[0]] = true
 			} else {
 				shown = append(shown, s)

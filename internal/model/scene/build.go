@@ -85,7 +85,7 @@ func OfRecording(rec *catalog.Recording, tl *timeline.Timeline, keep ...int) (*R
 		lane.Transaction = likes.open[i]
 		lane.Tags = likes.tags[i]
 	}
-	r.addRowLanes(append(tokenRows(x), waitingRows(x)...), append(locks, gapRows(x)...))
+	r.addRowLanes(append(tokenRows(x), waitingRows(x, about)...), append(locks, gapRows(x)...))
 
 	r.addHeadlines(x, evidence{past, about, renewals, likes.uncommitted, r})
 	return r, nil

@@ -43,8 +43,8 @@ func crowdOf(x *index) *Crowd {
 }
 
 // waitingRows returns a row that counts all waiting clients, from the first wait of one in the crowd.
-func waitingRows(x *index) []Row {
-	if x.crowd == None {
+func waitingRows(x *index, about topic) []Row {
+	if x.crowd == None || about.kind == "cost" { // its headline counts them, and its rows have numbers enough
 		return nil
 	}
 	row := Row{Name: i18n.New("waiting", "等待数"), Kind: RowWaiting, Lane: x.crowd}

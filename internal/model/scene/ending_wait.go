@@ -15,7 +15,7 @@ func (p *endingRun) granted() result {
 	i := slices.IndexFunc(p.grants, func(g grant) bool { return g.Actor == p.client })
 	if i >= 0 {
 		v.step = p.grants[i].step
-		v.value = clipf("at %s", "在 %s", span(p.At(v.step)))
+		v.value = clipf("%s gets it at %s", "%s 在 %s 拿到", p.client, span(p.At(v.step)))
 	}
 	if v.wrong = len(p.broken(0, v.step, waitRules...)) > 0; i < 0 && !v.wrong {
 		v.value, v.open = i18n.New("not in this run", "这次运行中没有拿到"), true

@@ -23,7 +23,7 @@ const (
 	RowEntry    RowKind = "entry"    // a place in a lock's queue; the value is its owner
 	RowOwner    RowKind = "owner"    // the session, thread or instance that has the lock, and how many times
 	RowIndex    RowKind = "index"    // the number of a store's latest change
-	RowPool     RowKind = "pool"     // the connections in use, or the session that a statement got
+	RowPool     RowKind = "pool"     // the connections in use
 	RowClock    RowKind = "clock"    // a clock that differs from the others, or the expiry that a lock spells out
 	RowCounter  RowKind = "counter"  // the counter of fencing tokens, or their floor
 	RowHolds    RowKind = "holds"    // a client's own count of its holds
@@ -46,7 +46,7 @@ func rowsOf(x *index, about topic, chosen []string) (rows []Row) {
 		dataRows(x, about, keys), counterRows(x), tokenCounterRows(x, keys), recordRows(x, keys, meters),
 		clockRows(x, meters), ownerRows(x, keys), holdRows(x, keys, meters), entryRows(x, keys),
 		lapseRows(x), indexRows(x, meters), poolRows(x, meters), requestRows(x),
-		diskRows(x), replicaRows(x, meters), lockRowRows(x, keys), sessionRows(x), watchRows(x),
+		diskRows(x), replicaRows(x, meters), lockRowRows(x, keys), watchRows(x),
 	)
 	offers = slices.DeleteFunc(offers, func(o offer) bool { return o.Lane == None || len(o.Value) == 0 })
 	for _, o := range offers {

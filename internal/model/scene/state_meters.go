@@ -104,17 +104,6 @@ func requestRows(x *index) []offer {
 	return []offer{{Row: requests}, {Row: wakes}}
 }
 
-// sessionRows offers the session in which the latest statement about a session lock has run.
-func sessionRows(x *index) []offer {
-	r := Row{Name: i18n.New("pool", "连接池"), Kind: RowPool, Lane: x.home}
-	for step, e := range x.allEvents() {
-		if n := e.Answer().Session; n != 0 && e.Kind == trace.KindExec {
-			r.set(step, Value{Text: clipf("%s: session %d", "%s：会话 %d", e.Peer, n)})
-		}
-	}
-	return []offer{{Row: r}}
-}
-
 // watchRows offers a holder's watch on its own key, which has no other lane to point at.
 func watchRows(x *index) []offer {
 	r := Row{Name: i18n.New("watch", "监听"), Kind: RowWatch, Lane: x.home}
@@ -125,7 +114,7 @@ func watchRows(x *index) []offer {
 				r.set(step, Value{})
 			} else if w.Owner == w.Actor {
 				holder = w.Actor
-				r.set(step, Value{Text: clipf("%s watches its key", "%s 监听自己的键", holder)})
+				r.set(step, Value{Text: clipf("%s's", "%s 的", holder)})
 			}
 		}
 	}

@@ -58,7 +58,7 @@ func replicaRows(x *index, meters []meter) (offers []offer) {
 			if silence == limit {
 				silence = i18n.Duration(Duration(millis(c.Value)))
 			}
-			o.set(c.Step, Value{Text: clipf("silent %s %s %s", "失联 %s %s %s", silence, sign, limit)})
+			o.set(c.Step, Value{Text: clipf("were silent %s %s %s", "当时失联 %s %s %s", silence, sign, limit)})
 			o.needed = o.needed || c.Value > min(lateReport, m.Limit)
 		}
 		offers = append(offers, o)

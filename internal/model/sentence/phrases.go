@@ -8,7 +8,7 @@ var phrases = phrasebook{
 	"result":       {{"%s → %s", "%s → %s"}, {"%[1]s", "%[1]s"}},
 	"read-result":  {{"%s → %s", "%s → %s"}, {"reads %[2]s", "读到 %[2]s"}, {"%[1]s", "%[1]s"}},
 	"abandons":     {{"%s → %s: gives up", "%s → %s：放弃"}, {"sees %[2]s: gives up", "看到 %[2]s：放弃"}},
-	"repeats":      {{"%s, every %s", "%s，每 %s 一次"}, {"every %[2]s", "每 %[2]s 一次"}},
+	"repeats":      {{"%s, every %s", "%s，每 %s 一次"}, {"%[1]s", "%[1]s"}},
 	"removes":      {{"%s removes %s's lock", "%s 删掉了 %s 的锁"}, {"%[1]s", "%[1]s"}},
 	"spares":       {{"%s spares %s's lock", "%s 没动 %s 的锁"}, {"%[1]s", "%[1]s"}},
 	"lock-set":     {{"%s: lock set", "%s：锁被写入"}, {"%s", "%s"}},

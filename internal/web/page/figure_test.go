@@ -42,7 +42,7 @@ func showsCause(r reader) {
 	r.Size(390, 664)
 	r.lookAt("redis/13-redlock-clock-jump", "jump", "a-writes")
 	r.readsInRow("n3", "clock +20 s")
-	r.sees("#figures text.wrong", "A: 80")
+	r.sees("#figures text.wrong", "writes 80")
 }
 
 func showsSignsOnPhone(r reader) {
@@ -118,7 +118,7 @@ func showsSides(r reader) {
 
 func showsRejection(r reader) {
 	r.lookAt("fencing/01-stale-write", "fenced-resource", "a-writes")
-	r.sees("#figures text.good", "✓ A: rejected")
+	r.sees("#figures text.good", "write rejected")
 	r.lookAt("fencing/01-stale-write", "plain-resource", "a-writes")
 	r.sees("#figures text.good", "")
 }

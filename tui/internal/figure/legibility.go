@@ -46,7 +46,7 @@ const longLabel = 10
 
 // leansOnAnother reports whether a label would stand so close to another sign that it seems to belong to that.
 func (p *placer) leansOnAnother(x, width int, at spot) bool {
-	if x > p.left && p.use(x-1, at.y) >= upright {
+	if x > p.left && p.use(x-1, at.y) >= upright || p.rows.isGap(at.y) && p.isOthersGlyph(x-2, at.y) {
 		return true
 	}
 	if at.covers && p.holdsValue(x-2, at.y) || p.holdsValue(x+width, at.y) {

@@ -12,7 +12,7 @@ import (
 )
 
 // longestValue is the width of the longest value that is spelled out, in cells.
-const longestValue = 20
+const longestValue = 26
 
 // drawValueLines draws a thin line for as long as a row has a value.
 func (p *painter) drawValueLines() {
@@ -66,7 +66,7 @@ func (p *placer) placeValues() {
 		case text == last[s.lane] && p.repeats(s):
 		case s.End > p.step || to >= p.edge:
 			p.mark(from, y, p.options.Theme.Fit(text, p.edge-from), look, symbol)
-		case from+cells.Width(text) < to:
+		case from+cells.Width(text)+p.breadth(s) <= to:
 			p.mark(from, y, text, look, symbol)
 			last[s.lane] = text
 		default:
@@ -81,6 +81,16 @@ func (p *placer) placeValues() {
 			}
 		}
 	}
+}
+
+// breadth returns the least length of the line after a value, in columns. Of a crowd's counts, only
+// those that last are worth reading.
+func (p *placer) breadth(s *sign) int {
+	const lasting = 4
+	if row := p.run.RowOf(s.Lane); row != nil && row.Kind == scene.RowWaiting {
+		return lasting
+	}
+	return 1
 }
 
 // repeats reports whether a value has changed back within its column.
