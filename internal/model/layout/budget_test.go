@@ -52,9 +52,12 @@ func TestBudget_everyRun(t *testing.T) {
 		}
 		tags := []layout.Style{layout.StyleBegin, layout.StyleEnd, layout.StyleStatement, layout.StyleLocking}
 		for step, now := range r.Scene.Steps {
-			past := slices.DeleteFunc(shownAt(f, layout.Small, step), func(s layout.Sign) bool {
+			current := textsOf(slices.DeleteFunc(shownAt(f, layout.Small, step), func(s layout.Sign) bool {
 				last := min(max(s.End, slices.Max(s.Steps)), len(r.Scene.Steps)-1)
-				return r.Scene.Steps[last].At >= now.At
+				return r.Scene.Steps[last].At < now.At
+			}))
+			past := slices.DeleteFunc(shownAt(f, layout.Small, step), func(s layout.Sign) bool {
+				return slices.Contains(current, s.Forms[0].En)
 			})
 			lasting := slices.DeleteFunc(slices.Clone(past), func(s layout.Sign) bool {
 				return s.Rank > layout.RankHarm && !slices.Contains(tags, s.Style)

@@ -70,7 +70,7 @@ func OfRecording(rec *catalog.Recording, tl *timeline.Timeline, keep ...int) (*R
 		mistakeIncidents(r.Lanes, r.Lasts),
 		leaseIncidents(x, r.Gauges),
 		turnIncidents(x, r.Lanes),
-		errandIncidents(x, r),
+		workIncidents(x, r),
 		costIncidents(x, about, past),
 	)
 	r.Incidents = mergeIncidents(x, withStory(x, about, r))

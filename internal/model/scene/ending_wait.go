@@ -80,7 +80,7 @@ func (p *endingRun) attempt() result {
 }
 
 // votes returns the most servers that have named a client as owner at one time during its finished action.
-func (h *history) votes(d *deed) (most int) {
+func (h *history) votes(d *call) (most int) {
 	for s := d.from; s <= d.to; s++ {
 		agree := 0
 		for _, v := range h.Tally(s).Votes {

@@ -53,7 +53,7 @@ func permitHolders(m moment) (alive, dead []string) {
 		if !known || !m.world.Actors[actor].Gone() || slices.Contains(dead, g.Actor) {
 			continue
 		}
-		released := m.past.latest(g.Actor, m.world.Step, func(d *deed) bool {
+		released := m.past.latest(g.Actor, m.world.Step, func(d *call) bool {
 			return d.Verb == "release" && d.from > g.step
 		}) != nil
 		if slices.Contains(tally.Owners, g.Actor) || !released && tally.Count > len(alive)+len(dead) {

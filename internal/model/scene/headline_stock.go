@@ -35,7 +35,7 @@ func (h *history) sales(step int) (s sales, ok bool) {
 		}
 	}
 	for _, w := range h.writesUpTo(step) { // an overwritten sale does not show in the stock
-		d := h.latest(w.client, w.step, (*deed).waits)
+		d := h.latest(w.client, w.step, (*call).waits)
 		if w.Accepted && w.Name == item && d != nil && d.Verb == "take" {
 			taken++
 		}

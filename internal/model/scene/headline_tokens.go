@@ -50,7 +50,7 @@ func (h *history) writesUpTo(step int) []write {
 }
 
 // wasRejected reports whether a write of an action has been rejected by a step.
-func (h *history) wasRejected(d *deed, step int) bool {
+func (h *history) wasRejected(d *call, step int) bool {
 	return slices.ContainsFunc(h.writesUpTo(step), func(w write) bool {
 		return w.client == d.client && w.step > d.from && !w.Accepted
 	})

@@ -13,7 +13,7 @@ var waitRules = []string{"no-long-wait", "no-forgotten-waiter", "eventual-releas
 
 // length returns how long an action has waited after a step. Among rows, that is the time for which
 // it was blocked. An attempt to get a lock waits from its start to its end.
-func (h *history) length(d *deed, step int) (ns int64) {
+func (h *history) length(d *call, step int) (ns int64) {
 	step = d.reached(step)
 	if h.Subject != timeline.SubjectRows && h.Subject != timeline.SubjectNone {
 		return h.At(step) - h.At(d.from)
@@ -25,14 +25,14 @@ func (h *history) length(d *deed, step int) (ns int64) {
 }
 
 // keptWaiting reports whether a rule about waiting has broken during an action.
-func (h *history) keptWaiting(d *deed, step int) bool {
+func (h *history) keptWaiting(d *call, step int) bool {
 	return len(h.broken(d.from, d.reached(step), waitRules...)) > 0
 }
 
 // longestWait returns the longest action of a client that can wait, or nil. Without a client,
 // it looks at all but the first, which finds nobody to wait for.
-func (h *history) longestWait(client string, step int) (longest *deed) {
-	for i := range upTo(h.actions, step, func(d deed) int { return d.from }) {
+func (h *history) longestWait(client string, step int) (longest *call) {
+	for i := range upTo(h.actions, step, func(d call) int { return d.from }) {
 		d := &h.actions[i]
 		meant := d.client == client || client == "" && d.client != h.actions[0].client
 		if meant && d.waits() && (longest == nil || h.length(d, step) > h.length(longest, step)) {
@@ -82,7 +82,7 @@ func waitHeadline(m moment) Headline {
 }
 
 // obstacle shows what a client waits for. d is its wait, or nil before it asks.
-func obstacle(m moment, client string, d *deed) Side {
+func obstacle(m moment, client string, d *call) Side {
 	if client != "" && m.timeline.Subject == timeline.SubjectLock && m.storage == byOwner {
 		lock := m.timeline.Header.Lock
 		if d != nil && d.lock != "" {
@@ -117,7 +117,7 @@ func obstacle(m moment, client string, d *deed) Side {
 }
 
 // crashDuring returns the step at which the lock's owner dies while d waits, or 0. d may be nil.
-func (h *history) crashDuring(d *deed) int {
+func (h *history) crashDuring(d *call) int {
 	if d == nil {
 		return 0
 	}

@@ -16,7 +16,7 @@ type history struct {
 	violations    []trace.StepViolation
 	grants        []grant
 	writes        []write
-	actions       []deed
+	actions       []call
 	byClient      map[string][]int    // indexes into actions
 	wakes         []int               // steps
 	deadlocks     []int               // the steps at which a database reports one

@@ -54,7 +54,7 @@ func beliefIncidents(x *index, past *history, lanes []Lane) (list []Incident) {
 
 // hasReleased reports whether the actor of e has given up its latest grant of its own accord.
 func hasReleased(past *history, e *trace.Event) bool {
-	d := past.latest(e.Actor, e.Step, func(d *deed) bool { return d.Verb == "release" || d.asksForLock() })
+	d := past.latest(e.Actor, e.Step, func(d *call) bool { return d.Verb == "release" || d.asksForLock() })
 	return d != nil && d.Verb == "release" && d.endedBy(e.Step) && d.outcome == "ok"
 }
 
@@ -102,8 +102,12 @@ func reentry(x *index, step int) Incident {
 // endsAttempt reports whether the store refuses the request of a step, and its client fails on hearing that.
 func endsAttempt(x *index, step int) bool {
 	e := x.events[step]
-	next := min(int(x.tl.Leg(e.Step).Arrives)+1, x.tl.Len())
-	return e.Effect == trace.EffectRefused && x.tl.Trace.Event(next).Outcome == "not-acquired"
+	for next := range eventsBetween(x.tl, int(x.tl.Leg(e.Step).Arrives)+1, x.tl.Len()) {
+		if next.Actor == e.Peer {
+			return e.Effect == trace.EffectRefused && next.Outcome == "not-acquired"
+		}
+	}
+	return false
 }
 
 // reentryLabel words the attempt of a client that holds a lock already.

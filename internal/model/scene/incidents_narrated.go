@@ -73,7 +73,7 @@ func ordersQueue(x *index, e *trace.Event) bool {
 // a last attempt comes with the end of its action.
 func retries(x *index, past *history, step int) []Incident {
 	e := x.events[step]
-	d := past.latest(e.Peer, e.Step, func(*deed) bool { return true })
+	d := past.latest(e.Peer, e.Step, func(*call) bool { return true })
 	if d == nil || d.to == 0 || past.At(d.to)-e.At <= briefWait {
 		return nil
 	}

@@ -149,8 +149,8 @@ func failure(past *history, e, refusal *trace.Event) sentence.Phrase {
 
 // notAcquired says why an attempt ends with e, and without the lock.
 func notAcquired(past *history, e, refusal *trace.Event) sentence.Phrase {
-	d := past.latest(e.Actor, e.Step, func(d *deed) bool { return d.to == e.Step })
-	outright := refusal != nil && refusal.Step == e.Step-1
+	d := past.latest(e.Actor, e.Step, func(d *call) bool { return d.to == e.Step })
+	outright := refusal != nil && refusal.At == e.At
 	switch {
 	case d == nil, d.answer == answerPaused, d.Verb == "acquire" && !outright:
 		return label("gives-up")

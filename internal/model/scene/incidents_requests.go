@@ -51,7 +51,7 @@ func rejectsNewerHolder(past *history, e *trace.Event) bool {
 
 // givesUpAfter reports whether e executes a read whose reply makes its sender abandon a write.
 func givesUpAfter(past *history, e *trace.Event) bool {
-	d := past.latest(e.Peer, e.Step, func(d *deed) bool { return d.Verb == "write" })
+	d := past.latest(e.Peer, e.Step, func(d *call) bool { return d.Verb == "write" })
 	return e.Request().Purpose == trace.PurposeRead && d != nil && d.outcome == "rejected" &&
 		d.to == int(past.Leg(e.Step).Arrives)+1
 }
@@ -198,7 +198,7 @@ func writeLabel(e *trace.Event) sentence.Phrase {
 // serviceLabel names the request that e executes, if a headline counts it: the query of a
 // fetch, or a step of a booking.
 func serviceLabel(past *history, e *trace.Event) sentence.Phrase {
-	d := past.latest(e.Peer, e.Step, func(d *deed) bool { return d.Verb != "work" })
+	d := past.latest(e.Peer, e.Step, func(d *call) bool { return d.Verb != "work" })
 	switch {
 	case d == nil:
 	case d.Verb == "fetch" && len(d.Args) > 1 && d.Args[1] == e.Actor:

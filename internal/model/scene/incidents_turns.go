@@ -68,8 +68,8 @@ func sleepingOwner(x *index, lanes []Lane, step int) []Incident {
 	return []Incident{incident(IncidentTurn, ToneWrong, label("still-waits")).at(step, lane)}
 }
 
-// errandIncidents says for how long the first client works while it has its row, if others wait for a pool.
-func errandIncidents(x *index, r *Run) []Incident {
+// workIncidents says for how long the first client works while it has its row, if others wait for a pool.
+func workIncidents(x *index, r *Run) []Incident {
 	if !r.hasRow(RowPool) || len(r.Lines) == 0 || len(r.Lines[0].Lane) < 2 {
 		return nil
 	}

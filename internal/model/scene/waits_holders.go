@@ -15,7 +15,7 @@ func blockersOf(past *history, w *trace.World, a *trace.ActorView) []string {
 	if a.Asks == "" || a.Gone() || len(a.Beliefs) == 0 {
 		return nil
 	}
-	d := past.latest(a.Name, w.Step, (*deed).waits)
+	d := past.latest(a.Name, w.Step, (*call).waits)
 	answered := d != nil && d.answered != 0 && d.answered <= w.Step
 	if !answered || d.to > 0 && past.At(d.to)-past.At(d.answered) <= briefWait {
 		return nil

@@ -8,8 +8,8 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// deed is one action of a client's script.
-type deed struct {
+// call is one action of a client's script.
+type call struct {
 	trace.Action
 	client, lock string // lock is the one that it asks for, if any
 	from, to     int    // to is 0 if it never returns
@@ -21,8 +21,7 @@ type deed struct {
 	blocks       []block
 }
 
-// answer is the latest obstacle that an action has met. A pause outweighs later ones, and tidying up
-// after a failure does not count.
+// answer is the latest obstacle that an action has met. Tidying up after a failure does not count.
 type answer uint8
 
 const (
@@ -56,16 +55,16 @@ type block struct {
 }
 
 // endedBy reports whether the action has returned after a step.
-func (d *deed) endedBy(step int) bool { return d.to > 0 && d.to <= step }
+func (d *call) endedBy(step int) bool { return d.to > 0 && d.to <= step }
 
 // cutBy reports whether the client's process has ended during the action after a step.
-func (d *deed) cutBy(step int) bool { return d.cut > 0 && d.cut <= step }
+func (d *call) cutBy(step int) bool { return d.cut > 0 && d.cut <= step }
 
 // reached returns the last step of the action up to a step.
-func (d *deed) reached(step int) int { return min(step, cmp.Or(d.to, d.cut, step)) }
+func (d *call) reached(step int) int { return min(step, cmp.Or(d.to, d.cut, step)) }
 
 // waits reports whether the action's length depends on other clients.
-func (d *deed) waits() bool {
+func (d *call) waits() bool {
 	switch d.Verb {
 	case "work", "release", "renew", "close", "exit", "crash":
 		return false
@@ -76,7 +75,7 @@ func (d *deed) waits() bool {
 func (h *history) addAction(e *trace.Event) {
 	if e.Kind == trace.KindCall {
 		h.byClient[e.Actor] = append(h.byClient[e.Actor], len(h.actions))
-		h.actions = append(h.actions, deed{Action: e.Act(), client: e.Actor, from: e.Step})
+		h.actions = append(h.actions, call{Action: e.Act(), client: e.Actor, from: e.Step})
 	}
 	d := h.running(e.Actor)
 	if d == nil {
@@ -85,7 +84,9 @@ func (h *history) addAction(e *trace.Event) {
 	if op := e.Request(); e.Kind == trace.KindSend {
 		d.tidies = op.Purpose == trace.PurposeRelease || op.Detail == trace.DetailClose
 	}
-	if aside := d.answer == answerTaken && e.Request().Purpose == trace.PurposeRenew; !d.tidies && !aside && d.answer != answerPaused {
+	tooLate := d.answer == answerPaused && answerOf(e) == answerTaken // the client may have stopped listening
+	aside := (d.answer == answerTaken || d.answer == answerPaused) && e.Request().Purpose == trace.PurposeRenew
+	if !d.tidies && !aside && !tooLate {
 		d.answer = cmp.Or(answerOf(e), d.answer)
 	}
 	if e.Asks != nil {
@@ -103,7 +104,7 @@ func (h *history) addAction(e *trace.Event) {
 }
 
 // running returns the client's innermost unfinished action while the history is being made, or nil.
-func (h *history) running(client string) *deed {
+func (h *history) running(client string) *call {
 	own := h.byClient[client]
 	for _, i := range slices.Backward(own[max(len(own)-2, 0):]) { // an action contains at most one other
 		if h.actions[i].to == 0 {
@@ -114,7 +115,7 @@ func (h *history) running(client string) *deed {
 }
 
 // latest returns the last action of a client that has begun by a step and matches, or nil.
-func (h *history) latest(client string, step int, matches func(*deed) bool) *deed {
+func (h *history) latest(client string, step int, matches func(*call) bool) *call {
 	for _, i := range slices.Backward(h.byClient[client]) {
 		if d := &h.actions[i]; d.from <= step && matches(d) {
 			return d
@@ -124,7 +125,7 @@ func (h *history) latest(client string, step int, matches func(*deed) bool) *dee
 }
 
 // first returns the run's first action with one of the verbs, or nil.
-func (h *history) first(verbs ...string) *deed {
+func (h *history) first(verbs ...string) *call {
 	for i := range h.actions {
 		if d := &h.actions[i]; slices.Contains(verbs, d.Verb) {
 			return d
@@ -133,10 +134,10 @@ func (h *history) first(verbs ...string) *deed {
 	return nil
 }
 
-func (d *deed) asksForLock() bool { return d.Verb == "try" || d.Verb == "acquire" }
+func (d *call) asksForLock() bool { return d.Verb == "try" || d.Verb == "acquire" }
 
 // result words the outcome of an attempt. A refusal is no error.
-func (d *deed) result() (text i18n.Text, tone string) {
+func (d *call) result() (text i18n.Text, tone string) {
 	switch d.outcome {
 	case "ok":
 		return i18n.New("granted", "成功"), ToneGood
