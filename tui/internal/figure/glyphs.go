@@ -15,7 +15,7 @@ type glyphs struct {
 	watch, lead               string
 	levels                    []string // of a gauge, from the lowest
 	broken, tick              string
-	stub, omitted             string // a heavy line that ends in its cell; values without room
+	stub                      string // a heavy line that ends in its cell
 	thin, more                string
 	left, right, above, below string // the arrows of hints, by where they point
 }
@@ -35,7 +35,7 @@ var unicodeGlyphs = glyphs{
 	bend:  [16]string{" ", "─", "─", "─", "│", "┘", "└", "┴", "│", "┐", "┌", "┬", "│", "┤", "├", "┼"},
 	curve: [16]string{" ", "─", "─", "─", "│", "╯", "╰", "┴", "│", "╮", "╭", "┬", "│", "┤", "├", "┼"},
 	watch: "◂", levels: strings.Split("▁▂▃▄▅▆▇", ""),
-	broken: "✗", tick: "┴", thin: "─", more: "…", stub: "╸", omitted: "…",
+	broken: "✗", tick: "┴", thin: "─", more: "…", stub: "╸",
 }
 
 var asciiBends = [16]string{" ", "-", "-", "-", "|", "+", "+", "+", "|", "+", "+", "+", "|", "+", "+", "+"}
@@ -45,7 +45,7 @@ var asciiGlyphs = glyphs{
 	lead: ".", left: "<", right: ">", above: "^", below: "v",
 	dot: "o", shaft: "|", down: "v", up: "^", ghost: "-", ghostShaft: ":", ghostDown: "v", ghostUp: "^",
 	bend: asciiBends, curve: asciiBends, watch: "<", levels: strings.Split("_-=#", ""),
-	broken: "x", tick: "+", thin: "-", more: "<", stub: "'", omitted: "~",
+	broken: "x", tick: "+", thin: "-", more: "<", stub: "'",
 }
 
 func glyphsOf(t *looks.Theme) *glyphs {

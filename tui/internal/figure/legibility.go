@@ -6,7 +6,6 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/sim/trace"
-	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 )
 
 // fits reports whether a label may take its cells.
@@ -147,7 +146,7 @@ func (p *placer) keepsOrder(x, y, width int) bool {
 			continue
 		}
 		order := cmp.Compare(s.Step, m.sign.Step)
-		stacked := x < m.x+cells.Width(m.text) && m.x < x+width // then the upper one is read first
+		stacked := x < m.x+m.width && m.x < x+width // then the upper one is read first
 		follows := order*(x-m.x) > 0
 		if stacked && max(y-m.y, m.y-y) == 1 {
 			follows = y-m.y == order

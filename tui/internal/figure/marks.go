@@ -12,6 +12,7 @@ type mark struct {
 	sign   *sign // nil for a time
 	x, y   int
 	text   string
+	width  int // of the text of a sign
 	look   cells.Look
 	use    use
 	since  int // the step from which it shows
@@ -75,7 +76,7 @@ func (p *placer) recall() {
 		if !p.meets(m) || !p.contains(m.x, m.y) {
 			continue
 		}
-		for x := m.x; x < min(m.x+cells.Width(m.text), p.edge); x++ {
+		for x := m.x; x < min(m.x+m.width, p.edge); x++ {
 			c := &p.grid[m.y*p.edge+x]
 			c.use, c.sign, c.shaft = m.use, m.sign, m.text == p.glyphs.shaft
 		}
@@ -116,7 +117,10 @@ func (p *placer) placeSign(s *sign) []spot {
 
 func (p *placer) mark(x, y int, text string, look cells.Look, u use) {
 	p.put(x, y, text, look, u)
-	p.marks = append(p.marks, mark{sign: p.current, x: x, y: y, text: text, look: look, use: u, since: p.since, until: p.until})
+	p.marks = append(p.marks, mark{
+		sign: p.current, x: x, y: y, text: text, width: cells.Width(text),
+		look: look, use: u, since: p.since, until: p.until,
+	})
 }
 
 // trail places a mark that is a part of something that grows with time.

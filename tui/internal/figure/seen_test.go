@@ -77,7 +77,7 @@ func checkSeen(t *testing.T, f *Figure, r truth.Run, step int) {
 func onScreen(p *painter) (shown []mark) {
 	for _, m := range p.marks {
 		due := m.since <= p.step && (m.until == 0 || p.step < m.until) && m.passed <= p.now
-		if due && m.sign != nil && m.text != " " && p.cell(m.x, m.y).sign == m.sign {
+		if due && m.sign != nil && m.use != blank && p.cell(m.x, m.y).sign == m.sign {
 			shown = append(shown, m)
 		}
 	}
@@ -85,7 +85,7 @@ func onScreen(p *painter) (shown []mark) {
 }
 
 // checkValues checks that a row shows, in each column, the value that it had there. A reader takes the
-// nearest text to the left for that value.
+// nearest text to the left for that value, unless the line has a break.
 func checkValues(p *painter) error {
 	for s := range shaped(p.signs, layout.CellValue) {
 		from, to := p.stretch(s)
@@ -102,7 +102,11 @@ func checkValues(p *painter) error {
 			}
 		}
 		drawn := from < to && p.cell(to-1, p.rows.y[s.lane]).sign == s
-		if drawn && nearest != nil && nearest.text != p.glyphs.omitted && nearest.sign.Forms[0] != s.Forms[0] {
+		if !drawn || nearest == nil || nearest.sign.Forms[0] == s.Forms[0] {
+			continue
+		}
+		isBreak := func(x int) bool { return isBlank(p.area, x, nearest.y, 1) }
+		if !slices.ContainsFunc(span(nearest.x+cells.Width(nearest.text), to-1), isBreak) {
 			return fmt.Errorf("%q goes on where the value is %q", nearest.text, s.Forms[0].En)
 		}
 	}

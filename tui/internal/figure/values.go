@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
@@ -47,10 +48,10 @@ func (f *Figure) overhang(axis *layout.Axis) (over float64) {
 }
 
 // placeValues writes each value within its stretch. One that is too long for that shows only while it
-// lasts, and is then cut, or leaves only an ellipsis.
+// lasts, and then leaves a break in the line.
 func (p *placer) placeValues() {
-	const leastCut = 7       // columns
-	last := map[int]string{} // by lane: the text that stands furthest right, unless an ellipsis has ended it
+	const breakWidth = 2     // columns, since the head of an arrow may take the first
+	last := map[int]string{} // by lane: the text that stands furthest right, unless a break has ended it
 	byStep := func(a, b *sign) int { return a.Step - b.Step }
 	for _, s := range slices.SortedStableFunc(shaped(p.signs, layout.CellValue), byStep) {
 		from, to := p.stretch(s)
@@ -72,11 +73,8 @@ func (p *placer) placeValues() {
 		default:
 			p.until = s.End
 			p.mark(from, y, p.options.Theme.Fit(text, p.edge-from), look, symbol)
-			if p.since, p.until = s.End, 0; to-from > leastCut {
-				p.mark(from, y, p.options.Theme.Fit(text, to-from-1), look, symbol)
-				last[s.lane] = text
-			} else if from < to && last[s.lane] != "" {
-				p.mark(from, y, p.glyphs.omitted, looks.Dim, symbol)
+			if p.since, p.until = s.End, 0; from < to && last[s.lane] != "" {
+				p.mark(from, y, strings.Repeat(" ", min(to-from, breakWidth)), looks.Plain, blank)
 				last[s.lane] = ""
 			}
 		}
