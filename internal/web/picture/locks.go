@@ -35,7 +35,7 @@ func (f *figure) levels() [][]level {
 		}
 		before := lines[s.Line]
 		if len(before) > 0 && before[len(before)-1].y == l.y { // another hold in the same lane
-			l.x1 = min(l.x1+layout.Measures.Corner, l.x2)
+			l.x1 = min(l.x1+layout.Measures.Corner, (l.x1+l.x2)/2)
 		}
 		l.joined = len(before) > 0 && before[len(before)-1].x2 == l.x1
 		lines[s.Line] = append(before, l)

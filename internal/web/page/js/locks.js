@@ -33,7 +33,7 @@ function levelsOf(f, { run, step }) {
     const before = lines[sign.line].at(-1);
     const start = sign.step ? x(sign.step) : x(0) - 3;
     const x2 = open ? Math.max(f.nowX, start) : x(sign.end);
-    const x1 = before?.y === y ? Math.min(start + measures.corner, x2) : start; // another hold in the same lane
+    const x1 = before?.y === y ? Math.min(start + measures.corner, (start + x2) / 2) : start; // another hold in the same lane
     lines[sign.line].push({ sign, x1, x2, y, open, joined: before?.x2 === x1 });
   }
   return lines;
