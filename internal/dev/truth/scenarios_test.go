@@ -51,6 +51,14 @@ fault drift consul by 7ms every 1s`},
 		"clockBackAndForth": {"mysql", "kind=mysql/expiry-first", `client A: acquire; work 1s; release
 fault set-back mysql by 15s at 166ms
 fault jump mysql by 7s at 327ms`},
+		"secondSession": {"zookeeper", "kind=zookeeper/plain/immortal-session servers=3", `until 50s
+client A: at 1s acquire; work 1s; release; acquire; work 1s; release
+client B: at 1s acquire; work 1s; release
+fault set-back zk1 by 4s at 4.023s
+fault block A zk1 from 2s to 7.01s`},
+		"tryAcrossPause": {"zookeeper", "kind=zookeeper/herd servers=3", `client A: at 1s try; release
+client B: at 1ms try; work 2s; release
+fault pause A at 1.001s for 4s`},
 		"silenceAfterRefusal": {"redis", "kind=redis/counted-permits permits=1", `client A: acquire; work 8s; release
 client B: at 1s try; release
 fault delay reply of B DECR#1 by 4s`},

@@ -111,9 +111,10 @@ func (n *Node) settleHoldings(e *trace.Event) {
 
 // entry is an ephemeral node as it is shown.
 type entry struct {
-	change trace.KeyChange
-	lock   string // the lock whose queue contains it
-	czxid  int64
+	change  trace.KeyChange
+	lock    string // the lock whose queue contains it
+	czxid   int64
+	session int64
 }
 
 // ephemerals returns the ephemeral nodes by path. It reuses known entries, which in a herd
@@ -149,7 +150,7 @@ func (s *Store) newEntry(n state.SessionNode, name string, others map[string]ent
 	} else if hasKey(s.entries, key) || hasKey(others, key) {
 		c.Key += " of " + grant
 	}
-	return entry{change: c, lock: lockOf(n.Path), czxid: n.Czxid}
+	return entry{change: c, lock: lockOf(n.Path), czxid: n.Czxid, session: n.Owner}
 }
 
 func hasKey(entries map[string]entry, name string) bool {

@@ -79,7 +79,7 @@ func effect(r state.Response) trace.Effect {
 // noteSession records the deadline of a client's session. The first server stands for an ensemble.
 func (s *Store) noteSession(id int64) {
 	client, known := s.owners[id]
-	if !known {
+	if !known || s.hasOlderNode(client, id) {
 		return
 	}
 	d := trace.Deadline{Store: s.nodes[0].Name(), Object: trace.ObjectSession, Name: client, Owner: client}
@@ -87,6 +87,17 @@ func (s *Store) noteSession(id int64) {
 		d.Until = int64(s.nodes[0].proc.Virtual(until))
 	}
 	s.rec.SetDeadline(d)
+}
+
+// hasOlderNode reports whether a client has a node in an older session that is still alive. The record
+// has one deadline for each client, and that node's is the one that others wait for.
+func (s *Store) hasOlderNode(client string, session int64) bool {
+	for _, e := range s.entries {
+		if e.change.Session == client && e.session < session && s.owners[e.session] == client {
+			return true
+		}
+	}
+	return false
 }
 
 // hear notes a request or a ping of a session.
