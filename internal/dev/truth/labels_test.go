@@ -164,7 +164,7 @@ var beliefChecks = map[string]check{
 	"time-left": func(c claim, p []string) bool {
 		return c.namesLane(c.Lane, p[0]) && c.restsOn(p[1]) && c.countsOn(p[2], c.e.At)
 	},
-	"time-is-up": plainly(lasting(overdue)),
+	"not-done":   plainly(lasting(overdue)),
 	"lease-over": plainly(func(c claim) bool { return c.throughout(overdue) && c.restsOn("lease") }),
 	"works-on": plainly(func(c claim) bool {
 		return c.throughout(overdue) && c.restsOn("lease") && !actor(c.after(c.e), c.name()).Performs("write")

@@ -5,20 +5,23 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 )
 
-// addCrowd counts the clients of a crowd that are woken in one instant, or are wrong. A row counts its waiters.
+// addCrowd counts the clients of a crowd that are first woken together, or are wrong. A row counts its waiters.
 func (p planner) addCrowd() {
 	lane := p.run.CrowdLane()
 	if lane == scene.None {
 		return
 	}
+	counted := false // one wake-up stands for those that follow
 	for c, end := range spans(p, p.run.Crowd.Woken) {
 		grows := end < len(p.run.Steps) && p.run.Steps[end].At == p.run.Steps[c.Step].At
 		switch woken := sentence.Say("crowd-woken", c.Value); {
-		case grows:
+		case grows, counted:
 		case p.run.Crowd.Herd.At(c.Step):
 			p.say(StyleWake, lane, c.Step, c.Step, scene.ToneWrong, woken).Rank = RankHarm
+			counted = true
 		case c.Value > 1 && !hasState(p.run): // otherwise a row counts them
 			p.say(StyleWake, lane, c.Step, c.Step, "", woken)
+			counted = true
 		}
 	}
 	for c, end := range spans(p, p.run.Crowd.Wrong) {

@@ -64,9 +64,14 @@ func (p planner) addIncidents() {
 			s.Rank = RankLoss
 		} else if in.Kind == scene.IncidentBlocked && in.Tone == scene.ToneWrong {
 			s.Rank = RankHarm
+		} else if slices.Contains(forcedEnds, in.Label.ID) {
+			s.Rank = RankStory
 		}
 	}
 }
+
+// forcedEnds are the labels of expiries that a fault has brought about.
+var forcedEnds = []string{"ends-early", "session-cut", "revoked"}
 
 // incidentStyle returns the style of an incident's sign, or "" if it has none of its own.
 func (p planner) incidentStyle(in scene.Incident) Style {

@@ -70,7 +70,7 @@ func overNoun(tenure i18n.Text) i18n.Text {
 func overdue(a *trace.ActorView, tenure i18n.Text) Incident {
 	switch {
 	case tenure == sessionNoun: // the store may keep the session for longer
-		return incident(IncidentOverdue, ToneQuiet, label("time-is-up"))
+		return incident(IncidentOverdue, ToneQuiet, label("not-done"))
 	case awaitsReply(a):
 		return incident(IncidentOverdue, ToneQuiet, label("lease-over"))
 	}

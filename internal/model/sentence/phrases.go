@@ -72,7 +72,7 @@ var phrases = phrasebook{
 	"time-left":     {{"%s's %s: %s left", "%s 的%s：还剩 %s"}, {"%[3]s left", "还剩 %[3]s"}},
 	"lease-over":    {{"lease over", "租约已结束"}, {"overdue", "已超期"}},
 	"works-on":      {{"works on, lease over", "租约已结束，仍在工作"}, {"lease over", "租约已结束"}, {"overdue", "已超期"}},
-	"time-is-up":    {{"time is up, not done", "时间到了，还没做完"}, {"time is up", "时间到了"}},
+	"not-done":      {{"counts it lost, not done", "认为锁已丢，还没做完"}, {"not done", "还没做完"}},
 	"works-after":   {{"has released, works on", "已释放，仍在工作"}, {"released", "已释放"}},
 	"works-holding": {{"%s under the lock", "持锁%s"}, {"%s", "%s"}},
 	"own-deadline":  {{"own deadline: stops", "自己的期限到了：停手"}, {"own deadline", "自己的期限"}},

@@ -123,7 +123,7 @@ func (p *placer) standsAlone(x, y, width int) bool {
 				return false
 			}
 			earlierLine := c.use == upright && c.sign.Step <= p.since
-			earlierSymbol := c.use == symbol && (c.sign == nil || c.sign.End <= p.since)
+			earlierSymbol := c.use == symbol && (c.sign == nil || c.sign.End <= p.since && !c.sign.Style.Fleeting())
 			if earlierLine || earlierSymbol {
 				break
 			}

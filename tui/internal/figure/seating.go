@@ -148,12 +148,13 @@ func (t seating) seatHook(s *sign) bool {
 	return t.seatIn(s.lane, s)
 }
 
-// seatValue keeps a value off a line's corner, and makes room for its text unless it is replaced at once.
+// seatValue keeps a value off corners and glyphs, and makes room for its text unless it is replaced at once.
 func (t seating) seatValue(s *sign) {
 	if t.isTaken(s.lane, s.slot) {
 		t.columns.open(gap{s.slot, s.slot + 1, 1}, 1)
 		s.slot++
 	}
+	t.clear(s.lane, s.slot)
 	if x := t.columns.at(s.slot); x == 0 || x < t.columns.of(s.End) {
 		t.columns.open(gap{s.slot, slotOf(s.End), cells.Width(t.valueText(s)) + 1}, 1)
 	}

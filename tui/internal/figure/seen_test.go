@@ -159,7 +159,7 @@ func checkModes(p *painter) error {
 // dot of another step.
 func checkOwnStep(p *painter) error {
 	for _, m := range onScreen(p) {
-		if m.use != label || m.sign.End != m.sign.Step {
+		if m.use != label || m.sign.End != m.sign.Step || m.y == p.rows.y[m.sign.lane] {
 			continue
 		}
 		end, own := m.x+cells.Width(m.text), p.xOf(m.sign)

@@ -67,7 +67,7 @@ func (p *placer) placeValues() {
 		case text == last[s.lane] && p.repeats(s):
 		case s.End > p.step || to >= p.edge:
 			p.mark(from, y, p.options.Theme.Fit(text, p.edge-from), look, symbol)
-		case from+cells.Width(text)+p.breadth(s) <= to:
+		case from+cells.Width(text) < to && !p.isPassing(s, from, to):
 			p.mark(from, y, text, look, symbol)
 			last[s.lane] = text
 		default:
@@ -81,14 +81,15 @@ func (p *placer) placeValues() {
 	}
 }
 
-// breadth returns the least length of the line after a value, in columns. Of a crowd's counts, only
-// those that last are worth reading.
-func (p *placer) breadth(s *sign) int {
-	const lasting = 4
-	if row := p.run.RowOf(s.Lane); row != nil && row.Kind == scene.RowWaiting {
-		return lasting
+// isPassing reports whether a value is a crowd's count that lasts only a moment, and closely follows a written one.
+func (p *placer) isPassing(s *sign, from, to int) bool {
+	const lasting, spacing = 6, 8 // columns
+	if row := p.run.RowOf(s.Lane); row == nil || row.Kind != scene.RowWaiting || to-from >= lasting {
+		return false
 	}
-	return 1
+	return slices.ContainsFunc(p.marks, func(m mark) bool {
+		return m.sign.lane == s.lane && m.use == symbol && m.until == 0 && from-m.x < spacing
+	})
 }
 
 // repeats reports whether a value has changed back within its column.
