@@ -163,7 +163,7 @@ func (t *legText) mend() {
 
 func (t *legText) ending() {
 	t.say("## ", inTheEnd)
-	t.say("", t.Duel.Question)
+	t.say("", t.Duel.Attack().Question)
 	t.rule()
 	for _, s := range t.Duel.Strips() {
 		t.strip(s.Round, s.Second)

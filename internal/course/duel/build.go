@@ -1,6 +1,7 @@
 package duel
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -10,6 +11,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/scenarios"
@@ -57,11 +59,7 @@ func (b *builder) duel(ctx context.Context) (d *catalog.Duel, err error) {
 	if err := b.runAll(ctx); err != nil {
 		return nil, err
 	}
-	d = &catalog.Duel{
-		Places: b.Dial.Places != nil,
-		Rule:   i18n.Of(func(lang i18n.Lang) string { return lessons.Rule(b.Rule, lang) }),
-		Rounds: map[string]*catalog.Round{},
-	}
+	d = &catalog.Duel{Places: b.Dial.Places != nil, Rule: b.rules(), Rounds: map[string]*catalog.Round{}}
 	_, d.Values = b.Dial.positions()
 	for _, name := range slices.Sorted(maps.Keys(b.Rounds)) {
 		if d.Rounds[name], err = b.round(name); err != nil {
@@ -69,8 +67,15 @@ func (b *builder) duel(ctx context.Context) (d *catalog.Duel, err error) {
 		}
 	}
 	attack := b.shownRun(catalog.AttackLeg)
-	d.Goal, d.Question, d.Ask = attack.fill(b.Goal), attack.fill(b.Question), attack.fill(b.Ask)
-	d.Counted = b.Counted
+	d.Goal, d.Ask, d.Counted = attack.fill(b.Goal), attack.fill(b.Ask), b.Counted
+	if b.Edge {
+		d.Edge = slices.IndexFunc(b.runs[catalog.AttackLeg], (*run).breaks)
+	}
+	if b.Dial.Code != nil {
+		if d.Code, d.Gaps, err = b.Dial.code(attack.Result); err != nil {
+			return nil, fmt.Errorf("the dial: %w", err)
+		}
+	}
 	for _, p := range b.Patches {
 		made, err := b.patch(p)
 		if err != nil {
@@ -79,6 +84,19 @@ func (b *builder) duel(ctx context.Context) (d *catalog.Duel, err error) {
 		d.Patches = append(d.Patches, made)
 	}
 	return d, nil
+}
+
+// rules names the duel's rule, and that of its second attack if it has another.
+func (f *file) rules() i18n.Text {
+	names := []string{f.Rule}
+	for _, r := range f.Rounds {
+		if r.Rule != "" && !slices.Contains(names, r.Rule) {
+			names = append(names, r.Rule)
+		}
+	}
+	return i18n.Join(i18n.New("; ", "；"), slicex.Map(names, func(name string) i18n.Text {
+		return i18n.Of(func(lang i18n.Lang) string { return lessons.Rule(name, lang) })
+	})...)
 }
 
 func (f *file) isSingleRun(round string) bool {
@@ -114,13 +132,11 @@ func (b *builder) shown(round string) int {
 
 func (b *builder) round(name string) (*catalog.Round, error) {
 	spec := b.Rounds[name]
-	round := &catalog.Round{Name: name, Label: spec.Label, Dial: spec.Dial, Shown: b.shown(name)}
+	round := &catalog.Round{Name: name, Label: spec.Label, Dial: cmp.Or(spec.Dial, b.Dial.Label), Shown: b.shown(name)}
 	if round.Shown < 0 {
 		return nil, fmt.Errorf("round %s: the dial has no value %q", name, spec.Shown)
 	}
-	if round.Dial.IsZero() {
-		round.Dial = b.Dial.Label
-	}
+	round.Question = b.shownRun(name).fill(cmp.Or(spec.Question, b.Question))
 	for i, r := range b.runs[name] {
 		var stops []stop
 		if b.isSingleRun(name) || b.runs[catalog.AttackLeg][i].breaks() { // the learner can step through it
@@ -137,18 +153,13 @@ func (b *builder) round(name string) (*catalog.Round, error) {
 
 func (b *builder) shownRun(round string) *run { return b.runs[round][b.shown(round)] }
 
-// patch checks the removed lines against the lock as it is, and the others against the patched one.
 func (b *builder) patch(p patch) (catalog.Patch, error) {
 	made := catalog.Patch{
 		Label: p.Label, Right: p.Rounds[0] == catalog.FixLeg, Rounds: p.Rounds,
 		Verdict: b.shownRun(p.Rounds[0]).fill(p.Verdict),
 	}
-	for _, q := range p.Code {
-		round := p.Rounds[0]
-		if q.Sign == "-" {
-			round = catalog.AttackLeg
-		}
-		lines, err := q.lines(b.shownRun(round).Result)
+	for _, c := range p.Code {
+		lines, err := c.lines(b.shownRun(catalog.AttackLeg).Result, b.shownRun(p.Rounds[0]).Result)
 		if err != nil {
 			return made, err
 		}

@@ -5,6 +5,7 @@
 package duel
 
 import (
+	"cmp"
 	"strings"
 	"sync"
 
@@ -30,6 +31,7 @@ type file struct {
 	Rule     string    // the invariant that the strips check
 	Count    string    // the subject whose value the strips show; usually empty
 	Counted  i18n.Text // follows that value, such as "woken"
+	Edge     bool      // the goal asks for the first value that breaks the lock
 
 	Goal, Question, Ask i18n.Text
 	Results             []card // for all rounds, after a round's own
@@ -43,15 +45,20 @@ type dial struct {
 	Places []struct {
 		Value string
 		Label i18n.Text
+		Above string // with Code: a part of the line below the fault, or empty for the end
 	}
+	Code *quote // the attack moves its fault through these lines
 }
 
 type round struct {
-	Label   i18n.Text
-	Dial    i18n.Text // empty keeps the dial's label
-	Values  []string  // the dial's places, if this lock has other commands
-	Shown   string    // a value of the dial; for a single run, any value
-	Axis    []string  // nil keeps the duel's
+	Label i18n.Text
+	// A second attack may have its own Dial, Question and Rule. Empty ones keep the duel's.
+	Dial, Question i18n.Text
+	Rule           string
+
+	Values  []string // the dial's places, if this lock has other commands
+	Shown   string   // a value of the dial; for a single run, any value
+	Axis    []string // nil keeps the duel's
 	Results []card
 	Stops   []stop
 }
@@ -73,7 +80,7 @@ type stop struct {
 type patch struct {
 	Label   i18n.Text
 	Rounds  []string // those of the right one begin with catalog.FixLeg
-	Code    []quote
+	Code    []change
 	Verdict i18n.Text
 }
 
@@ -133,6 +140,9 @@ func (d dial) positions() (values []string, labels []i18n.Text) {
 	}
 	return values, labels
 }
+
+// ruleOf returns the invariant that a round's strip checks.
+func (f *file) ruleOf(round string) string { return cmp.Or(f.Rounds[round].Rule, f.Rule) }
 
 func conditions(list string) (all []string) {
 	for c := range strings.SplitSeq(list, ";") {

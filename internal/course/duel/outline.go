@@ -1,8 +1,6 @@
 package duel
 
 import (
-	"strings"
-
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
@@ -18,18 +16,23 @@ type Screen struct {
 func Outline(id string, leg catalog.Leg) (screens []Screen) {
 	f := fileOf(id)
 	var texts []i18n.Text
-	var code []quote
+	var code []catalog.CodeLine
 	switch leg.Kind {
 	case catalog.LegCode:
 		s := f.Sheets[leg.Name]
 		for _, b := range s.Blocks {
-			texts, code = append(texts, b.Caption), append(code, b.quote)
+			lines, _ := b.read() // Build reports the error
+			texts, code = append(texts, b.Caption), append(code, lines...)
 		}
 		return []Screen{screenOf(code, append(texts, s.Title, s.Say)...)}
 	case catalog.LegMend:
 		var verdict i18n.Text
 		for _, p := range f.Patches {
-			texts, code = append(texts, p.Label), append(code, p.Code...)
+			texts = append(texts, p.Label)
+			for _, c := range p.Code {
+				lines, _ := c.read()
+				code = append(code, lines...)
+			}
 			if p.Rounds[0] == catalog.FixLeg {
 				verdict = p.Verdict
 			}
@@ -44,11 +47,9 @@ func Outline(id string, leg catalog.Leg) (screens []Screen) {
 	return screens
 }
 
-func screenOf(code []quote, texts ...i18n.Text) (s Screen) {
+func screenOf(code []catalog.CodeLine, texts ...i18n.Text) (s Screen) {
 	all := i18n.Join(i18n.Same("\n"), texts...)
 	s.Text = i18n.Of(func(lang i18n.Lang) string { return placeholder.ReplaceAllString(all.In(lang), "X") })
-	for _, q := range code {
-		s.CodeLines += strings.Count(strings.TrimSpace(q.Text), "\n") + 1
-	}
+	s.CodeLines = len(code)
 	return s
 }

@@ -110,7 +110,8 @@ func (r *run) findStep(description string, after int) int {
 
 func (r *run) fits(e *trace.Event, words []string) bool {
 	if words[0] == "broken" {
-		return slices.ContainsFunc(e.Violations, func(v trace.Violation) bool { return v.Invariant == r.file.Rule })
+		rule := r.file.ruleOf(r.round)
+		return slices.ContainsFunc(e.Violations, func(v trace.Violation) bool { return v.Invariant == rule })
 	}
 	if e.Actor != words[0] || string(e.Kind) != words[1] {
 		return false

@@ -1,8 +1,10 @@
 package duel
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/impl"
@@ -12,34 +14,66 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// quote selects lines from what a run executes. It may break and indent them differently, and leave
-// out a part with "…". Any other difference is an error, so the lines cannot drift.
+// quote selects lines from what a run executes. It has either Whole or Text.
 type quote struct {
-	Sign string // "-", "+" or empty
-	Of   string // a file of impl/, "settings", or the client whose requests it lists
+	Of    string   // a file of impl/, or the client whose requests Text lists
+	Whole []string // names the functions, types and constants to show
+	Since string   // with Whole: an earlier generation of the file, whose missing lines get a "+"
+	// Text repeats consecutive lines of the file, or some requests. It may break and indent them
+	// differently. Any other difference is an error, so the lines cannot drift.
 	Text string
+	Sign string // TEMPORARY
 }
 
 const omission = "…"
 
 // lines returns the quote after checking it against a run.
 func (q quote) lines(run *runner.Result) (lines []catalog.CodeLine, err error) {
-	text := strings.TrimSuffix(q.Text, "\n")
-	switch {
+	switch text := strings.TrimSuffix(q.Text, "\n"); {
 	case q.Of == "settings":
 		err = checkSettings(text, run)
-	case strings.HasPrefix(q.Of, "impl/"):
-		err = checkSource(text, q.Of, run)
-	default:
+	case !strings.HasPrefix(q.Of, "impl/"):
 		err = checkRequests(text, q.Of, run.Trace)
+	default:
+		err = cmp.Or(checkExecuted(q.Of, run), checkSource(text, q.Of))
 	}
 	if err != nil {
 		return nil, fmt.Errorf("%s in %s: %w", q.Of, run.Variant, err)
 	}
-	for line := range strings.SplitSeq(text, "\n") {
-		lines = append(lines, catalog.CodeLine{Sign: q.Sign, Text: line})
+	return q.read()
+}
+
+// read returns the quote's lines without checking them.
+func (q quote) read() (lines []catalog.CodeLine, err error) {
+	for line := range strings.Lines(q.Text) {
+		lines = append(lines, catalog.CodeLine{Sign: q.Sign, Text: strings.TrimSuffix(line, "\n")})
+	}
+	for _, name := range q.Whole {
+		changes, err := compare(cmp.Or(q.Since, q.Of), q.Of, name)
+		if err != nil {
+			return nil, err
+		}
+		lines = append(lines, slices.DeleteFunc(changes, func(l catalog.CodeLine) bool { return l.Sign == "-" })...)
 	}
 	return lines, nil
+}
+
+// code returns the lines of a dial that moves a fault through them, and the number of lines above each place.
+func (d dial) code(attack *runner.Result) (lines []catalog.CodeLine, gaps []int, err error) {
+	if lines, err = d.Code.lines(attack); err != nil {
+		return nil, nil, err
+	}
+	for _, p := range d.Places {
+		gap := len(lines)
+		if p.Above != "" {
+			gap = slices.IndexFunc(lines, func(l catalog.CodeLine) bool { return strings.Contains(l.Text, p.Above) })
+		}
+		if gap < 0 || len(gaps) > 0 && gap <= gaps[len(gaps)-1] {
+			return nil, nil, fmt.Errorf("no line for %q below that of the place before", p.Value)
+		}
+		gaps = append(gaps, gap)
+	}
+	return lines, gaps, nil
 }
 
 // checkSettings takes lines such as "ttl = 30s".
@@ -53,11 +87,15 @@ func checkSettings(text string, run *runner.Result) error {
 	return nil
 }
 
-// checkSource accepts a plain lock's file only if the run executes it, because its variants share most lines.
-func checkSource(text, file string, run *runner.Result) error {
+// checkExecuted accepts a plain lock's file only if the run executes it, because its variants share most lines.
+func checkExecuted(file string, run *runner.Result) error {
 	if strings.HasPrefix(file, plain.Folder) && !executes(run.Trace, file) {
 		return errors.New("the run does not execute this file")
 	}
+	return nil
+}
+
+func checkSource(text, file string) error {
 	source, err := impl.Source(file)
 	if err != nil {
 		return err

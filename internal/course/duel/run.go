@@ -101,7 +101,7 @@ func (r *run) execute(ctx context.Context, lines, conditions []string) (*runner.
 	if err != nil {
 		return nil, nil, err
 	}
-	breaks := slices.Contains(result.Trace.Broken(), r.file.Rule)
+	breaks := slices.Contains(result.Trace.Broken(), r.file.ruleOf(r.round))
 	met := map[string]bool{"breaks": breaks, "holds": !breaks}
 	for i, c := range expected {
 		met[c] = result.Expects[i].Status == runner.Met

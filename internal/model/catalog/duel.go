@@ -5,17 +5,22 @@ import "github.com/lockstep-sim/lockstep/internal/base/i18n"
 // Duel is an attack on a lock with one dial, and the patches that may stop it. Its texts are plain
 // text unless they say otherwise.
 type Duel struct {
-	Goal     i18n.Text // such as "Make A delete B's lock."
-	Question i18n.Text // heads the strips, such as "When does A delete B's lock?"
-	Rule     i18n.Text // what the strips check, such as "only the owner may release a lock"
+	Goal i18n.Text // such as "What is the shortest work that makes A delete B's lock?"
+	Rule i18n.Text // what the strips check, such as "only the owner may release a lock"
 	// Values labels the dial's 3 to 16 positions, such as "400 ms" or "before EXPIRE". The first is harmless.
 	Values  []i18n.Text
 	Places  bool      // the values are a few named choices, and no scale
 	Counted i18n.Text // what [Position.Count] counts, such as "woken"; usually empty
+	// Edge is the attack's first position that breaks the lock, if Goal asks for that one. Otherwise it is 0.
+	Edge int
+	// Code holds the lines through which the attack's dial moves its fault, or is nil. Gaps then has,
+	// for each position, the number of lines above the fault. The numbers ascend.
+	Code []CodeLine
+	Gaps []int
 	// Rounds holds all rounds by name. [AttackLeg] is the lock as it is, and [FixLeg] has the right patch.
 	Rounds map[string]*Round
 	Ask    i18n.Text // heads the patches, such as "A deleted B's lock. Which change stops that?"
-	// Patches has up to three entries, of which one is right. A single one is no choice, and has no score.
+	// Patches has none, two or three entries, of which one is right. Trying a wrong one costs nothing.
 	Patches []Patch
 }
 
@@ -23,6 +28,7 @@ type Duel struct {
 type Round struct {
 	Name      string
 	Label     i18n.Text // names the lock or the run, such as "plain DEL"
+	Question  i18n.Text // heads its strip, such as "When does A delete B's lock?"
 	Dial      i18n.Text // precedes the dial's value, such as "A works for"
 	Positions []Position
 	Shown     int // the position that makes the round's point
@@ -43,8 +49,8 @@ type Position struct {
 
 // Patch is a change that engineers propose.
 type Patch struct {
-	Label i18n.Text // says what its lines do, in at most 50 columns
-	Lines []CodeLine
+	Label i18n.Text  // says what its lines do, in at most 50 columns
+	Lines []CodeLine // the difference between two files that run, or a changed setting
 	Right bool
 	// Rounds names the attack on the patched lock. If that leaves a wrong patch clean, a second
 	// round with another attack follows, which the right patch then faces too.
@@ -57,6 +63,11 @@ func (p Patch) LastRound() string { return p.Rounds[len(p.Rounds)-1] }
 
 // Attack returns the round of the lock as it is.
 func (d *Duel) Attack() *Round { return d.Rounds[AttackLeg] }
+
+// EarnsStar reports whether a position of the attack reaches the goal. Any that breaks the lock leads on.
+func (d *Duel) EarnsStar(position int) bool {
+	return d.Attack().Positions[position].Breaks && (d.Edge == 0 || position == d.Edge)
+}
 
 // RightPatch returns the index of the right patch, or -1 if there are no patches.
 func (d *Duel) RightPatch() int {

@@ -58,7 +58,7 @@ const (
 	LegRun     LegKind = "run"     // steps through a round of one position, such as the run in which all goes well
 	LegAttack  LegKind = "attack"  // turns the dial until the lock breaks, and steps through that run
 	LegMend    LegKind = "mend"    // chooses patches, and sees their verdicts, until one is right
-	LegFix     LegKind = "fix"     // steps through the attack on the right patch, and turns the dial once more
+	LegFix     LegKind = "fix"     // steps through the same attack on the right patch
 )
 
 // The names of the legs that a duel has at most once. Released links use the first and the last.
@@ -68,14 +68,14 @@ const (
 	FixLeg    = "rematch"
 )
 
-// Sheet is a screen of code: at most 15 rows at 76 columns, with the captions.
+// Sheet is a screen of code: at most 17 rows of 76 columns, with the captions.
 type Sheet struct {
 	Title  i18n.Text // plain text, in place of the headline
 	Blocks []Block
 	Text   i18n.Text // Markdown, for the card
 }
 
-// Block is an excerpt with its caption.
+// Block is code with its caption. In the course and its paths, it consists of whole declarations.
 type Block struct {
 	Caption i18n.Text // plain text; may be empty
 	Lines   []CodeLine
@@ -84,6 +84,6 @@ type Block struct {
 // CodeLine is a line of the code that runs: a part of a source file, a request, or a setting.
 // A narrow view must wrap it, and never cut it.
 type CodeLine struct {
-	Sign string // "-" or "+" if a patch removes or adds it, else empty
+	Sign string // "-" or "+" if a patch removes or adds it, else empty. A sheet may mark its new lines.
 	Text string // without tabs
 }

@@ -3,6 +3,9 @@ package listing
 import (
 	"slices"
 	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
 
 // piece is code that is compared and shown only as a whole: a Go statement, or a line of anything else.
@@ -21,6 +24,22 @@ func (p pair) changed() bool { return p[0] == nil || p[1] == nil }
 func diff(a, b *File, ra, rb Range) (Hunk, Hunk) {
 	pairs := align(a.pieces(ra), b.pieces(rb))
 	return sideOf(pairs, 0), sideOf(pairs, 1)
+}
+
+// Changes returns all lines of two texts in order, with a sign on each that only one of them has.
+func Changes(before, after []string) (lines []catalog.CodeLine) {
+	whole := func(line string) *piece { return &piece{code: line} }
+	for _, p := range align(slicex.Map(before, whole), slicex.Map(after, whole)) {
+		switch {
+		case p[1] == nil:
+			lines = append(lines, catalog.CodeLine{Sign: "-", Text: p[0].code})
+		case p[0] == nil:
+			lines = append(lines, catalog.CodeLine{Sign: "+", Text: p[1].code})
+		default:
+			lines = append(lines, catalog.CodeLine{Text: p[0].code})
+		}
+	}
+	return lines
 }
 
 // pieces splits a declaration. An if with one line in its body becomes one row, to save space.

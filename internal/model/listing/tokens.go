@@ -110,6 +110,11 @@ func Colour(text string) Line {
 	classes := make([]byte, len(text))
 	fill(classes, Plain)
 	classifyScript(text, classes)
+	for _, at := range scriptToken.FindAllStringIndex(text, -1) {
+		if token.IsKeyword(text[at[0]:at[1]]) {
+			fill(classes[at[0]:at[1]], Keyword)
+		}
+	}
 	if comment := strings.Index(text, "// "); comment >= 0 {
 		fill(classes[comment:], Comment)
 	}

@@ -17,7 +17,6 @@ var (
 	labelSeeBreak    = i18n.New("see it break", "看它怎么出错")
 	labelChooseAgain = i18n.New("choose again", "重新选")
 	labelSeeFix      = i18n.New("step through the fix", "一步步看修好的锁")
-	labelAttackFix   = i18n.New("now attack the fix", "再攻击改过的锁")
 )
 
 // materialPart returns the screens of a leg that is no variant.
@@ -29,9 +28,10 @@ func materialPart(m *catalog.Material, leg catalog.Leg) *part {
 		return mendPart(m.Duel)
 	}
 	round := m.Duel.Rounds[leg.Name]
-	stops, dial := stopScreens(round), dialScreen(round.Name)
+	stops := stopScreens(round)
 	switch leg.Kind {
 	case catalog.LegAttack:
+		dial := dialScreen(round.Name)
 		p := chain(append([]*Screen{dial}, stops...), Edge{Label: labelAttack})
 		dial.Show = Way{{To: dial.ID, Label: labelShow}}
 		if len(stops) > 0 {
@@ -39,10 +39,7 @@ func materialPart(m *catalog.Material, leg catalog.Leg) *part {
 		}
 		return p
 	case catalog.LegFix:
-		dial = dialScreen(m.Duel.Patches[m.Duel.RightPatch()].LastRound())
-		p := chain(append(stops, dial), Edge{Label: labelSeeFix})
-		stops[len(stops)-1].Next[0].Label = labelAttackFix
-		return p
+		return chain(stops, Edge{Label: labelSeeFix})
 	}
 	return chain(stops, Edge{Label: labelNext.With(round.Label), Short: labelGoOn})
 }

@@ -22,7 +22,7 @@ const (
 	KindWhy      Kind = "why"      // tells a stop of a round's run
 	KindMend     Kind = "mend"     // offers the patches
 	KindVerdict  Kind = "verdict"  // shows the strips of the lock, of a patch, and of those tried before
-	KindRemember Kind = "remember" // ends a duel's lesson with all strips and the right patch
+	KindRemember Kind = "remember" // ends a duel's lesson with its rules and the right patch
 )
 
 // ID names a screen in its graph. It is opaque, and no part of a link or a file.

@@ -77,7 +77,7 @@ func (p *Page) materialOf(m *catalog.Material) (converted material, err error) {
 
 func (p *Page) duelOf(from *catalog.Duel) (*duel, error) {
 	d := &duel{
-		dial: newDial(from), Goal: from.Goal, Question: from.Question, Rule: from.Rule, Ask: from.Ask,
+		dial: newDial(from), Goal: from.Goal, Question: from.Attack().Question, Rule: from.Rule, Ask: from.Ask,
 		NoProof: catalog.NoProof, Picks: ReleasedPicks(p.source.ID, from),
 	}
 	for name, r := range from.Rounds {

@@ -82,7 +82,7 @@ func (t *training) roundSlide(p *part, board int, r *run) slide {
 	s := slide{Label: round.Label.In(t.Lang), Cue: t.say("cueRead")}
 	if b.Kind == route.KindDial {
 		at := &round.Positions[b.Position]
-		s.Kind, s.Heading, s.Text = "dial", d.Question.In(t.Lang), at.Result.In(t.Lang)
+		s.Kind, s.Heading, s.Text = "dial", d.Attack().Question.In(t.Lang), at.Result.In(t.Lang)
 		if b.Round == catalog.AttackLeg {
 			s.Heading = d.Goal.In(t.Lang)
 		}
@@ -121,12 +121,12 @@ func (t *training) poster(p *part, b *agenda.Board) slide {
 	case route.KindVerdict:
 		patch := &d.Patches[b.Patch]
 		return slide{
-			Kind: "verdict", Heading: d.Question.In(t.Lang), Strips: stripsOf(d, b.Patch),
+			Kind: "verdict", Heading: d.Attack().Question.In(t.Lang), Strips: stripsOf(d, b.Patch),
 			Blocks: []catalog.Block{{Lines: patch.Lines}}, Text: patch.Verdict.In(t.Lang), Cue: t.say("cueStrips"),
 		}
 	default:
 		return slide{
-			Kind: "verdict", Heading: d.Question.In(t.Lang), Strips: stripsOf(d, -1), Text: p.remember(),
+			Kind: "verdict", Heading: d.Attack().Question.In(t.Lang), Strips: stripsOf(d, -1), Text: p.remember(),
 			Cue: t.say("cueStrips"),
 		}
 	}

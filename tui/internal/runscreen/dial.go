@@ -120,7 +120,7 @@ func (v *View) addPlaces(c *card.Card) bool {
 
 // goal returns the headline of a dial, which also celebrates a win.
 func (v *View) goal() []cells.Line {
-	text := v.Board.Duel.Question
+	text := v.Board.Round().Question
 	if v.Board.Screen.Round == catalog.AttackLeg {
 		text = v.Board.Duel.Goal
 	}

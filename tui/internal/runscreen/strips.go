@@ -62,7 +62,7 @@ func (v *View) addStrips(p *poster, width int) {
 	}
 	each := max(1, min((width-left)/n, most))
 
-	p.add(v.say(d.Question, looks.Title, width)...)
+	p.add(v.say(d.Attack().Question, looks.Title, width)...)
 	p.gap(innerGap)
 	p.add(labelled(dial(d.Attack()), v.stripValues(each, width-left), left, width)...)
 	all, second := !v.Shows(route.KindVerdict) || b.Screen.Patch == d.RightPatch(), false

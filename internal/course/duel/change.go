@@ -1,0 +1,75 @@
+package duel
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/sim/runner"
+)
+
+// change is a part of a patch: a changed setting, or the difference between two files that run.
+type change struct {
+	Setting  string // a parameter, whose two values come from the runs
+	From, To string // files of impl/: the one that the attack runs, and the patched one
+	// In names the declarations to compare. "A B" compares A in the first file with B in the second.
+	In      []string
+	Context int // the unchanged lines to show before and after each difference
+
+	Sign, Of, Text string // TEMPORARY
+}
+
+// lines returns the change after checking it against the runs before and after it.
+func (c change) lines(before, after *runner.Result) ([]catalog.CodeLine, error) {
+	if c.Of != "" { // TEMPORARY
+		return quote{Sign: c.Sign, Of: c.Of, Text: c.Text}.read()
+	}
+	if c.Setting != "" {
+		return changedSetting(c.Setting, before, after)
+	}
+	if err := cmp.Or(checkExecuted(c.From, before), checkExecuted(c.To, after)); err != nil {
+		return nil, fmt.Errorf("from %s to %s: %w", c.From, c.To, err)
+	}
+	return c.read()
+}
+
+func changedSetting(name string, before, after *runner.Result) (lines []catalog.CodeLine, err error) {
+	from := before.Scenario.ParamsOf(before.Scenario.Variant(before.Variant))[name]
+	to := after.Scenario.ParamsOf(after.Scenario.Variant(after.Variant))[name]
+	if from == "" || to == "" || from == to {
+		return nil, fmt.Errorf("%s must have two values in the scenario, but has %q and %q", name, from, to)
+	}
+	return []catalog.CodeLine{{Sign: "-", Text: name + " = " + from}, {Sign: "+", Text: name + " = " + to}}, nil
+}
+
+// read returns each declaration from its first difference to its last. It returns nil for a setting.
+func (c change) read() (lines []catalog.CodeLine, err error) {
+	for _, name := range c.In {
+		all, err := compare(c.From, c.To, name)
+		if err != nil {
+			return nil, err
+		}
+		first := slices.IndexFunc(all, func(l catalog.CodeLine) bool { return l.Sign != "" })
+		if first < 0 {
+			return nil, fmt.Errorf("%s is the same in %s and %s", name, c.From, c.To)
+		}
+		last := len(all) - 1
+		for all[last].Sign == "" {
+			last--
+		}
+		lines = append(lines, unindented(all[max(first-c.Context, 0):min(last+c.Context+1, len(all))])...)
+	}
+	return lines, nil
+}
+
+// unindented removes the indent that all lines share.
+func unindented(lines []catalog.CodeLine) []catalog.CodeLine {
+	for !slices.ContainsFunc(lines, func(l catalog.CodeLine) bool { return l.Text != "" && l.Text[0] != ' ' }) {
+		for i := range lines {
+			lines[i].Text = strings.TrimPrefix(lines[i].Text, " ")
+		}
+	}
+	return lines
+}

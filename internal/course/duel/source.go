@@ -1,0 +1,66 @@
+package duel
+
+import (
+	"cmp"
+	"fmt"
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/impl"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/listing"
+)
+
+// compare returns all lines of a declaration in two files of impl/, with a sign on those that differ.
+// The first file may lack it. A name such as "A B" compares A in the first file with B in the second.
+func compare(from, to, name string) ([]catalog.CodeLine, error) {
+	oldName, newName, _ := strings.Cut(name, " ")
+	newName = cmp.Or(newName, oldName)
+	before, errBefore := declaration(from, oldName)
+	after, errAfter := declaration(to, newName)
+	if err := cmp.Or(errBefore, errAfter); err != nil {
+		return nil, err
+	}
+	if after == nil {
+		return nil, fmt.Errorf("%s does not declare %s", to, newName)
+	}
+	return listing.Changes(before, after), nil
+}
+
+// declaration returns the lines of a function, type or constant in a file of impl/, without the comment
+// above it. It returns nil if the file has no such name.
+func declaration(file, name string) ([]string, error) {
+	source, err := impl.Source(file)
+	if err != nil {
+		return nil, err
+	}
+	source = strings.NewReplacer("\r", "", "\t", "  ").Replace(source)
+	set := token.NewFileSet()
+	tree, err := parser.ParseFile(set, file, source, parser.SkipObjectResolution)
+	if err != nil {
+		return nil, err
+	}
+	for _, d := range tree.Decls {
+		if declaredName(d) == name {
+			return strings.Split(source[set.Position(d.Pos()).Offset:set.Position(d.End()).Offset], "\n"), nil
+		}
+	}
+	return nil, nil
+}
+
+func declaredName(d ast.Decl) string {
+	switch d := d.(type) {
+	case *ast.FuncDecl:
+		return d.Name.Name
+	case *ast.GenDecl:
+		switch s := d.Specs[0].(type) {
+		case *ast.TypeSpec:
+			return s.Name.Name
+		case *ast.ValueSpec:
+			return s.Names[0].Name
+		}
+	}
+	return ""
+}
