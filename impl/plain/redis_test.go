@@ -17,20 +17,24 @@ import (
 	redis2 "github.com/lockstep-sim/lockstep/impl/plain/internal/redis2"
 	redis3 "github.com/lockstep-sim/lockstep/impl/plain/internal/redis3"
 	redis4 "github.com/lockstep-sim/lockstep/impl/plain/internal/redis4"
+	renewwithoutowner "github.com/lockstep-sim/lockstep/impl/plain/internal/renew-without-owner"
+	setnxdefer "github.com/lockstep-sim/lockstep/impl/plain/internal/setnx-defer"
 	"github.com/lockstep-sim/lockstep/impl/plain/onredis"
 	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
 
 func redisFiles(l onredis.Lock) map[string]do {
 	return map[string]do{
-		"onredis":          fenced(l.Do),
-		"redis-fixed":      fenced(redisfixed.Lock(l).Do),
-		"redis1":           unfenced(redis1.Lock(l).Do),
-		"redis2":           unfenced(redis2.Lock(l).Do),
-		"redis3":           unfenced(redis3.Lock(l).Do),
-		"redis4":           unfenced(redis4.Lock(l).Do),
-		"count-from-reply": unfenced(countfromreply.Lock(l).Do),
-		"get-then-delete":  unfenced(getthendelete.Lock(l).Do),
+		"onredis":             fenced(l.Do),
+		"redis-fixed":         fenced(redisfixed.Lock(l).Do),
+		"redis1":              unfenced(redis1.Lock(l).Do),
+		"redis2":              unfenced(redis2.Lock(l).Do),
+		"redis3":              unfenced(redis3.Lock(l).Do),
+		"redis4":              unfenced(redis4.Lock(l).Do),
+		"setnx-defer":         unfenced(setnxdefer.Lock(l).Do),
+		"renew-without-owner": unfenced(renewwithoutowner.Lock(l).Do),
+		"count-from-reply":    unfenced(countfromreply.Lock(l).Do),
+		"get-then-delete":     unfenced(getthendelete.Lock(l).Do),
 	}
 }
 

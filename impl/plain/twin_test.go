@@ -31,14 +31,16 @@ type twinStore struct {
 
 var twinStores = []twinStore{
 	{"redis", embeddedRedis, false, asShown, map[string]string{
-		"onredis":          "kind=redis/plain fencing=on",
-		"redis-fixed":      "kind=redis/plain fencing=on renew=off",
-		"redis4":           "kind=redis/plain fencing=off",
-		"redis3":           "kind=redis/plain fencing=off renew=off",
-		"redis2":           "kind=redis/plain/del",
-		"redis1":           "kind=redis/plain/setnx-expire",
-		"count-from-reply": "kind=redis/plain/count-from-reply",
-		"get-then-delete":  "kind=redis/plain/get-then-delete",
+		"onredis":             "kind=redis/plain fencing=on",
+		"redis-fixed":         "kind=redis/plain fencing=on renew=off",
+		"redis4":              "kind=redis/plain fencing=off",
+		"redis3":              "kind=redis/plain fencing=off renew=off",
+		"redis2":              "kind=redis/plain/del",
+		"redis1":              "kind=redis/plain/setnx-expire",
+		"setnx-defer":         "kind=redis/plain/setnx-defer",
+		"renew-without-owner": "kind=redis/plain/renew-without-owner",
+		"count-from-reply":    "kind=redis/plain/count-from-reply",
+		"get-then-delete":     "kind=redis/plain/get-then-delete",
 	}},
 	{"sqlite", embeddedTable, false, asBound, map[string]string{
 		"intable":           "kind=sqlite/plain",

@@ -3,6 +3,7 @@ package duel
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
@@ -16,7 +17,7 @@ type change struct {
 	From, To string // files of impl/: the one that the attack runs, and the patched one
 	// In names the declarations to compare. "A B" compares A in the first file with B in the second.
 	In      []string
-	Context int // the unchanged lines to show before and after each difference
+	Context bool // show an unchanged line before and after each difference
 
 	Sign, Of, Text string // TEMPORARY
 }
@@ -59,17 +60,24 @@ func (c change) read() (lines []catalog.CodeLine, err error) {
 		for all[last].Sign == "" {
 			last--
 		}
-		lines = append(lines, unindented(all[max(first-c.Context, 0):min(last+c.Context+1, len(all))])...)
+		if c.Context {
+			first, last = max(first-1, 0), min(last+1, len(all)-1)
+		}
+		lines = append(lines, unindented(all[first:last+1])...)
 	}
 	return lines, nil
 }
 
 // unindented removes the indent that all lines share.
 func unindented(lines []catalog.CodeLine) []catalog.CodeLine {
-	for !slices.ContainsFunc(lines, func(l catalog.CodeLine) bool { return l.Text != "" && l.Text[0] != ' ' }) {
-		for i := range lines {
-			lines[i].Text = strings.TrimPrefix(lines[i].Text, " ")
+	shared := math.MaxInt
+	for _, l := range lines {
+		if l.Text != "" {
+			shared = min(shared, len(l.Text)-len(strings.TrimLeft(l.Text, " ")))
 		}
+	}
+	for i, l := range lines {
+		lines[i].Text = l.Text[min(shared, len(l.Text)):]
 	}
 	return lines
 }

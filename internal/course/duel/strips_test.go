@@ -22,25 +22,27 @@ var wantStrips = map[string]string{
 		.......xxxxxxxxx longer
 		................ rematch`,
 	"fencing/01": `
-		...xxxxxxxxxxxxx move
-		......xxxxxxxxxx watchdog
-		.......xxxxxxxxx longer
-		................ rematch`,
+		......xxxx move
+		......xxxx check-lock
+		......xxxx check-token
+		.......... rematch`,
 	"redis/01": `
-		.x.. move
-		.... rematch`,
+		.x. move
+		.x. defer
+		... rematch`,
 	"redis/02": `
 		..xxxxxxxxxx move
-		.........xxx longer
 		............ check
 		............ rematch
 		xxxxxxxxxxxx check-paused
 		............ script-paused`,
 	"redis/05": `
 		.....xxxxxxxxxxx move
-		.....xxxxxxxxxxx fixed
+		................ blind
 		...........xxxxx longer
-		................ rematch`,
+		................ rematch
+		..xxxxxxxxxxxxxx blind-evicted
+		................ evicted`,
 	"redis/09": `
 		.xxxxx.......... move
 		.xxxxx.......... tokens

@@ -32,6 +32,8 @@ var right, wrong = map[string]lock{
 	"redis/plain/count-from-reply":     {"count-from-reply", "redis/count-from-reply"},
 	"redis/plain/del":                  {"redis2", "redis/plain-delete"},
 	"redis/plain/get-then-delete":      {"get-then-delete", "redis/get-then-delete"},
+	"redis/plain/renew-without-owner":  {"renew-without-owner", "redis/renew-without-owner"},
+	"redis/plain/setnx-defer":          {"setnx-defer", "redis/setnx-expire"},
 	"redis/plain/setnx-expire":         {"redis1", "redis/setnx-expire"},
 	"sqlite/plain/application-clock":   {"application-clock", "sqlite/application-clock"},
 	"sqlite/plain/insert-only":         {"insert-only", "sqlite/insert-only"},

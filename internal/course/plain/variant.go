@@ -29,7 +29,8 @@ func Variants() []string {
 	return names
 }
 
-// NewVariant builds NAME/lock.go in [VariantFolder] from NAME.diff. The diff's summary replaces the
+// NewVariant builds the file of the folder NAME in [VariantFolder] from NAME.diff.
+// The diff's summary replaces the
 // package comment, and the list of limits is left out. It fails if a hunk does not match in exactly
 // one place.
 func NewVariant(name string) (*Variant, error) {
@@ -39,7 +40,7 @@ func NewVariant(name string) (*Variant, error) {
 	}
 	summary, text, _ := strings.Cut(text, "\n\n--- ")
 	hunks := strings.Split(strings.TrimSuffix(text, "\n"), "\n@@\n")
-	v := &Variant{Mistake: catalog.Mistake{Right: Folder + hunks[0], Wrong: VariantFolder + name + "/lock.go"}}
+	v := &Variant{Mistake: catalog.Mistake{Right: Folder + hunks[0], Wrong: path.Join(VariantFolder, name, path.Base(hunks[0]))}}
 	base, err := currentSource(v.Right)
 	if err != nil {
 		return nil, err
@@ -61,10 +62,11 @@ func NewVariant(name string) (*Variant, error) {
 
 // currentSource returns a lock's file. It builds a variant afresh, because its file may be stale.
 func currentSource(file string) (string, error) {
-	if !strings.HasPrefix(file, VariantFolder) {
+	name := path.Base(path.Dir(file))
+	if !slices.Contains(Variants(), name) {
 		return source(file)
 	}
-	v, err := NewVariant(path.Base(path.Dir(file)))
+	v, err := NewVariant(name)
 	if err != nil {
 		return "", err
 	}

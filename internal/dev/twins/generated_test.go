@@ -11,6 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/lockstep-sim/lockstep/impl"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/course/plain"
 )
 
@@ -19,6 +20,7 @@ var update = flag.Bool("update", false, "rewrite the variants of the plain locks
 const (
 	root       = "../../.."
 	twinFolder = "sim/internal/twin/locks/"
+	guardedRow = plain.VariantFolder + "row-fenced/row.go"
 )
 
 // generated returns the content that each generated file should have.
@@ -29,14 +31,14 @@ func generated(t *testing.T) map[string]string {
 		if err != nil {
 			t.Fatal(err)
 		}
-		files[twinFolder+path.Base(path.Dir(file))+"/lock.go"] = twin
+		files[twinFolder+path.Base(path.Dir(file))+"/"+path.Base(file)] = twin
 	}
-	for _, kind := range plain.Kinds() {
-		source, err := impl.Source(plain.File(kind))
+	for _, file := range append(slicex.Map(plain.Kinds(), plain.File), guardedRow) {
+		source, err := impl.Source(file)
 		if err != nil {
 			t.Fatal(err)
 		}
-		addTwin(plain.File(kind), source)
+		addTwin(file, source)
 	}
 	for _, name := range plain.Variants() {
 		v, err := plain.NewVariant(name)
@@ -67,12 +69,12 @@ func TestGenerated_isCurrent(t *testing.T) {
 		}
 	}
 	for _, folder := range []string{twinFolder, plain.VariantFolder} {
-		found, err := fs.Glob(os.DirFS(root), folder+"*/lock.go")
+		found, err := fs.Glob(os.DirFS(root), folder+"*/*.go")
 		if err != nil {
 			t.Fatal(err)
 		}
 		for _, file := range found {
-			if files[file] == "" {
+			if files[file] == "" && file != guardedRow {
 				t.Errorf("nothing generates %s: delete it", file)
 			}
 		}

@@ -56,6 +56,9 @@ func Translate(file, source string) (string, error) {
 	if strings.Contains(source, `"crypto/rand"`) {
 		twin += "\nvar _ = rand.Text // keeps the import in use\n"
 	}
+	if !strings.Contains(twin, "twin.") {
+		twin += "\nvar _ twin.Do // keeps the import in use\n"
+	}
 	if len(t.refused) > 0 {
 		return "", errors.Join(t.refused...)
 	}

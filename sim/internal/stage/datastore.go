@@ -11,6 +11,7 @@ import (
 var resourceBackends = map[string]Backends{
 	"etcd": inEtcd, "stock": inRows,
 	"versioned": inTables, "unversioned": inTables, "version-elsewhere": inTables, "upsert": inTables,
+	"row": inPlainTables, "row-fenced": inPlainTables, "row-check-lock": inPlainTables, "row-check-token": inPlainTables,
 }
 
 // dataBackends returns the backends that can keep all data of the run.

@@ -26,6 +26,8 @@ import (
 	redis2 "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/redis2"
 	redis3 "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/redis3"
 	redis4 "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/redis4"
+	renewwithoutowner "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/renew-without-owner"
+	setnxdefer "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/setnx-defer"
 	tablefixed "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/table-fixed"
 	watchgap "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/watch-gap"
 	"github.com/lockstep-sim/lockstep/sim/store/zkstore"
@@ -43,6 +45,8 @@ func redisGen1(l onredis.Lock) twin.Do      { return twin.Unfenced(redis1.Lock(l
 func redisGen2(l onredis.Lock) twin.Do      { return twin.Unfenced(redis2.Lock(l).Do) }
 func getThenDelete(l onredis.Lock) twin.Do  { return twin.Unfenced(getthendelete.Lock(l).Do) }
 func countFromReply(l onredis.Lock) twin.Do { return twin.Unfenced(countfromreply.Lock(l).Do) }
+func setnxDefer(l onredis.Lock) twin.Do     { return twin.Unfenced(setnxdefer.Lock(l).Do) }
+func blindRenewal(l onredis.Lock) twin.Do   { return twin.Unfenced(renewwithoutowner.Lock(l).Do) }
 
 func insertOnly(l intable.Lock) twin.Do       { return twin.Fenced(insertonly.Lock(l).Do) }
 func applicationClock(l intable.Lock) twin.Do { return twin.Fenced(applicationclock.Lock(l).Do) }

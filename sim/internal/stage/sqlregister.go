@@ -72,16 +72,21 @@ func (x *Stage) sqlViews() (views []string) {
 	return append(views, versionViews[x.cfg.resource]...)
 }
 
-// versionViews shows the versions that writes check, by the value of the parameter resource.
+// versionViews shows the versions or tokens that writes check, by the value of the parameter resource.
 var versionViews = map[string][]string{
 	"versioned":         {"SELECT name || ' version', version, NULL FROM " + dataTable},
 	"version-elsewhere": {"SELECT name || ' guard version', version, NULL FROM " + guardTable},
+	"row-fenced":        {tokenView},
+	"row-check-token":   {tokenView},
 }
+
+const tokenView = "SELECT name || ' token', token, NULL FROM " + dataTable
 
 // sqlRegister is a resource that is a row of the database.
 type sqlRegister struct {
 	name    string
 	way     string // of reading and writing: the value of the parameter resource
+	db      *sql.DB
 	rows    *rowlock.DB
 	data    sqllock.Versioned[int64]
 	guard   sqllock.Versioned[string]
@@ -90,11 +95,11 @@ type sqlRegister struct {
 
 func (b *tableBackend) register(c *Client, name string) (register, error) {
 	db, way := b.db(c), b.x.cfg.resource
-	if resourceBackends[way] != inTables {
+	if resourceBackends[way]&inTables == 0 {
 		return nil, fmt.Errorf("resource=%s: no resource of a database", way)
 	}
 	return &sqlRegister{
-		name: name, way: way, rows: b.rows(db, c),
+		name: name, way: way, db: db, rows: b.rows(db, c),
 		data: versioned[int64](b, c, db, dataTable, "value"), guard: versioned[string](b, c, db, guardTable, "note"),
 	}, nil
 }
@@ -122,7 +127,10 @@ func (r *sqlRegister) Read(ctx context.Context, _ resource.Writer) (value int64,
 }
 
 // write stores a value that was computed from the last read.
-func (r *sqlRegister) write(ctx context.Context, value int64) error {
+func (r *sqlRegister) write(ctx context.Context, value int64, w resource.Writer) error {
+	if plainRows[r.way] != nil {
+		return r.writePlain(ctx, value, w)
+	}
 	unversioned := sqlanti.Unversioned[int64]{Versioned: r.data}
 	switch r.way {
 	case "versioned": // writes only if the row still has the version that was read
@@ -139,7 +147,7 @@ func (r *sqlRegister) write(ctx context.Context, value int64) error {
 func (r *sqlRegister) Write(ctx context.Context, u resource.Update, w resource.Writer) error {
 	ctx, note := r.writing(ctx, w)
 	note.From, note.Value = u.From, strconv.FormatInt(u.Value, 10)
-	return r.write(ctx, u.Value)
+	return r.write(ctx, u.Value, w)
 }
 
 // Add reads, computes and writes in separate steps, so that updates can get lost.
@@ -159,10 +167,13 @@ func (r *sqlRegister) Add(ctx context.Context, delta int64, w resource.Writer) (
 		return 0, err
 	}
 	value, _ = compute(old)
-	return value, r.write(ctx, value)
+	return value, r.write(ctx, value, w)
 }
 
 func (r *sqlRegister) writing(ctx context.Context, w resource.Writer) (context.Context, *trace.Write) {
 	note := &trace.Write{Name: r.name, Grant: grantOf(w)}
+	if plainRows[r.way] != nil {
+		note.Token = uint64(tokenOf(w))
+	}
 	return sqlstore.Writing(ctx, dataTable, note), note
 }

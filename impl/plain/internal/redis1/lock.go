@@ -9,6 +9,7 @@ import (
 	"context"
 	"crypto/rand" // rand.Text needs Go 1.24
 	"errors"
+	"math"
 	"time"
 
 	"github.com/redis/go-redis/v9"
@@ -86,13 +87,10 @@ func (l Lock) try(ctx context.Context) (lease, error) {
 	defer cancel()
 	owner, sent := rand.Text(), time.Now()
 	created, err := l.Redis.Do(ctx, "SETNX", l.Key, owner).Bool()
-	if err != nil {
-		return lease{}, err
-	}
 	if !created {
-		return lease{}, ErrHeld
+		return lease{}, cmp.Or(err, ErrHeld)
 	}
-	seconds := int64((l.TTL + time.Second - 1) / time.Second) // rounded up
+	seconds := math.Ceil(l.TTL.Seconds())
 	err = l.Redis.Do(ctx, "EXPIRE", l.Key, seconds).Err()
 	return lease{owner, sent}, err
 }

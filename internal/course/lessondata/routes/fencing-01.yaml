@@ -1,75 +1,58 @@
-route: [run meet, code token, attack, mend, fix, code together]
+route: [run meet, code token, code write, attack, mend, fix, code together]
 
 scenario: |
-  store redis
+  store redis sqlite
   lock lock:price
   resource price=100
   check no-stale-write tokens-grow
-  param kind=redis/plain ttl=500ms renew=off fencing=on first-token=33 poll=100ms
-  until 2100ms
+  param kind=redis/plain ttl=30s renew=on fencing=on first-token=33 poll=5s resource=row
+  until 66s
   variant meet
   variant move
-  variant longer ttl=1s
-  variant watchdog renew=on
-  variant rematch resource=fenced
-  client A: acquire; work 400ms; write price=80; release
-  client B: at 600ms acquire; work 100ms; write price=120; release
-  fault pause A before WRITE for {dial} when variant=move,longer,watchdog,rematch
+  variant check-lock resource=row-check-lock
+  variant check-token resource=row-check-token
+  variant rematch resource=row-fenced
+  client A: acquire; work 14s; write price=80; release
+  client B: at 2s acquire; work 3s; write price=120; release
+  fault pause A before UPDATE for {dial} when variant=move,check-lock,check-token,rematch
 dial:
   label: [A pauses for, A 暂停]
-  values: 50ms 150ms 250ms 350ms 450ms 550ms 650ms 750ms 850ms 950ms 1050ms 1150ms 1250ms 1350ms 1450ms 1550ms
-axis: [400ms 16, 800ms 50, 2s 92, 2100ms 100]
+  values: 5s 10s 15s 20s 25s 30s 35s 40s 45s 50s
+axis: [66s 100]
 rule: no-stale-write
-goal: ["Pause A just before its write, so that it overwrites B's price.", 让 A 在写入前一刻暂停，使它覆盖 B 写的价格。]
+edge: true
+goal: ["What is the shortest pause before A's write that overwrites B's price?", A 在写入前最少暂停多久，就会覆盖 B 写的价格？]
 question: ["When does A overwrite B's price?", A 什么时候会覆盖 B 写的价格？]
-ask: ["A's old price replaced B's. Which change stops that?", A 的旧价格盖掉了 B 的新价格。哪个改法能阻止它？]
+ask: ["A's old price replaced B's. Which change to Write stops that?", A 的旧价格盖掉了 B 的新价格。Write 的哪个改法能阻止它？]
 
 sheets:
   token:
     title: [Where the token comes from, 令牌从哪里来]
     blocks:
-      - caption: ["acquire.lua: take the lock, then count up in a second key", acquire.lua：先加锁，再把另一个键加一]
-        of: impl/plain/internal/redis-fixed/lock.go
-        text: |
-          if redis.call("SET", KEYS[1], ARGV[1], "NX", "PX", ARGV[2])
-          then return redis.call("INCR", KEYS[2]) end
-          return 0
-      - caption: ["A's write, which goes to the price's storage and not to Redis", A 的写入，发给存价格的一方，不经过 Redis]
-        of: A
-        text: WRITE price = 80 token 33
+      - of: impl/plain/onredis/lock.go
+        since: impl/plain/internal/redis4/lock.go
+        whole: [acquireScript, try]
     say:
-      - A reaches its write well within its lease of {$ttl}, so any check of the lock would pass. The attack pauses it right there.
-      - A 走到写入这一步时，{$ttl} 的租约还没到期，怎么检查锁都会通过。攻击就在这里让它暂停。
-  together:
-    title: [The whole lock that you have built, 你造出的整把锁]
+      - One script locks and counts, so no other holder can come between. The counter's key never expires. `Do` passes the token to `work`.
+      - 加锁和计数在同一个脚本里，别的持有者插不进来。计数器的键永不过期。`Do` 会把令牌传给 `work`。
+  write:
+    title: [The write, 写入]
     blocks:
-      - caption: ["Acquire: owner and lease in one step, and a token", 加锁：一步写入持有者和租约，再发令牌]
-        run: watchdog
-        of: impl/plain/onredis/lock.go
-        text: |
-          if redis.call("SET", KEYS[1], ARGV[1], "NX", "PX", ARGV[2])
-          then return redis.call("INCR", KEYS[2]) end
-      - caption: ["Watchdog: after each third of the TTL, if the key is still ours", 看门狗：每过三分之一个 TTL，键还是自己的就续期]
-        run: watchdog
-        of: impl/plain/onredis/lock.go
-        text: |
-          if redis.call("GET", KEYS[1]) == ARGV[1]
-          then return redis.call("PEXPIRE", KEYS[1], ARGV[2]) end
-      - caption: ["Guarded write: the storage rejects an older token", 写入把关：存储一方拒绝旧令牌]
-        run: rematch
-        of: impl/fencing/resource.go
-        text: |
-          if seen := r.seen[name]; token < seen { return … StaleError … }
-          r.seen[name] = token
-      - caption: ["Release: only if the key is still ours", 释放：键还是自己的才删]
-        run: watchdog
-        of: impl/plain/onredis/lock.go
-        text: |
-          if redis.call("GET", KEYS[1]) == ARGV[1]
-          then return redis.call("DEL", KEYS[1]) end
+      - caption: ["The price is a row in a database, whose token starts at 0", 价格是数据库里的一行，令牌初始为 0]
+        of: impl/plain/internal/row/row.go
+        whole: [updateSQL, Write]
     say:
-      - "`KEYS` are the lock and its counter, `ARGV` the owner's id and the TTL. If renewals fail for a whole TTL, or the key is not ours, stop working."
-      - "`KEYS` 是锁和它的计数器，`ARGV` 是持有者的 id 和 TTL。续期连续失败满一个 TTL，或者键不是自己的了，就要停手。"
+      - The row stores the token, but nothing looks at it yet. Your attack pauses A just before it sends this `UPDATE`.
+      - 这一行存下了令牌，但还没有谁去看它。你的攻击会让 A 在发出这条 `UPDATE` 的前一刻暂停。
+  together:
+    title: [The finished lock in use, 用上这把造好的锁]
+    blocks:
+      - run: rematch
+        of: impl/plain/internal/row-fenced/row.go
+        whole: [updateSQL, SetPrice]
+    say:
+      - "The whole lock is `impl/plain/onredis/lock.go`. Its limits: a failover can lose it, waiters have no order, a holder cannot lock twice, and a lost reply to `try` blocks it for one TTL. Turn your Redis client's own retries off."
+      - 整把锁就是 `impl/plain/onredis/lock.go`。它的局限：故障转移可能丢锁；等待者不排队；不可重入；`try` 的回复丢了，锁会被占一个 TTL。另外要关掉 Redis 客户端自带的重试。
 
 results:
   - if: breaks
@@ -79,13 +62,13 @@ results:
     claims: B.write.at < {A.write.at}; value price at end = 80
   - if: A.write = rejected
     say:
-      - A's write comes last, but its token {A.token} is below B's {B.token}, so it is rejected.
+      - A's write comes last, but its token {A.token} is below B's {B.token}, so it is refused.
       - A 的写入最后才到，但它的令牌 {A.token} 小于 B 的 {B.token}，被拒绝了。
     claims: A.token < {B.token}; value price at end = 120
   - if: A.release = not-held
     say:
-      - A's lease is over, and its write is accepted all the same. B writes later, so 120 stands.
-      - A 的租约已经到期，写入却照样被接受。B 写得更晚，所以最后还是 120。
+      - A's lease is over, and its write is accepted all the same. By luck B writes later, so 120 stands.
+      - A 的租约已经到期，写入却照样被接受。碰巧 B 写得更晚，所以最后还是 120。
     claims: owner at {A.write.at} != A; A.write = ok; value price at end = 120
   - say:
       - A wakes and writes while it still has the lock. B writes later, so 120 stands.
@@ -96,84 +79,84 @@ rounds:
   meet:
     label: [all goes well, 一切顺利]
     shown: 0s
-    axis: [800ms 90, 2100ms 100]
+    axis: [22s 92, 66s 100]
     stops:
-      - at: start
-        say:
-          - A sets a price to 80, and B then sets it to 120. The lease is {$ttl}. One thing is new in the lock.
-          - A 把价格改成 80，随后 B 改成 120。租约是 {$ttl}。这把锁多了一样东西。
-        claims: value price at end = 120
       - at: A return acquire
         say:
-          - The script acquire.lua now locks, and also numbers the holders. A gets number {A.token}, its **token**.
-          - 现在用脚本 acquire.lua 加锁，它还给每一任持有者编号。A 拿到 {A.token} 号，这就是它的**令牌**。
+          - No lock can stop a paused holder, so the data must defend itself. For that, Redis now numbers the holders. A gets number {A.token}, its **token**.
+          - 锁拦不住暂停过的持有者，数据只能自己保护自己。为此，Redis 现在给每一任持有者编号。A 拿到 {A.token} 号，这就是它的**令牌**。
         claims: owner at {now} = A
-      - at: price exec B
+      - at: sqlite exec B UPDATE
         say:
-          - B is the next holder, so its token is {B.token}. Each client sends its token along with its write.
-          - B 是下一任持有者，令牌是 {B.token}。每个客户端写入时都带上自己的令牌。
-        claims: B.token > {A.token}; B.write = ok
+          - A wrote the price 80. B is the next holder, so its token is {B.token}, and it writes 120. Each sends its token along.
+          - A 把价格改成了 80。B 是下一任持有者，令牌是 {B.token}，它写入 120。两者写入时都带上了令牌。
+        claims: B.token > {A.token}; B.write = ok; value price at end = 120
   move:
     label: [any write passes, 写入来者不拒]
-    shown: 850ms
+    shown: 40s
     stops:
-      - at: price exec B
+      - at: sqlite exec B UPDATE
         say:
-          - A's lease ended during your pause of {dial}. B has the lock by right, and writes the newer price.
-          - A 的租约在 {dial} 的暂停中到期了。B 正当地拿到锁，写下了新价格。
+          - The watchdog froze with A, so the lease ended during your pause of {dial}. B has the lock by right, and writes the newer price.
+          - 看门狗和 A 一起冻结，租约在 {dial} 的暂停中到期了。B 正当地拿到锁，写下了新价格。
         claims: owner at {now} = B; A.write.at > {now}
       - at: broken
         say:
           - A wakes and sends its write. It never passes through Redis, so the lock cannot stop it. A write from an earlier holder is called **stale**.
           - A 醒来发出写入。它不经过 Redis，锁拦不住它。前任持有者的这种写入就是**过期写入**。
         claims: value price at {now} = 80; owner at {now} != A
-  longer:
-    label: [a longer lease, 加长租约]
-    shown: 1150ms
-  watchdog:
-    label: [a watchdog, 看门狗]
-    axis: [400ms 28, 1s 62, 2s 94, 2100ms 100]
-    shown: 1150ms
+  check-lock:
+    label: [check the lock, 先检查锁]
+    shown: 40s
+    results:
+      - if: breaks
+        say:
+          - A had the lock when it checked, and paused only afterwards. Its 80 replaces B's 120.
+          - A 检查时锁还在，之后才暂停。它的 80 盖掉了 B 的 120。
+        claims: owner at {A.write.start} = A; value price at end = 80
+  check-token:
+    label: ["SELECT, then UPDATE", 先 SELECT 再 UPDATE]
+    shown: 40s
+    results:
+      - if: breaks
+        say:
+          - A's `SELECT` came before the pause, and found no higher token. Its `UPDATE` comes after B's, and replaces it.
+          - A 的 `SELECT` 在暂停之前，没看到更大的令牌。它的 `UPDATE` 却在 B 之后，把 B 的盖掉了。
+        claims: A.sends[SELECT].at < {B.write.at}; value price at end = 80
   rematch:
-    label: [check the token, 检查令牌]
-    shown: 850ms
+    label: [token in WHERE, WHERE 里比令牌]
+    shown: 40s
     stops:
-      - at: price exec B
+      - at: sqlite exec B UPDATE
         say:
           - B's token {B.token} is stored beside the price, as the highest so far. Until this write, A's token would still have passed.
           - B 的令牌 {B.token} 作为见过的最大令牌，和价格存在一起。在这次写入之前，A 的令牌还是能通过的。
         claims: B.write = ok; A.write.at > {now}
-      - at: price exec A
+      - at: sqlite exec A UPDATE
         say:
-          - After the same pause of {dial}, A's write is rejected. That takes one comparison, with no clock and no question to Redis.
-          - 同样暂停 {dial} 之后，A 的写入被拒绝了。只需比较一次，不看时钟，也不用问 Redis。
+          - After the same pause of {dial}, A's `UPDATE` matches no row. That takes one comparison, with no clock and no question to Redis.
+          - 同样暂停 {dial} 之后，A 的 `UPDATE` 一行也没匹配上。只需比较一次，不看时钟，也不用问 Redis。
         claims: A.write = rejected; value price at end = 120
 
 patches:
-  - label: ["let a watchdog renew the lease while A works", 让看门狗在 A 工作时续期]
-    rounds: [watchdog]
+  - label: ["first check that we still have the lock", 先检查锁还在不在自己手里]
+    rounds: [check-lock]
     code:
-      - {sign: "-", of: settings, text: renew = off}
-      - {sign: "+", of: settings, text: renew = on}
+      - {from: impl/plain/internal/row/row.go, to: impl/plain/internal/row-check-lock/row.go, in: [Write]}
     verdict:
-      - The watchdog freezes with A. Its last renewal buys a little time, which only moves the danger.
-      - 看门狗会和 A 一起冻结。最后一次续期争取到一点时间，也只是把危险往后推。
-  - label: ["a longer lease, with more time to spare", 加长租约，多留些余量]
-    rounds: [longer]
-    code:
-      - {sign: "-", of: settings, text: ttl = 500ms}
-      - {sign: "+", of: settings, text: ttl = 1s}
-    verdict:
-      - A lease of {$ttl} only moves the danger. Nobody can promise how long a pause will be.
-      - 把租约加到 {$ttl} 只是把危险往后推。谁也保证不了暂停会有多长。
-  - label: ["let the price's storage, r, reject older tokens", 让存价格的一方（r）拒绝旧令牌]
+      - Nothing changes. The pause begins after the check, so the check is old when the write arrives.
+      - 毫无变化。暂停发生在检查之后，写入到达时，检查的结果早已过时。
+  - label: ["compare the token in the UPDATE", 在 UPDATE 里比较令牌]
     rounds: [rematch]
     code:
-      - sign: "+"
-        of: impl/fencing/resource.go
-        text: |
-          if seen := r.seen[name]; token < seen { return … StaleError … }
-          r.seen[name] = token
+      - {from: impl/plain/internal/row/row.go, to: impl/plain/internal/row-fenced/row.go, in: [updateSQL], context: true}
     verdict:
-      - The price's storage remembers the highest token that it has seen, and rejects lower ones. This is called **fencing**. In SQL, store the token in the row, and update it `WHERE token <= ?`.
-      - 存价格的一方记住见过的最大令牌，拒绝更小的。这叫作**栅栏**（fencing）。用 SQL 的话，把令牌存进这一行，更新时加上 `WHERE token <= ?`。
+      - This is **fencing**. The database checks and writes in one step, so no pause fits between. With `<=`, a holder may write more than once.
+      - 这就是**栅栏**（fencing）。数据库一步完成检查和写入，暂停插不进去。用 `<=`，同一任持有者可以多次写入。
+  - label: ["first read the row's token, and compare it", 先读出这一行的令牌，再比较]
+    rounds: [check-token]
+    code:
+      - {from: impl/plain/internal/row/row.go, to: impl/plain/internal/row-check-token/row.go, in: [Write]}
+    verdict:
+      - The right comparison, in the wrong place. As with `GET` and `DEL`, a pause fits between two statements.
+      - 比较没错，地方错了。和先 `GET` 再 `DEL` 一样，两条语句之间插得进暂停。

@@ -3,40 +3,43 @@ route: [run meet, code take, attack, mend, fix]
 scenario: |
   store redis
   lock lock:order:1
-  param kind=redis/plain/setnx-expire ttl=30s renew=off poll=10s bound=45s
+  param kind=redis/plain/setnx-expire ttl=30s poll=10s bound=45s
   until 50s
   variant meet
   variant move
-  variant rematch kind=redis/plain
+  variant defer kind=redis/plain/setnx-defer
+  variant rematch kind=redis/plain/del
   client A: acquire; work 15s; release
   client B: at 1s acquire; work 5s; release
-  fault crash A {dial} when variant=move,rematch
+  fault crash A {dial} when variant=move,defer,rematch
 dial:
   label: [A crashes, A 崩溃于]
+  code:
+    of: impl/plain/internal/redis1/lock.go
+    text: |
+      created, err := l.Redis.Do(ctx, "SETNX", l.Key, owner).Bool()
+      if !created { return lease{}, cmp.Or(err, ErrHeld) }
+      seconds := math.Ceil(l.TTL.Seconds())
+      err = l.Redis.Do(ctx, "EXPIRE", l.Key, seconds).Err()
   places:
-    - {value: before SETNX, label: [at the start, 一开始]}
-    - {value: before EXPIRE, label: [after one command, 第一条命令后]}
-    - {value: at 5s, label: [at work, 工作中]}
-    - {value: before DEL, label: [before release, 释放前]}
+    - {value: before SETNX, above: SETNX, label: [at the start, 一开始]}
+    - {value: before EXPIRE, above: EXPIRE, label: [after one command, 第一条命令后]}
+    - {value: after EXPIRE, label: [with the lock, 拿到锁之后]}
 axis: [1ms 6, 4ms 32, 50s 100]
 rule: eventual-release
-goal: ["Crash A once, so that B never gets the lock.", 让 A 崩溃一次，使 B 永远拿不到锁。]
+goal: [Crash A where it blocks the lock for ever., 让 A 崩溃在会使锁永远卡住的地方。]
 question: ["Which crash blocks the lock for ever?", 在哪里崩溃会让锁永远卡住？]
-ask: ["A crash fits between any two commands. So send only one.", 任何两条命令之间都可能崩溃，那就只发一条。]
+ask: ["A's key never got a TTL. Which change to try stops that?", A 的键始终没有 TTL。try 的哪个改法能阻止它？]
 
 sheets:
   take:
-    title: [How A locks, A 怎样加锁]
+    title: [The lock's first version, 这把锁的第一版]
     blocks:
-      - caption: ["Create the key, unless it exists", 键不存在才创建]
-        of: impl/plain/internal/redis1/lock.go
-        text: created, err := l.Redis.Do(ctx, "SETNX", l.Key, owner).Bool()
-      - caption: ["If that worked, give it a time to live", 成功了，再设置存活时间]
-        of: impl/plain/internal/redis1/lock.go
-        text: err = l.Redis.Do(ctx, "EXPIRE", l.Key, seconds).Err()
+      - of: impl/plain/internal/redis1/lock.go
+        whole: [try]
     say:
-      - A process can **crash** at any moment, and then runs no further line, not even its release. The lease is meant to cover that. You choose the moment.
-      - 进程随时可能**崩溃**，之后一行代码也不会再执行，包括释放。租约就是为此准备的。崩溃的时机由你来选。
+      - "`owner` is a random id, new for each try. Each request gives up after a third of the TTL. But a process can **crash** between any two lines, and then runs no further one."
+      - "`owner` 是随机 id，每次尝试都不同。请求最多等三分之一个 TTL。可进程随时会在两行之间**崩溃**，之后一行也不再执行。"
 
 results:
   - if: breaks
@@ -52,22 +55,17 @@ results:
   - say:
       - A never releases, but its key expires after {$ttl}. B has the lock at {B.acquire.at}.
       - A 没能释放，但它的键在 {$ttl} 后过期了。B 在 {B.acquire.at} 拿到了锁。
-    claims: A.sends[DEL] = 0; A.sends[release.lua] = 0; owner at {$ttl} = A; B.acquire = ok
+    claims: A.sends[DEL] = 0; owner at {$ttl} = A; B.acquire = ok
 
 rounds:
   meet:
     label: [all goes well, 一切顺利]
     shown: at 0s
     stops:
-      - at: start
-        say:
-          - A lot of old code locks with two commands in place of one `SET`. First watch it work. A locks, and B asks every {$poll}.
-          - 不少老代码加锁不用一条 `SET`，而是用两条命令。先看它正常工作：A 加锁，B 每隔 {$poll} 问一次。
-        claims: holds
       - at: redis exec A SETNX
         say:
-          - "`SETNX` means \"set if not exists\". There was no key, so A now has the lock."
-          - "`SETNX` 的意思是“不存在才写入”。键原本不存在，所以锁归 A。"
+          - "Now build that lock yourself, starting where much old code did. `SETNX` means \"set if not exists\". There was no key, so A has the lock."
+          - "现在自己来造这把锁，从不少老代码的写法开始。`SETNX` 的意思是“不存在才写入”。键原本不存在，所以锁归 A。"
         claims: owner at {now} = A
       - at: redis exec A EXPIRE
         say:
@@ -76,9 +74,9 @@ rounds:
         claims: ttl at {now} = {$ttl}
       - at: B return acquire
         say:
-          - A finished and deleted its key, which **releases** the lock. B gets it at its next try.
-          - A 做完后删掉了键，也就是**释放**了锁。B 下一次来问就拿到了。
-        claims: A.release = ok; owner at {now} = B
+          - A finished and deleted its key, which **releases** the lock. B asks every {$poll}, and gets it at its next try.
+          - A 做完后删掉了键，也就是**释放**了锁。B 每隔 {$poll} 问一次，下一次就拿到了。
+        claims: A.release = ok; owner at {now} = B; holds
   move:
     label: ["SETNX, then EXPIRE", 先 SETNX 再 EXPIRE]
     shown: before EXPIRE
@@ -93,9 +91,18 @@ rounds:
           - B has been refused {B.sends[SETNX]} times. Only A would have deleted the key, so it will still be there tomorrow.
           - B 已经被拒绝了 {B.sends[SETNX]} 次。只有 A 会去删这个键，所以到了明天它还在。
         claims: B.acquire = waiting; ttl at end = none; requests of B from {now} to end = 0
+  defer:
+    label: [a deferred DEL, 用 defer 删键]
+    shown: before EXPIRE
+    results:
+      - if: breaks
+        say:
+          - A crashed with its `defer` still pending. Redis never gets the `DEL`, and B waits for ever.
+          - A 崩溃时 `defer` 还没执行。Redis 永远收不到那条 `DEL`，B 只能一直等。
+        claims: A.sends[DEL] = 0; B.acquire = waiting
   rematch:
     label: [one SET, 一条 SET]
-    values: [before SET, after SET, at 5s, before release.lua]
+    values: [before SET, after SET, at 3ms]
     shown: after SET
     stops:
       - at: A fault
@@ -110,12 +117,17 @@ rounds:
         claims: owner at {$ttl} = A; owner at {now} = B
 
 patches:
-  - label: ["one SET for the key and its TTL", 用一条 SET 同时写入键和 TTL]
+  - label: ["if EXPIRE fails, a defer deletes the key", EXPIRE 失败时，用 defer 删掉键]
+    rounds: [defer]
+    code:
+      - {from: impl/plain/internal/redis1/lock.go, to: impl/plain/internal/setnx-defer/lock.go, in: [try]}
+    verdict:
+      - That helps when `EXPIRE` returns an error. But a killed process runs no `defer`, and no `finally` either.
+      - "`EXPIRE` 返回错误时这样做有用。可进程被杀掉时，`defer` 不会执行，`finally` 也一样。"
+  - label: ["one SET: NX if absent, PX for the TTL in ms", 一条 SET：NX 不存在才写，PX 设毫秒级 TTL]
     rounds: [rematch]
     code:
-      - {sign: "-", of: impl/plain/internal/redis1/lock.go, text: 'Do(ctx, "SETNX", l.Key, owner)'}
-      - {sign: "-", of: impl/plain/internal/redis1/lock.go, text: 'Do(ctx, "EXPIRE", l.Key, seconds)'}
-      - {sign: "+", of: impl/plain/internal/redis3/lock.go, text: 'Do(ctx, "SET", l.Key, owner, "NX", "PX", l.TTL.Milliseconds())'}
+      - {from: impl/plain/internal/redis1/lock.go, to: impl/plain/internal/redis2/lock.go, in: [try]}
     verdict:
-      - "lockstep ran each crash on both locks. Each row shows where a lock breaks. One `SET` is **atomic**: the key and its TTL come together, or not at all."
-      - lockstep 把每种崩溃都在两把锁上跑了一遍，每一行标出这把锁在哪里出错。一条 `SET` 是**原子**的：键和 TTL 要么都有，要么都没有。
+      - "One `SET` is **atomic**: the key and its TTL come together, or not at all. A `defer` would not do, since a killed process never runs it."
+      - 一条 `SET` 是**原子**的：键和 TTL 要么都有，要么都没有。用 `defer` 可不行，进程被杀掉时它不会执行。

@@ -1,68 +1,61 @@
-route: [run meet, code lease, attack, mend, code renewal, fix, run crash]
+route: [run meet, code lease, attack, mend, code renewal, code renew, fix, run crash]
 
 scenario: |
   store redis
   lock lock:order:1
-  check one-at-work mutual-exclusion eventual-release
-  param kind=redis/plain ttl=30s lease-time=30s renew=off poll=10s
+  check one-at-work mutual-exclusion eventual-release only-owner-renews
+  param kind=redis/plain ttl=30s renew=off poll=10s
   until 104s
   variant meet
   variant move
   variant longer ttl=60s
-  variant fixed renew=on
+  variant blind kind=redis/plain/renew-without-owner
+  variant blind-evicted kind=redis/plain/renew-without-owner
   variant rematch renew=on
+  variant evicted renew=on
   variant crash renew=on
-  client A when variant=meet,move,longer,rematch,crash: acquire; work {dial}; release
-  client A when variant=fixed: acquire lease=$lease-time; work {dial}; release
-  client B: at 1s acquire; work 9s; release
+  client A: acquire; work {dial}; release
+  client B when variant=meet,move,longer,blind,rematch,crash: at 1s acquire; work 9s; release
+  client B when variant=blind-evicted,evicted: at 16s acquire; work 85s; release
+  fault evict lock:order:1 from redis at 15500ms when variant=blind-evicted,evicted
   fault crash A at 42s when variant=crash
 dial:
   label: [A works for, A 工作]
   values: 10s 15s 20s 25s 30s 35s 40s 45s 50s 55s 60s 65s 70s 75s 80s 85s
 axis: [104s 100]
 rule: one-at-work
-goal: [Make A and B work at once., 让 A 和 B 同时工作。]
+edge: true
+goal: ["What is the shortest job that makes A and B work at once?", A 最少工作多久，就会和 B 同时工作？]
 question: ["When do A and B work at once?", A 和 B 什么时候会同时工作？]
 ask: ["A's lease ended in the middle of its work. Which change stops that?", A 还没做完，租约就到期了。哪个改法能阻止它？]
 
 sheets:
   lease:
-    title: [The lease is set once, 租约只设置一次]
+    title: ["Do: lock, work, release", Do：加锁、工作、释放]
     blocks:
-      - caption: ["Lock, with a lease", 加锁，带上租约]
-        of: A
-        text: "SET lock:order:1 A#1 NX PX 30000"
-      - caption: ["After the work: the script release.lua from the last lesson", 做完之后：上一课的脚本 release.lua]
-        of: impl/plain/internal/redis3/lock.go
-        text: |
-          if redis.call("GET", KEYS[1]) == ARGV[1]
-          then return redis.call("DEL", KEYS[1]) end
+      - of: impl/plain/internal/redis3/lock.go
+        whole: [Do]
     say:
-      - A uses the library's default lease, `ttl`. A caller can instead set a hard limit, a **fixed lease**. Both are chosen before anybody knows how long the work will take.
-      - A 的租约来自库的设置 `ttl`。调用方也可以定一个硬性上限，叫**固定租期**。两者都得事先定下，那时还不知道工作要做多久。
+      - "`held` ends with the lease, but a slow call may never look at it. And the TTL is chosen before anybody knows how long `work` takes."
+      - "`held` 随租约结束，可耗时的调用未必会去看它。而且定 TTL 的时候，谁也不知道 `work` 要做多久。"
   renewal:
     title: [The watchdog, 看门狗]
     blocks:
-      - caption: ["After locking, start it in the background", 加锁之后，在后台启动它]
-        run: rematch
+      - run: rematch
         of: impl/plain/internal/redis4/lock.go
-        text: go l.watchdog(held, ours, func() { stop(ErrLost) })
-      - caption: ["A third of the TTL after its last request was sent, it renews", 上次请求发出（sent）后，过三分之一个 TTL 就续期]
-        run: rematch
-        of: impl/plain/internal/redis4/lock.go
-        text: |
-          for sleepUntil(ctx, ours.sent.Add(l.TTL/3)) {
-            ours.sent = time.Now()
-            err := l.renew(ctx, ours) … }
-      - caption: ["renew.lua: if the key is still ours, PEXPIRE sets its TTL to ARGV[2]", "renew.lua：键还是自己的，就用 PEXPIRE 把 TTL 设回 ARGV[2]"]
-        run: rematch
-        of: impl/plain/internal/redis4/lock.go
-        text: |
-          if redis.call("GET", KEYS[1]) == ARGV[1]
-          then return redis.call("PEXPIRE", KEYS[1], ARGV[2]) end
+        whole: [watchdog]
     say:
-      - "Without the first line, the lease is fixed: nothing renews it. Redisson, the usual Java library, leaves its watchdog out when you pass a `leaseTime`."
-      - 去掉第一行，就成了固定租期，没有人续期。常用的 Java 库 Redisson 只要收到 `leaseTime`，就不启动看门狗。
+      - "`Do` runs this beside `work`, and `lost` ends `held`. After an error it tries again. It gives up one TTL after the last good request was **sent**."
+      - "`Do` 让它和 `work` 并行，`lost` 会结束 `held`。出错就下次再试。从上一个成功的请求**发出**算起，满一个 TTL 就放弃。"
+  renew:
+    title: [One renewal, 一次续期]
+    blocks:
+      - run: rematch
+        of: impl/plain/internal/redis4/lock.go
+        whole: [renewScript, renew]
+    say:
+      - The time limit keeps one lost reply from using up the lease. Redisson, the usual Java library, has such a watchdog, but not if you pass a `leaseTime`.
+      - 有了时限，丢一次回复不会耗尽租约。常用的 Java 库 Redisson 也有这样的看门狗，但传了 `leaseTime` 就不启动。
 
 results:
   - if: breaks
@@ -90,16 +83,11 @@ rounds:
     label: [all goes well, 一切顺利]
     shown: 15s
     stops:
-      - at: start
-        say:
-          - A lock is there so that only one client works at a time. At first, A's job of {dial} fits its lease of {$ttl}.
-          - 加锁是为了同一时间只有一个客户端在工作。起初，A 的工作只要 {dial}，{$ttl} 的租约够用。
-        claims: holds; A.work.took = {dial}
       - at: B return acquire
         say:
-          - A was done with time to spare, as the gauge of its lease in Redis's row shows. B starts only now.
-          - 从 Redis 那一行的量表看得出，A 做完时租约还有富余。B 到现在才开始。
-        claims: A.release = ok; A.release.at < {now}
+          - A lock is there so that only one client works at a time. A's job of {dial} fits its lease of {$ttl}, and B starts only afterwards.
+          - 加锁是为了同一时间只有一个客户端在工作。A 的工作只要 {dial}，{$ttl} 的租约够用，之后 B 才开始。
+        claims: holds; A.work.took = {dial}; A.release = ok; A.release.at < {now}
   move:
     label: [one lease, 租约只设一次]
     shown: 55s
@@ -117,11 +105,41 @@ rounds:
   longer:
     label: [a longer lease, 加长租约]
     shown: 75s
-  fixed:
-    label: [renew + fixed lease, 续期加固定租期]
+  blind:
+    label: [renew blindly, 不看主人就续期]
     shown: 55s
+  blind-evicted:
+    label: [renew blindly, 不看主人就续期]
+    question: ["Redis evicts A's key, and B locks. When does A renew B's lock?", Redis 淘汰了 A 的键，B 加了锁。A 什么时候会给 B 的锁续期？]
+    rule: only-owner-renews
+    shown: 55s
+    results:
+      - if: breaks
+        say:
+          - Redis ran out of memory and dropped A's key. A's watchdog now renews B's, so A works on for all {dial}, and suspects nothing.
+          - Redis 内存不足，丢掉了 A 的键。A 的看门狗续的是 B 的键，于是 A 做满了 {dial}，毫无察觉。
+        claims: A.work = ok; A.sends[renew.lua].reply = 1; owner at 21s = B
+      - say:
+          - A is done after {dial}, before it would renew B's key.
+          - A 只做了 {dial}，还没轮到给 B 的键续期就结束了。
+        claims: A.work.at < 20100ms; holds
+  evicted:
+    label: [renew if ours, 是自己的才续期]
+    question: ["Redis evicts A's key, and B locks. When does A renew B's lock?", Redis 淘汰了 A 的键，B 加了锁。A 什么时候会给 B 的锁续期？]
+    rule: only-owner-renews
+    shown: 55s
+    results:
+      - if: A.sends[renew.lua].reply = 0
+        say:
+          - A's next renewal finds B's id, and tells A that the lock is lost.
+          - A 的下一次续期看到的是 B 的 id，于是 A 知道锁已经丢了。
+        claims: believers at 21s = B
+      - say:
+          - A is done after {dial}, before its next renewal.
+          - A 只做了 {dial}，下一次续期之前就结束了。
+        claims: A.work.at < 20100ms
   rematch:
-    label: [renew while working, 边工作边续期]
+    label: [renew if ours, 是自己的才续期]
     shown: 55s
     stops:
       - at: redis exec A renew.lua
@@ -138,38 +156,31 @@ rounds:
     label: ["and if A crashes?", A 崩溃了呢？]
     shown: 75s
     stops:
-      - at: A fault
-        say:
-          - Does a watchdog keep a dead holder's lock for ever? In this run A crashes at {now}, and its watchdog dies with it.
-          - 看门狗会不会让死去的持有者永远占着锁？这次 A 在 {now} 崩溃，看门狗也跟着没了。
-        claims: requests of A from {now} to end = 0
       - at: B return acquire
         say:
-          - The key expired {$ttl} after the last renewal. So the lease can be short, however long the work is.
-          - 键在最后一次续期的 {$ttl} 后过期。所以不管工作多长，租约都可以很短。
-        claims: ttl at 40001ms = {$ttl}; owner at 70001ms = none; owner at {now} = B
+          - A crashed, and its watchdog died with it. The key expired {$ttl} after the last renewal. So the lease can be short, however long the work is.
+          - A 崩溃了，看门狗也跟着没了。键在最后一次续期的 {$ttl} 后过期。所以不管工作多长，租约都可以很短。
+        claims: requests of A from 42s to end = 0; ttl at 40001ms = {$ttl}; owner at 70001ms = none; owner at {now} = B
 
 patches:
-  - label: ["renew, by restarting the TTL while A works", 续期，即在 A 工作时不断重置 TTL]
-    rounds: [rematch]
+  - label: ["every 10 s, restart the TTL", 每 10 s 重置一次 TTL]
+    rounds: [blind, blind-evicted]
     code:
-      - {sign: "-", of: settings, text: renew = off}
-      - {sign: "+", of: settings, text: renew = on}
+      - {from: impl/plain/internal/redis3/lock.go, to: impl/plain/internal/renew-without-owner/lock.go, in: [renewScript]}
     verdict:
-      - "A background task now **renews** the lease: it restarts the TTL for as long as the work runs. Such a task is called a **watchdog**."
-      - 现在有一个后台任务负责**续期**：只要工作还在进行，它就不断重置 TTL。这样的任务叫作**看门狗**。
-  - label: ["renew, but ask for a fixed lease when locking", 续期，但加锁时指定固定租期]
-    rounds: [fixed]
-    code:
-      - {sign: "+", of: settings, text: "renew = on\nlease-time = 30s"}
-    verdict:
-      - That looks like having both, but nothing changes. Here, as in many libraries, a lease whose length the caller has fixed is never renewed.
-      - 看起来两全其美，其实什么也没变。和很多库一样，只要调用方指定了固定租期，这里就不再续期。
+      - That stops your attack. But if A ever loses its key, it keeps B's alive instead, and never learns that it should stop.
+      - 你的攻击被挡住了。可 A 一旦丢了自己的键，续的就是 B 的键，而且永远不知道自己该停手。
   - label: ["a longer lease, with more time to spare", 加长租约，多留些余量]
     rounds: [longer]
     code:
-      - {sign: "-", of: settings, text: ttl = 30s}
-      - {sign: "+", of: settings, text: ttl = 60s}
+      - setting: ttl
     verdict:
-      - A lease of {$ttl} only moves the danger. And after a crash, everybody would wait twice as long.
+      - A lease of {$ttl} only moves the edge. And after a crash, everybody would wait twice as long.
       - 把租约加到 {$ttl} 只是把危险往后推。而且一旦崩溃，大家都要多等一倍的时间。
+  - label: ["every 10 s, restart the TTL if the key is ours", 每 10 s，键还是自己的就重置 TTL]
+    rounds: [rematch, evicted]
+    code:
+      - {from: impl/plain/internal/redis3/lock.go, to: impl/plain/internal/redis4/lock.go, in: [renewScript]}
+    verdict:
+      - A background task, the **watchdog**, now **renews** the lease. Without the check of the id, it could renew B's key and never notice a loss.
+      - 现在由一个后台任务，也就是**看门狗**，负责**续期**。要是不检查 id，它可能续的是 B 的键，锁丢了也不知道。

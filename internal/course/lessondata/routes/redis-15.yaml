@@ -22,23 +22,14 @@ question: ["When does a pause of {$pause} make A overwrite B's price?", "在什�
 
 sheets:
   watchdog:
-    title: [Both run in A's process, 两者都在 A 的进程里]
+    title: [The work and its watchdog share a process, 工作和看门狗在同一个进程里]
     blocks:
-      - caption: [The watchdog, 看门狗]
-        of: impl/plain/internal/redis4/lock.go
-        text: |
-          for sleepUntil(ctx, ours.sent.Add(l.TTL/3)) {
-            ours.sent = time.Now()
-            err := l.renew(ctx, ours) … }
-      - caption: [The requests of the job, 业务代码发出的请求]
-        of: A
-        text: |
-          SET lock:price A#1 NX PX 30000
-          WRITE price = 80
-          release.lua lock:price A#1
+      - of: impl/plain/internal/redis4/lock.go
+        since: impl/plain/internal/redis3/lock.go
+        whole: [Do]
     say:
-      - A pause can begin between any two of these lines. Yours will last {$pause}, which is less than the lease of {$ttl}. Can it still do harm?
-      - 暂停可能从任何两行之间开始。你的暂停有 {$pause}，比 {$ttl} 的租约短。它还能闯祸吗？
+      - A pause stops both, at any line. Yours will last {$pause}, which is less than the lease of {$ttl}. Can it still do harm?
+      - 暂停会在任何一行让两者一起停下。你的暂停有 {$pause}，比 {$ttl} 的租约短。它还能闯祸吗？
 
 results:
   - if: breaks
@@ -69,14 +60,9 @@ rounds:
         claims: value price at end = 120
       - at: A resume
         say:
-          - A has **paused** for {$pause}. A garbage collection or a stalled machine freezes the whole process, watchdog included. In Redis, the lease ran on.
-          - A **暂停**了 {$pause}。垃圾回收或机器卡顿会冻结整个进程，看门狗也不例外。Redis 里的租约却照走不误。
-        claims: requests of A from {dial} to {now} = 0; owner at {now} = A
-      - at: price exec B
-        say:
-          - A woke in time, and its watchdog renewed at once. The writes came in the right order.
-          - A 醒得及时，看门狗马上续了期。两次写入的顺序是对的。
-        claims: A.release = ok; holds; ttl at 12001ms = {$ttl}
+          - A has **paused** for {$pause}. A garbage collection or a stalled machine freezes the whole process, watchdog included. The lease ran on, but A is back in time to renew it.
+          - A **暂停**了 {$pause}。垃圾回收或机器卡顿会冻结整个进程，看门狗也不例外。租约照走不误，好在 A 醒得及时，还来得及续期。
+        claims: requests of A from {dial} to {now} = 0; owner at {now} = A; ttl at 12001ms = {$ttl}; holds
   move:
     label: [with a watchdog, 有看门狗]
     shown: 19100ms

@@ -97,15 +97,16 @@ func (l Lock) try(ctx context.Context) (lease, error) {
 
 // release frees the lock, even if the caller has cancelled ctx.
 func (l Lock) release(ctx context.Context, ours lease) error {
-	ctx = context.WithoutCancel(ctx)
-	owner, err := l.Redis.Get(ctx, l.Key).Result()
-	if err != nil && err != redis.Nil {
-		return err
-	}
-	if owner != ours.owner {
+	ctx, cancel := twin.WithTimeout(context.WithoutCancel(ctx), l.TTL/3)
+	defer cancel()
+	if l.Redis.Get(ctx, l.Key).Val() != ours.owner {
 		return ErrLost
 	}
-	return l.Redis.Del(ctx, l.Key).Err()
+	deleted, err := l.Redis.Do(ctx, "DEL", l.Key).Bool()
+	if err == nil && !deleted {
+		return ErrLost
+	}
+	return err
 }
 
 var _ = rand.Text // keeps the import in use

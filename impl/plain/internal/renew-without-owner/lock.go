@@ -1,0 +1,154 @@
+// Code generated from renew-without-owner.diff. DO NOT EDIT.
+
+// WRONG ON PURPOSE. The watchdog renews the key, whoever owns it (lesson
+// redis/05).
+package onredis
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand" // rand.Text needs Go 1.24
+	"errors"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+)
+
+var (
+	// ErrHeld means that no try within Wait found the lock free.
+	ErrHeld = errors.New("the lock is held")
+	// ErrLost means that the lock ended before we released it.
+	ErrLost = errors.New("the lock was lost")
+)
+
+// Lock describes a lock. Set every field; only Wait may be zero.
+type Lock struct {
+	// Redis needs the options ContextTimeoutEnabled, for our time limits,
+	// and MaxRetries -1 (off): a repeated try would wait for its own key.
+	Redis *redis.Client
+
+	Key  string        // the lock's name
+	TTL  time.Duration // how long a dead holder blocks; try 30 s
+	Wait time.Duration // how long to wait for the lock; 0 tries once
+	Poll time.Duration // the pause between attempts; try 100 ms
+}
+
+// Work runs under the lock. It must stop as soon as ctx ends, because the
+// lock is then lost (the cause is ErrLost) or no longer renewed.
+type Work func(ctx context.Context) error
+
+// lease is what a holder knows.
+type lease struct {
+	owner string    // a random id, and the value of the key
+	sent  time.Time // when we sent the request that began the TTL
+}
+
+// Do takes the lock, calls work, and releases the lock. If the lock is
+// lost or ctx ends meanwhile, it returns that cause, and not work's error.
+func (l Lock) Do(ctx context.Context, work Work) (err error) {
+	if l.Key == "" || l.TTL <= 0 || l.Poll <= 0 {
+		return errors.New("the lock needs a Key, a TTL and a Poll")
+	}
+	ours, err := l.acquire(ctx)
+	if err != nil {
+		return err
+	}
+	defer func() { err = cmp.Or(err, l.release(ctx, ours)) }()
+
+	held, stop := context.WithCancelCause(ctx)
+	defer stop(nil)
+	go l.watchdog(held, ours, func() { stop(ErrLost) })
+	err = work(held)
+	return cmp.Or(context.Cause(held), err) // the first that is not nil
+}
+
+// acquire tries again and again, until Wait is over.
+func (l Lock) acquire(ctx context.Context) (lease, error) {
+	giveUp := time.After(l.Wait)
+	for {
+		ours, err := l.try(ctx)
+		if err != ErrHeld {
+			return ours, err
+		}
+		select {
+		case <-time.After(l.Poll):
+		case <-giveUp:
+			return lease{}, ErrHeld
+		case <-ctx.Done():
+			return lease{}, ctx.Err()
+		}
+	}
+}
+
+// try creates the key with an expiry in ms (PX), unless it exists (NX).
+func (l Lock) try(ctx context.Context) (lease, error) {
+	ctx, cancel := context.WithTimeout(ctx, l.TTL/3)
+	defer cancel()
+	owner, sent := rand.Text(), time.Now()
+	err := l.Redis.Do(ctx, "SET", l.Key, owner,
+		"NX", "PX", l.TTL.Milliseconds()).Err()
+	if err == redis.Nil { // the key exists
+		return lease{}, ErrHeld
+	}
+	return lease{owner, sent}, err
+}
+
+// watchdog renews the key every third of its TTL, until ctx ends. It
+// calls lost if the key is gone, or if a TTL passes without renewal.
+// After any other error, the next try may still be in time.
+func (l Lock) watchdog(ctx context.Context, ours lease, lost func()) {
+	// This timer fires on time even while Redis does not answer.
+	expiry := time.AfterFunc(time.Until(ours.sent.Add(l.TTL)), lost)
+	defer expiry.Stop()
+	for sleepUntil(ctx, ours.sent.Add(l.TTL/3)) {
+		ours.sent = time.Now()
+		err := l.renew(ctx, ours)
+		if err == nil {
+			expiry.Reset(time.Until(ours.sent.Add(l.TTL)))
+		} else if err == ErrLost {
+			lost()
+			return
+		}
+	}
+}
+
+const renewScript = `-- renew.lua: restart the TTL
+return redis.call("PEXPIRE", KEYS[1], ARGV[2])`
+
+func (l Lock) renew(ctx context.Context, ours lease) error {
+	ctx, cancel := context.WithTimeout(ctx, l.TTL/3)
+	defer cancel()
+	renewed, err := l.Redis.Eval(ctx, renewScript, []string{l.Key},
+		ours.owner, l.TTL.Milliseconds()).Bool()
+	if err == nil && !renewed {
+		return ErrLost
+	}
+	return err
+}
+
+const releaseScript = `-- release.lua: delete the key, if it is ours
+if redis.call("GET", KEYS[1]) == ARGV[1] then
+	return redis.call("DEL", KEYS[1])
+end
+return 0`
+
+// release frees the lock, even if the caller has cancelled ctx.
+func (l Lock) release(ctx context.Context, ours lease) error {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), l.TTL/3)
+	defer cancel()
+	deleted, err := l.Redis.Eval(ctx, releaseScript, []string{l.Key},
+		ours.owner).Bool()
+	if err == nil && !deleted {
+		return ErrLost
+	}
+	return err
+}
+
+// sleepUntil waits until t. It returns false if ctx ends first.
+func sleepUntil(ctx context.Context, t time.Time) bool {
+	select {
+	case <-time.After(time.Until(t)):
+	case <-ctx.Done():
+	}
+	return ctx.Err() == nil
+}

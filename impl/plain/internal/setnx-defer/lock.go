@@ -1,0 +1,112 @@
+// Code generated from setnx-defer.diff. DO NOT EDIT.
+
+// WRONG ON PURPOSE. A deferred function deletes a key that got no expiry,
+// but a crash runs no such function (lesson redis/01).
+package onredis
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand" // rand.Text needs Go 1.24
+	"errors"
+	"math"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+)
+
+var (
+	// ErrHeld means that no try within Wait found the lock free.
+	ErrHeld = errors.New("the lock is held")
+	// ErrLost means that the lock ended before we released it.
+	ErrLost = errors.New("the lock was lost")
+)
+
+// Lock describes a lock. Set every field; only Wait may be zero.
+type Lock struct {
+	// Redis needs the options ContextTimeoutEnabled, for our time limits,
+	// and MaxRetries -1 (off): a repeated try would wait for its own key.
+	Redis *redis.Client
+
+	Key  string        // the lock's name
+	TTL  time.Duration // how long a dead holder blocks; try 30 s
+	Wait time.Duration // how long to wait for the lock; 0 tries once
+	Poll time.Duration // the pause between attempts; try 100 ms
+}
+
+// Work runs under the lock. It must stop as soon as ctx ends, which is
+// after TTL at the latest. The cause is then ErrLost.
+type Work func(ctx context.Context) error
+
+// lease is what a holder knows.
+type lease struct {
+	owner string    // a random id, and the value of the key
+	sent  time.Time // when we sent the request that began the TTL
+}
+
+// Do takes the lock, calls work, and releases the lock. If the lock is
+// lost or ctx ends meanwhile, it returns that cause, and not work's error.
+func (l Lock) Do(ctx context.Context, work Work) (err error) {
+	if l.Key == "" || l.TTL <= 0 || l.Poll <= 0 {
+		return errors.New("the lock needs a Key, a TTL and a Poll")
+	}
+	ours, err := l.acquire(ctx)
+	if err != nil {
+		return err
+	}
+	defer func() { err = cmp.Or(err, l.release(ctx, ours)) }()
+
+	expiry := ours.sent.Add(l.TTL) // counted from before the request
+	held, stop := context.WithDeadlineCause(ctx, expiry, ErrLost)
+	defer stop()
+	err = work(held)
+	return cmp.Or(context.Cause(held), err) // the first that is not nil
+}
+
+// acquire tries again and again, until Wait is over.
+func (l Lock) acquire(ctx context.Context) (lease, error) {
+	giveUp := time.After(l.Wait)
+	for {
+		ours, err := l.try(ctx)
+		if err != ErrHeld {
+			return ours, err
+		}
+		select {
+		case <-time.After(l.Poll):
+		case <-giveUp:
+			return lease{}, ErrHeld
+		case <-ctx.Done():
+			return lease{}, ctx.Err()
+		}
+	}
+}
+
+// try creates the key unless it exists, and then sets its expiry.
+func (l Lock) try(ctx context.Context) (lease, error) {
+	ctx, cancel := context.WithTimeout(ctx, l.TTL/3)
+	defer cancel()
+	owner, sent := rand.Text(), time.Now()
+	created, err := l.Redis.Do(ctx, "SETNX", l.Key, owner).Bool()
+	if !created {
+		return lease{}, cmp.Or(err, ErrHeld)
+	}
+	defer func() {
+		if err != nil { // the key may have no TTL
+			l.Redis.Del(context.WithoutCancel(ctx), l.Key)
+		}
+	}()
+	seconds := math.Ceil(l.TTL.Seconds())
+	err = l.Redis.Do(ctx, "EXPIRE", l.Key, seconds).Err()
+	return lease{owner, sent}, err
+}
+
+// release frees the lock, even if the caller has cancelled ctx.
+func (l Lock) release(ctx context.Context, ours lease) error {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), l.TTL/3)
+	defer cancel()
+	deleted, err := l.Redis.Do(ctx, "DEL", l.Key).Bool()
+	if err == nil && !deleted {
+		return ErrLost
+	}
+	return err
+}
