@@ -1,25 +1,18 @@
 package codeview
 
 import (
-	"slices"
-
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/listing"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
 
-// Excerpt returns the rows of a sheet's block or of a patch, wrapped to width cells.
-// The lines of a patch follow their signs.
+// Excerpt returns the rows of a sheet's block or of a patch, wrapped to width cells. The first two
+// cells of each row are for its sign.
 func Excerpt(code []catalog.CodeLine, width int) (rows []cells.Line) {
 	const gutter = 2
-	signed := slices.ContainsFunc(code, func(l catalog.CodeLine) bool { return l.Sign != "" })
 	for _, l := range code {
 		line, sign := listing.Colour(l.Text), cells.Blank(gutter)
-		if !signed {
-			rows = append(rows, wrap(line, width)...)
-			continue
-		}
 		switch l.Sign {
 		case "-":
 			sign = cells.Span{Text: "- ", Look: looks.Bad | cells.Bold}

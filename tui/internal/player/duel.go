@@ -27,7 +27,7 @@ type duel struct {
 	visited  map[int]bool // the positions of the attack's dial
 	tried    map[int]bool // the patches
 	aided    bool         // a screen has given the winning attack away
-	judged   bool         // a screen has judged a patch, so no later choice counts
+	judged   bool         // a screen has given the right patch away, so no later choice counts
 	aside    bool         // the user has left for the narrated variants, and can return
 	grip     int          // the card's row in which the mouse was pressed on a dial; 0 for none
 }
@@ -84,7 +84,7 @@ func (p *Player) board() *runscreen.Board {
 	d := &p.duel
 	b := &runscreen.Board{
 		Material: d.material, Screen: p.graph().Screen(d.screen), Step: d.step,
-		Visited: d.visited, Tried: d.tried, Unaided: !d.aided && !p.presenting(), Scored: !d.judged && !p.presenting(),
+		Visited: d.visited, Tried: d.tried, Unaided: !d.aided && !p.presenting(),
 	}
 	if b.Round() != nil {
 		b.Position = d.dials.Position(b.Duel, b.Screen)
@@ -112,12 +112,11 @@ func (p *Player) showBoard(s *route.Screen) {
 	case route.KindWhy:
 		p.moveInRound(b.Result().Stops[s.Stop])
 	case route.KindVerdict:
-		d.tried[s.Patch], d.judged = true, true
+		d.tried[s.Patch] = true
 	case route.KindRemember:
 		p.app.Progress.SetDone(p.lesson.ID)
 		p.settle(func(string) bool { return true })
 	}
-	d.judged = d.judged || p.isAfter(s, catalog.MendLeg)
 	d.aided = d.aided || p.isAfter(s, catalog.AttackLeg)
 	p.keepShown(s)
 	p.rememberLeg(s)
@@ -129,11 +128,14 @@ func (p *Player) keepShown(s *route.Screen) {
 	if d == nil {
 		return
 	}
-	showsPatch := len(d.Patches) > 0 && (s.Kind == route.KindVerdict || p.isAfter(s, catalog.MendLeg))
-	if showsPatch {
+	isVerdict := s.Kind == route.KindVerdict
+	isAfterMend := s.Kind == route.KindRemember || len(d.Patches) > 0 && p.isAfter(s, catalog.MendLeg)
+	if len(d.Patches) > 0 && (isVerdict && d.Patches[s.Patch].Right || isAfterMend) {
+		p.duel.judged = true
 		p.app.Progress.SetShown(p.lesson.ID, catalog.MendLeg)
 	}
-	if showsPatch || s.Kind == route.KindRemember || s.Kind == route.KindWhy && s.Leg == catalog.AttackLeg {
+	showsWin := s.Kind == route.KindWhy && s.Leg == catalog.AttackLeg && d.EarnsStar(p.board().Position)
+	if isVerdict || isAfterMend || showsWin {
 		p.duel.aided = p.duel.aided || !p.app.Progress.Lesson(p.lesson.ID).Broke
 		p.app.Progress.SetShown(p.lesson.ID, catalog.AttackLeg)
 	}
@@ -156,10 +158,10 @@ func (p *Player) setDial(position int) {
 		return
 	}
 	p.duel.visited[position] = true
-	switch breaks := b.Round().Positions[position].Breaks; {
-	case breaks && b.Unaided:
+	switch wins := b.Duel.EarnsStar(position); {
+	case wins && b.Unaided:
 		p.app.Progress.SetBroke(p.lesson.ID)
-	case breaks:
+	case wins:
 		p.duel.aided = true
 		p.app.Progress.SetShown(p.lesson.ID, catalog.AttackLeg)
 	}
@@ -168,15 +170,16 @@ func (p *Player) setDial(position int) {
 // showAttack gives a winning position away.
 func (p *Player) showAttack() {
 	p.duel.aided = true
+	p.app.Progress.SetShown(p.lesson.ID, catalog.AttackLeg)
 	p.setDial(p.board().Round().Shown)
 }
 
-// choosePatch shows the verdict on a patch. The first choice among several counts like a guess.
+// choosePatch shows the verdict on a patch. The right one counts like a right answer, and a wrong one costs nothing.
 func (p *Player) choosePatch(i int) {
 	b := p.board()
-	if patches := b.Duel.Patches; len(patches) > 1 && b.Scored {
-		p.quiz.patch = &patches[i]
-		p.app.Progress.Answer(p.lesson.ID, catalog.MendLeg, patches[i].Right)
+	if b.Duel.Patches[i].Right && !p.duel.judged && !p.presenting() {
+		p.quiz.mended = true
+		p.app.Progress.Answer(p.lesson.ID, catalog.MendLeg, true)
 	}
 	p.showBoard(p.graph().Screen(b.Screen.Choices[i].To))
 }
@@ -213,6 +216,9 @@ func (p *Player) shiftOnBoard(by int) {
 	case b.Screen.Kind == route.KindWhy:
 		p.moveInRound(b.Step + by)
 	case len(b.Screen.Choices) > 1:
+		if p.quiz.pointer == 0 && p.frame().Folded { // the first patch is open already
+			p.quiz.pointer = 1
+		}
 		p.pointAt(len(b.Screen.Choices))(by)
 	default:
 		p.settings.Scroll = p.scrolledCard(by)

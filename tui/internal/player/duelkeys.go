@@ -9,7 +9,6 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 var (
@@ -100,10 +99,10 @@ func (p *Player) boardKeys(b *runscreen.Board) (keys []screen.Key) {
 			keys[len(keys)-1].Hints[0].When = func() bool { return !b.Result().Breaks }
 		}
 	case len(s.Choices) > 1:
-		keys = answerKeys(len(s.Choices), txt.HintChoose, p.choosePatch)
+		keys = answerKeys(len(s.Choices), i18n.New("test a change", "检验一个改法"), p.choosePatch)
 		point := i18n.New("highlight a change", "选中一个改法")
-		keys = append(keys, unhinted(action(point, shift(1), forwardKey, "l")),
-			unhinted(action(point, shift(-1), "left", "h")))
+		keys = append(keys, unhinted(action(point, shift(1), forwardKey, "l", "+", "=")),
+			unhinted(action(point, shift(-1), "left", "h", "-")))
 		add(showMe, p.toNextScreen, "tab", actionRank)
 	default:
 		keys = append(keys, unhinted(action(textGoOn, p.goOn, forwardKey, "l")),

@@ -24,7 +24,7 @@ func (p *Player) Mouse(x, y, wheel int) {
 		}
 		f.Page.Click(at.X, at.Y)
 	case at.Option > 0:
-		p.choosePatch(at.Option - 1)
+		p.runView().Choose(at.Option - 1)
 	case at.Step > 0 && p.shows(route.KindWhy):
 		p.moveInRound(at.Step)
 	case p.mode == dueling:

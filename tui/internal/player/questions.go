@@ -33,7 +33,7 @@ type quiz struct {
 	answers map[questionID]int // the index of a choice, or runscreen.Skipped
 	first   map[questionID]int // the choices that count
 	pointer int                // the choice that the arrows are on, from 1; 0 for none
-	patch   *catalog.Patch     // the choice that counts, or nil
+	mended  bool               // the user has chosen the right patch unaided
 }
 
 // skips counts the questions skipped in a row, across lessons.
@@ -159,10 +159,8 @@ func (p *Player) guesses() map[int]int {
 
 // score counts the answered questions of all variants and the choice of a patch, and the right answers among them.
 func (p *Player) score() (right, answered int) {
-	if patch := p.quiz.patch; patch != nil {
-		if answered++; patch.Right {
-			right++
-		}
+	if p.quiz.mended {
+		right, answered = 1, 1
 	}
 	for id, choice := range p.quiz.first {
 		run := p.loader.known[id.run]

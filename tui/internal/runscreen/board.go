@@ -26,7 +26,6 @@ type Board struct {
 	Visited  map[int]bool // the positions whose results the attack's dial shows, besides Position
 	Tried    map[int]bool // the patches whose verdicts are known
 	Unaided  bool         // the learner has not been shown where the attack wins
-	Scored   bool         // the next choice of a patch counts
 }
 
 // Round returns the round of a dial or a stop, and nil on other screens.

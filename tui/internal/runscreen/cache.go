@@ -28,11 +28,12 @@ type layoutKey struct {
 	run     *Prepared
 	width   int
 	setting string // see [View.Setting]
+	code    int    // see [layout]
 }
 
 type roundKey struct {
-	round *catalog.Round
-	width int
+	round       *catalog.Round
+	width, code int
 }
 
 type bareKey struct {

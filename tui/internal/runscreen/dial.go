@@ -1,7 +1,6 @@
 package runscreen
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -15,6 +14,8 @@ import (
 
 var (
 	textTurn     = i18n.New("%s change it", "%s 调一调")
+	textMove     = i18n.New("%s move it", "%s 挪一挪")
+	textTooMuch  = i18n.New("broken, but less would do", "出错了，但还能再小些")
 	textYouBroke = i18n.New("You broke it!", "被你攻破了！")
 	textBreaks   = i18n.New("broken", "出错了")
 	textHolds    = i18n.New("attack fails", "没攻破")
@@ -30,25 +31,51 @@ func (v *View) dialCard(width int) *card.Card {
 	if b.Result().Breaks {
 		look, state = looks.Bad, cells.Span{Text: v.Sign.No + " " + v.tr(textBreaks), Look: looks.Bad | cells.Bold}
 	}
+	if b.overshoots() {
+		state.Text = v.Sign.No + " " + v.tr(textTooMuch)
+	}
+	var c *card.Card
+	hint := v.tr(textTurn, v.turnKeys("← →"))
+	if v.DialIsCode() {
+		c, hint = card.New(v.Theme, width, look), v.tr(textMove, v.turnKeys("↑ ↓"))
+	} else {
+		c = v.scaleCard(width, look)
+	}
+	c.Flush = true
+	c.Remark(state.Text, state.Look) // below the dial if the border is full
+	c.Add(v.Markdown(b.Result().Result.In(v.Lang), c.Measure())...)
+	if v.Choose != nil {
+		c.Foot = cells.Line{{Text: hint, Look: looks.Yours | cells.Bold}}
+	}
+	return c
+}
+
+// scaleCard returns a card with the dial's value as its title, and all positions in its first row.
+func (v *View) scaleCard(width int, look cells.Look) *card.Card {
+	b := v.Board
 	value := v.Sign.Less + " " + b.Duel.Values[b.Position].In(v.Lang) + " " + v.Sign.Greater
 	name := b.Round().Dial.In(v.Lang)
 	c := card.New(v.Theme, width, look, name+" "+value, v.Fit(name, max(width-7-cells.Width(value), 1))+" "+value)
 	if !b.Duel.Places || !v.addPlaces(c) {
 		v.addScale(c)
 	}
-	if c.Flush = true; v.Height >= tallScreen {
+	if v.Height >= tallScreen {
 		c.Gap()
 	}
-	c.Remark(state.Text, state.Look) // below the dial if the border is full
-	c.Add(v.Markdown(b.Result().Result.In(v.Lang), c.Measure())...)
-	keys := v.Text("← →")
-	if v.Presenting { // a clicker's arrows go on
-		keys = "- +"
-	}
-	if v.Choose != nil {
-		c.Foot = cells.Line{{Text: v.tr(textTurn, keys), Look: looks.Yours | cells.Bold}}
-	}
 	return c
+}
+
+// turnKeys names the keys that turn a dial or highlight a patch.
+func (v *View) turnKeys(arrows string) string {
+	if v.Presenting { // a clicker's arrows go on
+		return "- +"
+	}
+	return v.Text(arrows)
+}
+
+// overshoots reports whether the attack breaks the lock, but the goal asks for a smaller value.
+func (b *Board) overshoots() bool {
+	return b.Screen.Round == catalog.AttackLeg && b.Result().Breaks && !b.Duel.EarnsStar(b.Position)
 }
 
 // reveals reports whether the dial shows the result of a position.
@@ -71,7 +98,7 @@ func (v *View) addScale(c *card.Card) {
 	for i, p := range b.Round().Positions {
 		switch {
 		case i == b.Position:
-			line = append(line, v.knob(p, each))
+			line = append(line, v.knob(each))
 		case b.reveals(i):
 			line = append(line, v.cell(p, each))
 		default:
@@ -83,8 +110,8 @@ func (v *View) addScale(c *card.Card) {
 	})
 }
 
-func (v *View) knob(p catalog.Position, width int) cells.Span {
-	text := v.Theme.Choose(width, "["+cmp.Or(p.Count, v.Sign.End)+"]", v.Sign.End)
+func (v *View) knob(width int) cells.Span {
+	text := v.Theme.Choose(width, "["+v.Sign.End+"]", v.Sign.End)
 	return cells.Span{Text: centred(text, " ", width), Look: looks.Yours | cells.Bold | cells.Reverse}
 }
 
@@ -126,7 +153,7 @@ func (v *View) goal() []cells.Line {
 	}
 	width := v.mainWidth() - 2*margin
 	lines := v.say(text, looks.Yours|cells.Bold, width)
-	if b := v.Board; b.Screen.Round == catalog.AttackLeg && b.Unaided && b.Result().Breaks {
+	if b := v.Board; b.Screen.Round == catalog.AttackLeg && b.Unaided && b.Duel.EarnsStar(b.Position) {
 		won := cells.Line{card.Key(v.Theme, v.tr(textYouBroke), looks.Yours)}
 		goal := cells.Span{Text: "  " + text.In(v.Lang), Look: looks.Dim}
 		if won.Width()+cells.Width(goal.Text) <= width {
@@ -141,13 +168,14 @@ func (v *View) goal() []cells.Line {
 // layOutDialMessages lays out a dial without a figure. The messages get the rows that the goal and the card leave.
 func (f *Frame) layOutDialMessages(l *layout) {
 	v, goal := f.view, f.view.goal()
-	y := 1 + len(goal)
+	y := 1 + len(goal) + l.code
 	if f.top = f.bottom - l.cards[card.Brief]; f.top-y < leastDiagram {
 		f.top = y
 	}
 	f.card.Least = f.bottom - f.top
 	f.body = func(a cells.Area) {
 		a.PutLines(margin, 1, goal)
+		f.drawDialCode(a, 1+len(goal))
 		if f.top > y {
 			v.Trace().Draw(a.Sub(0, y, v.mainWidth(), f.top-y))
 		}

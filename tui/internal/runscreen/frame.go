@@ -25,7 +25,11 @@ var textReadOn = i18n.New("read on", "看下文")
 type Frame struct {
 	// Page is the visible part of the card.
 	Page card.Page
+	// Among the patches, Cardless means that they have taken the card's rows, and Folded that only one
+	// shows its code.
+	Cardless, Folded bool
 
+	heading cells.Line // takes the place of the lesson's title, or is nil
 	view    *View
 	card    *card.Card
 	top     int              // the card's first row
@@ -179,6 +183,7 @@ func (f *Frame) drawFigure(a cells.Area, l *layout) {
 		l.figure.MarkPresent(at.Of(a), step)
 	}
 	f.drawHeadline(a, y, l.density == figure.Thick)
+	f.drawDialCode(a, l.level.top())
 	f.aim(at, func(x, _ int) Target { return Target{Step: run.Steps[l.figure.StepAt(x, step)].Event} })
 }
 

@@ -34,7 +34,7 @@ var levels = []level{
 	{density: figure.Tight, cramped: true},
 }
 
-// top returns the figure's first row.
+// top returns the first row below the headline.
 func (l level) top() int {
 	switch {
 	case l.cramped:
@@ -65,6 +65,7 @@ type heights [card.Brief + 1]int
 // layout is fixed for a run and a size, so that going on moves nothing.
 type layout struct {
 	level
+	code   int // the rows of a dial's code, between the headline and the figure
 	seat   seat
 	figure *figure.Figure // nil if the run has no scene, or its rows do not fit
 	cards  heights        // of the route's loaded variants
@@ -73,13 +74,21 @@ type layout struct {
 	squeezed map[int]*layout // by the rows of a card that is longer than seat
 }
 
+// top returns the figure's first row.
+func (l *layout) top() int {
+	if l.code > 0 && !l.cramped {
+		return l.level.top() + l.code + 1
+	}
+	return l.level.top() + l.code
+}
+
 // layoutOf returns a variant's layout. The route's loaded variants share the card's size if there is room.
 // Those with as many rows share their columns up to the first difference, and an own variant follows its origin.
 func (v *View) layoutOf(variant Variant) *layout {
 	if v.Board != nil {
 		return v.roundLayout()
 	}
-	key := layoutKey{variant.Run, v.mainWidth(), v.Setting}
+	key := layoutKey{run: variant.Run, width: v.mainWidth(), setting: v.Setting}
 	if l := v.cache().layouts[key]; l != nil {
 		return l
 	}
@@ -129,7 +138,7 @@ func (v *View) fitTall(l *layout, run *Prepared) {
 // fitShort offers the figure all rows that the variant's cards do not need. The card gets what it leaves.
 func (v *View) fitShort(l *layout, run *Prepared, own heights) {
 	withRequest := max(own[card.Brief], min(own[card.Dense], usualCard))
-	if v.Number != "" { // in the course, the card keeps its place
+	if v.Number != "" && l.code == 0 { // in the course, the card keeps its place
 		withRequest = max(withRequest, usualCard)
 	}
 	tight := level{density: figure.Tight, cramped: true}
@@ -175,7 +184,7 @@ func (v *View) makeRoom(usual *layout, rows int) *layout {
 	}
 	l, run := *usual, v.Shown.Run
 	usual.squeezed[rows] = &l
-	tightest := level{cramped: true}.top() + figure.Height(run.Layout, figure.Options{Density: figure.Tight})
+	tightest := level{cramped: true}.top() + l.code + figure.Height(run.Layout, figure.Options{Density: figure.Tight})
 	l.seat = v.lowestSeat(min(rows, v.Height-1-tightest))
 	l.seat.row = min(l.seat.row, usual.seat.row)
 	if l.top()+l.figure.Height() <= l.seat.row {
@@ -228,7 +237,7 @@ const maxMeasured = 40
 // longestCard measures the cards of a variant's halts, each with its longest verdict. It leaves
 // out the opening, which would cramp all later pictures; see [View.makeRoom].
 func (v *View) longestCard(variant Variant) heights {
-	key := layoutKey{variant.Run, v.mainWidth(), v.Setting}
+	key := layoutKey{run: variant.Run, width: v.mainWidth(), setting: v.Setting}
 	h, measured := v.cache().cards[key]
 	if measured {
 		return h

@@ -10,38 +10,53 @@ import (
 )
 
 var (
-	textChoose = i18n.New("Press %s. lockstep then runs the whole attack against your choice.",
-		"按 %s 选一个。lockstep 会对它把整个攻击重跑一遍。")
+	textChoose = i18n.New("Press %s to test that change. A wrong one costs nothing.",
+		"按 %s，对这个改法重跑攻击。选错了也不扣分。")
 	textVote = i18n.New("Vote. lockstep then runs the whole attack against your choice.",
 		"请投票。lockstep 会对选中的改法把整个攻击重跑一遍。")
-	textOnlyPatch = i18n.New("Does it hold? lockstep runs the whole attack against this change.",
-		"它挡得住吗？lockstep 会对这个改法把整个攻击重跑一遍。")
-	textFirstCounts = i18n.New("Only your first pick counts in your score.", "只有第一次的选择计入成绩。")
-	textPatchHolds  = i18n.New("That stops it", "挡住了")
-	textPatchFails  = i18n.New("It still breaks", "还是会出错")
+	textUnfold     = i18n.New("%s read each change", "%s 查看各个改法")
+	textPatchHolds = i18n.New("That stops it", "挡住了")
+	textPatchFails = i18n.New("It still breaks", "还是会出错")
 )
 
-// addPatches adds the duel's patches as choices. Their labels stand beside the code, unless that would wrap it.
-func (v *View) addPatches(p *poster, width int) {
-	const indent = 4 // of code below its label
-	d, left, code := v.Board.Duel, 0, 0
+// patches returns the duel's patches as choices. If their code does not all fit a height, only the highlighted
+// one shows its own. That is at first the first one, except in a vote.
+func (v *View) patches(width, height int) poster {
+	if all := v.patchList(width, func(int) bool { return true }); all.fits(height) {
+		return all
+	}
+	return v.patchList(width, func(i int) bool { return i+1 == v.Pointer || i == 0 && v.Pointer == 0 && !v.Voting })
+}
+
+func (v *View) patchList(width int, unfolded func(patch int) bool) poster {
+	d := v.Board.Duel
+	p := v.newPoster(d.Ask, looks.Yours|cells.Bold, width)
 	for i, patch := range d.Patches {
-		left = max(left, v.patchLabel(i).Width()+columnGap)
-		for _, line := range codeview.Excerpt(patch.Lines, width) {
-			code = max(code, line.Width())
+		if i > 0 {
+			p.gap(partGap)
+		}
+		lines := cells.Wrap(v.patchLabel(i), width)
+		if unfolded(i) {
+			lines = append(lines, codeview.Excerpt(patch.Lines, width)...)
+		}
+		for _, line := range lines {
+			p = append(p, posterRow{line: line, patch: i + 1})
 		}
 	}
-	p.add(v.say(d.Ask, looks.Yours|cells.Bold, width)...)
-	for i, patch := range d.Patches {
-		lines := codeview.Excerpt(patch.Lines, width)
-		if left+code > width || left == 0 {
-			blank := cells.Blank(min(indent, width-code))
-			left, lines = 0, cells.Indent(lines, blank, blank)
-		}
-		p.gap(partGap)
-		for _, line := range labelled(v.patchLabel(i), lines, left, width) {
-			*p = append(*p, posterRow{line: line, patch: i + 1})
-		}
+	return p
+}
+
+// chooseMendCard drops the card if all patches then fit, since the footer names the same keys. If they
+// still do not fit, the card says how to read them.
+func (f *Frame) chooseMendCard(width, room int) {
+	v := f.view
+	switch all := v.patchList(width, func(int) bool { return true }); {
+	case all.fits(room - f.card.Height(card.Dense)):
+	case all.fits(room):
+		f.card, f.Cardless = card.New(v.Theme, v.CardWidth(), looks.Yours), true
+	default:
+		f.card, f.Folded = v.mendCard(v.CardWidth(), true), true
+		f.card.Enter = v.Enter
 	}
 }
 
@@ -49,9 +64,6 @@ func (v *View) addPatches(p *poster, width int) {
 func (v *View) patchLabel(i int) cells.Line {
 	patches := v.Board.Duel.Patches
 	name := cells.Span{Text: patches[i].Label.In(v.Lang), Look: looks.Title}
-	if len(patches) == 1 {
-		return cells.Line{name}
-	}
 	pointer, verdict := cells.Blank(1), cells.Span{}
 	if v.Board.Tried[i] {
 		name.Look, verdict = looks.Dim, v.patchSign(i)
@@ -70,27 +82,19 @@ func (v *View) patchSign(i int) cells.Span {
 	return cells.Span{Text: v.Sign.No, Look: looks.Bad}
 }
 
-func (v *View) addPatch(p *poster, i, width int) {
-	p.gap(partGap)
-	p.add(codeview.Excerpt(v.Board.Duel.Patches[i].Lines, width)...)
-}
-
-func (v *View) mendCard(width int) *card.Card {
+func (v *View) mendCard(width int, folded bool) *card.Card {
 	c := card.New(v.Theme, width, looks.Yours)
-	switch n := len(v.Board.Duel.Patches); {
-	case n == 1:
-		c.Say(v.tr(textOnlyPatch), looks.Plain)
-	case v.Voting:
+	if v.Voting {
 		c.Say(v.tr(textVote), looks.Plain)
-	default:
-		digits := i18n.Sprintf("1 to %d", "1 到 %d", n)
-		if n == 2 {
-			digits = i18n.New("1 or 2", "1 或 2")
-		}
-		c.Say(v.tr(textChoose, digits.In(v.Lang)), looks.Plain)
-		if v.Board.Scored {
-			c.Say(v.tr(textFirstCounts), looks.Dim)
-		}
+		return c
+	}
+	digits := i18n.New("1, 2 or 3", "1、2 或 3")
+	if len(v.Board.Duel.Patches) == 2 {
+		digits = i18n.New("1 or 2", "1 或 2")
+	}
+	c.Say(v.tr(textChoose, digits.In(v.Lang)), looks.Plain)
+	if folded {
+		c.Foot = cells.Line{{Text: v.tr(textUnfold, v.turnKeys("↑ ↓")), Look: looks.Yours | cells.Bold}}
 	}
 	return c
 }

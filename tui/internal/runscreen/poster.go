@@ -1,8 +1,10 @@
 package runscreen
 
 import (
+	"math"
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
@@ -17,22 +19,26 @@ type poster []posterRow
 
 type posterRow struct {
 	line  cells.Line
-	gap   gapKind // 0 for a row that must stay
-	patch int     // that a click chooses, from 1; 0 for none
+	spare spareKind // 0 for a row that must stay
+	patch int       // that a click chooses, from 1; 0 for none
 }
 
-// gapKind ranks the empty rows of a poster. Those of a lower kind are left out first.
-type gapKind int
+// spareKind ranks the rows that a poster can do without. Those of a lower kind are left out first.
+type spareKind int
 
 const (
-	stripGap gapKind = iota + 1
+	stripGap spareKind = iota + 1
 	innerGap
 	topGap
+	headingRow // the title row then shows it
 	partGap
 )
 
-// posterWidth limits a poster on a wide screen, in cells.
-const posterWidth = 116
+// Widths in cells.
+const (
+	posterWidth = 116 // limits a poster on a wide screen
+	codeWidth   = 78  // of a line of the course's code, with its sign
+)
 
 func (p *poster) add(lines ...cells.Line) {
 	for _, l := range lines {
@@ -40,48 +46,89 @@ func (p *poster) add(lines ...cells.Line) {
 	}
 }
 
-func (p *poster) gap(kind gapKind) { *p = append(*p, posterRow{gap: kind}) }
+func (p *poster) gap(kind spareKind) { *p = append(*p, posterRow{spare: kind}) }
 
-// squeeze leaves out empty rows until the poster fits a height, and reports whether it does.
-func (p *poster) squeeze(height int) bool {
-	for kind := stripGap; kind <= partGap && len(*p) > height; kind++ {
-		*p = slices.DeleteFunc(*p, func(r posterRow) bool { return r.gap == kind })
-	}
-	return len(*p) <= height
-}
-
-func (p *poster) lines() []cells.Line {
-	return slicex.Map(*p, func(r posterRow) cells.Line { return r.line })
-}
-
-func (v *View) poster(width int) (p poster) {
+// newPoster begins a poster with a heading.
+func (v *View) newPoster(heading i18n.Text, look cells.Look, width int) (p poster) {
 	p.gap(topGap)
-	switch b := v.Board; b.Screen.Kind {
+	for _, line := range v.say(heading, look, width-margin) {
+		row := posterRow{line: line}
+		if cells.Width(v.Number+heading.In(v.Lang))+3*margin <= v.Width {
+			row.spare = headingRow
+		}
+		p = append(p, row)
+	}
+	p.gap(innerGap)
+	return p
+}
+
+// squeezed returns the poster without as many kinds of spare rows as it takes to fit a height.
+func (p poster) squeezed(height int) poster {
+	p = slices.Clone(p)
+	for kind := stripGap; kind <= partGap && len(p) > height; kind++ {
+		p = slices.DeleteFunc(p, func(r posterRow) bool { return r.spare == kind })
+	}
+	return p
+}
+
+func (p poster) fits(height int) bool { return len(p.squeezed(height)) <= height }
+
+// heading returns the heading that can move to the title row, or nil.
+func (p poster) heading() cells.Line {
+	for _, r := range p {
+		if r.spare == headingRow {
+			return r.line
+		}
+	}
+	return nil
+}
+
+func (p poster) lines() []cells.Line {
+	return slicex.Map(p, func(r posterRow) cells.Line { return r.line })
+}
+
+// poster returns the rows of a board without a run. It leaves out a patch that would exceed the height.
+// Only code uses the last columns of the width.
+func (v *View) poster(width, height int) (p poster) {
+	b := v.Board
+	switch b.Screen.Kind {
 	case route.KindCode:
 		sheet := b.Sheets[b.Screen.Sheet]
-		p.add(v.say(sheet.Title, looks.Title, width)...)
+		p = v.newPoster(sheet.Title, looks.Title, width)
 		v.addBlocks(&p, sheet.Blocks, width)
+		return p
 	case route.KindMend:
-		v.addPatches(&p, width)
+		return v.patches(width, height)
 	case route.KindVerdict:
-		v.addStrips(&p, width)
-		v.addPatch(&p, b.Screen.Patch, width)
-	default:
-		v.addStrips(&p, width)
-		if right := b.Duel.RightPatch(); right >= 0 {
-			p.add(cells.Hang(cells.Line{
-				{Text: v.Sign.Clean + " ", Look: looks.Good}, {Text: v.tr(catalog.NoProof), Look: looks.Dim},
-			}, width, 2)...)
-			v.addPatch(&p, right, width)
-		}
+		p.gap(topGap)
+		v.addStrips(&p, width-margin)
+		return p.withPatch(nil, b.Duel.Patches[b.Screen.Patch], width, height)
+	}
+	if right := b.Duel.RightPatch(); right >= 0 {
+		patch := b.Duel.Patches[right]
+		return p.withPatch(v.say(patch.Label, looks.Title, width-margin), patch, width, height)
+	}
+	return nil
+}
+
+// withPatch returns the poster with a patch under a caption, or unchanged if that would not fit a height.
+func (p poster) withPatch(caption []cells.Line, patch catalog.Patch, width, height int) poster {
+	longer := slices.Clone(p)
+	longer.gap(partGap)
+	longer.add(caption...)
+	longer.add(codeview.Excerpt(patch.Lines, width)...)
+	if longer.fits(height) {
+		return longer
 	}
 	return p
 }
 
 func (v *View) addBlocks(p *poster, blocks []catalog.Block, width int) {
-	for _, block := range blocks {
-		p.gap(partGap)
-		p.add(v.say(block.Caption, looks.Accent, width)...)
+	for i, block := range blocks {
+		if i > 0 {
+			p.gap(partGap)
+		}
+		p.add(v.say(block.Caption, looks.Accent, width-margin)...)
 		p.add(codeview.Excerpt(block.Lines, width)...)
 	}
 }
@@ -93,7 +140,7 @@ func (v *View) posterCard(width int) *card.Card {
 		v.addParagraph(c, b.Sheets[b.Screen.Sheet].Text.In(v.Lang))
 		return c
 	case route.KindMend:
-		return v.mendCard(width)
+		return v.mendCard(width, false)
 	case route.KindVerdict:
 		return v.verdictCard(width)
 	default:
@@ -104,20 +151,36 @@ func (v *View) posterCard(width int) *card.Card {
 // layOutPoster puts the card in its usual seat, or as near as the poster allows. On a small screen
 // the poster goes into the card, which is read page by page.
 func (f *Frame) layOutPoster() {
-	v, need := f.view, f.card.Height(card.Dense)
-	p, room := v.poster(min(v.CardWidth()-2, posterWidth)), f.bottom-1
-	if !p.squeeze(room-need) && len(p)+leastCard > room {
+	v, room := f.view, f.bottom-1
+	width := min(v.Width-margin, posterWidth)
+	if v.Shows(route.KindMend) && v.Dialog == nil && !v.showsPane() {
+		f.chooseMendCard(width, room)
+	}
+	need := f.card.Height(card.Dense)
+	if f.Cardless {
+		need = 0
+	}
+	whole := v.poster(width, room-need)
+	p := whole.squeezed(room - need)
+	if len(p)+min(need, leastCard) > room {
 		f.top, f.body, f.card.Least = 1, func(cells.Area) {}, room
 		f.card.PrependWith(func() { v.addPoster(f.card) })
 		return
 	}
+	if p.heading() == nil {
+		f.heading = whole.heading()
+	}
 	seat := v.lowestSeat(max(need, usualCard))
-	if v.Height >= tallScreen {
+	switch {
+	case f.Cardless:
+		seat = v.lowestSeat(0)
+	case v.Shows(route.KindRemember): // the rules follow the patch, or stand alone in the middle
+		seat.row, seat.rows = (room-need-len(p))/2, 0
+	case v.Height >= tallScreen:
 		seat = v.seats(need)[0]
 	}
-	p.gap(partGap)
-	if len(p)+need > room {
-		p = p[:len(p)-1]
+	if len(p)+need < room {
+		p.gap(partGap)
 	}
 	f.top = max(seat.row, 1+len(p))
 	f.card.Least = seat.row + seat.rows - f.top
@@ -129,7 +192,10 @@ func (f *Frame) layOutPoster() {
 
 func (v *View) addPoster(c *card.Card) {
 	shown := 0 // rows of the highlighted patch; its first must stay in view
-	for _, r := range v.poster(c.Width())[1:] {
+	for _, r := range v.poster(c.Width(), math.MaxInt) {
+		if r.spare == topGap {
+			continue
+		}
 		if r.patch == 0 {
 			c.Add(r.line)
 			continue

@@ -9,9 +9,9 @@ import (
 )
 
 // roundLayout returns the layout of a board's run. All runs of a round have the same level, rows and
-// seat, on the dial and at their stops.
+// seat, on the dial and at their stops. Only a dial through code has its own.
 func (v *View) roundLayout() *layout {
-	key := layoutKey{run: v.Shown.Run, width: v.mainWidth()}
+	key := layoutKey{run: v.Shown.Run, width: v.mainWidth(), code: len(v.dialCode())}
 	if l := v.cache().layouts[key]; l != nil {
 		return l
 	}
@@ -28,11 +28,12 @@ func (v *View) roundLayout() *layout {
 
 // sharedLayout fits the round's tallest run and its longest card.
 func (v *View) sharedLayout() *layout {
-	key := roundKey{v.Board.Round(), v.mainWidth()}
+	key := roundKey{v.Board.Round(), v.mainWidth(), len(v.dialCode())}
 	if l := v.cache().rounds[key]; l != nil {
 		return l
 	}
-	l := &layout{cards: v.longestInRound(), options: figure.Options{Theme: v.Theme, Lang: v.Lang, Width: key.width}}
+	l := &layout{code: key.code, cards: v.longestInRound()}
+	l.options = figure.Options{Theme: v.Theme, Lang: v.Lang, Width: key.width}
 	v.Cache.rounds[key] = l
 	runs := v.Board.Runs(key.round.Name)
 	for _, run := range runs {
@@ -56,11 +57,18 @@ func (v *View) sharedLayout() *layout {
 // longestInRound measures the cards of all positions and of their stops.
 func (v *View) longestInRound() heights {
 	h, b := heights{leastCard, leastCard, leastCard - 1}, *v.Board
-	sample, width := View{Theme: v.Theme, Lang: v.Lang, Lesson: v.Lesson, Board: &b}, v.mainWidth()-2
+	sample := View{
+		Theme: v.Theme, Lang: v.Lang, Width: v.Width, Height: v.Height, Lesson: v.Lesson, Board: &b,
+		Presenting: v.Presenting,
+	}
+	width, isCode := v.mainWidth()-2, v.DialIsCode()
 	for b.Position = range b.Round().Positions {
 		sample.Shown.Run = b.Run()
 		if b.hasDial() {
 			h.measure(sample.dialCard(width))
+		}
+		if isCode {
+			continue
 		}
 		for _, sample.Step = range b.Result().Stops {
 			h.measure(sample.story(width))
@@ -101,8 +109,8 @@ func (v *View) companion(width, height int) []cells.Line {
 	for ; len(blocks) > 0; blocks = blocks[1:] {
 		var p poster
 		v.addBlocks(&p, blocks, width)
-		if p.squeeze(height) {
-			return p.lines()
+		if p.fits(height) {
+			return p.squeezed(height).lines()
 		}
 	}
 	return nil

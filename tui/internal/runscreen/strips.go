@@ -6,7 +6,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
-	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -65,7 +64,7 @@ func (v *View) addStrips(p *poster, width int) {
 	p.add(v.say(d.Attack().Question, looks.Title, width)...)
 	p.gap(innerGap)
 	p.add(labelled(dial(d.Attack()), v.stripValues(each, width-left), left, width)...)
-	all, second := !v.Shows(route.KindVerdict) || b.Screen.Patch == d.RightPatch(), false
+	all, second := b.Screen.Patch == d.RightPatch(), false
 	for _, s := range d.Strips() {
 		if !all && s.Patch >= 0 && s.Patch != b.Screen.Patch && !b.Tried[s.Patch] {
 			continue
@@ -73,7 +72,11 @@ func (v *View) addStrips(p *poster, width int) {
 		if s.Second && !second {
 			second = true
 			p.gap(partGap)
-			p.add(v.say(textSecondAttack, looks.Title, width)...)
+			heading := s.Question
+			if heading == d.Attack().Question {
+				heading = textSecondAttack
+			}
+			p.add(v.say(heading, looks.Title, width)...)
 			p.add(labelled(dial(s.Round), v.stripValues(each, width-left), left, width)...)
 		} else if s.Patch >= 0 {
 			p.gap(stripGap)
@@ -92,6 +95,11 @@ func (v *View) addStrips(p *poster, width int) {
 	p.add(cells.Hang(cells.Line{
 		{Text: v.Sign.Holds + " ", Look: looks.Bad}, {Text: v.tr(textStripLegend, d.Rule.In(v.Lang)), Look: looks.Dim},
 	}, width, 2)...)
+	if all {
+		p.add(cells.Hang(cells.Line{
+			{Text: v.Sign.Clean + " ", Look: looks.Good}, {Text: v.tr(catalog.NoProof), Look: looks.Dim},
+		}, width, 2)...)
+	}
 }
 
 // labelled indents lines by left columns, and puts a label before the first. If left is 0, it goes above them.
@@ -109,7 +117,7 @@ func (v *View) stripLabel(s catalog.Strip) cells.Line {
 	if s.Patch < 0 {
 		return cells.Line{name}
 	}
-	if v.Shows(route.KindVerdict) && s.Patch == v.Board.Screen.Patch {
+	if s.Patch == v.Board.Screen.Patch {
 		name.Look = looks.Title
 	}
 	sign, look := v.Verdict(s.Verdict)

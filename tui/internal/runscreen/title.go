@@ -30,7 +30,11 @@ func (f *Frame) drawTitle(a cells.Area) {
 	if v.Number != "" {
 		left = cells.Line{{Text: v.Number + "  ", Look: looks.Dim}}
 	}
-	left = append(left, cells.Span{Text: v.Lesson.Title, Look: looks.Title})
+	if f.heading != nil {
+		left = append(left, f.heading...)
+	} else {
+		left = append(left, cells.Span{Text: v.Lesson.Title, Look: looks.Title})
+	}
 	if v.Outdated != nil {
 		first, _, _ := strings.Cut(v.Outdated.Error(), "\n")
 		left = cells.Line{{Text: v.Sign.No + " " + v.tr(textOutdated, first), Look: looks.Bad | cells.Bold}}
