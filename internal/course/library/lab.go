@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"github.com/lockstep-sim/lockstep/internal/base/lessonid"
+	"github.com/lockstep-sim/lockstep/internal/course/duel"
 	"github.com/lockstep-sim/lockstep/internal/course/whatif"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/scenarios"
@@ -13,6 +14,13 @@ import (
 var _ catalog.Lab = (*Library)(nil)
 
 func (l *Library) experiment(ctx context.Context, s catalog.Setup) (*whatif.Experiment, error) {
+	if round, position, ok := l.duelRun(s.Lesson, s.Variant); ok {
+		sc, err := duel.Scenario(s.Lesson, round, position)
+		if err != nil {
+			return nil, err
+		}
+		return whatif.Open(ctx, sc, round, s.Change)
+	}
 	sc, err := l.scenario(s.Lesson)
 	if err != nil && (s.Lesson == RecordedID || l.Recorded(s.Lesson)) {
 		err = ErrRecorded

@@ -48,6 +48,9 @@ func (l *Library) Open(ctx context.Context, id, variant string) (*catalog.Record
 	if s := reallib.Find(id); s != nil {
 		return openReal(s, variant)
 	}
+	if round, position, ok := l.duelRun(id, variant); ok {
+		return l.openDuelRun(ctx, id, round, position)
+	}
 	sc, err := l.scenario(id)
 	if err != nil {
 		return nil, err

@@ -44,6 +44,23 @@ func (l *Library) Material(ctx context.Context, id string) (*catalog.Material, e
 	return m, err
 }
 
+// duelRun parses the name of a duel's run; see [catalog.RunName].
+func (l *Library) duelRun(id, name string) (round string, position int, ok bool) {
+	round, position, ok = catalog.ParseRunName(name)
+	return round, position, ok && l.Legs(id) != nil
+}
+
+func (l *Library) openDuelRun(ctx context.Context, id, round string, position int) (*catalog.Recording, error) {
+	if _, err := duel.Scenario(id, round, position); err != nil {
+		return nil, err
+	}
+	m, err := l.Material(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	return m.Duel.Rounds[round].Positions[position].Recording, nil
+}
+
 // sharedTexts returns the texts that all runs of a built-in lesson have in common.
 func (l *Library) sharedTexts(ctx context.Context, id string) (map[i18n.Lang]catalog.Explanations, error) {
 	sc, err := scenarios.Load(id)

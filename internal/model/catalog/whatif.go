@@ -83,7 +83,7 @@ func (c Change) Equal(d Change) bool { return slices.Equal(c.If, d.If) && slices
 // Setup names a run.
 type Setup struct {
 	Lesson  string // the ID of a lesson
-	Variant string // one of the lesson's variants; empty means the first
+	Variant string // one of the lesson's variants, or a [RunName]; empty means the first
 	Change  Change
 }
 

@@ -62,15 +62,20 @@ func (r *Run) hasDecisiveRequest(after, upTo int) bool {
 	})
 }
 
-// SignsAt returns [Screen.Signs] for each of the stops of a round's run.
-func SignsAt(run *Run, stops []int) (signs [][]int) {
+// SignsAt returns [Screen.Signs] for each of the stops of a round's run. A stop with a broken rule or
+// a decisive request has none.
+func SignsAt(run *Run, stops []int) [][]int {
 	screens := make([]*Screen, len(stops))
 	for i, step := range stops {
 		screens[i] = &Screen{Step: step}
 	}
 	offerSigns(screens, run)
-	for _, s := range screens {
-		signs = append(signs, s.Signs)
+	signs, shownUpTo := make([][]int, len(stops)), 0
+	for i, s := range screens {
+		if s.Signs != nil && len(run.Timeline.BrokenAt(s.Step)) == 0 && !run.hasDecisiveRequest(shownUpTo, s.Step) {
+			signs[i] = s.Signs
+		}
+		shownUpTo = s.Step
 	}
 	return signs
 }

@@ -1,0 +1,43 @@
+package duel
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/sim/script"
+)
+
+// Scenario returns the scenario of a duel's run, with the dial's value filled in. The variant to run has the
+// name of the round. It fails if the lesson has no such round or position.
+func Scenario(id, round string, position int) (*script.Scenario, error) {
+	var values []string
+	f := fileOf(id)
+	if f != nil {
+		values = f.valuesOf(round)
+	}
+	if position < 0 || position >= len(values) {
+		return nil, fmt.Errorf("%s has no round %q with a position %d", id, round, position)
+	}
+	src := f.Scenario + "mark " + lastMark + " at end when variant=" + round + "\n"
+	sc, err := script.Parse("scenario", []byte(strings.ReplaceAll(src, "{dial}", values[position])))
+	if err != nil {
+		return nil, err
+	}
+	sc.ID = id
+	return sc, nil
+}
+
+// valuesOf returns a round's values as its scenario writes them, or nil if there is no such round.
+func (f *file) valuesOf(round string) []string {
+	spec, known := f.Rounds[round]
+	switch {
+	case !known:
+		return nil
+	case f.isSingleRun(round):
+		return []string{spec.Shown}
+	case spec.Values != nil:
+		return spec.Values
+	}
+	values, _ := f.Dial.positions()
+	return values
+}

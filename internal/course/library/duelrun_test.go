@@ -1,0 +1,53 @@
+package library_test
+
+import (
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/lessons"
+)
+
+func TestLab_changesADuelsOwnRun(t *testing.T) {
+	lib, ctx := library.New(nil), t.Context()
+	for _, id := range sweep.Sample(lessons.Path()) {
+		m, err := catalog.MaterialOf(ctx, lib, id)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if m == nil || m.Duel == nil {
+			continue
+		}
+		for name, round := range m.Duel.Rounds {
+			setup := catalog.Setup{Lesson: id, Variant: catalog.RunName(name, round.Shown)}
+			same, err := lib.Try(ctx, setup)
+			if err != nil || same.Step != 0 || same.Recording != round.Positions[round.Shown].Recording {
+				t.Fatalf("%+v is not the run of the duel: %+v, %v", setup, same, err)
+			}
+			if name != catalog.AttackLeg {
+				continue
+			}
+			offers, err := lib.Offers(ctx, setup, 2)
+			if err != nil || len(offers) == 0 {
+				t.Fatalf("%+v has no offers: %v", setup, err)
+			}
+			setup.Change = offers[0].Options[0].Change
+			if _, err := lib.Try(ctx, setup); err != nil {
+				t.Errorf("%+v: %v", setup, err)
+			}
+			if _, err := lib.Save(ctx, setup, t.TempDir(), ""); err != nil {
+				t.Errorf("saving %+v: %v", setup, err)
+			}
+		}
+	}
+}
+
+func TestOpen_unknownDuelRun(t *testing.T) {
+	lib := library.New(nil)
+	for _, name := range []string{"move@99", "move@-1", "nothing@0", "@"} {
+		if _, err := lib.Open(t.Context(), lessons.Path()[2], name); err == nil {
+			t.Errorf("%s opens", name)
+		}
+	}
+}
