@@ -3,7 +3,6 @@ package page
 import (
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/listing"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
@@ -35,22 +34,6 @@ type sourceAt struct {
 type difference struct {
 	Steps [2]int            `json:"steps"`
 	Code  []listing.Excerpt `json:"code,omitempty"`
-}
-
-// codeOfRound follows the stops of the run that makes a round's point. Without stops, it takes its end.
-func (p *Page) codeOfRound(r *catalog.Round) *runningCode {
-	shown := r.Positions[r.Shown]
-	tl := timeline.New(shown.Recording.Trace)
-	var steps scene.Steps
-	for _, stop := range shown.Stops {
-		steps = append(steps, scene.Step{Event: stop})
-	}
-	if steps == nil {
-		steps = scene.Steps{{Event: tl.Len(), Kind: scene.KindEnd}}
-	}
-	code := &runningCode{}
-	code.addSource(listing.New(shown.Recording, tl, p.source.Library.Source), steps, p.variants)
-	return code
 }
 
 // addSource adds the running lines, and the code that no earlier variant has brought.

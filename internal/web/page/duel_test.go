@@ -9,6 +9,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/internal/web/page/browsertest"
@@ -22,9 +23,10 @@ const (
 func TestDuel_inBrowser(t *testing.T) {
 	b := browsertest.Start(t)
 	for name, test := range map[string]func(reader){
-		"dialKeys": dialKeys, "dialPointer": dialPointer, "places": places, "ownRun": ownRun, "patches": patches,
+		"dialKeys": dialKeys, "dialPointer": dialPointer, "codeDial": codeDial, "edge": edge, "steps": stepsInRound,
+		"ownRun": ownRun, "patches": patches,
 		"score": honestScore, "links": duelLinks, "clicker": duelClicker, "fewControls": fewControls,
-		"wakeUps": wakeUps, "deadlock": deadlock, "noFuture": noFuture,
+		"wakeUps": wakeUps, "deadlock": deadlock, "noFuture": noFuture, "history": history, "resume": resume,
 	} {
 		t.Run(name, func(t *testing.T) { test(reader{b.For(t), t}) })
 	}
@@ -32,8 +34,8 @@ func TestDuel_inBrowser(t *testing.T) {
 
 // openDuel opens a lesson as a reader without progress.
 func (r reader) openDuel(id, fragment string) *catalog.Duel {
+	r.Eval("try { localStorage.clear() } catch {}", nil) // a blank tab has no storage
 	r.OpenHTML(lessonPage(r.t, id, Options{Lesson: id}), fragment)
-	r.Eval("localStorage.clear()", nil)
 	m := built[id].plan.Material
 	if m == nil {
 		r.t.Fatalf("%s has no duel", id)
@@ -51,6 +53,10 @@ func (r reader) reads(markdown i18n.Text) {
 	r.sees("#narration", strings.Join(strings.Fields(PlainText(markdown.En)), " "))
 }
 
+func narrationAt(rec *catalog.Recording, step int) i18n.Text {
+	return i18n.Same(agenda.Narration(timeline.New(rec.Trace), catalog.TextIn(rec, i18n.English), step))
+}
+
 func dialKeys(r reader) {
 	const dial = `document.querySelector("#dial input")`
 	d := r.openDuel(misDelete, "leg=move")
@@ -59,20 +65,20 @@ func dialKeys(r reader) {
 	for i, p := range d.Attack().Positions[:5] {
 		r.reads(p.Result)
 		r.finds(`document.querySelectorAll("#dial .clean, #dial .breaking").length`, i+1)
-		r.finds(`[headline.textContent.includes("You broke it"), next.matches(".modest")]`, []bool{p.Breaks, !p.Breaks})
+		r.finds(`[headline.textContent.includes("You broke it"), next.matches(".modest")]`, []bool{d.EarnsStar(i), !p.Breaks})
 		r.finds(dial+".ariaValueText", d.Values[i].En+": the rule "+map[bool]string{false: "holds", true: "breaks"}[p.Breaks])
 		r.Press(kb.ArrowRight)
 	}
 	r.sees("#spoken", r.Text("#narration"))
 	r.Axe()
-	r.Press(kb.Tab, kb.ArrowRight)
+	r.Press(kb.Tab, kb.ArrowRight, "jk", "h")
 	r.finds("location.hash", "#leg=move&dial=6")
 	r.Click("#figures")
 	r.Press(kb.Home, "J")
 	r.finds("[location.hash, inJava.open]", "[#leg=move&dial=1 true]")
 
 	r.openDuel(misDelete, "move=2")
-	r.sees("#dialInWords", d.InWords(d.Rounds[d.Patches[d.RightPatch()].LastRound()]).En)
+	r.sees("#dialInWords", d.InWords(d.Rounds[catalog.FixLeg]).En)
 	r.finds(`document.querySelectorAll("#dial .clean").length`, len(d.Values))
 }
 
@@ -95,17 +101,79 @@ func dialPointer(r reader) {
 	}
 }
 
-func places(r reader) {
+func codeDial(r reader) {
+	const linesAbove = `[...document.querySelector("#dial .excerpt").children]
+		.filter(e => !e.matches(".cell:not(.current)")).findIndex(e => e.matches(".current"))`
 	d := r.openDuel(crash, "leg=move")
 	for i, p := range d.Attack().Positions {
-		r.Press(fmt.Sprint(i + 1))
+		r.finds(linesAbove, d.Gaps[i])
 		r.sees("#dial .current", d.Values[i].En)
 		r.reads(p.Result)
+		r.Press(kb.ArrowDown)
 	}
-	r.openDuel(crash, "leg=mend")
-	r.Press("1")
-	r.isOn("verdict 0")
-	r.finds(`localStorage["lockstep-progress"] ?? ""`, "") // a single patch is no choice
+	r.Axe()
+	r.Press(kb.ArrowUp)
+	r.finds(linesAbove, d.Gaps[len(d.Gaps)-2])
+	r.Click("#dial .cell")
+	r.finds(linesAbove, d.Gaps[0])
+
+	r.Size(390, 844)
+	var last struct{ X, Y float64 }
+	r.Eval(`[...document.querySelectorAll("#dial .cell")].at(-1).getBoundingClientRect().toJSON()`, &last)
+	r.Swipe(last.X+50, last.X+50, last.Y+5)
+	r.finds(linesAbove, d.Gaps[len(d.Gaps)-1])
+}
+
+func edge(r reader) {
+	d := r.openDuel(misDelete, "leg=move")
+	r.Press(kb.End)
+	r.sees("#headline", "less would do")
+	r.Press(kb.Enter)
+	r.isOn("why 0 move")
+	r.Press(kb.PageUp, strings.Repeat(kb.ArrowLeft, len(d.Values)-1-d.Edge))
+	r.sees("#headline", "You broke it")
+}
+
+func stepsInRound(r reader) {
+	const event = "lockstep.now().event"
+	d := r.openDuel(misDelete, "leg=move&screen=2")
+	stops := d.Attack().Positions[d.Attack().Shown].Stops
+	r.Press(kb.ArrowRight, "j")
+	r.finds(event, stops[0]+2)
+	r.Reload()
+	r.finds("[lockstep.now().move, "+event+"]", []any{catalog.AttackLeg, stops[0] + 2})
+	r.Press(kb.Enter)
+	r.finds(event, stops[1])
+	r.Press(kb.ArrowLeft, kb.PageUp)
+	r.finds(event, stops[0])
+	r.Press(kb.Home, kb.Enter)
+	r.isOn("why 0 move")
+	r.Press(kb.End)
+	r.finds(`/NaN|Infinity/.test(figures.innerHTML)`, false)
+	r.Press(kb.Enter)
+	r.isOn("mend")
+}
+
+func history(r reader) {
+	const back = `new Promise(done => { addEventListener("hashchange", () => done(lockstep.now().screen)); history.back() })`
+	r.openDuel(misDelete, "leg=move")
+	r.Press(kb.End, kb.Enter, kb.ArrowRight, kb.Enter) // turning and stepping add no entry
+	r.finds(back, "why 0 move")
+	r.finds(back, "dial move")
+	r.finds("along.value > 0 && along.value < 1", true)
+}
+
+func resume(r reader) {
+	r.openDuel(misDelete, "")
+	r.finds("along.value", 0)
+	r.Press("y", kb.End, kb.Enter)
+	html := lessonPage(r.t, misDelete, Options{Lesson: misDelete})
+	r.OpenHTML(html, "lang=zh")
+	r.isOn("why 0 move")
+	r.Eval(`for (let i = 0; i < 50 && lockstep.now().move != "remember"; i++) next.click()`, nil)
+	r.finds("along.value", 1)
+	r.OpenHTML(html, "")
+	r.isOn(string(built[misDelete].plan.Graph().Start))
 }
 
 func ownRun(r reader) {
@@ -119,20 +187,18 @@ func ownRun(r reader) {
 	own := d.Attack().Positions[len(d.Values)-1]
 	for _, step := range own.Stops {
 		r.Press(kb.Enter)
-		r.reads(narrationAt(own.Recording, timeline.New(own.Recording.Trace), step))
+		r.reads(narrationAt(own.Recording, step))
 		r.finds(picture, before)
 		r.finds(`["#headline .sides", ".future .lock"].every(part => document.querySelector(part))`, true)
 		if len(own.Recording.Trace.Event(step).Violations) > 0 && own.Recording.Trace.Event(step).Peer == "A" {
 			r.sees("#request", "DEL")
-			r.Press("s")
 			r.sees(".running", `"DEL"`)
-			r.Press("s")
 		}
 	}
 	r.Reload()
 	r.Eval(`for (let i = 0; i < 20 && lockstep.now().move != "rematch"; i++) next.click()`, nil)
 	fixed := d.Rounds[catalog.FixLeg].Positions[len(d.Values)-1]
-	r.reads(narrationAt(fixed.Recording, timeline.New(fixed.Recording.Trace), fixed.Stops[0]))
+	r.reads(narrationAt(fixed.Recording, fixed.Stops[0]))
 }
 
 func patches(r reader) {
@@ -161,9 +227,12 @@ func patches(r reader) {
 	}
 	r.Press(strings.Repeat(kb.ArrowRight, d.RightPatch()+1), kb.Enter)
 	r.sees("#headline", "✓ "+d.Patches[d.RightPatch()].Label.En)
+	r.sees(".strips", catalog.NoProof.En)
+	r.Axe()
 	r.Eval(`location.hash = "leg=remember"`, nil)
-	r.WaitText(".strips", catalog.NoProof.En)
-	r.sees(".tally", "0 of 1")
+	r.WaitText(".tally", "1 of 1")
+	r.sees("#board", d.Patches[d.RightPatch()].Label.En)
+	r.sees(".strips", "")
 	r.Axe()
 	r.Dark(true)
 	r.Axe()
@@ -171,7 +240,7 @@ func patches(r reader) {
 	r.openDuel(misDelete, "leg=mend")
 	r.Press(kb.Enter)
 	r.finds(shown+".length", len(d.Strips()))
-	r.sees(".scale", "Second attack: "+d.Rounds[d.Patches[d.RightPatch()].LastRound()].Dial.En)
+	r.sees(".strips h2", "Second attack: "+d.Rounds[d.Patches[d.RightPatch()].LastRound()].Question.En)
 }
 
 func honestScore(r reader) {
@@ -179,13 +248,17 @@ func honestScore(r reader) {
 		Object.values(JSON.parse(localStorage["lockstep-progress"] ?? "{}"))[0])`
 	d := r.openDuel(misDelete, "")
 	right, wrong := fmt.Sprint(d.RightPatch()+1), fmt.Sprint((d.RightPatch()+1)%len(d.Patches)+1)
+	toEdge := kb.Home + strings.Repeat(kb.ArrowRight, d.Edge)
 	for _, c := range []struct{ fragment, keys, afterReload, want string }{
-		{"leg=move", kb.End, "", "[true]"},
-		{"leg=move", kb.Enter + kb.Home, kb.End, "[false]"},
-		{"move=1&pick=2", kb.End, "", "[false]"},
-		{"leg=move", "p" + kb.End, "", "[false]"},
+		{"leg=move", toEdge, "", "[true]"},
+		{"leg=move", kb.End, "", "[false]"},
+		{"leg=move", kb.End, toEdge, "[true]"},
+		{"leg=move", kb.Enter + kb.Home, toEdge, "[false]"},
+		{fmt.Sprint("leg=move&dial=", d.Edge+1), toEdge, "", "[false]"},
+		{"leg=move", "p" + toEdge, "", "[false]"},
 		{"leg=mend", right, "", "[false true]"},
-		{"leg=mend", wrong + kb.PageUp, right, "[false false]"},
+		{"leg=mend", wrong, "", "[false]"},
+		{"leg=mend", wrong + kb.PageUp, right, "[false true]"},
 		{"leg=mend", kb.Enter + kb.PageUp, right, "[false]"},
 		{"leg=mend&present=1", right, "", "[false]"},
 		{"variant=del", "mmmmm" + kb.Enter + kb.PageUp + "1", "", "[false]"},
@@ -215,7 +288,7 @@ func duelLinks(r reader) {
 	}
 	start := string(built[misDelete].plan.Graph().Start)
 	for fragment, want := range map[string]string{
-		"ending=try": "dial move", "move=2&pick=9": "dial " + d.Patches[d.RightPatch()].LastRound(), "variant=mend": "mend",
+		"ending=try": "dial move", "move=2&pick=9": "dial rematch", "leg=race&screen=2": "mend", "variant=mend": "mend",
 		"leg=move&screen=2&dial=1": "why 0 move", "leg=move&screen=99&dial=-1": "dial move",
 		"move=7&pick=x": start, "leg=__proto__": start, "ending=1": "", "at=2ms": "", "variant=del": "",
 	} {

@@ -1,11 +1,10 @@
 package page
 
 import (
-	"fmt"
-
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/listing"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
 )
 
 // material is a [catalog.Material] as the script reads it; see js/duel-types.d.ts.
@@ -32,14 +31,16 @@ type codeLine struct {
 
 type duel struct {
 	dial
-	Goal     i18n.Text `json:"goal"`
-	Question i18n.Text `json:"question"`
-	Rule     i18n.Text `json:"rule"`
-	Ask      i18n.Text `json:"ask"`
-	NoProof  i18n.Text `json:"noProof"`
-	Patches  []patch   `json:"patches"`
-	Strips   []strip   `json:"strips"`
-	Picks    []int     `json:"picks"` // see [ReleasedPicks]
+	Goal    i18n.Text        `json:"goal"`
+	Edge    int              `json:"edge,omitempty"`
+	Code    []codeLine       `json:"code,omitempty"`
+	Gaps    []int            `json:"gaps,omitempty"`
+	Rule    i18n.Text        `json:"rule"`
+	Ask     i18n.Text        `json:"ask"`
+	NoProof i18n.Text        `json:"noProof"`
+	Patches []patch          `json:"patches"`
+	Strips  []strip          `json:"strips"`
+	Picks   map[string][]int `json:"picks"` // by round; see [ReleasedPicks]
 }
 
 type patch struct {
@@ -57,7 +58,7 @@ type strip struct {
 }
 
 // materialOf converts a lesson's material, which may be nil.
-func (p *Page) materialOf(m *catalog.Material) (converted material, err error) {
+func (p *Page) materialOf(m *catalog.Material, graph *route.Graph) (converted material, err error) {
 	if m == nil {
 		return material{}, nil
 	}
@@ -70,22 +71,31 @@ func (p *Page) materialOf(m *catalog.Material) (converted material, err error) {
 		converted.Sheets[name] = to
 	}
 	if m.Duel != nil {
-		converted.Duel, err = p.duelOf(m.Duel)
+		converted.Duel, err = p.duelOf(m.Duel, graph)
 	}
 	return converted, err
 }
 
-func (p *Page) duelOf(from *catalog.Duel) (*duel, error) {
+func (p *Page) duelOf(from *catalog.Duel, graph *route.Graph) (*duel, error) {
 	d := &duel{
-		dial: newDial(from), Goal: from.Goal, Question: from.Attack().Question, Rule: from.Rule, Ask: from.Ask,
-		NoProof: catalog.NoProof, Picks: ReleasedPicks(p.source.ID, from),
+		dial: newDial(from), Goal: from.Goal, Edge: from.Edge, Code: coloured(from.Code), Gaps: from.Gaps,
+		Rule: from.Rule, Ask: from.Ask, NoProof: catalog.NoProof,
+		Picks: map[string][]int{
+			catalog.AttackLeg: ReleasedPicks(p.source.ID, from),
+			catalog.FixLeg:    picksIn(from, from.Rounds[catalog.FixLeg], 0),
+		},
 	}
 	for name, r := range from.Rounds {
-		var err error
-		if d.Rounds[name], err = p.source.roundOf(from, r); err != nil {
-			return nil, fmt.Errorf("round %s: %w", name, err)
+		var u use
+		for _, s := range graph.Screens {
+			if s.Round == name {
+				u.dial, u.stops = u.dial || s.Kind == route.KindDial, u.stops || s.Kind == route.KindWhy
+			}
 		}
-		d.Rounds[name].Code = p.codeOfRound(r)
+		var err error
+		if d.Rounds[name], err = p.roundOf(from, r, u); err != nil {
+			return nil, err
+		}
 	}
 	for _, c := range from.Patches {
 		d.Patches = append(d.Patches, patch{c.Label, coloured(c.Lines), c.Right, p.source.html(c.Verdict)})

@@ -1,31 +1,88 @@
 package page
 
-import "github.com/lockstep-sim/lockstep/internal/model/catalog"
+import (
+	"cmp"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
+)
 
 // mostPicks is the highest N of a released link with "pick=N".
 const mostPicks = 4
 
-// winningPicks holds the N that broke the lock, for the lessons whose dial is a scale.
+// winningPicks holds the N that broke the lock, by lesson. No N broke a fix.
 var winningPicks = map[string]int{
+	"choose/01-holder-crash":      3,
 	"fencing/01-stale-write":      3,
+	"redis/01-setnx-expire-crash": 2,
 	"redis/02-del-mis-delete":     2,
 	"redis/05-watchdog":           3,
 	"redis/09-failover":           2,
 	"redis/13-redlock-clock-jump": 2,
 	"redis/15-long-pause":         4,
+	"why/03-lock-and-transaction": 3,
 	"zookeeper/02-herd":           4,
 }
 
-// ReleasedPicks returns, at index N-1, the position of the dial that a link with "pick=N" opens:
-// the same place or, on a scale, a value with the same outcome.
-func ReleasedPicks(id string, d *catalog.Duel) []int {
-	positions := make([]int, min(mostPicks, len(d.Values)))
+// ReleasedPicks returns, at index N-1, the position of the attack that a link with "pick=N" opens.
+// It has the outcome that the link had.
+func ReleasedPicks(id string, d *catalog.Duel) []int { return picksIn(d, d.Attack(), winningPicks[id]) }
+
+// picksIn returns a position for each pick, or nil without a round. A losing pick keeps its place
+// if that is still harmless.
+func picksIn(d *catalog.Duel, r *catalog.Round, winning int) []int {
+	if r == nil {
+		return nil
+	}
+	positions := make([]int, mostPicks)
 	for i := range positions {
-		if d.Places {
+		if i+1 == winning {
+			positions[i] = r.Shown
+		} else if d.Places && i < len(r.Positions) && !r.Positions[i].Breaks {
 			positions[i] = i
-		} else if i+1 == winningPicks[id] {
-			positions[i] = d.Attack().Shown
 		}
 	}
 	return positions
+}
+
+// addDialOnFix adds the screen that released links with "move=2" open. No edge leads to it.
+func addDialOnFix(g *route.Graph) {
+	onward := cmp.Or(g.Legs[catalog.FixLeg], g.Legs[string(route.Remember)], route.Ending)
+	g.Screens = append(g.Screens, &route.Screen{
+		ID: "dial " + catalog.FixLeg, Kind: route.KindDial, Leg: catalog.FixLeg, Round: catalog.FixLeg,
+		Next: route.Way{{To: onward, Label: i18n.New("go on", "继续")}},
+		Back: route.Way{{To: g.Legs[catalog.AttackLeg]}},
+	})
+}
+
+// releasedLegs lists the legs that links may name, in the order of each lesson's released route.
+var releasedLegs = map[string]string{
+	"why/01-local-mutex":          "lock",
+	"redis/01-setnx-expire-crash": "meet take move mend rematch",
+	"redis/02-del-mis-delete":     "meet release move mend race script rematch",
+	"redis/05-watchdog":           "meet lease move mend renewal rematch crash",
+	"redis/15-long-pause":         "meet watchdog move rematch",
+	"fencing/01-stale-write":      "meet token move mend rematch together",
+	"redis/09-failover":           "meet grant move mend rematch",
+	"redis/13-redlock-clock-jump": "meet majority move mend rematch",
+	"zookeeper/02-herd":           "meet queue move mend rematch",
+	"database/03-clock":           "meet take move mend rematch",
+	"why/03-lock-and-transaction": "meet order move mend rematch",
+	"choose/01-holder-crash":      "locks move rematch",
+	"consul/04-lock-delay":        "meet session move mend rematch",
+	"database/01-unique-index":    "take",
+	"database/06-deadlock-order":  "meet transfer move mend rematch",
+	"etcd/02-keepalive-lost":      "meet keepalive move mend rematch",
+	"zookeeper/05-session-expiry": "meet session move mend rematch",
+}
+
+// addFormerLegs lets the name of a leg that a lesson has lost open the nearest earlier one that is left.
+func addFormerLegs(g *route.Graph, id string) {
+	nearest := g.Start
+	for _, leg := range strings.Fields(releasedLegs[id]) {
+		nearest = cmp.Or(g.Legs[leg], nearest)
+		g.Legs[leg] = nearest
+	}
 }

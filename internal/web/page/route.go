@@ -48,16 +48,20 @@ func (p *Page) addGraph(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	shown, err := p.materialOf(m)
-	if err != nil {
-		return err
-	}
 	p.plan = route.Plan{Route: p.lesson.Route, Material: m, StandsAlone: p.lesson.StandsAlone}
 	for _, d := range p.variants {
 		p.plan.Variants = append(p.plan.Variants, d.onRoute())
 	}
 	graph := p.plan.Graph()
+	if m != nil && m.Duel != nil && m.Duel.Rounds[catalog.FixLeg] != nil {
+		addDialOnFix(graph)
+	}
+	addFormerLegs(graph, p.source.ID)
 	p.legs = graph.Legs
+	shown, err := p.materialOf(m, graph)
+	if err != nil {
+		return err
+	}
 	for _, s := range graph.Screens {
 		if s.Leg == "" {
 			p.variant(s.Variant).toSceneSteps(s)
@@ -75,9 +79,6 @@ func (p *Page) addGraph(ctx context.Context) error {
 
 // hasLeg reports whether a name opens a part of the route that is no variant.
 func (p *Page) hasLeg(name string) bool {
-	if name == catalog.FixLeg && p.legs[name] == "" {
-		name = catalog.AttackLeg
-	}
 	return p.legs[name] != "" && p.variant(name) == nil
 }
 

@@ -21,12 +21,13 @@ const readAll = `((stride, ...wrongPatches) => {
 	const boxes = selector => JSON.stringify(all(selector).map(e => e.getBoundingClientRect())), button = boxes("#next");
 	const flaw = (name, found) => { if (found) flaws[name] ??= name + " at " + address };
 	let address = ""; // the browser ignores a flood of changes
-	history.replaceState = (visit, title, fragment) => { address = fragment };
+	history.pushState = history.replaceState = (visit, title, fragment) => { address = fragment };
 	const check = () => {
 		flaw("button moved", boxes("#next") != button);
 		flaw("card empty", !$("narration").textContent.trim());
 		flaw("text cut", all(".excerpt, .reading, .places .cell, .in-round #request, #next span")
 			.some(e => e.scrollWidth > e.clientWidth + 1 || e.scrollHeight > e.clientHeight + 3));
+		flaw("code wrapped", innerWidth >= 760 && all(".excerpt i + span").some(e => e.offsetHeight > 2 * parseFloat(getComputedStyle(e).fontSize)));
 		flaw("missing value", /undefined|NaN|Infinity|\[object|%!/.test($("player").innerHTML));
 		for (const name of (` + misplaced + `)()) flaw(name, true);
 		flaw("page too wide", document.documentElement.scrollWidth > innerWidth);
@@ -101,6 +102,7 @@ func (r reader) readsLesson(id string) {
 			}
 		}
 	}
+	r.Size(1280, 800)
 	r.OpenHTML(html, "lang=en")
 	r.finds(readAll+"("+args+")", "[]")
 	r.flipsLikeTimeline(built[id])

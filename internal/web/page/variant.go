@@ -17,7 +17,7 @@ type variantData struct {
 	*scene.Run
 	change
 	runningCode
-	Layout  *layout.Figure  `json:"layout,omitempty"` // only from [Page.Encode]; see [lessonData]
+	Layout  *layout.Figure  `json:"layout,omitempty"` // a lesson's own variants have none; see [lessonData]
 	Name    string          `json:"name"`
 	Title   i18n.Text       `json:"title,omitzero"`
 	Verdict catalog.Verdict `json:"verdict"`
@@ -43,10 +43,12 @@ type variantData struct {
 type stop struct {
 	scene.Stop
 	Text i18n.Text `json:"text"` // HTML
+	// Signs are those that are new since the stop before, the best first. Only a round's run has them.
+	Signs []layout.First `json:"signs,omitempty"`
 }
 
-// describe returns all of a variant but its screens.
-func (p *Page) describe(v Variant) (*variantData, error) {
+// describeRun returns a variant's steps, requests and code.
+func (p *Page) describeRun(v Variant) (*variantData, error) {
 	tl := timeline.New(v.Recording.Trace)
 	if v.change.Base != "" {
 		tl = tl.AsChanged()
@@ -55,19 +57,30 @@ func (p *Page) describe(v Variant) (*variantData, error) {
 	if err != nil {
 		return nil, fmt.Errorf("variant %.80q is %w; %s", v.Name, err, advice)
 	}
-	en, zh := catalog.TextIn(v.Recording, i18n.English), catalog.TextIn(v.Recording, i18n.Chinese)
 	d := &variantData{
 		Run: run, change: v.change, Name: scene.Clean(v.Name), Title: v.Label,
 		Verdict: v.Verdict, Spoiler: v.Spoiler, timeline: tl,
-		About:     convert(p.markdown, v.Text.En, v.Text.Zh),
-		Lesson:    convert(p.markdown, en.Lesson, zh.Lesson),
-		Summary:   convert(p.markdown, en.Summary, zh.Summary),
 		recording: v.Recording, listing: listing.New(v.Recording, tl, p.source.Library.Source),
 	}
+	d.addExchanges()
+	d.addSource(d.listing, d.Steps, p.variants)
+	return d, nil
+}
+
+// describe returns all of a variant but its screens.
+func (p *Page) describe(v Variant) (*variantData, error) {
+	d, err := p.describeRun(v)
+	if err != nil {
+		return nil, err
+	}
+	en, zh := catalog.TextIn(v.Recording, i18n.English), catalog.TextIn(v.Recording, i18n.Chinese)
+	d.About = convert(p.markdown, v.Text.En, v.Text.Zh)
+	d.Lesson = convert(p.markdown, en.Lesson, zh.Lesson)
+	d.Summary = convert(p.markdown, en.Summary, zh.Summary)
 	if len(p.variants) > 0 && d.Lesson == p.variants[0].Lesson {
 		d.Lesson = i18n.Text{}
 	}
-	for _, s := range run.Stops {
+	for _, s := range d.Run.Stops {
 		narrated := stop{Stop: s}
 		for _, mark := range s.Marks {
 			narrated.Text.En += p.markdown(en.Narration[mark].Body)
@@ -75,9 +88,7 @@ func (p *Page) describe(v Variant) (*variantData, error) {
 		}
 		d.Stops = append(d.Stops, narrated)
 	}
-	d.Signs = route.Signs(layout.Of(run))
+	d.Signs = route.Signs(layout.Of(d.Run))
 	d.addDifferences(p.variants)
-	d.addExchanges()
-	d.addSource(d.listing, d.Steps, p.variants)
 	return d, nil
 }

@@ -18,7 +18,7 @@ import (
 	"github.com/lockstep-sim/lockstep/lessons"
 )
 
-// readToEnding takes the given patches, and otherwise presses only the dark button up to the ending.
+// readToEnding takes the given patches from the last one on, and otherwise presses only the dark button up to the ending.
 // It returns the legs that it has shown.
 const readToEnding = `((...patches) => {
 	const shown = new Set();
@@ -42,10 +42,10 @@ func duelOf(t *testing.T, id string) *catalog.Duel {
 	return m.Duel
 }
 
-// takesLesson reads the open lesson with all its wrong patches, and reports whether it has any.
+// takesLesson reads the open lesson with its wrong patches and then the right one, and reports whether it has any.
 func (v visitor) takesLesson(s *Site, id string) (scored bool) {
 	v.finds(fmt.Sprintf("location.pathname.endsWith(%q)", coursePath(id)))
-	var want, wrong, shown []string
+	var want, right, wrong, shown []string
 	for _, leg := range catalog.LegsOf(s.lib, id) {
 		want = append(want, leg.Name)
 	}
@@ -54,11 +54,13 @@ func (v visitor) takesLesson(s *Site, id string) (scored bool) {
 		want = route.Of(lesson)
 	}
 	for i, p := range duelOf(v.t, id).Patches {
-		if !p.Right {
+		if p.Right {
+			right = append(right, fmt.Sprint(i))
+		} else {
 			wrong = append(wrong, fmt.Sprint(i))
 		}
 	}
-	if v.Eval(readToEnding+"("+strings.Join(wrong, ",")+")", &shown); !slices.Equal(shown, want) {
+	if v.Eval(readToEnding+"("+strings.Join(append(right, wrong...), ",")+")", &shown); !slices.Equal(shown, want) {
 		v.t.Errorf("%s shows %q, want its route %q", id, shown, want)
 	}
 	return wrong != nil
@@ -89,7 +91,7 @@ func TestSite_courseFromFrontPage(t *testing.T) {
 		t.Errorf("the signs %q were taught by %q", kinds, taught)
 	}
 	v.finds(`location.pathname.endsWith("/score.html")`)
-	v.sees("#total", fmt.Sprintf("0 of %d right", choices))
+	v.sees("#total", fmt.Sprintf("%d of %[1]d right", choices))
 	v.finds(`broke.textContent == "" && document.querySelectorAll("#path .done").length == 12`)
 	v.finds(`["exercises", "interview"].every(name => document.querySelector("main a[href^=" + name + "]"))`)
 

@@ -108,7 +108,10 @@ func visitSlider(v visitor) {
 	shows(d.Attack(), 0)
 	v.Press(kb.End)
 	v.Click("#cure")
-	shows(d.Rounds[catalog.FixLeg], len(d.Values)-1)
+	v.sees("#verdict", page.PlainText(words["partCure"].En)) // the dial stays at its end
+	v.Click(".track")
+	v.Press(kb.Home)
+	shows(d.Rounds[catalog.FixLeg], 0)
 	v.finds(`document.querySelectorAll("#approaches section").length == 6`)
 	v.Size(360, 740)
 	v.finds(`[...document.querySelectorAll(".slider input")].every(e => e.offsetHeight >= 44)`)
@@ -173,7 +176,7 @@ func answersOf(t *testing.T, id string) string {
 func visitProgress(v visitor) {
 	course := lessons.Path()
 	v.visit(Index)
-	v.Eval(`localStorage.setItem("lockstep-progress", '{"`+course[0]+`": {"answers": 7}, "`+course[1]+`": null}')`, nil)
+	v.Eval(`localStorage.clear(); localStorage.setItem("lockstep-progress", '{"`+course[0]+`": {"answers": 7}, "`+course[1]+`": null}')`, nil)
 	v.Reload()
 	v.sees("#onward", "See why")
 	v.Eval(`localStorage.setItem("lockstep-progress", "{damaged")`, nil)
@@ -203,6 +206,10 @@ func visitProgress(v visitor) {
 	v.sees("h1", fmt.Sprintf("0 of %d right", asked))
 	v.finds(`document.querySelector("#asked-next a").href.includes("redis/08")`)
 	v.finds(fmt.Sprintf(`[...document.querySelectorAll("#again a")].map(a => a.dataset.lesson).join() == %q`, course[0]))
+
+	v.Eval(`localStorage.setItem("lockstep-progress", '{"`+course[2]+`": {"done": true}}')`, nil)
+	v.visit(Index)
+	v.finds(fmt.Sprintf(`onward.href.includes(%q)`, coursePath(course[3])))
 
 	v.visit(coursePath(course[1]))
 	v.Eval(`localStorage.clear(); Object.defineProperty(window, "localStorage", {get() { throw new Error("denied") }}); location.hash = "ending=1"`, nil)

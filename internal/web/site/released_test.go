@@ -112,13 +112,10 @@ func (link releasedLink) keepsPromise(params url.Values, legs []catalog.Leg, got
 	return got.Move == link.Move || !hasLeg
 }
 
-// keepsPosition reports whether "screen=" and "dial=" open the same screen, value and outcome.
-// That is no promise: a release that rewrites a duel may clamp both, and then relaxes this check.
+// keepsPosition reports whether a link to the start of a leg that is left still opens its start.
+// The duels have been rewritten since the releases, so "screen=" and "dial=" may open others.
 func (link releasedLink) keepsPosition(params url.Values, got arrival) bool {
-	if link.Option != "" && params.Has("dial") && (got.Option != link.Option || got.Wins != link.Wins) {
-		return false
-	}
-	return got.Screen == link.Screen
+	return params.Has("screen") || got.Move != link.Move || got.Screen == link.Screen
 }
 
 // visitStorage returns with the local storage of a reader who has taken the course and a mock interview.

@@ -23,7 +23,7 @@ type hero struct {
 
 func (d document) hero(ctx context.Context) (h hero, err error) {
 	src := d.site.embedded(showcase)
-	data, err := page.SliderData(ctx, src, d.Lang)
+	data, err := page.SliderData(ctx, src, d.Lang, words["partCure"])
 	if err != nil {
 		return h, err
 	}

@@ -1,15 +1,16 @@
 // The address names the moment: #variant=del&at=403ms.
 import { byId, fill } from "./dom.js";
-import { graph, screenOf } from "./graph.js";
+import { showRun } from "./duel.js";
+import { graph, here, screenOf } from "./graph.js";
 import { legParams, openLeg } from "./links.js";
 import { go, showEnding } from "./moves.js";
 import { unchangedRun } from "./notice.js";
 import { arrive } from "./route.js";
 import { data, runNamed, runs, stepAt, stepOfEvent } from "./runs.js";
-import { material, state } from "./state.js";
+import { atLessonEnd, onLeg, state } from "./state.js";
 import { attempt } from "./storage.js";
 import { say } from "./text.js";
-import { savedVisit } from "./visit.js";
+import { savedVisit, savePlace } from "./visit.js";
 import { words } from "./words.js";
 
 /** @type {Record<string, number>} */
@@ -29,36 +30,74 @@ function stepNamed(run, text) {
 /** @param {number} ms */
 const exactTime = (ms) => (ms < 1000 ? `${ms}ms` : `${+(ms / 1000).toFixed(9)}s`);
 
-/** @param {boolean} shared whether it is for another reader */
-function fragment(shared = false) {
-  const { run, compared, ending } = state;
-  const screen = material();
-  const step = ending ? 0 : state.step;
-  const params = screen ? legParams(screen, shared) : new URLSearchParams();
-  if (ending) params.set("ending", "1");
-  else if (!screen) params.set("variant", run.name);
+/**
+ * Returns the parameters that name the screen and its step.
+ * @param {boolean} shared whether they are for another reader
+ */
+function placeParams(shared) {
+  const { run, step, ending } = state;
+  if (ending) return new URLSearchParams({ ending: "1" });
+  const inLeg = onLeg() && !state.compared;
+  const params = inLeg ? legParams(here().screen, shared) : new URLSearchParams({ variant: run.name });
+  if (inLeg ? state.screen : !step) return params;
   const at = exactTime(run.steps[step].at);
   if (step && stepNamed(run, at) === step) params.set("at", at);
-  else if (step) params.set("step", `${step}`);
-  if (compared) params.set("compare", compared.name);
+  else params.set("step", `${step}`);
+  return params;
+}
+
+/** @param {boolean} shared whether it is for another reader */
+function fragment(shared = false) {
+  const params = placeParams(shared);
+  if (state.compared) params.set("compare", state.compared.name);
   if (state.langChosen) params.set("lang", state.lang);
   if (state.presenting) params.set("present", "1");
   return `#${params}`;
 }
 
-export function writeAddress() {
+/** Whether the state is following the address, and not the reader. */
+let readingAddress = false;
+
+/** @param {boolean} arrived at another screen of the route, which gets an entry in the history, and is remembered */
+export function writeAddress(arrived) {
+  const walked = arrived && !readingAddress;
+  const method = walked && fragment() !== location.hash ? "pushState" : "replaceState";
   // Safari limits how often the address may change, and previews in chats forbid it.
-  attempt(() => history.replaceState(savedVisit(), "", fragment()));
+  attempt(() => history[method](savedVisit(), "", fragment()));
+  const onRoute = !state.run.base && (onLeg() || !graph.legs.remember);
+  if (walked && onRoute && !state.presenting) savePlace(atLessonEnd() ? undefined : `${placeParams(false)}`);
 }
 
-export function readAddress() {
+/**
+ * Returns the step of a run that an address names, if it names one.
+ * @param {Run} run
+ * @param {URLSearchParams} params
+ */
+function stepIn(run, params) {
+  const event = params.get("event"); // `lockstep web --at` counts the steps of the trace
+  const number = event ? `${stepOfEvent(run, +event)}` : (params.get("step") ?? "");
+  return /^\d+$/.test(number) ? +number : stepNamed(run, params.get("at") ?? "");
+}
+
+/** Reports whether the address names no place in the lesson. */
+export function isBare() {
   const params = new URLSearchParams(location.hash.slice(1));
+  return !!data.bare && !data.leg && [...params.keys()].every((key) => key === "lang");
+}
+
+/** @param {string} place parameters to add to those of the address */
+export function readAddress(place = "") {
+  readingAddress = true;
+  openAddress(new URLSearchParams(`${location.hash.slice(1)}&${place}`));
+  readingAddress = false;
+}
+
+/** @param {URLSearchParams} params */
+function openAddress(params) {
   const named = runNamed(params.get("variant")) ?? unchangedRun(params.get("variant"));
   const namesMoment = ["at", "step", "event"].some((key) => params.has(key));
   const run = named ?? runNamed(namesMoment ? data.momentOf : data.variant) ?? runs[0];
-  const event = params.get("event"); // `lockstep web --at` counts the steps of the trace
-  const number = event ? `${stepOfEvent(run, +event)}` : (params.get("step") ?? "");
-  const step = /^\d+$/.test(number) ? +number : (stepNamed(run, params.get("at") ?? "") ?? (named ? 0 : data.step));
+  const step = stepIn(run, params) ?? (named ? 0 : data.step);
   const lang = params.get("lang")?.toLowerCase().split(/[-_]/)[0];
   if (lang === "en" || lang === "zh") Object.assign(state, { lang, langChosen: true });
   const presenting = params.get("present") === "1";
@@ -68,9 +107,15 @@ export function readAddress() {
   const bare = data.bare && !namesMoment && !["variant", "compare", "ending"].some((key) => params.has(key));
   if (bare && data.leg && !params.has("leg")) params.set("leg", data.leg);
   const screen = openLeg(params) ?? (bare ? screenOf(graph.start) : undefined);
-  if (screen) arrive(screen, { presenting });
-  else if (params.has("ending")) showEnding({ presenting });
-  else go(step, { run, compared: runNamed(params.get("compare")), presenting, missing, follows: false });
+  if (screen) {
+    arrive(screen, { presenting });
+    if (screen.kind === "why" && namesMoment) go(stepIn(state.run, params) ?? state.step);
+  } else if (params.has("ending")) showEnding({ presenting });
+  else {
+    const other = runNamed(params.get("compare"));
+    const compared = other?.headlines ? other : undefined;
+    showRun(run, step, { compared, presenting, missing, follows: !!history.state?.kept?.follows });
+  }
 }
 
 /** Never copies the path of a file, which is private and useless to others. */

@@ -33,7 +33,8 @@ function drawNow(f) {
   const { top, rem, nowX } = f;
   const band = Math.min(Math.max(f.fit.unit, rem), 2.4 * rem);
   shape(f.layers.ground, "rect.band", { x: nowX - band / 2, y: top, width: band, height: f.bottom - top });
-  f.labels.put(duration(f.view.now), [[nowX, top - 1.1 * rem, 0.5]], { size: 0.98, weight: 700, tone: "ink", force: true });
+  const clock = Math.max(Math.floor(f.view.now), f.run.steps[f.step].at); // between two steps it counts whole milliseconds
+  f.labels.put(duration(clock), [[nowX, top - 1.1 * rem, 0.5]], { size: 0.98, weight: 700, tone: "ink", force: true });
   shape(f.layers.labels, "path.solid.ink", { d: `M${nowX - 6} ${top - 5}h12v8l-6 5l-6-5z` });
 }
 

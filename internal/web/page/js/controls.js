@@ -1,14 +1,15 @@
 // The buttons around the figure.
 
+import { CodeDial } from "./codedial.js";
 import { Dial } from "./dial.js";
 import { button, byId, el, fill, set } from "./dom.js";
 import { attackLeg, dialAt, turn } from "./duel.js";
-import { edgeOf, graph, here } from "./graph.js";
+import { edgeOf, graph, here, shareDone } from "./graph.js";
 import { flipTo } from "./moves.js";
 import { nextAction } from "./route.js";
-import { lastStep, route, runs } from "./runs.js";
-import { showsSource } from "./source.js";
-import { aboutOf, material, state, update } from "./state.js";
+import { data, lastStep, route, runs } from "./runs.js";
+import { hasSource, showsSource } from "./source.js";
+import { aboutOf, material, onBoard, onLeg, state, update } from "./state.js";
 import { markup, say, titleOf, variantName } from "./text.js";
 import { words } from "./words.js";
 
@@ -25,33 +26,48 @@ export function showVariants() {
   while (group.children[runs.length]) group.lastChild?.remove();
   for (const [i, run] of runs.entries()) {
     const pill = /** @type {HTMLElement} */ (group.children[i] ?? group.appendChild(button(() => flipTo(runs[i]))));
-    const shown = !material() && (run === state.run || run === state.compared);
+    const shown = !onLeg() && (run === state.run || run === state.compared);
     set(fill(pill, variantName(run)), { "aria-pressed": shown && !state.ending, title: markup(aboutOf(run)).textContent });
     pill.classList.toggle("aside", !route.includes(run));
     pill.classList.toggle("to-come", !shown && !state.entered.has(run));
   }
   const current = /** @type {HTMLElement} */ (group.children[runs.indexOf(state.run)]);
-  if (state.more) group.scrollLeft = current.offsetLeft - (group.clientWidth - current.offsetWidth) / 2;
+  if (state.more && current) group.scrollLeft = current.offsetLeft - (group.clientWidth - current.offsetWidth) / 2;
   for (const id of ["flip", "compare"]) byId(id).hidden = runs.length < 2;
 }
 
 /** Names the lock in the picture, unless the screen does. */
 function subjectOfPicture() {
-  const screen = material();
-  if (screen) return screen.round && say(dialAt(screen).round.label);
-  return !state.ending && !state.compared && runs.length > 1 && titleOf(state.run);
+  if (state.ending || state.compared || onBoard()) return undefined;
+  return (state.run.round || runs.length > 1) && titleOf(state.run);
 }
 
-export const lessonDial = graph.duel && new Dial(byId("dial"), graph.duel, turn);
+const cellDial = graph.duel && new Dial(byId("dial"), graph.duel, turn);
+const codeDial = graph.duel?.code && new CodeDial(byId("dial"), graph.duel, turn);
 
-/** @param {boolean} arrived gives it the focus, except from a clicker, whose arrows must go on */
-export function showDial(arrived) {
-  const { screen, visited, presenting } = state;
-  byId("dial").hidden = screen?.kind !== "dial";
-  if (screen?.kind !== "dial") return;
+/** Returns the dial on the screen, if it has one. */
+function shownDial() {
+  if (state.screen?.kind !== "dial") return undefined;
+  return (state.screen.round === attackLeg && codeDial) || cellDial;
+}
+
+/** Gives the dial the focus, except from a clicker, whose arrows must go on. It reports whether it did. */
+export function focusDial() {
+  const dial = state.presenting ? undefined : shownDial();
+  dial?.focus();
+  return !!dial;
+}
+
+/** A dial through code takes the place of the source; any other lies below the picture. */
+export function showDial() {
+  const { screen, visited } = state;
+  const [box, dial] = [byId("dial"), shownDial()];
+  box.hidden = !dial;
+  if (!dial || !screen) return;
+  const neighbour = byId(dial === codeDial ? "run" : "stage");
+  if (neighbour.nextElementSibling !== box) neighbour.after(box);
   const { round, index } = dialAt(screen);
-  lessonDial?.show(round, index, screen.round === attackLeg ? visited : undefined);
-  if (arrived && !presenting) lessonDial?.focus();
+  dial.show(round, index, screen.round === attackLeg ? visited : undefined);
 }
 
 export function showControls() {
@@ -63,9 +79,11 @@ export function showControls() {
   set(byId("play"), { "aria-label": say(state.playing ? words.pause : words.play) });
   set(byId("playIcon"), { d: state.playing ? "M4 3h2v10H4zM10 3h2v10h-2z" : "M4 3l9 5-9 5z" });
   set(byId("compare"), { "aria-pressed": !!state.compared });
-  set(byId("code"), { "aria-pressed": showsSource() }).hidden = state.ending || !state.run.source?.length;
-  byId("toMove").hidden = !graph.legs[attackLeg] || material()?.leg === attackLeg;
-  const { skip, next, back } = here().screen;
+  set(byId("code"), { "aria-pressed": showsSource() }).hidden = !hasSource() || (!!codeDial && shownDial() === codeDial);
+  const { skip, next, back, leg } = here().screen;
+  byId("toMove").hidden = !graph.duel || leg === attackLeg;
+  set(byId("along"), { value: shareDone() }).hidden = !!(data.standsAlone || state.run.base);
+  byId("stepper").hidden = !!material();
   set(byId("previous"), { "aria-disabled": !back && here().on });
   byId("skip").hidden = !skip || edgeOf(skip)?.to === edgeOf(next)?.to;
   set(fill(byId("more"), say(state.more ? words.fewerTools : words.moreTools)), { "aria-expanded": state.more });

@@ -4,8 +4,8 @@ import { say, unbroken } from "./text.js";
 import { words } from "./words.js";
 
 /**
- * Returns a cell of a strip. It has a sign besides its colour.
- * @param {Position} position
+ * Returns a cell of a strip. It has a sign or a count besides its colour.
+ * @param {Pick<Position, "breaks" | "count">} position
  * @param {boolean} known whether to show its outcome
  */
 export function cellOf({ breaks, count }, known = true) {
@@ -28,15 +28,15 @@ export class Dial {
     this.scale = scale;
     const { input } = this;
     const last = scale.values.length - 1;
+    this.box = box;
     const track = el("div.track", set(input, { max: last, "aria-describedby": this.inWords.id }), this.cells);
-    fill(box, this.reading, track, this.inWords).classList.toggle("places", !!scale.places);
+    this.track = track;
     input.oninput = () => onTurn(+input.value);
 
     // A native slider does not line up with the cells, and some phones move it only by its thumb.
-    track.onpointermove = ({ clientX, pointerId }) => {
-      if (!track.hasPointerCapture(pointerId)) return;
-      const { left, width } = track.getBoundingClientRect();
-      const index = Math.max(0, Math.min(Math.floor(((clientX - left) / width) * (last + 1)), last));
+    track.onpointermove = (move) => {
+      if (!track.hasPointerCapture(move.pointerId)) return;
+      const index = Math.max(0, Math.min(this.indexAt(move), last));
       if (index !== +input.value) onTurn(index);
     };
     track.onpointerdown = (down) => {
@@ -46,6 +46,27 @@ export class Dial {
       track.onpointermove?.(down);
     };
     track.onmousedown = (down) => down.preventDefault(); // or it would take the focus away
+  }
+
+  /** @param {PointerEvent} pointer */
+  indexAt({ clientX }) {
+    const { left, width } = this.track.getBoundingClientRect();
+    return Math.floor(((clientX - left) / width) * this.scale.values.length);
+  }
+
+  /**
+   * Lays out a cell for each position, and returns the hint on how to move between them.
+   * @param {HTMLElement[]} cells
+   * @param {number} index
+   * @returns {Part[]}
+   */
+  arrange(cells, index) {
+    const { values, places } = this.scale;
+    if (places) for (const [i, cell] of cells.entries()) cell.append(el("span", unbroken(values[i])));
+    else fill(cells[index], el("span.handle", ...cells[index].children));
+    fill(this.cells, ...cells);
+    this.box.className = places ? "places" : "";
+    return [say(places ? words.pickPlace : words.drag), " ", el("kbd", "←"), " ", el("kbd", "→")];
   }
 
   focus() {
@@ -58,17 +79,13 @@ export class Dial {
    * @param {Set<number>} [visited] the only positions whose outcome is shown
    */
   show(round, index, visited) {
-    const { values, places, counted } = this.scale;
-    const cells = round.positions.map((position, i) => {
-      const cell = cellOf(position, visited?.has(i));
-      cell.classList.toggle("current", i === index);
-      if (places) cell.append(el("span", unbroken(values[i])));
-      else if (i === index) fill(cell, el("span.handle", ...cell.children));
-      return cell;
-    });
-    const hint = el("small", say(places ? words.pickPlace : words.drag), " ", el("kbd", "←"), " ", el("kbd", "→"));
-    fill(this.cells, ...cells);
-    const count = counted ? ` · ${say(counted)} ${round.positions[index].count}` : "";
+    const { values, counted } = this.scale;
+    if (!this.track.isConnected) fill(this.box, this.reading, this.track, this.inWords);
+    // A count on the handle would read as the dial's value.
+    const cells = round.positions.map(({ breaks }, i) => cellOf({ breaks }, visited?.has(i)));
+    cells[index].classList.add("current");
+    const hint = el("small", ...this.arrange(cells, index));
+    const count = counted ? ` · ${say(words.counts, say(counted), round.positions[index].count ?? "")}` : "";
     fill(this.reading, el("span", say(round.dial), " ", el("b", unbroken(values[index])), count), hint);
     fill(this.inWords, !visited && say(round.inWords));
     const outcome = round.positions[index].breaks ? words.breaksAt : words.holdsAt;

@@ -55,19 +55,20 @@ export function shape(parent, name, attributes = {}) {
   return parent.appendChild(set(node, { class: classes.join(" "), ...attributes }));
 }
 
+/** @param {HTMLElement} node */
+const holdsContent = (node) => node.scrollHeight <= node.clientHeight + 1 && node.scrollWidth <= node.clientWidth + 1;
+
 /**
- * Lowers the CSS variable --fit until the content fits its box.
+ * Lowers the CSS variable --fit until the content fits, by default its own box.
  * @param {HTMLElement} node
  * @param {number} least the smallest factor
  */
-export function shrinkToFit(node, least) {
+export function shrinkToFit(node, least, fits = holdsContent) {
   for (let fit = 1; fit >= least; fit *= 0.93) {
     node.style.setProperty("--fit", `${fit}`);
-    if (node.scrollHeight <= node.clientHeight + 1 && node.scrollWidth <= node.clientWidth + 1) return;
+    if (fits(node)) return;
   }
 }
-
-export const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
 
 export const remSize = () => Number.parseFloat(getComputedStyle(document.documentElement).fontSize);
 

@@ -3,7 +3,6 @@
 type CodeLine = { sign?: "+" | "-"; tokens: Line };
 type Sheet = { title: Words; blocks: { caption: Words; lines: CodeLine[] }[]; text: Markup };
 type Patch = { label: Words; lines: CodeLine[]; right?: boolean; verdict: Markup };
-type RunningCode = Pick<Run, "files" | "paths" | "source">;
 type Strip = { round: string; patch: number; judged?: boolean; second?: boolean };
 
 interface DialData {
@@ -14,43 +13,37 @@ interface DialData {
 }
 interface Duel extends DialData {
   goal: Words;
-  question: Words;
+  edge?: number;
+  code?: CodeLine[];
+  gaps?: number[];
   rule: Words;
   ask: Words;
   noProof: Words;
   patches: Patch[];
   strips: Strip[];
-  picks: number[];
+  picks: Record<string, number[]>;
 }
 interface Round {
   label: Words;
+  question: Words;
   dial: Words;
   inWords: Words;
   shown: number;
   positions: Position[];
-  code: RunningCode;
 }
 interface Position {
   breaks?: boolean;
   count?: string;
   result: Markup;
-  sketch: Sketch;
-  stops: ToldStop[];
+  /** Only a position that some screen shows has one. That of a sketch has no stops, and of its steps only the times. */
+  run: Run;
+  sketch?: Run;
 }
-interface Sketch {
-  lanes: Lane[];
-  home: number;
-  layout: Omit<Layout, "signs"> & { signs: EncodedSign[]; fixed: Scale };
-  times: number[];
-  drawn: Record<number, Partial<Step>>;
-}
-interface ToldStop {
-  step: number;
-  text: Markup;
-  headline: Headline;
-  request?: Exchange;
-  current: number[];
-  signs: FirstSign[];
+/** A run at a position of a round has these. */
+interface Run {
+  round?: string;
+  /** The runs of the round, which share an axis. */
+  family?: Run[];
 }
 
 type Part = import("./dom.js").Child;

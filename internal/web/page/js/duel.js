@@ -1,14 +1,15 @@
 // What the reader does in a duel: turn the dial, and choose a patch.
 import { graph, screenOf } from "./graph.js";
 import { go } from "./moves.js";
-import { addFiles, data, route, runNamed } from "./runs.js";
+import { addRounds } from "./rounds.js";
+import { route } from "./runs.js";
 import { scoreAnswer, scoreWin } from "./score.js";
 import { state } from "./state.js";
 
 /** Only the screens of a duel may use it. */
 export const duel = /** @type {Duel} */ (graph.duel);
 
-for (const { code } of Object.values(graph.duel?.rounds ?? {})) addFiles(code);
+if (duel) addRounds(duel);
 
 export const attackLeg = "move";
 export const mendLeg = "mend";
@@ -18,14 +19,19 @@ export const fixLeg = "rematch";
  * Looks up Go's route.Dials.Position.
  * @param {RouteScreen} screen with a round
  */
-export function dialAt({ kind, round: name = "", stop = 0 }) {
+export function dialAt({ kind, round: name = "" }) {
   const round = duel.rounds[name];
   const attack = state.dials[attackLeg] ?? 0;
-  const told = round.positions[attack]?.stops.length ? attack : round.shown;
+  const told = round.positions[attack]?.run?.stops.length ? attack : round.shown;
   const index = kind === "dial" ? (state.dials[name] ?? (name === attackLeg ? 0 : told)) : told;
-  const position = round.positions[index];
-  return { round, index, position, stop: kind === "why" ? position.stops[stop] : undefined };
+  return { round, index, position: round.positions[index] };
 }
+
+/**
+ * Looks up Go's catalog.Duel.EarnsStar.
+ * @param {number} index of a position of the attack
+ */
+export const earnsStar = (index) => !!duel.rounds[attackLeg].positions[index].breaks && (!duel.edge || index === duel.edge);
 
 /**
  * Notes what a screen gives away.
@@ -34,40 +40,53 @@ export function dialAt({ kind, round: name = "", stop = 0 }) {
 function noteSeen(screen) {
   const { kind, leg, round, patch = 0 } = screen;
   if (round === attackLeg) {
-    const { index, position } = dialAt(screen);
+    const { index } = dialAt(screen);
     state.visited.add(index);
-    if (position.breaks) state.revealed.add(attackLeg);
+    if (earnsStar(index)) state.revealed.add(attackLeg);
   }
-  if (kind === "verdict") state.tried.add(patch);
-  if (kind === "verdict" || kind === "remember" || leg === fixLeg) state.revealed.add(attackLeg).add(mendLeg);
+  if (kind === "verdict") {
+    state.tried.add(patch);
+    state.revealed.add(attackLeg);
+  }
+  if (kind === "remember" || leg === fixLeg || (kind === "verdict" && duel.patches[patch].right))
+    state.revealed.add(attackLeg).add(mendLeg);
 }
 
 /**
- * Returns the narrated variant on which the keys for comparison and changes act.
+ * Returns the run that a screen shows or, for a board, the last one that the route has stepped through.
  * @param {RouteScreen} screen
  */
-function variantBehind(screen) {
-  const mended = screen.leg === fixLeg || roundBehind(screen) === fixLeg;
-  return (mended && runNamed(data.ending.outcomes?.at(-1)?.variant ?? null)) || route[0];
-}
-
-/**
- * Returns the name of the round that a screen shows or speaks of, if there is one.
- * @param {RouteScreen} screen
- */
-export function roundBehind(screen) {
-  if (screen.kind === "verdict") return duel.strips.find(({ patch }) => patch === (screen.patch ?? 0))?.round;
-  const before = graph.screens.slice(0, graph.screens.indexOf(screen));
-  return screen.round ?? (before.some(({ kind }) => kind === "mend") ? fixLeg : before.findLast((s) => s.round)?.round);
+function runBehind(screen) {
+  const earlier = graph.screens.slice(0, graph.screens.indexOf(screen));
+  const shown = screen.round ? screen : earlier.findLast(({ kind }) => kind === "why");
+  return shown ? dialAt(shown).position.run : route[0];
 }
 
 /**
  * @param {RouteScreen} screen with a leg
  * @param {Partial<typeof state>} also further changes
  */
-export function showMaterial(screen, also = {}) {
+export function showLeg(screen, also = {}) {
   noteSeen(screen);
-  go(0, { run: variantBehind(screen), screen, compared: undefined, ...also });
+  const run = runBehind(screen);
+  go(screen.kind === "why" ? run.stops[screen.stop ?? 0].step : 0, { run, screen, compared: undefined, ...also });
+}
+
+/**
+ * Shows a step of any run. A round's run turns its dial, and a sketch opens that dial.
+ * @param {Run} run
+ * @param {number} step
+ * @param {Partial<typeof state>} also further changes
+ */
+export function showRun(run, step, also = {}) {
+  const positions = run.round ? duel.rounds[run.round].positions : [];
+  const index = positions.findIndex((position) => position.run === run);
+  if (run.round && !run.stops.length) {
+    state.dials[run.round] = index;
+    return showLeg(screenOf(`dial ${run.round}`), { ...also, compared: undefined });
+  }
+  if (positions.length > 1 && duel.rounds[attackLeg].positions[index].breaks) state.dials[attackLeg] = index;
+  go(step, { run, compared: undefined, ...also });
 }
 
 /**
@@ -76,11 +95,10 @@ export function showMaterial(screen, also = {}) {
  */
 export function turn(index) {
   const { screen } = state;
-  const position = screen?.round && duel.rounds[screen.round].positions[index];
-  if (!screen?.round || !position) return;
-  if (screen.round === attackLeg && position.breaks) scoreWin(attackLeg);
+  if (!screen?.round || !duel.rounds[screen.round].positions[index]) return;
+  if (screen.round === attackLeg && earnsStar(index)) scoreWin(attackLeg);
   state.dials[screen.round] = index;
-  showMaterial(screen);
+  showLeg(screen);
 }
 
 export function showWinner() {
@@ -88,10 +106,10 @@ export function showWinner() {
   turn(duel.rounds[attackLeg].shown);
 }
 
-/** @param {number} index of a patch */
+/** @param {number} index of a patch; a wrong one costs nothing */
 export function choose(index) {
   const edge = state.screen?.choices?.[index];
   if (!edge) return;
-  if (duel.patches.length > 1) scoreAnswer(mendLeg, !!duel.patches[index].right);
-  showMaterial(screenOf(edge.to));
+  if (duel.patches[index].right) scoreAnswer(mendLeg, true);
+  showLeg(screenOf(edge.to));
 }

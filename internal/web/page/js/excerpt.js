@@ -1,9 +1,15 @@
 // A few lines of code, which wrap on a phone.
 import { el } from "./dom.js";
-import { tokensOf } from "./source.js";
+
+/** @type {Record<string, string>} the tones of keywords, strings and comments, by the letter of a listing.Class */
+const tokenClasses = { k: "belief", s: "truth", c: "quiet" };
+
+/** @param {Line} line */
+export const tokensOf = (line) =>
+  line.map((token) => (tokenClasses[token[0]] ? el(`span.${tokenClasses[token[0]]}`, token.slice(1)) : token.slice(1)));
 
 /** @param {CodeLine} line */
-function excerptLine({ sign, tokens }) {
+export function excerptLine({ sign, tokens }) {
   const text = el("span", ...tokensOf(tokens.map((token, i) => (i ? token : token[0] + token.slice(1).trimStart()))));
   text.style.setProperty("--indent", `${tokens[0]?.slice(1).search(/\S|$/) ?? 0}`);
   return el(sign ? { "+": "ins", "-": "del" }[sign] : "span", el("i", sign), text);

@@ -39,6 +39,7 @@ interface Layout {
   hollow: boolean[];
   successes: number[];
   gaps: number[];
+  fixed: Scale;
   ticks: number[];
   current: number[][];
   signs: Sign[];

@@ -2,6 +2,7 @@
 import { progressOf } from "./progress.js";
 import { data, runNamed, unpack } from "./runs.js";
 import { state } from "./state.js";
+import { words } from "./words.js";
 
 /** @type {Graph} */
 export const graph = unpack(data.way);
@@ -15,11 +16,23 @@ export const screenOf = (id) => /** @type {RouteScreen} */ (screens().find((scre
 export const runOf = (screen) => /** @type {Run} */ (runNamed(screen.variant ?? ""));
 
 /**
+ * Returns the screen of a round's run at or before a step. Before the first stop, that is one which leads to it.
+ * @param {Cursor} cursor
+ */
+function stopOfRound({ run, step }) {
+  const stops = graph.screens.filter(({ kind, round }) => kind === "why" && round === run.round);
+  const index = run.stops.findLastIndex((stop) => stop.step <= step);
+  if (index < 0) return { screen: { ...stops[0], next: [{ to: stops[0].id, label: words.goOn }] }, on: true };
+  return { screen: stops[index], on: run.stops[index].step === step };
+}
+
+/**
  * Returns the reader's screen or, between two screens, the earlier one.
  * @returns {{screen: RouteScreen, on: boolean}}
  */
 export function here() {
   const { run, step, asking, ending, follows } = state;
+  if (run.round && !state.screen) return stopOfRound(state);
   /** @param {RouteScreen} s */
   const reached = (s) => {
     if (ending || s.kind === "ending") return ending && s.kind === "ending";
@@ -44,3 +57,24 @@ export const edgeOf = (way) => way?.find(({ unless }) => !unless?.map(screenOf).
  * @param {Run} run
  */
 export const openingOf = (run) => graph.screens.find((screen) => !screen.leg && runOf(screen) === run)?.step ?? 0;
+
+/**
+ * Counts the presses of Enter from a screen to its ending.
+ * @param {RouteScreen} from
+ */
+function pressesLeft(from) {
+  let presses = 0;
+  for (let screen = from; screen.kind !== "ending" && screen.kind !== "remember"; presses++) {
+    const onward = screenOf(screen.next?.at(-1)?.to ?? "");
+    if (!onward) break;
+    screen = onward;
+  }
+  return presses;
+}
+
+/** Returns the share of the route that lies behind the reader, from 0 to 1. A duel's narrated variants are a route of their own. */
+export function shareDone() {
+  const { screen } = here();
+  const first = graph.legs.remember && !screen.leg ? graph.screens.find(({ leg }) => !leg) : screenOf(graph.start);
+  return Math.max(0, 1 - pressesLeft(screen) / (pressesLeft(first ?? screen) || 1));
+}

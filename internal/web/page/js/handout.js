@@ -2,7 +2,7 @@
 import { byId, el, fill, shrinkToFit } from "./dom.js";
 import { drawFigure, legend } from "./figure.js";
 import { violationText } from "./headline.js";
-import { counterpart, data, firstDifference, lastStep, runs } from "./runs.js";
+import { counterpart, data, firstDifference, lastStep, route, runs } from "./runs.js";
 import { state } from "./state.js";
 import { duration, markup, say, sentenceOf, variantName } from "./text.js";
 import { words } from "./words.js";
@@ -21,9 +21,10 @@ function narratedStops(run, earlier) {
 }
 
 export function prepareHandout() {
-  const other = state.compared ?? counterpart(state.run);
-  const pair = runs.filter((run) => run === state.run || run === other);
-  const difference = other && firstDifference(state.run, other)?.at;
+  const own = state.run.round ? route[0] : state.run;
+  const other = state.compared ?? counterpart(own);
+  const pair = runs.filter((run) => run === own || run === other);
+  const difference = other && firstDifference(own, other)?.at;
   const now = Math.max(...pair.map((run) => run.steps[lastStep(run)].at));
   const figures = pair.map((run) => {
     const box = el("div", el("div.shown", el("b", variantName(run, true)), " ", markup(run.about, "div.quiet")));
@@ -33,7 +34,7 @@ export function prepareHandout() {
   });
   const key = legend(pair);
   if (difference !== undefined) key.append(el("span", `┊ ${say(words.difference, duration(difference))}`));
-  const summary = markup(state.run.summary ?? data.ending.summary);
+  const summary = markup(own.summary ?? data.ending.summary);
   const sheet = fill(
     byId("handout"),
     el("p.quiet", el("b.ink", "lockstep "), say(data.chapter)),
@@ -42,7 +43,7 @@ export function prepareHandout() {
     ...figures,
     key,
     el("div.columns", ...pair.flatMap((run, i) => narratedStops(run, pair[i - 1])), el("h3", say(words.remember)), summary),
-    el("code.quiet", state.run.command ?? data.command),
+    el("code.quiet", own.command ?? data.command),
   );
   sheet.className = "measuring";
   shrinkToFit(sheet, 0.68);

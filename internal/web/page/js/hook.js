@@ -2,10 +2,12 @@
 import { readAddress } from "./address.js";
 import { showVariants } from "./controls.js";
 import { button, byId, el, fill, set } from "./dom.js";
+import { showRun } from "./duel.js";
+import { here } from "./graph.js";
 import { bindings } from "./keys.js";
 import { go } from "./moves.js";
 import { data, decode, runNamed, runs, sameInstant, stepOfEvent } from "./runs.js";
-import { state, update } from "./state.js";
+import { onBoard, state, update } from "./state.js";
 import { actorOf, duration, say, titleOf } from "./text.js";
 
 export const hook = {
@@ -17,7 +19,7 @@ export const hook = {
     const { event, at } = run.steps[step];
     return {
       variant: run.name,
-      move: state.screen?.leg,
+      move: here().screen.leg,
       screen: state.screen?.id,
       event,
       at,
@@ -56,15 +58,16 @@ export const hook = {
     const run = runNamed(variant);
     if (!run) return;
     const step = event === undefined ? sameInstant(state, run) : stepOfEvent(run, event);
-    go(step, { run, compared: undefined });
+    showRun(run, step);
   },
   /**
-   * Adds and returns a button with a key. Using it stops the playback. At the ending it acts on the fix that is shown.
+   * Adds and returns a button with a key. Using it stops the playback. At the ending it acts on the fix that is shown,
+   * and a board gives way to the run on which it acts.
    * @param {{key: string, label: Words, run(): void}} command
    */
   command({ key, label, run }) {
     const use = () => {
-      if (state.playing) go(state.step);
+      if (state.playing || onBoard()) go(state.step);
       const fix = state.ending && data.ending.outcomes?.at(-1);
       if (fix && fix.variant !== state.run.name) go(fix.step, { run: runNamed(fix.variant), compared: undefined });
       run();

@@ -1,28 +1,29 @@
 // One table gives the keys their actions and their list.
 import { byId, el, fill, selectAll } from "./dom.js";
-import { attackLeg, choose, duel, turn } from "./duel.js";
+import { choose, dialAt, duel, turn } from "./duel.js";
 import { graph } from "./graph.js";
 import { showJava } from "./java.js";
 import { advance, flip, go, nextStop, stopBefore, toggleBlank, toggleCompare, toggleLanguage, togglePresent } from "./moves.js";
 import { togglePlay } from "./playback.js";
-import { answer, arrive, goBack, goOn, openAttack } from "./route.js";
+import { answer, goBack, goOn, openAttack } from "./route.js";
 import { data } from "./runs.js";
 import { toggleSource } from "./source.js";
 import { material, state } from "./state.js";
 import { say } from "./text.js";
+import { travel } from "./travel.js";
 import { words } from "./words.js";
 
 /** @type {{keys: string[], label: Words, run(index: number): void}[]} */
 export const bindings = [
   { keys: ["enter", "space", "PgDn"], label: words.goOnKeys, run: goOn },
   { keys: ["PgUp"], label: words.goBackKeys, run: goBack },
-  { keys: ["→", "←"], label: words.stepKeys, run: stepOnce },
+  { keys: ["→", "←", "l", "h", "j", "k"], label: words.stepKeys, run: (index) => stepOnce(index % 2) },
   { keys: ["m", "M"], label: words.momentKeys, run: stepToStop },
   { keys: ["v", "V"], label: words.variantKeys, run: (back) => flip(!!back) },
   { keys: ["P"], label: words.play, run: togglePlay },
   { keys: ["Home", "End"], label: words.endKeys, run: stepToEnd },
   { keys: ["1", "2", "3", "4", "5"], label: words.answerKeys, run: pickNumber },
-  ...(graph.legs[attackLeg] ? [{ keys: ["y"], label: words.yourMove, run: openAttack }] : []),
+  ...(graph.duel ? [{ keys: ["y"], label: words.yourMove, run: openAttack }] : []),
   { keys: ["c"], label: words.compare, run: toggleCompare },
   { keys: ["s"], label: words.source, run: toggleSource },
   ...(data.java ? [{ keys: ["J"], label: words.inJava, run: showJava }] : []),
@@ -33,10 +34,10 @@ export const bindings = [
 
 /** @param {number} back 1 or 0 */
 function stepOnce(back) {
-  const kind = material()?.kind;
-  if (kind === "dial") return; // it turns while it has the focus
-  if (kind === "mend") focusPatch(back);
-  else if (kind) stepToStop(back);
+  const screen = material();
+  if (screen?.kind === "dial") turn(dialAt(screen).index + (back ? -1 : 1));
+  else if (screen?.kind === "mend") focusPatch(back);
+  else if (screen) stepToStop(back);
   else if (back) go(state.step - 1);
   else advance(state.step + 1);
 }
@@ -45,15 +46,14 @@ function stepOnce(back) {
 function stepToStop(back) {
   if (material() && back) goBack();
   else if (back) go(stopBefore(state));
-  else if (!material()) advance(nextStop());
+  else if (!material()) travel(() => advance(nextStop()));
   else if (material()?.kind !== "remember") goOn();
 }
 
 /** @param {number} end 1 or 0 */
 function stepToEnd(end) {
-  const screen = material();
-  if (!screen) return go(end ? Infinity : 0);
-  arrive(graph.screens.filter(({ kind, round }) => kind === "why" && round === screen.round).at(-end) ?? screen);
+  if (!material()) go(end ? Infinity : 0);
+  else if (state.screen?.kind === "dial") turn(end ? duel.values.length - 1 : 0);
 }
 
 /** @param {number} back 1 or 0 */
@@ -96,6 +96,11 @@ const keyNames = { ArrowRight: "→", ArrowLeft: "←", " ": "space", Enter: "en
 /** @type {Record<string, string>} what a clicker sends */
 const presenterKeys = { ArrowRight: "PgDn", ArrowDown: "PgDn", ArrowLeft: "PgUp", ArrowUp: "PgUp", Escape: "p" };
 
+/** @type {Record<string, string>} where the reader chooses from a list; elsewhere they scroll the page */
+const listKeys = { ArrowDown: "j", ArrowUp: "k" };
+
+const choosing = () => state.screen?.kind === "mend" || !!document.querySelector(".through-code:not([hidden])");
+
 const inLessonText = () => byId("player").getBoundingClientRect().bottom < innerHeight / 2;
 
 /**
@@ -118,6 +123,6 @@ export function onKey(event) {
   if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey || document.querySelector("dialog[open]")) return;
   if (!state.blank && belongsToBrowser(key)) return;
   if (state.blank || (state.presenting && (key === "b" || key === "."))) toggleBlank();
-  else if (!press((state.presenting && presenterKeys[key]) || keyNames[key] || key)) return;
+  else if (!press((state.presenting && presenterKeys[key]) || keyNames[key] || (choosing() && listKeys[key]) || key)) return;
   event.preventDefault();
 }

@@ -19,7 +19,7 @@ const decidingRound = ({ kind, round }) => (kind === "dial" && round ? round : a
  */
 export function legParams(screen, shared) {
   const params = new URLSearchParams({ leg: screen.leg ?? "" });
-  const number = screensOfLeg(screen.leg).indexOf(screen) + 1;
+  const number = screensOfLeg(screen.leg).findIndex(({ id }) => id === screen.id) + 1;
   if (number > 1) params.set("screen", `${number}`);
   const turns = screen.round && dialAt(screen).round.positions.length > 1;
   if (turns && !(shared && screen.show)) params.set("dial", `${dialAt(screen).index + 1}`);
@@ -27,17 +27,19 @@ export function legParams(screen, shared) {
 }
 
 /**
- * Returns the screen that an address names, if it has a leg, and sets its dial.
+ * Returns the screen of the leg that an address names, if it names one, and sets its dial. The name of a leg
+ * that the lesson has lost leads to the nearest screen.
  * @param {URLSearchParams} params
  */
 export function openLeg(params) {
   const move = params.get("ending") === "try" ? attackLeg : [attackLeg, fixLeg][Number(params.get("move")) - 1];
   const variant = params.get("variant");
-  const name = move ?? params.get("leg") ?? (runNamed(variant) ? null : variant);
-  const leg = screensOfLeg(name === fixLeg && !graph.legs[fixLeg] ? attackLeg : name);
-  const screen = move ? leg.find(({ kind }) => kind === "dial") : (leg[Number(params.get("screen")) - 1] ?? leg[0]);
+  const name = move ?? params.get("leg") ?? (runNamed(variant) ? "" : (variant ?? ""));
+  const leg = screensOfLeg(name);
+  const named = move ? leg.find(({ kind }) => kind === "dial") : (leg[Number(params.get("screen")) - 1] ?? leg[0]);
+  const screen = named ?? graph.screens.find(({ id }) => id === graph.legs[name]);
   if (!screen?.round) return screen;
-  const index = duel.picks[Number(params.get("pick")) - 1] ?? Number(params.get("dial")) - 1;
+  const index = duel.picks[screen.round]?.[Number(params.get("pick")) - 1] ?? Number(params.get("dial")) - 1;
   if (duel.values[index]) state.dials[decidingRound(screen)] = index;
   return screen;
 }

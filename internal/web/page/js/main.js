@@ -1,10 +1,11 @@
 // Connects the reader's input to the state, and the state to the page.
-import { copyLink, readAddress, writeAddress } from "./address.js";
-import { lessonDial, reveal } from "./controls.js";
+import { copyLink, isBare, readAddress, writeAddress } from "./address.js";
+import { focusDial, reveal } from "./controls.js";
 import { byId, fill, smallWindow } from "./dom.js";
 import { prepareHandout } from "./handout.js";
 import { hook } from "./hook.js";
 import { keysDialog, onKey, press } from "./keys.js";
+import { setMotion, wantsMotion } from "./motion.js";
 import { toggleBlank, toggleMore } from "./moves.js";
 import { spokenText } from "./narration.js";
 import { schedulePlay } from "./playback.js";
@@ -14,7 +15,8 @@ import { follow } from "./route.js";
 import { data } from "./runs.js";
 import { startScrub } from "./stage.js";
 import { atLessonEnd, state } from "./state.js";
-import { restoreVisit } from "./visit.js";
+import { finishTravel } from "./travel.js";
+import { restoreVisit, resumeVisit } from "./visit.js";
 
 const buttonKeys = {
   previous: "PgUp",
@@ -40,30 +42,38 @@ byId("copy").onclick = copyLink;
 byId("close").onclick = () => keysDialog.close();
 byId("figures").onpointerdown = startScrub;
 byId("blank").onclick = toggleBlank;
+const motionBox = /** @type {HTMLInputElement} */ (byId("motion"));
+motionBox.checked = wantsMotion();
+motionBox.onchange = () => setMotion(motionBox.checked);
 // After a click with the mouse, Enter goes on instead of pressing that button again, and the arrows turn the dial.
 addEventListener("click", ({ detail }) => {
   const focus = document.activeElement;
   if (!detail || !focus?.matches("body, main button") || !getSelection()?.isCollapsed) return;
-  if (state.screen?.kind === "dial" && !state.presenting) lessonDial?.focus();
-  else if (focus !== document.body) byId("next").focus({ preventScroll: true });
+  if (!focusDial() && focus !== document.body) byId("next").focus({ preventScroll: true });
 });
 
 // Opening the page neither speaks nor changes the address.
-readAddress();
+const resumed = isBare() && !history.state && resumeVisit(readAddress);
+if (!resumed) readAddress();
 // A link into a variant, or a run that is no lesson, comes with the stepper's tools.
-state.more = (!!data.standsAlone || (!state.screen && !state.ending)) && !state.presenting && !smallWindow.matches;
+state.more =
+  (!!data.standsAlone || (!resumed && !state.screen && !state.ending && !state.run.round)) &&
+  !state.presenting &&
+  !smallWindow.matches;
 restoreVisit();
 render();
 
 document.addEventListener("lockstep", () => {
-  const turned = !render() && state.screen?.kind === "dial";
-  writeAddress();
+  const arrived = render();
+  const turned = !arrived && state.screen?.kind === "dial";
+  writeAddress(arrived);
   schedulePlay();
   if (atLessonEnd()) recordProgress(data.lesson, { done: true });
   if (!state.playing || state.asking) fill(byId("spoken"), spokenText(turned));
 });
+for (const input of ["keydown", "pointerdown"]) addEventListener(input, finishTravel, { capture: true });
 addEventListener("keydown", onKey);
-addEventListener("hashchange", readAddress);
+addEventListener("hashchange", () => readAddress());
 addEventListener("resize", render);
 addEventListener("beforeprint", prepareHandout);
 window.lockstep = hook;

@@ -2,7 +2,7 @@
 import { graph, here, runOf } from "./graph.js";
 import { counterpart, laneNames, lastStep, matchingStep, route, runs, runsAfter, sameInstant, stepAt, stopAt } from "./runs.js";
 import { guess } from "./score.js";
-import { atEnd, material, state, update } from "./state.js";
+import { atEnd, material, onLeg, state, update } from "./state.js";
 
 /**
  * Shows a step without asking on the way.
@@ -60,9 +60,9 @@ export const stopBefore = ({ run, step }) => run.stops.findLast((stop) => stop.s
  */
 export function flipTo(run) {
   const left = state.run;
-  if (state.ending || material()) return go(0, { run });
-  if (run === left) return;
   if (run === state.compared) return go(shownBeside(run), { run, compared: left });
+  if (state.ending || onLeg()) return go(0, { run, compared: undefined });
+  if (run === left) return;
   if (state.compared) return go(state.step, { compared: run });
   if (left.steps[state.step].event === left.steps[lastStep(left)].event) return go(0, { run });
   const asking = run.questions.find(
@@ -87,7 +87,12 @@ export function flip(backwards) {
  */
 export const shownBeside = (run) => (atEnd() ? lastStep(run) : sameInstant(state, run));
 
-export const toggleCompare = () => go(state.step, { compared: state.compared ? undefined : counterpart(state.run) });
+/** A round's run has no counterpart, so it gives way to the narrated variants. */
+export function toggleCompare() {
+  if (state.compared) go(state.step, { compared: undefined });
+  else if (state.run.round) go(0, { run: route[0], compared: counterpart(route[0]) });
+  else go(state.step, { compared: counterpart(state.run) });
+}
 
 export const togglePresent = () => update({ presenting: !state.presenting });
 

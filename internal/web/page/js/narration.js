@@ -55,19 +55,19 @@ export function narrationParts(flipped) {
   const { run, step, asking, ending } = state;
   if (ending) return endingText();
   if (asking) return [questionCard(asking)];
-  if (step === 0) return openingParts();
+  if (step === 0) return run.round ? [markup(narrated() ?? data.intro)] : openingParts();
   const told = run.stops.filter((stop) => !stop.aside);
   const index = told.findIndex((stop) => stop.step === step);
   const opens = atOpening();
   const count = opens
     ? say(words.sameSoFar)
     : state.more && index >= 0 && told.length > 1 && say(words.moment, index + 1, told.length);
-  const broken = brokenText(!!narrated());
+  const broken = run.round && narrated() ? "" : brokenText(!!narrated()); // a duel is about one rule, which its text names
   return [
     el("p.when", el("b", duration(run.steps[step].at)), " ", broken ? el("b.wrong", broken) : count && `· ${count}`),
     answerLine(),
     ...(opens ? openingParts() : [story()]),
-    flipped && !opens && !narrated() && markup(aboutOf(run), "div.quiet"),
+    flipped && !run.round && !opens && !narrated() && markup(aboutOf(run), "div.quiet"),
   ];
 }
 
@@ -88,7 +88,7 @@ export function spokenText(turned) {
   if (material()) return spokenMaterial(turned);
   if (asking) return [say(asking.text), ...asking.choices.map((choice, i) => `${i + 1}: ${say(choice)}.`)].join(" ");
   const about = `${titleOf(run)}. ${markup(aboutOf(run)).textContent}`;
-  if (step === 0 && !ending) return about;
+  if (step === 0 && !ending) return run.round ? byId("narration").textContent : about;
   const { ask, sides, sign = "" } = currentHeadline();
   const sentences = [
     ...(ending

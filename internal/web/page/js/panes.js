@@ -2,7 +2,7 @@
 
 import { el, set } from "./dom.js";
 import { openingOf } from "./graph.js";
-import { firstDifference, route, runs, valueAt } from "./runs.js";
+import { firstDifference, inOrder, route, valueAt } from "./runs.js";
 import { codeLine } from "./source.js";
 import { aboutOf, isOpen, material, state } from "./state.js";
 import { duration, markup, say, sentenceOf, variantName } from "./text.js";
@@ -58,7 +58,7 @@ function storePane({ run, step }) {
  */
 export function differingPair() {
   const { run, step, compared, ending } = state;
-  if (compared) return runs.filter((r) => r === run || r === compared);
+  if (compared) return inOrder([run, compared]);
   const before = route[route.indexOf(run) - 1];
   const difference = before && !ending && !material() ? firstDifference(before, run) : undefined;
   if (!difference?.code) return undefined;
@@ -67,7 +67,7 @@ export function differingPair() {
 
 /** @param {Run[]} [pair] */
 export function panesOf(pair) {
-  if (!pair) return state.step ? [aboutPane(state.run), storePane(state)] : []; // the first card describes the variant
+  if (!pair) return state.step && !state.run.round ? [aboutPane(state.run), storePane(state)] : []; // the first card describes the variant
   const { code, steps } = firstDifference(pair[0], pair[1]) ?? {};
   if (code) return pair.map((run, i) => codePane(run, code[i]));
   // The same code ran in both, so a setting or a fault makes the difference.

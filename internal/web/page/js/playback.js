@@ -11,7 +11,8 @@ function playInstant() {
 }
 
 export function togglePlay() {
-  if (atEnd() || state.ending || material()) return go(0, { playing: true });
+  if (material()) return;
+  if (atEnd() || state.ending) return go(0, { playing: true });
   state.playing = !state.playing;
   if (state.playing) playInstant();
   else update();

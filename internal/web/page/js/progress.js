@@ -31,3 +31,24 @@ export function recordProgress(lesson, news) {
   // The lesson works without it.
   attempt(() => localStorage.setItem(progressKey, JSON.stringify({ ...storedRecord(progressKey), [lesson]: merged })));
 }
+
+/** @typedef {{address: string, follows: unknown, finished: unknown}} Place where the reader left a lesson */
+
+const placesKey = "lockstep-places";
+
+/**
+ * @param {string | undefined} lesson
+ * @returns {Place | undefined}
+ */
+export function placeIn(lesson) {
+  const { address, follows, finished } = asRecord(lesson && storedRecord(placesKey)[lesson]);
+  return typeof address === "string" ? { address, follows, finished } : undefined;
+}
+
+/**
+ * @param {string | undefined} lesson none on a page that is no lesson of a site
+ * @param {Place} [place] none forgets it
+ */
+export function recordPlace(lesson, place) {
+  if (lesson) attempt(() => localStorage.setItem(placesKey, JSON.stringify({ ...storedRecord(placesKey), [lesson]: place })));
+}

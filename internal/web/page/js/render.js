@@ -1,32 +1,32 @@
 // Brings the page in line with the state.
 
-import { showControls, showDial, showVariants } from "./controls.js";
-import { byId, el, fill, remSize, selectAll, set, shrinkToFit } from "./dom.js";
-import { dialAt } from "./duel.js";
+import { focusDial, showControls, showDial, showVariants } from "./controls.js";
+import { byId, el, fill, remSize, selectAll, set, shrinkToFit, smallWindow } from "./dom.js";
 import { endingPlaces } from "./ending.js";
 import { legend } from "./figure.js";
 import { leastHeight } from "./frame.js";
 import { headlineParts } from "./headline.js";
 import { inLanguage } from "./links.js";
 import { materialParts } from "./material.js";
+import { mayMove } from "./motion.js";
 import { shownBeside } from "./moves.js";
 import { narrationParts } from "./narration.js";
 import { missingNotice } from "./notice.js";
 import { differingPair, panesOf } from "./panes.js";
-import { data, runs } from "./runs.js";
-import { sketched } from "./sketch.js";
-import { followSource, showSource } from "./source.js";
+import { data, inOrder, runs } from "./runs.js";
+import { showSource } from "./source.js";
 import { drawStage } from "./stage.js";
-import { material, state } from "./state.js";
+import { material, onBoard, state } from "./state.js";
 import { listSteps, markStep } from "./steps.js";
 import { markup, requestOf, say } from "./text.js";
+import { cancelTravel } from "./travel.js";
 import { words } from "./words.js";
 
 /** @type {Partial<typeof state>} */
 let rendered = {};
 let entered = -1;
 
-/** Renders the parts that depend only on the language and the variants. */
+/** Renders the parts that depend only on the language and the lesson's text. */
 function renderTexts() {
   /** @type {Record<string, Words>} */
   const named = words;
@@ -39,7 +39,6 @@ function renderTexts() {
   fill(byId("chapter"), say(data.chapter));
   fill(byId("links"), ...(data.links ?? []).map(({ text, href }) => set(el("a", say(text)), { href: inLanguage(href) })));
   fill(byId("lesson"), markup(state.run.lesson ?? runs[0].lesson));
-  listSteps(state.run);
 }
 
 /**
@@ -74,10 +73,12 @@ function fitCard() {
     style.setProperty("--card-height", `${card.offsetHeight + hidden}px`);
 }
 
+/** Shrinks a board's code until a desktop shows all of it. A phone scrolls. */
+const fitBoard = () => shrinkToFit(byId("board"), 0.68, () => smallWindow.matches || byId("player").offsetHeight <= innerHeight);
+
 /** @param {boolean} paired */
 function setModes(paired) {
   const { presenting, compared, ending, more } = state;
-  const screen = material();
   const modes = {
     scripted: true,
     presenting,
@@ -85,8 +86,10 @@ function setModes(paired) {
     ending,
     paired,
     plain: !more,
-    "in-round": screen?.round,
-    "on-board": screen && !screen.round,
+    still: !mayMove(),
+    "in-round": state.run.round && !onBoard() && !compared,
+    "on-board": onBoard(),
+    "on-dial": state.screen?.kind === "dial",
   };
   for (const [mode, on] of Object.entries(modes)) document.documentElement.classList.toggle(mode, !!on);
   byId("blank").hidden = !state.blank;
@@ -101,8 +104,8 @@ const variantParts = () => ({
 
 /** @param {Cursor[]} cursors */
 function currentLegend(cursors) {
-  const { screen, run, step, ending } = state;
-  if (screen?.round) return legend(dialAt(screen).round.positions.map(sketched));
+  const { run, step, ending } = state;
+  if (run.family) return legend(run.family);
   return legend(
     cursors.map((cursor) => cursor.run),
     ending ? Infinity : run.steps[step].at,
@@ -114,19 +117,21 @@ export function render() {
   const { run, step, lang, compared, ending, screen } = state;
   const cursors = ending
     ? endingPlaces()
-    : runs.flatMap((r) => (r === run ? { run, step } : r === compared ? { run: r, step: shownBeside(r) } : []));
+    : inOrder(compared ? [run, compared] : [run]).map((r) => ({ run: r, step: r === run ? step : shownBeside(r) }));
+  cancelTravel();
   const pair = differingPair();
-  const arrived = screen !== rendered.screen;
+  const arrived = screen !== rendered.screen || ending !== rendered.ending;
   if (document.activeElement?.matches(arrived ? ".choices *, #board *, #dial *, #toMove, #skip" : ".choices *"))
     byId("next").focus({ preventScroll: true });
   setModes(!!pair);
   arrange(!!pair);
-  if (run !== rendered.run || lang !== rendered.lang || compared !== rendered.compared) renderTexts();
+  if (lang !== rendered.lang || run.lesson !== rendered.run?.lesson) renderTexts();
+  if (!material()) listSteps(run);
   // A variant introduces itself at the step where the reader enters it.
   if (run !== rendered.run) entered = rendered.run && !ending && !screen ? step : -1;
   else if (ending || step !== rendered.step) entered = -1;
 
-  const parts = screen?.leg ? materialParts(screen) : variantParts();
+  const parts = screen && material() ? materialParts(screen) : variantParts();
   fill(byId("notice"), ...(state.missing ? missingNotice(state.missing) : []));
   fill(byId("headline"), ...parts.headline);
   fill(byId("narration"), ...parts.card);
@@ -139,14 +144,14 @@ export function render() {
   for (const link of selectAll("[data-site]")) set(link, { href: inLanguage(`${link.getAttribute("href")}`) });
   showVariants();
   showControls();
-  showDial(arrived);
+  showDial();
+  if (arrived) focusDial();
   markStep();
   shrinkToFit(byId("headline"), 0.3);
   fitCard();
-  showSource();
-  if (parts.board) fill(byId("figures"));
-  else drawStage(cursors);
-  followSource();
+  if (parts.board) fitBoard();
+  showSource(state);
+  drawStage(cursors);
   if (arrived && screen) scrollTo({ top: 0, behavior: "instant" });
-  return arrived;
+  return arrived && (!!screen || ending);
 }

@@ -1,6 +1,6 @@
 // Follows the edges of the graph of screens.
 
-import { attackLeg, dialAt, showMaterial, showWinner } from "./duel.js";
+import { attackLeg, dialAt, showLeg, showWinner } from "./duel.js";
 import { edgeOf, graph, here, runOf, screenOf } from "./graph.js";
 import { inLanguage } from "./links.js";
 import { go, showEnding } from "./moves.js";
@@ -9,6 +9,7 @@ import { guess } from "./score.js";
 import { atLessonEnd, state } from "./state.js";
 import { learnSign } from "./teach.js";
 import { say } from "./text.js";
+import { travel } from "./travel.js";
 import { forgetVisit } from "./visit.js";
 
 /**
@@ -17,7 +18,7 @@ import { forgetVisit } from "./visit.js";
  */
 export function arrive(screen, also = {}) {
   if (screen.kind === "ending") return showEnding(also);
-  if (screen.leg) return showMaterial(screen, also);
+  if (screen.leg) return showLeg(screen, also);
   const run = runOf(screen);
   const asking = run.questions[(screen.question ?? 0) - 1];
   const compared = run === state.run ? state.compared : undefined;
@@ -54,7 +55,7 @@ export function nextAction() {
   /** @param {"next" | "show"} way */
   const along = (way, run = () => follow(way)) => ({
     text: say(edgeOf(here().screen[way])?.label),
-    givesAway: way === "show" || (screen?.choices?.length ?? 0) > 1,
+    givesAway: way === "show" || !!screen?.choices,
     run,
   });
   if (ending && next)
@@ -66,7 +67,7 @@ export function nextAction() {
 
 export function goOn() {
   learnSign();
-  nextAction().run();
+  travel(nextAction().run);
 }
 
 /**
@@ -79,7 +80,7 @@ export function answer(choice) {
   learnSign();
   guess(question, choice);
   if (playing) go(question.step, { playing });
-  else follow("next");
+  else travel(() => follow("next"));
 }
 
 export function goBack() {

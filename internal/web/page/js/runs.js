@@ -45,37 +45,41 @@ export function signOf([style, lane = 0, step = 0, length = 0, tone = "", forms 
 }
 
 /**
- * Returns an unpacked run with its steps and signs as objects.
- * @param {any} run
- */
-const withObjects = (run) => ({
-  ...run,
-  steps: rowsOf(run.steps),
-  layout: { ...run.layout, signs: run.layout.signs.map(signOf) },
-});
-
-/** @param {RunningCode} code */
-export function addFiles(code) {
-  for (const [path, file] of Object.entries(code.files))
-    files.set(path, { ...file, parts: { ...files.get(path)?.parts, ...file.parts } });
-}
-
-/**
- * @param {EncodedRun} encoded
+ * Returns an unpacked run with its steps and signs as objects, and adds its code to the files.
+ * @param {any} plain
  * @returns {Run}
  */
-export function decode(encoded) {
-  const run = withObjects(unpack(encoded));
-  addFiles(run);
-  for (let i = 1; i < run.steps.length; i++) run.steps[i].event += run.steps[i - 1].event;
+export function withObjects(plain) {
+  /** @type {Run} */
+  const run = { ...plain, steps: rowsOf(plain.steps), layout: { ...plain.layout, signs: plain.layout.signs.map(signOf) } };
+  let event = 0;
+  for (const step of run.steps) {
+    event += step.event ?? 0;
+    step.event = event;
+  }
+  for (const [path, file] of Object.entries(run.files))
+    files.set(path, { ...file, parts: { ...files.get(path)?.parts, ...file.parts } });
   for (const screen of run.screens ?? []) screen.variant = run.name; // the server's script renames its runs
   return run;
 }
 
+/** @param {EncodedRun} encoded */
+export const decode = (encoded) => withObjects(unpack(encoded));
+
+/** The variants, and the runs that the reader has changed. */
 export const runs = data.variants.map((variant, i) => decode({ ...variant, layout: data.layouts[i] }));
 
+/** @type {Run[]} those of the duel's rounds */
+export const roundRuns = [];
+
 /** @param {string | null} name */
-export const runNamed = (name) => runs.find((run) => run.name === name);
+export const runNamed = (name) => [...runs, ...roundRuns].find((run) => run.name === name);
+
+/**
+ * Sorts runs as their buttons are. That of a round comes first.
+ * @param {Run[]} some
+ */
+export const inOrder = (some) => some.toSorted((a, b) => runs.indexOf(a) - runs.indexOf(b));
 
 /** The variants that make the lesson's point, in order. */
 export const route = data.route.flatMap((name) => runNamed(name) ?? []);
@@ -164,13 +168,17 @@ export function firstDifference(a, b) {
  * Returns the other variants, beginning with the next one.
  * @param {Run} run
  */
-export const runsAfter = (run) => [...runs.slice(runs.indexOf(run) + 1), ...runs.slice(0, runs.indexOf(run))];
+export const runsAfter = (run) => [...runs.slice(runs.indexOf(run) + 1), ...runs.slice(0, Math.max(runs.indexOf(run), 0))];
 
 /**
- * Returns the variant to set beside a run. A lesson's only variant gets a changed run, if there is one.
+ * Returns the run to set beside a run. A lesson's only variant gets a changed run, if there is one.
+ * A sketch lacks the steps for a comparison.
  * @param {Run} run
  */
-export const counterpart = (run) => runNamed(run.base ?? data.counterparts[runs.indexOf(run)]) ?? runsAfter(run).at(0);
+export function counterpart(run) {
+  const other = runNamed(run.base ?? data.counterparts[runs.indexOf(run)]) ?? runsAfter(run).at(0);
+  return other?.headlines ? other : undefined;
+}
 
 /** @param {Cursor} cursor */
 export const brokenAt = ({ run, step }) => (valueAt(run.broken, step) ?? []).map((i) => run.violations[i]);

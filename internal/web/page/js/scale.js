@@ -60,14 +60,20 @@ const alike = (shown) => [
 const fixedMargin = 0.05;
 
 /**
+ * A step beyond the end of a fixed axis stands in its margin.
  * @param {Scale} scale
+ * @param {View} view
  * @param {number} width
- * @param {number} rem
  * @returns {Fit}
  */
-function fitFixed({ times, units }, width, rem) {
-  const stretch = ((width * (1 - fixedMargin)) / rem - 0.8) / units[units.length - 1];
-  return { scale: { times, units: units.map((unit) => unit * stretch) }, unit: rem, offset: 0 };
+function fitFixed({ times, units }, { rem, now }, width) {
+  const end = (width * (1 - fixedMargin)) / rem - 0.8;
+  const scale = { times: [...times], units: units.map((unit) => (unit * end) / units[units.length - 1]) };
+  if (now > times[times.length - 1]) {
+    scale.times.push(now);
+    scale.units.push(end + 1);
+  }
+  return { scale, unit: rem, offset: 0 };
 }
 
 /** The share of the width by which a run that is too long for it moves on. */
@@ -83,7 +89,7 @@ const pageTurn = 0.75;
 export function fitScale(view, width) {
   const { runs: shown, rem, now } = view;
   const { leastUnit } = measures;
-  if (view.fixed) return fitFixed(view.fixed, width, rem);
+  if (view.fixed) return fitFixed(view.fixed, view, width);
   const group = view.bare || view.run.layout.tagged ? shown : alike(shown);
   const wanted = Math.max(...group.map(({ layout }) => layout.ahead));
   const ahead = Math.min(wanted * rem, width * (wanted > 10 ? 0.45 : 0.28));

@@ -1,4 +1,4 @@
-// What counts for the reader: only a first answer, and nothing that the page has given away.
+// What counts for the reader: only the first answer to a question, and nothing that the page has given away.
 import { recordProgress } from "./progress.js";
 import { data } from "./runs.js";
 import { state } from "./state.js";

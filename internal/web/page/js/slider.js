@@ -1,12 +1,15 @@
 // The front page's dial, with a switch between the lock as it is and the right patch.
 import { Dial } from "./dial.js";
-import { byId, fill, reducedMotion, remSize, set } from "./dom.js";
+import { byId, fill, remSize, set } from "./dom.js";
+import { drawFigure } from "./figure.js";
+import { mayMove } from "./motion.js";
+import { addRounds, wholeView } from "./rounds.js";
 import { data, unpack } from "./runs.js";
-import { drawPosition } from "./sketch.js";
 import { markup, say } from "./text.js";
 
 /** @type {DialData} */
 const slider = unpack(/** @type {Packed} */ (data.slider));
+addRounds(slider);
 const { move: flawed, rematch: mended } = slider.rounds;
 const frontDial = new Dial(byId("dial"), slider, showPosition);
 
@@ -16,12 +19,12 @@ const restTime = 450;
 
 function showPosition(index = +frontDial.input.value) {
   const round = byId("cure").matches(":checked") ? mended : flawed;
-  const { breaks, result } = round.positions[index];
+  const { breaks, result, run } = round.positions[index];
   frontDial.show(round, index);
   fill(byId("verdict"), markup(result, breaks ? "div.result.breaking" : "div.result.clean"));
   const canvas = fill(byId("figure"));
   const width = Math.max(canvas.clientWidth, 200);
-  drawPosition(canvas, { width, height: canvas.clientHeight, rem: remSize() * (width > 900 ? 1.1 : 1) }, round, index);
+  drawFigure(canvas, { ...wholeView(run), width, height: canvas.clientHeight, rem: remSize() * (width > 900 ? 1.1 : 1) });
 }
 
 /** Turns the dial once from safe to broken. Touching it leaves it where it is; any other input skips to the end. */
@@ -42,7 +45,7 @@ function playOnce() {
     timer = setTimeout(() => moveTo(index + 1), index ? restTime : firstRest);
   }
   for (const type of ["pointerdown", "keydown"]) addEventListener(type, stop, { signal: touched.signal, capture: true });
-  moveTo(reducedMotion.matches ? flawed.shown : 0);
+  moveTo(mayMove() ? 0 : flawed.shown);
 }
 
 byId("flaw").after(say(flawed.label));

@@ -1,30 +1,23 @@
 // The lock's file beside the figure, with the line that is running.
 import { byId, el, fill } from "./dom.js";
-import { duel, roundBehind } from "./duel.js";
+import { tokensOf } from "./excerpt.js";
 import { files, valueAt } from "./runs.js";
-import { material, state, update } from "./state.js";
+import { onBoard, state, update } from "./state.js";
 import { say } from "./text.js";
 import { words } from "./words.js";
 
-/** From this width in pixels, the source comes with the other tools. */
-const wideWindow = 1700;
-
-/** @type {Record<string, string>} the tones of keywords, strings and comments, by the letter of a listing.Class */
-const tokenClasses = { k: "belief", s: "truth", c: "quiet" };
+/** From this width in pixels, the source stands beside the picture unasked. */
+const wideWindow = 1200;
 
 /** @type {SourceFile | undefined} */
 let listedFile;
 
+export const hasSource = () => !state.ending && !onBoard() && !!state.run.source?.length;
+
 export const showsSource = () =>
-  !state.ending &&
-  !!state.run.source?.length &&
-  (state.source ?? (innerWidth >= wideWindow && state.more && !material() && !state.presenting));
+  hasSource() && (state.source ?? (innerWidth >= wideWindow && !state.presenting && !state.compared));
 
 export const toggleSource = () => update({ source: !showsSource() });
-
-/** @param {Line} line */
-export const tokensOf = (line) =>
-  line.map((token) => (tokenClasses[token[0]] ? el(`span.${tokenClasses[token[0]]}`, token.slice(1)) : token.slice(1)));
 
 /**
  * @param {number} number
@@ -41,27 +34,34 @@ function listFile({ parts }) {
   let next = 0;
   const rows = Object.entries(parts).flatMap(([first, lines]) => {
     const skips = next > 0 && +first > next + 1;
-    const between = next > 0 && +first > next && el("span.code", el("i", skips ? "⋮" : `${next}`));
+    const between = next > 0 && +first > next && el("span.code", el("i", skips && "⋮"));
     next = +first + lines.length;
     return [between, ...lines.map((line, i) => codeLine(+first + i, line))];
   });
   fill(byId("lines"), ...rows);
 }
 
-/** Returns the file and the lines for the step or, in a duel, for the stop. */
-function currentSource() {
-  const screen = material();
-  const round = screen && roundBehind(screen);
-  const { paths, source } = round ? duel.rounds[round].code : state.run;
-  const at = valueAt(source, screen?.stop ?? state.step);
-  return at && { ...at, path: paths[at.file], running: screen && screen.kind !== "why" ? undefined : at.running };
+/**
+ * Scrolls to the latest line that ran.
+ * @param {number} near the line to keep in view if none runs
+ */
+function followSource(near) {
+  const list = byId("lines");
+  const row = list.querySelector(".running") ?? list.querySelector(`[data-line="${near}"]`);
+  if (!(row instanceof HTMLElement)) return;
+  const top = row.offsetTop - list.scrollTop;
+  if (top < 0 || top > list.clientHeight * 0.7) list.scrollTop = row.offsetTop - list.clientHeight / 3;
 }
 
-export function showSource() {
-  const source = currentSource();
-  const file = showsSource() && source ? files.get(source.path) : undefined;
+/**
+ * Call it when everything above and below the source has its size.
+ * @param {Cursor} cursor
+ */
+export function showSource({ run, step }) {
+  const source = showsSource() ? valueAt(run.source, step) : undefined;
+  const file = source && files.get(run.paths[source.file]);
   byId("source").hidden = !file;
-  if (!file || !source) return;
+  if (!file) return;
   if (file !== listedFile) listFile(file);
   listedFile = file;
   const note = file.copyOf ? say(words.copyOf, file.copyOf) : file.partOf && say(words.partOf, file.partOf);
@@ -71,13 +71,5 @@ export function showSource() {
     const number = Number(row.dataset.line);
     row.classList.toggle("running", from <= number && number <= to);
   }
-}
-
-/** Scrolls to the latest line that ran. Call it when the source has its size. */
-export function followSource() {
-  const list = byId("lines");
-  const row = list.querySelector(".running") ?? list.querySelector(`[data-line="${currentSource()?.near}"]`);
-  if (byId("source").hidden || !(row instanceof HTMLElement)) return;
-  const top = row.offsetTop - list.scrollTop;
-  if (top < 0 || top > list.clientHeight * 0.7) list.scrollTop = row.offsetTop - list.clientHeight / 3;
+  followSource(source.near);
 }

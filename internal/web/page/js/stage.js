@@ -1,16 +1,16 @@
 // The figures on the screen: one, or two in a comparison or an ending. Clicking or dragging them moves now.
 /** @import { Frame } from "./frame.js" */
 
-import { byId, el, fill, reducedMotion, remSize, shape } from "./dom.js";
-import { dialAt } from "./duel.js";
+import { byId, el, fill, remSize, shape } from "./dom.js";
 import { endingTable } from "./ending.js";
 import { drawFigure } from "./figure.js";
 import { leastHeight, roomyHeight } from "./frame.js";
 import { headlineAt, sidesOf } from "./headline.js";
+import { mayMove } from "./motion.js";
 import { go } from "./moves.js";
+import { wholeView } from "./rounds.js";
 import { brokenAt, data, firstDifference, stepAt } from "./runs.js";
-import { drawPosition, sketched } from "./sketch.js";
-import { state } from "./state.js";
+import { material, onBoard, state } from "./state.js";
 import { drawExplained } from "./teach.js";
 import { duration, markup, say, variantName } from "./text.js";
 import { words } from "./words.js";
@@ -32,7 +32,7 @@ const comparedHeading = (cursor) =>
 /** @param {Run} run */
 function canvasFor(run, height = leastHeight) {
   const box = el("div.canvas");
-  box.style.minHeight = `${height(run)}rem`;
+  box.style.minHeight = `${Math.max(...(run.family ?? [run]).map(height))}rem`;
   return box;
 }
 
@@ -63,41 +63,44 @@ function drawEnding(cursors) {
 }
 
 /**
- * Draws the run at a dial. At a stop, the rest of a run that the reader has attacked is faint.
- * @param {RouteScreen} screen
+ * Draws faintly what follows now in a round's run.
+ * @param {Frame} frame
  */
-function drawRound(screen) {
-  const { round, index, position, stop } = dialAt(screen);
-  const box = canvasFor(sketched(position), () => Math.max(...round.positions.map((p) => leastHeight(sketched(p)))));
-  fill(stage, box);
-  const size = sizeOf(box);
-  const { layers, nowX, bottom } = drawExplained(box, () => drawPosition(box, size, round, index, stop?.step));
-  if (!stop || round.positions.length === 1) return;
-  const whole = drawPosition(el("div"), size, round, index).layers;
-  const width = Math.max(size.width - nowX, 1);
+function drawFuture({ view, layers, nowX, bottom }) {
+  const whole = drawFigure(el("div"), { ...view, ...wholeView(view.run), moving: false }).layers;
+  const width = Math.max(view.width - nowX, 1);
   const future = shape(layers.ground, "svg.future", { x: nowX, width, height: bottom, viewBox: `${nowX} 0 ${width} ${bottom}` });
   future.append(whole.hatch, whole.bars, whole.lines, whole.marks);
 }
 
+export const shownScale = () => shownFrames[0].fit.scale;
+
 /**
  * Call it last, when everything around the figures has its size.
  * @param {Cursor[]} cursors
+ * @param {number} [passing] the time, while it travels between two stops
  */
-export function drawStage(cursors) {
+export function drawStage(cursors, passing) {
+  if (material() || state.ending) shownFrames = [];
+  if (onBoard()) return void fill(stage);
   if (!stage.clientWidth) return; // hidden, as while printing
-  if (state.screen?.leg || state.ending) shownFrames = [];
-  if (state.screen?.round) return drawRound(state.screen);
   if (state.ending) return drawEnding(cursors);
   const shown = cursors.map(({ run }) => run);
   const difference = shown[1] && firstDifference(shown[0], shown[1])?.at;
   const boxes = shown.map((run) => canvasFor(run));
   fill(stage, ...cursors.flatMap((cursor, i) => [shown[1] && comparedHeading(cursor), boxes[i]]));
-  const now = Math.max(...cursors.map(({ run, step }) => run.steps[step].at));
+  if (material()) return void drawFigure(boxes[0], { ...wholeView(shown[0]), ...sizeOf(boxes[0]) });
+  const now = passing ?? Math.max(...cursors.map(({ run, step }) => run.steps[step].at));
+  const rests = passing === undefined;
   shownFrames = cursors.map(({ run, step }, i) => {
     const before = shownFrames[i];
-    const moving = before?.run === run && before.step < step && !reducedMotion.matches;
-    const view = { run, step, runs: shown, now, difference, moving, ghost: state.ghost, captioned: state.more };
-    return drawExplained(boxes[i], () => drawFigure(boxes[i], { ...view, ...sizeOf(boxes[i]) }));
+    const moving = rests && before?.run === run && before.step < step && mayMove();
+    const axis = run.family && !shown[1] ? { runs: run.family, fixed: run.layout.fixed } : { runs: shown };
+    const view = { run, step, now, difference, moving, ghost: state.ghost, captioned: state.more, ...axis };
+    const draw = () => drawFigure(boxes[i], { ...view, ...sizeOf(boxes[i]) });
+    const frame = rests ? drawExplained(boxes[i], draw) : draw();
+    if (view.fixed && view.runs.length > 1) drawFuture(frame);
+    return frame;
   });
   if (difference === undefined) return;
   const tag = el("b.difference-tag", say(words.difference, duration(difference)));

@@ -51,8 +51,14 @@ export const state = {
   playing: false,
 };
 
-/** Returns the screen if it shows a sheet or a part of the duel in place of the run. */
-export const material = () => (state.screen?.leg ? state.screen : undefined);
+/** Returns the screen if it has no cursor: a sheet, a dial, or a board of the duel. */
+export const material = () => (state.screen?.leg && state.screen.kind !== "why" ? state.screen : undefined);
+
+/** Reports whether the screen has no picture. */
+export const onBoard = () => !!state.screen?.leg && !state.screen.round;
+
+/** Reports whether the screen belongs to a leg, and not to a variant. */
+export const onLeg = () => !!(state.screen?.leg || state.run.round);
 
 export const atLessonEnd = () => state.ending || state.screen?.kind === "remember";
 
@@ -70,7 +76,7 @@ export function update(changes = {}) {
  */
 export function isOpen(run) {
   if (atLessonEnd() || state.finished.has(run)) return false;
-  if (material()) return true;
+  if (onLeg()) return true;
   return (state.entered.has(run) ? [run] : runs).some((r) => r.questions.some((q) => !state.passed.has(q)));
 }
 

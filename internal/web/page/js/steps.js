@@ -5,8 +5,13 @@ import { state } from "./state.js";
 import { duration, requestOf, say, sentenceOf, titleOf } from "./text.js";
 import { words } from "./words.js";
 
+/** @type {{run?: Run, lang?: Lang}} */
+let listed = {};
+
 /** @param {Run} run */
 export function listSteps(run) {
+  if (listed.run === run && listed.lang === state.lang) return;
+  listed = { run, lang: state.lang };
   const rows = run.steps.slice(1).map((step, before) => {
     const { at, event } = run.steps[before];
     const text = el("span", sentenceOf(step));

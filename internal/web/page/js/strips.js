@@ -12,15 +12,21 @@ const mostLabels = 8;
 export const patchSign = ({ right }) =>
   set(right ? el("b.good", "✓ ") : el("b.wrong", "✗ "), { role: "img", "aria-label": say(right ? words.holds : words.fails) });
 
-/** @param {Strip} strip the first of an attack */
-function scaleRow({ round, second }) {
+/**
+ * Returns the question and the scale of an attack.
+ * @param {Strip} strip its first
+ */
+function attackHeading({ round, second }) {
   const { values, places } = duel;
   const sparse = !places && values.length > mostLabels;
   const thirds = [0, 1, 2, 3].map((n) => Math.round((n * (values.length - 1)) / 3));
   const labels = values.map((value, i) => el("span", (!sparse || thirds.includes(i)) && unbroken(value)));
   const cells = el(sparse ? "div.cells.sparse" : "div.cells", ...labels);
-  const name = el("span", second && el("b.fault", say(words.secondAttack)), say(duel.rounds[round].dial));
-  return el("div.strip.scale", name, set(cells, { "aria-hidden": true }));
+  const { question, dial } = duel.rounds[round];
+  return [
+    el("h2", second && el("b.fault", say(words.secondAttack)), unbroken(question)),
+    el("div.strip.scale", el("span", say(dial)), set(cells, { "aria-hidden": true })),
+  ];
 }
 
 /**
@@ -38,15 +44,19 @@ function stripRow({ round: name, patch, judged }, fresh) {
 }
 
 /**
- * Returns strips with their question and their rule.
+ * Returns strips with their questions and their rule.
  * @param {Strip[]} strips
- * @param {number} [tested] the patch to stress
+ * @param {number} tested the patch to stress
  */
 export function stripsOf(strips, tested) {
   const rows = strips.flatMap((strip, i) => [
-    (i === 0 || strip.second !== strips[i - 1].second) && scaleRow(strip),
+    ...(i === 0 || strip.second !== strips[i - 1].second ? attackHeading(strip) : []),
     stripRow(strip, strip.patch === tested),
   ]);
-  const rule = el("p.note", say(words.rule, say(duel.rule)));
-  return el("div.strips", el("h2", unbroken(duel.question)), ...rows, rule);
+  const notes = [
+    say(words.rule, say(duel.rule)),
+    duel.counted && say(words.numbers, say(duel.counted)),
+    duel.patches[tested].right && say(duel.noProof),
+  ];
+  return el("div.strips", ...rows, el("p.note", notes.filter(Boolean).join(" ")));
 }

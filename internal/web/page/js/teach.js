@@ -2,9 +2,10 @@
 /** @import { Frame } from "./frame.js" */
 
 import { el, fill } from "./dom.js";
-import { dialAt, fixLeg } from "./duel.js";
+import { fixLeg } from "./duel.js";
 import { here } from "./graph.js";
 import { highlightSign, placeNote } from "./hint.js";
+import { stopAt } from "./runs.js";
 import { state } from "./state.js";
 import { attempt } from "./storage.js";
 import { say } from "./text.js";
@@ -28,7 +29,7 @@ let taughtSign;
 function newSigns() {
   const { screen, on } = here();
   if (!on || screen.leg === fixLeg || state.presenting || state.compared || state.ghost) return [];
-  const signs = screen.round ? dialAt(screen).stop?.signs : screen.signs?.map((i) => state.run.signs[i]);
+  const signs = screen.round ? stopAt(state)?.signs : screen.signs?.map((i) => state.run.signs[i]);
   return (signs ?? []).filter(({ kind }) => !knownSigns.has(kind) || explainedOn.get(screen) === kind);
 }
 

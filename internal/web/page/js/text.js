@@ -66,11 +66,8 @@ export const sentenceOf = (step) => say(step.sentence || step.text);
  */
 export function requestOf({ run, step }) {
   const exchange = run.exchanges[run.exchange[step] - 1];
-  return exchange && exchangeOf(exchange);
-}
-
-/** @param {Exchange} exchange */
-export function exchangeOf({ from, to, text, reply, tone = "truth" }) {
+  if (!exchange) return undefined;
+  const { from, to, text, reply, tone = "truth" } = exchange;
   const answer = reply && el(`b.${tone}`, ` → ${say(reply)}`);
   return el("code.request", el("span.quiet", `${say(from)} → ${say(to)} `), say(text), answer);
 }

@@ -1,5 +1,6 @@
-// What the reader has done on this page, kept in the history so that a reload goes on as it would have.
-import { runs } from "./runs.js";
+// What the reader has done on this page. The history keeps it for a reload, and the storage keeps the place for another day.
+import { placeIn, recordPlace } from "./progress.js";
+import { data, runs } from "./runs.js";
 import { state } from "./state.js";
 
 export function savedVisit() {
@@ -10,9 +11,32 @@ export function savedVisit() {
   };
 }
 
+/** @param {unknown} names */
+function markFinished(names) {
+  for (const run of runs) if (Array.isArray(names) && names.includes(run.name)) state.finished.add(run);
+}
+
 export function restoreVisit() {
   Object.assign(state, history.state?.kept);
-  for (const run of runs) if (history.state?.finished?.includes(run.name)) state.finished.add(run);
+  markFinished(history.state?.finished);
+}
+
+/** @param {string} [address] none at the ending, after which the lesson opens at its start again */
+export function savePlace(address) {
+  recordPlace(data.lesson, address ? { address, follows: state.follows, finished: savedVisit().finished } : undefined);
+}
+
+/**
+ * Returns to the place where the reader left the lesson, and reports whether there is one.
+ * @param {(address: string) => void} open
+ */
+export function resumeVisit(open) {
+  const place = placeIn(data.lesson);
+  if (!place) return false;
+  markFinished(place.finished);
+  open(place.address);
+  state.follows = place.follows === true;
+  return true;
 }
 
 /** Starts the lesson afresh. The score stays, because the reader knows the answers. */

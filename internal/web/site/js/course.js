@@ -1,5 +1,5 @@
 // Shows the reader's progress: ticks, the way on, and the score.
-import { progressOf } from "../../page/js/progress.js";
+import { placeIn, progressOf } from "../../page/js/progress.js";
 
 /** @param {string} selector */
 const linksMatching = (selector) => [.../** @type {NodeListOf<HTMLAnchorElement>} */ (document.querySelectorAll(selector))];
@@ -18,13 +18,15 @@ function tally(...links) {
 const scoreText = (text = "", { right, asked }) => text.replace("{right}", `${right}`).replace("{asked}", `${asked}`);
 
 /**
- * Points the dark button of the front page at the first lesson that is not done, or at the score.
+ * Points the dark button of the front page at the first open lesson from the furthest one that the reader has
+ * begun, then at those left out, and at last at the score.
  * @param {HTMLAnchorElement[]} course
  */
 function showWayOn(course) {
   const [onward] = linksMatching("#onward");
-  if (!onward || !(course.some((link) => link.matches(".done")) || tally(...course).asked)) return;
-  const next = course.find((link) => !link.matches(".done"));
+  const furthest = course.findLastIndex((link) => link.matches(".done") || tally(link).asked || placeIn(link.dataset.lesson));
+  if (!onward || furthest < 0) return;
+  const next = [...course.slice(furthest), ...course].find((link) => !link.matches(".done"));
   const [score] = linksMatching("#toScore");
   score.hidden = false;
   onward.href = (next ?? score).href;
