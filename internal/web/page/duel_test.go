@@ -155,10 +155,10 @@ func stepsInRound(r reader) {
 }
 
 func history(r reader) {
-	const back = `new Promise(done => { addEventListener("hashchange", () => done(lockstep.now().screen)); history.back() })`
+	const back = `new Promise(done => { addEventListener("hashchange", () => done(lockstep.now().screen ?? "between stops")); history.back() })`
 	r.openDuel(misDelete, "leg=move")
 	r.Press(kb.End, kb.Enter, kb.ArrowRight, kb.Enter) // turning and stepping add no entry
-	r.finds(back, "why 0 move")
+	r.finds(back, "between stops")
 	r.finds(back, "dial move")
 	r.finds("along.value > 0 && along.value < 1", true)
 }

@@ -35,7 +35,8 @@ func TestTravel_inBrowser(t *testing.T) {
 			r := reader{b.For(t), t}
 			r.Motion()
 			r.OnLoad(ownClock)
-			r.openDuel(misDelete, "leg=move&screen=2")
+			r.openDuel(misDelete, "move=1&pick=2")
+			r.Press(kb.Enter, "x")
 			test(r)
 		})
 	}
