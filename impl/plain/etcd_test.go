@@ -14,6 +14,8 @@ import (
 	"google.golang.org/grpc"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/etcd"
+	ignorekeepalive "github.com/lockstep-sim/lockstep/impl/plain/internal/ignore-keepalive"
+	nodeadline "github.com/lockstep-sim/lockstep/impl/plain/internal/no-deadline"
 	"github.com/lockstep-sim/lockstep/impl/plain/onetcd"
 	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 	"github.com/lockstep-sim/lockstep/internal/dev/virtualetcd"
@@ -28,6 +30,14 @@ func realEtcd(t *testing.T) server {
 	must(t, err)
 	t.Cleanup(func() { s.Close() })
 	return etcdServer(t, s.NewClient)
+}
+
+func etcdFiles(l onetcd.Lock) map[string]do {
+	return map[string]do{
+		"onetcd":           fenced(l.Do),
+		"ignore-keepalive": fenced(ignorekeepalive.Lock(l).Do),
+		"no-deadline":      fenced(nodeadline.Lock(l).Do),
+	}
 }
 
 func etcdServer(t *testing.T, newClient func(...grpc.DialOption) (*clientv3.Client, error)) server {
@@ -48,7 +58,7 @@ func etcdServer(t *testing.T, newClient func(...grpc.DialOption) (*clientv3.Clie
 		}
 	}
 	return server{
-		connect: func(_ string, w *wire) client {
+		connect: func(file string, w *wire) client {
 			var c *clientv3.Client
 			if w == nil {
 				c = open()
@@ -56,7 +66,9 @@ func etcdServer(t *testing.T, newClient func(...grpc.DialOption) (*clientv3.Clie
 				c = open(grpc.WithChainUnaryInterceptor(etcdWire{w}.intercept))
 				c.Lease, c.Watcher = etcdLease{c.Lease, etcdWire{w}}, etcdWatcher{c.Watcher, etcdWire{w}}
 			}
-			return func(s settings) do { return fenced(onetcd.Lock{Etcd: c, Key: s.Key, TTL: s.TTL, Wait: s.Wait}.Do) }
+			return func(s settings) do {
+				return etcdFiles(onetcd.Lock{Etcd: c, Key: s.Key, TTL: s.TTL, Wait: s.Wait})[file]
+			}
 		},
 		remove: onHolder(func(key string, _ clientv3.LeaseID) error {
 			_, err := admin.Delete(t.Context(), key)

@@ -24,6 +24,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/plain/intable"
 	applicationclock "github.com/lockstep-sim/lockstep/impl/plain/internal/application-clock"
 	insertonly "github.com/lockstep-sim/lockstep/impl/plain/internal/insert-only"
+	mixedclocks "github.com/lockstep-sim/lockstep/impl/plain/internal/mixed-clocks"
 	tablefixed "github.com/lockstep-sim/lockstep/impl/plain/internal/table-fixed"
 	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
@@ -34,6 +35,7 @@ func sqlFiles(l intable.Lock) map[string]do {
 		"table-fixed":       fenced(tablefixed.Lock(l).Do),
 		"insert-only":       fenced(insertonly.Lock(l).Do),
 		"application-clock": fenced(applicationclock.Lock(l).Do),
+		"mixed-clocks":      fenced(mixedclocks.Lock(l).Do),
 		"inrow":             unfenced(inrow.Lock{DB: l.DB, Key: l.Key, Wait: l.Wait}.Do),
 	}
 }

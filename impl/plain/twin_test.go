@@ -46,6 +46,7 @@ var twinStores = []twinStore{
 		"intable":           "kind=sqlite/plain",
 		"table-fixed":       "kind=sqlite/plain renew=off",
 		"insert-only":       "kind=sqlite/plain/insert-only",
+		"mixed-clocks":      "kind=sqlite/plain/mixed-clocks",
 		"application-clock": "kind=sqlite/plain/application-clock",
 	}},
 	{"zookeeper", embeddedZooKeeper, true, asShown, map[string]string{
@@ -56,7 +57,11 @@ var twinStores = []twinStore{
 		"predecessor-gone": "kind=zookeeper/plain/predecessor-gone",
 		"watch-gap":        "kind=zookeeper/plain/watch-gap",
 	}},
-	{"etcd", embeddedEtcd, true, withoutNewLease, map[string]string{"onetcd": "kind=etcd/plain"}},
+	{"etcd", embeddedEtcd, true, withoutNewLease, map[string]string{
+		"onetcd":           "kind=etcd/plain",
+		"ignore-keepalive": "kind=etcd/plain/ignore-keepalive",
+		"no-deadline":      "kind=etcd/plain/no-deadline",
+	}},
 	{"consul", embeddedConsul, true, asShown, map[string]string{"onconsul": "kind=consul/plain"}},
 }
 
@@ -241,6 +246,9 @@ func TestTwin_storiesTellFilesApart(t *testing.T) {
 	for _, store := range twinStores {
 		seen := map[string]string{}
 		for file := range store.files {
+			if file == "setnx-defer" { // it differs from redis1 only if EXPIRE returns an error
+				continue
+			}
 			var all []string
 			for _, st := range store.stories() {
 				all = append(all, st.onTwin(t, store, file)...)
@@ -261,7 +269,8 @@ func TestTwin_everyFileIsCompared(t *testing.T) {
 	}
 	for _, file := range files {
 		listed := slices.ContainsFunc(twinStores, func(store twinStore) bool { return store.files[file] != "" })
-		if !listed && file != "inrow" { // see TestTwin_sameStatementsAsRow
+		isData := strings.HasPrefix(file, "row") // it neither waits nor reads a clock, so its twin is a plain copy
+		if !listed && !isData && file != "inrow" { // see TestTwin_sameStatementsAsRow
 			t.Errorf("%s is missing from twinStores", file)
 		}
 	}

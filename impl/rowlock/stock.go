@@ -126,24 +126,39 @@ func (s *Stock) DeductEither(ctx context.Context, items []string, n int64) (take
 // those of [Stock.Deduct].
 func (s *Stock) Move(ctx context.Context, from, to string, n int64, w Wait) error {
 	err := s.db.InTx(ctx, w, func(ctx context.Context, tx *Tx) error {
-		left := map[string]int64{}
-		for _, item := range []string{min(from, to), max(from, to)} {
-			var quantity int64
-			query := s.sql("SELECT quantity FROM {table} WHERE item = ? {lock}")
-			if err := tx.One(ctx, query, []any{item}, &quantity); err != nil {
-				return err
-			}
-			left[item] = quantity
+		left, err := transfer{s, from, to}.lock(ctx, tx)
+		if err != nil {
+			return err
 		}
-		if left[from] < n {
+		if left < n {
 			return ErrSoldOut
 		}
 		add := s.sql("UPDATE {table} SET quantity = quantity + ? WHERE item = ?")
 		if _, err := tx.Exec(ctx, add, -n, from); err != nil {
 			return err
 		}
-		_, err := tx.Exec(ctx, add, n, to)
+		_, err = tx.Exec(ctx, add, n, to)
 		return err
 	})
 	return s.describe("move", from+" → "+to, err)
+}
+
+// transfer names the two items of a move.
+type transfer struct {
+	*Stock
+	from, to string
+}
+
+// lock locks both rows in the order of their names, and returns the quantity of the source.
+func (t transfer) lock(ctx context.Context, tx *Tx) (int64, error) {
+	query := t.sql("SELECT quantity FROM {table} WHERE item = ? {lock}")
+	left := map[string]int64{}
+	for _, item := range []string{min(t.from, t.to), max(t.from, t.to)} {
+		var quantity int64
+		if err := tx.One(ctx, query, []any{item}, &quantity); err != nil {
+			return 0, err
+		}
+		left[item] = quantity
+	}
+	return left[t.from], nil
 }

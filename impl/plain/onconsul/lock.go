@@ -84,13 +84,7 @@ func (l Lock) open(ctx context.Context) (session, error) {
 func (l Lock) acquire(ctx context.Context, key *api.KVPair) (int64, error) {
 	giveUp := time.Now().Add(l.Wait)
 	for {
-		// Acquire answers only yes or no. Reading the key tells us that
-		// too, and gives us its ModifyIndex, which is the token.
-		_, _, err := l.Consul.KV().Acquire(key, writeOptions(ctx))
-		if err != nil {
-			return 0, err
-		}
-		current, _, err := l.Consul.KV().Get(l.Key, queryOptions(ctx))
+		current, err := l.try(ctx, key)
 		switch {
 		case err != nil:
 			return 0, err
@@ -101,6 +95,18 @@ func (l Lock) acquire(ctx context.Context, key *api.KVPair) (int64, error) {
 		}
 		l.await(ctx, current, giveUp)
 	}
+}
+
+// try asks for the key once, and returns it as it then is.
+func (l Lock) try(ctx context.Context, k *api.KVPair) (*api.KVPair, error) {
+	// Acquire answers only yes or no. Reading the key tells us that too,
+	// and gives us its ModifyIndex, which is the token.
+	_, _, err := l.Consul.KV().Acquire(k, writeOptions(ctx))
+	if err != nil {
+		return nil, err
+	}
+	current, _, err := l.Consul.KV().Get(l.Key, queryOptions(ctx))
+	return current, err
 }
 
 // await returns when another attempt may succeed, or else at giveUp.

@@ -29,15 +29,24 @@ type CallOrder struct {
 
 // Move takes n from one item and gives them to another.
 func (c CallOrder) Move(ctx context.Context, from, to string, n int64) error {
-	return c.DB.InTx(ctx, rowlock.Wait{}, func(ctx context.Context, tx *rowlock.Tx) error {
-		add := "UPDATE " + c.Table + " SET quantity = quantity + ? WHERE item = ?"
-		if _, err := tx.Exec(ctx, add, -n, from); err != nil {
-			return err
-		}
-		if c.First != nil {
-			c.First()
-		}
-		_, err := tx.Exec(ctx, add, n, to)
+	return c.DB.InTx(ctx, rowlock.Wait{}, transfer{c, from, to, n}.update)
+}
+
+// transfer holds the arguments of a move.
+type transfer struct {
+	CallOrder
+	from, to string
+	n        int64
+}
+
+func (t transfer) update(ctx context.Context, tx *rowlock.Tx) error {
+	add := "UPDATE " + t.Table + " SET quantity = quantity + ? WHERE item = ?"
+	if _, err := tx.Exec(ctx, add, -t.n, t.from); err != nil {
 		return err
-	})
+	}
+	if t.First != nil {
+		t.First()
+	}
+	_, err := tx.Exec(ctx, add, t.n, t.to)
+	return err
 }

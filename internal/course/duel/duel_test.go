@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"unicode/utf8"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/lessonid"
@@ -33,6 +34,9 @@ func TestBuild_everyLesson(t *testing.T) {
 			if len(m.Sheets) == 0 {
 				t.Error("the route shows no code")
 			}
+			if isTaught(id) {
+				checkCode(t, m)
+			}
 			if m.Duel == nil {
 				checkVariants(t, id, m.Legs)
 				return
@@ -42,6 +46,45 @@ func TestBuild_everyLesson(t *testing.T) {
 			t.Run("cards", func(t *testing.T) { checkCards(t, b) })
 			t.Run("runs", func(t *testing.T) { checkRuns(t, b, m.Duel) })
 		})
+	}
+}
+
+// isTaught reports whether a lesson is in the course, has a duel, or shows a plain lock's functions.
+func isTaught(id string) bool {
+	f := fileOf(id)
+	isWhole := func(s sheet) bool { return s.Blocks[0].Whole != nil }
+	return slices.Contains(lessons.Path(), id) || f.Scenario != "" || slices.ContainsFunc(slices.Collect(maps.Values(f.Sheets)), isWhole)
+}
+
+// checkCode requires that no line is cut or wraps at 80×24, and that each sheet fits.
+func checkCode(t *testing.T, m *catalog.Material) {
+	const columns, rows = 76, 17
+	var all []catalog.CodeLine
+	for name, s := range m.Sheets {
+		height := 0
+		for _, b := range s.Blocks {
+			all, height = append(all, b.Lines...), height+len(b.Lines)
+			if !b.Caption.IsZero() {
+				height++
+			}
+		}
+		if height > rows {
+			t.Errorf("the sheet %s has %d rows", name, height)
+		}
+	}
+	if m.Duel != nil {
+		all = append(all, m.Duel.Code...)
+		for _, p := range m.Duel.Patches {
+			all = append(all, p.Lines...)
+		}
+		if len(m.Duel.Patches) == 1 {
+			t.Error("one patch is no choice")
+		}
+	}
+	for _, l := range all {
+		if utf8.RuneCountInString(l.Text) > columns || strings.Contains(l.Text, "…") {
+			t.Errorf("this line is too wide, or cut: %s", l.Text)
+		}
 	}
 }
 

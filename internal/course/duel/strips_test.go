@@ -11,7 +11,7 @@ var wantStrips = map[string]string{
 		................ rematch`,
 	"database/03": `
 		.....xxxxxxxxxxx move
-		...........xxxxx longer
+		.....xxxxxxxxxxx mixed
 		................ rematch`,
 	"database/06": `
 		....xxx move
@@ -19,7 +19,7 @@ var wantStrips = map[string]string{
 		....... rematch`,
 	"etcd/02": `
 		.....xxxxxxxxxxx move
-		.......xxxxxxxxx longer
+		........xxxxxxxx told
 		................ rematch`,
 	"fencing/01": `
 		......xxxx move
@@ -68,6 +68,6 @@ var wantStrips = map[string]string{
 		.1.1.1.1.1.1.1.1 rematch`,
 	"zookeeper/05": `
 		......xxxxxxxxxx move
-		............xxxx longer
+		......xxxxxxxxxx check-lock
 		................ rematch`,
 }

@@ -29,6 +29,8 @@ var right, wrong = map[string]lock{
 	"sqlite/plain":    {"intable", "sqlite"},
 	"zookeeper/plain": {"onzookeeper", "zookeeper"},
 }, map[string]lock{
+	"etcd/plain/ignore-keepalive":      {"ignore-keepalive", "etcd/ignore-keepalive"},
+	"etcd/plain/no-deadline":           {"no-deadline", "etcd/ignore-keepalive"},
 	"redis/plain/count-from-reply":     {"count-from-reply", "redis/count-from-reply"},
 	"redis/plain/del":                  {"redis2", "redis/plain-delete"},
 	"redis/plain/get-then-delete":      {"get-then-delete", "redis/get-then-delete"},
@@ -37,6 +39,7 @@ var right, wrong = map[string]lock{
 	"redis/plain/setnx-expire":         {"redis1", "redis/setnx-expire"},
 	"sqlite/plain/application-clock":   {"application-clock", "sqlite/application-clock"},
 	"sqlite/plain/insert-only":         {"insert-only", "sqlite/insert-only"},
+	"sqlite/plain/mixed-clocks":        {"mixed-clocks", "sqlite/application-clock"},
 	"zookeeper/plain/abandoned-node":   {"abandoned-node", "zookeeper/abandoned-node"},
 	"zookeeper/plain/herd":             {"herd", "zookeeper/herd"},
 	"zookeeper/plain/immortal-session": {"immortal-session", "zookeeper/immortal-session"},

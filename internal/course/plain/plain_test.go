@@ -3,7 +3,9 @@ package plain
 import (
 	"go/parser"
 	"go/token"
+	"os"
 	"path"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -133,11 +135,24 @@ func TestLessons_stepsNameTheirLines(t *testing.T) {
 			checkRequests(t, id+" "+v.Name.Text, r.Trace, used)
 		}
 	}
+	duels := duelTexts(t) // a duel does not load unless its runs execute the files that it names
 	for _, file := range impl.Files() {
-		if strings.HasPrefix(file, Folder) && path.Ext(file) == ".go" && !used[file] {
+		if strings.HasPrefix(file, Folder) && path.Ext(file) == ".go" && !used[file] && !strings.Contains(duels, file) {
 			t.Errorf("no lesson runs %s", file)
 		}
 	}
+}
+
+func duelTexts(t *testing.T) (all string) {
+	files, _ := filepath.Glob("../lessondata/routes/*.yaml")
+	for _, file := range files {
+		text, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		all += string(text)
+	}
+	return all
 }
 
 func checkRequests(t *testing.T, run string, tr *trace.Trace, used map[string]bool) {

@@ -12,10 +12,13 @@ import (
 	countfromreply "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/count-from-reply"
 	getthendelete "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/get-then-delete"
 	herd "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/herd"
+	ignorekeepalive "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/ignore-keepalive"
 	immortalsession "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/immortal-session"
 	"github.com/lockstep-sim/lockstep/sim/internal/twin/locks/inrow"
 	insertonly "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/insert-only"
 	"github.com/lockstep-sim/lockstep/sim/internal/twin/locks/intable"
+	mixedclocks "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/mixed-clocks"
+	nodeadline "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/no-deadline"
 	"github.com/lockstep-sim/lockstep/sim/internal/twin/locks/onconsul"
 	"github.com/lockstep-sim/lockstep/sim/internal/twin/locks/onetcd"
 	"github.com/lockstep-sim/lockstep/sim/internal/twin/locks/onredis"
@@ -38,6 +41,7 @@ import (
 type (
 	redisTwin     func(onredis.Lock) twin.Do
 	tableTwin     func(intable.Lock) twin.Do
+	etcdTwin      func(onetcd.Lock) twin.Do
 	zooKeeperTwin func(onzookeeper.Lock) twin.Do
 )
 
@@ -50,6 +54,11 @@ func blindRenewal(l onredis.Lock) twin.Do   { return twin.Unfenced(renewwithouto
 
 func insertOnly(l intable.Lock) twin.Do       { return twin.Fenced(insertonly.Lock(l).Do) }
 func applicationClock(l intable.Lock) twin.Do { return twin.Fenced(applicationclock.Lock(l).Do) }
+func mixedClocks(l intable.Lock) twin.Do      { return twin.Fenced(mixedclocks.Lock(l).Do) }
+
+func etcdQueue(l onetcd.Lock) twin.Do       { return twin.Fenced(l.Do) }
+func ignoreKeepAlive(l onetcd.Lock) twin.Do { return twin.Fenced(ignorekeepalive.Lock(l).Do) }
+func noDeadline(l onetcd.Lock) twin.Do      { return twin.Fenced(nodeadline.Lock(l).Do) }
 
 func zooKeeperQueue(l onzookeeper.Lock) twin.Do  { return twin.Fenced(l.Do) }
 func abandonedNode(l onzookeeper.Lock) twin.Do   { return twin.Fenced(abandonednode.Lock(l).Do) }
@@ -143,11 +152,11 @@ func plainZooKeeper(run zooKeeperTwin) builder {
 	}, "skip-list")
 }
 
-func plainEtcd() builder {
+func plainEtcd(run etcdTwin) builder {
 	return plainKind(inEtcd, func(b *etcdBackend, c *Client) (chooser, error) {
 		client := twin.Etcd(b.store.Client(c.Proc), b.nextLease)
 		return c.renewing(func(key string, ttl, wait time.Duration) twin.Do {
-			return twin.Fenced(onetcd.Lock{Etcd: client, Key: key, TTL: ttl, Wait: wait}.Do)
+			return run(onetcd.Lock{Etcd: client, Key: key, TTL: ttl, Wait: wait})
 		}), nil
 	})
 }

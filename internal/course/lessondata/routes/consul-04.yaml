@@ -1,16 +1,16 @@
 route: [run meet, code session, attack, mend, fix]
 
 scenario: |
-  store consul
+  store consul sqlite
   lock lock:report
   resource report=0
   check mutual-exclusion no-stale-write
-  param ttl=12s lock-delay=0s poll=1m delay-poll=3s
+  param ttl=12s lock-delay=0s poll=1m delay-poll=3s resource=row
   until 75s
   variant meet
   variant move
   variant delay lock-delay=15s
-  variant rematch resource=fenced
+  variant rematch resource=row-fenced
   client A: acquire; work 8s; write report=1; release
   client B: at 2s acquire; write report=2; work 3s; release
   fault pause A at 5s for {dial} when variant=move,delay,rematch
@@ -19,25 +19,17 @@ dial:
   values: 4s 8s 12s 16s 20s 24s 28s 32s 36s 40s 44s 48s 52s 56s 60s 64s
 axis: [75s 100]
 rule: no-stale-write
-goal: ["Pause A, so that it overwrites B's report.", 让 A 暂停，使它覆盖 B 写的报表。]
+edge: true
+goal: ["What is the shortest pause that makes A overwrite B's report?", A 最少暂停多久，就会覆盖 B 写的报表？]
 question: ["When does A overwrite B's report?", A 什么时候会覆盖 B 写的报表？]
 ask: ["A wrote after its session had ended. Which change saves the report?", 会话结束后 A 还在写入。哪个改法能保住报表？]
 
 sheets:
   session:
-    title: [A's requests, A 发出的请求]
+    title: [The write that the lock protects, 锁要保护的写入]
     blocks:
-      - caption: ["Open a session, which Consul calls A-s1", 创建会话，Consul 叫它 A-s1]
-        of: A
-        text: CREATE session 12s…
-      - caption: ["Lock the key for that session, and renew the session", 以这个会话锁住键，并给会话续期]
-        of: A
-        text: |
-          TXN if no lock:report: LOCK A#1 by A-s1
-          RENEW A-s1
-      - caption: [Write the report, 写报表]
-        of: A
-        text: WRITE report = 1 token 3
+      - of: impl/plain/internal/row/row.go
+        whole: [updateSQL, Write]
     say:
       - When a session expires, Consul can keep everybody away from its keys for a while. That time is the **lock-delay**. Here it is turned off.
       - 会话过期后，Consul 可以让它的键在一段时间内谁也拿不到，这段时间叫**锁延迟**（lock-delay）。这里把它关掉了。
@@ -74,7 +66,7 @@ rounds:
           - A writes version 1 of a report, and B then version 2. A's session has a TTL of {$ttl}; Consul ends it after twice that time without a renewal.
           - A 写报表的第 1 版，随后 B 写第 2 版。A 的会话 TTL 是 {$ttl}；两倍于此的时间没有续期，Consul 就结束它。
         claims: value report at end = 2
-      - at: report exec B
+      - at: sqlite exec B UPDATE
         say:
           - B's newer report stands. Consul numbers all its changes, and the number of the one that locked the key is the holder's token.
           - 最后留下的是 B 的新报表。Consul 给每次改动编号，加锁那次的编号就是持有者的令牌。
@@ -100,12 +92,12 @@ rounds:
     label: [check the token, 检查令牌]
     shown: 32s
     stops:
-      - at: report exec B
+      - at: sqlite exec B UPDATE
         say:
           - A loses its session as before. B writes, and the report's storage remembers its token {B.token}.
           - A 照样丢了会话。B 写入，存报表的一方记下它的令牌 {B.token}。
         claims: owner at {now} = B; B.write = ok
-      - at: report exec A
+      - at: sqlite exec A UPDATE
         say:
           - After the same pause of {dial}, A's token {A.token} is too old. B's report stands.
           - 同样暂停 {dial} 之后，A 的令牌 {A.token} 已经太旧。B 的报表保住了。
@@ -115,15 +107,14 @@ patches:
   - label: ["a lock-delay, so that A has time to finish", 加上锁延迟，让 A 来得及做完]
     rounds: [delay]
     code:
-      - {sign: "-", of: settings, text: lock-delay = 0s}
-      - {sign: "+", of: settings, text: lock-delay = 15s}
+      - setting: lock-delay
     verdict:
       - Consul's default of {$lock-delay} covers shorter pauses, and B waits that much longer. But it only moves the danger.
       - Consul 默认的 {$lock-delay} 挡得住较短的暂停，B 也要多等这么久。但它只是把危险往后推。
-  - label: ["let the storage reject older tokens", 让存储一方拒绝旧令牌]
+  - label: ["compare the token in the report's UPDATE", 在报表的 UPDATE 里比较令牌]
     rounds: [rematch]
     code:
-      - {sign: "+", of: impl/fencing/resource.go, text: "if seen := r.seen[name]; token < seen { return … StaleError … }"}
+      - {from: impl/plain/internal/row/row.go, to: impl/plain/internal/row-fenced/row.go, in: [updateSQL], context: true}
     verdict:
       - The check does not depend on the length of the pause. A lock-delay only covers short ones, which helps where the storage cannot check a token.
       - 检查令牌与暂停多久无关。锁延迟只挡得住较短的暂停，适合存储一方没法检查令牌的场合。

@@ -8,7 +8,7 @@ scenario: |
   until 5s
   variant meet
   variant move
-  variant longer ttl=30s
+  variant mixed kind=sqlite/plain/mixed-clocks
   variant rematch kind=sqlite/plain
   client A: acquire; work 4500ms; release
   client B: at 2s try; work 2s; release
@@ -19,7 +19,8 @@ dial:
 axis: [5s 100]
 keep: [sqlite exec B INSERT]
 rule: mutual-exclusion
-goal: ["Set B's clock ahead, so that B takes A's lock.", 拨快 B 的时钟，让 B 抢走 A 的锁。]
+edge: true
+goal: ["How little must B's clock be ahead for B to take A's lock?", B 的时钟最少快多少，就能抢走 A 的锁？]
 question: ["When does B take a lock that A still has?", B 什么时候会抢走还在 A 手里的锁？]
 ask: ["One wrong clock broke the lock. Which change stops that?", 一个不准的时钟就破坏了锁。哪个改法能阻止它？]
 
@@ -27,16 +28,8 @@ sheets:
   take:
     title: [How a client takes the row, 客户端怎样拿下这一行]
     blocks:
-      - caption: ["Insert the row, or take it over if it has expired", 插入这一行；已经过期就接手]
-        of: impl/plain/internal/application-clock/lock.go
-        text: |
-          INSERT INTO locks (name, owner, token, expires_ms)
-          VALUES ($1, $2, 1, $3 + $4)
-          ON CONFLICT (name) DO UPDATE SET owner = $2, …
-            WHERE locks.expires_ms < $3
-      - caption: [The arguments $1 to $4, 参数 $1 到 $4]
-        of: impl/plain/internal/application-clock/lock.go
-        text: l.Key, ours.owner, now, l.TTL.Milliseconds()
+      - of: impl/plain/internal/application-clock/lock.go
+        whole: [acquireSQL, try]
     say:
       - "`$3` is the current time, which each client reads from its own machine. You will set B's clock."
       - "`$3` 是当前时间，每个客户端从自己的机器上读取。B 的时钟由你来拨。"
@@ -81,9 +74,9 @@ rounds:
           - Only {now} of A's {$ttl} have passed. A's clock is right, and it loses the lock all the same.
           - A 那 {$ttl} 的租约才过去 {now}。A 的时钟是准的，却照样丢了锁。
         claims: believers at {now} = A, B
-  longer:
-    label: [a longer lease, 加长租约]
-    shown: 35s
+  mixed:
+    label: [two clocks, 两个时钟混用]
+    shown: 20s
   rematch:
     label: [the database's clock, 数据库的时钟]
     shown: 20s
@@ -100,19 +93,17 @@ rounds:
         claims: owner at {now} = A; B.try = not-acquired
 
 patches:
-  - label: ["use the database's clock", 改用数据库的时钟]
+  - label: ["the database's clock sets and judges the expiry", 设定和判断过期，都用数据库的时钟]
     rounds: [rematch]
     code:
-      - {sign: "-", of: impl/plain/internal/application-clock/lock.go, text: "VALUES ($1, $2, 1, $3 + $4) … WHERE locks.expires_ms < $3"}
-      - {sign: "+", of: impl/plain/intable/lock.go, text: "VALUES ($1, $2, 1, now_ms() + $3) … WHERE locks.expires_ms < now_ms()"}
+      - {from: impl/plain/internal/application-clock/lock.go, to: impl/plain/intable/lock.go, in: [acquireSQL]}
     verdict:
       - "`now_ms()` is the database's time, so one clock both sets the expiry and judges it. That one clock must still not jump."
       - "`now_ms()` 是数据库的时间，设定和判断过期用的是同一个时钟。不过这个时钟仍然不能跳变。"
-  - label: ["a longer lease, with more time to spare", 加长租约，多留些余量]
-    rounds: [longer]
+  - label: ["the database's clock sets the expiry", 用数据库的时钟设定过期时间]
+    rounds: [mixed]
     code:
-      - {sign: "-", of: settings, text: ttl = 15s}
-      - {sign: "+", of: settings, text: ttl = 30s}
+      - {from: impl/plain/internal/application-clock/lock.go, to: impl/plain/internal/mixed-clocks/lock.go, in: [acquireSQL]}
     verdict:
-      - A worse clock breaks a lease of {$ttl} too. One such machine is enough to break the lock for all.
-      - 租约加到 {$ttl}，只是需要更不准的时钟。有一台这样的机器，所有人的锁都不可靠。
+      - The expiry is now right, but `$4` is still the client's time. One machine with a wrong clock breaks the lock for all.
+      - 过期时间是准了，可 `$4` 还是客户端的时间。只要有一台机器的时钟不准，所有人的锁都不可靠。

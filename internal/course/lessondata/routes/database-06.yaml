@@ -21,7 +21,8 @@ dial:
   values: 6ms 5ms 4ms 3ms 2ms 1ms 0s
 axis: [15ms 98, 1100ms 100]
 rule: no-conflict-error
-goal: ["Bring the two transfers closer, until one of them fails.", 让两次调拨越挨越近，直到有一个失败。]
+edge: true
+goal: ["What is the widest gap between the two transfers at which one fails?", 两次调拨最多相隔多久，就会有一个失败？]
 question: ["When does a transfer fail?", 调拨什么时候会失败？]
 ask: ["Each transaction waited for the other. Which change stops that?", 两个事务互相等待。哪个改法能阻止它？]
 
@@ -31,10 +32,7 @@ sheets:
     blocks:
       - caption: ["In one transaction: take from one row, then add to the other", 在一个事务里：先从一行减去，再给另一行加上]
         of: impl/rowlock/antipattern/stock.go
-        text: |
-          add := "UPDATE " + c.Table + " SET quantity = quantity + ? WHERE item = ?"
-          … tx.Exec(ctx, add, -n, from)
-          … tx.Exec(ctx, add, n, to)
+        whole: [update]
     say:
       - No line says "lock", but each `UPDATE` locks its row. You need no fault; you only choose when B starts.
       - 没有哪一行写着“加锁”，但每条 `UPDATE` 都会锁住那一行。不需要故障，你只要选 B 什么时候开始。
@@ -108,18 +106,14 @@ patches:
   - label: ["use PostgreSQL in place of MySQL", 把 MySQL 换成 PostgreSQL]
     rounds: [postgres]
     code:
-      - {sign: "-", of: settings, text: store = mysql}
-      - {sign: "+", of: settings, text: store = postgres}
+      - setting: store
     verdict:
       - The same order gives the same deadlock. PostgreSQL only takes longer to notice it.
       - 顺序不变，死锁也不变。PostgreSQL 只是发现得更晚。
   - label: ["lock both rows first, sorted by name", 先按名字的顺序锁住两行]
     rounds: [rematch]
     code:
-      - sign: "+"
-        of: impl/rowlock/stock.go
-        text: for _, item := range []string{min(from, to), max(from, to)} {
-      - {sign: "+", of: A, text: "    SELECT … FROM stock WHERE item = … FOR UPDATE"}
+      - {from: impl/rowlock/antipattern/stock.go, to: impl/rowlock/stock.go, in: [lock]}
     verdict:
-      - Every transfer first locks both rows, in the order of their names. One may still have to wait, but never both.
-      - 每次调拨都先按名字的顺序锁住两行，一方可能还得等，但不会双方都在等。
+      - Every transfer first locks both rows with `FOR UPDATE`, in the order of their names. One may still have to wait, but never both.
+      - 每次调拨都先按名字的顺序，用 `FOR UPDATE` 锁住两行，一方可能还得等，但不会双方都在等。

@@ -4,22 +4,22 @@ scenario: |
   store etcd
   lock lock:order:1
   check mutual-exclusion
-  param kind=etcd/ignore-keepalive ttl=9s
+  param kind=etcd/plain/ignore-keepalive ttl=9s
   until 30s
   variant meet
   variant move
-  variant longer ttl=15s
-  # etcd/herd is the same lock on one key, but with a deadline.
-  variant rematch kind=etcd/herd
+  variant told kind=etcd/plain/no-deadline
+  variant rematch kind=etcd/plain
   client A: acquire; work 24s until-lost; release
   client B: at 5s acquire; work 4s; release
-  fault partition A etcd from 4s to {dial} when variant=move,longer,rematch
+  fault partition A etcd from 4s to {dial} when variant=move,told,rematch
 dial:
   label: [A is cut off until, A 断网直到]
   values: 5s 6s 7s 8s 9s 10s 11s 12s 13s 14s 15s 16s 17s 18s 19s 20s
 axis: [30s 100]
 rule: mutual-exclusion
-goal: ["Cut A off from etcd, so that A and B both think they have the lock.", 切断 A 和 etcd 的网络，让 A 和 B 都以为自己持有锁。]
+edge: true
+goal: ["What is the shortest outage after which A and B both claim the lock?", 网络最少断多久，A 和 B 就都会以为自己持有锁？]
 question: ["When do A and B both think that they have the lock?", A 和 B 什么时候都会以为自己持有锁？]
 ask: ["A never noticed that its lease had ended. Which change mends that?", A 始终没发现租约已经结束。哪个改法能修好它？]
 
@@ -27,9 +27,8 @@ sheets:
   keepalive:
     title: [How A keeps its lease, A 怎样保住租约]
     blocks:
-      - caption: ["After each third of the TTL, in the background", 每过三分之一个 TTL，在后台执行]
-        of: impl/etcdlock/antipattern/ignorekeepalive.go
-        text: _, _ = s.store.KeepAlive(ctx, s.id)
+      - of: impl/plain/internal/ignore-keepalive/lock.go
+        whole: [watchdog, renew]
     say:
       - A never pauses, and it stops its work as soon as its lock reports a loss. You will cut its network for a while.
       - A 从不暂停，而且锁一报告丢失，它就停下工作。你来把它的网络切断一段时间。
@@ -62,18 +61,18 @@ rounds:
     stops:
       - at: start
         say:
-          - Here the lock is a single key, without a queue. A ties it to a lease of {$ttl}, and works much longer.
-          - 这里的锁只是一个键，不排队。A 把它绑在 {$ttl} 的租约上，工作却要久得多。
+          - A ties its key to a lease of {$ttl}, and works much longer. B puts its own key behind A's, and waits.
+          - A 把自己的键绑在 {$ttl} 的租约上，工作却要久得多。B 把自己的键排在后面等着。
         claims: A.work.took > {$ttl}
       - at: etcd exec A KEEPALIVE
         say:
           - A sends a **keep-alive**, which is etcd's word for a renewal. etcd answers that the lease is back at {$ttl}.
           - A 发出 **keep-alive**，也就是 etcd 里的续期。etcd 答复说，租约回到了 {$ttl}。
-        claims: ttl at {now} = {$ttl}
+        claims: A.sends[KEEPALIVE] > 1; owner at {now} = A
       - at: B return acquire
         say:
-          - The keep-alives carried A through its work. B then creates the key with a `TXN`, which checks and writes in one step.
-          - 一次次续期让 A 撑到了工作结束。随后 B 用 `TXN` 创建了键，它把检查和写入合成一步。
+          - The keep-alives carried A through its work. Its release ends the lease, and B's key is now the oldest.
+          - 一次次续期让 A 撑到了工作结束。释放结束了租约，B 的键就成了最早的一个。
         claims: A.release = ok; holds
   move:
     label: [ignore the answers, 不看应答]
@@ -83,15 +82,26 @@ rounds:
         say:
           - A's keep-alives did not get through in time, so etcd ends the lease and deletes A's key.
           - A 的续期没能及时送到，etcd 结束了租约，删掉了 A 的键。
-        claims: owner at {now} = none; believers at {now} = A
+        claims: owner at {now} != A; believers at {now} = A
       - at: broken
         say:
           - B gets the lock. A's keep-alives have failed, but A throws their results away, and works until {A.work.at}.
           - B 拿到了锁。A 的续期明明失败了，它却把结果扔掉，一直工作到 {A.work.at}。
         claims: believers at {now} = A, B; A.work = ok
-  longer:
-    label: [a longer lease, 加长租约]
-    shown: 19s
+  told:
+    label: [stop when told, 收到通知才停]
+    shown: 17s
+    results:
+      - if: breaks
+        say:
+          - B has the lock at {B.acquire.at}. Nothing from etcd can reach A, so A works on until {A.work.at}.
+          - B 在 {B.acquire.at} 拿到了锁。etcd 的消息到不了 A，A 一直工作到 {A.work.at}。
+        claims: believers at {B.acquire.at} = A, B
+      - if: A.work = lost
+        say:
+          - By luck, the network is back in time for A to hear that its lease is gone, just before B does.
+          - 碰巧网络恢复得及时，A 赶在 B 之前得知租约已经没了。
+        claims: A.work.at > {dial}; A.work.at < {B.acquire.at}
   rematch:
     label: [keep a deadline, 自己记期限]
     shown: 17s
@@ -108,23 +118,17 @@ rounds:
         claims: believers at {now} = B; A.work = lost
 
 patches:
-  - label: ["a longer lease, with more time to spare", 加长租约，多留些余量]
-    rounds: [longer]
+  - label: ["stop when etcd says that the lease is gone", etcd 说租约没了就停手]
+    rounds: [told]
     code:
-      - {sign: "-", of: A, text: GRANT lease 1 9s}
-      - {sign: "+", of: A, text: GRANT lease 1 15s}
+      - {from: impl/plain/internal/ignore-keepalive/lock.go, to: impl/plain/internal/no-deadline/lock.go, in: [watchdog]}
     verdict:
-      - A lease of {$ttl} only moves the danger. When it does end, A is as unaware as before.
-      - 把租约加到 {$ttl} 只是把危险往后推。租约真的结束时，A 还是一无所知。
-  - label: ["stop one TTL after the last good keep-alive", 上次续期成功后满一个 TTL 就停手]
+      - The outage that ends the lease also keeps the bad news from A. It learns only once the network is back.
+      - 让租约到期的那次断网，也挡住了坏消息。要等网络恢复，A 才会知道。
+  - label: ["also stop one TTL after the last good keep-alive", 上次续期成功后满一个 TTL，也停手]
     rounds: [rematch]
     code:
-      - sign: "+"
-        of: impl/etcdlock/antipattern/session.go
-        text: |
-          sent := s.clk.Now()
-          ttl, err := s.store.KeepAlive(ctx, s.id)
-          … return sent.Add(ttl), err
+      - {from: impl/plain/internal/ignore-keepalive/lock.go, to: impl/plain/onetcd/lock.go, in: [watchdog]}
     verdict:
       - Only a keep-alive that succeeds moves A's deadline. A can still lose the lock, but it stops before B can start.
       - 只有续期成功，A 的期限才往后推。A 仍可能丢锁，但会在 B 开始之前停手。

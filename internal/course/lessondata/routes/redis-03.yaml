@@ -7,18 +7,7 @@ sheets:
       - caption: ["The function that A ran", "A 运行的函数"]
         run: get-then-del
         of: impl/plain/internal/get-then-delete/lock.go
-        text: |
-          func (l Lock) release(ctx context.Context, ours lease) error {
-            ctx = context.WithoutCancel(ctx)
-            owner, err := l.Redis.Get(ctx, l.Key).Result()
-            if err != nil && err != redis.Nil {
-              return err
-            }
-            if owner != ours.owner {
-              return ErrLost
-            }
-            return l.Redis.Del(ctx, l.Key).Err()
-          }
+        whole: [release]
     say:
-      - "A compares the owner in its own process. The key can change hands between `Get` and `Del`. The fix moves the comparison into Redis, as a script."
-      - "比较持有者是在 A 自己的进程里做的，`Get` 和 `Del` 之间，键可能已经易主。改法是写成脚本，让 Redis 来比较。"
+      - "A compares the owner in its own process. The key can change hands between `Get` and `DEL`. The fix moves the comparison into Redis, as a script."
+      - "比较持有者是在 A 自己的进程里做的，`Get` 和 `DEL` 之间，键可能已经易主。改法是写成脚本，让 Redis 来比较。"

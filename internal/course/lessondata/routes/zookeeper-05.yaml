@@ -1,25 +1,26 @@
 route: [run meet, code session, attack, mend, fix]
 
 scenario: |
-  store zookeeper
+  store zookeeper sqlite
   lock lock:report
   resource report=0
   check mutual-exclusion no-stale-write
-  param kind=zookeeper/plain ttl=12s
+  param kind=zookeeper/plain ttl=12s resource=row
   until 38s
   variant meet
   variant move
-  variant longer ttl=24s
-  variant rematch resource=fenced
-  client A: acquire; work 5s; write report=1; release
+  variant check-lock resource=row-check-lock
+  variant rematch resource=row-fenced
+  client A: acquire; work 3s; write report=1; release
   client B: at 1s acquire; work 2s; write report=2; release
-  fault pause A at 3s for {dial} when variant=move,longer,rematch
+  fault pause A before UPDATE for {dial} when variant=move,check-lock,rematch
 dial:
   label: [A pauses for, A 暂停]
   values: 2s 4s 6s 8s 10s 12s 14s 16s 18s 20s 22s 24s 26s 28s 30s 32s
 axis: [38s 100]
 rule: no-stale-write
-goal: ["Pause A, so that it overwrites B's report.", 让 A 暂停，使它覆盖 B 写的报表。]
+edge: true
+goal: ["What is the shortest pause that makes A overwrite B's report?", A 最少暂停多久，就会覆盖 B 写的报表？]
 question: ["When does A overwrite B's report?", A 什么时候会覆盖 B 写的报表？]
 ask: ["A wrote after its session had ended. Which change saves the report?", 会话结束后 A 还在写入。哪个改法能保住报表？]
 
@@ -27,18 +28,11 @@ sheets:
   session:
     title: [How A knows that it has the lock, A 怎么知道自己持有锁]
     blocks:
-      - caption: [Its token is the number of the change that created its node, 令牌就是创建节点的那次改动的编号]
-        of: impl/plain/onzookeeper/lock.go
-        text: "token := stat.Czxid"
-      - caption: ["Without an answer for one session timeout, it gives the lock up", 一个会话超时内没有应答，就认定锁已丢失]
-        of: impl/plain/onzookeeper/lock.go
-        text: expiry := time.AfterFunc(time.Until(ours.sent.Add(l.TTL)), lost)
-      - caption: [A watchdog also checks that its node is still there, 看门狗还会定期检查节点是否还在]
-        of: impl/plain/onzookeeper/lock.go
-        text: go l.watchdog(held, ours, func() { stop(ErrLost) })
+      - of: impl/plain/onzookeeper/lock.go
+        whole: [watchdog]
     say:
-      - This lock is careful. But all these lines run in A's process, and so do its heartbeats.
-      - 这把锁已经很小心了。可这些代码都在 A 的进程里运行，心跳也是。
+      - This lock is careful, and keeps checking that its node is still there. But all this runs in A's process, and so do the session's heartbeats.
+      - 这把锁很小心，会不断检查节点还在不在。可这些代码都在 A 的进程里运行，心跳也是。
 
 results:
   - if: breaks
@@ -72,7 +66,7 @@ rounds:
           - A writes version 1 of a report, and B then version 2. ZooKeeper ends a session after {$ttl} without a heartbeat, its **session timeout**.
           - A 写报表的第 1 版，随后 B 写第 2 版。{$ttl} 收不到心跳，ZooKeeper 就结束会话，这就是**会话超时**。
         claims: value report at end = 2
-      - at: report exec B
+      - at: sqlite exec B UPDATE
         say:
           - A wrote and released, and B's newer report stands. Each write carries its holder's token.
           - A 写完就释放了，最后留下的是 B 的新报表。每次写入都带着持有者的令牌。
@@ -91,37 +85,36 @@ rounds:
           - A wakes after {dial}, and its write goes out at once. Its next heartbeat, a `SYNC`, is lost with the old connection.
           - A 在 {dial} 后醒来，写入马上发了出去。它的下一次心跳（`SYNC`）随旧连接一起丢了。
         claims: value report at {now} = 1; A.release = not-held
-  longer:
-    label: [a longer session, 加长会话超时]
-    shown: 30s
+  check-lock:
+    label: [ask the watchdog, 先问看门狗]
+    shown: 20s
   rematch:
     label: [check the token, 检查令牌]
     shown: 20s
     stops:
-      - at: report exec B
+      - at: sqlite exec B UPDATE
         say:
           - A loses its session as before. B writes, and the report's storage remembers its token {B.token}.
           - A 照样丢了会话。B 写入，存报表的一方记下它的令牌 {B.token}。
         claims: owner at {now} = B; B.write = ok
-      - at: report exec A
+      - at: sqlite exec A UPDATE
         say:
           - After the same pause of {dial}, A's token {A.token} is too old. B's report stands.
           - 同样暂停 {dial} 之后，A 的令牌 {A.token} 已经太旧。B 的报表保住了。
         claims: A.write = rejected; value report at end = 2
 
 patches:
-  - label: ["let the storage reject older tokens", 让存储一方拒绝旧令牌]
+  - label: ["compare the token in the report's UPDATE", 在报表的 UPDATE 里比较令牌]
     rounds: [rematch]
     code:
-      - {sign: "+", of: impl/fencing/resource.go, text: "if seen := r.seen[name]; token < seen { return … StaleError … }"}
+      - {from: impl/plain/internal/row/row.go, to: impl/plain/internal/row-fenced/row.go, in: [updateSQL], context: true}
     verdict:
       - ZooKeeper numbers its changes on a majority of its servers. Unlike a counter in Redis, this token does not go back in a failover.
       - ZooKeeper 的改动编号存在过半的服务器上。和 Redis 里的计数器不同，故障转移不会让这个令牌倒退。
-  - label: ["a longer session, with more time to spare", 加长会话超时，多留些余量]
-    rounds: [longer]
+  - label: ["ask the watchdog just before the write", 写入的前一刻先问看门狗]
+    rounds: [check-lock]
     code:
-      - {sign: "-", of: settings, text: ttl = 12s}
-      - {sign: "+", of: settings, text: ttl = 24s}
+      - {from: impl/plain/internal/row/row.go, to: impl/plain/internal/row-check-lock/row.go, in: [Write]}
     verdict:
-      - A session of {$ttl} only moves the danger, like any longer lease.
-      - 把会话超时加到 {$ttl}，和加长租约一样，只是把危险往后推。
+      - A session is a lease like any other. The pause begins after the check, and no message from ZooKeeper reaches a frozen client.
+      - 会话和别的租约没有两样。暂停发生在检查之后，ZooKeeper 的消息也叫不醒冻结的客户端。

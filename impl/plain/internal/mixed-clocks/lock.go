@@ -1,0 +1,168 @@
+// Code generated from mixed-clocks.diff. DO NOT EDIT.
+
+// WRONG ON PURPOSE. The database's clock sets the expiry, but the client's
+// clock still judges it (lesson database/03).
+package intable
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand" // rand.Text needs Go 1.24
+	"database/sql"
+	"errors"
+	"time"
+)
+
+var (
+	// ErrHeld means that no try within Wait found the lock free.
+	ErrHeld = errors.New("the lock is held")
+	// ErrLost means that the lock ended before we released it.
+	ErrLost = errors.New("the lock was lost")
+)
+
+// Lock describes a lock. Set every field; only Wait may be zero.
+type Lock struct {
+	DB   *sql.DB       // has the table and function above; try pgx/stdlib
+	Key  string        // the lock's name
+	TTL  time.Duration // how long a dead holder blocks; try 30 s
+	Wait time.Duration // how long to wait for the lock; 0 tries once
+	Poll time.Duration // the pause between attempts; try 100 ms
+}
+
+// Work runs under the lock. It must stop as soon as ctx ends, because the
+// lock is then lost (the cause is ErrLost) or no longer renewed.
+//
+// Each holder gets a higher token. Send it with every write, and let the
+// storage refuse one that is lower than the highest it has seen.
+type Work func(ctx context.Context, token int64) error
+
+// lease is what a holder knows.
+type lease struct {
+	owner string    // a random id, as in the row
+	sent  time.Time // when we sent the request that began the TTL
+	token int64
+}
+
+// Do takes the lock, calls work, and releases the lock. If the lock is
+// lost or ctx ends meanwhile, it returns that cause, and not work's error.
+func (l Lock) Do(ctx context.Context, work Work) (err error) {
+	if l.Key == "" || l.TTL <= 0 || l.Poll <= 0 {
+		return errors.New("the lock needs a Key, a TTL and a Poll")
+	}
+	ours, err := l.acquire(ctx)
+	if err != nil {
+		return err
+	}
+	defer func() { err = cmp.Or(err, l.release(ctx, ours)) }()
+
+	held, stop := context.WithCancelCause(ctx)
+	defer stop(nil)
+	go l.watchdog(held, ours, func() { stop(ErrLost) })
+	err = work(held, ours.token)
+	return cmp.Or(context.Cause(held), err) // the first that is not nil
+}
+
+// acquire tries again and again, until Wait is over.
+func (l Lock) acquire(ctx context.Context) (lease, error) {
+	giveUp := time.After(l.Wait)
+	for {
+		ours, err := l.try(ctx)
+		if err != ErrHeld {
+			return ours, err
+		}
+		select {
+		case <-time.After(l.Poll):
+		case <-giveUp:
+			return lease{}, ErrHeld
+		case <-ctx.Done():
+			return lease{}, ctx.Err()
+		}
+	}
+}
+
+const acquireSQL = `INSERT INTO locks (name, owner, token, expires_ms)
+	VALUES ($1, $2, 1, now_ms() + $3)
+	ON CONFLICT (name) DO UPDATE
+	SET owner = $2, token = locks.token + 1, expires_ms = now_ms() + $3
+	WHERE locks.expires_ms < $4
+	RETURNING token`
+
+// try inserts the row, or takes it over if it has expired.
+func (l Lock) try(ctx context.Context) (lease, error) {
+	ctx, cancel := context.WithTimeout(ctx, l.TTL/3)
+	defer cancel()
+	ours := lease{owner: rand.Text(), sent: time.Now()}
+	now := time.Now().UnixMilli()
+	err := l.DB.QueryRowContext(ctx, acquireSQL,
+		l.Key, ours.owner, l.TTL.Milliseconds(), now).Scan(&ours.token)
+	if err == sql.ErrNoRows { // neither inserted nor updated
+		return lease{}, ErrHeld
+	}
+	return ours, err
+}
+
+// watchdog renews the row every third of its TTL, until ctx ends. It
+// calls lost if the row is taken, or if a TTL passes without renewal.
+// After any other error, the next try may still be in time.
+func (l Lock) watchdog(ctx context.Context, ours lease, lost func()) {
+	// This timer fires on time even while the database does not answer.
+	expiry := time.AfterFunc(time.Until(ours.sent.Add(l.TTL)), lost)
+	defer expiry.Stop()
+	for sleepUntil(ctx, ours.sent.Add(l.TTL/3)) {
+		ours.sent = time.Now()
+		err := l.renew(ctx, ours)
+		if err == nil {
+			expiry.Reset(time.Until(ours.sent.Add(l.TTL)))
+		} else if err == ErrLost {
+			lost()
+			return
+		}
+	}
+}
+
+const renewSQL = `UPDATE locks SET expires_ms = now_ms() + $1
+	WHERE name = $2 AND owner = $3 AND expires_ms >= now_ms()`
+
+func (l Lock) renew(ctx context.Context, ours lease) error {
+	ctx, cancel := context.WithTimeout(ctx, l.TTL/3)
+	defer cancel()
+	result, err := l.DB.ExecContext(ctx, renewSQL,
+		l.TTL.Milliseconds(), l.Key, ours.owner)
+	if err != nil {
+		return err
+	}
+	return checkOurs(result)
+}
+
+// The row stays, because the next holder's token builds on it.
+const releaseSQL = `UPDATE locks SET owner = '', expires_ms = 0
+	WHERE name = $1 AND owner = $2 AND expires_ms >= now_ms()`
+
+// release frees the lock, even if the caller has cancelled ctx.
+func (l Lock) release(ctx context.Context, ours lease) error {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), l.TTL/3)
+	defer cancel()
+	result, err := l.DB.ExecContext(ctx, releaseSQL, l.Key, ours.owner)
+	if err != nil {
+		return err
+	}
+	return checkOurs(result)
+}
+
+// checkOurs returns ErrLost if a statement found no row of ours.
+func checkOurs(result sql.Result) error {
+	rows, err := result.RowsAffected()
+	if err == nil && rows == 0 {
+		return ErrLost
+	}
+	return err
+}
+
+// sleepUntil waits until t. It returns false if ctx ends first.
+func sleepUntil(ctx context.Context, t time.Time) bool {
+	select {
+	case <-time.After(time.Until(t)):
+	case <-ctx.Done():
+	}
+	return ctx.Err() == nil
+}

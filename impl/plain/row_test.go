@@ -1,0 +1,37 @@
+package plain_test
+
+import (
+	"database/sql"
+	"errors"
+	"testing"
+
+	"github.com/redis/go-redis/v9"
+
+	"github.com/lockstep-sim/lockstep/impl/embedded/redisd"
+	row "github.com/lockstep-sim/lockstep/impl/plain/internal/row-fenced"
+)
+
+func TestSetPrice_refusesAnEarlierHolder(t *testing.T) {
+	server := redisd.InMemory()
+	t.Cleanup(server.Close)
+	client := redis.NewClient(server.Options())
+	t.Cleanup(func() { client.Close() })
+	db, err := sql.Open("sqlite", t.TempDir()+"/data.db")
+	must(t, err)
+	t.Cleanup(func() { db.Close() })
+	_, err = db.Exec("CREATE TABLE data (name TEXT PRIMARY KEY, value INT, token INT); INSERT INTO data VALUES ('price', 100, 0)")
+	must(t, err)
+
+	price := row.Row{DB: db, Name: "price"}
+	must(t, row.SetPrice(t.Context(), client, price))
+	must(t, row.SetPrice(t.Context(), client, price))
+	if err := price.Write(t.Context(), 1, 1); !errors.Is(err, row.ErrRefused) {
+		t.Errorf("the first holder's late write: %v", err)
+	}
+	var value, token int64
+	must(t, db.QueryRow("SELECT value, token FROM data").Scan(&value, &token))
+	if value != 80 || token != 2 {
+		t.Errorf("the row has %d with token %d", value, token)
+	}
+	must(t, price.Write(t.Context(), 90, 2)) // a holder may write again
+}
