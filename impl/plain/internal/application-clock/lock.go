@@ -92,9 +92,8 @@ func (l Lock) try(ctx context.Context) (lease, error) {
 	ctx, cancel := context.WithTimeout(ctx, l.TTL/3)
 	defer cancel()
 	ours := lease{owner: rand.Text(), sent: time.Now()}
-	now := time.Now().UnixMilli()
-	err := l.DB.QueryRowContext(ctx, acquireSQL,
-		l.Key, ours.owner, now, l.TTL.Milliseconds()).Scan(&ours.token)
+	err := l.DB.QueryRowContext(ctx, acquireSQL, l.Key, ours.owner,
+		time.Now().UnixMilli(), l.TTL.Milliseconds()).Scan(&ours.token)
 	if err == sql.ErrNoRows { // neither inserted nor updated
 		return lease{}, ErrHeld
 	}

@@ -94,9 +94,8 @@ func (l Lock) try(ctx context.Context) (lease, error) {
 	ctx, cancel := twin.WithTimeout(ctx, l.TTL/3)
 	defer cancel()
 	ours := lease{owner: twin.Text(ctx), sent: twin.Now(ctx)}
-	now := twin.UnixMilli(ctx)
-	err := l.DB.QueryRowContext(ctx, acquireSQL,
-		l.Key, ours.owner, now, l.TTL.Milliseconds()).Scan(&ours.token)
+	err := l.DB.QueryRowContext(ctx, acquireSQL, l.Key, ours.owner,
+		twin.UnixMilli(ctx), l.TTL.Milliseconds()).Scan(&ours.token)
 	if err == sql.ErrNoRows { // neither inserted nor updated
 		return lease{}, ErrHeld
 	}
