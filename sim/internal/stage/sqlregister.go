@@ -72,15 +72,11 @@ func (x *Stage) sqlViews() (views []string) {
 	return append(views, versionViews[x.cfg.resource]...)
 }
 
-// versionViews shows the versions or tokens that writes check, by the value of the parameter resource.
+// versionViews shows the versions that writes check, by the value of the parameter resource.
 var versionViews = map[string][]string{
 	"versioned":         {"SELECT name || ' version', version, NULL FROM " + dataTable},
 	"version-elsewhere": {"SELECT name || ' guard version', version, NULL FROM " + guardTable},
-	"row-fenced":        {tokenView},
-	"row-check-token":   {tokenView},
 }
-
-const tokenView = "SELECT name || ' token', token, NULL FROM " + dataTable
 
 // sqlRegister is a resource that is a row of the database.
 type sqlRegister struct {
