@@ -19,10 +19,10 @@ import (
 // The time that a reader needs.
 const (
 	perWord     = time.Minute / 150
-	perStop     = 4 * time.Second
+	perStop     = 8 * time.Second
 	perQuestion = 15 * time.Second
 	forTheEnd   = 20 * time.Second
-	perCodeLine = 3 * time.Second
+	perCodeLine = 6 * time.Second
 )
 
 // toPlay is the time for turning a dial or weighing patches, beyond the reading.

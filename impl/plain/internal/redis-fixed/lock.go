@@ -93,9 +93,9 @@ return 0`
 
 // try creates the key with an expiry in ms (PX), unless it exists (NX).
 func (l Lock) try(ctx context.Context) (lease, error) {
-	ctx, cancel := context.WithTimeout(ctx, l.TTL/3)
+	ctx, cancel := context.WithTimeout(ctx, l.TTL/3) // a time limit
 	defer cancel()
-	owner, sent := rand.Text(), time.Now()
+	owner, sent := rand.Text(), time.Now() // a new random id
 	keys := []string{l.Key, l.Key + ":token"}
 	token, err := l.Redis.Eval(ctx, acquireScript, keys,
 		owner, l.TTL.Milliseconds()).Int64()

@@ -83,9 +83,9 @@ func (l Lock) acquire(ctx context.Context) (lease, error) {
 
 // try creates the key unless it exists, and then sets its expiry.
 func (l Lock) try(ctx context.Context) (lease, error) {
-	ctx, cancel := context.WithTimeout(ctx, l.TTL/3)
+	ctx, cancel := context.WithTimeout(ctx, l.TTL/3) // a time limit
 	defer cancel()
-	owner, sent := rand.Text(), time.Now()
+	owner, sent := rand.Text(), time.Now() // a new random id
 	created, err := l.Redis.Do(ctx, "SETNX", l.Key, owner).Bool()
 	if !created {
 		return lease{}, cmp.Or(err, ErrHeld)

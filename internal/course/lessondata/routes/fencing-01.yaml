@@ -23,7 +23,7 @@ rule: no-stale-write
 edge: true
 goal: ["What is the shortest pause before A's write that overwrites B's price?", A 在写入前最少暂停多久，就会覆盖 B 写的价格？]
 question: ["When does A overwrite B's price?", A 什么时候会覆盖 B 写的价格？]
-ask: ["A's old price replaced B's. Which change to Write stops that?", A 的旧价格盖掉了 B 的新价格。Write 的哪个改法能阻止它？]
+ask: ["A's old price replaced B's. Which change to the write stops that?", A 的旧价格盖掉了 B 的新价格。写入的哪个改法能阻止它？]
 
 sheets:
   token:
@@ -95,16 +95,11 @@ rounds:
     label: [any write passes, 写入来者不拒]
     shown: 40s
     stops:
-      - at: sqlite exec B UPDATE
-        say:
-          - The watchdog froze with A, so the lease ended during your pause of {dial}. B has the lock by right, and writes the newer price.
-          - 看门狗和 A 一起冻结，租约在 {dial} 的暂停中到期了。B 正当地拿到锁，写下了新价格。
-        claims: owner at {now} = B; A.write.at > {now}
       - at: broken
         say:
-          - A wakes and sends its write. It never passes through Redis, so the lock cannot stop it. A write from an earlier holder is called **stale**.
-          - A 醒来发出写入。它不经过 Redis，锁拦不住它。前任持有者的这种写入就是**过期写入**。
-        claims: value price at {now} = 80; owner at {now} != A
+          - B had the lock by right, and wrote 120. A's `UPDATE` never passes through Redis, so the lock cannot stop it. A write from an earlier holder is called **stale**.
+          - B 正当地拿到锁，写下了 120。A 的 `UPDATE` 不经过 Redis，锁拦不住它。前任持有者的这种写入就是**过期写入**。
+        claims: B.write.at < {now}; value price at {now} = 80; owner at {now} != A
   check-lock:
     label: [check the lock, 先检查锁]
     shown: 40s

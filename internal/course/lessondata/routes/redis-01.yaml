@@ -29,7 +29,7 @@ axis: [1ms 6, 4ms 32, 50s 100]
 rule: eventual-release
 goal: [Crash A where it blocks the lock for ever., 让 A 崩溃在会使锁永远卡住的地方。]
 question: ["Which crash blocks the lock for ever?", 在哪里崩溃会让锁永远卡住？]
-ask: ["A's key never got a TTL. Which change to try stops that?", A 的键始终没有 TTL。try 的哪个改法能阻止它？]
+ask: ["A's key never got a TTL. Which change stops that?", A 的键始终没有 TTL。哪个改法能阻止它？]
 
 sheets:
   take:
@@ -38,8 +38,8 @@ sheets:
       - of: impl/plain/internal/redis1/lock.go
         whole: [try]
     say:
-      - "`owner` is a random id, new for each try. Each request gives up after a third of the TTL. But a process can **crash** between any two lines, and then runs no further one."
-      - "`owner` 是随机 id，每次尝试都不同。请求最多等三分之一个 TTL。可进程随时会在两行之间**崩溃**，之后一行也不再执行。"
+      - "`try` makes one attempt. It returns the error `ErrHeld` if the key exists, and `cmp.Or` picks the first error that is not nil. But a process can **crash** between any two lines, and then runs no further one."
+      - "`try` 只尝试一次。键已存在就返回错误 `ErrHeld`，`cmp.Or` 取第一个不是 nil 的错误。可进程随时会在两行之间**崩溃**，之后一行也不再执行。"
 
 results:
   - if: breaks
@@ -62,10 +62,15 @@ rounds:
     label: [all goes well, 一切顺利]
     shown: at 0s
     stops:
+      - at: start
+        say:
+          - Why does that `SET` look as it does? Build the lock yourself, from the form that much old code has. Each lesson breaks it, and mends one thing.
+          - 那条 `SET` 为什么长这样？自己来造一遍这把锁，从不少老代码的写法开始。每一课攻破它一次，再修好一处。
+        claims: holds
       - at: redis exec A SETNX
         say:
-          - "Now build that lock yourself, starting where much old code did. `SETNX` means \"set if not exists\". There was no key, so A has the lock."
-          - "现在自己来造这把锁，从不少老代码的写法开始。`SETNX` 的意思是“不存在才写入”。键原本不存在，所以锁归 A。"
+          - "`SETNX` means \"set if not exists\". There was no key, so A has the lock."
+          - "`SETNX` 的意思是“不存在才写入”。键原本不存在，所以锁归 A。"
         claims: owner at {now} = A
       - at: redis exec A EXPIRE
         say:
@@ -81,16 +86,11 @@ rounds:
     label: ["SETNX, then EXPIRE", 先 SETNX 再 EXPIRE]
     shown: before EXPIRE
     stops:
-      - at: A fault
-        say:
-          - "`SETNX` made the key, and `EXPIRE` was next. Redis runs each command as one step, but not the pair."
-          - "`SETNX` 已经建好了键，下一条本该是 `EXPIRE`。Redis 的每条命令都是一步完成，两条合起来却不是。"
-        claims: ttl at {now} = none; A.sends[EXPIRE] = 0
       - at: broken
         say:
-          - B has been refused {B.sends[SETNX]} times. Only A would have deleted the key, so it will still be there tomorrow.
-          - B 已经被拒绝了 {B.sends[SETNX]} 次。只有 A 会去删这个键，所以到了明天它还在。
-        claims: B.acquire = waiting; ttl at end = none; requests of B from {now} to end = 0
+          - Redis runs each command as one step, but not the pair. B has been refused {B.sends[SETNX]} times, and the key will still be there tomorrow.
+          - Redis 的每条命令都是一步完成，两条合起来却不是。B 已经被拒绝了 {B.sends[SETNX]} 次，到了明天这个键还在。
+        claims: B.acquire = waiting; ttl at end = none; A.sends[EXPIRE] = 0; requests of B from {now} to end = 0
   defer:
     label: [a deferred DEL, 用 defer 删键]
     shown: before EXPIRE
@@ -105,19 +105,14 @@ rounds:
     values: [before SET, after SET, at 3ms]
     shown: after SET
     stops:
-      - at: A fault
-        say:
-          - A crashes after its first command again. But this key was born with its TTL, which Redis counts down whether A lives or not.
-          - A 又在第一条命令之后崩溃。但这个键一出生就带着 TTL，不管 A 是死是活，Redis 都会倒计时。
-        claims: ttl at 1ms = {$ttl}; owner at {now} = A
       - at: B return acquire
         say:
-          - The lease ran out after {$ttl}, and B gets the lock at its next try.
-          - 租约在 {$ttl} 后到期，B 下一次来问就拿到了锁。
-        claims: owner at {$ttl} = A; owner at {now} = B
+          - A crashed after its first command again. But this key was born with its TTL, so it expired after {$ttl}, and B gets the lock.
+          - A 又在第一条命令之后崩溃。但这个键一出生就带着 TTL，{$ttl} 后到期，B 拿到了锁。
+        claims: ttl at 1ms = {$ttl}; owner at {$ttl} = A; owner at {now} = B
 
 patches:
-  - label: ["if EXPIRE fails, a defer deletes the key", EXPIRE 失败时，用 defer 删掉键]
+  - label: ["if EXPIRE fails, defer (Go's finally) deletes it", EXPIRE 失败就在 defer（相当于 finally）里删键]
     rounds: [defer]
     code:
       - {from: impl/plain/internal/redis1/lock.go, to: impl/plain/internal/setnx-defer/lock.go, in: [try]}

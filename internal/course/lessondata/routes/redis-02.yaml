@@ -1,21 +1,22 @@
-route: [run meet, code release, attack, mend, code script, fix]
+route: [run meet, code release, attack, mend, run race, code script, fix]
 
 scenario: |
   store redis
   lock lock:order:1
-  param kind=redis/plain/del ttl=300ms work={dial} renew=off poll=98ms
+  param kind=redis/plain/del ttl=300ms long=3s work={dial} renew=off poll=98ms
   until 2500ms
   variant meet
   variant move
   variant check kind=redis/plain/get-then-delete
   variant check-paused kind=redis/plain/get-then-delete work=200ms
+  variant race kind=redis/plain/get-then-delete work=200ms
   variant rematch kind=redis/plain
   variant script-paused kind=redis/plain work=200ms
   client A: acquire; work $work; release
-  client B when variant=meet,move,check,rematch: at 101ms acquire ttl=3s; work 1450ms; release
-  client B when variant=check-paused,script-paused: at 301ms acquire ttl=3s; work 2190ms
+  client B when variant=meet,move,check,rematch: at 101ms acquire ttl=$long; work 1450ms; release
+  client B when variant=check-paused,race,script-paused: at 301ms acquire ttl=$long; work 2190ms
   client C when variant=meet,move,check,rematch: at 1450ms try; work 150ms; release
-  fault pause A before DEL for {dial} when variant=check-paused
+  fault pause A before DEL for {dial} when variant=check-paused,race
   fault pause A before release.lua for {dial} when variant=script-paused
 dial:
   label: [A works for, A 工作]
@@ -26,7 +27,7 @@ rule: only-owner-releases
 edge: true
 goal: ["What is the shortest work that makes A delete B's lock?", A 最少工作多久，就会删掉 B 的锁？]
 question: ["When does A delete B's lock?", A 什么时候会删掉 B 的锁？]
-ask: ["A deleted B's lock. Which change stops that?", A 删掉了 B 的锁。哪个改法能阻止它？]
+ask: ["A deleted B's lock. Which change stops that? ARGV[1] will be our id.", "A 删掉了 B 的锁。哪个改法能阻止它？ARGV[1] 是自己的 id。"]
 
 sheets:
   release:
@@ -39,8 +40,8 @@ sheets:
         of: impl/plain/internal/redis2/lock.go
         whole: [release]
     say:
-      - Your attack needs no crash. It only changes how long A works before it calls this.
-      - 这次攻击不需要崩溃，只改变 A 在调用它之前工作多久。
+      - "`release` deletes the key, and returns the error `ErrLost` if there was none. Your attack needs no crash. It only changes how long A works first."
+      - "`release` 删掉键；键已经不在了，就返回错误 `ErrLost`。这次攻击不需要崩溃，只改变 A 先工作多久。"
   script:
     title: [The safe release, 安全的释放]
     blocks:
@@ -60,9 +61,9 @@ results:
     claims: A.release.start > {$ttl}; B.acquire.at <= {violation[only-owner-releases].at}; believers at {C.try.at} = B, C
   - if: A.release = ok
     say:
-      - A finishes within its lease of {$ttl}, and deletes its own key. B's lock is safe.
-      - A 在 {$ttl} 的租约内做完了，删的是自己的键。B 的锁安然无恙。
-    claims: A.release.at < {$ttl}; B.release = ok
+      - A finishes within its lease of {$ttl}, and deletes its own key. B is next, and C is refused.
+      - A 在 {$ttl} 的租约内做完了，删的是自己的键。接着轮到 B，C 被拒绝。
+    claims: A.release.at < {$ttl}; B.release = ok; C.try = not-acquired
   - say:
       - A is late, but its release finds B's id in the key, and deletes nothing. C stays out.
       - A 超时了，但释放时发现键里是 B 的 id，于是什么也没删。C 进不来。
@@ -73,16 +74,11 @@ rounds:
     label: [all goes well, 一切顺利]
     shown: 150ms
     stops:
-      - at: redis exec A DEL
+      - at: start
         say:
-          - Three clients share the lock. A has a lease of {$ttl}, and needs only {dial}. It then deletes the key, so that nobody has to wait for the lease to end.
-          - 三个客户端共用这把锁。A 的租约是 {$ttl}，工作只要 {dial}。做完后它删掉键，别人就不必等到租约结束。
-        claims: holds; A.work.took = {dial}; A.release = ok; owner at {now} = none
-      - at: C return try
-        say:
-          - B took the lock next, with a longer lease. C finds B's key and is refused, as it should be.
-          - 接着 B 拿到了锁，租约更长。C 看到 B 的键，理应被拒绝。
-        claims: owner at {now} = B; C.try = not-acquired; ttl at {B.acquire.at} > {$ttl}
+          - Three clients share the lock. A has a short lease of {$ttl}, and B a long one of {$long}. C will try once, while B is at work.
+          - 三个客户端共用这把锁。A 的租约短，只有 {$ttl}；B 的长，有 {$long}。C 会在 B 工作时来试一次。
+        claims: holds; ttl at {B.acquire.at} > {$ttl}; owner at {C.try.at} = B
   move:
     label: [plain DEL, 直接 DEL]
     shown: 750ms
@@ -115,6 +111,16 @@ rounds:
           - A's `GET` saw its own id. Then a garbage collection paused A for {dial}, the lock passed to B, and A's `DEL` removed it.
           - A 的 `GET` 看到的是自己的 id。随后垃圾回收让 A 暂停了 {dial}，锁到了 B 手里，又被 A 的 `DEL` 删掉。
         claims: breaks; owner at {A.release.start} = A; A.sends[GET] = 1; A.sends[DEL].reply = 1
+  race:
+    label: ["why not GET, then DEL?", 为什么不先 GET 再 DEL？]
+    shown: 750ms
+    axis: [300ms 35, 1200ms 97, 2500ms 100]
+    stops:
+      - at: broken
+        say:
+          - Here A's `GET` found its own id. Then a garbage collection paused A for {dial}, the lock passed to B, and A's `DEL` removed it.
+          - 这次 A 的 `GET` 读到的正是自己的 id。随后垃圾回收让 A 暂停了 {dial}，锁到了 B 手里，又被 A 的 `DEL` 删掉。
+        claims: owner at {A.release.start} = A; B.acquire.at < {now}; owner at {now} = none
   script-paused:
     label: [check in a script, 在脚本里检查]
     dial: [A's release stalls, A 释放时暂停]
@@ -129,16 +135,11 @@ rounds:
     label: [check in a script, 在脚本里检查]
     shown: 750ms
     stops:
-      - at: redis exec A release.lua
-        say:
-          - A again works for {dial}. The script looks for A's id, finds B's, and deletes nothing. Its answer tells A that the lock was lost.
-          - A 还是做了 {dial}。脚本找的是 A 的 id，看到的却是 B 的，于是什么也不删，并告诉 A 锁已经丢了。
-        claims: owner at {now} = B; A.release.reply = 0; A.release = not-held
       - at: C return try
         say:
-          - B's key is still there, so C is refused. The release is safe, but A still worked beyond its lease.
-          - B 的键还在，所以 C 被拒绝。释放是安全了，可 A 还是在租约之外工作过。
-        claims: C.try = not-acquired; owner at {now} = B; A.work.at > {$ttl}
+          - A was late again, but its script found B's id and deleted nothing. So C is refused. The release is safe, though A still worked beyond its lease.
+          - A 又超时了，但脚本看到的是 B 的 id，什么也没删，所以 C 被拒绝。释放是安全了，可 A 还是在租约之外工作过。
+        claims: A.release.reply = 0; C.try = not-acquired; owner at {now} = B; A.work.at > {$ttl}
 
 patches:
   - label: ["a Lua script in Redis: DEL only if the id is ours", Redis 里的 Lua 脚本：id 是自己的才 DEL]
@@ -146,8 +147,8 @@ patches:
     code:
       - {from: impl/plain/internal/redis2/lock.go, to: impl/plain/internal/redis3/lock.go, in: [releaseScript, release]}
     verdict:
-      - Redis runs a script as one step, so a stall cannot split it. Between a `GET` and a `DEL` of your own, the lease can end and B can take the lock.
-      - Redis 一步执行完整个脚本，卡顿拆不开它。自己先 `GET` 再 `DEL` 的话，租约可能在中间到期，锁就到了 B 手里。
+      - Redis runs a script as one step, so a stall cannot split it. That is why it also survives a second attack, which the next screen shows.
+      - Redis 一步执行完整个脚本，卡顿拆不开它。所以它也扛得住第二种攻击，下一屏就是这种攻击。
   - label: ["GET first, and DEL only if the id is ours", 先 GET，id 是自己的才 DEL]
     rounds: [check, check-paused]
     code:

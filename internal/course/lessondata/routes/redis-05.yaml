@@ -1,4 +1,4 @@
-route: [run meet, code lease, attack, mend, code renewal, code renew, fix, run crash]
+route: [run meet, attack, mend, code lease, code renewal, fix, run crash]
 
 scenario: |
   store redis
@@ -31,13 +31,15 @@ ask: ["A's lease ended in the middle of its work. Which change stops that?", A �
 
 sheets:
   lease:
-    title: ["Do: lock, work, release", Do：加锁、工作、释放]
+    title: ["The lock's entry point: lock, work, release", 锁的入口：加锁、工作、释放]
     blocks:
-      - of: impl/plain/internal/redis3/lock.go
+      - run: rematch
+        of: impl/plain/internal/redis4/lock.go
+        since: impl/plain/internal/redis3/lock.go
         whole: [Do]
     say:
-      - "`held` ends with the lease, but a slow call may never look at it. And the TTL is chosen before anybody knows how long `work` takes."
-      - "`held` 随租约结束，可耗时的调用未必会去看它。而且定 TTL 的时候，谁也不知道 `work` 要做多久。"
+      - "`go` starts the watchdog in the background. `held` is a stop signal, like a thread's interrupt flag: it tells the work that the lock is lost, and the watchdog that the work is done."
+      - "`go` 在后台启动看门狗。`held` 是停止信号，类似线程的中断标志：锁丢了，它通知工作停下；工作做完了，它通知看门狗停下。"
   renewal:
     title: [The watchdog, 看门狗]
     blocks:
@@ -45,17 +47,8 @@ sheets:
         of: impl/plain/internal/redis4/lock.go
         whole: [watchdog]
     say:
-      - "`Do` runs this beside `work`, and `lost` ends `held`. After an error it tries again. It gives up one TTL after the last good request was **sent**."
-      - "`Do` 让它和 `work` 并行，`lost` 会结束 `held`。出错就下次再试。从上一个成功的请求**发出**算起，满一个 TTL 就放弃。"
-  renew:
-    title: [One renewal, 一次续期]
-    blocks:
-      - run: rematch
-        of: impl/plain/internal/redis4/lock.go
-        whole: [renewScript, renew]
-    say:
-      - The time limit keeps one lost reply from using up the lease. Redisson, the usual Java library, has such a watchdog, but not if you pass a `leaseTime`.
-      - 有了时限，丢一次回复不会耗尽租约。常用的 Java 库 Redisson 也有这样的看门狗，但传了 `leaseTime` 就不启动。
+      - It renews after each third of the TTL, so one failure is harmless. A timer reports the loss one TTL after the last good request was **sent**, since Redis may start counting right then.
+      - 每过三分之一个 TTL 续期一次，所以失败一次也不要紧。从上一个成功的请求**发出**算起满一个 TTL，定时器就报告锁已丢失，因为 Redis 可能从那一刻就开始计时了。
 
 results:
   - if: breaks
@@ -83,24 +76,19 @@ rounds:
     label: [all goes well, 一切顺利]
     shown: 15s
     stops:
-      - at: B return acquire
+      - at: start
         say:
-          - A lock is there so that only one client works at a time. A's job of {dial} fits its lease of {$ttl}, and B starts only afterwards.
-          - 加锁是为了同一时间只有一个客户端在工作。A 的工作只要 {dial}，{$ttl} 的租约够用，之后 B 才开始。
-        claims: holds; A.work.took = {dial}; A.release = ok; A.release.at < {now}
+          - A lock is there so that only one client works at a time. But A's lease of {$ttl} is chosen before anybody knows how long its job takes.
+          - 加锁是为了同一时间只有一个客户端在工作。可定下 {$ttl} 的租约时，谁也不知道 A 的工作要做多久。
+        claims: holds
   move:
     label: [one lease, 租约只设一次]
     shown: 55s
     stops:
-      - at: redis expire
-        say:
-          - A needs {dial}, but its lease is over. Redis cannot tell a slow holder from a dead one, and deletes the key.
-          - A 要做 {dial}，可租约已经到期。Redis 分不清持有者是慢了还是死了，直接删掉了键。
-        claims: owner at {now} = none; A.work.at > {now}
       - at: broken
         say:
-          - B gets the lock and starts, while A works on until {A.work.at}. Nothing interrupts A.
-          - B 拿到锁开始工作，而 A 要一直做到 {A.work.at}。没有谁会打断 A。
+          - Redis cannot tell a slow holder from a dead one, so it deleted the key. B starts, while A works on until {A.work.at}.
+          - Redis 分不清持有者是慢了还是死了，直接删掉了键。B 开始工作，而 A 要一直做到 {A.work.at}。
         claims: owner at {now} = B; A.work = ok; A.work.at > {now}
   longer:
     label: [a longer lease, 加长租约]
@@ -110,7 +98,7 @@ rounds:
     shown: 55s
   blind-evicted:
     label: [renew blindly, 不看主人就续期]
-    question: ["Redis evicts A's key, and B locks. When does A renew B's lock?", Redis 淘汰了 A 的键，B 加了锁。A 什么时候会给 B 的锁续期？]
+    question: ["A full Redis drops A's key. When does A renew B's lock?", Redis 内存不足，丢了 A 的键。A 什么时候会给 B 的锁续期？]
     rule: only-owner-renews
     shown: 55s
     results:
@@ -125,7 +113,7 @@ rounds:
         claims: A.work.at < 20100ms; holds
   evicted:
     label: [renew if ours, 是自己的才续期]
-    question: ["Redis evicts A's key, and B locks. When does A renew B's lock?", Redis 淘汰了 A 的键，B 加了锁。A 什么时候会给 B 的锁续期？]
+    question: ["A full Redis drops A's key. When does A renew B's lock?", Redis 内存不足，丢了 A 的键。A 什么时候会给 B 的锁续期？]
     rule: only-owner-renews
     shown: 55s
     results:
@@ -142,16 +130,11 @@ rounds:
     label: [renew if ours, 是自己的才续期]
     shown: 55s
     stops:
-      - at: redis exec A renew.lua
-        say:
-          - The watchdog renews, which fills the gauge back to {$ttl}. Renewals start it afresh; they do not add up.
-          - 看门狗续期，租约回到 {$ttl}。续期是重新计时，不会累加。
-        claims: ttl at {now} = {$ttl}
       - at: redis exec A release.lua
         say:
-          - "{A.sends[renew.lua]} renewals carried the lease through your {dial} of work. The release also stops the watchdog."
-          - "{A.sends[renew.lua]} 次续期让租约撑过了 {dial} 的工作。释放时，看门狗也随之停下。"
-        claims: A.release = ok; A.sends[renew.lua] > 1; requests of A from {now} to end = 0
+          - "Each of {A.sends[renew.lua]} renewals filled the lease back to {$ttl}. The watchdog ends with the work. Redisson, the usual Java library, has one too, unless you pass a `leaseTime`."
+          - "{A.sends[renew.lua]} 次续期，每次都把租约续回 {$ttl}。工作结束，看门狗也停下。常用的 Java 库 Redisson 也有看门狗，但传了 `leaseTime` 就不启动。"
+        claims: A.release = ok; ttl at 10001ms = {$ttl}; requests of A from {now} to end = 0
   crash:
     label: ["and if A crashes?", A 崩溃了呢？]
     shown: 75s
@@ -163,7 +146,7 @@ rounds:
         claims: requests of A from 42s to end = 0; ttl at 40001ms = {$ttl}; owner at 70001ms = none; owner at {now} = B
 
 patches:
-  - label: ["every 10 s, restart the TTL", 每 10 s 重置一次 TTL]
+  - label: ["every 10 s, a script restarts the TTL (PEXPIRE)", 每 10 s 用脚本重置 TTL（PEXPIRE）]
     rounds: [blind, blind-evicted]
     code:
       - {from: impl/plain/internal/redis3/lock.go, to: impl/plain/internal/renew-without-owner/lock.go, in: [renewScript]}
@@ -177,10 +160,10 @@ patches:
     verdict:
       - A lease of {$ttl} only moves the edge. And after a crash, everybody would wait twice as long.
       - 把租约加到 {$ttl} 只是把危险往后推。而且一旦崩溃，大家都要多等一倍的时间。
-  - label: ["every 10 s, restart the TTL if the key is ours", 每 10 s，键还是自己的就重置 TTL]
+  - label: ["every 10 s, restart the TTL if the key is ours", 每 10 s，键还是自己的才重置 TTL]
     rounds: [rematch, evicted]
     code:
       - {from: impl/plain/internal/redis3/lock.go, to: impl/plain/internal/redis4/lock.go, in: [renewScript]}
     verdict:
-      - A background task, the **watchdog**, now **renews** the lease. Without the check of the id, it could renew B's key and never notice a loss.
-      - 现在由一个后台任务，也就是**看门狗**，负责**续期**。要是不检查 id，它可能续的是 B 的键，锁丢了也不知道。
+      - A background task, the **watchdog**, now **renews** the lease. If the key is ever lost, A and B still overlap, but the check of the id tells A to stop.
+      - 现在由一个后台任务，也就是**看门狗**，负责**续期**。键万一丢了，A 和 B 仍会重叠一阵，但检查 id 能让 A 知道该停手。

@@ -22,14 +22,13 @@ question: ["When does a pause of {$pause} make A overwrite B's price?", "在什�
 
 sheets:
   watchdog:
-    title: [The work and its watchdog share a process, 工作和看门狗在同一个进程里]
+    title: [One renewal, 一次续期]
     blocks:
       - of: impl/plain/internal/redis4/lock.go
-        since: impl/plain/internal/redis3/lock.go
-        whole: [Do]
+        whole: [renewScript, renew]
     say:
-      - A pause stops both, at any line. Yours will last {$pause}, which is less than the lease of {$ttl}. Can it still do harm?
-      - 暂停会在任何一行让两者一起停下。你的暂停有 {$pause}，比 {$ttl} 的租约短。它还能闯祸吗？
+      - Only A's own process sends this, so a pause stops it too. Yours will last {$pause}, which is less than the lease of {$ttl}. Can it still do harm?
+      - 它只能由 A 自己的进程发出，所以暂停时也发不出来。你的暂停有 {$pause}，比 {$ttl} 的租约短。它还能闯祸吗？
 
 results:
   - if: breaks

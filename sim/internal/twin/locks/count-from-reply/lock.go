@@ -84,9 +84,9 @@ func (l Lock) acquire(ctx context.Context) (lease, error) {
 
 // try creates the key with an expiry in ms (PX), unless it exists (NX).
 func (l Lock) try(ctx context.Context) (lease, error) {
-	ctx, cancel := twin.WithTimeout(ctx, l.TTL/3)
+	ctx, cancel := twin.WithTimeout(ctx, l.TTL/3) // a time limit
 	defer cancel()
-	owner, sent := twin.Text(ctx), twin.Now(ctx)
+	owner, sent := twin.Text(ctx), twin.Now(ctx) // a new random id
 	err := l.Redis.Do(ctx, "SET", l.Key, owner,
 		"NX", "PX", l.TTL.Milliseconds()).Err()
 	if err == redis.Nil { // the key exists

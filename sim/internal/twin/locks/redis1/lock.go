@@ -85,9 +85,9 @@ func (l Lock) acquire(ctx context.Context) (lease, error) {
 
 // try creates the key unless it exists, and then sets its expiry.
 func (l Lock) try(ctx context.Context) (lease, error) {
-	ctx, cancel := twin.WithTimeout(ctx, l.TTL/3)
+	ctx, cancel := twin.WithTimeout(ctx, l.TTL/3) // a time limit
 	defer cancel()
-	owner, sent := twin.Text(ctx), twin.Now(ctx)
+	owner, sent := twin.Text(ctx), twin.Now(ctx) // a new random id
 	created, err := l.Redis.Do(ctx, "SETNX", l.Key, owner).Bool()
 	if !created {
 		return lease{}, cmp.Or(err, ErrHeld)
