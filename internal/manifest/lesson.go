@@ -101,6 +101,9 @@ type Column struct {
 
 // Released says how a lesson differed in earlier releases.
 type Released struct {
+	// Title is the former title, by which the look-up still finds the lesson.
+	Title i18n.Text
+
 	// Renamed maps a key's former name to its present one. The faults in links and progress files
 	// may still use the former.
 	Renamed map[string]string

@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -141,12 +142,24 @@ func (r *run) fill(text i18n.Text) i18n.Text {
 			if p == "{dial}" {
 				return r.label.In(lang)
 			}
-			if value, known := r.values[p]; known {
+			switch value, known := r.values[p]; {
+			case !known:
+				return p
+			case strings.HasPrefix(p, "{$"):
 				return readable(value)
+			default:
+				return readable(rounded(value))
 			}
-			return p
 		})
 	})
+}
+
+// rounded turns a measured 22901ms into 22.9s. Times below a second, and other values, stay.
+func rounded(value string) string {
+	if d, err := script.ParseDuration(value); err == nil && d >= time.Second {
+		return d.Round(100 * time.Millisecond).String()
+	}
+	return value
 }
 
 // readable turns a scenario's 1500ms into 1.5 s. Other values stay.

@@ -34,7 +34,7 @@ type Entry struct {
 	Title, Text i18n.Text
 	See         lessons.Sight // the run that a card refers to
 
-	numbers   []string // the ways to name a lesson: redis/02, redis/2, 3, 3/12
+	names     []string // the ways to name a lesson: redis/02, redis/2, 3, 3/12, a former title
 	keywords  string   // other people's words for its subject
 	questions string   // those that it answers
 	related   string   // texts elsewhere that explain the same
@@ -133,10 +133,14 @@ func readLessons(lang i18n.Lang, cards []lessons.Card) (out []Entry, err error) 
 			e := newEntry(Lesson, id, l.Title, l.Question+"\n"+l.Body())
 			e.keywords = strings.Join(manifest.Of(id).Keywords, "\n")
 			e.questions = l.Question + "\n" + asked[id]
-			e.related, e.numbers = answered[id], []string{number, strings.Replace(number, "/0", "/", 1)}
+			e.related, e.names = answered[id], []string{number, strings.Replace(number, "/0", "/", 1)}
 			e.related += variantTexts(l)
 			if n := slices.Index(lessons.Path(), id) + 1; n > 0 {
-				e.numbers = append(e.numbers, fmt.Sprint(n), fmt.Sprintf("%d/%d", n, len(lessons.Path())))
+				e.names = append(e.names, fmt.Sprint(n), fmt.Sprintf("%d/%d", n, len(lessons.Path())))
+			}
+			if former := manifest.Of(id).Released.Title; !former.IsZero() {
+				e.names = append(e.names, former.En, former.Zh)
+				e.questions += former.In(lang) + "\n"
 			}
 			if java := lessons.JavaOf(id); java != nil {
 				for _, s := range append([]lessons.Snippet{java.Mistake, java.Cure}, java.Other...) {

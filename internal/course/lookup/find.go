@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
-	"github.com/lockstep-sim/lockstep/internal/base/textfile"
 )
 
 // Match is an entry that contains some words of a query, or their synonyms.
@@ -25,11 +24,11 @@ type Query struct {
 // mostWords is how many words of a query count.
 const mostWords = 100
 
-// Parse reads a query. A lesson's number, alone, finds only that lesson. An unknown word stands for the
-// first of these that exists: its parts if it is an identifier, the words that begin with it, the words
-// that differ by one typo, and its longest known beginning.
+// Parse reads a query. A lesson's number or former title, alone, finds only that lesson. An unknown word stands
+// for the first of these that exists: its parts if it is an identifier, the words that begin with it, the
+// words that differ by one typo, and its longest known beginning.
 func (x *Index) Parse(query string) Query {
-	if term := numberTerm(strings.ToLower(strings.TrimSpace(textfile.Narrow(query)))); x.Weights[term] != nil {
+	if term := nameTerm(query); x.Weights[term] != nil {
 		return Query{x, [][]string{{term}}}
 	}
 	var words []string

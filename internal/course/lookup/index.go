@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"github.com/kljensen/snowball/english"
+
+	"github.com/lockstep-sim/lockstep/internal/base/textfile"
 )
 
 //go:embed synonyms.txt
@@ -128,8 +130,8 @@ func (x *Index) weigh() {
 	for i, e := range x.Entries {
 		damping := saturation * (1 - lengthShare + lengthShare*lengths[i]*members[e.Kind]/total[e.Kind])
 		store := x.storeOf(e)
-		for _, number := range e.numbers {
-			x.Weights[numberTerm(number)] = []int{i, 1}
+		for _, name := range e.names {
+			x.Weights[nameTerm(name)] = []int{i, 1}
 		}
 		for term, n := range counts[i] {
 			rarity := math.Log(1 + (float64(len(x.Entries))-spread[term]+0.5)/(spread[term]+0.5))
@@ -141,8 +143,10 @@ func (x *Index) weigh() {
 	}
 }
 
-// numberTerm returns the term for a lesson's number. No word has that form.
-func numberTerm(number string) string { return "#" + number }
+// nameTerm returns the term for a lesson's number or former title. No word has that form.
+func nameTerm(name string) string {
+	return "#" + strings.ToLower(strings.TrimSpace(textfile.Narrow(name)))
+}
 
 // storeOf returns the terms that name a lesson's chapter.
 func (x *Index) storeOf(e Entry) []string {

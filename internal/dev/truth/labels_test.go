@@ -107,6 +107,15 @@ var requestChecks = map[string]check{
 var dataChecks = map[string]check{
 	"reads":  func(c claim, p []string) bool { return c.e.Write == nil && p[0] == c.e.Reply },
 	"writes": func(c claim, p []string) bool { return c.accepted() && p[0] == c.e.Write.Value },
+	"overwrites": func(c claim, p []string) bool {
+		var last *trace.Event
+		for _, e := range c.events[1:c.e.Step] {
+			if e.Write != nil && e.Write.Accepted && e.Actor == c.e.Actor {
+				last = e
+			}
+		}
+		return c.accepted() && p[0] == c.e.Write.Value && last != nil && p[1] == last.Peer && p[2] == last.Write.Value
+	},
 	"writes-token": func(c claim, p []string) bool {
 		return c.accepted() && p[0] == c.e.Write.Value && p[1] == fmt.Sprint(c.e.Write.Token)
 	},
@@ -154,6 +163,10 @@ var failureChecks = map[string]check{
 }
 
 var beliefChecks = map[string]check{
+	"both-work": func(c claim, p []string) bool {
+		w := c.after(c.e)
+		return p[0] != p[1] && p[1] == c.name() && overdue(w, actor(w, p[0])) && believes(w, actor(w, p[1]))
+	},
 	"read-lock":  plainly(lasting(reader)),
 	"write-lock": plainly(lasting(writer)),
 	"mistaken":   plainly(lasting(mistaken)),

@@ -14,12 +14,13 @@ type rule struct {
 }
 
 var rules = map[layout.Style]rule{
-	layout.StyleWaits: {sign: lasting(waits)},
-	layout.StyleHolds: {sign: lasting(undisputed)},
-	layout.StyleRead:  {sign: lasting(reader)},
-	layout.StyleWrite: {sign: lasting(writer)},
-	layout.StyleWrong: {sign: lasting(mistaken)},
-	layout.StyleWorks: {sign: lasting(overdue)},
+	layout.StyleWaits:   {sign: lasting(waits)},
+	layout.StyleHolds:   {sign: lasting(undisputed)},
+	layout.StyleRead:    {sign: lasting(reader)},
+	layout.StyleWrite:   {sign: lasting(writer)},
+	layout.StyleWrong:   {sign: lasting(mistaken)},
+	layout.StyleOverlap: {sign: lasting(believes)},
+	layout.StyleWorks:   {sign: lasting(overdue)},
 
 	layout.StyleStrand:        {sign: claim.owns, label: claim.namesLock},
 	layout.StyleShare:         {sign: claim.owns},

@@ -54,4 +54,5 @@ keywords:
   - ways to implement a distributed lock, pros and cons, trade-offs, 实现方式, 优缺点
 
 released:
+  title: ["The same crash, side by side", 同一次崩溃，逐一对照]
   attack-last: true

@@ -21,5 +21,6 @@ keywords:
   - fencing token, Kleppmann, stale write, monotonic, reject old requests, 栅栏令牌, 单调递增, 旧请求
 
 released:
+  title: [A write that comes too late, 迟到的写入]
   renamed:
     lock:report: lock:price # up to release 3

@@ -16,3 +16,6 @@ variants:
 keywords:
   - SETNX, EXPIRE, SET NX PX, SET NX EX, setIfAbsent, not atomic, never expires, deadlock, simplest Redis lock, implement, 原子性, 死锁, 宕机, 实现分布式锁
   - how to implement a distributed lock with Redis, which commands, RedisTemplate, Jedis, holder crashes without releasing, 如何用 Redis 实现, 命令
+
+released:
+  title: [A crash blocks the lock, 一次崩溃卡死了锁]

@@ -23,4 +23,5 @@ keywords:
   - how the watchdog works, renewal interval, 30 seconds, 10 seconds, extend automatically, heartbeat, daemon thread, 续期原理, 守护线程
 
 released:
+  title: [The work outlasts the lease, 工作比租约还长]
   attack-last: true

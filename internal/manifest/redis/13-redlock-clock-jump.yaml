@@ -22,5 +22,6 @@ keywords:
   - is Redlock safe, Kleppmann, antirez, debate, criticism, clock jump, NTP, drift, 红锁争议, 安全, 时钟漂移, 时钟跳跃
 
 released:
+  title: [A clock that jumps, 时钟跳变]
   renamed:
     lock:report: lock:price # up to release 3

@@ -27,5 +27,6 @@ keywords:
   - STW, VM migration, event loop blocked, swap, debugger, stalled process still thinks it holds the lock
 
 released:
+  title: [The lease ends during a pause, 暂停期间租约到期]
   renamed:
     lock:report: lock:price # up to release 3

@@ -14,3 +14,6 @@ variants:
 keywords:
   - why need a distributed lock, synchronized, ReentrantLock, sync.Mutex, local lock, cluster, several JVMs, oversell, 本地锁, 单机锁, 集群, 多实例, 超卖, 为何需要分布式锁
   - what is a distributed lock, when is it needed, use cases, multiple instances, microservices, load balancer, race condition, 什么是分布式锁, 使用场景, 负载均衡
+
+released:
+  title: ["Three instances, three mutexes", 三个实例，三把互斥锁]

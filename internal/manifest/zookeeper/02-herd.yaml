@@ -18,3 +18,6 @@ variants:
 
 keywords:
   - herd effect, thundering herd, watch the previous znode, 羊群效应, 惊群
+
+released:
+  title: [Who wakes when the holder leaves, 持有者离开时唤醒谁]

@@ -1,6 +1,8 @@
 package layout
 
 import (
+	"slices"
+
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -90,6 +92,32 @@ func (p planner) addBars(i int) {
 			}
 			p.addHold(i, from, end)
 		}
+	}
+}
+
+// addOverlap marks the first stretch in which a holder works beside a client whose lease is over, if
+// that breaks a rule of the run.
+func (p planner) addOverlap() {
+	i := slices.IndexFunc(p.run.Violations, func(v scene.Violation) bool { return v.Invariant == "one-at-work" })
+	if i < 0 {
+		return
+	}
+	step := p.run.Violations[i].Step
+	holder := p.run.Steps[step].Lane
+	former := slices.IndexFunc(p.run.Lanes, func(l scene.Lane) bool { return l.Status.At(step) == scene.StatusWorks })
+	if former < 0 || p.run.RoleOf(holder) != trace.RoleClient {
+		return
+	}
+	overlaps := func(step int) bool {
+		return p.run.Lanes[holder].Status.At(step) == scene.StatusHolds &&
+			p.run.Lanes[former].Status.At(step) == scene.StatusWorks
+	}
+	end := step
+	for end < len(p.run.Steps) && overlaps(end) {
+		end++
+	}
+	if end > step {
+		p.say(StyleOverlap, holder, step, end, scene.ToneWrong, sentence.Say("both-work", p.nameOf(former), p.nameOf(holder)))
 	}
 }
 

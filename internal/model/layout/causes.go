@@ -47,9 +47,22 @@ func (p planner) landing(step, lane int) Point {
 	return p.point(step, lane, Row{Edge: -1})
 }
 
-// addGauges draws each lease down to its deadline. The painter stops where the lease ends.
+// firstOwner returns the owner of the earliest lease on any of several servers.
+func (p planner) firstOwner() (owner i18n.Text) {
+	earliest := len(p.run.Steps)
+	for _, g := range p.run.Gauges {
+		if len(g.Leases) > 0 && g.Leases[0].Step < earliest {
+			earliest = g.Leases[0].Step
+			owner = p.run.Lanes[g.Lane].Has.At(earliest)
+		}
+	}
+	return owner
+}
+
+// addGauges draws each lease down to its deadline. The painter stops where the lease ends. On several
+// servers, the keys of later owners get another colour than those of the first.
 func (p planner) addGauges() {
-	last := p.run.Steps[len(p.run.Steps)-1].At
+	last, first := p.run.Steps[len(p.run.Steps)-1].At, p.firstOwner()
 	for _, g := range p.run.Gauges {
 		style := StyleServerGauge
 		if g.Lane == p.run.Home {
@@ -65,6 +78,8 @@ func (p planner) addGauges() {
 			tone, until := scene.ToneTruth, l.Expires
 			if until == 0 {
 				tone, until = scene.ToneWrong, last
+			} else if style == StyleServerGauge && p.run.Lanes[g.Lane].Has.At(l.Step) != first {
+				tone = toneFar
 			}
 			floor := p.point(l.Step, g.Lane, p.gaugeRow(g.Lane, 0))
 			s := p.say(style, g.Lane, l.Step, l.End, tone, l.Label)

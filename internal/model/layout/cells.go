@@ -147,5 +147,6 @@ var Cells = map[Style]CellLook{
 	StyleState:       {Shape: CellValue},
 	StyleGone:        {Shape: CellGlyph, Glyph: "┤", ASCII: "|", Label: LabelAfter},
 
+	StyleOverlap:    {Shape: CellBracket, Glyph: "!", ASCII: "!", Bold: true},
 	StyleWrongCrowd: {Shape: CellBar, Glyph: "╱", ASCII: "/", Ink: scene.ToneWrong, Band: true},
 }

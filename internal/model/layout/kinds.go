@@ -54,16 +54,16 @@ var Meanings = []Meaning{
 	mean(KindGauge, "This gauge is the TENURE that is left.", "这个量表是剩余的TENURE。"),
 	mean(KindPath, "One slow message, from its start to its arrival.", "一条迟到的消息，从发出画到抵达。"),
 	mean(KindGhost, "Dashes show what did not happen.", "虚线是没能发生的事。"),
-	mean(KindWatch, "WHO watches, and is woken by a change.", "WHO 在监听，一有变化就被唤醒。"),
-	mean(KindRefusal, "A ring: WHO tries, and fails.", "圆圈：WHO 的尝试没有成功。"),
-	mean(KindCrash, "A cross: WHO crashes.", "叉：WHO 崩溃了。"),
-	mean(KindExit, "A square: WHO exits, and leaves its lock behind.", "方块：WHO 退出了，锁还留着。"),
-	mean(KindPause, "A bracket: WHO is paused.", "括线：WHO 暂停了。"),
-	mean(KindLoss, "A message is lost.", "消息丢失。"),
+	mean(KindWatch, "Here WHO watches, and is woken by a change.", "WHO 在监听，一有变化就被唤醒。"),
+	mean(KindRefusal, "Ring: WHO tries, and fails.", "圆圈：WHO 的尝试没有成功。"),
+	mean(KindCrash, "Cross: WHO crashes.", "叉：WHO 崩溃了。"),
+	mean(KindExit, "Square: WHO exits, and leaves its lock behind.", "方块：WHO 退出了，锁还留着。"),
+	mean(KindPause, "Bracket: WHO is paused.", "括线：WHO 暂停了。"),
+	mean(KindLoss, "This message is lost.", "消息丢失。"),
 	mean(KindFault, "Another fault, or a client is woken.", "其他故障，或客户端被唤醒。"),
-	mean(KindBlocked, "A wait points at the holder.", "等待的箭头指向持有者。"),
-	mean(KindTransaction, "A transaction, from BEGIN to COMMIT.", "事务，从 BEGIN 到 COMMIT。"),
-	mean(KindPromotion, "A replica becomes the primary.", "副本升为主节点。"),
+	mean(KindBlocked, "This wait points at the holder.", "等待的箭头指向持有者。"),
+	mean(KindTransaction, "One transaction, from BEGIN to COMMIT.", "事务，从 BEGIN 到 COMMIT。"),
+	mean(KindPromotion, "This replica becomes the primary.", "副本升为主节点。"),
 	mean(KindUnknown, "No server can say who owns the lock.", "没有服务器能回答锁归谁。"),
 	mean(KindBarred, "Nobody owns the lock, and nobody may take it yet.", "锁无人持有，但暂时谁也拿不到。"),
 	mean(KindValue, "One server's copy of the lock, or a row's value.", "一台服务器上的锁，或这一行的值。"),
@@ -73,5 +73,5 @@ var Meanings = []Meaning{
 func (m Meaning) General() i18n.Text {
 	en := strings.NewReplacer("WHO", "a client", "TENURE", "lease or session").Replace(m.sentence.En)
 	zh := strings.NewReplacer("WHO ", "客户端", "TENURE", "租约或会话").Replace(m.sentence.Zh)
-	return i18n.New(strings.ToUpper(en[:1])+en[1:], zh)
+	return i18n.New(en, zh)
 }

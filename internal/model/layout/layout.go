@@ -57,6 +57,7 @@ func Of(run *scene.Run) *Figure {
 	p.addIncidents()
 	p.addStrands()
 	p.addCopies()
+	p.addOverlap()
 	p.addHolds()
 	p.addCauses()
 	p.addValues()

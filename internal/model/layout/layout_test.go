@@ -137,7 +137,7 @@ func TestFirsts(t *testing.T) {
 	var got []string
 	for _, f := range layout.Of(r).Firsts() {
 		got = append(got, fmt.Sprintf("%s at %v", f.Kind, r.Steps[f.Step].At))
-		if f.Kind == layout.KindCrash && f.Sentence.En != "A cross: A crashes." {
+		if f.Kind == layout.KindCrash && f.Sentence.En != "Cross: A crashes." {
 			t.Errorf("the crash is explained by %q", f.Sentence.En)
 		}
 	}

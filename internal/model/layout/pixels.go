@@ -12,7 +12,7 @@ type Point struct {
 	DX   float64 `json:"dx,omitempty"` // further right
 }
 
-const toneFar = "far-side" // of transactions, and of the second side of a split network
+const toneFar = "far-side" // of transactions, the second side of a split network, and a later owner's keys
 
 // PixelLook says how a kind of sign looks, and where its label may go. Lengths are multiples of the
 // painter's base font size.
@@ -240,6 +240,10 @@ var Pixels = map[Style]PixelLook{
 	StyleWorks: {
 		OverLines: true, Bold: true, Ground: "bare", Spots: []Spot{{At: Inside, DX: 0.3, Anchor: 1}, present(1.5)},
 		Shapes: bar("wrong-tint", "wrong"),
+	},
+	StyleOverlap: {
+		OverLines: true, Size: 1.15, Bold: true, First: true, Ground: "plate", Spots: beside(Row{Edge: -1, DY: -1.3}),
+		Shapes: []Shape{{Row: Row{Edge: -1, DY: -0.35}, Stroke: "wrong", Width: 7}},
 	},
 
 	// The lines of locks, which have a gap where no server can say, and crowds.

@@ -32,24 +32,28 @@ func acting(m moment) []string {
 	return m.timeline.Holders(m.world.Step, timeline.HolderValid, timeline.HolderMistaken, timeline.HolderUnleased)
 }
 
+// actingSide names the clients that act as holders. Its label also fits one that works on after its lease.
+func actingSide(clients []string) Side {
+	return Side{
+		Tone: ToneBelief, Label: i18n.New("acting as holder", "以持有者自居"), Brief: i18n.New("clients", "客户端"),
+		Value: who(clients),
+	}
+}
+
 var signTones = map[string]string{SignAgree: ToneGood, SignDiffer: ToneWrong, SignUnsettled: ToneQuiet}
 
 func lockHeadline(m moment) Headline {
 	tally, believers := m.timeline.Tally(m.world.Step), acting(m)
 	h := Headline{Ask: i18n.New("Who has the lock?", "谁持有锁？"), Sides: []Side{
-		{Tone: ToneBelief, Label: i18n.New("the clients believe", "客户端认为"), Brief: i18n.New("clients say", "客户端"), Value: who(believers)},
+		actingSide(believers),
 		storeSide(m, who(tally.Owners)),
 	}}
-	if len(believers) == 0 {
-		h.Sides[0].Label, h.Sides[0].Brief = i18n.New("the lock is claimed by", "自认持锁的"), i18n.New("claimed by", "自认持锁")
-	}
 	if len(m.timeline.Locks) > 1 {
 		h.Ask = i18n.New("Who has one of the locks?", "谁持有其中的锁？")
 	}
 	belief, truth := &h.Sides[0], &h.Sides[1]
 	h.Sign = compare(m, believers, &tally, truth)
 	if workers := m.timeline.Holders(m.world.Step, timeline.HolderUnleased); len(workers) > 0 {
-		belief.Label, belief.Brief = i18n.New("acting as holder", "仍按持有者行事"), i18n.New("at work", "在工作")
 		truth.Note = overdueNote(m, workers)
 		if h.Sign = SignDiffer; slices.Equal(believers, tally.Owners) {
 			h.Sign = SignUnsettled
@@ -212,7 +216,7 @@ func unaware(a *trace.ActorView) i18n.Text {
 	case a.Performs("release"):
 		return clipf("%s is releasing it", "%s 正在释放", a.Name)
 	case a.Asks != "" || a.Performs("try") || a.Performs("acquire"):
-		return clipf("%s has not been told yet", "%s 还不知道", a.Name)
+		return clipf("%s is still acquiring it", "%s 的加锁还没返回", a.Name)
 	}
 	return clipf("%s does not count on it", "%s 并不认为自己持有", a.Name)
 }

@@ -126,8 +126,8 @@ func TestHeadline_afterFault(t *testing.T) {
 		ms                 float64
 		want               string
 	}{
-		{"redis/12", "", "crash A at 3ms", 11000, "the lock is claimed by [nobody] … the majority says [—]"},
-		{"redis/17", "", "crash A at 5ms", 6000, "the lock is claimed by [nobody] … redis says [A]"},
+		{"redis/12", "", "crash A at 3ms", 11000, "acting as holder [nobody] … the majority says [—]"},
+		{"redis/17", "", "crash A at 5ms", 6000, "acting as holder [nobody] … redis says [A]"},
 		{"consul/02", "crash", "crash B at 7s", 40000, "B waited [1 s] the lock is [barred]"},
 		{"zookeeper/13", "late-reader", "kill zookeeper at 3s", 3000, "B waited [4 ms] the lock is with [—]"},
 		{"why/06", "check-reads", "crash A at 1s", 1000, "runs of the job [0] < wanted [1]"},

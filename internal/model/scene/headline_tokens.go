@@ -160,7 +160,7 @@ func tokensHeadline(m moment) Headline {
 		h.Sides = append(h.Sides, tokenSide(g.Actor, g.Token))
 	}
 	if len(writers) == 0 {
-		h.Sides = []Side{{Tone: ToneBelief, Label: i18n.New("acting as holder", "按持有者行事"), Brief: i18n.New("at work", "在工作"), Value: who(nil)}}
+		h.Sides = []Side{actingSide(nil)}
 	} else if len(writers) == 2 && writers[0].Token < writers[1].Token {
 		h.Sign, h.Tone = SignLess, ToneQuiet
 	}

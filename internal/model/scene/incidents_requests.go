@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -31,6 +32,10 @@ func requestIncidents(x *index, about topic, past *history, rows []Row) (list []
 		}
 		if len(e.Violations) > 0 || rejectsNewerHolder(past, e) {
 			in.Kind, in.Tone = IncidentDecisive, ToneWrong
+		}
+		spares := in.Tone == ToneGood && e.Request().Purpose == trace.PurposeRelease
+		if spares && len(past.broken(0, e.Step, "one-at-work")) > 0 {
+			in.Kind, in.Tone = IncidentRequest, ToneQuiet // it spares the lock, but the harm is done
 		}
 		if ok {
 			list = append(list, in)
@@ -83,7 +88,7 @@ func dataIncident(x *index, about topic, past *history, step int) (in Incident, 
 		len(e.Violations) == 0:
 		return in, false // its tag names it
 	case e.Write != nil:
-		in = incident(IncidentWrite, ToneQuiet, writeLabel(e))
+		in = incident(IncidentWrite, ToneQuiet, writeLabel(past, e))
 	case x.tl.Role(e.Actor) != trace.RoleResource || len(x.tl.Stores) > 1 || statementOf(about, e) != nil:
 		return in, false
 	case op.Purpose == trace.PurposeRead && isTable:
@@ -183,10 +188,14 @@ func findsLockLost(tl *timeline.Timeline, e *trace.Event) bool {
 func commandName(e *trace.Event) i18n.Text { return Plain(cmp.Or(e.Request().Name, e.Sent().Name)) }
 
 // writeLabel words an accepted write.
-func writeLabel(e *trace.Event) sentence.Phrase {
+func writeLabel(past *history, e *trace.Event) sentence.Phrase {
+	w := slicex.Find(past.writes, func(w write) bool { return w.step == e.Step })
 	switch op := e.Request(); {
 	case op.Detail == trace.DetailSet && op.Token > 0:
 		return label("writes-token", e.Write.Value, op.Token)
+	case op.Detail == trace.DetailSet && w.late && len(e.Violations) > 0 && past.writes[w.before].client != w.client:
+		lost := past.writes[w.before]
+		return label("overwrites", w.Value, lost.client, lost.Value)
 	case op.Detail == trace.DetailSet:
 		return label("writes", e.Write.Value)
 	case op.Detail == trace.DetailAdd && op.Amount < 0:

@@ -29,8 +29,11 @@ var phrases = phrasebook{
 	"wants":         {{"wants %s", "要 %s"}},
 
 	// Data.
-	"reads":          {{"reads %s", "读到 %s"}, {"reads", "读取"}},
-	"writes":         {{"writes %s", "写入 %s"}, {"writes", "写入"}},
+	"reads":  {{"reads %s", "读到 %s"}, {"reads", "读取"}},
+	"writes": {{"writes %s", "写入 %s"}, {"writes", "写入"}},
+	"overwrites": {
+		{"writes %s over %s's %s", "用 %s 盖掉 %s 的 %s"}, {"writes %[1]s", "写入 %[1]s"}, {"writes", "写入"},
+	},
 	"writes-token":   {{"writes %s, token %d", "写入 %s，令牌 %d"}, {"writes %[1]s", "写入 %[1]s"}, {"writes", "写入"}},
 	"takes":          {{"takes %d", "扣减 %d"}},
 	"write-rejected": {{"write rejected", "写入被拒绝"}, {"rejected", "被拒绝"}},
@@ -71,6 +74,7 @@ var phrases = phrasebook{
 	"counts-until":  {{"%s's %s, until %s", "%s 的%s，至 %s"}, {"until %[3]s", "至 %[3]s"}},
 	"time-left":     {{"%s's %s: %s left", "%s 的%s：还剩 %s"}, {"%[3]s left", "还剩 %[3]s"}},
 	"lease-over":    {{"lease over", "租约已结束"}, {"overdue", "已超期"}},
+	"both-work":     {{"%s and %s work at once", "%s 和 %s 同时工作"}, {"both at work", "同时工作"}},
 	"works-on":      {{"works on, lease over", "租约已结束，仍在工作"}, {"lease over", "租约已结束"}, {"overdue", "已超期"}},
 	"not-done":      {{"counts it lost, not done", "认为锁已丢，还没做完"}, {"not done", "还没做完"}},
 	"works-after":   {{"has released, works on", "已释放，仍在工作"}, {"released", "已释放"}},

@@ -52,8 +52,8 @@ const misplaced = `() => {
 			"This line": ".lock, .share", "A bar": ".holds, .read, .write", "Hatching": ".wrong", "Shading": ".works",
 			"Dots": ".waits", "An arrow": ".message, .decisive, .renewal, .request, .change",
 			"This gauge": ".gauge, .serverGauge",
-			"One slow": ".path", "Dashes": ".ghost, .ghostCopy", "watches": ".watch", "A ring": ".refused",
-			"A cross": ".crash, .down",
+			"One slow": ".path", "Dashes": ".ghost, .ghostCopy", "watches": ".watch", "Ring": ".refused",
+			"Cross": ".crash, .down",
 		}).find(([words]) => note.textContent.includes(words))?.[1] ?? "path[class]:not([class=''])";
 		const shown = all(".sign-glow path").some(glow => {
 			const box = rect(glow), visible = Math.max(box.width, box.height) > 5 && apartX(box, rect(figures[0])) < 0;

@@ -120,7 +120,7 @@ func compare(r reader) {
 	r.open("at=452ms")
 	r.Press("c")
 	r.isAt("del&at=452ms&compare=compare-and-delete")
-	r.sees(".compared .sides", "the clients believe B, C ≠ redis says C the clients believe B = redis says B")
+	r.sees(".compared .sides", "acting as holder B, C ≠ redis says C acting as holder B = redis says B")
 	r.sees(".difference-tag", "first difference · 402 ms")
 	r.sees("[data-changed]", "redis.call")
 	r.finds(`new Set([...document.querySelectorAll(".band")].map(b => b.getAttribute("x"))).size`, 1)
@@ -131,7 +131,7 @@ func compare(r reader) {
 func links(r reader) {
 	const copied = `new Promise(done => { navigator.clipboard.writeText = done; document.getElementById("copy").click() })`
 	r.open("variant=del&at=0.403s&lang=zh-CN")
-	r.sees("#headline", "客户端认为 B ≠ redis 中 无人")
+	r.sees("#headline", "以持有者自居 B ≠ redis 中 无人")
 	r.finds(copied, "#variant=del&at=403ms&lang=zh")
 	r.open("at=" + built[misDelete].variants[0].Stops[3].Marks[0])
 	r.sees("#narration", "moment 4 of")

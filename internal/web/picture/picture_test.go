@@ -139,11 +139,11 @@ func TestFormats_userText(t *testing.T) {
 
 func TestText_upToAMoment(t *testing.T) {
 	got := written(t, drawText, lesson(t, "redis/02", "del", "403ms", i18n.English))
-	contains(t, got, " · del\n", " 1 ms", "SET", "301 ms", "403 ms", "DEL", "✗ broken: ", "A's DEL removes", "the clients believe: B ≠ redis says: nobody\n")
+	contains(t, got, " · del\n", " 1 ms", "SET", "301 ms", "403 ms", "DEL", "✗ broken: ", "A's DEL removes", "acting as holder: B ≠ redis says: nobody\n")
 	if strings.Contains(got, "452 ms") {
 		t.Errorf("the future shows:\n%s", got)
 	}
-	contains(t, written(t, drawText, lesson(t, "redis/02", "del", "", i18n.Chinese)), " 1 ms", "452 ms", "违反", "客户端认为")
+	contains(t, written(t, drawText, lesson(t, "redis/02", "del", "", i18n.Chinese)), " 1 ms", "452 ms", "违反", "以持有者自居")
 }
 
 func TestMermaid_messages(t *testing.T) {
