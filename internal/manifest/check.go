@@ -88,6 +88,12 @@ func (l *Lesson) validate() error {
 	case l.Table != nil:
 		c.table(variants)
 	}
+	if l.Chart != nil {
+		c.require("chart.ask", hasText(l.Chart.Ask))
+		for _, name := range variants {
+			c.require("chart.notes."+name, hasText(l.Chart.Notes[name]))
+		}
+	}
 	return errors.Join(c.errs...)
 }
 
@@ -99,12 +105,7 @@ func (c *checker) table(variants []string) {
 	for i, column := range t.Columns {
 		path := fmt.Sprintf("table.columns.%d", i)
 		c.require(path+".title", hasText(column.Title))
-		if (column.Measure == "") == (column.Words == nil) {
-			c.fail(path, "a column needs either a measure or words")
-		}
-		for _, name := range sortedKeys(column.Words) {
-			c.name(path+".words."+name, "variant", name, variants)
-		}
+		c.require(path+".measure", column.Measure != "")
 	}
 	for _, name := range sortedKeys(t.Twins) {
 		c.name("table.twins."+name, "variant", name, variants)
@@ -139,9 +140,7 @@ func (l *Lesson) Check(sc *script.Scenario) error {
 			c.name(path, "mark or time", moment, marks)
 		}
 	}
-	if l.Table != nil {
-		c.measures(sc)
-	}
+	c.measures(sc)
 	return errors.Join(c.errs...)
 }
 
@@ -150,10 +149,14 @@ func (c *checker) measures(sc *script.Scenario) {
 	for _, m := range sc.Measures {
 		known = append(known, m.Name.Text)
 	}
+	if c.Chart != nil {
+		c.name("chart.measure", "measure", c.Chart.Measure, known)
+	}
+	if c.Table == nil {
+		return
+	}
 	for i, column := range c.Table.Columns {
-		if column.Measure != "" {
-			c.name(fmt.Sprintf("table.columns.%d.measure", i), "measure", column.Measure, known)
-		}
+		c.name(fmt.Sprintf("table.columns.%d.measure", i), "measure", column.Measure, known)
 	}
 }
 

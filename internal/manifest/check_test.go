@@ -41,11 +41,12 @@ table:
   columns:
     - title: [time, 用时]
       measure: took
-    - title: [note, 备注]
-      words:
-        bad: [slow, 慢]
   twins:
     bad: good
+chart:
+  ask: [How long, 多久]
+  notes: {bad: [slow, 慢], good: [quick, 快], spare: [slower, 更慢]}
+  measure: "took"
 `
 
 // Each case replaces one piece of the valid manifest.
@@ -77,9 +78,10 @@ func TestParseAndCheck(t *testing.T) {
 		{"table without ending", "ending: table", "ending: data", `m.yaml:16: a table needs the ending "table"`},
 		{"ending without table", valid[strings.Index(valid, "table:"):], "", `m.yaml:3: the ending "table" needs the key table`},
 		{"table without question", "  ask: [Which, 哪个]\n", "", "m.yaml:16: table.ask is missing"},
-		{"empty column", "      measure: took\n", "", "m.yaml:20: a column needs either a measure or words"},
+		{"empty column", "      measure: took\n", "", "m.yaml:20: table.columns.0.measure is missing"},
 		{"unknown measure", "measure: took", "measure: zzz", `m.yaml:21: unknown measure "zzz"`},
-		{"words for nobody", "bad: [slow", "zzz: [slow", `m.yaml:24: unknown variant "zzz"`},
+		{"bar without a note", "bad: [slow", "zzz: [slow", `m.yaml:26: chart.notes.bad is missing`},
+		{"chart of no measure", `"took"`, "zzzzzz", `m.yaml:27: unknown measure "zzzzzz"`},
 		{"unknown twin", "bad: good", "bad: zzz", `m.yaml:26: unknown variant "zzz"`},
 	} {
 		l, err := Parse("m.yaml", []byte(strings.Replace(valid, c.old, c.new, 1)))

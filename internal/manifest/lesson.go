@@ -52,6 +52,9 @@ type Lesson struct {
 	// Table is required by the ending "table", and is nil otherwise.
 	Table *Table
 
+	// Chart ends the lesson with a bar for each variant; it is usually nil. A sheet can show it too.
+	Chart *Chart
+
 	// Keywords are other people's words for the subject: names from libraries, their error messages,
 	// and the field's terms. They help the look-up to find the lesson, and are never shown.
 	Keywords []string
@@ -90,13 +93,19 @@ type Table struct {
 	TwinSuffix string `yaml:"twin-suffix"`
 }
 
-// Column shows either a measure of the scenario or words.
+// Column shows a measure of the scenario.
 type Column struct {
 	Title   i18n.Text
 	Measure string
-	Words   map[string]i18n.Text // by variant
-	Twin    bool                 // shows the row's twin
-	Judged  bool                 // is coloured by the variant's verdict
+	Twin    bool // shows the row's twin
+	Judged  bool // is coloured by the variant's verdict
+}
+
+// Chart compares a time that the scenario measures in every variant.
+type Chart struct {
+	Ask     i18n.Text // the question above it
+	Measure string
+	Notes   map[string]i18n.Text // by variant; each takes at most 32 cells
 }
 
 // Released says how a lesson differed in earlier releases.

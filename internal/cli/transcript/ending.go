@@ -15,7 +15,7 @@ import (
 
 var inTheEnd = i18n.New("In the end", "结论")
 
-// ending writes the closing question with a line for each answer, or for each row of its table.
+// ending writes the closing question with a line for each answer, or for each row of its table or chart.
 func (t *lessonText) ending(ctx context.Context, lesson catalog.Lesson) error {
 	e, err := endingOf(ctx, t.lib, lesson)
 	if err != nil {
@@ -65,7 +65,21 @@ func endingOf(ctx context.Context, lib catalog.Library, lesson catalog.Lesson) (
 	return scene.EndingOf(variants), nil
 }
 
+// barLines words each bar of a chart, which may be nil.
+func barLines(c *catalog.Chart) (lines []i18n.Text) {
+	if c == nil {
+		return nil
+	}
+	for _, b := range c.Bars {
+		lines = append(lines, labelled.With(b.Label, i18n.Join(semicolon, i18n.Same(b.Value()), b.Note)))
+	}
+	return lines
+}
+
 func answers(e scene.Ending) (lines []i18n.Text) {
+	if e.Chart != nil {
+		return barLines(e.Chart)
+	}
 	if e.Table == nil {
 		for _, o := range e.Outcomes {
 			answer := i18n.Join(semicolon, o.Answer.Value, o.Answer.Note)

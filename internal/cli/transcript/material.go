@@ -52,6 +52,9 @@ func (t *legText) leg(leg catalog.Leg) {
 			t.say("", block.Caption)
 			t.code(block.Lines)
 		}
+		for _, line := range barLines(sheet.Chart) {
+			t.say("- ", line)
+		}
 		t.say("", sheet.Text)
 	case catalog.LegRun:
 		t.say("## ", i18n.Sprintf("A run: %s", "运行：%s", d.Rounds[leg.Name].Label))

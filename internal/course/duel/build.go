@@ -169,6 +169,9 @@ func (b *builder) patch(p patch) (catalog.Patch, error) {
 }
 
 func (b *builder) sheet(ctx context.Context, s sheet) (catalog.Sheet, error) {
+	if s.Chart {
+		return b.chartSheet(ctx, s)
+	}
 	made := catalog.Sheet{Title: s.Title, Text: s.Say}
 	if b.runs != nil {
 		made.Text = b.shownRun(catalog.AttackLeg).fill(s.Say)

@@ -86,6 +86,7 @@ type patch struct {
 
 type sheet struct {
 	Title, Say i18n.Text
+	Chart      bool // it shows the chart of the lesson's manifest, in place of a title and blocks
 	Blocks     []struct {
 		Caption i18n.Text
 		Run     string // the round or variant that runs it; empty for the attack

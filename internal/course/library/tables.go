@@ -10,6 +10,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/course/duel"
 	"github.com/lockstep-sim/lockstep/internal/manifest"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -21,13 +22,18 @@ func (l *Library) focus(ctx context.Context, sc *script.Scenario, params map[str
 	m := manifest.Of(sc.ID)
 	f := catalog.Focus{Headline: m.Headline, Ending: m.Ending, Pair: slices.Clone(m.Pair), Rows: slices.Clone(m.Rows)}
 	f.Permits, _ = strconv.Atoi(params["permits"])
-	if m.Table != nil && !l.Watches(sc.ID) {
-		results, err := l.measures(ctx, sc)
-		if err != nil {
-			return f, err
-		}
-		f.Table = endingTable(m, sc, results)
+	if m.Table == nil && m.Chart == nil || l.Watches(sc.ID) {
+		return f, nil
 	}
+	results, err := l.measures(ctx, sc)
+	if err != nil {
+		return f, err
+	}
+	if m.Chart != nil {
+		f.Chart, err = duel.ChartOf(m, results)
+		return f, err
+	}
+	f.Table = endingTable(m, sc, results)
 	return f, nil
 }
 
@@ -63,9 +69,6 @@ func endingTable(m *manifest.Lesson, sc *script.Scenario, results []*runner.Resu
 func tableCell(c manifest.Column, sc *script.Scenario, r *runner.Result) catalog.Cell {
 	if r == nil {
 		return catalog.Cell{Text: catalog.TranslationsOf(i18n.New("not needed", "不需要")), Verdict: catalog.Unjudged}
-	}
-	if c.Words != nil {
-		return catalog.Cell{Text: catalog.TranslationsOf(c.Words[r.Variant]), Verdict: catalog.Unjudged}
 	}
 	value := r.Measure(c.Measure)
 	cell, text := catalog.Cell{Verdict: catalog.Unjudged}, i18n.Same(value)

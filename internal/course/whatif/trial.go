@@ -63,10 +63,10 @@ func (x *Experiment) Try(ctx context.Context, base *catalog.Recording) (*catalog
 	return t, nil
 }
 
-// focus keeps the lesson's questions, but not its table, which lists unchanged runs, nor a duel's axis,
-// which may have no room for the change.
+// focus keeps the lesson's questions, but not its table or chart, which list unchanged runs, nor a duel's
+// axis, which may have no room for the change.
 func (x *Experiment) focus(f catalog.Focus) catalog.Focus {
-	f.Table, f.Axis = nil, nil
+	f.Table, f.Chart, f.Axis = nil, nil, nil
 	f.Permits, _ = strconv.Atoi(cmp.Or(x.settings.Params["permits"], x.params()["permits"]))
 	return f
 }

@@ -8,6 +8,7 @@ type Focus struct {
 	Headline, Ending string
 	Pair             []string // the two variants that the ending compares; may be nil
 	Table            *Table   // the ending of a lesson that compares all its variants; else nil
+	Chart            *Chart   // the same, if it compares only one time
 	Permits          int      // of a semaphore; 0 if there is none, or the number is unknown
 	// Rows names the kinds of state rows to show, the most needed first; see scene.RowKind.
 	// Nil leaves the choice to the run, and an empty list shows none.

@@ -72,6 +72,7 @@ const (
 type Sheet struct {
 	Title  i18n.Text // plain text, in place of the headline
 	Blocks []Block
+	Chart  *Chart    // takes the place of the blocks, unless it is nil
 	Text   i18n.Text // Markdown, for the card
 }
 

@@ -10,6 +10,7 @@ import (
 // The labels of a duel's edges.
 var (
 	labelCode        = i18n.New("the code", "看代码")
+	labelChart       = i18n.New("compare them all", "放在一起比一比")
 	labelAttack      = i18n.New("now break it", "来攻破它")
 	labelWhy         = i18n.New("why? step through it", "为什么？一步步看")
 	labelMend        = i18n.New("now mend it", "来修好它")
@@ -23,7 +24,11 @@ var (
 func materialPart(m *catalog.Material, leg catalog.Leg) *part {
 	switch leg.Kind {
 	case catalog.LegCode:
-		return chain([]*Screen{{ID: ID("code " + leg.Name), Kind: KindCode, Sheet: leg.Name}}, Edge{Label: labelCode})
+		enter := Edge{Label: labelCode}
+		if m.Sheets[leg.Name].Chart != nil {
+			enter.Label = labelChart
+		}
+		return chain([]*Screen{{ID: ID("code " + leg.Name), Kind: KindCode, Sheet: leg.Name}}, enter)
 	case catalog.LegMend:
 		return mendPart(m.Duel)
 	}

@@ -16,8 +16,9 @@ type Ending struct {
 	// Outcomes answer Ask: the wrong variant and then the fix. A route without such a pair
 	// gives the two variants that are best compared, or its only one.
 	Outcomes []Outcome `json:"outcomes"`
-	// Table, unless it is nil, is shown instead of the outcomes.
-	Table *Table `json:"table,omitempty"`
+	// Table or Chart, unless it is nil, is shown instead of the outcomes.
+	Table *Table         `json:"table,omitempty"`
+	Chart *catalog.Chart `json:"-"`
 }
 
 // Outcome is one variant's answer to the question of an ending.
@@ -81,6 +82,9 @@ func EndingOf(route []Variant) Ending {
 	}
 	if !slices.ContainsFunc(route, func(p Variant) bool { return p.Recording.Focus.Table == nil }) {
 		e.Ask, e.Table = textOf(focus.Table.Ask), comparison(focus.Table)
+	}
+	if !slices.ContainsFunc(route, func(p Variant) bool { return p.Recording.Focus.Chart == nil }) {
+		e.Ask, e.Chart = focus.Chart.Ask, focus.Chart
 	}
 	return e
 }

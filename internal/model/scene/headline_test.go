@@ -115,8 +115,8 @@ func TestHeadline_changedRun(t *testing.T) {
 	if ask := headlineAt(changed, 0).Ask.En; !strings.HasPrefix(ask, "How long does B") {
 		t.Errorf("the changed run asks %q", ask)
 	}
-	if e := scene.EndingOf([]scene.Variant{playVariant(t, id, "redis"), changed}); e.Table != nil || len(e.Outcomes) != 2 {
-		t.Errorf("ending %+v, want both runs and no table of unchanged ones", e)
+	if e := scene.EndingOf([]scene.Variant{playVariant(t, id, "redis"), changed}); e.Chart != nil || len(e.Outcomes) != 2 {
+		t.Errorf("ending %+v, want both runs and no chart of unchanged ones", e)
 	}
 }
 

@@ -132,6 +132,12 @@ func checkHeadlines(t *testing.T, name string, run *scene.Run) {
 func describeEnding(t *testing.T, e scene.Ending, all map[string]scene.Variant) string {
 	t.Helper()
 	text := "  " + e.Ask.En + "\n"
+	if e.Chart != nil {
+		for _, b := range e.Chart.Bars {
+			text += fmt.Sprintf("    %-12s %7s  %s\n", b.Label.En, b.Value(), b.Note.En)
+		}
+		return text
+	}
 	if e.Table != nil {
 		for _, lang := range bothLangs {
 			for line := range strings.Lines(describeTable(e.Table, lang)) {

@@ -5,8 +5,10 @@ import (
 	"html"
 	"html/template"
 	"strings"
+	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 )
 
@@ -67,8 +69,46 @@ func QueueChart(queue []scene.Queuer, lang i18n.Lang) template.HTML {
 	return c.done(row * float64(len(queue)))
 }
 
-// chartsOf returns the queue of each outcome of an ending, or nil.
+// BarChart draws the bars of a chart on one axis. Each stands below its label and its note, so
+// that a phone has room for both.
+func BarChart(bars *catalog.Chart, lang i18n.Lang) template.HTML {
+	const axis, row, toBar, toNote = 1.5, 2.8, 1.15, 6.2 // ems
+	const longest = 84                                   // percent; the rest is for its value
+	x := func(d time.Duration) string { return fmt.Sprintf("%.2f%%", longest*bars.Share(d)) }
+	c := chart{lang: lang}
+	for _, tick := range bars.Ticks() {
+		name := "0"
+		if tick > 0 {
+			name = i18n.Duration(tick)
+		}
+		c.text(i18n.Same(name), x(tick), 0.5, "quiet", `dx=".25em"`)
+		c.line(x(tick), x(tick), 0, 1.1, "quiet", "")
+	}
+	c.line("0", "100%", 1.1, 1.1, "quiet", "")
+	for i, b := range bars.Bars {
+		y := axis + 0.6 + row*float64(i)
+		c.text(b.Label, "0", y, "text", bold)
+		c.text(b.Note, ems(toNote), y, "quiet", "")
+		c.line("0", "2", y+toBar, y+toBar, "belief", `stroke-width=".9em"`) // even the shortest bar shows
+		c.line("0", x(b.Time), y+toBar, y+toBar, "belief", `stroke-width=".9em"`)
+		c.text(i18n.Same(b.Value()), x(b.Time), y+toBar, "text", bold+`dx=".45em"`)
+	}
+	return c.done(axis + row*float64(len(bars.Bars)))
+}
+
+// barCharts returns the HTML of a chart, which may be nil, in each language.
+func barCharts(c *catalog.Chart) i18n.Text {
+	if c == nil {
+		return i18n.Text{}
+	}
+	return i18n.Of(func(lang i18n.Lang) string { return string(BarChart(c, lang)) })
+}
+
+// chartsOf returns the chart of an ending, or the queue of each outcome, or nil.
 func (*Page) chartsOf(e scene.Ending) (charts []i18n.Text) {
+	if e.Chart != nil {
+		return []i18n.Text{barCharts(e.Chart)}
+	}
 	for _, o := range e.Outcomes {
 		if o.Queue == nil {
 			return nil

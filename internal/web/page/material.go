@@ -16,7 +16,8 @@ type material struct {
 type sheet struct {
 	Title  i18n.Text `json:"title"`
 	Blocks []block   `json:"blocks"`
-	Text   i18n.Text `json:"text"` // HTML
+	Text   i18n.Text `json:"text"`           // HTML
+	Chart  i18n.Text `json:"chart,omitzero"` // HTML
 }
 
 type block struct {
@@ -64,7 +65,7 @@ func (p *Page) materialOf(m *catalog.Material, graph *route.Graph) (converted ma
 	}
 	converted.Sheets = map[string]sheet{}
 	for name, from := range m.Sheets {
-		to := sheet{Title: from.Title, Text: p.source.html(from.Text)}
+		to := sheet{Title: from.Title, Text: p.source.html(from.Text), Chart: barCharts(from.Chart)}
 		for _, b := range from.Blocks {
 			to.Blocks = append(to.Blocks, block{b.Caption, coloured(b.Lines)})
 		}

@@ -16,7 +16,7 @@ import (
 type ending struct {
 	scene.Ending
 	Summary i18n.Text   `json:"summary"`          // HTML
-	Charts  []i18n.Text `json:"charts,omitempty"` // HTML: one in place of the table, or one for each outcome in place of its run
+	Charts  []i18n.Text `json:"charts,omitempty"` // HTML: one in place of all outcomes, or one for each outcome in place of its run
 	// Signs replaces the signs of each of two outcomes; see [layout.Contrast].
 	Signs []layout.Signs `json:"signs,omitempty"`
 	// The runs of the outcomes share Scale. Without one, all but the first show OtherScale.
@@ -95,6 +95,9 @@ func (p *Page) addRoute(names []string) {
 		})
 	}
 	e := scene.EndingOf(variants)
+	if e.Chart != nil {
+		e.Outcomes = nil
+	}
 	p.lesson.Ending = ending{Ending: e, Summary: last.Summary, Charts: p.chartsOf(e)}
 	p.layOutEnding()
 	for _, d := range p.variants {

@@ -63,6 +63,6 @@ func offRoute(r reader) {
 	r.Press(kb.Enter)
 	r.isAt(p.lesson.Route[0])
 	r.Eval(`location.hash = "ending=1"`, nil)
-	r.Wait(`document.querySelector(".outcomes")`)
-	r.finds(`document.querySelectorAll(".outcomes tbody tr").length`, len(p.lesson.Ending.Table.Rows))
+	r.Wait(`document.querySelector(".bars")`)
+	r.sees(".bars", "43 s")
 }

@@ -29,6 +29,7 @@ type slide struct {
 	Outcomes             []outcome // of the Ending, unless it has a table
 	Code                 []listing.Row
 	Agenda               []agenda.Part
+	Chart                *catalog.Chart
 	Blocks               []catalog.Block
 	Dial                 *dial
 	Strips               *strips

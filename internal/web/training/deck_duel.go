@@ -113,7 +113,7 @@ func (t *training) poster(p *part, b *agenda.Board) slide {
 		sheet := m.Sheets[b.Sheet]
 		return slide{
 			Kind: "excerpt", Heading: sheet.Title.In(t.Lang), Blocks: sheet.Blocks, Text: sheet.Text.In(t.Lang),
-			Cue: t.say("cueCode"),
+			Chart: sheet.Chart, Cue: t.say("cueCode"),
 		}
 	case route.KindMend: // the only patch; several become the options of the vote
 		blocks := []catalog.Block{{Caption: d.Patches[0].Label, Lines: d.Patches[0].Lines}}

@@ -68,9 +68,10 @@ func (t *training) takeaways() (all []takeaway) {
 		if java := p.Lesson.Java; p.Java {
 			item.Library, item.Cure = java.Library, &listing.Panels(java)[1]
 		}
-		if p.Duel != nil && ending.Table == nil {
+		comparesAll := ending.Table != nil || ending.Chart != nil
+		if p.Duel != nil && !comparesAll {
 			item.showDuel(&p)
-		} else if ending.Table == nil {
+		} else if !comparesAll {
 			r := runs[shown]
 			item.Command, item.Run = r.command(p.Lesson, ""), t.say("thisRun", r.description())
 			item.Figure = r.thumbnail(item.Outcome.Step, 0.26)

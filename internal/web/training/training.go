@@ -136,6 +136,7 @@ func (t *training) funcs() template.FuncMap {
 		"words":    func(w catalog.Translations) string { return w[t.Lang] },
 		"markdown": markdown,
 		"java":     func(rows []listing.Row) template.HTML { return template.HTML(page.JavaRows(rows)) },
+		"bars":     func(c *catalog.Chart) template.HTML { return page.BarChart(c, t.Lang) },
 		"code":     codeBlock,
 		"ordinal":  func(index int) int { return index + 1 },
 		"letter":   agenda.Letter,

@@ -32,6 +32,7 @@ type Glyphs struct {
 	Surprise      string
 	Unknown       string
 	Full, Rest    string // a bar
+	Eighths       string // the end of a chart's bar, up to a full cell; ASCII has only that
 	Clean         string // a position of a strip at which the rule holds
 	Bullet, Quote string
 	Executing     string
@@ -59,7 +60,8 @@ var unicodeGlyphs = Glyphs{
 	Broken: "✗", Parted: "≠", Hit: "/",
 
 	Yes: "✓", No: "✗", Surprise: "!", Unknown: "?", Full: "■", Rest: "□", Clean: "·",
-	Bullet: "•", Quote: "│", Executing: "▶", Changed: "◂", Gone: "−",
+	Eighths: "▏▎▍▌▋▊▉█",
+	Bullet:  "•", Quote: "│", Executing: "▶", Changed: "◂", Gone: "−",
 	More: "▼", Up: "▲", Play: "▶", To: "→", Separator: " · ",
 	Selected: "▸", Own: "✎", Less: "◂", Greater: "▸",
 }
@@ -78,7 +80,8 @@ var asciiGlyphs = Glyphs{
 	Broken: "x", Parted: "%", Hit: "/",
 
 	Yes: "ok", No: "x", Surprise: "!", Unknown: "?", Full: "=", Rest: ".", Clean: ".",
-	Bullet: "-", Quote: "|", Executing: ">", Changed: "<", Gone: "-",
+	Eighths: "#",
+	Bullet:  "-", Quote: "|", Executing: ">", Changed: "<", Gone: "-",
 	More: "v", Up: "^", Play: ">", To: "->", Separator: " | ",
 	Selected: ">", Own: "&", Less: "<", Greater: ">",
 }

@@ -12,8 +12,9 @@ import (
 )
 
 var (
-	textCodeTab = i18n.New("the code", "代码")
-	textMendTab = i18n.New("your fix", "你来修")
+	textCodeTab  = i18n.New("the code", "代码")
+	textChartTab = i18n.New("side by side", "对比")
+	textMendTab  = i18n.New("your fix", "你来修")
 )
 
 // Board is a screen of material in place of a variant: a sheet, a dial, a stop, the patches, or their strips.
@@ -64,6 +65,9 @@ func (v *View) ShowBoard(b *Board) {
 	switch s := b.Screen; s.Kind {
 	case route.KindCode:
 		v.Shown.Name, label = s.Sheet, textCodeTab
+		if b.Sheets[s.Sheet].Chart != nil {
+			label = textChartTab
+		}
 	case route.KindMend, route.KindVerdict:
 		v.Shown.Name, label = catalog.MendLeg, textMendTab
 	case route.KindRemember:

@@ -48,7 +48,7 @@ func (v *View) ending() *pair {
 
 // pairOf returns the outcomes of an ending. Two runs are reduced to their differences.
 func (v *View) pairOf(e scene.Ending) *pair {
-	p := &pair{ask: e.Ask.In(v.Lang), table: e.Table}
+	p := &pair{ask: e.Ask.In(v.Lang), table: e.Table, chart: e.Chart}
 	for _, o := range e.Outcomes {
 		variant := v.Route[v.onRoute(o.Variant)]
 		p.halves = append(p.halves, half{

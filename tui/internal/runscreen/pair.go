@@ -9,6 +9,7 @@ import (
 	model "github.com/lockstep-sim/lockstep/internal/model/layout"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
@@ -22,8 +23,9 @@ const labelRows = 2
 // pair is what stands above the card of an ending or a comparison.
 type pair struct {
 	ask    string
-	halves []half       // one or two
-	table  *scene.Table // replaces the halves, unless it is nil
+	halves []half         // one or two
+	table  *scene.Table   // replaces the halves, unless it is nil
+	chart  *catalog.Chart // the same
 	// stacked means that one half stands above the other. Otherwise they stand side by side.
 	stacked bool
 }
@@ -60,7 +62,7 @@ func (f *Frame) layOutPair() {
 		layOut = f.layOutStack
 	}
 	for _, rows := range []int{min(room-need, seat.row-1), room - need, room - min(need, leastCard+1)} {
-		if p.table == nil && layOut(p, rows) {
+		if p.table == nil && p.chart == nil && layOut(p, rows) {
 			return
 		}
 	}
@@ -90,6 +92,10 @@ func (v *View) pairLines(p pair, width int, airy bool) []cells.Line {
 	lines := slices.Concat(air, v.askLines(p, width))
 	if p.table != nil {
 		return slices.Concat(lines, tableLines(v.Theme, v.Lang, p.table, width), air)
+	}
+	if p.chart != nil {
+		axis, bars := chartLines(v.Theme, v.Lang, p.chart, width)
+		return slices.Concat(lines, air, []cells.Line{axis}, slices.Concat(bars...), air)
 	}
 	for _, h := range p.halves {
 		note := h.time()

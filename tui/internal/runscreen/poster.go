@@ -96,6 +96,9 @@ func (v *View) poster(width, height int) (p poster) {
 		sheet := b.Sheets[b.Screen.Sheet]
 		p = v.newPoster(sheet.Title, looks.Title, width)
 		v.addBlocks(&p, sheet.Blocks, width)
+		if sheet.Chart != nil {
+			v.addChart(&p, sheet.Chart, width)
+		}
 		return p
 	case route.KindMend:
 		return v.patches(width, height)

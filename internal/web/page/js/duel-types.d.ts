@@ -1,7 +1,7 @@
 // What a route shows besides narrated variants. Packages catalog and page document the fields.
 
 type CodeLine = { sign?: "+" | "-"; tokens: Line };
-type Sheet = { title: Words; blocks: { caption: Words; lines: CodeLine[] }[]; text: Markup };
+type Sheet = { title: Words; blocks: { caption: Words; lines: CodeLine[] }[]; text: Markup; chart?: Markup };
 type Patch = { label: Words; lines: CodeLine[]; right?: boolean; verdict: Markup };
 type Strip = { round: string; patch: number; judged?: boolean; second?: boolean };
 

@@ -1,4 +1,4 @@
-// The point of the lesson: the wrong run and the right one, or a table of the variants.
+// The point of the lesson: the wrong run and the right one, or a table or chart of the variants.
 import { el, set } from "./dom.js";
 import { javaOffer } from "./java.js";
 import { data, runNamed, signOf, unpack } from "./runs.js";
@@ -39,7 +39,8 @@ export function endingHeadline() {
 }
 
 export function endingTable() {
-  const { table, ask } = data.ending;
+  const { table, ask, charts, outcomes } = data.ending;
+  if (charts && !outcomes) return markup(charts[0], "div.bars");
   if (!table) return undefined;
   const heads = table.columns.map((column) => set(el(column ? "th" : "td", say(column)), column ? { scope: "col" } : {}));
   const rows = table.rows.map((row) =>

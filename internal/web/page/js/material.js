@@ -16,7 +16,8 @@ const largeText = (text) => el("p.opening", unbroken(text));
 
 /** @param {RouteScreen} screen */
 function sheetParts({ sheet = "" }) {
-  const { title, text, blocks } = graph.sheets[sheet];
+  const { title, text, blocks, chart } = graph.sheets[sheet];
+  if (chart) return { headline: [largeText(title)], card: [markup(text)], board: [markup(chart, "div.bars")] };
   const sections = blocks.map(({ caption, lines }) => el("section", caption && el("h2", say(caption)), excerptOf(lines)));
   return { headline: [largeText(title)], card: [markup(text)], board: [el("div.sheet", ...sections)] };
 }
