@@ -51,12 +51,13 @@ func (v Versioned[T]) Read(ctx context.Context, key any) (value T, version int64
 	return value, version, v.describe("read", key, err)
 }
 
+const versionedSQL = "UPDATE {table} SET {value} = ?, " +
+	"{version} = {version} + 1 WHERE {key} = ? AND {version} = ?"
+
 // Write stores value and increments the version, if the row still has that version. It
 // returns [ErrConflict] if the row has changed or has been deleted.
 func (v Versioned[T]) Write(ctx context.Context, key any, value T, version int64) error {
-	r, err := v.DB.ExecContext(ctx, v.rewrite(
-		"UPDATE {table} SET {value} = ?, {version} = {version} + 1 WHERE {key} = ? AND {version} = ?"),
-		value, key, version)
+	r, err := v.DB.ExecContext(ctx, v.rewrite(versionedSQL), value, key, version)
 	changed, err := sqlengine.Changed(r, err)
 	if err == nil && changed == 0 {
 		err = ErrConflict

@@ -90,9 +90,6 @@ func (l *Lesson) validate() error {
 	}
 	if l.Chart != nil {
 		c.require("chart.ask", hasText(l.Chart.Ask))
-		for _, name := range variants {
-			c.require("chart.notes."+name, hasText(l.Chart.Notes[name]))
-		}
 	}
 	return errors.Join(c.errs...)
 }
@@ -127,6 +124,7 @@ func (l *Lesson) Check(sc *script.Scenario) error {
 		path := "variants." + name
 		entry, ok := l.Variants[name]
 		c.require(path, ok)
+		c.require("chart.notes."+name, l.Chart == nil || hasText(l.Chart.Notes[name]))
 		c.names(path+".aside-marks", "mark", entry.AsideMarks, marksOf(sc, name))
 		c.names(path+".aside-questions", "question", entry.AsideQuestions, questionsOf(sc, name))
 	}

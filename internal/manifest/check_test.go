@@ -82,7 +82,7 @@ func TestParseAndCheck(t *testing.T) {
 		{"unknown measure", "measure: took", "measure: zzz", `m.yaml:21: unknown measure "zzz"`},
 		{"bar without a note", "bad: [slow", "zzz: [slow", `m.yaml:26: chart.notes.bad is missing`},
 		{"chart of no measure", `"took"`, "zzzzzz", `m.yaml:27: unknown measure "zzzzzz"`},
-		{"unknown twin", "bad: good", "bad: zzz", `m.yaml:26: unknown variant "zzz"`},
+		{"unknown twin", "bad: good", "bad: zzz", `m.yaml:23: unknown variant "zzz"`},
 	} {
 		l, err := Parse("m.yaml", []byte(strings.Replace(valid, c.old, c.new, 1)))
 		if err == nil {

@@ -47,6 +47,12 @@ type Terms struct {
 // sent, because the server counts from some later instant.
 func (t Terms) deadline(sent time.Time) time.Time { return sent.Add(t.TTL - t.Drift) }
 
+// validity returns what is left of a lease when the answer to its request arrives.
+func (t Terms) validity(sent, now time.Time) time.Duration {
+	elapsed := now.Sub(sent)
+	return t.TTL - elapsed - t.Drift
+}
+
 // ErrTooLate means that a grant was released because its answer took longer than
 // the lease, or than its request could wait. A waiter retries.
 var ErrTooLate = errors.New("the answer came after the lease had ended: no validity time was left")
@@ -76,7 +82,7 @@ func (c *Call) Attempt(ctx context.Context, claim Claim, t Terms) (*Lease, error
 	case ctx.Err() != nil:
 		_, _ = c.Withdraw(ctx, claim, t) // the call remembers a failure
 		return nil, ctx.Err()
-	case !c.keeper.clk.Now().Before(t.deadline(sent)):
+	case t.validity(sent, c.keeper.clk.Now()) <= 0:
 		if _, err := c.Withdraw(ctx, claim, t); err != nil {
 			return nil, fmt.Errorf("%v: %w", ErrTooLate, err)
 		}

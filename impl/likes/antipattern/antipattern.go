@@ -13,7 +13,8 @@ import (
 
 // ReleaseInside acquires and releases the lock inside the transaction. The next holder can
 // read between the release and the commit, and misses the uncommitted like.
-func ReleaseInside(ctx context.Context, s *likes.Service, locker lock.Locker, key string, l likes.Like) error {
+func ReleaseInside(ctx context.Context, s *likes.Service,
+	locker lock.Locker, key string, l likes.Like) error {
 	return s.InTx(ctx, func(ctx context.Context, tx *rowlock.Tx) error {
 		return lock.Do(ctx, locker, key, func(ctx context.Context) error {
 			return s.LikeIn(ctx, tx, l)
@@ -24,7 +25,12 @@ func ReleaseInside(ctx context.Context, s *likes.Service, locker lock.Locker, ke
 // Declarative hides the same mistake: the method locks and unlocks correctly, but an
 // annotation, here [Transactional], wraps a transaction around it.
 func Declarative(ctx context.Context, s *likes.Service, locker lock.Locker, key string, l likes.Like) error {
-	method := func(ctx context.Context) (err error) {
+	method := lockAndLike(s, locker, key, l)
+	return Transactional(s, method)(ctx)
+}
+
+func lockAndLike(s *likes.Service, locker lock.Locker, key string, l likes.Like) func(context.Context) error {
+	return func(ctx context.Context) (err error) {
 		lease, err := locker.Acquire(ctx, key)
 		if err != nil {
 			return err
@@ -32,7 +38,6 @@ func Declarative(ctx context.Context, s *likes.Service, locker lock.Locker, key 
 		defer func() { err = errors.Join(err, lease.Release(ctx)) }()
 		return s.LikeIn(ctx, current(ctx), l)
 	}
-	return Transactional(s, method)(ctx)
 }
 
 // Transactional runs a method in a transaction, like the annotation of that name: it begins

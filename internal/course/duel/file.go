@@ -45,7 +45,7 @@ type dial struct {
 	Places []struct {
 		Value string
 		Label i18n.Text
-		Above string // with Code: a part of the line below the fault, or empty for the end
+		Above string // with Code: the line below the fault, or else a part of it, or empty for the end
 	}
 	Code *quote // the attack moves its fault through these lines
 }

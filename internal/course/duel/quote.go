@@ -65,7 +65,9 @@ func (d dial) code(attack *runner.Result) (lines []catalog.CodeLine, gaps []int,
 	}
 	for _, p := range d.Places {
 		gap := len(lines)
-		if p.Above != "" {
+		if exact := slices.Index(lines, catalog.CodeLine{Text: p.Above}); p.Above != "" && exact >= 0 {
+			gap = exact
+		} else if p.Above != "" {
 			gap = slices.IndexFunc(lines, func(l catalog.CodeLine) bool { return strings.Contains(l.Text, p.Above) })
 		}
 		if gap < 0 || len(gaps) > 0 && gap <= gaps[len(gaps)-1] {

@@ -6,6 +6,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"slices"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/impl"
@@ -26,7 +27,15 @@ func compare(from, to, name string) ([]catalog.CodeLine, error) {
 	if after == nil {
 		return nil, fmt.Errorf("%s does not declare %s", to, newName)
 	}
+	if oldName != newName { // only their bodies count
+		before = slices.Concat(signature(after), before[len(signature(before)):])
+	}
 	return listing.Changes(before, after), nil
+}
+
+// signature returns the lines of a function up to the start of its body, or none for another declaration.
+func signature(lines []string) []string {
+	return lines[:1+slices.IndexFunc(lines, func(line string) bool { return strings.HasSuffix(line, " {") })]
 }
 
 // declaration returns the lines of a function, type or constant in a file of impl/, without the comment

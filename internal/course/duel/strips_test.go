@@ -44,28 +44,26 @@ var wantStrips = map[string]string{
 		..xxxxxxxxxxxxxx blind-evicted
 		................ evicted`,
 	"redis/09": `
-		.xxxxx.......... move
-		.xxxxx.......... tokens
-		................ wait
-		................ rematch
-		......xxxxxxxxxx wait-split
-		................ version-split`,
+		.xxxxx..... move
+		.xx........ faster
+		.xxxxx..... min-replicas
+		........... rematch`,
 	"redis/13": `
-		....xxxxxxxxxxxx move
-		....xxxxxxxxxxxx seven
-		.........xxxxxxx longer
-		................ rematch`,
+		.......xxxxx move
+		.......xxxxx seven
+		.......xxxxx fsync
+		............ rematch`,
 	"redis/15": `
 		...xxx.......xxx move`,
 	"why/03": `
 		..x. move
 		..x. wrapper
-		.xx. unlock-later
+		..x. read-committed
 		.... rematch`,
 	"zookeeper/02": `
-		.1x2x3x4x5x6x7x8 move
-		.1x2x3x4x5x6x7x8 one-node
-		.1.1.1.1.1.1.1.1 rematch`,
+		.1x8x16 move
+		.1x8x16 one-node
+		.1.1.1 rematch`,
 	"zookeeper/05": `
 		......xxxxxxxxxx move
 		......xxxxxxxxxx check-lock

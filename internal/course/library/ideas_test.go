@@ -38,7 +38,7 @@ var ideas = []struct{ lesson, en, zh string }{
 	{"redis/17", `read-write lock`, `读写锁`},
 	{"redis/18", `semaphore`, `信号量`},
 	{"etcd/01", `revision`, `修订`},
-	{"consul/01", `Consul`, `Consul`},
+	{"choose/01", `Consul`, `Consul`},
 	{"consul/02", `lock-delay`, `锁延迟`},
 	{"database/05", `\bpool`, `连接池`},
 	{"database/09", `NOWAIT`, `NOWAIT`},

@@ -5,11 +5,12 @@ route: [local-mutex, shared-lock]
 variants:
   local-mutex:
     label: [a mutex each, 各用各的锁]
-    aside-marks: [granted, sold-once, oversold]
-    aside-questions: [sold-once]
+    aside-marks: [a-locks, two-hold, granted, all-have-read, sold-once, oversold]
+    aside-questions: [two-hold]
   shared-lock:
     label: [one lock in Redis, 共用 Redis 锁]
-    aside-marks: [others-wait, a-sells, released]
+    aside-marks: [a-sets, a-granted, others-wait, a-sells, released]
+    aside-questions: [others-wait]
 
 keywords:
   - why need a distributed lock, synchronized, ReentrantLock, sync.Mutex, local lock, cluster, several JVMs, oversell, 本地锁, 单机锁, 集群, 多实例, 超卖, 为何需要分布式锁

@@ -123,7 +123,10 @@ func (p planner) addTags() {
 			if !p.labelOf(scene.IncidentDecisive, i, tag.Step).IsZero() { // its arrow names it
 				continue
 			}
-			p.say(tags[tag.Kind].style, i, tag.Step, tag.Step, tags[tag.Kind].tone, tag.Label)
+			s := p.say(tags[tag.Kind].style, i, tag.Step, tag.Step, tags[tag.Kind].tone, tag.Label)
+			if tag.Label.ID == "insert" { // it matters more than the check before it
+				s.Rank = RankLoss
+			}
 		}
 	}
 	slices.SortStableFunc(p.Signs[first:], func(a, b Sign) int { return cmp.Compare(a.Rank, b.Rank) })

@@ -79,6 +79,8 @@ func dataIncident(x *index, about topic, past *history, step int) (in Incident, 
 	case e.Write != nil && service.IsZero() && x.tl.Role(e.Actor) == trace.RoleStore && statementOf(about, e) == nil:
 		if in = incident(IncidentWrite, ToneQuiet, requestLabel(x, step)); !e.Write.Accepted {
 			in.Kind, in.Tone = IncidentDecisive, ToneGood
+		} else if harm := overwriteLabel(past, e); e.Write.Token > 0 && !harm.IsZero() {
+			in.Label = harm
 		}
 	case e.Write != nil && !e.Write.Accepted:
 		in = incident(IncidentDecisive, ToneGood, label("write-rejected"))
@@ -187,15 +189,23 @@ func findsLockLost(tl *timeline.Timeline, e *trace.Event) bool {
 // commandName returns the name of an event's command, script or notification.
 func commandName(e *trace.Event) i18n.Text { return Plain(cmp.Or(e.Request().Name, e.Sent().Name)) }
 
+// overwriteLabel words a late write that replaces another client's and breaks a rule. It is zero for any other.
+func overwriteLabel(past *history, e *trace.Event) sentence.Phrase {
+	w := slicex.Find(past.writes, func(w write) bool { return w.step == e.Step })
+	if !w.late || w.before == None || len(e.Violations) == 0 || past.writes[w.before].client == w.client {
+		return sentence.Phrase{}
+	}
+	lost := past.writes[w.before]
+	return label("overwrites", w.Value, lost.client, lost.Value)
+}
+
 // writeLabel words an accepted write.
 func writeLabel(past *history, e *trace.Event) sentence.Phrase {
-	w := slicex.Find(past.writes, func(w write) bool { return w.step == e.Step })
-	switch op := e.Request(); {
+	switch op, harm := e.Request(), overwriteLabel(past, e); {
 	case op.Detail == trace.DetailSet && op.Token > 0:
 		return label("writes-token", e.Write.Value, op.Token)
-	case op.Detail == trace.DetailSet && w.late && len(e.Violations) > 0 && past.writes[w.before].client != w.client:
-		lost := past.writes[w.before]
-		return label("overwrites", w.Value, lost.client, lost.Value)
+	case op.Detail == trace.DetailSet && !harm.IsZero():
+		return harm
 	case op.Detail == trace.DetailSet:
 		return label("writes", e.Write.Value)
 	case op.Detail == trace.DetailAdd && op.Amount < 0:

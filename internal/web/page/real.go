@@ -23,3 +23,13 @@ func (s Source) realOffer() i18n.Text {
 		return fmt.Sprintf(`<p class="real"><a data-site href="%s">%s →</a></p>`, html.EscapeString(s.Link(r.ID)), text)
 	}, offer.En, offer.Zh)
 }
+
+// lockOffer returns the HTML that leads to the course's finished lock, or no text.
+func (s Source) lockOffer() i18n.Text {
+	if s.Lock == "" {
+		return i18n.Text{}
+	}
+	return convert(func(text string) string {
+		return fmt.Sprintf(`<p class="real"><a data-site href="%s">%s →</a></p>`, html.EscapeString(s.Lock), text)
+	}, "The finished Redis lock, in one file", "造好的 Redis 锁，只有一个文件")
+}

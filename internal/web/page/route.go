@@ -105,7 +105,7 @@ func (p *Page) addRoute(names []string) {
 			d.Summary = i18n.Text{}
 		}
 	}
-	summary, offer := &p.lesson.Ending.Summary, p.source.realOffer()
+	summary, offer := &p.lesson.Ending.Summary, cmp.Or(p.source.lockOffer(), p.source.realOffer())
 	summary.En, summary.Zh = summary.En+offer.En, summary.Zh+offer.Zh
 }
 

@@ -22,6 +22,8 @@ type Source struct {
 	Scenario *script.Scenario
 	// Link is passed to [Markdown]. It may be nil.
 	Link func(ref string) string
+	// Lock is the address of the lock that the course has built, if the ending offers it.
+	Lock string
 }
 
 // Name returns the ID, or the file's name without its folders, which are private.

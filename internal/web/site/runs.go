@@ -9,6 +9,7 @@ import (
 	"regexp"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/matrix"
 	"github.com/lockstep-sim/lockstep/internal/course/reallib"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
@@ -33,6 +34,10 @@ func (r *run) build(ctx context.Context) (p *PlayerPage, err error) {
 	root := strings.Repeat("../", strings.Count(r.path, "/"))
 	p = &PlayerPage{Source: r.source, Setup: r.setup}
 	p.Setup.Lesson, p.Source.Link = r.source.ID, lessonLinks(root, "")
+	if course := lessons.Path(); r.source.ID == course[len(course)-1] {
+		built := catalog.ApproachesOf(r.source.Library)[0]
+		p.Source.Lock = root + documentPath(lockDocument(built), i18n.English)
+	}
 	embedded := r.source.File == "" && reallib.Find(r.source.ID) == nil // and can be run again
 	if embedded {
 		load := scenarios.Load

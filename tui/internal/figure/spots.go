@@ -91,10 +91,10 @@ func (p *placer) pointSpots(s *sign) []spot {
 			p.over(x, y, s.lane), level, under,
 		}
 	case s.Style == layout.StyleWake: // on its left, the label would precede the release
-		const reach = 5 // columns, to get past the hook of the next watch
+		const reach = 4 // columns, to get past the hook of the next watch
 		after := along(y, x+2, x+reach)
 		after.covers = top == hidden
-		return []spot{after, along(top, x, x+2)}
+		return []spot{after, along(top, x, x+2), above}
 	case s.Label == layout.LabelAfter:
 		after := along(y, x+2, x+2)
 		after.covers = top == hidden

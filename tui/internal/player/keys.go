@@ -117,7 +117,7 @@ func (p *Player) searchKeys() []screen.Key {
 
 func (p *Player) otherKeys() []screen.Key {
 	read := page.LessonKey(p.app)
-	return []screen.Key{
+	return append(p.finishedLockKeys(), []screen.Key{
 		unhinted(read),
 		p.javaKey(),
 		{
@@ -130,7 +130,7 @@ func (p *Player) otherKeys() []screen.Key {
 			Do:    p.back,
 			Hints: []screen.Hint{{Rank: 80, Text: txt.HintBack}},
 		},
-	}
+	}...)
 }
 
 // wideFooter is the number of columns from which the footer offers more keys.

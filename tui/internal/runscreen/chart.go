@@ -62,7 +62,7 @@ func axisOf(c *catalog.Chart, length int) string {
 }
 
 func (v *View) addChart(p *poster, c *catalog.Chart, width int) {
-	axis, bars := chartLines(v.Theme, v.Lang, c, width)
+	axis, bars := chartLines(v.Theme, v.Lang, c, min(width, v.Width-2*margin))
 	p.gap(partGap)
 	p.add(axis)
 	for i, lines := range bars {

@@ -1,59 +1,86 @@
-route: [variant redis, variant zookeeper, variant row, code locks, attack]
+route: [run meet, code locks, run by-row, attack, code all]
 
 scenario: |
-  store postgres redis zookeeper
+  store postgres redis
   lock lock:order:1
-  param kind={dial} ttl=15s poll=1m bound=45s
-  until 55s
+  param kind=rowlock/plain ttl=15s poll=1s bound=30s
+  until 40s
+  variant meet kind=redis/plain fencing=on
+  variant by-row
   variant move
   client A: acquire; work 10s; release
   client B: at 6s acquire; work 3s; release
-  fault vanish A at 7s
+  fault {dial}
 dial:
-  label: ["the lock:", 锁：]
+  label: [A, A]
   places:
-    - {value: redis, label: [Redis, Redis]}
-    - {value: zookeeper, label: [ZooKeeper, ZooKeeper]}
-    - {value: rowlock, label: [row lock, 行锁]}
-axis: [30s 80, 55s 100]
+    - {value: pause A at 7s for 5s, label: [pauses, 暂停]}
+    - {value: crash A at 7s, label: [crashes, 进程崩溃]}
+    - {value: vanish A at 7s, label: [loses power, 整机断电]}
+axis: [25s 85, 40s 100]
 rule: eventual-release
-goal: [A's whole machine loses power. Pick the lock that leaves B stuck., A 所在的机器断电了。选一把会让 B 一直卡住的锁。]
-question: ["Which lock stays taken when its holder's machine vanishes?", 持有者的机器消失后，哪把锁会一直被占着？]
+goal: [Make the row lock block B for ever., 让行锁把 B 永远卡住。]
+question: ["What leaves a row lock taken for ever?", 什么情况下，行锁会一直被占着？]
 
 sheets:
   locks:
-    title: [What ends each lock, 每把锁靠什么结束]
+    title: [A row lock has no lease, 行锁没有租约]
     blocks:
-      - caption: ["Redis: the end of the key's TTL", Redis：键的 TTL 到期]
-        run: redis
-        of: A
-        text: "SET lock:order:1 A#1 NX PX 15000"
-      - caption: ["ZooKeeper: the end of the session", ZooKeeper：会话结束]
-        run: zookeeper
-        of: A
-        text: "CREATE lock:order:1/lock- ephemeral sequential"
-      - caption: ["A row lock: the end of the transaction", 行锁：事务结束]
-        run: row
-        of: A
-        text: |
-          BEGIN …
-          SELECT … FROM rows WHERE name = 'lock:order:1' FOR UPDATE
+      - caption: ["In a transaction, this locks a row. Others wait inside the database", 在事务里执行它，就锁住了一行。别人在数据库里等]
+        of: impl/plain/inrow/lock.go
+        whole: [lockSQL]
+      - caption: ["The end of the transaction frees it", 事务结束，锁就释放]
+        of: impl/plain/inrow/lock.go
+        whole: [release]
     say:
-      - So far only A's process died, and its operating system closed the connection. Next the whole machine vanishes, and nobody closes anything.
-      - 刚才死掉的只是 A 的进程，操作系统替它关闭了连接。接下来整台机器都会消失，没有人去关连接。
+      - Unlike a lock table, a **row lock** is the database's own lock. This is `impl/plain/inrow`, on PostgreSQL. Next it meets the same crash.
+      - 和锁表不同，**行锁**是数据库自己的锁。这里运行的是 `impl/plain/inrow`，数据库是 PostgreSQL。接下来让它经历同一次崩溃。
+  all:
+    chart: true
+    say:
+      - These are the production locks of `impl/`, with one TTL for all. etcd and Consul are stores like ZooKeeper, so take the one that you already run. Consul waits two TTLs, and then a safety gap.
+      - 这是 `impl/` 里的生产级实现，TTL 都一样。etcd 和 Consul 是跟 ZooKeeper 同类的存储，手头有哪个就用哪个。Consul 要等两个 TTL，再加一段安全间隔。
 
 results:
   - if: breaks
     say:
-      - Nobody closes A's connection, and the database's session has no time limit, so its gauge never drains. Set a timeout for idle transactions.
-      - 没有人关闭 A 的连接，数据库的会话又没有时限，所以量表永远不会见底。要给空闲事务设上超时。
+      - Nobody closes A's connection, and its transaction has no time limit. A lease would have ended by itself. Set a timeout for idle transactions.
+      - 没有人关闭 A 的连接，它的事务又没有时限。换成租约，早就自己到期了。要给空闲事务设上超时。
     claims: B.acquire = waiting; owner at end = A
+  - if: A.release = ok
+    say:
+      - A row lock has no lease that could end, so A keeps it through the pause. B waits until A is done.
+      - 行锁没有会到期的租约，A 暂停时锁也还在。B 一直等到 A 做完。
+    claims: owner at 11s = A; B.acquire = ok
   - say:
-      - "{dial} goes by time, and not by the connection. B has the lock {B.acquire.at - 7s} after the power went, as after a crash."
-      - "{dial} 只看时间，不看连接。和进程崩溃时一样，断电 {B.acquire.at - 7s} 后 B 就拿到了锁。"
-    claims: B.acquire = ok; B.acquire.at < 23s
+      - A's operating system closes its connection, so B has the lock {B.acquire.at - 7s} later.
+      - A 的操作系统关闭了它的连接，{B.acquire.at - 7s} 后 B 就拿到了锁。
+    claims: B.acquire.at < 7010ms
 
 rounds:
+  meet:
+    label: [Redis, Redis]
+    shown: crash A at 7s
+    stops:
+      - at: start
+        say:
+          - A's process will crash while B is waiting. First comes your finished Redis lock, here with a TTL of {$ttl}.
+          - B 正等着的时候，A 的进程会崩溃。先看你造好的那把 Redis 锁，这里的 TTL 是 {$ttl}。
+        claims: owner at 6500ms = A; B.acquire.start < 7s
+      - at: B return acquire
+        say:
+          - Redis takes no notice of the crash, and goes only by the lease. B had to wait out the {B.acquire.at - 7s} that were left.
+          - Redis 不理会崩溃，只认租约。剩下的 {B.acquire.at - 7s}，B 只能等它走完。
+        claims: owner at 19s = A; owner at {now} = B
+  by-row:
+    label: [a row lock, 行锁]
+    shown: crash A at 7s
+    stops:
+      - at: B return acquire
+        say:
+          - A's operating system closed its connection, which ended the transaction. B has the lock after {B.acquire.at - 7s}, since no timer had to run out.
+          - A 的操作系统关闭了它的连接，事务随之结束。不用等任何超时，{B.acquire.at - 7s} 后 B 就拿到了锁。
+        claims: owner at {now} = B; B.acquire.at < 7010ms
   move:
-    label: [the machine vanishes, 机器消失]
-    shown: rowlock
+    label: [a row lock, 行锁]
+    shown: vanish A at 7s

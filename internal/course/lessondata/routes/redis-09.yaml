@@ -5,51 +5,48 @@ scenario: |
   lock lock:price
   resource price=100
   check mutual-exclusion no-stale-write
-  param kind=redis/plain replicas=2 sentinels=3 lag=100ms down-after=2s ttl=30s renew=off
+  param kind=redis/plain ttl=30s renew=on fencing=on first-token=33 resource=row-fenced
+  param replicas=2 sentinels=3 lag=100ms down-after=2s min-replicas=0
   until 8s
   variant meet
   variant move
-  variant tokens fencing=on resource=fenced
-  variant wait kind=redis/replicated request-timeout=1s
-  variant wait-split kind=redis/replicated request-timeout=1s
+  variant faster lag=50ms
+  variant min-replicas min-replicas=1
   variant rematch resource=versioned
-  variant version-split resource=versioned
-  client A when variant=meet,move,tokens,wait,wait-split: try; work 7s; write price=80; release
-  client B when variant=meet,move,tokens,wait,wait-split: at 4s try; work 1s; write price=120; release
-  client A when variant=rematch,version-split: try; read price; work 7s; write price=80; release
-  client B when variant=rematch,version-split: at 4s try; read price; work 1s; write price=120; release
+  client A when variant=meet,move,faster,min-replicas: try; work 7s; write price=80; release
+  client B when variant=meet,move,faster,min-replicas: at 4s try; work 1s; write price=120; release
+  client A when variant=rematch: try; read price; work 7s; write price=80; release
+  client B when variant=rematch: at 4s try; read price; work 1s; write price=120; release
   fault kill primary at {dial}
-  fault partition replica2 primary from 0s to 3s when variant=wait-split,version-split
-  fault partition replica1 s1,s2,s3 from 500ms to 3s when variant=wait-split,version-split
 dial:
   label: [the primary dies at, 主节点宕机于]
-  values: 0s 20ms 40ms 60ms 80ms 100ms 120ms 140ms 160ms 180ms 200ms 220ms 240ms 260ms 280ms 300ms
-axis: [100ms 22, 300ms 40, 2s 50, 4s 60, 8s 100]
+  values: 0s 20ms 40ms 60ms 80ms 100ms 120ms 140ms 160ms 180ms 200ms
+axis: [100ms 22, 300ms 36, 2s 46, 4s 56, 8s 100]
 rule: no-stale-write
-goal: ["Kill the primary, so that B gets in and A overwrites its price.", 让主节点宕机，使 B 也拿到锁，写的价格再被 A 覆盖。]
+goal: ["Kill the primary, so that A overwrites B's price in spite of the token.", 让主节点宕机，使 A 有令牌把关也能覆盖 B 写的价格。]
 question: ["When does a failover make A overwrite B's price?", 什么时候宕机，A 会覆盖 B 写的价格？]
-ask: ["A's lock was lost. What saves the price, even if the network fails too?", A 的锁丢了。就算网络也出故障，哪个改法还能保住价格？]
+ask: ["The failover lost A's lock and its token. What saves the price?", 故障转移丢了 A 的锁和令牌。哪个改法能保住价格？]
 
 sheets:
   grant:
-    title: [What A relies on, A 依靠的是什么]
+    title: [What the price relies on, 价格靠什么保住]
     blocks:
-      - caption: ["A sends one command, to the primary", A 只向主节点发一条命令]
-        of: impl/plain/internal/redis3/lock.go
-        text: l.Redis.Do(ctx, "SET", l.Key, owner, "NX", "PX", l.TTL.Milliseconds())
-      - caption: ["After an OK, it counts on the lock for the whole lease", 收到 OK，它就认定整个租约内锁都是自己的]
-        of: impl/plain/internal/redis3/lock.go
-        text: expiry := ours.sent.Add(l.TTL)
+      - caption: ["The primary keeps the lock's key, and the counter of tokens", 锁的键和令牌计数器都在主节点上]
+        of: impl/plain/onredis/lock.go
+        whole: [acquireScript]
+      - caption: ["The database refuses a lower token", 数据库拒绝更小的令牌]
+        of: impl/plain/internal/row-fenced/row.go
+        whole: [updateSQL]
     say:
-      - Nobody pauses this time, and the lease of {$ttl} is ample. The attack only changes when the primary dies.
-      - 这次没有谁暂停，{$ttl} 的租约也绰绰有余。攻击只改变主节点宕机的时刻。
+      - This is your finished lock, with its lease of {$ttl}, its watchdog and its token. Nobody pauses this time. You only choose when the primary dies.
+      - 这就是你造好的那把锁：{$ttl} 的租约，有看门狗，也有令牌。这次没有谁暂停，你只决定主节点何时宕机。
 
 results:
   - if: breaks
     say:
-      - The primary died after its OK, and before the copy. B gets the lock too, and A later overwrites B's price.
-      - 主节点死在答复之后、复制之前。B 也拿到了锁，写的价格随后被 A 覆盖。
-    claims: A.try.at <= {dial}; believers at {B.try.at} = A, B; value price at end = 80
+      - The primary died after its OK, and before the copy. B gets the lock and token {B.token} too, so A's later write passes.
+      - 主节点死在答复之后、复制之前。B 也拿到了锁，令牌同样是 {B.token}，A 后来的写入就通过了。
+    claims: A.try.at <= {dial}; believers at {B.try.at} = A, B; A.token = {B.token}; value price at end = 80
   - if: A.try != ok
     say:
       - The primary died before A was sure of the lock, so A does nothing. Only B writes.
@@ -80,18 +77,13 @@ rounds:
           - The primary gave A the lock at once. The copy of A's key reaches the replicas {$lag} later.
           - 主节点立刻把锁给了 A。A 的键在 {$lag} 之后才复制到副本。
         claims: A.try.at = 2ms; owner at {now} = A
-      - at: replica1 note becomes
-        say:
-          - The primary has died. Monitors called **sentinels** notice its silence, and promote replica1 (▲) to primary. That is a **failover**.
-          - 主节点宕机了。负责监视的**哨兵**发现它没了动静，就把 replica1（▲）提升为主节点。这就是**故障转移**。
-        claims: owner at {now} = A
       - at: B return try
         say:
-          - The new primary has A's key, so B is refused. The lock has survived.
-          - 新的主节点有 A 的键，B 被拒绝。锁保住了。
+          - The primary has died. Monitors called **sentinels** promoted replica1 (▲) in its place, which is a **failover**. It has A's key, so B is refused.
+          - 主节点宕机了。负责监视的**哨兵**提升 replica1（▲）来接任，这就是**故障转移**。它有 A 的键，所以 B 被拒绝。
         claims: B.try = not-acquired; A.release = ok
   move:
-    label: [the plain lock, 原来的锁]
+    label: [the finished lock, 造好的锁]
     shown: 60ms
     stops:
       - at: primary fault
@@ -101,86 +93,49 @@ rounds:
         claims: A.try.at < {now}; owner at 3s = none
       - at: B return try
         say:
-          - The new primary never heard of A, so it says OK again. Everything that Redis had not copied is gone, and nobody tells A.
-          - 新的主节点从没听说过 A，于是又答复了 OK。没来得及复制的全都丢了，也没有人通知 A。
-        claims: believers at {now} = A, B
+          - The new primary has neither A's key nor A's `INCR`. So B gets the lock too, and the same token, {B.token}.
+          - 新的主节点既没有 A 的键，也没有 A 的那次 `INCR`。于是 B 也拿到了锁，令牌同样是 {B.token}。
+        claims: believers at {now} = A, B; A.token = {B.token}
       - at: broken
         say:
-          - A is well within its lease, and writes its 80 over B's 120.
-          - A 的租约远没到期，它用自己的 80 盖掉了 B 的 120。
-        claims: A.write.at < {$ttl}; value price at {now} = 80
-  tokens:
-    label: [fencing tokens, 栅栏令牌]
+          - A's watchdog has not looked yet, and A's token is not lower than B's. So A writes its 80 over B's 120.
+          - A 的看门狗还没到续期的时候，A 的令牌也不比 B 的小。于是 A 用 80 盖掉了 B 的 120。
+        claims: A.sends[renew.lua] = 0; A.token = {B.token}; value price at {now} = 80
+  faster:
+    label: [a faster copy, 加快复制]
+    shown: 40ms
+  min-replicas:
+    label: [a replica required, 必须有副本]
     shown: 60ms
-    results:
-      - if: breaks
-        say:
-          - A's `INCR` was lost with its lock, so A and B both have token {A.token}. The storage accepts both writes.
-          - A 的 `INCR` 和锁一起丢了，A 和 B 的令牌都是 {A.token}。两次写入都被接受。
-        claims: A.token = {B.token}; A.write = ok; B.write = ok
-  wait:
-    label: [wait for a replica, 等一个副本确认]
-    shown: 60ms
-  wait-split:
-    label: [wait for a replica, 等一个副本确认]
-    dial: ["split; primary dies at", 断网且宕机于]
-    shown: 200ms
-    results:
-      - if: breaks
-        say:
-          - replica2 is cut off from the primary, so only replica1 confirms A's key. Then the sentinels cannot reach replica1, and promote replica2.
-          - replica2 连不上主节点，只有 replica1 确认了 A 的键。随后哨兵又连不上 replica1，就提升了 replica2。
-        claims: A.sends[WAIT].reply = 1; owner at 2500ms = none; believers at {B.try.at} = A, B
-  version-split:
-    label: [a version column, 版本号]
-    dial: ["split; primary dies at", 断网且宕机于]
-    shown: 200ms
-    results:
-      - if: A.try = ok
-        say:
-          - "A harder attack: replica2 is cut off from the primary, and replica1 from the sentinels. You get two holders, but the version saves the price."
-          - 更狠的攻击：replica2 连不上主节点，replica1 连不上哨兵。持有者有两个，但版本号保住了价格。
-        claims: believers at {B.try.at} = A, B; A.write = conflict; value price at end = 120
   rematch:
     label: [a version column, 版本号]
     shown: 60ms
     stops:
-      - at: sqlite exec B UPDATE
-        say:
-          - The same crash gives two holders again, and each will write only if the version is still 1. B is first, which makes it 2.
-          - 同样的宕机又造成了两个持有者，都要求版本号还是 1 才写入。B 先写入，版本号变成 2。
-        claims: believers at {now} = A, B; B.write = ok; A.read.at < {now}
       - at: sqlite exec A UPDATE
         say:
-          - A's `UPDATE` still asks for version 1, so it changes no row. A still believes in its lock, but B's price stands.
-          - A 的 `UPDATE` 还在找版本 1，所以一行也没改。A 仍以为自己持有锁，但 B 的价格保住了。
-        claims: A.write = conflict; value price at end = 120
+          - Both holders read version 1. B wrote first, which made it 2. A's `UPDATE` still asks for 1, so it changes no row, and B's price stands.
+          - 两个持有者读到的版本号都是 1。B 先写入，版本号变成 2。A 的 `UPDATE` 还在找版本 1，所以一行也没改，B 的价格保住了。
+        claims: believers at {B.try.at} = A, B; A.write = conflict; value price at end = 120
 
 patches:
-  - label: ["let Redis count tokens, and the storage check them", Redis 发令牌，存储一方检查]
-    rounds: [tokens]
+  - label: ["copy to the replicas twice as fast", 把复制速度提高一倍]
+    rounds: [faster]
     code:
-      - {sign: "+", of: impl/plain/internal/redis-fixed/lock.go, text: 'return redis.call("INCR", KEYS[2])'}
-      - {sign: "+", of: impl/fencing/resource.go, text: "if seen := r.seen[name]; token < seen { return … StaleError … }"}
+      - setting: lag
     verdict:
-      - Nothing changes, because the token counter lives in the same Redis. Fencing needs a counter that never goes back.
-      - 毫无变化，因为令牌计数器也在这个 Redis 里。栅栏需要一个永不倒退的计数器。
+      - The gap between the OK and the copy shrinks, but stays. Redis's `WAIT` narrows it further, yet a replica without the key can still be promoted.
+      - 答复和复制之间的空当变小了，但还在。Redis 的 `WAIT` 能再缩小它，可接任的仍可能是没收到键的副本。
   - label: ["write only if the row is unchanged since our read", 读取之后这一行没变过，才写入]
-    rounds: [rematch, version-split]
+    rounds: [rematch]
     code:
-      - sign: "+"
-        of: A
-        text: |
-          SELECT value, version FROM data …
-          UPDATE data SET value = 80, version = version + 1 … AND version = 1
+      - {from: impl/plain/internal/row-fenced/row.go, to: impl/sqllock/optimistic.go, in: [updateSQL versionedSQL]}
     verdict:
-      - The price's SQLite row counts its changes in a **version**. Redis's tokens fail, as a failover can repeat one. Waiting for one replica fails if the other, without the key, is promoted.
-      - 价格所在的行（这里在 SQLite 中）用**版本号**记录改动次数。Redis 的令牌不行：故障转移可能把它发两次。等一个副本也不行：接任的可能是没收到键的另一个。
-  - label: ["wait up to 500 ms until one replica has the key", 最多等 500 ms，直到一个副本收到键]
-    rounds: [wait, wait-split]
+      - The row counts its own changes, in a **version column**. Use that if you read the row before you write it. Use a token if you do not, and take it from a counter that no failover sets back.
+      - 这一行用**版本号**自己记录改动次数。先读后写，就用版本号；不读就写，才用令牌，而且计数器不能因故障转移而倒退。
+  - label: ["let the primary refuse writes without a replica", 没有副本在线，主节点就拒绝写入]
+    rounds: [min-replicas]
     code:
-      - {of: A, text: "SET lock:price A#1 NX PX 30000"}
-      - {sign: "+", of: A, text: WAIT 1 500}
+      - setting: min-replicas
     verdict:
-      - With `WAIT`, A starts only once one replica has the key. That stops the first attack. But if network links are cut too, the other replica can take over.
-      - 用了 `WAIT`，要等一个副本收到键，A 才开始。第一种攻击被挡住了。可要是网络也断了，接任的就可能是另一个副本。
+      - Nothing changes. The primary only checks that a replica is connected. It still says OK before the copy.
+      - 毫无变化。主节点只检查有没有副本连着，仍然先答复、后复制。

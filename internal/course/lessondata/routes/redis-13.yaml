@@ -5,45 +5,43 @@ scenario: |
   lock lock:price
   resource price=100
   check mutual-exclusion no-stale-write
-  param kind=redis/redlock nodes=5 ttl=10s renew=off
+  param kind=redis/redlock nodes=5 ttl=10s renew=off fsync=no-log resource=plain
   until 5s
   variant meet
   variant move
-  variant longer ttl=20s
+  variant fsync fsync=always
   variant seven nodes=7
   variant rematch resource=versioned
-  client A when variant=meet,move,longer,seven: try; work 4s; write price=80; release
-  client B when variant=meet,move,longer,seven: at 2500ms try; work 700ms; write price=120; release
+  client A when variant=meet,move,fsync,seven: try; work 4s; write price=80; release
+  client B when variant=meet,move,fsync,seven: at 2500ms try; work 700ms; write price=120; release
   client A when variant=rematch: try; read price; work 4s; write price=80; release
   client B when variant=rematch: at 2500ms try; read price; work 700ms; write price=120; release
-  fault partition A n4,n5 from 0s to 1m when variant=meet,move,longer,rematch
-  fault partition A n5,n6,n7 from 0s to 1m when variant=seven
-  fault jump n3 by {dial} at 1100ms when variant=move,longer,seven,rematch
+  fault partition A n4,n5 from 0s to 1s when variant=meet,move,fsync,rematch
+  fault partition A n5,n6,n7 from 0s to 1s when variant=seven
+  fault jump n3 by {dial} at 1100ms when variant=move,fsync,seven,rematch
 dial:
   label: [n3's clock jumps by, n3 的时钟拨快]
-  values: 1s 3s 5s 7s 9s 11s 13s 15s 17s 19s 21s 23s 25s 27s 29s 31s
+  values: 1s 2s 3s 4s 5s 6s 7s 8s 9s 10s 11s 12s
 axis: [60ms 8, 4200ms 90, 5s 100]
 rule: no-stale-write
-goal: ["Set n3's clock ahead, so that B gets in and A overwrites its price.", 拨快 n3 的时钟，使 B 也拿到锁，写的价格再被 A 覆盖。]
+edge: true
+goal: ["What is the smallest jump that lets B in, so that A overwrites its price?", 时钟最少拨快多少，B 就能拿到锁，写的价格再被 A 覆盖？]
 question: ["Which jump of one clock makes A overwrite B's price?", 一个时钟拨快多少，A 会覆盖 B 写的价格？]
 ask: ["One clock gave the lock two holders. Which change saves the price?", 一个时钟就造成了两个持有者。哪个改法能保住价格？]
 
 sheets:
   majority:
-    title: [Redlock, Redlock]
+    title: [Redlock's two checks, Redlock 的两项检查]
     blocks:
-      - caption: [Send the usual command to every server, 把同一条命令发给每个节点]
-        of: A
-        text: "SET lock:price A#1 NX PX 10000"
-      - caption: ["The lock is ours if more than half, a quorum, say yes", 超过半数（quorum）同意，锁就是自己的]
+      - caption: ["At least a quorum of the servers must say yes", 同意的节点至少要达到 quorum]
         of: impl/redislock/redlock_protocol.go
-        text: |
-          func (p *redlock) quorum() int { return len(p.nodes)/2 + 1 }
-          …
-          case v.yes >= p.quorum():
+        whole: [quorum]
+      - caption: ["Asking takes time, so some of the lease must be left afterwards", 问一圈要花时间，问完之后租约必须还有剩余]
+        of: impl/internal/lifecycle/attempt.go
+        whole: [validity]
     say:
-      - Each server ends the lease by its own clock. A clock can **jump**, when an operator or a time service corrects it. You will make one jump.
-      - 每个节点都按自己的时钟结束租约。运维人员或对时服务校正时间时，时钟可能**跳变**。你来拨快其中一个。
+      - This is the Redlock of `impl/redislock`, with a lease of {$ttl} and no watchdog. `Drift` allows for clocks that run 1 % apart. But a clock can also **jump**, when an operator or a time service sets it.
+      - 这里运行的是 `impl/redislock` 的 Redlock，租约 {$ttl}，没有看门狗。`Drift` 给时钟的快慢留出 1% 的余量。可运维人员或对时服务一校时，时钟还会**跳变**。
 
 results:
   - if: breaks
@@ -69,8 +67,8 @@ rounds:
     stops:
       - at: start
         say:
-          - "**Redlock** does without replicas and failover. It sets the key on five independent Redis servers, n1 to n5, and any three make a lock. If nobody has three, it is free."
-          - "**Redlock** 不用副本，也不用故障转移。它把键写到 n1 到 n5 五个独立的 Redis 节点上，拿下任意三个就算持有锁；谁都不够三个，锁就是空闲的。"
+          - "**Redlock** does without replicas and failover. It sets the key on five independent Redis servers, n1 to n5, and any three make a lock."
+          - "**Redlock** 不用副本，也不用故障转移。它把键写到 n1 到 n5 五个独立的 Redis 节点上，拿下任意三个就算持有锁。"
         claims: holds
       - at: A return try
         say:
@@ -84,13 +82,13 @@ rounds:
         claims: B.try = not-acquired; B.sends[release.lua] > 0
   move:
     label: [five servers, 五个节点]
-    shown: 15s
+    shown: 8s
     stops:
       - at: n3 expire
         say:
-          - n3's clock has jumped by {dial}, beyond the end of A's lease. So n3 deletes the key, and nobody tells A.
-          - n3 的时钟跳了 {dial}，越过了 A 的租约终点。n3 删掉了键，没有人通知 A。
-        claims: owner at 1100ms = none; believers at {now} = A
+          - Each server ends the lease by its own clock. That of n3 is {dial} ahead, so n3 deletes A's key early, and nobody tells A.
+          - 每个节点都按自己的时钟结束租约。n3 的时钟快了 {dial}，于是提前删掉了 A 的键，也没有人通知 A。
+        claims: owner at {now} = none; believers at {now} = A
       - at: B return try
         say:
           - Two majorities always share a server, and Redlock counts on it to remember. Here that is n3, which has forgotten A.
@@ -98,51 +96,44 @@ rounds:
         claims: believers at {now} = A, B
       - at: broken
         say:
-          - A writes its 80 over B's 120. The servers share no counter, so Redlock has no token that could stop it.
-          - A 用 80 盖掉了 B 的 120。各节点没有共用的计数器，Redlock 也就没有令牌来拦住它。
+          - This is Martin **Kleppmann**'s case against Redlock. It trusts clocks, and has no token. Its author, Salvatore **Sanfilippo**, replied that clocks can be kept from jumping.
+          - 这正是 Martin **Kleppmann** 对 Redlock 的批评：依赖时钟，又没有令牌。作者 Salvatore **Sanfilippo** 则回应说，时钟跳变是可以避免的。
         claims: A.token = none; value price at {now} = 80
-  longer:
-    label: [a longer lease, 加长租约]
-    shown: 25s
+  fsync:
+    label: [keys on disk, 键写入磁盘]
+    shown: 8s
   seven:
     label: [seven servers, 七个节点]
-    shown: 15s
+    shown: 8s
   rematch:
     label: [a version column, 版本号]
-    shown: 15s
+    shown: 8s
     stops:
-      - at: sqlite exec B UPDATE
-        say:
-          - Your jump of {dial} gives two holders again. B writes first, and raises the version.
-          - 拨快 {dial} 又造成了两个持有者。B 先写入，版本号加一。
-        claims: believers at {now} = A, B; B.write = ok
       - at: sqlite exec A UPDATE
         say:
-          - A's write changes no row. It is the data that saved the price, and not the five servers.
-          - A 的写入一行也没改。保住价格的是数据自己，不是那五个节点。
-        claims: A.write = conflict; value price at end = 120
+          - Your jump of {dial} gives two holders again, but A's write changes no row. The version saved the price, and not the five servers.
+          - 拨快 {dial} 又造成了两个持有者，但 A 的写入一行也没改。保住价格的是版本号，不是那五个节点。
+        claims: believers at {B.try.at} = A, B; A.write = conflict; value price at end = 120
 
 patches:
-  - label: ["a version column beside the price", 给价格加上版本号]
+  - label: ["check a version column at each write", 每次写入都检查版本号]
     rounds: [rematch]
     code:
-      - {sign: "+", of: A, text: "UPDATE data SET value = 80, version = version + 1 … AND version = 1"}
+      - setting: resource
     verdict:
-      - The version needs no clock and no token. More servers do not spare you this guard. Two majorities of seven can still share just one server.
-      - 版本号既不靠时钟，也不靠令牌。节点再多也省不掉它：七个节点的两个多数，仍可能只有一个公共节点。
+      - The version needs no clock and no token. Once you have it, five servers buy little, and one Redis is the simpler lock.
+      - 版本号既不靠时钟，也不靠令牌。有了它，五个节点就没多大必要，一台 Redis 更简单。
   - label: ["seven servers, of which four make a lock", 七个节点，拿下四个才算持有锁]
     rounds: [seven]
     code:
-      - {sign: "-", of: settings, text: nodes = 5}
-      - {sign: "+", of: settings, text: nodes = 7}
+      - setting: nodes
     verdict:
       - Nothing changes if A reaches just four of the seven. Two majorities may still share only one server.
       - 只要 A 恰好只连得上七个里的四个，就毫无变化。两个多数仍可能只有一个公共节点。
-  - label: ["a longer lease, with more time to spare", 加长租约，多留些余量]
-    rounds: [longer]
+  - label: ["write each key to disk, so that no server forgets", 每个键都先写入磁盘，节点就不会忘]
+    rounds: [fsync]
     code:
-      - {sign: "-", of: A, text: "SET lock:price A#1 NX PX 10000"}
-      - {sign: "+", of: A, text: "SET lock:price A#1 NX PX 20000"}
+      - setting: fsync
     verdict:
-      - A larger jump breaks a lease of {$ttl} too. A clock can be wrong by any amount.
-      - 租约加到 {$ttl}，只是需要拨得更多。时钟错多少都有可能。
+      - That helps a server that restarts. But n3 did not lose the key. By its own clock, the lease was over.
+      - 这能防住节点重启。可 n3 并没有弄丢键：按它自己的时钟，租约确实到期了。

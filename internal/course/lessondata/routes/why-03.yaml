@@ -9,38 +9,39 @@ scenario: |
   variant meet
   variant move
   variant wrapper order=declarative
-  variant unlock-later order=early-snapshot
+  variant read-committed isolation=read-committed
   variant rematch order=outside
   client A: lock-and-like
   client B: at 16ms lock-and-like
-  fault pause A {dial} for $pause when variant=move,wrapper,unlock-later,rematch
+  fault pause A {dial} for $pause when variant=move,wrapper,read-committed,rematch
 dial:
   label: [A pauses, A 暂停于]
+  code:
+    of: impl/likes/antipattern/antipattern.go
+    text: |
+      return s.InTx(ctx, func(ctx context.Context, tx *rowlock.Tx) error {
+        return lock.Do(ctx, locker, key, func(ctx context.Context) error {
+          return s.LikeIn(ctx, tx, l)
+        })
+      })
   places:
-    - {value: before BEGIN, label: [before BEGIN, BEGIN 之前]}
-    - {value: "before INSERT#2", label: [before its insert, 插入之前]}
-    - {value: before COMMIT, label: [before COMMIT, COMMIT 之前]}
+    - {value: before BEGIN, above: InTx, label: [before BEGIN, BEGIN 之前]}
+    - {value: before SELECT, above: LikeIn, label: [before its check, 查询之前]}
+    - {value: before COMMIT, above: "})", label: [before COMMIT, COMMIT 之前]}
     - {value: after COMMIT, label: [after COMMIT, COMMIT 之后]}
-axis: [12ms 30, 16ms 32, 28ms 76, 50ms 98, 80ms 100]
+axis: [5ms 15, 7ms 29, 10ms 37, 16ms 39, 21ms 55, 23ms 69, 28ms 86, 50ms 95, 80ms 100]
 rule: no-duplicates
 goal: ["Pause A for {$pause}, so that Ann's like counts twice.", "让 A 暂停 {$pause}，使 Ann 的赞被记两次。"]
 question: ["Which pause makes Ann's like count twice?", 在哪里暂停，Ann 的赞会被记两次？]
-ask: ["The lock never failed, and the like counts twice. Which order is right?", 锁一直没出错，赞却记了两次。哪种顺序才对？]
+ask: ["The lock never failed, and the like counts twice. What stops that?", 锁一直没出错，赞却记了两次。哪个改法能阻止它？]
 
 sheets:
   order:
     title: [The code of A and B, A 和 B 运行的代码]
     blocks:
-      - of: impl/likes/antipattern/antipattern.go
-        text: |
-          s.InTx(ctx, func(…) error {
-              return lock.Do(ctx, locker, key, func(…) error {
-                  return s.LikeIn(ctx, tx, l)
-              })
-          })
-      - caption: ["Repeatable read: a transaction keeps seeing the data of its first query", 可重复读：事务看到的始终是第一次查询时的数据]
-        of: settings
-        text: isolation = repeatable-read
+      - caption: ["At repeatable read, a transaction keeps seeing the data of its first query", 隔离级别是可重复读：事务看到的始终是第一次查询时的数据]
+        of: impl/likes/antipattern/antipattern.go
+        whole: [ReleaseInside]
     say:
       - "`InTx` sends `BEGIN`, runs its function, and sends `COMMIT`. `lock.Do` locks, runs its function, and unlocks. `LikeIn` looks for the like, and inserts it if it is missing."
       - "`InTx` 先 `BEGIN`，运行传入的函数，再 `COMMIT`。`lock.Do` 先加锁，运行传入的函数，再解锁。`LikeIn` 查有没有赞，没有就插入。"
@@ -109,63 +110,39 @@ rounds:
   wrapper:
     label: [a wrapped method, 包装起来的方法]
     shown: before COMMIT
-  unlock-later:
-    label: [a query before the lock, 加锁前先查询]
+  read-committed:
+    label: [read committed, 读已提交]
     shown: before COMMIT
-    axis: [12ms 26, 16ms 28, 22ms 40, 40ms 46, 44ms 56, 60ms 58, 72ms 98, 80ms 100]
-    results:
-      - if: breaks
-        say:
-          - B counted the likes before it had the lock. Its transaction keeps seeing that old state, and inserts a second like.
-          - B 在拿到锁之前数过一次赞。它的事务一直看着那时的旧数据，于是又插入了一个。
-        claims: B.lock-and-like = ok; B.lock-and-like.at > {A.lock-and-like.at}; B.sends[SELECT] = 2
   rematch:
     label: [lock outside, 锁在事务外]
     shown: before COMMIT
     axis: [10ms 32, 38ms 52, 42ms 64, 56ms 67, 68ms 98, 80ms 100]
     stops:
-      - at: postgres exec A COMMIT
-        say:
-          - A has paused at the same place, but kept the lock until this `COMMIT`. B had to wait.
-          - A 在同一个位置暂停，但一直拿着锁，直到这次 `COMMIT`。B 只能等着。
-        claims: owner at {now} = A; B.lock-and-like.at > {now}
       - at: postgres exec B SELECT
         say:
-          - B begins only once it has the lock, and finds A's like. That order matters. At the isolation level **repeatable read**, a transaction keeps seeing the data as of its first query.
-          - B 拿到锁之后才开启事务，所以看得到 A 写入的赞。这个顺序很重要：在**可重复读**隔离级别下，事务看到的始终是第一次查询时的数据。
+          - A paused at the same place, but kept the lock until its `COMMIT`, so B finds the like. A lock can still be lost, so add a second defence, a **unique index** on post and person.
+          - A 在同一个位置暂停，但直到 `COMMIT` 才放锁，所以 B 看得到那个赞。锁还是可能丢，所以要加第二道防线：在帖子和用户上建**唯一索引**。
         claims: owner at {now} = B; B.lock-and-like = already
 
 patches:
   - label: ["lock in a method, and wrap that in a transaction", 在方法里加锁，再把方法包进事务]
     rounds: [wrapper]
     code:
-      - sign: "+"
-        of: impl/likes/antipattern/antipattern.go
-        text: |
-          method := func(…) { … Acquire(…) … LikeIn(…) }
-          return Transactional(s, method)(ctx)
+      - {from: impl/likes/antipattern/antipattern.go, to: impl/likes/antipattern/antipattern.go, in: [ReleaseInside Declarative]}
     verdict:
       - Nothing changes. The wrapper imitates `@Transactional` of Java's Spring. It commits after the method has returned, and so after the unlock.
       - 毫无变化。`@Transactional`（这里用 Go 模仿）包在方法外面，要等方法返回才提交，那时已经解锁了。
-  - label: ["lock, BEGIN, like, COMMIT, unlock", 加锁、BEGIN、点赞、COMMIT、解锁]
+  - label: ["swap the lock and the transaction", 把锁和事务里外对调]
     rounds: [rematch]
     code:
-      - sign: "+"
-        of: impl/likes/locked.go
-        text: |
-          lock.Do(ctx, locker, key, func(…) error {
-              return s.InTx(ctx, func(…) error { return s.LikeIn(…) }) })
+      - {from: impl/likes/antipattern/antipattern.go, to: impl/likes/locked.go, in: [ReleaseInside LikeLocked]}
     verdict:
       - The order is lock, `BEGIN`, `COMMIT`, unlock. A wrapper such as `@Transactional` in Java's Spring commits after its method has returned, so lock in that method's caller.
       - 顺序是：加锁、`BEGIN`、`COMMIT`、解锁。Spring 的 `@Transactional` 这类包装要等方法返回才提交，所以要在调用方加锁。
-  - label: ["BEGIN, count likes, lock, like, COMMIT, unlock", BEGIN、数赞、加锁、点赞、COMMIT、解锁]
-    rounds: [unlock-later]
+  - label: ["let each query see the latest committed data", 让每次查询都看到最新提交的数据]
+    rounds: [read-committed]
     code:
-      - sign: "+"
-        of: impl/likes/antipattern/antipattern.go
-        text: |
-          s.InTx(ctx, func(…) { … s.Total(…) … Acquire(…) … LikeIn(…) })
-          … lease.Release(ctx)
+      - setting: isolation
     verdict:
-      - Now any query before the lock breaks it, such as `Total`, which counts the likes. At the isolation level **repeatable read**, a transaction keeps seeing the data as of its first query.
-      - 这下加锁之前的任何查询都会坏事，比如统计赞数的 `Total`。在**可重复读**隔离级别下，事务看到的始终是第一次查询时的数据。
+      - Nothing changes. B's view was not out of date. When B looked, A had not committed its like at all.
+      - 毫无变化。B 看到的数据并不旧：它查询时，A 的赞根本还没提交。

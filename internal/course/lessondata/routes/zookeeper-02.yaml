@@ -5,7 +5,7 @@ scenario: |
   lock lock:order:1
   check mutual-exclusion no-herd
   param kind=zookeeper/plain/herd waiters={dial} ttl=30s
-  until 2s
+  until 3s
   variant meet
   variant move
   variant one-node kind=zookeeper/one-node
@@ -14,8 +14,9 @@ scenario: |
   client W[$waiters] every 1ms: at 100ms acquire; work 100ms; release
 dial:
   label: ["waiters:", 等待者人数：]
-  values: 1 2 3 4 5 6 7 8
-axis: [100ms 6, 115ms 10, 1s 42, 1012ms 55, 1100ms 68, 2s 100]
+  values: 1 8 16
+axis: [100ms 5, 120ms 9, 1s 32, 1012ms 38, 1100ms 80, 3s 100]
+rows: [entry]
 rule: no-herd
 count: wakeups from 1s to 1100ms
 counted: [woken, 被唤醒]
@@ -25,23 +26,13 @@ ask: ["Each release wakes every waiter. Which change wakes only one?", 每次释
 
 sheets:
   queue:
-    title: [A lock on ZooKeeper, ZooKeeper 上的锁]
+    title: ["Whose turn is it, and which node to watch?", 轮到谁了？该监听哪个节点？]
     blocks:
-      - caption: ["Join the queue, with a numbered node that ends with our session", 排队：创建一个带序号、随会话消失的节点]
-        of: impl/plain/internal/herd/lock.go
-        text: node, err := conn.Create(l.Key+"/lock-", nil, flags, acl)
-      - caption: ["List the queue. At position 0, we have the lock", 列出队列。排在第 0 位，就拿到了锁]
-        of: impl/plain/internal/herd/lock.go
-        text: |
-          queue, _, err := ours.conn.Children(l.Key) …
-          place := slices.Index(queue, path.Base(ours.node)) …
-          case 0: return "", nil
-      - caption: ["Otherwise this is the node to watch, the holder's. Sleep, and list again", 否则要监听的是它，即持有者的节点。休眠，醒来再列一次]
-        of: impl/plain/internal/herd/lock.go
-        text: return l.Key + "/" + queue[0], nil
+      - of: impl/plain/internal/herd/lock.go
+        whole: [predecessor]
     say:
-      - ZooKeeper answers only once most of its servers have a change, so a failover does not lose this queue. It numbers its changes, which gives tokens that never repeat. Your attack needs only more waiters.
-      - 改动写到过半的服务器上，ZooKeeper 才答复，所以故障转移不会丢掉这个队列。它还给每次改动编号，可以当作永不重复的令牌。这次攻击只需要多来几个等待者。
+      - An empty result means that we have the lock. Otherwise we watch that node, and call this again when it goes. A failover does not lose the queue, because ZooKeeper answers only once most servers have a change.
+      - 返回空串，就是拿到了锁；否则监听返回的节点，等它消失再调用一次。改动写到过半的服务器上，ZooKeeper 才答复，所以故障转移不会丢掉队列。
 
 results:
   - if: breaks
@@ -58,18 +49,23 @@ rounds:
   meet:
     label: [one waiter, 一个等待者]
     shown: "1"
-    axis: [5ms 14, 100ms 22, 110ms 40, 1s 55, 1012ms 75, 1120ms 95, 2s 100]
+    axis: [5ms 14, 100ms 22, 110ms 40, 1s 55, 1012ms 75, 1120ms 95, 3s 100]
     stops:
       - at: start
         say:
-          - "**ZooKeeper** is a store on several servers, and calls its keys **nodes**. Each client creates a numbered node, and the lowest has the lock. H is first."
-          - "**ZooKeeper** 是由多台服务器组成的存储，它的键叫作**节点**。每个客户端建一个带序号的节点，序号最小的持有锁。H 先持有，W1 来等。"
+          - "**ZooKeeper** is a store on several servers, and calls its keys **nodes**. H will hold the lock, and W1 will wait for it."
+          - "**ZooKeeper** 是由多台服务器组成的存储，它的键叫作**节点**。H 先持有锁，W1 来等。"
         claims: owner at 500ms = H
       - at: H return acquire
         say:
-          - H has one lease with ZooKeeper, its **session**, which it renews with regular pings, or heartbeats. H's node is **ephemeral**, so it ends with that session.
-          - H 和 ZooKeeper 之间有一份靠心跳续期的租约，叫作**会话**。H 的节点是**临时节点**，会话结束它就消失。
+          - To lock, a client creates a node, which ZooKeeper numbers. The lowest number has the lock, here H's node 0.
+          - 客户端要加锁就建一个节点，由 ZooKeeper 编号。序号最小的持有锁，这里是 H 的节点 0。
         claims: owner at {now} = H
+      - at: zookeeper exec W1 CREATE
+        say:
+          - W1 queues with node 1. A node has no TTL. Instead, each client has one lease with ZooKeeper, its **session**, and renews it with regular pings.
+          - W1 建了节点 1 来排队。节点没有 TTL；每个客户端和 ZooKeeper 之间另有一份靠心跳续期的租约，叫作**会话**。
+        claims: owner at {now} = H; W1.acquire.at > {now}
       - at: zookeeper exec W1 watch
         say:
           - W1 does not ask again and again. It sets a **watch** on H's node, and sleeps until ZooKeeper reports that the node is gone.
@@ -77,12 +73,12 @@ rounds:
         claims: requests of W1 from {now} to 1s = 0
       - at: W1 return acquire
         say:
-          - H deleted its node. W1 woke (!), listed the queue, and found itself first.
-          - H 删掉了自己的节点。W1 醒来（!），列出队列，发现自己排在最前面。
+          - H deleted its node, and W1 woke (!) to find itself first. A crash of H would free the lock too, since its node is **ephemeral** and ends with the session.
+          - H 删掉了自己的节点，W1 醒来（!），发现轮到自己了。就算 H 崩溃，锁也会空出来：它的节点是**临时节点**，会话结束就消失。
         claims: owner at {now} = W1; wakeups from 1s to {now} = 1
   move:
     label: [watch the holder, 监听持有者]
-    shown: "6"
+    shown: "8"
     stops:
       - at: zookeeper exec H DELETE
         say:
@@ -96,7 +92,7 @@ rounds:
         claims: owner at {now} = W1; wakeups from 1100ms to end > 0
   one-node:
     label: ["one node, no queue", 只用一个节点，不排队]
-    shown: "3"
+    shown: "8"
     results:
       - if: breaks
         say:
@@ -105,33 +101,26 @@ rounds:
         claims: wakeups from 1s to 1100ms = {dial}
   rematch:
     label: [watch the one ahead, 监听前一个]
-    shown: "6"
+    shown: "8"
     stops:
-      - at: zookeeper exec H DELETE
-        say:
-          - Your {dial} waiters now form a chain. Only W1 watches H's node.
-          - 现在 {dial} 个等待者连成了一条链，只有 W1 在监听 H 的节点。
-        claims: wakeups from {now} to 1100ms = 1
       - at: W1 return acquire
         say:
-          - W1 has the lock, after one wake-up and one request. Nobody else has stirred.
-          - 一次唤醒、一个请求，W1 就拿到了锁。其他人都没被惊动。
+          - Your {dial} waiters now form a chain, and only W1 watched H's node. It has the lock after one wake-up and one request.
+          - 现在 {dial} 个等待者连成了一条链，只有 W1 监听 H 的节点。一次唤醒、一个请求，它就拿到了锁。
         claims: owner at {now} = W1; wakeups from 1s to 1100ms = 1; requests from 1007ms to 1100ms = 1
 
 patches:
   - label: ["no queue: all try to create the same node", 不排队：大家抢着创建同一个节点]
     rounds: [one-node]
     code:
-      - {sign: "-", of: H, text: "CREATE lock:order:1/lock- ephemeral sequential"}
-      - {sign: "+", of: H, text: "CREATE lock:order:1/lock ephemeral"}
+      - setting: kind
     verdict:
       - That is simpler, like the key in Redis. But all waiters still watch the same node, and nothing keeps them in order.
       - 这样更简单，就像 Redis 里的那个键。可所有等待者监听的还是同一个节点，先后顺序也没了保证。
   - label: ["watch the node just ahead of our own", 监听排在自己前面的那个节点]
     rounds: [rematch]
     code:
-      - {sign: "-", of: impl/plain/internal/herd/lock.go, text: 'return l.Key + "/" + queue[0], nil'}
-      - {sign: "+", of: impl/plain/onzookeeper/lock.go, text: 'return l.Key + "/" + queue[place-1], nil'}
+      - {from: impl/plain/internal/herd/lock.go, to: impl/plain/onzookeeper/lock.go, in: [predecessor]}
     verdict:
-      - A waiter's turn cannot come before the one ahead of it has left. So that node, its **predecessor**, is the only one worth watching.
-      - 排在前面的那个不走，就轮不到自己。所以只有这个节点，也就是**前驱**，才值得监听。
+      - A waiter's turn cannot come before the one ahead of it has left. So that node, its **predecessor**, is the only one worth watching. ZooKeeper also numbers all its changes, which gives tokens that never repeat.
+      - 排在前面的那个不走，就轮不到自己。所以只有这个节点，也就是**前驱**，才值得监听。ZooKeeper 还给每次改动编号，可以当作永不重复的令牌。
