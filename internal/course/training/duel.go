@@ -16,6 +16,7 @@ import (
 // The time that the slides of a duel take.
 const (
 	perBoard  = 35 * time.Second // to read one or two sentences aloud, and point at the picture
+	perSheet  = time.Minute      // to go through a whole function
 	perBallot = 90 * time.Second // to read the patches, think, and count hands
 )
 
@@ -53,7 +54,14 @@ func (s *shelf) duel(ctx context.Context, part *agenda.Part, src source) error {
 
 // duelTime returns how long all slides of a part with a duel take.
 func duelTime(p *agenda.Part) time.Duration {
-	total := time.Duration(len(p.Duel.Boards)-1)*perBoard + perBallot
+	total := perBallot - perBoard
+	for _, b := range p.Duel.Boards {
+		if b.Kind == route.KindCode {
+			total += perSheet
+		} else {
+			total += perBoard
+		}
+	}
 	if p.Compares {
 		total += perStop
 	}
@@ -94,7 +102,7 @@ func layOut(m *catalog.Material, d depth) *boardRow {
 			break
 		}
 	}
-	if len(m.Duel.Patches) == 0 && !route.HasVariants(m.Legs) { // no verdict has shown the strip
+	if len(m.Duel.Patches) == 0 && !route.HasVariants(m.Legs) { // no verdict has made the point
 		r.add(route.Screen{Kind: route.KindRemember}, 0)
 	}
 	for i, o := range r.Options {
@@ -128,14 +136,13 @@ func (r *boardRow) addStops(round *catalog.Round) {
 	}
 }
 
-// addAttack adds the run that wins. Without a choice of patches, the room first votes on the dial,
-// above a harmless run.
+// addAttack adds a harmless run, above which the room guesses the attack, and the run that wins.
+// Without patches, that guess is the duel's vote.
 func (r *boardRow) addAttack() {
 	attack := r.duel.Attack()
-	r.named[attackSlide] = max(len(r.Boards)-1, 0)
-	if len(r.duel.Patches) < 2 {
-		r.Vote = r.addRun(attack, 0)
-		r.named[attackSlide], r.named[voteSlide] = r.Vote, r.Vote
+	r.name(attackSlide)
+	if open := r.addRun(attack, 0); len(r.duel.Patches) == 0 {
+		r.Vote, r.named[voteSlide] = open, open
 		for i, position := range ballot(r.duel) {
 			o := agenda.Option{Label: r.duel.Values[position], Right: attack.Positions[position].Breaks}
 			if position == attack.Shown {
@@ -190,9 +197,8 @@ func (r *boardRow) addMend(d depth) {
 	}
 	r.name(fixSlide)
 	verdict := r.add(route.Screen{Kind: route.KindVerdict, Patch: right}, 0)
-	if options[right].First, options[right].Last = verdict, verdict; len(options) > 1 {
-		r.Vote, r.Options, r.Answer = choice, options, right
-	}
+	options[right].First, options[right].Last = verdict, verdict
+	r.Vote, r.Options, r.Answer = choice, options, right
 }
 
 var quantity = regexp.MustCompile(`\d[\d.]*(?:\pZm?s\b)?`)

@@ -40,12 +40,20 @@ func TestBuild_duelFollowsTheMinutes(t *testing.T) {
 	}
 }
 
+func TestBuild_attackArrivesUnsolved(t *testing.T) {
+	d := mustBuild(t, "3 redis/02 move").Parts[0].Duel
+	first := slices.IndexFunc(d.Boards, func(b agenda.Board) bool { return b.Round == catalog.AttackLeg })
+	if d.Material.Duel.Attack().Positions[d.Boards[first].Position].Breaks {
+		t.Error("the attack's first slide gives it away")
+	}
+}
+
 func TestBuild_notesOfADuel(t *testing.T) {
 	const unnamed = " move java\n> a\n>> b\n>> c\n>> d"
 	for plan, want := range map[string]string{
-		"redis/02" + unnamed:                     "code:a dial:b java:c java:d",
-		"redis/05" + unnamed:                     "code:c dial:d java:a java:b",
-		"redis/02 move\n> a\n>> [c] b\n>> [a] c": "why:a verdict:c dial:b",
+		"redis/02" + unnamed:                     "dial:a dial:b java:c java:d",
+		"redis/05" + unnamed:                     "dial:c dial:d java:a java:b",
+		"redis/02 move\n> a\n>> [b] b\n>> [a] c": "why:a dial:c verdict:b",
 		"redis/02 move\n> a\n> b":                "why:a end:b",
 		"redis/02 move\n> a\n>> [vote] b\n>> c\n>> [code] d\n>> [cure] e": "why:a code:d mend:b verdict:c end:e",
 	} {
@@ -82,8 +90,8 @@ func TestBuild_noRunRepeats(t *testing.T) {
 				continue
 			}
 			at := p.Duel.Material.Duel.Rounds[b.Round].Positions[b.Position]
-			if !at.Breaks || seen[at.Result.En] {
-				t.Errorf("%s: slide %d repeats the good run or the attack: %s", p.Lesson.ID, i, at.Result.En)
+			if seen[at.Result.En] {
+				t.Errorf("%s: slide %d repeats a run: %s", p.Lesson.ID, i, at.Result.En)
 			}
 			seen[at.Result.En] = true
 		}

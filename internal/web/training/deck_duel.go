@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"html/template"
+	"slices"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/model/agenda"
@@ -22,6 +23,7 @@ var duelSize = picture.Options{Width: 1472, Height: 500, Type: 21, Ahead: 0.12, 
 type dial struct {
 	Name, Value string // plain text
 	Breaks      bool
+	Code        []catalog.CodeLine // where the fault can strike, in place of the result; usually nil
 }
 
 // drawDuel makes a slide of each board of a part.
@@ -58,7 +60,7 @@ func (t *training) drawDuel(p *part) error {
 func (t *training) addVote(d *agenda.Duel, slides []slide) {
 	s := &slides[d.Vote]
 	s.Cue, s.Open, s.weight = t.say("cueChoose"), []answer{answerTo(d.Question(t.Lang))}, 5
-	s.Text, s.Blocks = "", nil
+	s.Text = ""
 	for i, o := range d.Options {
 		choice := option{Text: o.Label.In(t.Lang), To: o.First - d.Vote, Fails: !o.Right}
 		if s.Dial == nil {
@@ -82,11 +84,14 @@ func (t *training) roundSlide(p *part, board int, r *run) slide {
 	s := slide{Label: round.Label.In(t.Lang), Cue: t.say("cueRead")}
 	if b.Kind == route.KindDial {
 		at := &round.Positions[b.Position]
-		s.Kind, s.Heading, s.Text = "dial", d.Attack().Question.In(t.Lang), at.Result.In(t.Lang)
+		s.Kind, s.Heading, s.Text = "dial", round.Question.In(t.Lang), at.Result.In(t.Lang)
 		if b.Round == catalog.AttackLeg {
 			s.Heading = d.Goal.In(t.Lang)
 		}
 		s.Dial = &dial{round.Dial.In(t.Lang), d.Values[b.Position].In(t.Lang), at.Breaks}
+		if b.Round == catalog.AttackLeg && b.Position == 0 {
+			s.Cue, s.Dial.Code = t.say("cueAttack"), t.placesInCode(d)
+		}
 		size.Bare = true
 		s.Figure, s.Notes = r.stills.Figure(size.Until, size), r.narration(0, r.Recording.Trace.Len())
 		return s
@@ -105,6 +110,15 @@ func (t *training) roundSlide(p *part, board int, r *run) slide {
 	return s
 }
 
+// placesInCode returns the code of a dial with a comment at each of its places, or nil if it has none.
+func (t *training) placesInCode(d *catalog.Duel) []catalog.CodeLine {
+	code := slices.Clone(d.Code)
+	for i, gap := range slices.Backward(d.Gaps) {
+		code = slices.Insert(code, gap, catalog.CodeLine{Text: "// ▸ " + d.Values[i].In(t.Lang)})
+	}
+	return code
+}
+
 // poster returns the slide of a board without a run.
 func (t *training) poster(p *part, b *agenda.Board) slide {
 	m := p.Duel.Material
@@ -115,14 +129,12 @@ func (t *training) poster(p *part, b *agenda.Board) slide {
 			Kind: "excerpt", Heading: sheet.Title.In(t.Lang), Blocks: sheet.Blocks, Text: sheet.Text.In(t.Lang),
 			Chart: sheet.Chart, Cue: t.say("cueCode"),
 		}
-	case route.KindMend: // the only patch; several become the options of the vote
-		blocks := []catalog.Block{{Caption: d.Patches[0].Label, Lines: d.Patches[0].Lines}}
-		return slide{Kind: "excerpt", Heading: d.Ask.In(t.Lang), Blocks: blocks, Cue: t.say("cueCode")}
+	case route.KindMend: // addVote adds the patches
+		return slide{Heading: d.Ask.In(t.Lang)}
 	case route.KindVerdict:
-		patch := &d.Patches[b.Patch]
 		return slide{
 			Kind: "verdict", Heading: d.Attack().Question.In(t.Lang), Strips: stripsOf(d, b.Patch),
-			Blocks: []catalog.Block{{Lines: patch.Lines}}, Text: patch.Verdict.In(t.Lang), Cue: t.say("cueStrips"),
+			Text: d.Patches[b.Patch].Verdict.In(t.Lang), Cue: t.say("cueStrips"),
 		}
 	default:
 		return slide{

@@ -47,15 +47,9 @@ var words = map[string]i18n.Text{
 	"inGo":         i18n.New("The clients are written in Go. Ignore `ctx`: it only lets a caller cancel.", "客户端是用 Go 写的。`ctx` 只用来取消调用，可以略过。"),
 
 	// On the legend.
-	"signLock":    i18n.New("the lock, in its real owner's row", "锁，画在真正的持有者那一行"),
-	"signLease":   i18n.New("the lease that is left", "剩余的租约"),
-	"signHolds":   i18n.New("the client believes that it has the lock", "客户端认为自己持有锁"),
-	"signPale":    i18n.New("how long it expects to keep it", "它预计还能持有多久"),
-	"signWaits":   i18n.New("it waits for the lock", "它在等锁"),
-	"signWorks":   i18n.New("it could know that the lock is gone, but works on", "它本可以知道锁没了，却还在干活"),
-	"signWrong":   i18n.New("the lock is gone, and it still believes in it", "锁已经没了，它还以为自己持有"),
-	"signUnequal": i18n.New("belief and truth differ", "想法和事实不一致"),
-	"signBroken":  i18n.New("on the time axis: a rule breaks here", "在时间轴上：此刻违反了规则"),
+	"signLock":  i18n.New("the lock, in its real owner's row", "锁，画在真正的持有者那一行"),
+	"signLease": i18n.New("the lease that is left", "剩余的租约"),
+	"signHolds": i18n.New("the client believes that it has the lock", "客户端认为自己持有锁"),
 
 	// For the speaker.
 	"notes":     i18n.New("Speaker's notes", "讲稿"),
@@ -78,6 +72,7 @@ var words = map[string]i18n.Text{
 	"cueAsk":    i18n.New("Call out the letters, and count hands. Ask one person why, then press the letter that won.", "按字母请大家举手，请一位说说理由，再按下得票最多的字母。"),
 	"cueChoose": i18n.New("Count hands, and press the letter that won: that choice plays. “Next” alone plays them all, the right one last.", "请大家举手，再按下得票最多的字母，就会运行那个选项。只按“下一页”则逐个运行，正确的在最后。"),
 	"cueAgain":  i18n.New("If the room chose this, “next” returns to the vote. Vote again, or press “next” there for the right one.", "如果这是大家选的，“下一页”会回到表决。可以重选，也可以再按“下一页”看正确的那个。"),
+	"cueAttack": i18n.New("This run is harmless. Let the room call out the attack before you go on.", "这次运行没有出错。先让大家说说该怎么攻击，再往下翻。"),
 	"cueRead":   i18n.New("Read the text aloud, and point at it in the picture.", "念出文字，并在图上指出来。"),
 	"cueCode":   i18n.New("These are the lines that run. Read the words aloud, and point at each line that they mention.", "这就是实际运行的代码。念出说明，说到哪一行就指哪一行。"),
 	"cueStrips": i18n.New("Each row is the whole attack on one lock. Point at where it turns red.", "每一行是对一把锁的整轮攻击。指出从哪里开始变红。"),

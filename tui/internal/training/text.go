@@ -85,15 +85,10 @@ func (p *presenter) notesHere(part *agenda.Part) string {
 	return i18n.New("Read the screen aloud. At a question, take a vote, and press the letter that won.", "把屏幕上的内容念出来。遇到提问，先请大家表决，再按下得票最多的字母。").In(p.show.Lang)
 }
 
-// signs explains the line of the lock and the bars of the clients, which lead the legend,
-// and the mark of a broken rule.
+// signs explains the first signs of the legend. The others come with their labels.
 func (p *presenter) signs(width int) (lines []cells.Line) {
-	broken := looks.Meaning{
-		Sign: p.app.Theme.Sign.Broken + "     ",
-		Look: looks.Bad,
-		Text: i18n.New("a rule breaks here", "这里违反了规则"),
-	}
-	for _, m := range append(figure.Legend(p.app.Theme)[:5], broken) {
+	const taught = 3
+	for _, m := range figure.Legend(p.app.Theme)[:taught] {
 		line := cells.Line{{Text: m.Sign, Look: m.Look}, {Text: "  " + m.Text.In(p.show.Lang)}}
 		lines = append(lines, cells.Hang(line, width, cells.Width(m.Sign)+2)...)
 	}

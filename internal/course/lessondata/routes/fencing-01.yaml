@@ -141,13 +141,6 @@ patches:
     verdict:
       - Nothing changes. The pause begins after the check, so the check is old when the write arrives.
       - 毫无变化。暂停发生在检查之后，写入到达时，检查的结果早已过时。
-  - label: ["compare the token in the UPDATE", 在 UPDATE 里比较令牌]
-    rounds: [rematch]
-    code:
-      - {from: impl/plain/internal/row/row.go, to: impl/plain/internal/row-fenced/row.go, in: [updateSQL], context: true}
-    verdict:
-      - This is **fencing**. The database checks and writes in one step, so no pause fits between. With `<=`, a holder may write more than once.
-      - 这就是**栅栏**（fencing）。数据库一步完成检查和写入，暂停插不进去。用 `<=`，同一任持有者可以多次写入。
   - label: ["first read the row's token, and compare it", 先读出这一行的令牌，再比较]
     rounds: [check-token]
     code:
@@ -155,3 +148,10 @@ patches:
     verdict:
       - The right comparison, in the wrong place. As with `GET` and `DEL`, a pause fits between two statements.
       - 比较没错，地方错了。和先 `GET` 再 `DEL` 一样，两条语句之间插得进暂停。
+  - label: ["compare the token in the UPDATE", 在 UPDATE 里比较令牌]
+    rounds: [rematch]
+    code:
+      - {from: impl/plain/internal/row/row.go, to: impl/plain/internal/row-fenced/row.go, in: [updateSQL], context: true}
+    verdict:
+      - This is **fencing**. The database checks and writes in one step, so no pause fits between. With `<=`, a holder may write more than once.
+      - 这就是**栅栏**（fencing）。数据库一步完成检查和写入，暂停插不进去。用 `<=`，同一任持有者可以多次写入。

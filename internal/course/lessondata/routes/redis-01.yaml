@@ -112,13 +112,6 @@ rounds:
         claims: ttl at 1ms = {$ttl}; owner at {$ttl} = A; owner at {now} = B
 
 patches:
-  - label: ["if EXPIRE fails, defer (Go's finally) deletes it", EXPIRE 失败就在 defer（相当于 finally）里删键]
-    rounds: [defer]
-    code:
-      - {from: impl/plain/internal/redis1/lock.go, to: impl/plain/internal/setnx-defer/lock.go, in: [try]}
-    verdict:
-      - That helps when `EXPIRE` returns an error. But a killed process runs no `defer`, and no `finally` either.
-      - "`EXPIRE` 返回错误时这样做有用。可进程被杀掉时，`defer` 不会执行，`finally` 也一样。"
   - label: ["one SET: NX if absent, PX for the TTL in ms", 一条 SET：NX 不存在才写，PX 设毫秒级 TTL]
     rounds: [rematch]
     code:
@@ -126,3 +119,10 @@ patches:
     verdict:
       - "One `SET` is **atomic**: the key and its TTL come together, or not at all. A `defer` would not do, since a killed process never runs it."
       - 一条 `SET` 是**原子**的：键和 TTL 要么都有，要么都没有。用 `defer` 可不行，进程被杀掉时它不会执行。
+  - label: ["if EXPIRE fails, defer (Go's finally) deletes it", EXPIRE 失败就在 defer（相当于 finally）里删键]
+    rounds: [defer]
+    code:
+      - {from: impl/plain/internal/redis1/lock.go, to: impl/plain/internal/setnx-defer/lock.go, in: [try]}
+    verdict:
+      - That helps when `EXPIRE` returns an error. But a killed process runs no `defer`, and no `finally` either.
+      - "`EXPIRE` 返回错误时这样做有用。可进程被杀掉时，`defer` 不会执行，`finally` 也一样。"

@@ -142,13 +142,6 @@ rounds:
         claims: A.release.reply = 0; C.try = not-acquired; owner at {now} = B; A.work.at > {$ttl}
 
 patches:
-  - label: ["a Lua script in Redis: DEL only if the id is ours", Redis 里的 Lua 脚本：id 是自己的才 DEL]
-    rounds: [rematch, script-paused]
-    code:
-      - {from: impl/plain/internal/redis2/lock.go, to: impl/plain/internal/redis3/lock.go, in: [releaseScript, release]}
-    verdict:
-      - Redis runs a script as one step, so a stall cannot split it. That is why it also survives a second attack, which the next screen shows.
-      - Redis 一步执行完整个脚本，卡顿拆不开它。所以它也扛得住第二种攻击，下一屏就是这种攻击。
   - label: ["GET first, and DEL only if the id is ours", 先 GET，id 是自己的才 DEL]
     rounds: [check, check-paused]
     code:
@@ -156,3 +149,10 @@ patches:
     verdict:
       - That stops your attack. But suppose that A finishes in time, and stalls between its `GET` and its `DEL`. That second attack breaks it.
       - 你的攻击被挡住了。可要是 A 按时做完，却卡在 `GET` 和 `DEL` 之间呢？这第二种攻击它挡不住。
+  - label: ["a Lua script in Redis: DEL only if the id is ours", Redis 里的 Lua 脚本：id 是自己的才 DEL]
+    rounds: [rematch, script-paused]
+    code:
+      - {from: impl/plain/internal/redis2/lock.go, to: impl/plain/internal/redis3/lock.go, in: [releaseScript, release]}
+    verdict:
+      - Redis runs a script as one step, so a stall cannot split it. That is why it also survives a second attack, which the next screen shows.
+      - Redis 一步执行完整个脚本，卡顿拆不开它。所以它也扛得住第二种攻击，下一屏就是这种攻击。

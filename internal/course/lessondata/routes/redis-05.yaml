@@ -146,7 +146,14 @@ rounds:
         claims: requests of A from 42s to end = 0; ttl at 40001ms = {$ttl}; owner at 70001ms = none; owner at {now} = B
 
 patches:
-  - label: ["every 10 s, a script restarts the TTL (PEXPIRE)", 每 10 s 用脚本重置 TTL（PEXPIRE）]
+  - label: ["every 10 s, restart the TTL if the key is ours", 每 10 s，键还是自己的才重置 TTL]
+    rounds: [rematch, evicted]
+    code:
+      - {from: impl/plain/internal/redis3/lock.go, to: impl/plain/internal/redis4/lock.go, in: [renewScript]}
+    verdict:
+      - A background task, the **watchdog**, now **renews** the lease. If the key is ever lost, A and B still overlap, but the check of the id tells A to stop.
+      - 现在由一个后台任务，也就是**看门狗**，负责**续期**。键万一丢了，A 和 B 仍会重叠一阵，但检查 id 能让 A 知道该停手。
+  - label: ["every 10 s, just restart the TTL with PEXPIRE", 每 10 s 直接用 PEXPIRE 重置 TTL]
     rounds: [blind, blind-evicted]
     code:
       - {from: impl/plain/internal/redis3/lock.go, to: impl/plain/internal/renew-without-owner/lock.go, in: [renewScript]}
@@ -160,10 +167,3 @@ patches:
     verdict:
       - A lease of {$ttl} only moves the edge. And after a crash, everybody would wait twice as long.
       - 把租约加到 {$ttl} 只是把危险往后推。而且一旦崩溃，大家都要多等一倍的时间。
-  - label: ["every 10 s, restart the TTL if the key is ours", 每 10 s，键还是自己的才重置 TTL]
-    rounds: [rematch, evicted]
-    code:
-      - {from: impl/plain/internal/redis3/lock.go, to: impl/plain/internal/redis4/lock.go, in: [renewScript]}
-    verdict:
-      - A background task, the **watchdog**, now **renews** the lease. If the key is ever lost, A and B still overlap, but the check of the id tells A to stop.
-      - 现在由一个后台任务，也就是**看门狗**，负责**续期**。键万一丢了，A 和 B 仍会重叠一阵，但检查 id 能让 A 知道该停手。
