@@ -3,7 +3,6 @@ package transcript
 import (
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 	"time"
 
@@ -71,14 +70,23 @@ func (t *legText) leg(leg catalog.Leg) {
 	}
 }
 
-// code writes lines of code. A patch's signs become words, since screen readers skip punctuation.
+// code writes lines of code in one piece, without their signs.
 func (t *legText) code(lines []catalog.CodeLine) {
-	patches := slices.ContainsFunc(lines, func(l catalog.CodeLine) bool { return l.Sign != "" })
+	if len(lines) == 0 {
+		return
+	}
+	t.WriteString("```\n")
+	for _, line := range lines {
+		t.WriteString(line.Text + "\n")
+	}
+	t.WriteString("```\n\n")
+}
+
+// patch writes a patch. Its signs become words, since screen readers skip punctuation.
+func (t *legText) patch(lines []catalog.CodeLine) {
 	for i, line := range lines {
 		if i == 0 || lines[i-1].Sign != line.Sign {
-			if patches {
-				t.say("", signWords[line.Sign])
-			}
+			t.say("", signWords[line.Sign])
 			t.WriteString("```\n")
 		}
 		t.WriteString(line.Text + "\n")
@@ -119,7 +127,7 @@ func (t *legText) rule() { t.say("", i18n.Sprintf("The rule: %s.", "规则：%s�
 func (t *legText) strip(r *catalog.Round, second bool) {
 	label := r.Label
 	if second {
-		label = i18n.Sprintf("%s, in a second attack", "%s，第二种攻击", label)
+		label = i18n.Sprintf("%s, in a second attack (%s)", "%s，第二种攻击（%s）", label, r.Question)
 	}
 	t.say("- ", i18n.Sprintf("%s: %s", "%s：%s", label, t.Duel.InWords(r)))
 }
@@ -127,6 +135,7 @@ func (t *legText) strip(r *catalog.Round, second bool) {
 func (t *legText) attack(r *catalog.Round) {
 	t.say("## ", i18n.New("Break it", "攻破它"))
 	t.say("", t.Duel.Goal)
+	t.code(t.Duel.Code)
 	t.rule()
 	t.strip(r, false)
 	for i := range r.Positions {
@@ -145,7 +154,7 @@ func (t *legText) mend() {
 	t.say("", d.Ask)
 	for i, p := range d.Patches {
 		t.say("### ", i18n.Sprintf("Change %d: %s", "改法 %d：%s", i+1, p.Label))
-		t.code(p.Lines)
+		t.patch(p.Lines)
 	}
 	t.rule()
 	for i, p := range d.Patches {

@@ -18,15 +18,10 @@ type change struct {
 	// In names the declarations to compare. "A B" compares A in the first file with B in the second.
 	In      []string
 	Context bool // show an unchanged line before and after each difference
-
-	Sign, Of, Text string // TEMPORARY
 }
 
 // lines returns the change after checking it against the runs before and after it.
 func (c change) lines(before, after *runner.Result) ([]catalog.CodeLine, error) {
-	if c.Of != "" { // TEMPORARY
-		return quote{Sign: c.Sign, Of: c.Of, Text: c.Text}.read()
-	}
 	if c.Setting != "" {
 		return changedSetting(c.Setting, before, after)
 	}

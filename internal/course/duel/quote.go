@@ -22,20 +22,14 @@ type quote struct {
 	// Text repeats consecutive lines of the file, or some requests. It may break and indent them
 	// differently. Any other difference is an error, so the lines cannot drift.
 	Text string
-	Sign string // TEMPORARY
 }
-
-const omission = "…"
 
 // lines returns the quote after checking it against a run.
 func (q quote) lines(run *runner.Result) (lines []catalog.CodeLine, err error) {
-	switch text := strings.TrimSuffix(q.Text, "\n"); {
-	case q.Of == "settings":
-		err = checkSettings(text, run)
-	case !strings.HasPrefix(q.Of, "impl/"):
-		err = checkRequests(text, q.Of, run.Trace)
-	default:
-		err = cmp.Or(checkExecuted(q.Of, run), checkSource(text, q.Of))
+	if strings.HasPrefix(q.Of, "impl/") {
+		err = cmp.Or(checkExecuted(q.Of, run), checkSource(q.Text, q.Of))
+	} else {
+		err = checkRequests(q.Text, q.Of, run.Trace)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("%s in %s: %w", q.Of, run.Variant, err)
@@ -46,7 +40,7 @@ func (q quote) lines(run *runner.Result) (lines []catalog.CodeLine, err error) {
 // read returns the quote's lines without checking them.
 func (q quote) read() (lines []catalog.CodeLine, err error) {
 	for line := range strings.Lines(q.Text) {
-		lines = append(lines, catalog.CodeLine{Sign: q.Sign, Text: strings.TrimSuffix(line, "\n")})
+		lines = append(lines, catalog.CodeLine{Text: strings.TrimSuffix(line, "\n")})
 	}
 	for _, name := range q.Whole {
 		changes, err := compare(cmp.Or(q.Since, q.Of), q.Of, name)
@@ -78,17 +72,6 @@ func (d dial) code(attack *runner.Result) (lines []catalog.CodeLine, gaps []int,
 	return lines, gaps, nil
 }
 
-// checkSettings takes lines such as "ttl = 30s".
-func checkSettings(text string, run *runner.Result) error {
-	params := run.Scenario.ParamsOf(run.Scenario.Variant(run.Variant))
-	for line := range strings.SplitSeq(text, "\n") {
-		if name, value, _ := strings.Cut(line, " = "); value == "" || params[name] != value {
-			return fmt.Errorf("%s is %q, not %q", name, params[name], value)
-		}
-	}
-	return nil
-}
-
 // checkExecuted accepts a plain lock's file only if the run executes it, because its variants share most lines.
 func checkExecuted(file string, run *runner.Result) error {
 	if strings.HasPrefix(file, plain.Folder) && !executes(run.Trace, file) {
@@ -102,7 +85,7 @@ func checkSource(text, file string) error {
 	if err != nil {
 		return err
 	}
-	return checkParts(source, strings.Split(text, omission))
+	return checkParts(source, []string{text})
 }
 
 func executes(t *trace.Trace, file string) bool {
@@ -124,8 +107,8 @@ func checkRequests(text, client string, t *trace.Trace) error {
 		}
 	}
 	var parts []string
-	for request := range strings.SplitSeq(strings.ReplaceAll(text, "\n ", " "), "\n") {
-		parts = append(parts, strings.Split(separator+request+separator, omission)...)
+	for request := range strings.Lines(strings.ReplaceAll(text, "\n ", " ")) {
+		parts = append(parts, separator+request+separator)
 	}
 	return checkParts(sent.String(), parts)
 }

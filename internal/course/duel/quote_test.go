@@ -21,16 +21,14 @@ func TestQuote_cannotDrift(t *testing.T) {
 		of, text string
 		runs     bool
 	}{
-		{"settings", "ttl = 300ms", true},
-		{"settings", "ttl = 30ms", false},
-		{"settings", "unknown", false},
-		{"A", "SET … PX 300\nDEL\n  lock:order:1", true},
+		{"A", "SET lock:order:1 A#1 NX PX 300\nDEL\n  lock:order:1", true},
 		{"A", "SET lock:order:1 A#1 NX PX 30", false},
-		{"A", "DEL lock:order:1\nSET …", false},
-		{"B", "SET lock:order:1 A#1 …", false},
-		{wrong, "Do(ctx,\n  \"DEL\", …)", true},
-		{wrong, `Do(ctx, "UNLINK", …)`, false},
-		{right, `Do(ctx, "SET", …)`, false},
+		{"A", "DEL lock:order:1\nSET lock:order:1 A#1 NX PX 300", false},
+		{"B", "SET lock:order:1 A#1 NX PX 300", false},
+		{wrong, "Do(ctx,\n  \"DEL\", l.Key)", true},
+		{wrong, `Do(ctx, "UNLINK", l.Key)`, false},
+		{wrong, `Do(ctx, "DEL", …)`, false},
+		{right, `Do(ctx, "SET", l.Key`, false},
 	} {
 		if _, err := (quote{Of: c.of, Text: c.text}).lines(run); (err == nil) != c.runs {
 			t.Errorf("%q of %s: %v", c.text, c.of, err)

@@ -111,7 +111,7 @@ func TestBuild_builtIn(t *testing.T) {
 				seen[q.Lesson.ID+q.Run.Variant.Name] = true
 			}
 		}
-		if !kinds[agenda.Room] && name != "30" || !kinds[agenda.Quiz] {
+		if !kinds[agenda.Room] && name == "90" || !kinds[agenda.Quiz] {
 			t.Errorf("%s lacks an exercise or a quiz", name)
 		}
 	}

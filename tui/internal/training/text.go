@@ -85,7 +85,7 @@ func (p *presenter) notesHere(part *agenda.Part) string {
 	return i18n.New("Read the screen aloud. At a question, take a vote, and press the letter that won.", "把屏幕上的内容念出来。遇到提问，先请大家表决，再按下得票最多的字母。").In(p.show.Lang)
 }
 
-// signs explains the first signs of the legend. The others come with their labels.
+// signs explains the lock's line and a client's two bars. The other signs come with their labels.
 func (p *presenter) signs(width int) (lines []cells.Line) {
 	const taught = 3
 	for _, m := range figure.Legend(p.app.Theme)[:taught] {
