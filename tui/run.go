@@ -73,7 +73,7 @@ func run(ctx context.Context, lib Library, opts Options, more ...tea.ProgramOpti
 	}
 	opts.background = looks.BackgroundFrom(os.Getenv("COLORFGBG"))
 	model := newApp(ctx, lib, opts, opts.colors(lipgloss.ColorProfile()))
-	model.signals, model.Terminal = caught, opts.terminal
+	model.signals, model.Terminal, model.Tick = caught, opts.terminal, tea.Tick
 	program := tea.NewProgram(model, append(more, tea.WithContext(ctx), tea.WithoutSignalHandler())...)
 	caught.Handle(program, cancel)
 	go keepClocks(ctx, program)

@@ -23,6 +23,9 @@ var (
 // bandedLines is the length up to which a running statement is highlighted as a whole.
 const bandedLines = 8
 
+// numberedWidth is the least width in which line numbers leave room for a line of the course.
+const numberedWidth = 82
+
 // File returns a heading and the lines of a file, at most width by height cells. It marks the
 // statement at line, unless line is 0, and folds the file to fit. A height of 0 means all of it.
 // For a nil file it says that there is no code.
@@ -31,6 +34,9 @@ func File(t *looks.Theme, lang i18n.Lang, f *listing.File, line, width, height i
 		return crop(cells.Wrap(cells.Line{{Text: noCode.In(lang), Look: looks.Dim}}, width), height)
 	}
 	v := fileView{t: t, file: f, width: width, digits: len(strconv.Itoa(len(f.Lines)))}
+	if width < numberedWidth {
+		v.digits = 0
+	}
 	focus := f.Statement(max(f.Near, 1))
 	if line > 0 {
 		focus = f.Statement(line)
@@ -82,8 +88,15 @@ type fileView struct {
 	running       listing.Range // empty if nothing runs
 }
 
-// codeWidth is what the margin leaves: a sign, the number and a blank after each.
-func (v *fileView) codeWidth() int { return v.width - v.digits - 3 }
+// codeWidth is what the margin leaves: a sign, and the number if there is room for it.
+func (v *fileView) codeWidth() int { return v.width - 1 - v.numberWidth() }
+
+func (v *fileView) numberWidth() int {
+	if v.digits == 0 {
+		return 1
+	}
+	return v.digits + 2
+}
 
 func (v *fileView) rows(number int) int { return countRows(v.file.Lines[number-1], v.codeWidth()) }
 
@@ -104,7 +117,7 @@ func (v *fileView) draw(it item) []cells.Line {
 			sign, number.Look = v.t.Sign.Column, looks.Accent
 		}
 		if i > 0 {
-			number = cells.Blank(v.digits + 2)
+			number = cells.Blank(v.numberWidth())
 		} else if it.number == v.line {
 			sign = v.t.Sign.Executing
 		}
@@ -117,6 +130,9 @@ func (v *fileView) draw(it item) []cells.Line {
 }
 
 func (v *fileView) number(n int, look cells.Look) cells.Span {
+	if v.digits == 0 {
+		return cells.Blank(1)
+	}
 	text := strconv.Itoa(n)
 	return cells.Span{Text: cells.Blank(v.digits+1-len(text)).Text + text + " ", Look: look}
 }

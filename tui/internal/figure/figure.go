@@ -158,6 +158,9 @@ type Cursor struct {
 	Step   int  // of the scene; step 0 shows the clients' plans
 	Asking bool // a question about the next step is open, so the future stays hidden
 	Future bool // show the rest of the run faintly
+	// Moving means that the present is on its way to a later step, Ahead columns after Step; see [Figure.Between].
+	Moving bool
+	Ahead  int
 }
 
 // Draw draws the figure on a blank area, and returns the column of the cursor's step.
@@ -172,6 +175,9 @@ func (f *Figure) paint(a cells.Area, m Cursor) *painter {
 	if p.first != f.marked {
 		f.marked, f.marks = p.first, f.placeMarks(p.first)
 	}
+	if m.Moving {
+		p.moveAhead(m.Ahead)
+	}
 	future := m.Future && !m.Asking && !f.options.Bare
 	if future {
 		p.drawFuture(f.marks)
@@ -185,7 +191,7 @@ func (f *Figure) paint(a cells.Area, m Cursor) *painter {
 	if !f.options.Bare {
 		p.drawTimes(f.marks)
 	}
-	if step == 0 && !future && !f.options.Bare {
+	if step == 0 && !future && !m.Moving && !f.options.Bare {
 		p.drawPlans()
 	}
 	return p

@@ -36,6 +36,7 @@ type painter struct {
 	*Figure
 	area    cells.Area
 	step    int
+	ahead   int    // the columns by which a moving present has left its step
 	first   int    // the first column of the history that is in view
 	now     int    // the x after the last column of the present
 	edge    int    // the x after the last column of the view

@@ -46,8 +46,8 @@ func (p *painter) touch(a, b mark) bool {
 
 // drawTimes names the present exactly, and the earlier instants that it leaves room for.
 func (p *painter) drawTimes(marks []mark) {
-	at := p.run.Steps[p.step].At
-	present := mark{x: p.x(p.step), text: i18n.Duration(scene.Duration(at))}
+	x, at := p.present()
+	present := mark{x: x, text: i18n.Duration(scene.Duration(at))}
 	end := p.area.Put(p.start(present), timesRow, present.text, looks.Title)
 	if p.step == 0 {
 		p.area.Put(end+2, timesRow, p.text(i18n.New("time runs to the right", "时间向右")), looks.Dim)

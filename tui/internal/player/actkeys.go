@@ -21,7 +21,7 @@ func (p *Player) variantKeys() []screen.Key {
 		},
 		{
 			Names: []string{"c"}, Help: i18n.New("two variants side by side, on or off", "并排对比两个变体，开或关"),
-			Do: p.toggleCompare, Off: func() i18n.Text { return cmp.Or(p.needsRun(), p.needsVariants()) },
+			Do: p.toggleCompare, Off: func() i18n.Text { return cmp.Or(p.needsPicture(), p.needsVariants()) },
 			Hints: []screen.Hint{
 				{Rank: 20, Text: i18n.New("one variant", "结束对比"), When: p.comparing},
 				{

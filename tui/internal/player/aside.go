@@ -1,6 +1,8 @@
 package player
 
 import (
+	"cmp"
+
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
@@ -10,19 +12,25 @@ var (
 	textAside = i18n.New("This is the narrated run “%s”; q leads back.", "这是带讲解的运行“%s”；按 q 返回。")
 )
 
+// narrated is what the player keeps of the narrated variants while it shows the material.
+type narrated struct {
+	last string   // the one that was shown last
+	pair []string // see [catalog.Focus]
+}
+
 // narratedVariant returns the variant that is nearest to the user's screen of the material: the
 // lesson's fix once the lock is mended, and otherwise its mistake.
 func (p *Player) narratedVariant() string {
-	names := p.run.Recording.Focus.Pair
+	names := p.narrated.pair
 	if len(names) == 0 {
 		names = route.Of(p.lesson)
 	}
-	b := p.board()
-	switch s := b.Screen; {
+	d := p.duel.material.Duel
+	switch s, _ := p.here(); {
 	case route.HasVariants(p.legs):
-		return p.variant
-	case b.Duel.RightPatch() < 0:
-	case p.isAfter(s, catalog.MendLeg), s.Kind == route.KindVerdict && s.Patch == b.Duel.RightPatch():
+		return cmp.Or(p.narrated.last, names[0])
+	case d.RightPatch() < 0:
+	case p.isAfter(s, catalog.MendLeg), s.Kind == route.KindVerdict && s.Patch == d.RightPatch():
 		return names[len(names)-1]
 	}
 	return names[0]
@@ -50,15 +58,5 @@ func (p *Player) toVariants() {
 	}
 }
 
-// onNarrated returns an action that needs a variant. It acts at the first stop of the nearest one.
-func (p *Player) onNarrated(act func()) func() {
-	return func() {
-		p.stepAside(p.narratedVariant(), func() {
-			p.setCursor(p.timeline().NextStop(0, 1))
-			act()
-		})
-	}
-}
-
-// toBoard returns from the narrated variants.
-func (p *Player) toBoard() { p.showBoard(p.board().Screen) }
+// toMaterial returns from the narrated variants.
+func (p *Player) toMaterial() { p.arrive(p.graph().Screen(p.duel.screen)) }

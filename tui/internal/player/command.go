@@ -24,11 +24,11 @@ func (p *Player) needsCommand() i18n.Text {
 	return cmp.Or(screen.ReasonIf(p.loader.lab == nil, textNoCommand), p.needsRun())
 }
 
-// copyCommand copies and shows the shell command that opens the cursor's step, or the leg of a board.
+// copyCommand copies and shows the shell command that opens the cursor's step, or a leg of the material.
 func (p *Player) copyCommand() {
 	command := p.loader.lab.Command(p.run.setup, moment.Name(p.run.Trace, p.shownStep()))
-	if p.mode == dueling {
-		command = p.loader.lab.Command(catalog.Setup{Lesson: p.lesson.ID, Variant: p.board().Screen.Leg}, "")
+	if s, _ := p.here(); p.inMaterial() {
+		command = p.loader.lab.Command(catalog.Setup{Lesson: p.lesson.ID, Variant: s.Leg}, "")
 	}
 	p.app.Copy(command)
 	p.open(&dialog{keys: []screen.Key{p.closeKey(txt.HintBack)}, card: func() *card.Card {

@@ -29,6 +29,9 @@ func (p *Player) counterpart() string {
 	if p.run.trial != nil {
 		return p.run.setup.Variant
 	}
+	if r := p.duelRun(); r != nil {
+		return p.duelCounterpart(r)
+	}
 	names := p.route()
 	if !slices.Contains(names, p.variant) {
 		names = append(names, p.variant)

@@ -37,12 +37,13 @@ func (p *Player) MoveTo(step int) {
 
 // setCursor sets the cursor. A pending question opens at once, unless the step has its own card.
 func (p *Player) setCursor(step int) {
-	if p.mode == dueling {
-		p.settings = runscreen.Settings{Messages: p.lesson.Messages}
-	}
-	p.step = max(0, min(step, p.timeline().Len()+1))
+	p.step, p.travel = max(0, min(step, p.timeline().Len()+1)), nil
 	p.settings.Scroll, p.settings.CodeScroll, p.quiz.pointer = 0, 0, 0
 	p.mode = reading
+	if r := p.duelRun(); r != nil {
+		p.moveInDuelRun(r)
+		return
+	}
 	p.setAsking(p.pending(p.step+1) && !p.restsAt(p.step))
 	if p.step > p.timeline().Len() {
 		p.mode = summingUp
@@ -61,7 +62,7 @@ func (p *Player) now() string { return i18n.Duration(time.Duration(p.timeline().
 // stepBy moves by n steps. A single step opens or skips a question on its way.
 func (p *Player) stepBy(n int) {
 	switch open := p.question() != nil; {
-	case p.mode == dueling:
+	case p.mode == onBoard:
 		p.shiftOnBoard(n)
 	case n == 1 && open:
 		p.recordAnswer(runscreen.Skipped)

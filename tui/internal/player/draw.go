@@ -33,7 +33,11 @@ func (p *Player) runView() *runscreen.View {
 	if path := p.app.Path(); slices.Contains(path, p.lesson.ID) {
 		v.Number = fmt.Sprintf("%d/%d", slices.Index(path, p.lesson.ID)+1, len(path))
 	}
-	if p.mode == dueling {
+	if p.beside.run != nil {
+		beside := p.variantOf(p.beside.variant, p.beside.run)
+		v.Beside = &beside
+	}
+	if p.mode == onBoard {
 		v.ShowBoard(p.board())
 		switch v.Board.Screen.Kind {
 		case route.KindDial:
@@ -45,14 +49,17 @@ func (p *Player) runView() *runscreen.View {
 		}
 		return v
 	}
+	if p.travel != nil {
+		v.Travel = &p.travel.Travel
+	}
 	s, on := p.locate(p.step, false)
 	v.Follows = on && s.Follows && s.Kind == route.KindOpening
-	for _, name := range route.Of(p.lesson) {
-		v.Route = append(v.Route, p.variantOf(name, p.known(name)))
-	}
-	if p.beside.run != nil {
-		beside := p.variantOf(p.beside.variant, p.beside.run)
-		v.Beside = &beside
+	if r := p.duelRun(); r != nil {
+		v.ShowDuelRun(r)
+	} else if p.duelRunOf(p.run.setup.Variant) == nil {
+		for _, name := range route.Of(p.lesson) {
+			v.Route = append(v.Route, p.variantOf(name, p.known(name)))
+		}
 	}
 	if p.playback.on {
 		v.Playing = p.speedText()
@@ -67,9 +74,12 @@ func (p *Player) runView() *runscreen.View {
 func (p *Player) variantOf(name string, run *loaded) runscreen.Variant {
 	listed, ok := catalog.FindVariant(p.lesson, name)
 	v := runscreen.Variant{Variant: listed, Hidden: !ok || p.hidesVerdict(name)}
+	if p.duelRunOf(name) != nil {
+		v.Label = p.labelOf(name)
+	}
 	if v.Name = name; run != nil {
 		if v.Run, v.Own = run.Prepared, run.trial != nil; v.Own {
-			v.Origin = run.setup.Variant
+			v.Origin = catalog.Variant{Name: run.setup.Variant, Label: p.labelOf(run.setup.Variant)}
 		}
 	}
 	return v

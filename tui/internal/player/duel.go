@@ -1,6 +1,7 @@
 package player
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -22,13 +23,14 @@ var (
 type duel struct {
 	material *runscreen.Material // nil if the player does not need it, or it has failed
 	screen   route.ID            // the last one shown
-	step     int                 // of a round's run, at or between its stops
+	kind     route.Kind          // of that screen
 	dials    route.Dials
 	visited  map[int]bool // the positions of the attack's dial
 	tried    map[int]bool // the patches
 	aided    bool         // a screen has given the winning attack away
 	judged   bool         // a screen has given the right patch away, so no later choice counts
 	aside    bool         // the user has left for the narrated variants, and can return
+	noFuture bool         // the user has hidden the later steps of its runs
 	grip     int          // the card's row in which the mouse was pressed on a dial; 0 for none
 }
 
@@ -54,7 +56,8 @@ func linkedLeg(legs []catalog.Leg, name string) string {
 // fetchMaterial loads the lesson's material if the link's route has any, and then calls then.
 // If that fails, the route leads through the narrated variants.
 func (p *Player) fetchMaterial(then func()) {
-	if p.legs == nil || p.linkedLeg == "" && !route.HasVariants(p.legs) {
+	_, _, linksDuelRun := catalog.ParseRunName(p.linked().Variant)
+	if p.legs == nil || p.linkedLeg == "" && !linksDuelRun && !route.HasVariants(p.legs) {
 		then()
 		return
 	}
@@ -79,44 +82,61 @@ func (p *Player) fetchMaterial(then func()) {
 	})
 }
 
-// board returns what the user sees while dueling.
+// board returns what the user sees on a board.
 func (p *Player) board() *runscreen.Board {
 	d := &p.duel
-	b := &runscreen.Board{
-		Material: d.material, Screen: p.graph().Screen(d.screen), Step: d.step,
-		Visited: d.visited, Tried: d.tried, Unaided: !d.aided && !p.presenting(),
-	}
-	if b.Round() != nil {
-		b.Position = d.dials.Position(b.Duel, b.Screen)
+	s := p.graph().Screen(d.screen)
+	b := &runscreen.Board{Screen: s, Visited: d.visited, Tried: d.tried, Unaided: !d.aided && !p.presenting()}
+	b.Material = d.material
+	if s.Kind == route.KindDial {
+		b.RoundName, b.Position = s.Round, d.dials.Position(b.Duel, s)
 	}
 	return b
 }
 
-// shows reports whether the user is on a kind of screen of the material.
-func (p *Player) shows(kind route.Kind) bool {
-	return p.mode == dueling && p.board().Screen.Kind == kind
-}
+// shows reports whether the user is on a kind of board.
+func (p *Player) shows(kind route.Kind) bool { return p.mode == onBoard && p.duel.kind == kind }
 
-// showBoard shows a screen of the material. The messages or the code stay only from one stop to the next.
+// showsPoster reports whether the user is on a board that covers the run.
+func (p *Player) showsPoster() bool { return p.mode == onBoard && !p.shows(route.KindDial) }
+
+// inMaterial reports whether the user is on a board or in a duel's run.
+func (p *Player) inMaterial() bool { return p.mode == onBoard || p.duelRun() != nil }
+
+// showBoard shows a screen of the material that is no stop.
 func (p *Player) showBoard(s *route.Screen) {
-	d := &p.duel
 	p.cancelRun()
-	p.closePane()
-	if !p.shows(route.KindWhy) || s.Kind != route.KindWhy {
-		p.showRun()
-		p.settings = runscreen.Settings{}
-	}
-	p.mode, p.playback.on, p.quiz.pointer = dueling, false, 0
-	d.screen, d.aside, d.grip = s.ID, false, 0
-	switch b := p.board(); s.Kind {
-	case route.KindWhy:
-		p.moveInRound(b.Result().Stops[s.Stop])
+	p.showRun()
+	p.settings = runscreen.Settings{}
+	p.mode, p.playback.on, p.quiz.pointer = onBoard, false, 0
+	p.visit(s)
+	switch s.Kind {
+	case route.KindDial:
+		p.takeDialRun()
 	case route.KindVerdict:
-		d.tried[s.Patch] = true
+		p.duel.tried[s.Patch] = true
 	case route.KindRemember:
 		p.app.Progress.SetDone(p.lesson.ID)
 		p.settle(func(string) bool { return true })
 	}
+}
+
+// takeDialRun shows the run at the dial's position. The dial draws all of it; the cursor, at which
+// the user can change the run, rests on its first stop, or else on its first step.
+func (p *Player) takeDialRun() {
+	b := p.board()
+	p.takeDuelRun(b.RoundName, b.Position)
+	p.step = min(1, p.timeline().Len())
+	if stops := b.Result().Stops; len(stops) > 0 {
+		p.step = stops[0]
+	}
+	p.loadBeside()
+}
+
+// visit records that the user has come to a screen of the material.
+func (p *Player) visit(s *route.Screen) {
+	d := &p.duel
+	d.screen, d.kind, d.aside, d.grip = s.ID, s.Kind, false, 0
 	d.aided = d.aided || p.isAfter(s, catalog.AttackLeg)
 	p.keepShown(s)
 	p.rememberLeg(s)
@@ -134,7 +154,7 @@ func (p *Player) keepShown(s *route.Screen) {
 		p.duel.judged = true
 		p.app.Progress.SetShown(p.lesson.ID, catalog.MendLeg)
 	}
-	showsWin := s.Kind == route.KindWhy && s.Leg == catalog.AttackLeg && d.EarnsStar(p.board().Position)
+	showsWin := s.Kind == route.KindWhy && s.Leg == catalog.AttackLeg && d.EarnsStar(p.duelRun().Position)
 	if isVerdict || isAfterMend || showsWin {
 		p.duel.aided = p.duel.aided || !p.app.Progress.Lesson(p.lesson.ID).Broke
 		p.app.Progress.SetShown(p.lesson.ID, catalog.AttackLeg)
@@ -154,6 +174,7 @@ func (p *Player) setDial(position int) {
 	b := p.board()
 	position = max(0, min(position, len(b.Duel.Values)-1))
 	p.duel.dials[b.Screen.Round], p.settings.Scroll = position, 0
+	p.takeDialRun()
 	if b.Screen.Round != catalog.AttackLeg {
 		return
 	}
@@ -171,7 +192,8 @@ func (p *Player) setDial(position int) {
 func (p *Player) showAttack() {
 	p.duel.aided = true
 	p.app.Progress.SetShown(p.lesson.ID, catalog.AttackLeg)
-	p.setDial(p.board().Round().Shown)
+	b := p.board()
+	p.setDial(cmp.Or(b.Duel.Edge, b.Round().Shown))
 }
 
 // choosePatch shows the verdict on a patch. The right one counts like a right answer, and a wrong one costs nothing.
@@ -184,38 +206,12 @@ func (p *Player) choosePatch(i int) {
 	p.showBoard(p.graph().Screen(b.Screen.Choices[i].To))
 }
 
-// moveInRound puts the cursor on a step of the round's run. Its screen is that of the last stop
-// up to there, or else of the first.
-func (p *Player) moveInRound(step int) {
-	b := p.board()
-	stops := b.Result().Stops
-	p.duel.step = max(min(stops[0], 1), min(step, b.Run().Trace.Len()))
-	p.settings.Scroll, p.settings.CodeScroll = 0, 0
-	for _, s := range p.graph().Screens {
-		if s.Kind == route.KindWhy && s.Round == b.Screen.Round && (s.Stop == 0 || stops[s.Stop] <= p.duel.step) {
-			p.duel.screen = s.ID
-		}
-	}
-}
-
-// pastStop returns the steps by which the cursor has passed the stop of its screen in a round.
-// It is negative before the first stop, and 0 on other screens.
-func (p *Player) pastStop() int {
-	if !p.shows(route.KindWhy) {
-		return 0
-	}
-	b := p.board()
-	return b.Step - b.Result().Stops[b.Screen.Stop]
-}
-
-// shiftOnBoard turns the dial, steps, highlights a patch or scrolls, whichever the screen has.
+// shiftOnBoard turns the dial, highlights a patch or scrolls, whichever the screen has.
 func (p *Player) shiftOnBoard(by int) {
 	switch b := p.board(); {
 	case b.Screen.Kind == route.KindDial:
 		p.setDial(b.Position + by)
-	case b.Screen.Kind == route.KindWhy:
-		p.moveInRound(b.Step + by)
-	case len(b.Screen.Choices) > 1:
+	case b.Screen.Kind == route.KindMend:
 		if p.quiz.pointer == 0 && p.frame().Folded { // the first patch is open already
 			p.quiz.pointer = 1
 		}
@@ -225,7 +221,7 @@ func (p *Player) shiftOnBoard(by int) {
 	}
 }
 
-// onwardOnBoard returns what enter does while dueling.
+// onwardOnBoard returns what enter does on a board.
 func (p *Player) onwardOnBoard() onward {
 	switch b := p.board(); {
 	case b.Screen.Kind == route.KindRemember:
@@ -242,7 +238,10 @@ func (p *Player) onwardOnBoard() onward {
 
 // skipLeg leaves the current leg, and says why if that leads back to a variant.
 func (p *Player) skipLeg() {
-	way := func() route.Way { return p.board().Screen.Skip }
+	way := func() route.Way {
+		s, _ := p.here()
+		return s.Skip
+	}
 	if len(p.edge(way()).Unless) > 0 {
 		p.notify(textCatchUp)
 	}

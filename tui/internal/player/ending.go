@@ -74,6 +74,9 @@ func (p *Player) end(ofLesson bool) *runscreen.End {
 // need not be the route's last variant.
 func (p *Player) onFix(act func()) func() {
 	return func() {
+		if p.shows(route.KindRemember) {
+			p.showLastStop()
+		}
 		pair := p.run.Recording.Focus.Pair
 		if !p.atLessonEnding() || len(pair) == 0 || pair[1] == p.variant {
 			act()
@@ -91,6 +94,10 @@ func (p *Player) endsCourse() bool { return !p.presenting() && p.app.EndsPath(p.
 // toOrigin returns from an own variant to where the change was made.
 func (p *Player) toOrigin() {
 	origin, step := p.run.setup.Variant, 0
+	if p.duelRunOf(origin) != nil && p.duel.kind == route.KindDial {
+		p.toMaterial()
+		return
+	}
 	if p.origin.variant == origin {
 		step = p.origin.step
 	}
@@ -106,7 +113,7 @@ func (p *Player) onwardFromEnd() onward {
 		return p.along(p.wayOn(), p.toNextScreen)
 	}
 	if p.duel.aside && !route.HasVariants(p.legs) {
-		return p.onwardTo(textUnchanged, p.toBoard)
+		return p.onwardTo(textUnchanged, p.toMaterial)
 	}
 	return p.onwardFromLesson()
 }

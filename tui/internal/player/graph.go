@@ -48,7 +48,11 @@ func (p *Player) plan(shown route.Variant) route.Plan {
 		}
 		plan.Variants = append(plan.Variants, v)
 	}
-	if _, listed := catalog.FindVariant(p.lesson, shown.Name); !listed && p.run.trial == nil {
+	_, listed := catalog.FindVariant(p.lesson, shown.Name)
+	switch origin := p.run.setup.Variant; {
+	case p.duelRunOf(origin) != nil: // it has its screens in the material, and only lends its name
+		plan.Variants = append(plan.Variants, route.Variant{Name: origin, Label: i18n.Same(p.labelOf(origin))})
+	case !listed && p.run.trial == nil:
 		plan.Variants = append(plan.Variants, shown)
 	}
 	return plan
@@ -61,13 +65,16 @@ func (p *Player) route() []string {
 
 // here returns the user's screen or, between two screens, the earlier one; see [route.Graph.Locate].
 func (p *Player) here() (s *route.Screen, on bool) {
-	if p.mode != dueling {
+	if p.mode != onBoard {
 		return p.locate(p.step, p.mode == guessing)
 	}
-	return p.board().Screen, p.pastStop() == 0
+	return p.board().Screen, true
 }
 
 func (p *Player) locate(step int, asking bool) (s *route.Screen, on bool) {
+	if r := p.duelRun(); r != nil {
+		return p.locateStop(r, step)
+	}
 	return p.graph().Locate(route.Cursor{Variant: p.variant, Follows: p.follows, Step: step, Asking: asking})
 }
 
@@ -134,13 +141,15 @@ func (p *Player) missingFor(s *route.Screen) string {
 // arrive shows a screen.
 func (p *Player) arrive(s *route.Screen) {
 	switch {
+	case s.Kind == route.KindWhy:
+		p.showStop(s)
 	case s.Leg != "":
 		p.showBoard(s)
-	case s.Kind == route.KindEnding && p.mode == dueling:
+	case s.Kind == route.KindEnding && p.inMaterial():
 		p.switchTo(s.Variant, p.toEnd)
 	case s.Kind == route.KindEnding:
 		p.toEnd()
-	case s.Variant != p.variant:
+	case s.Variant != p.variant || p.mode == onBoard:
 		p.switchTo(s.Variant, func() {
 			p.settings.Code = runscreen.NoCode
 			p.arrive(s)

@@ -100,6 +100,8 @@ func (p *Player) Receive(msg tea.Msg) {
 		}
 	case tickMsg:
 		p.ticked(msg)
+	case frameMsg:
+		p.nextFrame(msg)
 	}
 }
 

@@ -84,7 +84,7 @@ func (p *Player) playKeys() []screen.Key {
 	return []screen.Key{
 		{
 			Names: []string{"P"}, Help: i18n.New("play or pause; it stops before an answer", "播放或暂停；在答案揭晓前停下"),
-			Do: p.togglePlay, Off: p.needsRun,
+			Do: p.togglePlay, Off: p.needsCursor,
 			Hints: []screen.Hint{{Rank: 5, Text: i18n.New("pause", "暂停"), When: func() bool { return p.playback.on }}},
 		},
 		{
@@ -95,6 +95,7 @@ func (p *Player) playKeys() []screen.Key {
 			Names: []string{"-"}, Help: i18n.New("play slower", "减慢播放"),
 			Do: func() { p.changeSpeed(-1) }, Off: p.needsRun,
 		},
+		{Names: []string{"A"}, Help: i18n.New("motion from stop to stop, on or off", "两处之间的动画，开或关"), Do: p.toggleMotion},
 	}
 }
 
@@ -102,7 +103,7 @@ func (p *Player) searchKeys() []screen.Key {
 	return []screen.Key{
 		{
 			Names: []string{"/"}, Help: i18n.New("search in the steps shown", "在已显示的步骤中搜索"),
-			Do: func() { p.search.Begin(p.step) }, Off: p.needsRun,
+			Do: func() { p.search.Begin(p.step) }, Off: p.needsCursor,
 		},
 		{
 			Names: []string{"n"}, Help: txt.HelpNextHit,
@@ -139,9 +140,10 @@ const wideFooter = 120
 func (p *Player) hasWideFooter() bool { return p.app.Width >= wideFooter }
 
 // prefersCodeHint reports whether a narrow footer offers the code in place of the search for a fault. It does
-// so after the course, which has taught the search. Every ending offers that again.
+// so in a duel, and after the course, which has taught the search. Every ending offers that again.
 func (p *Player) prefersCodeHint() bool {
-	return !p.hasWideFooter() && p.lesson.Level != catalog.Unmarked && p.run != nil && p.run.HasCode()
+	isAdvanced := p.lesson.Level != catalog.Unmarked
+	return !p.hasWideFooter() && (isAdvanced || p.duelRun() != nil) && p.run != nil && p.run.HasCode()
 }
 
 // times returns how often to repeat the current key.
@@ -149,7 +151,16 @@ func (p *Player) times() int { return max(p.app.Count, 1) }
 
 func (p *Player) needsRun() i18n.Text { return screen.ReasonIf(p.run == nil, txt.NothingOpen) }
 
-func (p *Player) needsHits() i18n.Text { return cmp.Or(p.needsRun(), p.search.WhyNoHits()) }
+// needsPicture is like needsRun, but the run must be in view.
+func (p *Player) needsPicture() i18n.Text {
+	return cmp.Or(p.needsRun(), screen.ReasonIf(p.showsPoster(), textNoRunHere))
+}
+
+func (p *Player) needsCursor() i18n.Text {
+	return cmp.Or(p.needsRun(), screen.ReasonIf(p.mode == onBoard, textNoStepHere))
+}
+
+func (p *Player) needsHits() i18n.Text { return cmp.Or(p.needsCursor(), p.search.WhyNoHits()) }
 
 // whyNoNextHit speaks of skipping to a user who has not searched, if the same key skips parts of this route.
 func (p *Player) whyNoNextHit() i18n.Text {

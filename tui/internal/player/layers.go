@@ -13,8 +13,11 @@ import (
 // dialog cover both.
 func (p *Player) Keys() []screen.Key {
 	keys := p.keys
-	if p.mode == dueling {
-		keys = p.duelKeys()
+	if p.mode == onBoard {
+		keys = cover(p.boardKeys(), slicex.Map(keys, p.overBoard))
+	}
+	if p.inMaterial() {
+		keys = cover(p.legKeys(), keys)
 	}
 	switch {
 	case p.awaitsRoute():
@@ -24,7 +27,7 @@ func (p *Player) Keys() []screen.Key {
 		return p.blankKeys()
 	case p.presenting():
 		keys = cover(p.presentKeys(), slicex.Map(keys, unhinted))
-	case p.dialog != nil || p.showsPane() || p.mode == dueling:
+	case p.dialog != nil || p.showsPane() || p.mode == onBoard:
 	case p.question() != nil:
 		keys = cover(p.questionKeys(p.question()), slicex.Map(keys, unhinted))
 	case p.atLessonEnding() && !p.comparing():

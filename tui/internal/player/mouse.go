@@ -25,10 +25,8 @@ func (p *Player) Mouse(x, y, wheel int) {
 		f.Page.Click(at.X, at.Y)
 	case at.Option > 0:
 		p.runView().Choose(at.Option - 1)
-	case at.Step > 0 && p.shows(route.KindWhy):
-		p.moveInRound(at.Step)
-	case p.mode == dueling:
-	case at.Variant != "" && at.Variant != p.variant:
+	case p.mode == onBoard:
+	case at.Variant != "" && at.Variant != p.variant && !p.inMaterial():
 		p.switchTo(at.Variant, nil)
 	case at.Step > 0 && (at.Step <= p.step || !p.hidesFuture()):
 		p.MoveTo(at.Step)

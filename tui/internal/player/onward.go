@@ -53,7 +53,7 @@ func (p *Player) onward() onward {
 		return p.onwardTo(textAnswer, func() { p.answer(p.quiz.pointer - 1) })
 	case p.question() != nil:
 		return p.along(s.Show, func() { p.answer(runscreen.Skipped) })
-	case p.mode == dueling:
+	case p.mode == onBoard:
 		return p.onwardOnBoard()
 	default:
 		return p.along(s.Next, p.toNextScreen)
@@ -74,7 +74,7 @@ func (p *Player) along(way route.Way, do func()) onward {
 
 func (p *Player) wayOn() route.Way {
 	s, _ := p.here()
-	if p.pastStop() < 0 {
+	if p.beforeFirstStop() {
 		return route.Way{{To: s.ID, Label: textGoOn}}
 	}
 	return s.Next
@@ -84,7 +84,7 @@ func (p *Player) wayBack() route.Way {
 	switch s, on := p.here(); {
 	case p.atLessonEnding():
 		return p.graph().Screen(route.Ending).Back
-	case on || p.pastStop() < 0:
+	case on || p.beforeFirstStop():
 		return s.Back
 	default:
 		return route.Way{{To: s.ID}}
@@ -95,7 +95,7 @@ func (p *Player) toNextScreen() {
 	if s, _ := p.here(); s.Last { // a link may have opened it
 		p.finish()
 	}
-	p.afterRound(p.target(p.wayOn()), func() { p.follow(p.wayOn) })
+	p.afterRound(p.target(p.wayOn()), p.travelling(func() { p.follow(p.wayOn) }))
 }
 
 // goBack undoes [Player.goOn].
@@ -125,7 +125,7 @@ func (p *Player) toNextHalt() {
 	case p.question() != nil:
 		p.recordAnswer(runscreen.Skipped)
 	}
-	for n := p.times(); n > 0 && !p.pastLastStop(); {
+	for n := p.times(); n > 0 && p.mode != onBoard && !p.pastLastStop(); {
 		if p.toNextScreen(); p.mode != guessing || p.pending(p.step+1) {
 			n--
 		}

@@ -7,6 +7,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/moment"
+	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 )
 
 var (
@@ -32,21 +33,21 @@ type selection struct {
 func (p *Player) Activate() {
 	p.closeDialog()
 	p.cancelAll()
-	p.playback.on = false
+	p.playback.on, p.travel = false, nil
 	p.takeReloaded()
 	switch {
 	case p.link != nil:
 		p.fetch(slotRun, p.linked(), func(run *loaded, err error) {
 			p.fetchMaterial(func() {
 				if p.showLinked(run, err); err == nil && p.linkedLeg != "" {
-					p.showBoard(p.graph().Screen(p.graph().Legs[p.linkedLeg]))
+					p.arrive(p.graph().Screen(p.graph().Legs[p.linkedLeg]))
 				}
 			})
 		})
 	case p.err == nil:
 		p.want = p.variant
 		p.loadBeside()
-		if p.loader.known[idOf(p.run.setup)] != p.run {
+		if p.loader.known[idOf(p.run.setup)] != p.run && p.duelRunOf(p.variant) == nil {
 			p.runAgain()
 		}
 	}
@@ -113,17 +114,28 @@ func (p *Player) showLinked(run *loaded, err error) {
 	p.show(p.keep(run), run, step)
 }
 
-// show replaces the run on the screen.
+// show replaces the run on the screen, and puts the cursor on a step.
 func (p *Player) show(variant string, run *loaded, step int) {
-	p.variant, p.want, p.run, p.err, p.rerunError = variant, variant, run, nil, nil
-	delete(p.unloadable, variant)
-	p.playback.on, p.naming.Active, p.follows = false, false, false
-	p.closeDialog()
-	p.translateName()
+	if p.mode == onBoard {
+		p.mode, p.settings = reading, runscreen.Settings{Messages: p.lesson.Messages}
+	}
+	p.take(variant, run)
 	p.setCursor(step)
 	p.search.Origin = p.step
 	p.findAgain()
 	p.loadBeside()
+}
+
+// take makes a run the shown one.
+func (p *Player) take(variant string, run *loaded) {
+	p.variant, p.want, p.run, p.err, p.rerunError = variant, variant, run, nil, nil
+	if _, listed := catalog.FindVariant(p.lesson, variant); listed {
+		p.narrated = narrated{variant, run.Recording.Focus.Pair}
+	}
+	delete(p.unloadable, variant)
+	p.playback.on, p.naming.Active, p.follows = false, false, false
+	p.closeDialog()
+	p.translateName()
 }
 
 // fail shows an error in place of the first run.

@@ -35,6 +35,8 @@ type edits struct {
 func (p *Player) ownVariants() []progress.Own {
 	return slices.DeleteFunc(slices.Clone(p.app.Progress.Lesson(p.lesson.ID).Own), func(o progress.Own) bool {
 		_, based := catalog.FindVariant(p.lesson, o.Base)
+		_, _, ofDuel := catalog.ParseRunName(o.Base)
+		based = based || ofDuel && (p.link != nil || p.duelRunOf(o.Base) != nil) // a link comes before the material
 		_, shadowed := catalog.FindVariant(p.lesson, o.Name)
 		return !based || shadowed || len(o.If)+len(o.Set) == 0
 	})

@@ -45,11 +45,11 @@ func (p *Player) toggleMessages() {
 	}
 }
 
-// nextCode shows a round's code or the difference from the previous variant, if any, then the lock's file,
+// nextCode shows the difference from the previous variant, if any, then the lock's file,
 // and then the run again.
 func (p *Player) nextCode() {
 	s := &p.settings
-	switch differs := p.runView().HasExcerpt(); {
+	switch differs := p.runView().HasDifference(); {
 	case s.Code == runscreen.NoCode && differs:
 		s.Code = runscreen.CodeDifference
 	case s.Code == runscreen.NoCode, s.Code == runscreen.CodeDifference && differs:
@@ -130,10 +130,10 @@ func (p *Player) back() {
 	case p.showsPane():
 		p.closePane()
 	case p.showRun():
-	case p.run.trial != nil && p.mode != dueling:
+	case p.run.trial != nil && p.mode != onBoard:
 		p.toOrigin()
 	case p.duel.aside:
-		p.toBoard()
+		p.toMaterial()
 	default:
 		p.leave()
 	}

@@ -72,7 +72,7 @@ func (p *Player) ticked(msg tickMsg) {
 		return
 	}
 	p.stepBy(1)
-	if p.atEnd() || p.question() != nil {
+	if p.atEnd() || p.question() != nil || p.duelRun() != nil && p.step == p.timeline().Len() {
 		p.playback.on = false
 		return
 	}

@@ -34,6 +34,8 @@ type Player struct {
 
 	built         builtGraph // see [Player.graph]
 	duel          duel
+	narrated      narrated
+	travel        *travel // nil while the picture rests
 	playback      playback
 	search        screen.TextSearch
 	dialog        *dialog // nil if none is open

@@ -4,6 +4,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/match"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/traceview"
@@ -73,10 +74,25 @@ func (p *Player) widenSearch() {
 	}
 }
 
-func (p *Player) hidesFuture() bool { return !p.app.Progress.Settings().LaterSteps }
+// knowsFuture reports whether the user has seen the whole run on a dial. Only colours make later steps faint.
+func (p *Player) knowsFuture() bool {
+	r := p.duelRun()
+	return r != nil && r.HasDial() && p.app.Theme.Colors != looks.NoColor
+}
+
+func (p *Player) hidesFuture() bool {
+	if p.knowsFuture() {
+		return p.duel.noFuture
+	}
+	return !p.app.Progress.Settings().LaterSteps
+}
 
 func (p *Player) toggleFuture() {
-	p.app.Progress.SetLaterSteps(p.hidesFuture())
+	if p.knowsFuture() {
+		p.duel.noFuture = !p.duel.noFuture
+	} else {
+		p.app.Progress.SetLaterSteps(p.hidesFuture())
+	}
 	p.findAgain()
 }
 

@@ -20,11 +20,11 @@ func (p *Player) taughtSign(v *runscreen.View) *layout.First {
 	}
 	signs := s.Signs
 	if s.Kind == route.KindWhy {
-		signs = route.SignsAt(v.Shown.Run.OnRoute, v.Board.Result().Stops)[s.Stop]
+		signs = route.SignsAt(v.Shown.Run.OnRoute, v.DuelRun.Result().Stops)[s.Stop]
 	}
 	for _, i := range signs {
 		sign := &v.Shown.Run.Signs[i]
-		if s.Leg == catalog.FixLeg && inAttack(v.Board, sign.Kind) {
+		if s.Leg == catalog.FixLeg && inAttack(v.DuelRun.Material, sign.Kind) {
 			continue // the user has been reading it for many screens
 		}
 		if (!p.app.Progress.Knows(string(sign.Kind)) || p.teaching[s.ID] == sign.Kind) && v.ShowsSign(*sign) {
@@ -35,8 +35,8 @@ func (p *Player) taughtSign(v *runscreen.View) *layout.First {
 }
 
 // inAttack reports whether the winning attack has a kind of sign.
-func inAttack(b *runscreen.Board, kind layout.Kind) bool {
-	signs := b.Runs(catalog.AttackLeg)[b.Duel.Attack().Shown].Signs
+func inAttack(m *runscreen.Material, kind layout.Kind) bool {
+	signs := m.Runs(catalog.AttackLeg)[m.Duel.Attack().Shown].Signs
 	return slices.ContainsFunc(signs, func(s layout.First) bool { return s.Kind == kind })
 }
 

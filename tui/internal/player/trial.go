@@ -60,7 +60,7 @@ func (p *Player) try(setup catalog.Setup, then func()) {
 				p.notify(textInstantGone, p.now())
 			}
 		}
-		p.left = map[string]int{p.variant: p.step}
+		p.left, p.duel.aside = map[string]int{p.variant: p.step}, p.duel.aside || p.inMaterial()
 		p.show(p.keep(run), run, run.changeNear(step))
 		then()
 	})
@@ -213,5 +213,7 @@ func (p *Player) resultCard(guess int, threshold catalog.Translations) *card.Car
 // brokeFix reports whether the shown change breaks a variant that does not go wrong by itself.
 func (p *Player) brokeFix() bool {
 	base, _ := catalog.FindVariant(p.lesson, p.run.setup.Variant)
-	return p.run.trial != nil && p.run.trial.Breaks && (base.Verdict == catalog.StaysRight || base.Verdict == catalog.DataRight)
+	round, _, _ := catalog.ParseRunName(p.run.setup.Variant)
+	isFix := base.Verdict == catalog.StaysRight || base.Verdict == catalog.DataRight || round == catalog.FixLeg
+	return p.run.trial != nil && p.run.trial.Breaks && isFix
 }

@@ -12,6 +12,7 @@ import (
 var textNoSuchVariant = i18n.New("this lesson has %d variants", "本课只有 %d 个变体")
 
 // variants returns the names of all variants. The user's own follow the one they came from.
+// Those of a duel's runs come last.
 func (p *Player) variants() []string {
 	var names []string
 	own := p.ownVariants()
@@ -21,6 +22,11 @@ func (p *Player) variants() []string {
 			if o.Base == v.Name {
 				names = append(names, o.Name)
 			}
+		}
+	}
+	for _, o := range own {
+		if p.duelRunOf(o.Base) != nil {
+			names = append(names, o.Name)
 		}
 	}
 	return names

@@ -13,7 +13,7 @@ func (p *Player) viewKeys() []screen.Key {
 		{
 			Names: []string{"d"}, Help: i18n.New("the messages one by one, or the picture", "逐条看消息，或回到图"),
 			First: i18n.New("the messages, one by one; again: the picture", "逐条看消息；再按回到图"),
-			Do:    p.toggleMessages, Off: p.needsRun,
+			Do:    p.toggleMessages, Off: p.needsPicture,
 			Hints: []screen.Hint{
 				{
 					Rank: 55,
@@ -29,7 +29,7 @@ func (p *Player) viewKeys() []screen.Key {
 		},
 		{
 			Names: []string{"s"}, Help: i18n.New("the changed lines, then the lock's source", "先看改动的代码，再看锁的源码"),
-			Do: p.nextCode, Off: p.needsRun,
+			Do: p.nextCode, Off: p.needsPicture,
 			Hints: []screen.Hint{
 				{
 					Rank: 20,
@@ -56,16 +56,16 @@ func (p *Player) viewKeys() []screen.Key {
 		},
 		{
 			Names: []string{"tab"}, Help: i18n.New("store, rules, counters, story", "依次查看存储、规则、计数、讲解"),
-			Do: func() { p.nextPane(1) }, Off: p.needsRun,
+			Do: func() { p.nextPane(1) }, Off: p.needsPicture,
 			Hints: []screen.Hint{{Rank: 20, Text: i18n.New("next pane", "下一个窗格"), When: p.showsPane}},
 		},
 		{
 			Names: []string{"shift+tab"}, Help: i18n.New("previous pane", "上一个窗格"),
-			Do: func() { p.nextPane(-1) }, Off: p.needsRun,
+			Do: func() { p.nextPane(-1) }, Off: p.needsPicture,
 		},
 		{
 			Names: []string{"z"}, Help: i18n.New("enlarge the panes or shrink them", "放大或还原窗格"),
-			Do: p.toggleEnlarged, Off: p.needsRun,
+			Do: p.toggleEnlarged, Off: p.needsPicture,
 			Hints: []screen.Hint{{Rank: 25, Text: i18n.New("size", "缩放"), When: p.showsPane}},
 		},
 		{
@@ -79,11 +79,11 @@ func (p *Player) viewKeys() []screen.Key {
 		},
 		{
 			Names: []string{"f"}, Help: i18n.New("show or hide later steps; hidden at first", "显示或隐藏后续步骤；默认隐藏"),
-			Do: p.toggleFuture, Off: p.needsRun,
+			Do: p.toggleFuture, Off: p.needsCursor,
 		},
 		{
 			Names: []string{"u"}, Help: i18n.New("in the messages: the clients that do not fit; 7u begins at the seventh", "在消息图里显示放不下的客户端；7u 从第 7 个开始"),
-			Do: func() { p.shiftLanes(1) }, Off: p.needsRun,
+			Do: func() { p.shiftLanes(1) }, Off: p.needsPicture,
 			Hints: []screen.Hint{{Rank: 57, Text: i18n.New("more lanes", "更多泳道"), When: func() bool {
 				v := p.runView()
 				return v.ShowsMessages() && v.Trace().Crowded()
@@ -91,7 +91,7 @@ func (p *Player) viewKeys() []screen.Key {
 		},
 		{
 			Names: []string{"U"}, Help: i18n.New("in the messages: back to the clients before", "在消息图里回到前面的客户端"),
-			Do: func() { p.shiftLanes(-1) }, Off: p.needsRun,
+			Do: func() { p.shiftLanes(-1) }, Off: p.needsPicture,
 		},
 	}
 }

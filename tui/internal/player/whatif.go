@@ -6,6 +6,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -68,7 +69,10 @@ func (p *Player) needsLab() i18n.Text {
 	if files, ok := p.loader.lib.(catalog.Files); p.loader.lab == nil || ok && files.Recorded(p.lesson.ID) {
 		return textNoLab
 	}
-	return p.needsRun()
+	if p.shows(route.KindRemember) { // it has the fix
+		return i18n.Text{}
+	}
+	return p.needsPicture()
 }
 
 // whatIf opens the menu of what can happen at the cursor.

@@ -23,8 +23,9 @@ type Settings struct {
 	LaterSteps bool   `json:"later_steps"`        // show the steps after the cursor
 	Lang       string `json:"language,omitempty"` // empty until the user switches
 	// Theme names the terminal's background, "dark" or "light"; it is empty if unknown.
-	// A program that predates it drops it when it saves.
+	// A program that predates Theme or Still drops it when it saves.
 	Theme string `json:"theme,omitempty"`
+	Still bool   `json:"still,omitempty"` // the picture jumps from stop to stop
 }
 
 // New returns an empty store without a file.
@@ -48,6 +49,9 @@ func (s *Store) SetQuestions(on bool) { s.change(func(r *record) { r.Settings.Qu
 
 // SetLaterSteps shows or hides the steps after the cursor.
 func (s *Store) SetLaterSteps(on bool) { s.change(func(r *record) { r.Settings.LaterSteps = on }) }
+
+// SetStill turns motion off or on.
+func (s *Store) SetStill(on bool) { s.change(func(r *record) { r.Settings.Still = on }) }
 
 // SetLang records the language that the user switched to.
 func (s *Store) SetLang(lang string) { s.change(func(r *record) { r.Settings.Lang = lang }) }

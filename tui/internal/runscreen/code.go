@@ -1,7 +1,6 @@
 package runscreen
 
 import (
-	"math"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
@@ -11,27 +10,36 @@ import (
 // Sizes in cells.
 const (
 	wideScreen  = 160 // columns from which the source stands beside the run
-	widestCode  = 100
-	leastChange = 5 // rows that the difference needs under the card
+	leastCode   = 82  // columns beside the run, in which a line of the course does not wrap
+	widestCode  = 110
+	leastChange = 5 // rows that code needs under the card
 )
+
+// hasCode reports whether there is code to show around the run, if there is room.
+func (v *View) hasCode() bool {
+	return !v.Presenting && (v.Board != nil || v.DuelRun != nil || v.Shown.Run.HasCode())
+}
 
 // mainWidth returns the columns left of the source.
 func (v *View) mainWidth() int {
-	if v.Width < wideScreen || v.Presenting || v.Board == nil && !v.Shown.Run.HasCode() {
+	if v.Width < wideScreen || !v.hasCode() {
 		return v.Width
 	}
-	return v.Width - min(v.Width*46/100, widestCode)
+	return v.Width - min(max(v.Width*46/100, leastCode), widestCode)
+}
+
+// codeRows returns the rows that the layout leaves for code under the card.
+func (v *View) codeRows() int {
+	if v.Height < codeScreen || v.Width >= wideScreen || !v.hasCode() || v.DialIsCode() {
+		return 0
+	}
+	return v.Height / 3
 }
 
 // HasDifference reports whether the code differs from that of the variant before on the route.
 func (v *View) HasDifference() bool {
 	before := v.before()
 	return before != nil && v.Shown.Run.changeFrom(before.Run).code != nil
-}
-
-// HasExcerpt reports whether [CodeDifference] has anything to show: the difference, or a round's sheet or patch.
-func (v *View) HasExcerpt() bool {
-	return v.HasDifference() || v.Board != nil && v.companion(v.Width, math.MaxInt) != nil
 }
 
 // AtDifference reports whether the code differs, and the step lies between the variant's opening
@@ -44,29 +52,27 @@ func (v *View) AtDifference() bool {
 	return v.Follows || first > 0 && v.Step >= first-1 && v.Step <= max(first, v.timeline().NextStop(first-1, 1))
 }
 
-// drawCodeAround draws the difference under the card, which ends above row y, and the source on the right.
-// A round has its sheet or its patch in one of those places.
+// drawCodeAround draws the source on the right, or else under the card, which ends above row y. At a
+// variant's difference, that comes first.
 func (f *Frame) drawCodeAround(a cells.Area, y int) {
 	v := f.view
-	if v.Board != nil && !v.Presenting {
-		at := cells.NewRect(margin, y, v.Width-2*margin, v.Height-1-y)
-		if x := v.mainWidth(); x < v.Width {
-			at = cells.NewRect(x+margin, 1, v.Width-x-2*margin, v.Height-2)
-		}
-		if lines := v.companion(at.W, at.H); lines != nil {
-			a.PutLines(at.X, at.Y, lines)
-			return
-		}
-	}
-	if rows := v.Height - 1 - y; rows >= leastChange && v.AtDifference() && v.Dialog == nil && !v.Presenting {
-		if rows > leastChange+1 {
-			y, rows = y+1, rows-2
-		}
-		a.PutLines(margin, y, v.difference(v.mainWidth()-2*margin, rows))
-	}
+	at := cells.NewRect(1, y, v.Width-2, v.Height-1-y)
 	if x := v.mainWidth(); x < v.Width {
-		a.PutLines(x+1, 2, v.file(v.Width-x-1-margin, v.Height-4))
+		at = cells.NewRect(x+1, 2, v.Width-x-2, v.Height-3)
+	} else if v.Dialog != nil || v.DialIsCode() {
+		return
 	}
+	if at.H < leastChange || !v.hasCode() {
+		return
+	}
+	var lines []cells.Line
+	if v.AtDifference() {
+		lines = append(v.difference(at.W, at.H), nil)
+	}
+	if rows := at.H - len(lines); rows >= leastChange {
+		lines = append(lines, v.file(at.W, rows)...)
+	}
+	at.Of(a).PutLines(0, 0, lines)
 }
 
 // drawCode draws the code in the figure's place.
@@ -88,7 +94,7 @@ func (f *Frame) CodeScrolled(by int) int {
 // the user scrolls.
 func (f *Frame) code() ([]cells.Line, cells.Rect) {
 	v := f.view
-	at := cells.NewRect(margin, 1, v.Width-2*margin, f.top-1)
+	at := cells.NewRect(1, 1, v.Width-2, f.top-1)
 	if v.Height >= tallScreen {
 		at.Y, at.H = 2, at.H-1
 	}
@@ -98,9 +104,6 @@ func (f *Frame) code() ([]cells.Line, cells.Rect) {
 	}
 	if v.Code == CodeDifference && v.HasDifference() {
 		return v.difference(at.W, rows), at
-	}
-	if v.Code == CodeDifference && v.HasExcerpt() {
-		return v.companion(at.W, math.MaxInt), at
 	}
 	return v.file(at.W, rows), at
 }

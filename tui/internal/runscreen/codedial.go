@@ -17,7 +17,7 @@ const codeDialScreen = 22
 // DialIsCode reports whether the view shows a dial that moves its fault through lines of code. A screen
 // that is too small for them has the usual dial.
 func (v *View) DialIsCode() bool {
-	if !v.Shows(route.KindDial) || v.Board.Screen.Round != catalog.AttackLeg || v.Height < codeDialScreen {
+	if !v.Shows(route.KindDial) || v.Board.RoundName != catalog.AttackLeg || v.Height < codeDialScreen {
 		return false
 	}
 	code := v.Board.Duel.Code

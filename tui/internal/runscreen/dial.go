@@ -75,12 +75,12 @@ func (v *View) turnKeys(arrows string) string {
 
 // overshoots reports whether the attack breaks the lock, but the goal asks for a smaller value.
 func (b *Board) overshoots() bool {
-	return b.Screen.Round == catalog.AttackLeg && b.Result().Breaks && !b.Duel.EarnsStar(b.Position)
+	return b.RoundName == catalog.AttackLeg && b.Result().Breaks && !b.Duel.EarnsStar(b.Position)
 }
 
 // reveals reports whether the dial shows the result of a position.
 func (b *Board) reveals(position int) bool {
-	return b.Screen.Round != catalog.AttackLeg || b.Visited[position] || position == b.Position
+	return b.RoundName != catalog.AttackLeg || b.Visited[position] || position == b.Position
 }
 
 // addScale adds the round's strip with a knob, between its first and its last value.
@@ -148,12 +148,12 @@ func (v *View) addPlaces(c *card.Card) bool {
 // goal returns the headline of a dial, which also celebrates a win.
 func (v *View) goal() []cells.Line {
 	text := v.Board.Round().Question
-	if v.Board.Screen.Round == catalog.AttackLeg {
+	if v.Board.RoundName == catalog.AttackLeg {
 		text = v.Board.Duel.Goal
 	}
 	width := v.mainWidth() - 2*margin
 	lines := v.say(text, looks.Yours|cells.Bold, width)
-	if b := v.Board; b.Screen.Round == catalog.AttackLeg && b.Unaided && b.Duel.EarnsStar(b.Position) {
+	if b := v.Board; b.RoundName == catalog.AttackLeg && b.Unaided && b.Duel.EarnsStar(b.Position) {
 		won := cells.Line{card.Key(v.Theme, v.tr(textYouBroke), looks.Yours)}
 		goal := cells.Span{Text: "  " + text.In(v.Lang), Look: looks.Dim}
 		if won.Width()+cells.Width(goal.Text) <= width {

@@ -143,7 +143,7 @@ func (v *View) currentCard() (c *card.Card) {
 	default:
 		c = v.story(width)
 	}
-	if c.Enter = v.Enter; v.End == nil && (v.Board == nil || v.Shows(route.KindWhy)) {
+	if c.Enter = v.Enter; v.End == nil && v.Board == nil {
 		c.Foot = v.dots()
 	}
 	return c
@@ -171,18 +171,23 @@ func (f *Frame) drawFigure(a cells.Area, l *layout) {
 		y = 1
 	}
 	at := cells.NewRect(0, l.top(), v.mainWidth(), l.figure.Height())
-	l.figure.Draw(at.Of(a), figure.Cursor{Step: step, Asking: v.Question != nil, Future: v.Future})
-	if v.Teaches != nil {
+	cursor := figure.Cursor{Step: step}
+	if v.Travel != nil {
+		cursor = l.figure.Between(run.StepUpTo(v.Travel.From), step, v.Travel.Share)
+	}
+	cursor.Asking, cursor.Future = v.Question != nil, v.Future
+	l.figure.Draw(at.Of(a), cursor)
+	if v.Teaches != nil && !cursor.Moving {
 		l.figure.Explain(a.Sub(0, at.Y-1, at.W, f.top-at.Y+1), *v.Teaches, step)
 		if l.cramped && !isEmpty(a.Row(y)) { // the hint has taken the headline's row, and the title matters less
 			y, f.targets = 0, nil
 			a.Row(y).Clear()
 		}
 	}
-	if v.Future && v.Question == nil && v.Colors == looks.NoColor {
+	if v.Future && v.Question == nil && v.Colors == looks.NoColor && !cursor.Moving {
 		l.figure.MarkPresent(at.Of(a), step)
 	}
-	f.drawHeadline(a, y, l.density == figure.Thick)
+	f.drawHeadline(a, y, cursor.Step, l.density == figure.Thick)
 	f.drawDialCode(a, l.level.top())
 	f.aim(at, func(x, _ int) Target { return Target{Step: run.Steps[l.figure.StepAt(x, step)].Event} })
 }
@@ -196,7 +201,8 @@ func isEmpty(row cells.Area) bool {
 	return true
 }
 
-func (f *Frame) drawHeadline(a cells.Area, y int, thick bool) {
+// drawHeadline draws the headline of a step of the scene, or a dial's goal.
+func (f *Frame) drawHeadline(a cells.Area, y, step int, thick bool) {
 	v, run := f.view, f.view.Shown.Run.Scene
 	if v.Shows(route.KindDial) {
 		goal := v.goal()
@@ -206,14 +212,14 @@ func (f *Frame) drawHeadline(a cells.Area, y int, thick bool) {
 		a.PutLines(margin, y, goal)
 		return
 	}
-	h := run.Headlines[run.Steps[run.StepUpTo(v.Step)].Headline]
+	h := run.Headlines[run.Steps[step].Headline]
 	a.PutLines(margin, y, headlineLines(v.Theme, v.Lang, h, v.mainWidth()-2*margin, thick))
 }
 
 func (f *Frame) drawMessages(a cells.Area) {
 	v, y := f.view, 1
 	if v.Height >= tallScreen && v.Shown.Run.Scene != nil {
-		f.drawHeadline(a, 2, false)
+		f.drawHeadline(a, 2, v.Shown.Run.Scene.StepUpTo(v.Step), false)
 		y = 3
 	}
 	at := cells.NewRect(0, y, v.mainWidth(), f.top-y)

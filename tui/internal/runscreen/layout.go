@@ -12,7 +12,7 @@ import (
 const (
 	pairScreen = 120 // columns from which the runs of an ending stand side by side
 	tallScreen = 30  // rows from which the figure has a ruler and thick bars
-	codeScreen = 36  // rows from which the code's difference has room under the card
+	codeScreen = 36  // rows from which code has room under the card
 	leastCard  = 5   // rows of a card that is read page by page
 	usualCard  = 6
 	tallCard   = 8 // on a tall screen
@@ -52,8 +52,9 @@ type seat struct{ row, rows int }
 // That one depends only on the screen, unless the card is longer than usual, so it is the same in most lessons.
 func (v *View) seats(need int) (all []seat) {
 	bottom, usual := v.Height-1, max(need, tallCard)
-	if v.Height >= codeScreen {
-		all = append(all, seat{bottom - v.Height/4 - usual, usual})
+	if code := v.codeRows(); code > 0 {
+		rows := max(need, usualCard)
+		all = append(all, seat{bottom - code - rows, rows}, seat{bottom - code/2 - rows, rows})
 	}
 	least := min(need, leastCard)
 	return append(all, seat{bottom - usual, usual}, seat{bottom - need, need}, seat{bottom - least, least})
@@ -85,7 +86,7 @@ func (l *layout) top() int {
 // layoutOf returns a variant's layout. The route's loaded variants share the card's size if there is room.
 // Those with as many rows share their columns up to the first difference, and an own variant follows its origin.
 func (v *View) layoutOf(variant Variant) *layout {
-	if v.Board != nil {
+	if v.DuelRun != nil {
 		return v.roundLayout()
 	}
 	key := layoutKey{run: variant.Run, width: v.mainWidth(), setting: v.Setting}
@@ -104,7 +105,7 @@ func (v *View) layoutOf(variant Variant) *layout {
 	}
 	o := figure.Options{Theme: v.Theme, Lang: v.Lang, Width: key.width}
 	first := slices.IndexFunc(v.Route, variant.alike)
-	if origin := v.onRoute(variant.Origin); origin >= 0 && variant.alike(v.Route[origin]) {
+	if origin := v.onRoute(variant.Origin.Name); origin >= 0 && variant.alike(v.Route[origin]) {
 		first = origin
 	}
 	if first >= 0 && v.Route[first].Run != variant.Run {

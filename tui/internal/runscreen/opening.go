@@ -22,7 +22,7 @@ func (v *View) opens() bool {
 // openingCard returns the card with which a variant opens.
 func (v *View) openingCard(width int) *card.Card {
 	switch before := v.before(); {
-	case v.Board != nil:
+	case v.DuelRun != nil:
 		return v.roundOpening(width)
 	case v.Shown.Own:
 		return v.ownOpening(width)

@@ -95,7 +95,13 @@ func (v *View) poster(width, height int) (p poster) {
 	case route.KindCode:
 		sheet := b.Sheets[b.Screen.Sheet]
 		p = v.newPoster(sheet.Title, looks.Title, width)
-		v.addBlocks(&p, sheet.Blocks, width)
+		for i, block := range sheet.Blocks {
+			if i > 0 {
+				p.gap(partGap)
+			}
+			p.add(v.say(block.Caption, looks.Accent, width-margin)...)
+			p.add(codeview.Excerpt(block.Lines, width)...)
+		}
 		if sheet.Chart != nil {
 			v.addChart(&p, sheet.Chart, width)
 		}
@@ -124,16 +130,6 @@ func (p poster) withPatch(caption []cells.Line, patch catalog.Patch, width, heig
 		return longer
 	}
 	return p
-}
-
-func (v *View) addBlocks(p *poster, blocks []catalog.Block, width int) {
-	for i, block := range blocks {
-		if i > 0 {
-			p.gap(partGap)
-		}
-		p.add(v.say(block.Caption, looks.Accent, width-margin)...)
-		p.add(codeview.Excerpt(block.Lines, width)...)
-	}
 }
 
 func (v *View) posterCard(width int) *card.Card {

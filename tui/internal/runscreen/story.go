@@ -139,8 +139,8 @@ const maxDots = 20
 // dots returns a dot for each stop, filled up to the step, a dial's value, and the speed during playback.
 func (v *View) dots() cells.Line {
 	stops := route.Told(v.Shown.Run.OnRoute.Recorded)
-	if v.Board != nil {
-		stops = v.Board.Result().Stops
+	if v.DuelRun != nil {
+		stops = v.DuelRun.Result().Stops
 	}
 	if len(stops) > 0 && stops[0] == 0 {
 		stops = stops[1:]
@@ -155,8 +155,8 @@ func (v *View) dots() cells.Line {
 		text = strconv.Itoa(passed) + "/" + strconv.Itoa(len(stops))
 	}
 	line := cells.Line{{Text: text, Look: looks.Dim}}
-	if b := v.Board; b != nil && b.hasDial() {
-		dial := "  " + b.Round().Dial.In(v.Lang) + " " + b.Duel.Values[b.Position].In(v.Lang)
+	if r := v.DuelRun; r != nil && r.HasDial() {
+		dial := "  " + r.Round().Setting(r.Duel.Values[r.Position]).In(v.Lang)
 		if cells.Width(text+dial) <= v.CardWidth()/2 {
 			line = append(line, cells.Span{Text: dial, Look: looks.Yours})
 		}

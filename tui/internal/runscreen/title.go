@@ -52,7 +52,7 @@ func (f *Frame) drawTitle(a cells.Area) {
 		if tabs == nil {
 			tabs = v.onlyTab(room - left.Width() - 1)
 		}
-	case !fit && v.Board != nil: // the name of the lock under attack matters more than the title
+	case !fit && v.DuelRun != nil: // the name of the lock under attack matters more than the title
 		left = cells.Line{{Text: v.Number, Look: looks.Dim}}
 		tabs = v.onlyTab(room - left.Width() - 1)
 	case !fit, v.Presenting && !v.endsLesson():
@@ -90,10 +90,9 @@ func (v *View) tabs() (tabs []tab) {
 
 // ownTabs returns the tab of a change, after that of its origin if both fit. It returns nil rather than cut a name.
 func (v *View) ownTabs(room int) []tab {
-	name := v.Shown.Origin
-	origin := Variant{Variant: catalog.Variant{Name: name, Label: catalog.LabelIn(v.Lesson, name)}, Hidden: true}
+	origin := Variant{Variant: v.Shown.Origin, Hidden: true}
 	tabs := []tab{
-		{name, append(v.tabLine(origin, v.Width), cells.Span{Text: "+ ", Look: looks.Dim})},
+		{origin.Name, append(v.tabLine(origin, v.Width), cells.Span{Text: "+ ", Look: looks.Dim})},
 		{v.Shown.Name, v.tabLine(v.Shown, v.Width)},
 	}
 	for ; len(tabs) > 0; tabs = tabs[1:] {

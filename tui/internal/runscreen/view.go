@@ -35,7 +35,10 @@ type View struct {
 	Follows bool // the variant opens at this step, after the one before it on the route
 	End     *End // nil before the summary
 
-	Board *Board // see [View.ShowBoard]; nil on a variant
+	Travel *Travel // nil while the figure rests at Step
+
+	Board   *Board   // see [View.ShowBoard]; nil in a run
+	DuelRun *DuelRun // see [View.ShowDuelRun]; also set on a dial
 
 	Question *catalog.Prediction // open, about the next step; or nil
 	Setting  string              // Markdown before the question, for those who have not followed the run
@@ -54,16 +57,22 @@ type View struct {
 	Outdated   error // why the run does not follow its file, or nil
 }
 
+// Travel is the figure's way to the view's step. The card is that of the step all along.
+type Travel struct {
+	From  int     // a step of the trace
+	Share float64 // of the way that lies behind, from 0 to 1
+}
+
 // Skipped is the guess of a user who passed over a question.
 const Skipped = -1
 
 // Variant is a variant with its run.
 type Variant struct {
 	catalog.Variant
-	Run    *Prepared // nil until it has loaded
-	Own    bool      // the user made it
-	Origin string    // of an own variant
-	Hidden bool      // its verdict would give answers away
+	Run    *Prepared       // nil until it has loaded
+	Own    bool            // the user made it
+	Origin catalog.Variant // of an own variant; only its name and its label
+	Hidden bool            // its verdict would give answers away
 }
 
 // label returns what the reader calls the variant.

@@ -3,6 +3,7 @@ package screen
 import (
 	"context"
 	"io"
+	"time"
 
 	tea "github.com/charmbracelet/bubbletea"
 	"github.com/charmbracelet/x/ansi"
@@ -41,6 +42,8 @@ type App struct {
 	Open func(catalog.Link)
 	// Terminal receives the sequences of [App.Copy]. It may be nil.
 	Terminal io.Writer
+	// Tick is the clock of motion, such as [tea.Tick]. If it is nil, nothing moves.
+	Tick func(time.Duration, func(time.Time) tea.Msg) tea.Cmd
 
 	started []tea.Cmd
 	problem *progress.Problem // shown until the next key
@@ -110,6 +113,7 @@ func (a *App) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	case tea.KeyMsg:
 		a.keys(msg)
 	case tea.MouseMsg:
+		a.settle()
 		a.mouse(msg)
 	case result:
 		msg.deliver()
@@ -121,6 +125,12 @@ func (a *App) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	a.refit()
 	a.save(a.baseIndex() < base)
 	return a, a.takeStarted()
+}
+
+func (a *App) settle() {
+	if m, ok := a.Base().(Mover); ok {
+		m.Settle()
+	}
 }
 
 func (a *App) refit() {

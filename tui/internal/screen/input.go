@@ -30,6 +30,7 @@ func (a *App) keys(msg tea.KeyMsg) {
 }
 
 func (a *App) key(msg tea.KeyMsg) {
+	a.settle()
 	a.Notice, a.problem = "", nil
 	if k := a.lookUp(msg.Type.String()); k != nil && k.Always {
 		a.Perform(k)

@@ -64,3 +64,9 @@ type Refitter interface {
 	// Refit is called on the top screen after every key and message.
 	Refit()
 }
+
+// Mover is a screen on which something can be in motion.
+type Mover interface {
+	// Settle completes the motion at once. It is called before each key and each event of the mouse.
+	Settle()
+}

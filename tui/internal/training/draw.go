@@ -93,10 +93,13 @@ func (p *presenter) view() *runscreen.View {
 func (p *presenter) showBoard(v *runscreen.View) {
 	s := p.slide()
 	d, first := p.duel()
-	b := &runscreen.Board{
-		Material: s.stage.material, Screen: &s.board.Screen, Position: s.board.Position, Step: s.board.Step,
-		Tried: map[int]bool{},
+	run := runscreen.DuelRun{Material: s.stage.material, RoundName: s.board.Screen.Round, Position: s.board.Position}
+	if s.board.Screen.Kind == route.KindWhy {
+		v.ShowDuelRun(&run)
+		v.Step, v.Future = s.board.Step, run.HasDial() && v.Colors != looks.NoColor
+		return
 	}
+	b := &runscreen.Board{DuelRun: run, Screen: &s.board.Screen, Tried: map[int]bool{}}
 	tried := p.chosen[first+d.Vote]
 	for i := range b.Duel.Patches {
 		b.Tried[i] = slices.Contains(tried, i) || !d.Undecided(p.at-first)
