@@ -182,7 +182,7 @@ func (c boardCheck) uncut() string {
 	if v.Frame().Page.Below > 0 {
 		c.report("the card needs a second page")
 	}
-	if v.Board.Round() != nil && !v.ShowsFigure() {
+	if v.DuelRun != nil && !v.ShowsFigure() {
 		c.report("the picture does not fit")
 	}
 	for _, line := range codeOf(v.Board) {

@@ -8,7 +8,9 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 	"github.com/lockstep-sim/lockstep/internal/cli/transcript"
+	"github.com/lockstep-sim/lockstep/internal/course/duel"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/course/whatif"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
@@ -61,6 +63,25 @@ func legSubject(sc *script.Scenario, m *momentFlags) (*subject, error) {
 	}
 	src := page.Source{Library: library.New(nil), ID: sc.ID, Scenario: sc}
 	return &subject{Source: src, setup: catalog.Setup{Lesson: sc.ID, Variant: m.variant}, isLeg: true}, nil
+}
+
+// findDuelRun returns a lesson that opens at the duel's run which --variant names, with any change.
+// The player writes such commands for a what-if in a duel.
+func findDuelRun(name string, m *momentFlags) (*subject, error) {
+	sc, err := openScenario(name)
+	if err != nil {
+		return nil, err
+	}
+	round, position, _ := catalog.ParseRunName(m.variant)
+	run, err := duel.Scenario(sc.ID, round, position)
+	if err != nil {
+		return nil, err
+	}
+	if _, err := whatif.Open(context.Background(), run, round, m.change()); err != nil {
+		return nil, err
+	}
+	setup := catalog.Setup{Lesson: sc.ID, Variant: m.variant, Change: m.change()}
+	return &subject{Source: page.Source{Library: library.New(nil), ID: sc.ID}, setup: setup}, nil
 }
 
 // printLeg prints the leg that --variant names.

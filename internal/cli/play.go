@@ -10,6 +10,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/cli/transcript"
 	"github.com/lockstep-sim/lockstep/internal/course/matrix"
 	"github.com/lockstep-sim/lockstep/internal/course/reallib"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -72,7 +73,11 @@ func (a *app) playCommand() *cobra.Command {
 // play opens the player. It checks the names first, so that mistakes appear on the
 // command line.
 func (a *app) play(ctx context.Context, name string, m *momentFlags, opts tui.Options) error {
-	s, err := findSubject(name, m)
+	find := findSubject
+	if _, _, ok := catalog.ParseRunName(m.variant); ok && !scenarios.IsFile(name) {
+		find = findDuelRun
+	}
+	s, err := find(name, m)
 	if err != nil {
 		return err
 	}

@@ -286,7 +286,9 @@ func TestNew_unmarkedRunHasRoomToItsEnd(t *testing.T) {
 func TestDraw_future(t *testing.T) {
 	run, step := open(t, "redis/02", "del", "102ms")
 	f := New(layout.Of(run), Options{Theme: plain, Width: 80, Density: Spaced})
-	for m, want := range map[Cursor]bool{{step, false, false}: false, {step, false, true}: true, {step, true, true}: false} {
+	for m, want := range map[Cursor]bool{
+		{Step: step}: false, {Step: step, Future: true}: true, {Step: step, Asking: true, Future: true}: false,
+	} {
 		if c, _ := draw(f, m); strings.Contains(text(c), "╱") != want {
 			t.Errorf("%+v: want B's later mistake shown: %t\n%s", m, want, text(c))
 		}
