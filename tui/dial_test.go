@@ -3,6 +3,7 @@ package tui_test
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -28,7 +29,7 @@ func atLeg(a *screen.App, id, leg string) *screen.App {
 
 func wantPosition(t *testing.T, a *screen.App, want int) {
 	t.Helper()
-	b := viewOf(a).Board
+	b := viewOf(a).DuelRun
 	if b.Position != want {
 		t.Fatalf("the dial is at %d, want %d:\n%s", b.Position, want, screentest.Seen(a))
 	}
@@ -73,8 +74,38 @@ func TestDial_keysAndMouse(t *testing.T) {
 
 func TestDial_places(t *testing.T) {
 	a := atLeg(newcomer(t), crashLesson, catalog.AttackLeg)
+	screentest.Resize(a, 80, 20) // too low for the code
 	screentest.Click(t, a, "? "+viewOf(a).Board.Duel.Values[2].En)
 	wantPosition(t, a, 2)
+}
+
+func TestDial_throughCode(t *testing.T) {
+	a := atLeg(newcomer(t), crashLesson, catalog.AttackLeg)
+	d := viewOf(a).Board.Duel
+	_, top := cellOf(screentest.Seen(a), "▸")
+	for i, gap := range d.Gaps {
+		wantPosition(t, a, i)
+		if _, y := cellOf(screentest.Seen(a), "▸"); y != top+gap-d.Gaps[0] || !viewOf(a).ShowsFigure() {
+			t.Errorf("want the marker after %d lines, and the picture:\n%s", gap, screentest.Seen(a))
+		}
+		screentest.Press(a, []string{"down", "right"}[i%2])
+	}
+	screentest.MouseAt(a, 10, top, tea.MouseButtonLeft)
+	wantPosition(t, a, 0)
+}
+
+func TestDial_onlyTheEdgeEarnsTheStar(t *testing.T) {
+	a := atLeg(newcomer(t), delLesson, catalog.AttackLeg)
+	screentest.Press(a, "G")
+	screentest.WantSeen(t, a, "less would do", "why? step through it")
+	if a.Progress.Lesson(delLesson).Broke || strings.Contains(screentest.Seen(a), "You broke it!") {
+		t.Errorf("the last value wins:\n%s", screentest.Seen(a))
+	}
+	screentest.Press(a, "enter", "pgup", "g", strconv.Itoa(viewOf(a).Board.Duel.Edge), "right")
+	screentest.WantSeen(t, a, "You broke it!")
+	if !a.Progress.Lesson(delLesson).Broke {
+		t.Error("the edge earns no star")
+	}
 }
 
 func TestDial_coloursOnlyVisitedPositions(t *testing.T) {
@@ -100,9 +131,9 @@ func TestDial_resultOnTheSmallestScreen(t *testing.T) {
 
 func TestDial_namesItsCounts(t *testing.T) {
 	a := atLeg(newcomer(t), "zookeeper/02-herd", catalog.AttackLeg)
-	screentest.WantSeen(t, a, "│ "+viewOf(a).Board.Duel.Counted.En+": ")
+	screentest.WantSeen(t, a, "│ "+viewOf(a).Board.Duel.Counted.En+": ", "[●]")
 	screentest.Press(a, "n")
-	screentest.WantSeen(t, a, "Press 1 or 2.")
+	screentest.WantSeen(t, a, "Press 1")
 }
 
 func TestDial_messagesShareALine(t *testing.T) {
@@ -144,28 +175,38 @@ type boardCheck struct {
 }
 
 func (c boardCheck) report(fault string) {
-	b := viewOf(c.app).Board
-	if key := fmt.Sprintf("%s, %s: %s", c.app.Lang, b.Screen.ID, fault); !c.reported[key] {
+	v := viewOf(c.app)
+	if key := fmt.Sprintf("%s, %s: %s", c.app.Lang, v.Shown.Name, fault); !c.reported[key] {
 		c.reported[key] = true
-		c.Errorf("%s at position %d:\n%s", key, b.Position, screentest.Seen(c.app))
+		c.Errorf("%s:\n%s", key, screentest.Seen(c.app))
 	}
 }
 
 func (c boardCheck) screen(v *runscreen.View) {
-	if v.Board == nil {
+	if v.Board == nil && v.DuelRun == nil {
 		return
+	}
+	if v.Shows(route.KindMend) && v.Frame().Folded {
+		for range v.Board.Duel.Patches {
+			c.uncut()
+			screentest.Press(c.app, "down")
+		}
 	}
 	if c.uncut(); !v.Shows(route.KindDial) {
 		return
 	}
 	rows := map[string]int{}
+	stopRows := rows
+	if v.DialIsCode() {
+		stopRows = map[string]int{}
+	}
 	screentest.Press(c.app, "g")
 	for _, position := range v.Board.Round().Positions {
 		c.still(c.uncut(), rows)
 		if v.Shown.Name == catalog.AttackLeg && position.Breaks {
 			for range position.Stops {
 				screentest.Press(c.app, "enter")
-				c.still(c.uncut(), rows)
+				c.still(c.uncut(), stopRows)
 			}
 			screentest.Press(c.app, slices.Repeat([]string{"pgup"}, len(position.Stops))...)
 		}
@@ -185,26 +226,27 @@ func (c boardCheck) uncut() string {
 	if v.DuelRun != nil && !v.ShowsFigure() {
 		c.report("the picture does not fit")
 	}
-	for _, line := range codeOf(v.Board) {
-		if !strings.Contains(squeezed(frame), squeezed(line.Text)) {
-			c.report("the code is cut")
+	for _, line := range codeOf(v) {
+		if !strings.Contains(frame, strings.TrimSpace(line.Text)) {
+			c.report("the code is cut or wrapped")
 		}
 	}
 	return frame
 }
 
-func codeOf(b *runscreen.Board) (lines []catalog.CodeLine) {
-	s := b.Screen
-	if s.Kind == route.KindCode {
-		for _, block := range b.Sheets[s.Sheet].Blocks {
+// codeOf returns the lines that a board must show. A verdict and an ending may leave their patch out.
+func codeOf(v *runscreen.View) (lines []catalog.CodeLine) {
+	switch b := v.Board; {
+	case v.Shows(route.KindCode):
+		for _, block := range b.Sheets[b.Screen.Sheet].Blocks {
 			lines = append(lines, block.Lines...)
 		}
-		return lines
-	}
-	for i, p := range b.Duel.Patches {
-		judged := s.Kind == route.KindVerdict && i == s.Patch
-		remembered := s.Kind == route.KindRemember && p.Right
-		if s.Kind == route.KindMend || judged || remembered {
+	case v.Shows(route.KindDial) && b.RoundName == catalog.AttackLeg:
+		return b.Duel.Code
+	case v.Shows(route.KindMend) && v.Frame().Folded:
+		return b.Duel.Patches[max(v.Pointer-1, 0)].Lines
+	case v.Shows(route.KindMend):
+		for _, p := range b.Duel.Patches {
 			lines = append(lines, p.Lines...)
 		}
 	}

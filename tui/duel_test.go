@@ -17,6 +17,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/tui"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -56,7 +57,7 @@ func atAttack(t *testing.T) (*screen.App, *catalog.Duel) {
 
 func skipTo(t *testing.T, a *screen.App, leg string) {
 	t.Helper()
-	for range viewOf(a).Board.Legs {
+	for range catalog.LegsOf(a.Library, viewOf(a).Lesson.ID) {
 		if viewOf(a).Shown.Name != leg {
 			screentest.Press(a, "n")
 		}
@@ -66,14 +67,15 @@ func skipTo(t *testing.T, a *screen.App, leg string) {
 
 func TestDuel_rightAtOnce(t *testing.T) {
 	a, d := atAttack(t)
-	screentest.Press(a, "G")
-	screentest.WantSeen(t, a, "You broke it!")
 	screentest.Press(a, "n")
-	screentest.WantSeen(t, a, "first pick counts")
 	right, _ := patchKeys(d)
 	screentest.Press(a, right)
 	for _, s := range d.Strips() {
-		screentest.WantSeen(t, a, s.Label.En, s.Dial.En, "A second attack")
+		screentest.WantSeen(t, a, s.Label.En, s.Dial.En, s.Question.En)
+	}
+	walkToEnd(t, a)
+	if seen := screentest.Seen(a); strings.Contains(seen, d.Attack().Question.En) {
+		t.Errorf("the ending repeats the strips:\n%s", seen)
 	}
 }
 
@@ -83,30 +85,31 @@ func patchKeys(d *catalog.Duel) (right, wrong string) {
 }
 
 func TestDuel_score(t *testing.T) {
-	sweep.Only(t)
 	for keys, want := range map[string]progress.Score{
-		"G":                              {Broke: 1},
-		"right":                          {},
-		"enter G":                        {},
-		"tab G":                          {},
-		"p G p left":                     {},
-		"n pgup pgup pgup pgup pgup n G": {},
-		"n RIGHT":                        {Right: 1, Answered: 1},
-		"n WRONG enter enter RIGHT":      {Wrong: 1, Answered: 1},
-		"n RIGHT pgup WRONG":             {Right: 1, Answered: 1},
-		"n tab pgup RIGHT":               {},
-		"n n pgup pgup RIGHT":            {},
-		"tab q enter G":                  {},
-		"n tab q enter RIGHT":            {},
-		"n n q enter pgup pgup RIGHT":    {},
-		"right q enter G":                {Broke: 1},
-		"n q enter RIGHT":                {Right: 1, Answered: 1},
-		"n p RIGHT":                      {},
-		"n WRONG q enter RIGHT":          {Answered: 1},
+		"EDGE":                              {Broke: 1},
+		"right":                             {},
+		"enter EDGE":                        {},
+		"tab EDGE":                          {},
+		"p EDGE p g":                        {},
+		"n pgup pgup pgup pgup pgup n EDGE": {},
+		"n RIGHT":                           {Right: 1, Answered: 1},
+		"n WRONG":                           {},
+		"n WRONG enter enter RIGHT":         {Right: 1, Answered: 1},
+		"n RIGHT pgup WRONG":                {Right: 1, Answered: 1},
+		"n tab pgup RIGHT":                  {},
+		"n n pgup pgup RIGHT":               {},
+		"tab q enter EDGE":                  {},
+		"n tab q enter RIGHT":               {},
+		"n n q enter pgup pgup RIGHT":       {},
+		"right q enter EDGE":                {Broke: 1},
+		"n q enter RIGHT":                   {Right: 1, Answered: 1},
+		"n p RIGHT":                         {},
+		"n WRONG q enter RIGHT":             {Right: 1, Answered: 1},
 	} {
 		a, d := atAttack(t)
 		right, wrong := patchKeys(d)
-		screentest.Press(a, strings.Fields(strings.NewReplacer("RIGHT", right, "WRONG", wrong).Replace(keys))...)
+		edge := "g" + strings.Repeat(" +", d.Edge)
+		screentest.Press(a, strings.Fields(strings.NewReplacer("RIGHT", right, "WRONG", wrong, "EDGE", edge).Replace(keys))...)
 		if got := a.Progress.Score(delLesson); got != want {
 			t.Errorf("%s: the score is %+v, want %+v", keys, got, want)
 		}
@@ -131,7 +134,8 @@ func TestDuel_wrongPatch(t *testing.T) {
 		screentest.Press(a, "enter")
 		screentest.WantSeen(t, a, patch.Label.En+" ✗")
 	}
-	screentest.Press(a, slices.Repeat([]string{"down"}, d.RightPatch()+1)...)
+	screentest.Press(a, "g")
+	screentest.Press(a, slices.Repeat([]string{"down"}, d.RightPatch())...)
 	screentest.Press(a, "enter")
 	screentest.WantSeen(t, a, "✓ That stops it")
 }
@@ -156,9 +160,6 @@ func TestDuel_stepsThroughTheOwnRun(t *testing.T) {
 	if screentest.Press(a, "d"); !viewOf(a).ShowsMessages() {
 		t.Error("d shows no messages")
 	}
-	screentest.Press(a, "s")
-	b := viewOf(a).Board
-	screentest.WantSeen(t, a, b.Sheets[b.Legs[1].Name].Blocks[0].Caption.Zh)
 	screentest.Press(a, "s")
 	screentest.WantSeen(t, a, "redis2/lock.go")
 	skipTo(t, a, catalog.FixLeg)
@@ -202,15 +203,13 @@ func TestDuel_visitsTheNarratedVariants(t *testing.T) {
 	a, _ := atAttack(t)
 	screentest.Press(a, "right", "y")
 	screentest.WantSeen(t, a, "--variant move")
-	for key, want := range map[string]string{"v": "q leads back", "w": "What if", "c": "So far"} {
-		screentest.Press(a, key)
-		wantLeg(t, a, "del")
-		screentest.WantSeen(t, a, want, "narrated run")
-		for viewOf(a).Board == nil {
-			screentest.Press(a, "q")
-		}
-		wantPosition(t, a, 1)
+	screentest.Press(a, "v")
+	wantLeg(t, a, "del")
+	screentest.WantSeen(t, a, "narrated run", "q leads back")
+	for viewOf(a).Board == nil {
+		screentest.Press(a, "q")
 	}
+	wantPosition(t, a, 1)
 	screentest.Press(a, "v")
 	enterUntil(t, a, "back to the lesson")
 	screentest.WantSeen(t, a, "✗ plain DEL  A deletes it", "✓ compare, then delete  it stays")
@@ -219,15 +218,63 @@ func TestDuel_visitsTheNarratedVariants(t *testing.T) {
 	walkToEnd(t, a)
 	a.Update(screentest.KeyMsg("b"))
 	screentest.WantSeen(t, a, "What breaks this run?")
-	wantLeg(t, a, "compare-and-delete")
+	wantLeg(t, a, catalog.FixLeg)
+}
+
+func TestDuel_whatIfChangesTheShownRun(t *testing.T) {
+	for _, keys := range []string{"G", "G enter", "right"} {
+		a, d := atAttack(t)
+		screentest.Press(a, strings.Fields(keys)...)
+		before := viewOf(a)
+		screentest.Press(a, "w", "down", "enter", "enter", "m") // a crash
+		v := viewOf(a)
+		name := catalog.RunName(catalog.AttackLeg, before.DuelRun.Position)
+		if own := a.Progress.Lesson(delLesson).Own; !v.Shown.Own || len(own) != 1 || own[0].Base != name {
+			t.Fatalf("%s: the own variants are %+v, want one of %s:\n%s", keys, own, name, screentest.Seen(a))
+		}
+		screentest.Press(a, "y")
+		screentest.WantSeen(t, a, name, "--if")
+		screentest.Press(a, "q", "G", "G")
+		screentest.WantSeen(t, a, "back to "+d.Attack().Label.En)
+		screentest.Press(a, "enter")
+		if after := viewOf(a); after.Shows(route.KindDial) != before.Shows(route.KindDial) || after.Step != before.Step {
+			t.Errorf("%s: the way back leads to\n%s", keys, screentest.Seen(a))
+		}
+		wantPosition(t, a, before.DuelRun.Position)
+	}
+}
+
+func TestDuel_linkToAChangedRun(t *testing.T) {
+	a, name := newcomer(t), catalog.RunName(catalog.AttackLeg, 7)
+	a.Open(catalog.Link{Lesson: delLesson, Variant: name}.With(&catalog.Change{If: []string{"crash B at 400ms"}}))
+	screentest.Finish(a, a.Init())
+	if !viewOf(a).Shown.Own {
+		t.Fatalf("the link opens\n%s", screentest.Seen(a))
+	}
+	screentest.Press(a, "q")
+	wantPosition(t, a, 7)
+}
+
+func TestDuel_runHasTheUsualKeys(t *testing.T) {
+	a := atLeg(newcomer(t), delLesson, catalog.FixLeg)
+	screentest.Press(a, "c")
+	screentest.WantSeen(t, a, viewOf(a).DuelRun.Duel.Attack().Label.En)
+	if screentest.Press(a, "c", "3", "G"); viewOf(a).Step != 3 {
+		t.Errorf("3G leads to step %d", viewOf(a).Step)
+	}
+	if screentest.Press(a, "G", "G", "/", "S", "E", "T", "enter"); viewOf(a).Hits == nil || viewOf(a).End != nil {
+		t.Errorf("want hits, and no summary:\n%s", screentest.Seen(a))
+	}
 }
 
 func TestDuel_keepsTheCodeInView(t *testing.T) {
 	a := atLeg(newcomer(t), delLesson, catalog.FixLeg)
-	d := viewOf(a).Board.Duel
-	for _, size := range [][2]int{{120, 40}, {200, 50}} {
+	for _, size := range [][2]int{{120, 36}, {160, 30}, {200, 50}} {
 		screentest.Resize(a, size[0], size[1])
-		screentest.WantSeen(t, a, d.Patches[d.RightPatch()].Lines[0].Text)
+		screentest.WantSeen(t, a, "▶", `if redis.call("GET", KEYS[1]) == ARGV[1] then`)
+		if !viewOf(a).ShowsFigure() {
+			t.Errorf("the code has displaced the picture:\n%s", screentest.Seen(a))
+		}
 	}
 }
 
@@ -237,9 +284,9 @@ func TestDuel_everySizeInASCII(t *testing.T) {
 	for _, size := range [][2]int{{40, 12}, {56, 16}, {60, 40}, {200, 50}} {
 		for _, id := range []string{crashLesson, delLesson} {
 			screentest.Resize(a, size[0], size[1])
-			takeWrongPatches(t, atLeg(a, id, ""), func(*runscreen.View) {
+			takeWrongPatches(t, atLeg(a, id, ""), func(v *runscreen.View) {
 				seen := screentest.Seen(a)
-				if !strings.Contains(seen, "[enter]") ||
+				if !strings.Contains(seen, "[enter]") && !v.Frame().Cardless ||
 					strings.ContainsFunc(seen, func(r rune) bool { return r > '~' }) {
 					t.Fatalf("want ASCII, and a way on:\n%s", seen)
 				}
@@ -250,7 +297,7 @@ func TestDuel_everySizeInASCII(t *testing.T) {
 
 func TestDuel_anyKeys(t *testing.T) {
 	keys := strings.Fields("enter enter n pgup pgdown left right right up down tab 1 2 3 g G m M d s z u y p L a v c " +
-		"q q backspace + f J t K ?")
+		"q q backspace + f J t K ? A V M P")
 	sizes := [][2]int{{40, 12}, {60, 18}, {80, 24}, {120, 40}, {200, 50}}
 	a, rng := newcomer(t), rand.New(rand.NewPCG(1, 2))
 	for _, id := range sweep.Sample(lessons.Path()) {
@@ -334,7 +381,7 @@ func TestDuel_acrossRestarts(t *testing.T) {
 	screentest.Press(a, "enter")
 	wantLeg(t, a, catalog.MendLeg)
 	screentest.Press(a, right)
-	screentest.Press(atLeg(a, delLesson, catalog.AttackLeg), "G")
+	screentest.Press(atLeg(a, delLesson, catalog.AttackLeg), "right", "right", "right")
 	if got := a.Progress.Score(delLesson); got != (progress.Score{}) {
 		t.Errorf("shown answers score %+v", got)
 	}
@@ -368,6 +415,9 @@ func TestDuel_preparesRoundsAhead(t *testing.T) {
 	_, material := a.Update(firstResult(a.Init()))
 	_, ahead := a.Update(firstResult(material))
 	screentest.Press(a, "tab")
+	for !strings.Contains(viewOf(a).Enter[0], "the fix") {
+		screentest.Press(a, "enter")
+	}
 	_, awaited := a.Update(screentest.KeyMsg("enter"))
 	screentest.WantSeen(t, a, "loading…")
 	screentest.Press(a, "enter")
@@ -375,9 +425,9 @@ func TestDuel_preparesRoundsAhead(t *testing.T) {
 	var background sync.WaitGroup
 	background.Go(func() { firstResult(ahead) })
 	screentest.Finish(a, awaited)
-	frame, b := screentest.Seen(a), viewOf(a).Board
-	if b.Round() == nil || b.Screen.Stop != 0 {
-		t.Errorf("want the next run's first stop:\n%s", frame)
+	frame, b := screentest.Seen(a), viewOf(a).DuelRun
+	if b == nil || viewOf(a).Step != b.Result().Stops[0] {
+		t.Fatalf("want the next run's first stop:\n%s", frame)
 	}
 	background.Wait()
 	for name := range b.Duel.Rounds {

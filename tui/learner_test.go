@@ -25,9 +25,9 @@ func takeLesson(t *testing.T, a *screen.App, see func(frame string)) {
 		key := "enter"
 		if q := p.View().Question; q != nil {
 			key = strconv.Itoa(q.Answer + 1)
-		} else if v := p.View(); v.Shows(route.KindMend) && len(v.Board.Duel.Patches) > 1 {
+		} else if v := p.View(); v.Shows(route.KindMend) {
 			key = strconv.Itoa(v.Board.Duel.RightPatch() + 1)
-		} else if v.Shows(route.KindDial) && v.Shown.Name == catalog.AttackLeg && !v.Board.Result().Breaks {
+		} else if v.Shows(route.KindDial) && v.Shown.Name == catalog.AttackLeg && !v.Board.Duel.EarnsStar(v.Board.Position) {
 			key = "right"
 		}
 		screentest.Press(a, key)

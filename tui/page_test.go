@@ -42,6 +42,9 @@ func describeScreen(v *runscreen.View) string {
 	switch run := v.Shown.Run.Scene; {
 	case v.End != nil, v.Board != nil && v.Board.Screen.ID == route.Remember:
 		return "ending"
+	case v.DuelRun != nil && v.Board == nil:
+		r := v.DuelRun
+		return fmt.Sprintf("why %d %s %d %s", slices.Index(r.Result().Stops, v.Step), r.RoundName, r.Position, v.Enter[0])
 	case v.Board != nil:
 		return fmt.Sprintf("%s %d %s", v.Board.Screen.ID, v.Board.Position, v.Enter[0])
 	default:

@@ -31,7 +31,9 @@ func TestReadme_picture(t *testing.T) {
 		screentest.Resize(a, width, height)
 		screentest.Press(a, "j", "j", "enter")
 		skipTo(t, a, catalog.AttackLeg)
-		screentest.Press(a, "right", "right", "right", "right", "right", "right")
+		for range viewOf(a).Board.Duel.Edge {
+			screentest.Press(a, "right")
+		}
 		screentest.WantSeen(t, a, tt.won)
 
 		svg, err := termsvg.Render(a.View(), width, height, tt.title)

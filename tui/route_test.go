@@ -109,7 +109,7 @@ func walkToEnd(t *testing.T, a *screen.App) *walk {
 			w.variants = slices.Compact(append(w.variants, v.Shown.Name))
 		}
 		w.readCard()
-		steps := v.Board == nil || v.Shows(route.KindWhy)
+		steps := v.Board == nil
 		if steps && v.End == nil && v.Step > 0 && !v.Follows { // a long opening squeezes the figure
 			w.checkOwners(v)
 		}

@@ -173,3 +173,17 @@ func TestParse(t *testing.T) {
 		t.Errorf("got %s (%v)\nwant %s", got, err, want)
 	}
 }
+
+func TestAt_redlockInPlaceOfItsServers(t *testing.T) {
+	rec := record(t, "redis/13", "")
+	l := list(rec)
+	for step := range rec.Trace.Len() + 1 {
+		if f, _ := l.At(step); strings.HasSuffix(f.Path, "engine/mutex.go") {
+			t.Fatalf("step %d shows %s", step, f.Path)
+		}
+	}
+	f, line := l.At(find(t, rec, trace.KindSend, "SET"))
+	if line == 0 || !strings.HasSuffix(f.Path, "redlock_protocol.go") || !strings.Contains(f.Lines[line-1].Text(), "Grant") {
+		t.Errorf("SET runs in %s:%d", f.Path, line)
+	}
+}

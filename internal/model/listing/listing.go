@@ -87,6 +87,9 @@ func (l *Listing) sourceOf(e *trace.Event) trace.Source {
 func (l *Listing) At(step int) (file *File, line int) {
 	step = min(max(step, 0), l.tl.Len())
 	if f := l.subjects[max(step, 1)]; f != nil {
+		if f.Path == redlockFile && l.running(step).Line > 0 {
+			return f, f.Near
+		}
 		return f, 0
 	}
 	if f := l.near[l.running(step)]; f != nil {

@@ -10,8 +10,8 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// subject names a line that a step is about although the trace does not record it, by a text that
-// occurs in its file first there.
+// subject names a line that a step is about although the trace does not record it. It is the first
+// line of the file that contains the text.
 type subject struct{ file, text string }
 
 // guards holds the line that decides on a write, by the parameter resource. The resources that are
@@ -35,6 +35,33 @@ var nestings = map[string]subject{
 // watchdogLoop is the line in which a plain lock's watchdog waits.
 const watchdogLoop = "for sleepUntil("
 
+// Redlock sends its requests through the lock for one server, whose lines the trace records.
+const (
+	oneServerFile = "impl/redislock/internal/engine/mutex.go"
+	redlockFile   = "impl/redislock/redlock_protocol.go"
+)
+
+// redlockCalls holds Redlock's line that calls each method of that lock.
+var redlockCalls = map[string]string{
+	"Grant": "n.Grant(ctx, s)", "Renew": "s, engine.Mutex.Renew)", "Release": "byQuorum(ctx, s, engine.Mutex.Release)",
+}
+
+// redlockCaller returns the line of Redlock to show in place of the lock for one server, or the zero value.
+func (l *Listing) redlockCaller(step int) subject {
+	f, _ := l.At(step)
+	if f == nil || f.Path != oneServerFile {
+		return subject{}
+	}
+	for _, fold := range f.Folds {
+		for method, call := range redlockCalls {
+			if fold.Has(f.Near) && strings.HasSuffix(fold.Title, method) {
+				return subject{redlockFile, call}
+			}
+		}
+	}
+	return subject{}
+}
+
 // findSubjects chooses the code for the steps whose point lies elsewhere than in their request.
 func (l *Listing) findSubjects(rec *catalog.Recording, source func(string) (string, error)) {
 	if rec.Params == nil {
@@ -51,6 +78,8 @@ func (l *Listing) findSubjects(rec *catalog.Recording, source func(string) (stri
 			s = nestings[cmp.Or(rec.Params["order"], "outside")]
 		case e.Write != nil && e.Source.File == "":
 			s = guards[cmp.Or(rec.Params["resource"], "plain")]
+		case rec.Params["kind"] == "redis/redlock":
+			s = l.redlockCaller(step)
 		case l.lock != nil && slices.ContainsFunc(l.tl.MarksOn(step), namesWatchdog):
 			s = subject{l.lock.Path, watchdogLoop}
 		}

@@ -23,8 +23,9 @@ var (
 // bandedLines is the length up to which a running statement is highlighted as a whole.
 const bandedLines = 8
 
-// numberedWidth is the least width in which line numbers leave room for a line of the course.
-const numberedWidth = 82
+// courseWidth is the longest line of the course's code, in cells. Line numbers give way if only they
+// would make it wrap.
+const courseWidth = 76
 
 // File returns a heading and the lines of a file, at most width by height cells. It marks the
 // statement at line, unless line is 0, and folds the file to fit. A height of 0 means all of it.
@@ -34,7 +35,7 @@ func File(t *looks.Theme, lang i18n.Lang, f *listing.File, line, width, height i
 		return crop(cells.Wrap(cells.Line{{Text: noCode.In(lang), Look: looks.Dim}}, width), height)
 	}
 	v := fileView{t: t, file: f, width: width, digits: len(strconv.Itoa(len(f.Lines)))}
-	if width < numberedWidth {
+	if v.codeWidth() < courseWidth && width-2 >= courseWidth {
 		v.digits = 0
 	}
 	focus := f.Statement(max(f.Near, 1))

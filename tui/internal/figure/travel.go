@@ -17,8 +17,8 @@ func (f *Figure) Between(from, to int, share float64) Cursor {
 // moveAhead puts the present some columns after its step. All that lasts is drawn up to there.
 func (p *painter) moveAhead(columns int) {
 	p.ahead = min(columns, p.edge-1-p.x(p.step))
-	now := max(p.x(p.step)+p.ahead+1, p.left)
-	p.steps = append(p.steps, slices.Repeat([]int{p.step}, max(now-p.now, 0))...)
+	now := max(p.x(p.step)+p.ahead+1, p.now)
+	p.steps = append(p.steps, slices.Repeat([]int{p.step}, now-p.now)...)
 	p.now = now
 }
 

@@ -11,7 +11,7 @@ import (
 const (
 	wideScreen  = 160 // columns from which the source stands beside the run
 	leastCode   = 82  // columns beside the run, in which a line of the course does not wrap
-	widestCode  = 110
+	widestCode  = 126
 	leastChange = 5 // rows that code needs under the card
 )
 
@@ -25,7 +25,7 @@ func (v *View) mainWidth() int {
 	if v.Width < wideScreen || !v.hasCode() {
 		return v.Width
 	}
-	return v.Width - min(max(v.Width*46/100, leastCode), widestCode)
+	return v.Width - min(max(v.Width/2, leastCode), widestCode)
 }
 
 // codeRows returns the rows that the layout leaves for code under the card.

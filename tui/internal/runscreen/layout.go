@@ -55,6 +55,8 @@ func (v *View) seats(need int) (all []seat) {
 	if code := v.codeRows(); code > 0 {
 		rows := max(need, usualCard)
 		all = append(all, seat{bottom - code - rows, rows}, seat{bottom - code/2 - rows, rows})
+	} else if v.Height >= codeScreen && !v.DialIsCode() { // the card stays near the figure
+		all = append(all, seat{bottom - v.Height/5 - usual, usual})
 	}
 	least := min(need, leastCard)
 	return append(all, seat{bottom - usual, usual}, seat{bottom - need, need}, seat{bottom - least, least})

@@ -212,10 +212,10 @@ func TestPresent_choicePlays(t *testing.T) {
 
 func TestPresent_voteStaysOpenAfterAWrongChoice(t *testing.T) {
 	app, p := atVote(t, "redis/02 move")
-	st.Press(app, "a")
-	st.Press(app, "b")
-	if d, first := p.duel(); p.blank || p.at != first+d.Options[1].First {
-		t.Errorf("b does not play its patch:\n%s", st.Seen(app))
+	d, first := p.duel()
+	st.Press(app, agenda.Letter((d.Answer+1)%len(d.Options)), agenda.Letter(d.Answer))
+	if p.blank || p.at != first+d.Options[d.Answer].First {
+		t.Errorf("the second choice does not play its patch:\n%s", st.Seen(app))
 	}
 }
 
