@@ -28,7 +28,7 @@ var guards = map[string]subject{
 var nestings = map[string]subject{
 	"outside":        {"impl/likes/locked.go", ") LikeLocked("},
 	"inside":         {"impl/likes/antipattern/antipattern.go", "func ReleaseInside("},
-	"declarative":    {"impl/likes/antipattern/antipattern.go", "method := func("},
+	"declarative":    {"impl/likes/antipattern/antipattern.go", "func lockAndLike("},
 	"early-snapshot": {"impl/likes/antipattern/antipattern.go", "s.Total("},
 }
 

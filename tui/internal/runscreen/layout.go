@@ -214,7 +214,8 @@ func (v Variant) alike(other Variant) bool {
 func (v *View) spareRows(run *Prepared, l *layout) (spare int, fits bool) {
 	o := figure.Options{Density: l.density, Family: l.options.Family}
 	spare = l.seat.row - l.top() - figure.Height(run.Layout, o)
-	canMove := l.seat.row+l.seat.rows < v.Height-1 && v.Number == "" // in the course, the card keeps its place
+	// In the course, the card keeps its place, unless code would squeeze the figure.
+	canMove := l.seat.row+l.seat.rows < v.Height-1 && (v.Number == "" || v.codeRows() > 0)
 	switch {
 	case l.density == figure.Tight && canMove:
 		return 0, false
