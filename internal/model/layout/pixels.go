@@ -293,7 +293,7 @@ var Pixels = map[Style]PixelLook{
 	StyleRenewal:   {Bold: true, Line: arrow(1.5, arrowhead), Apart: 0.5, Spots: over(above)},
 	StyleRequest:   requestLook(nil),
 	StyleDecisive: {
-		Size: 0.86, Bold: true, Ground: "plate", Line: arrow(2.5, arrowhead),
+		Size: 1, Bold: true, Ground: "plate", Line: arrow(3.5, arrowhead),
 		Spots: slices.Concat(atTail, beside(level)[:1], beside(above), beside(below)),
 	},
 	StyleChange:  requestLook(nil),
@@ -356,7 +356,7 @@ var Pixels = map[Style]PixelLook{
 	},
 	StyleWake: {
 		OverLines: true, Bold: true, Ground: "plate",
-		Spots:  []Spot{{At: AtStart, DX: 0.7}, {At: AtStart, DX: -0.7, Anchor: 1}},
+		Spots:  []Spot{{At: AtStart, DX: 0.7}}, // on its left, the label would precede the release
 		Shapes: append(glyph(smallDisc, level), Shape{Glyph: bang, Stroke: "page", Width: 2.4}),
 	},
 	StyleFailed:    incidentLook(ringShapes, over(above), beside(below)),

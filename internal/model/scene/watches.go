@@ -3,6 +3,7 @@ package scene
 import (
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -66,8 +67,10 @@ func watchesOf(x *index) (watches []Watch) {
 	return watches
 }
 
-// wakeIncidents returns the wake-ups of a run that is about waking.
+// wakeIncidents returns the wake-ups of a run that is about waking. Of those in which a client finds
+// the lock taken, only its first has a label.
 func wakeIncidents(x *index, about topic) (list []Incident) {
+	inVain := map[string]bool{}
 	for step, e := range x.events {
 		if !about.waking || e.Kind != trace.KindReceive || !e.Wake {
 			continue
@@ -76,8 +79,10 @@ func wakeIncidents(x *index, about topic) (list []Incident) {
 		switch owners := x.tl.Tally(e.Step).Owners; {
 		case slices.Contains(owners, e.Actor):
 			in = incident(IncidentWake, ToneTruth, label("woken-to-own"))
+		case len(owners) > 0 && inVain[e.Actor]:
+			in.Label = sentence.Phrase{}
 		case len(owners) > 0:
-			in.Label = label("woken-in-vain")
+			in.Label, inVain[e.Actor] = label("woken-in-vain"), true
 		}
 		list = append(list, in.at(step, x.laneOf(e.Actor)))
 	}

@@ -86,15 +86,10 @@ rounds:
     label: [the finished lock, 造好的锁]
     shown: 60ms
     stops:
-      - at: primary fault
-        say:
-          - The primary said OK without waiting for its replicas. It dies at {dial}, and the copy has not arrived yet.
-          - 主节点没等副本就答复了 OK。它在 {dial} 宕机，这时复制还没完成。
-        claims: A.try.at < {now}; owner at 3s = none
       - at: B return try
         say:
-          - The new primary has neither A's key nor A's `INCR`. So B gets the lock too, and the same token, {B.token}.
-          - 新的主节点既没有 A 的键，也没有 A 的那次 `INCR`。于是 B 也拿到了锁，令牌同样是 {B.token}。
+          - The old primary said OK without waiting for its replicas. The new one has neither A's key nor A's `INCR`, so B gets the lock too, and the same token, {B.token}.
+          - 旧的主节点没等副本就答复了 OK。新的主节点既没有 A 的键，也没有 A 的那次 `INCR`，于是 B 也拿到了锁，令牌同样是 {B.token}。
         claims: believers at {now} = A, B; A.token = {B.token}
       - at: broken
         say:

@@ -33,7 +33,7 @@ sheets:
   majority:
     title: [Redlock's two checks, Redlock 的两项检查]
     blocks:
-      - caption: ["At least a quorum of the servers must say yes", 同意的节点至少要达到 quorum]
+      - caption: ["More than half of the servers, a quorum, must say yes", 必须有超过半数（quorum）的节点同意]
         of: impl/redislock/redlock_protocol.go
         whole: [quorum]
       - caption: ["Asking takes time, so some of the lease must be left afterwards", 问一圈要花时间，问完之后租约必须还有剩余]

@@ -29,7 +29,7 @@ dial:
     - {value: before SELECT, above: LikeIn, label: [before its check, 查询之前]}
     - {value: before COMMIT, above: "})", label: [before COMMIT, COMMIT 之前]}
     - {value: after COMMIT, label: [after COMMIT, COMMIT 之后]}
-axis: [5ms 15, 7ms 29, 10ms 37, 16ms 39, 21ms 55, 23ms 69, 28ms 86, 50ms 95, 80ms 100]
+axis: [5ms 13, 7ms 26, 10ms 34, 16ms 36, 21ms 50, 23ms 63, 28ms 78, 42ms 85, 80ms 100]
 rule: no-duplicates
 goal: ["Pause A for {$pause}, so that Ann's like counts twice.", "让 A 暂停 {$pause}，使 Ann 的赞被记两次。"]
 question: ["Which pause makes Ann's like count twice?", 在哪里暂停，Ann 的赞会被记两次？]
@@ -97,15 +97,10 @@ rounds:
           - The inner function has returned, so A has unlocked. Your pause holds up the `COMMIT`.
           - 里层的函数已经返回，所以 A 解了锁。你的暂停拖住了 `COMMIT`。
         claims: owner at {now} = none
-      - at: postgres exec B SELECT
-        say:
-          - B has the lock by right, and finds no like, because A's is not committed yet.
-          - B 正当地拿到了锁，却查不到赞，因为 A 的那个还没提交。
-        claims: owner at {now} = B; B.lock-and-like = ok
       - at: broken
         say:
-          - A resumes and commits. Ann now has two likes, although the lock never had two holders.
-          - A 恢复运行并提交。锁从没有过两个持有者，Ann 却有了两个赞。
+          - B found no like, and inserted one. Now A resumes and commits. Ann has two likes, although the lock never had two holders.
+          - B 没查到赞，就插入了一个。现在 A 恢复运行并提交。锁从没有过两个持有者，Ann 却有了两个赞。
         claims: breaks; violation[mutual-exclusion].at = none
   wrapper:
     label: [a wrapped method, 包装起来的方法]

@@ -80,16 +80,11 @@ rounds:
     label: [watch the holder, 监听持有者]
     shown: "8"
     stops:
-      - at: zookeeper exec H DELETE
-        say:
-          - H releases. Your {dial} waiters all watch this one node, so ZooKeeper must tell them all.
-          - H 释放了锁。{dial} 个等待者监听的都是这个节点，ZooKeeper 只好全部通知。
-        claims: wakeups from {now} to 1100ms = {dial}
       - at: W1 return acquire
         say:
-          - Only W1 gets the lock. The rest woke for nothing, and will watch W1 next. This rush at each release is called a **thundering herd**.
-          - 只有 W1 拿到锁，其余的白醒一场，接着又去监听 W1。每次释放都这样一拥而上，叫作**惊群**。
-        claims: owner at {now} = W1; wakeups from 1100ms to end > 0
+          - All {dial} watched H's node, but only W1 gets the lock. The rest woke for nothing, and will watch W1 next. This rush at each release is called a **thundering herd**.
+          - {dial} 个等待者都在监听 H 的节点，却只有 W1 拿到锁。其余的白醒一场，接着又去监听 W1。每次释放都这样一拥而上，叫作**惊群**。
+        claims: wakeups from 1s to {now} = {dial}; owner at {now} = W1; wakeups from 1100ms to end > 0
   one-node:
     label: ["one node, no queue", 只用一个节点，不排队]
     shown: "8"
