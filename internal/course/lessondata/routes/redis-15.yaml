@@ -10,12 +10,12 @@ scenario: |
   variant meet pause=8s
   variant move
   client A: acquire; work 20s; write price=80; release
-  client B: at 6s acquire; work 1s; write price=120; release
+  client B: at 6s acquire; work 300ms; write price=120; release
   fault pause A at {dial} for $pause
 dial:
   label: [A freezes at, A 暂停于]
   values: 4100ms 5100ms 6100ms 7100ms 8100ms 9100ms 10100ms 11100ms 12100ms 13100ms 14100ms 15100ms 16100ms 17100ms 18100ms 19100ms
-axis: [28s 42, 50s 100]
+axis: [30s 36, 34500ms 64, 40s 70, 44500ms 96, 50s 100]
 rule: no-stale-write
 goal: ["Freeze A for {$pause}, so that it overwrites B's price.", "让 A 暂停 {$pause}，使它覆盖 B 写的价格。"]
 question: ["When does a pause of {$pause} make A overwrite B's price?", "在什么时候暂停 {$pause}，A 会覆盖 B 写的价格？"]

@@ -83,7 +83,7 @@ rounds:
       - at: W1 return acquire
         say:
           - All {dial} watched H's node, but only W1 gets the lock. The rest woke for nothing, and will watch W1 next. This rush at each release is called a **thundering herd**.
-          - {dial} 个等待者都在监听 H 的节点，却只有 W1 拿到锁。其余的白醒一场，接着又去监听 W1。每次释放都这样一拥而上，叫作**惊群**。
+          - "{dial} 个等待者都在监听 H 的节点，却只有 W1 拿到锁。其余的白醒一场，接着又去监听 W1。每次释放都这样一拥而上，叫作**惊群**。"
         claims: wakeups from 1s to {now} = {dial}; owner at {now} = W1; wakeups from 1100ms to end > 0
   one-node:
     label: ["one node, no queue", 只用一个节点，不排队]
