@@ -19,7 +19,6 @@ var rowWordings = map[scene.RowKind][]wording{
 	scene.RowData: {
 		stored(`(.+) = (.+)`, `^<1>=<2>$`),
 		stored(`version = v(\d+)`, `^\S+ version=<1>$|, version <1>$`),
-		stored(`token = (\d+)`, `^\S+ token=<1>$`),
 		stored(`other row = v(\d+)`, ` guard version=<1>$`),
 		saying(`.+ = v(\d+) ≠ v(\d+)`, func(c claim, p []string) bool {
 			return c.keeps(` version=<1>$`, p[0]) && c.proves(`version = <1> → 0 rows`, p[1])

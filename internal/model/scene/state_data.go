@@ -101,20 +101,10 @@ func lockRowRows(x *index, keys []keyLife) []offer {
 	return []offer{{Row: k.row(x, RowData, i18n.New("lock row", "锁行"), exists)}}
 }
 
-// storesToken reports whether a write has set the key to its own fencing token.
-func (s keyState) storesToken() bool {
-	w := s.event.Write
-	return w != nil && w.Token > 0 && s.Value == strconv.FormatUint(w.Token, 10)
-}
-
-// versionRow returns the row of a version or a token. The version of the only value reads "v2 ≠ v1" once
-// it refuses a write.
+// versionRow returns the row of a version. That of the only value reads "v2 ≠ v1" once it refuses a write.
 func versionRow(x *index, k keyLife, data []keyLife) Row {
 	if len(data) != 1 {
 		return k.row(x, RowData, Plain(k[0].Key), keyState.content)
-	}
-	if slices.ContainsFunc(k, keyState.storesToken) {
-		return k.row(x, RowData, i18n.New("token", "令牌"), func(s keyState) i18n.Text { return Plain(s.Value) })
 	}
 	name := i18n.New("version", "版本")
 	if k[0].Table != data[0][0].Table {
