@@ -441,7 +441,7 @@ func TestDuel_skipExplainsItself(t *testing.T) {
 	a := atLeg(newcomer(t), delLesson, "remember")
 	screentest.Press(a, "n")
 	screentest.WantSeen(t, a, "nothing to skip")
-	screentest.Press(atLeg(a, "choose/01-holder-crash", catalog.AttackLeg), "tab", "n")
+	screentest.Press(atLeg(a, "why/01-local-mutex", "lock"), "n")
 	screentest.WantSeen(t, a, "The ending needs this run")
 	screentest.Press(a, "n")
 	screentest.WantSeen(t, a, "nothing to skip")

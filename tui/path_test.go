@@ -68,7 +68,7 @@ func TestPath_enterLeadsThroughTheCourse(t *testing.T) {
 
 func TestPath_screensExplainThemselves(t *testing.T) {
 	for _, c := range []struct{ lesson, at, want string }{
-		{"why/01-local-mutex", "The answer: sold out", "B got the lock only after"},
+		{"why/01-local-mutex", "The answer: at minus two", "A mutex lives in one process"},
 		{"redis/01-setnx-expire-crash", "refused five times", "no expiry"},
 		{"database/07-missing-index", "The answer: almost", "Only now"}, // the verdict waits for the answer
 		{"redis/06-renew-without-owner", "Once more, with a difference", "Up to here, everything happened as with|s code"},

@@ -96,7 +96,7 @@ func TestCard_keepsItsPlaceInTheCourse(t *testing.T) {
 func TestEnding_drawsWatchesAndHandovers(t *testing.T) {
 	for id, want := range map[string][]string{
 		"zookeeper/02-herd":      {"W1  ·······┤   ! gets the lock", "W9  ·······╯   ! woken for nothing", "W2  ·········╯◂╮"},
-		"choose/01-holder-crash": {"choose it if", "2 ms", "13.2 s", "13 s", "15 s", "13.5 s", "43 s"},
+		"choose/01-holder-crash": {"How long does B wait?", "2 ms", "13.2 s", "13 s", "15 s", "13.5 s", "43 s"},
 	} {
 		a := newcomer(t)
 		atLeg(a, id, lessons.Tour(id)[0])

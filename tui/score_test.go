@@ -37,18 +37,18 @@ func TestScore_firstAnswersAndWhatToSeeAgain(t *testing.T) {
 		}
 	}
 	screentest.Press(a, "enter")
-	answer(t, a, "1", "2") // wrong, right
+	answer(t, a, "1") // wrong
 	enterUntil(t, a, "finished the course")
 	screentest.WantSeen(t, a, "▸ Try an interview")
 	screentest.Press(a, slices.Repeat([]string{"j"}, len(catalog.ApproachesOf(a.Library)))...)
-	screentest.WantSeen(t, a, "1 of 2 right", "▸ Three instances", "1 wrong", "enter start this lesson again")
+	screentest.WantSeen(t, a, "0 of 1 right", "▸ A mutex is not", "1 wrong", "enter start this lesson again")
 
-	answer(t, a, "2", "1") // the first enter opens the lesson; right, wrong
+	answer(t, a, "3") // the first enter opens the lesson; right
 	enterUntil(t, a, "finished the course")
-	screentest.WantSeen(t, a, "1 of 2 right", "✓ Three instances")
+	screentest.WantSeen(t, a, "0 of 1 right", "✓ A mutex is not")
 
 	screentest.Press(a, "esc", "tab", "k")
-	screentest.WantSeen(t, a, "Your score", " 1/2 ")
+	screentest.WantSeen(t, a, "Your score", " 0/1 ")
 	if screentest.Press(a, "enter"); strings.Contains(screentest.Seen(a), "See again") {
 		t.Errorf("a corrected lesson is still listed:\n%s", screentest.Seen(a))
 	}
@@ -131,7 +131,7 @@ func TestScore_notWhilePresenting(t *testing.T) {
 func TestEnding_countsTheFirstTry(t *testing.T) {
 	a := newcomer(t)
 	answer(t, a, "1")
-	screentest.Press(a, "pgup", "2")
+	screentest.Press(a, "pgup", "3")
 	screentest.WantSeen(t, a, "✓ Right")
 	enterUntil(t, a, "done. Remember")
 	screentest.WantSeen(t, a, "0 of 1 right")
