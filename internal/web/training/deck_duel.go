@@ -88,7 +88,7 @@ func (t *training) roundSlide(p *part, board int, r *run) slide {
 		if b.Round == catalog.AttackLeg {
 			s.Heading = d.Goal.In(t.Lang)
 		}
-		s.Dial = &dial{round.Dial.In(t.Lang), d.Values[b.Position].In(t.Lang), at.Breaks}
+		s.Dial = &dial{Name: round.Dial.In(t.Lang), Value: d.Values[b.Position].In(t.Lang), Breaks: at.Breaks}
 		if b.Round == catalog.AttackLeg && b.Position == 0 {
 			s.Cue, s.Dial.Code = t.say("cueAttack"), t.placesInCode(d)
 		}
