@@ -12,6 +12,7 @@ var resourceBackends = map[string]Backends{
 	"etcd": inEtcd, "stock": inRows,
 	"versioned": inTables, "unversioned": inTables, "version-elsewhere": inTables, "upsert": inTables,
 	"row": inPlainTables, "row-fenced": inPlainTables, "row-check-lock": inPlainTables, "row-check-token": inPlainTables,
+	"row-versioned": inPlainTables,
 }
 
 // dataBackends returns the backends that can keep all data of the run.

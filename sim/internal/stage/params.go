@@ -108,7 +108,7 @@ var Params = []Param{
 		Summary: "how resources treat a write; see the table of resources",
 		Value: word(func(c *config, w string) { c.resource = w },
 			"plain", "fenced", "fenced-by-grant", "fenced-by-mark", "check-then-write", "etcd", "etcd-guarded", "versioned", "unversioned", "version-elsewhere", "upsert", "stock", "stock-in-lock",
-			"row", "row-fenced", "row-check-lock", "row-check-token", "log", "log-retrying", "log-overwriting"),
+			"row", "row-fenced", "row-check-lock", "row-check-token", "row-versioned", "log", "log-retrying", "log-overwriting"),
 		caveat: misplacedResource},
 	{Name: "defence", Default: "none", On: inTables,
 		Summary: "what protects likes besides the lock: nothing, a unique index, a conditional update or an idempotency key",

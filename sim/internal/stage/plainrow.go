@@ -6,10 +6,12 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/fencing"
 	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/impl/sqllock"
 	"github.com/lockstep-sim/lockstep/sim/internal/twin/locks/row"
 	checklock "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/row-check-lock"
 	checktoken "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/row-check-token"
 	fenced "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/row-fenced"
+	byversion "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/row-versioned"
 	"github.com/lockstep-sim/lockstep/sim/store/resource"
 )
 
@@ -33,6 +35,15 @@ var plainRows = map[string]func(db *sql.DB, name string) (plainWrite, error){
 	"row-check-token": func(db *sql.DB, name string) (plainWrite, error) {
 		return checktoken.Row{DB: db, Name: name}.Write, checktoken.ErrRefused
 	},
+}
+
+// writeVersioned passes the version that the client has read, in place of a token.
+func (r *sqlRegister) writeVersioned(ctx context.Context, value int64) error {
+	err := byversion.Row{DB: r.db, Name: r.name}.Write(ctx, value, r.version)
+	if err == byversion.ErrRefused {
+		return sqllock.ErrConflict
+	}
+	return err
 }
 
 func (r *sqlRegister) writePlain(ctx context.Context, value int64, w resource.Writer) error {

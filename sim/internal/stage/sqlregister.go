@@ -72,9 +72,12 @@ func (x *Stage) sqlViews() (views []string) {
 	return append(views, versionViews[x.cfg.resource]...)
 }
 
+const versionView = "SELECT name || ' version', version, NULL FROM " + dataTable
+
 // versionViews shows the versions that writes check, by the value of the parameter resource.
 var versionViews = map[string][]string{
-	"versioned":         {"SELECT name || ' version', version, NULL FROM " + dataTable},
+	"versioned":         {versionView},
+	"row-versioned":     {versionView},
 	"version-elsewhere": {"SELECT name || ' guard version', version, NULL FROM " + guardTable},
 }
 
@@ -131,6 +134,8 @@ func (r *sqlRegister) write(ctx context.Context, value int64, w resource.Writer)
 	switch r.way {
 	case "versioned": // writes only if the row still has the version that was read
 		return r.data.Write(ctx, r.name, value, r.version)
+	case "row-versioned":
+		return r.writeVersioned(ctx, value)
 	case "unversioned": // ignores the version
 		return unversioned.Write(ctx, r.name, value, r.version)
 	case "version-elsewhere": // checks the version of another row

@@ -1,0 +1,59 @@
+// Code generated from row-versioned.diff. DO NOT EDIT.
+
+// The row counts its changes in a column "version", and refuses a write
+// that rests on an older one. It needs no token (lesson redis/09).
+package row
+
+import (
+	"cmp"
+	"context"
+	"database/sql"
+	"errors"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+
+	"github.com/lockstep-sim/lockstep/impl/plain/onredis"
+)
+
+// ErrRefused means that a write has changed nothing.
+var ErrRefused = errors.New("the write was refused")
+
+// Row names a row of the table.
+type Row struct {
+	DB   *sql.DB
+	Name string
+}
+
+const updateSQL = `UPDATE data SET value = $1, version = version + 1
+WHERE name = $3 AND version = $2`
+
+// Write stores a value, if the row still has the version that we read.
+func (r Row) Write(ctx context.Context, value, version int64) error {
+	result, err := r.DB.ExecContext(ctx, updateSQL, value, version, r.Name)
+	if err != nil {
+		return err
+	}
+	if changed, err := result.RowsAffected(); changed == 0 {
+		return cmp.Or(err, ErrRefused)
+	}
+	return nil
+}
+
+// SetPrice writes 80 under the lock. The client needs the options that
+// onredis.Lock names.
+func SetPrice(ctx context.Context, client *redis.Client, price Row) error {
+	lock := onredis.Lock{
+		Redis: client, Key: "lock:price",
+		TTL: 30 * time.Second, Wait: 60 * time.Second, Poll: time.Second,
+	}
+	return lock.Do(ctx, func(held context.Context, _ int64) error {
+		const query = "SELECT version FROM data WHERE name = $1"
+		var version int64
+		found := price.DB.QueryRowContext(held, query, price.Name)
+		if err := found.Scan(&version); err != nil {
+			return err
+		}
+		return price.Write(held, 80, version)
+	})
+}
