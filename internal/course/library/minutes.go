@@ -19,7 +19,7 @@ import (
 // The time that a reader needs.
 const (
 	perWord     = time.Minute / 150
-	perStop     = 8 * time.Second
+	perStop     = 12 * time.Second
 	perQuestion = 15 * time.Second
 	forTheEnd   = 20 * time.Second
 	perCodeLine = 6 * time.Second
@@ -27,7 +27,7 @@ const (
 
 // toPlay is the time for turning a dial or weighing patches, beyond the reading.
 var toPlay = map[catalog.LegKind]time.Duration{
-	catalog.LegAttack: 20 * time.Second, catalog.LegMend: 25 * time.Second, catalog.LegFix: 10 * time.Second,
+	catalog.LegAttack: 40 * time.Second, catalog.LegMend: 45 * time.Second,
 }
 
 // estimates caches the lessons' minutes, which the start screen and every ending show.

@@ -56,13 +56,13 @@ func TestMinutes_nearTheRoute(t *testing.T) {
 	}
 }
 
-// The READMEs say "about an hour", which is also the limit.
+// The READMEs say "about 90 minutes".
 func TestMinutes_ofTheCourse(t *testing.T) {
 	lib, total := New(nil), 0
 	for _, id := range lib.Path() {
 		total += lib.Minutes(id)
 	}
-	if total < 50 || total > 60 {
+	if total < 80 || total > 100 {
 		t.Errorf("the course takes %d minutes", total)
 	}
 }

@@ -36,7 +36,7 @@ var words = map[string]i18n.Text{
 	"seeWhy":         i18n.New("See why, step by step · %d min", "一步步看原因 · %d 分钟"),
 	"continue":       i18n.New("Continue: ", "继续："),
 	"start":          i18n.New("Start from the beginning", "从第一课开始"),
-	"path":           i18n.New("The course, in under an hour", "主线课程，一小时以内"),
+	"path":           i18n.New("The course, in about 90 minutes", "主线课程，约 90 分钟"),
 	"done":           i18n.New("done", "已学完"),
 	"broke":          i18n.New("you broke it", "已攻破"),
 	"lessonScore":    i18n.New("{right} of {asked} right", "答对 {right}/{asked}"),

@@ -50,8 +50,8 @@ func (s *Screen) offeredMenu() (menu []menuItem) {
 	if _, ok := app.Library.(agenda.Trainer); ok {
 		menu = append(menu, menuItem{
 			key: "T", name: i18n.New("Training", "培训"), note: i18n.New("teach your team", "讲给团队听"),
-			about: i18n.New("A ready session of 30, 60 or 90 minutes, with an exercise and a quiz. You only press enter.",
-				"现成的 30、60 或 90 分钟培训，带练习和测验。你只需要按回车。"),
+			about: i18n.New("A ready session of 30, 60 or 90 minutes, with votes and a quiz. You only press enter.",
+				"现成的 30、60 或 90 分钟培训，带表决和测验。你只需要按回车。"),
 			help: i18n.New("give a training", "给团队做培训"), open: func() { training.Open(app) },
 		})
 	}

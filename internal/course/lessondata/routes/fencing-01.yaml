@@ -51,8 +51,8 @@ sheets:
         of: impl/plain/internal/row-fenced/row.go
         whole: [updateSQL, SetPrice]
     say:
-      - "The whole lock is `impl/plain/onredis/lock.go`. Its limits: a failover can lose it, waiters have no order, a holder cannot lock twice, and a lost reply to `try` blocks it for one TTL. Turn your Redis client's own retries off."
-      - 整把锁就是 `impl/plain/onredis/lock.go`。它的局限：故障转移可能丢锁；等待者不排队；不可重入；`try` 的回复丢了，锁会被占一个 TTL。另外要关掉 Redis 客户端自带的重试。
+      - "The whole lock is `impl/plain/onredis/lock.go`. Waiters have no order, and a holder cannot lock twice. If the reply to `try` is lost, the key blocks everybody for one TTL. So turn your Redis client's own retries off: they would only find that key."
+      - 整把锁就是 `impl/plain/onredis/lock.go`。等待者不排队，持有者也不能重复加锁。`try` 的回复丢了，键会把所有人挡一个 TTL。所以要关掉 Redis 客户端自带的重试，它们只会撞上这个键。
 
 results:
   - if: breaks

@@ -98,7 +98,7 @@ rounds:
     shown: 55s
   blind-evicted:
     label: [renew blindly, 不看主人就续期]
-    question: ["A full Redis drops A's key. When does A renew B's lock?", Redis 内存不足，丢了 A 的键。A 什么时候会给 B 的锁续期？]
+    question: ["Redis loses A's key, and B locks. When does A renew B's lock?", Redis 弄丢了 A 的键，B 加了锁。A 什么时候会给 B 的锁续期？]
     rule: only-owner-renews
     shown: 55s
     results:
@@ -113,7 +113,7 @@ rounds:
         claims: A.work.at < 20100ms; holds
   evicted:
     label: [renew if ours, 是自己的才续期]
-    question: ["A full Redis drops A's key. When does A renew B's lock?", Redis 内存不足，丢了 A 的键。A 什么时候会给 B 的锁续期？]
+    question: ["Redis loses A's key, and B locks. When does A renew B's lock?", Redis 弄丢了 A 的键，B 加了锁。A 什么时候会给 B 的锁续期？]
     rule: only-owner-renews
     shown: 55s
     results:
@@ -151,8 +151,8 @@ patches:
     code:
       - {from: impl/plain/internal/redis3/lock.go, to: impl/plain/internal/redis4/lock.go, in: [renewScript]}
     verdict:
-      - A background task, the **watchdog**, now **renews** the lease. If the key is ever lost, A and B still overlap, but the check of the id tells A to stop.
-      - 现在由一个后台任务，也就是**看门狗**，负责**续期**。键万一丢了，A 和 B 仍会重叠一阵，但检查 id 能让 A 知道该停手。
+      - A background task, the **watchdog**, now **renews** the lease. If Redis ever loses the key, the check of the id tells A to stop at its next renewal.
+      - 现在由一个后台任务，也就是**看门狗**，负责**续期**。万一 Redis 弄丢了键，靠检查 id，A 在下一次续期时就知道该停手。
   - label: ["every 10 s, just restart the TTL with PEXPIRE", 每 10 s 直接用 PEXPIRE 重置 TTL]
     rounds: [blind, blind-evicted]
     code:

@@ -12,7 +12,7 @@ scenario: |
   variant move
   variant faster lag=50ms
   variant min-replicas min-replicas=1
-  variant rematch resource=versioned
+  variant rematch resource=row-versioned
   client A when variant=meet,move,faster,min-replicas: try; work 7s; write price=80; release
   client B when variant=meet,move,faster,min-replicas: at 4s try; work 1s; write price=120; release
   client A when variant=rematch: try; read price; work 7s; write price=80; release
@@ -108,8 +108,8 @@ rounds:
     stops:
       - at: sqlite exec A UPDATE
         say:
-          - Both holders read version 1. B wrote first, which made it 2. A's `UPDATE` still asks for 1, so it changes no row, and B's price stands.
-          - 两个持有者读到的版本号都是 1。B 先写入，版本号变成 2。A 的 `UPDATE` 还在找版本 1，所以一行也没改，B 的价格保住了。
+          - Now each holder reads the row first, and finds version 1. B wrote first, which made it 2. A's `UPDATE` still asks for 1, so it changes no row, and B's price stands.
+          - 现在两个持有者都先读这一行，版本号都是 1。B 先写入，版本号变成 2。A 的 `UPDATE` 还在找版本 1，所以一行也没改，B 的价格保住了。
         claims: believers at {B.try.at} = A, B; A.write = conflict; value price at end = 120
 
 patches:
@@ -120,10 +120,10 @@ patches:
     verdict:
       - The gap between the OK and the copy shrinks, but stays. Redis's `WAIT` narrows it further, yet a replica without the key can still be promoted.
       - 答复和复制之间的空当变小了，但还在。Redis 的 `WAIT` 能再缩小它，可接任的仍可能是没收到键的副本。
-  - label: ["write only if the row is unchanged since our read", 读取之后这一行没变过，才写入]
+  - label: ["read the row first; write only if it is unchanged", 先读这一行，没变过才写入]
     rounds: [rematch]
     code:
-      - {from: impl/plain/internal/row-fenced/row.go, to: impl/sqllock/optimistic.go, in: [updateSQL versionedSQL]}
+      - {from: impl/plain/internal/row-fenced/row.go, to: impl/plain/internal/row-versioned/row.go, in: [updateSQL]}
     verdict:
       - The row counts its own changes, in a **version column**. Use that if you read the row before you write it. Use a token if you do not, and take it from a counter that no failover sets back.
       - 这一行用**版本号**自己记录改动次数。先读后写，就用版本号；不读就写，才用令牌，而且计数器不能因故障转移而倒退。

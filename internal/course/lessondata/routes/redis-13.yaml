@@ -5,13 +5,13 @@ scenario: |
   lock lock:price
   resource price=100
   check mutual-exclusion no-stale-write
-  param kind=redis/redlock nodes=5 ttl=10s renew=off fsync=no-log resource=plain
+  param kind=redis/redlock nodes=5 ttl=10s renew=off fsync=no-log resource=row
   until 5s
   variant meet
   variant move
   variant fsync fsync=always
   variant seven nodes=7
-  variant rematch resource=versioned
+  variant rematch resource=row-versioned
   client A when variant=meet,move,fsync,seven: try; work 4s; write price=80; release
   client B when variant=meet,move,fsync,seven: at 2500ms try; work 700ms; write price=120; release
   client A when variant=rematch: try; read price; work 4s; write price=80; release
@@ -119,7 +119,7 @@ patches:
   - label: ["check a version column at each write", 每次写入都检查版本号]
     rounds: [rematch]
     code:
-      - setting: resource
+      - {from: impl/plain/internal/row/row.go, to: impl/plain/internal/row-versioned/row.go, in: [updateSQL]}
     verdict:
       - The version needs no clock and no token. Once you have it, five servers buy little, and one Redis is the simpler lock.
       - 版本号既不靠时钟，也不靠令牌。有了它，五个节点就没多大必要，一台 Redis 更简单。

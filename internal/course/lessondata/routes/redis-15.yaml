@@ -54,8 +54,8 @@ rounds:
     stops:
       - at: start
         say:
-          - This lock guards data that lie outside Redis. A price is 100. A will set it to 80. B is next and sets it to 120, so 120 should stand.
-          - 这把锁保护的是 Redis 之外的数据。价格是 100，A 要改成 80；随后 B 改成 120，所以最后应该是 120。
+          - This lock guards a price outside Redis. A's work is to wait for another service, and it then sets the price to 80. B is next and sets it to 120, so 120 should stand.
+          - 这把锁保护的是 Redis 之外的价格。A 的工作是等另一个服务答复，然后把价格改成 80；随后 B 改成 120，所以最后应该是 120。
         claims: value price at end = 120
       - at: A resume
         say:
@@ -78,6 +78,6 @@ rounds:
         claims: believers at {now} = A, B
       - at: broken
         say:
-          - "A wakes where it stopped, and writes. No change to the lock can mend this: a pause can begin right after any check."
-          - A 从停下的地方醒来，接着写入。怎么改锁都修不好：任何检查之后，都可能马上暂停。
+          - "A wakes where it stopped, and writes. No lease can prevent this: a pause can begin right after any check."
+          - A 从停下的地方醒来，接着写入。再好的租约也防不住：任何检查之后，都可能马上暂停。
         claims: value price at {now} = 80; owner at {now} != A
