@@ -314,7 +314,7 @@ var Pixels = map[Style]PixelLook{
 	StylePaused: {
 		OverLines: true, Bold: true, Spots: slices.Concat(beside(above), beside(below)),
 		Shapes: append(glyph(bolt, above), Shape{
-			Height: 1.16, Fill: "quiet", Opacity: 0.35, Stroke: "text", Width: 1.5,
+			Height: 1, Fill: "quiet", Opacity: 0.35, Stroke: "text", Width: 1.5,
 		}),
 	},
 	StyleChore:       {Roomy: true, Cut: 14, Spots: []Spot{along(above, 0)}, Shapes: []Shape{{Stroke: "quiet", Width: 2}}},

@@ -10,6 +10,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // Show returns the options that open a setup at a moment, written as for --at. If the setup
@@ -51,12 +52,20 @@ type change struct {
 
 var punctuation = regexp.MustCompile(`[[:punct:]]`)
 
+// BaseOf returns the name of the unchanged run of a setup, given its trace: a variant, or a run of the lesson's duel.
+func BaseOf(s catalog.Setup, run *trace.Trace) string {
+	if _, _, ok := catalog.ParseRunName(s.Variant); ok {
+		return s.Variant
+	}
+	return run.Header().Variant
+}
+
 // Changed returns a trial of a setup as a variant. Its name is the original's with a star.
 func Changed(src Source, s catalog.Setup, t *catalog.Trial) Variant {
 	escape := func(text string) string { return punctuation.ReplaceAllString(text, `\$0`) }
 	en, zh := "Changed: "+t.Name[i18n.English]+".", "改动："+t.Name[i18n.Chinese]+"。"
 	s.Lesson = src.Name()
-	base := t.Recording.Trace.Header().Variant
+	base := BaseOf(s, t.Recording.Trace)
 	label := i18n.Of(func(lang i18n.Lang) string {
 		lesson, _ := src.Lesson(lang)
 		return scene.Clean(catalog.LabelIn(lesson, base)) + "*"

@@ -297,6 +297,8 @@ func duelLinks(r reader) {
 	}
 	r.OpenHTML(lessonPage(r.t, misDelete, Options{Variant: catalog.MendLeg}), "")
 	r.isOn("mend")
+	r.OpenHTML(lessonPage(r.t, misDelete, Options{Variant: catalog.RunName(catalog.AttackLeg, 1)}), "")
+	r.sees(".reading b", d.Values[1].En)
 	r.OpenHTML(lessonPage(r.t, "why/01-local-mutex", Options{}), "ending=try")
 	r.finds(showsPoints, true)
 }

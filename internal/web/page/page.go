@@ -44,8 +44,8 @@ type Page struct {
 	lesson   lessonData
 	variants []*variantData
 	plan     route.Plan
-	legs     map[string]route.ID // see [route.Graph.Legs]
-	size     int                 // of the encoded variants, in bytes
+	graph    *route.Graph
+	size     int // of the encoded variants, in bytes
 }
 
 // lessonData is the part of the data that no option changes; see js/types.d.ts.
@@ -144,6 +144,11 @@ func (p *Page) offRoute(v Variant) (*variantData, error) {
 	data.Screens = p.plan.Extra(data.onRoute(), cmp.Or(data.Base, p.lesson.Route[0]))
 	for _, s := range data.Screens {
 		data.toSceneSteps(s)
+	}
+	if round, first := p.roundOfRun(data.Base); round != nil {
+		data.Title = i18n.Sprintf("%s*", "%s*", round.Label)
+		summary := data.Screens[len(data.Screens)-1]
+		summary.Next = route.Way{{To: first.ID, Label: i18n.New("back to the lesson", "回到本课")}}
 	}
 	return data, nil
 }

@@ -1,9 +1,8 @@
 package page
 
 import (
-	"fmt"
-
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
@@ -15,7 +14,7 @@ import (
 func (p *Page) roundRun(r *catalog.Round, index int) (*variantData, error) {
 	at := r.Positions[index]
 	d, err := p.describeRun(Variant{
-		Name: fmt.Sprintf("%s@%d", r.Name, index+1), Label: r.Label, Verdict: catalog.Unjudged, Recording: at.Recording,
+		Name: catalog.RunName(r.Name, index), Label: r.Label, Verdict: catalog.Unjudged, Recording: at.Recording,
 	})
 	if err != nil {
 		return nil, err
@@ -45,6 +44,16 @@ func (p *Page) roundRun(r *catalog.Round, index int) (*variantData, error) {
 		d.Stops = append(d.Stops, s)
 	}
 	return d, nil
+}
+
+// roundOfRun returns the round of a [catalog.RunName] and its first screen, or nil if the route has no such round.
+func (p *Page) roundOfRun(name string) (*catalog.Round, *route.Screen) {
+	round, index, ok := catalog.ParseRunName(name)
+	first := slicex.Find(p.graph.Screens, func(s *route.Screen) bool { return s.Round == round })
+	if !ok || first == nil || index >= len(p.plan.Material.Duel.Rounds[round].Positions) {
+		return nil, nil
+	}
+	return p.plan.Material.Duel.Rounds[round], first
 }
 
 // sketch is the part of a run that a dial needs: its figure as a whole, and its code.

@@ -57,7 +57,7 @@ func (p *Page) addGraph(ctx context.Context) error {
 		addDialOnFix(graph)
 	}
 	addFormerLegs(graph, p.source.ID)
-	p.legs = graph.Legs
+	p.graph = graph
 	shown, err := p.materialOf(m, graph)
 	if err != nil {
 		return err
@@ -77,9 +77,10 @@ func (p *Page) addGraph(ctx context.Context) error {
 	return err
 }
 
-// hasLeg reports whether a name opens a part of the route that is no variant.
+// hasLeg reports whether a name opens a part of the route that is no variant, or a run of its duel.
 func (p *Page) hasLeg(name string) bool {
-	return p.legs[name] != "" && p.variant(name) == nil
+	round, _ := p.roundOfRun(name)
+	return round != nil || p.graph.Legs[name] != "" && p.variant(name) == nil
 }
 
 // addRoute adds the variants of the lesson's route, and its ending.

@@ -43,7 +43,7 @@ func TestTravel_inBrowser(t *testing.T) {
 }
 
 func timePasses(r reader) {
-	const gauge = `document.querySelector("#figures > * > svg > svg path.gauge:not(.promise)").getAttribute("d")`
+	const gauge = `document.querySelector(".figure path.gauge:not(.promise)").getAttribute("d")`
 	r.finds("waiting()", 0)
 	r.Press(kb.PageUp, kb.Enter)
 	r.isOn("why 0 move")
@@ -60,8 +60,9 @@ func timePasses(r reader) {
 	r.finds(`(dispatchEvent(new Event("resize")), `+drawing+`)`, arrived)
 
 	r.Press(kb.PageUp, kb.Enter)
-	r.finds(`new Set([1, 2, 3].map(() => (pass(100), `+gauge+`))).size`, 3) // the lease drains
-	r.finds(`!!document.querySelector("#headline .wrong")`, false)          // it is not over yet
+	r.finds(`new Set([1, 2, 3].map(() => (pass(100), `+gauge+`))).size`, 3)       // the lease drains
+	r.finds(`/ left/.test(figures.textContent.replace("lease left", ""))`, false) // that would be stale
+	r.finds(`!!document.querySelector("#headline .wrong")`, false)                // it is not over yet
 }
 
 func keyEndsTravel(r reader) {

@@ -8,7 +8,9 @@ import (
 
 	"github.com/chromedp/chromedp/kb"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/web/page/browsertest"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/scenarios"
@@ -43,20 +45,38 @@ func (r reader) panel(text string) {
 func TestLab_inBrowser(t *testing.T) {
 	b := browsertest.Start(t)
 	for name, test := range map[string]func(reader){
-		"whatIf": whatIf, "address": address, "breakIt": breakIt, "stopSearch": stopSearch, "mistakes": mistakes, "otherPages": otherPages, "move": move,
+		"whatIf": whatIf, "address": address, "breakIt": breakIt, "stopSearch": stopSearch, "mistakes": mistakes, "otherPages": otherPages, "duelRun": duelRun,
 		"fixOfEnding": fixOfEnding,
 	} {
 		t.Run(name, func(t *testing.T) { test(reader{b.For(t), t}) })
 	}
 }
 
-func move(r reader) {
-	r.open(start(r.t, Config{}))
-	r.Eval(`location.hash = "move=2"`, nil)
-	r.Wait(`document.activeElement.matches("#dial input")`)
+// duelRun changes the run on the screen, which belongs to a duel.
+func duelRun(r reader) {
+	r.Open(must(start(r.t, Config{}).URLOf(r.t.Context(), catalog.Setup{Lesson: misDelete}, "")) + "#leg=move&screen=2")
+	var shown struct {
+		Variant string
+		At      float64
+	}
+	r.Eval("lockstep.now()", &shown)
+	if _, _, ok := catalog.ParseRunName(shown.Variant); !ok || shown.At == 0 {
+		r.t.Fatalf("the page shows %+v, want a stop of the attack", shown)
+	}
 	r.Press("w")
-	r.Wait(`lockstep.now().variant == "compare-and-delete"`)
-	r.panel("What if, at 0 ms")
+	r.panel("What if, at " + i18n.Duration(scene.Duration(shown.At)))
+	r.Click("#fault")
+	r.Press("ttl=10ms", kb.Enter)
+	r.Wait(fmt.Sprintf("lockstep.now().variant == %q", shown.Variant+"|ttl=10ms"))
+	r.Press("c")
+	r.Wait(`document.querySelectorAll(".compared").length == 2`)
+	r.Press("u")
+	r.Wait(fmt.Sprintf("lockstep.now().variant == %q && lockstep.now().move == 'move'", shown.Variant))
+
+	r.Eval(`location.hash = "variant=move@0|ttl=10ms"`, nil) // the page has only a sketch of this run
+	r.Wait(`lockstep.now().variant == "move@0|ttl=10ms"`)
+	r.Press("c", kb.End, kb.Enter)
+	r.Wait(`lockstep.now().screen == "dial move"`)
 }
 
 func whatIf(r reader) {

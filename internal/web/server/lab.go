@@ -59,7 +59,7 @@ func (p *player) try(ctx context.Context, q request) (any, error) {
 	}
 	data, err := p.Page.Encode(page.Changed(p.Source, setup, t))
 	return trial{
-		Data: data, Title: textOf(t.Name), Base: t.Recording.Trace.Header().Variant, Parent: parentOf(q.Run),
+		Data: data, Title: textOf(t.Name), Base: page.BaseOf(setup, t.Recording.Trace), Parent: parentOf(q.Run),
 		Matters: t.Matters, Breaks: t.Breaks, Effect: textOf(t.Effect), Event: t.Step,
 	}, err
 }

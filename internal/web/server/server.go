@@ -96,7 +96,7 @@ func (s *Server) URLOf(ctx context.Context, setup catalog.Setup, at string) (str
 		if err != nil {
 			return "", err
 		}
-		setup.Variant = run.Header().Variant
+		setup.Variant = page.BaseOf(setup, run)
 		params.Set("variant", nameOf(setup.Variant, setup.Change))
 		params.Set("event", strconv.Itoa(event))
 	}

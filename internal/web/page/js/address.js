@@ -94,6 +94,8 @@ export function readAddress(place = "") {
 
 /** @param {URLSearchParams} params */
 function openAddress(params) {
+  if (data.leg && !["variant", "leg", "at", "step", "event", "compare", "ending"].some((key) => params.has(key)))
+    params.set("variant", data.leg);
   const named = runNamed(params.get("variant")) ?? unchangedRun(params.get("variant"));
   const namesMoment = ["at", "step", "event"].some((key) => params.has(key));
   const run = named ?? runNamed(namesMoment ? data.momentOf : data.variant) ?? runs[0];
@@ -105,7 +107,6 @@ function openAddress(params) {
   const lacks = (/** @type {string | null} */ name) => name && !runNamed(name) && !(data.live && name.includes("|"));
   const missing = [params.get("variant"), params.get("compare")].find(lacks) ?? "";
   const bare = data.bare && !namesMoment && !["variant", "compare", "ending"].some((key) => params.has(key));
-  if (bare && data.leg && !params.has("leg")) params.set("leg", data.leg);
   const screen = openLeg(params) ?? (bare ? screenOf(graph.start) : undefined);
   if (screen) {
     arrive(screen, { presenting });

@@ -76,6 +76,7 @@ function putLabel(f, sign) {
   const { overLines = false, ended } = sign.look;
   const spots = sign.look.spots?.map((i) => styleSpots[i]) ?? [];
   if (f.faded(sign) || (ended && sign.end > f.step)) return undefined;
+  if (f.view.passing && sign.style === "lease") return undefined; // the time left is that of its step, not of now
   if (spots.every((spot) => isOver(f, sign, spot))) return undefined;
   if (spots[0].at === "names") {
     const font = fontOf(f, sign);

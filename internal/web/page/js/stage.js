@@ -1,7 +1,7 @@
 // The figures on the screen: one, or two in a comparison or an ending. Clicking or dragging them moves now.
 /** @import { Frame } from "./frame.js" */
 
-import { byId, el, fill, remSize, shape } from "./dom.js";
+import { byId, el, fill, remSize, selectAll, shape } from "./dom.js";
 import { endingTable } from "./ending.js";
 import { drawFigure } from "./figure.js";
 import { leastHeight, roomyHeight } from "./frame.js";
@@ -63,24 +63,44 @@ function drawEnding(cursors) {
 }
 
 /**
- * Draws faintly what follows now in a round's run.
+ * Shows the faint copy of a round's run only after now.
  * @param {Frame} frame
  */
-function drawFuture({ view, layers, nowX, bottom }) {
-  const whole = drawFigure(el("div"), { ...view, ...wholeView(view.run), moving: false }).layers;
-  const width = Math.max(view.width - nowX, 1);
-  const future = shape(layers.ground, "svg.future", { x: nowX, width, height: bottom, viewBox: `${nowX} 0 ${width} ${bottom}` });
-  future.append(whole.hatch, whole.bars, whole.lines, whole.marks);
+function clipFuture({ nowX, right }) {
+  for (const future of selectAll("#figures .future")) future.style.clipPath = `inset(0 0 0 ${(100 * nowX) / right}%)`;
+}
+
+/**
+ * Puts a faint copy of all of a round's run behind its figure.
+ * @param {HTMLElement} box
+ * @param {Frame} frame
+ */
+function drawFuture(box, frame) {
+  const { width, height, rem, run } = frame.view;
+  const { hatch, bars, lines, marks } = drawFigure(el("div"), { ...wholeView(run), width, height, rem }).layers;
+  shape(box, "svg.future", { viewBox: `0 0 ${width} ${height}`, "aria-hidden": "true" }).append(hatch, bars, lines, marks);
+  clipFuture(frame);
 }
 
 export const shownScale = () => shownFrames[0].fit.scale;
 
 /**
+ * Redraws the only figure at a time between two stops. It measures nothing, so that a frame is cheap.
+ * @param {number} step the last one up to now
+ * @param {number} now
+ */
+export function drawPassing(step, now) {
+  const [box] = selectAll("#figures .canvas");
+  for (const old of box.querySelectorAll(".figure, .sign-note")) old.remove();
+  shownFrames = [drawFigure(box, { ...shownFrames[0].view, step, now, moving: false, passing: true })];
+  clipFuture(shownFrames[0]);
+}
+
+/**
  * Call it last, when everything around the figures has its size.
  * @param {Cursor[]} cursors
- * @param {number} [passing] the time, while it travels between two stops
  */
-export function drawStage(cursors, passing) {
+export function drawStage(cursors) {
   if (material() || state.ending) shownFrames = [];
   if (onBoard()) return void fill(stage);
   if (!stage.clientWidth) return; // hidden, as while printing
@@ -90,16 +110,14 @@ export function drawStage(cursors, passing) {
   const boxes = shown.map((run) => canvasFor(run));
   fill(stage, ...cursors.flatMap((cursor, i) => [shown[1] && comparedHeading(cursor), boxes[i]]));
   if (material()) return void drawFigure(boxes[0], { ...wholeView(shown[0]), ...sizeOf(boxes[0]) });
-  const now = passing ?? Math.max(...cursors.map(({ run, step }) => run.steps[step].at));
-  const rests = passing === undefined;
+  const now = Math.max(...cursors.map(({ run, step }) => run.steps[step].at));
   shownFrames = cursors.map(({ run, step }, i) => {
     const before = shownFrames[i];
-    const moving = rests && before?.run === run && before.step < step && mayMove();
+    const moving = before?.run === run && before.step < step && mayMove();
     const axis = run.family && !shown[1] ? { runs: run.family, fixed: run.layout.fixed } : { runs: shown };
     const view = { run, step, now, difference, moving, ghost: state.ghost, captioned: state.more, ...axis };
-    const draw = () => drawFigure(boxes[i], { ...view, ...sizeOf(boxes[i]) });
-    const frame = rests ? drawExplained(boxes[i], draw) : draw();
-    if (view.fixed && view.runs.length > 1) drawFuture(frame);
+    const frame = drawExplained(boxes[i], () => drawFigure(boxes[i], { ...view, ...sizeOf(boxes[i]) }));
+    if (view.fixed && view.runs.length > 1) drawFuture(boxes[i], frame);
     return frame;
   });
   if (difference === undefined) return;

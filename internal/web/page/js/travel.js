@@ -5,7 +5,7 @@ import { mayMove } from "./motion.js";
 import { stepAt } from "./runs.js";
 import { unitsAt } from "./scale.js";
 import { showSource } from "./source.js";
-import { drawStage, shownScale } from "./stage.js";
+import { drawPassing, drawStage, shownScale } from "./stage.js";
 import { material, state } from "./state.js";
 
 /** In milliseconds. */
@@ -46,17 +46,17 @@ function startTravel(from) {
   const { times, units } = shownScale();
   const [first, last] = [from, to].map((step) => unitsAt({ times, units }, run.steps[step].at));
   const began = performance.now();
-  /** @type {Headline | undefined} */
-  let headline;
+  /** @type {Cursor | undefined} */
+  let drawn;
   function drawFrame() {
     const share = (performance.now() - began) / travelTime;
     if (share >= 1) return finishTravel();
     const now = Math.min(unitsAt({ times: units, units: times }, first + share * (last - first)), run.steps[to].at);
     const cursor = { run, step: Math.max(from, Math.min(stepAt(run, now), to - 1)) };
-    if (headline !== headlineAt(cursor)) showHeadline(answerParts(headlineAt(cursor)));
-    headline = headlineAt(cursor);
-    showSource(cursor);
-    drawStage([cursor], Math.max(now, run.steps[cursor.step].at));
+    if (!drawn || headlineAt(drawn) !== headlineAt(cursor)) showHeadline(answerParts(headlineAt(cursor)));
+    if (drawn?.step !== cursor.step) showSource(cursor);
+    drawn = cursor;
+    drawPassing(cursor.step, Math.max(now, run.steps[cursor.step].at));
     awaitedFrame = requestAnimationFrame(drawFrame);
   }
   headlineAhead = [...byId("headline").childNodes];

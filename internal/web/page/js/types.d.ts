@@ -174,6 +174,8 @@ interface View extends Cursor {
   scale?: Scale;
   /** Says that its scale differs from that of the figure beside it. */
   otherScale?: Words;
+  /** Now lies between two steps, and is on its way to a stop. */
+  passing?: boolean;
   moving?: boolean;
   printed?: boolean;
 }
