@@ -24,3 +24,14 @@ func ApproachesOf(lib Library) []Approach {
 	}
 	return nil
 }
+
+// FinishedLock returns the approach that the course builds, for the two lessons that offer its file:
+// the one that finishes it, and the course's last.
+func FinishedLock(lib Library, course []string, lesson string) (built Approach, offered bool) {
+	approaches := ApproachesOf(lib)
+	if len(approaches) == 0 || len(course) == 0 {
+		return Approach{}, false
+	}
+	built = approaches[0]
+	return built, lesson == built.Lessons[len(built.Lessons)-1] || lesson == course[len(course)-1]
+}

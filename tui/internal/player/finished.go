@@ -7,14 +7,14 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 )
 
-// finishedLockKeys returns the key that opens the lock which the course has built. Only its last lesson has one.
+// finishedLockKeys returns the key that opens the lock which the course has built. Most lessons have none.
 func (p *Player) finishedLockKeys() []screen.Key {
-	course, approaches := p.app.Path(), catalog.ApproachesOf(p.app.Library)
-	if len(course) == 0 || course[len(course)-1] != p.lesson.ID || len(approaches) == 0 {
+	built, offered := catalog.FinishedLock(p.app.Library, p.app.Path(), p.lesson.ID)
+	if !offered {
 		return nil
 	}
 	open := func() {
-		if err := page.OpenFile(p.app, approaches[0].File); err != nil {
+		if err := page.OpenFile(p.app, built.File); err != nil {
 			p.app.Notice = err.Error()
 		}
 	}
