@@ -266,6 +266,9 @@ func (c boardCheck) still(frame string, rows map[string]int) {
 		if y < 0 {
 			continue
 		}
+		if viewOf(c.app).Shown.Run.Scene.Crowd != nil { // its clients share rows
+			name += "in a crowd"
+		}
 		if before, known := rows[name]; known && before != y {
 			c.report(strings.Trim(name, "^ ") + " jumps")
 		}

@@ -271,7 +271,7 @@ func TestDuel_keepsTheCodeInView(t *testing.T) {
 	a := atLeg(newcomer(t), delLesson, catalog.FixLeg)
 	for _, size := range [][2]int{{120, 36}, {160, 30}, {200, 50}} {
 		screentest.Resize(a, size[0], size[1])
-		screentest.WantSeen(t, a, "▶", `if redis.call("GET", KEYS[1]) == ARGV[1] then`)
+		screentest.WantSeen(t, a, "▶", "redis3/lock.go")
 		if !viewOf(a).ShowsFigure() {
 			t.Errorf("the code has displaced the picture:\n%s", screentest.Seen(a))
 		}
@@ -375,7 +375,7 @@ func TestDuel_acrossRestarts(t *testing.T) {
 	skipTo(t, a, catalog.MendLeg)
 	right, _ := patchKeys(viewOf(a).Board.Duel)
 	screentest.Press(a, "tab", "q")
-	screentest.Press(start(delLesson), "enter", "q")
+	screentest.Press(start(delLesson), "right", "q")
 
 	a = start("")
 	screentest.Press(a, "enter")

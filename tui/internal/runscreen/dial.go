@@ -21,6 +21,8 @@ var (
 	textHolds    = i18n.New("attack fails", "没攻破")
 )
 
+const upAndDown = "↑ ↓"
+
 // widestCell limits the columns of one position on a scale.
 const widestCell = 8
 
@@ -37,7 +39,7 @@ func (v *View) dialCard(width int) *card.Card {
 	var c *card.Card
 	hint := v.tr(textTurn, v.turnKeys("← →"))
 	if v.DialIsCode() {
-		c, hint = card.New(v.Theme, width, look), v.tr(textMove, v.turnKeys("↑ ↓"))
+		c, hint = card.New(v.Theme, width, look), v.tr(textMove, v.turnKeys(upAndDown))
 	} else {
 		c = v.scaleCard(width, look)
 	}
@@ -67,8 +69,11 @@ func (v *View) scaleCard(width int, look cells.Look) *card.Card {
 
 // turnKeys names the keys that turn a dial or highlight a patch.
 func (v *View) turnKeys(arrows string) string {
-	if v.Presenting { // a clicker's arrows go on
+	switch {
+	case v.Presenting: // a clicker's arrows go on
 		return "- +"
+	case v.ASCII && arrows == upAndDown:
+		return "up down"
 	}
 	return v.Text(arrows)
 }

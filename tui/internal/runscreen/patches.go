@@ -94,7 +94,7 @@ func (v *View) mendCard(width int, folded bool) *card.Card {
 	}
 	c.Say(v.tr(textChoose, digits.In(v.Lang)), looks.Plain)
 	if folded {
-		c.Foot = cells.Line{{Text: v.tr(textUnfold, v.turnKeys("↑ ↓")), Look: looks.Yours | cells.Bold}}
+		c.Foot = cells.Line{{Text: v.tr(textUnfold, v.turnKeys(upAndDown)), Look: looks.Yours | cells.Bold}}
 	}
 	return c
 }
