@@ -116,6 +116,10 @@ func TestSite_courseFromFrontPage(t *testing.T) {
 	v.visit(coursePath("choose/01-holder-crash") + "#at=1ms")
 	v.finds(`lockstep.now().variant === "row"`)
 
+	v.visit(coursePath("choose/01-holder-crash") + "#variant=remember")
+	v.follow(".real a")
+	v.sees("pre", "package onredis")
+
 	for _, r := range releases {
 		t.Run("releasedLinks/"+r.commit, func(t *testing.T) { r.visitLinks(visitor{b.For(t), t, v.root}, s.lib) })
 		t.Run("releasedStorage/"+r.commit, func(t *testing.T) { r.visitStorage(visitor{b.For(t), t, v.root}) })
