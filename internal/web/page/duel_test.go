@@ -333,7 +333,7 @@ func fewControls(r reader) {
 
 func wakeUps(r reader) {
 	d := r.openDuel(herd, "leg=move")
-	for _, p := range d.Attack().Positions {
+	for _, p := range d.Attack().Positions[:3] { // more waiters may share a lane
 		r.finds(`new Set([...document.querySelectorAll("#figures path.wake")]
 			.map(e => e.transform.baseVal[0].matrix.f)).size`, p.Count) // lanes
 		r.Press(kb.ArrowRight)

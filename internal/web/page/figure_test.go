@@ -67,7 +67,7 @@ func holdsStill(r reader) {
 	r.Eval(tooth, &early)
 	r.lookAt("redis/05-watchdog", "watchdog", "81.018s")
 	r.finds(tooth, early)
-	r.finds(`document.querySelector("#figures .band").getBoundingClientRect().x > 0.8 * innerWidth`, true)
+	r.finds(`document.querySelector("#figures .band").getBoundingClientRect().x > 0.8 * figures.clientWidth`, true)
 }
 
 func fitsSmallWindows(r reader) {
