@@ -109,7 +109,8 @@ func TestDuel_score(t *testing.T) {
 		a, d := atAttack(t)
 		right, wrong := patchKeys(d)
 		edge := "g" + strings.Repeat(" +", d.Edge)
-		screentest.Press(a, strings.Fields(strings.NewReplacer("RIGHT", right, "WRONG", wrong, "EDGE", edge).Replace(keys))...)
+		typed := strings.NewReplacer("RIGHT", right, "WRONG", wrong, "EDGE", edge).Replace(keys)
+		screentest.Press(a, strings.Fields(typed)...)
 		if got := a.Progress.Score(delLesson); got != want {
 			t.Errorf("%s: the score is %+v, want %+v", keys, got, want)
 		}

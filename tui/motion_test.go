@@ -75,7 +75,8 @@ func TestMotion_travelsToTheNextStop(t *testing.T) {
 		}
 	}
 	last := presentOf(t, screentest.Seen(a))
-	if times = slices.Compact(times); !slices.IsSorted(times) || len(times) < 10 || times[0] < first || slices.Max(times) > last {
+	times = slices.Compact(times)
+	if !slices.IsSorted(times) || len(times) < 10 || times[0] < first || slices.Max(times) > last {
 		t.Errorf("the clock shows %v between %v and %v", times, first, last)
 	}
 	if took := clock.now.Sub(began); took != 500*time.Millisecond {

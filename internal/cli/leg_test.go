@@ -34,3 +34,15 @@ func TestVariantFlag_writesALeg(t *testing.T) {
 		}
 	}
 }
+
+func TestFindDuelRun(t *testing.T) {
+	s, err := findDuelRun("redis/02", &momentFlags{variant: "move@1", faults: []string{"crash B at 400ms"}})
+	if err != nil || s.setup.Variant != "move@1" || len(s.setup.Change.If) != 1 {
+		t.Errorf("got %+v, %v", s, err)
+	}
+	for _, m := range []momentFlags{{variant: "move@99"}, {variant: "move@1", faults: []string{"nonsense"}}} {
+		if _, err := findDuelRun("redis/02", &m); err == nil {
+			t.Errorf("%+v is accepted", m)
+		}
+	}
+}

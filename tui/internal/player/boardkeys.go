@@ -43,7 +43,8 @@ func (p *Player) boardKeys() (keys []screen.Key) {
 	switch s := b.Screen; s.Kind {
 	case route.KindDial:
 		keys = []screen.Key{
-			action(hintTurn, shift(1), forwardKey, "l", "+", "="), unhinted(action(hintTurn, shift(-1), "left", "h", "-")),
+			action(hintTurn, shift(1), forwardKey, "l", "+", "="),
+			unhinted(action(hintTurn, shift(-1), "left", "h", "-")),
 		}
 		keys[0].Hints[0].Keys = []string{"left", forwardKey}
 		keys[0].Hints[0].When = func() bool { return p.app.Width < dialHintWidth }
@@ -59,7 +60,9 @@ func (p *Player) boardKeys() (keys []screen.Key) {
 			unhinted(action(point, shift(-1), "left", "h", "-")),
 			firstAction(showMe, p.toNextScreen, "tab"))
 	default:
-		keys = []screen.Key{unhinted(action(textGoOn, p.goOn, forwardKey, "l")), action(textLookBack, p.goBack, "left", "h")}
+		keys = []screen.Key{
+			unhinted(action(textGoOn, p.goOn, forwardKey, "l")), action(textLookBack, p.goBack, "left", "h"),
+		}
 		if s.Kind == route.KindRemember {
 			keys = slicex.Map(keys, unhinted)
 		}
