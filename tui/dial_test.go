@@ -266,8 +266,9 @@ func (c boardCheck) still(frame string, rows map[string]int) {
 		if y < 0 {
 			continue
 		}
-		if viewOf(c.app).Shown.Run.Scene.Crowd != nil { // its clients share rows
-			name += "in a crowd"
+		if run := viewOf(c.app).Shown.Run.Scene; !strings.ContainsAny(name, "╭╰") {
+			// A crowd, or another number of rows of data, makes it another picture.
+			name += fmt.Sprintf("(crowd: %t, rows: %d)", run.Crowd != nil, len(run.Rows))
 		}
 		if before, known := rows[name]; known && before != y {
 			c.report(strings.Trim(name, "^ ") + " jumps")
