@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"time"
 
@@ -15,7 +14,7 @@ import (
 
 // The time that the slides of a duel take.
 const (
-	perBoard  = 35 * time.Second // to read one or two sentences aloud, and point at the picture
+	perBoard  = 40 * time.Second // to read one or two sentences aloud, and point at the picture
 	perSheet  = time.Minute      // to go through a whole function
 	perBallot = 90 * time.Second // to read the patches, think, and count hands
 )
@@ -24,8 +23,8 @@ const (
 type depth int
 
 const (
-	essentials depth = iota // up to the fix, with the attack as a whole run
-	withStops               // also the attack's stops, and the runs that repeat it with other numbers
+	essentials depth = iota // up to the fix, with the attack as a whole run, and no two sheets in a row
+	withStops               // also the attack's stops, and all sheets
 	wholeRoute              // also the runs after the vote, and the code after the fix
 )
 
@@ -80,9 +79,12 @@ type boardRow struct {
 
 func layOut(m *catalog.Material, d depth) *boardRow {
 	r := &boardRow{agenda.Duel{Material: m}, m.Duel, map[slideName]int{}}
-	for _, leg := range m.Legs {
+	for i, leg := range m.Legs {
 		switch leg.Kind {
 		case catalog.LegCode:
+			if d == essentials && i+1 < len(m.Legs) && m.Legs[i+1].Kind == catalog.LegCode {
+				continue
+			}
 			r.name(codeSlide)
 			r.add(route.Screen{Kind: route.KindCode, Sheet: leg.Name}, 0)
 		case catalog.LegRun:
@@ -96,7 +98,7 @@ func layOut(m *catalog.Material, d depth) *boardRow {
 				r.addStops(m.Duel.Attack())
 			}
 		case catalog.LegMend:
-			r.addMend(d)
+			r.addMend()
 		}
 		if leg.Kind == catalog.LegFix && d < wholeRoute {
 			break
@@ -178,8 +180,8 @@ func ballot(d *catalog.Duel) []int {
 	return slices.Sorted(slices.Values(append(harmless, attack.Shown)))
 }
 
-// addMend adds the patches, the verdict and a run of each wrong one, and the verdict of the right one.
-func (r *boardRow) addMend(d depth) {
+// addMend adds the patches, and their verdicts. That of the right one comes last.
+func (r *boardRow) addMend() {
 	r.name(voteSlide)
 	choice, right := r.add(route.Screen{Kind: route.KindMend}, 0), r.duel.RightPatch()
 	var options []agenda.Option
@@ -189,7 +191,7 @@ func (r *boardRow) addMend(d depth) {
 			broken := r.duel.Rounds[p.LastRound()]
 			o.First = r.add(route.Screen{Kind: route.KindVerdict, Patch: i}, 0)
 			o.Last = o.First
-			if !r.repeatsAttack(broken, d) {
+			if len(p.Rounds) > 1 { // the room has seen the first attack
 				o.Last = r.addRun(broken, broken.Shown)
 			}
 		}
@@ -199,16 +201,4 @@ func (r *boardRow) addMend(d depth) {
 	verdict := r.add(route.Screen{Kind: route.KindVerdict, Patch: right}, 0)
 	options[right].First, options[right].Last = verdict, verdict
 	r.Vote, r.Options, r.Answer = choice, options, right
-}
-
-var quantity = regexp.MustCompile(`\d[\d.]*(?:\pZm?s\b)?`)
-
-// repeatsAttack reports whether a round's run has the result that the room knows from the attack.
-func (r *boardRow) repeatsAttack(round *catalog.Round, d depth) bool {
-	attack := r.duel.Attack()
-	known, result := attack.Positions[attack.Shown].Result.En, round.Positions[round.Shown].Result.En
-	if d == essentials {
-		return quantity.ReplaceAllString(known, "") == quantity.ReplaceAllString(result, "")
-	}
-	return known == result
 }

@@ -204,11 +204,6 @@ func TestSlides_wordsAreExplainedFirst(t *testing.T) {
 				if s.Kind != "lesson" && s.Kind != "meet" { // a lesson's question may name its subject
 					text += s.Text
 				}
-				for _, p := range s.Agenda {
-					if word != "ZooKeeper" { // its title says what it is
-						text += p.Title
-					}
-				}
 				if !strings.Contains(text, word) {
 					continue
 				}

@@ -127,7 +127,7 @@ func TestPresent_clockNotesAndLanguage(t *testing.T) {
 	st.Press(app, " ")
 	*moment = moment.Add(3 * time.Minute)
 	st.Press(app, "tab", "tab", "tab", "n")
-	st.WantSeen(t, app, "3 min, planned 4-12", "Nobody crashes here")
+	st.WantSeen(t, app, "3 min, planned 4-13", "Nobody crashes here")
 	st.Press(app, "n", "b")
 	if seen := strings.TrimSpace(st.Seen(app)); seen != "" {
 		t.Errorf("the blank screen shows %q", seen)

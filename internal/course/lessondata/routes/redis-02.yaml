@@ -154,5 +154,5 @@ patches:
     code:
       - {from: impl/plain/internal/redis2/lock.go, to: impl/plain/internal/redis3/lock.go, in: [releaseScript, release]}
     verdict:
-      - Redis runs a script as one step, so a stall cannot split it. That is why it also survives a second attack, which the next screen shows.
-      - Redis 一步执行完整个脚本，卡顿拆不开它。所以它也扛得住第二种攻击，下一屏就是这种攻击。
+      - Redis runs a script as one step, so a stall cannot split it. It also survives a second attack, in which A stalls between check and delete.
+      - Redis 一步执行完整个脚本，卡顿拆不开它。第二种攻击让 A 卡在检查和删除之间，它也扛得住。
