@@ -8,11 +8,12 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/layout"
 )
 
 // SliderData returns the content of the front page's element "data": a lesson's dial on the lock as
 // it is, and on the right patch. The Markdown partCure replaces the result of a run that keeps the duel's
-// rule but has two holders. SliderData fails if the lesson has no duel with a patch.
+// rule, but has a client at work after its lease. SliderData fails if the lesson has no duel with a patch.
 func SliderData(ctx context.Context, src Source, lang i18n.Lang, partCure i18n.Text) (json.RawMessage, error) {
 	m, err := catalog.MaterialOf(ctx, src.Library, src.ID)
 	if err != nil {
@@ -23,15 +24,15 @@ func SliderData(ctx context.Context, src Source, lang i18n.Lang, partCure i18n.T
 	}
 	p, slider := &Page{source: src}, newDial(m.Duel)
 	for _, name := range []string{catalog.AttackLeg, catalog.FixLeg} {
-		from := m.Duel.Rounds[name]
-		r, err := p.roundOf(m.Duel, from, use{dial: true})
+		r, err := p.roundOf(m.Duel, m.Duel.Rounds[name], use{dial: true})
 		if err != nil {
 			return nil, err
 		}
-		for i, at := range from.Positions {
-			r.Positions[i].Sketch.runningCode = runningCode{}
-			if !at.Breaks && slices.Contains(at.Recording.Trace.Broken(), "mutual-exclusion") {
-				r.Positions[i].Result = src.html(partCure)
+		for i := range r.Positions {
+			at := &r.Positions[i]
+			at.Sketch.runningCode = runningCode{}
+			if !at.Breaks && slices.ContainsFunc(at.Sketch.Layout.Signs, isOverdue) {
+				at.Result = src.html(partCure)
 			}
 		}
 		slider.Rounds[name] = r
@@ -44,3 +45,5 @@ func SliderData(ctx context.Context, src Source, lang i18n.Lang, partCure i18n.T
 		"variants": []any{}, "route": []any{}, "lang": lang, "slider": json.RawMessage(pack(encoded)),
 	})
 }
+
+func isOverdue(s layout.Sign) bool { return s.Style.Kind() == layout.KindOverdue }
