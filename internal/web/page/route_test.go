@@ -63,6 +63,8 @@ func offRoute(r reader) {
 	r.Press(kb.Enter)
 	r.isAt(p.lesson.Route[0])
 	r.Eval(`location.hash = "ending=1"`, nil)
-	r.Wait(`document.querySelector(".bars")`)
+	r.Wait(`document.querySelector(".outcomes")`)
+	r.finds(`document.querySelectorAll(".outcomes tbody tr").length`, len(p.lesson.Ending.Table.Rows))
+	r.OpenHTML(lessonPage(r.t, "choose/01-holder-crash", Options{}), "ending=1")
 	r.sees(".bars", "43 s")
 }
