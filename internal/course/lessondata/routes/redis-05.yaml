@@ -104,8 +104,8 @@ rounds:
     results:
       - if: breaks
         say:
-          - Redis ran out of memory and dropped A's key. A's watchdog now renews B's, so A works on for all {dial}, and suspects nothing.
-          - Redis 内存不足，丢掉了 A 的键。A 的看门狗续的是 B 的键，于是 A 做满了 {dial}，毫无察觉。
+          - Redis ran out of memory and dropped A's key. A now renews B's, so A works on for all {dial}, and suspects nothing.
+          - Redis 内存不足，丢掉了 A 的键。A 续的是 B 的键，于是 A 做满了 {dial}，毫无察觉。
         claims: A.work = ok; A.sends[renew.lua].reply = 1; owner at 21s = B
       - say:
           - A is done after {dial}, before it would renew B's key.
