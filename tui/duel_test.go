@@ -125,7 +125,7 @@ func TestDuel_wrongPatch(t *testing.T) {
 			continue
 		}
 		screentest.Click(t, a, patch.Label.En)
-		screentest.WantSeen(t, a, d.Rule.En, "✗ "+d.Rounds[patch.LastRound()].Label.En)
+		screentest.WantSeen(t, a, d.Attack().Question.En, "✗ "+d.Rounds[patch.LastRound()].Label.En)
 		if seen := screentest.Seen(a); strings.Contains(seen, "✓") {
 			t.Errorf("the verdict shows the right patch:\n%s", seen)
 		}

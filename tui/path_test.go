@@ -40,12 +40,14 @@ func enterUntil(t *testing.T, a tea.Model, text string) {
 func TestPath_enterLeadsThroughTheCourse(t *testing.T) {
 	a := newcomer(t)
 	screentest.Press(a, "enter")
-	attacks := 0
+	attacks, screens := 0, 0
 	for _, id := range lessons.Path() {
 		if viewOf(a).Lesson.ID != id {
 			t.Fatalf("want the beginning of %s:\n%s", id, screentest.Seen(a))
 		}
-		seen := walkToEnd(t, a).variants
+		w := walkToEnd(t, a)
+		seen := w.variants
+		screens += w.screens
 		if want := legNames(a, id); !slices.Equal(seen, want) {
 			t.Errorf("%s shows %q, want %q", id, seen, want)
 		}
@@ -54,8 +56,8 @@ func TestPath_enterLeadsThroughTheCourse(t *testing.T) {
 		}
 		screentest.Press(a, "enter")
 	}
-	if attacks != 10 {
-		t.Errorf("%d lessons have an attack", attacks)
+	if attacks != 10 || screens > 135 {
+		t.Errorf("%d lessons have an attack, and the course has %d screens", attacks, screens)
 	}
 	screentest.WantSeen(t, a, "finished the course", "No answers yet", "▸ Try an interview")
 	if got := a.Progress.Score(lessons.Path()...); got != (progress.Score{}) {

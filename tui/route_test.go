@@ -90,6 +90,7 @@ func TestRoute_changedRuns(t *testing.T) {
 // walk presses enter and checks every screen.
 type walk struct {
 	*testing.T
+	screens  int // so far, including each page of a long card
 	app      *screen.App
 	variants []string
 	owners   map[string]string // by variant: where the names of its rows or lanes are
@@ -115,7 +116,7 @@ func walkToEnd(t *testing.T, a *screen.App) *walk {
 		}
 		if !v.Frame().ReadsOn() {
 			w.checkCard(v)
-			if w.pages = ""; v.End != nil {
+			if w.pages, w.screens = "", n+1; v.End != nil {
 				return w
 			}
 		}

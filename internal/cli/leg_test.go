@@ -26,8 +26,8 @@ func TestVariantFlag_writesALeg(t *testing.T) {
 		"play redis/10 --variant move --plain":                "has no variant",
 		"play 3 --variant nonsense":                           "move, mend",
 		"play 3 --variant nonsense --plain":                   "move, mend",
-		"play 12 --variant move --plain":                      "The rule holds (the lock: Redis, ZooKeeper).",
-		"play 9 --variant move --plain":                       "The rule breaks with 2 woken (waiters: 2).",
+		"play 12 --variant move --plain":                      "The attack fails (A pauses, crashes).",
+		"play 9 --variant move --plain":                       "The attack succeeds with 8 woken (waiters: 8).",
 	} {
 		if out := lockstep(strings.Fields(args)...); !strings.Contains(out.stdout+out.stderr, want) {
 			t.Errorf("%s lacks %q: %.200s%s", args, want, out.stdout, out.stderr)

@@ -64,9 +64,9 @@ func TestWriteLesson_routeAndEnding(t *testing.T) {
 	}
 }
 
-func TestWriteLesson_tableAsLines(t *testing.T) {
-	wantInOrder(t, plain(t, "choose/01", i18n.Chinese, nil), "\n## 结论\n", "\n- 行锁", "\n- Redis", "\n- ZooKeeper",
-		"\n- etcd", "13.5 s", "\n- Consul", "43 s")
+func TestWriteLesson_chartAsLines(t *testing.T) {
+	wantInOrder(t, plain(t, "choose/01", i18n.Chinese, nil), "\n- 行锁：2 ms", "\n- Redis：13 s", "\n- etcd：13.5 s",
+		"\n- ZooKeeper：15 s", "\n- Consul：43 s")
 }
 
 func TestWriteLesson_duel(t *testing.T) {
@@ -85,7 +85,7 @@ func TestWriteLesson_duel(t *testing.T) {
 		for _, p := range d.Patches {
 			want = append(want, p.Verdict.In(lang), d.InWords(d.Rounds[p.LastRound()]).In(lang))
 		}
-		wantInOrder(t, text, append(want, d.Rule.In(lang), catalog.NoProof.In(lang), "--variant", "compare-and-delete")...)
+		wantInOrder(t, text, append(want, catalog.NoProof.In(lang), "--variant", "compare-and-delete")...)
 		for _, r := range d.Rounds {
 			for _, n := range catalog.TextIn(r.Positions[r.Shown].Recording, lang).Narration {
 				wantInOrder(t, text, n.Body)

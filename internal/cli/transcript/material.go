@@ -122,21 +122,17 @@ func (t *legText) result(r *catalog.Round, position int) {
 	t.say("", i18n.Sprintf("[%s] %s", "[%s] %s", r.Setting(t.Duel.Values[position]), r.Positions[position].Result))
 }
 
-func (t *legText) rule() { t.say("", i18n.Sprintf("The rule: %s.", "规则：%s。", t.Duel.Rule)) }
-
 func (t *legText) strip(r *catalog.Round, second bool) {
-	label := r.Label
 	if second {
-		label = i18n.Sprintf("%s, in a second attack (%s)", "%s，第二种攻击（%s）", label, r.Question)
+		t.say("", i18n.Sprintf("A second attack: %s", "第二种攻击：%s", r.Question))
 	}
-	t.say("- ", i18n.Sprintf("%s: %s", "%s：%s", label, t.Duel.InWords(r)))
+	t.say("- ", i18n.Sprintf("%s: %s", "%s：%s", r.Label, t.Duel.InWords(r)))
 }
 
 func (t *legText) attack(r *catalog.Round) {
 	t.say("## ", i18n.New("Break it", "攻破它"))
 	t.say("", t.Duel.Goal)
 	t.code(t.Duel.Code)
-	t.rule()
 	t.strip(r, false)
 	for i := range r.Positions {
 		if i != r.Shown && (i == 0 || t.Duel.Places) {
@@ -156,7 +152,6 @@ func (t *legText) mend() {
 		t.say("### ", i18n.Sprintf("Change %d: %s", "改法 %d：%s", i+1, p.Label))
 		t.patch(p.Lines)
 	}
-	t.rule()
 	for i, p := range d.Patches {
 		heading := i18n.New("Change %d still breaks", "改法 %d 还是会出错")
 		if p.Right {
@@ -176,7 +171,6 @@ func (t *legText) mend() {
 func (t *legText) ending() {
 	t.say("## ", inTheEnd)
 	t.say("", t.Duel.Attack().Question)
-	t.rule()
 	for _, s := range t.Duel.Strips() {
 		t.strip(s.Round, s.Second)
 	}

@@ -11,9 +11,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
-	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 )
@@ -59,7 +57,7 @@ func (b *builder) duel(ctx context.Context) (d *catalog.Duel, err error) {
 	if err := b.runAll(ctx); err != nil {
 		return nil, err
 	}
-	d = &catalog.Duel{Places: b.Dial.Places != nil, Rule: b.rules(), Rounds: map[string]*catalog.Round{}}
+	d = &catalog.Duel{Places: b.Dial.Places != nil, Rounds: map[string]*catalog.Round{}}
 	_, d.Values = b.Dial.positions()
 	for _, name := range slices.Sorted(maps.Keys(b.Rounds)) {
 		if d.Rounds[name], err = b.round(name); err != nil {
@@ -84,19 +82,6 @@ func (b *builder) duel(ctx context.Context) (d *catalog.Duel, err error) {
 		d.Patches = append(d.Patches, made)
 	}
 	return d, nil
-}
-
-// rules names the duel's rule, and that of its second attack if it has another.
-func (f *file) rules() i18n.Text {
-	names := []string{f.Rule}
-	for _, r := range f.Rounds {
-		if r.Rule != "" && !slices.Contains(names, r.Rule) {
-			names = append(names, r.Rule)
-		}
-	}
-	return i18n.Join(i18n.New("; ", "；"), slicex.Map(names, func(name string) i18n.Text {
-		return i18n.Of(func(lang i18n.Lang) string { return lessons.Rule(name, lang) })
-	})...)
 }
 
 func (f *file) isSingleRun(round string) bool {

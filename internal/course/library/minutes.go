@@ -22,7 +22,7 @@ const (
 	perStop     = 12 * time.Second
 	perQuestion = 15 * time.Second
 	forTheEnd   = 20 * time.Second
-	perCodeLine = 6 * time.Second
+	perCodeLine = 9 * time.Second
 )
 
 // toPlay is the time for turning a dial or weighing patches, beyond the reading.

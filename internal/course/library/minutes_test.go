@@ -56,13 +56,13 @@ func TestMinutes_nearTheRoute(t *testing.T) {
 	}
 }
 
-// The READMEs say "about 90 minutes".
+// The READMEs say "under two hours".
 func TestMinutes_ofTheCourse(t *testing.T) {
 	lib, total := New(nil), 0
 	for _, id := range lib.Path() {
 		total += lib.Minutes(id)
 	}
-	if total < 80 || total > 100 {
+	if total < 95 || total >= 120 {
 		t.Errorf("the course takes %d minutes", total)
 	}
 }

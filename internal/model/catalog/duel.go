@@ -6,7 +6,6 @@ import "github.com/lockstep-sim/lockstep/internal/base/i18n"
 // text unless they say otherwise.
 type Duel struct {
 	Goal i18n.Text // such as "What is the shortest work that makes A delete B's lock?"
-	Rule i18n.Text // what the strips check, such as "only the owner may release a lock"
 	// Values labels the dial's 3 to 16 positions, such as "400 ms" or "before EXPIRE". The first is harmless.
 	Values  []i18n.Text
 	Places  bool      // the values are a few named choices, and no scale

@@ -45,7 +45,7 @@ func (d *Duel) Strips() []Strip {
 }
 
 // InWords describes the cells of a round's strip, for a reader who cannot see them:
-// "The rule holds (A works for 100 ms to 200 ms). The rule breaks (A works for 300 ms to 1.6 s)."
+// "The attack fails (A works for 100 ms to 200 ms). The attack succeeds (A works for 300 ms to 1.6 s)."
 func (d *Duel) InWords(r *Round) i18n.Text {
 	var parts []i18n.Text
 	from := 0
@@ -53,9 +53,9 @@ func (d *Duel) InWords(r *Round) i18n.Text {
 		if next := i + 1; next < len(r.Positions) && r.Positions[next].Breaks == p.Breaks && r.Positions[next].Count == p.Count {
 			continue
 		}
-		result := i18n.New("The rule holds", "规则成立")
+		result := i18n.New("The attack fails", "没攻破")
 		if p.Breaks {
-			result = i18n.New("The rule breaks", "违反规则")
+			result = i18n.New("The attack succeeds", "攻破了")
 		}
 		if p.Count != "" {
 			result = i18n.Sprintf("%s with %s %s", "%s，%s 个%s", result, p.Count, d.Counted)

@@ -219,7 +219,7 @@ func patches(r reader) {
 			}
 		}
 		r.finds(shown, tried)
-		r.sees(".strips", d.Rule.En)
+		r.sees(".strips", d.Attack().Question.En)
 		r.Press(kb.Enter)
 		r.finds(`!!document.querySelector("#dial .current.breaking")`, true)
 		r.Press(kb.Enter)

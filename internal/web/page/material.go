@@ -36,7 +36,6 @@ type duel struct {
 	Edge    int              `json:"edge,omitempty"`
 	Code    []codeLine       `json:"code,omitempty"`
 	Gaps    []int            `json:"gaps,omitempty"`
-	Rule    i18n.Text        `json:"rule"`
 	Ask     i18n.Text        `json:"ask"`
 	NoProof i18n.Text        `json:"noProof"`
 	Patches []patch          `json:"patches"`
@@ -80,7 +79,7 @@ func (p *Page) materialOf(m *catalog.Material, graph *route.Graph) (converted ma
 func (p *Page) duelOf(from *catalog.Duel, graph *route.Graph) (*duel, error) {
 	d := &duel{
 		dial: newDial(from), Goal: from.Goal, Edge: from.Edge, Code: coloured(from.Code), Gaps: from.Gaps,
-		Rule: from.Rule, Ask: from.Ask, NoProof: catalog.NoProof,
+		Ask: from.Ask, NoProof: catalog.NoProof,
 		Picks: map[string][]int{
 			catalog.AttackLeg: ReleasedPicks(p.source.ID, from),
 			catalog.FixLeg:    picksIn(from, from.Rounds[catalog.FixLeg], 0),

@@ -36,7 +36,7 @@ var words = map[string]i18n.Text{
 	"seeWhy":         i18n.New("See why, step by step · %d min", "一步步看原因 · %d 分钟"),
 	"continue":       i18n.New("Continue: ", "继续："),
 	"start":          i18n.New("Start from the beginning", "从第一课开始"),
-	"path":           i18n.New("The course, in about 90 minutes", "主线课程，约 90 分钟"),
+	"path":           i18n.New("The course, in under two hours", "主线课程，两小时以内"),
 	"done":           i18n.New("done", "已学完"),
 	"broke":          i18n.New("you broke it", "已攻破"),
 	"lessonScore":    i18n.New("{right} of {asked} right", "答对 {right}/{asked}"),
@@ -62,7 +62,7 @@ var words = map[string]i18n.Text{
 	"scoreTitle":  i18n.New("Your score", "你的成绩"),
 	"total":       i18n.New("{right} of {asked} right.", "{asked} 道题，你答对了 {right} 道。"),
 	"totalBroke":  i18n.New("Locks that you broke yourself: {broke}.", "你亲手攻破了 {broke} 把锁。"),
-	"scoreLead":   i18n.New("This is the end of the course. Only your first answers count, and they stay in this browser.", "课程到这里就结束了。每道题只算第一次作答，记录只保存在这个浏览器里。"),
+	"scoreLead":   i18n.New("This is the end of the course. Your first answers count, and a wrong patch costs nothing. They stay in this browser.", "课程到这里就结束了。每道题只算第一次作答，选错改法不扣分。记录只保存在这个浏览器里。"),
 	"seeAgain":    i18n.New("See these again", "这几课值得再看一遍"),
 	"toInterview": i18n.New("On to the interview", "去模拟面试"),
 

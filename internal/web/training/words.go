@@ -27,7 +27,7 @@ var words = map[string]i18n.Text{
 	"holds":        i18n.New("it holds", "没出错"),
 	"harmless":     i18n.New("Below, a harmless run: %s %s.", "下图是没出错的一次：%s %s。"),
 	"secondAttack": i18n.New("Second attack: %s", "第二种攻击：%s"),
-	"stripKey":     i18n.New("Each cell is a run. A red one breaks the rule: %s.", "每一格是一次运行，红色的违反了规则：%s。"),
+	"stripKey":     i18n.New("Each cell is a run. In a red one, the attack succeeds.", "每一格是一次运行，红色表示被攻破。"),
 	"keyFull":      i18n.New("full screen", "全屏"),
 	"blocked":      i18n.New("The browser blocked the window with the notes. Allow pop-ups for this file, then press n again.", "浏览器拦截了讲稿窗口。请允许此文件弹出窗口，再按一次 n。"),
 	"agenda":       i18n.New("Agenda", "议程"),

@@ -8,12 +8,13 @@ import (
 )
 
 // scriptTerms returns the terms of a known script. One that renews or releases under an owner
-// id, which is its first argument, does so only for that owner.
+// id, which is its first argument, does so only for that owner, unless it never reads that argument.
 func (n *Node) scriptTerms(s Script, argv []string) trace.Terms {
 	if len(argv) == 0 || s.Purpose != trace.PurposeRelease && s.Purpose != trace.PurposeRenew {
 		return trace.Terms{}
 	}
-	if n.cfg.Judge.owner(argv[0]) == "" {
+	ignoresOwner := s.Source != "" && !strings.Contains(s.Source, "ARGV[1]")
+	if ignoresOwner || n.cfg.Judge.owner(argv[0]) == "" {
 		return trace.Terms{}
 	}
 	return trace.Terms{If: trace.IfMine, As: argv[0]}

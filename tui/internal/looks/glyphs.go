@@ -33,7 +33,7 @@ type Glyphs struct {
 	Unknown       string
 	Full, Rest    string // a bar
 	Eighths       string // the end of a chart's bar, up to a full cell; ASCII has only that
-	Clean         string // a position of a strip at which the rule holds
+	Clean         string // a position of a strip at which the attack fails
 	Bullet, Quote string
 	Executing     string
 	Changed, Gone string

@@ -11,7 +11,7 @@ import (
 )
 
 var (
-	textScore      = i18n.New("%d of %d right at the first try", "第一次就答对 %d/%d 题")
+	textScore      = i18n.New("%d of %d right", "答对 %d/%d 题")
 	textRemember   = i18n.New("Remember", "本课要点")
 	textDone       = i18n.New("Lesson done. Remember", "本课学完了。要点")
 	textNthDone    = i18n.New("Lesson %d done. Remember", "第 %d 课学完了。要点")

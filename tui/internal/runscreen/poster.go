@@ -6,7 +6,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
-	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
@@ -87,7 +86,7 @@ func (p poster) lines() []cells.Line {
 	return slicex.Map(p, func(r posterRow) cells.Line { return r.line })
 }
 
-// poster returns the rows of a board without a run. It leaves out a patch that would exceed the height.
+// poster returns the rows of a board without a run. It leaves out the ending's patch if that would exceed the height.
 // Only code uses the last columns of the width.
 func (v *View) poster(width, height int) (p poster) {
 	b := v.Board
@@ -111,23 +110,16 @@ func (v *View) poster(width, height int) (p poster) {
 	case route.KindVerdict:
 		p.gap(topGap)
 		v.addStrips(&p, width-margin)
-		return p.withPatch(nil, b.Duel.Patches[b.Screen.Patch], width, height)
+		return p
 	}
 	if right := b.Duel.RightPatch(); right >= 0 {
 		patch := b.Duel.Patches[right]
-		return p.withPatch(v.say(patch.Label, looks.Title, width-margin), patch, width, height)
+		p.gap(partGap)
+		p.add(v.say(patch.Label, looks.Title, width-margin)...)
+		p.add(codeview.Excerpt(patch.Lines, width)...)
 	}
-	return nil
-}
-
-// withPatch returns the poster with a patch under a caption, or unchanged if that would not fit a height.
-func (p poster) withPatch(caption []cells.Line, patch catalog.Patch, width, height int) poster {
-	longer := slices.Clone(p)
-	longer.gap(partGap)
-	longer.add(caption...)
-	longer.add(codeview.Excerpt(patch.Lines, width)...)
-	if longer.fits(height) {
-		return longer
+	if !p.fits(height) {
+		return nil
 	}
 	return p
 }

@@ -12,7 +12,7 @@ import (
 )
 
 var (
-	textStripLegend  = i18n.New("breaks the rule: %s", "违反规则：%s")
+	textStripLegend  = i18n.New("a run in which the attack succeeds", "被攻破的运行")
 	textSecondAttack = i18n.New("A second attack", "第二种攻击")
 )
 
@@ -43,7 +43,7 @@ func centred(text, glyph string, width int) string {
 	return strings.Repeat(glyph, rest/2) + text + strings.Repeat(glyph, rest-rest/2)
 }
 
-// addStrips adds the duel's question, the strips that are known, and their rule. Each strip keeps its
+// addStrips adds the duel's question, the strips that are known, and their legend. Each strip keeps its
 // columns when others join it.
 func (v *View) addStrips(p *poster, width int) {
 	b, d := v.Board, v.Board.Duel
@@ -93,7 +93,7 @@ func (v *View) addStrips(p *poster, width int) {
 	}
 	p.gap(innerGap)
 	p.add(cells.Hang(cells.Line{
-		{Text: v.Sign.Holds + " ", Look: looks.Bad}, {Text: v.tr(textStripLegend, d.Rule.In(v.Lang)), Look: looks.Dim},
+		{Text: v.Sign.Holds + " ", Look: looks.Bad}, {Text: v.tr(textStripLegend), Look: looks.Dim},
 	}, width, 2)...)
 	if all {
 		p.add(cells.Hang(cells.Line{

@@ -113,7 +113,7 @@ func Summary(app *screen.App, width int) (lines []cells.Line) {
 	} else {
 		bar := app.Theme.Bar(min(score.Answered, width), int64(score.Right), int64(score.Answered))
 		lines = append(lines, cells.Line{{Text: bar, Look: looks.Good}})
-		say(looks.Plain, i18n.New("%d of %d right at the first try.", "第一次就答对 %d/%d 题。"), score.Right, score.Answered)
+		say(looks.Plain, i18n.New("%d of %d right.", "答对 %d/%d 题。"), score.Right, score.Answered)
 	}
 	switch {
 	case score.Broke == 1:

@@ -38,8 +38,8 @@ sheets:
   all:
     chart: true
     say:
-      - These are the production locks of `impl/`, with one TTL for all. etcd and Consul are stores like ZooKeeper, so take the one that you already run. Consul waits two TTLs, and then a safety gap.
-      - 这是 `impl/` 里的生产级实现，TTL 都一样。etcd 和 Consul 是跟 ZooKeeper 同类的存储，手头有哪个就用哪个。Consul 要等两个 TTL，再加一段安全间隔。
+      - These are the production locks of `impl/`, and all leases have the same TTL. etcd and Consul are stores like ZooKeeper, so take the one that you already run. Consul waits two TTLs, and then a safety gap.
+      - 这是 `impl/` 里的生产级实现，租约的 TTL 都一样。etcd 和 Consul 是跟 ZooKeeper 同类的存储，手头有哪个就用哪个。Consul 要等两个 TTL，再加一段安全间隔。
 
 results:
   - if: breaks

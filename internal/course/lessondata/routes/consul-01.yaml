@@ -8,8 +8,8 @@ sheets:
         of: impl/plain/onconsul/lock.go
         whole: [open]
     say:
-      - "A watchdog renews the session from now on. If it expires, its keys stay closed for the lock-delay, here one more TTL."
-      - "从现在起看门狗就给会话续期。会话一旦过期，它的键在锁延迟期间谁也拿不到，这里是再等一个 TTL。"
+      - "A watchdog renews the session from now on. If it expires, its keys stay closed for one more TTL, so that a slow holder has time to stop."
+      - "从现在起看门狗就给会话续期。会话一旦过期，它的键还要再关闭一个 TTL，让慢了的持有者来得及停手。"
   try:
     title: [One try, 一次尝试]
     blocks:

@@ -38,8 +38,8 @@ sheets:
       - of: impl/plain/internal/redis1/lock.go
         whole: [try]
     say:
-      - "`try` makes one attempt. It returns the error `ErrHeld` if the key exists, and `cmp.Or` picks the first error that is not nil. But a process can **crash** between any two lines, and then runs no further one."
-      - "`try` 只尝试一次。键已存在就返回错误 `ErrHeld`，`cmp.Or` 取第一个不是 nil 的错误。可进程随时会在两行之间**崩溃**，之后一行也不再执行。"
+      - "`try` makes one attempt, with a random `owner` that our pictures call A#1. It returns the error `ErrHeld` if the key exists, and `cmp.Or` picks the first error that is not nil. But a process can **crash** between any two lines, and then runs no further one."
+      - "`try` 只尝试一次，随机的 `owner` 在图里写作 A#1。键已存在就返回错误 `ErrHeld`，`cmp.Or` 取第一个不是 nil 的错误。可进程随时会在两行之间**崩溃**，之后一行也不再执行。"
 
 results:
   - if: breaks
@@ -64,8 +64,8 @@ rounds:
     stops:
       - at: start
         say:
-          - Why does that `SET` look as it does? Build the lock yourself, from the form that much old code has. Each lesson breaks it, and mends one thing.
-          - 那条 `SET` 为什么长这样？自己来造一遍这把锁，从不少老代码的写法开始。每一课攻破它一次，再修好一处。
+          - Why does lesson 1 lock with that long `SET`? Build the lock yourself, from the form that much old code has. Each lesson breaks it, and mends one thing.
+          - 第 1 课加锁的那条 `SET` 为什么那么长？自己来造一遍这把锁，从不少老代码的写法开始。每一课攻破它一次，再修好一处。
         claims: holds
       - at: redis exec A SETNX
         say:
@@ -86,11 +86,16 @@ rounds:
     label: ["SETNX, then EXPIRE", 先 SETNX 再 EXPIRE]
     shown: before EXPIRE
     stops:
+      - at: A fault
+        say:
+          - "`SETNX` made the key, and `EXPIRE` was next. Redis runs each command as one step, but not the pair."
+          - "`SETNX` 已经建好了键，下一条本该是 `EXPIRE`。Redis 的每条命令都是一步完成，两条合起来却不是。"
+        claims: ttl at {now} = none; A.sends[EXPIRE] = 0
       - at: broken
         say:
-          - Redis runs each command as one step, but not the pair. B has been refused {B.sends[SETNX]} times, and the key will still be there tomorrow.
-          - Redis 的每条命令都是一步完成，两条合起来却不是。B 已经被拒绝了 {B.sends[SETNX]} 次，到了明天这个键还在。
-        claims: B.acquire = waiting; ttl at end = none; A.sends[EXPIRE] = 0; requests of B from {now} to end = 0
+          - B has been refused {B.sends[SETNX]} times. Only A would have deleted the key, so it will still be there tomorrow.
+          - B 已经被拒绝了 {B.sends[SETNX]} 次。只有 A 会去删这个键，所以到了明天它还在。
+        claims: B.acquire = waiting; ttl at end = none; requests of B from {now} to end = 0
   defer:
     label: [a deferred DEL, 用 defer 删键]
     shown: before EXPIRE

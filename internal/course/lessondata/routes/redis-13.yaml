@@ -27,7 +27,7 @@ rule: no-stale-write
 edge: true
 goal: ["What is the smallest jump that lets B in, so that A overwrites its price?", 时钟最少拨快多少，B 就能拿到锁，写的价格再被 A 覆盖？]
 question: ["Which jump of one clock makes A overwrite B's price?", 一个时钟拨快多少，A 会覆盖 B 写的价格？]
-ask: ["One clock gave the lock two holders. Which change saves the price?", 一个时钟就造成了两个持有者。哪个改法能保住价格？]
+ask: ["One clock gave two holders, and every token is 0. What saves the price?", 一个时钟就造成了两个持有者，令牌又都是 0。哪个改法能保住价格？]
 
 sheets:
   majority:

@@ -16,7 +16,6 @@ interface Duel extends DialData {
   edge?: number;
   code?: CodeLine[];
   gaps?: number[];
-  rule: Words;
   ask: Words;
   noProof: Words;
   patches: Patch[];

@@ -54,7 +54,7 @@ export function stripsOf(strips, tested) {
     stripRow(strip, strip.patch === tested),
   ]);
   const notes = [
-    say(words.rule, say(duel.rule)),
+    say(words.stripKey),
     duel.counted && say(words.numbers, say(duel.counted)),
     duel.patches[tested].right && say(duel.noProof),
   ];

@@ -7,9 +7,9 @@ export const words = {
   brokeIt: ["you broke it yourself", "你亲手攻破了它"],
   drag: ["drag the handle", "拖动滑块"],
   pickPlace: ["pick one", "选一个"],
-  holdsAt: ["{0}: the rule holds", "{0}：规则成立"],
-  breaksAt: ["{0}: the rule breaks", "{0}：违反规则"],
-  rule: ["Each cell is a run. A red one breaks the rule: {0}.", "每格是一次运行，红色表示违反规则：{0}。"],
+  holdsAt: ["{0}: the attack fails", "{0}：没攻破"],
+  breaksAt: ["{0}: the attack succeeds", "{0}：攻破了"],
+  stripKey: ["Each cell is a run. In a red one, the attack succeeds.", "每格是一次运行，红色表示被攻破。"],
   holds: ["It holds:", "挡住了："],
   fails: ["It fails:", "没挡住："],
   choosePatch: [
