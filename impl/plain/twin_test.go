@@ -269,7 +269,7 @@ func TestTwin_everyFileIsCompared(t *testing.T) {
 	}
 	for _, file := range files {
 		listed := slices.ContainsFunc(twinStores, func(store twinStore) bool { return store.files[file] != "" })
-		isData := strings.HasPrefix(file, "row") // it neither waits nor reads a clock, so its twin is a plain copy
+		isData := strings.HasPrefix(file, "row")   // it neither waits nor reads a clock, so its twin is a plain copy
 		if !listed && !isData && file != "inrow" { // see TestTwin_sameStatementsAsRow
 			t.Errorf("%s is missing from twinStores", file)
 		}

@@ -118,7 +118,7 @@ func (f *File) outline(text string) {
 	between := func(from, to token.Pos) string {
 		return strings.Join(strings.Fields(text[file.Offset(from):file.Offset(to)]), " ")
 	}
-	if strings.HasPrefix(f.Path, variantFolder) {
+	if strings.HasPrefix(f.Path, variantFolder) && path.Base(f.Path) == "lock.go" {
 		f.PartOf = tree.Name.Name + "/lock.go"
 	}
 	f.Folds = []Fold{{Range: Range{1, line(tree.Name.End())}, Title: "package " + tree.Name.Name}}
