@@ -41,7 +41,7 @@ sheets:
       - "`go` starts the watchdog in the background. `held` is a stop signal, like a thread's interrupt flag: it tells the work that the lock is lost, and the watchdog that the work is done."
       - "`go` 在后台启动看门狗。`held` 是停止信号，类似线程的中断标志：锁丢了，它通知工作停下；工作做完了，它通知看门狗停下。"
   renewal:
-    title: [The watchdog, 看门狗]
+    title: [The loop that renews, 负责续期的循环]
     blocks:
       - run: rematch
         of: impl/plain/internal/redis4/lock.go
