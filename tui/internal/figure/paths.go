@@ -98,7 +98,7 @@ func (p *placer) placeGhost(s *sign) []spot {
 	if len(s.Forms) > 0 { // further receivers get only a head
 		p.placeShaft(x, y, head, p.glyphs.ghostShaft, s.ink())
 	}
-	if p.use(x, head) != upright {
+	if p.use(x, head) != upright && !p.holdsValue(x, head) {
 		p.mark(x, head, text, s.ink(), symbol)
 	}
 	arrow := p.arrowSpots(x, s.lane, s.to)
