@@ -35,19 +35,35 @@ func TestSigns_taughtOnceInTheCourse(t *testing.T) {
 	a := newcomer(t)
 	screentest.Press(a, "enter")
 	all := taughtIn(t, a)
-	if want := []layout.Kind{layout.KindBelief, layout.KindRequest, layout.KindLock}; len(all) < 3 || !slices.Equal(all[:3], want) {
-		t.Errorf("the first lesson teaches %v, want %v first", all, want)
+	if want := []layout.Kind{layout.KindBelief, layout.KindLock}; !slices.Equal(all, want) {
+		t.Errorf("the first lesson teaches %v, want %v", all, want)
 	}
 	for range lessons.Path()[1:] {
 		all = append(all, taughtIn(t, a)...)
 	}
-	for _, kind := range []layout.Kind{layout.KindGauge, layout.KindGhost, layout.KindWatch, layout.KindMistake} {
+	for _, kind := range []layout.Kind{layout.KindGauge, layout.KindGhost, layout.KindWatch, layout.KindRequest} {
 		if !slices.Contains(all, kind) {
 			t.Errorf("the course does not teach the %s: %v", kind, all)
 		}
 	}
 	if len(slices.Compact(slices.Sorted(slices.Values(all)))) != len(all) {
 		t.Errorf("a sign is taught twice: %v", all)
+	}
+}
+
+// Hatching shows only where a rule breaks, and a hint would distract there.
+func TestSigns_firstHatchingIsLabelled(t *testing.T) {
+	a, first := newcomer(t), ""
+	screentest.Press(a, "enter")
+	for range 3 {
+		takeLesson(t, a, func(frame string) {
+			if first == "" && strings.Contains(frame, "╱") {
+				first = frame
+			}
+		})
+	}
+	if !strings.Contains(first, "thinks it has the lock") {
+		t.Errorf("the first hatching of the course has no label:\n%s", first)
 	}
 }
 
@@ -80,7 +96,11 @@ func TestCard_keepsItsPlaceInTheCourse(t *testing.T) {
 		screentest.Press(a, "enter")
 		for range lessons.Path() {
 			takeLesson(t, a, func(frame string) {
-				if v := viewOf(a); v.Step == 0 || v.Follows { // a long opening grows
+				v := viewOf(a)
+				if v.Board != nil || v.Step == 0 || v.Follows { // code and a long opening take the rows that they need
+					return
+				}
+				if run := v.Shown.Run; v.Height > 24 && (!run.HasCode() || len(run.Scene.Lanes) > 8) { // the figure takes the code's rows
 					return
 				}
 				rowOf := func(corner string) int { return strings.Count(frame[:strings.LastIndex(frame, corner)], "\n") }

@@ -9,7 +9,7 @@ variants:
     aside-questions: [two-hold]
   shared-lock:
     label: [one lock in Redis, 共用 Redis 锁]
-    aside-marks: [a-sets, a-granted, others-wait, a-sells, released]
+    aside-marks: [a-sets, a-granted, a-sells, released]
     aside-questions: [others-wait]
 
 keywords:
