@@ -287,7 +287,7 @@ func TestDuel_everySizeInASCII(t *testing.T) {
 			screentest.Resize(a, size[0], size[1])
 			takeWrongPatches(t, atLeg(a, id, ""), func(v *runscreen.View) {
 				seen := screentest.Seen(a)
-				if !strings.Contains(seen, "[enter]") && !v.Frame().Cardless ||
+				if !strings.Contains(seen, "[enter]") ||
 					strings.ContainsFunc(seen, func(r rune) bool { return r > '~' }) {
 					t.Fatalf("want ASCII, and a way on:\n%s", seen)
 				}

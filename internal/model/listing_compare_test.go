@@ -25,7 +25,7 @@ func TestCompare(t *testing.T) {
 		{"redis/01", "setnx-expire", "set-nx-px", 1, `created, err := l.Redis.Do(ctx, "SETNX"`, `err := l.Redis.Do(ctx, "SET"`},
 		{"redis/02", "del", "compare-and-delete", 1, `deleted, err := l.Redis.Do(ctx, "DEL"`, "const releaseScript"},
 		{"redis/02", "compare-and-delete", "del", 1, "const releaseScript", `deleted, err := l.Redis.Do(ctx, "DEL"`},
-		{"redis/03", "get-then-del", "script", 1, "owner, err :=", "const releaseScript"},
+		{"redis/03", "get-then-del", "script", 1, "if l.Redis.Get(", "const releaseScript"},
 		{"redis/24", "from-reply", "from-request", 1, "expiry := time.Now()", "expiry := ours.sent"},
 		{"zookeeper/05", "cut-off-immortal", "cut-off", 1, "return work(ctx", "held, stop :="},
 		{"zookeeper/12", "node-stays", "node-deleted", 1, "defer conn.Close() // too late", "defer conn.Close()"},
@@ -48,10 +48,8 @@ func TestCompare(t *testing.T) {
 // A view may drop the context, so the changed rows must not end inside a block.
 func TestCompare_wholeStatements(t *testing.T) {
 	d := listing.Compare(list(record(t, "redis/03", "get-then-del")), list(record(t, "redis/03", "script")))
-	want := `owner, err := l.Redis.Get(ctx, l.Key).Result()
-if err != nil && err != redis.Nil { return err }
-if owner != ours.owner { return ErrLost }
-return l.Redis.Del(ctx, l.Key).Err()
+	want := `if l.Redis.Get(ctx, l.Key).Val() != ours.owner { return ErrLost }
+deleted, err := l.Redis.Do(ctx, "DEL", l.Key).Bool()
 `
 	if got := changed(d.A.Hunks[0]); got != want {
 		t.Errorf("got\n%swant\n%s", got, want)

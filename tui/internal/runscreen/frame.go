@@ -25,9 +25,8 @@ var textReadOn = i18n.New("read on", "看下文")
 type Frame struct {
 	// Page is the visible part of the card.
 	Page card.Page
-	// Among the patches, Cardless means that they have taken the card's rows, and Folded that only one
-	// shows its code.
-	Cardless, Folded bool
+	// Folded means that only one of the patches shows its code.
+	Folded bool
 
 	heading cells.Line // takes the place of the lesson's title, or is nil
 	view    *View

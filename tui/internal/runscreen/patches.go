@@ -46,15 +46,10 @@ func (v *View) patchList(width int, unfolded func(patch int) bool) poster {
 	return p
 }
 
-// chooseMendCard drops the card if all patches then fit, since the footer names the same keys. If they
-// still do not fit, the card says how to read them.
-func (f *Frame) chooseMendCard(width, room int) {
+// foldPatches makes the card say how to read the patches, if they do not all fit above it.
+func (f *Frame) foldPatches(width, room int) {
 	v := f.view
-	switch all := v.patchList(width, func(int) bool { return true }); {
-	case all.fits(room - f.card.Height(card.Dense)):
-	case all.fits(room):
-		f.card, f.Cardless = card.New(v.Theme, v.CardWidth(), looks.Yours), true
-	default:
+	if all := v.patchList(width, func(int) bool { return true }); !all.fits(room - f.card.Height(card.Dense)) {
 		f.card, f.Folded = v.mendCard(v.CardWidth(), true), true
 		f.card.Enter = v.Enter
 	}

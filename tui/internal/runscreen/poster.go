@@ -145,12 +145,9 @@ func (f *Frame) layOutPoster() {
 	v, room := f.view, f.bottom-1
 	width := min(v.Width-margin, posterWidth)
 	if v.Shows(route.KindMend) && v.Dialog == nil && !v.showsPane() {
-		f.chooseMendCard(width, room)
+		f.foldPatches(width, room)
 	}
 	need := f.card.Height(card.Dense)
-	if f.Cardless {
-		need = 0
-	}
 	whole := v.poster(width, room-need)
 	p := whole.squeezed(room - need)
 	if len(p)+min(need, leastCard) > room {
@@ -163,8 +160,6 @@ func (f *Frame) layOutPoster() {
 	}
 	seat := v.lowestSeat(max(need, usualCard))
 	switch {
-	case f.Cardless:
-		seat = v.lowestSeat(0)
 	case v.Shows(route.KindRemember): // the rules follow the patch, or stand alone in the middle
 		seat.row, seat.rows = (room-need-len(p))/2, 0
 	case v.Height >= tallScreen:
