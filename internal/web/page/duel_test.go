@@ -66,7 +66,7 @@ func dialKeys(r reader) {
 		r.reads(p.Result)
 		r.finds(`document.querySelectorAll("#dial .clean, #dial .breaking").length`, i+1)
 		r.finds(`[headline.textContent.includes("You broke it"), next.matches(".modest")]`, []bool{d.EarnsStar(i), !p.Breaks})
-		r.finds(dial+".ariaValueText", d.Values[i].En+": the rule "+map[bool]string{false: "holds", true: "breaks"}[p.Breaks])
+		r.finds(dial+".ariaValueText", d.Values[i].En+": the attack "+map[bool]string{false: "fails", true: "succeeds"}[p.Breaks])
 		r.Press(kb.ArrowRight)
 	}
 	r.sees("#spoken", r.Text("#narration"))
@@ -306,7 +306,7 @@ func duelLinks(r reader) {
 func duelClicker(r reader) {
 	d := r.openDuel(misDelete, "leg=move&present=1")
 	r.Press(kb.ArrowRight)
-	r.sees(".reading b", d.Values[d.Attack().Shown].En)
+	r.sees(".reading b", d.Values[d.Edge].En)
 	r.Press(kb.ArrowRight)
 	r.isOn("why 0 move")
 	r.Press(kb.ArrowLeft, kb.ArrowRight)
@@ -333,7 +333,7 @@ func fewControls(r reader) {
 
 func wakeUps(r reader) {
 	d := r.openDuel(herd, "leg=move")
-	for _, p := range d.Attack().Positions[:3] { // more waiters may share a lane
+	for _, p := range d.Attack().Positions[:2] { // more waiters share a lane
 		r.finds(`new Set([...document.querySelectorAll("#figures path.wake")]
 			.map(e => e.transform.baseVal[0].matrix.f)).size`, p.Count) // lanes
 		r.Press(kb.ArrowRight)

@@ -103,7 +103,7 @@ export function turn(index) {
 
 export function showWinner() {
   state.revealed.add(attackLeg);
-  turn(duel.rounds[attackLeg].shown);
+  turn(duel.edge || duel.rounds[attackLeg].shown);
 }
 
 /** @param {number} index of a patch; a wrong one costs nothing */
