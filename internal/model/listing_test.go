@@ -187,3 +187,13 @@ func TestAt_redlockInPlaceOfItsServers(t *testing.T) {
 		t.Errorf("SET runs in %s:%d", f.Path, line)
 	}
 }
+
+func TestAt_saleUnderLocalMutexesHasNoCode(t *testing.T) {
+	rec := record(t, "why/01", "local-mutex")
+	l := list(rec)
+	for step := range rec.Trace.Len() {
+		if f, _ := l.At(step); f != nil {
+			t.Fatalf("step %d shows %s", step, f.Path)
+		}
+	}
+}

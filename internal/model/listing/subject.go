@@ -67,7 +67,7 @@ func (l *Listing) findSubjects(rec *catalog.Recording, source func(string) (stri
 	if rec.Params == nil {
 		return
 	}
-	found := map[subject]*File{{}: nil}
+	found, resource := map[subject]*File{{}: nil}, cmp.Or(rec.Params["resource"], "plain")
 	narration, nests := catalog.TextIn(rec, i18n.English).Narration, false
 	namesWatchdog := func(m trace.Mark) bool { return strings.Contains(narration[m.Name].Body, "watchdog") }
 	for step := 1; step <= l.tl.Len(); step++ {
@@ -76,8 +76,10 @@ func (l *Listing) findSubjects(rec *catalog.Recording, source func(string) (stri
 		switch nests = nests || e.Act().Verb == "lock-and-like"; {
 		case nests:
 			s = nestings[cmp.Or(rec.Params["order"], "outside")]
+		case e.Write != nil && e.Request().Detail == trace.DetailAdd && resource == "plain":
+			// The unguarded write sets a value, which would misexplain a sale.
 		case e.Write != nil && e.Source.File == "":
-			s = guards[cmp.Or(rec.Params["resource"], "plain")]
+			s = guards[resource]
 		case rec.Params["kind"] == "redis/redlock":
 			s = l.redlockCaller(step)
 		case l.lock != nil && slices.ContainsFunc(l.tl.MarksOn(step), namesWatchdog):
