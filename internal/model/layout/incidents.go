@@ -6,6 +6,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -133,6 +134,7 @@ func (p planner) addTags() {
 }
 
 // demoteRepeats keeps a cause that recurs from taking the room of one that does not.
+// A label that states its period covers the later times, too.
 func (p planner) demoteRepeats() {
 	named := map[i18n.Text]bool{}
 	for i := range p.Signs {
@@ -140,9 +142,13 @@ func (p planner) demoteRepeats() {
 		if s.Rank > RankHarm || len(s.Forms) == 0 {
 			continue
 		}
-		if named[s.Forms[0]] {
+		text := s.Forms[0]
+		if named[text] {
 			s.Rank = RankLoss
 		}
-		named[s.Forms[0]] = true
+		if named[text] && s.Says.ID == "repeats" {
+			s.Says, s.Forms = sentence.Phrase{}, nil
+		}
+		named[text] = true
 	}
 }

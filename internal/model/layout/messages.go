@@ -39,8 +39,15 @@ func (p planner) highlight(sent, arrives int, awaited bool) {
 		}
 		leaves := now.At == s.At && now.Lane == s.Lane && now.Kind == s.Kind && s.Kind != trace.KindExec
 		crossesTag := p.Tagged && now.Kind == trace.KindExec
-		if (leaves || awaited || i >= arrives) && !crossesTag {
+		if (leaves || awaited || i >= arrives) && !crossesTag && !(i >= arrives && p.hasArrow(arrives)) {
 			p.Current[i] = append(p.Current[i], i-sent)
 		}
 	}
+}
+
+// hasArrow reports whether a sign shows the request that arrives in a step. A second arrow would be a second request.
+func (p planner) hasArrow(step int) bool {
+	return slices.ContainsFunc(p.Signs, func(s Sign) bool {
+		return s.Step == step && s.Style.Kind() == KindRequest && len(s.Points) > 1
+	})
 }

@@ -261,7 +261,7 @@ var Pixels = map[Style]PixelLook{
 	// The present, right of now.
 	StylePlan: {OverLines: true, Size: 1, Ground: "plate", Cut: toFit, Spots: []Spot{present(1.5)}},
 	StyleBlocked: {
-		OverLines: true, Size: 0.86, Bold: true, Ground: "pill", Cut: toFit, Line: arrow(2, arrowhead),
+		OverLines: true, Size: 0.86, Bold: true, Ground: "pill", Line: arrow(2, arrowhead),
 		Spots: []Spot{
 			present(2), {At: AtTurn, DX: 1.1, Open: true},
 			{Row: Row{DY: 1.4}, At: AtTurn, Anchor: 0.5, Open: true},

@@ -5,13 +5,14 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
 )
 
 // level is a horizontal part of a lock's line.
 type level struct {
 	x1, x2, y float64
 	joined    bool // to the level before it
-	open      bool
+	knob      bool // it ends at now, and no message crosses it there, which would seem to stop at a knob
 }
 
 // pitch returns the distance of lines that run side by side.
@@ -29,7 +30,9 @@ func (f *figure) levels() [][]level {
 			continue
 		}
 		shift := (float64(s.Line%f.layout.Strands) - float64(f.layout.Strands-1)/2) * f.pitch()
-		l := level{x1: f.stepX(s.Step), x2: f.stepX(min(s.End, f.step)), y: f.ys[s.Lane] + shift, open: s.End > f.step}
+		l := level{x1: f.stepX(s.Step), x2: f.stepX(min(s.End, f.step)), y: f.ys[s.Lane] + shift}
+		crossed := f.now.Peer != scene.None && (s.Lane-f.now.Lane)*(s.Lane-f.now.Peer) < 0
+		l.knob = s.End > f.step && !crossed
 		if s.Step == 0 || s.Step < f.first {
 			l.x1 = f.left
 		}
@@ -75,7 +78,7 @@ func (f *figure) drawLocks() {
 			f.locks.path(join(levels), none, stroke(paper, thickness*layout.Measures.CoreShare))
 		}
 		for j, l := range levels {
-			if l.open {
+			if l.knob {
 				f.locks.dot(l.x2, l.y, thickness*layout.Measures.Knob, truth)
 			}
 			if l.joined {

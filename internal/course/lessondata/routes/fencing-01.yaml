@@ -18,7 +18,7 @@ scenario: |
 dial:
   label: [A pauses for, A 暂停]
   values: 5s 10s 15s 20s 25s 30s 35s 40s 45s 50s
-axis: [66s 100]
+axis: [40s 48, 54s 84, 66s 100]
 rule: no-stale-write
 edge: true
 goal: ["What is the shortest pause before A's write that overwrites B's price?", A 在写入前最少暂停多久，就会覆盖 B 写的价格？]

@@ -70,7 +70,8 @@ export function drawLocks(f) {
     if (f.layout.hollow[i]) shape(f.layers.lines, "path.halo", { ...attributes, "stroke-width": thickness * measures.coreShare });
     for (const [j, { x1, y, joined }] of levels.entries())
       if (joined) f.labels.avoid(x1 - measures.lineRoom, y, x1 + measures.lineRoom, levels[j - 1].y);
-    if (!last?.open) continue;
+    const { lane, peer } = f.run.steps[f.step];
+    if (!last?.open || (peer >= 0 && (last.sign.lane - lane) * (last.sign.lane - peer) < 0)) continue; // a message would seem to stop at the knob
     const dot = shape(f.layers.lines, "circle.knob.truth", { cx: last.x2, cy: last.y, r: thickness * measures.knob });
     const fall = last.joined && last.y - levels[levels.length - 2].y;
     if (f.view.moving && last.sign.step === f.step && fall) animateFall(/** @type {SVGPathElement} */ (path), dot, fall);

@@ -25,7 +25,7 @@ function sheetParts({ sheet = "" }) {
 /** @param {number} index of the attack's position */
 function attackHeadline(index) {
   if (earnsStar(index))
-    return [el("p.opening.win", say(state.broke ? words.didIt : words.thatBreaks)), el("p.achieved", "✓ ", unbroken(duel.goal))];
+    return [el("p.opening.win", say(state.broke ? words.didIt : words.thatBreaks)), el("p.achieved", unbroken(duel.goal))];
   if (duel.rounds[attackLeg].positions[index].breaks)
     return [el("p.opening.wrong", say(words.lessWouldDo)), el("p.achieved", unbroken(duel.goal))];
   return [el("p.ask", el("b.fault", say(words.yourMove))), largeText(duel.goal)];
