@@ -46,7 +46,7 @@ func TestLab_inBrowser(t *testing.T) {
 	b := browsertest.Start(t)
 	for name, test := range map[string]func(reader){
 		"whatIf": whatIf, "address": address, "breakIt": breakIt, "stopSearch": stopSearch, "mistakes": mistakes, "otherPages": otherPages, "duelRun": duelRun,
-		"fixOfEnding": fixOfEnding,
+		"fixOfEnding": fixOfEnding, "fromSheet": fromSheet,
 	} {
 		t.Run(name, func(t *testing.T) { test(reader{b.For(t), t}) })
 	}
@@ -78,6 +78,16 @@ func duelRun(r reader) {
 	r.Wait(`lockstep.now().variant == "move@0|ttl=10ms"`)
 	r.Press("c", kb.End, kb.Enter)
 	r.Wait(`lockstep.now().screen == "dial move"`)
+}
+
+// fromSheet closes the dialog that was opened on a sheet of code, and is one screen away from that sheet.
+func fromSheet(r reader) {
+	r.Open(must(start(r.t, Config{}).URLOf(r.t.Context(), catalog.Setup{Lesson: "redis/01-setnx-expire-crash"}, "")) + "#leg=take")
+	r.Wait(`lockstep.now().screen == "code take"`)
+	r.Press("w")
+	r.panel("What if, at 21")
+	r.Press(kb.Escape, kb.Enter)
+	r.Wait(`lockstep.now().screen == "code take"`)
 }
 
 func whatIf(r reader) {

@@ -69,7 +69,9 @@ function runBehind(screen) {
 export function showLeg(screen, also = {}) {
   noteSeen(screen);
   const run = runBehind(screen);
-  go(screen.kind === "why" ? run.stops[screen.stop ?? 0].step : 0, { run, screen, compared: undefined, ...also });
+  // A sheet rests on the last stop before it, where the reader may change the run. A dial waits at the start.
+  const stop = screen.kind === "why" ? run.stops[screen.stop ?? 0] : !screen.round && run.round && run.stops.at(-1);
+  go(stop ? stop.step : 0, { run, screen, compared: undefined, ...also });
 }
 
 /**
