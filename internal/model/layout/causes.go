@@ -149,6 +149,7 @@ func (p planner) addGhosts() {
 }
 
 // addWatches adds each watch. One that a client sets again on the same lane has no label.
+// Nor has that of a crowd, since it may be the watch of one member.
 func (p planner) addWatches() {
 	labelled := map[[2]int]bool{}
 	for _, w := range p.run.Watches {
@@ -158,7 +159,7 @@ func (p planner) addWatches() {
 		}
 		s := p.add(StyleWatch, w.Lane, w.Step, w.End, scene.ToneBelief)
 		s.To, s.Points = w.On, []Point{p.point(w.Step, w.Lane, level), p.point(w.Step, w.On, facing(w.On, w.Lane))}
-		if lanes := [2]int{w.Lane, w.On}; !labelled[lanes] {
+		if lanes := [2]int{w.Lane, w.On}; !labelled[lanes] && p.run.RoleOf(w.Lane) != scene.RoleCrowd {
 			labelled[lanes] = true
 			s.Says = sentence.Say("watches", p.nameOf(w.On))
 			s.Forms = s.Says.Forms

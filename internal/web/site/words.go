@@ -62,7 +62,7 @@ var words = map[string]i18n.Text{
 	"scoreTitle":  i18n.New("Your score", "你的成绩"),
 	"total":       i18n.New("{right} of {asked} right.", "{asked} 道题，你答对了 {right} 道。"),
 	"totalBroke":  i18n.New("Locks that you broke yourself: {broke}.", "你亲手攻破了 {broke} 把锁。"),
-	"scoreLead":   i18n.New("This is the end of the course. Your first answers count, and a wrong patch costs nothing. They stay in this browser.", "课程到这里就结束了。每道题只算第一次作答，选错改法不扣分。记录只保存在这个浏览器里。"),
+	"scoreLead":   i18n.New("This is the end of the course. A question counts by your first answer, and a fix counts once you find it. They stay in this browser.", "课程到这里就结束了。每道题只算第一次作答，改法则是找对了就算。记录只保存在这个浏览器里。"),
 	"seeAgain":    i18n.New("See these again", "这几课值得再看一遍"),
 	"toInterview": i18n.New("On to the interview", "去模拟面试"),
 

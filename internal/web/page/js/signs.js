@@ -59,13 +59,14 @@ function fontOf(f, { lane, tone, look: { size = measures.labelSize, bold, ground
 }
 
 /**
- * Reports whether a spot was for the present only. A whole run has no present, so it keeps the labels on its bars
- * and arrows.
+ * Reports whether a spot was for the present only. A whole run has no present, so it keeps the labels on its bars,
+ * and on the arrows of a deadlock.
  * @param {Frame} f
  * @param {Sign} sign
  * @param {StyleSpot} spot
  */
-const isOver = (f, sign, { open, at }) => open && sign.end <= f.step && !(f.view.whole && (at === "inside" || at === "turn"));
+const isOver = (f, sign, { open, at }) =>
+  open && sign.end <= f.step && !(f.view.whole && (at === "inside" || (at === "turn" && sign.tone === "wrong")));
 
 /**
  * Writes and returns a sign's label, if it finds a spot.

@@ -24,7 +24,7 @@ export const toggleSource = () => update({ source: !showsSource() });
  * @param {Line} line
  */
 export function codeLine(number, line) {
-  const row = el("span.code", el("i", `${number}`), el("span", ...tokensOf(line)));
+  const row = el("span.code", el("i", number > 0 && `${number}`), el("span", ...tokensOf(line)));
   row.dataset.line = `${number}`;
   return row;
 }
