@@ -19,7 +19,7 @@ var Measures = struct {
 	UnderWay    float64 `json:"underWay"`    // a message that has yet to arrive ends this far right of now, and short of its lane
 	Message     *Line   `json:"message"`     // the look of the messages in [Figure.Current]
 
-	// A label up to this rank may cover lines, and try LastSpots, before it is dropped.
+	// A label up to this rank may cover lines, and then try LastSpots, before it is dropped.
 	Insistent Rank   `json:"insistent"`
 	LastSpots []Spot `json:"lastSpots"`
 }{

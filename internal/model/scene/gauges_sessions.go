@@ -138,7 +138,8 @@ func silenceLabel(x *index, gauges []Gauge, step int) (none sentence.Phrase) {
 		return none
 	}
 	l := gauges[0].At(step - 1)
-	if l == nil || !slices.Contains(x.tl.Tally(e.Step-1).Owners, end.Owner) {
+	owns := func(event int) bool { return slices.Contains(x.tl.Tally(event).Owners, end.Owner) }
+	if l == nil || !owns(e.Step-1) || owns(e.Step) { // the owner may have a second session, which holds nothing
 		return none
 	}
 	if x.tl.Header.Family != trace.FamilyConsul {

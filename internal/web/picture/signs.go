@@ -84,11 +84,12 @@ func (f *figure) putLabel(s layout.Sign, look layout.PixelLook) bool {
 		f.labels.text(f.in(s.Forms[0]), fontOf(s, look), at)
 		return true
 	}
-	if f.tryForms(s, look, look.OverLines) {
+	insists := s.Rank <= layout.Measures.Insistent
+	if f.tryForms(s, look, look.OverLines) || insists && f.tryForms(s, look, true) {
 		return true
 	}
 	look.Spots = slices.Concat(look.Spots, layout.Measures.LastSpots)
-	return s.Rank <= layout.Measures.Insistent && f.tryForms(s, look, true)
+	return insists && f.tryForms(s, look, true)
 }
 
 func fontOf(s layout.Sign, look layout.PixelLook) font {

@@ -85,7 +85,8 @@ function putLabel(f, sign) {
     return f.names.put(say(name), [[f.narrow ? 0 : 0.4 * f.rem, f.rowY(sign.lane, sign.points[0])]], { ...font, force: true });
   }
   const node = tryForms(f, sign, spots, overLines);
-  return node || sign.rank > measures.insistent ? node : tryForms(f, sign, [...spots, ...measures.lastSpots], true);
+  if (node || sign.rank > measures.insistent) return node;
+  return tryForms(f, sign, spots, true) ?? tryForms(f, sign, [...spots, ...measures.lastSpots], true);
 }
 
 /**
