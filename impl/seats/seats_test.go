@@ -63,7 +63,8 @@ func TestBook_latePayer(t *testing.T) {
 // Some SQLite drivers bind arguments in the order in which their placeholders first appear.
 func TestStatements_placeholdersInOrder(t *testing.T) {
 	for _, file := range impl.Files() {
-		if !strings.HasPrefix(file, "impl/seats/") && !strings.HasPrefix(file, "impl/plain/") {
+		numbered := strings.HasPrefix(file, "impl/seats/") || strings.HasPrefix(file, "impl/plain/")
+		if !numbered || strings.HasSuffix(file, ".diff") { // a diff has only parts of statements
 			continue
 		}
 		source, err := impl.Source(file)

@@ -28,7 +28,7 @@ type Row struct {
 }
 
 const updateSQL = `UPDATE data SET value = $1, version = version + 1
-WHERE name = $3 AND version = $2`
+WHERE version = $2 AND name = $3`
 
 // Write stores a value, if the row still has the version that we read.
 func (r Row) Write(ctx context.Context, value, version int64) error {
