@@ -9,7 +9,7 @@ import (
 )
 
 func TestFacts_rows(t *testing.T) {
-	text, err := os.ReadFile("../docs/facts.md")
+	text, err := os.ReadFile("facts.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -15,9 +15,9 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
-var update = flag.Bool("update", false, "rewrite docs/lessons.md")
+var update = flag.Bool("update", false, "rewrite docs/reference/lessons.md")
 
-const pageFile = "../docs/lessons.md"
+const pageFile = "../docs/reference/lessons.md"
 
 const pageHead = `# Lessons
 

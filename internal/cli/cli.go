@@ -45,7 +45,7 @@ type app struct {
 }
 
 // Execute runs one command line, given without the name of the program, and returns one
-// of the exit statuses in docs/commands.md.
+// of the exit statuses in docs/reference/commands.md.
 func Execute(args []string, in io.Reader, out, errOut io.Writer) int {
 	a := &app{in: in, out: &pipeWriter{w: out}, errOut: errOut, show: tui.Run}
 	a.lang = lessons.FromEnvironment(os.Getenv)

@@ -132,7 +132,7 @@ func TestChangedParametersMakeExpectationsNotApplicable(t *testing.T) {
 	}
 }
 
-// The JSON as docs/trace-format.md describes it.
+// The JSON as docs/reference/formats.md describes it.
 type runDoc struct {
 	Version  int    `json:"version"`
 	Scenario string `json:"scenario"`

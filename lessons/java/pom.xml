@@ -7,7 +7,7 @@
   <version>0</version>
 
   <properties>
-    <!-- The lessons name these versions. After a change, check their rows in docs/facts.md. -->
+    <!-- The lessons name these versions. After a change, check their rows in lessons/facts.md. -->
     <redisson.version>4.8.0</redisson.version>
     <curator.version>5.9.0</curator.version>
     <spring.version>7.1.1</spring.version>

@@ -6,7 +6,7 @@ import "encoding/json"
 // meaning or goes away, not when one is added.
 const Version = 1
 
-// MarshalJSON writes the whole record; see docs/trace-format.md. The same run
+// MarshalJSON writes the whole record; see docs/reference/formats.md. The same run
 // gives the same bytes.
 func (t *Trace) MarshalJSON() ([]byte, error) {
 	return json.Marshal(struct {

@@ -61,7 +61,7 @@ type (
 )
 
 // WriteJSON writes the variants of a scenario that were run as one line of JSON,
-// the same in every language; docs/trace-format.md describes it.
+// the same in every language; docs/reference/formats.md describes it.
 func WriteJSON(w io.Writer, sc *script.Scenario, results []*runner.Result) error {
 	doc := document{Version: Version, Scenario: sc.ID, Variants: []variant{}}
 	for _, r := range results {
