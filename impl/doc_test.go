@@ -12,8 +12,8 @@ import (
 
 func TestPackageComment_startsWithItsExample(t *testing.T) {
 	for _, dir := range []string{
-		"caslock", "consullock", "drivers", "etcdlock", "fencing", "lock", "redislock", "rowlock",
-		"sessionlock", "sqllock", "zklock", "../sim/kernel", "../sim/ownlock",
+		"caslock", "consullock", "drivers", "etcdlock", "fencing", "fencing/sqlfencing", "lock",
+		"redislock", "rowlock", "sessionlock", "sqllock", "zklock", "../sim/kernel", "../sim/ownlock",
 	} {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			file, name := dir+"/example_test.go", "Example"

@@ -104,7 +104,7 @@ const migration = "Merging two lock tables"
 
 // migrate runs the statements of the manual, which merge the tables of one schema into another's.
 func (s shop) migrate(stray, kept string) {
-	manual, err := os.ReadFile("../../docs/upgrading.md")
+	manual, err := os.ReadFile("../../docs/production.md")
 	must(s.T, err)
 	block := regexp.MustCompile("(?s)# " + migration + "\n.*?```sql\n(.*?)```").FindSubmatch(manual)
 	s.exec(strings.NewReplacer("stray.", stray+".", "kept.", kept+".").Replace(string(block[1])))

@@ -17,11 +17,25 @@
 //	github.com/lockstep-sim/lockstep/impl/redislock
 //	github.com/redis/go-redis/v9
 //
-// Any other [Locker] works the same way. [Open] returns one for a URL; see package drivers.
+// # Using a lock
 //
-// [Do] waits for the lock, runs the work and releases the lock.
-// [DoTx] adds a transaction, and [Guard] derives the key from an argument. [Within] limits
-// the wait, [Multi] takes several locks, and [Observe] reports events.
+// Most programs need only these names:
+//
+//   - [Locker] is any lock. It comes from a backend's constructor, as above, or from [Open],
+//     which connects to a URL and returns a [Client]; see package drivers.
+//   - [Do] waits for the lock, runs the work and releases the lock. [DoTx] adds a transaction,
+//     and [Guard] derives the key from an argument.
+//   - [TokenFrom] returns the fencing [Token] inside that work.
+//   - [Lease] is a held lock, for code that calls Acquire or TryAcquire itself.
+//
+// These are for particular needs:
+//
+//   - [WithTTL], [WithFixedLease], [WithOwner] and [WithObserver] are options of one call.
+//   - [Within] limits the wait, and [Multi] takes several locks.
+//   - [WithLease] ties a context to a lease. [LeaseFrom] and [LeaseFor] return a context's lease.
+//   - [Observe] reports each [Event] to an [Observer]. [Redact] makes a URL safe to log.
+//   - [Inspector] shows or frees a lock, and [Renewer] renews a lease on demand.
+//   - [HandOver] and [Releaser] let another process release a lock.
 //
 // # Guarantees
 //
@@ -47,7 +61,13 @@
 //
 // # Implementing a lock
 //
-// Embed a [Grant], which keeps the local deadline, and renew it with a [Watchdog]. Read the
-// options with [NewRequest]. Use package clock for time and goroutines, so that the simulator
-// can run the code. Package locktest checks the contract, and [Register] adds a URL scheme.
+// Only a new backend needs these names:
+//
+//   - [Grant], made from a [GrantInfo], keeps the local deadline. Embed it in your lease.
+//   - [Watchdog] renews a grant, as configured by a [Renewal].
+//   - [NewRequest] reads a call's options into a [Request], and [Owners] makes owner ids.
+//   - [Register] adds a URL scheme, whose [Opener] reads an [Address] and its [Params].
+//
+// Use package clock for time and goroutines, so that the simulator can run the code.
+// Package locktest checks the contract.
 package lock

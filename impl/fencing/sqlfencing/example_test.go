@@ -15,7 +15,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sqllock"
 )
 
-func Example() {
+func ExampleResource() {
 	ctx := context.Background()
 	db, err := sqlite.Open(ctx, sqlite.Config{})
 	if err != nil {
@@ -70,7 +70,7 @@ func ExampleIdempotency() {
 	// receipt 17 true <nil>
 }
 
-func ExampleFence_UpdateHeld() {
+func Example() {
 	ctx := context.Background()
 	db, err := sqlite.Open(ctx, sqlite.Config{})
 	if err != nil {
@@ -85,15 +85,16 @@ func ExampleFence_UpdateHeld() {
 	if err := errors.Join(err, locks.CreateSchema(ctx)); err != nil {
 		log.Fatal(err)
 	}
+	d := db.Dialect
 
 	accounts := sqlfencing.Fence{Table: "accounts", Key: "id", Token: "token"}
 	begin := func(ctx context.Context) (*sql.Tx, error) { return db.BeginTx(ctx, nil) }
 	err = lock.DoTx(ctx, locks, "account:7", begin, func(ctx context.Context, tx *sql.Tx) error {
 		// A stale token is an error, so DoTx rolls the whole transaction back.
-		return accounts.UpdateHeld(ctx, sqlfencing.On(tx, db.Dialect), 7, "balance = balance - ?", 30)
+		return accounts.UpdateHeld(ctx, sqlfencing.On(tx, d), 7, "balance = balance - ?", 30)
 	})
 	fmt.Println(err)
-	fmt.Println(accounts.Seen(ctx, sqlfencing.On(db, db.Dialect), 7))
+	fmt.Println(accounts.Seen(ctx, sqlfencing.On(db, d), 7))
 	// Output:
 	// <nil>
 	// 1 <nil>

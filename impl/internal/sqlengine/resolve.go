@@ -13,7 +13,7 @@ import (
 
 // Migration ends the errors about two tables of one name.
 const Migration = `if the clients must share their locks, see "Merging two lock tables" in lockstep's ` +
-	"docs/upgrading.md; if both tables are meant, name yours"
+	"docs/production.md; if both tables are meant, name yours"
 
 // withoutSchema matches a table name, quoted or not, that has no schema.
 var withoutSchema = regexp.MustCompile(`^([^".]+|("[^"]*")+)$`)
