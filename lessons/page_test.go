@@ -4,6 +4,7 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
@@ -11,8 +12,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/course/reallib"
 	"github.com/lockstep-sim/lockstep/lessons"
-	"github.com/lockstep-sim/lockstep/scenarios"
-	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
 var update = flag.Bool("update", false, "rewrite docs/reference/lessons.md")
@@ -24,29 +23,35 @@ const pageHead = `# Lessons
 <!-- Generated from the lessons. Do not edit; run
      go test ./lessons -run TestPageOfLessonsIsUpToDate -update -->
 
-Every lesson is a scenario that runs real lock code, in the variants named here: ✗ marks those in which
-something goes wrong, ≠ those in which two clients believe that they hold the lock and the data stay right all the same.
-` + "`go run . play ID`" + ` steps through one, ` + "`go run . run ID`" + ` prints its steps, and ` + "`go run . --plain ID`" + ` prints its text.
-
-Take the course first, by its numbers. Then take those marked "more", and then the advanced ones, each from top to bottom.
-In this order no idea is used before it is taught.
+` + "`lockstep play ID` opens a lesson, and `lockstep show ID` prints its scenario with all variants." + `
+Take them from top to bottom: in this order, no idea is used before it is taught.
 `
 
-// page lists all lessons with their question and variants.
+// page lists all lessons with their questions, by level and in teaching order.
 func page(t *testing.T) string {
 	t.Helper()
-	var b strings.Builder
-	b.WriteString(pageHead)
+	rows := map[lessons.Stage]string{}
+	ids := slices.Clone(lessons.Path())
 	for _, c := range lessons.Chapters() {
-		fmt.Fprintf(&b, "\n## %s\n\n| id | level | question | variants |\n|---|---|---|---|\n", c.Title(lessons.English))
 		for _, id := range c.Lessons() {
-			l, err := lessons.Load(id, lessons.English)
-			if err != nil {
-				t.Fatal(err)
+			if lessons.StageOf(id) != lessons.InCourse {
+				ids = append(ids, id)
 			}
-			fmt.Fprintf(&b, "| %s | %s | %s | %s |\n", id, lessons.Place(id, lessons.English), l.Question, variantList(t, id))
 		}
 	}
+	for _, id := range ids {
+		l, err := lessons.Load(id, lessons.English)
+		if err != nil {
+			t.Fatal(err)
+		}
+		rows[lessons.StageOf(id)] += fmt.Sprintf("| %s | %s |\n", id, l.Question)
+	}
+	const section = "\n## %s\n\n| id | question |\n|---|---|\n%s"
+	var b strings.Builder
+	b.WriteString(pageHead)
+	fmt.Fprintf(&b, section, "The course", rows[lessons.InCourse])
+	fmt.Fprintf(&b, section, "More", rows[lessons.More])
+	fmt.Fprintf(&b, section, "Advanced", rows[lessons.Advanced])
 	b.WriteString(realHead)
 	for _, s := range reallib.Stories() {
 		fmt.Fprintf(&b, "| %s | %s | %s | %s |\n", s.ID, s.Library, s.Lesson, s.Question.En)
@@ -57,26 +62,12 @@ func page(t *testing.T) string {
 const realHead = `
 ## With the real library
 
-These are recordings of unmodified libraries, and ` + "`go run . play ID`" + ` opens them without Java. Tests run the libraries again,
+These are recordings of unmodified libraries, and ` + "`lockstep play ID`" + ` opens them without Java. Tests run the libraries again,
 and check what the lessons say about them.
 
 | id | library | lesson | question |
 |---|---|---|---|
 `
-
-func variantList(t *testing.T, id string) string {
-	t.Helper()
-	sc, err := scenarios.Load(id)
-	if err != nil {
-		t.Fatal(err)
-	}
-	var out []string
-	signs := map[script.Verdict]string{script.GoesWrong: "✗ ", script.DataRight: "≠ "}
-	for _, v := range sc.Variants {
-		out = append(out, signs[v.Verdict]+v.Name.Text)
-	}
-	return strings.Join(out, ", ")
-}
 
 func TestPageOfLessonsIsUpToDate(t *testing.T) {
 	want := page(t)

@@ -18,7 +18,7 @@ func TestCourse_fits80x24(t *testing.T) {
 		screentest.Resize(a, 80, 24)
 		screentest.Press(a, "i", "j", "enter")
 		for _, c := range lib.Cards(opts.Lang) {
-			// docs/player.md promises five presses: four up to the card's run, and one to the next question.
+			// A card takes at most five presses: four up to the card's run, and one to the next question.
 			screentest.Press(a, "enter", "4", "enter", "enter")
 			screentest.WantSeen(t, a, c.Level, c.Question, c.See.Text)
 			screentest.Press(a, "enter")
