@@ -14,6 +14,8 @@ import (
 var runs = flag.Int("runs", 0, "least number of stories for each home-grown lock, and for the correct library")
 
 // found lists the mistakes that the search finds, with enough stories for each and parts of its report.
+// It overstates what the search finds unprepared: an invariant was added to catch RenewalUnchecked, and a
+// workload to catch EndlessRenewal.
 var found = map[homegrown.Mistake]struct {
 	runs   int
 	report []string

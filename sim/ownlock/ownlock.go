@@ -35,7 +35,7 @@ type Lock struct {
 	// Table is required for sqlite.
 	Table Table
 	// Limits names the known limits that the lock has by design, such as "revoked";
-	// docs/break.md lists them. The search counts any other limit as a defect if the
+	// docs/reference/search.md lists them. The search counts any other limit as a defect if the
 	// store's reference lock does not have it.
 	Limits []string
 	// Library is nil for a lock that follows the simulator's rules.

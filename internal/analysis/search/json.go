@@ -53,7 +53,7 @@ type evidenceJSON struct {
 	Replays       int `json:"replays"`
 }
 
-// WriteJSON writes the report as described in docs/break.md, with sentences in lang.
+// WriteJSON writes the report as described in docs/reference/formats.md, with sentences in lang.
 func (r *Report) WriteJSON(w io.Writer, lang i18n.Lang) error {
 	enc := json.NewEncoder(w)
 	enc.SetIndent("", "  ")

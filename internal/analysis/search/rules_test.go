@@ -10,7 +10,7 @@ import (
 )
 
 func TestRules_inTheManual(t *testing.T) {
-	const path, heading = "../../../docs/break.md", "| reason | when | verdict |\n"
+	const path, heading = "../../../docs/reference/search.md", "| reason | when | verdict |\n"
 	table := heading + "|---|---|---|\n"
 	for _, r := range rules {
 		if !inBothLanguages(r.text) {
@@ -29,11 +29,11 @@ func TestRules_inTheManual(t *testing.T) {
 		}
 	}
 	if !strings.Contains(string(page), table+"\n") {
-		t.Errorf("docs/break.md lacks this table; run this test with -update:\n%s", table)
+		t.Errorf("docs/reference/search.md lacks this table; run this test with -update:\n%s", table)
 	}
 	for _, limit := range LimitNames() {
 		if !strings.Contains(string(page), "| `"+limit+"` |") {
-			t.Errorf("docs/break.md lacks the limit %s", limit)
+			t.Errorf("docs/reference/search.md lacks the limit %s", limit)
 		}
 	}
 }
