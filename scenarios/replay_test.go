@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
-	"flag"
 	"os"
 	"slices"
 	"strings"
@@ -14,14 +13,13 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/lockstep-sim/lockstep/impl"
+	"github.com/lockstep-sim/lockstep/internal/dev/golden"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
-
-var update = flag.Bool("update", false, "rewrite the recorded traces of the scenario files")
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
@@ -49,7 +47,7 @@ func each(t *testing.T, test func(*testing.T, *script.Scenario)) {
 func path(sc *script.Scenario) string { return strings.TrimPrefix(sc.File, "scenarios/") }
 
 func TestLessons(t *testing.T) {
-	if *update {
+	if golden.Updating() {
 		t.Setenv("LOCKSTEP_UPDATE", "1")
 	}
 	scenarios.Verify(t, ".")
@@ -179,7 +177,7 @@ func TestFilesAreFormatted(t *testing.T) {
 // present ones: recording them once more gives the same file.
 func TestRewriteChangesNothing(t *testing.T) {
 	each(t, func(t *testing.T, sc *script.Scenario) {
-		if *update {
+		if golden.Updating() {
 			t.Skip("the files are being rewritten")
 		}
 		report := sharedReplay(t, sc)

@@ -27,6 +27,3 @@ func KnowSigns(a *screen.App) {
 		a.Progress.Learn(string(m.Kind))
 	}
 }
-
-// Update is the flag -update.
-var Update = update

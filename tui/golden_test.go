@@ -1,19 +1,15 @@
 package tui
 
 import (
-	"flag"
 	"fmt"
-	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/internal/dev/golden"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/tracetest"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
-
-var update = flag.Bool("update", false, "rewrite the golden screens in testdata")
 
 // screens lists the situations of the sample lessons that have golden files.
 var screens = []struct {
@@ -64,7 +60,7 @@ func CompareSizes(t *testing.T, name string, a *screen.App) {
 	record(40, 12)
 	a.SwitchLang()
 	record(80, 24)
-	compare(t, name, strings.Join(frames, "\n"))
+	golden.Check(t, "testdata/"+name+".golden", strings.Join(frames, "\n")+"\n")
 }
 
 func TestView_goldenASCII(t *testing.T) {
@@ -74,27 +70,9 @@ func TestView_goldenASCII(t *testing.T) {
 				t.Run(s, func(t *testing.T) {
 					a := start(t, 80, 24, Options{ASCII: true, Lesson: screen.lesson})
 					screentest.Press(a, screen.keys...)
-					compare(t, s+"-ascii", screentest.Seen(a))
+					golden.Check(t, "testdata/"+s+"-ascii.golden", screentest.Seen(a)+"\n")
 				})
 			}
 		}
-	}
-}
-
-func compare(t *testing.T, name, got string) {
-	t.Helper()
-	path := filepath.Join("testdata", name+".golden")
-	if *update {
-		if err := os.WriteFile(path, []byte(got+"\n"), 0o644); err != nil {
-			t.Fatal(err)
-		}
-		return
-	}
-	want, err := os.ReadFile(path)
-	if err != nil {
-		t.Fatalf("%v (record it with -update)", err)
-	}
-	if got+"\n" != string(want) {
-		t.Errorf("the screen has changed; if it should have, run go test -update\ngot:\n%s\nwant:\n%s", got, want)
 	}
 }

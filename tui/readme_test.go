@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/dev/golden"
 	"github.com/lockstep-sim/lockstep/internal/dev/termsvg"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui"
@@ -40,15 +41,7 @@ func TestReadme_picture(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		file := "../docs/pictures/" + tt.file
-		if *tui.Update {
-			if err := os.WriteFile(file, []byte(svg), 0o644); err != nil {
-				t.Fatal(err)
-			}
-		}
-		if old, err := os.ReadFile(file); err != nil || string(old) != svg {
-			t.Errorf("%s is out of date (%v): run scripts/pictures and look at it. The screen is\n%s", file, err, screentest.Seen(a))
-		}
+		golden.Check(t, "../docs/pictures/"+tt.file, svg)
 	}
 }
 

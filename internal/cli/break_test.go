@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/search"
+	"github.com/lockstep-sim/lockstep/internal/dev/golden"
 )
 
 func TestBreak_text(t *testing.T) {
@@ -19,7 +20,7 @@ func TestBreak_text(t *testing.T) {
 		if rows := search.Rows(got.stdout+got.stderr, 80); rows > 24 {
 			t.Errorf("the command prints %d rows", rows)
 		}
-		compare(t, "break-"+lang+".txt", got.stdout)
+		golden.Check(t, "testdata/break-"+lang+".txt", got.stdout)
 	}
 }
 
@@ -46,7 +47,7 @@ func TestBreak_furtherStories(t *testing.T) {
 		if got.status != statusDiffers {
 			t.Errorf("got %+v", got)
 		}
-		compare(t, "break-failover-"+lang+".txt", got.stdout)
+		golden.Check(t, "testdata/break-failover-"+lang+".txt", got.stdout)
 	}
 }
 

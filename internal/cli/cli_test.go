@@ -3,20 +3,18 @@ package cli
 import (
 	"bytes"
 	"errors"
-	"flag"
+	"fmt"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"strings"
 	"syscall"
 	"testing"
 
-	"fmt"
-	"os/exec"
-
 	"go.uber.org/goleak"
-)
 
-var update = flag.Bool("update", false, "rewrite testdata")
+	"github.com/lockstep-sim/lockstep/internal/dev/golden"
+)
 
 // childEnv makes the test binary behave as the program itself, for tests that
 // need a process of their own.
@@ -46,24 +44,6 @@ func lockstep(args ...string) output {
 	var stdout, stderr bytes.Buffer
 	status := Execute(args, strings.NewReader(""), &stdout, &stderr)
 	return output{stdout.String(), stderr.String(), status}
-}
-
-// compare compares with a file in testdata, or rewrites it.
-func compare(t *testing.T, name, got string) {
-	t.Helper()
-	file := filepath.Join("testdata", name)
-	if *update {
-		if err := os.WriteFile(file, []byte(got), 0o644); err != nil {
-			t.Fatal(err)
-		}
-	}
-	want, err := os.ReadFile(file)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if got != string(want) {
-		t.Errorf("the text differs from %s:\n%s", file, got)
-	}
 }
 
 // write makes a file in the current folder.
@@ -104,7 +84,7 @@ func TestHelp(t *testing.T) {
 			if command != "" {
 				name = "help-" + command + ".txt"
 			}
-			compare(t, name, got.stdout)
+			golden.Check(t, "testdata/"+name, got.stdout)
 			if other := lockstep(append([]string{"help"}, strings.Fields(command)...)...); other != got {
 				t.Errorf("lockstep help %s differs from --help:\n%s", command, other.stdout)
 			}
@@ -190,12 +170,12 @@ func TestUnknownVariantIsNamed(t *testing.T) {
 
 func TestWithoutATerminalItSaysHowToGoOn(t *testing.T) {
 	got := lockstep()
-	compare(t, "no-terminal.txt", got.stdout)
+	golden.Check(t, "testdata/no-terminal.txt", got.stdout)
 	if got.status != statusOK || got.stderr != "" {
 		t.Errorf("status %d, stderr %q", got.status, got.stderr)
 	}
 	got = lockstep("--lang", "zh")
-	compare(t, "no-terminal-zh.txt", got.stdout)
+	golden.Check(t, "testdata/no-terminal-zh.txt", got.stdout)
 
 	got = lockstep("play", "redis/02")
 	want := output{stderr: "lockstep: the player needs a terminal: lockstep play redis/02 --plain tells the same as text\n", status: statusUsage}

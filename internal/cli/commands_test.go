@@ -8,6 +8,8 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 	"github.com/spf13/cobra"
+
+	"github.com/lockstep-sim/lockstep/internal/dev/golden"
 )
 
 // subtree returns a command and all below it, in the order of the help.
@@ -74,14 +76,7 @@ func TestLang_keepsStatusAndJSON(t *testing.T) {
 }
 
 func TestCommands_reference(t *testing.T) {
-	const file = "../../docs/reference/commands.md"
-	want := reference(new(app).root())
-	if *update {
-		write(t, file, want)
-	}
-	if read(t, file) != want {
-		t.Errorf("docs/reference/commands.md is out of date: run go test ./internal/cli -run TestCommands -update")
-	}
+	golden.Check(t, "../../docs/reference/commands.md", reference(new(app).root()))
 }
 
 // reference returns docs/reference/commands.md.

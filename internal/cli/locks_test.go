@@ -12,6 +12,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/golden"
 )
 
 func TestLockReport_output(t *testing.T) {
@@ -31,7 +32,7 @@ func TestLockReport_output(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	compare(t, "locks.txt", out.String())
+	golden.Check(t, "testdata/locks.txt", out.String())
 }
 
 // listedHolders is an inspector. Free fails for the holders "gone" and "mute".

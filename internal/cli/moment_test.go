@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/internal/dev/golden"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
 
@@ -45,7 +46,7 @@ func TestMomentFlags_mistakes(t *testing.T) {
 func TestRun_briefChangedAndCut(t *testing.T) {
 	text := lockstep("run", "redis/02", "--brief").stdout + "\n"
 	text += lockstep("run", "redis/02", "--variant", "compare-and-delete", "--if", "pause A at 102ms for 300ms", "--at", "303ms", "--brief").stdout
-	compare(t, "run-brief.txt", text)
+	golden.Check(t, "testdata/run-brief.txt", text)
 }
 
 func TestRun_addedFault(t *testing.T) {

@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/dev/golden"
 )
 
 func TestExport_picturesOfTheDocs(t *testing.T) {
@@ -16,12 +18,7 @@ func TestExport_picturesOfTheDocs(t *testing.T) {
 		if got.status != 0 {
 			t.Fatalf("%s: %s", command[1], got.stderr)
 		}
-		if *update {
-			write(t, file, got.stdout)
-		}
-		if read(t, file) != got.stdout {
-			t.Errorf("%s is out of date: run scripts/pictures and look at it", command[2])
-		}
+		golden.Check(t, file, got.stdout)
 	}
 	if files, err := os.ReadDir(root + "/docs/pictures"); err != nil || len(files) != len(commands)+4 {
 		t.Errorf("docs/pictures has %d files (%v), but scripts/pictures exports %d, and makes two screens and two previews", len(files), err, len(commands))

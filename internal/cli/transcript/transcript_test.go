@@ -2,15 +2,13 @@ package transcript_test
 
 import (
 	"errors"
-	"flag"
-	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 	"unicode"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/cli/transcript"
+	"github.com/lockstep-sim/lockstep/internal/dev/golden"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/scenarios"
@@ -18,8 +16,6 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
-
-var update = flag.Bool("update", false, "rewrite testdata")
 
 const ms = 1_000_000
 
@@ -127,7 +123,7 @@ func TestTranscriptOfEveryKindOfEvent(t *testing.T) {
 		{"en-lesson.txt", transcript.Options{Lang: i18n.English, Lesson: lesson(t, "The lesson", i18n.English)}},
 		{"zh-lesson.txt", transcript.Options{Lang: i18n.Chinese, Lesson: lesson(t, "这一课", i18n.Chinese)}},
 	} {
-		t.Run(tt.golden, func(t *testing.T) { compare(t, tt.golden, text(t, result(met), tt.opts)) })
+		t.Run(tt.golden, func(t *testing.T) { golden.Check(t, "testdata/"+tt.golden, text(t, result(met), tt.opts)) })
 	}
 }
 
@@ -172,24 +168,6 @@ func TestTheTranscriptTellsWhatTheServersSayTogether(t *testing.T) {
 				}
 			}
 		}
-	}
-}
-
-// compare compares with a file in testdata, or rewrites it.
-func compare(t *testing.T, name, got string) {
-	t.Helper()
-	file := filepath.Join("testdata", name)
-	if *update {
-		if err := os.WriteFile(file, []byte(got), 0o644); err != nil {
-			t.Fatal(err)
-		}
-	}
-	want, err := os.ReadFile(file)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if got != string(want) {
-		t.Errorf("the text differs from %s:\n%s", file, got)
 	}
 }
 

@@ -2,7 +2,6 @@ package reallib
 
 import (
 	"bytes"
-	"flag"
 	"os"
 	"regexp"
 	"slices"
@@ -13,13 +12,12 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/recording"
 	"github.com/lockstep-sim/lockstep/internal/dev/drivers"
+	"github.com/lockstep-sim/lockstep/internal/dev/golden"
 	"github.com/lockstep-sim/lockstep/internal/driver"
 	"github.com/lockstep-sim/lockstep/internal/driver/process"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
-
-var update = flag.Bool("update", false, "record the runs again, with the real libraries")
 
 // TestRecordings_realLibraries needs Java. It compares outcomes and not every step, because the
 // order of a JVM's threads within one instant is not promised.
@@ -39,7 +37,7 @@ func TestRecordings_realLibraries(t *testing.T) {
 
 func rerun(t *testing.T, s *Story, lock *driver.Lock) {
 	settings := runner.Settings{Scenario: must(s.Scenario())(t), Lock: lock.Lock, NoSource: true}
-	if *update { // in new processes, so that no recording depends on the runs before it
+	if golden.Updating() { // in new processes, so that no recording depends on the runs before it
 		afresh := *lock.Lock
 		afresh.New, settings.Lock = afresh.Library.Afresh, &afresh
 	}
@@ -55,7 +53,7 @@ func rerun(t *testing.T, s *Story, lock *driver.Lock) {
 				t.Errorf("%s, line %d: expected %s, got %s", r.Variant, o.Line, o.Text, o.Got)
 			}
 		}
-		if *update {
+		if golden.Updating() {
 			write(t, s, r)
 		} else if diff := cmp.Diff(outcomes(must(s.Run(r.Variant))(t).Trace), outcomes(r.Trace)); diff != "" {
 			t.Errorf("%s differs from its recording; run with -update, and check the narration (-recorded +now):\n%s", r.Variant, diff)

@@ -8,13 +8,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/google/go-cmp/cmp"
+	"github.com/lockstep-sim/lockstep/internal/dev/golden"
 )
 
-var (
-	update = flag.Bool("update", false, "rewrite api/next.txt")
-	record = flag.String("record", "", "if the file of the latest release is missing, create it from the source in this `folder`")
-)
+var record = flag.String("record", "", "if the file of the latest release is missing, create it from the source in this `folder`")
 
 const (
 	root     = "../../.."
@@ -29,7 +26,7 @@ func releaseFile(commit string) string { return root + "/api/" + commit + ".txt"
 func TestAPI(t *testing.T) {
 	latest := releaseFile(releases[len(releases)-1])
 	if _, err := os.Stat(latest); os.IsNotExist(err) && *record != "" {
-		write(t, latest, load(t, *record).Describe(nil))
+		golden.Write(t, latest, load(t, *record).Describe(nil).String())
 	}
 	module := load(t, root)
 	for _, commit := range releases {
@@ -46,12 +43,7 @@ func TestAPI(t *testing.T) {
 	t.Run("additions", func(t *testing.T) {
 		released := withOneLang(read(t, latest))
 		added := Additions(released, module.Describe(released))
-		if *update {
-			write(t, nextFile, added)
-		}
-		if diff := cmp.Diff(read(t, nextFile), added); diff != "" {
-			t.Errorf("api/next.txt is out of date; run go test ./internal/dev/apicheck -update (-file +code):\n%s", diff)
-		}
+		golden.Check(t, nextFile, added.String())
 	})
 }
 
@@ -88,11 +80,6 @@ func read(t *testing.T, file string) API {
 	api, err := Parse(string(text))
 	must(t, err)
 	return api
-}
-
-func write(t *testing.T, file string, api API) {
-	t.Helper()
-	must(t, os.WriteFile(file, []byte(api.String()), 0o644))
 }
 
 func must(t *testing.T, err error) {

@@ -1,21 +1,17 @@
 package twins
 
 import (
-	"flag"
 	"io/fs"
 	"os"
 	"path"
 	"path/filepath"
 	"testing"
 
-	"github.com/google/go-cmp/cmp"
-
 	"github.com/lockstep-sim/lockstep/impl"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/course/plain"
+	"github.com/lockstep-sim/lockstep/internal/dev/golden"
 )
-
-var update = flag.Bool("update", false, "rewrite the variants of the plain locks, and all twins")
 
 const (
 	root       = "../../.."
@@ -54,19 +50,7 @@ func generated(t *testing.T) map[string]string {
 func TestGenerated_isCurrent(t *testing.T) {
 	files := generated(t)
 	for file, want := range files {
-		onDisk := filepath.Join(root, file)
-		if *update {
-			if err := os.MkdirAll(filepath.Dir(onDisk), 0o755); err != nil {
-				t.Fatal(err)
-			}
-			if err := os.WriteFile(onDisk, []byte(want), 0o644); err != nil {
-				t.Fatal(err)
-			}
-		}
-		got, _ := os.ReadFile(onDisk) // a missing file shows as a difference
-		if diff := cmp.Diff(string(got), want); diff != "" {
-			t.Errorf("%s is stale; run go test ./internal/dev/twins -update (-file +generated):\n%s", file, diff)
-		}
+		golden.Check(t, filepath.Join(root, file), want)
 	}
 	for _, folder := range []string{twinFolder, plain.VariantFolder} {
 		found, err := fs.Glob(os.DirFS(root), folder+"*/*.go")

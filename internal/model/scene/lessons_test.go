@@ -1,26 +1,22 @@
 package scene_test
 
 import (
-	"flag"
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 	"testing"
 
-	"github.com/google/go-cmp/cmp"
 	"github.com/rivo/uniseg"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/dev/golden"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 )
-
-var update = flag.Bool("update", false, "rewrite testdata/endings.golden")
 
 // The cells that an 80-column terminal has for a headline or a table, and for half of an ending.
 const (
@@ -88,19 +84,7 @@ func TestLessons(t *testing.T) {
 			fmt.Fprintf(&endings, "%s: %s\n%s\n", lesson.ID, lesson.Question, describeEnding(t, scene.EndingOf(variants), all))
 		}
 	}
-	const golden = "testdata/endings.golden"
-	if *update {
-		if err := os.WriteFile(golden, []byte(endings.String()), 0o644); err != nil {
-			t.Fatal(err)
-		}
-	}
-	want, err := os.ReadFile(golden)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if diff := cmp.Diff(strings.ReplaceAll(string(want), "\r\n", "\n"), endings.String()); diff != "" {
-		t.Errorf("%s is out of date; run with -update and read the difference:\n%s", golden, diff)
-	}
+	golden.Check(t, "testdata/endings.golden", endings.String())
 }
 
 func checkHeadlines(t *testing.T, name string, run *scene.Run) {

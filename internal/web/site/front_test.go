@@ -1,7 +1,6 @@
 package site
 
 import (
-	"flag"
 	"fmt"
 	"image/png"
 	"os"
@@ -13,14 +12,13 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/golden"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/internal/web/page/browsertest"
 	"github.com/lockstep-sim/lockstep/lessons"
 )
-
-var update = flag.Bool("update", false, "take the pictures for chats again")
 
 func rendered(t *testing.T, s *Site, path string) string {
 	t.Helper()
@@ -69,7 +67,7 @@ func TestPreviewPicture(t *testing.T) {
 	const width, height = 1200, 630
 	for _, lang := range lessons.Langs {
 		path := filepath.Join("../../..", page.PreviewPicture.In(lang))
-		if *update {
+		if golden.Updating() {
 			b := browsertest.Start(t)
 			b.Size(width, height)
 			b.OpenHTML([]byte(rendered(t, newSite(t), documentPath("index", lang))), "#lang="+string(lang))

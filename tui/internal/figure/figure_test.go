@@ -1,9 +1,7 @@
 package figure
 
 import (
-	"flag"
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -11,6 +9,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/dev/golden"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
@@ -22,8 +21,6 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
-
-var update = flag.Bool("update", false, "rewrite testdata/gallery.golden")
 
 var (
 	plain  = looks.NewTheme(false, looks.NoColor, looks.BackgroundUnknown)
@@ -94,15 +91,7 @@ func TestDraw_gallery(t *testing.T) {
 		canvas, _ := draw(New(layout.Of(run), c.Options), Cursor{Step: step})
 		fmt.Fprintf(&got, "== %s %s %s\n%s\n", c.id, c.variant, c.at, text(canvas))
 	}
-	const path = "testdata/gallery.golden"
-	if *update {
-		if err := os.WriteFile(path, []byte(got.String()), 0o644); err != nil {
-			t.Fatal(err)
-		}
-	}
-	if want, err := os.ReadFile(path); err != nil || got.String() != string(want) {
-		t.Errorf("%s differs (error: %v); if it should, run go test -update\n%s", path, err, &got)
-	}
+	golden.Check(t, "testdata/gallery.golden", got.String())
 }
 
 func TestDraw_goingOnMovesNothing(t *testing.T) {

@@ -1,7 +1,6 @@
 package home
 
 import (
-	"flag"
 	"image"
 	"slices"
 	"strings"
@@ -9,14 +8,13 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"github.com/lockstep-sim/lockstep/internal/dev/golden"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/guide"
 	"github.com/lockstep-sim/lockstep/tui/internal/progress"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
-
-var update = flag.Bool("update", false, "rewrite the golden screens in testdata")
 
 const first, second, third = "why/02-granularity", "redis/02-del-mis-delete", "redis/15-long-pause"
 
@@ -41,7 +39,7 @@ func finish(a *screen.App, id string) {
 func TestDraw_golden(t *testing.T) {
 	a, _ := returning(&screentest.Doors{}) // without the figure, which has its own goldens
 	a.Progress.SetResume(second, progress.Resume{Variant: "compare-and-delete", Step: 22, Time: "403 ms"})
-	screentest.Gallery(t, a, "home", *update)
+	golden.Check(t, "testdata/home.golden", screentest.Gallery(a))
 }
 
 func TestPreview_loadsInTheBackground(t *testing.T) {

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/internal/dev/golden"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/progress"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
@@ -25,7 +26,7 @@ func TestList_golden(t *testing.T) {
 	a.Progress.Finish(a.Contents.Find(second), "del-unlock")
 	a.Progress.PutOwn(second, progress.Own{Name: "A pauses 300 ms"})
 	a.Progress.SetResume(second, progress.Resume{Variant: "compare-and-delete", Step: 22, Time: "403 ms"})
-	screentest.Gallery(t, a, "list", *update)
+	golden.Check(t, "testdata/list.golden", screentest.Gallery(a))
 }
 
 func TestList_goesOn(t *testing.T) {

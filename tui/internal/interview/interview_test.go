@@ -1,7 +1,6 @@
 package interview
 
 import (
-	"flag"
 	"math/rand/v2"
 	"reflect"
 	"slices"
@@ -14,13 +13,12 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/dev/golden"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/progress"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
-
-var update = flag.Bool("update", false, "rewrite the golden screens in testdata")
 
 // start opens the menu. Its clock stands still, and its mock interview draws the cards in order.
 func start(keys ...string) *screen.App {
@@ -67,13 +65,13 @@ func wantRest(t *testing.T, a *screen.App, want string) {
 
 func TestDraw_golden(t *testing.T) {
 	a := shortMock()
-	screentest.Gallery(t, a, "question", *update)
+	golden.Check(t, "testdata/question.golden", screentest.Gallery(a))
 	screentest.Press(a, "enter", "2", "enter")
-	screentest.Gallery(t, a, "card", *update)
+	golden.Check(t, "testdata/card.golden", screentest.Gallery(a))
 	screentest.Press(a, "tab", "tab")
-	screentest.Gallery(t, a, "result", *update)
+	golden.Check(t, "testdata/result.golden", screentest.Gallery(a))
 	screentest.Press(a, "esc")
-	screentest.Gallery(t, a, "menu", *update)
+	golden.Check(t, "testdata/menu.golden", screentest.Gallery(a))
 }
 
 func TestWeakCard_returnsUntilAnsweredWell(t *testing.T) {

@@ -2,10 +2,7 @@ package screentest
 
 import (
 	"fmt"
-	"os"
-	"path/filepath"
 	"strings"
-	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
@@ -51,10 +48,8 @@ func (*Course) Cards(lang i18n.Lang) []catalog.Card {
 	return cards
 }
 
-// Gallery compares an English app's screen with testdata/NAME.golden, or rewrites that
-// file. It shows the screen in three sizes, and at 80×24 also in ASCII and in Chinese.
-func Gallery(t *testing.T, a *screen.App, name string, update bool) {
-	t.Helper()
+// Gallery returns an English app's screen in three sizes, and at 80×24 also in ASCII and in Chinese.
+func Gallery(a *screen.App) string {
 	var got strings.Builder
 	show := func(width, height int) {
 		Resize(a, width, height)
@@ -70,14 +65,5 @@ func Gallery(t *testing.T, a *screen.App, name string, update bool) {
 	a.SwitchLang()
 	show(80, 24)
 	a.SwitchLang()
-
-	path := filepath.Join("testdata", name+".golden")
-	if update {
-		if err := os.WriteFile(path, []byte(got.String()), 0o644); err != nil {
-			t.Fatal(err)
-		}
-	}
-	if want, err := os.ReadFile(path); err != nil || got.String() != string(want) {
-		t.Errorf("%s differs (error: %v); if it should, run go test -update\n%s", path, err, &got)
-	}
+	return got.String()
 }

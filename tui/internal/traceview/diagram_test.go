@@ -1,13 +1,12 @@
 package traceview_test
 
 import (
-	"flag"
 	"fmt"
-	"os"
 	"strings"
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/golden"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
@@ -18,8 +17,6 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 	"github.com/lockstep-sim/lockstep/tui/internal/traceview"
 )
-
-var update = flag.Bool("update", false, "rewrite the golden files")
 
 // height is that of the diagram on a screen of 24 rows.
 const height = 14
@@ -69,7 +66,6 @@ func styled(v traceview.View, on func(cells.Look) string) string {
 func draw(v traceview.View) string { return styled(v, func(cells.Look) string { return "" }) }
 
 func TestDraw_golden(t *testing.T) {
-	const file = "testdata/diagram.golden"
 	got := ""
 	for _, c := range []struct {
 		name   string
@@ -90,14 +86,7 @@ func TestDraw_golden(t *testing.T) {
 		c.change(&v)
 		got += fmt.Sprintf("== %s\n%s\n", c.name, strings.TrimRight(draw(v), "\n"))
 	}
-	if *update {
-		if err := os.WriteFile(file, []byte(got), 0o644); err != nil {
-			t.Fatal(err)
-		}
-	}
-	if want, err := os.ReadFile(file); string(want) != got {
-		t.Errorf("%s differs (%v); got\n%s", file, err, got)
-	}
+	golden.Check(t, "testdata/diagram.golden", got)
 }
 
 func TestDraw_onlyAWrongBeliefIsLoud(t *testing.T) {
