@@ -41,16 +41,6 @@ func TestBreak_saveLesson(t *testing.T) {
 	}
 }
 
-func TestBreak_furtherStories(t *testing.T) {
-	for _, lang := range []string{"en", "zh"} {
-		got := lockstep("break", "redis/09", "--runs", "200", "--faults", "1", "--lang", lang, "--full")
-		if got.status != statusDiffers {
-			t.Errorf("got %+v", got)
-		}
-		golden.Check(t, "testdata/break-failover-"+lang+".txt", got.stdout)
-	}
-}
-
 func TestBreak_chosenClasses(t *testing.T) {
 	t.Chdir(t.TempDir())
 	got := lockstep("break", "redis/09", "--only", "wipe,pause", "--only", "failover", "--skip", "wipe",
@@ -72,20 +62,6 @@ func TestBreak_chosenClasses(t *testing.T) {
 	}
 }
 
-func TestBreak_nothingFound(t *testing.T) {
-	got := lockstep("break", "etcd", "--runs", "20", "--shard", "2/3", "--lang", "en")
-	if got.status != statusOK || got.stderr != "" || !strings.Contains(got.stdout, "\n  lockstep break etcd --shard 2/3 --lang en\n") {
-		t.Errorf("got %+v", got)
-	}
-}
-
-func TestBreak_outcomes(t *testing.T) {
-	wantParts(t, commandLine("break etcd --budget 1ms"), statusOK, "etcd: inconclusive")
-	wantParts(t, commandLine("break etcd --runs 20 --strict --format json"), statusInconclusive, `"outcome": "inconclusive"`)
-	wantParts(t, commandLine("break etcd --only crash --faults 1 --strict --format json"), statusOK, `"outcome": "nothing"`)
-	wantParts(t, commandLine("break redis/plain-delete --only pause --runs 60 --strict --format json"), statusDiffers, `"outcome": "defect"`)
-}
-
 func TestBreak_defaultBudget(t *testing.T) {
 	for runs, want := range map[int]time.Duration{0: 20 * time.Second, 100: 0} {
 		f := breakFlags{driver: &driverFlags{}}
@@ -95,43 +71,6 @@ func TestBreak_defaultBudget(t *testing.T) {
 	}
 	if opts := (&breakFlags{driver: &driverFlags{command: []string{"x"}}}).options(); opts.Budget != time.Minute || !opts.WholeCore || opts.EachClass {
 		t.Errorf("with a driver: %+v", opts)
-	}
-}
-
-func TestBreak_wrongUsage(t *testing.T) {
-	t.Chdir(t.TempDir())
-	write(t, "mine.scn", "client A: try; release\n")
-	for args, want := range map[string]string{
-		"":                              "needs a kind of lock",
-		"redis/plain-delet":             "check its spelling",
-		"redis --variant v":             "is a kind of lock",
-		"mine.scn --variant v":          `no variant "v"`,
-		"redis --only pase":             `did you mean "pause"? (the classes are shift, give-up,`,
-		"redis --skip pause,":           `--skip: unknown class of fault ""`,
-		"redis --only drop --skip drop": "no class of fault is left",
-		"redis --runs 0":                "--runs:",
-		"redis --faults 6":              "from 1 to 5",
-		"redis --budget 20":             "such as 20s",
-		"redis --shard 4/3":             "such as 3/16",
-		"redis --save main.go":          "does not end in .scn",
-		"redis --save no/a.scn":         "--save: no:",
-		"mine.scn --save ./mine.scn":    "the file being searched",
-	} {
-		if got := lockstep(strings.Fields("break " + args)...); got.status != statusUsage || !strings.Contains(got.stderr, want) {
-			t.Errorf("break %s: got %+v, want %q", args, got, want)
-		}
-	}
-}
-
-func TestBreak_accept(t *testing.T) {
-	args := []string{"break", "redis/get-then-delete", "--only", "pause", "--runs", "80"}
-	const name = "only-owner-releases/pause/release"
-	if got := lockstep(args...); got.status != statusDiffers || !strings.Contains(got.stdout, "Its name: "+name) {
-		t.Errorf("got %+v", got)
-	}
-	got := lockstep(append(args, "--accept", name)...)
-	if got.status != statusOK || !strings.Contains(got.stdout, "Found, but accepted: "+name) {
-		t.Errorf("accepted: got %+v", got)
 	}
 }
 

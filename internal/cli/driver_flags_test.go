@@ -61,10 +61,10 @@ func TestDriver_wrongUsage(t *testing.T) {
 func TestDriver_loneDashOnlyEndsTheFlags(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write(t, "-odd.scn", mine)
-	wantOutput(t, "run -- -odd.scn", statusOK, "-odd.scn")
-	wantOutput(t, "run redis/02 --brief --", statusOK, "redis/02")
-	wantOutput(t, "play --plain -- -odd.scn", statusOK, "-odd.scn")
-	wantOutput(t, "break --runs 1 -- redis/plain-delete", statusOK, "redis/plain-delete")
+	wantParts(t, commandLine("run -- -odd.scn"), statusOK, "-odd.scn")
+	wantParts(t, commandLine("run redis/02 --brief --"), statusOK, "redis/02")
+	wantParts(t, commandLine("play --plain -- -odd.scn"), statusOK, "-odd.scn")
+	wantParts(t, commandLine("break --runs 1 -- redis/plain-delete"), statusOK, "redis/plain-delete")
 }
 
 func TestDriverFlags_nameAndSuffix(t *testing.T) {

@@ -39,17 +39,6 @@ func wantNoDrivers(t *testing.T) {
 	}
 }
 
-func wantParts(t *testing.T, got output, status int, parts ...string) {
-	t.Helper()
-	for _, part := range parts {
-		if got.status != status || !strings.Contains(got.stdout+got.stderr, part) {
-			t.Fatalf("want status %d and %q: %+v", status, part, got)
-		}
-	}
-}
-
-func commandLine(line string) output { return lockstep(strings.Fields(line)...) }
-
 func TestBreak_driverSavesStoryAndRecording(t *testing.T) {
 	besideDriver(t)
 	const driver = " --key lock:NAME -- python3 driver.py plain-delete"

@@ -16,25 +16,6 @@ func TestVariantFlag_opensALeg(t *testing.T) {
 	}
 }
 
-func TestVariantFlag_writesALeg(t *testing.T) {
-	for args, want := range map[string]string{
-		"play redis/02 --variant mend --plain":                "## Mend it",
-		"export redis/02 --variant move -o -":                 "<!doctype html>",
-		"export redis/02 --variant rematch --format svg -o -": "<svg",
-		"export redis/02 --variant mend --format svg -o -":    "has no run to draw",
-		"play redis/02 --variant move --at 1s --plain":        "need a variant",
-		"play redis/10 --variant move --plain":                "has no variant",
-		"play 3 --variant nonsense":                           "move, mend",
-		"play 3 --variant nonsense --plain":                   "move, mend",
-		"play 12 --variant move --plain":                      "The attack fails (A pauses, crashes).",
-		"play 9 --variant move --plain":                       "The attack succeeds with 8 woken (waiters: 8).",
-	} {
-		if out := lockstep(strings.Fields(args)...); !strings.Contains(out.stdout+out.stderr, want) {
-			t.Errorf("%s lacks %q: %.200s%s", args, want, out.stdout, out.stderr)
-		}
-	}
-}
-
 func TestFindDuelRun(t *testing.T) {
 	s, err := findDuelRun("redis/02", &momentFlags{variant: "move@1", faults: []string{"crash B at 400ms"}})
 	if err != nil || s.setup.Variant != "move@1" || len(s.setup.Change.If) != 1 {

@@ -5,7 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/internal/dev/golden"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
 
@@ -40,27 +39,5 @@ func TestMomentFlags_mistakes(t *testing.T) {
 				t.Errorf("%s %s: %+v", command, flag, got)
 			}
 		}
-	}
-}
-
-func TestRun_briefChangedAndCut(t *testing.T) {
-	text := lockstep("run", "redis/02", "--brief").stdout + "\n"
-	text += lockstep("run", "redis/02", "--variant", "compare-and-delete", "--if", "pause A at 102ms for 300ms", "--at", "303ms", "--brief").stdout
-	golden.Check(t, "testdata/run-brief.txt", text)
-}
-
-func TestRun_addedFault(t *testing.T) {
-	got := lockstep("run", "redis/02", "--variant", "compare-and-delete", "--lang", "en", "--if", "pause A at 102ms for 300ms", "--if", "crash B at 1h")
-	if got.status != statusDiffers || !strings.Contains(got.stderr, "never reaches 1h") ||
-		!strings.HasSuffix(got.stdout, "Broken invariants: mutual-exclusion\n") || strings.Contains(got.stdout, "[b-granted") {
-		t.Errorf("%+v", got)
-	}
-}
-
-func TestRun_measureOfOneVariant(t *testing.T) {
-	t.Chdir(t.TempDir())
-	write(t, "one.scn", "param kind=redis/plain-delete\nclient A: acquire; release\nmeasure deleted = A.release.reply\n")
-	if got := lockstep("run", "one.scn"); !strings.HasSuffix(got.stdout, "deleted\ndefault  1\n") { // PUBLISH answers 0
-		t.Errorf("%+v", got)
 	}
 }

@@ -8,22 +8,6 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
-func TestNew_verifiesAndNeverOverwrites(t *testing.T) {
-	t.Chdir(t.TempDir())
-	for _, tt := range [][2]string{{"new", "mine.scn"}, {"new --lang zh", "mine-2.scn"}, {"new shop", "shop.scn"}} {
-		if got := lockstep(strings.Fields(tt[0])...); !strings.Contains(got.stdout, "lockstep play "+tt[1]) {
-			t.Errorf("%s: %+v", tt[0], got)
-		}
-		if got := lockstep("verify", tt[1]); got.status != statusOK || got.stderr != "" {
-			t.Errorf("%s: %+v", tt[1], got)
-		}
-	}
-	write(t, "shop.scn", "edited")
-	if got := lockstep("new", "shop.scn"); got.status != statusUsage || read(t, "shop.scn") != "edited" {
-		t.Errorf("%+v", got)
-	}
-}
-
 func TestNew_suggestedEditsRun(t *testing.T) {
 	t.Chdir(t.TempDir())
 	lockstep("new")

@@ -90,57 +90,6 @@ func TestThePlayerOpensBeforeTheRun(t *testing.T) {
 	}
 }
 
-func TestPlainTellsTheWholeLesson(t *testing.T) {
-	for lang, wants := range map[string][]string{
-		"en": {"# DEL deletes another's lock\n\nHow does a client", "\n## Break it\n", "\n## Mend it\n", "\n## What to do instead\n", "\n## Where it comes from\n", "del, compare-and-delete"},
-		"zh": {"# 释放锁时误删别人的锁\n\n", "\n## 复现问题\n", "\n## 修复问题\n", "\n## 应该怎么做\n", "\n## 出处\n", "del、compare-and-delete"},
-	} {
-		got := lockstep("play", "redis/02", "--plain", "--lang", lang)
-		if got.status != statusOK || got.stderr != "" {
-			t.Errorf("status %d, stderr %q", got.status, got.stderr)
-		}
-		rest := got.stdout
-		for _, want := range wants {
-			before, behind, ok := strings.Cut(rest, want)
-			if !ok {
-				t.Fatalf("no %q, or not in its place, in\n%s", want, before)
-			}
-			rest = behind
-		}
-		if other := lockstep("--plain", "redis/02", "--lang", lang); other != got {
-			t.Error("lockstep --plain ID differs from lockstep play ID --plain")
-		}
-	}
-}
-
-func TestPlainCanDoWithASCII(t *testing.T) {
-	for _, args := range [][]string{{"--plain", "--ascii"}, {"--plain", "--ascii", "redis/02"}, {"play", "--plain", "--ascii", "redis/02"}} {
-		got := lockstep(append(args, "--lang", "en")...)
-		if i := strings.IndexFunc(got.stdout, func(r rune) bool { return r >= 0x80 }); i >= 0 || got.stdout == "" {
-			t.Errorf("%q: %.20q", args, got.stdout[max(i, 0):])
-		}
-	}
-	if got := lockstep("play", "--plain", "--ascii", "redis/02", "--variant", "del", "--lang", "en"); !strings.Contains(got.stdout, "`SET ... NX PX 300`") {
-		t.Error("the command is not as it was but for its dots")
-	}
-}
-
-func TestPlainTellsOneVariant(t *testing.T) {
-	got := lockstep("play", "redis/02", "--plain", "--variant", "del")
-	if !strings.Contains(got.stdout, "Variant del") || strings.Contains(got.stdout, "Variant compare-and-delete") {
-		t.Errorf("%s", got.stdout)
-	}
-}
-
-func TestPlainTakesAFileWithoutTexts(t *testing.T) {
-	t.Chdir(t.TempDir())
-	write(t, "mine.scn", mine)
-	got := lockstep("play", "mine.scn", "--plain")
-	if got.status != statusOK || got.stdout != lockstep("run", "mine.scn").stdout {
-		t.Errorf("%+v", got)
-	}
-}
-
 func TestLessonNumber_meansOneLessonInEveryCommand(t *testing.T) {
 	for _, command := range []string{"--plain", "run", "show", "verify", "export -o - --format text", "search"} {
 		want := lockstep(append(strings.Fields(command), "redis/02")...)

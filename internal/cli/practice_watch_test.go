@@ -40,7 +40,7 @@ func checkByContent(f practice.Folder, ctx context.Context) (practice.Verdict, e
 
 func watchFirstExercise(t *testing.T, test func(*watchTest)) {
 	t.Chdir(t.TempDir())
-	wantPractice(t, "practice start 1", statusOK, "check --watch")
+	wantParts(t, commandLine("practice start 1"), statusOK, "check --watch")
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithCancel(t.Context())
 		defer cancel()

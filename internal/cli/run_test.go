@@ -14,97 +14,6 @@ import (
 	"github.com/lockstep-sim/lockstep/scenarios"
 )
 
-// mine is a scenario of the user's own in which everything is as expected.
-const mine = `title One lock, two clients
-store redis
-lock k
-param ttl=300ms work=400ms renew=off
-variant del kind=redis/plain-delete expect violation only-owner-releases
-variant script expect no-violation
-client A: acquire; work $work; release
-client B: at 350ms acquire ttl=5s; work 1s; release
-expect A.release = not-held
-expect owner at 300ms = A
-`
-
-// forever is one that does not come to an end by itself.
-const forever = `title It never ends
-store redis
-lock k
-param ttl=100s
-variant a expect no-violation
-client A: acquire; work 9000h; release
-expect A.acquire = ok
-`
-
-func TestRunWritesEveryVariant(t *testing.T) {
-	got := lockstep("run", "redis/02")
-	if got.status != statusOK || got.stderr != "" {
-		t.Errorf("status %d, stderr %q", got.status, got.stderr)
-	}
-	for _, want := range []string{
-		"redis/02-del-mis-delete: DEL deletes another's lock\nVariant del, which has to break: mutual-exclusion, only-owner-releases\n",
-		"\n\nredis/02-del-mis-delete: DEL deletes another's lock\nVariant compare-and-delete, which must break nothing\n",
-		"VIOLATION of mutual-exclusion: B and C believe that they hold lock:order:1\n",
-		"A believes it holds lock:order:1 until 300ms\n",
-		"redis: lock:order:1 belongs to B\n",
-	} {
-		if strings.Count(got.stdout, want) == 0 {
-			t.Errorf("no %q in\n%s", want, got.stdout)
-		}
-	}
-}
-
-func TestRunOneVariant(t *testing.T) {
-	got := lockstep("run", "redis/02", "--variant", "compare-and-delete")
-	if got.status != statusOK || strings.Contains(got.stdout, "Variant del") || strings.Contains(got.stdout, "VIOLATION") {
-		t.Errorf("%+v", got)
-	}
-}
-
-func TestLanguage(t *testing.T) {
-	const narration = "C finds no key"
-	en := lockstep("run", "redis/02")
-	told := lockstep("run", "redis/02", "--lang", "en")
-	if strings.Contains(en.stdout, narration) || !strings.Contains(told.stdout, narration) {
-		t.Error("the narration depends on something else than --lang")
-	}
-	t.Setenv("LANG", "zh_CN.UTF-8")
-	zh := lockstep("run", "redis/02")
-	if !strings.Contains(zh.stdout, "A 以为自己持有 lock:order:1，直到 300ms\n") || strings.Contains(zh.stdout, "believes") {
-		t.Errorf("the language of the environment is not heeded:\n%s", zh.stdout)
-	}
-	if got := lockstep("run", "redis/02", "--lang", "en"); got != told {
-		t.Error("--lang does not win over the environment")
-	}
-}
-
-func TestFailedExpectationGivesStatus1(t *testing.T) {
-	t.Chdir(t.TempDir())
-	write(t, "mine.scn", strings.Replace(mine, "= not-held", "= ok", 1))
-	got := lockstep("run", "mine.scn")
-	want := "lockstep: not as expected: mine.scn:9 (del): A.release = ok, got not-held; and 1 more\n"
-	if got.status != statusDiffers || got.stderr != want {
-		t.Errorf("status %d, stderr %q", got.status, got.stderr)
-	}
-	if !strings.Contains(got.stdout, "  line 9, FAILED: A.release = ok; got: not-held\n  line 10, ok: owner at 300ms = A\n1 of 3 failed.\n") {
-		t.Errorf("stdout:\n%s", got.stdout)
-	}
-	if plain := lockstep("play", "mine.scn", "--plain", "--variant", "script"); plain.status != statusDiffers {
-		t.Errorf("play --plain: %+v", plain)
-	}
-}
-
-func TestSurprisingViolationGivesStatus1(t *testing.T) {
-	t.Chdir(t.TempDir())
-	write(t, "mine.scn", strings.Replace(mine, "expect violation only-owner-releases", "expect no-violation", 1))
-	got := lockstep("run", "mine.scn", "--variant", "del")
-	want := "lockstep: not as expected: mine.scn:5 (del): no-violation, got violation only-owner-releases\n"
-	if got.status != statusDiffers || got.stderr != want {
-		t.Errorf("status %d, stderr %q", got.status, got.stderr)
-	}
-}
-
 func TestChangedParametersMakeExpectationsNotApplicable(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write(t, "mine.scn", mine)
@@ -224,14 +133,6 @@ func TestRunJSON(t *testing.T) {
 				}
 			}
 		})
-	}
-}
-
-func TestRunJSONIsTheSameInEveryLanguage(t *testing.T) {
-	en := lockstep("run", "redis/02", "--format", "json", "--lang", "en")
-	zh := lockstep("run", "redis/02", "--format", "json", "--lang", "zh")
-	if en != zh {
-		t.Error("the JSON depends on the language")
 	}
 }
 

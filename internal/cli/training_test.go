@@ -13,15 +13,6 @@ import (
 	"github.com/lockstep-sim/lockstep/tui"
 )
 
-func TestTraining_planPrintsAStart(t *testing.T) {
-	t.Chdir(t.TempDir())
-	write(t, "ours.txt", lockstep("training", "30", "--plan").stdout)
-	want := lockstep("training", "30")
-	if got := lockstep("training", "ours.txt"); got != want || !strings.Contains(want.stdout, "0:27    1 min  On Monday") {
-		t.Errorf("got %+v, want %+v", got, want)
-	}
-}
-
 func TestTraining_files(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write(t, "plan.txt", "1 min redis/02 del\n4 min exercise redis/03\n1 min quiz\n")
@@ -56,45 +47,6 @@ func TestTraining_keepsAnEditedFile(t *testing.T) {
 	}
 	if got := lockstep("training", "plan.txt", "-o", ".", "--force"); got.status != 0 || read(t, "handout.html") == edited {
 		t.Errorf("with --force: %+v", got)
-	}
-}
-
-func TestTraining_danglingLink(t *testing.T) {
-	t.Chdir(t.TempDir())
-	if err := os.Symlink("gone", "link"); err != nil {
-		t.Skip(err)
-	}
-	if got := lockstep("training", "-o", "link/"); got.status != 2 || !strings.Contains(got.stderr, `"link" is a link to "gone"`) {
-		t.Errorf("got %+v", got)
-	}
-}
-
-func TestTraining_failedExpectation(t *testing.T) {
-	t.Chdir(t.TempDir())
-	write(t, "ours.scn", "variant good expect no-violation\nvariant bad expect violation mutual-exclusion\nclient A: acquire; release\n")
-	write(t, "plan.txt", "9 min ours.scn\n9 min ours.scn\n")
-	got := lockstep("training", "plan.txt")
-	if got.status != 0 || strings.Count(got.stderr, "does not do what its file expects") != 1 || !strings.Contains(got.stderr, `"bad" of "ours`) {
-		t.Errorf("got %+v", got)
-	}
-}
-
-func TestTraining_wrongUsage(t *testing.T) {
-	t.Chdir(t.TempDir())
-	write(t, "bad.txt", "5 min redis/02\nredis/03\n5 min quizz\n")
-	for args, want := range map[string]string{
-		"45":           "the built-in plans are 30, 60, 90",
-		"redis/02":     "is a scenario, not a plan",
-		"bad.txt":      "2 mistakes\nbad.txt:2:1: the minutes are missing",
-		"30 60":        "takes one plan",
-		"-o bad.txt":   `"bad.txt" is a file`,
-		"-o bad.txt/x": `"bad.txt" is a file`,
-		"--plan -o x":  "save it with >",
-		"--force":      "applies only to -o",
-	} {
-		if got := lockstep(strings.Fields("training " + args)...); got.status != 2 || got.stdout != "" || !strings.Contains(got.stderr, want) {
-			t.Errorf("%s: got %+v, want %q", args, got, want)
-		}
 	}
 }
 

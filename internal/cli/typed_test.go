@@ -66,52 +66,6 @@ func TestVerify_namesInAFolder(t *testing.T) {
 	}
 }
 
-func TestRun_doubts(t *testing.T) {
-	t.Chdir(t.TempDir())
-	for head, want := range map[string]string{
-		"title Bug #42 in checkout": "x.scn:1:11: #42 starts a comment",
-		`lock "order 1"`:            `x.scn:1:6: the key is "order, with its quotation mark`,
-		"title Bug (#42) # a note":  "",
-	} {
-		write(t, "x.scn", head+"\nclient A: try; release\n")
-		if got := lockstep("run", "x.scn"); got.stdout == "" || !strings.Contains(got.stderr, want) || want == "" && got.stderr != "" {
-			t.Errorf("%s: got %+v, want the notice %q", head, got, want)
-		}
-	}
-}
-
-func TestRun_timesAsPrinted(t *testing.T) {
-	want := lockstep("run", "redis/02", "--at", "2304ms", "--if", "pause A at 102ms for 1300ms", "--set", "ttl=250ms")
-	got := lockstep("run", "redis/02", "--at", "2,304 ms", "--if", "pause A at 102 ms for 1,300 ms", "--set", "ttl=250 ms")
-	if got != want || got.stdout == "" {
-		t.Errorf("got %+v, want %+v", got, want)
-	}
-}
-
-func TestRun_json(t *testing.T) {
-	t.Chdir(t.TempDir())
-	write(t, "run.json", `{"version": 1}`)
-	if got := lockstep("run", "run.json"); !strings.Contains(got.stderr, "run.json is JSON, not a scenario") {
-		t.Errorf("got %+v", got)
-	}
-}
-
-func TestBreak_hashInFileName(t *testing.T) {
-	t.Chdir(t.TempDir())
-	write(t, "#1.scn", "client A: acquire; work 1s\nclient B: acquire; release\nuntil 2m\n")
-	got := lockstep("break", "./#1.scn", "--runs", "100", "--save", "STORY.SCN")
-	if !strings.HasPrefix(read(t, "STORY.SCN"), "title \u00a0#1.scn\n") {
-		t.Errorf("got %+v", got)
-	}
-}
-
-func TestExport_faultNeverStrikes(t *testing.T) {
-	got := lockstep("export", "redis/02", "--if", "pause A after GET for 1s", "--format", "text", "-o", "-")
-	if !strings.Contains(got.stderr, "never reaches this place") {
-		t.Errorf("got %q", got.stderr)
-	}
-}
-
 func TestExport_tilde(t *testing.T) {
 	home := t.TempDir()
 	t.Setenv("HOME", home)

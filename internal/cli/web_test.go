@@ -57,16 +57,6 @@ func TestWeb_servesUntilASignal(t *testing.T) {
 	}
 }
 
-func TestWeb_wrongUsage(t *testing.T) {
-	for args, want := range map[string]string{
-		"--at 1s": "needs the ID", "--port 70000": "65535", "missing.scn": "missing.scn", "redis/02 --if dance": "dance",
-	} {
-		if got := lockstep(strings.Fields("web --no-open " + args)...); got.status != statusUsage || !strings.Contains(got.stderr, want) {
-			t.Errorf("%s: %+v", args, got)
-		}
-	}
-}
-
 func TestBrowserCommands_variable(t *testing.T) {
 	t.Setenv("BROWSER", "one %s --new::two words")
 	const want = `[["one" "URL" "--new"] ["two words" "URL"] ["two" "words" "URL"]]`
