@@ -1,20 +1,15 @@
 package lessons_test
 
 import (
-	"flag"
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 	"testing"
 
-	"github.com/google/go-cmp/cmp"
-
 	"github.com/lockstep-sim/lockstep/internal/course/reallib"
+	"github.com/lockstep-sim/lockstep/internal/dev/golden"
 	"github.com/lockstep-sim/lockstep/lessons"
 )
-
-var update = flag.Bool("update", false, "rewrite docs/reference/lessons.md")
 
 const pageFile = "../docs/reference/lessons.md"
 
@@ -70,18 +65,5 @@ and check what the lessons say about them.
 `
 
 func TestPageOfLessonsIsUpToDate(t *testing.T) {
-	want := page(t)
-	if *update {
-		if err := os.WriteFile(pageFile, []byte(want), 0o644); err != nil { //nolint:gosec // a page of the docs
-			t.Fatal(err)
-		}
-		return
-	}
-	got, err := os.ReadFile(pageFile)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if diff := cmp.Diff(string(got), want); diff != "" {
-		t.Errorf("%s is out of date (-update rewrites it), -file +now:\n%s", pageFile, diff)
-	}
+	golden.Check(t, pageFile, page(t))
 }

@@ -2,25 +2,19 @@ package search
 
 import (
 	"errors"
-	"flag"
 	"fmt"
-	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
-	"github.com/google/go-cmp/cmp"
-
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/golden"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
-
-var update = flag.Bool("update", false, "rewrite the files in testdata")
 
 // defects says how each wrong kind's own defect shows: the invariant, and a pattern for
 // the workload and the deviations that bring it out.
@@ -99,7 +93,7 @@ func TestSearch_wrongKinds(t *testing.T) {
 	if t.Logf("not told by their own defect: %v", others); len(others) > 2 {
 		t.Fail()
 	}
-	golden(t, "sentences.txt", sentences.String())
+	golden.Check(t, "testdata/sentences.txt", sentences.String())
 }
 
 // checkFinding checks that the saved story verifies, and that the threshold is exact.
@@ -152,19 +146,5 @@ func TestSearch_referenceHasLimits(t *testing.T) {
 	for _, f := range r.Limits {
 		checkFinding(t, f)
 	}
-	golden(t, "reference.txt", r.Text(i18n.English)+r.Text(i18n.Chinese))
-}
-
-func golden(t *testing.T, name, got string) {
-	t.Helper()
-	path := filepath.Join("testdata", name)
-	if *update {
-		if err := os.WriteFile(path, []byte(got), 0o644); err != nil {
-			t.Fatal(err)
-		}
-	}
-	want, err := os.ReadFile(path)
-	if diff := cmp.Diff(string(want), got); err != nil || diff != "" {
-		t.Errorf("%s: %v\n%s", name, err, diff)
-	}
+	golden.Check(t, "testdata/reference.txt", r.Text(i18n.English)+r.Text(i18n.Chinese))
 }

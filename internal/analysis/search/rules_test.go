@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/lockstep-sim/lockstep/internal/dev/golden"
 )
 
 func TestRules_inTheManual(t *testing.T) {
@@ -22,11 +24,9 @@ func TestRules_inTheManual(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if *update {
+	if golden.Updating() {
 		page = regexp.MustCompile(regexp.QuoteMeta(heading)+`(\|.*\n)*`).ReplaceAllLiteral(page, []byte(table))
-		if err := os.WriteFile(path, page, 0o644); err != nil {
-			t.Fatal(err)
-		}
+		golden.Write(t, path, string(page))
 	}
 	if !strings.Contains(string(page), table+"\n") {
 		t.Errorf("docs/reference/search.md lacks this table; run this test with -update:\n%s", table)
