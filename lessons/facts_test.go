@@ -5,8 +5,10 @@ import (
 	"regexp"
 	"strings"
 	"testing"
-	"time"
 )
+
+// otherProducts is the last heading of facts.md. Each row below it starts with its product.
+const otherProducts = "Other products"
 
 func TestFacts_rows(t *testing.T) {
 	text, err := os.ReadFile("facts.md")
@@ -20,17 +22,36 @@ func TestFacts_rows(t *testing.T) {
 			known[short] = true
 		}
 	}
-	format := regexp.MustCompile(`^\| ([^|]+) \| [^|]+ \| ([^|]+) \| \[source\]\(https?://[^\s|]+\) \| ([^|]+) \|$`)
-	_, table, _ := strings.Cut(string(text), "|---|---|---|---|---|")
-	previous := ""
-	for row := range strings.SplitSeq(strings.TrimSpace(table), "\n") {
-		cells := format.FindStringSubmatch(strings.TrimSpace(row))
-		if cells == nil {
-			t.Errorf("want | product | fact | used in | [source](URL) | date |, got %q", row)
+	format := regexp.MustCompile(`^\| ([^|]+) \| ([^|]+) \| (?:\[source\]\(https?://[^\s|]+\),? )+\|$`)
+	_, tables, found := strings.Cut(string(text), "\n## ")
+	if !found {
+		t.Fatal("no product has a heading")
+	}
+	heading, previous := "", ""
+	for row := range strings.SplitSeq("## "+tables, "\n") {
+		row = strings.TrimSpace(row)
+		if title, ok := strings.CutPrefix(row, "## "); ok {
+			heading = title
+			if heading == otherProducts {
+				previous = ""
+			}
 			continue
 		}
-		product, usedIn, date := strings.ToLower(cells[1]), cells[2], cells[3]
-		if product < previous {
+		if row == "" || row == "| fact | used in | source |" || row == "|---|---|---|" {
+			continue
+		}
+		cells := format.FindStringSubmatch(row)
+		if cells == nil {
+			t.Errorf("want | fact | used in | [source](URL) |, got %q", row)
+			continue
+		}
+		product, fact, usedIn := heading, cells[1], cells[2]
+		if heading == otherProducts {
+			if product, _, found = strings.Cut(fact, ": "); !found {
+				t.Errorf("want the product and a colon before the fact: %s", row)
+			}
+		}
+		if strings.ToLower(product) < strings.ToLower(previous) {
 			t.Errorf("row belongs before %s: %s", previous, row)
 		}
 		previous = product
@@ -38,9 +59,6 @@ func TestFacts_rows(t *testing.T) {
 			if _, err := os.Stat("../" + name); !known[name] && (err != nil || !strings.HasPrefix(name, "docs/")) {
 				t.Errorf("%q is not a lesson, a page of docs/, guide, glossary or cards: %s", name, row)
 			}
-		}
-		if _, err := time.Parse(time.DateOnly, date); err != nil && date != "not confirmed" {
-			t.Errorf("%q is neither a date nor \"not confirmed\": %s", date, row)
 		}
 	}
 }

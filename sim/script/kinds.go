@@ -68,10 +68,15 @@ func SuggestKind(name string) string {
 	switch {
 	case !ok:
 		return ""
-	case Kinds[near].Reference == near, strings.HasSuffix(near, "/plain"):
+	case isRecommended(near):
 		return fmt.Sprintf(": did you mean %q?", near)
 	}
-	return ": check its spelling under \"Kinds of lock\" in docs/scenario-language.md"
+	return ": check its spelling under \"Kinds of lock\" in docs/reference/scenario-language.md"
+}
+
+// isRecommended reports whether a kind is a production lock or a plain lock.
+func isRecommended(kind string) bool {
+	return Kinds[kind].Reference == kind || strings.HasSuffix(kind, "/plain")
 }
 
 // unknownKind returns the error for a value of the parameter kind.

@@ -12,7 +12,7 @@ func TestUnknownKind_neverSuggestsBrokenLock(t *testing.T) {
 		"onw":               `did you mean "own"?`,
 		"redlock":           `did you mean "redis/redlock"?`,
 		"redis/plian":       `did you mean "redis/plain"?`,
-		"redis/multi-kep":   "check its spelling",
+		"redis/multi-kep":   `check its spelling under "Kinds of lock" in docs/reference/scenario-language.md`,
 		"mysql/expiry":      "check its spelling",
 		"zookeeper/heard":   "check its spelling",
 		"redis/plain-delet": "check its spelling",

@@ -11,80 +11,109 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/internal/stage"
+	"github.com/lockstep-sim/lockstep/sim/ownlock"
 )
 
 //go:embed reference.md.tmpl
 var referenceText string
 
-//go:embed example.scn
-var example string
+//go:embed lesson-words.md.tmpl
+var lessonWordsText string
 
-// mistaken is the file whose errors the reference shows.
-const mistaken = `title Three mistakes
-store redis
-lock lock:order:1
-variant only expect violaton mutual-exclusion
-client A: aquire; work 400; release
-expect A.release = ok
-`
+// lessonParams lists the parameters that set up an example service or a lesson's special case.
+var lessonParams = []string{
+	"coupons", "defence", "index", "key-per", "order", "sequence", "share-session", "skip-list", "wrap",
+}
 
-// Reference returns the text of docs/scenario-language.md, generated from the tables
-// that drive the parser.
-func Reference() []byte {
-	_, mistakes := Parse("order.scn", []byte(mistaken))
+// Reference returns the text of docs/reference/scenario-language.md, generated from the tables
+// that drive the parser. It links to a second page for the words that only lessons use.
+func Reference() []byte { return referencePage(referenceText) }
+
+// referencePage fills a page's template with the tables of the language.
+func referencePage(text string) []byte {
 	t := template.Must(template.New("reference").Funcs(template.FuncMap{
 		"table": entryTable, "rows": summaryTable, "subjects": subjectTable, "argRows": argsTable,
-		"codes": codes, "verbs": verbTable, "params": paramTable, "defaultKind": defaultKind,
-	}).Parse(referenceText))
+		"codes": codes, "verbs": verbTable, "defaultKind": defaultKind,
+	}).Parse(text))
 	var out bytes.Buffer
 	// Writing to memory cannot fail, and the tests catch mistakes in the template.
 	_ = t.Execute(&out, map[string]any{
-		"Example": example, "Mistakes": fmt.Sprintln(mistakes),
-		"Directives": Directives(), "Verdicts": Verdicts(), "Verbs": verbEntries(false),
-		"ServiceVerbs": verbEntries(true), "Outcomes": Outcomes(),
+		"Directives": Directives(), "Verdicts": Verdicts(), "Outcomes": Outcomes(),
+		"Verbs": verbEntries(false), "ServiceVerbs": verbEntries(true),
+		"Params": paramLists(false), "LessonParams": paramLists(true),
 		"Faults": Faults(), "Subjects": Subjects(), "Invariants": Invariants(),
-		"DefaultInvariants": defaultInvariants(),
-		"Params":            Params(), "Kinds": kindEntries(), "Stores": Stores(),
+		"DefaultInvariants": defaultInvariants(), "Kinds": groupKinds(), "Stores": Stores(),
 		"ResourceCommands": resourceCommands, "Operators": operators,
-		"MaxName": maxName, "MaxShown": maxShown, "MaxNumber": stage.MaxInteger, "Least": minDurations(),
+		"MaxName": maxName, "MaxNumber": stage.MaxInteger, "Least": minDurations(),
 	})
 	return out.Bytes()
 }
 
-func kindEntries() []Entry {
-	var entries []Entry
+// kindGroups holds the kinds of lock by where the reference lists them.
+type kindGroups struct {
+	Recommended, Lessons []Entry
+	PlainCopies          []string // each STORE/plain/NAME that only repeats the mistake of STORE/NAME
+}
+
+func groupKinds() kindGroups {
+	var groups kindGroups
 	for _, name := range kindNames() {
-		if strings.Contains(name, "/textbook") { // deprecated; see docs/upgrading.md
+		kind := kindOf(name)
+		entry := Entry{Name: name, Summary: kind.Summary}
+		if len(kind.Stores) > 0 && !strings.HasPrefix(name, kind.Stores[0]) {
+			entry.Summary += " (on " + strings.Join(kind.Stores, ", ") + ")"
+		}
+		switch {
+		case strings.Contains(name, "/textbook"): // deprecated; see docs/upgrading.md
+		case isRecommended(name), name == ownlock.Kind:
+			groups.Recommended = append(groups.Recommended, entry)
+		case strings.HasSuffix(kind.Summary, "the mistake of "+strings.Replace(name, "/plain/", "/", 1)):
+			groups.PlainCopies = append(groups.PlainCopies, name)
+		default:
+			groups.Lessons = append(groups.Lessons, entry)
+		}
+	}
+	return groups
+}
+
+// paramLists shows the parameters of the lessons, or all others, with one list for each set of stores.
+func paramLists(lessons bool) string {
+	var lists []string
+	index := map[stage.Backends]int{}
+	params := Params()
+	for _, row := range stage.Params {
+		if slices.Contains(lessonParams, row.Name) != lessons {
 			continue
 		}
-		kind := kindOf(name)
-		entries = append(entries, Entry{Name: name, Args: strings.Join(kind.Stores, ", "), Summary: kind.Summary})
+		if _, ok := index[row.On]; !ok {
+			index[row.On] = len(lists)
+			lists = append(lists, fmt.Sprintf("\n**Stores: %s**\n\n", storesLabel(row.On)))
+		}
+		p := params[slices.IndexFunc(params, isNamed(row.Name))]
+		lists[index[row.On]] += fmt.Sprintf("- %s: %s\n", paramSyntax(p), p.Summary)
 	}
-	return entries
+	return strings.Join(lists, "")
+}
+
+// storesLabel names the stores, with one term for all databases that lock in the same way.
+func storesLabel(on stage.Backends) string {
+	return strings.NewReplacer(
+		"postgres (lock table), mysql (lock table), sqlite", "lock tables",
+		"postgres (row locks), mysql (row locks)", "row locks",
+	).Replace(on.String())
 }
 
 // entryTable shows the syntax, meaning and example of each row.
 func entryTable(rows []Entry) string {
 	return markdownTable([]string{"write", "meaning", "example"}, rows, func(e Entry) []string {
-		return []string{code(strings.TrimSpace(e.Name + " " + e.Args)), e.Summary, code(e.Example)}
+		return []string{syntax(e), e.Summary, code(e.Example)}
 	})
 }
 
 // verbTable is like entryTable, with a column for the stores.
 func verbTable(rows []Entry) string {
 	return markdownTable([]string{"write", "stores", "meaning", "example"}, rows, func(e Entry) []string {
-		return []string{code(strings.TrimSpace(e.Name + " " + e.Args)), stage.FindVerb(e.Name).On.String(), e.Summary, code(e.Example)}
-	})
-}
-
-func paramTable(params []Param) string {
-	return markdownTable([]string{"parameter", "type", "default", "stores", "meaning"}, stage.Params, func(row stage.Param) []string {
-		p := params[slices.IndexFunc(params, isNamed(row.Name))]
-		value := code(p.Default)
-		if p.Name == "kind" {
-			value = "by store"
-		}
-		return []string{code(p.Name), paramType(p), value, row.On.String(), p.Summary}
+		return []string{syntax(e), storesLabel(stage.FindVerb(e.Name).On), e.Summary, code(e.Example)}
 	})
 }
 
@@ -104,11 +133,11 @@ func argsTable(name, args, summary string, rows []Entry) string {
 
 func summaryTable(name, summary string, rows []Entry) string {
 	return markdownTable([]string{name, summary}, rows, func(e Entry) []string {
-		return []string{code(e.Name), e.Summary}
+		return []string{syntax(e), e.Summary}
 	})
 }
 
-func markdownTable[T any](head []string, rows []T, cells func(T) []string) string {
+func markdownTable(head []string, rows []Entry, cells func(Entry) []string) string {
 	line := func(cells []string) string { return "| " + strings.Join(cells, " | ") + " |\n" }
 	var b strings.Builder
 	b.WriteString(line(head))
@@ -119,16 +148,20 @@ func markdownTable[T any](head []string, rows []T, cells func(T) []string) strin
 	return b.String()
 }
 
-func paramType(p Param) string {
+// paramSyntax shows a parameter with its default and its other values.
+func paramSyntax(p Param) string {
+	setting := code(p.Name + "=" + p.Default)
 	switch {
 	case p.Name == "kind":
-		return "see below"
-	case p.Type == TypeChoice:
-		return codes(p.Choices)
+		return "[`kind`](#kinds-of-lock)"
+	case p.Name == "resource":
+		return "[" + setting + "](#resources)"
+	case p.Type == TypeChoice && !slices.Equal(p.Choices, []string{"on", "off"}):
+		return fmt.Sprintf("%s (%s)", setting, codes(p.Choices))
 	case p.Range != nil:
-		return fmt.Sprintf("%s, %v", p.Type, p.Range)
+		return fmt.Sprintf("%s (%v)", setting, p.Range)
 	}
-	return string(p.Type)
+	return setting
 }
 
 // minDurations lists the directives, parameters and options that have a minimum.
@@ -151,6 +184,8 @@ func minDurations() string {
 	slices.Sort(out)
 	return strings.Join(slices.Compact(out), ", ")
 }
+
+func syntax(e Entry) string { return code(strings.TrimSpace(e.Name + " " + e.Args)) }
 
 func code(s string) string { return "`" + s + "`" }
 

@@ -7,12 +7,13 @@ import (
 )
 
 func TestReferenceIsUpToDate(t *testing.T) {
-	golden(t, "../../docs/scenario-language.md", Reference())
+	golden(t, "../../docs/reference/scenario-language.md", Reference())
+	golden(t, "../../docs/reference/lesson-words.md", referencePage(lessonWordsText))
 }
 
 // Every word of the language is in the reference, where a reader looks for it.
 func TestReferenceIsComplete(t *testing.T) {
-	text := string(Reference())
+	text := string(Reference()) + string(referencePage(lessonWordsText))
 	var words []string
 	for _, rows := range [][]Entry{Directives(), Verdicts(), Verbs(), Faults(), Subjects(), Invariants(), Outcomes()} {
 		words = append(words, names(rows)...)
@@ -28,18 +29,13 @@ func TestReferenceIsComplete(t *testing.T) {
 	}
 }
 
-func TestMistakesInTheReferenceAreReported(t *testing.T) {
-	if got := len(mistakes(t, mistaken)); got != 3 {
-		t.Errorf("the file about three mistakes has %d", got)
-	}
-}
-
-// The table of resources is part of the template, so a new resource could miss it.
+// The tables of resources are part of the templates, so a new resource could miss them.
 func TestReference_describesEveryResource(t *testing.T) {
 	_, table, _ := strings.Cut(referenceText, "### Resources")
+	_, lessonTable, _ := strings.Cut(lessonWordsText, "## Resources")
 	params := Params()
 	for _, name := range params[slices.IndexFunc(params, isNamed("resource"))].Choices {
-		if !strings.Contains(table, "\n| "+code(name)+" |") {
+		if !strings.Contains(table+lessonTable, "\n| "+code(name)+" |") {
 			t.Errorf("resource %q has no row", name)
 		}
 	}

@@ -1,0 +1,46 @@
+package cli
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+)
+
+// TestTutorial runs the scenarios of docs/scenario-language.md, and looks for the output that the page shows.
+func TestTutorial(t *testing.T) {
+	page := read(t, "../../docs/scenario-language.md")
+	var blocks []string
+	for _, found := range regexp.MustCompile("```\\w*\n([^`]+)```").FindAllStringSubmatch(page, -1) {
+		blocks = append(blocks, found[1])
+	}
+	if len(blocks) != 12 {
+		t.Fatalf("the page has %d fenced blocks: update the cases below", len(blocks))
+	}
+	t.Chdir(t.TempDir())
+	for _, tt := range []struct {
+		name, command, file, want string
+		status                    int
+	}{
+		{"turns", "run --brief", blocks[0], blocks[1], 0},
+		{"pause", "run --brief", blocks[2], blocks[3], 0},
+		{"variants", "run", blocks[2] + blocks[4], blocks[5], 0},
+		{"verdicts", "verify", blocks[6], "1 scenario, 2 variants: ok", 0},
+		{"failure", "verify", strings.Replace(blocks[6], "end = 1", "end = 2", 1), blocks[7], 1},
+		{"narration", "play --plain", blocks[9], "A holds the lock.", 0},
+		{"mistakes", "run", blocks[10], blocks[11], 2},
+	} {
+		t.Run(tt.name, func(t *testing.T) {
+			write(t, "order.scn", tt.file)
+			got := lockstep(strings.Fields(tt.command + " order.scn --lang en")...)
+			text := got.stdout + got.stderr
+			if got.status != tt.status {
+				t.Errorf("status %d, want %d:\n%s", got.status, tt.status, text)
+			}
+			for line := range strings.Lines(tt.want) {
+				if line != "…\n" && !strings.Contains(text, line) {
+					t.Errorf("no %q in:\n%s", line, text)
+				}
+			}
+		})
+	}
+}
