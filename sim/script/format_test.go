@@ -2,7 +2,6 @@ package script
 
 import (
 	"bytes"
-	"flag"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -11,33 +10,16 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
+
+	"github.com/lockstep-sim/lockstep/internal/dev/golden"
 )
-
-var update = flag.Bool("update", false, "rewrite generated files and goldens")
-
-// golden compares got with a file, or writes the file.
-func golden(t *testing.T, path string, got []byte) {
-	t.Helper()
-	if *update {
-		if err := os.WriteFile(path, got, 0o644); err != nil {
-			t.Fatal(err)
-		}
-	}
-	want, err := os.ReadFile(path)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if diff := cmp.Diff(string(want), string(got)); diff != "" {
-		t.Errorf("%s is out of date (-update rewrites it), -file +now:\n%s", path, diff)
-	}
-}
 
 func TestFormatTidiesUp(t *testing.T) {
 	src, err := os.ReadFile("testdata/untidy.scn")
 	if err != nil {
 		t.Fatal(err)
 	}
-	golden(t, "testdata/untidy.golden", Format(mustParse(t, string(src))))
+	golden.Check(t, "testdata/untidy.golden", string(Format(mustParse(t, string(src)))))
 }
 
 // scenarioFiles finds the files of the language that the module has.
@@ -65,7 +47,7 @@ func TestFormatIsAFixedPoint(t *testing.T) {
 			once := checkFormat(t, mustParse(t, string(src)))
 			switch {
 			case path == filepath.Join("testdata", "untidy.scn"), bytes.Equal(src, once):
-			case *update:
+			case golden.Updating():
 				if err := Rewrite(path, src, once); err != nil {
 					t.Error(err)
 				}

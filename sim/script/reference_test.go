@@ -4,11 +4,13 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/dev/golden"
 )
 
 func TestReferenceIsUpToDate(t *testing.T) {
-	golden(t, "../../docs/reference/scenario-language.md", Reference())
-	golden(t, "../../docs/reference/lesson-words.md", referencePage(lessonWordsText))
+	golden.Check(t, "../../docs/reference/scenario-language.md", string(Reference()))
+	golden.Check(t, "../../docs/reference/lesson-words.md", string(referencePage(lessonWordsText)))
 }
 
 // Every word of the language is in the reference, where a reader looks for it.
