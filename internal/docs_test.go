@@ -5,6 +5,7 @@ import (
 	"os"
 	"path"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -69,8 +70,8 @@ func TestDocs_excerpts(t *testing.T) {
 
 func TestDocs_indexHasEveryPage(t *testing.T) {
 	const index = "docs/README.md"
-	for _, page := range glob(t, "docs/*.md") {
-		if page != index && !strings.Contains(readText(t, index), "]("+path.Base(page)+")") {
+	for _, page := range append(glob(t, "docs/*.md"), glob(t, "docs/reference/*.md")...) {
+		if page != index && !strings.Contains(readText(t, index), "]("+strings.TrimPrefix(page, "docs/")+")") {
 			t.Errorf("%s does not link to %s", index, page)
 		}
 	}
@@ -79,7 +80,7 @@ func TestDocs_indexHasEveryPage(t *testing.T) {
 func TestDocs_links(t *testing.T) {
 	code := regexp.MustCompile("(?s)```.*?```")
 	link := regexp.MustCompile(`\]\(([\w./-]*)(?:#([^)\s]+))?\)`)
-	for _, page := range append(glob(t, "*.md"), glob(t, "*/*.md")...) {
+	for _, page := range slices.Concat(glob(t, "*.md"), glob(t, "*/*.md"), glob(t, "*/*/*.md"), glob(t, "examples/others/*/*.md")) {
 		prose := code.ReplaceAllString(readText(t, page), "")
 		for _, found := range link.FindAllStringSubmatch(prose, -1) {
 			target, anchor := page, found[2]
@@ -91,6 +92,23 @@ func TestDocs_links(t *testing.T) {
 			} else if anchor != "" && !hasAnchor(readText(t, target), anchor) {
 				t.Errorf("%s: %s has no heading #%s", page, target, anchor)
 			}
+		}
+	}
+}
+
+// Released programs print these paths, some with the title of a section.
+func TestDocs_pathsThatReleasesPrint(t *testing.T) {
+	for page, title := range map[string]string{
+		"docs/drivers.md":              "",
+		"docs/performance.md":          "",
+		"docs/pictures/preview.png":    "",
+		"docs/pictures/preview.zh.png": "",
+		"docs/production.md":           "Merging two lock tables",
+		"docs/scenario-language.md":    "",
+		"docs/upgrading.md":            "Merging two lock tables",
+	} {
+		if !strings.Contains(readText(t, page), title) {
+			t.Errorf("%s lacks %q", page, title)
 		}
 	}
 }

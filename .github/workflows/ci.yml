@@ -1,4 +1,4 @@
-# Checks every change, publishes the site from main, and releases tags. See CONTRIBUTING.md.
+# Checks every change, publishes the site from main, and releases tags. See docs/releasing.md.
 name: CI
 
 on:

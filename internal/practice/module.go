@@ -72,8 +72,8 @@ func (f Folder) moduleFiles(ctx context.Context, from Origin) (mod, sum string, 
 	case from.Version != "":
 		dir, sum, err = f.download(ctx, from.Version)
 	default:
-		err = f.errorf(i18n.New("this lockstep has no published version and cannot find its source: run the command inside a checkout, or run: go install %s@latest",
-			"这个 lockstep 不是已发布的版本，也找不到自己的源码：请在源码目录里运行本命令，或运行 go install %s@latest"), module)
+		err = f.errorf(i18n.New("this lockstep has no published version and cannot find its source: run the command inside a clone of lockstep",
+			"这个 lockstep 不是已发布的版本，也找不到自己的源码：请在源码目录里运行本命令"))
 	}
 	if err != nil {
 		return "", "", err
