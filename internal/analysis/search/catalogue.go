@@ -2,6 +2,8 @@ package search
 
 import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/story"
 )
 
@@ -41,8 +43,8 @@ type planner func(w *Workload, seen map[requestKind]bool) []trial
 func renews(c capabilities) bool { return c.renews }
 func native(c capabilities) bool { return !c.foreign }
 
-// leaseLocks lists the references that are exclusive leases on one server.
-var leaseLocks = []string{"redis", "zookeeper", "etcd", "sqlite", "postgres", "mysql", "consul"}
+// leaseLocks lists the references that are exclusive leases. Each store has one, under its own name.
+var leaseLocks = slicex.Map(script.Stores(), func(s script.Store) string { return s.Name })
 
 const (
 	threeInTurn = `lock job
@@ -90,7 +92,7 @@ client A1: acquire; work 1s; release
 client A2: at 100ms acquire; work 1s; release`},
 	{name: "two-keys", setting: i18n.New("Two locks have similar names", "两把锁的名字相近"), earlyOnly: true, params: "bound=HANDOVER",
 		needs: native, // a driver chooses its own keys
-		only:  []string{"redis", "zookeeper", "etcd", "consul", "sqlite", "postgres", "mysql", "rowlock", "sessionlock"}, body: `lock a:b a/b
+		only:  append([]string{"rowlock", "sessionlock"}, leaseLocks...), body: `lock a:b a/b
 client A: acquire; work $work; release
 client B: at 100ms acquire on=a/b; work $work; release on=a/b`},
 	{name: "fenced", setting: i18n.New("The clients write with fencing tokens", "各客户端写入时都带上 fencing token"),
