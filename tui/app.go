@@ -29,12 +29,12 @@ func newApp(ctx context.Context, lib catalog.Library, opts Options, colors looks
 	}
 	s := screen.NewApp(lib, looks.NewTheme(opts.ASCII, colors, opts.background), opts.Lang)
 	s.Context, s.Progress = ctx, store
-	if files, ok := lib.(catalog.Files); ok && files.File(opts.Lesson) != "" {
-		store.AddFile(opts.Lesson, files.File(opts.Lesson))
+	if file := s.Library.File(opts.Lesson); file != "" {
+		store.AddFile(opts.Lesson, file)
 	}
 	s.Report(problem)
 	a := &app{App: s, signals: &terminal.Signals{}}
-	loader := player.NewLoader(ctx, lib)
+	loader := player.NewLoader(ctx, s.Library)
 	s.Global = a.globalKeys()
 	s.Open = func(link catalog.Link) { s.Push(player.New(s, loader, link)) }
 	if !training.Start(s) {

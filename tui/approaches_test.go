@@ -20,7 +20,7 @@ func TestStart_showsAllApproaches(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {120, 40}} {
 		screentest.Resize(a, size[0], size[1])
 		for range 2 {
-			for _, approach := range catalog.ApproachesOf(a.Library) {
+			for _, approach := range a.Library.Approaches() {
 				screentest.WantSeen(t, a, approach.Name.In(a.Lang))
 			}
 			a.SwitchLang()
@@ -44,7 +44,7 @@ func TestApproaches_enterLeadsToEachLock(t *testing.T) {
 	sweep.Only(t)
 	a := newcomer(t)
 	screentest.Press(a, "p")
-	for _, approach := range catalog.ApproachesOf(a.Library) {
+	for _, approach := range a.Library.Approaches() {
 		screentest.Press(a, "enter", "enter")
 		for _, id := range approach.Lessons {
 			if got := viewOf(a).Lesson.ID; got != id {
@@ -90,7 +90,7 @@ func TestScore_leadsOnward(t *testing.T) {
 	}
 	screentest.Press(a, "tab", "k", "enter")
 	screentest.WantSeen(t, a, "Try an interview", "See again")
-	for _, approach := range catalog.ApproachesOf(a.Library)[1:] {
+	for _, approach := range a.Library.Approaches()[1:] {
 		screentest.WantSeen(t, a, approach.Idea.En)
 	}
 	screentest.Press(a, "enter")

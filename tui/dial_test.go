@@ -151,7 +151,7 @@ func TestDuels_nothingIsCutOrJumps(t *testing.T) {
 		ids = lessonIDs(lib)
 	}
 	for _, id := range ids {
-		if catalog.LegsOf(lib, id) == nil {
+		if lib.Legs(id) == nil {
 			continue
 		}
 		t.Run(id, func(t *testing.T) {

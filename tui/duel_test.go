@@ -57,7 +57,7 @@ func atAttack(t *testing.T) (*screen.App, *catalog.Duel) {
 
 func skipTo(t *testing.T, a *screen.App, leg string) {
 	t.Helper()
-	for range catalog.LegsOf(a.Library, viewOf(a).Lesson.ID) {
+	for range a.Library.Legs(viewOf(a).Lesson.ID) {
 		if viewOf(a).Shown.Name != leg {
 			screentest.Press(a, "n")
 		}
@@ -190,7 +190,7 @@ func TestDuel_resumes(t *testing.T) {
 	screentest.Press(a, "n", "q")
 	screentest.WantSeen(t, a, "go on: mend it")
 	screentest.Press(a, "enter")
-	wantLeg(t, a, catalog.MendLeg)
+	wantLeg(t, a, catalog.PatchLeg)
 	walkToEnd(t, a)
 	screentest.Press(a, "q", "k")
 	screentest.WantSeen(t, a, "see it again", "1 of 12")
@@ -302,7 +302,7 @@ func TestDuel_anyKeys(t *testing.T) {
 	sizes := [][2]int{{40, 12}, {60, 18}, {80, 24}, {120, 40}, {200, 50}}
 	a, rng := newcomer(t), rand.New(rand.NewPCG(1, 2))
 	for _, id := range sweep.Sample(lessons.Path()) {
-		for _, leg := range catalog.LegsOf(a.Library, id) {
+		for _, leg := range a.Library.Legs(id) {
 			a.PopAll()
 			size := sizes[rng.IntN(len(sizes))]
 			screentest.Resize(atLeg(a, id, leg.Name), size[0], size[1])
@@ -373,14 +373,14 @@ func TestDuel_acrossRestarts(t *testing.T) {
 		return a
 	}
 	a := start(delLesson)
-	skipTo(t, a, catalog.MendLeg)
+	skipTo(t, a, catalog.PatchLeg)
 	right, _ := patchKeys(viewOf(a).Board.Duel)
 	screentest.Press(a, "tab", "q")
 	screentest.Press(start(delLesson), "right", "q")
 
 	a = start("")
 	screentest.Press(a, "enter")
-	wantLeg(t, a, catalog.MendLeg)
+	wantLeg(t, a, catalog.PatchLeg)
 	screentest.Press(a, right)
 	screentest.Press(atLeg(a, delLesson, catalog.AttackLeg), "right", "right", "right")
 	if got := a.Progress.Score(delLesson); got != (progress.Score{}) {
@@ -391,11 +391,11 @@ func TestDuel_acrossRestarts(t *testing.T) {
 func TestDuel_keysWhileLoading(t *testing.T) {
 	for _, key := range []string{"v", "V", "2", "h", "enter"} {
 		a := newcomer(t)
-		a.Open(catalog.Link{Lesson: delLesson, Variant: catalog.MendLeg})
+		a.Open(catalog.Link{Lesson: delLesson, Variant: catalog.PatchLeg})
 		_, material := a.Update(firstResult(a.Init()))
 		screentest.Press(a, key)
 		screentest.Finish(a, material)
-		if wantLeg(t, a, catalog.MendLeg); a.Count != 0 || a.Notice != "" {
+		if wantLeg(t, a, catalog.PatchLeg); a.Count != 0 || a.Notice != "" {
 			t.Errorf("%s leaves the count %d and the notice %q", key, a.Count, a.Notice)
 		}
 	}
@@ -412,7 +412,7 @@ func firstResult(cmd tea.Cmd) tea.Msg {
 
 func TestDuel_preparesRoundsAhead(t *testing.T) {
 	a := newcomer(t)
-	a.Open(catalog.Link{Lesson: delLesson, Variant: catalog.MendLeg})
+	a.Open(catalog.Link{Lesson: delLesson, Variant: catalog.PatchLeg})
 	_, material := a.Update(firstResult(a.Init()))
 	_, ahead := a.Update(firstResult(material))
 	screentest.Press(a, "tab")

@@ -60,7 +60,7 @@ func takeWrongPatches(t *testing.T, a *screen.App, see func(*runscreen.View)) {
 // entrances returns the variant that opens each route of a lesson: none for the usual one, and
 // beside a duel the first narrated one.
 func entrances(a *screen.App, id string) []string {
-	if route.HasVariants(catalog.LegsOf(a.Library, id)) {
+	if route.HasVariants(a.Library.Legs(id)) {
 		return []string{""}
 	}
 	return []string{"", route.Of(a.Entry(id))[0]}

@@ -188,7 +188,7 @@ func TestGuess_skipsNoStop(t *testing.T) {
 	for _, id := range []string{"database/06-deadlock-order", "database/07-missing-index"} {
 		a := newcomer(t)
 		variant := route.Of(a.Entry(id))[0]
-		missed, asked := route.Told(viewOf(atLeg(a, id, variant)).Shown.Run.OnRoute.Recorded), false
+		missed, asked := route.MainStops(viewOf(atLeg(a, id, variant)).Shown.Run.OnRoute.Recorded), false
 		takeLesson(t, a, func(string) {
 			if v := viewOf(a); v.Shown.Name == variant {
 				missed = slices.DeleteFunc(missed, func(step int) bool { return step == v.Step && v.Question == nil })

@@ -51,7 +51,7 @@ func TestRoute_enterAlone(t *testing.T) {
 
 // legNames returns the runs that both views must show for a lesson, in order.
 func legNames(a *screen.App, id string) []string {
-	if legs := catalog.LegsOf(a.Library, id); legs != nil {
+	if legs := a.Library.Legs(id); legs != nil {
 		return slicex.Map(legs, func(l catalog.Leg) string { return l.Name })
 	}
 	return route.Of(a.Entry(id))

@@ -40,7 +40,7 @@ func TestScore_firstAnswersAndWhatToSeeAgain(t *testing.T) {
 	answer(t, a, "1") // wrong
 	enterUntil(t, a, "finished the course")
 	screentest.WantSeen(t, a, "▸ Try an interview")
-	screentest.Press(a, slices.Repeat([]string{"j"}, len(catalog.ApproachesOf(a.Library)))...)
+	screentest.Press(a, slices.Repeat([]string{"j"}, len(a.Library.Approaches()))...)
 	screentest.WantSeen(t, a, "0 of 1 right", "▸ A mutex is not", "1 wrong", "enter start this lesson again")
 
 	answer(t, a, "3") // the first enter opens the lesson; right
@@ -77,7 +77,7 @@ func TestResume_releasedProgress(t *testing.T) {
 	a := returning(t, "74c40cf2/progress.json")
 	for id, leg := range map[string]string{
 		"database/06-deadlock-order": catalog.AttackLeg,
-		"consul/04-lock-delay":       catalog.MendLeg,
+		"consul/04-lock-delay":       catalog.PatchLeg,
 		"database/03-clock":          catalog.FixLeg,
 	} {
 		if link, _ := a.Resume(a.Contents.Find(id)); link.Lesson != id || link.Variant != leg {

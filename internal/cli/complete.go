@@ -44,7 +44,7 @@ func completeVariant(cmd *cobra.Command, args []string, _ string) ([]cobra.Compl
 	if sc, ok := argument(args); ok {
 		out = slicex.Map(sc.Variants, func(v script.Variant) string { return v.Name.Text })
 		if slices.Contains([]string{"play", "web", "export"}, cmd.Name()) {
-			out = append(out, legNames(args[0], sc)...)
+			out = append(out, legNames(sourceOf(args[0], sc))...)
 		}
 	}
 	return out, cobra.ShellCompDirectiveNoFileComp

@@ -112,13 +112,14 @@ func TestPlay_driver(t *testing.T) {
 			t.Errorf("%v:\n%s", err, seen)
 		}
 		want := "lockstep play redis/02 --variant own --at 2ms --set work=1s -- python3 driver.py"
-		if got := d.Command(catalog.Setup{Lesson: library.RecordedID}, "2ms"); got != want {
+		if got := d.Lab.Command(catalog.Setup{Lesson: library.RecordedID}, "2ms"); got != want {
 			t.Errorf("y copies %s", got)
 		}
-		if err := d.serve(t.Context(), i18n.English); err != nil {
+		browser := d.Browser.(*sessionBrowser)
+		if err := browser.serve(t.Context(), i18n.English); err != nil {
 			t.Fatal(err)
 		}
-		if _, err := d.server.URLOf(t.Context(), catalog.Setup{Lesson: library.RecordedID}, ""); err != nil {
+		if _, err := browser.server.URLOf(t.Context(), catalog.Setup{Lesson: library.RecordedID}, ""); err != nil {
 			t.Errorf("the browser has no page: %v", err)
 		}
 	}, "play", "redis/02", "--set", "work=1s", "--", "python3", "driver.py")

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 	"github.com/lockstep-sim/lockstep/internal/cli/transcript"
 	"github.com/lockstep-sim/lockstep/internal/course/duel"
@@ -14,20 +15,19 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
-	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
 // legNames returns what --variant can name besides a scenario's variants: the other legs of its lesson's route.
 // A user's file has none.
-func legNames(name string, sc *script.Scenario) (names []string) {
-	if scenarios.IsFile(name) {
+func legNames(src page.Source) (names []string) {
+	if src.File != "" {
 		return nil
 	}
-	legs := library.New(nil).Legs(sc.ID)
+	legs := src.Content().Legs(src.ID)
 	for _, leg := range legs {
-		if sc.Variant(leg.Name) == nil {
+		if src.Scenario.Variant(leg.Name) == nil {
 			names = append(names, leg.Name)
 		}
 	}
@@ -56,13 +56,12 @@ func (m *momentFlags) checkVariant(sc *script.Scenario, legs []string) error {
 }
 
 // legSubject returns a lesson that opens at the leg which --variant names.
-func legSubject(sc *script.Scenario, m *momentFlags) (*subject, error) {
+func legSubject(src page.Source, m *momentFlags) (*subject, error) {
 	if m.at != "" || !m.change().IsZero() {
 		return nil, fmt.Errorf("%q is a part of the lesson's route: --at, --if and --set need a variant, such as %s",
-			m.variant, sc.Variants[0].Name.Text)
+			m.variant, src.Scenario.Variants[0].Name.Text)
 	}
-	src := page.Source{Library: library.New(nil), ID: sc.ID, Scenario: sc}
-	return &subject{Source: src, setup: catalog.Setup{Lesson: sc.ID, Variant: m.variant}, isLeg: true}, nil
+	return &subject{Source: src, setup: catalog.Setup{Lesson: src.ID, Variant: m.variant}, isLeg: true}, nil
 }
 
 // findDuelRun returns a lesson that opens at the duel's run which --variant names, with any change.
@@ -85,21 +84,17 @@ func findDuelRun(name string, m *momentFlags) (*subject, error) {
 }
 
 // printLeg prints the leg that --variant names.
-func (a *app) printLeg(ctx context.Context, sc *script.Scenario, r runRequest) error {
-	s, err := legSubject(sc, r.moment)
+func (a *app) printLeg(ctx context.Context, s *subject, lang i18n.Lang) error {
+	m, err := s.Content().Material(ctx, s.ID)
 	if err != nil {
 		return err
 	}
-	m, err := catalog.MaterialOf(ctx, s.Library, s.ID)
-	if err != nil {
-		return err
-	}
-	return transcript.WriteLeg(a.out, m, s.setup.Variant, r.lang)
+	return transcript.WriteLeg(a.out, m, s.setup.Variant, lang)
 }
 
 // legRun returns the run that makes the point of the subject's leg. It fails for a leg without a run.
 func (s *subject) legRun(ctx context.Context) (page.Variant, error) {
-	m, err := catalog.MaterialOf(ctx, s.Library, s.ID)
+	m, err := s.Content().Material(ctx, s.ID)
 	if err != nil {
 		return page.Variant{}, err
 	}

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"strings"
@@ -9,7 +10,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/cli/transcript"
 	"github.com/lockstep-sim/lockstep/internal/course/matrix"
-	"github.com/lockstep-sim/lockstep/internal/course/reallib"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -94,39 +94,43 @@ func (a *app) play(ctx context.Context, name string, m *momentFlags, opts tui.Op
 
 // printLesson prints a lesson as text, with one variant or all of them.
 func (a *app) printLesson(ctx context.Context, name string, r runRequest) error {
-	if isRecording(name) && !r.given() {
-		return promptly(ctx, func() error { return a.writeRecording(name, r.moment, r.lang) })
+	if r.given() { // the lesson's text is about the replaced lock
+		return a.printRuns(ctx, name, r, func(_ *script.Scenario, results []*runner.Result) error {
+			return transcript.WriteAll(a.out, results, transcript.Options{Lang: r.lang, At: r.moment.at})
+		})
 	}
-	if s := reallib.Find(name); s != nil && !r.given() {
-		return promptly(ctx, func() error { return a.writeReal(s, r.moment, r.lang) })
-	}
-	if !scenarios.IsFile(name) && !r.given() {
-		sc, err := openScenario(name)
-		if err != nil {
+	return promptly(ctx, func() error {
+		s, err := findSubject(name, r.moment)
+		switch {
+		case err != nil:
 			return err
+		case s.recorded != nil:
+			return a.writeRecording(s, r.moment, r.lang)
+		case s.real != nil:
+			return a.writeReal(s.real, r.moment, r.lang)
+		case s.isLeg:
+			return a.printLeg(ctx, s, r.lang)
 		}
-		legs := legNames(name, sc)
-		if err := r.moment.checkVariant(sc, legs); err != nil {
-			return err
-		}
-		if r.moment.namesLeg(legs) {
-			return a.printLeg(ctx, sc, r)
-		}
-	}
-	return a.printRuns(ctx, name, r, func(sc *script.Scenario, results []*runner.Result) (err error) {
-		opts := transcript.Options{Lang: r.lang, At: r.moment.at}
-		if r.given() { // the lesson is about the replaced lock
-			return transcript.WriteAll(a.out, results, opts)
-		}
-		if run, ok := matrix.Find(sc.ID); ok {
-			text := strings.TrimSpace(run.Sentence.In(r.lang) + "\n\n" + run.Remark(r.lang))
-			if err := a.printf("# %s\n\n%s\n\n", run.Title(r.lang), text); err != nil {
-				return err
-			}
-		}
-		if opts.Lesson, err = lessonOf(sc, r.lang); err != nil {
-			return err
-		}
-		return transcript.WriteLesson(ctx, a.out, results, opts)
+		return a.printScenario(ctx, s.Scenario, r)
 	})
+}
+
+// printScenario runs a scenario, and prints the runs with its lesson's text. It fails if they are not as expected.
+func (a *app) printScenario(ctx context.Context, sc *script.Scenario, r runRequest) error {
+	results, err := a.runVariants(ctx, sc, r.moment, r.seed)
+	if err != nil {
+		return err
+	}
+	if run, ok := matrix.Find(sc.ID); ok {
+		text := strings.TrimSpace(run.Sentence.In(r.lang) + "\n\n" + run.Remark(r.lang))
+		if err := a.printf("# %s\n\n%s\n\n", run.Title(r.lang), text); err != nil {
+			return err
+		}
+	}
+	lesson, err := lessonOf(sc, r.lang)
+	if err != nil {
+		return err
+	}
+	opts := transcript.Options{Lang: r.lang, At: r.moment.at, Lesson: lesson}
+	return cmp.Or(transcript.WriteLesson(ctx, a.out, results, opts), verdict(sc, results))
 }

@@ -28,18 +28,19 @@ func (a *app) playOnDriver(ctx context.Context, name string, r runRequest, opts 
 	// No such file exists. The player shows the last element, and keeps its position under the whole path.
 	file := path.Join(sc.ID, result.Variant, r.name())
 	run := &recording.Stored{Trace: result.Trace, Summary: sc.ID + ": " + script.Printable(result.Scenario.Title)}
-	lib := onDriver{
-		fullLibrary: library.WithRecording(file, run).(fullLibrary),
-		setup:       catalog.Setup{Lesson: name, Variant: result.Variant, Change: r.moment.change()},
-		suffix:      r.suffix(),
+	lib := catalog.ContentOf(library.WithRecording(file, run))
+	lib.Lab = onDriver{
+		Lab:    lib.Lab,
+		setup:  catalog.Setup{Lesson: name, Variant: result.Variant, Change: r.moment.change()},
+		suffix: r.suffix(),
 	}
 	opts.Lesson, opts.At = library.RecordedID, r.moment.at
 	return a.showSession(ctx, page.Source{Library: lib, ID: library.RecordedID, File: file}, opts)
 }
 
-// onDriver is a library whose recorded run was made on a driver, and has no file.
+// onDriver is the lab of a recorded run that was made on a driver, and has no file.
 type onDriver struct {
-	fullLibrary
+	catalog.Lab
 	setup  catalog.Setup
 	suffix string
 }
@@ -49,5 +50,5 @@ func (l onDriver) Command(s catalog.Setup, at string) string {
 	if s.Lesson == library.RecordedID {
 		return whatif.Command(l.setup, at) + l.suffix
 	}
-	return l.fullLibrary.Command(s, at)
+	return l.Lab.Command(s, at)
 }

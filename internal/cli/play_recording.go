@@ -32,14 +32,11 @@ func openRecording(path string, m *momentFlags) (*recording.Stored, error) {
 }
 
 // writeRecording writes the run like that of a scenario without expectations.
-func (a *app) writeRecording(path string, m *momentFlags, lang i18n.Lang) error {
-	r, err := openRecording(path, m)
-	if err != nil {
-		return err
-	}
+func (a *app) writeRecording(s *subject, m *momentFlags, lang i18n.Lang) error {
+	r := s.recorded
 	h := r.Trace.Header()
 	sc := &script.Scenario{
-		ID: script.Printable(filepath.Base(path)), Title: cmp.Or(r.Summary, h.Scenario),
+		ID: script.Printable(filepath.Base(s.File)), Title: cmp.Or(r.Summary, h.Scenario),
 		Variants: []script.Variant{{Name: script.Word{Text: h.Variant}, Verdict: script.NoVerdict}},
 	}
 	result := &runner.Result{Scenario: sc, Variant: h.Variant, Trace: r.Trace}

@@ -11,43 +11,21 @@ import (
 	"github.com/lockstep-sim/lockstep/tui"
 )
 
-// fullLibrary has every interface that the terminal looks for in the library of lessons.
-type fullLibrary interface {
-	catalog.Library
-	catalog.Course
-	catalog.Timed
-	catalog.Finder
-	catalog.Lab
-	catalog.Tutor
-	catalog.Approaches
-	catalog.Files
-	catalog.Reloader
-	catalog.RealRuns
-	catalog.Suggester
-	Unlisted(id string, lang i18n.Lang) (catalog.Lesson, bool)
-}
-
-// sessionLibrary adds the browser, the exercises and the trainings to a library, for one session in the terminal.
+// sessionLibrary adds the trainings to the content of one session in the terminal.
 type sessionLibrary struct {
-	fullLibrary
-	*sessionBrowser
-	*sessionPractice
+	*catalog.Content
 	sessionTrainings
 }
-
-var (
-	_ catalog.Browser  = sessionLibrary{}
-	_ catalog.Practice = sessionLibrary{}
-)
 
 // showSession opens the terminal interface on a source's library. Afterwards it stops the
 // pages, and repeats how to begin a new exercise, since the screen that said so is gone.
 func (a *app) showSession(ctx context.Context, src page.Source, opts tui.Options) error {
-	lib := src.Library.(fullLibrary)
-	d := sessionLibrary{lib, &sessionBrowser{source: src}, &sessionPractice{}, sessionTrainings{}}
-	d.list = sync.OnceValue(func() map[i18n.Lang][]catalog.Exercise { return exercisesByLang(lib) })
-	err := errors.Join(a.show(ctx, d, opts), d.stopServing())
-	if text := d.nextSteps(); text != "" && err == nil {
+	browser, practice := &sessionBrowser{source: src}, &sessionPractice{}
+	practice.list = sync.OnceValue(func() map[i18n.Lang][]catalog.Exercise { return exercisesByLang(src.Library) })
+	content := src.Content()
+	content.Browser, content.Practice = browser, practice
+	err := errors.Join(a.show(ctx, sessionLibrary{Content: content}, opts), browser.stopServing())
+	if text := practice.nextSteps(); text != "" && err == nil {
 		return a.printf("%s", text)
 	}
 	return err

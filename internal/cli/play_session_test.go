@@ -12,7 +12,6 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui"
 )
@@ -36,15 +35,18 @@ func inSession(t *testing.T, use func(sessionLibrary), args ...string) string {
 	return out.String()
 }
 
-// The terminal finds a library's abilities by type assertions, which fail in silence.
-func TestSessionLibrary_keepTheLibrarysMethods(t *testing.T) {
-	for _, lib := range []catalog.Library{library.New(nil), library.WithRecording("run.json", nil)} {
-		for m := range reflect.TypeOf(lib).Methods() {
-			if _, ok := reflect.TypeFor[sessionLibrary]().MethodByName(m.Name); !ok && m.Name != "Prepare" {
-				t.Errorf("fullLibrary lacks %s of %T", m.Name, lib)
+func TestSession_hasEveryPart(t *testing.T) {
+	inSession(t, func(d sessionLibrary) {
+		c := catalog.ContentOf(d)
+		for field, part := range reflect.ValueOf(*c).Fields() {
+			if part.IsNil() {
+				t.Errorf("the session lacks its %s", field.Name)
 			}
 		}
-	}
+		if path := c.Path(); len(path) == 0 || c.Legs(path[0]) == nil {
+			t.Errorf("the course %v has no duels", path)
+		}
+	})
 }
 
 func TestBrowse_servesUntilTheSessionEnds(t *testing.T) {
@@ -52,13 +54,13 @@ func TestBrowse_servesUntilTheSessionEnds(t *testing.T) {
 	t.Setenv("BROWSER", "./missing")
 	write(t, "mine.scn", mine)
 	client := &http.Client{Transport: &http.Transport{DisableKeepAlives: true}}
-	var session sessionLibrary
+	var session *sessionBrowser
 	var address string
 	inSession(t, func(d sessionLibrary) {
-		session = d
+		session = d.Browser.(*sessionBrowser)
 		for id, want := range map[string]string{"": "redis/02", "redis/02-del-mis-delete": "<title>DEL", "mine.scn": "<title>One lock"} {
 			ctx, cancel := context.WithCancel(t.Context())
-			got, started, err := d.Browse(ctx, id, i18n.English)
+			got, started, err := session.Browse(ctx, id, i18n.English)
 			if cancel(); err != nil || started || !strings.HasPrefix(got, "http://127.0.0.1:") {
 				t.Fatalf("%q: %q, started %t, %v", id, got, started, err)
 			}
@@ -71,7 +73,7 @@ func TestBrowse_servesUntilTheSessionEnds(t *testing.T) {
 				t.Errorf("%s lacks %q", got, want)
 			}
 		}
-		if address, _, _ = d.Browse(t.Context(), "", i18n.Chinese); address != d.server.URL()+"#lang=zh" {
+		if address, _, _ = session.Browse(t.Context(), "", i18n.Chinese); address != session.server.URL()+"#lang=zh" {
 			t.Errorf("in the other language: %s", address)
 		}
 	}, "mine.scn")
@@ -90,16 +92,16 @@ func TestStartExercise_neverOverwrites(t *testing.T) {
 	}
 	write(t, "practice-01/lock.go", "mine")
 	printed := inSession(t, func(d sessionLibrary) {
-		if _, err := d.StartExercise(t.Context(), 1, i18n.English); err == nil || !strings.Contains(err.Error(), "start 1 FOLDER") {
+		if _, err := d.Practice.StartExercise(t.Context(), 1, i18n.English); err == nil || !strings.Contains(err.Error(), "start 1 FOLDER") {
 			t.Errorf("into a folder that is in use: %v", err)
 		}
-		if _, err := d.StartExercise(t.Context(), 2, i18n.English); err != nil {
+		if _, err := d.Practice.StartExercise(t.Context(), 2, i18n.English); err != nil {
 			t.Fatal(err)
 		}
-		if d.Started(1) || !d.Started(2) || read(t, "practice-01/lock.go") != "mine" {
+		if d.Practice.Started(1) || !d.Practice.Started(2) || read(t, "practice-01/lock.go") != "mine" {
 			t.Error("want exercise 2 alone to be written")
 		}
-		all := d.Exercises(i18n.English)
+		all := d.Practice.Exercises(i18n.English)
 		if !filepath.IsAbs(all[1].Folder) || !strings.Contains(read(t, filepath.Join(all[1].Folder, "README.md")), all[1].Title) {
 			t.Errorf("the exercise is not in %s", all[1].Folder)
 		}

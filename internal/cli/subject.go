@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/analysis/recording"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/course/matrix"
 	"github.com/lockstep-sim/lockstep/internal/course/reallib"
@@ -21,7 +22,11 @@ import (
 type subject struct {
 	page.Source
 	setup catalog.Setup
-	isLeg bool // the setup names a leg of the route in place of a variant
+
+	// At most one of these is set.
+	isLeg    bool              // the setup names a leg of the route in place of a variant
+	recorded *recording.Stored // a user's recorded run
+	real     *reallib.Story    // the shipped runs of a real library
 }
 
 // findSubject reads what name stands for and checks the flags against it.
@@ -32,7 +37,7 @@ func findSubject(name string, m *momentFlags) (*subject, error) {
 			return nil, err
 		}
 		src := page.Source{Library: library.WithRecording(name, r), ID: library.RecordedID, File: name}
-		return &subject{Source: src, setup: catalog.Setup{Lesson: src.ID}}, nil
+		return &subject{Source: src, setup: catalog.Setup{Lesson: src.ID}, recorded: r}, nil
 	}
 	if s := reallib.Find(name); s != nil {
 		r, err := realRun(s, m)
@@ -40,29 +45,34 @@ func findSubject(name string, m *momentFlags) (*subject, error) {
 			return nil, err
 		}
 		src := page.Source{Library: library.New(nil), ID: s.ID}
-		return &subject{Source: src, setup: catalog.Setup{Lesson: s.ID, Variant: r.Variant}}, nil
+		return &subject{Source: src, setup: catalog.Setup{Lesson: s.ID, Variant: r.Variant}, real: s}, nil
 	}
 	sc, err := openScenario(name)
 	if err != nil {
 		return nil, err
 	}
-	legs := legNames(name, sc)
+	src := sourceOf(name, sc)
+	legs := legNames(src)
 	if err := m.checkVariant(sc, legs); err != nil {
 		return nil, err
 	}
 	if m.namesLeg(legs) {
-		return legSubject(sc, m)
+		return legSubject(src, m)
 	}
 	setup, err := m.setup(sc)
 	if err != nil {
 		return nil, err
 	}
 	setup.Variant = cmp.Or(setup.Variant, sc.Variants[0].Name.Text)
-	src := page.Source{Library: library.New(nil), ID: sc.ID, Scenario: sc}
-	if scenarios.IsFile(name) {
-		src.Library, src.File = library.New(sc), name
-	}
 	return &subject{Source: src, setup: setup}, nil
+}
+
+// sourceOf returns the source of a scenario that was opened by name.
+func sourceOf(name string, sc *script.Scenario) page.Source {
+	if scenarios.IsFile(name) {
+		return page.Source{Library: library.New(sc), ID: sc.ID, Scenario: sc, File: name}
+	}
+	return page.Source{Library: library.New(nil), ID: sc.ID, Scenario: sc}
 }
 
 // prepare prints the notices of all variants and of added faults, and runs a scenario file for its verdicts.

@@ -14,6 +14,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/course/training"
 	"github.com/lockstep-sim/lockstep/internal/model/agenda"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/web/outfile"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -110,7 +111,7 @@ func (a *app) train(ctx context.Context, name string, f *trainingFlags) error {
 	case !a.terminal():
 		return a.printAgenda(s)
 	}
-	return a.show(ctx, presenting{library.New(nil), sessionTrainings{name, s}}, opts)
+	return a.show(ctx, sessionLibrary{catalog.ContentOf(library.New(nil)), sessionTrainings{name, s}}, opts)
 }
 
 // readPlan returns a plan with its text, and recognizes names that were meant as something else.
@@ -135,13 +136,7 @@ type sessionTrainings struct {
 	session *agenda.Training // of that plan
 }
 
-// presenting is the library of the command "training".
-type presenting struct {
-	*library.Library
-	sessionTrainings
-}
-
-var _ agenda.Trainer = presenting{}
+var _ agenda.Trainer = sessionLibrary{}
 
 func (sessionTrainings) Plans() []string { return training.BuiltIn() }
 

@@ -58,7 +58,7 @@ func (w *sessionBrowser) serve(ctx context.Context, lang i18n.Lang) error {
 	if w.source.File != "" {
 		config.Own, config.Reopen = &w.source, reopener(w.source.File)
 	}
-	if _, inMemory := w.source.Library.(onDriver); inMemory {
+	if _, inMemory := w.source.Content().Lab.(onDriver); inMemory {
 		config.Reopen = func(context.Context) (page.Source, error) { return w.source, nil }
 	}
 	srv, err := server.Listen(config)

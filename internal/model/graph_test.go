@@ -136,13 +136,13 @@ func TestGraph_catchesUp(t *testing.T) {
 }
 
 func TestGraph_duel(t *testing.T) {
-	m, err := catalog.MaterialOf(t.Context(), lib, "redis/02-del-mis-delete")
+	m, err := lib.Material(t.Context(), "redis/02-del-mis-delete")
 	if err != nil {
 		t.Fatal(err)
 	}
 	g := (&route.Plan{Route: []string{"del"}, Variants: []route.Variant{{Name: "del"}}, Material: m}).Graph()
 	const fromChoice = "mend, verdict, why race, code, why rematch"
-	choices := g.Screen(g.Legs[catalog.MendLeg]).Choices
+	choices := g.Screen(g.Legs[catalog.PatchLeg]).Choices
 	variant, _ := g.Locate(route.Cursor{Variant: "del"})
 	for from, want := range map[route.ID]string{
 		g.Start:       "why meet, code, dial move, why move, " + fromChoice,

@@ -7,9 +7,9 @@ import (
 	"strings"
 )
 
-// upgrade translates the events of a record that has no [Op], such as one of release 4. It is the
-// only place that reads meaning from texts and command names, and it claims only what they make
-// certain. It leaves other records alone.
+// upgrade translates the events of a record that has no [Op], such as one of release 4. It reads
+// their meaning from texts and command names, and claims only what those make certain.
+// It leaves other records alone.
 func upgrade(h *Header, events []Event) {
 	for i := range events {
 		if events[i].Op != nil || events[i].Ends != nil {

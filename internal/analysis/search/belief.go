@@ -72,13 +72,13 @@ func (o Outcome) undisturbed(v trace.StepViolation) bool {
 	case "no-lost-lease":
 		holders = []string{o.Trace.Event(v.Step).Actor}
 	}
-	calm := o.calm()
+	faultsEnd := o.faultsEnd()
 	for _, client := range holders {
 		began := o.grant(client, v.Step)
 		if began != nil && v.Invariant == "no-lost-lease" { // a careful holder counts from its request, however slow
 			began = o.attempt(client, v.Step)
 		}
-		if began == nil || time.Duration(began.At) < calm || o.fixedLease(client, v.Step) {
+		if began == nil || time.Duration(began.At) < faultsEnd || o.fixedLease(client, v.Step) {
 			return false
 		}
 	}
@@ -146,9 +146,9 @@ func (o Outcome) earlierBeliever(v trace.StepViolation) string {
 	return ""
 }
 
-// believesOn reports whether a client that has lost the lock asks the store about it after a step,
+// keepsBelieving reports whether a client that has lost the lock asks the store about it after a step,
 // and still believes a second after the answer.
-func (o Outcome) believesOn(client string, step int) bool {
+func (o Outcome) keepsBelieving(client string, step int) bool {
 	asked := firstEvent(o.Trace, func(e *trace.Event) bool {
 		return e.Step > step && e.Kind == trace.KindExec && e.Peer == client && concerns(e, o.lock())
 	})

@@ -87,7 +87,8 @@ func newGenerator(o Outcome) *generator {
 	g := &generator{scale: scaleOf(o.Story.Base), clients: o.Story.Base.Scenario.Clients}
 	var assumedTTL time.Duration
 	can := probed(o.Story.Base)
-	if g.renews = can.renews; can.foreign && !can.lasts() {
+	g.renews = can.renews
+	if can.foreign && !can.lasts() {
 		assumedTTL = g.ttl
 	}
 	g.points = pointsOf(o.Trace, g.latency, assumedTTL)
@@ -123,13 +124,13 @@ func aroundLease(g *generator, p point) []time.Duration {
 func aroundLeaseOrBrief(g *generator, p point) []time.Duration {
 	out := append(aroundLease(g, p), 10*time.Millisecond)
 	if g.renews && g.work > g.ttl {
-		out = append(out, g.bearable())
+		out = append(out, g.tolerableFault())
 	}
 	return out
 }
 
-// bearable is a length of fault that a lock which renews must get over.
-func (s scale) bearable() time.Duration { return (s.ttl * 3 / 10).Truncate(time.Millisecond) }
+// tolerableFault is a length of fault that a lock which renews must get over.
+func (s scale) tolerableFault() time.Duration { return (s.ttl * 3 / 10).Truncate(time.Millisecond) }
 
 // restartTime is the length of an ordinary restart. A longer one is an outage.
 const restartTime = 100 * time.Millisecond

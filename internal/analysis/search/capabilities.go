@@ -20,7 +20,7 @@ type capabilities struct {
 	renews          bool
 	owesWarning     bool // it is foreign and keeps its lease alive, so only it can know when that ends
 	reportsLoss     bool // it has been seen to give that warning
-	timesFixedLease bool // it takes a fixed lease, and tells its deadline
+	timesFixedLease bool // it takes a fixed lease, and reports its deadline
 	givesTokens     bool
 	tryOnly         bool // it cannot wait by itself
 
@@ -86,7 +86,7 @@ var measurements = []struct {
 
 // measure returns the capabilities of a kind of lock. If the lock panics or gets stuck, it also
 // returns those runs.
-func (s Subject) measure(ctx context.Context) (c capabilities, mishaps []*Workload, err error) {
+func (s Subject) measure(ctx context.Context) (c capabilities, aborted []*Workload, err error) {
 	c = probed(s.Settings)
 	for _, m := range measurements {
 		if !m.suits(s, c) {
@@ -99,14 +99,14 @@ func (s Subject) measure(ctx context.Context) (c capabilities, mishaps []*Worklo
 			return c, nil, err
 		case err != nil: // the lock cannot perform the steps
 		case w.stuck():
-			return c, append(mishaps, w), nil
+			return c, append(aborted, w), nil
 		case w.Err != nil:
-			mishaps = append(mishaps, w)
+			aborted = append(aborted, w)
 		default:
 			m.read(&c, w.Outcome)
 		}
 	}
-	return c, mishaps, nil
+	return c, aborted, nil
 }
 
 // readLease reads the run of a client that works for longer than the TTL.

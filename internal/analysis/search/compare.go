@@ -45,7 +45,8 @@ func (j *judge) compareLimit(ctx context.Context, n *Suspect) (runs int) {
 	}
 	same := Play(ctx, j.onReference(n, n.Story))
 	if same.judged() {
-		if j.shared[key] = same.Breaks(n.Invariant) || falseBelief(same.Trace, n.violation(n.Invariant).At); j.shared[key] {
+		j.shared[key] = same.Breaks(n.Invariant) || falseBelief(same.Trace, n.violation(n.Invariant).At)
+		if j.shared[key] {
 			return 0
 		}
 		runs = 1
@@ -54,7 +55,8 @@ func (j *judge) compareLimit(ctx context.Context, n *Suspect) (runs int) {
 		return runs
 	}
 	v := j.survey(ctx, n, anyRole)
-	if j.shared[key] = v.broke[n.Invariant]; j.shared[key] {
+	j.shared[key] = v.broke[n.Invariant]
+	if j.shared[key] {
 		return 0
 	}
 	return runs + v.runs

@@ -76,7 +76,7 @@ func (n *Suspect) breaking() story.Story {
 	}
 	// A client that is refused near the leftover's end shows the harm.
 	asks := (n.left.to - 2*briefDelay).Truncate(time.Millisecond)
-	return withTime(withWitness(st, "try", asks, time.Second), "bound", asks-n.left.from)
+	return withTime(withCompetitor(st, "try", asks, time.Second), "bound", asks-n.left.from)
 }
 
 // freshReplays must all agree before a finding is shown, if runs of the lock can differ.
@@ -88,21 +88,21 @@ func (r *reporter) replayAfresh(ctx context.Context, n *Suspect, st story.Story)
 	fresh := *st.Base.Lock
 	fresh.New, st.Base.Lock = n.workload.can.afresh, &fresh
 	for _, o := range PlayAll(ctx, freshReplays, slices.Repeat([]story.Story{st}, freshReplays)) {
-		if !r.upholds(ctx, n, o) {
+		if !r.judgesAlike(ctx, n, o) {
 			return cmp.Or(o.Err, ErrNotRepeatable)
 		}
 	}
 	return ctx.Err()
 }
 
-// addMishaps adds a finding for each panic and stuck run.
-func (r *reporter) addMishaps(ctx context.Context) error {
+// addAborted adds a finding for each panic and stuck run.
+func (r *reporter) addAborted(ctx context.Context) error {
 	for _, n := range r.suspects {
 		if n.Err == nil {
 			continue
 		}
 		st := r.shrink(ctx, n, func(o Outcome) bool {
-			verdict, line := mishap(o.Err)
+			verdict, line := abortReason(o.Err)
 			return verdict == n.Verdict && line == n.line
 		})
 		file, err := draft(st)
@@ -138,7 +138,7 @@ func (r *reporter) shrink(ctx context.Context, n *Suspect, same func(Outcome) bo
 	defer cancel()
 	s := Shrinker{Best: n.Outcome, Run: Play, Fails: func(o Outcome) bool {
 		if o.stuck() {
-			r.suspects = append(r.suspects, mishapSuspect(n.workload, o))
+			r.suspects = append(r.suspects, abortSuspect(n.workload, o))
 			cancel()
 		}
 		return !o.Missed && same(o)

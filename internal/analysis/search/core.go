@@ -5,13 +5,13 @@ import "github.com/lockstep-sim/lockstep/sim/story"
 // situation is what tells two single deviations apart for a foreign lock's core, which has one story
 // for each: a class of fault at one request, or its answer, in one kind of step.
 type situation struct {
-	class         story.Class
-	verb, command string
-	reply         bool   // the fault strikes the answer; a crash or a pause after it counts as one before the next request
-	waiter        bool   // the client finds the lock taken; once it has it, it does as the first one did
-	workload      string // its name, if it has a core of its own
-	longWork      bool   // the work outlasts the TTL, and the fault strikes it or no step at all
-	bearable      bool   // a renewal is late enough to time out, and early enough to keep the lease
+	class          story.Class
+	verb, command  string
+	reply          bool   // the fault strikes the answer; a crash or a pause after it counts as one before the next request
+	waiter         bool   // the client finds the lock taken; once it has it, it does as the first one did
+	workload       string // its name, if it has a core of its own
+	longWork       bool   // the work outlasts the TTL, and the fault strikes it or no step at all
+	tolerableFault bool   // a renewal is late enough to time out, and early enough to keep the lease
 }
 
 // situations holds those that have a story.
@@ -24,10 +24,10 @@ func (seen situations) split(w *Workload, all []trial) (core, rest []trial) {
 	for _, c := range all {
 		s := situation{
 			class: c.Class, verb: c.verb, command: c.Command,
-			reply:    c.Reply && c.Class != story.Crash && c.Class != story.Pause,
-			waiter:   c.Actor != first && c.verb != "work" && c.verb != "release",
-			longWork: (c.verb == "work" || c.verb == "") && sc.work > sc.ttl,
-			bearable: c.Class == story.Delay && c.verb == "work" && c.Length == sc.bearable(),
+			reply:          c.Reply && c.Class != story.Crash && c.Class != story.Pause,
+			waiter:         c.Actor != first && c.verb != "work" && c.verb != "release",
+			longWork:       (c.verb == "work" || c.verb == "") && sc.work > sc.ttl,
+			tolerableFault: c.Class == story.Delay && c.verb == "work" && c.Length == sc.tolerableFault(),
 		}
 		if w.ownCore {
 			s.workload = w.Name

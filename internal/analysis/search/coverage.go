@@ -25,7 +25,7 @@ type Coverage struct {
 	Delay  time.Duration `json:"longest_delay_ns"`
 
 	// These describe the first story of their kind. They keep nobody out, so they get no verdict.
-	restless, spent i18n.Text
+	strayActivity, spent i18n.Text
 }
 
 func newCoverage(w *Workload) Coverage {
@@ -61,8 +61,8 @@ func (c *Coverage) add(w *Workload, o Outcome) {
 			c.Renewal = w.can.opaque && w.can.renews || o.renewed()
 		}
 	}
-	if w.isPlanned() && c.restless.IsZero() && !hasFault(o.Story) {
-		c.restless = o.restless()
+	if w.isPlanned() && c.strayActivity.IsZero() && !hasFault(o.Story) {
+		c.strayActivity = o.strayActivity()
 	}
 	if w.isPlanned() && c.spent.IsZero() && hasFault(o.Story) {
 		c.spent = o.spent(w.tested)
@@ -89,9 +89,9 @@ func (o Outcome) renewed() bool {
 	return false
 }
 
-// restless words a request about the lock that a client sends a whole TTL after its last call, or
+// strayActivity words a request about the lock that a client sends a whole TTL after its last call, or
 // a loss that it reports after its release.
-func (o Outcome) restless() i18n.Text {
+func (o Outcome) strayActivity() i18n.Text {
 	clients, ttl := newCallLog(o.Trace), scaleOf(o.Story.Base).ttl
 	for e := range events(o.Trace) {
 		if e.Fact == trace.NewFact("logs", ownlock.LateLoss) {
@@ -114,7 +114,7 @@ func (o Outcome) spent(client string) i18n.Text {
 	failed := firstEvent(o.Trace, func(e *trace.Event) bool {
 		return e.Step > asked.Step && e.Actor == client && ends(e, Acquire) && e.Outcome != "ok"
 	})
-	if failed == nil || time.Duration(asked.At)-o.calm() < 2*scaleOf(o.Story.Base).ttl {
+	if failed == nil || time.Duration(asked.At)-o.faultsEnd() < 2*scaleOf(o.Story.Base).ttl {
 		return i18n.Text{}
 	}
 	return i18n.Sprintf("%v, and %v's acquire at %v still fails: %v", "%v，%v 在 %v 时加锁仍然失败：%v",

@@ -62,7 +62,7 @@ func (p *page) coverageTable(r *Report) {
 
 // remarks adds what has happened without getting a verdict.
 func (p *page) remarks(r *Report) {
-	for _, remark := range []i18n.Text{r.Coverage.restless, r.Coverage.spent} {
+	for _, remark := range []i18n.Text{r.Coverage.strayActivity, r.Coverage.spent} {
 		if !remark.IsZero() {
 			p.item(i18n.New("worth a look", "值得留意"), remark)
 		}

@@ -12,7 +12,7 @@ import (
 // decisive returns the events that no report leaves out: what the faults strike, what the lock is
 // accused of, and the violation.
 func (f *Finding) decisive() []*trace.Event {
-	out := append(f.accused(), f.Trace.Event(f.Violation.Step))
+	out := append(f.faultySteps(), f.Trace.Event(f.Violation.Step))
 	for _, s := range seriesOf(f.Story.Deviations) {
 		out = append(out, f.struckBy(s[0])...)
 	}
@@ -70,22 +70,22 @@ func (f *Finding) struckBy(d story.Deviation) []*trace.Event {
 	return []*trace.Event{sent, cmp.Or(done, received)}
 }
 
-// accused returns the steps in which the lock goes wrong, besides the violation. Some may be nil.
-func (f *Finding) accused() []*trace.Event {
+// faultySteps returns the steps in which the lock goes wrong, besides the violation. Some may be nil.
+func (f *Finding) faultySteps() []*trace.Event {
 	o, v := f.run(), f.Violation
 	if e := f.Trace.Event(v.Step); e.Kind == trace.KindExec && !overdue(e) {
 		return nil // the violation is that step
 	}
-	client := f.culprit()
+	client := f.faultyClient()
 	asks := func(e *trace.Event) bool { return e.Kind == trace.KindExec && e.Peer == client }
 	last := func(matches func(*trace.Event) bool) *trace.Event { return lastEvent(f.Trace, v.Step, matches) }
 	next := func(matches func(*trace.Event) bool) *trace.Event {
 		return firstEvent(f.Trace, func(e *trace.Event) bool { return e.Step > v.Step && matches(e) })
 	}
 	switch {
-	case f.Reason == toldLate:
+	case f.Reason == warnedLate:
 		return []*trace.Event{next(func(e *trace.Event) bool { return endsBelief(e, client) })}
-	case f.Reason == neverTold, f.Reason == neverReported:
+	case f.Reason == ignoredAnswer, f.Reason == neverReported:
 		return []*trace.Event{next(func(e *trace.Event) bool { return asks(e) && concerns(e, o.lock()) })}
 	case f.Reason == notGranted:
 		return []*trace.Event{last(asks), last(func(e *trace.Event) bool { return e.Actor == client && ends(e, Acquire) })}
@@ -101,8 +101,8 @@ func (f *Finding) accused() []*trace.Event {
 	return []*trace.Event{cmp.Or(o.unansweredWrite(v), wrote), left}
 }
 
-// culprit returns the client whose lock goes wrong at the violation.
-func (f *Finding) culprit() string {
+// faultyClient returns the client whose lock goes wrong at the violation.
+func (f *Finding) faultyClient() string {
 	o, v := f.run(), f.Violation
 	world := f.Trace.At(v.Step - 1)
 	switch {

@@ -40,7 +40,7 @@ func errorPaths(w *Workload, seen map[requestKind]bool) (out []trial) {
 			}
 		}
 		if r.call == Hold { // a watchdog gives up in silence, so only an outage that it must survive can show that
-			out = append(out, trialOf(w.Story.With(w.storeDown(r.sent, sc.bearable()/2))))
+			out = append(out, trialOf(w.Story.With(w.storeDown(r.sent, sc.tolerableFault()/2))))
 		}
 	}
 	return out
@@ -121,12 +121,12 @@ func lengthened(base story.Story, r request, fault story.Deviation) trial {
 			again = time.Duration(gaveUp.At)
 		}
 		st := lasting(end - r.sent)
-		rests := resting(st, end)
+		rests := withIdleClient(st, end)
 		out := []trial{trialOf(rests), trialOf(askingAgain(st, again))}
 		switch { // the error path also runs while the other client holds the lock
 		case r.contended && !r.writes:
 			// A clean-up within the call may have failed as slowly as the request. A shorter fault lets it through.
-			for _, held := range []story.Story{rests, resting(lasting((end-r.sent)*3/4), end)} {
+			for _, held := range []story.Story{rests, withIdleClient(lasting((end-r.sent)*3/4), end)} {
 				out = append(out, trialOf(withTime(held, "work", end+sc.ttl/2)))
 			}
 		case r.writes && !r.contended && fault.Class == story.Delay:

@@ -30,15 +30,15 @@ const (
 
 // steps adds the moments of a finding for which the page has room.
 func (p *page) steps(f *Finding) {
-	for _, m := range weightiest(f.moments(), p.moments) {
-		text := f.tell(m)
+	for _, m := range mostImportant(f.moments(), p.moments) {
+		text := f.describeMoment(m)
 		fits := func(rows int) bool { return p.full || ansi.StringWidth(text.In(p.lang)) <= rows*(p.width-4)+2 }
 		for _, form := range m.event.Short {
 			if !fits(p.momentRows) {
 				abridged := *m.event
 				abridged.Fact, abridged.Text = trace.Fact{}, form
 				m.event = &abridged
-				text = f.tell(m)
+				text = f.describeMoment(m)
 			}
 		}
 		if !fits(2) { // a library's values and errors can have any length
@@ -48,8 +48,8 @@ func (p *page) steps(f *Finding) {
 	}
 }
 
-// weightiest keeps the decisive moments, and fills up to n with the latest of the others.
-func weightiest(moments []moment, n int) []moment {
+// mostImportant keeps the decisive moments, and fills up to n with the latest of the others.
+func mostImportant(moments []moment, n int) []moment {
 	spare := len(moments) - n
 	for _, w := range []weight{background, turning} {
 		var kept []moment
@@ -65,8 +65,8 @@ func weightiest(moments []moment, n int) []moment {
 	return moments
 }
 
-// tell words a moment.
-func (f *Finding) tell(m moment) i18n.Text {
+// describeMoment words a moment.
+func (f *Finding) describeMoment(m moment) i18n.Text {
 	e, at := m.event, time.Duration(m.event.At)
 	text := describe(e)
 	switch {
@@ -163,5 +163,5 @@ func (f *Finding) missingRequest() *trace.Event {
 
 // aboutWarning reports whether the defect is how the holder learns of a loss, rather than the loss.
 func (f *Finding) aboutWarning() bool {
-	return f.Reason == neverReported || f.Reason == neverTold || f.Reason == toldLate
+	return f.Reason == neverReported || f.Reason == ignoredAnswer || f.Reason == warnedLate
 }

@@ -54,7 +54,8 @@ func (s *Searcher) queueSingles() {
 					continue
 				}
 				b := batch{class: class, workload: w, core: pass == 0 && !byRequest}
-				switch b.trials, rest = sample(rest, size, random); {
+				b.trials, rest = sample(rest, size, random)
+				switch {
 				case !s.opts.wants(class):
 				case b.core:
 					core = append(core, b)
@@ -89,7 +90,7 @@ func (s *Searcher) expect(trials []trial, core bool) {
 
 // followUp adds the stories that a run suggests to the core.
 func (s *Searcher) followUp(w *Workload, o Outcome, t trial) {
-	trials := w.witness(o)
+	trials := w.competitorTrials(o)
 	if t.next != nil {
 		trials = append(trials, t.next(o)...)
 	}
@@ -143,7 +144,7 @@ func (s *Searcher) queueCombinations(ctx context.Context) {
 			prefix = s.plan.Run(ctx, prefix.Story.With(next[0].Deviation))
 		}
 	}
-	if s.judge(ctx, mishapSuspect(w, prefix)); ctx.Err() != nil {
+	if s.judge(ctx, abortSuspect(w, prefix)); ctx.Err() != nil {
 		return
 	}
 	s.deadEnds++

@@ -88,7 +88,8 @@ func (s *Shrinker) Finding(ctx context.Context, invariant string) *Finding {
 		Violation: o.violation(invariant),
 		Threshold: -1,
 	}
-	if f.Limit = o.Limit(invariant); f.Limit != "" {
+	f.Limit = o.Limit(invariant)
+	if f.Limit != "" {
 		f.Verdict = KnownLimit
 	}
 	for i, d := range slices.Backward(o.Story.Deviations) {
@@ -163,4 +164,6 @@ func draft(st story.Story) ([]byte, error) {
 
 // OnlyLacksWarning reports whether the defect is that a holder is not told of a loss. A correct lock can
 // suffer that loss too, so the story may still break its invariant once the defect is mended.
-func (f *Finding) OnlyLacksWarning() bool { return f.Reason == neverReported || f.Reason == neverTold }
+func (f *Finding) OnlyLacksWarning() bool {
+	return f.Reason == neverReported || f.Reason == ignoredAnswer
+}

@@ -64,9 +64,9 @@ type Suspect struct {
 	finding  *Finding
 }
 
-// mishapSuspect returns the suspect for a panic or a stuck run, and nil for any other outcome.
-func mishapSuspect(w *Workload, o Outcome) *Suspect {
-	verdict, line := mishap(o.Err)
+// abortSuspect returns the suspect for a panic or a stuck run, and nil for any other outcome.
+func abortSuspect(w *Workload, o Outcome) *Suspect {
+	verdict, line := abortReason(o.Err)
 	if verdict == "" {
 		return nil
 	}
@@ -88,7 +88,7 @@ func (n *Suspect) name() Name {
 // acceptedBy reports whether accepting a name accepts the suspect. The name that lets a lock pass
 // without any warning must also let it pass with some.
 func (n *Suspect) acceptedBy(name Name) bool {
-	warnsBadly := n.Reason == neverTold || n.Reason == toldLate && hasFault(n.Story)
+	warnsBadly := n.Reason == ignoredAnswer || n.Reason == warnedLate && hasFault(n.Story)
 	return name.covers(n.name()) || warnsBadly && name.covers(lateWarning)
 }
 
@@ -103,8 +103,8 @@ func (n *Suspect) class() story.Class {
 	return n.Story.Deviations[len(n.Story.Deviations)-1].Class
 }
 
-// grave reports whether the suspect is a defect that does harm.
-func (n *Suspect) grave() bool {
+// isHarmful reports whether the suspect is a defect that does harm.
+func (n *Suspect) isHarmful() bool {
 	return n.Verdict == Defect && n.workload.severity == harmful && n.Reason.rule().severity == harmful
 }
 
@@ -118,8 +118,8 @@ func (n *Suspect) in(o Outcome) *Suspect {
 	return &Suspect{Outcome: o, symptom: symptoms[i], workload: n.workload, role: n.role}
 }
 
-// hearing is what a rule may look at.
-type hearing struct {
+// ruleInput holds the data that a rule may use.
+type ruleInput struct {
 	*Suspect
 	subject Subject
 	// referenceDoesBetter runs the reference lock, which takes time.
@@ -127,19 +127,19 @@ type hearing struct {
 }
 
 // decide sets the suspect's judgement.
-func (h *hearing) decide() {
-	h.Evidence = Evidence{Limit: Leftover}
-	if h.broken {
-		h.Evidence.Limit = h.Limit(h.Invariant)
+func (input *ruleInput) decide() {
+	input.Evidence = Evidence{Limit: Leftover}
+	if input.broken {
+		input.Evidence.Limit = input.Limit(input.Invariant)
 	}
 	for _, r := range rules {
-		if r.fits(h) {
-			h.Verdict, h.Reason = r.verdict, r.reason
+		if r.fits(input) {
+			input.Verdict, input.Reason = r.verdict, r.reason
 			break
 		}
 	}
-	if !h.broken && h.Verdict != KnownLimit {
-		h.Evidence.Limit = ""
+	if !input.broken && input.Verdict != KnownLimit {
+		input.Evidence.Limit = ""
 	}
 }
 
@@ -156,25 +156,25 @@ func newJudge(subject Subject, opts Options) *judge {
 	return &judge{subject: subject, opts: opts, surveys: map[surveyKey]*survey{}, shared: map[limitKey]bool{}}
 }
 
-// hear sets a suspect's judgement, which is incomplete if ctx ends.
-func (j *judge) hear(ctx context.Context, n *Suspect) {
-	h := hearing{Suspect: n, subject: j.subject, referenceDoesBetter: func() bool {
+// evaluate sets a suspect's judgement, which is incomplete if ctx ends.
+func (j *judge) evaluate(ctx context.Context, n *Suspect) {
+	input := ruleInput{Suspect: n, subject: j.subject, referenceDoesBetter: func() bool {
 		n.Evidence.ReferenceRuns = j.compare(ctx, n)
 		return n.Evidence.ReferenceRuns > 0
 	}}
-	h.decide()
+	input.decide()
 }
 
-// upholds reports whether a variation of a suspect's story gets the same judgement. The reference
+// judgesAlike reports whether a variation of a suspect's story gets the same judgement. The reference
 // runs only that variation: the similar stories have not changed.
-func (j *judge) upholds(ctx context.Context, n *Suspect, variation Outcome) bool {
+func (j *judge) judgesAlike(ctx context.Context, n *Suspect, variation Outcome) bool {
 	other := n.in(variation)
 	if other == nil || other.broken != n.broken {
 		return false
 	}
-	h := hearing{Suspect: other, subject: j.subject, referenceDoesBetter: func() bool {
+	input := ruleInput{Suspect: other, subject: j.subject, referenceDoesBetter: func() bool {
 		return n.Evidence.ReferenceRuns > 0 && j.referencePasses(ctx, n, variation.Story)
 	}}
-	h.decide()
+	input.decide()
 	return other.Reason == n.Reason && other.Evidence.Limit == n.Evidence.Limit
 }

@@ -38,11 +38,11 @@ func (sc scale) cleanUp() time.Duration { return min(time.Second, sc.ttl/4).Trun
 
 // leftover returns the run's longest leftover, or nil if none outlasts a clean-up.
 func (o Outcome) leftover() *leftover {
-	sc, calm, lock := scaleOf(o.Story.Base), o.calm(), o.lock()
+	sc, faultsEnd, lock := scaleOf(o.Story.Base), o.faultsEnd(), o.lock()
 	var longest, current *leftover
 	finish := func(at time.Duration) {
 		current.to = at
-		current.leases = float64(at-max(current.from, calm)) / float64(sc.ttl)
+		current.leases = float64(at-max(current.from, faultsEnd)) / float64(sc.ttl)
 		if current.length() > sc.cleanUp() && (longest == nil || current.length() > longest.length()) {
 			longest = current
 		}
@@ -66,7 +66,7 @@ func (o Outcome) leftover() *leftover {
 		}
 		if last := clients.done[owner]; current == nil && last != nil && unaware {
 			current = &leftover{client: owner, after: calls[last.Act().Verb], outcome: last.Outcome, from: now}
-		} else if current != nil && expiry > before && now > calm {
+		} else if current != nil && expiry > before && now > faultsEnd {
 			current.renewals++
 		}
 		if current != nil {

@@ -19,7 +19,7 @@ type page struct {
 	detail
 }
 
-// detail says how much a page tells.
+// detail says how much a page shows.
 type detail struct {
 	full       bool
 	moments    int  // of a story, unless more are decisive
@@ -88,7 +88,8 @@ var piece = regexp.MustCompile(`[（“]*(?:[!-~]*\d (?:ms|s)\b[!-~]*|\p{Han}|[^
 // block adds indented lines, which are never wrapped.
 func (p *page) block(text string) {
 	for line := range strings.Lines(text) {
-		if line = strings.TrimRight(strings.ReplaceAll(line, "\t", "  "), "\n"); line != "" {
+		line = strings.TrimRight(strings.ReplaceAll(line, "\t", "  "), "\n")
+		if line != "" {
 			p.WriteString("  " + script.Printable(line) + "\n")
 		}
 	}

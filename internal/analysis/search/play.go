@@ -33,7 +33,8 @@ func Play(ctx context.Context, st story.Story) Outcome {
 		st.Base.Limits.Time = horizon(st)
 	}
 	r, err := st.Run(ctx)
-	if o.endless = open && is[*kernel.LimitError](err); o.endless {
+	o.endless = open && is[*kernel.LimitError](err)
+	if o.endless {
 		r, err = o.finite().Run(ctx)
 	}
 	if o.Err = err; err == nil {
@@ -123,9 +124,9 @@ func (o Outcome) end() time.Duration {
 
 func (o Outcome) stuck() bool { return is[*kernel.StallError](o.Err) }
 
-// mishap classifies an error that the lock's code caused, and returns the line at fault.
+// abortReason classifies an error that the lock's code caused, and returns the line at fault.
 // The verdict is empty for any other error.
-func mishap(err error) (verdict Verdict, line string) {
+func abortReason(err error) (verdict Verdict, line string) {
 	if e, ok := errors.AsType[*kernel.StallError](err); ok {
 		return Stuck, e.Place
 	}

@@ -11,7 +11,7 @@ import (
 func (r *reporter) ranked() []*Suspect {
 	out := slices.DeleteFunc(slices.Clone(r.suspects), func(n *Suspect) bool { return n.Err != nil })
 	slices.SortStableFunc(out, func(a, b *Suspect) int { return r.rank(a) - r.rank(b) })
-	if best := slices.IndexFunc(out, r.accuses); best > 0 {
+	if best := slices.IndexFunc(out, r.isFinding); best > 0 {
 		return slices.Concat(out[best:best+1], out[:best], out[best+1:])
 	}
 	return out
@@ -22,9 +22,9 @@ func (r *reporter) ranked() []*Suspect {
 func (r *reporter) rank(n *Suspect) int {
 	asked := !n.faultless() || len(r.opts.Only) == 0 // with Only, the chosen classes come first
 	first := []bool{
-		n.grave() && asked && n.Evidence.Limit == "",
-		n.grave() && asked,
-		n.grave(),
+		n.isHarmful() && asked && n.Evidence.Limit == "",
+		n.isHarmful() && asked,
+		n.isHarmful(),
 		n.Verdict == Defect && asked,
 		n.Verdict == Defect,
 		n.faultless() && asked && (n.Verdict == Unexplained || r.subject.reference() == ""),
@@ -43,8 +43,8 @@ func (r *reporter) rank(n *Suspect) int {
 	return len(first) + harm
 }
 
-// sameness reports whether a suspect adds nothing to a finding.
-type sameness func(*Suspect, *Finding) bool
+// duplicateTest reports whether a suspect adds nothing to a finding.
+type duplicateTest func(*Suspect, *Finding) bool
 
 func sameName(n *Suspect, f *Finding) bool {
 	return f.Name.covers(n.name()) && n.Reason == f.Reason && n.missedAnswer() == f.missedAnswer

@@ -97,7 +97,7 @@ func trustsLateReply(f *Finding) bool {
 		}
 		b, _ := a.Belief(f.run().lock())
 		timed := b.Until != 0 || under(story.Partition)(f)
-		return d.Class == story.Delay && d.Reply && timed && f.Reason != neverReported && d.Actor == f.culprit()
+		return d.Class == story.Delay && d.Reply && timed && f.Reason != neverReported && d.Actor == f.faultyClient()
 	})
 }
 
@@ -106,7 +106,7 @@ func missesAnswer(f *Finding) bool { return f.run().unansweredWrite(f.Violation)
 // missesWakeUp reports whether a waiter relies on notifications, and a deviation has cost it one.
 func missesWakeUp(f *Finding) bool {
 	listens := firstEvent(f.Trace, func(e *trace.Event) bool { return len(e.Watches) > 0 }) != nil
-	waiter := f.culprit()
+	waiter := f.faultyClient()
 	asked := lastEvent(f.Trace, f.Violation.Step, func(e *trace.Event) bool {
 		return e.Kind == trace.KindSend && e.Actor == waiter && concerns(e, f.run().lock())
 	})
@@ -164,7 +164,7 @@ var remedies = []remedy{
 		"持有者自己的请求误删了自己的锁。只有释放时才能删锁，删除前要校验唯一标识，而且每次加锁都要换一个标识。")},
 	{"mutual-exclusion", because(notRenewed), "redis/23", "zookeeper/05", i18n.New(
 		"Each hold should start its renewals afresh, however the last call has ended.", "不管上一次调用结果如何，每次加锁成功都要重新启动续期。")},
-	{"mutual-exclusion", because(neverTold), "redis/06", "zookeeper/05", i18n.New(
+	{"mutual-exclusion", because(ignoredAnswer), "redis/06", "zookeeper/05", i18n.New(
 		"A renewal that does not find the holder's own grant should tell the holder at once.", "续期时发现锁已经不是自己的，要立即通知持有者。")},
 	{"mutual-exclusion", fallsSilent, "redis/23", "zookeeper/05", i18n.New(
 		"Whatever has failed before, a holder should go on renewing, or stop believing.", "不管之前出过什么错，持有者要么继续续期，要么按锁已丢失处理。")},
@@ -172,9 +172,9 @@ var remedies = []remedy{
 		"Only the store's clock should end a lease, never a client's time of day.", "锁是否过期要以锁服务的时钟为准，不能依赖客户端的系统时间。")},
 	{"mutual-exclusion", both(inCall(Hold), trustsLateReply), "redis/24", "zookeeper/05", i18n.New(
 		"A lease should count from when its request was sent, not from the reply.", "过期时间要从发出请求时算起，不能从收到响应时算起。")},
-	{"mutual-exclusion", both(because(toldLate), under(story.Partition)), "redis/23", "zookeeper/05", i18n.New(
+	{"mutual-exclusion", both(because(warnedLate), under(story.Partition)), "redis/23", "zookeeper/05", i18n.New(
 		"A holder that cannot reach the store should give up by its own clock, before its lease ends.", "持有者连不上锁服务时，要靠本地计时，在锁过期之前主动放弃。")},
-	{"mutual-exclusion", because(toldLate), "redis/05", "", i18n.New(
+	{"mutual-exclusion", because(warnedLate), "redis/05", "", i18n.New(
 		"A renewal, or else the warning, should come well before the lease ends.", "续期要在锁过期之前留足余量；续不上时，丢锁通知也要提前发出。")},
 	{"no-false-renewal", nil, "redis/06", "zookeeper/05", i18n.New(
 		"A holder should move its deadline only if the store has confirmed the renewal.", "锁服务确认续期成功后，持有者才能延长本地记录的过期时间。")},

@@ -69,7 +69,7 @@ func (r *reporter) counts(ctx context.Context, n *Suspect) bool {
 	if n.isConsequence(n.symptom) {
 		return false
 	}
-	r.hear(ctx, n)
+	r.evaluate(ctx, n)
 	if n.Verdict == Defect && !r.seen[r.key(n)] {
 		r.dropNeedlessFaults(ctx, n)
 	}
@@ -78,7 +78,7 @@ func (r *reporter) counts(ctx context.Context, n *Suspect) bool {
 	}
 	name := n.name()
 	accepted := slices.ContainsFunc(r.opts.Accept, n.acceptedBy)
-	if !accepted || !r.accuses(n) && n.Verdict != Slow {
+	if !accepted || !r.isFinding(n) && n.Verdict != Slow {
 		return true
 	}
 	if !slices.ContainsFunc(r.report.Accepted, func(a Name) bool { return a.covers(name) }) {
@@ -98,15 +98,15 @@ func (r *reporter) dropNeedlessFaults(ctx context.Context, n *Suspect) {
 			continue
 		}
 		simpler.role = anyRole
-		if r.hear(ctx, simpler); simpler.Verdict == Defect {
+		if r.evaluate(ctx, simpler); simpler.Verdict == Defect {
 			*n = *simpler
 		}
 	}
 }
 
-// accuses reports whether a suspect counts as a finding. In a scenario, a known limit that breaks
+// isFinding reports whether a suspect counts as a finding. In a scenario, a known limit that breaks
 // one of its checks does.
-func (r *reporter) accuses(n *Suspect) bool {
+func (r *reporter) isFinding(n *Suspect) bool {
 	if n.Verdict == KnownLimit {
 		return r.subject.isScenario() && n.broken
 	}
@@ -128,9 +128,9 @@ func (r *reporter) findingOf(ctx context.Context, n *Suspect) *Finding {
 	})
 	st := n.Story
 	if !confirmed {
-		st = r.shrink(ctx, n, func(o Outcome) bool { return r.upholds(ctx, n, o) && n.missesSameAnswer(o) })
+		st = r.shrink(ctx, n, func(o Outcome) bool { return r.judgesAlike(ctx, n, o) && n.missesSameAnswer(o) })
 	}
-	afresh := varies && !confirmed && r.accuses(n)
+	afresh := varies && !confirmed && r.isFinding(n)
 	f, err := r.confirm(ctx, n, st, afresh)
 	if afresh && errors.Is(err, ErrNotRepeatable) { // jitter can spoil a story that is 1 ms past its threshold
 		f, err = r.confirm(ctx, n, n.Story, afresh)
@@ -139,7 +139,7 @@ func (r *reporter) findingOf(ctx context.Context, n *Suspect) *Finding {
 	case err == nil:
 		n.finding = f
 	case varies && ctx.Err() != nil:
-	case varies && (errors.Is(err, ErrNotRepeatable) || n.workload.isPlanned() || !r.accuses(n)):
+	case varies && (errors.Is(err, ErrNotRepeatable) || n.workload.isPlanned() || !r.isFinding(n)):
 		if afresh && len(r.report.Unrepeated) < maxUnrepeated {
 			r.report.Unrepeated = append(r.report.Unrepeated, n.Invariant)
 		}
@@ -162,12 +162,12 @@ func (r *reporter) conclude(ctx context.Context, left time.Duration) error {
 	}
 	report := r.report
 	report.Slow = r.findings(ctx, func(n *Suspect) bool { return n.Verdict == Slow }, sameName)
-	report.Findings = r.findings(ctx, r.accuses, func(*Suspect, *Finding) bool { return true })
+	report.Findings = r.findings(ctx, r.isFinding, func(*Suspect, *Finding) bool { return true })
 
 	spare, cancel := r.opts.within(ctx, left)
 	defer cancel()
-	mishaps := slices.ContainsFunc(r.suspects, func(n *Suspect) bool { return n.Err != nil })
-	if len(report.Findings) == 0 && !mishaps {
+	aborted := slices.ContainsFunc(r.suspects, func(n *Suspect) bool { return n.Err != nil })
+	if len(report.Findings) == 0 && !aborted {
 		report.Limits = r.findings(spare, func(n *Suspect) bool { return n.Verdict == KnownLimit }, sameLimit)
 	}
 	all := r.opts.EachClass && !r.opts.DefectsOnly
@@ -175,11 +175,11 @@ func (r *reporter) conclude(ctx context.Context, left time.Duration) error {
 		listed := func(n *Suspect) bool { return n.Verdict == Defect || all && n.Verdict != Slow }
 		report.Stories = r.findings(spare, listed, sameStory)
 	}
-	return cmp.Or(r.err, r.addMishaps(ctx))
+	return cmp.Or(r.err, r.addAborted(ctx))
 }
 
 // findings returns, best first, a finding for each wanted suspect that does not repeat an earlier one.
-func (r *reporter) findings(ctx context.Context, wanted func(*Suspect) bool, repeats sameness) (out []*Finding) {
+func (r *reporter) findings(ctx context.Context, wanted func(*Suspect) bool, repeats duplicateTest) (out []*Finding) {
 	for _, n := range r.ranked() {
 		if !wanted(n) || slices.ContainsFunc(out, func(f *Finding) bool { return repeats(n, f) }) {
 			continue

@@ -20,8 +20,8 @@ const (
 	notGranted       Reason = "not-granted"
 	notRenewed       Reason = "not-renewed"
 	neverReported    Reason = "never-reported"
-	neverTold        Reason = "never-told"
-	toldLate         Reason = "told-late"
+	ignoredAnswer    Reason = "never-told"
+	warnedLate       Reason = "told-late"
 	delaysAddUp      Reason = "delays-add-up"
 	referenceHolds   Reason = "reference-holds"
 	unfairStory      Reason = "unfair-story"
@@ -36,80 +36,84 @@ type rule struct {
 	reason   Reason
 	verdict  Verdict
 	severity severity
-	fits     func(*hearing) bool
-	// text is one sentence for the report and for the table in docs/break.md.
+	fits     func(*ruleInput) bool
+	// text is one sentence for the report and for the table in docs/reference/search.md.
 	text i18n.Text
 }
 
 // rules is the whole policy of the search. The first rule that fits decides.
 var rules = []rule{
 	{leftWithoutFault, Defect, harmful,
-		func(h *hearing) bool { return h.left != nil && !hasFault(h.Story) },
+		func(input *ruleInput) bool { return input.left != nil && !hasFault(input.Story) },
 		i18n.New("Without any fault, a client that is done with the lock keeps others out.",
 			"没有任何故障，客户端用完锁之后，其他客户端却加不上锁。")},
 	{leftRenewed, Defect, harmful,
-		func(h *hearing) bool { return h.left != nil && h.left.renewed() },
+		func(input *ruleInput) bool { return input.left != nil && input.left.renewed() },
 		i18n.New("A client is done with the lock, but its lease goes on being renewed.",
 			"客户端已经用完了锁，续期却没有停。")},
 	{leftForever, Defect, harmful,
-		func(h *hearing) bool { return h.left != nil && h.left.permanent() && !h.combined() },
+		func(input *ruleInput) bool { return input.left != nil && input.left.permanent() && !input.combined() },
 		i18n.New("A client that is done with the lock keeps others out, and no lease ends that.",
 			"客户端已经用完了锁，锁却既不释放也不过期，其他客户端一直加不上锁。")},
 	{wastedTime, Slow, costly,
-		func(h *hearing) bool { return h.slow != nil },
+		func(input *ruleInput) bool { return input.slow != nil },
 		i18n.New("Nothing breaks, but a hand-over takes half a TTL longer than it needs to.",
 			"没有出错，但交接白白多花了半个 TTL 以上。")},
 	{leftToExpire, KnownLimit, costly,
-		func(h *hearing) bool { return !h.broken },
+		func(input *ruleInput) bool { return !input.broken },
 		i18n.New("After a fault, a client that is done with the lock keeps others out until its lease ends.",
 			"发生故障后，客户端已经用完了锁，其他客户端却要等到锁过期。")},
 	{notGranted, Defect, harmful,
-		func(h *hearing) bool { return h.Evidence.Limit == "" && h.neverGranted(h.violation(h.Invariant)) != "" },
+		func(input *ruleInput) bool {
+			return input.Evidence.Limit == "" && input.neverGranted(input.violation(input.Invariant)) != ""
+		},
 		i18n.New("An acquire reports success, although the store has not granted the lock.",
 			"实际没有拿到锁，加锁却返回了成功。")},
-	{notRenewed, Defect, harmful, (*hearing).losesLaterHold,
+	{notRenewed, Defect, harmful, (*ruleInput).losesLaterHold,
 		i18n.New("The lock renews, but a hold that began after the faults runs out.",
 			"这把锁支持续期，但故障恢复后新加的锁还是过期了。")},
 	{neverReported, Defect, costly,
-		func(h *hearing) bool {
-			can := h.workload.can
-			return can.owesWarning && !can.reportsLoss && (h.ignoresAnswer() || h.warnsLate())
+		func(input *ruleInput) bool {
+			can := input.workload.can
+			return can.owesWarning && !can.reportsLoss && (input.ignoresAnswer() || input.warnsLate())
 		},
 		i18n.New("The lock renews, but never reports a loss. Send `lost` before the lease ends (in Go, call `Lost`), or accept this finding.",
 			"这把锁会续期，却从不通知丢锁。请在锁过期前发送 `lost`（Go 里调用 `Lost`），或者接受这个问题。")},
-	{neverTold, Defect, harmful, (*hearing).ignoresAnswer,
+	{ignoredAnswer, Defect, harmful, (*ruleInput).ignoresAnswer,
 		i18n.New("The lock can report a loss, but its holder still believes after the store's next answer.",
 			"这把锁支持丢锁通知，但再次收到锁服务的响应后，持有者还以为自己持有锁。")},
-	{toldLate, Defect, costly, (*hearing).warnsLate,
+	{warnedLate, Defect, costly, (*ruleInput).warnsLate,
 		i18n.New("The lock can report a loss, and nothing holds its process up, but the warning comes after the lease has ended.",
 			"这把锁支持丢锁通知，进程也没有停顿，通知却在锁过期之后才到。")},
 	{delaysAddUp, Defect, harmful,
-		func(h *hearing) bool { return h.workload.repeatsFault && hasFault(h.Story) },
+		func(input *ruleInput) bool { return input.workload.repeatsFault && hasFault(input.Story) },
 		i18n.New("The lease runs out if every renewal is a little late. Renew early, and to the full TTL.",
 			"只要每次续期都稍晚一点，锁就会过期。请尽早续期，每次都重置为完整的 TTL。")},
 	{referenceHolds, Defect, harmful,
-		func(h *hearing) bool { return h.Evidence.Limit == "" && h.referenceDoesBetter() },
+		func(input *ruleInput) bool { return input.Evidence.Limit == "" && input.referenceDoesBetter() },
 		i18n.New("No known limit explains it, and the reference lock does better.",
 			"已知的局限都解释不了，而且参考实现没有这个问题。")},
 	{unfairStory, dismissed, costly,
-		func(h *hearing) bool {
-			return h.Evidence.Limit == "" && h.workload.can.foreign && !h.subject.isScenario()
+		func(input *ruleInput) bool {
+			return input.Evidence.Limit == "" && input.workload.can.foreign && !input.subject.isScenario()
 		},
 		i18n.New("The reference lock does no better than a real library, in a workload that the search has chosen.",
 			"在搜索自动选取的负载下，参考实现并不比被测的库做得更好。")},
 	{noExplanation, Unexplained, harmful,
-		func(h *hearing) bool { return h.Evidence.Limit == "" },
+		func(input *ruleInput) bool { return input.Evidence.Limit == "" },
 		i18n.New("No known limit explains this, and a reference lock does no better.",
 			"这不属于已知的局限，参考实现也无法避免。")},
 	{declaredLimit, KnownLimit, harmful,
-		func(h *hearing) bool { return h.subject.declares(h.Evidence.Limit) },
+		func(input *ruleInput) bool { return input.subject.declares(input.Evidence.Limit) },
 		i18n.New("The lock declares the known limit that explains it.", "这属于这把锁已经声明的局限。")},
 	{avoidableLimit, Defect, harmful,
-		func(h *hearing) bool { return !h.workload.can.foreign && !h.combined() && h.referenceDoesBetter() },
+		func(input *ruleInput) bool {
+			return !input.workload.can.foreign && !input.combined() && input.referenceDoesBetter()
+		},
 		i18n.New("A known limit would explain it, but the reference lock avoids that limit.",
 			"这看起来属于已知的局限，但参考实现能够避免。")},
 	{knownLimit, KnownLimit, harmful,
-		func(*hearing) bool { return true },
+		func(*ruleInput) bool { return true },
 		i18n.New("A known limit explains it.", "这属于已知的局限。")},
 }
 
@@ -124,36 +128,36 @@ func (r Reason) rule() rule {
 }
 
 // losesLaterHold reports whether faults that are over have cost a client the renewals of its next hold.
-func (h *hearing) losesLaterHold() bool {
-	if h.Invariant != "mutual-exclusion" || h.calm() == 0 {
+func (input *ruleInput) losesLaterHold() bool {
+	if input.Invariant != "mutual-exclusion" || input.faultsEnd() == 0 {
 		return false
 	}
-	v := h.violation(h.Invariant)
-	return h.undisturbed(v) && h.storeEnded(h.earlierBeliever(v), v.Step)
+	v := input.violation(input.Invariant)
+	return input.undisturbed(v) && input.storeEnded(input.earlierBeliever(v), v.Step)
 }
 
 // ignoresAnswer reports whether one fault has cost a holder its lock, and the store's next answer brings no warning.
-func (h *hearing) ignoresAnswer() bool {
-	lost := h.Invariant == "mutual-exclusion" && h.Evidence.Limit != ""
-	if !lost || !h.workload.can.owesWarning || len(h.Story.Deviations) != 1 {
+func (input *ruleInput) ignoresAnswer() bool {
+	lost := input.Invariant == "mutual-exclusion" && input.Evidence.Limit != ""
+	if !lost || !input.workload.can.owesWarning || len(input.Story.Deviations) != 1 {
 		return false
 	}
-	v := h.violation(h.Invariant)
-	return h.believesOn(h.earlierBeliever(v), v.Step)
+	v := input.violation(input.Invariant)
+	return input.keepsBelieving(input.earlierBeliever(v), v.Step)
 }
 
 // warnsLate reports whether a holder's own clock could have warned it: it is only cut off, or there
 // is no fault and its warning is later than a timer's imprecision can explain.
-func (h *hearing) warnsLate() bool {
-	if h.Invariant != "mutual-exclusion" || h.Evidence.Limit != Unnoticed {
+func (input *ruleInput) warnsLate() bool {
+	if input.Invariant != "mutual-exclusion" || input.Evidence.Limit != Unnoticed {
 		return false
 	}
-	if hasFault(h.Story) {
-		return h.workload.can.owesWarning && h.workload.onlyCutsOff(h.Story)
+	if hasFault(input.Story) {
+		return input.workload.can.owesWarning && input.workload.onlyCutsOff(input.Story)
 	}
-	v := h.violation(h.Invariant)
-	holder := h.earlierBeliever(v)
-	end := firstEvent(h.Trace, func(e *trace.Event) bool { return e.Step > v.Step && endsBelief(e, holder) })
-	warned := end != nil && end.State == "" && h.latestCall(holder, end.Step) == Hold
-	return warned && time.Duration(end.At-v.At) > scaleOf(h.Story.Base).ttl/2
+	v := input.violation(input.Invariant)
+	holder := input.earlierBeliever(v)
+	end := firstEvent(input.Trace, func(e *trace.Event) bool { return e.Step > v.Step && endsBelief(e, holder) })
+	warned := end != nil && end.State == "" && input.latestCall(holder, end.Step) == Hold
+	return warned && time.Duration(end.At-v.At) > scaleOf(input.Story.Base).ttl/2
 }

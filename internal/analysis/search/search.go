@@ -168,7 +168,8 @@ func (s *Searcher) endRound() EndReason {
 // runBatch works on the first batch of the queue until Next has something to return.
 func (s *Searcher) runBatch(ctx context.Context) {
 	b := &s.queue[0]
-	if s.done = s.settled && !b.core; s.done {
+	s.done = s.settled && !b.core
+	if s.done {
 		return
 	}
 	if len(b.trials) == 0 || !b.core && slices.Contains(s.finished, b.class) || s.roundIsFull() {
@@ -200,7 +201,7 @@ func (s *Searcher) record(ctx context.Context, w *Workload, o Outcome, t trial) 
 		}
 		o.Trace, o.Err = nil, err
 	}
-	s.judge(ctx, mishapSuspect(w, o))
+	s.judge(ctx, abortSuspect(w, o))
 	for _, found := range w.symptoms(o) {
 		inherited := t.base != nil && w.hasWithoutFault(o, found)
 		if !s.done && !inherited {
@@ -247,7 +248,7 @@ func (s *Searcher) judge(ctx context.Context, n *Suspect) {
 	switch {
 	case n.Verdict == Stuck:
 		s.done = true
-	case !n.grave():
+	case !n.isHarmful():
 	case s.round == 1 && s.opts.EachClass:
 		s.finished = append(s.finished, n.class())
 	case s.round == 1 && s.opts.FinishCore:

@@ -12,7 +12,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// Sentence tells the finding: what happens, who is harmed, and the threshold.
+// Sentence describes the finding: what happens, who is harmed, and the threshold.
 func (f *Finding) Sentence(lang i18n.Lang) string { return f.sentence(f.threshold()).In(lang) }
 
 func (f *Finding) sentence(threshold i18n.Text) i18n.Text {
@@ -29,7 +29,7 @@ func (f *Finding) sentence(threshold i18n.Text) i18n.Text {
 	return i18n.Sprintf("%v, and %v%v.", "%v，结果 %v%v。", f.run().Causes(), harm, threshold)
 }
 
-// Causes tells the story's deviations, without a full stop. It must have at least one.
+// Causes describes the story's deviations, without a full stop. It must have at least one.
 func (o Outcome) Causes() i18n.Text {
 	return i18n.Join(i18n.New(", ", "，"), slicex.Map(seriesOf(o.Story.Deviations), o.sumUp)...)
 }

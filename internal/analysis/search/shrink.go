@@ -165,7 +165,8 @@ func BisectLength(harmless, harmful time.Duration, fails func(time.Duration) boo
 // withLength changes the length of deviation i. A length of 0 removes the deviation.
 func withLength(st story.Story, i int, length time.Duration) story.Story {
 	st.Deviations = slices.Clone(st.Deviations)
-	if st.Deviations[i].Length = length; length <= 0 {
+	st.Deviations[i].Length = length
+	if length <= 0 {
 		st.Deviations = without(st.Deviations, i, i+1)
 	}
 	return st

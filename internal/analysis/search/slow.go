@@ -101,7 +101,8 @@ func (w *Workload) slowdowns(o Outcome) (out []symptom) {
 		if len(faults) > 0 {
 			s.usual = max(kind.longest(w.Outcome), kind.ttls*ttl)
 		}
-		if s.bound = (s.usual + ttl/2).Truncate(time.Millisecond); s.length > s.bound {
+		s.bound = (s.usual + ttl/2).Truncate(time.Millisecond)
+		if s.length > s.bound {
 			out = append(out, symptom{Invariant: kind.invariant, call: kind.call, slow: &s})
 		}
 	}

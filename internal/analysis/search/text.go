@@ -23,7 +23,8 @@ func (r *Report) Wrapped(lang i18n.Lang, width int) string { return r.print(lang
 // rows rather than drop the verdict, a decisive step or what was not covered.
 func (r *Report) Short(lang i18n.Lang, width, rows int) (text string) {
 	for _, d := range shortDetails {
-		if text = r.print(lang, width, d); Rows(text, width) <= rows {
+		text = r.print(lang, width, d)
+		if Rows(text, width) <= rows {
 			break
 		}
 	}
@@ -110,7 +111,7 @@ func (p *page) accepted(r *Report) {
 	list(i18n.New("Accepted, but not found:", "在接受列表里，但没有发现："), slices.DeleteFunc(slices.Clone(r.accept), found))
 }
 
-// withoutFinding returns the first sentence of a report that has no story to tell.
+// withoutFinding returns the first sentence of a report that has no story to show.
 func (r *Report) withoutFinding() i18n.Text {
 	switch {
 	case r.Tried.Runs() < r.Core:
@@ -140,7 +141,7 @@ var furtherWords = map[Verdict]i18n.Text{
 	Stuck:       i18n.New("Another defect", "另一个缺陷"),
 }
 
-// further lists the findings whose stories are not told.
+// further lists the findings whose stories are not shown.
 func (p *page) further(groups []group) {
 	var rest []string
 	for i, g := range groups {
@@ -262,7 +263,7 @@ func (f *Finding) caveat() i18n.Text {
 	return f.Limit.Caveat()
 }
 
-// finding tells the first story of a group.
+// finding prints the first story of a group.
 func (p *page) finding(r *Report, g group) {
 	f := g[0]
 	if f.Verdict == Slow {

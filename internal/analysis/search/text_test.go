@@ -26,7 +26,7 @@ func checkReport(t *testing.T, r *Report) {
 		if f.Err != nil {
 			continue
 		}
-		kept := weightiest(f.moments(), 0)
+		kept := mostImportant(f.moments(), 0)
 		if !slices.ContainsFunc(kept, func(m moment) bool { return m.event.Step == f.Violation.Step }) {
 			t.Errorf("%s, %v: the story lacks its violation", r.Subject, f.Name)
 		}
@@ -35,7 +35,7 @@ func checkReport(t *testing.T, r *Report) {
 				if d.Reply && m.event.Kind == trace.KindLost && messageAt(f.Trace, d).Kind == trace.KindSend {
 					return false // a lost answer does not show what the request has done
 				}
-				return m.event.Sent().Name == d.Command || strings.Contains(f.tell(m).In(i18n.English), d.Command)
+				return m.event.Sent().Name == d.Command || strings.Contains(f.describeMoment(m).In(i18n.English), d.Command)
 			}
 			if !slices.ContainsFunc(kept, shows) {
 				t.Errorf("%s, %v: the story lacks the request of %q", r.Subject, f.Name, d)

@@ -14,7 +14,7 @@ func releaseMeetsRenewal(w *Workload, _ map[requestKind]bool) (out []trial) {
 	for _, r := range w.firstRound() {
 		if r.call == Hold && !seen[r.requestKind] {
 			seen[r.requestKind] = true
-			out = append(out, meetings(w.Story, "first", r)...)
+			out = append(out, timerRaces(w.Story, "first", r)...)
 		}
 	}
 	return out
@@ -80,12 +80,12 @@ func timeoutMeetsRetry(w *Workload, _ map[requestKind]bool) []trial {
 	}
 	// In a queue, the waiter only reads that its turn has come.
 	winner := max(0, slices.IndexFunc(retries, func(r request) bool { return r.writes }))
-	return meetings(w.Story, "patience", retries[winner])
+	return timerRaces(w.Story, "patience", retries[winner])
 }
 
-// meetings ends a step, whose length is the parameter, just before a request of the lock's timer, with
+// timerRaces ends a step, whose length is the parameter, just before a request of the lock's timer, with
 // it, and while it is in flight. The client then asks again at once, or rests.
-func meetings(base story.Story, param string, r request) (out []trial) {
+func timerRaces(base story.Story, param string, r request) (out []trial) {
 	latency, due := scaleOf(base.Base).latency, r.sent-r.began
 	if due <= latency { // the request follows the call, and no timer
 		return nil
@@ -98,7 +98,7 @@ func meetings(base story.Story, param string, r request) (out []trial) {
 		inFlight.With(r.fault(story.Delay, false, briefDelay)),
 		inFlight.With(r.fault(story.Delay, true, briefDelay)),
 	} {
-		out = append(out, trialOf(resting(st, r.sent)), trialOf(askingAgain(st, r.sent-latency)))
+		out = append(out, trialOf(withIdleClient(st, r.sent)), trialOf(askingAgain(st, r.sent-latency)))
 	}
 	return out
 }

@@ -86,7 +86,8 @@ func (w *Workload) firstRound() (out []request) {
 			if exec == nil || attempts[r.client] > 1 || exec.Effect == trace.EffectFailed {
 				continue
 			}
-			if r.writes = len(exec.Changes) > 0; r.writes || e.Request().Purpose != trace.PurposeHousekeeping {
+			r.writes = len(exec.Changes) > 0
+			if r.writes || e.Request().Purpose != trace.PurposeHousekeeping {
 				out = append(out, r)
 			}
 		}
@@ -106,9 +107,9 @@ func askingAgain(st story.Story, at time.Duration) story.Story {
 	return withTime(withTime(st, "again", at), "look", at+scaleOf(st.Base).ttl*7/6)
 }
 
-// resting returns a story in which the client under test makes no call for a while after a time,
+// withIdleClient returns a story in which the client under test makes no call for a while after a time,
 // so that whatever it has left behind can show. The other client uses the lock meanwhile.
-func resting(st story.Story, from time.Duration) story.Story {
+func withIdleClient(st story.Story, from time.Duration) story.Story {
 	ttl := scaleOf(st.Base).ttl
 	return withTime(withTime(st, "again", from+ttl*5/2), "look", from+ttl/6)
 }

@@ -91,7 +91,7 @@ func (t template) start(ctx context.Context, s Subject, can capabilities) (_ *Wo
 func (t template) run(ctx context.Context, base runner.Settings, can capabilities) (*Workload, error) {
 	w := &Workload{Name: t.name, Outcome: Play(ctx, story.Story{Base: base}), template: t, can: can}
 	w.faultless = w.symptoms(w.Outcome)
-	switch verdict, _ := mishap(w.Err); {
+	switch verdict, _ := abortReason(w.Err); {
 	case t.isPlanned(): // its errors leave a gap in the core
 		return w, ctx.Err()
 	case w.driverFailure() != nil:

@@ -111,7 +111,7 @@ func (t *lessonText) measures() error {
 func (t *lessonText) route(ctx context.Context) error {
 	lang := t.opts.Lang
 	lesson := catalog.Contents(t.lib.Chapters(lang)).Find(t.opts.Lesson.ID)
-	m, err := catalog.MaterialOf(ctx, t.lib, lesson.ID)
+	m, err := t.lib.Material(ctx, lesson.ID)
 	if err != nil {
 		return err
 	}

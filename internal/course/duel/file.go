@@ -122,7 +122,7 @@ func (f *file) legs() (legs []catalog.Leg) {
 		case catalog.LegAttack:
 			name = catalog.AttackLeg
 		case catalog.LegMend:
-			name = catalog.MendLeg
+			name = catalog.PatchLeg
 		case catalog.LegFix:
 			name = catalog.FixLeg
 		}
@@ -147,7 +147,8 @@ func (f *file) ruleOf(round string) string { return cmp.Or(f.Rounds[round].Rule,
 
 func conditions(list string) (all []string) {
 	for c := range strings.SplitSeq(list, ";") {
-		if c = strings.TrimSpace(c); c != "" {
+		c = strings.TrimSpace(c)
+		if c != "" {
 			all = append(all, c)
 		}
 	}

@@ -18,10 +18,11 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// lastMark gives a run a step at the end of its axis.
+// lastMark names the mark that extends a run to the end of its axis.
 const lastMark = "last"
 
-// position returns the run with its result, and with a narrated mark at each stop.
+// position converts the run to a position of the dial. It words the result, and adds a narrated mark
+// for each stop.
 func (r *run) position(stops []stop, texts map[i18n.Lang]catalog.Explanations) (p catalog.Position, err error) {
 	p = catalog.Position{Breaks: r.breaks(), Count: r.values["{"+r.file.Count+"}"]}
 	if p.Recording, err = r.recording(texts); err != nil {
@@ -36,7 +37,8 @@ func (r *run) position(stops []stop, texts map[i18n.Lang]catalog.Explanations) (
 	for i, s := range stops {
 		name := lessons.Start
 		if s.At != lessons.Start {
-			if step = r.findStep(s.At, step); step == 0 {
+			step = r.findStep(s.At, step)
+			if step == 0 {
 				return p, fmt.Errorf("no step for the stop %q", s.At)
 			}
 			name = fmt.Sprintf("stop-%d", i+1)
@@ -47,8 +49,8 @@ func (r *run) position(stops []stop, texts map[i18n.Lang]catalog.Explanations) (
 		if err != nil {
 			return p, err
 		}
-		for lang, told := range p.Recording.Texts {
-			told.Narration[name] = catalog.Narration{Body: text.In(lang)}
+		for lang, explanations := range p.Recording.Texts {
+			explanations.Narration[name] = catalog.Narration{Body: text.In(lang)}
 		}
 		p.Stops = append(p.Stops, step)
 	}
@@ -62,7 +64,7 @@ func (r *run) position(stops []stop, texts map[i18n.Lang]catalog.Explanations) (
 	return p, nil
 }
 
-// recording returns all of a recording but its trace and its narration.
+// recording returns the run's recording. The caller adds the trace and the narration.
 func (r *run) recording(texts map[i18n.Lang]catalog.Explanations) (*catalog.Recording, error) {
 	params := r.params()
 	rec := &catalog.Recording{
@@ -77,9 +79,9 @@ func (r *run) recording(texts map[i18n.Lang]catalog.Explanations) (*catalog.Reco
 		rec.Focus.Rows = slices.Clone(manifest.Of(r.id).Rows)
 	}
 	for _, lang := range lessons.Langs {
-		told := texts[lang]
-		told.Narration = map[string]catalog.Narration{}
-		rec.Texts[lang] = told
+		explanations := texts[lang]
+		explanations.Narration = map[string]catalog.Narration{}
+		rec.Texts[lang] = explanations
 	}
 	axis := r.file.Rounds[r.round].Axis
 	if axis == nil {

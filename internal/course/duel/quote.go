@@ -119,7 +119,8 @@ func checkParts(text string, parts []string) error {
 	rest := withoutBlanks(text)
 	for _, part := range parts {
 		var found bool
-		if _, rest, found = strings.Cut(rest, withoutBlanks(part)); !found {
+		_, rest, found = strings.Cut(rest, withoutBlanks(part))
+		if !found {
 			return fmt.Errorf("%q does not occur", part)
 		}
 	}

@@ -6,9 +6,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
 
-var _ catalog.Approaches = (*Library)(nil)
-
-// Approaches implements [catalog.Approaches].
+// Approaches implements [catalog.Extras].
 func (*Library) Approaches() []catalog.Approach {
 	return []catalog.Approach{{
 		ID: "redis", Name: i18n.Same("Redis"), File: plain.File("redis/plain"),

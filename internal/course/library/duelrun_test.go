@@ -12,7 +12,7 @@ import (
 func TestLab_changesADuelsOwnRun(t *testing.T) {
 	lib, ctx := library.New(nil), t.Context()
 	for _, id := range sweep.Sample(lessons.Path()) {
-		m, err := catalog.MaterialOf(ctx, lib, id)
+		m, err := lib.Material(ctx, id)
 		if err != nil {
 			t.Fatal(err)
 		}

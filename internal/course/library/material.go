@@ -2,7 +2,6 @@ package library
 
 import (
 	"context"
-	"fmt"
 	"sync"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -12,12 +11,12 @@ import (
 	"github.com/lockstep-sim/lockstep/scenarios"
 )
 
-var _ catalog.Tutor = (*Library)(nil)
+var _ catalog.Extras = (*Library)(nil)
 
 // materials keeps the *catalog.Material of built-in lessons by ID, since a duel takes up to a hundred runs.
 var materials sync.Map
 
-// Legs implements [catalog.Tutor]. A user's copy of a lesson has none.
+// Legs implements [catalog.Extras]. A user's copy of a lesson has none.
 func (l *Library) Legs(id string) []catalog.Leg {
 	if l.Watches(id) || outlines()[id] == nil {
 		return nil
@@ -25,10 +24,10 @@ func (l *Library) Legs(id string) []catalog.Leg {
 	return duel.Legs(id)
 }
 
-// Material implements [catalog.Tutor].
+// Material implements [catalog.Extras].
 func (l *Library) Material(ctx context.Context, id string) (*catalog.Material, error) {
 	if l.Legs(id) == nil {
-		return nil, fmt.Errorf("%s has only variants on its route", id)
+		return nil, nil
 	}
 	if known, ok := materials.Load(id); ok {
 		return known.(*catalog.Material), nil

@@ -33,7 +33,7 @@ var toPlay = map[catalog.LegKind]time.Duration{
 // estimates caches the lessons' minutes, which the start screen and every ending show.
 var estimates sync.Map // ID → int
 
-// Minutes implements [catalog.Timed].
+// Minutes implements [catalog.Extras].
 func (l *Library) Minutes(id string) int {
 	if l.Watches(id) || outlines()[id] == nil {
 		return 0
@@ -57,7 +57,7 @@ func estimateMinutes(id string) int {
 		return 0
 	}
 	total := reading(text.Question) + reading(text.Section("remember")) + forTheEnd
-	told := map[string]bool{}
+	seen := map[string]bool{}
 	legs, variants := duel.Legs(id), route.Of(cachedLesson(id, i18n.English))
 	if !route.HasVariants(legs) {
 		variants = nil
@@ -72,10 +72,10 @@ func estimateMinutes(id string) int {
 		for _, mark := range text.Marks() {
 			narration, ok := text.Narration(mark, variant)
 			aside := slices.Contains(manifest.Of(id).Variants[variant].AsideMarks, mark)
-			if !ok || aside || told[narration] || !hasMark(sc, variant, mark) {
+			if !ok || aside || seen[narration] || !hasMark(sc, variant, mark) {
 				continue
 			}
-			told[narration] = true
+			seen[narration] = true
 			total += reading(narration) + perStop
 		}
 		for _, a := range sc.AsksOf(variant) {
@@ -103,5 +103,3 @@ func hasMark(sc *script.Scenario, variant, name string) bool {
 }
 
 func reading(text string) time.Duration { return time.Duration(len(strings.Fields(text))) * perWord }
-
-var _ catalog.Timed = (*Library)(nil)

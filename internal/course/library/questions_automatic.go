@@ -34,8 +34,8 @@ var timeLeft = regexp.MustCompile(`^(\d{2,}|\[0 \d+\])$`)
 // guessable reports whether an event has a reply that a reader can foresee without arithmetic.
 func guessable(e *trace.Event) bool {
 	name := e.Sent().Name
-	tellsTTL := name == "PTTL" || strings.HasSuffix(name, ".lua")
-	return e.Kind == trace.KindExec && !(tellsTTL && timeLeft.MatchString(e.Reply))
+	returnsTTL := name == "PTTL" || strings.HasSuffix(name, ".lua")
+	return e.Kind == trace.KindExec && !(returnsTTL && timeLeft.MatchString(e.Reply))
 }
 
 // automaticQuestions returns, for each probe, the first step at which the variants differ.

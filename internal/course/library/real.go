@@ -10,9 +10,7 @@ import (
 	"github.com/lockstep-sim/lockstep/lessons"
 )
 
-var _ catalog.RealRuns = (*Library)(nil)
-
-// Real implements [catalog.RealRuns].
+// Real implements [catalog.Extras].
 func (*Library) Real(id string) (catalog.Real, bool) {
 	s := cmp.Or(reallib.Find(id), reallib.OfLesson(id))
 	if s == nil {

@@ -31,7 +31,7 @@ func (l *Library) File(id string) string {
 	return ""
 }
 
-// Recorded implements [catalog.Files]. It is true for the runs of real libraries.
+// Recorded implements [catalog.Extras]. It is true for the runs of real libraries.
 func (*Library) Recorded(id string) bool { return reallib.Find(id) != nil }
 
 // Reload implements [catalog.Reloader]. It compares the content, because two quick saves can

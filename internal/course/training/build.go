@@ -90,7 +90,7 @@ func (b *builder) lesson(ctx context.Context, part *agenda.Part, src source) err
 	}
 	b.shown++
 	part.Cover, part.Needs = lessonCover.Format(b.lang, b.shown), chooseStops(part)
-	if src.move {
+	if src.duel {
 		return b.duel(ctx, part, src)
 	}
 	b.taught = append(b.taught, l.ID)

@@ -30,7 +30,7 @@ const (
 
 // duel gives a part as much of its lesson's duel as fits its minutes.
 func (s *shelf) duel(ctx context.Context, part *agenda.Part, src source) error {
-	m, err := catalog.MaterialOf(ctx, s.lessons, src.name)
+	m, err := s.lessons.Material(ctx, src.name)
 	switch {
 	case err != nil:
 		return err
@@ -39,7 +39,7 @@ func (s *shelf) duel(ctx context.Context, part *agenda.Part, src source) error {
 	case len(src.votes) > 0:
 		return errors.New(`with "move", the room votes on the move: remove each "?"`)
 	}
-	part.Compares, part.Needs = len(src.variants) > 0, perMove
+	part.Compares, part.Needs = len(src.variants) > 0, perDuel
 	var row *boardRow
 	for d := wholeRoute; d >= essentials; d-- {
 		row = layOut(m, d)
@@ -131,7 +131,7 @@ func (r *boardRow) addRun(round *catalog.Round, position int) int {
 }
 
 func (r *boardRow) addStops(round *catalog.Round) {
-	position := round.Told(r.duel.Attack().Shown)
+	position := round.PlayedPosition(r.duel.Attack().Shown)
 	for _, step := range round.Positions[position].Stops {
 		i := r.add(route.Screen{Kind: route.KindWhy, Round: round.Name}, position)
 		r.Boards[i].Step = step

@@ -109,7 +109,7 @@ func (s source) with(words []string) source {
 		case !s.isFile && strings.EqualFold(word, "java"):
 			s.java = true
 		case !s.isFile && strings.EqualFold(word, "move"):
-			s.move = true
+			s.duel = true
 		case word == "?" && len(s.variants) > 0:
 			s.votes = append(s.votes, s.variants[len(s.variants)-1])
 		case votes && name != "":

@@ -43,7 +43,7 @@ type source struct {
 	isFile     bool
 	variants   []string
 	votes      []string // the variants that are followed by a question mark
-	java, move bool
+	java, duel bool
 }
 
 //go:embed plans/*.txt

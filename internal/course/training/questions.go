@@ -20,7 +20,7 @@ import (
 const (
 	perTask     = 4 // of an exercise
 	perQuestion = 1 // of a quiz
-	perMove     = 3 // of a duel, if the speaker hurries to its vote and plays one choice
+	perDuel     = 3 // of a duel, if the speaker hurries to its vote and plays one choice
 )
 
 // spareTasks are the tasks of an exercise that names none. They need only the idea of a lease,
@@ -64,9 +64,9 @@ func (b *builder) unseen(n int) (tasks []source) {
 
 // givesAway reports whether the plan shows a spare task's answer in the duel or the Java of another lesson.
 func (b *builder) givesAway(task source) bool {
-	tells := func(s source) bool { return s.name == "redis/02-del-mis-delete" && (s.move || s.java) }
+	spoils := func(s source) bool { return s.name == "redis/02-del-mis-delete" && (s.duel || s.java) }
 	return task.name == "redis/03-get-then-del" &&
-		slices.ContainsFunc(b.plan.items, func(it item) bool { return slices.ContainsFunc(it.sources, tells) })
+		slices.ContainsFunc(b.plan.items, func(it item) bool { return slices.ContainsFunc(it.sources, spoils) })
 }
 
 func (b *builder) quiz(ctx context.Context, part *agenda.Part, it *item, earlier []agenda.Part) (err error) {

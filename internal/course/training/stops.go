@@ -20,7 +20,7 @@ const (
 type weight int
 
 const (
-	retold   weight = iota // an earlier variant has the same narration
+	repeated weight = iota // an earlier variant has the same narration
 	detail                 // any other narration
 	turn                   // a lock is granted or runs out
 	outcome                // the run's last stop
@@ -38,7 +38,7 @@ type candidate struct {
 // chooseStops gives the runs of a lesson as many stops as fit its minutes. It returns the
 // minutes that the votes, the Java and the decisive stops take, which always stay.
 func chooseStops(p *agenda.Part) (needs int) {
-	w, spent := weigher{told: map[string]bool{}}, framing
+	w, spent := weigher{seen: map[string]bool{}}, framing
 	if p.Java {
 		spent += forJava
 	}

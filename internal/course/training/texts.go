@@ -43,12 +43,12 @@ func forRoom(rec *catalog.Recording) *catalog.Recording {
 	out := *rec
 	out.Plans, out.Texts = nil, map[i18n.Lang]catalog.Explanations{}
 	for lang, text := range rec.Texts {
-		told := map[string]catalog.Narration{}
+		narration := map[string]catalog.Narration{}
 		for mark, n := range text.Narration {
 			n.Body, n.Aside = uncited(n.Body), false // a training chooses its own stops
-			told[mark] = n
+			narration[mark] = n
 		}
-		text.Summary, text.Narration = uncited(text.Summary), told
+		text.Summary, text.Narration = uncited(text.Summary), narration
 		out.Texts[lang] = text
 	}
 	return &out

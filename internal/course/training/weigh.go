@@ -17,7 +17,7 @@ import (
 // weigher remembers the earlier runs of a lesson.
 type weigher struct {
 	before route.Recorded
-	told   map[string]bool // their narrations
+	seen   map[string]bool // their narrations
 }
 
 // weigh returns the stops of a lesson's next run from its opening on, with their weights.
@@ -30,8 +30,8 @@ func (w *weigher) weigh(index int, r *agenda.Showing) (out []candidate) {
 			byEvents = max(byEvents, weightOf(run.tl.Trace.Event(step), broken))
 		}
 		text := narration(r.Recording, run.tl, stop, i18n.English)
-		out = append(out, candidate{index, stop, run.weight(stop, byEvents, text != "" && w.told[text])})
-		previous, w.told[text] = stop, true
+		out = append(out, candidate{index, stop, run.weight(stop, byEvents, text != "" && w.seen[text])})
+		previous, w.seen[text] = stop, true
 	}
 	w.before = route.Recorded{Recording: r.Recording, Timeline: run.tl}
 	return out
@@ -79,7 +79,7 @@ func (w *weigher) outline(r *agenda.Showing) outline {
 
 // weight returns a stop's weight by the first rule that applies. byEvents is the weight of the
 // events since the previous stop, and told reports whether the room has seen its narration.
-func (o outline) weight(stop int, byEvents weight, told bool) weight {
+func (o outline) weight(stop int, byEvents weight, seen bool) weight {
 	switch {
 	case slices.Contains(o.decisive, stop):
 		return decisive
@@ -87,8 +87,8 @@ func (o outline) weight(stop int, byEvents weight, told bool) weight {
 		return min(byEvents, turn)
 	case byEvents == decisive:
 		return decisive
-	case told:
-		return retold
+	case seen:
+		return repeated
 	case heldUp(o.tl, stop):
 		return decisive
 	case slices.Contains(o.setups, stop):

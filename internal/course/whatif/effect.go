@@ -58,7 +58,8 @@ func outcome(base *trace.Trace, r *runner.Result, step int, timed string) (text 
 	if timed != "" {
 		shift = is.otherTime(was, timed)
 	}
-	if matters = !shift.IsZero(); !moved.IsZero() {
+	matters = !shift.IsZero()
+	if !moved.IsZero() {
 		return join(" ", "", shift, moved), true
 	}
 	rules := cmp.Or(overlap(r), i18n.New("No rule breaks.", "没有违反任何规则。"))

@@ -29,7 +29,8 @@ func Open(ctx context.Context, sc *script.Scenario, variant string, change catal
 	if y == nil {
 		return x, nil
 	}
-	if y.lacking = x.ignoredSetting(y); y.lacking != "" {
+	y.lacking = x.ignoredSetting(y)
+	if y.lacking != "" {
 		return y, nil
 	}
 	missed, _ := x.missedPlaces(ctx)

@@ -13,14 +13,14 @@ import (
 
 // inOrder returns the faults by the times that a finding's sentence gives them.
 func inOrder(faults []story.Deviation) []story.Deviation {
-	told := func(d story.Deviation) time.Duration {
+	sortTime := func(d story.Deviation) time.Duration {
 		if d.Class == story.Restart || d.Class == story.Wipe {
 			return d.At + d.Length
 		}
 		return d.At
 	}
 	faults = slices.Clone(faults)
-	slices.SortStableFunc(faults, func(a, b story.Deviation) int { return cmp.Compare(told(a), told(b)) })
+	slices.SortStableFunc(faults, func(a, b story.Deviation) int { return cmp.Compare(sortTime(a), sortTime(b)) })
 	return faults
 }
 

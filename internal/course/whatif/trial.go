@@ -26,7 +26,7 @@ const (
 // Try makes the changed run and compares it with base, the recording of the unchanged
 // variant. The errors are those of [Experiment.Run].
 func (x *Experiment) Try(ctx context.Context, base *catalog.Recording) (*catalog.Trial, error) {
-	if x.lacking != "" { // the effect of the change must not include that of the other lock
+	if x.lacking != "" { // the change needs the production lock, so compare with an unchanged run of that lock
 		r, err := x.unchangedOnProduction(ctx)
 		if err != nil {
 			return nil, err
@@ -45,7 +45,8 @@ func (x *Experiment) Try(ctx context.Context, base *catalog.Recording) (*catalog
 		Step: firstDifference(base.Trace, r.Trace), Breaks: len(newViolations(base.Trace, r.Trace)) > 0,
 	}
 	summary, matters := effect(base, r, t.Step)
-	if t.Effect, t.Matters = catalog.TranslationsOf(summary), matters; x.change.IsZero() {
+	t.Effect, t.Matters = catalog.TranslationsOf(summary), matters
+	if x.change.IsZero() {
 		return t, nil
 	}
 	if !t.Breaks {

@@ -138,7 +138,7 @@ func TestProgress_releasedNames(t *testing.T) {
 				}
 			}
 			for _, leg := range legs {
-				if !slices.ContainsFunc(catalog.LegsOf(lib, id), func(l catalog.Leg) bool { return l.Name == leg }) {
+				if !slices.ContainsFunc(lib.Legs(id), func(l catalog.Leg) bool { return l.Name == leg }) {
 					t.Errorf("%s has no leg %q", id, leg)
 				}
 			}

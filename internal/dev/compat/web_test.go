@@ -37,7 +37,7 @@ func TestReleasedPicks_sameOutcome(t *testing.T) {
 			pick, err := strconv.Atoi(params.Get("pick"))
 			must(t, err)
 			id := strings.TrimSuffix(strings.TrimPrefix(link.Page, "path/"), ".html")
-			m, err := catalog.MaterialOf(t.Context(), lib, id)
+			m, err := lib.Material(t.Context(), id)
 			must(t, err)
 			if m == nil || m.Duel == nil || m.Duel.Rounds[link.Move] == nil {
 				t.Fatalf("%+v: the lesson lacks that round", link)
@@ -92,7 +92,7 @@ func storedQuestions(t *testing.T, commit string) []string {
 	var got []string
 	for id, lesson := range progress {
 		for key := range lesson.Answers {
-			if key == catalog.MendLeg { // the choice of a patch
+			if key == catalog.PatchLeg { // the choice of a patch
 				continue
 			}
 			variant, _, _ := strings.Cut(key, "/")

@@ -81,7 +81,7 @@ func eachOfLesson(t *testing.T, lib *library.Library, lesson catalog.Lesson, che
 	for _, v := range lesson.Variants {
 		t.Run(v.Name, func(t *testing.T) { check(t, open(t, lib, lesson.ID, v.Name)) })
 	}
-	material, err := catalog.MaterialOf(t.Context(), lib, lesson.ID)
+	material, err := lib.Material(t.Context(), lesson.ID)
 	if err != nil {
 		t.Fatal(err)
 	}

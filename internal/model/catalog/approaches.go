@@ -11,24 +11,10 @@ type Approach struct {
 	File    string    // as [Library.Source] takes it
 }
 
-// Approaches is a [Course] that leads on to other kinds of locks.
-type Approaches interface {
-	// Approaches returns all kinds, starting with the one that the course builds.
-	Approaches() []Approach
-}
-
-// ApproachesOf returns a library's approaches, or nil if it has none.
-func ApproachesOf(lib Library) []Approach {
-	if a, ok := lib.(Approaches); ok {
-		return a.Approaches()
-	}
-	return nil
-}
-
 // FinishedLock returns the approach that the course builds, for the two lessons that offer its file:
 // the one that finishes it, and the course's last.
-func FinishedLock(lib Library, course []string, lesson string) (built Approach, offered bool) {
-	approaches := ApproachesOf(lib)
+func (c *Content) FinishedLock(lesson string) (built Approach, offered bool) {
+	approaches, course := c.Approaches(), c.Path()
 	if len(approaches) == 0 || len(course) == 0 {
 		return Approach{}, false
 	}

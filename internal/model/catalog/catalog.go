@@ -55,7 +55,7 @@ type Lesson struct {
 	Level Level
 	// Act is the title of the part of the course that begins with this lesson; usually empty.
 	Act string
-	// BreakAt has no effect: moves have replaced the invitation to break a variant from this mark.
+	// BreakAt has no effect.
 	BreakAt string
 	// Java shows the lesson's mistake and its cure with a Java library. It may be nil.
 	Java *Java
@@ -198,6 +198,6 @@ type Narration struct {
 
 // IsAside reports whether the route passes a step that has these marks.
 func IsAside(r *Recording, marks []trace.Mark) bool {
-	told := TextIn(r, i18n.English).Narration
-	return len(marks) > 0 && !slices.ContainsFunc(marks, func(m trace.Mark) bool { return !told[m.Name].Aside })
+	narration := TextIn(r, i18n.English).Narration
+	return len(marks) > 0 && !slices.ContainsFunc(marks, func(m trace.Mark) bool { return !narration[m.Name].Aside })
 }

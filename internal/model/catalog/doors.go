@@ -6,18 +6,6 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 )
 
-// Timed is a [Course] that knows how long its lessons take.
-type Timed interface {
-	// Minutes estimates the time for a lesson's route. It returns 0 for an unknown lesson.
-	Minutes(id string) int
-}
-
-// Suggester is a [Course] that suggests what to try after the course.
-type Suggester interface {
-	// AskedNext returns the IDs of the lessons outside the course that interviewers ask about most.
-	AskedNext() []string
-}
-
 // Browser is a library that can also show its lessons in the browser.
 type Browser interface {
 	// Browse serves the pages until the program ends, and starts a browser at a lesson, or at

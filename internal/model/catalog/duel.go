@@ -78,9 +78,9 @@ func (d *Duel) RightPatch() int {
 	return -1
 }
 
-// Told returns the position whose run the learner steps through, given that of the attack's dial:
-// the same one if it has stops, and else Shown.
-func (r *Round) Told(attack int) int {
+// PlayedPosition returns the dial position whose run the learner steps through. That is the attack's
+// position if this round has stops there, and otherwise Shown.
+func (r *Round) PlayedPosition(attack int) int {
 	if attack < len(r.Positions) && len(r.Positions[attack].Stops) > 0 {
 		return attack
 	}

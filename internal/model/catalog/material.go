@@ -1,37 +1,8 @@
 package catalog
 
 import (
-	"context"
-
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 )
-
-// Tutor is a [Library] whose routes show more than narrated variants: code, and duels.
-type Tutor interface {
-	// Legs lists the parts of a lesson's route in order. It runs nothing, and returns nil if the route
-	// only leads through the lesson's variants.
-	Legs(id string) []Leg
-
-	// Material makes all runs of a lesson that has legs, so it must not block a screen. The result is
-	// shared, and must not be changed.
-	Material(ctx context.Context, id string) (*Material, error)
-}
-
-// LegsOf returns a lesson's legs, or nil if the library has none.
-func LegsOf(lib Library, id string) []Leg {
-	if tutor, ok := lib.(Tutor); ok {
-		return tutor.Legs(id)
-	}
-	return nil
-}
-
-// MaterialOf returns a lesson's material, or nil if it has no legs.
-func MaterialOf(ctx context.Context, lib Library, id string) (*Material, error) {
-	if LegsOf(lib, id) == nil {
-		return nil, nil
-	}
-	return lib.(Tutor).Material(ctx, id)
-}
 
 // Material is what a route shows besides narrated variants.
 type Material struct {
@@ -43,7 +14,7 @@ type Material struct {
 // Leg is a part of a route.
 type Leg struct {
 	Kind LegKind
-	// Name is that of the variant, the sheet or the round, or [MendLeg]. It is unique in the lesson,
+	// Name is that of the variant, the sheet or the round, or [PatchLeg]. It is unique in the lesson,
 	// so a link can use it in place of a variant.
 	Name string
 }
@@ -64,7 +35,7 @@ const (
 // The names of the legs that a duel has at most once. Released links use the first and the last.
 const (
 	AttackLeg = "move"
-	MendLeg   = "mend"
+	PatchLeg  = "mend"
 	FixLeg    = "rematch"
 )
 

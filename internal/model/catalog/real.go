@@ -13,18 +13,10 @@ func (r Real) Offer() i18n.Text {
 	return i18n.Sprintf("The same with real %s %s (a recording)", "换成真实的 %s %s 再看一遍（实录）", r.Library, r.Version)
 }
 
-// RealRuns is a [Library] with recorded runs of real libraries.
-type RealRuns interface {
-	// Real finds such runs by their own ID or by their lesson's.
-	Real(id string) (Real, bool)
-}
-
 // RealOf returns the recorded runs that repeat a lesson, if the library has any.
-func RealOf(lib Library, lesson string) (Real, bool) {
-	if runs, ok := lib.(RealRuns); ok {
-		if r, ok := runs.Real(lesson); ok && r.Lesson == lesson {
-			return r, true
-		}
+func RealOf(lib Extras, lesson string) (Real, bool) {
+	if r, ok := lib.Real(lesson); ok && r.Lesson == lesson {
+		return r, true
 	}
 	return Real{}, false
 }

@@ -35,15 +35,6 @@ type Lab interface {
 	Command(s Setup, at string) string
 }
 
-// Files is a [Library] that has read a lesson from a user's file.
-type Files interface {
-	// File returns the path of a lesson's file as the user typed it, or "" if it has none.
-	File(id string) string
-
-	// Recorded reports whether a lesson is a run that was recorded elsewhere, and so cannot be changed.
-	Recorded(id string) bool
-}
-
 // Reloader is a [Library] that follows the user's scenario file.
 type Reloader interface {
 	// Watches reports whether a lesson is that file.

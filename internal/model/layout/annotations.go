@@ -46,8 +46,8 @@ func (p planner) addLockName() {
 	}
 }
 
-// addChores shows the long actions of the clients that never hold or await a lock, whose lanes would be empty.
-func (p planner) addChores() {
+// addBystanderActions shows the long actions of the clients that never hold or await a lock, whose lanes would be empty.
+func (p planner) addBystanderActions() {
 	const long = 50 // ms
 	for i, lane := range p.run.Lanes {
 		owns := func(l scene.Line) bool {

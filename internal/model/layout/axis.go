@@ -70,7 +70,7 @@ func sharedSteps(run, other *scene.Run) (last int) {
 }
 
 // gap is the stretch before a beat.
-type gap struct{ ms, least, wish float64 }
+type gap struct{ ms, least, preferred float64 }
 
 // fit appends a knot for each beat but the first, which stands for the last of the knots.
 // The time after point, in ms, may be hurried.
@@ -86,12 +86,12 @@ func fit(knots []knot, beats []beat, width, point float64) []knot {
 	if story > 1 && beats[story].before == 0 { // nothing happens at the end
 		point = min(point, beats[story-1].at)
 	}
-	hurry(gaps[:story], beats[1:], point)
+	shortenTail(gaps[:story], beats[1:], point)
 	granted, perMs := share(gaps[:story], room)
 	for i, g := range gaps {
-		length := max(g.least+granted*(g.wish-g.least), perMs*g.ms)
+		length := max(g.least+granted*(g.preferred-g.least), perMs*g.ms)
 		if i >= story {
-			length = max(g.wish, min(length, mostAfterStory*width))
+			length = max(g.preferred, min(length, mostAfterStory*width))
 		}
 		if i == story {
 			length = max(length, Tail+1)
@@ -123,9 +123,9 @@ func (s Scale) point() float64 {
 	return s.run.Steps[step].At
 }
 
-// hurry shortens the gaps after a story's point, if they would take most of the room. Each gap
+// shortenTail shortens the gaps after a story's point, if they would take most of the room. Each gap
 // ends in the beat of its index.
-func hurry(gaps []gap, beats []beat, point float64) {
+func shortenTail(gaps []gap, beats []beat, point float64) {
 	const briefStory = 50 // ms; what follows so early a point is still the story
 	if len(gaps) == 0 || point < briefStory {
 		return
@@ -138,7 +138,7 @@ func hurry(gaps []gap, beats []beat, point float64) {
 	}
 }
 
-// gapsOf returns the gaps between the beats, with wishes that are shrunk by a factor. The room
+// gapsOf returns the gaps between the beats, with preferred widths shrunk by a factor. The room
 // that a beat asks for reaches past its slight neighbours, and their gaps share it by their times.
 func gapsOf(beats []beat, story int, factor float64) []gap {
 	gaps, from := make([]gap, len(beats)-1), 0
@@ -147,12 +147,12 @@ func gapsOf(beats []beat, story int, factor float64) []gap {
 		if b.slight() && to != story && to < len(gaps) {
 			continue
 		}
-		ms, wish := b.at-a.at, max(a.after, b.before)
+		ms, preferred := b.at-a.at, max(a.after, b.before)
 		if ms <= briefGap {
-			wish = max(a.briefAfter, b.briefBefore)
+			preferred = max(a.briefAfter, b.briefBefore)
 		}
 		if (a.moves|b.moves)&storyBit == 0 { // a label is as long on a narrow axis
-			wish = max(min(wish, 2), wish*factor)
+			preferred = max(min(preferred, 2), preferred*factor)
 		}
 		for i := from; i < to; i++ {
 			g, next := &gaps[i], &beats[i+1]
@@ -160,27 +160,29 @@ func gapsOf(beats []beat, story int, factor float64) []gap {
 			if g.ms <= briefGap {
 				g.least = min(next.briefBefore, 1)
 			}
-			if g.wish = wish; ms > 0 {
-				g.wish *= g.ms / ms
+			g.preferred = preferred
+			if ms > 0 {
+				g.preferred *= g.ms / ms
 			}
-			g.wish = max(g.wish, g.least)
+			g.preferred = max(g.preferred, g.least)
 		}
 		from = to
 	}
 	return gaps
 }
 
-// share returns the part of their wishes that gaps get, from 0 to 1, and the columns for each
+// share returns the part of their preferred widths that gaps get, from 0 to 1, and the columns for each
 // millisecond with which they then fill the room.
 func share(gaps []gap, room float64) (granted, perMs float64) {
-	var least, wished, ms float64
+	var least, preferredSum, ms float64
 	for _, g := range gaps {
 		least += g.least
-		wished += g.wish
+		preferredSum += g.preferred
 		ms += g.ms
 	}
-	if granted = 1; wished > least {
-		granted = max(0, min((mostStretched*room-least)/(wished-least), 1))
+	granted = 1
+	if preferredSum > least {
+		granted = max(0, min((mostStretched*room-least)/(preferredSum-least), 1))
 	}
 	if ms == 0 {
 		return granted, 0
@@ -191,7 +193,7 @@ func share(gaps []gap, room float64) (granted, perMs float64) {
 	for by := room / ms; by > room/ms/1e6; by /= 2 {
 		length := 0.0
 		for _, g := range gaps {
-			length += max(g.least+granted*(g.wish-g.least), (perMs+by)*g.ms)
+			length += max(g.least+granted*(g.preferred-g.least), (perMs+by)*g.ms)
 		}
 		if length <= room {
 			perMs += by

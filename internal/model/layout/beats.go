@@ -167,7 +167,7 @@ func (s Scale) addCauses(add func(step int, r room)) {
 	}
 }
 
-// addStory adds the requests and turns that the story tells.
+// addStory adds the requests and turns that the narration mentions.
 func (s Scale) addStory(add func(step int, r room)) {
 	for _, in := range s.run.Incidents {
 		switch {
@@ -176,7 +176,7 @@ func (s Scale) addStory(add func(step int, r room)) {
 			if hasState(s.run) && s.run.RoleOf(in.To) == trace.RoleResource {
 				add(in.Step, room{before: change.before, briefBefore: change.before})
 			}
-		case tellsStory(s.run, in):
+		case needsLabel(s.run, in):
 			add(in.Step, labelled.or(room{briefAfter: change.after + 1}))
 		}
 	}

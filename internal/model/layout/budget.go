@@ -45,7 +45,8 @@ func (f *Figure) spendBudget(on Screen) {
 	arriving := map[int][]*Sign{} // by step
 	for i := range f.Signs {
 		s := &f.Signs[i]
-		if s.Fades[on] = 0; s.Budgeted() {
+		s.Fades[on] = 0
+		if s.Budgeted() {
 			arriving[s.Step] = append(arriving[s.Step], s)
 		} else if len(s.Forms) == 0 && s.Rank > RankHarm {
 			s.Fades[on] = f.pastFrom(s)

@@ -25,7 +25,7 @@ func (f *Figure) Firsts() []First {
 	first := map[Kind]*Sign{}
 	for i := range f.Signs {
 		s := &f.Signs[i]
-		if kind := s.Style.Kind(); (first[kind] == nil || s.Step < first[kind].Step) && f.exemplary(s) {
+		if kind := s.Style.Kind(); (first[kind] == nil || s.Step < first[kind].Step) && f.isGoodExample(s) {
 			first[kind] = s
 		}
 	}
@@ -45,8 +45,8 @@ func (f *Figure) Firsts() []First {
 	return all
 }
 
-// exemplary reports whether a sign suits as an example of its kind.
-func (f *Figure) exemplary(s *Sign) bool {
+// isGoodExample reports whether a sign suits as an example of its kind.
+func (f *Figure) isGoodExample(s *Sign) bool {
 	if s.Lane == scene.None || f.Scene.RoleOf(s.Lane) == scene.RoleCrowd {
 		return false
 	}

@@ -32,9 +32,9 @@ func (p planner) addIncident(style Style, in scene.Incident) *Sign {
 	if in.Steps != nil {
 		s.Steps = in.Steps
 	}
-	if tellsStory(p.run, in) {
+	if needsLabel(p.run, in) {
 		s.Rank = min(s.Rank, RankStory)
-		if in.Kind == scene.IncidentDenied && in.Told && len(p.run.Violations) == 0 { // the fix at work
+		if in.Kind == scene.IncidentDenied && in.Narrated && len(p.run.Violations) == 0 { // the fix at work
 			s.Rank = RankHarm
 		}
 	}
@@ -85,7 +85,7 @@ func (p planner) incidentStyle(in scene.Incident) Style {
 		}
 		return StyleDown
 	case scene.IncidentBlocked:
-		if tellsStory(p.run, in) {
+		if needsLabel(p.run, in) {
 			return StyleStalls
 		}
 	case scene.IncidentPause:

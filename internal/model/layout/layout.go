@@ -65,7 +65,7 @@ func Of(run *scene.Run) *Figure {
 	p.addTags()
 	p.addMessages()
 	p.addLockName()
-	p.addChores()
+	p.addBystanderActions()
 	p.demoteRepeats()
 	p.spendBudget(Small)
 	p.spendBudget(Large)

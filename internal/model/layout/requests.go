@@ -19,10 +19,10 @@ var requestStyles = map[scene.IncidentKind]Style{
 // addRequests adds the requests that the story needs. Of a crowd, it keeps only the decisive ones.
 func (p planner) addRequests() {
 	for _, in := range p.run.Incidents {
-		toldOnLine := in.Told && p.run.Lines != nil
+		narratedOnLine := in.Narrated && p.run.Lines != nil
 		switch style := requestStyles[in.Kind]; {
 		case style == "", p.run.RoleOf(in.Lane) == scene.RoleCrowd && style != StyleDecisive:
-		case style == StyleRenewal && p.run.Gauges == nil && hasState(p.run) && !toldOnLine:
+		case style == StyleRenewal && p.run.Gauges == nil && hasState(p.run) && !narratedOnLine:
 			// The story is in the rows.
 		case in.To == scene.None && style == StyleRenewal:
 			p.addIncident(StyleRenewed, in)
@@ -30,7 +30,8 @@ func (p planner) addRequests() {
 			p.addIncident(StyleRemark, in)
 		case p.comesByPath(in):
 			s, at := p.addIncident(StyleArrival, in), p.landing(in.Step, in.To)
-			if s.Points = []Point{at}; !tellsStory(p.run, in) {
+			s.Points = []Point{at}
+			if !needsLabel(p.run, in) {
 				s.Rank = style.Rank()
 			}
 		default:

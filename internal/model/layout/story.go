@@ -8,9 +8,9 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// tellsStory reports whether an incident's label says something that the story needs, and that its sign
+// needsLabel reports whether an incident's label says something that the story needs, and that its sign
 // alone would not. Such a label gets room on the axis, and outlasts all but causes and harms.
-func tellsStory(run *scene.Run, in scene.Incident) bool {
+func needsLabel(run *scene.Run, in scene.Incident) bool {
 	if in.Label.IsZero() {
 		return false
 	}
@@ -21,18 +21,18 @@ func tellsStory(run *scene.Run, in scene.Incident) bool {
 	case scene.IncidentDenied, scene.IncidentFailure:
 		return !aftermath
 	case scene.IncidentRefusal:
-		matters := in.Told && !aftermath || run.Subject == timeline.SubjectRows
+		matters := in.Narrated && !aftermath || run.Subject == timeline.SubjectRows
 		return matters && hasState(run) || isDown(run, in.Step)
 	case scene.IncidentBlocked:
-		namesWish := in.Tone == scene.ToneQuiet && in.Label.ID == "waits-to"
+		namesGoal := in.Tone == scene.ToneQuiet && in.Label.ID == "waits-to"
 		onGap := len(run.Rows) > 0 && run.Rows[0].Kind == scene.RowGap
 		holds := run.Lanes[in.Lane].Status.At(in.Step) == scene.StatusHolds && run.Subject == timeline.SubjectLock
-		narrated := in.Told && (in.To == scene.None || namesWish)
+		narrated := in.Narrated && (in.To == scene.None || namesGoal)
 		return narrated || onGap || holds
 	case scene.IncidentRequest, scene.IncidentWrite, scene.IncidentDecisive:
 		isTarget := func(r scene.Row) bool { return r.Kind == scene.RowData && r.Lane == in.To }
 		stored := run.RoleOf(in.To) == trace.RoleStore || slices.ContainsFunc(run.Rows, isTarget)
-		return in.Label.ID == "result" || stored && (in.Told || len(run.Lines) == 0)
+		return in.Label.ID == "result" || stored && (in.Narrated || len(run.Lines) == 0)
 	}
 	return false
 }

@@ -52,7 +52,8 @@ func (p planner) addStrands() {
 				forms = p.jointNames(i, step, forms)
 			}
 			s := p.add(style, lane, step, steps[j+1], scene.ToneTruth, forms...)
-			if s.Line = i; style == StyleBarredStrand {
+			s.Line = i
+			if style == StyleBarredStrand {
 				s.Says = sentence.Say("lock-delay")
 				s.Forms = s.Says.Forms
 			}

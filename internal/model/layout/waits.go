@@ -18,7 +18,8 @@ func (p planner) addWaits() {
 				last++
 			}
 			s := p.say(StyleBlocked, wait.Lane, c.Step, endOf(p, p.run.Waits, last), scene.ToneBelief, wait.Label)
-			if s.To = wait.For; wait.Circle {
+			s.To = wait.For
+			if wait.Circle {
 				s.Tone, s.Rank = scene.ToneWrong, RankStory
 			}
 			s.Points = p.waitPoints(s)

@@ -80,7 +80,8 @@ func (h Hunk) unindented() Hunk {
 		shared = min(shared, len(indentOf(row.Line)))
 	}
 	for i, row := range h {
-		if row.Line[0].Text = row.Line[0].Text[shared:]; row.Line[0].Text == "" {
+		row.Line[0].Text = row.Line[0].Text[shared:]
+		if row.Line[0].Text == "" {
 			h[i].Line = row.Line[1:]
 		}
 	}

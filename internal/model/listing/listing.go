@@ -14,14 +14,14 @@ import (
 
 // Listing holds the code of one run. It is safe for concurrent use.
 type Listing struct {
-	tl       *timeline.Timeline
-	mistake  *catalog.Mistake
-	files    map[string]*File       // by path; nil for a file that cannot be read
-	near     map[trace.Source]*File // a copy of its file for each line that runs
-	first    trace.Source           // the first line that runs
-	subjects map[int]*File          // by step; see [Listing.findSubjects]
-	lock     *File                  // the first plain lock that runs, or nil
-	changed  *File                  // a wrong copy, near its mistake; otherwise nil
+	tl      *timeline.Timeline
+	mistake *catalog.Mistake
+	files   map[string]*File       // by path; nil for a file that cannot be read
+	near    map[trace.Source]*File // a copy of its file for each line that runs
+	first   trace.Source           // the first line that runs
+	anchors map[int]*File          // by step; see [Listing.findAnchors]
+	lock    *File                  // the first plain lock that runs, or nil
+	changed *File                  // a wrong copy, near its mistake; otherwise nil
 }
 
 // New reads the files that a run executes. It leaves out those for which source fails.
@@ -51,8 +51,8 @@ func New(rec *catalog.Recording, tl *timeline.Timeline, source func(file string)
 		f.Near = at.Line
 		l.near[at] = &f
 	}
-	l.subjects = map[int]*File{}
-	l.findSubjects(rec, source)
+	l.anchors = map[int]*File{}
+	l.findAnchors(rec, source)
 	return l
 }
 
@@ -86,7 +86,7 @@ func (l *Listing) sourceOf(e *trace.Event) trace.Source {
 // [File.Near], so identify a file by its Path and not by the pointer.
 func (l *Listing) At(step int) (file *File, line int) {
 	step = min(max(step, 0), l.tl.Len())
-	if f := l.subjects[max(step, 1)]; f != nil {
+	if f := l.anchors[max(step, 1)]; f != nil {
 		if f.Path == redlockFile && l.running(step).Line > 0 {
 			return f, f.Near
 		}
@@ -99,8 +99,8 @@ func (l *Listing) At(step int) (file *File, line int) {
 		return l.changed, 0
 	}
 	latest := l.tl.SourceStep(step)
-	if latest > 0 && isScript(l.tl.Trace.Event(latest).Source.File) && l.tl.Leg(latest).Left > 0 {
-		latest = int(l.tl.Leg(latest).Left)
+	if latest > 0 && isScript(l.tl.Trace.Event(latest).Source.File) && l.tl.Hop(latest).Left > 0 {
+		latest = int(l.tl.Hop(latest).Left)
 	}
 	if latest > 0 {
 		if f := l.near[l.tl.Trace.Event(latest).Source]; f != nil {
@@ -119,7 +119,7 @@ func (l *Listing) running(step int) trace.Source {
 	case trace.KindSend, trace.KindExec:
 		return l.sourceOf(e)
 	case trace.KindReceive:
-		if left := int(l.tl.Leg(step).Left); left > 0 {
+		if left := int(l.tl.Hop(step).Left); left > 0 {
 			executed := l.tl.Trace.Event(left)
 			if at := l.sourceOf(executed); executed.Kind == trace.KindExec && l.near[at] != nil {
 				return at // a script explains its reply better than the line that sent it

@@ -82,7 +82,8 @@ func compareMistake(wrong, right *Listing, partsWrong, partsRight trace.Source) 
 			parts: fw.contains(w.Range, partsWrong) || fr.contains(r.Range, partsRight),
 			runs:  wrong.executes(fw, w.Range) || right.executes(fr, r.Range),
 		}
-		if c.wrong, c.right = diff(fw, fr, w.Range, r.Range); len(c.wrong)+len(c.right) > 0 {
+		c.wrong, c.right = diff(fw, fr, w.Range, r.Range)
+		if len(c.wrong)+len(c.right) > 0 {
 			changes = append(changes, c)
 		}
 	}

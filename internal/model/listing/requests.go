@@ -49,10 +49,11 @@ func (l *Listing) request(step int) *request {
 	}
 	r := &request{Event: l.tl.Trace.Event(step)}
 	at := r.Source
-	if executed := l.running(int(l.tl.Leg(step).Arrives)); l.near[executed] != nil {
+	if executed := l.running(int(l.tl.Hop(step).Arrives)); l.near[executed] != nil {
 		at = executed
 	}
-	if r.file = l.near[at]; r.file == nil {
+	r.file = l.near[at]
+	if r.file == nil {
 		return nil
 	}
 	r.lines = r.file.Statement(at.Line)

@@ -74,14 +74,14 @@ func (p *Plan) variant(name string) Variant {
 // Extra returns the screens of a loaded run that is no variant of the plan, such as one that the reader
 // has changed. They can be appended to the graph's. Its summary leads back to the variant origin.
 func (p *Plan) Extra(v Variant, origin string) []*Screen {
-	told := p.wholePart(v)
+	whole := p.wholePart(v)
 	summary := &Screen{
-		Kind: KindSummary, Variant: v.Name, Step: v.Run.Timeline.Len() + 1, Back: told.reenter,
+		Kind: KindSummary, Variant: v.Name, Step: v.Run.Timeline.Len() + 1, Back: whole.reenter,
 		Next: Way{{To: wholeID(origin), Label: labelBackTo.With(p.variant(origin).Label), Short: labelUnchanged}},
 	}
-	summary.ID = screenID(v.Name, false, len(told.screens))
-	told.join(nil, Way{{To: summary.ID, Label: labelSummary}})
-	return append(told.screens, summary)
+	summary.ID = screenID(v.Name, false, len(whole.screens))
+	whole.join(nil, Way{{To: summary.ID, Label: labelSummary}})
+	return append(whole.screens, summary)
 }
 
 // chain links screens in a row. The edge enter gets the first one as its target.

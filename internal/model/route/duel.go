@@ -30,7 +30,7 @@ func materialPart(m *catalog.Material, leg catalog.Leg) *part {
 		}
 		return chain([]*Screen{{ID: ID("code " + leg.Name), Kind: KindCode, Sheet: leg.Name}}, enter)
 	case catalog.LegMend:
-		return mendPart(m.Duel)
+		return patchPart(m.Duel)
 	}
 	round := m.Duel.Rounds[leg.Name]
 	stops := stopScreens(round)
@@ -62,8 +62,8 @@ func stopScreens(r *catalog.Round) (screens []*Screen) {
 	return screens
 }
 
-// mendPart returns the choice and a verdict for each patch. A wrong one leads through its dial back to the choice.
-func mendPart(d *catalog.Duel) *part {
+// patchPart returns the choice and a verdict for each patch. A wrong one leads through its dial back to the choice.
+func patchPart(d *catalog.Duel) *part {
 	choice := &Screen{ID: "mend", Kind: KindMend}
 	p := &part{screens: []*Screen{choice}, enter: Edge{To: choice.ID, Label: labelMend}, back: []*Way{&choice.Back}}
 	for i, patch := range d.Patches {
@@ -98,5 +98,5 @@ func (dials Dials) Position(d *catalog.Duel, s *Screen) int {
 	if s.Kind == KindDial && (turned || s.Round == catalog.AttackLeg) {
 		return at
 	}
-	return d.Rounds[s.Round].Told(dials[catalog.AttackLeg])
+	return d.Rounds[s.Round].PlayedPosition(dials[catalog.AttackLeg])
 }

@@ -12,14 +12,14 @@ type Kind string
 // The kinds of screens.
 const (
 	KindOpening  Kind = "opening"  // says what a variant does
-	KindStop     Kind = "stop"     // tells a step
+	KindStop     Kind = "stop"     // narrates a step
 	KindQuestion Kind = "question" // asks about the next step
 	KindSummary  Kind = "summary"  // sums up a run that the reader has changed
 	KindEnding   Kind = "ending"   // makes the lesson's point
 
 	KindCode     Kind = "code"     // shows a sheet
 	KindDial     Kind = "dial"     // shows the whole run at a round's dial
-	KindWhy      Kind = "why"      // tells a stop of a round's run
+	KindWhy      Kind = "why"      // narrates a stop of a round's run
 	KindMend     Kind = "mend"     // offers the patches
 	KindVerdict  Kind = "verdict"  // shows the strips of the lock, of a patch, and of those tried before
 	KindRemember Kind = "remember" // ends a duel's lesson with its rules and the right patch
@@ -34,7 +34,7 @@ type Screen struct {
 	Kind    Kind   `json:"kind"`
 	Variant string `json:"variant,omitempty"` // empty if Leg is set; at the ending, the route's last
 	// Follows means that the reader has come from the variants before, so the screens of this variant
-	// leave out what those have told. Every variant also has screens that tell it whole.
+	// leave out what those have shown. Every variant also has screens that show it whole.
 	Follows  bool `json:"follows,omitempty"`
 	Step     int  `json:"step"`               // for a summary, the one after the last
 	Last     bool `json:"last,omitempty"`     // with it, the variant has been seen to its end

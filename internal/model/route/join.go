@@ -34,7 +34,7 @@ func (p *Plan) Graph() *Graph {
 	}
 	g.addRoute(parts, catchUp)
 
-	for _, v := range p.Variants { // a reader who opens a variant directly is told all of it
+	for _, v := range p.Variants { // a reader who opens a variant directly sees all of it
 		if g.Screen(wholeID(v.Name)) != nil {
 			continue
 		}

@@ -50,16 +50,16 @@ func Opening(run, before Recorded) int {
 	if !differ || !slices.Equal(tl.Header.Actors, before.Timeline.Header.Actors) {
 		return 0
 	}
-	opening := min(first, firstNews(run.Recording, before.Recording)) - 1
+	opening := min(first, firstNewText(run.Recording, before.Recording)) - 1
 	if stop := tl.NextStop(0, 1); stop < 0 || stop > opening {
 		return 0
 	}
 	return opening
 }
 
-// firstNews returns the first step with a narration, a question or an answer that the other
+// firstNewText returns the first step with a narration, a question or an answer that the other
 // recording lacks, or the step after the last.
-func firstNews(rec, before *catalog.Recording) int {
+func firstNewText(rec, before *catalog.Recording) int {
 	text, seen := catalog.TextIn(rec, i18n.English), catalog.TextIn(before, i18n.English)
 	first := rec.Trace.Len() + 1
 	for _, m := range rec.Trace.Marks() {
@@ -87,14 +87,14 @@ type Halt struct {
 // the asides.
 func Halts(run Recorded, questions []catalog.Prediction, opening int) []Halt {
 	asked := slicex.Filter(questions, func(q catalog.Prediction) bool { return !q.Aside })
-	told := *run.Timeline
-	told.Stops = Told(run)
-	halts := Merge(Stops(&told, asked, opening), questions)
+	withoutAsides := *run.Timeline
+	withoutAsides.Stops = MainStops(run)
+	halts := Merge(Stops(&withoutAsides, asked, opening), questions)
 	return slices.DeleteFunc(halts, func(h Halt) bool { return h.Asks != nil && h.Asks.Aside })
 }
 
-// Told returns the stops of a run without its asides.
-func Told(run Recorded) []int {
+// MainStops returns the stops of a run without its asides.
+func MainStops(run Recorded) []int {
 	tl := run.Timeline
 	return slicex.Filter(tl.Stops, func(stop int) bool { return !catalog.IsAside(run.Recording, tl.MarksOn(stop)) })
 }

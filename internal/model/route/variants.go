@@ -15,7 +15,7 @@ func screenID(variant string, follows bool, index int) ID {
 	return ID(fmt.Sprintf("%d %s", index, variant))
 }
 
-// wholeID returns the opening from which a variant is told whole.
+// wholeID returns the opening from which a variant is shown whole.
 func wholeID(variant string) ID { return screenID(variant, false, 0) }
 
 // announce returns the labels of an edge to a variant.
@@ -28,19 +28,19 @@ func (p *Plan) questions(run *Run) []catalog.Prediction {
 	return catalog.TextIn(run.Recording, i18n.English).Predictions
 }
 
-// wholePart tells a variant to a reader who has seen no other.
+// wholePart shows a variant to a reader who has seen no other.
 func (p *Plan) wholePart(v Variant) *part { return p.variantPart(v, p.screensFrom(v.Run, 0), false) }
 
-// followingPart tells what is new in a variant after the earlier runs, which may be nil.
+// followingPart shows what is new in a variant after the earlier runs, which may be nil.
 func (p *Plan) followingPart(v Variant, earlier []*Run) *part {
 	opening := 0
 	if before := earlier[len(earlier)-1]; before != nil && v.Run != nil {
 		opening = Opening(v.Run.Recorded, before.Recorded)
 	}
-	screens, told := p.screensFrom(v.Run, opening), narrations(earlier)
+	screens, seen := p.screensFrom(v.Run, opening), narrations(earlier)
 	last := screens[len(screens)-1]
 	screens = slices.DeleteFunc(screens, func(s *Screen) bool {
-		return s.Kind == KindStop && s != last && told[narrationAt(v.Run, s.Step)] && !p.decisive(v.Run, s.Step)
+		return s.Kind == KindStop && s != last && seen[narrationAt(v.Run, s.Step)] && !p.decisive(v.Run, s.Step)
 	})
 	return p.variantPart(v, screens, true)
 }
@@ -94,7 +94,7 @@ func narrations(runs []*Run) map[string]bool {
 		if run == nil {
 			continue
 		}
-		for _, stop := range Told(run.Recorded) {
+		for _, stop := range MainStops(run.Recorded) {
 			if text := narrationAt(run, stop); text != "" {
 				texts[text] = true
 			}

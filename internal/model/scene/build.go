@@ -50,9 +50,9 @@ func OfRecording(rec *catalog.Recording, tl *timeline.Timeline, keep ...int) (*R
 
 	likes := transactionsOf(x, about)
 	lines := linesOf(x, past.delays, about.lockIsRow)
-	knotted := lines.knotted(x)
+	wouldCross := lines.wouldCross(x)
 	var locks []Row
-	if knotted {
+	if wouldCross {
 		locks = lockRows(x)
 	} else {
 		r.Lines = lines.all
@@ -77,7 +77,7 @@ func OfRecording(rec *catalog.Recording, tl *timeline.Timeline, keep ...int) (*R
 	labelRenewals(x, r.Incidents)
 	for i := range r.Lanes {
 		lane := &r.Lanes[i]
-		if knotted {
+		if wouldCross {
 			lane.Owns = ownsOf(x, lines, i)
 		} else {
 			lane.Holds = holdsOf(x, lines, i)

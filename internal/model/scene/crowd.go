@@ -94,7 +94,7 @@ func folded(tl *timeline.Timeline, most int) []int {
 // keptEvents returns the events that become steps. Of a crowd's events it keeps the required ones,
 // changes of owner, and the last of an instant that wakes clients, borders on a pause, or
 // is due as a sample.
-func keptEvents(tl *timeline.Timeline, c *cast, required map[int]bool) (kept []*trace.Event) {
+func keptEvents(tl *timeline.Timeline, c *laneSet, required map[int]bool) (kept []*trace.Event) {
 	const pause = int64(20 * time.Millisecond)
 	last, notable := 0, false
 	for event, n := 1, tl.Len(); event <= n; event++ {

@@ -6,7 +6,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// data tells whose write a resource has in the end, or which stale write it accepted on the way.
+// data reports whose write a resource has in the end, or which stale write it accepted on the way.
 func (p *endingRun) data() result {
 	if len(p.writes) == 0 {
 		return result{}
@@ -20,7 +20,8 @@ func (p *endingRun) data() result {
 	}
 	w := &p.writes[i]
 	v := result{ask: clipf("Which write does the %s keep?", "%s 最终保留谁的写入？", w.Name), wrong: w.late, step: w.step}
-	if v.value, _ = w.content(); !w.late {
+	v.value, _ = w.content()
+	if !w.late {
 		v.step = p.writes[len(p.writes)-1].step
 	} else if i != lastAccepted(p.writes, w.Name) {
 		v.value = clipf("%s, for a time", "一度是 %s", v.value)
@@ -34,7 +35,7 @@ func (p *endingRun) stock() result {
 		return result{}
 	}
 	for _, in := range p.Run.Incidents { // the buyer whom the data refuse
-		if e := p.Trace.Event(p.Run.Steps[in.Step].Event); in.Told && e.Request().Purpose == trace.PurposeWrite &&
+		if e := p.Trace.Event(p.Run.Steps[in.Step].Event); in.Narrated && e.Request().Purpose == trace.PurposeWrite &&
 			fails(e) {
 			s.changed = max(s.changed, e.Step)
 		}

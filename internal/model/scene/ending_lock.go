@@ -67,14 +67,15 @@ func (p *endingRun) holders() result {
 			believers = append(believers, a.Name)
 		}
 	}
-	if v.value = both(believers); len(believers) == 1 {
+	v.value = both(believers)
+	if len(believers) == 1 {
 		v.value = clipf("only %s", "只有 %s", believers[0])
 	}
 	return v
 }
 
-// breach is a closing question that asks whether a rule breaks.
-type breach struct {
+// ruleQuestion is a closing question that asks whether a rule breaks.
+type ruleQuestion struct {
 	rule      string
 	ask, kept i18n.Text
 	// broken is the answer if the rule breaks. With named, it is a format for the violation's clients.
@@ -83,21 +84,21 @@ type breach struct {
 }
 
 var (
-	twoAtWork = breach{
+	twoAtWork = ruleQuestion{
 		rule: "one-at-work", ask: i18n.New("Who is at work?", "谁在临界区？"),
 		kept: i18n.New("one at a time", "一次只有一个"), broken: i18n.New("%s at once", "%s 同时进入"), named: true,
 	}
-	permitLost = breach{
+	permitLost = ruleQuestion{
 		rule: "no-lost-permit", ask: i18n.New("Is a permit lost for good?", "有许可泄漏吗？"),
 		kept: i18n.New("no, permits come back", "没有，都能回收"), broken: i18n.New("yes, it never comes back", "有，再也无法回收"),
 	}
-	saleLost = breach{
+	saleLost = ruleQuestion{
 		rule: "no-lost-sale", ask: i18n.New("Is a buyer sent away while items are left?", "会不会有货却买不到？"),
 		kept: i18n.New("nobody is", "不会"), broken: i18n.New("%s is sent away", "%s 没买到"), named: true,
 	}
 )
 
-func (b breach) ending(p *endingRun) result {
+func (b ruleQuestion) ending(p *endingRun) result {
 	if !slices.Contains(p.Header.Checks, b.rule) {
 		return result{}
 	}
@@ -111,7 +112,7 @@ func (b breach) ending(p *endingRun) result {
 	return v
 }
 
-// victim tells whether another client has changed the lock of the one in question.
+// victim reports whether another client has changed the lock of the one in question.
 func (p *endingRun) victim() result {
 	rules := []string{"only-owner-releases", "only-owner-renews"}
 	v := result{ask: clipf("What happens to %s's lock?", "%s 的锁怎么样了？", p.client), value: i18n.New("it stays untouched", "不受影响"), step: p.counterStep(rules...)}

@@ -17,7 +17,8 @@ func (p *endingRun) granted() result {
 		v.step = p.grants[i].step
 		v.value = clipf("%s gets it at %s", "%s 在 %s 拿到", p.client, span(p.At(v.step)))
 	}
-	if v.wrong = len(p.broken(0, v.step, waitRules...)) > 0; i < 0 && !v.wrong {
+	v.wrong = len(p.broken(0, v.step, waitRules...)) > 0
+	if i < 0 && !v.wrong {
 		v.value, v.open = i18n.New("not in this run", "到结束也没拿到"), true
 	} else if i < 0 && slices.Contains(p.Tally(v.step).Owners, p.client) {
 		v.value = i18n.New("it never learns that it has it", "已加锁，自己却不知道")
@@ -56,7 +57,7 @@ func (p *endingRun) waited() result {
 	return v
 }
 
-// attempt tells how the first action of a client ends.
+// attempt reports how the first action of a client ends.
 func (p *endingRun) attempt() result {
 	own := p.byClient[p.client]
 	if len(own) == 0 || p.actions[own[0]].to == 0 {
@@ -110,7 +111,8 @@ func (p *endingRun) woken() result {
 			waiting++
 		}
 	}
-	if v.value = clipf("%d of %d waiters", "%d 个（共 %d 个在等）", len(largest), max(waiting, len(largest))); len(p.wakes) > len(largest) {
+	v.value = clipf("%d of %d waiters", "%d 个（共 %d 个在等）", len(largest), max(waiting, len(largest)))
+	if len(p.wakes) > len(largest) {
 		v.note = clipf("%d in all", "累计 %d 次", len(p.wakes))
 	}
 	return v

@@ -88,7 +88,8 @@ func gaugeOf(x *index, store string) (g Gauge, decides bool) {
 		open := g.At(len(x.events) - 1)
 		dies := e.State == trace.StateCrashed || e.State == trace.StateExited
 		if open != nil && dies && slices.Contains(holding.Owners, e.Actor) {
-			if decides = true; open.Expires == 0 { // only now is it certain that no expiry will follow
+			decides = true
+			if open.Expires == 0 { // only now is it certain that no expiry will follow
 				open.End = step
 				g.Leases = append(g.Leases, Lease{Step: step, End: len(x.events)})
 			}

@@ -82,15 +82,15 @@ func sessionGauge(x *index) (g Gauge, decides bool) {
 		}
 		shown = d
 	}
-	if step := lastingDeath(x); g.Leases == nil && step > 0 && x.tl.Header.Family == trace.FamilySQL {
+	if step := lastOwnerCrash(x); g.Leases == nil && step > 0 && x.tl.Header.Family == trace.FamilySQL {
 		g.Leases = []Lease{{Step: step, End: len(x.events)}}
 		return g, true
 	}
 	return g, decides
 }
 
-// lastingDeath returns the step at which the lock's last owner vanishes with it, or 0.
-func lastingDeath(x *index) int {
+// lastOwnerCrash returns the step at which the lock's last owner vanishes with it, or 0.
+func lastOwnerCrash(x *index) int {
 	owners := x.tl.Tally(x.tl.Len()).Owners
 	return max(0, slices.IndexFunc(x.events, func(e *trace.Event) bool {
 		return e.Fact.ID() == "vanish" && slices.Contains(owners, e.Actor) &&

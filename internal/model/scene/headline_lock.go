@@ -58,7 +58,8 @@ func lockHeadline(m moment) Headline {
 	h.Sign = compare(m, believers, &tally, truth)
 	if workers := m.timeline.Holders(m.world.Step, timeline.HolderUnleased); len(workers) > 0 {
 		truth.Note = overdueNote(m, workers)
-		if h.Sign = SignDiffer; slices.Equal(believers, tally.Owners) {
+		h.Sign = SignDiffer
+		if slices.Equal(believers, tally.Owners) {
 			h.Sign = SignUnsettled
 		}
 	}
@@ -98,7 +99,8 @@ func overdueNote(m moment, clients []string) i18n.Text {
 func showMisuse(m moment, h *Headline, believers, owners []string) {
 	belief, truth := &h.Sides[0], &h.Sides[1]
 	if len(owners) > 0 && stuck(m) && m.topic.kind != "circle" { // in a deadlock, the owner is still at work
-		if h.Sign = SignDiffer; slices.Equal(believers, owners) {
+		h.Sign = SignDiffer
+		if slices.Equal(believers, owners) {
 			*belief = Side{
 				Tone:  ToneBelief,
 				Label: i18n.New("using the lock", "正在用锁"),

@@ -13,30 +13,30 @@ const (
 	ledgerTable = "ledger"
 )
 
-// once is a question about something that should happen exactly once.
-type once struct {
+// onceQuestion is a question about something that should happen exactly once.
+type onceQuestion struct {
 	ask, label, brief, wanted i18n.Text
 	// count returns how often it has happened up to a step, and the step at which it last did.
 	count func(h *history, step int) (n, since int)
 }
 
 var (
-	likesStored = once{
+	likesStored = onceQuestion{
 		ask:   i18n.New("How often is the like stored?", "点赞写入了几次？"),
 		label: i18n.New("likes stored", "点赞记录"), brief: i18n.New("likes", "赞"), wanted: i18n.New("wanted", "预期"),
 		count: func(h *history, step int) (int, int) { return h.copies(likesTable, step) },
 	}
-	jobsDone = once{
+	jobsDone = onceQuestion{
 		ask:   i18n.New("How often is the job done?", "任务执行了几次？"),
 		label: i18n.New("runs of the job", "任务执行次数"), brief: i18n.New("runs", "次数"), wanted: i18n.New("wanted", "预期"),
 		count: (*history).jobRuns,
 	}
-	queriesMade = once{
+	queriesMade = onceQuestion{
 		ask:   i18n.New("How often is the database queried?", "数据库被查了几次？"),
 		label: i18n.New("queries", "查库次数"), wanted: i18n.New("needed", "只需"),
 		count: (*history).jobRuns, // each rebuild of the cache entry is a piece of work
 	}
-	seatsSold = once{
+	seatsSold = onceQuestion{
 		ask:   i18n.New("How often is the seat sold?", "这个座位卖了几次？"),
 		label: i18n.New("tickets sold", "已售票数"), brief: i18n.New("sold", "已售"), wanted: i18n.New("seats", "座位数"),
 		count: (*history).ticketsSold,
@@ -49,7 +49,8 @@ func (h *history) copies(table string, step int) (most, since int) {
 	values, counts := map[string]string{}, map[string]int{} // by key, and by value
 	for _, c := range changesUpTo(h.rows[table], step) {
 		counts[values[c.Key]]--
-		if values[c.Key] = c.Value; c.Deleted {
+		values[c.Key] = c.Value
+		if c.Deleted {
 			continue
 		}
 		counts[c.Value]++
@@ -86,7 +87,7 @@ func (h *history) ticketsSold(step int) (n, since int) {
 	return n, since
 }
 
-func (o once) headline(m moment) Headline {
+func (o onceQuestion) headline(m moment) Headline {
 	n, _ := o.count(m.past, m.world.Step)
 	h := Headline{Ask: o.ask, Sides: []Side{
 		{Tone: ToneTruth, Label: o.label, Brief: o.brief, Value: number(n)},
@@ -112,7 +113,7 @@ func (o once) headline(m moment) Headline {
 
 var timesInWords = []i18n.Text{i18n.New("not at all", "一次也没有"), i18n.New("once", "一次"), i18n.New("twice", "两次")}
 
-func (o once) ending(p *endingRun) result {
+func (o onceQuestion) ending(p *endingRun) result {
 	n, since := o.count(p.history, p.Len())
 	v := result{ask: o.ask, value: clipf("%d times", "%d 次", n), wrong: n != 1, step: since}
 	if n < len(timesInWords) {

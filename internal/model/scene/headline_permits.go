@@ -29,7 +29,8 @@ func permitsHeadline(m moment) Headline {
 		held.Chips = append(held.Chips, Chip{ToneQuiet, i18n.New("free", "空闲")})
 	}
 	texts := slicex.Map(held.Chips, func(c Chip) i18n.Text { return c.Text })
-	if held.Value = some(texts); len(held.Chips) > maxChips {
+	held.Value = some(texts)
+	if len(held.Chips) > maxChips {
 		held.Chips = nil
 	}
 	h := Headline{

@@ -110,7 +110,8 @@ func (h *history) total(step int) (t total, ok bool) {
 		if outdated && h.Action(w.step, w.client).Verb == "write" {
 			t.overwritten = h.writes[w.before].client
 		}
-		if t.last = &h.writes[i]; w.Accepted && errFrom == nil {
+		t.last = &h.writes[i]
+		if w.Accepted && errFrom == nil {
 			t.is, t.wanted = to, t.wanted+to-from
 		} else if w.Accepted {
 			t.is, t.wanted = to, to
@@ -133,7 +134,8 @@ func sumHeadline(m moment) Headline {
 			Value: number(t.wanted),
 		},
 	}}
-	switch h.Sign, h.Tone = equal(t.is == t.wanted); {
+	h.Sign, h.Tone = equal(t.is == t.wanted)
+	switch {
 	case t.overwritten != "":
 		h.Sign, h.Tone = "", ToneWrong
 		h.Sides[1] = Side{Tone: ToneWrong, Label: clipf("%s's update is", "%s 的更新", t.overwritten)}

@@ -175,7 +175,8 @@ func tokensHeadline(m moment) Headline {
 	}
 	writes := past.writesUpTo(m.world.Step)
 	if i := lastAccepted(writes, name); i != None {
-		if stored.Value, stored.Tone = writes[i].content(); writes[i].checked {
+		stored.Value, stored.Tone = writes[i].content()
+		if writes[i].checked {
 			stored.Note = clipf("token %d", "token %d", writes[i].Token)
 		}
 	}

@@ -17,8 +17,8 @@ type Incident struct {
 	To    int             `json:"-"`              // the lane that a request goes to, or None
 	// Steps are the steps that it stands for, ascending: of a request, those that send, execute and
 	// answer it. Nil means only Step.
-	Steps []int `json:"-"`
-	Told  bool  `json:"-"` // the story stops at one of its steps
+	Steps    []int `json:"-"`
+	Narrated bool  `json:"-"` // the story stops at one of its steps
 }
 
 // IncidentKind says what happened. The kinds are ordered by how much their labels matter.

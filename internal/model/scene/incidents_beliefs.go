@@ -102,7 +102,7 @@ func reentry(x *index, step int) Incident {
 // endsAttempt reports whether the store refuses the request of a step, and its client fails on hearing that.
 func endsAttempt(x *index, step int) bool {
 	e := x.events[step]
-	for next := range eventsBetween(x.tl, int(x.tl.Leg(e.Step).Arrives)+1, x.tl.Len()) {
+	for next := range eventsBetween(x.tl, int(x.tl.Hop(e.Step).Arrives)+1, x.tl.Len()) {
 		if next.Actor == e.Peer {
 			return e.Effect == trace.EffectRefused && next.Outcome == "not-acquired"
 		}

@@ -22,7 +22,8 @@ func idleIncidents(x *index) []Incident {
 		switch {
 		case len(x.tl.OwnerChanges(e.Step)) == 0:
 		case len(x.tl.Tally(e.Step).Owners) == 0:
-			if freed = 0; len(now.world.Waiters()) > 0 {
+			freed = 0
+			if len(now.world.Waiters()) > 0 {
 				freed = step
 			}
 		case freed > 0 && x.at(step) > x.at(freed):
@@ -56,7 +57,7 @@ func timerIncidents(x *index) (list []Incident) {
 	missed := map[string]bool{}
 	for step, e := range x.events {
 		switch {
-		case e.Kind == trace.KindPush && x.tl.Leg(e.Step).Lost:
+		case e.Kind == trace.KindPush && x.tl.Hop(e.Step).Lost:
 			missed[e.Peer] = true
 		case e.Wake:
 			delete(missed, e.Actor)

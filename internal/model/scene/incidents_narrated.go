@@ -12,7 +12,7 @@ const fewRequests = 12
 
 // storyRequests returns the requests that no other sign shows, if the story speaks of them or they concern
 // the data in a row.
-func storyRequests(x *index, about topic, r *Run, told map[int]bool) (list []Incident) {
+func storyRequests(x *index, about topic, r *Run, narrated map[int]bool) (list []Incident) {
 	covered, drawn := coveredSteps(x, about, r), map[int]bool{}
 	for _, in := range r.Incidents {
 		for _, step := range in.Steps {
@@ -34,13 +34,13 @@ func storyRequests(x *index, about topic, r *Run, told map[int]bool) (list []Inc
 		op := e.Request()
 		looksAgain := missed[e.Peer] && op.Purpose == trace.PurposeRead
 		isWatch := op.Purpose == trace.PurposeWait && op.HeldFor == ""
-		toldEntry := told[step] && op.Object == trace.ObjectEntry
-		missed[e.Peer] = isWatch && (e.Effect == trace.EffectNothing || toldEntry && watchesNobody(e))
+		narratedEntry := narrated[step] && op.Object == trace.ObjectEntry
+		missed[e.Peer] = isWatch && (e.Effect == trace.EffectNothing || narratedEntry && watchesNobody(e))
 		switch {
 		case r.Subject == timeline.SubjectRows && op.Detail == trace.DetailLocking &&
 			e.Effect == trace.EffectRefused && op.HeldFor == "":
 			list = append(list, retries(x, r.history, step)...)
-		case told[step] && !covered[step], missed[e.Peer], looksAgain, ordersQueue(x, e):
+		case narrated[step] && !covered[step], missed[e.Peer], looksAgain, ordersQueue(x, e):
 			in := wordedRequest(x, step)
 			if op.Purpose == trace.PurposeTake && grantsAtOnce(r.history, e) { // the client takes it for a success
 				in.Kind = IncidentRequest

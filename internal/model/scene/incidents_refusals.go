@@ -25,7 +25,7 @@ func refusalIncidents(x *index, past *history) (list []Incident) {
 		if !isRefusal(e) || e.Request().HeldFor != "" || !deniesMajority(x.tl, e) {
 			continue
 		}
-		switch next := sequel(x.tl, e, patience); {
+		switch next := nextAfterRefusal(x.tl, e, patience); {
 		case next == nil:
 			list = append(list, refusal(x, step, e, label("refused")))
 		case next.Kind == trace.KindReturn:
@@ -104,10 +104,10 @@ func deniesMajority(tl *timeline.Timeline, reply *trace.Event) bool {
 	return len(refusers) == tally.Of-tally.Quorum()+1
 }
 
-// sequel follows a refused client for as long as it sends one request after another. It returns the
+// nextAfterRefusal follows a refused client for as long as it sends one request after another. It returns the
 // end of its action, its entry into a queue or the answer to its next attempt, and nil if the client
 // begins to wait first, or a reply takes more than patience nanoseconds.
-func sequel(tl *timeline.Timeline, reply *trace.Event, patience int64) *trace.Event {
+func nextAfterRefusal(tl *timeline.Timeline, reply *trace.Event, patience int64) *trace.Event {
 	at, awaited := reply.At, map[int]bool{}
 	for e := range eventsBetween(tl, reply.Step+1, tl.Len()) {
 		switch op := e.Request(); {

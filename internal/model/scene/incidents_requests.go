@@ -22,7 +22,8 @@ func requestIncidents(x *index, about topic, past *history, rows []Row) (list []
 		in, ok := dataIncident(x, about, past, step)
 		if ok && x.tl.Role(e.Actor) == trace.RoleResource && needsGist(x, past, rows, e) &&
 			statementOf(about, e) == nil {
-			if in.Label = requestLabel(x, step); givesUpAfter(past, e) {
+			in.Label = requestLabel(x, step)
+			if givesUpAfter(past, e) {
 				asks, gets := sentence.StepOf(x.tl, e).Gist()
 				in.Kind, in.Tone, in.Label = IncidentDecisive, ToneGood, label("abandons", asks, gets)
 			}
@@ -58,7 +59,7 @@ func rejectsNewerHolder(past *history, e *trace.Event) bool {
 func givesUpAfter(past *history, e *trace.Event) bool {
 	d := past.latest(e.Peer, e.Step, func(d *call) bool { return d.Verb == "write" })
 	return e.Request().Purpose == trace.PurposeRead && d != nil && d.outcome == "rejected" &&
-		d.to == int(past.Leg(e.Step).Arrives)+1
+		d.to == int(past.Hop(e.Step).Arrives)+1
 }
 
 // needsGist reports whether "reads" and "writes" would hide the point of a request to a resource: it has
@@ -77,7 +78,8 @@ func dataIncident(x *index, about topic, past *history, step int) (in Incident, 
 	_, isTable := past.rows[op.Target]
 	switch {
 	case e.Write != nil && service.IsZero() && x.tl.Role(e.Actor) == trace.RoleStore && statementOf(about, e) == nil:
-		if in = incident(IncidentWrite, ToneQuiet, requestLabel(x, step)); !e.Write.Accepted {
+		in = incident(IncidentWrite, ToneQuiet, requestLabel(x, step))
+		if !e.Write.Accepted {
 			in.Kind, in.Tone = IncidentDecisive, ToneGood
 		} else if harm := overwriteLabel(past, e); e.Write.Token > 0 && !harm.IsZero() {
 			in.Label = harm

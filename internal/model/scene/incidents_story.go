@@ -7,13 +7,13 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// withStory adds the requests of the story to a run's incidents, and notes which of them all it tells.
+// withStory adds the requests of the story to a run's incidents, and notes which incidents are narrated.
 func withStory(x *index, about topic, r *Run) []Incident {
-	told := toldSteps(x, r.Stops)
-	all := withoutEchoes(x, slices.Concat(r.Incidents, storyRequests(x, about, r, told)))
+	narrated := narratedSteps(x, r.Stops)
+	all := withoutRepeatedFailures(x, slices.Concat(r.Incidents, storyRequests(x, about, r, narrated)))
 	for i := range all {
 		in := &all[i]
-		in.Told = told[in.Step] || slices.ContainsFunc(in.Steps, func(step int) bool { return told[step] })
+		in.Narrated = narrated[in.Step] || slices.ContainsFunc(in.Steps, func(step int) bool { return narrated[step] })
 	}
 	all = slices.DeleteFunc(all, func(in Incident) bool { return isNoise(x, about, r, in) })
 	for i := range all {
@@ -32,7 +32,7 @@ func (in *Incident) showAtStop(x *index, stops []Stop) {
 	narrated := slices.ContainsFunc(stops, func(s Stop) bool { return s.Step == exec && len(s.Marks) > 0 })
 	if narrated && e.Effect == trace.EffectRefused && e.Request().HeldFor == "" &&
 		x.events[in.Step].At-e.At <= briefWait {
-		in.Step, in.Steps, in.Told = exec, x.exchangeUpTo(e.Msg, in.Step), true
+		in.Step, in.Steps, in.Narrated = exec, x.exchangeUpTo(e.Msg, in.Step), true
 	}
 }
 
@@ -46,13 +46,13 @@ func isNoise(x *index, about topic, r *Run, in Incident) bool {
 			return x.laneOf(name) == in.Lane
 		})
 		leavesStuck := owns && r.history.breaks(waitRules...)
-		return about.lesson && !in.Told && !leavesStuck
+		return about.lesson && !in.Narrated && !leavesStuck
 	case in.Kind == IncidentRequest && x.roleOf(in.To) == trace.RoleResource && hasData(r.Rows, in.To):
-		return about.lesson && !in.Told
+		return about.lesson && !in.Narrated
 	case in.Kind == IncidentRequest && e.Request().Purpose == trace.PurposeTake: // the wait that follows says it
 		return r.waitsAsHolder(in.Lane, x.partOf(e.Msg, trace.KindReceive))
 	case in.Kind == IncidentTurn:
-		return !in.Told && e.Fact.ID() == "reconnected"
+		return !in.Narrated && e.Fact.ID() == "reconnected"
 	case in.Kind != IncidentRefusal:
 		return false
 	case e.Outcome == "sold-out", e.Outcome == "already": // the read before it says so
@@ -64,8 +64,8 @@ func isNoise(x *index, about topic, r *Run, in Incident) bool {
 	return e.Kind != trace.KindReturn && (r.waitsAsHolder(in.Lane, in.Step) || slices.ContainsFunc(r.Watches, watchesNext))
 }
 
-// withoutEchoes drops the ring of a failed action if its request, a moment earlier, shows the failure.
-func withoutEchoes(x *index, all []Incident) []Incident {
+// withoutRepeatedFailures drops the ring of a failed action if its request, a moment earlier, shows the failure.
+func withoutRepeatedFailures(x *index, all []Incident) []Incident {
 	denied := map[int]bool{} // by step
 	for _, in := range all {
 		averted := in.Kind == IncidentDecisive && in.Tone == ToneGood

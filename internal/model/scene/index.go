@@ -20,7 +20,7 @@ var ErrTooLarge = errors.New("too large for a page")
 
 // index maps a timeline's events to steps and its actors to lanes. It never changes.
 type index struct {
-	cast
+	laneSet
 	tl        *timeline.Timeline
 	clients   *Clients
 	events    []*trace.Event // by step; the first is empty, and the last may be of KindEnd
@@ -36,7 +36,7 @@ func newIndex(tl *timeline.Timeline, about topic, keep []int) (*index, error) {
 	for _, v := range tl.Trace.Violations() {
 		required[v.Step] = true
 	}
-	lanes := castOf(tl, about)
+	lanes := laneSetOf(tl, about)
 	kept := keptEvents(tl, &lanes, required)
 	if len(kept) > MaxSteps {
 		return nil, fmt.Errorf("%w: %d steps, and the limit is %d", ErrTooLarge, len(kept), MaxSteps)
@@ -53,7 +53,7 @@ func newIndex(tl *timeline.Timeline, about topic, keep []int) (*index, error) {
 			exchanges[e.Msg] = append(exchanges[e.Msg], step)
 		}
 	}
-	return &index{cast: lanes, tl: tl, clients: ClientsOf(tl), events: events, exchanges: exchanges}, nil
+	return &index{laneSet: lanes, tl: tl, clients: ClientsOf(tl), events: events, exchanges: exchanges}, nil
 }
 
 // stepOf returns the first step that includes an event, or the last step.

@@ -107,8 +107,8 @@ func ownsOf(x *index, l lines, lane int) (owns Track[bool]) {
 	return owns
 }
 
-// knotted reports whether the lines of a few locks would make a knot: clients share a lock, or one has several.
-func (l lines) knotted(x *index) bool {
+// wouldCross reports whether the lines of a few locks would make a knot: clients share a lock, or one has several.
+func (l lines) wouldCross(x *index) bool {
 	if x.tl.Subject != timeline.SubjectLock || x.clients.storage != byOwner || len(x.tl.Stores) != 1 ||
 		len(x.tl.Locks) > maxRows {
 		return false

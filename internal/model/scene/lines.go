@@ -28,8 +28,8 @@ type claim struct {
 	home        int // the lane of a strand without an owner, or None
 }
 
-// braid follows the strands of one lock or row.
-type braid struct {
+// strandBuilder follows the strands of one lock or row.
+type strandBuilder struct {
 	lines  []int      // by strand: an index into the run's lines
 	owners []string   // by strand; empty while it is free
 	spare  Track[int] // the lanes of a strand that has never had an owner
@@ -38,8 +38,8 @@ type braid struct {
 // linesOf gives each simultaneous owner of a lock or row a strand. An owner keeps its strand,
 // and an exclusive owner takes all of them.
 func linesOf(x *index, delays lockDelays, isRow bool) (l lines) {
-	braids := map[string]*braid{}  // by lock or row
-	exclusive := map[string]bool{} // by client
+	braids := map[string]*strandBuilder{} // by lock or row
+	exclusive := map[string]bool{}        // by client
 	for step, now := range x.replay() {
 		for _, h := range x.events[step].Holdings {
 			if len(h.Owners) != 1 {
@@ -51,7 +51,7 @@ func linesOf(x *index, delays lockDelays, isRow bool) (l lines) {
 		}
 		for _, c := range claimsIn(x, now, maps.Keys(braids)) {
 			if braids[c.lock] == nil {
-				braids[c.lock] = &braid{spare: Track[int]{{Value: c.home}}}
+				braids[c.lock] = &strandBuilder{spare: Track[int]{{Value: c.home}}}
 			}
 			b := braids[c.lock]
 			l.all = b.assign(l.all, c, x.clients.storage == inClients)
@@ -87,7 +87,7 @@ func linesOf(x *index, delays lockDelays, isRow bool) (l lines) {
 }
 
 // assign gives each owner a strand, and returns all with the lines that this adds.
-func (b *braid) assign(all []Line, c claim, own bool) []Line {
+func (b *strandBuilder) assign(all []Line, c claim, own bool) []Line {
 	for i, owner := range b.owners {
 		if !slices.Contains(c.owners, owner) {
 			b.owners[i] = ""

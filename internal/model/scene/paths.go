@@ -27,7 +27,7 @@ const delayFactor = 3
 func fastestMessage(tl *timeline.Timeline) int64 {
 	fastest := int64(math.MaxInt64 / delayFactor)
 	for step := 1; step <= tl.Len(); step++ {
-		left := int(tl.Leg(step).Left)
+		left := int(tl.Hop(step).Left)
 		if left > 0 && tl.Trace.Event(left).Kind != tl.Trace.Event(step).Kind { // a duplicate's second execution is no journey
 			fastest = min(fastest, tl.UnderWay(step))
 		}
@@ -52,7 +52,8 @@ func messagePaths(x *index, flights []int) (paths []Path) {
 		p := Path{Step: step, Arrives: step + flights[step], From: x.laneOf(e.Actor), To: x.laneOf(e.Peer)}
 		arrival := x.events[p.Arrives]
 		took := arrival.At - e.At
-		switch p.Lost = arrival.Kind == trace.KindLost; {
+		p.Lost = arrival.Kind == trace.KindLost
+		switch {
 		case p.Lost && !lostBefore[p.From]:
 			lostBefore[p.From] = true
 			p.Label = lossLabel(e)

@@ -44,12 +44,12 @@ func renewalOf(tl *timeline.Timeline, w *trace.World, e *trace.Event, latency in
 	if !renews(tl, e) {
 		return r, false
 	}
-	arrives, held := int(tl.Leg(e.Step).Arrives), a.Beliefs[0]
+	arrives, held := int(tl.Hop(e.Step).Arrives), a.Beliefs[0]
 	// A library that tells no deadline.
 	if held.Until == 0 && w.Truth[held.Lock].Owner == a.Name && prolongs(e, held.Lock) {
 		return renewal{executed: e.Step}, true
 	}
-	if arrives == 0 || tl.Leg(e.Step).Lost || tl.UnderWay(arrives) > latency {
+	if arrives == 0 || tl.Hop(e.Step).Lost || tl.UnderWay(arrives) > latency {
 		return r, false
 	}
 	for step := arrives; step <= tl.Len() && tl.At(step) == tl.At(arrives); step++ {
@@ -80,8 +80,8 @@ func renews(tl *timeline.Timeline, e *trace.Event) bool {
 	if op.Purpose != trace.PurposeRead || op.Object == trace.ObjectData {
 		return op.Purpose == trace.PurposeRenew
 	}
-	for e.Kind != trace.KindSend && tl.Leg(e.Step).Left > 0 {
-		e = tl.Trace.Event(int(tl.Leg(e.Step).Left))
+	for e.Kind != trace.KindSend && tl.Hop(e.Step).Left > 0 {
+		e = tl.Trace.Event(int(tl.Hop(e.Step).Left))
 	}
 	reply := latestReply(tl, e)
 	return reply != nil && reply.Request().Purpose == trace.PurposeRenew && reply.Effect == trace.EffectDone

@@ -33,8 +33,8 @@ const (
 	RowReplicas RowKind = "replicas" // for how long a primary has not heard from them
 )
 
-// offer is a row that a run can show.
-type offer struct {
+// rowCandidate is a row that a run can show.
+type rowCandidate struct {
 	Row
 	needed bool // the lanes alone do not explain the run
 }
@@ -48,7 +48,7 @@ func rowsOf(x *index, about topic, chosen []string) (rows []Row) {
 		lapseRows(x), indexRows(x, meters), poolRows(x, meters), requestRows(x),
 		diskRows(x), replicaRows(x, meters), lockRowRows(x, keys), watchRows(x),
 	)
-	offers = slices.DeleteFunc(offers, func(o offer) bool { return o.Lane == None || len(o.Value) == 0 })
+	offers = slices.DeleteFunc(offers, func(o rowCandidate) bool { return o.Lane == None || len(o.Value) == 0 })
 	for _, o := range offers {
 		if chosen == nil && o.needed {
 			rows = append(rows, o.Row)

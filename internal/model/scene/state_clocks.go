@@ -12,7 +12,7 @@ import (
 
 // clockRows offers the clocks that differ. One that only jumps has a sign for that, and is needed
 // only if a request contains its time.
-func clockRows(x *index, meters []meter) (offers []offer) {
+func clockRows(x *index, meters []meter) (offers []rowCandidate) {
 	clocks := map[string]map[trace.Meter]Track[int64]{}
 	for _, m := range meters {
 		if !m.isClock() {
@@ -36,8 +36,8 @@ func (m meter) isClock() bool {
 }
 
 // clockRow says how a clock differs, and what it shows when its client asks for the lock by it.
-func clockRow(x *index, actor string, clock map[trace.Meter]Track[int64]) offer {
-	o := offer{Row: Row{Name: clipf("%s's clock", "%s 的时钟", actor), Kind: RowClock, Lane: x.laneOf(actor)}}
+func clockRow(x *index, actor string, clock map[trace.Meter]Track[int64]) rowCandidate {
+	o := rowCandidate{Row: Row{Name: clipf("%s's clock", "%s 的时钟", actor), Kind: RowClock, Lane: x.laneOf(actor)}}
 	o.needed = clock[trace.MeterOffset] != nil || clock[trace.MeterDrift] != nil
 	var before [2]float64
 	for step, e := range x.events {
@@ -93,7 +93,7 @@ func clockTime(ms float64) string {
 
 // recordRows offers what clients judge a lease by, if the store does not end it. That is the time
 // in the lock's row or record, or else the record's version and how long each waiter has seen it.
-func recordRows(x *index, keys []keyLife, meters []meter) []offer {
+func recordRows(x *index, keys []keyLife, meters []meter) []rowCandidate {
 	k := lockKey(x, keys)
 	if slices.ContainsFunc(k, func(s keyState) bool { return s.Stamp != 0 }) {
 		r := k.row(x, RowClock, i18n.New("expiry", "过期时间"), func(s keyState) i18n.Text {
@@ -103,22 +103,22 @@ func recordRows(x *index, keys []keyLife, meters []meter) []offer {
 			return clipf("at %s", "%s", clockTime(millis(s.Stamp)))
 		})
 		byClients := happens(x, func(e *trace.Event) bool { return e.Op != nil && e.Op.Terms.OwnClock })
-		return []offer{{r, byClients && slices.ContainsFunc(meters, meter.isClock)}}
+		return []rowCandidate{{r, byClients && slices.ContainsFunc(meters, meter.isClock)}}
 	}
 	if k == nil || !k[0].Record {
 		return nil
 	}
 	version := func(s keyState) i18n.Text { return clipf("v%d", "v%d", s.Number) }
-	return append([]offer{{k.row(x, RowData, i18n.New("version", "版本"), version), true}}, timerRows(x)...)
+	return append([]rowCandidate{{k.row(x, RowData, i18n.New("version", "版本"), version), true}}, timerRows(x)...)
 }
 
 // timerRows offers, for each client that waits for a record, the time since it first read the present version.
-func timerRows(x *index) (offers []offer) {
+func timerRows(x *index) (offers []rowCandidate) {
 	for lane, head := range x.lanes {
 		if head.role != trace.RoleClient {
 			continue
 		}
-		o := offer{Row: Row{Name: clipf("%s's timer", "%s 的计时", head.name), Kind: RowClock, Lane: lane}}
+		o := rowCandidate{Row: Row{Name: clipf("%s's timer", "%s 的计时", head.name), Kind: RowClock, Lane: lane}}
 		var version, since int64
 		waits := false
 		for step, e := range x.events {

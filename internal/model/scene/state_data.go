@@ -13,7 +13,7 @@ const maxDataRows = 4
 
 // dataRows offers the data that clients change, and its versions. A resource's lane shows one value
 // by itself, and a run about likes has its tags.
-func dataRows(x *index, about topic, keys []keyLife) (offers []offer) {
+func dataRows(x *index, about topic, keys []keyLife) (offers []rowCandidate) {
 	data := keysFor(trace.ObjectData, keys)
 	if len(data) == 0 {
 		return nil
@@ -35,7 +35,7 @@ func dataRows(x *index, about topic, keys []keyLife) (offers []offer) {
 	written := happens(x, func(e *trace.Event) bool { return e.Write != nil && e.Actor == first.Store })
 	matters := sells || about.kind == "sum" || written && about.kind != "likes"
 	for _, r := range rows {
-		offers = append(offers, offer{r, matters && len(rows) <= maxDataRows})
+		offers = append(offers, rowCandidate{r, matters && len(rows) <= maxDataRows})
 	}
 	return offers
 }
@@ -76,7 +76,8 @@ func tableRow(x *index, store, table string) Row {
 			if c.Store != store || c.Table != table {
 				continue
 			}
-			if keys[c.Key] = true; c.Deleted {
+			keys[c.Key] = true
+			if c.Deleted {
 				delete(keys, c.Key)
 			}
 			var now Value
@@ -92,13 +93,13 @@ func tableRow(x *index, store, table string) Row {
 func rowCount(n int) i18n.Text { return i18n.New(i18n.Plural(n, "row"), i18n.Count(n)+" 行") }
 
 // lockRowRows offers the row that clients lock, if it has no value but only has to exist.
-func lockRowRows(x *index, keys []keyLife) []offer {
+func lockRowRows(x *index, keys []keyLife) []rowCandidate {
 	k := lockKey(x, keys)
 	if k == nil || k[0].Fact.ID() != "some-row" {
 		return nil
 	}
 	exists := func(keyState) i18n.Text { return i18n.New("exists", "已存在") }
-	return []offer{{Row: k.row(x, RowData, i18n.New("lock row", "锁行"), exists)}}
+	return []rowCandidate{{Row: k.row(x, RowData, i18n.New("lock row", "锁行"), exists)}}
 }
 
 // versionRow returns the row of a version. That of the only value reads "v2 ≠ v1" once it refuses a write.
@@ -127,7 +128,7 @@ func versionRow(x *index, k keyLife, data []keyLife) Row {
 var counterName = i18n.New("counter", "计数器")
 
 // counterRows offers the number in a lock that has no owners: the permits in use, or a latch's count.
-func counterRows(x *index) []offer {
+func counterRows(x *index) []rowCandidate {
 	if len(x.tl.Stores) != 1 || storageOf(x.tl) != byCount {
 		return nil
 	}
@@ -146,11 +147,11 @@ func counterRows(x *index) []offer {
 			}
 		}
 	}
-	return []offer{{r, true}}
+	return []rowCandidate{{r, true}}
 }
 
 // tokenCounterRows offers the counter of fencing tokens. It is needed if a client reads it, or if it goes back.
-func tokenCounterRows(x *index, keys []keyLife) []offer {
+func tokenCounterRows(x *index, keys []keyLife) []rowCandidate {
 	counters := keysFor(trace.ObjectToken, keys)
 	if len(counters) != 1 {
 		return nil
@@ -168,5 +169,5 @@ func tokenCounterRows(x *index, keys []keyLife) []offer {
 	if counters[0][0].Table != "" { // each lock's row counts for itself, and new rows start above this
 		name = i18n.New("floor", "token 下限")
 	}
-	return []offer{{counters[0].row(x, RowCounter, name, keyState.content), needed}}
+	return []rowCandidate{{counters[0].row(x, RowCounter, name, keyState.content), needed}}
 }

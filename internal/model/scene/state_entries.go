@@ -16,9 +16,9 @@ const (
 )
 
 // entryRows offers the entries of the locks' queues. They are needed if one says more than its client's lane.
-func entryRows(x *index, keys []keyLife) (offers []offer) {
+func entryRows(x *index, keys []keyLife) (offers []rowCandidate) {
 	if lists := keysFor(trace.ObjectQueue, keys); len(lists) == 1 {
-		return []offer{{listRow(x, lists[0]), keepsDeadWaiter(x, lists[0])}}
+		return []rowCandidate{{listRow(x, lists[0]), keepsDeadWaiter(x, lists[0])}}
 	}
 	entries := keysFor(trace.ObjectEntry, keys)
 	if len(entries) == 0 || len(entries) > maxEntries {
@@ -38,7 +38,7 @@ func entryRows(x *index, keys []keyLife) (offers []offer) {
 		several = several || k[0].Queue != entries[0][0].Queue || askedFor(x, k[0]) != x.tl.Header.Lock
 	}
 	for i, k := range entries {
-		offers = append(offers, offer{entryRow(x, k, i, several), needed})
+		offers = append(offers, rowCandidate{entryRow(x, k, i, several), needed})
 	}
 	return offers
 }

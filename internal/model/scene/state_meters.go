@@ -26,12 +26,12 @@ func metersOf(x *index) (meters []meter) {
 }
 
 // indexRows offers Consul's index or etcd's revision. It is needed if it goes back.
-func indexRows(x *index, meters []meter) (offers []offer) {
+func indexRows(x *index, meters []meter) (offers []rowCandidate) {
 	for _, m := range meters {
 		if m.Meter != trace.MeterIndex {
 			continue
 		}
-		o := offer{Row: Row{Name: i18n.New("index", "索引"), Kind: RowIndex, Lane: x.laneOf(m.Actor)}}
+		o := rowCandidate{Row: Row{Name: i18n.New("index", "索引"), Kind: RowIndex, Lane: x.laneOf(m.Actor)}}
 		etcd := x.tl.Header.Family == trace.FamilyEtcd
 		if etcd {
 			o.Name = i18n.New("revision", "revision")
@@ -51,7 +51,7 @@ func indexRows(x *index, meters []meter) (offers []offer) {
 }
 
 // poolRows offers the use of a pool. It is needed if a client has to wait.
-func poolRows(x *index, meters []meter) (offers []offer) {
+func poolRows(x *index, meters []meter) (offers []rowCandidate) {
 	for _, m := range meters {
 		if m.Meter != trace.MeterPool {
 			continue
@@ -68,7 +68,7 @@ func poolRows(x *index, meters []meter) (offers []offer) {
 			}
 		}
 		dry := happens(x, func(e *trace.Event) bool { return e.Hold != nil && e.Hold.For == trace.ObjectPool })
-		offers = append(offers, offer{r, dry})
+		offers = append(offers, rowCandidate{r, dry})
 	}
 	return offers
 }
@@ -85,7 +85,7 @@ func blockedOnRows(w *trace.World, store string) (n int) {
 
 // requestRows offers the numbers of requests and wake-ups of each round, which ends when nobody
 // holds or wants the lock.
-func requestRows(x *index) []offer {
+func requestRows(x *index) []rowCandidate {
 	requests := Row{Name: i18n.New("requests", "请求数"), Kind: RowRequests, Lane: x.home}
 	wakes := Row{Name: i18n.New("wake-ups", "唤醒数"), Kind: RowRequests, Lane: x.home}
 	before := x.tl.Counts(0)
@@ -101,11 +101,11 @@ func requestRows(x *index) []offer {
 			wakes.Value.Set(step, Value{})
 		}
 	}
-	return []offer{{Row: requests}, {Row: wakes}}
+	return []rowCandidate{{Row: requests}, {Row: wakes}}
 }
 
 // watchRows offers a holder's watch on its own key, which has no other lane to point at.
-func watchRows(x *index) []offer {
+func watchRows(x *index) []rowCandidate {
 	r := Row{Name: i18n.New("watch", "监听"), Kind: RowWatch, Lane: x.home}
 	holder := ""
 	for step, e := range x.allEvents() {
@@ -118,5 +118,5 @@ func watchRows(x *index) []offer {
 			}
 		}
 	}
-	return []offer{{Row: r}}
+	return []rowCandidate{{Row: r}}
 }

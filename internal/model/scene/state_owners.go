@@ -11,7 +11,7 @@ import (
 
 // ownerRows offers the identity under which the store files the lock: a session, an instance or an
 // owner id. It is needed if that identity has several holds, or if a client acts under another one.
-func ownerRows(x *index, keys []keyLife) []offer {
+func ownerRows(x *index, keys []keyLife) []rowCandidate {
 	k := lockKey(x, keys)
 	if k == nil {
 		return nil
@@ -26,7 +26,7 @@ func ownerRows(x *index, keys []keyLife) []offer {
 		return cmp.Or(ownerText(x, s), grant)
 	})
 	nested := func(s keyState) bool { return s.Holds > 1 || s.Fact.ID() == "db-session-times" }
-	return []offer{{r, slices.ContainsFunc(k, nested) || happens(x, underOtherIdentity)}}
+	return []rowCandidate{{r, slices.ContainsFunc(k, nested) || happens(x, underOtherIdentity)}}
 }
 
 // ownerText returns the zero Text if the owner is simply a grant.
@@ -59,14 +59,14 @@ func underOtherIdentity(e *trace.Event) bool {
 
 // holdRows offers the holds of each client that re-enters the lock. They are needed unless the
 // store counts them, or the lock can be shared.
-func holdRows(x *index, keys []keyLife, meters []meter) (offers []offer) {
+func holdRows(x *index, keys []keyLife, meters []meter) (offers []rowCandidate) {
 	counted := slices.ContainsFunc(lockKey(x, keys), func(s keyState) bool { return s.Holds > 1 })
 	for _, m := range meters {
 		lane, own := x.ownLane(m.Actor)
 		if m.Meter != trace.MeterReentries || m.Lock != x.tl.Header.Lock || !own {
 			continue
 		}
-		o := offer{Row{Name: clipf("%s's holds", "%s 重入数", m.Actor), Kind: RowHolds, Lane: lane}, !counted}
+		o := rowCandidate{Row{Name: clipf("%s's holds", "%s 重入数", m.Actor), Kind: RowHolds, Lane: lane}, !counted}
 		holds := false
 		for step, e := range x.allEvents() {
 			for _, b := range e.Beliefs {
@@ -98,7 +98,7 @@ func times(what i18n.Text, n int) i18n.Text {
 
 // lapseRows offers the client whose share of the lock was the last to expire. The key stays, so no
 // other sign shows that a request has swept the share away.
-func lapseRows(x *index) []offer {
+func lapseRows(x *index) []rowCandidate {
 	r := Row{Name: i18n.New("expired", "已过期"), Kind: RowOwner, Lane: x.home}
 	for step, e := range x.allEvents() {
 		var clients []string
@@ -113,5 +113,5 @@ func lapseRows(x *index) []offer {
 			r.set(step, Value{Text: clipf("%s's lease", "%s 的锁", who(clients))})
 		}
 	}
-	return []offer{{r, true}}
+	return []rowCandidate{{r, true}}
 }

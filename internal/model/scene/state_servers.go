@@ -9,11 +9,11 @@ import (
 
 // diskRows offers the snapshot or the log from which a single server starts again, until it does.
 // It is needed if the server goes down with the lock.
-func diskRows(x *index) []offer {
+func diskRows(x *index) []rowCandidate {
 	if len(x.tl.Stores) != 1 {
 		return nil
 	}
-	o := offer{Row: Row{Name: i18n.New("on disk", "磁盘上"), Kind: RowDisk, Lane: x.home}}
+	o := rowCandidate{Row: Row{Name: i18n.New("on disk", "磁盘上"), Kind: RowDisk, Lane: x.home}}
 	written := map[string]int{} // the step, by the fact of the restart that reads it
 	started := 0
 	for step, e := range x.events {
@@ -29,7 +29,7 @@ func diskRows(x *index) []offer {
 			started = step
 		}
 	}
-	return []offer{o}
+	return []rowCandidate{o}
 }
 
 func diskText(d *trace.Disk, lock string) i18n.Text {
@@ -43,12 +43,12 @@ func diskText(d *trace.Disk, lock string) i18n.Text {
 const lateReport = 1e9
 
 // replicaRows offers the silence of a primary's replicas at each request for the lock, and its limit.
-func replicaRows(x *index, meters []meter) (offers []offer) {
+func replicaRows(x *index, meters []meter) (offers []rowCandidate) {
 	for _, m := range meters {
 		if m.Meter != trace.MeterSilence {
 			continue
 		}
-		o := offer{Row: Row{Name: i18n.New("replicas", "从节点"), Kind: RowReplicas, Lane: x.laneOf(m.Actor)}}
+		o := rowCandidate{Row: Row{Name: i18n.New("replicas", "从节点"), Kind: RowReplicas, Lane: x.laneOf(m.Actor)}}
 		for _, c := range m.values {
 			sign := "≤"
 			if c.Value > m.Limit {

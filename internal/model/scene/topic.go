@@ -13,7 +13,7 @@ type topic struct {
 	kind      string // a key of kinds
 	client    string // the client that the headline asks about; may be empty
 	permits   int    // of a semaphore, or 0
-	lesson    bool   // its author has chosen what to tell
+	lesson    bool   // its author has chosen what to narrate
 	waking    bool   // the run checks how waiters are woken
 	lockIsRow bool   // in a run about likes, the lock is a row in their database
 	questions []int  // the steps of the trace that a reader is asked to predict

@@ -27,7 +27,8 @@ func valuesOf(x *index, lane int) (values Track[Value]) {
 		for e := range x.eventsIn(step) {
 			changes := slicex.Filter(e.Changes, func(c trace.KeyChange) bool { return x.laneOf(c.Store) == lane })
 			for _, c := range changes {
-				if keys[c.Key] = c; c.Deleted {
+				keys[c.Key] = c
+				if c.Deleted {
 					delete(keys, c.Key)
 				}
 			}

@@ -46,8 +46,8 @@ func waitIncidents(x *index, waits Track[[]Wait]) (list []Incident) {
 			if w.Circle {
 				in = incident(IncidentBlocked, ToneWrong, label("deadlock", w.Label))
 			}
-			if wish := wishOf(x, c.Step, w); !wish.IsZero() {
-				in.Label = label("waits-to", wish, w.Label)
+			if goal := waitGoal(x, c.Step, w); !goal.IsZero() {
+				in.Label = label("waits-to", goal, w.Label)
 			}
 			in.To = w.For
 			list = append(list, in.at(c.Step, w.Lane))
@@ -56,8 +56,8 @@ func waitIncidents(x *index, waits Track[[]Wait]) (list []Incident) {
 	return list
 }
 
-// wishOf says what a client is after, if the wait that it begins at a step does not: another hold, or another row.
-func wishOf(x *index, step int, w Wait) sentence.Phrase {
+// waitGoal labels a wait that begins at a step, if the client waits for a further hold or a further row.
+func waitGoal(x *index, step int, w Wait) sentence.Phrase {
 	e, client := x.events[step], x.tl.Header.Actors[x.lanes[w.Lane].actor].Name
 	act := x.tl.Action(e.Step, client)
 	for _, s := range e.Sessions {

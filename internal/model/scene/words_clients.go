@@ -58,7 +58,7 @@ func (p *Present) waiterWords(actor int, owns bool) Words {
 func (p *Present) justAsks(actor int) bool {
 	a, request := &p.world.Actors[actor], p.memory(actor).request
 	owners := p.timeline.Tally(p.world.Step).Owners
-	arrives := int(p.timeline.Leg(request).Arrives)
+	arrives := int(p.timeline.Hop(request).Arrives)
 	undecided := len(owners) == 0 && (arrives == 0 || arrives > p.world.Step)
 	unanswered := request == 0 || undecided
 	return a.Asks != "" && (unanswered || a.Performs("try") || slices.Contains(owners, a.Name))

@@ -12,97 +12,97 @@ import (
 const slow = 10 * time.Millisecond
 
 // send words a request that leaves, with its purpose if that is known.
-func (t *teller) send() {
-	e, op, command, to := t.e, t.e.Request(), t.e.Sent().Name, t.object(t.e.Peer)
-	a := t.Action(e.Step, e.Actor)
+func (b *builder) send() {
+	e, op, command, to := b.e, b.e.Request(), b.e.Sent().Name, b.object(b.e.Peer)
+	a := b.Action(e.Step, e.Actor)
 	asking, service := a.Verb == "acquire" || a.Verb == "try", op.Object == trace.ObjectData && op.Target == e.Peer
-	lock := t.lock(op.Lock)
+	lock := b.lock(op.Lock)
 	if asking && op.Purpose != trace.PurposeRelease || a.Verb == "release" {
-		lock = t.lockOf(a)
+		lock = b.lockOf(a)
 	}
 	switch {
 	case service && op.Purpose == trace.PurposeRead && op.Detail == "":
-		t.say("%s asks %s for its value.", "%s 向 %s 查询当前的值。", e.Actor, to)
-	case op.Purpose == trace.PurposeWrite && t.Role(e.Peer) == trace.RoleResource:
-		t.say("%s sends its write to %s.", "%s 向 %s 发送写请求。", e.Actor, to)
+		b.say("%s asks %s for its value.", "%s 向 %s 查询当前的值。", e.Actor, to)
+	case op.Purpose == trace.PurposeWrite && b.Role(e.Peer) == trace.RoleResource:
+		b.say("%s sends its write to %s.", "%s 向 %s 发送写请求。", e.Actor, to)
 	case op.Purpose == trace.PurposeRenew && op.Object == trace.ObjectSession:
-		t.say("To show that it is alive, %s sends %s to %s.", "%[1]s 向 %[3]s 发送心跳 %[2]s。", e.Actor, command, to)
+		b.say("To show that it is alive, %s sends %s to %s.", "%[1]s 向 %[3]s 发送心跳 %[2]s。", e.Actor, command, to)
 	case op.Purpose == trace.PurposeRenew:
-		t.say("To renew its lease, %s sends %s to %s.", "%[1]s 向 %[3]s 发送 %[2]s 来续期。", e.Actor, command, to)
-	case op.Purpose == trace.PurposeRelease && a.Verb != "release" && (asking || !t.hasHeld(e.Actor)):
-		t.say("To undo its attempt, %s sends %s to %s.", "%[1]s 向 %[3]s 发送 %[2]s，撤销这次加锁。", e.Actor, command, to)
+		b.say("To renew its lease, %s sends %s to %s.", "%[1]s 向 %[3]s 发送 %[2]s 来续期。", e.Actor, command, to)
+	case op.Purpose == trace.PurposeRelease && a.Verb != "release" && (asking || !b.hasHeld(e.Actor)):
+		b.say("To undo its attempt, %s sends %s to %s.", "%[1]s 向 %[3]s 发送 %[2]s，撤销这次加锁。", e.Actor, command, to)
 	case op.Purpose == trace.PurposeRelease:
-		t.say("To release %[2]s, %[1]s sends %[3]s to %[4]s.", "%[1]s 向 %[4]s 发送 %[3]s 来释放 %[2]s。", e.Actor, lock, command, to)
+		b.say("To release %[2]s, %[1]s sends %[3]s to %[4]s.", "%[1]s 向 %[4]s 发送 %[3]s 来释放 %[2]s。", e.Actor, lock, command, to)
 	case op.Purpose == trace.PurposeTake, asking:
-		t.say("%s is trying to get %s and sends %s to %s.", "%[1]s 向 %[4]s 发送 %[3]s，尝试获取 %[2]s。", e.Actor, lock, command, to)
+		b.say("%s is trying to get %s and sends %s to %s.", "%[1]s 向 %[4]s 发送 %[3]s，尝试获取 %[2]s。", e.Actor, lock, command, to)
 	case a.Verb == "release":
-		t.say("%s is releasing %s and sends %s to %s.", "%[1]s 正在释放 %[2]s，向 %[4]s 发送 %[3]s。", e.Actor, lock, command, to)
+		b.say("%s is releasing %s and sends %s to %s.", "%[1]s 正在释放 %[2]s，向 %[4]s 发送 %[3]s。", e.Actor, lock, command, to)
 	default:
-		t.say("%s sends %s to %s.", "%[1]s 向 %[3]s 发送 %[2]s。", e.Actor, command, to)
+		b.say("%s sends %s to %s.", "%[1]s 向 %[3]s 发送 %[2]s。", e.Actor, command, to)
 	}
 }
 
 // notify words a message that a store sends unasked.
-func (t *teller) notify() {
-	e, from := t.e, t.subject(t.e.Actor)
+func (b *builder) notify() {
+	e, from := b.e, b.subject(b.e.Actor)
 	switch id, args := e.Fact.ID(), e.Fact.Args(); {
 	case id == "published", id == "published-payload":
-		t.say("%s passes a published message on to %s.", "%s 把发布的消息转发给 %s。", from, e.Peer)
+		b.say("%s passes a published message on to %s.", "%s 把发布的消息转发给 %s。", from, e.Peer)
 	case (id == "node-deleted" || id == "deleted-at") && len(args) > 0:
-		t.say("%s notifies %s that %s is gone.", "%s 通知 %s：%s 已被删除。", from, e.Peer, args[0])
+		b.say("%s notifies %s that %s is gone.", "%s 通知 %s：%s 已被删除。", from, e.Peer, args[0])
 	case id != "" && len(args) > 0:
-		t.say("%s notifies %s of a change to %s.", "%s 通知 %s：%s 有变化。", from, e.Peer, args[0])
+		b.say("%s notifies %s of a change to %s.", "%s 通知 %s：%s 有变化。", from, e.Peer, args[0])
 	default:
-		t.say("%s sends %s a notification.", "%s 向 %s 发出通知。", from, e.Peer)
+		b.say("%s sends %s a notification.", "%s 向 %s 发出通知。", from, e.Peer)
 	}
 }
 
 // receive words the arrival of a reply or a notification.
-func (t *teller) receive() {
-	e, from := t.e, t.object(t.e.Peer)
+func (b *builder) receive() {
+	e, from := b.e, b.object(b.e.Peer)
 	switch {
 	case e.Request().Learned == trace.LearnedTooLate:
-		t.say("The reply from %[2]s comes too late: %[1]s has stopped waiting for it.", "%[2]s 的响应来晚了，%[1]s 已经放弃等待。", e.Actor, from)
+		b.say("The reply from %[2]s comes too late: %[1]s has stopped waiting for it.", "%[2]s 的响应来晚了，%[1]s 已经放弃等待。", e.Actor, from)
 	case e.Wake:
-		t.say("A message from %[2]s wakes %[1]s.", "%[2]s 的消息唤醒了 %[1]s。", e.Actor, from)
+		b.say("A message from %[2]s wakes %[1]s.", "%[2]s 的消息唤醒了 %[1]s。", e.Actor, from)
 	case e.Op == nil:
-		t.say("%s gets a notification from %s.", "%s 收到 %s 的通知。", e.Actor, from)
+		b.say("%s gets a notification from %s.", "%s 收到 %s 的通知。", e.Actor, from)
 	case e.Command == nil:
-		t.say("%s gets the reply from %s.", "%s 收到 %s 的响应。", e.Actor, from)
+		b.say("%s gets the reply from %s.", "%s 收到 %s 的响应。", e.Actor, from)
 	default:
-		t.say("%s gets %s's reply to %s.", "%s 收到 %s 对 %s 的响应。", e.Actor, from, e.Command.Name)
+		b.say("%s gets %s's reply to %s.", "%s 收到 %s 对 %s 的响应。", e.Actor, from, e.Command.Name)
 	}
-	if until, ok := t.deadline(e.Actor); ok && timeline.Granted(e, e.Actor) {
-		t.say("It now counts on its lease until %s.", "按本地时钟算，锁改为在 %s 过期。", until)
-	} else if slices.ContainsFunc(e.Beliefs, func(b trace.Belief) bool { return b.Actor == e.Actor && !b.Holds }) {
-		t.say("It no longer relies on the lock.", "此后不再认为自己持有锁。")
+	if until, ok := b.deadline(e.Actor); ok && timeline.Granted(e, e.Actor) {
+		b.say("It now counts on its lease until %s.", "按本地时钟算，锁改为在 %s 过期。", until)
+	} else if slices.ContainsFunc(e.Beliefs, func(x trace.Belief) bool { return x.Actor == e.Actor && !x.Holds }) {
+		b.say("It no longer relies on the lock.", "此后不再认为自己持有锁。")
 	}
 }
 
 // delay mentions the age of a message that was held up, on its way or at its destination.
-func (t *teller) delay() {
-	switch age := time.Duration(t.UnderWay(t.e.Step)); {
+func (b *builder) delay() {
+	switch age := time.Duration(b.UnderWay(b.e.Step)); {
 	case age < slow:
-	case t.e.Kind == trace.KindExec:
-		t.say("The request was sent %s ago.", "这个请求是 %s 之前发出的。", age)
-	case t.e.Kind == trace.KindReceive:
-		t.say("The message was sent %s ago.", "这条消息是 %s 之前发出的。", age)
+	case b.e.Kind == trace.KindExec:
+		b.say("The request was sent %s ago.", "这个请求是 %s 之前发出的。", age)
+	case b.e.Kind == trace.KindReceive:
+		b.say("The message was sent %s ago.", "这条消息是 %s 之前发出的。", age)
 	}
 }
 
 // lose words a message that does not arrive, or is sent again.
-func (t *teller) lose() {
-	e, from, to := t.e, t.object(t.e.Actor), t.object(t.e.Peer)
+func (b *builder) lose() {
+	e, from, to := b.e, b.object(b.e.Actor), b.object(b.e.Peer)
 	switch args := e.Fact.Args(); {
 	case e.Kind == trace.KindResend:
-		t.say("TCP sends the lost message from %s to %s again.", "TCP 重传了 %s 发给 %s 的消息。", from, to)
+		b.say("TCP sends the lost message from %s to %s again.", "TCP 重传了 %s 发给 %s 的消息。", from, to)
 	case e.Fact.ID() == "message-stuck":
-		t.say("A message from %s to %s is stuck behind an earlier one that was lost.", "%s 发给 %s 的消息被前面丢失的消息堵住了。", from, to)
+		b.say("A message from %s to %s is stuck behind an earlier one that was lost.", "%s 发给 %s 的消息被前面丢失的消息堵住了。", from, to)
 	case len(args) > 0 && args[0].ID() == "answer":
-		t.say("The reply from %s is lost, so %s cannot tell whether its request was executed.", "%s 的响应丢了，%s 无法确定请求有没有执行。", from, to)
+		b.say("The reply from %s is lost, so %s cannot tell whether its request was executed.", "%s 的响应丢了，%s 无法确定请求有没有执行。", from, to)
 	case len(args) > 0 && args[0].ID() == "request":
-		t.say("%s's request is lost on its way to %s.", "%s 的请求在发往 %s 的途中丢了。", from, to)
+		b.say("%s's request is lost on its way to %s.", "%s 的请求在发往 %s 的途中丢了。", from, to)
 	default:
-		t.say("A message from %s is lost on its way to %s.", "%s 的消息在发往 %s 的途中丢了。", from, to)
+		b.say("A message from %s is lost on its way to %s.", "%s 的消息在发往 %s 的途中丢了。", from, to)
 	}
 }

@@ -23,71 +23,71 @@ var products = map[string]string{
 var theLock = i18n.New("the lock", "锁")
 
 // name returns an actor's name as prose spells it.
-func (t *teller) name(actor string) string {
-	if t.Role(actor) == trace.RoleStore {
+func (b *builder) name(actor string) string {
+	if b.Role(actor) == trace.RoleStore {
 		return cmp.Or(products[actor], actor)
 	}
 	return actor
 }
 
 // subject is name for the start of a sentence: "The report".
-func (t *teller) subject(actor string) i18n.Text { return t.withArticle("The", actor) }
+func (b *builder) subject(actor string) i18n.Text { return b.withArticle("The", actor) }
 
 // object is name for the middle of a sentence: "the report".
-func (t *teller) object(actor string) i18n.Text { return t.withArticle("the", actor) }
+func (b *builder) object(actor string) i18n.Text { return b.withArticle("the", actor) }
 
 // withArticle is name, but in English it puts an article before a common noun in the singular.
-func (t *teller) withArticle(article, actor string) i18n.Text {
-	noun := t.Role(actor) == trace.RoleResource && len(actor) > 2 && !strings.HasSuffix(actor, "s") &&
+func (b *builder) withArticle(article, actor string) i18n.Text {
+	noun := b.Role(actor) == trace.RoleResource && len(actor) > 2 && !strings.HasSuffix(actor, "s") &&
 		strings.Trim(actor, "abcdefghijklmnopqrstuvwxyz") == ""
 	if noun {
 		return i18n.New(article+" "+actor, actor)
 	}
-	return i18n.Same(t.name(actor))
+	return i18n.Same(b.name(actor))
 }
 
 // holder classifies a client after a step.
-func (t *teller) holder(step int, client string) timeline.Holder {
-	if i, known := t.Actor(client); known {
-		return t.State(step, i).Holder
+func (b *builder) holder(step int, client string) timeline.Holder {
+	if i, known := b.Actor(client); known {
+		return b.State(step, i).Holder
 	}
 	return timeline.HolderNone
 }
 
 // lease returns a client's latest lease after a step, and whether it has a deadline.
-func (t *teller) lease(step int, client string) (timeline.Lease, bool) {
-	if i, known := t.Actor(client); known {
-		return t.Lease(step, i)
+func (b *builder) lease(step int, client string) (timeline.Lease, bool) {
+	if i, known := b.Actor(client); known {
+		return b.Lease(step, i)
 	}
 	return timeline.Lease{}, false
 }
 
 // lock names a lock, by its key if the run has several.
-func (t *teller) lock(key string) i18n.Text {
-	if len(t.Locks) > 1 && key != "" {
+func (b *builder) lock(key string) i18n.Text {
+	if len(b.Locks) > 1 && key != "" {
 		return i18n.Same(key)
 	}
 	return theLock
 }
 
 // lockOf names the lock of an action.
-func (t *teller) lockOf(a trace.Action) i18n.Text {
+func (b *builder) lockOf(a trace.Action) i18n.Text {
 	switch {
 	case slices.Contains(a.Flags, "read"):
 		return i18n.New("a read lock", "读锁")
 	case slices.Contains(a.Flags, "write"):
 		return i18n.New("the write lock", "写锁")
 	}
-	return t.lock(a.Options["on"])
+	return b.lock(a.Options["on"])
 }
 
 // listOf is [list] for facts.
-func (t *teller) listOf(facts []trace.Fact) string {
+func (b *builder) listOf(facts []trace.Fact) string {
 	var names []string
 	for _, f := range facts {
-		names = append(names, t.name(f.In(string(t.lang))))
+		names = append(names, b.name(f.In(string(b.lang))))
 	}
-	return list(names).In(t.lang)
+	return list(names).In(b.lang)
 }
 
 // list joins names, and counts those of a crowd.

@@ -17,62 +17,62 @@ import (
 // gives away a later step. A phrase that is not nil translates the run's own words; see
 // [catalog.Explanations].
 func Of(tl *timeline.Timeline, step int, lang i18n.Lang, phrase func(string) string) string {
-	t := teller{Timeline: tl, e: tl.Trace.Event(step), lang: lang, phrase: phrase}
-	t.happening()
-	t.owners()
-	t.contradictions()
-	t.delay()
-	return strings.Join(t.told, Gap(lang))
+	b := builder{Timeline: tl, e: tl.Trace.Event(step), lang: lang, phrase: phrase}
+	b.happening()
+	b.owners()
+	b.contradictions()
+	b.delay()
+	return strings.Join(b.sentences, Gap(lang))
 }
 
 // Head returns only the first sentence of [Of]: what happens.
 func Head(tl *timeline.Timeline, step int, lang i18n.Lang) string {
-	t := teller{Timeline: tl, e: tl.Trace.Event(step), lang: lang}
-	t.happening()
-	return t.told[0]
+	b := builder{Timeline: tl, e: tl.Trace.Event(step), lang: lang}
+	b.happening()
+	return b.sentences[0]
 }
 
-func (t *teller) happening() {
-	switch t.e.Kind {
+func (b *builder) happening() {
+	switch b.e.Kind {
 	case trace.KindCall:
-		t.begin()
+		b.begin()
 	case trace.KindReturn:
-		t.end()
+		b.end()
 	case trace.KindSend:
-		t.send()
+		b.send()
 	case trace.KindExec:
-		t.execute()
+		b.execute()
 	case trace.KindPush:
-		t.notify()
+		b.notify()
 	case trace.KindReceive:
-		t.receive()
+		b.receive()
 	case trace.KindLost, trace.KindResend:
-		t.lose()
+		b.lose()
 	default:
-		t.incident()
+		b.incident()
 	}
 }
 
 // Reason says in whole sentences how a step breaks a rule. A phrase is used as in [Of].
 func Reason(tl *timeline.Timeline, step int, v trace.Violation, lang i18n.Lang, phrase func(string) string) string {
-	t := teller{Timeline: tl, e: tl.Trace.Event(step), lang: lang, phrase: phrase}
+	b := builder{Timeline: tl, e: tl.Trace.Event(step), lang: lang, phrase: phrase}
 	if phrase != nil {
-		return t.finish(phrase(v.Reason))
+		return b.finish(phrase(v.Reason))
 	}
 	facts := []trace.Fact{v.Fact.Or(v.Reason).ForReaders()}
 	if facts[0].ID() == "clauses" {
 		facts = facts[0].Args()
 	}
 	for _, f := range facts[:min(len(facts), maxNamed)] {
-		f = t.readable(f, func(arg string) string {
-			if t.e.Kind == trace.KindExec && arg == t.e.Text {
-				return t.e.Sent().Name
+		f = b.readable(f, func(arg string) string {
+			if b.e.Kind == trace.KindExec && arg == b.e.Text {
+				return b.e.Sent().Name
 			}
 			return arg
 		})
-		t.told = append(t.told, cmp.Or(f.Sentence(string(lang), t.e.Actor), t.finish(f.In(string(lang)))))
+		b.sentences = append(b.sentences, cmp.Or(f.Sentence(string(lang), b.e.Actor), b.finish(f.In(string(lang)))))
 	}
-	return strings.Join(t.told, Gap(lang))
+	return strings.Join(b.sentences, Gap(lang))
 }
 
 // Gap returns the space between two sentences.
@@ -83,27 +83,27 @@ func Gap(lang i18n.Lang) string {
 	return " "
 }
 
-// teller words one event in one language.
-type teller struct {
+// builder words one event in one language.
+type builder struct {
 	*timeline.Timeline
-	e      *trace.Event
-	lang   i18n.Lang
-	phrase func(string) string
-	told   []string
+	e         *trace.Event
+	lang      i18n.Lang
+	phrase    func(string) string
+	sentences []string
 }
 
 // say adds a sentence, given as a format in both languages.
-func (t *teller) say(en, zh string, args ...any) { t.tell(i18n.New(en, zh), args...) }
+func (b *builder) say(en, zh string, args ...any) { b.add(i18n.New(en, zh), args...) }
 
-func (t *teller) tell(format i18n.Text, args ...any) {
-	t.told = append(t.told, format.Format(t.lang, args...))
+func (b *builder) add(format i18n.Text, args ...any) {
+	b.sentences = append(b.sentences, format.Format(b.lang, args...))
 }
 
 // finish ends a text with a full stop.
-func (t *teller) finish(text string) string { return text + i18n.New(".", "。").In(t.lang) }
+func (b *builder) finish(text string) string { return text + i18n.New(".", "。").In(b.lang) }
 
 // readable returns a fact with its literal arguments replaced, and its lists written as prose.
-func (t *teller) readable(f trace.Fact, replace func(string) string) trace.Fact {
+func (b *builder) readable(f trace.Fact, replace func(string) string) trace.Fact {
 	if f.ID() == "" {
 		return f
 	}
@@ -113,7 +113,7 @@ func (t *teller) readable(f trace.Fact, replace func(string) string) trace.Fact 
 		case "":
 			arg = trace.Literal(replace(arg.String()))
 		case "and", "list":
-			arg = trace.Literal(t.listOf(arg.Args()))
+			arg = trace.Literal(b.listOf(arg.Args()))
 		}
 		args = append(args, arg)
 	}

@@ -50,7 +50,8 @@ func Translate(f trace.Fact, text string) i18n.Text {
 // Label returns a few words for what happens to the step's actor. If predicate is true, they continue
 // the actor's name.
 func (s Step) Label() (forms Forms, predicate bool) {
-	if forms, predicate = s.happening(); forms == nil {
+	forms, predicate = s.happening()
+	if forms == nil {
 		forms = s.recorded()
 	}
 	return forms, predicate
@@ -58,19 +59,19 @@ func (s Step) Label() (forms Forms, predicate bool) {
 
 // happening is like Label, but returns no forms if the event's own fact or text says it best.
 func (s Step) happening() (forms Forms, predicate bool) {
-	t := teller{Timeline: s.tl, e: s.e}
+	b := builder{Timeline: s.tl, e: s.e}
 	switch {
 	case s.e.Kind == trace.KindCall:
-		return t.beginning(s.e.Text), true
-	case t.succeeds():
-		return t.success(), true
+		return b.beginning(s.e.Text), true
+	case b.succeeds():
+		return b.success(), true
 	case s.e.Kind == trace.KindReturn:
-		return t.failure().label.with(), false
-	case t.leaseRunsOut():
+		return b.failure().label.with(), false
+	case b.leaseRunsOut():
 		return Say("lease-expired").Forms, false
 	case s.e.Fact.ID() == "lease-over":
 		return Say("lease-lost").Forms, false
-	case t.lockExpires():
+	case b.lockExpires():
 		return Say("key-expires").Forms, false
 	}
 	return nil, s.e.Fact.Predicate()

@@ -48,7 +48,7 @@ func (s Step) hasGist() bool { return s.e.Request().Purpose != "" && s.tl.Header
 // Various replaces [Step.Request] for the like requests of a crowd, whose arguments differ.
 func (s Step) Various() Forms {
 	e := s.e
-	if arrives := int(s.tl.Leg(e.Step).Arrives); e.Kind == trace.KindSend && arrives > 0 {
+	if arrives := int(s.tl.Hop(e.Step).Arrives); e.Kind == trace.KindSend && arrives > 0 {
 		e = s.tl.Trace.Event(arrives)
 	}
 	if slices.ContainsFunc(e.Watches, func(w trace.WatchChange) bool { return !w.Gone }) {

@@ -47,7 +47,7 @@ func newBuilder(tr *trace.Trace) *builder {
 		contradictions: map[int][]int{},
 		ownerChanges:   map[int][]OwnerChange{},
 		changed:        map[trace.KeyID]Track[int]{},
-		legs:           legs(tr),
+		hops:           hops(tr),
 		counts:         make([]Counts, tr.Len()+1),
 	}
 	for i, a := range h.Actors {

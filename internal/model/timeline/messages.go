@@ -2,22 +2,22 @@ package timeline
 
 import "github.com/lockstep-sim/lockstep/sim/trace"
 
-// Leg links a step to the other ends of the messages that leave and arrive in it.
-type Leg struct {
+// Hop links a step to the other ends of the messages that leave and arrive in it.
+type Hop struct {
 	Arrives int32 // the step in which the departing message arrives or is lost; 0 if never
 	Lost    bool  // the departing message is lost
 	Left    int32 // the step in which the arriving message left; 0 if nothing arrives
 }
 
-// Leg returns the links of a step's messages.
-func (t *Timeline) Leg(step int) Leg { return t.legs[step] }
+// Hop returns the links of a step's messages.
+func (t *Timeline) Hop(step int) Hop { return t.hops[step] }
 
 // UnderWay returns the travel time of the message that arrives in a step, or 0.
 func (t *Timeline) UnderWay(step int) int64 {
-	if t.legs[step].Left == 0 {
+	if t.hops[step].Left == 0 {
 		return 0
 	}
-	return t.At(step) - t.At(int(t.legs[step].Left))
+	return t.At(step) - t.At(int(t.hops[step].Left))
 }
 
 // Departs reports whether a message leaves with the event.
@@ -32,10 +32,10 @@ func Departs(e *trace.Event) bool {
 	}
 }
 
-// legs pairs each departure with its arrival or loss.
-func legs(tr *trace.Trace) []Leg {
-	out := make([]Leg, tr.Len()+1)
-	open := map[int]int{} // the step at which the current leg of a message began
+// hops pairs each departure with its arrival or loss.
+func hops(tr *trace.Trace) []Hop {
+	out := make([]Hop, tr.Len()+1)
+	open := map[int]int{} // the step at which the current hop of a message began
 	for step := 1; step <= tr.Len(); step++ {
 		e := tr.Event(step)
 		if e.Msg == 0 {

@@ -6,21 +6,21 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/tracetest"
 )
 
-func TestLeg_kinds(t *testing.T) {
+func TestHop_kinds(t *testing.T) {
 	tl := New(tracetest.LongPause())
 	for _, c := range []struct {
 		name string
 		step int
-		want Leg
+		want Hop
 	}{
-		{"a request", 2, Leg{Arrives: 3}},
-		{"an execution", 3, Leg{Arrives: 4, Left: 2}},
-		{"an answer has arrived", 4, Leg{Left: 3}},
-		{"a request is lost", 18, Leg{Arrives: 19, Lost: true}},
-		{"a request is still under way at the end", 27, Leg{}},
-		{"no message", 5, Leg{}},
+		{"a request", 2, Hop{Arrives: 3}},
+		{"an execution", 3, Hop{Arrives: 4, Left: 2}},
+		{"an answer has arrived", 4, Hop{Left: 3}},
+		{"a request is lost", 18, Hop{Arrives: 19, Lost: true}},
+		{"a request is still under way at the end", 27, Hop{}},
+		{"no message", 5, Hop{}},
 	} {
-		if got := tl.Leg(c.step); got != c.want {
+		if got := tl.Hop(c.step); got != c.want {
 			t.Errorf("%s (step %d): got %+v, want %+v", c.name, c.step, got, c.want)
 		}
 	}

@@ -34,7 +34,7 @@ type Timeline struct {
 	ownerChanges map[int][]OwnerChange      // by step
 	changed      map[trace.KeyID]Track[int] // the step of the latest change
 
-	legs     []Leg       // by step
+	hops     []Hop       // by step
 	source   Track[int]  // the latest step with a source line
 	counts   []Counts    // by step
 	instants []stepRange // the instants that changed a count, ascending

@@ -31,8 +31,8 @@ func (p *Page) Show(ctx context.Context, s catalog.Setup, at string) (Options, e
 
 // Try runs a changed setup. It fails if the change is wrong or the library is no [catalog.Lab].
 func (s Source) Try(ctx context.Context, setup catalog.Setup) (Variant, error) {
-	lab, ok := s.Library.(catalog.Lab)
-	if !ok {
+	lab := s.Content().Lab
+	if lab == nil {
 		return Variant{}, fmt.Errorf("%q cannot be changed", s.Name())
 	}
 	trial, err := lab.Try(ctx, setup)

@@ -54,13 +54,13 @@ func (p *Page) roundOf(d *catalog.Duel, from *catalog.Round, u use) (*round, err
 		if u.dial {
 			to.Result = p.source.html(at.Result)
 		}
-		if told := u.stops && len(at.Stops) > 0; told || u.dial {
+		if narrated := u.stops && len(at.Stops) > 0; narrated || u.dial {
 			run, err := p.roundRun(from, i)
 			if err != nil {
 				return nil, fmt.Errorf("round %s: %w", from.Name, err)
 			}
 			figures = append(figures, run.Layout)
-			if told {
+			if narrated {
 				to.Run = run
 			} else {
 				to.Sketch = sketchOf(run)

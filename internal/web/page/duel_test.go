@@ -295,7 +295,7 @@ func duelLinks(r reader) {
 		r.openDuel(misDelete, fragment)
 		r.finds(`lockstep.now().screen ?? ""`, want)
 	}
-	r.OpenHTML(lessonPage(r.t, misDelete, Options{Variant: catalog.MendLeg}), "")
+	r.OpenHTML(lessonPage(r.t, misDelete, Options{Variant: catalog.PatchLeg}), "")
 	r.isOn("mend")
 	r.OpenHTML(lessonPage(r.t, misDelete, Options{Variant: catalog.RunName(catalog.AttackLeg, 1)}), "")
 	r.sees(".reading b", d.Values[1].En)

@@ -26,15 +26,15 @@ func (p *Page) roundRun(r *catalog.Round, index int) (*variantData, error) {
 	}
 	d.Keys, d.Contents = nil, nil // a round leaves the room of the store's contents to its dial
 
-	told := d.onRoute().Run
-	told.Signs = route.Signs(d.Layout)
-	for i, signs := range route.SignsAt(told, at.Stops) {
+	run := d.onRoute().Run
+	run.Signs = route.Signs(d.Layout)
+	for i, signs := range route.SignsAt(run, at.Stops) {
 		narration := i18n.Of(func(lang i18n.Lang) string {
 			return agenda.Narration(d.timeline, catalog.TextIn(at.Recording, lang), at.Stops[i])
 		})
 		s := stop{Stop: scene.Stop{Step: d.StepUpTo(at.Stops[i])}, Text: p.source.html(narration)}
 		for _, sign := range signs {
-			first := told.Signs[sign]
+			first := run.Signs[sign]
 			isNew := i == 0 || first.Step > d.Stops[i-1].Step
 			isOver := first.Kind == layout.KindWait && d.Lanes[first.Lane].Status.At(s.Step) != scene.StatusWaits
 			if isNew && !isOver {

@@ -44,7 +44,7 @@ func (d *variantData) toSceneSteps(s *route.Screen) {
 
 // addGraph adds the lesson's material, and the screens of its route and its own variants.
 func (p *Page) addGraph(ctx context.Context) error {
-	m, err := catalog.MaterialOf(ctx, p.source.Library, p.source.ID)
+	m, err := p.source.Content().Material(ctx, p.source.ID)
 	if err != nil {
 		return err
 	}

@@ -50,16 +50,14 @@ func (s Source) html(text i18n.Text) i18n.Text {
 
 func plainHTML(text string) string { return html.EscapeString(scene.Clean(text)) }
 
-// withUnlisted is a library with runs that no chapter lists.
-type withUnlisted interface {
-	Unlisted(id string, lang i18n.Lang) (catalog.Lesson, bool)
-}
+// Content returns the library with its optional parts.
+func (s Source) Content() *catalog.Content { return catalog.ContentOf(s.Library) }
 
 // Lesson returns the source's entry and the title of its chapter, if it has one. The entry
 // of an unknown ID has no variants.
 func (s Source) Lesson(lang i18n.Lang) (lesson catalog.Lesson, chapter string) {
-	if lib, ok := s.Library.(withUnlisted); ok && s.File == "" {
-		if lesson, ok = lib.Unlisted(s.ID, lang); ok {
+	if s.File == "" {
+		if lesson, ok := s.Content().Unlisted(s.ID, lang); ok {
 			return lesson, ""
 		}
 	}

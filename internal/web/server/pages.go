@@ -92,7 +92,7 @@ func (s *Server) player(ctx context.Context, name string) (*player, error) {
 			return nil, orNoPage(err)
 		}
 		if p = (&player{PlayerPage: built}); built.Source.Scenario != nil {
-			p.lab, _ = built.Source.Library.(catalog.Lab)
+			p.lab = built.Source.Content().Lab
 		}
 	}
 	s.players.put(name, p)

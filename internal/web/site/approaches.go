@@ -16,7 +16,7 @@ func lockDocument(a catalog.Approach) string { return "lock-" + a.ID }
 
 // addApproaches adds each approach's lock, and the paths that are not the course.
 func (s *Site) addApproaches() {
-	for i, a := range catalog.ApproachesOf(s.lib) {
+	for i, a := range s.lib.Approaches() {
 		for _, lang := range lessons.Langs {
 			s.add(documentPath(lockDocument(a), lang), document{site: s, Name: lockDocument(a), Lang: lang}.render)
 		}
@@ -42,7 +42,7 @@ type approach struct {
 
 // Approaches returns all kinds of locks, starting with that of the course.
 func (d document) Approaches() (list []approach) {
-	for i, a := range catalog.ApproachesOf(d.site.lib) {
+	for i, a := range d.site.lib.Approaches() {
 		shown := approach{
 			Name: a.Name.In(d.Lang), Idea: a.Idea.In(d.Lang),
 			Start: coursePath(a.Lessons[0]) + d.fragment(), Lock: d.Href(lockDocument(a)),
@@ -65,7 +65,7 @@ type oneFile struct {
 
 // oneFile returns nil if the document shows no lock.
 func (d document) oneFile() (*oneFile, error) {
-	all := catalog.ApproachesOf(d.site.lib)
+	all := d.site.lib.Approaches()
 	i := slices.IndexFunc(all, func(a catalog.Approach) bool { return lockDocument(a) == d.Name })
 	if i < 0 {
 		return nil, nil

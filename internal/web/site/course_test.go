@@ -34,7 +34,7 @@ const readToEnding = `((...patches) => {
 
 // duelOf returns a lesson's duel, or an empty one.
 func duelOf(t *testing.T, id string) *catalog.Duel {
-	m, err := catalog.MaterialOf(t.Context(), library.New(nil), id)
+	m, err := library.New(nil).Material(t.Context(), id)
 	must(t, err)
 	if m == nil || m.Duel == nil {
 		return &catalog.Duel{}
@@ -46,7 +46,7 @@ func duelOf(t *testing.T, id string) *catalog.Duel {
 func (v visitor) takesLesson(s *Site, id string) (scored bool) {
 	v.finds(fmt.Sprintf("location.pathname.endsWith(%q)", coursePath(id)))
 	var want, right, wrong, shown []string
-	for _, leg := range catalog.LegsOf(s.lib, id) {
+	for _, leg := range s.lib.Legs(id) {
 		want = append(want, leg.Name)
 	}
 	if want == nil {
@@ -95,7 +95,7 @@ func TestSite_courseFromFrontPage(t *testing.T) {
 	v.finds(`broke.textContent == "" && document.querySelectorAll("#path .done").length == 12`)
 	v.finds(`["exercises", "interview"].every(name => document.querySelector("main a[href^=" + name + "]"))`)
 
-	for _, a := range catalog.ApproachesOf(s.lib)[1:] {
+	for _, a := range s.lib.Approaches()[1:] {
 		v.sees("#next", a.Name.En)
 		v.Leave(kb.Enter)
 		for _, id := range a.Lessons {

@@ -63,7 +63,7 @@ type arrival struct {
 }
 
 // visitLinks opens the release's links to moves, to the screens of duels, and to a moment of each run on its routes.
-func (r release) visitLinks(v visitor, lib catalog.Library) {
+func (r release) visitLinks(v visitor, lib catalog.Extras) {
 	const follow = `new Promise(done => {
 		history.replaceState(null, "", "#elsewhere");
 		addEventListener("hashchange", () => done({
@@ -84,7 +84,7 @@ func (r release) visitLinks(v visitor, lib catalog.Library) {
 		}
 		params, err := url.ParseQuery(link.Fragment)
 		must(v.t, err)
-		legs := catalog.LegsOf(lib, strings.TrimSuffix(strings.TrimPrefix(page, "path/"), ".html"))
+		legs := lib.Legs(strings.TrimSuffix(strings.TrimPrefix(page, "path/"), ".html"))
 		var got arrival
 		v.Eval(fmt.Sprintf(follow, link.Fragment), &got)
 		if !link.keepsPromise(params, legs, got) {

@@ -34,7 +34,7 @@ func (r *run) build(ctx context.Context) (p *PlayerPage, err error) {
 	root := strings.Repeat("../", strings.Count(r.path, "/"))
 	p = &PlayerPage{Source: r.source, Setup: r.setup}
 	p.Setup.Lesson, p.Source.Link = r.source.ID, lessonLinks(root, "")
-	if built, offered := catalog.FinishedLock(r.source.Library, lessons.Path(), r.source.ID); offered {
+	if built, offered := r.source.Content().FinishedLock(r.source.ID); offered {
 		p.Source.Lock = root + documentPath(lockDocument(built), i18n.English)
 	}
 	embedded := r.source.File == "" && reallib.Find(r.source.ID) == nil // and can be run again

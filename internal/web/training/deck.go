@@ -39,10 +39,10 @@ type slide struct {
 	Detour  *detour  // nil unless the room's choice changes this slide, or where it leads
 	Misses  []string // on an answer, by choice: what to say if the room chose that; empty for the right one
 
-	Cue    string   // what the speaker should do
-	Notes  []told   // what the speaker can say
-	Broken []string // the rules that break here
-	Open   []answer // to the questions that the room is still guessing at
+	Cue    string        // what the speaker should do
+	Notes  []speakerNote // what the speaker can say
+	Broken []string      // the rules that break here
+	Open   []answer      // to the questions that the room is still guessing at
 
 	Opens    bool // its part
 	weight   int  // its share of the part's time
@@ -85,7 +85,7 @@ func (t *training) opening() (n int) {
 // slides returns the deck. The title and the close take no planned time, and the agenda
 // shares that of the next part.
 func (t *training) slides() []slide {
-	deck := []slide{{Kind: "title", Heading: t.Title, Cue: t.say("cueTitle"), Notes: []told{{Text: t.Notes}}}}
+	deck := []slide{{Kind: "title", Heading: t.Title, Cue: t.say("cueTitle"), Notes: []speakerNote{{Text: t.Notes}}}}
 	for n, p := range t.parts {
 		slides := t.partSlides(&p)
 		slides[0].Opens = true
@@ -96,7 +96,7 @@ func (t *training) slides() []slide {
 				title = cmp.Or(p.Cover, title)
 			}
 			slides[i].Part = title
-			slides[i].Notes = append([]told{{Text: p.NotesAt(i, i == len(slides)-1)}}, slides[i].Notes...)
+			slides[i].Notes = append([]speakerNote{{Text: p.NotesAt(i, i == len(slides)-1)}}, slides[i].Notes...)
 		}
 		if n == t.opening() {
 			rest := slide{
@@ -200,7 +200,7 @@ func (t *training) taskSlides(task task) (shown, asked, answered slide) {
 	answered = slide{
 		Kind: "answer", Label: label, Answers: asked.Open,
 		Text: lead(task.Why), Figure: r.stills.Figure(size.Until, size),
-		Notes: []told{{Text: task.Why}}, Broken: r.stills.Broken(size.Until), weight: 2,
+		Notes: []speakerNote{{Text: task.Why}}, Broken: r.stills.Broken(size.Until), weight: 2,
 	}
 	return shown, asked, answered
 }

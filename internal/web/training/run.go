@@ -41,16 +41,16 @@ func (r *run) time(event int) string {
 	return i18n.Duration(scene.Duration(r.stills.Steps[r.step(event)].At))
 }
 
-// told is a narration, in Markdown, with its time.
-type told struct {
+// speakerNote is a narration, in Markdown, with its time.
+type speakerNote struct {
 	Time, Text string
 }
 
 // narration returns what the lesson says about the events after one and up to another.
-func (r *run) narration(after, upTo int) (all []told) {
+func (r *run) narration(after, upTo int) (all []speakerNote) {
 	for _, m := range r.Recording.Trace.Marks() {
 		if text := r.texts.Narration[m.Name].Body; text != "" && m.Step > after && m.Step <= upTo {
-			all = append(all, told{r.time(m.Step), text})
+			all = append(all, speakerNote{r.time(m.Step), text})
 		}
 	}
 	return all

@@ -9,7 +9,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// terms returns the terms of a transaction whose main operation o is about an object.
+// terms describes a transaction for the trace: its condition, and what its main operation o writes.
 func (n *Node) terms(txn etcdlock.Txn, o etcdlock.Op, object trace.Object) trace.Terms {
 	t := trace.Terms{Deletes: o.Kind == etcdlock.OpDelete, Session: n.granted[o.Lease]}
 	t.OwnClock = n.isRecord(o.Key) && stampOf(o.Value) != 0
@@ -53,7 +53,7 @@ func (n *Node) result(op *trace.Op, res etcdlock.Result) *trace.Result {
 	return r
 }
 
-// classify says what a key is.
+// classify records in c whether the key is a lock record, data or a queue entry.
 func (n *Node) classify(c *trace.KeyChange, kv etcdlock.KV) {
 	switch last := strings.LastIndex(kv.Key, "/"); {
 	case c.Record:

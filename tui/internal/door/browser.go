@@ -22,8 +22,8 @@ type browser struct {
 // BrowserKeys returns the key that opens a lesson in the browser, or none if the library
 // cannot. An empty ID from lesson means the front page.
 func BrowserKeys(app *screen.App, lesson func() string) []screen.Key {
-	lib, ok := app.Library.(catalog.Browser)
-	if !ok {
+	lib := app.Library.Browser
+	if lib == nil {
 		return nil
 	}
 	return []screen.Key{{

@@ -26,7 +26,7 @@ type exercises struct {
 
 // Exercises returns the library's exercises, if it has any.
 func Exercises(app *screen.App) []catalog.Exercise {
-	if lib, ok := app.Library.(catalog.Practice); ok {
+	if lib := app.Library.Practice; lib != nil {
 		return lib.Exercises(app.Lang)
 	}
 	return nil
@@ -44,7 +44,7 @@ func OpenExercises(app *screen.App, lessonID string) {
 	if len(x.all) == 0 {
 		return
 	}
-	x.lib = app.Library.(catalog.Practice)
+	x.lib = app.Library.Practice
 	x.chosen = max(0, slices.IndexFunc(x.all, func(e catalog.Exercise) bool { return e.Lesson == lessonID }))
 	for _, e := range x.all {
 		x.started[e.Number] = x.lib.Started(e.Number)

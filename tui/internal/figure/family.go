@@ -23,7 +23,8 @@ func rowsOf(l *layout.Figure, signs []*sign, o Options) rows {
 			continue
 		}
 		for _, s := range signsOf(member, o) {
-			if s.lane = lanes[s.lane]; s.to != scene.None {
+			s.lane = lanes[s.lane]
+			if s.to != scene.None {
 				s.to = lanes[s.to]
 			}
 			all = append(all, s)

@@ -123,7 +123,7 @@ func newFigure(l *layout.Figure, o Options) *Figure {
 // place gives the steps their columns on an axis, and the signs their cells.
 func (f *Figure) place(axis *layout.Axis) {
 	f.axis, f.columns = axis, newColumns(axis, f.scale, f.width)
-	f.seatSigns()
+	f.allocateCells()
 	f.marks = f.placeMarks(0)
 }
 

@@ -55,7 +55,8 @@ func (p *placer) placeNote(n note) bool {
 		// Its words matter more than the lines that they cut.
 		groups[0] = slices.Clone(n.spots)
 		for _, at := range n.spots {
-			if at.covers = p.rows.isGap(at.y); at.covers {
+			at.covers = p.rows.isGap(at.y)
+			if at.covers {
 				groups[0] = append(groups[0], at)
 			}
 		}

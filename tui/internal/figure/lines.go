@@ -55,7 +55,8 @@ func (p *painter) drawLines() {
 			p.addPieces(column, line.At(p.steps[x-1]), line.At(p.steps[x]))
 		}
 		for y, c := range column {
-			switch p.current = c.strand; {
+			p.current = c.strand
+			switch {
 			case c.through && !c.corner:
 				p.put(x, y, p.glyphs.line[armUp|armDown], looks.Store, upright)
 			case c.through:

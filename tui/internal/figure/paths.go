@@ -37,7 +37,8 @@ func (p *placer) placePath(s *sign) []spot {
 		p.placeDot(x, sender, p.glyph(s), look|cells.Bold)
 		spots = slices.Concat(spots, p.pointSpots(s), []spot{p.beside(to, y)})
 	}
-	switch p.since = s.End; {
+	p.since = s.End
+	switch {
 	case s.End > p.step:
 	case s.Shape == layout.CellCutPath:
 		p.mark(max(x, to), y, p.glyph(s), look|cells.Bold, symbol)
@@ -70,7 +71,8 @@ func (p *placer) placeCutArrow(s *sign) []spot {
 	y := p.headRow(from, s.to)
 	p.placeShaft(x, from, y, p.glyphs.shaft, s.ink())
 	p.placeDot(x, from, p.glyphs.dot, s.ink())
-	if p.since = s.End; p.use(x, y) < symbol {
+	p.since = s.End
+	if p.use(x, y) < symbol {
 		p.mark(x, y, p.glyph(s), s.ink()|cells.Bold, symbol)
 	}
 	return append([]spot{p.beside(x, y)}, p.pointSpots(s)...)

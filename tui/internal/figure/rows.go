@@ -83,14 +83,14 @@ func Height(l *layout.Figure, o Options) int {
 func FullHeight(l *layout.Figure, o Options) int {
 	signs, lanes := signsOf(l, o), 0
 	for lane := range l.Scene.Lanes {
-		if !needless(l.Scene, signs, lane, o) {
+		if !isEmptyLane(l.Scene, signs, lane, o) {
 			lanes++
 		}
 	}
 	return max(Height(l, o), lanes)
 }
 
-// layOutRows grants the wishes that a density includes, and then the others as far as spare rows allow.
+// layOutRows applies the expansions that a density includes, and then the others as far as spare rows allow.
 func layOutRows(run *scene.Run, signs []*sign, o Options) rows {
 	n := len(run.Lanes)
 	r := rows{y: make([]int, n), gaps: make([]int, n+1), gauge: 1, ruler: hidden}
@@ -107,23 +107,23 @@ func layOutRows(run *scene.Run, signs []*sign, o Options) rows {
 		}
 	}
 	for i := range run.Lanes {
-		if needless(run, signs, i, o) {
+		if isEmptyLane(run, signs, i, o) {
 			r.y[i] = hidden
 		}
 	}
-	needs, wishes := r.wishes(run, signs, o)
+	needs, optional := r.expansions(run, signs, o)
 	if o.Density == Tight {
-		needs, wishes = nil, append(needs, wishes...)
+		needs, optional = nil, append(needs, optional...)
 	}
-	for _, grant := range needs {
-		grant(&r)
+	for _, expand := range needs {
+		expand(&r)
 	}
 	r.stack(run)
 	most := r.height + o.Spare
-	for _, grant := range wishes {
+	for _, expand := range optional {
 		more := r
 		more.y, more.gaps = slices.Clone(r.y), slices.Clone(r.gaps)
-		grant(&more)
+		expand(&more)
 		if more.stack(run); more.height <= most {
 			r = more
 		}

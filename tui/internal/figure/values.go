@@ -73,7 +73,8 @@ func (p *placer) placeValues() {
 		default:
 			p.until = s.End
 			p.mark(from, y, p.options.Theme.Fit(text, p.edge-from), look, symbol)
-			if p.since, p.until = s.End, 0; from < to && last[s.lane] != "" {
+			p.since, p.until = s.End, 0
+			if from < to && last[s.lane] != "" {
 				p.mark(from, y, strings.Repeat(" ", min(to-from, breakWidth)), looks.Plain, blank)
 				last[s.lane] = ""
 			}

@@ -8,8 +8,8 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 )
 
-// comb is the watches on one lane that share an arrow.
-type comb struct {
+// watchGroup is the watches on one lane that share an arrow.
+type watchGroup struct {
 	x        int
 	watchers []*sign
 	note     int         // the index of its label
@@ -19,8 +19,8 @@ type comb struct {
 // placeHooks places an arrow from each watcher to what it watches, where the watch is set, and returns
 // their labels. Those that begin together and watch the same lane make a comb, and a queue makes a staircase.
 func (p *placer) placeHooks() (notes []note) {
-	combs := map[int]*comb{}   // the latest, by the watched lane
-	drawn := map[[2]int]bool{} // a watch that is set again needs no second arrow
+	combs := map[int]*watchGroup{} // the latest, by the watched lane
+	drawn := map[[2]int]bool{}     // a watch that is set again needs no second arrow
 	byStep := func(a, b *sign) int { return a.Step - b.Step }
 	for _, w := range slices.SortedStableFunc(shaped(p.signs, layout.CellHook), byStep) {
 		if !p.inView(w) || drawn[[2]int{w.lane, w.to}] {
@@ -28,10 +28,10 @@ func (p *placer) placeHooks() (notes []note) {
 		}
 		c := combs[w.to]
 		if c == nil || c.x < p.xOf(w)-1 || c.watchers[0].End <= w.Step {
-			c = &comb{x: p.xOf(w), arms: map[int]int{}}
+			c = &watchGroup{x: p.xOf(w), arms: map[int]int{}}
 		}
 		combs[w.to], drawn[[2]int{w.lane, w.to}] = c, true
-		p.placeTooth(c, w)
+		p.placeWatch(c, w)
 		middle := c.watchers[len(c.watchers)/2]
 		n := note{middle, w.Step, middle.Forms, []spot{along(p.rows.y[middle.lane], c.x+2, c.x+4)}}
 		if len(c.watchers) == 1 {
@@ -44,8 +44,8 @@ func (p *placer) placeHooks() (notes []note) {
 	return notes
 }
 
-// placeTooth adds a watch to a comb.
-func (p *placer) placeTooth(c *comb, w *sign) {
+// placeWatch adds a watch to a group.
+func (p *placer) placeWatch(c *watchGroup, w *sign) {
 	p.begin(w)
 	from, to := p.rows.y[w.lane], p.rows.y[w.to]
 	c.watchers = append(c.watchers, w)

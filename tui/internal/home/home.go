@@ -43,10 +43,8 @@ func newScreen(app *screen.App, id string) *Screen {
 	s := &Screen{app: app, previews: previews{app: app, known: map[string]*preview{}}}
 	s.Translate()
 	s.minutes = make([]int, len(s.lessons))
-	if lib, ok := app.Library.(catalog.Timed); ok {
-		for i := range s.lessons {
-			s.minutes[i] = lib.Minutes(s.lessons[i].ID)
-		}
+	for i := range s.lessons {
+		s.minutes[i] = app.Library.Minutes(s.lessons[i].ID)
 	}
 	s.keys = s.declareKeys()
 	if s.chosen = slices.Index(app.Path(), id); s.chosen >= 0 {

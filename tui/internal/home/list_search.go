@@ -12,7 +12,8 @@ import (
 // addMatches appends the texts that the library ranks, then the other lessons with all the words in their titles.
 // If the library cannot rank, the lessons with all the words in their texts follow.
 func (l *List) addMatches(words []string) {
-	finder, ranks := l.app.Library.(catalog.Finder)
+	finder := l.app.Library.Finder
+	ranks := finder != nil
 	if ranks {
 		l.addFound(finder.Find(l.filter.Value()))
 	}

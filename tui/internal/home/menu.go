@@ -5,7 +5,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
-	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/door"
 	"github.com/lockstep-sim/lockstep/tui/internal/interview"
@@ -31,7 +30,7 @@ type menuItem struct {
 // offeredMenu returns the menu items that the library offers.
 func (s *Screen) offeredMenu() (menu []menuItem) {
 	app := s.app
-	if n := len(app.Library.(catalog.Course).Cards(app.Lang)); n > 0 {
+	if n := len(app.Library.Cards(app.Lang)); n > 0 {
 		menu = append(menu, menuItem{
 			key: "i", name: i18n.New("Interview", "面试"), note: i18n.Sprintf("%d questions", "%d 道题", n),
 			about: i18n.New("A mock interview of twenty minutes, or one question at a time. Answer aloud, then compare with a model answer.",
@@ -47,7 +46,7 @@ func (s *Screen) offeredMenu() (menu []menuItem) {
 			help: i18n.New("the exercises", "动手练习"), open: func() { door.OpenExercises(app, s.lessonID()) },
 		})
 	}
-	if _, ok := app.Library.(agenda.Trainer); ok {
+	if app.Trainer != nil {
 		menu = append(menu, menuItem{
 			key: "T", name: i18n.New("Training", "培训"), note: i18n.New("teach your team", "讲给团队听"),
 			about: i18n.New("A ready session of 30, 60 or 90 minutes, with votes and a quiz. You only press enter.",
@@ -55,7 +54,7 @@ func (s *Screen) offeredMenu() (menu []menuItem) {
 			help: i18n.New("give a training", "给团队做培训"), open: func() { training.Open(app) },
 		})
 	}
-	if _, ok := app.Library.(catalog.Browser); ok {
+	if app.Library.Browser != nil {
 		menu = append(menu, menuItem{
 			key: "o", name: i18n.New("In the browser", "网页版"), short: i18n.New("Browser", "网页版"),
 			note: i18n.New("the same runs", "内容相同"),
@@ -71,7 +70,7 @@ func (s *Screen) offeredMenu() (menu []menuItem) {
 				"回答几个关于场景的问题，得到选型建议，每条建议都附有演示。"),
 		})
 	}
-	if all := catalog.ApproachesOf(app.Library); len(all) > 0 {
+	if all := app.Library.Approaches(); len(all) > 0 {
 		names := slicex.Map(all, func(a catalog.Approach) i18n.Text { return a.Name })
 		menu = slices.Insert(menu, 0, menuItem{
 			key: "p", name: score.PathsTitle, note: i18n.Join(i18n.New(", ", "、"), names...), about: score.PathsAbout,

@@ -68,7 +68,7 @@ func (s *Screen) Load(ctx context.Context) {
 }
 
 // load returns nil if the lesson has no picture. Opening the lesson reports why.
-func load(ctx context.Context, lib catalog.Library, lesson catalog.Lesson) *preview {
+func load(ctx context.Context, lib *catalog.Content, lesson catalog.Lesson) *preview {
 	rec, err := firstRun(ctx, lib, lesson)
 	if err != nil || rec == nil || rec.Trace == nil || ctx.Err() != nil {
 		return nil
@@ -89,15 +89,15 @@ func load(ctx context.Context, lib catalog.Library, lesson catalog.Lesson) *prev
 }
 
 // firstRun returns the run with which a lesson begins. That of a duel is harmless, so it gives nothing away.
-func firstRun(ctx context.Context, lib catalog.Library, lesson catalog.Lesson) (*catalog.Recording, error) {
-	if route.HasVariants(catalog.LegsOf(lib, lesson.ID)) {
+func firstRun(ctx context.Context, lib *catalog.Content, lesson catalog.Lesson) (*catalog.Recording, error) {
+	if route.HasVariants(lib.Legs(lesson.ID)) {
 		variant := ""
 		if variants := route.Of(lesson); len(variants) > 0 {
 			variant = variants[0]
 		}
 		return lib.Open(ctx, lesson.ID, variant)
 	}
-	m, err := catalog.MaterialOf(ctx, lib, lesson.ID)
+	m, err := lib.Material(ctx, lesson.ID)
 	if err != nil {
 		return nil, err
 	}

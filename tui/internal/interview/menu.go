@@ -59,9 +59,7 @@ func Open(app *screen.App) bool {
 }
 
 func (m *menu) Translate() {
-	if c, ok := m.app.Library.(catalog.Course); ok {
-		m.cards = c.Cards(m.app.Lang)
-	}
+	m.cards = m.app.Library.Cards(m.app.Lang)
 }
 
 func (m *menu) Keys() []screen.Key { return m.keys }

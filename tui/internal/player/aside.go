@@ -30,7 +30,7 @@ func (p *Player) narratedVariant() string {
 	case route.HasVariants(p.legs):
 		return cmp.Or(p.narrated.last, names[0])
 	case d.RightPatch() < 0:
-	case p.isAfter(s, catalog.MendLeg), s.Kind == route.KindVerdict && s.Patch == d.RightPatch():
+	case p.isAfter(s, catalog.PatchLeg), s.Kind == route.KindVerdict && s.Patch == d.RightPatch():
 		return names[len(names)-1]
 	}
 	return names[0]

@@ -42,7 +42,7 @@ func (p *Player) breakIt() {
 	id := idOf(p.run.setup)
 	h := p.breakSearches[id]
 	if h == nil {
-		h = &breakSearch{search: p.loader.lab.Search(p.run.setup)}
+		h = &breakSearch{search: p.app.Library.Lab.Search(p.run.setup)}
 		h.state.Store(&catalog.SearchProgress{Faults: 1})
 		p.breakSearches[id] = h
 	}

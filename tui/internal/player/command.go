@@ -21,14 +21,14 @@ var (
 )
 
 func (p *Player) needsCommand() i18n.Text {
-	return cmp.Or(screen.ReasonIf(p.loader.lab == nil, textNoCommand), p.needsRun())
+	return cmp.Or(screen.ReasonIf(p.app.Library.Lab == nil, textNoCommand), p.needsRun())
 }
 
 // copyCommand copies and shows the shell command that opens the cursor's step, or a leg of the material.
 func (p *Player) copyCommand() {
-	command := p.loader.lab.Command(p.run.setup, moment.Name(p.run.Trace, p.shownStep()))
+	command := p.app.Library.Lab.Command(p.run.setup, moment.Name(p.run.Trace, p.shownStep()))
 	if s, _ := p.here(); p.inMaterial() {
-		command = p.loader.lab.Command(catalog.Setup{Lesson: p.lesson.ID, Variant: s.Leg}, "")
+		command = p.app.Library.Lab.Command(catalog.Setup{Lesson: p.lesson.ID, Variant: s.Leg}, "")
 	}
 	p.app.Copy(command)
 	p.open(&dialog{keys: []screen.Key{p.closeKey(txt.HintBack)}, card: func() *card.Card {

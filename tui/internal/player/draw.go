@@ -77,8 +77,10 @@ func (p *Player) variantOf(name string, run *loaded) runscreen.Variant {
 	if p.duelRunOf(name) != nil {
 		v.Label = p.labelOf(name)
 	}
-	if v.Name = name; run != nil {
-		if v.Run, v.Own = run.Prepared, run.trial != nil; v.Own {
+	v.Name = name
+	if run != nil {
+		v.Run, v.Own = run.Prepared, run.trial != nil
+		if v.Own {
 			v.Origin = catalog.Variant{Name: run.setup.Variant, Label: p.labelOf(run.setup.Variant)}
 		}
 	}

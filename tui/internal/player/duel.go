@@ -41,7 +41,7 @@ func newDuel(store *progress.Store, id string) duel {
 	return duel{
 		dials: route.Dials{}, visited: map[int]bool{0: true}, tried: map[int]bool{},
 		aided:  store.Shown(id, catalog.AttackLeg) && !before.Broke,
-		judged: store.Shown(id, catalog.MendLeg) && before.Answers[catalog.MendLeg] == "",
+		judged: store.Shown(id, catalog.PatchLeg) && before.Answers[catalog.PatchLeg] == "",
 	}
 }
 
@@ -61,9 +61,9 @@ func (p *Player) fetchMaterial(then func()) {
 		then()
 		return
 	}
-	lib, id, leg := p.loader.lib, p.lesson.ID, p.linkedLeg
+	lib, id, leg := p.app.Library, p.lesson.ID, p.linkedLeg
 	p.start(slotRun, func(ctx context.Context) func() {
-		m, err := catalog.MaterialOf(ctx, lib, id)
+		m, err := lib.Material(ctx, id)
 		var material *runscreen.Material
 		if err == nil {
 			material = runscreen.PrepareMaterial(m, lib.Source)
@@ -149,10 +149,10 @@ func (p *Player) keepShown(s *route.Screen) {
 		return
 	}
 	isVerdict := s.Kind == route.KindVerdict
-	isAfterMend := s.Kind == route.KindRemember || len(d.Patches) > 0 && p.isAfter(s, catalog.MendLeg)
+	isAfterMend := s.Kind == route.KindRemember || len(d.Patches) > 0 && p.isAfter(s, catalog.PatchLeg)
 	if len(d.Patches) > 0 && (isVerdict && d.Patches[s.Patch].Right || isAfterMend) {
 		p.duel.judged = true
-		p.app.Progress.SetShown(p.lesson.ID, catalog.MendLeg)
+		p.app.Progress.SetShown(p.lesson.ID, catalog.PatchLeg)
 	}
 	showsWin := s.Kind == route.KindWhy && s.Leg == catalog.AttackLeg && d.EarnsStar(p.duelRun().Position)
 	if isVerdict || isAfterMend || showsWin {
@@ -201,7 +201,7 @@ func (p *Player) choosePatch(i int) {
 	b := p.board()
 	if b.Duel.Patches[i].Right && !p.duel.judged && !p.presenting() {
 		p.quiz.mended = true
-		p.app.Progress.Answer(p.lesson.ID, catalog.MendLeg, true)
+		p.app.Progress.Answer(p.lesson.ID, catalog.PatchLeg, true)
 	}
 	p.showBoard(p.graph().Screen(b.Screen.Choices[i].To))
 }

@@ -116,7 +116,7 @@ func (p *Player) labelOf(name string) string {
 // patch, the harmless one.
 func (p *Player) duelCounterpart(r *runscreen.DuelRun) string {
 	if s, _ := p.here(); p.isAfter(s, catalog.AttackLeg) {
-		return catalog.RunName(catalog.AttackLeg, r.Duel.Attack().Told(r.Position))
+		return catalog.RunName(catalog.AttackLeg, r.Duel.Attack().PlayedPosition(r.Position))
 	}
 	return catalog.RunName(catalog.AttackLeg, 0)
 }

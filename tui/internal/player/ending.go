@@ -166,10 +166,8 @@ func (p *Player) onwardOnPath(path *score.Path) onward {
 // lessonLabels announces the next lesson, with its minutes if the library knows them.
 func (p *Player) lessonLabels(next catalog.Lesson) []string {
 	labels := []string{p.tr(textNext, next.Title), p.tr(textNextLesson)}
-	if lib, ok := p.app.Library.(catalog.Timed); ok {
-		if n := lib.Minutes(next.ID); n > 0 {
-			labels = slices.Insert(labels, 0, labels[0]+p.app.Theme.Sign.Separator+p.tr(textMinutes, n))
-		}
+	if n := p.app.Library.Minutes(next.ID); n > 0 {
+		labels = slices.Insert(labels, 0, labels[0]+p.app.Theme.Sign.Separator+p.tr(textMinutes, n))
 	}
 	return labels
 }

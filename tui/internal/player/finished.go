@@ -1,7 +1,6 @@
 package player
 
 import (
-	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/page"
 	"github.com/lockstep-sim/lockstep/tui/internal/score"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
@@ -9,7 +8,7 @@ import (
 
 // finishedLockKeys returns the key that opens the lock which the course has built. Most lessons have none.
 func (p *Player) finishedLockKeys() []screen.Key {
-	built, offered := catalog.FinishedLock(p.app.Library, p.app.Path(), p.lesson.ID)
+	built, offered := p.app.Library.FinishedLock(p.lesson.ID)
 	if !offered {
 		return nil
 	}

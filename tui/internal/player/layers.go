@@ -88,7 +88,8 @@ func cover(top, below []screen.Key) []screen.Key {
 		if over := screen.FindKey(keys[:len(top)], k.Names[0]); over != nil && !k.First.IsZero() {
 			over.First, k.First = over.Help, i18n.Text{}
 		}
-		if k.Names = slices.DeleteFunc(slices.Clone(k.Names), taken); len(k.Names) > 0 {
+		k.Names = slices.DeleteFunc(slices.Clone(k.Names), taken)
+		if len(k.Names) > 0 {
 			keys = append(keys, k)
 		}
 	}

@@ -54,8 +54,7 @@ func (r *loaded) changeNear(step int) int {
 // It loads one run at a time, however fast the user switches variants.
 type Loader struct {
 	ctx       context.Context
-	lib       catalog.Library
-	lab       catalog.Lab // nil if lib cannot change runs
+	lib       *catalog.Content
 	known     map[runID]*loaded
 	jobs      [numSlots]*job
 	turn      chan struct{}          // holds a token during a simulation
@@ -68,9 +67,8 @@ type Loader struct {
 }
 
 // NewLoader returns a loader whose background work ends with ctx.
-func NewLoader(ctx context.Context, lib catalog.Library) *Loader {
-	lab, _ := lib.(catalog.Lab)
-	return &Loader{ctx: ctx, lib: lib, lab: lab, known: map[runID]*loaded{}, turn: make(chan struct{}, 1)}
+func NewLoader(ctx context.Context, lib *catalog.Content) *Loader {
+	return &Loader{ctx: ctx, lib: lib, known: map[runID]*loaded{}, turn: make(chan struct{}, 1)}
 }
 
 func (l *Loader) load(ctx context.Context, r *pendingRun) (*loaded, error) {
@@ -106,10 +104,10 @@ func (l *Loader) record(ctx context.Context, s catalog.Setup) (*catalog.Recordin
 		rec, err := l.lib.Open(ctx, s.Lesson, s.Variant)
 		return rec, nil, err
 	}
-	if l.lab == nil {
+	if l.lib.Lab == nil {
 		return nil, nil, errNoLab
 	}
-	trial, err := l.lab.Try(ctx, s)
+	trial, err := l.lib.Lab.Try(ctx, s)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -16,7 +16,7 @@ import (
 func TestLoader_caches(t *testing.T) {
 	a := start(t, 100, 30, options{Lesson: tracetest.MisDeleteID})
 	screentest.Press(a, "v", "v", "V", "q", "enter")
-	if got := len(a.Library.(*screentest.Fixtures).Opened); got != 2 {
+	if got := len(a.Library.Library.(*screentest.Fixtures).Opened); got != 2 {
 		t.Errorf("the library was asked %d times for two variants", got)
 	}
 }
@@ -24,7 +24,7 @@ func TestLoader_caches(t *testing.T) {
 // A held key repeats faster than a run loads.
 func TestLoader_heldKey(t *testing.T) {
 	a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID})
-	lib := a.Library.(*screentest.Fixtures)
+	lib := a.Library.Library.(*screentest.Fixtures)
 	forget(playerOf(a), right)
 	lib.Opened = lib.Opened[:1]
 	var runs []tea.Cmd
@@ -56,7 +56,7 @@ func TestLoader_cancelsUnwantedRun(t *testing.T) {
 	for _, key := range []string{"v", "esc", "q"} {
 		a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID})
 		lib := &slowLibrary{begun: make(chan struct{})}
-		playerOf(a).loader.lib = lib
+		playerOf(a).loader.lib = catalog.ContentOf(lib)
 		forget(playerOf(a), right)
 		_, run := a.Update(screentest.KeyMsg("v"))
 		ended := make(chan tea.Msg)

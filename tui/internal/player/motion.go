@@ -38,7 +38,8 @@ func (p *Player) travelling(move func()) func() {
 		before, from, wasOnBoard := p.run, p.step, p.mode == onBoard
 		move()
 		if wasOnBoard || p.run != before {
-			if from = 0; p.duelRun() == nil {
+			from = 0
+			if p.duelRun() == nil {
 				return
 			}
 		}

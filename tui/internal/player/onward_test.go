@@ -91,7 +91,7 @@ func TestGoOn_offTheRoute(t *testing.T) {
 
 func TestEnding_exercise(t *testing.T) {
 	a := overList(t, realLessons, 80, 24)
-	a.Library = practice{Library: realLessons}
+	a.Library = catalog.ContentOf(practice{Library: realLessons})
 	watching(t, a, catalog.Link{Lesson: tracetest.MisDeleteID})
 	screentest.Press(a, "G", "enter", "G", "enter")
 	screentest.WantSeen(t, a, "e exercise")

@@ -178,7 +178,7 @@ func (p *Player) translateName() {
 // save writes the own variant into the working directory.
 func (p *Player) save() {
 	p.closeDialog()
-	lab, setup, name := p.loader.lab, p.run.setup, p.variant
+	lab, setup, name := p.app.Library.Lab, p.run.setup, p.variant
 	p.start(slotSave, func(ctx context.Context) func() {
 		path, err := lab.Save(ctx, setup, ".", name)
 		if err != nil {

@@ -96,7 +96,8 @@ func (p *Player) turnPage(direction int, along func()) {
 // shiftLanes pages the message diagram, which it shows first.
 func (p *Player) shiftLanes(direction int) {
 	if covered := p.showRun(); covered || !p.runView().ShowsMessages() {
-		if p.settings.Messages = true; p.app.Count == 0 {
+		p.settings.Messages = true
+		if p.app.Count == 0 {
 			return
 		}
 	}

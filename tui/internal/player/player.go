@@ -49,7 +49,7 @@ type Player struct {
 // New returns a player that opens a link when it is pushed. A link to just a lesson opens its route.
 // In place of a variant, a link can name a leg.
 func New(app *screen.App, loader *Loader, link catalog.Link) *Player {
-	l, legs := app.Entry(link.Lesson), catalog.LegsOf(app.Library, link.Lesson)
+	l, legs := app.Entry(link.Lesson), app.Library.Legs(link.Lesson)
 	leg := linkedLeg(legs, link.Variant)
 	if _, listed := catalog.FindVariant(l, link.Variant); listed {
 		leg = ""

@@ -31,7 +31,7 @@ func overList(t testing.TB, lib catalog.Library, width, height int) *screen.App 
 	for _, m := range layout.Meanings {
 		a.Progress.Learn(string(m.Kind))
 	}
-	loader := NewLoader(t.Context(), lib)
+	loader := NewLoader(t.Context(), a.Library)
 	a.Global = append(a.Global, page.HelpKey(a))
 	a.Open = func(link catalog.Link) { a.Push(New(a, loader, link)) }
 	a.Push(home.NewList(a, tracetest.MisDeleteID))

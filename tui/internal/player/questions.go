@@ -102,7 +102,8 @@ func (p *Player) recordAnswer(choice int) {
 	if _, done := p.quiz.answers[id]; done && choice == runscreen.Skipped {
 		return
 	}
-	if p.quiz.answers[id] = choice; choice != runscreen.Skipped {
+	p.quiz.answers[id] = choice
+	if choice != runscreen.Skipped {
 		s.inRow = 0
 		if _, answered := p.quiz.first[id]; !answered {
 			p.quiz.first[id] = choice
@@ -128,7 +129,7 @@ func (p *Player) keepAnswer(choice int) {
 // the score would recommend the lesson for ever.
 func (p *Player) settle(offRoute func(question string) bool) {
 	for name, guess := range p.app.Progress.Lesson(p.lesson.ID).Answers {
-		if guess == progress.Wrong && name != catalog.MendLeg && offRoute(name) {
+		if guess == progress.Wrong && name != catalog.PatchLeg && offRoute(name) {
 			p.app.Progress.Answer(p.lesson.ID, name, true)
 		}
 	}

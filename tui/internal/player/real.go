@@ -40,10 +40,8 @@ func (p *Player) javaHint(usual i18n.Text) i18n.Text {
 
 // imitation returns the lesson whose story the shown runs repeat on a real library, or "".
 func (p *Player) imitation() string {
-	if lib, ok := p.app.Library.(catalog.RealRuns); ok {
-		if r, ok := lib.Real(p.lesson.ID); ok && r.ID == p.lesson.ID {
-			return r.Lesson
-		}
+	if r, ok := p.app.Library.Real(p.lesson.ID); ok && r.ID == p.lesson.ID {
+		return r.Lesson
 	}
 	return ""
 }

@@ -22,7 +22,7 @@ var (
 
 // watched returns the library if it follows the lesson's file, and otherwise nil.
 func (p *Player) watched() catalog.Reloader {
-	if file, ok := p.loader.lib.(catalog.Reloader); ok && file.Watches(p.lesson.ID) {
+	if file := p.app.Library.Reloader; file != nil && file.Watches(p.lesson.ID) {
 		return file
 	}
 	return nil

@@ -137,7 +137,7 @@ func (p *Player) showResult(guess int, isNew bool) {
 		}
 	}
 	p.open(d)
-	lab, setup := p.loader.lab, p.run.setup
+	lab, setup := p.app.Library.Lab, p.run.setup
 	p.start(slotDialog, func(ctx context.Context) func() {
 		t, err := lab.Threshold(ctx, setup)
 		return func() {

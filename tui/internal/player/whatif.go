@@ -66,7 +66,7 @@ func (m *menu) lengthen(by int) {
 }
 
 func (p *Player) needsLab() i18n.Text {
-	if files, ok := p.loader.lib.(catalog.Files); p.loader.lab == nil || ok && files.Recorded(p.lesson.ID) {
+	if p.app.Library.Lab == nil || p.app.Library.Recorded(p.lesson.ID) {
 		return textNoLab
 	}
 	if p.shows(route.KindRemember) { // it has the fix
@@ -80,7 +80,7 @@ func (p *Player) whatIf() {
 	m := &menu{}
 	d := &dialog{card: func() *card.Card { return p.menuCard(m) }, move: m.move, keys: p.menuKeys(m)}
 	p.open(d)
-	lab, setup, step := p.loader.lab, p.run.setup, p.shownStep()
+	lab, setup, step := p.app.Library.Lab, p.run.setup, p.shownStep()
 	p.start(slotDialog, func(ctx context.Context) func() {
 		offers, err := lab.Offers(ctx, setup, step)
 		if err != nil {

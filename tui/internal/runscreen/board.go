@@ -35,7 +35,7 @@ func (v *View) ShowBoard(b *Board) {
 			v.Shown.Label = v.tr(textChartTab)
 		}
 	case route.KindMend, route.KindVerdict:
-		v.Shown.Name, v.Shown.Label = catalog.MendLeg, v.tr(textMendTab)
+		v.Shown.Name, v.Shown.Label = catalog.PatchLeg, v.tr(textMendTab)
 	case route.KindRemember:
 		v.Shown.Run = b.Runs(catalog.AttackLeg)[0]
 	case route.KindDial:

@@ -174,7 +174,8 @@ func (v *View) goal() []cells.Line {
 func (f *Frame) layOutDialMessages(l *layout) {
 	v, goal := f.view, f.view.goal()
 	y := 1 + len(goal) + l.code
-	if f.top = f.bottom - l.cards[card.Brief]; f.top-y < leastDiagram {
+	f.top = f.bottom - l.cards[card.Brief]
+	if f.top-y < leastDiagram {
 		f.top = y
 	}
 	f.card.Least = f.bottom - f.top

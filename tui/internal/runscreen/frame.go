@@ -45,7 +45,8 @@ func (v *View) Frame() *Frame {
 	} else {
 		f.layOutRun()
 	}
-	if f.Page = f.card.Page(f.bottom-f.top, v.Scroll); f.ReadsOn() {
+	f.Page = f.card.Page(f.bottom-f.top, v.Scroll)
+	if f.ReadsOn() {
 		f.card.Enter = []string{v.tr(textReadOn)}
 	}
 	return f
@@ -142,7 +143,8 @@ func (v *View) currentCard() (c *card.Card) {
 	default:
 		c = v.story(width)
 	}
-	if c.Enter = v.Enter; v.End == nil && v.Board == nil {
+	c.Enter = v.Enter
+	if v.End == nil && v.Board == nil {
 		c.Foot = v.dots()
 	}
 	return c
@@ -205,7 +207,8 @@ func (f *Frame) drawHeadline(a cells.Area, y, step int, thick bool) {
 	v, run := f.view, f.view.Shown.Run.Scene
 	if v.Shows(route.KindDial) {
 		goal := v.goal()
-		if y = max(y+1-len(goal), 0); y == 0 { // the title matters less
+		y = max(y+1-len(goal), 0)
+		if y == 0 { // the title matters less
 			a.Row(0).Clear()
 		}
 		a.PutLines(margin, y, goal)

@@ -33,7 +33,8 @@ func headlineLines(t *looks.Theme, lang i18n.Lang, h scene.Headline, width int, 
 		if f.cut {
 			w.longest = max(width/max(len(h.Sides), 1)-6-min(f.labels, 1)*12, 5)
 		}
-		if line = w.sentence(h); line.Width() <= width {
+		line = w.sentence(h)
+		if line.Width() <= width {
 			break
 		}
 	}

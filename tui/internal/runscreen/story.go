@@ -138,7 +138,7 @@ const maxDots = 20
 
 // dots returns a dot for each stop, filled up to the step, a dial's value, and the speed during playback.
 func (v *View) dots() cells.Line {
-	stops := route.Told(v.Shown.Run.OnRoute.Recorded)
+	stops := route.MainStops(v.Shown.Run.OnRoute.Recorded)
 	if v.DuelRun != nil {
 		stops = v.DuelRun.Result().Stops
 	}

@@ -45,7 +45,8 @@ func (f *Frame) drawTitle(a cells.Area) {
 	case !fit && (v.endsLesson() || v.showsPoster() || v.Outdated != nil):
 		tabs = nil
 	case v.Shown.Own && v.Outdated == nil:
-		if tabs = v.ownTabs(room - left.Width() - 1); tabs == nil { // the change matters more than the title
+		tabs = v.ownTabs(room - left.Width() - 1)
+		if tabs == nil { // the change matters more than the title
 			left = cells.Line{{Text: v.Number, Look: looks.Dim}}
 			tabs = v.ownTabs(room - left.Width() - 1)
 		}

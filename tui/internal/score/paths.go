@@ -37,7 +37,7 @@ func titled(app *screen.App, title, text i18n.Text) func(width int) []cells.Line
 }
 
 func pathEntries(app *screen.App, heading i18n.Text) (all []entry) {
-	approaches := catalog.ApproachesOf(app.Library)
+	approaches := app.Library.Approaches()
 	width := 0
 	for _, a := range approaches {
 		width = max(width, cells.Width(a.Name.In(app.Lang)))

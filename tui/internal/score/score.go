@@ -7,7 +7,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
-	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/drill"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/door"
@@ -64,7 +63,7 @@ func practice(app *screen.App) (all []entry) {
 	if len(door.Exercises(app)) > 0 {
 		add(i18n.New("Exercises: fix a lock in your editor", "练习：在编辑器里修复锁的 bug"), func() { door.OpenExercises(app, "") })
 	}
-	if c, ok := app.Library.(catalog.Course); ok && len(c.Cards(app.Lang)) > 0 {
+	if len(app.Library.Cards(app.Lang)) > 0 {
 		add(i18n.New("Try an interview", "来一场模拟面试"), func() { interview.Open(app) })
 	}
 	return all
@@ -85,11 +84,9 @@ func seeAgain(app *screen.App, ids []string) (all []entry) {
 }
 
 func alsoAsked(app *screen.App) (all []entry) {
-	if lib, ok := app.Library.(catalog.Suggester); ok {
-		for _, id := range lib.AskedNext() {
-			if e := lessonEntry(app, id, drill.AlsoAsked); e.text != "" {
-				all = append(all, e)
-			}
+	for _, id := range app.Library.AskedNext() {
+		if e := lessonEntry(app, id, drill.AlsoAsked); e.text != "" {
+			all = append(all, e)
 		}
 	}
 	return all

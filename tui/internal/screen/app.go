@@ -9,6 +9,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -26,7 +27,8 @@ const (
 type App struct {
 	Stack
 	Context       context.Context // ends the work of [App.Go]
-	Library       catalog.Library
+	Library       *catalog.Content
+	Trainer       agenda.Trainer   // nil if the library has no trainings
 	Contents      catalog.Contents // in Lang
 	Progress      *progress.Store  // never nil; saved after every message
 	Theme         *looks.Theme
@@ -54,8 +56,9 @@ func NewApp(lib catalog.Library, theme *looks.Theme, lang i18n.Lang) *App {
 	if lang != i18n.Chinese {
 		lang = i18n.English
 	}
+	trainer, _ := lib.(agenda.Trainer)
 	return &App{
-		Context: context.Background(), Library: lib, Contents: lib.Chapters(lang),
+		Context: context.Background(), Library: catalog.ContentOf(lib), Trainer: trainer, Contents: lib.Chapters(lang),
 		Progress: progress.New(), Theme: theme, Lang: lang,
 	}
 }

@@ -3,7 +3,6 @@ package screen
 import (
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
 
@@ -11,12 +10,7 @@ import (
 func (a *App) OpenLesson(id string) { a.Open(catalog.Link{Lesson: id}) }
 
 // Path returns the IDs of the lessons for a newcomer, if the library recommends any.
-func (a *App) Path() []string {
-	if c, ok := a.Library.(catalog.Course); ok {
-		return c.Path()
-	}
-	return nil
-}
+func (a *App) Path() []string { return a.Library.Path() }
 
 // EndsPath reports whether a lesson is on the path and the whole path is done.
 func (a *App) EndsPath(id string) bool {
@@ -57,10 +51,7 @@ func (a *App) NextLesson(id string) (next catalog.Lesson, ok bool) {
 }
 
 // FromFile reports whether a lesson is a user's scenario or recorded run.
-func (a *App) FromFile(id string) bool {
-	files, ok := a.Library.(catalog.Files)
-	return ok && files.File(id) != ""
-}
+func (a *App) FromFile(id string) bool { return a.Library.File(id) != "" }
 
 // OpenInstead replaces the screen that plays a lesson with another lesson.
 func (a *App) OpenInstead(id string) {
@@ -68,17 +59,10 @@ func (a *App) OpenInstead(id string) {
 	a.OpenLesson(id)
 }
 
-// unlister is a library that can open more than its chapters list.
-type unlister interface {
-	Unlisted(id string, lang i18n.Lang) (catalog.Lesson, bool)
-}
-
 // Entry returns the entry of anything that the library can open, in the current language.
 func (a *App) Entry(id string) catalog.Lesson {
-	if lib, ok := a.Library.(unlister); ok {
-		if entry, ok := lib.Unlisted(id, a.Lang); ok {
-			return entry
-		}
+	if entry, ok := a.Library.Unlisted(id, a.Lang); ok {
+		return entry
 	}
 	return a.Contents.Find(id)
 }

@@ -29,7 +29,7 @@ func (a *App) Resume(lesson catalog.Lesson) (link catalog.Link, text string) {
 	at, missing := p.Resume, p.Missing(lesson)
 	_, own := p.FindOwn(at.Variant)
 	_, listed := catalog.FindVariant(lesson, at.Variant)
-	legs := catalog.LegsOf(a.Library, lesson.ID)
+	legs := a.Library.Legs(lesson.ID)
 	leg := FindLeg(legs, at.Variant)
 	switch {
 	case (own || listed) && at.Step > 0:

@@ -13,6 +13,7 @@ import (
 // Doors is a [Course] with minutes, a browser and two exercises. It only notes what it is asked to do.
 type Doors struct {
 	Course
+	catalog.NoExtras
 	Browsed   []string // the lessons
 	Written   []int    // the exercises
 	NoBrowser bool
@@ -20,7 +21,7 @@ type Doors struct {
 	Err       error // of Browse and StartExercise
 }
 
-// Minutes implements [catalog.Timed]. The lessons of the path take 4, 5 and 6 minutes.
+// Minutes implements [catalog.Extras]. The lessons of the path take 4, 5 and 6 minutes.
 func (d *Doors) Minutes(id string) int { return 4 + slices.Index(d.Path(), id) }
 
 // Browse implements [catalog.Browser].

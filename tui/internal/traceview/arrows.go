@@ -21,16 +21,18 @@ func (s *stepView) message(r row) (m message, ok bool) {
 		return m, false
 	}
 	m.from, m.to = e.Peer, e.Actor
-	left := int(s.timeline.Leg(r.step).Left)
+	left := int(s.timeline.Hop(r.step).Left)
 	switch {
 	case e.Kind == trace.KindSend, e.Kind == trace.KindPush:
 		m = message{from: e.Actor, to: e.Peer, labels: s.request(e), flying: true}
 	case e.Kind == trace.KindExec:
-		if m.labels = s.request(e); !r.mixed {
+		m.labels = s.request(e)
+		if !r.mixed {
 			m.replies = s.reply(e)
 		}
 	case e.Kind == trace.KindReceive:
-		if m.labels = s.reply(e); m.labels == nil {
+		m.labels = s.reply(e)
+		if m.labels == nil {
 			m.labels = s.request(e)
 		}
 		if e.Wake {
@@ -144,7 +146,8 @@ func (p *strip) drawLabel(labels []string, left, right, low, high int) {
 			if !p.signs[i].solid && !p.plan.lanes[i].voter {
 				continue
 			}
-			if end = p.plan.lanes[i].x; p.signs[i].solid {
+			end = p.plan.lanes[i].x
+			if p.signs[i].solid {
 				p.area.Put(end, 0, p.signs[i].Text, p.signs[i].Look)
 			}
 		}

@@ -26,7 +26,8 @@ func (s *stepView) columns() []column {
 		if l.crowd == nil {
 			c.actors = slicex.Map(s.plan.lanes[i:last+1], func(member lane) int { return member.actor })
 		}
-		if c.name = l.label; last > i {
+		c.name = l.label
+		if last > i {
 			c.name = ranges(s.Run.names(c.actors))
 		}
 		out, i = append(out, c), last

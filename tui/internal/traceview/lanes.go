@@ -67,7 +67,7 @@ func (s *stepView) asksAbout(r row) bool {
 		return false
 	}
 	if s.Step < s.timeline.Len() && s.timeline.Trace.Event(s.Step+1).Kind == trace.KindExec {
-		return r.step == cmp.Or(int(s.timeline.Leg(s.Step+1).Left), s.Step)
+		return r.step == cmp.Or(int(s.timeline.Hop(s.Step+1).Left), s.Step)
 	}
 	return r.step == s.Step
 }

@@ -45,7 +45,7 @@ func (s *stepView) collect(from, direction, n int) []row {
 		if step < 1 || step > s.timeline.Len() {
 			break
 		}
-		flying := step < s.Step && int(s.timeline.Leg(step).Arrives) > s.Step
+		flying := step < s.Step && int(s.timeline.Hop(step).Arrives) > s.Step
 		if !s.Run.steps[step].lasting && step != s.Step && !flying || s.merge(rows, step) {
 			continue
 		}

@@ -19,8 +19,8 @@ type stepInfo struct {
 	lasting bool  // it keeps its row after the cursor has moved on
 }
 
-// likeness is what steps of different clients must have in common to share a row.
-type likeness struct {
+// rowKey is what steps of different clients must have in common to share a row.
+type rowKey struct {
 	kind             trace.Kind
 	name, fact, peer string
 }
@@ -29,7 +29,7 @@ type likeness struct {
 func (r *Diagram) index() {
 	r.steps = make([]stepInfo, r.Timeline.Len()+1)
 	r.serves = make([]bool, len(r.Timeline.Header.Actors))
-	likes := map[likeness]int32{}
+	likes := map[rowKey]int32{}
 	for step := 1; step < len(r.steps); step++ {
 		e := r.Trace.Event(step)
 		info := stepInfo{subject: -1, lasting: r.alarming(step) || r.lasts(e)}
@@ -42,7 +42,7 @@ func (r *Diagram) index() {
 			info.subject, peer = int32(i), e.Actor
 		}
 		if !r.alarming(step) && len(e.Beliefs)+len(e.Holdings) == 0 && e.Write == nil {
-			key := likeness{e.Kind, cmp.Or(e.Sent().Name, e.Text), e.Fact.ID(), peer}
+			key := rowKey{e.Kind, cmp.Or(e.Sent().Name, e.Text), e.Fact.ID(), peer}
 			if likes[key] == 0 {
 				likes[key] = int32(len(likes) + 1)
 			}
@@ -68,7 +68,7 @@ var shownByRequests = []string{"acquire", "try", "release", "renew", "read", "wr
 func (r *Diagram) lasts(e *trace.Event) bool {
 	switch e.Kind {
 	case trace.KindSend, trace.KindPush:
-		arrives := int(r.Timeline.Leg(e.Step).Arrives)
+		arrives := int(r.Timeline.Hop(e.Step).Arrives)
 		return arrives == 0 || r.delayed(arrives)
 	case trace.KindReceive:
 		return e.Wake || r.delayed(e.Step)
@@ -96,7 +96,7 @@ func (r *Diagram) delayed(step int) bool {
 		return false
 	}
 	waits := func(c trace.SessionChange) bool { return c.Actor == e.Peer && c.Waits != "" }
-	for between := int(r.Timeline.Leg(step).Left); between > 0 && between < step; between++ {
+	for between := int(r.Timeline.Hop(step).Left); between > 0 && between < step; between++ {
 		if slices.ContainsFunc(r.Trace.Event(between).Sessions, waits) {
 			return true
 		}

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
@@ -28,7 +27,7 @@ type menu struct {
 
 // Open shows the menu, at the middle plan. The library must be an [agenda.Trainer].
 func Open(app *screen.App) {
-	m := &menu{app: app, plans: app.Library.(agenda.Trainer).Plans(), cancel: func() {}}
+	m := &menu{app: app, plans: app.Trainer.Plans(), cancel: func() {}}
 	m.chosen = len(m.plans) / 2
 	app.Push(m)
 	m.Translate()

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/page"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
@@ -33,11 +32,11 @@ type presenter struct {
 
 // Start presents the plan that the library asks for, and reports whether there is one.
 func Start(app *screen.App) bool {
-	lib, ok := app.Library.(agenda.Trainer)
-	if ok = ok && lib.Presents() != ""; ok {
-		present(app, lib.Presents(), nil)
+	if app.Trainer == nil || app.Trainer.Presents() == "" {
+		return false
 	}
-	return ok
+	present(app, app.Trainer.Presents(), nil)
+	return true
 }
 
 // present opens a plan. It loads the plan if s is nil.

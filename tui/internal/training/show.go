@@ -45,9 +45,9 @@ type stage struct {
 
 // load runs a plan in the background, and passes the result to done.
 func load(app *screen.App, plan string, done func(*show, error)) (cancel func()) {
-	lib, lang := app.Library, app.Lang
+	lib, trainer, lang := app.Library, app.Trainer, app.Lang
 	return app.Go(func(ctx context.Context) func() {
-		session, err := lib.(agenda.Trainer).Training(ctx, plan, lang)
+		session, err := trainer.Training(ctx, plan, lang)
 		if err != nil {
 			return func() { done(nil, err) }
 		}

@@ -22,8 +22,8 @@ export const fixLeg = "rematch";
 export function dialAt({ kind, round: name = "" }) {
   const round = duel.rounds[name];
   const attack = state.dials[attackLeg] ?? 0;
-  const told = round.positions[attack]?.run?.stops.length ? attack : round.shown;
-  const index = kind === "dial" ? (state.dials[name] ?? (name === attackLeg ? 0 : told)) : told;
+  const played = round.positions[attack]?.run?.stops.length ? attack : round.shown;
+  const index = kind === "dial" ? (state.dials[name] ?? (name === attackLeg ? 0 : played)) : played;
   return { round, index, position: round.positions[index] };
 }
 

@@ -56,12 +56,12 @@ export function narrationParts(flipped) {
   if (ending) return endingText();
   if (asking) return [questionCard(asking)];
   if (step === 0) return run.round ? [markup(narrated() ?? data.intro)] : openingParts();
-  const told = run.stops.filter((stop) => !stop.aside);
-  const index = told.findIndex((stop) => stop.step === step);
+  const mainStops = run.stops.filter((stop) => !stop.aside);
+  const index = mainStops.findIndex((stop) => stop.step === step);
   const opens = atOpening();
   const count = opens
     ? say(words.sameSoFar)
-    : state.more && index >= 0 && told.length > 1 && say(words.moment, index + 1, told.length);
+    : state.more && index >= 0 && mainStops.length > 1 && say(words.moment, index + 1, mainStops.length);
   const broken = run.round && narrated() ? "" : brokenText(!!narrated()); // a duel is about one rule, which its text names
   return [
     el("p.when", el("b", duration(run.steps[step].at)), " ", broken ? el("b.wrong", broken) : count && `· ${count}`),

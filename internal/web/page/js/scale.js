@@ -1,4 +1,5 @@
-// Fits the elastic time of Go's package layout to a figure's width.
+// Maps a run's times to pixels. The axis is not linear: Go's package layout gives each gap between
+// two instants a width in units, and this module scales the units to the figure.
 import { laneNames, runs } from "./runs.js";
 
 /**
@@ -51,7 +52,7 @@ const storyEndOf = ({ steps, layout }) => steps[layout.storyEnd].at;
  * Returns the runs that share the scale of those shown, so that switching between them moves nothing.
  * @param {Run[]} shown
  */
-const alike = (shown) => [
+const withSameScale = (shown) => [
   ...shown,
   ...runs.filter((run) => shown.some((other) => laneNames(run) === laneNames(other) && storyEndOf(run) === storyEndOf(other))),
 ];
@@ -76,12 +77,12 @@ function fitFixed({ times, units }, { rem, now }, width) {
   return { scale, unit: rem, offset: 0 };
 }
 
-/** The share of the width by which a run that is too long for it moves on. */
+/** The share of the width by which a run scrolls if it does not fit. */
 const pageTurn = 0.75;
 
 /**
- * Chooses a figure's scale, which does not depend on the step. The story fills the width, and what
- * follows it shares the room of the present's labels.
+ * Chooses a figure's scale, which does not depend on the step. The story fills the width, up to a right
+ * margin for the current step's labels. Steps after the story's end are squeezed into that margin.
  * @param {View} view
  * @param {number} width right of the names
  * @returns {Fit}
@@ -90,7 +91,7 @@ export function fitScale(view, width) {
   const { runs: shown, rem, now } = view;
   const { leastUnit } = measures;
   if (view.fixed) return fitFixed(view.fixed, view, width);
-  const group = view.bare || view.run.layout.tagged ? shown : alike(shown);
+  const group = view.bare || view.run.layout.tagged ? shown : withSameScale(shown);
   const wanted = Math.max(...group.map(({ layout }) => layout.ahead));
   const ahead = Math.min(wanted * rem, width * (wanted > 10 ? 0.45 : 0.28));
   const room = width - ahead - 0.8 * rem;

@@ -8,13 +8,13 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// wish is a change that takes more rows.
-type wish func(*rows)
+// expansion makes a figure taller, by a gap, a lane or a tall gauge.
+type expansion func(*rows)
 
-// needless reports whether a lane has nothing to show: that of a free lock, which can lie in the
+// isEmptyLane reports whether a lane has nothing to show: that of a free lock, which can lie in the
 // primary's row, that of sentinels to which nothing happens, and a client or a row that a bare figure
 // ends before.
-func needless(run *scene.Run, signs []*sign, lane int, o Options) bool {
+func isEmptyLane(run *scene.Run, signs []*sign, lane int, o Options) bool {
 	role := run.Lanes[lane].Role
 	if isOnlyRows(run) && (lane == run.Home || lane == laneAt(run, run.Home, 0)) {
 		return lane == run.Home
@@ -27,8 +27,8 @@ func needless(run *scene.Run, signs []*sign, lane int, o Options) bool {
 	return lane == run.Home && len(run.Primary) > 0
 }
 
-// gapBefore returns the wish for so many blank rows before some lanes.
-func gapBefore(height int, lanes ...[]int) wish {
+// gapBefore returns an expansion that leaves height blank rows before each of the lanes.
+func gapBefore(height int, lanes ...[]int) expansion {
 	return func(r *rows) {
 		for _, lane := range slices.Concat(lanes...) {
 			if lane == len(r.y) || r.y[lane] != hidden {
@@ -38,24 +38,24 @@ func gapBefore(height int, lanes ...[]int) wish {
 	}
 }
 
-// deferStates hides the rows of state that a figure can do without, and returns a wish for each.
-func (r *rows) deferStates(run *scene.Run) (wishes []wish) {
+// deferStates hides the rows of state that a figure can do without, and returns an expansion for each.
+func (r *rows) deferStates(run *scene.Run) (expansions []expansion) {
 	for lane := range run.Lanes {
 		if row := run.RowOf(lane); row != nil && !row.Kind.Essential() && r.y[lane] != hidden &&
 			lane != laneAt(run, run.Home, 0) {
 			r.y[lane] = hidden
-			wishes = append(wishes, func(r *rows) { r.y[lane] = 0 })
+			expansions = append(expansions, func(r *rows) { r.y[lane] = 0 })
 		}
 	}
-	return wishes
+	return expansions
 }
 
 // borders holds the lanes before which a gap is of use.
 type borders struct {
 	paths, copies, copied []int // for the lines of messages
 	first, clients        []int // for their labels
-	telling               []int // the clients with a label that the story needs, the most needed first
-	wordy                 []int // those with several
+	labelled              []int // the clients with a label that the story needs, the most needed first
+	manyLabels            []int // those with several
 	servers, resources    []int // for the heads of arrows
 	leases                []int // for the labels of the gauge above
 }
@@ -72,10 +72,10 @@ func (r *rows) borders(run *scene.Run, signs []*sign, o Options) (b borders) {
 		case s.Shape == layout.CellGhostPath:
 			b.copies, b.copied = append(b.copies, r.next(s.lane)), append(b.copied, s.to)
 		case s.Rank <= layout.RankStory && len(s.Forms) > 0 && isClient(s.lane) && shown:
-			if slices.Contains(b.telling, s.lane) && (s.Rank == layout.RankStory || len(run.Rows) > 0) {
-				b.wordy = append(b.wordy, s.lane)
+			if slices.Contains(b.labelled, s.lane) && (s.Rank == layout.RankStory || len(run.Rows) > 0) {
+				b.manyLabels = append(b.manyLabels, s.lane)
 			}
-			b.telling = append(b.telling, s.lane)
+			b.labelled = append(b.labelled, s.lane)
 		case s.Rank == layout.RankStory && s.lane == run.Home:
 			b.leases = []int{r.next(s.lane)}
 		}
@@ -97,33 +97,33 @@ func (r *rows) borders(run *scene.Run, signs []*sign, o Options) (b borders) {
 	return b
 }
 
-// wishes returns the changes that give the state and the labels their rows, and those that add air. Both
-// begin with the most useful.
-func (r *rows) wishes(run *scene.Run, signs []*sign, o Options) (needs, wishes []wish) {
+// expansions returns the expansions that states and labels need, and the optional ones that only add space.
+// Both lists begin with the most useful.
+func (r *rows) expansions(run *scene.Run, signs []*sign, o Options) (needs, optional []expansion) {
 	const firstStates = 2 // rows that come before any label
 	b := r.borders(run, signs, o)
 	states := r.deferStates(run)
 	early := min(len(states), firstStates)
-	needs = append([]wish{gapBefore(1, b.paths)}, states[:early]...)
-	for _, lane := range b.telling {
+	needs = append([]expansion{gapBefore(1, b.paths)}, states[:early]...)
+	for _, lane := range b.labelled {
 		needs = append(needs, gapBefore(1, []int{lane}))
 	}
 	needs = append(needs, states[early:]...)
 	needs = append(needs, gapBefore(1, b.first), gapBefore(1, b.clients), gapBefore(1, b.servers),
 		gapBefore(1, b.leases))
 
-	wishes = []wish{gapBefore(1, b.resources), gapBefore(2, b.copies), gapBefore(1, b.copied)}
-	for _, lane := range b.wordy {
-		wishes = append(wishes, gapBefore(2, []int{lane}), gapBefore(2, []int{r.next(lane)}))
+	optional = []expansion{gapBefore(1, b.resources), gapBefore(2, b.copies), gapBefore(1, b.copied)}
+	for _, lane := range b.manyLabels {
+		optional = append(optional, gapBefore(2, []int{lane}), gapBefore(2, []int{r.next(lane)}))
 	}
 	if len(r.gauged) == 1 && len(run.Gauges) > 0 && refillsFirst(run) && len(states) == 0 {
-		wishes = append(wishes, func(r *rows) { r.gauge = tallGauge })
+		optional = append(optional, func(r *rows) { r.gauge = tallGauge })
 	}
-	wishes = append(wishes, gapBefore(2, b.first), gapBefore(2, b.clients, b.servers), gapBefore(2, b.resources))
+	optional = append(optional, gapBefore(2, b.first), gapBefore(2, b.clients, b.servers), gapBefore(2, b.resources))
 	if !r.thick {
-		wishes = append(wishes, gapBefore(3, b.clients, b.servers))
+		optional = append(optional, gapBefore(3, b.clients, b.servers))
 	}
-	return needs, wishes
+	return needs, optional
 }
 
 // refillsFirst reports whether the first holder renews its key, so that the story may be about renewals.

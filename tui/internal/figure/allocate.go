@@ -9,30 +9,30 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 )
 
-// seating gives each sign of a single step a cell of its own, and drops the lesser ones where columns run out.
-type seating struct {
+// cellAllocator gives each sign of a single step a cell of its own, and drops the lesser ones where columns run out.
+type cellAllocator struct {
 	*Figure
-	taken [][]int              // by lane: the slots that have a cell in its row, ascending
-	alike map[likeness][]*sign // those that have a cell
+	taken [][]int               // by lane: the slots that have a cell in its row, ascending
+	alike map[repeatKey][]*sign // those that have a cell
 }
 
-// likeness is equal for signs that repeat each other.
-type likeness struct {
+// repeatKey is equal for signs that repeat each other.
+type repeatKey struct {
 	style    layout.Style
 	lane, to int
 }
 
-// seatSigns adjusts the columns, and removes the signs that the figure cannot show.
-func (f *Figure) seatSigns() {
-	t := seating{f, make([][]int, len(f.run.Lanes)), map[likeness][]*sign{}}
+// allocateCells adjusts the columns, and removes the signs that the figure cannot show.
+func (f *Figure) allocateCells() {
+	t := cellAllocator{f, make([][]int, len(f.run.Lanes)), map[repeatKey][]*sign{}}
 	f.signs = slices.DeleteFunc(f.signs, func(s *sign) bool { return s.Step > f.scale.Last || !f.hasRows(s) })
-	t.seatLines()
+	t.allocateLines()
 	for s := range shaped(f.signs, layout.CellBar) {
 		f.columns.preserve(s.slot, slotOf(s.End))
 	}
 	var seated []*sign
 	for _, s := range f.signs {
-		if t.seat(s) {
+		if t.allocate(s) {
 			seated = append(seated, s)
 		}
 	}
@@ -43,8 +43,8 @@ func (f *Figure) hasRows(s *sign) bool {
 	return f.rows.y[s.lane] != hidden && (s.to == scene.None || f.rows.y[s.to] != hidden)
 }
 
-// seatLines takes the cells in which a line turns or passes a row.
-func (t seating) seatLines() {
+// allocateLines takes the cells in which a line turns or passes a row.
+func (t cellAllocator) allocateLines() {
 	for _, line := range t.lines {
 		for i := 1; i < len(line) && line[i].Step <= t.scale.Last; i++ {
 			from, to, slot := line[i-1].Value.lane, line[i].Value.lane, slotOf(line[i].Step)
@@ -56,29 +56,29 @@ func (t seating) seatLines() {
 	}
 }
 
-// seat finds the slot of a sign, and reports whether to draw it.
-func (t seating) seat(s *sign) bool {
+// allocate finds the slot of a sign, and reports whether to draw it.
+func (t cellAllocator) allocate(s *sign) bool {
 	switch s.Shape {
 	case layout.CellValue:
-		t.seatValue(s)
+		t.allocateValue(s)
 	case layout.CellBracket:
 		if t.rows.above(s.lane) == hidden {
-			t.seatIn(s.lane, s)
+			t.allocateIn(s.lane, s)
 		}
 		t.columns.open(gap{s.slot, slotOf(s.End), 1}, 1)
 	case layout.CellPath, layout.CellCutPath:
-		t.seatIn(s.lane, s)
+		t.allocateIn(s.lane, s)
 		t.columns.open(gap{s.slot, slotOf(s.End), 1}, 1)
 	case layout.CellHook:
-		return t.seatHook(s)
+		return t.allocateHook(s)
 	case layout.CellGlyphAtTo:
 		s.slot = slotOf(s.End)
-		return s.End <= t.scale.Last && t.seatPoint(s.to, s)
+		return s.End <= t.scale.Last && t.allocatePoint(s.to, s)
 	case layout.CellGlyph, layout.CellCutArrow:
 		t.makeRoomForCause(s)
-		return t.seatPoint(s.lane, s)
+		return t.allocatePoint(s.lane, s)
 	case layout.CellArrow:
-		seated := t.seatPoint(s.lane, s)
+		seated := t.allocatePoint(s.lane, s)
 		if seated && s.to != scene.None {
 			t.clear(s.to, s.slot) // for its head
 		}
@@ -87,16 +87,16 @@ func (t seating) seat(s *sign) bool {
 	return true
 }
 
-// seatPoint reports whether to draw a sign in a lane's row. A cause or a harm is drawn even on a line.
-func (t seating) seatPoint(lane int, s *sign) bool {
-	key := likeness{s.Style, s.lane, s.to}
+// allocatePoint reports whether to draw a sign in a lane's row. A cause or a harm is drawn even on a line.
+func (t cellAllocator) allocatePoint(lane int, s *sign) bool {
+	key := repeatKey{s.Style, s.lane, s.to}
 	for _, other := range t.alike[key] {
 		distance := t.columns.at(s.slot) - t.columns.at(other.slot)
 		if max(distance, -distance) < max(s.Apart, 1) && (len(s.Forms) == 0 || slices.Equal(s.Forms, other.Forms)) {
 			return false
 		}
 	}
-	if !t.seatIn(lane, s) && s.Rank > layout.RankHarm {
+	if !t.allocateIn(lane, s) && s.Rank > layout.RankHarm {
 		return false
 	}
 	t.take(lane, s.slot)
@@ -104,9 +104,9 @@ func (t seating) seatPoint(lane int, s *sign) bool {
 	return true
 }
 
-// seatIn takes a cell in a lane's row, and reports whether there was one. Where a line turns in the
+// allocateIn takes a cell in a lane's row, and reports whether there was one. Where a line turns in the
 // same step, a server's message follows the turn, and any other sign precedes it.
-func (t seating) seatIn(lane int, s *sign) bool {
+func (t cellAllocator) allocateIn(lane int, s *sign) bool {
 	if s.to != scene.None && t.isArrival(lane, s.Step) { // a reply keeps off the head of its slow request
 		t.take(lane, s.slot)
 	}
@@ -125,7 +125,7 @@ func (t seating) seatIn(lane int, s *sign) bool {
 }
 
 // isArrival reports whether a path ends in a server's lane at a step.
-func (t seating) isArrival(lane, step int) bool {
+func (t cellAllocator) isArrival(lane, step int) bool {
 	for path := range shaped(t.signs, layout.CellPath) {
 		if path.to == lane && path.End == step && path.to > path.lane {
 			return true
@@ -134,8 +134,8 @@ func (t seating) isArrival(lane, step int) bool {
 	return false
 }
 
-// seatHook takes a cell in the watcher's row, makes room for the head, and reports whether both have worked.
-func (t seating) seatHook(s *sign) bool {
+// allocateHook takes a cell in the watcher's row, makes room for the head, and reports whether both have worked.
+func (t cellAllocator) allocateHook(s *sign) bool {
 	const head = 2 // columns
 	taken := t.taken[s.to]
 	i, _ := slices.BinarySearch(taken, s.slot)
@@ -145,11 +145,11 @@ func (t seating) seatHook(s *sign) bool {
 	if i < len(taken) && !t.columns.open(gap{s.slot, taken[i], 1}, -1) {
 		return false
 	}
-	return t.seatIn(s.lane, s)
+	return t.allocateIn(s.lane, s)
 }
 
-// seatValue keeps a value off corners and glyphs, and makes room for its text unless it is replaced at once.
-func (t seating) seatValue(s *sign) {
+// allocateValue keeps a value off corners and glyphs, and makes room for its text unless it is replaced at once.
+func (t cellAllocator) allocateValue(s *sign) {
 	if t.isTaken(s.lane, s.slot) {
 		t.columns.open(gap{s.slot, s.slot + 1, 1}, 1)
 		s.slot++
@@ -161,7 +161,7 @@ func (t seating) seatValue(s *sign) {
 }
 
 // makeRoomForCause keeps a cause far enough from the value before it for its label, if that has no other row.
-func (t seating) makeRoomForCause(s *sign) {
+func (t cellAllocator) makeRoomForCause(s *sign) {
 	if s.Rank != layout.RankCause || len(s.Forms) == 0 || t.rows.above(s.lane) != hidden {
 		return
 	}
@@ -173,7 +173,7 @@ func (t seating) makeRoomForCause(s *sign) {
 }
 
 // clear moves a slot away from its neighbours in a lane's row, and reports whether it could.
-func (t seating) clear(lane, slot int) bool {
+func (t cellAllocator) clear(lane, slot int) bool {
 	taken := t.taken[lane]
 	i, found := slices.BinarySearch(taken, slot)
 	if found || i > 0 && !t.columns.open(gap{taken[i-1], slot, 1}, 1) {
@@ -182,12 +182,12 @@ func (t seating) clear(lane, slot int) bool {
 	return i == len(taken) || t.columns.open(gap{slot, taken[i], 1}, -1)
 }
 
-func (t seating) isTaken(lane, slot int) bool {
+func (t cellAllocator) isTaken(lane, slot int) bool {
 	_, found := slices.BinarySearch(t.taken[lane], slot)
 	return found
 }
 
-func (t seating) take(lane, slot int) {
+func (t cellAllocator) take(lane, slot int) {
 	if i, found := slices.BinarySearch(t.taken[lane], slot); !found {
 		t.taken[lane] = slices.Insert(t.taken[lane], i, slot)
 	}

@@ -20,7 +20,7 @@ func onlySplit(tl *timeline.Timeline) (near, far []string, ok bool) {
 
 // groupBySide puts a wall between the lanes of the two sides of a split network. It changes nothing unless
 // every client and server has a lane and a side, and each side has a server.
-func (c *cast) groupBySide(tl *timeline.Timeline) {
+func (c *laneSet) groupBySide(tl *timeline.Timeline) {
 	near, far, ok := onlySplit(tl)
 	isStore := func(name string) bool { return tl.Role(name) == trace.RoleStore }
 	if !ok || c.crowd != None || !slices.ContainsFunc(near, isStore) || !slices.ContainsFunc(far, isStore) {

@@ -8,8 +8,8 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// cast assigns a run's actors to lanes.
-type cast struct {
+// laneSet assigns a run's actors to lanes.
+type laneSet struct {
 	lanes   []laneHead     // top to bottom
 	byName  map[string]int // the lane of every actor
 	home    int            // see [Run.Home]
@@ -24,13 +24,13 @@ type laneHead struct {
 	actor int // an index into the header's actors; None unless the lane is one actor's alone
 }
 
-func castOf(tl *timeline.Timeline, about topic) cast {
+func laneSetOf(tl *timeline.Timeline, about topic) laneSet {
 	actors := tl.Header.Actors
 	most := maxClients
 	if about.kind == "cost" {
 		most = maxCounted
 	}
-	c := cast{byName: map[string]int{}, home: None, crowd: None, members: folded(tl, most)}
+	c := laneSet{byName: map[string]int{}, home: None, crowd: None, members: folded(tl, most)}
 	add := func(name i18n.Text, role trace.Role, actor int) int {
 		c.lanes = append(c.lanes, laneHead{name, role, actor})
 		return len(c.lanes) - 1
@@ -74,7 +74,7 @@ func castOf(tl *timeline.Timeline, about topic) cast {
 }
 
 // laneOf returns an actor's lane, or None for any other name.
-func (c *cast) laneOf(name string) int {
+func (c *laneSet) laneOf(name string) int {
 	if lane, ok := c.byName[name]; ok {
 		return lane
 	}
@@ -82,17 +82,17 @@ func (c *cast) laneOf(name string) int {
 }
 
 // ownLane returns an actor's lane, and reports whether the actor has it to itself.
-func (c *cast) ownLane(name string) (lane int, own bool) {
+func (c *laneSet) ownLane(name string) (lane int, own bool) {
 	lane = c.laneOf(name)
 	return lane, lane != None && c.lanes[lane].actor != None
 }
 
 // roleOf returns a lane's role, or "" for None.
-func (c *cast) roleOf(lane int) trace.Role {
+func (c *laneSet) roleOf(lane int) trace.Role {
 	if lane == None {
 		return ""
 	}
 	return c.lanes[lane].role
 }
 
-func (c *cast) inCrowd(name string) bool { return c.crowd != None && c.laneOf(name) == c.crowd }
+func (c *laneSet) inCrowd(name string) bool { return c.crowd != None && c.laneOf(name) == c.crowd }

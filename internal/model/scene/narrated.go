@@ -4,30 +4,30 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// toldSteps returns the steps that the story speaks of: each stop that is no aside, and the execution of
+// narratedSteps returns the steps that the narration refers to: each stop that is no aside, and the execution of
 // the request that it belongs to.
-func toldSteps(x *index, stops []Stop) map[int]bool {
-	told := map[int]bool{}
+func narratedSteps(x *index, stops []Stop) map[int]bool {
+	narrated := map[int]bool{}
 	for _, stop := range stops {
 		if stop.Aside {
 			continue
 		}
-		told[stop.Step] = true
+		narrated[stop.Step] = true
 		if e := x.events[stop.Step]; e.Kind == trace.KindReturn {
-			told[decidingRequest(x, stop.Step)] = true
+			narrated[decidingRequest(x, stop.Step)] = true
 		} else if e.Hold == nil {
-			told[x.partOf(e.Msg, trace.KindExec)] = true
+			narrated[x.partOf(e.Msg, trace.KindExec)] = true
 		}
 	}
 	broken := false
 	for step, e := range x.events {
-		if len(e.Violations) > 0 && (told[step] || !broken) {
+		if len(e.Violations) > 0 && (narrated[step] || !broken) {
 			broken = true
-			told[premiseOf(x, step)] = true
+			narrated[premiseOf(x, step)] = true
 		}
 	}
-	delete(told, 0)
-	return told
+	delete(narrated, 0)
+	return narrated
 }
 
 // decidingRequest returns the step that executes the request which has decided the action that ends at a step:

@@ -10,13 +10,13 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// subject names a line that a step is about although the trace does not record it. It is the first
-// line of the file that contains the text.
-type subject struct{ file, text string }
+// anchor identifies the first line of a file that contains a text. A step gets one if the code
+// worth showing is not the line that the trace records.
+type anchor struct{ file, text string }
 
 // guards holds the line that decides on a write, by the parameter resource. The resources that are
 // missing here send requests, whose lines the trace records.
-var guards = map[string]subject{
+var guards = map[string]anchor{
 	"plain":            {"impl/fencing/antipattern/unfenced.go", ") Write("},
 	"fenced":           {"impl/fencing/resource.go", "token < seen"},
 	"fenced-by-grant":  {"impl/fencing/bygrant.go", ") updateAs("},
@@ -25,7 +25,7 @@ var guards = map[string]subject{
 }
 
 // nestings holds the function that orders lock and transaction, by the parameter order.
-var nestings = map[string]subject{
+var nestings = map[string]anchor{
 	"outside":        {"impl/likes/locked.go", ") LikeLocked("},
 	"inside":         {"impl/likes/antipattern/antipattern.go", "func ReleaseInside("},
 	"declarative":    {"impl/likes/antipattern/antipattern.go", "func lockAndLike("},
@@ -47,33 +47,34 @@ var redlockCalls = map[string]string{
 }
 
 // redlockCaller returns the line of Redlock to show in place of the lock for one server, or the zero value.
-func (l *Listing) redlockCaller(step int) subject {
+func (l *Listing) redlockCaller(step int) anchor {
 	f, _ := l.At(step)
 	if f == nil || f.Path != oneServerFile {
-		return subject{}
+		return anchor{}
 	}
 	for _, fold := range f.Folds {
 		for method, call := range redlockCalls {
 			if fold.Has(f.Near) && strings.HasSuffix(fold.Title, method) {
-				return subject{redlockFile, call}
+				return anchor{redlockFile, call}
 			}
 		}
 	}
-	return subject{}
+	return anchor{}
 }
 
-// findSubjects chooses the code for the steps whose point lies elsewhere than in their request.
-func (l *Listing) findSubjects(rec *catalog.Recording, source func(string) (string, error)) {
+// findAnchors chooses the code to show for each step that needs an anchor.
+func (l *Listing) findAnchors(rec *catalog.Recording, source func(string) (string, error)) {
 	if rec.Params == nil {
 		return
 	}
-	found, resource := map[subject]*File{{}: nil}, cmp.Or(rec.Params["resource"], "plain")
+	found, resource := map[anchor]*File{{}: nil}, cmp.Or(rec.Params["resource"], "plain")
 	narration, nests := catalog.TextIn(rec, i18n.English).Narration, false
 	namesWatchdog := func(m trace.Mark) bool { return strings.Contains(narration[m.Name].Body, "watchdog") }
 	for step := 1; step <= l.tl.Len(); step++ {
-		var s subject
+		var s anchor
 		e := l.tl.Trace.Event(step)
-		switch nests = nests || e.Act().Verb == "lock-and-like"; {
+		nests = nests || e.Act().Verb == "lock-and-like"
+		switch {
 		case nests:
 			s = nestings[cmp.Or(rec.Params["order"], "outside")]
 		case e.Write != nil && e.Request().Detail == trace.DetailAdd && resource == "plain":
@@ -83,18 +84,18 @@ func (l *Listing) findSubjects(rec *catalog.Recording, source func(string) (stri
 		case rec.Params["kind"] == "redis/redlock":
 			s = l.redlockCaller(step)
 		case l.lock != nil && slices.ContainsFunc(l.tl.MarksOn(step), namesWatchdog):
-			s = subject{l.lock.Path, watchdogLoop}
+			s = anchor{l.lock.Path, watchdogLoop}
 		}
 		if _, known := found[s]; !known {
 			found[s] = l.read(s.file, source).nearText(s.text)
 		}
 		if found[s] != nil {
-			l.subjects[step] = found[s]
+			l.anchors[step] = found[s]
 		}
 	}
 }
 
-// nearText returns a copy of the file that rests on the first code with a text, or nil.
+// nearText returns a copy of the file positioned at the first line whose code contains text, or nil.
 func (f *File) nearText(text string) *File {
 	if f == nil {
 		return nil

@@ -21,8 +21,8 @@ func hasFault(st story.Story) bool {
 	})
 }
 
-// calm returns the time from which no fault acts on the run any more. It is 0 without faults.
-func (o Outcome) calm() (at time.Duration) {
+// faultsEnd returns the time from which no fault acts on the run any more. It is 0 without faults.
+func (o Outcome) faultsEnd() (at time.Duration) {
 	for e := range events(o.Trace) {
 		if e.Kind == trace.KindFault || e.Kind == trace.KindResume || e.Kind == trace.KindLost {
 			at = time.Duration(e.At)
@@ -65,7 +65,7 @@ func (o Outcome) arrival(d story.Deviation) (at time.Duration) {
 	return at
 }
 
-// silence returns how long a story's faults can keep a client, or for "" any client, from hearing the store.
+// silence returns how long a story's faults can keep a client, or for "" any client, from reaching the store.
 func silence(st story.Story, client string) (total time.Duration) {
 	for _, d := range st.Deviations {
 		if client != "" && d.Actor != client && d.Class != story.Restart {

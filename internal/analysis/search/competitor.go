@@ -12,17 +12,17 @@ import (
 // witnessName is that of the client which a story gets to show the harm of a false belief or a leftover.
 const witnessName = "W"
 
-// witness returns a further story if a client believes in a lock that nobody owns, and no known
+// competitorTrials returns a further story if a client believes in a lock that nobody owns, and no known
 // limit would excuse that. Whether such a run breaks an invariant must not depend on the luck
 // that another client asks just then.
-func (w *Workload) witness(o Outcome) []trial {
-	if !w.isPlanned() || w.repeatsFault || w.can.opaque || hasWitness(o.Story) || o.fails("mutual-exclusion") {
+func (w *Workload) competitorTrials(o Outcome) []trial {
+	if !w.isPlanned() || w.repeatsFault || w.can.opaque || hasCompetitor(o.Story) || o.fails("mutual-exclusion") {
 		return nil
 	}
 	asking := func(verb string, at time.Duration) []trial {
-		return []trial{trialOf(withWitness(o.Story, verb, at, scaleOf(o.Story.Base).ttl/2))}
+		return []trial{trialOf(withCompetitor(o.Story, verb, at, scaleOf(o.Story.Base).ttl/2))}
 	}
-	header, calm := o.Trace.Header(), o.calm()
+	header, faultsEnd := o.Trace.Header(), o.faultsEnd()
 	world := header.Start()
 	for step := 1; step < o.Trace.Len(); step++ {
 		e := o.Trace.Event(step)
@@ -34,13 +34,13 @@ func (w *Workload) witness(o Outcome) []trial {
 			continue
 		}
 		v := trace.StepViolation{Step: step, At: e.At, Violation: trace.Violation{Invariant: "mutual-exclusion"}}
-		down := at+briefDelay < calm && slices.ContainsFunc(world.Actors, isDownStore)
+		down := at+briefDelay < faultsEnd && slices.ContainsFunc(world.Actors, isDownStore)
 		switch {
 		case down && o.neverGranted(v) != "": // a second client must fail in the same way
 			asked := o.attempt(believers[0], step)
 			return asking(asked.Act().Verb, time.Duration(asked.At))
 		case down:
-		case o.limitOf(v) == "", w.can.owesWarning && (w.onlyCutsOff(o.Story) || o.believesOn(believers[0], step)):
+		case o.limitOf(v) == "", w.can.owesWarning && (w.onlyCutsOff(o.Story) || o.keepsBelieving(believers[0], step)):
 			return asking("try", at)
 		}
 	}
@@ -49,21 +49,21 @@ func (w *Workload) witness(o Outcome) []trial {
 
 func isDownStore(a trace.ActorView) bool { return a.Role == trace.RoleStore && a.Gone() }
 
-func hasWitness(st story.Story) bool {
+func hasCompetitor(st story.Story) bool {
 	return slices.ContainsFunc(st.Base.Scenario.Clients, func(c script.Client) bool {
 		return c.Name.Text == witnessName
 	})
 }
 
-// withWitness adds a client that asks for the lock at a time, unless the story has one.
-func withWitness(st story.Story, verb string, at, work time.Duration) story.Story {
-	if hasWitness(st) {
+// withCompetitor adds a client that asks for the lock at a time, unless the story has one.
+func withCompetitor(st story.Story, verb string, at, work time.Duration) story.Story {
+	if hasCompetitor(st) {
 		return st
 	}
-	witness := script.Client{Name: script.Word{Text: witnessName}, Steps: []script.Step{
+	competitorTrials := script.Client{Name: script.Word{Text: witnessName}, Steps: []script.Step{
 		{At: &script.Value{Text: trace.Instant(int64(at))}, Verb: script.Word{Text: verb}},
 		{Verb: script.Word{Text: "work"}, Args: []script.Value{{Text: trace.Instant(int64(work))}}},
 		{Verb: script.Word{Text: "release"}},
 	}}
-	return rewritten(st, func(sc *script.Scenario) { sc.Clients = append(slices.Clone(sc.Clients), witness) })
+	return rewritten(st, func(sc *script.Scenario) { sc.Clients = append(slices.Clone(sc.Clients), competitorTrials) })
 }
