@@ -5,11 +5,13 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
 
 func TestAttack_namesTheHarm(t *testing.T) {
+	sweep.Only(t)
 	for id, want := range map[string]string{
 		"redis/05-watchdog":           `A and B work at once`,
 		"redis/15-long-pause":         `writes 80 over B's 120`,

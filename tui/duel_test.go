@@ -85,6 +85,7 @@ func patchKeys(d *catalog.Duel) (right, wrong string) {
 }
 
 func TestDuel_score(t *testing.T) {
+	sweep.Only(t)
 	for keys, want := range map[string]progress.Score{
 		"EDGE":                              {Broke: 1},
 		"right":                             {},

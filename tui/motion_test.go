@@ -9,6 +9,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
@@ -88,6 +89,7 @@ func TestMotion_travelsToTheNextStop(t *testing.T) {
 }
 
 func TestMotion_delaysNoKey(t *testing.T) {
+	sweep.Only(t)
 	for _, key := range []string{"left", "right", "pgup", "d", "x"} {
 		a, still, clock := atFirstStop(t)
 		screentest.Press(a, "enter")

@@ -53,6 +53,7 @@ func TestSigns_taughtOnceInTheCourse(t *testing.T) {
 
 // Hatching shows only where a rule breaks, and a hint would distract there.
 func TestSigns_firstHatchingIsLabelled(t *testing.T) {
+	sweep.Only(t)
 	a, first := newcomer(t), ""
 	screentest.Press(a, "enter")
 	for range 3 {

@@ -26,8 +26,9 @@ import (
 
 // The four walks of a lesson share one program, and so its runs.
 func TestRoute_enterAlone(t *testing.T) {
+	sweep.Only(t)
 	lib := newQuickLab(t, nil, 0)
-	for _, id := range sweep.Sample(lessonIDs(lib)) {
+	for _, id := range lessonIDs(lib) {
 		t.Run(id, func(t *testing.T) {
 			t.Parallel()
 			a := tui.NewApp(t.Context(), lib, tui.Options{})

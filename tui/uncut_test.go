@@ -2,12 +2,10 @@ package tui_test
 
 import (
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
-	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
@@ -16,12 +14,8 @@ import (
 const pendingSign = "  …  "
 
 func TestRoutes_noPictureIsCut(t *testing.T) {
-	ids := sweep.Sample(scenarios.List())
-	for _, id := range scenarios.List() {
-		if lessons.RouteOf(id).Messages && !slices.Contains(ids, id) {
-			ids = append(ids, id)
-		}
-	}
+	sweep.Only(t)
+	ids := scenarios.List()
 	for _, chinese := range []bool{false, true} {
 		a := newcomer(t)
 		screentest.Resize(a, 80, 24)

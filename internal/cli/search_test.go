@@ -4,9 +4,12 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 )
 
 func TestSearch_eachHitOpensAlone(t *testing.T) {
+	sweep.Only(t)
 	hit := regexp.MustCompile(`(?m)^\[.*?\] (.*)\n.*\n  lockstep (.*)`)
 	for _, query := range []string{"redlock", "红锁"} {
 		opened := map[string]bool{}

@@ -57,6 +57,7 @@ func subjectOf(r *runner.Result, q *catalog.Prediction) script.Subject {
 
 // A guess is judged on the screen that shows the answer, before the reader has forgotten the question.
 func TestQuestions_answeredSoon(t *testing.T) {
+	sweep.Only(t)
 	const mostBetween = 3 // screens
 	eachQuestion(t, scenarios.List(), func(r *runner.Result, run route.Recorded, q *catalog.Prediction) {
 		halts := route.Halts(run, run.Recording.Texts[i18n.English].Predictions, 0)
@@ -74,6 +75,7 @@ func TestQuestions_answeredSoon(t *testing.T) {
 // The step that judges a guess shows its answer. A count or a value has reached it, but for a reply on its
 // way, and no client gains or loses the lock between that step and the time that the question names.
 func TestQuestions_pictureShowsTheAnswer(t *testing.T) {
+	sweep.Only(t)
 	eachQuestion(t, scenarios.List(), func(r *runner.Result, run route.Recorded, q *catalog.Prediction) {
 		subject, judged := subjectOf(r, q), catalog.AnswerStep(q)
 		tl, outcome := run.Timeline, max(outcomeStep(r.Trace, subject), judged)

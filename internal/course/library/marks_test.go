@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/scenarios"
@@ -28,6 +29,7 @@ func eachRouteRun(t *testing.T, check func(id, variant string, run *trace.Trace,
 
 // The picture keeps the step of a mark, so the author has to choose among the steps of an instant.
 func TestMarks_nameTheirStep(t *testing.T) {
+	sweep.Only(t)
 	eachRouteRun(t, func(id, variant string, run *trace.Trace, text catalog.Explanations) {
 		for _, m := range run.Marks() {
 			if m.Says != "" || text.Narration[m.Name].Aside || m.Step == run.Len() || run.Event(m.Step).Actor == "" {
@@ -43,6 +45,7 @@ func TestMarks_nameTheirStep(t *testing.T) {
 }
 
 func TestQuestions_postponed(t *testing.T) {
+	sweep.Only(t)
 	found := 0
 	eachRouteRun(t, func(id, variant string, run *trace.Trace, text catalog.Explanations) {
 		for _, q := range text.Predictions {

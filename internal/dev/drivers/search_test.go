@@ -102,7 +102,7 @@ func TestExamples_noAlarm(t *testing.T) {
 	}
 }
 
-// docs/libraries.md describes this fault, which also shows on a real server.
+// examples/others/kazoo describes this fault, which also shows on a real server.
 func TestKazoo_leakFound(t *testing.T) {
 	if !*long {
 		t.Skip("needs -long")
@@ -115,7 +115,7 @@ func TestKazoo_leakFound(t *testing.T) {
 	t.Log(f.Sentence(i18n.English))
 }
 
-// docs/libraries.md describes this fault too.
+// examples/others/node-redlock describes this fault.
 func TestExamples_leaseEndedOnArrival(t *testing.T) {
 	Need(t, "node")
 	folder := filepath.Join(root(t), "examples", "others", "node-redlock")

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/dev/truth"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 )
@@ -43,6 +44,7 @@ func TestBudget_keepsThePoint(t *testing.T) {
 }
 
 func TestBudget_everyRun(t *testing.T) {
+	sweep.Only(t)
 	truth.Each(t, func(t *testing.T, r truth.Run) {
 		f := layout.Of(r.Scene)
 		for _, s := range f.Signs {

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	runs "github.com/lockstep-sim/lockstep/internal/dev/truth"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 )
@@ -52,6 +53,7 @@ func checkOrder(t *testing.T, all []placed) {
 }
 
 func TestFigure_order(t *testing.T) {
+	sweep.Only(t)
 	eachFigure(t, func(t *testing.T, f *figure) {
 		var shapes []placed
 		for _, s := range f.signs {

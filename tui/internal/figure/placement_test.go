@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/dev/truth"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
@@ -19,6 +20,7 @@ import (
 
 // TestDraw_order draws the stops of all runs of the test of truth, in the sizes of a lesson and of an ending.
 func TestDraw_order(t *testing.T) {
+	sweep.Only(t)
 	truth.Each(t, func(t *testing.T, r truth.Run) {
 		l, last := layout.Of(r.Scene), len(r.Scene.Steps)-1
 		checkCauses(t, l)

@@ -7,6 +7,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/tracetest"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
@@ -108,6 +109,7 @@ func straight(t testing.TB, like *Player) string {
 }
 
 func TestCursor_anyPathShowsTheSame(t *testing.T) {
+	sweep.Only(t)
 	moves := []string{"l", "h", "right", "left", "M", "g", "G", "v", "V", "n", "N", "j", "k", "pgup", "3", "1"}
 	rapid.Check(t, func(r *rapid.T) {
 		a := start(t, 100, 30, options{Lesson: tracetest.MisDeleteID})

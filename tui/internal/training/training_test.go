@@ -17,6 +17,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	plans "github.com/lockstep-sim/lockstep/internal/course/training"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 	"github.com/lockstep-sim/lockstep/tui/internal/progress"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
@@ -62,6 +63,7 @@ func walk(t *testing.T, app *screen.App) (frames []string) {
 }
 
 func TestPresent_hour(t *testing.T) {
+	sweep.Only(t)
 	for _, lang := range []i18n.Lang{i18n.English, i18n.Chinese} {
 		app, p, _ := start(t, "60", 80, 24)
 		if lang == i18n.Chinese {
