@@ -137,8 +137,14 @@ func (c claim) countsOn(length string, since int64) bool {
 	beliefs := slices.Clone(actor(c.after(c.e), c.name()).Beliefs)
 	for _, m := range c.after(c.e).InFlight {
 		if m.Answer && m.To == c.name() {
-			for _, e := range c.round(c.part(c.exchanges[m.ID][0], trace.KindReceive)) {
+			reply := c.part(c.exchanges[m.ID][0], trace.KindReceive)
+			for _, e := range c.round(reply) {
 				beliefs = append(beliefs, e.Beliefs...)
+			}
+			for _, e := range c.events[reply.Step:] { // the work can return between a watchdog's reply and its effect
+				if e.At == reply.At && e.Actor == c.name() {
+					beliefs = append(beliefs, e.Beliefs...)
+				}
 			}
 		}
 	}

@@ -78,6 +78,9 @@ func (p *placer) recall() {
 		}
 		for x := m.x; x < min(m.x+m.width, p.edge); x++ {
 			c := &p.grid[m.y*p.edge+x]
+			if c.use == label && m.use == blank { // the margin of a label that shows at other steps
+				continue
+			}
 			c.use, c.sign, c.shaft = m.use, m.sign, m.text == p.glyphs.shaft
 		}
 	}

@@ -159,7 +159,7 @@ func checkCauses(t *testing.T, l *layout.Figure) {
 // checkHints checks that each hint points at a sign of its kind, and hides nothing.
 func checkHints(t *testing.T, l *layout.Figure) {
 	glyphs := map[layout.Kind]string{
-		layout.KindLock: "┏━┓┃┗┛┣┫┳┻╋", layout.KindBelief: "█", layout.KindMistake: "╱", layout.KindOverdue: "░",
+		layout.KindLock: "┏━┓┃┗┛┣┫┳┻╋╸", layout.KindBelief: "█", layout.KindMistake: "╱", layout.KindOverdue: "░",
 		layout.KindWait: "·", layout.KindRequest: "●│▼▲", layout.KindGauge: "▁▂▃▄▅▆▇", layout.KindPath: "●│└─┐▼┌┘▲┴┬",
 		layout.KindGhost: "╎╌▽△┐┘", layout.KindWatch: "◂╮│┤╯", layout.KindRefusal: "○", layout.KindCrash: "╳",
 	}
