@@ -55,11 +55,14 @@ func (s Subject) omissions() omissions {
 	return omitted[oneFileLock(s.kind())]
 }
 
-// trustedLateGrant reports whether a lock that declares [PausedHolder] has begun to work on a grant
-// that ran out during a pause. Any other lock must compare the grant with its deadline.
+// trustedLateGrant reports whether a lock that declares [PausedHolder] has just accepted a grant or
+// a renewal that ran out during a pause. Any other lock must compare the reply with its deadline.
 func (o Outcome) trustedLateGrant(v trace.StepViolation) bool {
 	declared := omitted[oneFileLock(paramsOf(o.Story.Base)["kind"])].limits
 	late := func(b trace.Belief) bool { return b.Holds && b.Until != 0 && b.Until <= v.At }
-	return slices.Contains(declared, PausedHolder) && slices.ContainsFunc(o.Trace.Event(v.Step).Beliefs, late) &&
+	accepts := func(e *trace.Event) bool {
+		return e.At == v.At && e.Step <= v.Step && slices.ContainsFunc(e.Beliefs, late)
+	}
+	return slices.Contains(declared, PausedHolder) && firstEvent(o.Trace, accepts) != nil &&
 		slices.ContainsFunc(o.Story.Deviations, func(d story.Deviation) bool { return d.Class == story.Pause })
 }

@@ -63,11 +63,21 @@ func TestSearch_oneFileMistakes(t *testing.T) {
 
 // Only a lock that declares it may begin its work after a pause has used up its lease.
 func TestLimit_lateGrant(t *testing.T) {
-	for kind, want := range map[string]Limit{"redis/plain": PausedHolder, "redis/count-from-reply": ""} {
-		sc, err := script.Parse("late.scn", []byte("param kind="+kind+` ttl=6s poll=1s
+	const lateGrant = `
 client A: acquire; work 3s; release
 client B: at 100ms acquire; work 3s; release
-fault pause A after SET for 7s`))
+fault pause A after SET for 7s`
+	// A resumes and reads its renewal's reply in the very instant of B's grant.
+	const lateRenewal = `
+client A: acquire; work 15s until-lost; release
+client B: at 11.5s acquire; work 3s; release
+fault pause A after renew.lua#2 for 7.5s`
+	for text, want := range map[string]Limit{
+		"kind=redis/plain" + lateGrant:            PausedHolder,
+		"kind=redis/plain" + lateRenewal:          PausedHolder,
+		"kind=redis/count-from-reply" + lateGrant: "",
+	} {
+		sc, err := script.Parse("late.scn", []byte("param ttl=6s poll=1s "+text))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -78,7 +88,7 @@ fault pause A after SET for 7s`))
 		}
 		o := Outcome{Story: story.Story{Base: base, Deviations: []story.Deviation{{Class: story.Pause}}}, Trace: r.Trace}
 		if got := o.Limit("mutual-exclusion"); got != want {
-			t.Errorf("%s: the limit is %q, want %q", kind, got, want)
+			t.Errorf("%s: the limit is %q, want %q", text, got, want)
 		}
 	}
 }
