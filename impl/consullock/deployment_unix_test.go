@@ -102,7 +102,7 @@ func startAgent(t *testing.T, node string, join int) (*api.Client, *os.Process) 
 		_, port, _ := net.SplitHostPort(addr)
 		cmd = exec.Command("consul", "agent", "-node", node, "-data-dir", dir, "-bind", "127.0.0.1",
 			"-retry-join", fmt.Sprintf("127.0.0.1:%d", join), "-retry-interval", "1s",
-			"-hcl", fmt.Sprintf("disable_update_check = true ports { http = %s serf_lan = %d dns = -1 }", port, freePort(t)))
+			"-hcl", fmt.Sprintf("disable_update_check = true ports { http = %s serf_lan = %d dns = -1 }", port, realserver.Reserve(t).Port))
 		return cmd
 	})
 	client := clientAt(t, addr)
@@ -120,16 +120,6 @@ func startAgent(t *testing.T, node string, join int) (*api.Client, *os.Process) 
 			t.Fatalf("the agent grants no session: %v", err)
 		}
 	}
-}
-
-// freePort returns a port that was free just now. If it is taken, realserver starts the program again.
-func freePort(t *testing.T) int {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer l.Close()
-	return l.Addr().(*net.TCPAddr).Port
 }
 
 func clientAt(t *testing.T, addr string) *api.Client {

@@ -3,7 +3,6 @@ package consullock
 import (
 	"context"
 	"errors"
-	"net"
 	"net/http"
 	"slices"
 	"strings"
@@ -15,6 +14,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/consul"
 	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
 
 // serve starts a server on a loopback port, over a state that outlives it.
@@ -100,14 +100,7 @@ func TestLeaseAndWaiterSurviveARestartOfTheServer(t *testing.T) {
 }
 
 func TestUnreachableServerIsToldAtOnce(t *testing.T) {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	addr := l.Addr().String()
-	if err := l.Close(); err != nil {
-		t.Fatal(err)
-	}
+	addr := realserver.Reserve(t).String()
 	client, err := api.NewClient(&api.Config{Address: addr})
 	if err != nil {
 		t.Fatal(err)

@@ -2,7 +2,6 @@ package zklock_test
 
 import (
 	"errors"
-	"net"
 	"strings"
 	"testing"
 	"time"
@@ -17,7 +16,7 @@ import (
 func TestOpenTakesTheServersThePathAndTheTimeout(t *testing.T) {
 	srv := must(zk.Listen(zk.Options{}))
 	t.Cleanup(func() { _ = srv.Close() })
-	dead := deadAddr(t)
+	dead := realserver.Reserve(t).String()
 	m, err := zklock.Open(t.Context(), "zk://user:p%40ss@"+dead+","+srv.Addr()+","+dead+"/app/locks?timeout=7s")
 	if err != nil {
 		t.Fatal(err)
@@ -61,7 +60,7 @@ func TestOpenRefusesABadURL(t *testing.T) {
 }
 
 func TestOpenOfAServerThatIsNotThere(t *testing.T) {
-	_, err := zklock.Open(t.Context(), "zk://"+deadAddr(t)+"?dial=1m")
+	_, err := zklock.Open(t.Context(), "zk://"+realserver.Reserve(t).String()+"?dial=1m")
 	if !errors.Is(err, zkconn.ErrDisconnected) || strings.Contains(err.Error(), "no session within") {
 		t.Errorf("%v, want ErrDisconnected before the dial timeout", err)
 	}
@@ -109,15 +108,4 @@ func TestNodesOfAnotherUserAreRefusedOnTheRealServer(t *testing.T) {
 		t.Error(err)
 	}
 	t.Run("restricted user", func(t *testing.T) { restrictedUser(t, srv.Addr()) })
-}
-
-// deadAddr is an address at which nobody listens.
-func deadAddr(t *testing.T) string {
-	t.Helper()
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer l.Close()
-	return l.Addr().String()
 }

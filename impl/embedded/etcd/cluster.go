@@ -58,23 +58,25 @@ func StartCluster(ctx context.Context) (*Cluster, error) {
 
 // start starts all members before it waits for any, since none is ready without a majority.
 func (c *Cluster) start(ctx context.Context) error {
-	urls := make([]url.URL, 2*clusterSize)
-	if err := pickFree(urls); err != nil {
-		return err
-	}
-	clients, peers := urls[:clusterSize], urls[clusterSize:]
 	name := func(i int) string { return fmt.Sprint("member", i) }
 	var initial []string
-	for i, peer := range peers {
-		r, err := startRelay(peer.Host)
+	var reserved []ports
+	for i := range clusterSize {
+		at, err := reservePorts()
+		if err != nil {
+			return err
+		}
+		defer at.release() // a member never restarts
+		reserved = append(reserved, at)
+		r, err := startRelay(at.peer.Host)
 		if err != nil {
 			return err
 		}
 		c.relays = append(c.relays, r)
 		initial = append(initial, name(i)+"=http://"+r.url().Host)
 	}
-	for i := range clusterSize {
-		cfg := config(filepath.Join(c.dir, name(i)), clients[i], peers[i])
+	for i, at := range reserved {
+		cfg := config(filepath.Join(c.dir, name(i)), at)
 		cfg.Name, cfg.InitialCluster = name(i), strings.Join(initial, ",")
 		cfg.AdvertisePeerUrls = []url.URL{c.relays[i].url()}
 		cfg.TickMs, cfg.ElectionMs = clusterTickMs, clusterElectionMs
@@ -82,7 +84,7 @@ func (c *Cluster) start(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		c.members, c.endpoints = append(c.members, m), append(c.endpoints, clients[i].String())
+		c.members, c.endpoints = append(c.members, m), append(c.endpoints, at.client.String())
 	}
 	for _, m := range c.members {
 		if err := m.ready(ctx); err != nil {

@@ -4,13 +4,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net"
 	"net/url"
 	"syscall"
 
 	"go.etcd.io/etcd/server/v3/embed"
 	"go.uber.org/zap"
 	"google.golang.org/grpc"
+
+	"github.com/lockstep-sim/lockstep/internal/base/loopback"
 )
 
 // Timing of the single member: the tick and the election timeout in
@@ -27,52 +28,58 @@ const passwordCost = 4
 // portTries limits the tries of a start that finds its port taken.
 const portTries = 5
 
-// startOnFreePorts picks ports and starts on them. Another process may take a
-// port in between, so it retries.
+// startOnFreePorts reserves ports and starts on them. It retries, because a child process
+// that is just starting briefly shares the listener with which a port was reserved.
 func (s *Server) startOnFreePorts(ctx context.Context) error {
 	var err error
 	for range portTries {
-		if s.client, s.peer, err = freeURLs(); err != nil {
+		if s.ports, err = reservePorts(); err != nil {
 			return fmt.Errorf("embedded etcd: find a free port: %w", err)
 		}
-		s.running, err = launch(ctx, s.dir, s.client, s.peer)
+		if s.running, err = launch(ctx, s.dir, s.ports); err == nil {
+			return nil
+		}
+		s.ports.release()
 		if !errors.Is(err, syscall.EADDRINUSE) {
 			break
 		}
 	}
+	return fmt.Errorf("embedded etcd: start: %w", err)
+}
+
+// ports are the addresses of one member. It has to know them beforehand, because it
+// advertises them in its member list, and it needs them again after a restart.
+type ports struct {
+	client, peer url.URL
+	release      func()
+}
+
+func reservePorts() (ports, error) {
+	client, releaseClient, err := loopback.Reserve()
 	if err != nil {
-		return fmt.Errorf("embedded etcd: start: %w", err)
+		return ports{}, err
 	}
-	return nil
-}
-
-// freeURLs returns the addresses of one member.
-func freeURLs() (client, peer url.URL, err error) {
-	var urls [2]url.URL
-	err = pickFree(urls[:])
-	return urls[0], urls[1], err
-}
-
-// pickFree fills urls with unused loopback ports. A member has to know its ports
-// beforehand, because it advertises them in its member list.
-func pickFree(urls []url.URL) error {
-	for i := range urls {
-		l, err := net.Listen("tcp", "127.0.0.1:0")
-		if err != nil {
-			return err
-		}
-		defer l.Close()
-		urls[i] = url.URL{Scheme: "http", Host: l.Addr().String()}
+	peer, releasePeer, err := loopback.Reserve()
+	if err != nil {
+		releaseClient()
+		return ports{}, err
 	}
-	return nil
+	return ports{
+		client: url.URL{Scheme: "http", Host: client.String()},
+		peer:   url.URL{Scheme: "http", Host: peer.String()},
+		release: func() {
+			releaseClient()
+			releasePeer()
+		},
+	}, nil
 }
 
 // launch starts a single member and waits until it is ready.
-func launch(ctx context.Context, dir string, client, peer url.URL) (*instance, error) {
+func launch(ctx context.Context, dir string, at ports) (*instance, error) {
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
-	run, err := startMember(config(dir, client, peer))
+	run, err := startMember(config(dir, at))
 	if err != nil {
 		return nil, err
 	}
@@ -107,12 +114,12 @@ func (i *instance) ready(ctx context.Context) error {
 }
 
 // config returns the settings of a single member.
-func config(dir string, client, peer url.URL) *embed.Config {
+func config(dir string, at ports) *embed.Config {
 	cfg := embed.NewConfig()
 	cfg.Name = "lockstep"
 	cfg.Dir = dir
-	cfg.ListenClientUrls, cfg.AdvertiseClientUrls = []url.URL{client}, []url.URL{client}
-	cfg.ListenPeerUrls, cfg.AdvertisePeerUrls = []url.URL{peer}, []url.URL{peer}
+	cfg.ListenClientUrls, cfg.AdvertiseClientUrls = []url.URL{at.client}, []url.URL{at.client}
+	cfg.ListenPeerUrls, cfg.AdvertisePeerUrls = []url.URL{at.peer}, []url.URL{at.peer}
 	cfg.InitialCluster = cfg.InitialClusterFromName(cfg.Name)
 	cfg.TickMs, cfg.ElectionMs = tickMs, electionMs
 	cfg.UnsafeNoFsync = true // the data does not outlive the process

@@ -10,16 +10,17 @@ import (
 // The repetition of a start hangs on this error being recognisable through
 // everything that etcd wraps around it.
 func TestATakenPortIsRecognised(t *testing.T) {
-	client, peer, err := freeURLs()
+	at, err := reservePorts()
 	if err != nil {
 		t.Fatal(err)
 	}
-	taken, err := net.Listen("tcp", client.Host)
+	defer at.release()
+	taken, err := net.Listen("tcp", at.client.Host)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer taken.Close()
-	run, err := launch(t.Context(), t.TempDir(), client, peer)
+	run, err := launch(t.Context(), t.TempDir(), at)
 	if run != nil {
 		run.stop()
 	}

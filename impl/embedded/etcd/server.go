@@ -11,7 +11,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net/url"
 	"os"
 	"sync"
 	"time"
@@ -31,9 +30,8 @@ var ErrClosed = errors.New("embedded etcd: server is closed")
 
 // Server is one running etcd member. Its methods are safe for concurrent use.
 type Server struct {
-	dir    string
-	client url.URL
-	peer   url.URL
+	dir   string
+	ports ports
 
 	mu      sync.Mutex
 	closed  bool
@@ -62,7 +60,7 @@ func Start(ctx context.Context) (*Server, error) {
 
 // Endpoint returns the URL of the server for clients, such as http://127.0.0.1:32379.
 // It stays the same over a Restart.
-func (s *Server) Endpoint() string { return s.client.String() }
+func (s *Server) Endpoint() string { return s.ports.client.String() }
 
 // NewClient returns a client that logs nothing. The caller must close it, preferably
 // before the server. Options may add interceptors, for example to count requests.
@@ -95,7 +93,7 @@ func (s *Server) Restart(ctx context.Context) error {
 		return ErrClosed
 	}
 	s.stopRunning()
-	run, err := launch(ctx, s.dir, s.client, s.peer)
+	run, err := launch(ctx, s.dir, s.ports)
 	if err != nil {
 		return fmt.Errorf("embedded etcd: restart: %w", err)
 	}
@@ -108,6 +106,7 @@ func (s *Server) Close() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.stopRunning()
+	s.ports.release()
 	s.closed = true
 	return os.RemoveAll(s.dir)
 }

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"sync"
 	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
 
 // proxy stands between one client and the servers of its backend.
@@ -58,20 +60,7 @@ func newProxy(t *testing.T, servers []string) *proxy {
 	return p
 }
 
-// reserve returns a loopback address on which nobody listens. An accepted connection
-// keeps the system from giving the port to another listener.
-func reserve(t *testing.T) string {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	must(t, err)
-	defer l.Close()
-	near, err := net.Dial("tcp", l.Addr().String())
-	must(t, err)
-	closeLater(t, near)
-	far, err := l.Accept()
-	must(t, err)
-	closeLater(t, far)
-	return l.Addr().String()
-}
+func reserve(t *testing.T) string { return realserver.Reserve(t).String() }
 
 // hosts returns the proxy's addresses as a URL lists them.
 func (p *proxy) hosts() string {

@@ -40,7 +40,7 @@ func Consul(t testing.TB, configure ...func(*testutil.TestServerConfig)) *Consul
 	s.start(t, func(o Owner) *exec.Cmd {
 		const off = -1
 		cfg.Ports = &testutil.TestPortConfig{
-			HTTP: s.port, SerfLan: reservePort(o), Server: reservePort(o),
+			HTTP: s.port, SerfLan: Reserve(o).Port, Server: Reserve(o).Port,
 			DNS: off, SerfWan: off, GRPC: off, GRPCTLS: off,
 		}
 		cfg.DataDir = s.path(strconv.Itoa(cfg.Ports.Server)) // the data of a failed try names other ports

@@ -40,7 +40,7 @@ func (s *RedisServer) args(o Owner) []string {
 	}
 	args = append(args, "--save", "", "--appendonly", "no", "--repl-diskless-sync-delay", "0")
 	if s.clustered {
-		s.busPort = reservePort(o)
+		s.busPort = Reserve(o).Port
 		// CLUSTER SLOTS lists a replica only once it has received something, such as a ping.
 		args = append(args, "--cluster-enabled", "yes", "--cluster-port", strconv.Itoa(s.busPort),
 			"--repl-ping-replica-period", "1")

@@ -11,6 +11,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"github.com/lockstep-sim/lockstep/internal/base/loopback"
 )
 
 const (
@@ -58,7 +60,7 @@ func (s *server) start(o Owner, command func(Owner) *exec.Cmd) {
 	s.command = command
 	o.Cleanup(func() { s.shutDown(s.quit) })
 	for try := 1; ; try++ {
-		s.port = reservePort(o)
+		s.port = Reserve(o).Port
 		if err := s.launch(o); !errors.Is(err, errExited) || try == portTries {
 			must(o, err)
 			return
@@ -119,19 +121,12 @@ func (s *server) write(o Owner, name, text string) string {
 	return s.path(name)
 }
 
-// reservePort returns a loopback port on which nobody listens. An accepted connection
-// keeps the system from giving the port to another test between a Kill and a Restart.
-// The server can still bind it, with SO_REUSEADDR.
-func reservePort(o Owner) int {
+// Reserve returns a loopback address on which nobody listens, and which the system gives
+// to no other test until the owner ends.
+func Reserve(o Owner) *net.TCPAddr {
 	o.Helper()
-	l, err := net.Listen("tcp", "127.0.0.1:0")
+	addr, release, err := loopback.Reserve()
 	must(o, err)
-	defer l.Close()
-	near, err := net.Dial("tcp", l.Addr().String())
-	must(o, err)
-	o.Cleanup(func() { _ = near.Close() })
-	far, err := l.Accept()
-	must(o, err)
-	o.Cleanup(func() { _ = far.Close() })
-	return l.Addr().(*net.TCPAddr).Port
+	o.Cleanup(release)
+	return addr
 }

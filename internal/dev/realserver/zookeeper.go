@@ -94,7 +94,7 @@ func ZooKeeperSettings(lines ...string) func(string) error {
 func ZooKeeperEnsemble(t testing.TB, lines ...string) func(string) error {
 	return func(dataDir string) error {
 		member := fmt.Sprintf("standaloneEnabled=false\nserver.1=127.0.0.1:%d:%d\ninitLimit=300\nsyncLimit=300",
-			reservePort(t), reservePort(t))
+			Reserve(t).Port, Reserve(t).Port)
 		return errors.Join(
 			os.WriteFile(filepath.Join(dataDir, "myid"), []byte("1"), 0o600),
 			ZooKeeperSettings(append([]string{member}, lines...)...)(dataDir))
