@@ -138,7 +138,7 @@ func TestDial_namesItsCounts(t *testing.T) {
 
 func TestDial_messagesShareALine(t *testing.T) {
 	a := newcomer(t)
-	screentest.Press(atLeg(a, a.Contents.Resolve("etcd/02"), catalog.AttackLeg), "5", "right")
+	screentest.Press(atLeg(a, a.Chapters.Resolve("etcd/02"), catalog.AttackLeg), "5", "right")
 	if frame := screentest.Seen(a); strings.Count(frame, "ms late") != 1 || strings.Contains(frame, "└└") {
 		t.Errorf("want one line with one label:\n%s", frame)
 	}
@@ -303,7 +303,7 @@ func BenchmarkDial(b *testing.B) {
 func BenchmarkRound(b *testing.B) {
 	a := tui.NewApp(b.Context(), library.New(nil), tui.Options{})
 	screentest.Resize(a, 80, 24)
-	atLeg(a, a.Path()[7], catalog.AttackLeg)
+	atLeg(a, a.Library.Path()[7], catalog.AttackLeg)
 	for b.Loop() {
 		viewOf(a).Cache.Forget()
 		a.View()

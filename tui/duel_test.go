@@ -468,7 +468,7 @@ func TestDuel_laterSteps(t *testing.T) {
 
 func TestOpening_planBesideTheCrowd(t *testing.T) {
 	a := newcomer(t)
-	screentest.WantSeen(t, atLeg(a, a.Contents.Resolve("database/08"), ""), "W3–W12     between")
+	screentest.WantSeen(t, atLeg(a, a.Chapters.Resolve("database/08"), ""), "W3–W12     between")
 }
 
 func TestDuel_textSaysThatItsTimesDiffer(t *testing.T) {

@@ -20,7 +20,7 @@ import (
 func Frame(ctx context.Context, lib Library, opts Options, width, height, step int) (string, error) {
 	routed := opts.Variant != ""                              // it may have a variant before it, whose code differs
 	if opts.Lesson != "" && opts.Variant == "" && step != 0 { // a step is one of the first variant, wherever the route begins
-		if variants := catalog.Contents(lib.Chapters(English)).Find(opts.Lesson).Variants; len(variants) > 0 {
+		if variants := catalog.Chapters(lib.Chapters(English)).Find(opts.Lesson).Variants; len(variants) > 0 {
 			opts.Variant = variants[0].Name
 		}
 	}

@@ -72,7 +72,7 @@ func TestOwn_progressFollowsTheFile(t *testing.T) {
 		if a.Progress.Seen(sc.ID, "a") != c.seen {
 			t.Errorf("want %+v", c)
 		}
-		a.Progress.Finish(a.Contents[0].Lessons[0], "a")
+		a.Progress.Finish(a.Chapters[0].Lessons[0], "a")
 		if problem := a.Progress.Flush(); problem != nil {
 			t.Fatal(problem)
 		}

@@ -66,7 +66,7 @@ func TestProgress_recordingsApart(t *testing.T) {
 		if a.Progress.Seen(library.RecordedID, "del") != c.seen {
 			t.Errorf("want %+v", c)
 		}
-		a.Progress.Finish(a.Contents[0].Lessons[0], "del")
+		a.Progress.Finish(a.Chapters[0].Lessons[0], "del")
 		if problem := a.Progress.Flush(); problem != nil {
 			t.Fatal(problem)
 		}

@@ -33,7 +33,7 @@ func TestScore_firstAnswersAndWhatToSeeAgain(t *testing.T) {
 	a := newcomer(t)
 	for _, id := range lessons.Path()[1:] {
 		for _, variant := range lessons.Tour(id) {
-			a.Progress.Finish(a.Contents.Find(id), variant)
+			a.Progress.Finish(a.Chapters.Find(id), variant)
 		}
 	}
 	screentest.Press(a, "enter")
@@ -52,7 +52,7 @@ func TestScore_firstAnswersAndWhatToSeeAgain(t *testing.T) {
 	if screentest.Press(a, "enter"); strings.Contains(screentest.Seen(a), "See again") {
 		t.Errorf("a corrected lesson is still listed:\n%s", screentest.Seen(a))
 	}
-	screentest.WantSeen(t, a, "finished the course", "Interviewers also ask about", a.Contents.Find("redis/08-reentrant").Title)
+	screentest.WantSeen(t, a, "finished the course", "Interviewers also ask about", a.Chapters.Find("redis/08-reentrant").Title)
 }
 
 // Each file is that of a learner who finished a release's course. Most of the 30 questions of 01572ea9
@@ -80,7 +80,7 @@ func TestResume_releasedProgress(t *testing.T) {
 		"consul/04-lock-delay":       catalog.PatchLeg,
 		"database/03-clock":          catalog.FixLeg,
 	} {
-		if link, _ := a.Resume(a.Contents.Find(id)); link.Lesson != id || link.Variant != leg {
+		if link, _ := a.Resume(a.Chapters.Find(id)); link.Lesson != id || link.Variant != leg {
 			t.Errorf("%s goes on at %+v, want %q", id, link, leg)
 		}
 	}

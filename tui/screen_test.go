@@ -153,7 +153,7 @@ func TestView_tooSmall(t *testing.T) {
 
 func TestView_controlCharacters(t *testing.T) {
 	a := start(t, 80, 24, Options{})
-	a.Contents = []Chapter{{Title: "x\x1b[2J", Lessons: []Lesson{{ID: "a", Title: "b\x1b]0;c\x07\u009bd", Summary: "e\x1b[31m"}}}}
+	a.Chapters = []Chapter{{Title: "x\x1b[2J", Lessons: []Lesson{{ID: "a", Title: "b\x1b]0;c\x07\u009bd", Summary: "e\x1b[31m"}}}}
 	a.Push(home.NewList(a.App, ""))
 	if view := a.View(); strings.ContainsAny(sgr.ReplaceAllString(view, ""), "\x1b\x07\u009b") || strings.Contains(view, "\x1b[2J") {
 		t.Errorf("control characters reach the terminal: %q", view)

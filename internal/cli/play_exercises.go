@@ -23,14 +23,14 @@ type sessionPractice struct {
 }
 
 func exercisesByLang(lib catalog.Library) map[i18n.Lang][]catalog.Exercise {
-	all, contents := map[i18n.Lang][]catalog.Exercise{}, catalog.Contents(lib.Chapters(i18n.English))
+	all, chapters := map[i18n.Lang][]catalog.Exercise{}, catalog.Chapters(lib.Chapters(i18n.English))
 	workDir, _ := os.Getwd() // without one, the folders stay relative
 	for _, lang := range lessons.Langs {
 		for _, e := range practice.Exercises(lang) {
 			dir := filepath.Join(workDir, practice.DefaultDir(e.Number))
 			all[lang] = append(all[lang], catalog.Exercise{
 				Number: e.Number, Title: e.Title, Store: e.Store,
-				Symptom: e.Symptom, Lesson: contents.Resolve(e.Lesson),
+				Symptom: e.Symptom, Lesson: chapters.Resolve(e.Lesson),
 				Folder: dir, Commands: []string{"cd " + shell.Path(dir), "lockstep practice check --watch"},
 			})
 		}

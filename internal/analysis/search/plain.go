@@ -63,6 +63,6 @@ func (o Outcome) trustedLateGrant(v trace.StepViolation) bool {
 	accepts := func(e *trace.Event) bool {
 		return e.At == v.At && e.Step <= v.Step && slices.ContainsFunc(e.Beliefs, late)
 	}
-	return slices.Contains(declared, PausedHolder) && firstEvent(o.Trace, accepts) != nil &&
-		slices.ContainsFunc(o.Story.Deviations, func(d story.Deviation) bool { return d.Class == story.Pause })
+	paused := slices.ContainsFunc(o.Story.Deviations, func(d story.Deviation) bool { return d.Class == story.Pause })
+	return paused && slices.Contains(declared, PausedHolder) && firstEvent(o.Trace, accepts) != nil
 }

@@ -110,7 +110,7 @@ func (t *lessonText) measures() error {
 // route writes the legs and the ending. A duel precedes the lesson's text, which tells its solution.
 func (t *lessonText) route(ctx context.Context) error {
 	lang := t.opts.Lang
-	lesson := catalog.Contents(t.lib.Chapters(lang)).Find(t.opts.Lesson.ID)
+	lesson := catalog.Chapters(t.lib.Chapters(lang)).Find(t.opts.Lesson.ID)
 	m, err := t.lib.Material(ctx, lesson.ID)
 	if err != nil {
 		return err

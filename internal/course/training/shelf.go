@@ -23,13 +23,13 @@ type shelf struct {
 	folder   string // of the plan
 	lang     i18n.Lang
 	lessons  *library.Library
-	contents catalog.Contents
+	chapters catalog.Chapters
 	notices  []string // about the files opened so far
 }
 
 func newShelf(plan string, lang i18n.Lang) *shelf {
 	lib := library.New(nil)
-	return &shelf{folder: filepath.Dir(plan), lang: lang, lessons: lib, contents: lib.Chapters(lang)}
+	return &shelf{folder: filepath.Dir(plan), lang: lang, lessons: lib, chapters: lib.Chapters(lang)}
 }
 
 // open runs the named variants of a source, or else those of its route. The runs have no stops yet.
@@ -82,7 +82,7 @@ func asSpelledIn(l catalog.Lesson, names []string) []string {
 // find returns the entry of a source, and the library that runs it.
 func (s *shelf) find(ctx context.Context, src source) (*library.Library, catalog.Lesson, error) {
 	if !src.isFile {
-		l := s.contents.Find(src.name)
+		l := s.chapters.Find(src.name)
 		l.Question, l.Summary = uncited(l.Question), uncited(l.Summary)
 		return s.lessons, l, nil
 	}
@@ -100,7 +100,7 @@ func (s *shelf) find(ctx context.Context, src source) (*library.Library, catalog
 			s.notices = append(s.notices, notice)
 		}
 	}
-	l := catalog.Contents(lib.Chapters(s.lang)).Find(sc.ID)
+	l := catalog.Chapters(lib.Chapters(s.lang)).Find(sc.ID)
 	if l.Title == "" {
 		l.Title = filepath.Base(path)
 	}

@@ -26,7 +26,7 @@ func (s *shelf) transfers() []agenda.Task {
 	lessondata.MustDecode("transfer", &all)
 	var tasks []agenda.Task
 	for _, t := range all {
-		q := agenda.Task{Lesson: s.contents.Find(t.Lesson), Scene: t.Scene.In(s.lang), Why: t.Why.In(s.lang)}
+		q := agenda.Task{Lesson: s.chapters.Find(t.Lesson), Scene: t.Scene.In(s.lang), Why: t.Why.In(s.lang)}
 		q.Run.Variant.Name = t.Variant
 		if q.Scene == "" {
 			q.Scene = "```java\n" + javaComment.ReplaceAllString(q.Lesson.Java.Mistake.Code, "") + "\n```"

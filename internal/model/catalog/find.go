@@ -8,11 +8,11 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
-// Contents lists all chapters in one language.
-type Contents []Chapter
+// Chapters lists all chapters in one language.
+type Chapters []Chapter
 
 // Find returns the lesson with an ID. An unknown lesson gets its ID as its title.
-func (all Contents) Find(id string) Lesson {
+func (all Chapters) Find(id string) Lesson {
 	for _, c := range all {
 		for _, lesson := range c.Lessons {
 			if lesson.ID == id {
@@ -25,7 +25,7 @@ func (all Contents) Find(id string) Lesson {
 
 // Resolve expands a full or short lesson ID, such as redis/02. It returns "" if no lesson
 // matches.
-func (all Contents) Resolve(text string) string {
+func (all Chapters) Resolve(text string) string {
 	for _, c := range all {
 		for _, lesson := range c.Lessons {
 			if lesson.ID == text || strings.HasPrefix(lesson.ID, text+"-") {

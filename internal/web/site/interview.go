@@ -46,14 +46,14 @@ type interviewCard struct {
 // Interview returns the questions by subject, and the words around them.
 func (d document) Interview() (interview, error) {
 	lib := library.New(nil)
-	cards, contents := lib.Cards(d.Lang), catalog.Contents(lib.Chapters(d.Lang))
+	cards, chapters := lib.Cards(d.Lang), catalog.Chapters(lib.Chapters(d.Lang))
 	data := interview{Words: map[string]string{}}
 	for i, c := range cards {
 		if i == 0 || c.Subject != cards[i-1].Subject {
 			data.Subjects = append(data.Subjects, nil)
 		}
 		last := &data.Subjects[len(data.Subjects)-1]
-		*last = append(*last, interviewCard{c, drill.Minutes(cards, i), contents.Find(c.See.Lesson).Title})
+		*last = append(*last, interviewCard{c, drill.Minutes(cards, i), chapters.Find(c.See.Lesson).Title})
 	}
 	for key, text := range interviewWords {
 		data.Words[key] = text.In(d.Lang)

@@ -32,7 +32,7 @@ var (
 func open(t testing.TB, id, variant, at string) (*scene.Run, int) {
 	t.Helper()
 	lib := library.New(nil)
-	rec, err := lib.Open(t.Context(), catalog.Contents(lib.Chapters(i18n.English)).Resolve(id), variant)
+	rec, err := lib.Open(t.Context(), catalog.Chapters(lib.Chapters(i18n.English)).Resolve(id), variant)
 	if err != nil {
 		t.Fatal(err)
 	}

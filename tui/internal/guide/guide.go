@@ -165,7 +165,7 @@ func (g *guide) answerLines(answer catalog.Answer, chosen bool, width int) []cel
 		sign, look = g.app.Theme.Sign.Selected+" ", cells.Bold
 	}
 	text := cells.Line{{Text: answer.Text, Look: look}}
-	if g.app.Contents.Resolve(answer.Lesson) != "" { // a run of the matrix has only a technical name
+	if g.app.Chapters.Resolve(answer.Lesson) != "" { // a run of the matrix has only a technical name
 		text = append(text, cells.Span{Text: " " + g.app.Theme.Sign.To + " " + answer.Lesson, Look: looks.Accent})
 	}
 	return cells.Indent(cells.Wrap(text, width-2),

@@ -118,7 +118,7 @@ func (s *Screen) drawLesson(row cells.Area, i int) {
 func (s *Screen) drawScore(row cells.Area) {
 	look, faint := s.app.DrawEntry(row, s.chosen == len(s.lessons), false)
 	row.Put(6, 0, score.Title.In(s.app.Lang), look)
-	if sum := s.app.Progress.Score(s.app.Path()...); sum.Answered > 0 {
+	if sum := s.app.Progress.Score(s.app.Library.Path()...); sum.Answered > 0 {
 		row.PutRight(0, fmt.Sprintf("%d/%d", sum.Right, sum.Answered), faint)
 	}
 }

@@ -30,7 +30,7 @@ type Screen struct {
 // the start screen, and the list of all lessons for a lesson outside the course. A library
 // without a course has only the list.
 func Push(app *screen.App, id string) {
-	path := app.Path()
+	path := app.Library.Path()
 	if len(path) > 0 {
 		app.Push(newScreen(app, id))
 	}
@@ -47,12 +47,12 @@ func newScreen(app *screen.App, id string) *Screen {
 		s.minutes[i] = app.Library.Minutes(s.lessons[i].ID)
 	}
 	s.keys = s.declareKeys()
-	if s.chosen = slices.Index(app.Path(), id); s.chosen >= 0 {
+	if s.chosen = slices.Index(app.Library.Path(), id); s.chosen >= 0 {
 		s.study(id)
 		return s
 	}
 	latest := app.Progress.Latest()
-	if s.chosen = slices.Index(app.Path(), latest); s.chosen < 0 || app.Progress.Lesson(latest).Done {
+	if s.chosen = slices.Index(app.Library.Path(), latest); s.chosen < 0 || app.Progress.Lesson(latest).Done {
 		s.chooseAfter("")
 	}
 	return s
@@ -60,7 +60,7 @@ func newScreen(app *screen.App, id string) *Screen {
 
 // Translate implements [screen.Translator].
 func (s *Screen) Translate() {
-	s.lessons, s.menu = slicex.Map(s.app.Path(), s.app.Contents.Find), s.offeredMenu()
+	s.lessons, s.menu = slicex.Map(s.app.Library.Path(), s.app.Chapters.Find), s.offeredMenu()
 }
 
 // Refit implements [screen.Refitter]. It chooses the next lesson when the user returns from
@@ -76,7 +76,7 @@ func (s *Screen) Refit() {
 // chooseAfter chooses the course's next lesson, or the other locks or all lessons once the course is done.
 func (s *Screen) chooseAfter(id string) {
 	next, _ := s.app.NextLesson(id)
-	if s.chosen = slices.Index(s.app.Path(), next.ID); s.chosen < 0 {
+	if s.chosen = slices.Index(s.app.Library.Path(), next.ID); s.chosen < 0 {
 		s.chosen = s.firstItem() + slices.IndexFunc(s.menu, func(d menuItem) bool { return d.wide || d.key == allKey })
 	}
 }

@@ -30,7 +30,7 @@ func returning(lib catalog.Library) (*screen.App, tea.Cmd) {
 }
 
 func finish(a *screen.App, id string) {
-	l := a.Contents.Find(id)
+	l := a.Chapters.Find(id)
 	for _, v := range l.Variants {
 		a.Progress.Finish(l, v.Name)
 	}

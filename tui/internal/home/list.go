@@ -91,7 +91,7 @@ func (l *List) apply() {
 	if words := match.Words(l.filter.Value()); len(words) > 0 {
 		l.addMatches(words)
 	} else {
-		for i, c := range l.app.Contents {
+		for i, c := range l.app.Chapters {
 			l.addChapter(i, c)
 		}
 	}

@@ -23,7 +23,7 @@ func returningToList() (*screen.App, *catalog.Link) {
 
 func TestList_golden(t *testing.T) {
 	a, _ := returningToList()
-	a.Progress.Finish(a.Contents.Find(second), "del-unlock")
+	a.Progress.Finish(a.Chapters.Find(second), "del-unlock")
 	a.Progress.PutOwn(second, progress.Own{Name: "A pauses 300 ms"})
 	a.Progress.SetResume(second, progress.Resume{Variant: "compare-and-delete", Step: 22, Time: "403 ms"})
 	golden.Check(t, "testdata/list.golden", screentest.Gallery(a))
@@ -38,7 +38,7 @@ func TestList_goesOn(t *testing.T) {
 		}
 	}
 	want("", 0)
-	a.Progress.Finish(a.Contents.Find(second), "del-unlock")
+	a.Progress.Finish(a.Chapters.Find(second), "del-unlock")
 	want("compare-and-delete", 0)
 	a.Progress.SetResume(second, progress.Resume{Variant: "mine", Step: 7})
 	want("compare-and-delete", 0) // there is no such variant

@@ -18,7 +18,7 @@ func (l *List) addMatches(words []string) {
 		l.addFound(finder.Find(l.filter.Value()))
 	}
 	var inText []catalog.Lesson
-	for _, c := range l.app.Contents {
+	for _, c := range l.app.Chapters {
 		var inTitle []catalog.Lesson
 		for _, lesson := range c.Lessons {
 			if slices.ContainsFunc(l.entries, func(e listEntry) bool { return e.lesson.ID == lesson.ID }) {
@@ -39,7 +39,7 @@ func (l *List) addMatches(words []string) {
 func (l *List) addFound(found []catalog.Findable) {
 	for _, text := range found {
 		if text.Kind == catalog.LessonText {
-			l.entries = append(l.entries, listEntry{lesson: l.app.Contents.Find(text.ID)})
+			l.entries = append(l.entries, listEntry{lesson: l.app.Chapters.Find(text.ID)})
 		} else {
 			l.entries = append(l.entries, listEntry{text: &text})
 		}

@@ -44,7 +44,7 @@ func TestFilter_titlesBeforeTexts(t *testing.T) {
 	}
 	a := startList(80, 24)
 	l := a.Top().(*List)
-	a.Contents = []catalog.Chapter{
+	a.Chapters = []catalog.Chapter{
 		{Title: "One", Lessons: []catalog.Lesson{lesson("a", "A pause", "the GC, 停顿"), lesson("b", "A crash", "no leader")}},
 		{Title: "Two", Lessons: []catalog.Lesson{lesson("c", "The leader", "its crash")}},
 	}

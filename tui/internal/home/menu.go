@@ -83,7 +83,7 @@ func (s *Screen) offeredMenu() (menu []menuItem) {
 
 func (s *Screen) allLessons() menuItem {
 	n := 0
-	for _, c := range s.app.Contents {
+	for _, c := range s.app.Chapters {
 		n += len(c.Lessons)
 	}
 	return menuItem{

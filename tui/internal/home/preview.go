@@ -52,7 +52,7 @@ func (p *previews) want(id string) {
 	if _, known := p.known[id]; known || id == "" {
 		return
 	}
-	lib, lesson := p.app.Library, p.app.Contents.Find(id)
+	lib, lesson := p.app.Library, p.app.Chapters.Find(id)
 	p.loading, p.cancel = id, p.app.Go(func(ctx context.Context) func() {
 		loaded := load(ctx, lib, lesson)
 		return func() { p.known[id], p.loading = loaded, "" }

@@ -23,14 +23,14 @@ func (d *document) unfolded(s span) string {
 // lessonsIn returns the page's links: the spans that name a known lesson.
 func (p *page) lessonsIn(d *document) []span {
 	return slices.DeleteFunc(d.find(lessonPattern), func(s span) bool {
-		return p.app.Contents.Resolve(d.unfolded(s)) == ""
+		return p.app.Chapters.Resolve(d.unfolded(s)) == ""
 	})
 }
 
 // chosenLesson returns the ID of the lesson whose link is chosen, or "".
 func (p *page) chosenLesson(d document) string {
 	chosen := slicex.Find(p.lessonsIn(&d), func(s span) bool { return s.from == p.at })
-	return p.app.Contents.Resolve(d.unfolded(chosen))
+	return p.app.Chapters.Resolve(d.unfolded(chosen))
 }
 
 // links returns the offsets at which the page's links begin.

@@ -103,7 +103,7 @@ func TestLessonsIn_knownIDs(t *testing.T) {
 	d := document{text: "see redis/15-long-\npause, redis/02 and redis/99, impl/redislock or 4/15"}
 	var got []string
 	for _, s := range (&page{app: a}).lessonsIn(&d) {
-		got = append(got, a.Contents.Resolve(d.unfolded(s)))
+		got = append(got, a.Chapters.Resolve(d.unfolded(s)))
 	}
 	if strings.Join(got, " ") != "redis/15-long-pause redis/02-del-mis-delete" {
 		t.Errorf("got %q", got)

@@ -73,7 +73,7 @@ func (p *page) goToBookmark() {
 
 // nearestNamed returns the offset of the nearest link to a lesson, or at if there is none.
 func (p *page) nearestNamed(d *document, id string, at int) int {
-	named := slices.DeleteFunc(p.lessonsIn(d), func(s span) bool { return p.app.Contents.Resolve(d.unfolded(s)) != id })
+	named := slices.DeleteFunc(p.lessonsIn(d), func(s span) bool { return p.app.Chapters.Resolve(d.unfolded(s)) != id })
 	if len(named) == 0 {
 		return at
 	}

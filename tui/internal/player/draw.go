@@ -30,7 +30,7 @@ func (p *Player) runView() *runscreen.View {
 		Hits: p.search.Hits, Future: !p.hidesFuture() && !p.presenting(),
 		Presenting: p.presenting(), Outdated: p.outdated(),
 	}
-	if path := p.app.Path(); slices.Contains(path, p.lesson.ID) {
+	if path := p.app.Library.Path(); slices.Contains(path, p.lesson.ID) {
 		v.Number = fmt.Sprintf("%d/%d", slices.Index(path, p.lesson.ID)+1, len(path))
 	}
 	if p.beside.run != nil {

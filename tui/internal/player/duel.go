@@ -149,13 +149,13 @@ func (p *Player) keepShown(s *route.Screen) {
 		return
 	}
 	isVerdict := s.Kind == route.KindVerdict
-	isAfterMend := s.Kind == route.KindRemember || len(d.Patches) > 0 && p.isAfter(s, catalog.PatchLeg)
-	if len(d.Patches) > 0 && (isVerdict && d.Patches[s.Patch].Right || isAfterMend) {
+	isAfterPatch := s.Kind == route.KindRemember || len(d.Patches) > 0 && p.isAfter(s, catalog.PatchLeg)
+	if len(d.Patches) > 0 && (isVerdict && d.Patches[s.Patch].Right || isAfterPatch) {
 		p.duel.judged = true
 		p.app.Progress.SetShown(p.lesson.ID, catalog.PatchLeg)
 	}
 	showsWin := s.Kind == route.KindWhy && s.Leg == catalog.AttackLeg && d.EarnsStar(p.duelRun().Position)
-	if isVerdict || isAfterMend || showsWin {
+	if isVerdict || isAfterPatch || showsWin {
 		p.duel.aided = p.duel.aided || !p.app.Progress.Lesson(p.lesson.ID).Broke
 		p.app.Progress.SetShown(p.lesson.ID, catalog.AttackLeg)
 	}

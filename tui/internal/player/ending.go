@@ -57,7 +57,7 @@ func (p *Player) end(ofLesson bool) *runscreen.End {
 		e.Score = p.tr(textScore, right, answered)
 	}
 	e.Done = p.app.Progress.Lesson(p.lesson.ID).Done && !p.standsAlone()
-	switch nth := slices.Index(p.app.Path(), p.lesson.ID) + 1; {
+	switch nth := slices.Index(p.app.Library.Path(), p.lesson.ID) + 1; {
 	case p.standsAlone():
 		e.Title = p.tr(textSummary)
 	case !e.Done:

@@ -46,7 +46,7 @@ func (p *Player) rememberBeginning() {
 func (p *Player) setResume(at progress.Resume) {
 	p.underWay = true
 	p.app.Progress.SetResume(p.lesson.ID, at)
-	if slices.Contains(p.app.Path(), p.lesson.ID) {
+	if slices.Contains(p.app.Library.Path(), p.lesson.ID) {
 		p.app.Progress.SetLatest(p.lesson.ID)
 	}
 }

@@ -70,7 +70,7 @@ func (p *Path) steps() (all []entry) {
 	app := p.app
 	for _, id := range p.approach.Lessons {
 		e := lessonEntry(app, id, i18n.Text{})
-		link, action := app.Resume(app.Contents.Find(id))
+		link, action := app.Resume(app.Chapters.Find(id))
 		e.action, e.open = i18n.Same(action), func() { app.Open(link) }
 		all = append(all, e)
 	}
@@ -91,7 +91,7 @@ func (p *Path) readLock() {
 func (p *Path) After(id string) (next catalog.Lesson, ok bool) {
 	ids := p.approach.Lessons
 	if i := slices.Index(ids, id) + 1; i < len(ids) {
-		return p.app.Contents.Find(ids[i]), true
+		return p.app.Chapters.Find(ids[i]), true
 	}
 	return catalog.Lesson{}, false
 }

@@ -29,10 +29,10 @@ var (
 
 // Open pushes the score. Its first entry leads onward, whatever the answers were.
 func Open(app *screen.App) {
-	again := slicex.Filter(app.Path(), func(id string) bool { return app.Progress.Score(id).Wrong > 0 })
+	again := slicex.Filter(app.Library.Path(), func(id string) bool { return app.Progress.Score(id).Wrong > 0 })
 	head := func(width int) []cells.Line {
 		title := cells.Span{Text: Title.In(app.Lang), Look: looks.Title}
-		if app.EndsPath(app.Path()[0]) {
+		if app.EndsPath(app.Library.Path()[0]) {
 			title = cells.Span{
 				Text: app.Theme.Sign.Yes + " " + textFinished.In(app.Lang), Look: looks.Good | cells.Bold,
 			}
@@ -94,14 +94,14 @@ func alsoAsked(app *screen.App) (all []entry) {
 
 func lessonEntry(app *screen.App, id string, heading i18n.Text) entry {
 	return entry{
-		heading: heading, action: textStart, text: app.Contents.Find(id).Title,
+		heading: heading, action: textStart, text: app.Chapters.Find(id).Title,
 		done: app.Progress.Lesson(id).Done, open: func() { app.OpenLesson(id) },
 	}
 }
 
 // Summary returns the score in words, wrapped to a width.
 func Summary(app *screen.App, width int) (lines []cells.Line) {
-	score := app.Progress.Score(app.Path()...)
+	score := app.Progress.Score(app.Library.Path()...)
 	say := func(look cells.Look, text i18n.Text, args ...any) {
 		lines = append(lines, cells.Wrap(cells.Line{{Text: text.Format(app.Lang, args...), Look: look}}, width)...)
 	}

@@ -29,7 +29,7 @@ type App struct {
 	Context       context.Context // ends the work of [App.Go]
 	Library       *catalog.Content
 	Trainer       agenda.Trainer   // nil if the library has no trainings
-	Contents      catalog.Contents // in Lang
+	Chapters      catalog.Chapters // in Lang
 	Progress      *progress.Store  // never nil; saved after every message
 	Theme         *looks.Theme
 	Lang          i18n.Lang
@@ -58,7 +58,7 @@ func NewApp(lib catalog.Library, theme *looks.Theme, lang i18n.Lang) *App {
 	}
 	trainer, _ := lib.(agenda.Trainer)
 	return &App{
-		Context: context.Background(), Library: catalog.ContentOf(lib), Trainer: trainer, Contents: lib.Chapters(lang),
+		Context: context.Background(), Library: catalog.ContentOf(lib), Trainer: trainer, Chapters: lib.Chapters(lang),
 		Progress: progress.New(), Theme: theme, Lang: lang,
 	}
 }
@@ -96,7 +96,7 @@ func (a *App) SwitchLang() {
 
 // ReadContents asks the library for its lessons again, and has every screen translate itself.
 func (a *App) ReadContents() {
-	a.Contents = a.Library.Chapters(a.Lang)
+	a.Chapters = a.Library.Chapters(a.Lang)
 	for _, l := range a.layers {
 		if t, ok := l.screen.(Translator); ok {
 			t.Translate()

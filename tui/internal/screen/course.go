@@ -9,12 +9,9 @@ import (
 // OpenLesson plays a lesson from its beginning.
 func (a *App) OpenLesson(id string) { a.Open(catalog.Link{Lesson: id}) }
 
-// Path returns the IDs of the lessons for a newcomer, if the library recommends any.
-func (a *App) Path() []string { return a.Library.Path() }
-
 // EndsPath reports whether a lesson is on the path and the whole path is done.
 func (a *App) EndsPath(id string) bool {
-	path := a.Path()
+	path := a.Library.Path()
 	return slices.Contains(path, id) && !slices.ContainsFunc(path, func(other string) bool {
 		return !a.Progress.Lesson(other).Done
 	})
@@ -27,7 +24,7 @@ func (a *App) EndsPath(id string) bool {
 func (a *App) NextLesson(id string) (next catalog.Lesson, ok bool) {
 	var all []string
 	for _, level := range []catalog.Level{catalog.Unmarked, catalog.More, catalog.Advanced} {
-		for _, c := range a.Contents {
+		for _, c := range a.Chapters {
 			for _, l := range c.Lessons {
 				if l.Level == level {
 					all = append(all, l.ID)
@@ -38,7 +35,7 @@ func (a *App) NextLesson(id string) (next catalog.Lesson, ok bool) {
 	if id != "" && (!slices.Contains(all, id) || a.FromFile(id)) {
 		return catalog.Lesson{}, false
 	}
-	path, candidates := a.Path(), all[slices.Index(all, id)+1:]
+	path, candidates := a.Library.Path(), all[slices.Index(all, id)+1:]
 	if i := slices.Index(path, id); i >= 0 || id == "" {
 		candidates = slices.DeleteFunc(slices.Concat(path[i+1:], path, all), func(other string) bool {
 			return other == id || a.Progress.Lesson(other).Done
@@ -47,7 +44,7 @@ func (a *App) NextLesson(id string) (next catalog.Lesson, ok bool) {
 	if len(candidates) == 0 {
 		return catalog.Lesson{}, false
 	}
-	return a.Contents.Find(candidates[0]), true
+	return a.Chapters.Find(candidates[0]), true
 }
 
 // FromFile reports whether a lesson is a user's scenario or recorded run.
@@ -64,5 +61,5 @@ func (a *App) Entry(id string) catalog.Lesson {
 	if entry, ok := a.Library.Unlisted(id, a.Lang); ok {
 		return entry
 	}
-	return a.Contents.Find(id)
+	return a.Chapters.Find(id)
 }
