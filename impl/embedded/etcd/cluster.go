@@ -60,7 +60,7 @@ func StartCluster(ctx context.Context) (*Cluster, error) {
 func (c *Cluster) start(ctx context.Context) error {
 	name := func(i int) string { return fmt.Sprint("member", i) }
 	var initial []string
-	var reserved []ports
+	var reserved []*ports
 	for i := range clusterSize {
 		at, err := reservePorts()
 		if err != nil {

@@ -54,17 +54,17 @@ type ports struct {
 	release      func()
 }
 
-func reservePorts() (ports, error) {
+func reservePorts() (*ports, error) {
 	client, releaseClient, err := loopback.Reserve()
 	if err != nil {
-		return ports{}, err
+		return nil, err
 	}
 	peer, releasePeer, err := loopback.Reserve()
 	if err != nil {
 		releaseClient()
-		return ports{}, err
+		return nil, err
 	}
-	return ports{
+	return &ports{
 		client: url.URL{Scheme: "http", Host: client.String()},
 		peer:   url.URL{Scheme: "http", Host: peer.String()},
 		release: func() {
@@ -75,7 +75,7 @@ func reservePorts() (ports, error) {
 }
 
 // launch starts a single member and waits until it is ready.
-func launch(ctx context.Context, dir string, at ports) (*instance, error) {
+func launch(ctx context.Context, dir string, at *ports) (*instance, error) {
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
@@ -114,7 +114,7 @@ func (i *instance) ready(ctx context.Context) error {
 }
 
 // config returns the settings of a single member.
-func config(dir string, at ports) *embed.Config {
+func config(dir string, at *ports) *embed.Config {
 	cfg := embed.NewConfig()
 	cfg.Name = "lockstep"
 	cfg.Dir = dir

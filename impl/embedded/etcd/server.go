@@ -31,7 +31,7 @@ var ErrClosed = errors.New("embedded etcd: server is closed")
 // Server is one running etcd member. Its methods are safe for concurrent use.
 type Server struct {
 	dir   string
-	ports ports
+	ports *ports
 
 	mu      sync.Mutex
 	closed  bool
