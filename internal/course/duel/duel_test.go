@@ -240,7 +240,7 @@ func checkStrips(t *testing.T, d *catalog.Duel, want string) {
 		got += "\n\t\t" + cells[s.Name] + " " + s.Name
 	}
 	if got != want {
-		t.Errorf("got%s\nwant%s", got, want)
+		t.Errorf("the runs give%s\nwantStrips in strips_test.go has%s", got, want)
 	}
 	if attack := d.Attack(); attack.Positions[0].Breaks || !attack.Positions[attack.Shown].Breaks {
 		t.Error("the dial must start at a harmless value, and show a winning one")

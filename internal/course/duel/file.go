@@ -27,7 +27,7 @@ type file struct {
 	Axis     []string  // the knots after 0, each as a time and a percentage, such as "300ms 40"
 	Headline string    // as in a manifest; empty keeps the lesson's
 	Rows     []string  // as in a manifest; nil keeps the lesson's
-	Keep     []string  // the steps whose requests stay in the picture, if a run has them; see findStep
+	Keep     []string  // the steps whose requests stay in the picture, if a run has them; see findStep in position.go
 	Rule     string    // the invariant that the strips check
 	Count    string    // the subject whose value the strips show; usually empty
 	Counted  i18n.Text // follows that value, such as "woken"
@@ -73,7 +73,7 @@ type card struct {
 }
 
 type stop struct {
-	At string // "start", "broken" for the rule's first violation, or a step after the last stop; see findStep
+	At string // "start", "broken" for the rule's first violation, or a step after the last stop; see findStep in position.go
 	card
 }
 
