@@ -54,10 +54,10 @@ func startEnsemble(t *testing.T) (e ensemble) {
 	realserver.Need(t, "ZooKeeper", err)
 	roles, servers := []string{"participant", "participant", "participant", "observer"}, ""
 	for i, role := range roles {
-		servers += fmt.Sprintf("server.%d=127.0.0.1:%d:%d:%s\n", i+1, keepPort(t), keepPort(t), role)
+		servers += fmt.Sprintf("server.%d=127.0.0.1:%d:%d:%s\n", i+1, realserver.Reserve(t).Port, realserver.Reserve(t).Port, role)
 	}
 	for i, role := range roles {
-		dir, port := t.TempDir(), keepPort(t)
+		dir, port := t.TempDir(), realserver.Reserve(t).Port
 		m := &member{owner: t, addr: fmt.Sprintf("127.0.0.1:%d", port), config: filepath.Join(dir, "zoo.cfg")}
 		check(t, os.WriteFile(filepath.Join(dir, "myid"), []byte(strconv.Itoa(i+1)), 0o600))
 		check(t, os.WriteFile(m.config, fmt.Appendf(nil, memberConfig, dir, port, servers+"peerType="+role), 0o600))
@@ -65,15 +65,6 @@ func startEnsemble(t *testing.T) (e ensemble) {
 		e = append(e, m)
 	}
 	return e
-}
-
-// keepPort returns a free port. An accepted connection keeps other tests from getting it.
-func keepPort(t *testing.T) int {
-	l := must(net.Listen("tcp", "127.0.0.1:0"))
-	defer l.Close()
-	near, far := must(net.Dial("tcp", l.Addr().String())), must(l.Accept())
-	t.Cleanup(func() { _, _ = near.Close(), far.Close() })
-	return l.Addr().(*net.TCPAddr).Port
 }
 
 func (m *member) start() {
