@@ -254,6 +254,6 @@ func TestRoute_showsTheClientsMistake(t *testing.T) {
 	if footer := "w what if   s code   q back"; !strings.Contains(screentest.Seen(a), footer) {
 		t.Errorf("the footer lacks %q:\n%s", footer, screentest.Seen(a))
 	}
-	enterUntil(t, a, "return nil // that node has gone")
+	enterUntil(t, a, "nil // that node has gone")
 	enterUntil(t, a, "done. Remember")
 }

@@ -40,6 +40,7 @@ var promises = map[string]func(*testing.T, subject){
 	"noLostUpdate":    noLostUpdate,
 	"renews":          renews,
 	"lost":            reportsLoss,
+	"cancelledCaller": cancelledCaller,
 	"workFails":       workFails,
 	"workPanics":      workPanics,
 	"cancelledHolder": cancelledHolder,
@@ -61,6 +62,7 @@ func TestDo_embedded(t *testing.T) {
 			run(name, promise)
 		}
 		run("cancelledWaiter", cancelledWaiter)
+		run("lostAtRelease", lostAtRelease)
 	}
 }
 
@@ -181,6 +183,34 @@ var errWork = errors.New("the work failed")
 func workFails(t *testing.T, l subject) {
 	wantError(t, "Do", l.do(0, func(context.Context, int64) error { return errWork }), errWork)
 	l.wantFree(t)
+}
+
+// lostAtRelease needs virtual time, in which the watchdog cannot find the loss first.
+func lostAtRelease(t *testing.T, l subject) {
+	takeAway := l.remove
+	if l.file == "onetcd" { // its release looks only at the lease
+		takeAway = l.expire
+	}
+	for result, want := range map[error]error{nil: l.errLost, errWork: errWork} {
+		l.key += "-next"
+		got := l.do(0, func(context.Context, int64) error {
+			must(t, takeAway(l.key))
+			return result
+		})
+		if got != want {
+			t.Errorf("work returned %v, and Do %v; want %v", result, got, want)
+		}
+	}
+}
+
+func cancelledCaller(t *testing.T, l subject) {
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	err := l.client(l.settings(0))(ctx, func(context.Context, int64) error {
+		t.Error("the work has begun")
+		return nil
+	})
+	wantError(t, "Do", err, context.Canceled)
 }
 
 func workPanics(t *testing.T, l subject) {

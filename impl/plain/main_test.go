@@ -50,6 +50,8 @@ type server struct {
 	connect func(file string, w *wire) client
 	// remove deletes the holder's key, node or row, if the store allows that.
 	remove func(key string) error
+	// removeQueue deletes an empty queue. Only ZooKeeper has it.
+	removeQueue func(key string) error
 	// expire ends the session or lease of the holder, if it has one.
 	expire func(key string) error
 }

@@ -50,12 +50,13 @@ var twinStores = []twinStore{
 		"application-clock": "kind=sqlite/plain/application-clock",
 	}},
 	{"zookeeper", embeddedZooKeeper, true, asShown, map[string]string{
-		"onzookeeper":      "kind=zookeeper/plain",
-		"abandoned-node":   "kind=zookeeper/plain/abandoned-node",
-		"herd":             "kind=zookeeper/plain/herd",
-		"immortal-session": "kind=zookeeper/plain/immortal-session",
-		"predecessor-gone": "kind=zookeeper/plain/predecessor-gone",
-		"watch-gap":        "kind=zookeeper/plain/watch-gap",
+		"onzookeeper":       "kind=zookeeper/plain check-release=on",
+		"unchecked-release": "kind=zookeeper/plain",
+		"abandoned-node":    "kind=zookeeper/plain/abandoned-node",
+		"herd":              "kind=zookeeper/plain/herd",
+		"immortal-session":  "kind=zookeeper/plain/immortal-session",
+		"predecessor-gone":  "kind=zookeeper/plain/predecessor-gone",
+		"watch-gap":         "kind=zookeeper/plain/watch-gap",
 	}},
 	{"etcd", embeddedEtcd, true, withoutNewLease, map[string]string{
 		"onetcd":           "kind=etcd/plain",
@@ -100,6 +101,7 @@ type story struct {
 	name                string
 	callers             []caller
 	remove, expire, cut time.Duration
+	extraTTL            time.Duration
 }
 
 var stories = []story{
@@ -112,13 +114,14 @@ var stories = []story{
 	}},
 	// A's release arrives between B's look at the queue and its watch.
 	{name: "watchGap", callers: []caller{{work: 9 * ms}, {at: 10 * ms, wait: 3 * sec, work: 1 * sec}}},
-	{name: "renewals", callers: []caller{{work: 30 * sec}, {at: 25 * sec, work: 1 * sec}}},
+	{name: "renewals", callers: []caller{{work: 31 * sec}, {at: 25 * sec, work: 1 * sec}}},
 	{name: "overrun", callers: []caller{{work: 15 * sec, stubborn: true}, {at: 13 * sec, work: 5 * sec}}},
 	{name: "removed", remove: 5 * sec, callers: []caller{
 		{work: 15 * sec}, {at: 100 * ms, wait: 9 * sec, work: 5 * sec},
 	}},
-	{name: "expired", expire: 5 * sec, callers: []caller{
-		{work: 15 * sec}, {at: 100 * ms, wait: 20 * sec, work: 1 * sec},
+	// ZooKeeper's real client takes 2 s to get a new session, which must fit between two checks.
+	{name: "expired", expire: 3500 * ms, extraTTL: 6 * sec, callers: []caller{
+		{work: 15 * sec}, {at: 100 * ms, wait: 25 * sec, work: 1 * sec},
 	}},
 	{name: "cutOff", cut: 5 * sec, callers: []caller{{work: 30 * sec}}},
 }
@@ -127,7 +130,7 @@ func callerName(i int) string { return string(rune('A' + i)) }
 
 // scenario returns the story in the scenario language.
 func (st story) scenario(node, params string) string {
-	text := fmt.Sprintf("param %s ttl=%v poll=%v latency=%v\n", params, storyTTL, storyPoll, latency)
+	text := fmt.Sprintf("param %s ttl=%v poll=%v latency=%v\n", params, storyTTL+st.extraTTL, storyPoll, latency)
 	for i, c := range st.callers {
 		ask, work := "try", fmt.Sprintf("work %dms until-lost", c.work.Milliseconds())
 		if c.wait > 0 {
@@ -172,7 +175,7 @@ func (st story) onFile(t *testing.T, store twinStore, file string) (timeline []s
 			if i == 0 {
 				w.cutAt = st.cut
 			}
-			lock := server.connect(file, w)(settings{Key: storyKey, TTL: storyTTL, Wait: c.wait, Poll: storyPoll})
+			lock := server.connect(file, w)(settings{Key: storyKey, TTL: storyTTL + st.extraTTL, Wait: c.wait, Poll: storyPoll})
 			running.Go(func() {
 				time.Sleep(c.at)
 				w.call(lock, c.hold)

@@ -22,6 +22,7 @@ import (
 	herd "github.com/lockstep-sim/lockstep/impl/plain/internal/herd"
 	immortalsession "github.com/lockstep-sim/lockstep/impl/plain/internal/immortal-session"
 	predecessorgone "github.com/lockstep-sim/lockstep/impl/plain/internal/predecessor-gone"
+	uncheckedrelease "github.com/lockstep-sim/lockstep/impl/plain/internal/unchecked-release"
 	watchgap "github.com/lockstep-sim/lockstep/impl/plain/internal/watch-gap"
 	"github.com/lockstep-sim/lockstep/impl/plain/onzookeeper"
 	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
@@ -29,12 +30,13 @@ import (
 
 func zooKeeperFiles(l onzookeeper.Lock) map[string]do {
 	return map[string]do{
-		"onzookeeper":      fenced(l.Do),
-		"abandoned-node":   fenced(abandonednode.Lock(l).Do),
-		"herd":             fenced(herd.Lock(l).Do),
-		"immortal-session": fenced(immortalsession.Lock(l).Do),
-		"predecessor-gone": fenced(predecessorgone.Lock(l).Do),
-		"watch-gap":        fenced(watchgap.Lock(l).Do),
+		"onzookeeper":       fenced(l.Do),
+		"abandoned-node":    fenced(abandonednode.Lock(l).Do),
+		"herd":              fenced(herd.Lock(l).Do),
+		"immortal-session":  fenced(immortalsession.Lock(l).Do),
+		"predecessor-gone":  fenced(predecessorgone.Lock(l).Do),
+		"unchecked-release": fenced(uncheckedrelease.Lock(l).Do),
+		"watch-gap":         fenced(watchgap.Lock(l).Do),
 	}
 }
 
@@ -96,6 +98,7 @@ func zooKeeperServer(t *testing.T, addr string, dial zk.Dialer) server {
 				return zooKeeperFiles(onzookeeper.Lock{Connect: connect, Key: s.Key, TTL: s.TTL, Wait: s.Wait})[file]
 			}
 		},
+		removeQueue: func(key string) error { return admin.Delete(zkBase+key, -1) },
 		remove: func(key string) error {
 			queue, _, err := admin.Children(zkBase + key)
 			if err != nil {

@@ -37,8 +37,9 @@ type Work func(ctx context.Context) error
 const insertSQL = `INSERT INTO lockstep_rows (name) VALUES ($1)
 	ON CONFLICT (name) DO NOTHING`
 
-// Do takes the lock, calls work, and releases the lock. If the lock is
-// lost or ctx ends meanwhile, it returns that cause, and not work's error.
+// Do takes the lock, calls work, and releases the lock. If work is told to
+// stop, Do returns the cause, such as ErrLost. Otherwise it returns work's
+// error, or else the release's: cmp.Or picks the first that is not nil.
 func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if l.Key == "" {
 		return errors.New("the lock needs a Key")
@@ -102,7 +103,7 @@ func hold(ctx context.Context, tx *sql.Tx, work Work) error {
 // watchdog pings every second until ctx ends, so that the transaction
 // never looks idle. It calls lost if the connection is broken or silent.
 func watchdog(ctx context.Context, tx *sql.Tx, lost func()) {
-	for sleepUntil(ctx, time.Now().Add(time.Second)) {
+	for sleep(ctx, time.Second) {
 		if err := ping(ctx, tx); err != nil {
 			lost()
 			return
@@ -110,8 +111,9 @@ func watchdog(ctx context.Context, tx *sql.Tx, lost func()) {
 	}
 }
 
+// ping finishes even if ctx ends. Cancelling a statement aborts its
+// transaction, which would free the row while work is still running.
 func ping(ctx context.Context, tx *sql.Tx) error {
-	// A cancelled ping would end the transaction. Only silence may do so.
 	ctx = context.WithoutCancel(ctx)
 	ctx, cancel := context.WithTimeout(ctx, 3*time.Second)
 	defer cancel()
@@ -128,16 +130,16 @@ func release(tx *sql.Tx) error {
 	return nil
 }
 
-// sleepUntil waits until t. It returns false if ctx ends first.
-func sleepUntil(ctx context.Context, t time.Time) bool {
+// sleep waits for d. It returns false if ctx ends first.
+func sleep(ctx context.Context, d time.Duration) bool {
 	select {
-	case <-time.After(time.Until(t)):
+	case <-time.After(d):
 	case <-ctx.Done():
 	}
 	return ctx.Err() == nil
 }
 
-// Limits, each with the lesson that shows it. To watch one, get
+// Limits, with the lessons that show them. To watch one, get
 // github.com/lockstep-sim/lockstep and run "lockstep choose/02".
 //
 //   - A holder learns of a loss only at its next ping, and no token stops
@@ -151,4 +153,6 @@ func sleepUntil(ctx context.Context, t time.Time) bool {
 //   - Begin and Rollback have no time limit, so Do can hang on a silent
 //     connection (database/04).
 //   - The row must be this lock's alone, and nobody may delete it
-//     (database/12). A holder that asks again waits for itself (redis/08).
+//     (database/12). Above READ COMMITTED, Do can fail with error 40001.
+//   - Keep the work short, because an open transaction holds back VACUUM.
+//     A holder that asks again waits for itself (redis/08).

@@ -1,6 +1,8 @@
 // Package intable is a lock in a table of PostgreSQL 14 or later: a row
 // with an owner and an expiry. Anybody can take the row over once it has
 // expired by the database's clock, so its holder keeps renewing it.
+// Times are in milliseconds, not timestamps, so that the same statements
+// also run on SQLite.
 //
 //	CREATE TABLE locks (name text PRIMARY KEY, owner text,
 //		token bigint, expires_ms bigint);
@@ -47,8 +49,9 @@ type lease struct {
 	token int64
 }
 
-// Do takes the lock, calls work, and releases the lock. If the lock is
-// lost or ctx ends meanwhile, it returns that cause, and not work's error.
+// Do takes the lock, calls work, and releases the lock. If work is told to
+// stop, Do returns the cause, such as ErrLost. Otherwise it returns work's
+// error, or else the release's: cmp.Or picks the first that is not nil.
 func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if l.Key == "" || l.TTL <= 0 || l.Poll <= 0 {
 		return errors.New("the lock needs a Key, a TTL and a Poll")
@@ -69,7 +72,7 @@ func (l Lock) Do(ctx context.Context, work Work) (err error) {
 // acquire tries again and again, until Wait is over.
 func (l Lock) acquire(ctx context.Context) (lease, error) {
 	giveUp := time.After(l.Wait)
-	for {
+	for ctx.Err() == nil {
 		ours, err := l.try(ctx)
 		if err != ErrHeld {
 			return ours, err
@@ -79,9 +82,9 @@ func (l Lock) acquire(ctx context.Context) (lease, error) {
 		case <-giveUp:
 			return lease{}, ErrHeld
 		case <-ctx.Done():
-			return lease{}, ctx.Err()
 		}
 	}
+	return lease{}, ctx.Err()
 }
 
 const acquireSQL = `INSERT INTO locks (name, owner, token, expires_ms)
@@ -92,8 +95,9 @@ const acquireSQL = `INSERT INTO locks (name, owner, token, expires_ms)
 	RETURNING token`
 
 // try inserts the row, or takes it over if it has expired.
+// It finishes even if ctx ends, or we might own the lock without knowing.
 func (l Lock) try(ctx context.Context) (lease, error) {
-	ctx, cancel := context.WithTimeout(ctx, l.TTL/3)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), l.TTL/3)
 	defer cancel()
 	ours := lease{owner: rand.Text(), sent: time.Now()}
 	err := l.DB.QueryRowContext(ctx, acquireSQL,
@@ -170,7 +174,7 @@ func sleepUntil(ctx context.Context, t time.Time) bool {
 	return ctx.Err() == nil
 }
 
-// Limits, each with the lesson that shows it. To watch one, get
+// Limits, with the lessons that show them. To watch one, get
 // github.com/lockstep-sim/lockstep and run "lockstep fencing/01".
 //
 //   - A paused holder can outlive its lease. Only a storage that checks
@@ -183,3 +187,6 @@ func sleepUntil(ctx context.Context, t time.Time) bool {
 //     then blocks everybody for one TTL (redis/26).
 //   - Waiters poll, in no order (redis/20). A holder that asks again
 //     waits for itself (redis/08).
+//   - Give the lock a pool of its own: if work takes every connection, no
+//     renewal gets through (database/05). Keep that pool at READ COMMITTED,
+//     or competing calls fail with error 40001.

@@ -23,7 +23,7 @@ var (
 type Lock struct {
 	Consul *api.Client
 	Key    string        // the lock's name
-	TTL    time.Duration // of the session, and its lock-delay; try 15 s
+	TTL    time.Duration // 10 to 60 s; a dead holder blocks for three TTLs
 	Wait   time.Duration // how long to wait for the lock; 0 tries once
 }
 
@@ -40,8 +40,9 @@ type session struct {
 	sent time.Time // when we sent the request that began the TTL
 }
 
-// Do takes the lock, calls work, and releases the lock. If the lock is
-// lost or ctx ends meanwhile, it returns that cause, and not work's error.
+// Do takes the lock, calls work, and releases the lock. If work is told to
+// stop, Do returns the cause, such as ErrLost. Otherwise it returns work's
+// error, or else the release's: cmp.Or picks the first that is not nil.
 func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if l.Key == "" || l.TTL <= 0 {
 		return errors.New("the lock needs a Key and a TTL")
@@ -57,14 +58,11 @@ func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	defer stop(nil)
 	go l.watchdog(held, ours, func() { stop(ErrLost) })
 
-	// The flags mark the key as a lock, as Consul's own tools expect.
-	key := &api.KVPair{Key: l.Key, Flags: api.LockFlagValue}
-	key.Session = ours.id
-	token, err := l.acquire(held, key)
+	token, err := l.acquire(held, ours)
 	if err != nil {
 		return cmp.Or(context.Cause(held), err)
 	}
-	defer func() { err = cmp.Or(err, l.release(ctx, key)) }()
+	defer func() { err = cmp.Or(err, l.release(ctx, ours)) }()
 	err = work(held, token)
 	return cmp.Or(context.Cause(held), err) // the first that is not nil
 }
@@ -73,61 +71,75 @@ func (l Lock) Do(ctx context.Context, work Work) (err error) {
 func (l Lock) open(ctx context.Context) (session, error) {
 	ctx, cancel := context.WithTimeout(ctx, l.TTL/3)
 	defer cancel()
+	entry := &api.SessionEntry{
+		TTL: l.TTL.String(),
+		// If the session is ended early, our watchdog may take a TTL to
+		// notice. Nobody else may get the key before that.
+		LockDelay: l.TTL,
+	}
 	sent := time.Now()
-	entry := &api.SessionEntry{TTL: l.TTL.String(), LockDelay: l.TTL}
 	sessions := l.Consul.Session()
 	id, _, err := sessions.CreateNoChecks(entry, writeOptions(ctx))
 	return session{id, sent}, err
 }
 
-// acquire tries again and again, until Wait is over. It returns the token.
-func (l Lock) acquire(ctx context.Context, key *api.KVPair) (int64, error) {
-	giveUp := time.Now().Add(l.Wait)
+// acquire tries again and again, until Wait is over. It returns the token:
+// Consul numbers all its writes, and ModifyIndex is the key's latest one.
+func (l Lock) acquire(ctx context.Context, ours session) (int64, error) {
+	waiting, cancel := context.WithTimeout(ctx, l.Wait)
+	defer cancel()
 	for {
-		current, err := l.try(ctx, key)
+		key, err := l.try(ctx, ours) // Wait never cuts a try short
 		switch {
 		case err != nil:
 			return 0, err
-		case current != nil && current.Session == key.Session:
-			return int64(current.ModifyIndex), nil // grows with every write
-		case time.Until(giveUp) <= 0:
+		case key.Session == ours.id: // we have the lock
+			return int64(key.ModifyIndex), nil
+		case waiting.Err() != nil: // Wait is over
 			return 0, ErrHeld
+		case key.Session == "":
+			// We were refused, yet nobody holds the key, as happens during
+			// a lock-delay. Consul does not announce its end, so we poll.
+			sleepUntil(waiting, time.Now().Add(time.Second))
+		default: // somebody else has the lock
+			l.awaitChange(waiting, key)
 		}
-		l.await(ctx, current, giveUp)
 	}
 }
 
-// try asks for the key once, and returns it as it then is.
-func (l Lock) try(ctx context.Context, k *api.KVPair) (*api.KVPair, error) {
-	// Acquire answers only yes or no. Reading the key tells us that too,
-	// and gives us its ModifyIndex, which is the token.
-	_, _, err := l.Consul.KV().Acquire(k, writeOptions(ctx))
+// try asks for the key once, and then reads it to see who holds it. We
+// ignore Acquire's own yes or no, because it comes without a token.
+func (l Lock) try(ctx context.Context, ours session) (api.KVPair, error) {
+	_, _, err := l.Consul.KV().Acquire(l.claim(ours), writeOptions(ctx))
 	if err != nil {
-		return nil, err
+		return api.KVPair{}, err
 	}
-	current, _, err := l.Consul.KV().Get(l.Key, queryOptions(ctx))
-	return current, err
+	key, _, err := l.Consul.KV().Get(l.Key, queryOptions(ctx))
+	if err != nil || key == nil { // a missing key has no holder
+		return api.KVPair{}, err
+	}
+	return *key, nil
 }
 
-// await returns when another attempt may succeed, or else at giveUp.
-func (l Lock) await(ctx context.Context, k *api.KVPair, giveUp time.Time) {
-	ctx, cancel := context.WithTimeout(ctx, time.Until(giveUp))
-	defer cancel()
-	if k == nil || k.Session == "" {
-		// Consul does not tell us when a lock-delay ends, so we poll.
-		sleepUntil(ctx, time.Now().Add(time.Second))
-		return
-	}
-	blocking := queryOptions(ctx)
-	blocking.WaitIndex = k.ModifyIndex // answer only once the key changes
+// claim names the key and our session, for Acquire and Release.
+func (l Lock) claim(ours session) *api.KVPair {
+	const flags = api.LockFlagValue // how Consul's tools recognise a lock
+	return &api.KVPair{Key: l.Key, Session: ours.id, Flags: flags}
+}
 
-	// Whatever the answer is, the next attempt will find out more.
-	_, _, _ = l.Consul.KV().Get(l.Key, blocking)
+// awaitChange sends a "blocking query": a Get that Consul answers only
+// once the key has changed. If that fails, it pauses for a second instead.
+func (l Lock) awaitChange(ctx context.Context, key api.KVPair) {
+	blocking := queryOptions(ctx)
+	blocking.WaitIndex = key.ModifyIndex // the state that we have seen
+	if _, _, err := l.Consul.KV().Get(l.Key, blocking); err != nil {
+		sleepUntil(ctx, time.Now().Add(time.Second))
+	}
 }
 
 // watchdog renews the session every third of its TTL, until ctx ends. It
 // calls lost if the session is gone, or if a TTL passes without renewal.
-// After any other error, the next try may still be in time.
+// It never looks at the key. After any other error, it just tries again.
 func (l Lock) watchdog(ctx context.Context, ours session, lost func()) {
 	// This timer fires on time even while Consul does not answer.
 	expiry := time.AfterFunc(time.Until(ours.sent.Add(l.TTL)), lost)
@@ -156,11 +168,11 @@ func (l Lock) renew(ctx context.Context, ours session) error {
 
 // release frees the key at once, even if the caller has cancelled ctx.
 // Ending the session would free it too, but only after the lock-delay.
-func (l Lock) release(ctx context.Context, key *api.KVPair) error {
+func (l Lock) release(ctx context.Context, ours session) error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), l.TTL/3)
 	defer cancel()
-	released, _, err := l.Consul.KV().Release(key, writeOptions(ctx))
-	if err == nil && !released {
+	freed, _, err := l.Consul.KV().Release(l.claim(ours), writeOptions(ctx))
+	if err == nil && !freed {
 		return ErrLost
 	}
 	return err
@@ -173,7 +185,8 @@ func (l Lock) destroy(ctx context.Context, ours session) {
 	_, _ = l.Consul.Session().Destroy(ours.id, writeOptions(ctx))
 }
 
-// The Consul client takes a context in the options of each request.
+// The Consul client takes a context in the options of each request. Its
+// methods also return statistics, which this file discards with _.
 
 func writeOptions(ctx context.Context) *api.WriteOptions {
 	return new(api.WriteOptions).WithContext(ctx)
@@ -192,7 +205,7 @@ func sleepUntil(ctx context.Context, t time.Time) bool {
 	return ctx.Err() == nil
 }
 
-// Limits, each with the lesson that shows it. To watch one, get
+// Limits, with the lessons that show them. To watch one, get
 // github.com/lockstep-sim/lockstep and run "lockstep consul/04".
 //
 //   - A paused holder can outlive its session and the lock-delay. Only a
@@ -200,8 +213,12 @@ func sleepUntil(ctx context.Context, t time.Time) bool {
 //   - A dead holder can block for three TTLs: Consul lets a session live
 //     twice its TTL, and then comes the lock-delay (consul/02). It refuses
 //     a TTL below 10 s, and cuts a lock-delay to 60 s.
-//   - Key must be this lock's alone: Acquire erases its value. If somebody
+//   - Key must be this lock's alone, and with "//" in it nobody gets the
+//     lock. It stays for ever, and Acquire erases its value. If somebody
 //     deletes it, the holder finds out only at its release (consul/05).
-//   - An error ends the call, and can block others for the lock-delay
-//     (consul/03). A release wakes all waiters, in no order (choose/03).
+//   - An error or a cancellation during try ends the call, and can block
+//     others for the lock-delay (consul/03). try has no time limit.
+//   - A release wakes all waiters, in no order (choose/03). Each occupies a
+//     connection, and an agent accepts 200 from one host. Beyond that, a
+//     holder on that host cannot renew, and loses the lock.
 //   - A holder that asks again waits for itself (redis/08).

@@ -43,8 +43,9 @@ type lease struct {
 	sent time.Time // when we sent the request that began the TTL
 }
 
-// Do takes the lock, calls work, and releases the lock. If the lock is
-// lost or ctx ends meanwhile, it returns that cause, and not work's error.
+// Do takes the lock, calls work, and releases the lock. If work is told to
+// stop, Do returns the cause, such as ErrLost. Otherwise it returns work's
+// error, or else the release's: cmp.Or picks the first that is not nil.
 func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if l.Key == "" || l.TTL <= 0 {
 		return errors.New("the lock needs a Key and a TTL")
@@ -85,9 +86,9 @@ func (l Lock) grant(ctx context.Context) (lease, error) {
 // join creates our key. etcd numbers all writes, and calls the number a
 // revision. join returns ours, which is our place in the queue.
 func (l Lock) join(ctx context.Context, ours lease) (int64, error) {
-	owner := rand.Text() // makes the key unique; its value does not matter
-	put, err := l.Etcd.Put(ctx, l.Key+"/"+owner, owner,
-		clientv3.WithLease(ours.id))
+	owner := rand.Text()       // a new random id
+	key := l.Key + "/" + owner // so every caller has a key of its own
+	put, err := l.Etcd.Put(ctx, key, owner, clientv3.WithLease(ours.id))
 	if err != nil {
 		return 0, err
 	}
@@ -96,17 +97,19 @@ func (l Lock) join(ctx context.Context, ours lease) (int64, error) {
 
 // awaitTurn returns once no key is older than ours, or Wait is over.
 func (l Lock) awaitTurn(ctx context.Context, revision int64) error {
-	ctx, cancel := context.WithCancel(ctx)
+	// An etcd server that is cut off from its leader sees no release.
+	// WithRequireLeader makes it end our watch, instead of staying silent.
+	ctx, cancel := context.WithCancel(clientv3.WithRequireLeader(ctx))
 	defer cancel() // ends our watches
 	giveUp := time.After(l.Wait)
 	for {
-		// Read our own key, and then the one just before it.
+		// Kvs[0] should be our own key, and Kvs[1] the one just before it.
 		got, err := l.Etcd.Get(ctx, l.Key+"/", upTo(revision)...)
 		switch {
 		case err != nil:
 			return err
 		case len(got.Kvs) == 0 || got.Kvs[0].CreateRevision != revision:
-			return ErrLost // our key is gone
+			return ErrLost // our key is gone: its lease may have ended
 		case len(got.Kvs) == 1:
 			return nil // nobody is ahead of us, so we have the lock
 		case l.Wait == 0:
@@ -117,7 +120,10 @@ func (l Lock) awaitTurn(ctx context.Context, revision int64) error {
 		ahead, next := string(got.Kvs[1].Key), got.Header.Revision+1
 		changed := l.Etcd.Watch(ctx, ahead, clientv3.WithRev(next))
 		select {
-		case <-changed: // read again: it may be a waiter that gave up
+		case event := <-changed: // read again: maybe only a waiter left
+			if event.Err() != nil { // the watch failed, so do not rush
+				sleepUntil(ctx, time.Now().Add(time.Second))
+			}
 		case <-giveUp:
 			return ErrHeld
 		}
@@ -182,7 +188,7 @@ func sleepUntil(ctx context.Context, t time.Time) bool {
 	return ctx.Err() == nil
 }
 
-// Limits, each with the lesson that shows it. To watch one, get
+// Limits, with the lessons that show them. To watch one, get
 // github.com/lockstep-sim/lockstep and run "lockstep etcd/05".
 //
 //   - A paused holder can outlive its lease. Only a storage that checks

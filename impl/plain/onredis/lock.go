@@ -21,8 +21,9 @@ var (
 
 // Lock describes a lock. Set every field; only Wait may be zero.
 type Lock struct {
-	// Redis needs the options ContextTimeoutEnabled, for our time limits,
-	// and MaxRetries -1 (off): a repeated try would wait for its own key.
+	// Redis needs two options. ContextTimeoutEnabled makes it obey our time
+	// limits. MaxRetries: -1 stops it from resending a SET after a lost
+	// reply: the second SET would take our own key for somebody else's.
 	Redis *redis.Client
 
 	Key  string        // the lock's name
@@ -45,8 +46,9 @@ type lease struct {
 	token int64
 }
 
-// Do takes the lock, calls work, and releases the lock. If the lock is
-// lost or ctx ends meanwhile, it returns that cause, and not work's error.
+// Do takes the lock, calls work, and releases the lock. If work is told to
+// stop, Do returns the cause, such as ErrLost. Otherwise it returns work's
+// error, or else the release's: cmp.Or picks the first that is not nil.
 func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if l.Key == "" || l.TTL <= 0 || l.Poll <= 0 {
 		return errors.New("the lock needs a Key, a TTL and a Poll")
@@ -67,7 +69,7 @@ func (l Lock) Do(ctx context.Context, work Work) (err error) {
 // acquire tries again and again, until Wait is over.
 func (l Lock) acquire(ctx context.Context) (lease, error) {
 	giveUp := time.After(l.Wait)
-	for {
+	for ctx.Err() == nil {
 		ours, err := l.try(ctx)
 		if err != ErrHeld {
 			return ours, err
@@ -77,9 +79,9 @@ func (l Lock) acquire(ctx context.Context) (lease, error) {
 		case <-giveUp:
 			return lease{}, ErrHeld
 		case <-ctx.Done():
-			return lease{}, ctx.Err()
 		}
 	}
+	return lease{}, ctx.Err()
 }
 
 // Redis runs a script as one step: no other command comes in between.
@@ -90,11 +92,12 @@ end
 return 0`
 
 // try creates the key with an expiry in ms (PX), unless it exists (NX).
+// It finishes even if ctx ends, or we might own the lock without knowing.
 func (l Lock) try(ctx context.Context) (lease, error) {
-	ctx, cancel := context.WithTimeout(ctx, l.TTL/3) // a time limit
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), l.TTL/3)
 	defer cancel()
 	owner, sent := rand.Text(), time.Now() // a new random id
-	keys := []string{l.Key, l.Key + ":token"}
+	keys := []string{l.Key, l.Key + ":token"} // KEYS[2] counts the tokens
 	token, err := l.Redis.Eval(ctx, acquireScript, keys,
 		owner, l.TTL.Milliseconds()).Int64()
 	if err == nil && token == 0 {
@@ -166,7 +169,7 @@ func sleepUntil(ctx context.Context, t time.Time) bool {
 	return ctx.Err() == nil
 }
 
-// Limits, each with the lesson that shows it. To watch one, get
+// Limits, with the lessons that show them. To watch one, get
 // github.com/lockstep-sim/lockstep and run "lockstep redis/15".
 //
 //   - A paused holder can outlive its lease (redis/15). Only a storage
@@ -174,7 +177,8 @@ func sleepUntil(ctx context.Context, t time.Time) bool {
 //   - A failover or a restart can lose the key, and repeat a token
 //     (redis/09). A jump of Redis' clock can end it early (redis/13).
 //   - Key and Key+":token" must be this lock's alone, on a server that
-//     evicts no keys. The second one stays for ever (redis/21).
+//     evicts no keys. The second one stays for ever (redis/21). In cluster
+//     mode, both need the same slot, so use braces: "{order:42}".
 //   - If the reply to try is lost, Do fails although the key is ours. It
 //     then blocks everybody for one TTL (redis/26).
 //   - Waiters poll, in no order (redis/20). A holder that asks again

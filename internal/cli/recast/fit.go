@@ -17,7 +17,10 @@ import (
 )
 
 // lockParams configure the built-in locks, and never reach a driver.
-var lockParams = []string{"kind", "renew", "poll", "request-timeout", "wait", "fencing", "first-token", "reentry", "prefer-writers", "skip-list"}
+var lockParams = []string{
+	"kind", "renew", "poll", "request-timeout", "wait", "fencing", "first-token", "reentry", "prefer-writers",
+	"skip-list", "check-release",
+}
 
 // configuresLock reports whether a parameter has no effect but on the replaced lock.
 func configuresLock(sc *script.Scenario, param string) bool {

@@ -58,7 +58,7 @@ func Production(kind string) string {
 }
 
 // File returns the source file of a kind as impl.Source takes it, or "" if kind is no plain lock.
-// With renew=off or fencing=off, a run executes a variant of that file.
+// With renew, fencing or check-release off, a run executes a variant of that file.
 func File(kind string) string {
 	if l, ok := right[kind]; ok {
 		return Folder + l.name + "/lock.go"

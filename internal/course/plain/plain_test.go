@@ -51,7 +51,7 @@ func TestKinds_matchTheLanguage(t *testing.T) {
 
 // A lock must be quick to read, and compile without lockstep.
 func TestLocks_stayPlain(t *testing.T) {
-	const maxCode, maxLimits = 150, 5 // the README gives the first
+	const maxCode, maxLimits = 150, 18 // in lines; the README gives the first, and the second fits 80×24
 	for _, kind := range Kinds() {
 		file := File(kind)
 		lines := linesOf(t, file)
@@ -64,8 +64,8 @@ func TestLocks_stayPlain(t *testing.T) {
 		}
 		_, limits, _ := strings.Cut(text, "\n// Limits")
 		items := strings.Split(limits, "\n//   - ")[1:]
-		if len(items) == 0 || len(items) > maxLimits {
-			t.Errorf("%s lists %d limits, want 1 to %d", file, len(items), maxLimits)
+		if n := strings.Count(limits, "\n"); len(items) == 0 || n > maxLimits {
+			t.Errorf("%s lists %d limits in %d lines, want some in at most %d", file, len(items), n, maxLimits)
 		}
 		for _, item := range items {
 			if !regexp.MustCompile(`\([a-z]+/\d\d`).MatchString(item) {

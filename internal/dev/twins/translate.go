@@ -134,11 +134,14 @@ func (t *translator) replacement(n ast.Node) (text string, end token.Pos) {
 
 // selectAsSwitch translates a select statement up to its closing brace.
 func (t *translator) selectAsSwitch(s *ast.SelectStmt) string {
-	var channels, cases string
+	var received, channels, cases string
 	from := s.Body.Lbrace
 	for i, stmt := range s.Body.List {
 		clause := stmt.(*ast.CommClause)
 		channel := awaited(clause.Comm)
+		if name, source := assigned(clause.Comm); source != nil && received == "" {
+			channel, received = source, fmt.Sprintf("%s := twin.Closed(%s); ", name, source)
+		}
 		if channel == nil {
 			t.refuse(clause)
 			continue
@@ -147,7 +150,7 @@ func (t *translator) selectAsSwitch(s *ast.SelectStmt) string {
 		cases += t.text(from, clause.Pos()) + fmt.Sprint("case ", i) + t.rewrite(clause, clause.Colon)
 		from = clause.End()
 	}
-	return "switch twin.Select(ctx" + channels + ") " + cases + t.text(from, s.Body.Rbrace)
+	return "switch " + received + "twin.Select(ctx" + channels + ") " + cases + t.text(from, s.Body.Rbrace)
 }
 
 // awaited returns c for the statement <-c, and nil for any other.
@@ -158,6 +161,15 @@ func awaited(s ast.Stmt) ast.Expr {
 		}
 	}
 	return nil
+}
+
+// assigned returns x and c for the statement x := <-c. For any other, channel is nil.
+func assigned(s ast.Stmt) (name, channel *ast.Ident) {
+	if stmt, ok := s.(*ast.AssignStmt); ok && stmt.Tok == token.DEFINE && len(stmt.Lhs) == 1 {
+		name, _ = stmt.Lhs[0].(*ast.Ident)
+		channel, _ = awaited(&ast.ExprStmt{X: stmt.Rhs[0]}).(*ast.Ident)
+	}
+	return name, channel
 }
 
 func (t *translator) refuse(n ast.Node) {

@@ -19,6 +19,9 @@ func TestTranslate_keepsLines(t *testing.T) {
 
 	case <-ctx.Done():
 	}
+	select {
+	case x := <-c:
+	}
 	<-done`)
 	if err != nil {
 		t.Fatal(err)
@@ -26,6 +29,7 @@ func TestTranslate_keepsLines(t *testing.T) {
 	for _, want := range []string{
 		"twin.Go(ctx, g, twin.Now(ctx))",
 		"switch twin.Select(ctx, twin.After(ctx, time.Second), ctx.Done()) {\n\tcase 0: // why\n\t\treturn\n\n\tcase 1:\n\t}",
+		"switch x := twin.Closed(c); twin.Select(ctx, c) {",
 		"twin.Select(ctx, done)",
 	} {
 		if !strings.Contains(twin, want) {
@@ -37,8 +41,8 @@ func TestTranslate_keepsLines(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if at := set.Position(tree.Decls[len(tree.Decls)-1].Pos()); !strings.HasSuffix(at.Filename, "lock.go") || at.Line != 15 {
-		t.Errorf("the last declaration is at %v, want line 15", at)
+	if at := set.Position(tree.Decls[len(tree.Decls)-1].Pos()); !strings.HasSuffix(at.Filename, "lock.go") || at.Line != 18 {
+		t.Errorf("the last declaration is at %v, want line 18", at)
 	}
 }
 
@@ -54,7 +58,7 @@ func TestTranslate_refusals(t *testing.T) {
 		"x := <-c":                           "<-c",
 		"for range c {\n}":                   "for range c {",
 		"select {\ndefault:\n}":              "default:",
-		"select {\ncase x := <-c:\n}":        "case x := <-c:",
+		"select {\ncase x, ok := <-c:\n}":    "case x, ok := <-c:",
 		"select {\ncase <-c:\nc <- 2\n}":     "c <- 2",
 		"go func() { time.Tick(1) }()":       "time.Tick",
 		"go g(func() { time.NewTimer(1) }) ": "time.NewTimer",

@@ -29,9 +29,10 @@ type config struct {
 	sentinels, waitFor    int
 	earlierGrants         int64
 
-	wrap     state.Wrap
-	sequence int32
-	skipList bool
+	wrap         state.Wrap
+	sequence     int32
+	skipList     bool
+	checkRelease bool
 
 	consul       consullock.Config
 	shareSession bool

@@ -116,7 +116,7 @@ var Kinds = append([]Kind{
 		"the queue is sorted by the numbers in the names"},
 	{"zookeeper/one-node", onZooKeeper(zkanti.NewOneNode),
 		"all contend for one ephemeral node, without a queue"},
-	{"zookeeper/plain", plainZooKeeper(zooKeeperQueue),
+	{"zookeeper/plain", plainZooKeeper(nil),
 		"the plain lock, impl/plain/onzookeeper, with a session for each attempt"},
 	{"zookeeper/plain/abandoned-node", plainZooKeeper(abandonedNode),
 		"the plain lock with the mistake of zookeeper/abandoned-node"},

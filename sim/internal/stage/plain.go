@@ -32,6 +32,7 @@ import (
 	renewwithoutowner "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/renew-without-owner"
 	setnxdefer "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/setnx-defer"
 	tablefixed "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/table-fixed"
+	uncheckedrelease "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/unchecked-release"
 	watchgap "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/watch-gap"
 	"github.com/lockstep-sim/lockstep/sim/store/zkstore"
 )
@@ -60,7 +61,6 @@ func etcdQueue(l onetcd.Lock) twin.Do       { return twin.Fenced(l.Do) }
 func ignoreKeepAlive(l onetcd.Lock) twin.Do { return twin.Fenced(ignorekeepalive.Lock(l).Do) }
 func noDeadline(l onetcd.Lock) twin.Do      { return twin.Fenced(nodeadline.Lock(l).Do) }
 
-func zooKeeperQueue(l onzookeeper.Lock) twin.Do  { return twin.Fenced(l.Do) }
 func abandonedNode(l onzookeeper.Lock) twin.Do   { return twin.Fenced(abandonednode.Lock(l).Do) }
 func herdWatch(l onzookeeper.Lock) twin.Do       { return twin.Fenced(herd.Lock(l).Do) }
 func immortalSession(l onzookeeper.Lock) twin.Do { return twin.Fenced(immortalsession.Lock(l).Do) }
@@ -140,14 +140,23 @@ func plainRow() builder {
 	})
 }
 
-func plainZooKeeper(run zooKeeperTwin) builder {
+// plainZooKeeper runs a mistake. Without one, check-release chooses the version. It is off by default,
+// because released scenarios depend on a release of one round trip.
+func plainZooKeeper(mistake zooKeeperTwin) builder {
 	return plainKind(inZooKeeper, func(store *zkstore.Store, c *Client) (chooser, error) {
 		open := store.Opener(c.Proc)
 		connect := func(timeout time.Duration) (*twin.ZooKeeper, error) {
 			return &twin.ZooKeeper{Client: open(timeout), Clock: c.clk}, nil
 		}
 		return c.renewing(func(key string, ttl, wait time.Duration) twin.Do {
-			return run(onzookeeper.Lock{Connect: connect, Key: zklock.QueuePath(zkBase, key), TTL: ttl, Wait: wait})
+			l := onzookeeper.Lock{Connect: connect, Key: zklock.QueuePath(zkBase, key), TTL: ttl, Wait: wait}
+			switch {
+			case mistake != nil:
+				return mistake(l)
+			case !c.x.cfg.checkRelease:
+				return twin.Fenced(uncheckedrelease.Lock(l).Do)
+			}
+			return twin.Fenced(l.Do)
 		}), nil
 	}, "skip-list")
 }

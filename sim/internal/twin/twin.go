@@ -128,6 +128,10 @@ func Select(ctx context.Context, cases ...any) int {
 	return ready.chosen
 }
 
+// Closed returns the value that a case of [Select] receives from a channel. The simulated clients
+// close their channels and never send on them, so that is the zero value.
+func Closed[T any](<-chan T) (zero T) { return zero }
+
 // selection is a context that ends once a channel is ready. The kernel calls Err after each task
 // of the process has run, so only such a task may make a channel ready.
 type selection struct {
@@ -144,7 +148,9 @@ func (s *selection) Done() <-chan struct{} { return never }
 func (s *selection) Err() error {
 	for i := 0; i < len(s.cases) && s.chosen < 0; i++ {
 		if channel := reflect.ValueOf(s.cases[i]); channel.Kind() == reflect.Chan {
-			if received, _ := channel.TryRecv(); received.IsValid() {
+			if received, sent := channel.TryRecv(); sent {
+				panic("a twin cannot receive values")
+			} else if received.IsValid() {
 				s.chosen = i
 			}
 		}

@@ -23,6 +23,9 @@ var background = context.Background()
 // Close ends the session.
 func (z *ZooKeeper) Close() { z.Client.Quit() }
 
+// SessionID returns the id of the current session.
+func (z *ZooKeeper) SessionID() int64 { return z.Client.Session().ID }
+
 // Create creates a node and returns its path.
 func (z *ZooKeeper) Create(path string, _ []byte, flags int32, _ []zk.ACL) (string, error) {
 	modes := map[int32]zkconn.Mode{
@@ -55,13 +58,13 @@ func (z *ZooKeeper) Exists(path string) (bool, *zk.Stat, error) {
 	if errors.Is(err, zkconn.ErrNoNode) {
 		return false, new(zk.Stat), nil
 	}
-	return err == nil, &zk.Stat{Czxid: node.Czxid}, zkError(err)
+	return err == nil, statOf(node), zkError(err)
 }
 
 // Get reads a node.
 func (z *ZooKeeper) Get(path string) ([]byte, *zk.Stat, error) {
 	node, err := z.Client.Get(background, path)
-	return node.Data, &zk.Stat{Czxid: node.Czxid}, zkError(err)
+	return node.Data, statOf(node), zkError(err)
 }
 
 // GetW is like Get, and sets a watch. Its channel is closed when the watch fires or the session ends.
@@ -70,7 +73,11 @@ func (z *ZooKeeper) GetW(path string) ([]byte, *zk.Stat, <-chan zk.Event, error)
 	node, _, err := z.Client.Watch(background, path, func() {
 		z.Clock.Go(func() { close(changed) }) // in a task, or Select would not notice
 	})
-	return node.Data, &zk.Stat{Czxid: node.Czxid}, changed, zkError(err)
+	return node.Data, statOf(node), changed, zkError(err)
+}
+
+func statOf(node zkconn.Node) *zk.Stat {
+	return &zk.Stat{Czxid: node.Czxid, EphemeralOwner: node.Owner}
 }
 
 // zkErrors maps the errors of the simulated client to those of package zk.

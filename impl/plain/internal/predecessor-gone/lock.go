@@ -27,8 +27,8 @@ type Lock struct {
 	// Connect opens a new session, as with zk.Connect(servers, timeout).
 	Connect func(timeout time.Duration) (*zk.Conn, error)
 
-	Key  string        // the path of the queue, such as "/order-42"
-	TTL  time.Duration // the session's timeout; try 30 s
+	Key  string        // the path of the queue, such as "/report"
+	TTL  time.Duration // the session's timeout; try 30 s, at most 40 s
 	Wait time.Duration // how long to wait for the lock; 0 tries once
 }
 
@@ -39,15 +39,9 @@ type Lock struct {
 // storage refuse one that is lower than the highest it has seen.
 type Work func(ctx context.Context, token int64) error
 
-// lease is what a holder knows.
-type lease struct {
-	conn *zk.Conn
-	node string    // ours, such as "/order-42/lock-0000000007"
-	sent time.Time // when we sent the latest request that saw our node
-}
-
-// Do takes the lock, calls work, and releases the lock. If the lock is
-// lost or ctx ends meanwhile, it returns that cause, and not work's error.
+// Do takes the lock, calls work, and releases the lock. If work is told to
+// stop, Do returns the cause, such as ErrLost. Otherwise it returns work's
+// error, or else the release's: cmp.Or picks the first that is not nil.
 func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if l.Key == "" || l.TTL <= 0 {
 		return errors.New("the lock needs a Key and a TTL")
@@ -58,27 +52,28 @@ func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	}
 	defer conn.Close() // whatever fails, our node ends with the session
 
-	ours := lease{conn: conn}
-	if ours.node, err = l.join(conn); err != nil {
-		return err
-	}
-	defer func() { err = cmp.Or(err, release(ours)) }()
-
-	// The token is the id of the write that created our node. Unlike the
-	// node's own number, it grows even if somebody deletes the queue.
-	_, stat, err := conn.Exists(ours.node) // only to read its stat
+	node, err := l.join(conn) // such as "/report/lock-0000000007"
 	if err != nil {
 		return err
 	}
-	token := stat.Czxid
+	defer func() { err = cmp.Or(err, release(conn, node)) }()
 
-	if err := l.awaitTurn(ctx, &ours); err != nil {
+	// ZooKeeper numbers all its writes. A node's Czxid is the number of
+	// the write that created it, so a later node has a higher token.
+	_, stat, err := conn.Exists(node) // Create does not return the stat
+	if err != nil {
+		return err
+	}
+	token := stat.Czxid // if the node is already gone, awaitTurn will fail
+
+	checkedAt, err := l.awaitTurn(ctx, conn, node)
+	if err != nil {
 		return err
 	}
 
 	held, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	go l.watchdog(held, ours, func() { stop(ErrLost) })
+	go l.watchdog(held, conn, node, checkedAt, func() { stop(ErrLost) })
 	err = work(held, token)
 	return cmp.Or(context.Cause(held), err) // the first that is not nil
 }
@@ -86,60 +81,60 @@ func (l Lock) Do(ctx context.Context, work Work) (err error) {
 // join creates our node. ZooKeeper appends the next number to its name.
 func (l Lock) join(conn *zk.Conn) (string, error) {
 	const flags = zk.FlagEphemeralSequential
-	acl := zk.WorldACL(zk.PermAll)
+	acl := zk.WorldACL(zk.PermAll) // no access control
 	node, err := conn.Create(l.Key+"/lock-", nil, flags, acl)
 	if err != zk.ErrNoNode {
 		return node, err
 	}
-	// Nobody has used this lock yet. Create the queue, and start again.
+	// Nobody has used this lock yet. Create the queue, and then our node.
 	_, err = conn.Create(l.Key, nil, zk.FlagPersistent, acl)
 	if err != nil && err != zk.ErrNodeExists {
 		return "", err
 	}
-	return l.join(conn)
+	return conn.Create(l.Key+"/lock-", nil, flags, acl)
 }
 
-// awaitTurn returns once our node is the first, or Wait is over. It sets
-// ours.sent, from which the watchdog counts.
-func (l Lock) awaitTurn(ctx context.Context, ours *lease) error {
+// awaitTurn waits until our node is the first, or Wait is over. It returns
+// the time of its last look at the queue, from which the watchdog counts.
+func (l Lock) awaitTurn(ctx context.Context, conn *zk.Conn,
+	node string) (checkedAt time.Time, err error) {
 	giveUp := time.After(l.Wait)
 	for ctx.Err() == nil {
-		ours.sent = time.Now()
-		ahead, err := l.predecessor(*ours)
+		checkedAt = time.Now()
+		ahead, err := l.predecessor(conn, node)
 		switch {
 		case err != nil:
-			return err
+			return checkedAt, err
 		case ahead == "":
-			return nil // we have the lock
+			return checkedAt, nil // we have the lock
 		case l.Wait == 0:
-			return ErrHeld
+			return checkedAt, ErrHeld
 		}
-		_, _, changed, err := ours.conn.GetW(ahead) // sets a watch
+		_, _, changed, err := conn.GetW(ahead) // sets a watch
 		if err == zk.ErrNoNode {
 			continue // it has gone since we listed the queue
 		} else if err != nil {
-			return err
+			return checkedAt, err
 		}
 		select {
 		case <-changed:
-			ours.sent = time.Now()
-			return nil // that node has gone, so it is our turn
+			return time.Now(), nil // that node has gone, so it is our turn
 		case <-giveUp:
-			return ErrHeld
+			return checkedAt, ErrHeld
 		case <-ctx.Done():
 		}
 	}
-	return ctx.Err()
+	return checkedAt, ctx.Err()
 }
 
 // predecessor returns the node just before ours, or "" if ours is first.
-func (l Lock) predecessor(ours lease) (string, error) {
-	queue, _, err := ours.conn.Children(l.Key)
+func (l Lock) predecessor(conn *zk.Conn, node string) (string, error) {
+	queue, _, err := conn.Children(l.Key)
 	if err != nil {
 		return "", err
 	}
 	slices.Sort(queue) // all numbers have ten digits, so they sort as text
-	place := slices.Index(queue, path.Base(ours.node))
+	place := slices.Index(queue, path.Base(node))
 	switch place {
 	case -1:
 		return "", ErrLost // our node is gone
@@ -149,18 +144,23 @@ func (l Lock) predecessor(ours lease) (string, error) {
 	return l.Key + "/" + queue[place-1], nil
 }
 
-// watchdog checks our node every third of the TTL, until ctx ends. It
-// calls lost if the node is gone, or if a TTL passes without a sign of it.
-// After any other error, the next try may still be in time.
-func (l Lock) watchdog(ctx context.Context, ours lease, lost func()) {
-	// This timer fires on time even while ZooKeeper does not answer.
-	expiry := time.AfterFunc(time.Until(ours.sent.Add(l.TTL)), lost)
+// A check restarts the session's timeout only once our server has reported
+// it to the leader. If that server dies first, the leader still counts from
+// the check before, so the session ends earlier than we expect. We check
+// every sixth of the TTL, and keep twice that as a safety margin.
+
+// watchdog checks our node until ctx ends. It calls lost if the node is
+// gone, or if two thirds of the TTL pass without a successful check.
+func (l Lock) watchdog(ctx context.Context, conn *zk.Conn, node string,
+	checkedAt time.Time, lost func()) {
+	trusted := l.TTL * 2 / 3
+	expiry := time.AfterFunc(time.Until(checkedAt.Add(trusted)), lost)
 	defer expiry.Stop()
-	for sleepUntil(ctx, ours.sent.Add(l.TTL/3)) {
-		ours.sent = time.Now()
-		err := check(ours)
+	for sleepUntil(ctx, checkedAt.Add(l.TTL/6)) {
+		checkedAt = time.Now()
+		err := check(conn, node) // expiry fires even if this hangs
 		if err == nil {
-			expiry.Reset(time.Until(ours.sent.Add(l.TTL)))
+			expiry.Reset(time.Until(checkedAt.Add(trusted)))
 		} else if err == zk.ErrNoNode || err == zk.ErrSessionExpired {
 			lost()
 			return
@@ -168,21 +168,26 @@ func (l Lock) watchdog(ctx context.Context, ours lease, lost func()) {
 	}
 }
 
-// check reads our node. The client's own pings keep the session alive.
-func check(ours lease) error {
+// check returns nil if our node still exists. There is nothing to renew,
+// because conn keeps the session alive with its own pings.
+func check(conn *zk.Conn, node string) error {
 	// Our server may lag behind the others, or be cut off from them. Sync
 	// makes it catch up first, so that Get does not answer from old data.
-	if _, err := ours.conn.Sync(ours.node); err != nil {
+	if _, err := conn.Sync(node); err != nil {
 		return err
 	}
-	_, _, err := ours.conn.Get(ours.node)
+	// If somebody deletes the queue, its numbers start again. A node with
+	// our name can then belong to another session, and ours is gone.
+	_, stat, err := conn.Get(node)
+	if err == nil && stat.EphemeralOwner != conn.SessionID() {
+		return zk.ErrNoNode
+	}
 	return err
 }
 
 // release deletes our node, which wakes the next waiter.
-func release(ours lease) error {
-	const anyVersion = -1
-	err := ours.conn.Delete(ours.node, anyVersion)
+func release(conn *zk.Conn, node string) error {
+	err := conn.Delete(node, -1) // -1 means any version
 	if err == zk.ErrNoNode || err == zk.ErrSessionExpired {
 		return ErrLost
 	}

@@ -43,8 +43,9 @@ type lease struct {
 	token int64
 }
 
-// Do takes the lock, calls work, and releases the lock. If the lock is
-// lost or ctx ends meanwhile, it returns that cause, and not work's error.
+// Do takes the lock, calls work, and releases the lock. If work is told to
+// stop, Do returns the cause, such as ErrLost. Otherwise it returns work's
+// error, or else the release's: cmp.Or picks the first that is not nil.
 func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if l.Key == "" || l.TTL <= 0 || l.Poll <= 0 {
 		return errors.New("the lock needs a Key, a TTL and a Poll")
@@ -65,7 +66,7 @@ func (l Lock) Do(ctx context.Context, work Work) (err error) {
 // acquire tries again and again, until Wait is over.
 func (l Lock) acquire(ctx context.Context) (lease, error) {
 	giveUp := time.After(l.Wait)
-	for {
+	for ctx.Err() == nil {
 		ours, err := l.try(ctx)
 		if err != ErrHeld {
 			return ours, err
@@ -75,9 +76,9 @@ func (l Lock) acquire(ctx context.Context) (lease, error) {
 		case <-giveUp:
 			return lease{}, ErrHeld
 		case <-ctx.Done():
-			return lease{}, ctx.Err()
 		}
 	}
+	return lease{}, ctx.Err()
 }
 
 const acquireSQL = `INSERT INTO locks (name, owner, token, expires_ms)
@@ -88,8 +89,9 @@ const acquireSQL = `INSERT INTO locks (name, owner, token, expires_ms)
 	RETURNING token`
 
 // try inserts the row, or takes it over if it has expired.
+// It finishes even if ctx ends, or we might own the lock without knowing.
 func (l Lock) try(ctx context.Context) (lease, error) {
-	ctx, cancel := context.WithTimeout(ctx, l.TTL/3)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), l.TTL/3)
 	defer cancel()
 	ours := lease{owner: rand.Text(), sent: time.Now()}
 	err := l.DB.QueryRowContext(ctx, acquireSQL,

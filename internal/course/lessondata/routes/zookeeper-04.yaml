@@ -10,17 +10,16 @@ sheets:
         text: |
           select {
           case <-changed:
-            ours.sent = time.Now()
-            return nil // that node has gone, so it is our turn
+            return time.Now(), nil // that node has gone, so it is our turn
           case <-giveUp:
-            return ErrHeld
+            return checkedAt, ErrHeld
           case <-ctx.Done():
           }
       - caption: ["The fix does not return, so the loop lists the queue again", "改法：不返回，继续循环，重查队列"]
         run: look-again
-        of: impl/plain/onzookeeper/lock.go
+        of: impl/plain/internal/unchecked-release/lock.go
         text: |
           case <-changed: // list again: it may be a waiter that gave up
     say:
-      - "`return nil` means \"we have the lock\". But the watch says only that one node has gone, not that ours is first."
-      - "`return nil` 表示加锁成功。但收到通知只说明前一个节点删除了，不代表自己排到了第一。"
+      - "Returning `nil` means \"we have the lock\". But the watch says only that one node has gone, not that ours is first."
+      - "返回 `nil` 表示加锁成功。但收到通知只说明前一个节点删除了，不代表自己排到了第一。"

@@ -5,7 +5,7 @@ scenario: |
   lock lock:report
   resource report=0
   check mutual-exclusion no-stale-write
-  param kind=zookeeper/plain ttl=12s resource=row
+  param kind=zookeeper/plain check-release=on ttl=12s resource=row
   until 38s
   variant meet
   variant move
@@ -49,7 +49,7 @@ results:
     say:
       - Close. A wakes after its own deadline, and writes all the same. By luck, B's write comes later.
       - 就差一点。A 恢复时已过了本地截止时间，却照样写入，只是碰巧 B 写得更晚。
-    claims: A.write = ok; A.write.at > {$ttl}; value report at end = 2
+    claims: A.write = ok; A.write.at < {B.write.at}; value report at end = 2
   - say:
       - A is back before its session of {$ttl} runs out. It keeps the lock, and B writes afterwards.
       - A 在会话超时（{$ttl}）之前恢复，锁没丢，之后才轮到 B 写入。

@@ -8,19 +8,19 @@ sheets:
         run: no-second-look
         of: impl/plain/internal/watch-gap/lock.go
         text: |
-          _, _, changed, err := ours.conn.GetW(ahead) // sets a watch
+          _, _, changed, err := conn.GetW(ahead) // sets a watch
           if err != nil && err != zk.ErrNoNode {
-            return err
+            return checkedAt, err
           }
           select {
           case <-changed: // list again: it may be a waiter that gave up
           case <-giveUp:
-            return ErrHeld
+            return checkedAt, ErrHeld
           case <-ctx.Done():
           }
       - caption: ["The fix, before the wait", "改法：节点已删除就重查队列"]
         run: look-again
-        of: impl/plain/onzookeeper/lock.go
+        of: impl/plain/internal/unchecked-release/lock.go
         text: |
           if err == zk.ErrNoNode {
             continue // it has gone since we listed the queue

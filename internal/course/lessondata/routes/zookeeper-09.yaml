@@ -11,13 +11,13 @@ sheets:
           return work(ctx, token) // no deadline, and no checks
       - caption: ["The fix", "改法：启动看门狗，丢锁就取消业务"]
         run: minority
-        of: impl/plain/onzookeeper/lock.go
+        of: impl/plain/internal/unchecked-release/lock.go
         text: |
           held, stop := context.WithCancelCause(ctx)
           defer stop(nil)
-          go l.watchdog(held, ours, func() { stop(ErrLost) })
+          go l.watchdog(held, conn, node, checkedAt, func() { stop(ErrLost) })
           err = work(held, token)
           return cmp.Or(context.Cause(held), err) // the first that is not nil
     say:
-      - "The watchdog checks A's node regularly. If a whole session timeout passes without an answer, it cancels `held`. That needs no message from any server."
-      - "看门狗定期检查 A 的节点，等满会话超时仍没有响应，就取消 `held`，不依赖服务器的通知。"
+      - "The watchdog checks A's node regularly. If two thirds of the session timeout pass without an answer, it cancels `held`. That needs no message from any server."
+      - "看门狗定期检查 A 的节点，会话超时过了三分之二仍没有响应，就取消 `held`，不依赖服务器的通知。"

@@ -8,21 +8,22 @@ sheets:
         run: node-stays
         of: impl/plain/internal/abandoned-node/lock.go
         text: |
-          if err := l.awaitTurn(ctx, &ours); err != nil {
+          checkedAt, err := l.awaitTurn(ctx, conn, node)
+          if err != nil {
             return err
           }
           defer conn.Close() // too late for a waiter that gives up
-          defer func() { err = cmp.Or(err, release(ours)) }()
+          defer func() { err = cmp.Or(err, release(conn, node)) }()
       - caption: ["The fix defers both before the wait", "改法：两个 defer 都放在等待之前"]
         run: node-deleted
-        of: impl/plain/onzookeeper/lock.go
+        of: impl/plain/internal/unchecked-release/lock.go
         text: |
           defer conn.Close() // whatever fails, our node ends with the session
-          ours := lease{conn: conn}
-          if ours.node, err = l.join(conn); err != nil {
+          node, err := l.join(conn) // such as "/report/lock-0000000007"
+          if err != nil {
             return err
           }
-          defer func() { err = cmp.Or(err, release(ours)) }()
+          defer func() { err = cmp.Or(err, release(conn, node)) }()
     say:
       - "A waiter that gives up returns before either `defer` is set. Its session stays open, so its node stays in the queue."
       - "放弃等待的客户端还没执行到 `defer` 就返回了。会话没关，它的节点就一直留在队列里。"

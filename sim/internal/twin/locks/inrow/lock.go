@@ -38,8 +38,9 @@ type Work func(ctx context.Context) error
 const insertSQL = `INSERT INTO lockstep_rows (name) VALUES ($1)
 	ON CONFLICT (name) DO NOTHING`
 
-// Do takes the lock, calls work, and releases the lock. If the lock is
-// lost or ctx ends meanwhile, it returns that cause, and not work's error.
+// Do takes the lock, calls work, and releases the lock. If work is told to
+// stop, Do returns the cause, such as ErrLost. Otherwise it returns work's
+// error, or else the release's: cmp.Or picks the first that is not nil.
 func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if l.Key == "" {
 		return errors.New("the lock needs a Key")
@@ -103,7 +104,7 @@ func hold(ctx context.Context, tx *sql.Tx, work Work) error {
 // watchdog pings every second until ctx ends, so that the transaction
 // never looks idle. It calls lost if the connection is broken or silent.
 func watchdog(ctx context.Context, tx *sql.Tx, lost func()) {
-	for sleepUntil(ctx, twin.Now(ctx).Add(time.Second)) {
+	for sleep(ctx, time.Second) {
 		if err := ping(ctx, tx); err != nil {
 			lost()
 			return
@@ -111,8 +112,9 @@ func watchdog(ctx context.Context, tx *sql.Tx, lost func()) {
 	}
 }
 
+// ping finishes even if ctx ends. Cancelling a statement aborts its
+// transaction, which would free the row while work is still running.
 func ping(ctx context.Context, tx *sql.Tx) error {
-	// A cancelled ping would end the transaction. Only silence may do so.
 	ctx = context.WithoutCancel(ctx)
 	ctx, cancel := twin.WithTimeout(ctx, 3*time.Second)
 	defer cancel()
@@ -129,9 +131,9 @@ func release(tx *sql.Tx) error {
 	return nil
 }
 
-// sleepUntil waits until t. It returns false if ctx ends first.
-func sleepUntil(ctx context.Context, t time.Time) bool {
-	switch twin.Select(ctx, twin.After(ctx, twin.Until(ctx, t)), ctx.Done()) {
+// sleep waits for d. It returns false if ctx ends first.
+func sleep(ctx context.Context, d time.Duration) bool {
+	switch twin.Select(ctx, twin.After(ctx, d), ctx.Done()) {
 	case 0:
 	case 1:
 	}

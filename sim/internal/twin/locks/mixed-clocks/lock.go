@@ -45,8 +45,9 @@ type lease struct {
 	token int64
 }
 
-// Do takes the lock, calls work, and releases the lock. If the lock is
-// lost or ctx ends meanwhile, it returns that cause, and not work's error.
+// Do takes the lock, calls work, and releases the lock. If work is told to
+// stop, Do returns the cause, such as ErrLost. Otherwise it returns work's
+// error, or else the release's: cmp.Or picks the first that is not nil.
 func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if l.Key == "" || l.TTL <= 0 || l.Poll <= 0 {
 		return errors.New("the lock needs a Key, a TTL and a Poll")
@@ -67,7 +68,7 @@ func (l Lock) Do(ctx context.Context, work Work) (err error) {
 // acquire tries again and again, until Wait is over.
 func (l Lock) acquire(ctx context.Context) (lease, error) {
 	giveUp := twin.After(ctx, l.Wait)
-	for {
+	for ctx.Err() == nil {
 		ours, err := l.try(ctx)
 		if err != ErrHeld {
 			return ours, err
@@ -77,9 +78,9 @@ func (l Lock) acquire(ctx context.Context) (lease, error) {
 		case 1:
 			return lease{}, ErrHeld
 		case 2:
-			return lease{}, ctx.Err()
 		}
 	}
+	return lease{}, ctx.Err()
 }
 
 const acquireSQL = `INSERT INTO locks (name, owner, token, expires_ms)
@@ -90,8 +91,9 @@ const acquireSQL = `INSERT INTO locks (name, owner, token, expires_ms)
 	RETURNING token`
 
 // try inserts the row, or takes it over if it has expired.
+// It finishes even if ctx ends, or we might own the lock without knowing.
 func (l Lock) try(ctx context.Context) (lease, error) {
-	ctx, cancel := twin.WithTimeout(ctx, l.TTL/3)
+	ctx, cancel := twin.WithTimeout(context.WithoutCancel(ctx), l.TTL/3)
 	defer cancel()
 	ours := lease{owner: twin.Text(ctx), sent: twin.Now(ctx)}
 	now := twin.UnixMilli(ctx)

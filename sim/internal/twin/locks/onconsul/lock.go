@@ -26,7 +26,7 @@ var (
 type Lock struct {
 	Consul *api.Client
 	Key    string        // the lock's name
-	TTL    time.Duration // of the session, and its lock-delay; try 15 s
+	TTL    time.Duration // 10 to 60 s; a dead holder blocks for three TTLs
 	Wait   time.Duration // how long to wait for the lock; 0 tries once
 }
 
@@ -43,8 +43,9 @@ type session struct {
 	sent time.Time // when we sent the request that began the TTL
 }
 
-// Do takes the lock, calls work, and releases the lock. If the lock is
-// lost or ctx ends meanwhile, it returns that cause, and not work's error.
+// Do takes the lock, calls work, and releases the lock. If work is told to
+// stop, Do returns the cause, such as ErrLost. Otherwise it returns work's
+// error, or else the release's: cmp.Or picks the first that is not nil.
 func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if l.Key == "" || l.TTL <= 0 {
 		return errors.New("the lock needs a Key and a TTL")
@@ -60,14 +61,11 @@ func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	defer stop(nil)
 	twin.Go(ctx, l.watchdog, held, ours, func() { stop(ErrLost) })
 
-	// The flags mark the key as a lock, as Consul's own tools expect.
-	key := &api.KVPair{Key: l.Key, Flags: api.LockFlagValue}
-	key.Session = ours.id
-	token, err := l.acquire(held, key)
+	token, err := l.acquire(held, ours)
 	if err != nil {
 		return cmp.Or(context.Cause(held), err)
 	}
-	defer func() { err = cmp.Or(err, l.release(ctx, key)) }()
+	defer func() { err = cmp.Or(err, l.release(ctx, ours)) }()
 	err = work(held, token)
 	return cmp.Or(context.Cause(held), err) // the first that is not nil
 }
@@ -76,61 +74,75 @@ func (l Lock) Do(ctx context.Context, work Work) (err error) {
 func (l Lock) open(ctx context.Context) (session, error) {
 	ctx, cancel := twin.WithTimeout(ctx, l.TTL/3)
 	defer cancel()
+	entry := &api.SessionEntry{
+		TTL: l.TTL.String(),
+		// If the session is ended early, our watchdog may take a TTL to
+		// notice. Nobody else may get the key before that.
+		LockDelay: l.TTL,
+	}
 	sent := twin.Now(ctx)
-	entry := &api.SessionEntry{TTL: l.TTL.String(), LockDelay: l.TTL}
 	sessions := l.Consul.Session()
 	id, _, err := sessions.CreateNoChecks(entry, writeOptions(ctx))
 	return session{id, sent}, err
 }
 
-// acquire tries again and again, until Wait is over. It returns the token.
-func (l Lock) acquire(ctx context.Context, key *api.KVPair) (int64, error) {
-	giveUp := twin.Now(ctx).Add(l.Wait)
+// acquire tries again and again, until Wait is over. It returns the token:
+// Consul numbers all its writes, and ModifyIndex is the key's latest one.
+func (l Lock) acquire(ctx context.Context, ours session) (int64, error) {
+	waiting, cancel := twin.WithTimeout(ctx, l.Wait)
+	defer cancel()
 	for {
-		current, err := l.try(ctx, key)
+		key, err := l.try(ctx, ours) // Wait never cuts a try short
 		switch {
 		case err != nil:
 			return 0, err
-		case current != nil && current.Session == key.Session:
-			return int64(current.ModifyIndex), nil // grows with every write
-		case twin.Until(ctx, giveUp) <= 0:
+		case key.Session == ours.id: // we have the lock
+			return int64(key.ModifyIndex), nil
+		case waiting.Err() != nil: // Wait is over
 			return 0, ErrHeld
+		case key.Session == "":
+			// We were refused, yet nobody holds the key, as happens during
+			// a lock-delay. Consul does not announce its end, so we poll.
+			sleepUntil(waiting, twin.Now(ctx).Add(time.Second))
+		default: // somebody else has the lock
+			l.awaitChange(waiting, key)
 		}
-		l.await(ctx, current, giveUp)
 	}
 }
 
-// try asks for the key once, and returns it as it then is.
-func (l Lock) try(ctx context.Context, k *api.KVPair) (*api.KVPair, error) {
-	// Acquire answers only yes or no. Reading the key tells us that too,
-	// and gives us its ModifyIndex, which is the token.
-	_, _, err := l.Consul.KV().Acquire(k, writeOptions(ctx))
+// try asks for the key once, and then reads it to see who holds it. We
+// ignore Acquire's own yes or no, because it comes without a token.
+func (l Lock) try(ctx context.Context, ours session) (api.KVPair, error) {
+	_, _, err := l.Consul.KV().Acquire(l.claim(ours), writeOptions(ctx))
 	if err != nil {
-		return nil, err
+		return api.KVPair{}, err
 	}
-	current, _, err := l.Consul.KV().Get(l.Key, queryOptions(ctx))
-	return current, err
+	key, _, err := l.Consul.KV().Get(l.Key, queryOptions(ctx))
+	if err != nil || key == nil { // a missing key has no holder
+		return api.KVPair{}, err
+	}
+	return *key, nil
 }
 
-// await returns when another attempt may succeed, or else at giveUp.
-func (l Lock) await(ctx context.Context, k *api.KVPair, giveUp time.Time) {
-	ctx, cancel := twin.WithTimeout(ctx, twin.Until(ctx, giveUp))
-	defer cancel()
-	if k == nil || k.Session == "" {
-		// Consul does not tell us when a lock-delay ends, so we poll.
-		sleepUntil(ctx, twin.Now(ctx).Add(time.Second))
-		return
-	}
-	blocking := queryOptions(ctx)
-	blocking.WaitIndex = k.ModifyIndex // answer only once the key changes
+// claim names the key and our session, for Acquire and Release.
+func (l Lock) claim(ours session) *api.KVPair {
+	const flags = api.LockFlagValue // how Consul's tools recognise a lock
+	return &api.KVPair{Key: l.Key, Session: ours.id, Flags: flags}
+}
 
-	// Whatever the answer is, the next attempt will find out more.
-	_, _, _ = l.Consul.KV().Get(l.Key, blocking)
+// awaitChange sends a "blocking query": a Get that Consul answers only
+// once the key has changed. If that fails, it pauses for a second instead.
+func (l Lock) awaitChange(ctx context.Context, key api.KVPair) {
+	blocking := queryOptions(ctx)
+	blocking.WaitIndex = key.ModifyIndex // the state that we have seen
+	if _, _, err := l.Consul.KV().Get(l.Key, blocking); err != nil {
+		sleepUntil(ctx, twin.Now(ctx).Add(time.Second))
+	}
 }
 
 // watchdog renews the session every third of its TTL, until ctx ends. It
 // calls lost if the session is gone, or if a TTL passes without renewal.
-// After any other error, the next try may still be in time.
+// It never looks at the key. After any other error, it just tries again.
 func (l Lock) watchdog(ctx context.Context, ours session, lost func()) {
 	// This timer fires on time even while Consul does not answer.
 	expiry := twin.AfterFunc(ctx, twin.Until(ctx, ours.sent.Add(l.TTL)), lost)
@@ -159,11 +171,11 @@ func (l Lock) renew(ctx context.Context, ours session) error {
 
 // release frees the key at once, even if the caller has cancelled ctx.
 // Ending the session would free it too, but only after the lock-delay.
-func (l Lock) release(ctx context.Context, key *api.KVPair) error {
+func (l Lock) release(ctx context.Context, ours session) error {
 	ctx, cancel := twin.WithTimeout(context.WithoutCancel(ctx), l.TTL/3)
 	defer cancel()
-	released, _, err := l.Consul.KV().Release(key, writeOptions(ctx))
-	if err == nil && !released {
+	freed, _, err := l.Consul.KV().Release(l.claim(ours), writeOptions(ctx))
+	if err == nil && !freed {
 		return ErrLost
 	}
 	return err
@@ -176,7 +188,8 @@ func (l Lock) destroy(ctx context.Context, ours session) {
 	_, _ = l.Consul.Session().Destroy(ours.id, writeOptions(ctx))
 }
 
-// The Consul client takes a context in the options of each request.
+// The Consul client takes a context in the options of each request. Its
+// methods also return statistics, which this file discards with _.
 
 func writeOptions(ctx context.Context) *api.WriteOptions {
 	return new(api.WriteOptions).WithContext(ctx)

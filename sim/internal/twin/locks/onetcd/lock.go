@@ -46,8 +46,9 @@ type lease struct {
 	sent time.Time // when we sent the request that began the TTL
 }
 
-// Do takes the lock, calls work, and releases the lock. If the lock is
-// lost or ctx ends meanwhile, it returns that cause, and not work's error.
+// Do takes the lock, calls work, and releases the lock. If work is told to
+// stop, Do returns the cause, such as ErrLost. Otherwise it returns work's
+// error, or else the release's: cmp.Or picks the first that is not nil.
 func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if l.Key == "" || l.TTL <= 0 {
 		return errors.New("the lock needs a Key and a TTL")
@@ -88,9 +89,9 @@ func (l Lock) grant(ctx context.Context) (lease, error) {
 // join creates our key. etcd numbers all writes, and calls the number a
 // revision. join returns ours, which is our place in the queue.
 func (l Lock) join(ctx context.Context, ours lease) (int64, error) {
-	owner := twin.Text(ctx) // makes the key unique; its value does not matter
-	put, err := l.Etcd.Put(ctx, l.Key+"/"+owner, owner,
-		clientv3.WithLease(ours.id))
+	owner := twin.Text(ctx)    // a new random id
+	key := l.Key + "/" + owner // so every caller has a key of its own
+	put, err := l.Etcd.Put(ctx, key, owner, clientv3.WithLease(ours.id))
 	if err != nil {
 		return 0, err
 	}
@@ -99,17 +100,19 @@ func (l Lock) join(ctx context.Context, ours lease) (int64, error) {
 
 // awaitTurn returns once no key is older than ours, or Wait is over.
 func (l Lock) awaitTurn(ctx context.Context, revision int64) error {
-	ctx, cancel := context.WithCancel(ctx)
+	// An etcd server that is cut off from its leader sees no release.
+	// WithRequireLeader makes it end our watch, instead of staying silent.
+	ctx, cancel := context.WithCancel(clientv3.WithRequireLeader(ctx))
 	defer cancel() // ends our watches
 	giveUp := twin.After(ctx, l.Wait)
 	for {
-		// Read our own key, and then the one just before it.
+		// Kvs[0] should be our own key, and Kvs[1] the one just before it.
 		got, err := l.Etcd.Get(ctx, l.Key+"/", upTo(revision)...)
 		switch {
 		case err != nil:
 			return err
 		case len(got.Kvs) == 0 || got.Kvs[0].CreateRevision != revision:
-			return ErrLost // our key is gone
+			return ErrLost // our key is gone: its lease may have ended
 		case len(got.Kvs) == 1:
 			return nil // nobody is ahead of us, so we have the lock
 		case l.Wait == 0:
@@ -119,8 +122,11 @@ func (l Lock) awaitTurn(ctx context.Context, revision int64) error {
 		// channel is also closed when ctx ends.
 		ahead, next := string(got.Kvs[1].Key), got.Header.Revision+1
 		changed := l.Etcd.Watch(ctx, ahead, clientv3.WithRev(next))
-		switch twin.Select(ctx, changed, giveUp) {
-		case 0: // read again: it may be a waiter that gave up
+		switch event := twin.Closed(changed); twin.Select(ctx, changed, giveUp) {
+		case 0: // read again: maybe only a waiter left
+			if event.Err() != nil { // the watch failed, so do not rush
+				sleepUntil(ctx, twin.Now(ctx).Add(time.Second))
+			}
 		case 1:
 			return ErrHeld
 		}

@@ -25,8 +25,9 @@ var (
 
 // Lock describes a lock. Set every field; only Wait may be zero.
 type Lock struct {
-	// Redis needs the options ContextTimeoutEnabled, for our time limits,
-	// and MaxRetries -1 (off): a repeated try would wait for its own key.
+	// Redis needs two options. ContextTimeoutEnabled makes it obey our time
+	// limits. MaxRetries: -1 stops it from resending a SET after a lost
+	// reply: the second SET would take our own key for somebody else's.
 	Redis *redis.Client
 
 	Key  string        // the lock's name
@@ -45,8 +46,9 @@ type lease struct {
 	sent  time.Time // when we sent the request that began the TTL
 }
 
-// Do takes the lock, calls work, and releases the lock. If the lock is
-// lost or ctx ends meanwhile, it returns that cause, and not work's error.
+// Do takes the lock, calls work, and releases the lock. If work is told to
+// stop, Do returns the cause, such as ErrLost. Otherwise it returns work's
+// error, or else the release's: cmp.Or picks the first that is not nil.
 func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if l.Key == "" || l.TTL <= 0 || l.Poll <= 0 {
 		return errors.New("the lock needs a Key, a TTL and a Poll")
@@ -67,7 +69,7 @@ func (l Lock) Do(ctx context.Context, work Work) (err error) {
 // acquire tries again and again, until Wait is over.
 func (l Lock) acquire(ctx context.Context) (lease, error) {
 	giveUp := twin.After(ctx, l.Wait)
-	for {
+	for ctx.Err() == nil {
 		ours, err := l.try(ctx)
 		if err != ErrHeld {
 			return ours, err
@@ -77,14 +79,15 @@ func (l Lock) acquire(ctx context.Context) (lease, error) {
 		case 1:
 			return lease{}, ErrHeld
 		case 2:
-			return lease{}, ctx.Err()
 		}
 	}
+	return lease{}, ctx.Err()
 }
 
 // try creates the key with an expiry in ms (PX), unless it exists (NX).
+// It finishes even if ctx ends, or we might own the lock without knowing.
 func (l Lock) try(ctx context.Context) (lease, error) {
-	ctx, cancel := twin.WithTimeout(ctx, l.TTL/3) // a time limit
+	ctx, cancel := twin.WithTimeout(context.WithoutCancel(ctx), l.TTL/3)
 	defer cancel()
 	owner, sent := twin.Text(ctx), twin.Now(ctx) // a new random id
 	err := l.Redis.Do(ctx, "SET", l.Key, owner,

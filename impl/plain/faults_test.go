@@ -1,0 +1,107 @@
+package plain_test
+
+import (
+	"context"
+	"errors"
+	"net/http"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/impl/embedded/consul"
+	"github.com/lockstep-sim/lockstep/impl/plain/onconsul"
+	"github.com/lockstep-sim/lockstep/impl/plain/onzookeeper"
+)
+
+// holding takes a free lock in the background. The returned function ends the work, and returns Do's error.
+func holding(t *testing.T, lock do) (held context.Context, release func() error) {
+	t.Helper()
+	begun, result := make(chan context.Context), make(chan error, 1)
+	working, stop := context.WithCancel(t.Context())
+	go func() {
+		result <- lock(context.Background(), func(held context.Context, _ int64) error {
+			begun <- held
+			<-working.Done()
+			return nil
+		})
+	}()
+	select {
+	case held = <-begun:
+	case err := <-result:
+		t.Fatalf("Do on a free lock: %v", err)
+	}
+	return held, func() error {
+		stop()
+		return <-result
+	}
+}
+
+func TestDo_deadlineDuringTry(t *testing.T) {
+	for file, start := range map[string]func(*testing.T) server{"onredis": embeddedRedis, "intable": embeddedTable} {
+		t.Run(file, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				slow := &wire{recording: newRecording(), client: "A"}
+				lock := start(t).connect(file, slow)(settings{Key: "job", TTL: ttl, Poll: ttl})
+				ctx, cancel := context.WithTimeout(t.Context(), latency/2) // the request is then under way
+				defer cancel()
+				wantError(t, "Do", lock(ctx, nothing), context.DeadlineExceeded)
+				wantError(t, "a try afterwards", lock(t.Context(), nothing), nil)
+			})
+		})
+	}
+}
+
+// After its queue has been deleted, ZooKeeper gives B's node the name that A's had.
+func TestDo_deletedQueue(t *testing.T) {
+	test := func(t *testing.T, s server) {
+		for _, finder := range []string{"watchdog", "release"} {
+			lock := s.connect("onzookeeper", nil)(settings{Key: finder, TTL: ttl})
+			heldByA, releaseA := holding(t, lock)
+			must(t, s.remove(finder))
+			must(t, s.removeQueue(finder))
+			_, releaseB := holding(t, lock)
+			if finder == "watchdog" {
+				select {
+				case <-heldByA.Done():
+				case <-time.After(patience):
+					t.Error("A works on beside B")
+				}
+			}
+			wantError(t, "A's Do", releaseA(), onzookeeper.ErrLost)
+			wantError(t, "a try during B's work", lock(t.Context(), nothing), onzookeeper.ErrHeld)
+			wantError(t, "B's Do", releaseB(), nil)
+		}
+	}
+	t.Run("embedded", func(t *testing.T) { synctest.Test(t, func(t *testing.T) { test(t, embeddedZooKeeper(t)) }) })
+	t.Run("real", func(t *testing.T) { test(t, realZooKeeper(t)) })
+}
+
+func TestDo_blockingQueryFails(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		store := consul.NewStore(consul.Options{MinTTL: time.Second})
+		defer store.Close()
+		proxy := &noBlockingQueries{next: consul.Transport(store)}
+		lock := consulServer(t, "in-memory", proxy).connect("onconsul", nil)(settings{Key: "job", TTL: ttl, Wait: 3 * sec})
+		_, release := holding(t, lock)
+		wantError(t, "the waiter's Do", lock(t.Context(), nothing), onconsul.ErrHeld)
+		if n := proxy.refused.Load(); n != 3 {
+			t.Errorf("%d blocking queries in 3 s, want one a second", n)
+		}
+		must(t, release())
+	})
+}
+
+type noBlockingQueries struct {
+	next    http.RoundTripper
+	refused atomic.Int64
+}
+
+func (p *noBlockingQueries) RoundTrip(r *http.Request) (*http.Response, error) {
+	if !r.URL.Query().Has("index") {
+		return p.next.RoundTrip(r)
+	}
+	p.refused.Add(1)
+	time.Sleep(latency) // in virtual time
+	return nil, errors.New("refused")
+}
