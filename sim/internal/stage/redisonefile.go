@@ -10,7 +10,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl"
 	"github.com/lockstep-sim/lockstep/impl/clock"
-	"github.com/lockstep-sim/lockstep/sim/internal/memo"
+	"github.com/lockstep-sim/lockstep/internal/base/memo"
 	"github.com/lockstep-sim/lockstep/sim/store/redisstore"
 )
 

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
-	"github.com/lockstep-sim/lockstep/sim/store/sqlstore"
+	"github.com/lockstep-sim/lockstep/internal/simsql"
 )
 
 // Config selects the database and its settings.
@@ -50,31 +50,31 @@ type DB struct {
 	sessions []*session
 	waits    []*wait // in the order in which they began
 	commits  int64   // how many transactions have committed
-	changed  func(text string, s sqlstore.Session)
+	changed  func(text string, s simsql.Session)
 
 	holds    []hold     // of session locks, oldest first
 	spare    []*backend // idle in the pooler
 	backends int64      // how many have been started
 }
 
-var _ sqlstore.Engine = (*DB)(nil)
+var _ simsql.Engine = (*DB)(nil)
 
 // New makes an empty database.
 func New(cfg Config) *DB {
 	if cfg.LockWait == 0 && cfg.Kind == dialect.KindMySQL {
 		cfg.LockWait = innodbLockWait
 	}
-	return &DB{cfg: cfg, tables: map[string]*table{}, changed: func(string, sqlstore.Session) {}}
+	return &DB{cfg: cfg, tables: map[string]*table{}, changed: func(string, simsql.Session) {}}
 }
 
 // innodb reports whether the model is that of InnoDB.
 func (db *DB) innodb() bool { return db.cfg.Kind == dialect.KindMySQL }
 
 // OnChange implements sqlstore.Spontaneous.
-func (db *DB) OnChange(f func(text string, s sqlstore.Session)) { db.changed = f }
+func (db *DB) OnChange(f func(text string, s simsql.Session)) { db.changed = f }
 
 // Open implements sqlstore.Engine.
-func (db *DB) Open() (sqlstore.Session, error) {
+func (db *DB) Open() (simsql.Session, error) {
 	s := &session{db: db, lockWait: db.cfg.LockWait}
 	db.sessions = append(db.sessions, s)
 	return s, nil
@@ -103,7 +103,7 @@ func (db *DB) Run(statements ...string) error {
 	s := &session{db: db}
 	for _, text := range statements {
 		err := fmt.Errorf("%q waits", text)
-		s.Do(sqlstore.Statement{Text: text}, func(a sqlstore.Answer) { err = a.Err })
+		s.Do(simsql.Statement{Text: text}, func(a simsql.Answer) { err = a.Err })
 		if err != nil {
 			return err
 		}
@@ -121,7 +121,7 @@ func (db *DB) Close() {
 
 // LockedBy implements sqlstore.RowLocker: the session that has locked the row of
 // a table with the given primary key, or nil.
-func (db *DB) LockedBy(tableName, key string) sqlstore.Session {
+func (db *DB) LockedBy(tableName, key string) simsql.Session {
 	t, ok := db.tables[tableName]
 	if !ok {
 		return nil

@@ -4,7 +4,7 @@ import (
 	"database/sql/driver"
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/sim/store/sqlstore"
+	"github.com/lockstep-sim/lockstep/internal/simsql"
 )
 
 // running is a statement that is being executed, or waits.
@@ -15,14 +15,14 @@ type running struct {
 	tx       *transaction
 	mark     int   // how many changes the transaction had before
 	snapshot int64 // PostgreSQL: of the statement
-	done     func(sqlstore.Answer)
+	done     func(simsql.Answer)
 
 	results []driver.Value // of the functions called so far
 	calls   int            // how many of them this evaluation has used
 	wants   *wanted        // set while a function waits
 }
 
-func failed(err error) sqlstore.Answer { return sqlstore.Answer{Err: err} }
+func failed(err error) simsql.Answer { return simsql.Answer{Err: err} }
 
 // attempt executes a statement from its beginning. It ends with an answer or
 // with a wait.
@@ -60,7 +60,7 @@ func (db *DB) attempt(r *running) {
 
 // finish ends a statement: what it did is undone after an error, and one outside
 // a transaction commits.
-func (db *DB) finish(r *running, a sqlstore.Answer) {
+func (db *DB) finish(r *running, a simsql.Answer) {
 	switch {
 	case a.Err != nil:
 		db.undoFailed(r, a.Err)
@@ -94,20 +94,20 @@ func (db *DB) undoFailed(r *running, err error) {
 }
 
 // answer replies to the client and then wakes the waiters.
-func (db *DB) answer(r *running, a sqlstore.Answer) {
+func (db *DB) answer(r *running, a simsql.Answer) {
 	r.session.startIdling()
 	r.session.giveBack()
 	r.done(a)
 	db.wake()
 }
 
-func (db *DB) execute(r *running) (sqlstore.Answer, *wait) {
+func (db *DB) execute(r *running) (simsql.Answer, *wait) {
 	st := r.st
 	if st.verb == "CREATE" {
 		if _, exists := db.tables[st.table]; !exists {
 			db.tables[st.table] = st.def
 		}
-		return sqlstore.Answer{Affected: -1}, nil
+		return simsql.Answer{Affected: -1}, nil
 	}
 	if st.formula != nil && st.table == "" {
 		return r.compute()
@@ -157,7 +157,7 @@ func (db *DB) snapshot(r *running) int64 {
 }
 
 // modify updates or deletes rows, which are locked.
-func (db *DB) modify(r *running, t *table, found []hit) sqlstore.Answer {
+func (db *DB) modify(r *running, t *table, found []hit) simsql.Answer {
 	affected := int64(0)
 	for _, h := range found {
 		var values []driver.Value
@@ -173,7 +173,7 @@ func (db *DB) modify(r *running, t *table, found []hit) sqlstore.Answer {
 		r.tx.change(t, h.row, values)
 		affected++
 	}
-	return sqlstore.Answer{Affected: affected}
+	return simsql.Answer{Affected: affected}
 }
 
 // assign returns the values after SET.

@@ -3,16 +3,16 @@ package rowstore
 import (
 	"database/sql/driver"
 
-	"github.com/lockstep-sim/lockstep/sim/store/sqlstore"
+	"github.com/lockstep-sim/lockstep/internal/simsql"
 )
 
 // formula computes a value of a SELECT that reads no column. Nil is NULL.
 type formula func(*running) driver.Value
 
 // compute evaluates such a SELECT, as far as it gets without waiting.
-func (r *running) compute() (sqlstore.Answer, *wait) {
+func (r *running) compute() (simsql.Answer, *wait) {
 	r.calls = 0
-	a := sqlstore.Answer{Query: true, Columns: []string{""}}
+	a := simsql.Answer{Query: true, Columns: []string{""}}
 	if r.session.db.cfg.Pooler {
 		a.Backend = r.session.backend.id
 	}
@@ -20,7 +20,7 @@ func (r *running) compute() (sqlstore.Answer, *wait) {
 		a.Rows = [][]driver.Value{{r.st.formula(r)}}
 	}
 	if r.wants != nil {
-		return sqlstore.Answer{}, &wait{running: r}
+		return simsql.Answer{}, &wait{running: r}
 	}
 	return a, nil
 }

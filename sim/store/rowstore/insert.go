@@ -5,11 +5,11 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
-	"github.com/lockstep-sim/lockstep/sim/store/sqlstore"
+	"github.com/lockstep-sim/lockstep/internal/simsql"
 )
 
 // insert adds rows, one after the other.
-func (db *DB) insert(r *running, t *table) (sqlstore.Answer, *wait) {
+func (db *DB) insert(r *running, t *table) (simsql.Answer, *wait) {
 	affected := int64(0)
 	for _, exprs := range r.st.rows {
 		values, err := t.fill(db, r.st.columns, exprs)
@@ -22,7 +22,7 @@ func (db *DB) insert(r *running, t *table) (sqlstore.Answer, *wait) {
 		}
 		affected += n
 	}
-	return sqlstore.Answer{Affected: affected}, nil
+	return simsql.Answer{Affected: affected}, nil
 }
 
 // fill builds a row from the given values, the defaults and the next number.

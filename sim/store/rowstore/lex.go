@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/sim/internal/memo"
+	"github.com/lockstep-sim/lockstep/internal/base/memo"
 )
 
 // tokens are words and numbers, literals in single quotes (a quote within one is

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/sim/store/sqlstore"
+	"github.com/lockstep-sim/lockstep/internal/simsql"
 )
 
 // session is one connection at the server.
@@ -22,17 +22,17 @@ type session struct {
 	idle     func() // cancels the end of an idle session
 }
 
-var _ sqlstore.Observed = (*session)(nil)
+var _ simsql.Observed = (*session)(nil)
 
 // Do implements sqlstore.Session.
-func (s *session) Do(st sqlstore.Statement, done func(sqlstore.Answer)) {
+func (s *session) Do(st simsql.Statement, done func(simsql.Answer)) {
 	s.stopIdling()
 	switch {
 	case s.timedOut:
-		done(sqlstore.Answer{Err: s.db.fail(idleSession), Last: true})
+		done(simsql.Answer{Err: s.db.fail(idleSession), Last: true})
 		return
 	case s.closed:
-		done(sqlstore.Answer{Err: s.db.fail(terminated)})
+		done(simsql.Answer{Err: s.db.fail(terminated)})
 		return
 	}
 	s.borrow()
@@ -78,7 +78,7 @@ func (s *session) startIdling() {
 	case s.tx == nil && cfg.IdleSession > 0 && !cfg.Pooler && s.hasSessionLock():
 		s.idle = cfg.After(cfg.IdleSession, func() {
 			s.timedOut = true
-			s.end(sqlstore.IdleSession)
+			s.end(simsql.IdleSession)
 		})
 	}
 }
@@ -102,14 +102,14 @@ func (s *session) stopIdling() {
 }
 
 // control executes a transaction control statement, and reports false for any other.
-func (s *session) control(st *statement) (sqlstore.Answer, bool) {
+func (s *session) control(st *statement) (simsql.Answer, bool) {
 	switch st.verb {
 	case "BEGIN":
 		s.begin()
 	case "COMMIT", "ROLLBACK":
 		s.finish(st.verb == "COMMIT")
 	case "SAVEPOINT", "ROLLBACK TO", "RELEASE":
-		return sqlstore.Answer{Affected: -1, Err: s.savepoint(st)}, true
+		return simsql.Answer{Affected: -1, Err: s.savepoint(st)}, true
 	case "SET TRANSACTION":
 		if s.tx != nil && s.db.innodb() {
 			return failed(s.db.fail(inTransaction)), true
@@ -119,9 +119,9 @@ func (s *session) control(st *statement) (sqlstore.Answer, bool) {
 			s.set(v)
 		}
 	default:
-		return sqlstore.Answer{}, false
+		return simsql.Answer{}, false
 	}
-	return sqlstore.Answer{Affected: -1}, true
+	return simsql.Answer{Affected: -1}, true
 }
 
 // begin starts a transaction. If one is open, InnoDB commits it and PostgreSQL only warns.
@@ -189,12 +189,12 @@ func (s *session) set(v setting) {
 }
 
 // State implements sqlstore.Observed.
-func (s *session) State() sqlstore.SessionState {
+func (s *session) State() simsql.SessionState {
 	tx := s.current()
 	if tx == nil {
-		return sqlstore.SessionState{}
+		return simsql.SessionState{}
 	}
-	out := sqlstore.SessionState{State: "in transaction"}
+	out := simsql.SessionState{State: "in transaction"}
 	if tx.broken {
 		out.State = "aborted"
 	}
@@ -206,7 +206,7 @@ func (s *session) State() sqlstore.SessionState {
 	}
 	if w := s.waiting; w != nil {
 		out.Wait(w.name())
-		for _, blocker := range s.db.blockers(w, sqlstore.MaxFor+1) {
+		for _, blocker := range s.db.blockers(w, simsql.MaxFor+1) {
 			out.For = append(out.For, blocker.session)
 		}
 	}

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
-	"github.com/lockstep-sim/lockstep/sim/store/sqlstore"
+	"github.com/lockstep-sim/lockstep/internal/simsql"
 )
 
 // hold is one grant of a session lock. A backend that locks twice must unlock twice.
@@ -25,7 +25,7 @@ type wanted struct {
 }
 
 // SessionLock implements sqlstore.SessionLocker.
-func (db *DB) SessionLock(key driver.Value) (taker sqlstore.Session, backend int64, count int) {
+func (db *DB) SessionLock(key driver.Value) (taker simsql.Session, backend int64, count int) {
 	for _, h := range slices.Backward(db.holds) {
 		if h.key == key {
 			taker, backend, count = h.tx.session, h.backend.id, count+1

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
-	"github.com/lockstep-sim/lockstep/sim/store/sqlstore"
+	"github.com/lockstep-sim/lockstep/internal/simsql"
 )
 
 // table is a table with its rows in the order of their primary key. One without
@@ -199,7 +199,7 @@ func holds(order int, op string) bool {
 }
 
 // read executes a SELECT that locks nothing.
-func (t *table) read(st *statement, tx *transaction, snapshot int64) sqlstore.Answer {
+func (t *table) read(st *statement, tx *transaction, snapshot int64) simsql.Answer {
 	found, err := t.matching(st, tx, snapshot)
 	if err != nil {
 		return failed(err)
@@ -248,8 +248,8 @@ func (t *table) sort(found []hit, order string) {
 }
 
 // project returns the selected columns of the rows.
-func (t *table) project(st *statement, found []hit) sqlstore.Answer {
-	a := sqlstore.Answer{Columns: st.columns, Query: true}
+func (t *table) project(st *statement, found []hit) simsql.Answer {
+	a := simsql.Answer{Columns: st.columns, Query: true}
 	for _, h := range found {
 		out := make([]driver.Value, len(st.exprs))
 		for i, e := range st.exprs {

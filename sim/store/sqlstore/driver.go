@@ -6,12 +6,11 @@ import (
 	"database/sql/driver"
 	"errors"
 	"fmt"
-	"io"
 	"net"
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/simsql"
 	"github.com/lockstep-sim/lockstep/sim/internal/simserver"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/network"
@@ -132,19 +131,16 @@ func (c *conn) Close() error {
 func (c *conn) Prepare(string) (driver.Stmt, error) { return nil, errNotPrepared }
 
 func (c *conn) ExecContext(ctx context.Context, statement string, args []driver.NamedValue) (driver.Result, error) {
-	a, err := c.do(ctx, Statement{Text: withoutNames(statement, args), Args: values(args)})
-	if a.Query { // PostgreSQL counts the rows that it returns
-		return driver.RowsAffected(len(a.Rows)), err
-	}
-	return driver.RowsAffected(a.Affected), err
+	a, err := c.do(ctx, Statement{Text: withoutNames(statement, args), Args: simsql.Values(args)})
+	return simsql.Result(a), err
 }
 
 func (c *conn) QueryContext(ctx context.Context, statement string, args []driver.NamedValue) (driver.Rows, error) {
-	a, err := c.do(ctx, Statement{Text: withoutNames(statement, args), Args: values(args), Query: true})
+	a, err := c.do(ctx, Statement{Text: withoutNames(statement, args), Args: simsql.Values(args), Query: true})
 	if err != nil {
 		return nil, err
 	}
-	return &rows{a}, nil
+	return simsql.Rows(a), nil
 }
 
 func (c *conn) Begin() (driver.Tx, error) { return c.BeginTx(context.Background(), driver.TxOptions{}) }
@@ -220,10 +216,6 @@ func (c *conn) setup(s Statement) (answer Answer, err error) {
 	return answer, err
 }
 
-func values(args []driver.NamedValue) []driver.Value {
-	return slicex.Map(args, func(a driver.NamedValue) driver.Value { return a.Value })
-}
-
 // tx implements driver.Tx.
 type tx struct{ c *conn }
 
@@ -234,22 +226,6 @@ func (t tx) Rollback() error { return t.end("ROLLBACK") }
 func (t tx) end(how string) error {
 	_, err := t.c.do(context.Background(), Statement{Text: how})
 	return err
-}
-
-// rows are the rows of an answer, all of which have arrived.
-type rows struct{ answer Answer }
-
-func (r *rows) Columns() []string { return r.answer.Columns }
-
-func (*rows) Close() error { return nil }
-
-func (r *rows) Next(dest []driver.Value) error {
-	if len(r.answer.Rows) == 0 {
-		return io.EOF
-	}
-	copy(dest, r.answer.Rows[0])
-	r.answer.Rows = r.answer.Rows[1:]
-	return nil
 }
 
 // writerKey is the context key of [Writing].

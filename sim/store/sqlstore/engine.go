@@ -1,85 +1,27 @@
 package sqlstore
 
-import (
-	"database/sql/driver"
-	"fmt"
-	"strings"
+import "github.com/lockstep-sim/lockstep/internal/simsql"
 
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+type (
+	// Engine is a database.
+	Engine = simsql.Engine
+	// Session is one connection at the server.
+	Session = simsql.Session
+	// Statement is what a client sends. Transactions are the statements BEGIN, COMMIT and ROLLBACK.
+	Statement = simsql.Statement
+	// Answer is what the server sends back.
+	Answer = simsql.Answer
+	// Observed is a session that reports its locks and waits.
+	Observed = simsql.Observed
+	// SessionState describes a session's transaction.
+	SessionState = simsql.SessionState
 )
 
-// Engine is a database.
-type Engine interface {
-	// Open begins a session, as a new connection does.
-	Open() (Session, error)
-	// View runs a query about what is committed, beside all sessions.
-	View(query string) ([][]driver.Value, error)
-	// Close ends the database. Sessions that are open end with it.
-	Close()
-}
+const (
+	// MaxFor limits the named blockers of a session.
+	MaxFor = simsql.MaxFor
+	// IdleSession is the text of [Spontaneous] for a session that timed out between transactions.
+	IdleSession = simsql.IdleSession
 
-// Session is one connection at the server.
-type Session interface {
-	// Do executes a statement and calls done with the answer, later if the statement has to wait
-	// for another session.
-	Do(s Statement, done func(Answer))
-	// Close ends the session. A transaction that is open is rolled back.
-	Close()
-}
-
-// noCount stands for the number of changed rows after a statement that has none.
-const noCount = -1
-
-// Statement is what a client sends. Transactions are the statements BEGIN,
-// COMMIT and ROLLBACK.
-type Statement struct {
-	Text string
-	Args []driver.Value
-	// Query asks for the rows instead of the number of changed rows.
-	Query bool
-}
-
-// Answer is what the server sends back.
-type Answer struct {
-	Columns  []string
-	Rows     [][]driver.Value
-	Affected int64 // changed rows, or noCount
-	Query    bool  // the answer is rows
-	Err      error
-	Backend  int64 // the server session that a pooler chose, where it matters; otherwise 0
-	Last     bool  // the server has closed the connection
-	Scanned  bool  // a locking read has locked every row, for want of an index
-}
-
-// String returns the answer in a few words.
-func (a Answer) String() string {
-	switch {
-	case a.Err != nil:
-		return "error: " + a.Err.Error()
-	case a.Query && len(a.Rows) == 0:
-		return "no row"
-	case a.Query:
-		rows := slicex.Map(a.Rows, a.row)
-		if a.Backend != 0 {
-			return fmt.Sprintf("%s (session %d)", strings.Join(rows, "; "), a.Backend)
-		}
-		return strings.Join(rows, "; ")
-	case a.Affected == noCount:
-		return "OK"
-	case a.Affected == 1:
-		return "1 row"
-	}
-	return fmt.Sprintf("%d rows", a.Affected)
-}
-
-// row formats one row with the names of its columns.
-func (a Answer) row(values []driver.Value) string {
-	parts := make([]string, len(values))
-	for i, v := range values {
-		parts[i] = literal(v)
-		if name := abridge(a.Columns[i]); name != "" && name != parts[i] { // a computed column has none
-			parts[i] = name + " " + parts[i]
-		}
-	}
-	return strings.Join(parts, ", ")
-}
+	noCount = simsql.NoCount
+)

@@ -12,7 +12,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
-	"github.com/lockstep-sim/lockstep/sim/internal/memo"
+	"github.com/lockstep-sim/lockstep/internal/base/memo"
 )
 
 // LeftToRight is SQLite with the upsert of MySQL: in INSERT … ON DUPLICATE KEY

@@ -3,6 +3,8 @@ package sqlstore
 import (
 	"database/sql/driver"
 	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/simsql"
 )
 
 func TestWithoutNames_filled(t *testing.T) {
@@ -13,7 +15,7 @@ func TestWithoutNames_filled(t *testing.T) {
 		`SELECT /* it's */ :a, 'it''s:a'`: `SELECT /* it's */ 'x', 'it''s:a'`,
 		`SELECT ?2, ?1`:                   `SELECT 7, 'x'`,
 	} {
-		if got := fill(withoutNames(statement, args), values(args)); got != want {
+		if got := fill(withoutNames(statement, args), simsql.Values(args)); got != want {
 			t.Errorf("%s: got %s, want %s", statement, got, want)
 		}
 	}

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/simsql"
 	"github.com/lockstep-sim/lockstep/sim/internal/simserver"
-	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/store/ledger"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -53,17 +53,13 @@ func (n *Node) settle(e *trace.Event) {
 	n.schedule()
 }
 
-// never is the earliest expiry that means "no end", in milliseconds since 1970: ten years
-// into a run.
-var never = kernel.Epoch.AddDate(10, 0, 0).UnixMilli()
-
 // shown converts a row to a key of the store. It keeps the full TTL from when the expiry was
 // written.
 func (n *Node) shown(row []driver.Value) trace.KeyChange {
 	c := trace.KeyChange{Store: n.Name(), Key: fmt.Sprint(row[0]), Value: fmt.Sprint(row[1])}
 	c.Fact = valueFact(c.Value, row[3:])
 	end, ok := row[2].(int64)
-	if !ok || end >= never {
+	if !ok || end >= simsql.Never {
 		return c
 	}
 	n.ends[c.Key] = end

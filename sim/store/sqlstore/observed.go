@@ -7,61 +7,15 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/lockstep-sim/lockstep/internal/simsql"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
-
-// Observed is a session that reports its locks and waits.
-type Observed interface {
-	Session
-	State() SessionState
-	// View runs a query on the session's snapshot, if any, and its own changes.
-	View(query string) ([][]driver.Value, error)
-}
-
-// SessionState describes a session's transaction.
-type SessionState struct {
-	State string    // in transaction, waiting or aborted; empty when it is idle
-	Holds []string  // what it has locked, in the order of locking
-	Waits string    // what it waits for
-	For   []Session // the blocking sessions, at most MaxFor+1
-
-	holdFacts []trace.Fact
-	waitFact  trace.Fact
-}
-
-// Hold appends a row or a gap to Holds, in a form that can be translated.
-func (s *SessionState) Hold(what trace.Fact) {
-	s.Holds, s.holdFacts = append(s.Holds, what.String()), append(s.holdFacts, what)
-}
-
-// Wait sets State and Waits for a session that is blocked by a row or a gap.
-func (s *SessionState) Wait(what trace.Fact) {
-	s.State, s.Waits, s.waitFact = "waiting", what.String(), what
-}
-
-// waitsOn returns the kind of thing that the session waits for, or "".
-func (s *SessionState) waitsOn() trace.Object {
-	switch {
-	case s.Waits == "":
-		return ""
-	case s.waitFact.ID() == "session-lock":
-		return trace.ObjectLock
-	}
-	return trace.ObjectRow
-}
-
-// MaxFor limits the named blockers of a session. In a long queue each waiter blocks all
-// later ones.
-const MaxFor = 20
 
 // Spontaneous is an engine that can end a session without a statement.
 type Spontaneous interface {
 	// OnChange calls f when a session ends and that frees something; text says why.
 	OnChange(f func(text string, s Session))
 }
-
-// IdleSession is the text of [Spontaneous] for a session that timed out between transactions.
-const IdleSession = "locks freed: the session was idle for too long"
 
 // RowLocker is an engine whose sessions lock rows.
 type RowLocker interface {
@@ -106,9 +60,10 @@ func (n *Node) recordWait(c *conn) {
 		return
 	}
 	e := trace.Event{Actor: n.Name(), Kind: trace.KindNote}
-	e.Hold = &trace.Hold{Client: c.link.Client().Name(), Msg: c.pending.ID, For: st.waitsOn()}
+	e.Hold = &trace.Hold{Client: c.link.Client().Name(), Msg: c.pending.ID, For: simsql.WaitsOn(st)}
 	c.pending.Op.HeldFor = e.Hold.For
-	e.Fact = trace.NewFact("session-waits", c.name, st.waitFact.Or(st.Waits), trace.List(n.namesOf(st.For)))
+	_, waits := simsql.Facts(st)
+	e.Fact = trace.NewFact("session-waits", c.name, waits.Or(st.Waits), trace.List(n.namesOf(st.For)))
 	n.record(e)
 }
 
@@ -148,10 +103,11 @@ func (n *Node) observe(e *trace.Event) {
 			continue
 		}
 		st := o.State()
+		holds, waits := simsql.Facts(st)
 		now := trace.SessionChange{
 			Store: n.Name(), Name: c.name, Actor: c.link.Client().Name(), Gone: st.State == "",
 			State: st.State, Holds: st.Holds, Waits: st.Waits, For: n.namesOf(st.For),
-			HoldFacts: st.holdFacts, WaitFact: st.waitFact, WaitsOn: st.waitsOn(),
+			HoldFacts: holds, WaitFact: waits, WaitsOn: simsql.WaitsOn(st),
 		}
 		if !now.Gone {
 			now.Sees = n.sees(o, committed())

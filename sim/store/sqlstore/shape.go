@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/sim/internal/memo"
+	"github.com/lockstep-sim/lockstep/internal/base/memo"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 

@@ -9,8 +9,9 @@ import (
 	"github.com/go-sql-driver/mysql"
 
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
+	"github.com/lockstep-sim/lockstep/internal/base/memo"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
-	"github.com/lockstep-sim/lockstep/sim/internal/memo"
+	"github.com/lockstep-sim/lockstep/internal/simsql"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -52,11 +53,11 @@ var byKey = regexp.MustCompile(`^(?:UPDATE (\w+))?.*? WHERE \w+ (?:= '([^']+)'|I
 // repeat their statements, so the cache makes the abbreviations free.
 var describe = memo.Of(func(statement string) *description {
 	statement = hexText.ReplaceAllStringFunc(statement, decoded)
-	d := &description{text: abridge(statement), terms: termsOf(statement)}
+	d := &description{text: simsql.Abridge(statement), terms: termsOf(statement)}
 	for _, a := range abbreviations {
 		if m := a.pattern.FindStringSubmatchIndex(statement); m != nil {
 			for form := range strings.SplitSeq(a.forms, "|") {
-				d.short = append(d.short, abridge(string(a.pattern.ExpandString(nil, form, statement, m))))
+				d.short = append(d.short, simsql.Abridge(string(a.pattern.ExpandString(nil, form, statement, m))))
 			}
 			break
 		}

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/simsql"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -42,7 +43,7 @@ func termsOf(statement string) trace.Terms {
 			break
 		}
 	}
-	if ms, err := strconv.ParseInt(number.FindString(statement), 10, 64); err == nil && ms < never {
+	if ms, err := strconv.ParseInt(simsql.Millis.FindString(statement), 10, 64); err == nil && ms < simsql.Never {
 		t.OwnClock = t.If != trace.IfExpired || t.Number != 0
 	}
 	if t.If == trace.IfExpired && t.Number != 0 {
@@ -80,7 +81,7 @@ func (c *conn) terms(d *description, op trace.Op) trace.Terms {
 		}
 	}
 	if op.Object == trace.ObjectData {
-		t.Table, t.OwnClock = abridge(op.Target), false
+		t.Table, t.OwnClock = simsql.Abridge(op.Target), false
 	} else {
 		t.Value, t.Delta = "", 0
 	}

@@ -1,0 +1,57 @@
+package simsql
+
+import (
+	"database/sql/driver"
+
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// Observed is a session that reports its locks and waits.
+type Observed interface {
+	Session
+	State() SessionState
+	// View runs a query on the session's snapshot, if any, and its own changes.
+	View(query string) ([][]driver.Value, error)
+}
+
+// SessionState describes a session's transaction.
+type SessionState struct {
+	State string    // in transaction, waiting or aborted; empty when it is idle
+	Holds []string  // what it has locked, in the order of locking
+	Waits string    // what it waits for
+	For   []Session // the blocking sessions, at most MaxFor+1
+
+	holdFacts []trace.Fact
+	waitFact  trace.Fact
+}
+
+// Hold appends a row or a gap to Holds, in a form that can be translated.
+func (s *SessionState) Hold(what trace.Fact) {
+	s.Holds, s.holdFacts = append(s.Holds, what.String()), append(s.holdFacts, what)
+}
+
+// Wait sets State and Waits for a session that is blocked by a row or a gap.
+func (s *SessionState) Wait(what trace.Fact) {
+	s.State, s.Waits, s.waitFact = "waiting", what.String(), what
+}
+
+// Facts returns the translatable forms of s.Holds and s.Waits. As a method, it would be public API.
+func Facts(s SessionState) (holds []trace.Fact, waits trace.Fact) { return s.holdFacts, s.waitFact }
+
+// WaitsOn returns the kind of thing that the session waits for, or "".
+func WaitsOn(s SessionState) trace.Object {
+	switch {
+	case s.Waits == "":
+		return ""
+	case s.waitFact.ID() == "session-lock":
+		return trace.ObjectLock
+	}
+	return trace.ObjectRow
+}
+
+// MaxFor limits the named blockers of a session. In a long queue each waiter blocks all
+// later ones.
+const MaxFor = 20
+
+// IdleSession is the text of sqlstore.Spontaneous for a session that timed out between transactions.
+const IdleSession = "locks freed: the session was idle for too long"
