@@ -3,6 +3,8 @@ package contest
 import (
 	"context"
 	"errors"
+	"io"
+	"os"
 	"slices"
 	"sync"
 	"testing"
@@ -250,6 +252,28 @@ func TestALoneWorkerHandsTheLockToItself(t *testing.T) {
 		c.Run(t.Context())
 		if s := c.Snapshot(); s.Kept != s.Grants-1 || s.HandOffP99 != 0 {
 			t.Errorf("%d of %d grants to itself, hand-off %v", s.Kept, s.Grants, s.HandOffP99)
+		}
+	})
+}
+
+// cutShort warns of an outage, and again when the caller's deadline interrupts its request.
+type cutShort struct{ lock.Locker }
+
+func (cutShort) Acquire(ctx context.Context, _ string, opts ...lock.Option) (lock.Lease, error) {
+	observer := lock.NewRequest(opts...).Observer
+	observer.Observe(ctx, lock.Event{Kind: lock.EventWarning, Err: io.EOF})
+	deadline, _ := ctx.Deadline()
+	<-time.After(time.Until(deadline)) // a socket has its own timer, so ctx may not have ended yet
+	observer.Observe(ctx, lock.Event{Kind: lock.EventWarning, Err: os.ErrDeadlineExceeded})
+	return nil, lock.ErrNotAcquired
+}
+
+func TestRun_endCausesNoWarning(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := New(Config{Duration: time.Second}, []lock.Locker{cutShort{}})
+		c.Run(t.Context())
+		if s := c.Snapshot(); s.Warnings != 1 || !errors.Is(s.LastWarning, io.EOF) {
+			t.Errorf("%d warnings, the latest %v; want only the outage", s.Warnings, s.LastWarning)
 		}
 	})
 }

@@ -90,8 +90,9 @@ func (st *stats) leave(worker int) {
 }
 
 // Observe counts the lock's warnings. An outage that Acquire waits through shows only there.
-func (st *stats) Observe(_ context.Context, e lock.Event) {
-	if e.Kind == lock.EventWarning {
+// The end of the contest cuts requests short, so later warnings do not count.
+func (st *stats) Observe(ctx context.Context, e lock.Event) {
+	if e.Kind == lock.EventWarning && !over(ctx) {
 		st.update(func(s *Snapshot) { s.Warnings, s.LastWarning = s.Warnings+1, e.Err })
 	}
 }
