@@ -34,7 +34,7 @@ func TestCompletion(t *testing.T) {
 		{[]string{"run", "--format", ""}, []string{"text", "json"}},
 		{[]string{"lessons", "--lang", ""}, []string{"en", "zh"}},
 		{[]string{"completion", ""}, []string{"bash", "zsh", "fish", "powershell"}},
-		{[]string{"demo", ""}, []string{"consul", "etcd", "redis", "sqlite", "zk"}},
+		{[]string{"demo", ""}, []string{"consul", "etcd", "redis", "row", "table", "zookeeper"}},
 		{[]string{"demo", "redis", ""}, nil},
 		{[]string{"demo", "--ttl", ""}, nil},
 		{[]string{"break", "redis", "--only", "res"}, []string{"restart", "restore"}},

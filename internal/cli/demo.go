@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -16,10 +17,12 @@ import (
 const demoLong = `Let workers compete for a real lock to increment a counter. Each worker reads
 the counter, waits briefly and writes it back. An overlap loses an update.
 
-NAME starts an embedded server: consul, etcd, redis, sqlite or zk (zookeeper).
-To use your own, give a URL with a scheme such as consul, etcd, mysql, postgres,
-redis, rediss, redlock, sqlite or zk. The demo releases its lock,
-"lockstep-demo", but may leave an empty node or a lock table behind.
+NAME starts an embedded server: redis, table (sqlite), row, zookeeper (zk), etcd
+or consul. To use your own, give a URL with a scheme such as consul, etcd,
+mysql, postgres, redis, rediss, redlock, sqlite or zk. A database's URL selects
+the lock table; for the row lock, put "row" before the URL of PostgreSQL.
+The demo releases its lock, "lockstep-demo", but may leave an empty node or a
+table behind.
 
 The report shows:
   wait        time from asking for the lock to getting it, or to the end
@@ -35,7 +38,8 @@ usage or an unusable server.`
 
 const demoExample = `  lockstep demo redis
   lockstep demo redis --no-lock
-  lockstep demo zk --workers 20 --duration 10s
+  lockstep demo zookeeper --workers 20 --duration 10s
+  lockstep demo row postgres://user@localhost/app
   lockstep demo postgres://user@localhost/app --ttl 5s --plain`
 
 func (a *app) demoCommand() *cobra.Command {
@@ -60,7 +64,8 @@ func (a *app) demoCommand() *cobra.Command {
 		completeFunc(cmd, name, cobra.NoFileCompletions)
 	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		o.Target, o.Live = args[0], !plain && a.terminal()
+		o.Target, o.Row = args[len(args)-1], isRowAndURL(args)
+		o.Live = !plain && a.terminal()
 		ctx, cancel := context.WithCancel(cmd.Context())
 		defer cancel()
 		a.out.onClose = cancel
@@ -74,10 +79,14 @@ func oneBackend(_ *cobra.Command, args []string) error {
 	switch {
 	case len(args) == 0:
 		return errors.New("demo needs the name of a backend, such as redis, or a URL")
-	case len(args) > 1:
+	case len(args) > 1 && !isRowAndURL(args):
 		return fmt.Errorf("demo takes one backend, not %d", len(args))
 	}
 	return nil
+}
+
+func isRowAndURL(args []string) bool {
+	return len(args) == 2 && backend.IsRow(args[0]) && strings.Contains(args[1], ":")
 }
 
 // runDemo runs a demo and turns lost updates into an error.

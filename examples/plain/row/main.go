@@ -1,11 +1,13 @@
-// Three workers compete for a locked row. It needs PostgreSQL, where it creates the schema lockstep_example.
+// Three workers compete for a locked row. Without an address, a stand-in for PostgreSQL runs in this
+// process. On a server, it creates the schema lockstep_example.
 //
-//	go run ./examples/plain/row postgres://user@localhost/app
+//	go run ./examples/plain/row [postgres://user@localhost/app]
 package main
 
 import (
 	"context"
-	"log"
+	"database/sql"
+	"fmt"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -13,19 +15,20 @@ import (
 
 	"github.com/lockstep-sim/lockstep/examples/plain/internal/example"
 	"github.com/lockstep-sim/lockstep/impl/plain/inrow"
+	"github.com/lockstep-sim/lockstep/internal/simsql/rowserver"
 )
 
 const setUp = `CREATE SCHEMA IF NOT EXISTS lockstep_example;
 	CREATE TABLE IF NOT EXISTS lockstep_rows (name text PRIMARY KEY)`
 
-const noServer = `No embedded database has row locks. Give the address of PostgreSQL, such as postgres://user@localhost/app.
-Or watch the same file run in the simulator: go run . database/04`
-
 func main() { example.Main("postgres://user@localhost/app", run) }
 
 func run(address string) error {
 	if address == "" {
-		log.Fatal(noServer)
+		fmt.Println(rowserver.Notice)
+		db := sql.OpenDB(rowserver.New())
+		defer db.Close()
+		return compete(db)
 	}
 	config, err := pgx.ParseConfig(address)
 	if err != nil {
@@ -37,7 +40,10 @@ func run(address string) error {
 	if _, err := db.Exec(setUp); err != nil {
 		return err
 	}
+	return compete(db)
+}
 
+func compete(db *sql.DB) error {
 	lock := inrow.Lock{DB: db, Key: example.Key, Wait: time.Minute}
 	return example.Compete(func(ctx context.Context, work func(context.Context, int64) error) error {
 		return lock.Do(ctx, func(held context.Context) error { return work(held, 0) }) // it has no token

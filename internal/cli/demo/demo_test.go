@@ -17,6 +17,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/embedded/redisd"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/internal/cli/demo/contest"
+	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -27,7 +28,7 @@ func brief(target string, out *bytes.Buffer) Options {
 }
 
 func TestNothingIsLostOnARealLock(t *testing.T) {
-	for _, target := range []string{"redis", "sqlite"} {
+	for _, target := range []string{"redis", "table", "row", "zookeeper", "etcd", "consul"} {
 		t.Run(target, func(t *testing.T) {
 			var out bytes.Buffer
 			r, err := Run(t.Context(), brief(target, &out))
@@ -35,7 +36,7 @@ func TestNothingIsLostOnARealLock(t *testing.T) {
 				t.Errorf("%+v, %v", r, err)
 			}
 			for _, want := range []string{
-				`(?m)^embedded ` + target + `, 4 workers, one lock, 600 ms$`, `(?m)^requests +2 alone, \d+\.\d contended$`,
+				`(?m)^embedded ` + target + `, 4 workers, one lock, 600 ms$`, `(?m)^requests +[2-5] alone, \d+\.\d contended$`,
 				`(?m)^lost updates +0$`,
 				`(?m)^server +embedded: do not compare systems`, `(?m)^The lock kept the workers apart: no update was lost\.\n\z`,
 			} {
@@ -229,4 +230,18 @@ func TestWriteVerdict_starvedWorkers(t *testing.T) {
 			}
 		}
 	})
+}
+
+func TestRun_rowOnPostgres(t *testing.T) {
+	var out bytes.Buffer
+	o := brief(realserver.Postgres(t).DSN(), &out)
+	o.Row = true
+	r, err := Run(t.Context(), o)
+	if err != nil || r.Lost() != 0 || r.Increments == 0 || !strings.HasPrefix(out.String(), "row on postgres://") {
+		t.Errorf("%v after\n%s", err, &out)
+	}
+	o.Target += "&password=Sek&aZq=1"
+	if _, err := Run(t.Context(), o); err == nil || strings.Contains(err.Error(), "aZq") {
+		t.Errorf("with a badly escaped password: %v", err)
+	}
 }

@@ -27,6 +27,7 @@ const pingLimit = 5 * time.Second
 // Options describe a demo.
 type Options struct {
 	Target   string        // the name of an embedded backend, or a URL
+	Row      bool          // Target is the URL of PostgreSQL, and the lock is a row there
 	Workers  int           // at least 1
 	Duration time.Duration // positive
 	TTL      time.Duration // of a lease; 0 means the lock's default
@@ -47,7 +48,11 @@ func Run(ctx context.Context, o Options) (contest.Snapshot, error) {
 func run(ctx context.Context, o Options, program ...tea.ProgramOption) (result contest.Snapshot, err error) {
 	ready, cancel := context.WithTimeout(ctx, setupLimit)
 	defer cancel()
-	b, err := backend.Open(ready, o.Target, o.TTL)
+	open := backend.Open
+	if o.Row {
+		open = backend.OpenRow
+	}
+	b, err := open(ready, o.Target, o.TTL)
 	if err != nil {
 		return result, err
 	}
@@ -55,6 +60,11 @@ func run(ctx context.Context, o Options, program ...tea.ProgramOption) (result c
 	c, err := prepare(ready, b, o)
 	if err != nil {
 		return result, err
+	}
+	if b.Notice != "" {
+		if _, err := fmt.Fprintln(o.Out, b.Notice); err != nil {
+			return result, err
+		}
 	}
 	s := session{Options: o, name: b.Name, embedded: b.Embedded, contest: c, program: program}
 	if err := s.runAndShow(ctx); err != nil {

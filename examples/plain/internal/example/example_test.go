@@ -26,7 +26,8 @@ func TestExamples_embeddedServers(t *testing.T) {
 			t.Errorf("%s: %v\n%s", name, err, out)
 		}
 	}
-	if out, err := goCommand(t, "run", "./examples/plain/row"); err == nil || !strings.Contains(out, "go run . database/04") {
+	out, err := goCommand(t, "run", "./examples/plain/row")
+	if err != nil || strings.Count(out, "stand-in") != 1 || !strings.HasSuffix(out, done) {
 		t.Errorf("row without an address: %v\n%s", err, out)
 	}
 }
@@ -50,6 +51,9 @@ func TestExamples_buildOneBackend(t *testing.T) {
 		imports, err := goCommand(t, "list", "-deps", "./examples/plain/"+name)
 		if err != nil {
 			t.Fatalf("%v\n%s", err, imports)
+		}
+		if name != "table" && strings.Contains(imports, "modernc.org/sqlite") {
+			t.Errorf("%s builds SQLite", name)
 		}
 		for _, client := range clients {
 			if got := strings.Contains(imports, client); got != (client == own) {

@@ -27,6 +27,7 @@ const prefix = "embedded:"
 type Backend struct {
 	Name     string // for messages; without user and password
 	Embedded bool   // the server runs in this process; only then does Traffic count
+	Notice   string // a line about the server; usually empty
 	Warning  error  // set by Connect if the URL looks mistaken
 
 	connect func(context.Context) (lock.Locker, error)
@@ -36,12 +37,19 @@ type Backend struct {
 
 // embedded starts each in-process server and sets b.connect. A ttl of 0 means the lock's default.
 var embedded = map[string]func(ctx context.Context, b *Backend, ttl time.Duration) error{
-	"consul": startConsul,
-	"etcd":   startEtcd,
-	"redis":  startRedis,
-	"sqlite": startSQLite,
-	"zk":     startZK,
+	"consul":    startConsul,
+	"etcd":      startEtcd,
+	"redis":     startRedis,
+	"row":       startRow,
+	"table":     startSQLite,
+	"zookeeper": startZK,
 }
+
+// aliases maps the other accepted names to those in embedded.
+var aliases = map[string]string{"rowlock": "row", "sqlite": "table", "zk": "zookeeper"}
+
+// approach resolves an alias, and returns any other name unchanged.
+func approach(name string) string { return cmp.Or(aliases[name], name) }
 
 // Names returns the names of the embedded backends in alphabetical order.
 func Names() []string { return slices.Sorted(maps.Keys(embedded)) }
@@ -53,15 +61,12 @@ var silenceClients = sync.OnceFunc(func() {
 	_ = mysql.SetLogger(&mysql.NopLogger{}) // fails for nil only
 })
 
-// Open opens the backend with a name or URL. A ttl of 0 means the lock's default. An
-// invalid target gives lock.ErrInvalid. The caller must close the backend.
+// Open opens the backend with a name or URL. A ttl of 0 means the lock's default.
+// The caller must close the backend.
 func Open(ctx context.Context, target string, ttl time.Duration) (*Backend, error) {
 	silenceClients()
 	name := strings.TrimPrefix(target, prefix)
-	if name == "zookeeper" { // as in scenarios
-		return Open(ctx, "zk", ttl)
-	}
-	if start, ok := embedded[name]; ok {
+	if start, ok := embedded[approach(name)]; ok {
 		b := &Backend{Name: "embedded " + name, Embedded: true}
 		if err := start(ctx, b, ttl); err != nil {
 			_ = b.Close() // the error above says what matters
@@ -77,16 +82,12 @@ func Open(ctx context.Context, target string, ttl time.Duration) (*Backend, erro
 
 // unknown does not quote the name, which may be a mistyped URL with a password.
 func unknown(name string) error {
-	if name == "rowlock" {
-		return fmt.Errorf("%w: no embedded database has row locks. To watch one in the simulator, run: lockstep database/04", lock.ErrInvalid)
-	}
 	if name == "mysql" || name == "postgres" {
-		return fmt.Errorf("%w: there is no embedded %s: give the URL of a server, such as %[2]s://user@localhost/app",
-			lock.ErrInvalid, name)
+		return fmt.Errorf("there is no embedded %s: give the URL of a server, such as %[1]s://user@localhost/app", name)
 	}
-	hint := suggest.DidYouMean(name, append(Names(), "zookeeper"))
+	hint := suggest.DidYouMean(strings.TrimLeft(name, "/"), append(Names(), "rowlock", "sqlite"))
 	all := ": there are " + strings.Join(Names(), ", ") + ", or a URL such as redis://localhost:6379"
-	return fmt.Errorf("%w: unknown backend%s", lock.ErrInvalid, cmp.Or(hint, all))
+	return fmt.Errorf("unknown backend%s", cmp.Or(hint, all))
 }
 
 // Connect returns a locker with a client of its own, as another process would

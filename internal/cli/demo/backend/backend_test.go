@@ -51,8 +51,8 @@ func acquire(t *testing.T, l lock.Locker) lock.Lease {
 // TestEmbedded shows that two clients of a backend exclude each other, and that
 // requests and renewals are counted.
 func TestEmbedded(t *testing.T) {
-	requests := map[string]int64{"consul": 2, "etcd": 2, "redis": 2, "sqlite": 2, "zk": 3}
-	for _, name := range Names() {
+	requests := map[string]int64{"consul": 2, "etcd": 2, "redis": 2, "table": 2, "zookeeper": 3}
+	for name := range requests { // not row, which has no lease to renew
 		t.Run(name, func(t *testing.T) {
 			b := open(t, name, time.Minute) // a session's renewal would be counted too
 			first := connect(t, b)
@@ -98,17 +98,18 @@ func eventually(t *testing.T, what string, ok func() bool) {
 }
 
 func TestOpen_scenarioNames(t *testing.T) {
-	for _, name := range []string{"zookeeper", "embedded:zookeeper"} {
-		acquire(t, connect(t, open(t, name, 0)))
+	for _, name := range []string{"zk", "embedded:zookeeper", "sqlite", "rowlock"} {
+		if err := acquire(t, connect(t, open(t, name, 0))).Release(t.Context()); err != nil {
+			t.Errorf("%s: %v", name, err)
+		}
 	}
 	for name, want := range map[string]string{
 		"mysql":    "give the URL of a server, such as mysql://user@localhost/app",
 		"postgres": "give the URL of a server, such as postgres://user@localhost/app",
-		"rowlock":  "run: lockstep database/04",
 		"zookeper": `did you mean "zookeeper"?`,
 	} {
 		_, err := Open(t.Context(), name, 0)
-		if !errors.Is(err, lock.ErrInvalid) || !strings.Contains(err.Error(), want) {
+		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("Open(%s) = %v, want %q", name, err, want)
 		}
 	}
@@ -150,10 +151,10 @@ func TestWhatCannotBeOpened(t *testing.T) {
 		want    string
 		invalid bool
 	}{
-		{"redid", 0, `unknown backend: did you mean "redis"?`, true},
-		{"embedded:redid", 0, `unknown backend: did you mean "redis"?`, true},
-		{"oracle", 0, `unknown backend: there are consul, etcd, redis, sqlite, zk, or a URL such as redis://localhost:6379`, true},
-		{"", 0, `unknown backend: there are`, true},
+		{"redid", 0, `unknown backend: did you mean "redis"?`, false},
+		{"embedded:redid", 0, `unknown backend: did you mean "redis"?`, false},
+		{"oracle", 0, `unknown backend: there are consul, etcd, redis, row, table, zookeeper, or a URL such as redis://localhost:6379`, false},
+		{"", 0, `unknown backend: there are`, false},
 		{"oracle://host", 0, `unknown scheme`, true},
 		{"redis://u:secret@host:port", 0, "is not host or host:port", true},
 		{"etcd", 1500 * time.Millisecond, "TTL 1.5s: etcd leases last whole seconds", true},
