@@ -40,6 +40,9 @@ type Scenario struct {
 	// that those references allow.
 	least map[string]time.Duration
 
+	// spellings maps each store on the store line to its name there, which may be an alias.
+	spellings map[string]string
+
 	// lines keeps every line in order, comments included, for Format.
 	lines []line
 

@@ -85,10 +85,13 @@ func unknownKind(name string) error {
 	return fmt.Errorf("unknown value of kind %q%s", name, hint)
 }
 
-// defaultKind returns the reference lock of a store, or "" for an unknown store.
+// defaultKind returns the reference lock of a store or its alias, or "" for an unknown store.
 func defaultKind(store string) string {
+	if store == "row" {
+		return "rowlock"
+	}
 	for _, k := range stage.Kinds {
-		if slices.Contains(Kinds[k.Name].Stores, store) {
+		if slices.Contains(Kinds[k.Name].Stores, storeNamed(store)) {
 			return k.Name
 		}
 	}

@@ -64,6 +64,9 @@ func Params() []Param {
 
 // Check returns an error unless the parameter accepts value.
 func (p Param) Check(value string) error {
+	if p.Name == "store" {
+		value = storeNamed(value)
+	}
 	if p.Type == TypeChoice && !slices.Contains(p.Choices, value) {
 		if p.Name == "kind" {
 			return unknownKind(value)
@@ -108,7 +111,7 @@ func (s *Scenario) defaults() map[string]string {
 		out[row.Name] = row.Default
 	}
 	if len(s.Stores) > 0 {
-		out["kind"] = cmp.Or(defaultKind(s.Stores[0].Text), out["kind"])
+		out["kind"] = cmp.Or(defaultKind(s.spelling(s.Stores[0])), out["kind"])
 	}
 	for _, set := range s.Params {
 		if _, known := out[set.Name.Text]; !known {

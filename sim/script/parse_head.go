@@ -1,7 +1,9 @@
 package script
 
 import (
+	"maps"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/charmbracelet/x/ansi"
@@ -23,7 +25,17 @@ func (p *parser) title(src source) {
 	p.scn.Title = title
 }
 
-func (p *parser) store(src source) { p.scn.Stores = src.cursor(p).several("store", storeNames()) }
+func (p *parser) store(src source) {
+	c := src.cursor(p)
+	var stores []Word
+	spellings := map[string]string{}
+	for _, w := range c.several("store", append(storeNames(), slices.Sorted(maps.Keys(storeAliases))...)) {
+		store := c.distinct(stores, Word{Text: storeNamed(w.Text), Pos: w.Pos})
+		stores = append(stores, store)
+		spellings[store.Text] = w.Text
+	}
+	p.scn.Stores, p.scn.spellings = stores, spellings
+}
 
 var lockKey = regexp.MustCompile(`[^ \t]+`)
 

@@ -12,7 +12,9 @@ func printTitle(s *Scenario, _ line) []string {
 	return []string{strings.TrimPrefix(strings.ReplaceAll(" "+s.Title, " #", "\u00a0#"), " ")}
 }
 
-func printStore(s *Scenario, _ line) []string { return []string{strings.Join(texts(s.Stores), " ")} }
+func printStore(s *Scenario, _ line) []string {
+	return []string{strings.Join(slicex.Map(s.Stores, s.spelling), " ")}
+}
 
 func printLock(s *Scenario, _ line) []string { return []string{strings.Join(texts(s.Locks), " ")} }
 

@@ -57,7 +57,7 @@ func (r *roster) participants(variants []Variant) participants {
 }
 
 // paramsIn returns the value of every parameter in a variant. If nothing names a kind of
-// lock and the default does not suit the variant's store, that store decides.
+// lock and the default does not suit the variant's store, that store decides. An alias always does.
 func (s *Scenario) paramsIn(v *Variant, defaults map[string]string) map[string]string {
 	out := maps.Clone(defaults)
 	for _, set := range v.Set {
@@ -67,6 +67,7 @@ func (s *Scenario) paramsIn(v *Variant, defaults map[string]string) map[string]s
 	if !named && !s.suits(v, out) {
 		out["kind"] = cmp.Or(defaultKind(out["store"]), out["kind"])
 	}
+	out["store"] = storeNamed(out["store"])
 	return out
 }
 

@@ -1,6 +1,7 @@
 package script
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
@@ -98,6 +99,15 @@ var rowCommands = []string{"BEGIN", "COMMIT", "DELETE", "INSERT", "RELEASE", "RO
 var resourceCommands = []string{"ADD", "CHECK", "READ", "WRITE"}
 
 func storeNames() []string { return slicex.Map(Stores(), func(s Store) string { return s.Name }) }
+
+// storeAliases maps the names that the examples and the demo use to their stores.
+var storeAliases = map[string]string{"row": "postgres", "table": "sqlite", "zk": "zookeeper"}
+
+// storeNamed resolves an alias, and returns any other name unchanged.
+func storeNamed(name string) string { return cmp.Or(storeAliases[name], name) }
+
+// spelling returns the name by which the store line lists a store.
+func (s *Scenario) spelling(store Word) string { return cmp.Or(s.spellings[store.Text], store.Text) }
 
 // commands returns the commands of the named stores, or of all stores if a name is unknown, which is
 // reported elsewhere.
