@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/alicebob/miniredis/v2"
+
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/zklock"
 )
@@ -42,6 +44,24 @@ func TestOpen_neverShowsCredentials(t *testing.T) {
 			if _, err := zklock.Open(t.Context(), rawURL); err == nil || shown.MatchString(err.Error()) {
 				t.Errorf("zklock.Open(%q) = %v", rawURL, err)
 			}
+		}
+	}
+}
+
+func TestOpen_escapesKeepErrorsReadable(t *testing.T) {
+	server := miniredis.RunT(t)
+	server.RequireUserAuth("me", "7x=Qz")
+	for _, rawURL := range []string{
+		"redis://me:7x=Qz@" + server.Addr(),
+		"embedded:redis?prefix=env%3Dprod/",
+		"etcd://" + listenAll(t)["etcd"] + "/my%20app",
+	} {
+		c := open(t, rawURL)
+		_, err := c.Acquire(t.Context(), "k")
+		must(t, err)
+		_, err = c.TryAcquire(t.Context(), "k")
+		if err == nil || !strings.Contains(err.Error(), "lock not acquired: another owner holds it") {
+			t.Errorf("%s: TryAcquire = %v", rawURL, err)
 		}
 	}
 }

@@ -176,7 +176,7 @@ func TestURLsThatCannotWorkAreOneClearError(t *testing.T) {
 		"redis://localhost/orders":                            "not the number of a database",
 		"redis://localhost,other":                             "names 2 hosts",
 		"redis://":                                            "names no host",
-		"redis+sentinel://localhost/main,password=s3cret":     "the cause is hidden",
+		"redis+sentinel://localhost/main,password=s3cret":     "the URL is hidden",
 		"redis+sentinel://localhost":                          "needs the name of the primary",
 		"redis+sentinel://localhost/m/x":                      "not the number of a database",
 		"redis+cluster://localhost/1":                         "only database 0",

@@ -1,6 +1,7 @@
 package lock
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -12,6 +13,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 )
 
@@ -75,15 +77,24 @@ func Open(ctx context.Context, rawURL string) (Client, error) {
 	if err != nil {
 		return nil, fmt.Errorf("lock: open: %w", err)
 	}
-	opener, err := findDriver(a.Driver())
+	opener, err := findDriver(a)
 	if err != nil {
 		return nil, fmt.Errorf("lock: open %s: %w", a, err)
 	}
 	c, err := open(ctx, opener, a)
 	if err != nil {
-		return nil, &rewordedError{fmt.Sprintf("lock: open %s: %s", a, oneLine(a.Redact(err).Error())), err}
+		return nil, &rewordedError{fmt.Sprintf("lock: open %s: %s", a, a.whyNotOpen(err)), err}
 	}
 	return c, nil
+}
+
+// whyNotOpen returns the text for a driver's error, with advice if the URL itself may be the cause.
+func (a Address) whyNotOpen(err error) string {
+	text := oneLine(a.Redact(err).Error())
+	if a.unprintable {
+		text += "; " + ambiguousURL
+	}
+	return text
 }
 
 // oneLine joins the lines of a driver's error.
@@ -107,7 +118,8 @@ func open(ctx context.Context, opener Opener, a Address) (Client, error) {
 }
 
 // findDriver does not quote an unknown scheme, which may be a user or a token.
-func findDriver(scheme string) (Opener, error) {
+func findDriver(a Address) (Opener, error) {
+	scheme := a.Driver()
 	driversMu.RLock()
 	opener, ok := drivers[scheme]
 	driversMu.RUnlock()
@@ -118,10 +130,38 @@ func findDriver(scheme string) (Opener, error) {
 		return nil, fmt.Errorf("%w: no driver for %q: add import _ %q", ErrInvalid, scheme, driverPath+pkg)
 	}
 	known := slices.Concat(Schemes(), slices.Sorted(maps.Keys(driverPackages)))
+	if a.Scheme == "embedded" {
+		return nil, unknownEmbedded(a, known)
+	}
 	if hint := suggest.DidYouMean(scheme, known); hint != "" {
 		return nil, fmt.Errorf("%w: unknown scheme%s", ErrInvalid, hint)
 	}
 	return nil, fmt.Errorf("%w: unknown scheme; registered are %s; %s", ErrInvalid, listed(Schemes()), urlForm)
+}
+
+// unknownEmbedded returns the error for an embedded URL that is none of the known schemes. It compares
+// only the names, because their common prefix would make any two look alike.
+func unknownEmbedded(a Address, known []string) error {
+	name := cmp.Or(a.Name, strings.Join(a.Hosts, ","), strings.Trim(a.Path, "/")) // also embedded://redis
+	switch name {
+	case "row", "rowlock":
+		return fmt.Errorf("%w: no embedded database has row locks for your own SQL: give rowlock.NewMutex a real "+
+			`PostgreSQL or MySQL; "lockstep demo row" shows the lock on a stand-in`, ErrInvalid)
+	case "table":
+		name = "sqlite"
+	case "zookeeper":
+		name = "zk"
+	}
+	var names []string
+	for _, scheme := range slicex.Unique(known) {
+		if n, ok := strings.CutPrefix(scheme, "embedded:"); ok {
+			names = append(names, n)
+		}
+	}
+	if near, ok := suggest.Nearest(name, names); ok {
+		return fmt.Errorf("%w: unknown scheme: did you mean %q?", ErrInvalid, "embedded:"+near)
+	}
+	return fmt.Errorf("%w: unknown scheme; write embedded:NAME with one of %s", ErrInvalid, listed(names))
 }
 
 // isScheme reports whether a driver is registered for scheme, or this module has one.

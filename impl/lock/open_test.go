@@ -185,3 +185,21 @@ func TestOpen_passwordWithoutScheme(t *testing.T) {
 		t.Errorf("Open = %v, want ErrInvalid without the password", err)
 	}
 }
+
+func TestOpen_unknownEmbedded(t *testing.T) {
+	for rawURL, want := range map[string]string{
+		"embedded://redis":      `did you mean "embedded:redis"?`,
+		"embedded:/etcd?ttl=5s": `did you mean "embedded:etcd"?`,
+		"embedded:consol":       `did you mean "embedded:consul"?`,
+		"embedded:table":        `did you mean "embedded:sqlite"?`,
+		"embedded:zookeeper":    `did you mean "embedded:zk"?`,
+		"embedded:pg":           "one of consul, etcd, redis, sqlite, zk",
+		"embedded:":             "one of consul, etcd, redis, sqlite, zk",
+		"embedded:row":          "a real PostgreSQL or MySQL",
+	} {
+		_, err := lock.Open(t.Context(), rawURL)
+		if !errors.Is(err, lock.ErrInvalid) || !strings.Contains(err.Error(), want) {
+			t.Errorf("Open(%s) = %v, want %s", rawURL, err, want)
+		}
+	}
+}

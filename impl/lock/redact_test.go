@@ -179,7 +179,8 @@ func TestOpen_keepsTheCause(t *testing.T) {
 	for rawURL, want := range map[string]string{
 		"unreserved://db:x@db.internal/path": `lock: open unreserved://db.internal/path: ` +
 			`[db.internal] /path : user "…" (…) with "…" (…) or "" is refused: echo`,
-		"unreserved://db:1/path@home": "lock: open unreserved://…: the cause is hidden",
+		"unreserved://db:1/path@home": "lock: open unreserved://…: … … : user",
+		"unreserved://db/my%20app":    `lock: open unreserved://…: … … : user "" () with "" () or "" is refused: echo; the URL`,
 	} {
 		if _, err := lock.Open(t.Context(), rawURL); !errors.Is(err, errEcho) || !strings.HasPrefix(err.Error(), want) {
 			t.Errorf("Open(%s) = %v, want the driver's error as %s", rawURL, err, want)
@@ -214,5 +215,24 @@ func TestAddressRedact_unknownParameter(t *testing.T) {
 	const want = "127.0.0.1 refuses sig:… for jobs"
 	if got := a.Redact(errors.New("127.0.0.1 refuses sig:s3cret for jobs")); got.Error() != want {
 		t.Errorf("Redact = %q, want %q", got, want)
+	}
+}
+
+func TestAddressRedact_ambiguousAddress(t *testing.T) {
+	for _, tt := range []struct{ rawURL, text, want string }{
+		{"zk://db/my%20app", "create /my app/k: no auth", "create … no auth"},
+		{"redis://me:7x=Qz@db", "timeout for me with 7x%3DQz", "timeout for … with …"},
+		{"redis://db?prefix=a+-a+Qz", `acquire "a -a Qzjob": held`, "acquire … held"},
+		{"redis://db:1,password=p@Qx7", "lookup qx7.local: no such host", "lookup … no such host"},
+		{"mysql://db/app -pVeryLongSecret!", "no database 'app -pVeryLongS'", "no database … …"},
+		{"zk://db/a%20b/Qx!$*7/c", `bad node "Qx!$*7"`, "bad node …"},
+	} {
+		a, err := lock.ParseAddress(tt.rawURL)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := a.Redact(errors.New(tt.text)).Error(); got != tt.want {
+			t.Errorf("%s: Redact(%q) = %q, want %q", tt.rawURL, tt.text, got, tt.want)
+		}
 	}
 }
