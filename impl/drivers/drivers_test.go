@@ -38,6 +38,10 @@ import (
 func TestMain(m *testing.M) {
 	testflag.MostlyWaiting()
 	logging.Disable() // go-redis reports the servers that the tests do not have
+	// For sentinels, go-redis looks up its placeholder "FailoverClient". A slow DNS server would outlast the tests.
+	net.DefaultResolver = &net.Resolver{PreferGo: true, Dial: func(context.Context, string, string) (net.Conn, error) {
+		return nil, errors.New("the tests use no DNS")
+	}}
 	// After a failed dial go-redis sleeps for a second before it sees that it is closed.
 	goleak.VerifyTestMain(m, goleak.IgnoreAnyFunction("github.com/redis/go-redis/v9/internal/pool.(*ConnPool).tryDial"))
 }

@@ -21,7 +21,7 @@ client D: at 500ms acquire timeout=1m; work 20s until-lost; release
 fault disconnect D at 3s
 `
 
-// No embedded database has row locks, so the file runs in real time, and only each client's
+// The file runs on PostgreSQL in real time, so only each client's
 // statements and their outcomes are compared.
 func TestTwin_sameStatementsAsRow(t *testing.T) {
 	t.Parallel()

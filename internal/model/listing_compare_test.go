@@ -27,7 +27,7 @@ func TestCompare(t *testing.T) {
 		{"redis/02", "compare-and-delete", "del", 1, "const releaseScript", `deleted, err := l.Redis.Do(ctx, "DEL"`},
 		{"redis/03", "get-then-del", "script", 1, "if l.Redis.Get(", "const releaseScript"},
 		{"redis/24", "from-reply", "from-request", 1, "expiry := time.Now()", "expiry := ours.sent"},
-		{"zookeeper/05", "cut-off-immortal", "cut-off", 1, "return work(ctx", "held, stop :="},
+		{"zookeeper/05", "cut-off-immortal", "cut-off", 1, "_, err = l.awaitTurn(", "checkedAt, err := l.awaitTurn("},
 		{"zookeeper/12", "node-stays", "node-deleted", 1, "defer conn.Close() // too late", "defer conn.Close()"},
 		{"database/01", "insert-only", "take-over", 2, "const acquireSQL", "const acquireSQL"},
 		{"database/03", "application-clock", "database-clock", 3, "VALUES ($1, $2, 1, $3", "VALUES ($1, $2, 1, now_ms()"},
