@@ -43,7 +43,7 @@ func TestDo_deadlineDuringTry(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				slow := &wire{recording: newRecording(), client: "A"}
 				lock := start(t).connect(file, slow)(settings{Key: "job", TTL: ttl, Poll: ttl})
-				ctx, cancel := context.WithTimeout(t.Context(), latency/2) // the request is then under way
+				ctx, cancel := context.WithTimeout(t.Context(), latency*3/2) // the reply is then under way
 				defer cancel()
 				wantError(t, "Do", lock(ctx, nothing), context.DeadlineExceeded)
 				wantError(t, "a try afterwards", lock(t.Context(), nothing), nil)

@@ -165,7 +165,7 @@ func (w *wire) exchange(ctx context.Context, request string, send func() (reply 
 	}
 	time.Sleep(latency)
 	answer(reply)
-	return nil
+	return ctx.Err()
 }
 
 // words joins values with spaces, and replaces each result of rand.Text with its alias.

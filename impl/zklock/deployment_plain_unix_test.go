@@ -33,6 +33,8 @@ func (e ensemble) plainHolderLosesFollower(t *testing.T) {
 	checked, answered := context.WithTimeout(t.Context(), patience)
 	defer answered()
 	a, b := lockOn(roles["follower"], afterGet(answered)), lockOn(roles["leader"], net.DialTimeout)
+	// On a cold server, A's first requests are so slow that the leader hears of a ping just before the check.
+	check(t, lockOn(roles["follower"], net.DialTimeout).Do(t.Context(), func(context.Context, int64) error { return nil }))
 	err := a.Do(t.Context(), func(heldByA context.Context, _ int64) error {
 		<-checked.Done()
 		roles["follower"].fail(t, syscall.SIGKILL)

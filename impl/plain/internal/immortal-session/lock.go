@@ -64,7 +64,7 @@ func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if err != nil {
 		return err
 	}
-	token := stat.Czxid // if the node is already gone, awaitTurn will fail
+	token := stat.Czxid // 0 if the node is gone; awaitTurn then fails
 
 	_, err = l.awaitTurn(ctx, conn, node)
 	if err != nil {

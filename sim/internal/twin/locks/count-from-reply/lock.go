@@ -27,7 +27,7 @@ var (
 type Lock struct {
 	// Redis needs two options. ContextTimeoutEnabled makes it obey our time
 	// limits. MaxRetries: -1 stops it from resending a SET after a lost
-	// reply: the second SET would take our own key for somebody else's.
+	// reply: the second SET would mistake our own key for somebody else's.
 	Redis *redis.Client
 
 	Key  string        // the lock's name

@@ -66,7 +66,7 @@ func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if err != nil {
 		return err
 	}
-	token := stat.Czxid // if the node is already gone, awaitTurn will fail
+	token := stat.Czxid // 0 if the node is gone; awaitTurn then fails
 
 	checkedAt, err := l.awaitTurn(ctx, conn, node)
 	if err != nil {
@@ -145,10 +145,10 @@ func (l Lock) predecessor(conn *twin.ZooKeeper, node string) (string, error) {
 	return l.Key + "/" + queue[0], nil
 }
 
-// A check restarts the session's timeout only once our server has reported
-// it to the leader. If that server dies first, the leader still counts from
-// the check before, so the session ends earlier than we expect. We check
-// every sixth of the TTL, and keep twice that as a safety margin.
+// Any request restarts the session's timeout, but only once our server has
+// reported it to the leader. If that server dies first, the leader still
+// counts from our check before, a sixth of the TTL earlier. So we stop a
+// third early: one sixth for that, and another to spare.
 
 // watchdog checks our node until ctx ends. It calls lost if the node is
 // gone, or if two thirds of the TTL pass without a successful check.
@@ -169,8 +169,8 @@ func (l Lock) watchdog(ctx context.Context, conn *twin.ZooKeeper, node string,
 	}
 }
 
-// check returns nil if our node still exists. There is nothing to renew,
-// because conn keeps the session alive with its own pings.
+// check returns nil if our node still exists. A waiter needs no checks,
+// because conn also sends pings that keep the session alive.
 func check(conn *twin.ZooKeeper, node string) error {
 	// Our server may lag behind the others, or be cut off from them. Sync
 	// makes it catch up first, so that Get does not answer from old data.

@@ -26,7 +26,7 @@ var (
 type Lock struct {
 	Consul *api.Client
 	Key    string        // the lock's name
-	TTL    time.Duration // 10 to 60 s; a dead holder blocks for three TTLs
+	TTL    time.Duration // of the session, from 10 to 60 s; try 15 s
 	Wait   time.Duration // how long to wait for the lock; 0 tries once
 }
 
@@ -76,8 +76,8 @@ func (l Lock) open(ctx context.Context) (session, error) {
 	defer cancel()
 	entry := &api.SessionEntry{
 		TTL: l.TTL.String(),
-		// If the session is ended early, our watchdog may take a TTL to
-		// notice. Nobody else may get the key before that.
+		// An operator can end our session. If we are cut off, we work on
+		// for up to a TTL, so the key must stay closed for that long.
 		LockDelay: l.TTL,
 	}
 	sent := twin.Now(ctx)
