@@ -17,6 +17,7 @@ var releases = []struct{ name, commit string }{
 	{"01572ea9", "01572ea91017c4bee909947371de6e7a648a0c1f"},
 	{"4ddd3021", "4ddd3021ab83aa6856c9ad25b4d1da92777fdfe0"},
 	{"74c40cf2", "74c40cf2140c26b8eac4c4f36a51a913bb0c5db4"},
+	{"503d0aef", "503d0aefa9714193a3194b8ba6f2f88930f0c014"},
 }
 
 // buildReleased builds the worker against the source of a commit and returns its path.
@@ -30,10 +31,12 @@ func buildReleased(t *testing.T, commit string) string {
 		must(t, err)
 		replace[filepath.Join(source, "internal/dev/compat/mixed", file)] = path
 	}
-	if _, err := os.Stat(filepath.Join(source, "impl/caslock")); err == nil {
-		path, err := filepath.Abs("caslock_test.go")
-		must(t, err)
-		replace[filepath.Join(source, "internal/dev/compat/mixed/caslock.go")] = path
+	for name, needs := range map[string]string{"caslock": "impl/caslock", "plainlock": "impl/plain"} {
+		if _, err := os.Stat(filepath.Join(source, needs)); err == nil {
+			path, err := filepath.Abs(name + "_test.go")
+			must(t, err)
+			replace[filepath.Join(source, "internal/dev/compat/mixed", name+".go")] = path
+		}
 	}
 	text, err := json.Marshal(map[string]any{"Replace": replace})
 	must(t, err)

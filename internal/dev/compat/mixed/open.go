@@ -33,9 +33,15 @@ const (
 	permits = 2
 )
 
-// open opens a lock. The kind is "url", or "STORE/LOCK" for locks and settings
-// that a URL cannot express.
+// laterKinds opens the locks that the oldest release lacks. Their files add them.
+var laterKinds = map[string]func(c *client, address string) (lock.Locker, error){}
+
+// open opens a lock. The kind is "url", one of laterKinds, or "STORE/LOCK" for locks and
+// settings that a URL cannot express.
 func (c *client) open(ctx context.Context, kind, address string) (lock.Locker, error) {
+	if open, ok := laterKinds[kind]; ok {
+		return open(c, address)
+	}
 	switch store, name, _ := strings.Cut(kind, "/"); store {
 	case "redis":
 		return c.openRedis(name, address)

@@ -25,8 +25,8 @@ func (s subject) holders() int { return max(s.permits, 1) }
 
 var settings = fmt.Sprintf("?ttl=%v&timeout=%v", never, timeout)
 
-// stores start a server each. Waiters poll on the tables of MariaDB and SQLite and on
-// rowlock.Record, which have no notifications. All other waiters must be woken.
+// stores start a server each. Waiters poll on the tables of MariaDB and SQLite, on rowlock.Record,
+// onredis and intable, which have no notifications. All other waiters must be woken.
 var stores = map[string]func(*testing.T) []subject{
 	"redis": func(t *testing.T) []subject {
 		addr := realserver.Redis(t).Addr()
@@ -38,12 +38,14 @@ var stores = map[string]func(*testing.T) []subject{
 			{name: "reentrant", kind: "url", address: url + "&fencing=true&kind=reentrant", tokens: true, reentrant: true},
 			{name: "readwrite", kind: "redis/writer", address: addr, tokens: true, reader: "redis/reader"},
 			{name: "semaphore", kind: "redis/semaphore", address: addr, permits: permits},
+			plainLock("onredis", addr),
 		}
 	},
 	"postgres": func(t *testing.T) []subject {
 		dsn := realserver.Postgres(t).DSN()
 		table := subject{name: "table", kind: "postgres/table", address: dsn, tokens: true}
-		return append(rowLocks("postgres", dsn), table, sessionLock(dsn+"&timeout="+timeout.String()))
+		session := sessionLock(dsn + "&timeout=" + timeout.String())
+		return append(rowLocks("postgres", dsn), table, session, plainLock("intable", dsn), plainLock("inrow", dsn))
 	},
 	"mariadb": func(t *testing.T) []subject {
 		server := realserver.MariaDB(t)
@@ -55,7 +57,8 @@ var stores = map[string]func(*testing.T) []subject{
 		return byURL("table", "sqlite:"+filepath.ToSlash(filepath.Join(t.TempDir(), "locks.db"))+settings)
 	},
 	"zookeeper": func(t *testing.T) []subject {
-		return byURL("mutex", "zk://"+realserver.ZooKeeper(t).Addr()+"?ttl=1m&timeout="+timeout.String())
+		addr := realserver.ZooKeeper(t).Addr()
+		return append(byURL("mutex", "zk://"+addr+"?ttl=1m&timeout="+timeout.String()), plainLock("onzookeeper", addr))
 	},
 	"etcd": func(t *testing.T) []subject {
 		server, err := etcd.Start(t.Context())
@@ -63,15 +66,21 @@ var stores = map[string]func(*testing.T) []subject{
 		t.Cleanup(func() { must(t, server.Close()) })
 		addr := strings.TrimPrefix(server.Endpoint(), "http://")
 		cas := subject{name: "caslock", kind: "url", address: "cas://" + addr, tokens: true, since: "01572ea9"}
-		return append(byURL("mutex", "etcd://"+addr+settings), cas)
+		return append(byURL("mutex", "etcd://"+addr+settings), cas, plainLock("onetcd", addr))
 	},
 	"consul": func(t *testing.T) []subject {
-		return byURL("mutex", "consul://"+realserver.Consul(t).Addr()+settings)
+		addr := realserver.Consul(t).Addr()
+		return append(byURL("mutex", "consul://"+addr+settings), plainLock("onconsul", addr))
 	},
 }
 
 func byURL(name, url string) []subject {
 	return []subject{{name: name, kind: "url", address: url, tokens: true}}
+}
+
+// plainLock returns the lock of a package in impl/plain.
+func plainLock(pkg, address string) subject {
+	return subject{name: pkg, kind: pkg, address: address, tokens: pkg != "inrow", since: "503d0aef"}
 }
 
 // sessionLock returns the session lock of the database at url.
