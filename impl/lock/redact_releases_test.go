@@ -24,6 +24,7 @@ var released = []release{
 	{"01572ea9", "internal/base", []string{"main.go", "redact.go"}},
 	{"4ddd3021", "internal/base", []string{"main.go", "redact.go"}},
 	{"74c40cf2", "internal/base", []string{"main.go", "redact.go"}},
+	{"503d0aef", "internal/base", []string{"main.go", "redact.go"}},
 }
 
 // TestRedact_hidesWhatReleasesHid compares Redact, Address.String and the errors of Open with

@@ -19,7 +19,7 @@ const (
 )
 
 // releases are the released commits, oldest first. Each has a file in api/.
-var releases = []string{"ab955ea", "19a8ac36", "01572ea9", "4ddd3021", "74c40cf2"}
+var releases = []string{"ab955ea", "19a8ac36", "01572ea9", "4ddd3021", "74c40cf2", "503d0aef"}
 
 func releaseFile(commit string) string { return root + "/api/" + commit + ".txt" }
 
