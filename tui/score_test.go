@@ -67,6 +67,7 @@ func TestScore_releasedProgress(t *testing.T) {
 		"4ddd3021/progress.json":        {progress.Score{Right: 4, Answered: 7, Wrong: 2, Broke: 10}, 1, 10},
 		// This learner has seen every patch, and was shown two attacks, which can no longer count.
 		"74c40cf2/progress.json": {progress.Score{Right: 5, Answered: 10, Wrong: 3, Broke: 8}, 0, 8},
+		"503d0aef/progress.json": {progress.Score{Right: 8, Answered: 10, Wrong: 2, Broke: 5}, 0, 5},
 	} {
 		t.Run(file, func(t *testing.T) { retakeCourse(t, file, c.stored, c.added, c.broke) })
 	}
@@ -74,14 +75,16 @@ func TestScore_releasedProgress(t *testing.T) {
 
 // TestResume_releasedProgress goes on with the duels that a learner left halfway.
 func TestResume_releasedProgress(t *testing.T) {
-	a := returning(t, "74c40cf2/progress.json")
-	for id, leg := range map[string]string{
-		"database/06-deadlock-order": catalog.AttackLeg,
-		"consul/04-lock-delay":       catalog.PatchLeg,
-		"database/03-clock":          catalog.FixLeg,
-	} {
-		if link, _ := a.Resume(a.Chapters.Find(id)); link.Lesson != id || link.Variant != leg {
-			t.Errorf("%s goes on at %+v, want %q", id, link, leg)
+	for _, commit := range []string{"74c40cf2", "503d0aef"} {
+		a := returning(t, commit+"/progress.json")
+		for id, leg := range map[string]string{
+			"database/06-deadlock-order": catalog.AttackLeg,
+			"consul/04-lock-delay":       catalog.PatchLeg,
+			"database/03-clock":          catalog.FixLeg,
+		} {
+			if link, _ := a.Resume(a.Chapters.Find(id)); link.Lesson != id || link.Variant != leg {
+				t.Errorf("%s: %s goes on at %+v, want %q", commit, id, link, leg)
+			}
 		}
 	}
 }

@@ -246,7 +246,7 @@ func TestRun_driverWithAFaultAtItsOwnCommand(t *testing.T) {
 }
 
 // TestRun_releasedDriver replays the stories that releases saved, on the drivers that they were found with.
-// The driver of 74c40cf2 announces the feature "try".
+// The driver of 74c40cf2 announces the feature "try". 503d0aef saved the same story for it.
 func TestRun_releasedDriver(t *testing.T) {
 	drivers.Need(t, "python3")
 	for _, commit := range []string{"01572ea9", "4ddd3021", "74c40cf2"} {

@@ -14,7 +14,7 @@ import (
 // TestCheck_releasedFolder goes on with the folders that releases wrote, after the checkout
 // that they point to was updated. Commit ab955ea had no exercises.
 func TestCheck_releasedFolder(t *testing.T) {
-	for _, commit := range []string{"19a8ac36", "01572ea9", "4ddd3021", "74c40cf2"} {
+	for _, commit := range []string{"19a8ac36", "01572ea9", "4ddd3021", "74c40cf2", "503d0aef"} {
 		t.Run(commit, func(t *testing.T) {
 			f := releasedFolder(t, commit)
 			if e, open, err := f.Hint(); err != nil || e.Number != 3 || open != 2 || !strings.HasPrefix(e.Lesson, "redis/03") {
@@ -34,6 +34,7 @@ func TestCheck_releasedFolder(t *testing.T) {
 }
 
 // TestCheck_releasedSolution checks that a solved exercise keeps its tick, and still passes.
+// 503d0aef wrote the same files.
 func TestCheck_releasedSolution(t *testing.T) {
 	f := releasedFolder(t, "74c40cf2") // for its module files, which are the same in every exercise
 	for _, name := range []string{"lock.go", "check/main.go", "practice.json"} {

@@ -73,6 +73,18 @@ func TestProgress_releasedQuestionNumbers(t *testing.T) {
 			"why/01 local-mutex/1 two-hold",
 			"why/01 shared-lock/1 others-wait",
 		},
+		"503d0aef": {
+			"consul/02 crash/1 b-delayed",
+			"consul/02 release/1 a-releases",
+			"database/01 insert-only/1 a-crashes",
+			"database/04 process-dies/1 a-gone",
+			"database/11 unversioned/1 a-writes",
+			"etcd/01 textbook-crash/2 lease-over",
+			"etcd/01 textbook/1 b-queues",
+			"etcd/05 put/1 a-writes",
+			"why/01 local-mutex/2 sold-once",
+			"zookeeper/03 queue/1 a-releases",
+		},
 	} {
 		t.Run(commit, func(t *testing.T) {
 			if diff := cmp.Diff(want, storedQuestions(t, commit)); diff != "" {

@@ -15,9 +15,11 @@ import (
 // release names a released site, and what that site showed for its storage.json.
 type release struct {
 	commit          string
-	total, broke    string   // on the score's page
-	again           []string // the lessons with a wrong answer
-	practised, weak string   // the numbers of cards; merged cards count once
+	total, broke    string            // on the score's page
+	again           []string          // the lessons with a wrong answer
+	practised, weak string            // the numbers of cards; merged cards count once
+	resumes         map[string]string // the leg or variant at which each unfinished lesson opens
+	sameDuels       bool              // no duel has been rewritten since, so links keep their screen and outcome
 }
 
 var releases = []release{
@@ -30,6 +32,16 @@ var releases = []release{
 		again: []string{
 			"why/01-local-mutex", "redis/02-del-mis-delete", "fencing/01-stale-write",
 			"why/03-lock-and-transaction", "choose/01-holder-crash",
+		},
+	},
+	{
+		commit: "503d0aef", total: "9 of 10", broke: "8", practised: "4", weak: "3", sameDuels: true,
+		again: []string{"why/01-local-mutex"},
+		resumes: map[string]string{
+			"zookeeper/01-ephemeral":        "disconnect",
+			"zookeeper/05-session-expiry":   "move",
+			"etcd/02-keepalive-lost":        "move",
+			"consul/01-session-and-acquire": "shared-session",
 		},
 	},
 }
@@ -47,6 +59,7 @@ type view struct {
 	Move, Screen string // the leg and the screen's id; Move is empty in a narrated variant
 	Option       string // the value of the dial, if the screen has one
 	Wins         bool   // that value breaks the lock
+	Ending       bool   // the last screen of a narrated lesson
 }
 
 // releasedLink is an address, and what the release showed there.
@@ -70,6 +83,7 @@ func (r release) visitLinks(v visitor, lib catalog.Extras) {
 			...lockstep.now(),
 			option: document.querySelector("#dial .reading b")?.textContent.replaceAll("\xa0", " "),
 			wins: !!document.querySelector("#dial .current.breaking"),
+			ending: location.hash.includes("ending="),
 			notice: document.querySelector("#notice").textContent,
 		}), {once: true});
 		location.hash = %q;
@@ -89,7 +103,7 @@ func (r release) visitLinks(v visitor, lib catalog.Extras) {
 		v.Eval(fmt.Sprintf(follow, link.Fragment), &got)
 		if !link.keepsPromise(params, legs, got) {
 			v.t.Errorf("%+v opens %+v", link, got)
-		} else if params.Has("leg") && !link.keepsPosition(params, got) {
+		} else if params.Has("leg") && !r.keepsPosition(link, params, got) {
 			v.t.Errorf("%+v opens another screen or value: %+v", link, got)
 		}
 	}
@@ -103,6 +117,8 @@ func (link releasedLink) keepsPromise(params url.Values, legs []catalog.Leg, got
 	switch {
 	case got.Notice != "":
 		return false
+	case link.Ending:
+		return got.Ending || got.Move == string(route.Remember)
 	case link.Move == "":
 		return got.Variant == link.Variant && got.At > 0 // a lock's requests may change, and shift the moment
 	case params.Has("move"):
@@ -113,8 +129,11 @@ func (link releasedLink) keepsPromise(params url.Values, legs []catalog.Leg, got
 }
 
 // keepsPosition reports whether a link to the start of a leg that is left still opens its start.
-// The duels have been rewritten since the releases, so "screen=" and "dial=" may open others.
-func (link releasedLink) keepsPosition(params url.Values, got arrival) bool {
+// Once the duels have been rewritten, "screen=" and "dial=" may open others.
+func (r release) keepsPosition(link releasedLink, params url.Values, got arrival) bool {
+	if r.sameDuels {
+		return got.Screen == link.Screen && (link.Option == "" || got.Wins == link.Wins)
+	}
 	return params.Has("screen") || got.Move != link.Move || got.Screen == link.Screen
 }
 
@@ -135,6 +154,10 @@ func (r release) visitStorage(v visitor) {
 	v.sees("#all", r.practised+" of ")
 	v.sees("#weak", r.weak)
 	v.finds(`Object.keys(JSON.parse(localStorage["lockstep-cards"])).every(id => document.getElementById("q-" + id))`)
+	for id, want := range r.resumes {
+		v.visit(coursePath(id))
+		v.finds(fmt.Sprintf("lockstep.now().move == %q || lockstep.now().variant == %[1]q && lockstep.now().at > 0", want))
+	}
 	v.visit(coursePath("why/01-local-mutex"))
 	v.Eval("sessionStorage.clear(); "+readToEnding+"()", nil)
 	v.finds("!sessionStorage.taught") // the reader knows the signs

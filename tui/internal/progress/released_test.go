@@ -93,6 +93,22 @@ func TestOpen_releasedDuels(t *testing.T) {
 	wantFile(t, path, string(data))
 }
 
+// TestOpen_releasedMotion reads a file of 503d0aef, which added the setting that turns motion off.
+func TestOpen_releasedMotion(t *testing.T) {
+	data, err := os.ReadFile("../../../internal/dev/compat/testdata/503d0aef/progress.json")
+	must(t, err)
+	path := fileWith(t, string(data))
+	s := open(t, path)
+
+	wantEqual(t, s.Settings().Still, true)
+	wantEqual(t, s.Card("mutex"), CardResult{Practised: true})
+
+	must(t, os.Remove(path))
+	s.SetStill(true)
+	wantNone(t, s.Save())
+	wantFile(t, path, string(data))
+}
+
 // The player of 19a8ac36 ignores unknown fields, but does not save to a file of a higher version.
 func TestSetTheme_keepsTheReleasedVersion(t *testing.T) {
 	path := fileWith(t, `{"version": 1}`)
