@@ -9,6 +9,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/shell"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -81,7 +82,7 @@ func Replay(ctx context.Context, sc *script.Scenario) (*Report, error) {
 
 func byTime(a, b Failure) int { return cmp.Compare(a.At, b.At) }
 
-// unmet returns a failure for each expectation that a run does not meet.
+// unmet returns a failure for each expectation that a run does not meet, ordered by time.
 func unmet(res *runner.Result) (failures []Failure) {
 	for _, o := range res.Expects {
 		if o.Status == runner.Failed {
@@ -89,6 +90,7 @@ func unmet(res *runner.Result) (failures []Failure) {
 			failures = append(failures, f)
 		}
 	}
+	slices.SortStableFunc(failures, byTime)
 	return failures
 }
 
@@ -116,26 +118,58 @@ func SkipReason(sc *script.Scenario) string {
 	return `kind=own needs its lock: the breaktest test that saved it replays it, or "lockstep run FILE -- COMMAND"`
 }
 
+// Explain returns the lines that "lockstep verify" prints for a failed replay: one failure, its [Failure.Command]
+// for name, and the number of further failures. It shows the first wrong verdict, or else the first failure.
+// It returns nil if nothing fails.
+func (r *Report) Explain(name string) []string { return r.explain(r.Failures, name) }
+
+func (r *Report) explain(failures []Failure, name string) []string {
+	if len(failures) == 0 {
+		return nil
+	}
+	shown := r.mostSevere(failures)
+	lines := []string{shown.String(), "to see it: " + shown.Command(name)}
+	if more := len(failures) - 1; more > 0 {
+		lines = append(lines, "and "+i18n.Plural(more, "more failure"))
+	}
+	return lines
+}
+
+// mostSevere returns the first wrong verdict, or else the first failure.
+func (r *Report) mostSevere(failures []Failure) Failure {
+	if i := slices.IndexFunc(failures, r.isVerdict); i >= 0 {
+		return failures[i]
+	}
+	return failures[0]
+}
+
+// isVerdict reports whether f is about the verdict in its variant's own line.
+func (r *Report) isVerdict(f Failure) bool {
+	return f.Line == r.Scenario.Variant(f.Variant).Name.Pos.Line
+}
+
 // RecordHint returns a line that says how to record the file again, or "" if no recorded trace differs.
 // The line ends with how, such as a command.
 func (r *Report) RecordHint(how string) string {
 	if !r.tracesDiffer() {
 		return ""
 	}
-	if line := r.firstUnmetLine(); line > 0 {
+	if line := r.unmetLine(); line > 0 {
 		return fmt.Sprintf("to record it again, once the expectation in line %d holds: %s", line, how)
 	}
 	return "to record it again: " + how
 }
 
-// firstUnmetLine returns the line of the first expectation that fails, or 0.
-func (r *Report) firstUnmetLine() int {
+// unmetLine returns the line of the most severe expectation that fails, or 0.
+func (r *Report) unmetLine() int {
+	var failures []Failure
 	for _, res := range r.Results {
-		if failures := unmet(res); len(failures) > 0 {
-			return slices.MinFunc(failures, byTime).Line
-		}
+		failures = append(failures, unmet(res)...)
 	}
-	return 0
+	if len(failures) == 0 {
+		return 0
+	}
+	return r.mostSevere(failures).Line
 }
 
 // OK reports whether nothing fails. There may be notices.

@@ -6,8 +6,10 @@ import (
 	"path/filepath"
 	"slices"
 	"strconv"
+	"strings"
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
@@ -20,8 +22,8 @@ const updateVariable = "LOCKSTEP_UPDATE"
 //	func TestScenarios(t *testing.T) { scenarios.Verify(t, "testdata") }
 //
 // Each variant is a subtest, such as TestScenarios/crash.scn/watchdog. It fails if an expectation does
-// not hold, or if its outcome differs from the recorded trace. A file reports only its first difference,
-// with the command that opens it in the player. An invalid file, a variant without a verdict and a folder
+// not hold, or if its outcome differs from the recorded trace. A file explains its first failing variant
+// and every wrong verdict, as [Report.Explain] does. An invalid file, a variant without a verdict and a folder
 // without scenarios fail too. Notices are only logged, and a folder's files with a [SkipReason] are skipped.
 //
 // With LOCKSTEP_UPDATE=1 in the environment, Verify formats each file and records the traces of all its
@@ -111,20 +113,21 @@ func mustReplay(t *testing.T, sc *script.Scenario) *Report {
 	return report
 }
 
-// reportVariants runs a subtest for each variant. Of those that -run selects, the first to fail says why.
+// reportVariants runs a subtest for each variant. Of those that -run selects, the first to fail says why,
+// and so does each with a wrong verdict.
 func reportVariants(t *testing.T, report *Report, file string) {
 	t.Helper()
 	explained := ""
 	for _, result := range report.Results {
 		t.Run(result.Variant, func(t *testing.T) {
 			t.Helper()
-			i := slices.IndexFunc(report.Failures, func(f Failure) bool { return f.Variant == result.Variant })
-			if i >= 0 {
-				if explained != "" {
+			failures := slicex.Filter(report.Failures, func(f Failure) bool { return f.Variant == result.Variant })
+			if len(failures) > 0 {
+				if explained != "" && !slices.ContainsFunc(failures, report.isVerdict) {
 					t.Fatalf("differs too; start with variant %s", explained)
 				}
 				explained = result.Variant
-				t.Fatalf("%v\nto see it: %s", report.Failures[i], report.Failures[i].Command(file))
+				t.Fatal(strings.Join(report.explain(failures, file), "\n"))
 			}
 			for _, n := range report.Notices {
 				if n.Variant == result.Variant {

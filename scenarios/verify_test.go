@@ -131,7 +131,9 @@ func TestVerify_outsideTheCheckout(t *testing.T) {
 	save("param ttl=1s renew=off\nvariant v expect no-violation\nclient C[2]: acquire; work 3s; release\n")
 	m.want("", true, "notice: v, line 2: C1 and C2 work at once")
 	save(lateDelete + "variant safe kind=redis expect no-violation\nexpect owner at end = A\nexpect A.acquire = lost\n")
-	m.want("", false, "del, line 10", "--at 2ms\n=== RUN", "differs too; start with variant del")
+	m.want("", false, "del, line 10", "--at 2ms\n", "and 1 more failure\n=== RUN", "differs too; start with variant del")
+	save(lateDelete + "variant hopeful kind=redis/plain-delete expect no-violation\nexpect A.acquire = lost\n")
+	m.want("", false, "del, line 9", "hopeful, line 8: expected no-violation, got violation", "and 1 more failure")
 
 	save(lateDelete)
 	m.want("1", true, "updated testdata"+string(os.PathSeparator)+"more")

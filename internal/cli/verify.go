@@ -23,8 +23,9 @@ is one, its recorded trace.
 
 A variant fails if its outcome differs from the trace: a step's result, the
 order of holders, the broken invariants or the last owner. Differences in
-wording, times or requests only produce a notice. A file that fails shows its
-first difference, and the command that opens it.
+wording, times or requests only produce a notice. A file that fails shows a
+wrong verdict, or else its first difference, with the command that opens it.
+Further failures are counted.
 
 Without a PATH, verify replays the built-in lessons. For a folder, it replays
 every .scn file below it, except those with kind=own. --update records new
@@ -145,15 +146,14 @@ func replayFile(ctx context.Context, name string) (*scenarios.Report, error) {
 	return scenarios.Replay(ctx, sc)
 }
 
-// details returns the notices of a pass or the first difference of a failure, and how to record the file again.
+// details returns the notices of a pass or the explanation of a failure, and how to record the file again.
 func (v *verification) details(report *scenarios.Report, name string) (lines []string) {
 	if report.OK() {
 		for _, n := range report.Notices {
 			lines = append(lines, "notice: "+n.String())
 		}
 	} else {
-		first := report.Failures[0]
-		lines = append(lines, first.String(), "to see it: "+first.Command(name))
+		lines = report.Explain(name)
 		if v.update {
 			lines = append(lines, scenarios.ErrFailing.Error())
 		}

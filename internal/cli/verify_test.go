@@ -70,19 +70,20 @@ func TestVerify_firstDifference(t *testing.T) {
 	t.Chdir(t.TempDir())
 	const turns = "variant v expect no-violation\nvariant w expect no-violation\nclient A: acquire; work 1s; release\n" +
 		"client B: at 2s try; work 1s; release\nclient C: at 4s try; release\n"
-	for _, tt := range []struct{ old, now, difference, at, condition string }{
-		{"acquire; work 1s", "acquire; work 9s", "B.try = ok as recorded, got not-acquired", "2.002s", ""},
-		{"at 2s", "at 5s", "A, B, C as recorded, got A, C, B", "4.002s", ""},
-		{"4s try; release", "4s work 1ms", "C.try = ok as recorded, got none", "4.001s", ""},
+	for _, tt := range []struct{ old, now, difference, at, more, condition string }{
+		{"acquire; work 1s", "acquire; work 9s", "B.try = ok as recorded, got not-acquired", "2.002s", "11 more failures", ""},
+		{"at 2s", "at 5s", "A, B, C as recorded, got A, C, B", "4.002s", "1 more failure", ""},
+		{"4s try; release", "4s work 1ms", "C.try = ok as recorded, got none", "4.001s", "5 more failures", ""},
 		{"acquire; work 1s; release", "acquire; work 9s; release\nexpect C.try = ok", "B.try = ok", "2.002s",
-			", once the expectation in line 4 holds"},
+			"13 more failures", ", once the expectation in line 4 holds"},
 	} {
 		write(t, "a.scn", turns)
 		wantParts(t, commandLine("verify --update a.scn"), statusOK, "updated")
 		write(t, "a.scn", strings.Replace(read(t, "a.scn"), tt.old, tt.now, 1))
 		got := lockstep("verify", "a.scn")
 		command := "play a.scn --variant v --at " + tt.at
-		end := "         to see it: lockstep " + command + "\n         to record it again" + tt.condition +
+		end := "         to see it: lockstep " + command + "\n         and " + tt.more +
+			"\n         to record it again" + tt.condition +
 			": lockstep verify --update a.scn\n1 scenario, 2 variants: 2 variants failed\n"
 		lines := strings.SplitN(got.stdout, "\n", 3)
 		if got.status != statusDiffers || !strings.Contains(lines[1], tt.difference) || lines[2] != end {
