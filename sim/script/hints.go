@@ -10,7 +10,7 @@ import (
 
 const (
 	noBranches = `steps have no conditions: after a refused "try" they are skipped up to the next attempt; ` +
-		`"try or-continue" runs them anyway, and "try or-stop" ends the client`
+		`"try or-continue" runs them anyway, and "try or-stop" skips later attempts too`
 	noLoops = `steps have no loops: repeat the steps, or write "acquire", which waits for the lock`
 	noSleep = `write "after 1s STEP" to delay a step, or "work 1s"`
 )

@@ -64,7 +64,7 @@ var Verbs = []Verb{
 		Options: []Arg{onLock, ttlOption, leaseOption, timeoutOption},
 		Either:  []string{"ttl", "lease"},
 		Flags:   []string{"read", "write", "or-stop", "or-continue"},
-		Summary: "wait for the lock, at most for `timeout`. `on` names a lock other than the first. `ttl` sets this lease's time to live; `lease` does too, but without renewal. `read` and `write` choose the mode of a read-write lock. If the client does not get the lock, `or-stop` ends its steps, and `or-continue` runs them without the lock",
+		Summary: "wait for the lock, at most for `timeout`. `on` names a lock other than the first. `ttl` sets this lease's time to live; `lease` does too, but without renewal. `read` and `write` choose the mode of a read-write lock. If the client does not get the lock, `or-continue` runs its steps without the lock, and `or-stop` skips all of them except the `release` of a lock that it already holds",
 		Example: "acquire ttl=5s timeout=1s",
 		run:     (*Client).acquire, tries: true, waits: true},
 	{Name: "try", On: everywhere,
