@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"path"
 	"slices"
 	"strings"
 
@@ -57,6 +58,21 @@ func builtInKinds() map[string]Kind {
 	return out
 }
 
+// packageKinds maps the name of a lock's Go package to its kind.
+var packageKinds = map[string]string{
+	"caslock":     "etcd/cas",
+	"consullock":  "consul",
+	"etcdlock":    "etcd",
+	"inrow":       "rowlock/plain",
+	"intable":     "postgres/plain",
+	"onconsul":    "consul/plain",
+	"onetcd":      "etcd/plain",
+	"onredis":     "redis/plain",
+	"onzookeeper": "zookeeper/plain",
+	"redislock":   "redis",
+	"zklock":      "zookeeper",
+}
+
 // SuggestKind returns a hint to append to the error for an unknown kind, or "" if no kind is close.
 // The hint never names a lock that is wrong on purpose or deprecated.
 func SuggestKind(name string) string {
@@ -64,6 +80,9 @@ func SuggestKind(name string) string {
 	near, ok := suggest.Nearest(name, all)
 	if i := slices.IndexFunc(all, func(kind string) bool { return strings.HasSuffix(kind, "/"+name) }); i >= 0 {
 		near, ok = all[i], true // only its store is missing
+	}
+	if kind, isPackage := packageKinds[path.Base(name)]; isPackage {
+		near, ok = kind, true
 	}
 	switch {
 	case !ok:

@@ -9,6 +9,10 @@ import (
 func TestUnknownKind_neverSuggestsBrokenLock(t *testing.T) {
 	for typed, want := range map[string]string{
 		"mysq":              `did you mean "mysql"?`,
+		"onredis":           `did you mean "redis/plain"?`,
+		"plain/onetcd":      `did you mean "etcd/plain"?`,
+		"inrow":             `did you mean "rowlock/plain"?`,
+		"zklock":            `did you mean "zookeeper"?`,
 		"onw":               `did you mean "own"?`,
 		"redlock":           `did you mean "redis/redlock"?`,
 		"redis/plian":       `did you mean "redis/plain"?`,

@@ -175,6 +175,8 @@ func TestMistakesInOneLine(t *testing.T) {
 		{"mark m at $who", `12:11: $who is of type word: expected an instant such as 350ms, or "end"`},
 
 		{"expect", `12:7: expected what to look at, found nothing`},
+		{"expect owner at 5s == A", `12:20: expected one of = != < <= > >=, found "=="`},
+		{"expect A.token <> 1", `12:16: expected one of = != < <= > >=, found "<>"`},
 		{"expect onwer at 5s = A", `12:8: unknown subject "onwer": did you mean "owner"?`},
 		{"expect holder at 5s = A", `12:8: unknown subject "holder": known: owner, believers, ttl, value, waiting, wakeups, requests, hand-off, violation, CLIENT.VERB`},
 		{"expect C.release = ok", `12:8: unknown client "C": known: A, B, D`},
@@ -191,7 +193,6 @@ func TestMistakesInOneLine(t *testing.T) {
 		{"expect A.release. = ok", `12:18: unknown field "": known: reply, start, at, took`},
 		{"expect A.release", `12:17: expected one of = != < <= > >=, found nothing`},
 		{"expect A.release =", `12:19: expected an outcome, found nothing`},
-		{"expect A.release == ok", `12:19: expected an outcome, found "="`},
 		{"expect A.release.at = soon", `12:23: bad duration "soon": write it like 400ms, 1.5s or 2m`},
 		{"expect A.sends = 1", `12:15: sends needs a command: sends[SET]`},
 		{"expect A.sends[BLPOP] = 1", `12:16: unknown command "BLPOP": no built-in lock sends it; a lock of your own needs "kind=own"`},

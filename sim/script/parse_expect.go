@@ -21,11 +21,17 @@ func (p *parser) expect(src source) {
 
 var operators = []string{"=", "!=", "<", "<=", ">", ">="}
 
+// operator reads a comparison. A foreign one, such as == or <>, arrives as two tokens.
 func (c *cursor) operator() string {
+	choices := "one of " + strings.Join(operators, " ")
 	if t := c.peek(); !c.failed && !slices.Contains(operators, t.text) {
-		c.expected("one of " + strings.Join(operators, " "))
+		c.expected(choices)
 	}
-	return c.next().text
+	op := c.next()
+	if t := c.peek(); !c.failed && slices.Contains(operators, t.text) {
+		c.fail(op.pos, "expected %s, found %q", choices, op.text+t.text)
+	}
+	return op.text
 }
 
 // wants reads the right side of an expectation.

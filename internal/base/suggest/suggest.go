@@ -34,7 +34,7 @@ func Nearest(word string, known []string) (string, bool) {
 	limit := len(w)/4 + 1
 	for _, k := range known {
 		f := fold(k)
-		if d := distance(w, f, limit); d <= limit && d < min(len(f), len(w)) {
+		if d := distance(w, f, limit); d <= limit && resembles(w, f, d) {
 			best, found, limit = k, true, d-1
 		}
 	}
@@ -42,6 +42,22 @@ func Nearest(word string, known []string) (string, bool) {
 		return best, true
 	}
 	return containing(string(w), known)
+}
+
+// resembles reports whether two words that are some typos apart still look alike. Several typos must leave
+// most letters intact. A shared prefix such as "redis/" does not count, or it would make any two names alike.
+func resembles(a, b []rune, typos int) bool {
+	shorter, longer := min(len(a), len(b)), max(len(a), len(b))
+	if typos <= 1 {
+		return typos < shorter
+	}
+	prefix := 0
+	for i := 0; i < shorter && a[i] == b[i]; i++ {
+		if a[i] == '/' {
+			prefix = i + 1
+		}
+	}
+	return 2*typos < longer-prefix
 }
 
 // OneTypo reports whether two words differ by at most one missing, added or wrong letter, or by one swap.
