@@ -37,6 +37,9 @@ func (m *momentFlags) add(cmd *cobra.Command) {
 	completeFunc(cmd, "set", completeSetting)
 }
 
+// given reports whether any of the flags has a value.
+func (m *momentFlags) given() bool { return m.variant != "" || m.at != "" || !m.change().IsZero() }
+
 func (m *momentFlags) change() catalog.Change {
 	change := catalog.Change{If: m.faults}
 	for _, name := range slices.Sorted(maps.Keys(m.set)) {

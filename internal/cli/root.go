@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"errors"
 	"slices"
 	"strings"
 
@@ -62,6 +63,7 @@ func (a *app) addCommands(root *cobra.Command) {
 }
 
 func (a *app) root() *cobra.Command {
+	var m momentFlags
 	var plain bool
 	cmd := &cobra.Command{
 		Use:           "lockstep [ID|FILE]",
@@ -72,20 +74,23 @@ func (a *app) root() *cobra.Command {
 		SilenceUsage:  true,
 		SilenceErrors: true,
 	}
+	m.add(cmd)
 	cmd.Flags().BoolVar(&plain, "plain", false, "print a lesson, or the list of lessons, as plain text")
 	screen := addScreenFlags(cmd)
 	cmd.Args = func(cmd *cobra.Command, args []string) error { return rootArgs(cmd, args, plain) }
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		opts := a.screenOptions(screen)
 		switch {
+		case len(args) == 0 && m.given():
+			return errors.New("--variant, --at, --if and --set need a lesson or a file")
 		case plain && len(args) == 1:
 			return a.printLesson(cmd.Context(), args[0], runRequest{
-				driverFlags: &driverFlags{}, moment: &momentFlags{}, lang: a.lang,
+				driverFlags: &driverFlags{}, moment: &m, lang: a.lang,
 			})
 		case plain:
 			return a.listLessons(a.lang)
 		case len(args) == 1:
-			return a.play(cmd.Context(), args[0], &momentFlags{}, opts)
+			return a.play(cmd.Context(), args[0], &m, opts)
 		case !a.terminal():
 			return a.printf("%s", withoutTerminal.In(a.lang))
 		}
