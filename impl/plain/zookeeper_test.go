@@ -22,21 +22,21 @@ import (
 	herd "github.com/lockstep-sim/lockstep/impl/plain/internal/herd"
 	immortalsession "github.com/lockstep-sim/lockstep/impl/plain/internal/immortal-session"
 	predecessorgone "github.com/lockstep-sim/lockstep/impl/plain/internal/predecessor-gone"
-	uncheckedrelease "github.com/lockstep-sim/lockstep/impl/plain/internal/unchecked-release"
 	watchgap "github.com/lockstep-sim/lockstep/impl/plain/internal/watch-gap"
+	zookeeper1 "github.com/lockstep-sim/lockstep/impl/plain/internal/zookeeper1"
 	"github.com/lockstep-sim/lockstep/impl/plain/onzookeeper"
 	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
 
 func zooKeeperFiles(l onzookeeper.Lock) map[string]do {
 	return map[string]do{
-		"onzookeeper":       fenced(l.Do),
-		"abandoned-node":    fenced(abandonednode.Lock(l).Do),
-		"herd":              fenced(herd.Lock(l).Do),
-		"immortal-session":  fenced(immortalsession.Lock(l).Do),
-		"predecessor-gone":  fenced(predecessorgone.Lock(l).Do),
-		"unchecked-release": fenced(uncheckedrelease.Lock(l).Do),
-		"watch-gap":         fenced(watchgap.Lock(l).Do),
+		"onzookeeper":      fenced(l.Do),
+		"abandoned-node":   fenced(abandonednode.Lock(l).Do),
+		"herd":             fenced(herd.Lock(l).Do),
+		"immortal-session": fenced(immortalsession.Lock(l).Do),
+		"predecessor-gone": fenced(predecessorgone.Lock(l).Do),
+		"zookeeper1":       fenced(zookeeper1.Lock(l).Do),
+		"watch-gap":        fenced(watchgap.Lock(l).Do),
 	}
 }
 

@@ -80,7 +80,7 @@ func oneBackend(_ *cobra.Command, args []string) error {
 	case len(args) == 0:
 		return errors.New("demo needs the name of a backend, such as redis, or a URL")
 	case len(args) > 1 && !isRowAndURL(args):
-		return fmt.Errorf("demo takes one backend, not %d", len(args))
+		return fmt.Errorf(`demo takes one backend, not %d: give a name, a URL, or "row URL"`, len(args))
 	}
 	return nil
 }

@@ -63,7 +63,7 @@ func noticeEach[T any](a *app, remarks []T) {
 // oneLine joins the lines of a message and escapes the characters that could control a terminal.
 func oneLine(msg string) string {
 	var b strings.Builder
-	for _, r := range strings.ReplaceAll(strings.TrimSpace(msg), "\n", "; ") {
+	for _, r := range strings.NewReplacer(":\n\t", ": ", "\n\t", "; ", "\n", "; ").Replace(strings.TrimSpace(msg)) {
 		if strconv.IsPrint(r) {
 			b.WriteRune(r)
 		} else {

@@ -65,7 +65,7 @@ var wantStrips = map[string]string{
 		.1x8x16 one-node
 		.1.1.1 rematch`,
 	"zookeeper/05": `
-		.......xxxxxxxxx move
-		.......xxxxxxxxx check-lock
+		......xxxxxxxxxx move
+		......xxxxxxxxxx check-lock
 		................ rematch`,
 }

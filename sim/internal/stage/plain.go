@@ -32,8 +32,8 @@ import (
 	renewwithoutowner "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/renew-without-owner"
 	setnxdefer "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/setnx-defer"
 	tablefixed "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/table-fixed"
-	uncheckedrelease "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/unchecked-release"
 	watchgap "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/watch-gap"
+	zookeeper1 "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/zookeeper1"
 	"github.com/lockstep-sim/lockstep/sim/store/zkstore"
 )
 
@@ -154,7 +154,7 @@ func plainZooKeeper(mistake zooKeeperTwin) builder {
 			case mistake != nil:
 				return mistake(l)
 			case !c.x.cfg.checkRelease:
-				return twin.Fenced(uncheckedrelease.Lock(l).Do)
+				return twin.Fenced(zookeeper1.Lock(l).Do)
 			}
 			return twin.Fenced(l.Do)
 		}), nil

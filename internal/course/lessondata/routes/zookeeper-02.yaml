@@ -115,7 +115,7 @@ patches:
   - label: ["watch the node just ahead of our own", 各自监听前一个节点]
     rounds: [rematch]
     code:
-      - {from: impl/plain/internal/herd/lock.go, to: impl/plain/internal/unchecked-release/lock.go, in: [predecessor]}
+      - {from: impl/plain/internal/herd/lock.go, to: impl/plain/internal/zookeeper1/lock.go, in: [predecessor]}
     verdict:
       - A waiter's turn cannot come before the one ahead of it has left. So that node, its **predecessor**, is the only one worth watching. ZooKeeper also numbers all its changes, which gives tokens that never repeat.
       - 只要**前一个节点**还在，就轮不到自己，所以监听它就够了。另外，ZooKeeper 的每次修改都有事务 ID，单调递增，正好可以当 token 用。

@@ -5,7 +5,7 @@ sheets:
     title: [Joining the queue, 创建临时顺序节点排队]
     blocks:
       - run: queue
-        of: impl/plain/internal/unchecked-release/lock.go
+        of: impl/plain/internal/zookeeper1/lock.go
         whole: [join]
     say:
       - "The node is ephemeral, so it ends with the session, and sequential, so ZooKeeper appends the next number to its name."
@@ -14,7 +14,7 @@ sheets:
     title: [Who is ahead of us, 找出前一个节点]
     blocks:
       - run: queue
-        of: impl/plain/internal/unchecked-release/lock.go
+        of: impl/plain/internal/zookeeper1/lock.go
         whole: [predecessor]
     say:
       - "If nobody is ahead, we have the lock. Otherwise we watch that one node and then ask again, since it may only have been a waiter that gave up."

@@ -17,7 +17,7 @@ sheets:
           }
       - caption: ["The fix does not return, so the loop lists the queue again", "改法：不返回，继续循环，重查队列"]
         run: look-again
-        of: impl/plain/internal/unchecked-release/lock.go
+        of: impl/plain/internal/zookeeper1/lock.go
         text: |
           case <-changed: // list again: it may be a waiter that gave up
     say:

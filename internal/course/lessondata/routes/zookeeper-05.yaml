@@ -11,8 +11,8 @@ scenario: |
   variant move
   variant check-lock resource=row-check-lock
   variant rematch resource=row-fenced
-  client A: acquire; work 3s; write report=1; release
-  client B: at 1s acquire; work 2s; write report=2; release
+  client A: acquire; work 1500ms; write report=1; release
+  client B: at 1s acquire; work 1s; write report=2; release
   fault pause A before UPDATE for {dial} when variant=move,check-lock,rematch
 dial:
   label: [A pauses for, A 停顿]
@@ -59,7 +59,7 @@ rounds:
   meet:
     label: [all goes well, 正常流程]
     shown: 0s
-    axis: [8s 92, 38s 100]
+    axis: [4s 92, 38s 100]
     stops:
       - at: start
         say:
@@ -82,8 +82,8 @@ rounds:
         claims: believers at {now} = A, B; owner at {now} = B
       - at: broken
         say:
-          - A wakes after {dial}, and its write goes out at once. Its next heartbeat, a `SYNC`, is lost with the old connection.
-          - A 停顿 {dial} 后恢复，立刻发出写请求。随后的心跳（`SYNC`）走的是旧连接，没能送达。
+          - A wakes after {dial}, and its write goes out at once. Its next check, a `SYNC`, is lost with the old connection.
+          - A 停顿 {dial} 后恢复，立刻发出写请求。随后的检查（`SYNC`）走的是旧连接，没能送达。
         claims: value report at {now} = 1; A.release = not-held
   check-lock:
     label: [ask the watchdog, 写前检查锁]

@@ -20,7 +20,7 @@ sheets:
           }
       - caption: ["The fix, before the wait", "改法：节点已删除就重查队列"]
         run: look-again
-        of: impl/plain/internal/unchecked-release/lock.go
+        of: impl/plain/internal/zookeeper1/lock.go
         text: |
           if err == zk.ErrNoNode {
             continue // it has gone since we listed the queue

@@ -11,7 +11,7 @@ sheets:
           return work(ctx, token) // no deadline, and no checks
       - caption: ["The fix", "改法：启动看门狗，丢锁就取消业务"]
         run: minority
-        of: impl/plain/internal/unchecked-release/lock.go
+        of: impl/plain/internal/zookeeper1/lock.go
         text: |
           held, stop := context.WithCancelCause(ctx)
           defer stop(nil)

@@ -16,7 +16,7 @@ sheets:
           defer func() { err = cmp.Or(err, release(conn, node)) }()
       - caption: ["The fix defers both before the wait", "改法：两个 defer 都放在等待之前"]
         run: node-deleted
-        of: impl/plain/internal/unchecked-release/lock.go
+        of: impl/plain/internal/zookeeper1/lock.go
         text: |
           defer conn.Close() // whatever fails, our node ends with the session
           node, err := l.join(conn) // such as "/report/lock-0000000007"

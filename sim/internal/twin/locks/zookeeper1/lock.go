@@ -1,10 +1,10 @@
-// Code generated from impl/plain/internal/unchecked-release/lock.go. DO NOT EDIT.
+// Code generated from impl/plain/internal/zookeeper1/lock.go. DO NOT EDIT.
 
 package onzookeeper
 
 import "github.com/lockstep-sim/lockstep/sim/internal/twin"
 
-//line ../../../../../impl/plain/internal/unchecked-release/lock.go:6
+//line ../../../../../impl/plain/internal/zookeeper1/lock.go:6
 
 import (
 	"cmp"

@@ -1,7 +1,7 @@
-// Code generated from unchecked-release.diff. DO NOT EDIT.
+// Code generated from zookeeper1.diff. DO NOT EDIT.
 
-// The ZooKeeper lock with a release of one request. That is enough as long
-// as nobody deletes the queue (lesson zookeeper/03).
+// An earlier version of the ZooKeeper lock: the release is one request.
+// That is enough unless somebody deletes the queue (lesson zookeeper/03).
 package onzookeeper
 
 import (
