@@ -101,7 +101,8 @@ func (l Lock) try(ctx context.Context) (lease, error) {
 	ctx, cancel := twin.WithTimeout(context.WithoutCancel(ctx), l.TTL/3)
 	defer cancel()
 	owner, sent := twin.Text(ctx), twin.Now(ctx) // a new random id
-	keys := []string{l.Key, l.Key + ":token"}    // KEYS[2] counts the tokens
+	// The second key is a counter, from which each holder gets its token.
+	keys := []string{l.Key, l.Key + ":token"}
 	token, err := l.Redis.Eval(ctx, acquireScript, keys,
 		owner, l.TTL.Milliseconds()).Int64()
 	if err == nil && token == 0 {
