@@ -89,6 +89,7 @@ func (l Lock) acquire(ctx context.Context) (lease, error) {
 }
 
 // Redis runs a script as one step: no other command comes in between.
+// KEYS[1] is the lock, and KEYS[2] the counter from which tokens come.
 const acquireScript = `-- acquire.lua: create the key, and return a token
 if redis.call("SET", KEYS[1], ARGV[1], "NX", "PX", ARGV[2]) then
 	return redis.call("INCR", KEYS[2])
@@ -101,7 +102,6 @@ func (l Lock) try(ctx context.Context) (lease, error) {
 	ctx, cancel := twin.WithTimeout(context.WithoutCancel(ctx), l.TTL/3)
 	defer cancel()
 	owner, sent := twin.Text(ctx), twin.Now(ctx) // a new random id
-	// The second key is a counter, from which each holder gets its token.
 	keys := []string{l.Key, l.Key + ":token"}
 	token, err := l.Redis.Eval(ctx, acquireScript, keys,
 		owner, l.TTL.Milliseconds()).Int64()
