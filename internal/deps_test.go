@@ -21,6 +21,7 @@ type room struct{ floor, index int }
 type rules struct {
 	rooms     map[string]room     // by folder
 	only      map[string][]string // by folder: all that it may import from outside itself
+	parts     map[string][]string // by package: the packages below it, each of which may import those before it
 	testsOnly []string
 }
 
@@ -28,7 +29,7 @@ func parseRules(doc string) rules {
 	_, section, _ := strings.Cut(doc, "## Floors")
 	_, section, _ = strings.Cut(section, "```\n")
 	section, _, _ = strings.Cut(section, "```")
-	r := rules{rooms: map[string]room{}, only: map[string][]string{}}
+	r := rules{rooms: map[string]room{}, only: map[string][]string{}, parts: map[string][]string{}}
 	for line := range strings.Lines(section) {
 		line, _, _ = strings.Cut(strings.ReplaceAll(line, ",", " "), "#")
 		first, rest, _ := strings.Cut(line, " ")
@@ -42,6 +43,10 @@ func parseRules(doc string) rules {
 			r.testsOnly = strings.Fields(folders)
 		} else if folders, allowed, ok := strings.Cut(line, " imports only "); ok {
 			r.only[strings.TrimSpace(folders)] = strings.Fields(allowed)
+		} else if whole, parts, ok := strings.Cut(line, " has the parts "); ok {
+			for part := range strings.FieldsSeq(parts) {
+				r.parts[whole] = append(r.parts[whole], whole+"/"+part)
+			}
 		}
 	}
 	return r
@@ -79,6 +84,17 @@ func (r rules) forbid(pkg, imported string) string {
 			return folder + " imports only " + strings.Join(allowed, ", ")
 		}
 	}
+	for whole, parts := range r.parts {
+		if !strings.HasPrefix(imported, whole+"/") {
+			continue
+		}
+		switch i := slices.Index(parts, imported); {
+		case i < 0:
+			return "it is not listed as a part of " + whole
+		case pkg != whole && slices.Index(parts, pkg) < i:
+			return "only " + whole + " and its later parts may import it"
+		}
+	}
 	return ""
 }
 
@@ -88,7 +104,7 @@ func TestImports_followFloors(t *testing.T) {
 		t.Fatal(err)
 	}
 	r := parseRules(string(doc))
-	if len(r.only) == 0 || len(r.testsOnly) == 0 {
+	if len(r.only) == 0 || len(r.parts) == 0 || len(r.testsOnly) == 0 {
 		t.Fatalf("docs/architecture.md gives only these rules: %+v", r)
 	}
 	named := slices.Clone(r.testsOnly)
@@ -97,6 +113,9 @@ func TestImports_followFloors(t *testing.T) {
 	}
 	for folder, allowed := range r.only {
 		named = append(append(named, folder), allowed...)
+	}
+	for _, parts := range r.parts {
+		named = append(named, parts...)
 	}
 	for _, folder := range named {
 		if _, err := os.Stat("../" + folder); err != nil {
@@ -154,12 +173,14 @@ func sourceFiles(t *testing.T) (files []string) {
 func TestRules_forbid(t *testing.T) {
 	r := parseRules("## Floors\n```\n" +
 		"3  top, low/lifted  # not 1\n2  left │ right, annex\n1  low\n\n" +
-		"left imports only low/open\nonly tests import dev\n```\n4  stray\n")
+		"top/p has the parts a, b\nleft imports only low/open\nonly tests import dev\n```\n4  stray\n")
 	for imports, allowed := range map[string]bool{
 		"top left": true, "top/a low/b": true, "right annex": true, "low/lifted right": true,
 		"left low/open/a": true, "left/a left/b": true, "dev top": true,
 		"low top": false, "right left": false, "left low": false, "right low/lifted": false,
 		"top dev/a": false, "stray low": false, "top lower": false,
+		"top/p top/p/a": true, "top/p/b top/p/a": true, "top top/p": true,
+		"top/p/a top/p/b": false, "top top/p/a": false, "top/p top/p/c": false,
 	} {
 		pkg, imported, _ := strings.Cut(imports, " ")
 		if why := r.forbid(pkg, imported); (why == "") != allowed {

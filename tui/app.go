@@ -34,9 +34,8 @@ func newApp(ctx context.Context, lib catalog.Library, opts Options, colors looks
 	}
 	s.Report(problem)
 	a := &app{App: s, signals: &terminal.Signals{}}
-	loader := player.NewLoader(ctx, s.Library)
 	s.Global = a.globalKeys()
-	s.Open = func(link catalog.Link) { s.Push(player.New(s, loader, link)) }
+	s.Open = player.Opener(s)
 	if !training.Start(s) {
 		home.Push(s, opts.Lesson)
 	}

@@ -10,24 +10,24 @@ import (
 func (p *Player) variantKeys() []screen.Key {
 	return []screen.Key{
 		{
-			Names: []string{variantKey}, Help: i18n.New("next variant, same instant; at the end: its start", "下一个方案，同一时刻；在结尾则从头开始"),
+			Names: []string{"v"}, Help: i18n.New("next variant, same instant; at the end: its start", "下一个方案，同一时刻；在结尾则从头开始"),
 			First: i18n.New("the same instant in the next variant", "下一个方案的同一时刻"),
 			Do:    p.nextOrNthVariant, Off: p.needsVariants,
 			Hints: []screen.Hint{{Rank: 50, Text: i18n.New("variant", "方案")}},
 		},
 		{
 			Names: []string{"V"}, Help: i18n.New("previous variant", "上一个方案"),
-			Do: func() { p.flip(p.variantAfter(-1)) }, Off: p.needsVariants,
+			Do: func() { p.flipBy(-1) }, Off: p.needsVariants,
 		},
 		{
 			Names: []string{"c"}, Help: i18n.New("two variants side by side, on or off", "开启或关闭方案对比"),
-			Do: p.toggleCompare, Off: func() i18n.Text { return cmp.Or(p.needsPicture(), p.needsVariants()) },
+			Do: p.mover.ToggleCompare, Off: func() i18n.Text { return cmp.Or(p.needsPicture(), p.needsVariants()) },
 			Hints: []screen.Hint{
-				{Rank: 20, Text: i18n.New("one variant", "结束对比"), When: p.comparing},
+				{Rank: 20, Text: i18n.New("one variant", "结束对比"), When: p.cursor.Comparing},
 				{
 					Rank: 94,
 					Text: i18n.New("compare", "对比"),
-					When: func() bool { return p.hasWideFooter() && !p.comparing() },
+					When: func() bool { return p.hasWideFooter() && !p.cursor.Comparing() },
 				},
 			},
 		},
@@ -40,26 +40,26 @@ func (p *Player) actKeys() []screen.Key {
 		{
 			Names: []string{"w"}, Help: i18n.New("what if: change the run here", "如果……：在这里制造故障"),
 			First: i18n.New("what if: add a pause, a crash or a partition here", "如果……：在这里加一次停顿、崩溃或断网"),
-			Do:    p.onFix(p.whatIf), Off: p.needsLab,
+			Do:    p.mover.OnFix(p.experiments.WhatIf), Off: p.needsLab,
 			Hints: []screen.Hint{{Rank: 60, Text: i18n.New("what if", "故障")}},
 		},
 		{
 			Names: []string{"b"}, Help: i18n.New("break this lock; while presenting: blank the screen", "找漏洞；演示模式下黑屏"),
 			First: i18n.New("break this lock: search for the shortest fault", "找漏洞：自动搜索最短的复现步骤"),
-			Do:    p.onFix(p.breakIt), Off: p.needsLab,
+			Do:    p.mover.OnFix(p.experiments.BreakIt), Off: p.needsLab,
 			Hints: []screen.Hint{{
 				Rank: 70, Text: i18n.New("break it", "找漏洞"), When: func() bool { return !p.prefersCodeHint() },
 			}},
 		},
 		{
 			Names: []string{"backspace"}, Help: i18n.New("undo the last change", "撤销上一次改动"),
-			Do: p.undo, Off: p.needsOwn,
+			Do: p.experiments.Undo, Off: p.needsOwn,
 			Hints: []screen.Hint{{Rank: 52, Text: i18n.New("undo", "撤销")}},
 		},
 		{
 			Names: []string{"a"}, Help: i18n.New("questions on or off", "开启或关闭提问"),
-			Do:    p.toggleQuestions,
-			Hints: []screen.Hint{{Rank: 90, Text: i18n.New("ask me", "考考我"), When: func() bool { return !p.asks() }}},
+			Do:    p.learner.ToggleQuestions,
+			Hints: []screen.Hint{{Rank: 90, Text: i18n.New("ask me", "考考我"), When: func() bool { return !p.learner.Asks() }}},
 		},
 		{
 			Names: []string{"p"}, Help: i18n.New("present, on or off", "开启或关闭演示模式"),

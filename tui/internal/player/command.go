@@ -1,7 +1,6 @@
 package player
 
 import (
-	"cmp"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -10,35 +9,31 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
+	"github.com/lockstep-sim/lockstep/tui/internal/player/display"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 var (
-	textCommand   = i18n.New("This command opens this moment", "用这条命令可以直达这一步")
-	textNoCommand = i18n.New("no command opens this run", "这个场景无法用命令打开")
-	textCopied    = i18n.New("It is on the clipboard, if your terminal allows that.", "已复制到剪贴板（需要终端支持）。")
+	textCommand = i18n.New("This command opens this moment", "用这条命令可以直达这一步")
+	textCopied  = i18n.New("It is on the clipboard, if your terminal allows that.", "已复制到剪贴板（需要终端支持）。")
 )
-
-func (p *Player) needsCommand() i18n.Text {
-	return cmp.Or(screen.ReasonIf(p.app.Library.Lab == nil, textNoCommand), p.needsRun())
-}
 
 // copyCommand copies and shows the shell command that opens the cursor's step, or a leg of the material.
 func (p *Player) copyCommand() {
-	command := p.app.Library.Lab.Command(p.run.setup, moment.Name(p.run.Trace, p.shownStep()))
-	if s, _ := p.here(); p.inMaterial() {
-		command = p.app.Library.Lab.Command(catalog.Setup{Lesson: p.lesson.ID, Variant: s.Leg}, "")
+	command := p.app.Library.Lab.Command(p.cursor.Run().Setup, moment.Name(p.cursor.Run().Trace, p.cursor.ShownStep()))
+	if s, _ := p.cursor.Here(); p.cursor.InMaterial() {
+		command = p.app.Library.Lab.Command(catalog.Setup{Lesson: p.variants.LessonID(), Variant: s.Leg}, "")
 	}
 	p.app.Copy(command)
-	p.open(&dialog{keys: []screen.Key{p.closeKey(txt.HintBack)}, card: func() *card.Card {
-		b := p.newCard(p.tr(textCommand), looks.Yours)
+	p.display.Open(&display.Dialog{Keys: []screen.Key{p.display.CloseKey(txt.HintBack)}, Card: func() *card.Card {
+		b := p.display.NewCard(p.app.Text(textCommand), looks.Yours)
 		b.Sideless = true
 		for _, line := range wrapCommand(command, b.Measure()) {
 			b.Say(line, looks.Title)
 		}
 		b.Gap()
-		b.Say(p.tr(textCopied), looks.Dim)
+		b.Say(p.app.Text(textCopied), looks.Dim)
 		return b
 	}})
 }

@@ -62,8 +62,8 @@ func TestCursor_keys(t *testing.T) {
 func TestCursor_alwaysVisible(t *testing.T) {
 	for _, size := range [][2]int{{40, 12}, {80, 24}, {120, 40}} {
 		a := start(t, size[0], size[1], options{Lesson: tracetest.MisDeleteID})
-		playerOf(a).settings.Messages = true
-		for range playerOf(a).timeline().Len() {
+		screentest.Press(a, "d")
+		for range playerOf(a).cursor.Timeline().Len() {
 			screentest.Press(a, "l")
 			screentest.WantSeen(t, a, "▸")
 		}
@@ -101,10 +101,11 @@ func TestSummary_neverCovered(t *testing.T) {
 
 // straight returns the screen after going directly to another player's variant and step.
 func straight(t testing.TB, like *Player) string {
-	a := start(t, 100, 30, options{Lesson: tracetest.MisDeleteID, Variant: like.variant})
+	a := start(t, 100, 30, options{Lesson: tracetest.MisDeleteID, Variant: like.cursor.Variant()})
 	a.Progress = like.app.Progress // decides where the summary leads
-	playerOf(a).follows = like.follows
-	playerOf(a).setCursor(like.step)
+	here, _ := like.cursor.Here()
+	playerOf(a).cursor.SetFollows(here.Follows)
+	playerOf(a).mover.SetStep(like.cursor.Step())
 	return a.View()
 }
 
@@ -122,7 +123,7 @@ func TestCursor_anyPathShowsTheSame(t *testing.T) {
 		a.Notice, a.Count = "", 0 // these depend on the last key, not on the step
 		want := straight(t, playerOf(a))
 		if got := a.View(); got != want {
-			r.Fatalf("step %d of %s:\n%s\nstraight:\n%s", playerOf(a).step, playerOf(a).variant, got, want)
+			r.Fatalf("step %d of %s:\n%s\nstraight:\n%s", playerOf(a).cursor.Step(), playerOf(a).cursor.Variant(), got, want)
 		}
 	})
 }

@@ -43,7 +43,7 @@ func TestJava_endingNamesTheKey(t *testing.T) {
 		variants := route.Of(a.Chapters.Find(id))
 		p := watching(t, a, catalog.Link{Lesson: id, Variant: variants[len(variants)-1]})
 		for range 100 {
-			if p.atEnd() && p.end(p.atLessonEnding()).Lesson {
+			if p.cursor.AtLessonEnding() {
 				break
 			}
 			screentest.Press(a, "enter")

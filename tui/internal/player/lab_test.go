@@ -32,6 +32,7 @@ type fakeLab struct {
 	broken   string     // a variant that does not run
 	title    string     // replaces the title of every lesson, unless it is empty
 	variants int        // how many variants each lesson keeps; 0 means all
+	tour     []string   // replaces the route of every lesson, unless it is nil
 }
 
 func (l *fakeLab) Chapters(lang i18n.Lang) []catalog.Chapter {
@@ -39,6 +40,9 @@ func (l *fakeLab) Chapters(lang i18n.Lang) []catalog.Chapter {
 	for i := range chapters {
 		lessons := slices.Clone(chapters[i].Lessons)
 		for j := range lessons {
+			if l.tour != nil {
+				lessons[j].Tour = l.tour
+			}
 			lessons[j].Title = cmp.Or(l.title, lessons[j].Title)
 			lessons[j].Variants = lessons[j].Variants[:cmp.Or(l.variants, len(lessons[j].Variants))]
 		}
@@ -187,8 +191,9 @@ func (s *session) settle(cmd tea.Cmd) {
 
 // wait lets virtual time pass.
 func (s *session) wait(d time.Duration) {
-	for range d / progressEvery {
-		time.Sleep(progressEvery)
+	const tick = 100 * time.Millisecond
+	for range d / tick {
+		time.Sleep(tick)
 		s.settle(nil)
 	}
 }
@@ -212,8 +217,8 @@ func (s *session) press(keys string, texts ...string) {
 
 func (s *session) wantAt(variant string, step int) {
 	s.t.Helper()
-	if p := playerOf(s.App); p.variant != variant || p.step != step {
-		s.t.Errorf("at step %d of %s, want step %d of %s", p.step, p.variant, step, variant)
+	if p := playerOf(s.App); p.cursor.Variant() != variant || p.cursor.Step() != step {
+		s.t.Errorf("at step %d of %s, want step %d of %s", p.cursor.Step(), p.cursor.Variant(), step, variant)
 	}
 }
 

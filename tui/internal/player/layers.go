@@ -5,44 +5,48 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/tui/internal/player/display"
+	"github.com/lockstep-sim/lockstep/tui/internal/player/runs"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
+
+var hintReadOn = i18n.New("read on", "看下文")
 
 // Keys implements [screen.Screen]. The keys of a mode cover the player's, and those of a
 // dialog cover both.
 func (p *Player) Keys() []screen.Key {
 	keys := p.keys
-	if p.mode == onBoard {
+	if p.cursor.OnBoard() {
 		keys = cover(p.boardKeys(), slicex.Map(keys, p.overBoard))
 	}
-	if p.inMaterial() {
+	if p.cursor.InMaterial() {
 		keys = cover(p.legKeys(), keys)
 	}
 	switch {
-	case p.awaitsRoute():
+	case p.variants.AwaitsRoute():
 		keys = slicex.Map(keys, whileLoading)
-	case p.run == nil:
-	case p.staging == blanked:
+	case p.cursor.Run() == nil:
+	case p.cursor.Blanked():
 		return p.blankKeys()
-	case p.presenting():
-		keys = cover(p.presentKeys(), slicex.Map(keys, unhinted))
-	case p.dialog != nil || p.showsPane() || p.mode == onBoard:
-	case p.question() != nil:
-		keys = cover(p.questionKeys(p.question()), slicex.Map(keys, unhinted))
-	case p.atLessonEnding() && !p.comparing():
+	case p.cursor.Presenting():
+		keys = cover(p.presentKeys(), slicex.Map(keys, screen.Unhinted))
+	case p.display.Dialog() != nil || p.display.ShowsPane() || p.cursor.OnBoard():
+	case p.display.Question() != nil:
+		keys = cover(p.questionKeys(p.display.Question()), slicex.Map(keys, screen.Unhinted))
+	case p.cursor.AtLessonEnding() && !p.cursor.Comparing():
 		keys = slicex.Map(keys, p.atEnding)
 	default:
 		keys = cover(p.verdictKeys(), keys)
 	}
-	if d := p.dialog; d != nil && p.run != nil {
+	if d := p.display.Dialog(); d != nil && p.cursor.Run() != nil {
 		keys = cover(p.dialogKeys(d), slicex.Map(keys, p.dismissing))
 	}
-	if p.run != nil && p.busy(slotRun) {
-		keys = cover([]screen.Key{{Names: []string{"esc"}, Help: i18n.New("cancel the run", "取消运行"), Do: p.cancelRun}}, keys)
+	if p.cursor.Run() != nil && p.jobs.Busy(runs.SlotRun) {
+		keys = cover([]screen.Key{{Names: []string{"esc"}, Help: i18n.New("cancel the run", "取消运行"), Do: p.mover.CancelRun}}, keys)
 	}
-	if p.presenting() {
-		global := slicex.Map(p.app.GlobalKeys(nil), unhinted)
+	if p.cursor.Presenting() {
+		global := slicex.Map(p.app.GlobalKeys(nil), screen.Unhinted)
 		return slices.Concat(keys, global)
 	}
 	return slices.Concat(keys, p.app.GlobalKeys(nil))
@@ -51,7 +55,7 @@ func (p *Player) Keys() []screen.Key {
 // whileLoading switches a key off, unless it leaves the lesson.
 func whileLoading(k screen.Key) screen.Key {
 	if k.Names[0] != "q" {
-		k.Off = func() i18n.Text { return textLoading }
+		k.Off = func() i18n.Text { return txt.Loading }
 	}
 	return k
 }
@@ -73,7 +77,7 @@ func (p *Player) atEnding(k screen.Key) screen.Key {
 	if name == "J" {
 		hint.Text = p.javaHint(hint.Text)
 	}
-	k.Hints = append(unhinted(k).Hints, hint)
+	k.Hints = append(screen.Unhinted(k).Hints, hint)
 	return k
 }
 
@@ -96,12 +100,35 @@ func cover(top, below []screen.Key) []screen.Key {
 	return keys
 }
 
+// dialogKeys returns a dialog's keys, with the arrows if it has a use for them. The card's
+// border has the hint for enter.
+func (p *Player) dialogKeys(d *display.Dialog) []screen.Key {
+	keys := slices.Clone(d.Keys)
+	for i, k := range keys {
+		if k.Names[0] == "enter" {
+			keys[i] = screen.Unhinted(k)
+		}
+	}
+	switch page := p.walker.Frame().Page; {
+	case d.Move != nil:
+		arrows := screen.LineKeys(txt.HintChoose, d.Move)
+		if d.Asks {
+			arrows[0].Hints = nil // digits are quicker
+		}
+		return append(arrows, keys...)
+	case !d.Unrequested && page.Above+page.Below > 0:
+		return append(screen.LineKeys(hintReadOn, func(by int) { p.walker.ScrollDialog(d, by) }), keys...)
+	default:
+		return keys
+	}
+}
+
 // dismissing returns a key of the player as it works under a dialog.
 func (p *Player) dismissing(k screen.Key) screen.Key {
 	do := k.Do
 	k.Do = func() {
-		p.dismiss()
+		p.display.Dismiss()
 		do()
 	}
-	return unhinted(k)
+	return screen.Unhinted(k)
 }

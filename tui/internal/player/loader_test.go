@@ -5,11 +5,13 @@ import (
 	"strings"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	tea "github.com/charmbracelet/bubbletea"
 
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/tracetest"
+	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
 
@@ -23,10 +25,8 @@ func TestLoader_caches(t *testing.T) {
 
 // A held key repeats faster than a run loads.
 func TestLoader_heldKey(t *testing.T) {
-	a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID})
-	lib := a.Library.Library.(*screentest.Fixtures)
-	forget(playerOf(a), right)
-	lib.Opened = lib.Opened[:1]
+	lib := &screentest.Fixtures{}
+	a := firstRunOnly(t, lib)
 	var runs []tea.Cmd
 	for range 41 {
 		_, cmd := a.Update(screentest.KeyMsg("v"))
@@ -35,18 +35,21 @@ func TestLoader_heldKey(t *testing.T) {
 	for _, run := range runs {
 		screentest.Finish(a, run)
 	}
-	if len(lib.Opened) != 2 || playerOf(a).variant != "compare-and-delete" {
-		t.Errorf("shows %s after the runs %v", playerOf(a).variant, lib.Opened)
+	if len(lib.Opened) != 2 || playerOf(a).cursor.Variant() != "compare-and-delete" {
+		t.Errorf("shows %s after the runs %v", playerOf(a).cursor.Variant(), lib.Opened)
 	}
 }
 
-// slowLibrary blocks in Open until the context ends.
+// slowLibrary blocks on the second variant until the context ends.
 type slowLibrary struct {
 	screentest.Fixtures
 	begun chan struct{}
 }
 
-func (l *slowLibrary) Open(ctx context.Context, _, _ string) (*catalog.Recording, error) {
+func (l *slowLibrary) Open(ctx context.Context, id, variant string) (*catalog.Recording, error) {
+	if variant != right {
+		return l.Fixtures.Open(ctx, id, variant)
+	}
 	l.begun <- struct{}{}
 	<-ctx.Done()
 	return nil, ctx.Err()
@@ -54,10 +57,8 @@ func (l *slowLibrary) Open(ctx context.Context, _, _ string) (*catalog.Recording
 
 func TestLoader_cancelsUnwantedRun(t *testing.T) {
 	for _, key := range []string{"v", "esc", "q"} {
-		a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID})
 		lib := &slowLibrary{begun: make(chan struct{})}
-		playerOf(a).loader.lib = catalog.ContentOf(lib)
-		forget(playerOf(a), right)
+		a := firstRunOnly(t, lib)
 		_, run := a.Update(screentest.KeyMsg("v"))
 		ended := make(chan tea.Msg)
 		go func() { ended <- run().(tea.BatchMsg)[0]() }()
@@ -80,13 +81,12 @@ func TestOpened_error(t *testing.T) {
 
 func TestOpened_lateErrorClosesOverlays(t *testing.T) {
 	for _, keys := range []string{"t", "?", "/ d e l"} {
-		a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID})
-		playerOf(a).lesson.ID = "redis/09-failover"
+		a := firstRunOnly(t, &fakeLab{broken: right})
 		_, run := a.Update(screentest.KeyMsg("v")) // the other variant is wanted; its run is on the way
 		screentest.Press(a, strings.Fields(keys)...)
 		screentest.Finish(a, run)
 		screentest.Press(a, "x")
-		screentest.WantSeen(t, a, "unknown store")
+		screentest.WantSeen(t, a, "too many steps")
 	}
 }
 
@@ -96,13 +96,18 @@ func TestOpened_unwantedRun(t *testing.T) {
 	screentest.WantSeen(t, a, "running the lesson")
 	screentest.Press(a, "v") // the other variant is wanted before the first one has come
 	screentest.Finish(a, first)
-	if playerOf(a).variant != "compare-and-delete" {
-		t.Errorf("shows %s", playerOf(a).variant)
+	if playerOf(a).cursor.Variant() != "compare-and-delete" {
+		t.Errorf("shows %s", playerOf(a).cursor.Variant())
 	}
 }
 
-// forget drops a variant that has been loaded ahead.
-func forget(p *Player, variant string) { delete(p.loader.known, idOf(p.setupOf(variant))) }
+// firstRunOnly opens the sample lesson without loading its second variant ahead.
+func firstRunOnly(t *testing.T, lib catalog.Library) *screen.App {
+	a := overList(t, lib, 80, 24)
+	watching(t, a, catalog.Link{Lesson: tracetest.MisDeleteID})
+	screentest.Finish(a, a.Init())
+	return a
+}
 
 // gatedLab opens the second variant only after its gate has been closed.
 type gatedLab struct {
@@ -144,7 +149,7 @@ func TestCancelRun_alsoTheComparison(t *testing.T) {
 		s := &session{overList(t, &gatedLab{}, 80, 24), t, make(chan tea.Msg, 100)}
 		s.open(catalog.Link{})
 		s.press("v c esc")
-		s.wait(2 * slowRun)
+		s.wait(2 * time.Second)
 		s.press("", "!running", "!loading", "!one variant")
 	})
 }

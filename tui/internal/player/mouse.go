@@ -8,47 +8,47 @@ import (
 // Mouse implements [screen.Screen]. The wheel scrolls a long card or the code, and otherwise
 // steps or turns the dial. A click goes to a step or a variant, or chooses in the card.
 func (p *Player) Mouse(x, y, wheel int) {
-	if p.run == nil || p.Prompt().Active || p.staging == blanked {
+	if p.cursor.Run() == nil || p.Prompt().Active || p.cursor.Blanked() {
 		return
 	}
-	f := p.frame()
-	p.duel.grip = 0
+	f := p.walker.Frame()
+	p.display.SetGrip(0)
 	switch at := f.At(x, y); {
 	case wheel != 0:
 		p.wheel(f, at, wheel)
 	case at.Enter:
 		p.app.Perform(p.enterKey())
 	case at.Card:
-		if p.shows(route.KindDial) {
-			p.duel.grip = at.Y
+		if p.cursor.Shows(route.KindDial) {
+			p.display.SetGrip(at.Y)
 		}
 		f.Page.Click(at.X, at.Y)
 	case at.Option > 0:
-		p.runView().Choose(at.Option - 1)
-	case p.mode == onBoard:
-	case at.Variant != "" && at.Variant != p.variant && !p.inMaterial():
-		p.switchTo(at.Variant, nil)
-	case at.Step > 0 && (at.Step <= p.step || !p.hidesFuture()):
-		p.MoveTo(at.Step)
+		p.walker.View().Choose(at.Option - 1)
+	case p.cursor.OnBoard():
+	case at.Variant != "" && at.Variant != p.cursor.Variant() && !p.cursor.InMaterial():
+		p.mover.SwitchTo(at.Variant, nil)
+	case at.Step > 0 && (at.Step <= p.cursor.Step() || !p.display.HidesFuture()):
+		p.mover.ToStep(at.Step)
 	}
 }
 
 // Drag implements [screen.Dragger]. The dial follows the mouse, also when that leaves its row.
 func (p *Player) Drag(x int) {
-	if p.duel.grip > 0 && p.shows(route.KindDial) {
-		p.frame().Page.Click(x-1, p.duel.grip)
+	if p.display.Grip() > 0 && p.cursor.Shows(route.KindDial) {
+		p.walker.Frame().Page.Click(x-1, p.display.Grip())
 	}
 }
 
 func (p *Player) wheel(f *runscreen.Frame, at runscreen.Target, by int) {
 	switch {
-	case at.Card && p.dialog != nil:
-		p.scrollDialog(p.dialog, by)
-	case at.Card && (p.showsPane() || f.Page.Above+f.Page.Below > 0):
-		p.settings.Scroll = p.scrolledCard(by)
+	case at.Card && p.display.Dialog() != nil:
+		p.walker.ScrollDialog(p.display.Dialog(), by)
+	case at.Card && (p.display.ShowsPane() || f.Page.Above+f.Page.Below > 0):
+		p.display.ScrollCardTo(p.walker.ScrolledCard(by))
 	case at.Code:
-		p.settings.CodeScroll = f.CodeScrolled(by)
+		p.display.ScrollCodeTo(f.CodeScrolled(by))
 	default:
-		p.stepBy(by)
+		p.walker.StepBy(by)
 	}
 }

@@ -21,7 +21,7 @@ type spot struct {
 
 func (s *session) spot() spot {
 	p := playerOf(s.App)
-	return spot{p.variant, p.step, p.mode == guessing, p.settings.Scroll}
+	return spot{p.cursor.Variant(), p.cursor.Step(), p.cursor.Asking(), p.display.Settings().Scroll}
 }
 
 // A newcomer's way includes the stops at which signs are explained.
@@ -32,7 +32,7 @@ func TestGoBack_retracesTheRoute(t *testing.T) {
 		s.open(catalog.Link{})
 		screentest.Resize(s, 120, 40)
 		var way []spot
-		for keys := []string{"enter", "space", "pgdown"}; !playerOf(s.App).atEnd() && len(way) < 50; s.press(keys[len(way)%3]) {
+		for keys := []string{"enter", "space", "pgdown"}; !playerOf(s.App).cursor.AtEnd() && len(way) < 50; s.press(keys[len(way)%3]) {
 			way = append(way, s.spot())
 		}
 		if !slices.Contains(way, spot{wrong, 21, true, 0}) || slices.Contains(way, spot{right, 2, false, 0}) {
@@ -82,8 +82,7 @@ func TestGoOn_leavesTheLastLesson(t *testing.T) {
 }
 
 func TestGoOn_offTheRoute(t *testing.T) {
-	inSession(t, &fakeLab{}, func(s *session) {
-		playerOf(s.App).lesson.Tour = []string{wrong}
+	inSession(t, &fakeLab{tour: []string{wrong}}, func(s *session) {
 		s.press("v G", "next: "+wrong)
 		s.press("enter G v G enter", "Lesson done")
 	})

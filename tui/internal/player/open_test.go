@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/charmbracelet/x/ansi"
 
@@ -49,7 +50,7 @@ func TestProgress_resumeDoneNext(t *testing.T) {
 		if got := s.Progress.Lesson(tracetest.MisDeleteID); !got.Done || got.Resume != (progress.Resume{}) {
 			s.t.Errorf("after both variants: %+v", got)
 		}
-		if s.press("enter"); playerOf(s.App).lesson.ID == tracetest.MisDeleteID {
+		if s.press("enter"); playerOf(s.App).variants.LessonID() == tracetest.MisDeleteID {
 			s.t.Error("enter does not open the next lesson")
 		}
 	})
@@ -77,10 +78,10 @@ func TestWatch_fileSaved(t *testing.T) {
 	lab := &fakeLab{saves: make(chan error, 1)}
 	inSession(t, lab, func(s *session) {
 		s.press("1 2 l")
-		old := playerOf(s.App).run
+		old := playerOf(s.App).cursor.Run()
 		lab.saves <- errors.New("mine.scn:3:1: unknown store")
-		s.wait(watchEvery)
-		if s.press("", "mine.scn:3:1", "300 ms"); playerOf(s.App).run != old {
+		s.wait(time.Second)
+		if s.press("", "mine.scn:3:1", "300 ms"); playerOf(s.App).cursor.Run() != old {
 			s.t.Error("the old run is gone")
 		}
 		s.press("l h", "old run: mine.scn:3:1")
@@ -88,13 +89,13 @@ func TestWatch_fileSaved(t *testing.T) {
 		s.open(catalog.Link{Step: 12})
 		s.press("", "old run: mine.scn:3:1")
 		lab.saves <- nil
-		s.wait(watchEvery)
-		if s.press("", "this is the new run", "!mine.scn:3:1"); playerOf(s.App).run == old {
+		s.wait(time.Second)
+		if s.press("", "this is the new run", "!mine.scn:3:1"); playerOf(s.App).cursor.Run() == old {
 			s.t.Error("the old run stays")
 		}
 		s.wantAt(wrong, 12)
 		lab.saves <- errors.New("mine.scn:4:1: unknown verb")
-		s.wait(watchEvery)
+		s.wait(time.Second)
 		s.press("", "mine.scn:4:1", "!this is the new run")
 	})
 }
@@ -104,7 +105,7 @@ func TestWatch_listFollowsTheFile(t *testing.T) {
 	inSession(t, lab, func(s *session) {
 		lab.title = "Saved anew"
 		lab.saves <- nil
-		s.wait(watchEvery)
+		s.wait(time.Second)
 		s.press("q", "Saved anew")
 	})
 }
@@ -115,7 +116,7 @@ func TestWatch_variantGone(t *testing.T) {
 		s.press("v")
 		lab.variants = 1
 		lab.saves <- nil
-		s.wait(watchEvery)
+		s.wait(time.Second)
 		s.press("", "no longer has compare-and-delete")
 	})
 }
@@ -126,7 +127,7 @@ func TestWatch_changeNoLongerFits(t *testing.T) {
 		s.press("a 2 2 G w enter", "✎ long")
 		lab.misfit = errors.New("unknown client")
 		lab.saves <- nil
-		s.wait(watchEvery)
+		s.wait(time.Second)
 		s.press("", "does not fit", "unknown client", "!✎ long")
 		s.wantAt(wrong, 22)
 	})
@@ -138,7 +139,7 @@ func TestWatch_savedVariantDoesNotRun(t *testing.T) {
 		for _, c := range [][2]string{{wrong, "old run: too many steps"}, {"", "!old run"}} {
 			lab.broken = c[0]
 			lab.saves <- nil
-			s.wait(watchEvery)
+			s.wait(time.Second)
 			s.press("l", c[1])
 		}
 	})

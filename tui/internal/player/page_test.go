@@ -22,7 +22,7 @@ func watching(t *testing.T, a *screen.App, link catalog.Link) *Player {
 	a.Progress.SetQuestions(false)
 	a.Open(link)
 	p := playerOf(a)
-	if err := p.Load(t.Context()); err != nil {
+	if err := p.mover.Load(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	return p
@@ -32,16 +32,16 @@ func TestSwitchVariant_followsMarkToAnotherTime(t *testing.T) {
 	a := overList(t, realLessons, 80, 24)
 	p := watching(t, a, catalog.Link{Lesson: "redis/02-del-mis-delete", Variant: "del", At: "a-told"})
 	screentest.Press(a, "v")
-	if p.now() != "404 ms" {
-		t.Errorf("v leads from a-told at 406 ms to %s, want a-told at 404 ms", p.now())
+	if p.cursor.Now() != "404 ms" {
+		t.Errorf("v leads from a-told at 406 ms to %s, want a-told at 404 ms", p.cursor.Now())
 	}
 }
 
 func TestDraw_lateWriteHasNoLease(t *testing.T) {
 	a := overList(t, realLessons, 120, 40)
 	p := watching(t, a, catalog.Link{Lesson: "fencing/01-stale-write"})
-	violations := p.run.Trace.Violations()
-	p.MoveTo(violations[len(violations)-1].Step) // the stale write
+	violations := p.cursor.Run().Trace.Violations()
+	p.mover.ToStep(violations[len(violations)-1].Step) // the stale write
 	screentest.Press(a, "d")
 	screentest.WantSeen(t, a, "≠ awaits a reply, lease over")
 }
@@ -53,28 +53,29 @@ func TestPlayer_agreesWithPage(t *testing.T) {
 	for _, chapter := range realLessons.Chapters(i18n.English) {
 		for _, lesson := range sweep.Sample(chapter.Lessons) {
 			p := watching(t, a, catalog.Link{Lesson: lesson.ID})
-			page := p.run.Scene
-			next, err := p.loader.load(t.Context(), &pendingRun{setup: p.setupOf(p.variantAfter(1))})
-			if err != nil {
-				t.Fatal(err)
-			}
-			nextPage := next.Scene
+			page := p.cursor.Run().Scene
+			other := p.variants.After(p.cursor.Variant(), 1)
+			flipper := watching(t, a, catalog.Link{Lesson: lesson.ID, Variant: other})
+			nextPage := flipper.cursor.Run().Scene
 			for _, stop := range page.Stops {
 				if stop.Aside {
 					continue
 				}
-				if p.toNextHalt(); p.step != page.Steps[stop.Step].Event {
-					t.Fatalf("%s: the terminal stops at step %d, the page at %d", lesson.ID, p.step, page.Steps[stop.Step].Event)
+				if p.walker.ToNextStop(); p.cursor.Step() != page.Steps[stop.Step].Event {
+					t.Fatalf("%s: the terminal stops at step %d, the page at %d", lesson.ID, p.cursor.Step(), page.Steps[stop.Step].Event)
 				}
 				sameMark := func(s scene.Stop) bool { return len(stop.Marks) > 0 && slices.Contains(s.Marks, stop.Marks[0]) }
-				if i := slices.IndexFunc(nextPage.Stops, sameMark); i >= 0 && len(stop.Marks) == 1 && p.step < p.timeline().Len() {
-					if got, want := p.matchingStep(next), nextPage.Steps[nextPage.Stops[i].Step].Event; got != want {
+				if i := slices.IndexFunc(nextPage.Stops, sameMark); i >= 0 && len(stop.Marks) == 1 && p.cursor.Step() < p.cursor.Timeline().Len() {
+					flipper.mover.SwitchTo(p.cursor.Variant(), nil)
+					flipper.MoveTo(p.cursor.Step())
+					flipper.mover.SwitchTo(other, nil)
+					if got, want := flipper.cursor.Step(), nextPage.Steps[nextPage.Stops[i].Step].Event; got != want {
 						t.Errorf("%s: from %s, v leads to step %d in the terminal and %d on the page", lesson.ID, stop.Marks[0], got, want)
 					}
 				}
 			}
-			if p.toNextHalt(); !p.atEnd() {
-				t.Errorf("%s: only the terminal stops at step %d", lesson.ID, p.step)
+			if p.walker.ToNextStop(); !p.cursor.AtEnd() {
+				t.Errorf("%s: only the terminal stops at step %d", lesson.ID, p.cursor.Step())
 			}
 			wantSameHolders(t, p, page)
 		}
@@ -88,12 +89,12 @@ func wantSameHolders(t *testing.T, p *Player, page *scene.Run) {
 	for _, lane := range page.Lanes {
 		for _, change := range lane.Status {
 			if sign := signs[change.Value]; sign != "" {
-				v := p.runView().Trace()
+				v := p.display.RunView().Trace()
 				v.Width, v.Step = 150, page.Steps[change.Step].Event
 				lanes, err := v.Still()
 				lanes = strings.TrimSpace(lanes)
 				if row := lanes[strings.LastIndexByte(lanes, '\n')+1:]; err != nil || !strings.Contains(row, sign) {
-					t.Errorf("%s: at step %d the page says that %s %s; the terminal shows %q, %v", p.lesson.ID, v.Step, lane.Name.En, change.Value, row, err)
+					t.Errorf("%s: at step %d the page says that %s %s; the terminal shows %q, %v", p.variants.LessonID(), v.Step, lane.Name.En, change.Value, row, err)
 				}
 			}
 		}

@@ -57,14 +57,14 @@ func TestMouse_clicks(t *testing.T) {
 	screentest.Click(t, a, "go on")
 	wantStep(t, a, 2)
 	screentest.Press(a, "f", "2", "1", "G")
-	if screentest.Click(t, a, "░"); playerOf(a).now() != "301 ms" {
-		t.Errorf("a click just after the expiry leads to %s", playerOf(a).now())
+	if screentest.Click(t, a, "░"); playerOf(a).cursor.Now() != "301 ms" {
+		t.Errorf("a click just after the expiry leads to %s", playerOf(a).cursor.Now())
 	}
 	screentest.Press(a, "1", "2", "G", "d")
-	if screentest.Click(t, a, "(nil)"); playerOf(a).now() != "101 ms" {
-		t.Errorf("a click on a row leads to %s", playerOf(a).now())
+	if screentest.Click(t, a, "(nil)"); playerOf(a).cursor.Now() != "101 ms" {
+		t.Errorf("a click on a row leads to %s", playerOf(a).cursor.Now())
 	}
-	if screentest.Click(t, a, right); playerOf(a).variant != right {
+	if screentest.Click(t, a, right); playerOf(a).cursor.Variant() != right {
 		t.Error("a click on a tab does not switch the variant")
 	}
 }

@@ -9,19 +9,20 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/tracetest"
+	"github.com/lockstep-sim/lockstep/tui/internal/player/display"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
 
-func TestPause_growsSlowly(t *testing.T) {
-	step, second, hour := pause(tracetest.Milli, 1), pause(1000*tracetest.Milli, 1), pause(3600*1000*tracetest.Milli, 1)
+func TestStepTime_growsSlowly(t *testing.T) {
+	step, second, hour := display.StepTime(tracetest.Milli, 1), display.StepTime(1000*tracetest.Milli, 1), display.StepTime(3600*1000*tracetest.Milli, 1)
 	if step >= second || second >= hour {
 		t.Errorf("pauses do not grow: %v, %v, %v", step, second, hour)
 	}
 	if step < 300*time.Millisecond || hour > 3*time.Second {
 		t.Errorf("too short or too long to follow: %v, %v", step, hour)
 	}
-	if got, want := pause(tracetest.Milli, 2), step/2; (got - want).Abs() > time.Microsecond {
+	if got, want := display.StepTime(tracetest.Milli, 2), step/2; (got - want).Abs() > time.Microsecond {
 		t.Errorf("twice the speed: got %v, want %v", got, want)
 	}
 }
@@ -31,8 +32,8 @@ func TestPlayback_wholeRun(t *testing.T) {
 		a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID})
 		began := time.Now()
 		steps := play(a, "P")
-		if steps != 41 || !playerOf(a).atEnd() || playerOf(a).playback.on {
-			t.Errorf("played %d steps, playing: %v", steps, playerOf(a).playback.on)
+		if steps != 41 || !playerOf(a).cursor.AtEnd() || playerOf(a).display.Playback() != nil {
+			t.Errorf("played %d steps, playing: %v", steps, playerOf(a).display.Playback() != nil)
 		}
 		if d := time.Since(began); d < 15*time.Second || d > 40*time.Second {
 			t.Errorf("40 steps took %v", d)
@@ -58,22 +59,22 @@ func play(a *screen.App, key string) int {
 func TestPlayback_staleTick(t *testing.T) {
 	a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID})
 	screentest.Press(a, "P")
-	old := tickMsg{playerOf(a), playerOf(a).playback.run}
+	old := playerOf(a).display.Playback()
 	screentest.WantSeen(t, a, "▶ 1×")
 	screentest.Press(a, "P", "P") // paused and begun again while the old tick was under way
 	a.Update(old)
 	wantStep(t, a, 0)
-	a.Update(tickMsg{playerOf(a), playerOf(a).playback.run})
+	a.Update(playerOf(a).display.Playback())
 	wantStep(t, a, 1)
 	screentest.Press(a, "P")
-	a.Update(tickMsg{playerOf(a), playerOf(a).playback.run})
+	a.Update(playerOf(a).display.Playback())
 	wantStep(t, a, 1)
 }
 
 func TestPlayback_tickAfterLeaving(t *testing.T) {
 	a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID})
 	screentest.Press(a, "P")
-	tick := tickMsg{playerOf(a), playerOf(a).playback.run}
+	tick := playerOf(a).display.Playback()
 	screentest.Press(a, "q")
 	var cmd tea.Cmd
 	if _, cmd = a.Update(tick); cmd != nil {
@@ -99,11 +100,11 @@ func TestPlayback_pauseOnLastStep(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID})
 		screentest.Press(a, "3", "9", "G", "P")
-		a.Update(tickMsg{playerOf(a), playerOf(a).playback.run})
+		a.Update(playerOf(a).display.Playback())
 		screentest.Press(a, "P")
 		wantStep(t, a, 40)
-		if steps := play(a, "P"); steps != 1 || !playerOf(a).atEnd() {
-			t.Errorf("after %d steps the cursor is on %d, want the summary after 1", steps, playerOf(a).step)
+		if steps := play(a, "P"); steps != 1 || !playerOf(a).cursor.AtEnd() {
+			t.Errorf("after %d steps the cursor is on %d, want the summary after 1", steps, playerOf(a).cursor.Step())
 		}
 	})
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/home"
 	"github.com/lockstep-sim/lockstep/tui/internal/page"
+	"github.com/lockstep-sim/lockstep/tui/internal/player/runs"
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
@@ -31,9 +32,9 @@ func overList(t testing.TB, lib catalog.Library, width, height int) *screen.App 
 	for _, m := range layout.Meanings {
 		a.Progress.Learn(string(m.Kind))
 	}
-	loader := NewLoader(t.Context(), a.Library)
+	a.Context = t.Context()
 	a.Global = append(a.Global, page.HelpKey(a))
-	a.Open = func(link catalog.Link) { a.Push(New(a, loader, link)) }
+	a.Open = Opener(a)
 	a.Push(home.NewList(a, tracetest.MisDeleteID))
 	return a
 }
@@ -60,12 +61,12 @@ func start(t testing.TB, width, height int, opts options) *screen.App {
 // openTrace shows the last step of a trace.
 func openTrace(t *testing.T, lang i18n.Lang, tr *trace.Trace) *screen.App {
 	a := start(t, 120, 40, options{Lang: lang, Lesson: "own", Variant: "only"})
-	playerOf(a).show("only", runOf(tr), tr.Len())
+	playerOf(a).mover.Show("only", runOf(tr), tr.Len())
 	return a
 }
 
-func runOf(tr *trace.Trace) *loaded {
-	return &loaded{Prepared: runscreen.Prepare(&catalog.Recording{Trace: tr}, timeline.New(tr), (&screentest.Fixtures{}).Source)}
+func runOf(tr *trace.Trace) *runs.Run {
+	return &runs.Run{Prepared: runscreen.Prepare(&catalog.Recording{Trace: tr}, timeline.New(tr), (&screentest.Fixtures{}).Source)}
 }
 
 func playerOf(a *screen.App) *Player {
@@ -75,8 +76,8 @@ func playerOf(a *screen.App) *Player {
 
 func wantStep(t *testing.T, a *screen.App, step int) {
 	t.Helper()
-	if playerOf(a).step != step {
-		t.Errorf("the cursor is on step %d, want %d", playerOf(a).step, step)
+	if playerOf(a).cursor.Step() != step {
+		t.Errorf("the cursor is on step %d, want %d", playerOf(a).cursor.Step(), step)
 	}
 }
 
@@ -124,7 +125,7 @@ func TestFooter_wideOffersMore(t *testing.T) {
 
 func TestToggleMessages_runWithoutScene(t *testing.T) {
 	a := start(t, 120, 40, options{Lesson: tracetest.MisDeleteID})
-	playerOf(a).run.Scene = nil
+	playerOf(a).cursor.Run().Scene = nil
 	screentest.Press(a, "d")
 	screentest.WantSeen(t, a, "more than 10000 steps")
 }

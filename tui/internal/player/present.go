@@ -9,28 +9,28 @@ import (
 )
 
 func (p *Player) togglePresenting() {
-	if p.presenting() {
-		p.staging = alone
+	if p.cursor.Presenting() {
+		p.cursor.StopPresenting()
 	} else {
-		p.staging = presented
+		p.cursor.Present()
 	}
-	p.playback.on = false
-	p.closePane()
-	p.showRun()
+	p.display.Pause()
+	p.display.ClosePane()
+	p.mover.UncoverRun()
 }
 
 // presentKeys include what clickers send: page keys, arrows, and b or a full stop to blank.
 func (p *Player) presentKeys() []screen.Key {
-	stop := action(i18n.New("stop presenting", "结束演示"), p.togglePresenting, "p", "esc", "q")
+	stop := screen.Action(i18n.New("stop presenting", "结束演示"), p.togglePresenting, "p", "esc", "q")
 	stop.Hints[0].Rank = screen.Pinned
 	keys := []screen.Key{
-		action(textGoOn, p.goOn, "pgdown", forwardKey, "l", " ", "down", "j", "enter"),
-		action(txt.HintBack, p.goBack, "pgup", "left", "h", "up", "k"),
-		unhinted(action(i18n.New("blank the screen", "黑屏"), func() { p.staging = blanked }, "b", ".")),
+		screen.Action(txt.GoOn, p.walker.GoOn, "pgdown", "right", "l", " ", "down", "j", "enter"),
+		screen.Action(txt.HintBack, p.walker.GoBack, "pgup", "left", "h", "up", "k"),
+		screen.Unhinted(screen.Action(i18n.New("blank the screen", "黑屏"), p.cursor.Blank, "b", ".")),
 		stop,
 	}
-	if q := p.question(); q != nil && p.dialog == nil {
-		keys = append(keys, answerKeys(len(q.Choices), textAnswer, p.answer)...)
+	if q := p.display.Question(); q != nil && p.display.Dialog() == nil {
+		keys = append(keys, screen.AnswerKeys(len(q.Choices), txt.Answer, p.walker.Answer)...)
 	}
 	return keys
 }
@@ -40,9 +40,9 @@ func (p *Player) blankKeys() []screen.Key {
 	keys := slices.Concat(cover(p.presentKeys(), p.keys), p.app.Global)
 	for i, k := range keys {
 		if !k.Always {
-			k.Do, k.Off = func() { p.staging = presented }, nil
+			k.Do, k.Off = p.cursor.Present, nil
 		}
-		keys[i] = unhinted(k)
+		keys[i] = screen.Unhinted(k)
 	}
 	return keys
 }

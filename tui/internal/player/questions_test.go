@@ -28,7 +28,7 @@ func TestQuestions_answers(t *testing.T) {
 
 func TestQuestions_judgedWhereTheRunAnswers(t *testing.T) {
 	inSession(t, &fakeLab{}, func(s *session) {
-		playerOf(s.App).predictions()[0].Explained = 21
+		playerOf(s.App).learner.Predictions()[0].Explained = 21
 		s.press("7 G 2", "Your guess: B", "!The answer")
 		s.wantAt(wrong, 12)
 		s.press("enter", "!Your guess", "You said “B”. The answer: nobody.")
@@ -91,14 +91,14 @@ func TestSettings_remembered(t *testing.T) {
 	inSession(t, &fakeLab{}, func(s *session) {
 		screentest.Resize(s, 120, 24)
 		s.press("2 l", "!a ask me")
-		if playerOf(s.App).View().Future {
+		if playerOf(s.App).walker.View().Future {
 			s.t.Error("later steps are shown at first")
 		}
 		s.press("a f q")
 		s.open(catalog.Link{})
 		s.press("m m", "a ask me")
 		s.wantAt(wrong, 12)
-		if !playerOf(s.App).View().Future {
+		if !playerOf(s.App).walker.View().Future {
 			s.t.Error("f is forgotten")
 		}
 	})
@@ -135,7 +135,7 @@ func TestPresenting_clickerWalksOn(t *testing.T) {
 		s.press("p G", "next variant", "!"+right)
 		s.press("pgdown", "Once more", "2 of 2")
 		s.press("G down", "Delete only what is yours.")
-		if s.press("right"); !playerOf(s.App).presenting() || playerOf(s.App).lesson.ID == tracetest.MisDeleteID {
+		if s.press("right"); !playerOf(s.App).cursor.Presenting() || playerOf(s.App).variants.LessonID() == tracetest.MisDeleteID {
 			s.t.Error("the next lesson is not presented")
 		}
 	})

@@ -12,7 +12,7 @@ import (
 func walkToEnding(t *testing.T, a *screen.App, p *Player) {
 	t.Helper()
 	for range 200 {
-		if p.atEnd() && p.end(p.atLessonEnding()).Lesson {
+		if p.cursor.AtLessonEnding() {
 			return
 		}
 		screentest.Press(a, "enter")
@@ -38,7 +38,7 @@ func TestReal_fromEndingAndBack(t *testing.T) {
 		screentest.WantSeen(t, a, "this run cannot be changed")
 		walkToEnding(t, a, a.Base().(*Player))
 		screentest.WantSeen(t, a, "back to the lesson")
-		if screentest.Press(a, "enter"); a.Top() != screen.Screen(lesson) || !lesson.atEnd() {
+		if screentest.Press(a, "enter"); a.Top() != screen.Screen(lesson) || !lesson.cursor.AtEnd() {
 			t.Errorf("%s: want its ending again:\n%s", c.lesson, screentest.Seen(a))
 		}
 	}
@@ -49,7 +49,7 @@ func TestReal_leadsToItsLesson(t *testing.T) {
 	walkToEnding(t, a, watching(t, a, catalog.Link{Lesson: "curator/03"}))
 	screentest.Press(a, "enter")
 	const lesson = "zookeeper/03-predecessor"
-	if p, ok := a.Base().(*Player); !ok || p.lesson.ID != lesson || a.Progress.Lesson(lesson).Done {
+	if p, ok := a.Base().(*Player); !ok || p.variants.LessonID() != lesson || a.Progress.Lesson(lesson).Done {
 		t.Errorf("want %s, not done yet:\n%s", lesson, screentest.Seen(a))
 	}
 }

@@ -36,8 +36,8 @@ func TestSearch_visibleText(t *testing.T) {
 	} {
 		a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID, Lang: c.lang})
 		screentest.Press(a, "/", c.query)
-		if playerOf(a).step != c.step {
-			t.Errorf("%q is found first in step %d, want %d", c.query, playerOf(a).step, c.step)
+		if playerOf(a).cursor.Step() != c.step {
+			t.Errorf("%q is found first in step %d, want %d", c.query, playerOf(a).cursor.Step(), c.step)
 		}
 	}
 }
@@ -51,7 +51,9 @@ func TestSearch_phraseBeforeWords(t *testing.T) {
 	for query, want := range map[string]match.Hits{
 		"a  Lock": {1, 3}, "lease lock": {1, 2}, "ends lock": {1}, "ends nothing": nil, "note": nil, " ": nil,
 	} {
-		if got := playerOf(a).find(query); !slices.Equal(got, want) {
+		screentest.Press(a, "/", query)
+		got := playerOf(a).display.Hits()
+		if screentest.Press(a, "esc"); !slices.Equal(got, want) {
 			t.Errorf("%q is found in %v, want %v", query, got, want)
 		}
 	}

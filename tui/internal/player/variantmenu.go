@@ -9,7 +9,13 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
+	"github.com/lockstep-sim/lockstep/tui/internal/player/display"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
+)
+
+var (
+	textVariants      = i18n.New("%d variants, same instant", "%d 个方案，同一时刻")
+	textNoSuchVariant = i18n.New("this lesson has %d variants", "本课只有 %d 个方案")
 )
 
 const (
@@ -18,23 +24,54 @@ const (
 	menuColumn  = 36 // cells
 )
 
-var textVariants = i18n.New("%d variants, same instant", "%d 个方案，同一时刻")
+// nextOrNthVariant switches to the next variant or, after a count, to that one.
+func (p *Player) nextOrNthVariant() {
+	switch all, n := p.variants.Names(), p.app.Count; {
+	case n == 0:
+		p.flipBy(1)
+	case n > len(all):
+		p.app.Notify(textNoSuchVariant, len(all))
+	default:
+		p.flip(all[n-1])
+	}
+}
+
+// toVariants opens the nearest narrated variant or, after a count, that one.
+func (p *Player) toVariants() {
+	switch all, n := p.variants.Names(), p.app.Count; {
+	case n == 0:
+		p.mover.Detour(p.cursor.NarratedVariant(), p.listVariants)
+	case n > len(all):
+		p.app.Notify(textNoSuchVariant, len(all))
+	default:
+		p.mover.Detour(all[n-1], p.listVariants)
+	}
+}
+
+// flipBy switches to the next (by = 1) or previous (by = -1) variant.
+func (p *Player) flipBy(by int) { p.flip(p.variants.After(p.cursor.Wanted(), by)) }
+
+// flip switches to a variant, and lists the variants if there are many.
+func (p *Player) flip(variant string) {
+	p.mover.SwitchTo(variant, p.listVariants)
+	p.listVariants() // also while it loads, so that the list does not flicker
+}
 
 // listVariants opens the menu of a lesson with many variants. Any other key closes it.
 func (p *Player) listVariants() {
-	if len(p.variants()) <= fewVariants || p.presenting() || p.comparing() || p.scrolls() {
+	if len(p.variants.Names()) <= fewVariants || p.cursor.Presenting() || p.cursor.Comparing() || p.display.Scrolls() {
 		return
 	}
-	p.open(&dialog{card: p.variantCard, unrequested: true, keys: []screen.Key{
-		action(i18n.New("next; 3v the third", "下一个；3v 第三个"), p.nextOrNthVariant, variantKey),
-		action(i18n.New("previous", "上一个"), func() { p.flip(p.variantAfter(-1)) }, "V"),
-		action(i18n.New("close the list", "关闭列表"), p.closeDialog, "enter", "esc", " ", "pgdown"),
+	p.display.Open(&display.Dialog{Card: p.variantCard, Unrequested: true, Keys: []screen.Key{
+		screen.Action(i18n.New("next; 3v the third", "下一个；3v 第三个"), p.nextOrNthVariant, "v"),
+		screen.Action(i18n.New("previous", "上一个"), func() { p.flipBy(-1) }, "V"),
+		screen.Action(i18n.New("close the list", "关闭列表"), p.display.CloseDialog, "enter", "esc", " ", "pgdown"),
 	}})
 }
 
 func (p *Player) variantCard() *card.Card {
-	all := p.variants()
-	b := p.newCard(p.tr(textVariants, len(all)), looks.Title)
+	all := p.variants.Names()
+	b := p.display.NewCard(p.app.Text(textVariants, len(all)), looks.Title)
 	columns := max(1, min((len(all)+menuRows-1)/menuRows, b.Width()/menuColumn))
 	rows, width := (len(all)+columns-1)/columns, min(b.Width()/columns, 2*menuColumn)
 	for row := range rows {
@@ -42,7 +79,7 @@ func (p *Player) variantCard() *card.Card {
 		for i := row; i < len(all); i += rows {
 			line = append(line, p.variantCell(b, i+1, all[i], width)...)
 		}
-		b.Item(line, nil, slices.Index(all, p.want)%rows == row, func(x int) {
+		b.Item(line, nil, slices.Index(all, p.cursor.Wanted())%rows == row, func(x int) {
 			if i := row + x/width*rows; i < len(all) {
 				p.flip(all[i])
 			}
@@ -52,10 +89,10 @@ func (p *Player) variantCard() *card.Card {
 	// Every description gets the room of the longest, so that the list stays in place.
 	var shown []cells.Line
 	most := 0
-	for _, v := range p.lesson.Variants {
+	for _, v := range p.variants.Lesson().Variants {
 		lines := p.app.Theme.Markdown(v.Text, b.Measure())
 		most = max(most, len(lines))
-		if v.Name == p.setupOf(p.want).Variant && !(v.Spoiler && p.hidesVerdict(v.Name)) {
+		if v.Name == p.variants.SetupOf(p.cursor.Wanted()).Variant && !(v.Spoiler && p.learner.HidesVerdict(v.Name)) {
 			shown = lines
 		}
 	}
@@ -65,7 +102,7 @@ func (p *Player) variantCard() *card.Card {
 }
 
 func (p *Player) variantCell(b *card.Card, number int, variant string, width int) cells.Line {
-	pointer, look := b.Pointer(variant == p.want)
+	pointer, look := b.Pointer(variant == p.cursor.Wanted())
 	sign, signLook := p.sign(variant)
 	line := cells.Line{
 		pointer,
@@ -73,6 +110,19 @@ func (p *Player) variantCell(b *card.Card, number int, variant string, width int
 		{Text: card.Pad(sign, cells.Width(p.app.Theme.Sign.Yes)+1), Look: signLook},
 	}
 	room := width - line.Width()
-	name := cells.FitMiddle(catalog.LabelIn(p.lesson, variant), room-1, p.app.Theme.Sign.Ellipsis)
+	name := cells.FitMiddle(catalog.LabelIn(p.variants.Lesson(), variant), room-1, p.app.Theme.Sign.Ellipsis)
 	return append(line, cells.Span{Text: card.Pad(name, room), Look: look})
+}
+
+// sign returns the sign of a variant, which is empty while it is hidden.
+func (p *Player) sign(variant string) (string, cells.Look) {
+	v, ok := catalog.FindVariant(p.variants.Lesson(), variant)
+	switch {
+	case !ok:
+		return p.app.Theme.Sign.Own, looks.Yours
+	case p.learner.HidesVerdict(variant):
+		return "", looks.Plain
+	default:
+		return p.app.Theme.Verdict(v.Verdict)
+	}
 }

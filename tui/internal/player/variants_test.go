@@ -5,6 +5,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/tracetest"
 	"github.com/lockstep-sim/lockstep/sim/trace"
+	"github.com/lockstep-sim/lockstep/tui/internal/player/runs"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
 
@@ -12,10 +13,10 @@ func TestSwitchVariant_sameInstant(t *testing.T) {
 	a := start(t, 100, 30, options{Lesson: tracetest.MisDeleteID})
 	screentest.Press(a, "2", "1", "l") // A sends its DEL at 402 ms, the second event of that time
 	before := a.View()
-	at := playerOf(a).timeline().At(21)
+	at := playerOf(a).cursor.Timeline().At(21)
 	screentest.Press(a, "v")
-	if got := playerOf(a).timeline().At(playerOf(a).step); playerOf(a).variant != "compare-and-delete" || got != at {
-		t.Errorf("variant %s at %d ns, want compare-and-delete at %d ns", playerOf(a).variant, got, at)
+	if got := playerOf(a).cursor.Timeline().At(playerOf(a).cursor.Step()); playerOf(a).cursor.Variant() != "compare-and-delete" || got != at {
+		t.Errorf("variant %s at %d ns, want compare-and-delete at %d ns", playerOf(a).cursor.Variant(), got, at)
 	}
 	screentest.Press(a, "v")
 	if a.View() != before {
@@ -32,7 +33,7 @@ func TestSwitchVariant_atBeginning(t *testing.T) {
 func TestSwitchVariant_atEnd(t *testing.T) {
 	a := start(t, 100, 30, options{Lesson: tracetest.MisDeleteID})
 	screentest.Press(a, "G")
-	end := playerOf(a).step
+	end := playerOf(a).cursor.Step()
 	screentest.Press(a, "v")
 	wantStep(t, a, 0)
 	screentest.Press(a, "v") // back again, without having moved
@@ -40,7 +41,7 @@ func TestSwitchVariant_atEnd(t *testing.T) {
 }
 
 func TestSwitchVariant_prefersMarks(t *testing.T) {
-	run := func(marks ...trace.Mark) *loaded {
+	run := func(marks ...trace.Mark) *runs.Run {
 		r := &tracetest.Tape{}
 		for _, what := range []string{"first", "second", "third"} {
 			r.Add(0, trace.Event{Actor: "A", Kind: trace.KindNote, Text: what})
@@ -68,14 +69,12 @@ func TestSwitchVariant_prefersMarks(t *testing.T) {
 		{"a mark of another instant", []trace.Mark{first}, 4, 4, nil},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			p := playerOf(launch(t, 80, 24, options{Lesson: tracetest.MisDeleteID}))
-			p.show(wrong, run(c.before...), c.from)
-			other := run(c.marks...)
-			other.setup = p.setupOf(right)
-			p.loader.known[idOf(other.setup)] = other
+			p := playerOf(start(t, 80, 24, options{Lesson: tracetest.MisDeleteID}))
+			p.mover.Show(wrong, run(c.before...), c.from)
+			p.variants.Known(right).Prepared = run(c.marks...).Prepared
 			p.flip(right)
-			if p.step != c.want {
-				t.Errorf("leads to step %d, want %d", p.step, c.want)
+			if p.cursor.Step() != c.want {
+				t.Errorf("leads to step %d, want %d", p.cursor.Step(), c.want)
 			}
 		})
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/tracetest"
+	"github.com/lockstep-sim/lockstep/tui/internal/player/runs"
 	"github.com/lockstep-sim/lockstep/tui/internal/progress"
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
@@ -87,7 +88,7 @@ func TestWhatIf_errorsKeepTheRun(t *testing.T) {
 func TestWhatIf_slowRun(t *testing.T) {
 	inSession(t, &fakeLab{}, func(s *session) {
 		s.press("w down down enter l", "!esc cancels")
-		s.wait(slowRun)
+		s.wait(time.Second)
 		s.press("l", "esc cancels")
 		s.press("esc", "!esc cancels")
 		s.wantAt(wrong, 2)
@@ -128,7 +129,7 @@ func TestVariantMenu_manyVariants(t *testing.T) {
 		s.press("w enter w enter esc 1 v", "4 variants, same instant", "▸  1 ✗ "+wrong, "4 ✎ long+long")
 		screentest.Click(s.t, s, "3 ✎ long")
 		s.press("j", "!same instant")
-		if got := playerOf(s.App).variant; got != "long" {
+		if got := playerOf(s.App).cursor.Variant(); got != "long" {
 			s.t.Errorf("the click chose %s", got)
 		}
 	})
@@ -138,7 +139,7 @@ func TestCompare_counterpart(t *testing.T) {
 	inSession(t, &fakeLab{}, func(s *session) {
 		for _, c := range [][2]string{{"a c", right}, {"v", wrong}, {"w enter c", right}, {"esc", ""}} {
 			s.press(c[0])
-			if got := cmp.Or(playerOf(s.App).View().Beside, &runscreen.Variant{}).Name; got != c[1] {
+			if got := cmp.Or(playerOf(s.App).walker.View().Beside, &runscreen.Variant{}).Name; got != c[1] {
 				s.t.Errorf("after %q the other variant is %q, want %q", c[0], got, c[1])
 			}
 		}
@@ -161,7 +162,7 @@ func TestBreakIt_stopAndContinue(t *testing.T) {
 
 func TestBreakIt_otherVariantEndsSearch(t *testing.T) {
 	inSession(t, &fakeLab{}, func(s *session) {
-		if s.press("b v", "!What breaks"); playerOf(s.App).busy(slotDialog) {
+		if s.press("b v", "!What breaks"); playerOf(s.App).jobs.Busy(runs.SlotDialog) {
 			s.t.Error("the search goes on")
 		}
 	})

@@ -1,6 +1,7 @@
 package screen
 
 import (
+	"cmp"
 	"context"
 	"io"
 	"time"
@@ -26,7 +27,7 @@ const (
 // screen has been pushed.
 type App struct {
 	Stack
-	Context       context.Context // ends the work of [App.Go]
+	Context       context.Context // ends all background work
 	Library       *catalog.Content
 	Trainer       agenda.Trainer   // nil if the library has no trainings
 	Chapters      catalog.Chapters // in Lang
@@ -80,6 +81,15 @@ func (a *App) Copy(text string) {
 	}
 }
 
+// Text formats an interface text in the user's language.
+func (a *App) Text(t i18n.Text, args ...any) string { return t.Format(a.Lang, args...) }
+
+// Words returns a text of the library in the user's language, or else in English.
+func (a *App) Words(w catalog.Translations) string { return cmp.Or(w[a.Lang], w[i18n.English]) }
+
+// Notify shows a text in the footer until the next key.
+func (a *App) Notify(t i18n.Text, args ...any) { a.Notice = a.Text(t, args...) }
+
 // Quit ends the program.
 func (a *App) Quit() { a.Start(tea.Quit) }
 
@@ -131,7 +141,7 @@ func (a *App) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 }
 
 func (a *App) settle() {
-	if m, ok := a.Base().(Mover); ok {
+	if m, ok := a.Base().(Animator); ok {
 		m.Settle()
 	}
 }

@@ -2,6 +2,7 @@ package screen
 
 import (
 	"slices"
+	"strconv"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
@@ -143,3 +144,29 @@ func EndKeys(move func(by int)) []Key {
 		},
 	}
 }
+
+// ActionRank follows the rank of the arrows. Hints of one rank keep their order.
+const ActionRank = 15
+
+// Action returns a key with the same text in the help and in the footer.
+func Action(text i18n.Text, do func(), names ...string) Key {
+	return Key{Names: names, Help: text, Do: do, Hints: []Hint{{Rank: ActionRank, Text: text}}}
+}
+
+// Unhinted returns a copy of a key that the footer does not mention.
+func Unhinted(k Key) Key { return k.Ranked(0) }
+
+// AnswerKeys returns a digit for each of n choices, at most 9. answer receives the choice's index, from 0.
+func AnswerKeys(n int, text i18n.Text, answer func(choice int)) []Key {
+	keys := make([]Key, n)
+	for i := range keys {
+		keys[i] = Unhinted(Action(text, func() { answer(i) }, strconv.Itoa(i+1)))
+		if i == 0 {
+			keys[i].Hints = []Hint{{Rank: ActionRank, Text: text, Keys: []string{"1–" + strconv.Itoa(n)}}}
+		}
+	}
+	return keys
+}
+
+// Times returns how often to repeat the current key: its count, or 1.
+func (a *App) Times() int { return max(a.Count, 1) }

@@ -65,8 +65,8 @@ type Refitter interface {
 	Refit()
 }
 
-// Mover is a screen on which something can be in motion.
-type Mover interface {
+// Animator is a screen on which something can be in motion.
+type Animator interface {
 	// Settle completes the motion at once. It is called before each key and each event of the mouse.
 	Settle()
 }

@@ -69,3 +69,12 @@ var (
 	OneVariant  = i18n.New("this lesson has one variant only", "本课只有一个方案")
 	NothingOpen = i18n.New("no run is open", "还没有打开场景")
 )
+
+// Texts that several parts of the player use.
+var (
+	GoOn         = i18n.New("go on", "继续")
+	ShowMe       = i18n.New("just show me", "直接看")
+	Answer       = i18n.New("answer", "回答")
+	Loading      = i18n.New("loading…", "正在加载……")
+	CannotChange = i18n.New("this run cannot be changed", "这个场景无法改动")
+)

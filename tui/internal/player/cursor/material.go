@@ -1,0 +1,108 @@
+package cursor
+
+import (
+	"cmp"
+
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
+	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
+)
+
+// OnBoard reports whether the user is on a screen without steps, such as a sheet or a dial.
+func (c *Cursor) OnBoard() bool { return c.mode == onBoard }
+
+// EnterBoard leaves the steps of a run. [Cursor.Visit] names the board.
+func (c *Cursor) EnterBoard() { c.mode = onBoard }
+
+// LeaveBoard returns to the steps of a run.
+func (c *Cursor) LeaveBoard() { c.mode = reading }
+
+// Visit puts the cursor on a screen of the material, which ends a detour.
+func (c *Cursor) Visit(s *route.Screen) { c.screen, c.kind, c.detour = s.ID, s.Kind, false }
+
+// Visited returns the screen of the last [Cursor.Visit], or nil.
+func (c *Cursor) Visited() *route.Screen { return c.Graph().Screen(c.screen) }
+
+// Shows reports whether the user is on a kind of board.
+func (c *Cursor) Shows(kind route.Kind) bool { return c.mode == onBoard && c.kind == kind }
+
+// ShowsPoster reports whether the user is on a board that covers the run.
+func (c *Cursor) ShowsPoster() bool { return c.mode == onBoard && !c.Shows(route.KindDial) }
+
+// InMaterial reports whether the user is on a board or in a duel's run.
+func (c *Cursor) InMaterial() bool { return c.mode == onBoard || c.DuelRun() != nil }
+
+// DuelRun returns the shown run if it is a duel's, without any change. Otherwise it returns nil.
+func (c *Cursor) DuelRun() *runscreen.DuelRun {
+	if c.run == nil || c.Changed() || c.ShowsPoster() {
+		return nil
+	}
+	return c.variants.DuelRunOf(c.run.Setup.Variant)
+}
+
+// Dial returns the position, from 0, of the dial that chooses a screen's run.
+func (c *Cursor) Dial(s *route.Screen) int { return c.dials.Position(c.variants.Material().Duel, s) }
+
+// SetDial turns the dial of a round.
+func (c *Cursor) SetDial(round string, position int) { c.dials[round] = position }
+
+// RestOnFirstStop sets the step at which the user can change a dial's run: its first stop, or else its first step.
+func (c *Cursor) RestOnFirstStop() {
+	c.step = min(1, c.Timeline().Len())
+	if stops := c.DuelRun().Result().Stops; len(stops) > 0 {
+		c.step = stops[0]
+	}
+}
+
+// locateStop returns the screen of the last stop up to a step of a duel's run, or else of the first, and whether
+// the step is that stop. A run without stops is seen only on its dial.
+func (c *Cursor) locateStop(r *runscreen.DuelRun, step int) (last *route.Screen, on bool) {
+	stops := r.Result().Stops
+	last = c.Graph().Screen(c.Graph().Start)
+	for _, s := range c.Graph().Screens {
+		switch {
+		case s.Round != r.RoundName:
+		case s.Kind == route.KindDial:
+			last = s
+		case len(stops) > 0 && (s.Stop == 0 || stops[s.Stop] <= step):
+			last, on = s, stops[s.Stop] == step
+		}
+	}
+	return last, on
+}
+
+// beforeFirstStop reports whether the user has stepped back beyond the first stop of a duel's run.
+func (c *Cursor) beforeFirstStop() bool {
+	r := c.DuelRun()
+	return r != nil && c.mode != onBoard && c.step < r.Result().Stops[0]
+}
+
+// OnDetour reports whether the user has left the material for a variant, and can return.
+func (c *Cursor) OnDetour() bool { return c.detour }
+
+// BeginDetour records that the user leaves the material for a variant.
+func (c *Cursor) BeginDetour() { c.detour = true }
+
+// narrated is what the player keeps of the narrated variants while it shows the material.
+type narrated struct {
+	last string   // the one that was shown last
+	pair []string // see [catalog.Focus]
+}
+
+// NarratedVariant returns the variant that is nearest to the user's screen of the material: the
+// lesson's fix once the lock is mended, and otherwise its mistake.
+func (c *Cursor) NarratedVariant() string {
+	names := c.narrated.pair
+	if len(names) == 0 {
+		names = route.Of(c.variants.Lesson())
+	}
+	d := c.variants.Material().Duel
+	switch s, _ := c.Here(); {
+	case route.HasVariants(c.variants.Legs()):
+		return cmp.Or(c.narrated.last, names[0])
+	case d.RightPatch() < 0:
+	case c.variants.IsAfter(s, catalog.PatchLeg), s.Kind == route.KindVerdict && s.Patch == d.RightPatch():
+		return names[len(names)-1]
+	}
+	return names[0]
+}

@@ -1,0 +1,62 @@
+package cursor
+
+import (
+	"time"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+)
+
+// Timeline returns the timeline of the shown run.
+func (c *Cursor) Timeline() *timeline.Timeline { return c.run.Timeline }
+
+// Step returns the cursor's step: 0 at the opening, and one more than the last at the summary.
+func (c *Cursor) Step() int { return c.step }
+
+// SetStep goes to a step, or to the nearest one that exists. A duel's run has no summary.
+func (c *Cursor) SetStep(step int) {
+	last := c.Timeline().Len()
+	c.step, c.mode = max(0, min(step, last+1)), reading
+	if r := c.DuelRun(); r != nil {
+		c.step = c.ShownStep()
+		c.dials[r.RoundName] = r.Position
+	}
+	if c.step > last {
+		c.mode = summingUp
+	}
+	if !c.Changed() {
+		c.origin = bookmark{variant: c.variant, step: c.step}
+	}
+}
+
+// ShownStep returns the cursor's step, which is the last one at the summary.
+func (c *Cursor) ShownStep() int { return min(c.step, c.Timeline().Len()) }
+
+// Now returns the time at the cursor.
+func (c *Cursor) Now() string { return i18n.Duration(time.Duration(c.Timeline().At(c.ShownStep()))) }
+
+// bookmark is the last step in an unchanged variant, to which the user returns after a what-if.
+type bookmark struct {
+	variant string
+	step    int
+}
+
+// OriginStep returns the step at which the user left an own variant's origin, or 0 if that is unknown.
+func (c *Cursor) OriginStep() int {
+	if c.origin.variant != c.run.Setup.Variant {
+		return 0
+	}
+	return c.origin.step
+}
+
+// MarkLeft remembers the step at which the user leaves the shown variant.
+func (c *Cursor) MarkLeft() { c.left[c.variant] = c.step }
+
+// LeftAt returns the step that [Cursor.MarkLeft] has remembered for a variant, if any.
+func (c *Cursor) LeftAt(variant string) (step int, ok bool) {
+	step, ok = c.left[variant]
+	return step, ok
+}
+
+// ForgetLeft forgets those steps, which no longer match once the user has moved.
+func (c *Cursor) ForgetLeft() { clear(c.left) }

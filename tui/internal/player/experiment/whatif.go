@@ -1,0 +1,183 @@
+package experiment
+
+import (
+	"context"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/tui/internal/card"
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
+	"github.com/lockstep-sim/lockstep/tui/internal/player/display"
+	"github.com/lockstep-sim/lockstep/tui/internal/player/runs"
+	"github.com/lockstep-sim/lockstep/tui/internal/screen"
+	"github.com/lockstep-sim/lockstep/tui/internal/txt"
+)
+
+var (
+	textWhatIf    = i18n.New("What if, at %s …", "如果在 %s 时……")
+	textNoOffers  = i18n.New("Nothing can be changed here.", "这里没有可以改动的地方。")
+	textLooking   = i18n.New("looking at what can happen…", "正在列出可选的故障……")
+	textFindBreak = i18n.New("find the shortest way to break this lock", "找出让这把锁出错的最简方式")
+)
+
+// menu is the state of "what if".
+type menu struct {
+	entries []*entry
+	at      int
+	ready   bool
+	typed   []func() // keys pressed before the offers arrived
+}
+
+// entry is an offer of the library, or an action that is listed like one.
+type entry struct {
+	catalog.Offer        // Default follows the user's choice
+	do            func() // nil for an offer
+}
+
+func (e *entry) option() catalog.OfferOption { return e.Options[e.Default] }
+
+func actionEntry(subject, text i18n.Text, do func()) *entry {
+	options := []catalog.OfferOption{{Text: catalog.TranslationsOf(text)}}
+	return &entry{catalog.Offer{Subject: catalog.TranslationsOf(subject), Options: options}, do}
+}
+
+// with applies a key to the chosen entry, as soon as there is one.
+func (m *menu) with(do func(*entry)) {
+	switch {
+	case !m.ready:
+		m.typed = append(m.typed, func() { m.with(do) })
+	case len(m.entries) > 0:
+		do(m.entries[m.at])
+	}
+}
+
+func (m *menu) move(by int) {
+	m.with(func(*entry) { m.at = (m.at + by + len(m.entries)) % len(m.entries) })
+}
+
+// jump moves like move, but stops at the ends.
+func (m *menu) jump(by int) {
+	m.with(func(*entry) { m.at = max(0, min(m.at+by, len(m.entries)-1)) })
+}
+
+func (m *menu) lengthen(by int) {
+	m.with(func(e *entry) { e.Default = max(0, min(e.Default+by, len(e.Options)-1)) })
+}
+
+// WhatIf opens the menu of what can happen at the cursor.
+func (x *Dialogs) WhatIf() {
+	m := &menu{}
+	d := &display.Dialog{Card: func() *card.Card { return x.menuCard(m) }, Move: m.move, Keys: x.menuKeys(m)}
+	x.display.Open(d)
+	lab, setup, step := x.app.Library.Lab, x.cursor.Run().Setup, x.cursor.ShownStep()
+	x.jobs.Start(runs.SlotDialog, func(ctx context.Context) func() {
+		offers, err := lab.Offers(ctx, setup, step)
+		if err != nil {
+			return func() { x.display.ShowError(txt.CannotChange, err) }
+		}
+		return func() {
+			m.entries, m.ready = x.entries(offers), true
+			for _, key := range m.typed {
+				if x.display.Dialog() == d {
+					key()
+				}
+			}
+		}
+	})
+}
+
+func (x *Dialogs) menuKeys(m *menu) []screen.Key {
+	page := func() int { return x.walker.Frame().Room() }
+	return append([]screen.Key{
+		{
+			Names: []string{"left", "h"}, Help: i18n.New("shorter", "缩短"), Do: func() { m.lengthen(-1) },
+			Hints: []screen.Hint{{
+				Rank: screen.ActionRank, Text: i18n.New("how long", "多久"), Keys: []string{"left", "right"},
+				When: func() bool { return len(m.entries) > 0 && len(m.entries[m.at].Options) > 1 },
+			}},
+		},
+		{Names: []string{"right", "l"}, Help: i18n.New("longer", "加长"), Do: func() { m.lengthen(1) }},
+		screen.Action(i18n.New("run it", "运行"), func() { m.with(x.choose) }, "enter"),
+		screen.Unhinted(screen.Action(textFindBreak, x.BreakIt, "b")),
+		screen.Action(i18n.New("cancel", "取消"), x.display.CloseDialog, "esc", "q", "w"),
+	}, screen.PageKeys(page, m.jump)...)
+}
+
+// entries puts the change that was undone here before the offers, and the actions of an
+// own variant after them.
+func (x *Dialogs) entries(offers []catalog.Offer) []*entry {
+	var all []*entry
+	if own := x.undone; own != nil && runs.IDOf(x.parent(x.variants.OwnSetup(*own))) == runs.IDOf(x.cursor.Run().Setup) {
+		all = append(all, actionEntry(i18n.New("again", "重做"), i18n.Same(own.Name), func() { x.redo(*own) }))
+	}
+	for _, o := range offers {
+		all = append(all, &entry{Offer: o})
+	}
+	if x.cursor.Changed() {
+		this := i18n.New("this variant", "这个方案")
+		all = append(all,
+			actionEntry(this, i18n.New("rename", "重命名"), x.display.BeginNaming),
+			actionEntry(this, i18n.New("save as a scenario file", "保存为场景文件"), x.save))
+	}
+	return all
+}
+
+func (x *Dialogs) choose(e *entry) {
+	if e.do != nil {
+		e.do()
+		return
+	}
+	x.change(e.option().Change, x.learner.Asks())
+}
+
+func (x *Dialogs) menuCard(m *menu) *card.Card {
+	b := x.display.NewCard(x.app.Text(textWhatIf, x.cursor.Now()), looks.Yours)
+	width := 0
+	for _, e := range m.entries {
+		width = max(width, cells.Width(x.app.Words(e.Subject))+2)
+	}
+	width = min(width, x.app.Width/4)
+	for i, e := range m.entries {
+		subject := cells.FitMiddle(x.app.Words(e.Subject), width-1, x.app.Theme.Sign.Ellipsis)
+		if i > 0 && i != m.at && x.app.Words(m.entries[i-1].Subject) == x.app.Words(e.Subject) {
+			subject = ""
+		}
+		pointer, look := b.Pointer(i == m.at)
+		head := cells.Line{{Text: card.Pad(subject, width), Look: look}, pointer}
+		b.Item(head, x.entryText(e, i == m.at), i == m.at, func(int) {
+			if m.at == i {
+				x.choose(e)
+			}
+			m.at = i
+		})
+	}
+	if !m.ready {
+		b.Say(x.app.Text(textLooking), looks.Dim)
+	} else if len(m.entries) == 0 {
+		b.Say(x.app.Text(textNoOffers), looks.Plain)
+	}
+	b.Gap()
+	key := cells.Line{{Text: card.Pad("", width) + "b ", Look: looks.Accent | cells.Bold}}
+	b.Item(key, cells.Line{{Text: x.app.Text(textFindBreak)}}, false, func(int) { x.BreakIt() })
+	return b
+}
+
+// entryText shows a chosen entry with its note, and with arrows around a length that varies.
+func (x *Dialogs) entryText(e *entry, chosen bool) cells.Line {
+	o, sign := e.option(), x.app.Theme.Sign
+	text := x.app.Words(o.Text)
+	if !chosen {
+		return cells.Line{{Text: text}}
+	}
+	line := cells.Line{{Text: text, Look: looks.Title}}
+	if before, after, ok := strings.Cut(text, o.Length); ok && o.Length != "" && len(e.Options) > 1 {
+		line = cells.Line{
+			{Text: before, Look: looks.Title},
+			{Text: sign.Less + " " + o.Length + " " + sign.Greater, Look: looks.Yours | cells.Bold},
+			{Text: after, Look: looks.Title},
+		}
+	}
+	return append(line, cells.Span{Text: "   " + x.app.Words(o.Note), Look: looks.Dim})
+}

@@ -1,0 +1,49 @@
+package learner
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/model/route"
+	"github.com/lockstep-sim/lockstep/tui/internal/progress"
+)
+
+// RememberStep records where to resume, from a step of a variant.
+func (r *Record) RememberStep() {
+	switch {
+	case r.cursor.OnDetour() && !route.HasVariants(r.variants.Legs()):
+		r.rememberLeg(r.cursor.Visited())
+	case r.cursor.Step() == 0:
+		r.rememberBeginning()
+	case r.cursor.PastLastStop():
+		r.setResume(progress.Resume{})
+	default:
+		r.setResume(progress.Resume{Variant: r.cursor.Variant(), Step: r.cursor.Step(), Time: r.cursor.Now()})
+	}
+}
+
+// rememberLeg records where to resume, from a screen of the material: at the start of its leg.
+func (r *Record) rememberLeg(s *route.Screen) {
+	switch {
+	case s.Leg == r.variants.Legs()[0].Name:
+		r.rememberBeginning()
+	case s.Kind == route.KindRemember:
+		r.setResume(progress.Resume{})
+	default:
+		r.setResume(progress.Resume{Variant: s.Leg})
+	}
+}
+
+// rememberBeginning drops the resume point, unless it is that of an earlier visit.
+func (r *Record) rememberBeginning() {
+	if r.underWay {
+		r.setResume(progress.Resume{})
+	}
+}
+
+func (r *Record) setResume(at progress.Resume) {
+	r.underWay = true
+	r.app.Progress.SetResume(r.variants.LessonID(), at)
+	if slices.Contains(r.app.Library.Path(), r.variants.LessonID()) {
+		r.app.Progress.SetLatest(r.variants.LessonID())
+	}
+}

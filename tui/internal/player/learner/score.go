@@ -1,0 +1,60 @@
+package learner
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
+	"github.com/lockstep-sim/lockstep/tui/internal/progress"
+)
+
+// Score counts the answered questions of all variants and the choice of a patch, and the right answers among them.
+func (r *Record) Score() (right, answered int) {
+	if r.patched {
+		right, answered = 1, 1
+	}
+	for id, choice := range r.first {
+		run := r.loader.Known(id.run)
+		if run == nil {
+			continue
+		}
+		answered++
+		isRight := func(q catalog.Prediction) bool { return q.Event == id.step && q.Answer == choice }
+		if slices.ContainsFunc(run.Text(r.app.Lang).Predictions, isRight) {
+			right++
+		}
+	}
+	return right, answered
+}
+
+// keepAnswer adds an answer on the route to the user's score. An audience's answers do not count.
+func (r *Record) keepAnswer(choice int) {
+	q := r.PredictionOf(r.cursor.Step() + 1)
+	if q != nil && q.Mark != "" && !r.cursor.Presenting() && slices.Contains(r.variants.OnRoute(), r.cursor.Variant()) {
+		r.app.Progress.Answer(r.variants.LessonID(), r.scoreName(q), choice == q.Answer)
+	}
+}
+
+// settle counts wrong answers as corrected if the route does not ask their questions. Otherwise
+// the score would recommend the lesson for ever.
+func (r *Record) settle(offRoute func(question string) bool) {
+	for name, guess := range r.app.Progress.Lesson(r.variants.LessonID()).Answers {
+		if guess == progress.Wrong && name != catalog.PatchLeg && offRoute(name) {
+			r.app.Progress.Answer(r.variants.LessonID(), name, true)
+		}
+	}
+}
+
+// isUnasked reports whether a question of the progress file is off the route, as far as the shown variant can tell.
+func (r *Record) isUnasked(name string) bool {
+	if !strings.HasPrefix(name, r.cursor.Variant()+" ") {
+		hasQuestion := func(variant string) bool { return strings.HasPrefix(name, variant+" ") }
+		return !slices.ContainsFunc(route.Of(r.variants.Lesson()), hasQuestion)
+	}
+	asks := func(q catalog.Prediction) bool { return !q.Aside && r.scoreName(&q) == name }
+	return !slices.ContainsFunc(r.Predictions(), asks)
+}
+
+// scoreName returns the name of a question in the progress file.
+func (r *Record) scoreName(q *catalog.Prediction) string { return r.cursor.Variant() + " " + q.Mark }

@@ -1,0 +1,88 @@
+package player
+
+import (
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
+	"github.com/lockstep-sim/lockstep/tui/internal/screen"
+	"github.com/lockstep-sim/lockstep/tui/internal/txt"
+)
+
+var (
+	hintTurn     = i18n.New("change the attack", "调整故障")
+	textLookBack = i18n.New("look back", "往回看")
+)
+
+// dialHintWidth is the number of columns from which a dial's card always has room to name its keys.
+const dialHintWidth = 60
+
+// firstAction returns an action that the first page of the help lists.
+func firstAction(text i18n.Text, do func(), names ...string) screen.Key {
+	k := screen.Action(text, do, names...)
+	k.First = text
+	return k
+}
+
+// legKeys returns the keys that lead out of a leg of the material.
+func (p *Player) legKeys() []screen.Key {
+	variants := i18n.New("the lesson's narrated variants", "逐个方案看讲解")
+	keys := []screen.Key{screen.Unhinted(firstAction(variants, p.toVariants, "v", "V"))}
+	if s, _ := p.cursor.Here(); s.Skip != nil && p.display.Query() == "" {
+		skip := firstAction(i18n.New("skip this part", "跳过这一段"), p.walker.SkipLeg, "n")
+		keys = append(keys, skip.Ranked(65))
+	}
+	return keys
+}
+
+// boardKeys returns the keys that move on a board, as the player's own do in a run.
+func (p *Player) boardKeys() (keys []screen.Key) {
+	b := p.learner.Board()
+	shift := func(by int) func() { return func() { p.walker.ShiftOnBoard(by * p.app.Times()) } }
+	showMe := i18n.New("show me", "看答案")
+	switch s := b.Screen; s.Kind {
+	case route.KindDial:
+		keys = []screen.Key{
+			screen.Action(hintTurn, shift(1), "right", "l", "+", "="),
+			screen.Unhinted(screen.Action(hintTurn, shift(-1), "left", "h", "-")),
+		}
+		keys[0].Hints[0].Keys = []string{"left", "right"}
+		keys[0].Hints[0].When = func() bool { return p.app.Width < dialHintWidth }
+		if s.Show != nil {
+			show := firstAction(showMe, p.walker.ShowAttack, "tab")
+			show.Hints[0].When = func() bool { return !b.Duel.EarnsStar(b.Position) }
+			keys = append(keys, show)
+		}
+	case route.KindMend:
+		point := i18n.New("highlight a change", "选中一个改法")
+		keys = append(screen.AnswerKeys(len(s.Choices), i18n.New("test a change", "验证改法"), p.walker.ChoosePatch),
+			screen.Unhinted(screen.Action(point, shift(1), "right", "l", "+", "=")),
+			screen.Unhinted(screen.Action(point, shift(-1), "left", "h", "-")),
+			firstAction(showMe, p.walker.ToNextScreen, "tab"))
+	default:
+		keys = []screen.Key{
+			screen.Unhinted(screen.Action(txt.GoOn, p.walker.GoOn, "right", "l")),
+			screen.Action(textLookBack, p.walker.GoBack, "left", "h"),
+		}
+		if s.Kind == route.KindRemember {
+			keys = slicex.Map(keys, screen.Unhinted)
+		}
+	}
+	keys = append(keys,
+		screen.Unhinted(screen.Action(txt.GoOn, p.walker.GoOn, "m")),
+		screen.Unhinted(screen.Action(textLookBack, p.walker.GoBack, "M")))
+	return append(keys, screen.EndKeys(p.walker.ShiftOnBoard)...)
+}
+
+// overBoard returns a key of the player with the hints that suit a board: the way out, and a sheet's Java.
+func (p *Player) overBoard(k screen.Key) screen.Key {
+	switch name := k.Names[0]; {
+	case p.cursor.Shows(route.KindRemember):
+		return p.atEnding(k)
+	case name == "J" && p.cursor.Shows(route.KindCode):
+		k.Hints = []screen.Hint{{Rank: 60, Text: endingHints[name].Text}}
+		return k
+	case name == "q" || p.display.Scrolls() || p.display.Settings().Messages || p.cursor.Comparing():
+		return k
+	}
+	return screen.Unhinted(k)
+}

@@ -1,0 +1,57 @@
+package variants
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
+	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
+)
+
+// Legs returns the legs of the route, or nil if it only leads through variants.
+func (vs *Set) Legs() []catalog.Leg { return vs.legs }
+
+// Material returns the lesson's sheets and duel, or nil if they are not loaded.
+func (vs *Set) Material() *runscreen.Material { return vs.material }
+
+// SetMaterial keeps the loaded material. Nil means that it failed, so the link opens a variant and no leg.
+func (vs *Set) SetMaterial(m *runscreen.Material) {
+	vs.material = m
+	if m == nil {
+		vs.linkedLeg = ""
+	}
+}
+
+// IsAfter reports whether a screen of the material comes after a leg.
+func (vs *Set) IsAfter(s *route.Screen, leg string) bool {
+	index := func(name string) int {
+		return slices.IndexFunc(vs.legs, func(l catalog.Leg) bool { return l.Name == name })
+	}
+	return s.Kind == route.KindRemember || index(s.Leg) > index(leg)
+}
+
+// DuelRunOf returns the duel's run that has a name, or nil if it is a variant's or the material is not loaded.
+func (vs *Set) DuelRunOf(name string) *runscreen.DuelRun {
+	round, position, ok := catalog.ParseRunName(name)
+	m := vs.material
+	if !ok || m == nil || m.Duel == nil {
+		return nil
+	}
+	if r := m.Duel.Rounds[round]; r == nil || position >= len(r.Positions) {
+		return nil
+	}
+	return &runscreen.DuelRun{Material: m, RoundName: round, Position: position}
+}
+
+// LabelOf returns what the user calls a variant or a duel's run.
+func (vs *Set) LabelOf(name string) string {
+	r := vs.DuelRunOf(name)
+	switch {
+	case r == nil:
+		return catalog.LabelIn(vs.lesson, name)
+	case r.HasDial():
+		return i18n.Sprintf("%s, %s", "%s，%s", r.Round().Label, r.Duel.Values[r.Position]).In(vs.app.Lang)
+	}
+	return r.Round().Label.In(vs.app.Lang)
+}

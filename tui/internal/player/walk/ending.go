@@ -1,0 +1,101 @@
+package walk
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
+	"github.com/lockstep-sim/lockstep/tui/internal/score"
+	"github.com/lockstep-sim/lockstep/tui/internal/txt"
+)
+
+var (
+	textNextLesson = i18n.New("next lesson", "下一课")
+	textMinutes    = i18n.New("%d min", "%d 分钟")
+	textNext       = i18n.New("next: %s", "接下来：%s")
+	textUnchanged  = i18n.New("back to the lesson", "回到本课")
+	textLeave      = i18n.New("leave the lesson", "离开本课")
+	textToScore    = i18n.New("your score", "看成绩")
+)
+
+// onwardFromEnd returns the way out of a summary.
+func (w *Walker) onwardFromEnd() onward {
+	if w.cursor.Changed() {
+		return w.along(w.cursor.WayOn(), w.mover.ToOrigin)
+	}
+	if !w.cursor.AtLessonEnding() {
+		return w.along(w.cursor.WayOn(), w.ToNextScreen)
+	}
+	if w.cursor.OnDetour() && !route.HasVariants(w.variants.Legs()) {
+		return w.onwardTo(textUnchanged, w.mover.ToMaterial)
+	}
+	return w.onwardFromLesson()
+}
+
+// onwardFromLesson returns the way out of a lesson's ending.
+func (w *Walker) onwardFromLesson() onward {
+	if w.variants.Imitation() != "" {
+		return w.onwardTo(textUnchanged, w.toImitation)
+	}
+	if path, ok := w.app.Opener().(*score.Path); ok {
+		return w.onwardOnPath(path)
+	}
+	if w.endsCourse() {
+		return w.onwardTo(textToScore, func() {
+			w.jobs.CancelAll()
+			score.AfterLesson(w.app)
+		})
+	}
+	if next, ok := w.app.NextLesson(w.variants.LessonID()); ok {
+		return onward{w.lessonLabels(next), func() {
+			if w.cursor.Presenting() {
+				w.presentNext()
+			}
+			w.app.OpenInstead(next.ID)
+		}}
+	}
+	if w.variants.StandsAlone() && len(w.variants.OnRoute()) > 0 {
+		again := func() route.Way { return w.cursor.Graph().Screen(route.Ending).Next }
+		return w.along(again(), func() { w.mover.Follow(again) })
+	}
+	return w.onwardTo(textLeave, w.mover.Leave)
+}
+
+func (w *Walker) endsCourse() bool {
+	return !w.cursor.Presenting() && w.app.EndsPath(w.variants.LessonID())
+}
+
+// toImitation returns from a real library's recording to its lesson, or opens that if the user came from elsewhere.
+func (w *Walker) toImitation() {
+	w.mover.Leave()
+	below, ok := w.app.Base().(interface{ LessonID() string })
+	if !ok || below.LessonID() != w.variants.Imitation() {
+		w.app.OpenLesson(w.variants.Imitation())
+	}
+}
+
+// onwardOnPath leads to the next lesson of an approach, and after the last one to its lock.
+func (w *Walker) onwardOnPath(path *score.Path) onward {
+	labels := []string{w.app.Text(textNext, w.app.Text(score.ReadLock)), w.app.Text(txt.GoOn)}
+	next, ok := path.After(w.variants.LessonID())
+	if ok {
+		labels = w.lessonLabels(next)
+	}
+	return onward{labels, func() {
+		if ok && w.cursor.Presenting() {
+			w.presentNext()
+		}
+		w.mover.Leave()
+		path.GoOn(w.variants.LessonID())
+	}}
+}
+
+// lessonLabels announces the next lesson, with its minutes if the library knows them.
+func (w *Walker) lessonLabels(next catalog.Lesson) []string {
+	labels := []string{w.app.Text(textNext, next.Title), w.app.Text(textNextLesson)}
+	if n := w.app.Library.Minutes(next.ID); n > 0 {
+		labels = slices.Insert(labels, 0, labels[0]+w.app.Theme.Sign.Separator+w.app.Text(textMinutes, n))
+	}
+	return labels
+}

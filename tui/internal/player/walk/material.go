@@ -1,0 +1,65 @@
+package walk
+
+import (
+	"cmp"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
+)
+
+var textCatchUp = i18n.New("The ending needs this run, which you have not seen yet.", "小结会用到这个方案，先看一遍。")
+
+// onwardOnBoard returns what enter does on a board.
+func (w *Walker) onwardOnBoard() onward {
+	switch b := w.learner.Board(); {
+	case b.Screen.Kind == route.KindRemember:
+		return w.onwardFromLesson()
+	case b.Screen.Show != nil && !b.Result().Breaks:
+		return w.along(b.Screen.Show, w.ShowAttack)
+	case w.display.Pointer() > 0:
+		i := w.display.Pointer() - 1
+		return w.onwardTo(b.Screen.Choices[i].Label, func() { w.ChoosePatch(i) })
+	default:
+		return w.along(w.cursor.WayOn(), w.ToNextScreen)
+	}
+}
+
+// ShiftOnBoard turns the dial, highlights a patch or scrolls, whichever the screen has.
+func (w *Walker) ShiftOnBoard(by int) {
+	switch b := w.learner.Board(); {
+	case b.Screen.Kind == route.KindDial:
+		w.mover.SetDial(b.Position + by)
+	case b.Screen.Kind == route.KindMend:
+		if w.display.Pointer() == 0 && w.Frame().Folded { // the first patch is open already
+			w.display.MovePointer(1, len(b.Screen.Choices))
+		}
+		w.display.MovePointer(by, len(b.Screen.Choices))
+	default:
+		w.display.ScrollCardTo(w.ScrolledCard(by))
+	}
+}
+
+// ShowAttack gives a winning position away.
+func (w *Walker) ShowAttack() {
+	w.learner.RevealAttack()
+	b := w.learner.Board()
+	w.mover.SetDial(cmp.Or(b.Duel.Edge, b.Round().Shown))
+}
+
+// ChoosePatch shows the verdict on a patch, from 0.
+func (w *Walker) ChoosePatch(i int) {
+	w.learner.ChoosePatch(i)
+	w.mover.ShowBoard(w.cursor.Graph().Screen(w.cursor.Visited().Choices[i].To))
+}
+
+// SkipLeg leaves the current leg, and says why if that leads back to a variant.
+func (w *Walker) SkipLeg() {
+	way := func() route.Way {
+		s, _ := w.cursor.Here()
+		return s.Skip
+	}
+	if len(w.cursor.Edge(way()).Unless) > 0 {
+		w.app.Notify(textCatchUp)
+	}
+	w.mover.Follow(way)
+}
