@@ -12,8 +12,10 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/manifest"
 )
 
-//go:embed en zh
+//go:embed en zh order.yaml */[0-9]*/*.md */[0-9]*/*.yaml
 var texts embed.FS
+
+func init() { manifest.SetFiles(texts) }
 
 // ext is the extension of lesson files.
 const ext = ".md"
@@ -50,7 +52,7 @@ func (c *Chapter) Lessons() []string {
 // Load reads the text of a lesson by the ID of its scenario. The error wraps
 // fs.ErrNotExist if there is none in this language.
 func Load(id string, lang Lang) (*Lesson, error) {
-	file := path.Join(string(lang), id+ext)
+	file := path.Join(id, string(lang)+ext)
 	src, err := texts.ReadFile(file)
 	if err != nil {
 		return nil, fmt.Errorf("no text of lesson %s in language %s: %w", id, lang, fs.ErrNotExist)

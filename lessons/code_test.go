@@ -29,19 +29,17 @@ func implPaths(text string) []string {
 }
 
 // eachText runs a test for every file of a language, including the guide, the glossary and
-// the cards. The name omits the language.
+// the cards.
 func eachText(t *testing.T, lang Lang, test func(t *testing.T, name, text string)) {
 	t.Helper()
-	err := fs.WalkDir(texts, string(lang), func(file string, entry fs.DirEntry, err error) error {
-		if err == nil && !entry.IsDir() {
-			t.Run(file, func(t *testing.T) {
-				test(t, strings.TrimPrefix(file, string(lang)+"/"), readText(t, texts, file))
-			})
+	for _, pattern := range []string{string(lang) + "/*", "*/*/" + string(lang) + ext} {
+		names, err := fs.Glob(texts, pattern)
+		if err != nil || len(names) == 0 {
+			t.Fatalf("nothing matches %s: %v", pattern, err)
 		}
-		return err
-	})
-	if err != nil {
-		t.Fatal(err)
+		for _, name := range names {
+			t.Run(name, func(t *testing.T) { test(t, name, readText(t, texts, name)) })
+		}
 	}
 }
 
@@ -82,8 +80,9 @@ func TestImplPaths_notDeprecated(t *testing.T) {
 }
 
 func TestImplPaths_sameInBothLanguages(t *testing.T) {
+	language := regexp.MustCompile(`\ben\b`)
 	eachText(t, English, func(t *testing.T, name, text string) {
-		en, zh := implPaths(text), implPaths(readText(t, texts, string(Chinese)+"/"+name))
+		en, zh := implPaths(text), implPaths(readText(t, texts, language.ReplaceAllString(name, "zh")))
 		if !slices.Equal(en, zh) {
 			t.Errorf("the paths differ:\nen %q\nzh %q", en, zh)
 		}

@@ -1,9 +1,13 @@
 // Package lessons holds the chapters, lesson texts, glossary, guide and interview questions
-// in every language. A lesson is one Markdown file for each language, named by its scenario's ID.
+// in every language. Each lesson has a folder, named by its scenario's ID:
+//
+//	en.md, zh.md   the texts, described below
+//	lesson.yaml    the manifest, with labels and keywords; see internal/manifest
+//	screens.yaml   the sheets of code and the duel, if any; see internal/course/duel
 //
 // # The format of a lesson
 //
-// A file has the title, the question that the lesson answers, five sections and
+// A text has the title, the question that the lesson answers, five sections and
 // the narration:
 //
 //	# Title
@@ -67,11 +71,10 @@
 //
 // # Other content
 //
-// Each lesson's level, route, labels and keywords are in its manifest; see internal/manifest.
+// order.yaml lists the lessons. The folders en and zh hold the glossary, the guide and the interview.
 // The files in internal/course/lessondata write a text as [English, Chinese]. The Go type that
 // a file is decoded into documents its keys:
 //
 //	redisson, curator  the stories of real libraries; internal/course/reallib.Story
-//	routes/*           the duels and the sheets of code; internal/course/duel
 //	asked-next         the lessons that interviewers ask about after the course
 package lessons

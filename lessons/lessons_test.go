@@ -3,6 +3,7 @@ package lessons
 import (
 	"fmt"
 	"io/fs"
+	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -22,12 +23,12 @@ const maxNarration = 480
 // files lists the lessons that have a text in a language.
 func files(t *testing.T, lang Lang) []string {
 	t.Helper()
-	names, err := fs.Glob(texts, string(lang)+"/*/*"+ext)
+	names, err := fs.Glob(texts, "*/*/"+string(lang)+ext)
 	if err != nil {
 		t.Fatal(err)
 	}
 	for i, n := range names {
-		names[i] = strings.TrimSuffix(strings.TrimPrefix(n, string(lang)+"/"), ext)
+		names[i] = path.Dir(n)
 	}
 	return names
 }
@@ -51,12 +52,12 @@ func TestEveryScenarioHasALessonInEveryLanguage(t *testing.T) {
 		have, want := files(t, lang), scenarios.List()
 		for _, id := range want {
 			if !slices.Contains(have, id) {
-				t.Errorf("lessons/%s/%s%s is missing", lang, id, ext)
+				t.Errorf("lessons/%s/%s%s is missing", id, lang, ext)
 			}
 		}
 		for _, id := range have {
 			if !slices.Contains(want, id) {
-				t.Errorf("lessons/%s/%s%s has no scenario", lang, id, ext)
+				t.Errorf("lessons/%s/%s%s has no scenario", id, lang, ext)
 			}
 		}
 	}

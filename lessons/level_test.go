@@ -25,7 +25,7 @@ func TestStageOf_everyLesson(t *testing.T) {
 	order := teachingOrder()
 	for _, c := range Chapters() {
 		if !slices.IsSortedFunc(c.Lessons(), func(a, b string) int { return slices.Index(order, a) - slices.Index(order, b) }) {
-			t.Errorf("internal/manifest/order.yaml must list the course, then more, then advanced; it has %q", c.Lessons())
+			t.Errorf("order.yaml must list the course, then more, then advanced; it has %q", c.Lessons())
 		}
 	}
 }

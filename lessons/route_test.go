@@ -16,7 +16,7 @@ func TestRouteOf_returnsACopy(t *testing.T) {
 }
 
 func TestRouteOf_unknownID(t *testing.T) {
-	for _, id := range []string{"", "order", "redis/02", "redis/02-mine", "../en/redis/02-del-mis-delete"} {
+	for _, id := range []string{"", "order", "redis/02", "redis/02-mine", "../lessons/redis/02-del-mis-delete"} {
 		if r := lessons.RouteOf(id); r.Variants != nil {
 			t.Errorf("%q has the route %+v", id, r)
 		}

@@ -20,8 +20,8 @@ type Lesson struct {
 	Headline, Ending string
 
 	// Route has the one to four variants that make the lesson's point, in the order in which Enter
-	// walks them. It ends on the real fix, or else on the lesson's table or warning. A file in
-	// internal/course/lessondata/routes adds code, or a duel that takes their place.
+	// walks them. It ends on the real fix, or else on the lesson's table or warning. The lesson's
+	// screens.yaml adds code, or a duel that takes their place.
 	Route []string
 
 	// Pair has the two variants of the route that the ending compares. Without it, the ending

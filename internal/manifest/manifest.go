@@ -1,21 +1,31 @@
-// Package manifest holds each lesson's manifest, CHAPTER/NN-name.yaml, which says how the lesson is
-// presented. [Lesson] documents the keys, and order.yaml has the order of the lessons.
+// Package manifest reads the YAML files below lessons/. A lesson's manifest, lesson.yaml, says how the
+// lesson is presented, and [Lesson] documents its keys.
 package manifest
 
 import (
-	"embed"
 	"fmt"
+	"io/fs"
 	"slices"
 	"sync"
 
 	"github.com/lockstep-sim/lockstep/internal/base/yamlfile"
 )
 
-//go:embed order.yaml */*.yaml
-var files embed.FS
-
 // folder comes before a file's name in errors.
-const folder = "internal/manifest/"
+const folder = "lessons/"
+
+var files fs.FS
+
+// SetFiles supplies the contents of lessons/. Only package lessons can embed that folder, and it calls
+// SetFiles from init. A program that reads manifests must therefore import package lessons.
+func SetFiles(lessons fs.FS) { files = lessons }
+
+func readFile(name string) ([]byte, error) {
+	if files == nil {
+		panic("manifest: no files; import package lessons")
+	}
+	return fs.ReadFile(files, name)
+}
 
 var parsed sync.Map // *Lesson by ID
 
@@ -25,11 +35,12 @@ func Of(id string) *Lesson {
 	if l, ok := parsed.Load(id); ok {
 		return l.(*Lesson)
 	}
-	src, err := files.ReadFile(id + ".yaml")
-	if err != nil || id+".yaml" == orderFile {
+	name := id + "/lesson.yaml"
+	src, err := readFile(name)
+	if err != nil {
 		return &Lesson{}
 	}
-	l, err := Parse(folder+id+".yaml", src)
+	l, err := Parse(folder+name, src)
 	if err != nil {
 		panic(err)
 	}
@@ -57,6 +68,19 @@ func (l *Lesson) Errorf(path, format string, args ...any) error {
 	return l.source.Errorf(path, format, args...)
 }
 
+// MustDecodeScreens decodes the screens.yaml of a built-in lesson into v. It leaves v alone if the
+// lesson has no such file, and panics if the file has a mistake.
+func MustDecodeScreens(id string, v any) {
+	name := id + "/screens.yaml"
+	src, err := readFile(name)
+	if err != nil {
+		return
+	}
+	if _, err := yamlfile.Decode(folder+name, src, v); err != nil {
+		panic(err)
+	}
+}
+
 const orderFile = "order.yaml"
 
 // Order returns the IDs of all lessons, each chapter's in the order in which they are taken.
@@ -71,7 +95,7 @@ var order = sync.OnceValue(func() []string {
 })
 
 func readOrder() (ids []string, source yamlfile.Source, err error) {
-	src, err := files.ReadFile(orderFile)
+	src, err := readFile(orderFile)
 	if err != nil {
 		return nil, source, fmt.Errorf("reading the order of the lessons: %w", err)
 	}

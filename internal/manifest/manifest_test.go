@@ -2,13 +2,17 @@ package manifest
 
 import (
 	"io/fs"
+	"os"
+	"path"
 	"slices"
 	"strconv"
-	"strings"
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/scenarios"
 )
+
+// These tests cannot import package lessons, which imports this one.
+func init() { SetFiles(os.DirFS("../../lessons")) }
 
 func TestManifests_matchTheLessons(t *testing.T) {
 	for _, id := range scenarios.List() {
@@ -16,12 +20,13 @@ func TestManifests_matchTheLessons(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		src, err := files.ReadFile(id + ".yaml")
+		name := id + "/lesson.yaml"
+		src, err := readFile(name)
 		if err != nil {
-			t.Errorf("the lesson %s needs the manifest %s%s.yaml", id, folder, id)
+			t.Errorf("%s%s is missing", folder, name)
 			continue
 		}
-		l, err := Parse(folder+id+".yaml", src)
+		l, err := Parse(folder+name, src)
 		if err == nil {
 			err = l.Check(sc)
 		}
@@ -29,13 +34,16 @@ func TestManifests_matchTheLessons(t *testing.T) {
 			t.Error(err)
 		}
 	}
-	names, err := fs.Glob(files, "*/*")
+	names, err := fs.Glob(files, "*/[0-9]*/*.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, name := range names {
-		if !slices.Contains(scenarios.List(), strings.TrimSuffix(name, ".yaml")) {
+		if !slices.Contains(scenarios.List(), path.Dir(name)) {
 			t.Errorf("%s%s belongs to no lesson", folder, name)
+		}
+		if base := path.Base(name); base != "lesson.yaml" && base != "screens.yaml" {
+			t.Errorf("%s%s is never read; name it lesson.yaml or screens.yaml", folder, name)
 		}
 	}
 }

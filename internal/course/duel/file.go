@@ -1,4 +1,4 @@
-// Package duel makes a lesson's [catalog.Material] from its file in lessondata/routes. It runs every
+// Package duel makes a lesson's [catalog.Material] from its screens.yaml. It runs every
 // position of every round, and fills the cards with each run's numbers.
 //
 // file.go describes the format, and docs/extending.md shows an example.
@@ -10,12 +10,11 @@ import (
 	"sync"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/lessonid"
-	"github.com/lockstep-sim/lockstep/internal/course/lessondata"
+	"github.com/lockstep-sim/lockstep/internal/manifest"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
 
-// file is a lesson's route. Each text is a list of the English and the Chinese wording.
+// file is a lesson's screens.yaml. Each text is a list of the English and the Chinese wording.
 type file struct {
 	Route  []string // "attack", "mend", "fix", or another kind of leg followed by its name
 	Sheets map[string]sheet
@@ -102,7 +101,7 @@ func fileOf(id string) *file {
 		return known.(*file)
 	}
 	var f *file
-	lessondata.MustDecodeRoute(lessonid.Short(id), &f)
+	manifest.MustDecodeScreens(id, &f)
 	files.Store(id, f)
 	return f
 }

@@ -1,5 +1,5 @@
-// Package lessondata holds the lesson content that is in neither a lesson's text nor its manifest:
-// duels, the questions of a quiz, and the narration of real libraries.
+// Package lessondata holds the content that belongs to no single lesson: suggested lessons,
+// the questions of a quiz, and the narration of real libraries.
 package lessondata
 
 import (

@@ -144,7 +144,7 @@ func TestLessons_stepsNameTheirLines(t *testing.T) {
 }
 
 func duelTexts(t *testing.T) (all string) {
-	files, _ := filepath.Glob("../lessondata/routes/*.yaml")
+	files, _ := filepath.Glob("../../../lessons/*/*/screens.yaml")
 	for _, file := range files {
 		text, err := os.ReadFile(file)
 		if err != nil {

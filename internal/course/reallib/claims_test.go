@@ -25,7 +25,7 @@ type claim struct {
 const captions = "java/captions.LANG.md"
 
 var claims = []claim{
-	{"default lease", "LANG/redis/05-watchdog.md",
+	{"default lease", "redis/05-watchdog/LANG.md",
 		"describes the watchdog and its %d s default (`lockWatchdogTimeout`)", "介绍了看门狗及其默认的 %d 秒过期时间（`lockWatchdogTimeout`）",
 		func(t *testing.T) []any { return watchdog(t)[:1] }},
 	{"renewals", captions,
@@ -39,7 +39,7 @@ var claims = []claim{
 		}},
 	{"renewals in the interview", "LANG/interview.md",
 		"It then renews a %d s lease every %d s by default.", "默认过期时间 %d 秒，每 %d 秒续一次。", watchdog},
-	{"leaseTime", "LANG/redis/05-watchdog.md",
+	{"leaseTime", "redis/05-watchdog/LANG.md",
 		"A fixed lease, like Redisson's `leaseTime`, is not renewed and expires.",
 		"指定固定过期时间（如 Redisson 的 `leaseTime`）就不续期，到点即过期。",
 		func(t *testing.T) []any {
@@ -55,7 +55,7 @@ var claims = []claim{
 			r := play(t, "redisson/05 lease-time")
 			return []any{seconds(r.expiry()), seconds(r.thrown("A") - r.expiry())}
 		}},
-	{"hash of holds", "LANG/redis/05-watchdog.md",
+	{"hash of holds", "redis/05-watchdog/LANG.md",
 		"it counts a thread's holds, and only the last `unlock` frees it.",
 		"记下线程加了几次锁，最后一次 `unlock` 才释放。",
 		func(t *testing.T) []any {
@@ -63,7 +63,7 @@ var claims = []claim{
 			r.want("the count goes 1, 2, 1, gone", slices.Equal(r.values("A"), []string{"{A#1: 1}", "{A#1: 2}", "{A#1: 1}", ""}))
 			return nil
 		}},
-	{"re-entry resets the TTL", "LANG/redis/08-reentrant.md",
+	{"re-entry resets the TTL", "redis/08-reentrant/LANG.md",
 		"Redisson resets it on every re-entry, so a short inner `leaseTime` shortens the outer lease too.",
 		"Redisson 则每次重入都重置，如果内层的 `leaseTime` 较短，外层的锁也会提前过期。",
 		func(t *testing.T) []any {
@@ -82,7 +82,7 @@ var claims = []claim{
 			r.want("unlock throws only after A has overwritten B's report", slices.Contains(r.Broken(), "no-stale-write") && r.thrown("A") > at(r.returned("A", "write")))
 			return nil
 		}},
-	{"lease left at a pause", "LANG/redis/15-long-pause.md",
+	{"lease left at a pause", "redis/15-long-pause/LANG.md",
 		"What counts is the lease left when a pause begins: here, %d to %d s.",
 		"关键看停顿开始时锁还剩多久过期，本例是 %d 到 %d 秒。",
 		func(t *testing.T) []any {
@@ -90,7 +90,7 @@ var claims = []claim{
 			early.want("the same pause is harmless after a renewal", len(early.Broken()) == 0 && len(late.Broken()) > 0)
 			return []any{seconds(late.leftAtFault()), seconds(early.leftAtFault())}
 		}},
-	{"waits for replicas", "LANG/redis/09-failover.md",
+	{"waits for replicas", "redis/09-failover/LANG.md",
 		"`redislock.Replicated` waits for replicas, and so does Redisson by default.", "`redislock.Replicated` 会等从节点确认，Redisson 默认也会。",
 		func(t *testing.T) []any {
 			r := play(t, "redisson/09 no-copy")
@@ -107,7 +107,7 @@ var claims = []claim{
 			r.want("two holders", r.returned("A", "try").Outcome == "ok" && slices.Contains(r.Broken(), "mutual-exclusion"))
 			return nil
 		}},
-	{"recipe", "LANG/zookeeper/03-predecessor.md",
+	{"recipe", "zookeeper/03-predecessor/LANG.md",
 		"Curator's `InterProcessMutex` follows it too.", "Curator 的 `InterProcessMutex` 也照此实现。",
 		func(t *testing.T) []any {
 			r := play(t, "curator/03 queue")
@@ -128,7 +128,7 @@ var claims = []claim{
 			r.want("two releases wake two waiters", len(r.where(func(e *trace.Event) bool { return e.Kind == trace.KindReceive && e.Wake })) == 2)
 			return nil
 		}},
-	{"protection", "LANG/zookeeper/06-connection-loss.md",
+	{"protection", "zookeeper/06-connection-loss/LANG.md",
 		"Curator calls this technique *protection*, but skips the `sync`.", "Curator 把这种做法叫作 *protection*，但它省掉了 `sync`。",
 		func(t *testing.T) []any {
 			r := play(t, "curator/06 protection")
@@ -137,7 +137,7 @@ var claims = []claim{
 			r.want("B keeps its turn", r.returned("B", "acquire").Outcome == "ok" && r.returned("B", "acquire").At < r.returned("C", "acquire").At)
 			return nil
 		}},
-	{"re-entry in the client", "LANG/zookeeper/08-reentrant.md",
+	{"re-entry in the client", "zookeeper/08-reentrant/LANG.md",
 		"and let the library count. Curator does the same, using the thread as the owner.", "由客户端库记录重入次数。Curator 也是这样，只不过以线程为持有者。",
 		func(t *testing.T) []any {
 			r := play(t, "curator/08 one-node")

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 
 /** Cuts SQL out of the lessons, and fails unless both languages print the same. */
 final class Printed {
+    private static final Path LESSONS = Path.of("..");
     private static final Pattern BLOCK = Pattern.compile("(?s)```sql\n(.*?)```");
 
     private Printed() {}
@@ -34,8 +35,8 @@ final class Printed {
 
     /** Checks that a page still gives the advice that a test follows. */
     static void says(String page, String english, String chinese) {
-        assertTrue(text("en", page).contains(english), () -> "en/" + page + " lacks " + english);
-        assertTrue(text("zh", page).contains(chinese), () -> "zh/" + page + " lacks " + chinese);
+        assertTrue(text("en", page).contains(english), () -> page + " lacks " + english);
+        assertTrue(text("zh", page).contains(chinese), () -> page + " lacks " + chinese);
     }
 
     /** Returns the pages that have an SQL block. */
@@ -43,7 +44,7 @@ final class Printed {
         var pages = new TreeSet<String>();
         for (Path file : files("en")) {
             if (BLOCK.matcher(Files.readString(file)).find()) {
-                pages.add(Path.of("../en").relativize(file).toString().replaceFirst("[-.].*", ""));
+                pages.add(pageOf(file));
             }
         }
         return pages;
@@ -57,13 +58,19 @@ final class Printed {
 
     private static String text(String lang, String page) {
         return unchecked(() -> Files.readString(files(lang).stream()
-            .filter(file -> file.toString().startsWith("../" + lang + "/" + page))
+            .filter(file -> pageOf(file).equals(page))
             .findFirst().orElseThrow()));
     }
 
+    /** Returns "why/08" for why/08-seat-hold/en.md, and "guide" for en/guide.md. */
+    private static String pageOf(Path file) {
+        return LESSONS.relativize(file).toString().replaceAll("^(en|zh)/|[-.].*", "");
+    }
+
     private static List<Path> files(String lang) throws IOException {
-        try (Stream<Path> all = Files.walk(Path.of("..", lang))) {
-            return all.filter(Files::isRegularFile).toList();
+        try (Stream<Path> all = Files.walk(LESSONS, 3)) {
+            return all.filter(Files::isRegularFile)
+                .filter(file -> file.endsWith(lang + ".md") || file.startsWith(LESSONS.resolve(lang))).toList();
         }
     }
 }
