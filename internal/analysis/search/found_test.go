@@ -85,7 +85,7 @@ func TestCandidates_fitTheirStory(t *testing.T) {
 func TestRemedies_nameLessons(t *testing.T) {
 	for _, r := range remedies {
 		for _, id := range slices.DeleteFunc([]string{r.onRedis, r.onZooKeeper}, func(id string) bool { return id == "" }) {
-			if found, _ := filepath.Glob("../../../lessons/en/" + id + "-*.md"); len(found) != 1 {
+			if found, _ := filepath.Glob("../../../lessons/" + id + "-*/en.md"); len(found) != 1 {
 				t.Errorf("%s: there is no lesson %s", r.invariant, id)
 			}
 		}

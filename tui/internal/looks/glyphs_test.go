@@ -3,6 +3,7 @@ package looks
 import (
 	"io/fs"
 	"os"
+	"strings"
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
@@ -38,11 +39,13 @@ func TestGlyphs_oneCell(t *testing.T) {
 }
 
 func TestASCII_everySignOfTheLessons(t *testing.T) {
-	err := fs.WalkDir(os.DirFS("../../../lessons/en"), ".", func(path string, d fs.DirEntry, err error) error {
-		if err != nil || d.IsDir() {
+	lessons := os.DirFS("../../../lessons")
+	err := fs.WalkDir(lessons, ".", func(path string, _ fs.DirEntry, err error) error {
+		isEnglish := strings.HasPrefix(path, "en/") || strings.HasSuffix(path, "/en.md")
+		if err != nil || !isEnglish {
 			return err
 		}
-		text, err := os.ReadFile("../../../lessons/en/" + path)
+		text, err := fs.ReadFile(lessons, path)
 		for _, char := range string(text) {
 			if char >= 0x80 && (typography[string(char)] == "" || ASCII(string(char)) == string(char)) {
 				t.Errorf("%s: %q has none", path, char)
