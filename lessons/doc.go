@@ -4,6 +4,7 @@
 //	en.md, zh.md   the texts, described below
 //	lesson.yaml    the manifest, with labels and keywords; see internal/manifest
 //	screens.yaml   the sheets of code and the duel, if any; see internal/course/duel
+//	strips.golden  where the duel's dial breaks each lock; only tests read it
 //
 // # The format of a lesson
 //

@@ -55,6 +55,9 @@ type Lesson struct {
 	// Chart ends the lesson with a bar for each variant; it is usually nil. A sheet can show it too.
 	Chart *Chart
 
+	// Teaches lists the ideas that the lesson introduces. A test fails if an earlier lesson uses one.
+	Teaches []Idea
+
 	// Keywords are other people's words for the subject: names from libraries, their error messages,
 	// and the field's terms. They help the look-up to find the lesson, and are never shown.
 	Keywords []string
@@ -80,6 +83,10 @@ type Variant struct {
 	// An answer also tells the stops that lie before it: none on the course, at most two elsewhere.
 	AsideQuestions []string `yaml:"aside-questions"`
 }
+
+// Idea has a regular expression for an idea's words in each language. Case is ignored, and so is a
+// language without an expression.
+type Idea struct{ En, Zh string }
 
 // Table lays out the table that ends a lesson, with a row for each variant. It must fit 76 cells.
 type Table struct {

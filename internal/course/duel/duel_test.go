@@ -2,6 +2,7 @@ package duel
 
 import (
 	"maps"
+	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -10,6 +11,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/lessonid"
+	"github.com/lockstep-sim/lockstep/internal/dev/golden"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/scenarios"
@@ -19,11 +21,13 @@ import (
 // TestBuild_everyLesson makes each lesson's runs once, and checks all that its screens say.
 func TestBuild_everyLesson(t *testing.T) {
 	for _, id := range scenarios.List() {
-		short := lessonid.Short(id)
-		if Legs(id) == nil && wantStrips[short] == "" {
+		if _, err := os.Stat(stripsFile(id)); err == nil && (fileOf(id) == nil || fileOf(id).Scenario == "") {
+			t.Errorf("%s has a strips.golden, but no duel", id)
+		}
+		if Legs(id) == nil {
 			continue
 		}
-		t.Run(short, func(t *testing.T) {
+		t.Run(lessonid.Short(id), func(t *testing.T) {
 			t.Parallel()
 			b := &builder{file: fileOf(id), id: id}
 			m, err := b.material(t.Context())
@@ -41,7 +45,7 @@ func TestBuild_everyLesson(t *testing.T) {
 				checkVariants(t, id, m.Legs)
 				return
 			}
-			t.Run("strips", func(t *testing.T) { checkStrips(t, m.Duel, wantStrips[short]) })
+			t.Run("strips", func(t *testing.T) { checkStrips(t, id, m.Duel) })
 			t.Run("claims", func(t *testing.T) { checkClaims(t, b) })
 			t.Run("cards", func(t *testing.T) { checkCards(t, b) })
 			t.Run("runs", func(t *testing.T) { checkRuns(t, b, m.Duel) })
@@ -227,7 +231,11 @@ func unfinished(tr *trace.Trace) []string {
 	return slices.Sorted(maps.Keys(busy))
 }
 
-func checkStrips(t *testing.T, d *catalog.Duel, want string) {
+func stripsFile(id string) string { return "../../../lessons/" + id + "/strips.golden" }
+
+// checkStrips compares a duel's outcomes with its golden file and with the verdicts on its patches.
+// The file has a line for each round: an x where the dial breaks the rule, else a dot, and any count.
+func checkStrips(t *testing.T, id string, d *catalog.Duel) {
 	cells, got := map[string]string{}, ""
 	for _, s := range d.Strips() {
 		for _, p := range s.Positions {
@@ -237,11 +245,9 @@ func checkStrips(t *testing.T, d *catalog.Duel, want string) {
 			}
 			cells[s.Name] += cell + p.Count
 		}
-		got += "\n\t\t" + cells[s.Name] + " " + s.Name
+		got += cells[s.Name] + " " + s.Name + "\n"
 	}
-	if got != want {
-		t.Errorf("the runs give%s\nwantStrips in strips_test.go has%s", got, want)
-	}
+	golden.Check(t, stripsFile(id), got)
 	if attack := d.Attack(); attack.Positions[0].Breaks || !attack.Positions[attack.Shown].Breaks {
 		t.Error("the dial must start at a harmless value, and show a winning one")
 	}

@@ -14,39 +14,6 @@ import (
 	"github.com/lockstep-sim/lockstep/scenarios"
 )
 
-// ideas lists what a reader cannot be expected to know: the lesson that teaches each idea, and
-// its words in English and in Chinese.
-var ideas = []struct{ lesson, en, zh string }{
-	{"redis/01", `\bTTL`, `TTL`},
-	{"redis/01", `\bleases?\b`, `锁.{0,4}过期|\bLease`},
-	{"redis/05", `watchdog`, `看门狗`},
-	{"redis/08", `reentran|re-ent`, `重入`},
-	{"fencing/01", `\btokens?\b|fencing`, `\btoken|fencing`},
-	{"redis/09", `failover|\breplica|sentinel`, `主从切换|从节点|哨兵`},
-	{"redis/13", `Redlock`, `Redlock|红锁`},
-	{"redis/09", `version column`, `版本号`},
-	{"zookeeper/02", `ZooKeeper`, `ZooKeeper`},
-	{"zookeeper/02", `\bsessions?\b`, `会话`},
-	{"zookeeper/02", `ephemeral`, `临时(顺序)?节点`},
-	{"zookeeper/02", `\bherd|predecessor`, `羊群效应|前一个节点`},
-	{"database/01", `unique index`, `唯一索引`},
-	{"why/03", `repeatable read`, `可重复读`},
-	{"choose/01", `row lock|FOR UPDATE`, `行锁|FOR UPDATE`},
-	{"redis/08", `deadlock`, ``},
-	{"redis/01", ``, `死锁`}, // which also means a lock that is never released
-	{"redis/20", `subscri|\bpublish`, `订阅`},
-	{"redis/11", `fsync|append-only`, `fsync|AOF`},
-	{"redis/17", `read-write lock`, `读写锁`},
-	{"redis/18", `semaphore`, `信号量`},
-	{"etcd/01", `revision`, `revision`},
-	{"choose/01", `Consul`, `Consul`},
-	{"consul/02", `lock-delay`, `lock-delay`},
-	{"database/05", `\bpool`, `连接池`},
-	{"database/09", `NOWAIT`, `NOWAIT`},
-	{"database/10", `SKIP LOCKED`, `SKIP LOCKED`},
-	{"database/12", `gap lock`, `间隙锁`},
-}
-
 var lessonID = regexp.MustCompile(`\b[a-z]+/\d\d[a-z0-9-]*`)
 
 // teachingOrder returns all lessons in the order in which they are taken.
@@ -108,20 +75,21 @@ func TestOrder_noIdeaBeforeItIsTaught(t *testing.T) {
 		for _, id := range order {
 			routes = append(routes, lessonID.ReplaceAllString(onRoute(t, id, lang), ""))
 		}
-		for _, idea := range ideas {
-			pattern := i18n.New(idea.en, idea.zh).In(lang)
-			if pattern == "" {
-				continue
-			}
-			words := regexp.MustCompile(`(?i)` + pattern)
-			taught := slices.IndexFunc(order, func(id string) bool { return strings.HasPrefix(id, idea.lesson+"-") })
-			if taught < 0 || !words.MatchString(routes[taught]) {
-				t.Errorf("%s: the route of %s does not teach %s", lang, idea.lesson, words)
-				continue
-			}
-			for i, text := range routes[:taught] {
-				if word := words.FindString(text); word != "" {
-					t.Errorf("%s: %s uses %q before %s teaches it", lang, order[i], word, idea.lesson)
+		for taught, id := range order {
+			for _, idea := range manifest.Of(id).Teaches {
+				pattern := i18n.New(idea.En, idea.Zh).In(lang)
+				if pattern == "" {
+					continue
+				}
+				words := regexp.MustCompile(`(?i)` + pattern)
+				if !words.MatchString(routes[taught]) {
+					t.Errorf("%s: the route of %s does not teach %s", lang, id, words)
+					continue
+				}
+				for i, text := range routes[:taught] {
+					if word := words.FindString(text); word != "" {
+						t.Errorf("%s: %s uses %q before %s teaches it", lang, order[i], word, id)
+					}
 				}
 			}
 		}

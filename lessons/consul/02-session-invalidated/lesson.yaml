@@ -11,6 +11,9 @@ variants:
   delete:
     label: ["crash, delete keys", 崩溃后删除 key]
 
+teaches:
+  - {en: 'lock-delay', zh: 'lock-delay'}
+
 keywords:
   - session TTL, invalidated, twice the TTL, health check, serfHealth, behavior delete, 会话失效, 健康检查
   - lock not released after the process dies, session expiry takes longer, destroy

@@ -14,6 +14,9 @@ variants:
     aside-marks: [a-granted, a-crashes, lease-over, c-tries, much-later]
     aside-questions: [lease-over]
 
+teaches:
+  - {en: 'unique index', zh: '唯一索引'}
+
 keywords:
   - lock table, INSERT, Duplicate entry, DuplicateKeyException, JdbcLockRegistry, ShedLock, implement with a database, 数据库实现分布式锁, 锁表, 唯一索引
   - MySQL distributed lock, unique constraint, drawbacks, row stays after a crash, 缺点

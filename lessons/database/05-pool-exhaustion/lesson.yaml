@@ -11,6 +11,9 @@ variants:
   short:
     label: [call first, 先调用再加锁]
 
+teaches:
+  - {en: '\bpool', zh: '连接池'}
+
 keywords:
   - pool exhausted, Connection is not available, too many connections, hot row, HikariCP, 连接池耗尽, 热点行
 

@@ -12,6 +12,9 @@ variants:
   skip-locked-mysql:
     label: ["SKIP LOCKED, MySQL", SKIP LOCKED，MySQL]
 
+teaches:
+  - {en: 'SKIP LOCKED', zh: 'SKIP LOCKED'}
+
 keywords:
   - SKIP LOCKED, job queue, outbox, 任务队列
 

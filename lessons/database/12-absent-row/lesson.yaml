@@ -15,6 +15,9 @@ variants:
 postponed:
   both-insert: inserts
 
+teaches:
+  - {en: 'gap lock', zh: '间隙锁'}
+
 keywords:
   - gap lock, next-key lock, insert intention, missing row, phantom, 间隙锁, 记录不存在
 

@@ -17,6 +17,9 @@ variants:
     aside-marks: [a-granted, a-expires, b-granted]
     aside-questions: [a-writes]
 
+teaches:
+  - {en: '\btokens?\b|fencing', zh: '\btoken|fencing'}
+
 keywords:
   - fencing token, Kleppmann, stale write, monotonic, reject old requests, 栅栏令牌, 单调递增, 旧请求
 

@@ -13,6 +13,11 @@ variants:
     aside-marks: [a-granted, a-crashes, b-refused, ttl-ends, b-granted, b-releases]
     aside-questions: [a-granted]
 
+teaches:
+  - {en: '\bTTL', zh: 'TTL'}
+  - {en: '\bleases?\b', zh: '锁.{0,4}过期|\bLease'}
+  - {zh: '死锁'} # It also means a lock that is never released.
+
 keywords:
   - SETNX, EXPIRE, SET NX PX, SET NX EX, setIfAbsent, not atomic, never expires, deadlock, simplest Redis lock, implement, 原子性, 死锁, 宕机, 实现分布式锁
   - how to implement a distributed lock with Redis, which commands, RedisTemplate, Jedis, holder crashes without releasing, 如何用 Redis 实现, 命令

@@ -18,6 +18,9 @@ variants:
     label: [A crashes, A 崩溃]
     aside-marks: [a-granted, b-waits, b-asks-again, a-crashes]
 
+teaches:
+  - {en: 'watchdog', zh: '看门狗'}
+
 keywords:
   - Redisson watchdog, lockWatchdogTimeout, leaseTime, waitTime, tryLock, automatic renewal, business logic runs longer, 看门狗, 自动续期, 业务没执行完, 指定过期时间不生效
   - how the watchdog works, renewal interval, 30 seconds, 10 seconds, extend automatically, heartbeat, daemon thread, 看门狗机制, 续期原理, 守护线程

@@ -22,6 +22,10 @@ variants:
   redlock:
     label: [Redlock, 红锁]
 
+teaches:
+  - {en: 'failover|\breplica|sentinel', zh: '主从切换|从节点|哨兵'}
+  - {en: 'version column', zh: '版本号'}
+
 keywords:
   - master slave, asynchronous replication, sentinel, cluster, WAIT, None of slaves were synced, single point of failure, 主从切换, 异步复制, 锁丢失, 主节点宕机
   - master crashes before replicating, lock lost after promotion, drawbacks of a Redis lock, ElastiCache, 缺点, 单点故障, 集群

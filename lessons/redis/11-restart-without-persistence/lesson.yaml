@@ -13,6 +13,9 @@ variants:
   log-always:
     label: [sync each write, 每次写都落盘]
 
+teaches:
+  - {en: 'fsync|append-only', zh: 'fsync|AOF'}
+
 keywords:
   - restart, persistence, AOF, RDB, appendfsync, 重启丢锁, 持久化
 

@@ -18,6 +18,9 @@ variants:
   drift-within-bound:
     label: [clock 0.9% fast, 时钟快 0.9%]
 
+teaches:
+  - {en: 'Redlock', zh: 'Redlock|红锁'}
+
 keywords:
   - is Redlock safe, Kleppmann, antirez, debate, criticism, clock jump, NTP, drift, 红锁争议, 安全, 时钟漂移, 时钟跳跃
 

@@ -12,6 +12,9 @@ variants:
     label: [a downgrade, 降级]
     aside-marks: [a-writes] # The stop adds little to the story.
 
+teaches:
+  - {en: 'read-write lock', zh: '读写锁'}
+
 keywords:
   - RReadWriteLock, upgrade, downgrade, 读写锁, 锁升级, 锁降级
 

@@ -12,6 +12,9 @@ variants:
   latch:
     label: [a latch, 等计数归零]
 
+teaches:
+  - {en: 'semaphore', zh: '信号量'}
+
 keywords:
   - RSemaphore, RPermitExpirableSemaphore, RCountDownLatch, permits leak, limit concurrency, 信号量, 限流, latch, gate, 闩锁, 闸门, 计数
 

@@ -28,6 +28,9 @@ table:
     - title: [requests in all, 请求总数]
       measure: all
 
+teaches:
+  - {en: 'subscri|\bpublish', zh: '订阅'}
+
 keywords:
   - how Redisson waits and learns of a release, 没抢到锁, retry, spin, polling, pub/sub, waitTime, blocking, wake up, Subscribe timeout, Unable to acquire subscription lock, 自旋, 重试, 阻塞等待, 唤醒
   - missed or lost wake-up, unlock message missed, waiter not notified, sleeps although the lock is free, 唤醒丢失, 错过解锁消息

@@ -16,6 +16,9 @@ variants:
     label: [lock outside, 锁在事务外]
     aside-marks: [a-looks, b-waits, committed, released]
 
+teaches:
+  - {en: 'repeatable read', zh: '可重复读'}
+
 keywords:
   - "@Transactional and a lock, still oversold, stock negative, 加锁仍然超卖, @Order, AOP, aspect, annotation, TransactionTemplate, Spring, released before commit, 注解, 切面, 事务提交前释放, 锁失效"
 
