@@ -72,7 +72,9 @@
 //
 // # Other content
 //
-// order.yaml lists the lessons. The folders en and zh hold the glossary, the guide and the interview.
+// order.yaml lists the lessons by level. The folders en and zh hold the glossary, the guide and
+// the interview.
+//
 // The files in internal/course/lessondata write a text as [English, Chinese]. The Go type that
 // a file is decoded into documents its keys:
 //

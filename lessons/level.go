@@ -18,7 +18,17 @@ const (
 )
 
 // StageOf returns a lesson's level, or "" for an unknown ID.
-func StageOf(id string) Stage { return Stage(manifest.Of(id).Level) }
+func StageOf(id string) Stage {
+	switch levels := manifest.ByLevel(); {
+	case slices.Contains(levels.More, id):
+		return More
+	case slices.Contains(levels.Advanced, id):
+		return Advanced
+	case slices.Contains(Path(), id):
+		return InCourse
+	}
+	return ""
+}
 
 // Place words a lesson's level: "course 3/12", "more" or "advanced". It returns "" for an unknown ID.
 func Place(id string, lang Lang) string {

@@ -4,7 +4,9 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/scenarios"
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/lockstep-sim/lockstep/internal/manifest"
 )
 
 // teachingOrder returns all lessons in the order in which they are taken.
@@ -18,14 +20,8 @@ func teachingOrder() []string {
 	return ids
 }
 
-func TestStageOf_everyLesson(t *testing.T) {
-	if got := slices.Sorted(slices.Values(teachingOrder())); !slices.Equal(got, scenarios.List()) {
-		t.Errorf("the manifests must mark the lessons of path.go as course, and all others as more or advanced; they give %q", got)
-	}
-	order := teachingOrder()
-	for _, c := range Chapters() {
-		if !slices.IsSortedFunc(c.Lessons(), func(a, b string) int { return slices.Index(order, a) - slices.Index(order, b) }) {
-			t.Errorf("order.yaml must list the course, then more, then advanced; it has %q", c.Lessons())
-		}
+func TestOrder_followsTheChapters(t *testing.T) {
+	if diff := cmp.Diff(manifest.Order(), teachingOrder()); diff != "" {
+		t.Errorf("order.yaml must list more and advanced lessons chapter by chapter (-file +want):\n%s", diff)
 	}
 }

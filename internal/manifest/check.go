@@ -18,8 +18,6 @@ const maxRoute = 4
 // startMark is the mark before the first step, which every scenario has.
 const startMark = "start"
 
-var levels = []string{"course", "more", "advanced"}
-
 // checker collects the mistakes in a manifest.
 type checker struct {
 	*Lesson
@@ -63,10 +61,6 @@ func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys
 // validate checks that the manifest is complete and agrees with itself.
 func (l *Lesson) validate() error {
 	c := checker{Lesson: l}
-	c.require("level", l.Level != "")
-	if l.Level != "" {
-		c.name("level", "level", l.Level, levels)
-	}
 	c.require("headline", l.Headline != "")
 	variants := sortedKeys(l.Variants)
 	if len(l.Route) == 0 || len(l.Route) > maxRoute {

@@ -20,7 +20,7 @@ expect owner at 2ms = A
 measure took = A.acquire.took
 `
 
-const valid = `level: more
+const valid = `messages: true
 headline: holders
 ending: table
 route: [bad, good]
@@ -59,8 +59,6 @@ func TestParseAndCheck(t *testing.T) {
 		{"valid", "", "", ""},
 		{"postponed to a time", "granted: released", "granted: 2ms", ""},
 		{"unknown key", "pair:", "pairs:", `m.yaml:5: unknown key "pairs": did you mean "pair"?`},
-		{"no level", "level: more\n", "", "m.yaml:1: level is missing"},
-		{"unknown level", "more", "mroe", `m.yaml:1: unknown level "mroe": did you mean "more"?`},
 		{"no headline", "headline: holders\n", "", "m.yaml:1: headline is missing"},
 		{"empty route", "[bad, good]\npair: [bad, good]", "[]", "m.yaml:4: route must have 1 to 4 variants"},
 		{"unknown in route", "route: [", "route: [zzz, ", `m.yaml:4: unknown variant "zzz"`},

@@ -6,14 +6,8 @@ import (
 )
 
 // Lesson is a lesson's manifest. A field's key in the file is its tag, or else its name in lower
-// case. Level, Headline, Route and Variants are required.
+// case. Headline, Route and Variants are required.
 type Lesson struct {
-	// Level is one of:
-	//   - course: a lesson of lessons/path.go
-	//   - more: needs the course, and the "more" lessons before it in order.yaml
-	//   - advanced: needs the course, all "more" lessons, and the "advanced" ones before it
-	Level string
-
 	// Headline is the kind of headline at every step, and Ending the kind of closing question; see
 	// headline.go in internal/model/scene. An empty Ending takes the headline's kind.
 	// After a colon, either names the client or the resource that it is about: "wait:B".

@@ -3,9 +3,7 @@
 package manifest
 
 import (
-	"fmt"
 	"io/fs"
-	"slices"
 	"sync"
 
 	"github.com/lockstep-sim/lockstep/internal/base/yamlfile"
@@ -79,26 +77,4 @@ func MustDecodeScreens(id string, v any) {
 	if _, err := yamlfile.Decode(folder+name, src, v); err != nil {
 		panic(err)
 	}
-}
-
-const orderFile = "order.yaml"
-
-// Order returns the IDs of all lessons, each chapter's in the order in which they are taken.
-func Order() []string { return slices.Clone(order()) }
-
-var order = sync.OnceValue(func() []string {
-	ids, _, err := readOrder()
-	if err != nil {
-		panic(err)
-	}
-	return ids
-})
-
-func readOrder() (ids []string, source yamlfile.Source, err error) {
-	src, err := readFile(orderFile)
-	if err != nil {
-		return nil, source, fmt.Errorf("reading the order of the lessons: %w", err)
-	}
-	source, err = yamlfile.Decode(folder+orderFile, src, &ids)
-	return ids, source, err
 }

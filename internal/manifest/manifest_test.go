@@ -5,7 +5,6 @@ import (
 	"os"
 	"path"
 	"slices"
-	"strconv"
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/scenarios"
@@ -49,13 +48,10 @@ func TestManifests_matchTheLessons(t *testing.T) {
 }
 
 func TestOrder_hasEachLessonOnce(t *testing.T) {
-	ids, source, err := readOrder()
-	if err != nil {
-		t.Fatal(err)
-	}
+	ids := Order()
 	for i, id := range ids {
 		if !slices.Contains(scenarios.List(), id) || slices.Index(ids, id) < i {
-			t.Error(source.Errorf(strconv.Itoa(i), "the lesson %q is unknown or listed twice", id))
+			t.Errorf("%s%s: the lesson %q is unknown or listed twice", folder, orderFile, id)
 		}
 	}
 	for _, id := range scenarios.List() {
@@ -67,7 +63,7 @@ func TestOrder_hasEachLessonOnce(t *testing.T) {
 
 func TestOf_unknownID(t *testing.T) {
 	for _, id := range []string{"", "order", "redis", "redis/02", "redis/02-mine", "./redis/02-del-mis-delete"} {
-		if l := Of(id); l.Level != "" || l.Variants != nil {
+		if l := Of(id); l.Headline != "" || l.Variants != nil {
 			t.Errorf("%q has the manifest %+v", id, l)
 		}
 	}

@@ -16,17 +16,6 @@ import (
 
 var lessonID = regexp.MustCompile(`\b[a-z]+/\d\d[a-z0-9-]*`)
 
-// teachingOrder returns all lessons in the order in which they are taken.
-func teachingOrder() []string {
-	ids := lessons.Path()
-	for _, stage := range []lessons.Stage{lessons.More, lessons.Advanced} {
-		for _, c := range lessons.Chapters() {
-			ids = append(ids, slices.DeleteFunc(c.Lessons(), func(id string) bool { return lessons.StageOf(id) != stage })...)
-		}
-	}
-	return ids
-}
-
 // onRoute returns the texts that a reader meets on a lesson's route.
 func onRoute(t *testing.T, id string, lang i18n.Lang) string {
 	t.Helper()
@@ -69,7 +58,7 @@ func onRoute(t *testing.T, id string, lang i18n.Lang) string {
 }
 
 func TestOrder_noIdeaBeforeItIsTaught(t *testing.T) {
-	order := teachingOrder()
+	order := manifest.Order()
 	for _, lang := range lessons.Langs {
 		var routes []string
 		for _, id := range order {

@@ -1,4 +1,3 @@
-level: course
 headline: outage:B
 route: [redis, zookeeper, row]
 

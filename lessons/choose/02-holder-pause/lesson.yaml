@@ -1,4 +1,3 @@
-level: more
 headline: holders
 ending: table
 route: [row, row-timeout, etcd, etcd-fenced]

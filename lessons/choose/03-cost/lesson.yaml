@@ -1,4 +1,3 @@
-level: more
 headline: cost
 ending: table
 route: [row, redis, zookeeper]

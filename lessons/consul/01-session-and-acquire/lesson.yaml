@@ -1,4 +1,3 @@
-level: more
 headline: holders
 route: [shared-session, session-each]
 rows: [owner]

@@ -1,4 +1,3 @@
-level: more
 headline: wait:B
 ending: grant:B
 route: [release, crash]

@@ -1,4 +1,3 @@
-level: advanced
 headline: wait:B
 route: [largest-index, reset]
 

@@ -1,4 +1,3 @@
-level: more
 headline: holders
 ending: data
 route: [no-delay, delay-15s, longer-pause, longer-pause-fenced]

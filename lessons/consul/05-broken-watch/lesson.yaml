@@ -1,4 +1,3 @@
-level: advanced
 headline: holders
 ending: grant:B
 route: [gives-up, carries-on]

@@ -1,4 +1,3 @@
-level: course
 headline: holders
 ending: grant:B
 route: [insert-only, take-over]

@@ -1,4 +1,3 @@
-level: advanced
 headline: holders
 ending: lock:B
 route: [two-steps, one-statement]

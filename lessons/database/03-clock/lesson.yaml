@@ -1,4 +1,3 @@
-level: more
 headline: holders
 route: [application-clock, database-clock]
 rows: [clock]

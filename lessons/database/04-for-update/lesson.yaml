@@ -1,4 +1,3 @@
-level: more
 headline: wait:B
 route: [process-dies, host-lost-for-ever, host-lost]
 

@@ -1,4 +1,3 @@
-level: more
 headline: wait:Q
 route: [work-inside, short]
 rows: [pool]

@@ -1,4 +1,3 @@
-level: more
 headline: circle
 route: [call-order, call-order-postgres, sorted]
 

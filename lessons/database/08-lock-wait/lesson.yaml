@@ -1,4 +1,3 @@
-level: more
 headline: wait
 route: [default, bounded]
 

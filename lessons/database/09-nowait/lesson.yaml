@@ -1,4 +1,3 @@
-level: more
 headline: stock
 ending: sales
 route: [for-update, one-answer, nowait, conditional-update]

@@ -1,4 +1,3 @@
-level: more
 headline: rows
 ending: wait:W4
 route: [wait, skip-locked]

@@ -1,4 +1,3 @@
-level: more
 headline: sum
 route: [unversioned, version-elsewhere, version-on-the-row]
 

@@ -1,4 +1,3 @@
-level: advanced
 headline: rows
 ending: result:B
 route: [absent-mysql, row-exists]

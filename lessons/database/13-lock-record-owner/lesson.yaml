@@ -1,4 +1,3 @@
-level: advanced
 headline: holders
 route: [shared-owner, release-by-commit, owner-per-grant]
 rows: [owner]

@@ -1,4 +1,3 @@
-level: more
 headline: holders
 route: [same-session, wrong-session, pinned]
 rows: [owner]

@@ -1,4 +1,3 @@
-level: more
 headline: holders
 ending: grant:B
 route: [textbook, textbook-crash]

@@ -1,4 +1,3 @@
-level: more
 headline: tokens
 ending: data
 route: [put, guarded-put]

@@ -1,4 +1,3 @@
-level: advanced
 headline: wait:B
 route: [gap, from-the-past, watch-then-look]
 pair: [gap, from-the-past]

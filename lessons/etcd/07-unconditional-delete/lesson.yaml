@@ -1,4 +1,3 @@
-level: advanced
 headline: holders
 ending: lock:B
 route: [delete, compare]

@@ -1,4 +1,3 @@
-level: advanced
 headline: holders
 route: [shared-session, session-per-call]
 rows: [entry]

@@ -1,4 +1,3 @@
-level: advanced
 headline: holders
 ending: workers
 route: [release-on-cancel, finish-first]

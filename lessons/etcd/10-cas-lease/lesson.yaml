@@ -1,4 +1,3 @@
-level: more
 headline: holders
 route: [timestamp, stopwatch, holder-crashes]
 pair: [timestamp, stopwatch]

@@ -1,4 +1,3 @@
-level: course
 headline: tokens
 ending: data
 route: [late-write, late-write-fenced]

@@ -1,4 +1,3 @@
-level: advanced
 headline: tokens
 ending: data
 route: [read-later, counter-lost, etcd]

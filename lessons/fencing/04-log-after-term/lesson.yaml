@@ -1,4 +1,3 @@
-level: advanced
 headline: tokens
 ending: data
 route: [plain-write, next-number, check-token]

@@ -1,4 +1,3 @@
-level: course
 headline: holders
 ending: grant:B
 route: [setnx-expire, set-nx-px]

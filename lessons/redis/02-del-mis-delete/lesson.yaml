@@ -1,4 +1,3 @@
-level: course
 headline: holders
 ending: lock:B
 route: [del, compare-and-delete]

@@ -1,4 +1,3 @@
-level: more
 headline: holders
 ending: workers
 route: [short, long, watchdog-work, watchdog-crash]

@@ -1,4 +1,3 @@
-level: course
 headline: holders
 ending: workers
 route: [no-renewal, watchdog, watchdog-crash]

@@ -1,4 +1,3 @@
-level: more
 headline: holders
 ending: lock:B
 route: [pexpire, script]

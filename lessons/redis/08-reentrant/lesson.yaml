@@ -1,4 +1,3 @@
-level: more
 headline: circle
 route: [set-nx-px, hash-of-counts]
 

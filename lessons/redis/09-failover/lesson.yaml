@@ -1,4 +1,3 @@
-level: course
 headline: holders
 ending: data
 route: [async, lost-token, fenced]

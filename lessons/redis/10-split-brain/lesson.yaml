@@ -1,4 +1,3 @@
-level: advanced
 headline: holders
 route: [both-grant, min-replicas-late, min-replicas-early]
 pair: [min-replicas-late, min-replicas-early]

@@ -1,4 +1,3 @@
-level: more
 headline: votes:A
 route: [three-of-five, two-of-five]
 no-quiz: true # A picture gives an answer away.

@@ -1,4 +1,3 @@
-level: course
 headline: holders
 ending: data
 route: [jump, marked]

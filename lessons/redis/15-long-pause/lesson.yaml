@@ -1,4 +1,3 @@
-level: course
 headline: holders
 ending: data
 route: [watchdog-early, watchdog-late-25s]

@@ -1,4 +1,3 @@
-level: more
 headline: order
 route: [barging, queue]
 rows: [entry]

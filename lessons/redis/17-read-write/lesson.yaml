@@ -1,4 +1,3 @@
-level: advanced
 headline: circle
 route: [upgrade-waits, upgrade-refused, downgrade]
 pair: [upgrade-waits, upgrade-refused]

@@ -1,4 +1,3 @@
-level: advanced
 headline: permits
 route: [counter, permits-that-end]
 no-quiz: true # A picture gives an answer away.

@@ -1,4 +1,3 @@
-level: more
 headline: cost
 ending: table
 route: [poll, subscribe, message-lost]

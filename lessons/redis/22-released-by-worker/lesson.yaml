@@ -1,4 +1,3 @@
-level: advanced
 headline: holders
 ending: lock:B
 route: [worker-dies, late-del, late-owner-id]

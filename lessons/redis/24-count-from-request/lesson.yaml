@@ -1,4 +1,3 @@
-level: advanced
 headline: holders
 route: [from-reply, from-request]
 

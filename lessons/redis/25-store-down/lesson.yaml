@@ -1,4 +1,3 @@
-level: more
 headline: stock
 route: [fail-open, fail-closed, data-defends]
 

@@ -1,4 +1,3 @@
-level: more
 headline: holders
 ending: grant:B
 route: [give-up, retry, withdraw]

@@ -1,4 +1,3 @@
-level: more
 headline: holders
 ending: grant:B
 route: [other-thread, lease-ended, never-locked, same-id]

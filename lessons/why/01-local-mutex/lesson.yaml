@@ -1,4 +1,3 @@
-level: course
 headline: stock
 route: [local-mutex, shared-lock]
 

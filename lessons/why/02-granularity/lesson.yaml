@@ -1,4 +1,3 @@
-level: more
 headline: order
 ending: grant:Zoe
 route: [per-post, per-user]

@@ -1,4 +1,3 @@
-level: course
 headline: likes
 route: [released-inside, early-snapshot, lock-outside]
 

@@ -1,4 +1,3 @@
-level: more
 headline: likes
 route: [no-defence, unique-index]
 rows: [data]

@@ -1,4 +1,3 @@
-level: more
 headline: runs
 route: [release-at-once, kept-for-a-while, clock-differs-more, run-recorded]
 

@@ -1,4 +1,3 @@
-level: advanced
 headline: runs
 route: [check-takes-lock, job-waits, checker-crashes, check-reads]
 

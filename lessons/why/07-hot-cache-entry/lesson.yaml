@@ -1,4 +1,3 @@
-level: more
 headline: queries
 route: [no-lock, lock-only, check-again]
 

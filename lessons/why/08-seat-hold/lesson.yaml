@@ -1,4 +1,3 @@
-level: more
 headline: seat
 route: [lock-as-hold, hold-as-data]
 

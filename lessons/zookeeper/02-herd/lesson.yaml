@@ -1,4 +1,3 @@
-level: course
 headline: woken
 route: [herd, predecessor]
 

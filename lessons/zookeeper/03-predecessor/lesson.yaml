@@ -1,4 +1,3 @@
-level: more
 headline: woken
 ending: order
 route: [queue]

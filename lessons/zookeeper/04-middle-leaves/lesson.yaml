@@ -1,4 +1,3 @@
-level: more
 headline: holders
 route: [predecessor-gone, look-again]
 rows: [entry]

@@ -1,4 +1,3 @@
-level: more
 headline: holders
 ending: data
 route: [cut-off, paused, paused-fenced]

@@ -1,4 +1,3 @@
-level: advanced
 headline: holders
 ending: grant:B
 route: [no-second-look, look-again]

@@ -1,4 +1,3 @@
-level: more
 headline: circle
 route: [raw, one-node]
 rows: [holds, entry]

@@ -1,4 +1,3 @@
-level: advanced
 headline: holders
 route: [still-believes, minority]
 no-quiz: true # A picture gives an answer away.

@@ -1,4 +1,3 @@
-level: advanced
 headline: circle
 route: [replaced, escaped]
 rows: [entry]

@@ -1,4 +1,3 @@
-level: advanced
 headline: holders
 ending: grant:C
 route: [node-stays, node-deleted]

@@ -1,4 +1,3 @@
-level: advanced
 headline: wait:B
 route: [any-writer, earlier-writers]
 
