@@ -98,9 +98,9 @@ func (c *checker) table(variants []string) {
 		c.require(path+".title", hasText(column.Title))
 		c.require(path+".measure", column.Measure != "")
 	}
-	for _, name := range sortedKeys(t.Twins) {
-		c.name("table.twins."+name, "variant", name, variants)
-		c.name("table.twins."+name, "variant", t.Twins[name], variants)
+	for _, name := range sortedKeys(t.Partners) {
+		c.name("table.partners."+name, "variant", name, variants)
+		c.name("table.partners."+name, "variant", t.Partners[name], variants)
 	}
 }
 

@@ -41,7 +41,7 @@ table:
   columns:
     - title: [time, 用时]
       measure: took
-  twins:
+  partners:
     bad: good
 chart:
   ask: [How long, 多久]
@@ -80,7 +80,7 @@ func TestParseAndCheck(t *testing.T) {
 		{"unknown measure", "measure: took", "measure: zzz", `m.yaml:21: unknown measure "zzz"`},
 		{"bar without a note", "bad: [slow", "zzz: [slow", `m.yaml:26: chart.notes.bad is missing`},
 		{"chart of no measure", `"took"`, "zzzzzz", `m.yaml:27: unknown measure "zzzzzz"`},
-		{"unknown twin", "bad: good", "bad: zzz", `m.yaml:23: unknown variant "zzz"`},
+		{"unknown partner", "bad: good", "bad: zzz", `m.yaml:23: unknown variant "zzz"`},
 	} {
 		l, err := Parse("m.yaml", []byte(strings.Replace(valid, c.old, c.new, 1)))
 		if err == nil {

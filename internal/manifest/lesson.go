@@ -88,17 +88,17 @@ type Table struct {
 	Title   i18n.Text // of the first column, which has the variants' labels
 	Columns []Column
 
-	// Twins maps a variant to the one that shares its row. The twin of any other variant has that
-	// variant's name followed by TwinSuffix.
-	Twins      map[string]string
-	TwinSuffix string `yaml:"twin-suffix"`
+	// Partners maps a variant to the one that shares its row. The partner of any other variant has that
+	// variant's name followed by PartnerSuffix.
+	Partners      map[string]string
+	PartnerSuffix string `yaml:"partner-suffix"`
 }
 
 // Column shows a measure of the scenario.
 type Column struct {
 	Title   i18n.Text
 	Measure string
-	Twin    bool // shows the row's twin
+	Partner bool // shows the row's partner
 	Judged  bool // is coloured by the variant's verdict
 }
 

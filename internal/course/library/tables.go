@@ -44,18 +44,18 @@ func endingTable(m *manifest.Lesson, sc *script.Scenario, results []*runner.Resu
 	for _, col := range m.Table.Columns {
 		t.Columns = append(t.Columns, catalog.TranslationsOf(col.Title))
 	}
-	var twins []*runner.Result
+	var partners []*runner.Result
 	for _, r := range results {
-		if slices.Contains(twins, r) {
+		if slices.Contains(partners, r) {
 			continue
 		}
-		name := cmp.Or(m.Table.Twins[r.Variant], r.Variant+m.Table.TwinSuffix)
-		twin := slicex.Find(results, func(o *runner.Result) bool { return o.Variant == name })
-		twins = append(twins, twin)
+		name := cmp.Or(m.Table.Partners[r.Variant], r.Variant+m.Table.PartnerSuffix)
+		partner := slicex.Find(results, func(o *runner.Result) bool { return o.Variant == name })
+		partners = append(partners, partner)
 		row := []catalog.Cell{{Text: catalog.TranslationsOf(m.Variants[r.Variant].Label), Verdict: catalog.Unjudged}}
 		for _, col := range m.Table.Columns {
-			if col.Twin {
-				row = append(row, tableCell(col, sc, twin))
+			if col.Partner {
+				row = append(row, tableCell(col, sc, partner))
 			} else {
 				row = append(row, tableCell(col, sc, r))
 			}
@@ -65,7 +65,7 @@ func endingTable(m *manifest.Lesson, sc *script.Scenario, results []*runner.Resu
 	return t
 }
 
-// tableCell words a measure of r. A nil r is the twin of a variant that is safe without one.
+// tableCell words a measure of r. A nil r is the partner of a variant that is safe without one.
 func tableCell(c manifest.Column, sc *script.Scenario, r *runner.Result) catalog.Cell {
 	if r == nil {
 		return catalog.Cell{Text: catalog.TranslationsOf(i18n.New("not needed", "不需要")), Verdict: catalog.Unjudged}

@@ -48,10 +48,10 @@ table:
     - title: [A's guarded write, A 写入有兜底]
       measure: a-writes
       judged: true
-      twin: true
-  twins:
+      partner: true
+  partners:
     row-timeout: row-same-tx
-  twin-suffix: -fenced
+  partner-suffix: -fenced
 
 keywords:
   - which lock is safest, reliability, CP versus AP, Redis versus ZooKeeper, 可靠性, 安全性, 对比
