@@ -20,7 +20,7 @@ const startMark = "start"
 
 // checker collects the mistakes in a manifest.
 type checker struct {
-	*Lesson
+	*Manifest
 	errs []error
 }
 
@@ -59,31 +59,31 @@ func hasText(t i18n.Text) bool { return t != i18n.Text{} }
 func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }
 
 // validate checks that the manifest is complete and agrees with itself.
-func (l *Lesson) validate() error {
-	c := checker{Lesson: l}
-	c.require("headline", l.Headline != "")
-	variants := sortedKeys(l.Variants)
-	if len(l.Route) == 0 || len(l.Route) > maxRoute {
+func (m *Manifest) validate() error {
+	c := checker{Manifest: m}
+	c.require("headline", m.Headline != "")
+	variants := sortedKeys(m.Variants)
+	if len(m.Route) == 0 || len(m.Route) > maxRoute {
 		c.fail("route", "route must have 1 to %d variants", maxRoute)
 	}
-	c.names("route", "variant", l.Route, variants)
-	if l.Pair != nil && len(l.Pair) != 2 {
+	c.names("route", "variant", m.Route, variants)
+	if m.Pair != nil && len(m.Pair) != 2 {
 		c.fail("pair", "pair must have two variants")
 	}
-	c.names("pair", "variant of the route", l.Pair, l.Route)
+	c.names("pair", "variant of the route", m.Pair, m.Route)
 	for _, name := range variants {
-		c.require("variants."+name+".label", hasText(l.Variants[name].Label))
+		c.require("variants."+name+".label", hasText(m.Variants[name].Label))
 	}
 	switch {
-	case l.Table == nil && l.Ending == "table":
+	case m.Table == nil && m.Ending == "table":
 		c.fail("ending", `the ending "table" needs the key table`)
-	case l.Table != nil && l.Ending != "table":
+	case m.Table != nil && m.Ending != "table":
 		c.fail("table", `a table needs the ending "table"`)
-	case l.Table != nil:
+	case m.Table != nil:
 		c.table(variants)
 	}
-	if l.Chart != nil {
-		c.require("chart.ask", hasText(l.Chart.Ask))
+	if m.Chart != nil {
+		c.require("chart.ask", hasText(m.Chart.Ask))
 	}
 	return errors.Join(c.errs...)
 }
@@ -106,8 +106,8 @@ func (c *checker) table(variants []string) {
 
 // Check compares the manifest with the lesson's scenario. It reports each variant, mark, question
 // and measure that the scenario lacks, and each variant that the manifest lacks.
-func (l *Lesson) Check(sc *script.Scenario) error {
-	c := checker{Lesson: l}
+func (m *Manifest) Check(sc *script.Scenario) error {
+	c := checker{Manifest: m}
 	var variants, marks, questions []string
 	for _, v := range sc.Variants {
 		name := v.Name.Text
@@ -116,17 +116,17 @@ func (l *Lesson) Check(sc *script.Scenario) error {
 		questions = append(questions, questionsOf(sc, name)...)
 
 		path := "variants." + name
-		entry, ok := l.Variants[name]
+		entry, ok := m.Variants[name]
 		c.require(path, ok)
-		c.require("chart.notes."+name, l.Chart == nil || hasText(l.Chart.Notes[name]))
+		c.require("chart.notes."+name, m.Chart == nil || hasText(m.Chart.Notes[name]))
 		c.names(path+".aside-marks", "mark", entry.AsideMarks, marksOf(sc, name))
 		c.names(path+".aside-questions", "question", entry.AsideQuestions, questionsOf(sc, name))
 	}
-	for _, name := range sortedKeys(l.Variants) {
+	for _, name := range sortedKeys(m.Variants) {
 		c.name("variants."+name, "variant", name, variants)
 	}
-	for _, question := range sortedKeys(l.Postponed) {
-		path, moment := "postponed."+question, l.Postponed[question]
+	for _, question := range sortedKeys(m.Postponed) {
+		path, moment := "postponed."+question, m.Postponed[question]
 		c.name(path, "question", question, questions)
 		if _, err := time.ParseDuration(moment); err != nil {
 			c.name(path, "mark or time", moment, marks)

@@ -82,9 +82,9 @@ func TestParseAndCheck(t *testing.T) {
 		{"chart of no measure", `"took"`, "zzzzzz", `m.yaml:27: unknown measure "zzzzzz"`},
 		{"unknown partner", "bad: good", "bad: zzz", `m.yaml:23: unknown variant "zzz"`},
 	} {
-		l, err := Parse("m.yaml", []byte(strings.Replace(valid, c.old, c.new, 1)))
+		m, err := Parse("m.yaml", []byte(strings.Replace(valid, c.old, c.new, 1)))
 		if err == nil {
-			err = l.Check(sc)
+			err = m.Check(sc)
 		}
 		got := ""
 		if err != nil {

@@ -5,9 +5,9 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/yamlfile"
 )
 
-// Lesson is a lesson's manifest. A field's key in the file is its tag, or else its name in lower
+// Manifest is a lesson's lesson.yaml. A field's key in the file is its tag, or else its name in lower
 // case. Headline, Route and Variants are required.
-type Lesson struct {
+type Manifest struct {
 	// Headline is the kind of headline at every step, and Ending the kind of closing question; see
 	// headline.go in internal/model/scene. An empty Ending takes the headline's kind.
 	// After a colon, either names the client or the resource that it is about: "wait:B".

@@ -1,5 +1,5 @@
 // Package manifest reads the YAML files below lessons/. A lesson's manifest, lesson.yaml, says how the
-// lesson is presented, and [Lesson] documents its keys.
+// lesson is presented, and [Manifest] documents its keys.
 package manifest
 
 import (
@@ -25,45 +25,45 @@ func readFile(name string) ([]byte, error) {
 	return fs.ReadFile(files, name)
 }
 
-var parsed sync.Map // *Lesson by ID
+var parsed sync.Map // *Manifest by ID
 
 // Of returns the manifest of a built-in lesson, given its full ID, and an empty one for any other
 // ID. Callers must not change it. Of parses the file on first use, and panics if it has a mistake.
-func Of(id string) *Lesson {
-	if l, ok := parsed.Load(id); ok {
-		return l.(*Lesson)
+func Of(id string) *Manifest {
+	if m, ok := parsed.Load(id); ok {
+		return m.(*Manifest)
 	}
 	name := id + "/lesson.yaml"
 	src, err := readFile(name)
 	if err != nil {
-		return &Lesson{}
+		return &Manifest{}
 	}
-	l, err := Parse(folder+name, src)
+	m, err := Parse(folder+name, src)
 	if err != nil {
 		panic(err)
 	}
-	parsed.Store(id, l)
-	return l
+	parsed.Store(id, m)
+	return m
 }
 
-// Parse decodes a manifest, and checks all that needs no scenario; [Lesson.Check] does the rest.
+// Parse decodes a manifest, and checks all that needs no scenario; [Manifest.Check] does the rest.
 // The error has a line "file:line: message" for each mistake.
-func Parse(file string, src []byte) (*Lesson, error) {
-	l := new(Lesson)
+func Parse(file string, src []byte) (*Manifest, error) {
+	m := new(Manifest)
 	var err error
-	if l.source, err = yamlfile.Decode(file, src, l); err != nil {
+	if m.source, err = yamlfile.Decode(file, src, m); err != nil {
 		return nil, err
 	}
-	if err := l.validate(); err != nil {
+	if err := m.validate(); err != nil {
 		return nil, err
 	}
-	return l, nil
+	return m, nil
 }
 
 // Errorf returns an error with the file and the line of a value, such as "headline" or "rows.0".
 // It serves the checks of other packages, which know the kinds of headlines, endings and rows.
-func (l *Lesson) Errorf(path, format string, args ...any) error {
-	return l.source.Errorf(path, format, args...)
+func (m *Manifest) Errorf(path, format string, args ...any) error {
+	return m.source.Errorf(path, format, args...)
 }
 
 // MustDecodeScreens decodes the screens.yaml of a built-in lesson into v. It leaves v alone if the

@@ -25,9 +25,9 @@ func TestManifests_matchTheLessons(t *testing.T) {
 			t.Errorf("%s%s is missing", folder, name)
 			continue
 		}
-		l, err := Parse(folder+name, src)
+		m, err := Parse(folder+name, src)
 		if err == nil {
-			err = l.Check(sc)
+			err = m.Check(sc)
 		}
 		if err != nil {
 			t.Error(err)
@@ -63,8 +63,8 @@ func TestOrder_hasEachLessonOnce(t *testing.T) {
 
 func TestOf_unknownID(t *testing.T) {
 	for _, id := range []string{"", "order", "redis", "redis/02", "redis/02-mine", "./redis/02-del-mis-delete"} {
-		if l := Of(id); l.Headline != "" || l.Variants != nil {
-			t.Errorf("%q has the manifest %+v", id, l)
+		if m := Of(id); m.Headline != "" || m.Variants != nil {
+			t.Errorf("%q has the manifest %+v", id, m)
 		}
 	}
 }

@@ -15,7 +15,7 @@ import (
 
 // ChartOf fills the chart of a manifest, which must have one, with the measures of the lesson's variants.
 // It fails if a variant has measured no time.
-func ChartOf(m *manifest.Lesson, results []*runner.Result) (*catalog.Chart, error) {
+func ChartOf(m *manifest.Manifest, results []*runner.Result) (*catalog.Chart, error) {
 	chart := &catalog.Chart{Ask: m.Chart.Ask}
 	for _, r := range results {
 		measured, err := time.ParseDuration(r.Measure(m.Chart.Measure))

@@ -38,7 +38,7 @@ func (l *Library) focus(ctx context.Context, sc *script.Scenario, params map[str
 }
 
 // endingTable fills the table of a lesson's manifest with the measures of its variants.
-func endingTable(m *manifest.Lesson, sc *script.Scenario, results []*runner.Result) *catalog.Table {
+func endingTable(m *manifest.Manifest, sc *script.Scenario, results []*runner.Result) *catalog.Table {
 	t := &catalog.Table{Ask: catalog.TranslationsOf(m.Table.Ask)}
 	t.Columns = append(t.Columns, catalog.TranslationsOf(m.Table.Title))
 	for _, col := range m.Table.Columns {
