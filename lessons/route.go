@@ -22,7 +22,7 @@ type Route struct {
 func RouteOf(id string) Route {
 	m := manifest.Of(id)
 	return Route{
-		Variants: slices.Clone(m.Route),
+		Variants: slices.Clone(m.MainVariants),
 		Pair:     slices.Clone(m.Pair),
 		Headline: m.Headline,
 		Ending:   m.Ending,

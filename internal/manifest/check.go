@@ -12,8 +12,8 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
-// maxRoute is the most variants that a route may have.
-const maxRoute = 4
+// maxMainVariants keeps a lesson short.
+const maxMainVariants = 4
 
 // startMark is the mark before the first step, which every scenario has.
 const startMark = "start"
@@ -63,14 +63,14 @@ func (m *Manifest) validate() error {
 	c := checker{Manifest: m}
 	c.require("headline", m.Headline != "")
 	variants := sortedKeys(m.Variants)
-	if len(m.Route) == 0 || len(m.Route) > maxRoute {
-		c.fail("route", "route must have 1 to %d variants", maxRoute)
+	if len(m.MainVariants) == 0 || len(m.MainVariants) > maxMainVariants {
+		c.fail("main-variants", "main-variants must have 1 to %d variants", maxMainVariants)
 	}
-	c.names("route", "variant", m.Route, variants)
+	c.names("main-variants", "variant", m.MainVariants, variants)
 	if m.Pair != nil && len(m.Pair) != 2 {
 		c.fail("pair", "pair must have two variants")
 	}
-	c.names("pair", "variant of the route", m.Pair, m.Route)
+	c.names("pair", "main variant", m.Pair, m.MainVariants)
 	for _, name := range variants {
 		c.require("variants."+name+".label", hasText(m.Variants[name].Label))
 	}

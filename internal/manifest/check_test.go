@@ -23,7 +23,7 @@ measure took = A.acquire.took
 const valid = `messages: true
 headline: holders
 ending: table
-route: [bad, good]
+main-variants: [bad, good]
 pair: [bad, good]
 variants:
   bad:
@@ -60,11 +60,11 @@ func TestParseAndCheck(t *testing.T) {
 		{"postponed to a time", "granted: released", "granted: 2ms", ""},
 		{"unknown key", "pair:", "pairs:", `m.yaml:5: unknown key "pairs": did you mean "pair"?`},
 		{"no headline", "headline: holders\n", "", "m.yaml:1: headline is missing"},
-		{"empty route", "[bad, good]\npair: [bad, good]", "[]", "m.yaml:4: route must have 1 to 4 variants"},
-		{"unknown in route", "route: [", "route: [zzz, ", `m.yaml:4: unknown variant "zzz"`},
-		{"twice in route", "route: [", "route: [bad, ", `m.yaml:4: the variant "bad" is listed twice`},
+		{"no main variant", "[bad, good]\npair: [bad, good]", "[]", "m.yaml:4: main-variants must have 1 to 4 variants"},
+		{"unknown main variant", "main-variants: [", "main-variants: [zzz, ", `m.yaml:4: unknown variant "zzz"`},
+		{"main variant twice", "main-variants: [", "main-variants: [bad, ", `m.yaml:4: the variant "bad" is listed twice`},
 		{"half a pair", "pair: [bad, ", "pair: [", "m.yaml:5: pair must have two variants"},
-		{"pair off the route", "pair: [bad", "pair: [spare", `m.yaml:5: unknown variant of the route "spare"`},
+		{"pair with a spare", "pair: [bad", "pair: [spare", `m.yaml:5: unknown main variant "spare"`},
 		{"no label", "    label: [wrong, 错]\n", "", "m.yaml:7: variants.bad.label is missing"},
 		{"one language", "[right, 对]", "[right]", "m.yaml:12: variants.good.label must be [English, Chinese]; " +
 			"quote a text that has a comma or a colon"},

@@ -6,19 +6,19 @@ import (
 )
 
 // Manifest is a lesson's lesson.yaml. A field's key in the file is its tag, or else its name in lower
-// case. Headline, Route and Variants are required.
+// case. Headline, MainVariants and Variants are required.
 type Manifest struct {
 	// Headline is the kind of headline at every step, and Ending the kind of closing question; see
 	// headline.go in internal/model/scene. An empty Ending takes the headline's kind.
 	// After a colon, either names the client or the resource that it is about: "wait:B".
 	Headline, Ending string
 
-	// Route has the one to four variants that make the lesson's point, in the order in which Enter
-	// walks them. It ends on the real fix, or else on the lesson's table or warning. The lesson's
+	// MainVariants are the one to four variants that make the lesson's point, in the order in which
+	// Enter shows them. End on the real fix, or else on the lesson's table or warning. The lesson's
 	// screens.yaml adds code, or a duel that takes their place.
-	Route []string
+	MainVariants []string `yaml:"main-variants"`
 
-	// Pair has the two variants of the route that the ending compares. Without it, the ending
+	// Pair has the two main variants that the ending compares. Without it, the ending
 	// compares the first wrong variant with the last one.
 	Pair []string
 
@@ -73,7 +73,7 @@ type Variant struct {
 	AsideMarks []string `yaml:"aside-marks"`
 
 	// AsideQuestions are the questions that the route skips, by their marks. List those that a duel or
-	// the screen answers. A question that an earlier variant of the route has asked needs no entry.
+	// the screen answers. A question that an earlier main variant has asked needs no entry.
 	// An answer also tells the stops that lie before it: none on the course, at most two elsewhere.
 	AsideQuestions []string `yaml:"aside-questions"`
 }

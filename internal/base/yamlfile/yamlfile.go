@@ -17,7 +17,7 @@ import (
 )
 
 // Source knows the lines of a decoded file. A path leads to a value through keys and list
-// indexes, with dots between them: "variants.del.label" or "route.0".
+// indexes, with dots between them: "variants.del.label" or "rows.0".
 type Source struct {
 	file  string
 	lines map[string]int // by path

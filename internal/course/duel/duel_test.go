@@ -105,7 +105,7 @@ func checkLegs(t *testing.T, id string, legs []catalog.Leg) {
 	}
 }
 
-// checkVariants requires the variants of the manifest's route, in its order.
+// checkVariants requires the manifest's main variants, in their order.
 func checkVariants(t *testing.T, id string, legs []catalog.Leg) {
 	var got []string
 	for _, leg := range legs {

@@ -1,5 +1,5 @@
 headline: outage:B
-route: [redis, zookeeper, row]
+main-variants: [redis, zookeeper, row]
 
 variants:
   row:

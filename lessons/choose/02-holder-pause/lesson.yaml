@@ -1,6 +1,6 @@
 headline: holders
 ending: table
-route: [row, row-timeout, etcd, etcd-fenced]
+main-variants: [row, row-timeout, etcd, etcd-fenced]
 
 variants:
   row:

@@ -1,6 +1,6 @@
 headline: cost
 ending: table
-route: [row, redis, zookeeper]
+main-variants: [row, redis, zookeeper]
 rows: [requests]
 
 variants:

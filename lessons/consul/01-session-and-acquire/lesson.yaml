@@ -1,5 +1,5 @@
 headline: holders
-route: [shared-session, session-each]
+main-variants: [shared-session, session-each]
 rows: [owner]
 
 variants:

@@ -1,6 +1,6 @@
 headline: wait:B
 ending: grant:B
-route: [release, crash]
+main-variants: [release, crash]
 
 variants:
   release:

@@ -1,5 +1,5 @@
 headline: wait:B
-route: [largest-index, reset]
+main-variants: [largest-index, reset]
 
 variants:
   largest-index:

@@ -1,6 +1,6 @@
 headline: holders
 ending: data
-route: [no-delay, delay-15s, longer-pause, longer-pause-fenced]
+main-variants: [no-delay, delay-15s, longer-pause, longer-pause-fenced]
 pair: [longer-pause, longer-pause-fenced]
 
 variants:

@@ -1,6 +1,6 @@
 headline: holders
 ending: grant:B
-route: [gives-up, carries-on]
+main-variants: [gives-up, carries-on]
 rows: [watch]
 
 variants:

@@ -1,6 +1,6 @@
 headline: holders
 ending: grant:B
-route: [insert-only, take-over]
+main-variants: [insert-only, take-over]
 
 variants:
   insert-only:

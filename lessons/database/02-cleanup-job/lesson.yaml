@@ -1,6 +1,6 @@
 headline: holders
 ending: lock:B
-route: [two-steps, one-statement]
+main-variants: [two-steps, one-statement]
 rows: [counter]
 
 variants:

@@ -1,5 +1,5 @@
 headline: holders
-route: [application-clock, database-clock]
+main-variants: [application-clock, database-clock]
 rows: [clock]
 
 variants:

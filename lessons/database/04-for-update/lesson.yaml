@@ -1,5 +1,5 @@
 headline: wait:B
-route: [process-dies, host-lost-for-ever, host-lost]
+main-variants: [process-dies, host-lost-for-ever, host-lost]
 
 variants:
   host-lost-for-ever:

@@ -1,5 +1,5 @@
 headline: wait:Q
-route: [work-inside, short]
+main-variants: [work-inside, short]
 rows: [pool]
 
 variants:

@@ -1,5 +1,5 @@
 headline: circle
-route: [call-order, call-order-postgres, sorted]
+main-variants: [call-order, call-order-postgres, sorted]
 
 variants:
   call-order:

@@ -1,5 +1,5 @@
 headline: wait:B
-route: [no-index, index]
+main-variants: [no-index, index]
 
 variants:
   no-index:

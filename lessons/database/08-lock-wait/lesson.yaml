@@ -1,5 +1,5 @@
 headline: wait
-route: [default, bounded]
+main-variants: [default, bounded]
 
 variants:
   default:

@@ -1,6 +1,6 @@
 headline: stock
 ending: sales
-route: [for-update, one-answer, nowait, conditional-update]
+main-variants: [for-update, one-answer, nowait, conditional-update]
 pair: [one-answer, conditional-update]
 
 variants:

@@ -1,6 +1,6 @@
 headline: rows
 ending: wait:W4
-route: [wait, skip-locked]
+main-variants: [wait, skip-locked]
 
 variants:
   wait:

@@ -1,5 +1,5 @@
 headline: sum
-route: [unversioned, version-elsewhere, version-on-the-row]
+main-variants: [unversioned, version-elsewhere, version-on-the-row]
 
 variants:
   unversioned:

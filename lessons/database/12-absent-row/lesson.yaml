@@ -1,6 +1,6 @@
 headline: rows
 ending: result:B
-route: [absent-mysql, row-exists]
+main-variants: [absent-mysql, row-exists]
 rows: [data]
 
 variants:

@@ -1,5 +1,5 @@
 headline: holders
-route: [shared-owner, release-by-commit, owner-per-grant]
+main-variants: [shared-owner, release-by-commit, owner-per-grant]
 rows: [owner]
 
 variants:

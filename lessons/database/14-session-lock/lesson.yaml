@@ -1,5 +1,5 @@
 headline: holders
-route: [same-session, wrong-session, pinned]
+main-variants: [same-session, wrong-session, pinned]
 rows: [owner]
 
 variants:

@@ -1,6 +1,6 @@
 headline: holders
 ending: grant:B
-route: [textbook, textbook-crash]
+main-variants: [textbook, textbook-crash]
 rows: [entry]
 
 variants:

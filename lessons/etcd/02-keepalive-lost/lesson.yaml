@@ -1,5 +1,5 @@
 headline: holders
-route: [ignored, deadline]
+main-variants: [ignored, deadline]
 
 variants:
   ignored:

@@ -1,5 +1,5 @@
 headline: woken
-route: [herd, queue]
+main-variants: [herd, queue]
 
 variants:
   herd:

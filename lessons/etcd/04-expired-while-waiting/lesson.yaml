@@ -1,5 +1,5 @@
 headline: holders
-route: [unseen, looks]
+main-variants: [unseen, looks]
 
 variants:
   unseen:

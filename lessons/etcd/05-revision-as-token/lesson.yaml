@@ -1,6 +1,6 @@
 headline: tokens
 ending: data
-route: [put, guarded-put]
+main-variants: [put, guarded-put]
 
 variants:
   put:

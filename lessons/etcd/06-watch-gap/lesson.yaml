@@ -1,5 +1,5 @@
 headline: wait:B
-route: [gap, from-the-past, watch-then-look]
+main-variants: [gap, from-the-past, watch-then-look]
 pair: [gap, from-the-past]
 rows: [index]
 

@@ -1,6 +1,6 @@
 headline: holders
 ending: lock:B
-route: [delete, compare]
+main-variants: [delete, compare]
 
 variants:
   delete:

@@ -1,5 +1,5 @@
 headline: holders
-route: [shared-session, session-per-call]
+main-variants: [shared-session, session-per-call]
 rows: [entry]
 no-quiz: true # A picture gives an answer away.
 

@@ -1,6 +1,6 @@
 headline: holders
 ending: workers
-route: [release-on-cancel, finish-first]
+main-variants: [release-on-cancel, finish-first]
 
 variants:
   release-on-cancel:

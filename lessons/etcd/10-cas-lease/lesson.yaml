@@ -1,5 +1,5 @@
 headline: holders
-route: [timestamp, stopwatch, holder-crashes]
+main-variants: [timestamp, stopwatch, holder-crashes]
 pair: [timestamp, stopwatch]
 
 variants:

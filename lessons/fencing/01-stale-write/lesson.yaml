@@ -1,6 +1,6 @@
 headline: tokens
 ending: data
-route: [late-write, late-write-fenced]
+main-variants: [late-write, late-write-fenced]
 
 variants:
   plain-resource:

@@ -1,6 +1,6 @@
 headline: tokens
 ending: data
-route: [two-steps, one-statement]
+main-variants: [two-steps, one-statement]
 
 variants:
   two-steps:

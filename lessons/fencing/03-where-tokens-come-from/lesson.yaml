@@ -1,6 +1,6 @@
 headline: tokens
 ending: data
-route: [read-later, counter-lost, etcd]
+main-variants: [read-later, counter-lost, etcd]
 rows: [counter]
 
 variants:

@@ -1,6 +1,6 @@
 headline: tokens
 ending: data
-route: [plain-write, next-number, check-token]
+main-variants: [plain-write, next-number, check-token]
 
 variants:
   plain-write:

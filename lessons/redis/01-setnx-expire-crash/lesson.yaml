@@ -1,6 +1,6 @@
 headline: holders
 ending: grant:B
-route: [setnx-expire, set-nx-px]
+main-variants: [setnx-expire, set-nx-px]
 
 variants:
   setnx-expire:

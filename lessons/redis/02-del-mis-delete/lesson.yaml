@@ -1,6 +1,6 @@
 headline: holders
 ending: lock:B
-route: [del, compare-and-delete]
+main-variants: [del, compare-and-delete]
 
 variants:
   del:

@@ -1,6 +1,6 @@
 headline: holders
 ending: lock:B
-route: [get-then-del, script]
+main-variants: [get-then-del, script]
 messages: true
 
 variants:

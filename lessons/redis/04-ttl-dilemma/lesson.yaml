@@ -1,6 +1,6 @@
 headline: holders
 ending: workers
-route: [short, long, watchdog-work, watchdog-crash]
+main-variants: [short, long, watchdog-work, watchdog-crash]
 pair: [short, watchdog-work]
 no-quiz: true # A picture gives an answer away.
 

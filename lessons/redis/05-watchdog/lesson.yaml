@@ -1,6 +1,6 @@
 headline: holders
 ending: workers
-route: [no-renewal, watchdog, watchdog-crash]
+main-variants: [no-renewal, watchdog, watchdog-crash]
 pair: [no-renewal, watchdog]
 
 variants:

@@ -1,6 +1,6 @@
 headline: holders
 ending: lock:B
-route: [pexpire, script]
+main-variants: [pexpire, script]
 
 variants:
   pexpire:

@@ -1,6 +1,6 @@
 headline: holders
 ending: grant:B
-route: [forgotten, stop-and-join]
+main-variants: [forgotten, stop-and-join]
 
 variants:
   forgotten:

@@ -1,5 +1,5 @@
 headline: circle
-route: [set-nx-px, hash-of-counts]
+main-variants: [set-nx-px, hash-of-counts]
 
 variants:
   set-nx-px:

@@ -1,6 +1,6 @@
 headline: holders
 ending: data
-route: [async, lost-token, fenced]
+main-variants: [async, lost-token, fenced]
 pair: [async, fenced]
 
 variants:

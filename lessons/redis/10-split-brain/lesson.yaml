@@ -1,5 +1,5 @@
 headline: holders
-route: [both-grant, min-replicas-late, min-replicas-early]
+main-variants: [both-grant, min-replicas-late, min-replicas-early]
 pair: [min-replicas-late, min-replicas-early]
 
 variants:

@@ -1,5 +1,5 @@
 headline: holders
-route: [snapshot, log-power-cut, log-always]
+main-variants: [snapshot, log-power-cut, log-always]
 
 variants:
   snapshot:

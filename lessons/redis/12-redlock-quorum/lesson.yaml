@@ -1,5 +1,5 @@
 headline: votes:A
-route: [three-of-five, two-of-five]
+main-variants: [three-of-five, two-of-five]
 no-quiz: true # A picture gives an answer away.
 
 variants:

@@ -1,6 +1,6 @@
 headline: holders
 ending: data
-route: [jump, marked]
+main-variants: [jump, marked]
 no-quiz: true # A picture gives an answer away.
 
 variants:

@@ -1,5 +1,5 @@
 headline: holders
-route: [at-once, delayed]
+main-variants: [at-once, delayed]
 
 variants:
   at-once:

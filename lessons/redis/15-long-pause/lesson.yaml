@@ -1,6 +1,6 @@
 headline: holders
 ending: data
-route: [watchdog-early, watchdog-late-25s]
+main-variants: [watchdog-early, watchdog-late-25s]
 pair: [watchdog-early, watchdog-late-25s]
 
 variants:

@@ -1,5 +1,5 @@
 headline: order
-route: [barging, queue]
+main-variants: [barging, queue]
 rows: [entry]
 
 variants:

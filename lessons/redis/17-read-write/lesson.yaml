@@ -1,5 +1,5 @@
 headline: circle
-route: [upgrade-waits, upgrade-refused, downgrade]
+main-variants: [upgrade-waits, upgrade-refused, downgrade]
 pair: [upgrade-waits, upgrade-refused]
 
 variants:

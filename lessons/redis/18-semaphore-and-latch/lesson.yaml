@@ -1,5 +1,5 @@
 headline: permits
-route: [counter, permits-that-end]
+main-variants: [counter, permits-that-end]
 no-quiz: true # A picture gives an answer away.
 
 variants:

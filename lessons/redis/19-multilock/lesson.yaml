@@ -1,6 +1,6 @@
 headline: holders
 ending: grant:B
-route: [refused-kept, refused]
+main-variants: [refused-kept, refused]
 
 variants:
   refused-kept:

@@ -1,6 +1,6 @@
 headline: cost
 ending: table
-route: [poll, subscribe, message-lost]
+main-variants: [poll, subscribe, message-lost]
 
 variants:
   poll:

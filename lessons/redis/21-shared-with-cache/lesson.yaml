@@ -1,5 +1,5 @@
 headline: holders
-route: [evicted, own-server]
+main-variants: [evicted, own-server]
 
 variants:
   evicted:

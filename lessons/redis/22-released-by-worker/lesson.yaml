@@ -1,6 +1,6 @@
 headline: holders
 ending: lock:B
-route: [worker-dies, late-del, late-owner-id]
+main-variants: [worker-dies, late-del, late-owner-id]
 pair: [late-del, late-owner-id]
 rows: [owner]
 

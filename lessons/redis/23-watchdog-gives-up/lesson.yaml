@@ -1,5 +1,5 @@
 headline: holders
-route: [gives-up, retries]
+main-variants: [gives-up, retries]
 
 variants:
   gives-up:

@@ -1,5 +1,5 @@
 headline: holders
-route: [from-reply, from-request]
+main-variants: [from-reply, from-request]
 
 variants:
   from-reply:

@@ -1,5 +1,5 @@
 headline: stock
-route: [fail-open, fail-closed, data-defends]
+main-variants: [fail-open, fail-closed, data-defends]
 
 variants:
   fail-open:

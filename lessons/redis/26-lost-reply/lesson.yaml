@@ -1,6 +1,6 @@
 headline: holders
 ending: grant:B
-route: [give-up, retry, withdraw]
+main-variants: [give-up, retry, withdraw]
 
 variants:
   give-up:

@@ -1,6 +1,6 @@
 headline: holders
 ending: grant:B
-route: [other-thread, lease-ended, never-locked, same-id]
+main-variants: [other-thread, lease-ended, never-locked, same-id]
 pair: [other-thread, same-id]
 rows: [owner]
 

@@ -1,5 +1,5 @@
 headline: stock
-route: [local-mutex, shared-lock]
+main-variants: [local-mutex, shared-lock]
 
 variants:
   local-mutex:

@@ -1,6 +1,6 @@
 headline: order
 ending: grant:Zoe
-route: [per-post, per-user]
+main-variants: [per-post, per-user]
 
 variants:
   per-post:

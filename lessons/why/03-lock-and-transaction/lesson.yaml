@@ -1,5 +1,5 @@
 headline: likes
-route: [released-inside, early-snapshot, lock-outside]
+main-variants: [released-inside, early-snapshot, lock-outside]
 
 variants:
   released-inside:

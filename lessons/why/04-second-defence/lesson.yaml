@@ -1,5 +1,5 @@
 headline: likes
-route: [no-defence, unique-index]
+main-variants: [no-defence, unique-index]
 rows: [data]
 
 variants:

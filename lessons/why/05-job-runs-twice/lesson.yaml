@@ -1,5 +1,5 @@
 headline: runs
-route: [release-at-once, kept-for-a-while, clock-differs-more, run-recorded]
+main-variants: [release-at-once, kept-for-a-while, clock-differs-more, run-recorded]
 
 variants:
   release-at-once:

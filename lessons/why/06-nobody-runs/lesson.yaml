@@ -1,5 +1,5 @@
 headline: runs
-route: [check-takes-lock, job-waits, checker-crashes, check-reads]
+main-variants: [check-takes-lock, job-waits, checker-crashes, check-reads]
 
 variants:
   check-takes-lock:

@@ -1,5 +1,5 @@
 headline: queries
-route: [no-lock, lock-only, check-again]
+main-variants: [no-lock, lock-only, check-again]
 
 variants:
   no-lock:

@@ -1,5 +1,5 @@
 headline: seat
-route: [lock-as-hold, hold-as-data]
+main-variants: [lock-as-hold, hold-as-data]
 
 variants:
   lock-as-hold:

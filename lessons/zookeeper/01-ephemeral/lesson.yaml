@@ -1,6 +1,6 @@
 headline: holders
 ending: grant:B
-route: [disconnect, crash, close]
+main-variants: [disconnect, crash, close]
 pair: [crash, close]
 
 variants:

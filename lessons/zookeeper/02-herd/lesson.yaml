@@ -1,5 +1,5 @@
 headline: woken
-route: [herd, predecessor]
+main-variants: [herd, predecessor]
 
 variants:
   herd:

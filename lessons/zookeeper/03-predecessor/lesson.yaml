@@ -1,6 +1,6 @@
 headline: woken
 ending: order
-route: [queue]
+main-variants: [queue]
 rows: [entry]
 
 variants:

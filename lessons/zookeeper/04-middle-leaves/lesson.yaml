@@ -1,5 +1,5 @@
 headline: holders
-route: [predecessor-gone, look-again]
+main-variants: [predecessor-gone, look-again]
 rows: [entry]
 
 variants:

@@ -1,6 +1,6 @@
 headline: holders
 ending: data
-route: [cut-off, paused, paused-fenced]
+main-variants: [cut-off, paused, paused-fenced]
 no-quiz: true # A picture gives an answer away.
 
 variants:

@@ -1,6 +1,6 @@
 headline: holders
 ending: grant:B
-route: [create-again, find-it]
+main-variants: [create-again, find-it]
 rows: [entry]
 
 variants:

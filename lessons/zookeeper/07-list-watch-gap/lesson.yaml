@@ -1,6 +1,6 @@
 headline: holders
 ending: grant:B
-route: [no-second-look, look-again]
+main-variants: [no-second-look, look-again]
 rows: [entry]
 
 variants:

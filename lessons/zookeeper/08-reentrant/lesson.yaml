@@ -1,5 +1,5 @@
 headline: circle
-route: [raw, one-node]
+main-variants: [raw, one-node]
 rows: [holds, entry]
 
 variants:

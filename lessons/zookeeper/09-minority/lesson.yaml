@@ -1,5 +1,5 @@
 headline: holders
-route: [still-believes, minority]
+main-variants: [still-believes, minority]
 no-quiz: true # A picture gives an answer away.
 
 variants:

@@ -1,5 +1,5 @@
 headline: holders
-route: [numeric-signed, transaction-signed]
+main-variants: [numeric-signed, transaction-signed]
 
 variants:
   numeric-sticks:

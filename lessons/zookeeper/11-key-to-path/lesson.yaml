@@ -1,5 +1,5 @@
 headline: circle
-route: [replaced, escaped]
+main-variants: [replaced, escaped]
 rows: [entry]
 
 variants:

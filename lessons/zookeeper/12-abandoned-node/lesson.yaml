@@ -1,6 +1,6 @@
 headline: holders
 ending: grant:C
-route: [node-stays, node-deleted]
+main-variants: [node-stays, node-deleted]
 rows: [entry]
 
 variants:

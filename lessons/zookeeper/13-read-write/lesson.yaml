@@ -1,5 +1,5 @@
 headline: wait:B
-route: [any-writer, earlier-writers]
+main-variants: [any-writer, earlier-writers]
 
 variants:
   any-writer:
