@@ -119,8 +119,8 @@ func (m *Manifest) Check(sc *script.Scenario) error {
 		entry, ok := m.Variants[name]
 		c.require(path, ok)
 		c.require("chart.notes."+name, m.Chart == nil || hasText(m.Chart.Notes[name]))
-		c.names(path+".aside-marks", "mark", entry.AsideMarks, marksOf(sc, name))
-		c.names(path+".aside-questions", "question", entry.AsideQuestions, questionsOf(sc, name))
+		c.names(path+".skipped-marks", "mark", entry.SkippedMarks, marksOf(sc, name))
+		c.names(path+".skipped-questions", "question", entry.SkippedQuestions, questionsOf(sc, name))
 	}
 	for _, name := range sortedKeys(m.Variants) {
 		c.name("variants."+name, "variant", name, variants)

@@ -28,8 +28,8 @@ pair: [bad, good]
 variants:
   bad:
     label: [wrong, 错]
-    aside-marks: [start, granted]
-    aside-questions: [granted]
+    skipped-marks: [start, granted]
+    skipped-questions: [granted]
   good:
     label: [right, 对]
   spare: {label: [other, 其他]}

@@ -68,14 +68,14 @@ type Variant struct {
 	// differs, not how the run ends, and takes at most 24 cells.
 	Label i18n.Text
 
-	// AsideMarks are the marks at which Enter does not rest. Links, --at, stepping and training plans
+	// SkippedMarks are the marks at which Enter does not rest. Links, --at, stepping and training plans
 	// still reach them.
-	AsideMarks []string `yaml:"aside-marks"`
+	SkippedMarks []string `yaml:"skipped-marks"`
 
-	// AsideQuestions are the questions that the route skips, by their marks. List those that a duel or
+	// SkippedQuestions are the questions that the route skips, by their marks. List those that a duel or
 	// the screen answers. A question that an earlier main variant has asked needs no entry.
 	// An answer also tells the stops that lie before it: none on the course, at most two elsewhere.
-	AsideQuestions []string `yaml:"aside-questions"`
+	SkippedQuestions []string `yaml:"skipped-questions"`
 }
 
 // Idea has a regular expression for an idea's words in each language. Case is ignored, and so is a

@@ -45,10 +45,10 @@ func onRoute(t *testing.T, id string, lang i18n.Lang) string {
 				narration, _ := l.Narration(mark, variant)
 				ask, _ := l.Ask(mark)
 				entry := manifest.Of(id).Variants[variant]
-				if !slices.Contains(entry.AsideMarks, mark) {
+				if !slices.Contains(entry.SkippedMarks, mark) {
 					all = append(all, narration)
 				}
-				if !slices.Contains(entry.AsideQuestions, mark) {
+				if !slices.Contains(entry.SkippedQuestions, mark) {
 					all = append(all, ask.Text)
 				}
 			}

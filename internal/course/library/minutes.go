@@ -71,7 +71,7 @@ func estimateMinutes(id string) int {
 		}
 		for _, mark := range text.Marks() {
 			narration, ok := text.Narration(mark, variant)
-			aside := slices.Contains(manifest.Of(id).Variants[variant].AsideMarks, mark)
+			aside := slices.Contains(manifest.Of(id).Variants[variant].SkippedMarks, mark)
 			if !ok || aside || seen[narration] || !hasMark(sc, variant, mark) {
 				continue
 			}

@@ -56,7 +56,7 @@ func postponedTo(id, question string, t *trace.Trace) int {
 // of the route has asked the same.
 func asks(sc *script.Scenario, l *lessons.Lesson, variant, mark string) bool {
 	isAside := func(variant, mark string) bool {
-		return slices.Contains(manifest.Of(l.ID).Variants[variant].AsideQuestions, mark)
+		return slices.Contains(manifest.Of(l.ID).Variants[variant].SkippedQuestions, mark)
 	}
 	words, _ := l.Ask(mark)
 	route := lessons.RouteOf(l.ID).Variants

@@ -4,23 +4,23 @@ main-variants: [redis, zookeeper, row]
 variants:
   row:
     label: [row lock, 行锁]
-    aside-marks: [a-works, b-waits, a-crashes, let-go]
+    skipped-marks: [a-works, b-waits, a-crashes, let-go]
   table:
     label: [lock table, 锁记录表]
-    aside-questions: [b-waits] # Too much happens before the answer.
+    skipped-questions: [b-waits] # Too much happens before the answer.
   redis:
     label: [Redis, Redis]
-    aside-marks: [a-works, b-waits, a-crashes, let-go]
-    aside-questions: [b-waits]
+    skipped-marks: [a-works, b-waits, a-crashes, let-go]
+    skipped-questions: [b-waits]
   zookeeper:
     label: [ZooKeeper, ZooKeeper]
-    aside-marks: [a-works, b-waits, a-crashes, let-go]
+    skipped-marks: [a-works, b-waits, a-crashes, let-go]
   etcd:
     label: [etcd, etcd]
-    aside-questions: [b-waits] # Too much happens before the answer.
+    skipped-questions: [b-waits] # Too much happens before the answer.
   consul:
     label: [Consul, Consul]
-    aside-questions: [b-waits] # Too much happens before the answer.
+    skipped-questions: [b-waits] # Too much happens before the answer.
 
 chart:
   ask: ["A crashes. How long does B wait?", A 崩溃了，B 要等多久？]

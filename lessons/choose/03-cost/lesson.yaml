@@ -6,15 +6,15 @@ rows: [requests]
 variants:
   row:
     label: [row lock, 行锁]
-    aside-marks: [again, handed-on] # The stops add little to the story.
+    skipped-marks: [again, handed-on] # The stops add little to the story.
   table:
     label: [lock table, 锁记录表]
   redis:
     label: [Redis, Redis]
-    aside-marks: [again, handed-on] # The stops add little to the story.
+    skipped-marks: [again, handed-on] # The stops add little to the story.
   zookeeper:
     label: [ZooKeeper, ZooKeeper]
-    aside-marks: [again, handed-on] # The stops add little to the story.
+    skipped-marks: [again, handed-on] # The stops add little to the story.
   etcd:
     label: [etcd, etcd]
   consul:

@@ -5,13 +5,13 @@ main-variants: [insert-only, take-over]
 variants:
   insert-only:
     label: [no expiry, 不会过期]
-    aside-marks: [a-granted, b-refused, a-crashes, lease-over, b-tries-again, c-tries, overdue]
+    skipped-marks: [a-granted, b-refused, a-crashes, lease-over, b-tries-again, c-tries, overdue]
   expiry-first:
     label: [expiry assigned first, 先改过期时间]
   take-over:
     label: [expiry and take-over, 过期后抢占]
-    aside-marks: [a-granted, a-crashes, lease-over, c-tries, much-later]
-    aside-questions: [lease-over]
+    skipped-marks: [a-granted, a-crashes, lease-over, c-tries, much-later]
+    skipped-questions: [lease-over]
 
 teaches:
   - {en: 'unique index', zh: '唯一索引'}

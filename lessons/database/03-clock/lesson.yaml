@@ -5,10 +5,10 @@ rows: [clock]
 variants:
   application-clock:
     label: [each client's clock, 客户端的时钟]
-    aside-marks: [a-releases] # The stop adds little to the story.
+    skipped-marks: [a-releases] # The stop adds little to the story.
   database-clock:
     label: [the database's clock, 数据库的时钟]
-    aside-marks: [a-releases] # The stop adds little to the story.
+    skipped-marks: [a-releases] # The stop adds little to the story.
   set-back:
     label: [clock set back, 时钟回拨]
 

@@ -4,7 +4,7 @@ main-variants: [no-index, index]
 variants:
   no-index:
     label: ["no index, MySQL", 无索引，MySQL]
-    aside-marks: [too-long] # Too much happens before the answer, and this stop adds little.
+    skipped-marks: [too-long] # Too much happens before the answer, and this stop adds little.
   no-index-postgres:
     label: ["no index, PostgreSQL", 无索引，PostgreSQL]
   index:

@@ -4,7 +4,7 @@ main-variants: [default, bounded]
 variants:
   default:
     label: [wait 50 s, 最多等 50 s]
-    aside-questions: [first-waits] # Too much happens before the answer.
+    skipped-questions: [first-waits] # Too much happens before the answer.
   bounded:
     label: [wait 1 s, 最多等 1 s]
 

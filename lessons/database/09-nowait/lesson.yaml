@@ -8,7 +8,7 @@ variants:
     label: [only yes or no, 不返回失败原因]
   for-update:
     label: [FOR UPDATE, 普通 FOR UPDATE]
-    aside-questions: [a-holds] # Too much happens before the answer.
+    skipped-questions: [a-holds] # Too much happens before the answer.
   nowait:
     label: [busy or sold out, 区分繁忙和售罄]
   no-savepoint:
@@ -17,7 +17,7 @@ variants:
     label: [with savepoints, 有保存点]
   conditional-update:
     label: [conditional update, 条件更新]
-    aside-marks: [three-ask] # The stop adds little to the story.
+    skipped-marks: [three-ask] # The stop adds little to the story.
 
 postponed:
   a-holds: 13ms

@@ -5,7 +5,7 @@ main-variants: [wait, skip-locked]
 variants:
   wait:
     label: [FOR UPDATE, 普通 FOR UPDATE]
-    aside-marks: [all-ask, too-long] # Too much happens before the answer, and this stop adds little.
+    skipped-marks: [all-ask, too-long] # Too much happens before the answer, and this stop adds little.
   skip-locked:
     label: [SKIP LOCKED, 使用 SKIP LOCKED]
   skip-locked-mysql:

@@ -9,7 +9,7 @@ variants:
     label: [busy pool, 连接池繁忙]
   pinned:
     label: [keep the connection, 独占连接]
-    aside-marks: [probe] # The stop adds little to the story.
+    skipped-marks: [probe] # The stop adds little to the story.
   in-transaction:
     label: [in a transaction, 事务级的锁]
   mysql-crash:

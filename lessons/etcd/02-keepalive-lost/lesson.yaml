@@ -4,10 +4,10 @@ main-variants: [ignored, deadline]
 variants:
   ignored:
     label: [no deadline, 无截止时间]
-    aside-questions: [a-cut-off] # Too much happens before the answer.
+    skipped-questions: [a-cut-off] # Too much happens before the answer.
   deadline:
     label: [own deadline, 本地截止时间]
-    aside-questions: [a-cut-off] # Too much happens before the answer.
+    skipped-questions: [a-cut-off] # Too much happens before the answer.
 
 keywords:
   - Session.Done, network partition, two holders, 网络抖动, 同时持有, lock lost, detect, keepalive channel closed, no longer held, 感知锁丢失, 续约失败

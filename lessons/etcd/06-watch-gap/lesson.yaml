@@ -10,7 +10,7 @@ variants:
     label: [from the revision, 按 revision 监听]
   watch-then-look:
     label: ["watch, then read", 监听后再读]
-    aside-marks: [a-granted] # The stop adds little to the story.
+    skipped-marks: [a-granted] # The stop adds little to the story.
 
 keywords:
   - WithRev, missed event, compacted, 错过事件

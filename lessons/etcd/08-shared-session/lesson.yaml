@@ -6,7 +6,7 @@ no-quiz: true # A picture gives an answer away.
 variants:
   shared-session:
     label: [one session, 共用会话]
-    aside-questions: [second-answered, b-granted] # The screen shows the answer before the question.
+    skipped-questions: [second-answered, b-granted] # The screen shows the answer before the question.
   session-each:
     label: [a session each, 各用各的会话]
   key-per-attempt:

@@ -9,7 +9,7 @@ variants:
     label: [use a stopwatch, 自己计时]
   holder-crashes:
     label: [A crashes, A 崩溃]
-    aside-questions: [a-crashes] # Too much happens before the answer.
+    skipped-questions: [a-crashes] # Too much happens before the answer.
 
 keywords:
   - Kubernetes Lease, coordination.k8s.io, resourceVersion, the object has been modified, leaseDuration, renewDeadline, leader election lost, 选主

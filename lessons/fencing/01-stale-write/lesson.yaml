@@ -9,12 +9,12 @@ variants:
     label: ["pause, tokens", 停顿，校验]
   late-write:
     label: [no token check, 不校验 token]
-    aside-marks: [a-granted, a-expires, b-granted, b-writes]
-    aside-questions: [a-writes]
+    skipped-marks: [a-granted, a-expires, b-granted, b-writes]
+    skipped-questions: [a-writes]
   late-write-fenced:
     label: [token check, 校验 token]
-    aside-marks: [a-granted, a-expires, b-granted]
-    aside-questions: [a-writes]
+    skipped-marks: [a-granted, a-expires, b-granted]
+    skipped-questions: [a-writes]
 
 teaches:
   - {en: '\btokens?\b|fencing', zh: '\btoken|fencing'}

@@ -5,12 +5,12 @@ main-variants: [setnx-expire, set-nx-px]
 variants:
   setnx-expire:
     label: ["SETNX, EXPIRE", SETNX 加 EXPIRE]
-    aside-marks: [a-granted, b-refused, b-waits, ttl-ends]
-    aside-questions: [a-granted]
+    skipped-marks: [a-granted, b-refused, b-waits, ttl-ends]
+    skipped-questions: [a-granted]
   set-nx-px:
     label: [one SET, 一条 SET]
-    aside-marks: [a-granted, a-crashes, b-refused, ttl-ends, b-granted, b-releases]
-    aside-questions: [a-granted]
+    skipped-marks: [a-granted, a-crashes, b-refused, ttl-ends, b-granted, b-releases]
+    skipped-questions: [a-granted]
 
 teaches:
   - {en: '\bTTL', zh: 'TTL'}

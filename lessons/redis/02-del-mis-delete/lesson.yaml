@@ -5,12 +5,12 @@ main-variants: [del, compare-and-delete]
 variants:
   del:
     label: [plain DEL, 直接 DEL]
-    aside-marks: [a-granted, b-refused, a-expires, a-told, b-releases]
-    aside-questions: [a-releases, a-told]
+    skipped-marks: [a-granted, b-refused, a-expires, a-told, b-releases]
+    skipped-questions: [a-releases, a-told]
   compare-and-delete:
     label: ["compare, then delete", 先校验再删除]
-    aside-marks: [a-granted, b-refused, a-expires, a-told, c-tries, b-releases]
-    aside-questions: [a-releases, a-told]
+    skipped-marks: [a-granted, b-refused, a-expires, a-told, c-tries, b-releases]
+    skipped-questions: [a-releases, a-told]
 
 keywords:
   - release another client's lock, unique value, uuid, owner check, LockNotOwnedError, 误删, 释放别人的锁, 唯一标识

@@ -7,7 +7,7 @@ no-quiz: true # A picture gives an answer away.
 variants:
   short:
     label: [3 s lease, 3 秒过期]
-    aside-questions: [b-waits] # The screen shows the answer before the question.
+    skipped-questions: [b-waits] # The screen shows the answer before the question.
   long:
     label: [10 min lease, 10 分钟过期]
   watchdog-work:

@@ -6,16 +6,16 @@ pair: [no-renewal, watchdog]
 variants:
   no-renewal:
     label: [no renewal, 不续期]
-    aside-marks: [a-granted, b-waits, lease-over, a-releases]
-    aside-questions: [b-waits]
+    skipped-marks: [a-granted, b-waits, lease-over, a-releases]
+    skipped-questions: [b-waits]
   explicit-lease:
     label: [fixed lease, 固定 TTL]
   watchdog:
     label: [watchdog, 看门狗]
-    aside-marks: [a-granted, b-waits, b-asks-again]
+    skipped-marks: [a-granted, b-waits, b-asks-again]
   watchdog-crash:
     label: [A crashes, A 崩溃]
-    aside-marks: [a-granted, b-waits, b-asks-again, a-crashes]
+    skipped-marks: [a-granted, b-waits, b-asks-again, a-crashes]
 
 teaches:
   - {en: 'watchdog', zh: '看门狗'}

@@ -6,14 +6,14 @@ pair: [async, fenced]
 variants:
   async:
     label: [lagging replicas, 主从延迟]
-    aside-marks: [a-granted, b-writes, a-writes, a-told]
-    aside-questions: [a-granted]
+    skipped-marks: [a-granted, b-writes, a-writes, a-told]
+    skipped-questions: [a-granted]
   lost-token:
     label: [with tokens, 加上 token]
-    aside-marks: [a-granted, primary-dies, b-granted, b-writes]
+    skipped-marks: [a-granted, primary-dies, b-granted, b-writes]
   fenced:
     label: [each token once, token 去重]
-    aside-marks: [a-granted, primary-dies, b-granted, b-writes, a-told]
+    skipped-marks: [a-granted, primary-dies, b-granted, b-writes, a-told]
   wait:
     label: [with WAIT, 加上 WAIT]
   wait-not-closed:

@@ -8,7 +8,7 @@ variants:
     label: ["log, process dies", AOF，进程崩溃]
   log-power-cut:
     label: ["log, power cut", AOF，断电]
-    aside-marks: [a-releases] # The stop adds little to the story.
+    skipped-marks: [a-releases] # The stop adds little to the story.
   log-always:
     label: [sync each write, 每次写都落盘]
 

@@ -5,10 +5,10 @@ no-quiz: true # A picture gives an answer away.
 variants:
   four-of-five:
     label: [one server down, 一台宕机]
-    aside-questions: [answers] # The screen shows the answer before the question.
+    skipped-questions: [answers] # The screen shows the answer before the question.
   three-of-five:
     label: [two servers down, 两台宕机]
-    aside-questions: [answers] # The screen shows the answer before the question.
+    skipped-questions: [answers] # The screen shows the answer before the question.
   two-of-five:
     label: [three servers down, 三台宕机]
   patient:

@@ -6,12 +6,12 @@ no-quiz: true # A picture gives an answer away.
 variants:
   jump:
     label: [a clock jumps, 时钟跳变]
-    aside-marks: [n3-votes, b-writes, a-writes, a-unsure]
-    aside-questions: [n3-votes, a-writes]
+    skipped-marks: [n3-votes, b-writes, a-writes, a-unsure]
+    skipped-questions: [n3-votes, a-writes]
   marked:
     label: [guarded data, 存储层兜底]
-    aside-marks: [a-granted, a-marks, clock-jumps, b-granted, b-writes]
-    aside-questions: [a-writes]
+    skipped-marks: [a-granted, a-marks, clock-jumps, b-granted, b-writes]
+    skipped-questions: [a-writes]
   drift-too-fast:
     label: [clock 5% fast, 时钟快 5%]
   drift-within-bound:

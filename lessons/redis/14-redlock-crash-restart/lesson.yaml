@@ -4,12 +4,12 @@ main-variants: [at-once, delayed]
 variants:
   at-once:
     label: [restart at once, 立刻重启]
-    aside-marks: [b-asks-again] # The stop adds little to the story.
+    skipped-marks: [b-asks-again] # The stop adds little to the story.
   delayed:
     label: [restart later, 延迟重启]
   log-always:
     label: [sync each write, 每次写都落盘]
-    aside-questions: [n3-down] # Too much happens before the answer.
+    skipped-questions: [n3-down] # Too much happens before the answer.
 
 postponed:
   n3-down: 3001ms

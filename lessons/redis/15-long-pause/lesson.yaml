@@ -10,16 +10,16 @@ variants:
     label: ["10 s lease, tokens", TTL 10 s 加 token]
   watchdog-early:
     label: ["15 s pause, early", 续期后停顿 15 s]
-    aside-marks: [a-granted, b-asks, b-in-turn]
-    aside-questions: [b-asks]
+    skipped-marks: [a-granted, b-asks, b-in-turn]
+    skipped-questions: [b-asks]
   watchdog-late:
     label: ["15 s pause, late", 续期前停顿 15 s]
   watchdog-early-25s:
     label: ["25 s pause, early", 续期后停顿 25 s]
   watchdog-late-25s:
     label: ["25 s pause, late", 续期前停顿 25 s]
-    aside-marks: [a-granted, a-paused, b-asks, lease-over, b-writes, a-wakes]
-    aside-questions: [b-asks]
+    skipped-marks: [a-granted, a-paused, b-asks, lease-over, b-writes, a-wakes]
+    skipped-questions: [b-asks]
 
 keywords:
   - GC pause, stop the world, full GC, JVM frozen, CPU starved, watchdog cannot run, Kleppmann, 长时间停顿, 进程卡住

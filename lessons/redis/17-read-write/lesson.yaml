@@ -9,7 +9,7 @@ variants:
     label: [no upgrades, 拒绝升级]
   downgrade:
     label: [a downgrade, 降级]
-    aside-marks: [a-writes] # The stop adds little to the story.
+    skipped-marks: [a-writes] # The stop adds little to the story.
 
 teaches:
   - {en: 'read-write lock', zh: '读写锁'}

@@ -5,7 +5,7 @@ no-quiz: true # A picture gives an answer away.
 variants:
   counter:
     label: [a counter, 计数器]
-    aside-questions: [permit-lost] # The screen shows the answer before the question.
+    skipped-questions: [permit-lost] # The screen shows the answer before the question.
   permits-that-end:
     label: [permits expire, 许可会过期]
   latch:

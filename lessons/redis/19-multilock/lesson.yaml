@@ -5,12 +5,12 @@ main-variants: [refused-kept, refused]
 variants:
   refused-kept:
     label: ["refused, keep rest", 失败，不释放]
-    aside-questions: [a-renews] # Too much happens before the answer.
+    skipped-questions: [a-renews] # Too much happens before the answer.
   refused:
     label: ["refused, give back", 失败，全部释放]
   cancelled-kept:
     label: ["timeout, keep rest", 超时，不释放]
-    aside-questions: [a-renews] # Too much happens before the answer.
+    skipped-questions: [a-renews] # Too much happens before the answer.
   cancelled:
     label: ["timeout, give back", 超时，全部释放]
 

@@ -5,10 +5,10 @@ main-variants: [poll, subscribe, message-lost]
 variants:
   poll:
     label: [polling, 轮询]
-    aside-marks: [third-time, fourth-time, fifth-time] # The stops add little to the story.
+    skipped-marks: [third-time, fourth-time, fifth-time] # The stops add little to the story.
   subscribe:
     label: [subscribing, 订阅]
-    aside-marks: [second-time, third-time, fourth-time, fifth-time] # The stops add little to the story.
+    skipped-marks: [second-time, third-time, fourth-time, fifth-time] # The stops add little to the story.
   poll-crowd:
     label: ["9 waiters, polling", 9 个等待者轮询]
   subscribe-crowd:

@@ -4,7 +4,7 @@ main-variants: [fail-open, fail-closed, data-defends]
 variants:
   fail-open:
     label: [fail open, 放行]
-    aside-questions: [a-error] # Too much happens before the answer.
+    skipped-questions: [a-error] # Too much happens before the answer.
   fail-closed:
     label: [fail closed, 拒绝]
   data-defends:

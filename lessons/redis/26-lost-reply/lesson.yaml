@@ -5,7 +5,7 @@ main-variants: [give-up, retry, withdraw]
 variants:
   give-up:
     label: [give up, 放弃]
-    aside-questions: [key-set] # Too much happens before the answer.
+    skipped-questions: [key-set] # Too much happens before the answer.
   retry:
     label: [try again, 直接重试]
   withdraw:

@@ -7,7 +7,7 @@ rows: [owner]
 variants:
   other-thread:
     label: [another thread, 换了线程]
-    aside-questions: [a-unlocks] # Too much happens before the answer.
+    skipped-questions: [a-unlocks] # Too much happens before the answer.
   lease-ended:
     label: [short leaseTime, leaseTime 太短]
   never-locked:

@@ -4,12 +4,12 @@ main-variants: [local-mutex, shared-lock]
 variants:
   local-mutex:
     label: [a mutex each, 本地锁]
-    aside-marks: [a-locks, two-hold, granted, all-have-read, sold-once, oversold]
-    aside-questions: [two-hold]
+    skipped-marks: [a-locks, two-hold, granted, all-have-read, sold-once, oversold]
+    skipped-questions: [two-hold]
   shared-lock:
     label: [one lock in Redis, Redis 分布式锁]
-    aside-marks: [a-sets, a-granted, a-sells, released]
-    aside-questions: [others-wait]
+    skipped-marks: [a-sets, a-granted, a-sells, released]
+    skipped-questions: [others-wait]
 
 keywords:
   - why need a distributed lock, synchronized, ReentrantLock, sync.Mutex, local lock, cluster, several JVMs, oversell, 本地锁, 单机锁, 集群, 多实例, 超卖, 为何需要分布式锁

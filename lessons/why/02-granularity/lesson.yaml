@@ -5,16 +5,16 @@ main-variants: [per-post, per-user]
 variants:
   per-post:
     label: [a key per post, 按帖子加锁]
-    aside-marks: [u2-granted] # Too much happens before the answer, and this stop adds little.
+    skipped-marks: [u2-granted] # Too much happens before the answer, and this stop adds little.
   per-post-crowd:
     label: ["per post, 8 clicks", 按帖子，8 次点击]
-    aside-questions: [all-wait] # Too much happens before the answer.
+    skipped-questions: [all-wait] # Too much happens before the answer.
   per-user:
     label: [a key per user, 按用户加锁]
-    aside-questions: [click-waits] # Too much happens before the answer.
+    skipped-questions: [click-waits] # Too much happens before the answer.
   per-user-crowd:
     label: ["per user, 8 clicks", 按用户，8 次点击]
-    aside-questions: [click-waits] # Too much happens before the answer.
+    skipped-questions: [click-waits] # Too much happens before the answer.
   joined:
     label: [ids joined, 直接拼接 ID]
   escaped:

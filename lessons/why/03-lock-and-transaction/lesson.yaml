@@ -4,16 +4,16 @@ main-variants: [released-inside, early-snapshot, lock-outside]
 variants:
   released-inside:
     label: [lock inside, 锁在事务里]
-    aside-marks: [a-locks, a-looks, b-commits]
-    aside-questions: [b-looks]
+    skipped-marks: [a-locks, a-looks, b-commits]
+    skipped-questions: [b-looks]
   declarative:
     label: ["@Transactional", "@Transactional 注解"]
   early-snapshot:
     label: [query before lock, 先查询再加锁]
-    aside-marks: [a-inserts, b-snapshot, b-refused, a-has-committed, b-granted, b-sees-nothing]
+    skipped-marks: [a-inserts, b-snapshot, b-refused, a-has-committed, b-granted, b-sees-nothing]
   lock-outside:
     label: [lock outside, 锁在事务外]
-    aside-marks: [a-looks, b-waits, committed, released]
+    skipped-marks: [a-looks, b-waits, committed, released]
 
 teaches:
   - {en: 'repeatable read', zh: '可重复读'}

@@ -4,10 +4,10 @@ main-variants: [no-lock, lock-only, check-again]
 variants:
   no-lock:
     label: [no lock, 不加锁]
-    aside-questions: [b-misses] # Too much happens before the answer.
+    skipped-questions: [b-misses] # Too much happens before the answer.
   lock-only:
     label: [only a lock, 只加锁]
-    aside-marks: [too-long] # Too much happens before the answer, and this stop adds little.
+    skipped-marks: [too-long] # Too much happens before the answer, and this stop adds little.
   check-again:
     label: ["lock, check again", 加锁后再查]
 

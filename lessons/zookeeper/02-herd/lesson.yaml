@@ -4,12 +4,12 @@ main-variants: [herd, predecessor]
 variants:
   herd:
     label: [watch the holder, 监听持有者]
-    aside-marks: [h-releases, woken, looked-again]
-    aside-questions: [h-releases]
+    skipped-marks: [h-releases, woken, looked-again]
+    skipped-questions: [h-releases]
   predecessor:
     label: [watch the one ahead, 监听前一个]
-    aside-marks: [h-releases, woken]
-    aside-questions: [h-releases]
+    skipped-marks: [h-releases, woken]
+    skipped-questions: [h-releases]
   herd-1000:
     label: ["holder, 1,000 clients", 1000 个监听持有者]
   predecessor-1000:

@@ -5,7 +5,7 @@ rows: [entry]
 variants:
   predecessor-gone:
     label: [trust the wake-up, 唤醒即持锁]
-    aside-marks: [a-releases] # The stop adds little to the story.
+    skipped-marks: [a-releases] # The stop adds little to the story.
   look-again:
     label: [look again, 重查队列]
 

@@ -6,19 +6,19 @@ no-quiz: true # A picture gives an answer away.
 variants:
   crash:
     label: [A crashes, A 崩溃]
-    aside-questions: [b-holds] # The screen shows the answer before the question.
+    skipped-questions: [b-holds] # The screen shows the answer before the question.
   cut-off:
     label: [cut off, 断网]
-    aside-questions: [b-holds] # The screen shows the answer before the question.
+    skipped-questions: [b-holds] # The screen shows the answer before the question.
   cut-off-immortal:
     label: ["cut off, no deadline", 断网，无截止时间]
-    aside-questions: [b-holds] # The screen shows the answer before the question.
+    skipped-questions: [b-holds] # The screen shows the answer before the question.
   paused:
     label: [A pauses, A 停顿]
-    aside-questions: [b-holds] # The screen shows the answer before the question.
+    skipped-questions: [b-holds] # The screen shows the answer before the question.
   paused-fenced:
     label: ["pause, tokens", 停顿，验 token]
-    aside-questions: [b-holds] # The screen shows the answer before the question.
+    skipped-questions: [b-holds] # The screen shows the answer before the question.
 
 keywords:
   - SessionExpiredException, SUSPENDED, LOST, session lost while holding, 会话断开, ConnectionStateListener, session timeout, two holders, 会话过期, 会话超时

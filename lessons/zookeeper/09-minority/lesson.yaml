@@ -5,11 +5,11 @@ no-quiz: true # A picture gives an answer away.
 variants:
   minority:
     label: [own deadline, 本地截止时间]
-    aside-marks: [healed] # The stop adds little to the story.
-    aside-questions: [b-holds] # The screen shows the answer before the question.
+    skipped-marks: [healed] # The stop adds little to the story.
+    skipped-questions: [b-holds] # The screen shows the answer before the question.
   still-believes:
     label: [no deadline, 无截止时间]
-    aside-questions: [b-holds] # The screen shows the answer before the question.
+    skipped-questions: [b-holds] # The screen shows the answer before the question.
 
 keywords:
   - ensemble, quorum lost, partition, CP, split brain, 少数派, 脑裂

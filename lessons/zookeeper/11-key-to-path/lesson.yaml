@@ -7,7 +7,7 @@ variants:
     label: [replace, 替换字符]
   escaped:
     label: [escape, 转义字符]
-    aside-marks: [done] # The stop adds little to the story.
+    skipped-marks: [done] # The stop adds little to the story.
 
 keywords:
   - invalid path, slash, escape, Path must start with, 非法路径, 转义
