@@ -4,11 +4,13 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"fmt"
 	"strings"
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/tui"
 )
 
@@ -93,7 +95,7 @@ func TestThePlayerOpensBeforeTheRun(t *testing.T) {
 func TestLessonNumber_meansOneLessonInEveryCommand(t *testing.T) {
 	for _, command := range []string{"--plain", "run", "show", "verify", "export -o - --format text", "search"} {
 		want := lockstep(append(strings.Fields(command), "redis/02")...)
-		for _, name := range []string{"redis/2", "3", "3/12", "redis/２", "３"} {
+		for _, name := range []string{"redis/2", "3", fmt.Sprintf("3/%d", len(lessons.Path())), "redis/２", "３"} {
 			if got := lockstep(append(strings.Fields(command), name)...); got != want || got.status != statusOK {
 				t.Errorf("%s %s differs from redis/02: status %d, %s", command, name, got.status, got.stderr)
 			}

@@ -1,6 +1,7 @@
 package lookup
 
 import (
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -8,6 +9,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/lessons"
 )
 
 func TestPlain_tableAndCode(t *testing.T) {
@@ -80,7 +82,7 @@ func TestFind_typoRanksLikeTheWord(t *testing.T) {
 
 func TestFind_lessonByNumber(t *testing.T) {
 	x := mustEmbedded(t)
-	for _, query := range []string{"redis/02", " Redis/2 ", "3", "3/12"} {
+	for _, query := range []string{"redis/02", " Redis/2 ", "3", fmt.Sprintf("3/%d", len(lessons.Path()))} {
 		if got := x.Parse(query).Find(); len(got) != 1 || got[0].ID != "redis/02-del-mis-delete" {
 			t.Errorf("%q finds %v among %d matches, want only redis/02", query, firstLessons(x, query), len(got))
 		}

@@ -3,6 +3,7 @@ package training
 import (
 	"encoding/binary"
 	"errors"
+	"fmt"
 	"reflect"
 	"regexp"
 	"slices"
@@ -12,6 +13,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/agenda"
+	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
@@ -60,7 +62,7 @@ func TestParse_asPeopleSaveIt(t *testing.T) {
 		"Chinese words":  with("title ", "标题：", " min slide", " 分钟 幻灯片", " min exercise", "分钟练习", " min quiz", " 分钟 测验"),
 		"full stops":     with("quiz", "QUIZ。", "02 del", "02 del.", "fast", "fast。", "03,", "03；", "script", "script！"),
 		"course number":  with("redis/02", "3"),
-		"3 of 12":        with("redis/02", "3/12"),
+		"3 of all":       with("redis/02", fmt.Sprintf("3/%d", len(lessons.Path()))),
 		"no zeros":       with("redis/0", "redis/"),
 		"dashes":         with(" min ", " min - ", "- a point", "– a point", "redis/03", "redis/03–get—then‑del", "02 del", "02 – del"),
 		"quoted lessons": with("redis/02", "“redis/02”", "redis/03", `"redis/03"`, "script", "‘script’"),

@@ -118,7 +118,7 @@ func visitNarrow(v visitor) {
 	v.Size(360, 700)
 	v.visit(coursePath(lessons.Path()[1]))
 	v.Click("#more")
-	v.sees("#bar", "2 of 12 Copy link")
+	v.sees("#bar", fmt.Sprintf("2 of %d Copy link", len(lessons.Path())))
 	v.finds(`[...document.querySelectorAll("#copy, #language, #links a:first-child")]` + inWindow)
 	v.visit("matrix.html")
 	v.finds(`[...document.querySelectorAll(".summary tbody td > *")]` + inWindow)
