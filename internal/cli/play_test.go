@@ -104,7 +104,9 @@ func TestLessonNumber_meansOneLessonInEveryCommand(t *testing.T) {
 	if got := lockstep("show", "redisson/5"); got != lockstep("show", "redisson/05") || got.status != statusOK {
 		t.Errorf("redisson/5 differs from redisson/05: status %d, %s", got.status, got.stderr)
 	}
-	for name, want := range map[string]string{"3": "the player needs a terminal", "13": "lessons 1 to 12", "0": "lessons 1 to 12"} {
+	last := len(lessons.Path())
+	beyond, refusal := fmt.Sprint(last+1), fmt.Sprintf("lessons 1 to %d", last)
+	for name, want := range map[string]string{"3": "the player needs a terminal", beyond: refusal, "0": refusal} {
 		if got := lockstep(name); !strings.Contains(got.stderr, want) {
 			t.Errorf("lockstep %s: %+v, want %q", name, got, want)
 		}

@@ -96,7 +96,7 @@ func TestParse_mistakes(t *testing.T) {
 		"5 min":                            "nothing follows the minutes",
 		"5 min Break\n- tea":               `a heading follows the word "slide"`,
 		"5 min quizz":                      `did you mean "quiz"?`,
-		"5 min 13":                         "the course has the lessons 1 to 12, and no 13",
+		"5 min 99":                         fmt.Sprintf("the course has the lessons 1 to %d, and no 99", len(lessons.Path())),
 		"5 min quiz 3":                     "a number alone could also count questions",
 		"5 min slide":                      "no heading",
 		"5 min redis/02\n- x":              "p:2:1: a point",

@@ -92,7 +92,7 @@ func TestSite_courseFromFrontPage(t *testing.T) {
 	}
 	v.finds(`location.pathname.endsWith("/score.html")`)
 	v.sees("#total", fmt.Sprintf("%d of %[1]d right", choices))
-	v.finds(`broke.textContent == "" && document.querySelectorAll("#path .done").length == 12`)
+	v.finds(`broke.textContent == "" && document.querySelectorAll("#path .done").length == ` + fmt.Sprint(len(lessons.Path())))
 	v.finds(`["exercises", "interview"].every(name => document.querySelector("main a[href^=" + name + "]"))`)
 
 	for _, a := range s.lib.Approaches()[1:] {
