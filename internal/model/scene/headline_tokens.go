@@ -85,65 +85,129 @@ func tokenSide(client string, t uint64) Side {
 	return s
 }
 
+// writeFate is the result of a write that conflicts with the previous one.
+type writeFate int
+
+const (
+	noConflict     writeFate = iota
+	lateOverwrites           // a late write replaces a later holder's result
+	lateAdds                 // a late write is accepted, but the later holder's result still counts
+	lateRejected             // a late write is rejected, which protects the later holder's result
+	newerRejected            // the newer holder's write is rejected for its lower token
+)
+
+// fateOf compares a write with the last accepted write to its resource.
+func fateOf(w, before *write) writeFate {
+	switch {
+	case w.late && w.Accepted && w.keeps:
+		return lateAdds
+	case w.late && w.Accepted:
+		return lateOverwrites
+	case w.late && !before.late:
+		return lateRejected
+	case !w.late && !w.Accepted && w.Token < before.Token:
+		return newerRejected
+	}
+	return noConflict
+}
+
+// currentWrite returns the latest write up to a step, or nil if there is none or a grant has followed it.
+func (h *history) currentWrite(step int) *write {
+	writes, grants := h.writesUpTo(step), h.grantsUpTo(step)
+	if len(writes) == 0 {
+		return nil
+	}
+	w := &writes[len(writes)-1]
+	if len(grants) > 0 && grants[len(grants)-1].step > w.step {
+		return nil
+	}
+	return w
+}
+
+// tokensExplain reports whether comparing the tokens of two writes explains the fate of w.
+func tokensExplain(m moment, w, before *write) bool {
+	e := m.past.Trace.Event(w.step)
+	switch {
+	case m.past.tokenOf(w) == 0 || m.past.tokenOf(before) == 0:
+		return false
+	case !w.Accepted && e.Request().Terms.If == trace.IfAbsent:
+		return false // a log rejects an entry because its position is taken
+	case before.checked:
+		return true
+	case m.past.Role(e.Actor) == trace.RoleStore:
+		return false // the store compares no tokens
+	default:
+		return m.topic.kind == "tokens"
+	}
+}
+
 // lateWriteHeadline shows the fate of a write that came after a later holder's, or that had too
 // low a token. It stays until the next write or grant.
 func lateWriteHeadline(m moment) Headline {
-	past := m.past
-	writes, grants := past.writesUpTo(m.world.Step), past.grantsUpTo(m.world.Step)
-	if len(writes) == 0 {
+	w := m.past.currentWrite(m.world.Step)
+	if w == nil || w.before == None {
 		return Headline{}
 	}
-	w := &writes[len(writes)-1]
-	if w.before == None || len(grants) > 0 && grants[len(grants)-1].step > w.step {
+	before := &m.past.writes[w.before]
+	fate := fateOf(w, before)
+	if fate == noConflict {
 		return Headline{}
 	}
-	before := &writes[w.before]
-	fate := Side{
-		Tone:  ToneGood,
-		Label: i18n.New("the write is", "写入"),
-		Brief: i18n.New("write", "写入"),
-		Value: i18n.New("rejected", "被拒绝"),
-	}
-	switch {
-	case w.late && w.Accepted:
-		fate.Tone, fate.Value, fate.Note = ToneWrong, i18n.New("accepted", "成功"), clipf("%s's result is lost", "%s 的结果被覆盖", before.client)
-		if w.keeps {
-			fate.Note = clipf("it lands after %s's", "比 %s 的写入晚到", before.client)
-		}
-	case w.late && !before.late:
-		fate.Note = clipf("%s's result is safe", "%s 的结果不受影响", before.client)
-	case !w.late && !w.Accepted && w.Token < before.Token:
-		fate.Tone, fate.Note = ToneWrong, clipf("yet %s is the newer holder", "但 %s 才是新持有者", w.client)
-	default:
-		return Headline{}
-	}
-	h := Headline{Ask: clipf("Does the %s accept %s's write?", "%s 会接受 %s 的写入吗？", w.Name, w.client), Tone: fate.Tone}
-	own, seen := past.tokenOf(w), past.tokenOf(before)
-	inStore := past.Role(past.Trace.Event(w.step).Actor) == trace.RoleStore && !before.checked // it compares no tokens
-	appends := !w.Accepted && past.Trace.Event(w.step).Request().Terms.If == trace.IfAbsent    // nor does a log
-	twoTokens := own != 0 && seen != 0
-	if !twoTokens || inStore || appends || m.topic.kind != "tokens" && !before.checked {
-		fate.Label, fate.Brief = clipf("%s's late write is", "%s 迟到的写入", w.client), clipf("%s's write", "%s 的写入", w.client)
-		h.Sides = []Side{fate}
+	result := fateSide(fate, w.client, before.client)
+	h := Headline{Ask: w.question(), Tone: result.Tone}
+	if !tokensExplain(m, w, before) {
+		h.Sides = []Side{namingWriter(result, w.client)}
 		return h
 	}
-	h.Sides = []Side{
-		tokenSide(w.client, own),
-		{
-			Tone:  ToneTruth,
-			Label: clipf("%s wrote with", "%s 写入时带的是", before.client),
-			Brief: Plain(before.client),
-			Value: token(seen),
-		},
-		fate,
-	}
-	if before.checked {
-		h.Sides[1].Label, h.Sides[1].Brief = clipf("%s has seen", "%s 已记录", w.Name), i18n.New("seen", "记录")
-	}
+	own, seen := m.past.tokenOf(w), m.past.tokenOf(before)
+	h.Sides = []Side{tokenSide(w.client, own), seenTokenSide(before, seen), result}
 	if own < seen {
 		h.Sign = SignLess
 	}
 	return h
+}
+
+func (w *write) question() i18n.Text {
+	return clipf("Does the %s accept %s's write?", "%s 会接受 %s 的写入吗？", w.Name, w.client)
+}
+
+// fateSide words the fate of a write. previous is the client that wrote before it.
+func fateSide(fate writeFate, writer, previous string) Side {
+	accepted, rejected := i18n.New("accepted", "成功"), i18n.New("rejected", "被拒绝")
+	s := Side{Label: i18n.New("the write is", "写入"), Brief: i18n.New("write", "写入")}
+	switch fate {
+	case lateOverwrites:
+		s.Tone, s.Value = ToneWrong, accepted
+		s.Note = clipf("%s's result is lost", "%s 的结果被覆盖", previous)
+	case lateAdds:
+		s.Tone, s.Value = ToneWrong, accepted
+		s.Note = clipf("it lands after %s's", "比 %s 的写入晚到", previous)
+	case lateRejected:
+		s.Tone, s.Value = ToneGood, rejected
+		s.Note = clipf("%s's result is safe", "%s 的结果不受影响", previous)
+	case newerRejected:
+		s.Tone, s.Value = ToneWrong, rejected
+		s.Note = clipf("yet %s is the newer holder", "但 %s 才是新持有者", writer)
+	}
+	return s
+}
+
+// namingWriter relabels a write's fate for a headline in which no other side names the writer.
+func namingWriter(s Side, writer string) Side {
+	s.Label = clipf("%s's late write is", "%s 迟到的写入", writer)
+	s.Brief = clipf("%s's write", "%s 的写入", writer)
+	return s
+}
+
+// seenTokenSide shows the token t of an accepted write: as the resource's if it keeps tokens, or else as the writer's.
+func seenTokenSide(w *write, t uint64) Side {
+	s := Side{Tone: ToneTruth, Value: token(t)}
+	if w.checked {
+		s.Label, s.Brief = clipf("%s has seen", "%s 已记录", w.Name), i18n.New("seen", "记录")
+	} else {
+		s.Label, s.Brief = clipf("%s wrote with", "%s 写入时带的是", w.client), Plain(w.client)
+	}
+	return s
 }
 
 // tokensHeadline shows the tokens of the first and the last client that may still write, and

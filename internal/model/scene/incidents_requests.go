@@ -106,56 +106,121 @@ func dataIncident(x *index, about topic, past *history, step int) (in Incident, 
 }
 
 // lockIncident returns the incident of any other request, if it breaks a rule or explains the lock's line.
+// The first rule that applies decides.
 func lockIncident(x *index, about topic, step int) (in Incident, ok bool) {
 	e := x.events[step]
-	op, name, tagged := e.Request(), commandName(e), statementOf(about, e) != nil
-	before, now := x.tl.Tally(e.Step-1).Owners, x.tl.Tally(e.Step).Owners
-	owned, owns := slices.Contains(before, e.Peer), slices.Contains(now, e.Peer)
-	verb := x.tl.Action(e.Step, e.Peer).Verb
-	acquiring := verb == "acquire" || verb == "try"
-	anotherOwns := !owns && len(now) > 0
-	released := owned && !owns && op.Purpose == trace.PurposeRelease
-	request := func(id string, args ...any) Incident {
-		return incident(IncidentRequest, ToneQuiet, label(id, args...)).atRequest(x, step)
+	r := lockRequest{
+		x: x, step: step, event: e,
+		before: x.tl.Tally(e.Step - 1).Owners,
+		after:  x.tl.Tally(e.Step).Owners,
+		tagged: statementOf(about, e) != nil,
 	}
 	switch {
 	case len(e.Violations) > 0:
-		family := x.tl.Header.Family
-		nameSuffices := op.Purpose == "" || family == "" || family == trace.FamilyRedis
-		plainDelete := op.Terms.Deletes && op.Terms.Key == "" && op.Terms.If == ""
-		in = incident(IncidentDecisive, ToneWrong, requestLabel(x, step))
-		switch removes := len(before) == 1 && !owned && len(now) == 0; {
-		case removes && (nameSuffices || plainDelete || tagged):
-			in.Label = label("removes", name, before[0])
-		case tagged:
-			in.Label = sentence.Phrase{}
-		case nameSuffices && in.Label.ID != "repeats":
-			in.Label = label("command", name)
-		}
-		return in.withArrow(x, step), true
+		return incident(IncidentDecisive, ToneWrong, r.violationLabel()).withArrow(x, step), true
 	case sparesAnother(x.tl, e):
-		if op.Purpose != "" {
-			return incident(IncidentDecisive, ToneGood, requestLabel(x, step)).withArrow(x, step), true
-		}
-		return incident(IncidentDecisive, ToneGood, label("spares", name, who(now))).withArrow(x, step), true
-	case tagged:
-	case op.Purpose == "" && owned && !owns:
-		return request("lock-removed", name), true
-	case op.Purpose == "" && owns && !owned:
-		return request("lock-set", name), true
-	case op.Purpose == "" && owns && prolongs(e, x.tl.Header.Lock):
-		return request("new-expiry", name).withArrow(x, step), true
-	case op.Purpose == "" && op.Lock != "" && anotherOwns && len(e.Changes) == 0:
-		return request("no-change", name), true
-	case released && acquiring && len(x.tl.Stores) == 1:
-		return request("withdraws").withArrow(x, step), true
-	case !owned || verb != "release":
-	case !owns:
-		return request("releases"), true
-	case op.Purpose == trace.PurposeRelease && op.Object == trace.ObjectLock && keepsKey(e):
-		return request("releases-one"), true
+		return incident(IncidentDecisive, ToneGood, r.sparingLabel()).withArrow(x, step), true
+	case r.tagged:
+		return Incident{}, false
+	case e.Request().Purpose == "":
+		return r.effectIncident()
+	default:
+		return r.releaseIncident()
 	}
-	return in, false
+}
+
+// lockRequest is an executed request, with its effect on the lock.
+type lockRequest struct {
+	x             *index
+	step          int
+	event         *trace.Event
+	before, after []string // the lock's owners
+	tagged        bool     // a tag on the sender's lane already names the request
+}
+
+func (r lockRequest) senderOwned() bool { return slices.Contains(r.before, r.event.Peer) }
+func (r lockRequest) senderOwns() bool  { return slices.Contains(r.after, r.event.Peer) }
+
+// removesAnothersLock reports whether the request frees a lock that one other client owned.
+func (r lockRequest) removesAnothersLock() bool {
+	return len(r.before) == 1 && !r.senderOwned() && len(r.after) == 0
+}
+
+// nameSuffices reports whether the command's name is the best description of the request. That holds
+// for Redis, and when the purpose or the kind of store is unknown.
+func (r lockRequest) nameSuffices() bool {
+	family := r.x.tl.Header.Family
+	return family == trace.FamilyRedis || family == "" || r.event.Request().Purpose == ""
+}
+
+// isPlainDelete reports whether the request is a delete with no key or condition for a label to show.
+func (r lockRequest) isPlainDelete() bool {
+	terms := r.event.Request().Terms
+	return terms.Deletes && terms.Key == "" && terms.If == ""
+}
+
+// violationLabel labels a request that breaks a rule.
+func (r lockRequest) violationLabel() sentence.Phrase {
+	name, gist := commandName(r.event), requestLabel(r.x, r.step)
+	switch {
+	case r.removesAnothersLock() && (r.nameSuffices() || r.isPlainDelete() || r.tagged):
+		return label("removes", name, r.before[0])
+	case r.tagged:
+		return sentence.Phrase{}
+	case r.nameSuffices() && gist.ID != "repeats":
+		return label("command", name)
+	default:
+		return gist
+	}
+}
+
+// sparingLabel labels a late release that leaves the lock to its new owner.
+func (r lockRequest) sparingLabel() sentence.Phrase {
+	if r.event.Request().Purpose == "" {
+		return label("spares", commandName(r.event), who(r.after))
+	}
+	return requestLabel(r.x, r.step)
+}
+
+// effectIncident describes a request of unknown purpose by its effect on the lock.
+func (r lockRequest) effectIncident() (in Incident, ok bool) {
+	e, name := r.event, commandName(r.event)
+	anotherOwns := !r.senderOwns() && len(r.after) > 0
+	switch {
+	case r.senderOwned() && !r.senderOwns():
+		return r.quiet("lock-removed", name), true
+	case !r.senderOwned() && r.senderOwns():
+		return r.quiet("lock-set", name), true
+	case r.senderOwns() && prolongs(e, r.x.tl.Header.Lock):
+		return r.quiet("new-expiry", name).withArrow(r.x, r.step), true
+	case anotherOwns && e.Request().Lock != "" && len(e.Changes) == 0:
+		return r.quiet("no-change", name), true
+	}
+	return Incident{}, false
+}
+
+// releaseIncident describes a request by which an owner gives up the lock, or one of its reentrant holds.
+func (r lockRequest) releaseIncident() (in Incident, ok bool) {
+	if !r.senderOwned() {
+		return Incident{}, false
+	}
+	e, op := r.event, r.event.Request()
+	verb := r.x.tl.Action(e.Step, e.Peer).Verb
+	acquiring := verb == "acquire" || verb == "try"
+	switch {
+	case acquiring && !r.senderOwns() && op.Purpose == trace.PurposeRelease && len(r.x.tl.Stores) == 1:
+		return r.quiet("withdraws").withArrow(r.x, r.step), true
+	case verb == "release" && !r.senderOwns():
+		return r.quiet("releases"), true
+	case verb == "release" && op.Purpose == trace.PurposeRelease && op.Object == trace.ObjectLock && keepsKey(e):
+		return r.quiet("releases-one"), true
+	}
+	return Incident{}, false
+}
+
+// quiet returns an incident without emphasis on the sender's lane.
+func (r lockRequest) quiet(labelID string, args ...any) Incident {
+	return incident(IncidentRequest, ToneQuiet, label(labelID, args...)).atRequest(r.x, r.step)
 }
 
 // sparesAnother reports whether e executes a late release that leaves the lock to its new owner.
