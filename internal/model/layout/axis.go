@@ -151,7 +151,7 @@ func gapsOf(beats []beat, story int, factor float64) []gap {
 		if ms <= briefGap {
 			preferred = max(a.briefAfter, b.briefBefore)
 		}
-		if (a.moves|b.moves)&storyBit == 0 { // a label is as long on a narrow axis
+		if !a.ownColumn && !b.ownColumn { // labels do not shrink with the axis
 			preferred = max(min(preferred, 2), preferred*factor)
 		}
 		for i := from; i < to; i++ {

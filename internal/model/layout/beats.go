@@ -11,186 +11,272 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// room is the least distance that a beat would like to keep from its neighbours, in columns of a
-// terminal. Across a brief gap only the brief ones count, so noise gets no room.
-type room struct{ before, after, briefBefore, briefAfter float64 }
-
-func (r room) or(o room) room {
-	return room{max(r.before, o.before), max(r.after, o.after), max(r.briefBefore, o.briefBefore), max(r.briefAfter, o.briefAfter)}
+// room is the distance that a beat prefers to keep from its neighbours, in columns of a terminal.
+type room struct {
+	before, after float64
+	// These apply instead if the neighbour is at most briefGap away. They are mostly small, so that
+	// a burst of routine requests does not stretch the axis.
+	briefBefore, briefAfter float64
 }
-
-// slight reports whether a beat needs no more than a column of its own.
-func (r room) slight() bool { return r.before <= glance.before }
 
 // briefGap is the length of a few round trips, in ms.
 const briefGap = 5
 
+// maxRoom returns the smallest room that satisfies both a and b.
+func maxRoom(a, b room) room {
+	return room{
+		before: max(a.before, b.before), briefBefore: max(a.briefBefore, b.briefBefore),
+		after: max(a.after, b.after), briefAfter: max(a.briefAfter, b.briefAfter),
+	}
+}
+
+// slight reports whether a beat needs no more than a column of its own.
+func (r room) slight() bool { return r.before <= glyphRoom.before }
+
+// The room for each kind of sign. The widths are tuned: 1 fits a glyph, 2 to 4 keep two vertical
+// strokes apart, and more leave space for a label on that side.
 var (
-	glance   = room{before: 1}
-	change   = room{before: 4, after: 2, briefBefore: 2}
-	cause    = room{before: 6, after: 9, briefBefore: 2}
-	decisive = room{before: 9, after: 11, briefBefore: 9} // the millisecond before it is the story
-	labelled = room{before: 7, after: 7, briefBefore: 7}
-	woken    = room{before: 4, after: 24, briefBefore: 1, briefAfter: 24}
+	glyphRoom      = room{before: 1}
+	holdingRoom    = room{before: 1, briefBefore: 1} // a change in what a lane holds
+	watchRoom      = room{before: 2}
+	queueWatchRoom = room{before: 2, briefBefore: 2}           // a watch on a waiter
+	arrowRoom      = room{before: 4, briefBefore: 4}           // a decisive request to a resource
+	changeRoom     = room{before: 4, after: 2, briefBefore: 2} // a new owner or value, or an end of a slow message
+
+	faultRoom    = room{before: 6, after: 9, briefBefore: 2}
+	crashRoom    = room{before: 9, after: 11, briefBefore: 9} // shows the request that was sent just before
+	ghostRoom    = room{before: 15, after: 9, briefBefore: 2} // where a lost copy would have arrived
+	lostCopyRoom = room{before: 18, briefBefore: 18}          // a copy for a replica, labelled along its path
+
+	labelRoom      = room{before: 7, after: 7, briefBefore: 7}
+	storyLabelRoom = room{before: 7, after: 7, briefBefore: 7, briefAfter: 3}   // see needsLabel
+	modeRoom       = room{before: 7, after: 7, briefBefore: 7, briefAfter: 7}   // the name of a lock's new mode
+	longLabelRoom  = room{before: 4, after: 24, briefBefore: 1, briefAfter: 24} // a wake-up, or a harmful wait
 )
 
-// rooms holds the incidents that are beats. The others lie where their time puts them.
-var rooms = map[scene.IncidentKind]room{
-	scene.IncidentCrash: decisive, scene.IncidentPause: cause,
-	scene.IncidentFault: cause, scene.IncidentPromotion: cause,
-	scene.IncidentDecisive: change, scene.IncidentExpiry: change,
-	scene.IncidentWrite: change, scene.IncidentBlocked: change,
-	scene.IncidentRepair: glance, scene.IncidentExit: decisive,
+// incidentRooms lists the incidents that are beats. The others lie where their time puts them.
+var incidentRooms = map[scene.IncidentKind]room{
+	scene.IncidentCrash:     crashRoom,
+	scene.IncidentExit:      crashRoom,
+	scene.IncidentPause:     faultRoom,
+	scene.IncidentFault:     faultRoom,
+	scene.IncidentPromotion: faultRoom,
+	scene.IncidentDecisive:  changeRoom,
+	scene.IncidentExpiry:    changeRoom,
+	scene.IncidentWrite:     changeRoom,
+	scene.IncidentBlocked:   changeRoom,
+	scene.IncidentRepair:    glyphRoom,
 }
 
 // beat is an instant, or a part of one, that gets a position of its own on the axis.
 type beat struct {
 	room
-	step  int // its first
-	at    float64
-	moves uint16 // a bit for each line that moves
-	late  bool   // it follows the story
+	step      int     // its first
+	at        float64 // in ms
+	lines     []int   // the lock lines that move to another lane, as indexes into the run's Lines
+	ownColumn bool    // it has a sign that another request of the same instant would hide
+	late      bool    // it comes after the story's end
 }
 
-// storyBit stands in for a line that moves, so that requests of one instant do not share a column.
-const storyBit = 1 << 15
+// fillsColumn reports whether the beat draws something that can hide another beat.
+func (b beat) fillsColumn() bool { return b.ownColumn || len(b.lines) > 0 }
 
-// beats returns the beats of the scale in order. A line that moves twice in one instant makes two.
+// collidesWith reports whether two beats of one instant need separate columns.
+func (b beat) collidesWith(other beat) bool {
+	for _, line := range b.lines {
+		if slices.Contains(other.lines, line) {
+			return true // the line moves twice
+		}
+	}
+	switch {
+	case b.ownColumn && other.ownColumn:
+		return true
+	case b.step == other.step:
+		return false // a request shares its column with the move that it causes
+	default:
+		return b.ownColumn && other.fillsColumn() || other.ownColumn && b.fillsColumn()
+	}
+}
+
+// absorb merges another beat of the same instant into b.
+func (b *beat) absorb(other beat) {
+	b.room = maxRoom(b.room, other.room)
+	b.lines = slices.Concat(b.lines, other.lines)
+	b.ownColumn = b.ownColumn || other.ownColumn
+}
+
+// beats returns the beats of the scale in order. The first is the origin of the axis.
 func (s Scale) beats() []beat {
-	var all []beat
-	add := func(step int, r room, moves uint16) {
-		if step <= s.Last {
-			all = append(all, beat{r, step, s.run.Steps[step].At, moves, step > s.StoryEnd})
-		}
+	l := beatList{Scale: s}
+	l.addStops()
+	l.addOwnerChanges()
+	l.addLaneChanges()
+	l.addIncidents()
+	l.addPaths()
+	l.addLabels()
+	l.addStory()
+	l.addRows()
+	l.addWatches()
+	l.addGhosts()
+	return l.merged()
+}
+
+// beatList collects a beat for each sign that needs room.
+type beatList struct {
+	Scale
+	all []beat
+}
+
+// add adds b at a step, unless the scale ends before that step.
+func (l *beatList) add(step int, b beat) {
+	if step <= l.Last {
+		b.step, b.at, b.late = step, l.run.Steps[step].At, step > l.StoryEnd
+		l.all = append(l.all, b)
 	}
-	for _, step := range []int{s.StoryEnd, s.Last} {
-		add(step, room{}, 0)
-	}
-	s.addChanges(add)
-	s.addCauses(func(step int, r room) { add(step, r, 0) })
-	s.addStory(func(step int, r room) { add(step, r, storyBit) })
-	s.addRows(func(step int, r room) { add(step, r, 0) })
-	s.addWatches(add)
-	for _, g := range s.run.Ghosts {
-		step := sort.Search(len(s.run.Steps), func(i int) bool { return s.run.Steps[i].At >= g.Due })
-		if g.Step <= s.Last && step > g.Step {
-			all = append(all, beat{cause.or(room{before: 15}), step, g.Due, 0, g.Step > s.StoryEnd})
-		}
-	}
-	slices.SortStableFunc(all, func(a, b beat) int { return cmp.Or(cmp.Compare(a.at, b.at), a.step-b.step) })
+}
+
+// merged sorts the beats, and merges those of one instant unless they collide.
+func (l *beatList) merged() []beat {
+	slices.SortStableFunc(l.all, func(a, b beat) int { return cmp.Or(cmp.Compare(a.at, b.at), a.step-b.step) })
 	beats := []beat{{}}
-	for _, b := range all {
+	for _, b := range l.all {
 		last := &beats[len(beats)-1]
-		apart := (b.moves|last.moves)&storyBit != 0 && b.moves != 0 && last.moves != 0 && b.step != last.step
-		movesAgain := b.moves&last.moves != 0
-		firstMove := len(beats) == 1 && b.moves != 0
-		if b.at > last.at || apart || movesAgain || firstMove {
+		hidesOrigin := len(beats) == 1 && b.fillsColumn()
+		if b.at > last.at || b.collidesWith(*last) || hidesOrigin {
 			beats = append(beats, b)
 		} else {
-			last.room, last.moves = last.or(b.room), last.moves|b.moves
+			last.absorb(b)
 		}
 	}
 	return beats
 }
 
-// addChanges adds the stops, and the steps at which a lock changes hands.
-func (s Scale) addChanges(add func(step int, r room, moves uint16)) {
-	for _, stop := range s.run.Stops {
-		add(stop.Step, glance, 0)
+// addStops adds the ends of the story and of the scale, and the stops.
+func (l *beatList) addStops() {
+	l.add(l.StoryEnd, beat{})
+	l.add(l.Last, beat{})
+	for _, stop := range l.run.Stops {
+		l.add(stop.Step, beat{room: glyphRoom})
 	}
-	for i, line := range s.run.Lines {
-		for j, c := range line.Lane[1:] {
-			inCrowd := func(j int) bool {
-				return j >= 0 && j < len(line.Lane) && s.run.RoleOf(line.Lane[j].Value) == scene.RoleCrowd
-			}
-			betweenMembers := inCrowd(j) && inCrowd(j+2) || inCrowd(j-1) && inCrowd(j+1)
-			if betweenMembers {
-				continue // it passes from one member to the next, and the rows need the room
+}
+
+// addOwnerChanges adds the steps at which a lock changes hands.
+func (l *beatList) addOwnerChanges() {
+	for i, line := range l.run.Lines {
+		for j, c := range line.Lane {
+			if j == 0 || passesWithinCrowd(l.run, line, j) {
+				continue
 			}
 			if c.Value == scene.None || line.Own {
-				add(c.Step, glance, 0)
+				l.add(c.Step, beat{room: glyphRoom})
 			} else {
-				add(c.Step, change, 1<<i)
-			}
-		}
-	}
-	for _, lane := range s.run.Lanes {
-		for _, c := range lane.Has {
-			add(c.Step, glance.or(room{briefBefore: 1}), 0)
-		}
-		for _, c := range lane.Mode {
-			if !c.Value.IsZero() && !lane.Mode.At(c.Step-1).IsZero() { // the new mode needs its name
-				add(c.Step, labelled.or(room{briefAfter: labelled.after}), 0)
-			}
-		}
-		for _, c := range lane.Status {
-			if len(s.run.Lines) == 0 {
-				add(c.Step, glance, 0)
+				l.add(c.Step, beat{room: changeRoom, lines: []int{i}})
 			}
 		}
 	}
 }
 
-// addCauses adds the steps that leave a sign with a label.
-func (s Scale) addCauses(add func(step int, r room)) {
-	wakes := 0
-	for _, in := range s.run.Incidents {
-		r, isBeat := rooms[in.Kind]
-		switch {
-		case in.Kind == scene.IncidentWake && wakes == 0 && s.run.Watches != nil && !hasState(s.run),
-			in.Kind == scene.IncidentBlocked && in.Tone == scene.ToneWrong:
-			wakes++
-			add(in.Step, woken.or(r))
-		case isBeat && s.run.RoleOf(in.Lane) != scene.RoleCrowd:
-			add(in.Step, r)
-		}
+// passesWithinCrowd reports whether a line's ith change is half of a handover between two members of
+// a crowd. Such a change leaves its room to the rows.
+func passesWithinCrowd(run *scene.Run, line scene.Line, i int) bool {
+	inCrowd := func(i int) bool {
+		return i >= 0 && i < len(line.Lane) && run.RoleOf(line.Lane[i].Value) == scene.RoleCrowd
 	}
-	for _, p := range s.run.Paths {
-		if !p.Lost {
-			add(p.Step, change)
-			add(p.Arrives, change)
-		} else if p.Copy {
-			add(p.Arrives, room{before: 18, briefBefore: 18})
+	leaves := inCrowd(i-1) && inCrowd(i+1)
+	returns := inCrowd(i-2) && inCrowd(i)
+	return leaves || returns
+}
+
+// addLaneChanges adds the changes of each lane's holdings and mode. In a run without lock lines, it
+// also adds the changes of status.
+func (l *beatList) addLaneChanges() {
+	for _, lane := range l.run.Lanes {
+		for _, c := range lane.Has {
+			l.add(c.Step, beat{room: holdingRoom})
 		}
-	}
-	for _, g := range s.run.Gauges {
-		for i, l := range g.Leases[1:] {
-			if g.Leases[i].Expires == 0 && g.Leases[i].End == l.Step {
-				add(l.Step, labelled)
+		for _, c := range lane.Mode {
+			if !c.Value.IsZero() && !lane.Mode.At(c.Step-1).IsZero() {
+				l.add(c.Step, beat{room: modeRoom})
+			}
+		}
+		if len(l.run.Lines) == 0 {
+			for _, c := range lane.Status {
+				l.add(c.Step, beat{room: glyphRoom})
 			}
 		}
 	}
-	for _, lane := range s.run.Lanes {
+}
+
+// addIncidents adds the incidents that incidentRooms lists, and those with a long label. A wake-up
+// gets room for a long label only if no earlier incident has one.
+func (l *beatList) addIncidents() {
+	labelWake := l.run.Watches != nil && !hasState(l.run)
+	for _, in := range l.run.Incidents {
+		r, isBeat := incidentRooms[in.Kind]
+		harmfulWait := in.Kind == scene.IncidentBlocked && in.Tone == scene.ToneWrong
+		switch {
+		case harmfulWait, in.Kind == scene.IncidentWake && labelWake:
+			l.add(in.Step, beat{room: maxRoom(r, longLabelRoom)})
+			labelWake = false
+		case isBeat && l.run.RoleOf(in.Lane) != scene.RoleCrowd:
+			l.add(in.Step, beat{room: r})
+		}
+	}
+}
+
+// addPaths adds both ends of each slow message, and the loss of each copy.
+func (l *beatList) addPaths() {
+	for _, p := range l.run.Paths {
+		if !p.Lost {
+			l.add(p.Step, beat{room: changeRoom})
+			l.add(p.Arrives, beat{room: changeRoom})
+		} else if p.Copy {
+			l.add(p.Arrives, beat{room: lostCopyRoom})
+		}
+	}
+}
+
+// addLabels adds each lease that directly follows one without an expiry, and the lanes' tags.
+func (l *beatList) addLabels() {
+	for _, g := range l.run.Gauges {
+		for i, lease := range g.Leases[1:] {
+			if previous := g.Leases[i]; previous.Expires == 0 && previous.End == lease.Step {
+				l.add(lease.Step, beat{room: labelRoom})
+			}
+		}
+	}
+	for _, lane := range l.run.Lanes {
 		for _, tag := range lane.Tags {
-			add(tag.Step, labelled)
+			l.add(tag.Step, beat{room: labelRoom})
 		}
 	}
 }
 
 // addStory adds the requests and turns that the narration mentions.
-func (s Scale) addStory(add func(step int, r room)) {
-	for _, in := range s.run.Incidents {
+func (l *beatList) addStory() {
+	for _, in := range l.run.Incidents {
+		if in.Kind == scene.IncidentIdle || prepares(l.run, in) {
+			continue
+		}
+		decisive := in.Kind == scene.IncidentDecisive
 		switch {
-		case in.Kind == scene.IncidentIdle, prepares(s.run, in):
-		case in.Kind == scene.IncidentDecisive:
-			if hasState(s.run) && s.run.RoleOf(in.To) == trace.RoleResource {
-				add(in.Step, room{before: change.before, briefBefore: change.before})
-			}
-		case needsLabel(s.run, in):
-			add(in.Step, labelled.or(room{briefAfter: change.after + 1}))
+		case decisive && hasState(l.run) && l.run.RoleOf(in.To) == trace.RoleResource:
+			l.add(in.Step, beat{room: arrowRoom, ownColumn: true})
+		case !decisive && needsLabel(l.run, in):
+			l.add(in.Step, beat{room: storyLabelRoom, ownColumn: true})
 		}
 	}
 }
 
-// mostChanges is the number of values up to which each one of a row matters.
+// mostChanges is the largest number of values that a row can have and still get room for each.
 const mostChanges = 10
 
 // addRows leaves room for the values of the rows that change only a few times, and for the long
 // values of resources.
-func (s Scale) addRows(add func(step int, r room)) {
+func (l *beatList) addRows() {
 	const longValue, widest = 7, 12 // columns
-	rows := slices.Clone(s.run.Rows)
-	for _, lane := range s.run.Lanes {
+	rows := slices.Clone(l.run.Rows)
+	for _, lane := range l.run.Lanes {
 		long := func(c timeline.Change[scene.Value]) bool { return len(c.Value.Text.En) > longValue }
 		if lane.Role == trace.RoleResource && slices.ContainsFunc(lane.Value, long) {
 			rows = append(rows, scene.Row{Value: lane.Value})
@@ -201,26 +287,36 @@ func (s Scale) addRows(add func(step int, r room)) {
 			continue
 		}
 		for i, c := range row.Value {
-			r := change
+			r := changeRoom
 			r.after = float64(min(utf8.RuneCountInString(c.Value.Text.En), widest) + 1)
-			if i+1 < len(row.Value) && s.run.Steps[row.Value[i+1].Step].At-s.run.Steps[c.Step].At <= briefGap {
+			if i+1 < len(row.Value) && l.run.Steps[row.Value[i+1].Step].At-l.run.Steps[c.Step].At <= briefGap {
 				r.briefAfter = r.after
 			}
-			add(c.Step, r)
+			l.add(c.Step, beat{room: r})
 		}
 	}
 }
 
 // addWatches gives each watch on a waiter a column of its own, so that a queue makes a staircase.
-func (s Scale) addWatches(add func(step int, r room, moves uint16)) {
-	const hook = 2 // columns
-	for i, w := range s.run.Watches {
-		switch {
-		case i > 0 && s.run.Watches[i-1].On == w.On: // they may share a column
-		case s.run.Lanes[w.On].Status.At(w.Step) == scene.StatusWaits:
-			add(w.Step, room{before: hook, briefBefore: hook}, storyBit)
-		default:
-			add(w.Step, room{before: hook}, 0)
+func (l *beatList) addWatches() {
+	for i, w := range l.run.Watches {
+		if i > 0 && l.run.Watches[i-1].On == w.On {
+			continue // watches on the same lane may share a column
+		}
+		if l.run.Lanes[w.On].Status.At(w.Step) == scene.StatusWaits {
+			l.add(w.Step, beat{room: queueWatchRoom, ownColumn: true})
+		} else {
+			l.add(w.Step, beat{room: watchRoom})
+		}
+	}
+}
+
+// addGhosts adds the times at which lost copies would have arrived. These may lie between steps.
+func (l *beatList) addGhosts() {
+	for _, g := range l.run.Ghosts {
+		next := sort.Search(len(l.run.Steps), func(i int) bool { return l.run.Steps[i].At >= g.Due })
+		if g.Step <= l.Last && next > g.Step {
+			l.all = append(l.all, beat{room: ghostRoom, step: next, at: g.Due, late: g.Step > l.StoryEnd})
 		}
 	}
 }

@@ -51,8 +51,8 @@ func mergeBeats(sides [2][]beat) (merged []beat, steps [][2]int) {
 		}
 		for side, rest := range sides {
 			if len(rest) > 0 && rest[0].at == joint.at {
-				joint.moves |= rest[0].moves
-				joint.room, first[side], sides[side] = joint.or(rest[0].room), rest[0].step, rest[1:]
+				joint.absorb(rest[0])
+				first[side], sides[side] = rest[0].step, rest[1:]
 			}
 		}
 		merged, steps = append(merged, joint), append(steps, first)
