@@ -6,6 +6,7 @@ import (
 	"go/token"
 	"go/types"
 	"path"
+	"strconv"
 	"strings"
 	"testing"
 )
@@ -63,6 +64,33 @@ func TestBreaks_compatible(t *testing.T) {
 	})
 }
 
+func TestBreaks_twoReleases(t *testing.T) {
+	const hidden = "func F() t; type t int; func (t) M()"
+	for _, c := range []struct{ name, first, second, current, broken string }{
+		{"removed from both", "func F()", "func F()", "", "p.F"},
+		{"addition removed", "func F()", "func F(); func G()", "func F()", "p.G"},
+		{"removal released", "func F()", "", "", "p.F"},
+		{"grown interface released", "type I interface{M()}", "type I interface{M(); N()}", "type I interface{M(); N()}", "p.I"},
+		{"unsealed interface grows", "type I interface{M(); m()}", "type I interface{M()}", "type I interface{M(); N()}", "p.I"},
+		{"pointer receiver again", "type T int; func (*T) M()", "type T int; func (T) M()", "type T int; func (*T) M()", "p.T.M"},
+		{"incomparable again", "type T struct{a []int}", "type T struct{a int}", "type T struct{a []int}", "p.T"},
+		{"field of an old literal promoted", "type T struct{A int}", "type T struct{A, b int}", "type T struct{e}; type e struct{A int}", "p.T.A"},
+		{"field of a new literal promoted", "type T struct{A, b int}", "type T struct{A int}", "type T struct{e}; type e struct{A int}", "p.T.A"},
+		{"hidden type renamed", hidden, "func A() t;" + hidden, "func A() t;" + hidden, ""},
+		{"renamed hidden type shrinks", hidden, "func A() t;" + hidden, "func A() t; func F() t; type t int", "p.F#1.M p.A#1.M"},
+	} {
+		t.Run(c.name, func(t *testing.T) { checkBreaks(t, []string{c.first, c.second}, c.current, c.broken) })
+	}
+}
+
+func TestParseHistory_malformed(t *testing.T) {
+	for _, text := range []string{"", "p.F: func()\n", "# 1\np.F\n"} {
+		if _, err := ParseHistory(text); err == nil {
+			t.Errorf("%q: no error", text)
+		}
+	}
+}
+
 func TestBreaks_packageWithoutExports(t *testing.T) {
 	if got := Breaks(fixture(t, "").Describe(nil), API{}); len(got) != 1 {
 		t.Errorf("breaks = %q, want the removed package", got)
@@ -86,19 +114,29 @@ func TestParse_missingDescription(t *testing.T) {
 
 func checkChanges(t *testing.T, changes []change) {
 	for _, c := range changes {
-		t.Run(c.name, func(t *testing.T) {
-			released, err := Parse(fixture(t, c.before).Describe(nil).String())
-			must(t, err)
-			breaks := Breaks(released, fixture(t, c.after).Describe(released))
-			var symbols []string
-			for _, message := range breaks {
-				symbol, _, _ := strings.Cut(message, ":")
-				symbols = append(symbols, symbol)
-			}
-			if strings.Join(symbols, " ") != c.broken {
-				t.Errorf("want breaks of [%s], got:\n%s", c.broken, strings.Join(breaks, "\n"))
-			}
-		})
+		t.Run(c.name, func(t *testing.T) { checkBreaks(t, []string{c.before}, c.after, c.broken) })
+	}
+}
+
+// checkBreaks stores the released fixtures as a history, reads it back, and compares current with it.
+func checkBreaks(t *testing.T, released []string, current, broken string) {
+	var text string
+	var previous API
+	for i, source := range released {
+		api := fixture(t, source).Describe(nil)
+		text += Section(previous, Release{strconv.Itoa(i + 1), api})
+		previous = api
+	}
+	releases, err := ParseHistory(text)
+	must(t, err)
+	breaks := fixture(t, current).Breaks(releases)
+	var symbols []string
+	for _, message := range breaks {
+		symbol, _, _ := strings.Cut(message, ":")
+		symbols = append(symbols, symbol)
+	}
+	if strings.Join(symbols, " ") != broken {
+		t.Errorf("want breaks of [%s], got:\n%s", broken, strings.Join(breaks, "\n"))
 	}
 }
 

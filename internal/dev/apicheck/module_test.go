@@ -4,6 +4,7 @@ import (
 	"flag"
 	"io/fs"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -11,50 +12,59 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/dev/golden"
 )
 
-var record = flag.String("record", "", "if the file of the latest release is missing, create it from the source in this `folder`")
+var release = flag.String("release", "", "append the API of this `commit` to api/released.txt")
 
 const (
-	root     = "../../.."
-	nextFile = root + "/api/next.txt"
+	root         = "../../.."
+	releasedFile = root + "/api/released.txt"
+	nextFile     = root + "/api/next.txt"
 )
 
-// releases are the released commits, oldest first. Each has a file in api/.
-var releases = []string{"ab955ea", "19a8ac36", "01572ea9", "4ddd3021", "74c40cf2", "503d0aef"}
-
-func releaseFile(commit string) string { return root + "/api/" + commit + ".txt" }
-
 func TestAPI(t *testing.T) {
-	latest := releaseFile(releases[len(releases)-1])
-	if _, err := os.Stat(latest); os.IsNotExist(err) && *record != "" {
-		golden.Write(t, latest, load(t, *record).Describe(nil).String())
+	if *release != "" {
+		addRelease(t, *release)
+	}
+	_, releases := readHistory(t)
+	for _, r := range releases {
+		mergeLangs(r.API)
 	}
 	module := load(t, root)
-	for _, commit := range releases {
-		t.Run(commit, func(t *testing.T) {
-			released := withOneLang(read(t, releaseFile(commit)))
-			for _, message := range Breaks(released, module.Describe(released)) {
-				t.Error(message)
-			}
-		})
+	if breaks := module.Breaks(releases); len(breaks) > 0 {
+		t.Fatal(strings.Join(breaks, "\n"))
 	}
-	if t.Failed() {
-		return
-	}
-	t.Run("additions", func(t *testing.T) {
-		released := withOneLang(read(t, latest))
-		added := Additions(released, module.Describe(released))
-		golden.Check(t, nextFile, added.String())
-	})
+	latest := releases[len(releases)-1].API
+	golden.Check(t, nextFile, Additions(latest, module.Describe(latest)).String())
 }
 
-// withOneLang rewrites a release in which tui.Lang and lessons.Lang were two string types.
+// addRelease appends the API of a commit to the history. It takes the source from git.
+func addRelease(t *testing.T, commit string) {
+	text, releases := readHistory(t)
+	for _, r := range releases {
+		if r.Commit == commit {
+			t.Fatalf("%s is already in api/released.txt", commit)
+		}
+	}
+	source := t.TempDir()
+	git(t, "clone", "--shared", "--no-checkout", root, source)
+	git(t, "-C", source, "checkout", commit, "--")
+	next := Release{commit, load(t, source).Describe(nil)}
+	golden.Write(t, releasedFile, text+Section(releases[len(releases)-1].API, next))
+}
+
+func git(t *testing.T, args ...string) {
+	t.Helper()
+	if out, err := exec.CommandContext(t.Context(), "git", args...).CombinedOutput(); err != nil {
+		t.Fatalf("git %s: %v\n%s", strings.Join(args, " "), err, out)
+	}
+}
+
+// mergeLangs rewrites a release in which tui.Lang and lessons.Lang were two string types.
 // They are one type now, so conversions between them still compile.
-func withOneLang(released API) API {
+func mergeLangs(released API) {
 	for symbol, description := range released {
 		released[symbol] = strings.ReplaceAll(description, "tui.Lang", "lessons.Lang")
 	}
 	released["tui.Lang"] = "type = lessons.Lang"
-	return released
 }
 
 func load(t *testing.T, dir string) Module {
@@ -73,13 +83,13 @@ func load(t *testing.T, dir string) Module {
 	return m
 }
 
-func read(t *testing.T, file string) API {
+func readHistory(t *testing.T) (text string, releases []Release) {
 	t.Helper()
-	text, err := os.ReadFile(file)
+	data, err := os.ReadFile(releasedFile)
 	must(t, err)
-	api, err := Parse(string(text))
+	releases, err = ParseHistory(string(data))
 	must(t, err)
-	return api
+	return string(data), releases
 }
 
 func must(t *testing.T, err error) {
