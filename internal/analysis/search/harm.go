@@ -115,7 +115,7 @@ func (s *incident) removed(lock string) (i18n.Text, bool) {
 	if name := s.event.Sent().Name; previous != nil && previous.Text == s.event.Text {
 		return i18n.Sprintf("%v repeats the %v, which removes %v's lock", "%v 重发的 %v 误删了 %v 的锁", s.event.Peer, name, before.Owner), before != after
 	}
-	return i18n.Sprintf("%v removes %v's lock", "%v 误删了 %v 的锁", s.request(), before.Owner), before != after
+	return i18n.RemovesLock.With(s.request(), before.Owner), before != after
 }
 
 func (s *incident) prolonged(lock string) (i18n.Text, bool) {

@@ -279,7 +279,8 @@ var faultChecks = map[string]check{
 		return c.e.Fact.ID() == "group-partition" &&
 			slices.Contains(strings.Split(c.e.Fact.Args()[p[0][0]-'1'].String(), ", "), c.name())
 	},
-	"promoted": plainly(claim.promoted),
+	"no-server": plainly(lasting(lacksServer)),
+	"promoted":  plainly(claim.promoted),
 	"promoted-empty": plainly(func(c claim) bool {
 		holding := c.after(c.e).Holdings[trace.HoldingID{Store: c.name(), Lock: c.trace.Header().Lock}]
 		return c.promoted() && len(holding.Owners) == 0

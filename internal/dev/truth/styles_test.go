@@ -92,7 +92,7 @@ var rules = map[layout.Style]rule{
 	layout.StyleAlarm:     {sign: onlyLabel},
 	layout.StyleLease:     {sign: lasting(believes)},
 	layout.StyleMonitor:   {sign: claim.ownEvent},
-	layout.StyleGap:       {sign: lasting(lacksServer), label: anyName},
+	layout.StyleGap:       {sign: lasting(lacksServer)},
 	layout.StyleGaugeName: {sign: atStart, label: anyName},
 	layout.StyleFree:      {sign: lasting(unowned), label: anyName},
 	layout.StyleLock:      {sign: claim.owns, label: claim.namesLock},

@@ -38,8 +38,7 @@ func (p planner) addStrands() {
 			case lane == scene.None:
 				style, lane, forms = StyleUnknownStrand, last, nil
 				if i == 0 && p.lasts(step, steps[j+1], roundTrip) {
-					p.add(StyleGap, lane, step, steps[j+1], scene.ToneTruth,
-						i18n.New("no server in charge", "没有可用主节点"), i18n.New("no server", "无主"))
+					p.say(StyleGap, lane, step, steps[j+1], scene.ToneTruth, sentence.Say("no-server"))
 				}
 			case line.Own:
 				style = StyleOwnStrand

@@ -1,5 +1,7 @@
 package sentence
 
+import "github.com/lockstep-sim/lockstep/internal/base/i18n"
+
 // phrases holds the labels of pictures in English and Chinese, longest first. A form that leaves out an
 // operand numbers the others. Each ID has a rule in internal/dev/truth.
 var phrases = phrasebook{
@@ -9,7 +11,7 @@ var phrases = phrasebook{
 	"read-result":  {{"%s → %s", "%s → %s"}, {"reads %[2]s", "读到 %[2]s"}, {"%[1]s", "%[1]s"}},
 	"abandons":     {{"%s → %s: gives up", "%s → %s：放弃"}, {"sees %[2]s: gives up", "看到 %[2]s：放弃"}},
 	"repeats":      {{"%s, every %s", "%s，每 %s 一次"}, {"%[1]s", "%[1]s"}},
-	"removes":      {{"%s removes %s's lock", "%s 误删了 %s 的锁"}, {"%[1]s", "%[1]s"}},
+	"removes":      {{i18n.RemovesLock.En, i18n.RemovesLock.Zh}, {"%[1]s", "%[1]s"}},
 	"spares":       {{"%s spares %s's lock", "%s 没动 %s 的锁"}, {"%[1]s", "%[1]s"}},
 	"lock-set":     {{"%s: lock set", "%s：已加锁"}, {"%s", "%s"}},
 	"lock-removed": {{"%s: lock removed", "%s：已删锁"}, {"%s", "%s"}},
@@ -136,6 +138,7 @@ var phrases = phrasebook{
 	"side":             {{"cut off: side %d", "分区：第 %d 侧"}, {"side %d", "%d 侧"}},
 	"network-is-whole": {{"network is whole", "网络恢复"}, {"healed", "恢复"}},
 	"link-is-back":     {{"link is back", "连接恢复"}, {"back", "恢复"}},
+	"no-server":        {{"no server in charge", "没有可用主节点"}, {"no server", "无主"}},
 	"promoted":         {{"promoted", "升为主节点"}, {"promoted", "升为主"}},
 	"promoted-empty": {
 		{"promoted, without %s's key", "升为主节点，没有 %s 的锁"}, {"promoted, empty", "升为主，没有锁"}, {"promoted", "升为主"},
