@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/search"
-	"github.com/lockstep-sim/lockstep/internal/dev/drivers"
+	"github.com/lockstep-sim/lockstep/internal/dev/libtest"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 )
 
@@ -80,7 +80,7 @@ const (
 
 func breakHeartbeat(t *testing.T, flags, lock string) output {
 	t.Helper()
-	command := []string{"--", drivers.Command(t, "redis-py")[0], "testdata/heartbeat.py"}
+	command := []string{"--", libtest.Command(t, "redis-py")[0], "testdata/heartbeat.py"}
 	args := strings.Fields("break --store redis --strict " + flags)
 	return lockstep(slices.Concat(args, command, strings.Fields(lock))...)
 }

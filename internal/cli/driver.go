@@ -8,8 +8,8 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/cli/recast"
-	"github.com/lockstep-sim/lockstep/internal/driver"
-	"github.com/lockstep-sim/lockstep/internal/driver/process"
+	"github.com/lockstep-sim/lockstep/internal/libhost"
+	"github.com/lockstep-sim/lockstep/internal/libhost/process"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
@@ -32,7 +32,7 @@ func (a *app) withDriver(ctx context.Context, d *driverFlags, lang i18n.Lang, us
 		return err
 	}
 	defer host.Close()
-	lock, err := driver.Open(ctx, host, d.Options)
+	lock, err := libhost.Open(ctx, host, d.Options)
 	if err != nil {
 		return err
 	}

@@ -13,13 +13,13 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/shell"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
-	"github.com/lockstep-sim/lockstep/internal/driver"
+	"github.com/lockstep-sim/lockstep/internal/libhost"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
 // driverFlags hold the command after -- and the flags that describe its lock.
 type driverFlags struct {
-	driver.Options
+	libhost.Options
 	command []string // empty without a driver
 	strays  []string // words of the command that are also flags of lockstep
 }
@@ -48,14 +48,14 @@ func addDriver(cmd *cobra.Command) *driverFlags {
 
 // addForSearch adds --store and --renews.
 func (d *driverFlags) addForSearch(cmd *cobra.Command) {
-	cmd.Flags().Func("store", "the driver's `STORE`: "+strings.Join(driver.Stores, " or "), func(name string) error {
-		if d.Store = name; !slices.Contains(driver.Stores, name) {
-			return fmt.Errorf("a driver runs on %s, not on %q", strings.Join(driver.Stores, " or "), name)
+	cmd.Flags().Func("store", "the driver's `STORE`: "+strings.Join(libhost.Stores, " or "), func(name string) error {
+		if d.Store = name; !slices.Contains(libhost.Stores, name) {
+			return fmt.Errorf("a driver runs on %s, not on %q", strings.Join(libhost.Stores, " or "), name)
 		}
 		return nil
 	})
 	cmd.Flags().BoolVar(&d.Renews, "renews", false, "the driver's lock promises to renew its lease")
-	complete(cmd, "store", driver.Stores...)
+	complete(cmd, "store", libhost.Stores...)
 }
 
 func (d *driverFlags) given() bool { return len(d.command) > 0 }

@@ -14,7 +14,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
-	"github.com/lockstep-sim/lockstep/internal/dev/drivers"
+	"github.com/lockstep-sim/lockstep/internal/dev/libtest"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui"
 )
@@ -22,7 +22,7 @@ import (
 // besideDriver changes to a new folder with testdata/driver.py.
 func besideDriver(t *testing.T) {
 	t.Helper()
-	drivers.Need(t, "python3")
+	libtest.Need(t, "python3")
 	source := read(t, "testdata/driver.py")
 	t.Chdir(t.TempDir())
 	write(t, "driver.py", source)
@@ -176,13 +176,13 @@ func documented(t *testing.T, heading, file string) {
 }
 
 func TestDriversPage_python(t *testing.T) {
-	python := drivers.Command(t, "redis-py")[0]
+	python := libtest.Command(t, "redis-py")[0]
 	documented(t, "In Python", "driver.py")
 	wantParts(t, lockstep("run", "redis/02", "--", python, "driver.py"), statusOK, "VIOLATION of only-owner-releases")
 }
 
 func TestDriversPage_asyncio(t *testing.T) {
-	python := drivers.Command(t, "redis-py")[0]
+	python := libtest.Command(t, "redis-py")[0]
 	documented(t, "With asyncio", "driver.py")
 	write(t, "long.scn", `param kind=own ttl=6s
 		variant v expect no-violation
@@ -195,7 +195,7 @@ func TestDriversPage_asyncio(t *testing.T) {
 
 // A is cut off until its session has expired. Without "lost", it would still believe when B gets the lock.
 func TestDriversPage_zooKeeper(t *testing.T) {
-	python := drivers.Command(t, "kazoo")[0]
+	python := libtest.Command(t, "kazoo")[0]
 	documented(t, "On ZooKeeper", "driver.py")
 	write(t, "cut.scn", `store zookeeper
 		param kind=own ttl=6s
@@ -213,7 +213,7 @@ func TestDriversPage_zooKeeper(t *testing.T) {
 }
 
 func TestDriversPage_node(t *testing.T) {
-	modules := filepath.Join(filepath.Dir(drivers.Command(t, "node-redlock")[1]), "node_modules")
+	modules := filepath.Join(filepath.Dir(libtest.Command(t, "node-redlock")[1]), "node_modules")
 	documented(t, "In Node", "driver.mjs")
 	if err := os.Symlink(modules, "node_modules"); err != nil {
 		t.Fatal(err)
@@ -229,7 +229,7 @@ func TestDriversPage_node(t *testing.T) {
 }
 
 func TestDriversPage_java(t *testing.T) {
-	drivers.Need(t, "java", "javac")
+	libtest.Need(t, "java", "javac")
 	lock := read(t, "testdata/MyLock.java")
 	documented(t, "In Java", "Driver.java")
 	write(t, "MyLock.java", lock)
@@ -248,7 +248,7 @@ func TestRun_driverWithAFaultAtItsOwnCommand(t *testing.T) {
 // TestRun_releasedDriver replays the stories that releases saved, on the drivers that they were found with.
 // The driver of 74c40cf2 announces the feature "try". 503d0aef saved the same story for it.
 func TestRun_releasedDriver(t *testing.T) {
-	drivers.Need(t, "python3")
+	libtest.Need(t, "python3")
 	for _, commit := range []string{"01572ea9", "4ddd3021", "74c40cf2"} {
 		t.Run(commit, func(t *testing.T) {
 			dir := t.TempDir()

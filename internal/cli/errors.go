@@ -13,7 +13,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
-	"github.com/lockstep-sim/lockstep/internal/driver"
+	"github.com/lockstep-sim/lockstep/internal/libhost"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
@@ -40,7 +40,7 @@ func (a *app) complain(err error) {
 		return
 	}
 	message, output := err.Error(), ""
-	if failure, ok := errors.AsType[*driver.Failure](err); ok {
+	if failure, ok := errors.AsType[*libhost.Failure](err); ok {
 		message, output = strings.Replace(message, failure.Output, "", 1), failure.Output
 	}
 	fmt.Fprintf(a.errOut, "lockstep: %s%s\n", oneLine(redactArgs(message, a.args)), output)

@@ -13,7 +13,7 @@ import (
 
 	"github.com/redis/go-redis/v9/logging"
 
-	"github.com/lockstep-sim/lockstep/internal/driver"
+	"github.com/lockstep-sim/lockstep/internal/libhost"
 	"github.com/lockstep-sim/lockstep/sim/breaktest/internal/bubble"
 )
 
@@ -97,14 +97,14 @@ func runLibrary(t *testing.T, report testing.TB, l Library, opts Options) {
 		return bubble.Adapter(a), err
 	}, opts.Stall)
 	host.TryOnly = l.TryOnly
-	lock, err := driver.Open(report.Context(), host, driver.Options{Store: l.Store, Key: l.Key, Renews: l.Renews, Terms: terms})
+	lock, err := libhost.Open(report.Context(), host, libhost.Options{Store: l.Store, Key: l.Key, Renews: l.Renews, Terms: terms})
 	if err == nil {
 		defer lock.Close()
 		if s.base.Lock = lock.Lock; s.replay() {
 			err = s.search(opts)
 		}
 	}
-	if failure, ok := errors.AsType[*driver.Failure](err); ok {
+	if failure, ok := errors.AsType[*libhost.Failure](err); ok {
 		err = failure.Cause // without the lines of a protocol that the user has never seen
 	}
 	s.fail(cmp.Or(host.Err(), err))
@@ -115,16 +115,16 @@ func runLibrary(t *testing.T, report testing.TB, l Library, opts Options) {
 
 func (l Library) check() error {
 	switch {
-	case !slices.Contains(driver.Stores, l.Store):
-		return fmt.Errorf("the library's Store is %q: use %s", l.Store, strings.Join(driver.Stores, " or "))
+	case !slices.Contains(libhost.Stores, l.Store):
+		return fmt.Errorf("the library's Store is %q: use %s", l.Store, strings.Join(libhost.Stores, " or "))
 	case l.Open == nil:
 		return errors.New("the library has no constructor: set Open")
 	}
 	return nil
 }
 
-// terms word the errors of driver.Open for the author of an adapter.
-var terms = driver.Terms{
+// terms word the errors of libhost.Open for the author of an adapter.
+var terms = libhost.Terms{
 	Driver: "the adapter", TTL: "LibraryEnv.TTL", Port: "LibraryEnv.Dial", Key: "Library.Key",
 	Silent: "does the call wait for something that never happens?",
 }

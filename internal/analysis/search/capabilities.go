@@ -36,7 +36,7 @@ type capabilities struct {
 }
 
 // probed returns the capabilities that are known before a search: those of the kind of lock, or
-// those that package driver has measured.
+// those that package libhost has measured.
 func probed(s runner.Settings) capabilities {
 	if s.Lock == nil || s.Lock.Library == nil {
 		return capabilities{connectionBound: s.Scenario != nil && endsWithConnection(paramsOf(s)["kind"])}

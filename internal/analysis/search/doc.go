@@ -19,7 +19,7 @@
 //     (judge.go). Call referenceDoesBetter last, since it runs more stories.
 //  2. Put the row above the rule that judges those stories today. "lockstep break KIND --format json"
 //     names that rule in .stories[].reason.
-//  3. Add a row to TestSearch_principles in internal/driver, with a fake lock that has the mistake. Leave
+//  3. Add a row to TestSearch_principles in internal/libhost, with a fake lock that has the mistake. Leave
 //     its finding empty at first, and copy it from the failure. If your rule takes over the findings of
 //     older rows, update them or narrow your condition. Only the report of reference-holds may say
 //     "reference lock".
@@ -29,7 +29,7 @@
 // From the repository's root:
 //
 //	go test ./internal/analysis/search -run TestRules -update
-//	LOCKSTEP_SWEEPS=1 go test ./internal/driver -run TestSearch_principles
+//	LOCKSTEP_SWEEPS=1 go test ./internal/libhost -run TestSearch_principles
 //	scripts/references 500
 //	go test ./...
 package search

@@ -10,7 +10,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/search"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/driver"
+	"github.com/lockstep-sim/lockstep/internal/libhost"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -63,8 +63,8 @@ func unfit(sc *script.Scenario, variant string, params map[string]string) error 
 	}
 	store, other := sc.StoreOf(params), otherLocks[search.ReferenceOf(params["kind"])]
 	switch {
-	case !slices.Contains(driver.Stores, store):
-		return fmt.Errorf("its lock lives in %s, but a driver's in %s", cmp.Or(store, "no store"), strings.Join(driver.Stores, " or "))
+	case !slices.Contains(libhost.Stores, store):
+		return fmt.Errorf("its lock lives in %s, but a driver's in %s", cmp.Or(store, "no store"), strings.Join(libhost.Stores, " or "))
 	case other != "":
 		return fmt.Errorf("it needs %s, but a driver offers one exclusive lock", other)
 	case store == "redis" && params["nodes"] != "1":

@@ -11,10 +11,10 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/recording"
-	"github.com/lockstep-sim/lockstep/internal/dev/drivers"
 	"github.com/lockstep-sim/lockstep/internal/dev/golden"
-	"github.com/lockstep-sim/lockstep/internal/driver"
-	"github.com/lockstep-sim/lockstep/internal/driver/process"
+	"github.com/lockstep-sim/lockstep/internal/dev/libtest"
+	"github.com/lockstep-sim/lockstep/internal/libhost"
+	"github.com/lockstep-sim/lockstep/internal/libhost/process"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -35,7 +35,7 @@ func TestRecordings_realLibraries(t *testing.T) {
 	}
 }
 
-func rerun(t *testing.T, s *Story, lock *driver.Lock) {
+func rerun(t *testing.T, s *Story, lock *libhost.Lock) {
 	settings := runner.Settings{Scenario: must(s.Scenario())(t), Lock: lock.Lock, NoSource: true}
 	if golden.Updating() { // in new processes, so that no recording depends on the runs before it
 		afresh := *lock.Lock
@@ -90,12 +90,12 @@ func outcomes(tr *trace.Trace) map[string][]string {
 func example(l Release) string { return strings.ToLower(l.Name) }
 
 // open returns a library's lock.
-func open(t *testing.T, library Release) *driver.Lock {
+func open(t *testing.T, library Release) *libhost.Lock {
 	name := example(library)
-	host := must(process.New(t.Context(), drivers.Command(t, name)))(t)
+	host := must(process.New(t.Context(), libtest.Command(t, name)))(t)
 	t.Cleanup(host.Close)
-	e := drivers.Examples[slices.IndexFunc(drivers.Examples, func(e drivers.Example) bool { return e.Name == name })]
-	lock := must(driver.Open(t.Context(), host, driver.Options{Store: e.Store, Key: e.Key}))(t)
+	e := libtest.Examples[slices.IndexFunc(libtest.Examples, func(e libtest.Example) bool { return e.Name == name })]
+	lock := must(libhost.Open(t.Context(), host, libhost.Options{Store: e.Store, Key: e.Key}))(t)
 	t.Cleanup(lock.Close)
 	return lock
 }

@@ -15,7 +15,7 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
-	"github.com/lockstep-sim/lockstep/internal/driver"
+	"github.com/lockstep-sim/lockstep/internal/libhost"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 )
 
@@ -25,13 +25,13 @@ func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 type world struct {
 	*kernel.Kernel
 	process *kernel.Process
-	inbox   []driver.Chunk
+	inbox   []libhost.Chunk
 	wake    clock.Signal
 }
 
 func (w *world) at(d time.Duration, f func()) { w.At(kernel.Time(d), f) }
 
-func (w *world) send(at time.Duration, c driver.Chunk) {
+func (w *world) send(at time.Duration, c libhost.Chunk) {
 	w.at(at, func() { w.inbox = append(w.inbox, c); w.wake.Notify() })
 }
 
@@ -51,11 +51,11 @@ func expect(t *testing.T, library func(Env), prepare func(*world), want ...strin
 	pump := func() {
 		instance, _ := host.Start(w.process, w.wake.Notify)
 		defer instance.Close()
-		for in := (&driver.Chunk{Data: []byte("open 0 6000 1\n")}); ; in = nil {
+		for in := (&libhost.Chunk{Data: []byte("open 0 6000 1\n")}); ; in = nil {
 			if in == nil && len(w.inbox) > 0 {
 				in, w.inbox = &w.inbox[0], w.inbox[1:]
 			}
-			out, _, err := instance.Step(driver.Clocks{}, in)
+			out, _, err := instance.Step(libhost.Clocks{}, in)
 			w.Fail(err)
 			for _, c := range out {
 				if text := strings.TrimSpace(string(c.Data)); text != "ready" && text != "error none" {
@@ -100,12 +100,12 @@ func asking(env Env) {
 
 const ms = time.Millisecond
 
-var reply = driver.Chunk{Conn: 1, Data: []byte("x")}
+var reply = libhost.Chunk{Conn: 1, Data: []byte("x")}
 
 func TestConn_read(t *testing.T) {
 	expect(t, asking, func(w *world) { w.send(2999*ms, reply) }, "2s 1 ask", "2.999s 1 answered.")
 	expect(t, asking, func(w *world) { w.send(3001*ms, reply) }, "2s 1 ask", "3s 1 timeout.")
-	expect(t, asking, func(w *world) { w.send(2500*ms, driver.Chunk{Conn: 1, Closed: true}) }, "2s 1 ask", "2.5s 1 .")
+	expect(t, asking, func(w *world) { w.send(2500*ms, libhost.Chunk{Conn: 1, Closed: true}) }, "2s 1 ask", "2.5s 1 .")
 }
 
 func TestPause_beforeRequest(t *testing.T) {

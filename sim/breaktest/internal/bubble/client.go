@@ -8,11 +8,11 @@ import (
 	"sync"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/internal/driver"
+	"github.com/lockstep-sim/lockstep/internal/libhost"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 )
 
-// client implements driver.Instance.
+// client implements libhost.Instance.
 type client struct {
 	b       *bubble
 	process *kernel.Process
@@ -58,33 +58,33 @@ func (b *bubble) add(process *kernel.Process, wake func()) *client {
 	return c
 }
 
-// Listen implements driver.Instance. Every connection leads to the first port.
+// Listen implements libhost.Instance. Every connection leads to the first port.
 func (c *client) Listen(n int) ([]int, error) { return make([]int, n), nil }
 
-// Log implements driver.Instance. The library shares standard error with the test.
+// Log implements libhost.Instance. The library shares standard error with the test.
 func (c *client) Log() string { return "" }
 
-// Close implements driver.Instance. The last client of a run ends them all.
+// Close implements libhost.Instance. The last client of a run ends them all.
 func (c *client) Close() {
 	if c.b.open--; c.b.open == 0 {
 		c.b.end()
 	}
 }
 
-// Step implements driver.Instance. The clock is set already, and timers ask for a step through wake.
-func (c *client) Step(_ driver.Clocks, in *driver.Chunk) ([]driver.Chunk, time.Duration, error) {
+// Step implements libhost.Instance. The clock is set already, and timers ask for a step through wake.
+func (c *client) Step(_ libhost.Clocks, in *libhost.Chunk) ([]libhost.Chunk, time.Duration, error) {
 	if in != nil {
 		c.followServer()
 		if err := c.b.inside(func() { c.receive(*in) }); err != nil {
 			return nil, 0, err
 		}
 	}
-	return c.collect(), driver.Forever, c.takePanic()
+	return c.collect(), libhost.Forever, c.takePanic()
 }
 
 // receive hands over an input, inside.
-func (c *client) receive(in driver.Chunk) {
-	if in.Conn == driver.Lines {
+func (c *client) receive(in libhost.Chunk) {
+	if in.Conn == libhost.Lines {
 		c.obey(string(in.Data))
 		return
 	}
@@ -94,7 +94,7 @@ func (c *client) receive(in driver.Chunk) {
 }
 
 // collect takes the output. Its order does not depend on which goroutine was faster.
-func (c *client) collect() (out []driver.Chunk) {
+func (c *client) collect() (out []libhost.Chunk) {
 	c.b.mu.Lock()
 	defer c.b.mu.Unlock()
 	for _, l := range c.lines {
@@ -102,13 +102,13 @@ func (c *client) collect() (out []driver.Chunk) {
 			const year = 365 * 24 * time.Hour
 			l.text = fmt.Sprintf("valid %f", min(max(l.until.Sub(c.b.now), 0), year).Seconds()*1000)
 		}
-		out = append(out, driver.Chunk{Conn: driver.Lines, Data: []byte(l.text + "\n")})
+		out = append(out, libhost.Chunk{Conn: libhost.Lines, Data: []byte(l.text + "\n")})
 	}
 	slices.SortStableFunc(c.dialed, func(a, b *conn) int { return bytes.Compare(a.out, b.out) })
 	c.conns = append(c.conns, c.dialed...)
 	for i, conn := range c.conns {
 		if conn.changed {
-			out = append(out, driver.Chunk{Conn: i + 1, Data: conn.out, Closed: conn.closed})
+			out = append(out, libhost.Chunk{Conn: i + 1, Data: conn.out, Closed: conn.closed})
 			conn.out, conn.changed = nil, false
 		}
 	}

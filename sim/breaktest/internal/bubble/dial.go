@@ -19,7 +19,7 @@ const (
 	refusalTime     = 50 * time.Millisecond
 )
 
-// Refuse implements driver.Instance.
+// Refuse implements libhost.Instance.
 func (c *client) Refuse(closed func(port int) bool) { c.refuses = closed }
 
 // followServer copies the state of the store's port for the goroutines inside.

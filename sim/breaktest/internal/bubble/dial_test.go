@@ -10,7 +10,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/lock"
-	"github.com/lockstep-sim/lockstep/internal/driver"
+	"github.com/lockstep-sim/lockstep/internal/libhost"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -27,7 +27,7 @@ func beside(t *testing.T, store, lines string, library func(Env)) {
 		instance, _ := host.Start(env.Wire.Process, func() {})
 		defer instance.Close()
 		instance.Refuse(func(int) bool { return env.Wire.Refuses("") })
-		if _, _, err := instance.Step(driver.Clocks{}, &driver.Chunk{Data: []byte("open 0 6000 1")}); err != nil {
+		if _, _, err := instance.Step(libhost.Clocks{}, &libhost.Chunk{Data: []byte("open 0 6000 1")}); err != nil {
 			return nil, err
 		}
 		return nil, env.Clock.NewEvent().Wait(context.Background(), clock.NoLimit)

@@ -11,11 +11,11 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/internal/driver"
+	"github.com/lockstep-sim/lockstep/internal/libhost"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 )
 
-// Host implements driver.Host.
+// Host implements libhost.Host.
 type Host struct {
 	// TryOnly makes the drivers announce the feature "try". Set it before the first run.
 	TryOnly bool
@@ -36,11 +36,11 @@ func NewHost(t *testing.T, open func(Env) (Adapter, error), stall time.Duration)
 	return &Host{t: t, open: open, stall: cmp.Or(stall, kernel.DefaultLimits.Stall), bubbles: map[*kernel.Kernel]*bubble{}}
 }
 
-// Reusable implements driver.Host. A client ends with its bubble.
+// Reusable implements libhost.Host. A client ends with its bubble.
 func (*Host) Reusable() bool { return false }
 
-// Start implements driver.Host. It fails once [Host.Err] is set.
-func (h *Host) Start(process *kernel.Process, wake func()) (driver.Instance, error) {
+// Start implements libhost.Host. It fails once [Host.Err] is set.
+func (h *Host) Start(process *kernel.Process, wake func()) (libhost.Instance, error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if h.err != nil {

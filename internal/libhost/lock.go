@@ -1,0 +1,88 @@
+package libhost
+
+import (
+	"cmp"
+	"context"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/sim/ownlock"
+)
+
+// Stores lists those on which a driver can run.
+var Stores = []string{"redis", "zookeeper"}
+
+// Placeholder stands for the lock's name in [Options.Key].
+const Placeholder = "NAME"
+
+// defaultName is the lock of the search's workloads.
+const defaultName = "job"
+
+// maxProcesses is the most clients in a scenario, if each is a process.
+const maxProcesses = 8
+
+// Options describe the lock behind a driver.
+type Options struct {
+	// Store is one of [Stores].
+	Store string
+	// Key is where the store keeps the lock, with [Placeholder] for its name. In ZooKeeper it is
+	// the node or the queue's parent. Empty means to look where a lone client writes.
+	Key string
+	// Name is the lock that the runs will ask for. Empty means that of the search.
+	Name string
+	// Renews means that the lock promises to extend its lease. One that is seen to do so is
+	// held to that without the promise.
+	Renews bool
+	// Terms word the errors of [Open]. Zero means those of the protocol.
+	Terms Terms
+}
+
+// Terms name things as the author of a driver knows them.
+type Terms struct {
+	Driver, TTL, Port, Key string
+	// Silent asks about the likely cause of a missing answer.
+	Silent string
+}
+
+var protocolTerms = Terms{
+	Driver: "the driver", TTL: "the TTL of open", Port: "the port of open", Key: "--key", Silent: flushHint,
+}
+
+// Lock is a library's lock for runner.Settings. It is safe for concurrent runs.
+type Lock struct {
+	*ownlock.Lock
+	pool   *pool
+	key    string
+	terms  Terms
+	worked bool // a lone client has got the lock
+}
+
+// Open tries a lone client, and returns the lock if the simulator can judge it. Otherwise the
+// error is a [*Failure] that says why, or that of ctx, or the kernel's for a panic or a stall.
+func Open(ctx context.Context, host Host, opts Options) (*Lock, error) {
+	p := &pool{host: host, store: opts.Store}
+	l := &Lock{pool: p, key: opts.Key, terms: cmp.Or(opts.Terms, protocolTerms)}
+	l.Lock = &ownlock.Lock{
+		Store: opts.Store,
+		New:   func(env ownlock.Env) (lock.Locker, error) { return p.locker(env, l.Library.TTL, false) },
+		Key:   func(name string) string { return strings.ReplaceAll(l.key, Placeholder, name) },
+		Library: &ownlock.Library{
+			Renews: opts.Renews,
+			Afresh: func(env ownlock.Env) (lock.Locker, error) { return p.locker(env, l.Library.TTL, true) },
+		},
+	}
+	if host.Reusable() {
+		l.Library.MaxClients = maxProcesses
+	}
+	if err := l.Check(); err != nil {
+		return nil, err
+	}
+	if err := l.probe(ctx, cmp.Or(opts.Name, defaultName)); err != nil {
+		l.Close()
+		return nil, cmp.Or(ctx.Err(), err)
+	}
+	return l, nil
+}
+
+// Close ends the idle drivers. Those in a run end with that run.
+func (l *Lock) Close() { l.pool.close() }

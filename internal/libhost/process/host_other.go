@@ -1,0 +1,29 @@
+//go:build !linux
+
+package process
+
+import (
+	"context"
+	"errors"
+
+	"github.com/lockstep-sim/lockstep/internal/libhost"
+	"github.com/lockstep-sim/lockstep/sim/kernel"
+)
+
+var errNotLinux = errors.New("a driver runs in virtual time only on Linux: run lockstep in a Debian or Ubuntu container, " +
+	"or in WSL 2. A lock in Go needs no driver: see package sim/breaktest")
+
+// Host implements libhost.Host on Linux.
+type Host struct{}
+
+// New returns an error that says what to do on this system.
+func New(context.Context, []string) (*Host, error) { return nil, errNotLinux }
+
+// Start implements libhost.Host.
+func (*Host) Start(*kernel.Process, func()) (libhost.Instance, error) { return nil, errNotLinux }
+
+// Reusable implements libhost.Host.
+func (*Host) Reusable() bool { return true }
+
+// Close does nothing.
+func (*Host) Close() {}

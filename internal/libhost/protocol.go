@@ -1,0 +1,81 @@
+package libhost
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// Version is that of the protocol.
+const Version = 1
+
+// The features that a driver may announce after "ready" and the version.
+const (
+	featureLease     = "lease"     // acquire takes a fixed lease
+	featureNested    = "nested"    // acquire may come while the lock is held
+	featureSentinels = "sentinels" // open takes their addresses
+	featureTry       = "try"       // acquire makes one attempt, and lockstep does the waiting
+)
+
+// maxLine is the longest line of a driver, in bytes.
+const maxLine = 64 << 10
+
+// line is something that a driver has said.
+type line struct {
+	word     string        // ready, ok, no, error, lost or valid; empty for a blank line
+	text     string        // of an error
+	valid    time.Duration // may be negative
+	features []string
+}
+
+// parseLine reads a line without its end. An error completes the words "the driver".
+func parseLine(text string) (line, error) {
+	text = strings.TrimSpace(strings.TrimPrefix(text, "\ufeff"))
+	word, rest, _ := strings.Cut(text, " ")
+	l := line{word: word, text: strings.TrimSpace(rest)}
+	switch word {
+	case "ready":
+		return parseReady(strings.Fields(rest))
+	case "error":
+		return l, nil
+	case "", "ok", "no", "lost":
+		if l.text == "" {
+			return l, nil
+		}
+	case "valid":
+		const century = 100 * 365 * 24 * 3600e3
+		if ms, err := strconv.ParseFloat(l.text, 64); err == nil && math.Abs(ms) < century {
+			l.valid = time.Duration(ms * float64(time.Millisecond))
+			return l, nil
+		}
+		return l, fmt.Errorf("said %s, but valid takes the milliseconds that are left", quote(text))
+	}
+	return l, fmt.Errorf("said %s, which is not in the protocol: send logs to standard error", quote(text))
+}
+
+// parseReady reads the optional version and the features.
+func parseReady(words []string) (line, error) {
+	if len(words) > 0 {
+		if version, err := strconv.Atoi(words[0]); err == nil {
+			if words = words[1:]; version != Version {
+				return line{}, fmt.Errorf("speaks version %d of the protocol, but this lockstep speaks version %d", version, Version)
+			}
+		}
+	}
+	known := []string{featureLease, featureNested, featureSentinels, featureTry}
+	for _, word := range words {
+		if !slices.Contains(known, word) {
+			return line{}, fmt.Errorf("announces %s, but the features are %s", quote(word), strings.Join(known, ", "))
+		}
+	}
+	return line{word: "ready", features: words}, nil
+}
+
+// quote returns the beginning of a driver's text, with control characters escaped.
+func quote(text string) string { return fmt.Sprintf("%.100q", text) }
+
+// millis returns d in whole milliseconds, rounded up so that a short wait is not none.
+func millis(d time.Duration) int64 { return int64((d + time.Millisecond - 1) / time.Millisecond) }

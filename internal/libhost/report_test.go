@@ -1,0 +1,66 @@
+package libhost_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/internal/analysis/search"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
+	"github.com/lockstep-sim/lockstep/sim/story"
+)
+
+// takesInTwoSteps returns a lock that leaves its key for ever if either of its requests fails.
+func takesInTwoSteps() *host {
+	return &host{ready: "ready 1 try\n", tweak: on("acquire", func(f *fake) {
+		f.name = "job"
+		f.request([]string{"SET", "lock:job", f.id, "NX"}, func(reply string) {
+			if reply != "+OK" {
+				f.say("no")
+				return
+			}
+			f.request([]string{"PEXPIRE", "lock:job", f.px()}, func(reply string) {
+				f.say(map[bool]string{true: "no", false: "ok"}[reply == ""])
+			})
+		})
+	})}
+}
+
+func TestShort_libraries(t *testing.T) {
+	sweep.Only(t)
+	hidesError := withTTL(&host{}, always(20*time.Second)) // its release says "ok" after a lost request
+	for name, c := range map[string]struct {
+		host  *host
+		class story.Class
+		says  []string
+	}{
+		"a pass": {afterOutage(func(f *fake) { f.say("error down") }), story.Restart,
+			[]string{"no renewal was seen", "unnoticed"}},
+		"two bugs with one name": {takesInTwoSteps(), story.Break, []string{
+			"Its name: no-orphan/break/acquire", "Another defect (no-orphan/break/acquire)",
+			"its SET took effect, unanswered", "PEXPIRE is lost",
+		}},
+		"a slow hand-over":       {hidesError, story.Break, []string{"A slow hand-over", "does not arrive"}},
+		"renewals after release": {renewsAfterFailedRelease(), story.Break, []string{"does not arrive", "(pexpire)"}},
+		"a late warning": {&host{renews: true, saysLost: true, every: 12 * time.Second}, story.Crash,
+			[]string{"at 12"}},
+		"no warning": {&host{renews: true}, story.Wipe, []string{"Send `lost`", "(pexpire) lock:job owner1 → 0"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			const rows = 19
+			r := mustSearch(t, mustOpen(t, c.host), search.Options{
+				AfterCore: 1, FinishCore: true, Only: []story.Class{c.class},
+			})
+			en, zh := r.Short(i18n.English, 80, rows), r.Short(i18n.Chinese, 80, rows)
+			if t.Log("\n" + en); max(search.Rows(en, 80), search.Rows(zh, 80)) > rows {
+				t.Errorf("too long:\n%s", zh)
+			}
+			for _, want := range c.says {
+				if !strings.Contains(strings.Join(strings.Fields(en), " "), want) {
+					t.Errorf("the report lacks %q", want)
+				}
+			}
+		})
+	}
+}
