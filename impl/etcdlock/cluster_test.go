@@ -72,11 +72,11 @@ func testFollowerCutOff(w *world, cluster *etcd.Cluster) {
 	a, b := w.locker(cfg, wire.options()...), w.locker(cfg)
 	held := w.acquire(a, "held")
 	waiter := w.enqueue(t.Context(), b, "held")
-	mend, err := cluster.CutOffFollower(t.Context())
+	heal, err := cluster.CutOffFollower(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer mend()
+	defer heal()
 	var declined atomic.Int32
 	wire.onSend(func(ctx context.Context, _ string, send func(context.Context) error) error {
 		err := send(ctx)

@@ -130,7 +130,7 @@ func TestAWatchThatIsCompactedAwayLosesNoWaiter(t *testing.T) {
 		if _, err := w.client.Compact(t.Context(), revision); err != nil {
 			t.Fatal(err)
 		}
-		breaker.mend()
+		breaker.heal()
 		err = await(t, "the loss of the watch", store.lost)
 		if !errors.Is(err, etcdlock.ErrWatchLost) || !errors.Is(err, rpctypes.ErrCompacted) {
 			t.Fatalf("the watch ended with %v, want ErrWatchLost by compaction", err)
@@ -172,14 +172,14 @@ func (w watchedWatch) WaitDeleted(ctx context.Context) error {
 type watchBreaker struct {
 	ctx    context.Context
 	cut    context.CancelFunc
-	mended context.Context
-	mend   context.CancelFunc
+	healed context.Context
+	heal   context.CancelFunc
 }
 
 func newWatchBreaker() *watchBreaker {
 	l := &watchBreaker{}
 	l.ctx, l.cut = context.WithCancel(context.Background())
-	l.mended, l.mend = context.WithCancel(context.Background())
+	l.healed, l.heal = context.WithCancel(context.Background())
 	return l
 }
 
@@ -189,7 +189,7 @@ func (l *watchBreaker) intercept(ctx context.Context, desc *grpc.StreamDesc, cc 
 	}
 	if l.ctx.Err() != nil {
 		select {
-		case <-l.mended.Done():
+		case <-l.healed.Done():
 		case <-ctx.Done():
 		}
 		return open(ctx, desc, cc, method, opts...)

@@ -11,7 +11,7 @@ import (
 	"github.com/lockstep-sim/lockstep/tui"
 )
 
-// sessionLibrary adds the trainings to the content of one session in the terminal.
+// sessionLibrary adds the workshops to the content of one session in the terminal.
 type sessionLibrary struct {
 	*catalog.Content
 	sessionTrainings

@@ -73,7 +73,7 @@ func (w *exerciseWatcher) run(ctx context.Context) error {
 }
 
 // round checks the code once, and answers the learner until ctx ends or the exercise changes.
-// Only a failure to print is an error, because the next save may mend any other.
+// Only a failure to print is an error, because the next save may fix any other.
 func (w *exerciseWatcher) round(ctx context.Context) error {
 	if canRedraw(w.app.out.w) {
 		if err := w.show(practice.Verdict{}, ""); err != nil {

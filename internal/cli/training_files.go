@@ -14,11 +14,11 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/web/outfile"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
-	papers "github.com/lockstep-sim/lockstep/internal/web/training"
+	webtraining "github.com/lockstep-sim/lockstep/internal/web/training"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
-// trainingFiles says what each file of a training is for.
+// trainingFiles says what each file of a workshop is for.
 var trainingFiles = map[string]i18n.Text{
 	"deck.html":      i18n.New("the slides, with your notes: open it in a browser", "幻灯片和讲者备注，用浏览器打开"),
 	"handout.html":   i18n.New("print one for each person, for the end", "讲义，每人打印一份，结束时发"),
@@ -60,7 +60,7 @@ func failedExpectations(s *agenda.Training) (notices []string) {
 }
 
 func (a *app) writeTraining(ctx context.Context, s *agenda.Training, f *trainingFlags) error {
-	rendered, err := papers.Files(ctx, s)
+	rendered, err := webtraining.Files(ctx, s)
 	if err = cmp.Or(err, ctx.Err()); err != nil {
 		return err
 	}

@@ -21,7 +21,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// save writes a finding's recording, and its scenario if a mended lock would pass that.
+// save writes a finding's recording, and its scenario if a repaired lock would pass that.
 func (s *tester) save(f *search.Finding) error {
 	s.t.Helper()
 	file, err := s.scenarioOf(f)
@@ -104,7 +104,7 @@ func (s *tester) replayFile(path string) error {
 }
 
 // load reads a saved story without its expectations, which describe the defect. Its
-// faults become added ones, which a mended lock need not reach.
+// faults become added ones, which a repaired lock need not reach.
 func (s *tester) load(path string) (story.Story, error) {
 	sc, err := script.ParseFile(path)
 	if err != nil {

@@ -22,7 +22,7 @@ func TestRandomCallsAreAnsweredAlike(t *testing.T) {
 	sequence := 0
 	rapid.Check(t, func(t *rapid.T) {
 		sequence++
-		p := &twins{
+		p := &serverPair{
 			t: t, prefix: fmt.Sprintf("%d/", sequence), indexes: &indexes,
 			own: &side{client: own}, real: &side{client: real},
 		}
@@ -35,9 +35,9 @@ func TestRandomCallsAreAnsweredAlike(t *testing.T) {
 	})
 }
 
-// twins are two servers that get the same calls. All sequences share them: each has
+// serverPair is two servers that get the same calls. All sequences share them: each has
 // keys and sessions of its own there.
-type twins struct {
+type serverPair struct {
 	t         *rapid.T
 	own, real *side
 	prefix    string
@@ -67,7 +67,7 @@ type entry struct {
 	Session          int
 }
 
-func (p *twins) close() {
+func (p *serverPair) close() {
 	for _, s := range []*side{p.own, p.real} {
 		for _, id := range s.sessions {
 			_, _ = s.client.Session().Destroy(id, nil) // it may be gone
@@ -76,7 +76,7 @@ func (p *twins) close() {
 }
 
 // compare makes a call on both servers.
-func (p *twins) compare(t *rapid.T, what string, call func(*side) reply) {
+func (p *serverPair) compare(t *rapid.T, what string, call func(*side) reply) {
 	own, real := call(p.own), call(p.real)
 	t.Logf("%s: %+v, consul %+v", what, own, real)
 	if diff := gocmp.Diff(real, own, gocmp.FilterPath(func(path gocmp.Path) bool {
@@ -89,7 +89,7 @@ func (p *twins) compare(t *rapid.T, what string, call func(*side) reply) {
 	}
 }
 
-func (p *twins) create(t *rapid.T) {
+func (p *serverPair) create(t *rapid.T) {
 	if len(p.own.sessions) == 4 {
 		t.Skip("enough of them")
 	}
@@ -105,7 +105,7 @@ func (p *twins) create(t *rapid.T) {
 	})
 }
 
-func (p *twins) destroy(t *rapid.T) {
+func (p *serverPair) destroy(t *rapid.T) {
 	i := p.drawSession(t)
 	p.compare(t, "destroy a session", func(s *side) reply {
 		_, err := s.client.Session().Destroy(s.session(i), nil)

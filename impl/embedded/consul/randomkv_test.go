@@ -7,10 +7,10 @@ import (
 	"pgregory.net/rapid"
 )
 
-func (p *twins) drawSession(t *rapid.T) int { return rapid.IntRange(0, 4).Draw(t, "session") }
+func (p *serverPair) drawSession(t *rapid.T) int { return rapid.IntRange(0, 4).Draw(t, "session") }
 
 // drawKey is one of a few, so that calls meet.
-func (p *twins) drawKey(t *rapid.T) string {
+func (p *serverPair) drawKey(t *rapid.T) string {
 	return p.prefix + rapid.SampledFrom([]string{"a", "a/1", "a/2", "b"}).Draw(t, "key")
 }
 
@@ -22,7 +22,7 @@ type drawn struct {
 	present bool // whether the index is that of the key as it is, or an old one
 }
 
-func (p *twins) drawOp(t *rapid.T, verbs ...api.KVOp) drawn {
+func (p *serverPair) drawOp(t *rapid.T, verbs ...api.KVOp) drawn {
 	op := drawn{session: p.drawSession(t), present: rapid.Bool().Draw(t, "present index")}
 	op.Verb, op.Key = rapid.SampledFrom(verbs).Draw(t, "verb"), p.drawKey(t)
 	op.Value = []byte(rapid.SampledFrom([]string{"", "x", "y"}).Draw(t, "value"))
@@ -53,7 +53,7 @@ func (s *side) indexOf(key string) uint64 {
 }
 
 // write is a single call, which has an endpoint of its own.
-func (p *twins) write(t *rapid.T) {
+func (p *serverPair) write(t *rapid.T) {
 	op := p.drawOp(t, api.KVSet, api.KVCAS, api.KVLock, api.KVLock, api.KVUnlock, api.KVDelete, api.KVDeleteCAS, api.KVDeleteTree)
 	p.compare(t, string(op.Verb), func(s *side) reply {
 		ok, err := s.write(op.on(s))
@@ -82,7 +82,7 @@ func (s *side) write(op *api.KVTxnOp) (ok bool, err error) {
 	return ok, err
 }
 
-func (p *twins) transact(t *rapid.T) {
+func (p *serverPair) transact(t *rapid.T) {
 	ops := make([]drawn, rapid.IntRange(1, 4).Draw(t, "operations"))
 	for i := range ops {
 		ops[i] = p.drawOp(t, api.KVSet, api.KVCAS, api.KVLock, api.KVUnlock, api.KVDelete, api.KVDeleteCAS, api.KVDeleteTree,
@@ -118,7 +118,7 @@ func reason(e *api.TxnError) string {
 	return "refused"
 }
 
-func (p *twins) read(t *rapid.T) {
+func (p *serverPair) read(t *rapid.T) {
 	key := p.drawKey(t)
 	p.compare(t, "get", func(s *side) (a reply) {
 		e, meta, err := s.client.KV().Get(key, nil)
@@ -129,7 +129,7 @@ func (p *twins) read(t *rapid.T) {
 	})
 }
 
-func (p *twins) list(t *rapid.T) {
+func (p *serverPair) list(t *rapid.T) {
 	prefix := p.prefix + rapid.SampledFrom([]string{"", "a", "a/", "b", "none"}).Draw(t, "below")
 	p.compare(t, "list "+prefix, func(s *side) (a reply) {
 		list, meta, err := s.client.KV().List(prefix, nil)

@@ -207,7 +207,7 @@ func TestListIndexSurvivesADeletionForAQuarterOfAnHour(t *testing.T) {
 	})
 }
 
-func TestGravesDoNotPileUp(t *testing.T) {
+func TestTombstonesDoNotPileUp(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := newStore(t, Options{})
 		for i := range 4 * minSweep {
@@ -215,7 +215,7 @@ func TestGravesDoNotPileUp(t *testing.T) {
 			time.Sleep(tombstoneTTL / minSweep)
 		}
 		if got := len(s.graveyard.tombstones); got > 2*minSweep {
-			t.Errorf("%d graves, want at most %d", got, 2*minSweep)
+			t.Errorf("%d tombstones, want at most %d", got, 2*minSweep)
 		}
 	})
 }

@@ -103,22 +103,22 @@ func (c *Cluster) NewClient(opts ...grpc.DialOption) (*clientv3.Client, error) {
 }
 
 // CutOffFollower drops all Raft messages between one follower and its peers, until
-// mend is called. Clients still reach that member. It returns once the member has
+// heal is called. Clients still reach that member. It returns once the member has
 // noticed that it has no leader, or with the error of ctx.
-func (c *Cluster) CutOffFollower(ctx context.Context) (mend func(), err error) {
+func (c *Cluster) CutOffFollower(ctx context.Context) (heal func(), err error) {
 	// Disconnected members may all believe that they lead; then the first one is used.
 	follower := c.members[max(0, slices.IndexFunc(c.members, follows))].etcd.Server
 	c.links(follower, func(from, to *etcdserver.EtcdServer) { from.CutPeer(to.MemberID()) })
-	mend = func() {
+	heal = func() {
 		c.links(follower, func(from, to *etcdserver.EtcdServer) { from.MendPeer(to.MemberID()) })
 	}
 	for follower.Leader() != 0 {
 		if err := clock.Real().Sleep(ctx, clusterTickMs*time.Millisecond); err != nil {
-			mend()
+			heal()
 			return nil, err
 		}
 	}
-	return mend, nil
+	return heal, nil
 }
 
 func follows(m *instance) bool { return m.etcd.Server.Leader() != m.etcd.Server.MemberID() }

@@ -1,12 +1,12 @@
 package survival
 
-// list has a row for each of [kinds] and a column for each of [mishaps]. A cell is one of:
+// list has a row for each of [kinds] and a column for each of [failures]. A cell is one of:
 //
-//	run    TestMishaps plays it
-//	long   TestDeployment_mishaps plays it, because it needs a cluster or a standby
+//	run    TestFailures plays it
+//	long   TestDeployment_failures plays it, because it needs a cluster or a standby
 //	docs   a textbook lock does not withstand it, and impl/textbook/README.md says what happens
 //
-// Any other word is one of the [reasons] why the mishap does not apply.
+// Any other word is one of the [reasons] why the failure does not apply.
 const list = `
 lock                    together   data       close      leftovers  stall      demotion   switchover  silence    login
 
@@ -70,15 +70,15 @@ var reasons = map[string]string{
 	"closeless": "neither the lock nor its client has a Close of ours",
 	"digest":    "ZooKeeper keeps no accounts, so a digest login cannot expire",
 	"file":      "a file has no role, address or login",
-	"follows":   "the servers lead clients to the new leader, which the mishap demotion plays",
+	"follows":   "the servers lead clients to the new leader, which the failure demotion plays",
 	"keyless":   "a session lock stores nothing, and its names are not those of data",
 	"private":   "the server starts and ends with its only client",
 	"single":    "the client takes one address",
 	"unpaired":  "its servers have no replicas",
 }
 
-// mishaps names the columns of [list]. Each function says what a lock must do.
-var mishaps = map[string]mishap{
+// failures names the columns of [list]. Each function says what a lock must do.
+var failures = map[string]failure{
 	"together":   {play: startTogether},
 	"data":       {play: keyHoldsData},
 	"close":      {play: closeDuringHold},

@@ -17,7 +17,7 @@ const (
 )
 
 // pair is a row and a column of [list].
-type pair struct{ kind, mishap string }
+type pair struct{ kind, failure string }
 
 func readList(t *testing.T) map[pair]string {
 	header, rows, _ := strings.Cut(strings.TrimSpace(list), "\n")
@@ -29,7 +29,7 @@ func readList(t *testing.T) map[pair]string {
 		}
 		for i := 1; i < len(row); i++ {
 			p := pair{row[0], columns[i]}
-			if cells[p] != "" || kinds[p.kind].open == nil || mishaps[p.mishap].play == nil {
+			if cells[p] != "" || kinds[p.kind].open == nil || failures[p.failure].play == nil {
 				t.Fatalf("%v is unknown, or listed twice", p)
 			}
 			cells[p] = row[i]
@@ -47,18 +47,18 @@ func TestList_everyPair(t *testing.T) {
 		if stores[path.Clean(storeName)] == nil {
 			t.Errorf("%s has no store", name)
 		}
-		for mishap := range mishaps {
-			cell, row := cells[pair{name, mishap}], fmt.Sprintf("| `%s` | %s |", short, mishap)
+		for failure := range failures {
+			cell, row := cells[pair{name, failure}], fmt.Sprintf("| `%s` | %s |", short, failure)
 			inDocs := strings.Contains(string(docs), row)
 			switch {
 			case inDocs != (cell == documented):
-				t.Errorf("%s, %s: the list says %q; impl/textbook/README.md has %q: %v", name, mishap, cell, row, inDocs)
-			case isTextbook(short) && mishap == "data" && cell != runs:
+				t.Errorf("%s, %s: the list says %q; impl/textbook/README.md has %q: %v", name, failure, cell, row, inDocs)
+			case isTextbook(short) && failure == "data" && cell != runs:
 				t.Errorf("%s: nothing excuses lost data", name)
 			case cell == documented && !isTextbook(short):
-				t.Errorf("%s, %s: only a textbook lock may document a mishap", name, mishap)
+				t.Errorf("%s, %s: only a textbook lock may document a failure", name, failure)
 			case cell != runs && cell != runsLong && cell != documented && reasons[cell] == "":
-				t.Errorf("%s, %s: the list says %q, want run, long, docs or a reason", name, mishap, cell)
+				t.Errorf("%s, %s: the list says %q, want run, long, docs or a reason", name, failure, cell)
 			}
 		}
 	}

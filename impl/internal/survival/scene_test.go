@@ -15,7 +15,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 )
 
-func TestMishaps(t *testing.T) {
+func TestFailures(t *testing.T) {
 	realserver.Slow(t)
 	g := group{t: t}
 	defer g.Wait()
@@ -27,7 +27,7 @@ func TestMishaps(t *testing.T) {
 }
 
 // The clusters take turns, because elections need a share of the machine.
-func TestDeployment_mishaps(t *testing.T) {
+func TestDeployment_failures(t *testing.T) {
 	realserver.Slow(t)
 	sweep.Only(t)
 	for name, start := range stores {
@@ -40,39 +40,39 @@ func TestDeployment_mishaps(t *testing.T) {
 	}
 }
 
-// castOf returns, by mishap, the kinds of a store that have the given cell in [list].
+// castOf returns, by failure, the kinds of a store that have the given cell in [list].
 func castOf(t *testing.T, store, cell string) map[string][]string {
 	cast := map[string][]string{}
 	for p, c := range readList(t) {
 		if c == cell && path.Dir(p.kind) == store {
-			cast[p.mishap] = append(cast[p.mishap], p.kind)
+			cast[p.failure] = append(cast[p.failure], p.kind)
 		}
 	}
 	return cast
 }
 
-type mishap struct {
+type failure struct {
 	play func(scene)
-	// disturbs means that the mishap strikes all clients of a server, so no other may run beside it.
+	// disturbs means that the failure strikes all clients of a server, so no other may run beside it.
 	disturbs bool
 }
 
 func (s store) suffer(t *testing.T, cast map[string][]string) {
 	g := group{t: t}
 	for name, names := range cast {
-		if m := mishaps[name]; !m.disturbs {
+		if m := failures[name]; !m.disturbs {
 			g.run(name, func(t *testing.T) { m.play(scene{t, s, names}) })
 		}
 	}
 	g.Wait()
 	for name, names := range cast {
-		if m := mishaps[name]; m.disturbs {
+		if m := failures[name]; m.disturbs {
 			t.Run(name, func(t *testing.T) { m.play(scene{t, s, names}) })
 		}
 	}
 }
 
-// scene is one mishap on one store.
+// scene is one failure on one store.
 type scene struct {
 	t *testing.T
 	store
@@ -132,7 +132,7 @@ func (s scene) run(name string, play func(*trial), step func(*testing.T)) {
 	s.t.Run(path.Base(name), func(t *testing.T) { play(&trial{t, kinds[name], name, func() { step(t) }}) })
 }
 
-// trial is one pair of lock and mishap.
+// trial is one pair of lock and failure.
 type trial struct {
 	*testing.T
 	kind

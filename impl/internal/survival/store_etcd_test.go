@@ -44,7 +44,7 @@ func etcdServer(t *testing.T) (hosts []string) {
 }
 
 // etcdLogin starts another server. With passwords, every renewal costs a bcrypt check, which under
-// the race detector would starve the other mishaps.
+// the race detector would starve the other failures.
 func etcdLogin(t *testing.T) (target, func()) {
 	at := target{Hosts: etcdServer(t), User: "root", Password: password}
 	anonymous := etcdAdmin(t, target{Hosts: at.Hosts})

@@ -54,7 +54,7 @@ func replicate(t *testing.T, primary, replica *realserver.RedisServer) {
 	replica.Await(t, mark, "GET", mark)
 }
 
-// redisClusterStore has one shard, so that every mishap strikes every key.
+// redisClusterStore has one shard, so that every failure strikes every key.
 func redisClusterStore(t *testing.T) store {
 	nodes := realserver.RedisCluster(t, 1)
 	primary := nodes[0]

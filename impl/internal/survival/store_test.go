@@ -26,7 +26,7 @@ var clusters = map[string]func(*testing.T) store{
 	"consul":    consulCluster,
 }
 
-// store is a running server, with the means to cause the mishaps that apply to it.
+// store is a running server, with the means to cause the failures that apply to it.
 type store struct {
 	at target
 	// newSpace returns a target.Space that no lock has used. Nil means that locks share nothing between keys.

@@ -163,7 +163,7 @@ func draft(st story.Story) ([]byte, error) {
 }
 
 // OnlyLacksWarning reports whether the defect is that a holder is not told of a loss. A correct lock can
-// suffer that loss too, so the story may still break its invariant once the defect is mended.
+// suffer that loss too, so the story may still break its invariant once the defect is fixed.
 func (f *Finding) OnlyLacksWarning() bool {
 	return f.Reason == neverReported || f.Reason == ignoredAnswer
 }

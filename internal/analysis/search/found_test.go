@@ -9,8 +9,8 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/story"
 )
 
-// mended holds stories that once went wrong on a reference lock.
-var mended = map[string]string{
+// fixed holds stories that once went wrong on a reference lock.
+var fixed = map[string]string{
 	"Consul repeats an index after a data loss": `store consul
 param ttl=10s
 check only-owner-releases
@@ -53,8 +53,8 @@ expect owner at 1075ms = A
 expect owner at 1101ms = A`
 }
 
-func TestReferences_mendedStories(t *testing.T) {
-	for name, text := range mended {
+func TestReferences_fixedStories(t *testing.T) {
+	for name, text := range fixed {
 		r, err := file(t, text).Settings.Run(t.Context())
 		if err != nil {
 			t.Errorf("%s: %v", name, err)

@@ -33,7 +33,7 @@ func (f *Finding) mistake() mistake {
 // group holds the findings of one mistake. The first stands for all.
 type group []*Finding
 
-// groups returns all that can fail a search, the gravest first.
+// groups returns all that can fail a search, the most severe first.
 func (r *Report) groups() (out []group) {
 	fails := func(f *Finding) bool { return f.Verdict != KnownLimit }
 	for _, f := range slicex.Unique(slices.Concat(r.Findings, slicex.Filter(r.Stories, fails), r.Slow)) {

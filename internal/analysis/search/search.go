@@ -44,8 +44,8 @@ type Searcher struct {
 
 	accepted []*Suspect    // failures that Next has not returned yet
 	defect   bool          // a defect was accepted, so combinations are needless
-	finished []story.Class // the classes that have shown a grave defect
-	settled  bool          // a grave defect was accepted, so the search ends after the core stories
+	finished []story.Class // the classes that have shown a severe defect
+	settled  bool          // a severe defect was accepted, so the search ends after the core stories
 	done     bool          // further stories cannot improve the answer
 	failure  error         // of a library's driver; it ends the search
 
@@ -193,7 +193,7 @@ func (s *Searcher) runBatch(ctx context.Context) {
 // returns false if the end of ctx or the driver's failure has cut that short.
 func (s *Searcher) record(ctx context.Context, w *Workload, o Outcome, t trial) bool {
 	if err := s.driverFailure(ctx, o); err != nil && ctx.Err() == nil {
-		// A driver that cannot stand an everyday fault needs mending before anything else. One that
+		// A driver that cannot stand an everyday fault needs fixing before anything else. One that
 		// fails in a planned story, or after a defect, must not take the other results with it.
 		if !w.isPlanned() && !s.defect {
 			s.failure, s.done = err, true

@@ -172,7 +172,7 @@ func (p *page) otherStories(indent int, g group) {
 }
 
 // limits lists the known limits that the search has met. In a short report, those of every lock share a
-// line, and a defect, which has to be mended first, replaces them.
+// line, and a defect, which has to be fixed first, replaces them.
 func (p *page) limits(r *Report) {
 	if !p.full && r.Result() == Defective {
 		return

@@ -171,7 +171,7 @@ func TestLessons_claimsMatchRecordings(t *testing.T) {
 				file := "../../../lessons/" + strings.Replace(c.file, "LANG", lang, 1)
 				text := strings.ReplaceAll(string(must(os.ReadFile(file))(t)), "\r", "")
 				if sentence := fmt.Sprintf(format, figures...); !strings.Contains(text, sentence) {
-					t.Errorf("%s does not say %q: check the lesson against the recording, and mend one of the two", file, sentence)
+					t.Errorf("%s does not say %q: check the lesson against the recording, and fix one of the two", file, sentence)
 				}
 			}
 		})

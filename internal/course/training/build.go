@@ -25,7 +25,7 @@ func Build(ctx context.Context, name string, lang i18n.Lang) (*agenda.Training, 
 	return p.Build(ctx, lang)
 }
 
-// Build runs the lessons of the plan. Trainings in different languages have the same stops.
+// Build runs the lessons of the plan. Workshops in different languages have the same stops.
 func (p *Plan) Build(ctx context.Context, lang i18n.Lang) (*agenda.Training, error) {
 	b := &builder{shelf: newShelf(p.file, lang), plan: p}
 	s := &agenda.Training{Title: cmp.Or(p.title, defaultTitle.In(lang)), Lang: lang, Notes: paragraphs(p.notes...)}

@@ -68,7 +68,7 @@ func shown(p *agenda.Part) (texts []string) {
 	return texts
 }
 
-// shape returns what a training has in common with its translation.
+// shape returns what a workshop has in common with its translation.
 func shape(s *agenda.Training) (out []string) {
 	for _, p := range s.Parts {
 		out = append(out, fmt.Sprint(p.Kind, p.Start, p.Lesson.ID, p.Java, strings.Count(p.Text+p.Fixes, "\n"), strings.Count(p.Notes+p.Closing, "\n"), len(p.Further)))

@@ -45,7 +45,7 @@ func forRoom(rec *catalog.Recording) *catalog.Recording {
 	for lang, text := range rec.Texts {
 		narration := map[string]catalog.Narration{}
 		for mark, n := range text.Narration {
-			n.Body, n.Aside = uncited(n.Body), false // a training chooses its own stops
+			n.Body, n.Aside = uncited(n.Body), false // a workshop chooses its own stops
 			narration[mark] = n
 		}
 		text.Summary, text.Narration = uncited(text.Summary), narration

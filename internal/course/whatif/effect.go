@@ -42,16 +42,16 @@ func outcome(base *trace.Trace, r *runner.Result, step int, timed string) (text 
 			time.Duration(v.At), v.Fact.Or(v.Reason).ForReaders(), rule(v.Invariant)), true
 	}
 	moved := otherViolation(base, r.Trace)
-	if mended := newViolations(r.Trace, base); len(mended) > 0 {
+	if fixed := newViolations(r.Trace, base); len(fixed) > 0 {
 		if still := r.Trace.Broken(); len(still) > 0 {
 			now := cmp.Or(moved, i18n.Sprintf("The rule %v still breaks.", "仍然违反规则%v。", rule(still[0])))
-			return i18n.Sprintf("%v The rule %v holds now.", "%v现在不再违反规则%v。", now, rule(mended[0].Invariant)), true
+			return i18n.Sprintf("%v The rule %v holds now.", "%v现在不再违反规则%v。", now, rule(fixed[0].Invariant)), true
 		}
 		if now := overlap(r); !now.IsZero() {
-			return i18n.Sprintf("The rule %v holds now, but %v", "现在不再违反规则%v，但 %v", rule(mended[0].Invariant), now), true
+			return i18n.Sprintf("The rule %v holds now, but %v", "现在不再违反规则%v，但 %v", rule(fixed[0].Invariant), now), true
 		}
 		return i18n.Sprintf("No rule breaks now. Without the change, %v breaks at %v.", "现在没有违反任何规则。改动之前，%[2]v 时会违反规则%[1]v。",
-			rule(mended[0].Invariant), time.Duration(mended[0].At)), true
+			rule(fixed[0].Invariant), time.Duration(fixed[0].At)), true
 	}
 	was, is := resultsOf(base), resultsOf(r.Trace)
 	var shift i18n.Text

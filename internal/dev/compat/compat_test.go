@@ -57,7 +57,7 @@ func TestBuild_releasedPlans(t *testing.T) {
 			}
 		}
 		if last := s.Parts[len(s.Parts)-1]; strconv.Itoa(last.Start+last.Minutes) != name[0] {
-			t.Errorf("the training takes %d minutes, want %s", last.Start+last.Minutes, name[0])
+			t.Errorf("the workshop takes %d minutes, want %s", last.Start+last.Minutes, name[0])
 		}
 	})
 }

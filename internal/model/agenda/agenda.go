@@ -1,4 +1,4 @@
-// Package agenda describes a training as the terminal and the deck show it. Package
+// Package agenda describes a workshop as the terminal and the deck show it. Package
 // internal/course/training builds it from a plan.
 package agenda
 

@@ -6,7 +6,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 )
 
-// Trainer is a library that has trainings.
+// Trainer is a library that has workshops.
 type Trainer interface {
 	// Plans returns the names of the built-in plans, which are their minutes.
 	Plans() []string

@@ -10,7 +10,7 @@ type Prediction struct {
 	Answer  int      // the index of the choice that this run gives
 	// Explained is the step at which to reveal the answer, if that is later than Event.
 	Explained int
-	// Aside means that a reader is not asked. A training can still vote on it.
+	// Aside means that a reader is not asked. A workshop can still vote on it.
 	Aside bool
 }
 

@@ -10,7 +10,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// task is a question of an exercise or a quiz. The papers' templates call its exported methods.
+// task is a question of an exercise or a quiz. The handouts' templates call its exported methods.
 type task struct {
 	agenda.Task
 	Number int  // counts through all parts of its kind, on paper and in the deck alike

@@ -1,4 +1,4 @@
-// Package training writes the files of a training: the deck, the handout, the worksheet and
+// Package training writes the files of a workshop: the deck, the handout, the worksheet and
 // the quiz. Their pictures and answers come from the session's recordings.
 package training
 
@@ -49,7 +49,7 @@ func Files(ctx context.Context, s *agenda.Training) ([]File, error) {
 		{"worksheet", t.tasksOf(agenda.Room), paper, ""},
 		{"quiz", t.tasksOf(agenda.Quiz), paper, ""},
 	}
-	templates := template.Must(template.New("").Funcs(t.funcs()).Parse(page.Styles(assets, "html/parts.html", "html/deck.html", "html/duel.html", "html/papers.html")))
+	templates := template.Must(template.New("").Funcs(t.funcs()).Parse(page.Styles(assets, "html/parts.html", "html/deck.html", "html/duel.html", "html/handouts.html")))
 	var files []File
 	for _, d := range documents {
 		var b bytes.Buffer

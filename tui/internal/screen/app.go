@@ -29,7 +29,7 @@ type App struct {
 	Stack
 	Context       context.Context // ends all background work
 	Library       *catalog.Content
-	Trainer       agenda.Trainer   // nil if the library has no trainings
+	Trainer       agenda.Trainer   // nil if the library has no workshops
 	Chapters      catalog.Chapters // in Lang
 	Progress      *progress.Store  // never nil; saved after every message
 	Theme         *looks.Theme

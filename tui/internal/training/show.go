@@ -1,4 +1,4 @@
-// Package training presents a training: a fixed row of slides, which one key walks. It never
+// Package training presents a workshop: a fixed row of slides, which one key walks. It never
 // touches the user's progress.
 package training
 
@@ -14,7 +14,7 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 )
 
-// show is a training prepared for drawing.
+// show is a workshop prepared for drawing.
 type show struct {
 	*agenda.Training
 	slides []slide
@@ -133,7 +133,7 @@ func taskSlides(part int, p *agenda.Part, source sourceFunc) []slide {
 	return append(pictures, answers...)
 }
 
-// prepare returns a run for drawing. It gets the training's stops, so that the card counts those,
+// prepare returns a run for drawing. It gets the workshop's stops, so that the card counts those,
 // and the labels of the lesson's runs replace the names of their variants.
 func prepare(r *agenda.Showing, all []agenda.Showing, source sourceFunc) runscreen.Variant {
 	rec, variant := *r.Recording, r.Variant

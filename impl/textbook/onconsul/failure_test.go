@@ -32,7 +32,7 @@ func (m *meddler) RoundTrip(r *http.Request) (*http.Response, error) {
 	return m.RoundTripper.RoundTrip(r)
 }
 
-func TestLocker_mishaps(t *testing.T) {
+func TestLocker_failures(t *testing.T) {
 	run := func(t *testing.T, addr string, network http.RoundTripper) {
 		for name, test := range map[string]func(*testing.T, onconsul.Locker, *meddler){
 			"data": testData, "flags": testFlags, "otherLocks": testOtherLocks, "earlierRelease": testEarlierRelease,
