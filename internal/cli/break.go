@@ -22,7 +22,7 @@ import (
 )
 
 const breakLong = `Search for short stories of faults that break a lock. The report fits one
-screen: the gravest story, the other findings, what was not covered, and the
+screen: the most severe story, the other findings, what was not covered, and the
 next command. --full adds the evidence, every story and the known limits.
 
 For a KIND of lock, the search chooses the workloads. For a lesson or a file, it

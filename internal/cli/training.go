@@ -20,7 +20,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
-const trainingLong = `Give a training of 30, 60 or 90 minutes (default 60), or follow your own plan.
+const trainingLong = `Run a workshop of 30, 60 or 90 minutes (default 60), or follow your own plan.
 
 Enter, space or a clicker goes on. Without a terminal, it prints the agenda.
 
@@ -55,14 +55,14 @@ func (a *app) trainingCommand() *cobra.Command {
 	f := &trainingFlags{writer: outfile.Writer{Ours: isExport}}
 	cmd := &cobra.Command{
 		Use:               "training [30|60|90|FILE]",
-		Short:             "Present a training, or write its slides and papers",
+		Short:             "Run a workshop, or write its slides and handouts",
 		Long:              trainingLong,
 		Example:           trainingExample,
 		Args:              func(cmd *cobra.Command, args []string) error { return atMostOne(cmd, args, "plan") },
 		ValidArgsFunction: firstOnly(completePlan),
 	}
 	f.screen = addScreenFlags(cmd)
-	cmd.Flags().VarP(outputPath{&f.dir}, "output", "o", "write the slides and papers into the folder `DIR`")
+	cmd.Flags().VarP(outputPath{&f.dir}, "output", "o", "write the slides and handouts into the folder `DIR`")
 	cmd.Flags().BoolVar(&f.writer.Force, "force", false, "also replace files that you wrote or edited")
 	cmd.Flags().BoolVar(&f.plan, "plan", false, "print the plan, as a start for your own")
 	completeFunc(cmd, "output", cobra.FixedCompletions(nil, cobra.ShellCompDirectiveFilterDirs))

@@ -92,5 +92,5 @@ var words = map[string]i18n.Text{
 	"answers": i18n.New("Answer key", "答案"),
 	"showKey": i18n.New("Show the answer key", "显示答案"),
 	"seeIt":   i18n.New("See it:", "查看演示："),
-	"nothing": i18n.New("This training's plan has no such part.", "这次培训的计划里没有这个环节。"),
+	"nothing": i18n.New("This training plan has no such part.", "这次培训的计划里没有这个环节。"),
 }

@@ -60,13 +60,13 @@ func (m *menu) Keys() []screen.Key {
 			Hints: []screen.Hint{{Rank: 20, Text: start}},
 		},
 		{
-			Names: []string{"left", "up", "h", "k"}, Help: i18n.New("a shorter training", "更短的培训"),
+			Names: []string{"left", "up", "h", "k"}, Help: i18n.New("a shorter workshop", "更短的培训"),
 			Do:    func() { m.move(-1) },
 			Hints: []screen.Hint{{Rank: 10, Text: txt.HintChoose, Keys: []string{"left", "right"}}},
 		},
 		{
 			Names: []string{"right", "down", "l", "j"},
-			Help:  i18n.New("a longer training", "更长的培训"),
+			Help:  i18n.New("a longer workshop", "更长的培训"),
 			Do:    func() { m.move(1) },
 		},
 		screen.BackKey(m.app.Pop, "q", "esc"),
@@ -98,7 +98,7 @@ func (m *menu) Draw(area cells.Area) {
 		tab.Put(3, 0, textMinutes.Format(lang, plan), look)
 	}
 	files := slices.Concat(
-		cells.Wrap(cells.Line{{Text: i18n.New("Slides for a browser, and papers to print:", "导出幻灯片和可打印的材料：").In(lang), Look: looks.Dim}}, width),
+		cells.Wrap(cells.Line{{Text: i18n.New("Slides for a browser, and handouts:", "导出幻灯片和可打印的材料：").In(lang), Look: looks.Dim}}, width),
 		cells.Wrap(cells.Line{{Text: "lockstep training " + m.plans[m.chosen] + " -o slides", Look: looks.Accent | cells.Bold}}, width))
 	bottom := area.Height() - 1 - len(files)
 	area.Sub(2, bottom, width, len(files)).PutLines(0, 0, files)
