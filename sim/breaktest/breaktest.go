@@ -61,8 +61,8 @@ type Options struct {
 // Run fails the test if it can break the lock in a way that the store's reference lock
 // withstands and that Lock.Limits does not declare, or if the lock panics, leaks, blocks or spins.
 //
-// Its report fits one screen; "go test -v" prints all of it. It saves the most severe defect, and each panic or stall,
-// in [Options.Dir], as a scenario file and, if the run came to an end, as a recording for "lockstep
+// Its report fits one screen; "go test -v" prints all of it. It saves the most severe defect, and each panic or
+// stall, in [Options.Dir], as a scenario file and, if the run came to an end, as a recording for "lockstep
 // play". Later calls replay the saved stories first, and search again only when all of them pass.
 func Run(t testing.TB, l Lock, opts Options) {
 	t.Helper()

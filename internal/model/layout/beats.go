@@ -37,7 +37,7 @@ func (r room) slight() bool { return r.before <= glyphRoom.before }
 // strokes apart, and more leave space for a label on that side.
 var (
 	glyphRoom      = room{before: 1}
-	holdingRoom    = room{before: 1, briefBefore: 1} // a change in what a lane holds
+	holdingRoom    = room{before: 1, briefBefore: 1} // a new owner on one of several servers
 	watchRoom      = room{before: 2}
 	queueWatchRoom = room{before: 2, briefBefore: 2}           // a watch on a waiter
 	arrowRoom      = room{before: 4, briefBefore: 4}           // a decisive request to a resource
