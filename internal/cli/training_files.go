@@ -85,6 +85,6 @@ func (a *app) printAgenda(s *agenda.Training) error {
 		p := &s.Parts[i]
 		fmt.Fprintf(&b, i18n.New("  %d:%02d  %3d min  %s\n", "  %d:%02d  %3d 分钟  %s\n").In(s.Lang), p.Start/60, p.Start%60, p.Minutes, p.Title)
 	}
-	hint := i18n.New("In a terminal, this command presents the training. With -o DIR it writes the slides.", "在终端里运行这条命令即可演示；加上 -o DIR 则导出幻灯片。")
+	hint := i18n.New("In a terminal, this command presents the workshop. With -o DIR it writes the slides.", "在终端里运行这条命令即可演示；加上 -o DIR 则导出幻灯片。")
 	return a.printf("%s\n\n%s\n%s\n", s.Title, &b, hint.In(s.Lang))
 }

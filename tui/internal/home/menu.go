@@ -51,7 +51,7 @@ func (s *Screen) offeredMenu() (menu []menuItem) {
 			key: "T", name: i18n.New("Training", "培训"), note: i18n.New("teach your team", "讲给团队听"),
 			about: i18n.New("A ready session of 30, 60 or 90 minutes, with votes and a quiz. You only press enter.",
 				"现成的 30、60 或 90 分钟培训，带投票和测验，一路按回车就能讲完。"),
-			help: i18n.New("give a training", "给团队做培训"), open: func() { training.Open(app) },
+			help: i18n.New("run a workshop", "给团队做培训"), open: func() { training.Open(app) },
 		})
 	}
 	if app.Library.Browser != nil {
