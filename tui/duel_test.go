@@ -3,6 +3,7 @@ package tui_test
 import (
 	"context"
 	"errors"
+	"fmt"
 	"math/rand/v2"
 	"path/filepath"
 	"regexp"
@@ -194,7 +195,7 @@ func TestDuel_resumes(t *testing.T) {
 	wantLeg(t, a, catalog.PatchLeg)
 	walkToEnd(t, a)
 	screentest.Press(a, "q", "k")
-	screentest.WantSeen(t, a, "see it again", "1 of 12")
+	screentest.WantSeen(t, a, "see it again", fmt.Sprintf("1 of %d", len(lessons.Path())))
 }
 
 func TestDuel_releasedRematchWithoutPatch(t *testing.T) {

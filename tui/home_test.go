@@ -1,12 +1,14 @@
 package tui_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
 	"github.com/charmbracelet/x/ansi"
 
 	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/tui"
 )
 
@@ -15,7 +17,8 @@ func TestFrame_startScreenHasItsRun(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, want := range []string{"12 lessons", "Build a lock on Redis", "Your score", " min ", "│ A   ", "All lessons"} {
+	count := fmt.Sprintf("%d lessons", len(lessons.Path()))
+	for _, want := range []string{count, "Build a lock on Redis", "Your score", " min ", "│ A   ", "All lessons"} {
 		if !strings.Contains(ansi.Strip(frame), want) {
 			t.Errorf("%q is not on the screen:\n%s", want, frame)
 		}

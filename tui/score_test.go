@@ -1,6 +1,7 @@
 package tui_test
 
 import (
+	"bytes"
 	"os"
 	"path/filepath"
 	"slices"
@@ -102,11 +103,18 @@ func returning(t *testing.T, file string) *screen.App {
 }
 
 func retakeCourse(t *testing.T, file string, stored progress.Score, leastAdded, broke int) {
+	released, err := os.ReadFile("../internal/dev/compat/testdata/" + file)
+	if err != nil {
+		t.Fatal(err)
+	}
 	a := returning(t, file)
 	if got := a.Progress.Score(lessons.Path()...); got != stored {
 		t.Fatalf("the score is %+v, want %+v", got, stored)
 	}
 	for _, id := range lessons.Path() {
+		if !bytes.Contains(released, []byte(id)) {
+			continue // the lesson is newer than the file
+		}
 		a.OpenLesson(id)
 		if screentest.Finish(a, a.Init()); !a.Progress.Lesson(id).Done {
 			t.Errorf("%s is no longer done", id)

@@ -1,11 +1,13 @@
 package tui_test
 
 import (
+	"fmt"
 	"testing"
 
 	tea "github.com/charmbracelet/bubbletea"
 
 	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/tui"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
@@ -14,7 +16,7 @@ func TestSearch_enterOpensTheAnswer(t *testing.T) {
 	for query, want := range map[string]string{
 		"What is the herd effect, and how do you avoid it?": "It's when one release wakes every waiter",
 		"what is a distributed lock":                        "glossary",
-		"redis/2":                                           "3/12",
+		"redis/2":                                           fmt.Sprintf("3/%d", len(lessons.Path())),
 	} {
 		a := tui.NewApp(t.Context(), library.New(nil), tui.Options{Lang: tui.English})
 		screentest.Resize(a, 80, 24)
