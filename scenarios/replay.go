@@ -182,7 +182,7 @@ func (r *Report) Expected() bool {
 }
 
 // Outdated reports whether a recorded trace differs from its run although all expectations are met.
-// [Report.Update] mends that.
+// [Report.Update] fixes that.
 func (r *Report) Outdated() bool { return r.Expected() && r.tracesDiffer() }
 
 func (r *Report) tracesDiffer() bool {

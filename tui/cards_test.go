@@ -24,7 +24,7 @@ func TestRoute_cardsAt80x24(t *testing.T) {
 			for range 2 {
 				for _, variant := range entrances(a, id) {
 					a.Progress = progress.New()
-					checkCards(t, atLeg(a, id, variant))
+					checkCards(t, atPhase(a, id, variant))
 					a.Pop()
 				}
 				a.SwitchLang()
@@ -49,7 +49,7 @@ func checkCards(t *testing.T, a *screen.App) {
 			}
 			return text != "" && strings.Contains(w.pages, squeezed(text))
 		}
-		opening := (v.Step == 0 || v.Follows) && v.Question == nil && v.Board == nil && v.DuelRun == nil
+		opening := (v.Step == 0 || v.Follows) && v.Question == nil && v.Exhibit == nil && v.DuelRun == nil
 		if opening && !says(v.Shown.Text) {
 			w.fail("the opening does not say what %s does", catalog.LabelOf(v.Shown.Variant))
 		}

@@ -20,7 +20,7 @@ func TestAttack_namesTheHarm(t *testing.T) {
 		"why/03-lock-and-transaction": `(?s)insert\b.*insert\b.*postgres`,
 	} {
 		a := inLesson(t, id)
-		skipTo(t, a, catalog.AttackLeg)
+		skipTo(t, a, catalog.AttackPhase)
 		screentest.Press(a, "enter")
 		if seen := screentest.Seen(a); !regexp.MustCompile(want).MatchString(seen) {
 			t.Errorf("%s: no %s in\n%s", id, want, seen)

@@ -20,9 +20,9 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
 
-// atLeg opens a leg of a lesson, as a link does.
-func atLeg(a *screen.App, id, leg string) *screen.App {
-	a.Open(catalog.Link{Lesson: id, Variant: leg})
+// atPhase opens a phase of a lesson, as a link does.
+func atPhase(a *screen.App, id, phase string) *screen.App {
+	a.Open(catalog.Link{Lesson: id, Variant: phase})
 	screentest.Finish(a, a.Init())
 	return a
 }
@@ -48,7 +48,7 @@ func cellOf(frame, text string) (x, y int) {
 
 func TestDial_keysAndMouse(t *testing.T) {
 	const knob = "[●]"
-	a := atLeg(newcomer(t), delLesson, catalog.AttackLeg)
+	a := atPhase(newcomer(t), delLesson, catalog.AttackPhase)
 	screentest.Press(a, "left", "right", "right", "left")
 	wantPosition(t, a, 1)
 	before, _ := cellOf(screentest.Seen(a), knob)
@@ -69,19 +69,19 @@ func TestDial_keysAndMouse(t *testing.T) {
 	drag(60)
 	wantPosition(t, a, 0)
 	screentest.Press(a, "G", "right")
-	wantPosition(t, a, len(viewOf(a).Board.Duel.Values)-1)
+	wantPosition(t, a, len(viewOf(a).Exhibit.Duel.Values)-1)
 }
 
 func TestDial_places(t *testing.T) {
-	a := atLeg(newcomer(t), crashLesson, catalog.AttackLeg)
+	a := atPhase(newcomer(t), crashLesson, catalog.AttackPhase)
 	screentest.Resize(a, 80, 20) // too low for the code
-	screentest.Click(t, a, "? "+viewOf(a).Board.Duel.Values[2].En)
+	screentest.Click(t, a, "? "+viewOf(a).Exhibit.Duel.Values[2].En)
 	wantPosition(t, a, 2)
 }
 
 func TestDial_throughCode(t *testing.T) {
-	a := atLeg(newcomer(t), crashLesson, catalog.AttackLeg)
-	d := viewOf(a).Board.Duel
+	a := atPhase(newcomer(t), crashLesson, catalog.AttackPhase)
+	d := viewOf(a).Exhibit.Duel
 	_, top := cellOf(screentest.Seen(a), "▸")
 	for i, gap := range d.Gaps {
 		wantPosition(t, a, i)
@@ -95,13 +95,13 @@ func TestDial_throughCode(t *testing.T) {
 }
 
 func TestDial_onlyTheEdgeEarnsTheStar(t *testing.T) {
-	a := atLeg(newcomer(t), delLesson, catalog.AttackLeg)
+	a := atPhase(newcomer(t), delLesson, catalog.AttackPhase)
 	screentest.Press(a, "G")
 	screentest.WantSeen(t, a, "less would do", "why? step through it")
 	if a.Progress.Lesson(delLesson).Broke || strings.Contains(screentest.Seen(a), "You broke it!") {
 		t.Errorf("the last value wins:\n%s", screentest.Seen(a))
 	}
-	screentest.Press(a, "enter", "pgup", "g", strconv.Itoa(viewOf(a).Board.Duel.Edge), "right")
+	screentest.Press(a, "enter", "pgup", "g", strconv.Itoa(viewOf(a).Exhibit.Duel.Edge), "right")
 	screentest.WantSeen(t, a, "You broke it!")
 	if !a.Progress.Lesson(delLesson).Broke {
 		t.Error("the edge earns no star")
@@ -109,7 +109,7 @@ func TestDial_onlyTheEdgeEarnsTheStar(t *testing.T) {
 }
 
 func TestDial_coloursOnlyVisitedPositions(t *testing.T) {
-	a := atLeg(newcomer(t), delLesson, catalog.AttackLeg)
+	a := atPhase(newcomer(t), delLesson, catalog.AttackPhase)
 	for _, visited := range []bool{false, true} {
 		_, dial, _ := strings.Cut(screentest.Seen(a), "\n ╭")
 		if strings.Contains(dial, "█") != visited || strings.Contains(dial, "─█") != visited {
@@ -121,7 +121,7 @@ func TestDial_coloursOnlyVisitedPositions(t *testing.T) {
 
 func TestDial_resultOnTheSmallestScreen(t *testing.T) {
 	for _, id := range []string{crashLesson, "redis/09-failover"} {
-		a := atLeg(newcomer(t), id, catalog.AttackLeg)
+		a := atPhase(newcomer(t), id, catalog.AttackPhase)
 		screentest.Resize(a, 40, 12)
 		screentest.WantSeen(t, a, "✓ attack fails")
 		screentest.Press(a, "tab")
@@ -130,15 +130,15 @@ func TestDial_resultOnTheSmallestScreen(t *testing.T) {
 }
 
 func TestDial_namesItsCounts(t *testing.T) {
-	a := atLeg(newcomer(t), "zookeeper/02-herd", catalog.AttackLeg)
-	screentest.WantSeen(t, a, "│ "+viewOf(a).Board.Duel.Counted.En+": ", "[●]")
+	a := atPhase(newcomer(t), "zookeeper/02-herd", catalog.AttackPhase)
+	screentest.WantSeen(t, a, "│ "+viewOf(a).Exhibit.Duel.Counted.En+": ", "[●]")
 	screentest.Press(a, "n")
 	screentest.WantSeen(t, a, "Press 1")
 }
 
 func TestDial_messagesShareALine(t *testing.T) {
 	a := newcomer(t)
-	screentest.Press(atLeg(a, a.Chapters.Resolve("etcd/02"), catalog.AttackLeg), "5", "right")
+	screentest.Press(atPhase(a, a.Chapters.Resolve("etcd/02"), catalog.AttackPhase), "5", "right")
 	if frame := screentest.Seen(a); strings.Count(frame, "ms late") != 1 || strings.Contains(frame, "└└") {
 		t.Errorf("want one line with one label:\n%s", frame)
 	}
@@ -151,7 +151,7 @@ func TestDuels_nothingIsCutOrJumps(t *testing.T) {
 		ids = lessonIDs(lib)
 	}
 	for _, id := range ids {
-		if lib.Legs(id) == nil {
+		if lib.Phases(id) == nil {
 			continue
 		}
 		t.Run(id, func(t *testing.T) {
@@ -160,21 +160,21 @@ func TestDuels_nothingIsCutOrJumps(t *testing.T) {
 				a := tui.NewApp(t.Context(), lib, tui.Options{Lang: lang})
 				tui.KnowSigns(a)
 				screentest.Resize(a, 80, 24)
-				c := boardCheck{t, atLeg(a, id, ""), map[string]bool{}}
+				c := exhibitCheck{t, atPhase(a, id, ""), map[string]bool{}}
 				takeWrongPatches(t, a, c.screen)
 			}
 		})
 	}
 }
 
-// boardCheck reports each fault of a screen once.
-type boardCheck struct {
+// exhibitCheck reports each fault of a screen once.
+type exhibitCheck struct {
 	*testing.T
 	app      *screen.App
 	reported map[string]bool
 }
 
-func (c boardCheck) report(fault string) {
+func (c exhibitCheck) report(fault string) {
 	v := viewOf(c.app)
 	if key := fmt.Sprintf("%s, %s: %s", c.app.Lang, v.Shown.Name, fault); !c.reported[key] {
 		c.reported[key] = true
@@ -182,12 +182,12 @@ func (c boardCheck) report(fault string) {
 	}
 }
 
-func (c boardCheck) screen(v *runscreen.View) {
-	if v.Board == nil && v.DuelRun == nil {
+func (c exhibitCheck) screen(v *runscreen.View) {
+	if v.Exhibit == nil && v.DuelRun == nil {
 		return
 	}
-	if v.Shows(route.KindMend) && v.Frame().Folded {
-		for range v.Board.Duel.Patches {
+	if v.Shows(route.KindPatches) && v.Frame().Folded {
+		for range v.Exhibit.Duel.Patches {
 			c.uncut()
 			screentest.Press(c.app, "down")
 		}
@@ -201,9 +201,9 @@ func (c boardCheck) screen(v *runscreen.View) {
 		stopRows = map[string]int{}
 	}
 	screentest.Press(c.app, "g")
-	for _, position := range v.Board.Round().Positions {
+	for _, position := range v.Exhibit.Round().Positions {
 		c.still(c.uncut(), rows)
-		if v.Shown.Name == catalog.AttackLeg && position.Breaks {
+		if v.Shown.Name == catalog.AttackPhase && position.Breaks {
 			for range position.Stops {
 				screentest.Press(c.app, "enter")
 				c.still(c.uncut(), stopRows)
@@ -212,13 +212,13 @@ func (c boardCheck) screen(v *runscreen.View) {
 		}
 		screentest.Press(c.app, "right")
 	}
-	if v.Shown.Name == catalog.AttackLeg {
+	if v.Shown.Name == catalog.AttackPhase {
 		screentest.Press(c.app, "tab")
 	}
 }
 
 // uncut returns the frame, which must show its whole card, its code and its picture.
-func (c boardCheck) uncut() string {
+func (c exhibitCheck) uncut() string {
 	v, frame := viewOf(c.app), screentest.Seen(c.app)
 	if v.Frame().Page.Below > 0 {
 		c.report("the card needs a second page")
@@ -234,18 +234,18 @@ func (c boardCheck) uncut() string {
 	return frame
 }
 
-// codeOf returns the lines that a board must show. A verdict and an ending may leave their patch out.
+// codeOf returns the lines that an exhibit must show. A verdict and an ending may leave their patch out.
 func codeOf(v *runscreen.View) (lines []catalog.CodeLine) {
-	switch b := v.Board; {
+	switch b := v.Exhibit; {
 	case v.Shows(route.KindCode):
 		for _, block := range b.Sheets[b.Screen.Sheet].Blocks {
 			lines = append(lines, block.Lines...)
 		}
-	case v.Shows(route.KindDial) && b.RoundName == catalog.AttackLeg:
+	case v.Shows(route.KindDial) && b.RoundName == catalog.AttackPhase:
 		return b.Duel.Code
-	case v.Shows(route.KindMend) && v.Frame().Folded:
+	case v.Shows(route.KindPatches) && v.Frame().Folded:
 		return b.Duel.Patches[max(v.Pointer-1, 0)].Lines
-	case v.Shows(route.KindMend):
+	case v.Shows(route.KindPatches):
 		for _, p := range b.Duel.Patches {
 			lines = append(lines, p.Lines...)
 		}
@@ -254,7 +254,7 @@ func codeOf(v *runscreen.View) (lines []catalog.CodeLine) {
 }
 
 // still checks that the card and the lanes are where earlier frames had them.
-func (c boardCheck) still(frame string, rows map[string]int) {
+func (c exhibitCheck) still(frame string, rows map[string]int) {
 	const headRows = 3 // a headline may begin with a name
 	names := []string{"^ ╭", "^ ╰"}
 	for _, lane := range viewOf(c.app).Shown.Run.Scene.Lanes {
@@ -283,7 +283,7 @@ func BenchmarkDial(b *testing.B) {
 		b.Run(id, func(b *testing.B) {
 			a := tui.NewApp(b.Context(), library.New(nil), tui.Options{})
 			screentest.Resize(a, 200, 50)
-			turns := len(viewOf(atLeg(a, id, catalog.AttackLeg)).Board.Duel.Values) - 1
+			turns := len(viewOf(atPhase(a, id, catalog.AttackPhase)).Exhibit.Duel.Values) - 1
 			for i := 0; b.Loop(); i++ {
 				if i%turns == 0 {
 					b.StopTimer()
@@ -303,7 +303,7 @@ func BenchmarkDial(b *testing.B) {
 func BenchmarkRound(b *testing.B) {
 	a := tui.NewApp(b.Context(), library.New(nil), tui.Options{})
 	screentest.Resize(a, 80, 24)
-	atLeg(a, a.Library.Path()[7], catalog.AttackLeg)
+	atPhase(a, a.Library.Path()[7], catalog.AttackPhase)
 	for b.Loop() {
 		viewOf(a).Cache.Forget()
 		a.View()

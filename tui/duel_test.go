@@ -41,7 +41,7 @@ func inLesson(t *testing.T, id string) *screen.App {
 	return a
 }
 
-func wantLeg(t *testing.T, a *screen.App, name string) {
+func wantPhase(t *testing.T, a *screen.App, name string) {
 	t.Helper()
 	if got := viewOf(a).Shown.Name; got != name {
 		t.Fatalf("the screen shows %s, want %s:\n%s", got, name, screentest.Seen(a))
@@ -52,18 +52,18 @@ func wantLeg(t *testing.T, a *screen.App, name string) {
 func atAttack(t *testing.T) (*screen.App, *catalog.Duel) {
 	a := newcomer(t)
 	screentest.Press(a, "j", "j", "enter")
-	skipTo(t, a, catalog.AttackLeg)
-	return a, viewOf(a).Board.Duel
+	skipTo(t, a, catalog.AttackPhase)
+	return a, viewOf(a).Exhibit.Duel
 }
 
-func skipTo(t *testing.T, a *screen.App, leg string) {
+func skipTo(t *testing.T, a *screen.App, phase string) {
 	t.Helper()
-	for range a.Library.Legs(viewOf(a).Lesson.ID) {
-		if viewOf(a).Shown.Name != leg {
+	for range a.Library.Phases(viewOf(a).Lesson.ID) {
+		if viewOf(a).Shown.Name != phase {
 			screentest.Press(a, "n")
 		}
 	}
-	wantLeg(t, a, leg)
+	wantPhase(t, a, phase)
 }
 
 func TestDuel_rightAtOnce(t *testing.T) {
@@ -131,7 +131,7 @@ func TestDuel_wrongPatch(t *testing.T) {
 		if seen := screentest.Seen(a); strings.Contains(seen, "✓") {
 			t.Errorf("the verdict shows the right patch:\n%s", seen)
 		}
-		if screentest.Press(a, "enter"); !viewOf(a).Board.Result().Breaks {
+		if screentest.Press(a, "enter"); !viewOf(a).Exhibit.Result().Breaks {
 			t.Errorf("the patch does not break:\n%s", screentest.Seen(a))
 		}
 		screentest.Press(a, "enter")
@@ -165,7 +165,7 @@ func TestDuel_stepsThroughTheOwnRun(t *testing.T) {
 	}
 	screentest.Press(a, "s")
 	screentest.WantSeen(t, a, "redis2/lock.go")
-	skipTo(t, a, catalog.FixLeg)
+	skipTo(t, a, catalog.FixPhase)
 	wantPosition(t, a, last)
 }
 
@@ -181,7 +181,7 @@ func TestDuel_clickerGoesOnAndBack(t *testing.T) {
 		}
 		slices.Reverse(back)
 		forth, back = slices.Compact(forth), slices.Compact(back)
-		if want := legNames(a, id); !slices.Equal(forth, want) || !slices.Equal(back, want) {
+		if want := phaseNames(a, id); !slices.Equal(forth, want) || !slices.Equal(back, want) {
 			t.Errorf("going on shows %q, and going back %q; want %q", forth, back, want)
 		}
 	}
@@ -192,14 +192,14 @@ func TestDuel_resumes(t *testing.T) {
 	screentest.Press(a, "n", "q")
 	screentest.WantSeen(t, a, "go on: mend it")
 	screentest.Press(a, "enter")
-	wantLeg(t, a, catalog.PatchLeg)
+	wantPhase(t, a, catalog.PatchPhase)
 	walkToEnd(t, a)
 	screentest.Press(a, "q", "k")
 	screentest.WantSeen(t, a, "see it again", fmt.Sprintf("1 of %d", len(lessons.Path())))
 }
 
 func TestDuel_releasedRematchWithoutPatch(t *testing.T) {
-	wantLeg(t, atLeg(newcomer(t), "redis/15-long-pause", catalog.FixLeg), catalog.AttackLeg)
+	wantPhase(t, atPhase(newcomer(t), "redis/15-long-pause", catalog.FixPhase), catalog.AttackPhase)
 }
 
 func TestDuel_visitsTheNarratedVariants(t *testing.T) {
@@ -207,9 +207,9 @@ func TestDuel_visitsTheNarratedVariants(t *testing.T) {
 	screentest.Press(a, "right", "y")
 	screentest.WantSeen(t, a, "--variant move")
 	screentest.Press(a, "v")
-	wantLeg(t, a, "del")
+	wantPhase(t, a, "del")
 	screentest.WantSeen(t, a, "narrated run", "q leads back")
-	for viewOf(a).Board == nil {
+	for viewOf(a).Exhibit == nil {
 		screentest.Press(a, "q")
 	}
 	wantPosition(t, a, 1)
@@ -221,7 +221,7 @@ func TestDuel_visitsTheNarratedVariants(t *testing.T) {
 	walkToEnd(t, a)
 	a.Update(screentest.KeyMsg("b"))
 	screentest.WantSeen(t, a, "What breaks this run?")
-	wantLeg(t, a, catalog.FixLeg)
+	wantPhase(t, a, catalog.FixPhase)
 }
 
 func TestDuel_whatIfChangesTheShownRun(t *testing.T) {
@@ -231,7 +231,7 @@ func TestDuel_whatIfChangesTheShownRun(t *testing.T) {
 		before := viewOf(a)
 		screentest.Press(a, "w", "down", "enter", "enter", "m") // a crash
 		v := viewOf(a)
-		name := catalog.RunName(catalog.AttackLeg, before.DuelRun.Position)
+		name := catalog.RunName(catalog.AttackPhase, before.DuelRun.Position)
 		if own := a.Progress.Lesson(delLesson).Own; !v.Shown.Own || len(own) != 1 || own[0].Base != name {
 			t.Fatalf("%s: the own variants are %+v, want one of %s:\n%s", keys, own, name, screentest.Seen(a))
 		}
@@ -248,7 +248,7 @@ func TestDuel_whatIfChangesTheShownRun(t *testing.T) {
 }
 
 func TestDuel_linkToAChangedRun(t *testing.T) {
-	a, name := newcomer(t), catalog.RunName(catalog.AttackLeg, 7)
+	a, name := newcomer(t), catalog.RunName(catalog.AttackPhase, 7)
 	a.Open(catalog.Link{Lesson: delLesson, Variant: name}.With(&catalog.Change{If: []string{"crash B at 400ms"}}))
 	screentest.Finish(a, a.Init())
 	if !viewOf(a).Shown.Own {
@@ -259,7 +259,7 @@ func TestDuel_linkToAChangedRun(t *testing.T) {
 }
 
 func TestDuel_runHasTheUsualKeys(t *testing.T) {
-	a := atLeg(newcomer(t), delLesson, catalog.FixLeg)
+	a := atPhase(newcomer(t), delLesson, catalog.FixPhase)
 	screentest.Press(a, "c")
 	screentest.WantSeen(t, a, viewOf(a).DuelRun.Duel.Attack().Label.En)
 	if screentest.Press(a, "c", "3", "G"); viewOf(a).Step != 3 {
@@ -271,7 +271,7 @@ func TestDuel_runHasTheUsualKeys(t *testing.T) {
 }
 
 func TestDuel_keepsTheCodeInView(t *testing.T) {
-	a := atLeg(newcomer(t), delLesson, catalog.FixLeg)
+	a := atPhase(newcomer(t), delLesson, catalog.FixPhase)
 	for _, size := range [][2]int{{120, 36}, {160, 30}, {200, 50}} {
 		screentest.Resize(a, size[0], size[1])
 		screentest.WantSeen(t, a, "▶", "redis3/lock.go")
@@ -287,7 +287,7 @@ func TestDuel_everySizeInASCII(t *testing.T) {
 	for _, size := range [][2]int{{40, 12}, {56, 16}, {60, 40}, {200, 50}} {
 		for _, id := range []string{crashLesson, delLesson} {
 			screentest.Resize(a, size[0], size[1])
-			takeWrongPatches(t, atLeg(a, id, ""), func(v *runscreen.View) {
+			takeWrongPatches(t, atPhase(a, id, ""), func(v *runscreen.View) {
 				seen := screentest.Seen(a)
 				if !strings.Contains(seen, "[enter]") ||
 					strings.ContainsFunc(seen, func(r rune) bool { return r > '~' }) {
@@ -304,10 +304,10 @@ func TestDuel_anyKeys(t *testing.T) {
 	sizes := [][2]int{{40, 12}, {60, 18}, {80, 24}, {120, 40}, {200, 50}}
 	a, rng := newcomer(t), rand.New(rand.NewPCG(1, 2))
 	for _, id := range sweep.Sample(lessons.Path()) {
-		for _, leg := range a.Library.Legs(id) {
+		for _, phase := range a.Library.Phases(id) {
 			a.PopAll()
 			size := sizes[rng.IntN(len(sizes))]
-			screentest.Resize(atLeg(a, id, leg.Name), size[0], size[1])
+			screentest.Resize(atPhase(a, id, phase.Name), size[0], size[1])
 			for n := 0; n < 40 && !a.IsFirst(a.Top()); n++ {
 				screentest.MouseAt(a, rng.IntN(size[0]), rng.IntN(size[1]), tea.MouseButtonLeft)
 				screentest.Press(a, keys[rng.IntN(len(keys))])
@@ -343,11 +343,11 @@ func TestEnding_searchesTheFixThatItShows(t *testing.T) {
 	}
 	a.Update(screentest.KeyMsg("b"))
 	screentest.WantSeen(t, a, "What breaks this run?")
-	wantLeg(t, a, fix)
+	wantPhase(t, a, fix)
 }
 
 func TestMessages_beliefKeepsItsColour(t *testing.T) {
-	a := atLeg(newcomer(t), crashLesson, "set-nx-px")
+	a := atPhase(newcomer(t), crashLesson, "set-nx-px")
 	screentest.Press(a, "G")
 	for _, view := range []string{"picture", "messages"} {
 		area, bars := a.Theme.Canvas(a.Width, a.Height).Area(), 0
@@ -375,16 +375,16 @@ func TestDuel_acrossRestarts(t *testing.T) {
 		return a
 	}
 	a := start(delLesson)
-	skipTo(t, a, catalog.PatchLeg)
-	right, _ := patchKeys(viewOf(a).Board.Duel)
+	skipTo(t, a, catalog.PatchPhase)
+	right, _ := patchKeys(viewOf(a).Exhibit.Duel)
 	screentest.Press(a, "tab", "q")
 	screentest.Press(start(delLesson), "right", "q")
 
 	a = start("")
 	screentest.Press(a, "enter")
-	wantLeg(t, a, catalog.PatchLeg)
+	wantPhase(t, a, catalog.PatchPhase)
 	screentest.Press(a, right)
-	screentest.Press(atLeg(a, delLesson, catalog.AttackLeg), "right", "right", "right")
+	screentest.Press(atPhase(a, delLesson, catalog.AttackPhase), "right", "right", "right")
 	if got := a.Progress.Score(delLesson); got != (progress.Score{}) {
 		t.Errorf("shown answers score %+v", got)
 	}
@@ -393,11 +393,11 @@ func TestDuel_acrossRestarts(t *testing.T) {
 func TestDuel_keysWhileLoading(t *testing.T) {
 	for _, key := range []string{"v", "V", "2", "h", "enter"} {
 		a := newcomer(t)
-		a.Open(catalog.Link{Lesson: delLesson, Variant: catalog.PatchLeg})
+		a.Open(catalog.Link{Lesson: delLesson, Variant: catalog.PatchPhase})
 		_, material := a.Update(firstResult(a.Init()))
 		screentest.Press(a, key)
 		screentest.Finish(a, material)
-		if wantLeg(t, a, catalog.PatchLeg); a.Count != 0 || a.Notice != "" {
+		if wantPhase(t, a, catalog.PatchPhase); a.Count != 0 || a.Notice != "" {
 			t.Errorf("%s leaves the count %d and the notice %q", key, a.Count, a.Notice)
 		}
 	}
@@ -414,7 +414,7 @@ func firstResult(cmd tea.Cmd) tea.Msg {
 
 func TestDuel_preparesRoundsAhead(t *testing.T) {
 	a := newcomer(t)
-	a.Open(catalog.Link{Lesson: delLesson, Variant: catalog.PatchLeg})
+	a.Open(catalog.Link{Lesson: delLesson, Variant: catalog.PatchPhase})
 	_, material := a.Update(firstResult(a.Init()))
 	_, ahead := a.Update(firstResult(material))
 	screentest.Press(a, "tab")
@@ -441,10 +441,10 @@ func TestDuel_preparesRoundsAhead(t *testing.T) {
 }
 
 func TestDuel_skipExplainsItself(t *testing.T) {
-	a := atLeg(newcomer(t), delLesson, "remember")
+	a := atPhase(newcomer(t), delLesson, "remember")
 	screentest.Press(a, "n")
 	screentest.WantSeen(t, a, "nothing to skip")
-	screentest.Press(atLeg(a, "why/01-local-mutex", "lock"), "n")
+	screentest.Press(atPhase(a, "why/01-local-mutex", "lock"), "n")
 	screentest.WantSeen(t, a, "The ending needs this run")
 	screentest.Press(a, "n")
 	screentest.WantSeen(t, a, "nothing to skip")
@@ -453,7 +453,7 @@ func TestDuel_skipExplainsItself(t *testing.T) {
 func TestDuel_laterSteps(t *testing.T) {
 	hole := regexp.MustCompile(`━ ━+ ━`)
 	for _, id := range []string{crashLesson, "zookeeper/02-herd"} {
-		a := atLeg(newcomer(t), id, catalog.AttackLeg)
+		a := atPhase(newcomer(t), id, catalog.AttackPhase)
 		if screentest.Press(a, "tab", "enter", "g"); viewOf(a).Future {
 			t.Errorf("%s shows later steps without colours", id)
 		}
@@ -462,18 +462,18 @@ func TestDuel_laterSteps(t *testing.T) {
 			t.Errorf("want later steps, with a whole line:\n%s", frame)
 		}
 	}
-	a := atLeg(newcomer(t), delLesson, "del")
+	a := atPhase(newcomer(t), delLesson, "del")
 	screentest.Press(a, "right", "f")
 	screentest.WantSeen(t, a, "◂ now   still to come ▸")
 }
 
 func TestOpening_planBesideTheCrowd(t *testing.T) {
 	a := newcomer(t)
-	screentest.WantSeen(t, atLeg(a, a.Chapters.Resolve("database/08"), ""), "W3–W12     between")
+	screentest.WantSeen(t, atPhase(a, a.Chapters.Resolve("database/08"), ""), "W3–W12     between")
 }
 
 func TestDuel_textSaysThatItsTimesDiffer(t *testing.T) {
-	a := atLeg(newcomer(t), delLesson, catalog.FixLeg)
+	a := atPhase(newcomer(t), delLesson, catalog.FixPhase)
 	screentest.Press(a, "t")
 	screentest.WantSeen(t, a, "This text follows the lesson's variants", "What happens")
 }

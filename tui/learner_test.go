@@ -25,9 +25,9 @@ func takeLesson(t *testing.T, a *screen.App, see func(frame string)) {
 		key := "enter"
 		if q := p.View().Question; q != nil {
 			key = strconv.Itoa(q.Answer + 1)
-		} else if v := p.View(); v.Shows(route.KindMend) {
-			key = strconv.Itoa(v.Board.Duel.RightPatch() + 1)
-		} else if v.Shows(route.KindDial) && v.Shown.Name == catalog.AttackLeg && !v.Board.Duel.EarnsStar(v.Board.Position) {
+		} else if v := p.View(); v.Shows(route.KindPatches) {
+			key = strconv.Itoa(v.Exhibit.Duel.RightPatch() + 1)
+		} else if v.Shows(route.KindDial) && v.Shown.Name == catalog.AttackPhase && !v.Exhibit.Duel.EarnsStar(v.Exhibit.Position) {
 			key = "right"
 		}
 		screentest.Press(a, key)
@@ -45,9 +45,9 @@ func takeWrongPatches(t *testing.T, a *screen.App, see func(*runscreen.View)) {
 			return
 		}
 		v, key := viewOf(a), "enter"
-		if see(v); v.Shows(route.KindMend) {
-			for i, patch := range v.Board.Duel.Patches {
-				if !patch.Right && !v.Board.Tried[i] {
+		if see(v); v.Shows(route.KindPatches) {
+			for i, patch := range v.Exhibit.Duel.Patches {
+				if !patch.Right && !v.Exhibit.Tried[i] {
 					key = strconv.Itoa(i + 1)
 				}
 			}
@@ -60,8 +60,8 @@ func takeWrongPatches(t *testing.T, a *screen.App, see func(*runscreen.View)) {
 // entrances returns the variant that opens each route of a lesson: none for the usual one, and
 // beside a duel the first narrated one.
 func entrances(a *screen.App, id string) []string {
-	if route.HasVariants(a.Library.Legs(id)) {
+	if route.HasVariants(a.Library.Phases(id)) {
 		return []string{""}
 	}
-	return []string{"", route.Of(a.Entry(id))[0]}
+	return []string{"", route.MainVariants(a.Entry(id))[0]}
 }

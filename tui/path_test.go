@@ -49,7 +49,7 @@ func TestPath_enterLeadsThroughTheCourse(t *testing.T) {
 		w := walkToEnd(t, a)
 		seen := w.variants
 		screens += w.screens
-		if want := legNames(a, id); !slices.Equal(seen, want) {
+		if want := phaseNames(a, id); !slices.Equal(seen, want) {
 			t.Errorf("%s shows %q, want %q", id, seen, want)
 		}
 		if slices.Contains(seen, "move") {
@@ -82,7 +82,7 @@ func TestPath_screensExplainThemselves(t *testing.T) {
 		{"choose/02-holder-pause", "done. Remember", "ZooKeeper|Consul"},
 	} {
 		a := newcomer(t)
-		atLeg(a, c.lesson, route.Of(a.Entry(c.lesson))[0])
+		atPhase(a, c.lesson, route.MainVariants(a.Entry(c.lesson))[0])
 		enterUntil(t, a, c.at)
 		screentest.WantSeen(t, a, strings.Split(c.want, "|")...)
 		if strings.Contains(screentest.Seen(a), "when the run ends") {
@@ -106,7 +106,7 @@ func TestPath_goesOnWhereAWhatIfBegan(t *testing.T) {
 func TestCode_whereItHelps(t *testing.T) {
 	const wrongLine, rightLine = `"DEL", l.Key`, `redis.call("GET"`
 	a := newcomer(t)
-	atLeg(a, delLesson, "del")
+	atPhase(a, delLesson, "del")
 	shows := func(want bool, texts ...string) {
 		t.Helper()
 		for _, text := range texts {
@@ -157,7 +157,7 @@ func TestCompare_followsTheRoute(t *testing.T) {
 		"redis/09-failover":       "lagging replicas ─.* each token once ─",
 	} {
 		a := newcomer(t)
-		screentest.Press(atLeg(a, id, lessons.Tour(id)[0]), "c", "enter")
+		screentest.Press(atPhase(a, id, lessons.Tour(id)[0]), "c", "enter")
 		v := a.Top().(*player.Player).View()
 		if seen := screentest.Seen(a); v.Beside.Verdict == v.Shown.Verdict || !regexp.MustCompile(headings).MatchString(seen) {
 			t.Errorf("want %q, with different verdicts:\n%s", headings, seen)
@@ -178,7 +178,7 @@ func TestCompare_holdsBothSidesBeforeTheAnswer(t *testing.T) {
 }
 
 func TestTitle_ownVariantCutsNoName(t *testing.T) {
-	a := atLeg(newcomer(t), delLesson, "compare-and-delete")
+	a := atPhase(newcomer(t), delLesson, "compare-and-delete")
 	screentest.Press(a, "enter", "w", "enter")
 	title, _, _ := strings.Cut(screentest.Seen(a), "\n")
 	if v := viewOf(a); !v.Shown.Own || !strings.Contains(title, v.Shown.Name) || strings.Contains(title, "…") {
@@ -189,8 +189,8 @@ func TestTitle_ownVariantCutsNoName(t *testing.T) {
 func TestGuess_skipsNoStop(t *testing.T) {
 	for _, id := range []string{"database/06-deadlock-order", "database/07-missing-index"} {
 		a := newcomer(t)
-		variant := route.Of(a.Entry(id))[0]
-		missed, asked := route.MainStops(viewOf(atLeg(a, id, variant)).Shown.Run.OnRoute.Recorded), false
+		variant := route.MainVariants(a.Entry(id))[0]
+		missed, asked := route.MainStops(viewOf(atPhase(a, id, variant)).Shown.Run.OnRoute.Recorded), false
 		takeLesson(t, a, func(string) {
 			if v := viewOf(a); v.Shown.Name == variant {
 				missed = slices.DeleteFunc(missed, func(step int) bool { return step == v.Step && v.Question == nil })

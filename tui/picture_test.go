@@ -98,7 +98,7 @@ func TestCard_keepsItsPlaceInTheCourse(t *testing.T) {
 		for range lessons.Path() {
 			takeLesson(t, a, func(frame string) {
 				v := viewOf(a)
-				if v.Board != nil || v.Step == 0 || v.Follows { // code and a long opening take the rows that they need
+				if v.Exhibit != nil || v.Step == 0 || v.Follows { // code and a long opening take the rows that they need
 					return
 				}
 				if run := v.Shown.Run; v.Height > 24 && (!run.HasCode() || len(run.Scene.Lanes) > 8) { // the figure takes the code's rows
@@ -120,7 +120,7 @@ func TestEnding_drawsWatchesAndHandovers(t *testing.T) {
 		"choose/01-holder-crash": {"How long does B wait?", "2 ms", "13.2 s", "13 s", "15 s", "13.5 s", "43 s"},
 	} {
 		a := newcomer(t)
-		atLeg(a, id, lessons.Tour(id)[0])
+		atPhase(a, id, lessons.Tour(id)[0])
 		enterUntil(t, a, "done. Remember")
 		for _, text := range want {
 			if !strings.Contains(screentest.Seen(a), text) {
@@ -135,7 +135,7 @@ func endingOf(t *testing.T, id string, width, height int) string {
 	t.Helper()
 	a := inLesson(t, id)
 	if tour := lessons.Tour(id); tour != nil {
-		atLeg(a, id, tour[0])
+		atPhase(a, id, tour[0])
 	}
 	enterUntil(t, a, "Remember ─")
 	screentest.Resize(a, width, height)

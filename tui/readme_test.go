@@ -31,8 +31,8 @@ func TestReadme_picture(t *testing.T) {
 		a := tui.NewColoredApp(t.Context(), library.New(nil), opts)
 		screentest.Resize(a, width, height)
 		screentest.Press(a, "j", "j", "enter")
-		skipTo(t, a, catalog.AttackLeg)
-		for range viewOf(a).Board.Duel.Edge {
+		skipTo(t, a, catalog.AttackPhase)
+		for range viewOf(a).Exhibit.Duel.Edge {
 			screentest.Press(a, "right")
 		}
 		screentest.WantSeen(t, a, tt.won)

@@ -39,7 +39,7 @@ func TestRoute_enterAlone(t *testing.T) {
 					a.OpenLesson(id)
 					screentest.Finish(a, a.Init())
 					w := walkToEnd(t, a)
-					if want := legNames(a, id); !slices.Equal(w.variants, want) || !a.Progress.Lesson(id).Done {
+					if want := phaseNames(a, id); !slices.Equal(w.variants, want) || !a.Progress.Lesson(id).Done {
 						t.Errorf("walked %q, want %q and a tick", w.variants, want)
 					}
 					a.Pop()
@@ -50,12 +50,12 @@ func TestRoute_enterAlone(t *testing.T) {
 	}
 }
 
-// legNames returns the runs that both views must show for a lesson, in order.
-func legNames(a *screen.App, id string) []string {
-	if legs := a.Library.Legs(id); legs != nil {
-		return slicex.Map(legs, func(l catalog.Leg) string { return l.Name })
+// phaseNames returns the runs that both views must show for a lesson, in order.
+func phaseNames(a *screen.App, id string) []string {
+	if phases := a.Library.Phases(id); phases != nil {
+		return slicex.Map(phases, func(l catalog.Phase) string { return l.Name })
 	}
-	return route.Of(a.Entry(id))
+	return route.MainVariants(a.Entry(id))
 }
 
 func TestRoute_changedRuns(t *testing.T) {
@@ -111,7 +111,7 @@ func walkToEnd(t *testing.T, a *screen.App) *walk {
 			w.variants = slices.Compact(append(w.variants, v.Shown.Name))
 		}
 		w.readCard()
-		steps := v.Board == nil
+		steps := v.Exhibit == nil
 		if steps && v.End == nil && v.Step > 0 && !v.Follows { // a long opening squeezes the figure
 			w.checkOwners(v)
 		}
@@ -193,12 +193,12 @@ func (w *walk) checkCard(v *runscreen.View) {
 	case v.End != nil:
 		markdown = append(markdown, text.Summary)
 	case v.Shows(route.KindCode):
-		markdown = append(markdown, v.Board.Sheets[v.Board.Screen.Sheet].Text.In(v.Lang))
+		markdown = append(markdown, v.Exhibit.Sheets[v.Exhibit.Screen.Sheet].Text.In(v.Lang))
 	case v.Shows(route.KindDial):
-		markdown = append(markdown, v.Board.Result().Result.In(v.Lang))
+		markdown = append(markdown, v.Exhibit.Result().Result.In(v.Lang))
 	case v.Shows(route.KindVerdict):
-		markdown = append(markdown, v.Board.Duel.Patches[v.Board.Screen.Patch].Verdict.In(v.Lang))
-	case v.Shows(route.KindMend):
+		markdown = append(markdown, v.Exhibit.Duel.Patches[v.Exhibit.Screen.Patch].Verdict.In(v.Lang))
+	case v.Shows(route.KindPatches):
 	case v.Shows(route.KindWhy) && v.Step == 0:
 		markdown = append(markdown, text.Narration["start"].Body)
 	case v.Question != nil:
@@ -250,7 +250,7 @@ func (w *walk) checkHeadline(v *runscreen.View) {
 
 func TestRoute_showsTheClientsMistake(t *testing.T) {
 	a := newcomer(t)
-	atLeg(a, "zookeeper/04-middle-leaves", "predecessor-gone")
+	atPhase(a, "zookeeper/04-middle-leaves", "predecessor-gone")
 	if footer := "w what if   s code   q back"; !strings.Contains(screentest.Seen(a), footer) {
 		t.Errorf("the footer lacks %q:\n%s", footer, screentest.Seen(a))
 	}

@@ -78,13 +78,13 @@ func TestScore_releasedProgress(t *testing.T) {
 func TestResume_releasedProgress(t *testing.T) {
 	for _, commit := range []string{"74c40cf2", "503d0aef"} {
 		a := returning(t, commit+"/progress.json")
-		for id, leg := range map[string]string{
-			"database/06-deadlock-order": catalog.AttackLeg,
-			"consul/04-lock-delay":       catalog.PatchLeg,
-			"database/03-clock":          catalog.FixLeg,
+		for id, phase := range map[string]string{
+			"database/06-deadlock-order": catalog.AttackPhase,
+			"consul/04-lock-delay":       catalog.PatchPhase,
+			"database/03-clock":          catalog.FixPhase,
 		} {
-			if link, _ := a.Resume(a.Chapters.Find(id)); link.Lesson != id || link.Variant != leg {
-				t.Errorf("%s: %s goes on at %+v, want %q", commit, id, link, leg)
+			if link, _ := a.Resume(a.Chapters.Find(id)); link.Lesson != id || link.Variant != phase {
+				t.Errorf("%s: %s goes on at %+v, want %q", commit, id, link, phase)
 			}
 		}
 	}

@@ -11,7 +11,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 )
 
-// In a chain, each lock mends one mistake of the one before. With equal flags, a better lock must never
+// In a chain, each lock fixes one mistake of the one before. With equal flags, a better lock must never
 // get a worse exit status.
 
 // wantFirstPass checks that the locks of a chain fail up to firstPass, and pass from there on.

@@ -38,13 +38,13 @@ func completeScenarios(_ *cobra.Command, _ []string, word string) ([]cobra.Compl
 	return out, cobra.ShellCompDirectiveDefault
 }
 
-// completeVariant offers the variants of the scenario that is the argument, and its legs where they can be shown.
+// completeVariant offers the variants of the scenario that is the argument, and its phases where they can be shown.
 func completeVariant(cmd *cobra.Command, args []string, _ string) ([]cobra.Completion, cobra.ShellCompDirective) {
 	var out []cobra.Completion
 	if sc, ok := argument(args); ok {
 		out = slicex.Map(sc.Variants, func(v script.Variant) string { return v.Name.Text })
 		if slices.Contains([]string{"play", "web", "export"}, cmd.Name()) {
-			out = append(out, legNames(sourceOf(args[0], sc))...)
+			out = append(out, phaseNames(sourceOf(args[0], sc))...)
 		}
 	}
 	return out, cobra.ShellCompDirectiveNoFileComp

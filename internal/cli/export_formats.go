@@ -79,8 +79,8 @@ func renderPicture(draw func(io.Writer, picture.Selection) error) renderer {
 	return func(ctx context.Context, w io.Writer, s *subject, f *exportFlags) (err error) {
 		var v page.Variant
 		switch {
-		case s.isLeg:
-			v, err = s.legRun(ctx)
+		case s.isPhase:
+			v, err = s.phaseRun(ctx)
 		case s.setup.Change.IsZero():
 			v.Recording, err = s.Library.Open(ctx, s.ID, s.setup.Variant)
 		default:

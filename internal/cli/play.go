@@ -108,8 +108,8 @@ func (a *app) printLesson(ctx context.Context, name string, r runRequest) error 
 			return a.writeRecording(s, r.moment, r.lang)
 		case s.real != nil:
 			return a.writeReal(s.real, r.moment, r.lang)
-		case s.isLeg:
-			return a.printLeg(ctx, s, r.lang)
+		case s.isPhase:
+			return a.printPhase(ctx, s, r.lang)
 		}
 		return a.printScenario(ctx, s.Scenario, r)
 	})

@@ -43,7 +43,7 @@ func TestSession_hasEveryPart(t *testing.T) {
 				t.Errorf("the session lacks its %s", field.Name)
 			}
 		}
-		if path := c.Path(); len(path) == 0 || c.Legs(path[0]) == nil {
+		if path := c.Path(); len(path) == 0 || c.Phases(path[0]) == nil {
 			t.Errorf("the course %v has no duels", path)
 		}
 	})

@@ -95,20 +95,20 @@ func (a *app) exerciseCommand(use, short string, dirAt int, act exerciseAction) 
 	return interruptible(cmd)
 }
 
-// exerciseProgress keeps one line up to date on a terminal, where an empty phase clears
-// it. Elsewhere it prints each phase once.
+// exerciseProgress keeps one line up to date on a terminal, where an empty activity clears
+// it. Elsewhere it prints each activity once.
 func (a *app) exerciseProgress(lang i18n.Lang) func(string, int) {
 	live, last := canRedraw(a.errOut), ""
-	return func(phase string, packages int) {
+	return func(activity string, packages int) {
 		switch {
 		case live && packages > 0:
-			a.progress(phase + i18n.New(" (package %d)", "（第 %d 个包）").Format(lang, packages))
+			a.progress(activity + i18n.New(" (package %d)", "（第 %d 个包）").Format(lang, packages))
 		case live:
-			a.progress(phase)
-		case phase != last && phase != "":
-			fmt.Fprintln(a.errOut, phase)
+			a.progress(activity)
+		case activity != last && activity != "":
+			fmt.Fprintln(a.errOut, activity)
 		}
-		last = phase
+		last = activity
 	}
 }
 

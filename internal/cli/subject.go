@@ -24,7 +24,7 @@ type subject struct {
 	setup catalog.Setup
 
 	// At most one of these is set.
-	isLeg    bool              // the setup names a leg of the route in place of a variant
+	isPhase  bool              // the setup names a phase of the route in place of a variant
 	recorded *recording.Stored // a user's recorded run
 	real     *reallib.Story    // the shipped runs of a real library
 }
@@ -52,12 +52,12 @@ func findSubject(name string, m *momentFlags) (*subject, error) {
 		return nil, err
 	}
 	src := sourceOf(name, sc)
-	legs := legNames(src)
-	if err := m.checkVariant(sc, legs); err != nil {
+	phases := phaseNames(src)
+	if err := m.checkVariant(sc, phases); err != nil {
 		return nil, err
 	}
-	if m.namesLeg(legs) {
-		return legSubject(src, m)
+	if m.namesPhase(phases) {
+		return phaseSubject(src, m)
 	}
 	setup, err := m.setup(sc)
 	if err != nil {

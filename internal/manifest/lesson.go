@@ -39,7 +39,7 @@ type Manifest struct {
 	// without that moment, it stays at its own mark.
 	Postponed map[string]string
 
-	// NoQuiz keeps a training's quiz from choosing the lesson by itself. Set it if a picture gives
+	// NoQuiz keeps a workshop's quiz from choosing the lesson by itself. Set it if a picture gives
 	// the answer to a question away.
 	NoQuiz bool `yaml:"no-quiz"`
 

@@ -34,8 +34,8 @@ func eachRoute(t *testing.T, check func(t *testing.T, screens []*route.Screen, r
 	for _, chapter := range lib.Chapters(i18n.English) {
 		for _, lesson := range sweep.Sample(chapter.Lessons) {
 			t.Run(lesson.ID, func(t *testing.T) {
-				plan, runs := route.Plan{Route: route.Of(lesson)}, map[string]route.Recorded{}
-				for _, name := range route.Of(lesson) {
+				plan, runs := route.Plan{MainVariants: route.MainVariants(lesson)}, map[string]route.Recorded{}
+				for _, name := range route.MainVariants(lesson) {
 					runs[name] = open(t, lesson.ID, name)
 					s, err := scene.OfRecording(runs[name].Recording, runs[name].Timeline)
 					if err != nil {
@@ -119,8 +119,8 @@ func TestGraph_hintsWaitForAQuietScreen(t *testing.T) {
 
 func TestGraph_catchesUp(t *testing.T) {
 	plan := route.Plan{
-		Route:    []string{"a", "b"},
-		Variants: []route.Variant{{Name: "a"}, {Name: "b"}, {Name: "aside"}},
+		MainVariants: []string{"a", "b"},
+		Variants:     []route.Variant{{Name: "a"}, {Name: "b"}, {Name: "aside"}},
 	}
 	g := plan.Graph()
 	for from, want := range map[string][]string{"a": {"a", "b"}, "b": {"b", "a", "b"}, "aside": {"aside", "a", "b"}} {
@@ -140,9 +140,9 @@ func TestGraph_duel(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	g := (&route.Plan{Route: []string{"del"}, Variants: []route.Variant{{Name: "del"}}, Material: m}).Graph()
+	g := (&route.Plan{MainVariants: []string{"del"}, Variants: []route.Variant{{Name: "del"}}, Material: m}).Graph()
 	const fromChoice = "mend, verdict, why race, code, why rematch"
-	choices := g.Screen(g.Legs[catalog.PatchLeg]).Choices
+	choices := g.Screen(g.Phases[catalog.PatchPhase]).Choices
 	variant, _ := g.Locate(route.Cursor{Variant: "del"})
 	for from, want := range map[route.ID]string{
 		g.Start:       "why meet, code, dial move, why move, " + fromChoice,
@@ -158,9 +158,9 @@ func TestGraph_duel(t *testing.T) {
 		}
 	}
 
-	fix := g.Screen(g.Legs[catalog.FixLeg])
+	fix := g.Screen(g.Phases[catalog.FixPhase])
 	for attack, want := range map[int]int{0: m.Duel.Attack().Shown, 11: 11} {
-		if got := (route.Dials{catalog.AttackLeg: attack}).Position(m.Duel, fix); got != want {
+		if got := (route.Dials{catalog.AttackPhase: attack}).Position(m.Duel, fix); got != want {
 			t.Errorf("after an attack at %d, the fix tells position %d, want %d", attack, got, want)
 		}
 	}

@@ -22,11 +22,11 @@ func open(t *testing.T, id, variant string) route.Recorded {
 
 func TestOf(t *testing.T) {
 	l := catalog.Lesson{Variants: []catalog.Variant{{Name: "a"}, {Name: "b"}}}
-	if got := route.Of(l); !slices.Equal(got, []string{"a", "b"}) {
+	if got := route.MainVariants(l); !slices.Equal(got, []string{"a", "b"}) {
 		t.Errorf("without a tour: %v", got)
 	}
 	l.Tour = []string{"b"}
-	if got := route.Of(l); !slices.Equal(got, l.Tour) {
+	if got := route.MainVariants(l); !slices.Equal(got, l.Tour) {
 		t.Errorf("with a tour: %v", got)
 	}
 }
@@ -74,7 +74,7 @@ func TestOpening_anotherAnswer(t *testing.T) {
 	}
 }
 
-func TestHalts(t *testing.T) {
+func TestWaypoints(t *testing.T) {
 	run := open(t, "redis/03-get-then-del", "get-then-del")
 	tl := run.Timeline
 	tl.Stops = []int{3, 9, 10, 12}
@@ -86,7 +86,7 @@ func TestHalts(t *testing.T) {
 		12: fmt.Sprintf("12 %d ", tl.Len()),
 	} {
 		got := ""
-		for _, h := range route.Halts(run, questions, opening) {
+		for _, h := range route.Waypoints(run, questions, opening) {
 			got += fmt.Sprint(h.Step, map[bool]string{true: "? ", false: " "}[h.Asks != nil])
 		}
 		if got != want {

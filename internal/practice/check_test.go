@@ -23,7 +23,7 @@ func TestCheck_beforeCompiling(t *testing.T) {
 func TestBuildLog_warnsOnlyOfColdBuild(t *testing.T) {
 	for packages, want := range map[int]bool{2: false, 10: false, 300: true} {
 		f, warned := started(t), false
-		f.Progress = func(phase string, _ int) { warned = warned || strings.Contains(phase, "minutes") }
+		f.Progress = func(activity string, _ int) { warned = warned || strings.Contains(activity, "minutes") }
 		fmt.Fprint(&buildLog{folder: f}, strings.Repeat("a/b\n", packages))
 		if warned != want {
 			t.Errorf("%d packages: warned = %v", packages, warned)

@@ -17,9 +17,9 @@ import (
 type Folder struct {
 	Dir  string
 	Lang i18n.Lang // of texts and errors
-	// Progress, unless nil, is called at the start of each slow phase, and then with the
-	// number of packages that the phase has finished. Calls do not overlap.
-	Progress func(phase string, packages int)
+	// Progress, unless nil, is called at the start of each slow activity, and then with the
+	// number of packages that the activity has finished. Calls do not overlap.
+	Progress func(activity string, packages int)
 }
 
 const checkProgram = `// "lockstep practice check" builds and runs this program. Your work belongs in ../lock.go.
@@ -84,8 +84,8 @@ func (f Folder) errorf(format i18n.Text, args ...any) error {
 	return fmt.Errorf(format.In(f.Lang), args...)
 }
 
-func (f Folder) report(phase i18n.Text, packages int) {
+func (f Folder) report(activity i18n.Text, packages int) {
 	if f.Progress != nil {
-		f.Progress(phase.In(f.Lang), packages)
+		f.Progress(activity.In(f.Lang), packages)
 	}
 }

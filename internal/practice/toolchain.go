@@ -98,11 +98,11 @@ type buildLog struct {
 const coldBuild = 50
 
 func (b *buildLog) compiling() {
-	phase := i18n.New("Compiling", "正在编译")
+	activity := i18n.New("Compiling", "正在编译")
 	if b.packages >= coldBuild {
-		phase = i18n.New("Compiling the simulator once; this can take minutes", "首次编译模拟器，可能需要几分钟")
+		activity = i18n.New("Compiling the simulator once; this can take minutes", "首次编译模拟器，可能需要几分钟")
 	}
-	b.folder.report(phase, b.packages)
+	b.folder.report(activity, b.packages)
 }
 
 func (b *buildLog) Write(p []byte) (int, error) {

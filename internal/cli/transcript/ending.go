@@ -33,10 +33,10 @@ func (t *lessonText) ending(ctx context.Context, lesson catalog.Lesson) error {
 
 // further names the variants beside the route. The lesson's Java follows, and the command that prints
 // its story on a real library.
-func (t *lessonText) further(lesson catalog.Lesson, legs []catalog.Leg) {
+func (t *lessonText) further(lesson catalog.Lesson, phases []catalog.Phase) {
 	lang := t.opts.Lang
 	others := slices.DeleteFunc(catalog.VariantNames(lesson), func(name string) bool {
-		return slices.Contains(legs, catalog.Leg{Kind: catalog.LegVariant, Name: name})
+		return slices.Contains(phases, catalog.Phase{Kind: catalog.PhaseVariant, Name: name})
 	})
 	if len(others) > 0 {
 		further := i18n.New("Further variants, each with --variant NAME: %s", "其他方案（用 --variant 名称 查看）：%s")
@@ -50,7 +50,7 @@ func (t *lessonText) further(lesson catalog.Lesson, legs []catalog.Leg) {
 
 func endingOf(ctx context.Context, lib catalog.Library, lesson catalog.Lesson) (scene.Ending, error) {
 	var variants []scene.Variant
-	for _, name := range route.Of(lesson) {
+	for _, name := range route.MainVariants(lesson) {
 		rec, err := lib.Open(ctx, lesson.ID, name)
 		if err != nil {
 			return scene.Ending{}, err

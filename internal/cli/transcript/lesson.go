@@ -107,7 +107,7 @@ func (t *lessonText) measures() error {
 	return writeMeasures(t, t.results)
 }
 
-// route writes the legs and the ending. A duel precedes the lesson's text, which tells its solution.
+// route writes the phases and the ending. A duel precedes the lesson's text, which tells its solution.
 func (t *lessonText) route(ctx context.Context) error {
 	lang := t.opts.Lang
 	lesson := catalog.Chapters(t.lib.Chapters(lang)).Find(t.opts.Lesson.ID)
@@ -117,31 +117,31 @@ func (t *lessonText) route(ctx context.Context) error {
 	}
 	if m == nil {
 		m = &catalog.Material{}
-		for _, name := range route.Of(lesson) {
-			m.Legs = append(m.Legs, catalog.Leg{Kind: catalog.LegVariant, Name: name})
+		for _, name := range route.MainVariants(lesson) {
+			m.Phases = append(m.Phases, catalog.Phase{Kind: catalog.PhaseVariant, Name: name})
 		}
 	}
-	if route.HasVariants(m.Legs) {
+	if route.HasVariants(m.Phases) {
 		t.explanation()
-		err = errors.Join(t.legs(m), t.measures(), t.ending(ctx, lesson))
+		err = errors.Join(t.phases(m), t.measures(), t.ending(ctx, lesson))
 	} else {
-		err = errors.Join(t.legs(m), WriteLeg(t, m, string(route.Remember), lang))
+		err = errors.Join(t.phases(m), WritePhase(t, m, string(route.Remember), lang))
 		caveat := i18n.New("The full text follows. Its times are those of the variants that are named after it.",
 			"下面完整讲一遍。文中的时间出自末尾列出的方案，可能与上面的演示不同。")
 		fmt.Fprintf(t, "%s\n\n%s\n", caveat.In(lang), t.body)
 	}
-	t.further(lesson, m.Legs)
+	t.further(lesson, m.Phases)
 	return err
 }
 
-func (t *lessonText) legs(m *catalog.Material) (err error) {
-	for _, leg := range m.Legs {
-		if leg.Kind == catalog.LegVariant {
-			result := slicex.Find(t.results, func(r *runner.Result) bool { return r.Variant == leg.Name })
+func (t *lessonText) phases(m *catalog.Material) (err error) {
+	for _, phase := range m.Phases {
+		if phase.Kind == catalog.PhaseVariant {
+			result := slicex.Find(t.results, func(r *runner.Result) bool { return r.Variant == phase.Name })
 			err = Write(t, result, t.opts)
 			t.WriteString("\n")
 		} else {
-			err = WriteLeg(t, m, leg.Name, t.opts.Lang)
+			err = WritePhase(t, m, phase.Name, t.opts.Lang)
 		}
 		if err != nil {
 			return err

@@ -77,7 +77,7 @@ func TestWriteLesson_duel(t *testing.T) {
 	d := m.Duel
 	for _, lang := range []i18n.Lang{i18n.English, i18n.Chinese} {
 		text := plain(t, "redis/02", lang, nil)
-		code := m.Sheets[m.Legs[1].Name].Blocks[0].Lines[0].Text
+		code := m.Sheets[m.Phases[1].Name].Blocks[0].Lines[0].Text
 		want := []string{code, d.Goal.In(lang), d.InWords(d.Attack()).In(lang)}
 		for _, p := range d.Patches {
 			want = append(want, p.Label.In(lang), p.Lines[0].Text)

@@ -14,38 +14,38 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 )
 
-// WriteLeg writes the leg of a route that has a name, or the ending for [route.Remember]. The leg must be no variant.
-func WriteLeg(w io.Writer, m *catalog.Material, name string, lang i18n.Lang) error {
-	t := &legText{Material: m, lang: lang}
+// WritePhase writes the phase of a route that has a name, or the ending for [route.Remember]. The phase must be no variant.
+func WritePhase(w io.Writer, m *catalog.Material, name string, lang i18n.Lang) error {
+	t := &phaseText{Material: m, lang: lang}
 	if name == string(route.Remember) {
 		t.ending()
 	}
-	for _, leg := range m.Legs {
-		if leg.Name == name {
-			t.leg(leg)
+	for _, phase := range m.Phases {
+		if phase.Name == name {
+			t.phase(phase)
 		}
 	}
 	_, err := io.WriteString(w, t.String())
 	return err
 }
 
-// legText collects the Markdown of a leg. Each paragraph ends with a blank line.
-type legText struct {
+// phaseText collects the Markdown of a phase. Each paragraph ends with a blank line.
+type phaseText struct {
 	strings.Builder
 	*catalog.Material
 	lang i18n.Lang
 }
 
-func (t *legText) say(prefix string, text i18n.Text) {
+func (t *phaseText) say(prefix string, text i18n.Text) {
 	if !text.IsZero() {
 		fmt.Fprintf(t, "%s%s\n\n", prefix, text.In(t.lang))
 	}
 }
 
-func (t *legText) leg(leg catalog.Leg) {
-	switch d := t.Duel; leg.Kind {
-	case catalog.LegCode:
-		sheet := t.Sheets[leg.Name]
+func (t *phaseText) phase(phase catalog.Phase) {
+	switch d := t.Duel; phase.Kind {
+	case catalog.PhaseCode:
+		sheet := t.Sheets[phase.Name]
 		t.say("## ", sheet.Title)
 		for _, block := range sheet.Blocks {
 			t.say("", block.Caption)
@@ -55,15 +55,15 @@ func (t *legText) leg(leg catalog.Leg) {
 			t.say("- ", line)
 		}
 		t.say("", sheet.Text)
-	case catalog.LegRun:
-		t.say("## ", i18n.Sprintf("A run: %s", "运行：%s", d.Rounds[leg.Name].Label))
-		t.stops(d.Rounds[leg.Name])
-	case catalog.LegAttack:
+	case catalog.PhaseRun:
+		t.say("## ", i18n.Sprintf("A run: %s", "运行：%s", d.Rounds[phase.Name].Label))
+		t.stops(d.Rounds[phase.Name])
+	case catalog.PhaseAttack:
 		t.attack(d.Attack())
-	case catalog.LegMend:
-		t.mend()
-	case catalog.LegFix:
-		fix := d.Rounds[leg.Name]
+	case catalog.PhasePatches:
+		t.patches()
+	case catalog.PhaseFix:
+		fix := d.Rounds[phase.Name]
 		t.say("## ", i18n.Sprintf("The fix: %s", "修复之后：%s", fix.Label))
 		t.result(fix, fix.Shown)
 		t.stops(fix)
@@ -71,7 +71,7 @@ func (t *legText) leg(leg catalog.Leg) {
 }
 
 // code writes lines of code in one piece, without their signs.
-func (t *legText) code(lines []catalog.CodeLine) {
+func (t *phaseText) code(lines []catalog.CodeLine) {
 	if len(lines) == 0 {
 		return
 	}
@@ -83,7 +83,7 @@ func (t *legText) code(lines []catalog.CodeLine) {
 }
 
 // patch writes a patch. Its signs become words, since screen readers skip punctuation.
-func (t *legText) patch(lines []catalog.CodeLine) {
+func (t *phaseText) patch(lines []catalog.CodeLine) {
 	for i, line := range lines {
 		if i == 0 || lines[i-1].Sign != line.Sign {
 			t.say("", signWords[line.Sign])
@@ -101,7 +101,7 @@ var signWords = map[string]i18n.Text{
 }
 
 // stops writes the narration of a round's shown run.
-func (t *legText) stops(r *catalog.Round) {
+func (t *phaseText) stops(r *catalog.Round) {
 	p := r.Positions[r.Shown]
 	tl, texts := timeline.New(p.Recording.Trace), catalog.TextIn(p.Recording, t.lang)
 	for _, step := range p.Stops {
@@ -118,18 +118,18 @@ func (t *legText) stops(r *catalog.Round) {
 	}
 }
 
-func (t *legText) result(r *catalog.Round, position int) {
+func (t *phaseText) result(r *catalog.Round, position int) {
 	t.say("", i18n.Sprintf("[%s] %s", "[%s] %s", r.Setting(t.Duel.Values[position]), r.Positions[position].Result))
 }
 
-func (t *legText) strip(r *catalog.Round, second bool) {
+func (t *phaseText) strip(r *catalog.Round, second bool) {
 	if second {
 		t.say("", i18n.Sprintf("A second attack: %s", "换一种方式复现：%s", r.Question))
 	}
 	t.say("- ", i18n.Sprintf("%s: %s", "%s：%s", r.Label, t.Duel.InWords(r)))
 }
 
-func (t *legText) attack(r *catalog.Round) {
+func (t *phaseText) attack(r *catalog.Round) {
 	t.say("## ", i18n.New("Break it", "复现问题"))
 	t.say("", t.Duel.Goal)
 	t.code(t.Duel.Code)
@@ -143,8 +143,8 @@ func (t *legText) attack(r *catalog.Round) {
 	t.stops(r)
 }
 
-// mend writes all patches before the first verdict, so that the reader can choose.
-func (t *legText) mend() {
+// patches writes all patches before the first verdict, so that the reader can choose.
+func (t *phaseText) patches() {
 	d := t.Duel
 	t.say("## ", i18n.New("Mend it", "修复问题"))
 	t.say("", d.Ask)
@@ -168,7 +168,7 @@ func (t *legText) mend() {
 	}
 }
 
-func (t *legText) ending() {
+func (t *phaseText) ending() {
 	t.say("## ", inTheEnd)
 	t.say("", t.Duel.Attack().Question)
 	for _, s := range t.Duel.Strips() {

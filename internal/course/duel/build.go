@@ -24,7 +24,7 @@ type builder struct {
 	runs  map[string][]*run // by round and position
 }
 
-// Build makes all runs of a lesson that has [Legs]. Each recording gets the texts, with its own narration.
+// Build makes all runs of a lesson that has [Phases]. Each recording gets the texts, with its own narration.
 // It fails if ctx ends, or if a run lacks a stop or a line of code that the file names.
 func Build(ctx context.Context, id string, texts map[i18n.Lang]catalog.Explanations) (*catalog.Material, error) {
 	b := &builder{file: fileOf(id), id: id, texts: texts}
@@ -39,7 +39,7 @@ func Build(ctx context.Context, id string, texts map[i18n.Lang]catalog.Explanati
 }
 
 func (b *builder) material(ctx context.Context) (m *catalog.Material, err error) {
-	m = &catalog.Material{Legs: b.legs(), Sheets: map[string]catalog.Sheet{}}
+	m = &catalog.Material{Phases: b.phases(), Sheets: map[string]catalog.Sheet{}}
 	if b.Scenario != "" {
 		if m.Duel, err = b.duel(ctx); err != nil {
 			return nil, err
@@ -64,10 +64,10 @@ func (b *builder) duel(ctx context.Context) (d *catalog.Duel, err error) {
 			return nil, err
 		}
 	}
-	attack := b.shownRun(catalog.AttackLeg)
+	attack := b.shownRun(catalog.AttackPhase)
 	d.Goal, d.Ask, d.Counted = attack.fill(b.Goal), attack.fill(b.Ask), b.Counted
 	if b.Edge {
-		d.Edge = slices.IndexFunc(b.runs[catalog.AttackLeg], (*run).breaks)
+		d.Edge = slices.IndexFunc(b.runs[catalog.AttackPhase], (*run).breaks)
 	}
 	if b.Dial.Code != nil {
 		if d.Code, d.Gaps, err = b.Dial.code(attack.Result); err != nil {
@@ -85,7 +85,7 @@ func (b *builder) duel(ctx context.Context) (d *catalog.Duel, err error) {
 }
 
 func (f *file) isSingleRun(round string) bool {
-	return slices.Contains(f.legs(), catalog.Leg{Kind: catalog.LegRun, Name: round})
+	return slices.Contains(f.phases(), catalog.Phase{Kind: catalog.PhaseRun, Name: round})
 }
 
 // runAll makes the runs of all rounds, on all processors.
@@ -124,7 +124,7 @@ func (b *builder) round(name string) (*catalog.Round, error) {
 	round.Question = b.shownRun(name).fill(cmp.Or(spec.Question, b.Question))
 	for i, r := range b.runs[name] {
 		var stops []stop
-		if b.isSingleRun(name) || b.runs[catalog.AttackLeg][i].breaks() { // the learner can step through it
+		if b.isSingleRun(name) || b.runs[catalog.AttackPhase][i].breaks() { // the learner can step through it
 			stops = spec.Stops
 		}
 		position, err := r.position(stops, b.texts)
@@ -140,11 +140,11 @@ func (b *builder) shownRun(round string) *run { return b.runs[round][b.shown(rou
 
 func (b *builder) patch(p patch) (catalog.Patch, error) {
 	made := catalog.Patch{
-		Label: p.Label, Right: p.Rounds[0] == catalog.FixLeg, Rounds: p.Rounds,
+		Label: p.Label, Right: p.Rounds[0] == catalog.FixPhase, Rounds: p.Rounds,
 		Verdict: b.shownRun(p.Rounds[0]).fill(p.Verdict),
 	}
 	for _, c := range p.Code {
-		lines, err := c.lines(b.shownRun(catalog.AttackLeg).Result, b.shownRun(p.Rounds[0]).Result)
+		lines, err := c.lines(b.shownRun(catalog.AttackPhase).Result, b.shownRun(p.Rounds[0]).Result)
 		if err != nil {
 			return made, err
 		}
@@ -159,7 +159,7 @@ func (b *builder) sheet(ctx context.Context, s sheet) (catalog.Sheet, error) {
 	}
 	made := catalog.Sheet{Title: s.Title, Text: s.Say}
 	if b.runs != nil {
-		made.Text = b.shownRun(catalog.AttackLeg).fill(s.Say)
+		made.Text = b.shownRun(catalog.AttackPhase).fill(s.Say)
 	}
 	for _, block := range s.Blocks {
 		result, err := b.resultOf(ctx, block.Run)
@@ -178,7 +178,7 @@ func (b *builder) sheet(ctx context.Context, s sheet) (catalog.Sheet, error) {
 // resultOf returns the shown run of a round, or else runs the lesson's variant of that name.
 func (b *builder) resultOf(ctx context.Context, name string) (*runner.Result, error) {
 	if name == "" {
-		name = catalog.AttackLeg
+		name = catalog.AttackPhase
 	}
 	if b.runs[name] != nil {
 		return b.shownRun(name).Result, nil

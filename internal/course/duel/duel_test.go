@@ -24,7 +24,7 @@ func TestBuild_everyLesson(t *testing.T) {
 		if _, err := os.Stat(stripsFile(id)); err == nil && (fileOf(id) == nil || fileOf(id).Scenario == "") {
 			t.Errorf("%s has a strips.golden, but no duel", id)
 		}
-		if Legs(id) == nil {
+		if Phases(id) == nil {
 			continue
 		}
 		t.Run(lessonid.Short(id), func(t *testing.T) {
@@ -34,7 +34,7 @@ func TestBuild_everyLesson(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			checkLegs(t, id, m.Legs)
+			checkPhases(t, id, m.Phases)
 			if len(m.Sheets) == 0 {
 				t.Error("the route shows no code")
 			}
@@ -42,7 +42,7 @@ func TestBuild_everyLesson(t *testing.T) {
 				checkCode(t, m)
 			}
 			if m.Duel == nil {
-				checkVariants(t, id, m.Legs)
+				checkVariants(t, id, m.Phases)
 				return
 			}
 			t.Run("strips", func(t *testing.T) { checkStrips(t, id, m.Duel) })
@@ -92,25 +92,25 @@ func checkCode(t *testing.T, m *catalog.Material) {
 	}
 }
 
-// checkLegs requires names that a link can tell from those of variants.
-func checkLegs(t *testing.T, id string, legs []catalog.Leg) {
+// checkPhases requires names that a link can tell from those of variants.
+func checkPhases(t *testing.T, id string, phases []catalog.Phase) {
 	sc, err := scenarios.Load(id)
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, leg := range legs {
-		if isVariant := sc.Variant(leg.Name) != nil; isVariant != (leg.Kind == catalog.LegVariant) {
-			t.Errorf("leg %v: a variant has its name: %t", leg, isVariant)
+	for _, phase := range phases {
+		if isVariant := sc.Variant(phase.Name) != nil; isVariant != (phase.Kind == catalog.PhaseVariant) {
+			t.Errorf("phase %v: a variant has its name: %t", phase, isVariant)
 		}
 	}
 }
 
 // checkVariants requires the manifest's main variants, in their order.
-func checkVariants(t *testing.T, id string, legs []catalog.Leg) {
+func checkVariants(t *testing.T, id string, phases []catalog.Phase) {
 	var got []string
-	for _, leg := range legs {
-		if leg.Kind == catalog.LegVariant {
-			got = append(got, leg.Name)
+	for _, phase := range phases {
+		if phase.Kind == catalog.PhaseVariant {
+			got = append(got, phase.Name)
 		}
 	}
 	if want := lessons.RouteOf(id).Variants; !slices.Equal(got, want) {
@@ -143,7 +143,7 @@ func falseClaims(t *testing.T, r *run) []string {
 
 func TestClaims_plantedLie(t *testing.T) {
 	const id = "redis/02-del-mis-delete"
-	r := &run{file: fileOf(id), id: id, round: catalog.AttackLeg, value: "400ms"}
+	r := &run{file: fileOf(id), id: id, round: catalog.AttackPhase, value: "400ms"}
 	if err := r.measure(t.Context()); err != nil {
 		t.Fatal(err)
 	}
@@ -265,7 +265,7 @@ func checkStrips(t *testing.T, id string, d *catalog.Duel) {
 // BenchmarkBuild reports the time for all runs of each lesson.
 func BenchmarkBuild(b *testing.B) {
 	for _, id := range scenarios.List() {
-		if Legs(id) == nil {
+		if Phases(id) == nil {
 			continue
 		}
 		b.Run(lessonid.Short(id), func(b *testing.B) {

@@ -16,7 +16,7 @@ import (
 
 // file is a lesson's screens.yaml. Each text is a list of the English and the Chinese wording.
 type file struct {
-	Route  []string // "attack", "mend", "fix", or another kind of leg followed by its name
+	Route  []string // "attack", "patches", "fix", or another kind of phase followed by its name
 	Sheets map[string]sheet
 
 	// Scenario has a variant for each round, and {dial} where the dial's value goes. It is empty
@@ -78,7 +78,7 @@ type stop struct {
 
 type patch struct {
 	Label   i18n.Text
-	Rounds  []string // those of the right one begin with catalog.FixLeg
+	Rounds  []string // those of the right one begin with catalog.FixPhase
 	Code    []change
 	Verdict i18n.Text
 }
@@ -106,28 +106,28 @@ func fileOf(id string) *file {
 	return f
 }
 
-// Legs returns the legs of a built-in lesson, or nil if its route has only variants.
-func Legs(id string) []catalog.Leg {
+// Phases returns the phases of a built-in lesson, or nil if its route has only variants.
+func Phases(id string) []catalog.Phase {
 	if f := fileOf(id); f != nil {
-		return f.legs()
+		return f.phases()
 	}
 	return nil
 }
 
-func (f *file) legs() (legs []catalog.Leg) {
+func (f *file) phases() (phases []catalog.Phase) {
 	for _, entry := range f.Route {
 		kind, name, _ := strings.Cut(entry, " ")
-		switch catalog.LegKind(kind) {
-		case catalog.LegAttack:
-			name = catalog.AttackLeg
-		case catalog.LegMend:
-			name = catalog.PatchLeg
-		case catalog.LegFix:
-			name = catalog.FixLeg
+		switch catalog.PhaseKind(kind) {
+		case catalog.PhaseAttack:
+			name = catalog.AttackPhase
+		case catalog.PhasePatches:
+			name = catalog.PatchPhase
+		case catalog.PhaseFix:
+			name = catalog.FixPhase
 		}
-		legs = append(legs, catalog.Leg{Kind: catalog.LegKind(kind), Name: name})
+		phases = append(phases, catalog.Phase{Kind: catalog.PhaseKind(kind), Name: name})
 	}
-	return legs
+	return phases
 }
 
 // positions returns the dial's values as a scenario writes them, and their labels.

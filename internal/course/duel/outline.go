@@ -11,21 +11,21 @@ type Screen struct {
 	CodeLines int
 }
 
-// Outline returns the screens that a reader meets in one of a lesson's [Legs], if the first choice of
+// Outline returns the screens that a reader meets in one of a lesson's [Phases], if the first choice of
 // a patch is right. It runs nothing, and returns nil for a variant.
-func Outline(id string, leg catalog.Leg) (screens []Screen) {
+func Outline(id string, phase catalog.Phase) (screens []Screen) {
 	f := fileOf(id)
 	var texts []i18n.Text
 	var code []catalog.CodeLine
-	switch leg.Kind {
-	case catalog.LegCode:
-		s := f.Sheets[leg.Name]
+	switch phase.Kind {
+	case catalog.PhaseCode:
+		s := f.Sheets[phase.Name]
 		for _, b := range s.Blocks {
 			lines, _ := b.read() // Build reports the error
 			texts, code = append(texts, b.Caption), append(code, lines...)
 		}
 		return []Screen{screenOf(code, append(texts, s.Title, s.Say)...)}
-	case catalog.LegMend:
+	case catalog.PhasePatches:
 		var verdict i18n.Text
 		for _, p := range f.Patches {
 			texts = append(texts, p.Label)
@@ -33,15 +33,15 @@ func Outline(id string, leg catalog.Leg) (screens []Screen) {
 				lines, _ := c.read()
 				code = append(code, lines...)
 			}
-			if p.Rounds[0] == catalog.FixLeg {
+			if p.Rounds[0] == catalog.FixPhase {
 				verdict = p.Verdict
 			}
 		}
 		return []Screen{screenOf(code, append(texts, f.Ask)...), screenOf(nil, f.Question, verdict)}
-	case catalog.LegAttack:
+	case catalog.PhaseAttack:
 		screens = append(screens, screenOf(nil, f.Goal, f.Results[0].Say))
 	}
-	for _, s := range f.Rounds[leg.Name].Stops {
+	for _, s := range f.Rounds[phase.Name].Stops {
 		screens = append(screens, screenOf(nil, s.Say))
 	}
 	return screens

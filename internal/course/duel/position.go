@@ -72,7 +72,7 @@ func (r *run) recording(texts map[i18n.Lang]catalog.Explanations) (*catalog.Reco
 		Plans: whatif.Plans(r.Scenario, r.round, params), Params: params,
 		Focus: catalog.Focus{Headline: cmp.Or(r.file.Headline, lessons.RouteOf(r.id).Headline), Rows: r.file.Rows},
 	}
-	if r.round == catalog.FixLeg { // the lock's other mistakes belong to later lessons
+	if r.round == catalog.FixPhase { // the lock's other mistakes belong to later lessons
 		rec.Mistake = nil
 	}
 	if rec.Focus.Rows == nil {

@@ -25,7 +25,7 @@ func TestLab_changesADuelsOwnRun(t *testing.T) {
 			if err != nil || same.Step != 0 || same.Recording != round.Positions[round.Shown].Recording {
 				t.Fatalf("%+v is not the run of the duel: %+v, %v", setup, same, err)
 			}
-			if name != catalog.AttackLeg {
+			if name != catalog.AttackPhase {
 				continue
 			}
 			offers, err := lib.Offers(ctx, setup, 2)

@@ -28,13 +28,13 @@ func onRoute(t *testing.T, id string, lang i18n.Lang) string {
 		t.Fatal(err)
 	}
 	all := []string{l.Title, l.Question, l.Section("remember")}
-	legs := duel.Legs(id)
-	for _, leg := range legs {
-		for _, s := range duel.Outline(id, leg) {
+	phases := duel.Phases(id)
+	for _, phase := range phases {
+		for _, s := range duel.Outline(id, phase) {
 			all = append(all, s.Text.In(lang))
 		}
 	}
-	if !route.HasVariants(legs) {
+	if !route.HasVariants(phases) {
 		return strings.Join(all, "\n")
 	}
 	all = append(all, l.Intro())

@@ -16,17 +16,17 @@ var _ catalog.Extras = (*Library)(nil)
 // materials keeps the *catalog.Material of built-in lessons by ID, since a duel takes up to a hundred runs.
 var materials sync.Map
 
-// Legs implements [catalog.Extras]. A user's copy of a lesson has none.
-func (l *Library) Legs(id string) []catalog.Leg {
+// Phases implements [catalog.Extras]. A user's copy of a lesson has none.
+func (l *Library) Phases(id string) []catalog.Phase {
 	if l.Watches(id) || outlines()[id] == nil {
 		return nil
 	}
-	return duel.Legs(id)
+	return duel.Phases(id)
 }
 
 // Material implements [catalog.Extras].
 func (l *Library) Material(ctx context.Context, id string) (*catalog.Material, error) {
-	if l.Legs(id) == nil {
+	if l.Phases(id) == nil {
 		return nil, nil
 	}
 	if known, ok := materials.Load(id); ok {
@@ -46,7 +46,7 @@ func (l *Library) Material(ctx context.Context, id string) (*catalog.Material, e
 // duelRun parses the name of a duel's run; see [catalog.RunName].
 func (l *Library) duelRun(id, name string) (round string, position int, ok bool) {
 	round, position, ok = catalog.ParseRunName(name)
-	return round, position, ok && l.Legs(id) != nil
+	return round, position, ok && l.Phases(id) != nil
 }
 
 func (l *Library) openDuelRun(ctx context.Context, id, round string, position int) (*catalog.Recording, error) {

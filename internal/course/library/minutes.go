@@ -26,8 +26,8 @@ const (
 )
 
 // toPlay is the time for turning a dial or weighing patches, beyond the reading.
-var toPlay = map[catalog.LegKind]time.Duration{
-	catalog.LegAttack: 40 * time.Second, catalog.LegMend: 45 * time.Second,
+var toPlay = map[catalog.PhaseKind]time.Duration{
+	catalog.PhaseAttack: 40 * time.Second, catalog.PhasePatches: 45 * time.Second,
 }
 
 // estimates caches the lessons' minutes, which the start screen and every ending show.
@@ -58,12 +58,12 @@ func estimateMinutes(id string) int {
 	}
 	total := reading(text.Question) + reading(text.Section("remember")) + forTheEnd
 	seen := map[string]bool{}
-	legs, variants := duel.Legs(id), route.Of(cachedLesson(id, i18n.English))
-	if !route.HasVariants(legs) {
+	phases, variants := duel.Phases(id), route.MainVariants(cachedLesson(id, i18n.English))
+	if !route.HasVariants(phases) {
 		variants = nil
 	}
-	for _, leg := range legs {
-		total += materialTime(id, leg)
+	for _, phase := range phases {
+		total += materialTime(id, phase)
 	}
 	for i, variant := range variants {
 		if i > 0 {
@@ -71,8 +71,8 @@ func estimateMinutes(id string) int {
 		}
 		for _, mark := range text.Marks() {
 			narration, ok := text.Narration(mark, variant)
-			aside := slices.Contains(manifest.Of(id).Variants[variant].SkippedMarks, mark)
-			if !ok || aside || seen[narration] || !hasMark(sc, variant, mark) {
+			skipped := slices.Contains(manifest.Of(id).Variants[variant].SkippedMarks, mark)
+			if !ok || skipped || seen[narration] || !hasMark(sc, variant, mark) {
 				continue
 			}
 			seen[narration] = true
@@ -87,9 +87,9 @@ func estimateMinutes(id string) int {
 	return max(1, int(total.Round(time.Minute)/time.Minute))
 }
 
-func materialTime(id string, leg catalog.Leg) time.Duration {
-	total := toPlay[leg.Kind]
-	for _, s := range duel.Outline(id, leg) {
+func materialTime(id string, phase catalog.Phase) time.Duration {
+	total := toPlay[phase.Kind]
+	for _, s := range duel.Outline(id, phase) {
 		total += perStop + reading(s.Text.En) + time.Duration(s.CodeLines)*perCodeLine
 	}
 	return total

@@ -9,20 +9,20 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 )
 
-// TestMinutes_nearTheRoute compares the estimate from the texts with the halts of the real runs.
+// TestMinutes_nearTheRoute compares the estimate from the texts with the waypoints of the real runs.
 func TestMinutes_nearTheRoute(t *testing.T) {
 	lib := New(nil)
 	for _, id := range lib.Path() {
 		lesson := cachedLesson(id, i18n.English)
 		want := reading(lesson.Question) + forTheEnd
-		if !route.HasVariants(lib.Legs(id)) {
+		if !route.HasVariants(lib.Phases(id)) {
 			continue
 		}
-		for _, leg := range lib.Legs(id) {
-			want += materialTime(id, leg)
+		for _, phase := range lib.Phases(id) {
+			want += materialTime(id, phase)
 		}
 		var before route.Recorded
-		for _, variant := range route.Of(lesson) {
+		for _, variant := range route.MainVariants(lesson) {
 			rec, err := lib.Open(t.Context(), id, variant)
 			if err != nil {
 				t.Fatal(err)
@@ -33,9 +33,9 @@ func TestMinutes_nearTheRoute(t *testing.T) {
 			} else {
 				opening = route.Opening(route.Recorded{Recording: rec, Timeline: tl}, before)
 			}
-			for _, halt := range route.Halts(route.Recorded{Recording: rec, Timeline: tl}, text.Predictions, opening) {
-				if halt.Asks != nil {
-					want += reading(halt.Asks.Text) + perQuestion
+			for _, waypoint := range route.Waypoints(route.Recorded{Recording: rec, Timeline: tl}, text.Predictions, opening) {
+				if waypoint.Asks != nil {
+					want += reading(waypoint.Asks.Text) + perQuestion
 				} else {
 					want += perStop
 				}

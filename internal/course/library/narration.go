@@ -33,10 +33,10 @@ func (l *Library) texts(ctx context.Context, r *runner.Result, lang i18n.Lang) c
 func lessonTexts(r *runner.Result, lesson *lessons.Lesson) catalog.Explanations {
 	t := commonTexts(lesson.Lang)
 	t.Lesson, t.Summary, t.Predictions = lesson.Body(), lesson.Section("remember"), lessonQuestions(r, lesson)
-	asides := manifest.Of(lesson.ID).Variants[r.Variant].SkippedMarks
+	skipped := manifest.Of(lesson.ID).Variants[r.Variant].SkippedMarks
 	for _, m := range r.Trace.Marks() {
 		if text, ok := lesson.Narration(m.Name, r.Variant); ok {
-			t.Narration[m.Name] = catalog.Narration{Body: text, Aside: slices.Contains(asides, m.Name)}
+			t.Narration[m.Name] = catalog.Narration{Body: text, Aside: slices.Contains(skipped, m.Name)}
 		}
 	}
 	return t

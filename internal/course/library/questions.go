@@ -31,7 +31,7 @@ func lessonQuestions(r *runner.Result, l *lessons.Lesson) []catalog.Prediction {
 		}
 		q.step = max(q.step, postponedTo(l.ID, q.mark, r.Trace))
 		words, _ := l.Ask(q.mark)
-		q.aside = !asks(r.Scenario, l, r.Variant, q.mark)
+		q.skipped = !asks(r.Scenario, l, r.Variant, q.mark)
 		out = q.appendTo(out, r, words)
 	}
 	return out
@@ -52,22 +52,22 @@ func postponedTo(id, question string, t *trace.Trace) int {
 	return 0
 }
 
-// asks reports whether a reader gets a variant's question: it is no aside, and no earlier variant
+// asks reports whether a reader gets a variant's question: it is not skipped, and no earlier variant
 // of the route has asked the same.
 func asks(sc *script.Scenario, l *lessons.Lesson, variant, mark string) bool {
-	isAside := func(variant, mark string) bool {
+	isSkipped := func(variant, mark string) bool {
 		return slices.Contains(manifest.Of(l.ID).Variants[variant].SkippedQuestions, mark)
 	}
 	words, _ := l.Ask(mark)
 	route := lessons.RouteOf(l.ID).Variants
 	for _, earlier := range route[:max(slices.Index(route, variant), 0)] {
 		for _, a := range sc.AsksOf(earlier) {
-			if other, _ := l.Ask(a.Mark.Text); other.Text == words.Text && !isAside(earlier, a.Mark.Text) {
+			if other, _ := l.Ask(a.Mark.Text); other.Text == words.Text && !isSkipped(earlier, a.Mark.Text) {
 				return false
 			}
 		}
 	}
-	return !isAside(variant, mark)
+	return !isSkipped(variant, mark)
 }
 
 // ownQuestions returns the questions of a user's scenario in step order, given the runs of its
@@ -100,7 +100,7 @@ type question struct {
 	ask     script.Ask
 	mark    string
 	step    int
-	aside   bool
+	skipped bool
 	answer  string            // of this run; empty if it gives none
 	answers map[string]string // by variant
 }
@@ -113,7 +113,7 @@ func writtenQuestion(r *runner.Result, a script.Ask) question {
 
 // appendTo adds the question in step order, unless it has no answer or its step is taken.
 func (q question) appendTo(list []catalog.Prediction, r *runner.Result, words lessons.Ask) []catalog.Prediction {
-	p := catalog.Prediction{Mark: q.mark, Event: q.step, Text: words.Text, Answer: words.Find(q.answer), Aside: q.aside}
+	p := catalog.Prediction{Mark: q.mark, Event: q.step, Text: words.Text, Answer: words.Find(q.answer), Aside: q.skipped}
 	at, taken := slices.BinarySearchFunc(list, q.step, func(p catalog.Prediction, step int) int {
 		return p.Event - step
 	})

@@ -51,9 +51,9 @@ func mustBuild(t *testing.T, plan string) *agenda.Training {
 	return s
 }
 
-func halts(p *agenda.Part) (n int) {
+func waypoints(p *agenda.Part) (n int) {
 	for _, r := range p.Runs {
-		n += len(r.Halts())
+		n += len(r.Waypoints())
 	}
 	return n
 }
@@ -117,10 +117,10 @@ func TestBuild_builtIn(t *testing.T) {
 	}
 }
 
-func TestBuild_haltsFollowTheMinutes(t *testing.T) {
+func TestBuild_waypointsFollowTheMinutes(t *testing.T) {
 	s := mustBuild(t, "1 redis/02\n7 redis/02\n30 redis/02")
 	short := &s.Parts[0]
-	if a, b, c := halts(short), halts(&s.Parts[1]), halts(&s.Parts[2]); a >= b || b >= c || short.Needs <= 1 {
+	if a, b, c := waypoints(short), waypoints(&s.Parts[1]), waypoints(&s.Parts[2]); a >= b || b >= c || short.Needs <= 1 {
 		t.Errorf("got %d, %d and %d clicks; the first part needs %d minutes", a, b, c, short.Needs)
 	}
 	if r := short.Runs[0]; len(r.Asks) != 1 || !slices.Contains(r.Stops, catalog.AnswerStep(&r.Asks[0])) || len(short.Runs[1].Asks) > 0 {
@@ -133,8 +133,8 @@ func TestBuild_votesAndJavaTakeTime(t *testing.T) {
 	if votes := len(p[1].Runs[0].Asks) + len(p[1].Runs[1].Asks); len(p[0].Runs[0].Asks) > 0 || votes != 2 || p[1].Needs != p[0].Needs+2 {
 		t.Errorf("%d votes take %d minutes", votes, p[1].Needs-p[0].Needs)
 	}
-	if p[0].Java || !p[2].Java || halts(&p[2]) >= halts(&p[0]) {
-		t.Errorf("%d clicks with Java, %d without", halts(&p[2]), halts(&p[0]))
+	if p[0].Java || !p[2].Java || waypoints(&p[2]) >= waypoints(&p[0]) {
+		t.Errorf("%d clicks with Java, %d without", waypoints(&p[2]), waypoints(&p[0]))
 	}
 }
 

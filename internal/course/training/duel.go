@@ -14,7 +14,7 @@ import (
 
 // The time that the slides of a duel take.
 const (
-	perBoard  = 40 * time.Second // to read one or two sentences aloud, and point at the picture
+	perSlide  = 40 * time.Second // to read one or two sentences aloud, and point at the picture
 	perSheet  = time.Minute      // to go through a whole function
 	perBallot = 90 * time.Second // to read the patches, think, and count hands
 )
@@ -40,7 +40,7 @@ func (s *shelf) duel(ctx context.Context, part *agenda.Part, src source) error {
 		return errors.New(`with "move", the room votes on the move: remove each "?"`)
 	}
 	part.Compares, part.Needs = len(src.variants) > 0, perDuel
-	var row *boardRow
+	var row *slideRow
 	for d := wholeRoute; d >= essentials; d-- {
 		row = layOut(m, d)
 		if part.Duel = &row.Duel; duelTime(part) <= time.Duration(part.Minutes)*time.Minute {
@@ -53,12 +53,12 @@ func (s *shelf) duel(ctx context.Context, part *agenda.Part, src source) error {
 
 // duelTime returns how long all slides of a part with a duel take.
 func duelTime(p *agenda.Part) time.Duration {
-	total := perBallot - perBoard
-	for _, b := range p.Duel.Boards {
+	total := perBallot - perSlide
+	for _, b := range p.Duel.Slides {
 		if b.Kind == route.KindCode {
 			total += perSheet
 		} else {
-			total += perBoard
+			total += perSlide
 		}
 	}
 	if p.Compares {
@@ -70,41 +70,41 @@ func duelTime(p *agenda.Part) time.Duration {
 	return total
 }
 
-// boardRow is a duel whose slides are being laid out.
-type boardRow struct {
+// slideRow is a duel whose slides are being laid out.
+type slideRow struct {
 	agenda.Duel
 	duel  *catalog.Duel
-	named map[slideName]int // indexes into the boards
+	named map[slideName]int // indexes into the slides
 }
 
-func layOut(m *catalog.Material, d depth) *boardRow {
-	r := &boardRow{agenda.Duel{Material: m}, m.Duel, map[slideName]int{}}
-	for i, leg := range m.Legs {
-		switch leg.Kind {
-		case catalog.LegCode:
-			if d == essentials && i+1 < len(m.Legs) && m.Legs[i+1].Kind == catalog.LegCode {
+func layOut(m *catalog.Material, d depth) *slideRow {
+	r := &slideRow{agenda.Duel{Material: m}, m.Duel, map[slideName]int{}}
+	for i, phase := range m.Phases {
+		switch phase.Kind {
+		case catalog.PhaseCode:
+			if d == essentials && i+1 < len(m.Phases) && m.Phases[i+1].Kind == catalog.PhaseCode {
 				continue
 			}
 			r.name(codeSlide)
-			r.add(route.Screen{Kind: route.KindCode, Sheet: leg.Name}, 0)
-		case catalog.LegRun:
-			if _, mended := r.named[fixSlide]; !mended || d == wholeRoute {
-				r.addStops(m.Duel.Rounds[leg.Name])
+			r.add(route.Screen{Kind: route.KindCode, Sheet: phase.Name}, 0)
+		case catalog.PhaseRun:
+			if _, fixed := r.named[fixSlide]; !fixed || d == wholeRoute {
+				r.addStops(m.Duel.Rounds[phase.Name])
 			}
-		case catalog.LegFix:
-			r.addStops(m.Duel.Rounds[leg.Name])
-		case catalog.LegAttack:
+		case catalog.PhaseFix:
+			r.addStops(m.Duel.Rounds[phase.Name])
+		case catalog.PhaseAttack:
 			if r.addAttack(); d >= withStops {
 				r.addStops(m.Duel.Attack())
 			}
-		case catalog.LegMend:
-			r.addMend()
+		case catalog.PhasePatches:
+			r.addPatches()
 		}
-		if leg.Kind == catalog.LegFix && d < wholeRoute {
+		if phase.Kind == catalog.PhaseFix && d < wholeRoute {
 			break
 		}
 	}
-	if len(m.Duel.Patches) == 0 && !route.HasVariants(m.Legs) { // no verdict has made the point
+	if len(m.Duel.Patches) == 0 && !route.HasVariants(m.Phases) { // no verdict has made the point
 		r.add(route.Screen{Kind: route.KindRemember}, 0)
 	}
 	for i, o := range r.Options {
@@ -113,34 +113,34 @@ func layOut(m *catalog.Material, d depth) *boardRow {
 	return r
 }
 
-// name gives the next board a name, unless an earlier one has it.
-func (r *boardRow) name(name slideName) {
+// name gives the next slide a name, unless an earlier one has it.
+func (r *slideRow) name(name slideName) {
 	if _, taken := r.named[name]; !taken {
-		r.named[name] = len(r.Boards)
+		r.named[name] = len(r.Slides)
 	}
 }
 
-// add appends a board, and returns its index.
-func (r *boardRow) add(s route.Screen, position int) int {
-	r.Boards = append(r.Boards, agenda.Board{Screen: s, Position: position})
-	return len(r.Boards) - 1
+// add appends a slide, and returns its index.
+func (r *slideRow) add(s route.Screen, position int) int {
+	r.Slides = append(r.Slides, agenda.Slide{Screen: s, Position: position})
+	return len(r.Slides) - 1
 }
 
-func (r *boardRow) addRun(round *catalog.Round, position int) int {
+func (r *slideRow) addRun(round *catalog.Round, position int) int {
 	return r.add(route.Screen{Kind: route.KindDial, Round: round.Name}, position)
 }
 
-func (r *boardRow) addStops(round *catalog.Round) {
+func (r *slideRow) addStops(round *catalog.Round) {
 	position := round.PlayedPosition(r.duel.Attack().Shown)
 	for _, step := range round.Positions[position].Stops {
 		i := r.add(route.Screen{Kind: route.KindWhy, Round: round.Name}, position)
-		r.Boards[i].Step = step
+		r.Slides[i].Step = step
 	}
 }
 
 // addAttack adds a harmless run, above which the room guesses the attack, and the run that wins.
 // Without patches, that guess is the duel's vote.
-func (r *boardRow) addAttack() {
+func (r *slideRow) addAttack() {
 	attack := r.duel.Attack()
 	r.name(attackSlide)
 	if open := r.addRun(attack, 0); len(r.duel.Patches) == 0 {
@@ -155,7 +155,7 @@ func (r *boardRow) addAttack() {
 			}
 			r.Options = append(r.Options, o)
 		}
-		r.Options[r.Answer].First, r.Options[r.Answer].Last = len(r.Boards), len(r.Boards)
+		r.Options[r.Answer].First, r.Options[r.Answer].Last = len(r.Slides), len(r.Slides)
 	}
 	r.name(resultSlide)
 	r.addRun(attack, attack.Shown)
@@ -180,10 +180,10 @@ func ballot(d *catalog.Duel) []int {
 	return slices.Sorted(slices.Values(append(harmless, attack.Shown)))
 }
 
-// addMend adds the patches, and their verdicts. That of the right one comes last.
-func (r *boardRow) addMend() {
+// addPatches adds the patches, and their verdicts. That of the right one comes last.
+func (r *slideRow) addPatches() {
 	r.name(voteSlide)
-	choice, right := r.add(route.Screen{Kind: route.KindMend}, 0), r.duel.RightPatch()
+	choice, right := r.add(route.Screen{Kind: route.KindPatches}, 0), r.duel.RightPatch()
 	var options []agenda.Option
 	for i, p := range r.duel.Patches {
 		o := agenda.Option{Label: p.Label, Right: p.Right}

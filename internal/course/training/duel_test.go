@@ -18,7 +18,7 @@ func TestBuild_everyOptionPlaysItsOwnRun(t *testing.T) {
 			t.Fatalf("%s needs %d minutes, and has the options %v", id, p.Needs, d.Options)
 		}
 		for i, o := range d.Options {
-			first, last := d.Boards[o.First], d.Boards[o.Last]
+			first, last := d.Slides[o.First], d.Slides[o.Last]
 			plays := duel.Values[last.Position] == o.Label && duel.Attack().Positions[last.Position].Breaks == o.Right
 			if len(duel.Patches) > 1 {
 				plays = first.Patch == i && (o.First == o.Last ||
@@ -34,16 +34,16 @@ func TestBuild_everyOptionPlaysItsOwnRun(t *testing.T) {
 
 func TestBuild_duelFollowsTheMinutes(t *testing.T) {
 	p := mustBuild(t, "3 redis/02 move\n20 redis/02 move").Parts
-	explains := func(b agenda.Board) bool { return b.Kind == route.KindWhy && b.Round == catalog.AttackLeg }
-	if slices.ContainsFunc(p[0].Duel.Boards, explains) || !slices.ContainsFunc(p[1].Duel.Boards, explains) {
+	explains := func(b agenda.Slide) bool { return b.Kind == route.KindWhy && b.Round == catalog.AttackPhase }
+	if slices.ContainsFunc(p[0].Duel.Slides, explains) || !slices.ContainsFunc(p[1].Duel.Slides, explains) {
 		t.Error("only the long part has time for the attack's stops")
 	}
 }
 
 func TestBuild_attackArrivesUnsolved(t *testing.T) {
 	d := mustBuild(t, "3 redis/02 move").Parts[0].Duel
-	first := slices.IndexFunc(d.Boards, func(b agenda.Board) bool { return b.Round == catalog.AttackLeg })
-	if d.Material.Duel.Attack().Positions[d.Boards[first].Position].Breaks {
+	first := slices.IndexFunc(d.Slides, func(b agenda.Slide) bool { return b.Round == catalog.AttackPhase })
+	if d.Material.Duel.Attack().Positions[d.Slides[first].Position].Breaks {
 		t.Error("the attack's first slide gives it away")
 	}
 }
@@ -59,11 +59,11 @@ func TestBuild_notesOfADuel(t *testing.T) {
 	} {
 		p := mustBuild(t, "6 "+plan).Parts[0]
 		var got []string
-		for i := range len(p.Duel.Boards) + 3 {
+		for i := range len(p.Duel.Slides) + 3 {
 			kind := "java"
-			if i < len(p.Duel.Boards) {
-				kind = string(p.Duel.Boards[i].Kind)
-			} else if i == len(p.Duel.Boards)+2 {
+			if i < len(p.Duel.Slides) {
+				kind = string(p.Duel.Slides[i].Kind)
+			} else if i == len(p.Duel.Slides)+2 {
 				kind = "end"
 			}
 			if note := p.NotesAt(i, kind == "end"); note != "" {
@@ -85,7 +85,7 @@ func TestBuild_exerciseIsNoPatch(t *testing.T) {
 func TestBuild_noRunRepeats(t *testing.T) {
 	for _, p := range mustBuild(t, "20 redis/05 move\n20 why/03 move").Parts {
 		seen := map[string]bool{}
-		for i, b := range p.Duel.Boards {
+		for i, b := range p.Duel.Slides {
 			if b.Kind != route.KindDial {
 				continue
 			}

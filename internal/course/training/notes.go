@@ -29,13 +29,13 @@ var slideNames = []slideName{
 	"a", "b", "c", // the last slide of that option
 }
 
-// placeNotes moves the notes of a part with a duel to their slides, given the boards that have names.
+// placeNotes moves the notes of a part with a duel to their slides, given the slides that have names.
 // If the plan names no slide, its notes are for the attack, its result, the ending and the Java.
 func placeNotes(p *agenda.Part, named map[slideName]int) {
 	if len(p.Further) == 0 {
 		return
 	}
-	var after []slideName // the slides that follow the boards
+	var after []slideName // the slides that follow the duel's
 	if p.Compares {
 		after = append(after, endingSlide)
 	}
@@ -43,14 +43,14 @@ func placeNotes(p *agenda.Part, named map[slideName]int) {
 		after = append(after, mistakeSlide, cureSlide)
 	}
 	for i, name := range after {
-		named[name] = len(p.Duel.Boards) + i
+		named[name] = len(p.Duel.Slides) + i
 	}
 	order := append([]slideName{attackSlide, resultSlide}, after...)
 	if manifest.Of(p.Lesson.ID).Released.AttackLast {
 		order = append(after, attackSlide, resultSlide)
 	}
 	byName := slices.ContainsFunc(p.Further, func(note string) bool { name, _ := cutName(note); return name != "" })
-	placed, at := make([]string, len(p.Duel.Boards)+len(after)), -1
+	placed, at := make([]string, len(p.Duel.Slides)+len(after)), -1
 	for i, note := range append([]string{p.Notes}, p.Further...) {
 		name, text := cutName(note)
 		if name == "" && !byName {

@@ -42,12 +42,12 @@ func (s *shelf) open(ctx context.Context, src source) (catalog.Lesson, []agenda.
 		l.Tour = asSpelledIn(l, src.variants)
 	}
 	var runs []agenda.Showing
-	for i, name := range route.Of(l) {
+	for i, name := range route.MainVariants(l) {
 		variant, ok := catalog.FindVariant(l, name)
 		switch {
 		case !ok:
 			return l, nil, unknownVariant(src, l, name)
-		case slices.Index(route.Of(l), name) < i:
+		case slices.Index(route.MainVariants(l), name) < i:
 			return l, nil, fmt.Errorf("the variant %q is named twice", name)
 		}
 		rec, err := lib.Open(ctx, l.ID, name)

@@ -99,14 +99,14 @@ func wantKept(t *testing.T, path string, want, got any) {
 	}
 }
 
-// TestProgress_releasedNames checks that the lessons, variants, questions, legs, changes, cards and signs
+// TestProgress_releasedNames checks that the lessons, variants, questions, phases, changes, cards and signs
 // in a progress file still exist. Package progress tests the file's format.
 func TestProgress_releasedNames(t *testing.T) {
 	each(t, "progress.json", func(t *testing.T, file string) {
 		var progress struct {
 			Lessons map[string]struct {
 				Seen    []string
-				Answers map[string]string // by "VARIANT MARK", or by leg for the choice of a patch
+				Answers map[string]string // by "VARIANT MARK", or by phase for the choice of a patch
 				Shown   []string
 				Own     []struct {
 					Base string
@@ -124,11 +124,11 @@ func TestProgress_releasedNames(t *testing.T) {
 				_, err := lib.Open(t.Context(), id, variant)
 				must(t, err)
 			}
-			legs := lesson.Shown
+			phases := lesson.Shown
 			for question := range lesson.Answers {
 				variant, mark, ok := strings.Cut(question, " ")
 				if !ok {
-					legs = append(legs, question)
+					phases = append(phases, question)
 					continue
 				}
 				r, err := lib.Open(t.Context(), id, variant)
@@ -137,9 +137,9 @@ func TestProgress_releasedNames(t *testing.T) {
 					t.Errorf("%s has no mark for the answer to %q", id, question)
 				}
 			}
-			for _, leg := range legs {
-				if !slices.ContainsFunc(lib.Legs(id), func(l catalog.Leg) bool { return l.Name == leg }) {
-					t.Errorf("%s has no leg %q", id, leg)
+			for _, phase := range phases {
+				if !slices.ContainsFunc(lib.Phases(id), func(l catalog.Phase) bool { return l.Name == phase }) {
+					t.Errorf("%s has no phase %q", id, phase)
 				}
 			}
 			for _, own := range lesson.Own {

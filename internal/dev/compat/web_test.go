@@ -104,7 +104,7 @@ func storedQuestions(t *testing.T, commit string) []string {
 	var got []string
 	for id, lesson := range progress {
 		for key := range lesson.Answers {
-			if key == catalog.PatchLeg { // the choice of a patch
+			if key == catalog.PatchPhase { // the choice of a patch
 				continue
 			}
 			variant, _, _ := strings.Cut(key, "/")

@@ -100,8 +100,8 @@ type Showing struct {
 	Asks []catalog.Prediction
 }
 
-// Halts returns the stops and the questions in the order in which "next" visits them.
-func (s *Showing) Halts() []route.Halt { return route.Merge(s.Stops, s.Asks) }
+// Waypoints returns the stops and the questions in the order in which "next" visits them.
+func (s *Showing) Waypoints() []route.Waypoint { return route.Merge(s.Stops, s.Asks) }
 
 // Task is a task of the room's exercise or of the quiz. Its picture stops at step
 // Prediction.Event-1, and that of its answer at [catalog.AnswerStep].

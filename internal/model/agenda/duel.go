@@ -10,14 +10,14 @@ import (
 // of the answer last, so a clicker and a printout pass them all.
 type Duel struct {
 	Material *catalog.Material
-	Boards   []Board
-	Vote     int      // an index into Boards: the choice of a patch, or else of a position of the attack's dial
+	Slides   []Slide
+	Vote     int      // an index into Slides: the choice of a patch, or else of a position of the attack's dial
 	Options  []Option // at least two, in the order of their letters
 	Answer   int      // an index into Options
 }
 
-// Board is a slide of a [Duel].
-type Board struct {
+// Slide is one screen of a [Duel].
+type Slide struct {
 	route.Screen     // only its Kind, and the Sheet, Round or Patch that this kind shows
 	Position     int // of the round's dial, from 0
 	Step         int // of that position's trace; only for [route.KindWhy]
@@ -26,25 +26,25 @@ type Board struct {
 // Option is what the room can vote for.
 type Option struct {
 	Label       i18n.Text // plain text
-	First, Last int       // indexes into the duel's boards: the slides that play it
+	First, Last int       // indexes into the duel's Slides: those that play it
 	Right       bool      // several positions of a dial can be right
 }
 
-// AfterChoice returns where "next" and "back" lead from a board once the room has made a choice: from a wrong
-// option to the vote, and from there to the answer. The results can lie one beyond the boards.
-func (d *Duel) AfterChoice(board int) (next, back int) {
-	next, back = board+1, board-1
+// AfterChoice returns where "next" and "back" lead from a slide once the room has made a choice: from a wrong
+// option to the vote, and from there to the answer. The results can lie one beyond the slides.
+func (d *Duel) AfterChoice(slide int) (next, back int) {
+	next, back = slide+1, slide-1
 	answer := d.Options[d.Answer].First
-	if board == d.Vote {
+	if slide == d.Vote {
 		next = answer
 	}
 	for i, o := range d.Options {
-		if board == o.First {
+		if slide == o.First {
 			back = d.Vote
 		}
-		if board == o.Last && !o.Right {
+		if slide == o.Last && !o.Right {
 			next = d.Vote
-		} else if board == o.Last && i != d.Answer {
+		} else if slide == o.Last && i != d.Answer {
 			next = answer
 		}
 	}
@@ -54,7 +54,7 @@ func (d *Duel) AfterChoice(board int) (next, back int) {
 // Question returns the vote as a question.
 func (d *Duel) Question(lang i18n.Lang) *catalog.Prediction {
 	q := &catalog.Prediction{Text: d.Material.Duel.Goal.In(lang), Answer: d.Answer}
-	if d.Boards[d.Vote].Kind == route.KindMend {
+	if d.Slides[d.Vote].Kind == route.KindPatches {
 		q.Text = d.Material.Duel.Ask.In(lang)
 	}
 	for _, o := range d.Options {
@@ -63,5 +63,5 @@ func (d *Duel) Question(lang i18n.Lang) *catalog.Prediction {
 	return q
 }
 
-// Undecided reports whether a board precedes the answer to the vote.
-func (d *Duel) Undecided(board int) bool { return board < d.Options[d.Answer].First }
+// Undecided reports whether a slide precedes the answer to the vote.
+func (d *Duel) Undecided(slide int) bool { return slide < d.Options[d.Answer].First }

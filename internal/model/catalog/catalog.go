@@ -196,8 +196,8 @@ type Narration struct {
 	Aside bool   // the route passes the mark; it is shown to a reader who goes there
 }
 
-// IsAside reports whether the route passes a step that has these marks.
-func IsAside(r *Recording, marks []trace.Mark) bool {
+// IsSkipped reports whether the route passes a step that has these marks.
+func IsSkipped(r *Recording, marks []trace.Mark) bool {
 	narration := TextIn(r, i18n.English).Narration
 	return len(marks) > 0 && !slices.ContainsFunc(marks, func(m trace.Mark) bool { return !narration[m.Name].Aside })
 }

@@ -53,12 +53,12 @@ type Extras interface {
 	// Approaches returns all kinds of lock, starting with the one that the course builds.
 	Approaches() []Approach
 
-	// Legs lists the parts of a lesson's route in order. It runs nothing, and returns nil if the route
+	// Phases lists the parts of a lesson's route in order. It runs nothing, and returns nil if the route
 	// only leads through the lesson's variants.
-	Legs(id string) []Leg
+	Phases(id string) []Phase
 
-	// Material makes all runs of a lesson's legs, so it must not block a screen. The result is shared,
-	// and must not be changed. It is nil for a lesson without legs.
+	// Material makes all runs of a lesson's phases, so it must not block a screen. The result is shared,
+	// and must not be changed. It is nil for a lesson without phases.
 	Material(ctx context.Context, id string) (*Material, error)
 
 	// Real finds the recorded runs of a real library by their own ID or by their lesson's.
@@ -85,7 +85,7 @@ type NoExtras struct{}
 func (NoExtras) Minutes(string) int                                  { return 0 }
 func (NoExtras) AskedNext() []string                                 { return nil }
 func (NoExtras) Approaches() []Approach                              { return nil }
-func (NoExtras) Legs(string) []Leg                                   { return nil }
+func (NoExtras) Phases(string) []Phase                               { return nil }
 func (NoExtras) Material(context.Context, string) (*Material, error) { return nil, nil }
 func (NoExtras) Real(string) (Real, bool)                            { return Real{}, false }
 func (NoExtras) Unlisted(string, i18n.Lang) (Lesson, bool)           { return Lesson{}, false }

@@ -16,14 +16,14 @@ type Duel struct {
 	// for each position, the number of lines above the fault. The numbers ascend.
 	Code []CodeLine
 	Gaps []int
-	// Rounds holds all rounds by name. [AttackLeg] is the lock as it is, and [FixLeg] has the right patch.
+	// Rounds holds all rounds by name. [AttackPhase] is the lock as it is, and [FixPhase] has the right patch.
 	Rounds map[string]*Round
 	Ask    i18n.Text // heads the patches, such as "A deleted B's lock. Which change stops that?"
 	// Patches has none, two or three entries, of which one is right. Trying a wrong one costs nothing.
 	Patches []Patch
 }
 
-// Round is one lock with a run for each position of the dial. That of a [LegRun] has one run, and no dial.
+// Round is one lock with a run for each position of the dial. That of a [PhaseRun] has one run, and no dial.
 type Round struct {
 	Name      string
 	Label     i18n.Text // names the lock or the run, such as "plain DEL"
@@ -42,7 +42,7 @@ type Position struct {
 	Count     string    // the number that the strip shows in this cell; usually empty
 	Result    i18n.Text // Markdown, for the dial's card: what happened and why, with the run's numbers
 	// Stops are the steps at which Enter rests, ascending. A position has either none, or as many as the
-	// round's Shown. Only the run of a [LegRun] stops at step 0.
+	// round's Shown. Only the run of a [PhaseRun] stops at step 0.
 	Stops []int
 }
 
@@ -61,7 +61,7 @@ type Patch struct {
 func (p Patch) LastRound() string { return p.Rounds[len(p.Rounds)-1] }
 
 // Attack returns the round of the lock as it is.
-func (d *Duel) Attack() *Round { return d.Rounds[AttackLeg] }
+func (d *Duel) Attack() *Round { return d.Rounds[AttackPhase] }
 
 // EarnsStar reports whether a position of the attack reaches the goal. Any that breaks the lock leads on.
 func (d *Duel) EarnsStar(position int) bool {

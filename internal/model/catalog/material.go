@@ -6,37 +6,37 @@ import (
 
 // Material is what a route shows besides narrated variants.
 type Material struct {
-	Legs   []Leg
-	Sheets map[string]Sheet // by the name of a leg
+	Phases []Phase
+	Sheets map[string]Sheet // by the name of a phase
 	Duel   *Duel            // may be nil
 }
 
-// Leg is a part of a route.
-type Leg struct {
-	Kind LegKind
-	// Name is that of the variant, the sheet or the round, or [PatchLeg]. It is unique in the lesson,
+// Phase is a stretch of a route with one purpose, such as the attack. Released links call it a "leg".
+type Phase struct {
+	Kind PhaseKind
+	// Name is that of the variant, the sheet or the round, or [PatchPhase]. It is unique in the lesson,
 	// so a link can use it in place of a variant.
 	Name string
 }
 
-// LegKind says what the learner does in a [Leg].
-type LegKind string
+// PhaseKind says what the learner does in a [Phase].
+type PhaseKind string
 
-// The kinds of legs.
+// The kinds of phases.
 const (
-	LegVariant LegKind = "variant" // steps through a narrated variant
-	LegCode    LegKind = "code"    // reads a sheet
-	LegRun     LegKind = "run"     // steps through a round of one position, such as the run in which all goes well
-	LegAttack  LegKind = "attack"  // turns the dial until the lock breaks, and steps through that run
-	LegMend    LegKind = "mend"    // chooses patches, and sees their verdicts, until one is right
-	LegFix     LegKind = "fix"     // steps through the same attack on the right patch
+	PhaseVariant PhaseKind = "variant" // steps through a narrated variant
+	PhaseCode    PhaseKind = "code"    // reads a sheet
+	PhaseRun     PhaseKind = "run"     // steps through a round of one position, such as the run in which all goes well
+	PhaseAttack  PhaseKind = "attack"  // turns the dial until the lock breaks, and steps through that run
+	PhasePatches PhaseKind = "patches" // chooses patches, and sees their verdicts, until one is right
+	PhaseFix     PhaseKind = "fix"     // steps through the same attack on the right patch
 )
 
-// The names of the legs that a duel has at most once. Released links use the first and the last.
+// The names of the phases that a duel has at most once. Released links use the first and the last.
 const (
-	AttackLeg = "move"
-	PatchLeg  = "mend"
-	FixLeg    = "rematch"
+	AttackPhase = "move"
+	PatchPhase  = "mend"
+	FixPhase    = "rematch"
 )
 
 // Sheet is a screen of code: at most 17 rows of 76 columns, with the captions.

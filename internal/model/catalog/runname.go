@@ -9,7 +9,7 @@ import (
 // in [Library.Open], in a [Setup] and in a [Link]. Positions count from 0.
 func RunName(round string, position int) string { return round + "@" + strconv.Itoa(position) }
 
-// ParseRunName reverses [RunName]. It reports false for the name of a variant or a leg.
+// ParseRunName reverses [RunName]. It reports false for the name of a variant or a phase.
 func ParseRunName(name string) (round string, position int, ok bool) {
 	round, number, found := strings.Cut(name, "@")
 	position, err := strconv.Atoi(number)

@@ -23,11 +23,11 @@ var (
 // Plan holds all that a graph is made from. A view that loads on demand may leave out runs.
 // Each then gets only its first screen, and the view builds the graph again before it goes there.
 type Plan struct {
-	Route       []string          // the narrated variants; see [Of]
-	Material    *catalog.Material // nil if the lesson has none, or it is not loaded
-	Variants    []Variant         // all of the lesson, also those off the route
-	NoQuestions bool
-	StandsAlone bool // it is a user's file or a library's recording, which ends with a summary
+	MainVariants []string          // the narrated variants; see [MainVariants]
+	Material     *catalog.Material // nil if the lesson has none, or it is not loaded
+	Variants     []Variant         // all of the lesson, also those off the route
+	NoQuestions  bool
+	StandsAlone  bool // it is a user's file or a library's recording, which ends with a summary
 }
 
 // Variant is a variant of a [Plan].

@@ -13,29 +13,29 @@ var (
 	labelChart       = i18n.New("compare them all", "横向对比")
 	labelAttack      = i18n.New("now break it", "动手复现问题")
 	labelWhy         = i18n.New("why? step through it", "为什么？一步步看")
-	labelMend        = i18n.New("now mend it", "动手修复")
+	labelPatches     = i18n.New("now mend it", "动手修复")
 	labelTryPatch    = i18n.New("test this change", "验证这个改法")
 	labelSeeBreak    = i18n.New("see it break", "看它怎么出错")
 	labelChooseAgain = i18n.New("choose again", "重新选")
 	labelSeeFix      = i18n.New("step through the fix", "单步看修复效果")
 )
 
-// materialPart returns the screens of a leg that is no variant.
-func materialPart(m *catalog.Material, leg catalog.Leg) *part {
-	switch leg.Kind {
-	case catalog.LegCode:
+// materialPart returns the screens of a phase that is no variant.
+func materialPart(m *catalog.Material, phase catalog.Phase) *part {
+	switch phase.Kind {
+	case catalog.PhaseCode:
 		enter := Edge{Label: labelCode}
-		if m.Sheets[leg.Name].Chart != nil {
+		if m.Sheets[phase.Name].Chart != nil {
 			enter.Label = labelChart
 		}
-		return chain([]*Screen{{ID: ID("code " + leg.Name), Kind: KindCode, Sheet: leg.Name}}, enter)
-	case catalog.LegMend:
+		return chain([]*Screen{{ID: ID("code " + phase.Name), Kind: KindCode, Sheet: phase.Name}}, enter)
+	case catalog.PhasePatches:
 		return patchPart(m.Duel)
 	}
-	round := m.Duel.Rounds[leg.Name]
+	round := m.Duel.Rounds[phase.Name]
 	stops := stopScreens(round)
-	switch leg.Kind {
-	case catalog.LegAttack:
+	switch phase.Kind {
+	case catalog.PhaseAttack:
 		dial := dialScreen(round.Name)
 		p := chain(append([]*Screen{dial}, stops...), Edge{Label: labelAttack})
 		dial.Show = Way{{To: dial.ID, Label: labelShow}}
@@ -43,7 +43,7 @@ func materialPart(m *catalog.Material, leg catalog.Leg) *part {
 			dial.Next[0].Label = labelWhy
 		}
 		return p
-	case catalog.LegFix:
+	case catalog.PhaseFix:
 		return chain(stops, Edge{Label: labelSeeFix})
 	}
 	return chain(stops, Edge{Label: labelNext.With(round.Label), Short: labelGoOn})
@@ -64,8 +64,8 @@ func stopScreens(r *catalog.Round) (screens []*Screen) {
 
 // patchPart returns the choice and a verdict for each patch. A wrong one leads through its dial back to the choice.
 func patchPart(d *catalog.Duel) *part {
-	choice := &Screen{ID: "mend", Kind: KindMend}
-	p := &part{screens: []*Screen{choice}, enter: Edge{To: choice.ID, Label: labelMend}, back: []*Way{&choice.Back}}
+	choice := &Screen{ID: "mend", Kind: KindPatches}
+	p := &part{screens: []*Screen{choice}, enter: Edge{To: choice.ID, Label: labelPatches}, back: []*Way{&choice.Back}}
 	for i, patch := range d.Patches {
 		verdict := &Screen{
 			ID: ID(fmt.Sprintf("verdict %d", i)), Kind: KindVerdict, Patch: i, Back: Way{{To: choice.ID}},
@@ -95,8 +95,8 @@ type Dials map[string]int
 // at a harmless value, a wrong patch where it breaks, and the right one where the reader has won.
 func (dials Dials) Position(d *catalog.Duel, s *Screen) int {
 	at, turned := dials[s.Round]
-	if s.Kind == KindDial && (turned || s.Round == catalog.AttackLeg) {
+	if s.Kind == KindDial && (turned || s.Round == catalog.AttackPhase) {
 		return at
 	}
-	return d.Rounds[s.Round].PlayedPosition(dials[catalog.AttackLeg])
+	return d.Rounds[s.Round].PlayedPosition(dials[catalog.AttackPhase])
 }

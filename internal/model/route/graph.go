@@ -20,7 +20,7 @@ const (
 	KindCode     Kind = "code"     // shows a sheet
 	KindDial     Kind = "dial"     // shows the whole run at a round's dial
 	KindWhy      Kind = "why"      // narrates a stop of a round's run
-	KindMend     Kind = "mend"     // offers the patches
+	KindPatches  Kind = "mend"     // offers the patches
 	KindVerdict  Kind = "verdict"  // shows the strips of the lock, of a patch, and of those tried before
 	KindRemember Kind = "remember" // ends a duel's lesson with its rules and the right patch
 )
@@ -32,7 +32,7 @@ type ID string
 type Screen struct {
 	ID      ID     `json:"id"`
 	Kind    Kind   `json:"kind"`
-	Variant string `json:"variant,omitempty"` // empty if Leg is set; at the ending, the route's last
+	Variant string `json:"variant,omitempty"` // empty if Phase is set; at the ending, the route's last
 	// Follows means that the reader has come from the variants before, so the screens of this variant
 	// leave out what those have shown. Every variant also has screens that show it whole.
 	Follows  bool `json:"follows,omitempty"`
@@ -40,8 +40,8 @@ type Screen struct {
 	Last     bool `json:"last,omitempty"`     // with it, the variant has been seen to its end
 	Question int  `json:"question,omitempty"` // an index into the run's questions, from 1
 
-	// Leg names the leg of a screen that shows material in place of a variant; see [Graph.Legs].
-	Leg   string `json:"leg,omitempty"`
+	// Phase names the phase of a screen that shows material in place of a variant; see [Graph.Phases].
+	Phase string `json:"leg,omitempty"`
 	Sheet string `json:"sheet,omitempty"`
 	Round string `json:"round,omitempty"` // [Dials.Position] chooses its run
 	Stop  int    `json:"stop,omitempty"`  // an index into that run's stops, from 0
@@ -56,7 +56,7 @@ type Screen struct {
 	// Show gives away the answer to a question. At the attack's dial, it replaces Next while the run
 	// breaks nothing: the view then turns the dial to the round's Shown.
 	Show Way `json:"show,omitempty"`
-	Skip Way `json:"skip,omitempty"` // leaves the screen's leg
+	Skip Way `json:"skip,omitempty"` // leaves the screen's phase
 	// Choices has an edge for each patch. A reader who chooses none takes Next, and gets no score.
 	Choices []Edge `json:"choices,omitempty"`
 }
@@ -78,15 +78,15 @@ type Edge struct {
 type Graph struct {
 	// Screens lists those of the route in order, up to the ending, and then those off the route.
 	Screens []*Screen `json:"screens"`
-	// Legs holds the first screen of each leg that is no variant, by name, for links and for resuming.
-	Legs  map[string]ID `json:"legs"`
-	Start ID            `json:"start"`
+	// Phases holds the first screen of each phase that is no variant, by name, for links and for resuming.
+	Phases map[string]ID `json:"legs"`
+	Start  ID            `json:"start"`
 }
 
 // Ending is the ID of every graph's ending.
 const Ending ID = "ending"
 
-// Remember is the ID of the ending of a route without variants. It also serves as the name of its leg.
+// Remember is the ID of the ending of a route without variants. It also serves as the name of its phase.
 // The narrated variants of such a lesson form a second route, which leads to [Ending].
 const Remember ID = "remember"
 
@@ -124,7 +124,7 @@ type Cursor struct {
 // returns nil for an unknown variant.
 func (g *Graph) Locate(c Cursor) (last *Screen, on bool) {
 	for _, s := range g.Screens {
-		if s.Kind == KindEnding || s.Leg != "" || s.Variant != c.Variant || s.Follows != c.Follows {
+		if s.Kind == KindEnding || s.Phase != "" || s.Variant != c.Variant || s.Follows != c.Follows {
 			continue
 		}
 		if asks := s.Kind == KindQuestion; s.Step < c.Step || s.Step == c.Step && (c.Asking || !asks) {

@@ -6,31 +6,31 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
 
-// HasVariants reports whether a route with these legs leads through narrated variants, as one without
-// legs does. Any other lesson is done when the reader reaches [Remember].
-func HasVariants(legs []catalog.Leg) bool {
-	return legs == nil || slices.ContainsFunc(legs, func(l catalog.Leg) bool { return l.Kind == catalog.LegVariant })
+// HasVariants reports whether a route with these phases leads through narrated variants, as one without
+// phases does. Any other lesson is done when the reader reaches [Remember].
+func HasVariants(phases []catalog.Phase) bool {
+	return phases == nil || slices.ContainsFunc(phases, func(l catalog.Phase) bool { return l.Kind == catalog.PhaseVariant })
 }
 
 // Graph lays out the screens of a plan.
 func (p *Plan) Graph() *Graph {
-	g := &Graph{Legs: map[string]ID{}}
-	var legs []catalog.Leg
-	for _, name := range p.Route {
-		legs = append(legs, catalog.Leg{Kind: catalog.LegVariant, Name: name})
+	g := &Graph{Phases: map[string]ID{}}
+	var phases []catalog.Phase
+	for _, name := range p.MainVariants {
+		phases = append(phases, catalog.Phase{Kind: catalog.PhaseVariant, Name: name})
 	}
-	if m := p.Material; m != nil && HasVariants(m.Legs) {
-		legs = slices.DeleteFunc(slices.Clone(m.Legs), func(l catalog.Leg) bool {
-			return l.Kind == catalog.LegVariant && !slices.Contains(p.Route, l.Name)
+	if m := p.Material; m != nil && HasVariants(m.Phases) {
+		phases = slices.DeleteFunc(slices.Clone(m.Phases), func(l catalog.Phase) bool {
+			return l.Kind == catalog.PhaseVariant && !slices.Contains(p.MainVariants, l.Name)
 		})
 	} else if m != nil {
-		remember := &Screen{ID: Remember, Kind: KindRemember, Leg: string(Remember)}
-		g.addRoute(append(p.parts(m.Legs), chain([]*Screen{remember}, Edge{Label: labelEnding})), nil)
+		remember := &Screen{ID: Remember, Kind: KindRemember, Phase: string(Remember)}
+		g.addRoute(append(p.parts(m.Phases), chain([]*Screen{remember}, Edge{Label: labelEnding})), nil)
 	}
-	parts, last := append(p.parts(legs), p.ending()), len(legs)-1
+	parts, last := append(p.parts(phases), p.ending()), len(phases)-1
 	var catchUp Way
 	if last >= 0 {
-		catchUp = p.leftOut(legs[last].Name)
+		catchUp = p.leftOut(phases[last].Name)
 	}
 	g.addRoute(parts, catchUp)
 
@@ -40,7 +40,7 @@ func (p *Plan) Graph() *Graph {
 		}
 		var back Way
 		onward := append(p.leftOut(v.Name), parts[last+1].enter)
-		i := slices.Index(legs, catalog.Leg{Kind: catalog.LegVariant, Name: v.Name})
+		i := slices.Index(phases, catalog.Phase{Kind: catalog.PhaseVariant, Name: v.Name})
 		if i > 0 {
 			back = parts[i-1].reenter
 		}
@@ -66,8 +66,8 @@ func (g *Graph) addRoute(parts []*part, catchUp Way) {
 		if i+2 == len(parts) {
 			onward = append(catchUp, onward...)
 		}
-		if leg := part.screens[0].Leg; leg != "" {
-			g.Legs[leg] = part.enter.To
+		if phase := part.screens[0].Phase; phase != "" {
+			g.Phases[phase] = part.enter.To
 		}
 		g.add(part, back, onward)
 		back = part.reenter
@@ -79,19 +79,19 @@ func (g *Graph) add(part *part, back, onward Way) {
 	g.Screens = append(g.Screens, part.screens...)
 }
 
-// parts returns a part for each leg.
-func (p *Plan) parts(legs []catalog.Leg) (parts []*part) {
+// parts returns a part for each phase.
+func (p *Plan) parts(phases []catalog.Phase) (parts []*part) {
 	var earlier []*Run
-	for _, leg := range legs {
-		if leg.Kind != catalog.LegVariant {
-			part := materialPart(p.Material, leg)
+	for _, phase := range phases {
+		if phase.Kind != catalog.PhaseVariant {
+			part := materialPart(p.Material, phase)
 			for _, s := range part.screens {
-				s.Leg, part.onward = leg.Name, append(part.onward, &s.Skip)
+				s.Phase, part.onward = phase.Name, append(part.onward, &s.Skip)
 			}
 			parts = append(parts, part)
 			continue
 		}
-		v := p.variant(leg.Name)
+		v := p.variant(phase.Name)
 		if len(earlier) == 0 {
 			parts = append(parts, p.wholePart(v))
 		} else {
@@ -104,8 +104,8 @@ func (p *Plan) parts(legs []catalog.Leg) (parts []*part) {
 
 func (p *Plan) ending() *part {
 	s, label := &Screen{ID: Ending, Kind: KindEnding}, labelEnding
-	if len(p.Route) > 0 {
-		s.Variant = p.Route[len(p.Route)-1]
+	if len(p.MainVariants) > 0 {
+		s.Variant = p.MainVariants[len(p.MainVariants)-1]
 	}
 	if p.StandsAlone {
 		label = labelSummary
@@ -116,7 +116,7 @@ func (p *Plan) ending() *part {
 // leftOut returns an edge to each variant of the route but one, for a reader who has not seen it.
 // The ending speaks of them all.
 func (p *Plan) leftOut(except string) (way Way) {
-	for _, name := range p.Route {
+	for _, name := range p.MainVariants {
 		if name != except {
 			e := announce(p.variant(name))
 			e.To = wholeID(name)

@@ -14,8 +14,8 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 )
 
-// Of returns the variants of a lesson's route, in order.
-func Of(l catalog.Lesson) []string {
+// MainVariants returns the variants of a lesson's route, in order.
+func MainVariants(l catalog.Lesson) []string {
 	if len(l.Tour) > 0 {
 		return l.Tour
 	}
@@ -32,7 +32,7 @@ func Start(l catalog.Lesson, link catalog.Link) (variant string, bare bool) {
 	case link.At != "" || link.Step != 0 || !link.IsZero():
 		return l.Variants[0].Name, false
 	}
-	return Of(l)[0], true
+	return MainVariants(l)[0], true
 }
 
 // Recorded is a variant's recording with its timeline.
@@ -76,27 +76,27 @@ func firstNewText(rec, before *catalog.Recording) int {
 	return first
 }
 
-// Halt is where the key rests: at a stop, or at a question between two steps.
-type Halt struct {
+// Waypoint is where enter leads in a run: to a stop, or to a question between two steps.
+type Waypoint struct {
 	Step int
 	// Asks is the question about the next step, or nil. A stop in the same step comes first.
 	Asks *catalog.Prediction
 }
 
-// Halts returns the halts of a run in order: its [Stops] and the questions after its opening, without
-// the asides.
-func Halts(run Recorded, questions []catalog.Prediction, opening int) []Halt {
+// Waypoints returns the waypoints of a run in order: its [Stops] and the questions after its opening, without
+// those that the route skips.
+func Waypoints(run Recorded, questions []catalog.Prediction, opening int) []Waypoint {
 	asked := slicex.Filter(questions, func(q catalog.Prediction) bool { return !q.Aside })
-	withoutAsides := *run.Timeline
-	withoutAsides.Stops = MainStops(run)
-	halts := Merge(Stops(&withoutAsides, asked, opening), questions)
-	return slices.DeleteFunc(halts, func(h Halt) bool { return h.Asks != nil && h.Asks.Aside })
+	main := *run.Timeline
+	main.Stops = MainStops(run)
+	waypoints := Merge(Stops(&main, asked, opening), questions)
+	return slices.DeleteFunc(waypoints, func(h Waypoint) bool { return h.Asks != nil && h.Asks.Aside })
 }
 
-// MainStops returns the stops of a run without its asides.
+// MainStops returns the stops of a run without those that the route skips.
 func MainStops(run Recorded) []int {
 	tl := run.Timeline
-	return slicex.Filter(tl.Stops, func(stop int) bool { return !catalog.IsAside(run.Recording, tl.MarksOn(stop)) })
+	return slicex.Filter(tl.Stops, func(stop int) bool { return !catalog.IsSkipped(run.Recording, tl.MarksOn(stop)) })
 }
 
 // Awaits reports whether a step lies between a question and its answer.
@@ -120,14 +120,14 @@ func Stops(tl *timeline.Timeline, questions []catalog.Prediction, opening int) [
 	return slices.Compact(steps)
 }
 
-// Merge returns a halt for each stop and for each question after the first stop, in order.
-func Merge(stops []int, questions []catalog.Prediction) []Halt {
-	halts := slicex.Map(stops, func(step int) Halt { return Halt{Step: step} })
+// Merge returns a waypoint for each stop and for each question after the first stop, in order.
+func Merge(stops []int, questions []catalog.Prediction) []Waypoint {
+	waypoints := slicex.Map(stops, func(step int) Waypoint { return Waypoint{Step: step} })
 	for i := range questions {
 		if q := &questions[i]; q.Event > stops[0] {
-			halts = append(halts, Halt{q.Event - 1, q})
+			waypoints = append(waypoints, Waypoint{q.Event - 1, q})
 		}
 	}
-	slices.SortStableFunc(halts, func(a, b Halt) int { return cmp.Compare(a.Step, b.Step) })
-	return halts
+	slices.SortStableFunc(waypoints, func(a, b Waypoint) int { return cmp.Compare(a.Step, b.Step) })
+	return waypoints
 }

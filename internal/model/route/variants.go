@@ -45,14 +45,14 @@ func (p *Plan) followingPart(v Variant, earlier []*Run) *part {
 	return p.variantPart(v, screens, true)
 }
 
-// screensFrom returns an unlinked screen for each halt of a run, which may be nil.
+// screensFrom returns an unlinked screen for each waypoint of a run, which may be nil.
 func (p *Plan) screensFrom(run *Run, opening int) []*Screen {
 	screens := []*Screen{{Kind: KindOpening, Step: opening}}
 	if run == nil {
 		return screens
 	}
 	questions := p.questions(run)
-	for _, h := range Halts(run.Recorded, questions, opening)[1:] {
+	for _, h := range Waypoints(run.Recorded, questions, opening)[1:] {
 		s := &Screen{Kind: KindStop, Step: h.Step}
 		for i := range questions {
 			if h.Asks == &questions[i] {
@@ -87,7 +87,7 @@ func (p *Plan) decisive(run *Run, stop int) bool {
 	return len(run.Timeline.BrokenAt(stop)) > 0
 }
 
-// narrations returns the texts of the stops of runs, without the asides.
+// narrations returns the texts of the main stops of runs.
 func narrations(runs []*Run) map[string]bool {
 	texts := map[string]bool{}
 	for _, run := range runs {

@@ -85,8 +85,8 @@ func (h *history) addAction(e *trace.Event) {
 		d.tidies = op.Purpose == trace.PurposeRelease || op.Detail == trace.DetailClose
 	}
 	tooLate := d.answer == answerPaused && answerOf(e) == answerTaken // the client may have stopped listening
-	aside := (d.answer == answerTaken || d.answer == answerPaused) && e.Request().Purpose == trace.PurposeRenew
-	if !d.tidies && !aside && !tooLate {
+	renewalAnswer := (d.answer == answerTaken || d.answer == answerPaused) && e.Request().Purpose == trace.PurposeRenew
+	if !d.tidies && !renewalAnswer && !tooLate {
 		d.answer = cmp.Or(answerOf(e), d.answer)
 	}
 	if e.Asks != nil {

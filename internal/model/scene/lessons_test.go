@@ -78,7 +78,7 @@ func TestLessons(t *testing.T) {
 				checkHeadlines(t, lesson.ID+" "+name, p.Run)
 			}
 			var variants []scene.Variant
-			for _, name := range route.Of(lesson) {
+			for _, name := range route.MainVariants(lesson) {
 				variants = append(variants, all[name])
 			}
 			fmt.Fprintf(&endings, "%s: %s\n%s\n", lesson.ID, lesson.Question, describeEnding(t, scene.EndingOf(variants), all))

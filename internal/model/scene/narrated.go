@@ -4,7 +4,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// narratedSteps returns the steps that the narration refers to: each stop that is no aside, and the execution of
+// narratedSteps returns the steps that the narration refers to: each stop on the route, and the execution of
 // the request that it belongs to.
 func narratedSteps(x *index, stops []Stop) map[int]bool {
 	narrated := map[int]bool{}

@@ -45,7 +45,7 @@ func stopsOf(x *index, rec *catalog.Recording) (stops []Stop) {
 		if event > 0 {
 			marks := x.tl.MarksOn(event)
 			names := slicex.Map(marks, func(m trace.Mark) string { return m.Name })
-			stops = append(stops, Stop{x.stepOf(event), names, catalog.IsAside(rec, marks)})
+			stops = append(stops, Stop{x.stepOf(event), names, catalog.IsSkipped(rec, marks)})
 		}
 	}
 	return stops

@@ -61,7 +61,7 @@ func TestNew_rejectedWriteIsGood(t *testing.T) {
 // The store marks what only serves the waiters, and the figure leaves it out.
 func TestNew_leavesOutWaking(t *testing.T) {
 	r, _ := at(t, "redis/04-ttl-dilemma", "", 0)
-	var releases, asides int
+	var releases, listening int
 	for step, s := range r.Steps {
 		switch name, _, _ := strings.Cut(s.Text.En, " "); {
 		case name == "release.lua" && strings.Contains(s.Text.En, ":released"):
@@ -69,13 +69,13 @@ func TestNew_leavesOutWaking(t *testing.T) {
 		case name == "release.lua":
 			releases++
 		case name == "SUBSCRIBE" || name == "wait.lua":
-			if asides++; slices.ContainsFunc(r.Incidents, func(in scene.Incident) bool { return in.Step == step }) {
+			if listening++; slices.ContainsFunc(r.Incidents, func(in scene.Incident) bool { return in.Step == step }) {
 				t.Errorf("%s has a sign", s.Text.En)
 			}
 		}
 	}
-	if releases == 0 || asides == 0 {
-		t.Errorf("the run has %d releases and %d steps that listen", releases, asides)
+	if releases == 0 || listening == 0 {
+		t.Errorf("the run has %d releases and %d steps that listen", releases, listening)
 	}
 }
 

@@ -12,7 +12,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/web/page/browsertest"
 )
 
-// readCards walks the narrated variants, and skips other legs. Given what each card must say, it returns the flaws.
+// readCards walks the narrated variants, and skips other phases. Given what each card must say, it returns the flaws.
 const readCards = `%s.flatMap(({Text, Guess, Judges}) => {
 	const $ = selector => document.querySelector(selector), card = $("#narration"), flaws = [];
 	const squeezed = node => node.textContent.replace(/\s/g, "");
@@ -76,7 +76,7 @@ func TestPlayer_cardsOnAPhone(t *testing.T) {
 					t.Fatal(err)
 				}
 				var flaws []string
-				r.OpenHTML(html, "variant="+built[id].lesson.Route[0]+"&lang="+string(lang))
+				r.OpenHTML(html, "variant="+built[id].lesson.MainVariants[0]+"&lang="+string(lang))
 				if r.Eval(fmt.Sprintf(readCards, cards), &flaws); len(flaws) > 0 {
 					t.Errorf("%q", flaws)
 				}

@@ -78,7 +78,7 @@ func dialKeys(r reader) {
 	r.finds("[location.hash, inJava.open]", "[#leg=move&dial=1 true]")
 
 	r.openDuel(misDelete, "move=2")
-	r.sees("#dialInWords", d.InWords(d.Rounds[catalog.FixLeg]).En)
+	r.sees("#dialInWords", d.InWords(d.Rounds[catalog.FixPhase]).En)
 	r.finds(`document.querySelectorAll("#dial .clean").length`, len(d.Values))
 }
 
@@ -141,7 +141,7 @@ func stepsInRound(r reader) {
 	r.Press(kb.ArrowRight, "j")
 	r.finds(event, stops[0]+2)
 	r.Reload()
-	r.finds("[lockstep.now().move, "+event+"]", []any{catalog.AttackLeg, stops[0] + 2})
+	r.finds("[lockstep.now().move, "+event+"]", []any{catalog.AttackPhase, stops[0] + 2})
 	r.Press(kb.Enter)
 	r.finds(event, stops[1])
 	r.Press(kb.ArrowLeft, kb.PageUp)
@@ -197,7 +197,7 @@ func ownRun(r reader) {
 	}
 	r.Reload()
 	r.Eval(`for (let i = 0; i < 20 && lockstep.now().move != "rematch"; i++) next.click()`, nil)
-	fixed := d.Rounds[catalog.FixLeg].Positions[len(d.Values)-1]
+	fixed := d.Rounds[catalog.FixPhase].Positions[len(d.Values)-1]
 	r.reads(narrationAt(fixed.Recording, fixed.Stops[0]))
 }
 
@@ -295,9 +295,9 @@ func duelLinks(r reader) {
 		r.openDuel(misDelete, fragment)
 		r.finds(`lockstep.now().screen ?? ""`, want)
 	}
-	r.OpenHTML(lessonPage(r.t, misDelete, Options{Variant: catalog.PatchLeg}), "")
+	r.OpenHTML(lessonPage(r.t, misDelete, Options{Variant: catalog.PatchPhase}), "")
 	r.isOn("mend")
-	r.OpenHTML(lessonPage(r.t, misDelete, Options{Variant: catalog.RunName(catalog.AttackLeg, 1)}), "")
+	r.OpenHTML(lessonPage(r.t, misDelete, Options{Variant: catalog.RunName(catalog.AttackPhase, 1)}), "")
 	r.sees(".reading b", d.Values[1].En)
 	r.OpenHTML(lessonPage(r.t, "why/01-local-mutex", Options{}), "ending=try")
 	r.finds(showsPoints, true)

@@ -81,8 +81,8 @@ func (p *Page) duelOf(from *catalog.Duel, graph *route.Graph) (*duel, error) {
 		dial: newDial(from), Goal: from.Goal, Edge: from.Edge, Code: coloured(from.Code), Gaps: from.Gaps,
 		Ask: from.Ask, NoProof: catalog.NoProof,
 		Picks: map[string][]int{
-			catalog.AttackLeg: ReleasedPicks(p.source.ID, from),
-			catalog.FixLeg:    picksIn(from, from.Rounds[catalog.FixLeg], 0),
+			catalog.AttackPhase: ReleasedPicks(p.source.ID, from),
+			catalog.FixPhase:    picksIn(from, from.Rounds[catalog.FixPhase], 0),
 		},
 	}
 	for name, r := range from.Rounds {

@@ -56,11 +56,11 @@ type lessonData struct {
 	Intro    i18n.Text         `json:"intro"`    // HTML
 	Variants []json.RawMessage `json:"variants"`
 	// Layouts are those of the variants. They are much alike, and compress better side by side.
-	Layouts []json.RawMessage `json:"layouts"`
-	Route   []string          `json:"route"`
-	Way     json.RawMessage   `json:"way"` // packed: the graph of screens, and the material
-	Ending  ending            `json:"ending"`
-	Java    i18n.Text         `json:"java,omitzero"` // HTML
+	Layouts      []json.RawMessage `json:"layouts"`
+	MainVariants []string          `json:"route"`
+	Way          json.RawMessage   `json:"way"` // packed: the graph of screens, and the material
+	Ending       ending            `json:"ending"`
+	Java         i18n.Text         `json:"java,omitzero"` // HTML
 
 	StandsAlone bool `json:"standsAlone,omitempty"` // see [route.Plan]
 }
@@ -97,7 +97,7 @@ func Build(ctx context.Context, src Source) (*Page, error) {
 		}
 		p.variants = append(p.variants, data)
 	}
-	p.addRoute(route.Of(en))
+	p.addRoute(route.MainVariants(en))
 	if err := p.addGraph(ctx); err != nil {
 		return nil, err
 	}
@@ -141,7 +141,7 @@ func (p *Page) offRoute(v Variant) (*variantData, error) {
 	if err != nil {
 		return nil, err
 	}
-	data.Screens = p.plan.Extra(data.onRoute(), cmp.Or(data.Base, p.lesson.Route[0]))
+	data.Screens = p.plan.Extra(data.onRoute(), cmp.Or(data.Base, p.lesson.MainVariants[0]))
 	for _, s := range data.Screens {
 		data.toSceneSteps(s)
 	}

@@ -51,7 +51,7 @@ func lessonPage(t testing.TB, id string, o Options) []byte {
 	return written(t, built[id], o)
 }
 
-// everyStop has no asides in the lesson on DEL, which gives the tests of the keys eight stops and
+// everyStop skips nothing in the lesson on DEL, which gives the tests of the keys eight stops and
 // two questions in each variant.
 type everyStop struct{ *library.Library }
 

@@ -49,16 +49,16 @@ func picksIn(d *catalog.Duel, r *catalog.Round, winning int) []int {
 
 // addDialOnFix adds the screen that released links with "move=2" open. No edge leads to it.
 func addDialOnFix(g *route.Graph) {
-	onward := cmp.Or(g.Legs[catalog.FixLeg], g.Legs[string(route.Remember)], route.Ending)
+	onward := cmp.Or(g.Phases[catalog.FixPhase], g.Phases[string(route.Remember)], route.Ending)
 	g.Screens = append(g.Screens, &route.Screen{
-		ID: "dial " + catalog.FixLeg, Kind: route.KindDial, Leg: catalog.FixLeg, Round: catalog.FixLeg,
+		ID: "dial " + catalog.FixPhase, Kind: route.KindDial, Phase: catalog.FixPhase, Round: catalog.FixPhase,
 		Next: route.Way{{To: onward, Label: i18n.New("go on", "继续")}},
-		Back: route.Way{{To: g.Legs[catalog.AttackLeg]}},
+		Back: route.Way{{To: g.Phases[catalog.AttackPhase]}},
 	})
 }
 
-// releasedLegs lists the legs that links may name, in the order of each lesson's released route.
-var releasedLegs = map[string]string{
+// releasedPhases lists the phases that links may name, in the order of each lesson's released route.
+var releasedPhases = map[string]string{
 	"why/01-local-mutex":          "lock",
 	"redis/01-setnx-expire-crash": "meet take move mend rematch",
 	"redis/02-del-mis-delete":     "meet release move mend race script rematch",
@@ -78,11 +78,11 @@ var releasedLegs = map[string]string{
 	"zookeeper/05-session-expiry": "meet session move mend rematch",
 }
 
-// addFormerLegs lets the name of a leg that a lesson has lost open the nearest earlier one that is left.
-func addFormerLegs(g *route.Graph, id string) {
+// addFormerPhases lets the name of a phase that a lesson has lost open the nearest earlier one that is left.
+func addFormerPhases(g *route.Graph, id string) {
 	nearest := g.Start
-	for _, leg := range strings.Fields(releasedLegs[id]) {
-		nearest = cmp.Or(g.Legs[leg], nearest)
-		g.Legs[leg] = nearest
+	for _, phase := range strings.Fields(releasedPhases[id]) {
+		nearest = cmp.Or(g.Phases[phase], nearest)
+		g.Phases[phase] = nearest
 	}
 }

@@ -48,22 +48,22 @@ func (p *Page) addGraph(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	p.plan = route.Plan{Route: p.lesson.Route, Material: m, StandsAlone: p.lesson.StandsAlone}
+	p.plan = route.Plan{MainVariants: p.lesson.MainVariants, Material: m, StandsAlone: p.lesson.StandsAlone}
 	for _, d := range p.variants {
 		p.plan.Variants = append(p.plan.Variants, d.onRoute())
 	}
 	graph := p.plan.Graph()
-	if m != nil && m.Duel != nil && m.Duel.Rounds[catalog.FixLeg] != nil {
+	if m != nil && m.Duel != nil && m.Duel.Rounds[catalog.FixPhase] != nil {
 		addDialOnFix(graph)
 	}
-	addFormerLegs(graph, p.source.ID)
+	addFormerPhases(graph, p.source.ID)
 	p.graph = graph
 	shown, err := p.materialOf(m, graph)
 	if err != nil {
 		return err
 	}
 	for _, s := range graph.Screens {
-		if s.Leg == "" {
+		if s.Phase == "" {
 			p.variant(s.Variant).toSceneSteps(s)
 		}
 	}
@@ -77,10 +77,10 @@ func (p *Page) addGraph(ctx context.Context) error {
 	return err
 }
 
-// hasLeg reports whether a name opens a part of the route that is no variant, or a run of its duel.
-func (p *Page) hasLeg(name string) bool {
+// hasPhase reports whether a name opens a part of the route that is no variant, or a run of its duel.
+func (p *Page) hasPhase(name string) bool {
 	round, _ := p.roundOfRun(name)
-	return round != nil || p.graph.Legs[name] != "" && p.variant(name) == nil
+	return round != nil || p.graph.Phases[name] != "" && p.variant(name) == nil
 }
 
 // addRoute adds the variants of the lesson's route, and its ending.
@@ -90,7 +90,7 @@ func (p *Page) addRoute(names []string) {
 	for _, name := range names {
 		d := p.variant(name)
 		last = d
-		p.lesson.Route = append(p.lesson.Route, d.Name)
+		p.lesson.MainVariants = append(p.lesson.MainVariants, d.Name)
 		variants = append(variants, scene.Variant{
 			Variant: catalog.Variant{Name: d.Name, Verdict: d.Verdict}, Recording: d.recording, Run: d.Run,
 		})

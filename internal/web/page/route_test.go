@@ -14,7 +14,7 @@ func enterAlone(r reader) {
 	r.open("")
 	screens := built[misDelete].plan.Graph().Screens
 	for _, s := range screens[:slices.IndexFunc(screens, func(s *route.Screen) bool { return s.ID == route.Ending })] {
-		if s.Leg != "" {
+		if s.Phase != "" {
 			continue
 		}
 		r.finds("[lockstep.now().variant, lockstep.now().event, !!document.querySelector('.card'), "+showsPoints+"]",
@@ -55,13 +55,13 @@ func clicker(r reader) {
 func offRoute(r reader) {
 	html := lessonPage(r.t, sideBySide, Options{})
 	p := built[sideBySide]
-	aside := slices.IndexFunc(p.variants, func(v *variantData) bool { return !slices.Contains(p.lesson.Route, v.Name) })
-	if aside < 0 {
+	offRoute := slices.IndexFunc(p.variants, func(v *variantData) bool { return !slices.Contains(p.lesson.MainVariants, v.Name) })
+	if offRoute < 0 {
 		r.t.Fatalf("all variants of %s are on its route", sideBySide)
 	}
-	r.OpenHTML(html, "step=9999&variant="+p.variants[aside].Name)
+	r.OpenHTML(html, "step=9999&variant="+p.variants[offRoute].Name)
 	r.Press(kb.Enter)
-	r.isAt(p.lesson.Route[0])
+	r.isAt(p.lesson.MainVariants[0])
 	r.Eval(`location.hash = "ending=1"`, nil)
 	r.Wait(`document.querySelector(".outcomes")`)
 	r.finds(`document.querySelectorAll(".outcomes tbody tr").length`, len(p.lesson.Ending.Table.Rows))

@@ -23,7 +23,7 @@ func SliderData(ctx context.Context, src Source, lang i18n.Lang, partCure i18n.T
 		return nil, fmt.Errorf("%s has no duel with a patch", src.ID)
 	}
 	p, slider := &Page{source: src}, newDial(m.Duel)
-	for _, name := range []string{catalog.AttackLeg, catalog.FixLeg} {
+	for _, name := range []string{catalog.AttackPhase, catalog.FixPhase} {
 		r, err := p.roundOf(m.Duel, m.Duel.Rounds[name], use{dial: true})
 		if err != nil {
 			return nil, err

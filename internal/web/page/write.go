@@ -23,7 +23,7 @@ const Generator = `<meta name="generator" content="lockstep">`
 // Options say how a page opens and what surrounds it. The address overrides Lang, Variant and Moment.
 type Options struct {
 	Lang    i18n.Lang // empty lets the reader's browser decide
-	Variant string    // or a leg; empty means the route's start or, with a Moment, the lesson's first variant
+	Variant string    // or a phase; empty means the route's start or, with a Moment, the lesson's first variant
 	Moment  string    // where the page opens, written as for --at; empty means the start
 	Home    string    // the address behind the name "lockstep"
 	Links   []Link    // shown in the top bar
@@ -51,7 +51,7 @@ type pageData struct {
 	Step         int       `json:"step"`
 	MomentOf     string    `json:"momentOf"`       // the variant for an address that names only a moment
 	Bare         bool      `json:"bare,omitempty"` // the page opens with the route's first screen
-	Leg          string    `json:"leg,omitempty"`  // or with that of this leg
+	Phase        string    `json:"leg,omitempty"`  // or with that of this phase
 	Live         bool      `json:"live,omitempty"` // a script of the server makes the changed runs that an address names
 	Links        []Link    `json:"links"`
 	Next         *Link     `json:"next,omitempty"`
@@ -67,9 +67,9 @@ var pageTemplate = sync.OnceValue(func() *template.Template {
 // Write writes the page. The same page and options give the same bytes. It fails without
 // writing if o names an unknown variant or moment.
 func (p *Page) Write(w io.Writer, o Options) error {
-	leg := ""
-	if o.Moment == "" && p.hasLeg(o.Variant) {
-		leg, o.Variant = o.Variant, ""
+	phase := ""
+	if o.Moment == "" && p.hasPhase(o.Variant) {
+		phase, o.Variant = o.Variant, ""
 	}
 	momentOf := cmp.Or(o.Variant, p.variants[0].Name)
 	name, bare := route.Start(p.entry, catalog.Link{Variant: o.Variant, At: o.Moment})
@@ -78,7 +78,7 @@ func (p *Page) Write(w io.Writer, o Options) error {
 		return fmt.Errorf("the page has no variant %q", o.Variant)
 	}
 	data := pageData{
-		lessonData: p.lesson, Lang: o.Lang, Variant: v.Name, MomentOf: momentOf, Bare: bare, Leg: leg,
+		lessonData: p.lesson, Lang: o.Lang, Variant: v.Name, MomentOf: momentOf, Bare: bare, Phase: phase,
 		Live: o.Script != "", Links: o.Links, Next: o.Next,
 		Command: scene.Plain("lockstep " + shell.Word(p.source.Name())), Counterparts: p.counterparts(),
 		Lesson: o.Lesson,

@@ -19,7 +19,7 @@ import (
 )
 
 // readToEnding takes the given patches from the last one on, and otherwise presses only the dark button up to the ending.
-// It returns the legs that it has shown.
+// It returns the phases that it has shown.
 const readToEnding = `((...patches) => {
 	const shown = new Set();
 	for (let presses = 0; presses < 500 && !/ending=|leg=remember/.test(location.hash); presses++) {
@@ -46,12 +46,12 @@ func duelOf(t *testing.T, id string) *catalog.Duel {
 func (v visitor) takesLesson(s *Site, id string) (scored bool) {
 	v.finds(fmt.Sprintf("location.pathname.endsWith(%q)", coursePath(id)))
 	var want, right, wrong, shown []string
-	for _, leg := range s.lib.Legs(id) {
-		want = append(want, leg.Name)
+	for _, phase := range s.lib.Phases(id) {
+		want = append(want, phase.Name)
 	}
 	if want == nil {
 		lesson, _ := s.embedded(id).Lesson(i18n.English)
-		want = route.Of(lesson)
+		want = route.MainVariants(lesson)
 	}
 	for i, p := range duelOf(v.t, id).Patches {
 		if p.Right {

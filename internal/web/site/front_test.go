@@ -109,7 +109,7 @@ func visitSlider(v visitor) {
 	v.sees("#verdict", page.PlainText(words["partCure"].En)) // the dial stays at its end
 	v.Click(".track")
 	v.Press(kb.Home)
-	shows(d.Rounds[catalog.FixLeg], 0)
+	shows(d.Rounds[catalog.FixPhase], 0)
 	v.finds(`document.querySelectorAll("#approaches section").length == 6`)
 	v.Size(360, 740)
 	v.finds(`[...document.querySelectorAll(".slider input")].every(e => e.offsetHeight >= 44)`)

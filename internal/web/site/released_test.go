@@ -18,7 +18,7 @@ type release struct {
 	total, broke    string            // on the score's page
 	again           []string          // the lessons with a wrong answer
 	practised, weak string            // the numbers of cards; merged cards count once
-	resumes         map[string]string // the leg or variant at which each unfinished lesson opens
+	resumes         map[string]string // the phase or variant at which each unfinished lesson opens
 	sameDuels       bool              // no duel has been rewritten since, so links keep their screen and outcome
 }
 
@@ -56,7 +56,7 @@ func (r release) read(v visitor, name string) []byte {
 // view is what a lesson's page shows.
 type view struct {
 	Variant      string
-	Move, Screen string // the leg and the screen's id; Move is empty in a narrated variant
+	Move, Screen string // the phase and the screen's id; Move is empty in a narrated variant
 	Option       string // the value of the dial, if the screen has one
 	Wins         bool   // that value breaks the lock
 	Ending       bool   // the last screen of a narrated lesson
@@ -98,10 +98,10 @@ func (r release) visitLinks(v visitor, lib catalog.Extras) {
 		}
 		params, err := url.ParseQuery(link.Fragment)
 		must(v.t, err)
-		legs := lib.Legs(strings.TrimSuffix(strings.TrimPrefix(page, "path/"), ".html"))
+		phases := lib.Phases(strings.TrimSuffix(strings.TrimPrefix(page, "path/"), ".html"))
 		var got arrival
 		v.Eval(fmt.Sprintf(follow, link.Fragment), &got)
-		if !link.keepsPromise(params, legs, got) {
+		if !link.keepsPromise(params, phases, got) {
 			v.t.Errorf("%+v opens %+v", link, got)
 		} else if params.Has("leg") && !r.keepsPosition(link, params, got) {
 			v.t.Errorf("%+v opens another screen or value: %+v", link, got)
@@ -109,11 +109,11 @@ func (r release) visitLinks(v visitor, lib catalog.Extras) {
 	}
 }
 
-// keepsPromise reports whether the link opens what every later release must: its variant, its leg if the lesson
+// keepsPromise reports whether the link opens what every later release must: its variant, its phase if the lesson
 // still has that, and with "pick=" the same outcome.
-func (link releasedLink) keepsPromise(params url.Values, legs []catalog.Leg, got arrival) bool {
-	hasLeg := link.Move == string(route.Remember) ||
-		slices.ContainsFunc(legs, func(l catalog.Leg) bool { return l.Name == link.Move })
+func (link releasedLink) keepsPromise(params url.Values, phases []catalog.Phase, got arrival) bool {
+	hasPhase := link.Move == string(route.Remember) ||
+		slices.ContainsFunc(phases, func(l catalog.Phase) bool { return l.Name == link.Move })
 	switch {
 	case got.Notice != "":
 		return false
@@ -125,10 +125,10 @@ func (link releasedLink) keepsPromise(params url.Values, legs []catalog.Leg, got
 		sameOutcome := !params.Has("pick") || got.Wins == link.Wins
 		return got.Move == link.Move && strings.HasPrefix(got.Screen, "dial") && sameOutcome
 	}
-	return got.Move == link.Move || !hasLeg
+	return got.Move == link.Move || !hasPhase
 }
 
-// keepsPosition reports whether a link to the start of a leg that is left still opens its start.
+// keepsPosition reports whether a link to the start of a phase that is left still opens its start.
 // Once the duels have been rewritten, "screen=" and "dial=" may open others.
 func (r release) keepsPosition(link releasedLink, params url.Values, got arrival) bool {
 	if r.sameDuels {

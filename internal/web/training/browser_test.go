@@ -68,14 +68,14 @@ func testPatches(t *testing.T, b *browsertest.Browser) {
 	s := session(t, "12 min redis/02 move", i18n.English)
 	d := s.Parts[0].Duel
 	b.OpenHTML(written(t, s)["deck"], fmt.Sprint(first))
-	for i := range d.Boards { // a clicker passes every slide
+	for i := range d.Slides { // a clicker passes every slide
 		waitForSlide(b, first+i)
 		b.Press(kb.PageDown)
 	}
-	if n := pages(b); n != first+len(d.Boards) {
-		t.Errorf("%d slides print on %d pages", first+len(d.Boards), n)
+	if n := pages(b); n != first+len(d.Slides) {
+		t.Errorf("%d slides print on %d pages", first+len(d.Slides), n)
 	}
-	for range len(d.Boards) - d.Vote {
+	for range len(d.Slides) - d.Vote {
 		b.Press(kb.PageUp)
 	}
 	for i, o := range d.Options {

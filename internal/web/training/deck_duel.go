@@ -26,10 +26,10 @@ type dial struct {
 	Code        []catalog.CodeLine // where the fault can strike, in place of the result; usually nil
 }
 
-// drawDuel makes a slide of each board of a part.
+// drawDuel draws the slides of a part's duel.
 func (t *training) drawDuel(p *part) error {
 	d, runs := p.Duel, map[*catalog.Recording]*run{}
-	for i, b := range d.Boards {
+	for i, b := range d.Slides {
 		var s slide
 		if round := d.Material.Duel.Rounds[b.Round]; round == nil {
 			s = t.poster(p, &b)
@@ -48,11 +48,11 @@ func (t *training) drawDuel(p *part) error {
 			s.Detour = &detour{d.Vote - i, next - i, back - i}
 		}
 		s.weight = 2
-		p.boards = append(p.boards, s)
+		p.duelSlides = append(p.duelSlides, s)
 	}
 	attack := d.Material.Duel.Attack()
 	p.attack = runs[attack.Positions[attack.Shown].Recording]
-	t.addVote(d, p.boards)
+	t.addVote(d, p.duelSlides)
 	return nil
 }
 
@@ -76,20 +76,20 @@ func (t *training) addVote(d *agenda.Duel, slides []slide) {
 	}
 }
 
-// roundSlide returns the slide of a board with a run: a stop, or the whole run with its result.
-func (t *training) roundSlide(p *part, board int, r *run) slide {
-	b, d := &p.Duel.Boards[board], p.Duel.Material.Duel
+// roundSlide draws a duel's slide with a run: a stop, or the whole run with its result.
+func (t *training) roundSlide(p *part, index int, r *run) slide {
+	b, d := &p.Duel.Slides[index], p.Duel.Material.Duel
 	round, size := d.Rounds[b.Round], duelSize
 	size.Legend, size.Until = len(r.stills.Lanes) <= mostLanesWithLegend, len(r.stills.Steps)-1
 	s := slide{Label: round.Label.In(t.Lang), Cue: t.say("cueRead")}
 	if b.Kind == route.KindDial {
 		at := &round.Positions[b.Position]
 		s.Kind, s.Heading, s.Text = "dial", round.Question.In(t.Lang), at.Result.In(t.Lang)
-		if b.Round == catalog.AttackLeg {
+		if b.Round == catalog.AttackPhase {
 			s.Heading = d.Goal.In(t.Lang)
 		}
 		s.Dial = &dial{Name: round.Dial.In(t.Lang), Value: d.Values[b.Position].In(t.Lang), Breaks: at.Breaks}
-		if b.Round == catalog.AttackLeg && b.Position == 0 {
+		if b.Round == catalog.AttackPhase && b.Position == 0 {
 			s.Cue, s.Dial.Code = t.say("cueAttack"), t.placesInCode(d)
 		}
 		size.Bare = true
@@ -99,7 +99,7 @@ func (t *training) roundSlide(p *part, board int, r *run) slide {
 	text := agenda.Narration(timeline.New(r.Recording.Trace), r.texts, b.Step)
 	if b.Step == 0 {
 		s.Kind, s.Heading, s.Scene, s.Plans, s.Cue = "lesson", s.Label, text, r.plans(), ""
-		if board == 0 {
+		if index == 0 {
 			s.Kind, s.Text, s.Cue = "meet", p.Text, t.say("cueLesson")
 		}
 		return s
@@ -119,8 +119,8 @@ func (t *training) placesInCode(d *catalog.Duel) []catalog.CodeLine {
 	return code
 }
 
-// poster returns the slide of a board without a run.
-func (t *training) poster(p *part, b *agenda.Board) slide {
+// poster draws a duel's slide without a run.
+func (t *training) poster(p *part, b *agenda.Slide) slide {
 	m := p.Duel.Material
 	switch d := m.Duel; b.Kind {
 	case route.KindCode:
@@ -129,7 +129,7 @@ func (t *training) poster(p *part, b *agenda.Board) slide {
 			Kind: "excerpt", Heading: sheet.Title.In(t.Lang), Blocks: sheet.Blocks, Text: sheet.Text.In(t.Lang),
 			Chart: sheet.Chart, Cue: t.say("cueCode"),
 		}
-	case route.KindMend: // addVote adds the patches
+	case route.KindPatches: // addVote adds the patches
 		return slide{Heading: d.Ask.In(t.Lang)}
 	case route.KindVerdict:
 		return slide{

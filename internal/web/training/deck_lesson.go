@@ -14,7 +14,7 @@ import (
 // the lesson's question and its scene. A duel replaces the runs and the points.
 func (t *training) lessonSlides(p *part) (slides []slide) {
 	if p.Duel != nil {
-		if slides = slices.Clone(p.boards); p.Compares {
+		if slides = slices.Clone(p.duelSlides); p.Compares {
 			slides = append(slides, t.endingSlide(p))
 		}
 		return append(slides, t.javaSlides(p)...)
@@ -80,33 +80,33 @@ func (t *training) javaSlides(p *part) (slides []slide) {
 // mostLanesWithLegend limits the figures that have room for a legend.
 const mostLanesWithLegend = 6
 
-// runSlides returns a slide for each halt of a run. All share one axis.
+// runSlides returns a slide for each waypoint of a run. All share one axis.
 func (t *training) runSlides(r *run, labelled bool) (slides []slide) {
-	halts, size, done := r.Halts(), figureSize, 0
+	waypoints, size, done := r.Waypoints(), figureSize, 0
 	size.Legend = len(r.stills.Lanes) <= mostLanesWithLegend
-	for i, halt := range halts {
-		size.Until, size.Asking = r.step(halts[len(halts)-1].Step), halt.Asks != nil
-		step := r.step(halt.Step)
+	for i, waypoint := range waypoints {
+		size.Until, size.Asking = r.step(waypoints[len(waypoints)-1].Step), waypoint.Asks != nil
+		step := r.step(waypoint.Step)
 		s := slide{Kind: "halt", Figure: r.stills.Figure(step, size), weight: 2}
 		if labelled {
 			s.Label = r.Label
 		}
 		switch {
-		case halt.Asks != nil:
-			s.Kind, s.Question, s.Cue, s.weight = "ask", halt.Asks, t.say("cueAsk"), 4
+		case waypoint.Asks != nil:
+			s.Kind, s.Question, s.Cue, s.weight = "ask", waypoint.Asks, t.say("cueAsk"), 4
 		case i == 0:
-			t.open(&s, r, halt.Step)
-			done = halt.Step
+			t.open(&s, r, waypoint.Step)
+			done = waypoint.Step
 		default:
-			s.Headline, s.Text = r.stills.Headline(step, headlineSize), lead(r.story(done, halt.Step))
+			s.Headline, s.Text = r.stills.Headline(step, headlineSize), lead(r.story(done, waypoint.Step))
 			s.Broken = r.stills.Broken(step)
 		}
-		s.Notes = r.narration(done, halt.Step)
-		if i == len(halts)-1 { // the rest of the run gets no slide
-			s.Notes = append(s.Notes, r.narration(halt.Step, r.Recording.Trace.Len())...)
+		s.Notes = r.narration(done, waypoint.Step)
+		if i == len(waypoints)-1 { // the rest of the run gets no slide
+			s.Notes = append(s.Notes, r.narration(waypoint.Step, r.Recording.Trace.Len())...)
 		}
-		s.Answers, s.Open = answersAt(halts[:i+1])
-		slides, done = append(slides, s), halt.Step
+		s.Answers, s.Open = answersAt(waypoints[:i+1])
+		slides, done = append(slides, s), waypoint.Step
 	}
 	return slides
 }
@@ -123,20 +123,20 @@ func (t *training) open(s *slide, r *run, event int) {
 	}
 }
 
-// answersAt returns the answers that the last halt reveals, and those that it leaves open.
+// answersAt returns the answers that the last waypoint reveals, and those that it leaves open.
 // An answer that directly follows its question does not repeat it.
-func answersAt(halts []route.Halt) (revealed, open []answer) {
-	now := halts[len(halts)-1]
-	for i, halt := range halts {
-		if halt.Asks == nil {
+func answersAt(waypoints []route.Waypoint) (revealed, open []answer) {
+	now := waypoints[len(waypoints)-1]
+	for i, waypoint := range waypoints {
+		if waypoint.Asks == nil {
 			continue
 		}
-		switch step := catalog.AnswerStep(halt.Asks); {
+		switch step := catalog.AnswerStep(waypoint.Asks); {
 		case step > now.Step:
-			open = append(open, answerTo(halt.Asks))
+			open = append(open, answerTo(waypoint.Asks))
 		case step == now.Step && now.Asks == nil:
-			a := answerTo(halt.Asks)
-			if i == len(halts)-2 {
+			a := answerTo(waypoint.Asks)
+			if i == len(waypoints)-2 {
 				a.Question = ""
 			}
 			revealed = append(revealed, a)

@@ -25,7 +25,7 @@ type run struct {
 }
 
 func newRun(shown agenda.Showing, lang i18n.Lang, keep ...int) (*run, error) {
-	for _, h := range shown.Halts() {
+	for _, h := range shown.Waypoints() {
 		keep = append(keep, h.Step)
 	}
 	stills, err := picture.NewStills(shown.Recording, lang, keep...)

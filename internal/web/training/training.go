@@ -87,10 +87,10 @@ type training struct {
 
 type part struct {
 	*agenda.Part
-	runs   []*run  // of a lesson
-	tasks  []task  // of an exercise or a quiz
-	boards []slide // of a lesson with a duel
-	attack *run    // of a duel: the run that wins
+	runs       []*run  // of a lesson
+	tasks      []task  // of an exercise or a quiz
+	duelSlides []slide // of a lesson with a duel
+	attack     *run    // of a duel: the run that wins
 }
 
 func prepare(ctx context.Context, s *agenda.Training) (*training, error) {

@@ -1,4 +1,4 @@
-route: [run meet, code transfer, attack, mend, fix]
+route: [run meet, code transfer, attack, patches, fix]
 
 scenario: |
   store mysql postgres

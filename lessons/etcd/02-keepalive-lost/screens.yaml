@@ -1,4 +1,4 @@
-route: [run meet, code keepalive, attack, mend, fix]
+route: [run meet, code keepalive, attack, patches, fix]
 
 scenario: |
   store etcd

@@ -1,4 +1,4 @@
-route: [run meet, code token, code write, attack, mend, fix, code together]
+route: [run meet, code token, code write, attack, patches, fix, code together]
 
 scenario: |
   store redis sqlite

@@ -1,4 +1,4 @@
-route: [run meet, code take, attack, mend, fix]
+route: [run meet, code take, attack, patches, fix]
 
 scenario: |
   store redis

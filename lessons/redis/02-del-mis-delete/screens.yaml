@@ -1,4 +1,4 @@
-route: [run meet, code release, attack, mend, run race, code script, fix]
+route: [run meet, code release, attack, patches, run race, code script, fix]
 
 scenario: |
   store redis

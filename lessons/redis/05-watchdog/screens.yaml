@@ -1,4 +1,4 @@
-route: [run meet, attack, mend, code lease, code renewal, fix, run crash]
+route: [run meet, attack, patches, code lease, code renewal, fix, run crash]
 
 scenario: |
   store redis

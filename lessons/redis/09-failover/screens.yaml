@@ -1,4 +1,4 @@
-route: [run meet, code grant, attack, mend, fix]
+route: [run meet, code grant, attack, patches, fix]
 
 scenario: |
   store redis sqlite

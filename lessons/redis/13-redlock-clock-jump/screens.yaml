@@ -1,4 +1,4 @@
-route: [run meet, code majority, attack, mend, fix]
+route: [run meet, code majority, attack, patches, fix]
 
 scenario: |
   store redis sqlite

@@ -1,4 +1,4 @@
-route: [run meet, code order, attack, mend, fix]
+route: [run meet, code order, attack, patches, fix]
 
 scenario: |
   store postgres

@@ -1,4 +1,4 @@
-route: [run meet, code queue, attack, mend, fix]
+route: [run meet, code queue, attack, patches, fix]
 
 scenario: |
   store zookeeper

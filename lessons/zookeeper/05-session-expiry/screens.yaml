@@ -1,4 +1,4 @@
-route: [run meet, code session, attack, mend, fix]
+route: [run meet, code session, attack, patches, fix]
 
 scenario: |
   store zookeeper sqlite

@@ -90,7 +90,7 @@ func (l *List) variantLines(lesson catalog.Lesson, width int, described bool) []
 		name = theme.Fit(name, width-cells.Width(sign)-1)
 		lines = append(lines, cells.Line{{Text: sign + " ", Look: look}, {Text: name}})
 	}
-	duel := !route.HasVariants(l.app.Library.Legs(lesson.ID))
+	duel := !route.HasVariants(l.app.Library.Phases(lesson.ID))
 	for _, v := range lesson.Variants {
 		sign, look := theme.Verdict(v.Verdict)
 		hidden := l.guessing(lesson) && v.Verdict != catalog.Unexpected && !l.app.Progress.Seen(lesson.ID, v.Name)

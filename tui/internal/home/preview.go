@@ -90,9 +90,9 @@ func load(ctx context.Context, lib *catalog.Content, lesson catalog.Lesson) *pre
 
 // firstRun returns the run with which a lesson begins. That of a duel is harmless, so it gives nothing away.
 func firstRun(ctx context.Context, lib *catalog.Content, lesson catalog.Lesson) (*catalog.Recording, error) {
-	if route.HasVariants(lib.Legs(lesson.ID)) {
+	if route.HasVariants(lib.Phases(lesson.ID)) {
 		variant := ""
-		if variants := route.Of(lesson); len(variants) > 0 {
+		if variants := route.MainVariants(lesson); len(variants) > 0 {
 			variant = variants[0]
 		}
 		return lib.Open(ctx, lesson.ID, variant)
@@ -101,7 +101,7 @@ func firstRun(ctx context.Context, lib *catalog.Content, lesson catalog.Lesson) 
 	if err != nil {
 		return nil, err
 	}
-	rec := *cmp.Or(m.Duel.Rounds[m.Legs[0].Name], m.Duel.Attack()).Positions[0].Recording
+	rec := *cmp.Or(m.Duel.Rounds[m.Phases[0].Name], m.Duel.Attack()).Positions[0].Recording
 	rec.Focus.Axis = nil // no dial turns here
 	return &rec, nil
 }

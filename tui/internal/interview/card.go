@@ -43,7 +43,7 @@ func (r *round) sheet() (s *sheet) {
 
 // parts returns what the card has revealed, in order.
 func (r *round) parts() (parts []func(*sheet)) {
-	at, c := r.turn().phase(), r.card()
+	at, c := r.turn().passage(), r.card()
 	switch at.kind {
 	case question:
 		return append(parts, r.addPrompt)
@@ -70,8 +70,8 @@ func (r *round) parts() (parts []func(*sheet)) {
 	return parts
 }
 
-// index returns the position of a phase in the card. It is also the ID of the phase's item.
-func (r *round) index(k kind, n int) int { return slices.Index(r.turn().phases, phase{k, n}) }
+// index returns the position of a passage in the card. It is also the ID of the passage's item.
+func (r *round) index(k kind, n int) int { return slices.Index(r.turn().passages, passage{k, n}) }
 
 func (r *round) addPrompt(s *sheet) {
 	prompt := drill.SayIt.In(r.app.Lang)
@@ -84,7 +84,7 @@ func (r *round) addPrompt(s *sheet) {
 	s.end(0)
 }
 
-// addAsked adds a step or a follow-up that is asked in a phase, and after that phase its answer.
+// addAsked adds a step or a follow-up that is asked in a passage, and after that passage its answer.
 func (r *round) addAsked(s *sheet, f catalog.FollowUp, asked int) {
 	s.item(min(r.turn().at, asked+1), cells.Span{}, "**"+f.Question+"**", "")
 	if r.turn().at > asked {

@@ -43,7 +43,7 @@ func shortMock() *screen.App {
 func answer(a *screen.App, score int) string {
 	r := a.Top().(*round)
 	id := r.card().ID
-	for r.turn().phase().kind != points {
+	for r.turn().passage().kind != points {
 		screentest.Press(a, "enter")
 	}
 	screentest.Press(a, strconv.Itoa(score), "tab")
@@ -170,7 +170,7 @@ func TestKeys_choiceComesIntoView(t *testing.T) {
 		screentest.Press(a, keys[random.IntN(len(keys))].Names[0])
 		screentest.Resize(a, 40+random.IntN(45), 12+random.IntN(14))
 		screentest.MouseAt(a, 5, random.IntN(60), tea.MouseButtonLeft)
-		if r, ok := a.Top().(*round); ok && !slices.Contains([]kind{question, code}, r.turn().phase().kind) && r.sheet().below() == 0 {
+		if r, ok := a.Top().(*round); ok && !slices.Contains([]kind{question, code}, r.turn().passage().kind) && r.sheet().below() == 0 {
 			screentest.WantSeen(t, a, "▸")
 		}
 	}
@@ -215,7 +215,7 @@ func TestCard_takesFivePresses(t *testing.T) {
 		for i, c := range m.cards {
 			r, presses := newRound(m, []int{i, i}), 0
 			for a.Push(r); r.at == 0; presses++ {
-				if r.turn().phase().kind == points && r.sheet().below() == 0 {
+				if r.turn().passage().kind == points && r.sheet().below() == 0 {
 					screentest.Press(a, "4")
 				} else {
 					screentest.Press(a, "enter")

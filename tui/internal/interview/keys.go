@@ -61,7 +61,7 @@ func (r *round) scoreKeys() (keys []screen.Key) {
 		keys = append(keys, screen.Key{
 			Names: []string{strconv.Itoa(n)}, Help: i18n.Sprintf("score: you had %d of the points", "计分：答出了 %d 条要点", n),
 			Do:  func() { r.score(n) },
-			Off: screen.OffIf(func() bool { return r.turn().phase().kind < points }, tooEarly),
+			Off: screen.OffIf(func() bool { return r.turn().passage().kind < points }, tooEarly),
 		})
 	}
 	keys[0].Hints = []screen.Hint{{
@@ -71,9 +71,9 @@ func (r *round) scoreKeys() (keys []screen.Key) {
 	return keys
 }
 
-// awaitsAnswer reports whether the next phase answers the current one.
+// awaitsAnswer reports whether the next passage answers the current one.
 func (r *round) awaitsAnswer() bool {
-	k := r.turn().phase().kind
+	k := r.turn().passage().kind
 	return k == stepQuestion || k == followQuestion || k == question && len(r.card().Steps) == 0
 }
 

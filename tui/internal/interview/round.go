@@ -18,7 +18,7 @@ type round struct {
 	keys   []screen.Key
 	turns  []*turn
 	at     int       // the index of the current turn
-	scroll int       // the lines scrolled within a phase that is taller than the screen
+	scroll int       // the lines scrolled within a passage that is taller than the screen
 	began  time.Time // zero unless this is a mock interview
 }
 
@@ -39,22 +39,22 @@ func (r *round) isWeak(t *turn) bool {
 	return t.scored && drill.Grade(t.score, len(r.menu.cards[t.card].Points)) == drill.Weak
 }
 
-// goOn shows the rest of a tall phase, or else the next phases, and after the last the next question.
+// goOn shows the rest of a tall passage, or else the next passages, and after the last the next question.
 func (r *round) goOn() {
 	switch t, below := r.turn(), r.sheet().below(); {
 	case below > 0:
 		r.scroll += min(below, r.app.TextRows()-1)
-	case t.at+1 < len(t.phases):
+	case t.at+1 < len(t.passages):
 		r.reveal()
 	default:
 		r.next()
 	}
 }
 
-// reveal shows the phases up to the next question, or as many of them as fit the screen together.
+// reveal shows the passages up to the next question, or as many of them as fit the screen together.
 func (r *round) reveal() {
 	t := r.turn()
-	if t.phase().kind >= points && !t.scored {
+	if t.passage().kind >= points && !t.scored {
 		r.app.Notice = drill.ScoreIt.Format(r.app.Lang, len(r.card().Points))
 	}
 	first := t.at + 1
@@ -66,14 +66,14 @@ func (r *round) reveal() {
 	}
 }
 
-// move scrolls a tall phase by a line, or else moves within the card.
+// move scrolls a tall passage by a line, or else moves within the card.
 func (r *round) move(by int) {
 	if by == 1 && r.sheet().below() > 0 || by == -1 && r.scroll > 0 {
 		r.scroll += by
 		return
 	}
 	t := r.turn()
-	r.goTo(max(0, min(t.at+by, len(t.phases)-1)))
+	r.goTo(max(0, min(t.at+by, len(t.passages)-1)))
 }
 
 func (r *round) goTo(at int) { r.turn().at, r.scroll = at, 0 }
@@ -85,14 +85,14 @@ func (r *round) score(n int) {
 	for _, id := range idsOf(r.card()) {
 		r.app.Progress.SetCard(id, progress.CardResult{Practised: !r.isWeak(t), Again: r.isWeak(t)})
 	}
-	if t.phase().kind == points {
+	if t.passage().kind == points {
 		r.reveal()
 	}
 }
 
-// link returns the lesson or run of the current phase. Most phases have none.
+// link returns the lesson or run of the current passage. Most passages have none.
 func (r *round) link() catalog.Link {
-	switch at, c := r.turn().phase(), r.card(); at.kind {
+	switch at, c := r.turn().passage(), r.card(); at.kind {
 	case stepAnswer:
 		return catalog.Link{Lesson: c.Steps[at.n].Lesson}
 	case followAnswer:

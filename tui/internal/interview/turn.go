@@ -7,10 +7,10 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
 
-// kind is what the screen shows in a phase.
+// kind is what the screen shows in a passage.
 type kind int
 
-// The kinds of phases, in the order of a card.
+// The kinds of passages, in the order of a card.
 const (
 	question kind = iota
 	stepQuestion
@@ -23,44 +23,44 @@ const (
 	sight
 )
 
-// phase is a part of a card. One press of enter reveals the phases up to the next question.
-type phase struct {
+// passage is a part of a card. One press of enter reveals the passages up to the next question.
+type passage struct {
 	kind kind
 	n    int // the index of the step or follow-up
 }
 
 // turn is one appearance of a card.
 type turn struct {
-	card   int // an index into menu.cards
-	phases []phase
-	at     int // the index of the current phase
-	scored bool
-	score  int // the number of points that the learner had
+	card     int // an index into menu.cards
+	passages []passage
+	at       int // the index of the current passage
+	scored   bool
+	score    int // the number of points that the learner had
 }
 
 func newTurn(cards []catalog.Card, card int) *turn {
-	c, phases := &cards[card], []phase{{kind: question}}
+	c, passages := &cards[card], []passage{{kind: question}}
 	for i := range c.Steps {
-		phases = append(phases, phase{stepQuestion, i}, phase{stepAnswer, i})
+		passages = append(passages, passage{stepQuestion, i}, passage{stepAnswer, i})
 	}
 	if c.Code != "" {
-		phases = append(phases, phase{kind: code})
+		passages = append(passages, passage{kind: code})
 	}
-	phases = append(phases, phase{kind: points})
+	passages = append(passages, passage{kind: points})
 	if c.Answer != "" {
-		phases = append(phases, phase{kind: modelAnswer})
+		passages = append(passages, passage{kind: modelAnswer})
 	}
 	for i := range c.FollowUps {
-		phases = append(phases, phase{followQuestion, i}, phase{followAnswer, i})
+		passages = append(passages, passage{followQuestion, i}, passage{followAnswer, i})
 	}
-	return &turn{card: card, phases: append(phases, phase{kind: sight})}
+	return &turn{card: card, passages: append(passages, passage{kind: sight})}
 }
 
 func cardsOf(turns []*turn) []int { return slicex.Map(turns, func(t *turn) int { return t.card }) }
 
-func (t *turn) phase() phase { return t.phases[t.at] }
+func (t *turn) passage() passage { return t.passages[t.at] }
 
-// waits reports whether the current phase asks something of the learner, or ends the card.
+// waits reports whether the current passage asks something of the learner, or ends the card.
 func (t *turn) waits() bool {
-	return slices.Contains([]kind{stepQuestion, points, followQuestion, sight}, t.phase().kind)
+	return slices.Contains([]kind{stepQuestion, points, followQuestion, sight}, t.passage().kind)
 }

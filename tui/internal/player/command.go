@@ -19,11 +19,11 @@ var (
 	textCopied  = i18n.New("It is on the clipboard, if your terminal allows that.", "已复制到剪贴板（需要终端支持）。")
 )
 
-// copyCommand copies and shows the shell command that opens the cursor's step, or a leg of the material.
+// copyCommand copies and shows the shell command that opens the cursor's step, or a phase of the material.
 func (p *Player) copyCommand() {
 	command := p.app.Library.Lab.Command(p.cursor.Run().Setup, moment.Name(p.cursor.Run().Trace, p.cursor.ShownStep()))
 	if s, _ := p.cursor.Here(); p.cursor.InMaterial() {
-		command = p.app.Library.Lab.Command(catalog.Setup{Lesson: p.variants.LessonID(), Variant: s.Leg}, "")
+		command = p.app.Library.Lab.Command(catalog.Setup{Lesson: p.variants.LessonID(), Variant: s.Phase}, "")
 	}
 	p.app.Copy(command)
 	p.display.Open(&display.Dialog{Keys: []screen.Key{p.display.CloseKey(txt.HintBack)}, Card: func() *card.Card {

@@ -40,7 +40,7 @@ func TestJava_sideBySideIfWide(t *testing.T) {
 func TestJava_endingNamesTheKey(t *testing.T) {
 	for id, want := range map[string]bool{"redis/02-del-mis-delete": true, "redis/03-get-then-del": false} {
 		a := overList(t, realLessons, 80, 24)
-		variants := route.Of(a.Chapters.Find(id))
+		variants := route.MainVariants(a.Chapters.Find(id))
 		p := watching(t, a, catalog.Link{Lesson: id, Variant: variants[len(variants)-1]})
 		for range 100 {
 			if p.cursor.AtLessonEnding() {

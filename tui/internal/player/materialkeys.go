@@ -23,21 +23,21 @@ func firstAction(text i18n.Text, do func(), names ...string) screen.Key {
 	return k
 }
 
-// legKeys returns the keys that lead out of a leg of the material.
-func (p *Player) legKeys() []screen.Key {
+// phaseKeys returns the keys that lead out of a phase of the material.
+func (p *Player) phaseKeys() []screen.Key {
 	variants := i18n.New("the lesson's narrated variants", "逐个方案看讲解")
 	keys := []screen.Key{screen.Unhinted(firstAction(variants, p.toVariants, "v", "V"))}
 	if s, _ := p.cursor.Here(); s.Skip != nil && p.display.Query() == "" {
-		skip := firstAction(i18n.New("skip this part", "跳过这一段"), p.walker.SkipLeg, "n")
+		skip := firstAction(i18n.New("skip this part", "跳过这一段"), p.walker.SkipPhase, "n")
 		keys = append(keys, skip.Ranked(65))
 	}
 	return keys
 }
 
-// boardKeys returns the keys that move on a board, as the player's own do in a run.
-func (p *Player) boardKeys() (keys []screen.Key) {
-	b := p.learner.Board()
-	shift := func(by int) func() { return func() { p.walker.ShiftOnBoard(by * p.app.Times()) } }
+// exhibitKeys returns the keys that move on an exhibit, as the player's own do in a run.
+func (p *Player) exhibitKeys() (keys []screen.Key) {
+	b := p.learner.Exhibit()
+	shift := func(by int) func() { return func() { p.walker.ShiftOnExhibit(by * p.app.Times()) } }
 	showMe := i18n.New("show me", "看答案")
 	switch s := b.Screen; s.Kind {
 	case route.KindDial:
@@ -52,7 +52,7 @@ func (p *Player) boardKeys() (keys []screen.Key) {
 			show.Hints[0].When = func() bool { return !b.Duel.EarnsStar(b.Position) }
 			keys = append(keys, show)
 		}
-	case route.KindMend:
+	case route.KindPatches:
 		point := i18n.New("highlight a change", "选中一个改法")
 		keys = append(screen.AnswerKeys(len(s.Choices), i18n.New("test a change", "验证改法"), p.walker.ChoosePatch),
 			screen.Unhinted(screen.Action(point, shift(1), "right", "l", "+", "=")),
@@ -70,11 +70,11 @@ func (p *Player) boardKeys() (keys []screen.Key) {
 	keys = append(keys,
 		screen.Unhinted(screen.Action(txt.GoOn, p.walker.GoOn, "m")),
 		screen.Unhinted(screen.Action(textLookBack, p.walker.GoBack, "M")))
-	return append(keys, screen.EndKeys(p.walker.ShiftOnBoard)...)
+	return append(keys, screen.EndKeys(p.walker.ShiftOnExhibit)...)
 }
 
-// overBoard returns a key of the player with the hints that suit a board: the way out, and a sheet's Java.
-func (p *Player) overBoard(k screen.Key) screen.Key {
+// overExhibit returns a key of the player with the hints that suit an exhibit: the way out, and a sheet's Java.
+func (p *Player) overExhibit(k screen.Key) screen.Key {
 	switch name := k.Names[0]; {
 	case p.cursor.Shows(route.KindRemember):
 		return p.atEnding(k)

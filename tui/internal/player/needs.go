@@ -26,7 +26,7 @@ func (p *Player) needsPicture() i18n.Text {
 }
 
 func (p *Player) needsCursor() i18n.Text {
-	return cmp.Or(p.needsRun(), screen.ReasonIf(p.cursor.OnBoard(), textNoStepHere))
+	return cmp.Or(p.needsRun(), screen.ReasonIf(p.cursor.OnExhibit(), textNoStepHere))
 }
 
 func (p *Player) needsHits() i18n.Text {

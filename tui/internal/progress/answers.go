@@ -20,7 +20,7 @@ func (s *Store) Answer(id, question string, right bool) {
 	if old := s.Lesson(id).Answers[question]; old.then(right) == old {
 		return
 	}
-	s.changeLesson(id, func(l *Lesson) {
+	s.changeLesson(id, func(l *LessonState) {
 		answers := map[string]Guess{}
 		maps.Copy(answers, l.Answers)
 		answers[question] = answers[question].then(right)
@@ -44,17 +44,17 @@ func (a Guess) then(right bool) Guess {
 // SetBroke records that the learner has won a lesson's attack unaided, or broken its fix.
 func (s *Store) SetBroke(id string) {
 	if !s.Lesson(id).Broke {
-		s.changeLesson(id, func(l *Lesson) { l.Broke = true })
+		s.changeLesson(id, func(l *LessonState) { l.Broke = true })
 	}
 }
 
-// Shown reports whether the learner has seen the answer of a lesson's leg.
-func (s *Store) Shown(id, leg string) bool { return slices.Contains(s.Lesson(id).Shown, leg) }
+// Shown reports whether the learner has seen the answer of a lesson's phase.
+func (s *Store) Shown(id, phase string) bool { return slices.Contains(s.Lesson(id).Shown, phase) }
 
-// SetShown records that the learner has seen the answer of a lesson's leg.
-func (s *Store) SetShown(id, leg string) {
-	if !s.Shown(id, leg) {
-		s.changeLesson(id, func(l *Lesson) { l.Shown = setMember(l.Shown, leg, true) })
+// SetShown records that the learner has seen the answer of a lesson's phase.
+func (s *Store) SetShown(id, phase string) {
+	if !s.Shown(id, phase) {
+		s.changeLesson(id, func(l *LessonState) { l.Shown = setMember(l.Shown, phase, true) })
 	}
 }
 

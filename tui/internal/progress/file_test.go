@@ -49,7 +49,7 @@ func TestOpen_handEdited(t *testing.T) {
 	}`, "\n", "\r\n")))
 	wantEqual(t, s.Settings(), Settings{Questions: true, LaterSteps: true, Lang: "zh"})
 	wantEqual(t, s.Card("del"), CardResult{Practised: true, Again: true})
-	wantEqual(t, s.Lesson("x"), Lesson{
+	wantEqual(t, s.Lesson("x"), LessonState{
 		Seen: []string{"del"}, Done: true, Resume: Resume{"del", 0, "?[2J"},
 		Own: []Own{{"a?", "del", []string{"b?c"}, []string{"ttl=1s"}}, {Name: "a? (2)"}, {Name: "(3)"}},
 	})

@@ -10,8 +10,8 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 )
 
-// Lesson is the progress in one lesson.
-type Lesson struct {
+// LessonState is the progress in one lesson.
+type LessonState struct {
 	Seen   []string `json:"seen,omitempty"` // the variants seen to their end
 	Done   bool     `json:"done,omitempty"`
 	Resume Resume   `json:"resume,omitzero"`
@@ -19,12 +19,12 @@ type Lesson struct {
 	// A program that predates Answers, Broke and Shown drops them when it saves.
 	Answers map[string]Guess `json:"answers,omitempty"`
 	Broke   bool             `json:"broke,omitempty"` // see [Store.SetBroke]
-	Shown   []string         `json:"shown,omitempty"` // the legs whose answers the learner has seen
+	Shown   []string         `json:"shown,omitempty"` // the phases whose answers the learner has seen
 }
 
 // Resume is where the learner left a lesson. The zero value means the beginning.
 type Resume struct {
-	Variant string `json:"variant"` // or the name of a leg, without a step
+	Variant string `json:"variant"` // or the name of a phase, without a step
 	Step    int    `json:"step"`
 	Time    string `json:"time"` // as shown, such as "403 ms"
 }
@@ -57,12 +57,12 @@ func (s *Store) AddFile(id, file string) {
 func (s *Store) key(id string) string { return cmp.Or(s.files[id], id) }
 
 // Lesson returns the progress in a lesson. The caller must not modify its slices or maps.
-func (s *Store) Lesson(id string) Lesson { return s.known.Lessons[s.key(id)] }
+func (s *Store) Lesson(id string) LessonState { return s.known.Lessons[s.key(id)] }
 
 // Seen reports whether a variant has been seen to its end.
 func (s *Store) Seen(id, variant string) bool { return slices.Contains(s.Lesson(id).Seen, variant) }
 
-func (s *Store) changeLesson(id string, edit func(*Lesson)) {
+func (s *Store) changeLesson(id string, edit func(*LessonState)) {
 	id = s.key(id)
 	s.change(func(r *record) {
 		l := r.Lessons[id]
@@ -78,7 +78,7 @@ func (s *Store) Finish(lesson catalog.Lesson, variant string) {
 	if l := s.Lesson(lesson.ID); s.Seen(lesson.ID, variant) && (l.Done || l.Missing(lesson) != "") {
 		return
 	}
-	s.changeLesson(lesson.ID, func(l *Lesson) {
+	s.changeLesson(lesson.ID, func(l *LessonState) {
 		l.Seen = setMember(l.Seen, variant, true)
 		l.Done = l.Done || l.Missing(lesson) == ""
 	})
@@ -87,13 +87,13 @@ func (s *Store) Finish(lesson catalog.Lesson, variant string) {
 // SetDone records that the learner has reached the end of a route without variants.
 func (s *Store) SetDone(id string) {
 	if !s.Lesson(id).Done {
-		s.changeLesson(id, func(l *Lesson) { l.Done = true })
+		s.changeLesson(id, func(l *LessonState) { l.Done = true })
 	}
 }
 
 // Missing returns the first variant of the lesson's route that has not been seen, or "".
-func (l Lesson) Missing(lesson catalog.Lesson) string {
-	for _, name := range route.Of(lesson) {
+func (l LessonState) Missing(lesson catalog.Lesson) string {
+	for _, name := range route.MainVariants(lesson) {
 		if !slices.Contains(l.Seen, name) {
 			return name
 		}
@@ -124,14 +124,14 @@ func (s *Store) SetLatest(id string) {
 func (s *Store) PutOwn(id string, own Own) {
 	own.If, own.Set = slices.Clone(own.If), slices.Clone(own.Set)
 	if old, _ := s.Lesson(id).FindOwn(own.Name); !old.equal(own) {
-		s.changeLesson(id, func(l *Lesson) { l.replace(old, own) })
+		s.changeLesson(id, func(l *LessonState) { l.replace(old, own) })
 	}
 }
 
 // RemoveOwn removes an own variant, if it exists.
 func (s *Store) RemoveOwn(id, name string) {
 	if old, ok := s.Lesson(id).FindOwn(name); ok {
-		s.changeLesson(id, func(l *Lesson) {
+		s.changeLesson(id, func(l *LessonState) {
 			l.Own, l.Seen = slices.DeleteFunc(l.Own, old.equal), setMember(l.Seen, name, false)
 		})
 	}
@@ -145,7 +145,7 @@ func (s *Store) RenameOwn(id, from, to string) {
 	}
 	renamed, seen := old, s.Seen(id, from)
 	renamed.Name = to
-	s.changeLesson(id, func(l *Lesson) {
+	s.changeLesson(id, func(l *LessonState) {
 		l.replace(old, renamed)
 		l.Seen = setMember(setMember(l.Seen, from, false), to, seen)
 	})
@@ -156,20 +156,20 @@ func (s *Store) RenameOwn(id, from, to string) {
 }
 
 // FindOwn returns the own variant with a name.
-func (l Lesson) FindOwn(name string) (own Own, ok bool) {
+func (l LessonState) FindOwn(name string) (own Own, ok bool) {
 	if i := l.ownIndex(name); i >= 0 {
 		return l.Own[i], true
 	}
 	return Own{}, false
 }
 
-func (l Lesson) ownIndex(name string) int {
+func (l LessonState) ownIndex(name string) int {
 	return slices.IndexFunc(l.Own, func(o Own) bool { return o.Name == name })
 }
 
 // replace puts own in the place of old, or appends it. Another program may have saved a
 // different variant under the same name; that one gets a number instead of being lost.
-func (l *Lesson) replace(old, own Own) {
+func (l *LessonState) replace(old, own Own) {
 	l.Own = slices.DeleteFunc(l.Own, own.equal)
 	at := slices.IndexFunc(l.Own, old.equal)
 	if other := l.ownIndex(own.Name); other >= 0 && other != at {

@@ -24,17 +24,17 @@ var (
 
 // record is the file's contents.
 type record struct {
-	Version   int               `json:"version"`
-	Settings  Settings          `json:"settings"`
-	Lessons   map[string]Lesson `json:"lessons,omitempty"`
-	Latest    string            `json:"latest,omitempty"`
-	Practised []string          `json:"cards_practised,omitempty"`
-	Again     []string          `json:"cards_again,omitempty"`
-	Signs     []string          `json:"signs,omitempty"` // the kinds that have been explained
+	Version   int                    `json:"version"`
+	Settings  Settings               `json:"settings"`
+	Lessons   map[string]LessonState `json:"lessons,omitempty"`
+	Latest    string                 `json:"latest,omitempty"`
+	Practised []string               `json:"cards_practised,omitempty"`
+	Again     []string               `json:"cards_again,omitempty"`
+	Signs     []string               `json:"signs,omitempty"` // the kinds that have been explained
 }
 
 func newRecord() record {
-	return record{Version: version, Settings: Settings{Questions: true}, Lessons: map[string]Lesson{}}
+	return record{Version: version, Settings: Settings{Questions: true}, Lessons: map[string]LessonState{}}
 }
 
 func (r *record) setResume(id string, at Resume) {
@@ -78,7 +78,7 @@ func decode(data []byte) (record, error) {
 		return record{}, withLine(data, err)
 	}
 	if r.Lessons == nil {
-		r.Lessons = map[string]Lesson{}
+		r.Lessons = map[string]LessonState{}
 	}
 	for id, l := range r.Lessons {
 		r.Lessons[id] = l.cleaned()
@@ -99,7 +99,7 @@ func withLine(data []byte, err error) error {
 
 // cleaned makes a lesson from a hand-edited file safe to show and to copy: texts contain
 // no control characters, and own variants have distinct names.
-func (l Lesson) cleaned() Lesson {
+func (l LessonState) cleaned() LessonState {
 	l.Resume = Resume{printable(l.Resume.Variant), max(l.Resume.Step, 0), printable(l.Resume.Time)}
 	taken := map[string]bool{"": true}
 	for i := range l.Own {

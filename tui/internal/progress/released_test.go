@@ -15,7 +15,7 @@ func TestOpen_releasedFile(t *testing.T) {
 
 	const own = "the TTL is 250 ms, A pauses for 300 ms after its SET"
 	wantEqual(t, s.Settings(), Settings{LaterSteps: true, Lang: "zh"})
-	wantEqual(t, s.Lesson("redis/02-del-mis-delete"), Lesson{
+	wantEqual(t, s.Lesson("redis/02-del-mis-delete"), LessonState{
 		Seen: []string{"del", "compare-and-delete"}, Done: true, Resume: Resume{Variant: own, Step: 2, Time: "0 ms"},
 		Own: []Own{{Name: own, Base: "compare-and-delete", If: []string{"pause A after SET for 300ms"}, Set: []string{"ttl=250ms"}}},
 	})
@@ -56,7 +56,7 @@ func TestOpen_releasedCourse(t *testing.T) {
 	path := fileWith(t, string(data))
 	s := open(t, path)
 
-	wantEqual(t, s.Lesson("why/03-lock-and-transaction"), Lesson{
+	wantEqual(t, s.Lesson("why/03-lock-and-transaction"), LessonState{
 		Seen: []string{"released-inside", "early-snapshot", "lock-outside"}, Done: true, Broke: true,
 		Answers: map[string]Guess{"early-snapshot b-sees-nothing": Corrected},
 	})
@@ -78,11 +78,11 @@ func TestOpen_releasedDuels(t *testing.T) {
 	path := fileWith(t, string(data))
 	s := open(t, path)
 
-	wantEqual(t, s.Lesson("redis/02-del-mis-delete"), Lesson{
+	wantEqual(t, s.Lesson("redis/02-del-mis-delete"), LessonState{
 		Done: true, Broke: true, Resume: Resume{Variant: "race"},
 		Answers: map[string]Guess{"mend": Corrected}, Shown: []string{"move", "mend"},
 	})
-	wantEqual(t, s.Lesson("redis/09-failover"), Lesson{Done: true, Shown: []string{"move", "mend"}})
+	wantEqual(t, s.Lesson("redis/09-failover"), LessonState{Done: true, Shown: []string{"move", "mend"}})
 	wantEqual(t, s.Latest(), "redis/05-watchdog")
 	wantEqual(t, s.Card("service"), CardResult{Practised: true})
 	wantEqual(t, s.Card("redlock"), CardResult{Again: true})

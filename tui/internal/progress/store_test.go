@@ -63,7 +63,7 @@ func TestSave_ownVariants(t *testing.T) {
 	s.RenameOwn(lesson.ID, "a", "短租约")
 	s.RemoveOwn(lesson.ID, "b")
 	wantNone(t, s.Save())
-	want := Lesson{Seen: []string{"短租约"}, Resume: Resume{"短租约", 3, "1 ms"}, Own: []Own{{Name: "短租约", Base: "del", Set: []string{"ttl=1s"}}}}
+	want := LessonState{Seen: []string{"短租约"}, Resume: Resume{"短租约", 3, "1 ms"}, Own: []Own{{Name: "短租约", Base: "del", Set: []string{"ttl=1s"}}}}
 	wantEqual(t, s.Lesson(lesson.ID), want)
 	wantEqual(t, open(t, path).Lesson(lesson.ID), want)
 }
@@ -91,7 +91,7 @@ func TestSave_twoPlayers(t *testing.T) {
 	wantNone(t, b.Save())
 	s := open(t, path)
 	wantEqual(t, s.Settings(), Settings{LaterSteps: true})
-	wantEqual(t, s.Lesson(lesson.ID), Lesson{
+	wantEqual(t, s.Lesson(lesson.ID), LessonState{
 		Seen: []string{"del", "fenced"}, Done: true, Own: []Own{{Name: "mine (2)", Base: "del"}, {Name: "mine", Base: "fenced"}},
 	})
 }

@@ -17,7 +17,7 @@ const (
 
 // hasCode reports whether there is code to show around the run, if there is room.
 func (v *View) hasCode() bool {
-	return !v.Presenting && (v.Board != nil || v.DuelRun != nil || v.Shown.Run.HasCode())
+	return !v.Presenting && (v.Exhibit != nil || v.DuelRun != nil || v.Shown.Run.HasCode())
 }
 
 // mainWidth returns the columns left of the source.

@@ -17,10 +17,10 @@ const codeDialScreen = 22
 // DialIsCode reports whether the view shows a dial that moves its fault through lines of code. A screen
 // that is too small for them has the usual dial.
 func (v *View) DialIsCode() bool {
-	if !v.Shows(route.KindDial) || v.Board.RoundName != catalog.AttackLeg || v.Height < codeDialScreen {
+	if !v.Shows(route.KindDial) || v.Exhibit.RoundName != catalog.AttackPhase || v.Height < codeDialScreen {
 		return false
 	}
-	code := v.Board.Duel.Code
+	code := v.Exhibit.Duel.Code
 	return code != nil && len(codeview.Excerpt(code, v.mainWidth()-margin)) == len(code)
 }
 
@@ -29,7 +29,7 @@ func (v *View) dialCode() []cells.Line {
 	if !v.DialIsCode() {
 		return nil
 	}
-	b := v.Board
+	b := v.Exhibit
 	sign, look := v.Sign.Yes, looks.Good
 	if b.Result().Breaks {
 		sign, look = v.Sign.No, looks.Bad
@@ -50,7 +50,7 @@ func (f *Frame) drawDialCode(a cells.Area, y int) {
 	v, code := f.view, f.view.dialCode()
 	a.PutLines(margin, y, code)
 	f.aim(cells.NewRect(0, y, v.mainWidth(), len(code)), func(_, row int) Target {
-		gaps := v.Board.Duel.Gaps
+		gaps := v.Exhibit.Duel.Gaps
 		position, _ := slices.BinarySearch(gaps, row)
 		return Target{Option: min(position, len(gaps)-1) + 1}
 	})

@@ -28,7 +28,7 @@ const widestCell = 8
 
 // dialCard returns the dial with the result of its position.
 func (v *View) dialCard(width int) *card.Card {
-	b := v.Board
+	b := v.Exhibit
 	look, state := looks.Yours, cells.Span{Text: v.Sign.Yes + " " + v.tr(textHolds), Look: looks.Good}
 	if b.Result().Breaks {
 		look, state = looks.Bad, cells.Span{Text: v.Sign.No + " " + v.tr(textBreaks), Look: looks.Bad | cells.Bold}
@@ -54,7 +54,7 @@ func (v *View) dialCard(width int) *card.Card {
 
 // scaleCard returns a card with the dial's value as its title, and all positions in its first row.
 func (v *View) scaleCard(width int, look cells.Look) *card.Card {
-	b := v.Board
+	b := v.Exhibit
 	value := v.Sign.Less + " " + b.Duel.Values[b.Position].In(v.Lang) + " " + v.Sign.Greater
 	name := b.Round().Dial.In(v.Lang)
 	c := card.New(v.Theme, width, look, name+" "+value, v.Fit(name, max(width-7-cells.Width(value), 1))+" "+value)
@@ -79,18 +79,18 @@ func (v *View) turnKeys(arrows string) string {
 }
 
 // overshoots reports whether the attack breaks the lock, but the goal asks for a smaller value.
-func (b *Board) overshoots() bool {
-	return b.RoundName == catalog.AttackLeg && b.Result().Breaks && !b.Duel.EarnsStar(b.Position)
+func (b *Exhibit) overshoots() bool {
+	return b.RoundName == catalog.AttackPhase && b.Result().Breaks && !b.Duel.EarnsStar(b.Position)
 }
 
 // reveals reports whether the dial shows the result of a position.
-func (b *Board) reveals(position int) bool {
-	return b.RoundName != catalog.AttackLeg || b.Visited[position] || position == b.Position
+func (b *Exhibit) reveals(position int) bool {
+	return b.RoundName != catalog.AttackPhase || b.Visited[position] || position == b.Position
 }
 
 // addScale adds the round's strip with a knob, between its first and its last value.
 func (v *View) addScale(c *card.Card) {
-	b, n := v.Board, len(v.Board.Duel.Values)
+	b, n := v.Exhibit, len(v.Exhibit.Duel.Values)
 	first, last := b.Duel.Values[0].In(v.Lang)+" ", " "+b.Duel.Values[n-1].In(v.Lang)
 	if !b.Duel.Counted.IsZero() { // numbers at the ends would read as counts
 		first, last = b.Duel.Counted.In(v.Lang)+v.tr(txt.Colon), ""
@@ -122,7 +122,7 @@ func (v *View) knob(width int) cells.Span {
 
 // addPlaces adds a row with the names of all positions, and reports false if they do not fit.
 func (v *View) addPlaces(c *card.Card) bool {
-	b := v.Board
+	b := v.Exhibit
 	var line cells.Line
 	var ends []int
 	for i, p := range b.Round().Positions {
@@ -152,13 +152,13 @@ func (v *View) addPlaces(c *card.Card) bool {
 
 // goal returns the headline of a dial, which also celebrates a win.
 func (v *View) goal() []cells.Line {
-	text := v.Board.Round().Question
-	if v.Board.RoundName == catalog.AttackLeg {
-		text = v.Board.Duel.Goal
+	text := v.Exhibit.Round().Question
+	if v.Exhibit.RoundName == catalog.AttackPhase {
+		text = v.Exhibit.Duel.Goal
 	}
 	width := v.mainWidth() - 2*margin
 	lines := v.say(text, looks.Yours|cells.Bold, width)
-	if b := v.Board; b.RoundName == catalog.AttackLeg && b.Unaided && b.Duel.EarnsStar(b.Position) {
+	if b := v.Exhibit; b.RoundName == catalog.AttackPhase && b.Unaided && b.Duel.EarnsStar(b.Position) {
 		won := cells.Line{card.Key(v.Theme, v.tr(textYouBroke), looks.Yours)}
 		goal := cells.Span{Text: "  " + text.In(v.Lang), Look: looks.Dim}
 		if won.Width()+cells.Width(goal.Text) <= width {

@@ -23,7 +23,7 @@ func (r *DuelRun) HasDial() bool { return len(r.Round().Positions) > 1 }
 
 // ShowDuelRun makes the view show a duel's run in place of a variant.
 func (v *View) ShowDuelRun(r *DuelRun) {
-	v.DuelRun, v.Route, v.Follows, v.Guesses = r, nil, false, nil
+	v.DuelRun, v.MainVariants, v.Follows, v.Guesses = r, nil, false, nil
 	v.Shown = Variant{Run: r.Run(), Hidden: true}
 	v.Shown.Name, v.Shown.Label = r.RoundName, r.Round().Label.In(v.Lang)
 }

@@ -32,7 +32,7 @@ func (v *View) endsLesson() bool { return v.End != nil && v.End.Lesson }
 // ending returns the point of the route, or nil while a variant has no scene.
 func (v *View) ending() *pair {
 	var variants []scene.Variant
-	for _, variant := range v.Route {
+	for _, variant := range v.MainVariants {
 		if variant.Run == nil || variant.Run.Scene == nil {
 			return nil
 		}
@@ -50,7 +50,7 @@ func (v *View) ending() *pair {
 func (v *View) pairOf(e scene.Ending) *pair {
 	p := &pair{ask: e.Ask.In(v.Lang), table: e.Table, chart: e.Chart}
 	for _, o := range e.Outcomes {
-		variant := v.Route[v.onRoute(o.Variant)]
+		variant := v.MainVariants[v.onRoute(o.Variant)]
 		p.halves = append(p.halves, half{
 			Variant: variant, layout: variant.Run.Layout, step: o.Step, until: o.Step,
 			at:     variant.Run.Timeline.At(variant.Run.Scene.Steps[o.Step].Event),

@@ -144,7 +144,7 @@ func (v *View) currentCard() (c *card.Card) {
 		c = v.story(width)
 	}
 	c.Enter = v.Enter
-	if v.End == nil && v.Board == nil {
+	if v.End == nil && v.Exhibit == nil {
 		c.Foot = v.dots()
 	}
 	return c

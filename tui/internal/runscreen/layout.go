@@ -97,7 +97,7 @@ func (v *View) layoutOf(variant Variant) *layout {
 	}
 	l := &layout{cards: v.longestCard(variant), squeezed: map[int]*layout{}}
 	v.Cache.layouts[key] = l
-	for _, other := range v.Route {
+	for _, other := range v.MainVariants {
 		if other.Run != nil {
 			l.cards.include(v.longestCard(other))
 		}
@@ -106,12 +106,12 @@ func (v *View) layoutOf(variant Variant) *layout {
 		return l
 	}
 	o := figure.Options{Theme: v.Theme, Lang: v.Lang, Width: key.width}
-	first := slices.IndexFunc(v.Route, variant.alike)
-	if origin := v.onRoute(variant.Origin.Name); origin >= 0 && variant.alike(v.Route[origin]) {
+	first := slices.IndexFunc(v.MainVariants, variant.alike)
+	if origin := v.onRoute(variant.Origin.Name); origin >= 0 && variant.alike(v.MainVariants[origin]) {
 		first = origin
 	}
-	if first >= 0 && v.Route[first].Run != variant.Run {
-		o.Alike = v.layoutOf(v.Route[first]).figure
+	if first >= 0 && v.MainVariants[first].Run != variant.Run {
+		o.Alike = v.layoutOf(v.MainVariants[first]).figure
 	}
 	l.options = o
 	v.fit(l, variant.Run, v.longestCard(variant))
@@ -238,7 +238,7 @@ func (h *heights) measure(c *card.Card) {
 // maxMeasured limits the cards that a layout looks at. A changed run can have hundreds of stops.
 const maxMeasured = 40
 
-// longestCard measures the cards of a variant's halts, each with its longest verdict. It leaves
+// longestCard measures the cards of a variant's waypoints, each with its longest verdict. It leaves
 // out the opening, which would cramp all later pictures; see [View.makeRoom].
 func (v *View) longestCard(variant Variant) heights {
 	key := layoutKey{run: variant.Run, width: v.mainWidth(), setting: v.Setting}
@@ -247,20 +247,20 @@ func (v *View) longestCard(variant Variant) heights {
 		return h
 	}
 	sample := View{
-		Theme: v.Theme, Lang: v.Lang, Lesson: v.Lesson, Route: v.Route, Shown: variant,
+		Theme: v.Theme, Lang: v.Lang, Lesson: v.Lesson, MainVariants: v.MainVariants, Shown: variant,
 		Setting: v.Setting, Voting: v.Voting, Guesses: map[int]int{},
 	}
 	questions := sample.text().Predictions
 	for _, q := range questions {
 		sample.Guesses[q.Event] = longestWrongChoice(&q)
 	}
-	halts := route.Halts(variant.Run.OnRoute.Recorded, questions, 0)
-	if v.Voting { // a training also votes on the asides
-		halts = route.Merge(route.Stops(variant.Run.Timeline, questions, 0), questions)
+	waypoints := route.Waypoints(variant.Run.OnRoute.Recorded, questions, 0)
+	if v.Voting { // a workshop also votes on the questions that the route skips
+		waypoints = route.Merge(route.Stops(variant.Run.Timeline, questions, 0), questions)
 	}
-	h = heights{leastCard, leastCard, leastCard - 1} // also the steps between the halts have cards
-	for _, halt := range halts[1:min(len(halts), maxMeasured)] {
-		sample.Step, sample.Question = halt.Step, halt.Asks
+	h = heights{leastCard, leastCard, leastCard - 1} // also the steps between the waypoints have cards
+	for _, waypoint := range waypoints[1:min(len(waypoints), maxMeasured)] {
+		sample.Step, sample.Question = waypoint.Step, waypoint.Asks
 		h.measure(sample.story(v.mainWidth() - 2))
 	}
 	v.Cache.cards[key] = h

@@ -53,11 +53,11 @@ func (m *Material) Ready(round string) bool {
 	return m.rounds[round] == nil || m.rounds[round].ready.Load()
 }
 
-// PrepareAll prepares the rounds, those of the legs first, until ctx ends.
+// PrepareAll prepares the rounds, those of the phases first, until ctx ends.
 func (m *Material) PrepareAll(ctx context.Context) {
 	var names []string
-	for _, leg := range m.Legs {
-		names = append(names, leg.Name)
+	for _, phase := range m.Phases {
+		names = append(names, phase.Name)
 	}
 	for name := range m.rounds {
 		names = append(names, name)

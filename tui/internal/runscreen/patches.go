@@ -29,7 +29,7 @@ func (v *View) patches(width, height int) poster {
 }
 
 func (v *View) patchList(width int, unfolded func(patch int) bool) poster {
-	d := v.Board.Duel
+	d := v.Exhibit.Duel
 	p := v.newPoster(d.Ask, looks.Yours|cells.Bold, width)
 	for i, patch := range d.Patches {
 		if i > 0 {
@@ -50,17 +50,17 @@ func (v *View) patchList(width int, unfolded func(patch int) bool) poster {
 func (f *Frame) foldPatches(width, room int) {
 	v := f.view
 	if all := v.patchList(width, func(int) bool { return true }); !all.fits(room - f.card.Height(card.Dense)) {
-		f.card, f.Folded = v.mendCard(v.CardWidth(), true), true
+		f.card, f.Folded = v.patchesCard(v.CardWidth(), true), true
 		f.card.Enter = v.Enter
 	}
 }
 
 // patchLabel returns a patch's key and name, and its sign once it has been tried. Its width stays the same.
 func (v *View) patchLabel(i int) cells.Line {
-	patches := v.Board.Duel.Patches
+	patches := v.Exhibit.Duel.Patches
 	name := cells.Span{Text: patches[i].Label.In(v.Lang), Look: looks.Title}
 	pointer, verdict := cells.Blank(1), cells.Span{}
-	if v.Board.Tried[i] {
+	if v.Exhibit.Tried[i] {
 		name.Look, verdict = looks.Dim, v.patchSign(i)
 	}
 	if v.Pointer == i+1 {
@@ -71,20 +71,20 @@ func (v *View) patchLabel(i int) cells.Line {
 }
 
 func (v *View) patchSign(i int) cells.Span {
-	if v.Board.Duel.Patches[i].Right {
+	if v.Exhibit.Duel.Patches[i].Right {
 		return cells.Span{Text: v.Sign.Yes, Look: looks.Good}
 	}
 	return cells.Span{Text: v.Sign.No, Look: looks.Bad}
 }
 
-func (v *View) mendCard(width int, folded bool) *card.Card {
+func (v *View) patchesCard(width int, folded bool) *card.Card {
 	c := card.New(v.Theme, width, looks.Yours)
 	if v.Voting {
 		c.Say(v.tr(textVote), looks.Plain)
 		return c
 	}
 	digits := i18n.New("1, 2 or 3", "1、2 或 3")
-	if len(v.Board.Duel.Patches) == 2 {
+	if len(v.Exhibit.Duel.Patches) == 2 {
 		digits = i18n.New("1 or 2", "1 或 2")
 	}
 	c.Say(v.tr(textChoose, digits.In(v.Lang)), looks.Plain)
@@ -95,8 +95,8 @@ func (v *View) mendCard(width int, folded bool) *card.Card {
 }
 
 func (v *View) verdictCard(width int) *card.Card {
-	i := v.Board.Screen.Patch
-	patch, sign, text := &v.Board.Duel.Patches[i], v.patchSign(i), textPatchFails
+	i := v.Exhibit.Screen.Patch
+	patch, sign, text := &v.Exhibit.Duel.Patches[i], v.patchSign(i), textPatchFails
 	if patch.Right {
 		text = textPatchHolds
 	}

@@ -13,7 +13,7 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
 
-// poster holds the rows above the card of a board without a run.
+// poster holds the rows above the card of an exhibit without a run.
 type poster []posterRow
 
 type posterRow struct {
@@ -86,10 +86,10 @@ func (p poster) lines() []cells.Line {
 	return slicex.Map(p, func(r posterRow) cells.Line { return r.line })
 }
 
-// poster returns the rows of a board without a run. It leaves out the ending's patch if that would exceed the height.
+// poster returns the rows of an exhibit without a run. It leaves out the ending's patch if that would exceed the height.
 // Only code uses the last columns of the width.
 func (v *View) poster(width, height int) (p poster) {
-	b := v.Board
+	b := v.Exhibit
 	switch b.Screen.Kind {
 	case route.KindCode:
 		sheet := b.Sheets[b.Screen.Sheet]
@@ -105,7 +105,7 @@ func (v *View) poster(width, height int) (p poster) {
 			v.addChart(&p, sheet.Chart, width)
 		}
 		return p
-	case route.KindMend:
+	case route.KindPatches:
 		return v.patches(width, height)
 	case route.KindVerdict:
 		p.gap(topGap)
@@ -125,13 +125,13 @@ func (v *View) poster(width, height int) (p poster) {
 }
 
 func (v *View) posterCard(width int) *card.Card {
-	switch b := v.Board; b.Screen.Kind {
+	switch b := v.Exhibit; b.Screen.Kind {
 	case route.KindCode:
 		c := card.New(v.Theme, width, looks.Dim)
 		v.addParagraph(c, b.Sheets[b.Screen.Sheet].Text.In(v.Lang))
 		return c
-	case route.KindMend:
-		return v.mendCard(width, false)
+	case route.KindPatches:
+		return v.patchesCard(width, false)
 	case route.KindVerdict:
 		return v.verdictCard(width)
 	default:
@@ -144,7 +144,7 @@ func (v *View) posterCard(width int) *card.Card {
 func (f *Frame) layOutPoster() {
 	v, room := f.view, f.bottom-1
 	width := min(v.Width-margin, posterWidth)
-	if v.Shows(route.KindMend) && v.Dialog == nil && !v.showsPane() {
+	if v.Shows(route.KindPatches) && v.Dialog == nil && !v.showsPane() {
 		f.foldPatches(width, room)
 	}
 	need := f.card.Height(card.Dense)

@@ -55,7 +55,7 @@ func (v *View) sharedLayout() *layout {
 
 // longestInRound measures the cards of all positions and of their stops.
 func (v *View) longestInRound() heights {
-	h, b := heights{leastCard, leastCard, leastCard - 1}, Board{DuelRun: *v.DuelRun}
+	h, b := heights{leastCard, leastCard, leastCard - 1}, Exhibit{DuelRun: *v.DuelRun}
 	b.Screen = &route.Screen{Kind: route.KindDial}
 	sample := View{
 		Theme: v.Theme, Lang: v.Lang, Width: v.Width, Height: v.Height, Lesson: v.Lesson, Presenting: v.Presenting,
@@ -66,7 +66,7 @@ func (v *View) longestInRound() heights {
 		sample.Shown.Run = b.Run()
 		if b.HasDial() {
 			dial := sample
-			dial.Board = &b
+			dial.Exhibit = &b
 			h.measure(dial.dialCard(width))
 		}
 		if isCode {
@@ -85,7 +85,7 @@ func (v *View) roundOpening(width int) *card.Card {
 	start := v.Markdown(v.text().Narration["start"].Body, c.Measure())
 	if question := v.lessonQuestion(c.Measure()); len(start) == 0 {
 		c.Add(question...)
-	} else if v.DuelRun.Legs[0].Name == v.DuelRun.RoundName {
+	} else if v.DuelRun.Phases[0].Name == v.DuelRun.RoundName {
 		c.Extra(question...)
 	}
 	c.Gap()

@@ -46,7 +46,7 @@ func centred(text, glyph string, width int) string {
 // addStrips adds the duel's question, the strips that are known, and their legend. Each strip keeps its
 // columns when others join it.
 func (v *View) addStrips(p *poster, width int) {
-	b, d := v.Board, v.Board.Duel
+	b, d := v.Exhibit, v.Exhibit.Duel
 	dial := func(r *catalog.Round) cells.Line { return cells.Line{{Text: r.Dial.In(v.Lang), Look: looks.Dim}} }
 	left := 0
 	for _, s := range d.Strips() {
@@ -117,7 +117,7 @@ func (v *View) stripLabel(s catalog.Strip) cells.Line {
 	if s.Patch < 0 {
 		return cells.Line{name}
 	}
-	if s.Patch == v.Board.Screen.Patch {
+	if s.Patch == v.Exhibit.Screen.Patch {
 		name.Look = looks.Title
 	}
 	sign, look := v.Verdict(s.Verdict)
@@ -130,7 +130,7 @@ func (v *View) stripLabel(s catalog.Strip) cells.Line {
 // stripValues names the positions above strips that give each so many columns: all places, or
 // evenly spaced values of a scale.
 func (v *View) stripValues(each, width int) []cells.Line {
-	d := v.Board.Duel
+	d := v.Exhibit.Duel
 	var values []cells.Line
 	widest := 0
 	for _, value := range d.Values {

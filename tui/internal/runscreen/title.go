@@ -77,7 +77,7 @@ func widthOf(tabs []tab) int {
 
 // tabs returns a tab for each variant of the route, and for a shown one that is off it.
 func (v *View) tabs() (tabs []tab) {
-	all := v.Route
+	all := v.MainVariants
 	if v.onRoute(v.Shown.Name) < 0 {
 		all = append(slices.Clone(all), v.Shown)
 	}
@@ -109,8 +109,8 @@ func (v *View) onlyTab(room int) []tab {
 		return nil
 	}
 	var nth cells.Line
-	if i := v.onRoute(v.Shown.Name); i >= 0 && len(v.Route) > 1 {
-		nth = cells.Line{{Text: v.tr(textNth, i+1, len(v.Route)), Look: looks.Dim}}
+	if i := v.onRoute(v.Shown.Name); i >= 0 && len(v.MainVariants) > 1 {
+		nth = cells.Line{{Text: v.tr(textNth, i+1, len(v.MainVariants)), Look: looks.Dim}}
 	}
 	return []tab{{v.Shown.Name, slices.Concat(v.tabLine(v.Shown, room-nth.Width()), nth)}}
 }

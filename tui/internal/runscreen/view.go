@@ -25,11 +25,11 @@ type View struct {
 	Width, Height int    // of the terminal; the last row stays free for the footer
 	Cache         *Cache // must not be nil
 
-	Lesson catalog.Lesson
-	Number string // the lesson's number on the path, such as "3/10"; may be empty
-	Route  []Variant
-	Shown  Variant  // its Run must not be nil
-	Beside *Variant // the variant to show side by side, or nil
+	Lesson       catalog.Lesson
+	Number       string // the lesson's number on the path, such as "3/10"; may be empty
+	MainVariants []Variant
+	Shown        Variant  // its Run must not be nil
+	Beside       *Variant // the variant to show side by side, or nil
 
 	Step    int  // of the trace; 0 is the opening
 	Follows bool // the variant opens at this step, after the one before it on the route
@@ -37,7 +37,7 @@ type View struct {
 
 	Travel *Travel // nil while the figure rests at Step
 
-	Board   *Board   // see [View.ShowBoard]; nil in a run
+	Exhibit *Exhibit // see [View.ShowExhibit]; nil in a run
 	DuelRun *DuelRun // see [View.ShowDuelRun]; also set on a dial
 
 	Question *catalog.Prediction // open, about the next step; or nil
@@ -126,13 +126,13 @@ func (v *View) text() catalog.Explanations { return v.Shown.Run.Text(v.Lang) }
 
 // onRoute returns the position of a variant on the route, or -1.
 func (v *View) onRoute(name string) int {
-	return slices.IndexFunc(v.Route, func(o Variant) bool { return o.Name == name })
+	return slices.IndexFunc(v.MainVariants, func(o Variant) bool { return o.Name == name })
 }
 
 // before returns the loaded variant before the shown one on the route, or nil.
 func (v *View) before() *Variant {
-	if i := v.onRoute(v.Shown.Name); i > 0 && v.Route[i-1].Run != nil {
-		return &v.Route[i-1]
+	if i := v.onRoute(v.Shown.Name); i > 0 && v.MainVariants[i-1].Run != nil {
+		return &v.MainVariants[i-1]
 	}
 	return nil
 }

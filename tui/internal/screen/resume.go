@@ -15,12 +15,12 @@ var (
 	goOnWithIt = i18n.New("go on with %s", "接着看 %s")
 )
 
-var goOnWithLeg = map[catalog.LegKind]i18n.Text{
-	catalog.LegCode:   i18n.New("on to the code", "接着看代码"),
-	catalog.LegRun:    i18n.New("go on", "继续"),
-	catalog.LegAttack: i18n.New("go on: break it", "接着复现问题"),
-	catalog.LegMend:   i18n.New("go on: mend it", "接着修复"),
-	catalog.LegFix:    i18n.New("on to the fix", "接着看修复效果"),
+var goOnWithPhase = map[catalog.PhaseKind]i18n.Text{
+	catalog.PhaseCode:    i18n.New("on to the code", "接着看代码"),
+	catalog.PhaseRun:     i18n.New("go on", "继续"),
+	catalog.PhaseAttack:  i18n.New("go on: break it", "接着复现问题"),
+	catalog.PhasePatches: i18n.New("go on: mend it", "接着修复"),
+	catalog.PhaseFix:     i18n.New("on to the fix", "接着看修复效果"),
 }
 
 // Resume returns where the learner goes on with a lesson, and the words for doing so.
@@ -29,34 +29,34 @@ func (a *App) Resume(lesson catalog.Lesson) (link catalog.Link, text string) {
 	at, missing := p.Resume, p.Missing(lesson)
 	_, own := p.FindOwn(at.Variant)
 	_, listed := catalog.FindVariant(lesson, at.Variant)
-	legs := a.Library.Legs(lesson.ID)
-	leg := FindLeg(legs, at.Variant)
+	phases := a.Library.Phases(lesson.ID)
+	phase := FindPhase(phases, at.Variant)
 	switch {
 	case (own || listed) && at.Step > 0:
 		return catalog.Link{Lesson: lesson.ID, Variant: at.Variant, Step: at.Step}, goOnAt.Format(a.Lang, at.Time)
-	case leg.Name != "":
-		return catalog.Link{Lesson: lesson.ID, Variant: leg.Name}, goOnWithLeg[leg.Kind].In(a.Lang)
+	case phase.Name != "":
+		return catalog.Link{Lesson: lesson.ID, Variant: phase.Name}, goOnWithPhase[phase.Kind].In(a.Lang)
 	case p.Done:
 		return catalog.Link{Lesson: lesson.ID}, againText.In(a.Lang)
-	case len(p.Seen) > 0 && missing != "" && route.HasVariants(legs):
-		i := slices.Index(legs, catalog.Leg{Kind: catalog.LegVariant, Name: missing}) - 1
-		if i >= 0 && legs[i].Kind != catalog.LegVariant {
-			return catalog.Link{Lesson: lesson.ID, Variant: legs[i].Name}, goOnWithLeg[legs[i].Kind].In(a.Lang)
+	case len(p.Seen) > 0 && missing != "" && route.HasVariants(phases):
+		i := slices.Index(phases, catalog.Phase{Kind: catalog.PhaseVariant, Name: missing}) - 1
+		if i >= 0 && phases[i].Kind != catalog.PhaseVariant {
+			return catalog.Link{Lesson: lesson.ID, Variant: phases[i].Name}, goOnWithPhase[phases[i].Kind].In(a.Lang)
 		}
 		return catalog.Link{Lesson: lesson.ID, Variant: missing}, goOnWithIt.Format(a.Lang, catalog.LabelIn(lesson, missing))
 	}
 	return catalog.Link{Lesson: lesson.ID}, beginText.In(a.Lang)
 }
 
-// FindLeg returns the leg that a link or a resume point names in place of a variant, or the zero value.
-func FindLeg(legs []catalog.Leg, name string) catalog.Leg {
-	for _, leg := range legs {
-		if leg.Name == name && leg.Kind != catalog.LegVariant {
-			return leg
+// FindPhase returns the phase that a link or a resume point names in place of a variant, or the zero value.
+func FindPhase(phases []catalog.Phase, name string) catalog.Phase {
+	for _, phase := range phases {
+		if phase.Name == name && phase.Kind != catalog.PhaseVariant {
+			return phase
 		}
 	}
-	if name == catalog.FixLeg { // released links name it in lessons that have no patch
-		return FindLeg(legs, catalog.AttackLeg)
+	if name == catalog.FixPhase { // released links name it in lessons that have no patch
+		return FindPhase(phases, catalog.AttackPhase)
 	}
-	return catalog.Leg{}
+	return catalog.Phase{}
 }

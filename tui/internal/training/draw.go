@@ -51,14 +51,14 @@ func (p *presenter) view() *runscreen.View {
 	part := &p.show.Parts[s.part]
 	v := &runscreen.View{
 		Theme: p.app.Theme, Lang: p.show.Lang, Width: p.app.Width, Height: p.app.Height, Cache: &s.stage.layouts,
-		Lesson: part.Lesson, Route: slices.Clone(s.stage.variants), Step: s.halt.Step, Follows: s.opens && s.run > 0,
-		Question: s.halt.Asks, Voting: true, Guesses: map[int]int{}, Presenting: true,
+		Lesson: part.Lesson, MainVariants: slices.Clone(s.stage.variants), Step: s.waypoint.Step, Follows: s.opens && s.run > 0,
+		Question: s.waypoint.Asks, Voting: true, Guesses: map[int]int{}, Presenting: true,
 		Settings: runscreen.Settings{Messages: part.Lesson.Messages, Scroll: p.scroll()},
 	}
-	for i := range v.Route {
-		v.Route[i].Hidden = !s.ends
+	for i := range v.MainVariants {
+		v.MainVariants[i].Hidden = !s.ends
 	}
-	v.Shown = v.Route[s.run]
+	v.Shown = v.MainVariants[s.run]
 	if s.covered {
 		v.Lesson.Title = part.Cover
 	}
@@ -80,8 +80,8 @@ func (p *presenter) view() *runscreen.View {
 	if p.question() != nil {
 		v.Choose = p.choose
 	}
-	if s.board != nil {
-		p.showBoard(v)
+	if s.duelSlide != nil {
+		p.showDuelSlide(v)
 	}
 	if s.ends || v.Shows(route.KindRemember) {
 		v.End = &runscreen.End{Lesson: true, Title: i18n.New("What to remember", "本课要点").In(v.Lang)}
@@ -89,22 +89,22 @@ func (p *presenter) view() *runscreen.View {
 	return v
 }
 
-// showBoard makes a view show the slide's board.
-func (p *presenter) showBoard(v *runscreen.View) {
+// showDuelSlide makes a view show a duel's slide.
+func (p *presenter) showDuelSlide(v *runscreen.View) {
 	s := p.slide()
 	d, first := p.duel()
-	run := runscreen.DuelRun{Material: s.stage.material, RoundName: s.board.Screen.Round, Position: s.board.Position}
-	if s.board.Screen.Kind == route.KindWhy {
+	run := runscreen.DuelRun{Material: s.stage.material, RoundName: s.duelSlide.Screen.Round, Position: s.duelSlide.Position}
+	if s.duelSlide.Screen.Kind == route.KindWhy {
 		v.ShowDuelRun(&run)
-		v.Step, v.Future = s.board.Step, run.HasDial() && v.Colors != looks.NoColor
+		v.Step, v.Future = s.duelSlide.Step, run.HasDial() && v.Colors != looks.NoColor
 		return
 	}
-	b := &runscreen.Board{DuelRun: run, Screen: &s.board.Screen, Tried: map[int]bool{}}
+	b := &runscreen.Exhibit{DuelRun: run, Screen: &s.duelSlide.Screen, Tried: map[int]bool{}}
 	tried := p.chosen[first+d.Vote]
 	for i := range b.Duel.Patches {
 		b.Tried[i] = slices.Contains(tried, i) || !d.Undecided(p.at-first)
 	}
-	v.ShowBoard(b)
+	v.ShowExhibit(b)
 	if p.question() == nil || !v.Shows(route.KindDial) {
 		return
 	}

@@ -22,18 +22,18 @@ type show struct {
 
 // slide is what one press of the key shows.
 type slide struct {
-	part    int    // an index into the parts; -1 for the title
-	stage   *stage // nil for a slide of text
-	run     int    // an index into the stage's variants
-	halt    route.Halt
-	opens   bool           // the first halt of a run
-	ends    bool           // the ending of a lesson
-	sheet   bool           // a picture for the pairs to work on, before any answer
-	covered bool           // a vote of the lesson is still to come
-	fixes   bool           // the end of an exercise
-	task    int            // of an exercise or a quiz, from 1; else 0
-	board   *agenda.Board  // of a duel, or nil
-	java    *listing.Panel // or nil
+	part      int    // an index into the parts; -1 for the title
+	stage     *stage // nil for a slide of text
+	run       int    // an index into the stage's variants
+	waypoint  route.Waypoint
+	opens     bool           // the first waypoint of a run
+	ends      bool           // the ending of a lesson
+	sheet     bool           // a picture for the pairs to work on, before any answer
+	covered   bool           // a vote of the lesson is still to come
+	fixes     bool           // the end of an exercise
+	task      int            // of an exercise or a quiz, from 1; else 0
+	duelSlide *agenda.Slide  // of a duel, or nil
+	java      *listing.Panel // or nil
 }
 
 // stage holds the runs that share a layout: those of a lesson, or that of one question.
@@ -77,25 +77,25 @@ func lessonSlides(part int, p *agenda.Part, source sourceFunc) (slides []slide) 
 	st := &stage{}
 	for i := range p.Runs {
 		st.variants = append(st.variants, prepare(&p.Runs[i], p.Runs, source))
-		for j, h := range p.Runs[i].Halts() {
+		for j, h := range p.Runs[i].Waypoints() {
 			if p.Duel == nil {
-				slides = append(slides, slide{part: part, stage: st, run: i, halt: h, opens: j == 0})
+				slides = append(slides, slide{part: part, stage: st, run: i, waypoint: h, opens: j == 0})
 			}
 		}
 	}
 	if p.Duel != nil {
 		duel := &stage{variants: st.variants, material: runscreen.PrepareMaterial(p.Duel.Material, source)}
-		for i := range p.Duel.Boards {
-			slides = append(slides, slide{part: part, stage: duel, board: &p.Duel.Boards[i]})
+		for i := range p.Duel.Slides {
+			slides = append(slides, slide{part: part, stage: duel, duelSlide: &p.Duel.Slides[i]})
 		}
 	}
 	if last := len(p.Runs) - 1; p.Duel == nil || p.Compares {
 		slides = append(slides, slide{
-			part:  part,
-			stage: st,
-			run:   last,
-			halt:  route.Halt{Step: p.Runs[last].Recording.Trace.Len()},
-			ends:  true,
+			part:     part,
+			stage:    st,
+			run:      last,
+			waypoint: route.Waypoint{Step: p.Runs[last].Recording.Trace.Len()},
+			ends:     true,
 		})
 	}
 	if p.Java {
@@ -104,7 +104,7 @@ func lessonSlides(part int, p *agenda.Part, source sourceFunc) (slides []slide) 
 	}
 	for i := range slides {
 		slides[i].covered = p.Duel != nil && p.Duel.Undecided(i) ||
-			slices.ContainsFunc(slides[i:], func(s slide) bool { return s.halt.Asks != nil })
+			slices.ContainsFunc(slides[i:], func(s slide) bool { return s.waypoint.Asks != nil })
 	}
 	return slides
 }
@@ -116,7 +116,7 @@ func taskSlides(part int, p *agenda.Part, source sourceFunc) []slide {
 	for i := range p.Questions {
 		q := &p.Questions[i]
 		if q.Run.Recording == nil {
-			answers = append(answers, slide{part: part, task: i + 1, halt: route.Halt{Asks: &q.Prediction}})
+			answers = append(answers, slide{part: part, task: i + 1, waypoint: route.Waypoint{Asks: &q.Prediction}})
 			answers = append(answers, slide{part: part, task: i + 1})
 			continue
 		}
@@ -124,7 +124,7 @@ func taskSlides(part int, p *agenda.Part, source sourceFunc) []slide {
 		variant.Name = "" // it may tell the answer
 		ask := slide{part: part, stage: &stage{variants: []runscreen.Variant{variant}}, task: i + 1}
 		answer := ask
-		ask.halt, answer.halt = route.Halt{Step: q.Run.Stops[0], Asks: &q.Prediction}, route.Halt{Step: q.Run.Stops[1]}
+		ask.waypoint, answer.waypoint = route.Waypoint{Step: q.Run.Stops[0], Asks: &q.Prediction}, route.Waypoint{Step: q.Run.Stops[1]}
 		if answers = append(answers, ask, answer); p.Kind == agenda.Room {
 			ask.sheet = true
 			pictures = append(pictures, ask)

@@ -89,10 +89,10 @@ func TestPresent_nextAloneShowsEverySlide(t *testing.T) {
 		t.Errorf("%d presses for %d slides: some do not fit the screen", len(frames), len(p.show.slides))
 	}
 	for i, s := range p.show.slides[:min(len(frames), len(p.show.slides))] {
-		if asks := strings.Contains(frames[i], "What happens next?"); asks != (s.halt.Asks != nil) || asks && strings.Contains(frames[i], "The answer") {
+		if asks := strings.Contains(frames[i], "What happens next?"); asks != (s.waypoint.Asks != nil) || asks && strings.Contains(frames[i], "The answer") {
 			t.Errorf("slide %d misses its question, or answers it:\n%s", i, frames[i])
 		}
-		if s.task > 0 && s.halt.Asks == nil && !strings.Contains(frames[i], "The answer:") {
+		if s.task > 0 && s.waypoint.Asks == nil && !strings.Contains(frames[i], "The answer:") {
 			t.Errorf("slide %d has no answer:\n%s", i, frames[i])
 		}
 	}
@@ -183,16 +183,16 @@ func TestPresent_choicePlays(t *testing.T) {
 	for _, lesson := range []string{"redis/01", "redis/02", "redis/15", "choose/01"} {
 		app, p := atVote(t, lesson+" move")
 		d, first := p.duel()
-		wantBoard := func(board int) {
+		wantSlide := func(index int) {
 			t.Helper()
-			if p.at != first+board || p.blank {
-				t.Fatalf("%s: board %d, want %d:\n%s", lesson, p.at-first, board, st.Seen(app))
+			if p.at != first+index || p.blank {
+				t.Fatalf("%s: slide %d, want %d:\n%s", lesson, p.at-first, index, st.Seen(app))
 			}
 		}
 		for i, o := range d.Options {
 			for _, key := range []string{agenda.Letter(i), strconv.Itoa(i + 1)} {
 				st.Press(app, key)
-				wantBoard(o.First)
+				wantSlide(o.First)
 				st.WantSeen(t, app, o.Label.En)
 				if st.Press(app, "left"); slices.Contains(p.chosen[p.at], i) {
 					t.Errorf("%s: going back keeps the choice %s", lesson, key)
@@ -200,15 +200,15 @@ func TestPresent_choicePlays(t *testing.T) {
 			}
 			if !o.Right {
 				st.Click(t, app, agenda.Letter(i)+"  "+o.Label.En)
-				for board := o.First; board <= o.Last; board++ {
-					wantBoard(board)
+				for index := o.First; index <= o.Last; index++ {
+					wantSlide(index)
 					st.Press(app, "enter")
 				}
 			}
-			wantBoard(d.Vote)
+			wantSlide(d.Vote)
 		}
 		st.Press(app, "enter")
-		wantBoard(d.Options[d.Answer].First)
+		wantSlide(d.Options[d.Answer].First)
 	}
 }
 

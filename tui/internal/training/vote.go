@@ -11,10 +11,10 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 )
 
-// duel returns the duel of the shown board, and the index of its first slide. It returns nil on other slides.
+// duel returns the duel of the shown slide, and the index of its first slide. It returns nil on other slides.
 func (p *presenter) duel() (d *agenda.Duel, first int) {
 	shown := p.slide()
-	if shown.board == nil {
+	if shown.duelSlide == nil {
 		return nil, 0
 	}
 	first = slices.IndexFunc(p.show.slides, func(s slide) bool { return s.part == shown.part })
@@ -29,7 +29,7 @@ func (p *presenter) question() *catalog.Prediction {
 	if p.slide().sheet {
 		return nil
 	}
-	return p.slide().halt.Asks
+	return p.slide().waypoint.Asks
 }
 
 // choose plays the room's choice at the open vote.
@@ -66,7 +66,7 @@ func (p *presenter) neighbours() (next, back int) {
 // guess returns the room's choice at the latest question, or [runscreen.Skipped].
 func (p *presenter) guess() int {
 	asked := p.at
-	for asked > 0 && p.show.slides[asked].halt.Asks == nil {
+	for asked > 0 && p.show.slides[asked].waypoint.Asks == nil {
 		asked--
 	}
 	if chosen := p.chosen[asked]; len(chosen) > 0 {

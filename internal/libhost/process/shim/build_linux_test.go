@@ -76,7 +76,7 @@ func TestLoad_cache(t *testing.T) {
 			}
 			load(t)
 			if load(t); builds() != 2 {
-				t.Errorf("mending the cache took %d builds", builds()-1)
+				t.Errorf("repairing the cache took %d builds", builds()-1)
 			}
 		})
 	}

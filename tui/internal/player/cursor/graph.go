@@ -21,7 +21,7 @@ func (c *Cursor) Graph() *route.Graph {
 	shown := route.Variant{Name: c.variant, Run: c.run.OnRoute}
 	plan, old := c.plan(shown), &c.built.plan
 	samePlan := plan.NoQuestions == old.NoQuestions && plan.Material == old.Material &&
-		slices.Equal(plan.Variants, old.Variants) && slices.Equal(plan.Route, old.Route)
+		slices.Equal(plan.Variants, old.Variants) && slices.Equal(plan.MainVariants, old.MainVariants)
 	if c.built.shown == shown && samePlan {
 		return c.built.Graph
 	}
@@ -36,9 +36,9 @@ func (c *Cursor) Graph() *route.Graph {
 // plan leaves out the variants that the user has seen fail.
 func (c *Cursor) plan(shown route.Variant) route.Plan {
 	plan := route.Plan{
-		Route:       c.variants.OnRoute(),
-		NoQuestions: !c.app.Progress.Settings().Questions,
-		StandsAlone: c.variants.StandsAlone(),
+		MainVariants: c.variants.Main(),
+		NoQuestions:  !c.app.Progress.Settings().Questions,
+		StandsAlone:  c.variants.StandsAlone(),
 	}
 	if m := c.variants.Material(); m != nil {
 		plan.Material = m.Material
@@ -64,7 +64,7 @@ func (c *Cursor) plan(shown route.Variant) route.Plan {
 
 // Here returns the user's screen or, between two screens, the earlier one; see [route.Graph.Locate].
 func (c *Cursor) Here() (s *route.Screen, on bool) {
-	if c.mode != onBoard {
+	if c.mode != onExhibit {
 		return c.Locate(c.step, c.mode == guessing)
 	}
 	return c.Visited(), true
@@ -99,7 +99,7 @@ func (c *Cursor) AtLessonEnding() bool {
 		return false
 	}
 	next := c.Target(c.WayOn())
-	for next.Leg != "" {
+	for next.Phase != "" {
 		next = c.Target(next.Skip)
 	}
 	return next.Kind == route.KindEnding

@@ -8,14 +8,14 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 )
 
-// OnBoard reports whether the user is on a screen without steps, such as a sheet or a dial.
-func (c *Cursor) OnBoard() bool { return c.mode == onBoard }
+// OnExhibit reports whether the user is on a screen without steps, such as a sheet or a dial.
+func (c *Cursor) OnExhibit() bool { return c.mode == onExhibit }
 
-// EnterBoard leaves the steps of a run. [Cursor.Visit] names the board.
-func (c *Cursor) EnterBoard() { c.mode = onBoard }
+// EnterExhibit leaves the steps of a run. [Cursor.Visit] names the exhibit.
+func (c *Cursor) EnterExhibit() { c.mode = onExhibit }
 
-// LeaveBoard returns to the steps of a run.
-func (c *Cursor) LeaveBoard() { c.mode = reading }
+// LeaveExhibit returns to the steps of a run.
+func (c *Cursor) LeaveExhibit() { c.mode = reading }
 
 // Visit puts the cursor on a screen of the material, which ends a detour.
 func (c *Cursor) Visit(s *route.Screen) { c.screen, c.kind, c.detour = s.ID, s.Kind, false }
@@ -23,14 +23,14 @@ func (c *Cursor) Visit(s *route.Screen) { c.screen, c.kind, c.detour = s.ID, s.K
 // Visited returns the screen of the last [Cursor.Visit], or nil.
 func (c *Cursor) Visited() *route.Screen { return c.Graph().Screen(c.screen) }
 
-// Shows reports whether the user is on a kind of board.
-func (c *Cursor) Shows(kind route.Kind) bool { return c.mode == onBoard && c.kind == kind }
+// Shows reports whether the user is on a kind of exhibit.
+func (c *Cursor) Shows(kind route.Kind) bool { return c.mode == onExhibit && c.kind == kind }
 
-// ShowsPoster reports whether the user is on a board that covers the run.
-func (c *Cursor) ShowsPoster() bool { return c.mode == onBoard && !c.Shows(route.KindDial) }
+// ShowsPoster reports whether the user is on an exhibit that covers the run.
+func (c *Cursor) ShowsPoster() bool { return c.mode == onExhibit && !c.Shows(route.KindDial) }
 
-// InMaterial reports whether the user is on a board or in a duel's run.
-func (c *Cursor) InMaterial() bool { return c.mode == onBoard || c.DuelRun() != nil }
+// InMaterial reports whether the user is on an exhibit or in a duel's run.
+func (c *Cursor) InMaterial() bool { return c.mode == onExhibit || c.DuelRun() != nil }
 
 // DuelRun returns the shown run if it is a duel's, without any change. Otherwise it returns nil.
 func (c *Cursor) DuelRun() *runscreen.DuelRun {
@@ -74,7 +74,7 @@ func (c *Cursor) locateStop(r *runscreen.DuelRun, step int) (last *route.Screen,
 // beforeFirstStop reports whether the user has stepped back beyond the first stop of a duel's run.
 func (c *Cursor) beforeFirstStop() bool {
 	r := c.DuelRun()
-	return r != nil && c.mode != onBoard && c.step < r.Result().Stops[0]
+	return r != nil && c.mode != onExhibit && c.step < r.Result().Stops[0]
 }
 
 // OnDetour reports whether the user has left the material for a variant, and can return.
@@ -90,18 +90,18 @@ type narrated struct {
 }
 
 // NarratedVariant returns the variant that is nearest to the user's screen of the material: the
-// lesson's fix once the lock is mended, and otherwise its mistake.
+// lesson's fix once the lock is fixed, and otherwise its mistake.
 func (c *Cursor) NarratedVariant() string {
 	names := c.narrated.pair
 	if len(names) == 0 {
-		names = route.Of(c.variants.Lesson())
+		names = route.MainVariants(c.variants.Lesson())
 	}
 	d := c.variants.Material().Duel
 	switch s, _ := c.Here(); {
-	case route.HasVariants(c.variants.Legs()):
+	case route.HasVariants(c.variants.Phases()):
 		return cmp.Or(c.narrated.last, names[0])
 	case d.RightPatch() < 0:
-	case c.variants.IsAfter(s, catalog.PatchLeg), s.Kind == route.KindVerdict && s.Patch == d.RightPatch():
+	case c.variants.IsAfter(s, catalog.PatchPhase), s.Kind == route.KindVerdict && s.Patch == d.RightPatch():
 		return names[len(names)-1]
 	}
 	return names[0]

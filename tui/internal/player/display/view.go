@@ -36,8 +36,8 @@ func (d *State) RunView() *runscreen.View {
 		beside := d.variantOf(d.beside.variant, d.beside.run)
 		v.Beside = &beside
 	}
-	if d.cursor.OnBoard() {
-		v.ShowBoard(d.learner.Board())
+	if d.cursor.OnExhibit() {
+		v.ShowExhibit(d.learner.Exhibit())
 		if d.cursor.Shows(route.KindRemember) {
 			v.End = d.end(true)
 		}
@@ -51,8 +51,8 @@ func (d *State) RunView() *runscreen.View {
 	if r := d.cursor.DuelRun(); r != nil {
 		v.ShowDuelRun(r)
 	} else if d.variants.DuelRunOf(d.cursor.Run().Setup.Variant) == nil {
-		for _, name := range route.Of(d.variants.Lesson()) {
-			v.Route = append(v.Route, d.variantOf(name, d.variants.Known(name)))
+		for _, name := range route.MainVariants(d.variants.Lesson()) {
+			v.MainVariants = append(v.MainVariants, d.variantOf(name, d.variants.Known(name)))
 		}
 	}
 	if d.playback != nil {

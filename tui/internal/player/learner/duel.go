@@ -6,10 +6,10 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 )
 
-// Board returns the cursor's board, with what the user has tried so far.
-func (r *Record) Board() *runscreen.Board {
+// Exhibit returns the cursor's exhibit, with what the user has tried so far.
+func (r *Record) Exhibit() *runscreen.Exhibit {
 	s := r.cursor.Visited()
-	b := &runscreen.Board{Screen: s, Visited: r.visited, Tried: r.tried, Unaided: r.unaided()}
+	b := &runscreen.Exhibit{Screen: s, Visited: r.visited, Tried: r.tried, Unaided: r.unaided()}
 	b.Material = r.variants.Material()
 	if s.Kind == route.KindDial {
 		b.RoundName, b.Position = s.Round, r.cursor.Dial(s)
@@ -21,9 +21,9 @@ func (r *Record) unaided() bool { return !r.attackShown && !r.cursor.Presenting(
 
 // Visit records that the user has come to a screen of the material.
 func (r *Record) Visit(s *route.Screen) {
-	r.attackShown = r.attackShown || r.variants.IsAfter(s, catalog.AttackLeg)
+	r.attackShown = r.attackShown || r.variants.IsAfter(s, catalog.AttackPhase)
 	r.keepShown(s)
-	r.rememberLeg(s)
+	r.rememberPhase(s)
 	switch s.Kind {
 	case route.KindVerdict:
 		r.tried[s.Patch] = true
@@ -40,15 +40,15 @@ func (r *Record) keepShown(s *route.Screen) {
 		return
 	}
 	isVerdict := s.Kind == route.KindVerdict
-	isAfterPatch := s.Kind == route.KindRemember || len(d.Patches) > 0 && r.variants.IsAfter(s, catalog.PatchLeg)
+	isAfterPatch := s.Kind == route.KindRemember || len(d.Patches) > 0 && r.variants.IsAfter(s, catalog.PatchPhase)
 	if len(d.Patches) > 0 && (isVerdict && d.Patches[s.Patch].Right || isAfterPatch) {
 		r.patchShown = true
-		r.app.Progress.SetShown(r.variants.LessonID(), catalog.PatchLeg)
+		r.app.Progress.SetShown(r.variants.LessonID(), catalog.PatchPhase)
 	}
-	showsWin := s.Kind == route.KindWhy && s.Leg == catalog.AttackLeg && d.EarnsStar(r.cursor.DuelRun().Position)
+	showsWin := s.Kind == route.KindWhy && s.Phase == catalog.AttackPhase && d.EarnsStar(r.cursor.DuelRun().Position)
 	if isVerdict || isAfterPatch || showsWin {
 		r.attackShown = r.attackShown || !r.app.Progress.Lesson(r.variants.LessonID()).Broke
-		r.app.Progress.SetShown(r.variants.LessonID(), catalog.AttackLeg)
+		r.app.Progress.SetShown(r.variants.LessonID(), catalog.AttackPhase)
 	}
 }
 
@@ -69,7 +69,7 @@ func (r *Record) EarnStar() { r.app.Progress.SetBroke(r.variants.LessonID()) }
 // RevealAttack records that the winning attack has been given away.
 func (r *Record) RevealAttack() {
 	r.attackShown = true
-	r.app.Progress.SetShown(r.variants.LessonID(), catalog.AttackLeg)
+	r.app.Progress.SetShown(r.variants.LessonID(), catalog.AttackPhase)
 }
 
 // ChoosePatch records the choice of a patch, from 0. The right one counts like a right answer, and a wrong
@@ -77,6 +77,6 @@ func (r *Record) RevealAttack() {
 func (r *Record) ChoosePatch(i int) {
 	if r.variants.Material().Duel.Patches[i].Right && !r.patchShown && !r.cursor.Presenting() {
 		r.patched = true
-		r.app.Progress.Answer(r.variants.LessonID(), catalog.PatchLeg, true)
+		r.app.Progress.Answer(r.variants.LessonID(), catalog.PatchPhase, true)
 	}
 }

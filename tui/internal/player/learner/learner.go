@@ -42,8 +42,8 @@ func New(app *screen.App, loader *runs.Loader, variants *variants.Set, cursor *c
 		app: app, loader: loader, variants: variants, cursor: cursor, skips: skips,
 		answers: map[questionID]int{}, first: map[questionID]int{},
 		visited: map[int]bool{0: true}, tried: map[int]bool{}, taught: map[route.ID]layout.Kind{},
-		attackShown: app.Progress.Shown(id, catalog.AttackLeg) && !before.Broke,
-		patchShown:  app.Progress.Shown(id, catalog.PatchLeg) && before.Answers[catalog.PatchLeg] == "",
+		attackShown: app.Progress.Shown(id, catalog.AttackPhase) && !before.Broke,
+		patchShown:  app.Progress.Shown(id, catalog.PatchPhase) && before.Answers[catalog.PatchPhase] == "",
 	}
 }
 

@@ -10,8 +10,8 @@ import (
 // RememberStep records where to resume, from a step of a variant.
 func (r *Record) RememberStep() {
 	switch {
-	case r.cursor.OnDetour() && !route.HasVariants(r.variants.Legs()):
-		r.rememberLeg(r.cursor.Visited())
+	case r.cursor.OnDetour() && !route.HasVariants(r.variants.Phases()):
+		r.rememberPhase(r.cursor.Visited())
 	case r.cursor.Step() == 0:
 		r.rememberBeginning()
 	case r.cursor.PastLastStop():
@@ -21,15 +21,15 @@ func (r *Record) RememberStep() {
 	}
 }
 
-// rememberLeg records where to resume, from a screen of the material: at the start of its leg.
-func (r *Record) rememberLeg(s *route.Screen) {
+// rememberPhase records where to resume, from a screen of the material: at the start of its phase.
+func (r *Record) rememberPhase(s *route.Screen) {
 	switch {
-	case s.Leg == r.variants.Legs()[0].Name:
+	case s.Phase == r.variants.Phases()[0].Name:
 		r.rememberBeginning()
 	case s.Kind == route.KindRemember:
 		r.setResume(progress.Resume{})
 	default:
-		r.setResume(progress.Resume{Variant: s.Leg})
+		r.setResume(progress.Resume{Variant: s.Phase})
 	}
 }
 

@@ -31,7 +31,7 @@ func (r *Record) Score() (right, answered int) {
 // keepAnswer adds an answer on the route to the user's score. An audience's answers do not count.
 func (r *Record) keepAnswer(choice int) {
 	q := r.PredictionOf(r.cursor.Step() + 1)
-	if q != nil && q.Mark != "" && !r.cursor.Presenting() && slices.Contains(r.variants.OnRoute(), r.cursor.Variant()) {
+	if q != nil && q.Mark != "" && !r.cursor.Presenting() && slices.Contains(r.variants.Main(), r.cursor.Variant()) {
 		r.app.Progress.Answer(r.variants.LessonID(), r.scoreName(q), choice == q.Answer)
 	}
 }
@@ -40,7 +40,7 @@ func (r *Record) keepAnswer(choice int) {
 // the score would recommend the lesson for ever.
 func (r *Record) settle(offRoute func(question string) bool) {
 	for name, guess := range r.app.Progress.Lesson(r.variants.LessonID()).Answers {
-		if guess == progress.Wrong && name != catalog.PatchLeg && offRoute(name) {
+		if guess == progress.Wrong && name != catalog.PatchPhase && offRoute(name) {
 			r.app.Progress.Answer(r.variants.LessonID(), name, true)
 		}
 	}
@@ -50,7 +50,7 @@ func (r *Record) settle(offRoute func(question string) bool) {
 func (r *Record) isUnasked(name string) bool {
 	if !strings.HasPrefix(name, r.cursor.Variant()+" ") {
 		hasQuestion := func(variant string) bool { return strings.HasPrefix(name, variant+" ") }
-		return !slices.ContainsFunc(route.Of(r.variants.Lesson()), hasQuestion)
+		return !slices.ContainsFunc(route.MainVariants(r.variants.Lesson()), hasQuestion)
 	}
 	asks := func(q catalog.Prediction) bool { return !q.Aside && r.scoreName(&q) == name }
 	return !slices.ContainsFunc(r.Predictions(), asks)

@@ -58,7 +58,7 @@ func (m *Mover) counterpart() string {
 	if r := m.cursor.DuelRun(); r != nil {
 		return m.duelCounterpart(r)
 	}
-	names := m.variants.OnRoute()
+	names := m.variants.Main()
 	if !slices.Contains(names, m.cursor.Variant()) {
 		names = append(names, m.cursor.Variant())
 	}
@@ -80,8 +80,8 @@ func (m *Mover) counterpart() string {
 // duelCounterpart names the run to compare a duel's run with: the attack without the patch or, before any
 // patch, the harmless one.
 func (m *Mover) duelCounterpart(r *runscreen.DuelRun) string {
-	if s, _ := m.cursor.Here(); m.variants.IsAfter(s, catalog.AttackLeg) {
-		return catalog.RunName(catalog.AttackLeg, r.Duel.Attack().PlayedPosition(r.Position))
+	if s, _ := m.cursor.Here(); m.variants.IsAfter(s, catalog.AttackPhase) {
+		return catalog.RunName(catalog.AttackPhase, r.Duel.Attack().PlayedPosition(r.Position))
 	}
-	return catalog.RunName(catalog.AttackLeg, 0)
+	return catalog.RunName(catalog.AttackPhase, 0)
 }

@@ -12,14 +12,14 @@ import (
 
 var textDetour = i18n.New("This is the narrated run “%s”; q leads back.", "这是方案“%s”的讲解；按 q 返回。")
 
-// ShowBoard shows a screen of the material that has no steps.
-func (m *Mover) ShowBoard(s *route.Screen) {
+// ShowExhibit shows a screen of the material that has no steps.
+func (m *Mover) ShowExhibit(s *route.Screen) {
 	m.CancelRun()
 	m.UncoverRun()
 	m.display.ResetForMaterial()
 	m.display.Pause()
 	m.display.ClearPointer()
-	m.cursor.EnterBoard()
+	m.cursor.EnterExhibit()
 	m.visit(s)
 	if s.Kind == route.KindDial {
 		m.takeDialRun(s)
@@ -39,7 +39,7 @@ func (m *Mover) SetDial(position int) {
 	m.cursor.SetDial(s.Round, position)
 	m.display.ScrollCardTo(0)
 	m.takeDialRun(s)
-	if s.Round == catalog.AttackLeg {
+	if s.Round == catalog.AttackPhase {
 		m.learner.TryAttack(position)
 	}
 }
@@ -63,13 +63,13 @@ func (m *Mover) takeDuelRun(round string, position int) {
 // showStop puts the cursor on a stop of a round. Unless the user is in that round already, the dials choose the run.
 func (m *Mover) showStop(s *route.Screen) {
 	r := m.cursor.DuelRun()
-	if r == nil || m.cursor.OnBoard() {
+	if r == nil || m.cursor.OnExhibit() {
 		m.cursor.StopComparing()
 		m.display.ResetForMaterial()
 	}
-	if r == nil || m.cursor.OnBoard() || r.RoundName != s.Round {
+	if r == nil || m.cursor.OnExhibit() || r.RoundName != s.Round {
 		m.CancelRun()
-		m.cursor.LeaveBoard()
+		m.cursor.LeaveExhibit()
 		m.takeDuelRun(s.Round, m.cursor.Dial(s))
 	}
 	m.ToStep(m.cursor.DuelRun().Result().Stops[s.Stop])
@@ -78,7 +78,7 @@ func (m *Mover) showStop(s *route.Screen) {
 
 // showLastStop shows the last stop of the duel's fix or, if it has none, of its attack.
 func (m *Mover) showLastStop() {
-	for _, round := range []string{catalog.FixLeg, catalog.AttackLeg} {
+	for _, round := range []string{catalog.FixPhase, catalog.AttackPhase} {
 		for _, s := range slices.Backward(m.cursor.Graph().Screens) {
 			if s.Kind == route.KindWhy && s.Round == round {
 				m.showStop(s)

@@ -107,7 +107,7 @@ func (m *Mover) missingFor(s *route.Screen) string {
 		return ""
 	}
 	needed := []string{s.Variant}
-	if all := m.variants.OnRoute(); s.Follows {
+	if all := m.variants.Main(); s.Follows {
 		needed = all[:slices.Index(all, s.Variant)+1]
 	}
 	for _, name := range needed {
@@ -123,13 +123,13 @@ func (m *Mover) arrive(s *route.Screen) {
 	switch {
 	case s.Kind == route.KindWhy:
 		m.showStop(s)
-	case s.Leg != "":
-		m.ShowBoard(s)
+	case s.Phase != "":
+		m.ShowExhibit(s)
 	case s.Kind == route.KindEnding && m.cursor.InMaterial():
 		m.SwitchTo(s.Variant, m.ToEnd)
 	case s.Kind == route.KindEnding:
 		m.ToEnd()
-	case s.Variant != m.cursor.Variant() || m.cursor.OnBoard():
+	case s.Variant != m.cursor.Variant() || m.cursor.OnExhibit():
 		m.SwitchTo(s.Variant, func() {
 			m.display.CloseCode()
 			m.arrive(s)

@@ -39,14 +39,14 @@ func (m *Mover) Activate() {
 	m.watch()
 }
 
-// openLink loads the link's run and the material, and then shows the run or the linked leg.
+// openLink loads the link's run and the material, and then shows the run or the linked phase.
 func (m *Mover) openLink() {
 	m.Fetch(runs.SlotRun, m.variants.LinkedSetup(), func(run *runs.Run, err error) {
 		m.fetchMaterial(func() {
 			m.showLinked(run, err)
-			if leg := m.variants.LinkedLeg(); err == nil && leg != "" {
+			if phase := m.variants.LinkedPhase(); err == nil && phase != "" {
 				g := m.cursor.Graph()
-				m.arrive(g.Screen(g.Legs[leg]))
+				m.arrive(g.Screen(g.Phases[phase]))
 			}
 		})
 	})
@@ -95,13 +95,13 @@ func (m *Mover) fetchMaterial(then func()) {
 		then()
 		return
 	}
-	lib, id, leg := m.app.Library, m.variants.LessonID(), m.variants.LinkedLeg()
+	lib, id, phase := m.app.Library, m.variants.LessonID(), m.variants.LinkedPhase()
 	m.jobs.Start(runs.SlotRun, func(ctx context.Context) func() {
 		loaded, err := lib.Material(ctx, id)
 		var material *runscreen.Material
 		if err == nil {
 			material = runscreen.PrepareMaterial(loaded, lib.Source)
-			material.Runs(leg)
+			material.Runs(phase)
 		}
 		return func() {
 			m.variants.SetMaterial(material)

@@ -50,8 +50,8 @@ func (m *Mover) matchingStep(run *runs.Run) int {
 
 // Show replaces the run on the screen, and puts the cursor on a step.
 func (m *Mover) Show(variant string, run *runs.Run, step int) {
-	if m.cursor.OnBoard() {
-		m.cursor.LeaveBoard()
+	if m.cursor.OnExhibit() {
+		m.cursor.LeaveExhibit()
 		m.display.ResetForVariant()
 	}
 	m.take(variant, run)

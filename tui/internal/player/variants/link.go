@@ -8,31 +8,31 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 )
 
-// resolve finds the variant and the leg that a link opens. A link to just a lesson opens its route.
-// In place of a variant, a link can name a leg.
+// resolve finds the variant and the phase that a link opens. A link to just a lesson opens its route.
+// In place of a variant, a link can name a phase.
 func (vs *Set) resolve(link catalog.Link) {
-	leg := findLeg(vs.legs, link.Variant)
+	phase := findPhase(vs.phases, link.Variant)
 	if _, listed := catalog.FindVariant(vs.lesson, link.Variant); listed {
-		leg = ""
-	} else if leg != "" {
+		phase = ""
+	} else if phase != "" {
 		link.Variant = ""
 	}
 	if len(vs.lesson.Variants) > 0 {
 		variant, bare := route.Start(vs.lesson, link)
-		if bare && leg == "" && vs.legs != nil {
-			leg = findLeg(vs.legs, vs.legs[0].Name)
+		if bare && phase == "" && vs.phases != nil {
+			phase = findPhase(vs.phases, vs.phases[0].Name)
 		}
 		link.Variant = variant
 	}
-	vs.link, vs.linkedLeg = &link, leg
+	vs.link, vs.linkedPhase = &link, phase
 }
 
-// findLeg returns the leg that a link names in place of a variant, or "".
-func findLeg(legs []catalog.Leg, name string) string {
-	if name == string(route.Remember) && !route.HasVariants(legs) {
+// findPhase returns the phase that a link names in place of a variant, or "".
+func findPhase(phases []catalog.Phase, name string) string {
+	if name == string(route.Remember) && !route.HasVariants(phases) {
 		return name
 	}
-	return screen.FindLeg(legs, name).Name
+	return screen.FindPhase(phases, name).Name
 }
 
 // Link returns where to start, or nil after [Set.DropLink].
@@ -41,8 +41,8 @@ func (vs *Set) Link() *catalog.Link { return vs.link }
 // DropLink records that the link has been followed or abandoned.
 func (vs *Set) DropLink() { vs.link = nil }
 
-// LinkedLeg returns the leg to show in place of the link's run, or "".
-func (vs *Set) LinkedLeg() string { return vs.linkedLeg }
+// LinkedPhase returns the phase to show in place of the link's run, or "".
+func (vs *Set) LinkedPhase() string { return vs.linkedPhase }
 
 // LinkedSetup returns the run that the link names.
 func (vs *Set) LinkedSetup() catalog.Setup {
@@ -55,8 +55,8 @@ func (vs *Set) LinkedSetup() catalog.Setup {
 // LinkNeedsMaterial reports whether the link's route leads to a sheet or a duel.
 func (vs *Set) LinkNeedsMaterial() bool {
 	_, _, linksDuelRun := catalog.ParseRunName(vs.LinkedSetup().Variant)
-	return vs.legs != nil && (vs.linkedLeg != "" || linksDuelRun || route.HasVariants(vs.legs))
+	return vs.phases != nil && (vs.linkedPhase != "" || linksDuelRun || route.HasVariants(vs.phases))
 }
 
-// AwaitsRoute reports whether a lesson with legs is loading its first screen, whose keys are not known yet.
-func (vs *Set) AwaitsRoute() bool { return vs.legs != nil && vs.link != nil }
+// AwaitsRoute reports whether a lesson with phases is loading its first screen, whose keys are not known yet.
+func (vs *Set) AwaitsRoute() bool { return vs.phases != nil && vs.link != nil }

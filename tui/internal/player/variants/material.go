@@ -9,26 +9,26 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 )
 
-// Legs returns the legs of the route, or nil if it only leads through variants.
-func (vs *Set) Legs() []catalog.Leg { return vs.legs }
+// Phases returns the phases of the route, or nil if it only leads through variants.
+func (vs *Set) Phases() []catalog.Phase { return vs.phases }
 
 // Material returns the lesson's sheets and duel, or nil if they are not loaded.
 func (vs *Set) Material() *runscreen.Material { return vs.material }
 
-// SetMaterial keeps the loaded material. Nil means that it failed, so the link opens a variant and no leg.
+// SetMaterial keeps the loaded material. Nil means that it failed, so the link opens a variant and no phase.
 func (vs *Set) SetMaterial(m *runscreen.Material) {
 	vs.material = m
 	if m == nil {
-		vs.linkedLeg = ""
+		vs.linkedPhase = ""
 	}
 }
 
-// IsAfter reports whether a screen of the material comes after a leg.
-func (vs *Set) IsAfter(s *route.Screen, leg string) bool {
+// IsAfter reports whether a screen of the material comes after a phase.
+func (vs *Set) IsAfter(s *route.Screen, phase string) bool {
 	index := func(name string) int {
-		return slices.IndexFunc(vs.legs, func(l catalog.Leg) bool { return l.Name == name })
+		return slices.IndexFunc(vs.phases, func(l catalog.Phase) bool { return l.Name == name })
 	}
-	return s.Kind == route.KindRemember || index(s.Leg) > index(leg)
+	return s.Kind == route.KindRemember || index(s.Phase) > index(phase)
 }
 
 // DuelRunOf returns the duel's run that has a name, or nil if it is a variant's or the material is not loaded.

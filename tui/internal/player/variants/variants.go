@@ -17,19 +17,19 @@ type Set struct {
 	app    *screen.App
 	loader *runs.Loader
 
-	lesson    catalog.Lesson
-	legs      []catalog.Leg
-	material  *runscreen.Material
-	link      *catalog.Link
-	linkedLeg string
-	failed    map[string]bool // the variants that failed to load; true once the user has been told
+	lesson      catalog.Lesson
+	phases      []catalog.Phase
+	material    *runscreen.Material
+	link        *catalog.Link
+	linkedPhase string
+	failed      map[string]bool // the variants that failed to load; true once the user has been told
 }
 
 // New returns the variants of a link's lesson.
 func New(app *screen.App, loader *runs.Loader, link catalog.Link) *Set {
 	vs := &Set{
 		app: app, loader: loader,
-		lesson: app.Entry(link.Lesson), legs: app.Library.Legs(link.Lesson), failed: map[string]bool{},
+		lesson: app.Entry(link.Lesson), phases: app.Library.Phases(link.Lesson), failed: map[string]bool{},
 	}
 	vs.resolve(link)
 	return vs
@@ -74,9 +74,9 @@ func (vs *Set) After(variant string, by int) string {
 	return all[(max(slices.Index(all, variant), 0)+by+len(all))%len(all)]
 }
 
-// OnRoute returns the variants on the lesson's route, without those that the user has seen fail.
-func (vs *Set) OnRoute() []string {
-	return slices.DeleteFunc(slices.Clone(route.Of(vs.lesson)), func(name string) bool { return vs.failed[name] })
+// Main returns the variants on the lesson's route, without those that the user has seen fail.
+func (vs *Set) Main() []string {
+	return slices.DeleteFunc(slices.Clone(route.MainVariants(vs.lesson)), func(name string) bool { return vs.failed[name] })
 }
 
 // Known returns the run of a variant if it has been loaded, and otherwise nil.
@@ -86,7 +86,7 @@ func (vs *Set) Known(variant string) *runs.Run {
 
 // Unloaded returns the variants of the route that have yet to be loaded, starting after the shown one.
 func (vs *Set) Unloaded(shown string) []string {
-	all := route.Of(vs.lesson)
+	all := route.MainVariants(vs.lesson)
 	i := slices.Index(all, shown) + 1
 	return slices.DeleteFunc(slices.Concat(all[i:], all[:i]), func(name string) bool {
 		_, failed := vs.failed[name]

@@ -27,7 +27,7 @@ func (w *Walker) onwardFromEnd() onward {
 	if !w.cursor.AtLessonEnding() {
 		return w.along(w.cursor.WayOn(), w.ToNextScreen)
 	}
-	if w.cursor.OnDetour() && !route.HasVariants(w.variants.Legs()) {
+	if w.cursor.OnDetour() && !route.HasVariants(w.variants.Phases()) {
 		return w.onwardTo(textUnchanged, w.mover.ToMaterial)
 	}
 	return w.onwardFromLesson()
@@ -55,7 +55,7 @@ func (w *Walker) onwardFromLesson() onward {
 			w.app.OpenInstead(next.ID)
 		}}
 	}
-	if w.variants.StandsAlone() && len(w.variants.OnRoute()) > 0 {
+	if w.variants.StandsAlone() && len(w.variants.Main()) > 0 {
 		again := func() route.Way { return w.cursor.Graph().Screen(route.Ending).Next }
 		return w.along(again(), func() { w.mover.Follow(again) })
 	}

@@ -9,9 +9,9 @@ import (
 
 var textCatchUp = i18n.New("The ending needs this run, which you have not seen yet.", "小结会用到这个方案，先看一遍。")
 
-// onwardOnBoard returns what enter does on a board.
-func (w *Walker) onwardOnBoard() onward {
-	switch b := w.learner.Board(); {
+// onwardOnExhibit returns what enter does on an exhibit.
+func (w *Walker) onwardOnExhibit() onward {
+	switch b := w.learner.Exhibit(); {
 	case b.Screen.Kind == route.KindRemember:
 		return w.onwardFromLesson()
 	case b.Screen.Show != nil && !b.Result().Breaks:
@@ -24,12 +24,12 @@ func (w *Walker) onwardOnBoard() onward {
 	}
 }
 
-// ShiftOnBoard turns the dial, highlights a patch or scrolls, whichever the screen has.
-func (w *Walker) ShiftOnBoard(by int) {
-	switch b := w.learner.Board(); {
+// ShiftOnExhibit turns the dial, highlights a patch or scrolls, whichever the screen has.
+func (w *Walker) ShiftOnExhibit(by int) {
+	switch b := w.learner.Exhibit(); {
 	case b.Screen.Kind == route.KindDial:
 		w.mover.SetDial(b.Position + by)
-	case b.Screen.Kind == route.KindMend:
+	case b.Screen.Kind == route.KindPatches:
 		if w.display.Pointer() == 0 && w.Frame().Folded { // the first patch is open already
 			w.display.MovePointer(1, len(b.Screen.Choices))
 		}
@@ -42,18 +42,18 @@ func (w *Walker) ShiftOnBoard(by int) {
 // ShowAttack gives a winning position away.
 func (w *Walker) ShowAttack() {
 	w.learner.RevealAttack()
-	b := w.learner.Board()
+	b := w.learner.Exhibit()
 	w.mover.SetDial(cmp.Or(b.Duel.Edge, b.Round().Shown))
 }
 
 // ChoosePatch shows the verdict on a patch, from 0.
 func (w *Walker) ChoosePatch(i int) {
 	w.learner.ChoosePatch(i)
-	w.mover.ShowBoard(w.cursor.Graph().Screen(w.cursor.Visited().Choices[i].To))
+	w.mover.ShowExhibit(w.cursor.Graph().Screen(w.cursor.Visited().Choices[i].To))
 }
 
-// SkipLeg leaves the current leg, and says why if that leads back to a variant.
-func (w *Walker) SkipLeg() {
+// SkipPhase leaves the current phase, and says why if that leads back to a variant.
+func (w *Walker) SkipPhase() {
 	way := func() route.Way {
 		s, _ := w.cursor.Here()
 		return s.Skip

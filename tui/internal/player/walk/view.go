@@ -37,7 +37,7 @@ func (w *Walker) chooser() func(choice int) {
 	switch {
 	case w.cursor.Shows(route.KindDial):
 		return w.mover.SetDial
-	case w.cursor.Shows(route.KindMend):
+	case w.cursor.Shows(route.KindPatches):
 		return w.ChoosePatch
 	}
 	return w.Answer

@@ -84,7 +84,7 @@ func (w *Walker) Escape() {
 	case w.display.ShowsPane():
 		w.display.ClosePane()
 	case w.mover.UncoverRun():
-	case w.cursor.Changed() && !w.cursor.OnBoard():
+	case w.cursor.Changed() && !w.cursor.OnExhibit():
 		w.mover.ToOrigin()
 	case w.cursor.OnDetour():
 		w.mover.ToMaterial()
@@ -114,8 +114,8 @@ func (w *Walker) onward() onward {
 		return w.onwardTo(txt.Answer, func() { w.Answer(w.display.Pointer() - 1) })
 	case w.display.Question() != nil:
 		return w.along(s.Show, func() { w.Answer(runscreen.Skipped) })
-	case w.cursor.OnBoard():
-		return w.onwardOnBoard()
+	case w.cursor.OnExhibit():
+		return w.onwardOnExhibit()
 	default:
 		return w.along(s.Next, w.ToNextScreen)
 	}

@@ -60,14 +60,14 @@ func TestQuestions_answeredSoon(t *testing.T) {
 	sweep.Only(t)
 	const mostBetween = 3 // screens
 	eachQuestion(t, scenarios.List(), func(r *runner.Result, run route.Recorded, q *catalog.Prediction) {
-		halts := route.Halts(run, run.Recording.Texts[i18n.English].Predictions, 0)
-		asked := slices.IndexFunc(halts, func(h route.Halt) bool { return h.Asks == q })
-		answered := slices.Index(halts, route.Halt{Step: catalog.AnswerStep(q)})
+		waypoints := route.Waypoints(run, run.Recording.Texts[i18n.English].Predictions, 0)
+		asked := slices.IndexFunc(waypoints, func(h route.Waypoint) bool { return h.Asks == q })
+		answered := slices.Index(waypoints, route.Waypoint{Step: catalog.AnswerStep(q)})
 		if between := answered - asked - 1; between < 0 || between > mostBetween {
 			t.Errorf("%s %s: %d screens lie between %s and its answer", r.Scenario.ID, r.Variant, between, q.Mark)
 		}
-		if catalog.IsAside(run.Recording, run.Timeline.MarksOn(catalog.AnswerStep(q))) {
-			t.Errorf("%s %s: the answer to %s is an aside", r.Scenario.ID, r.Variant, q.Mark)
+		if catalog.IsSkipped(run.Recording, run.Timeline.MarksOn(catalog.AnswerStep(q))) {
+			t.Errorf("%s %s: the answer to %s is skipped", r.Scenario.ID, r.Variant, q.Mark)
 		}
 	})
 }

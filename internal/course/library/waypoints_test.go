@@ -13,8 +13,8 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// A reader halts at each stop and at the answer to each question.
-func TestNarration_atEveryHalt(t *testing.T) {
+// A reader rests at each stop and at the answer to each question.
+func TestNarration_atEveryWaypoint(t *testing.T) {
 	for _, id := range sweep.Sample(scenarios.List()) {
 		sc, err := scenarios.Load(id)
 		if err != nil {
@@ -31,23 +31,23 @@ func TestNarration_atEveryHalt(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				checkHalts(t, l, r, tl)
+				checkWaypoints(t, l, r, tl)
 			}
 		}
 	}
 }
 
-func checkHalts(t *testing.T, l *lessons.Lesson, r *runner.Result, tl *timeline.Timeline) {
+func checkWaypoints(t *testing.T, l *lessons.Lesson, r *runner.Result, tl *timeline.Timeline) {
 	t.Helper()
-	halts := slices.Clone(tl.Stops)
+	waypoints := slices.Clone(tl.Stops)
 	for _, p := range lessonQuestions(r, l) {
-		halts = append(halts, catalog.AnswerStep(&p))
+		waypoints = append(waypoints, catalog.AnswerStep(&p))
 	}
 	narrated := func(m trace.Mark) bool {
 		text, _ := l.Narration(m.Name, r.Variant)
 		return text != ""
 	}
-	for _, step := range halts {
+	for _, step := range waypoints {
 		if step > 0 && !slices.ContainsFunc(tl.MarksOn(step), narrated) {
 			e := tl.Trace.Event(step)
 			t.Errorf("%s/%s, variant %s: no narration at %s on %s (%s)", l.Lang, l.ID, r.Variant, trace.Instant(e.At), e.Actor, e.Text)

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-func TestVariantFlag_opensALeg(t *testing.T) {
+func TestVariantFlag_opensAPhase(t *testing.T) {
 	for args, want := range map[string]string{
 		"redis/02 --variant move": "move", "redis/02 --variant mend": "mend", "redis/02 --variant rematch": "rematch",
 		"redis/02 --variant remember": "remember", "redis/15 --variant rematch": "move",

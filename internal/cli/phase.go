@@ -19,49 +19,49 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
-// legNames returns what --variant can name besides a scenario's variants: the other legs of its lesson's route.
+// phaseNames returns what --variant can name besides a scenario's variants: the other phases of its lesson's route.
 // A user's file has none.
-func legNames(src page.Source) (names []string) {
+func phaseNames(src page.Source) (names []string) {
 	if src.File != "" {
 		return nil
 	}
-	legs := src.Content().Legs(src.ID)
-	for _, leg := range legs {
-		if src.Scenario.Variant(leg.Name) == nil {
-			names = append(names, leg.Name)
+	phases := src.Content().Phases(src.ID)
+	for _, phase := range phases {
+		if src.Scenario.Variant(phase.Name) == nil {
+			names = append(names, phase.Name)
 		}
 	}
-	if !route.HasVariants(legs) {
+	if !route.HasVariants(phases) {
 		names = append(names, string(route.Remember))
 	}
 	return names
 }
 
-// namesLeg reports whether --variant is one of legs. In a duel without a fix, it changes "rematch" to the attack.
-func (m *momentFlags) namesLeg(legs []string) bool {
-	if m.variant == catalog.FixLeg && !slices.Contains(legs, m.variant) && slices.Contains(legs, catalog.AttackLeg) {
-		m.variant = catalog.AttackLeg
+// namesPhase reports whether --variant is one of phases. In a duel without a fix, it changes "rematch" to the attack.
+func (m *momentFlags) namesPhase(phases []string) bool {
+	if m.variant == catalog.FixPhase && !slices.Contains(phases, m.variant) && slices.Contains(phases, catalog.AttackPhase) {
+		m.variant = catalog.AttackPhase
 	}
-	return slices.Contains(legs, m.variant)
+	return slices.Contains(phases, m.variant)
 }
 
-// checkVariant reports a --variant that is neither a variant nor one of legs, and lists both.
-// Without legs, it leaves the check to the runner.
-func (m *momentFlags) checkVariant(sc *script.Scenario, legs []string) error {
-	if len(legs) == 0 || m.variant == "" || sc.Variant(m.variant) != nil || m.namesLeg(legs) {
+// checkVariant reports a --variant that is neither a variant nor one of phases, and lists both.
+// Without phases, it leaves the check to the runner.
+func (m *momentFlags) checkVariant(sc *script.Scenario, phases []string) error {
+	if len(phases) == 0 || m.variant == "" || sc.Variant(m.variant) != nil || m.namesPhase(phases) {
 		return nil
 	}
 	return fmt.Errorf("%w\n--variant also takes a part of the route: %s%s",
-		runner.Check(sc, m.variant, runner.Options{}), strings.Join(legs, ", "), suggest.DidYouMean(m.variant, legs))
+		runner.Check(sc, m.variant, runner.Options{}), strings.Join(phases, ", "), suggest.DidYouMean(m.variant, phases))
 }
 
-// legSubject returns a lesson that opens at the leg which --variant names.
-func legSubject(src page.Source, m *momentFlags) (*subject, error) {
+// phaseSubject returns a lesson that opens at the phase which --variant names.
+func phaseSubject(src page.Source, m *momentFlags) (*subject, error) {
 	if m.at != "" || !m.change().IsZero() {
 		return nil, fmt.Errorf("%q is a part of the lesson's route: --at, --if and --set need a variant, such as %s",
 			m.variant, src.Scenario.Variants[0].Name.Text)
 	}
-	return &subject{Source: src, setup: catalog.Setup{Lesson: src.ID, Variant: m.variant}, isLeg: true}, nil
+	return &subject{Source: src, setup: catalog.Setup{Lesson: src.ID, Variant: m.variant}, isPhase: true}, nil
 }
 
 // findDuelRun returns a lesson that opens at the duel's run which --variant names, with any change.
@@ -83,17 +83,17 @@ func findDuelRun(name string, m *momentFlags) (*subject, error) {
 	return &subject{Source: page.Source{Library: library.New(nil), ID: sc.ID}, setup: setup}, nil
 }
 
-// printLeg prints the leg that --variant names.
-func (a *app) printLeg(ctx context.Context, s *subject, lang i18n.Lang) error {
+// printPhase prints the phase that --variant names.
+func (a *app) printPhase(ctx context.Context, s *subject, lang i18n.Lang) error {
 	m, err := s.Content().Material(ctx, s.ID)
 	if err != nil {
 		return err
 	}
-	return transcript.WriteLeg(a.out, m, s.setup.Variant, lang)
+	return transcript.WritePhase(a.out, m, s.setup.Variant, lang)
 }
 
-// legRun returns the run that makes the point of the subject's leg. It fails for a leg without a run.
-func (s *subject) legRun(ctx context.Context) (page.Variant, error) {
+// phaseRun returns the run that makes the point of the subject's phase. It fails for a phase without a run.
+func (s *subject) phaseRun(ctx context.Context) (page.Variant, error) {
 	m, err := s.Content().Material(ctx, s.ID)
 	if err != nil {
 		return page.Variant{}, err

@@ -8,13 +8,13 @@ import (
 )
 
 var (
-	textCodeTab  = i18n.New("the code", "代码")
-	textChartTab = i18n.New("side by side", "对比")
-	textMendTab  = i18n.New("your fix", "你来修")
+	textCodeTab    = i18n.New("the code", "代码")
+	textChartTab   = i18n.New("side by side", "对比")
+	textPatchesTab = i18n.New("your fix", "你来修")
 )
 
-// Board is a screen of material without a cursor: a sheet, a dial, the patches, their strips, or a duel's ending.
-type Board struct {
+// Exhibit is a screen of material without a cursor: a sheet, a dial, the patches, their strips, or a duel's ending.
+type Exhibit struct {
 	DuelRun // a dial's run; on other screens only its Material is set
 	// Screen needs only its Kind, and the Sheet or Patch that this kind shows.
 	Screen  *route.Screen
@@ -23,10 +23,10 @@ type Board struct {
 	Unaided bool         // the learner has not been shown where the attack wins
 }
 
-// ShowBoard makes the view show a board. Choose then receives the position or the patch that is clicked,
-// and Pointer highlights a patch. A board of [route.KindRemember] also needs End.
-func (v *View) ShowBoard(b *Board) {
-	v.Board, v.Route, v.Follows, v.Guesses, v.Hits = b, nil, false, nil, nil
+// ShowExhibit makes the view show an exhibit. Choose then receives the position or the patch that is clicked,
+// and Pointer highlights a patch. An exhibit of [route.KindRemember] also needs End.
+func (v *View) ShowExhibit(b *Exhibit) {
+	v.Exhibit, v.MainVariants, v.Follows, v.Guesses, v.Hits = b, nil, false, nil, nil
 	v.Shown = Variant{Run: v.Shown.Run, Hidden: true}
 	switch s := b.Screen; s.Kind {
 	case route.KindCode:
@@ -34,21 +34,21 @@ func (v *View) ShowBoard(b *Board) {
 		if b.Sheets[s.Sheet].Chart != nil {
 			v.Shown.Label = v.tr(textChartTab)
 		}
-	case route.KindMend, route.KindVerdict:
-		v.Shown.Name, v.Shown.Label = catalog.PatchLeg, v.tr(textMendTab)
+	case route.KindPatches, route.KindVerdict:
+		v.Shown.Name, v.Shown.Label = catalog.PatchPhase, v.tr(textPatchesTab)
 	case route.KindRemember:
-		v.Shown.Run = b.Runs(catalog.AttackLeg)[0]
+		v.Shown.Run = b.Runs(catalog.AttackPhase)[0]
 	case route.KindDial:
 		v.ShowDuelRun(&b.DuelRun)
 		v.Step, v.Future = b.Run().Trace.Len(), false
 	}
 }
 
-// Shows reports whether the view shows a board of a kind.
-func (v *View) Shows(kind route.Kind) bool { return v.Board != nil && v.Board.Screen.Kind == kind }
+// Shows reports whether the view shows an exhibit of a kind.
+func (v *View) Shows(kind route.Kind) bool { return v.Exhibit != nil && v.Exhibit.Screen.Kind == kind }
 
-// showsPoster reports whether the view shows a board without a run.
-func (v *View) showsPoster() bool { return v.Board != nil && v.DuelRun == nil }
+// showsPoster reports whether the view shows an exhibit without a run.
+func (v *View) showsPoster() bool { return v.Exhibit != nil && v.DuelRun == nil }
 
 // say wraps plain text.
 func (v *View) say(text i18n.Text, look cells.Look, width int) []cells.Line {
