@@ -11,7 +11,7 @@ type Material struct {
 	Duel   *Duel            // may be nil
 }
 
-// Phase is a stretch of a route with one purpose, such as the attack. Released links call it a "leg".
+// Phase is a stretch of a route with one purpose, such as the attack. Links and pages call it a "leg".
 type Phase struct {
 	Kind PhaseKind
 	// Name is that of the variant, the sheet or the round, or [PatchPhase]. It is unique in the lesson,

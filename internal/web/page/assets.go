@@ -108,7 +108,7 @@ var stylesScript = sync.OnceValue(func() string {
 var playerStyle = sync.OnceValue(func() string {
 	return BaseStyle() + Styles(assets,
 		"css/headline.css", "css/player.css", "css/story.css", "css/figure.css", "css/panes.css", "css/code.css",
-		"css/java.css", "css/ending.css", "css/dial.css", "css/board.css",
+		"css/java.css", "css/ending.css", "css/dial.css", "css/poster.css",
 		"css/modes.css", "css/small.css", "css/material.css", "css/print.css")
 })
 

@@ -231,7 +231,7 @@ func patches(r reader) {
 	r.Axe()
 	r.Eval(`location.hash = "leg=remember"`, nil)
 	r.WaitText(".tally", "1 of 1")
-	r.sees("#board", d.Patches[d.RightPatch()].Label.En)
+	r.sees("#poster", d.Patches[d.RightPatch()].Label.En)
 	r.sees(".strips", "")
 	r.Axe()
 	r.Dark(true)

@@ -33,7 +33,7 @@ const readAll = `((stride, ...wrongPatches) => {
 		flaw("page too wide", document.documentElement.scrollWidth > innerWidth);
 		flaw("headline cut", $("headline").scrollWidth > $("headline").clientWidth + 1);
 		flaw("card cut", $("narration").scrollHeight > $("narration").clientHeight + 1);
-		const scrolls = innerWidth < 760 && (address.includes("ending") || $("board").hasChildNodes());
+		const scrolls = innerWidth < 760 && (address.includes("ending") || $("poster").hasChildNodes());
 		flaw("player too tall", $("player").offsetHeight > innerHeight && !scrolls);
 	};
 	const turnDial = () => {
@@ -57,8 +57,8 @@ const readAll = `((stride, ...wrongPatches) => {
 		}
 	};
 	walk();
-	if (address.includes("remember")) all("#variants :not(.aside)").find(e => e.matches("button")).click(), walk();
-	for (const pill of document.querySelectorAll("#variants .aside")) {
+	if (address.includes("remember")) all("#variants :not(.off-route)").find(e => e.matches("button")).click(), walk();
+	for (const pill of document.querySelectorAll("#variants .off-route")) {
 		pill.click();
 		lockstep.go(lockstep.now().variant, Infinity);
 		check();

@@ -105,7 +105,7 @@ func (t *training) roundSlide(p *part, index int, r *run) slide {
 		return s
 	}
 	step := r.step(b.Step)
-	s.Kind, s.Text, s.Broken = "halt", text, r.stills.Broken(step)
+	s.Kind, s.Text, s.Broken = "waypoint", text, r.stills.Broken(step)
 	s.Headline, s.Figure = r.stills.Headline(step, headlineSize), r.stills.Figure(step, size)
 	return s
 }

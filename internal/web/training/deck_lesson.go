@@ -87,7 +87,7 @@ func (t *training) runSlides(r *run, labelled bool) (slides []slide) {
 	for i, waypoint := range waypoints {
 		size.Until, size.Asking = r.step(waypoints[len(waypoints)-1].Step), waypoint.Asks != nil
 		step := r.step(waypoint.Step)
-		s := slide{Kind: "halt", Figure: r.stills.Figure(step, size), weight: 2}
+		s := slide{Kind: "waypoint", Figure: r.stills.Figure(step, size), weight: 2}
 		if labelled {
 			s.Label = r.Label
 		}

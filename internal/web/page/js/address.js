@@ -10,7 +10,7 @@ import { data, runNamed, runs, stepAt, stepOfEvent } from "./runs.js";
 import { atLessonEnd, onLeg, state } from "./state.js";
 import { attempt } from "./storage.js";
 import { say } from "./text.js";
-import { savedVisit, savePlace } from "./visit.js";
+import { saveBookmark, savedVisit } from "./visit.js";
 import { words } from "./words.js";
 
 /** @type {Record<string, number>} */
@@ -34,7 +34,7 @@ const exactTime = (ms) => (ms < 1000 ? `${ms}ms` : `${+(ms / 1000).toFixed(9)}s`
  * Returns the parameters that name the screen and its step.
  * @param {boolean} shared whether they are for another reader
  */
-function placeParams(shared) {
+function positionParams(shared) {
   const { run, step, ending } = state;
   if (ending) return new URLSearchParams({ ending: "1" });
   const inLeg = onLeg() && !state.compared;
@@ -48,7 +48,7 @@ function placeParams(shared) {
 
 /** @param {boolean} shared whether it is for another reader */
 function fragment(shared = false) {
-  const params = placeParams(shared);
+  const params = positionParams(shared);
   if (state.compared) params.set("compare", state.compared.name);
   if (state.langChosen) params.set("lang", state.lang);
   if (state.presenting) params.set("present", "1");
@@ -65,7 +65,7 @@ export function writeAddress(arrived) {
   // Safari limits how often the address may change, and previews in chats forbid it.
   attempt(() => history[method](savedVisit(), "", fragment()));
   const onRoute = !state.run.base && (onLeg() || !graph.legs.remember);
-  if (walked && onRoute && !state.presenting) savePlace(atLessonEnd() ? undefined : `${placeParams(false)}`);
+  if (walked && onRoute && !state.presenting) saveBookmark(atLessonEnd() ? undefined : `${positionParams(false)}`);
 }
 
 /**
@@ -79,16 +79,16 @@ function stepIn(run, params) {
   return /^\d+$/.test(number) ? +number : stepNamed(run, params.get("at") ?? "");
 }
 
-/** Reports whether the address names no place in the lesson. */
+/** Reports whether the address names no position in the lesson. */
 export function isBare() {
   const params = new URLSearchParams(location.hash.slice(1));
   return !!data.bare && !data.leg && [...params.keys()].every((key) => key === "lang");
 }
 
-/** @param {string} place parameters to add to those of the address */
-export function readAddress(place = "") {
+/** @param {string} position parameters to add to those of the address */
+export function readAddress(position = "") {
   readingAddress = true;
-  openAddress(new URLSearchParams(`${location.hash.slice(1)}&${place}`));
+  openAddress(new URLSearchParams(`${location.hash.slice(1)}&${position}`));
   readingAddress = false;
 }
 

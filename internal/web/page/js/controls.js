@@ -7,9 +7,9 @@ import { attackLeg, dialAt, turn } from "./duel.js";
 import { edgeOf, graph, here, shareDone } from "./graph.js";
 import { flipTo } from "./moves.js";
 import { nextAction } from "./route.js";
-import { data, lastStep, route, runs } from "./runs.js";
+import { data, lastStep, mainRuns, runs } from "./runs.js";
 import { hasSource, showsSource } from "./source.js";
-import { aboutOf, material, onBoard, onLeg, state, update } from "./state.js";
+import { aboutOf, material, onLeg, onPoster, state, update } from "./state.js";
 import { markup, say, titleOf, variantName } from "./text.js";
 import { words } from "./words.js";
 
@@ -28,7 +28,7 @@ export function showVariants() {
     const pill = /** @type {HTMLElement} */ (group.children[i] ?? group.appendChild(button(() => flipTo(runs[i]))));
     const shown = !onLeg() && (run === state.run || run === state.compared);
     set(fill(pill, variantName(run)), { "aria-pressed": shown && !state.ending, title: markup(aboutOf(run)).textContent });
-    pill.classList.toggle("aside", !route.includes(run));
+    pill.classList.toggle("off-route", !mainRuns.includes(run));
     pill.classList.toggle("to-come", !shown && !state.entered.has(run));
   }
   const current = /** @type {HTMLElement} */ (group.children[runs.indexOf(state.run)]);
@@ -38,7 +38,7 @@ export function showVariants() {
 
 /** Names the lock in the picture, unless the screen does. */
 function subjectOfPicture() {
-  if (state.ending || state.compared || onBoard()) return undefined;
+  if (state.ending || state.compared || onPoster()) return undefined;
   return (state.run.round || runs.length > 1) && titleOf(state.run);
 }
 

@@ -46,5 +46,5 @@ interface Run {
 }
 
 type Part = import("./dom.js").Child;
-/** The content of a screen. One without a board shows a run. */
-type ScreenParts = { headline: Part[]; card: Part[]; request?: Part; board?: Part[] };
+/** The content of a screen. One without a poster shows a run. */
+type ScreenParts = { headline: Part[]; card: Part[]; request?: Part; poster?: Part[] };

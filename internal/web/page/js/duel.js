@@ -2,7 +2,7 @@
 import { graph, screenOf } from "./graph.js";
 import { go } from "./moves.js";
 import { addRounds } from "./rounds.js";
-import { route } from "./runs.js";
+import { mainRuns } from "./runs.js";
 import { scoreAnswer, scoreWin } from "./score.js";
 import { state } from "./state.js";
 
@@ -12,7 +12,7 @@ export const duel = /** @type {Duel} */ (graph.duel);
 if (duel) addRounds(duel);
 
 export const attackLeg = "move";
-export const mendLeg = "mend";
+export const patchLeg = "mend";
 export const fixLeg = "rematch";
 
 /**
@@ -49,17 +49,17 @@ function noteSeen(screen) {
     state.revealed.add(attackLeg);
   }
   if (kind === "remember" || leg === fixLeg || (kind === "verdict" && duel.patches[patch].right))
-    state.revealed.add(attackLeg).add(mendLeg);
+    state.revealed.add(attackLeg).add(patchLeg);
 }
 
 /**
- * Returns the run that a screen shows or, for a board, the last one that the route has stepped through.
+ * Returns the run that a screen shows or, for a poster, the last one that the route has stepped through.
  * @param {RouteScreen} screen
  */
 function runBehind(screen) {
   const earlier = graph.screens.slice(0, graph.screens.indexOf(screen));
   const shown = screen.round ? screen : earlier.findLast(({ kind }) => kind === "why");
-  return shown ? dialAt(shown).position.run : route[0];
+  return shown ? dialAt(shown).position.run : mainRuns[0];
 }
 
 /**
@@ -112,6 +112,6 @@ export function showWinner() {
 export function choose(index) {
   const edge = state.screen?.choices?.[index];
   if (!edge) return;
-  if (duel.patches[index].right) scoreAnswer(mendLeg, true);
+  if (duel.patches[index].right) scoreAnswer(patchLeg, true);
   showLeg(screenOf(edge.to));
 }

@@ -2,7 +2,7 @@
 import { byId, el, fill, shrinkToFit } from "./dom.js";
 import { drawFigure, legend } from "./figure.js";
 import { violationText } from "./headline.js";
-import { counterpart, data, firstDifference, lastStep, route, runs } from "./runs.js";
+import { counterpart, data, firstDifference, lastStep, mainRuns, runs } from "./runs.js";
 import { state } from "./state.js";
 import { duration, markup, say, sentenceOf, variantName } from "./text.js";
 import { words } from "./words.js";
@@ -21,7 +21,7 @@ function narratedStops(run, earlier) {
 }
 
 export function prepareHandout() {
-  const own = state.run.round ? route[0] : state.run;
+  const own = state.run.round ? mainRuns[0] : state.run;
   const other = state.compared ?? counterpart(own);
   const pair = runs.filter((run) => run === own || run === other);
   const difference = other && firstDifference(own, other)?.at;

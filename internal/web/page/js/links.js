@@ -1,4 +1,5 @@
 // The addresses of other pages, and of the screens that show no variant: #leg=move&screen=2&dial=4. All numbers count from 1.
+// A "leg" is a phase of the route. Links and the page's data were released with that key.
 import { attackLeg, dialAt, duel, fixLeg } from "./duel.js";
 import { graph } from "./graph.js";
 import { runNamed } from "./runs.js";

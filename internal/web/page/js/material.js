@@ -17,9 +17,9 @@ const largeText = (text) => el("p.opening", unbroken(text));
 /** @param {RouteScreen} screen */
 function sheetParts({ sheet = "" }) {
   const { title, text, blocks, chart } = graph.sheets[sheet];
-  if (chart) return { headline: [largeText(title)], card: [markup(text)], board: [markup(chart, "div.bars")] };
+  if (chart) return { headline: [largeText(title)], card: [markup(text)], poster: [markup(chart, "div.bars")] };
   const sections = blocks.map(({ caption, lines }) => el("section", caption && el("h2", say(caption)), excerptOf(lines)));
-  return { headline: [largeText(title)], card: [markup(text)], board: [el("div.sheet", ...sections)] };
+  return { headline: [largeText(title)], card: [markup(text)], poster: [el("div.sheet", ...sections)] };
 }
 
 /** @param {number} index of the attack's position */
@@ -39,13 +39,13 @@ function dialParts(screen) {
   return { headline: [largeText(round.question)], card: [markup(result, breaks ? "div.result.breaking" : "div.result.clean")] };
 }
 
-function mendParts() {
+function patchesParts() {
   const buttons = duel.patches.map((patch, i) => {
     const mark = state.tried.has(i) ? patchSign(patch) : el("i.number", `${i + 1}`);
     return button(() => choose(i), el("span.label", mark, " ", unbroken(patch.label)), excerptOf(patch.lines));
   });
   const advice = state.tried.size ? words.chooseAgain : words.choosePatch;
-  return { headline: [largeText(duel.ask)], card: [el("p", say(advice))], board: [el("div.patches", ...buttons)] };
+  return { headline: [largeText(duel.ask)], card: [el("p", say(advice))], poster: [el("div.patches", ...buttons)] };
 }
 
 /** @param {RouteScreen} screen */
@@ -55,7 +55,7 @@ function verdictParts({ patch: index = 0 }) {
   return {
     headline: [el(patch.right ? "p.opening.good" : "p.opening.wrong", patchSign(patch), unbroken(patch.label))],
     card: [markup(patch.verdict)],
-    board: [stripsOf(strips, index)],
+    poster: [stripsOf(strips, index)],
   };
 }
 
@@ -65,7 +65,7 @@ function rememberParts() {
   return {
     headline: [largeText(words.remember), el("p.tally", el("span", visitScore()), javaOffer())],
     card: [markup(data.ending.summary)],
-    board: [fix && el("div.sheet", fix)],
+    poster: [fix && el("div.sheet", fix)],
   };
 }
 
@@ -73,7 +73,7 @@ function rememberParts() {
 const partsByKind = {
   code: sheetParts,
   dial: dialParts,
-  mend: mendParts,
+  mend: patchesParts,
   verdict: verdictParts,
   remember: rememberParts,
 };

@@ -1,6 +1,17 @@
 // Every way of moving through the runs.
 import { graph, here, runOf } from "./graph.js";
-import { counterpart, laneNames, lastStep, matchingStep, route, runs, runsAfter, sameInstant, stepAt, stopAt } from "./runs.js";
+import {
+  counterpart,
+  laneNames,
+  lastStep,
+  mainRuns,
+  matchingStep,
+  runs,
+  runsAfter,
+  sameInstant,
+  stepAt,
+  stopAt,
+} from "./runs.js";
 import { guess } from "./score.js";
 import { atEnd, material, onLeg, state, update } from "./state.js";
 
@@ -44,7 +55,7 @@ export function advance(step, playing = false) {
 
 /** @param {Partial<typeof state>} also further changes */
 export function showEnding(also = {}) {
-  const run = route[route.length - 1];
+  const run = mainRuns[mainRuns.length - 1];
   const last = graph.screens.find((screen) => screen.last && runOf(screen) === run);
   go(last?.step ?? 0, { run, compared: undefined, ending: true, ...also });
 }
@@ -90,7 +101,7 @@ export const shownBeside = (run) => (atEnd() ? lastStep(run) : sameInstant(state
 /** A round's run has no counterpart, so it gives way to the narrated variants. */
 export function toggleCompare() {
   if (state.compared) go(state.step, { compared: undefined });
-  else if (state.run.round) go(0, { run: route[0], compared: counterpart(route[0]) });
+  else if (state.run.round) go(0, { run: mainRuns[0], compared: counterpart(mainRuns[0]) });
   else go(state.step, { compared: counterpart(state.run) });
 }
 

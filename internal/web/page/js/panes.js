@@ -2,7 +2,7 @@
 
 import { el, set } from "./dom.js";
 import { openingOf } from "./graph.js";
-import { firstDifference, inOrder, route, valueAt } from "./runs.js";
+import { firstDifference, inOrder, mainRuns, valueAt } from "./runs.js";
 import { codeLine } from "./source.js";
 import { aboutOf, isOpen, material, state } from "./state.js";
 import { duration, markup, say, sentenceOf, variantName } from "./text.js";
@@ -59,7 +59,7 @@ function storePane({ run, step }) {
 export function differingPair() {
   const { run, step, compared, ending } = state;
   if (compared) return inOrder([run, compared]);
-  const before = route[route.indexOf(run) - 1];
+  const before = mainRuns[mainRuns.indexOf(run) - 1];
   const difference = before && !ending && !material() ? firstDifference(before, run) : undefined;
   if (!difference?.code) return undefined;
   return [openingOf(run), difference.steps[1] - 1, difference.steps[1]].includes(step) ? [before, run] : undefined;

@@ -32,23 +32,24 @@ export function recordProgress(lesson, news) {
   attempt(() => localStorage.setItem(progressKey, JSON.stringify({ ...storedRecord(progressKey), [lesson]: merged })));
 }
 
-/** @typedef {{address: string, follows: unknown, finished: unknown}} Place where the reader left a lesson */
+/** @typedef {{address: string, follows: unknown, finished: unknown}} Bookmark where the reader left a lesson */
 
-const placesKey = "lockstep-places";
+const bookmarksKey = "lockstep-places";
 
 /**
  * @param {string | undefined} lesson
- * @returns {Place | undefined}
+ * @returns {Bookmark | undefined}
  */
-export function placeIn(lesson) {
-  const { address, follows, finished } = asRecord(lesson && storedRecord(placesKey)[lesson]);
+export function bookmarkIn(lesson) {
+  const { address, follows, finished } = asRecord(lesson && storedRecord(bookmarksKey)[lesson]);
   return typeof address === "string" ? { address, follows, finished } : undefined;
 }
 
 /**
  * @param {string | undefined} lesson none on a page that is no lesson of a site
- * @param {Place} [place] none forgets it
+ * @param {Bookmark} [bookmark] none forgets it
  */
-export function recordPlace(lesson, place) {
-  if (lesson) attempt(() => localStorage.setItem(placesKey, JSON.stringify({ ...storedRecord(placesKey), [lesson]: place })));
+export function recordBookmark(lesson, bookmark) {
+  if (lesson)
+    attempt(() => localStorage.setItem(bookmarksKey, JSON.stringify({ ...storedRecord(bookmarksKey), [lesson]: bookmark })));
 }

@@ -16,7 +16,7 @@ import { differingPair, panesOf } from "./panes.js";
 import { data, inOrder, runs } from "./runs.js";
 import { showSource } from "./source.js";
 import { drawStage } from "./stage.js";
-import { material, onBoard, state } from "./state.js";
+import { material, onPoster, state } from "./state.js";
 import { listSteps, markStep } from "./steps.js";
 import { markup, requestOf, say } from "./text.js";
 import { cancelTravel } from "./travel.js";
@@ -73,8 +73,9 @@ function fitCard() {
     style.setProperty("--card-height", `${card.offsetHeight + hidden}px`);
 }
 
-/** Shrinks a board's code until a desktop shows all of it. A phone scrolls. */
-const fitBoard = () => shrinkToFit(byId("board"), 0.68, () => smallWindow.matches || byId("player").offsetHeight <= innerHeight);
+/** Shrinks a poster's code until a desktop shows all of it. A phone scrolls. */
+const fitPoster = () =>
+  shrinkToFit(byId("poster"), 0.68, () => smallWindow.matches || byId("player").offsetHeight <= innerHeight);
 
 /** @param {boolean} paired */
 function setModes(paired) {
@@ -87,8 +88,8 @@ function setModes(paired) {
     paired,
     plain: !more,
     still: !mayMove(),
-    "in-round": state.run.round && !onBoard() && !compared,
-    "on-board": onBoard(),
+    "in-round": state.run.round && !onPoster() && !compared,
+    "on-poster": onPoster(),
     "on-dial": state.screen?.kind === "dial",
   };
   for (const [mode, on] of Object.entries(modes)) document.documentElement.classList.toggle(mode, !!on);
@@ -121,7 +122,7 @@ export function render() {
   cancelTravel();
   const pair = differingPair();
   const arrived = screen !== rendered.screen || ending !== rendered.ending;
-  if (document.activeElement?.matches(arrived ? ".choices *, #board *, #dial *, #toMove, #skip" : ".choices *"))
+  if (document.activeElement?.matches(arrived ? ".choices *, #poster *, #dial *, #toMove, #skip" : ".choices *"))
     byId("next").focus({ preventScroll: true });
   setModes(!!pair);
   arrange(!!pair);
@@ -135,7 +136,7 @@ export function render() {
   fill(byId("notice"), ...(state.missing ? missingNotice(state.missing) : []));
   fill(byId("headline"), ...parts.headline);
   fill(byId("narration"), ...parts.card);
-  if (arrived || lang !== rendered.lang) fill(byId("board"), ...(parts.board ?? []));
+  if (arrived || lang !== rendered.lang) fill(byId("poster"), ...(parts.poster ?? []));
   rendered = { ...state };
   const request = fill(byId("request"), parts.request);
   request.title = request.textContent;
@@ -149,7 +150,7 @@ export function render() {
   markStep();
   shrinkToFit(byId("headline"), 0.3);
   fitCard();
-  if (parts.board) fitBoard();
+  if (parts.poster) fitPoster();
   showSource(state);
   drawStage(cursors);
   if (arrived && screen) scrollTo({ top: 0, behavior: "instant" });

@@ -82,7 +82,7 @@ export const runNamed = (name) => [...runs, ...roundRuns].find((run) => run.name
 export const inOrder = (some) => some.toSorted((a, b) => runs.indexOf(a) - runs.indexOf(b));
 
 /** The variants that make the lesson's point, in order. */
-export const route = data.route.flatMap((name) => runNamed(name) ?? []);
+export const mainRuns = data.route.flatMap((name) => runNamed(name) ?? []);
 
 /** @param {Run} run */
 export const lastStep = (run) => run.steps.length - 1;

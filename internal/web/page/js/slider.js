@@ -10,7 +10,7 @@ import { markup, say } from "./text.js";
 /** @type {DialData} */
 const slider = unpack(/** @type {Packed} */ (data.slider));
 addRounds(slider);
-const { move: flawed, rematch: mended } = slider.rounds;
+const { move: flawed, rematch: fixed } = slider.rounds;
 const frontDial = new Dial(byId("dial"), slider, showPosition);
 
 /** How long the opening animation rests at the first position and at the others, in milliseconds. */
@@ -18,7 +18,7 @@ const firstRest = 1400;
 const restTime = 450;
 
 function showPosition(index = +frontDial.input.value) {
-  const round = byId("cure").matches(":checked") ? mended : flawed;
+  const round = byId("cure").matches(":checked") ? fixed : flawed;
   const { breaks, result, run } = round.positions[index];
   frontDial.show(round, index);
   fill(byId("verdict"), markup(result, breaks ? "div.result.breaking" : "div.result.clean"));
@@ -49,7 +49,7 @@ function playOnce() {
 }
 
 byId("flaw").after(say(flawed.label));
-byId("cure").after(say(mended.label));
+byId("cure").after(say(fixed.label));
 byId("slider").hidden = false;
 byId("switch").oninput = () => showPosition();
 addEventListener("resize", () => showPosition());

@@ -2,7 +2,7 @@
 import { byId, el, fill } from "./dom.js";
 import { tokensOf } from "./excerpt.js";
 import { files, valueAt } from "./runs.js";
-import { onBoard, state, update } from "./state.js";
+import { onPoster, state, update } from "./state.js";
 import { say } from "./text.js";
 import { words } from "./words.js";
 
@@ -12,7 +12,7 @@ const wideWindow = 1200;
 /** @type {SourceFile | undefined} */
 let listedFile;
 
-export const hasSource = () => !state.ending && !onBoard() && !!state.run.source?.length;
+export const hasSource = () => !state.ending && !onPoster() && !!state.run.source?.length;
 
 export const showsSource = () =>
   hasSource() && (state.source ?? (innerWidth >= wideWindow && !state.presenting && !state.compared));

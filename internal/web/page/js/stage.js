@@ -10,7 +10,7 @@ import { mayMove } from "./motion.js";
 import { go } from "./moves.js";
 import { wholeView } from "./rounds.js";
 import { brokenAt, data, firstDifference, stepAt } from "./runs.js";
-import { material, onBoard, state } from "./state.js";
+import { material, onPoster, state } from "./state.js";
 import { drawExplained } from "./teach.js";
 import { duration, markup, say, variantName } from "./text.js";
 import { words } from "./words.js";
@@ -102,7 +102,7 @@ export function drawPassing(step, now) {
  */
 export function drawStage(cursors) {
   if (material() || state.ending) shownFrames = [];
-  if (onBoard()) return void fill(stage);
+  if (onPoster()) return void fill(stage);
   if (!stage.clientWidth) return; // hidden, as while printing
   if (state.ending) return drawEnding(cursors);
   const shown = cursors.map(({ run }) => run);

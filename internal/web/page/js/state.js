@@ -51,11 +51,11 @@ export const state = {
   playing: false,
 };
 
-/** Returns the screen if it has no cursor: a sheet, a dial, or a board of the duel. */
+/** Returns the screen if it has no cursor: a sheet, a dial, or a poster of the duel. */
 export const material = () => (state.screen?.leg && state.screen.kind !== "why" ? state.screen : undefined);
 
 /** Reports whether the screen has no picture. */
-export const onBoard = () => !!state.screen?.leg && !state.screen.round;
+export const onPoster = () => !!state.screen?.leg && !state.screen.round;
 
 /** Reports whether the screen belongs to a leg, and not to a variant. */
 export const onLeg = () => !!(state.screen?.leg || state.run.round);

@@ -1,5 +1,5 @@
-// What the reader has done on this page. The history keeps it for a reload, and the storage keeps the place for another day.
-import { placeIn, recordPlace } from "./progress.js";
+// What the reader has done on this page. The history keeps it for a reload, and the storage keeps the bookmark for another day.
+import { bookmarkIn, recordBookmark } from "./progress.js";
 import { data, runs } from "./runs.js";
 import { state } from "./state.js";
 
@@ -22,20 +22,20 @@ export function restoreVisit() {
 }
 
 /** @param {string} [address] none at the ending, after which the lesson opens at its start again */
-export function savePlace(address) {
-  recordPlace(data.lesson, address ? { address, follows: state.follows, finished: savedVisit().finished } : undefined);
+export function saveBookmark(address) {
+  recordBookmark(data.lesson, address ? { address, follows: state.follows, finished: savedVisit().finished } : undefined);
 }
 
 /**
- * Returns to the place where the reader left the lesson, and reports whether there is one.
+ * Returns to where the reader left the lesson, and reports whether there is one.
  * @param {(address: string) => void} open
  */
 export function resumeVisit(open) {
-  const place = placeIn(data.lesson);
-  if (!place) return false;
-  markFinished(place.finished);
-  open(place.address);
-  state.follows = place.follows === true;
+  const bookmark = bookmarkIn(data.lesson);
+  if (!bookmark) return false;
+  markFinished(bookmark.finished);
+  open(bookmark.address);
+  state.follows = bookmark.follows === true;
   return true;
 }
 

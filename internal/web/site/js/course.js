@@ -1,5 +1,5 @@
 // Shows the reader's progress: ticks, the way on, and the score.
-import { placeIn, progressOf } from "../../page/js/progress.js";
+import { bookmarkIn, progressOf } from "../../page/js/progress.js";
 
 /** @param {string} selector */
 const linksMatching = (selector) => [.../** @type {NodeListOf<HTMLAnchorElement>} */ (document.querySelectorAll(selector))];
@@ -24,7 +24,7 @@ const scoreText = (text = "", { right, asked }) => text.replace("{right}", `${ri
  */
 function showWayOn(course) {
   const [onward] = linksMatching("#onward");
-  const furthest = course.findLastIndex((link) => link.matches(".done") || tally(link).asked || placeIn(link.dataset.lesson));
+  const furthest = course.findLastIndex((link) => link.matches(".done") || tally(link).asked || bookmarkIn(link.dataset.lesson));
   if (!onward || furthest < 0) return;
   const next = [...course.slice(furthest), ...course].find((link) => !link.matches(".done"));
   const [score] = linksMatching("#toScore");
