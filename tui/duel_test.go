@@ -190,7 +190,7 @@ func TestDuel_clickerGoesOnAndBack(t *testing.T) {
 func TestDuel_resumes(t *testing.T) {
 	a, _ := atAttack(t)
 	screentest.Press(a, "n", "q")
-	screentest.WantSeen(t, a, "go on: mend it")
+	screentest.WantSeen(t, a, "go on: fix it")
 	screentest.Press(a, "enter")
 	wantPhase(t, a, catalog.PatchPhase)
 	walkToEnd(t, a)

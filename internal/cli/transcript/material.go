@@ -146,7 +146,7 @@ func (t *phaseText) attack(r *catalog.Round) {
 // patches writes all patches before the first verdict, so that the reader can choose.
 func (t *phaseText) patches() {
 	d := t.Duel
-	t.say("## ", i18n.New("Mend it", "修复问题"))
+	t.say("## ", i18n.New("Fix it", "修复问题"))
 	t.say("", d.Ask)
 	for i, p := range d.Patches {
 		t.say("### ", i18n.Sprintf("Change %d: %s", "改法 %d：%s", i+1, p.Label))

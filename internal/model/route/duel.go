@@ -13,7 +13,7 @@ var (
 	labelChart       = i18n.New("compare them all", "横向对比")
 	labelAttack      = i18n.New("now break it", "动手复现问题")
 	labelWhy         = i18n.New("why? step through it", "为什么？一步步看")
-	labelPatches     = i18n.New("now mend it", "动手修复")
+	labelPatches     = i18n.New("now fix it", "动手修复")
 	labelTryPatch    = i18n.New("test this change", "验证这个改法")
 	labelSeeBreak    = i18n.New("see it break", "看它怎么出错")
 	labelChooseAgain = i18n.New("choose again", "重新选")

@@ -21,7 +21,7 @@ rule: mutual-exclusion
 edge: true
 goal: ["What is the shortest outage after which A and B both claim the lock?", 网络最少断多久，A 和 B 就都会以为自己持有锁？]
 question: ["When do A and B both think that they have the lock?", A 和 B 什么时候都会以为自己持有锁？]
-ask: ["A never noticed that its lease had ended. Which change mends that?", A 一直没发现 Lease 已经过期，该怎么改？]
+ask: ["A never noticed that its lease had ended. Which change fixes that?", A 一直没发现 Lease 已经过期，该怎么改？]
 
 sheets:
   keepalive:

@@ -64,7 +64,7 @@ rounds:
     stops:
       - at: start
         say:
-          - Why does lesson 1 lock with that long `SET`? Build the lock yourself, from the form that much old code has. Each lesson breaks it, and mends one thing.
+          - Why does lesson 1 lock with that long `SET`? Build the lock yourself, from the form that much old code has. Each lesson breaks it, and fixes one thing.
           - 第 1 课的 `SET` 为什么要带那么多参数？我们从老项目里常见的写法开始，手写一把锁，每课复现一个问题，再把它修好。
         claims: holds
       - at: redis exec A SETNX

@@ -19,7 +19,7 @@ var goOnWithPhase = map[catalog.PhaseKind]i18n.Text{
 	catalog.PhaseCode:    i18n.New("on to the code", "接着看代码"),
 	catalog.PhaseRun:     i18n.New("go on", "继续"),
 	catalog.PhaseAttack:  i18n.New("go on: break it", "接着复现问题"),
-	catalog.PhasePatches: i18n.New("go on: mend it", "接着修复"),
+	catalog.PhasePatches: i18n.New("go on: fix it", "接着修复"),
 	catalog.PhaseFix:     i18n.New("on to the fix", "接着看修复效果"),
 }
 
