@@ -39,7 +39,8 @@ func phaseNames(src page.Source) (names []string) {
 
 // namesPhase reports whether --variant is one of phases. In a duel without a fix, it changes "rematch" to the attack.
 func (m *momentFlags) namesPhase(phases []string) bool {
-	if m.variant == catalog.FixPhase && !slices.Contains(phases, m.variant) && slices.Contains(phases, catalog.AttackPhase) {
+	attackOnly := slices.Contains(phases, catalog.AttackPhase) && !slices.Contains(phases, catalog.FixPhase)
+	if m.variant == catalog.FixPhase && attackOnly {
 		m.variant = catalog.AttackPhase
 	}
 	return slices.Contains(phases, m.variant)

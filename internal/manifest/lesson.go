@@ -74,7 +74,7 @@ type Variant struct {
 
 	// SkippedQuestions are the questions that the route skips, by their marks. List those that a duel or
 	// the screen answers. A question that an earlier main variant has asked needs no entry.
-	// An answer also tells the stops that lie before it: none on the course, at most two elsewhere.
+	// Between a question and its answer, the route may have at most two stops, and none on the course.
 	SkippedQuestions []string `yaml:"skipped-questions"`
 }
 

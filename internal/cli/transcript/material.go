@@ -14,7 +14,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 )
 
-// WritePhase writes the phase of a route that has a name, or the ending for [route.Remember]. The phase must be no variant.
+// WritePhase writes the named phase, which must not be a variant, or the ending for [route.Remember].
 func WritePhase(w io.Writer, m *catalog.Material, name string, lang i18n.Lang) error {
 	t := &phaseText{Material: m, lang: lang}
 	if name == string(route.Remember) {

@@ -9,7 +9,8 @@ import (
 // HasVariants reports whether a route with these phases leads through narrated variants, as one without
 // phases does. Any other lesson is done when the reader reaches [Remember].
 func HasVariants(phases []catalog.Phase) bool {
-	return phases == nil || slices.ContainsFunc(phases, func(l catalog.Phase) bool { return l.Kind == catalog.PhaseVariant })
+	isVariant := func(p catalog.Phase) bool { return p.Kind == catalog.PhaseVariant }
+	return phases == nil || slices.ContainsFunc(phases, isVariant)
 }
 
 // Graph lays out the screens of a plan.

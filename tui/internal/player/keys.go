@@ -79,7 +79,7 @@ func (p *Player) playKeys() []screen.Key {
 	return []screen.Key{
 		{
 			Names: []string{"P"}, Help: i18n.New("play or pause; it stops before an answer", "开始或暂停播放；在答案揭晓前停下"),
-			Do: p.walker.TogglePlay, Off: p.needsCursor,
+			Do: p.walker.TogglePlay, Off: p.needsSteps,
 			Hints: []screen.Hint{{Rank: 5, Text: i18n.New("pause", "暂停播放"), When: func() bool { return p.display.Playback() != nil }}},
 		},
 		{
@@ -98,7 +98,7 @@ func (p *Player) searchKeys() []screen.Key {
 	return []screen.Key{
 		{
 			Names: []string{"/"}, Help: i18n.New("search in the steps shown", "在已显示的步骤中搜索"),
-			Do: p.display.BeginSearch, Off: p.needsCursor,
+			Do: p.display.BeginSearch, Off: p.needsSteps,
 		},
 		{
 			Names: []string{"n"}, Help: txt.HelpNextHit,

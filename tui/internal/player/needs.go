@@ -25,12 +25,12 @@ func (p *Player) needsPicture() i18n.Text {
 	return cmp.Or(p.needsRun(), screen.ReasonIf(p.cursor.ShowsPoster(), textNoRunHere))
 }
 
-func (p *Player) needsCursor() i18n.Text {
+func (p *Player) needsSteps() i18n.Text {
 	return cmp.Or(p.needsRun(), screen.ReasonIf(p.cursor.OnExhibit(), textNoStepHere))
 }
 
 func (p *Player) needsHits() i18n.Text {
-	return cmp.Or(p.needsCursor(), p.display.WhyNoHits())
+	return cmp.Or(p.needsSteps(), p.display.WhyNoHits())
 }
 
 // whyNoNextHit speaks of skipping to a user who has not searched, if the same key skips parts of this route.

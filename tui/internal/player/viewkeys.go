@@ -83,7 +83,7 @@ func (p *Player) viewKeys() []screen.Key {
 		},
 		{
 			Names: []string{"f"}, Help: i18n.New("show or hide later steps; hidden at first", "显示或隐藏后续步骤；默认隐藏"),
-			Do: p.display.ToggleFuture, Off: p.needsCursor,
+			Do: p.display.ToggleFuture, Off: p.needsSteps,
 		},
 		{
 			Names: []string{"u"}, Help: i18n.New("in the messages: the clients that do not fit; 7u begins at the seventh", "在消息图里显示放不下的客户端；7u 从第 7 个开始"),

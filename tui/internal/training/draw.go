@@ -51,7 +51,8 @@ func (p *presenter) view() *runscreen.View {
 	part := &p.show.Parts[s.part]
 	v := &runscreen.View{
 		Theme: p.app.Theme, Lang: p.show.Lang, Width: p.app.Width, Height: p.app.Height, Cache: &s.stage.layouts,
-		Lesson: part.Lesson, MainVariants: slices.Clone(s.stage.variants), Step: s.waypoint.Step, Follows: s.opens && s.run > 0,
+		Lesson: part.Lesson, MainVariants: slices.Clone(s.stage.variants),
+		Step: s.waypoint.Step, Follows: s.opens && s.run > 0,
 		Question: s.waypoint.Asks, Voting: true, Guesses: map[int]int{}, Presenting: true,
 		Settings: runscreen.Settings{Messages: part.Lesson.Messages, Scroll: p.scroll()},
 	}
@@ -93,7 +94,7 @@ func (p *presenter) view() *runscreen.View {
 func (p *presenter) showDuelSlide(v *runscreen.View) {
 	s := p.slide()
 	d, first := p.duel()
-	run := runscreen.DuelRun{Material: s.stage.material, RoundName: s.duelSlide.Screen.Round, Position: s.duelSlide.Position}
+	run := runscreen.DuelRun{Material: s.stage.material, RoundName: s.duelSlide.Round, Position: s.duelSlide.Position}
 	if s.duelSlide.Screen.Kind == route.KindWhy {
 		v.ShowDuelRun(&run)
 		v.Step, v.Future = s.duelSlide.Step, run.HasDial() && v.Colors != looks.NoColor

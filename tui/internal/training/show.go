@@ -124,7 +124,8 @@ func taskSlides(part int, p *agenda.Part, source sourceFunc) []slide {
 		variant.Name = "" // it may tell the answer
 		ask := slide{part: part, stage: &stage{variants: []runscreen.Variant{variant}}, task: i + 1}
 		answer := ask
-		ask.waypoint, answer.waypoint = route.Waypoint{Step: q.Run.Stops[0], Asks: &q.Prediction}, route.Waypoint{Step: q.Run.Stops[1]}
+		ask.waypoint = route.Waypoint{Step: q.Run.Stops[0], Asks: &q.Prediction}
+		answer.waypoint = route.Waypoint{Step: q.Run.Stops[1]}
 		if answers = append(answers, ask, answer); p.Kind == agenda.Room {
 			ask.sheet = true
 			pictures = append(pictures, ask)

@@ -6,7 +6,7 @@ type mode int
 const (
 	reading   mode = iota // a step of the run
 	guessing              // the question about the next step
-	onExhibit             // a screen of the material that has no cursor, such as a sheet or a dial
+	onExhibit             // a screen of the material that has no steps, such as a sheet or a dial
 	summingUp             // the summary after the last step, which may be the lesson's ending
 )
 

@@ -76,7 +76,8 @@ func (vs *Set) After(variant string, by int) string {
 
 // Main returns the variants on the lesson's route, without those that the user has seen fail.
 func (vs *Set) Main() []string {
-	return slices.DeleteFunc(slices.Clone(route.MainVariants(vs.lesson)), func(name string) bool { return vs.failed[name] })
+	all := slices.Clone(route.MainVariants(vs.lesson))
+	return slices.DeleteFunc(all, func(name string) bool { return vs.failed[name] })
 }
 
 // Known returns the run of a variant if it has been loaded, and otherwise nil.
