@@ -10,7 +10,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/lock"
-	"github.com/lockstep-sim/lockstep/sim/internal/frames"
+	"github.com/lockstep-sim/lockstep/internal/base/frames"
 )
 
 // liveCounts counts live goroutines and pending timers by the line that is responsible.

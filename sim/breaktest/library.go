@@ -14,7 +14,7 @@ import (
 	"github.com/redis/go-redis/v9/logging"
 
 	"github.com/lockstep-sim/lockstep/internal/libhost"
-	"github.com/lockstep-sim/lockstep/sim/breaktest/internal/bubble"
+	"github.com/lockstep-sim/lockstep/internal/libhost/bubble"
 )
 
 // go-redis logs each connection that a story breaks, which buries the finding. Its logger is an

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/lockstep-sim/lockstep/sim/internal/frames"
+	"github.com/lockstep-sim/lockstep/internal/base/frames"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/sim/internal/frames"
+	"github.com/lockstep-sim/lockstep/internal/base/frames"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 )
 

@@ -7,7 +7,7 @@ import (
 	"runtime"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/sim/internal/frames"
+	"github.com/lockstep-sim/lockstep/internal/base/frames"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 )
 

@@ -16,11 +16,12 @@ type marker struct{}
 
 // Module is the import path of this module with a final slash, found at run time so that a fork
 // under another path still works.
-var Module = strings.TrimSuffix(reflect.TypeFor[marker]().PkgPath(), "sim/internal/frames")
+var Module = strings.TrimSuffix(reflect.TypeFor[marker]().PkgPath(), "internal/base/frames")
 
 var (
 	machinery = []string{
-		Module + "sim/", Module + "impl/", "github.com/redis/go-redis/", "github.com/hashicorp/consul/",
+		Module + "sim/", Module + "impl/", Module + "internal/libhost/", Module + "internal/base/",
+		"github.com/redis/go-redis/", "github.com/hashicorp/consul/",
 		"github.com/alicebob/", "github.com/yuin/gopher-lua", "modernc.org/",
 	}
 
