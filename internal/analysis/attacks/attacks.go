@@ -1,0 +1,109 @@
+// Package attacks runs the course's attacks, which attacks.scn defines, on a lock. The board at the end of
+// the course shows the results for the five versions of its lock, and the exercise "own" for the learner's.
+package attacks
+
+import (
+	"context"
+	_ "embed"
+	"strings"
+	"sync"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/sim/ownlock"
+	"github.com/lockstep-sim/lockstep/sim/runner"
+	"github.com/lockstep-sim/lockstep/sim/script"
+)
+
+//go:embed attacks.scn
+var source []byte
+
+var scenario = sync.OnceValues(func() (*script.Scenario, error) { return script.Parse("attacks", source) })
+
+// Row is one attack. It has several runs, which differ in details.
+type Row struct {
+	Name   string // begins the names of its variants
+	Title  i18n.Text
+	Lesson int // of the course, from 1; it teaches the defence
+}
+
+// Rows lists the attacks in the order of the course.
+var Rows = []Row{
+	{"turns", i18n.New("Clients take turns", "客户端轮流加锁"), 2},
+	{"crash", i18n.New("A crashes", "A 崩溃"), 2},
+	{"release", i18n.New("A releases late", "A 过期后才释放"), 3},
+	{"work", i18n.New("A works past its TTL", "A 的业务超过 TTL"), 4},
+	{"cut", i18n.New("A is cut off", "A 断网"), 4},
+	{"write", i18n.New("A freezes, then writes", "A 停顿后再写入"), 6},
+}
+
+// Lock is what an attack runs on: a built-in lock with its parameters, or the learner's own.
+type Lock struct {
+	Name   string
+	Title  i18n.Text
+	Params map[string]string
+	Own    *ownlock.Lock
+}
+
+// Versions lists the course's lock as it grows.
+var Versions = []Lock{
+	version("setnx", i18n.New("SETNX, EXPIRE", "SETNX、EXPIRE"), "redis/plain/setnx-expire", "off", "off"),
+	version("set", i18n.New("SET NX PX", "SET NX PX"), "redis/plain/del", "off", "off"),
+	version("owner", i18n.New("owner check", "校验持有者"), "redis/plain", "off", "off"),
+	version("watchdog", i18n.New("watchdog", "看门狗"), "redis/plain", "on", "off"),
+	version("token", i18n.New("fencing token", "fencing token"), "redis/plain", "on", "on"),
+}
+
+func version(name string, title i18n.Text, kind, renew, fencing string) Lock {
+	return Lock{Name: name, Title: title, Params: map[string]string{"kind": kind, "renew": renew, "fencing": fencing}}
+}
+
+// Cell is the result of an attack on a lock.
+type Cell struct {
+	Passed bool
+	// Run is the first run that failed, or else the row's first.
+	Run *runner.Result
+	// Attack says what that run does to the lock.
+	Attack i18n.Text
+	// Harm says what went wrong, and Step is where the run shows it. Both are zero if the lock passed.
+	Harm i18n.Text
+	Step int
+}
+
+// Run attacks a lock. The error is that of a run that could not be completed.
+func (r Row) Run(ctx context.Context, lock Lock) (Cell, error) {
+	sc, err := scenario()
+	if err != nil {
+		return Cell{}, err
+	}
+	var first Cell
+	for _, variant := range sc.Variants {
+		name := variant.Name.Text
+		if row, _, _ := strings.Cut(name, "-"); row != r.Name {
+			continue
+		}
+		run, err := runner.Settings{Scenario: sc, Variant: name, Params: lock.Params, Lock: lock.Own}.Run(ctx)
+		if err != nil {
+			return Cell{}, err
+		}
+		cell := judge(run)
+		if !cell.Passed {
+			return cell, nil
+		}
+		if first.Run == nil {
+			first = cell
+		}
+	}
+	return first, nil
+}
+
+func judge(run *runner.Result) Cell {
+	cell := Cell{Run: run, Attack: descriptions[strings.TrimRight(run.Variant, "-123456789")]}
+	for _, outcome := range run.Expects {
+		if outcome.Status != runner.Met {
+			cell.Harm, cell.Step = harm(run.Trace, outcome)
+			return cell
+		}
+	}
+	cell.Passed = true
+	return cell
+}
