@@ -36,6 +36,7 @@ flags:
   variant: 从方案 `NAME` 开始（默认第一个）
   version: 显示版本
   watch: 每次保存后自动检查，通过后可直接进入下一题
+  in: 自己写锁时使用的语言：go、java 或 python
 
 commands:
   lockstep:
@@ -83,13 +84,18 @@ commands:
       FILE 是场景文件或运行记录，保存后刷新页面即可。
       想换浏览器，请设置环境变量 BROWSER。不加 --lang 时，页面跟随浏览器的语言。
   practice:
-    short: 动手修复有 bug 的锁（Go），自动判题
+    short: 动手写一把锁或修复 bug，自动判题
     long: |-
       列出练习题。每题是一把用 Go 写的锁，各有一个 bug 等你修复。
       需要安装 Go，不需要任何服务器。
+      练习 own 则是用 Go、Java 或 Python 从头写一把锁。
   start:
-    short: 开始第 N 题
-    long: 把第 N 题写到一个新目录，默认是 practice-NN。
+    short: 开始一道练习题
+    long: |-
+      把第 N 题写到一个新目录，默认是 practice-NN。
+
+      own 会把一把 Redis 锁的代码骨架写到 practice-own，语言由 --in 指定。
+      Go 不需要别的工具；Java 和 Python 需要 Linux 或 WSL，以及 C 编译器。
   check:
     short: 检查锁还有没有漏洞
     long: |-

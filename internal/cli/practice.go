@@ -19,7 +19,14 @@ import (
 )
 
 const practiceLong = `List the exercises: short locks in Go, each with one defect for you to fix.
-You need the Go toolchain, but no server.`
+You need the Go toolchain, but no server. In the exercise "own", you write a
+whole lock instead, in Go, Java or Python.`
+
+const practiceStartLong = `Write exercise N into a new folder, by default practice-NN.
+
+"own" writes the skeleton of a Redis lock into practice-own, in the language
+that --in names. Go needs nothing more. Java and Python need Linux or WSL, and
+a C compiler.`
 
 const practiceCheckLong = `Compile the exercise in DIR, by default the current folder, and search for a
 story that breaks it. The story is saved as story.json, for lockstep play.
@@ -32,8 +39,9 @@ Exit status: 0 if solved, 1 if not, 2 if the check cannot run.`
 
 func (a *app) practiceCommand() *cobra.Command {
 	cmd := &cobra.Command{
-		Use: "practice", Short: "Fix broken locks in Go, and have them checked", Long: practiceLong,
-		Example: "  lockstep practice start 1\n  lockstep practice check --watch practice-01\n  lockstep practice hint practice-01",
+		Use: "practice", Short: "Write or fix a lock, and have it checked", Long: practiceLong,
+		Example: "  lockstep practice start own --in python\n" +
+			"  lockstep practice start 1\n  lockstep practice check --watch practice-01\n  lockstep practice hint practice-01",
 	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if len(args) > 0 {
@@ -47,14 +55,20 @@ func (a *app) practiceCommand() *cobra.Command {
 			if watch {
 				return "", a.watchExercise(ctx, f)
 			}
-			return checkExercise(ctx, f)
+			return a.checkExercise(ctx, f)
 		})
 	check.Flags().BoolVar(&watch, "watch", false, "check on every save, and offer the next exercise")
 	check.Long = practiceCheckLong
-	cmd.AddCommand(
-		a.exerciseCommand("start N [DIR]", "Write exercise N into a new folder, by default practice-NN", 1, a.startExercise),
-		check,
-		a.exerciseCommand("hint [DIR]", "Open the next hint", 0, a.hintExercise))
+	var language string
+	start := a.exerciseCommand("start N|own [DIR]", "Write an exercise into a new folder", 1,
+		func(ctx context.Context, f practice.Folder, args []string) (string, error) {
+			return a.startExercise(ctx, f, args, practice.Language(strings.ToLower(language)))
+		})
+	start.Flags().StringVar(&language, "in", "", "the `language` of your own lock: go, java or python")
+	languages := cobra.FixedCompletions([]string{"go", "java", "python"}, cobra.ShellCompDirectiveNoFileComp)
+	_ = start.RegisterFlagCompletionFunc("in", languages) // the flag exists
+	start.Long = practiceStartLong
+	cmd.AddCommand(start, check, a.exerciseCommand("hint [DIR]", "Open the next hint", 0, a.hintExercise))
 	return cmd
 }
 
@@ -132,32 +146,66 @@ func (a *app) listExercises(lang i18n.Lang) error {
 		}
 		fmt.Fprintf(&list, "%s%3d  %-10s %s\n", tick, e.Number, e.Store, e.Title)
 	}
+	own := i18n.New("Or write your own: lockstep practice start own --in go|java|python\n"+
+		"Java and Python need Linux or WSL, and a C compiler.\n",
+		"也可以自己写一把锁：lockstep practice start own --in go|java|python\nJava 和 Python 需要 Linux 或 WSL，以及 C 编译器。\n")
+	if (practice.Folder{Dir: practice.Locate(practice.OwnName), Lang: lang}).Solved() {
+		own = i18n.New("✓ Your own lock\n", "✓ 自己写一把锁\n")
+	}
+	list.WriteString("\n" + own.In(lang))
 	return a.printf(i18n.New("Each of these locks has one defect. The easiest come first.\n\n%s\n%s\n", "下面每把锁都有一个缺陷，由易到难排列。\n\n%s\n%s\n").In(lang),
 		&list, cmp.Or(next, i18n.New("All are solved.", "全部完成。").In(lang)))
 }
 
-func (a *app) startExercise(ctx context.Context, f practice.Folder, args []string) (string, error) {
-	all := practice.Exercises(f.Lang)
-	n, err := strconv.Atoi(args[0])
-	if err != nil || n < 1 || n > len(all) {
-		return "", fmt.Errorf(i18n.New("no exercise %q: choose from 1 to %d", "没有练习 %q：请在 1 到 %d 之间选择").In(f.Lang), args[0], len(all))
+// chooseExercise returns the exercise that a name and the flag --in mean.
+func chooseExercise(name string, in practice.Language, lang i18n.Lang) (practice.Exercise, error) {
+	all := practice.Exercises(lang)
+	var problem i18n.Text
+	switch n, _ := strconv.Atoi(name); {
+	case name == practice.OwnName && in.Known():
+		return practice.Own(in, 0, lang), nil
+	case name == practice.OwnName:
+		problem = i18n.New("choose a language: --in go, --in java or --in python", "请选择语言：--in go、--in java 或 --in python")
+	case n < 1 || n > len(all):
+		problem = i18n.Sprintf("no exercise %q: choose from 1 to %d, or own", "没有练习 %q：请在 1 到 %d 之间选择，或选 own", name, len(all))
+	case in != "" && in != practice.Go:
+		problem = i18n.New("the numbered exercises are in Go: --in is for the exercise own", "带编号的练习只有 Go 版本：--in 用于练习 own")
+	default:
+		return all[n-1], nil
 	}
-	if len(args) == 1 {
-		f.Dir = practice.DefaultDir(n)
-	}
-	if err := f.Start(ctx, all[n-1], practice.Self()); err != nil {
+	return practice.Exercise{}, errors.New(problem.In(lang))
+}
+
+func (a *app) startExercise(ctx context.Context, f practice.Folder, args []string, in practice.Language) (string, error) {
+	e, err := chooseExercise(args[0], in, f.Lang)
+	if err != nil {
 		return "", err
 	}
-	if err := f.NeedGo(); err != nil {
+	if len(args) == 1 {
+		f.Dir = practice.DefaultDir(e.Number)
+	}
+	if err := f.Start(ctx, e, practice.Self()); err != nil {
+		return "", err
+	}
+	if err := f.NeedGo(); err != nil && e.Language == "" {
 		a.complain(err)
 	}
-	return howToBegin(f, all[n-1]), nil
+	return howToBegin(f, e), nil
 }
 
 // howToBegin says what to do with an exercise that has just been written.
 func howToBegin(f practice.Folder, e practice.Exercise) string {
-	return fmt.Sprintf(i18n.New("Exercise %d: %s\n\nREADME.md has the task, and lock.go the code to fix. First see it break:\n\n  cd %s\n  lockstep practice check --watch\n",
-		"练习 %d：%s\n\n题目在 README.md，要修改的代码在 lock.go。先看看它怎么出错：\n\n  cd %s\n  lockstep practice check --watch\n").In(f.Lang), e.Number, e.Title, shell.Path(f.Dir))
+	task := i18n.New("README.md has the task, and %s the code to fix. First see it break:",
+		"题目在 README.md，要修改的代码在 %s。先看看它怎么出错：")
+	if e.Language != "" {
+		task = i18n.New("Write your lock in %s; README.md has the task. To check each save:",
+			"在 %s 里写你的锁，题目在 README.md。运行以下命令，每次保存都会自动检查：")
+	}
+	text := fmt.Sprintf("%s\n\n%s\n\n  cd %s\n", e.Heading(f.Lang), task.Format(f.Lang, e.File()), shell.Path(f.Dir))
+	if install := e.Language.Install(); install != "" {
+		text += "  " + install + "\n"
+	}
+	return text + "  lockstep practice check --watch\n"
 }
 
 func (a *app) hintExercise(_ context.Context, f practice.Folder, _ []string) (text string, err error) {
@@ -171,21 +219,28 @@ func (a *app) hintExercise(_ context.Context, f practice.Folder, _ []string) (te
 	return text, err
 }
 
-func checkExercise(ctx context.Context, f practice.Folder) (string, error) {
+func (a *app) checkExercise(ctx context.Context, f practice.Folder) (string, error) {
 	e, _, err := f.Exercise()
 	if err != nil {
 		return "", err
 	}
 	v, err := f.Check(ctx)
-	text := v.Output + v.Text
-	switch {
-	case err != nil:
+	if err != nil {
 		return "", err
-	case v.Passed:
-		return text + "\n" + howToGoOn(f, e), nil
-	case v.Recording != nil:
+	}
+	if v.Passed {
+		return a.verdictText(e, v) + "\n" + howToGoOn(f, e), nil
+	}
+	text := a.verdictText(e, v)
+	if v.Recording != nil {
 		hint := i18n.New("For a hint:      lockstep practice hint %s\n", "查看提示：lockstep practice hint %s\n")
 		text += "\n" + howToPlay(f) + hint.Format(f.Lang, shell.Path(f.Dir))
+		if now, _, err := f.Exercise(); err == nil { // the check may have moved it to another row
+			text += i18n.New("The lesson:      lockstep %s\n", "相关课程：lockstep %s\n").Format(f.Lang, now.Lesson)
+		}
+	}
+	if e.Language != "" {
+		return text, negativeResult(i18n.New("your lock does not pass yet", "你的锁尚未通过").In(f.Lang))
 	}
 	return text, negativeResult(i18n.New("exercise %d is not solved yet", "练习 %d 尚未通过").Format(f.Lang, e.Number))
 }

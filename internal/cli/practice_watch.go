@@ -5,27 +5,24 @@ import (
 	"context"
 	"errors"
 	"io"
-	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 
 	"github.com/charmbracelet/x/ansi"
-	"github.com/charmbracelet/x/term"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/shell"
 	"github.com/lockstep-sim/lockstep/internal/practice"
 )
 
-// exerciseWatcher is the loop of "practice check --watch". It reads whole lines, so it never
-// changes the terminal's mode.
+// exerciseWatcher is the loop of "practice check --watch". It reads whole lines, so only the
+// player changes the terminal's mode.
 type exerciseWatcher struct {
 	app      *app
 	folder   practice.Folder
 	exercise practice.Exercise
 	check    func(practice.Folder, context.Context) (practice.Verdict, error)
-	input    <-chan string // nil once standard input has ended
+	input    *keyboard // nil once standard input has ended
 	finished bool
 }
 
@@ -34,7 +31,7 @@ func (a *app) watchExercise(ctx context.Context, f practice.Folder) error {
 	if err != nil {
 		return err
 	}
-	if err := f.NeedGo(); err != nil {
+	if err := f.NeedGo(); err != nil && filepath.Ext(e.File()) == ".go" {
 		return err
 	}
 	ctx, cancel := context.WithCancel(ctx)
@@ -44,20 +41,33 @@ func (a *app) watchExercise(ctx context.Context, f practice.Folder) error {
 	return w.run(ctx)
 }
 
-// typedLines sends the lines of in, and closes the channel at its end.
-func typedLines(ctx context.Context, in io.Reader) <-chan string {
-	lines := make(chan string)
+// keyboard reads a line only on request, so that the player can have the input between two lines.
+type keyboard struct {
+	wanted chan struct{}
+	lines  chan string // closed at the end of the input
+}
+
+func typedLines(ctx context.Context, in io.Reader) *keyboard {
+	k := &keyboard{wanted: make(chan struct{}), lines: make(chan string)}
 	go func() {
-		defer close(lines)
-		for s := bufio.NewScanner(in); s.Scan(); {
+		defer close(k.lines)
+		for s := bufio.NewScanner(in); ; {
 			select {
-			case lines <- strings.TrimSpace(s.Text()):
+			case <-k.wanted:
+			case <-ctx.Done():
+				return
+			}
+			if !s.Scan() {
+				return
+			}
+			select {
+			case k.lines <- strings.TrimSpace(s.Text()):
 			case <-ctx.Done():
 				return
 			}
 		}
 	}()
-	return lines
+	return k
 }
 
 func (w *exerciseWatcher) run(ctx context.Context) error {
@@ -109,14 +119,20 @@ func (w *exerciseWatcher) verdict(ctx context.Context) (v practice.Verdict) {
 
 // read waits for a line. It returns false when ctx ends, and once when the input ends.
 func (w *exerciseWatcher) read(ctx context.Context) (line string, ok bool) {
-	select {
-	case <-ctx.Done():
-	case line, ok = <-w.input:
-		if !ok {
-			w.input = nil
+	for w.input != nil {
+		select {
+		case <-ctx.Done():
+			return "", false
+		case w.input.wanted <- struct{}{}:
+		case line, ok = <-w.input.lines:
+			if !ok {
+				w.input = nil
+			}
+			return line, ok
 		}
 	}
-	return line, ok
+	<-ctx.Done()
+	return "", false
 }
 
 func (w *exerciseWatcher) offerHints(ctx context.Context, v practice.Verdict) error {
@@ -126,7 +142,11 @@ func (w *exerciseWatcher) offerHints(ctx context.Context, v practice.Verdict) er
 	if w.input == nil {
 		footer = i18n.New("Not solved yet. Save to check again.\n", "尚未通过。保存后自动重新检查。\n").In(f.Lang)
 	}
-	if v.Recording != nil {
+	canPlay := v.Recording != nil && w.input != nil && canRedraw(w.app.out.w) && w.app.terminal()
+	if canPlay {
+		footer = i18n.New("Save to check again, or type a letter and Enter: p play run, h hint, l lesson\n",
+			"保存后自动重新检查。输入字母并回车：p 逐步查看，h 提示，l 相关课程\n").In(f.Lang)
+	} else if v.Recording != nil {
 		footer = howToPlay(f) + footer
 	}
 	if err := w.show(v, footer); err != nil {
@@ -134,21 +154,35 @@ func (w *exerciseWatcher) offerHints(ctx context.Context, v practice.Verdict) er
 	}
 	for ctx.Err() == nil {
 		line, _ := w.read(ctx)
-		if line == "" {
-			continue
+		var err error
+		switch key := strings.ToLower(line); {
+		case key == "h":
+			var hints string
+			hints, err = w.app.hintExercise(ctx, f, nil)
+			err = errors.Join(err, w.app.printf("%s", hints))
+		case canPlay && (key == "p" || key == "l"):
+			err = errors.Join(w.play(ctx, key == "l"), w.show(v, footer))
+		case key != "":
+			err = w.app.printf("%s", footer)
 		}
-		answer := footer
-		if strings.EqualFold(line, "h") {
-			var err error
-			if answer, err = w.app.hintExercise(ctx, f, nil); err != nil {
-				w.app.complain(err)
-			}
-		}
-		if err := w.app.printf("%s", answer); err != nil {
-			return err
+		if err != nil && ctx.Err() == nil {
+			w.app.complain(err)
 		}
 	}
 	return nil
+}
+
+// play opens the failed run or its lesson in the player, until the learner quits it or saves.
+func (w *exerciseWatcher) play(ctx context.Context, lesson bool) error {
+	name := w.folder.Story()
+	if lesson {
+		e, _, err := w.folder.Exercise()
+		if err != nil {
+			return err
+		}
+		name = e.Lesson
+	}
+	return w.app.play(ctx, name, &momentFlags{}, w.app.screenOptions(&screenFlags{fresh: true}))
 }
 
 // offerNext moves to the next exercise on Enter. It ends the loop if there is none, or no input.
@@ -189,31 +223,12 @@ func (w *exerciseWatcher) offerNext(ctx context.Context, v practice.Verdict) err
 // show replaces the screen with a verdict, or appends it if there is no terminal. The output
 // of the learner's code comes first, so that it scrolls away rather than the verdict.
 func (w *exerciseWatcher) show(v practice.Verdict, footer string) error {
-	file := shell.Path(filepath.Join(w.folder.Dir, "lock.go"))
-	text := i18n.New("Exercise %d: %s (%s)\n\n", "练习 %d：%s（%s）\n\n").
-		Format(w.folder.Lang, w.exercise.Number, w.exercise.Title, file)
-	if v.Text != "" {
-		text += v.Text + "\n" + footer
+	file := shell.Path(filepath.Join(w.folder.Dir, w.exercise.File()))
+	heading := i18n.New("%s (%s)\n\n", "%s（%s）\n\n").Format(w.folder.Lang, w.exercise.Heading(w.folder.Lang), file)
+	width, height, isTerminal := w.app.verdictRoom()
+	if !isTerminal {
+		return w.app.printf("%s%s\n%s\n", heading, w.app.verdictText(w.exercise, v), footer)
 	}
-	screen, ok := w.app.out.w.(*os.File)
-	if !ok || !canRedraw(screen) {
-		return w.app.printf("%s%s\n", v.Output, text)
-	}
-	if width, height, err := term.GetSize(screen.Fd()); err == nil && height > 1 {
-		text = fitVerdict(text, width, height-1) // the cursor takes a row
-	}
+	text := w.app.verdictScreen(heading, v, footer, width, height-1) // the cursor takes a row
 	return w.app.printf("%s%s%s", ansi.CursorHomePosition+ansi.EraseEntireScreen, v.Output, text)
-}
-
-// fitVerdict wraps a text into a number of rows. It drops empty lines first, and then the middle:
-// a verdict begins with its cause and ends with the decisive step.
-func fitVerdict(text string, width, rows int) string {
-	lines := slices.Collect(strings.Lines(ansi.Wrap(strings.ReplaceAll(text, "\t", "    "), width, "")))
-	if len(lines) > rows {
-		lines = slices.DeleteFunc(lines, func(line string) bool { return line == "\n" })
-	}
-	if extra := len(lines) - rows; extra > 0 {
-		lines = slices.Replace(lines, rows/2, rows/2+extra+1, "         …\n")
-	}
-	return strings.Join(lines, "")
 }

@@ -51,17 +51,28 @@ var protocolTerms = Terms{
 // Lock is a library's lock for runner.Settings. It is safe for concurrent runs.
 type Lock struct {
 	*ownlock.Lock
-	pool   *pool
-	key    string
-	terms  Terms
-	worked bool // a lone client has got the lock
+	pool     *pool
+	givenKey string // see Options.Key
+	key      string
+	terms    Terms
+	worked   bool // a lone client has got the lock
 }
 
 // Open tries a lone client, and returns the lock if the simulator can judge it. Otherwise the
 // error is a [*Failure] that says why, or that of ctx, or the kernel's for a panic or a stall.
 func Open(ctx context.Context, host Host, opts Options) (*Lock, error) {
+	l := New(host, opts)
+	if err := l.Probe(ctx, opts.Name); err != nil {
+		l.Close()
+		return nil, err
+	}
+	return l, nil
+}
+
+// New returns a lock that can run, but whose key and TTL are unknown until [Lock.Probe] has passed.
+func New(host Host, opts Options) *Lock {
 	p := &pool{host: host, store: opts.Store}
-	l := &Lock{pool: p, key: opts.Key, terms: cmp.Or(opts.Terms, protocolTerms)}
+	l := &Lock{pool: p, givenKey: opts.Key, terms: cmp.Or(opts.Terms, protocolTerms)}
 	l.Lock = &ownlock.Lock{
 		Store: opts.Store,
 		New:   func(env ownlock.Env) (lock.Locker, error) { return p.locker(env, l.Library.TTL, false) },
@@ -74,14 +85,19 @@ func Open(ctx context.Context, host Host, opts Options) (*Lock, error) {
 	if host.Reusable() {
 		l.Library.MaxClients = maxProcesses
 	}
+	return l
+}
+
+// Probe tries a lone client on the lock of [Options.Name]. Its errors are those of [Open].
+func (l *Lock) Probe(ctx context.Context, name string) error {
 	if err := l.Check(); err != nil {
-		return nil, err
+		return err
 	}
-	if err := l.probe(ctx, cmp.Or(opts.Name, defaultName)); err != nil {
-		l.Close()
-		return nil, cmp.Or(ctx.Err(), err)
+	l.key = l.givenKey
+	if err := l.probe(ctx, cmp.Or(name, defaultName)); err != nil {
+		return cmp.Or(ctx.Err(), err)
 	}
-	return l, nil
+	return nil
 }
 
 // Close ends the idle drivers. Those in a run end with that run.

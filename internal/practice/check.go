@@ -21,6 +21,13 @@ import (
 // runLimit ends code that hangs where the simulator cannot notice, such as in init.
 const runLimit = 5 * time.Minute
 
+var (
+	textStopped = i18n.New("Your code was stopped after %v: does it loop or wait in real time?\n",
+		"你的代码运行 %v 后被终止：是否有死循环，或在真实时间里等待？\n")
+	textExited    = i18n.New("Your code ended the check before its verdict (%v).\n", "还没得出结论，你的代码就让检查退出了（%v）。\n")
+	textKeepNames = i18n.New("Keep the names and signatures of: %s.\n", "请不要改动这些名字和签名：%s。\n")
+)
+
 // Story returns the path of the last failed run's recording.
 func (f Folder) Story() string { return f.path("story.json") }
 
@@ -42,26 +49,40 @@ func (f Folder) Check(ctx context.Context) (Verdict, error) {
 }
 
 func (f Folder) judge(ctx context.Context) (Verdict, error) {
-	if complaint, err := f.vet(); complaint != "" || err != nil {
-		return Verdict{Text: complaint}, err
+	e, _, err := f.Exercise()
+	if err != nil {
+		return Verdict{}, err
+	}
+	source := e.File()
+	if filepath.Ext(source) == ".go" {
+		source = "[^._]*.go" // any name will do
+	}
+	if code, _ := fs.Glob(os.DirFS(f.Dir), source); len(code) == 0 {
+		return Verdict{}, f.errorf(i18n.New("%s is missing: restore it, or start the exercise again in a new folder",
+			"找不到 %s：请恢复这个文件，或换一个目录重新开始这道题"), f.path(e.File()))
 	}
 	scratch, err := os.MkdirTemp("", "lockstep-practice-")
 	if err != nil {
 		return Verdict{}, err
 	}
 	defer os.RemoveAll(scratch)
+	switch e.Language {
+	case Go:
+		return f.judgeOwnGo(ctx, scratch)
+	case Java, Python:
+		return f.judgeBehindDriver(ctx, e.Language, scratch)
+	}
+	if complaint, err := f.vet(); complaint != "" || err != nil {
+		return Verdict{Text: complaint}, err
+	}
 	program := filepath.Join(scratch, "check.exe")
-	if complaint, err := f.build(ctx, program); complaint != "" || err != nil {
+	if complaint, err := f.build(ctx, program, "New, TryLock, Unlock"); complaint != "" || err != nil {
 		return Verdict{Text: complaint}, err
 	}
 	return f.run(ctx, program)
 }
 
 func (f Folder) vet() (complaint string, err error) {
-	if code, _ := fs.Glob(os.DirFS(f.Dir), "[^._]*.go"); len(code) == 0 {
-		return "", f.errorf(i18n.New("%s is missing: restore it, or start the exercise again in a new folder",
-			"找不到 %s：请恢复这个文件，或换一个目录重新开始这道题"), f.path("lock.go"))
-	}
 	r, err := vet.Check(f.Dir)
 	if syntax, ok := errors.AsType[scanner.ErrorList](err); ok {
 		return f.doesNotCompile(syntax[0].Error()), nil
@@ -86,7 +107,8 @@ var (
 	inCheck = regexp.MustCompile(`(?m)^check[/\\]main\.go:.*(mylock\.|judge\.Mutex)`)
 )
 
-func (f Folder) build(ctx context.Context, program string) (complaint string, err error) {
+// build compiles the check, which uses the given names from the learner's code.
+func (f Folder) build(ctx context.Context, program, names string) (complaint string, err error) {
 	// With -trimpath from GOFLAGS, the recording could not show the learner's code.
 	cmd, err := f.goCommand(ctx, filepath.Dir(program), "build", "-v", "-buildvcs=false", "-trimpath=false", "-ldflags=-s -w", "-o", program, "./check")
 	if err != nil {
@@ -102,7 +124,7 @@ func (f Folder) build(ctx context.Context, program string) (complaint string, er
 	case inCode.MatchString(log):
 		return f.doesNotCompile(log), nil
 	case inCheck.MatchString(log):
-		return f.doesNotCompile(log) + i18n.New("Keep the names and signatures of New, TryLock and Unlock.\n", "请不要改动 New、TryLock 和 Unlock 的名字和签名。\n").In(f.Lang), nil
+		return f.doesNotCompile(log) + textKeepNames.Format(f.Lang, names), nil
 	default:
 		return "", f.setupError(cmp.Or(log, err.Error()))
 	}
@@ -122,9 +144,9 @@ func (f Folder) run(ctx context.Context, program string) (v Verdict, err error) 
 	}
 	switch data, _ := os.ReadFile(file); {
 	case ctx.Err() != nil:
-		v.Text = i18n.New("Your code was stopped after %v: does it loop or wait in real time?\n", "你的代码运行 %v 后被终止：是否有死循环，或在真实时间里等待？\n").Format(f.Lang, runLimit)
+		v.Text = textStopped.Format(f.Lang, runLimit)
 	case json.Unmarshal(data, &v) != nil:
-		v = Verdict{Text: i18n.New("Your code ended the check before its verdict (%v).\n", "还没得出结论，你的代码就让检查退出了（%v）。\n").Format(f.Lang, cmd.ProcessState)}
+		v = Verdict{Text: textExited.Format(f.Lang, cmd.ProcessState)}
 	}
 	if text := printed.String(); text != "" {
 		v.Output = i18n.New("Output from all runs:\n%s\n\n", "各次运行的输出：\n%s\n\n").Format(f.Lang, replaceControls(text))

@@ -1,9 +1,10 @@
-// Package practice writes exercises as Go modules, and builds and runs the learner's code.
-// The broken locks are in exercises/; package judge runs them in the simulator. Only tests
-// use solutions/.
+// Package practice writes exercises into folders, and builds and runs the learner's code. The broken
+// locks are in exercises/, and package judge checks their fixes; only tests use solutions/. The exercise
+// "own" starts from skeleton/, and package own checks it through a program in driver/ or own/gocheck.
 package practice
 
 import (
+	"cmp"
 	"embed"
 	"strings"
 	"text/template"
@@ -11,7 +12,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 )
 
-//go:embed text exercises/*/lock.go
+//go:embed text exercises/*/lock.go skeleton/*/*ock.* skeleton/pom.xml driver/*.py driver/*.java
 var files embed.FS
 
 func embedded(name string) string {
@@ -24,16 +25,39 @@ func embedded(name string) string {
 
 // Exercise is the text of an exercise in one language.
 type Exercise struct {
-	Number                int // from 1
+	Number                int      // from 1; 0 for the exercise "own"
+	Language              Language // set only for that one
 	Title, Store, Symptom string
 	Lesson                string   // the beginning of a related lesson's ID
 	Hints                 []string // the last one gives the fix
 }
 
 // Exercises returns all exercises, easiest first.
-func Exercises(lang i18n.Lang) []Exercise {
+func Exercises(lang i18n.Lang) []Exercise { return parseExercises("exercises", lang) }
+
+// Own returns the exercise in which the learner writes a whole lock, in a known language. Its lesson
+// and hints are those of a row of its board, which counts from 0.
+func Own(l Language, row int, lang i18n.Lang) Exercise {
+	rows := parseExercises("own", lang)
+	e := rows[min(max(row, 0), len(rows)-1)]
+	e.Number, e.Language = 0, l
+	return e
+}
+
+// File returns the name of the file that the learner edits.
+func (e Exercise) File() string { return toolchains[cmp.Or(e.Language, Go)].file }
+
+// Heading returns the title, with the number if there is one.
+func (e Exercise) Heading(lang i18n.Lang) string {
+	if e.Number == 0 {
+		return e.Title
+	}
+	return i18n.New("Exercise %d: %s", "练习 %d：%s").Format(lang, e.Number, e.Title)
+}
+
+func parseExercises(name string, lang i18n.Lang) []Exercise {
 	var all []Exercise
-	for i, block := range strings.Split(strings.TrimSpace(embedded("text/exercises."+string(lang)+".md")), "\n\n") {
+	for i, block := range strings.Split(strings.TrimSpace(embedded("text/"+name+"."+string(lang)+".md")), "\n\n") {
 		heading, body, _ := strings.Cut(strings.TrimPrefix(block, "# "), "\n")
 		head, parts := strings.Split(heading, " | "), strings.Split(body, "\n- ")
 		all = append(all, Exercise{
@@ -49,9 +73,16 @@ func Exercises(lang i18n.Lang) []Exercise {
 }
 
 func (e Exercise) page(lang i18n.Lang) (string, error) {
+	text := embedded("text/page."+string(lang)+".md") + rules.In(lang)
+	if e.Language != "" {
+		text = embedded("text/own-page." + string(lang) + ".md")
+	}
 	var page strings.Builder
-	err := template.Must(template.New("").Parse(embedded("text/page."+string(lang)+".md"))).Execute(&page, e)
-	return page.String() + rules.In(lang), err
+	err := template.Must(template.New("").Parse(text)).Execute(&page, struct {
+		Exercise
+		Rows []Exercise
+	}{e, parseExercises("own", lang)})
+	return page.String(), err
 }
 
 var rules = i18n.New(`1. Take time from m.Clock: Now, Sleep, WithTimeout.

@@ -9,8 +9,16 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 )
 
-// DefaultDir returns the usual name of exercise n's folder.
-func DefaultDir(n int) string { return fmt.Sprintf("practice-%02d", n) }
+// DefaultDir returns the usual name of exercise n's folder. 0 is the exercise "own".
+func DefaultDir(n int) string {
+	if n == 0 {
+		return "practice-" + OwnName
+	}
+	return fmt.Sprintf("practice-%02d", n)
+}
+
+// OwnName takes the place of a number for the exercise of [Own].
+const OwnName = "own"
 
 // Holds reports whether exercise n has been started in the folder.
 func (f Folder) Holds(n int) bool {
@@ -39,7 +47,7 @@ func Locate(name string) string {
 		}
 		return filepath.Dir(name)
 	}
-	if n, err := strconv.Atoi(name); err == nil {
+	if n, err := strconv.Atoi(name); err == nil || name == OwnName {
 		for _, dir := range []string{".", DefaultDir(n), filepath.Join("..", DefaultDir(n))} {
 			if (Folder{Dir: dir, Lang: i18n.English}).Holds(n) {
 				return dir

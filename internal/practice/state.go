@@ -20,27 +20,48 @@ type state struct {
 	Exercise int  `json:"exercise"`
 	Hints    int  `json:"hints"`  // how many are open
 	Solved   bool `json:"solved"` // the last check passed
+
+	// These are set for the exercise "own".
+	Language Language `json:"language"`
+	Row      int      `json:"row"` // of the board, from 0: the one that the hints are for
 }
 
 func (s state) String() string {
-	if s.Solved {
-		return fmt.Sprintf("{\"exercise\": %d, \"hints\": %d, \"solved\": true}\n", s.Exercise, s.Hints)
+	text := fmt.Sprintf(`"exercise": %d`, s.Exercise)
+	if s.Language != "" {
+		text = fmt.Sprintf(`"language": %q, "row": %d`, s.Language, s.Row)
 	}
-	return fmt.Sprintf("{\"exercise\": %d, \"hints\": %d}\n", s.Exercise, s.Hints)
+	text += fmt.Sprintf(`, "hints": %d`, s.Hints)
+	if s.Solved {
+		text += `, "solved": true`
+	}
+	return "{" + text + "}\n"
+}
+
+func (s state) valid() bool {
+	if s.Language != "" {
+		return s.Exercise == 0 && s.Language.Known()
+	}
+	return s.Exercise >= 1 && s.Exercise <= len(Exercises(i18n.English))
 }
 
 func (f Folder) state() (s state, err error) {
 	data, err := os.ReadFile(f.path(stateFile))
 	if errors.Is(err, fs.ErrNotExist) {
 		number, _ := strconv.Atoi(f.Dir) // 0 unless the learner named an exercise
-		return s, f.errorf(i18n.New("no exercise in %q (%s is missing): name an exercise's folder, or run: lockstep practice start %d",
-			"%q 里没有练习（缺少 %s）：请指定练习所在的目录，或运行 lockstep practice start %d"), f.Dir, stateFile, max(number, 1))
+		name := strconv.Itoa(max(number, 1))
+		if f.Dir == OwnName || f.Dir == DefaultDir(0) {
+			name = OwnName
+		}
+		return s, f.errorf(i18n.New("no exercise in %q (%s is missing): name an exercise's folder, or run: lockstep practice start %s",
+			"%q 里没有练习（缺少 %s）：请指定练习所在的目录，或运行 lockstep practice start %s"), f.Dir, stateFile, name)
 	}
 	if err != nil {
 		return s, script.FileError(f.path(stateFile), err)
 	}
-	if json.Unmarshal(bytes.TrimPrefix(data, []byte("\uFEFF")), &s) != nil || s.Exercise < 1 || s.Exercise > len(Exercises(f.Lang)) {
-		return s, f.errorf(i18n.New("%s is damaged: it should look like %s", "%s 已损坏：内容应形如 %s"), f.path(stateFile), state{Exercise: 1})
+	if json.Unmarshal(bytes.TrimPrefix(data, []byte("\uFEFF")), &s) != nil || !s.valid() {
+		return s, f.errorf(i18n.New("%s is damaged: it should look like %s or %s", "%s 已损坏：内容应形如 %s 或 %s"),
+			f.path(stateFile), `{"exercise": 1}`, `{"language": "java"}`)
 	}
 	return s, nil
 }
@@ -54,7 +75,11 @@ func (f Folder) Exercise() (e Exercise, hints int, err error) {
 	if err != nil {
 		return e, 0, err
 	}
-	e = Exercises(f.Lang)[s.Exercise-1]
+	if s.Language != "" {
+		e = Own(s.Language, s.Row, f.Lang)
+	} else {
+		e = Exercises(f.Lang)[s.Exercise-1]
+	}
 	return e, min(max(s.Hints, 0), len(e.Hints)), nil
 }
 
@@ -63,7 +88,12 @@ func (f Folder) Hint() (e Exercise, hints int, err error) {
 	if e, hints, err = f.Exercise(); err != nil || hints == len(e.Hints) {
 		return e, hints, err
 	}
-	return e, hints + 1, f.save(state{e.Number, hints + 1, f.Solved()})
+	s, err := f.state()
+	if err != nil {
+		return e, hints, err
+	}
+	s.Hints = hints + 1
+	return e, s.Hints, f.save(s)
 }
 
 // Solved reports whether the folder holds an exercise whose last check passed.
@@ -74,8 +104,13 @@ func (f Folder) Solved() bool {
 
 // remember notes a check's verdict. A folder that cannot be written only loses its tick.
 func (f Folder) remember(v Verdict) {
-	if s, err := f.state(); err == nil && s.Solved != v.Passed {
-		s.Solved = v.Passed
+	before, err := f.state()
+	s := before
+	s.Solved = v.Passed
+	if v.row != nil && *v.row != s.Row {
+		s.Row, s.Hints = *v.row, 0
+	}
+	if err == nil && s != before {
 		_ = f.save(s)
 	}
 }

@@ -15,6 +15,10 @@ type Verdict struct {
 	Recording []byte `json:"recording,omitempty"`
 	// Output is what the learner's code printed, under a heading, or empty.
 	Output string `json:"-"`
+	// Step, if it is above 0, is the step of Recording to draw under the text.
+	Step int `json:"-"`
+
+	row *int // the first red row of the learner's board; nil without a board
 }
 
 var control = regexp.MustCompile(`[^\PC\n\t]`)

@@ -39,7 +39,10 @@ func (f Folder) UntilSaved(ctx context.Context) (context.Context, context.Cancel
 // fingerprint hashes the source files. It leaves out unreadable ones, which the check reports.
 func (f Folder) fingerprint() string {
 	sum, dir := sha256.New(), os.DirFS(f.Dir)
-	for _, pattern := range []string{"*.go", "*/*.go", "*.lua", "*.sql", "go.mod", "go.sum"} {
+	patterns := []string{"*.go", "*/*.go", "*.java", "*.py", "*.lua", "*.sql", "go.mod", "go.sum"}
+	installed, _ := fs.Glob(dir, "lib/*") // the client library
+	fmt.Fprintln(sum, installed)
+	for _, pattern := range patterns {
 		names, _ := fs.Glob(dir, pattern)
 		for _, name := range names {
 			info, err := fs.Stat(dir, name)

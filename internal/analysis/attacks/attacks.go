@@ -19,6 +19,9 @@ var source []byte
 
 var scenario = sync.OnceValues(func() (*script.Scenario, error) { return script.Parse("attacks", source) })
 
+// LockName is the lock that the attacks ask for.
+const LockName = "lock:order:1"
+
 // Row is one attack. It has several runs, which differ in details.
 type Row struct {
 	Name   string // begins the names of its variants

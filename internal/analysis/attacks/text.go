@@ -36,6 +36,7 @@ var descriptions = map[string]i18n.Text{
 		"A 的时钟快了一小时，它停顿 40 s 后才写入。"),
 	"write-inside": i18n.New("A freezes while it takes the lock, and Redis evicts the key meanwhile.",
 		"A 加锁的中途停顿了，这期间 Redis 淘汰了这个 key。"),
+	"write-idle": i18n.New("Nobody needs the lock for two hours between A and B.", "A 用完锁之后，过了两小时 B 才来加锁。"),
 	"write-slow": i18n.New("A asks first, but its first request arrives after B's.", "A 先发起加锁，但它的第一个请求比 B 的晚到。"),
 }
 
@@ -59,7 +60,7 @@ func harm(run *trace.Trace, unmet runner.Outcome) (i18n.Text, int) {
 	case e.Outcome == "lost":
 		return i18n.Sprintf("At %v, %s is told that its lock is lost.", "%v 时，%s 却被告知锁已丢失。", at, client), e.Step
 	case e.Outcome == "not-acquired":
-		return i18n.Sprintf("At %v, %s is still refused.", "%v 时，%s 仍然加锁失败。", at, client), e.Step
+		return i18n.Sprintf("At %v, %s is refused, although nobody is at work.", "%v 时没有人在执行业务，%s 却加锁失败。", at, client), e.Step
 	case e.Outcome != "ok":
 		return i18n.Sprintf("At %v, %s's call fails.", "%v 时，%s 的调用出错了。", at, client), e.Step
 	case verb == "try":

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"sync"
+	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/libhost"
 	"github.com/lockstep-sim/lockstep/internal/libhost/process/shim"
@@ -13,6 +14,10 @@ import (
 
 // Host implements libhost.Host for one command.
 type Host struct {
+	// WarnAfter, unless it is zero, is the CPU time without a rest after which a driver gets SIGURG. It can
+	// then say where it is, and exit. Set it before the first run.
+	WarnAfter time.Duration
+
 	ctx      context.Context
 	cancel   context.CancelFunc
 	command  command
@@ -50,6 +55,7 @@ func (h *Host) Start(*kernel.Process, func()) (libhost.Instance, error) {
 	if err != nil {
 		return nil, fmt.Errorf("cannot start the driver: %w", err)
 	}
+	p.limits.warn = h.WarnAfter
 	h.keepers.Go(func() { <-p.keeper.ended })
 	return p, nil
 }

@@ -5,6 +5,7 @@ package process
 import (
 	"context"
 	"errors"
+	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/libhost"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
@@ -14,7 +15,9 @@ var errNotLinux = errors.New("a driver runs in virtual time only on Linux: run l
 	"or in WSL 2. A lock in Go needs no driver: see package sim/breaktest")
 
 // Host implements libhost.Host on Linux.
-type Host struct{}
+type Host struct {
+	WarnAfter time.Duration
+}
 
 // New returns an error that says what to do on this system.
 func New(context.Context, []string) (*Host, error) { return nil, errNotLinux }

@@ -2,12 +2,14 @@ package process
 
 import (
 	"fmt"
+	"syscall"
 	"time"
 )
 
 // limits end a step that would go on for ever.
 type limits struct {
 	cpu     time.Duration // of the driver, which load does not change
+	warn    time.Duration // see Host.WarnAfter
 	spin    time.Duration // CPU time after which short sleeps end; see endShortSleeps
 	waiting time.Duration // in real time, for a driver that is stopped or stuck in the kernel
 }
@@ -99,6 +101,10 @@ func (p *instance) checkBudget(b *budget) error {
 			"so a loop that waits for the clock must sleep. If the command builds something, do that beforehand", p.limits.cpu)
 	case b.waited > p.limits.waiting:
 		return fmt.Errorf("has not come to rest in %s: is it stopped, or waiting for a disk?", p.limits.waiting)
+	case p.limits.warn > 0 && p.tree.readCPU()-b.cpu > p.limits.warn:
+		for _, busy := range p.tree.processes {
+			_ = syscall.Kill(busy.pid, syscall.SIGURG) // it may have ended
+		}
 	}
 	return nil
 }

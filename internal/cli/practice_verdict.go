@@ -1,0 +1,84 @@
+package cli
+
+import (
+	"os"
+	"slices"
+	"strings"
+
+	"github.com/charmbracelet/x/ansi"
+	"github.com/charmbracelet/x/term"
+
+	"github.com/lockstep-sim/lockstep/internal/analysis/recording"
+	"github.com/lockstep-sim/lockstep/internal/practice"
+	"github.com/lockstep-sim/lockstep/tui"
+)
+
+// verdictRoom returns the size of the terminal in cells, or a usual size if there is none.
+func (a *app) verdictRoom() (width, height int, isTerminal bool) {
+	if screen, ok := a.out.w.(*os.File); ok && canRedraw(screen) {
+		if width, height, err := term.GetSize(screen.Fd()); err == nil && height > 1 {
+			return width, height, true
+		}
+	}
+	return 80, 24, false
+}
+
+func (a *app) usesColor() bool { return canRedraw(a.out.w) && os.Getenv("NO_COLOR") == "" }
+
+// verdictText returns a verdict for output that scrolls.
+func (a *app) verdictText(e practice.Exercise, v practice.Verdict) string {
+	if e.Language == "" {
+		return v.Output + v.Text
+	}
+	width, height, _ := a.verdictRoom()
+	return v.Output + a.colorBoard(wrapVerdict(v.Text, width)) + a.verdictPicture(v, width, height)
+}
+
+// verdictScreen returns a verdict that fits a terminal. The picture gets the rows that the texts leave.
+func (a *app) verdictScreen(heading string, v practice.Verdict, footer string, width, rows int) string {
+	above, below := wrapVerdict(heading+v.Text, width), wrapVerdict(footer, width)
+	if picture := a.verdictPicture(v, width, rows-strings.Count(above+below, "\n")); picture != "" {
+		return a.colorBoard(above) + picture + below
+	}
+	return a.colorBoard(fitVerdict(above+"\n"+below, width, rows))
+}
+
+// verdictPicture draws the run that a verdict is about, if it has a step to show and the picture fits.
+func (a *app) verdictPicture(v practice.Verdict, width, rows int) string {
+	if v.Step == 0 {
+		return ""
+	}
+	run, err := recording.Parse(v.Recording)
+	if err != nil {
+		return ""
+	}
+	const maxWidth = 120
+	opts := tui.Options{Lang: a.lang, NoColor: !a.usesColor()}
+	return tui.Picture(&tui.Recording{Trace: run.Trace}, opts, min(width, maxWidth), rows, v.Step)
+}
+
+// colorBoard makes the ticks of a board green, and its cross red.
+func (a *app) colorBoard(text string) string {
+	if !a.usesColor() {
+		return text
+	}
+	green, red := ansi.Style{}.ForegroundColor(ansi.Green), ansi.Style{}.ForegroundColor(ansi.Red)
+	return strings.NewReplacer("✓", green.Styled("✓"), "✗", red.Styled("✗")).Replace(text)
+}
+
+func wrapVerdict(text string, width int) string {
+	return ansi.Wrap(strings.ReplaceAll(text, "\t", "    "), width, "")
+}
+
+// fitVerdict wraps a text into a number of rows. It drops empty lines first, and then the middle:
+// a verdict begins with its cause and ends with the decisive step.
+func fitVerdict(text string, width, rows int) string {
+	lines := slices.Collect(strings.Lines(wrapVerdict(text, width)))
+	if len(lines) > rows {
+		lines = slices.DeleteFunc(lines, func(line string) bool { return line == "\n" })
+	}
+	if extra := len(lines) - rows; extra > 0 {
+		lines = slices.Replace(lines, rows/2, rows/2+extra+1, "         …\n")
+	}
+	return strings.Join(lines, "")
+}

@@ -1,0 +1,78 @@
+package practice
+
+import (
+	"bufio"
+	"cmp"
+	"context"
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/practice/own"
+)
+
+// judgeOwnGo builds and runs the program around package gocheck.
+func (f Folder) judgeOwnGo(ctx context.Context, scratch string) (Verdict, error) {
+	program, crash := filepath.Join(scratch, "check.exe"), filepath.Join(scratch, "crash")
+	if complaint, err := f.build(ctx, program, "Lock, Do, ErrHeld"); complaint != "" || err != nil {
+		return Verdict{Text: complaint}, err
+	}
+	if complaint := f.sharedState(); complaint != "" {
+		return Verdict{Text: complaint}, nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, runLimit)
+	defer cancel()
+	cmd := command(ctx, program, "-lang", string(f.Lang), "-crash", crash)
+	var printed output
+	cmd.Dir, cmd.Stderr = f.Dir, &printed
+	results, err := cmd.StdoutPipe()
+	if err != nil {
+		return Verdict{}, err
+	}
+	if err := cmd.Start(); err != nil {
+		return Verdict{}, err
+	}
+	const maxResult = 64 << 20 // bytes
+	lines := bufio.NewScanner(results)
+	lines.Buffer(nil, maxResult)
+	var result own.Result
+	for lines.Scan() {
+		_ = json.Unmarshal(lines.Bytes(), &result) // other lines come from init functions
+		f.reportOwn(result)
+	}
+	_ = cmd.Wait() // a result without a text shows the failure
+	log := printed.String()
+	if result.Text == "" {
+		report, _ := os.ReadFile(crash)
+		if at := crashReport.FindStringIndex(log); at != nil { // the file lacks a fatal error's cause, and a panic in init
+			log, report = log[:at[0]], append([]byte(log[at[0]:]), report...)
+		}
+		result.Text = cmp.Or(own.ExplainCrash(string(report), f.Lang), textExited.Format(f.Lang, cmd.ProcessState))
+	}
+	return f.ownVerdict(ctx, result, log), nil
+}
+
+var crashReport = regexp.MustCompile(`(?m)^(panic|fatal error|runtime): `)
+
+func (f Folder) reportOwn(r own.Result) { f.report(r.Activity(), 0) }
+
+// ownVerdict words a result, and the first lines that the learner's code has printed.
+func (f Folder) ownVerdict(ctx context.Context, r own.Result, printed string) Verdict {
+	if ctx.Err() != nil {
+		r = own.Result{Row: r.Row, Text: textStopped.Format(f.Lang, runLimit)}
+	}
+	v := Verdict{
+		Passed: r.Solved, Text: r.Board(f.Lang) + "\n" + strings.TrimSpace(r.Text) + "\n",
+		Recording: r.Recording, Step: r.Step, row: &r.Row,
+	}
+	const most = 8 // lines
+	if printed = strings.TrimSpace(printed); printed != "" {
+		lines := strings.Split(replaceControls(printed), "\n")
+		v.Output = i18n.New("Your code's first output:\n%s\n\n", "你的代码最先输出的几行：\n%s\n\n").
+			Format(f.Lang, strings.Join(lines[:min(len(lines), most)], "\n"))
+	}
+	return v
+}

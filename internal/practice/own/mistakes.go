@@ -1,0 +1,90 @@
+package own
+
+import (
+	"errors"
+	"regexp"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/libhost"
+	"github.com/lockstep-sim/lockstep/sim/kernel"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// DriverLine matches a line in which a driver reports a mistake, as opposed to the learner's own output.
+var DriverLine = regexp.MustCompile(`(?m)^(lockstep|mylock\.py:\d+|MyLock\.java:\d+): .*\n?`)
+
+// gaveUp matches the last line of a driver that has noticed a hopeless mistake. It captures the
+// mistake, and the position in the learner's file.
+var gaveUp = regexp.MustCompile(`lockstep: (loop|flood) (\S+ )?`)
+
+// Each of these texts takes a position, such as "lock.go:12: ".
+var mistakes = map[string]i18n.Text{
+	"loop": i18n.New("%sThis code never comes to an end. Virtual time passes only while your code sleeps or waits.",
+		"%s这段代码一直在空转。只有代码休眠或等待时，虚拟时间才会前进。"),
+	"flood": i18n.New("%sThis request is repeated without a pause. Try for the lock only once, and sleep between renewals.",
+		"%s这个请求在不停地重发。加锁只需尝试一次，两次续期之间要休眠。"),
+	"mutex": i18n.New("%sThis code waits for a mutex, which stops virtual time. Hold none across a request or a sleep.",
+		"%s这段代码在等一个 mutex，虚拟时间因此停住了。请不要在请求或休眠期间持有 mutex。"),
+}
+
+// explain words an error, which may be nil, without the protocol. hangs means that more runs would only take long.
+func explain(err error) (text i18n.Text, hangs bool) {
+	if err == nil {
+		return text, false
+	}
+	if m := gaveUp.FindStringSubmatch(err.Error()); m != nil {
+		return mistake(m[1], m[2]), true
+	}
+	if stall, ok := errors.AsType[*kernel.StallError](err); ok {
+		if strings.Contains(err.Error(), "for a mutex") {
+			return mistake("mutex", goLine(stall.Place)), true
+		}
+		return mistake("loop", goLine(stall.Place)), true
+	}
+	if failure, ok := errors.AsType[*libhost.Failure](err); ok {
+		err = failure.Cause
+	}
+	cause := strings.ReplaceAll(err.Error(), "the driver", terms.Driver)
+	return i18n.Sprintf("A run could not be completed: %s", "有一次运行未能完成：%s", cause), false
+}
+
+func mistake(name, line string) i18n.Text {
+	return i18n.New(mistakes[name].Format(i18n.English, line), mistakes[name].Format(i18n.Chinese, line))
+}
+
+// goFrame matches a frame of the learner's Go package, in a stack or in a kernel.StallError.
+var goFrame = regexp.MustCompile(`\bexercise\..*(?:\n\t.*/|\()([^/\n]+\.go:\d+)`)
+
+func goLine(stack string) string {
+	if m := goFrame.FindStringSubmatch(stack); m != nil {
+		return m[1] + ": "
+	}
+	return ""
+}
+
+// ExplainCrash reduces the crash report of a learner's Go program to its cause and the learner's line.
+func ExplainCrash(report string, lang i18n.Lang) string {
+	if m := gaveUp.FindStringSubmatch(report); m != nil {
+		return mistake(m[1], goLine(report)).In(lang)
+	}
+	cause, _, _ := strings.Cut(report, "\n")
+	return goLine(report) + cause
+}
+
+// lastError returns the last event up to a step in which a call failed or a client logged an error, or nil.
+func lastError(run *trace.Trace, step int) *trace.Event {
+	for ; step > 0; step-- {
+		if e := run.Event(step); e.Outcome == "error" || e.Fact.ID() == "logs" {
+			return e
+		}
+	}
+	return nil
+}
+
+func errorText(e *trace.Event) string {
+	if e.Outcome == "error" {
+		return e.Reply
+	}
+	return e.Fact.Args()[0].String()
+}

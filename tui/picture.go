@@ -1,0 +1,33 @@
+package tui
+
+import (
+	"strings"
+
+	"github.com/muesli/termenv"
+
+	"github.com/lockstep-sim/lockstep/internal/model/layout"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+	"github.com/lockstep-sim/lockstep/tui/internal/figure"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
+)
+
+// Picture draws a run as the player does at a step, in whole lines within width × height cells. It is
+// coloured unless opts.NoColor is set, and empty if the run does not fit.
+func Picture(rec *Recording, opts Options, width, height, step int) string {
+	run, err := scene.OfRecording(rec, timeline.New(rec.Trace))
+	if err != nil || width < figure.MinWidth {
+		return ""
+	}
+	theme := looks.NewTheme(opts.ASCII, opts.colors(termenv.ANSI), looks.BackgroundUnknown)
+	signs := layout.Of(run)
+	for _, density := range []figure.Density{figure.Spaced, figure.Tight} {
+		f := figure.New(signs, figure.Options{Theme: theme, Lang: opts.Lang, Width: width, Density: density})
+		if f.Height() <= height {
+			canvas := theme.Canvas(width, f.Height())
+			f.Draw(canvas.Area(), figure.Cursor{Step: run.StepUpTo(step)})
+			return strings.Trim(canvas.String(theme.On), "\n") + "\n"
+		}
+	}
+	return ""
+}
