@@ -3,10 +3,12 @@ package libhost
 import (
 	"cmp"
 	"context"
+	"slices"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // Stores lists those on which a driver can run.
@@ -98,6 +100,11 @@ func (l *Lock) Probe(ctx context.Context, name string) error {
 		return cmp.Or(ctx.Err(), err)
 	}
 	return nil
+}
+
+// grantsToken reports whether a client gets the lock with a fencing token.
+func grantsToken(e *trace.Event) bool {
+	return slices.ContainsFunc(e.Beliefs, func(b trace.Belief) bool { return b.Token != 0 })
 }
 
 // Close ends the idle drivers. Those in a run end with that run.

@@ -75,9 +75,11 @@ func (l *locker) hear(said line) error {
 		return fmt.Errorf("said %q without being asked: each line gets exactly one answer", said.word)
 	case said.word == "no" && l.asked != "acquire":
 		return fmt.Errorf(`answered %s with "no": the answers are "ok" and "error TEXT"`, l.asked)
+	case said.word == "ok" && said.text != "" && (l.asked != "acquire" || !l.can(featureToken)):
+		return fmt.Errorf("answered %s with a token: only acquire takes one, with the feature %q", l.asked, featureToken)
 	default:
 		if l.asked == "acquire" && said.word == "ok" {
-			l.grant()
+			l.grant(lock.Token(said.token))
 		}
 		l.asked, l.answer = "", &said
 		l.answered.Notify()
@@ -85,8 +87,9 @@ func (l *locker) hear(said line) error {
 	return nil
 }
 
-func (l *locker) grant() {
-	h := &lease{Grant: lock.NewGrant(l.env.Clock, lock.GrantInfo{Key: l.name}), locker: l}
+func (l *locker) grant(token lock.Token) {
+	info := lock.GrantInfo{Key: l.name, Token: token, HasToken: token != 0}
+	h := &lease{Grant: lock.NewGrant(l.env.Clock, info), locker: l}
 	if l.leases, l.held = append(l.leases, h), l.held+1; !l.valid.IsZero() {
 		h.lastUntil(l.valid)
 	}

@@ -78,6 +78,35 @@ func TestLines(t *testing.T) {
 	}
 }
 
+func TestAcquire_token(t *testing.T) {
+	for _, c := range []struct{ ready, verb, answer, want string }{
+		{"ready 1 token", "acquire", "ok 33", "token 33"},
+		{"ready 1 token", "acquire", "ok 18446744073709551615", "token 18446744073709551615"},
+		{"ready 1 token", "acquire", "ok 0", "token 0"},
+		{"ready 1 token", "acquire", "ok", "token 0"},
+		{"ready 1 token", "acquire", "ok -1", "only a token may follow ok"},
+		{"ready 1 token", "release", "ok 33", "answered release with a token"},
+		{"ready 1", "acquire", "ok 33", `with the feature "token"`},
+	} {
+		h := &host{ready: c.ready + "\n"}
+		l := mustOpen(t, h)
+		if l.Library.Tokens {
+			t.Errorf("%+v: the lock has tokens without having given one", c)
+		}
+		h.tweak = on(c.verb, func(f *fake) { f.say(c.answer) })
+		tr, err := run(t, l, "resource data=0\nclient A: try; write data=1; release")
+		got := fmt.Sprint(err)
+		for step := 1; err == nil && step <= tr.Len(); step++ {
+			if w := tr.Event(step).Write; w != nil {
+				got = fmt.Sprint("token ", w.Token)
+			}
+		}
+		if !strings.Contains(got, c.want) {
+			t.Errorf("%+v: got %s", c, got)
+		}
+	}
+}
+
 func TestAcquire_tryOnly(t *testing.T) {
 	for name, c := range map[string]struct {
 		ttl         time.Duration // the lock's own

@@ -38,6 +38,7 @@ func (l *Lock) probe(ctx context.Context, name string) error {
 		return l.wrongKey(run)
 	}
 	l.Library.TryOnly = l.pool.tryOnly.Load()
+	l.Library.Tokens = run.last(grantsToken) != nil
 	l.Library.Queue = l.queues(run)
 	if err := l.measureTTL(ctx, run); err != nil {
 		return err

@@ -1,6 +1,7 @@
 package libhost
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -17,6 +18,7 @@ const (
 	featureLease     = "lease"     // acquire takes a fixed lease
 	featureNested    = "nested"    // acquire may come while the lock is held
 	featureSentinels = "sentinels" // open takes their addresses
+	featureToken     = "token"     // acquire may answer "ok TOKEN"
 	featureTry       = "try"       // acquire makes one attempt, and lockstep does the waiting
 )
 
@@ -28,6 +30,7 @@ type line struct {
 	word     string        // ready, ok, no, error, lost or valid; empty for a blank line
 	text     string        // of an error
 	valid    time.Duration // may be negative
+	token    uint64        // of an ok; 0 means none
 	features []string
 }
 
@@ -41,7 +44,13 @@ func parseLine(text string) (line, error) {
 		return parseReady(strings.Fields(rest))
 	case "error":
 		return l, nil
-	case "", "ok", "no", "lost":
+	case "ok":
+		var err error
+		if l.token, err = strconv.ParseUint(cmp.Or(l.text, "0"), 10, 64); err != nil {
+			return l, fmt.Errorf("said %s, but only a token may follow ok: a whole number, not negative", quote(text))
+		}
+		return l, nil
+	case "", "no", "lost":
 		if l.text == "" {
 			return l, nil
 		}
@@ -65,7 +74,7 @@ func parseReady(words []string) (line, error) {
 			}
 		}
 	}
-	known := []string{featureLease, featureNested, featureSentinels, featureTry}
+	known := []string{featureLease, featureNested, featureSentinels, featureToken, featureTry}
 	for _, word := range words {
 		if !slices.Contains(known, word) {
 			return line{}, fmt.Errorf("announces %s, but the features are %s", quote(word), strings.Join(known, ", "))

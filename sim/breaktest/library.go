@@ -70,6 +70,9 @@ type Adapter struct {
 	Release func(ctx context.Context) error
 	// Close ends the client's goroutines. It may be nil.
 	Close func() error
+	// Token returns the fencing token of the Acquire that has just succeeded. Tokens begin at 1 or
+	// higher. If it is nil or returns 0, the lock has no tokens, and no writes are checked.
+	Token func() uint64
 }
 
 // RunLibrary is like [Run] for code that uses goroutines, channels and package time as it likes.

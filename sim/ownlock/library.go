@@ -27,6 +27,8 @@ type Library struct {
 	Endless, Connected bool
 	// TryOnly means that the lock makes single attempts, and lockstep does the waiting.
 	TryOnly bool
+	// Tokens means that the lock has been seen to give a fencing token.
+	Tokens bool
 	// Queue means that in ZooKeeper the lock's key is the parent of its nodes. Runs then begin
 	// with that parent in place, so that the first CREATE of a client is that of its own node.
 	Queue bool

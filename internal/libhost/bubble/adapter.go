@@ -28,6 +28,7 @@ type Adapter struct {
 	Acquire func(ctx context.Context, name string, wait time.Duration) (bool, error)
 	Release func(ctx context.Context) error
 	Close   func() error
+	Token   func() uint64
 }
 
 // obey starts the call that a line of the protocol asks for, inside. The lines are lockstep's own,
@@ -71,6 +72,14 @@ func (c *client) acquire(name string, wait time.Duration) (bool, error) {
 	return ok, err
 }
 
+// token returns the fencing token of the latest grant, or 0.
+func (c *client) token() uint64 {
+	if a, _ := c.get(); a.Token != nil {
+		return a.Token()
+	}
+	return 0
+}
+
 func (c *client) release() (bool, error) {
 	a, _ := c.get()
 	c.set(a, false)
@@ -104,6 +113,8 @@ func (c *client) call(name string, f func() (bool, error)) {
 		switch ok, err := f(); {
 		case err != nil:
 			answer = fmt.Sprintf("error %.1000s", strings.Join(strings.Fields(err.Error()), " "))
+		case ok && name == "Acquire":
+			answer = fmt.Sprint("ok ", c.token())
 		case ok:
 			answer = "ok"
 		default:

@@ -48,7 +48,7 @@ type line struct {
 }
 
 func (b *bubble) add(process *kernel.Process, wake func()) *client {
-	ready := "ready"
+	ready := "ready token" // there is no adapter yet; one without tokens will answer "ok 0"
 	if b.host.TryOnly {
 		ready += " try"
 	}
