@@ -19,6 +19,7 @@ import (
 type app struct {
 	*screen.App
 	signals *terminal.Signals
+	exit    screen.Screen // returning to it ends the program; usually nil
 }
 
 // newApp returns the start screen, with a player on top if opts name a lesson.
@@ -40,6 +41,9 @@ func newApp(ctx context.Context, lib catalog.Library, opts Options, colors looks
 		home.Push(s, opts.Lesson)
 	}
 	if opts.Lesson != "" {
+		if opts.QuitAfterLesson {
+			a.exit = s.Top()
+		}
 		s.Open(catalog.Link{Lesson: opts.Lesson, Variant: opts.Variant, At: opts.At}.With(opts.Changes))
 	}
 	return a
@@ -58,5 +62,8 @@ func (a *app) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		a.Start(tea.EnableMouseCellMotion) // Bubble Tea does not restore the mouse
 	}
 	_, cmd := a.App.Update(msg)
+	if a.exit != nil && (a.Base() == a.exit || a.IsFirst(a.Base())) {
+		return a, tea.Quit
+	}
 	return a, cmd
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/figure"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
@@ -30,4 +31,20 @@ func Picture(rec *Recording, opts Options, width, height, step int) string {
 		}
 	}
 	return ""
+}
+
+// Wrap breaks the lines of a plain text that are wider than width cells, as the player does.
+func Wrap(text string, width int) string {
+	var lines []string
+	for line := range strings.SplitSeq(text, "\n") {
+		whole := cells.Line{{Text: line}}
+		if whole.Width() <= width {
+			lines = append(lines, line)
+			continue
+		}
+		for _, part := range cells.Wrap(whole, width) {
+			lines = append(lines, part.Text())
+		}
+	}
+	return strings.Join(lines, "\n")
 }

@@ -29,6 +29,8 @@ type Options struct {
 	ProgressFile string
 	// LangIsDefault lets the language that the user last switched to override Lang.
 	LangIsDefault bool
+	// QuitAfterLesson ends the program when the user leaves Lesson, instead of showing the other lessons.
+	QuitAfterLesson bool
 
 	background looks.Background
 	terminal   io.Writer // receives requests to copy

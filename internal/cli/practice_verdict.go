@@ -30,17 +30,28 @@ func (a *app) verdictText(e practice.Exercise, v practice.Verdict) string {
 	if e.Language == "" {
 		return v.Output + v.Text
 	}
-	width, height, _ := a.verdictRoom()
-	return v.Output + a.colorBoard(wrapVerdict(v.Text, width)) + a.verdictPicture(v, width, height)
+	width, height, isTerminal := a.verdictRoom()
+	text := a.colorBoard(wrapVerdict(v.Text, width))
+	if picture := a.verdictPicture(v, width, height); picture != "" {
+		text += "\n" + picture
+	}
+	if !isTerminal {
+		text = ansi.Strip(text)
+	}
+	return v.Output + text
 }
 
 // verdictScreen returns a verdict that fits a terminal. The picture gets the rows that the texts leave.
 func (a *app) verdictScreen(heading string, v practice.Verdict, footer string, width, rows int) string {
 	above, below := wrapVerdict(heading+v.Text, width), wrapVerdict(footer, width)
-	if picture := a.verdictPicture(v, width, rows-strings.Count(above+below, "\n")); picture != "" {
-		return a.colorBoard(above) + picture + below
+	picture := a.verdictPicture(v, width, rows-strings.Count(above+below, "\n"))
+	if picture == "" {
+		return a.colorBoard(fitVerdict(above+"\n"+below, width, rows))
 	}
-	return a.colorBoard(fitVerdict(above+"\n"+below, width, rows))
+	if strings.Count(above+picture+below, "\n")+2 <= rows {
+		picture = "\n" + picture + "\n"
+	}
+	return a.colorBoard(above) + picture + below
 }
 
 // verdictPicture draws the run that a verdict is about, if it has a step to show and the picture fits.
@@ -67,7 +78,7 @@ func (a *app) colorBoard(text string) string {
 }
 
 func wrapVerdict(text string, width int) string {
-	return ansi.Wrap(strings.ReplaceAll(text, "\t", "    "), width, "")
+	return tui.Wrap(strings.ReplaceAll(text, "\t", "    "), width)
 }
 
 // fitVerdict wraps a text into a number of rows. It drops empty lines first, and then the middle:

@@ -144,8 +144,8 @@ func (w *exerciseWatcher) offerHints(ctx context.Context, v practice.Verdict) er
 	}
 	canPlay := v.Recording != nil && w.input != nil && canRedraw(w.app.out.w) && w.app.terminal()
 	if canPlay {
-		footer = i18n.New("Save to check again, or type a letter and Enter: p play run, h hint, l lesson\n",
-			"保存后自动重新检查。输入字母并回车：p 逐步查看，h 提示，l 相关课程\n").In(f.Lang)
+		footer = i18n.New("Save to check again. With Enter: p step through, h hint, l lesson. Ctrl-C quits.\n",
+			"保存后自动检查。输入字母并回车：p 逐步查看，h 提示，l 相关课程。Ctrl-C 退出。\n").In(f.Lang)
 	} else if v.Recording != nil {
 		footer = howToPlay(f) + footer
 	}
@@ -182,7 +182,9 @@ func (w *exerciseWatcher) play(ctx context.Context, lesson bool) error {
 		}
 		name = e.Lesson
 	}
-	return w.app.play(ctx, name, &momentFlags{}, w.app.screenOptions(&screenFlags{fresh: true}))
+	opts := w.app.screenOptions(&screenFlags{})
+	opts.QuitAfterLesson = true
+	return w.app.play(ctx, name, &momentFlags{}, opts)
 }
 
 // offerNext moves to the next exercise on Enter. It ends the loop if there is none, or no input.

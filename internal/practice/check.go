@@ -109,8 +109,10 @@ var (
 
 // build compiles the check, which uses the given names from the learner's code.
 func (f Folder) build(ctx context.Context, program, names string) (complaint string, err error) {
-	// With -trimpath from GOFLAGS, the recording could not show the learner's code.
-	cmd, err := f.goCommand(ctx, filepath.Dir(program), "build", "-v", "-buildvcs=false", "-trimpath=false", "-ldflags=-s -w", "-o", program, "./check")
+	// With -trimpath from GOFLAGS, the recording could not show the learner's code. Optimized code can lose the
+	// line of an endless loop.
+	cmd, err := f.goCommand(ctx, filepath.Dir(program), "build", "-v", "-buildvcs=false", "-trimpath=false",
+		"-gcflags="+learnerModule+"=-N", "-ldflags=-s -w", "-o", program, "./check")
 	if err != nil {
 		return "", err
 	}

@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -70,7 +71,7 @@ func (f Folder) ownVerdict(ctx context.Context, r own.Result, printed string) Ve
 	}
 	const most = 8 // lines
 	if printed = strings.TrimSpace(printed); printed != "" {
-		lines := strings.Split(replaceControls(printed), "\n")
+		lines := slices.Compact(strings.Split(replaceControls(printed), "\n"))
 		v.Output = i18n.New("Your code's first output:\n%s\n\n", "你的代码最先输出的几行：\n%s\n\n").
 			Format(f.Lang, strings.Join(lines[:min(len(lines), most)], "\n"))
 	}

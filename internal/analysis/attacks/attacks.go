@@ -78,6 +78,11 @@ func (r Row) Run(ctx context.Context, lock Lock) (Cell, error) {
 	if err != nil {
 		return Cell{}, err
 	}
+	if r.Name != "write" { // so that pictures have no idle lane for the data
+		withoutData := *sc
+		withoutData.Resources = nil
+		sc = &withoutData
+	}
 	var first Cell
 	for _, variant := range sc.Variants {
 		name := variant.Name.Text

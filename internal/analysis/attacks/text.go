@@ -44,7 +44,7 @@ var descriptions = map[string]i18n.Text{
 func harm(run *trace.Trace, unmet runner.Outcome) (i18n.Text, int) {
 	for _, v := range run.Violations() {
 		if strings.Contains(unmet.Text, "["+v.Invariant+"]") {
-			return i18n.Sprintf("%v.", "%v。", i18n.New(v.Fact.In("en"), v.Fact.In("zh"))), v.Step
+			return violation(run, v), v.Step
 		}
 	}
 	client, rest, _ := strings.Cut(unmet.Text, ".")
@@ -68,6 +68,26 @@ func harm(run *trace.Trace, unmet runner.Outcome) (i18n.Text, int) {
 			"%s 这次尝试本应立即失败，却在 %v 拿到了锁。", client, at), e.Step
 	}
 	return i18n.Sprintf("%s has to wait until %v.", "%s 一直等到 %v。", client, at), e.Step
+}
+
+// violation words a broken invariant with the names and numbers that the run has recorded for it.
+func violation(run *trace.Trace, v trace.StepViolation) i18n.Text {
+	at, args := time.Duration(run.Event(v.Step).At), v.Fact.Args()
+	switch v.Fact.ID() {
+	case "taken-away":
+		return i18n.Sprintf("%v removes %v's lock.", "%v 删掉了 %v 的锁。", args[0], args[2])
+	case "prolonged-by-other":
+		return i18n.Sprintf("%v renews %v's lock.", "%v 给 %v 的锁续了期。", args[0], args[1])
+	case "stale-write":
+		return i18n.Sprintf("%v overwrites what %v, a later holder, has written.",
+			"%v 覆盖了后来的持有者 %v 写入的数据。", args[0], args[2])
+	}
+	fact := i18n.New(v.Fact.In("en"), v.Fact.In("zh"))
+	if work := lastCall(run, "A", "work"); v.Invariant == "one-at-work" && work.Outcome == "lost" {
+		return i18n.Sprintf("From %v on, %v. A is told only at %v.", "%v 时 %v，而 A 到 %v 才收到通知。",
+			at, fact, time.Duration(work.At))
+	}
+	return i18n.Sprintf("%v.", "%v。", fact)
 }
 
 // lastCall returns the last event that begins or ends a client's verb, or else the last of the run.

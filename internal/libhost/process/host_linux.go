@@ -14,8 +14,8 @@ import (
 
 // Host implements libhost.Host for one command.
 type Host struct {
-	// WarnAfter, unless it is zero, is the CPU time without a rest after which a driver gets SIGURG. It can
-	// then say where it is, and exit. Set it before the first run.
+	// WarnAfter, unless it is zero, is the CPU time without a rest after which a driver's busy thread gets
+	// SIGXCPU. It can then say where it is, and exit. Set it before the first run.
 	WarnAfter time.Duration
 
 	ctx      context.Context

@@ -102,8 +102,8 @@ func (p *instance) checkBudget(b *budget) error {
 	case b.waited > p.limits.waiting:
 		return fmt.Errorf("has not come to rest in %s: is it stopped, or waiting for a disk?", p.limits.waiting)
 	case p.limits.warn > 0 && p.tree.readCPU()-b.cpu > p.limits.warn:
-		for _, busy := range p.tree.processes {
-			_ = syscall.Kill(busy.pid, syscall.SIGURG) // it may have ended
+		if busy := p.tree.suspect; busy != nil {
+			_ = syscall.Tgkill(busy.pid, busy.id, syscall.SIGXCPU) // it may have ended
 		}
 	}
 	return nil

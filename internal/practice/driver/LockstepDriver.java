@@ -26,7 +26,7 @@ final class LockstepDriver {
   public static void main(String[] args) throws IOException {
     System.setErr(new PrintStream(System.err, true, StandardCharsets.UTF_8));
     System.setOut(System.err); // so that a log is never taken for an answer
-    Signal.handle(new Signal("URG"), signal -> reportLoop());
+    Signal.handle(new Signal("XCPU"), signal -> reportLoop());
     Thread.setDefaultUncaughtExceptionHandler((thread, error) -> {
       if (!(error instanceof RunIsOver)) {
         System.err.println(describe(error));

@@ -1,5 +1,6 @@
-"""Connects a learner's mylock.py to lockstep. Package own reads the lines of give_up."""
+"""Connects a learner's mylock.py to lockstep. Package own reads its reports of a loop and of a flood."""
 
+import faulthandler
 import os
 import random
 import signal
@@ -28,19 +29,6 @@ def describe(error: BaseException) -> str:
     return " ".join(text.split())[:300]
 
 
-def give_up(mistake: str, line: str) -> None:
-    os.write(2, f"\nlockstep: {mistake} {line}\n".encode())
-    os._exit(1)
-
-
-def report_loop(*_: object) -> None:
-    """Blames the thread in the learner's code that has computed most."""
-    frames = sys._current_frames()
-    for thread in sorted(frames, key=lambda t: -time.clock_gettime(time.pthread_getcpuclockid(t))):
-        if line := own_line(traceback.extract_stack(frames[thread])):
-            give_up("loop", line)
-
-
 def report_dead_thread(death: threading.ExceptHookArgs) -> None:
     if isinstance(death.exc_value, Exception):
         print(describe(death.exc_value))
@@ -59,7 +47,8 @@ class Pool(ConnectionPool):
             raise SystemExit
         self.requests.append(time.monotonic())
         if len(self.requests) == MAX_REQUESTS_PER_SECOND and self.requests[-1] - self.requests[0] < 1:
-            give_up("flood", own_line(traceback.extract_stack()))
+            print(f"\nlockstep: flood {own_line(traceback.extract_stack())}", flush=True)
+            os._exit(1)
         return super().get_connection(*args, **options)
 
 
@@ -101,7 +90,7 @@ def say(line: str) -> None:
 answers = os.dup(1)
 os.dup2(2, 1)  # so that print is never taken for an answer
 requests, sys.stdin = sys.stdin, open(os.devnull)  # noqa: SIM115 (nor a request for the input of a debugger)
-signal.signal(signal.SIGURG, report_loop)
+faulthandler.register(signal.SIGXCPU, all_threads=False, chain=True)  # prints the stack of an endless loop, and exits
 threading.excepthook = report_dead_thread
 
 say("ready 1 try token")

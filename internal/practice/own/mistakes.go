@@ -12,11 +12,14 @@ import (
 )
 
 // DriverLine matches a line in which a driver reports a mistake, as opposed to the learner's own output.
-var DriverLine = regexp.MustCompile(`(?m)^(lockstep|mylock\.py:\d+|MyLock\.java:\d+): .*\n?`)
+var DriverLine = regexp.MustCompile(`(?m)^(lockstep|mylock\.py:\d+|MyLock\.java:\d+): .*\n?|Stack \(most recent(?s:.*)`)
 
 // gaveUp matches the last line of a driver that has noticed a hopeless mistake. It captures the
 // mistake, and the position in the learner's file.
 var gaveUp = regexp.MustCompile(`lockstep: (loop|flood) (\S+ )?`)
+
+// pythonStack matches what Python's driver prints in an endless loop, and captures the learner's line.
+var pythonStack = regexp.MustCompile(`(?s)SIGXCPU.*?mylock\.py", line (\d+)`)
 
 // Each of these texts takes a position, such as "lock.go:12: ".
 var mistakes = map[string]i18n.Text{
@@ -35,6 +38,9 @@ func explain(err error) (text i18n.Text, hangs bool) {
 	}
 	if m := gaveUp.FindStringSubmatch(err.Error()); m != nil {
 		return mistake(m[1], m[2]), true
+	}
+	if m := pythonStack.FindStringSubmatch(err.Error()); m != nil {
+		return mistake("loop", "mylock.py:"+m[1]+": "), true
 	}
 	if stall, ok := errors.AsType[*kernel.StallError](err); ok {
 		if strings.Contains(err.Error(), "for a mutex") {

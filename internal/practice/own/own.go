@@ -140,7 +140,7 @@ func (r Result) Board(lang i18n.Lang) (board string) {
 		switch {
 		case i < r.Row || r.Solved:
 			sign = "✓"
-		case i == r.Row:
+		case i == r.Row && (i > 0 || r.Recording != nil): // or else the code has failed before any attack
 			sign = "✗"
 		}
 		board += fmt.Sprintf("  %s %s\n", sign, row.Title.In(lang))

@@ -1,0 +1,100 @@
+package practice
+
+// Parts of testdata/mylock.py.
+const (
+	pyTake    = `return self.redis.eval(ACQUIRE, 2, self.key, self.key + ":token", self.owner, self.ttl_ms)`
+	pyRenew   = `return self.redis.eval(RENEW, 1, self.key, self.owner, self.ttl_ms)`
+	pyRelease = `self.redis.eval(RELEASE, 1, self.key, self.owner)`
+	pySet     = `self.redis.set(self.key, self.owner, nx=True, px=self.ttl_ms)`
+	pyOurs    = `self.redis.get(self.key) == self.owner`
+)
+
+var mistakesInPython = []attempt{
+	try("syntax", `not compile.*mylock.py", line 17`, "take(self):", "take(self)"),
+	try("import", `mylock.py:3: ModuleNotFoundError`, "import uuid", "import uuuid"),
+	try("exception", `mylock.py:54: NameError`, "eval(RELEASE", "eval(UNLOCK"),
+	try("exception in a thread", `✗ A works.*mylock.py:47: NameError`, "not renewed", "not extended"),
+	try("loop", `mylock.py:18: This code never`, pyTake, "while True: pass"),
+	try("loop in a thread", `mylock.py:21: This code never`, pyRenew, "while True: pass"),
+	try("retry", `mylock.py:18: This request is repeated`, "token = self.take()", "while not (token := self.take()): pass"),
+	try("waiting", `✗ Clients.*refused at once`, "token = self.take()", "while not (token := self.take()): time.sleep(0.1)"),
+	try("print", `first output:\nok\n.*✗ A freezes`, "self.token = token", `self.token = 0; print("ok")`),
+	try("text as token", `token must be an int`, "self.token = token", "self.token = self.owner"),
+}
+
+var wrongInPython = []attempt{
+	try("always grants", "✗ Clients.*same time", pyTake, "return 1"),
+	try("never grants", "✗ Clients.*A is refused", pyTake, "return 0"),
+	try("never releases", "✗ Clients.*C is refused", pyRelease, "pass"),
+	try("EXISTS, then SET", "✗ Clients.*same moment", "'NX', ", "", "= self.take()", "= not self.redis.exists(self.key) and self.take()"),
+	try("TTL too short", "✗ Clients", "redis, key, ttl_ms\n", "redis, key, ttl_ms // 1000\n", "threading.Thread", "# "),
+	try("TTL too long", "✗ A crashes", "'PX'", "'EX'"),
+	try("SETNX, then EXPIRE", "✗ A crashes", ", 'PX', ARGV[2]", "", "self.token = token", "self.token = token; self.renew()"),
+	try("one id for all", "✗ A releases", "uuid.uuid4().hex", `"me"`),
+	try("GET, then DEL", "✗ A releases.*evicts", pyRelease, "if "+pyOurs+": self.redis.delete(self.key)"),
+	try("blind renewal", "✗ A works.*evicts", pyRenew, "return self.redis.pexpire(self.key, self.ttl_ms)"),
+	try("renewal in seconds", "✗ A works.*crashes", "'PEXPIRE'", "'EXPIRE'"),
+	try("GET, then PEXPIRE", "✗ The final", pyRenew, "return "+pyOurs+" and self.redis.pexpire(self.key, self.ttl_ms)"),
+	try("fixed interval", "✗ The final", "self.ttl_ms / 3000", "10"),
+	try("no timer", "✗ A is cut off", "self.timer.start()", "pass"),
+	try("late timer", `✗ A is cut off.*told only at 33\.33`, "/ 1000 -", "/ 900 -"),
+	try("ignores the answer", "✗ A is cut off.*evicts", "if not renewed", "if False"),
+	try("counts from the reply", "✗ The final", "self.expire_after(sent)", "self.expire_after(time.monotonic())"),
+	try("renews after a failed release", "✗ The final", "self.done.set()", "pass", pyRelease, pyRelease+"; self.done.set()"),
+	try("constant token", "✗ A freezes", "self.token = token", "self.token = 1"),
+	try("clock as token", "✗ A freezes.*clock", "self.token = token", "self.token = time.time_ns() // 1000"),
+	try("SET, then INCR", "✗ A freezes", pyTake, "return "+pySet+` and self.redis.incr("n")`),
+	try("INCR, then SET", "✗ A freezes", pyTake, `n = self.redis.incr("n"); return `+pySet+" and n"),
+	try("counter expires", "✗ A freezes.*two hours", "self.token = token", `self.token = token; self.redis.expire(self.key + ":token", 3600)`),
+	try("release deletes the counter", "✗ ", "'DEL', KEYS[1]", "'DEL', KEYS[1], KEYS[1] .. ':token'"),
+}
+
+var rightInPython = []attempt{
+	try("prefix", solved, "= redis, key,", `= redis, "app:{" + key + "}",`),
+	try("digest as key", solved, "= redis, key,", "= redis, key.encode().hex()[-6:],"),
+	try("hash", solved, "'GET', KEYS[1]", "'HGET', KEYS[1], 'owner'",
+		"'SET', KEYS[1], ARGV[1], 'NX', 'PX', ARGV[2]) then", "'HSETNX', KEYS[1], 'owner', ARGV[1]) == 1 then redis.call('PEXPIRE', KEYS[1], ARGV[2])"),
+	try("WATCH and MULTI", solved, pyRenew, `return self.if_ours("PEXPIRE", self.key, self.ttl_ms)`, pyRelease, `self.if_ours("DEL", self.key)
+
+    def if_ours(self, *command):
+        def change(pipe):
+            if pipe.get(self.key) == self.owner:
+                pipe.multi()
+                pipe.execute_command(*command)
+        return self.redis.transaction(change, self.key)`),
+	try("SET and INCR in MULTI", solved, pyTake,
+		`ok, n = self.redis.pipeline().set(self.key, self.owner, nx=True, px=self.ttl_ms).incr("n").execute(); return ok and n`),
+	try("EVALSHA", solved, pyTake, `return self.redis.register_script(ACQUIRE)([self.key, "n"], [self.owner, self.ttl_ms])`,
+		pyRelease, "self.redis.register_script(RELEASE)([self.key], [self.owner])"),
+	try("token from a second script", solved, "redis.call('SET', KEYS[1], ARGV[1], 'NX', 'PX', ARGV[2])", "redis.call('GET', KEYS[1]) == ARGV[1]",
+		"= self.take()", "= "+pySet+" and self.take()"),
+	try("renews with SET XX", solved, "'PEXPIRE', KEYS[1],", "'SET', KEYS[1], ARGV[1], 'XX', 'PX',"),
+	try("half the TTL, with a margin", solved, "/ 3000", "/ 2000", "/ 1000 -", "/ 1100 -"),
+	try("gives up at the first error", solved, "continue", "renewed = False"),
+	try("unlock reports a loss", solved, pyRelease, "assert "+pyRelease),
+	try("a second key that expires", solved, "then return redis.call('INCR'", "then redis.call('SET', KEYS[1] .. ':info', 'x', 'PX', ARGV[2]) return redis.call('INCR'"),
+	try("saved on Windows", solved, "\n", "\r\n", "import threading", "\uFEFFimport threading"),
+}
+
+var inJava = []attempt{
+	try("syntax", `not compile.*MyLock.java:37`, "run(ACQUIRE);", "run(ACQUIRE)"),
+	try("renamed", `Keep the names`, "unlock()", "release()"),
+	try("exception", `MyLock.java:31: ClassCastException`, "(Long)", "(Integer)"),
+	try("loop", `MyLock.java:37: This code never`, "token = run(ACQUIRE);", "while (token == 0) {}"),
+	try("retry", `MyLock.java:31: This request is repeated`, "token = run(ACQUIRE);", "while (token == 0) token = run(ACQUIRE);"),
+	try("print", `first output:\nok\n.*✗ A freezes`, "return token;", `System.out.println("ok"); return 0;`),
+	try("thread as owner", "✗ A releases", "UUID.randomUUID().toString()", "Thread.currentThread().getName()"),
+	try("watchdog dies", "✗ A is cut off", "// The next", "throw e; //", "expiry = timers", "// "),
+}
+
+var inGo = []attempt{
+	try("syntax", `not compile.*lock.go:31`, "run(acquire)", "run(acquire"),
+	try("renamed", `Keep the names`, ") Do(", ") Run("),
+	try("panic", `lock.go:45: panic: runtime error: index`, "sent := time.Now()", "sent := []time.Time{}[token]"),
+	try("loop", `lock.go:53: This code never`, "go watchdog()", "for watchdog != nil {}"),
+	try("retry", `lock.go:29: This request is repeated`, "return ErrHeld", "return l.Do(ctx, work)"),
+	try("print", `first output:\nok\n.*✗ A freezes`, `"errors"`, `"errors"; "fmt"`, "return work(held, token)", `fmt.Println("ok"); return work(held, 0)`),
+	try("counter in the package", `lock.go:18: All clients would share n`, "var ErrHeld", "var n int64; var ErrHeld", "return work(held, token)", "n++; return work(held, n)"),
+	try("clock as token", "✗ A freezes", "work(held, token)", "work(held, sent.UnixMicro())"),
+	try("counts from the reply", "✗ The final", "time.Until(sent.Add(l.TTL))", "l.TTL + 0*time.Since(sent)"),
+}

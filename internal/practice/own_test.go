@@ -1,0 +1,189 @@
+package practice
+
+import (
+	"context"
+	"flag"
+	"os"
+	"os/exec"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/analysis/attacks"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
+)
+
+var allAttempts = flag.Bool("attempts", false, "check all kept locks, also in Java and Python; this downloads their clients")
+
+// An attempt is a right lock of testdata with some edits, and a pattern for its verdict.
+type attempt struct {
+	name, want string
+	edits      []string // pairs of old and new text
+}
+
+func try(name, want string, edits ...string) attempt { return attempt{name, want, edits} }
+
+// startOwn starts the exercise, and runs the command that it prints.
+func startOwn(t *testing.T, l Language) Folder {
+	t.Helper()
+	if l != Go && !*allAttempts {
+		t.Skip("needs -attempts")
+	}
+	f := Folder{Dir: t.TempDir(), Lang: i18n.English}
+	must(t, f.Start(t.Context(), Own(l, 0, f.Lang), Self()))
+	if l != Go {
+		_, err := f.Check(t.Context())
+		wantError(t, err, l.Install())
+		install := exec.Command("sh", "-c", l.Install())
+		install.Dir = f.Dir
+		if out, err := install.CombinedOutput(); err != nil {
+			t.Fatalf("%v: %s", err, out)
+		}
+	}
+	return f
+}
+
+func (a attempt) write(t *testing.T, f Folder, l Language) {
+	t.Helper()
+	code := read(t, "testdata/"+toolchains[l].file)
+	for pair := range slices.Chunk(a.edits, 2) {
+		if !strings.Contains(code, pair[0]) {
+			t.Fatalf("the lock lacks %q", pair[0])
+		}
+		code = strings.ReplaceAll(code, pair[0], pair[1])
+	}
+	must(t, os.WriteFile(f.path(toolchains[l].file), []byte(code), 0o600))
+}
+
+var internals = regexp.MustCompile(`(?i)driver|lockstep:|goroutine \d|ready 1|Traceback`)
+
+func wantVerdict(t *testing.T, f Folder, want string) {
+	t.Helper()
+	v, err := f.Check(t.Context())
+	must(t, err)
+	text := v.Output + v.Text
+	t.Log(text)
+	if !regexp.MustCompile("(?s)"+want).MatchString(text) || v.Passed != (want == solved) || v.Passed != f.Solved() {
+		t.Errorf("passed: %v; want %q", v.Passed, want)
+	}
+	if internals.MatchString(text) {
+		t.Error("the verdict shows internals")
+	}
+}
+
+func checkAttempts(t *testing.T, f Folder, l Language, attempts []attempt) {
+	for _, a := range attempts {
+		t.Run(a.name, func(t *testing.T) {
+			a.write(t, f, l)
+			wantVerdict(t, f, a.want)
+		})
+	}
+}
+
+const solved = "✓ The final check"
+
+func TestOwn_staircase(t *testing.T) {
+	sweep.Only(t)
+	// These edits take the watchdog, the warning and the token away.
+	for l, last := range map[Language][]string{
+		Go:     {"go watchdog()", "_ = watchdog", "work(held,", "work(ctx,", ", token)", ", 0)"},
+		Java:   {"timers.scheduleAt", "// ", "= onLost;", "= () -> {};", "return token", "return 0"},
+		Python: {"threading.Thread", "# ", "= on_lost", "= lambda: None", "self.token = token", "self.token = 0"},
+	} {
+		t.Run(string(l), func(t *testing.T) {
+			f := startOwn(t, l)
+			wantVerdict(t, f, `· Clients take turns.*\n\n\w+\.\w+:\d+: [^\n]*write \w+\n$`)
+			edits := append([]string{
+				", 'PX', ARGV[2]", "",
+				"redis.call('GET', KEYS[1]) == ARGV[1] then return redis.call('DEL'", "true then return redis.call('DEL'",
+			}, last...)
+			checkAttempts(t, f, l, []attempt{
+				{"NX", "✗ A crashes.*B is still waiting", edits},
+				{"PX", "✗ A releases late.*A removes B's lock", edits[2:]},
+				{"owner", "✗ A works past.*at the same time", edits[4:]},
+				{"watchdog", "✗ A is cut off.*at the same time", edits[6:]},
+				{"warning", "✗ A freezes.*A overwrites what B", edits[8:]},
+				{"token", solved, nil},
+			})
+		})
+	}
+}
+
+func TestOwn_attempts(t *testing.T) {
+	if !*allAttempts {
+		t.Skip("needs -attempts")
+	}
+	for l, attempts := range map[Language][]attempt{
+		Go: inGo, Java: inJava, Python: slices.Concat(mistakesInPython, wrongInPython, rightInPython),
+	} {
+		t.Run(string(l), func(t *testing.T) { checkAttempts(t, startOwn(t, l), l, attempts) })
+	}
+}
+
+func TestOwn_cutShortIsNotSolved(t *testing.T) {
+	sweep.Only(t)
+	f := startOwn(t, Go)
+	attempt{}.write(t, f, Go)
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	f.Progress = func(activity string, _ int) {
+		if strings.Contains(activity, "final check") {
+			cancel()
+		}
+	}
+	if v, err := f.Check(ctx); err == nil || v.Passed || f.Solved() {
+		t.Errorf("Check = %+v, %v", v, err)
+	}
+}
+
+func TestOwn_startNamesWhatIsMissing(t *testing.T) {
+	t.Setenv("PATH", t.TempDir())
+	for l, want := range map[Language]string{Go: "no go command", Java: "(javac.*mvn|WSL).*--in go", Python: "(python3|WSL).*--in go"} {
+		f := Folder{Dir: t.TempDir(), Lang: i18n.English}
+		err := f.Start(t.Context(), Own(l, 0, f.Lang), Self())
+		written, _ := os.ReadDir(f.Dir)
+		if err == nil || !regexp.MustCompile(want).MatchString(err.Error()) || len(written) > 0 {
+			t.Errorf("%s: got %v and the files %v", l, err, written)
+		}
+	}
+}
+
+func TestOwn_hintsFollowTheRedRow(t *testing.T) {
+	f := startOwn(t, Go)
+	for _, step := range []struct {
+		row    *int
+		open   int
+		lesson string
+	}{{new(2), 1, "redis/02"}, {nil, 2, "redis/02"}, {new(2), 3, "redis/02"}, {new(5), 1, "fencing/01"}} {
+		f.remember(Verdict{row: step.row})
+		if e, open, err := f.Hint(); err != nil || open != step.open || e.Lesson != step.lesson {
+			t.Errorf("got hint %d on %s, %v; want %+v", open, e.Lesson, err, step)
+		}
+	}
+}
+
+func TestOwn_textsMatchTheAttacks(t *testing.T) {
+	for _, lang := range []i18n.Lang{i18n.English, i18n.Chinese} {
+		texts := parseExercises("own", lang)
+		if len(texts) != len(attacks.Rows)+1 {
+			t.Fatalf("%s has %d rows", lang, len(texts))
+		}
+		for i, row := range attacks.Rows {
+			if !strings.HasPrefix(texts[i].Symptom, row.Title.In(lang)) {
+				t.Errorf("%q is not about %q", texts[i].Symptom, row.Title.In(lang))
+			}
+		}
+	}
+}
+
+func TestSkeletons_differOnlyInWords(t *testing.T) {
+	words := regexp.MustCompile(`(?s:""".*?"""|/\*.*?\*/)|//.*|#.*|write |请实现 `)
+	for _, tools := range toolchains {
+		code := func(lang string) string { return words.ReplaceAllString(embedded("skeleton/"+lang+"/"+tools.file), "") }
+		if code("en") != code("zh") {
+			t.Errorf("%s differs:\n%s\n%s", tools.file, code("en"), code("zh"))
+		}
+	}
+}
