@@ -65,15 +65,35 @@ func both(a, b func(*Finding) bool) func(*Finding) bool {
 	return func(f *Finding) bool { return a(f) && b(f) }
 }
 
-// removesOwnGrant reports whether the earlier of two believers has lost the lock by its own request.
-func removesOwnGrant(f *Finding) bool {
+// ownRemoval returns the sending of the request by which the earlier of two believers has removed its
+// own lock, or nil. late means that the request belongs to an earlier attempt or hold.
+func (f *Finding) ownRemoval() (sent *trace.Event, late bool) {
 	holder := f.run().earlierBeliever(f.Violation)
 	freed := f.lastFreed()
 	granted := f.run().grant(holder, f.Violation.Step)
-	if freed == nil || granted == nil {
-		return false
+	if freed == nil || granted == nil || freed.Step < granted.Step || freed.Kind != trace.KindExec || freed.Peer != holder {
+		return nil, false
 	}
-	return freed.Step > granted.Step && freed.Kind == trace.KindExec && freed.Peer == holder
+	sent = stage(f.Trace, freed, trace.KindSend)
+	return sent, sent != nil && sent.Step < granted.Step
+}
+
+func removesOwnGrant(f *Finding) bool {
+	sent, _ := f.ownRemoval()
+	return sent != nil
+}
+
+func removesNextHold(f *Finding) bool {
+	_, late := f.ownRemoval()
+	return late
+}
+
+// removesOwnHold returns a test for a holder that removes its current lock during a call.
+func removesOwnHold(c Call) func(*Finding) bool {
+	return func(f *Finding) bool {
+		sent, late := f.ownRemoval()
+		return sent != nil && !late && f.run().latestCall(sent.Actor, sent.Step) == c
+	}
 }
 
 // lastFreed returns the last event before the violation that leaves the lock without an owner, or nil.
@@ -99,6 +119,11 @@ func trustsLateReply(f *Finding) bool {
 		timed := b.Until != 0 || under(story.Partition)(f)
 		return d.Class == story.Delay && d.Reply && timed && f.Reason != neverReported && d.Actor == f.faultyClient()
 	})
+}
+
+// passesFence reports whether a resource that checks tokens has accepted the stale write's.
+func passesFence(f *Finding) bool {
+	return f.run().fenced() && writesToken(f.Trace.Event(f.Violation.Step))
 }
 
 func missesAnswer(f *Finding) bool { return f.run().unansweredWrite(f.Violation) != nil }
@@ -153,15 +178,21 @@ func ownerWaits(f *Finding) bool {
 
 var remedies = []remedy{
 	{"only-owner-releases", removesBlindly, "redis/03", "", i18n.New(
-		"Whatever removes the lock should check its owner in the same step on the server.", "删除锁之前要校验持有者，而且校验和删除必须在服务端原子执行。")},
+		"Whatever removes the lock should check its owner in the same step on the server, by an id that no other client has.",
+		"删除锁之前要校验持有者的唯一标识，而且校验和删除必须在服务端原子执行。")},
 	{"only-owner-renews", nil, "redis/06", "", i18n.New(
 		"A renewal should check the owner in the same step on the server, and stop at the release.", "校验持有者和续期必须在服务端原子执行，释放锁时要停止续期。")},
 	{"mutual-exclusion", because(notGranted), "redis/25", "zookeeper/04", i18n.New(
 		"An acquire should report success only after the store has granted the lock. A refusal, an error and a timeout all mean no.",
 		"只有锁服务确认了，加锁才能返回成功。被拒绝、报错和超时都要按没拿到锁处理。")},
-	{"mutual-exclusion", removesOwnGrant, "redis/03", "", i18n.New(
-		"The holder's own request has removed its lock. Only a release should do that, after it has compared an owner value that is new for each hold.",
-		"持有者自己的请求误删了自己的锁。只有释放时才能删锁，删除前要校验唯一标识，而且每次加锁都要换一个标识。")},
+	{"mutual-exclusion", removesNextHold, "redis/03", "", i18n.New(
+		"The holder's own earlier request has removed its new lock. A release should compare an owner value that is new for each hold.",
+		"持有者之前发出的请求误删了自己新加的锁。释放时要校验唯一标识，而且每次加锁都要换一个标识。")},
+	{"mutual-exclusion", removesOwnHold(Hold), "redis/23", "zookeeper/05", i18n.New(
+		"The holder removes its own lock, and goes on working. It should keep the lock, or stop the work first.",
+		"持有者删掉了自己的锁，业务却还在执行。要么继续持锁，要么先中止业务再删锁。")},
+	{"mutual-exclusion", removesOwnHold(Release), "redis/08", "", i18n.New(
+		"If a holder takes the lock twice, only its last release should remove it.", "重入之后，只有最后一次释放才能删锁。")},
 	{"mutual-exclusion", because(notRenewed), "redis/23", "zookeeper/05", i18n.New(
 		"Each hold should start its renewals afresh, however the last call has ended.", "不管上一次调用结果如何，每次加锁成功都要重新启动续期。")},
 	{"mutual-exclusion", because(ignoredAnswer), "redis/06", "zookeeper/05", i18n.New(
@@ -178,6 +209,8 @@ var remedies = []remedy{
 		"A renewal, or else the warning, should come well before the lease ends.", "续期要在锁过期之前留足余量；续不上时，丢锁通知也要提前发出。")},
 	{"no-false-renewal", nil, "redis/06", "zookeeper/05", i18n.New(
 		"A holder should move its deadline only if the store has confirmed the renewal.", "锁服务确认续期成功后，持有者才能延长本地记录的过期时间。")},
+	{"tokens-grow", nil, "fencing/01", "", countOnServer},
+	{"no-stale-write", passesFence, "fencing/01", "", countOnServer},
 	{stays, leaseTooLong, "redis/06", "", i18n.New(
 		"A request has made the lease far longer than the TTL. Check its unit, and that it sets the time rather than adds to it.",
 		"有个请求设置的过期时间远大于 TTL。请检查时间单位，并确认是重置过期时间，而不是累加。")},
@@ -199,6 +232,10 @@ var remedies = []remedy{
 		"释放锁要把锁服务里的记录清理干净，请求失败就重试。")},
 	{"no-forgotten-waiter", missesWakeUp, "redis/20", "zookeeper/07", lookAgain},
 }
+
+var countOnServer = i18n.New(
+	"The store should give the token in the same step as the lock, from a counter that is never deleted and never expires.",
+	"token 要由锁服务在加锁时原子生成，所用的计数器不能删除，也不能过期。")
 
 var lookAgain = i18n.New("A waiter should look again once it has begun to listen, and after every broken connection.",
 	"注册监听之后，以及每次连接中断之后，等待者都要重新检查锁的状态。")
