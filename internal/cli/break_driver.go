@@ -14,6 +14,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/shell"
 	"github.com/lockstep-sim/lockstep/internal/base/wholefile"
+	"github.com/lockstep-sim/lockstep/internal/cli/recast"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -21,7 +22,7 @@ import (
 
 // searchDriver searches the lock behind the command, with a scenario's clients unless name is empty.
 func (a *app) searchDriver(ctx context.Context, name string, flags *breakFlags) (report *search.Report, err error) {
-	subject, err := driverSubject(name, flags)
+	v, reference, err := driverVariant(name, flags)
 	if err != nil {
 		return nil, err
 	}
@@ -29,37 +30,38 @@ func (a *app) searchDriver(ctx context.Context, name string, flags *breakFlags) 
 		return nil, err
 	}
 	err = a.withDriver(ctx, flags.driver, flags.lang, func(lock *ownlock.Lock) (err error) {
-		subject.Settings.Lock = lock
+		if err := checkTokens(v, lock); err != nil {
+			return err
+		}
+		v.Lock = lock
+		subject := search.Subject{Kind: reference, Own: flags.driver.name(), Settings: v.Settings}
 		report, err = a.searchWithProgress(ctx, subject, flags)
 		return err
 	})
 	return report, err
 }
 
-// driverSubject returns a subject that lacks only its lock.
-func driverSubject(name string, flags *breakFlags) (search.Subject, error) {
+// driverVariant returns what to search, and the kind of lock to compare with. Without a name, the
+// variant has no scenario.
+func driverVariant(name string, flags *breakFlags) (v *recast.Variant, reference string, err error) {
 	d := flags.driver
 	switch _, isKind := script.Kinds[name]; {
 	case isKind:
-		return search.Subject{}, fmt.Errorf("%s is a built-in lock: for a driver, write --store redis or --store zookeeper in its place", name)
+		return nil, "", fmt.Errorf("%s is a built-in lock: for a driver, write --store redis or --store zookeeper in its place", name)
 	case name == "" && flags.variant != "":
-		return search.Subject{}, errors.New("--variant needs a lesson or a file")
+		return nil, "", errors.New("--variant needs a lesson or a file")
 	case name == "":
-		return search.Subject{
-			Kind:     d.Store,
-			Own:      d.name(),
-			Settings: runner.Settings{Params: map[string]string{"kind": ownlock.Kind}},
-		}, nil
+		return &recast.Variant{Settings: runner.Settings{Params: map[string]string{"kind": ownlock.Kind}}}, d.Store, nil
 	}
 	sc, err := openForDriver(name)
 	if err != nil {
-		return search.Subject{}, err
+		return nil, "", err
 	}
 	variants, _, err := d.recast(sc, flags.variant, nil, flags.lang)
 	if err != nil {
-		return search.Subject{}, err
+		return nil, "", err
 	}
-	return search.Subject{Kind: variants[0].Reference(), Own: d.name(), Settings: variants[0].Settings}, nil
+	return &variants[0], variants[0].Reference(), nil
 }
 
 // recordingOf returns the path of the recording that belongs to a story.

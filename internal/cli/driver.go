@@ -41,7 +41,8 @@ func (a *app) withDriver(ctx context.Context, d *driverFlags, lang i18n.Lang, us
 }
 
 // recast returns the variants that the driver can run, at least one, and why it cannot run the others.
-// It takes the store and the lock's name from the scenario.
+// It takes the store and the lock's name from the scenario. Variants that need tokens come last, because
+// only a running driver shows whether it gives any.
 func (d *driverFlags) recast(
 	sc *script.Scenario, variant string, set map[string]string, lang i18n.Lang,
 ) (fit []recast.Variant, refusals []string, err error) {
@@ -50,20 +51,38 @@ func (d *driverFlags) recast(
 	if err != nil {
 		return nil, nil, err
 	}
+	var fenced []recast.Variant
 	for _, v := range all {
 		if v.Unfit == nil && d.Store != "" && d.Store != v.Store {
 			v.Unfit = fmt.Errorf("its lock lives in %s, not in %s", v.Store, d.Store)
 		}
 		if v.Unfit != nil {
-			refusals = append(refusals, fmt.Sprintf("variant %s cannot run on this driver: %v", v.Original, v.Unfit))
+			refusals = append(refusals, cannotRun(&v, v.Unfit).Error())
 			continue
 		}
-		fit, d.Store, d.Name = append(fit, v), v.Store, sc.Lock()
+		d.Store, d.Name = v.Store, sc.Lock()
+		if v.Fenced {
+			fenced = append(fenced, v)
+		} else {
+			fit = append(fit, v)
+		}
 	}
-	if len(fit) == 0 {
+	if fit = append(fit, fenced...); len(fit) == 0 {
 		return nil, nil, fmt.Errorf("%s: %s", sc.ID, refusals[0])
 	}
 	return fit, refusals, nil
+}
+
+func cannotRun(v *recast.Variant, why error) error {
+	return fmt.Errorf("variant %s cannot run on this driver: %w", v.Original, why)
+}
+
+// checkTokens refuses a variant that needs fencing tokens if the lock gives none.
+func checkTokens(v *recast.Variant, own *ownlock.Lock) error {
+	if v.Fenced && !own.Library.Tokens {
+		return cannotRun(v, errors.New("its resource checks fencing tokens, but the driver gives none"))
+	}
+	return nil
 }
 
 // openForDriver opens a scenario, and says why a recording takes no driver.

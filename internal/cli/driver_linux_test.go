@@ -73,6 +73,16 @@ func TestRun_driverInALesson(t *testing.T) {
 	wantParts(t, commandLine("run redis/08 -- python3 driver.py"), statusUsage, `does not announce the feature "nested"`)
 }
 
+func TestDriver_tokens(t *testing.T) {
+	besideDriver(t)
+	const with, without = " -- python3 driver.py separate-incr", " -- python3 driver.py"
+	wantParts(t, commandLine("run fencing/01 --variant fenced-resource"+with), statusOK, "rejected: stale token")
+	wantParts(t, commandLine("break --store redis --only pause"+with), statusDiffers, "no-stale-write/pause/hold")
+	wantParts(t, commandLine("run fencing/01"+without), statusOK, "gives none")
+	wantParts(t, commandLine("run fencing/01 --variant fenced-resource"+without), statusUsage, "gives none")
+	wantParts(t, commandLine("break fencing/01 --variant fenced-resource"+without), statusUsage, "gives none")
+}
+
 func TestRun_driverWithChanges(t *testing.T) {
 	besideDriver(t)
 	got := lockstep("run", "redis/02", "--set", "work=100ms", "--if", "pause A before EVAL for 1s", "--format", "json", "--", "python3", "driver.py")

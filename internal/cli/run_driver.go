@@ -82,6 +82,10 @@ func (r runRequest) runAll(
 ) (results []*runner.Result, remarks []string, err error) {
 	var refused error
 	for _, v := range variants {
+		if why := checkTokens(&v, own); why != nil {
+			refused, remarks = cmp.Or(refused, why), append(remarks, why.Error())
+			continue
+		}
 		result, err := r.run(ctx, &v, own)
 		if why := refusal(&v, err); why != nil {
 			refused, remarks = cmp.Or(refused, why), append(remarks, "left out: "+why.Error())

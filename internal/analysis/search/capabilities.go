@@ -46,7 +46,7 @@ func probed(s runner.Settings) capabilities {
 		foreign: true, renews: l.Renews && !l.Endless && !l.Connected,
 		owesWarning: l.Renews && !l.Endless, reportsLoss: l.Tells,
 		opaque: l.Opaque, endless: l.Endless, connectionBound: l.Connected,
-		tryOnly: l.TryOnly, ownTTL: l.TTL, afresh: l.Afresh,
+		givesTokens: l.Tokens, tryOnly: l.TryOnly, ownTTL: l.TTL, afresh: l.Afresh,
 	}
 }
 
@@ -65,7 +65,7 @@ func (c capabilities) showsWaste() bool { return c.foreign && !c.opaque }
 func (c capabilities) canJudge(invariant string) bool {
 	switch {
 	case c.opaque:
-		return invariant == "mutual-exclusion" || invariant == "no-lost-lease"
+		return invariant == "mutual-exclusion" || invariant == "no-lost-lease" || invariant == "tokens-grow"
 	case c.endless && c.keyTTL > 0: // it does end, but after the story
 		return !aboutLiveness(invariant)
 	}

@@ -28,6 +28,9 @@ type template struct {
 	ownLease bool
 	// ownCore puts its faults into the core even if another workload has had them at the same requests.
 	ownCore bool
+	// everyPause adds all pauses within the first client's acquire to the core. One of them comes
+	// between the grant and a token that is taken separately.
+	everyPause bool
 	// plans replace the classes of fault. They aim at the tested client, and set the times in plannedTimes.
 	plans  []planner
 	tested string
@@ -96,8 +99,22 @@ client A2: at 100ms acquire; work 1s; release`},
 client A: acquire; work $work; release
 client B: at 100ms acquire on=a/b; work $work; release on=a/b`},
 	{name: "fenced", setting: i18n.New("The clients write with fencing tokens", "各客户端写入时都带上 fencing token"),
-		needs: func(c capabilities) bool { return c.givesTokens },
+		needs: func(c capabilities) bool { return c.givesTokens && native(c) },
 		early: []story.Class{story.Pause}, params: "resource=fenced TOKENS", body: twoWriters},
+	{name: "tokens", ownCore: true, everyPause: true,
+		needs: func(c capabilities) bool { return c.givesTokens && c.foreign && !c.opaque },
+		early: []story.Class{story.Delay, story.Pause, story.ClientClock}, earlyOnly: true,
+		params: "resource=fenced TOKENS", checks: lockChecks + " tokens-grow", body: `lock job
+resource data=0
+client A: acquire; work $work; write data=1; release
+client B: at 100ms acquire; write data=2; release`},
+	// Without a fault, the order of the grants is known even if no key shows the owner.
+	{name: "idle", setting: i18n.New("Nobody uses the lock for two hours", "锁闲置了两个小时"),
+		needs:     func(c capabilities) bool { return c.givesTokens && c.foreign },
+		earlyOnly: true, ownLease: true, params: "TOKENS", checks: "tokens-grow", body: `lock job
+until 121m
+client A: acquire; release; exit
+client B: at 120m acquire; release`},
 	{name: "unfenced", needs: native, body: twoWriters},
 	{name: "upgrade", setting: i18n.New("Two readers both ask to write", "两个客户端都想把读锁升级为写锁"),
 		only: []string{"redis/read-write"}, params: "reentry=on", body: `lock job

@@ -32,7 +32,8 @@ func (seen situations) split(w *Workload, all []trial) (core, rest []trial) {
 		if w.ownCore {
 			s.workload = w.Name
 		}
-		if seen[s] {
+		always := w.everyPause && c.Class == story.Pause && c.Actor == first && c.verb == "acquire"
+		if seen[s] && !always {
 			rest = append(rest, c)
 		} else {
 			core = append(core, c)

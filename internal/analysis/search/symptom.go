@@ -114,6 +114,7 @@ var consequences = map[string][]string{
 	"only-owner-releases": {"mutual-exclusion", "no-stale-write", "no-lost-lease", "no-false-renewal"},
 	"mutual-exclusion":    {"only-owner-releases", "no-stale-write", "no-false-renewal"},
 	"no-false-renewal":    {"mutual-exclusion"},
+	"tokens-grow":         {"no-stale-write"},
 	"eventual-release":    {"no-orphan"},
 	"no-orphan":           {"eventual-release"},
 }

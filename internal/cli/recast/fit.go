@@ -69,8 +69,6 @@ func unfit(sc *script.Scenario, variant string, params map[string]string) error 
 		return fmt.Errorf("it needs %s, but a driver offers one exclusive lock", other)
 	case store == "redis" && params["nodes"] != "1":
 		return fmt.Errorf("it has %s independent servers, but a driver gets the port of one", params["nodes"])
-	case params["resource"] == "fenced" || params["resource"] == "fenced-by-grant":
-		return errors.New("its resource checks fencing tokens, but a driver reports none")
 	case slices.ContainsFunc(sc.Members(variant, params), closes):
 		return errors.New("a client closes its session, but a driver does that only after a run")
 	}

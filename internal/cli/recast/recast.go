@@ -28,6 +28,8 @@ type Variant struct {
 	Replaced map[string]string
 	// Unfit, unless nil, says why no driver can run the variant.
 	Unfit error
+	// Fenced means that its resource checks fencing tokens, so the driver must give them.
+	Fenced bool
 
 	ownTTL bool // a step had a TTL of its own
 }
@@ -71,6 +73,7 @@ func recast(sc *script.Scenario, original *script.Variant, set map[string]string
 		Settings: runner.Settings{Scenario: sc, Variant: name, Params: maps.Clone(set)},
 		Original: name,
 		Store:    sc.StoreOf(params),
+		Fenced:   params["resource"] == "fenced" || params["resource"] == "fenced-by-grant",
 	}
 	if v.Unfit = unfit(sc, name, params); params["kind"] == ownlock.Kind {
 		return v

@@ -46,7 +46,6 @@ func TestVariants_unfit(t *testing.T) {
 	for _, tt := range []struct{ id, variant, want string }{
 		{"etcd/01", "", "lives in etcd"},
 		{"redis/09", "redlock", "5 independent servers"},
-		{"redis/09", "fenced", "fencing tokens"},
 		{"redis/17", "", "a read-write lock"},
 		{"zookeeper/13", "", "a read-write lock"},
 		{"redis/18", "", "a semaphore"},

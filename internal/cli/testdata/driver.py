@@ -22,7 +22,7 @@ def call(*words: str) -> bytes:
 
 with open("pids", "a") as pids:
     print(os.getpid(), file=pids)
-print("ready 1", flush=True)
+print("ready 1 token" if mistake == "separate-incr" else "ready 1", flush=True)
 for line in sys.stdin:
     answer = "ok"
     try:
@@ -47,6 +47,8 @@ for line in sys.stdin:
                         answer = "no"
                         break
                     time.sleep(int(ttl_ms) / 10_000)
+                if mistake == "separate-incr" and answer == "ok":  # wrong: the lease can end before this request
+                    answer = f"ok {int(call('INCR', 'tokens')[1:])}"
             case ["release"] if mistake == "plain-delete":
                 call("DEL", key)
             case ["release"]:
