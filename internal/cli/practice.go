@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os/exec"
 	"os/signal"
 	"path/filepath"
 	"strconv"
@@ -205,7 +206,12 @@ func howToBegin(f practice.Folder, e practice.Exercise) string {
 	if install := e.Language.Install(); install != "" {
 		text += "  " + install + "\n"
 	}
-	return text + "  lockstep practice check --watch\n"
+	text += "  lockstep practice check --watch\n"
+	if _, err := exec.LookPath("lockstep"); err != nil { // as after "go run ."
+		text += i18n.New("\nlockstep is not in your PATH. Run \"go install .\" in its clone, and add the\nfolder $(go env GOPATH)/bin to PATH.\n",
+			"\nPATH 里还没有 lockstep：请在源码目录运行 go install .，\n并把 $(go env GOPATH)/bin 加入 PATH。\n").In(f.Lang)
+	}
+	return text
 }
 
 func (a *app) hintExercise(_ context.Context, f practice.Folder, _ []string) (text string, err error) {

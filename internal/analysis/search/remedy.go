@@ -34,6 +34,9 @@ func (f *Finding) advice() i18n.Text {
 	return i18n.Sprintf("%v Lesson: lockstep play %v", "%v相关课程：lockstep play %v", r.text, lesson)
 }
 
+// Remedy says what to change in the lock. It is zero unless the run shows the mistake.
+func (f *Finding) Remedy() i18n.Text { return f.remedy().text }
+
 // remedy returns the first one that fits, or the zero value.
 func (f *Finding) remedy() remedy {
 	broken := f.Violation.Invariant

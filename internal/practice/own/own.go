@@ -102,7 +102,7 @@ func (c *checker) search(ctx context.Context, lock *ownlock.Lock) error {
 		if f.Err != nil {
 			return f.Err
 		}
-		text := i18n.Sprintf("The TTL is now 6 s. %v", "这次 TTL 是 6 s。%v", f.Text())
+		text := i18n.Sprintf("The TTL is now 6 s. %v %v", "这次 TTL 是 6 s。%v%v", f.Text(), f.Remedy())
 		return c.fail(text, f.Trace, f.Violation.Step)
 	case len(report.Unjudged) > 0:
 		return report.Unjudged[0].Err

@@ -1,0 +1,61 @@
+package cli
+
+import (
+	"io"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/charmbracelet/x/ansi"
+
+	"github.com/lockstep-sim/lockstep/internal/analysis/attacks"
+	"github.com/lockstep-sim/lockstep/internal/analysis/recording"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/practice"
+	"github.com/lockstep-sim/lockstep/internal/practice/own"
+)
+
+func TestVerdictScreen_boardAndPictureFit(t *testing.T) {
+	for i, row := range attacks.Rows {
+		cell, err := row.Run(t.Context(), attacks.Versions[0])
+		if err != nil {
+			t.Fatal(err)
+		}
+		if cell.Passed {
+			continue
+		}
+		data, err := recording.Marshal(cell.Run.Trace, "")
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, lang := range []i18n.Lang{i18n.English, i18n.Chinese} {
+			a := &app{out: &pipeWriter{w: io.Discard}, lang: lang}
+			text := own.Result{Row: i}.Board(lang) + "\n" + cell.Attack.In(lang) + cell.Harm.In(lang) + "\n"
+			v := practice.Verdict{Text: text, Recording: data, Step: cell.Step}
+			for width, rows := range map[int]int{30: 10, 80: 23, 200: 49} {
+				screen := ansi.Strip(a.verdictScreen("heading\n\n", v, "footer\n", width, rows))
+				lines := slices.Collect(strings.Lines(screen))
+				tooWide := slices.ContainsFunc(lines, func(l string) bool { return ansi.StringWidth(l) > width })
+				if len(lines) > rows || tooWide || strings.Contains(screen, "┏") != (width >= 80) {
+					t.Errorf("%s at %d×%d:\n%s", row.Name, width, rows, screen)
+				}
+			}
+		}
+	}
+}
+
+func TestPractice_startOwn(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for line, want := range map[string]string{
+		"start own": "--in java", "start own --in rust": "--in java", "start 1 --in java": "are in Go", "check own": "start own",
+	} {
+		wantFailure(t, "practice "+line, want)
+	}
+	wantParts(t, commandLine("practice start own --in Go --lang zh"), statusOK, "cd practice-own")
+	wantFailure(t, "practice start own --in go", "not empty")
+	wantParts(t, commandLine("practice hint own"), statusOK, "Whoever creates the key")
+	if code, _ := os.ReadFile("practice-own/lock.go"); !strings.Contains(string(code), "请实现") {
+		t.Errorf("the skeleton is not the Chinese one:\n%s", code)
+	}
+}
