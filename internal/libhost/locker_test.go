@@ -81,7 +81,7 @@ func TestLines(t *testing.T) {
 func TestAcquire_token(t *testing.T) {
 	for _, c := range []struct{ ready, verb, answer, want string }{
 		{"ready 1 token", "acquire", "ok 33", "token 33"},
-		{"ready 1 token", "acquire", "ok 18446744073709551615", "token 18446744073709551615"},
+		{"ready 1 token", "acquire", "ok 18446744073709551615", "token 18446744073709551615, with"},
 		{"ready 1 token", "acquire", "ok 0", "token 0"},
 		{"ready 1 token", "acquire", "ok", "token 0"},
 		{"ready 1 token", "acquire", "ok -1", "only a token may follow ok"},
@@ -97,8 +97,8 @@ func TestAcquire_token(t *testing.T) {
 		tr, err := run(t, l, "resource data=0\nclient A: try; write data=1; release")
 		got := fmt.Sprint(err)
 		for step := 1; err == nil && step <= tr.Len(); step++ {
-			if w := tr.Event(step).Write; w != nil {
-				got = fmt.Sprint("token ", w.Token)
+			if e := tr.Event(step); e.Write != nil {
+				got = fmt.Sprint(e.Text, ", with token ", e.Write.Token)
 			}
 		}
 		if !strings.Contains(got, c.want) {

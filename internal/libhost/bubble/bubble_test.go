@@ -58,7 +58,7 @@ func expect(t *testing.T, library func(Env), prepare func(*world), want ...strin
 			out, _, err := instance.Step(libhost.Clocks{}, in)
 			w.Fail(err)
 			for _, c := range out {
-				if text := strings.TrimSpace(string(c.Data)); text != "ready" && text != "error none" {
+				if text := strings.TrimSpace(string(c.Data)); text != "ready token" && text != "error none" {
 					got = append(got, fmt.Sprintf("%v %d %s%s", w.Now(), c.Conn, text, map[bool]string{true: "."}[c.Closed]))
 				}
 			}

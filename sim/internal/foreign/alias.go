@@ -42,6 +42,9 @@ func (a *Adapter) learn(e *trace.Event) {
 	}
 	for _, text := range append(slices.Clip(c.Args), e.Text) {
 		for _, id := range shape.FindAllString(a.text(text), -1) {
+			if id == strconv.FormatUint(e.Request().Token, 10) { // a long fencing token is no id
+				continue
+			}
 			words := strings.Trim(id, "abcdefghijklmnopqrstuvwxyz_-") == ""
 			if !words && !slices.ContainsFunc(a.locks, func(l Lock) bool { return strings.Contains(l.Key, id) }) {
 				a.name(id, a.attempt(e.Actor))
