@@ -159,13 +159,13 @@ func (a *app) searchWithProgress(ctx context.Context, subject search.Subject, fl
 func (a *app) writeBreak(report *search.Report, result error, flags *breakFlags) error {
 	var hint i18n.Text
 	var unsaved error
-	switch best := report.Best(); {
+	switch {
 	case flags.save == "":
 		hint = nextSearch(a.args, report, flags)
-	case best == nil:
+	case report.Best() == nil:
 		hint = i18n.New("There is no story to save.\n", "没有可保存的场景。\n")
 	default:
-		hint, unsaved = saveStory(best, flags)
+		hint, unsaved = saveStory(report, flags)
 	}
 	if *flags.format == formatJSON {
 		return errors.Join(report.WriteJSON(a.out, flags.lang), unsaved)
@@ -185,19 +185,25 @@ func (a *app) writeBreak(report *search.Report, result error, flags *breakFlags)
 	return errors.Join(a.printf("%s%s", report.Short(flags.lang, reportWidth, rows), next), unsaved)
 }
 
-// saveStory writes a finding to the file of --save, and returns how to open it.
-func saveStory(f *search.Finding, flags *breakFlags) (hint i18n.Text, err error) {
+// saveStory writes the best story to the file of --save, and returns how to open it.
+func saveStory(report *search.Report, flags *breakFlags) (hint i18n.Text, err error) {
+	f := report.Best()
 	if err := story.Save(flags.save, f.Narrated(flags.lang)); err != nil {
 		return hint, err
 	}
 	if flags.driver.given() {
-		return saveRecording(f, flags)
+		return saveRecording(report, flags)
 	}
-	return stepThrough(flags.save), nil
+	return stepThrough(report, flags.save), nil
 }
 
-func stepThrough(path string) i18n.Text {
-	return i18n.Sprintf("Step through it: lockstep play %s\n", "逐步查看：lockstep play %s\n", shell.Path(path))
+// stepThrough says which of the report's stories is saved at path, and how to play it.
+func stepThrough(report *search.Report, path string) i18n.Text {
+	if len(report.Findings)+len(report.Slow) == 0 {
+		return i18n.Sprintf("Saved a known limit: %v.\nStep through it: lockstep play %s\n",
+			"已保存一个已知局限的场景：%v。\n逐步查看：lockstep play %s\n", report.Best().Limit.Meaning(), shell.Path(path))
+	}
+	return i18n.Sprintf("Step through the first finding: lockstep play %s\n", "逐步查看第一个问题：lockstep play %s\n", shell.Path(path))
 }
 
 func oneSubject(cmd *cobra.Command, args []string) error {

@@ -84,8 +84,9 @@ func checkRecording(story string) error {
 	return nil
 }
 
-// saveRecording writes a finding's run beside its story, and returns how to open both.
-func saveRecording(f *search.Finding, flags *breakFlags) (hint i18n.Text, err error) {
+// saveRecording writes the best story's run beside its file, and returns how to open both.
+func saveRecording(report *search.Report, flags *breakFlags) (hint i18n.Text, err error) {
+	f := report.Best()
 	hint = i18n.Sprintf("Run it again: lockstep run %s%s\n", "再次运行：lockstep run %s%s\n", shell.Path(flags.save), flags.driver.suffix())
 	if f.Trace == nil {
 		return hint, nil
@@ -98,5 +99,5 @@ func saveRecording(f *search.Finding, flags *breakFlags) (hint i18n.Text, err er
 	if err := wholefile.Write(path, data, nil); err != nil {
 		return hint, script.FileError(path, err)
 	}
-	return i18n.Sprintf("%v%v", "%v%v", stepThrough(path), hint), nil
+	return i18n.Sprintf("%v%v", "%v%v", stepThrough(report, path), hint), nil
 }

@@ -73,11 +73,20 @@ func TestRun_driverInALesson(t *testing.T) {
 	wantParts(t, commandLine("run redis/08 -- python3 driver.py"), statusUsage, `does not announce the feature "nested"`)
 }
 
+func TestBreak_driverPasses(t *testing.T) {
+	besideDriver(t)
+	const paused = "A paused holder cannot see its lease end"
+	wantParts(t, commandLine("break --store redis --only pause --runs 40 --save s.scn -- python3 driver.py"), statusOK,
+		"judged as a fixed lease", "--renews", paused+" (paused-holder)", paused+".\nStep through it")
+	wantParts(t, commandLine("play s.json --plain"), statusOK, "is paused")
+}
+
 func TestDriver_tokens(t *testing.T) {
 	besideDriver(t)
 	const with, without = " -- python3 driver.py separate-incr", " -- python3 driver.py"
 	wantParts(t, commandLine("run fencing/01 --variant fenced-resource"+with), statusOK, "rejected: stale token")
-	wantParts(t, commandLine("break --store redis --only pause"+with), statusDiffers, "no-stale-write/pause/hold")
+	wantParts(t, commandLine("break --store redis --only pause"+with), statusDiffers,
+		"no-stale-write/pause/hold", "A's SET", "B's SET", "B's INCR", "A's INCR", "B's WRITE")
 	wantParts(t, commandLine("run fencing/01"+without), statusOK, "gives none")
 	wantParts(t, commandLine("run fencing/01 --variant fenced-resource"+without), statusUsage, "gives none")
 	wantParts(t, commandLine("break fencing/01 --variant fenced-resource"+without), statusUsage, "gives none")

@@ -27,6 +27,16 @@ func takesInTwoSteps() *host {
 	})}
 }
 
+// freesWhileHolding returns a lock whose holder removes its key after a second, with a check of the owner.
+func freesWhileHolding() *host {
+	return &host{tweak: func(f *fake, line []string) bool {
+		if line[0] == "acquire" {
+			f.after(time.Second, func() { f.request(f.ifOwner("'del',KEYS[1]"), func(string) {}) })
+		}
+		return false
+	}}
+}
+
 func TestShort_libraries(t *testing.T) {
 	sweep.Only(t)
 	hidesError := withTTL(&host{}, always(20*time.Second)) // its release says "ok" after a lost request
@@ -36,7 +46,13 @@ func TestShort_libraries(t *testing.T) {
 		says  []string
 	}{
 		"a pass": {afterOutage(func(f *fake) { f.say("error down") }), story.Restart,
-			[]string{"no renewal was seen", "unnoticed"}},
+			[]string{
+				"there is none. It was judged as a fixed lease", "--renews", "its holder is told (unnoticed)",
+				"fencing tokens (none seen)", "refuses a late write",
+			}},
+		"a holder that frees its lock": {freesWhileHolding(), story.Crash, []string{"and goes on working"}},
+		"no key shows the owner": {expiryInValue(plainDelete), story.Delay,
+			[]string{"B: acquire: granted", "C: acquire: granted"}},
 		"two bugs with one name": {takesInTwoSteps(), story.Break, []string{
 			"Its name: no-orphan/break/acquire", "Another defect (no-orphan/break/acquire)",
 			"its SET took effect, unanswered", "PEXPIRE is lost",

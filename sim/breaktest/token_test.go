@@ -3,9 +3,14 @@ package breaktest
 import (
 	"context"
 	"crypto/rand"
+	"errors"
+	"strings"
 	"testing"
 	"time"
 
+	"github.com/redis/go-redis/v9"
+
+	"github.com/lockstep-sim/lockstep/impl/plain/onredis"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 )
 
@@ -15,8 +20,6 @@ type tokenSource struct {
 	// after, unless nil, replaces that token.
 	after func(context.Context, *plainLock) (uint64, error)
 }
-
-const increment = `return redis.call("INCR", KEYS[2])`
 
 // library returns a lock with a watchdog that makes single attempts.
 func (s tokenSource) library() Library {
@@ -46,10 +49,55 @@ func (s tokenSource) library() Library {
 	return library
 }
 
+// openOnRedis adapts the course's lock, whose hold is a callback.
+func openOnRedis(env LibraryEnv) (Adapter, error) {
+	rdb := redis.NewClient(&redis.Options{Addr: env.Addr, Dialer: env.Dial, MaxRetries: -1, ContextTimeoutEnabled: true})
+	granted, release, done := make(chan int64), make(chan struct{}), make(chan error)
+	work := func(ctx context.Context, token int64) error {
+		granted <- token
+		defer context.AfterFunc(ctx, env.Lost)()
+		<-release
+		return nil
+	}
+	var token int64
+	return Adapter{
+		Acquire: func(ctx context.Context, name string, _ time.Duration) (bool, error) {
+			go func() { done <- onredis.Lock{Redis: rdb, Key: name, TTL: env.TTL, Poll: time.Second}.Do(ctx, work) }()
+			select {
+			case token = <-granted:
+				return true, nil
+			case err := <-done:
+				if errors.Is(err, onredis.ErrHeld) {
+					return false, nil
+				}
+				return false, err
+			}
+		},
+		Release: func(context.Context) error {
+			release <- struct{}{}
+			return <-done
+		},
+		Token: func() uint64 { return uint64(token) },
+		Close: rdb.Close,
+	}, nil
+}
+
 func TestRunLibrary_rightTokens(t *testing.T) {
-	s := tryLibrary(t, tokenSource{lua: increment}.library(), Options{Runs: max(400, *runs)})
-	s.want(false, "no defect found")
-	s.lacks("inconclusive", "could not be judged")
+	for _, l := range []Library{
+		tokenSource{lua: `return redis.call("INCR", KEYS[2])`}.library(),
+		{Store: "redis", TryOnly: true, Open: openOnRedis},
+	} {
+		s := tryLibrary(t, l, Options{Runs: max(400, *runs)})
+		s.want(false, "no defect found")
+		s.lacks("inconclusive", "time is lost", "judged", "(none")
+	}
+}
+
+func TestRunLibrary_zeroIsNoToken(t *testing.T) {
+	l, _ := changed(func(_ *plainLock, a *Adapter) { a.Token = func() uint64 { return 0 } })
+	s := tryLibrary(t, l, Options{Runs: 20})
+	s.text = strings.Join(strings.Fields(s.text), " ")
+	s.want(false, "fencing tokens (none seen)")
 }
 
 func TestRunLibrary_wrongTokens(t *testing.T) {

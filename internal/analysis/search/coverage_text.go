@@ -24,6 +24,30 @@ func (p *page) coverage(r *Report) {
 	}
 }
 
+// passesAsFixedLease reports whether a library without findings has never renewed its lease. A watchdog
+// that does not start looks the same.
+func (r *Report) passesAsFixedLease() bool {
+	return len(r.Findings) == 0 && r.can.foreign && !r.can.lasts() && !r.Coverage.Renewal
+}
+
+var fixedLeaseWarning = i18n.New(
+	"It was judged as a fixed lease, because no renewal was seen. If it should have a watchdog, search again with --renews (in Go, set Renews).",
+	"没有观察到续期，所以是按不续期的锁来检查的。如果它本该有看门狗，请加上 --renews 重新搜索（Go 里设置 Renews）。")
+
+// uncoveredWrites lists what the search cannot say about the data behind the caller's lock.
+func (r *Report) uncoveredWrites() []i18n.Text {
+	guard := i18n.New("whether your database refuses a late write", "你的数据库是否拒绝旧持有者的写入")
+	switch {
+	case !r.ownLock:
+		return nil
+	case !r.can.givesTokens:
+		return []i18n.Text{i18n.New("fencing tokens (none seen)", "fencing token（未观察到）"), guard}
+	case r.can.opaque:
+		return []i18n.Text{i18n.New("fencing tokens after a fault", "发生故障后的 fencing token"), guard}
+	}
+	return []i18n.Text{guard}
+}
+
 // uncovered lists what the stories have not reached.
 func (r *Report) uncovered() (out []i18n.Text) {
 	c := r.Coverage
@@ -35,12 +59,16 @@ func (r *Report) uncovered() (out []i18n.Text) {
 	add(r.Tried.Runs() < r.Core || r.gaps > 0, i18n.New("part of the core", "部分核心场景"))
 	add(r.classesLeftOut, i18n.New("the faults that you left out", "你排除的故障类别"))
 	add(r.faultsLeftOut, i18n.New("the scenario's own faults", "场景原有的故障"))
-	add(r.can.opaque, i18n.New("all but two believers (no key shows the owner)", "互斥以外的检查（从 key 上看不出持有者）"))
+	add(r.can.opaque, i18n.New("wrong releases and stuck locks (no key shows the owner)", "误删锁和锁不释放（从 key 上看不出持有者）"))
 	add(r.can.endless, i18n.New("the end of a lease", "锁过期"))
-	add(!c.Renewal && c.TTL > 0 && !r.can.owesWarning, i18n.New("a heartbeat (no renewal was seen)", "看门狗（未观察到续期）"))
-	add(!c.Loss && !r.can.owesWarning, i18n.New("warnings of a loss", "丢锁通知"))
+	add(!c.Renewal && c.TTL > 0 && !r.can.owesWarning && !r.passesAsFixedLease(),
+		i18n.New("a watchdog (no renewal was seen)", "看门狗（未观察到续期）"))
+	add(!c.Loss && !r.can.owesWarning, i18n.New("warning a holder of a lost lock", "丢锁通知"))
 	for _, call := range c.NeverFailed {
 		out = append(out, i18n.Sprintf("a failing %v", "%v 报错", string(call)))
+	}
+	if r.Result() != Defective { // a defect needs the room
+		out = append(out, r.uncoveredWrites()...)
 	}
 	return append(out, i18n.New("threads that share a lock", "多线程共用一把锁"))
 }
@@ -56,6 +84,9 @@ func (p *page) coverageTable(r *Report) {
 		p.item(i18n.New("owner", "持有者"), i18n.New(
 			"No key shows it, so only two believers count. Not judged: a lock that stays taken, and who releases or renews it.",
 			"从 key 上看不出持有者是谁，所以只检查是否有两个客户端同时以为自己持有锁。未检查：锁是否一直不释放，以及释放和续期的是不是持有者。"))
+	}
+	if writes := r.uncoveredWrites(); writes != nil {
+		p.item(i18n.New("writes", "写入"), i18n.Sprintf("Not covered: %v.", "未覆盖：%v。", enumerate(writes)))
 	}
 	p.item(i18n.New("not searched", "未搜索"), i18n.New("Threads that share a lock within one process.", "同一进程内多个线程共用一把锁的情况。"))
 }
@@ -105,7 +136,7 @@ func (c Coverage) renewalText(can capabilities) i18n.Text {
 	case c.Renewal:
 		return i18n.New("Seen.", "观察到了续期。")
 	case c.TTL > 0 && !can.endless:
-		return i18n.New("No renewal was seen. If the lock has a heartbeat, it has not run or has no effect.",
+		return i18n.New("No renewal was seen. If the lock has a watchdog, it has not run or has no effect.",
 			"未观察到续期。如果这把锁有看门狗，说明看门狗没有运行，或者没有生效。")
 	}
 	return i18n.New("No renewal was seen.", "未观察到续期。")

@@ -10,13 +10,61 @@ import (
 )
 
 // decisive returns the events that no report leaves out: what the faults strike, what the lock is
-// accused of, and the violation.
+// accused of, how each party got the lock, and the violation.
 func (f *Finding) decisive() []*trace.Event {
-	out := append(f.faultySteps(), f.Trace.Event(f.Violation.Step))
+	out := append(f.faultySteps(), f.overwritten(), f.Trace.Event(f.Violation.Step))
+	for _, client := range f.parties() {
+		out = append(out, f.grantTo(client)...)
+	}
 	for _, s := range seriesOf(f.Story.Deviations) {
 		out = append(out, f.struckBy(s[0])...)
 	}
 	return slices.DeleteFunc(out, func(e *trace.Event) bool { return e == nil })
+}
+
+// parties returns the clients that clash at the violation.
+func (f *Finding) parties() []string {
+	o, v := f.run(), f.Violation
+	e := f.Trace.Event(v.Step)
+	switch v.Invariant {
+	case "mutual-exclusion":
+		return o.believers(v.Step)
+	case "only-owner-releases", "only-owner-renews":
+		return []string{e.Peer, f.Trace.At(v.Step - 1).Truth[o.lock()].Owner}
+	case "no-stale-write":
+		return []string{e.Peer, cmp.Or(f.overwritten(), e).Peer}
+	case "tokens-grow":
+		return []string{cmp.Or(lastEvent(f.Trace, v.Step-1, acquires), e).Actor}
+	}
+	return nil
+}
+
+// overwritten returns the newer write that a stale one replaces, or nil for any other violation.
+func (f *Finding) overwritten() *trace.Event {
+	if f.Violation.Invariant != "no-stale-write" {
+		return nil
+	}
+	stale := f.Trace.Event(f.Violation.Step)
+	return lastEvent(f.Trace, stale.Step, func(e *trace.Event) bool {
+		return e.Write != nil && e.Write.Accepted && e.Peer != stale.Peer
+	})
+}
+
+func acquires(e *trace.Event) bool { return ends(e, Acquire) && e.Outcome == "ok" }
+
+// grantTo returns the events that show a client's latest grant before the violation. Some may be nil.
+func (f *Finding) grantTo(client string) []*trace.Event {
+	t, v := f.Trace, f.Violation
+	granted := lastEvent(t, v.Step, func(e *trace.Event) bool { return makesOwner(e, client) })
+	learned := lastEvent(t, v.Step, func(e *trace.Event) bool { return e.Actor == client && acquires(e) })
+	switch {
+	case v.Invariant == "mutual-exclusion", v.Invariant == "tokens-grow": // the store may disagree
+		return []*trace.Event{learned}
+	case learned != nil && passesFence(f): // a later request may have fetched the token
+		asks := func(e *trace.Event) bool { return e.Kind == trace.KindExec && e.Peer == client }
+		return []*trace.Event{granted, lastEvent(t, learned.Step, asks)}
+	}
+	return []*trace.Event{granted}
 }
 
 // stage returns the event of a kind in the same exchange as e, or nil. e may be nil.

@@ -99,7 +99,7 @@ func (f *Finding) describeMoment(m moment) i18n.Text {
 // driver's log and requests about the lock. Within one step of a client, a further log line, an equal
 // fault, or a request that changes no owner, counts as a repeat.
 func (f *Finding) moments() (out []moment) {
-	lock, needed := f.run().lock(), f.decisive()
+	lock, needed, opaque := f.run().lock(), f.decisive(), probed(f.Story.Base).opaque
 	first := map[string]map[string]int{} // the position in out, from 1, by client and topic
 	for e := range events(f.Trace) {
 		m, client, topic := moment{event: e}, e.Actor, ""
@@ -114,6 +114,9 @@ func (f *Finding) moments() (out []moment) {
 			topic = e.Fact.ID()
 		case e.Kind == trace.KindExec && concerns(e, lock) && first[e.Peer] != nil:
 			client, topic = e.Peer, e.Sent().Name
+			if opaque && len(e.Changes) > 0 { // any write may be a grant
+				m.weight, topic = turning, topic+" writes"
+			}
 			if e.Effect == trace.EffectFailed { // it must not stand for those that succeed
 				topic += " failed"
 			}

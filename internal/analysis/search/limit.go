@@ -38,29 +38,38 @@ const (
 
 type advisedLimit struct {
 	Limit
-	advice i18n.Text
+	meaning, advice i18n.Text
 }
 
 // limitTable lists the known limits with their advice, the most harmful first. A failover leads,
 // because it needs no slow client and only a scenario with replicas can show it.
 var limitTable = []advisedLimit{
-	{Unreplicated, i18n.New("A new primary can lack the latest grant and repeat its token. Use a store with consensus.",
+	{Unreplicated, i18n.New("A failover can lose the lock", "主从切换可能丢锁"), i18n.New(
+		"A new primary can lack the latest grant and repeat its token. Use a store with consensus.",
 		"最近一次加锁可能还没同步到新主节点，token 也可能因此重复。请改用基于共识算法的锁服务。")},
-	{Unfenced, i18n.New("No lock can stop work that outlasts its lease. The resource itself has to refuse the late write.",
+	{Unfenced, i18n.New("Work or a write can outlast the lease", "锁过期后，业务可能还在执行或写入"), i18n.New(
+		"No lock can stop work that outlasts its lease. The resource itself has to refuse the late write.",
 		"锁过期后业务还在执行，这是任何锁都拦不住的，只能由存储层拒绝旧持有者的写入。")},
-	{PausedHolder, i18n.New("A paused holder cannot notice that its lease has ended. Protect the data with fencing tokens.",
+	{PausedHolder, i18n.New("A paused holder cannot see its lease end", "持有者停顿期间，感知不到锁已过期"), i18n.New(
+		"A paused holder cannot notice that its lease has ended. Protect the data with fencing tokens.",
 		"持有者在停顿期间感知不到锁已过期。请用 fencing token 兜底。")},
-	{Unnoticed, i18n.New("The holder is not told in time that its lease has ended. Stop at the library's first warning, if it gives one, and protect the data with fencing tokens.",
+	{Unnoticed, i18n.New("A lease can end before its holder is told", "锁已经过期，持有者可能还没收到通知"), i18n.New(
+		"The holder is not told in time that its lease has ended. Stop at the library's first warning, if it gives one, and protect the data with fencing tokens.",
 		"锁过期时，持有者没有及时收到通知。如果库提供丢锁通知，请一收到就中止业务，并用 fencing token 兜底。")},
-	{Revoked, i18n.New("When the store ends a grant early, the holder finds out only later. Protect the data with fencing tokens.",
+	{Revoked, i18n.New("The server can end a lease before the holder expects it", "锁服务可能提前收回锁，持有者却不知道"), i18n.New(
+		"When the store ends a grant early, the holder finds out only later. Protect the data with fencing tokens.",
 		"锁服务提前收回锁时，持有者要过一会儿才知道。请用 fencing token 兜底。")},
-	{LostState, i18n.New("A store that loses its data forgets the holder. Make it durable, or keep it down for one TTL.",
+	{LostState, i18n.New("A server that loses its data forgets the holder", "锁服务丢数据时，锁也一起丢失"), i18n.New(
+		"A store that loses its data forgets the holder. Make it durable, or keep it down for one TTL.",
 		"锁服务丢数据时，锁也会一起丢失。请开启持久化，或等一个 TTL 再恢复服务。")},
-	{Outage, i18n.New("The faults and the leases that have to run out take longer than the bound allows.",
+	{Outage, i18n.New("Long faults can keep a client waiting too long", "故障太久，客户端可能迟迟等不到锁"), i18n.New(
+		"The faults and the leases that have to run out take longer than the bound allows.",
 		"故障本身加上等锁过期的时间，超过了 bound 允许的时长。")},
-	{LostLease, i18n.New("A holder that cannot renew its lease in time loses it. Stop the work when the lease ends.",
+	{LostLease, i18n.New("A holder that cannot renew in time loses the lock", "来不及续期，持有者就会丢锁"), i18n.New(
+		"A holder that cannot renew its lease in time loses it. Stop the work when the lease ends.",
 		"持有者来不及续期，锁就会过期，这时请中止业务。")},
-	{Leftover, i18n.New("A call that fails can leave the lock taken until its lease ends. Choose a TTL that the others can wait for.",
+	{Leftover, i18n.New("A failed call can leave the lock taken until it expires", "调用失败后，锁可能要到过期才释放"), i18n.New(
+		"A call that fails can leave the lock taken until its lease ends. Choose a TTL that the others can wait for.",
 		"调用失败后，锁可能要到过期才释放，所以 TTL 不要超过其他客户端能接受的等待时间。")},
 }
 
@@ -73,8 +82,13 @@ func LimitNames() []string {
 }
 
 // Advice explains a known limit and says what to do about it. It is empty for any other value.
-func (l Limit) Advice() i18n.Text {
-	return slicex.Find(limitTable, func(row advisedLimit) bool { return row.Limit == l }).advice
+func (l Limit) Advice() i18n.Text { return l.row().advice }
+
+// Meaning describes a known limit in a few words, without a full stop. It is empty for any other value.
+func (l Limit) Meaning() i18n.Text { return l.row().meaning }
+
+func (l Limit) row() advisedLimit {
+	return slicex.Find(limitTable, func(row advisedLimit) bool { return row.Limit == l })
 }
 
 // Limit returns the known limit that explains why the run broke an invariant, or "" if

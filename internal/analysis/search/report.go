@@ -43,7 +43,8 @@ type Report struct {
 
 	can            capabilities
 	accept         []Name
-	gaps           int // core stories in which the driver failed
+	gaps           int  // core stories in which the driver failed
+	ownLock        bool // the caller's lock has run on the search's workloads
 	faultsLeftOut  bool
 	classesLeftOut bool          // by Options.Only or Options.Skip
 	inapplicable   []story.Class // of Options.Only, with no place in any workload
@@ -103,6 +104,7 @@ func Search(ctx context.Context, subject Subject, opts Options) (*Report, error)
 		Subject: subject.name(), Reference: subject.reference(), Coverage: newCoverage(first),
 		can: first.can, accept: opts.Accept, classesLeftOut: len(opts.Only)+len(opts.Skip) > 0,
 		faultsLeftOut: subject.hasFaults(), inapplicable: inapplicable(opts.Only, workloads),
+		ownLock: subject.Own != "" && !subject.isScenario(),
 	}
 	r := reporter{judge: newJudge(subject, opts), report: report, seen: map[suspectKey]bool{}}
 	admit := func(budget context.Context, n *Suspect) bool { return r.admit(ctx, budget, n) }

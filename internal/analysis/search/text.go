@@ -35,6 +35,9 @@ func (r *Report) print(lang i18n.Lang, width int, d detail) string {
 	p := &page{lang: lang, width: width, detail: d}
 	if len(r.Findings) == 0 {
 		p.line(0, r.withoutFinding())
+		if r.passesAsFixedLease() {
+			p.line(0, fixedLeaseWarning)
+		}
 		p.gap()
 	}
 	var further []group
@@ -129,8 +132,8 @@ func (r *Report) withoutFinding() i18n.Text {
 		return i18n.Sprintf("%v: no defect found besides the accepted findings, and all %v core stories were tried.",
 			"%v：试完了全部 %v 个核心场景，除已接受的问题之外，没有找到缺陷。", r.Subject, i18n.Count(r.Core))
 	}
-	return i18n.Sprintf("%v: no defect found, and all %v core stories were tried. That does not prove that there is none.",
-		"%v：试完了全部 %v 个核心场景，没有找到缺陷，但这不能证明缺陷不存在。", r.Subject, i18n.Count(r.Core))
+	return i18n.Sprintf("%v: no defect found, and all %v core stories (the standard test runs) were tried. That does not prove that there is none.",
+		"%v：试完了全部 %v 个核心场景（必测的用例），没有找到缺陷，但这不能证明缺陷不存在。", r.Subject, i18n.Count(r.Core))
 }
 
 var furtherWords = map[Verdict]i18n.Text{
@@ -171,17 +174,17 @@ func (p *page) otherStories(indent int, g group) {
 	p.gap()
 }
 
-// limits lists the known limits that the search has met. In a short report, those of every lock share a
-// line, and a defect, which has to be fixed first, replaces them.
+// limits lists the known limits that the search has met. A short report has one line for each, and none
+// after a defect, which has to be fixed first.
 func (p *page) limits(r *Report) {
 	if !p.full && r.Result() == Defective {
 		return
 	}
 	stories := slicex.Filter(r.Stories, func(f *Finding) bool { return f.Verdict == KnownLimit })
 	stories = slicex.Unique(append(stories, r.Limits...))
-	var common []i18n.Text
-	for _, limit := range limitsByHarm {
-		met := slicex.Filter(stories, func(f *Finding) bool { return f.Limit == limit && !slices.Contains(r.Findings, f) })
+	var brief []advisedLimit
+	for _, row := range limitTable {
+		met := slicex.Filter(stories, func(f *Finding) bool { return f.Limit == row.Limit && !slices.Contains(r.Findings, f) })
 		switch {
 		case len(met) == 0:
 		case p.full:
@@ -190,16 +193,21 @@ func (p *page) limits(r *Report) {
 				p.item(f.label(), f.Text())
 			}
 			p.gap()
-		case !met[0].ownLimit():
-			common = append(common, i18n.Same(string(limit)))
-		case p.noAdvice:
-			p.line(0, i18n.Sprintf("Known limit of this lock: %v.", "这把锁的已知局限：%v。", string(limit)))
 		default:
-			p.hang("", 2, met[0].limitHeading())
+			brief = append(brief, row)
 		}
 	}
-	if len(common) > 0 {
-		p.hang("", 2, i18n.Sprintf("Usual limits: %v", "共有的局限：%v", enumerate(common)))
+	switch {
+	case len(brief) == 0:
+	case p.noAdvice:
+		p.line(0, i18n.New("The full report also lists known limits, which are not defects.", "完整报告还列出了已知的局限，它们不算缺陷。"))
+	default:
+		p.gap()
+		p.line(0, i18n.New("Known limits, which are not defects:", "已知的局限（不算缺陷）："))
+		for _, row := range brief {
+			p.hang("  ", 4, i18n.Sprintf("%v (%v).", "%v（%v）。", row.meaning, string(row.Limit)))
+		}
+		p.gap()
 	}
 }
 

@@ -30,6 +30,12 @@ func checkReport(t *testing.T, r *Report) {
 		if !slices.ContainsFunc(kept, func(m moment) bool { return m.event.Step == f.Violation.Step }) {
 			t.Errorf("%s, %v: the story lacks its violation", r.Subject, f.Name)
 		}
+		for _, client := range f.run().believers(f.Violation.Step) {
+			granted := func(m moment) bool { return m.event.Actor == client && acquires(m.event) }
+			if f.Violation.Invariant == "mutual-exclusion" && !slices.ContainsFunc(kept, granted) {
+				t.Errorf("%s, %v: the story lacks the grant to %s", r.Subject, f.Name, client)
+			}
+		}
 		for _, d := range f.Story.Deviations {
 			shows := func(m moment) bool {
 				if d.Reply && m.event.Kind == trace.KindLost && messageAt(f.Trace, d).Kind == trace.KindSend {
