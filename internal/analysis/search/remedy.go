@@ -74,7 +74,10 @@ func (f *Finding) ownRemoval() (sent *trace.Event, late bool) {
 	holder := f.run().earlierBeliever(f.Violation)
 	freed := f.lastFreed()
 	granted := f.run().grant(holder, f.Violation.Step)
-	if freed == nil || granted == nil || freed.Step < granted.Step || freed.Kind != trace.KindExec || freed.Peer != holder {
+	if freed == nil || granted == nil || freed.Step < granted.Step {
+		return nil, false
+	}
+	if freed.Kind != trace.KindExec || freed.Peer != holder {
 		return nil, false
 	}
 	sent = stage(f.Trace, freed, trace.KindSend)

@@ -184,7 +184,9 @@ func (p *page) limits(r *Report) {
 	stories = slicex.Unique(append(stories, r.Limits...))
 	var brief []advisedLimit
 	for _, row := range limitTable {
-		met := slicex.Filter(stories, func(f *Finding) bool { return f.Limit == row.Limit && !slices.Contains(r.Findings, f) })
+		met := slicex.Filter(stories, func(f *Finding) bool {
+			return f.Limit == row.Limit && !slices.Contains(r.Findings, f)
+		})
 		switch {
 		case len(met) == 0:
 		case p.full:
