@@ -30,7 +30,8 @@ func TestVerdictScreen_boardAndPictureFit(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, lang := range []i18n.Lang{i18n.English, i18n.Chinese} {
-			a := &app{out: &pipeWriter{w: io.Discard}, lang: lang}
+			a := &app{out: &pipeWriter{w: io.Discard}}
+			a.lang = lang
 			text := own.Result{Row: i}.Board(lang) + "\n" + cell.Attack.In(lang) + cell.Harm.In(lang) + "\n"
 			v := practice.Verdict{Text: text, Recording: data, Step: cell.Step}
 			for width, rows := range map[int]int{30: 10, 80: 23, 200: 49} {
@@ -50,10 +51,10 @@ func TestPractice_startOwn(t *testing.T) {
 	for line, want := range map[string]string{
 		"start own": "--in java", "start own --in rust": "--in java", "start 1 --in java": "are in Go", "check own": "start own",
 	} {
-		wantFailure(t, "practice "+line, want)
+		wantParts(t, commandLine("practice "+line), statusUsage, want)
 	}
 	wantParts(t, commandLine("practice start own --in Go --lang zh"), statusOK, "cd practice-own")
-	wantFailure(t, "practice start own --in go", "not empty")
+	wantParts(t, commandLine("practice start own --in go"), statusUsage, "not empty")
 	wantParts(t, commandLine("practice hint own"), statusOK, "Whoever creates the key")
 	if code, _ := os.ReadFile("practice-own/lock.go"); !strings.Contains(string(code), "请实现") {
 		t.Errorf("the skeleton is not the Chinese one:\n%s", code)
