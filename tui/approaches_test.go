@@ -82,17 +82,18 @@ func (withExercises) Exercises(tui.Lang) []catalog.Exercise {
 
 func (withExercises) Started(int) bool { return false }
 
-func TestScore_leadsOnward(t *testing.T) {
+func TestBoard_leadsOnward(t *testing.T) {
 	a := tui.NewApp(t.Context(), withExercises{Library: library.New(nil)}, tui.Options{})
 	screentest.Resize(a, 80, 24)
 	for _, id := range lessons.Path() {
 		a.Progress.Answer(id, "any", false)
 	}
 	screentest.Press(a, "tab", "k", "enter")
-	screentest.WantSeen(t, a, "Try an interview", "See again")
+	screentest.WantSeen(t, a, "Try an interview", "Worth another look: lessons 1, 2, 3")
+	screentest.Press(a, "G", "k", "enter")
 	for _, approach := range a.Library.Approaches()[1:] {
 		screentest.WantSeen(t, a, approach.Idea.En)
 	}
-	screentest.Press(a, "enter")
+	screentest.Press(a, "esc", "k", "k", "k", "enter")
 	screentest.WantSeen(t, a, "A leaky lock")
 }

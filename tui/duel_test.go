@@ -23,7 +23,6 @@ import (
 	"github.com/lockstep-sim/lockstep/tui"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/player"
-	"github.com/lockstep-sim/lockstep/tui/internal/progress"
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
@@ -115,7 +114,7 @@ func TestDuel_withoutAChoice(t *testing.T) {
 	wantPhase(t, a, catalog.FixPhase)
 	a.Progress.Answer(id, catalog.PatchPhase, false) // as release 5 may have stored it
 	walkToEnd(t, a)
-	if got := a.Progress.Score(id); got.Answered != 1 || got.Wrong != 0 {
+	if got := scoreOf(a, id); got.Answered != 1 || got.Wrong != 0 {
 		t.Errorf("the old answer must stay, and no longer recommend the lesson: %+v", got)
 	}
 	wantPhase(t, atPhase(newcomer(t), id, catalog.PatchPhase), catalog.AttackPhase) // a released link
@@ -165,7 +164,7 @@ func patchKeys(d *catalog.Duel) (right, wrong string) {
 
 func TestDuel_score(t *testing.T) {
 	sweep.Only(t)
-	for keys, want := range map[string]progress.Score{
+	for keys, want := range map[string]score{
 		"EDGE":                              {Broke: 1},
 		"right":                             {},
 		"enter EDGE":                        {},
@@ -173,8 +172,8 @@ func TestDuel_score(t *testing.T) {
 		"p EDGE p g":                        {},
 		"n pgup pgup pgup pgup pgup n EDGE": {},
 		"n RIGHT":                           {Right: 1, Answered: 1},
-		"n WRONG":                           {},
-		"n WRONG enter enter RIGHT":         {Right: 1, Answered: 1},
+		"n WRONG":                           {Wrong: 1, Answered: 1},
+		"n WRONG enter enter RIGHT":         {Wrong: 1, Answered: 1},
 		"n RIGHT pgup WRONG":                {Right: 1, Answered: 1},
 		"n tab pgup RIGHT":                  {},
 		"n n pgup pgup RIGHT":               {},
@@ -184,14 +183,14 @@ func TestDuel_score(t *testing.T) {
 		"right q enter EDGE":                {Broke: 1},
 		"n q enter RIGHT":                   {Right: 1, Answered: 1},
 		"n p RIGHT":                         {},
-		"n WRONG q enter RIGHT":             {Right: 1, Answered: 1},
+		"n WRONG q enter RIGHT":             {Wrong: 1, Answered: 1},
 	} {
 		a, d := atAttack(t)
 		right, wrong := patchKeys(d)
 		edge := "g" + strings.Repeat(" +", d.Edge)
 		typed := strings.NewReplacer("RIGHT", right, "WRONG", wrong, "EDGE", edge).Replace(keys)
 		screentest.Press(a, strings.Fields(typed)...)
-		if got := a.Progress.Score(delLesson); got != want {
+		if got := scoreOf(a, delLesson); got != want {
 			t.Errorf("%s: the score is %+v, want %+v", keys, got, want)
 		}
 	}
@@ -465,7 +464,7 @@ func TestDuel_acrossRestarts(t *testing.T) {
 	wantPhase(t, a, catalog.PatchPhase)
 	screentest.Press(a, right)
 	screentest.Press(atPhase(a, delLesson, catalog.AttackPhase), "right", "right", "right")
-	if got := a.Progress.Score(delLesson); got != (progress.Score{}) {
+	if got := scoreOf(a, delLesson); got != (score{}) {
 		t.Errorf("shown answers score %+v", got)
 	}
 }

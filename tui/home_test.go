@@ -18,7 +18,7 @@ func TestFrame_startScreenHasItsRun(t *testing.T) {
 		t.Fatal(err)
 	}
 	count := fmt.Sprintf("%d lessons", len(lessons.Path()))
-	for _, want := range []string{count, "Build a lock on Redis", "Your score", " min ", "│ A   ", "All lessons"} {
+	for _, want := range []string{count, "Build a lock on Redis", "attack by attack", "w Write a lock", " min ", "│ A   ", "All lessons"} {
 		if !strings.Contains(ansi.Strip(frame), want) {
 			t.Errorf("%q is not on the screen:\n%s", want, frame)
 		}

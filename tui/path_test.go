@@ -14,7 +14,6 @@ import (
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/tui"
 	"github.com/lockstep-sim/lockstep/tui/internal/player"
-	"github.com/lockstep-sim/lockstep/tui/internal/progress"
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
@@ -59,8 +58,8 @@ func TestPath_enterLeadsThroughTheCourse(t *testing.T) {
 	if attacks < 10 || screens > 135 {
 		t.Errorf("%d lessons have an attack, and the course has %d screens", attacks, screens)
 	}
-	screentest.WantSeen(t, a, "finished the course", "No answers yet", "▸ Try an interview")
-	if got := a.Progress.Score(lessons.Path()...); got != (progress.Score{}) {
+	screentest.WantSeen(t, a, "finished the course", "What no lock can do", "▸ Write your own lock")
+	if got := scoreOf(a, lessons.Path()...); got != (score{}) {
 		t.Errorf("enter alone earns %+v", got)
 	}
 	if screentest.Press(a, "G", "enter"); !a.IsFirst(a.Top()) {

@@ -97,14 +97,14 @@ func (a *app) openSubject(ctx context.Context, name string, m *momentFlags) (*su
 	return s, err
 }
 
-// openScenario opens a lesson, a file, or the scenario of a run of the matrix or of a real library.
+// openScenario opens a lesson, a file, or the scenario of a run of the board, the matrix or a real library.
 func openScenario(name string) (*script.Scenario, error) {
 	if s := reallib.Find(name); s != nil {
 		return s.Scenario()
 	}
 	if !scenarios.IsFile(name) {
-		if strings.HasPrefix(name, matrix.Prefix) {
-			return matrix.Load(name)
+		if strings.HasPrefix(name, matrix.Prefix) || strings.HasPrefix(name, catalog.BoardPrefix) {
+			return library.Load(name)
 		}
 		id, err := library.Resolve(name)
 		if err != nil {

@@ -118,6 +118,14 @@ func (l *Library) scenario(id string) (*script.Scenario, error) {
 	if l.Watches(id) {
 		return l.own.Load().sc, nil
 	}
+	return Load(id)
+}
+
+// Load returns the scenario of a lesson, or of a run of the board or the matrix, by its full ID.
+func Load(id string) (*script.Scenario, error) {
+	if c := findCell(id); c != nil {
+		return c.scenario()
+	}
 	if strings.HasPrefix(id, matrix.Prefix) {
 		return matrix.Load(id)
 	}

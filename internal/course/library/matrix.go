@@ -11,10 +11,13 @@ import (
 	"github.com/lockstep-sim/lockstep/lessons"
 )
 
-// Unlisted returns the entry of a run of the matrix or of a real library, which no chapter lists.
+// Unlisted returns the entry of a run of the board, the matrix or a real library, which no chapter lists.
 func (*Library) Unlisted(id string, lang i18n.Lang) (catalog.Lesson, bool) {
 	if s := reallib.Find(id); s != nil {
 		return realEntry(s, lang), true
+	}
+	if c := findCell(id); c != nil {
+		return c.entry(lang), true
 	}
 	run, ok := matrix.Find(id)
 	if !ok {

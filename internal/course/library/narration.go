@@ -20,6 +20,10 @@ func (l *Library) texts(ctx context.Context, r *runner.Result, lang i18n.Lang) c
 		return lessonTexts(r, lesson)
 	}
 	t := commonTexts(lang)
+	if c := findCell(r.Scenario.ID); c != nil {
+		t.Lesson, t.Summary = c.text().In(lang), c.text().In(lang)
+		return t
+	}
 	if run, ok := matrix.Find(r.Scenario.ID); ok {
 		t.Lesson = matrixText(run, lang)
 	} else {

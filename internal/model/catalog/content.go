@@ -53,6 +53,9 @@ type Extras interface {
 	// Approaches returns all kinds of lock, starting with the one that the course builds.
 	Approaches() []Approach
 
+	// Board runs the course's attacks, on the first call. See [Content.BuildsLock].
+	Board() (Board, error)
+
 	// Phases lists the parts of a lesson's route in order. It runs nothing, and returns nil if the route
 	// only leads through the lesson's variants.
 	Phases(id string) []Phase
@@ -85,6 +88,7 @@ type NoExtras struct{}
 func (NoExtras) Minutes(string) int                                  { return 0 }
 func (NoExtras) AskedNext() []string                                 { return nil }
 func (NoExtras) Approaches() []Approach                              { return nil }
+func (NoExtras) Board() (Board, error)                               { return Board{}, nil }
 func (NoExtras) Phases(string) []Phase                               { return nil }
 func (NoExtras) Material(context.Context, string) (*Material, error) { return nil, nil }
 func (NoExtras) Real(string) (Real, bool)                            { return Real{}, false }

@@ -248,7 +248,7 @@ func patches(r reader) {
 	r.sees(".strips", catalog.NoProof.En)
 	r.Axe()
 	r.Eval(`location.hash = "leg=remember"`, nil)
-	r.WaitText(".tally", "1 of 1")
+	r.WaitText(".tally", "0 of 1")
 	r.sees("#poster", d.Patches[d.RightPatch()].Label.En)
 	r.sees(".strips", "")
 	r.Axe()
@@ -275,8 +275,8 @@ func honestScore(r reader) {
 		{fmt.Sprint("leg=move&dial=", d.Edge+1), toEdge, "", "[false]"},
 		{"leg=move", "p" + toEdge, "", "[false]"},
 		{"leg=mend", right, "", "[false true]"},
-		{"leg=mend", wrong, "", "[false]"},
-		{"leg=mend", wrong + kb.PageUp, right, "[false true]"},
+		{"leg=mend", wrong, "", "[false false]"},
+		{"leg=mend", wrong + kb.PageUp, right, "[false false]"},
 		{"leg=mend", kb.Enter + kb.PageUp, right, "[false]"},
 		{"leg=mend&present=1", right, "", "[false]"},
 		{"variant=del", "mmmmm" + kb.Enter + kb.PageUp + "1", "", "[false]"},

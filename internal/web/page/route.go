@@ -107,6 +107,9 @@ func (p *Page) addRoute(names []string) {
 		}
 	}
 	summary, offer := &p.lesson.Ending.Summary, cmp.Or(p.source.lockOffer(), p.source.realOffer())
+	if p.source.Content().Invites(p.source.ID) {
+		offer = i18n.Join(i18n.Same("<br>"), offer, p.source.html(catalog.Invitation))
+	}
 	summary.En, summary.Zh = summary.En+offer.En, summary.Zh+offer.Zh
 }
 

@@ -10,7 +10,7 @@ import (
 
 // These documents follow the course. They are not in the top bar.
 const (
-	score     = "score"
+	score     = "score" // the board; released links use this name
 	exercises = "exercises"
 )
 
@@ -44,6 +44,9 @@ func (d document) stops(ids []string, first int) (stops []courseLesson) {
 	}
 	return stops
 }
+
+// Board returns the results of the course's attacks.
+func (d document) Board() (catalog.Board, error) { return d.site.lib.Board() }
 
 // Exercises returns the exercises in code, easiest first.
 func (d document) Exercises() []practice.Exercise { return practice.Exercises(d.Lang) }

@@ -71,7 +71,7 @@ func (v visitor) takesLesson(s *Site, id string) (scored bool) {
 
 func TestSite_courseFromFrontPage(t *testing.T) {
 	b, dir, s := browsertest.Start(t), t.TempDir(), newSite(t)
-	needed := regexp.MustCompile(`^(path/|player\.|(index|score|interview|lock-[a-z-]+)\.html)`)
+	needed := regexp.MustCompile(`^(path/|board/|player\.|(index|score|interview|lock-[a-z-]+)\.html)`)
 	s.paths = slices.DeleteFunc(s.paths, func(path string) bool {
 		return !needed.MatchString(path)
 	})
@@ -94,7 +94,13 @@ func TestSite_courseFromFrontPage(t *testing.T) {
 		t.Errorf("the signs %q were taught by %q", kinds, taught)
 	}
 	v.finds(`location.pathname.endsWith("/score.html")`)
-	v.sees("#total", fmt.Sprintf("%d of %[1]d right", choices))
+	v.finds(fmt.Sprint(`board.open && document.querySelectorAll("#again a").length == `, choices))
+	v.finds(`[...board.querySelectorAll("a")].map(a => a.textContent).join("") == "✗✓✓✓✓✗✗✓✓✓✗✗✗✓✓✗✗✗✗✓"`)
+	v.sees(".invitation", "Linux or WSL")
+	v.follow(`#board a[href*="write-token"]`)
+	v.Eval(readToEnding+"()", nil)
+	v.sees("body", "two are still at work")
+	v.Leave(kb.Enter)
 	v.finds(`broke.textContent == "" && document.querySelectorAll("#path .done").length == ` + fmt.Sprint(len(lessons.Path())))
 	v.finds(`["exercises", "interview"].every(name => document.querySelector("main a[href^=" + name + "]"))`)
 
@@ -126,6 +132,8 @@ func TestSite_courseFromFrontPage(t *testing.T) {
 	v.visit(coursePath("why/01-local-mutex") + "#variant=shared-lock")
 	v.sees("#links a", "1 of 12")
 
+	v.visit(coursePath("fencing/01-stale-write") + "#variant=remember")
+	v.sees("body", "practice start own")
 	v.visit(coursePath("choose/01-holder-crash") + "#variant=remember")
 	v.follow(".real a")
 	v.sees("pre", "package onredis")

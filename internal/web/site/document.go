@@ -54,6 +54,9 @@ func (d document) render(ctx context.Context) ([]byte, error) {
 	if d.Name == "interview" {
 		scripts, css = append(scripts, page.Bundle(assets, "js/interview/main.js")), css+page.Styles(assets, "css/interview.css")
 	}
+	if d.Name == score {
+		css += page.Styles(assets, "css/board.css")
+	}
 	if d.Name == "index" {
 		scripts, css = append(scripts, page.SliderScript()), css+page.SliderStyle()
 		if data, err = d.front(ctx); err != nil {

@@ -181,27 +181,26 @@ func visitProgress(v visitor) {
 
 	// The first visit gets every question wrong, and the second one right.
 	const answerAll = `((answers, right) => {
-		let asked = 0;
 		for (let presses = 0; presses < 99 && !location.hash.includes("ending"); presses++) {
 			const answer = answers[lockstep.now().variant + document.querySelector(".card b")?.textContent];
 			const choice = document.querySelectorAll(".choices button")[right ? answer : +!answer];
-			asked += +!!choice;
 			(choice ?? document.getElementById("next")).click();
 		}
-		return asked;
 	})`
-	var asked int
 	for _, right := range []bool{false, true} {
 		v.visit(coursePath(course[0]))
-		v.Eval(fmt.Sprintf("%s(%s, %t)", answerAll, answersOf(v.t, course[0]), right), &asked)
+		v.Eval(fmt.Sprintf("%s(%s, %t)", answerAll, answersOf(v.t, course[0]), right), nil)
 	}
 
 	v.visit(Index)
-	v.sees("#path .done", fmt.Sprintf("✓ done · 0 of %d right", asked))
+	v.sees("#path .done", "✓ done")
 	v.sees("#onward", "Continue: ")
 	v.finds(fmt.Sprintf(`document.getElementById("onward").href.includes(%q)`, coursePath(course[1])))
 	v.follow("#toScore")
-	v.sees("h1", fmt.Sprintf("0 of %d right", asked))
+	v.finds("!board.open")
+	v.Click("#board summary")
+	v.Reload()
+	v.finds("board.open")
 	v.finds(`document.querySelector("#asked-next a").href.includes("redis/08")`)
 	v.finds(fmt.Sprintf(`[...document.querySelectorAll("#again a")].map(a => a.dataset.lesson).join() == %q`, course[0]))
 

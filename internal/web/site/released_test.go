@@ -15,7 +15,7 @@ import (
 // release names a released site, and what that site showed for its storage.json.
 type release struct {
 	commit          string
-	total, broke    string            // on the score's page
+	broke           string            // on the board's page
 	again           []string          // the lessons with a wrong answer
 	practised, weak string            // the numbers of cards; merged cards count once
 	resumes         map[string]string // the phase or variant at which each unfinished lesson opens
@@ -25,18 +25,18 @@ type release struct {
 
 var releases = []release{
 	{
-		commit: "4ddd3021", total: "7 of 8", broke: "10", practised: "4", weak: "3",
+		commit: "4ddd3021", broke: "10", practised: "4", weak: "3",
 		again: []string{"why/03-lock-and-transaction"},
 	},
 	{
-		commit: "74c40cf2", total: "5 of 10", broke: "7", practised: "42", weak: "3",
+		commit: "74c40cf2", broke: "7", practised: "42", weak: "3",
 		again: []string{
 			"why/01-local-mutex", "redis/02-del-mis-delete", "fencing/01-stale-write",
 			"why/03-lock-and-transaction", "choose/01-holder-crash",
 		},
 	},
 	{
-		commit: "503d0aef", total: "9 of 10", broke: "8", practised: "4", weak: "3",
+		commit: "503d0aef", broke: "8", practised: "4", weak: "3",
 		rewritten: []string{"redis/13-redlock-clock-jump", "zookeeper/02-herd", "database/06-deadlock-order"},
 		again:     []string{"why/01-local-mutex"},
 		resumes: map[string]string{
@@ -145,7 +145,7 @@ func (r release) visitStorage(v visitor) {
 	v.visit(Index)
 	v.Eval(fmt.Sprintf("localStorage.clear(); Object.assign(localStorage, %s); 0", r.read(v, "storage.json")), nil)
 	v.visit("score.html#lang=en")
-	v.sees("#total", r.total)
+	v.finds("board.open")
 	v.sees("#broke", r.broke)
 	v.finds(`document.querySelectorAll("#path .done").length == 12`)
 	var again []string

@@ -7,9 +7,11 @@ import (
 	"fmt"
 	"path"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/course/matrix"
 	"github.com/lockstep-sim/lockstep/internal/course/reallib"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
@@ -39,11 +41,7 @@ func (r *run) build(ctx context.Context) (p *PlayerPage, err error) {
 	}
 	embedded := r.source.File == "" && reallib.Find(r.source.ID) == nil // and can be run again
 	if embedded {
-		load := scenarios.Load
-		if strings.HasPrefix(r.source.ID, matrix.Prefix) {
-			load = matrix.Load
-		}
-		if p.Source.Scenario, err = load(r.source.ID); err != nil {
+		if p.Source.Scenario, err = library.Load(r.source.ID); err != nil {
 			return nil, err
 		}
 	}
@@ -54,13 +52,13 @@ func (r *run) build(ctx context.Context) (p *PlayerPage, err error) {
 		return nil, err
 	}
 	o := &p.Options
-	if embedded && !strings.HasPrefix(r.source.ID, matrix.Prefix) {
+	if embedded && slices.Contains(scenarios.List(), r.source.ID) {
 		o.Lesson = r.source.ID
 	}
 	o.Home, o.Links = root+Index, []page.Link{{Text: r.back.Text, Href: root + r.back.Href, OffRoute: r.back.OffRoute}}
 	if r.next.Href != "" {
 		o.Next = &page.Link{Text: r.next.Text, Href: root + r.next.Href}
-		if r.next != toIndex {
+		if r.next != toIndex && r.next != r.back {
 			o.Links = append(o.Links, *o.Next)
 		}
 	}
@@ -70,11 +68,14 @@ func (r *run) build(ctx context.Context) (p *PlayerPage, err error) {
 	return p, nil
 }
 
-// embeddedPath returns the path of a lesson by its full or short name, that of a run of the matrix
-// or of a real library, or "".
+// embeddedPath returns the path of a lesson by its full or short name, that of a run of the board, the matrix
+// or a real library, or "".
 func embeddedPath(name string) string {
 	if story := reallib.Find(name); story != nil {
 		return story.ID + ".html"
+	}
+	if slices.Contains(library.BoardIDs(), name) {
+		return name + ".html"
 	}
 	if r, ok := matrix.Find(name); ok {
 		return r.Name + ".html"
@@ -126,6 +127,10 @@ func (s *Site) addLessons() {
 	}
 	s.addSeries(all, toIndex)
 	s.addSeries(course, page.Link{Text: words["scoreTitle"], Href: score + ".html"})
+	toBoard := page.Link{Text: words["toBoard"], Href: score + ".html"}
+	for _, id := range library.BoardIDs() {
+		s.addRun(&run{path: embeddedPath(id), source: s.embedded(id), back: toBoard, next: toBoard})
+	}
 }
 
 func (s *Site) addMatrix() {

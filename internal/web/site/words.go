@@ -3,6 +3,7 @@ package site
 import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/matrix"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
 
 // words include, for each of the documents, its label under NAME and its title under NAMETitle.
@@ -39,7 +40,6 @@ var words = map[string]i18n.Text{
 	"path":           i18n.New("The course, in under two hours", "入门课程，两小时以内"),
 	"done":           i18n.New("done", "已学完"),
 	"broke":          i18n.New("you broke it", "已复现"),
-	"lessonScore":    i18n.New("{right} of {asked} right", "答对 {right}/{asked}"),
 	"more":           i18n.New("More", "拓展"),
 	"moreAbout":      i18n.New("%d lessons for after the course", "%d 课，学完入门课程再看"),
 	"advanced":       i18n.New("Advanced", "进阶"),
@@ -59,11 +59,17 @@ var words = map[string]i18n.Text{
 	"nothing":  i18n.New("Nothing found. Try other words.", "没有找到。请换个说法。"),
 	"noSearch": i18n.New("The search needs the file search.js beside this page.", "搜索需要与本页同目录的 search.js 文件。"),
 
-	"scoreTitle":  i18n.New("Your score", "你的成绩"),
-	"total":       i18n.New("{right} of {asked} right.", "{asked} 道题，你答对了 {right} 道。"),
+	"scoreTitle":  catalog.BoardTitle,
+	"boardAbout":  catalog.BoardAbout,
+	"showBoard":   catalog.ShowBoard,
+	"limitsTitle": catalog.LimitsTitle,
+	"limits":      catalog.Limits,
+	"ownTitle":    catalog.OwnTitle,
+	"ownSteps":    catalog.OwnSteps,
+	"invitation":  catalog.Invitation,
+	"seeAgain":    catalog.SeeAgain,
+	"toBoard":     i18n.New("Back to the board", "回到总表"),
 	"totalBroke":  i18n.New("Locks that you broke yourself: {broke}.", "你亲手复现了 {broke} 把锁的问题。"),
-	"scoreLead":   i18n.New("This is the end of the course. A question counts by your first answer, and a fix counts once you find it. They stay in this browser.", "课程到这里就结束了。每道题只算第一次作答，改法则是找对了就算。记录只保存在这个浏览器里。"),
-	"seeAgain":    i18n.New("See these again", "这几课值得再看一遍"),
 	"toInterview": i18n.New("On to the interview", "去模拟面试"),
 
 	"approaches": i18n.New("Six ways to build a lock", "分布式锁的六种实现"),

@@ -3,14 +3,14 @@ package home
 import (
 	"cmp"
 
+	"github.com/lockstep-sim/lockstep/tui/internal/board"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
-	"github.com/lockstep-sim/lockstep/tui/internal/score"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
-// drawCard shows the chosen lesson's question and run, the score, or what lies behind the chosen menu item.
+// drawCard shows the chosen lesson's question and run, the board, or what lies behind the chosen menu item.
 // Its bottom border says what enter does.
 func (s *Screen) drawCard(area cells.Area) {
 	theme, lang := s.app.Theme, s.app.Lang
@@ -19,16 +19,16 @@ func (s *Screen) drawCard(area cells.Area) {
 		inside = area.Sub(3, 2, area.Width()-6, area.Height()-4)
 	}
 	if s.lessonID() == "" {
-		name, about := score.Title, score.Summary(s.app, inside.Width())
+		name, about := board.Title(s.app), board.Summary(s.app)
 		if i := s.chosen - s.firstItem(); i >= 0 {
-			name, about = s.menu[i].name, cells.Wrap(cells.Line{{Text: s.menu[i].about.In(lang)}}, inside.Width())
+			name, about = s.menu[i].name, s.menu[i].about.In(lang)
 		}
 		s.drawFrame(area, txt.HintOpen.In(lang))
 		if inside.Height() > 4 {
 			inside.Put(0, 0, name.In(lang), looks.Title)
 			inside = below(inside, 2)
 		}
-		s.drawLines(inside, about)
+		s.drawLines(inside, theme.Markdown(about, inside.Width()))
 		return
 	}
 	lesson := s.lessons[s.chosen]

@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/tui/internal/board"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
-	"github.com/lockstep-sim/lockstep/tui/internal/score"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 )
 
@@ -27,7 +27,7 @@ func (s *Screen) Draw(area cells.Area) {
 		lay.acts[i].Of(area).Put(3, 0, s.lessons[i].Act, looks.Store)
 		s.drawLesson(lay.lessons[i].Of(area), i)
 	}
-	s.drawScore(lay.lessons[len(s.lessons)].Of(area))
+	s.drawBoard(lay.lessons[len(s.lessons)].Of(area))
 	if lay.card.H > 0 {
 		s.drawCard(lay.card.Of(area))
 	}
@@ -115,12 +115,9 @@ func (s *Screen) drawLesson(row cells.Area, i int) {
 	row.Put(x, 0, s.app.Theme.Fit(s.lessons[i].Title, end-x), look)
 }
 
-func (s *Screen) drawScore(row cells.Area) {
-	look, faint := s.app.DrawEntry(row, s.chosen == len(s.lessons), false)
-	row.Put(6, 0, score.Title.In(s.app.Lang), look)
-	if sum := s.app.Progress.Score(s.app.Library.Path()...); sum.Answered > 0 {
-		row.PutRight(0, fmt.Sprintf("%d/%d", sum.Right, sum.Answered), faint)
-	}
+func (s *Screen) drawBoard(row cells.Area) {
+	look, _ := s.app.DrawEntry(row, s.chosen == len(s.lessons), false)
+	row.Put(6, 0, board.Title(s.app).In(s.app.Lang), look)
 }
 
 // noteColumn is where the note of a menu item begins.

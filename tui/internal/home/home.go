@@ -8,8 +8,8 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/tui/internal/board"
 	"github.com/lockstep-sim/lockstep/tui/internal/door"
-	"github.com/lockstep-sim/lockstep/tui/internal/score"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
@@ -21,7 +21,7 @@ type Screen struct {
 	lessons  []catalog.Lesson // the course, in the current language
 	minutes  []int            // of each lesson; 0 if unknown
 	menu     []menuItem
-	chosen   int    // an index into lessons; after them come the score and the menu items
+	chosen   int    // an index into lessons; after them come the board and the menu items
 	studying string // the unfinished lesson that is open above this screen
 	previews previews
 }
@@ -96,7 +96,7 @@ func (s *Screen) lessonID() string {
 	return ""
 }
 
-// firstItem is the number of rows in the course: its lessons and the score.
+// firstItem is the number of rows in the course: its lessons and the board.
 func (s *Screen) firstItem() int { return len(s.lessons) + 1 }
 
 func (s *Screen) move(by int) { s.chosen = max(0, min(s.chosen+by, s.firstItem()+len(s.menu)-1)) }
@@ -107,7 +107,7 @@ func (s *Screen) open() {
 	}
 	switch {
 	case s.chosen == len(s.lessons):
-		score.Open(s.app)
+		board.Open(s.app)
 		return
 	case s.chosen >= s.firstItem():
 		s.enter(s.chosen - s.firstItem())

@@ -23,7 +23,7 @@ const (
 type layout struct {
 	header, heading, card cells.Rect
 	more                  cells.Rect   // the heading of the menu items, which then have their notes
-	lessons               []cells.Rect // and the score after them
+	lessons               []cells.Rect // and the board after them
 	acts                  []cells.Rect // by the lesson that follows the title
 	menu                  []cells.Rect
 }
@@ -110,7 +110,7 @@ func (s *Screen) placeBeside(lay *layout, body cells.Rect) {
 	lay.card = cells.NewRect(body.X+width+1, body.Y, body.W-width-1, body.H)
 }
 
-// gaps returns the number of blank rows that set off the acts and the score, if there is room.
+// gaps returns the number of blank rows that set off the acts and the board, if there is room.
 func (s *Screen) gaps() int { return s.courseRows() - len(s.lessons) }
 
 // placeCourse puts the heading at the top of r and the course below it. Without enough rows it
@@ -126,9 +126,9 @@ func (s *Screen) placeCourse(lay *layout, r cells.Rect) {
 		return cells.NewRect(r.X, y, r.W, 1)
 	}
 	for i := top; i < top+rows; i++ {
-		isScore := i == len(s.lessons)
-		beginsAct := !isScore && s.lessons[i].Act != ""
-		if (isScore || beginsAct) && room >= s.courseRows()+s.gaps() {
+		isBoard := i == len(s.lessons)
+		beginsAct := !isBoard && s.lessons[i].Act != ""
+		if (isBoard || beginsAct) && room >= s.courseRows()+s.gaps() {
 			y++
 		}
 		if beginsAct && room >= s.courseRows() {
@@ -143,8 +143,8 @@ func (s *Screen) flowMenu(width int) (menu []cells.Rect) {
 	x, y := 0, 0
 	for i := range s.menu {
 		w := cells.Width(s.itemName(i)) + 4
-		if d := &s.menu[i]; d.wide && w+1+cells.Width(d.note.In(s.app.Lang)) <= width {
-			w = width
+		if d := &s.menu[i]; d.wide && w+2+cells.Width(d.note.In(s.app.Lang)) <= width {
+			w += 2 + cells.Width(d.note.In(s.app.Lang))
 		}
 		if x > 0 && x+w > width {
 			x, y = 0, y+1

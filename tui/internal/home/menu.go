@@ -6,9 +6,9 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/tui/internal/board"
 	"github.com/lockstep-sim/lockstep/tui/internal/door"
 	"github.com/lockstep-sim/lockstep/tui/internal/interview"
-	"github.com/lockstep-sim/lockstep/tui/internal/score"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/training"
 )
@@ -21,9 +21,9 @@ type menuItem struct {
 	key         string
 	name        i18n.Text
 	short       i18n.Text // replaces the name in a narrow terminal; may be empty
-	note, about i18n.Text // beside the name, and on the card
+	note, about i18n.Text // beside the name, and as Markdown on the card
 	help        i18n.Text
-	wide        bool   // it has a row of its own, and always shows its note
+	wide        bool   // it always shows its note
 	open        func() // nil if the key is declared elsewhere
 }
 
@@ -44,6 +44,13 @@ func (s *Screen) offeredMenu() (menu []menuItem) {
 			about: i18n.New("Short locks in Go, each with one defect. You fix it, and lockstep tries to break your code.",
 				"每题是一把用 Go 写的锁，各有一个 bug。改好之后，lockstep 会自动检查还有没有漏洞。"),
 			help: i18n.New("the exercises", "动手练习"), open: func() { door.OpenExercises(app, s.lessonID()) },
+		})
+	}
+	if app.Library.BuildsLock() {
+		menu = slices.Insert(menu, 0, menuItem{
+			key: "w", name: i18n.New("Write a lock", "手写一把锁"), note: i18n.New("Go, Java, Python", "Go、Java、Python"),
+			about: i18n.Sprintf("%s. %s", "%s。%s", catalog.OwnTitle, catalog.OwnNeeds),
+			help:  i18n.New("write your own lock", "自己写一把锁"), open: func() { door.OpenOwn(app) },
 		})
 	}
 	if app.Trainer != nil {
@@ -73,9 +80,9 @@ func (s *Screen) offeredMenu() (menu []menuItem) {
 	if all := app.Library.Approaches(); len(all) > 0 {
 		names := slicex.Map(all, func(a catalog.Approach) i18n.Text { return a.Name })
 		menu = slices.Insert(menu, 0, menuItem{
-			key: "p", name: score.PathsTitle, note: i18n.Join(i18n.New(", ", "、"), names...), about: score.PathsAbout,
+			key: "p", name: board.PathsTitle, note: i18n.Join(i18n.New(", ", "、"), names...), about: board.PathsAbout,
 			help: i18n.New("a path for each kind of lock", "每种锁的学习路线"), wide: true,
-			open: func() { score.OpenPaths(app) },
+			open: func() { board.OpenPaths(app) },
 		})
 	}
 	return menu

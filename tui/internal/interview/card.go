@@ -82,6 +82,10 @@ func (r *round) addPrompt(s *sheet) {
 	}
 	s.text(prompt, looks.Dim)
 	s.end(0)
+	if r.card().Code != "" && r.app.Library.BuildsLock() {
+		s.blank()
+		s.prose(nil, catalog.Invitation.In(r.app.Lang))
+	}
 }
 
 // addAsked adds a step or a follow-up that is asked in a passage, and after that passage its answer.

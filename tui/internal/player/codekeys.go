@@ -3,8 +3,8 @@ package player
 import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/tui/internal/board"
 	"github.com/lockstep-sim/lockstep/tui/internal/page"
-	"github.com/lockstep-sim/lockstep/tui/internal/score"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 )
 
@@ -50,5 +50,5 @@ func (p *Player) finishedLockKeys() []screen.Key {
 			p.app.Notice = err.Error()
 		}
 	}
-	return []screen.Key{{Names: []string{"F"}, Help: score.ReadLock, Do: open}}
+	return []screen.Key{{Names: []string{"F"}, Help: board.ReadLock, Do: open}}
 }

@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// Guess is what became of a question. The score counts the first answer alone.
+// Guess is what became of a question.
 type Guess string
 
 // The answers.
@@ -58,29 +58,7 @@ func (s *Store) SetShown(id, phase string) {
 	}
 }
 
-// Score sums up what the learner did in some lessons. Skipped questions do not count.
-type Score struct {
-	Right, Answered int // by the first answers
-	Wrong           int // the questions that have had no right answer yet
-	Broke           int // the lessons whose fix was broken
-}
-
-// Score returns the score in the given lessons.
-func (s *Store) Score(ids ...string) (score Score) {
-	for _, id := range ids {
-		l := s.Lesson(id)
-		if l.Broke {
-			score.Broke++
-		}
-		score.Answered += len(l.Answers)
-		for _, a := range l.Answers {
-			switch a {
-			case Right:
-				score.Right++
-			case Wrong:
-				score.Wrong++
-			}
-		}
-	}
-	return score
+// HasWrong reports whether a first answer or a first patch was wrong, and has not been corrected since.
+func (l LessonState) HasWrong() bool {
+	return slices.Contains(slices.Collect(maps.Values(l.Answers)), Wrong)
 }

@@ -16,6 +16,5 @@ func TestAnswer_twoPlayersKeepTheFirst(t *testing.T) {
 
 	s := open(t, path)
 	wantEqual(t, s.Lesson("a").Answers, map[string]Guess{"q1": Corrected, "q2": Right})
-	wantEqual(t, s.Score("a", "b", "c"), Score{Right: 1, Answered: 3, Wrong: 1, Broke: 1})
-	wantEqual(t, s.known.Version, 1) // the released player refuses to save to a higher one
+	wantEqual(t, []bool{s.Lesson("a").HasWrong(), s.Lesson("b").HasWrong()}, []bool{false, true})
 }

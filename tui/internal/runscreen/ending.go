@@ -2,6 +2,7 @@ package runscreen
 
 import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	model "github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
@@ -19,10 +20,11 @@ var (
 type End struct {
 	// Lesson means that the route ends here, with the lesson's point. Otherwise the summary is
 	// about the shown run alone.
-	Lesson bool
-	Title  string // of a lesson's ending
-	Done   bool   // the route has been walked
-	Score  string // may be empty
+	Lesson  bool
+	Title   string // of a lesson's ending
+	Done    bool   // the route has been walked
+	Score   string // may be empty
+	Invites bool   // to write a lock of one's own
 	// Unchecked means that nobody chose where the run ends, so clients that it cuts short are worth naming.
 	Unchecked bool
 }
@@ -86,6 +88,9 @@ func (v *View) endCard(width int) *card.Card {
 	if busy := v.Trace().Unfinished(2 * c.Measure()); e.Unchecked && busy != "" {
 		c.Gap()
 		c.Say(v.tr(textUnfinished, busy), looks.Plain)
+	}
+	if e.Invites {
+		v.addParagraph(c, catalog.Invitation.In(v.Lang))
 	}
 	c.Foot = cells.Line{{Text: e.Score, Look: looks.Yours}}
 	return c

@@ -12,8 +12,8 @@ import (
 )
 
 var (
-	textChoose = i18n.New("Press %s to test that change. A wrong one costs nothing.",
-		"按 %s，用同样的故障验证改法。选错不扣分。")
+	textChoose = i18n.New("Press %s to test that change. If it fails, try another.",
+		"按 %s，用同样的故障验证改法。不行就再换一个。")
 	textVote = i18n.New("Vote. lockstep then runs the whole attack against your choice.",
 		"请投票。lockstep 会用同样的故障验证选中的改法。")
 	textPatchHolds = i18n.New("That stops it", "改法有效")

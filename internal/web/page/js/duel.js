@@ -109,11 +109,11 @@ export function showWinner() {
   turn(duel.edge || duel.rounds[attackLeg].shown);
 }
 
-/** @param {number} index of a patch; a wrong one costs nothing */
+/** @param {number} index of a patch; the first choice counts */
 export function choose(index) {
   const choice = state.screen?.kind === "verdict" ? screenOf(graph.legs[patchLeg]) : state.screen;
   const edge = choice?.choices?.[index];
   if (!edge) return;
-  if (duel.patches[index].right) scoreAnswer(patchLeg, true);
+  scoreAnswer(patchLeg, !!duel.patches[index].right);
   showLeg(screenOf(edge.to));
 }

@@ -13,8 +13,8 @@ export const words = {
   holds: ["It holds:", "有效："],
   fails: ["It fails:", "无效："],
   choosePatch: [
-    "Pick a change, and we test it at every value. A wrong pick costs nothing.",
-    "选一个改法，每个取值都会重跑验证。选错不扣分。",
+    "Pick a change, and we test it at every value. If it fails, try another.",
+    "选一个改法，每个取值都会重跑验证。不行再换。",
   ],
   chooseAgain: ["Pick another change.", "换一个改法试试。"],
   lessWouldDo: ["That breaks it, but less would do.", "复现了，不过还能再小些。"],

@@ -107,6 +107,7 @@ func (d *State) end(ofLesson bool) *runscreen.End {
 	if right, answered := d.learner.Score(); answered > 0 {
 		e.Score = d.app.Text(textScore, right, answered)
 	}
+	e.Invites = ofLesson && d.app.Library.Invites(d.variants.LessonID())
 	e.Done = d.app.Progress.Lesson(d.variants.LessonID()).Done && !d.variants.StandsAlone()
 	switch nth := d.courseNumber(); {
 	case d.variants.StandsAlone():

@@ -72,11 +72,10 @@ func (r *Record) RevealAttack() {
 	r.app.Progress.SetShown(r.variants.LessonID(), catalog.AttackPhase)
 }
 
-// ChoosePatch records the choice of a patch, from 0. The right one counts like a right answer, and a wrong
-// one costs nothing.
+// ChoosePatch records the choice of a patch, from 0. The first choice of a visit counts like an answer.
 func (r *Record) ChoosePatch(i int) {
-	if r.variants.Material().Duel.Patches[i].Right && !r.patchShown && !r.cursor.Presenting() {
-		r.patched = true
-		r.app.Progress.Answer(r.variants.LessonID(), catalog.PatchPhase, true)
+	if !r.patched && !r.patchShown && !r.cursor.Presenting() {
+		r.patched, r.patchRight = true, r.variants.Material().Duel.Patches[i].Right
+		r.app.Progress.Answer(r.variants.LessonID(), catalog.PatchPhase, r.patchRight)
 	}
 }

@@ -1,5 +1,5 @@
 // Package learner records what the user has answered, tried and been shown in one lesson. It decides
-// what counts for the score, and writes that to the progress file.
+// which answers count, and writes that to the progress file.
 package learner
 
 import (
@@ -26,24 +26,29 @@ type Record struct {
 	visited     map[int]bool // the positions of the attack's dial
 	tried       map[int]bool // the patches
 	attackShown bool         // a screen has given the winning attack away
-	patchShown  bool         // a screen has given the right patch away, so no later choice counts
-	patched     bool         // the user has chosen the right patch unaided
+	patchShown  bool         // the right patch is known, or an earlier choice stands, so no choice counts
+	patched     bool         // the user has chosen a patch unaided
+	patchRight  bool         // that was the right one
 
 	taught   map[route.ID]layout.Kind // the sign that each screen has explained, so that going back finds it again
 	underWay bool                     // the user has been past the beginning
 }
 
 // New returns the record of a new visit. A duel's answers that were shown on an earlier visit count only if
-// the user had already answered, and may now win again or correct a choice.
+// the user had already answered, and may now win again or, after finishing the lesson, correct a choice.
 func New(app *screen.App, loader *runs.Loader, variants *variants.Set, cursor *cursor.Cursor, skips *Skips) *Record {
 	id := variants.LessonID()
 	before := app.Progress.Lesson(id)
+	patchShown := app.Progress.Shown(id, catalog.PatchPhase)
+	if before.Answers[catalog.PatchPhase] != "" {
+		patchShown = !before.Done
+	}
 	return &Record{
 		app: app, loader: loader, variants: variants, cursor: cursor, skips: skips,
 		answers: map[questionID]int{}, first: map[questionID]int{},
 		visited: map[int]bool{0: true}, tried: map[int]bool{}, taught: map[route.ID]layout.Kind{},
 		attackShown: app.Progress.Shown(id, catalog.AttackPhase) && !before.Broke,
-		patchShown:  app.Progress.Shown(id, catalog.PatchPhase) && before.Answers[catalog.PatchPhase] == "",
+		patchShown:  patchShown,
 	}
 }
 

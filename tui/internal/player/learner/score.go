@@ -12,7 +12,10 @@ import (
 // Score counts the answered questions of all variants and the choice of a patch, and the right answers among them.
 func (r *Record) Score() (right, answered int) {
 	if r.patched {
-		right, answered = 1, 1
+		answered++
+	}
+	if r.patchRight {
+		right++
 	}
 	for id, choice := range r.first {
 		run := r.loader.Known(id.run)
@@ -28,7 +31,7 @@ func (r *Record) Score() (right, answered int) {
 	return right, answered
 }
 
-// keepAnswer adds an answer on the route to the user's score. An audience's answers do not count.
+// keepAnswer adds an answer on the route to the user's progress. An audience's answers do not count.
 func (r *Record) keepAnswer(choice int) {
 	q := r.PredictionOf(r.cursor.Step() + 1)
 	if q != nil && q.Mark != "" && !r.cursor.Presenting() && slices.Contains(r.variants.Main(), r.cursor.Variant()) {
@@ -37,7 +40,7 @@ func (r *Record) keepAnswer(choice int) {
 }
 
 // settle counts wrong answers as corrected if the route does not ask their questions. Otherwise
-// the score would recommend the lesson for ever.
+// the board would recommend the lesson for ever.
 func (r *Record) settle(offRoute func(question string) bool) {
 	choice := catalog.Phase{Kind: catalog.PhasePatches, Name: catalog.PatchPhase}
 	hasChoice := slices.Contains(r.app.Library.Phases(r.variants.LessonID()), choice)

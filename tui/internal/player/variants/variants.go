@@ -4,6 +4,7 @@ package variants
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
@@ -104,9 +105,16 @@ func (vs *Set) ForgetFailure(variant string) { delete(vs.failed, variant) }
 // ForgetFailures gives all variants another chance.
 func (vs *Set) ForgetFailures() { clear(vs.failed) }
 
-// StandsAlone reports whether the lesson is a user's file or a real library's recording, which
-// no other lesson follows.
-func (vs *Set) StandsAlone() bool { return vs.app.FromFile(vs.lesson.ID) || vs.Imitation() != "" }
+// StandsAlone reports whether the lesson is a user's file, a real library's recording or a run of the board.
+// Those end with a summary, and do not count as lessons.
+func (vs *Set) StandsAlone() bool {
+	return vs.app.FromFile(vs.lesson.ID) || vs.Imitation() != "" || vs.OnBoard()
+}
+
+// OnBoard reports whether the lesson is a run of the board.
+func (vs *Set) OnBoard() bool {
+	return !vs.app.FromFile(vs.lesson.ID) && strings.HasPrefix(vs.lesson.ID, catalog.BoardPrefix)
+}
 
 // Imitation returns the lesson whose story the shown runs repeat on a real library, or "".
 func (vs *Set) Imitation() string {

@@ -6,7 +6,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
-	"github.com/lockstep-sim/lockstep/tui/internal/score"
+	"github.com/lockstep-sim/lockstep/tui/internal/board"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
@@ -16,7 +16,7 @@ var (
 	textNext       = i18n.New("next: %s", "接下来：%s")
 	textUnchanged  = i18n.New("back to the lesson", "回到本课")
 	textLeave      = i18n.New("leave the lesson", "离开本课")
-	textToScore    = i18n.New("your score", "看成绩")
+	textToBoard    = i18n.New("back to the board", "回到总表")
 )
 
 // onwardFromEnd returns the way out of a summary.
@@ -38,13 +38,19 @@ func (w *Walker) onwardFromLesson() onward {
 	if w.variants.Imitation() != "" {
 		return w.onwardTo(textUnchanged, w.toImitation)
 	}
-	if path, ok := w.app.Opener().(*score.Path); ok {
+	if w.variants.OnBoard() {
+		return w.onwardTo(textToBoard, func() {
+			w.mover.Leave()
+			board.Return(w.app)
+		})
+	}
+	if path, ok := w.app.Opener().(*board.Path); ok {
 		return w.onwardOnPath(path)
 	}
 	if w.endsCourse() {
-		return w.onwardTo(textToScore, func() {
+		return w.onwardTo(board.Title(w.app), func() {
 			w.jobs.CancelAll()
-			score.AfterLesson(w.app)
+			board.AfterLesson(w.app)
 		})
 	}
 	if next, ok := w.app.NextLesson(w.variants.LessonID()); ok {
@@ -76,8 +82,8 @@ func (w *Walker) toImitation() {
 }
 
 // onwardOnPath leads to the next lesson of an approach, and after the last one to its lock.
-func (w *Walker) onwardOnPath(path *score.Path) onward {
-	labels := []string{w.app.Text(textNext, w.app.Text(score.ReadLock)), w.app.Text(txt.GoOn)}
+func (w *Walker) onwardOnPath(path *board.Path) onward {
+	labels := []string{w.app.Text(textNext, w.app.Text(board.ReadLock)), w.app.Text(txt.GoOn)}
 	next, ok := path.After(w.variants.LessonID())
 	if ok {
 		labels = w.lessonLabels(next)

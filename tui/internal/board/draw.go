@@ -1,16 +1,15 @@
-package score
+package board
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
 
-const (
-	top      = 1  // the first row
-	maxWidth = 72 // keeps a note near its lesson, in cells
-)
+// A larger terminal has margins. In cells.
+const maxWidth, maxHeight = 80, 23
 
 // row is a line of text, or else an entry with its index.
 type row struct {
@@ -21,6 +20,12 @@ type row struct {
 
 func (m *menu) width() int { return min(m.app.Width, maxWidth) }
 
+// frame returns the part of the terminal that the menu may use.
+func (m *menu) frame() cells.Rect {
+	top := max(m.app.Height-1-maxHeight, 0) / 3
+	return cells.NewRect((m.app.Width-m.width())/2, top, m.width(), m.app.Height-1-top)
+}
+
 // rows returns the rows that fit the terminal, the chosen entry among them, and arrows for the others.
 func (m *menu) rows() (rows []row, more string) {
 	app := m.app
@@ -29,33 +34,41 @@ func (m *menu) rows() (rows []row, more string) {
 	}
 	entries := m.entries()
 	for i := range entries {
-		if e := &entries[i]; i == 0 || e.heading.In(app.Lang) != entries[i-1].heading.In(app.Lang) {
-			rows = append(rows, row{})
-			if !e.heading.IsZero() {
-				rows = append(rows, row{line: cells.Line{{Text: e.heading.In(app.Lang), Look: looks.Title}}})
-			}
-		}
 		rows = append(rows, row{entry: &entries[i], index: i})
+		for _, line := range entries[i].below {
+			rows = append(rows, row{line: line})
+		}
 	}
-	room := app.Height - 1 - top
+	room := m.frame().H
 	if len(rows) > room {
-		rows = slices.DeleteFunc(rows, func(r row) bool { return r.line == nil && r.entry == nil })
+		isBlank := func(r row) bool { return r.entry == nil && strings.TrimSpace(r.line.Text()) == "" }
+		rows = slices.DeleteFunc(rows, isBlank)
 	}
 	at := slices.IndexFunc(rows, func(r row) bool { return r.entry != nil && r.index == m.chosen })
-	first := max(0, min(at+2, len(rows))-room)
+	end := at + 1 // after what belongs to the chosen entry: the rest of a grid, and the text below
+	for end < len(rows) && (rows[end].entry == nil || rows[end].entry.line != nil) {
+		end++
+	}
+	first := max(0, min(end-room, at))
 	return rows[first:min(len(rows), first+room)], app.Theme.More(first, room, len(rows))
 }
 
 // Draw implements [screen.Screen].
 func (m *menu) Draw(area cells.Area) {
 	rows, more := m.rows()
-	area.Sub(0, 0, m.width(), 1).PutRight(0, more, looks.Accent)
+	area = m.frame().Of(area)
 	for y, r := range rows {
-		if line := area.Sub(0, top+y, m.width(), 1); r.entry == nil {
-			line.PutLine(1, 0, r.line)
-		} else {
-			m.drawEntry(line, r.entry, r.index == m.chosen)
+		switch {
+		case r.entry == nil:
+			area.PutLine(1, y, r.line)
+		case r.entry.line != nil:
+			area.PutLine(0, y, r.entry.line)
+		default:
+			m.drawEntry(area.Row(y), r.entry, r.index == m.chosen)
 		}
+	}
+	for i, arrow := range []rune(more) {
+		area.Put(area.Width()-1, i, string(arrow), looks.Accent)
 	}
 }
 

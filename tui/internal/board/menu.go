@@ -1,4 +1,4 @@
-package score
+package board
 
 import (
 	"cmp"
@@ -10,7 +10,7 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
-// menu is a screen with a few lines of text above groups of entries.
+// menu is a screen with a few lines of text above its entries.
 type menu struct {
 	app     *screen.App
 	keys    []screen.Key
@@ -21,9 +21,10 @@ type menu struct {
 
 // entry is a line that enter opens.
 type entry struct {
-	heading    i18n.Text // of its group; may be empty
 	action     i18n.Text // what enter does; empty if the text says so
 	text, note string
+	line       cells.Line // replaces the text, and shows by itself whether it is chosen; usually nil
+	below      []cells.Line
 	done       bool
 	open       func()
 }
@@ -44,6 +45,7 @@ func newMenu(app *screen.App, head func(width int) []cells.Line, entries func() 
 
 // Keys implements [screen.Screen]. The hint for enter says what the chosen entry starts.
 func (m *menu) Keys() []screen.Key {
+	m.move(0) // the entries may have become fewer
 	m.keys[0].Hints[0].Text = cmp.Or(m.entries()[m.chosen].action, txt.HintOpen)
 	return m.keys
 }
@@ -54,14 +56,21 @@ func (m *menu) move(by int) { m.chosen = max(0, min(m.chosen+by, len(m.entries()
 
 // Mouse implements [screen.Screen]. A click opens an entry.
 func (m *menu) Mouse(_, y, wheel int) {
-	rows, _ := m.rows()
-	switch y -= top; {
-	case wheel != 0:
+	if wheel != 0 {
 		m.move(wheel)
-	case y >= 0 && y < len(rows) && rows[y].entry != nil:
-		m.chosen = rows[y].index
+	} else if i := m.entryAt(y); i >= 0 {
+		m.chosen = i
 		m.open()
 	}
+}
+
+// entryAt returns the index of the entry in a row of the terminal, or -1.
+func (m *menu) entryAt(y int) int {
+	rows, _ := m.rows()
+	if y -= m.frame().Y; y >= 0 && y < len(rows) && rows[y].entry != nil {
+		return rows[y].index
+	}
+	return -1
 }
 
 // popToNext closes the top screen. If a menu has opened it, popToNext chooses the next entry and reports true.

@@ -1,4 +1,4 @@
-package score
+package board
 
 import (
 	"fmt"
@@ -24,19 +24,21 @@ var (
 // ReadLock names the end of a path.
 var ReadLock = i18n.New("The whole lock, in one file", "完整实现（单文件）")
 
-// OpenPaths pushes the list of all approaches. The library must have some.
+// OpenPaths pushes the list of all approaches, at the first unfinished one. The library must have some.
 func OpenPaths(app *screen.App) {
-	app.Push(newMenu(app, titled(app, PathsTitle, PathsAbout), func() []entry { return pathEntries(app, i18n.Text{}) }))
+	m := newMenu(app, titled(app, PathsTitle, PathsAbout), func() []entry { return pathEntries(app) })
+	m.move(slices.IndexFunc(m.entries(), func(e entry) bool { return !e.done }))
+	app.Push(m)
 }
 
 func titled(app *screen.App, title, text i18n.Text) func(width int) []cells.Line {
 	return func(width int) []cells.Line {
 		head := []cells.Line{{{Text: title.In(app.Lang), Look: looks.Title}}}
-		return append(head, cells.Wrap(cells.Line{{Text: text.In(app.Lang)}}, width)...)
+		return slices.Concat(head, app.Theme.Markdown(text.In(app.Lang), width), []cells.Line{nil})
 	}
 }
 
-func pathEntries(app *screen.App, heading i18n.Text) (all []entry) {
+func pathEntries(app *screen.App) (all []entry) {
 	approaches := app.Library.Approaches()
 	width := 0
 	for _, a := range approaches {
@@ -45,7 +47,7 @@ func pathEntries(app *screen.App, heading i18n.Text) (all []entry) {
 	for _, a := range approaches {
 		done := slicex.Count(a.Lessons, func(id string) bool { return app.Progress.Lesson(id).Done })
 		all = append(all, entry{
-			heading: heading, text: card.Pad(a.Name.In(app.Lang), width+2) + a.Idea.In(app.Lang),
+			text: card.Pad(a.Name.In(app.Lang), width+2) + a.Idea.In(app.Lang),
 			note: fmt.Sprintf("%d/%d", done, len(a.Lessons)), done: done == len(a.Lessons),
 			open: func() { openPath(app, a) },
 		})
@@ -69,7 +71,7 @@ func openPath(app *screen.App, a catalog.Approach) {
 func (p *Path) steps() (all []entry) {
 	app := p.app
 	for _, id := range p.approach.Lessons {
-		e := lessonEntry(app, id, i18n.Text{})
+		e := lessonEntry(app, id)
 		link, action := app.Resume(app.Chapters.Find(id))
 		e.action, e.open = i18n.Same(action), func() { app.Open(link) }
 		all = append(all, e)

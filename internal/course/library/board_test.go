@@ -1,0 +1,83 @@
+package library
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/analysis/attacks"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/sim/runner"
+	"github.com/lockstep-sim/lockstep/sim/script"
+)
+
+func TestBoard_cellsSayWhatTheirRunsShow(t *testing.T) {
+	type shows struct{ says, broken, claims string }
+	rows := []map[bool]shows{{
+		false: {"B never gets", "eventual-release", "owner at end = A"},
+		true:  {"wait out the TTL", "", "B.acquire = ok; B.acquire.at > 30s"},
+	}, {
+		false: {"removes B's lock", "one-at-work only-owner-releases", "C.try = ok"},
+		true:  {"still lost its lease", "", "C.try = not-acquired; B.release = ok; A.release = not-held; A.work.at < 30s"},
+	}, {
+		false: {"while A still works", "one-at-work", "B.acquire.at < 100s"},
+		true:  {"until A is done", "", "B.acquire.at > 100s; A.release = ok"},
+	}, {
+		false: {"replaces B's", "no-stale-write one-at-work", "value price at end = 80"},
+		true:  {"two are still at work", "one-at-work", "A.write = rejected; value price at end = 120"},
+	}}
+	lib := New(nil)
+	board, err := lib.Board()
+	if err != nil || len(board.Rows) != len(rows) {
+		t.Fatalf("%d rows, %v", len(board.Rows), err)
+	}
+	for y, row := range board.Rows {
+		for x, cell := range row.Cells {
+			rec, err := lib.Open(t.Context(), cell.ID, findCell(cell.ID).entry(i18n.English).Variants[0].Name)
+			if err != nil {
+				t.Fatal(err)
+			}
+			want, says := rows[y][x > y], catalog.TextIn(rec, i18n.English).Summary
+			broken := strings.Join(slices.Sorted(slices.Values(rec.Trace.Broken())), " ")
+			if cell.Passed != (x > y) || broken != want.broken ||
+				says != cell.Text.En || !strings.Contains(says, want.says) {
+				t.Errorf("%+v breaks %q and ends with %q, want %+v", cell, broken, says, want)
+			}
+			checkCellClaims(t, cell.ID, want.claims)
+		}
+	}
+}
+
+func checkCellClaims(t *testing.T, id, claims string) {
+	sc, err := Load(id)
+	if err != nil {
+		t.Fatal(err)
+	}
+	expects := "\nexpect " + strings.ReplaceAll(claims, "; ", "\nexpect ")
+	if sc, err = script.Parse(id, []byte(sc.Text()+expects)); err != nil {
+		t.Fatal(err)
+	}
+	r, err := runner.Settings{Scenario: sc}.Run(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, o := range r.Expects {
+		if o.Status != runner.Met {
+			t.Errorf("%s: %s, but got %s", id, o.Text, o.Got)
+		}
+	}
+}
+
+func TestBoard_leavesOutNoFailure(t *testing.T) {
+	for _, row := range attacks.Rows {
+		if _, shown := boardRows[row.Name]; shown {
+			continue
+		}
+		for _, lock := range attacks.Versions {
+			if cell, err := row.Run(t.Context(), lock); !cell.Passed {
+				t.Errorf("%s fails %s, which is not on the board: %v", lock.Name, row.Name, err)
+			}
+		}
+	}
+}

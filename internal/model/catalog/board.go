@@ -1,0 +1,61 @@
+package catalog
+
+import "github.com/lockstep-sim/lockstep/internal/base/i18n"
+
+// Board ends the course: its attacks against each version of its lock.
+type Board struct {
+	Versions []i18n.Text
+	Rows     []BoardRow
+}
+
+// BoardRow is an attack, with a cell for each version.
+type BoardRow struct {
+	Title i18n.Text
+	Cells []BoardCell
+}
+
+// BoardCell is the result of an attack on a version.
+type BoardCell struct {
+	ID     string // of its run, which no chapter lists
+	Passed bool
+	Text   i18n.Text // plain text: the harm, or what happens instead and what remains
+}
+
+// BoardPrefix begins the ID of each cell.
+const BoardPrefix = "board/"
+
+// The plain texts around the board.
+var (
+	BoardTitle = i18n.New("Your lock, attack by attack", "五代锁，逐个故障过一遍")
+	BoardAbout = i18n.New("The course's attacks against the five versions of its lock. Each mark opens its run.",
+		"用课程里的故障逐一检验五代 Redis 锁，每一格都能打开看运行过程。")
+	ShowBoard   = i18n.New("Show the board (it spoils the fixes)", "现在就看总表（会剧透各课的改法）")
+	LimitsTitle = i18n.New("What no lock can do", "锁做不到的事")
+	Limits      = i18n.New("No lock stops a frozen holder; a token only protects the data. "+
+		"A failover can even repeat a token, so let the database have the last word.",
+		"任何锁都拦不住停顿过的持有者，token 保护的只是数据。主从切换后连 token 都可能重复，所以最终要靠数据库兜底。")
+	SeeAgain = i18n.New("Worth another look", "值得再看")
+)
+
+// The invitation to the exercise "own", in plain text.
+var (
+	OwnTitle   = i18n.New("Write your own lock, in Go, Java or Python", "用 Go、Java 或 Python 自己写一把锁")
+	OwnCommand = i18n.New("lockstep practice start own --in go", "lockstep practice start own --lang zh --in go")
+	OwnNeeds   = i18n.New("Go needs nothing more. Java and Python need Linux or WSL and a C compiler.",
+		"用 Go 不必另装别的；Java 和 Python 需要 Linux 或 WSL，以及 C 编译器。")
+)
+
+// OwnSteps is the invitation without its title, and Invitation is all of it. Both are Markdown.
+var (
+	OwnSteps   = i18n.Sprintf("`%s` (or java, python)\\\n%s", "`%s`（或 java、python）\\\n%s", OwnCommand, OwnNeeds)
+	Invitation = i18n.Sprintf("**%s**\\\n%s", "**%s**\\\n%s", OwnTitle, OwnSteps)
+)
+
+// BuildsLock reports whether the course builds a lock. Only such a course has a board and invitations.
+func (c *Content) BuildsLock() bool { return len(c.Approaches()) > 0 }
+
+// Invites reports whether a lesson finishes the course's lock, and so ends with the [Invitation].
+func (c *Content) Invites(lesson string) bool {
+	built, offered := c.FinishedLock(lesson)
+	return offered && lesson == built.Lessons[len(built.Lessons)-1]
+}
