@@ -89,13 +89,17 @@ func (a *app) exerciseCommand(use, short string, dirAt int, act exerciseAction) 
 		if len(args) < dirAt || len(args) > dirAt+1 {
 			return fmt.Errorf(i18n.New("usage: lockstep practice %s", "用法：lockstep practice %s").In(a.lang), use)
 		}
-		f := practice.Folder{Dir: ".", Lang: a.lang, Progress: a.exerciseProgress(a.lang)}
+		f := practice.Folder{Dir: ".", Lang: a.lang}
 		if len(args) > dirAt {
 			f.Dir = filepath.Clean(args[dirAt])
 		}
 		if dirAt == 0 { // the exercise exists already
 			f.Dir = practice.Locate(f.Dir)
+			if !a.langGiven {
+				a.lang = f.StartedIn()
+			}
 		}
+		f.Lang, f.Progress = a.lang, a.exerciseProgress(a.lang)
 		// Children have their own process group, so a closing terminal does not end them.
 		ctx := cmd.Context()
 		if !signal.Ignored(syscall.SIGHUP) { // as under nohup
@@ -222,6 +226,9 @@ func (a *app) hintExercise(_ context.Context, f practice.Folder, _ []string) (te
 	if open == len(e.Hints)-1 {
 		text += i18n.New("The next hint gives the fix.\n", "下一条提示会给出改法。\n").In(f.Lang)
 	}
+	if width, _, isTerminal := a.verdictRoom(); isTerminal {
+		text = wrapVerdict(text, width)
+	}
 	return text, err
 }
 
@@ -258,6 +265,10 @@ func howToPlay(f practice.Folder) string {
 
 // howToGoOn names the command for the exercise that follows a solved one.
 func howToGoOn(f practice.Folder, solved practice.Exercise) string {
+	if solved.Language != "" {
+		return i18n.New("Go on with the course:       lockstep\nCheck the lock of your team: lockstep help break\n",
+			"继续上课：lockstep --lang zh\n检查工作中用的锁：lockstep help break --lang zh\n").In(f.Lang)
+	}
 	next, e, ok := f.Next(solved)
 	if !ok {
 		return i18n.New("No later exercise is left. For the list: lockstep practice\n",

@@ -55,7 +55,7 @@ func TestPractice_startOwn(t *testing.T) {
 	}
 	wantParts(t, commandLine("practice start own --in Go --lang zh"), statusOK, "cd practice-own")
 	wantParts(t, commandLine("practice start own --in go"), statusUsage, "not empty")
-	wantParts(t, commandLine("practice hint own"), statusOK, "Whoever creates the key")
+	wantParts(t, commandLine("practice hint own"), statusOK, "谁创建了 key")
 	if code, _ := os.ReadFile("practice-own/lock.go"); !strings.Contains(string(code), "请实现") {
 		t.Errorf("the skeleton is not the Chinese one:\n%s", code)
 	}

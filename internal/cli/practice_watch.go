@@ -144,7 +144,7 @@ func (w *exerciseWatcher) offerHints(ctx context.Context, v practice.Verdict) er
 	}
 	canPlay := v.Recording != nil && w.input != nil && canRedraw(w.app.out.w) && w.app.terminal()
 	if canPlay {
-		footer = i18n.New("Save to check again. With Enter: p step through, h hint, l lesson. Ctrl-C quits.\n",
+		footer = i18n.New("Save to check again. Or type p (play it), h (hint) or l (lesson), and Enter.\n",
 			"保存后自动检查。输入字母并回车：p 逐步查看，h 提示，l 相关课程。Ctrl-C 退出。\n").In(f.Lang)
 	} else if v.Recording != nil {
 		footer = howToPlay(f) + footer
@@ -174,23 +174,23 @@ func (w *exerciseWatcher) offerHints(ctx context.Context, v practice.Verdict) er
 
 // play opens the failed run or its lesson in the player, until the learner quits it or saves.
 func (w *exerciseWatcher) play(ctx context.Context, lesson bool) error {
-	name := w.folder.Story()
+	name, variant := w.folder.Story(), ""
 	if lesson {
 		e, _, err := w.folder.Exercise()
 		if err != nil {
 			return err
 		}
-		name = e.Lesson
+		name, variant, _ = strings.Cut(e.Lesson, " --variant ")
 	}
 	opts := w.app.screenOptions(&screenFlags{})
 	opts.QuitAfterLesson = true
-	return w.app.play(ctx, name, &momentFlags{}, opts)
+	return w.app.play(ctx, name, &momentFlags{variant: variant}, opts)
 }
 
 // offerNext moves to the next exercise on Enter. It ends the loop if there is none, or no input.
 func (w *exerciseWatcher) offerNext(ctx context.Context, v practice.Verdict) error {
 	next, e, ok := w.folder.Next(w.exercise)
-	if !ok || w.input == nil {
+	if !ok || w.input == nil || w.exercise.Language != "" {
 		w.finished = true
 		return w.show(v, howToGoOn(w.folder, w.exercise))
 	}

@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"time"
+	"unicode/utf8"
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/vet"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -61,6 +62,9 @@ func (f Folder) judge(ctx context.Context) (Verdict, error) {
 		return Verdict{}, f.errorf(i18n.New("%s is missing: restore it, or start the exercise again in a new folder",
 			"找不到 %s：请恢复这个文件，或换一个目录重新开始这道题"), f.path(e.File()))
 	}
+	if code, _ := os.ReadFile(f.path(e.File())); !utf8.Valid(code) {
+		return Verdict{Text: i18n.New("Save %s as UTF-8.\n", "请把 %s 保存为 UTF-8 编码。\n").Format(f.Lang, e.File())}, nil
+	}
 	scratch, err := os.MkdirTemp("", "lockstep-practice-")
 	if err != nil {
 		return Verdict{}, err
@@ -103,7 +107,7 @@ func (f Folder) doesNotCompile(log string) string {
 
 // Complaints of the go command about the learner's files, and about the call of New.
 var (
-	inCode  = regexp.MustCompile(`(?m)^(\.[/\\]\S+\.go:\d+|[^/\\\s]+\.go:\d+:\d+: (no required module|package .* is not in std))`)
+	inCode  = regexp.MustCompile(`(?m)^(\.[/\\]\S+\.go:\d+|[^/\\\s]+\.go:\d+:\d+: (expected |no required module|package .* is not in std))`)
 	inCheck = regexp.MustCompile(`(?m)^check[/\\]main\.go:.*(mylock\.|judge\.Mutex)`)
 )
 

@@ -2,8 +2,10 @@ package practice
 
 import (
 	"context"
+	"errors"
 	"io/fs"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"strings"
 	"sync"
@@ -22,6 +24,10 @@ func (f Folder) judgeBehindDriver(ctx context.Context, l Language, scratch strin
 	if found, _ := fs.Glob(os.DirFS(f.Dir), toolchains[l].library); found == nil {
 		return Verdict{}, f.errorf(i18n.New("the Redis client is not installed yet. In %s, run: %s",
 			"还没有安装 Redis 客户端。请在 %s 目录里运行：%s"), shell.Path(f.absolute(".")), l.Install())
+	}
+	if strings.Contains(f.absolute("."), ":") {
+		return Verdict{}, f.errorf(i18n.New("Java and Python cannot load code from a path with a colon: move %s",
+			"路径里有冒号时，Java 和 Python 无法加载代码：请移动 %s"), shell.Path(f.absolute(".")))
 	}
 	f.report(i18n.New("Compiling", "正在编译"), 0)
 	prepare := f.preparePython
@@ -70,9 +76,18 @@ func (f Folder) prepareJava(ctx context.Context, scratch string) (driver []strin
 	if err := create(source, embedded("driver/LockstepDriver.java")); err != nil {
 		return nil, "", err
 	}
+	code, err := os.ReadFile(f.path("MyLock.java"))
+	if err != nil {
+		return nil, "", err
+	}
+	lock := filepath.Join(scratch, "MyLock.java")
+	if err := create(lock, strings.TrimPrefix(string(code), "\uFEFF")); err != nil { // javac refuses a byte order mark
+		return nil, "", err
+	}
 	_, complaint, err = f.compile(ctx, "javac", "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC", "-J-Dfile.encoding=UTF-8",
 		"-XDignore.symbol.file", "-XDstringConcat=inline", "-proc:none", "-encoding", "UTF-8", "-nowarn", "-Xmaxerrs", "2",
-		"-cp", "lib/*", "-sourcepath", ".", "-d", scratch, "MyLock.java", source)
+		"-cp", "lib/*", "-sourcepath", ".", "-d", scratch, lock, source)
+	complaint = strings.ReplaceAll(complaint, lock, "MyLock.java")
 	if before, _, inDriver := strings.Cut(complaint, source); inDriver {
 		complaint = before + textKeepNames.Format(f.Lang, "MyLock, tryLock, unlock, token") +
 			i18n.New("The class must not be in a package.\n", "这个类不能放在 package 里。\n").In(f.Lang)
@@ -88,6 +103,9 @@ func (f Folder) compile(ctx context.Context, name string, args ...string) (print
 	cmd.Dir, cmd.Stdout, cmd.Stderr = f.Dir, &stdout, &stderr
 	if err = cmd.Run(); err != nil && cmd.ProcessState != nil {
 		return "", f.doesNotCompile(stderr.String()), nil
+	}
+	if errors.Is(err, exec.ErrNotFound) {
+		err = f.errorf(i18n.New("the check needs %s: install it, or add it to PATH", "检查需要 %s：请先安装，或把它加入 PATH"), name)
 	}
 	return stdout.String(), "", err
 }

@@ -28,7 +28,7 @@ type Exercise struct {
 	Number                int      // from 1; 0 for the exercise "own"
 	Language              Language // set only for that one
 	Title, Store, Symptom string
-	Lesson                string   // the beginning of a related lesson's ID
+	Lesson                string   // the beginning of a related lesson's ID; " --variant NAME" may follow
 	Hints                 []string // the last one gives the fix
 }
 

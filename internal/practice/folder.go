@@ -72,10 +72,11 @@ func (f Folder) Start(ctx context.Context, e Exercise, from Origin) error {
 	if err != nil {
 		return err
 	}
+	start := state{Exercise: e.Number, Language: e.Language, Chinese: f.Lang == i18n.Chinese}
 	var written []string
 	for _, file := range append(code,
 		[2]string{"README.md", page},
-		[2]string{stateFile, state{Exercise: e.Number, Language: e.Language}.String()}, // last: it marks the folder as complete
+		[2]string{stateFile, start.String()}, // last: it marks the folder as complete
 	) {
 		path := f.path(file[0])
 		if err := create(path, file[1]); err != nil {

@@ -35,12 +35,16 @@ var wrongInPython = []attempt{
 	try("blind renewal", "✗ A works.*evicts", pyRenew, "return self.redis.pexpire(self.key, self.ttl_ms)"),
 	try("renewal in seconds", "✗ A works.*crashes", "'PEXPIRE'", "'EXPIRE'"),
 	try("GET, then PEXPIRE", "✗ The final", pyRenew, "return "+pyOurs+" and self.redis.pexpire(self.key, self.ttl_ms)"),
+	try("gives up at the first error", "✗ A works.*cannot reach", "continue", "renewed = False"),
+	try("catches the wrong error", "✗ A works.*redis.exceptions.TimeoutError", "except Exception", "except TimeoutError"),
 	try("fixed interval", "✗ The final", "self.ttl_ms / 3000", "10"),
 	try("no timer", "✗ A is cut off", "self.timer.start()", "pass"),
 	try("late timer", `✗ A is cut off.*told only at 33\.33`, "/ 1000 -", "/ 900 -"),
 	try("ignores the answer", "✗ A is cut off.*evicts", "if not renewed", "if False"),
 	try("counts from the reply", "✗ The final", "self.expire_after(sent)", "self.expire_after(time.monotonic())"),
 	try("renews after a failed release", "✗ The final", "self.done.set()", "pass", pyRelease, pyRelease+"; self.done.set()"),
+	try("token as owner", "✗ The final.*same value", "'SET', KEYS[1], ARGV[1],", "'SET', KEYS[1], (redis.call('GET', KEYS[2]) or 0) + 1,",
+		"self.token = token", "self.token = self.owner = token"),
 	try("constant token", "✗ A freezes", "self.token = token", "self.token = 1"),
 	try("clock as token", "✗ A freezes.*clock", "self.token = token", "self.token = time.time_ns() // 1000"),
 	try("SET, then INCR", "✗ A freezes", pyTake, "return "+pySet+` and self.redis.incr("n")`),
@@ -70,9 +74,15 @@ var rightInPython = []attempt{
 		"= self.take()", "= "+pySet+" and self.take()"),
 	try("renews with SET XX", solved, "'PEXPIRE', KEYS[1],", "'SET', KEYS[1], ARGV[1], 'XX', 'PX',"),
 	try("half the TTL, with a margin", solved, "/ 3000", "/ 2000", "/ 1000 -", "/ 1100 -"),
-	try("gives up at the first error", solved, "continue", "renewed = False"),
 	try("unlock reports a loss", solved, pyRelease, "assert "+pyRelease),
 	try("a second key that expires", solved, "then return redis.call('INCR'", "then redis.call('SET', KEYS[1] .. ':info', 'x', 'PX', ARGV[2]) return redis.call('INCR'"),
+	try("deadline in a lasting hash", solved, "class MyLock", `
+LIVE = "local t = redis.call('TIME') local now = t[1] * 1000 + math.floor(t[2] / 1000) local live = tonumber(redis.call('HGET', KEYS[1], 'until') or 0) > now "
+OURS = LIVE + "if not live or redis.call('HGET', KEYS[1], 'owner') ~= ARGV[1] then return 0 end "
+ACQUIRE = LIVE + "if live then return 0 end redis.call('HSET', KEYS[1], 'owner', ARGV[1], 'until', now + ARGV[2]) return redis.call('INCR', KEYS[2])"
+RENEW = OURS + "redis.call('HSET', KEYS[1], 'until', now + ARGV[2]) return 1"
+RELEASE = OURS + "return redis.call('HSET', KEYS[1], 'until', 0)"
+class MyLock`),
 	try("saved on Windows", solved, "\n", "\r\n", "import threading", "\uFEFFimport threading"),
 }
 
@@ -83,8 +93,11 @@ var inJava = []attempt{
 	try("loop", `MyLock.java:37: This code never`, "token = run(ACQUIRE);", "while (token == 0) {}"),
 	try("retry", `MyLock.java:31: This request is repeated`, "token = run(ACQUIRE);", "while (token == 0) token = run(ACQUIRE);"),
 	try("print", `first output:\nok\n.*✗ A freezes`, "return token;", `System.out.println("ok"); return 0;`),
+	try("saved on Windows", "✗ A freezes", "\n", "\r\n", "import java.time", "\uFEFFimport java.time", "return token", "return 0"),
+	try("not UTF-8", "Save MyLock.java as UTF-8", "The next", "\xcb\xf8"),
+	try("exit", "ended its own process", "token = run(ACQUIRE);", "System.exit(0);"),
 	try("thread as owner", "✗ A releases", "UUID.randomUUID().toString()", "Thread.currentThread().getName()"),
-	try("watchdog dies", "✗ A is cut off", "// The next", "throw e; //", "expiry = timers", "// "),
+	try("watchdog dies", "✗ A works.*cannot reach", "// The next", "throw e; //"),
 }
 
 var inGo = []attempt{

@@ -104,7 +104,7 @@ func TestOwn_staircase(t *testing.T) {
 				{"PX", "✗ A releases late.*A removes B's lock", edits[2:]},
 				{"owner", "✗ A works past.*at the same time", edits[4:]},
 				{"watchdog", "✗ A is cut off.*at the same time", edits[6:]},
-				{"warning", "✗ A freezes.*A overwrites what B", edits[8:]},
+				{"warning", "✗ A freezes.*A has no token", edits[8:]},
 				{"token", solved, nil},
 			})
 		})
@@ -161,6 +161,16 @@ func TestOwn_hintsFollowTheRedRow(t *testing.T) {
 		if e, open, err := f.Hint(); err != nil || open != step.open || e.Lesson != step.lesson {
 			t.Errorf("got hint %d on %s, %v; want %+v", open, e.Lesson, err, step)
 		}
+	}
+}
+
+func TestOwn_remembersItsLang(t *testing.T) {
+	f := Folder{Dir: t.TempDir(), Lang: i18n.Chinese}
+	must(t, f.Start(t.Context(), Own(Go, 0, f.Lang), Self()))
+	f.Lang = i18n.English
+	f.remember(Verdict{Passed: true})
+	if got := f.StartedIn(); got != i18n.Chinese {
+		t.Errorf("StartedIn = %q", got)
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"path/filepath"
 	"strconv"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -21,6 +22,8 @@ type state struct {
 	Hints    int  `json:"hints"`  // how many are open
 	Solved   bool `json:"solved"` // the last check passed
 
+	Chinese bool `json:"chinese"` // the exercise was started in that language
+
 	// These are set for the exercise "own".
 	Language Language `json:"language"`
 	Row      int      `json:"row"` // of the board, from 0: the one that the hints are for
@@ -32,6 +35,9 @@ func (s state) String() string {
 		text = fmt.Sprintf(`"language": %q, "row": %d`, s.Language, s.Row)
 	}
 	text += fmt.Sprintf(`, "hints": %d`, s.Hints)
+	if s.Chinese {
+		text += `, "chinese": true`
+	}
 	if s.Solved {
 		text += `, "solved": true`
 	}
@@ -50,7 +56,7 @@ func (f Folder) state() (s state, err error) {
 	if errors.Is(err, fs.ErrNotExist) {
 		number, _ := strconv.Atoi(f.Dir) // 0 unless the learner named an exercise
 		name := strconv.Itoa(max(number, 1))
-		if f.Dir == OwnName || f.Dir == DefaultDir(0) {
+		if f.Dir == OwnName || filepath.Base(f.absolute(".")) == DefaultDir(0) {
 			name = OwnName
 		}
 		return s, f.errorf(i18n.New("no exercise in %q (%s is missing): name an exercise's folder, or run: lockstep practice start %s",
@@ -94,6 +100,14 @@ func (f Folder) Hint() (e Exercise, hints int, err error) {
 	}
 	s.Hints = hints + 1
 	return e, s.Hints, f.save(s)
+}
+
+// StartedIn returns Chinese if the exercise was started in that language, and otherwise f.Lang.
+func (f Folder) StartedIn() i18n.Lang {
+	if s, err := f.state(); err == nil && s.Chinese {
+		return i18n.Chinese
+	}
+	return f.Lang
 }
 
 // Solved reports whether the folder holds an exercise whose last check passed.

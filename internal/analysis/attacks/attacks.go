@@ -35,7 +35,7 @@ var Rows = []Row{
 	{"crash", i18n.New("A crashes", "A 崩溃"), 2},
 	{"release", i18n.New("A releases late", "A 过期后才释放"), 3},
 	{"work", i18n.New("A works past its TTL", "A 的业务超过 TTL"), 4},
-	{"cut", i18n.New("A is cut off", "A 断网"), 4},
+	{"cut", i18n.New("A is cut off, or loses its key", "A 断网或丢了 key"), 4},
 	{"write", i18n.New("A freezes, then writes", "A 停顿后再写入"), 6},
 }
 
@@ -106,7 +106,11 @@ func (r Row) Run(ctx context.Context, lock Lock) (Cell, error) {
 
 func judge(run *runner.Result) Cell {
 	cell := Cell{Run: run, Attack: descriptions[strings.TrimRight(run.Variant, "-123456789")]}
+	own := run.Settings.Lock
 	for _, outcome := range run.Expects {
+		if own != nil && own.Library.Opaque && strings.Contains(outcome.Text, "only-owner") {
+			continue // no key shows the owner, so only the clients' behaviour counts
+		}
 		if outcome.Status != runner.Met {
 			cell.Harm, cell.Step = harm(run.Trace, outcome)
 			return cell

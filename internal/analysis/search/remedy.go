@@ -132,6 +132,16 @@ func passesFence(f *Finding) bool {
 	return f.run().fenced() && writesToken(f.Trace.Event(f.Violation.Step))
 }
 
+// reusesOwnerID reports whether the client that touches another's lock has stored the same value earlier.
+func reusesOwnerID(f *Finding) bool {
+	current, _ := f.keyAt(f.Violation.Step - 1)
+	intruder := f.Trace.Event(f.Violation.Step).Peer
+	return lastEvent(f.Trace, f.Violation.Step-1, func(e *trace.Event) bool {
+		key, changed := lockKey(e, f.run().lock())
+		return changed && makesOwner(e, intruder) && key.Value == current.Value
+	}) != nil
+}
+
 func missesAnswer(f *Finding) bool { return f.run().unansweredWrite(f.Violation) != nil }
 
 // missesWakeUp reports whether a waiter relies on notifications, and a deviation has cost it one.
@@ -149,8 +159,10 @@ func missesWakeUp(f *Finding) bool {
 func hasLeft(f *Finding) bool { return !ownerWaits(f) && !under(story.Crash)(f) }
 
 // lastKey returns the state of the lock's key at the violation, and the event that has set it, or nil.
-func (f *Finding) lastKey() (key trace.KeyChange, set *trace.Event) {
-	set = lastEvent(f.Trace, f.Violation.Step, func(e *trace.Event) (changed bool) {
+func (f *Finding) lastKey() (key trace.KeyChange, set *trace.Event) { return f.keyAt(f.Violation.Step) }
+
+func (f *Finding) keyAt(step int) (key trace.KeyChange, set *trace.Event) {
+	set = lastEvent(f.Trace, step, func(e *trace.Event) (changed bool) {
 		key, changed = lockKey(e, f.run().lock())
 		return changed
 	})
@@ -183,6 +195,8 @@ func ownerWaits(f *Finding) bool {
 }
 
 var remedies = []remedy{
+	{"only-owner-releases", both(removesBlindly, reusesOwnerID), "redis/03", "", randomID},
+	{"only-owner-renews", reusesOwnerID, "redis/06", "", randomID},
 	{"only-owner-releases", removesBlindly, "redis/03", "", i18n.New(
 		"Whatever removes the lock should check its owner in the same step on the server, by an id that no other client has.",
 		"删除锁之前要校验持有者的唯一标识，而且校验和删除必须在服务端原子执行。")},
@@ -208,7 +222,7 @@ var remedies = []remedy{
 	{"mutual-exclusion", under(story.ClientClock), "database/03", "", i18n.New(
 		"Only the store's clock should end a lease, never a client's time of day.", "锁是否过期要以锁服务的时钟为准，不能依赖客户端的系统时间。")},
 	{"mutual-exclusion", both(inCall(Hold), trustsLateReply), "redis/24", "zookeeper/05", i18n.New(
-		"A lease should count from when its request was sent, not from the reply.", "过期时间要从发出请求时算起，不能从收到响应时算起。")},
+		"A lease should count from when its request was sent, and the warning should not wait for a reply.", "过期时间要从发出请求时算起，丢锁通知也不能等响应回来才发。")},
 	{"mutual-exclusion", both(because(warnedLate), under(story.Partition)), "redis/23", "zookeeper/05", i18n.New(
 		"A holder that cannot reach the store should give up by its own clock, before its lease ends.", "持有者连不上锁服务时，要靠本地计时，在锁过期之前主动放弃。")},
 	{"mutual-exclusion", because(warnedLate), "redis/05", "", i18n.New(
@@ -225,7 +239,7 @@ var remedies = []remedy{
 		"这个 key 没有过期时间。凡是写入锁的请求，都要同时设置过期时间。")},
 	{stays, both(hasLeft, stillRenewed), "redis/07", "", i18n.New(
 		"Renewal should stop after every release and every failed attempt, however the call has ended.",
-		"只要调用过释放，或者加锁失败，就要停止续期，不管调用是怎么结束的。")},
+		"只要调用过释放，或者加锁失败，就要停止续期，无论调用成功还是出错。")},
 	{"no-orphan", both(inCall(Acquire), missesAnswer), "redis/26", "zookeeper/06", i18n.New(
 		"After a lost answer, a client should ask the store what its request has done.",
 		"响应丢失时，请求可能已经生效，所以要向锁服务查询结果。")},
@@ -238,6 +252,10 @@ var remedies = []remedy{
 		"释放锁要把锁服务里的记录清理干净，请求失败就重试。")},
 	{"no-forgotten-waiter", missesWakeUp, "redis/20", "zookeeper/07", lookAgain},
 }
+
+var randomID = i18n.New(
+	"Both clients have stored the same value. Store a new random id each time, and check it on the server.",
+	"两个客户端写入了相同的 value。每次加锁都要生成新的随机 id，并在服务端校验。")
 
 var countOnServer = i18n.New(
 	"The store should give the token in the same step as the lock, from a counter that is never deleted and never expires.",

@@ -102,8 +102,8 @@ func (c *boardCell) scenario() (*script.Scenario, error) {
 	}
 	settings, shown := result.Run.Settings, *result.Run.Scenario
 	settings.Scenario, shown.Title = &shown, c.row.Title.En+": "+c.lock.Title.En
-	if boardRows[c.row.Name].ending != "data" { // the price would only be an idle lane
-		shown.Resources, shown.Expects = nil, nil
+	if boardRows[c.row.Name].ending != "data" { // its run has no data to check
+		shown.Expects = nil
 		shown.Checks = slicex.Filter(shown.Checks, func(w script.Word) bool { return w.Text != "no-stale-write" })
 	}
 	src, err := settings.File(context.Background())

@@ -8,6 +8,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/analysis/attacks"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
@@ -27,6 +28,7 @@ func TestBoard_cellsSayWhatTheirRunsShow(t *testing.T) {
 		false: {"replaces B's", "no-stale-write one-at-work", "value price at end = 80"},
 		true:  {"two are still at work", "one-at-work", "A.write = rejected; value price at end = 120"},
 	}}
+	refused := map[int]string{1: "not-held", 3: "rejected"} // by row
 	lib := New(nil)
 	board, err := lib.Board()
 	if err != nil || len(board.Rows) != len(rows) {
@@ -45,6 +47,10 @@ func TestBoard_cellsSayWhatTheirRunsShow(t *testing.T) {
 				t.Errorf("%+v breaks %q and ends with %q, want %+v", cell, broken, says, want)
 			}
 			checkCellClaims(t, cell.ID, want.claims)
+			refusal := func(step int) bool { return rec.Trace.Event(step).Outcome == refused[y] }
+			if cell.Passed && refused[y] != "" && !slices.ContainsFunc(timeline.New(rec.Trace).Stops, refusal) {
+				t.Errorf("%s does not stop at A's refused request", cell.ID)
+			}
 		}
 	}
 }

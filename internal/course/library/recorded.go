@@ -40,6 +40,9 @@ func (r *recorded) Chapters(lang i18n.Lang) []catalog.Chapter {
 	entry := catalog.Lesson{ID: RecordedID, Title: script.Printable(filepath.Base(r.path)), Question: r.run.Summary, Variants: []catalog.Variant{
 		{Name: o.variant, Text: o.invariants(lang), Verdict: o.verdict(catalog.Unjudged)},
 	}}
+	if r.run.Summary != "" { // it says the same in plain words
+		entry.Variants[0].Text = ""
+	}
 	return append([]catalog.Chapter{{Title: ownTitle.In(lang), Lessons: []catalog.Lesson{entry}}}, r.Library.Chapters(lang)...)
 }
 

@@ -26,7 +26,7 @@ const BoardPrefix = "board/"
 
 // The plain texts around the board.
 var (
-	BoardTitle = i18n.New("Your lock, attack by attack", "五代锁，逐个故障过一遍")
+	BoardTitle = i18n.New("The board, attack by attack", "总表：五代锁 × 四种故障")
 	BoardAbout = i18n.New("The course's attacks against the five versions of its lock. Each mark opens its run.",
 		"用课程里的故障逐一检验五代 Redis 锁，每一格都能打开看运行过程。")
 	ShowBoard   = i18n.New("Show the board (it spoils the fixes)", "现在就看总表（会剧透各课的改法）")
@@ -47,7 +47,8 @@ var (
 
 // OwnSteps is the invitation without its title, and Invitation is all of it. Both are Markdown.
 var (
-	OwnSteps   = i18n.Sprintf("`%s` (or java, python)\\\n%s", "`%s`（或 java、python）\\\n%s", OwnCommand, OwnNeeds)
+	OwnSteps = i18n.Sprintf("`%s`\\\n`--in java` and `--in python` need Linux or WSL and a C compiler.",
+		"`%s`\\\n`--in java` 和 `--in python` 需要 Linux 或 WSL，以及 C 编译器。", OwnCommand)
 	Invitation = i18n.Sprintf("**%s**\\\n%s", "**%s**\\\n%s", OwnTitle, OwnSteps)
 )
 

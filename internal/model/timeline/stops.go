@@ -76,11 +76,12 @@ func (t *Timeline) findStops(unmarked int) []int {
 }
 
 // notableSteps stands in for an author's marks. From a step on, it returns every violation,
-// the first few faults, a driver's errors among them, the first few grants, and the first
-// contradiction between two violations; a crowd may have hundreds of contradictions.
+// the first few faults, a driver's errors among them, the first few grants, the first refused
+// write or release, and the first contradiction between two violations; a crowd may have
+// hundreds of contradictions.
 func (t *Timeline) notableSteps(from int) (steps []int) {
 	const most = 4 // faults, and as many grants
-	faults, grants, contradicted := 0, 0, false
+	faults, grants, contradicted, refused := 0, 0, false, false
 	for step := from; step <= t.Len(); step++ {
 		e := t.Trace.Event(step)
 		if len(e.Violations) > 0 {
@@ -93,6 +94,8 @@ func (t *Timeline) notableSteps(from int) (steps []int) {
 			steps, faults = append(steps, step), faults+1
 		} else if grants < most && t.beginsToHold(e) {
 			steps, grants = append(steps, step), grants+1
+		} else if !refused && (e.Outcome == "rejected" || e.Outcome == "not-held") {
+			steps, refused = append(steps, step), true
 		}
 	}
 	return steps

@@ -25,7 +25,8 @@ def own_line(stack: traceback.StackSummary) -> str:
 
 
 def describe(error: BaseException) -> str:
-    text = f"{own_line(traceback.extract_tb(error.__traceback__))}{type(error).__name__}: {error}"
+    name = f"{type(error).__module__}.{type(error).__name__}".removeprefix("builtins.")
+    text = f"{own_line(traceback.extract_tb(error.__traceback__))}{name}: {error}"
     return " ".join(text.split())[:300]
 
 

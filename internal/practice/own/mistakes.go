@@ -8,6 +8,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/libhost"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
+	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -31,8 +32,8 @@ var mistakes = map[string]i18n.Text{
 		"%s这段代码在等一个 mutex，虚拟时间因此停住了。请不要在请求或休眠期间持有 mutex。"),
 }
 
-// explain words an error, which may be nil, without the protocol. hangs means that more runs would only take long.
-func explain(err error) (text i18n.Text, hangs bool) {
+// explain words an error, which may be nil, without the protocol. fatal means that more runs would not help.
+func explain(err error) (text i18n.Text, fatal bool) {
 	if err == nil {
 		return text, false
 	}
@@ -51,6 +52,9 @@ func explain(err error) (text i18n.Text, hangs bool) {
 	if failure, ok := errors.AsType[*libhost.Failure](err); ok {
 		err = failure.Cause
 	}
+	if strings.Contains(err.Error(), "has exited") {
+		return i18n.New("Your code ended its own process.", "你的代码让进程退出了。"), true
+	}
 	cause := strings.ReplaceAll(err.Error(), "the driver", terms.Driver)
 	return i18n.Sprintf("A run could not be completed: %s", "有一次运行未能完成：%s", cause), false
 }
@@ -63,7 +67,7 @@ func mistake(name, line string) i18n.Text {
 var goFrame = regexp.MustCompile(`\bexercise\..*(?:\n\t.*/|\()([^/\n]+\.go:\d+)`)
 
 func goLine(stack string) string {
-	if m := goFrame.FindStringSubmatch(stack); m != nil {
+	if m := goFrame.FindStringSubmatch(stack); m != nil && !strings.HasSuffix(m[1], ":1") { // an empty loop has no line
 		return m[1] + ": "
 	}
 	return ""
@@ -81,7 +85,7 @@ func ExplainCrash(report string, lang i18n.Lang) string {
 // lastError returns the last event up to a step in which a call failed or a client logged an error, or nil.
 func lastError(run *trace.Trace, step int) *trace.Event {
 	for ; step > 0; step-- {
-		if e := run.Event(step); e.Outcome == "error" || e.Fact.ID() == "logs" {
+		if e := run.Event(step); e.Outcome == "error" || e.Fact.ID() == "logs" && errorText(e) != ownlock.LateLoss {
 			return e
 		}
 	}
@@ -89,8 +93,9 @@ func lastError(run *trace.Trace, step int) *trace.Event {
 }
 
 func errorText(e *trace.Event) string {
-	if e.Outcome == "error" {
-		return e.Reply
+	text := e.Reply
+	if e.Outcome != "error" {
+		text = e.Fact.Args()[0].String()
 	}
-	return e.Fact.Args()[0].String()
+	return strings.ReplaceAll(text, "127.0.0.1:PORT", "Redis")
 }

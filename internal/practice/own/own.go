@@ -59,7 +59,7 @@ func (c *checker) check(ctx context.Context, host libhost.Host) error {
 	defer lock.Close()
 	// If the lock does not even serve a lone client, an attack explains that better than the probe.
 	refusal := lock.Probe(ctx, attacks.LockName)
-	if _, hangs := explain(refusal); hangs {
+	if _, fatal := explain(refusal); fatal {
 		return refusal
 	}
 	for _, row := range attacks.Rows {
@@ -102,7 +102,10 @@ func (c *checker) search(ctx context.Context, lock *ownlock.Lock) error {
 		if f.Err != nil {
 			return f.Err
 		}
-		text := i18n.Sprintf("The TTL is now 6 s. %v %v", "这次 TTL 是 6 s。%v%v", f.Text(), f.Remedy())
+		text := i18n.Sprintf("With a TTL of 6 s: %v", "TTL 为 6 s 时：%v", f.Text())
+		if f.Remedy() != (i18n.Text{}) {
+			text = i18n.Sprintf("%v %v", "%v%v", f.Remedy(), text)
+		}
 		return c.fail(text, f.Trace, f.Violation.Step)
 	case len(report.Unjudged) > 0:
 		return report.Unjudged[0].Err

@@ -111,7 +111,10 @@ func (b *board) list() (all []entry) {
 		all = b.attacks()
 	}
 	if app.Library.BuildsLock() {
-		add(b.grid.Rows == nil, catalog.ShowBoard, b.show)
+		add(b.grid.Rows == nil, catalog.ShowBoard, func() {
+			b.show()
+			b.chosen = 0
+		})
 		steps := app.Theme.Markdown(catalog.OwnSteps.In(app.Lang), b.width()-4)
 		for _, line := range steps {
 			for i := range line {
@@ -129,7 +132,7 @@ func (b *board) list() (all []entry) {
 		func() { door.OpenExercises(app, "") })
 	add(len(app.Library.Cards(app.Lang)) > 0, i18n.New("Try an interview", "来一场模拟面试"), func() { interview.Open(app) })
 	asked := app.Library.AskedNext()
-	add(len(asked) > 0, i18n.New("What else interviewers ask about", "面试还常问什么"),
+	add(len(asked) > 0, i18n.New("What else interviewers ask about", "其他高频面试题"),
 		func() { openLessons(app, drill.AlsoAsked, i18n.Text{}, asked) })
 	add(app.Library.BuildsLock(), i18n.New("Build another kind of lock", "再学一种锁"), func() { OpenPaths(app) })
 	add(true, i18n.New("Back to the start screen", "回到首页"), app.PopAll)
