@@ -73,7 +73,9 @@ func TestBoard_cellsOpenAndLeadBack(t *testing.T) {
 		t.Errorf("a newcomer sees the fixes:\n%s", screentest.Seen(a))
 	}
 	screentest.Press(a, "enter")
-	screentest.WantSeen(t, a, "fencing", "What no lock can do", "Back to the start screen")
+	screentest.WantSeen(t, a, "fencing", "[✗]")
+	screentest.Press(a, "down", "down", "down", "down")
+	screentest.WantSeen(t, a, "What no lock can do", "Back to the start screen")
 	screentest.Press(a, "g", "down", "right")
 	before := screentest.Seen(a)
 	screentest.WantSeen(t, a, "[✗]", "A's DEL removes B's lock")

@@ -249,7 +249,7 @@ func (a *app) checkExercise(ctx context.Context, f practice.Folder) (string, err
 		hint := i18n.New("For a hint:      lockstep practice hint %s\n", "查看提示：lockstep practice hint %s\n")
 		text += "\n" + howToPlay(f) + hint.Format(f.Lang, shell.Path(f.Dir))
 		if now, _, err := f.Exercise(); err == nil { // the check may have moved it to another row
-			text += i18n.New("The lesson:      lockstep %s\n", "相关课程：lockstep %s\n").Format(f.Lang, now.Lesson)
+			text += i18n.New("The lesson:      lockstep %s\n", "相关课程：lockstep %s --lang zh\n").Format(f.Lang, now.Lesson)
 		}
 	}
 	if e.Language != "" {
@@ -259,7 +259,7 @@ func (a *app) checkExercise(ctx context.Context, f practice.Folder) (string, err
 }
 
 func howToPlay(f practice.Folder) string {
-	return i18n.New("Step through it: lockstep play %s\n", "逐步查看：lockstep play %s\n").
+	return i18n.New("Step through it: lockstep play %s\n", "逐步查看：lockstep play %s --lang zh\n").
 		Format(f.Lang, shell.Path(f.Story()))
 }
 

@@ -38,6 +38,7 @@ var wrongInPython = []attempt{
 	try("gives up at the first error", "✗ A works.*cannot reach", "continue", "renewed = False"),
 	try("catches the wrong error", "✗ A works.*redis.exceptions.TimeoutError", "except Exception", "except TimeoutError"),
 	try("fixed interval", "✗ The final", "self.ttl_ms / 3000", "10"),
+	try("renewal restores the key", "✗ A is cut off.*still at work", pyRenew, pyRenew+" or "+pySet),
 	try("no timer", "✗ A is cut off", "self.timer.start()", "pass"),
 	try("late timer", `✗ A is cut off.*told only at 33\.33`, "/ 1000 -", "/ 900 -"),
 	try("ignores the answer", "✗ A is cut off.*evicts", "if not renewed", "if False"),

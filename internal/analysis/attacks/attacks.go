@@ -106,16 +106,24 @@ func (r Row) Run(ctx context.Context, lock Lock) (Cell, error) {
 
 func judge(run *runner.Result) Cell {
 	cell := Cell{Run: run, Attack: descriptions[strings.TrimRight(run.Variant, "-123456789")]}
-	own := run.Settings.Lock
 	for _, outcome := range run.Expects {
-		if own != nil && own.Library.Opaque && strings.Contains(outcome.Text, "only-owner") {
-			continue // no key shows the owner, so only the clients' behaviour counts
-		}
-		if outcome.Status != runner.Met {
+		if outcome.Status != runner.Met && applies(outcome, run) {
 			cell.Harm, cell.Step = harm(run.Trace, outcome)
 			return cell
 		}
 	}
 	cell.Passed = true
 	return cell
+}
+
+// applies reports whether an expectation is fair to the lock. If no single key shows the owner, the
+// run cannot tell whose lock a request changes, and an eviction may miss.
+func applies(expected runner.Outcome, run *runner.Result) bool {
+	if own := run.Settings.Lock; own == nil || !own.Library.Opaque {
+		return true
+	}
+	if expected.Text == "A.work = lost" {
+		return lastCall(run.Trace, "B", "acquire").Outcome == "ok"
+	}
+	return !strings.Contains(expected.Text, "only-owner")
 }

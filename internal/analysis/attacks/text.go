@@ -39,7 +39,7 @@ var descriptions = map[string]i18n.Text{
 	"write-clock": i18n.New("A's clock is an hour ahead. It freezes for 40 s, and then writes.",
 		"A 的时钟快了一小时，它停顿 40 s 后才写入。"),
 	"write-inside": i18n.New("A freezes while it takes the lock, and Redis evicts the key if it exists.",
-		"A 在加锁的过程中停顿了；key 如果已经创建，会被 Redis 淘汰。"),
+		"A 在加锁的过程中停顿了，恰好 Redis 内存不足，锁的 key（如果已创建）被淘汰。"),
 	"write-idle": i18n.New("Nobody needs the lock for two hours between A and B.", "A 用完锁之后，过了两小时 B 才来加锁。"),
 	"write-slow": i18n.New("A asks first, but its first request arrives after B's.", "A 先发起加锁，但它的第一个请求比 B 的晚到。"),
 }

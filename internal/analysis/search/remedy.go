@@ -138,7 +138,7 @@ func reusesOwnerID(f *Finding) bool {
 	intruder := f.Trace.Event(f.Violation.Step).Peer
 	return lastEvent(f.Trace, f.Violation.Step-1, func(e *trace.Event) bool {
 		key, changed := lockKey(e, f.run().lock())
-		return changed && makesOwner(e, intruder) && key.Value == current.Value
+		return changed && makesOwner(e, intruder) && key.Session == "" && key.Value == current.Value
 	}) != nil
 }
 
