@@ -88,14 +88,17 @@ func (c claim) silentFor(length string) bool {
 	})
 }
 
-// leftSession reports whether a plain lock, which opens a session for each call, has begun a further
+// leftSession reports whether a plain lock, which opens a session for each call, is in a further
 // call during the silence. Its requests then say nothing about the session that expires.
 func (c claim) leftSession(client, length string) bool {
 	const rounding = 1.01
 	began, calls := c.e.At-int64(rounding*nanoseconds(length)), 0
 	for _, e := range c.events[:c.e.Step] {
-		if e.Kind == trace.KindSend && e.Actor == client && command(e) == "CREATE" && strings.HasPrefix(e.Source.File, "impl/plain/") {
-			if calls++; calls > 1 && e.At >= began {
+		if e.Kind == trace.KindSend && e.Actor == client && strings.HasPrefix(e.Source.File, "impl/plain/") {
+			if command(e) == "CREATE" {
+				calls++
+			}
+			if calls > 1 && e.At >= began {
 				return true
 			}
 		}

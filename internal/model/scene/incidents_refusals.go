@@ -151,13 +151,13 @@ func failure(past *history, e, refusal *trace.Event) sentence.Phrase {
 func notAcquired(past *history, e, refusal *trace.Event) sentence.Phrase {
 	d := past.latest(e.Actor, e.Step, func(d *call) bool { return d.to == e.Step })
 	outright := refusal != nil && refusal.At == e.At
+	hasStore := past.Header.Family != "" || past.Counts(past.Len()).Requests > 0 // old recordings name no family
 	switch {
 	case d == nil, d.answer == answerPaused, d.Verb == "acquire" && !outright:
 		return label("gives-up")
 	case d.answer == answerMissing:
 		return label("no-reply")
-	case d.answered == 0 && past.Counts(past.Len()).Requests > 0, // no store has answered, and it is no local mutex
-		d.answer == answerError, sentence.Unanswered(past.Timeline, e):
+	case d.answered == 0 && hasStore, d.answer == answerError, sentence.Unanswered(past.Timeline, e):
 		return label("error")
 	case past.breaks("no-skipped-job") && past.Trace.Event(min(e.Step+1, past.Len())).Fact.ID() == "skipped":
 		return label("skips-job")

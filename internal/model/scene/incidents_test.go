@@ -245,3 +245,10 @@ fault kill primary at 1s`))
 		t.Errorf("got %q, want the expiry that the primary has set", got)
 	}
 }
+
+func TestIncidents_deadStoreRefusesNobody(t *testing.T) {
+	d := sceneOf(t, traceOf(t, "client A: at 5ms try\nfault kill redis at 1ms"))
+	if got := d.incidents("A", scene.IncidentRefusal); !strings.HasSuffix(got, "error") {
+		t.Errorf("got %q, want an error", got)
+	}
+}
