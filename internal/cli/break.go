@@ -22,8 +22,8 @@ import (
 )
 
 const breakLong = `Search for short stories of faults that break a lock. The report fits one
-screen: the most severe story, the other findings, what was not covered, and the
-next command. --full adds the evidence, every story and the known limits.
+screen: the verdict, what was and was not checked, the most severe finding, and
+the next command. --full adds the evidence, every finding and the known limits.
 
 For a KIND of lock, the search chooses the workloads. For a lesson or a file, it
 keeps the clients, resources and checks, and replaces the faults. The same
@@ -33,8 +33,9 @@ With -- COMMAND, the lock is behind a driver: a small program around a real
 library, as in docs/drivers.md. Give its --store in the place of a KIND. --save
 then also writes a recording, FILE.json, which plays without the driver.
 
-Without --runs or --budget, a search tries its core stories, and goes on until
-20s have passed, or 1m with a driver. One that ends in its core is inconclusive.
+A search first tries a standard set of stories, and then goes on until 20s have
+passed, or 1m with a driver. --runs and --budget can end it before the standard
+stories are done; if it has found no defect by then, it is inconclusive.
 
 Exit status: 1 if the search finds a failure, 0 if not. The known limits of all
 leases count as failures for a lesson or a file, but not for a KIND or a driver.
@@ -91,6 +92,8 @@ func (a *app) breakLock(ctx context.Context, name string, flags *breakFlags) err
 // breakResult returns the error that sets the exit status.
 func breakResult(ctx context.Context, report *search.Report, flags *breakFlags) error {
 	switch {
+	case report.OnlyHerd():
+		return negativeResult("work is wasted in " + report.Subject)
 	case len(report.Findings) > 0:
 		return negativeResult("a story breaks " + report.Subject)
 	case flags.strict && len(report.Slow) > 0:
@@ -127,31 +130,6 @@ func breakSubject(name, variant string) (search.Subject, error) {
 		}
 	}
 	return search.Subject{Settings: runner.Settings{Scenario: sc, Variant: variant}}, err
-}
-
-// searchWithProgress keeps a count of the runs on standard error, if that is a terminal.
-func (a *app) searchWithProgress(ctx context.Context, subject search.Subject, flags *breakFlags) (*search.Report, error) {
-	opts := flags.options()
-	if opts.Budget > 0 { // a driver's start counts too
-		opts.Budget = max(opts.Budget-time.Since(flags.began), time.Nanosecond)
-	}
-	var shown time.Time
-	opts.Progress = func(t search.Tried, core int, found bool) {
-		if time.Since(shown) >= 100*time.Millisecond {
-			shown = time.Now()
-			text := i18n.Sprintf("Searching: %d stories", "正在搜索：已试 %d 个场景", t.Runs())
-			if t.Runs() < core {
-				text = i18n.Sprintf("Searching: %d of %d core stories", "正在搜索：已试 %d 个核心场景，共 %d 个", t.Runs(), core)
-			}
-			if found {
-				text = i18n.Sprintf("%v; a defect is found, Ctrl-C shows it", "%v；已发现缺陷，按 Ctrl-C 立即查看", text)
-			}
-			a.progress(text.In(flags.lang))
-		}
-	}
-	opts.Progress(search.Tried{}, 0, false)
-	defer a.progress("")
-	return search.Search(ctx, subject, opts)
 }
 
 // writeBreak saves the best story and prints the report, even if saving fails. It leaves room for the

@@ -15,15 +15,15 @@ import (
 // nextSearch returns the command to paste after a search with args that has saved nothing.
 func nextSearch(args []string, report *search.Report, flags *breakFlags) i18n.Text {
 	switch {
+	case report.Unfinished() && (len(report.Findings) == 0 || report.OnlyHerd()):
+		return i18n.Sprintf("To finish the search:\n  %s\n", "完成整个搜索：\n  %s\n",
+			searchAgain(args, []string{"--runs", "--budget"}))
 	case len(report.Findings)+len(report.Slow) > 0:
 		words := i18n.New("For all details, and a story to play:\n  %s\n", "查看完整报告，并保存场景以便播放：\n  %s\n")
 		if flags.full {
 			words = i18n.New("For a story to play:\n  %s\n", "保存场景以便播放：\n  %s\n")
 		}
 		return words.With(searchAgain(args, nil, "--full", "--save", unusedStory()))
-	case report.Tried.Runs() < report.Core:
-		return i18n.Sprintf("To try the whole core:\n  %s\n", "试完全部核心场景：\n  %s\n",
-			searchAgain(args, []string{"--runs", "--budget"}))
 	case flags.full:
 		return i18n.Text{}
 	}

@@ -1,10 +1,12 @@
 package cli
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/search"
@@ -91,6 +93,35 @@ func TestBreak_nextCommandsWork(t *testing.T) {
 	full := paste(lockstep("break", "story.scn", "--runs", "1"))
 	wantParts(t, full, statusDiffers, "The story:", "lockstep play story-2.scn")
 	wantParts(t, paste(full, "--plain"), statusOK, "VIOLATION")
+}
+
+func TestBreak_herdInUnfinishedSearch(t *testing.T) {
+	got := lockstep("break", "zookeeper/herd", "--runs", "30")
+	wantParts(t, got, statusDiffers, "--accept no-herd/none/acquire", "To finish the search:")
+	const top = "zookeeper/herd: wasted work found, but no harmful defect. The search is unfinished"
+	if text := strings.Join(strings.Fields(got.stdout), " "); !strings.HasPrefix(text, top) || strings.Contains(text, "is a defect") {
+		t.Errorf("got:\n%s", got.stdout)
+	}
+}
+
+func TestShowProgress_overrunInLog(t *testing.T) {
+	for budget, want := range map[time.Duration]string{
+		0:                "",
+		70 * time.Second: "",
+		40 * time.Second: "lockstep: notice: 5 s over the budget: still confirming the results\n",
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			var log strings.Builder
+			a := &app{errOut: &log}
+			flags := &breakFlags{opts: search.Options{Budget: budget}, began: time.Now(), language: &a.language}
+			ctx, cancel := context.WithTimeout(t.Context(), 71*time.Second)
+			defer cancel()
+			a.showProgress(ctx, flags, func() *searchStatus { return &searchStatus{runs: 9} })
+			if log.String() != want {
+				t.Errorf("with a budget of %v: got %q, want %q", budget, log.String(), want)
+			}
+		})
+	}
 }
 
 func TestSearchAgain_driver(t *testing.T) {

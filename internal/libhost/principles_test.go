@@ -194,7 +194,7 @@ func TestSearch_principles(t *testing.T) {
 			if got != c.want || !strings.Contains(text, c.says) {
 				t.Errorf("got %q, want %q and the words %q:\n%s", got, c.want, c.says, text)
 			}
-			if cites := strings.Contains(text, "reference lock"); cites != (f.Reason == "reference-holds") {
+			if cites := strings.Contains(text, "a correct lock ("); cites != (f.Reason == "reference-holds") {
 				t.Errorf("the report cites the reference: %v\n%s", cites, text)
 			}
 		})
@@ -230,7 +230,7 @@ func TestSearch_passSaysWhatItCovers(t *testing.T) {
 		host *host
 		says []string
 	}{
-		{&host{}, []string{"TTL 6 s.", "No renewal was seen", "No loss was reported", "The call release never failed", "Threads"}},
+		{&host{}, []string{"TTL 6 s.", "No renewal was seen", "No loss was reported", "The call release never failed", "threads"}},
 		{&host{renews: true, saysLost: true}, []string{"renewal Seen.", "was told of a loss", "longest outage was 120 s"}},
 		{&host{release: lateLoss}, []string{"A reports a loss after its release"}},
 		{&host{release: lateRequest}, []string{"A still sends EXISTS"}},
@@ -266,7 +266,8 @@ func TestSearch_namesAndAccept(t *testing.T) {
 	r := accepting(all[0]+","+all[1]+", only-owner-releases/*/release no-orphan/*/* fifo/none/hold", 0)
 	text := r.Text(i18n.English)
 	if r.Result() != search.NothingFound || len(r.Slow) > 0 || r.Tried.Runs() != r.Core+20 ||
-		!strings.Contains(text, "Accepted, but not found:\n  fifo/none/hold\n\n") {
+		!strings.Contains(text, "You have accepted fifo/none/hold, but no finding") ||
+		!strings.Contains(text, "removes B's lock. Its name: only-owner-releases/pause/release") {
 		t.Errorf("all accepted:\n%s", text)
 	}
 }

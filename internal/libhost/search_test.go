@@ -131,7 +131,10 @@ func TestSearch_refusesLockThatFailsWithoutFault(t *testing.T) {
 	} {
 		_, err := searchOn(t, mustOpen(t, &host{tweak: tweak}), search.Options{Runs: 500})
 		if !errors.Is(err, ownlock.ErrDriver) || !strings.Contains(err.Error(), want) {
-			t.Errorf("got %v, want %q", err, want)
+			t.Fatalf("got %v, want %q", err, want)
+		}
+		if text := err.Error(); !strings.Contains(text, "the lock has a bug") || !strings.Contains(text, "or its driver") {
+			t.Errorf("%q does not name both possible causes", text)
 		}
 	}
 }

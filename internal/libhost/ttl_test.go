@@ -93,8 +93,8 @@ func TestSearch_judgesUnusualLocks(t *testing.T) {
 		"2 s":                      {withTTL(&host{}, always(2*time.Second)), "", "keeps its own TTL of 2 s"},
 		"no expiry":                {noExpiry(), "eventual-release", "The key has no expiry"},
 		"an hour":                  {withTTL(&host{}, always(time.Hour)), "", "outlasts every story"},
-		"expiry in the value":      {expiryInValue(deleteIfOwner), "", "only two believers count"},
-		"the same, with plain DEL": {expiryInValue(plainDelete), "mutual-exclusion", "only two believers count"},
+		"expiry in the value":      {expiryInValue(deleteIfOwner), "", "no key shows the owner"},
+		"the same, with plain DEL": {expiryInValue(plainDelete), "mutual-exclusion", "no key shows the owner"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			opts := search.Options{Budget: time.Nanosecond, WholeCore: true}

@@ -76,7 +76,7 @@ func TestRunLibrary_noClientLog(t *testing.T) {
 func TestRunLibrary_neverReportsLoss(t *testing.T) {
 	silent, _ := changed(func(l *plainLock, _ *Adapter) { l.Lost, l.ValidUntil = func() {}, func(time.Time) {} })
 	opts := Options{Runs: 100, Dir: t.TempDir()}
-	tryLibrary(t, silent, opts).want(true, "never reports a loss", "mutual-exclusion/partition/hold", "lockstep play")
+	tryLibrary(t, silent, opts).want(true, "must warn its holder", "mutual-exclusion/partition/hold", "lockstep play")
 	opts.Accept = "mutual-exclusion/partition/hold"
 	tryLibrary(t, silent, opts).want(false, "Found, but accepted")
 }

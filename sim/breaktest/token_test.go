@@ -89,13 +89,13 @@ func TestRunLibrary_rightTokens(t *testing.T) {
 	} {
 		s := tryLibrary(t, l, Options{Runs: max(400, *runs)})
 		s.want(false, "no defect found")
-		s.lacks("inconclusive", "time is lost", "judged", "(none")
+		s.lacks("inconclusive", "wait longer", "judged", "(none")
 	}
 }
 
 func TestRunLibrary_zeroIsNoToken(t *testing.T) {
 	l, _ := changed(func(_ *plainLock, a *Adapter) { a.Token = func() uint64 { return 0 } })
-	s := tryLibrary(t, l, Options{Runs: 20})
+	s := tryLibrary(t, l, Options{Runs: 300})
 	s.text = strings.Join(strings.Fields(s.text), " ")
 	s.want(false, "fencing tokens (none seen)")
 }

@@ -121,7 +121,11 @@ func (r *reporter) addAborted(ctx context.Context) error {
 		if !r.anyStuck() {
 			f.Err = cmp.Or(Play(context.WithoutCancel(ctx), st).Err, n.Err)
 		}
-		r.report.Findings = append(r.report.Findings, f)
+		at := len(r.report.Findings)
+		if at > 0 && r.report.Findings[at-1].isHerd() {
+			at--
+		}
+		r.report.Findings = slices.Insert(r.report.Findings, at, f)
 	}
 	return nil
 }

@@ -24,12 +24,17 @@ type Coverage struct {
 	Outage time.Duration `json:"longest_outage_ns"`
 	Delay  time.Duration `json:"longest_delay_ns"`
 
+	// The classes of fault and the invariants of the judged stories.
+	classes    map[story.Class]bool
+	invariants map[string]bool
+
 	// These describe the first story of their kind. They keep nobody out, so they get no verdict.
 	strayActivity, spent i18n.Text
 }
 
 func newCoverage(w *Workload) Coverage {
 	c := Coverage{TTL: scaleOf(w.Story.Base).ttl, Loss: w.can.reportsLoss, NeverFailed: []Call{Acquire, Release}}
+	c.classes, c.invariants = map[story.Class]bool{}, map[string]bool{}
 	if known := probed(w.Story.Base); known.endless || known.connectionBound {
 		c.TTL = w.can.keyTTL
 	}
@@ -38,7 +43,11 @@ func newCoverage(w *Workload) Coverage {
 
 // add notes what a run has reached.
 func (c *Coverage) add(w *Workload, o Outcome) {
+	for _, name := range o.Trace.Header().Checks {
+		c.invariants[name] = true
+	}
 	for _, d := range o.Story.Deviations {
+		c.classes[d.Class] = true
 		switch d.Class {
 		case story.Restart, story.Wipe:
 			c.Outage = max(c.Outage, d.Length)

@@ -18,6 +18,12 @@ func endsSearch(ctx context.Context, err error) bool {
 	return err != nil && (ctx.Err() != nil || errors.Is(err, ownlock.ErrDriver))
 }
 
+// refusalError ends a search like [ownlock.ErrDriver], but its text does not blame the driver alone.
+type refusalError string
+
+func (e refusalError) Error() string { return string(e) }
+func (refusalError) Unwrap() error   { return ownlock.ErrDriver }
+
 // groundlessRefusal returns an error if a library's attempt fails before any fault has struck. A
 // lock that nobody gets breaks no invariant, so it would pass.
 func (o Outcome) groundlessRefusal() error {
@@ -31,11 +37,12 @@ func (o Outcome) groundlessRefusal() error {
 		switch a := e.Act(); {
 		case !ends(e, Acquire), a.Options["timeout"] != "":
 		case e.Outcome == "error":
-			return fmt.Errorf("%w: without any fault, %s's attempt ends in an error: %s", ownlock.ErrDriver, e.Actor, e.Reply)
+			return refusalError(fmt.Sprintf("either the lock has a bug, or its driver sets it up wrongly: "+
+				"without any fault, %s's attempt ends in an error: %s", e.Actor, e.Reply))
 		case givesUpEarly(e):
-			return fmt.Errorf("%w: %s was told to wait for the lock, but has given up at %s: "+
-				"retry until the wait is over, or announce the feature try (in Go, set TryOnly)",
-				ownlock.ErrDriver, e.Actor, trace.Instant(e.At))
+			return refusalError(fmt.Sprintf("%s was told to wait for the lock, but has given up at %s. "+
+				"Either the lock has a bug that ends the wait early, or its driver does not pass on the time to wait. "+
+				"If the lock cannot wait, announce the feature try (in Go, set TryOnly)", e.Actor, trace.Instant(e.At)))
 		}
 	}
 	return nil

@@ -57,6 +57,11 @@ type Finding struct {
 
 func (f *Finding) run() Outcome { return Outcome{Story: f.Story, Trace: f.Trace} }
 
+// noHerd is the one invariant whose breach only costs work.
+const noHerd = "no-herd"
+
+func (f *Finding) isHerd() bool { return f.Verdict == Defect && f.Violation.Invariant == noHerd }
+
 // Text returns [Finding.Sentence] in both languages.
 func (f *Finding) Text() i18n.Text { return f.sentence(f.threshold()) }
 

@@ -46,7 +46,7 @@ func (r *Report) groups() (out []group) {
 	return out
 }
 
-// maxNames is the longest list of names that a short report spells out.
+// maxNames is the longest list of names that [Report.ToAccept] spells out.
 const maxNames = 3
 
 // ToAccept returns the names, separated by commas, that accept the first finding in all its stories, except

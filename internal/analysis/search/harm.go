@@ -75,7 +75,7 @@ func (n *Suspect) ownHarm() i18n.Text {
 		return i18n.Sprintf("%v loses the lock, and still believes that it holds it after the store's next answer",
 			"%v 的锁已经丢了，再次收到锁服务的响应后却还以为自己持有锁", n.earlierBeliever(v))
 	case n.Reason == neverReported:
-		return i18n.Sprintf("%v is never told of its loss", "%v 的锁已经丢了，却始终没有收到通知", n.earlierBeliever(v))
+		return i18n.Sprintf("%v loses the lock without being told", "%v 的锁已经丢了，却没有收到通知", n.earlierBeliever(v))
 	case n.Reason == warnedLate:
 		return i18n.Sprintf("another client gets the lock before %v is told of its loss",
 			"%v 还没收到丢锁通知，另一个客户端就拿到了锁", n.earlierBeliever(v))

@@ -105,7 +105,8 @@ func (n *Suspect) class() story.Class {
 
 // isHarmful reports whether the suspect is a defect that does harm.
 func (n *Suspect) isHarmful() bool {
-	return n.Verdict == Defect && n.workload.severity == harmful && n.Reason.rule().severity == harmful
+	return n.Verdict == Defect && n.Invariant != noHerd &&
+		n.workload.severity == harmful && n.Reason.rule().severity == harmful
 }
 
 // in returns the same symptom in another run, not judged yet, or nil if that run does not have it.

@@ -27,7 +27,7 @@ type Options struct {
 	// replay a finding are extra.
 	Runs int
 	// Budget is the real time for the search; 0 means no limit. [Search] may take 3 s more for
-	// its report, and what it needs to shorten and confirm its first finding.
+	// its report, and what it needs to run each workload once and to confirm its findings.
 	Budget time.Duration
 	// WholeCore keeps the Budget from ending the search before its core is done: see [Report.Core].
 	WholeCore bool

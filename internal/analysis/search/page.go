@@ -24,9 +24,10 @@ type detail struct {
 	full       bool
 	moments    int  // of a story, unless more are decisive
 	momentRows int  // a request is abbreviated if its moment takes more
-	sentences  int  // how many further findings get their sentence; the others get their name
+	sentences  int  // how many further findings get their sentence; the others are counted
 	dense      bool // without empty lines
 	noAdvice   bool
+	noChecked  bool // only what was not checked is listed
 }
 
 var fullDetail = detail{full: true, moments: 12}
@@ -37,9 +38,10 @@ var shortDetails = []detail{
 	{moments: 6, momentRows: 2, sentences: 2},
 	{moments: 5, momentRows: 1, sentences: 1},
 	{moments: 5, momentRows: 1, sentences: 1, dense: true},
-	{moments: 5, momentRows: 1, sentences: 1, dense: true, noAdvice: true},
-	{moments: 5, momentRows: 1, dense: true, noAdvice: true},
-	{momentRows: 1, dense: true, noAdvice: true},
+	{moments: 5, momentRows: 1, dense: true},
+	{moments: 5, momentRows: 1, dense: true, noChecked: true},
+	{moments: 5, momentRows: 1, dense: true, noChecked: true, noAdvice: true},
+	{momentRows: 1, dense: true, noChecked: true, noAdvice: true},
 }
 
 // Rows returns how many rows a text takes on a terminal of width columns.
@@ -80,10 +82,10 @@ func (p *page) hang(first string, indent int, text i18n.Text) {
 	p.WriteString(line + "\n")
 }
 
-// piece matches what stays on one line: a command, a number with its unit, a word or a Chinese character,
-// each with the punctuation around it. The usual line breakers would separate a number from
-// its unit, and split names such as redis/get-then-delete.
-var piece = regexp.MustCompile(`[（“]*(?:lockstep play [!-~]+|[!-~]*\d (?:ms|s)\b[!-~]*|\p{Han}|[^\p{Han} ，。；：、（）“”]+)[，。；：、）”]* *|.`)
+// piece matches what stays on one line: a command, a finding's name, a number with its unit, a word or a
+// Chinese character, each with the punctuation around it. The usual line breakers would separate a number
+// from its unit, and split names such as redis/get-then-delete.
+var piece = regexp.MustCompile(`[（“]*(?:(?:lockstep play |Its name: |名称：)[!-~]+|[!-~]*\d (?:ms|s)\b[!-~]*|\p{Han}|[^\p{Han} ，。；：、（）“”]+)[，。；：、）”]* *|.`)
 
 // block adds indented lines, which are never wrapped.
 func (p *page) block(text string) {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/story"
 )
@@ -17,7 +18,7 @@ type Report struct {
 	// is a reference itself.
 	Reference string
 	// Findings holds the best story that breaks an invariant, if any, and then the
-	// panics and stuck runs, one for each line.
+	// panics and stuck runs, one for each line. A herd comes last.
 	Findings []*Finding
 	// Limits holds one story for each known limit that the search met. It is filled only
 	// for a kind of lock without findings; in a scenario, a known limit is a finding.
@@ -33,7 +34,7 @@ type Report struct {
 	Tried    Tried
 	// Core is the number of stories that come first: each workload without a fault, a sample of
 	// each class of fault, and the stories that the workloads plan. It grows while runs suggest
-	// further ones. It depends on the options, but not on the machine.
+	// further ones. It depends on the options, but not on the machine. Users know them as the standard stories.
 	Core   int
 	Ending EndReason
 	// Unjudged holds the first few stories whose runs ended in an error.
@@ -43,6 +44,8 @@ type Report struct {
 
 	can            capabilities
 	accept         []Name
+	meanings       map[Name]i18n.Text // a sentence for each of Accepted
+	sharded        bool
 	gaps           int  // core stories in which the driver failed
 	ownLock        bool // the caller's lock has run on the search's workloads
 	faultsLeftOut  bool
@@ -57,6 +60,12 @@ func (r *Report) Best() *Finding {
 	}
 	return nil
 }
+
+// Unfinished reports whether the search has ended within its core.
+func (r *Report) Unfinished() bool { return r.Tried.Runs() < r.Core }
+
+// OnlyHerd reports whether the only defect is that waiters are woken for nothing.
+func (r *Report) OnlyHerd() bool { return len(r.Findings) > 0 && r.Findings[0].isHerd() }
 
 // Result says in a word what a search has shown.
 type Result string
@@ -76,7 +85,7 @@ func (r *Report) Result() Result {
 	switch {
 	case len(r.Findings) > unexplained+limits:
 		return Defective
-	case r.Tried.Runs() < r.Core, unexplained > 0, len(r.Unrepeated) > 0, r.gaps > 0:
+	case r.Unfinished(), unexplained > 0, len(r.Unrepeated) > 0, r.gaps > 0:
 		return Inconclusive
 	}
 	return NothingFound
@@ -104,7 +113,8 @@ func Search(ctx context.Context, subject Subject, opts Options) (*Report, error)
 		Subject: subject.name(), Reference: subject.reference(), Coverage: newCoverage(first),
 		can: first.can, accept: opts.Accept, classesLeftOut: len(opts.Only)+len(opts.Skip) > 0,
 		faultsLeftOut: subject.hasFaults(), inapplicable: inapplicable(opts.Only, workloads),
-		ownLock: subject.Own != "" && !subject.isScenario(),
+		ownLock: subject.Own != "" && !subject.isScenario(), sharded: opts.Shards > 1,
+		meanings: map[Name]i18n.Text{},
 	}
 	r := reporter{judge: newJudge(subject, opts), report: report, seen: map[suspectKey]bool{}}
 	admit := func(budget context.Context, n *Suspect) bool { return r.admit(ctx, budget, n) }

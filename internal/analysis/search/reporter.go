@@ -83,6 +83,7 @@ func (r *reporter) counts(ctx context.Context, n *Suspect) bool {
 	}
 	if !slices.ContainsFunc(r.report.Accepted, func(a Name) bool { return a.covers(name) }) {
 		r.report.Accepted = append(r.report.Accepted, name)
+		r.report.meanings[name] = n.sentence()
 	}
 	return false
 }

@@ -70,6 +70,18 @@ func TestShort_oneFindingForPlainDelete(t *testing.T) {
 	}
 }
 
+func TestRanked_herdAfterOtherDefects(t *testing.T) {
+	minor := func(invariant string) *Suspect {
+		n := &Suspect{Judgement: Judgement{Verdict: Defect}, workload: &Workload{template: template{severity: costly}}}
+		n.Invariant = invariant
+		return n
+	}
+	r := reporter{judge: &judge{}, suspects: []*Suspect{minor(noHerd), minor("no-lost-lease")}}
+	if got := r.ranked()[0].Invariant; got != "no-lost-lease" {
+		t.Errorf("%s leads the report", got)
+	}
+}
+
 func TestShort_lockWithoutStore(t *testing.T) {
 	t.Parallel()
 	text := search(t, Subject{Kind: "local-mutex"}, Options{Runs: 20}).Short(i18n.English, 80, 19)

@@ -1,0 +1,164 @@
+package search
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/sim/story"
+)
+
+// summary begins a report with the verdict, and says how far that verdict reaches.
+func (p *page) summary(r *Report) {
+	verdict := i18n.Sprintf("%v: %v", "%v：%v", r.Subject, r.headline())
+	if r.Unfinished() {
+		verdict = i18n.Sprintf("%v The search is unfinished: it stopped after %v of at least %v standard stories.",
+			"%v搜索未完成：只试了 %v 个标准场景，总共至少有 %v 个。", verdict, i18n.Count(r.Tried.Runs()), i18n.Count(r.Core))
+	}
+	p.line(0, verdict)
+	if r.passesAsFixedLease() {
+		p.line(0, fixedLeaseWarning)
+	}
+	if !p.noChecked && r.Tried.Runs() > 0 {
+		p.hang("", 2, i18n.Sprintf("Checked: %v.", "已检查：%v。", r.checked()))
+	}
+	p.hang("", 2, i18n.Sprintf("Not checked: %v.", "未检查：%v。", i18n.Join(i18n.New("; ", "；"), r.unchecked(p.full)...)))
+	if len(r.Unrepeated) > 0 {
+		p.line(0, unrepeatedWarning)
+	}
+	p.gap()
+}
+
+func (r *Report) headline() i18n.Text {
+	switch {
+	case r.OnlyHerd():
+		return i18n.New("wasted work found, but no harmful defect.", "发现了多余的开销，但没有发现有害的缺陷。")
+	case r.Result() == Defective:
+		return i18n.New("defect found.", "发现缺陷。")
+	case r.gaps > 0:
+		return i18n.Sprintf("inconclusive. The lock or its driver could not finish %v of the %v standard stories.",
+			"尚无结论。锁或驱动程序没能跑完 %v 个标准场景（共 %v 个）。", i18n.Count(r.gaps), i18n.Count(r.Core))
+	case r.Result() == Inconclusive && len(r.Findings) == 0:
+		return i18n.New("inconclusive, with no defect found so far.", "尚无结论，目前没有发现缺陷。")
+	case r.Result() == Inconclusive:
+		return i18n.New("inconclusive.", "尚无结论。")
+	case len(r.Findings) > 0:
+		return i18n.New("only known limits found.", "只发现已知的局限。")
+	case len(r.Slow) > 0:
+		return i18n.New("no defect found, but clients wait longer than they need to.", "没有发现缺陷，但客户端等锁的时间过长。")
+	case len(r.Accepted) > 0:
+		return i18n.New("no defect found besides those that you have accepted.", "除已接受的问题之外，没有发现缺陷。")
+	}
+	return i18n.New("no defect found. That does not prove that there is none.", "没有发现缺陷，但这不能证明缺陷不存在。")
+}
+
+// passesAsFixedLease reports whether a library without findings has never renewed its lease. A watchdog
+// that does not start looks the same.
+func (r *Report) passesAsFixedLease() bool {
+	return len(r.Findings) == 0 && r.can.foreign && !r.can.lasts() && !r.Coverage.Renewal
+}
+
+var fixedLeaseWarning = i18n.New(
+	"It was judged as a fixed lease, because no renewal was seen. If it should have a watchdog, search again with --renews (in Go, set Renews).",
+	"没有观察到续期，所以是按不续期的锁来检查的。如果它本该有看门狗，请加上 --renews 重新搜索（Go 里设置 Renews）。")
+
+var unrepeatedWarning = i18n.New(
+	"One failure is not shown, because it does not repeat. Look for jitter that is not seeded, or for state that the driver keeps between runs.",
+	"有一次失败无法复现，因此没有列出。请检查随机退避是否固定了种子，以及驱动程序是否残留着上一次运行的状态。")
+
+// faultFamilies sums up the classes of fault in the course's words.
+var faultFamilies = []struct {
+	name    i18n.Text
+	classes []story.Class
+}{
+	{i18n.New("crashes", "进程崩溃"), []story.Class{story.Crash}},
+	{i18n.New("pauses", "停顿"), []story.Class{story.Pause}},
+	{i18n.New("network faults", "网络故障"), []story.Class{story.Break, story.Partition, story.Delay, story.Drop}},
+	{i18n.New("wrong clocks", "时钟偏差"), []story.Class{story.ClientClock, story.StoreClock}},
+	{i18n.New("server faults", "锁服务故障"),
+		[]story.Class{story.Expire, story.Restart, story.Restore, story.Wipe, story.Failover}},
+}
+
+// families returns the families of faults that a judged story has had, and the others.
+func (c Coverage) families() (tried, untried []i18n.Text) {
+	for _, family := range faultFamilies {
+		if slices.ContainsFunc(family.classes, func(class story.Class) bool { return c.classes[class] }) {
+			tried = append(tried, family.name)
+		} else {
+			untried = append(untried, family.name)
+		}
+	}
+	return tried, untried
+}
+
+// checked describes the judged stories. For a pass, it also says what they were checked for.
+func (r *Report) checked() i18n.Text {
+	count := r.Tried.Runs() - r.Tried.Unjudged
+	stories := i18n.Sprintf("%v stories (test runs)", "%v 个场景", i18n.Count(count))
+	if count == 1 {
+		stories = i18n.New("1 story (test run)", "1 个场景")
+	}
+	if tried, _ := r.Coverage.families(); len(tried) > 0 {
+		stories = i18n.Sprintf("%v with %v", "%v，涵盖%v", stories, enumerate(tried))
+	}
+	harms := r.harmsLookedFor()
+	if len(r.groups()) > 0 || r.Result() != NothingFound || len(harms) == 0 {
+		return stories
+	}
+	return i18n.Sprintf("%v. They looked for %v", "%v。查找的问题包括%v", stories, enumerate(harms))
+}
+
+// textList collects the texts whose conditions hold.
+type textList []i18n.Text
+
+func (l *textList) addIf(condition bool, text i18n.Text) {
+	if condition {
+		*l = append(*l, text)
+	}
+}
+
+func (r *Report) harmsLookedFor() (out textList) {
+	c := r.Coverage
+	out.addIf(c.invariants["mutual-exclusion"], i18n.New("two holders at once", "同时有两个持有者"))
+	out.addIf(c.invariants["only-owner-releases"], i18n.New("releases of another's lock", "误删别人的锁"))
+	out.addIf(c.invariants["eventual-release"], i18n.New("stuck locks", "锁不释放"))
+	out.addIf(c.invariants["no-lost-lease"] && c.Renewal, i18n.New("failing watchdogs", "看门狗失效"))
+	out.addIf(r.can.givesTokens, i18n.New("wrong fencing tokens", "fencing token 有误"))
+	return out
+}
+
+// unchecked lists what the stories have not reached. Unless full is set, a defect takes the room of
+// the features that the lock has not shown.
+func (r *Report) unchecked(full bool) (out textList) {
+	if !r.classesLeftOut {
+		_, out = r.Coverage.families()
+	}
+	out.addIf(r.classesLeftOut, i18n.New("the faults that you left out", "你排除的故障类别"))
+	out.addIf(r.sharded, i18n.New("the other shards", "其他分片"))
+	out.addIf(r.faultsLeftOut, i18n.New("the scenario's own faults", "场景原有的故障"))
+	out.addIf(r.can.opaque,
+		i18n.New("wrong releases and stuck locks (no key shows the owner)", "误删锁和锁不释放（从 key 上看不出持有者）"))
+	out.addIf(r.can.endless, i18n.New("the end of a lease", "锁过期"))
+	if r.Unfinished() { // it is too early to say what the lock never does
+		return append(out, i18n.New("the remaining stories", "其余场景"))
+	}
+	if full || r.Result() != Defective || r.OnlyHerd() {
+		out = append(out, r.unseenFeatures()...)
+	}
+	return append(out, i18n.New("threads that share a lock", "多线程共用一把锁"))
+}
+
+func (r *Report) unseenFeatures() (out textList) {
+	c := r.Coverage
+	out.addIf(!c.Renewal && c.TTL > 0 && !r.can.owesWarning && !r.passesAsFixedLease(),
+		i18n.New("a watchdog (no renewal was seen)", "看门狗（未观察到续期）"))
+	out.addIf(!c.Loss && !r.can.owesWarning, i18n.New("warning a holder of a lost lock", "丢锁通知"))
+	calls := names(slicex.Map(c.NeverFailed, func(call Call) string { return string(call) }))
+	out.addIf(len(c.NeverFailed) > 0, i18n.Sprintf("errors from %v (none seen)", "%v 报错（未观察到）", calls))
+	if r.ownLock {
+		out.addIf(!r.can.givesTokens, i18n.New("fencing tokens (none seen)", "fencing token（未观察到）"))
+		out.addIf(r.can.givesTokens && r.can.opaque, i18n.New("fencing tokens after a fault", "发生故障后的 fencing token"))
+		out = append(out, i18n.New("whether your database refuses a late write", "你的数据库是否拒绝旧持有者的写入"))
+	}
+	return out
+}
