@@ -181,9 +181,10 @@ func serverDemoted(s scene) {
 func leaderChanges(s scene) {
 	s.atOnce(func(tr *trial) {
 		c := tr.victim(s.at, pace{calm.ttl / 2, brisk.timeout})
+		rival := tr.rival(s.at) // before the change, because a second election would make Open fail
 		lease := tr.hold(c).lease
 		tr.step()
-		rival, deadline := tr.rival(s.at), lease.Deadline()
+		deadline := lease.Deadline()
 		eventually(tr.T, func() error {
 			if tr.excludes(lease, rival); lease.Err() == nil && time.Now().Before(deadline.Add(outage)) {
 				return errors.New("the lease has neither ended nor outlived its deadline")
