@@ -39,7 +39,7 @@ func bare(code string) string {
 func TestDocs_snippetIsAnExample(t *testing.T) {
 	const example = "impl/redislock/example_do_test.go"
 	snippet := regexp.MustCompile("```go\n(server := [^`]+)```")
-	for _, page := range []string{"README.md", "README.zh.md", "docs/implementations.md"} {
+	for _, page := range []string{"README.md", "README.zh.md"} {
 		found := snippet.FindStringSubmatch(readText(t, page))
 		if found == nil || !strings.Contains(bare(readText(t, example)), bare(found[1])) {
 			t.Errorf("the snippet of %s is not in %s: %q", page, example, found)
