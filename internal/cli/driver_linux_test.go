@@ -6,7 +6,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"strconv"
 	"strings"
 	"syscall"
@@ -185,19 +184,28 @@ func TestDriver_signalEndsEverything(t *testing.T) {
 // documented changes to a new folder, and saves there the code under a heading of docs/drivers.md.
 func documented(t *testing.T, heading, file string) {
 	t.Helper()
-	block := regexp.MustCompile("(?s)## " + heading + "\n.*?```\\w+\n(.*?)```")
-	code := block.FindStringSubmatch(read(t, "../../docs/drivers.md"))
-	if code == nil {
-		t.Fatalf("docs/drivers.md has no code under %q", heading)
-	}
+	code := manualSection(t, "drivers.md", heading).code()
 	t.Chdir(t.TempDir())
-	write(t, file, code[1])
+	write(t, file, code)
 }
 
 func TestDriversPage_python(t *testing.T) {
 	python := libtest.Command(t, "redis-py")[0]
-	documented(t, "In Python", "driver.py")
-	wantParts(t, lockstep("run", "redis/02", "--", python, "driver.py"), statusOK, "VIOLATION of only-owner-releases")
+	t.Setenv("PATH", filepath.Dir(python)+":"+os.Getenv("PATH"))
+	correct, broken := manualSection(t, "drivers.md", "In Python"), manualSection(t, "drivers.md", "Break it")
+	t.Chdir(t.TempDir())
+	write(t, "driver.py", correct.code())
+	correct.checkReport(correct.search(statusOK))
+
+	write(t, "driver.py", broken.patch(correct.code()))
+	broken.checkReport(broken.search(statusDiffers))
+
+	story := strings.Replace(read(t, "story.scn"), "expect violation only-owner-releases", "expect no-violation", 1)
+	write(t, "story.scn", story)
+	const regressionTest = "run story.scn -- python3 driver.py"
+	wantParts(t, commandLine(regressionTest), statusDiffers, "got violation only-owner-releases")
+	write(t, "driver.py", correct.code())
+	wantParts(t, commandLine(regressionTest), statusOK, "Expectations")
 }
 
 func TestDriversPage_asyncio(t *testing.T) {
