@@ -1,5 +1,5 @@
 // Package libhost runs an unmodified lock library as a lock of the simulator. A driver is a small
-// program around the library that speaks the line protocol of docs/drivers.md.
+// program around the library that speaks the line protocol of docs/reference/own-locks.md.
 //
 // A [Host] runs drivers in virtual time: package process as other programs, and package bubble
 // as goroutines. In a run, one task stands for each driver and carries its bytes to the simulated

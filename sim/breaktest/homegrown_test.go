@@ -50,7 +50,7 @@ func TestRun_homegrownMistakes(t *testing.T) {
 				t.Parallel()
 				want, listed := found[m]
 				if !listed && !slices.Contains(notFound, m) {
-					t.Fatal("list this mistake in found, or in notFound and docs/own-lock.md")
+					t.Fatal("list this mistake in found, or in notFound and docs/reference/own-locks.md")
 				}
 				if !listed && *runs == 0 {
 					return
