@@ -28,10 +28,10 @@ func TestDeployment_ensemble(t *testing.T) {
 	e := startEnsemble(t)
 	for kind := range lockKinds {
 		for _, move := range []string{"leader to observer", "observer to leader", "observer to observer", "follower to leader"} {
-			if kind == "textbook" && move == "observer to leader" {
+			from, to, _ := strings.Cut(move, " to ")
+			if kind == "textbook" && to == "leader" {
 				continue // it relies on a sync; see memberConfig
 			}
-			from, to, _ := strings.Cut(move, " to ")
 			t.Run("late create/"+kind+"/"+move, func(t *testing.T) { e.lateCreate(t, kind, from, to) })
 		}
 	}

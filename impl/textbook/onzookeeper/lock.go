@@ -4,6 +4,7 @@
 //
 // The production package zklock adds what is missing here ("lockstep zookeeper/06" opens a lesson):
 //   - Recovery: a broken connection ends Acquire, and the client loses its place (zookeeper/06).
+//     If it reconnects to a leader that answers Sync before the Create commits, its node stays for the session.
 //   - A guard against overflow: after 2^31 nodes, two clients can hold the lock (zookeeper/10).
 //   - A margin for a slow server in an ensemble: our deadline can be too late (zookeeper/09).
 //   - Re-entry (zookeeper/08), readers (zookeeper/13), Inspect (why/06), events and Close.
