@@ -54,8 +54,8 @@ func TestShort_libraries(t *testing.T) {
 		"no key shows the owner": {expiryInValue(plainDelete), story.Delay,
 			[]string{"B: acquire: granted", "C: acquire: granted"}},
 		"two bugs with one name": {takesInTwoSteps(), story.Break, []string{
-			"Its name: no-orphan/break/acquire", "Another defect",
-			"its SET took effect, unanswered", "PEXPIRE is lost",
+			"Its name: no-orphan/break/acquire", "Further findings, which only the full report shows: 2.",
+			"its SET took effect, unanswered",
 		}},
 		"a slow hand-over":       {hidesError, story.Break, []string{"A slow hand-over", "does not arrive"}},
 		"renewals after release": {renewsAfterFailedRelease(), story.Break, []string{"does not arrive", "(pexpire)"}},

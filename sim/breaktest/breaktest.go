@@ -156,7 +156,7 @@ func reportText(report *search.Report, end string) string {
 		return report.Text(i18n.English) + end
 	}
 	short := report.Short(i18n.English, reportWidth, reportRows-search.Rows(end, reportWidth))
-	return "in short (in full: go test -v, without saved stories)\n" + strings.TrimSuffix(short+end, "\n")
+	return "For details, delete saved stories and run go test -v.\n" + strings.TrimSuffix(short+end, "\n")
 }
 
 var control = regexp.MustCompile(`[^\PC\n\t]`)

@@ -49,8 +49,9 @@ func (r *Report) groups() (out []group) {
 // maxNames is the longest list of names that [Report.ToAccept] spells out.
 const maxNames = 3
 
-// ToAccept returns the names, separated by commas, that accept the first finding in all its stories, except
-// further names that another finding shares. It is empty for a pass, a known limit, a panic and a stuck run.
+// ToAccept returns the names, separated by commas, that accept the first finding under each of its faults.
+// It leaves out further names that another finding shares, and those of other invariants, which a short
+// report does not explain. It is empty for a pass, a known limit, a panic and a stuck run.
 func (r *Report) ToAccept() string {
 	groups := r.groups()
 	if len(groups) == 0 || groups[0][0].Err != nil || groups[0][0].Verdict == KnownLimit {
@@ -61,9 +62,10 @@ func (r *Report) ToAccept() string {
 		return slices.ContainsFunc(others, func(other *Finding) bool { return name.covers(other.Name) })
 	}
 	var names []string
-	for i, f := range groups[0] {
+	stories := slicex.Filter(groups[0], func(f *Finding) bool { return f.Name.Invariant == groups[0][0].Name.Invariant })
+	for i, f := range stories {
 		switch {
-		case len(groups[0]) > maxNames && !hidesOthers(f.Name.AnyClass()):
+		case len(stories) > maxNames && !hidesOthers(f.Name.AnyClass()):
 			names = append(names, f.Name.AnyClass().String())
 		case i == 0 || !hidesOthers(f.Name):
 			names = append(names, f.Name.String())

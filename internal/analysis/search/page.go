@@ -27,7 +27,6 @@ type detail struct {
 	sentences  int  // how many further findings get their sentence; the others are counted
 	dense      bool // without empty lines
 	noAdvice   bool
-	noChecked  bool // only what was not checked is listed
 }
 
 var fullDetail = detail{full: true, moments: 12}
@@ -36,12 +35,12 @@ var fullDetail = detail{full: true, moments: 12}
 var shortDetails = []detail{
 	{moments: 8, momentRows: 2, sentences: 2},
 	{moments: 6, momentRows: 2, sentences: 2},
-	{moments: 5, momentRows: 1, sentences: 1},
-	{moments: 5, momentRows: 1, sentences: 1, dense: true},
+	{moments: 6, momentRows: 1, sentences: 1},
+	{moments: 6, momentRows: 1},
+	{moments: 6, momentRows: 1, dense: true},
 	{moments: 5, momentRows: 1, dense: true},
-	{moments: 5, momentRows: 1, dense: true, noChecked: true},
-	{moments: 5, momentRows: 1, dense: true, noChecked: true, noAdvice: true},
-	{momentRows: 1, dense: true, noChecked: true, noAdvice: true},
+	{moments: 5, momentRows: 1, dense: true, noAdvice: true},
+	{momentRows: 1, dense: true, noAdvice: true},
 }
 
 // Rows returns how many rows a text takes on a terminal of width columns.

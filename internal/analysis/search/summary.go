@@ -19,8 +19,8 @@ func (p *page) summary(r *Report) {
 	if r.passesAsFixedLease() {
 		p.line(0, fixedLeaseWarning)
 	}
-	if !p.noChecked && r.Tried.Runs() > 0 {
-		p.hang("", 2, i18n.Sprintf("Checked: %v.", "已检查：%v。", r.checked()))
+	if r.Tried.Runs() > 0 {
+		p.hang("", 2, i18n.Sprintf("Checked: %v.", "已检查：%v。", r.checked(p.full)))
 	}
 	p.hang("", 2, i18n.Sprintf("Not checked: %v.", "未检查：%v。", i18n.Join(i18n.New("; ", "；"), r.unchecked(p.full)...)))
 	if len(r.Unrepeated) > 0 {
@@ -91,18 +91,20 @@ func (c Coverage) families() (tried, untried []i18n.Text) {
 	return tried, untried
 }
 
-// checked describes the judged stories. For a pass, it also says what they were checked for.
-func (r *Report) checked() i18n.Text {
+// checked counts the judged stories. It names their faults unless a finding needs the room, and for a
+// pass also what they looked for.
+func (r *Report) checked(full bool) i18n.Text {
 	count := r.Tried.Runs() - r.Tried.Unjudged
 	stories := i18n.Sprintf("%v stories (test runs)", "%v 个场景", i18n.Count(count))
 	if count == 1 {
 		stories = i18n.New("1 story (test run)", "1 个场景")
 	}
-	if tried, _ := r.Coverage.families(); len(tried) > 0 {
+	found := len(r.groups()) > 0
+	if tried, _ := r.Coverage.families(); len(tried) > 0 && (full || !found) {
 		stories = i18n.Sprintf("%v with %v", "%v，涵盖%v", stories, enumerate(tried))
 	}
 	harms := r.harmsLookedFor()
-	if len(r.groups()) > 0 || r.Result() != NothingFound || len(harms) == 0 {
+	if found || r.Result() != NothingFound || len(harms) == 0 {
 		return stories
 	}
 	return i18n.Sprintf("%v. They looked for %v", "%v。查找的问题包括%v", stories, enumerate(harms))
