@@ -335,7 +335,12 @@ func (c claim) denied() bool {
 }
 
 // drains reports whether the server has an owner, and a key that ends when the gauge is empty.
+// A gauge must also run forwards, and be empty at its deadline.
 func (c claim) drains() bool {
+	forwards := slices.IsSortedFunc(c.Points, func(a, b layout.Point) int { return cmp.Compare(a.At, b.At) })
+	if !forwards || c.Due > 0 && c.Level(c.Due) > 0 {
+		return false
+	}
 	if c.onSession() {
 		return c.sessionDrains()
 	}

@@ -72,6 +72,22 @@ fault delay reply of B DECR#1 by 4s`},
 	}
 }
 
+// etcd accepts a key on an expired lease until it has revoked that lease.
+func TestSigns_overdueLease(t *testing.T) {
+	for kind, put := range map[string]string{"etcd/unconditional-delete": "TXN", "etcd/plain": "PUT"} {
+		for name, story := range map[string]string{
+			"first": "client A: try\nfault delay request of A " + put + " by 6.1s\nfault pause A at 3ms for 9s",
+			"later": "client A: acquire; work 8s\nclient B: at 1s try\nfault pause etcd at 1.002s for 15s",
+		} {
+			t.Run(kind+"/"+name, func(t *testing.T) {
+				if r := checkStory(t, "etcd", "kind="+kind, story); len(r.Scene.Gauges) == 0 {
+					t.Error("the picture has no gauge")
+				}
+			})
+		}
+	}
+}
+
 // checkStory runs some clients and faults, and reports each untrue sign of their picture.
 func checkStory(t *testing.T, store, params, story string) Run {
 	const file = "title T\nstore %s\nlock a\nparam ttl=6s %s\nvariant v\n%s"

@@ -76,9 +76,6 @@ func (p planner) addGauges() {
 			style = StyleGauge
 		}
 		for i, l := range g.Leases {
-			level := func(at float64) Point {
-				return Point{Row: p.gaugeRow(g.Lane, g.Level(&l, at)), At: at, Lane: g.Lane}
-			}
 			tone, until := scene.ToneTruth, l.Expires
 			if until == 0 {
 				tone, until = scene.ToneWrong, last
@@ -87,7 +84,10 @@ func (p planner) addGauges() {
 			}
 			floor := p.point(l.Step, g.Lane, p.gaugeRow(g.Lane, 0))
 			s := p.say(style, g.Lane, l.Step, l.End, tone, l.Label)
-			s.Due, s.Full, s.Points = l.Expires, l.Full, []Point{floor, level(floor.At), level(until)}
+			s.Due, s.Full = l.Expires, l.Full
+			level := func(at float64) Point { return Point{Row: p.gaugeRow(g.Lane, s.Level(at)), At: at, Lane: g.Lane} }
+			until = max(until, floor.At) // a store may grant the lock on a lease that has already expired
+			s.Points = []Point{floor, level(floor.At), level(until)}
 			if pinged := l.Expires - l.Full; pinged > floor.At+roundTrip { // it stays full until the last ping
 				s.Points = slices.Insert(s.Points, 2, level(pinged))
 			}

@@ -54,10 +54,13 @@ const (
 
 // Level returns how full a gauge is at a time in ms, from 0 to 1.
 func (s *Sign) Level(at float64) float64 {
-	if s.Full == 0 {
+	switch {
+	case s.Due == 0:
 		return 1
+	case at >= s.Due:
+		return 0
 	}
-	return max(0, min((s.Due-at)/s.Full, 1))
+	return min((s.Due-at)/s.Full, 1)
 }
 
 // PixelLane returns the lane that the rows of a sign's [PixelLook] refer to.

@@ -42,14 +42,6 @@ func (g *Gauge) At(step int) *Lease {
 	return nil
 }
 
-// Level returns how full the gauge is at a time within a lease, from 0 to 1.
-func (g *Gauge) Level(l *Lease, at float64) float64 {
-	if l.Full == 0 {
-		return 1
-	}
-	return max(0, min((l.Expires-at)/l.Full, 1))
-}
-
 // gaugesOf returns a gauge for each server, if the run has one lock with one holder at a time.
 // With always, it also returns those that decide nothing, so that they stay while a dial turns.
 func gaugesOf(x *index, always bool) (gauges []Gauge) {
@@ -145,6 +137,7 @@ func leaseLabel(x *index, g *Gauge, i int) sentence.Phrase {
 	case l.Expires == 0 && g.expiryFollows(i) && x.at(l.End)-at < at/briefShare: // its expiry follows at once
 	case l.Expires == 0:
 		return label("no-expiry")
+	case l.Full == 0: // it had expired before its key was written
 	case i == 0 || g.Leases[i-1].Expires == 0: // later lengths would take the attention from the first
 		return label("lease", Rounded(l.Full))
 	}

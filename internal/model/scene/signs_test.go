@@ -68,7 +68,7 @@ func TestGauges(t *testing.T) {
 
 func TestGauges_dropAtAClockJump(t *testing.T) {
 	g := playWith(t, "redis/02-del-mis-delete", "del", "jump redis by 100ms at 51ms").Gauges[0]
-	if got := g.Level(&g.Leases[1], 51); got != 0.5 {
+	if got := (g.Leases[1].Expires - 51) / g.Leases[1].Full; got != 0.5 {
 		t.Errorf("with 150 of 300 ms left, the gauge is at %v", got)
 	}
 }
