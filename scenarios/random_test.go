@@ -88,3 +88,20 @@ func TestOutcome_lastOwnersOfLessons(t *testing.T) {
 		}
 	})
 }
+
+// A's releases leave A#1 on n3 and A#2 on n2. Keys of different attempts make no majority.
+func TestOutcome_keysOfTwoAttempts(t *testing.T) {
+	sc, err := script.Parse(t.Name(), []byte(`title T
+store redis
+lock a
+param kind=redis/redlock nodes=3 ttl=6s
+variant v
+client A: acquire; work 1s; release; acquire; work 1s; release
+fault block A n3 from 500ms to 3s
+fault block A n2 from 1.5s to 3s
+`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	checkLastOwners(t, runAgain(t, sc)[0])
+}

@@ -27,6 +27,7 @@ var (
 // key is a key of a store that names an owner.
 type key struct {
 	name, client string
+	grant        string        // such as A#1; empty if the value has no such id
 	end          time.Duration // 0 if it does not expire
 }
 
@@ -59,14 +60,18 @@ func (k *keys) read(l line) {
 	}
 	for _, m := range change.FindAllStringSubmatch(l.changes, -1) {
 		name, value, client := m[1], m[2], m[4]
+		grant := ""
 		if id := ownerID.FindStringSubmatch(value); id != nil && client == "" && !strings.HasSuffix(value, "(free)") {
 			client = id[1] + id[2]
+			if id[1] != "" {
+				grant = id[0]
+			}
 		}
 		if strings.HasPrefix(value, "session ") && slices.Contains(databases, k.store) {
 			client = cmp.Or(k.owner(name), l.actor) // a session lock stays with the client that took it first
 		}
 		end, _ := time.ParseDuration(m[3])
-		k.set(server, key{name, client, end})
+		k.set(server, key{name, client, grant, end})
 	}
 	if slices.Contains(databases, k.store) { // a row outlives its lease
 		k.servers[server] = slices.DeleteFunc(k.servers[server], func(o key) bool { return o.end != 0 && o.end < l.at })
@@ -100,14 +105,15 @@ func (k *keys) set(server string, now key) {
 }
 
 // owner returns the client that has a lock's oldest key on most servers, or "".
+// The keys of a client's different attempts do not add up.
 func (k *keys) owner(lock string) string {
 	votes := map[string]int{}
 	for _, server := range k.trusted {
 		list := k.servers[server]
 		if i := slices.IndexFunc(list, func(o key) bool { return k.belongs(o.name, lock) }); i >= 0 {
-			client := list[i].client
-			if votes[client]++; votes[client] > len(k.trusted)/2 {
-				return client
+			grant := cmp.Or(list[i].grant, list[i].client)
+			if votes[grant]++; votes[grant] > len(k.trusted)/2 {
+				return list[i].client
 			}
 		}
 	}
