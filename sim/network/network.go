@@ -126,7 +126,6 @@ func (r *Request) command() *trace.Command {
 func (l *Link) Send(r *Request, deliver func()) {
 	n := l.n
 	r.Op.Name, r.Op.Learned = cmp.Or(r.Op.Name, r.Command), trace.LearnedNothing
-	n.visit(l.client.Name(), r.Command)
 	rules := n.faults.match(l.client.Name(), r.Command)
 	if before := n.rec.Len(); n.strike(rules, BeforeSend, l.client) {
 		if l.client.Dead() {
@@ -134,6 +133,7 @@ func (l *Link) Send(r *Request, deliver func()) {
 		}
 		n.k.Yield() // a crash or pause takes effect here
 	}
+	n.visit(l.client.Name(), r.Command)
 	r.ID, r.rules = n.rec.NewMessage(), &rules
 	n.rec.Add(trace.Event{
 		Actor: l.client.Name(), Kind: trace.KindSend, Text: r.Text, Peer: l.server, Msg: r.ID,

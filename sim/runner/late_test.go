@@ -59,3 +59,18 @@ func TestRun_faultAtAnUnknownCommand(t *testing.T) {
 		}
 	}
 }
+
+func TestRun_faultAtAKnownCommandIsNotReached(t *testing.T) {
+	for _, tt := range []struct{ faults, want string }{
+		{"crash A before release.lua\nfault drop request of A release.lua", "A does not send release.lua; it sends SET"},
+		{"crash A before SET\nfault drop reply of A SET", "A does not send SET; it sends nothing"},
+		{"drop request of A SET\nfault drop reply of A SET", "A sends SET, but gets no answer"},
+		{"drop reply of A SET\nfault crash A after SET", "A sends SET, but gets no answer"},
+		{"crash A before SET#2", "A sends SET, but fewer than 2 times"},
+	} {
+		sc := parse(t, head+"\nvariant v\nclient A: acquire; release\nfault "+tt.faults+"\n")
+		if _, err := Run(t.Context(), sc, "v", Options{}); err == nil || !strings.HasSuffix(err.Error(), tt.want) {
+			t.Errorf("%s: got %v, want %s", tt.faults, err, tt.want)
+		}
+	}
+}

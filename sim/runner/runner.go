@@ -96,7 +96,7 @@ func Run(ctx context.Context, sc *script.Scenario, variant string, opts Options)
 	if err != nil {
 		return nil, err
 	}
-	return s.execute(ctx, func(x *execution, _ *trace.Trace) error { return orNil(x.unreached()) })
+	return s.execute(ctx, func(x *execution, t *trace.Trace) error { return orNil(x.unreached(t)) })
 }
 
 // result runs the variant and judges it.
@@ -108,7 +108,7 @@ func (x *execution) result(ctx context.Context) (*Result, error) {
 	if err != nil {
 		return nil, x.withPosition(err)
 	}
-	missed := slices.Concat(x.unreached(), x.lateFaults(t))
+	missed := slices.Concat(x.unreached(t), x.lateFaults(t))
 	var stray script.Errors
 	if !x.altered() { // a changed run may take another course
 		if errs := slices.Concat(missed, x.lateSubjects(t)); len(errs) > 0 {

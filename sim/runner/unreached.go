@@ -3,34 +3,52 @@ package runner
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
+	"github.com/lockstep-sim/lockstep/sim/network"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // unreached reports faults whose place the run did not reach, so that none silently does nothing.
-func (x *execution) unreached() (errs script.Errors) {
+func (x *execution) unreached(t *trace.Trace) (errs script.Errors) {
 	for _, f := range x.faults {
 		if f.unreached() {
-			errs = append(errs, script.Error{File: f.file, Pos: f.Place.Command.Pos, Msg: x.explainUnreached(f)})
+			msg := fmt.Sprintf("variant %s never reaches this place: %s", x.variant.Name.Text, x.whyUnreached(t, f))
+			errs = append(errs, script.Error{File: f.file, Pos: f.Place.Command.Pos, Msg: msg})
 		}
 	}
 	return errs
 }
 
-func (x *execution) explainUnreached(f *fault) string {
-	command, sent := f.rule.Command, x.net.Places(f.rule.Actor)
-	msg := fmt.Sprintf("variant %s never reaches this place: %s does not send %s", x.variant.Name.Text, f.rule.Actor, command)
-	if f.rule.Nth > 1 {
-		msg += fmt.Sprintf(" %d times", f.rule.Nth)
+func (x *execution) whyUnreached(t *trace.Trace, f *fault) string {
+	actor, command := f.rule.Actor, f.rule.Command
+	sent := x.net.Places(actor)
+	switch n := timesSent(t, actor, command); {
+	case n >= f.rule.Nth:
+		return fmt.Sprintf("%s sends %s, but gets no answer", actor, command)
+	case n > 0:
+		return fmt.Sprintf("%s sends %s, but fewer than %d times", actor, command, f.rule.Nth)
+	case slices.Contains(sent, command): // a server's notification
+		if f.rule.Point == network.BeforeSend {
+			return fmt.Sprintf("%s receives %s, and never sends it", actor, command)
+		}
+		return fmt.Sprintf("%s does not receive %s#%d", actor, command, f.rule.Nth)
 	}
-	if len(sent) == 0 {
-		return msg + "; it sends nothing"
+	others := cmp.Or(strings.Join(sent, ", "), "nothing")
+	return fmt.Sprintf("%s does not send %s; it sends %s%s", actor, command, others, suggest.DidYouMean(command, sent))
+}
+
+func timesSent(t *trace.Trace, actor, command string) (n int) {
+	for step := 1; step <= t.Len(); step++ {
+		if e := t.Event(step); e.Kind == trace.KindSend && e.Actor == actor && e.Sent().Name == command {
+			n++
+		}
 	}
-	return msg + "; it sends " + strings.Join(sent, ", ") + suggest.DidYouMean(command, sent)
+	return n
 }
 
 // lateFaults reports faults that are timed after the end of the run.
