@@ -16,6 +16,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/shell"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/practice"
 )
 
@@ -66,8 +67,7 @@ func (a *app) practiceCommand() *cobra.Command {
 			return a.startExercise(ctx, f, args, practice.Language(strings.ToLower(language)))
 		})
 	start.Flags().StringVar(&language, "in", "", "the `language` of your own lock: go, java or python")
-	languages := cobra.FixedCompletions([]string{"go", "java", "python"}, cobra.ShellCompDirectiveNoFileComp)
-	_ = start.RegisterFlagCompletionFunc("in", languages) // the flag exists
+	complete(start, "in", "go", "java", "python")
 	start.Long = practiceStartLong
 	cmd.AddCommand(start, check, a.exerciseCommand("hint [DIR]", "Open the next hint", 0, a.hintExercise))
 	return cmd
@@ -151,9 +151,7 @@ func (a *app) listExercises(lang i18n.Lang) error {
 		}
 		fmt.Fprintf(&list, "%s%3d  %-10s %s\n", tick, e.Number, e.Store, e.Title)
 	}
-	own := i18n.New("Or write your own: lockstep practice start own --in go|java|python\n"+
-		"Java and Python need Linux or WSL, and a C compiler.\n",
-		"也可以自己写一把锁：lockstep practice start own --in go|java|python\nJava 和 Python 需要 Linux 或 WSL，以及 C 编译器。\n")
+	own := i18n.Sprintf("Or write your own: %s\n%s\n", "也可以自己写一把锁：%s\n%s\n", catalog.OwnCommand, catalog.OwnNeeds)
 	if (practice.Folder{Dir: practice.Locate(practice.OwnName), Lang: lang}).Solved() {
 		own = i18n.New("✓ Your own lock\n", "✓ 自己写一把锁\n")
 	}
