@@ -20,9 +20,9 @@ const pageHead = `# Lessons
 
 ` + "`lockstep play ID` opens a lesson, and `lockstep show ID` prints its scenario with all variants." + `
 Take them from top to bottom: in this order, no idea is used before it is taught.
-`
+` + "`lockstep lessons` also prints the question that each lesson answers.\n"
 
-// page lists all lessons with their questions, by level and in teaching order.
+// page lists all lessons with their titles, by level and in teaching order.
 func page(t *testing.T) string {
 	t.Helper()
 	rows := map[lessons.Stage]string{}
@@ -39,9 +39,9 @@ func page(t *testing.T) string {
 		if err != nil {
 			t.Fatal(err)
 		}
-		rows[lessons.StageOf(id)] += fmt.Sprintf("| %s | %s |\n", id, l.Question)
+		rows[lessons.StageOf(id)] += fmt.Sprintf("| %s | %s |\n", id, l.Title)
 	}
-	const section = "\n## %s\n\n| id | question |\n|---|---|\n%s"
+	const section = "\n## %s\n\n| id | title |\n|---|---|\n%s"
 	var b strings.Builder
 	b.WriteString(pageHead)
 	fmt.Fprintf(&b, section, "The course", rows[lessons.InCourse])

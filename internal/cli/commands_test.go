@@ -103,9 +103,7 @@ func reference(root *cobra.Command) string {
 func describe(b *strings.Builder, c *cobra.Command) {
 	c.DisableFlagsInUseLine = true
 	fmt.Fprintf(b, "\n## %s\n\n`%s`: %s.\n", strings.TrimPrefix(c.CommandPath(), "lockstep "), strings.Replace(c.UseLine(), " [flags]", "", 1), c.Short)
-	if flags := c.LocalFlags().FlagUsages(); flags != "" {
-		b.WriteString("\n" + regexp.MustCompile(`(?m)^  `).ReplaceAllString(flags, "    "))
-	}
+	describeFlags(b, c)
 	for paragraph := range strings.SplitSeq(c.Long, "\n\n") {
 		if strings.HasPrefix(paragraph, "Exit status:") {
 			fmt.Fprintf(b, "\n%s\n", paragraph)
@@ -113,5 +111,25 @@ func describe(b *strings.Builder, c *cobra.Command) {
 	}
 	if !c.HasParent() {
 		b.WriteString("This holds for every command, unless its section says otherwise. Every command takes `--lang`.\n")
+	}
+}
+
+// describeFlags lists a command's flags, but only names those that the root's section already explains.
+func describeFlags(b *strings.Builder, c *cobra.Command) {
+	unpadded := func(s string) string { return strings.Join(strings.Fields(s), " ") }
+	rootFlags := unpadded(c.Root().LocalFlags().FlagUsages())
+	var own, shared []string
+	for line := range strings.Lines(c.LocalFlags().FlagUsages()) {
+		if c.HasParent() && strings.Contains(rootFlags, unpadded(line)) {
+			shared = append(shared, "`"+strings.Fields(line)[0]+"`")
+		} else {
+			own = append(own, "  "+line)
+		}
+	}
+	if len(own) > 0 {
+		b.WriteString("\n" + strings.Join(own, ""))
+	}
+	if len(shared) > 0 {
+		fmt.Fprintf(b, "\nIt shares these flags with [`lockstep`](#lockstep): %s.\n", strings.Join(shared, ", "))
 	}
 }

@@ -110,10 +110,10 @@ func entryTable(rows []Entry) string {
 	})
 }
 
-// verbTable is like entryTable, with a column for the stores.
+// verbTable shows the syntax, stores and meaning of each verb.
 func verbTable(rows []Entry) string {
-	return markdownTable([]string{"write", "stores", "meaning", "example"}, rows, func(e Entry) []string {
-		return []string{syntax(e), storesLabel(stage.FindVerb(e.Name).On), e.Summary, code(e.Example)}
+	return markdownTable([]string{"write", "stores", "meaning"}, rows, func(e Entry) []string {
+		return []string{syntax(e), storesLabel(stage.FindVerb(e.Name).On), e.Summary}
 	})
 }
 
