@@ -150,7 +150,7 @@ func (a *app) writeBreak(report *search.Report, result error, flags *breakFlags)
 	}
 	next := hint.In(flags.lang)
 	if names := report.ToAccept(); names != "" {
-		accept := i18n.New("To accept the first finding: --accept %s\n", "接受第一个问题：--accept %s\n")
+		accept := i18n.New("To ignore the first finding: --accept %s\n", "忽略第一个问题：--accept %s\n")
 		next = accept.Format(flags.lang, shell.Word(names)) + next
 	}
 	if flags.full {

@@ -97,7 +97,7 @@ func TestBreak_nextCommandsWork(t *testing.T) {
 
 func TestBreak_herdInUnfinishedSearch(t *testing.T) {
 	got := lockstep("break", "zookeeper/herd", "--runs", "30")
-	wantParts(t, got, statusDiffers, "--accept no-herd/none/acquire", "To finish the search:")
+	wantParts(t, got, statusDiffers, "--accept no-herd/none/acquire", "To finish the search:", "B receives", "C receives")
 	const top = "zookeeper/herd: wasted work found, but no harmful defect. The search is unfinished"
 	if text := strings.Join(strings.Fields(got.stdout), " "); !strings.HasPrefix(text, top) || strings.Contains(text, "is a defect") {
 		t.Errorf("got:\n%s", got.stdout)

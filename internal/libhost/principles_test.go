@@ -194,7 +194,7 @@ func TestSearch_principles(t *testing.T) {
 			if got != c.want || !strings.Contains(text, c.says) {
 				t.Errorf("got %q, want %q and the words %q:\n%s", got, c.want, c.says, text)
 			}
-			if cites := strings.Contains(text, "a correct lock ("); cites != (f.Reason == "reference-holds") {
+			if cites := strings.Contains(text, "a correct lock avoids"); cites != (f.Reason == "reference-holds") {
 				t.Errorf("the report cites the reference: %v\n%s", cites, text)
 			}
 		})

@@ -139,7 +139,7 @@ func waysOut(report *search.Report) string {
 		return fmt.Sprintf("If it is by design, add %q to Lock.Limits and delete the saved story.\n", limit)
 	}
 	if names := report.ToAccept(); names != "" {
-		return fmt.Sprintf("To accept the first finding, delete any saved story and set Options.Accept:\n  %s\n", names)
+		return fmt.Sprintf("To ignore this finding, delete its saved story and set Options.Accept:\n  %s\n", names)
 	}
 	return ""
 }

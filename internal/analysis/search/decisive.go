@@ -16,6 +16,9 @@ func (f *Finding) decisive() []*trace.Event {
 	for _, client := range f.parties() {
 		out = append(out, f.grantTo(client)...)
 	}
+	if freed := f.lastFreed(); freed != nil && freed.Kind != trace.KindExec && len(f.parties()) > 1 {
+		out = append(out, freed) // the end of a lease
+	}
 	for _, s := range seriesOf(f.Story.Deviations) {
 		out = append(out, f.struckBy(s[0])...)
 	}
@@ -131,6 +134,8 @@ func (f *Finding) faultySteps() []*trace.Event {
 		return firstEvent(f.Trace, func(e *trace.Event) bool { return e.Step > v.Step && matches(e) })
 	}
 	switch {
+	case v.Invariant == noHerd:
+		return f.herdSteps()
 	case f.Reason == warnedLate:
 		return []*trace.Event{next(func(e *trace.Event) bool { return endsBelief(e, client) })}
 	case f.Reason == ignoredAnswer, f.Reason == neverReported:
@@ -147,6 +152,17 @@ func (f *Finding) faultySteps() []*trace.Event {
 		left = last(asks)
 	}
 	return []*trace.Event{cmp.Or(o.unansweredWrite(v), wrote), left}
+}
+
+// herdSteps returns the wake-ups of two waiters, and the last request of each before that.
+func (f *Finding) herdSteps() (out []*trace.Event) {
+	second := f.Trace.Event(f.Violation.Step)
+	first := lastEvent(f.Trace, second.Step, func(e *trace.Event) bool { return e.Wake && e.Actor != second.Actor })
+	for _, woken := range []*trace.Event{cmp.Or(first, second), second} {
+		asks := func(e *trace.Event) bool { return e.Kind == trace.KindExec && e.Peer == woken.Actor }
+		out = append(out, woken, lastEvent(f.Trace, woken.Step, asks))
+	}
+	return out
 }
 
 // faultyClient returns the client whose lock goes wrong at the violation.

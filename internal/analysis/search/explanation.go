@@ -80,7 +80,11 @@ func (f *Finding) describeMoment(m moment) i18n.Text {
 			if sent.Actor != e.Actor {
 				words = i18n.New("at %v, the answer to %v's %v does not arrive", "%v 时，%v 的 %v 响应没有送达")
 			}
-			text = words.With(at, sent.Actor, sent.Sent().Name)
+			request := i18n.Same(sent.Sent().Name)
+			if sent.Kind == trace.KindSend && concerns(sent, f.run().lock()) && f.run().latestCall(sent.Actor, sent.Step) == Hold {
+				request = i18n.Sprintf("%v (sent during its work)", "%v（业务执行期间发出）", request)
+			}
+			text = words.With(at, sent.Actor, request)
 		}
 	case e.Kind == trace.KindFault:
 		for _, d := range f.Story.Deviations {

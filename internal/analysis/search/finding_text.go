@@ -21,23 +21,27 @@ func (p *page) finding(r *Report, g group) {
 		p.gap()
 		p.steps(f)
 		p.gap()
-		p.line(0, f.meaning(r.Reference))
+		p.line(0, f.meaning())
 		if advice := f.advice(); !advice.IsZero() && !p.noAdvice {
 			p.line(0, advice)
 		}
 	}
 	p.gap()
 	if p.full {
-		p.evidence(f)
+		p.evidence(f, r.Reference)
 		p.otherStories(0, g)
 	}
 }
 
 // evidence adds what a reader needs to check a finding.
-func (p *page) evidence(f *Finding) {
+func (p *page) evidence(f *Finding, reference string) {
 	if v := f.Violation; f.Err == nil && f.Verdict != Slow {
 		p.line(0, i18n.Sprintf("Broken at %v (step %v): %v", "%v 时（第 %v 步）违反了 %v", time.Duration(v.At), v.Step, v.Invariant))
 		p.line(2, recorded(v.Fact, v.Reason))
+	}
+	if f.ReferenceRuns > 0 {
+		p.line(0, i18n.Sprintf("The built-in lock %q has passed all similar stories that were tried (%v).",
+			"内置的锁“%v”通过了所尝试的全部 %v 个类似场景。", reference, i18n.Count(f.ReferenceRuns)))
 	}
 	if f.Replays > 0 {
 		p.line(0, i18n.Sprintf("%v fresh replays agree.", "从头重放 %v 次，结果一致。", f.Replays))
@@ -49,7 +53,7 @@ func (p *page) evidence(f *Finding) {
 	p.gap()
 }
 
-func (f *Finding) meaning(reference string) i18n.Text {
+func (f *Finding) meaning() i18n.Text {
 	switch {
 	case f.Verdict == KnownLimit:
 		return f.caveat()
@@ -63,11 +67,8 @@ func (f *Finding) meaning(reference string) i18n.Text {
 		return f.Reason.rule().text
 	case f.ReferenceRuns == 0:
 		return i18n.Sprintf("This is a defect. %v", "这是缺陷。%v", f.Reason.rule().text)
-	case f.ReferenceRuns > 1:
-		return i18n.Sprintf("This is a defect: a correct lock (%v) avoids it in %v similar runs.",
-			"这是缺陷：正确的锁（%v）在 %v 次类似的运行中都没有这个问题。", reference, i18n.Count(f.ReferenceRuns))
 	}
-	return i18n.Sprintf("This is a defect: a correct lock (%v) avoids it.", "这是缺陷：正确的锁（%v）没有这个问题。", reference)
+	return i18n.New("This is a defect: a correct lock avoids it.", "这是缺陷：正确的锁没有这个问题。")
 }
 
 func (p *page) difference(f *Finding) {

@@ -56,7 +56,7 @@ var limitTable = []advisedLimit{
 	{Unnoticed, i18n.New("A lease can end before its holder is told", "锁已经过期，持有者可能还没收到通知"), i18n.New(
 		"The holder is not told in time that its lease has ended. Stop at the library's first warning, if it gives one, and protect the data with fencing tokens.",
 		"锁过期时，持有者没有及时收到通知。如果库提供丢锁通知，请一收到就中止业务，并用 fencing token 兜底。")},
-	{Revoked, i18n.New("The server can end a lease before the holder expects it", "锁服务可能提前收回锁，持有者却不知道"), i18n.New(
+	{Revoked, i18n.New("A clock jump or a lost session can end a lease early", "时钟跳变或会话终止，可能让锁提前失效"), i18n.New(
 		"When the store ends a grant early, the holder finds out only later. Protect the data with fencing tokens.",
 		"锁服务提前收回锁时，持有者要过一会儿才知道。请用 fencing token 兜底。")},
 	{LostState, i18n.New("A server that loses its data forgets the holder", "锁服务丢数据时，锁也一起丢失"), i18n.New(

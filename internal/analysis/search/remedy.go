@@ -31,7 +31,7 @@ func (f *Finding) advice() i18n.Text {
 	if lesson == "" {
 		return i18n.Text{}
 	}
-	return i18n.Sprintf("%v Lesson: lockstep play %v", "%v相关课程：lockstep play %v", r.text, lesson)
+	return i18n.Sprintf("%v To learn more: lockstep play %v", "%v相关课程：lockstep play %v", r.text, lesson)
 }
 
 // Remedy says what to change in the lock. It is zero unless the run shows the mistake.

@@ -12,8 +12,9 @@ import (
 func (p *page) summary(r *Report) {
 	verdict := i18n.Sprintf("%v: %v", "%v：%v", r.Subject, r.headline())
 	if r.Unfinished() {
-		verdict = i18n.Sprintf("%v The search is unfinished: it stopped after %v of at least %v standard stories.",
-			"%v搜索未完成：只试了 %v 个标准场景，总共至少有 %v 个。", verdict, i18n.Count(r.Tried.Runs()), i18n.Count(r.Core))
+		verdict = i18n.Sprintf("%v The search is unfinished: %v after %v of at least %v standard stories.",
+			"%v搜索未完成：%v，只试了 %v 个标准场景，总共至少有 %v 个。",
+			verdict, r.Ending.cause(), i18n.Count(r.Tried.Runs()), i18n.Count(r.Core))
 	}
 	p.line(0, verdict)
 	if r.passesAsFixedLease() {
@@ -27,6 +28,17 @@ func (p *page) summary(r *Report) {
 		p.line(0, unrepeatedWarning)
 	}
 	p.gap()
+}
+
+// cause says why an unfinished search has ended.
+func (e EndReason) cause() i18n.Text {
+	switch e {
+	case OutOfRuns:
+		return i18n.New("it reached its limit of runs", "次数已用完")
+	case OutOfTime:
+		return i18n.New("it ran out of time", "时间已用完")
+	}
+	return i18n.New("it was stopped", "中途停止")
 }
 
 func (r *Report) headline() i18n.Text {
@@ -125,6 +137,7 @@ func (r *Report) harmsLookedFor() (out textList) {
 	out.addIf(c.invariants["only-owner-releases"], i18n.New("releases of another's lock", "误删别人的锁"))
 	out.addIf(c.invariants["eventual-release"], i18n.New("stuck locks", "锁不释放"))
 	out.addIf(c.invariants["no-lost-lease"] && c.Renewal, i18n.New("failing watchdogs", "看门狗失效"))
+	out.addIf(r.can.owesWarning && c.Loss, i18n.New("late warnings of a lost lock", "丢锁通知不及时"))
 	out.addIf(r.can.givesTokens, i18n.New("wrong fencing tokens", "fencing token 有误"))
 	return out
 }
@@ -144,10 +157,11 @@ func (r *Report) unchecked(full bool) (out textList) {
 	if r.Unfinished() { // it is too early to say what the lock never does
 		return append(out, i18n.New("the remaining stories", "其余场景"))
 	}
-	if full || r.Result() != Defective || r.OnlyHerd() {
-		out = append(out, r.unseenFeatures()...)
+	threads, unseen := i18n.New("threads that share a lock", "多线程共用一把锁"), r.unseenFeatures()
+	if !full && len(unseen) > 0 && r.Result() == Defective && !r.OnlyHerd() {
+		return append(out, threads, i18n.New("more in the full report", "其余见完整报告"))
 	}
-	return append(out, i18n.New("threads that share a lock", "多线程共用一把锁"))
+	return append(append(out, unseen...), threads)
 }
 
 func (r *Report) unseenFeatures() (out textList) {

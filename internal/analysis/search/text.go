@@ -85,7 +85,7 @@ func (p *page) accepted(r *Report) {
 		items = append(items, i18n.Sprintf("Found, but accepted: %v", "已发现，但已接受：%v", withName(r.meanings[name], name)))
 	}
 	if rest := p.firstItems(items); rest > 0 {
-		p.line(0, i18n.Sprintf("Accepted findings that only the full report shows: %v.", "完整报告里还有 %v 个已接受的问题。", rest))
+		p.line(0, i18n.Sprintf("The full report lists all accepted findings (%v more).", "完整报告里还有 %v 个已接受的问题。", rest))
 	}
 	found := func(name Name) bool { return slices.ContainsFunc(r.Accepted, name.covers) }
 	items = nil
@@ -127,7 +127,7 @@ func (f *Finding) heading() i18n.Text {
 func (p *page) further(groups []group) {
 	for i, g := range groups {
 		if !p.full && i == p.sentences {
-			p.line(0, i18n.Sprintf("Further findings, which only the full report shows: %v.", "完整报告里还有 %v 个问题。", len(groups)-i))
+			p.line(0, i18n.Sprintf("The full report has further findings (%v more).", "完整报告里还有 %v 个问题。", len(groups)-i))
 			return
 		}
 		f := g[0]
