@@ -39,6 +39,11 @@ func (t *tree) look() (awake *thread, quiet bool, err error) {
 	}
 	keeper := t.keeper.threads[0]
 	if t.stirred {
+		for _, th := range t.threads {
+			if th.runsInKernel() {
+				return th, false, nil
+			}
+		}
 		state, _ := t.state(keeper)
 		if t.ended = state == 'Z' || state == gone; state != 'S' {
 			return keeper, false, nil
@@ -73,6 +78,13 @@ func (t *tree) check(th *thread) (awake *thread, same bool, err error) {
 // signal can run in such a thread unseen.
 func (th *thread) parked() bool {
 	return th.waiter != nil && th.waiter.Parked() && th.waiter.Thread() == th.id
+}
+
+// runsInKernel reports whether a thread is runnable, whatever its state says. A parent is in state S
+// while it reaps a child, even if it is preempted there.
+func (th *thread) runsInKernel() bool {
+	text, _ := os.ReadFile(fmt.Sprintf("/proc/%d/task/%d/syscall", th.pid, th.id)) // if unreadable, the state counts
+	return bytes.HasPrefix(text, []byte("running"))
 }
 
 // gone is the state of a thread that has no entry in /proc.
