@@ -46,8 +46,9 @@ A finding is named INVARIANT/CLASS/CALL; --accept takes * for any part.
 Classes of fault, for --only and --skip:
 `
 
-// The screen that a short report fits, with all else that the command prints.
-const reportWidth, reportRows = 80, 24
+// The screen that a short report fits, with all else that the command prints. The 24th row is for the
+// next prompt, which would otherwise push the verdict out of sight.
+const reportWidth, reportRows = 80, 23
 
 const breakExample = `  lockstep break redis/get-then-delete
   lockstep break zookeeper/watch-gap --save gap.scn
@@ -92,10 +93,8 @@ func (a *app) breakLock(ctx context.Context, name string, flags *breakFlags) err
 // breakResult returns the error that sets the exit status.
 func breakResult(ctx context.Context, report *search.Report, flags *breakFlags) error {
 	switch {
-	case report.OnlyHerd():
-		return negativeResult("work is wasted in " + report.Subject)
 	case len(report.Findings) > 0:
-		return negativeResult("a story breaks " + report.Subject)
+		return negativeResult(report.Subject + " does not pass")
 	case flags.strict && len(report.Slow) > 0:
 		return negativeResult("a hand-over is slow in " + report.Subject)
 	case report.Ending == search.Interrupted:

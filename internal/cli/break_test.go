@@ -16,10 +16,10 @@ import (
 func TestBreak_text(t *testing.T) {
 	for _, lang := range []string{"en", "zh"} {
 		got := lockstep("break", "etcd/watch-gap", "--runs", "100", "--lang", lang)
-		if got.status != statusDiffers || got.stderr != "lockstep: a story breaks etcd/watch-gap\n" {
+		if got.status != statusDiffers || got.stderr != "lockstep: etcd/watch-gap does not pass\n" {
 			t.Errorf("got %+v", got)
 		}
-		if rows := search.Rows(got.stdout+got.stderr, 80); rows > 24 {
+		if rows := search.Rows(got.stdout+got.stderr, 80); rows > 23 {
 			t.Errorf("the command prints %d rows", rows)
 		}
 		golden.Check(t, "testdata/break-"+lang+".txt", got.stdout)

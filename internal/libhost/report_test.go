@@ -47,7 +47,7 @@ func TestShort_libraries(t *testing.T) {
 	}{
 		"a pass": {afterOutage(func(f *fake) { f.say("error down") }), story.Restart,
 			[]string{
-				"there is none. It was judged as a fixed lease", "--renews", "its holder is told (unnoticed)",
+				"there is none. It was judged as a fixed lease", "--renews", "past its lease (unnoticed)",
 				"fencing tokens (none seen)", "refuses a late write",
 			}},
 		"a holder that frees its lock": {freesWhileHolding(), story.Crash, []string{"and goes on working"}},

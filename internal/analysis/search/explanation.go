@@ -82,7 +82,7 @@ func (f *Finding) describeMoment(m moment) i18n.Text {
 			}
 			request := i18n.Same(sent.Sent().Name)
 			if sent.Kind == trace.KindSend && concerns(sent, f.run().lock()) && f.run().latestCall(sent.Actor, sent.Step) == Hold {
-				request = i18n.Sprintf("%v (sent during its work)", "%v（业务执行期间发出）", request)
+				request = i18n.Sprintf("%v (sent during its work)", "后台请求 %v", request)
 			}
 			text = words.With(at, sent.Actor, request)
 		}

@@ -42,7 +42,8 @@ func (o Outcome) groundlessRefusal() error {
 		case givesUpEarly(e):
 			return refusalError(fmt.Sprintf("%s was told to wait for the lock, but has given up at %s. "+
 				"Either the lock has a bug that ends the wait early, or its driver does not pass on the time to wait. "+
-				"If the lock cannot wait, announce the feature try (in Go, set TryOnly)", e.Actor, trace.Instant(e.At)))
+				"If the lock cannot wait, have the driver say `ready 1 try` (in Go, set TryOnly)",
+				e.Actor, trace.Instant(e.At)))
 		}
 	}
 	return nil

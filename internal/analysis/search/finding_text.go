@@ -18,7 +18,6 @@ func (p *page) finding(r *Report, g group) {
 		p.gap()
 		p.block(message)
 	} else {
-		p.gap()
 		p.steps(f)
 		p.gap()
 		p.line(0, f.meaning())

@@ -53,7 +53,7 @@ var limitTable = []advisedLimit{
 	{PausedHolder, i18n.New("A paused holder cannot see its lease end", "持有者停顿期间，感知不到锁已过期"), i18n.New(
 		"A paused holder cannot notice that its lease has ended. Protect the data with fencing tokens.",
 		"持有者在停顿期间感知不到锁已过期。请用 fencing token 兜底。")},
-	{Unnoticed, i18n.New("A lease can end before its holder is told", "锁已经过期，持有者可能还没收到通知"), i18n.New(
+	{Unnoticed, i18n.New("A holder that gets no deadline can work past its lease", "持有者不知道过期时间，锁过期后可能还在执行"), i18n.New(
 		"The holder is not told in time that its lease has ended. Stop at the library's first warning, if it gives one, and protect the data with fencing tokens.",
 		"锁过期时，持有者没有及时收到通知。如果库提供丢锁通知，请一收到就中止业务，并用 fencing token 兜底。")},
 	{Revoked, i18n.New("A clock jump or a lost session can end a lease early", "时钟跳变或会话终止，可能让锁提前失效"), i18n.New(

@@ -93,7 +93,9 @@ func (p *page) accepted(r *Report) {
 		items = append(items, i18n.Sprintf("You have accepted %v, but no finding has that name.",
 			"你接受了 %v，但没有发现这个问题。", name.String()))
 	}
-	p.firstItems(items)
+	if !r.Unfinished() {
+		p.firstItems(items)
+	}
 	if p.full {
 		p.gap()
 	}
