@@ -80,3 +80,14 @@ func TestShort_libraries(t *testing.T) {
 		})
 	}
 }
+
+func TestText_twoBugsWithOneName(t *testing.T) {
+	sweep.Only(t)
+	opts := search.Options{AfterCore: 1, FinishCore: true, Only: []story.Class{story.Break}}
+	text := mustSearch(t, mustOpen(t, takesInTwoSteps()), opts).Text(i18n.English)
+	for _, bug := range []string{"its SET took effect, unanswered", "PEXPIRE is lost"} {
+		if !strings.Contains(text, bug) {
+			t.Errorf("the report lacks %q:\n%s", bug, text)
+		}
+	}
+}

@@ -156,7 +156,7 @@ func withHook(client string, hook func(Env)) (*Lock, string) {
 func TestRun_panic(t *testing.T) {
 	l, line := withHook("C", func(Env) { panic("boom") })
 	opts := Options{Runs: 120, Dir: t.TempDir()}
-	try(t, l, opts).want(true, "boom", line+")", "runs are used up")
+	try(t, l, opts).want(true, "boom", line+")", "limit of runs")
 	try(t, l, opts).want(true, ".scn:", line+")")
 }
 

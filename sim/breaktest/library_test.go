@@ -181,7 +181,7 @@ func TestRunLibrary_panic(t *testing.T) {
 		}
 	}
 	l, line := changed(func(l *plainLock, a *Adapter) { onError(l, a, func() { panic("boom") }) })
-	tryLibrary(t, l, Options{Runs: 150}).want(true, "Release of A panicked: boom", line, "runs are used up", "Saved")
+	tryLibrary(t, l, Options{Runs: 150}).want(true, "Release of A panicked: boom", line, "limit of runs", "Saved")
 
 	l, line = changed(func(_ *plainLock, a *Adapter) { a.Close = func() error { panic("boom") } })
 	tryLibrary(t, l, Options{}).want(true, "after the end of a run, Close of A panicked: boom", line)

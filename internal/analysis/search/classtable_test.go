@@ -35,6 +35,7 @@ func TestClassTable_completeRows(t *testing.T) {
 			cause, other := Outcome{}.cause(d), d
 			other.Length *= 2
 			_, unwritten := story.Story{Base: runner.Settings{Scenario: sc}}.With(d).Settings()
+			families, _ := Coverage{classes: map[story.Class]bool{c.Name: true}}.families()
 			for problem, found := range map[string]bool{
 				"a second row has this name":    ClassOf(c.Name).Summary != c.Summary,
 				"package story cannot write it": unwritten != nil,
@@ -45,6 +46,7 @@ func TestClassTable_completeRows(t *testing.T) {
 				"an interval without threshold": c.Interval && !c.Threshold,
 				"an unknown limit":              c.limit != "" && c.limit.Advice().IsZero(),
 				"half a column":                 (c.Column.Number > 0) != inBothLanguages(c.Column.About),
+				"a fault in no family":          c.scope != inNone && len(c.Predicates) > 0 && len(families) != 1,
 				"nothing uses it":               c.scope == inNone && c.Column.Number == 0,
 			} {
 				if found {

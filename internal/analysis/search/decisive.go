@@ -157,8 +157,7 @@ func (f *Finding) faultySteps() []*trace.Event {
 // herdSteps returns the wake-ups of two waiters, and the last request of each before that.
 func (f *Finding) herdSteps() (out []*trace.Event) {
 	second := f.Trace.Event(f.Violation.Step)
-	first := lastEvent(f.Trace, second.Step, func(e *trace.Event) bool { return e.Wake && e.Actor != second.Actor })
-	for _, woken := range []*trace.Event{cmp.Or(first, second), second} {
+	for _, woken := range []*trace.Event{cmp.Or(wokenBefore(f.Trace, second), second), second} {
 		asks := func(e *trace.Event) bool { return e.Kind == trace.KindExec && e.Peer == woken.Actor }
 		out = append(out, woken, lastEvent(f.Trace, woken.Step, asks))
 	}

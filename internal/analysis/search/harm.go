@@ -208,11 +208,16 @@ func (s *incident) overwritten(string) (i18n.Text, bool) {
 }
 
 func (s *incident) herd(string) (i18n.Text, bool) {
-	other := s.last(func(e *trace.Event) bool { return e.Wake && e.Actor != s.event.Actor })
+	other := wokenBefore(s.trace, s.event)
 	if other == nil {
 		return i18n.Text{}, false
 	}
 	return i18n.Sprintf("both %v and %v are woken although only one can get the lock", "%v 和 %v 都被唤醒，但只有一个能抢到锁", other.Actor, s.event.Actor), true
+}
+
+// wokenBefore returns the latest wake-up of another client before a given one, or nil.
+func wokenBefore(t *trace.Trace, woken *trace.Event) *trace.Event {
+	return lastEvent(t, woken.Step, func(e *trace.Event) bool { return e.Wake && e.Actor != woken.Actor })
 }
 
 // last returns the latest matching event before the violation, or nil.

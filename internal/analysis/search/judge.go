@@ -29,12 +29,13 @@ const (
 	dismissed Verdict = "not shown"
 )
 
-// severity says what is at stake in a workload or a rule.
+// severity says what is at stake in a workload, a rule or a defect. The worst comes first.
 type severity int
 
 const (
-	harmful severity = iota // two holders, wrong data or a lock that nobody can get
-	costly                  // time, work or a warning; the search goes on for something worse
+	harmful  severity = iota // two holders, wrong data or a lock that nobody can get
+	costly                   // time, work or a warning; the search goes on for something worse
+	wasteful                 // only load on the server: a herd
 )
 
 // Judgement is the result of the first rule that fits a symptom.
@@ -104,9 +105,13 @@ func (n *Suspect) class() story.Class {
 }
 
 // isHarmful reports whether the suspect is a defect that does harm.
-func (n *Suspect) isHarmful() bool {
-	return n.Verdict == Defect && n.Invariant != noHerd &&
-		n.workload.severity == harmful && n.Reason.rule().severity == harmful
+func (n *Suspect) isHarmful() bool { return n.Verdict == Defect && n.severity() == harmful }
+
+func (n *Suspect) severity() severity {
+	if n.Invariant == noHerd {
+		return wasteful
+	}
+	return max(n.workload.severity, n.Reason.rule().severity)
 }
 
 // in returns the same symptom in another run, not judged yet, or nil if that run does not have it.

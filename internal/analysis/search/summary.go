@@ -30,7 +30,7 @@ func (p *page) summary(r *Report) {
 	p.gap()
 }
 
-// cause says why an unfinished search has ended.
+// cause says why a search has ended while stories were left.
 func (e EndReason) cause() i18n.Text {
 	switch e {
 	case OutOfRuns:
@@ -75,8 +75,8 @@ var fixedLeaseWarning = i18n.New(
 	"没有观察到续期，所以是按不续期的锁来检查的。如果它本该有看门狗，请加上 --renews 重新搜索（Go 里设置 Renews）。")
 
 var unrepeatedWarning = i18n.New(
-	"One failure is not shown, because it does not repeat. Look for jitter that is not seeded, or for state that the driver keeps between runs.",
-	"有一次失败无法复现，因此没有列出。请检查随机退避是否固定了种子，以及驱动程序是否残留着上一次运行的状态。")
+	"At least one failure is not shown, because it does not repeat. Look for jitter that is not seeded, or for state that the driver keeps between runs.",
+	"至少有一次失败无法复现，因此没有列出。请检查随机退避是否固定了种子，以及驱动程序是否残留着上一次运行的状态。")
 
 // faultFamilies sums up the classes of fault in the course's words.
 var faultFamilies = []struct {

@@ -54,7 +54,11 @@ func (r *Report) print(lang i18n.Lang, width int, d detail) string {
 		p.line(0, i18n.New("The search left out the scenario's own faults. In the player, b keeps them and adds more.",
 			"搜索时去掉了场景原有的故障。在播放器里按 b，可以保留这些故障再叠加新的。"))
 	}
-	p.line(0, i18n.Sprintf("%v%v.", "%v%v。", r.Tried.Text(), endings[r.Ending]))
+	tried := r.Tried.Text()
+	if slices.Contains([]EndReason{OutOfRuns, OutOfTime, Interrupted}, r.Ending) {
+		tried = i18n.Sprintf("%v; %v", "%v；%v", tried, r.Ending.cause())
+	}
+	p.line(0, i18n.Sprintf("%v.", "%v。", tried))
 	return p.String()
 }
 
@@ -225,12 +229,6 @@ func (t Tried) Text() i18n.Text {
 		text = i18n.Sprintf("%v; %v could not be judged", "%v；其中 %v 个无法判定", text, i18n.Count(t.Unjudged))
 	}
 	return text
-}
-
-var endings = map[EndReason]i18n.Text{
-	OutOfRuns:   i18n.New("; the runs are used up", "；次数已用完"),
-	OutOfTime:   i18n.New("; the time is up", "；时间已用完"),
-	Interrupted: i18n.New("; interrupted", "；搜索被中断"),
 }
 
 // Caveat says that the lock is not to blame, and goes on with [Limit.Advice].
