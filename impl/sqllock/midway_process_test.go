@@ -68,15 +68,22 @@ func (w *world) blocked(t *testing.T) (id int64) {
 	}
 }
 
-// cut makes the server end one connection.
+// cut makes the server end one connection, and waits until it is gone. The command only
+// signals the connection, whose statement could still run if its row were freed at once.
 func (w *world) cut(t *testing.T) func(id int64) {
+	kill, count := "KILL ?", "SELECT COUNT(*) FROM information_schema.processlist WHERE id = ?"
+	if w.Kind() == dialect.KindPostgres {
+		kill, count = "SELECT pg_terminate_backend(?)", "SELECT COUNT(*) FROM pg_stat_activity WHERE pid = ?"
+	}
 	return func(id int64) {
 		t.Helper()
-		if w.Kind() == dialect.KindPostgres {
-			w.Exec(t, "SELECT pg_terminate_backend(?)", id)
-			return
+		w.Exec(t, kill, id)
+		for range time.Tick(10 * time.Millisecond) {
+			var left int
+			if w.Scan(t, count, []any{id}, &left); left == 0 {
+				return
+			}
 		}
-		w.Exec(t, "KILL ?", id)
 	}
 }
 
