@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/search"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/story"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -147,7 +148,13 @@ func interest(o search.Outcome) int {
 }
 
 func computeWrong(t *testing.T, kind string) Evidence {
-	f := must(search.Search(t.Context(), search.Subject{Kind: kind}, search.Options{Runs: 1000}))(t).Best()
+	showsHerd := path.Base(kind) == "herd" // a report puts any other defect before the herd
+	opts := search.Options{Runs: 1000, FinishCore: showsHerd}
+	report := must(search.Search(t.Context(), search.Subject{Kind: kind}, opts))(t)
+	f := report.Best()
+	if showsHerd {
+		f = slicex.Find(report.Stories, func(f *search.Finding) bool { return f.Name.Invariant == "no-herd" })
+	}
 	if f == nil || f.Verdict != search.Defect {
 		t.Fatal("the search finds no defect: does internal/analysis/search/catalogue.go lack a workload?")
 	}
