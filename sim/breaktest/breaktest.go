@@ -13,7 +13,6 @@ import (
 	"fmt"
 	"path/filepath"
 	"regexp"
-	"strings"
 	"testing"
 	"time"
 
@@ -156,7 +155,7 @@ func reportText(report *search.Report, end string) string {
 		return report.Text(i18n.English) + end
 	}
 	short := report.Short(i18n.English, reportWidth, reportRows-search.Rows(end, reportWidth))
-	return "For details, delete saved stories and run go test -v.\n" + strings.TrimSuffix(short+end, "\n")
+	return short + end + "For the full report, delete the saved story and run go test -v."
 }
 
 var control = regexp.MustCompile(`[^\PC\n\t]`)
