@@ -171,7 +171,7 @@ func TestSearch_principles(t *testing.T) {
 		"a failed release spoils the next acquire": {trustsItsFlag(),
 			"mutual-exclusion/break/acquire not-granted twice", "which the store never gave to A"},
 		"retries go on after no": {retriesAfterNo(),
-			"no-orphan/none/acquire left-without-fault latecomer", "should stop retrying"},
+			"no-orphan/none/acquire left-without-fault latecomer", "should stop asking for the lock"},
 		"renewals go on after an error": {renewsAfterFailedRelease(),
 			"no-orphan/break/release left-renewed turns", "Renewal should stop"},
 		"a timeout meets a retry": {dropsLateGrant(),

@@ -245,8 +245,8 @@ var remedies = []remedy{
 		"响应丢失时，请求可能已经生效，所以要向锁服务查询结果。")},
 	{"no-orphan", both(ownerWaits, missesWakeUp), "redis/20", "zookeeper/07", lookAgain},
 	{stays, both(inCall(Acquire), hasLeft), "redis/26", "zookeeper/12", i18n.New(
-		"An attempt that fails should stop retrying, and take back whatever its requests may have written.",
-		"加锁失败后要停止重试，并清理可能已经写入的记录。")},
+		"A failed attempt should stop asking for the lock. It should remove what it wrote, and retry if the removal fails.",
+		"加锁失败后不要再抢锁，并清理可能已经写入的记录；清理失败就重试。")},
 	{stays, both(inCall(Release), hasLeft), "redis/07", "zookeeper/12", i18n.New(
 		"A release should leave nothing in the store, and try again if its request fails.",
 		"释放锁要把锁服务里的记录清理干净，请求失败就重试。")},
