@@ -210,7 +210,9 @@ func TestDriversPage_python(t *testing.T) {
 
 func TestDriversPage_asyncio(t *testing.T) {
 	python := libtest.Command(t, "redis-py")[0]
+	lock := read(t, "testdata/mylock.py")
 	documented(t, "With asyncio", "driver.py")
+	write(t, "mylock.py", lock)
 	write(t, "long.scn", `param kind=own ttl=6s
 		variant v expect no-violation
 		client A: acquire; work 15s; release
