@@ -130,6 +130,17 @@ func TestSearch_interrupted(t *testing.T) {
 	checkFinding(t, r.Best())
 }
 
+func TestShort_saysWhatWasCutShort(t *testing.T) {
+	r := search(t, Subject{Kind: "redis/plain-delete"}, Options{Runs: 20})
+	r.Core, r.Ending, r.Tried.Unjudged = r.Tried.Runs(), Interrupted, 3
+	top, _, _ := strings.Cut(r.Short(i18n.English, 200, 24), "\n\n")
+	for _, want := range []string{"The search was stopped early.\nChecked: ", "stories that ended in an error (3)"} {
+		if !strings.Contains(top, want) {
+			t.Errorf("want %q in:\n%s", want, top)
+		}
+	}
+}
+
 func TestSearch_budget(t *testing.T) {
 	if r := search(t, file(t, alone), Options{Budget: time.Nanosecond}); r.Ending != OutOfTime || r.Result() != Inconclusive {
 		t.Errorf("got %+v", r)

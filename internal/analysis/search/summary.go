@@ -15,6 +15,8 @@ func (p *page) summary(r *Report) {
 		verdict = i18n.Sprintf("%v The search is unfinished: %v after %v of at least %v standard stories.",
 			"%v搜索未完成：%v，只试了 %v 个标准场景，总共至少有 %v 个。",
 			verdict, r.Ending.cause(), i18n.Count(r.Tried.Runs()), i18n.Count(r.Core))
+	} else if r.Ending == Interrupted {
+		verdict = i18n.Sprintf("%v The search was stopped early.", "%v搜索被提前中止。", verdict)
 	}
 	p.line(0, verdict)
 	if r.passesAsFixedLease() {
@@ -153,6 +155,8 @@ func (r *Report) unchecked(full bool) (out textList) {
 	out.addIf(r.faultsLeftOut, i18n.New("the scenario's own faults", "场景原有的故障"))
 	out.addIf(r.can.opaque,
 		i18n.New("wrong releases and stuck locks (no key shows the owner)", "误删锁和锁不释放（从 key 上看不出持有者）"))
+	out.addIf(r.Tried.Unjudged > 0,
+		i18n.Sprintf("stories that ended in an error (%v)", "运行出错的 %v 个场景", i18n.Count(r.Tried.Unjudged)))
 	out.addIf(r.can.endless, i18n.New("the end of a lease", "锁过期"))
 	if r.Unfinished() { // it is too early to say what the lock never does
 		return append(out, i18n.New("the remaining stories", "其余场景"))
