@@ -139,6 +139,9 @@ func checkSave(path, subject string) error {
 		return fmt.Errorf("--save: %w", script.FileError(filepath.Dir(path), err))
 	}
 	target, noTarget := os.Stat(path)
+	if noTarget == nil && !target.Mode().IsRegular() {
+		return fmt.Errorf("--save: %w", script.FileError(path, script.ErrNotRegular))
+	}
 	if source, err := os.Stat(subject); noTarget == nil && err == nil && os.SameFile(source, target) {
 		return fmt.Errorf("--save: the story would replace %s, the file being searched", script.Printable(path))
 	}
