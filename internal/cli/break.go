@@ -150,6 +150,10 @@ func (a *app) writeBreak(report *search.Report, result error, flags *breakFlags)
 	next := hint.In(flags.lang)
 	if names := report.ToAccept(); names != "" {
 		accept := i18n.New("To ignore the first finding: --accept %s\n", "忽略第一个问题：--accept %s\n")
+		if strings.Contains(names, ",") {
+			accept = i18n.New("To ignore the first finding, with each fault that causes it:\n  --accept %s\n",
+				"忽略第一个问题（每种会触发它的故障各有一个名称）：\n  --accept %s\n")
+		}
 		next = accept.Format(flags.lang, shell.Word(names)) + next
 	}
 	if flags.full {

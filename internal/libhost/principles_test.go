@@ -267,7 +267,7 @@ func TestSearch_namesAndAccept(t *testing.T) {
 	text := r.Text(i18n.English)
 	if r.Result() != search.NothingFound || len(r.Slow) > 0 || r.Tried.Runs() != r.Core+20 ||
 		!strings.Contains(text, "You have accepted fifo/none/hold, but no finding") ||
-		!strings.Contains(text, "removes B's lock. Its name: only-owner-releases/pause/release") {
+		!strings.Contains(text, "removes B's lock. Finding name: only-owner-releases/pause/release") {
 		t.Errorf("all accepted:\n%s", text)
 	}
 }

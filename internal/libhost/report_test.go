@@ -54,7 +54,7 @@ func TestShort_libraries(t *testing.T) {
 		"no key shows the owner": {expiryInValue(plainDelete), story.Delay,
 			[]string{"B: acquire: granted", "C: acquire: granted"}},
 		"two bugs with one name": {takesInTwoSteps(), story.Break, []string{
-			"Its name: no-orphan/break/acquire", "further findings (2 more)",
+			"Finding name: no-orphan/break/acquire", "further findings (2 more)",
 			"its SET took effect, unanswered",
 		}},
 		"a slow hand-over":       {hidesError, story.Break, []string{"A slow hand-over", "does not arrive"}},

@@ -29,7 +29,7 @@ func TestRun_shortReport(t *testing.T) {
 	defer func(old func() bool) { verbose = old }(verbose)
 	verbose = func() bool { return false }
 	s := try(t, homegrown.Lock("redis", homegrown.CleanUpDeletes), Options{Runs: 30})
-	s.want(true, "Its name: only-owner-releases/", "Not checked", "Options.Accept", "lockstep play")
+	s.want(true, "Finding name: only-owner-releases/", "Not checked", "Options.Accept", "lockstep play")
 	if t.Log(s.text); strings.Count(s.text, "\n") > 22 {
 		t.Error("the report does not fit one screen")
 	}

@@ -67,7 +67,7 @@ func withName(sentence i18n.Text, name Name) i18n.Text {
 	if name == (Name{}) {
 		return sentence
 	}
-	return i18n.Sprintf("%v Its name: %v", "%v名称：%v", sentence, name.String())
+	return i18n.Sprintf("%v Finding name: %v", "%v名称：%v", sentence, name.String())
 }
 
 // enumerate joins one or more items as in "a, b and c".
