@@ -30,6 +30,15 @@ func (e *env) wantFree(l lock.Locker, when string) error {
 	return e.release(lease)
 }
 
+// wantFreeAfter is like wantFree, for a waiter that has gone. If its error says that a request
+// may still take the lock, the next client may have to wait for that grant to expire.
+func (e *env) wantFreeAfter(gone *attempt, l lock.Locker, when string) error {
+	if closed(gone.done) && errors.Is(gone.err, lock.ErrUnknownOutcome) {
+		return e.wantAcquirable(when)
+	}
+	return e.wantFree(l, when)
+}
+
 // wantAcquirable expects a new client to get the lock by waiting.
 func (e *env) wantAcquirable(when string) error {
 	lease, err := e.acquire(e.client(), key)

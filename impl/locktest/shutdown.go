@@ -65,6 +65,6 @@ func closeWaiter(e *env, l lock.Client) {
 		l.Close(),
 		waiting.failed("an Acquire whose locker was closed", lock.ErrClosed),
 		e.release(lease),
-		e.wantFree(other, "after a waiter was closed"),
+		e.wantFreeAfter(waiting, other, "after a waiter was closed"),
 	)
 }

@@ -108,7 +108,7 @@ func cancelledWait(e *env) {
 	}
 	// The cancelled waiter must not delay the next client.
 	must(e.release(lease))
-	must(e.wantFree(c, "after a waiter has gone"))
+	must(e.wantFreeAfter(waiting, c, "after a waiter has gone"))
 }
 
 func endedContext(e *env) {
