@@ -118,7 +118,7 @@ func (o Outcome) limitOf(v trace.StepViolation) Limit {
 		return ""
 	case acts && o.lostGrant(v):
 		return Unfenced
-	case slices.ContainsFunc(world.Actors, pausedHolder), o.trustedLateGrant(v):
+	case slices.ContainsFunc(world.Actors, pausedHolder), o.pausedAfterCheck(v), o.trustedLateGrant(v):
 		return PausedHolder
 	case o.struck(v, reveals(Revoked)), probed(o.Story.Base).connectionBound && o.struck(v, disconnects):
 		return Revoked
@@ -131,6 +131,24 @@ func (o Outcome) limitOf(v trace.StepViolation) Limit {
 func disconnects(c *Class) bool { return c.disconnects }
 
 func pausedHolder(a trace.ActorView) bool { return a.State == trace.StatePaused && len(a.Beliefs) > 0 }
+
+// pausedAfterCheck reports whether an acquire has just returned a lease that ran out during a pause,
+// which struck at a request that the acquire does not wait for. Any lock can pause after its last check.
+func (o Outcome) pausedAfterCheck(v trace.StepViolation) bool {
+	granted := o.Trace.Event(v.Step)
+	if !ends(granted, Acquire) {
+		return false
+	}
+	sent := o.Trace.Event(v.Step - 1)
+	if sent.Kind != trace.KindSend || sent.Actor != granted.Actor || sent.At != granted.At {
+		return false
+	}
+	late := func(b trace.Belief) bool { return b.Holds && b.Until != 0 && b.Until <= v.At }
+	heldUp := func(d story.Deviation) bool {
+		return d.Class == story.Pause && d.Actor == sent.Actor && d.Command == sent.Sent().Name && !d.Reply
+	}
+	return slices.ContainsFunc(granted.Beliefs, late) && slices.ContainsFunc(o.Story.Deviations, heldUp)
+}
 
 func reveals(l Limit) func(*Class) bool { return func(c *Class) bool { return c.limit == l } }
 

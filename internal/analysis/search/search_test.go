@@ -259,6 +259,24 @@ func TestFits_oneSnapshotAtATime(t *testing.T) {
 	}
 }
 
+// B has checked its grant, and pauses while it leaves the queue in the background.
+func TestLimit_pauseAfterTheLastCheck(t *testing.T) {
+	t.Parallel()
+	sc := parse(t, `store redis
+param kind=redis ttl=6s
+client A: acquire; work 3s; release
+client B: at 100ms acquire; work 3s; release
+client C: at 200ms acquire; work 3s; release
+fault disconnect B at 1s
+fault partition B redis from 1s to 2.401s`)
+	pause := story.Deviation{Class: story.Pause, Actor: "B", Command: "leave.lua", Nth: 1, Length: 7 * time.Second}
+	base := runner.Settings{Scenario: sc}
+	o := Play(t.Context(), story.Story{Base: base}.With(pause))
+	if !o.Breaks("mutual-exclusion") || o.Limit("mutual-exclusion") != PausedHolder {
+		t.Errorf("broken %v, error %v; want mutual-exclusion, excused as a paused holder", o.Broken(), o.Err)
+	}
+}
+
 func TestLimit_restoreRevivesAGrant(t *testing.T) {
 	t.Parallel()
 	sc := parse(t, `store consul
