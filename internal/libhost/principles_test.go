@@ -175,7 +175,7 @@ func TestSearch_principles(t *testing.T) {
 		"renewals go on after an error": {renewsAfterFailedRelease(),
 			"no-orphan/break/release left-renewed turns", "Renewal should stop"},
 		"a timeout meets a retry": {dropsLateGrant(),
-			"no-orphan/none/acquire left-without-fault timeout-at-retry", "take back"},
+			"no-orphan/none/acquire left-without-fault timeout-at-retry", "remove what it wrote"},
 		"a release meets a renewal": {skipsReleaseWhileRenewing(),
 			"no-orphan/none/release left-without-fault release-at-renewal", "should leave nothing"},
 		"a renewal comes after the lease": {&host{renews: true, saysLost: true, every: 12 * time.Second},
