@@ -106,7 +106,6 @@ func cancelledWait(e *env) {
 	if lease.Err() != nil {
 		fatalf("the holder lost its lease to a waiter that gave up: %w", lease.Err())
 	}
-	// The cancelled waiter must not delay the next client.
 	must(e.release(lease))
 	must(e.wantFreeAfter(waiting, c, "after a waiter has gone"))
 }
