@@ -78,10 +78,14 @@ func (w *world) cut(t *testing.T) func(id int64) {
 	return func(id int64) {
 		t.Helper()
 		w.Exec(t, kill, id)
-		for range time.Tick(10 * time.Millisecond) {
+		deadline := time.Now().Add(midway.RequestTimeout)
+		for now := range time.Tick(10 * time.Millisecond) {
 			var left int
 			if w.Scan(t, count, []any{id}, &left); left == 0 {
 				return
+			}
+			if now.After(deadline) {
+				t.Fatalf("the server has not ended connection %d", id)
 			}
 		}
 	}
