@@ -138,7 +138,6 @@ func (a *app) writeBreak(report *search.Report, result error, flags *breakFlags)
 	var unsaved error
 	switch {
 	case flags.save == "":
-		hint = nextSearch(a.args, report, flags)
 	case report.Best() == nil:
 		hint = i18n.New("There is no story to save.\n", "没有可保存的场景。\n")
 	default:
@@ -147,14 +146,14 @@ func (a *app) writeBreak(report *search.Report, result error, flags *breakFlags)
 	if *flags.format == formatJSON {
 		return errors.Join(report.WriteJSON(a.out, flags.lang), unsaved)
 	}
-	next := hint.In(flags.lang)
-	if names := report.ToAccept(); names != "" {
+	next := hint.In(flags.lang) + nextSearch(a.args, report, flags).In(flags.lang)
+	if names := report.ToAccept(); len(names) > 0 {
 		accept := i18n.New("To ignore the first finding: --accept %s\n", "忽略第一个问题：--accept %s\n")
-		if strings.Contains(names, ",") {
+		if len(names) > 1 {
 			accept = i18n.New("To ignore the first finding, with each fault that causes it:\n  --accept %s\n",
 				"忽略第一个问题（每种会触发它的故障各有一个名称）：\n  --accept %s\n")
 		}
-		next = accept.Format(flags.lang, shell.Word(names)) + next
+		next = accept.Format(flags.lang, shell.Word(strings.Join(names, ","))) + next
 	}
 	if flags.full {
 		return errors.Join(a.printf("%s%s", report.Wrapped(flags.lang, reportWidth), next), unsaved)

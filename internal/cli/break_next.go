@@ -12,12 +12,14 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
-// nextSearch returns the command to paste after a search with args that has saved nothing.
+// nextSearch returns the command to paste after a search with args, if one would show more.
 func nextSearch(args []string, report *search.Report, flags *breakFlags) i18n.Text {
 	switch {
 	case report.Unfinished() && (len(report.Findings) == 0 || report.OnlyHerd()):
 		return i18n.Sprintf("To finish the search:\n  %s\n", "完成整个搜索：\n  %s\n",
 			searchAgain(args, []string{"--runs", "--budget"}))
+	case flags.save != "":
+		return i18n.Text{}
 	case len(report.Findings)+len(report.Slow) > 0:
 		words := i18n.New("For all details, and a story to play:\n  %s\n", "查看完整报告，并保存场景以便播放：\n  %s\n")
 		if flags.full {

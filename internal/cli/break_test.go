@@ -104,6 +104,17 @@ func TestBreak_herdInUnfinishedSearch(t *testing.T) {
 	}
 }
 
+func TestBreak_severalNamesToAccept(t *testing.T) {
+	got := lockstep("break", "redis/get-then-delete", "--only", "pause,delay", "--strict", "--faults", "1", "--lang", "zh")
+	wantParts(t, got, statusDiffers, "各有一个名称）：\n  --accept 'only-owner-releases/pause/release,only-owner-releases/delay/release'\n")
+}
+
+func TestBreak_saveInUnfinishedSearch(t *testing.T) {
+	t.Chdir(t.TempDir())
+	got := lockstep("break", "etcd", "--runs", "1", "--save", "story.scn")
+	wantParts(t, got, statusOK, "There is no story to save.\nTo finish the search:\n  lockstep break etcd --save story.scn\n")
+}
+
 func TestShowProgress_overrunInLog(t *testing.T) {
 	for budget, want := range map[time.Duration]string{
 		0:                "",

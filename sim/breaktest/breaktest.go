@@ -13,6 +13,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"regexp"
+	"strings"
 	"testing"
 	"time"
 
@@ -137,8 +138,8 @@ func waysOut(report *search.Report) string {
 	if limit := report.Best().Avoidable; limit != "" {
 		return fmt.Sprintf("If it is by design, add %q to Lock.Limits and delete the saved story.\n", limit)
 	}
-	if names := report.ToAccept(); names != "" {
-		return fmt.Sprintf("To ignore this finding, delete its saved story and set Options.Accept:\n  %s\n", names)
+	if names := report.ToAccept(); len(names) > 0 {
+		return fmt.Sprintf("To ignore this finding, delete its saved story and set Options.Accept:\n  %s\n", strings.Join(names, ","))
 	}
 	return ""
 }

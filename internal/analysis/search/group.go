@@ -2,7 +2,6 @@ package search
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
@@ -49,13 +48,13 @@ func (r *Report) groups() (out []group) {
 // maxNames is the longest list of names that [Report.ToAccept] spells out.
 const maxNames = 3
 
-// ToAccept returns the names, separated by commas, that accept the first finding under each of its faults.
+// ToAccept returns the names that accept the first finding under each of its faults.
 // It leaves out further names that another finding shares, and those of other invariants, which a short
 // report does not explain. It is empty for a pass, a known limit, a panic and a stuck run.
-func (r *Report) ToAccept() string {
+func (r *Report) ToAccept() []string {
 	groups := r.groups()
 	if len(groups) == 0 || groups[0][0].Err != nil || groups[0][0].Verdict == KnownLimit {
-		return ""
+		return nil
 	}
 	others := slices.Concat(groups[1:]...)
 	hidesOthers := func(name Name) bool {
@@ -71,5 +70,5 @@ func (r *Report) ToAccept() string {
 			names = append(names, f.Name.String())
 		}
 	}
-	return strings.Join(slicex.Unique(names), ",")
+	return slicex.Unique(names)
 }

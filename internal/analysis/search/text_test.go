@@ -64,7 +64,7 @@ func TestShort_oneFindingForPlainDelete(t *testing.T) {
 			t.Errorf("the full report lacks %v", f.Name)
 		}
 	}
-	opts.Accept, _ = ParseNames(r.ToAccept())
+	opts.Accept, _ = ParseNames(strings.Join(r.ToAccept(), ","))
 	if again := search(t, subject, opts); len(again.Findings) > 0 {
 		t.Errorf("after accepting %s:\n%s", r.ToAccept(), again.Text(i18n.English))
 	}
