@@ -40,7 +40,7 @@ func (a *app) addBreakFlags(cmd *cobra.Command) *breakFlags {
 	flags.Uint64Var(&f.opts.Seed, "seed", 0, "seed the choice of stories with `NUMBER`")
 	flags.Func("budget", "start no story after this `TIME`, such as 5m", positiveDuration(&f.opts.Budget))
 	flags.Func("runs", "try at most `N` stories", countUpTo(math.MaxInt32, &f.opts.Runs))
-	flags.Func("faults", "at most `N` deviations in a story, 1 to 5 (default 2)", countUpTo(search.MaxFaults, &f.opts.Faults))
+	flags.Func("faults", "at most `N` faults in a story, 1 to 5 (default 2)", countUpTo(search.MaxFaults, &f.opts.Faults))
 	flags.Func("shard", "do only part `I/N` of the search, such as 3/16", f.setShard)
 	flags.Func("only", "try only the faults of `CLASS,...`", addClasses(&f.opts.Only))
 	flags.Func("skip", "leave out the faults of `CLASS,...`", addClasses(&f.opts.Skip))

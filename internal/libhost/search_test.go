@@ -112,7 +112,7 @@ func TestSearch_endsWhenTheDriverDies(t *testing.T) {
 	}}
 	_, err := searchOn(t, mustOpen(t, h), search.Options{Runs: 500, Only: []story.Class{story.Break}})
 	if !errors.Is(err, ownlock.ErrDriver) || !strings.HasPrefix(err.Error(), "the driver has exited with status 1\n") ||
-		!strings.Contains(err.Error(), `may not have struck yet: ["disconnect A`) {
+		!strings.Contains(err.Error(), `may not have struck yet: disconnect A`) {
 		t.Errorf("got %v", err)
 	}
 }

@@ -56,7 +56,7 @@ var limitTable = []advisedLimit{
 	{Unnoticed, i18n.New("A holder that gets no deadline can work past its lease", "持有者不知道过期时间，锁过期后可能还在执行"), i18n.New(
 		"The holder is not told in time that its lease has ended. Stop at the library's first warning, if it gives one, and protect the data with fencing tokens.",
 		"锁过期时，持有者没有及时收到通知。如果库提供丢锁通知，请一收到就中止业务，并用 fencing token 兜底。")},
-	{Revoked, i18n.New("A clock jump or a lost session can end a lease early", "时钟跳变或会话终止，可能让锁提前失效"), i18n.New(
+	{Revoked, i18n.New("A lease can end early, as when the server's clock jumps", "锁可能提前失效，例如锁服务的时钟跳变时"), i18n.New(
 		"When the store ends a grant early, the holder finds out only later. Protect the data with fencing tokens.",
 		"锁服务提前收回锁时，持有者要过一会儿才知道。请用 fencing token 兜底。")},
 	{LostState, i18n.New("A server that loses its data forgets the holder", "锁服务丢数据时，锁也一起丢失"), i18n.New(
@@ -143,11 +143,15 @@ func (o Outcome) pausedAfterCheck(v trace.StepViolation) bool {
 	if sent.Kind != trace.KindSend || sent.Actor != granted.Actor || sent.At != granted.At {
 		return false
 	}
-	late := func(b trace.Belief) bool { return b.Holds && b.Until != 0 && b.Until <= v.At }
 	heldUp := func(d story.Deviation) bool {
 		return d.Class == story.Pause && d.Actor == sent.Actor && d.Command == sent.Sent().Name && !d.Reply
 	}
-	return slices.ContainsFunc(granted.Beliefs, late) && slices.ContainsFunc(o.Story.Deviations, heldUp)
+	return acceptsExpired(granted) && slices.ContainsFunc(o.Story.Deviations, heldUp)
+}
+
+// acceptsExpired reports whether an event makes a client believe in a lease that has already run out.
+func acceptsExpired(e *trace.Event) bool {
+	return slices.ContainsFunc(e.Beliefs, func(b trace.Belief) bool { return b.Holds && b.Until != 0 && b.Until <= e.At })
 }
 
 func reveals(l Limit) func(*Class) bool { return func(c *Class) bool { return c.limit == l } }

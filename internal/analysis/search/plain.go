@@ -59,10 +59,7 @@ func (s Subject) omissions() omissions {
 // a renewal that ran out during a pause. Any other lock must compare the reply with its deadline.
 func (o Outcome) trustedLateGrant(v trace.StepViolation) bool {
 	declared := omitted[oneFileLock(paramsOf(o.Story.Base)["kind"])].limits
-	late := func(b trace.Belief) bool { return b.Holds && b.Until != 0 && b.Until <= v.At }
-	accepts := func(e *trace.Event) bool {
-		return e.At == v.At && e.Step <= v.Step && slices.ContainsFunc(e.Beliefs, late)
-	}
+	accepts := func(e *trace.Event) bool { return e.At == v.At && e.Step <= v.Step && acceptsExpired(e) }
 	paused := slices.ContainsFunc(o.Story.Deviations, func(d story.Deviation) bool { return d.Class == story.Pause })
 	return paused && slices.Contains(declared, PausedHolder) && firstEvent(o.Trace, accepts) != nil
 }

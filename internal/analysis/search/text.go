@@ -223,7 +223,7 @@ func join(classes []story.Class, separator string) string {
 
 // Text says what was tried, without a full stop.
 func (t Tried) Text() i18n.Text {
-	text := i18n.Sprintf("Tried: workloads %v, single deviations %v of %v, combinations %v", "已尝试：负载 %v 种，单个扰动 %v 个（共 %v 个），组合 %v 个",
+	text := i18n.Sprintf("Tried: workloads %v, single faults %v of %v, combinations %v", "已尝试：负载 %v 种，单个故障 %v 个（共 %v 个），组合 %v 个",
 		t.Workloads, i18n.Count(t.Singles), i18n.Count(t.AllSingles), i18n.Count(t.Combinations))
 	if t.Unjudged > 0 {
 		text = i18n.Sprintf("%v; %v could not be judged", "%v；其中 %v 个无法判定", text, i18n.Count(t.Unjudged))
