@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/lockstep-sim/lockstep/internal/base/shell"
 	"github.com/lockstep-sim/lockstep/internal/cli/transcript"
 	"github.com/lockstep-sim/lockstep/internal/course/matrix"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
@@ -82,7 +83,7 @@ func (a *app) play(ctx context.Context, name string, m *momentFlags, opts tui.Op
 		return err
 	}
 	if !a.terminal() {
-		return fmt.Errorf("the player needs a terminal: lockstep play %s --plain tells the same as text", name)
+		return fmt.Errorf("the player needs a terminal: lockstep play %s --plain tells the same as text", shell.Path(name))
 	}
 	a.prepare(ctx, s, m)
 	opts.Lesson, opts.Variant, opts.At = s.ID, m.variant, m.at // without a variant, the route decides
