@@ -139,7 +139,7 @@ func (a *app) writeBreak(report *search.Report, result error, flags *breakFlags)
 	switch {
 	case flags.save == "":
 	case report.Best() == nil:
-		hint = i18n.New("There is no story to save.\n", "没有可保存的场景。\n")
+		hint = i18n.New("There is no finding to save.\n", "没有可保存的问题场景。\n")
 	default:
 		hint, unsaved = saveStory(report, flags)
 	}

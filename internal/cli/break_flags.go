@@ -34,7 +34,7 @@ func (a *app) addBreakFlags(cmd *cobra.Command) *breakFlags {
 	f.driver.addForSearch(cmd)
 	flags := cmd.Flags()
 	flags.StringVar(&f.variant, "variant", "", "`NAME` of the variant to search (default: the first)")
-	flags.Var(outputPath{&f.save}, "save", "write the first story to `FILE.scn`")
+	flags.Var(outputPath{&f.save}, "save", "write the first story to `FILE.scn`, replacing it")
 	flags.BoolVar(&f.strict, "strict", false, "exit with 3 if inconclusive, and 1 for a slow hand-over")
 	flags.BoolVar(&f.full, "full", false, "print the whole report, not one screen")
 	flags.Uint64Var(&f.opts.Seed, "seed", 0, "seed the choice of stories with `NUMBER`")

@@ -112,7 +112,7 @@ func TestBreak_severalNamesToAccept(t *testing.T) {
 func TestBreak_saveInUnfinishedSearch(t *testing.T) {
 	t.Chdir(t.TempDir())
 	got := lockstep("break", "etcd", "--runs", "1", "--save", "story.scn")
-	wantParts(t, got, statusOK, "There is no story to save.\nTo finish the search:\n  lockstep break etcd --save story.scn\n")
+	wantParts(t, got, statusOK, "There is no finding to save.\nTo finish the search:\n  lockstep break etcd --save story.scn\n")
 }
 
 func TestShowProgress_overrunInLog(t *testing.T) {

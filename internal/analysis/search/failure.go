@@ -63,7 +63,7 @@ func (o Outcome) driverFailure() error {
 	if err != nil || len(settings.Faults) == 0 {
 		return cause
 	}
-	return fmt.Errorf("%w\nThe story's faults, which may not have struck yet: %s", cause, strings.Join(settings.Faults, "; "))
+	return fmt.Errorf("%w\nthe story's faults, which may not have struck yet: %s", cause, strings.Join(settings.Faults, ", "))
 }
 
 // leavesGap reports whether the lock or its driver, rather than the simulator, has kept the story
