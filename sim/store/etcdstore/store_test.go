@@ -160,6 +160,24 @@ func TestABrokenConnectionFailsWhatWaitsAndIsMadeAgain(t *testing.T) {
 	w.run()
 }
 
+func TestAConnectionThatBreaksJustAfterTheAnswerEndsTheWatch(t *testing.T) {
+	w := newWorld(t)
+	var got error
+	w.client("A", func(_ *kernel.Process, c *etcdstore.Client) {
+		// The break follows the answer at 2 ms, before the client runs again.
+		w.k.After(1500*time.Microsecond, func() {
+			w.k.After(500*time.Microsecond, func() { w.net.Disconnect("A") })
+		})
+		watch, err := c.Watch(bg, "k")
+		w.must(err)
+		got = watch.WaitDeleted(bg)
+	})
+	w.run()
+	if !errors.Is(got, etcdlock.ErrWatchLost) {
+		t.Errorf("WaitDeleted = %v", got)
+	}
+}
+
 func TestARestartKeepsKeysAndRevisionsAndBeginsLeasesAnew(t *testing.T) {
 	w := newWorld(t)
 	w.k.After(time.Second, w.node.Kill)

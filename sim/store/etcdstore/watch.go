@@ -42,6 +42,7 @@ func (c *Client) WatchFrom(ctx context.Context, key string, revision int64) (etc
 	r := network.NewRequest("WATCH", text, key)
 	r.Op = c.node.keyOp(trace.PurposeWait, key)
 	r.Op.Terms.Number = revision
+	c.open = append(c.open, w) // before sending: the connection can break between the answer and our return
 	err := c.send(ctx, r, func(e *trace.Event) error {
 		e.Reply = "watching"
 		if !w.closed && w.at == nil { // neither given up by the client nor a duplicate
@@ -54,7 +55,6 @@ func (c *Client) WatchFrom(ctx context.Context, key string, revision int64) (etc
 		w.Close()
 		return nil, err
 	}
-	c.open = append(c.open, w)
 	return w, nil
 }
 
