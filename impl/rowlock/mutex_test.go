@@ -8,9 +8,13 @@ import (
 	"testing"
 	"time"
 
+	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/stdlib"
+
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
+	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
 
 var mutexTests = suite{
@@ -195,4 +199,40 @@ func mutexNoTTL(t *testing.T, w *world) {
 	}
 	_, err := m.Acquire(t.Context(), "")
 	wantErr(t, "Acquire without a key", err, lock.ErrInvalid)
+}
+
+// Without an UPDATE policy, PostgreSQL shows the row to a SELECT, but not to FOR UPDATE.
+func TestMutex_rowSecurity(t *testing.T) {
+	t.Parallel()
+	config, err := pgx.ParseConfig(realserver.Postgres(t).DSN())
+	if err != nil {
+		t.Fatal(err)
+	}
+	admin := stdlib.OpenDB(*config)
+	defer admin.Close()
+	_, err = admin.Exec(`CREATE USER app; CREATE TABLE lockstep_rows (name text PRIMARY KEY);
+		GRANT ALL ON lockstep_rows TO app; ALTER TABLE lockstep_rows ENABLE ROW LEVEL SECURITY;
+		CREATE POLICY reads ON lockstep_rows FOR SELECT USING (true);
+		CREATE POLICY inserts ON lockstep_rows FOR INSERT WITH CHECK (true)`)
+	if err != nil {
+		t.Fatal(err)
+	}
+	config.User = "app"
+	db := stdlib.OpenDB(*config)
+	defer db.Close()
+	m, err := rowlock.NewMutex(db, rowlock.MutexConfig{Dialect: dialect.Postgres()})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer m.Close()
+
+	_, tried := m.TryAcquire(t.Context(), key)
+	ctx, cancel := context.WithTimeout(t.Context(), realserver.TTL)
+	defer cancel()
+	_, waited := m.Acquire(ctx, key)
+	for _, err := range []error{tried, waited} {
+		if !errors.Is(err, lock.ErrNotAcquired) || !strings.Contains(err.Error(), "UPDATE policy") {
+			t.Errorf("got %v, want a refusal that names the missing policy", err)
+		}
+	}
 }

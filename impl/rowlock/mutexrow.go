@@ -73,7 +73,9 @@ func (s *rowSession) Lock(ctx context.Context, tag string) error {
 	switch {
 	case err == nil:
 		return nil
-	case s.tx.db.isVictim(err), errors.Is(err, sql.ErrNoRows): // an operator may delete the new row
+	case errors.Is(err, sql.ErrNoRows):
+		return fmt.Errorf("%w: %w", pinned.ErrRowMissing, err)
+	case s.tx.db.isVictim(err):
 		return fmt.Errorf("%w: %w", pinned.ErrRetry, err)
 	case !s.isBusy(err):
 		return err

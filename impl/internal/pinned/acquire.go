@@ -113,6 +113,8 @@ func (c *call) retryable(ctx context.Context, err error) bool {
 	switch {
 	case errors.Is(err, lock.ErrHeld):
 		c.Held()
+	case errors.Is(err, ErrRowMissing):
+		c.Outage(err)
 	case errors.Is(err, ErrRetry):
 		c.Answered()
 	case ctx.Err() == nil && (d.Class(err).Transient() || sqlengine.Outage(c.locker.keeper, d, err)):

@@ -23,6 +23,10 @@ import (
 // ErrRetry means that an attempt ended without a decision and can be retried.
 var ErrRetry = errors.New("the attempt was interrupted")
 
+// ErrRowMissing means that the locking statement did not find the row that the attempt had just
+// inserted. It is also ErrRetry, because an operator may have deleted the row.
+var ErrRowMissing = fmt.Errorf("%w: FOR UPDATE does not find the lock's row; under row security, the table needs an UPDATE policy", ErrRetry)
+
 // ErrTableLocked means that a lock on the whole table, as during a schema change, kept
 // an attempt from finding out whether the key is held.
 var ErrTableLocked = errors.New("the lock's table is locked by another session")

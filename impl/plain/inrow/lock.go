@@ -66,7 +66,8 @@ type postgresError interface{ SQLState() string }
 
 const lockNotAvailable = "55P03" // PostgreSQL's code: the row stayed locked
 
-// acquire locks the row. The waiting is done by the database.
+// acquire locks the row. The waiting is done by the database. Scan fails
+// if the query finds no row, because it has then locked nothing.
 func (l Lock) acquire(ctx context.Context, tx *sql.Tx) error {
 	query := lockSQL + " NOWAIT"
 	if ms := l.Wait.Milliseconds(); ms > 0 {
@@ -76,7 +77,7 @@ func (l Lock) acquire(ctx context.Context, tx *sql.Tx) error {
 			return err
 		}
 	}
-	_, err := tx.ExecContext(ctx, query, l.Key)
+	err := tx.QueryRowContext(ctx, query, l.Key).Scan(new(string))
 	var pg postgresError
 	if errors.As(err, &pg) && pg.SQLState() == lockNotAvailable {
 		return ErrHeld
@@ -154,5 +155,6 @@ func sleep(ctx context.Context, d time.Duration) bool {
 //     connection (database/04).
 //   - The row must be this lock's alone, and nobody may delete it
 //     (database/12). Above READ COMMITTED, Do can fail with error 40001.
+//     Under row security it needs an UPDATE policy, or finds no row.
 //   - Keep the work short, because an open transaction holds back VACUUM.
 //     A holder that asks again waits for itself (redis/08).

@@ -67,7 +67,8 @@ type postgresError interface{ SQLState() string }
 
 const lockNotAvailable = "55P03" // PostgreSQL's code: the row stayed locked
 
-// acquire locks the row. The waiting is done by the database.
+// acquire locks the row. The waiting is done by the database. Scan fails
+// if the query finds no row, because it has then locked nothing.
 func (l Lock) acquire(ctx context.Context, tx *sql.Tx) error {
 	query := lockSQL + " NOWAIT"
 	if ms := l.Wait.Milliseconds(); ms > 0 {
@@ -77,7 +78,7 @@ func (l Lock) acquire(ctx context.Context, tx *sql.Tx) error {
 			return err
 		}
 	}
-	_, err := tx.ExecContext(ctx, query, l.Key)
+	err := tx.QueryRowContext(ctx, query, l.Key).Scan(new(string))
 	var pg postgresError
 	if errors.As(err, &pg) && pg.SQLState() == lockNotAvailable {
 		return ErrHeld
