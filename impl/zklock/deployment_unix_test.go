@@ -40,7 +40,6 @@ func TestDeployment_ensemble(t *testing.T) {
 			t.Run(name+" "+role, func(t *testing.T) { e.holderLosesServer(t, role, signal) })
 		}
 	}
-	t.Run("plain holder loses its follower", e.plainHolderLosesFollower)
 	t.Run("open with a frozen follower", e.openWithFrozenFollower)
 	t.Run("open without a quorum", e.openWithoutQuorum)
 	t.Run("holder without a quorum", e.holderWithoutQuorum)

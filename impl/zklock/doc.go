@@ -42,6 +42,9 @@
 // lost at once, and the client goes on with a new session. By default the server keeps the session
 // timeout between 2 and 20 of its ticks, whatever the client asks for.
 //
+// If ZooKeeper loses its data, tokens start again. Its servers then refuse every client that has
+// seen newer data, which reports "no server can be reached" until you open a new one.
+//
 // # The node of a key
 //
 // A lock never writes the node of its key, so you can lock a node that has data.
@@ -64,14 +67,14 @@
 // two in one round trip.
 //
 // A disconnected holder cannot see its session expire. So it ends its lease by itself, one session
-// timeout after it sent the last answered request. It renews every third of the timeout with a
-// sync, which only the leader can answer. A leader that has just been cut off still answers until
-// it notices. If a request goes unanswered until the next renewal, the client reconnects.
+// timeout after it sent the last answered request. It renews every third of the timeout. If a
+// request goes unanswered until the next renewal, the client reconnects.
 //
-// On an ensemble the leader hears of a request up to half a tick late, or never if
-// the follower dies. There the lease counts from a request or ping that is a
-// quarter of the timeout older (see zkconn.Session.Lag), and is renewed every sixth
-// of the timeout.
+// On an ensemble an answer proves less: a follower answers reads alone, and a replaced leader
+// still answers syncs. There a grant or a renewal needs a sync and then a write that changes
+// nothing. The lease counts from a request or ping that is a quarter of the timeout older (see
+// zkconn.Session.Lag), and is renewed every sixth of the timeout. docs/reference/zookeeper.md in
+// this module has the argument.
 //
 // # Read in this order
 //
@@ -80,6 +83,6 @@
 //  1. recipe.go: create, list, watch
 //  2. create.go, entry.go, wait.go: those three steps; listing.go overlaps the first two
 //  3. turn.go: what a mutex, a reader, a writer and a permit wait for
-//  4. hold.go, release.go: renewal, loss and release
+//  4. hold.go, confirm.go, release.go: renewal, loss and release
 //  5. request.go, cleanup.go: retries, and deleting the node of a failed call
 package zklock

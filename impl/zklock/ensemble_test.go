@@ -3,6 +3,7 @@ package zklock_test
 import (
 	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/zk"
@@ -78,5 +79,68 @@ func TestAcquire_lostReplyOnEnsembleSyncs(t *testing.T) {
 			t.Errorf("requests %v, want one sync and one write that changes nothing", got)
 		}
 		w.wantQueue("k", 1)
+	})
+}
+
+// refuse cuts the connection at every request of one kind, as a stand-in for a leader or a majority
+// that the server cannot reach. The test's other clients are not affected.
+func (w world) refuse(p process, op state.Op) {
+	victim := p.conn.Session().ID
+	w.srv.SetFault(func(session int64, r state.Request) zk.Action {
+		if session == victim && r.Op == op {
+			return zk.CutBefore
+		}
+		return zk.Pass
+	})
+}
+
+// A follower answers a waiter's listing alone, so the listing says nothing about the session.
+func TestAcquire_waiterOnEnsembleNeedsLeader(t *testing.T) {
+	inBubble(t, func(t *testing.T, w world) {
+		_, p := w.follower(time.Second)
+		first := w.acquire(w.process(), "k")
+		waiter := w.begin(p, "k")
+		w.refuse(p, state.OpSync)
+		time.Sleep(sessionTimeout / 2)
+		w.release(first)
+		if waiter.granted() {
+			t.Fatal("the waiter has the lock without an answer from the leader")
+		}
+		w.srv.SetFault(nil)
+		lease, err := waiter.result()
+		if err != nil {
+			t.Fatal(err)
+		}
+		w.release(lease)
+	})
+}
+
+// A leader that has been replaced still answers syncs, but commits no write.
+func TestRenew_onEnsembleNeedsMajority(t *testing.T) {
+	inBubble(t, func(t *testing.T, w world) {
+		_, p := w.follower(time.Second)
+		lease := w.acquire(p, "k")
+		w.refuse(p, state.OpDelete)
+		time.Sleep(sessionTimeout)
+		synctest.Wait()
+		if !isDone(lease) {
+			t.Error("the lease has outlasted a session timeout without a majority")
+		}
+		w.srv.SetFault(nil)
+	})
+}
+
+func TestAcquire_busyClientOnEnsembleConfirmsSeldom(t *testing.T) {
+	inBubble(t, func(t *testing.T, w world) {
+		_, p := w.follower(time.Second)
+		got := w.requests(func() {
+			for range 100 {
+				w.release(w.acquire(p, "k"))
+				time.Sleep(sessionTimeout / 100)
+			}
+		})
+		if got[state.OpSync] != 6 {
+			t.Errorf("%d syncs within a session timeout, want 6", got[state.OpSync])
+		}
 	})
 }

@@ -30,6 +30,10 @@ type member struct {
 	addr    string
 	config  string
 	process *os.Process
+
+	quorumAddr   string // where it listens for followers
+	electionPort int
+	links        map[*member]*link // its way to each possible leader
 }
 
 // The last setting lets the leader answer a sync ahead of the session's uncommitted writes
@@ -39,7 +43,7 @@ initLimit=60
 syncLimit=15
 maxSessionTimeout=600000
 dataDir=%s
-clientPort=%d
+clientPort=%s
 clientPortAddress=127.0.0.1
 maxClientCnxns=0
 admin.enableServer=false
@@ -52,17 +56,30 @@ func startEnsemble(t *testing.T) (e ensemble) {
 	sweep.Only(t)
 	_, err := os.Stat("/usr/share/java/zookeeper.jar")
 	realserver.Need(t, "ZooKeeper", err)
-	roles, servers := []string{"participant", "participant", "participant", "observer"}, ""
-	for i, role := range roles {
-		servers += fmt.Sprintf("server.%d=127.0.0.1:%d:%d:%s\n", i+1, realserver.Reserve(t).Port, realserver.Reserve(t).Port, role)
+	roles := []string{"participant", "participant", "participant", "observer"}
+	reserve := func() string { return fmt.Sprint("127.0.0.1:", realserver.Reserve(t).Port) }
+	for range roles {
+		e = append(e, &member{
+			owner: t, addr: reserve(), quorumAddr: reserve(), electionPort: realserver.Reserve(t).Port,
+			config: filepath.Join(t.TempDir(), "zoo.cfg"), links: map[*member]*link{},
+		})
 	}
-	for i, role := range roles {
-		dir, port := t.TempDir(), realserver.Reserve(t).Port
-		m := &member{owner: t, addr: fmt.Sprintf("127.0.0.1:%d", port), config: filepath.Join(dir, "zoo.cfg")}
+	for i, m := range e {
+		servers := ""
+		for j, peer := range e {
+			addr := peer.quorumAddr
+			if peer != m {
+				m.links[peer] = newLink(t, addr)
+				addr = m.links[peer].addr
+			}
+			servers += fmt.Sprintf("server.%d=%s:%d:%s\n", j+1, addr, peer.electionPort, roles[j])
+		}
+		dir, port := filepath.Dir(m.config), strings.TrimPrefix(m.addr, "127.0.0.1:")
 		check(t, os.WriteFile(filepath.Join(dir, "myid"), []byte(strconv.Itoa(i+1)), 0o600))
-		check(t, os.WriteFile(m.config, fmt.Appendf(nil, memberConfig, dir, port, servers+"peerType="+role), 0o600))
+		check(t, os.WriteFile(m.config, fmt.Appendf(nil, memberConfig, dir, port, servers+"peerType="+roles[i]), 0o600))
+	}
+	for _, m := range e { // after all links, whose clean-up waits for the members to end
 		m.start()
-		e = append(e, m)
 	}
 	return e
 }

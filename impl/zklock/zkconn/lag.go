@@ -13,7 +13,8 @@ import (
 func (s Session) Ensemble() bool { return s.traffic != nil }
 
 // Lag returns how long before an answered request the session's timeout may have
-// started to run. The request was sent age ago. Lag is zero on a standalone server.
+// started to run. The request was sent age ago, and must be a sync or a write: a
+// follower answers a read even if it is cut off. Lag is zero on a standalone server.
 //
 // A forwarded request does not extend a session. The leader asks its followers for
 // the active sessions every half tick (Leader.lead and LearnerHandler.run in

@@ -25,6 +25,7 @@ type Engine struct {
 	stopEvents func()
 	closed     atomic.Bool
 	closeOnce  lifecycle.CloseOnce
+	confirmed  atomic.Pointer[confirmation] // the latest; nil on a standalone server
 
 	mu    sync.Mutex
 	live  map[*hold]struct{} // every hold that has not ended
@@ -96,7 +97,7 @@ func (e *Engine) Acquire(ctx context.Context, spec *Spec, key string, waits bool
 func (h *hold) acquire(ctx context.Context) (*lifecycle.Lease, error) {
 	t := h.t
 	t.asked = t.clk.Now()
-	err := t.spec.Recipe(ctx, t)
+	err := t.queue(ctx)
 	for t.waits && errors.Is(err, lock.ErrSessionExpired) && !t.SessionAlive() {
 		err = t.requeue(err)
 	}
@@ -109,6 +110,14 @@ func (h *hold) acquire(ctx context.Context) (*lifecycle.Lease, error) {
 	return h.start()
 }
 
+// queue returns nil when the ticket holds the lock, and knows for how long.
+func (t *Ticket) queue(ctx context.Context) error {
+	if err := t.spec.Recipe(ctx, t); err != nil {
+		return err
+	}
+	return t.confirmGrant(ctx)
+}
+
 // requeue starts again at the end of the queue. The old node ended with its session.
 func (t *Ticket) requeue(cause error) error {
 	t.ForgetNode()
@@ -116,7 +125,7 @@ func (t *Ticket) requeue(cause error) error {
 	if err := t.clk.Sleep(t.Waiting(), retryPause); err != nil {
 		return err
 	}
-	return t.spec.Recipe(t.Waiting(), t)
+	return t.queue(t.Waiting())
 }
 
 // Close ends every hold and every wait with lock.ErrClosed, deletes their nodes if the

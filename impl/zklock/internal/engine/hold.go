@@ -88,15 +88,9 @@ func (h *hold) addShare(t *Ticket) *lifecycle.Lease {
 	return s.lease
 }
 
-// startWatchdog renews the hold every third of the session timeout, and twice as often on
-// an ensemble, where each renewal gains less time.
 func (h *hold) startWatchdog() {
-	every := h.t.session.Timeout / 3
-	if h.t.session.Ensemble() {
-		every /= 2
-	}
 	h.watchdog = lock.StartWatchdog(h.t.clk, h.Grant, lock.Renewal{
-		From: h.t.contact, Every: every, Timeout: h.t.requestTimeout(), Renew: h.renewAndReport,
+		From: h.t.contact, Every: h.t.renewalInterval(), Timeout: h.t.requestTimeout(), Renew: h.renewAndReport,
 	})
 }
 
@@ -112,16 +106,14 @@ func (h *hold) renewAndReport(ctx context.Context) (time.Time, error) {
 	return deadline, err
 }
 
-// renew checks session and node, and returns the new deadline. The client's pings
-// prove nothing, because a server that is cut off from the others still answers
-// pings and reads. A sync goes to the leader.
+// renew checks session and node, and returns the new deadline.
 func (h *hold) renew(ctx context.Context) (time.Time, error) {
 	t := h.t
 	sent := t.clk.Now()
 	if t.sessionChanged() {
 		return sent, lock.ErrSessionExpired
 	}
-	if err := t.conn.Sync(ctx, t.path()); err != nil {
+	if err := t.confirm(ctx, t.path()); err != nil {
 		return sent, err
 	}
 	n, err := t.conn.Get(ctx, t.path())

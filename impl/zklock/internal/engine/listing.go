@@ -13,7 +13,7 @@ import (
 // It is safe in any order. Only the ticket's create makes a node of that name, so a listing that
 // contains the node was made after the create, and contains every older node that still exists.
 // A listing without the node proves nothing, and is repeated. The lease counts from when the
-// create was sent, which is before the listing.
+// create was sent, which is before the listing, or on an ensemble from a confirmation.
 type listing struct {
 	done  clock.Event
 	names []string

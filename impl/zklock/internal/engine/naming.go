@@ -34,15 +34,9 @@ func (Protected) Node(t *Ticket) (string, zkconn.Mode) {
 }
 
 // Find implements [Naming].
-func (p Protected) Find(ctx context.Context, t *Ticket) (string, error) {
+func (Protected) Find(ctx context.Context, t *Ticket) (string, error) {
 	if t.conn.Session().Ensemble() { // this server may not have applied the create yet
-		if err := t.conn.Sync(ctx, t.parent); err != nil {
-			return "", err
-		}
-		// A leader answers its own clients' syncs without a majority. A write, even one that
-		// fails, is committed after the create. No node has this path, which lacks a number.
-		absent, _ := p.Node(t)
-		if err := t.conn.Delete(ctx, absent); err != nil && !answered(err) {
+		if err := t.confirm(ctx, t.parent); err != nil {
 			return "", err
 		}
 	}

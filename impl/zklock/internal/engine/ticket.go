@@ -86,7 +86,8 @@ func (t *Ticket) Waits() bool { return t.waits }
 // Waiting reports that the call has to wait, and returns the context to wait with.
 func (t *Ticket) Waiting() context.Context { return t.call.Waiting() }
 
-// SessionAlive reports whether the ticket's session cannot have timed out yet.
+// SessionAlive reports whether the ticket's session cannot have timed out yet. On an
+// ensemble this is an estimate, which a grant has to confirm.
 func (t *Ticket) SessionAlive() bool { return t.clk.Now().Before(t.aliveUntil) }
 
 // SessionTimeout returns the timeout of the ticket's session.
