@@ -2,6 +2,7 @@ package plain_test
 
 import (
 	"context"
+	"database/sql"
 	"errors"
 	"net/http"
 	"sync/atomic"
@@ -10,6 +11,9 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/consul"
+	zkd "github.com/lockstep-sim/lockstep/impl/embedded/zk"
+	"github.com/lockstep-sim/lockstep/impl/embedded/zk/state"
+	"github.com/lockstep-sim/lockstep/impl/plain/inrow"
 	"github.com/lockstep-sim/lockstep/impl/plain/onconsul"
 	"github.com/lockstep-sim/lockstep/impl/plain/onzookeeper"
 )
@@ -104,4 +108,46 @@ func (p *noBlockingQueries) RoundTrip(r *http.Request) (*http.Response, error) {
 	p.refused.Add(1)
 	time.Sleep(latency) // in virtual time
 	return nil, errors.New("refused")
+}
+
+// Without an UPDATE policy, FOR UPDATE returns no row, and so locks none.
+func TestDo_rowSecurity(t *testing.T) {
+	t.Parallel()
+	admin, _ := rowServer(t)
+	admin.SetMaxOpenConns(1) // so that SET ROLE lasts
+	_, err := admin.Exec(`CREATE USER app; GRANT ALL ON lockstep_rows TO app;
+		ALTER TABLE lockstep_rows ENABLE ROW LEVEL SECURITY;
+		CREATE POLICY reads ON lockstep_rows FOR SELECT USING (true);
+		CREATE POLICY inserts ON lockstep_rows FOR INSERT WITH CHECK (true);
+		SET ROLE app`)
+	must(t, err)
+	err = inrow.Lock{DB: admin, Key: "job"}.Do(t.Context(), func(context.Context) error {
+		t.Error("the work has begun without a locked row")
+		return nil
+	})
+	wantError(t, "Do", err, sql.ErrNoRows)
+}
+
+// The waiter's server answers its pings and reads, but no check reaches the leader.
+func TestDo_waiterCannotReachLeader(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := zkd.InMemory(zkd.Options{})
+		t.Cleanup(func() { closeZooKeeper(s) })
+		lock := zooKeeperServer(t, "127.0.0.1:0", s.Dial).connect("onzookeeper", nil)(settings{Key: "job", TTL: ttl, Wait: patience})
+		_, release := holding(t, lock)
+		holder := s.Machine().Ephemerals()[0].Owner
+		s.SetFault(func(session int64, r state.Request) zkd.Action {
+			if session != holder && r.Op == state.OpSync {
+				return zkd.CutBefore
+			}
+			return zkd.Pass
+		})
+		time.AfterFunc(ttl*3/4, func() { wantError(t, "the holder's Do", release(), nil) })
+		err := lock(t.Context(), func(context.Context, int64) error {
+			t.Error("the waiter works, although its session may be about to end")
+			return nil
+		})
+		wantError(t, "the waiter's Do", err, onzookeeper.ErrLost)
+		time.Sleep(ttl)
+	})
 }

@@ -12,9 +12,15 @@ import (
 	"time"
 
 	"github.com/redis/go-redis/v9"
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/redisd"
+	"github.com/lockstep-sim/lockstep/impl/plain/onetcd"
 	"github.com/lockstep-sim/lockstep/impl/plain/onredis"
+	"github.com/lockstep-sim/lockstep/internal/dev/virtualetcd"
 )
 
 func TestDo_lostRenewalReplyOnRedis(t *testing.T) {
@@ -63,4 +69,36 @@ func (c *droppingConn) Read(p []byte) (int, error) {
 		return 0, cmp.Or(err, io.EOF)
 	}
 	return c.Conn.Read(p)
+}
+
+// The client resends a Revoke that fails as "unavailable", and the second one finds no lease.
+func TestDo_lostRevokeOnEtcd(t *testing.T) {
+	for name, arrives := range map[string]bool{"reply": true, "request": false} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				var dropped atomic.Bool
+				drop := func(
+					ctx context.Context, method string, request, reply any, conn *grpc.ClientConn,
+					invoke grpc.UnaryInvoker, options ...grpc.CallOption,
+				) error {
+					if method != pb.Lease_LeaseRevoke_FullMethodName || dropped.Swap(true) {
+						return invoke(ctx, method, request, reply, conn, options...)
+					}
+					if arrives {
+						must(t, invoke(ctx, method, request, reply, conn, options...))
+					}
+					return status.Error(codes.Unavailable, "error reading from server: EOF")
+				}
+				client, err := virtualetcd.Start(t).NewClient(grpc.WithChainUnaryInterceptor(drop))
+				must(t, err)
+				defer client.Close()
+				lock := onetcd.Lock{Etcd: client, Key: "job", TTL: ttl}
+				wantError(t, "Do", lock.Do(t.Context(), nothing), nil)
+				if !dropped.Load() {
+					t.Error("the lock has sent no Revoke")
+				}
+				wantError(t, "a try afterwards", lock.Do(t.Context(), nothing), nil)
+			})
+		})
+	}
 }

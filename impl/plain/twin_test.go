@@ -107,7 +107,7 @@ type story struct {
 var stories = []story{
 	{name: "free", callers: []caller{{work: 100 * ms}, {at: 1 * sec, wait: 1 * sec, work: 100 * ms}}},
 	{name: "refused", callers: []caller{{work: 1 * sec}, {at: 100 * ms}}},
-	{name: "timeout", callers: []caller{{work: 3 * sec}, {at: 100 * ms, wait: 2 * sec}, {at: 5 * sec, work: 1 * sec}}},
+	{name: "timeout", callers: []caller{{work: 3 * sec}, {at: 100 * ms, wait: 2500 * ms}, {at: 5 * sec, work: 1 * sec}}},
 	{name: "woken", callers: []caller{{work: 5 * sec}, {at: 100 * ms, wait: 9 * sec, work: 5 * sec}}},
 	{name: "middleLeaves", callers: []caller{
 		{work: 3 * sec}, {at: 100 * ms, wait: 1 * sec}, {at: 200 * ms, wait: 9 * sec, work: 5 * sec},
@@ -217,9 +217,8 @@ func TestTwin_sameTimelineAsFile(t *testing.T) {
 				t.Run(file+"/"+st.name, func(t *testing.T) {
 					onFile, onTwin := st.onFile(t, store, file), st.onTwin(t, store, file)
 					if st.cut > 0 && (store.node == "zookeeper" || store.node == "etcd") {
-						// The simulated clients give up the release sooner than the real ones.
-						dropTimeOfReturn(onFile)
-						dropTimeOfReturn(onTwin)
+						// The simulated clients give up a silent connection sooner than the real ones.
+						onFile, onTwin = withoutEndOfRelease(onFile), withoutEndOfRelease(onTwin)
 					}
 					sameLines(t, onFile, onTwin)
 				})
@@ -228,13 +227,23 @@ func TestTwin_sameTimelineAsFile(t *testing.T) {
 	}
 }
 
-func dropTimeOfReturn(timeline []string) {
+// withoutEndOfRelease drops a second REVOKE, and the time at which Do returns.
+func withoutEndOfRelease(timeline []string) []string {
+	revokes := 0
+	timeline = slices.DeleteFunc(timeline, func(line string) bool {
+		if !strings.Contains(line, "REVOKE") {
+			return false
+		}
+		revokes++
+		return revokes == 2
+	})
 	i := slices.IndexFunc(timeline, func(line string) bool { return strings.Contains(line, returned) })
 	if i >= 0 {
 		_, line, _ := strings.Cut(timeline[i], " ")
 		copy(timeline[i:], timeline[i+1:])
 		timeline[len(timeline)-1] = line
 	}
+	return timeline
 }
 
 func sameLines(t *testing.T, onFile, onTwin []string) {

@@ -50,10 +50,7 @@ func connectZooKeeper(addr string, dial zk.Dialer, timeout time.Duration) (*zk.C
 
 func embeddedZooKeeper(t *testing.T) server {
 	s := zkd.InMemory(zkd.Options{ExactExpiry: true})
-	t.Cleanup(func() {
-		s.Close()
-		time.Sleep(time.Minute) // a closed client may still be between two attempts to connect
-	})
+	t.Cleanup(func() { closeZooKeeper(s) })
 	out := zooKeeperServer(t, "127.0.0.1:0", s.Dial) // Dial ignores the address
 	out.expire = func(key string) error {
 		nodes := slices.DeleteFunc(s.Machine().Ephemerals(), func(n state.SessionNode) bool {
@@ -64,6 +61,12 @@ func embeddedZooKeeper(t *testing.T) server {
 		return nil
 	}
 	return out
+}
+
+// closeZooKeeper needs virtual time.
+func closeZooKeeper(s *zkd.Server) {
+	s.Close()
+	time.Sleep(time.Minute) // a closed client may still be between two attempts to connect
 }
 
 func realZooKeeper(t *testing.T) server {

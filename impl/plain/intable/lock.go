@@ -180,7 +180,8 @@ func sleepUntil(ctx context.Context, t time.Time) bool {
 //   - A paused holder can outlive its lease. Only a storage that checks
 //     the token stops its late write (fencing/01).
 //   - A jump of the database's clock ends leases early or late
-//     (database/03). A failover can lose the row (redis/09).
+//     (database/03). A failover or a restore can lose the row, and
+//     repeat a token (redis/09).
 //   - The row must be this lock's alone, and stays for ever: deleting it
 //     would restart the tokens (database/02).
 //   - If the reply to try is lost, Do fails although the row is ours. It

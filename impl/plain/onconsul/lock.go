@@ -209,7 +209,8 @@ func sleepUntil(ctx context.Context, t time.Time) bool {
 // github.com/lockstep-sim/lockstep and run "lockstep consul/04".
 //
 //   - A paused holder can outlive its session and the lock-delay. Only a
-//     storage that checks the token stops its late write (consul/04).
+//     storage that checks the token stops its late write (consul/04). If
+//     Consul loses its data, the tokens start again.
 //   - A dead holder can block for three TTLs: Consul lets a session live
 //     twice its TTL, and then comes the lock-delay (consul/02). It refuses
 //     a TTL below 10 s, and cuts a lock-delay to 60 s.

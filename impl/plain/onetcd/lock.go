@@ -11,6 +11,7 @@ import (
 	"math"
 	"time"
 
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	clientv3 "go.etcd.io/etcd/client/v3"
 )
@@ -172,9 +173,20 @@ func (l Lock) renew(ctx context.Context, ours lease) error {
 func (l Lock) release(ctx context.Context, ours lease) error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), l.TTL/3)
 	defer cancel()
+	// Revoke resends after a lost reply, and then finds no lease. Only a
+	// bare request, which is sent once, can show that we had lost it.
+	if conn := l.Etcd.ActiveConnection(); conn != nil {
+		request := &pb.LeaseRevokeRequest{ID: int64(ours.id)}
+		_, err := pb.NewLeaseClient(conn).LeaseRevoke(ctx, request)
+		if err == nil {
+			return nil
+		} else if rpctypes.Error(err) == rpctypes.ErrLeaseNotFound {
+			return ErrLost
+		}
+	}
 	_, err := l.Etcd.Revoke(ctx, ours.id)
 	if err == rpctypes.ErrLeaseNotFound {
-		return ErrLost
+		return nil // the bare request has ended it
 	}
 	return err
 }
@@ -192,7 +204,8 @@ func sleepUntil(ctx context.Context, t time.Time) bool {
 // github.com/lockstep-sim/lockstep and run "lockstep etcd/05".
 //
 //   - A paused holder can outlive its lease. Only a storage that checks
-//     the token stops its late write (etcd/05).
+//     the token stops its late write (etcd/05). If etcd loses its data, or
+//     is restored from a snapshot, the tokens go back.
 //   - A holder notices a revoked lease only at its next renewal. If
 //     somebody deletes just its key, it never notices (etcd/04).
 //   - All keys below Key+"/" must be this lock's alone, so "a" and "a/b"

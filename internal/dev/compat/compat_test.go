@@ -65,7 +65,7 @@ func TestBuild_releasedPlans(t *testing.T) {
 // withMargin corrects the times in release 6's zookeeper/05 that came from its lock's missing safety margin.
 // The changelog names them. The variant without a watchdog keeps its times.
 var withMargin = strings.NewReplacer(
-	"A.work.at = 12004ms", "A.work.at = 10004ms",
+	"A.work.at = 12004ms", "A.work.at = 8004ms",
 	"at 14010ms = B", "at 16010ms = B",
 	"= A, B when variant=cut-off-immortal,",
 	"= A, B when variant=cut-off-immortal\nexpect believers at 16010ms = A, B when variant=",

@@ -10,9 +10,9 @@ sheets:
         text: |
           select {
           case <-changed:
-            return time.Now(), nil // that node has gone, so it is our turn
+            return nil // that node has gone, so it is our turn
           case <-giveUp:
-            return checkedAt, ErrHeld
+            return ErrHeld
           case <-ctx.Done():
           }
       - caption: ["The fix does not return, so the loop lists the queue again", "改法：不返回，继续循环，重查队列"]

@@ -10,12 +10,12 @@ sheets:
         text: |
           _, _, changed, err := conn.GetW(ahead) // sets a watch
           if err != nil && err != zk.ErrNoNode {
-            return checkedAt, err
+            return err
           }
           select {
           case <-changed: // list again: it may be a waiter that gave up
           case <-giveUp:
-            return checkedAt, ErrHeld
+            return ErrHeld
           case <-ctx.Done():
           }
       - caption: ["The fix, before the wait", "改法：节点已删除就重查队列"]

@@ -8,16 +8,19 @@ sheets:
         run: still-believes
         of: impl/plain/internal/immortal-session/lock.go
         text: |
-          return work(ctx, token) // no deadline, and no checks
+          return work(ctx, stat.Czxid) // no deadline, and no checks
       - caption: ["The fix", "改法：启动看门狗，丢锁就取消业务"]
         run: minority
         of: impl/plain/internal/zookeeper1/lock.go
         text: |
           held, stop := context.WithCancelCause(ctx)
           defer stop(nil)
-          go l.watchdog(held, conn, node, checkedAt, func() { stop(ErrLost) })
-          err = work(held, token)
+          go l.watchdog(held, conn, node, began, func() { stop(ErrLost) })
+          err = l.awaitTurn(held, conn, node)
+          if err == nil {
+            err = work(held, stat.Czxid)
+          }
           return cmp.Or(context.Cause(held), err) // the first that is not nil
     say:
-      - "The watchdog checks A's node regularly. If two thirds of the session timeout pass without an answer, it cancels `held`. That needs no message from any server."
-      - "看门狗定期检查 A 的节点，会话超时过了三分之二仍没有响应，就取消 `held`，不依赖服务器的通知。"
+      - "The watchdog checks A's node regularly. If half the session timeout passes without an answer, it cancels `held`. That needs no message from any server."
+      - "看门狗定期检查 A 的节点，会话超时过半仍没有响应，就取消 `held`，不依赖服务器的通知。"

@@ -8,12 +8,12 @@ sheets:
         run: node-stays
         of: impl/plain/internal/abandoned-node/lock.go
         text: |
-          checkedAt, err := l.awaitTurn(ctx, conn, node)
-          if err != nil {
-            return err
+          err = l.awaitTurn(held, conn, node)
+          if err == nil {
+            defer conn.Close() // too late for a waiter that gives up
+            defer func() { err = cmp.Or(err, release(conn, node)) }()
+            err = work(held, stat.Czxid)
           }
-          defer conn.Close() // too late for a waiter that gives up
-          defer func() { err = cmp.Or(err, release(conn, node)) }()
       - caption: ["The fix defers both before the wait", "改法：两个 defer 都放在等待之前"]
         run: node-deleted
         of: impl/plain/internal/zookeeper1/lock.go

@@ -30,7 +30,7 @@ type Lock struct {
 	Connect func(timeout time.Duration) (*twin.ZooKeeper, error)
 
 	Key  string        // the path of the queue, such as "/report"
-	TTL  time.Duration // the session's timeout; try 30 s, at most 40 s
+	TTL  time.Duration // the session's timeout; use 30 s to 40 s
 	Wait time.Duration // how long to wait for the lock; 0 tries once
 }
 
@@ -48,6 +48,7 @@ func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if l.Key == "" || l.TTL <= 0 {
 		return errors.New("the lock needs a Key and a TTL")
 	}
+	began := twin.Now(ctx) // the session's timeout cannot start before this
 	conn, err := l.Connect(l.TTL)
 	if err != nil {
 		return err
@@ -59,24 +60,24 @@ func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	}
 
 	// ZooKeeper numbers all its writes. A node's Czxid is the number of
-	// the write that created it, so a later node has a higher token.
-	_, stat, err := conn.Exists(node) // Create does not return the stat
-	if err != nil {
-		return err
+	// the write that created it, so it makes a good token.
+	exists, stat, err := conn.Exists(node) // Create returns no stat
+	if err != nil || !exists {
+		return cmp.Or(err, ErrLost)
 	}
-	token := stat.Czxid // 0 if the node is gone; awaitTurn then fails
 
-	checkedAt, err := l.awaitTurn(ctx, conn, node)
-	if err != nil {
-		return err
-	}
-	defer conn.Close() // too late for a waiter that gives up
-	defer func() { err = cmp.Or(err, release(conn, node)) }()
-
+	// Check from now on, so that our session is known to be alive when
+	// our turn comes. A list of the queue does not prove that.
 	held, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	twin.Go(ctx, l.watchdog, held, conn, node, checkedAt, func() { stop(ErrLost) })
-	err = work(held, token)
+	twin.Go(ctx, l.watchdog, held, conn, node, began, func() { stop(ErrLost) })
+
+	err = l.awaitTurn(held, conn, node)
+	if err == nil {
+		defer conn.Close() // too late for a waiter that gives up
+		defer func() { err = cmp.Or(err, release(conn, node)) }()
+		err = work(held, stat.Czxid)
+	}
 	return cmp.Or(context.Cause(held), err) // the first that is not nil
 }
 
@@ -96,36 +97,34 @@ func (l Lock) join(conn *twin.ZooKeeper) (string, error) {
 	return conn.Create(l.Key+"/lock-", nil, flags, acl)
 }
 
-// awaitTurn waits until our node is the first, or Wait is over. It returns
-// the time of its last look at the queue, from which the watchdog counts.
+// awaitTurn waits until our node is the first, or Wait is over.
 func (l Lock) awaitTurn(ctx context.Context, conn *twin.ZooKeeper,
-	node string) (checkedAt time.Time, err error) {
+	node string) error {
 	giveUp := twin.After(ctx, l.Wait)
 	for ctx.Err() == nil {
-		checkedAt = twin.Now(ctx)
 		ahead, err := l.predecessor(conn, node)
 		switch {
 		case err != nil:
-			return checkedAt, err
+			return err
 		case ahead == "":
-			return checkedAt, nil // we have the lock
+			return nil // we have the lock
 		case l.Wait == 0:
-			return checkedAt, ErrHeld
+			return ErrHeld
 		}
 		_, _, changed, err := conn.GetW(ahead) // sets a watch
 		if err == zk.ErrNoNode {
 			continue // it has gone since we listed the queue
 		} else if err != nil {
-			return checkedAt, err
+			return err
 		}
 		switch twin.Select(ctx, changed, giveUp, ctx.Done()) {
 		case 0: // list again: it may be a waiter that gave up
 		case 1:
-			return checkedAt, ErrHeld
+			return ErrHeld
 		case 2:
 		}
 	}
-	return checkedAt, ctx.Err()
+	return ctx.Err()
 }
 
 // predecessor returns the node just before ours, or "" if ours is first.
@@ -145,59 +144,67 @@ func (l Lock) predecessor(conn *twin.ZooKeeper, node string) (string, error) {
 	return l.Key + "/" + queue[place-1], nil
 }
 
-// Any request restarts the session's timeout, but only once our server has
-// reported it to the leader. If that server dies first, the leader still
-// counts from our check before, a sixth of the TTL earlier. So we stop a
-// third early: one sixth for that, and another to spare.
+// Why we stop before our session can end:
+//
+//  1. The leader ends a session one TTL after it last heard of it.
+//  2. Our server tells the leader about our requests only once a second.
+//     If it dies now, the leader never hears of our latest check.
+//  3. But that check went through the leader, behind the report of the
+//     check before it. (For the first check, that is our Connect.)
+//  4. Those two checks are less than half a TTL apart, or we would have
+//     stopped. So the session outlives the latest by over half a TTL.
 
 // watchdog checks our node until ctx ends. It calls lost if the node is
-// gone, or if two thirds of the TTL pass without a successful check.
+// gone, or if half a TTL passes without a successful check.
 func (l Lock) watchdog(ctx context.Context, conn *twin.ZooKeeper, node string,
-	checkedAt time.Time, lost func()) {
-	trusted := l.TTL * 2 / 3
-	expiry := twin.AfterFunc(ctx, twin.Until(ctx, checkedAt.Add(trusted)), lost)
+	began time.Time, lost func()) {
+	expiry := twin.AfterFunc(ctx, twin.Until(ctx, began.Add(l.TTL/2)), lost)
 	defer expiry.Stop()
-	for sleepUntil(ctx, checkedAt.Add(l.TTL/6)) {
-		checkedAt = twin.Now(ctx)
+	for sleep(ctx, l.TTL/6) { // leaves time for a second try
+		sent := twin.Now(ctx)
 		err := check(conn, node) // expiry fires even if this hangs
 		if err == nil {
-			expiry.Reset(twin.Until(ctx, checkedAt.Add(trusted)))
-		} else if err == zk.ErrNoNode || err == zk.ErrSessionExpired {
+			expiry.Reset(twin.Until(ctx, sent.Add(l.TTL/2)))
+		} else if err == ErrLost {
 			lost()
 			return
 		}
 	}
 }
 
-// check returns nil if our node still exists. A waiter needs no checks,
-// because conn also sends pings that keep the session alive.
+// check returns nil if our node still exists, and ErrLost if it is gone.
 func check(conn *twin.ZooKeeper, node string) error {
-	// Our server may lag behind the others, or be cut off from them. Sync
-	// makes it catch up first, so that Get does not answer from old data.
+	// Our server answers reads alone, even if it lags behind or is cut
+	// off. Sync goes to the leader, and makes our server catch up.
 	if _, err := conn.Sync(node); err != nil {
-		return err
+		return lostIfGone(err)
 	}
 	// If somebody deletes the queue, its numbers start again. A node with
-	// our name can then belong to another session, and ours is gone.
+	// our name can then belong to another session.
 	_, stat, err := conn.Get(node)
 	if err == nil && stat.EphemeralOwner != conn.SessionID() {
-		return zk.ErrNoNode
+		return ErrLost
 	}
-	return err
+	return lostIfGone(err)
 }
 
 // release deletes our node, which wakes the next waiter.
 func release(conn *twin.ZooKeeper, node string) error {
 	err := conn.Delete(node, -1) // -1 means any version
+	return lostIfGone(err)
+}
+
+// lostIfGone returns ErrLost if err means that our node no longer exists.
+func lostIfGone(err error) error {
 	if err == zk.ErrNoNode || err == zk.ErrSessionExpired {
 		return ErrLost
 	}
 	return err
 }
 
-// sleepUntil waits until t. It returns false if ctx ends first.
-func sleepUntil(ctx context.Context, t time.Time) bool {
-	switch twin.Select(ctx, twin.After(ctx, twin.Until(ctx, t)), ctx.Done()) {
+// sleep waits for d. It returns false if ctx ends first.
+func sleep(ctx context.Context, d time.Duration) bool {
+	switch twin.Select(ctx, twin.After(ctx, d), ctx.Done()) {
 	case 0:
 	case 1:
 	}

@@ -14,6 +14,7 @@ import (
 	"math"
 	"time"
 
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	clientv3 "go.etcd.io/etcd/client/v3"
 )
@@ -164,9 +165,20 @@ func (l Lock) renew(ctx context.Context, ours lease) error {
 func (l Lock) release(ctx context.Context, ours lease) error {
 	ctx, cancel := twin.WithTimeout(context.WithoutCancel(ctx), l.TTL/3)
 	defer cancel()
+	// Revoke resends after a lost reply, and then finds no lease. Only a
+	// bare request, which is sent once, can show that we had lost it.
+	if conn := twin.EtcdConnection(l.Etcd); conn != nil {
+		request := &pb.LeaseRevokeRequest{ID: int64(ours.id)}
+		_, err := pb.NewLeaseClient(conn).LeaseRevoke(ctx, request)
+		if err == nil {
+			return nil
+		} else if rpctypes.Error(err) == rpctypes.ErrLeaseNotFound {
+			return ErrLost
+		}
+	}
 	_, err := l.Etcd.Revoke(ctx, ours.id)
 	if err == rpctypes.ErrLeaseNotFound {
-		return ErrLost
+		return nil // the bare request has ended it
 	}
 	return err
 }

@@ -30,7 +30,7 @@ type Lock struct {
 	Connect func(timeout time.Duration) (*twin.ZooKeeper, error)
 
 	Key  string        // the path of the queue, such as "/report"
-	TTL  time.Duration // the session's timeout; try 30 s, at most 40 s
+	TTL  time.Duration // the session's timeout; use 30 s to 40 s
 	Wait time.Duration // how long to wait for the lock; 0 tries once
 }
 
@@ -61,19 +61,16 @@ func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	defer func() { err = cmp.Or(err, release(conn, node)) }()
 
 	// ZooKeeper numbers all its writes. A node's Czxid is the number of
-	// the write that created it, so a later node has a higher token.
-	_, stat, err := conn.Exists(node) // Create does not return the stat
-	if err != nil {
-		return err
-	}
-	token := stat.Czxid // 0 if the node is gone; awaitTurn then fails
-
-	_, err = l.awaitTurn(ctx, conn, node)
-	if err != nil {
-		return err
+	// the write that created it, so it makes a good token.
+	exists, stat, err := conn.Exists(node) // Create returns no stat
+	if err != nil || !exists {
+		return cmp.Or(err, ErrLost)
 	}
 
-	return work(ctx, token) // no deadline, and no checks
+	if err := l.awaitTurn(ctx, conn, node); err != nil {
+		return err
+	}
+	return work(ctx, stat.Czxid) // no deadline, and no checks
 }
 
 // join creates our node. ZooKeeper appends the next number to its name.
@@ -92,36 +89,34 @@ func (l Lock) join(conn *twin.ZooKeeper) (string, error) {
 	return conn.Create(l.Key+"/lock-", nil, flags, acl)
 }
 
-// awaitTurn waits until our node is the first, or Wait is over. It returns
-// the time of its last look at the queue, from which the watchdog counts.
+// awaitTurn waits until our node is the first, or Wait is over.
 func (l Lock) awaitTurn(ctx context.Context, conn *twin.ZooKeeper,
-	node string) (checkedAt time.Time, err error) {
+	node string) error {
 	giveUp := twin.After(ctx, l.Wait)
 	for ctx.Err() == nil {
-		checkedAt = twin.Now(ctx)
 		ahead, err := l.predecessor(conn, node)
 		switch {
 		case err != nil:
-			return checkedAt, err
+			return err
 		case ahead == "":
-			return checkedAt, nil // we have the lock
+			return nil // we have the lock
 		case l.Wait == 0:
-			return checkedAt, ErrHeld
+			return ErrHeld
 		}
 		_, _, changed, err := conn.GetW(ahead) // sets a watch
 		if err == zk.ErrNoNode {
 			continue // it has gone since we listed the queue
 		} else if err != nil {
-			return checkedAt, err
+			return err
 		}
 		switch twin.Select(ctx, changed, giveUp, ctx.Done()) {
 		case 0: // list again: it may be a waiter that gave up
 		case 1:
-			return checkedAt, ErrHeld
+			return ErrHeld
 		case 2:
 		}
 	}
-	return checkedAt, ctx.Err()
+	return ctx.Err()
 }
 
 // predecessor returns the node just before ours, or "" if ours is first.
@@ -144,6 +139,11 @@ func (l Lock) predecessor(conn *twin.ZooKeeper, node string) (string, error) {
 // release deletes our node, which wakes the next waiter.
 func release(conn *twin.ZooKeeper, node string) error {
 	err := conn.Delete(node, -1) // -1 means any version
+	return lostIfGone(err)
+}
+
+// lostIfGone returns ErrLost if err means that our node no longer exists.
+func lostIfGone(err error) error {
 	if err == zk.ErrNoNode || err == zk.ErrSessionExpired {
 		return ErrLost
 	}
