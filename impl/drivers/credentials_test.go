@@ -2,6 +2,9 @@ package drivers_test
 
 import (
 	"math/rand/v2"
+	"net"
+	"net/url"
+	"os/exec"
 	"regexp"
 	"slices"
 	"strings"
@@ -11,6 +14,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/zklock"
+	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
 
 func TestOpen_neverShowsCredentials(t *testing.T) {
@@ -64,4 +68,46 @@ func TestOpen_escapesKeepErrorsReadable(t *testing.T) {
 			t.Errorf("%s: TryAcquire = %v", rawURL, err)
 		}
 	}
+}
+
+// hidesRewrittenSecrets opens a URL with each secret that servers truncate or rewrite, in the place of SECRET.
+// The server must refuse it with an error that contains cause.
+func hidesRewrittenSecrets(t *testing.T, form, cause string) {
+	t.Helper()
+	long := strings.Repeat("Qx7aZk9w", 20)
+	for _, secret := range []string{
+		long, long[:64], long[:76] + "\n" + long[76:], `Qx7a\"` + long, strings.Repeat("Qx7a🔒", 30),
+		"Qx7aZk9w\n", "Qx7a\r\nZk9w", `Qx7a\Zk9w`, `Qx7a'Zk9w"Qx7a`, "Qx7a🔒Zk9w",
+	} {
+		_, err := lock.Open(t.Context(), strings.Replace(form, "SECRET", url.QueryEscape(secret), 1))
+		if err == nil || !strings.Contains(err.Error(), cause) || regexp.MustCompile(`Qx|Zk`).MatchString(err.Error()) {
+			t.Errorf("with the secret %q: Open = %v, want %q and no piece of the secret", secret, err, cause)
+		}
+	}
+}
+
+// Redis quotes the first 128 bytes of the arguments of an unknown command.
+func TestOpen_redisWithoutAuth(t *testing.T) {
+	program, err := exec.LookPath("redis-server")
+	realserver.Need(t, "redis", err)
+	addr := realserver.Program(t, "Ready to accept connections", func(addr, dir string) *exec.Cmd {
+		host, port, _ := net.SplitHostPort(addr)
+		return exec.Command(program, "--bind", host, "--port", port, "--dir", dir, "--save", "",
+			"--rename-command", "AUTH", "", "--rename-command", "HELLO", "")
+	})
+	hidesRewrittenSecrets(t, "redis://:SECRET@"+addr, "unknown command")
+	hidesRewrittenSecrets(t, "redis://"+addr+"?user=app&password=SECRET", "unknown command")
+}
+
+// With an escaped colon, the password is part of the user's name, which the servers truncate and quote.
+func TestOpen_passwordInTheUser(t *testing.T) {
+	t.Run("postgres", func(t *testing.T) {
+		hidesRewrittenSecrets(t, "postgres://app%3ASECRET@"+realserver.Postgres(t).Addr()+"/postgres", "does not exist")
+	})
+	t.Run("mariadb", func(t *testing.T) {
+		hidesRewrittenSecrets(t, "mysql://app%3ASECRET@"+realserver.MariaDB(t).Addr()+"/lockstep", "Access denied")
+	})
+	t.Run("mysql", func(t *testing.T) {
+		hidesRewrittenSecrets(t, "mysql://app%3ASECRET@"+realserver.MySQL(t).Addr()+"/lockstep", "Access denied")
+	})
 }
