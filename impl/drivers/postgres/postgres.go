@@ -112,5 +112,9 @@ func openSession(ctx context.Context, a lock.Address) (lock.Client, error) {
 	}
 	// The login shows a pooler but not its mode, so assume that it shares sessions.
 	cfg.InTransaction = c.pooled.Load()
-	return sqlurl.OpenSession(ctx, db, cfg)
+	client, err := sqlurl.OpenSession(ctx, db, cfg)
+	if err != nil {
+		return nil, err
+	}
+	return handle.ShareDatabase(client, db, sqlurl.SchemaName(a.Params)), nil
 }

@@ -3,6 +3,7 @@ package demo
 import (
 	"bytes"
 	"context"
+	"database/sql"
 	"errors"
 	"io"
 	"regexp"
@@ -243,5 +244,32 @@ func TestRun_rowOnPostgres(t *testing.T) {
 	o.Target += "&password=Sek&aZq=1"
 	if _, err := Run(t.Context(), o); err == nil || strings.Contains(err.Error(), "aZq") {
 		t.Errorf("with a badly escaped password: %v", err)
+	}
+}
+
+func TestRun_rowTakesTheDriversURLs(t *testing.T) {
+	server := realserver.Postgres(t)
+	db, err := sql.Open("pgx", server.DSN())
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer db.Close()
+	if _, err := db.Exec(`CREATE SCHEMA "Shop"`); err != nil {
+		t.Fatal(err)
+	}
+	for _, params := range []string{"schema=public", "schema=Shop", "pool_max_conns=5", "dial=30s", "currentSchema=public"} {
+		var out bytes.Buffer
+		o := brief(server.DSN()+"&"+params, &out)
+		o.Row = true
+		if r, err := Run(t.Context(), o); err != nil || r.Lost() != 0 || r.Increments == 0 {
+			t.Errorf("%s: %v after\n%s", params, err, &out)
+		}
+	}
+	const query = `SELECT string_agg(schemaname || '.' || tablename, ' ' ORDER BY schemaname) FROM pg_tables
+		WHERE tablename LIKE 'lockstep%'`
+	const want = "Shop.lockstep_rows public.lockstep_rows"
+	var tables string
+	if err := db.QueryRow(query).Scan(&tables); err != nil || tables != want {
+		t.Errorf("the demo left the tables %q (%v), want %q", tables, err, want)
 	}
 }

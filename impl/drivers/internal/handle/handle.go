@@ -3,6 +3,7 @@ package handle
 
 import (
 	"context"
+	"database/sql"
 	"errors"
 	"fmt"
 	"io"
@@ -25,7 +26,9 @@ type Handle struct {
 	address lock.Address
 	prefix  string
 	warning urlopt.Warning
-	raise   Raiser // nil unless the tokens are a counter
+	raise   Raiser  // nil unless the tokens are a counter
+	db      *sql.DB // nil unless the driver shares its pool
+	schema  string
 }
 
 // New returns a client for l, which is a lock.Releaser if l is one. Close first

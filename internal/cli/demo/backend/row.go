@@ -3,14 +3,11 @@ package backend
 import (
 	"context"
 	"database/sql"
-	"database/sql/driver"
 	"errors"
-	"fmt"
 	"strings"
 	"time"
 
 	"github.com/jackc/pgx/v5"
-	"github.com/jackc/pgx/v5/stdlib"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
@@ -49,22 +46,17 @@ func OpenRow(ctx context.Context, rawURL string, ttl time.Duration) (*Backend, e
 	case ttl != 0:
 		return nil, errRowTTL
 	}
-	// pgx and the server would quote a stray parameter, which may be a piece of a password.
-	// So the session lock, which creates nothing, tries the URL first.
-	probe, err := lock.Open(ctx, strings.Replace(rawURL, ":", "+session:", 1))
-	if err != nil {
-		return nil, errors.New(strings.Replace(err.Error(), "+session:", ":", 1))
-	}
-	_ = probe.Close() // it holds nothing
-	config, err := pgx.ParseConfig(rawURL)
-	if err != nil {
-		return nil, fmt.Errorf("%s: pgx cannot parse the URL", a) // err quotes it
-	}
 	b := &Backend{Name: "row on " + a.String()}
 	b.connect = func(ctx context.Context) (lock.Locker, error) {
-		db := sql.OpenDB(redacting{stdlib.GetConnector(*config), a})
-		b.onClose(db.Close)
-		m, err := rowlock.NewMutex(db, rowlock.MutexConfig{Dialect: dialect.Postgres()})
+		db, schema, err := b.openDatabase(ctx, rawURL)
+		if err != nil {
+			return nil, err
+		}
+		config := rowlock.MutexConfig{Dialect: dialect.Postgres()}
+		if schema != "" {
+			config.Table = pgx.Identifier{schema}.Sanitize() + ".lockstep_rows"
+		}
+		m, err := rowlock.NewMutex(db, config)
 		if err != nil {
 			return nil, err
 		}
@@ -74,14 +66,21 @@ func OpenRow(ctx context.Context, rawURL string, ttl time.Duration) (*Backend, e
 	return b, nil
 }
 
-// redacting hides the user's name in the errors of failed logins.
-type redacting struct {
-	driver.Connector
-	address lock.Address
+// postgresClient is a client of lock.Open for a session lock on PostgreSQL.
+type postgresClient interface {
+	Database() (db *sql.DB, schema string)
+	URLWarning() error
 }
 
-// Connect implements driver.Connector.
-func (r redacting) Connect(ctx context.Context) (driver.Conn, error) {
-	conn, err := r.Connector.Connect(ctx)
-	return conn, r.address.Redact(err)
+// openDatabase returns a pool for a URL of PostgreSQL, and the schema that it names, or "".
+// It borrows the pool of the session lock, which creates no table, so only the driver reads the URL.
+func (b *Backend) openDatabase(ctx context.Context, rawURL string) (db *sql.DB, schema string, err error) {
+	client, err := b.own(lock.Open(ctx, strings.Replace(rawURL, ":", "+session:", 1)))
+	if err != nil {
+		return nil, "", errors.New(strings.Replace(err.Error(), "+session:", ":", 1))
+	}
+	postgres := client.(postgresClient)
+	b.Warning = postgres.URLWarning()
+	db, schema = postgres.Database()
+	return db, schema, nil
 }
