@@ -73,7 +73,7 @@ func All() []Info {
 		define("only-owner-releases", Lock, "no client removes another owner's lock", true, perLock(newOnlyOwnerReleases)),
 		define("only-owner-renews", Lock, "only its owner prolongs a lock", true, perLock(newOnlyOwnerRenews)),
 		define("eventual-release", Lock, "a lock becomes free within the bound after its holder is gone", true, perLock(newEventualRelease)).live(),
-		define("no-stale-write", Data, "a resource accepts no write of an earlier grant after one of a later grant", true, newNoStaleWrite),
+		define("no-stale-write", Data, "a resource accepts no write of an earlier grant after one of a later grant of the same lock", true, newNoStaleWrite),
 		define("no-oversell", Data, "a resource never falls below its lower bound", true, newNoOversell),
 		define("no-lost-update", Data, "no write is based on a value that another client has changed since it was read", true, newNoLostUpdate),
 		define("no-duplicates", Data, "a table has no duplicate rows", false, newNoDuplicates),

@@ -2,6 +2,7 @@ package check
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
@@ -92,6 +93,22 @@ func (l *grantLog) rank(b trace.Belief) int {
 		l.give(byID)
 	}
 	return cmp.Or(l.given[byID], l.given[trace.Truth{Lock: b.Lock, Owner: b.Actor}])
+}
+
+// inStore returns the grant that the store names as t, whether or not its client has learned of it.
+func (l *grantLog) inStore(t trace.Truth) grant {
+	return grant{Belief: trace.Belief{Actor: t.Owner, Lock: t.Lock, Owner: t.Grant}, rank: l.given[named(t)]}
+}
+
+// members returns the further locks that the client of g was given between g and learning of it.
+// A multi-lock takes several locks in order, and its client believes only in the first.
+func (l *grantLog) members(w *trace.World, g grant) (list []grant) {
+	for _, lock := range slices.Sorted(maps.Keys(w.Truth)) {
+		if m := l.inStore(w.Truth[lock]); m.Actor == g.Actor && m.Lock != g.Lock && m.rank > g.rank {
+			list = append(list, m)
+		}
+	}
+	return list
 }
 
 // holds reports whether the client of g still believes in it.

@@ -1,34 +1,36 @@
 package check
 
 import (
+	"cmp"
 	"strconv"
 
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// noStaleWrite orders grants by when the store gave them, and writes by when the
-// resource accepted them. The second order must not contradict the first.
+// noStaleWrite orders the grants of each lock by when the store gave them, and writes by when the
+// resource accepted them. The second order must not contradict the first. Grants of different
+// locks have no order.
 type noStaleWrite struct {
 	base
-	log     grantLog
-	byOwner map[string]grant  // the latest grant under each owner id
-	written map[string]grant  // by resource: the latest grant that has written
-	values  map[string]string // by resource: the value that was accepted last
+	log      grantLog
+	sections *sections
+	byOwner  map[string]grant  // the latest grant under each owner id
+	written  map[guarded]grant // the latest grant that has written
+	values   map[string]string // by resource: the value that was accepted last
 }
 
+// guarded is a resource, and a lock that it is written under.
+type guarded struct{ resource, lock string }
+
 func newNoStaleWrite(b base) Invariant {
-	return &noStaleWrite{base: b, byOwner: map[string]grant{}, written: map[string]grant{}, values: map[string]string{}}
+	return &noStaleWrite{
+		base: b, sections: newSections(b.lock),
+		byOwner: map[string]grant{}, written: map[guarded]grant{}, values: map[string]string{},
+	}
 }
 
 func (n *noStaleWrite) Check(world *trace.World, e *trace.Event) string {
-	for _, g := range n.log.observe(e) {
-		n.byOwner[g.Owner] = g
-	}
-	for _, t := range e.Truths { // until its client learns of it
-		if _, known := n.byOwner[t.Grant]; !known {
-			n.byOwner[t.Grant] = grant{Belief: trace.Belief{Actor: t.Owner}, rank: n.log.given[named(t)]}
-		}
-	}
+	n.observe(world, e)
 	w := e.Write
 	if w == nil || !w.Accepted {
 		return ""
@@ -38,21 +40,48 @@ func (n *noStaleWrite) Check(world *trace.World, e *trace.Event) string {
 	if w.Grant == "" {
 		return ""
 	}
-	writer, latest := n.byOwner[w.Grant], n.written[w.Name]
-	if writer.rank < latest.rank {
-		if writer.Shared && latest.Shared && n.log.holds(writer) {
-			return "" // both have a share, so neither has succeeded the other
-		}
-		if w.Adds {
-			return n.because(trace.NewFact("stale-insert", e.Peer, w.Name, latest.Actor))
-		}
-		if increments(world, e, before) {
-			return n.because(trace.NewFact("stale-change", e.Peer, w.Name, latest.Actor))
-		}
-		return n.because(trace.NewFact("stale-write", e.Peer, w.Name, latest.Actor))
+	successor, stale := n.recordWrite(e)
+	switch {
+	case !stale:
+		return ""
+	case w.Adds:
+		return n.because(trace.NewFact("stale-insert", e.Peer, w.Name, successor))
+	case increments(world, e, before):
+		return n.because(trace.NewFact("stale-change", e.Peer, w.Name, successor))
 	}
-	n.written[w.Name] = writer
-	return ""
+	return n.because(trace.NewFact("stale-write", e.Peer, w.Name, successor))
+}
+
+// observe keeps track of the grants.
+func (n *noStaleWrite) observe(world *trace.World, e *trace.Event) {
+	learned := n.log.observe(e)
+	for _, g := range learned {
+		n.byOwner[g.Owner] = g
+	}
+	for _, t := range e.Truths { // until its client learns of it
+		if _, known := n.byOwner[t.Grant]; !known {
+			n.byOwner[t.Grant] = n.log.inStore(t)
+		}
+	}
+	if len(n.more) > 0 { // with one lock, a write names its only grant
+		n.sections.observe(world, e, &n.log, learned)
+	}
+}
+
+// recordWrite notes e's write under each of the writer's locks. If a later holder of any of them has
+// written already, it returns that client.
+func (n *noStaleWrite) recordWrite(e *trace.Event) (successor string, stale bool) {
+	for _, writer := range n.sections.around(e.Msg, n.byOwner[e.Write.Grant]) {
+		key := guarded{e.Write.Name, cmp.Or(writer.Lock, n.lock)}
+		switch latest := n.written[key]; {
+		case writer.rank >= latest.rank:
+			n.written[key] = writer
+		case writer.Shared && latest.Shared && n.log.holds(writer): // neither has succeeded the other
+		default:
+			successor, stale = latest.Actor, true
+		}
+	}
+	return successor, stale
 }
 
 // increments reports whether e's write adds to the value before it, and so overwrites nothing.

@@ -17,6 +17,7 @@ type write struct {
 	client  string
 	grant   int  // an index into history.grants, or None
 	before  int  // the resource's last accepted write, as an index into history.writes, or None
+	rivals  bool // false if that write was made under another lock, so that neither holder is the later one
 	late    bool // a later holder has written before it
 	checked bool // the resource keeps the highest token
 	keeps   bool // it adds a row or an amount, so the writes before it still count
@@ -33,7 +34,8 @@ func (h *history) addWrite(e *trace.Event) {
 	w.grant = slicex.LastIndex(h.grants, func(g grant) bool { return w.Grant != "" && g.Owner == w.Grant })
 	if w.before != None {
 		before := &h.writes[w.before]
-		w.late = w.grant != None && w.grant < before.grant && !h.grants[w.grant].Shared
+		w.rivals = w.grant == None || before.grant == None || h.grants[w.grant].Lock == h.grants[before.grant].Lock
+		w.late = w.rivals && w.grant != None && w.grant < before.grant && !h.grants[w.grant].Shared
 		if w.Accepted && slices.Contains(h.Header.Checks, "no-stale-write") {
 			w.late = slices.ContainsFunc(e.Violations, func(v trace.Violation) bool {
 				return v.Invariant == "no-stale-write"
@@ -105,7 +107,7 @@ func fateOf(w, before *write) writeFate {
 		return lateOverwrites
 	case w.late && !before.late:
 		return lateRejected
-	case !w.late && !w.Accepted && w.Token < before.Token:
+	case w.rivals && !w.late && !w.Accepted && w.Token < before.Token:
 		return newerRejected
 	}
 	return noConflict
@@ -128,6 +130,8 @@ func (h *history) currentWrite(step int) *write {
 func tokensExplain(m moment, w, before *write) bool {
 	e := m.past.Trace.Event(w.step)
 	switch {
+	case !w.rivals:
+		return false // each lock counts its own tokens
 	case m.past.tokenOf(w) == 0 || m.past.tokenOf(before) == 0:
 		return false
 	case !w.Accepted && e.Request().Terms.If == trace.IfAbsent:
@@ -228,7 +232,7 @@ func tokensHeadline(m moment) Headline {
 	}
 	if len(writers) == 0 {
 		h.Sides = []Side{actingSide(nil)}
-	} else if len(writers) == 2 && writers[0].Token < writers[1].Token {
+	} else if len(writers) == 2 && writers[0].Lock == writers[1].Lock && writers[0].Token < writers[1].Token {
 		h.Sign, h.Tone = SignLess, ToneQuiet
 	}
 	stored := Side{

@@ -51,7 +51,7 @@ func rejectsNewerHolder(past *history, e *trace.Event) bool {
 		return false
 	}
 	return slices.ContainsFunc(past.writes, func(w write) bool {
-		return w.step == e.Step && !w.late && w.before != None && w.Token < past.writes[w.before].Token
+		return w.step == e.Step && w.rivals && !w.late && w.Token < past.writes[w.before].Token
 	})
 }
 

@@ -95,3 +95,26 @@ client B: at 500ms read points; work 500ms; write points=150; at 3s change point
 		}
 	}
 }
+
+func TestOfRecording_writesUnderTwoLocks(t *testing.T) {
+	const head = "lock a b\nresource n=0\nparam fencing=on resource=fenced\n"
+	const twice = "acquire on=b; release on=b; acquire on=b" // so that b's token is higher than a's
+	for name, c := range map[string]struct{ shows, hides, clients string }{
+		"earlier grant": {"write: rejected", "B's result is safe", `
+client A: acquire; work 2s; write n=1; release
+client B: at 500ms ` + twice + `; write n=2; release on=b`},
+		"later grant": {"write: rejected", "newer holder", `
+client A: at 1s acquire; write n=1; release
+client B: ` + twice + `; write n=2; release on=b`},
+		"accepted": {"the n has A's result", "stale write", `
+client A: acquire; work 2s; write n=1; release
+client B: at 500ms acquire on=b; write n=2; release on=b`},
+		"two holders": {"B has token 2", "[" + scene.SignLess + "]", `
+client A: acquire; write n=1; work 2s; release
+client B: at 500ms ` + twice + `; write n=2; release on=b`},
+	} {
+		if got := shownFor(t, head+c.clients); !strings.Contains(got, c.shows) || strings.Contains(got, c.hides) {
+			t.Errorf("%s: want %q without %q in\n%s", name, c.shows, c.hides, got)
+		}
+	}
+}
