@@ -189,3 +189,9 @@ func TestBadFiles(t *testing.T) {
 		}
 	}
 }
+
+func TestRun_briefShowsTimeout(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "a.scn", "client A: acquire; work 8s; release\nclient B: at 100ms acquire timeout=5s; release\n")
+	wantParts(t, commandLine("run a.scn --brief"), statusOK, "B: acquire: not-acquired", "deadline exceeded")
+}

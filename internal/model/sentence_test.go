@@ -149,3 +149,25 @@ func TestOf_textAlone(t *testing.T) {
 		t.Errorf("with a phrase: got %q, want %q", got, want)
 	}
 }
+
+func TestOf_timeout(t *testing.T) {
+	const waits = "client A: acquire; work 8s; release\nclient B: at 100ms acquire timeout=5s; release\n"
+	for text, timesOut := range map[string]bool{
+		"param kind=redis\n" + waits:       true,
+		"param kind=redis/plain\n" + waits: true,
+		"param kind=redis/latch\nclient A: latch 1\nclient B: at 100ms await timeout=5s\n":                true,
+		"param kind=redis/replicated\n" + waits:                                                           false, // it fails at once, for lack of replicas
+		"client A: acquire timeout=5s; release\nfault pause A after SET for 6s\nparam kind=redis/plain\n": false,
+	} {
+		sc, err := script.Parse("mine.scn", []byte(text))
+		if err != nil {
+			t.Fatal(err)
+		}
+		tl := run(t, sc, "default")
+		for lang, words := range map[i18n.Lang]string{i18n.English: "Its timeout of 5 s has passed.", i18n.Chinese: "5 s 的等待时限已到。"} {
+			if got := strings.Join(told(tl, lang), "\n"); strings.Contains(got, words) != timesOut {
+				t.Errorf("%s: want %q: %v, got\n%s", text, words, timesOut, got)
+			}
+		}
+	}
+}

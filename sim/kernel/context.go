@@ -5,9 +5,8 @@ import (
 	"time"
 )
 
-// timeoutContext is a context with a deadline in virtual time. A context that
-// package context derives from it ends with it, at the same instant, but then
-// reports context.Canceled with context.DeadlineExceeded as its cause.
+// timeoutContext is a context with a deadline in virtual time. A context that package context
+// derives from it ends with it, at the same instant. See [withExpiry] for the error of that one.
 type timeoutContext struct {
 	context.Context // ends with the parent, by cancel, or by the timer
 	parent          context.Context
@@ -16,20 +15,60 @@ type timeoutContext struct {
 
 func newTimeout(p *Process, parent context.Context, d time.Duration) (context.Context, context.CancelFunc) {
 	deadline := p.Now().Add(d)
-	inner, cancel := context.WithCancelCause(parent)
+	inner, cancel, expire := withExpiry(parent)
 	if cur, ok := parent.Deadline(); ok && cur.Before(deadline) {
-		return &timeoutContext{inner, parent, cur}, func() { cancel(context.Canceled) }
+		return &timeoutContext{inner, parent, cur}, cancel
 	}
 	c := &timeoutContext{inner, parent, deadline}
 	if d <= 0 {
-		cancel(context.DeadlineExceeded)
+		expire()
 		return c, func() {}
 	}
-	e := p.After(d, func() { cancel(context.DeadlineExceeded) })
+	e := p.After(d, expire)
 	return c, func() {
 		p.k.Cancel(e)
-		cancel(context.Canceled)
+		cancel()
 	}
+}
+
+// withExpiry returns a child of parent. After expire, it and all contexts derived from it report
+// context.DeadlineExceeded, as they would after a real timeout.
+//
+// Package context takes that error only from a parent, and follows only one parent without a
+// goroutine. So if parent can end too, the error is context.Canceled and only the cause is right.
+func withExpiry(parent context.Context) (ctx context.Context, cancel, expire func()) {
+	if parent.Done() != nil {
+		ctx, cancel := context.WithCancelCause(parent)
+		return ctx, func() { cancel(context.Canceled) }, func() { cancel(context.DeadlineExceeded) }
+	}
+	x := &expiry{Context: parent, done: make(chan struct{})}
+	ctx, cancel = context.WithCancel(x)
+	return ctx, cancel, x.expire
+}
+
+// expiry is a context with a single child, which it ends with context.DeadlineExceeded.
+type expiry struct {
+	context.Context
+	done     chan struct{}
+	err      error
+	endChild func()
+}
+
+func (x *expiry) Done() <-chan struct{} { return x.done }
+
+func (x *expiry) Err() error { return x.err }
+
+// AfterFunc is how package context attaches the child. It need not be detached, because ending it
+// a second time does nothing.
+func (x *expiry) AfterFunc(endChild func()) (stop func() bool) {
+	x.endChild = endChild
+	return func() bool { return false }
+}
+
+func (x *expiry) expire() {
+	x.err = context.DeadlineExceeded
+	close(x.done)
+	x.endChild()
 }
 
 // Deadline is in the time of the process.

@@ -169,7 +169,7 @@ func TestTimeoutIsInVirtualTime(t *testing.T) {
 	})
 	w.run(t)
 	w.want(t, "1m0s: context deadline exceeded",
-		"1m0s: child context canceled because context deadline exceeded",
+		"1m0s: child context deadline exceeded because context deadline exceeded",
 		"1m0s: grandchild context deadline exceeded")
 }
 

@@ -116,3 +116,25 @@ func TestGolden_idleHeartbeats(t *testing.T) {
 		}
 	}
 }
+
+// A lock whose wait runs out must give the error that it gives in real time, where nobody has cancelled.
+func TestRun_acquireTimeout(t *testing.T) {
+	const clients = "client A: acquire; work 8s; release\nclient B: at 100ms acquire timeout=5s\n"
+	for _, kind := range []string{
+		"redis", "redis/fair", "redis/multi", "redis/read-write", "redis/redlock", "redis/reentrant", "redis/semaphore",
+		"zookeeper", "zookeeper/read-write", "etcd", "etcd/cas", "consul",
+		"sqlite", "sqlite/record", "postgres", "mysql", "rowlock", "sessionlock",
+	} {
+		tr := runDefault(t, "param kind="+kind+"\n"+clients, Options{})
+		var got string
+		for step := 1; step <= tr.Len(); step++ {
+			if e := tr.Event(step); e.Actor == "B" && e.Kind == trace.KindReturn {
+				got = e.Reply
+			}
+		}
+		timedOut := strings.Contains(got, "deadline exceeded") && strings.Contains(got, "another owner holds it")
+		if !timedOut || strings.Contains(got, "canceled") {
+			t.Errorf("%s: B's acquire ends with %q", kind, got)
+		}
+	}
+}

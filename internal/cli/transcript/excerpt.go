@@ -12,11 +12,11 @@ import (
 // isChanged reports whether a run has other parameters or faults than its file.
 func isChanged(r *runner.Result) bool { return len(r.Changed)+len(r.Settings.Faults) > 0 }
 
-// failed reports whether a step has ended with an error of a connection or a server. Finding the
-// lock held is no failure.
+// failed reports whether a step has ended with a timeout, or an error of a connection or a server.
+// A single try that finds the lock held is no failure.
 func failed(e *trace.Event) bool {
 	if e.Outcome == "not-acquired" {
-		return !strings.Contains(e.Reply, lock.ErrHeld.Error())
+		return e.Act().Options["timeout"] != "" || !strings.Contains(e.Reply, lock.ErrHeld.Error())
 	}
 	return e.Outcome == "error" || e.Outcome == "unknown"
 }

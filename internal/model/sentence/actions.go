@@ -53,6 +53,9 @@ func (b *builder) end() {
 	default:
 		b.fact()
 	}
+	if timeout, ok := b.TimedOut(b.e); ok {
+		b.say("Its timeout of %s has passed.", "%s 的等待时限已到。", timeout)
+	}
 }
 
 // grantFacts lists the facts of grants, and whether their third argument is a token.
