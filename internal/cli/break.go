@@ -33,6 +33,9 @@ With -- COMMAND, the lock is behind a driver: a small program around a real
 library, as in docs/drivers.md. Give its --store in the place of a KIND. --save
 then also writes a recording, FILE.json, which plays without the driver.
 
+--save replaces an existing file only if the search finds a failure. Otherwise
+it saves the story of a known limit or a slow hand-over, if the file is new.
+
 A search first tries a standard set of stories, and then goes on until 20s have
 passed, or 1m with a driver. --runs and --budget can end it before the standard
 stories are done; if it has found no defect by then, it is inconclusive.
@@ -134,19 +137,19 @@ func breakSubject(name, variant string) (search.Subject, error) {
 // writeBreak saves the best story and prints the report, even if saving fails. It leaves room for the
 // message of result.
 func (a *app) writeBreak(report *search.Report, result error, flags *breakFlags) error {
-	var hint i18n.Text
+	finish := finishSearch(a.args, report)
+	var next string
 	var unsaved error
-	switch {
-	case flags.save == "":
-	case report.Best() == nil:
-		hint = i18n.New("There is no finding to save.\n", "没有可保存的问题场景。\n")
-	default:
-		hint, unsaved = saveStory(report, flags)
+	if flags.save == "" {
+		next = cmp.Or(finish, moreDetails(a.args, report, flags.full)).In(flags.lang)
+	} else {
+		var hint i18n.Text
+		hint, unsaved = a.saveStory(report, result, flags)
+		next = hint.In(flags.lang) + finish.In(flags.lang)
 	}
 	if *flags.format == formatJSON {
 		return errors.Join(report.WriteJSON(a.out, flags.lang), unsaved)
 	}
-	next := hint.In(flags.lang) + nextSearch(a.args, report, flags).In(flags.lang)
 	if names := report.ToAccept(); len(names) > 0 {
 		accept := i18n.New("To ignore the first finding: --accept %s\n", "忽略第一个问题：--accept %s\n")
 		if len(names) > 1 {
@@ -165,9 +168,22 @@ func (a *app) writeBreak(report *search.Report, result error, flags *breakFlags)
 	return errors.Join(a.printf("%s%s", report.Short(flags.lang, reportWidth, rows), next), unsaved)
 }
 
-// saveStory writes the best story to the file of --save, and returns how to open it.
-func saveStory(report *search.Report, flags *breakFlags) (hint i18n.Text, err error) {
+// saveStory writes the best story to the file of --save, and returns how to open it, or why it is
+// not saved. Only a failed search replaces a file, which may hold the story of a defect since fixed.
+func (a *app) saveStory(report *search.Report, result error, flags *breakFlags) (hint i18n.Text, err error) {
 	f := report.Best()
+	if f == nil {
+		return i18n.New("There is no finding to save.\n", "没有可保存的问题场景。\n"), nil
+	}
+	_, failed := errors.AsType[negativeResult](result)
+	if path := flags.existingFile(); path != "" && !failed {
+		hint = i18n.Sprintf("Nothing saved: only a search that finds a failure replaces %s.\n",
+			"未保存：只有搜索发现问题时才会覆盖 %s。\n", script.Printable(path))
+		if *flags.format == formatJSON { // which has no room for hints
+			a.notice(strings.TrimSpace(hint.In(flags.lang)))
+		}
+		return hint, nil
+	}
 	if err := story.Save(flags.save, f.Narrated(flags.lang)); err != nil {
 		return hint, err
 	}

@@ -34,7 +34,7 @@ func (a *app) addBreakFlags(cmd *cobra.Command) *breakFlags {
 	f.driver.addForSearch(cmd)
 	flags := cmd.Flags()
 	flags.StringVar(&f.variant, "variant", "", "`NAME` of the variant to search (default: the first)")
-	flags.Var(outputPath{&f.save}, "save", "write the first story to `FILE.scn`, replacing it")
+	flags.Func("save", "write the first story to `FILE.scn`", f.setSave)
 	flags.BoolVar(&f.strict, "strict", false, "exit with 3 if inconclusive, and 1 for a slow hand-over")
 	flags.BoolVar(&f.full, "full", false, "print the whole report, not one screen")
 	flags.Uint64Var(&f.opts.Seed, "seed", 0, "seed the choice of stories with `NUMBER`")
@@ -127,13 +127,26 @@ func (f *breakFlags) setShard(text string) error {
 	return nil
 }
 
+func (f *breakFlags) setSave(path string) error {
+	if !scenarios.HasExt(path) {
+		return fmt.Errorf("%q does not end in .scn", path)
+	}
+	return outputPath{&f.save}.Set(path)
+}
+
+// existingFile returns a file that --save would replace, or "".
+func (f *breakFlags) existingFile() string {
+	paths := []string{f.save}
+	if f.driver.given() {
+		paths = append(paths, recordingOf(f.save))
+	}
+	return slicex.Find(paths, exists)
+}
+
 // checkSave refuses a hopeless or harmful --save before the search spends its time.
 func checkSave(path, subject string) error {
 	if path == "" {
 		return nil
-	}
-	if !scenarios.HasExt(path) {
-		return fmt.Errorf("--save: %s does not end in .scn", script.Printable(path))
 	}
 	if _, err := os.Stat(filepath.Dir(path)); err != nil {
 		return fmt.Errorf("--save: %w", script.FileError(filepath.Dir(path), err))

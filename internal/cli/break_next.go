@@ -2,7 +2,6 @@ package cli
 
 import (
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 
@@ -12,21 +11,27 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
-// nextSearch returns the command to paste after a search with args, if one would show more.
-func nextSearch(args []string, report *search.Report, flags *breakFlags) i18n.Text {
-	switch {
-	case report.Unfinished() && (len(report.Findings) == 0 || report.OnlyHerd()):
+// finishSearch returns the command that completes a search with args, unless it is complete or has
+// found a harmful defect.
+func finishSearch(args []string, report *search.Report) i18n.Text {
+	if report.Unfinished() && (len(report.Findings) == 0 || report.OnlyHerd()) {
 		return i18n.Sprintf("To finish the search:\n  %s\n", "完成整个搜索：\n  %s\n",
 			searchAgain(args, []string{"--runs", "--budget"}))
-	case flags.save != "":
-		return i18n.Text{}
+	}
+	return i18n.Text{}
+}
+
+// moreDetails returns the command to paste after a search with args and without --save, if one would
+// show more.
+func moreDetails(args []string, report *search.Report, full bool) i18n.Text {
+	switch {
 	case len(report.Findings)+len(report.Slow) > 0:
 		words := i18n.New("For all details, and a story to play:\n  %s\n", "查看完整报告，并保存场景以便播放：\n  %s\n")
-		if flags.full {
+		if full {
 			words = i18n.New("For a story to play:\n  %s\n", "保存场景以便播放：\n  %s\n")
 		}
 		return words.With(searchAgain(args, nil, "--full", "--save", unusedStory()))
-	case flags.full:
+	case full:
 		return i18n.Text{}
 	}
 	return i18n.Sprintf("For all details:\n  %s\n", "查看完整报告：\n  %s\n", searchAgain(args, nil, "--full"))
@@ -51,11 +56,8 @@ func searchAgain(args, drop []string, add ...string) string {
 // unusedStory returns a path for --save that replaces no file.
 func unusedStory() string {
 	path := "story.scn"
-	for n := 2; ; n++ {
-		_, noStory := os.Lstat(path)
-		if _, noRecording := os.Lstat(recordingOf(path)); noStory != nil && noRecording != nil {
-			return path
-		}
+	for n := 2; exists(path) || exists(recordingOf(path)); n++ {
 		path = fmt.Sprintf("story-%d.scn", n)
 	}
+	return path
 }

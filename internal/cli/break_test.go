@@ -115,6 +115,29 @@ func TestBreak_saveInUnfinishedSearch(t *testing.T) {
 	wantParts(t, got, statusOK, "There is no finding to save.\nTo finish the search:\n  lockstep break etcd --save story.scn\n")
 }
 
+func TestBreak_onlyAFailureReplacesAStory(t *testing.T) {
+	t.Chdir(t.TempDir())
+	const flags = " --only pause --runs 80 --save story.scn"
+	wantParts(t, commandLine("break redis"+flags), statusOK, "Saved a known limit")
+	limit := read(t, "story.scn")
+
+	wantParts(t, commandLine("break redis/get-then-delete"+flags), statusDiffers, "Step through the first finding")
+	defect := read(t, "story.scn")
+	if defect == limit {
+		t.Error("the defect has not replaced the known limit")
+	}
+
+	const kept = "Nothing saved: only a search that finds a failure replaces story.scn."
+	wantParts(t, commandLine("break redis"+flags), statusOK, kept)
+	wantParts(t, commandLine("break redis --lang zh"+flags), statusOK, "未保存")
+	if got := commandLine("break redis --format json" + flags); !json.Valid([]byte(got.stdout)) || !strings.Contains(got.stderr, kept) {
+		t.Errorf("got %+v", got)
+	}
+	if got := read(t, "story.scn"); got != defect {
+		t.Errorf("a passing search has written:\n%s", got)
+	}
+}
+
 func TestShowProgress_overrunInLog(t *testing.T) {
 	for budget, want := range map[time.Duration]string{
 		0:                "",

@@ -78,6 +78,12 @@ func TestBreak_driverPasses(t *testing.T) {
 	wantParts(t, commandLine("break --store redis --only pause --runs 40 --save s.scn -- python3 driver.py"), statusOK,
 		"judged as a fixed lease", "--renews", paused+" (paused-holder)", paused+".\nStep through it")
 	wantParts(t, commandLine("play s.json --plain"), statusOK, "is paused")
+
+	if err := os.Remove("s.scn"); err != nil {
+		t.Fatal(err)
+	}
+	wantParts(t, commandLine("break --store redis --only pause --runs 40 --save s.scn -- python3 driver.py"), statusOK,
+		"Nothing saved", "replaces s.json")
 }
 
 func TestDriver_tokens(t *testing.T) {
