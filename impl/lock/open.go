@@ -143,15 +143,12 @@ func findDriver(a Address) (Opener, error) {
 // only the names, because their common prefix would make any two look alike.
 func unknownEmbedded(a Address, known []string) error {
 	name := cmp.Or(a.Name, strings.Join(a.Hosts, ","), strings.Trim(a.Path, "/")) // also embedded://redis
-	switch name {
-	case "row", "rowlock":
+	approach := suggest.ApproachOf(name)
+	if approach.Name == "row" {
 		return fmt.Errorf("%w: no embedded database has row locks for your own SQL: give rowlock.NewMutex a real "+
 			`PostgreSQL or MySQL; "lockstep demo row" shows the lock on a stand-in`, ErrInvalid)
-	case "table":
-		name = "sqlite"
-	case "zookeeper":
-		name = "zk"
 	}
+	name = cmp.Or(approach.Scheme, name)
 	var names []string
 	for _, scheme := range slicex.Unique(known) {
 		if n, ok := strings.CutPrefix(scheme, "embedded:"); ok {

@@ -106,11 +106,11 @@ func unknownKind(name string) error {
 
 // defaultKind returns the reference lock of a store or its alias, or "" for an unknown store.
 func defaultKind(store string) string {
-	if store == "row" {
-		return "rowlock"
+	if kind := suggest.ApproachOf(store).Kind; kind != "" {
+		return kind
 	}
 	for _, k := range stage.Kinds {
-		if slices.Contains(Kinds[k.Name].Stores, storeNamed(store)) {
+		if slices.Contains(Kinds[k.Name].Stores, store) {
 			return k.Name
 		}
 	}

@@ -1,9 +1,7 @@
 package script
 
 import (
-	"maps"
 	"regexp"
-	"slices"
 	"strings"
 
 	"github.com/charmbracelet/x/ansi"
@@ -29,7 +27,7 @@ func (p *parser) store(src source) {
 	c := src.cursor(p)
 	var stores []Word
 	spellings := map[string]string{}
-	for _, w := range c.several("store", append(storeNames(), slices.Sorted(maps.Keys(storeAliases))...)) {
+	for _, w := range c.several("store", suggest.WithAliases(storeNames())) {
 		store := c.distinct(stores, Word{Text: storeNamed(w.Text), Pos: w.Pos})
 		stores = append(stores, store)
 		spellings[store.Text] = w.Text

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 )
 
 // Store is a kind of backend that a scenario can run on.
@@ -100,11 +101,8 @@ var resourceCommands = []string{"ADD", "CHECK", "READ", "WRITE"}
 
 func storeNames() []string { return slicex.Map(Stores(), func(s Store) string { return s.Name }) }
 
-// storeAliases maps the names that the examples and the demo use to their stores.
-var storeAliases = map[string]string{"row": "postgres", "table": "sqlite", "zk": "zookeeper"}
-
 // storeNamed resolves an alias, and returns any other name unchanged.
-func storeNamed(name string) string { return cmp.Or(storeAliases[name], name) }
+func storeNamed(name string) string { return cmp.Or(suggest.ApproachOf(name).Store, name) }
 
 // spelling returns the name by which the store line lists a store.
 func (s *Scenario) spelling(store Word) string { return cmp.Or(s.spellings[store.Text], store.Text) }

@@ -10,6 +10,7 @@ func TestParse_storeAliases(t *testing.T) {
 		"store zk":                               "zookeeper on zookeeper",
 		"store table":                            "sqlite on sqlite",
 		"store row":                              "rowlock on postgres",
+		"store rowlock":                          "rowlock on postgres",
 		"store postgres":                         "postgres on postgres",
 		"param store=zk":                         "zookeeper on zookeeper",
 		"variant v store=row":                    "rowlock on postgres",

@@ -1,4 +1,5 @@
-// Package suggest finds the word that a misspelt one was probably meant to be.
+// Package suggest finds the word that a misspelt one was probably meant to be. It also knows
+// the aliases of the approaches to locking.
 package suggest
 
 import (

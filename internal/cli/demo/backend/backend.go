@@ -45,11 +45,8 @@ var embedded = map[string]func(ctx context.Context, b *Backend, ttl time.Duratio
 	"zookeeper": startZK,
 }
 
-// aliases maps the other accepted names to those in embedded.
-var aliases = map[string]string{"rowlock": "row", "sqlite": "table", "zk": "zookeeper"}
-
 // approach resolves an alias, and returns any other name unchanged.
-func approach(name string) string { return cmp.Or(aliases[name], name) }
+func approach(name string) string { return cmp.Or(suggest.ApproachOf(name).Name, name) }
 
 // Names returns the names of the embedded backends in alphabetical order.
 func Names() []string { return slices.Sorted(maps.Keys(embedded)) }
@@ -85,7 +82,7 @@ func unknown(name string) error {
 	if name == "mysql" || name == "postgres" {
 		return fmt.Errorf("there is no embedded %s: give the URL of a server, such as %[1]s://user@localhost/app", name)
 	}
-	hint := suggest.DidYouMean(strings.TrimLeft(name, "/"), append(Names(), "rowlock", "sqlite"))
+	hint := suggest.DidYouMean(strings.TrimLeft(name, "/"), suggest.WithAliases(Names()))
 	all := ": there are " + strings.Join(Names(), ", ") + ", or a URL such as redis://localhost:6379"
 	return fmt.Errorf("unknown backend%s", cmp.Or(hint, all))
 }
