@@ -9,9 +9,12 @@ import (
 	"fmt"
 	"log"
 	"os"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
 // Key is the name of the lock.
@@ -19,6 +22,7 @@ const Key = "lockstep-example"
 
 // Main calls run with the address on the command line, or with "" if there is none. It exits with
 // status 1 if run fails, and with 2 for other arguments. The usage shows sample as an address.
+// Errors leave out the credentials in the address.
 func Main(sample string, run func(address string) error) {
 	log.SetFlags(0)
 	flag.Usage = func() { log.Println("The only argument is the address of a server, such as", sample) }
@@ -27,8 +31,27 @@ func Main(sample string, run func(address string) error) {
 		os.Exit(2)
 	}
 	if err := run(flag.Arg(0)); err != nil {
-		log.Fatal(err)
+		log.Fatal(redact(err, flag.Arg(0)))
 	}
+}
+
+// errHidden replaces an error that cannot be redacted.
+var errHidden = errors.New("the example failed, and the cause is hidden because it may quote a password: " +
+	"check the form of the address, or try it without parameters")
+
+// redact returns err without the credentials in address. Clients quote an address that they cannot
+// parse, and PostgreSQL quotes the name of an unknown parameter, which may be a piece of a password.
+func redact(err error, address string) error {
+	if !strings.Contains(address, "://") {
+		address = "tcp://" + address
+	}
+	a, errAddress := lock.ParseAddress(address)
+	_, query, _ := strings.Cut(address, "?")
+	onlyQuery := "postgres://?" + query // lock.Redact keeps it if all parameters are harmless
+	if errAddress != nil || query != "" && lock.Redact(onlyQuery) != onlyQuery {
+		return errHidden
+	}
+	return a.Redact(err)
 }
 
 // Compete lets three workers add 1 to a counter, and prints what they do. Each reads the counter, takes

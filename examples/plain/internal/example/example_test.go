@@ -1,6 +1,7 @@
 package example
 
 import (
+	"errors"
 	"os/exec"
 	"strings"
 	"testing"
@@ -37,6 +38,43 @@ func TestExamples_realServers(t *testing.T) {
 	for name, address := range map[string]string{"redis": realserver.Redis(t).Addr(), "table": postgres, "row": postgres} {
 		if out, err := goCommand(t, "run", "./examples/plain/"+name, address); err != nil || !strings.HasSuffix(out, done) {
 			t.Errorf("%s: %v\n%s", name, err, out)
+		}
+	}
+}
+
+func TestExamples_misplacedPassword(t *testing.T) {
+	postgres := "postgres://postgres@" + realserver.Postgres(t).Addr()
+	closed := realserver.Reserve(t).String()
+	databases := []string{
+		postgres + "/app&password=Qx7aZk9w",
+		postgres + "/postgres?password=ab&Qx7aZk9w=1",
+		postgres + "/postgres?passwordQx7aZk9w",
+		strings.Replace(postgres, "@", "%3AQx7aZk9w@", 1),
+	}
+	// The etcd example is missing because it waits for a minute, and then reports only a timeout.
+	for name, addresses := range map[string][]string{
+		"row":       databases,
+		"table":     databases,
+		"redis":     {"redis://:Qx7aZk9w@" + closed, closed + ",password=Qx7aZk9w"},
+		"zookeeper": {"app:Qx7aZk9w@" + closed},
+		"consul":    {closed + "?token=Qx7aZk9w"},
+	} {
+		for _, address := range addresses {
+			out, err := goCommand(t, "run", "./examples/plain/"+name, address)
+			if err == nil || !strings.HasSuffix(out, "exit status 1\n") || strings.Contains(out, "Qx7a") {
+				t.Errorf("%s %s: %v\n%s", name, address, err, out)
+			}
+		}
+	}
+}
+
+func TestRedact_keepsTheCause(t *testing.T) {
+	cause := errors.New("dial tcp 127.0.0.1:5432: connect: connection refused")
+	for _, address := range []string{
+		"", "127.0.0.1:5432", "http://127.0.0.1:5432", "postgres://me:pw@127.0.0.1/app?sslmode=disable",
+	} {
+		if got := redact(cause, address); got != cause {
+			t.Errorf("redact with %q = %v, want the error unchanged", address, got)
 		}
 	}
 }
