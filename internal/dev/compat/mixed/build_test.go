@@ -18,6 +18,7 @@ var releases = []struct{ name, commit string }{
 	{"4ddd3021", "4ddd3021ab83aa6856c9ad25b4d1da92777fdfe0"},
 	{"74c40cf2", "74c40cf2140c26b8eac4c4f36a51a913bb0c5db4"},
 	{"503d0aef", "503d0aefa9714193a3194b8ba6f2f88930f0c014"},
+	{"304b3678", "304b36785449f65823bb24b973ff3b71adfbde12"},
 }
 
 // buildReleased builds the worker against the source of a commit and returns its path.
