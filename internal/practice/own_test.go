@@ -36,13 +36,19 @@ func startOwn(t *testing.T, l Language) Folder {
 	if l != Go {
 		_, err := f.Check(t.Context())
 		wantError(t, err, l.Install())
-		install := exec.Command("sh", "-c", l.Install())
-		install.Dir = f.Dir
-		if out, err := install.CombinedOutput(); err != nil {
-			t.Fatalf("%v: %s", err, out)
-		}
+		runIn(t, f, l.Install())
 	}
 	return f
+}
+
+// runIn runs a shell command in the folder.
+func runIn(t *testing.T, f Folder, line string) {
+	t.Helper()
+	cmd := exec.Command("sh", "-c", line)
+	cmd.Dir = f.Dir
+	if out, err := cmd.CombinedOutput(); err != nil {
+		t.Fatalf("%v: %s", err, out)
+	}
 }
 
 func (a attempt) write(t *testing.T, f Folder, l Language) {

@@ -1,6 +1,8 @@
 package practice
 
 import (
+	"context"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
@@ -8,11 +10,12 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/recording"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/libtest"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 )
 
 // TestCheck_releasedFolder goes on with the folders that releases wrote, after the checkout
-// that they point to was updated. Commit ab955ea had no exercises.
+// that they point to was updated. Commit ab955ea had no exercises, and 304b3678 wrote the same files as 503d0aef.
 func TestCheck_releasedFolder(t *testing.T) {
 	for _, commit := range []string{"19a8ac36", "01572ea9", "4ddd3021", "74c40cf2", "503d0aef"} {
 		t.Run(commit, func(t *testing.T) {
@@ -37,9 +40,7 @@ func TestCheck_releasedFolder(t *testing.T) {
 // 503d0aef wrote the same files.
 func TestCheck_releasedSolution(t *testing.T) {
 	f := releasedFolder(t, "74c40cf2") // for its module files, which are the same in every exercise
-	for _, name := range []string{"lock.go", "check/main.go", "practice.json"} {
-		must(t, os.WriteFile(f.path(name), []byte(read(t, "../dev/compat/testdata/74c40cf2/solved/"+name)), 0o600))
-	}
+	copyReleased(t, f, "74c40cf2/solved")
 	if e, open, err := f.Exercise(); err != nil || !strings.HasPrefix(e.Lesson, "zookeeper/06") || open != 2 {
 		t.Fatalf("Exercise = %+v, %d, %v; want the exercise on zookeeper/06 with two hints", e, open, err)
 	}
@@ -54,13 +55,113 @@ func TestCheck_releasedSolution(t *testing.T) {
 	})
 }
 
+// TestOwn_releasedState reads the folders of "own" that 304b3678 wrote. The one in Python was started in Chinese.
+func TestOwn_releasedState(t *testing.T) {
+	for l, lang := range map[Language]i18n.Lang{Go: i18n.English, Java: i18n.English, Python: i18n.Chinese} {
+		t.Run(string(l), func(t *testing.T) {
+			f := releasedOwn(t, l)
+			if e, open, err := f.Exercise(); err != nil || e.Language != l || open != 0 || f.Solved() {
+				t.Errorf("Exercise = %+v, %d, %v; want an unsolved one without hints", e, open, err)
+			}
+			copyReleased(t, f, "304b3678/own/solved/"+string(l))
+			if e, _, err := f.Exercise(); err != nil || e.Language != l || !f.Solved() {
+				t.Errorf("Exercise = %+v, %v; want one that has kept its tick", e, err)
+			}
+			if got := f.StartedIn(); got != lang {
+				t.Errorf("StartedIn = %q, want %q", got, lang)
+			}
+		})
+	}
+}
+
+// The folder stores the failed attack by its number. This learner's lock has no watchdog yet.
+func TestOwn_releasedHints(t *testing.T) {
+	f := releasedOwn(t, Python)
+	copyReleased(t, f, "304b3678/own/halfway/python")
+	if e, open, err := f.Hint(); err != nil || e.Lesson != "redis/05" || open != 3 {
+		t.Errorf("Hint = %+v, %d, %v; want the third hint on redis/05", e, open, err)
+	}
+}
+
+// TestOwn_releasedFolders checks the folders of 304b3678, first as they were written, and then with a right lock.
+func TestOwn_releasedFolders(t *testing.T) {
+	for l, c := range map[Language]struct {
+		needs   []string
+		install string // as the release printed it
+	}{
+		Go:     {},
+		Java:   {[]string{"java", "javac", "mvn"}, "mvn -q dependency:copy-dependencies"},
+		Python: {[]string{"python3"}, "python3 -m pip install -q --target lib redis==8.2.1"},
+	} {
+		t.Run(string(l), func(t *testing.T) {
+			if l == Go {
+				sweep.Only(t)
+			} else if !*allAttempts {
+				libtest.Need(t, c.needs...)
+			}
+			t.Parallel()
+			f := releasedOwn(t, l)
+			if c.install != "" {
+				runIn(t, f, c.install)
+			}
+			wantVerdict(t, f, toolchains[l].file+`:\d+: [^\n]*(write|请实现) \w+`)
+			copyReleased(t, f, "304b3678/own/solved/"+string(l))
+			if l == Go || *allAttempts {
+				wantVerdict(t, f, solved)
+			} else {
+				wantFinalCheck(t, f)
+			}
+		})
+	}
+}
+
+// wantFinalCheck checks that a lock passes every attack. It stops the final check, which is slow behind a driver.
+func wantFinalCheck(t *testing.T, f Folder) {
+	t.Helper()
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	f.Progress = func(activity string, _ int) {
+		if strings.Contains(activity, "final check") {
+			cancel()
+		}
+	}
+	if v, err := f.Check(ctx); ctx.Err() == nil {
+		t.Errorf("Check = %q, %v; want it to reach the final check", v.Text, err)
+	}
+}
+
 // releasedFolder copies a release's folder. The fixture hides its module files from the go command.
 func releasedFolder(t *testing.T, commit string) Folder {
 	f := Folder{Dir: t.TempDir(), Lang: i18n.English}
-	must(t, os.CopyFS(f.Dir, os.DirFS("../dev/compat/testdata/"+commit+"/exercise")))
+	copyReleased(t, f, commit+"/exercise")
 	checkout, err := filepath.Abs("../..")
 	must(t, err)
 	must(t, create(f.path("go.mod"), strings.Replace(read(t, f.path("go.mod.txt")), "CHECKOUT", filepath.ToSlash(checkout), 1)))
 	must(t, os.Rename(f.path("go.sum.txt"), f.path("go.sum")))
 	return f
+}
+
+// releasedOwn copies a folder that "practice start own" of 304b3678 wrote.
+func releasedOwn(t *testing.T, l Language) Folder {
+	f := Folder{Dir: t.TempDir(), Lang: i18n.English}
+	if l == Go {
+		f = releasedFolder(t, "503d0aef") // for its module files, which are the same
+	}
+	copyReleased(t, f, "304b3678/own/started/"+string(l))
+	return f
+}
+
+// copyReleased copies a folder of the releases' test data into f, and replaces the files that exist.
+func copyReleased(t *testing.T, f Folder, dir string) {
+	t.Helper()
+	dir = filepath.Join("../dev/compat/testdata", dir)
+	must(t, fs.WalkDir(os.DirFS(dir), ".", func(name string, entry fs.DirEntry, err error) error {
+		if err != nil {
+			return err
+		}
+		if entry.IsDir() {
+			return os.MkdirAll(f.path(name), 0o700)
+		}
+		return os.WriteFile(f.path(name), []byte(read(t, filepath.Join(dir, name))), 0o600)
+	}))
 }
