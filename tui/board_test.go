@@ -156,6 +156,7 @@ func TestBoard_releasedProgress(t *testing.T) {
 		// This learner has seen every patch, and was shown two attacks, which can no longer count.
 		"74c40cf2/progress.json": {score{Right: 5, Answered: 10, Wrong: 3, Broke: 8}, 0, 8},
 		"503d0aef/progress.json": {score{Right: 8, Answered: 10, Wrong: 2, Broke: 5}, 0, 5},
+		"304b3678/progress.json": {score{Right: 3, Answered: 9, Wrong: 5, Broke: 4}, 0, 4},
 	} {
 		t.Run(file, func(t *testing.T) { retakeCourse(t, file, c.stored, c.added, c.broke) })
 	}
@@ -163,7 +164,7 @@ func TestBoard_releasedProgress(t *testing.T) {
 
 // TestResume_releasedProgress goes on with the duels that a learner left halfway.
 func TestResume_releasedProgress(t *testing.T) {
-	for _, commit := range []string{"74c40cf2", "503d0aef"} {
+	for _, commit := range []string{"74c40cf2", "503d0aef", "304b3678"} {
 		a := returning(t, commit+"/progress.json")
 		for id, phase := range map[string]string{
 			"database/06-deadlock-order": catalog.AttackPhase,
@@ -175,6 +176,13 @@ func TestResume_releasedProgress(t *testing.T) {
 			}
 		}
 	}
+}
+
+// This learner has finished the course of 304b3678, and has since corrected the patch of lesson 2.
+func TestBoard_releasedWrongAnswers(t *testing.T) {
+	a := returning(t, "304b3678/progress.json")
+	board.Open(a)
+	screentest.WantSeen(t, a, "finished the course", "Worth another look: lessons 1, 6, 7, 9, 11")
 }
 
 // returning opens the start screen with a copy of a release's progress file.

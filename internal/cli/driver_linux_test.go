@@ -282,17 +282,23 @@ func TestRun_driverWithAFaultAtItsOwnCommand(t *testing.T) {
 
 // TestRun_releasedDriver replays the stories that releases saved, on the drivers that they were found with.
 // The driver of 74c40cf2 announces the feature "try". 503d0aef saved the same story for it.
+// The driver of 304b3678 announces "token".
 func TestRun_releasedDriver(t *testing.T) {
 	libtest.Need(t, "python3")
-	for _, commit := range []string{"01572ea9", "4ddd3021", "74c40cf2"} {
+	for commit, want := range map[string]struct{ mistake, violation string }{
+		"01572ea9": {"plain-delete", "only-owner-releases"},
+		"4ddd3021": {"plain-delete", "only-owner-releases"},
+		"74c40cf2": {"plain-delete", "only-owner-releases"},
+		"304b3678": {"separate-incr", "no-stale-write"},
+	} {
 		t.Run(commit, func(t *testing.T) {
 			dir := t.TempDir()
 			if err := os.CopyFS(dir, os.DirFS("../dev/compat/testdata/"+commit+"/driver")); err != nil {
 				t.Fatal(err)
 			}
 			t.Chdir(dir)
-			got := commandLine("run story.scn --key lock:NAME -- python3 driver.py plain-delete")
-			wantParts(t, got, statusOK, "VIOLATION of only-owner-releases", "Expectations")
+			got := commandLine("run story.scn --key lock:NAME -- python3 driver.py " + want.mistake)
+			wantParts(t, got, statusOK, "VIOLATION of "+want.violation, "Expectations")
 			wantNoDrivers(t)
 		})
 	}

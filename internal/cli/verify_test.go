@@ -123,7 +123,7 @@ func TestVerify_noticesOfRun(t *testing.T) {
 }
 
 func TestVerify_savedStory(t *testing.T) {
-	for _, release := range []string{"01572ea9", "4ddd3021", "74c40cf2"} {
+	for _, release := range []string{"01572ea9", "4ddd3021", "74c40cf2", "304b3678"} {
 		folder := "../dev/compat/testdata/" + release + "/driver"
 		wantParts(t, commandLine("verify "+folder), statusOK, "the breaktest test that saved it replays it")
 		if got := lockstep("verify", folder+"/story.scn"); got.status != statusUsage {

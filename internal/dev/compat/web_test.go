@@ -50,6 +50,30 @@ func TestReleasedPicks_sameOutcome(t *testing.T) {
 	})
 }
 
+// TestReleasedBoard_sameOutcome checks that a link into the board opens a run with the outcome that its cell showed.
+func TestReleasedBoard_sameOutcome(t *testing.T) {
+	var links []struct {
+		Page, Variant string
+		Wins          bool // the attack breaks the lock
+	}
+	decodeFile(t, "testdata/304b3678/links.json", &links)
+	lib, cells := library.New(nil), 0
+	for _, link := range links {
+		if !strings.HasPrefix(link.Page, "board/") || link.Variant == "" {
+			continue
+		}
+		cells++
+		lesson, _ := lib.Unlisted(strings.TrimSuffix(link.Page, ".html"), i18n.English)
+		v, found := catalog.FindVariant(lesson, link.Variant)
+		if breaks := v.Verdict == catalog.GoesWrong; !found || breaks != link.Wins {
+			t.Errorf("%+v: the run exists: %v, and breaks the lock: %v", link, found, breaks)
+		}
+	}
+	if cells != 20 {
+		t.Errorf("checked %d cells, want 20", cells)
+	}
+}
+
 // A browser stores an answer under the number of its question, so a variant's questions must keep their order.
 func TestProgress_releasedQuestionNumbers(t *testing.T) {
 	for commit, want := range map[string][]string{
@@ -83,6 +107,22 @@ func TestProgress_releasedQuestionNumbers(t *testing.T) {
 			"etcd/01 textbook/1 b-queues",
 			"etcd/05 put/1 a-writes",
 			"why/01 local-mutex/2 sold-once",
+			"zookeeper/03 queue/1 a-releases",
+		},
+		"304b3678": {
+			"consul/02 crash/1 b-delayed",
+			"consul/02 release/1 a-releases",
+			"database/01 insert-only/1 a-crashes",
+			"database/04 process-dies/1 a-gone",
+			"database/08 bounded/1 first-waits",
+			"database/11 unversioned/1 a-writes",
+			"etcd/01 textbook-crash/2 lease-over",
+			"etcd/01 textbook/1 b-queues",
+			"etcd/05 put/1 a-writes",
+			"why/01 local-mutex/2 sold-once",
+			"zookeeper/01 crash/1 a-crashes",
+			"zookeeper/01 crash/2 session-expires",
+			"zookeeper/01 disconnect/1 connection-breaks",
 			"zookeeper/03 queue/1 a-releases",
 		},
 	} {

@@ -46,6 +46,20 @@ var releases = []release{
 			"consul/01-session-and-acquire": "shared-session",
 		},
 	},
+	{
+		commit: "304b3678", broke: "7", practised: "4", weak: "3",
+		rewritten: []string{},
+		again: []string{
+			"why/01-local-mutex", "redis/01-setnx-expire-crash", "redis/02-del-mis-delete", "redis/05-watchdog",
+			"redis/09-failover", "zookeeper/02-herd", "why/03-lock-and-transaction",
+		},
+		resumes: map[string]string{
+			"zookeeper/05-session-expiry":   "mend",
+			"etcd/02-keepalive-lost":        "rematch",
+			"database/03-clock":             "move",
+			"consul/01-session-and-acquire": "shared-session",
+		},
+	},
 }
 
 // read returns a file that was recorded from the release's site.
@@ -77,7 +91,8 @@ type arrival struct {
 	Notice string  // says that the page cannot follow the address
 }
 
-// visitLinks opens the release's links to moves, to the screens of duels, and to a moment of each run on its routes.
+// visitLinks opens the release's links to moves, to the screens of duels, and to a moment of each run
+// on its routes and its board.
 func (r release) visitLinks(v visitor, lib catalog.Extras) {
 	const follow = `new Promise(done => {
 		history.replaceState(null, "", "#elsewhere");

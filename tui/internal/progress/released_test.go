@@ -109,6 +109,26 @@ func TestOpen_releasedMotion(t *testing.T) {
 	wantFile(t, path, string(data))
 }
 
+// TestOpen_releasedBoard reads a file of 304b3678, which stores the runs of the board as lessons.
+func TestOpen_releasedBoard(t *testing.T) {
+	data, err := os.ReadFile("../../../internal/dev/compat/testdata/304b3678/progress.json")
+	must(t, err)
+	path := fileWith(t, string(data))
+	s := open(t, path)
+
+	const own = "A crashes at 3 ms"
+	wantEqual(t, s.Lesson("board/release-set"), LessonState{Seen: []string{"release"}, Done: true})
+	wantEqual(t, s.Lesson("board/write-token"), LessonState{
+		Resume: Resume{Variant: own, Step: 6, Time: "2 ms"},
+		Own:    []Own{{Name: own, Base: "write", If: []string{"crash A at 3ms"}}},
+	})
+
+	must(t, os.Remove(path))
+	s.SetStill(true)
+	wantNone(t, s.Save())
+	wantFile(t, path, string(data))
+}
+
 // The player of 19a8ac36 ignores unknown fields, but does not save to a file of a higher version.
 func TestSetTheme_keepsTheReleasedVersion(t *testing.T) {
 	path := fileWith(t, `{"version": 1}`)
