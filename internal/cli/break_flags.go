@@ -128,7 +128,7 @@ func (f *breakFlags) setShard(text string) error {
 }
 
 func (f *breakFlags) setSave(path string) error {
-	if !scenarios.HasExt(path) {
+	if path != "" && !scenarios.HasExt(path) { // an empty one saves nothing
 		return fmt.Errorf("%q does not end in .scn", path)
 	}
 	return outputPath{&f.save}.Set(path)

@@ -8,6 +8,7 @@ import (
 	"flag"
 	"fmt"
 	"log"
+	"net/url"
 	"os"
 	"strings"
 	"sync"
@@ -46,12 +47,24 @@ func redact(err error, address string) error {
 		address = "tcp://" + address
 	}
 	a, errAddress := lock.ParseAddress(address)
-	_, query, _ := strings.Cut(address, "?")
-	onlyQuery := "postgres://?" + query // lock.Redact keeps it if all parameters are harmless
-	if errAddress != nil || query != "" && lock.Redact(onlyQuery) != onlyQuery {
+	if errAddress != nil || quotesParameter(err.Error(), address) {
 		return errHidden
 	}
 	return a.Redact(err)
+}
+
+// quotesParameter reports whether text quotes the name of any parameter of address.
+func quotesParameter(text, address string) bool {
+	const enough = 8 // bytes of a name, which a server may truncate
+	_, query, _ := strings.Cut(address, "?")
+	params, _ := url.ParseQuery(query) // lock.ParseAddress has checked it
+	for name := range params {
+		name = name[:min(len(name), enough)]
+		if strings.Contains(text, `"`+name) || strings.Contains(text, "&"+name) {
+			return true
+		}
+	}
+	return false
 }
 
 // Compete lets three workers add 1 to a counter, and prints what they do. Each reads the counter, takes

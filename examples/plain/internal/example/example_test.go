@@ -72,6 +72,7 @@ func TestRedact_keepsTheCause(t *testing.T) {
 	cause := errors.New("dial tcp 127.0.0.1:5432: connect: connection refused")
 	for _, address := range []string{
 		"", "127.0.0.1:5432", "http://127.0.0.1:5432", "postgres://me:pw@127.0.0.1/app?sslmode=disable",
+		"postgres://127.0.0.1/app?password=hunter22&sslrootcert=/etc/ca.pem&application_name=shop",
 	} {
 		if got := redact(cause, address); got != cause {
 			t.Errorf("redact with %q = %v, want the error unchanged", address, got)
