@@ -5,6 +5,7 @@ package zklock_test
 import (
 	"net"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 )
@@ -45,6 +46,8 @@ type link struct {
 	addr     string
 	up, down valve // towards the leader, and back
 
+	refuses atomic.Bool
+
 	mu   sync.Mutex
 	near []net.Conn
 }
@@ -71,6 +74,10 @@ func newLink(t *testing.T, leader string) *link {
 }
 
 func (l *link) serve(near net.Conn, leader string) {
+	if l.refuses.Load() {
+		near.Close()
+		return
+	}
 	far, err := dialNewLeader(leader)
 	if err != nil {
 		near.Close()
@@ -98,8 +105,11 @@ func dialNewLeader(addr string) (net.Conn, error) {
 	}
 }
 
-// reset breaks the follower's connections. The leader notices only silence.
+// reset breaks the follower's connections, and refuses new ones until the test ends. The leader
+// notices only silence.
 func (l *link) reset(t *testing.T) {
+	l.refuses.Store(true)
+	t.Cleanup(func() { l.refuses.Store(false) })
 	l.up.hold(t)
 	l.mu.Lock()
 	defer l.mu.Unlock()

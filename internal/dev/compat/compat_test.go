@@ -62,17 +62,20 @@ func TestBuild_releasedPlans(t *testing.T) {
 	})
 }
 
-// withMargin corrects the times in release 6's zookeeper/05 that came from its lock's missing safety margin.
+// withMargin corrects, by release, the times in zookeeper/05 that came from too small a safety margin of its lock.
 // The changelog names them. The variant without a watchdog keeps its times.
-var withMargin = strings.NewReplacer(
-	"A.work.at = 12004ms", "A.work.at = 8004ms",
-	"at 14010ms = B", "at 16010ms = B",
-	"= A, B when variant=cut-off-immortal,",
-	"= A, B when variant=cut-off-immortal\nexpect believers at 16010ms = A, B when variant=",
-	"B.acquire.at = 14003ms",
-	"B.acquire.at = 14003ms when variant=cut-off-immortal\n"+
-		"expect B.acquire.at = 16003ms when variant=crash,cut-off,paused,paused-fenced",
-)
+var withMargin = map[string]*strings.Replacer{
+	"503d0aef": strings.NewReplacer(
+		"A.work.at = 12004ms", "A.work.at = 8004ms",
+		"at 14010ms = B", "at 16010ms = B",
+		"= A, B when variant=cut-off-immortal,",
+		"= A, B when variant=cut-off-immortal\nexpect believers at 16010ms = A, B when variant=",
+		"B.acquire.at = 14003ms",
+		"B.acquire.at = 14003ms when variant=cut-off-immortal\n"+
+			"expect B.acquire.at = 16003ms when variant=crash,cut-off,paused,paused-fenced",
+	),
+	"304b3678": strings.NewReplacer("A.work.at = 8004ms", "A.work.at = 6s"),
+}
 
 // replayAll replays the files that match pattern as they are, and again without their
 // recorded traces, as "lockstep show" printed them.
@@ -89,8 +92,10 @@ func replayAll(t *testing.T, files fs.FS, pattern string) {
 			t.Parallel()
 			text, err := fs.ReadFile(files, name)
 			must(t, err)
-			if strings.Contains(t.Name(), "503d0aef") && strings.HasSuffix(name, "05-session-expiry.scn") {
-				text = []byte(withMargin.Replace(string(text)))
+			for release, correction := range withMargin {
+				if strings.Contains(t.Name(), release) && strings.HasSuffix(name, "05-session-expiry.scn") {
+					text = []byte(correction.Replace(string(text)))
+				}
 			}
 			replay(t, name, text)
 			if head, _, recorded := bytes.Cut(text, []byte("\ntrace ")); recorded {
