@@ -151,3 +151,23 @@ func TestDo_waiterCannotReachLeader(t *testing.T) {
 		time.Sleep(ttl)
 	})
 }
+
+// The list that shows our turn arrives only after the watchdog has given up.
+func TestDo_lateListOnZooKeeper(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := zkd.InMemory(zkd.Options{})
+		t.Cleanup(func() { closeZooKeeper(s) })
+		lock := zooKeeperServer(t, "127.0.0.1:0", s.Dial).connect("onzookeeper", nil)(settings{Key: "job", TTL: ttl})
+		s.SetFault(func(_ int64, r state.Request) zkd.Action {
+			if r.Op == state.OpGetChildren2 {
+				time.Sleep(ttl * 3 / 5)
+			}
+			return zkd.Pass
+		})
+		err := lock(t.Context(), func(context.Context, int64) error {
+			t.Error("the work has begun after the deadline")
+			return nil
+		})
+		wantError(t, "Do", err, onzookeeper.ErrLost)
+	})
+}

@@ -144,3 +144,21 @@ func TestAcquire_busyClientOnEnsembleConfirmsSeldom(t *testing.T) {
 		}
 	})
 }
+
+// The waiter's follower has answered its reads, while the leader has timed its session out.
+func TestAcquire_waiterOnEnsembleQueuesAgain(t *testing.T) {
+	inBubble(t, func(t *testing.T, w world) {
+		_, p := w.follower(time.Second)
+		first := w.acquire(w.process(), "k")
+		waiter := w.begin(p, "k")
+		w.refuse(p, state.OpSync)
+		w.release(first)
+		synctest.Wait()
+		w.srv.Machine().ExpireSession(p.conn.Session().ID)
+		lease, err := waiter.result()
+		if err != nil {
+			t.Fatal(err)
+		}
+		w.release(lease)
+	})
+}

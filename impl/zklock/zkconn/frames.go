@@ -23,6 +23,7 @@ const (
 // Kinds of requests.
 const (
 	create     = 1
+	setAuth    = 100
 	setWatches = 101
 )
 

@@ -39,7 +39,7 @@ type traffic struct {
 	mu        sync.Mutex
 	connected time.Time     // a handshake extends the session on the leader itself
 	spacing   time.Duration // between two exchanges
-	pending   []time.Time   // when each unanswered frame was sent
+	pending   []time.Time   // when each unanswered frame was sent; zero if it does not count
 	exchanges []exchange    // oldest first
 }
 
@@ -52,10 +52,15 @@ func (t *traffic) restart(dialled time.Time, timeout time.Duration) {
 	t.connected, t.spacing, t.pending, t.exchanges = dialled, timeout/samples, nil, nil
 }
 
-func (t *traffic) sending() {
+// sending records a frame, and whether the server counts it as a sign of life.
+func (t *traffic) sending(extendsSession bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	t.pending = append(t.pending, t.clk.Now())
+	var sent time.Time
+	if extendsSession {
+		sent = t.clk.Now()
+	}
+	t.pending = append(t.pending, sent)
 }
 
 // answered records an answer. The nth answer proves that the nth frame has arrived.
@@ -67,6 +72,9 @@ func (t *traffic) answered() {
 	}
 	sent := t.pending[0]
 	t.pending = slices.Delete(t.pending, 0, 1)
+	if sent.IsZero() {
+		return
+	}
 	if n := len(t.exchanges); n == 0 || sent.Sub(t.exchanges[n-1].sent) >= t.spacing {
 		t.exchanges = append(t.exchanges[max(0, n-samples):], exchange{sent, t.clk.Now()})
 	}

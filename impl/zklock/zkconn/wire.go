@@ -107,11 +107,11 @@ func (w *wire) handshake(content []byte) {
 // then fails the request when its next read does. Given the error, it would fail the request
 // twice, and during its Close a third time, which blocks it for ever.
 func (w *wire) Write(frame []byte) (int, error) {
-	w.sessions.traffic.sending()
 	if !w.established.Load() {
 		return w.Conn.Write(withZxid(frame, handshakeZxidAt, w.dialZxid))
 	}
 	id, kind := xidOf(frame[4:]), binary.BigEndian.Uint32(frame[8:])
+	w.sessions.traffic.sending(kind != setAuth) // ZooKeeperServer.processPacket answers that apart from the session
 	if id != pingXid {
 		w.stall.sending()
 	}

@@ -133,3 +133,22 @@ func TestReadFrame_inPieces(t *testing.T) {
 		t.Errorf("a frame that is cut short gave %v and left %d bytes", err, buf.Len())
 	}
 }
+
+// The client authenticates again after each handshake, which the server does not count as a sign of life.
+func TestLag_ignoresAuthentication(t *testing.T) {
+	for kind, want := range map[int32]time.Duration{create: 20 * time.Second, setAuth: 30 * time.Second} {
+		synctest.Test(t, func(t *testing.T) {
+			s := newSessions(clock.Real())
+			s.ensemble.Store(true)
+			l := connectTo(t, s, 7, 0)
+			time.Sleep(10 * time.Second)
+			request := frameOf(xid(1), kind, int32(0))
+			l.pass(l.client, l.server, request, request)
+			l.pass(l.server, l.client, answerWith(0), answerWith(0))
+			time.Sleep(20 * time.Second)
+			if got := s.get().Lag(0); got != want {
+				t.Errorf("after a request of kind %d, Lag = %v, want %v", kind, got, want)
+			}
+		})
+	}
+}

@@ -97,7 +97,7 @@ func (l Lock) awaitTurn(ctx context.Context, conn *zk.Conn,
 		case err != nil:
 			return err
 		case ahead == "":
-			return nil // we have the lock
+			return ctx.Err() // we have the lock, unless ctx has ended
 		case l.Wait == 0:
 			return ErrHeld
 		}

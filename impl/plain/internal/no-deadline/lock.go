@@ -167,8 +167,8 @@ func (l Lock) renew(ctx context.Context, ours lease) error {
 func (l Lock) release(ctx context.Context, ours lease) error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), l.TTL/3)
 	defer cancel()
-	// Revoke resends after a lost reply, and then finds no lease. Only a
-	// bare request, which is sent once, can show that we had lost it.
+	// Revoke retries, so its "not found" can mean that its first try
+	// worked. Only a request without retries shows that the lock was lost.
 	if conn := l.Etcd.ActiveConnection(); conn != nil {
 		request := &pb.LeaseRevokeRequest{ID: int64(ours.id)}
 		_, err := pb.NewLeaseClient(conn).LeaseRevoke(ctx, request)
@@ -180,7 +180,7 @@ func (l Lock) release(ctx context.Context, ours lease) error {
 	}
 	_, err := l.Etcd.Revoke(ctx, ours.id)
 	if err == rpctypes.ErrLeaseNotFound {
-		return nil // the bare request has ended it
+		return nil // our first request worked, but its reply was lost
 	}
 	return err
 }

@@ -46,7 +46,7 @@ func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if l.Key == "" || l.TTL <= 0 {
 		return errors.New("the lock needs a Key and a TTL")
 	}
-	began := time.Now() // the session's timeout cannot start before this
+	began := time.Now() // the watchdog's first deadline counts from here
 	conn, err := l.Connect(l.TTL)
 	if err != nil {
 		return err
@@ -66,8 +66,8 @@ func (l Lock) Do(ctx context.Context, work Work) (err error) {
 		return cmp.Or(err, ErrLost)
 	}
 
-	// Check from now on, so that our session is known to be alive when
-	// our turn comes. A list of the queue does not prove that.
+	// Check while we wait, too. Our server can list an outdated queue, so
+	// being first in it does not prove that our session is alive.
 	held, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
 	go l.watchdog(held, conn, node, began, func() { stop(ErrLost) })
@@ -105,7 +105,7 @@ func (l Lock) awaitTurn(ctx context.Context, conn *zk.Conn,
 		case err != nil:
 			return err
 		case ahead == "":
-			return nil // we have the lock
+			return ctx.Err() // we have the lock, unless ctx has ended
 		case l.Wait == 0:
 			return ErrHeld
 		}
@@ -145,13 +145,13 @@ func (l Lock) predecessor(conn *zk.Conn, node string) (string, error) {
 
 // Why we stop before our session can end:
 //
-//  1. The leader ends a session one TTL after it last heard of it.
-//  2. Our server tells the leader about our requests only once a second.
-//     If it dies now, the leader never hears of our latest check.
-//  3. But that check went through the leader, behind the report of the
-//     check before it. (For the first check, that is our Connect.)
-//  4. Those two checks are less than half a TTL apart, or we would have
-//     stopped. So the session outlives the latest by over half a TTL.
+//  1. The leader ends a session after one TTL without news of its client.
+//  2. News means our server's report, which it sends once a second. If
+//     that server dies now, our latest check is never reported.
+//  3. But the latest check reached the leader, and so did the report of
+//     the check before it. (Our Connect counts as the very first check.)
+//  4. So the session lasts for a TTL from that earlier check. The latest
+//     came within half a TTL of it, and we stop after another half.
 
 // watchdog checks our node until ctx ends. It calls lost if the node is
 // gone, or if half a TTL passes without a successful check.
@@ -159,7 +159,7 @@ func (l Lock) watchdog(ctx context.Context, conn *zk.Conn, node string,
 	began time.Time, lost func()) {
 	expiry := time.AfterFunc(time.Until(began.Add(l.TTL/2)), lost)
 	defer expiry.Stop()
-	for sleep(ctx, l.TTL/6) { // leaves time for a second try
+	for sleep(ctx, l.TTL/6) { // time for a report, and for a second try
 		sent := time.Now()
 		err := check(conn, node) // expiry fires even if this hangs
 		if err == nil {

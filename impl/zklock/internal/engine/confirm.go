@@ -42,6 +42,7 @@ func (t *Ticket) confirmGrant(ctx context.Context) error {
 		t.contact = last.sent
 		return nil
 	}
+	t.aliveUntil = time.Time{} // it came from a read, so an expiry now may well be a timeout
 	err := t.retry(ctx, func(ctx context.Context) error { return t.confirm(ctx, t.parent) })
 	if err == nil && t.sessionChanged() {
 		return lock.ErrSessionExpired
