@@ -15,8 +15,8 @@ import (
 
 // Every request of a released run has a label, although the early releases recorded no short forms.
 func TestDraw_releasedRuns(t *testing.T) {
-	// A label names its command, or else says what a request to a queue is for.
-	purposes := map[string]string{"LIST": "who is in line?", "CREATE": "joins the queue"}
+	// A label names its command, or else says what the request is for.
+	purposes := map[string]string{"LIST": "who is in line?", "CREATE": "joins the queue", "WRITE": "2, token 1"}
 	files, _ := filepath.Glob("../../../internal/dev/compat/testdata/*/runs/*.json")
 	if len(files) == 0 {
 		t.Fatal("no recorded runs")
