@@ -129,7 +129,7 @@ var Verbs = []Verb{
 		run:     (*Client).read},
 	{Name: "write", On: everywhere,
 		Args: []Arg{{Name: "NAME", Type: TypeResource}}, Assign: true,
-		Summary: "write a value to a resource, with the fencing token if the lease has one",
+		Summary: "write a value to a resource, with the fencing token, if any, of the lock that was taken last",
 		Example: "write stock=0",
 		run:     (*Client).write},
 	{Name: "take", On: everywhere,

@@ -149,7 +149,7 @@ func (l Lock) predecessor(conn *zk.Conn, node string) (string, error) {
 //  2. News means our server's report, which it sends once a second. If
 //     that server dies now, our latest check is never reported.
 //  3. But the latest check reached the leader, and so did the report of
-//     the check before it. (Our Connect counts as the very first check.)
+//     the check seconds before it. (Connect counts as the first check.)
 //  4. So the session lasts for a TTL from that earlier check. The latest
 //     came within half a TTL of it, and we stop after another half.
 
@@ -159,7 +159,7 @@ func (l Lock) watchdog(ctx context.Context, conn *zk.Conn, node string,
 	began time.Time, lost func()) {
 	expiry := time.AfterFunc(time.Until(began.Add(l.TTL/2)), lost)
 	defer expiry.Stop()
-	for sleep(ctx, l.TTL/6) { // time for a report, and for a second try
+	for sleep(ctx, l.TTL/6) { // leaves time for a second try
 		sent := time.Now()
 		err := check(conn, node) // expiry fires even if this hangs
 		if err == nil {
