@@ -1,6 +1,7 @@
 package consulstore
 
 import (
+	"context"
 	"fmt"
 	"net/http"
 	"slices"
@@ -47,6 +48,7 @@ type Node struct {
 	clients  map[string]string              // by session
 	keys     ledger.Keys                    // as last recorded
 	sessions map[string]trace.SessionChange // as last recorded
+	queries  []context.CancelFunc           // of all blocking queries since the start
 	truths   ledger.Truths                  // by lock
 }
 
@@ -140,6 +142,13 @@ func (n *Node) Kill() {
 		Actor: n.Name(), Kind: trace.KindFault, Fact: trace.NewFact("kill"), State: trace.StateCrashed,
 	})
 	n.net.BreakAll(n.Name())
+	queries := n.queries // the duplicate of a query has no client that would hang up
+	n.queries = nil
+	n.proc.After(0, func() {
+		for _, cancel := range queries {
+			cancel()
+		}
+	})
 }
 
 // StartsFrom accepts every state.

@@ -62,6 +62,7 @@ func (n *Node) hold(x *exchange) {
 	ctx, cancel := context.WithCancel(context.Background())
 	// The server's process ends the query, so that it looks at its context.
 	x.hangUp = func() { n.proc.After(0, cancel) }
+	n.queries = append(n.queries, cancel)
 	x.message.Op.HeldFor = trace.ObjectLock
 	n.rec.Add(trace.Event{
 		Actor: n.Name(), Kind: trace.KindNote, Fact: trace.NewFact("holds-query", x.client, watch.Key),
