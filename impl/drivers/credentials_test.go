@@ -71,7 +71,7 @@ func TestOpen_escapesKeepErrorsReadable(t *testing.T) {
 }
 
 // hidesRewrittenSecrets opens a URL with each secret that servers truncate or rewrite, in the place of SECRET.
-// The server must refuse it with an error that contains cause.
+// The server must refuse it with an error that matches the regular expression cause.
 func hidesRewrittenSecrets(t *testing.T, form, cause string) {
 	t.Helper()
 	long := strings.Repeat("Qx7aZk9w", 20)
@@ -80,7 +80,7 @@ func hidesRewrittenSecrets(t *testing.T, form, cause string) {
 		"Qx7aZk9w\n", "Qx7a\r\nZk9w", `Qx7a\Zk9w`, `Qx7a'Zk9w"Qx7a`, "Qx7a🔒Zk9w",
 	} {
 		_, err := lock.Open(t.Context(), strings.Replace(form, "SECRET", url.QueryEscape(secret), 1))
-		if err == nil || !strings.Contains(err.Error(), cause) || regexp.MustCompile(`Qx|Zk`).MatchString(err.Error()) {
+		if err == nil || !regexp.MustCompile(cause).MatchString(err.Error()) || regexp.MustCompile(`Qx|Zk`).MatchString(err.Error()) {
 			t.Errorf("with the secret %q: Open = %v, want %q and no piece of the secret", secret, err, cause)
 		}
 	}
@@ -108,6 +108,7 @@ func TestOpen_passwordInTheUser(t *testing.T) {
 		hidesRewrittenSecrets(t, "mysql://app%3ASECRET@"+realserver.MariaDB(t).Addr()+"/lockstep", "Access denied")
 	})
 	t.Run("mysql", func(t *testing.T) {
-		hidesRewrittenSecrets(t, "mysql://app%3ASECRET@"+realserver.MySQL(t).Addr()+"/lockstep", "Access denied")
+		// For an unknown user, MySQL picks a plugin at random. One that is not loaded gives 1524 instead of 1045.
+		hidesRewrittenSecrets(t, "mysql://app%3ASECRET@"+realserver.MySQL(t).Addr()+"/lockstep", "(Error 1045|Error 1524)")
 	})
 }
