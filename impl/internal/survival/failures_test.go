@@ -5,6 +5,7 @@ import (
 	"errors"
 	"slices"
 	"strconv"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -84,7 +85,10 @@ func closeDuringHold(s scene) {
 		leases := []lock.Lease{tr.hold(c).lease, tr.hold(c).lease}
 		waiter := acquire(tr.T, c, tr.hold(rival).lease.Key())
 		waiter.keepsWaiting(settle)
+		var probing sync.RWMutex
 		probe := func() {
+			probing.RLock()
+			defer probing.RUnlock()
 			for _, lease := range leases {
 				tr.excludes(lease, rival)
 			}
@@ -102,7 +106,10 @@ func closeDuringHold(s scene) {
 			if lease.Err() == nil {
 				tr.Error("a lease outlives Close")
 			}
-			must(tr.T, tr.try(rival, lease.Key()))
+			probing.Lock() // a probe that began before Close may have the freed lock right now
+			err := tr.try(rival, lease.Key())
+			probing.Unlock()
+			must(tr.T, err)
 		}
 		want := lock.ErrClosed
 		if tr.closesConnection {
