@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -76,14 +77,14 @@ func (l *Lock) holdLong(ctx context.Context, name string) error {
 	if err != nil {
 		return err
 	}
-	released := run.returned("A", "release")
+	released := run.returned("A", verbs.Release)
 	if released == 0 {
 		return l.refuse("%s does not answer release: %s", l.terms.Driver, l.terms.Silent)
 	}
-	if e := run.Event(released); e.Outcome == "error" && run.returned("A", "try") > 0 { // the first may come too late
+	if e := run.Event(released); e.Outcome == "error" && run.returned("A", verbs.Try) > 0 { // the first may come too late
 		return l.refuse("a lone client cannot release the lock: %s", e.Reply)
 	}
-	if tried := run.returned("B", "try"); tried > 0 {
+	if tried := run.returned("B", verbs.Try); tried > 0 {
 		l.Library.Renews = l.Library.Renews || run.Event(tried).Outcome == "not-acquired"
 	} else {
 		l.Library.Renews = l.Library.Renews || run.owner(run.StepBefore(ttl*7/3*1e6)) == "A" || run.extends()
@@ -96,7 +97,7 @@ func (l *Lock) holdLong(ctx context.Context, name string) error {
 func (r loneRun) extends() bool {
 	const setUp = 100 * time.Millisecond // the last request of an acquire may follow its answer
 	setsTTL := func(c trace.KeyChange) bool { return cmp.Or(c.Lock, c.Key) == r.name && c.TTL > 0 }
-	for step, end := r.granted, r.returned("A", "work"); step < end; step++ {
+	for step, end := r.granted, r.returned("A", verbs.Work); step < end; step++ {
 		e := r.Event(step)
 		if time.Duration(e.At-r.Event(r.granted).At) > setUp && slices.ContainsFunc(e.Changes, setsTTL) {
 			return true
@@ -129,9 +130,9 @@ func (r loneRun) last(matches func(*trace.Event) bool) *trace.Event {
 }
 
 // returned returns the last step at which a client's verb ended, or 0.
-func (r loneRun) returned(client, verb string) int {
+func (r loneRun) returned(client string, verb *verbs.Verb) int {
 	ends := func(e *trace.Event) bool {
-		return e.Kind == trace.KindReturn && e.Actor == client && e.Act().Verb == verb
+		return e.Kind == trace.KindReturn && e.Actor == client && verbs.Is(e.Act().Verb, verb)
 	}
 	return cmp.Or(r.last(ends), &trace.Event{}).Step
 }
@@ -168,7 +169,7 @@ func (l *Lock) alone(ctx context.Context, name string, ttl time.Duration, then s
 		return loneRun{}, l.explain(err)
 	}
 	run := loneRun{Trace: result.Trace, name: name}
-	if run.granted = run.returned("A", "acquire"); run.granted == 0 {
+	if run.granted = run.returned("A", verbs.Acquire); run.granted == 0 {
 		if e := run.last(func(e *trace.Event) bool { return e.Fact.ID() == "logs" }); e != nil {
 			return run, l.refuse("%s gives a lone client no answer, and %s", l.terms.Driver, e.Text)
 		}

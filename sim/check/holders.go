@@ -3,6 +3,7 @@ package check
 import (
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -48,7 +49,7 @@ type oneAtWork struct {
 func newOneAtWork(b base) Invariant { return &oneAtWork{base: b} }
 
 func (o *oneAtWork) Check(w *trace.World, e *trace.Event) string {
-	working := e.Doing != nil && *e.Doing != "" && e.Act().Verb == "work"
+	working := e.Doing != nil && *e.Doing != "" && verbs.Has(e.Act().Verb, verbs.Works)
 	leaving := (e.Doing != nil && !working) || gone(e.State)
 	i := slices.Index(o.inside, e.Actor)
 	switch {

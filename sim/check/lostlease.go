@@ -1,6 +1,9 @@
 package check
 
-import "github.com/lockstep-sim/lockstep/sim/trace"
+import (
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
 
 // noLostLease reports a living client whose lease ends in the middle of its work. The
 // client knows of the loss, so the harm is the interrupted work, not a second holder.
@@ -18,7 +21,7 @@ func (n *noLostLease) Check(_ *trace.World, e *trace.Event) (reason string) {
 		}
 	}
 	if e.Doing != nil {
-		n.working[e.Actor] = *e.Doing != "" && e.Act().Verb == "work"
+		n.working[e.Actor] = *e.Doing != "" && verbs.Has(e.Act().Verb, verbs.Works)
 	}
 	return reason
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strconv"
 
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -90,7 +91,7 @@ func increments(world *trace.World, e *trace.Event, before string) bool {
 		return true
 	}
 	client, known := world.Actor(e.Peer)
-	return known && client.Performs("change") && e.Write.From == before
+	return known && verbs.Is(client.Verb(), verbs.Change) && e.Write.From == before
 }
 
 // noOversell watches the lower bounds of resources.

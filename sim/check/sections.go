@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -33,7 +34,7 @@ func (s *sections) observe(w *trace.World, e *trace.Event, log *grantLog, learne
 	case e.Kind == trace.KindSend:
 		s.sent[e.Msg] = s.current(e.Actor)
 	case e.Kind != trace.KindReturn:
-	case e.Act().Verb == "release":
+	case verbs.Has(e.Act().Verb, verbs.Releases):
 		s.release(w, e.Actor, cmp.Or(e.Act().Options["on"], s.first))
 	default:
 		for _, g := range learned {

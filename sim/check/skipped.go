@@ -3,6 +3,7 @@ package check
 import (
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -18,7 +19,7 @@ func newNoSkippedJob(b base) Invariant { return &noSkippedJob{base: b} }
 
 func (n *noSkippedJob) Check(_ *trace.World, e *trace.Event) string {
 	switch {
-	case e.Act().Verb != "work":
+	case !verbs.Has(e.Act().Verb, verbs.Works):
 	case e.Kind == trace.KindCall:
 		n.worked = true
 	case e.Kind == trace.KindReturn && n.skipper == "": // skipped work ends without a call

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -56,7 +57,7 @@ func golden(e *trace.Event) string {
 			return ""
 		}
 	case trace.KindReturn:
-		if e.Act().Verb == "work" && e.Outcome == "ok" {
+		if verbs.Has(e.Act().Verb, verbs.Works) && e.Outcome == "ok" {
 			return ""
 		}
 	case trace.KindNote:

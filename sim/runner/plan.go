@@ -10,6 +10,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/internal/stage"
 	"github.com/lockstep-sim/lockstep/sim/network"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
@@ -110,7 +111,7 @@ func (p *plan) checkTargets() error {
 	}
 	for _, m := range p.members {
 		for _, s := range m.Steps {
-			if of, ok := s.Option("of"); ok && s.Verb.Text == "release" && m.Index == 0 && !p.hasClient(of.Text) {
+			if of, ok := s.Option("of"); ok && verbs.Has(s.Verb.Text, verbs.Releases) && m.Index == 0 && !p.hasClient(of.Text) {
 				missing(p.sc.File, of.Pos, of.Text)
 			}
 		}

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/internal/stage"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -74,6 +75,14 @@ func TestRun_storeDecidesKind(t *testing.T) {
 	tr := runDefault(t, "store redis etcd\nparam store=any\nclient A: try; release\n", Options{Set: map[string]string{"store": "etcd"}})
 	if got := tr.Header().Actors[1].Name; got != "etcd" {
 		t.Errorf("--set store=etcd runs on %s", got)
+	}
+}
+
+func TestVerbs_eachCanBePerformed(t *testing.T) {
+	for _, v := range verbs.All() {
+		if row := stage.FindVerb(v.Name); row == nil || row.On == 0 {
+			t.Errorf("%s needs a row with its stores in sim/internal/stage/verbs.go", v.Name)
+		}
 	}
 }
 

@@ -7,7 +7,7 @@ import (
 	"strconv"
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
-	"github.com/lockstep-sim/lockstep/sim/internal/stage"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 )
 
 // memberNumber matches $i, which in a group's keys stands for the number of the member.
@@ -29,8 +29,7 @@ func lockOption(st Step) (Value, bool) {
 }
 
 func takesLock(st Step) bool {
-	v := stage.FindVerb(st.Verb.Text)
-	return v != nil && slices.Contains(argNames(v.Options), "on")
+	return slices.Contains(argNames(verbs.Of(st.Verb.Text).Options), "on")
 }
 
 // HasMemberKeys reports whether the members of a group differ in the keys of their steps:
@@ -40,7 +39,7 @@ func (s *Scenario) HasMemberKeys(c *Client) bool {
 }
 
 func hasMemberEntry(st Step) bool {
-	return st.Verb.Text == "enter" && len(st.Args) > 0 && memberNumber.MatchString(st.Args[0].Text)
+	return verbs.Is(st.Verb.Text, verbs.Enter) && len(st.Args) > 0 && memberNumber.MatchString(st.Args[0].Text)
 }
 
 // hasMemberKey reports whether a step's key contains $i. A key on the lock line is literal.
@@ -95,7 +94,7 @@ func (s *Scenario) impliedLock() string {
 	for _, c := range s.Clients {
 		for _, st := range c.Steps {
 			switch key, named := lockOption(st); {
-			case !named && takesLock(st) && st.Verb.Text != "release", key.Text == defaultLock:
+			case !named && takesLock(st) && !verbs.Has(st.Verb.Text, verbs.Releases), key.Text == defaultLock:
 				return defaultLock
 			case first == "" && c.Count != nil && s.hasMemberKey(st):
 				first = memberNumber.ReplaceAllString(key.Text, "1")

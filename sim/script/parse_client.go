@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/sim/internal/stage"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 )
 
 func (p *parser) client(src source) {
@@ -30,7 +30,7 @@ func (c *cursor) spaceAfterColon() {
 			return
 		}
 		before, after, glued := strings.Cut(t.text, ":")
-		isVerb := stage.FindVerb(after) != nil
+		isVerb := verbs.Of(after) != verbs.Unknown
 		beginsStep := isVerb || after == "at" || after == "after"
 		if glued && (n == 0 || beginsStep) {
 			c.fail(t.pos.shift(len(before)+1), "a blank is missing after the colon")
@@ -67,12 +67,12 @@ func (p *parser) step(toks []token, pos Pos, before []Step) Step {
 		c.fail(t.pos, "unknown verb %q: %s", t.text, foreignVerbs[t.text])
 	}
 	st.Verb = c.oneOf("verb", verbNames)
-	v := stage.FindVerb(st.Verb.Text)
-	if v == nil {
+	v := verbs.Of(st.Verb.Text)
+	if v == verbs.Unknown {
 		return st
 	}
 	if n := len(before); n > 0 {
-		if last := stage.FindVerb(before[n-1].Verb.Text); last != nil && last.Last() {
+		if last := verbs.Of(before[n-1].Verb.Text); last.Has(verbs.Ends) {
 			c.fail(st.Verb.Pos, "nothing can follow %q: the client does nothing more", last.Name)
 		}
 	}
@@ -97,7 +97,7 @@ func (c *cursor) delay(st *Step) {
 }
 
 // arguments reads the verb's required arguments.
-func (c *cursor) arguments(v *stage.Verb, st *Step) {
+func (c *cursor) arguments(v *verbs.Verb, st *Step) {
 	for _, a := range v.Args {
 		if Type(a.Type) != typeResource {
 			st.Args = append(st.Args, c.value(Type(a.Type), article(string(a.Type))+" after "+v.Name))
@@ -114,20 +114,20 @@ func (c *cursor) arguments(v *stage.Verb, st *Step) {
 }
 
 // assigned reads the number after "NAME=". That of change may have a plus sign, as in runs.
-func (c *cursor) assigned(v *stage.Verb) Value {
+func (c *cursor) assigned(v *verbs.Verb) Value {
 	w := c.word("a number")
 	digits, plus := strings.CutPrefix(w.Text, "+")
 	switch n, err := parseInteger(digits); {
 	case !plus || err != nil || n < 0:
 		return c.literal(w, TypeInteger, "a number")
-	case v.Name != "change":
+	case v != verbs.Change:
 		c.fail(w.Pos, `%s sets a value and takes no plus sign: "change" adds to it`, v.Name)
 	}
 	return Value(w)
 }
 
 // extra reads an option or a flag.
-func (c *cursor) extra(v *stage.Verb, st *Step) {
+func (c *cursor) extra(v *verbs.Verb, st *Step) {
 	w := c.word("an option of " + v.Name)
 	if !c.accept("=") {
 		c.flag(v, st, w)
@@ -150,7 +150,7 @@ func (c *cursor) extra(v *stage.Verb, st *Step) {
 }
 
 // option reads the value of an option.
-func (c *cursor) option(o stage.Arg) Value {
+func (c *cursor) option(o verbs.Arg) Value {
 	switch t := Type(o.Type); t {
 	case typeClient:
 		return Value(c.use(useClient))
@@ -165,7 +165,7 @@ func (c *cursor) option(o stage.Arg) Value {
 	}
 }
 
-func (c *cursor) flag(v *stage.Verb, st *Step, w Word) {
+func (c *cursor) flag(v *verbs.Verb, st *Step, w Word) {
 	switch {
 	case c.failed:
 	case slices.Contains(argNames(v.Options), w.Text):

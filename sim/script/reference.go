@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/internal/stage"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
 )
@@ -176,7 +177,7 @@ func minDurations() string {
 	for _, p := range stage.Params {
 		add(p.Name, p.Least)
 	}
-	for _, v := range stage.Verbs {
+	for _, v := range verbs.All() {
 		for _, o := range v.Options {
 			add(o.Name, o.Least)
 		}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/internal/stage"
 )
 
@@ -18,7 +19,7 @@ func (p *parser) conditions() {
 	participants := p.roster.participants(p.scn.Variants)
 	for _, c := range p.scn.Clients {
 		for _, st := range c.Steps {
-			if of, ok := st.Option("of"); ok && st.Verb.Text == "release" {
+			if of, ok := st.Option("of"); ok && verbs.Has(st.Verb.Text, verbs.Releases) {
 				p.takesPart(participants, Word(of), c.When)
 			}
 		}

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/internal/stage"
 )
 
@@ -22,10 +23,10 @@ const (
 	TypeChoice   Type = "choice"   // one of a few words
 
 	// Names cannot be replaced by parameters.
-	typeResource = Type(stage.TypeResource) // the name of a resource
-	typeClient   = Type(stage.TypeClient)   // the name of a client
-	typeText     = Type(stage.TypeText)     // any word, such as a store's reply
-	typeLock     = Type(stage.TypeLock)     // the key of a lock
+	typeResource = Type(verbs.TypeResource) // the name of a resource
+	typeClient   = Type(verbs.TypeClient)   // the name of a client
+	typeText     = Type(verbs.TypeText)     // any word, such as a store's reply
+	typeLock     = Type(verbs.TypeLock)     // the key of a lock
 )
 
 // placeholder returns the type's symbol in the reference.

@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
-	"github.com/lockstep-sim/lockstep/sim/internal/stage"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 )
 
 // Verbs returns what clients can do, the verbs of the example services last.
@@ -13,9 +13,9 @@ func Verbs() []Entry { return append(verbEntries(false), verbEntries(true)...) }
 // verbEntries returns the verbs of the example services, or those of the core.
 func verbEntries(service bool) []Entry {
 	var entries []Entry
-	for _, v := range stage.Verbs {
-		if v.Service == service {
-			entries = append(entries, Entry{v.Name, usage(&v), v.Summary, v.Example})
+	for _, v := range verbs.All() {
+		if v.Has(verbs.Service) == service {
+			entries = append(entries, Entry{v.Name, usage(v), v.Summary, v.Example})
 		}
 	}
 	return entries
@@ -24,7 +24,7 @@ func verbEntries(service bool) []Entry {
 var verbNames = names(Verbs())
 
 // usage returns the syntax of a verb's arguments, options and flags.
-func usage(v *stage.Verb) string {
+func usage(v *verbs.Verb) string {
 	parts := argNames(v.Args)
 	if v.Assign {
 		parts[0] += "=VALUE"
@@ -39,8 +39,8 @@ func usage(v *stage.Verb) string {
 	return strings.Join(append(parts, optional...), " ")
 }
 
-func argNames(args []stage.Arg) []string {
-	return slicex.Map(args, func(a stage.Arg) string { return a.Name })
+func argNames(args []verbs.Arg) []string {
+	return slicex.Map(args, func(a verbs.Arg) string { return a.Name })
 }
 
 // Outcomes returns the words for the results of a step.

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/internal/stage"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -55,7 +56,7 @@ func (d Deviation) edit(steps []script.Step, params map[string]string) ([]script
 		if d.Length < time.Millisecond {
 			return nil, errors.New("a client waits for at least 1ms")
 		}
-		i, err := d.find(steps, "acquire")
+		i, err := d.find(steps, verbs.Acquire)
 		if err != nil {
 			return nil, err
 		}
@@ -67,12 +68,12 @@ func (d Deviation) edit(steps []script.Step, params map[string]string) ([]script
 		})
 		return steps, nil
 	case Exit:
-		i, err := d.find(steps, "release")
+		i, err := d.find(steps, verbs.Release)
 		if err != nil {
 			return nil, err
 		}
 		return append(steps[:i], script.Step{
-			At: steps[i].At, After: steps[i].After, Verb: script.Word{Text: "exit"},
+			At: steps[i].At, After: steps[i].After, Verb: script.Word{Text: verbs.Exit.Name},
 		}), nil
 	}
 	return nil, errors.New("unknown class")
@@ -98,15 +99,15 @@ func (d Deviation) shift(steps []script.Step, params map[string]string) error {
 }
 
 // find returns the index of the Nth step with a verb.
-func (d Deviation) find(steps []script.Step, verb string) (int, error) {
+func (d Deviation) find(steps []script.Step, verb *verbs.Verb) (int, error) {
 	seen := 0
 	for i, step := range steps {
-		if step.Verb.Text != verb {
+		if !verbs.Is(step.Verb.Text, verb) {
 			continue
 		}
 		if seen++; seen >= d.Nth {
 			return i, nil
 		}
 	}
-	return 0, fmt.Errorf("the client has no %s#%d", verb, max(d.Nth, 1))
+	return 0, fmt.Errorf("the client has no %s#%d", verb.Name, max(d.Nth, 1))
 }

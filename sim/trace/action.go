@@ -67,7 +67,13 @@ func (a *ActorView) begin(e *Event) {
 	}
 }
 
-// Performs reports whether the actor is alive and in an action with the given verb.
-func (a *ActorView) Performs(verb string) bool {
-	return !a.Gone() && a.Action != nil && a.Action.Verb == verb
+// Verb returns the verb of the action that the actor is in, or "" if it is idle or gone.
+func (a *ActorView) Verb() string {
+	if a.Gone() || a.Action == nil {
+		return ""
+	}
+	return a.Action.Verb
 }
+
+// Performs reports whether the actor is alive and in an action with the given verb.
+func (a *ActorView) Performs(verb string) bool { return verb != "" && a.Verb() == verb }

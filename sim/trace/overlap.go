@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 )
 
 // Overlap is a time in which two clients work under one lock.
@@ -43,7 +45,7 @@ func (t *Trace) FirstOverlap() (o Overlap, found bool) {
 		mine := sections[a.Name]
 		mine.follow(e, a, t.Header().Lock)
 		switch {
-		case !a.Performs("work"):
+		case !verbs.Has(a.Verb(), verbs.Works):
 			working = slices.DeleteFunc(working, func(name string) bool { return name == a.Name })
 		case !slices.Contains(working, a.Name):
 			for _, other := range working {
@@ -70,16 +72,13 @@ func (t *Trace) UncheckedOverlap() (o Overlap, found bool) {
 	return t.FirstOverlap()
 }
 
-// releasing lists the verbs that end with a release.
-var releasing = []string{"release", "do", "press", "lock-and-like", "fetch", "book"}
-
 // follow updates the section of client a after its event e.
 func (s section) follow(e *Event, a *ActorView, mainLock string) {
 	switch act := e.Act(); {
 	case e.Kind != KindReturn:
-	case slices.Contains(releasing, act.Verb):
+	case verbs.Has(act.Verb, verbs.Releases|verbs.Wraps):
 		maps.DeleteFunc(s, func(lock string, _ bool) bool {
-			return act.Verb == "press" || lock == cmp.Or(act.Options["on"], mainLock)
+			return verbs.Is(act.Verb, verbs.Press) || lock == cmp.Or(act.Options["on"], mainLock)
 		})
 	case slices.Contains(act.Flags, "or-continue"):
 		s[cmp.Or(act.Options["on"], mainLock)] = slices.Contains(act.Flags, "read")

@@ -9,6 +9,7 @@ import (
 	"sync"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -123,7 +124,7 @@ func applies(expected runner.Outcome, run *runner.Result) bool {
 		return true
 	}
 	if expected.Text == "A.work = lost" {
-		return lastCall(run.Trace, "B", "acquire").Outcome == "ok"
+		return lastCall(run.Trace, "B", verbs.Acquire).Outcome == "ok"
 	}
 	return !strings.Contains(expected.Text, "only-owner")
 }

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -53,12 +54,12 @@ func harm(run *trace.Trace, unmet runner.Outcome) (i18n.Text, int) {
 	}
 	client, rest, _ := strings.Cut(unmet.Text, ".")
 	verb := rest[:strings.IndexAny(rest, " .#")]
-	e := lastCall(run, client, verb)
+	e := lastCall(run, client, verbs.Of(verb))
 	at := time.Duration(e.At)
 	switch {
-	case e.Kind != trace.KindReturn && verb == "acquire":
+	case e.Kind != trace.KindReturn && verbs.Is(verb, verbs.Acquire):
 		return i18n.Sprintf("%s is still waiting for the lock when the run ends.", "直到运行结束，%s 还在等锁。", client), run.Len()
-	case e.Kind != trace.KindReturn && verb == "work":
+	case e.Kind != trace.KindReturn && verbs.Has(verb, verbs.Works):
 		return i18n.Sprintf("%s is still at work when the run ends.", "直到运行结束，%s 还在执行业务。", client), run.Len()
 	case e.Kind != trace.KindReturn:
 		return i18n.Sprintf("%s's call at %v has not returned when the run ends.",
@@ -69,7 +70,7 @@ func harm(run *trace.Trace, unmet runner.Outcome) (i18n.Text, int) {
 		return i18n.Sprintf("At %v, %s is refused, although nobody is at work.", "%v 时没有人在执行业务，%s 却加锁失败。", at, client), e.Step
 	case e.Outcome != "ok":
 		return i18n.Sprintf("At %v, %s's call fails.", "%v 时，%s 的调用出错了。", at, client), e.Step
-	case verb == "try":
+	case verbs.Is(verb, verbs.Try):
 		return i18n.Sprintf("%s's try should be refused at once, but it gets the lock at %v.",
 			"%s 这次尝试本应立即失败，却在 %v 拿到了锁。", client, at), e.Step
 	}
@@ -92,7 +93,7 @@ func violation(run *trace.Trace, v trace.StepViolation) i18n.Text {
 			"%v 覆盖了后来的持有者 %v 写入的数据。", args[0], args[2])
 	}
 	fact := i18n.New(v.Fact.In("en"), v.Fact.In("zh"))
-	if work := lastCall(run, "A", "work"); v.Invariant == "one-at-work" && work.Outcome == "lost" {
+	if work := lastCall(run, "A", verbs.Work); v.Invariant == "one-at-work" && work.Outcome == "lost" {
 		return i18n.Sprintf("From %v on, %v. A is told only at %v.", "%v 时 %v，而 A 到 %v 才收到通知。",
 			at, fact, time.Duration(work.At))
 	}
@@ -100,9 +101,9 @@ func violation(run *trace.Trace, v trace.StepViolation) i18n.Text {
 }
 
 // lastCall returns the last event that begins or ends a client's verb, or else the last of the run.
-func lastCall(run *trace.Trace, client, verb string) *trace.Event {
+func lastCall(run *trace.Trace, client string, verb *verbs.Verb) *trace.Event {
 	for step := run.Len(); step > 0; step-- {
-		if e := run.Event(step); e.Actor == client && e.Act().Verb == verb {
+		if e := run.Event(step); e.Actor == client && verbs.Is(e.Act().Verb, verb) {
 			return e
 		}
 	}

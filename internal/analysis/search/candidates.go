@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/story"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -149,7 +150,7 @@ func anywhere(g *generator) []point   { return slices.Concat(g.quiet, g.messages
 // duringWork returns the messages of working holders. Elsewhere a client may have to wait for
 // a lost message without a time limit.
 func duringWork(g *generator) []point {
-	return slices.DeleteFunc(g.messages, func(p point) bool { return p.role != Holds || p.verb != "work" })
+	return slices.DeleteFunc(g.messages, func(p point) bool { return p.role != Holds || !verbs.Has(p.verb, verbs.Works) })
 }
 
 // cutOffs separates a client from all servers, in each quiet stretch.
@@ -163,10 +164,10 @@ func cutOffs(g *generator) []point {
 	return g.quiet
 }
 
-func atSteps(verb string) func(*generator) []point {
+func atSteps(verb *verbs.Verb) func(*generator) []point {
 	return func(g *generator) (out []point) {
 		for _, c := range g.clients {
-			for i := range slicex.Count(c.Steps, func(s script.Step) bool { return s.Verb.Text == verb }) {
+			for i := range slicex.Count(c.Steps, func(s script.Step) bool { return verbs.Is(s.Verb.Text, verb) }) {
 				out = append(out, point{Deviation: story.Deviation{Actor: c.Name.Text, Nth: i + 1}})
 			}
 		}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/story"
 )
 
@@ -74,13 +75,13 @@ var classTable = []Class{
 	{
 		Name: story.GiveUp, Summary: "a client stops waiting",
 		Noun:   i18n.New("timeout", "放弃等待"),
-		places: atSteps("acquire"), lengths: halfTheWork,
+		places: atSteps(verbs.Acquire), lengths: halfTheWork,
 		cause: says("{actor} gives up waiting after {length}", "{actor} 等了 {length} 后放弃"),
 	},
 	{
 		Name: story.Exit, Summary: "a client exits without releasing",
 		Noun:   i18n.New("missing release", "忘记释放锁"),
-		places: atSteps("release"), outage: oneLease,
+		places: atSteps(verbs.Release), outage: oneLease,
 		cause: says("{actor} exits without releasing", "{actor} 没有释放锁就退出"),
 	},
 	{

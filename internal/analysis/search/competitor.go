@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/story"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -41,7 +42,7 @@ func (w *Workload) competitorTrials(o Outcome) []trial {
 			return asking(asked.Act().Verb, time.Duration(asked.At))
 		case down:
 		case o.limitOf(v) == "", w.can.owesWarning && (w.onlyCutsOff(o.Story) || o.keepsBelieving(believers[0], step)):
-			return asking("try", at)
+			return asking(verbs.Try.Name, at)
 		}
 	}
 	return nil
@@ -62,8 +63,8 @@ func withCompetitor(st story.Story, verb string, at, work time.Duration) story.S
 	}
 	competitorTrials := script.Client{Name: script.Word{Text: witnessName}, Steps: []script.Step{
 		{At: &script.Value{Text: trace.Instant(int64(at))}, Verb: script.Word{Text: verb}},
-		{Verb: script.Word{Text: "work"}, Args: []script.Value{{Text: trace.Instant(int64(work))}}},
-		{Verb: script.Word{Text: "release"}},
+		{Verb: script.Word{Text: verbs.Work.Name}, Args: []script.Value{{Text: trace.Instant(int64(work))}}},
+		{Verb: script.Word{Text: verbs.Release.Name}},
 	}}
 	return rewritten(st, func(sc *script.Scenario) { sc.Clients = append(slices.Clone(sc.Clients), competitorTrials) })
 }

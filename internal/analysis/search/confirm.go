@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/story"
 )
@@ -76,7 +77,7 @@ func (n *Suspect) breaking() story.Story {
 	}
 	// A client that is refused near the leftover's end shows the harm.
 	asks := (n.left.to - 2*briefDelay).Truncate(time.Millisecond)
-	return withTime(withCompetitor(st, "try", asks, time.Second), "bound", asks-n.left.from)
+	return withTime(withCompetitor(st, verbs.Try.Name, asks, time.Second), "bound", asks-n.left.from)
 }
 
 // freshReplays must all agree before a finding is shown, if runs of the lock can differ.

@@ -1,6 +1,9 @@
 package search
 
-import "github.com/lockstep-sim/lockstep/sim/story"
+import (
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
+	"github.com/lockstep-sim/lockstep/sim/story"
+)
 
 // situation is what tells two single deviations apart for a foreign lock's core, which has one story
 // for each: a class of fault at one request, or its answer, in one kind of step.
@@ -25,14 +28,14 @@ func (seen situations) split(w *Workload, all []trial) (core, rest []trial) {
 		s := situation{
 			class: c.Class, verb: c.verb, command: c.Command,
 			reply:          c.Reply && c.Class != story.Crash && c.Class != story.Pause,
-			waiter:         c.Actor != first && c.verb != "work" && c.verb != "release",
-			longWork:       (c.verb == "work" || c.verb == "") && sc.work > sc.ttl,
-			tolerableFault: c.Class == story.Delay && c.verb == "work" && c.Length == sc.tolerableFault(),
+			waiter:         c.Actor != first && !verbs.Has(c.verb, verbs.Works|verbs.Releases),
+			longWork:       (verbs.Has(c.verb, verbs.Works) || c.verb == "") && sc.work > sc.ttl,
+			tolerableFault: c.Class == story.Delay && verbs.Has(c.verb, verbs.Works) && c.Length == sc.tolerableFault(),
 		}
 		if w.ownCore {
 			s.workload = w.Name
 		}
-		always := w.everyPause && c.Class == story.Pause && c.Actor == first && c.verb == "acquire"
+		always := w.everyPause && c.Class == story.Pause && c.Actor == first && verbs.Is(c.verb, verbs.Acquire)
 		if seen[s] && !always {
 			rest = append(rest, c)
 		} else {

@@ -111,7 +111,7 @@ func (o Outcome) strayActivity() i18n.Text {
 		if last != nil && e.Kind == trace.KindSend && concerns(e, o.lock()) && time.Duration(e.At-last.At) > ttl {
 			return i18n.Sprintf("%v still sends %v %v after its %v. Is a timer left running?",
 				"%[1]v 在 %[4]v 结束 %[3]v 之后仍在发送 %[2]v。是不是有定时器没停？",
-				e.Actor, e.Sent().Name, time.Duration(e.At-last.At), string(calls[last.Act().Verb]))
+				e.Actor, e.Sent().Name, time.Duration(e.At-last.At), string(callOf(last)))
 		}
 	}
 	return i18n.Text{}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -35,14 +36,24 @@ func lastEvent(t *trace.Trace, step int, matches func(*trace.Event) bool) *trace
 	return nil
 }
 
-// calls maps a client's verbs to the calls of its lock.
-var calls = map[string]Call{"acquire": Acquire, "try": Acquire, "work": Hold, "release": Release}
+// callOf returns the call of the lock that an event's action makes, or "".
+func callOf(e *trace.Event) Call {
+	switch v := verbs.Of(e.Act().Verb); {
+	case v.Has(verbs.Asks):
+		return Acquire
+	case v.Has(verbs.Works):
+		return Hold
+	case v.Has(verbs.Releases):
+		return Release
+	}
+	return ""
+}
 
-func begins(e *trace.Event, c Call) bool { return e.Kind == trace.KindCall && calls[e.Act().Verb] == c }
+func begins(e *trace.Event, c Call) bool { return e.Kind == trace.KindCall && callOf(e) == c }
 
 // ends reports whether the event is the return of a call. A skipped step has no outcome.
 func ends(e *trace.Event, c Call) bool {
-	return e.Kind == trace.KindReturn && e.Outcome != "" && calls[e.Act().Verb] == c
+	return e.Kind == trace.KindReturn && e.Outcome != "" && callOf(e) == c
 }
 
 func endsBelief(e *trace.Event, client string) bool {
@@ -71,5 +82,5 @@ func lockKey(e *trace.Event, lock string) (key trace.KeyChange, changed bool) {
 
 // givesUpEarly reports whether the event ends a wait without a time limit, and without the lock.
 func givesUpEarly(e *trace.Event) bool {
-	return e.Outcome == "not-acquired" && e.Act().Verb == "acquire" && e.Act().Options["timeout"] == ""
+	return e.Outcome == "not-acquired" && verbs.Is(e.Act().Verb, verbs.Acquire) && e.Act().Options["timeout"] == ""
 }

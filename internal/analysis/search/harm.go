@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -139,7 +140,7 @@ func (s *incident) orphaned(lock string) (i18n.Text, bool) {
 		return i18n.Text{}, false
 	}
 	step := s.last(func(e *trace.Event) bool { return e.Actor == owner && e.Action != nil })
-	if step != nil && step.Action.Verb == "release" && step.Outcome == "ok" {
+	if step != nil && verbs.Has(step.Action.Verb, verbs.Releases) && step.Outcome == "ok" {
 		return i18n.Sprintf("%v's release reports success but leaves the lock %q taken%v", "%v 释放锁返回成功，锁 %v 实际却没有释放%v", owner, lock, s.blocked(lock)), true
 	}
 	if slices.Contains(s.waiters(lock), owner) {

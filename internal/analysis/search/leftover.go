@@ -65,7 +65,7 @@ func (o Outcome) leftover() *leftover {
 			finish(now)
 		}
 		if last := clients.done[owner]; current == nil && last != nil && unaware {
-			current = &leftover{client: owner, after: calls[last.Act().Verb], outcome: last.Outcome, from: now}
+			current = &leftover{client: owner, after: callOf(last), outcome: last.Outcome, from: now}
 		} else if current != nil && expiry > before && now > faultsEnd {
 			current.renewals++
 		}

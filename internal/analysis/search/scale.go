@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -57,7 +58,7 @@ func scaleOf(s runner.Settings) scale {
 			if step.After != nil {
 				sc.span += duration(params, step.After.Text)
 			}
-			if verb := step.Verb.Text; verb == "work" || verb == "do" {
+			if verbs.Is(step.Verb.Text, verbs.Work, verbs.Do) {
 				work := duration(params, step.Args[0].Text)
 				sc.work, sc.span = max(sc.work, work), sc.span+work
 			}

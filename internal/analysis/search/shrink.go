@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/story"
 )
@@ -90,12 +91,12 @@ func (s *Shrinker) dropUnused(ctx context.Context) {
 func removable(steps []script.Step) int {
 	open := 0
 	for i, step := range steps {
-		switch step.Verb.Text {
-		case "acquire", "try":
+		switch v := verbs.Of(step.Verb.Text); {
+		case v.Has(verbs.Asks):
 			open++
-		case "release":
+		case v.Has(verbs.Releases):
 			open--
-		case "write", "change", "take", "do", "clean-up":
+		case v.Has(verbs.Writes), v == verbs.Do, v == verbs.CleanUp:
 		default:
 			if i == 0 {
 				return 0

@@ -51,7 +51,8 @@ func kept(lock string) func(*trace.World, *trace.Event) bool {
 	done := map[string]bool{}
 	return func(w *trace.World, e *trace.Event) bool {
 		if e.Kind == trace.KindCall || e.Kind == trace.KindReturn {
-			done[e.Actor] = e.Act().Verb == "release" && e.Outcome == "ok" && !slices.Contains(w.Believers(lock), e.Actor)
+			released := callOf(e) == Release && e.Outcome == "ok"
+			done[e.Actor] = released && !slices.Contains(w.Believers(lock), e.Actor)
 		}
 		return done[w.Truth[lock].Owner]
 	}

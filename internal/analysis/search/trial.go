@@ -71,7 +71,7 @@ func (w *Workload) firstRound() (out []request) {
 		switch e.Kind {
 		case trace.KindCall:
 			r := request{
-				requestKind: requestKind{call: calls[e.Act().Verb]},
+				requestKind: requestKind{call: callOf(e)},
 				client:      e.Actor,
 				began:       time.Duration(e.At),
 			}

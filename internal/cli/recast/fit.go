@@ -10,6 +10,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/search"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/internal/libhost"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -59,7 +60,7 @@ var otherLocks = map[string]string{
 // unfit returns why no driver can run a variant, or nil.
 func unfit(sc *script.Scenario, variant string, params map[string]string) error {
 	closes := func(m script.Member) bool {
-		return slices.ContainsFunc(m.Steps, func(s script.Step) bool { return s.Verb.Text == "close" })
+		return slices.ContainsFunc(m.Steps, func(s script.Step) bool { return verbs.Has(s.Verb.Text, verbs.Closes) })
 	}
 	store, other := sc.StoreOf(params), otherLocks[search.ReferenceOf(params["kind"])]
 	switch {

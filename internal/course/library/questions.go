@@ -8,6 +8,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/internal/manifest"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
@@ -165,9 +166,9 @@ func plausible(s script.Subject, t *trace.Trace) []string {
 		return names
 	case s.Name != "step" || s.Field != "":
 		return nil
-	case s.Verb == "acquire" || s.Verb == "try":
+	case verbs.Has(s.Verb, verbs.Asks):
 		return []string{"ok", "not-acquired"}
-	case s.Verb == "release" || s.Verb == "renew":
+	case verbs.Has(s.Verb, verbs.Releases|verbs.Renews):
 		return []string{"ok", "not-held"}
 	}
 	return []string{"ok", "error"}

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -70,7 +71,7 @@ func outcomeStep(t *trace.Trace, s script.Subject) int {
 	case "owner", "believers", "ttl", "waiting":
 		return end
 	case "step":
-		if s.Verb == "release" { // it only confirms whether the client still had the lock
+		if verbs.Has(s.Verb, verbs.Releases) { // it only confirms whether the client still had the lock
 			return 0
 		}
 		settles = func(e *trace.Event) bool {

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -73,7 +74,7 @@ func (l *Listing) findAnchors(rec *catalog.Recording, source func(string) (strin
 	for step := 1; step <= l.tl.Len(); step++ {
 		var s anchor
 		e := l.tl.Trace.Event(step)
-		nests = nests || e.Act().Verb == "lock-and-like"
+		nests = nests || verbs.Is(e.Act().Verb, verbs.LockAndLike)
 		switch {
 		case nests:
 			s = nestings[cmp.Or(rec.Params["order"], "outside")]

@@ -7,6 +7,7 @@ package listing
 import (
 	"cmp"
 
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -143,7 +144,7 @@ func (l *Listing) running(step int) trace.Source {
 // replyBefore returns the step of the reply that ends the action returning in step, or 0.
 func (l *Listing) replyBefore(step int) int {
 	returned := l.tl.Trace.Event(step)
-	if returned.Act().Verb == "work" { // a reply in this instant is the watchdog's
+	if verbs.Has(returned.Act().Verb, verbs.Works) { // a reply in this instant is the watchdog's
 		return 0
 	}
 	for step--; step > 0 && l.tl.At(step) == returned.At; step-- {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -65,11 +66,8 @@ func (d *call) reached(step int) int { return min(step, cmp.Or(d.to, d.cut, step
 
 // waits reports whether the action's length depends on other clients.
 func (d *call) waits() bool {
-	switch d.Verb {
-	case "work", "release", "renew", "close", "exit", "crash":
-		return false
-	}
-	return d.outcome != "skipped"
+	const independent = verbs.Works | verbs.Releases | verbs.Renews | verbs.Closes | verbs.Ends
+	return !verbs.Has(d.Verb, independent) && d.outcome != "skipped"
 }
 
 func (h *history) addAction(e *trace.Event) {
@@ -125,16 +123,16 @@ func (h *history) latest(client string, step int, matches func(*call) bool) *cal
 }
 
 // first returns the run's first action with one of the verbs, or nil.
-func (h *history) first(verbs ...string) *call {
+func (h *history) first(rows ...*verbs.Verb) *call {
 	for i := range h.actions {
-		if d := &h.actions[i]; slices.Contains(verbs, d.Verb) {
+		if d := &h.actions[i]; verbs.Is(d.Verb, rows...) {
 			return d
 		}
 	}
 	return nil
 }
 
-func (d *call) asksForLock() bool { return d.Verb == "try" || d.Verb == "acquire" }
+func (d *call) asksForLock() bool { return verbs.Has(d.Verb, verbs.Asks) }
 
 // result words the outcome of an attempt. A refusal is no error.
 func (d *call) result() (text i18n.Text, tone string) {

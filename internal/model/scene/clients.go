@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -53,7 +54,7 @@ func (c *Clients) remember(m memory, e *trace.Event) memory {
 		m.woken, m.request = e.Step, e.Step
 	case e.Kind == trace.KindReturn && e.Outcome != "skipped":
 		m.result = e.Step
-		m.hasMode = m.hasMode || e.Outcome == "ok" && e.Act().Verb != "release" && namesMode(e.Act())
+		m.hasMode = m.hasMode || e.Outcome == "ok" && !verbs.Has(e.Act().Verb, verbs.Releases) && namesMode(e.Act())
 	}
 	return m
 }
@@ -66,7 +67,7 @@ func isCopy(e, first *trace.Event) bool {
 
 // namesMode reports whether an action is about a read or a write lock.
 func namesMode(a trace.Action) bool {
-	if a.Verb != "acquire" && a.Verb != "try" && a.Verb != "release" {
+	if !verbs.Has(a.Verb, verbs.Asks|verbs.Releases) {
 		return false
 	}
 	words := slices.Concat(a.Flags, a.Args) // an old recording has no flags
@@ -101,7 +102,7 @@ func (p *Present) woken(actor int) bool {
 // Waits reports whether a living client waits for a lock, a row or a latch.
 func (p *Present) Waits(actor int) bool {
 	a := &p.world.Actors[actor]
-	return !a.Gone() && (a.Asks != "" || p.blocked[a.Name] || a.Performs("await"))
+	return !a.Gone() && (a.Asks != "" || p.blocked[a.Name] || verbs.Is(a.Verb(), verbs.Await))
 }
 
 var statuses = map[timeline.Holder]Status{

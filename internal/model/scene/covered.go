@@ -3,6 +3,7 @@ package scene
 import (
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -30,7 +31,7 @@ func lineCovers(x *index, about topic, r *Run, e *trace.Event) bool {
 		return !fails(e) && !(about.kind == "wait" && len(r.Lines) > 1)
 	case op.Purpose == trace.PurposeWrite && r.Subject == timeline.SubjectRows:
 		return !fails(e) && !r.hasRow(RowData)
-	case op.Detail == trace.DetailCommit && x.tl.Action(e.Step, e.Peer).Verb == "release":
+	case op.Detail == trace.DetailCommit && verbs.Has(x.tl.Action(e.Step, e.Peer).Verb, verbs.Releases):
 		return !stillOwns
 	}
 	releases := op.Purpose == trace.PurposeRelease && (op.Object == trace.ObjectLock || op.Object == trace.ObjectEntry && r.hasRow(RowEntry))
@@ -53,6 +54,7 @@ func dotsCover(x *index, r *Run, e *trace.Event) bool {
 		intrudes := anothers && succeeds && len(r.Lines) == 1 && len(r.Rows) > 0
 		return e.Effect != trace.EffectFailed && e.Effect != trace.EffectNothing && !intrudes
 	}
-	polls := op.Purpose == trace.PurposeRead && op.Object != trace.ObjectToken && (verb == "acquire" || verb == "try" || verb == "do")
+	polls := op.Purpose == trace.PurposeRead && op.Object != trace.ObjectToken &&
+		(verbs.Has(verb, verbs.Asks) || verbs.Is(verb, verbs.Do))
 	return polls && !(anothers && (fails(e) || r.hasRow(RowOwner) || r.hasRow(RowClock) || grantsAtOnce(r.history, e)))
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -218,9 +219,9 @@ func unaware(a *trace.ActorView) i18n.Text {
 	switch {
 	case a.Gone():
 		return clipf("%s is gone, its lock is not", "%s 已下线，锁还在", a.Name)
-	case a.Performs("release"):
+	case verbs.Has(a.Verb(), verbs.Releases):
 		return clipf("%s is releasing it", "%s 正在释放", a.Name)
-	case a.Asks != "" || a.Performs("try") || a.Performs("acquire"):
+	case a.Asks != "" || verbs.Has(a.Verb(), verbs.Asks):
 		return clipf("%s is still acquiring it", "%s 的加锁还没返回", a.Name)
 	}
 	return clipf("%s does not count on it", "%s 认为自己没有锁", a.Name)

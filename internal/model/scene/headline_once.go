@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 )
 
 // The simulator's tables for the actions "like" and "enter".
@@ -67,12 +68,12 @@ func (h *history) copies(table string, step int) (most, since int) {
 
 // jobRuns counts the entries that a job has made, or else its starts that no crash cuts short.
 func (h *history) jobRuns(step int) (n, since int) {
-	if h.first("enter") != nil {
+	if h.first(verbs.Enter) != nil {
 		return h.copies(ledgerTable, step)
 	}
 	for _, d := range h.actions {
 		// It starts with the grant.
-		works := d.Verb == "work" && d.outcome != "skipped" && !d.cutBy(step)
+		works := verbs.Has(d.Verb, verbs.Works) && d.outcome != "skipped" && !d.cutBy(step)
 		if works && d.from <= step+1 && h.At(d.from) <= h.At(step) {
 			n, since = n+1, d.from
 		}

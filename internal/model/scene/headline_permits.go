@@ -5,6 +5,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -55,7 +56,7 @@ func permitHolders(m moment) (alive, dead []string) {
 			continue
 		}
 		released := m.past.latest(g.Actor, m.world.Step, func(d *call) bool {
-			return d.Verb == "release" && d.from > g.step
+			return verbs.Has(d.Verb, verbs.Releases) && d.from > g.step
 		}) != nil
 		if slices.Contains(tally.Owners, g.Actor) || !released && tally.Count > len(alive)+len(dead) {
 			dead = append(dead, g.Actor)
@@ -66,7 +67,9 @@ func permitHolders(m moment) (alive, dead []string) {
 
 // countHeadline serves a latch.
 func countHeadline(m moment) Headline {
-	waiting := slicex.Count(m.world.Actors, func(a trace.ActorView) bool { return a.Performs("await") || a.Asks != "" })
+	waiting := slicex.Count(m.world.Actors, func(a trace.ActorView) bool {
+		return verbs.Is(a.Verb(), verbs.Await) || a.Asks != ""
+	})
 	return Headline{Ask: i18n.New("How many wait, and what is the count?", "几个在等待，计数是多少？"), Sides: []Side{
 		{Tone: ToneBelief, Label: i18n.New("waiting", "等待中"), Value: number(waiting)},
 		{

@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 )
 
 var soldAsk = i18n.New("How many items were sold?", "卖出了几件？")
@@ -19,7 +20,7 @@ type sales struct {
 // sales reports false if the run has nothing to sell.
 func (h *history) sales(step int) (s sales, ok bool) {
 	item, taken := h.firstResource, 0 // if no customer gets as far as asking
-	if first := h.first("take", "buy"); first != nil && len(first.Args) > 0 {
+	if first := h.first(verbs.Take, verbs.Buy); first != nil && len(first.Args) > 0 {
 		item = first.Args[0]
 	}
 	if broken := h.broken(0, h.Len(), "no-oversell"); len(broken) > 0 {
@@ -36,7 +37,7 @@ func (h *history) sales(step int) (s sales, ok bool) {
 	}
 	for _, w := range h.writesUpTo(step) { // an overwritten sale does not show in the stock
 		d := h.latest(w.client, w.step, (*call).waits)
-		if w.Accepted && w.Name == item && d != nil && d.Verb == "take" {
+		if w.Accepted && w.Name == item && d != nil && verbs.Is(d.Verb, verbs.Take) {
 			taken++
 		}
 	}
@@ -107,7 +108,7 @@ func (h *history) total(step int) (t total, ok bool) {
 			continue
 		}
 		outdated := w.Accepted && errFrom == nil && from != t.is && w.before != None
-		if outdated && h.Action(w.step, w.client).Verb == "write" {
+		if outdated && verbs.Is(h.Action(w.step, w.client).Verb, verbs.Write) {
 			t.overwritten = h.writes[w.before].client
 		}
 		t.last = &h.writes[i]

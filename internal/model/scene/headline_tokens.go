@@ -7,6 +7,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -263,7 +264,7 @@ func writers(m moment) (list []grant) {
 	acting, seen := acting(m), map[string]bool{}
 	for _, g := range slices.Backward(m.past.grantsUpTo(m.world.Step)) {
 		i, ok := m.timeline.Actor(g.Actor)
-		if ok && !seen[g.Actor] && (slices.Contains(acting, g.Actor) || m.world.Actors[i].Performs("write")) {
+		if ok && !seen[g.Actor] && (slices.Contains(acting, g.Actor) || verbs.Is(m.world.Actors[i].Verb(), verbs.Write)) {
 			list = append(list, g)
 		}
 		seen[g.Actor] = true

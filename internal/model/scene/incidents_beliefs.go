@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -54,8 +55,8 @@ func beliefIncidents(x *index, past *history, lanes []Lane) (list []Incident) {
 
 // hasReleased reports whether the actor of e has given up its latest grant of its own accord.
 func hasReleased(past *history, e *trace.Event) bool {
-	d := past.latest(e.Actor, e.Step, func(d *call) bool { return d.Verb == "release" || d.asksForLock() })
-	return d != nil && d.Verb == "release" && d.endedBy(e.Step) && d.outcome == "ok"
+	d := past.latest(e.Actor, e.Step, func(d *call) bool { return verbs.Has(d.Verb, verbs.Releases) || d.asksForLock() })
+	return d != nil && verbs.Has(d.Verb, verbs.Releases) && d.endedBy(e.Step) && d.outcome == "ok"
 }
 
 // overNoun returns the thing that is over for a client that no longer counts on its lock. That is

@@ -3,6 +3,7 @@ package scene
 import (
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -55,7 +56,7 @@ func beforeClosing(x *index, end int) int {
 // If the lock has changed hands since the store refused it, the incident stands at the store's step.
 func refusal(x *index, step int, reply *trace.Event, failed sentence.Phrase) Incident {
 	in := incident(IncidentRefusal, ToneQuiet, failed).at(step, x.laneOf(x.events[step].Actor))
-	if x.events[step].Act().Verb == "release" { // no attempt, as the hint for a ring would say
+	if verbs.Has(x.events[step].Act().Verb, verbs.Releases) { // no attempt, as the hint for a ring would say
 		in.Kind = IncidentFailure
 	}
 	if reply == nil || failed.ID != "refused" && failed.ID != "skips-job" {
@@ -153,7 +154,7 @@ func notAcquired(past *history, e, refusal *trace.Event) sentence.Phrase {
 	outright := refusal != nil && refusal.At == e.At
 	hasStore := past.Header.Family != "" || past.Counts(past.Len()).Requests > 0 // old recordings name no family
 	switch {
-	case d == nil, d.answer == answerPaused, d.Verb == "acquire" && !outright:
+	case d == nil, d.answer == answerPaused, verbs.Is(d.Verb, verbs.Acquire) && !outright:
 		return label("gives-up")
 	case d.answer == answerMissing:
 		return label("no-reply")
@@ -169,7 +170,8 @@ func notAcquired(past *history, e, refusal *trace.Event) sentence.Phrase {
 // that fails there, unless its request shows that.
 func failedAction(x *index, step int) (in Incident, ok bool) {
 	e := x.events[step]
-	if e.Kind != trace.KindReturn || e.Outcome != "unknown" && (e.Outcome != "not-held" || e.Act().Verb != "release") {
+	lateRelease := e.Outcome == "not-held" && verbs.Has(e.Act().Verb, verbs.Releases)
+	if e.Kind != trace.KindReturn || e.Outcome != "unknown" && !lateRelease {
 		return in, false
 	}
 	switch exec, before := decidingRequest(x, step), x.tl.Trace.Event(e.Step-1); {

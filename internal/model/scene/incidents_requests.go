@@ -6,6 +6,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -57,7 +58,7 @@ func rejectsNewerHolder(past *history, e *trace.Event) bool {
 
 // givesUpAfter reports whether e executes a read whose reply makes its sender abandon a write.
 func givesUpAfter(past *history, e *trace.Event) bool {
-	d := past.latest(e.Peer, e.Step, func(d *call) bool { return d.Verb == "write" })
+	d := past.latest(e.Peer, e.Step, func(d *call) bool { return verbs.Is(d.Verb, verbs.Write) })
 	return e.Request().Purpose == trace.PurposeRead && d != nil && d.outcome == "rejected" &&
 		d.to == int(past.Hop(e.Step).Arrives)+1
 }
@@ -97,7 +98,7 @@ func dataIncident(x *index, about topic, past *history, step int) (in Incident, 
 		return in, false
 	case op.Purpose == trace.PurposeRead && isTable:
 		return in, false
-	case op.Purpose == trace.PurposeRead && e.Value == "0" && x.tl.Action(e.Step, e.Peer).Verb == "fetch":
+	case op.Purpose == trace.PurposeRead && e.Value == "0" && verbs.Is(x.tl.Action(e.Step, e.Peer).Verb, verbs.Fetch):
 		in = incident(IncidentRequest, ToneQuiet, label("cache-miss"))
 	case op.Purpose == trace.PurposeRead && op.Detail == "":
 		in = incident(IncidentRequest, ToneQuiet, label("reads", e.Reply))
@@ -206,15 +207,16 @@ func (r lockRequest) releaseIncident() (in Incident, ok bool) {
 	}
 	e, op := r.event, r.event.Request()
 	verb := r.x.tl.Action(e.Step, e.Peer).Verb
-	acquiring := verb == "acquire" || verb == "try"
+	acquiring := verbs.Has(verb, verbs.Asks)
 	switch {
 	case acquiring && !r.senderOwns() && op.Purpose == trace.PurposeRelease && len(r.x.tl.Stores) == 1:
 		return r.quiet("withdraws").withArrow(r.x, r.step), true
-	case verb == "release" && !r.senderOwns() && op.Object == trace.ObjectSession && r.endsNotHeld():
+	case verbs.Has(verb, verbs.Releases) && !r.senderOwns() && op.Object == trace.ObjectSession && r.endsNotHeld():
 		return r.quiet("command", commandName(e)).withArrow(r.x, r.step), true // it would pass for an expiry
-	case verb == "release" && !r.senderOwns():
+	case verbs.Has(verb, verbs.Releases) && !r.senderOwns():
 		return r.quiet("releases"), true
-	case verb == "release" && op.Purpose == trace.PurposeRelease && op.Object == trace.ObjectLock && keepsKey(e):
+	case verbs.Has(verb, verbs.Releases) && op.Purpose == trace.PurposeRelease && op.Object == trace.ObjectLock &&
+		keepsKey(e):
 		return r.quiet("releases-one"), true
 	}
 	return Incident{}, false
@@ -254,7 +256,7 @@ func findsLockLost(tl *timeline.Timeline, e *trace.Event) bool {
 		op := e.Request()
 		return op.Purpose == "" || op.Object == trace.ObjectLock && op.Purpose != trace.PurposeRenew
 	}
-	if !aboutLock(e) || tl.Action(e.Step, e.Peer).Verb != "release" || len(tl.Stores) > 1 {
+	if !aboutLock(e) || !verbs.Has(tl.Action(e.Step, e.Peer).Verb, verbs.Releases) || len(tl.Stores) > 1 {
 		return false
 	}
 	for next := range eventsBetween(tl, e.Step+1, tl.Len()) {
@@ -296,12 +298,12 @@ func writeLabel(past *history, e *trace.Event) sentence.Phrase {
 // serviceLabel names the request that e executes, if a headline counts it: the query of a
 // fetch, or a step of a booking.
 func serviceLabel(past *history, e *trace.Event) sentence.Phrase {
-	d := past.latest(e.Peer, e.Step, func(d *call) bool { return d.Verb != "work" })
+	d := past.latest(e.Peer, e.Step, func(d *call) bool { return !verbs.Has(d.Verb, verbs.Works) })
 	switch {
 	case d == nil:
-	case d.Verb == "fetch" && len(d.Args) > 1 && d.Args[1] == e.Actor:
+	case verbs.Is(d.Verb, verbs.Fetch) && len(d.Args) > 1 && d.Args[1] == e.Actor:
 		return label("query")
-	case d.Verb != "book" || e.Write == nil:
+	case !verbs.Is(d.Verb, verbs.Book) || e.Write == nil:
 	case e.Request().Detail == trace.DetailAdd && past.wasRejected(d, e.Step):
 		return label("refund")
 	case e.Request().Detail == trace.DetailAdd:

@@ -3,6 +3,7 @@ package scene
 import (
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -28,7 +29,7 @@ func turnIncidents(x *index, lanes []Lane) (list []Incident) {
 
 func turnLabel(x *index, e *trace.Event) sentence.Phrase {
 	switch id := e.Fact.ID(); {
-	case e.Kind == trace.KindReturn && e.Outcome == "failed" && e.Act().Verb != "do": // its work has said so
+	case e.Kind == trace.KindReturn && e.Outcome == "failed" && !verbs.Is(e.Act().Verb, verbs.Do): // its work has said so
 		return label("work-fails")
 	case id == "save", id == "save-index":
 		return label("snapshot")
@@ -36,7 +37,7 @@ func turnLabel(x *index, e *trace.Event) sentence.Phrase {
 		return label("reconnects")
 	case id == "closes-session":
 		// It is routine within the calls of a lock that has a session for each.
-		if verb := x.tl.Action(e.Step, e.Actor).Verb; verb != "acquire" && verb != "try" && verb != "release" {
+		if !verbs.Has(x.tl.Action(e.Step, e.Actor).Verb, verbs.Asks|verbs.Releases) {
 			return label("closes")
 		}
 	}

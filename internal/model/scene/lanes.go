@@ -5,6 +5,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -54,7 +55,7 @@ func (l *Lane) follow(step int, now *Present, actor int, renewals renewals) {
 // followCrowd records whether any member of a crowd works after a step.
 func (l *Lane) followCrowd(step int, now *Present, members []int) {
 	var doing i18n.Text
-	if slices.ContainsFunc(members, func(i int) bool { return activityOf(&now.world.Actors[i]).verb == "work" }) {
+	if slices.ContainsFunc(members, func(i int) bool { return verbs.Has(now.world.Actors[i].Verb(), verbs.Works) }) {
 		doing = i18n.New("work", "执行业务")
 	}
 	l.Doing.Set(step, doing)
@@ -121,8 +122,8 @@ func activityOf(a *trace.ActorView) activity {
 		return activity{}
 	}
 	verb := a.Action.Verb
-	onLock := verb == "acquire" || verb == "try" || verb == "release"
-	if onLock && !namesMode(*a.Action) || verb == "lock-and-like" {
+	onLock := verbs.Has(verb, verbs.Asks|verbs.Releases)
+	if onLock && !namesMode(*a.Action) || verbs.Is(verb, verbs.LockAndLike) {
 		return activity{verb: verb}
 	}
 	return activity{verb, a.Doing}

@@ -1,6 +1,7 @@
 package scene
 
 import (
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -34,7 +35,7 @@ func narratedSteps(x *index, stops []Stop) map[int]bool {
 // the last that failed, or else the last of all. It returns 0 if the action only worked, renewed or tidied up.
 func decidingRequest(x *index, step int) (exec int) {
 	end := x.events[step]
-	if verb := end.Act().Verb; verb == "work" || verb == "sleep" || end.Outcome == "" || end.Outcome == "skipped" {
+	if verbs.Has(end.Act().Verb, verbs.Works) || end.Outcome == "" || end.Outcome == "skipped" {
 		return 0
 	}
 	for i := step - 1; i > 0 && !(x.events[i].Actor == end.Actor && x.events[i].Kind == trace.KindCall); i-- {
@@ -42,8 +43,8 @@ func decidingRequest(x *index, step int) (exec int) {
 		if e.Kind != trace.KindExec || e.Peer != end.Actor {
 			continue
 		}
-		if op := e.Request(); isRoutine(op) && end.Act().Verb != "renew" &&
-			(op.Detail != trace.DetailCommit || end.Act().Verb != "release") {
+		if op := e.Request(); isRoutine(op) && !verbs.Has(end.Act().Verb, verbs.Renews) &&
+			(op.Detail != trace.DetailCommit || !verbs.Has(end.Act().Verb, verbs.Releases)) {
 			continue
 		}
 		if fails(e) && end.Outcome != "ok" {

@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -54,7 +55,7 @@ func renewalOf(tl *timeline.Timeline, w *trace.World, e *trace.Event, latency in
 	}
 	for step := arrives; step <= tl.Len() && tl.At(step) == tl.At(arrives); step++ {
 		next := tl.Trace.Event(step)
-		if next.Actor != a.Name || next.Kind == trace.KindReturn && next.Act().Verb != "renew" {
+		if next.Actor != a.Name || next.Kind == trace.KindReturn && !verbs.Has(next.Act().Verb, verbs.Renews) {
 			continue
 		}
 		if next.Kind == trace.KindReceive && next.Peer == e.Actor && step > arrives { // another reply

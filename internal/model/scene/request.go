@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -88,7 +89,7 @@ func (r exchanges) add(e *trace.Event) {
 // of returns the exchange of a message's step. The end of an action gets the action's
 // last request, unless that was only a renewal in the background.
 func (r exchanges) of(e *trace.Event) *exchange {
-	if verb := e.Act().Verb; e.Kind == trace.KindReturn && verb != "work" && verb != "sleep" {
+	if e.Kind == trace.KindReturn && !verbs.Has(e.Act().Verb, verbs.Works) {
 		return r.latest[e.Actor]
 	}
 	return r.byMessage[e.Msg]

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -92,7 +93,7 @@ func requestRows(x *index) []rowCandidate {
 	for step, now := range x.replay() {
 		e := x.events[step]
 		over := len(now.world.Waiters())+len(x.tl.Tally(e.Step).Owners) == 0
-		if counts := x.tl.Counts(e.Step); over && e.Kind == trace.KindReturn && e.Act().Verb == "release" {
+		if counts := x.tl.Counts(e.Step); over && e.Kind == trace.KindReturn && verbs.Has(e.Act().Verb, verbs.Releases) {
 			requests.set(step, Value{Text: Plain(fmt.Sprintf("+%d", counts.Requests-before.Requests))})
 			wakes.set(step, Value{Text: Plain(fmt.Sprintf("+%d", counts.Woken-before.Woken))})
 			before = counts

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
 
@@ -49,13 +50,13 @@ func headlineKind(focus catalog.Focus, h *history) string {
 		return focus.Headline
 	case focus.Permits > 1:
 		return "permits"
-	case (checked("no-oversell") || checked("no-lost-sale")) && h.first("take", "buy") != nil && !about("no-long-wait"):
+	case (checked("no-oversell") || checked("no-lost-sale")) && h.first(verbs.Take, verbs.Buy) != nil && !about("no-long-wait"):
 		return "stock"
-	case checked("no-lost-update") && h.first("change") != nil:
+	case checked("no-lost-update") && h.first(verbs.Change) != nil:
 		return "sum"
-	case checked("no-duplicates") && h.first("like", "lock-and-like") != nil:
+	case checked("no-duplicates") && h.first(verbs.Like, verbs.LockAndLike) != nil:
 		return "likes"
-	case checked("no-duplicates") && h.first("enter") != nil, about("no-skipped-job"):
+	case checked("no-duplicates") && h.first(verbs.Enter) != nil, about("no-skipped-job"):
 		return "runs"
 	case about("no-herd") && len(h.wakes) > 0:
 		return "woken"

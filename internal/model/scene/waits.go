@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -61,7 +62,7 @@ func waitGoal(x *index, step int, w Wait) sentence.Phrase {
 	e, client := x.events[step], x.tl.Header.Actors[x.lanes[w.Lane].actor].Name
 	act := x.tl.Action(e.Step, client)
 	for _, s := range e.Sessions {
-		if s.Actor != client || len(act.Args) != 1 || act.Verb != "buy" && act.Verb != "read" {
+		if s.Actor != client || len(act.Args) != 1 || !verbs.Is(act.Verb, verbs.Buy, verbs.Read) {
 			continue
 		}
 		if row := s.WaitFact.Args(); len(row) != 1 || row[0].String() != act.Args[0] {
@@ -69,7 +70,7 @@ func waitGoal(x *index, step int, w Wait) sentence.Phrase {
 		}
 	}
 	if x.tl.Subject == timeline.SubjectLock && believes(x, client, e.Step) &&
-		(act.Verb == "acquire" || act.Verb == "try") {
+		verbs.Has(act.Verb, verbs.Asks) {
 		return reentryLabel(act)
 	}
 	return sentence.Phrase{}

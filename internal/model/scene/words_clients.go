@@ -5,6 +5,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -33,14 +34,14 @@ func (p *Present) Words(actor int) Words {
 		return p.sessionWords(a.Name)
 	case status == StatusWaits:
 		return p.waiterWords(actor, owns)
-	case owns && (a.Action == nil || a.Performs("sleep")):
+	case owns && a.Action == nil:
 		return say(ToneWrong, "idle-owner")
 	}
 	return p.actionWords(actor)
 }
 
 // awaitsReply reports whether a client's action is one request, so that it does no work meanwhile.
-func awaitsReply(a *trace.ActorView) bool { return a.Performs("write") || a.Performs("read") }
+func awaitsReply(a *trace.ActorView) bool { return verbs.Is(a.Verb(), verbs.Write, verbs.Read) }
 
 func (p *Present) waiterWords(actor int, owns bool) Words {
 	switch {
@@ -61,7 +62,7 @@ func (p *Present) justAsks(actor int) bool {
 	arrives := int(p.timeline.Hop(request).Arrives)
 	undecided := len(owners) == 0 && (arrives == 0 || arrives > p.world.Step)
 	unanswered := request == 0 || undecided
-	return a.Asks != "" && (unanswered || a.Performs("try") || slices.Contains(owners, a.Name))
+	return a.Asks != "" && (unanswered || verbs.Is(a.Verb(), verbs.Try) || slices.Contains(owners, a.Name))
 }
 
 // wakeTone returns the tone of an instant's wake-ups: wrong for a herd.
@@ -149,7 +150,7 @@ func (p *Present) sessionWords(client string) Words {
 // actionWords describe a client that neither holds nor waits.
 func (p *Present) actionWords(actor int) Words {
 	a := &p.world.Actors[actor]
-	if a.Performs("try") || a.Performs("acquire") {
+	if verbs.Has(a.Verb(), verbs.Asks) {
 		return say("", "is-asking")
 	}
 	if a.Action != nil && !a.Gone() {

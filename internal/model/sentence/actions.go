@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -32,7 +33,7 @@ func withoutOptions(a trace.Action) string {
 // beginning returns the forms of the start of an action. For a verb without words, it quotes script.
 func (b *builder) beginning(script string) Forms {
 	a := b.e.Act()
-	if words, known := beginnings[a.Verb]; known {
+	if words := formats(verbs.Of(a.Verb).Begins); words != nil {
 		return words.with(b.objectOf(a))
 	}
 	if step := scriptStep(script); step.En != script {
@@ -66,7 +67,7 @@ var grantFacts = map[string]bool{
 // grants reports whether the end of an action gives its client a lock.
 func (b *builder) grants() bool {
 	_, granted := grantFacts[b.e.Fact.ID()]
-	return granted || timeline.Granted(b.e, b.e.Actor) && b.e.Act().Verb != "renew"
+	return granted || timeline.Granted(b.e, b.e.Actor) && !verbs.Has(b.e.Act().Verb, verbs.Renews)
 }
 
 // succeeds reports whether the event is the successful end of an action.
@@ -78,9 +79,9 @@ func (b *builder) succeeds() bool {
 func (b *builder) success() Forms {
 	a := b.e.Act()
 	if b.grants() {
-		return gets.with(b.lockOf(a))
+		return formats(verbs.Acquire.Succeeds).with(b.lockOf(a))
 	}
-	if words, known := successes[a.Verb]; known {
+	if words := formats(verbs.Of(a.Verb).Succeeds); words != nil {
 		return words.with(b.objectOf(a))
 	}
 	return Say("finishes", a.Verb).Forms
@@ -93,7 +94,7 @@ func (b *builder) failure() failure {
 		return storeDown
 	case outcome == "not-held" && slices.Contains(a.Flags, "wrong-id") && !b.hasHeld(b.e.Actor):
 		return neverHeld
-	case outcome == "lost" && (a.Verb == "acquire" || a.Verb == "try"):
+	case outcome == "lost" && verbs.Has(a.Verb, verbs.Asks):
 		return lostOnTheWay
 	default:
 		return failures[outcome]
@@ -152,14 +153,14 @@ func (b *builder) deadline(client string) (time.Duration, bool) {
 // objectOf returns what an action is about.
 func (b *builder) objectOf(a trace.Action) any {
 	object := strings.Join(a.Args, " ")
-	switch a.Verb {
-	case "acquire", "try", "release", "renew":
+	switch v := verbs.Of(a.Verb); {
+	case v.Has(verbs.Asks | verbs.Releases | verbs.Renews):
 		return b.lockOf(a)
-	case "work", "do":
+	case len(v.Args) == 1 && v.Args[0].Type == verbs.TypeDuration:
 		if d, err := time.ParseDuration(object); err == nil {
 			return d
 		}
-	case "write", "change":
+	case v.Assign:
 		if names := slices.Sorted(maps.Keys(a.Options)); len(names) > 0 {
 			return b.object(names[0])
 		}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -156,7 +157,7 @@ func (g gist) releases() Phrase {
 // UnderOtherID reports whether an action releases a lock under an owner id that is not from its
 // client's own grant.
 func UnderOtherID(a trace.Action) bool {
-	return a.Verb == "release" && (a.Options["of"] != "" || slices.Contains(a.Flags, "wrong-id"))
+	return verbs.Has(a.Verb, verbs.Releases) && (a.Options["of"] != "" || slices.Contains(a.Flags, "wrong-id"))
 }
 
 func (g gist) deletes() Phrase {

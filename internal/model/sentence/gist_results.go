@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -210,6 +211,7 @@ func (g gist) tidiesRows() bool {
 // commitsInVain reports whether a COMMIT in a release changes nothing, and leaves its client the lock.
 func (g gist) commitsInVain() bool {
 	commits := g.e.Kind == trace.KindExec && g.Detail == trace.DetailCommit && g.tl.Header.Family == trace.FamilySQL
-	return commits && len(g.e.Changes)+len(g.e.Holdings) == 0 && g.tl.Action(g.e.Step, g.client).Verb == "release" &&
+	return commits && len(g.e.Changes)+len(g.e.Holdings) == 0 &&
+		verbs.Has(g.tl.Action(g.e.Step, g.client).Verb, verbs.Releases) &&
 		slices.Contains(g.tl.Tally(g.e.Step).Owners, g.client)
 }

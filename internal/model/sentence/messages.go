@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -15,9 +16,9 @@ const slow = 10 * time.Millisecond
 func (b *builder) send() {
 	e, op, command, to := b.e, b.e.Request(), b.e.Sent().Name, b.object(b.e.Peer)
 	a := b.Action(e.Step, e.Actor)
-	asking, service := a.Verb == "acquire" || a.Verb == "try", op.Object == trace.ObjectData && op.Target == e.Peer
+	asking, service := verbs.Has(a.Verb, verbs.Asks), op.Object == trace.ObjectData && op.Target == e.Peer
 	lock := b.lock(op.Lock)
-	if asking && op.Purpose != trace.PurposeRelease || a.Verb == "release" {
+	if asking && op.Purpose != trace.PurposeRelease || verbs.Has(a.Verb, verbs.Releases) {
 		lock = b.lockOf(a)
 	}
 	switch {
@@ -29,13 +30,13 @@ func (b *builder) send() {
 		b.say("To show that it is alive, %s sends %s to %s.", "%[1]s 向 %[3]s 发送心跳 %[2]s。", e.Actor, command, to)
 	case op.Purpose == trace.PurposeRenew:
 		b.say("To renew its lease, %s sends %s to %s.", "%[1]s 向 %[3]s 发送 %[2]s 来续期。", e.Actor, command, to)
-	case op.Purpose == trace.PurposeRelease && a.Verb != "release" && (asking || !b.hasHeld(e.Actor)):
+	case op.Purpose == trace.PurposeRelease && !verbs.Has(a.Verb, verbs.Releases) && (asking || !b.hasHeld(e.Actor)):
 		b.say("To undo its attempt, %s sends %s to %s.", "%[1]s 向 %[3]s 发送 %[2]s，撤销这次加锁。", e.Actor, command, to)
 	case op.Purpose == trace.PurposeRelease:
 		b.say("To release %[2]s, %[1]s sends %[3]s to %[4]s.", "%[1]s 向 %[4]s 发送 %[3]s 来释放 %[2]s。", e.Actor, lock, command, to)
 	case op.Purpose == trace.PurposeTake, asking:
 		b.say("%s is trying to get %s and sends %s to %s.", "%[1]s 向 %[4]s 发送 %[3]s，尝试获取 %[2]s。", e.Actor, lock, command, to)
-	case a.Verb == "release":
+	case verbs.Has(a.Verb, verbs.Releases):
 		b.say("%s is releasing %s and sends %s to %s.", "%[1]s 正在释放 %[2]s，向 %[4]s 发送 %[3]s。", e.Actor, lock, command, to)
 	default:
 		b.say("%s sends %s to %s.", "%[1]s 向 %[3]s 发送 %[2]s。", e.Actor, command, to)

@@ -26,7 +26,7 @@ func Say(id string, args ...any) Phrase {
 	return Phrase{ID: id, Args: args, Forms: formatsOf(id).with(words...)}
 }
 
-// phrasebook maps IDs or verbs to their words.
+// phrasebook maps IDs to their words.
 type phrasebook map[string]formats
 
 func formatsOf(id string) formats {

@@ -7,27 +7,8 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 )
-
-// steps word the steps of a script, by verb. They take the step's first argument, or the name
-// and the value of its first option.
-var steps = map[string]i18n.Text{
-	"acquire": i18n.New("lock", "加锁"), "try": i18n.New("try to lock", "尝试加锁"),
-	"release": i18n.New("unlock", "释放"), "renew": i18n.New("renew", "续期"),
-	"work": i18n.New("work %s", "执行业务 %s"), "do": i18n.New("work %s under the lock", "加锁执行 %s"),
-	"sleep": i18n.New("sleep %s", "休眠 %s"), "inspect": i18n.New("check the lock", "查看锁"),
-	"read": i18n.New("read %s", "读取 %s"), "write": i18n.New("set %s to %s", "把 %s 设为 %s"),
-	"change": i18n.New("change %s by %s", "给 %s 加上 %s"), "take": i18n.New("sell one", "卖出一件"),
-	"buy": i18n.New("buy one", "买一件"), "buy-either": i18n.New("buy one or the other", "二选一购买"),
-	"move": i18n.New("move stock", "调拨库存"), "claim": i18n.New("claim a job", "领取任务"),
-	"take-coupons": i18n.New("take a coupon", "领优惠券"), "enter": i18n.New("charge the fee", "记账"),
-	"like": i18n.New("add a like", "点赞"), "press": i18n.New("add a like", "点赞"),
-	"lock-and-like": i18n.New("lock and add a like", "加锁并点赞"), "book": i18n.New("book the seat", "订座"),
-	"fetch": i18n.New("fetch the value", "取值"), "clean-up": i18n.New("clean up", "清理"),
-	"latch": i18n.New("set the latch to %s", "计数设为 %s"), "await": i18n.New("wait for the latch", "等待计数归零"),
-	"count-down": i18n.New("count down", "计数减一"), "close": i18n.New("close", "关闭连接"),
-	"exit": i18n.New("exit", "退出"), "crash": i18n.New("crash", "崩溃"),
-}
 
 // details word the flags and options that tell similar steps apart. They take the step and the option's value.
 var details = map[string]i18n.Text{
@@ -45,10 +26,10 @@ func scriptStep(script string) i18n.Text {
 	if len(words) > 2 && !starts[words[0]].IsZero() {
 		return fill(starts[words[0]], scriptStep(strings.Join(words[2:], " ")), valueOf(words[1]))
 	}
-	if len(words) == 0 || steps[words[0]].IsZero() {
+	if len(words) == 0 || verbs.Of(words[0]) == verbs.Unknown {
 		return i18n.Same(script)
 	}
-	text, rest := steps[words[0]], words[1:]
+	text, rest := verbs.Of(words[0]).Plan, words[1:]
 	if strings.Contains(text.En, "%") {
 		if len(rest) == 0 {
 			return i18n.Same(script)

@@ -3,6 +3,7 @@ package timeline
 import (
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -47,7 +48,7 @@ func (b *builder) holder(w *trace.World, actor int, before Holder) Holder {
 	if hasHeld := len(b.leases[actor]) > 0; !hasHeld {
 		return HolderNone
 	}
-	busy := slices.ContainsFunc(guardedVerbs, a.Performs)
+	busy := verbs.Has(a.Verb(), verbs.NeedsLock)
 	staysUnleased := before == HolderUnleased && (busy || b.goesOn(w, a.Name))
 	if staysUnleased || busy && !b.stopsAtOnce(w, a.Name) {
 		return HolderUnleased
@@ -55,11 +56,8 @@ func (b *builder) holder(w *trace.World, actor int, before Holder) Holder {
 	return HolderNone
 }
 
-// guardedVerbs are the actions that a lock is meant to protect.
-var guardedVerbs = []string{"work", "write", "take", "change", "like", "enter"}
-
 func beginsGuarded(e *trace.Event) bool {
-	return e.Kind == trace.KindCall && slices.Contains(guardedVerbs, e.Act().Verb)
+	return e.Kind == trace.KindCall && verbs.Has(e.Act().Verb, verbs.NeedsLock)
 }
 
 // goesOn reports whether the client begins a guarded action in the next step, at the same

@@ -6,6 +6,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/search"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/story"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -102,7 +103,7 @@ func nobodyOvertakes(_ judge, o search.Outcome) *breach {
 	settled := dataLoss(o) + rejoinGrace
 	arrived := map[string]time.Duration{}
 	for e, w := range steps(o.Trace) {
-		if e.Kind == trace.KindCall && e.Act().Verb == "acquire" {
+		if e.Kind == trace.KindCall && verbs.Is(e.Act().Verb, verbs.Acquire) {
 			arrived[e.Actor] = time.Duration(e.At)
 		}
 		for _, t := range e.Truths {

@@ -9,19 +9,22 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
 // result is the end of a step: "try: not-acquired", "acquire: granted as A#1" or,
 // for a step that ends the client, its verb alone.
-var result = regexp.MustCompile(`^(?:([a-z-]+): ([a-z-]+)|(fail|exit|crash)$)`)
+var result = regexp.MustCompile(`^([a-z-]+)(?:: ([a-z-]+)|$)`)
 
-// Steps with these verbs take and release the lock themselves. A trace does not
-// show their grant, so their end stands for it, unless it is one of refusals.
-var (
-	selfLocking = []string{"do", "lock-and-like", "press"}
-	refusals    = []string{"not-acquired", "unknown", "skipped", "error"}
-)
+// refusals are the outcomes of a step that has not got the lock.
+var refusals = []string{"not-acquired", "unknown", "skipped", "error"}
+
+// showsGrant reports whether the end of a step stands for a grant. These steps always take and release
+// the lock themselves, and a trace does not show their grant.
+func showsGrant(verb, outcome string) bool {
+	return verbs.Is(verb, verbs.Do, verbs.LockAndLike, verbs.Press) && !slices.Contains(refusals, outcome)
+}
 
 // steps collects the results of the clients' steps.
 type steps struct {
@@ -53,10 +56,10 @@ func (s *steps) read(l line) {
 		maps.DeleteFunc(s.holders, func(_, holder string) bool { return holder == client })
 	}
 	m := result.FindStringSubmatch(l.text)
-	if m == nil {
+	if m == nil || m[2] == "" && !verbs.Has(m[1], verbs.Ends) {
 		return
 	}
-	verb, value := m[1]+m[3], cmp.Or(m[2], "ok")
+	verb, value := m[1], cmp.Or(m[2], "ok")
 	subject := l.actor + "." + verb
 	s.counts[subject]++
 	nth := s.counts[subject]
@@ -67,11 +70,11 @@ func (s *steps) read(l line) {
 	case value == "granted":
 		value, s.holders[lock] = "ok", l.actor
 		s.grant(lock, l)
-	case slices.Contains(selfLocking, verb) && !slices.Contains(refusals, value):
+	case showsGrant(verb, value):
 		s.grant(lock, l)
-	case verb == "release" && value == "ok" && s.holders[lock] == l.actor:
+	case verbs.Has(verb, verbs.Releases) && value == "ok" && s.holders[lock] == l.actor:
 		delete(s.holders, lock)
-	case verb == "work": // a trace leaves out work that succeeds
+	case verbs.Has(verb, verbs.Works): // a trace leaves out work that succeeds
 		subject = "unfinished " + subject
 	}
 	s.results = append(s.results, Fact{Subject: subject, Value: value, Line: l.index})

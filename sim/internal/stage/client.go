@@ -6,6 +6,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -84,14 +85,14 @@ func (c *Client) perform(s *Step, last bool) {
 	call := c.call(s.action(), s.Text)
 	r := &StepResult{Verb: s.Verb.Name, Outcome: "waiting"}
 	c.Results = append(c.Results, r)
-	if v.end != "" { // fail, exit and crash
+	if v.Has(verbs.Ends) {
 		call.Doing, call.State = new(string), v.end
 		c.x.rec.Add(call)
 		r.Outcome, r.First, r.Last = "ok", c.x.rec.Len(), c.x.rec.Len()
 		c.x.net.EndProcess(c.Proc, v.end)
 		return
 	}
-	if v.waits {
+	if v.Has(verbs.Waits) {
 		c.x.rec.Ask(c.Name, c.key(s))
 	}
 	if g := c.handedOver(s); g != nil {
@@ -100,7 +101,7 @@ func (c *Client) perform(s *Step, last bool) {
 	c.x.rec.Add(call)
 	r.First = c.x.rec.Len()
 	err := c.act(s)
-	if v.tries {
+	if s.attempts() {
 		r.Lease = c.lease()
 		c.stopped = err != nil && s.flag("or-stop")
 		if err != nil && s.flag("or-continue") {

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 )
 
 // resourceBackends maps values of the parameter resource to the backends that can keep the data. It omits
@@ -23,7 +25,7 @@ func (s Setup) dataBackends() Backends {
 	}
 	for _, r := range s.Roles {
 		for _, step := range r.Steps {
-			if step.Verb.Service {
+			if step.Verb.Has(verbs.Service) {
 				backends &= step.Verb.On
 			}
 		}
@@ -56,14 +58,14 @@ func (s Setup) DataStore() string {
 	return ""
 }
 
-// Supports reports whether a kind of lock in a store allows the verbs and a value of the
+// Supports reports whether a kind of lock in a store allows the named verbs and a value of the
 // parameter resource, without the help of another store.
-func Supports(kind, store, resource string, verbs []string) bool {
+func Supports(kind, store, resource string, names []string) bool {
 	m, ok := modelOf(store, Setup{Params: map[string]string{"kind": kind}}.lockKind().On)
 	if backends, kept := resourceBackends[resource]; !ok || kept && !backends.has(m.id) {
 		return false
 	}
-	return !slices.ContainsFunc(verbs, func(name string) bool {
+	return !slices.ContainsFunc(names, func(name string) bool {
 		v := FindVerb(name)
 		return v != nil && !v.On.has(m.id)
 	})

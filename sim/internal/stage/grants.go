@@ -7,6 +7,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/record"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -87,14 +88,14 @@ func (c *Client) open(key, mode string) *grant {
 // id run unless the client has stopped. After or-continue, only steps that need the
 // missing lease are left out.
 func (c *Client) skips(s *Step) bool {
-	if s.Verb.tries || s.Verb.Name == "inspect" || c.originalHolder(s) != nil || s.flag(wrongID) {
+	if s.attempts() || s.Verb.Has(verbs.RunsAfterRefusal) || c.originalHolder(s) != nil || s.flag(wrongID) {
 		return c.stopped
 	}
 	if !c.refused() {
 		return false
 	}
-	if s.Verb.Name != "release" {
-		return !c.grants[len(c.grants)-1].ignored || s.Verb.Name == "renew" && c.lease() == nil
+	if !s.Verb.Has(verbs.Releases) {
+		return !c.grants[len(c.grants)-1].ignored || s.Verb.Has(verbs.Renews) && c.lease() == nil
 	}
 	g := c.open(c.key(s), s.mode())
 	if g == nil {
@@ -149,7 +150,7 @@ func (c *Client) key(s *Step) string {
 // originalHolder returns the other client whose grant a step releases, or nil.
 func (c *Client) originalHolder(s *Step) *Client {
 	of, ok := s.Options["of"]
-	if !ok || s.Verb.Name != "release" || of == c.Name {
+	if !ok || !s.Verb.Has(verbs.Releases) || of == c.Name {
 		return nil
 	}
 	return c.x.Client(of)

@@ -12,6 +12,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/seats"
 	"github.com/lockstep-sim/lockstep/impl/sqllock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -71,7 +72,7 @@ func isAborted(err error) bool {
 
 // report describes the end of a step in one line.
 func (c *Client) report(s *Step, err error) trace.Fact {
-	if err != nil || !s.Verb.tries || s.Verb.inner {
+	if err != nil || !s.Verb.Has(verbs.Asks) {
 		return result(s.Verb.Name, err)
 	}
 	verb, lease := s.Verb.Name, c.lease()

@@ -10,6 +10,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/embedded/zk/state"
 	"github.com/lockstep-sim/lockstep/impl/likes"
 	likesanti "github.com/lockstep-sim/lockstep/impl/likes/antipattern"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/store/redisstore"
 	"github.com/lockstep-sim/lockstep/sim/store/sqlstore"
 )
@@ -34,7 +35,7 @@ var Params = []Param{
 		Value:   duration(0, func(c *config, d time.Duration) { c.latency = d })},
 	{Name: "ttl", Default: "30s", On: inRedis | inSessions | inTables,
 		Summary: "the time to live of a lease or a session",
-		Value:   duration(minTTL, func(c *config, d time.Duration) { c.ttl = d })},
+		Value:   duration(verbs.MinTTL, func(c *config, d time.Duration) { c.ttl = d })},
 	{Name: "renew", Default: "on", On: inRedis | inTables,
 		Summary: "whether a watchdog renews leases, every third of their time to live; stores with sessions always renew, so `off` is an error there",
 		Value:   onOff(func(c *config, on bool) { c.noRenew = !on }),
@@ -164,7 +165,7 @@ var Params = []Param{
 		Value:   onOff(func(c *config, on bool) { c.shareSession = on })},
 	{Name: "min-ttl", Default: "10s", On: inConsul,
 		Summary: "session_ttl_min: the shortest session TTL that the server accepts",
-		Value:   duration(minTTL, func(c *config, d time.Duration) { c.consul.MinTTL = d })},
+		Value:   duration(verbs.MinTTL, func(c *config, d time.Duration) { c.consul.MinTTL = d })},
 	{Name: "bound", Default: "1m", On: everywhere,
 		Summary: "the time limit that invariants use, such as how long a lock may stay taken after its holder is gone",
 		Value:   duration(time.Millisecond, func(c *config, d time.Duration) { c.bound = d })},
@@ -195,7 +196,7 @@ func cappedTimeout(x *Stage) string {
 	for _, r := range x.Roles {
 		for _, s := range r.Steps {
 			ttl := MustDuration(cmp.Or(s.Options["ttl"], s.Options["lease"], x.Params["ttl"]))
-			if s.Verb.tries && x.cfg.redis.RequestTimeout > ttl/3 {
+			if s.attempts() && x.cfg.redis.RequestTimeout > ttl/3 {
 				return fmt.Sprintf("is cut to %v, a third of the TTL of %v, so that a lost request leaves time for another",
 					(ttl / 3).Round(time.Millisecond), ttl)
 			}

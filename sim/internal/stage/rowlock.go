@@ -11,6 +11,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sessionlock"
 	"github.com/lockstep-sim/lockstep/impl/sessionlock/antipattern"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/store/rowstore"
 	"github.com/lockstep-sim/lockstep/sim/store/sqlstore"
@@ -62,7 +63,7 @@ func newRowStore(x *Stage, d assignment) (backend, error) {
 
 // locks reports whether clients of the run take locks that are rows.
 func (b *rowBackend) locks() bool {
-	return b.assignment.locks != nil && !b.x.kind.sessionLocks && b.x.uses("acquire", "try", "do", "fetch")
+	return b.assignment.locks != nil && !b.x.kind.sessionLocks && b.x.uses(verbs.Acquire, verbs.Try, verbs.Do, verbs.Fetch)
 }
 
 // views returns the queries that show the tables in use.
@@ -80,11 +81,11 @@ func (b *rowBackend) dataViews() (out []string) {
 	if !b.x.OwnResources() && len(b.x.Resources) > 0 {
 		out = append(out, "SELECT item, quantity, NULL FROM "+stockTable)
 	}
-	if b.x.uses("take-coupons") && b.x.cfg.coupons > 0 {
+	if b.x.uses(verbs.TakeCoupons) && b.x.cfg.coupons > 0 {
 		out = append(out, "SELECT code, taken_by, NULL FROM "+couponTable+" WHERE taken_by <> ''",
 			"SELECT code, 'free', NULL FROM "+couponTable+" WHERE taken_by = ''")
 	}
-	if b.x.uses("claim") {
+	if b.x.uses(verbs.Claim) {
 		out = append(out, "SELECT name, owner, NULL FROM "+claimTable)
 	}
 	return out

@@ -10,6 +10,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/store/resource"
 	"github.com/lockstep-sim/lockstep/sim/store/sqlstore"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -75,7 +76,7 @@ func (b *rowBackend) prepareCoupons(rows *rowlock.DB) error {
 }
 
 func (b *rowBackend) prepareClaims() error {
-	if !b.x.uses("claim") {
+	if !b.x.uses(verbs.Claim) {
 		return nil
 	}
 	return b.engine.Run("CREATE TABLE " + claimTable + " (name VARCHAR(99) NOT NULL PRIMARY KEY, owner VARCHAR(99) NOT NULL)")

@@ -13,6 +13,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock"
 	sqlanti "github.com/lockstep-sim/lockstep/impl/sqllock/antipattern"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/store/resource"
 	"github.com/lockstep-sim/lockstep/sim/store/sqlstore"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -48,21 +49,21 @@ func quoted(name string) string { return "'" + strings.ReplaceAll(name, "'", "''
 // usesRows reports whether clients of the run work on resources that the database
 // keeps.
 func (x *Stage) usesRows() bool {
-	return !x.OwnResources() && x.uses("read", "write", "change", "take")
+	return !x.OwnResources() && x.uses(verbs.Read, verbs.Write, verbs.Change, verbs.Take)
 }
 
 // sqlViews returns the queries that show the application's rows.
 func (x *Stage) sqlViews() (views []string) {
-	if x.uses("like", "lock-and-like") {
+	if x.uses(verbs.Like, verbs.LockAndLike) {
 		views = append(views, likeView)
 		if x.cfg.defence == likes.Idempotency {
 			views = append(views, requestView)
 		}
 	}
-	if x.uses("enter") {
+	if x.uses(verbs.Enter) {
 		views = append(views, ledgerViews...)
 	}
-	if x.uses("book") {
+	if x.uses(verbs.Book) {
 		views = append(views, seatView)
 	}
 	if !x.usesRows() {

@@ -11,6 +11,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sqllock"
 	sqlanti "github.com/lockstep-sim/lockstep/impl/sqllock/antipattern"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/internal/foreign"
 	"github.com/lockstep-sim/lockstep/sim/store/sqlstore"
 )
@@ -91,7 +92,7 @@ func newTableStore(x *Stage, d assignment) (backend, error) {
 	if d.locks != nil {
 		cfg.Views, cfg.LeaseTables = append(cfg.Views, view), b.leaseTables()
 	}
-	if d.locks != nil && x.uses("clean-up") {
+	if d.locks != nil && x.uses(verbs.CleanUp) {
 		cfg.Floors = []string{"SELECT 'floor', token, NULL FROM " + lockTable + "_floor"}
 		cfg.Views = append(cfg.Views, cfg.Floors...)
 	}
@@ -138,13 +139,13 @@ func (b *tableBackend) prepareData() error {
 		return nil
 	}
 	err := b.engine.Run(b.x.sqlSchema()...)
-	if err == nil && b.x.uses("like", "lock-and-like") {
+	if err == nil && b.x.uses(verbs.Like, verbs.LockAndLike) {
 		err = b.prepareLikes()
 	}
-	if err == nil && b.x.uses("enter") {
+	if err == nil && b.x.uses(verbs.Enter) {
 		err = b.prepareLedger()
 	}
-	if err == nil && b.x.uses("book") {
+	if err == nil && b.x.uses(verbs.Book) {
 		err = b.prepareSeats()
 	}
 	return err

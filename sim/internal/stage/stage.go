@@ -1,9 +1,9 @@
-// Package stage defines the verbs, kinds of lock and parameters of the scenario language, one row each
-// in [Verbs], [Kinds] and [Params]. From a [Setup] it builds the stores, resources and clients of a
-// run.
+// Package stage builds the stores, resources and clients of a run from a [Setup]. It defines the kinds of
+// lock and the parameters of the scenario language, one row each in [Kinds] and [Params], and performs
+// the steps that package verbs defines.
 //
-// A row has the syntax, summary, stores and meaning. sim/script parses and documents files by
-// these rows; sim/runner turns a parsed file into a [Setup], adds faults and judges the run.
+// sim/script parses and documents files by these rows.
+// sim/runner turns a parsed file into a [Setup], adds faults and judges the run.
 package stage
 
 import (
@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/check"
 	"github.com/lockstep-sim/lockstep/sim/internal/foreign"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
@@ -195,8 +196,8 @@ func lanes(role trace.Role, names ...string) []trace.Actor {
 }
 
 // uses reports whether any client has a step with one of the verbs.
-func (x *Stage) uses(verbs ...string) bool {
+func (x *Stage) uses(rows ...*verbs.Verb) bool {
 	return slices.ContainsFunc(x.Roles, func(r Role) bool {
-		return slices.ContainsFunc(r.Steps, func(s Step) bool { return slices.Contains(verbs, s.Verb.Name) })
+		return slices.ContainsFunc(r.Steps, func(s Step) bool { return slices.Contains(rows, s.Verb.Verb) })
 	})
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -23,6 +24,9 @@ type Step struct {
 	Text      string // as the timeline shows it
 	Line, Col int    // of the verb in the scenario file
 }
+
+// attempts reports whether the step asks for a lock, also if it releases it again.
+func (s *Step) attempts() bool { return s.Verb.Has(verbs.Asks | verbs.Wraps) }
 
 func (s *Step) flag(name string) bool { return slices.Contains(s.Flags, name) }
 
@@ -55,9 +59,9 @@ func (c cannot) Error() string { return string(c) }
 func (c *Client) act(s *Step) error {
 	var err error
 	switch v := s.Verb; {
-	case v.Service && !v.On.has(c.x.dataModel.id):
+	case v.Has(verbs.Service) && !v.On.has(c.x.dataModel.id):
 		err = v.refusal + cannot("; "+c.x.storeHint(v.On))
-	case !v.Service && !v.On.has(c.x.model.id):
+	case !v.Has(verbs.Service) && !v.On.has(c.x.model.id):
 		err = v.refusal
 	case c.x.Sessionless() && (s.Options["ttl"] != "" || s.Options["lease"] != ""):
 		err = cannot("all clients of this lock share one TTL: set it with param ttl")

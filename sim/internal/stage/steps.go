@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/record"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -150,10 +151,10 @@ func (h recordingLocker) TryAcquire(ctx context.Context, key string, opts ...loc
 
 // innerWork records work of length d that happens inside another step.
 func (c *Client) innerWork(d time.Duration, work func() error) error {
-	a := &trace.Action{Verb: "work", Args: []string{d.String()}}
-	c.x.rec.Add(c.call(a, "work "+d.String()))
+	a := &trace.Action{Verb: verbs.Work.Name, Args: []string{d.String()}}
+	c.x.rec.Add(c.call(a, a.Verb+" "+d.String()))
 	err := work()
-	c.finish(a, result("work", err), err, "")
+	c.finish(a, result(a.Verb, err), err, "")
 	return err
 }
 

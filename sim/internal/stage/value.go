@@ -10,7 +10,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
-// Type is the type of an argument, an option or a parameter.
+// Type is the type of a parameter.
 type Type string
 
 // The types. sim/script defines how their values are written.
@@ -18,10 +18,6 @@ const (
 	TypeDuration Type = "duration"
 	TypeInteger  Type = "integer"
 	TypeChoice   Type = "choice"
-	TypeResource Type = "resource"
-	TypeClient   Type = "client"
-	TypeText     Type = "text"
-	TypeLock     Type = "lock"
 )
 
 const (
@@ -35,8 +31,6 @@ const (
 
 	// maxRows bounds counts of things that every step displays.
 	maxRows = 1000
-	// minTTL is the shortest lease that the locks of impl/ accept.
-	minTTL = 10 * time.Millisecond
 )
 
 // Value describes the values that a parameter accepts and their effect.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -61,8 +62,8 @@ func (r *Diagram) alarming(step int) bool {
 	return len(r.Trace.Event(step).Violations)+len(r.Timeline.Contradictions(step)) > 0
 }
 
-// shownByRequests lists the actions whose start and success their arrows already show.
-var shownByRequests = []string{"acquire", "try", "release", "renew", "read", "write", "take", "change"}
+// shownByRequests has the traits of the actions whose start and success their arrows already show.
+const shownByRequests = verbs.Asks | verbs.Releases | verbs.Renews | verbs.Reads | verbs.Writes
 
 // lasts reports whether a step says something that no later row repeats.
 func (r *Diagram) lasts(e *trace.Event) bool {
@@ -74,10 +75,10 @@ func (r *Diagram) lasts(e *trace.Event) bool {
 		return e.Wake || r.delayed(e.Step)
 	case trace.KindCall:
 		verb := e.Act().Verb
-		return !slices.Contains(shownByRequests, verb) || verb == "release" && len(r.Timeline.Stores) == 0
+		return !verbs.Has(verb, shownByRequests) || verbs.Has(verb, verbs.Releases) && len(r.Timeline.Stores) == 0
 	case trace.KindReturn:
 		id := e.Fact.ID()
-		routine := id == "ok" && slices.Contains(shownByRequests, e.Act().Verb) || strings.HasPrefix(id, "skipped")
+		routine := id == "ok" && verbs.Has(e.Act().Verb, shownByRequests) || strings.HasPrefix(id, "skipped")
 		return !routine || timeline.Granted(e, e.Actor)
 	case trace.KindBelief:
 		return e.Fact.ID() != "lease-released"

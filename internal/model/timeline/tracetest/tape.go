@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -84,7 +85,7 @@ func (t *Tape) one(at int64, kind trace.Kind, e trace.Event) {
 // Call adds the start of a client's action.
 func (t *Tape) Call(at int64, client, doing string) *trace.Event {
 	asks := ""
-	if strings.HasPrefix(doing, "acquire") {
+	if verb, _, _ := strings.Cut(doing, " "); verbs.Has(verb, verbs.Waits) {
 		asks = LockKey
 	}
 	return t.Add(at, trace.Event{Actor: client, Kind: trace.KindCall, Text: doing, Doing: &doing, Asks: &asks})
