@@ -36,6 +36,44 @@ func TestSettingsNotices(t *testing.T) {
 	}
 }
 
+func TestSettingsNotices_dataInAnotherStore(t *testing.T) {
+	const (
+		like = "\nclient A: lock-and-like"
+		buy  = "\nparam resource=stock\nresource n=1\nclient A: acquire; buy n; release"
+		book = "\nresource n=0\nclient A: book n 1s"
+	)
+	for _, c := range []struct{ text, want string }{
+		{"store redis mysql\nparam isolation=repeatable-read" + like,
+			"isolation=repeatable-read is ignored by mysql (lock table), which keeps the data, " +
+				"and by redis, which keeps the locks: it counts only for postgres (lock table)"},
+		{"store redis postgres\nparam isolation=repeatable-read" + like, ""},
+		{"store postgres mysql\nparam isolation=repeatable-read" + buy,
+			"isolation=repeatable-read counts only for the locks: " +
+				"it is ignored by mysql (row locks), which keeps the data"},
+		{"store redis mysql\nparam pool=2 index=off" + buy, ""},
+		{"store redis mysql\nparam defence=unique" + buy,
+			"defence=unique is ignored by mysql (row locks), which keeps the data: " +
+				"it counts only for postgres (lock table), mysql (lock table), sqlite"},
+		{"store mysql sqlite\nparam index=off" + like,
+			"index=off is ignored by sqlite, which keeps the data: " +
+				"it counts only for postgres (row locks), mysql (row locks)"},
+		{"store mysql sqlite\nparam renew=off" + like,
+			"renew=off is ignored by mysql (row locks), which keeps the locks: " +
+				"it counts only for redis, postgres (lock table), mysql (lock table), sqlite"},
+		{"store mysql sqlite\nparam ttl=5s" + like, "ttl=5s is ignored by kind=rowlock"},
+		{"store mysql sqlite\nparam ttl=5s" + book, ""},
+	} {
+		s := Settings{Scenario: parse(t, c.text)}
+		got := ""
+		for _, n := range s.Notices() {
+			got += n.Text
+		}
+		if _, err := s.Run(t.Context()); err != nil || got != c.want {
+			t.Errorf("%q: got %q, %v; want %q", c.text, got, err, c.want)
+		}
+	}
+}
+
 // The notice repeats a rule of impl/redislock, so the two must agree.
 func TestRun_requestTimeoutIsCut(t *testing.T) {
 	mustRun(t, `variant v ttl=3s request-timeout=3s expect no-violation

@@ -64,8 +64,36 @@ func (x *Stage) configure() error {
 
 // Ignores reports whether the run's stores, or its kind of lock, ignore the parameter.
 func (x *Stage) Ignores(p *Param) bool {
-	return !p.On.has(x.model.id|x.dataModel.id) || slices.Contains(x.kind.ignores, p.Name) ||
-		p.ignored != nil && p.ignored(x)
+	return !x.storeUses(p) || slices.Contains(x.kind.ignores, p.Name) || p.ignored != nil && p.ignored(x)
+}
+
+// storeUses reports whether a store in the parameter's scope uses it.
+func (x *Stage) storeUses(p *Param) bool {
+	switch p.scope {
+	case forLocks:
+		return p.On.has(x.model.id)
+	case forData:
+		return p.On.has(x.dataModel.id)
+	}
+	return p.On.has(x.model.id | x.dataModel.id)
+}
+
+// storesOf names the stores in a parameter's scope. If the run has two, it says what each one keeps.
+func (x *Stage) storesOf(p *Param) string {
+	if !x.dataApart() {
+		return x.model.id.String()
+	}
+	locks := fmt.Sprintf("%v, which keeps the locks", x.model.id)
+	data := fmt.Sprintf("%v, which keeps the data", x.dataModel.id)
+	switch {
+	case x.model.id == inProcess && p.scope == forLocks:
+		return x.model.id.String()
+	case x.model.id == inProcess, p.scope == forData:
+		return data
+	case p.scope == forLocks:
+		return locks
+	}
+	return data + ", and by " + locks
 }
 
 // Caveat returns a sentence that explains why the run does not use the parameter's value
@@ -73,8 +101,8 @@ func (x *Stage) Ignores(p *Param) bool {
 func (x *Stage) Caveat(p *Param) string {
 	why := ""
 	switch {
-	case !p.On.has(x.model.id | x.dataModel.id):
-		why = fmt.Sprintf("is ignored by %v: it counts only for %v", x.model.id, p.On)
+	case !x.storeUses(p):
+		why = fmt.Sprintf("is ignored by %s: it counts only for %v", x.storesOf(p), p.On)
 	case x.Ignores(p):
 		why = "is ignored by kind=" + x.kind.Name
 	case p.caveat != nil:

@@ -22,10 +22,20 @@ type Param struct {
 	On Backends
 	Value
 
+	scope   scope                                 // which store uses it, if the data are apart from the locks
 	ignored func(*Stage) bool                     // optional: reports that the run's kind of lock has no use for it
 	refuse  func(in Backends, value string) error // optional: rejects a value that must not be ignored
 	caveat  func(*Stage) string                   // optional: explains why the value is not used as written
 }
+
+// scope says whether a parameter configures the store of the locks, that of the data, or both.
+type scope int
+
+const (
+	forLocks scope = iota
+	forData
+	forBoth
+)
 
 // Params lists the parameters in the order of the reference. Three of them act through
 // the [Setup] instead of the config: kind, store and servers.
@@ -33,9 +43,10 @@ var Params = []Param{
 	{Name: "latency", Default: "1ms", On: everywhere,
 		Summary: "the one-way message delay",
 		Value:   duration(0, func(c *config, d time.Duration) { c.latency = d })},
-	{Name: "ttl", Default: "30s", On: inRedis | inSessions | inTables,
+	{Name: "ttl", Default: "30s", On: inRedis | inSessions | inTables, scope: forBoth,
 		Summary: "the time to live of a lease or a session",
-		Value:   duration(verbs.MinTTL, func(c *config, d time.Duration) { c.ttl = d })},
+		Value:   duration(verbs.MinTTL, func(c *config, d time.Duration) { c.ttl = d }),
+		ignored: ignoresTTL},
 	{Name: "renew", Default: "on", On: inRedis | inTables,
 		Summary: "whether a watchdog renews leases, every third of their time to live; stores with sessions always renew, so `off` is an error there",
 		Value:   onOff(func(c *config, on bool) { c.noRenew = !on }),
@@ -114,10 +125,10 @@ var Params = []Param{
 			"plain", "fenced", "fenced-by-grant", "fenced-by-mark", "check-then-write", "etcd", "etcd-guarded", "versioned", "unversioned", "version-elsewhere", "upsert", "stock", "stock-in-lock",
 			"row", "row-fenced", "row-check-lock", "row-check-token", "row-versioned", "log", "log-retrying", "log-overwriting"),
 		caveat: misplacedResource},
-	{Name: "defence", Default: "none", On: inTables,
+	{Name: "defence", Default: "none", On: inTables, scope: forData,
 		Summary: "what protects likes besides the lock: nothing, a unique index, a conditional update or an idempotency key",
 		Value:   word(func(c *config, w likes.Defence) { c.defence = w }, "none", "unique", "conditional", "idempotency")},
-	{Name: "order", Default: "outside", On: inTables,
+	{Name: "order", Default: "outside", On: inTables, scope: forData,
 		Summary: "how `lock-and-like` nests lock and transaction. `outside` is correct: the lock surrounds the transaction. `inside` releases before the commit, and `declarative` does so through an annotation. `early-snapshot` takes its snapshot before the grant",
 		Value: oneOf(func(c *config, o likeOrder) { c.order = o }, []choice[likeOrder]{
 			{"outside", lockOutside}, {"inside", likesanti.ReleaseInside},
@@ -126,22 +137,23 @@ var Params = []Param{
 		Summary: "what the step `press` locks: `post` locks the whole post, and `user` the pair of post and user; `joined` is like `user`, but does not escape the key's parts",
 		Value: oneOf(func(c *config, template string) { c.keyTemplate = template },
 			[]choice[string]{{"post", "post:like:{post}"}, {"user", "post:like:{post}:{user}"}, {"joined", ""}})},
-	{Name: "isolation", Default: "read-committed", On: inPostgresTables,
+	{Name: "isolation", Default: "read-committed", On: inPostgresTables, scope: forBoth,
 		Summary: "whether a transaction takes a snapshot at every statement or only at its first",
-		Value:   word(func(c *config, w sqlstore.Isolation) { c.isolation = w }, "read-committed", "repeatable-read")},
-	{Name: "pool", Default: "0", On: inRows,
+		Value:   word(func(c *config, w sqlstore.Isolation) { c.isolation = w }, "read-committed", "repeatable-read"),
+		caveat:  isolatesOnlyLocks},
+	{Name: "pool", Default: "0", On: inRows, scope: forBoth,
 		Summary: "how many connections the clients share; 0: no limit",
 		Value:   integer(0, maxRows, func(c *config, n int64) { c.pool = int(n) })},
-	{Name: "pooler", Default: "off", On: inRows,
+	{Name: "pooler", Default: "off", On: inRows, scope: forBoth,
 		Summary: "whether the clients borrow a database session for each transaction or single statement, as behind PgBouncer in transaction mode",
 		Value:   onOff(func(c *config, on bool) { c.pooler = on })},
-	{Name: "index", Default: "on", On: inRows,
+	{Name: "index", Default: "on", On: inRows, scope: forData,
 		Summary: "whether the stock table has an index",
 		Value:   onOff(func(c *config, on bool) { c.index = on })},
-	{Name: "coupons", Default: "0", On: inRows,
+	{Name: "coupons", Default: "0", On: inRows, scope: forData,
 		Summary: "how many coupons there are to take",
 		Value:   integer(0, maxRows, func(c *config, n int64) { c.coupons = int(n) })},
-	{Name: "idle-timeout", Default: "0s", On: inRows,
+	{Name: "idle-timeout", Default: "0s", On: inRows, scope: forBoth,
 		Summary: "how long a transaction, or a session with a session lock, may be idle before the server ends it: idle_in_transaction_session_timeout, idle_session_timeout, wait_timeout; 0s: for ever",
 		Value:   duration(0, func(c *config, d time.Duration) { c.idleTimeout = d }),
 		caveat:  idleBehindPooler},
@@ -183,6 +195,11 @@ func alwaysRenewed(in Backends, value string) error {
 	}[in])
 }
 
+// ignoresTTL reports whether neither the lock nor a seat's hold has a time to live.
+func ignoresTTL(x *Stage) bool {
+	return (inRows | inProcess).has(x.model.id) && !x.uses(verbs.Book)
+}
+
 func ignoresPoll(x *Stage) bool {
 	if x.kind.folder != "" {
 		return !(inRedis | inTables).has(x.model.id)
@@ -203,6 +220,14 @@ func cappedTimeout(x *Stage) string {
 		}
 	}
 	return ""
+}
+
+// isolatesOnlyLocks reports an isolation level that reaches the lock table but not the data.
+func isolatesOnlyLocks(x *Stage) string {
+	if x.dataModel.id == inPostgresTables {
+		return ""
+	}
+	return fmt.Sprintf("counts only for the locks: it is ignored by %v, which keeps the data", x.dataModel.id)
 }
 
 // idleBehindPooler reports that the model's pooler keeps its sessions for ever.
