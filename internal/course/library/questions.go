@@ -72,10 +72,10 @@ func asks(sc *script.Scenario, l *lessons.Lesson, variant, mark string) bool {
 }
 
 // ownQuestions returns the questions of a user's scenario in step order, given the runs of its
-// variants. A file without "ask" lines gets automatic ones where the variants differ.
+// variants. A file without "tell" and "ask" lines gets automatic ones where the variants differ.
 func ownQuestions(r *runner.Result, all []*runner.Result, lang i18n.Lang) []catalog.Prediction {
 	var questions []question
-	if len(r.Scenario.Asks) == 0 {
+	if len(r.Scenario.Tells) == 0 && len(r.Scenario.Asks) == 0 {
 		questions = automaticQuestions(r, all)
 	}
 	for _, a := range r.Scenario.AsksOf(r.Variant) {

@@ -66,6 +66,13 @@ func TestOwnQuestions_equalVariants(t *testing.T) {
 	checkQuestions(t, all[0], ownQuestions(all[0], all, i18n.English))
 }
 
+func TestOwnQuestions_narrated(t *testing.T) {
+	for _, tell := range []string{"tell start: A is slow.", "mark m at 303ms\ntell m when variant=safe: B has it."} {
+		all := runEach(t, twoReleases+tell)
+		checkQuestions(t, all[0], ownQuestions(all[0], all, i18n.English))
+	}
+}
+
 func TestOwnQuestions_written(t *testing.T) {
 	all := runEach(t, twoReleases+"mark c at 452ms\nmark b at 303ms\nask c C.try\nask b B.acquire.at or 0.303s or none: 何时？")
 	checkQuestions(t, all[1], ownQuestions(all[1], all, i18n.Chinese),
