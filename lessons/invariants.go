@@ -26,7 +26,7 @@ var invariants = map[string]struct{ title, rule i18n.Text }{
 	"no-duplicates": {i18n.New("each row once", "记录不重复"),
 		i18n.New("the same row must not be stored twice", "同一条记录不能写入两次")},
 	"no-oversell": {i18n.New("stock covers sales", "不超卖"),
-		i18n.New("a stock or balance must not fall below its minimum", "库存或余额不能低于下限")},
+		i18n.New("a value must not fall below its minimum", "数值不能低于下限")},
 	"tokens-grow": {i18n.New("tokens grow", "token 单调递增"),
 		i18n.New("each token must be larger than all before it", "新 token 必须比之前的都大")},
 	"no-forgotten-waiter": {i18n.New("waiters are told", "等待者能收到通知"),

@@ -34,8 +34,12 @@ func (l *Library) texts(ctx context.Context, r *runner.Result, lang i18n.Lang) c
 	return t
 }
 
+// shopRule words the invariant no-oversell for the lessons, whose resources are stocks and balances.
+var shopRule = i18n.New("a stock or balance must not fall below its minimum", "库存或余额不能低于下限")
+
 func lessonTexts(r *runner.Result, lesson *lessons.Lesson) catalog.Explanations {
 	t := commonTexts(lesson.Lang)
+	t.Invariants["no-oversell"] = shopRule.In(lesson.Lang)
 	t.Lesson, t.Summary, t.Predictions = lesson.Body(), lesson.Section("remember"), lessonQuestions(r, lesson)
 	skipped := manifest.Of(lesson.ID).Variants[r.Variant].SkippedMarks
 	for _, m := range r.Trace.Marks() {

@@ -153,6 +153,7 @@ var failureChecks = map[string]check{
 	"gives-up":      plainly(func(c claim) bool { return returns("not-acquired")(c) && !c.refusedOutright() }),
 	"no-reply":      plainly(func(c claim) bool { return c.unanswered() || c.lacksReply() }),
 	"error":         plainly(func(c claim) bool { return c.e.Kind == trace.KindReturn && c.e.Reply != "" }),
+	"gets-nothing":  plainly(returns("sold-out")),
 	"rolled-back":   plainly(returns("deadlock")),
 	"not-confirmed": plainly(returns("unknown")),
 	"unlock-fails":  plainly(returns("not-held")),

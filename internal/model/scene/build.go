@@ -44,6 +44,7 @@ func OfRecording(rec *catalog.Recording, tl *timeline.Timeline, keep ...int) (*R
 		Changed:   tl.Changed,
 		Axis:      rec.Focus.Axis,
 		history:   past,
+		topic:     about,
 	}
 	r.Violations, r.Broken = violationsOf(x)
 	r.Keys, r.Contents = contentsOf(x)
@@ -65,7 +66,7 @@ func OfRecording(rec *catalog.Recording, tl *timeline.Timeline, keep ...int) (*R
 		faultIncidents(x, r.Lanes),
 		expiryIncidents(x, r.Gauges),
 		wakeIncidents(x, about),
-		refusalIncidents(x, past),
+		refusalIncidents(x, about, past),
 		beliefIncidents(x, past, r.Lanes),
 		mistakeIncidents(r.Lanes, r.Lasts),
 		leaseIncidents(x, r.Gauges),

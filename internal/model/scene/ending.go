@@ -55,7 +55,7 @@ type result struct {
 
 // endingsByRule give a run without a lesson its closing question. Damaged data come first.
 var endingsByRule = []struct{ rule, kind string }{
-	{"no-oversell", "stock"}, {"no-lost-update", "sum"}, {"no-stale-write", "data"},
+	{"no-oversell", "left"}, {"no-lost-update", "sum"}, {"no-stale-write", "data"},
 	{"mutual-exclusion", "holders"}, {"one-at-work", "workers"},
 }
 
@@ -64,8 +64,8 @@ func EndingOf(route []Variant) Ending {
 	pair := pairOf(route)
 	focus := pair[0].Recording.Focus
 	names := []string{cmp.Or(focus.Ending, focus.Headline)}
-	if own := headlineKind(focus, pair[0].history); focus.Headline == "" && own != "holders" {
-		names = slices.Insert(names, 0, own)
+	if about := pair[0].Run.topic; !about.lesson && about.kind != "holders" {
+		names = slices.Insert(names, 0, about.kind)
 	}
 	for _, by := range endingsByRule {
 		if slices.ContainsFunc(pair, func(p *endingRun) bool { return p.breaks(by.rule) }) {

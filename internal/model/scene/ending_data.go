@@ -3,23 +3,35 @@ package scene
 import (
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
+// resource returns the resource to ask about. A fix answers for the one that the wrong variant damages.
+func (p *endingRun) resource() string {
+	if p.wrong != nil && p.Verdict != catalog.GoesWrong {
+		return p.wrong.Run.topic.resource
+	}
+	return p.Run.topic.resource
+}
+
+func (p *endingRun) askFinalValue(resource string) i18n.Text {
+	return clipf("What is %s in the end?", "%s 最后是多少？", p.Run.topic.noun(resource))
+}
+
 // data reports whose write a resource has in the end, or which stale write it accepted on the way.
 func (p *endingRun) data() result {
-	if len(p.writes) == 0 {
-		return result{}
-	}
 	i := slices.IndexFunc(p.writes, func(w write) bool { return w.late && w.Accepted })
 	if i < 0 {
-		i = lastAccepted(p.writes, p.writes[0].Name)
+		i = lastAccepted(p.writes, p.resource())
 	}
 	if i == None {
 		return result{}
 	}
 	w := &p.writes[i]
-	v := result{ask: clipf("Which write does the %s keep?", "%s 最终保留谁的写入？", w.Name), wrong: w.late, step: w.step}
+	v := result{wrong: w.late, step: w.step}
+	v.ask = clipf("Which write does %s keep?", "%s 最终保留谁的写入？", p.Run.topic.noun(w.Name))
 	v.value, _ = w.content()
 	if !w.late {
 		v.step = p.writes[len(p.writes)-1].step
@@ -30,7 +42,7 @@ func (p *endingRun) data() result {
 }
 
 func (p *endingRun) stock() result {
-	s, ok := p.sales(p.Len())
+	s, ok := p.sales(p.resource(), p.Len())
 	if !ok {
 		return result{}
 	}
@@ -47,12 +59,12 @@ func (p *endingRun) stock() result {
 }
 
 func (p *endingRun) sum() result {
-	t, ok := p.total(p.Len())
+	t, ok := p.total(p.resource(), p.Len())
 	if !ok || t.last == nil {
 		return result{}
 	}
 	v := result{
-		ask:   clipf("What is the %s in the end?", "%s 最后是多少？", t.name),
+		ask:   p.askFinalValue(t.name),
 		value: number(t.is),
 		wrong: t.is != t.wanted,
 		step:  t.last.step,

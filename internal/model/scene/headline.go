@@ -70,9 +70,11 @@ var kinds = map[string]kind{
 	"holders": {holdersHeadline, (*endingRun).holders}, // who believes in the lock, and who owns it
 	"tokens":  {tokensHeadline, (*endingRun).data},     // the clients' tokens, and what the resource accepts
 	"stock":   {stockHeadline, (*endingRun).stock},     // items sold, and items there were
+	"left":    {leftHeadline, (*endingRun).left},       // a value that clients take from
 	"sum":     {sumHeadline, (*endingRun).sum},         // a value, and the sum of its updates
 	"likes":   {likesStored.headline, likesStored.ending},
 	"runs":    {jobsDone.headline, jobsDone.ending},
+	"entries": {entriesMade.headline, entriesMade.ending},
 	"queries": {queriesMade.headline, queriesMade.ending},
 	"seat":    {seatsSold.headline, seatsSold.ending},
 	"permits": {permitsHeadline, permitLost.ending},    // the holder of each permit

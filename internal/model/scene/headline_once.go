@@ -32,6 +32,11 @@ var (
 		label: i18n.New("runs of the job", "任务执行次数"), brief: i18n.New("runs", "次数"), wanted: i18n.New("wanted", "预期"),
 		count: (*history).jobRuns,
 	}
+	entriesMade = onceQuestion{
+		ask:   i18n.New("How often is the same entry made?", "同一条记录写入了几次？"),
+		label: i18n.New("times entered", "写入次数"), brief: i18n.New("times", "次数"), wanted: i18n.New("wanted", "预期"),
+		count: func(h *history, step int) (int, int) { return h.copies(ledgerTable, step) },
+	}
 	queriesMade = onceQuestion{
 		ask:   i18n.New("How often is the database queried?", "数据库被查了几次？"),
 		label: i18n.New("queries", "查库次数"), wanted: i18n.New("needed", "只需"),

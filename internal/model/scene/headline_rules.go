@@ -16,7 +16,7 @@ var damages = map[string]i18n.Text{
 	"only-owner-renews":   i18n.New("another's lock is renewed", "续了别人的锁"),
 	"eventual-release":    i18n.New("the lock is stuck", "锁一直不释放"),
 	"no-stale-write":      i18n.New("a stale write", "旧持有者写入生效"),
-	"no-oversell":         i18n.New("oversold", "超卖了"),
+	"no-oversell":         i18n.New("a value is too low", "数值低于下限"),
 	"no-lost-update":      i18n.New("an update is lost", "更新丢失"),
 	"no-duplicates":       i18n.New("a duplicate row", "出现重复记录"),
 	"tokens-grow":         i18n.New("the token has not grown", "token 没有递增"),

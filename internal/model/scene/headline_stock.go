@@ -10,7 +10,7 @@ import (
 
 var soldAsk = i18n.New("How many items were sold?", "卖出了几件？")
 
-// sales are the figures of the item that is oversold, or else that the first customer asks for.
+// sales are the figures of an item in a lesson's shop.
 type sales struct {
 	had, left, sold int
 	changed         int      // the step of the latest sale
@@ -18,16 +18,8 @@ type sales struct {
 }
 
 // sales reports false if the run has nothing to sell.
-func (h *history) sales(step int) (s sales, ok bool) {
-	item, taken := h.firstResource, 0 // if no customer gets as far as asking
-	if first := h.first(verbs.Take, verbs.Buy); first != nil && len(first.Args) > 0 {
-		item = first.Args[0]
-	}
-	if broken := h.broken(0, h.Len(), "no-oversell"); len(broken) > 0 {
-		if changes := h.Trace.Event(broken[0].Step).Changes; len(changes) == 1 {
-			item = changes[0].Key
-		}
-	}
+func (h *history) sales(item string, step int) (s sales, ok bool) {
+	taken := 0
 	had, err := strconv.Atoi(h.initial[item])
 	s.had, s.left = had, had
 	for _, c := range changesUpTo(h.changes[item], step) {
@@ -49,7 +41,7 @@ func (h *history) sales(step int) (s sales, ok bool) {
 }
 
 func stockHeadline(m moment) Headline {
-	s, ok := m.past.sales(m.world.Step)
+	s, ok := m.past.sales(m.topic.resource, m.world.Step)
 	if !ok {
 		return Headline{}
 	}
@@ -87,18 +79,9 @@ type total struct {
 	overwritten string
 }
 
-// total reports false unless the run adds to a number.
-func (h *history) total(step int) (t total, ok bool) {
-	if len(h.writes) == 0 {
-		return t, false
-	}
-	t.name = h.writes[0].Name
-	for _, v := range h.broken(0, h.Len(), "no-oversell", "no-lost-update") {
-		if w := h.Trace.Event(v.Step).Write; w != nil {
-			t.name = w.Name
-			break
-		}
-	}
+// total reports false unless the resource is a number and the run has writes.
+func (h *history) total(resource string, step int) (t total, ok bool) {
+	t.name = resource
 	start, err := strconv.Atoi(h.initial[t.name])
 	t.is, t.wanted = start, start
 	for i, w := range h.writesUpTo(step) {
@@ -118,16 +101,17 @@ func (h *history) total(step int) (t total, ok bool) {
 			t.is, t.wanted = to, to
 		}
 	}
-	return t, err == nil
+	return t, err == nil && len(h.writes) > 0
 }
 
 func sumHeadline(m moment) Headline {
-	t, ok := m.past.total(m.world.Step)
+	t, ok := m.past.total(m.topic.resource, m.world.Step)
 	if !ok {
 		return Headline{}
 	}
-	h := Headline{Ask: clipf("Does the %s add up?", "%s 算对了吗？", t.name), Sides: []Side{
-		{Tone: ToneTruth, Label: clipf("the %s is", "%s 是", t.name), Brief: i18n.New("is", "实际"), Value: number(t.is)},
+	noun := m.topic.noun(t.name)
+	h := Headline{Ask: clipf("Does %s add up?", "%s 算对了吗？", noun), Sides: []Side{
+		{Tone: ToneTruth, Label: clipf("%s is", "%s 是", noun), Brief: i18n.New("is", "实际"), Value: number(t.is)},
 		{
 			Tone:  ToneBelief,
 			Label: i18n.New("it should be", "应该是"),
@@ -142,8 +126,7 @@ func sumHeadline(m moment) Headline {
 		h.Sides[1] = Side{Tone: ToneWrong, Label: clipf("%s's update is", "%s 的更新", t.overwritten)}
 		h.Sides[1].Value = i18n.New("lost", "丢了")
 	case t.is == t.wanted && len(m.past.broken(0, m.world.Step, "no-oversell")) > 0: // it adds up, but is too low
-		h.Sign, h.Tone, h.Sides = "", ToneWrong, h.Sides[:1]
-		h.Sides[0].Tone, h.Sides[0].Note = ToneWrong, damage("no-oversell")
+		return leftHeadline(m)
 	case h.Tone == ToneWrong:
 		h.Sides[0].Tone, h.Sides[1].Note = ToneWrong, damage("no-lost-update")
 	case t.last != nil && !t.last.Accepted:
@@ -152,12 +135,18 @@ func sumHeadline(m moment) Headline {
 	return h
 }
 
-// storedHeadline serves runs without a lock.
+// storedHeadline serves runs without a lock. It shows two keys, including the run's main resource.
 func storedHeadline(m moment) Headline {
 	h := Headline{Ask: i18n.New("There is no lock. What is stored?", "不加锁，数据会怎样？")}
 	for _, i := range m.run.Contents.At(m.step).Keys {
-		if k := m.run.Keys[i]; !k.Deleted && len(h.Sides) < 2 {
-			h.Sides = append(h.Sides, Side{Tone: ToneTruth, Label: k.Name, Value: k.Value})
+		k := m.run.Keys[i]
+		side := Side{Tone: ToneTruth, Label: k.Name, Value: k.Value}
+		switch {
+		case k.Deleted:
+		case len(h.Sides) < 2:
+			h.Sides = append(h.Sides, side)
+		case k.Name == Plain(m.topic.resource):
+			h.Sides[1] = side
 		}
 	}
 	if h.Sides == nil {

@@ -76,7 +76,7 @@ func TestEndingOf_ownScenario(t *testing.T) {
 	for _, c := range []struct{ src, headline, ending string }{
 		{"client A: acquire; release", "Who has the lock?", "What goes wrong? ✓ no rule breaks"},
 		{"check eventual-release\nparam ttl=10m\nclient A: acquire; crash\nclient B: at 1s acquire; release", "Who has the lock?", "What goes wrong? ✗ the lock is stuck"},
-		{"resource seats=1 min=0\nclient C[2]: read seats; work 5ms; take seats", "How many items were sold?", "How many items were sold? ✗ 2, from a stock of 1"},
+		{"resource seats=1 min=0\nclient C[2]: read seats; work 5ms; take seats", "What is left of “seats”?", "What is “seats” in the end? ✗ -1, below its minimum"},
 		{"check fifo\nclient A: acquire; release\nclient B: at 1s acquire; release", "Who is served, and in which order?", "In which order is the lock granted? ✓ A, B"},
 		{"check at-most-permits\nparam kind=redis/semaphore permits=2\nclient C[3]: acquire; work 1s; release", "Who has the 2 permits?", "What goes wrong? ✓ no rule breaks"},
 		{"param ttl=1s renew=off\nclient C[2]: acquire; work 3s; release", "Who has the lock?", "What goes wrong? ✗ C1 and C2 work at once"},
@@ -86,7 +86,7 @@ func TestEndingOf_ownScenario(t *testing.T) {
 		},
 		{
 			"param ttl=1s renew=off\nresource page=0\nclient A: acquire; work 3s; write page=1\nclient B: at 2s acquire; write page=2",
-			"Who has the lock?", "Which write does the page keep? ✗ A's stale write",
+			"Who has the lock?", "Which write does “page” keep? ✗ A's stale write",
 		},
 	} {
 		sc, err := script.Parse("mine.scn", []byte(c.src))

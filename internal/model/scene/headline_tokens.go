@@ -159,21 +159,18 @@ func lateWriteHeadline(m moment) Headline {
 		return Headline{}
 	}
 	result := fateSide(fate, w.client, before.client)
-	h := Headline{Ask: w.question(), Tone: result.Tone}
+	h := Headline{Tone: result.Tone}
+	h.Ask = clipf("Does %s accept %s's write?", "%s 会接受 %s 的写入吗？", m.topic.noun(w.Name), w.client)
 	if !tokensExplain(m, w, before) {
 		h.Sides = []Side{namingWriter(result, w.client)}
 		return h
 	}
 	own, seen := m.past.tokenOf(w), m.past.tokenOf(before)
-	h.Sides = []Side{tokenSide(w.client, own), seenTokenSide(before, seen), result}
+	h.Sides = []Side{tokenSide(w.client, own), seenTokenSide(m.topic, before, seen), result}
 	if own < seen {
 		h.Sign = SignLess
 	}
 	return h
-}
-
-func (w *write) question() i18n.Text {
-	return clipf("Does the %s accept %s's write?", "%s 会接受 %s 的写入吗？", w.Name, w.client)
 }
 
 // fateSide words the fate of a write. previous is the client that wrote before it.
@@ -205,10 +202,14 @@ func namingWriter(s Side, writer string) Side {
 }
 
 // seenTokenSide shows the token t of an accepted write: as the resource's if it keeps tokens, or else as the writer's.
-func seenTokenSide(w *write, t uint64) Side {
+func seenTokenSide(about topic, w *write, t uint64) Side {
 	s := Side{Tone: ToneTruth, Value: token(t)}
+	name := about.noun(w.Name)
+	if !about.ownNames {
+		name = Plain(w.Name) // the article would crowd the three sides
+	}
 	if w.checked {
-		s.Label, s.Brief = clipf("%s has seen", "%s 已记录", w.Name), i18n.New("seen", "记录")
+		s.Label, s.Brief = clipf("%s has seen", "%s 已记录", name), i18n.New("seen", "记录")
 	} else {
 		s.Label, s.Brief = clipf("%s wrote with", "%s 写入时带的是", w.client), Plain(w.client)
 	}
@@ -219,10 +220,14 @@ func seenTokenSide(w *write, t uint64) Side {
 // what the resource contains.
 func tokensHeadline(m moment) Headline {
 	past := m.past
-	if h := lateWriteHeadline(m); len(h.Sides) > 0 || len(past.writes) == 0 {
+	if h := lateWriteHeadline(m); len(h.Sides) > 0 {
 		return h
 	}
-	name := past.writes[0].Name
+	name := m.topic.resource
+	first := slices.IndexFunc(past.writes, func(w write) bool { return w.Name == name })
+	if first < 0 {
+		return Headline{}
+	}
 	h := Headline{Ask: i18n.New("Who has which token?", "各自的 token 是多少？")}
 	writers := writers(m)
 	if len(writers) > 2 {
@@ -238,11 +243,11 @@ func tokensHeadline(m moment) Headline {
 	}
 	stored := Side{
 		Tone:  ToneTruth,
-		Label: clipf("the %s is still", "%s 当前值", name),
+		Label: clipf("%s is still", "%s 当前值", m.topic.noun(name)),
 		Brief: Plain(name),
 		Value: i18n.New("unchanged", "暂无"),
 	}
-	for _, k := range m.world.KeysOf(m.timeline.Trace.Event(past.writes[0].step).Actor) {
+	for _, k := range m.world.KeysOf(m.timeline.Trace.Event(past.writes[first].step).Actor) {
 		if k.Key == name && k.Value != "" {
 			stored.Value = valueText(k)
 		}
@@ -250,7 +255,7 @@ func tokensHeadline(m moment) Headline {
 	writes := past.writesUpTo(m.world.Step)
 	if i := lastAccepted(writes, name); i != None {
 		stored.Value, stored.Tone = writes[i].content()
-		stored.Label = clipf("the %s has", "%s 当前值", name)
+		stored.Label = clipf("%s has", "%s 当前值", m.topic.noun(name))
 		if writes[i].checked {
 			stored.Note = clipf("token %d", "token %d", writes[i].Token)
 		}

@@ -12,11 +12,11 @@ import (
 // refusalIncidents returns the refusals of a lock that a client hears of, and the actions that fail.
 // A refusal that ends its action is one incident. A client that joins a queue, or has waited inside
 // the store, is not refused.
-func refusalIncidents(x *index, past *history) (list []Incident) {
+func refusalIncidents(x *index, about topic, past *history) (list []Incident) {
 	patience := 2 * delayFactor * fastestMessage(x.tl)
 	causes := map[int]*trace.Event{} // by the event that ends an action: the refusal that has led to it
 	for step, e := range x.events {
-		if failed := failure(past, e, causes[e.Step]); !failed.IsZero() {
+		if failed := failure(about, past, e, causes[e.Step]); !failed.IsZero() {
 			list = append(list, refusal(x, beforeClosing(x, step), causes[e.Step], failed))
 			continue
 		}
@@ -131,7 +131,7 @@ func nextAfterRefusal(tl *timeline.Timeline, reply *trace.Event, patience int64)
 
 // failure returns the label of an action that fails with e, or else none. refusal is the reply that
 // has led to it, or nil.
-func failure(past *history, e, refusal *trace.Event) sentence.Phrase {
+func failure(about topic, past *history, e, refusal *trace.Event) sentence.Phrase {
 	if e.Kind != trace.KindReturn {
 		return sentence.Phrase{}
 	}
@@ -140,7 +140,12 @@ func failure(past *history, e, refusal *trace.Event) sentence.Phrase {
 		return notAcquired(past, e, refusal)
 	case "deadlock":
 		return label("rolled-back")
-	case "timeout", "busy", "conflict", "sold-out", "already", "duplicate", "aborted":
+	case "sold-out":
+		if about.lesson {
+			return factLabel(e)
+		}
+		return label("gets-nothing")
+	case "timeout", "busy", "conflict", "already", "duplicate", "aborted":
 		return factLabel(e)
 	case "refused":
 		return label("sent-away")

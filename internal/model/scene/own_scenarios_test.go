@@ -51,7 +51,7 @@ store redis
 client A: work 9s
 fault partition A redis from 1s to 8s
 fault partition A redis from 2s to 3s`},
-		"oversoldResource": {"the u is -1 (oversold)", "should be -1", `
+		"oversoldResource": {"“u” is -1 (below its minimum)", "should be -1", `
 store redis
 resource p=7 min=0
 resource u=1 min=0
@@ -106,7 +106,7 @@ client B: at 500ms ` + twice + `; write n=2; release on=b`},
 		"later grant": {"write: rejected", "newer holder", `
 client A: at 1s acquire; write n=1; release
 client B: ` + twice + `; write n=2; release on=b`},
-		"accepted": {"the n has A's result", "stale write", `
+		"accepted": {"“n” has A's result", "stale write", `
 client A: acquire; work 2s; write n=1; release
 client B: at 500ms acquire on=b; write n=2; release on=b`},
 		"two holders": {"B has token 2", "[" + scene.SignLess + "]", `

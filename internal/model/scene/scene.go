@@ -51,6 +51,7 @@ type Run struct {
 	Tenure    i18n.Text            `json:"-"` // the noun for what a holder's claim rests on: "lease" or "session"
 
 	history *history // for its ending
+	topic   topic
 }
 
 // None stands for a missing lane.

@@ -57,14 +57,14 @@ func TestNew_headlineAndLines(t *testing.T) {
 		{"redis/18-semaphore-and-latch", "permits-that-end", 3100, "", "acting as holder B, C, D [=] redis says B, C, D (they share it)"},
 		{"redis/18-semaphore-and-latch", "counter", 4000, "", "acting as holder B, C [] redis says 3 taken [] but a permit is lost"},
 		{"redis/18-semaphore-and-latch", "latch", 200, "", "waiting 6 [] the count is 1"},
-		{"why/01-local-mutex", "local-mutex", 1, "A B", "sold 0 of 1 [] but more than one holder"},
-		{"why/01-local-mutex", "local-mutex", 10, "C", "sold 3 of 1"},
+		{"why/01-local-mutex", "local-mutex", 1, "A B", "“stock” is 1 [] but more than one holder"},
+		{"why/01-local-mutex", "local-mutex", 10, "C", "“stock” is -2 (below its minimum)"},
 		{"redis/05-watchdog", "watchdog", 10001, "A", "acting as holder A [=] redis says A (renewed: 30 s left)"},
 		{"redis/05-watchdog", "no-renewal", 75003, "redis", "acting as holder nobody [=] redis says nobody (earlier: two at work at once)"},
 		{"why/03-lock-and-transaction", "released-inside", 31, "postgres", "likes stored 1 […] wanted 1 (inserted, not committed: A)"},
 		{"database/06-deadlock-order", "call-order-postgres", 5, "A B", "A has mug (A waits for cup) [⇄] B has cup (B waits for mug)"},
 		{"database/10-skip-locked", "wait", 25, "W1 postgres postgres postgres", "the longest wait 10 ms [] clients waiting 3"},
-		{"database/11-optimistic-version", "unversioned", 23, "", "the balance is 110 [≠] it should be 130 (an update is lost)"},
+		{"database/11-optimistic-version", "unversioned", 23, "", "“balance” is 110 [≠] it should be 130 (an update is lost)"},
 	} {
 		r, step := at(t, c.id, c.variant, c.ms)
 		var lanes []string

@@ -27,7 +27,7 @@ func dataRows(x *index, about topic, keys []keyLife) (offers []rowCandidate) {
 	switch {
 	case len(rows) == 1 && x.tl.Role(first.Store) == trace.RoleResource:
 		return nil
-	case len(rows) == 1 && sells && first.Table != "" && first.Fact.ID() == "": // a number, unlike a seat
+	case len(rows) == 1 && about.lesson && sells && first.Table != "" && first.Fact.ID() == "": // a number, unlike a seat
 		rows[0].Name = i18n.New("stock", "库存")
 	case isLogEntry(first) && len(data[0]) == 1: // nobody has competed for it
 		rows = rows[1:]

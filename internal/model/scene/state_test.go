@@ -50,7 +50,7 @@ func TestRows_byNeed(t *testing.T) {
 		{"etcd/03", "queue", ""},
 		{"database/06", "sorted", ""},
 		{"database/11", "version-on-the-row", "balance = 100|120|130; version = v1|v2|v2 ≠ v1|v3"},
-		{"database/09", "nowait", "stock = 2|1|0"},
+		{"database/09", "nowait", "mug = 2|1|0"},
 		{"why/05", "clock-differs-more", "ledger = 1 row|2 rows; A's clock = 10 s ahead"},
 		{"why/08", "late-but-free", "seat = free|held for A|sold to A"},
 		{"fencing/03", "counter-lost", "counter = 1|2|down|1"},

@@ -13,16 +13,19 @@ import (
 type topic struct {
 	kind      string // a key of kinds
 	client    string // the client that the headline asks about; may be empty
+	resource  string // the one that the run is about; may be empty
 	permits   int    // of a semaphore, or 0
 	lesson    bool   // its author has chosen what to narrate
+	ownNames  bool   // neither a lesson nor the board has named the resources
 	waking    bool   // the run checks how waiters are woken
 	lockIsRow bool   // in a run about likes, the lock is a row in their database
 	questions []int  // the steps of the trace that a reader is asked to predict
 }
 
 func topicOf(rec *catalog.Recording, past *history) topic {
-	t := topic{permits: rec.Focus.Permits, lesson: rec.Focus.Headline != ""}
-	t.kind, t.client, _ = strings.Cut(headlineKind(rec.Focus, past), ":")
+	t := topic{permits: rec.Focus.Permits, lesson: rec.Focus.Headline != "", resource: past.mainResource()}
+	t.kind, t.client, _ = strings.Cut(headlineKind(rec.Focus, past, t.resource), ":")
+	t.ownNames = !t.lesson && rec.Focus.Ending == ""
 	t.lockIsRow = t.kind == "likes" && lockIsRow(past.Timeline)
 	t.waking = slices.Contains(past.Header.Checks, "no-herd") ||
 		slices.Contains(past.Header.Checks, "no-forgotten-waiter")
@@ -38,25 +41,31 @@ func (t topic) isLease() bool { return t.kind == "holders" || t.kind == "tokens"
 // fewChecks is the number of rules up to which each one tells what a run is about.
 const fewChecks = 6
 
-// headlineKind returns the lesson's kind of headline, or else the one that fits what the run checks.
-func headlineKind(focus catalog.Focus, h *history) string {
+// headlineKind returns the lesson's kind of headline, or else the one that fits what the run checks
+// and what its clients do to the resource.
+func headlineKind(focus catalog.Focus, h *history, resource string) string {
 	checks := h.Header.Checks
 	checked := func(rule string) bool { return slices.Contains(checks, rule) }
 	about := func(rule string) bool {
 		return checked(rule) && (len(checks) <= fewChecks || h.breaks(rule))
 	}
+	taken := h.isTakenFrom(resource)
 	switch {
 	case focus.Headline != "":
 		return focus.Headline
 	case focus.Permits > 1:
 		return "permits"
-	case (checked("no-oversell") || checked("no-lost-sale")) && h.first(verbs.Take, verbs.Buy) != nil && !about("no-long-wait"):
-		return "stock"
-	case checked("no-lost-update") && h.first(verbs.Change) != nil:
+	case taken && h.breaks("no-lost-update") && !h.breaks("no-oversell"):
+		return "sum"
+	case taken && (checked("no-oversell") || checked("no-lost-sale")) && !about("no-long-wait"):
+		return "left"
+	case checked("no-lost-update") && h.isAddedTo(resource):
 		return "sum"
 	case checked("no-duplicates") && h.first(verbs.Like, verbs.LockAndLike) != nil:
 		return "likes"
-	case checked("no-duplicates") && h.first(verbs.Enter) != nil, about("no-skipped-job"):
+	case checked("no-duplicates") && h.first(verbs.Enter) != nil && !h.breaks("no-skipped-job"):
+		return "entries"
+	case about("no-skipped-job"):
 		return "runs"
 	case about("no-herd") && len(h.wakes) > 0:
 		return "woken"

@@ -63,6 +63,7 @@ var phrases = phrasebook{
 	"gives-up":       {{"gives up", "放弃"}},
 	"no-reply":       {{"no reply", "没有响应"}},
 	"error":          {{"error", "出错"}},
+	"gets-nothing":   {{"gets nothing", "没有取到"}},
 	"rolled-back":    {{"rolled back", "被回滚"}},
 	"not-confirmed":  {{"not confirmed", "未确认"}},
 	"unlock-fails":   {{"unlock fails", "解锁失败"}},
