@@ -86,7 +86,7 @@ func byTime(a, b Failure) int { return cmp.Compare(a.At, b.At) }
 func unmet(res *runner.Result) (failures []Failure) {
 	for _, o := range res.Expects {
 		if o.Status == runner.Failed {
-			f := Failure{Variant: res.Variant, Line: o.Line, Text: o.Text, Got: o.Found(), At: o.At}
+			f := Failure{Variant: res.Variant, Line: o.Line, Text: o.Text, Got: o.Found() + o.Because("en"), At: o.At}
 			failures = append(failures, f)
 		}
 	}

@@ -61,11 +61,13 @@ func (m *momentFlags) setup(sc *script.Scenario) (catalog.Setup, error) {
 	return s, m.checkAtIn(sc, variant, !s.Change.IsZero())
 }
 
-// checkAtIn checks --at against a variant's marks. A change can take away a mark's step, so for a
-// changed run m.at becomes the mark's time.
+// checkAtIn checks --at against a variant's marks. A change can take away a mark at an instant, so for a
+// changed run m.at becomes that instant. A mark after a step stays.
 func (m *momentFlags) checkAtIn(sc *script.Scenario, variant string, changed bool) error {
 	marks := m.marks(sc, variant)
-	if i := slices.IndexFunc(marks, func(mark trace.Mark) bool { return mark.Name == m.at }); i >= 0 && changed {
+	i := slices.IndexFunc(marks, func(mark trace.Mark) bool { return mark.Name == m.at })
+	followsStep := slices.ContainsFunc(sc.StepMarks(), func(mark script.Mark) bool { return mark.Name.Text == m.at })
+	if i >= 0 && changed && !followsStep {
 		m.at = trace.Instant(marks[i].At)
 	}
 	return m.checkAt(trace.New(trace.Header{}, nil, marks))

@@ -182,7 +182,8 @@ func verdict(sc *script.Scenario, results []*runner.Result) error {
 	for _, r := range results {
 		for _, o := range r.Expects {
 			if o.Status == runner.Failed {
-				text := fmt.Sprintf("%s:%d (%s): %s, got %s", script.Printable(sc.File), o.Line, r.Variant, o.Text, o.Found())
+				text := fmt.Sprintf("%s:%d (%s): %s, got %s", script.Printable(sc.File), o.Line, r.Variant, o.Text,
+					o.Found()+o.Because("en"))
 				failed = append(failed, text)
 			}
 		}

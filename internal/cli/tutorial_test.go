@@ -13,9 +13,10 @@ func TestTutorial(t *testing.T) {
 	for _, found := range regexp.MustCompile("```\\w*\n([^`]+)```").FindAllStringSubmatch(page, -1) {
 		blocks = append(blocks, found[1])
 	}
-	if len(blocks) != 12 {
+	if len(blocks) != 14 {
 		t.Fatalf("the page has %d fenced blocks: update the cases below", len(blocks))
 	}
+	checkFirst := strings.NewReplacer("    acquire;\n", "", "stop;\n", "stop;\n    acquire;\n").Replace(blocks[9])
 	t.Chdir(t.TempDir())
 	for _, tt := range []struct {
 		name, command, file, want string
@@ -26,8 +27,10 @@ func TestTutorial(t *testing.T) {
 		{"variants", "run", blocks[2] + blocks[4], blocks[5], 0},
 		{"verdicts", "verify", blocks[6], "1 scenario, 2 variants: ok", 0},
 		{"failure", "verify", strings.Replace(blocks[6], "end = 1", "end = 2", 1), blocks[7], 1},
-		{"narration", "play --plain", blocks[9], "A holds the lock.", 0},
-		{"mistakes", "run", blocks[10], blocks[11], 2},
+		{"decision", "run", blocks[9], blocks[10], 0},
+		{"early check", "verify", checkFirst, "got violation no-lost-update\n", 1},
+		{"narration", "play --plain", blocks[11], "A holds the lock.", 0},
+		{"mistakes", "run", blocks[12], blocks[13], 2},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			write(t, "order.scn", tt.file)

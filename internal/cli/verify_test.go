@@ -53,7 +53,7 @@ func TestUpdateRecordsAndFormats(t *testing.T) {
 func TestStrayMark_isANoticeInEveryCommand(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write(t, "a.scn", mine+"mark moved at 1ms on redis GET when variant=del\ntell moved when variant=del: A looks.\n")
-	const want = `: move this mark: variant del has no step with "GET" of redis at 1ms`
+	const want = `: remove this mark, whose step never occurs: variant del has no step with "GET" of redis at 1ms`
 	for _, command := range []string{"verify", "run", "play --plain", "export -o a.html", "verify --update", "verify"} {
 		got := lockstep(append(strings.Fields(command), "a.scn")...)
 		if got.status != statusOK || !strings.Contains(got.stderr+got.stdout, want) || strings.Contains(got.stdout, "to record it again") {

@@ -37,3 +37,16 @@ func TestSharedScript(t *testing.T) {
 		}
 	}
 }
+
+func TestScript_decisions(t *testing.T) {
+	const script = `at 1s n = read paid · if n > 0 after 2s stop · work 2s "a · b  %s" fail · enter "x · write paid=$n`
+	want := i18n.New(
+		`at 1 s n = read paid · if n > 0, after 2 s return early · a · b  %s (2 s), then fail · enter "x · set paid to $n`,
+		`1 s 时 n = 读取 paid · 若 n > 0，则 2 s 后提前返回 · a · b  %s（2 s），然后失败 · 记下 "x · 把 paid 设为 $n`)
+	if got := sentence.Script(script); got != want {
+		t.Errorf("got %q", got)
+	}
+	if got := sentence.SharedScript([]string{script, script + " · exit"}); got != want {
+		t.Errorf("shared: %q", got)
+	}
+}

@@ -33,7 +33,7 @@ func (s *sections) observe(w *trace.World, e *trace.Event, log *grantLog, learne
 	switch {
 	case e.Kind == trace.KindSend:
 		s.sent[e.Msg] = s.current(e.Actor)
-	case e.Kind != trace.KindReturn:
+	case e.Kind != trace.KindReturn, e.Bypassed():
 	case verbs.Has(e.Act().Verb, verbs.Releases):
 		s.release(w, e.Actor, cmp.Or(e.Act().Options["on"], s.first))
 	default:

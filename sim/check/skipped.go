@@ -7,8 +7,8 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// noSkippedJob reports a run in which a client skipped its work and nobody else worked.
-// It treats all work in a run as one job.
+// noSkippedJob reports a run in which a client skipped its work for lack of the lock, and nobody else
+// worked. It treats all work in a run as one job.
 type noSkippedJob struct {
 	base
 	skipper string // the first client that skipped its work
@@ -19,7 +19,7 @@ func newNoSkippedJob(b base) Invariant { return &noSkippedJob{base: b} }
 
 func (n *noSkippedJob) Check(_ *trace.World, e *trace.Event) string {
 	switch {
-	case !verbs.Has(e.Act().Verb, verbs.Works):
+	case !verbs.Has(e.Act().Verb, verbs.Works), e.Bypassed():
 	case e.Kind == trace.KindCall:
 		n.worked = true
 	case e.Kind == trace.KindReturn && n.skipper == "": // skipped work ends without a call

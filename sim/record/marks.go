@@ -7,7 +7,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// Mark names an instant, or a step of it. It must not lie in the past.
+// Mark names an instant, or a step of it. A mark in the past must name an instant that has a step.
 func (r *Recorder) Mark(m trace.Mark) {
 	i, _ := slices.BinarySearchFunc(r.marks, m, func(a, b trace.Mark) int {
 		return cmp.Or(cmp.Compare(a.At, b.At), -1)

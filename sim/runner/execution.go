@@ -92,11 +92,7 @@ func (x *execution) run(ctx context.Context) (*trace.Trace, error) {
 	if err := x.k.Run(ctx); err != nil && !x.idledOut(err) {
 		return nil, x.explainEndless(err)
 	}
-	for _, m := range x.sc.Marks {
-		if x.applies(m.When) && m.At == nil {
-			x.rec.Mark(x.traceMark(m, x.k.Now()))
-		}
-	}
+	x.markAfterRun()
 	return x.rec.Finish(!x.stopped), nil
 }
 

@@ -1,13 +1,14 @@
 package runner
 
 import (
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/sim/internal/stage"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -32,6 +33,8 @@ type Outcome struct {
 	Got    string // in the words of the language
 	// Why explains Got where needed; usually empty.
 	Why string
+	// Skip is the fact of the expectation's step, if that was skipped and the expectation is not met.
+	Skip trace.Fact
 	// At is the virtual time of the step that shows why the expectation is not met; 0 if it is met.
 	At time.Duration
 }
@@ -42,6 +45,15 @@ func (o *Outcome) Found() string {
 		return o.Got
 	}
 	return o.Got + ", and " + o.Why
+}
+
+// Because returns the reason of Skip to append to Got, in Chinese if lang is "zh", or "" if there is none.
+func (o *Outcome) Because(lang string) string {
+	why := o.Skip.WhySkipped(lang)
+	if why == "" {
+		return ""
+	}
+	return i18n.New(", ", "，").In(i18n.Lang(lang)) + why
 }
 
 // judge compares a run with everything that the scenario expects of it.
@@ -55,6 +67,9 @@ func (x *execution) judge(t *trace.Trace) []Outcome {
 		o := Outcome{Line: e.Pos.Line, Text: e.String(), Got: got.text, Status: Met}
 		if !x.holds(got, &e) {
 			o.Status, o.At = x.failure(), x.momentOf(t, &e.Subject)
+			if r := x.nthStep(&e.Subject); r != nil && r.Outcome == "skipped" {
+				o.Skip = t.Event(r.Last).Fact
+			}
 		}
 		out = append(out, o)
 	}
@@ -161,19 +176,5 @@ func (p *plan) holds(got observed, e *script.Expect) bool {
 	if !numeric || len(got.numbers) != 1 || len(wantNumbers) != 1 {
 		return false
 	}
-	return compare(got.numbers[0], e.Op, wantNumbers[0])
-}
-
-func compare(got int64, op string, want int64) bool {
-	switch op {
-	case "<":
-		return got < want
-	case "<=":
-		return got <= want
-	case ">":
-		return got > want
-	case ">=":
-		return got >= want
-	}
-	panic(fmt.Sprintf("unchecked operator %q", op))
+	return stage.Compare(got.numbers[0], e.Op, wantNumbers[0])
 }

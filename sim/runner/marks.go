@@ -5,6 +5,7 @@ import (
 	"iter"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -27,20 +28,52 @@ func (x *execution) marks(t *trace.Trace) iter.Seq2[script.Mark, trace.Mark] {
 	}
 }
 
+// markAfterRun sets the marks whose instant only the run can tell: those after a step, and those at the end.
+func (x *execution) markAfterRun() {
+	for _, m := range x.sc.Marks {
+		if !x.applies(m.When) || m.At != nil {
+			continue
+		}
+		if m.After == nil {
+			x.rec.Mark(x.traceMark(m, x.k.Now()))
+		} else if r := x.nthStep(m.After); r != nil && r.Last > 0 {
+			x.rec.Mark(trace.Mark{Name: m.Name.Text, At: int64(r.Ended), Actor: m.After.Actor, Says: r.Verb, Step: r.Last})
+		}
+	}
+}
+
 // strayMarks reports marks whose instant or step does not occur in the run.
 func (x *execution) strayMarks(t *trace.Trace) (errs script.Errors) {
+	report := func(pos script.Pos, format string, args ...any) {
+		errs = append(errs, script.Error{File: x.sc.File, Pos: pos, Msg: fmt.Sprintf(format, args...)})
+	}
+	for _, m := range x.sc.StepMarks() {
+		if r := x.nthStep(m.After); x.applies(m.When) && (r == nil || r.Last == 0) {
+			report(m.After.Pos, "move this mark to an earlier step: in variant %s, %s never ends", x.variant.Name.Text, m.After)
+		}
+	}
 	for m, at := range x.marks(t) {
 		switch {
 		case at.At > t.Header().End:
-			errs = append(errs, x.neverReaches(t, x.sc.File, *m.At))
+			report(m.At.Pos, `move this mark to "end": %s`, x.neverReaches(t, x.sc.File, *m.At).Msg)
 		case lacksStep(t, at):
-			errs = append(errs, script.Error{File: x.sc.File, Pos: m.On.Pos, Msg: x.explainStray(t, at)})
+			report(m.On.Pos, "%s: %s", adviseMove(t, at), x.explainStray(t, at))
 		}
 	}
-	for i := range errs {
-		errs[i].Msg = "move this mark: " + errs[i].Msg
-	}
 	return errs
+}
+
+// adviseMove names the instant nearest to a stray mark at which its step occurs.
+func adviseMove(t *trace.Trace, m trace.Mark) string {
+	advice, nearest := "remove this mark, whose step never occurs", script.MaxTime+1
+	for step := 1; step <= t.Len(); step++ {
+		e, moved := t.Event(step), m
+		moved.At = e.At
+		if distance := time.Duration(e.At - m.At).Abs(); moved.Meets(e) && distance < nearest {
+			advice, nearest = "move this mark to "+trace.Instant(e.At), distance
+		}
+	}
+	return advice
 }
 
 // lacksStep reports whether a mark names a step that does not occur.

@@ -3,8 +3,10 @@ package runner
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 func TestAMarkIsOfTheStepThatItNames(t *testing.T) {
@@ -25,9 +27,11 @@ expect A.release = ok
 
 func TestRun_strayMarks(t *testing.T) {
 	for mark, want := range map[string]string{
-		"mark asked at 1ms on redis GET": `8:22: move this mark: variant v has no step with "GET" of redis at 1ms; ` +
+		"mark asked at 1ms on redis GET": `8:22: remove this mark, whose step never occurs: variant v has no step with "GET" of redis at 1ms; ` +
 			"there are: redis SET lock:x A#1 NX PX 1000",
-		"mark late at 1h": "8:14: move this mark: variant v never reaches 1h: everything has come to rest at 4ms",
+		"mark late at 1h": `8:14: move this mark to "end": variant v never reaches 1h: everything has come to rest at 4ms`,
+		"mark freed at 2ms on redis release.lua": `8:22: move this mark to 3ms: variant v has no step with "release.lua" of redis at 2ms; ` +
+			"there are: A SET lock:x A#1 NX PX 1000; A acquire: granted as A#1, until 1s; A release; A release.lua lock:x A#1 {lock:x}:released",
 	} {
 		sc := parse(t, head+"\nvariant v expect no-violation\nclient A: acquire; release\n"+mark+"\nexpect A.release = ok\n")
 		r, err := Run(t.Context(), sc, "v", Options{})
@@ -56,5 +60,48 @@ expect A.release = ok
 	_, err := Run(t.Context(), sc, "v", Options{})
 	if errs, ok := err.(script.Errors); !ok || len(errs) != 3 {
 		t.Errorf("got %v, want script.Errors with three mistakes", err)
+	}
+}
+
+func TestRun_markAfterStep(t *testing.T) {
+	sc := parse(t, `param w=1s
+resource x=0
+client A: acquire; work $w; write x=1; work 0s; work 0s; release
+client B: try; write x=2
+mark worked after A.work
+mark second after A.work#2
+mark third after A.work#3
+mark spared after B.write
+`)
+	for w, ended := range map[string]time.Duration{"1s": 1002 * time.Millisecond, "3s": 3002 * time.Millisecond} {
+		r, err := Run(t.Context(), sc, "default", Options{Set: map[string]string{"w": w}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		at := map[string]*trace.Event{}
+		for _, m := range r.Trace.Marks() {
+			at[m.Name] = r.Trace.Event(m.Step)
+		}
+		if e := at["worked"]; e.Text != "work: ok" || time.Duration(e.At) != ended {
+			t.Errorf("w=%s: the mark is at %v, %q", w, time.Duration(e.At), e.Text)
+		}
+		if second, third := at["second"], at["third"]; second.Kind != trace.KindReturn || third.Step != second.Step+2 {
+			t.Errorf("two equal steps of one instant are marked at %d and %d", second.Step, third.Step)
+		}
+		if e := at["spared"]; e.Actor != "B" || e.Fact.ID() != "skipped" {
+			t.Errorf("the mark of a skipped step is at %q", e.Text)
+		}
+	}
+}
+
+func TestRun_markAfterUnfinishedStep(t *testing.T) {
+	sc := parse(t, "client A: work 2s; work 1s\nfault crash A at 1s\nmark never after A.work#2\n")
+	r, err := Run(t.Context(), sc, "default", Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	const want = "test.scn:3:18: move this mark to an earlier step: in variant default, A.work#2 never ends"
+	if len(r.Trace.Marks()) > 0 || r.StrayMarks.Error() != want {
+		t.Errorf("marks: %v, stray: %v", r.Trace.Marks(), r.StrayMarks)
 	}
 }

@@ -39,12 +39,15 @@ func (p *plan) stageSetup() stage.Setup {
 func (p *plan) resolve(s script.Step) stage.Step {
 	out := stage.Step{
 		Verb: stage.FindVerb(s.Verb.Text), Options: map[string]string{}, After: p.optional(s.After),
-		Flags: texts(s.Flags), Line: s.Verb.Pos.Line, Col: s.Verb.Pos.Col,
+		Flags: texts(s.Flags), Label: s.Label, Into: s.Into.Text, Line: s.Verb.Pos.Line, Col: s.Verb.Pos.Col,
 	}
 	if s.At != nil {
 		out.At = new(p.duration(*s.At))
 	}
-	shown := script.Step{Verb: s.Verb, Flags: s.Flags}
+	if c := s.If; c != nil {
+		out.If = &stage.Condition{Variable: c.Variable.Text, Op: c.Op, Value: p.text(c.Value), BeforeDelay: c.BeforeDelay}
+	}
+	shown := script.Step{Verb: s.Verb, Flags: s.Flags, Label: s.Label}
 	for _, a := range s.Args {
 		a.Text = p.text(a)
 		shown.Args, out.Args = append(shown.Args, a), append(out.Args, a.Text)

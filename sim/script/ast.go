@@ -84,6 +84,11 @@ func (s *Scenario) FaultsOf(variant string) []Fault {
 	return only(variant, s.Faults, func(f *Fault) *[]Word { return &f.When })
 }
 
+// StepMarks returns the marks that follow a step. Unlike an instant, they keep their meaning in a changed run.
+func (s *Scenario) StepMarks() []Mark {
+	return slicex.Filter(s.Marks, func(m Mark) bool { return m.After != nil })
+}
+
 // Golden returns the recorded trace of a variant, or nil.
 func (s *Scenario) Golden(variant string) *Golden {
 	return slicex.FindPointer(s.Goldens, func(g *Golden) bool { return g.Variant.Text == variant })
@@ -129,10 +134,23 @@ type Step struct {
 	// At delays the step until a virtual time, After by a duration; at most
 	// one is set.
 	At, After *Value
+	If        *Condition // nil for a step without one
+	Into      Word       // the variable that keeps the result: n = read stock; empty for none
 	Verb      Word
 	Args      []Value   // positional arguments: work 400ms
 	Opts      []Setting // named arguments: acquire ttl=5s
 	Flags     []Word    // bare words after the arguments: work 5s until-lost
+	Label     string    // the name of a piece of work, without its quotes: work 2s "charge the card"
+}
+
+// Condition is "if VARIABLE OP VALUE" before a step.
+type Condition struct {
+	Variable Word
+	Op       string // =, !=, <, <=, >, >=
+	Value    Value  // a number, a $parameter or a $variable
+	// BeforeDelay means that "if" is written before the step's "at" or "after", which then applies only if
+	// the condition is true.
+	BeforeDelay bool
 }
 
 // Option returns the value of a named argument, and whether the step has it.
@@ -173,7 +191,9 @@ type Place struct {
 // Mark names an instant for the narration.
 type Mark struct {
 	Name Word
-	At   *Value // nil is the end of the run
+	// After is the step whose end the mark names. If it is nil, At is the instant, and a nil At is the end of the run.
+	After *Subject
+	At    *Value
 	// On names the actor of the marked step, and Says a part of its text. Without them the
 	// mark takes the last step of its instant.
 	On, Says Word

@@ -134,6 +134,10 @@ func (c *cursor) literal(w Word, t Type, what string) Value {
 			c.fail(v.Pos, "a name has to follow the $")
 			return v
 		}
+		if c.p.variables[name] {
+			c.fail(v.Pos, `%s is a variable: only "if", "write" and "change" take one`, v.Text)
+			return v
+		}
 		c.p.refs = append(c.p.refs, paramRef{name: name, pos: v.Pos, typ: t, what: what})
 		return v
 	}

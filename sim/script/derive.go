@@ -39,7 +39,7 @@ func (s *Scenario) ParseFault(v *Variant, name, text string) (Fault, error) {
 		return Fault{}, p.errs
 	}
 	src := source{name: Word{Pos: firstPos}, pos: firstPos}
-	src.addRow(textfile.Narrow(text), firstPos)
+	src.addRow(textfile.Narrow(text), nil, firstPos)
 	p.fault(src)
 	f := alone.Faults[0]
 	if len(f.When) > 0 {
@@ -103,13 +103,21 @@ func only[T any](variant string, items []T, when func(*T) *[]Word) []T {
 // perRow is how many steps or parameters reformat puts on a row, to stay below MaxLine.
 const perRow = 6
 
+// stepsPerRow returns perRow, or 1 for a client with variables or labels, whose steps can be long.
+func stepsPerRow(c *Client) int {
+	if slices.ContainsFunc(c.Steps, func(st Step) bool { return st.Into.Text != "" || st.Label != "" }) {
+		return 1
+	}
+	return perRow
+}
+
 // reformat replaces the layout of s with the canonical one and returns the text.
 func (s *Scenario) reformat() []byte {
 	s.lines = nil
 	for _, l := range s.layout() {
 		if l.directive == "client" {
 			l.rows = nil
-			for steps := range slices.Chunk(s.Clients[l.from].Steps, perRow) {
+			for steps := range slices.Chunk(s.Clients[l.from].Steps, stepsPerRow(&s.Clients[l.from])) {
 				l.rows = append(l.rows, row{steps: len(steps)})
 			}
 		}

@@ -14,6 +14,7 @@ func FuzzParse(f *testing.F) {
 		f.Add(string(src))
 	}
 	f.Add(base)
+	f.Add(base + deciding)
 	f.Add("variant only expect violaton mutual-exclusion\nclient A: aquire; work 400; release\n")
 	for _, src := range []string{
 		"title a\rfoo\rbar", "\xff\xfe\x00\x4e\x00\x4e\x00\x4e\x00\x4e\x01\x00", " title x\n\u3000client A: try",

@@ -6,22 +6,54 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 )
 
 const (
-	noBranches = `steps have no conditions: after a refused "try" they are skipped up to the next attempt; ` +
-		`"try or-continue" runs them anyway, and "try or-stop" skips later attempts too`
-	noLoops = `steps have no loops: repeat the steps, or write "acquire", which waits for the lock`
-	noSleep = `write "after 1s STEP" to delay a step, or "work 1s"`
+	noElse = `there is no "else": write a second "if" with the opposite condition, as in ` +
+		`"got = try; if got = 1 work 1s; if got = 0 stop"`
+	oneCondition = `a condition is one comparison, directly before one step: "n = read stock; if n = 0 stop"`
+	noArithmetic = `steps do no arithmetic: "change stock=-1" adds to a resource`
+	noLoops      = `steps have no loops: repeat the steps, or write "acquire", which waits for the lock`
+	noSleep      = `write "after 1s STEP" to delay a step, or "work 1s"`
+	noSQL        = `steps are no SQL: declare a "resource", and use "read", "write" or "change"`
 )
 
-// foreignVerbs maps words from programming languages to the way that works in a scenario.
-var foreignVerbs = map[string]string{
-	"if": noBranches, "else": noBranches, "unless": noBranches, "then": noBranches,
-	"for": noLoops, "while": noLoops, "loop": noLoops, "repeat": noLoops, "retry": noLoops,
-	"sleep": noSleep, "wait": noSleep,
-	"lock": `write "acquire" or "try"`, "unlock": `write "release"`,
-	"pause": `a pause is a fault, such as "fault pause A at 1s for 5s"`,
+// foreignVerb returns the way that works in a scenario for a word from a programming language, or "".
+func foreignVerb(word string) string {
+	switch strings.ToLower(word) {
+	case "else", "elif", "elseif":
+		return noElse
+	case "if", "unless", "then", "and", "or", "&&", "||", "{":
+		return oneCondition
+	case "return", "break":
+		return `write "stop"`
+	case "for", "while", "loop", "repeat", "retry":
+		return noLoops
+	case "sleep", "wait":
+		return noSleep
+	case "lock":
+		return `write "acquire" or "try"`
+	case "unlock":
+		return `write "release"`
+	case "pause":
+		return `a pause is a fault, such as "fault pause A at 1s for 5s"`
+	case "select", "insert", "update", "delete", "begin", "commit", "rollback":
+		return noSQL
+	}
+	return ""
+}
+
+// misplacedWord explains a word that follows a verb but is none of its flags, or returns "".
+func misplacedWord(v *verbs.Verb, word string) string {
+	hint := foreignVerb(word)
+	switch {
+	case hint == noElse, hint == oneCondition:
+		return hint
+	case v.Label && suggest.DidYouMean(word, v.Flags) == "" && verbs.Of(word) == verbs.Unknown:
+		return fmt.Sprintf("known: %s, and a name in double quotes", strings.Join(v.Flags, ", "))
+	}
+	return ""
 }
 
 const serverFaults = `faults include "pause %[1]s at T for D" and, on most stores, "kill %[1]s at T"`

@@ -99,7 +99,7 @@ func TestMistakesInOneLine(t *testing.T) {
 		{"client C:", `12:10: expected a step, found nothing`},
 		{"client C: acquire;", `12:19: expected a step, found nothing`},
 		{"client C: acquire;; release", `12:19: expected a step, found nothing`},
-		{"client C: if ok", `12:11: unknown verb "if": ` + noBranches},
+		{"client C: if ok", `12:14: no earlier step of this client sets "ok": set it first, as in "ok = read RESOURCE" or "ok = try"`},
 		{"client C: unlock", `12:11: unknown verb "unlock": write "release"`},
 		{"client C: try or-stop or-continue", `12:23: "or-stop" and "or-continue" exclude each other`},
 		{"client C: write stock=+1", `12:23: write sets a value and takes no plus sign: "change" adds to it`},
@@ -168,7 +168,7 @@ func TestMistakesInOneLine(t *testing.T) {
 		{"fault crash A at 5s when variant", `12:33: expected "=", found nothing`},
 		{"fault crash A at 5s wehn variant=one", `12:21: unexpected "wehn": did you mean "when"?`},
 
-		{"mark m", `12:7: expected "at", found nothing`},
+		{"mark m", `12:7: expected "at" or "after", found nothing`},
 		{"mark m at 5s when variant=", `12:27: expected a variant, found nothing`},
 		{"mark m at 5s on", `12:16: expected a client, store or resource, found nothing`},
 		{"mark m at 5s on Q", `12:17: unknown client, store or resource "Q": known: A, B, D, redis, stock`},

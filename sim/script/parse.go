@@ -52,6 +52,9 @@ type parser struct {
 	roster *roster         // of the whole file, once that is known
 	refs   []paramRef
 	uses   []use
+
+	variables map[string]bool // those that the client being read has set so far
+	assigned  []Word          // the variables of all clients, each where its client first sets it
 }
 
 // paramRef is an occurrence of $name.
@@ -100,6 +103,14 @@ func (p *parser) unknown(pos Pos, what, word string, known []string) {
 	p.fail(pos, "%s", unknown(what, word, known))
 }
 
+// similar returns the suggestion for a misspelt word, to append to a message, or "".
+func (p *parser) similar(word string, known []string) string {
+	if len(p.errs) >= maxSuggestions {
+		return ""
+	}
+	return suggest.DidYouMean(word, known)
+}
+
 // line reads the next line with its continuation rows or its body.
 func (p *parser) line() {
 	text := normalize(p.input[p.n])
@@ -108,7 +119,7 @@ func (p *parser) line() {
 	case trimmed == "" || trimmed[0] == '#':
 		p.n++
 		p.scn.lines = append(p.scn.lines, line{comment: trimmed})
-	case isSpace(text[0]) && !beginsDirective(trimmed):
+	case isSpace(text[0]) && findDirective(firstWord(text)) == nil:
 		p.n++
 		p.fail(Pos{Line: p.n, Col: 1},
 			"a line that starts with white space goes on with a client whose line before ends in \";\" or \":\"")
@@ -117,9 +128,9 @@ func (p *parser) line() {
 	}
 }
 
-// beginsDirective reports whether the first word of a line names a directive.
-func beginsDirective(text string) bool {
-	return findDirective(text[:strings.IndexAny(text+" ", " \t")]) != nil
+func firstWord(line string) string {
+	line = strings.TrimLeft(line, " \t")
+	return line[:strings.IndexAny(line+" ", " \t")]
 }
 
 func (p *parser) directive() {

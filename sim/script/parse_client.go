@@ -31,7 +31,7 @@ func (c *cursor) spaceAfterColon() {
 		}
 		before, after, glued := strings.Cut(t.text, ":")
 		isVerb := verbs.Of(after) != verbs.Unknown
-		beginsStep := isVerb || after == "at" || after == "after"
+		beginsStep := isVerb || after == "at" || after == "after" || after == "if"
 		if glued && (n == 0 || beginsStep) {
 			c.fail(t.pos.shift(len(before)+1), "a blank is missing after the colon")
 			return
@@ -43,6 +43,8 @@ func (c *cursor) spaceAfterColon() {
 // others.
 func (p *parser) steps(toks []token, pos Pos) []Step {
 	var out []Step
+	p.variables = map[string]bool{}
+	defer func() { p.variables = nil }()
 	for {
 		end := slices.IndexFunc(toks, func(t token) bool { return t.punct && t.text == ";" })
 		if end < 0 {
@@ -62,20 +64,22 @@ func (p *parser) step(toks []token, pos Pos, before []Step) Step {
 		c.expected("a step")
 		return st
 	}
-	c.delay(&st)
-	if t := c.peek(); foreignVerbs[t.text] != "" {
-		c.fail(t.pos, "unknown verb %q: %s", t.text, foreignVerbs[t.text])
+	c.prefixes(&st)
+	defer p.setVariable(st.Into) // only later steps can use it
+	if t := c.peek(); foreignVerb(t.text) != "" {
+		c.fail(t.pos, "unknown verb %q: %s", t.text, foreignVerb(t.text))
 	}
 	st.Verb = c.oneOf("verb", verbNames)
 	v := verbs.Of(st.Verb.Text)
 	if v == verbs.Unknown {
 		return st
 	}
-	if n := len(before); n > 0 {
+	if n := len(before); n > 0 && before[n-1].If == nil {
 		if last := verbs.Of(before[n-1].Verb.Text); last.Has(verbs.Ends) {
 			c.fail(st.Verb.Pos, "nothing can follow %q: the client does nothing more", last.Name)
 		}
 	}
+	c.checkResult(v, st)
 	c.arguments(v, &st)
 	for c.more() {
 		c.extra(v, &st)
@@ -83,16 +87,27 @@ func (p *parser) step(toks []token, pos Pos, before []Step) Step {
 	return st
 }
 
-// delay reads "at T" or "after D".
-func (c *cursor) delay(st *Step) {
-	switch {
-	case c.accept("at"):
-		st.At = new(c.value(TypeDuration, "an instant such as 100ms"))
-	case c.accept("after"):
-		st.After = new(c.value(TypeDuration, "a duration such as 100ms"))
+// prefixes reads what may precede a verb: a delay and a condition in either order, and then "NAME =".
+func (c *cursor) prefixes(st *Step) {
+	for c.more() && !c.assigns() {
+		switch pos, delayed := c.peek().pos, st.At != nil || st.After != nil; {
+		case delayed && (c.is("at") || c.is("after")):
+			c.fail(pos, `a step has "at" or "after" only once`)
+		case st.If != nil && c.is("if"):
+			c.fail(pos, `a step has "if" only once`)
+		case c.accept("at"):
+			st.At = new(c.value(TypeDuration, "an instant such as 100ms"))
+		case c.accept("after"):
+			st.After = new(c.value(TypeDuration, "a duration such as 100ms"))
+		case c.accept("if"):
+			st.If = c.condition()
+			st.If.BeforeDelay = c.is("at") || c.is("after")
+		default:
+			return
+		}
 	}
-	if (st.At != nil || st.After != nil) && (c.is("at") || c.is("after")) {
-		c.fail(c.peek().pos, "a step has \"at\" or \"after\" only once")
+	if c.assigns() {
+		st.Into = c.variable()
 	}
 }
 
@@ -113,22 +128,26 @@ func (c *cursor) arguments(v *verbs.Verb, st *Step) {
 	}
 }
 
-// assigned reads the number after "NAME=". That of change may have a plus sign, as in runs.
+// assigned reads the number or the variable after "NAME=". That of change may have a plus sign, as in runs.
 func (c *cursor) assigned(v *verbs.Verb) Value {
-	w := c.word("a number")
+	w := c.word(aNumber)
 	digits, plus := strings.CutPrefix(w.Text, "+")
 	switch n, err := parseInteger(digits); {
 	case !plus || err != nil || n < 0:
-		return c.literal(w, TypeInteger, "a number")
+		return c.numberOrVariable(w)
 	case v != verbs.Change:
 		c.fail(w.Pos, `%s sets a value and takes no plus sign: "change" adds to it`, v.Name)
 	}
 	return Value(w)
 }
 
-// extra reads an option or a flag.
+// extra reads an option, a flag or a label.
 func (c *cursor) extra(v *verbs.Verb, st *Step) {
 	w := c.word("an option of " + v.Name)
+	if v.Label && isLabel(w.Text) {
+		c.label(st, w)
+		return
+	}
 	if !c.accept("=") {
 		c.flag(v, st, w)
 		return
@@ -170,6 +189,8 @@ func (c *cursor) flag(v *verbs.Verb, st *Step, w Word) {
 	case c.failed:
 	case slices.Contains(argNames(v.Options), w.Text):
 		c.fail(w.Pos, "option %q lacks its value: write %s=VALUE", w.Text, w.Text)
+	case !slices.Contains(v.Flags, w.Text) && misplacedWord(v, w.Text) != "":
+		c.fail(w.Pos, "unknown argument of %s %q: %s", v.Name, w.Text, misplacedWord(v, w.Text))
 	case !slices.Contains(v.Flags, w.Text):
 		c.unknown(w.Pos, "argument of "+v.Name, w.Text, slices.Concat(argNames(v.Options), v.Flags))
 	case slices.ContainsFunc(st.Flags, func(f Word) bool { return f.Text != w.Text && onRefusal(f) && onRefusal(w) }):

@@ -147,8 +147,16 @@ func (c *cursor) changed() Word {
 
 func (p *parser) mark(src source) {
 	c := src.cursor(p)
-	m := Mark{Name: c.name("the name of a mark"), At: c.at()}
-	if c.accept("on") {
+	m := Mark{Name: c.name("the name of a mark")}
+	switch {
+	case c.accept("after"):
+		m.After = c.markedStep()
+	case c.accept("at"):
+		m.At = c.instantOrEnd()
+	default:
+		c.expected(`"at" or "after"`)
+	}
+	if m.After == nil && c.accept("on") {
 		m.On = c.use(useLane)
 		if c.more() && !c.is("when") {
 			m.Says = c.word("a word of the step")
@@ -157,4 +165,18 @@ func (p *parser) mark(src source) {
 	m.When = c.when()
 	c.finish()
 	p.scn.Marks = append(p.scn.Marks, m)
+}
+
+// markedStep reads CLIENT.VERB[#N].
+func (c *cursor) markedStep() *Subject {
+	const example = "a step such as A.write or A.write#2"
+	w := c.word(example)
+	s := Subject{Pos: w.Pos}
+	if strings.Count(w.Text, ".") == 1 && TypeDuration.check(w.Text) != nil {
+		c.clientSubject(&s, w)
+	}
+	if s.Name != "step" {
+		c.fail(w.Pos, "expected %s, found %q", example, w.Text)
+	}
+	return &s
 }

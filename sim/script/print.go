@@ -1,6 +1,7 @@
 package script
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
@@ -73,6 +74,9 @@ func printFault(f Fault) string { return f.String() + condition(f.When) }
 
 func printMark(m Mark) string {
 	out := m.Name.Text + " at " + orEnd(m.At)
+	if m.After != nil {
+		out = m.Name.Text + " after " + m.After.String()
+	}
 	if m.On.Text != "" {
 		out += " on " + m.On.Text
 	}
@@ -95,9 +99,21 @@ func (st Step) String() string {
 	case st.After != nil:
 		parts = append(parts, "after", st.After.Text)
 	}
+	switch {
+	case st.If != nil && st.If.BeforeDelay:
+		parts = slices.Insert(parts, 0, st.If.String())
+	case st.If != nil:
+		parts = append(parts, st.If.String())
+	}
+	if st.Into.Text != "" {
+		parts = append(parts, st.Into.Text, "=")
+	}
 	parts = append(parts, st.Verb.Text)
 	for _, arg := range st.Args {
 		parts = append(parts, arg.Text)
+	}
+	if st.Label != "" {
+		parts = append(parts, `"`+st.Label+`"`)
 	}
 	for _, opt := range st.Opts {
 		parts = append(parts, printSetting(opt))
@@ -105,6 +121,9 @@ func (st Step) String() string {
 	parts = append(parts, texts(st.Flags)...)
 	return strings.Join(parts, " ")
 }
+
+// String returns the condition as written, with its "if".
+func (c Condition) String() string { return "if " + c.Variable.Text + " " + c.Op + " " + c.Value.Text }
 
 // String returns the expectation as written, without "expect" and the condition.
 func (e Expect) String() string {

@@ -40,7 +40,8 @@ func referencePage(text string) []byte {
 	// Writing to memory cannot fail, and the tests catch mistakes in the template.
 	_ = t.Execute(&out, map[string]any{
 		"Directives": Directives(), "Verdicts": Verdicts(), "Outcomes": Outcomes(),
-		"Verbs": verbEntries(false), "ServiceVerbs": verbEntries(true),
+		"Refusable": verbsWith(verbs.CanBeRefused),
+		"Verbs":     verbEntries(false), "ServiceVerbs": verbEntries(true),
 		"Params": paramLists(false), "LessonParams": paramLists(true),
 		"Faults": Faults(), "Subjects": Subjects(), "Invariants": Invariants(),
 		"DefaultInvariants": defaultInvariants(), "Kinds": groupKinds(), "Stores": Stores(),

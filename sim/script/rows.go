@@ -11,8 +11,9 @@ import (
 type source struct {
 	name Word
 	// rest is the first row after the name, without its comment. It starts at pos.
-	rest string
-	pos  Pos
+	rest   string
+	pos    Pos
+	labels []string // those that rest hides
 	// toks are the tokens of all rows; only clients can have more than one row.
 	toks     []token
 	comments []string
@@ -36,13 +37,14 @@ func (src source) layout(s *Scenario) []row {
 
 // firstRow takes the next line of the input as the start of a directive.
 func (p *parser) firstRow() source {
-	indented, comment, start := p.takeRow()
+	isClient := firstWord(normalize(p.input[p.n])) == "client"
+	indented, comment, labels, start := p.takeRow(isClient)
 	code := strings.TrimLeft(indented, " \t")
 	start = start.shift(len(indented) - len(code))
 	n := strings.IndexAny(code+" ", " \t")
 	return source{
 		name: Word{Text: code[:n], Pos: start},
-		rest: code[n:], pos: start.shift(n),
+		rest: code[n:], pos: start.shift(n), labels: labels,
 		comments: []string{comment},
 	}
 }
@@ -50,28 +52,34 @@ func (p *parser) firstRow() source {
 // readRows splits the first row into tokens. If the directive can be continued, it also reads each
 // indented row that follows a row ending in ";" or ":". So no step spans two rows.
 func (p *parser) readRows(src *source, continued bool) {
-	src.addRow(src.rest, src.pos)
+	src.addRow(src.rest, src.labels, src.pos)
 	for continued && src.open() && p.n < len(p.input) && p.indented() {
-		code, comment, pos := p.takeRow()
-		src.addRow(code, pos)
+		code, comment, labels, pos := p.takeRow(true)
+		src.addRow(code, labels, pos)
 		src.comments = append(src.comments, comment)
 	}
 }
 
-// takeRow consumes the next line and splits off its comment.
-func (p *parser) takeRow() (code, comment string, pos Pos) {
-	code, comment = splitComment(normalize(p.input[p.n]))
+// takeRow consumes the next line and splits off its comment. In a client's row it also hides the labels.
+func (p *parser) takeRow(ofClient bool) (code, comment string, labels []string, pos Pos) {
+	text := p.input[p.n]
+	if ofClient {
+		text, labels = hideLabels(text)
+	}
+	code, comment = splitComment(normalize(text))
 	p.n++
 	pos = Pos{Line: p.n, Col: 1}
 	if len(code) > MaxLine {
 		p.fail(pos.shift(MaxLine), "the line is longer than 1,000 bytes")
 		code = code[:MaxLine]
 	}
-	return code, comment, pos
+	return code, comment, labels, pos
 }
 
-func (src *source) addRow(code string, pos Pos) {
-	src.toks = append(src.toks, lex(code, pos)...)
+func (src *source) addRow(code string, labels []string, pos Pos) {
+	toks := lex(code, pos)
+	showLabels(toks, labels)
+	src.toks = append(src.toks, toks...)
 }
 
 // open reports whether the last token is ";" or ":".

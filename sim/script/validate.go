@@ -30,6 +30,7 @@ func (p *parser) validate() {
 	p.stores()
 	p.end()
 	p.references()
+	p.variableNames()
 	p.known()
 	p.conditions()
 	p.narration()
@@ -112,6 +113,8 @@ func (p *parser) references() {
 	for _, r := range p.refs {
 		i := slices.IndexFunc(all, isNamed(r.name))
 		switch {
+		case i < 0 && p.parsed("param") && r.what == aNumber:
+			p.fail(r.pos, "unknown parameter %q, and no earlier step sets it%s", r.name, p.similar(r.name, paramNames(all)))
 		case i < 0 && p.parsed("param"):
 			p.unknown(r.pos, "parameter", r.name, paramNames(all))
 		case i >= 0 && !fits(all[i].Type, r.typ):

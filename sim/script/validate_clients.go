@@ -10,7 +10,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/internal/stage"
 )
 
-// conditions checks that the clients of faults and expectations take part, and
+// conditions checks that the clients of faults, marks and expectations take part, and
 // have the steps that are asked for, wherever the line applies.
 func (p *parser) conditions() {
 	if !p.parsed("client", "variant") {
@@ -25,6 +25,9 @@ func (p *parser) conditions() {
 		}
 	}
 	p.faultConditions(participants)
+	for _, m := range p.scn.StepMarks() {
+		p.checkSubject(participants, *m.After, m.When)
+	}
 	for _, e := range p.scn.Expects {
 		p.checkSubject(participants, e.Subject, e.When)
 	}

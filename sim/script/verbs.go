@@ -23,6 +23,11 @@ func verbEntries(service bool) []Entry {
 
 var verbNames = names(Verbs())
 
+// verbsWith returns the names of the verbs that have one of the traits.
+func verbsWith(traits verbs.Trait) []string {
+	return slicex.Filter(verbNames, func(name string) bool { return verbs.Has(name, traits) })
+}
+
 // usage returns the syntax of a verb's arguments, options and flags.
 func usage(v *verbs.Verb) string {
 	parts := argNames(v.Args)
@@ -30,6 +35,9 @@ func usage(v *verbs.Verb) string {
 		parts[0] += "=VALUE"
 	}
 	var optional []string
+	if v.Label {
+		optional = append(optional, `["TEXT"]`)
+	}
 	for _, o := range v.Options {
 		optional = append(optional, "["+o.Name+"="+Type(o.Type).placeholder()+"]")
 	}
@@ -62,7 +70,7 @@ func Outcomes() []Entry {
 		{Name: "aborted", Summary: "an earlier error had aborted the transaction (rowlock.ErrAborted)"},
 		{Name: "refused", Summary: "the request was refused without a reason"},
 		{Name: "unknown", Summary: "the outcome could not be found out (lock.ErrUnknownOutcome)"},
-		{Name: "skipped", Summary: "the step did not run because an earlier attempt did not get the lock"},
+		{Name: "skipped", Summary: "the step did not run: the client did not get the lock, has returned early, or its `if` was false"},
 		{Name: "waiting", Summary: "the step was still in progress when the run ended"},
 		{Name: "error", Summary: "any other error, such as a lost connection"},
 	}

@@ -40,7 +40,8 @@ func edited(s runner.Settings, d Deviation) (*script.Scenario, error) {
 	for i := range sc.Variants {
 		sc.Variants[i].Verdict, sc.Variants[i].Violates = script.NoVerdict, nil
 	}
-	sc.Marks, sc.Measures, sc.Expects, sc.Goldens = nil, nil, nil, nil
+	sc.Marks, sc.Tells, sc.Asks = sc.StepMarks(), nil, nil
+	sc.Measures, sc.Expects, sc.Goldens = nil, nil, nil
 	return &sc, nil
 }
 
@@ -71,6 +72,14 @@ func (d Deviation) edit(steps []script.Step, params map[string]string) ([]script
 		i, err := d.find(steps, verbs.Release)
 		if err != nil {
 			return nil, err
+		}
+		for j := range steps[:i] { // a stop would skip the exit, and leave the client holding its lock
+			if verbs.Has(steps[j].Verb.Text, verbs.Returns) {
+				steps[j].Verb.Text = verbs.Exit.Name
+				if steps[j].If == nil {
+					return steps[:j+1], nil
+				}
+			}
 		}
 		return append(steps[:i], script.Step{
 			At: steps[i].At, After: steps[i].After, Verb: script.Word{Text: verbs.Exit.Name},

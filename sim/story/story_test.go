@@ -104,3 +104,30 @@ func TestSave_wholeFiles(t *testing.T) {
 		t.Errorf("left behind: %v", entries)
 	}
 }
+
+func TestFile_keepsDecisions(t *testing.T) {
+	base := parse(t, []byte(`resource done=1
+client A: acquire; n = read done; if n = 1 stop; work 1s "pay; #1"; release
+client B: at 1s acquire; release
+mark checked after A.read
+mark early at 1ms
+`))
+	for _, tt := range []struct {
+		d    Deviation
+		want []string
+	}{
+		{Deviation{Class: Shift, Actor: "A", Length: time.Millisecond}, []string{"n = read done;", "if n = 1 stop;", `work 1s "pay; #1";`}},
+		// A stop would skip the exit, and A would keep its lock for ever.
+		{Deviation{Class: Exit, Actor: "A"}, []string{"if n = 1 exit;"}},
+	} {
+		file, err := base.With(tt.d).File(t.Context())
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, want := range append(tt.want, "mark checked after A.read") {
+			if !strings.Contains(string(file), want) || strings.Contains(string(file), "early") {
+				t.Errorf("%v: want %q, and no mark at an instant, in\n%s", tt.d, want, file)
+			}
+		}
+	}
+}

@@ -12,6 +12,23 @@ type Action struct {
 	Args    []string          `json:"args,omitempty"`
 	Options map[string]string `json:"options,omitempty"` // every NAME=VALUE
 	Flags   []string          `json:"flags,omitempty"`
+	Label   string            `json:"label,omitempty"` // the scenario's name for a piece of work
+}
+
+// Variable is one of a client's variables.
+type Variable struct {
+	Name  string `json:"name"`
+	Value string `json:"value"` // a whole number, or [Null]
+}
+
+// Null is the value of a variable whose step was skipped, or has read nothing.
+const Null = "NULL"
+
+// Bypassed reports whether e stands for a step that the script itself has left out, by an "if" or a "stop". It is
+// false for a step that is skipped because the client did not get the lock.
+func (e *Event) Bypassed() bool {
+	id := e.Fact.ID()
+	return id == "skipped-if" || id == "skipped-null" || id == "skipped-returned"
 }
 
 // Command is the content of a message.

@@ -103,6 +103,10 @@ type Event struct {
 	// ActsFor is the owner id of another client's grant that this action releases
 	// (KindCall).
 	ActsFor string `json:"acts_for,omitempty"`
+	// Tested is the variable whose "if" has let the action begin (KindCall).
+	Tested *Variable `json:"tested,omitempty"`
+	// Kept is the variable that keeps the action's result (KindReturn).
+	Kept *Variable `json:"kept,omitempty"`
 
 	Peer string `json:"peer,omitempty"` // the other end of a message
 	// Msg is the exchange it belongs to: request, execution, answer; 0 if none.
@@ -331,7 +335,7 @@ type Mark struct {
 	// match any step.
 	Actor string `json:"actor,omitempty"`
 	Says  string `json:"says,omitempty"`
-	// Step is the last such step. In a record without one it is the last one at At,
+	// Step is the last such step, unless it already names one. In a record without one it is the last one at At,
 	// the first one after At, or the last one of the run if there is none later.
 	Step int `json:"step"`
 }

@@ -75,7 +75,7 @@ func (t *Trace) UncheckedOverlap() (o Overlap, found bool) {
 // follow updates the section of client a after its event e.
 func (s section) follow(e *Event, a *ActorView, mainLock string) {
 	switch act := e.Act(); {
-	case e.Kind != KindReturn:
+	case e.Kind != KindReturn, e.Bypassed():
 	case verbs.Has(act.Verb, verbs.Releases|verbs.Wraps):
 		maps.DeleteFunc(s, func(lock string, _ bool) bool {
 			return verbs.Is(act.Verb, verbs.Press) || lock == cmp.Or(act.Options["on"], mainLock)

@@ -89,9 +89,12 @@ func (t *Trace) Event(step int) *Event { return &t.events[step-1] }
 // Marks returns the named instants in order of time and steps. They must not be changed.
 func (t *Trace) Marks() []Mark { return t.marks }
 
-// markStep returns the last step that matches a mark, else the last at its instant, else
-// the next.
+// markStep returns the mark's own step if that matches, else the last step that does, else the last at its
+// instant, else the next.
 func (t *Trace) markStep(m Mark) int {
+	if m.Says != "" && 0 < m.Step && m.Step <= len(t.events) && m.Meets(t.Event(m.Step)) {
+		return m.Step
+	}
 	last := t.StepBefore(m.At)
 	for i := last; i > 0 && t.events[i-1].At == m.At; i-- {
 		if m.Meets(&t.events[i-1]) {

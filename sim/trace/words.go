@@ -18,6 +18,7 @@ type wording struct {
 	text      i18n.Text
 	short     i18n.Text // abbreviations, longest first, separated by bars
 	sentence  i18n.Text // {0} is the actor
+	reason    i18n.Text // why an action was skipped
 	predicate bool      // text follows the actor's name
 	duration  int       // the number of the argument that is a duration, or 0
 }
@@ -38,9 +39,11 @@ func outcome(id, en, zh string) wording {
 
 // skipped words the reason for skipping an action whose verb is {1}.
 func skipped(id, en, zh string) wording {
-	return fact(id, "{1}: skipped, "+en, "{1}：跳过，"+zh).
+	w := fact(id, "{1}: skipped, "+en, "{1}：跳过，"+zh).
 		orShort("{1}: skipped|skipped|skip", "{1}：跳过|跳过").
 		orSentence("{0} skips “{1}”, because "+en+".", "{0} 跳过 {1} 这一步，"+zh+"。")
+	w.reason = i18n.New("because "+en, zh)
+	return w
 }
 
 func (w wording) orShort(en, zh string) wording {
@@ -118,6 +121,12 @@ func (f Fact) Short(lang string) []string {
 // none.
 func (f Fact) Sentence(lang, actor string) string {
 	return fill(f.wording().sentence, i18n.Lang(lang), actor, f.appendArgs(nil, i18n.Lang(lang)))
+}
+
+// WhySkipped returns the reason of a skipped action, such as "because the lock was not granted", or "" for any
+// other fact.
+func (f Fact) WhySkipped(lang string) string {
+	return fill(f.wording().reason, i18n.Lang(lang), "", f.appendArgs(nil, i18n.Lang(lang)))
 }
 
 // Predicate reports whether the fact's words can follow its actor's name, as "is paused

@@ -27,6 +27,9 @@ var eventWords = []wording{
 	skipped("skipped", "the lock was not granted", "因为没拿到锁"),
 	skipped("skipped-nested", "the last request was not granted", "因为最近一次加锁没成功"),
 	skipped("skipped-stopped", "the client has stopped", "因为客户端已停止"),
+	skipped("skipped-returned", "the client has returned early", "因为客户端已提前返回"),
+	skipped("skipped-if", "{2} is {3} and “if {4}” is false", "因为 {2} 是 {3}，不满足 {4}"),
+	skipped("skipped-null", "{2} has no value", "因为 {2} 没有值"),
 
 	// Beliefs and the passing of time.
 	fact("lease-released", "its lease is released", "锁已释放").orShort("released", "已释放|释放").

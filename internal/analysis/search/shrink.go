@@ -69,6 +69,9 @@ func (s *Shrinker) dropUnused(ctx context.Context) {
 			remove(func(sc *script.Scenario) { sc.Clients = without(sc.Clients, to-size, to) })
 		}
 	}
+	if needsAllSteps(best()) {
+		return
+	}
 	for c := range best().Clients {
 		for i := len(best().Clients[c].Steps) - 1; i >= 0; i-- {
 			steps := best().Clients[c].Steps
@@ -83,6 +86,16 @@ func (s *Shrinker) dropUnused(ctx context.Context) {
 	for i := len(best().Resources) - 1; i >= 0; i-- {
 		remove(func(sc *script.Scenario) { sc.Resources = without(sc.Resources, i, i+1) })
 	}
+}
+
+// needsAllSteps reports whether removing a step could change the meaning of others. Without a write, a
+// condition that tests its value would fail for a reason that the user's code does not have. A mark counts steps.
+func needsAllSteps(sc *script.Scenario) bool {
+	return len(sc.Marks) > 0 || slices.ContainsFunc(sc.Clients, func(c script.Client) bool {
+		return slices.ContainsFunc(c.Steps, func(s script.Step) bool {
+			return s.Into.Text != "" || verbs.Has(s.Verb.Text, verbs.Returns)
+		})
+	})
 }
 
 // removable returns how many of the first steps can only be removed together. An attempt

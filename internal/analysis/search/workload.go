@@ -148,7 +148,8 @@ func clientsOnly(s runner.Settings) (runner.Settings, error) {
 	}
 	sc, v, params := *s.Scenario, variantOf(s), paramsOf(s)
 	sc.Variants = []script.Variant{{Name: v.Name, Set: v.Set}}
-	sc.Clients, sc.Faults, sc.Marks, sc.Expects, sc.Measures, sc.Goldens = nil, nil, nil, nil, nil, nil
+	sc.Marks, sc.Tells, sc.Asks = sc.StepMarks(), nil, nil
+	sc.Clients, sc.Faults, sc.Expects, sc.Measures, sc.Goldens = nil, nil, nil, nil, nil
 	var starts []story.Deviation
 	for _, m := range s.Scenario.Members(v.Name.Text, params) {
 		sc.Clients = append(sc.Clients, script.Client{Name: script.Word{Text: m.Name}, Steps: m.Steps})

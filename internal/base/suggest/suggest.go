@@ -52,6 +52,10 @@ func resembles(a, b []rune, typos int) bool {
 	if typos <= 1 {
 		return typos < shorter
 	}
+	const shortWord = 6 // letters; two typos turn it into another word, as "insert" into "inspect"
+	if len(a) <= shortWord && string(a[:shorter]) != string(b[:shorter]) {
+		return false
+	}
 	prefix := 0
 	for i := 0; i < shorter && a[i] == b[i]; i++ {
 		if a[i] == '/' {

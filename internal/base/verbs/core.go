@@ -23,7 +23,7 @@ var (
 // The core of the language, in the order of the reference.
 var (
 	Acquire = add(Verb{
-		Name: "acquire", Traits: Asks | Waits,
+		Name: "acquire", Traits: Asks | Waits | CanBeRefused,
 		Options: []Arg{onLock, ttlOption, leaseOption, timeoutOption},
 		Either:  []string{"ttl", "lease"},
 		Flags:   []string{"read", "write", "or-stop", "or-continue"},
@@ -38,7 +38,7 @@ var (
 		ChineseNoun: "加锁",
 	})
 	Try = add(Verb{
-		Name: "try", Traits: Asks,
+		Name: "try", Traits: Asks | CanBeRefused,
 		Options:     []Arg{onLock, ttlOption, leaseOption},
 		Either:      []string{"ttl", "lease"},
 		Flags:       []string{"read", "write", "or-stop", "or-continue"},
@@ -50,7 +50,7 @@ var (
 		ChineseNoun: "加锁",
 	})
 	Release = add(Verb{
-		Name: "release", Traits: Releases,
+		Name: "release", Traits: Releases | CanBeRefused,
 		Options: []Arg{onLock, {Name: "of", Type: TypeClient}},
 		Flags:   []string{"read", "write", "wrong-id"},
 		Summary: "release the client's latest grant of the lock. With `of`, release another client's grant by its " +
@@ -108,7 +108,7 @@ var (
 		Succeeds: Forms{{"has closed its connection", "已关闭连接"}, {"closed", "已关闭连接"}},
 	})
 	Renew = add(Verb{
-		Name: "renew", Traits: Renews,
+		Name: "renew", Traits: Renews | CanBeRefused,
 		Summary:     "renew the lease explicitly",
 		Example:     "at 1100ms renew",
 		Plan:        i18n.New("renew", "续期"),
@@ -121,8 +121,10 @@ var (
 		Name: "work", Traits: Works | NeedsLock,
 		Args:  []Arg{{Name: "D", Type: TypeDuration}},
 		Flags: []string{"until-lost", "fail"},
-		Summary: "work under the lock. With `until-lost`, the work stops and fails when the lease ends. With `fail`, " +
-			"it fails after D, and the client continues with its next step",
+		Label: true,
+		Summary: "work under the lock. TEXT names the work in pictures and sentences. With `until-lost`, the work " +
+			"stops and fails when the lease ends. With `fail`, it fails after D, and the client continues with " +
+			"its next step",
 		Example:     "work 400ms until-lost",
 		Plan:        i18n.New("work %s", "执行业务 %s"),
 		Begins:      Forms{{"starts %s of work", "开始执行业务，耗时 %s"}, {"works %s", "执行 %s"}, {"works", "执行"}},
@@ -153,7 +155,7 @@ var (
 		ChineseNoun: "读取",
 	})
 	Write = add(Verb{
-		Name: "write", Traits: Writes | NeedsLock,
+		Name: "write", Traits: Writes | NeedsLock | CanBeRefused,
 		Args:        []Arg{{Name: "NAME", Type: TypeResource}},
 		Assign:      true,
 		Summary:     "write a value to a resource, with the fencing token, if any, of the lock that was taken last",
@@ -165,14 +167,14 @@ var (
 		ChineseNoun: "写入",
 	})
 	Take = add(Verb{
-		Name: "take", Traits: Writes | NeedsLock,
+		Name: "take", Traits: Writes | NeedsLock | CanBeRefused,
 		Args:        []Arg{{Name: "NAME", Type: TypeResource}},
 		Summary:     "decrement a resource if the last value read was above zero",
 		Example:     "take stock",
-		Plan:        i18n.New("sell one", "卖出一件"),
+		Plan:        i18n.New("take one from %s", "从 %s 扣减一个"),
 		Begins:      Forms{{"wants to take one from %s", "准备从 %s 扣减一个"}, {"takes one", "扣减"}},
 		Succeeds:    Forms{{"has taken one from %s", "已从 %s 扣减一个"}, {"has taken one", "已扣减"}, {"ok", "已扣减"}},
-		Doing:       i18n.New("sells", "正在售卖"),
+		Doing:       i18n.New("takes one", "正在扣减"),
 		ChineseNoun: "扣减",
 	})
 	Change = add(Verb{
@@ -185,7 +187,7 @@ var (
 		Plan:        i18n.New("change %s by %s", "给 %s 加上 %s"),
 		Begins:      Forms{{"wants to change %s", "准备修改 %s"}, {"changes %s", "修改"}, {"changes", "修改"}},
 		Succeeds:    Forms{{"learns that its change was accepted", "修改成功"}, {"accepted", "完成"}, {"ok", "完成"}},
-		Doing:       i18n.New("changes the row", "正在修改行"),
+		Doing:       i18n.New("changes the value", "正在修改"),
 		ChineseNoun: "修改",
 	})
 	CleanUp = add(Verb{
@@ -197,9 +199,20 @@ var (
 		Plan:    i18n.New("clean up", "清理"),
 		Doing:   i18n.New("cleans up", "正在清理"),
 	})
+	Stop = add(Verb{
+		Name: "stop", Traits: Returns,
+		Summary: "return early, as from a function with deferred clean-up: the remaining steps are skipped, but the " +
+			"`release` of a lock that the client holds runs at once",
+		Example:     "stop",
+		Plan:        i18n.New("return early", "提前返回"),
+		Begins:      Forms{{"returns early", "提前返回"}, {"returns", "返回"}},
+		Succeeds:    Forms{{"has returned early", "已提前返回"}, {"returned", "已返回"}},
+		ChineseNoun: "返回",
+	})
 	Fail = add(Verb{
 		Name: "fail", Traits: Ends,
-		Summary: "the work fails: the client forgets the lock and does nothing more; its process lives on",
+		Summary: "the work fails, and the client ends without clean-up. Its process lives on, and believes in its lock " +
+			"until the lease ends; a watchdog keeps renewing it",
 		Example: "fail",
 		Plan:    i18n.New("fail", "失败"),
 		Begins:  Forms{{"fails and forgets the lock", "业务失败，没释放锁"}, {"fails", "失败"}},

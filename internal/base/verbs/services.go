@@ -40,8 +40,8 @@ var (
 		Summary: "add a row with TEXT to the ledger table. With `once`, the same transaction stores TEXT as an " +
 			"idempotency key, so a repeat changes nothing",
 		Example: "enter fee-june-2 once",
-		Plan:    i18n.New("charge the fee", "记账"),
-		Doing:   i18n.New("makes its entry", "正在记账"),
+		Plan:    i18n.New("enter %s", "记下 %s"),
+		Doing:   i18n.New("makes its entry", "正在写入记录"),
 	})
 	Fetch = add(Verb{
 		Name: "fetch", Traits: Service | Wraps,

@@ -20,6 +20,7 @@ type Verb struct {
 	Options []Arg    // written NAME=VALUE, each at most once
 	Either  []string // options that exclude one another
 	Flags   []string
+	Label   bool // it may have a name in quotes
 
 	Summary, Example string // for the reference
 
@@ -72,6 +73,8 @@ const (
 	Writes                             // it changes a resource
 	NeedsLock                          // a client that performs it acts as the lock's holder
 	RunsAfterRefusal                   // it is not skipped after a refusal; Asks and Wraps imply this
+	CanBeRefused                       // NAME = STEP keeps 1 or 0 for its success; for Reads it keeps the value
+	Returns                            // the client skips its remaining steps, except for its releases
 	Ends                               // the client does nothing more
 	Service                            // it belongs to an example service, and runs in the store of the data
 )

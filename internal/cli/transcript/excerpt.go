@@ -21,10 +21,10 @@ func failed(e *trace.Event) bool {
 	return e.Outcome == "error" || e.Outcome == "unknown"
 }
 
-// briefStep writes the faults, failures, writes, owners, beliefs and violations of a step, if any.
+// briefStep writes the faults, failures, decisions, writes, owners, beliefs and violations of a step, if any.
 func (t *transcript) briefStep(e *trace.Event) {
 	var lines []string
-	if e.Kind == trace.KindFault || e.Kind == trace.KindResume || e.Write != nil || failed(e) {
+	if e.Kind == trace.KindFault || e.Kind == trace.KindResume || e.Write != nil || e.Tested != nil || failed(e) {
 		lines = append(lines, t.logLine(e))
 	}
 	news := *e

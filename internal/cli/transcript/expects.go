@@ -46,7 +46,7 @@ var statuses = map[runner.Status]i18n.Text{
 func (t *transcript) expectation(o runner.Outcome) string {
 	text := t.format("line %d, %s: %s", "第 %d 行，%s：%s", o.Line, statuses[o.Status], o.Text)
 	if o.Status != runner.Met {
-		text += t.format("; got: %s", "；实际：%s", o.Got)
+		text += t.format("; got: %s", "；实际：%s", o.Got) + o.Because(string(t.opts.Lang))
 		if o.Why != "" {
 			text += t.format(", and ", "，而且") + t.fact(trace.Term(o.Why), o.Why)
 		}

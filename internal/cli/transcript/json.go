@@ -54,9 +54,11 @@ type (
 		Text   string `json:"text"`
 		Source string `json:"source,omitempty"` // FILE:LINE
 
-		Fact    trace.Fact     `json:"fact,omitzero"`
-		Action  *trace.Action  `json:"action,omitempty"`
-		Command *trace.Command `json:"command,omitempty"`
+		Fact    trace.Fact      `json:"fact,omitzero"`
+		Action  *trace.Action   `json:"action,omitempty"`
+		Command *trace.Command  `json:"command,omitempty"`
+		Tested  *trace.Variable `json:"tested,omitempty"`
+		Kept    *trace.Variable `json:"kept,omitempty"`
 	}
 )
 
@@ -93,7 +95,7 @@ func encode(r *runner.Result) variant {
 // encodeStep leaves what a step changed to the full record of package trace.
 func encodeStep(e *trace.Event) step {
 	s := step{Step: e.Step, At: e.At, Actor: e.Actor, Kind: string(e.Kind), Text: e.Text, Source: e.Source.String()}
-	s.Fact, s.Action, s.Command = e.Fact, e.Action, e.Command
+	s.Fact, s.Action, s.Command, s.Tested, s.Kept = e.Fact, e.Action, e.Command, e.Tested, e.Kept
 	switch {
 	case e.Reply == "":
 	case e.Kind == trace.KindReturn:

@@ -10,11 +10,12 @@ func (t *transcript) logLine(e *trace.Event) string {
 	fact, reply := t.fact(e.Fact, e.Text), sentence.Reply(e)
 	switch e.Kind {
 	case trace.KindCall:
-		return t.format("%s begins: %s", "%s 开始：%s", e.Actor, e.Text)
+		return t.format("%s begins: %s", "%s 开始：%s", e.Actor, e.Text) + t.variable(e.Tested)
 	case trace.KindReturn:
 		if e.Reply != "" { // the error of the action
 			fact += inParentheses.Format(t.opts.Lang, e.Reply)
 		}
+		fact += t.variable(e.Kept)
 	case trace.KindSend:
 		return t.format("%s sends to %s: %s", "%s 发给 %s：%s", e.Actor, e.Peer, e.Text) + source(e)
 	case trace.KindExec:
@@ -39,6 +40,14 @@ func (t *transcript) logLine(e *trace.Event) string {
 		return fact
 	}
 	return labelled.Format(t.opts.Lang, e.Actor, fact)
+}
+
+// variable formats a variable with its value, or returns "" for nil.
+func (t *transcript) variable(v *trace.Variable) string {
+	if v == nil {
+		return ""
+	}
+	return t.format("; %s is %s", "；%s 是 %s", v.Name, v.Value)
 }
 
 // source formats the line of impl/ that sent a message, if known.

@@ -34,7 +34,7 @@ type Options struct {
 	Lang i18n.Lang
 	// Lesson supplies the title and the narration at marks; nil omits both.
 	Lesson *lessons.Lesson
-	// Brief limits the text to owners, beliefs, faults, writes and violations.
+	// Brief limits the text to owners, beliefs, faults, decisions, writes and violations.
 	Brief bool
 	// At, unless empty, ends the text at a moment; see [moment.Find].
 	At string

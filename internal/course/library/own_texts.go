@@ -7,6 +7,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/prose"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -78,7 +79,7 @@ func (o *outcome) invariants(lang i18n.Lang) string {
 func (o *outcome) failures(lang i18n.Lang) (lines []string) {
 	format := i18n.New("line %d: expected `%s`, got `%s`", "第 %d 行：预期 `%s`，实际 `%s`").In(lang)
 	for _, f := range o.failed {
-		line := fmt.Sprintf(format, f.Line, inCode(f.Text), inCode(f.Got))
+		line := fmt.Sprintf(format, f.Line, inCode(f.Text), inCode(f.Got)) + prose.Escape(f.Because(string(lang)))
 		if f.Why != "" {
 			line += i18n.New(", and "+f.Why, "，而且"+trace.Term(f.Why).Or(f.Why).In(string(i18n.Chinese))).In(lang)
 		}

@@ -9,7 +9,8 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
-var parameter = regexp.MustCompile(`\$[\w-]+`)
+// parameter matches $name. It also matches a whole label, so that a $ in there stays.
+var parameter = regexp.MustCompile(`\$[\w-]+|"[^"]*"`)
 
 // Plans returns each client's script as one line, by the client's name, with the values of
 // params and a group member's number filled in. Its times count from the start of the run.

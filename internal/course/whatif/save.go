@@ -45,7 +45,7 @@ func (x *Experiment) File(ctx context.Context, name string) (stem string, conten
 	}
 	s, sc := r.Settings, *r.Settings.Scenario
 	sc.Title = cmp.Or(titleOf(strings.TrimSuffix(name, scenarios.Ext)), titleOf(x.Name().In(i18n.English)))
-	sc.Marks = nil // their names describe the unchanged run
+	sc.Marks = sc.StepMarks() // the other marks describe the unchanged run
 	s.Scenario = &sc
 	content, err = s.File(ctx)
 	return stemOf(sc.Title), content, err

@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/course/plain"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/prose"
@@ -19,7 +20,7 @@ import (
 )
 
 const (
-	changeMark = "the-change" // at the first step that a change affects
+	changeMark = timeline.ChangeMark
 	lockMark   = "other-lock" // at the first instant of a run on the production lock; see [Open]
 )
 
@@ -53,13 +54,14 @@ func (x *Experiment) Try(ctx context.Context, base *catalog.Recording) (*catalog
 		summary = join(" ", "", summary, cutShort(base.Trace, r.Trace))
 	}
 	t.Effect = catalog.TranslationsOf(join(" ", "", x.Notice(), summary))
+	narrated := x.narratedMarks(r.Trace, t.Step)
 	t.Recording = &catalog.Recording{
-		Trace: x.withChangeMark(r.Trace, t.Step), Texts: map[i18n.Lang]catalog.Explanations{},
+		Trace: x.withChangeMark(r.Trace, narrated, t.Step), Texts: map[i18n.Lang]catalog.Explanations{},
 		Mistake: plain.Mistake(x.params()["kind"]),
 		Plans:   Plans(x.settings.Scenario, r.Variant, x.params()), Params: x.params(), Focus: x.focus(base.Focus),
 	}
 	for lang, text := range base.Texts {
-		t.Recording.Texts[lang] = x.changedText(text, t, lang)
+		t.Recording.Texts[lang] = x.changedText(text, narrated, t, lang)
 	}
 	return t, nil
 }
@@ -93,12 +95,22 @@ func verdict(r *runner.Result) catalog.Verdict {
 	return catalog.GoesWrong
 }
 
-// withChangeMark returns the run with a mark at the first changed step. It drops the marks whose
-// narration may be false: later ones, the start, which announces what is to come, and after a
-// change of parameters all of them, because they quote the values.
-func (x *Experiment) withChangeMark(t *trace.Trace, step int) *trace.Trace {
-	marks := slices.DeleteFunc(slices.Clone(t.Marks()), func(m trace.Mark) bool {
+// narratedMarks returns the marks whose narration is still true after a change that begins at a step. That
+// excludes later ones, the start, which announces what is to come, and after a change of parameters
+// all of them, because they quote the values.
+func (x *Experiment) narratedMarks(t *trace.Trace, step int) []trace.Mark {
+	return slices.DeleteFunc(slices.Clone(t.Marks()), func(m trace.Mark) bool {
 		return len(x.settings.Params) > 0 || m.Name == lessons.Start || step > 0 && !precedes(t, m, step)
+	})
+}
+
+// withChangeMark returns the run with a mark at the first changed step. Of its other marks, it keeps the
+// narrated ones and those that follow a step.
+func (x *Experiment) withChangeMark(t *trace.Trace, narrated []trace.Mark, step int) *trace.Trace {
+	stepMarks := x.settings.Scenario.StepMarks()
+	marks := slicex.Filter(t.Marks(), func(m trace.Mark) bool {
+		followsStep := slices.ContainsFunc(stepMarks, func(s script.Mark) bool { return s.Name.Text == m.Name })
+		return followsStep || slices.Contains(narrated, m)
 	})
 	if x.lacking != "" {
 		marks = append(marks, trace.Mark{Name: lockMark})
@@ -122,9 +134,11 @@ func precedes(t *trace.Trace, m trace.Mark, step int) bool {
 }
 
 // changedText returns the texts of the unchanged run as far as they hold for the changed one.
-func (x *Experiment) changedText(text catalog.Explanations, t *catalog.Trial, lang i18n.Lang) catalog.Explanations {
+func (x *Experiment) changedText(
+	text catalog.Explanations, narrated []trace.Mark, t *catalog.Trial, lang i18n.Lang,
+) catalog.Explanations {
 	narration := map[string]catalog.Narration{}
-	for _, m := range t.Recording.Trace.Marks() {
+	for _, m := range narrated {
 		if n, ok := text.Narration[m.Name]; ok {
 			narration[m.Name] = n
 		}

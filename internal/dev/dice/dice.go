@@ -22,7 +22,9 @@ func (d dice) length() string { return pick(d, "1ms", "3ms", "200ms", "1s", "4s"
 // workload returns a scenario without faults for a kind of lock.
 func (d dice) workload(kind string) string {
 	store := pick(d, script.Kinds[kind].Stores...)
-	params, work := "", []string{"work 2s", "work 8s until-lost", "read n; work 1s; write n=1", "change n=-1"}
+	params, work := "", []string{
+		`work 2s "a job"`, "work 8s until-lost", "v = read n; if v < 5 stop; work 1s; write n=1", "change n=-1",
+	}
 	switch {
 	case kind == "redis/redlock":
 		params = "nodes=3"

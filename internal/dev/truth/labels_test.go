@@ -162,6 +162,16 @@ var failureChecks = map[string]check{
 		return returns("not-held")(c) && call.Kind == trace.KindCall && call.Actor == c.e.Actor
 	}),
 	"work-fails": plainly(returns("failed")),
+	"returns":    plainly(func(c claim) bool { return c.ownEvent() && c.e.Act().Verb == "stop" && c.e.Tested == nil }),
+	"returns-if": func(c claim, p []string) bool {
+		var kept trace.Variable // the client's last word on that variable
+		for _, e := range c.events[:c.e.Step] {
+			if e.Actor == c.e.Actor && e.Kept != nil && e.Kept.Name == p[0] {
+				kept = *e.Kept
+			}
+		}
+		return c.ownEvent() && c.e.Kind == trace.KindCall && c.e.Act().Verb == "stop" && kept.Value == p[1]
+	},
 }
 
 var beliefChecks = map[string]check{

@@ -18,6 +18,12 @@ func (c claim) namesAction(label string) bool {
 	}) > 0
 }
 
+func (c claim) namesWork(label string) bool {
+	return c.throughout(func(_ *trace.World, a *trace.ActorView) bool {
+		return a.Performs("work") && strings.HasPrefix(a.Action.Label, strings.TrimSuffix(label, "…"))
+	})
+}
+
 func (c claim) namesTopToken(label string) bool {
 	var top uint64
 	for _, k := range c.after(c.e).KeysOf(c.name()) {

@@ -2,9 +2,11 @@ package truth
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -105,4 +107,20 @@ func checkStory(t *testing.T, store, params, story string) Run {
 		t.Error(lie)
 	}
 	return r
+}
+
+func TestSigns_decisions(t *testing.T) {
+	r := checkStory(t, "redis", "", `resource x=0
+client A[2]: acquire; n = read x; if n > 0 stop; work 1s "send the invoice"; write x=1; release
+client B: work 2s "warm up"; stop; work 1s "never"`)
+	var labels []string
+	for _, s := range signsOf(r.Scene) {
+		if s.Style == layout.StyleNamedWork || s.Style == layout.StyleTurn || s.Style == layout.StyleChore {
+			labels = append(labels, s.Forms[0].En)
+		}
+	}
+	slices.Sort(labels)
+	if want := []string{"n is 1: returns early", "returns early", "send the invoice", "warm up"}; !slices.Equal(labels, want) {
+		t.Errorf("got %q, want %q", labels, want)
+	}
 }

@@ -77,6 +77,7 @@ var rules = map[layout.Style]rule{
 	layout.StyleBlocked:     {sign: claim.blocked},
 	layout.StyleStalls:      {sign: claim.blocked},
 	layout.StyleChore:       {sign: anyMember(busy), label: claim.namesAction},
+	layout.StyleNamedWork:   {sign: anyMember(busy), label: claim.namesWork},
 	layout.StyleBlocks:      {sign: claim.blocked},
 
 	layout.StyleGauge:       {sign: claim.drains},

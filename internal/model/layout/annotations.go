@@ -46,6 +46,19 @@ func (p planner) addLockName() {
 	}
 }
 
+// addNamedWork labels the work that the scenario has named.
+func (p planner) addNamedWork() {
+	const short = 12 // characters of the form for a narrow window
+	for i, lane := range p.run.Lanes {
+		for c, end := range spans(p, lane.Label) {
+			s := p.add(StyleNamedWork, i, c.Step, end, "", c.Value)
+			if name := []rune(c.Value.En); len(name) > short+1 {
+				s.Forms = append(s.Forms, i18n.Same(string(name[:short])+"…"))
+			}
+		}
+	}
+}
+
 // addBystanderActions shows the long actions of the clients that never hold or await a lock, whose lanes would be empty.
 func (p planner) addBystanderActions() {
 	const long = 50 // ms
@@ -58,7 +71,8 @@ func (p planner) addBystanderActions() {
 		}
 		for c, end := range spans(p, lane.Doing) {
 			earlier := func(in scene.Incident) bool { return in.Lane == i && in.Step < c.Step }
-			if p.lasts(c.Step, end, long) && !slices.ContainsFunc(p.run.Incidents, earlier) {
+			named := !lane.Label.At(c.Step).IsZero()
+			if !named && p.lasts(c.Step, end, long) && !slices.ContainsFunc(p.run.Incidents, earlier) {
 				p.add(StyleChore, i, c.Step, end, scene.ToneQuiet, c.Value, lane.Verb.At(c.Step))
 			}
 		}

@@ -58,6 +58,7 @@ const (
 	LabelBefore                  // left of it
 	LabelUnder                   // below its lane
 	LabelOn                      // on the start of its bar
+	LabelInside                  // on the part of its lane that it spans, also over another sign's bar
 	LabelAtHead                  // beside the head of an arrow to To, with the name of its actor
 )
 
@@ -135,6 +136,7 @@ var Cells = map[Style]CellLook{
 
 	StylePlan:        {Shape: CellScript},
 	StyleChore:       {Shape: CellUnderlay, Glyph: "─", ASCII: "-"},
+	StyleNamedWork:   {Shape: CellUnderlay, Glyph: "─", ASCII: "-", Label: LabelInside},
 	StyleTransaction: {Shape: CellUnderlay, Glyph: "─", ASCII: "-"},
 	StyleWatch:       {Shape: CellHook},
 	StyleStalls:      {Shape: CellArrow, Glyph: "●", ASCII: "o"},

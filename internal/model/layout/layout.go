@@ -65,6 +65,7 @@ func Of(run *scene.Run) *Figure {
 	p.addTags()
 	p.addMessages()
 	p.addLockName()
+	p.addNamedWork()
 	p.addBystanderActions()
 	p.demoteRepeats()
 	p.spendBudget(Small)

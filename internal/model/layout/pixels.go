@@ -323,7 +323,11 @@ var Pixels = map[Style]PixelLook{
 			Height: 1, Fill: "quiet", Opacity: 0.35, Stroke: "text", Width: 1.5,
 		}),
 	},
-	StyleChore:       {Roomy: true, Cut: 14, Spots: []Spot{along(above, 0)}, Shapes: []Shape{{Stroke: "quiet", Width: 2}}},
+	StyleChore: {Roomy: true, Cut: 14, Spots: []Spot{along(above, 0)}, Shapes: []Shape{{Stroke: "quiet", Width: 2}}},
+	StyleNamedWork: {
+		OverLines: true, Ground: "plate",
+		Spots: []Spot{{At: Inside, DX: 1.6}, along(above, 0), along(below, 0)},
+	},
 	StyleTransaction: {Shapes: []Shape{{Row: transactions, Stroke: toneFar, Width: 5}}},
 	StyleSide: {
 		OverLines: true, Bold: true, Ground: "plate",

@@ -106,8 +106,9 @@ var (
 
 // Other stretches of a client.
 var (
-	StylePlan        = newStyle("plan", RankContext, "")  // its script, before the first event
-	StyleChore       = newStyle("chore", RankRefusal, "") // an action without a lock
+	StylePlan        = newStyle("plan", RankContext, "")   // its script, before the first event
+	StyleChore       = newStyle("chore", RankRefusal, "")  // an action without a lock
+	StyleNamedWork   = newStyle("namedWork", RankTurn, "") // work that the scenario has given a name
 	StyleTransaction = newStyle("transaction", RankContext, "")
 	StyleWatch       = newStyle("watch", RankContext, KindWatch)  // on the lane To
 	StyleBlocked     = newStyle("blocked", RankTurn, "")          // it waits in a database or as a holder, for To

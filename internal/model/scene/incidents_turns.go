@@ -31,6 +31,11 @@ func turnLabel(x *index, e *trace.Event) sentence.Phrase {
 	switch id := e.Fact.ID(); {
 	case e.Kind == trace.KindReturn && e.Outcome == "failed" && !verbs.Is(e.Act().Verb, verbs.Do): // its work has said so
 		return label("work-fails")
+	case e.Kind == trace.KindCall && verbs.Has(e.Act().Verb, verbs.Returns):
+		if v := e.Tested; v != nil {
+			return label("returns-if", v.Name, v.Value)
+		}
+		return label("returns")
 	case id == "save", id == "save-index":
 		return label("snapshot")
 	case id == "reconnected":

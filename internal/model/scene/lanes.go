@@ -33,6 +33,7 @@ func lanesOf(x *index, plans map[string]string, renewals renewals) []Lane {
 			if a := activityOf(&now.world.Actors[head.actor]); a != worded[i] {
 				worded[i] = a
 				lanes[i].Verb.Set(step, Plain(a.verb))
+				lanes[i].Label.Set(step, Plain(a.label))
 				lanes[i].Doing.Set(step, script(a.text))
 			}
 		}
@@ -113,7 +114,7 @@ func primaryOf(x *index) (lanes Track[int]) {
 }
 
 // activity is a client's action as its script writes it.
-type activity struct{ verb, text string }
+type activity struct{ verb, text, label string }
 
 // activityOf returns a client's action. Its text is empty for taking or releasing an ordinary lock,
 // which the status and the lock line show, and for an action that its tags spell out.
@@ -126,7 +127,7 @@ func activityOf(a *trace.ActorView) activity {
 	if onLock && !namesMode(*a.Action) || verbs.Is(verb, verbs.LockAndLike) {
 		return activity{verb: verb}
 	}
-	return activity{verb, a.Doing}
+	return activity{verb, a.Doing, a.Action.Label}
 }
 
 // has words a server's holding unless the lock line shows it already.

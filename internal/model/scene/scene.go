@@ -76,6 +76,7 @@ type Lane struct {
 	Until Track[float64] `json:"until,omitempty"`
 	// Doing is its action, such as "work 2s", unless Status and the lines show it.
 	Doing  Track[i18n.Text]        `json:"-"`
+	Label  Track[i18n.Text]        `json:"-"`               // the scenario's name for its action, if any
 	Verb   Track[i18n.Text]        `json:"verb,omitempty"`  // the verb of any action
 	State  Track[trace.ActorState] `json:"state,omitempty"` // paused, crashed, or empty
 	Has    Track[i18n.Text]        `json:"-"`               // the owners on one of several servers, or a count

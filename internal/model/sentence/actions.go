@@ -17,7 +17,12 @@ func (b *builder) noun(verb string) string { return Verb(verb).In(b.lang) }
 
 // begin words the start of an action.
 func (b *builder) begin() {
-	b.does(b.beginning(withoutOptions(b.e.Act())))
+	forms := b.beginning(withoutOptions(b.e.Act()))
+	if v := b.e.Tested; v != nil {
+		b.say("%s is %s, so %s %s.", "%s 是 %s，所以 %s %s。", v.Name, v.Value, b.e.Actor, forms[0])
+	} else {
+		b.does(forms)
+	}
 	if b.e.State == trace.StateCrashed {
 		b.struck()
 	}
@@ -33,6 +38,9 @@ func withoutOptions(a trace.Action) string {
 // beginning returns the forms of the start of an action. For a verb without words, it quotes script.
 func (b *builder) beginning(script string) Forms {
 	a := b.e.Act()
+	if a.Label != "" {
+		return Say("starts-named", a.Label, b.objectOf(a)).Forms
+	}
 	if words := formats(verbs.Of(a.Verb).Begins); words != nil {
 		return words.with(b.objectOf(a))
 	}
@@ -57,6 +65,9 @@ func (b *builder) end() {
 	if timeout, ok := b.TimedOut(b.e); ok {
 		b.say("Its timeout of %s has passed.", "%s 的等待时限已到。", timeout)
 	}
+	if v := b.e.Kept; v != nil {
+		b.say("Its variable %s is now %s.", "它的变量 %s 现在是 %s。", v.Name, v.Value)
+	}
 }
 
 // grantFacts lists the facts of grants, and whether their third argument is a token.
@@ -80,6 +91,9 @@ func (b *builder) success() Forms {
 	a := b.e.Act()
 	if b.grants() {
 		return formats(verbs.Acquire.Succeeds).with(b.lockOf(a))
+	}
+	if a.Label != "" {
+		return Say("finishes-named", a.Label).Forms
 	}
 	if words := formats(verbs.Of(a.Verb).Succeeds); words != nil {
 		return words.with(b.objectOf(a))

@@ -24,7 +24,7 @@ var theLock = i18n.New("the lock", "锁")
 
 // name returns an actor's name as prose spells it.
 func (b *builder) name(actor string) string {
-	if b.Role(actor) == trace.RoleStore {
+	if role := b.Role(actor); role == trace.RoleStore || role == trace.RoleResource { // a store may keep only the data
 		return cmp.Or(products[actor], actor)
 	}
 	return actor
@@ -39,7 +39,7 @@ func (b *builder) object(actor string) i18n.Text { return b.withArticle("the", a
 // withArticle is name, but in English it puts an article before a common noun in the singular.
 func (b *builder) withArticle(article, actor string) i18n.Text {
 	noun := b.Role(actor) == trace.RoleResource && len(actor) > 2 && !strings.HasSuffix(actor, "s") &&
-		strings.Trim(actor, "abcdefghijklmnopqrstuvwxyz") == ""
+		products[actor] == "" && strings.Trim(actor, "abcdefghijklmnopqrstuvwxyz") == ""
 	if noun {
 		return i18n.New(article+" "+actor, actor)
 	}

@@ -68,6 +68,8 @@ var phrases = phrasebook{
 	"not-confirmed":  {{"not confirmed", "未确认"}},
 	"unlock-fails":   {{"unlock fails", "解锁失败"}},
 	"unlock-unsent":  {{"unlock: nothing sent", "解锁：没发请求"}, {"unlock fails", "解锁失败"}},
+	"returns":        {{"returns early", "提前返回"}, {"returns", "返回"}},
+	"returns-if":     {{"%s is %s: returns early", "%s 是 %s，提前返回"}, {"%s is %s: returns", "%s 是 %s，返回"}, {"returns", "返回"}},
 	"work-fails":     {{"work fails", "业务失败"}},
 
 	// Beliefs. A client's tenure is its "lease" or its "session".

@@ -4,12 +4,14 @@ package sentence
 // caption, or under an actor's name.
 var captions = phrasebook{
 	// Steps without a message. The starts and ends of known actions are in verbs.go.
-	"starts-to":     {{"starts to %s", "开始%s"}, {"%s", "%s"}},
-	"starts":        {{"starts “%s”", "开始执行 %s"}, {"%[2]s", "%[2]s"}, {"%[3]s", "%[3]s"}},
-	"finishes":      {{"finishes “%s”", "完成了 %s"}, {"%s: ok", "完成"}, {"ok", "完成"}},
-	"lease-expired": {{"lease expired", "锁已过期"}, {"expired", "已过期"}},
-	"lease-lost":    {{"lease is lost", "锁已丢失"}, {"lease lost", "已丢失"}},
-	"key-expires":   {{"the key expires", "key 过期"}, {"key expires", "key 过期"}, {"expires", "key 过期"}},
+	"starts-to":      {{"starts to %s", "开始%s"}, {"%s", "%s"}},
+	"starts":         {{"starts “%s”", "开始执行 %s"}, {"%[2]s", "%[2]s"}, {"%[3]s", "%[3]s"}},
+	"starts-named":   {{"starts “%s”, which takes %s", "开始“%s”，耗时 %s"}, {"“%s”", "“%s”"}, {"works", "执行"}},
+	"finishes-named": {{"finishes “%s”", "完成了“%s”"}, {"work done", "完成"}, {"done", "完成"}},
+	"finishes":       {{"finishes “%s”", "完成了 %s"}, {"%s: ok", "完成"}, {"ok", "完成"}},
+	"lease-expired":  {{"lease expired", "锁已过期"}, {"expired", "已过期"}},
+	"lease-lost":     {{"lease is lost", "锁已丢失"}, {"lease lost", "已丢失"}},
+	"key-expires":    {{"the key expires", "key 过期"}, {"key expires", "key 过期"}, {"expires", "key 过期"}},
 
 	// Messages.
 	"various-requests": {{"%s (various)", "%s（参数不同）"}, {"%s", "%s"}},

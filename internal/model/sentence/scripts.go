@@ -1,6 +1,7 @@
 package sentence
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -17,23 +18,38 @@ var details = map[string]i18n.Text{
 	"fail": i18n.New("%s, then fail", "%s，然后失败"),
 }
 
-var starts = map[string]i18n.Text{"at": i18n.New("at %[2]s %[1]s", "%[2]s 时%[1]s"), "after": i18n.New("after %[2]s %[1]s", "%[2]s 后%[1]s")}
+var starts = map[string]i18n.Text{
+	"at":    i18n.New("at %[2]s %[1]s", "%[2]s 时 %[1]s"),
+	"after": i18n.New("after %[2]s %[1]s", "%[2]s 后 %[1]s"),
+}
+
+// scriptWord matches a word of a step, or its label.
+var scriptWord = regexp.MustCompile(`"[^"]*"|\S+`)
 
 // scriptStep words a step of a script, such as "at 1s work 4s until-lost", in a few words. An unknown
 // step stays as it is.
 func scriptStep(script string) i18n.Text {
-	words := strings.Fields(script)
-	if len(words) > 2 && !starts[words[0]].IsZero() {
-		return fill(starts[words[0]], scriptStep(strings.Join(words[2:], " ")), valueOf(words[1]))
-	}
-	if len(words) == 0 || verbs.Of(words[0]) == verbs.Unknown {
+	words := scriptWord.FindAllString(script, -1)
+	from := func(i int) i18n.Text { return scriptStep(strings.Join(words[i:], " ")) }
+	switch {
+	case len(words) > 2 && words[1] == "=":
+		return i18n.Sprintf("%s = %s", "%s = %s", words[0], from(2))
+	case len(words) > 2 && !starts[words[0]].IsZero():
+		return fill(starts[words[0]], from(2), valueOf(words[1]))
+	case len(words) > 4 && words[0] == "if":
+		return i18n.Sprintf("if %s, %s", "若 %s，则 %s", strings.Join(words[1:4], " "), from(4))
+	case len(words) == 0 || verbs.Of(words[0]) == verbs.Unknown:
 		return i18n.Same(script)
 	}
-	text, rest := verbs.Of(words[0]).Plan, words[1:]
-	if strings.Contains(text.En, "%") {
-		if len(rest) == 0 {
-			return i18n.Same(script)
-		}
+	v := verbs.Of(words[0])
+	text, rest := v.Plan, words[1:]
+	switch {
+	case v.Label && len(rest) > 1 && strings.HasPrefix(rest[1], `"`):
+		text, rest = i18n.Sprintf("%s (%s)", "%s（%s）", strings.Trim(rest[1], `"`), valueOf(rest[0])), rest[2:]
+	case !strings.Contains(text.En, "%"):
+	case len(rest) == 0:
+		return i18n.Same(script)
+	default:
 		name, value, _ := strings.Cut(rest[0], "=")
 		text, rest = fill(text, valueOf(name), valueOf(value)), rest[1:]
 	}
@@ -48,21 +64,37 @@ func scriptStep(script string) i18n.Text {
 // between separates the steps of a script.
 const between = " · "
 
+// splitScript returns the steps of a script. A separator inside a label does not count.
+func splitScript(line string) (steps []string) {
+	for part := range strings.SplitSeq(line, between) {
+		if n := len(steps); n > 0 && endsInLabel(steps[n-1]) {
+			steps[n-1] += between + part
+		} else {
+			steps = append(steps, part)
+		}
+	}
+	return steps
+}
+
+// endsInLabel reports whether the start of a step has opened a label and not closed it.
+func endsInLabel(start string) bool {
+	before, label, opened := strings.Cut(start, ` "`)
+	words := strings.Fields(before)
+	return opened && !strings.Contains(label, `"`) && len(words) > 1 && verbs.Of(words[len(words)-2]).Label
+}
+
 // Script words the steps of a script that are joined by " · ".
 func Script(line string) i18n.Text {
-	return i18n.Join(i18n.Same(between), slicex.Map(strings.Split(line, between), scriptStep)...)
+	return i18n.Join(i18n.Same(between), slicex.Map(splitScript(line), scriptStep)...)
 }
 
 // SharedScript words what the scripts of a crowd have in common, and the range of their times. It
 // ends before the first step in which they do different things.
 func SharedScript(lines []string) i18n.Text {
 	var shared []i18n.Text
-	for rest := slices.Clone(lines); len(rest) > 0 && !slices.Contains(rest, ""); {
-		each := make([]string, len(rest))
-		for i := range rest {
-			each[i], rest[i], _ = strings.Cut(rest[i], between)
-		}
-		step := sharedStep(each)
+	scripts := slicex.Map(lines, splitScript)
+	for i := 0; len(scripts) > 0 && !slices.ContainsFunc(scripts, func(s []string) bool { return i >= len(s) }); i++ {
+		step := sharedStep(slicex.Map(scripts, func(s []string) string { return s[i] }))
 		if step.IsZero() {
 			break
 		}
@@ -79,7 +111,7 @@ func sharedStep(each []string) i18n.Text {
 	var shared i18n.Text
 	var times []time.Duration
 	for i, step := range each {
-		words := slices.DeleteFunc(strings.Fields(step), func(word string) bool {
+		words := slices.DeleteFunc(scriptWord.FindAllString(step, -1), func(word string) bool {
 			return strings.HasPrefix(word, "on=")
 		})
 		if len(words) > 2 && words[0] == "at" {
@@ -97,7 +129,7 @@ func sharedStep(each []string) i18n.Text {
 		return shared
 	}
 	if first, last := slices.Min(times), slices.Max(times); first < last {
-		return i18n.New("between %[2]s and %[3]s %[1]s", "%[2]s 到 %[3]s 之间陆续%[1]s").With(shared, first, last)
+		return i18n.New("between %[2]s and %[3]s %[1]s", "%[2]s 到 %[3]s 之间陆续 %[1]s").With(shared, first, last)
 	}
 	return fill(starts["at"], shared, times[0])
 }

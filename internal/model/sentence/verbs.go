@@ -31,8 +31,8 @@ var failures = map[string]failure{
 		orLabel(formats{{"has lost the lock, and stops", "锁已丢失，中止业务"}, {"stopped", "已停止"}}),
 	"rejected": fails("%[1]s learns that its write was rejected.", "%[1]s 发现写入被拒绝。").
 		orLabel(formats{{"its write was rejected", "写入被拒绝"}, {"rejected", "被拒绝"}}),
-	"sold-out": fails("%[1]s finds that nothing is left.", "%[1]s 发现已经售罄。").
-		orLabel(formats{{"finds it sold out", "发现已售罄"}, {"sold out", "已售罄"}}),
+	"sold-out": fails("%[1]s finds that nothing is left.", "%[1]s 发现已经没有剩余。").
+		orLabel(formats{{"finds nothing left", "发现没有剩余"}, {"none left", "无剩余"}}),
 	"already": fails("%[1]s finds that this has been done before, and does not repeat it.", "%[1]s 发现已经处理过，不再重复执行。").
 		orLabel(formats{{"finds it done already", "发现已处理过"}, {"already", "已处理"}}),
 	"busy": fails("%[1]s finds the row locked and does not wait.", "%[1]s 发现行已被锁住，不再等待。").
@@ -65,5 +65,8 @@ func Verb(verb string) i18n.Text { return i18n.New(verb, cmp.Or(verbs.Of(verb).C
 
 // Doing words the action that a client is performing. The client must have one.
 func Doing(a *trace.ActorView) Forms {
+	if a.Action.Label != "" {
+		return Forms{i18n.Same(a.Action.Label), verbs.Of(a.Action.Verb).Doing}
+	}
 	return Forms{cmp.Or(verbs.Of(a.Action.Verb).Doing, Script(a.Doing)), Verb(a.Action.Verb)}
 }

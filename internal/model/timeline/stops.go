@@ -4,6 +4,7 @@ import (
 	"slices"
 	"sort"
 
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -44,12 +45,18 @@ func (t *Timeline) NextStop(step, direction int) int {
 	return -1
 }
 
-// AsChanged returns the timeline of a run that a reader has changed. Its marks end at the
-// change, so the steps after them get the stops of a run without marks.
+// ChangeMark names the mark at the first step that a reader's change affects.
+const ChangeMark = "the-change"
+
+// AsChanged returns the timeline of a run that a reader has changed. Its narration ends at
+// [ChangeMark], or else at its last mark, so the later steps get the stops of a run without marks.
 func (t *Timeline) AsChanged() *Timeline {
 	last := 0
 	for _, m := range t.Trace.Marks() {
-		last = max(last, m.Step)
+		last = m.Step
+		if m.Name == ChangeMark {
+			break
+		}
 	}
 	changed := *t
 	changed.Stops, changed.Changed = t.findStops(last+1), true
@@ -77,11 +84,11 @@ func (t *Timeline) findStops(unmarked int) []int {
 
 // notableSteps stands in for an author's marks. From a step on, it returns every violation,
 // the first few faults, a driver's errors among them, the first few grants, the first refused
-// write or release, and the first contradiction between two violations; a crowd may have
+// write or release, the first early return, and the first contradiction between two violations; a crowd may have
 // hundreds of contradictions.
 func (t *Timeline) notableSteps(from int) (steps []int) {
 	const most = 4 // faults, and as many grants
-	faults, grants, contradicted, refused := 0, 0, false, false
+	faults, grants, contradicted, refused, returned := 0, 0, false, false, false
 	for step := from; step <= t.Len(); step++ {
 		e := t.Trace.Event(step)
 		if len(e.Violations) > 0 {
@@ -96,6 +103,8 @@ func (t *Timeline) notableSteps(from int) (steps []int) {
 			steps, grants = append(steps, step), grants+1
 		} else if !refused && (e.Outcome == "rejected" || e.Outcome == "not-held") {
 			steps, refused = append(steps, step), true
+		} else if !returned && e.Kind == trace.KindCall && verbs.Has(e.Act().Verb, verbs.Returns) {
+			steps, returned = append(steps, step), true
 		}
 	}
 	return steps

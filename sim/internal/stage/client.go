@@ -28,12 +28,16 @@ type Client struct {
 	grants  []*grant // open attempts, oldest first
 	history []*grant // all successful attempts, oldest first
 	stopped bool     // an attempt with or-stop has failed
+
+	variables map[string]variable // those that have a value
+	returned  bool                // it has performed a stop, or has failed to read a variable's value
 }
 
 func (x *Stage) newClient(r Role) (*Client, error) {
 	c := &Client{
 		Role: r, Proc: x.k.NewProcess(r.Name), x: x,
 		resources: map[string]register{}, reads: map[string]int64{}, known: map[string]string{},
+		variables: map[string]variable{},
 	}
 	c.clk = c.Proc.Clock()
 	if err := c.connect(); err != nil {
@@ -53,6 +57,7 @@ type StepResult struct {
 	Lease   lock.Lease // the grant, if the step asked for the lock and got it
 	// First and Last are the events that begin and end the step. Last is 0 until it ends.
 	First, Last int
+	Ended       kernel.Time // the time of Last
 }
 
 // run performs the steps one after the other.
@@ -65,8 +70,11 @@ func (c *Client) run() {
 	c.Ended = true
 }
 
-// wait sleeps until the step is due.
+// wait sleeps until the step is due. A stop leaves out all later delays, and a false condition the one that follows it.
 func (c *Client) wait(s *Step) {
+	if c.returned || s.If != nil && s.If.BeforeDelay && !c.holdsTrue(s.If) {
+		return
+	}
 	d := s.After
 	if s.At != nil {
 		d = c.Start + *s.At - time.Duration(c.x.k.Now())
@@ -77,22 +85,27 @@ func (c *Client) wait(s *Step) {
 // perform runs one step and records its beginning and its end. The end of the
 // script is recorded with the end of its last step.
 func (c *Client) perform(s *Step, last bool) {
-	v := s.Verb
-	if c.skips(s) {
-		c.skip(s, last)
-		return
-	}
-	call := c.call(s.action(), s.Text)
 	r := &StepResult{Verb: s.Verb.Name, Outcome: "waiting"}
 	c.Results = append(c.Results, r)
-	if v.Has(verbs.Ends) {
-		call.Doing, call.State = new(string), v.end
-		c.x.rec.Add(call)
-		r.Outcome, r.First, r.Last = "ok", c.x.rec.Len(), c.x.rec.Len()
-		c.x.net.EndProcess(c.Proc, v.end)
+	if why, skipped := c.whySkipped(s); skipped {
+		delete(c.variables, s.Into)
+		c.x.rec.Add(trace.Event{Actor: c.Name, Kind: trace.KindReturn, Action: s.action(), Fact: why, State: ending(last)})
+		r.Outcome, r.First, r.Last, r.Ended = "skipped", c.x.rec.Len(), c.x.rec.Len(), c.x.k.Now()
 		return
 	}
-	if v.Has(verbs.Waits) {
+	s = c.withValue(s)
+	call := c.call(s.action(), s.Text)
+	if s.If != nil {
+		call.Tested = c.show(s.If.Variable)
+	}
+	if s.Verb.Has(verbs.Ends) {
+		call.Doing, call.State = new(string), s.Verb.end
+		c.x.rec.Add(call)
+		r.Outcome, r.First, r.Last, r.Ended = "ok", c.x.rec.Len(), c.x.rec.Len(), c.x.k.Now()
+		c.x.net.EndProcess(c.Proc, s.Verb.end)
+		return
+	}
+	if s.Verb.Has(verbs.Waits) {
 		c.x.rec.Ask(c.Name, c.key(s))
 	}
 	if g := c.handedOver(s); g != nil {
@@ -102,28 +115,18 @@ func (c *Client) perform(s *Step, last bool) {
 	r.First = c.x.rec.Len()
 	err := c.act(s)
 	if s.attempts() {
-		r.Lease = c.lease()
+		if !c.refused() {
+			r.Lease = c.lease()
+		}
 		c.stopped = err != nil && s.flag("or-stop")
 		if err != nil && s.flag("or-continue") {
 			c.grants[len(c.grants)-1].ignored = true
 		}
 	}
-	r.Outcome = outcome(err)
-	c.finish(call.Action, c.report(s, err), err, ending(last))
-	r.Last = c.x.rec.Len()
-}
-
-func (c *Client) skip(s *Step, last bool) {
-	why := trace.NewFact("skipped", s.Verb.Name)
-	switch {
-	case c.stopped:
-		why = trace.NewFact("skipped-stopped", s.Verb.Name)
-	case c.holds(c.key(s)): // a second request failed while the first grant is open
-		why = trace.NewFact("skipped-nested", s.Verb.Name)
-	}
-	c.x.rec.Add(trace.Event{Actor: c.Name, Kind: trace.KindReturn, Action: s.action(), Fact: why, State: ending(last)})
-	n := c.x.rec.Len()
-	c.Results = append(c.Results, &StepResult{Verb: s.Verb.Name, Outcome: "skipped", First: n, Last: n})
+	end := c.end(call.Action, c.report(s, err), err)
+	end.State, end.Kept = ending(last), c.keep(s, err)
+	c.x.rec.Add(end)
+	r.Outcome, r.Last, r.Ended = end.Outcome, c.x.rec.Len(), c.x.k.Now()
 }
 
 func ending(last bool) trace.ActorState {
@@ -133,8 +136,8 @@ func ending(last bool) trace.ActorState {
 	return ""
 }
 
-// finish records the end of an action, with the error as the code returned it.
-func (c *Client) finish(a *trace.Action, result trace.Fact, err error, state trace.ActorState) {
+// end returns the event that ends an action, with the error as the code returned it.
+func (c *Client) end(a *trace.Action, result trace.Fact, err error) trace.Event {
 	e := trace.Event{
 		Actor:   c.Name,
 		Kind:    trace.KindReturn,
@@ -142,12 +145,11 @@ func (c *Client) finish(a *trace.Action, result trace.Fact, err error, state tra
 		Fact:    result,
 		Outcome: outcome(err),
 		Doing:   new(string),
-		State:   state,
 	}
 	if err != nil {
 		e.Reply = err.Error()
 	}
-	c.x.rec.Add(e)
+	return e
 }
 
 // call returns the event that begins an action.

@@ -33,14 +33,14 @@ func (c *Client) holds(key string) bool {
 	return slices.ContainsFunc(c.grants, func(g *grant) bool { return g.key == key && g.lease != nil && !g.over })
 }
 
-// lease returns the lease that the client acts under, or nil after a refusal without
-// or-continue. The lease may have ended without the client knowing.
+// lease returns the lease that the client acts under: the latest that it has not released, or else that of its
+// last attempt, which is nil after a refusal. The lease may have ended without the client knowing.
 func (c *Client) lease() lock.Lease {
 	if len(c.grants) == 0 {
 		return nil
 	}
 	for _, g := range slices.Backward(c.grants) {
-		if released := g.over && g.lease != nil; !released && !g.ignored {
+		if g.lease != nil && !g.over {
 			return g.lease
 		}
 	}
@@ -81,31 +81,6 @@ func (c *Client) open(key, mode string) *grant {
 		}
 	}
 	return nil
-}
-
-// skips reports whether a step is left out because the lock was not granted.
-// Releases of earlier grants always run. New attempts, inspections and releases under another
-// id run unless the client has stopped. After or-continue, only steps that need the
-// missing lease are left out.
-func (c *Client) skips(s *Step) bool {
-	if s.attempts() || s.Verb.Has(verbs.RunsAfterRefusal) || c.originalHolder(s) != nil || s.flag(wrongID) {
-		return c.stopped
-	}
-	if !c.refused() {
-		return false
-	}
-	if !s.Verb.Has(verbs.Releases) {
-		return !c.grants[len(c.grants)-1].ignored || s.Verb.Has(verbs.Renews) && c.lease() == nil
-	}
-	g := c.open(c.key(s), s.mode())
-	if g == nil {
-		return true
-	}
-	if g.lease == nil {
-		g.over = true
-		return true
-	}
-	return false
 }
 
 // The modes of a read-write lock.

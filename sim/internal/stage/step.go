@@ -13,9 +13,12 @@ import (
 // Step is one action of a client.
 type Step struct {
 	Verb    *Verb
-	Args    []string // NAME=VALUE counts as two
+	Args    []string // NAME=VALUE counts as two; VALUE may be a $variable
 	Options map[string]string
 	Flags   []string
+	Label   string
+	If      *Condition // nil for a step without one
+	Into    string     // the variable that keeps the result, or empty
 	// At delays the step until this long after the client's start. If At is nil, the
 	// step begins After the end of the previous one.
 	At    *time.Duration
@@ -32,7 +35,7 @@ func (s *Step) flag(name string) bool { return slices.Contains(s.Flags, name) }
 
 // action returns the step in the form of a trace.
 func (s *Step) action() *trace.Action {
-	a := &trace.Action{Verb: s.Verb.Name, Args: s.Args, Flags: s.Flags}
+	a := &trace.Action{Verb: s.Verb.Name, Args: s.Args, Flags: s.Flags, Label: s.Label}
 	switch {
 	case s.Verb.Assign:
 		a.Args, a.Options = nil, map[string]string{s.Args[0]: s.Args[1]}

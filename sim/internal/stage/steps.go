@@ -154,8 +154,13 @@ func (c *Client) innerWork(d time.Duration, work func() error) error {
 	a := &trace.Action{Verb: verbs.Work.Name, Args: []string{d.String()}}
 	c.x.rec.Add(c.call(a, a.Verb+" "+d.String()))
 	err := work()
-	c.finish(a, result(a.Verb, err), err, "")
+	c.x.rec.Add(c.end(a, result(a.Verb, err), err))
 	return err
+}
+
+func (c *Client) stop(*Step) error {
+	c.returned = true
+	return nil
 }
 
 func (*Client) closeSession(_ *Step, l io.Closer) error { return l.Close() }

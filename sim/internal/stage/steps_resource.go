@@ -2,6 +2,7 @@ package stage
 
 import (
 	"context"
+	"fmt"
 	"strconv"
 
 	"github.com/lockstep-sim/lockstep/sim/store/resource"
@@ -40,7 +41,13 @@ func (c *Client) take(s *Step) error {
 	return c.add(s.Args[0], -1)
 }
 
-func (c *Client) change(s *Step) error { return c.add(s.Args[0], MustInteger(s.Args[1])) }
+func (c *Client) change(s *Step) error {
+	delta := MustInteger(s.Args[1])
+	if delta > MaxInteger || delta < -MaxInteger { // a variable that is added to itself would soon overflow
+		return cannot(fmt.Sprintf("%d is out of range: at most %d either way", delta, MaxInteger))
+	}
+	return c.add(s.Args[0], delta)
+}
 
 func (c *Client) add(name string, delta int64) error {
 	w, err := c.writer()

@@ -1,6 +1,7 @@
 package stage
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -72,10 +73,10 @@ func onOff(set func(*config, bool)) Value {
 	return oneOf(set, []choice[bool]{{"on", true}, {"off", false}})
 }
 
-// Resolve returns text or, if it has the form $name, the value of that parameter.
+// Resolve returns text or, if it has the form $name, the value of that parameter. A $variable stays as it is.
 func Resolve(text string, params map[string]string) string {
 	if name, isRef := strings.CutPrefix(text, "$"); isRef {
-		return params[name]
+		return cmp.Or(params[name], text)
 	}
 	return text
 }

@@ -50,6 +50,7 @@ var Verbs = []Verb{
 	{Verb: verbs.Change, On: everywhere, run: (*Client).change},
 	{Verb: verbs.CleanUp, On: inTables, run: withLock((*Client).cleanUp),
 		refusal: "this kind of lock has nothing to clean up"},
+	{Verb: verbs.Stop, On: everywhere, run: (*Client).stop},
 	{Verb: verbs.Fail, On: everywhere, end: trace.StateDone},
 	{Verb: verbs.Exit, On: everywhere, end: trace.StateExited},
 	{Verb: verbs.Crash, On: everywhere, end: trace.StateCrashed},

@@ -129,6 +129,11 @@ func (p *placer) barSpots(s *sign) []spot {
 	const leastNamed = 6 // columns of a bar with a label on it
 	const mostEarly = 8  // columns by which a label may start before its bar, at the edge of the view
 	from, to := p.stretch(s)
+	if s.Label == layout.LabelInside {
+		inside := within(p.rows.y[s.lane], from+2, to-1)
+		inside.covers = true
+		return []spot{inside, along(p.rows.above(s.lane), from, from+2)}
+	}
 	if !p.showsBar(s) {
 		return nil
 	}

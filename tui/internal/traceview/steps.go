@@ -78,7 +78,8 @@ func (r *Diagram) lasts(e *trace.Event) bool {
 		return !verbs.Has(verb, shownByRequests) || verbs.Has(verb, verbs.Releases) && len(r.Timeline.Stores) == 0
 	case trace.KindReturn:
 		id := e.Fact.ID()
-		routine := id == "ok" && verbs.Has(e.Act().Verb, shownByRequests) || strings.HasPrefix(id, "skipped")
+		shown := verbs.Has(e.Act().Verb, shownByRequests|verbs.Returns) // the start of a stop says it all
+		routine := id == "ok" && shown || strings.HasPrefix(id, "skipped")
 		return !routine || timeline.Granted(e, e.Actor)
 	case trace.KindBelief:
 		return e.Fact.ID() != "lease-released"

@@ -1,0 +1,105 @@
+package script
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/suggest"
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
+)
+
+// aNumber describes a value that may also be a variable.
+const aNumber = "a number"
+
+// assigns reports whether the next tokens are "NAME =".
+func (c *cursor) assigns() bool { return c.more() && len(c.toks) > 1 && c.toks[1].text == "=" }
+
+// variable reads "NAME =".
+func (c *cursor) variable() Word {
+	w := c.word("the name of a variable")
+	switch {
+	case strings.HasPrefix(w.Text, "$"):
+		c.fail(w.Pos, "a variable is set without its $: write %q", w.Text[1:]+" = STEP")
+	case strings.Contains(w.Text, "-"):
+		c.fail(w.Pos, `bad name %q: a variable has no "-": write "_" instead`, w.Text)
+	case w.Text == "i":
+		c.fail(w.Pos, `a variable cannot be called "i": $i is the number of a group's member`)
+	}
+	c.check(w.Pos, checkName(w.Text))
+	c.need("=")
+	if t := c.peek(); strings.HasPrefix(t.text, "$") || TypeInteger.check(t.text) == nil {
+		c.fail(t.pos, `a variable keeps the result of a step, as in "n = read stock"; "write stock=1" sets a resource`)
+	}
+	return w
+}
+
+// setVariable lets the client's later steps use a variable. It ignores an empty name.
+func (p *parser) setVariable(name Word) {
+	if name.Text != "" && !p.variables[name.Text] {
+		p.variables[name.Text] = true
+		p.assigned = append(p.assigned, name)
+	}
+}
+
+// checkResult reports a variable whose step has no result to keep.
+func (c *cursor) checkResult(v *verbs.Verb, st Step) {
+	const hasResult = verbs.Reads | verbs.CanBeRefused
+	if st.Into.Text != "" && !v.Has(hasResult) {
+		c.fail(st.Verb.Pos, "%s has no result: a variable keeps that of %s", v.Name, either(verbsWith(hasResult)))
+	}
+}
+
+// condition reads "NAME OP VALUE".
+func (c *cursor) condition() *Condition {
+	name := c.word(`a comparison such as "n > 0"`)
+	if !c.failed && !c.p.variables[name.Text] {
+		c.fail(name.Pos, "%s", c.p.explainUnset(name.Text))
+	}
+	op := c.operator()
+	value := c.numberOrVariable(c.word(aNumber))
+	if !c.more() || c.peek().punct {
+		c.expected("the step that this condition guards")
+	}
+	return &Condition{Variable: name, Op: op, Value: value}
+}
+
+// explainUnset returns the message for a word after "if" that is no variable.
+func (p *parser) explainUnset(name string) string {
+	if checkName(name) != nil {
+		return fmt.Sprintf(`bad variable %q: write a condition like "if n > 0 stop", without $ or brackets`, name)
+	}
+	help := ""
+	if len(p.errs) < maxSuggestions {
+		help = suggest.DidYouMean(name, slices.Sorted(maps.Keys(p.variables)))
+	}
+	help = cmp.Or(help, fmt.Sprintf(`: set it first, as in "%[1]s = read RESOURCE" or "%[1]s = try"`, name))
+	return fmt.Sprintf("no earlier step of this client sets %q%s", name, help)
+}
+
+// numberOrVariable checks a word as a number, a $parameter, or a $variable that an earlier step sets.
+func (c *cursor) numberOrVariable(w Word) Value {
+	name, hasDollar := isRef(w.Text)
+	operand := name[:strings.IndexAny(name+"+", "+-*/")]
+	switch {
+	case !c.p.variables[operand]:
+		return c.literal(w, TypeInteger, aNumber)
+	case operand != name || c.is("+") || c.is("-"):
+		c.fail(w.Pos, noArithmetic)
+	case !hasDollar:
+		c.fail(w.Pos, "write $%s for the value of the variable", name)
+	}
+	return Value(w)
+}
+
+// variableNames reports variables that are named like parameters, since $NAME could then mean either.
+func (p *parser) variableNames() {
+	params := paramNames(p.scn.Parameters())
+	for _, w := range p.assigned {
+		if slices.Contains(params, w.Text) {
+			p.fail(w.Pos, "%q is a parameter: choose another name for the variable", w.Text)
+		}
+	}
+}
