@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
@@ -122,5 +123,15 @@ client B: work 2s "warm up"; stop; work 1s "never"`)
 	slices.Sort(labels)
 	if want := []string{"n is 1: returns early", "returns early", "send the invoice", "warm up"}; !slices.Equal(labels, want) {
 		t.Errorf("got %q, want %q", labels, want)
+	}
+}
+
+// A step that an "if" leaves out does not interrupt the work of a former holder.
+func TestSigns_overdueAcrossSkippedStep(t *testing.T) {
+	r := checkStory(t, "redis", "renew=off", `resource x=0
+client A: acquire; n = read x; work 7s; if n > 0 stop; work 1s; release`)
+	overdue := slicex.Count(signsOf(r.Scene), func(s layout.Sign) bool { return s.Style == layout.StyleWorks })
+	if overdue != 1 {
+		t.Errorf("the work after the lease has %d bars", overdue)
 	}
 }

@@ -325,8 +325,8 @@ var Pixels = map[Style]PixelLook{
 	},
 	StyleChore: {Roomy: true, Cut: 14, Spots: []Spot{along(above, 0)}, Shapes: []Shape{{Stroke: "quiet", Width: 2}}},
 	StyleNamedWork: {
-		OverLines: true, Ground: "plate",
-		Spots: []Spot{{At: Inside, DX: 1.6}, along(above, 0), along(below, 0)},
+		Ground: "plate", Spots: []Spot{along(above, 0), along(below, 0), {At: Inside, DX: 1.6}},
+		Shapes: []Shape{{Stroke: "quiet", Width: 2}},
 	},
 	StyleTransaction: {Shapes: []Shape{{Row: transactions, Stroke: toneFar, Width: 5}}},
 	StyleSide: {

@@ -61,7 +61,7 @@ client A: acquire; change balance=-30; change balance=+50; release`,
 check no-oversell
 resource balance=10 min=0
 client A: acquire; write balance=-5; release`,
-			"but a value is too low", "What is “balance” in the end? ✗ -5, below its minimum"},
+			"“balance” is -5 (below its minimum)", "What is “balance” in the end? ✗ -5, below its minimum"},
 		{"refused", `
 check no-lost-sale
 resource credits=3 min=0

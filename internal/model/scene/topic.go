@@ -77,6 +77,8 @@ func headlineKind(focus catalog.Focus, h *history, resource string) string {
 		return "wait"
 	case checked("no-stale-write") && slices.ContainsFunc(h.writes, func(w write) bool { return w.checked }):
 		return "tokens"
+	case h.breaks("no-oversell") && !h.breaks("mutual-exclusion"): // the lock is not to blame
+		return "left"
 	}
 	return "holders"
 }

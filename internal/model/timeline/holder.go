@@ -60,14 +60,15 @@ func beginsGuarded(e *trace.Event) bool {
 	return e.Kind == trace.KindCall && verbs.Has(e.Act().Verb, verbs.NeedsLock)
 }
 
-// goesOn reports whether the client begins a guarded action in the next step, at the same
-// time. It then counts as busy between the two actions.
+// goesOn reports whether the client begins a guarded action next, at the same time. Steps that
+// an "if" leaves out do not count. The client then counts as busy between the two actions.
 func (b *builder) goesOn(w *trace.World, client string) bool {
-	if w.Step == b.Len() {
-		return false
+	for step := w.Step + 1; step <= b.Len(); step++ {
+		if next := b.Trace.Event(step); !next.Bypassed() {
+			return next.At == w.At && next.Actor == client && beginsGuarded(next)
+		}
 	}
-	next := b.Trace.Event(w.Step + 1)
-	return next.At == w.At && next.Actor == client && beginsGuarded(next)
+	return false
 }
 
 // stopsAtOnce reports whether a busy client stops within this instant, without having
