@@ -15,7 +15,7 @@ func ends(t *testing.T, text, client string) (lines []string) {
 	t.Helper()
 	tr := runDefault(t, text, Options{})
 	for step := 1; step <= tr.Len(); step++ {
-		if e := tr.Event(step); e.Actor == client && (e.Kind == trace.KindReturn || e.State == trace.StateExited) {
+		if e := tr.Event(step); e.Actor == client && (e.Kind == trace.KindReturn || e.Kind == trace.KindCall && e.State != "") {
 			lines = append(lines, trace.Instant(e.At)+" "+e.Text)
 		}
 	}
@@ -53,11 +53,24 @@ func TestRun_decisions(t *testing.T) {
 		"got = try on=b or-stop; if got = 0 write y=1": `
 			2ms try: not-acquired
 			2ms write: skipped, the client has stopped`,
-		"v = read x; if v = 0 v = read y; if v != 1 stop; write y=$v": `
+		"v = read x; if v = 0 v = read y; if v = 0 w = read y; if w != 1 stop; write y=$w; write y=$v": `
 			2ms read: ok
 			2ms read: skipped, v is 5 and “if v = 0” is false
-			2ms stop: skipped, v has no value
-			2ms write: skipped, v has no value`,
+			2ms read: skipped, v is 5 and “if v = 0” is false
+			2ms stop: skipped, w has no value
+			2ms write: skipped, w has no value
+			4ms write: ok`,
+		"v = read x; try on=b; v = read y; try; if v = 5 stop; release": `
+			2ms read: ok
+			4ms try: not-acquired
+			4ms read: skipped, the lock was not granted
+			6ms try: granted as A#2, until 30.004s
+			6ms stop: skipped, v has no value
+			8ms release: ok`,
+		"v = read x; if v = 0 fail; if v = 5 fail; write y=1": `
+			2ms read: ok
+			2ms fail: skipped, v is 5 and “if v = 0” is false
+			2ms fail`,
 		"acquire; v = read x; if v > 0 stop; write y=1; release\nfault break reply of A READ": `
 			2ms acquire: granted as A#1, until 30s
 			4ms read: error

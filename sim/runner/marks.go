@@ -29,6 +29,7 @@ func (x *execution) marks(t *trace.Trace) iter.Seq2[script.Mark, trace.Mark] {
 }
 
 // markAfterRun sets the marks whose instant only the run can tell: those after a step, and those at the end.
+// A skipped step gets no mark, whose narration would claim that it has run.
 func (x *execution) markAfterRun() {
 	for _, m := range x.sc.Marks {
 		if !x.applies(m.When) || m.At != nil {
@@ -36,7 +37,7 @@ func (x *execution) markAfterRun() {
 		}
 		if m.After == nil {
 			x.rec.Mark(x.traceMark(m, x.k.Now()))
-		} else if r := x.nthStep(m.After); r != nil && r.Last > 0 {
+		} else if r := x.nthStep(m.After); r != nil && r.Last > 0 && r.Outcome != "skipped" {
 			x.rec.Mark(trace.Mark{Name: m.Name.Text, At: int64(r.Ended), Actor: m.After.Actor, Says: r.Verb, Step: r.Last})
 		}
 	}
@@ -48,8 +49,13 @@ func (x *execution) strayMarks(t *trace.Trace) (errs script.Errors) {
 		errs = append(errs, script.Error{File: x.sc.File, Pos: pos, Msg: fmt.Sprintf(format, args...)})
 	}
 	for _, m := range x.sc.StepMarks() {
-		if r := x.nthStep(m.After); x.applies(m.When) && (r == nil || r.Last == 0) {
-			report(m.After.Pos, "move this mark to an earlier step: in variant %s, %s never ends", x.variant.Name.Text, m.After)
+		const advice = `move this mark to an earlier step, or limit it with "when": in variant %s, %s %s`
+		switch r, variant := x.nthStep(m.After), x.variant.Name.Text; {
+		case !x.applies(m.When):
+		case r == nil || r.Last == 0:
+			report(m.After.Pos, advice, variant, m.After, "never ends")
+		case r.Outcome == "skipped":
+			report(m.After.Pos, advice, variant, m.After, "is skipped, "+t.Event(r.Last).Fact.WhySkipped("en"))
 		}
 	}
 	for m, at := range x.marks(t) {

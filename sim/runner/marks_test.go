@@ -67,11 +67,9 @@ func TestRun_markAfterStep(t *testing.T) {
 	sc := parse(t, `param w=1s
 resource x=0
 client A: acquire; work $w; write x=1; work 0s; work 0s; release
-client B: try; write x=2
 mark worked after A.work
 mark second after A.work#2
 mark third after A.work#3
-mark spared after B.write
 `)
 	for w, ended := range map[string]time.Duration{"1s": 1002 * time.Millisecond, "3s": 3002 * time.Millisecond} {
 		r, err := Run(t.Context(), sc, "default", Options{Set: map[string]string{"w": w}})
@@ -88,19 +86,22 @@ mark spared after B.write
 		if second, third := at["second"], at["third"]; second.Kind != trace.KindReturn || third.Step != second.Step+2 {
 			t.Errorf("two equal steps of one instant are marked at %d and %d", second.Step, third.Step)
 		}
-		if e := at["spared"]; e.Actor != "B" || e.Fact.ID() != "skipped" {
-			t.Errorf("the mark of a skipped step is at %q", e.Text)
-		}
 	}
 }
 
 func TestRun_markAfterUnfinishedStep(t *testing.T) {
-	sc := parse(t, "client A: work 2s; work 1s\nfault crash A at 1s\nmark never after A.work#2\n")
+	sc := parse(t, `client A: acquire; work 2s; work 1s
+client B: at 5ms try; work 1s
+fault crash A at 1s
+mark never after A.work#2
+mark spared after B.work`)
 	r, err := Run(t.Context(), sc, "default", Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
-	const want = "test.scn:3:18: move this mark to an earlier step: in variant default, A.work#2 never ends"
+	const advice = `move this mark to an earlier step, or limit it with "when": in variant default, `
+	const want = "test.scn:4:18: " + advice + "A.work#2 never ends\n" +
+		"test.scn:5:19: " + advice + "B.work is skipped, because the lock was not granted"
 	if len(r.Trace.Marks()) > 0 || r.StrayMarks.Error() != want {
 		t.Errorf("marks: %v, stray: %v", r.Trace.Marks(), r.StrayMarks)
 	}

@@ -62,7 +62,7 @@ var directives = []directive{
 	{Entry: Entry{"fault", "FAULT [when variant=V,…]", "something that goes wrong, at an instant or at a request", "fault pause A after GET for 400ms"},
 		parse: (*parser).fault, items: listed(func(s *Scenario) []Fault { return s.Faults }, printFault)},
 	{Entry: Entry{"mark", "NAME after CLIENT.VERB[#N] [when variant=V,…]",
-		"names the end of a step, for the narration. `at T [on LANE [WORD]]` instead of `after` names an instant, or the end of the run. It picks the last step at that instant; LANE limits the choice to one client, store or resource, and WORD to steps that contain it",
+		"names the end of a step that has run, for the narration. `at T [on LANE [WORD]]` instead of `after` names an instant, or the end of the run. It picks the last step at that instant; LANE limits the choice to one client, store or resource, and WORD to steps that contain it",
 		"mark a-sold at 9ms on stock ADD"},
 		parse: (*parser).mark, items: listed(func(s *Scenario) []Mark { return s.Marks }, printMark)},
 	{Entry: Entry{"tell", "MARK [when variant=V,…]: TEXT", "the narration at a mark, or at `start`, as plain text", "tell start: A works longer than its lease lasts."},

@@ -26,7 +26,9 @@ func foreignVerb(word string) string {
 		return noElse
 	case "if", "unless", "then", "and", "or", "&&", "||", "{":
 		return oneCondition
-	case "return", "break":
+	case "defer", "finally":
+		return `write "release" as the last step: it also runs after "stop"`
+	case "return", "break", "continue":
 		return `write "stop"`
 	case "for", "while", "loop", "repeat", "retry":
 		return noLoops

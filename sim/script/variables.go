@@ -68,8 +68,8 @@ func (c *cursor) condition() *Condition {
 
 // explainUnset returns the message for a word after "if" that is no variable.
 func (p *parser) explainUnset(name string) string {
-	if checkName(name) != nil {
-		return fmt.Sprintf(`bad variable %q: write a condition like "if n > 0 stop", without $ or brackets`, name)
+	if checkName(name) != nil || name == "not" || verbs.Of(name) != verbs.Unknown {
+		return fmt.Sprintf(`%q is no variable: write a condition like "n = read stock; if n > 0 stop"`, name)
 	}
 	help := ""
 	if len(p.errs) < maxSuggestions {
@@ -84,6 +84,8 @@ func (c *cursor) numberOrVariable(w Word) Value {
 	name, hasDollar := isRef(w.Text)
 	operand := name[:strings.IndexAny(name+"+", "+-*/")]
 	switch {
+	case w.Text == "true" || w.Text == "false":
+		c.fail(w.Pos, "write 1 for true, and 0 for false")
 	case !c.p.variables[operand]:
 		return c.literal(w, TypeInteger, aNumber)
 	case operand != name || c.is("+") || c.is("-"):

@@ -25,7 +25,7 @@ var verbNames = names(Verbs())
 
 // verbsWith returns the names of the verbs that have one of the traits.
 func verbsWith(traits verbs.Trait) []string {
-	return slicex.Filter(verbNames, func(name string) bool { return verbs.Has(name, traits) })
+	return slicex.Map(verbs.With(traits), func(v *verbs.Verb) string { return v.Name })
 }
 
 // usage returns the syntax of a verb's arguments, options and flags.

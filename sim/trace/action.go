@@ -21,7 +21,7 @@ type Variable struct {
 	Value string `json:"value"` // a whole number, or [Null]
 }
 
-// Null is the value of a variable whose step was skipped, or has read nothing.
+// Null is the value of a variable whose step has failed to read it.
 const Null = "NULL"
 
 // Bypassed reports whether e stands for a step that the script itself has left out, by an "if" or a "stop". It is

@@ -155,7 +155,7 @@ var (
 		ChineseNoun: "读取",
 	})
 	Write = add(Verb{
-		Name: "write", Traits: Writes | NeedsLock | CanBeRefused,
+		Name: "write", Traits: Writes | Overwrites | NeedsLock | CanBeRefused,
 		Args:        []Arg{{Name: "NAME", Type: TypeResource}},
 		Assign:      true,
 		Summary:     "write a value to a resource, with the fencing token, if any, of the lock that was taken last",

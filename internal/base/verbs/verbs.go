@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // Verb is one kind of step.
@@ -71,6 +72,7 @@ const (
 	Works                              // it only takes time, as the work under a lock
 	Reads                              // it reads a resource
 	Writes                             // it changes a resource
+	Overwrites                         // it Writes a given value, whatever the old one is
 	NeedsLock                          // a client that performs it acts as the lock's holder
 	RunsAfterRefusal                   // it is not skipped after a refusal; Asks and Wraps imply this
 	CanBeRefused                       // NAME = STEP keeps 1 or 0 for its success; for Reads it keeps the value
@@ -94,6 +96,11 @@ func add(v Verb) *Verb {
 
 // All returns the table. Its rows must not be changed.
 func All() []*Verb { return slices.Clone(all) }
+
+// With returns the rows that have at least one of the traits.
+func With(traits Trait) []*Verb {
+	return slicex.Filter(all, func(v *Verb) bool { return v.Has(traits) })
+}
 
 // Unknown stands for every name that is not in the table. It has no traits and no words.
 var Unknown = &Verb{}

@@ -91,7 +91,7 @@ func (h *history) total(resource string, step int) (t total, ok bool) {
 			continue
 		}
 		outdated := w.Accepted && errFrom == nil && from != t.is && w.before != None
-		if outdated && verbs.Is(h.Action(w.step, w.client).Verb, verbs.Write) {
+		if outdated && verbs.Has(h.Action(w.step, w.client).Verb, verbs.Overwrites) {
 			t.overwritten = h.writes[w.before].client
 		}
 		t.last = &h.writes[i]
@@ -119,6 +119,9 @@ func sumHeadline(m moment) Headline {
 			Value: number(t.wanted),
 		},
 	}}
+	if m.topic.ownNames { // a change that is made twice adds up too, so only the author knows what should be
+		h.Sides[1].Label, h.Sides[1].Brief = i18n.New("with all changes", "算上所有修改"), i18n.New("sum", "累计")
+	}
 	h.Sign, h.Tone = equal(t.is == t.wanted)
 	switch {
 	case t.overwritten != "":

@@ -269,7 +269,7 @@ func writers(m moment) (list []grant) {
 	acting, seen := acting(m), map[string]bool{}
 	for _, g := range slices.Backward(m.past.grantsUpTo(m.world.Step)) {
 		i, ok := m.timeline.Actor(g.Actor)
-		if ok && !seen[g.Actor] && (slices.Contains(acting, g.Actor) || verbs.Is(m.world.Actors[i].Verb(), verbs.Write)) {
+		if ok && !seen[g.Actor] && (slices.Contains(acting, g.Actor) || verbs.Has(m.world.Actors[i].Verb(), verbs.Overwrites)) {
 			list = append(list, g)
 		}
 		seen[g.Actor] = true

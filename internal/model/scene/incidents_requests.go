@@ -58,7 +58,7 @@ func rejectsNewerHolder(past *history, e *trace.Event) bool {
 
 // givesUpAfter reports whether e executes a read whose reply makes its sender abandon a write.
 func givesUpAfter(past *history, e *trace.Event) bool {
-	d := past.latest(e.Peer, e.Step, func(d *call) bool { return verbs.Is(d.Verb, verbs.Write) })
+	d := past.latest(e.Peer, e.Step, func(d *call) bool { return verbs.Has(d.Verb, verbs.Overwrites) })
 	return e.Request().Purpose == trace.PurposeRead && d != nil && d.outcome == "rejected" &&
 		d.to == int(past.Hop(e.Step).Arrives)+1
 }

@@ -73,13 +73,13 @@ param resource=unversioned
 resource mails=5 min=0
 client A: read mails; take mails
 client B: read mails; take mails`,
-			"“mails” is 4 [≠] it should be 3", "What is “mails” in the end? ✗ 4 instead of 3"},
+			"“mails” is 4 [≠] with all changes 3", "What is “mails” in the end? ✗ 4 instead of 3"},
 		{"contended resource", `
 resource logs=5 min=0
 resource mails=0
 client A: acquire; read logs; take logs; change mails=+1; release
 client B: at 1s acquire; change mails=+1; release`,
-			"“mails” is 2 [=] it should be 2", "What is “mails” in the end? ✓ 2"},
+			"“mails” is 2 [=] with all changes 2", "What is “mails” in the end? ✓ 2"},
 		{"late write", shortLease + `
 resource logs=0
 resource flags=0

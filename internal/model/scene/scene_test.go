@@ -64,7 +64,7 @@ func TestNew_headlineAndLines(t *testing.T) {
 		{"why/03-lock-and-transaction", "released-inside", 31, "postgres", "likes stored 1 […] wanted 1 (inserted, not committed: A)"},
 		{"database/06-deadlock-order", "call-order-postgres", 5, "A B", "A has mug (A waits for cup) [⇄] B has cup (B waits for mug)"},
 		{"database/10-skip-locked", "wait", 25, "W1 postgres postgres postgres", "the longest wait 10 ms [] clients waiting 3"},
-		{"database/11-optimistic-version", "unversioned", 23, "", "“balance” is 110 [≠] it should be 130 (an update is lost)"},
+		{"database/11-optimistic-version", "unversioned", 23, "", "“balance” is 110 [≠] with all changes 130 (an update is lost)"},
 	} {
 		r, step := at(t, c.id, c.variant, c.ms)
 		var lanes []string

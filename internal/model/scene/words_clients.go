@@ -41,7 +41,7 @@ func (p *Present) Words(actor int) Words {
 }
 
 // awaitsReply reports whether a client's action is one request, so that it does no work meanwhile.
-func awaitsReply(a *trace.ActorView) bool { return verbs.Is(a.Verb(), verbs.Write, verbs.Read) }
+func awaitsReply(a *trace.ActorView) bool { return verbs.Has(a.Verb(), verbs.Overwrites|verbs.Reads) }
 
 func (p *Present) waiterWords(actor int, owns bool) Words {
 	switch {

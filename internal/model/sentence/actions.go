@@ -66,7 +66,7 @@ func (b *builder) end() {
 		b.say("Its timeout of %s has passed.", "%s 的等待时限已到。", timeout)
 	}
 	if v := b.e.Kept; v != nil {
-		b.say("Its variable %s is now %s.", "它的变量 %s 现在是 %s。", v.Name, v.Value)
+		b.say("%s's variable %s is now %s.", "%s 的变量 %s 现在是 %s。", b.e.Actor, v.Name, v.Value)
 	}
 }
 

@@ -36,11 +36,14 @@ func (b *builder) subject(actor string) i18n.Text { return b.withArticle("The", 
 // object is name for the middle of a sentence: "the report".
 func (b *builder) object(actor string) i18n.Text { return b.withArticle("the", actor) }
 
-// withArticle is name, but in English it puts an article before a common noun in the singular.
+// commonNouns are the names of resources that take an article. Any other name may be a plural or an adjective.
+var commonNouns = []string{
+	"balance", "cache", "counter", "cup", "data", "database", "log", "mood", "mug", "price", "report", "stock",
+}
+
+// withArticle is name, but in English it puts an article before a common noun.
 func (b *builder) withArticle(article, actor string) i18n.Text {
-	noun := b.Role(actor) == trace.RoleResource && len(actor) > 2 && !strings.HasSuffix(actor, "s") &&
-		products[actor] == "" && strings.Trim(actor, "abcdefghijklmnopqrstuvwxyz") == ""
-	if noun {
+	if b.Role(actor) == trace.RoleResource && slices.Contains(commonNouns, actor) {
 		return i18n.New(article+" "+actor, actor)
 	}
 	return i18n.Same(b.name(actor))

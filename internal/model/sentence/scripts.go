@@ -15,7 +15,7 @@ import (
 var details = map[string]i18n.Text{
 	"read": i18n.New("%s (read)", "%s（读锁）"), "write": i18n.New("%s (write)", "%s（写锁）"),
 	"on": i18n.New("%s %s", "%s %s"), "lease": i18n.New("%s for %s", "%s（TTL %s）"),
-	"fail": i18n.New("%s, then fail", "%s，然后失败"),
+	"fail": i18n.New("%s, then fail", "%s，然后失败"), "or-continue": i18n.New("%s, and ignore a refusal", "%s，失败也继续"),
 }
 
 var starts = map[string]i18n.Text{

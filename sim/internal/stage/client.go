@@ -64,8 +64,12 @@ type StepResult struct {
 func (c *Client) run() {
 	_ = c.clk.Sleep(background, c.Start) // the context is never cancelled
 	for i := range c.Steps {
-		c.wait(&c.Steps[i])
-		c.perform(&c.Steps[i], i == len(c.Steps)-1)
+		s := &c.Steps[i]
+		c.wait(s)
+		r := c.perform(s, i == len(c.Steps)-1)
+		if s.Verb.Has(verbs.Ends) && r.Outcome != "skipped" { // with "if", it need not be the last step
+			break
+		}
 	}
 	c.Ended = true
 }
@@ -84,14 +88,16 @@ func (c *Client) wait(s *Step) {
 
 // perform runs one step and records its beginning and its end. The end of the
 // script is recorded with the end of its last step.
-func (c *Client) perform(s *Step, last bool) {
+func (c *Client) perform(s *Step, last bool) *StepResult {
 	r := &StepResult{Verb: s.Verb.Name, Outcome: "waiting"}
 	c.Results = append(c.Results, r)
 	if why, skipped := c.whySkipped(s); skipped {
-		delete(c.variables, s.Into)
+		if why.ID() != "skipped-if" { // as in any language, a false condition assigns nothing
+			delete(c.variables, s.Into)
+		}
 		c.x.rec.Add(trace.Event{Actor: c.Name, Kind: trace.KindReturn, Action: s.action(), Fact: why, State: ending(last)})
 		r.Outcome, r.First, r.Last, r.Ended = "skipped", c.x.rec.Len(), c.x.rec.Len(), c.x.k.Now()
-		return
+		return r
 	}
 	s = c.withValue(s)
 	call := c.call(s.action(), s.Text)
@@ -103,7 +109,7 @@ func (c *Client) perform(s *Step, last bool) {
 		c.x.rec.Add(call)
 		r.Outcome, r.First, r.Last, r.Ended = "ok", c.x.rec.Len(), c.x.rec.Len(), c.x.k.Now()
 		c.x.net.EndProcess(c.Proc, s.Verb.end)
-		return
+		return r
 	}
 	if s.Verb.Has(verbs.Waits) {
 		c.x.rec.Ask(c.Name, c.key(s))
@@ -127,6 +133,7 @@ func (c *Client) perform(s *Step, last bool) {
 	end.State, end.Kept = ending(last), c.keep(s, err)
 	c.x.rec.Add(end)
 	r.Outcome, r.Last, r.Ended = end.Outcome, c.x.rec.Len(), c.x.k.Now()
+	return r
 }
 
 func ending(last bool) trace.ActorState {

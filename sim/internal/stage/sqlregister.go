@@ -49,7 +49,7 @@ func quoted(name string) string { return "'" + strings.ReplaceAll(name, "'", "''
 // usesRows reports whether clients of the run work on resources that the database
 // keeps.
 func (x *Stage) usesRows() bool {
-	return !x.OwnResources() && x.uses(verbs.Read, verbs.Write, verbs.Change, verbs.Take)
+	return !x.OwnResources() && x.uses(verbs.With(verbs.Reads|verbs.Writes)...)
 }
 
 // sqlViews returns the queries that show the application's rows.
