@@ -50,6 +50,22 @@ func TestRun_decisions(t *testing.T) {
 			2ms read: ok
 			4ms try: not-acquired
 			4ms write: skipped, the lock was not granted`,
+		"got = try on=b; if got = 0 v = read x; if got = 1 v = read y; if v = 5 write y=$v": `
+			2ms try: not-acquired
+			4ms read: ok
+			4ms read: skipped, the lock was not granted
+			6ms write: ok`,
+		"v = read x; try on=b; if v = 5 stop; try": `
+			2ms read: ok
+			4ms try: not-acquired
+			4ms stop: ok
+			4ms try: skipped, the client has returned early`,
+		"acquire; v = read x; if v = 0 acquire on=b; release on=b; release": `
+			2ms acquire: granted as A#1, until 30s
+			4ms read: ok
+			4ms acquire: skipped, v is 5 and “if v = 0” is false
+			4ms release: not-held
+			6ms release: ok`,
 		"got = try on=b or-stop; if got = 0 write y=1": `
 			2ms try: not-acquired
 			2ms write: skipped, the client has stopped`,
@@ -116,6 +132,13 @@ expect A.write = rejected
 expect value wrote at end = 0
 expect value freed at end = 0
 `)
+}
+
+func TestRun_stepsAfterConditionalEnd(t *testing.T) {
+	for _, end := range []string{"fail", "exit", "crash"} {
+		mustRun(t, "variant v\nresource x=0\nclient A: acquire; v = read x; if v = 0 "+end+"; release\n"+
+			"expect A.release = skipped\nexpect owner at 500ms = A\n")
+	}
 }
 
 func TestRun_variableOutOfRange(t *testing.T) {

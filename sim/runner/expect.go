@@ -67,8 +67,8 @@ func (x *execution) judge(t *trace.Trace) []Outcome {
 		o := Outcome{Line: e.Pos.Line, Text: e.String(), Got: got.text, Status: Met}
 		if !x.holds(got, &e) {
 			o.Status, o.At = x.failure(), x.momentOf(t, &e.Subject)
-			if r := x.nthStep(&e.Subject); r != nil && r.Outcome == "skipped" {
-				o.Skip = t.Event(r.Last).Fact
+			if r := x.nthStep(&e.Subject); r != nil {
+				o.Skip = r.Skip
 			}
 		}
 		out = append(out, o)

@@ -55,7 +55,7 @@ func (x *execution) strayMarks(t *trace.Trace) (errs script.Errors) {
 		case r == nil || r.Last == 0:
 			report(m.After.Pos, advice, variant, m.After, "never ends")
 		case r.Outcome == "skipped":
-			report(m.After.Pos, advice, variant, m.After, "is skipped, "+t.Event(r.Last).Fact.WhySkipped("en"))
+			report(m.After.Pos, advice, variant, m.After, "is skipped, "+r.Skip.WhySkipped("en"))
 		}
 	}
 	for m, at := range x.marks(t) {

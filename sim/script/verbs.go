@@ -70,7 +70,7 @@ func Outcomes() []Entry {
 		{Name: "aborted", Summary: "an earlier error had aborted the transaction (rowlock.ErrAborted)"},
 		{Name: "refused", Summary: "the request was refused without a reason"},
 		{Name: "unknown", Summary: "the outcome could not be found out (lock.ErrUnknownOutcome)"},
-		{Name: "skipped", Summary: "the step did not run: the client did not get the lock, has returned early, or its `if` was false"},
+		{Name: "skipped", Summary: "the step did not run: the client did not get the lock, has returned early or ended, or its `if` was false"},
 		{Name: "waiting", Summary: "the step was still in progress when the run ended"},
 		{Name: "error", Summary: "any other error, such as a lost connection"},
 	}

@@ -28,6 +28,7 @@ var eventWords = []wording{
 	skipped("skipped-nested", "the last request was not granted", "因为最近一次加锁没成功"),
 	skipped("skipped-stopped", "the client has stopped", "因为客户端已停止"),
 	skipped("skipped-returned", "the client has returned early", "因为客户端已提前返回"),
+	skipped("skipped-ended", "the client has ended", "因为客户端已结束"),
 	skipped("skipped-if", "{2} is {3} and “if {4}” is false", "因为 {2} 是 {3}，不满足 {4}"),
 	skipped("skipped-null", "{2} has no value", "因为 {2} 没有值"),
 

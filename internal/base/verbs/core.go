@@ -215,7 +215,7 @@ var (
 			"until the lease ends; a watchdog keeps renewing it",
 		Example: "fail",
 		Plan:    i18n.New("fail", "失败"),
-		Begins:  Forms{{"fails and forgets the lock", "业务失败，没释放锁"}, {"fails", "失败"}},
+		Begins:  Forms{{"fails and ends without clean-up", "业务失败，没做清理就结束了"}, {"fails", "失败"}},
 	})
 	Exit = add(Verb{
 		Name: "exit", Traits: Ends,

@@ -163,15 +163,8 @@ var failureChecks = map[string]check{
 	}),
 	"work-fails": plainly(returns("failed")),
 	"returns":    plainly(func(c claim) bool { return c.ownEvent() && c.e.Act().Verb == "stop" && c.e.Tested == nil }),
-	"returns-if": func(c claim, p []string) bool {
-		var kept trace.Variable // the client's last word on that variable
-		for _, e := range c.events[:c.e.Step] {
-			if e.Actor == c.e.Actor && e.Kept != nil && e.Kept.Name == p[0] {
-				kept = *e.Kept
-			}
-		}
-		return c.ownEvent() && c.e.Kind == trace.KindCall && c.e.Act().Verb == "stop" && kept.Value == p[1]
-	},
+	"returns-if": decides("stop"),
+	"fails-if":   decides("fail"),
 }
 
 var beliefChecks = map[string]check{
@@ -323,4 +316,17 @@ var faultChecks = map[string]check{
 	"copy-of-key": func(c claim, p []string) bool {
 		return len(c.e.Holdings) > 0 && p[0] == strings.Join(c.e.Holdings[0].Owners, ", ")
 	},
+}
+
+// decides checks that a step begins, and that the client's variable has the value in the label.
+func decides(verb string) check {
+	return func(c claim, p []string) bool {
+		var kept trace.Variable
+		for _, e := range c.events[:c.e.Step] {
+			if e.Actor == c.e.Actor && e.Kept != nil && e.Kept.Name == p[0] {
+				kept = *e.Kept
+			}
+		}
+		return c.ownEvent() && c.e.Kind == trace.KindCall && c.e.Act().Verb == verb && kept.Value == p[1]
+	}
 }

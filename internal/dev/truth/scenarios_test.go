@@ -113,7 +113,8 @@ func checkStory(t *testing.T, store, params, story string) Run {
 func TestSigns_decisions(t *testing.T) {
 	r := checkStory(t, "redis", "", `resource x=0
 client A[2]: acquire; n = read x; if n > 0 stop; work 1s "send the invoice"; write x=1; release
-client B: work 2s "warm up"; stop; work 1s "never"`)
+client B: work 2s "warm up"; stop; work 1s "never"
+client C: n = read x; if n = 0 fail; work 1s "never"`)
 	var labels []string
 	for _, s := range signsOf(r.Scene) {
 		if s.Style == layout.StyleNamedWork || s.Style == layout.StyleTurn || s.Style == layout.StyleChore {
@@ -121,7 +122,8 @@ client B: work 2s "warm up"; stop; work 1s "never"`)
 		}
 	}
 	slices.Sort(labels)
-	if want := []string{"n is 1: returns early", "returns early", "send the invoice", "warm up"}; !slices.Equal(labels, want) {
+	want := []string{"n is 0: fails", "n is 1: returns early", "returns early", "send the invoice", "warm up"}
+	if !slices.Equal(labels, want) {
 		t.Errorf("got %q, want %q", labels, want)
 	}
 }

@@ -36,6 +36,8 @@ func turnLabel(x *index, e *trace.Event) sentence.Phrase {
 			return label("returns-if", v.Name, v.Value)
 		}
 		return label("returns")
+	case e.Tested != nil && e.State == trace.StateDone: // an exit and a crash have signs of their own
+		return label("fails-if", e.Tested.Name, e.Tested.Value)
 	case id == "save", id == "save-index":
 		return label("snapshot")
 	case id == "reconnected":

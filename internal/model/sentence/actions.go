@@ -65,7 +65,11 @@ func (b *builder) end() {
 	if timeout, ok := b.TimedOut(b.e); ok {
 		b.say("Its timeout of %s has passed.", "%s 的等待时限已到。", timeout)
 	}
-	if v := b.e.Kept; v != nil {
+	switch v := b.e.Kept; {
+	case v == nil:
+	case v.Value == trace.Null:
+		b.say("Without a value for %s, it returns early.", "%s 没有取到值，于是提前返回。", v.Name)
+	default:
 		b.say("%s's variable %s is now %s.", "%s 的变量 %s 现在是 %s。", b.e.Actor, v.Name, v.Value)
 	}
 }

@@ -70,6 +70,7 @@ var phrases = phrasebook{
 	"unlock-unsent":  {{"unlock: nothing sent", "解锁：没发请求"}, {"unlock fails", "解锁失败"}},
 	"returns":        {{"returns early", "提前返回"}, {"returns", "返回"}},
 	"returns-if":     {{"%s is %s: returns early", "%s 是 %s，提前返回"}, {"%s is %s: returns", "%s 是 %s，返回"}, {"returns", "返回"}},
+	"fails-if":       {{"%s is %s: fails", "%s 是 %s，失败"}, {"fails", "失败"}},
 	"work-fails":     {{"work fails", "业务失败"}},
 
 	// Beliefs. A client's tenure is its "lease" or its "session".

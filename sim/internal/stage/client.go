@@ -29,8 +29,9 @@ type Client struct {
 	history []*grant // all successful attempts, oldest first
 	stopped bool     // an attempt with or-stop has failed
 
-	variables map[string]variable // those that have a value
-	returned  bool                // it has performed a stop, or has failed to read a variable's value
+	variables       map[string]variable // those that have a value
+	bypassedAttempt bool                // a false "if" has left out one of its attempts
+	returned        bool                // it has performed a stop, or has failed to read a variable's value
 }
 
 func (x *Stage) newClient(r Role) (*Client, error) {
@@ -55,6 +56,7 @@ type StepResult struct {
 	Verb    string
 	Outcome string
 	Lease   lock.Lease // the grant, if the step asked for the lock and got it
+	Skip    trace.Fact // why the step was skipped, if it was
 	// First and Last are the events that begin and end the step. Last is 0 until it ends.
 	First, Last int
 	Ended       kernel.Time // the time of Last
@@ -64,11 +66,16 @@ type StepResult struct {
 func (c *Client) run() {
 	_ = c.clk.Sleep(background, c.Start) // the context is never cancelled
 	for i := range c.Steps {
-		s := &c.Steps[i]
+		s, last := &c.Steps[i], i == len(c.Steps)-1
 		c.wait(s)
-		r := c.perform(s, i == len(c.Steps)-1)
-		if s.Verb.Has(verbs.Ends) && r.Outcome != "skipped" { // with "if", it need not be the last step
+		why, skipped := c.whySkipped(s)
+		if skipped {
+			c.skip(s, why, last)
+		} else if s.Verb.Has(verbs.Ends) {
+			c.quit(s, c.Steps[i+1:])
 			break
+		} else {
+			c.perform(c.withValue(s), last)
 		}
 	}
 	c.Ended = true
@@ -86,31 +93,40 @@ func (c *Client) wait(s *Step) {
 	_ = c.clk.Sleep(background, d) // the context is never cancelled
 }
 
-// perform runs one step and records its beginning and its end. The end of the
-// script is recorded with the end of its last step.
-func (c *Client) perform(s *Step, last bool) *StepResult {
-	r := &StepResult{Verb: s.Verb.Name, Outcome: "waiting"}
+// addResult adds the result of a step that has begun and ended with the latest event.
+func (c *Client) addResult(s *Step, outcome string, why trace.Fact) {
+	n := c.x.rec.Len()
+	r := &StepResult{Verb: s.Verb.Name, Outcome: outcome, Skip: why, First: n, Last: n, Ended: c.x.k.Now()}
 	c.Results = append(c.Results, r)
-	if why, skipped := c.whySkipped(s); skipped {
-		if why.ID() != "skipped-if" { // as in any language, a false condition assigns nothing
-			delete(c.variables, s.Into)
-		}
-		c.x.rec.Add(trace.Event{Actor: c.Name, Kind: trace.KindReturn, Action: s.action(), Fact: why, State: ending(last)})
-		r.Outcome, r.First, r.Last, r.Ended = "skipped", c.x.rec.Len(), c.x.rec.Len(), c.x.k.Now()
-		return r
-	}
-	s = c.withValue(s)
+}
+
+// begin returns the event that begins a step.
+func (c *Client) begin(s *Step) trace.Event {
 	call := c.call(s.action(), s.Text)
 	if s.If != nil {
 		call.Tested = c.show(s.If.Variable)
 	}
-	if s.Verb.Has(verbs.Ends) {
-		call.Doing, call.State = new(string), s.Verb.end
-		c.x.rec.Add(call)
-		r.Outcome, r.First, r.Last, r.Ended = "ok", c.x.rec.Len(), c.x.rec.Len(), c.x.k.Now()
-		c.x.net.EndProcess(c.Proc, s.Verb.end)
-		return r
+	return call
+}
+
+// quit performs a step that ends the client. Further steps can only follow if it has an "if".
+func (c *Client) quit(s *Step, rest []Step) {
+	call := c.begin(s)
+	call.Doing, call.State = new(string), s.Verb.end
+	c.x.rec.Add(call)
+	c.addResult(s, "ok", trace.Fact{})
+	for i := range rest {
+		c.addResult(&rest[i], "skipped", trace.NewFact("skipped-ended", rest[i].Verb.Name))
 	}
+	c.x.net.EndProcess(c.Proc, s.Verb.end)
+}
+
+// perform runs one step and records its beginning and its end. The end of the
+// script is recorded with the end of its last step.
+func (c *Client) perform(s *Step, last bool) {
+	call := c.begin(s)
+	r := &StepResult{Verb: s.Verb.Name, Outcome: "waiting"}
+	c.Results = append(c.Results, r)
 	if s.Verb.Has(verbs.Waits) {
 		c.x.rec.Ask(c.Name, c.key(s))
 	}
@@ -133,7 +149,6 @@ func (c *Client) perform(s *Step, last bool) *StepResult {
 	end.State, end.Kept = ending(last), c.keep(s, err)
 	c.x.rec.Add(end)
 	r.Outcome, r.Last, r.Ended = end.Outcome, c.x.rec.Len(), c.x.k.Now()
-	return r
 }
 
 func ending(last bool) trace.ActorState {

@@ -38,7 +38,7 @@ func (c *Client) cleansUp(s *Step) bool {
 // it skips closes its refused attempt.
 //
 // Releases of earlier grants always run. New attempts, inspections and releases under another
-// id run unless the client has stopped. If the client has or-continue, or tests for the refusal,
+// id run unless the client has stopped. If the client has or-continue, or the step handles the refusal,
 // only steps that need the missing lease are left out.
 func (c *Client) skipsAfterRefusal(s *Step) bool {
 	if s.attempts() || s.Verb.Has(verbs.RunsAfterRefusal) || c.originalHolder(s) != nil || s.flag(wrongID) {
@@ -48,7 +48,7 @@ func (c *Client) skipsAfterRefusal(s *Step) bool {
 		return false
 	}
 	if !s.Verb.Has(verbs.Releases) {
-		goesOn := c.grants[len(c.grants)-1].ignored || !c.stopped && c.testsRefusal(s)
+		goesOn := c.grants[len(c.grants)-1].ignored || !c.stopped && c.handlesRefusal(s)
 		return !goesOn || s.Verb.Has(verbs.Renews) && c.lease() == nil
 	}
 	g := c.open(c.key(s), s.mode())
@@ -58,7 +58,23 @@ func (c *Client) skipsAfterRefusal(s *Step) bool {
 	return g == nil || g.lease == nil
 }
 
-// testsRefusal reports whether a step has a true condition on a variable that keeps a refused attempt.
-func (c *Client) testsRefusal(s *Step) bool {
-	return s.If != nil && c.variables[s.If.Variable].refusal && c.holdsTrue(s.If)
+// handlesRefusal reports whether a step has a true condition, and is meant to run without the lock. That holds
+// for a step that ends the script, and for one whose variable was set by a refusal or after it.
+func (c *Client) handlesRefusal(s *Step) bool {
+	if s.If == nil || !c.holdsTrue(s.If) {
+		return false
+	}
+	return s.Verb.Has(verbs.Returns|verbs.Ends) || c.variables[s.If.Variable].afterRefusal
+}
+
+// skip records a skipped step. Its variable loses its value, but as in any language, a false condition
+// assigns nothing.
+func (c *Client) skip(s *Step, why trace.Fact, last bool) {
+	c.x.rec.Add(trace.Event{Actor: c.Name, Kind: trace.KindReturn, Action: s.action(), Fact: why, State: ending(last)})
+	c.addResult(s, "skipped", why)
+	if s.If == nil || c.holdsTrue(s.If) {
+		delete(c.variables, s.Into)
+	} else if s.attempts() {
+		c.bypassedAttempt = true
+	}
 }

@@ -69,7 +69,8 @@ func (c *Client) lockOptions(s *Step) []lock.Option {
 }
 
 // release releases the latest grant of the lock. If none is open, it releases the last
-// one again, like code that has lost count.
+// one again, like code that has lost count. It does not if an "if" has left out an attempt, since
+// the last grant may then be another lock's.
 func (c *Client) release(s *Step) error {
 	if s.flag(wrongID) {
 		return c.releaseWrongID(s)
@@ -78,7 +79,7 @@ func (c *Client) release(s *Step) error {
 		return c.releaseFor(s)
 	}
 	g := c.open(c.key(s), s.mode())
-	if g == nil && len(c.grants) > 0 {
+	if g == nil && len(c.grants) > 0 && !c.bypassedAttempt {
 		g = c.grants[len(c.grants)-1]
 	}
 	if g == nil || g.lease == nil {

@@ -38,26 +38,28 @@ func Compare(a int64, op string, b int64) bool {
 
 // variable is a result that a client has kept.
 type variable struct {
-	value   int64
-	refusal bool // of an attempt that did not get the lock
+	value        int64
+	afterRefusal bool // its client's latest attempt had been refused when it was set
 }
 
 // keep stores the result of a step in its variable and returns that, or nil if the step has none.
 // A client that fails to read the value returns early, as real code does with such an error.
 func (c *Client) keep(s *Step, err error) *trace.Variable {
-	switch reads := s.Verb.Has(verbs.Reads); {
-	case s.Into == "":
+	if s.Into == "" {
 		return nil
+	}
+	v := variable{afterRefusal: c.refused()}
+	switch reads := s.Verb.Has(verbs.Reads); {
 	case reads && err != nil:
 		delete(c.variables, s.Into)
 		c.returned = true
+		return c.show(s.Into)
 	case reads:
-		c.variables[s.Into] = variable{value: c.reads[s.Args[0]]}
-	case err != nil:
-		c.variables[s.Into] = variable{value: 0, refusal: s.attempts()}
-	default:
-		c.variables[s.Into] = variable{value: 1}
+		v.value = c.reads[s.Args[0]]
+	case err == nil:
+		v.value = 1
 	}
+	c.variables[s.Into] = v
 	return c.show(s.Into)
 }
 
