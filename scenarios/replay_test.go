@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
@@ -263,4 +264,20 @@ func roles(tr *trace.Trace, role trace.Role) map[string]bool {
 		}
 	}
 	return out
+}
+
+func TestVerify_decisions(t *testing.T) {
+	const text = `resource sent=0
+variant once kind=redis/plain expect no-violation
+client A[2]: acquire; done = read sent; if done = 1 stop; work 1s "send"; write sent=1; release
+mark returned after A2.stop
+expect A1.stop = skipped
+expect A2.write = skipped
+expect A2.release = ok
+`
+	dir := t.TempDir()
+	if err := os.WriteFile(filepath.Join(dir, "once.scn"), []byte(text), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	scenarios.Verify(t, dir)
 }

@@ -60,7 +60,8 @@ func (x *execution) explainEndless(err error) error {
 	w := x.rec.World()
 	for _, key := range x.stage.Locks {
 		if a, ok := w.Actor(w.Truth[key].Owner); ok && a.State == trace.StateDone {
-			return fmt.Errorf(`%w; %s has no steps left and still holds %s: add "release", "exit" or an "until" line`, err, a.Name, key)
+			return fmt.Errorf(`%w; %s has no steps left and still holds %s: add "release", "exit" or an "until" line`,
+				err, a.Name, key)
 		}
 	}
 	return err

@@ -111,7 +111,8 @@ func (p *plan) checkTargets() error {
 	}
 	for _, m := range p.members {
 		for _, s := range m.Steps {
-			if of, ok := s.Option("of"); ok && verbs.Has(s.Verb.Text, verbs.Releases) && m.Index == 0 && !p.hasClient(of.Text) {
+			of, ok := s.Option("of")
+			if ok && verbs.Has(s.Verb.Text, verbs.Releases) && m.Index == 0 && !p.hasClient(of.Text) {
 				missing(p.sc.File, of.Pos, of.Text)
 			}
 		}

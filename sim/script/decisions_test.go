@@ -1,6 +1,7 @@
 package script
 
 import (
+	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
@@ -109,5 +110,28 @@ func TestParse_mistakesInDecisions(t *testing.T) {
 		if len(got) != 1 || !strings.HasPrefix(got[0]+"\n", want) {
 			t.Errorf("%s\ngot  %q\nwant %s", line, got, want)
 		}
+	}
+}
+
+// Random rows of the characters that matter to labels either fail at a position, or survive the formatter.
+func TestFormat_randomLabels(t *testing.T) {
+	pieces := []string{`"`, `"`, "“", "”", "＂", " ", " ", "\t", "　", "#", ";", "；", ":", "=", "a", "款", "$v", " fail", "; work 1s ", "\n "}
+	random, valid := rand.New(rand.NewPCG(1, 2)), 0
+	for range 5_000 {
+		src := `client A: work 1s "`
+		for range 1 + random.IntN(7) {
+			src += pieces[random.IntN(len(pieces))]
+		}
+		src += pieces[random.IntN(5)]
+		s, err := Parse("x.scn", []byte(src))
+		if err != nil {
+			checkMistakes(t, src, err)
+			continue
+		}
+		checkFormat(t, s)
+		valid++
+	}
+	if valid < 200 {
+		t.Errorf("only %d rows were valid", valid)
 	}
 }

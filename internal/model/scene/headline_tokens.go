@@ -269,7 +269,8 @@ func writers(m moment) (list []grant) {
 	acting, seen := acting(m), map[string]bool{}
 	for _, g := range slices.Backward(m.past.grantsUpTo(m.world.Step)) {
 		i, ok := m.timeline.Actor(g.Actor)
-		if ok && !seen[g.Actor] && (slices.Contains(acting, g.Actor) || verbs.Has(m.world.Actors[i].Verb(), verbs.Overwrites)) {
+		writes := ok && verbs.Has(m.world.Actors[i].Verb(), verbs.Overwrites)
+		if ok && !seen[g.Actor] && (slices.Contains(acting, g.Actor) || writes) {
 			list = append(list, g)
 		}
 		seen[g.Actor] = true
