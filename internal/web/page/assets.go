@@ -112,10 +112,11 @@ var playerStyle = sync.OnceValue(func() string {
 		"css/modes.css", "css/small.css", "css/material.css", "css/print.css")
 })
 
-// Styles joins style sheets without their indents and leading comments. It panics if one is missing.
+// Styles joins style sheets without their indents, their leading comments, and the line break that opens
+// a block. It panics if one is missing.
 func Styles(files fs.FS, names ...string) (style string) {
 	for _, name := range names {
-		style += compact(readAsset(files, name))
+		style += strings.ReplaceAll(compact(readAsset(files, name)), " {\n", "{")
 	}
 	return style
 }
