@@ -11,6 +11,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/shell"
+	"github.com/lockstep-sim/lockstep/internal/simsql/realdb"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -35,6 +36,8 @@ type Report struct {
 	Results  []*runner.Result // in the order of the variants
 	Failures []Failure        // in the order of the variants, and within each by time
 	Notices  []Notice         // in the order of the variants
+
+	onServer bool // its SQL has run on a real database
 }
 
 // Failure is a difference between a scenario and its replay.
@@ -69,7 +72,7 @@ func Replay(ctx context.Context, sc *script.Scenario) (*Report, error) {
 	if err != nil {
 		return nil, err
 	}
-	r := &Report{Scenario: sc, Results: results}
+	r := &Report{Scenario: sc, Results: results, onServer: realdb.From(ctx) != nil}
 	for _, res := range results {
 		start := len(r.Failures)
 		r.Failures = append(r.Failures, unmet(res)...)
@@ -129,6 +132,14 @@ func (r *Report) explain(failures []Failure, name string) []string {
 	}
 	shown := r.mostSevere(failures)
 	lines := []string{shown.String(), "to see it: " + shown.Command(name)}
+	if r.onServer {
+		lines[1] += " --database URL"
+	}
+	for _, res := range r.Results {
+		if res.Variant == shown.Variant && res.MayNotRepeat() {
+			lines = append(lines, res.Notices()[0].String())
+		}
+	}
 	if more := len(failures) - 1; more > 0 {
 		lines = append(lines, "and "+i18n.Plural(more, "more failure"))
 	}

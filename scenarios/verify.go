@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"context"
 	"errors"
 	"os"
 	"path/filepath"
@@ -30,6 +31,11 @@ const updateVariable = "LOCKSTEP_UPDATE"
 // variants in it, unless an expectation fails.
 func Verify(t *testing.T, path string) {
 	t.Helper()
+	verifyAll(t.Context(), t, path)
+}
+
+func verifyAll(ctx context.Context, t *testing.T, path string) {
+	t.Helper()
 	update := wantsUpdate(t)
 	files, problems := Files(path)
 	for _, err := range problems {
@@ -42,7 +48,14 @@ func Verify(t *testing.T, path string) {
 			if reason := SkipReason(sc); reason != "" && file != path {
 				t.Skip(reason)
 			}
-			verifyFile(t, sc, file, update)
+			switch misfit := misfitIn(ctx, sc); {
+			case misfit == "":
+				verifyFile(ctx, t, sc, file, update)
+			case file == path:
+				t.Fatal(script.Printable(file), misfit)
+			default:
+				t.Skip("it", misfit)
+			}
 		})
 	}
 }
@@ -66,9 +79,9 @@ func subtestName(root, file string) string {
 	return filepath.ToSlash(below)
 }
 
-func verifyFile(t *testing.T, sc *script.Scenario, file string, update bool) {
+func verifyFile(ctx context.Context, t *testing.T, sc *script.Scenario, file string, update bool) {
 	t.Helper()
-	report := mustReplay(t, sc)
+	report := mustReplay(ctx, t, sc)
 	for _, doubt := range runner.Doubts(report.Scenario, "", runner.Options{}) {
 		t.Log("notice:", doubt)
 	}
@@ -81,7 +94,7 @@ func verifyFile(t *testing.T, sc *script.Scenario, file string, update bool) {
 			t.Fatal(err)
 		case changed:
 			t.Log("updated", script.Printable(file))
-			report = mustReplay(t, mustLoad(t, file))
+			report = mustReplay(ctx, t, mustLoad(t, file))
 		}
 	}
 	// A test runs in its package's folder, but the user's shell may be anywhere.
@@ -104,9 +117,9 @@ func mustLoad(t *testing.T, file string) *script.Scenario {
 	return sc
 }
 
-func mustReplay(t *testing.T, sc *script.Scenario) *Report {
+func mustReplay(ctx context.Context, t *testing.T, sc *script.Scenario) *Report {
 	t.Helper()
-	report, err := Replay(t.Context(), sc)
+	report, err := Replay(ctx, sc)
 	if err != nil {
 		t.Fatal(err)
 	}

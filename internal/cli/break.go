@@ -77,7 +77,7 @@ func (a *app) breakCommand() *cobra.Command {
 }
 
 func (a *app) breakLock(ctx context.Context, name string, flags *breakFlags) error {
-	if err := checkSave(flags.save, name); err != nil {
+	if err := cmp.Or(flags.readAccepted(name), checkSave(flags.save, name)); err != nil {
 		return err
 	}
 	flags.began = time.Now()
@@ -190,16 +190,20 @@ func (a *app) saveStory(report *search.Report, result error, flags *breakFlags) 
 	if flags.driver.given() {
 		return saveRecording(report, flags)
 	}
-	return stepThrough(report, flags.save), nil
+	file := shell.Path(flags.save)
+	if report.OnServer {
+		file += " " + databaseFlag + " URL"
+	}
+	return stepThrough(report, file), nil
 }
 
-// stepThrough says which of the report's stories is saved at path, and how to play it.
-func stepThrough(report *search.Report, path string) i18n.Text {
+// stepThrough says which of the report's stories is saved, and how to play it. file is quoted for a shell.
+func stepThrough(report *search.Report, file string) i18n.Text {
 	if len(report.Findings)+len(report.Slow) == 0 {
 		return i18n.Sprintf("Saved a known limit: %v.\nStep through it: lockstep play %s\n",
-			"已保存一个已知局限的场景：%v。\n逐步查看：lockstep play %s\n", report.Best().Limit.Meaning(), shell.Path(path))
+			"已保存一个已知局限的场景：%v。\n逐步查看：lockstep play %s\n", report.Best().Limit.Meaning(), file)
 	}
-	return i18n.Sprintf("Step through the first finding: lockstep play %s\n", "逐步查看第一个问题：lockstep play %s\n", shell.Path(path))
+	return i18n.Sprintf("Step through the first finding: lockstep play %s\n", "逐步查看第一个问题：lockstep play %s\n", file)
 }
 
 func oneSubject(cmd *cobra.Command, args []string) error {

@@ -20,6 +20,7 @@ import (
 )
 
 type breakFlags struct {
+	accepted      []string
 	opts          search.Options
 	variant, save string
 	strict, full  bool
@@ -44,7 +45,7 @@ func (a *app) addBreakFlags(cmd *cobra.Command) *breakFlags {
 	flags.Func("shard", "do only part `I/N` of the search, such as 3/16", f.setShard)
 	flags.Func("only", "try only the faults of `CLASS,...`", addClasses(&f.opts.Only))
 	flags.Func("skip", "leave out the faults of `CLASS,...`", addClasses(&f.opts.Skip))
-	flags.Func("accept", "go on past the known finding `NAME` (repeatable)", f.accept)
+	flags.StringArrayVar(&f.accepted, "accept", nil, "go on past the known finding `NAME` (repeatable)")
 	completeFunc(cmd, "only", completeClasses)
 	completeFunc(cmd, "skip", completeClasses)
 	completeFunc(cmd, "variant", completeVariant)
@@ -79,10 +80,19 @@ func (f *breakFlags) options() search.Options {
 	return opts
 }
 
-func (f *breakFlags) accept(text string) error {
-	names, err := search.ParseNames(text)
-	f.opts.Accept = append(f.opts.Accept, names...)
-	return err
+// readAccepted parses the names of --accept, which may be those of the subject's own rules.
+func (f *breakFlags) readAccepted(subject string) (err error) {
+	if len(f.accepted) == 0 {
+		return nil
+	}
+	var rules []string
+	if sc, err := openScenario(subject); err == nil { // the search reports a file's errors
+		rules = sc.InvariantNames()
+	}
+	if f.opts.Accept, err = search.ParseNames(strings.Join(f.accepted, ","), rules...); err != nil {
+		return fmt.Errorf("--accept: %w", err)
+	}
+	return nil
 }
 
 // addClasses returns a function that adds a comma-separated list to classes.

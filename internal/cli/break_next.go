@@ -40,7 +40,7 @@ func moreDetails(args []string, report *search.Report, full bool) i18n.Text {
 // searchAgain returns the command line without the flags in drop and their values, and with the words
 // of add before the driver's command.
 func searchAgain(args, drop []string, add ...string) string {
-	words := []string{"lockstep"}
+	words, args := []string{"lockstep"}, hideDatabase(args)
 	for ; len(args) > 0 && args[0] != "--"; args = args[1:] {
 		name, _, hasValue := strings.Cut(args[0], "=")
 		switch dropped := slices.Contains(drop, name); {

@@ -53,10 +53,11 @@ func (a *app) addCommands(root *cobra.Command) {
 		}
 	}
 	help := helpCommand()
-	group("Learn", a.lessonsCommand(), a.playCommand(), a.webCommand(), a.practiceCommand(), a.trainingCommand(),
+	group("Learn", a.lessonsCommand(), a.withDatabase(a.playCommand()), a.webCommand(), a.practiceCommand(), a.trainingCommand(),
 		a.guideCommand(), a.glossaryCommand(), a.searchCommand())
-	group("Write scenarios", a.newCommand(), a.showCommand(), a.runCommand(), a.verifyCommand(), a.exportCommand())
-	group("Test a lock", a.breakCommand(), a.vetCommand())
+	group("Write scenarios", a.newCommand(), a.showCommand(), a.withDatabase(a.runCommand()),
+		a.withDatabase(a.verifyCommand()), a.withDatabase(a.exportCommand()))
+	group("Test a lock", a.withDatabase(a.breakCommand()), a.vetCommand())
 	group("Real servers", a.demoCommand(), a.locksCommand())
 	group("Other", a.versionCommand(), a.completionCommand(), help)
 	root.SetHelpCommand(help)

@@ -13,6 +13,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/shell"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/simsql/realdb"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -114,6 +115,10 @@ func (v *verification) verify(ctx context.Context, name string, named bool) erro
 		v.skipped++
 		return v.report("skipped", name, reason)
 	}
+	if server := realdb.From(ctx); server != nil && scenarios.Misfit(sc, server.Store()) != "" { // in a folder
+		v.skipped++
+		return v.report("skipped", name, "it "+scenarios.Misfit(sc, server.Store()))
+	}
 	noticeEach(v.app, runner.Doubts(sc, "", runner.Options{}))
 	report, err := scenarios.Replay(ctx, sc)
 	if err != nil {
@@ -175,7 +180,7 @@ func (v *verification) countFailure(report *scenarios.Report) {
 
 // unusable reports a scenario that cannot be replayed or rewritten.
 func (v *verification) unusable(ctx context.Context, name string, err error) error {
-	if ctx.Err() != nil {
+	if ctx.Err() != nil || errors.Is(err, realdb.ErrServer) {
 		return err
 	}
 	v.invalid++

@@ -39,6 +39,9 @@ type Statement struct {
 	Args []driver.Value
 	// Query asks for the rows instead of the number of changed rows.
 	Query bool
+	// Line and Col are the position of a scenario's own statement in its file, from 1; they are 0 for any
+	// other. Such a statement has a $variable for each of Args, and the database decides whether it is a query.
+	Line, Col int
 }
 
 // Answer is what the server sends back.
@@ -51,6 +54,7 @@ type Answer struct {
 	Backend  int64 // the server session that a pooler chose, where it matters; otherwise 0
 	Last     bool  // the server has closed the connection
 	Scanned  bool  // a locking read has locked every row, for want of an index
+	AnyFirst bool  // a real server may begin the answer with another value, for want of an ORDER BY
 }
 
 // String returns the answer in a few words.

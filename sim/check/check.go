@@ -3,6 +3,7 @@
 package check
 
 import (
+	"cmp"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
@@ -99,6 +100,12 @@ func All() []Info {
 func Find(name string) (Info, bool) {
 	info := slicex.Find(All(), func(i Info) bool { return i.Name == name })
 	return info, info.Name != ""
+}
+
+// TopicOf returns the topic of an invariant. A name that [Find] does not know is that of a [Rule].
+func TopicOf(name string) Topic {
+	info, _ := Find(name)
+	return cmp.Or(info.Topic, Data)
 }
 
 // define returns the row of an invariant that create builds.

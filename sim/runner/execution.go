@@ -74,7 +74,7 @@ func (x *execution) invariants() []check.Invariant {
 	return slicex.Map(x.judgedBy(), func(info check.Info) check.Invariant { return info.New(setup) })
 }
 
-// judgedBy returns the invariants that apply to the run.
+// judgedBy returns the invariants that apply to the run. The scenario's rules always do.
 func (x *execution) judgedBy() []check.Info {
 	wanted := texts(x.sc.Checks)
 	harmless := x.variant.Verdict == script.DataRight // every invariant about data must confirm this
@@ -85,7 +85,7 @@ func (x *execution) judgedBy() []check.Info {
 			infos = append(infos, info)
 		}
 	}
-	return infos
+	return append(infos, x.rules()...)
 }
 
 func (x *execution) run(ctx context.Context) (*trace.Trace, error) {

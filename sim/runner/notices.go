@@ -67,9 +67,10 @@ func Doubts(sc *script.Scenario, variant string, opts Options) []Notice {
 }
 
 // Notices returns a sentence for each likely mistake that the run shows and no invariant reports: two
-// clients that work at once, or a write without a token to a resource that compares tokens.
+// clients that work at once, or a write without a token to a resource that compares tokens. It also
+// says why the run may not repeat, and where a model has made a statement wait that a real server would not.
 func (r *Result) Notices() []trace.Fact {
-	var out []trace.Fact
+	out := caveats(r.Trace, "may-not-repeat", "whole-database")
 	if o, found := r.Trace.UncheckedOverlap(); found {
 		from, to := trace.Instant(o.From), trace.Instant(o.To)
 		out = append(out, trace.NewFact("unchecked-overlap", o.First, o.Second, from, to))

@@ -68,6 +68,10 @@ func newPlan(s Settings) (*plan, error) {
 		return nil, err
 	}
 	p.setup = p.stageSetup()
+	var err error
+	if p.setup.SQL, err = p.ownSQL(); err != nil {
+		return nil, err
+	}
 	p.dataNode = p.setup.DataStore()
 	if err := p.checkTargets(); err != nil {
 		return nil, err

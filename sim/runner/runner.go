@@ -9,6 +9,8 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/simsql"
+	"github.com/lockstep-sim/lockstep/internal/simsql/realdb"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -108,6 +110,9 @@ func (x *execution) result(ctx context.Context) (*Result, error) {
 	if err != nil {
 		return nil, x.withPosition(err)
 	}
+	if errs := x.brokenAtStart(t); len(errs) > 0 {
+		return nil, errs
+	}
 	missed := slices.Concat(x.unreached(t), x.lateFaults(t))
 	var stray script.Errors
 	if !x.altered() { // a changed run may take another course
@@ -126,6 +131,12 @@ func (x *execution) result(ctx context.Context) (*Result, error) {
 // withPosition adds the position of the variant's line to an error that has none.
 func (p *plan) withPosition(err error) error {
 	if known := (script.Errors{}); errors.As(err, &known) {
+		return err
+	}
+	if refusal, ok := errors.AsType[*simsql.Refusal](err); ok {
+		return p.refused(refusal)
+	}
+	if errors.Is(err, realdb.ErrServer) {
 		return err
 	}
 	v := p.variant.Name

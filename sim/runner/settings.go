@@ -56,6 +56,9 @@ func (s Settings) execute(ctx context.Context, inspect func(*execution, *trace.T
 	if err != nil {
 		return nil, err
 	}
+	if err := p.useServer(ctx); err != nil {
+		return nil, err
+	}
 	x, err := newExecution(p)
 	if err != nil {
 		return nil, p.withPosition(err)

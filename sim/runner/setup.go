@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/simsql"
 	"github.com/lockstep-sim/lockstep/sim/internal/stage"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -46,6 +47,11 @@ func (p *plan) resolve(s script.Step) stage.Step {
 	}
 	if c := s.If; c != nil {
 		out.If = &stage.Condition{Variable: c.Variable.Text, Op: c.Op, Value: p.text(c.Value), BeforeDelay: c.BeforeDelay}
+	}
+	if s.IsSQL() { // the stage words it when its variables are known
+		out.SQL = p.statement(script.Word(s.Args[0]))
+		out.Args = []string{simsql.OneLine(out.SQL.Text)}
+		return out
 	}
 	shown := script.Step{Verb: s.Verb, Flags: s.Flags, Label: s.Label}
 	for _, a := range s.Args {

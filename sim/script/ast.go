@@ -24,6 +24,8 @@ type Scenario struct {
 	Locks     []Word // keys of the locks that the scenario is about, the main one first
 	Params    []Setting
 	Resources []Resource
+	Schema    []Schema
+	Rules     []Rule
 	Checks    []Word // invariants to judge by; empty means the default ones
 	Until     *Value // virtual end of the run; nil: when everything has come to rest
 	Variants  []Variant
@@ -108,6 +110,20 @@ type Resource struct {
 	Min     *Value
 }
 
+// Schema is an sql line: a statement that creates or fills a table before the run.
+type Schema struct {
+	Statement Word // as written, with its line breaks
+	When      []Word
+}
+
+// Rule is an invariant of the scenario: the number that Query returns, compared with Limit by Op.
+type Rule struct {
+	Name  Word
+	Op    string // =, !=, <, <=, >, >=
+	Limit Value
+	Query Word // as written, with its line breaks
+}
+
 // Variant runs the scenario with some settings changed.
 type Variant struct {
 	Name    Word
@@ -147,7 +163,7 @@ type Step struct {
 type Condition struct {
 	Variable Word
 	Op       string // =, !=, <, <=, >, >=
-	Value    Value  // a number, a $parameter or a $variable
+	Value    Value  // a number, a text in single quotes, a $parameter or a $variable
 	// BeforeDelay means that "if" is written before the step's "at" or "after", which then applies only if
 	// the condition is true.
 	BeforeDelay bool

@@ -21,7 +21,7 @@ func (p *parser) cursor(toks []token, start Pos) *cursor {
 	end := start
 	if n := len(toks); n > 0 {
 		last := toks[n-1]
-		end = last.pos.shift(len(last.text))
+		end = last.pos.after(last.text)
 	}
 	return &cursor{p: p, toks: toks, end: end}
 }
@@ -94,7 +94,7 @@ func (c *cursor) need(text string) {
 
 // word reads a word. what describes it for the error message.
 func (c *cursor) word(what string) Word {
-	if t := c.peek(); t.text == "" || t.punct {
+	if t := c.peek(); t.text == "" || t.punct || t.sql {
 		c.expected(what)
 		return Word{}
 	}
@@ -135,7 +135,7 @@ func (c *cursor) literal(w Word, t Type, what string) Value {
 			return v
 		}
 		if c.p.variables[name] {
-			c.fail(v.Pos, `%s is a variable: only "if", "write" and "change" take one`, v.Text)
+			c.fail(v.Pos, `%s is a variable: only "if", "write", "change" and SQL take one`, v.Text)
 			return v
 		}
 		c.p.refs = append(c.p.refs, paramRef{name: name, pos: v.Pos, typ: t, what: what})

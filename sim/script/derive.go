@@ -39,7 +39,7 @@ func (s *Scenario) ParseFault(v *Variant, name, text string) (Fault, error) {
 		return Fault{}, p.errs
 	}
 	src := source{name: Word{Pos: firstPos}, pos: firstPos}
-	src.addRow(textfile.Narrow(text), nil, firstPos)
+	src.addTokens(textfile.Narrow(text), nil, firstPos)
 	p.fault(src)
 	f := alone.Faults[0]
 	if len(f.When) > 0 {
@@ -66,7 +66,7 @@ func (s *Scenario) FormatVariant(v *Variant) ([]byte, error) {
 	out.Variants, out.Goldens = []Variant{*v}, nil
 	out.Tells, out.Asks = nil, nil // an edit may have made them false
 	out.Clients = only(name, s.Clients, func(c *Client) *[]Word { return &c.When })
-	out.Faults = s.FaultsOf(name)
+	out.Schema, out.Faults = s.SchemaOf(name), s.FaultsOf(name)
 	out.Marks = only(name, s.Marks, func(m *Mark) *[]Word { return &m.When })
 	out.Expects = only(name, s.Expects, func(e *Expect) *[]Word { return &e.When })
 	out.Measures = only(name, s.Measures, func(m *Measure) *[]Word { return &m.When })
@@ -103,9 +103,13 @@ func only[T any](variant string, items []T, when func(*T) *[]Word) []T {
 // perRow is how many steps or parameters reformat puts on a row, to stay below MaxLine.
 const perRow = 6
 
-// stepsPerRow returns perRow, or 1 for a client with variables or labels, whose steps can be long.
+// stepsPerRow returns perRow, or 1 for a client with variables, labels or SQL, whose steps can be long.
+// A statement that is continued by one space has to stay on the client's own line.
 func stepsPerRow(c *Client) int {
-	if slices.ContainsFunc(c.Steps, func(st Step) bool { return st.Into.Text != "" || st.Label != "" }) {
+	if slices.ContainsFunc(c.Steps, func(st Step) bool { return st.continuationIndent() == 1 }) {
+		return len(c.Steps)
+	}
+	if slices.ContainsFunc(c.Steps, func(st Step) bool { return st.Into.Text != "" || st.Label != "" || st.IsSQL() }) {
 		return 1
 	}
 	return perRow

@@ -5,9 +5,8 @@ import "github.com/lockstep-sim/lockstep/internal/base/slicex"
 // directive defines one kind of line, named by its first word.
 type directive struct {
 	Entry
-	once     bool // at most one line in a file
-	joined   bool // all items of the scenario fit on one line
-	verbatim bool // the rest of the line is not cut into tokens
+	once   bool // at most one line in a file
+	joined bool // all items of the scenario fit on one line
 
 	// parse adds the line to the scenario, and reports errors to the parser.
 	parse func(*parser, source)
@@ -33,19 +32,23 @@ func listed[T any](list func(*Scenario) []T, text func(T) string) items {
 // directives lists all directives in the canonical order of a file.
 var directives = []directive{
 	{Entry: Entry{"title", "TEXT", "what the scenario shows, at most 60 columns wide; the first directive", "title DEL deletes another's lock"},
-		once: true, verbatim: true,
+		once:  true,
 		parse: (*parser).title, items: items{printTitle, func(s *Scenario) int { return present(s.Title != "") }}},
 	{Entry: Entry{"store", "STORE …", "the store; list several if the variants need different ones, or to [keep the data apart](#data-in-another-store)", "store redis"},
 		once:  true,
 		parse: (*parser).store, items: items{printStore, func(s *Scenario) int { return present(len(s.Stores) > 0) }}},
 	{Entry: Entry{"lock", "KEY …", "the keys of the locks that the scenario is about; steps and expectations use the first by default", "lock lock:order:1"},
-		once: true, verbatim: true,
+		once:  true,
 		parse: (*parser).lock, items: items{printLock, func(s *Scenario) int { return present(len(s.Locks) > 0) }}},
 	{Entry: Entry{"param", "NAME=VALUE …", "sets built-in parameters or declares your own", "param ttl=300ms work=400ms"},
 		joined: true,
 		parse:  (*parser).params, items: listed(func(s *Scenario) []Setting { return s.Params }, printSetting)},
 	{Entry: Entry{"resource", "NAME=N [min=N]", "something that clients read and write, and its value at the start", "resource stock=1 min=0"},
 		parse: (*parser).resource, items: listed(func(s *Scenario) []Resource { return s.Resources }, printResource)},
+	{Entry: Entry{"sql", "STATEMENT [when variant=V,…]", "creates or fills a table before the run; see [Your own SQL](sql.md)", "sql CREATE TABLE invoices (order_id INT)"},
+		parse: (*parser).schema, items: items{printSchema, func(s *Scenario) int { return len(s.Schema) }}},
+	{Entry: Entry{"rule", "NAME OP N: QUERY", "an invariant of your own, checked on the committed data after each commit", "rule one-invoice <= 1: SELECT count(*) FROM invoices"},
+		parse: (*parser).rule, items: items{printRule, func(s *Scenario) int { return len(s.Rules) }}},
 	{Entry: Entry{"check", "INVARIANT …", "the invariants to judge by, instead of the default ones", "check mutual-exclusion only-owner-releases"},
 		once: true, joined: true,
 		parse: (*parser).checks, items: listed(func(s *Scenario) []Word { return s.Checks }, printWord)},
@@ -66,11 +69,9 @@ var directives = []directive{
 		"mark a-sold at 9ms on stock ADD"},
 		parse: (*parser).mark, items: listed(func(s *Scenario) []Mark { return s.Marks }, printMark)},
 	{Entry: Entry{"tell", "MARK [when variant=V,…]: TEXT", "the narration at a mark, or at `start`, as plain text", "tell start: A works longer than its lease lasts."},
-		verbatim: true,
-		parse:    (*parser).tell, items: listed(func(s *Scenario) []Tell { return s.Tells }, printTell)},
+		parse: (*parser).tell, items: listed(func(s *Scenario) []Tell { return s.Tells }, printTell)},
 	{Entry: Entry{"ask", "MARK SUBJECT [or VALUE …] [when variant=V,…][: TEXT]", "a question before the step of a mark, at most three per variant; the right answer is SUBJECT's value in this run, and the wrong ones are its values in the other variants and those after `or`", "ask a-sold value stock at 9ms or 1: How many are left?"},
-		verbatim: true,
-		parse:    (*parser).ask, items: listed(func(s *Scenario) []Ask { return s.Asks }, printAsk)},
+		parse: (*parser).ask, items: listed(func(s *Scenario) []Ask { return s.Asks }, printAsk)},
 	{Entry: Entry{"expect", "SUBJECT OP VALUE, … [when variant=V,…]", "a claim that the run must confirm", "expect A.release = not-held"},
 		parse: (*parser).expect, items: listed(func(s *Scenario) []Expect { return s.Expects }, printExpect)},
 	{Entry: Entry{"measure", "NAME = SUBJECT [- SUBJECT or - T] [when variant=V,…]", "a column of the table that compares the variants", "measure waited = A.release.at - A.release.start"},

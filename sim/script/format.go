@@ -6,7 +6,7 @@ import "bytes"
 const indent = "    "
 
 // Format writes the scenario in its canonical form: single spaces, indented
-// continuation rows, no blank line twice. The order of the lines, the comments
+// continuation rows, no blank line twice. The order of the lines, the comments, SQL
 // and the places where the author broke a long client stay as they are. Parsing
 // the result gives an equal scenario, and formatting that changes nothing.
 //
@@ -47,11 +47,8 @@ func (f *formatter) write(text string) {
 func (f *formatter) directive(s *Scenario, l line) {
 	d := findDirective(l.directive)
 	for i, text := range d.print(s, l) {
-		switch {
-		case i == 0:
+		if i == 0 {
 			text = d.Name + " " + text
-		case text != "":
-			text = indent + text
 		}
 		f.write(withComment(text, l.rows[i].comment))
 	}

@@ -16,7 +16,6 @@ const (
 	noArithmetic = `steps do no arithmetic: "change stock=-1" adds to a resource`
 	noLoops      = `steps have no loops: repeat the steps, or write "acquire", which waits for the lock`
 	noSleep      = `write "after 1s STEP" to delay a step, or "work 1s"`
-	noSQL        = `steps are no SQL: declare a "resource", and use "read", "write" or "change"`
 )
 
 // foreignVerb returns the way that works in a scenario for a word from a programming language, or "".
@@ -40,8 +39,6 @@ func foreignVerb(word string) string {
 		return `write "release"`
 	case "pause":
 		return `a pause is a fault, such as "fault pause A at 1s for 5s"`
-	case "select", "insert", "update", "delete", "begin", "commit", "rollback":
-		return noSQL
 	}
 	return ""
 }
@@ -75,7 +72,7 @@ func (p *parser) misplaced(u use, known []string) string {
 		return `a SHOW counts as a SELECT: write "SELECT", and count both`
 	case u.kind == useCommand && isForeignCommand(name) && suggest.DidYouMean(name, known) == "":
 		return fmt.Sprintf(`unknown command %q: no built-in lock sends it; a lock of your own needs "kind=own"`, name)
-	case u.kind == useCommand && (slices.Contains(verbNames, name) || suggest.DidYouMean(name, known) == ""):
+	case u.kind == useCommand && (slices.Contains(names(Verbs()), name) || suggest.DidYouMean(name, known) == ""):
 		list := strings.Join(slices.Compact(slices.Sorted(slices.Values(known))), ", ")
 		return fmt.Sprintf("unknown command %q: name a request that the client sends: %s", name, list)
 	case u.kind == useLock && strings.Contains(name, "$"):

@@ -1,6 +1,7 @@
 package script
 
 import (
+	"regexp"
 	"strings"
 	"unicode/utf8"
 
@@ -8,6 +9,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/textfile"
 	"github.com/lockstep-sim/lockstep/internal/base/verbs"
+	"github.com/lockstep-sim/lockstep/internal/simsql/sqltext"
 )
 
 // maxLabel is the most terminal cells that the label of a step may take.
@@ -19,11 +21,13 @@ const quotes = `"＂“”`
 // hidden replaces each byte of a label while its row is split into tokens. No file can contain it.
 const hidden = "\x00"
 
+var endsInCondition = regexp.MustCompile(`(^|[\s;:])if\s+\w+\s*[!<>]?[=<>]\s*$`)
+
 func isLabel(text string) bool { return strings.IndexAny(text, quotes) == 0 }
 
 // hideLabels returns a client's row with its labels overwritten by [hidden], and those labels with their quotes.
 // Their characters then start no comment, end no step and stay as they are. A quote is special only in
-// a step that takes a label.
+// a step that takes a label, and in the text that an "if" compares with, which is hidden in the same way.
 func hideLabels(row string) (code string, labels []string) {
 	var out strings.Builder
 	wordStart, afterSpace, takesLabel := 0, true, false
@@ -36,6 +40,9 @@ func hideLabels(row string) (code string, labels []string) {
 			return out.String() + row[i:], labels
 		case takesLabel && afterSpace && isLabel(text):
 			labels = append(labels, firstLabel(row[i:]))
+			text = strings.Repeat(hidden, len(labels[len(labels)-1]))
+		case r == '\'' && endsInCondition.MatchString(textfile.Narrow(row[max(0, i-MaxLine):i])):
+			labels = append(labels, sqltext.Next(row, i).Text)
 			text = strings.Repeat(hidden, len(labels[len(labels)-1]))
 		case c == ' ' || c == '\t':
 			takesLabel = takesLabel || verbs.Of(textfile.Narrow(row[wordStart:i])).Label

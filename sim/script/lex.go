@@ -10,6 +10,8 @@ type token struct {
 	text  string
 	pos   Pos
 	punct bool
+	sql   bool // it is a whole statement
+	row   int  // of its directive, from 0
 }
 
 // splitComment splits a line at a "#" that begins the line or follows white space. The "#" of SET#2
@@ -69,6 +71,9 @@ func punctLen(s string) int {
 func (t token) describe() string {
 	if t.text == "" {
 		return "nothing"
+	}
+	if t.sql {
+		return "an SQL statement"
 	}
 	return fmt.Sprintf("%q", t.text)
 }

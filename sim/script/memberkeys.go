@@ -33,9 +33,11 @@ func takesLock(st Step) bool {
 }
 
 // HasMemberKeys reports whether the members of a group differ in the keys of their steps:
-// those of locks, or the idempotency keys of "enter".
+// those of locks, the idempotency keys of "enter", or $i in SQL.
 func (s *Scenario) HasMemberKeys(c *Client) bool {
-	return c.Count != nil && (slices.ContainsFunc(c.Steps, s.hasMemberKey) || slices.ContainsFunc(c.Steps, hasMemberEntry))
+	return c.Count != nil && slices.ContainsFunc(c.Steps, func(st Step) bool {
+		return s.hasMemberKey(st) || hasMemberEntry(st) || hasMemberSQL(st)
+	})
 }
 
 func hasMemberEntry(st Step) bool {
@@ -63,6 +65,9 @@ func (s *Scenario) StepsOf(m Member) []Step {
 		case hasMemberEntry(*st):
 			st.Args = slices.Clone(st.Args)
 			key = &st.Args[0]
+		case hasMemberSQL(*st):
+			st.Args = []Value{{Text: withMember(st.Args[0].Text, m.Index+1), Pos: st.Args[0].Pos}}
+			continue
 		default:
 			continue
 		}

@@ -15,7 +15,9 @@ func Parse(file string, src []byte) (*Scenario, error) {
 	if err != nil {
 		return nil, err
 	}
-	p.validate()
+	if !p.gaveUp {
+		p.validate()
+	}
 	if len(p.errs) > 0 {
 		return nil, p.errs.sorted()
 	}
@@ -47,6 +49,10 @@ type parser struct {
 	n     int // index in input of the next line
 	errs  Errors
 
+	text   string // input as one text, once SQL needs it
+	starts []int  // of its lines
+	gaveUp bool   // it has skipped the rest of the file
+
 	seen   map[string]bool // directives that occurred
 	broken map[string]bool // directives with a line that could not be read
 	roster *roster         // of the whole file, once that is known
@@ -54,6 +60,7 @@ type parser struct {
 	uses   []use
 
 	variables map[string]bool // those that the client being read has set so far
+	inGroup   bool            // that client is a group
 	assigned  []Word          // the variables of all clients, each where its client first sets it
 }
 
@@ -76,14 +83,15 @@ type use struct {
 type useKind string
 
 const (
-	useClient   useKind = "client"
-	useStore    useKind = "store"
-	useActor    useKind = "client or store"
-	useResource useKind = "resource"
-	useLane     useKind = "client, store or resource"
-	useVariant  useKind = "variant"
-	useCommand  useKind = "command"
-	useLock     useKind = "lock"
+	useClient    useKind = "client"
+	useStore     useKind = "store"
+	useActor     useKind = "client or store"
+	useResource  useKind = "resource"
+	useLane      useKind = "client, store or resource"
+	useVariant   useKind = "variant"
+	useCommand   useKind = "command"
+	useLock      useKind = "lock"
+	useInvariant useKind = "invariant"
 )
 
 func (p *parser) fail(pos Pos, format string, args ...any) {
@@ -116,13 +124,16 @@ func (p *parser) line() {
 	text := normalize(p.input[p.n])
 	trimmed := strings.Trim(text, " \t")
 	switch {
-	case trimmed == "" || trimmed[0] == '#':
+	case trimmed == "" || trimmed[0] == '#' || strings.HasPrefix(trimmed, "--"):
 		p.n++
 		p.scn.lines = append(p.scn.lines, line{comment: trimmed})
 	case isSpace(text[0]) && findDirective(firstWord(text)) == nil:
 		p.n++
-		p.fail(Pos{Line: p.n, Col: 1},
-			"a line that starts with white space goes on with a client whose line before ends in \";\" or \":\"")
+		why := `a line that starts with white space goes on with a client whose line before ends in ";" or ":"`
+		if p.starts != nil {
+			why += ", or with an SQL statement whose first line is indented less"
+		}
+		p.fail(Pos{Line: p.n, Col: 1}, "%s", why)
 	default:
 		p.directive()
 	}
@@ -135,7 +146,7 @@ func firstWord(line string) string {
 
 func (p *parser) directive() {
 	mistakes := len(p.errs)
-	src := p.firstRow()
+	src := p.readRows(firstWord(normalize(p.input[p.n])))
 	d := findDirective(src.name.Text)
 	if d == nil {
 		p.misspelt(&src)
@@ -145,9 +156,6 @@ func (p *parser) directive() {
 	p.doubtComment(src)
 	p.seen[d.Name] = true
 	before, from := *p.scn, d.count(p.scn)
-	if !d.verbatim {
-		p.readRows(&src, d.Name == "client")
-	}
 	if d.Name == "trace" {
 		p.readBody(&src)
 	}

@@ -16,6 +16,7 @@ func (p *parser) client(src source) {
 	colon := c.peek().pos
 	c.need(":")
 	if !c.failed {
+		p.inGroup = cl.Count != nil
 		cl.Steps = p.steps(c.toks, colon.shift(1))
 		p.useLocks(&cl)
 	}
@@ -44,10 +45,13 @@ func (c *cursor) spaceAfterColon() {
 func (p *parser) steps(toks []token, pos Pos) []Step {
 	var out []Step
 	p.variables = map[string]bool{}
-	defer func() { p.variables = nil }()
+	defer func() { p.variables, p.inGroup = nil, false }()
 	for {
 		end := slices.IndexFunc(toks, func(t token) bool { return t.punct && t.text == ";" })
-		if end < 0 {
+		switch {
+		case len(toks) == 0 && slices.ContainsFunc(out, Step.IsSQL): // SQL is pasted with its last semicolon
+			return out
+		case end < 0:
 			return append(out, p.step(toks, pos, out))
 		}
 		out = append(out, p.step(toks[:end], pos, out))
@@ -66,10 +70,7 @@ func (p *parser) step(toks []token, pos Pos, before []Step) Step {
 	}
 	c.prefixes(&st)
 	defer p.setVariable(st.Into) // only later steps can use it
-	if t := c.peek(); foreignVerb(t.text) != "" {
-		c.fail(t.pos, "unknown verb %q: %s", t.text, foreignVerb(t.text))
-	}
-	st.Verb = c.oneOf("verb", verbNames)
+	c.verb(&st)
 	v := verbs.Of(st.Verb.Text)
 	if v == verbs.Unknown {
 		return st
@@ -85,6 +86,20 @@ func (p *parser) step(toks []token, pos Pos, before []Step) Step {
 		c.extra(v, &st)
 	}
 	return st
+}
+
+// verb reads a verb, or a whole statement of SQL.
+func (c *cursor) verb(st *Step) {
+	switch t := c.peek(); {
+	case t.sql:
+		c.sqlStep(st)
+	case foreignVerb(t.text) != "":
+		c.fail(t.pos, "unknown verb %q: %s", t.text, foreignVerb(t.text))
+	case verbs.Has(t.text, verbs.SQL):
+		c.fail(t.pos, "expected %s %s", t.text, verbs.Of(t.text).Second)
+	default:
+		st.Verb = c.oneOf("verb", verbNames)
+	}
 }
 
 // prefixes reads what may precede a verb: a delay and a condition in either order, and then "NAME =".

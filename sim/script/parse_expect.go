@@ -3,6 +3,8 @@ package script
 import (
 	"slices"
 	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 )
 
 func (p *parser) expect(src source) {
@@ -164,6 +166,8 @@ func (c *cursor) stepSubject(s *Subject, w Word) {
 	switch {
 	case what == "sends":
 		c.fail(w.Pos.shift(len(what)), "sends needs a command: sends[SET]")
+	case verbs.Of(what) == verbs.Unknown && verbs.Has(strings.ToUpper(what), verbs.SQL):
+		c.fail(w.Pos, "write the verb of an SQL step in capitals: %s", strings.ToUpper(what))
 	case !slices.Contains(verbNames, what):
 		c.unknown(w.Pos, "verb", what, append(slices.Clip(verbNames), "sends", "token"))
 	}
@@ -181,8 +185,8 @@ func (c *cursor) bracket(s *Subject, w Word) {
 		c.fail(pos.shift(len(arg)+1), "unexpected %q", rest)
 	case s.Name == "sends":
 		c.uses(useCommand, Word{Text: arg, Pos: pos})
-	case !slices.Contains(names(Invariants()), arg):
-		c.unknown(pos, "invariant", arg, names(Invariants()))
+	default:
+		c.uses(useInvariant, Word{Text: arg, Pos: pos})
 	}
 	s.Arg = arg
 }

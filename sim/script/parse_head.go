@@ -91,7 +91,10 @@ func (p *parser) resource(src source) {
 }
 
 func (p *parser) checks(src source) {
-	p.scn.Checks = src.cursor(p).several("invariant", names(Invariants()))
+	c := src.cursor(p)
+	for len(p.scn.Checks) == 0 || c.more() {
+		p.scn.Checks = append(p.scn.Checks, c.distinct(p.scn.Checks, c.invariant()))
+	}
 }
 
 // several reads the rest of the line: one or more of the known words, each at most once.
@@ -129,7 +132,7 @@ func (p *parser) variant(src source) {
 	}
 	if v.Verdict != StaysRight && v.Verdict != NoVerdict {
 		c.list(func() {
-			v.Violates = append(v.Violates, c.distinct(v.Violates, c.oneOf("invariant", names(Invariants()))))
+			v.Violates = append(v.Violates, c.distinct(v.Violates, c.invariant()))
 		})
 	}
 	c.finish()

@@ -1,6 +1,7 @@
 package script
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -43,19 +44,57 @@ func printVariant(v Variant) string {
 	return out
 }
 
+func printSchema(s *Scenario, l line) []string {
+	line := s.Schema[l.from]
+	return []string{line.Statement.Text + cmp.Or(condition(line.When), semicolonBefore(l.rows))}
+}
+
+func printRule(s *Scenario, l line) []string {
+	r := s.Rules[l.from]
+	return []string{r.Name.Text + " " + r.Op + " " + r.Limit.Text + ": " + r.Query.Text + semicolonBefore(l.rows)}
+}
+
+// semicolonBefore returns the semicolon that keeps the comments of some rows apart from the SQL before them, or "".
+func semicolonBefore(rows []row) string {
+	if len(rows) > 1 || rows[0].comment != "" {
+		return ";"
+	}
+	return ""
+}
+
+// printClient returns the rows with their indentation.
 func printClient(s *Scenario, l line) []string {
 	c := s.Clients[l.from]
 	out := make([]string, len(l.rows))
-	steps := c.Steps
+	out[0] = c.heading() + condition(c.When) + ":"
+	left := c.Steps
 	for i, r := range l.rows {
-		out[i] = strings.Join(slicex.Map(steps[:r.steps], Step.String), "; ")
-		steps = steps[r.steps:]
-		if r.steps > 0 && len(steps) > 0 {
-			out[i] += ";"
+		for _, st := range left[:r.steps] {
+			out[i] = withStep(out[i], st)
+			if left = left[1:]; len(left) > 0 {
+				out[i] += ";"
+			} else if slices.ContainsFunc(c.Steps, Step.IsSQL) {
+				out[i] += semicolonBefore(l.rows[i:])
+			}
 		}
 	}
-	out[0] = strings.TrimRight(c.heading()+condition(c.When)+": "+out[0], " ")
 	return out
+}
+
+// withStep appends a step to a row. A statement has to begin on a line that is indented less than its further lines.
+func withStep(row string, st Step) string {
+	room, lastLine := st.continuationIndent(), row[strings.LastIndexByte(row, '\n')+1:]
+	margin := indent
+	if room > 0 {
+		margin = indent[:min(len(indent), room-1)]
+	}
+	switch {
+	case row == "":
+		return margin + st.String()
+	case room > 0 && indentOf(lastLine) >= room:
+		return row + "\n" + margin + st.String()
+	}
+	return row + " " + st.String()
 }
 
 // heading returns the name of a client, with the size and interval of a group.
@@ -108,7 +147,9 @@ func (st Step) String() string {
 	if st.Into.Text != "" {
 		parts = append(parts, st.Into.Text, "=")
 	}
-	parts = append(parts, st.Verb.Text)
+	if !st.IsSQL() {
+		parts = append(parts, st.Verb.Text)
+	}
 	for _, arg := range st.Args {
 		parts = append(parts, arg.Text)
 	}

@@ -3,20 +3,18 @@ package script
 import (
 	"slices"
 	"strings"
-
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // source is the text of one directive.
 type source struct {
 	name Word
 	// rest is the first row after the name, without its comment. It starts at pos.
-	rest   string
-	pos    Pos
-	labels []string // those that rest hides
-	// toks are the tokens of all rows; only clients can have more than one row.
+	rest string
+	pos  Pos
+	// toks are the tokens of all rows; only clients can have more than one row. A row is one line, unless
+	// SQL in it has several.
 	toks     []token
-	comments []string
+	comments []string // one for each row
 	// body holds the lines between the fences of a trace.
 	body []string
 }
@@ -26,60 +24,94 @@ func (src source) cursor(p *parser) *cursor { return p.cursor(src.toks, src.pos)
 
 // layout returns the comment and, for a client, the number of steps of each row.
 func (src source) layout(s *Scenario) []row {
-	out := slicex.Map(src.comments, func(c string) row { return row{comment: c} })
+	out := make([]row, len(src.comments))
+	for i, c := range src.comments {
+		out[i].comment = c
+	}
 	if src.name.Text == "client" {
+		toks := src.toks
 		for _, st := range s.Clients[len(s.Clients)-1].Steps {
-			out[st.Verb.Pos.Line-src.name.Pos.Line].steps++
+			toks = toks[slices.IndexFunc(toks, func(t token) bool { return t.pos == st.Verb.Pos }):]
+			out[toks[0].row].steps++
 		}
 	}
 	return out
 }
 
-// firstRow takes the next line of the input as the start of a directive.
-func (p *parser) firstRow() source {
-	isClient := firstWord(normalize(p.input[p.n])) == "client"
-	indented, comment, labels, start := p.takeRow(isClient)
+// readRows reads the directive on the current line. After a row of a client that ends in ";" or ":", it also
+// reads each indented row.
+func (p *parser) readRows(name string) source {
+	var src source
+	depth := indentOf(p.input[p.n])
+	indented, start := p.readRow(&src, name)
 	code := strings.TrimLeft(indented, " \t")
 	start = start.shift(len(indented) - len(code))
 	n := strings.IndexAny(code+" ", " \t")
-	return source{
-		name: Word{Text: code[:n], Pos: start},
-		rest: code[n:], pos: start.shift(n), labels: labels,
-		comments: []string{comment},
+	src.name, src.rest, src.pos = Word{Text: code[:n], Pos: start}, code[n:], start.shift(n)
+	src.toks = slices.DeleteFunc(src.toks, func(t token) bool { return t.pos.compare(src.pos) < 0 })
+	for name == "client" && src.open() && p.n < len(p.input) && p.indented() && !p.beginsDirective(depth) {
+		p.readRow(&src, name)
 	}
+	return src
 }
 
-// readRows splits the first row into tokens. If the directive can be continued, it also reads each
-// indented row that follows a row ending in ";" or ":". So no step spans two rows.
-func (p *parser) readRows(src *source, continued bool) {
-	src.addRow(src.rest, src.labels, src.pos)
-	for continued && src.open() && p.n < len(p.input) && p.indented() {
-		code, comment, labels, pos := p.takeRow(true)
-		src.addRow(code, labels, pos)
-		src.comments = append(src.comments, comment)
-	}
+// beginsDirective reports whether the next line is a directive beside the client that is indented by depth.
+func (p *parser) beginsDirective(depth int) bool {
+	line := normalize(p.input[p.n])
+	return indentOf(p.input[p.n]) <= depth && findDirective(firstWord(line)) != nil && !p.cursor(lex(line, Pos{}), Pos{}).assigns()
 }
 
-// takeRow consumes the next line and splits off its comment. In a client's row it also hides the labels.
-func (p *parser) takeRow(ofClient bool) (code, comment string, labels []string, pos Pos) {
-	text := p.input[p.n]
+// readRow adds the tokens and the comment of the row on the current line. It returns the row up to its comment
+// or its first SQL, and the position of that.
+func (p *parser) readRow(src *source, directive string) (first string, start Pos) {
+	var comments []string
+	start = Pos{Line: p.n + 1, Col: 1}
+	for col, isFirst := 0, true; ; isFirst = false {
+		text, pos := p.input[p.n][col:], Pos{Line: p.n + 1, Col: col + 1}
+		sql, remark := findSQL(directive, text, isFirst && len(src.comments) == 0)
+		if sql >= 0 {
+			remark = sql
+		}
+		code, comment := p.addCode(src, text[:remark], pos, directive == "client")
+		if isFirst {
+			first = code
+		}
+		if sql < 0 {
+			comments = append(comments, comment+strings.TrimRight(text[remark:], " \t"))
+			break
+		}
+		st, next := p.takeStatement(col + sql)
+		if comments, col = append(comments, st.comments...), next; st.Text != "" {
+			src.toks = append(src.toks, token{text: st.Text, pos: st.Pos, sql: true, row: len(src.comments)})
+		}
+	}
+	p.n++
+	src.comments = append(src.comments, strings.TrimSpace(strings.Join(comments, " ")))
+	return first, start
+}
+
+// addCode adds the tokens of a piece of a row without SQL, and returns that piece and its comment.
+func (p *parser) addCode(src *source, text string, pos Pos, ofClient bool) (code, comment string) {
+	var labels []string
 	if ofClient {
 		text, labels = hideLabels(text)
 	}
 	code, comment = splitComment(normalize(text))
-	p.n++
-	pos = Pos{Line: p.n, Col: 1}
 	if len(code) > MaxLine {
 		p.fail(pos.shift(MaxLine), "the line is longer than 1,000 bytes")
 		code = code[:MaxLine]
 	}
-	return code, comment, labels, pos
+	src.addTokens(code, labels, pos)
+	return code, comment
 }
 
-func (src *source) addRow(code string, labels []string, pos Pos) {
+func (src *source) addTokens(code string, labels []string, pos Pos) {
 	toks := lex(code, pos)
 	showLabels(toks, labels)
-	src.toks = append(src.toks, toks...)
+	for _, t := range toks {
+		t.row = len(src.comments)
+		src.toks = append(src.toks, t)
+	}
 }
 
 // open reports whether the last token is ";" or ":".

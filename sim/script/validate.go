@@ -28,6 +28,7 @@ func (p *parser) validate() {
 	p.limits()
 	p.settings()
 	p.stores()
+	p.databases()
 	p.end()
 	p.references()
 	p.variableNames()
@@ -192,14 +193,14 @@ func (p *parser) verdicts() {
 
 // checked reports an invariant that the file does not check.
 func (p *parser) checked(invariant Word) {
-	if !p.parsed("check") {
+	if !p.parsed("check", "rule") || !slices.Contains(p.scn.InvariantNames(), invariant.Text) { // see known
 		return
 	}
 	judged := texts(p.scn.Checks)
 	if len(judged) == 0 {
 		judged = defaultInvariants()
 	}
-	if !slices.Contains(judged, invariant.Text) {
+	if judged = slicex.Unique(append(judged, p.scn.ruleNames()...)); !slices.Contains(judged, invariant.Text) {
 		p.fail(invariant.Pos, "invariant %q is not checked in this file; checked are: %s",
 			invariant.Text, strings.Join(judged, ", "))
 	}

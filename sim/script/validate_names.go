@@ -23,6 +23,10 @@ func (p *parser) unique() {
 		resources.add(p, "resource", r.Name, "")
 		p.checkLaneName("resource", r.Name)
 	}
+	rules := definitions{}
+	s.Rules = slices.DeleteFunc(s.Rules, func(r Rule) bool {
+		return !rules.add(p, "rule", r.Name, "") || p.tooMany("rule", len(rules), maxRules, r.Name.Pos)
+	})
 	marks := definitions{}
 	p.uniqueClients(resources)
 	for _, m := range s.Marks {
@@ -111,14 +115,15 @@ func (p *parser) known() {
 	clients, nodes := p.roster.clients, p.roster.nodes
 	resources := slicex.Map(p.scn.Resources, func(r Resource) string { return r.Name.Text })
 	kinds := map[useKind]vocabulary{
-		useClient:   newVocabulary(clients, "client", "variant", "param"),
-		useStore:    newVocabulary(nodes, "store", "variant", "param"),
-		useActor:    newVocabulary(slices.Concat(clients, nodes), "client", "store", "variant", "param"),
-		useLane:     newVocabulary(slices.Concat(clients, nodes, resources), "client", "store", "resource", "variant", "param"),
-		useResource: newVocabulary(resources, "resource"),
-		useLock:     newVocabulary(p.roster.locks, "lock", "client", "variant", "param"),
-		useVariant:  newVocabulary(p.scn.variantsOf(nil), "variant"),
-		useCommand:  newVocabulary(commands(texts(p.scn.Stores)), "store"),
+		useClient:    newVocabulary(clients, "client", "variant", "param"),
+		useStore:     newVocabulary(nodes, "store", "variant", "param"),
+		useActor:     newVocabulary(slices.Concat(clients, nodes), "client", "store", "variant", "param"),
+		useLane:      newVocabulary(slices.Concat(clients, nodes, resources), "client", "store", "resource", "variant", "param"),
+		useResource:  newVocabulary(resources, "resource"),
+		useLock:      newVocabulary(p.roster.locks, "lock", "client", "variant", "param"),
+		useVariant:   newVocabulary(p.scn.variantsOf(nil), "variant"),
+		useCommand:   newVocabulary(append(commands(texts(p.scn.Stores)), p.scn.sqlVerbs()...), "store", "client"),
+		useInvariant: newVocabulary(p.scn.InvariantNames(), "rule"),
 	}
 	for _, u := range p.uses {
 		k := kinds[u.kind]

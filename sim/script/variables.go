@@ -9,6 +9,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 	"github.com/lockstep-sim/lockstep/internal/base/verbs"
+	"github.com/lockstep-sim/lockstep/internal/simsql/sqltext"
 )
 
 // aNumber describes a value that may also be a variable.
@@ -47,8 +48,8 @@ func (p *parser) setVariable(name Word) {
 // checkResult reports a variable whose step has no result to keep.
 func (c *cursor) checkResult(v *verbs.Verb, st Step) {
 	const hasResult = verbs.Reads | verbs.CanBeRefused
-	if st.Into.Text != "" && !v.Has(hasResult) {
-		c.fail(st.Verb.Pos, "%s has no result: a variable keeps that of %s", v.Name, either(verbsWith(hasResult)))
+	if st.Into.Text != "" && !v.Has(hasResult|verbs.Answers) {
+		c.fail(st.Verb.Pos, "%s has no result: a variable keeps that of %s", v.Name, either(append(verbsWith(hasResult), "a query")))
 	}
 }
 
@@ -59,7 +60,15 @@ func (c *cursor) condition() *Condition {
 		c.fail(name.Pos, "%s", c.p.explainUnset(name.Text))
 	}
 	op := c.operator()
-	value := c.numberOrVariable(c.word(aNumber))
+	value := Value(c.word(aNumber))
+	switch {
+	case !strings.HasPrefix(value.Text, "'"):
+		value = c.numberOrVariable(Word(value))
+	case sqltext.Next(value.Text, 0) != sqltext.Token{Kind: sqltext.Quoted, Text: value.Text, End: len(value.Text)}:
+		c.fail(value.Pos, "the closing quote is missing, or a space after it")
+	case op != "=" && op != "!=":
+		c.fail(value.Pos, "%q is for numbers: use = or != for a text", op)
+	}
 	if !c.more() || c.peek().punct {
 		c.expected("the step that this condition guards")
 	}
@@ -86,6 +95,8 @@ func (c *cursor) numberOrVariable(w Word) Value {
 	switch {
 	case w.Text == "true" || w.Text == "false":
 		c.fail(w.Pos, "write 1 for true, and 0 for false")
+	case strings.EqualFold(w.Text, "NULL"):
+		c.fail(w.Pos, `a comparison with NULL is never true: test "SELECT count(*)" instead`)
 	case !c.p.variables[operand]:
 		return c.literal(w, TypeInteger, aNumber)
 	case operand != name || c.is("+") || c.is("-"):

@@ -14,14 +14,14 @@ func Verbs() []Entry { return append(verbEntries(false), verbEntries(true)...) }
 func verbEntries(service bool) []Entry {
 	var entries []Entry
 	for _, v := range verbs.All() {
-		if v.Has(verbs.Service) == service {
+		if v.Has(verbs.Service) == service && !v.Has(verbs.SQL) {
 			entries = append(entries, Entry{v.Name, usage(v), v.Summary, v.Example})
 		}
 	}
 	return entries
 }
 
-var verbNames = names(Verbs())
+var verbNames = append(names(Verbs()), verbsWith(verbs.SQL)...)
 
 // verbsWith returns the names of the verbs that have one of the traits.
 func verbsWith(traits verbs.Trait) []string {
@@ -62,7 +62,7 @@ func Outcomes() []Entry {
 		{Name: "rejected", Summary: "the resource refused the write: the token is old, or the client's mark or its hold on the seat has been replaced"},
 		{Name: "sold-out", Summary: "there was nothing to take or to book"},
 		{Name: "already", Summary: "the work was already done and was not repeated"},
-		{Name: "conflict", Summary: "the row has changed since it was read (sqllock.ErrConflict)"},
+		{Name: "conflict", Summary: "the row has changed since it was read (sqllock.ErrConflict), or the database could not serialize an SQL step"},
 		{Name: "busy", Summary: "the row was locked by another transaction (rowlock.ErrBusy)"},
 		{Name: "timeout", Summary: "the wait for a row was too long (rowlock.ErrWaitTimeout)"},
 		{Name: "deadlock", Summary: "the database undid the transaction as the victim of a deadlock"},

@@ -18,7 +18,7 @@ type Action struct {
 // Variable is one of a client's variables.
 type Variable struct {
 	Name  string `json:"name"`
-	Value string `json:"value"` // a whole number, or [Null]
+	Value string `json:"value"` // a number, a text in single quotes, or [Null]
 }
 
 // Null is the value of a variable whose step has failed to read it.
@@ -28,7 +28,7 @@ const Null = "NULL"
 // false for a step that is skipped because the client did not get the lock.
 func (e *Event) Bypassed() bool {
 	id := e.Fact.ID()
-	return id == "skipped-if" || id == "skipped-null" || id == "skipped-returned"
+	return id == "skipped-if" || id == "skipped-null" || id == "skipped-returned" || id == "skipped-commit"
 }
 
 // Command is the content of a message.

@@ -213,7 +213,7 @@ type KeyChange struct {
 	// the key when the lease is over.
 	Record bool `json:"record,omitempty"`
 
-	// Use is [ObjectData], [ObjectVersion], [ObjectToken], [ObjectEntry] or [ObjectQueue]. It is empty
+	// Use is [ObjectData], [ObjectVersion], [ObjectToken], [ObjectRule], [ObjectEntry] or [ObjectQueue]. It is empty
 	// for a lock, for a resource's own value, and if nobody knows.
 	Use Object `json:"use,omitempty"`
 	// Queue is the path or prefix under which an entry stands.

@@ -102,6 +102,7 @@ const (
 	ObjectServer      Object = "server"     // its scripts, settings or clock
 	ObjectLockDelay   Object = "lock-delay" // the time in which Consul grants a free lock to nobody
 	ObjectVersion     Object = "version"    // counts the changes of a row
+	ObjectRule        Object = "rule"       // the number that a scenario's own rule is about
 )
 
 // Effect is what a store did with a request.

@@ -28,6 +28,7 @@ var eventWords = []wording{
 	skipped("skipped-nested", "the last request was not granted", "因为最近一次加锁没成功"),
 	skipped("skipped-stopped", "the client has stopped", "因为客户端已停止"),
 	skipped("skipped-returned", "the client has returned early", "因为客户端已提前返回"),
+	skipped("skipped-commit", "the client gives up and rolls back", "因为客户端放弃了这个事务，改为回滚"),
 	skipped("skipped-ended", "the client has ended", "因为客户端已结束"),
 	skipped("skipped-if", "{2} is {3} and “if {4}” is false", "因为 {2} 是 {3}，不满足 {4}"),
 	skipped("skipped-null", "{2} has no value", "因为 {2} 没有值"),
@@ -163,6 +164,11 @@ var eventWords = []wording{
 		orSentence("The lease on {1} ends, although its record stays in {0}.", "{1} 已过期，不过记录还留在 {0} 里。"),
 	fact("row-lease-over", "the lease on {1} is over, its row stays", "{1} 已过期，但行还在").orShort("lease over", "锁过期").
 		orSentence("The lease on {1} ends, although its row stays in {0}.", "{1} 已过期，不过这一行还留在 {0} 里。"),
+	fact("may-not-repeat", "this run may not repeat: {1}", "这次运行的结果未必能重现：{1}").orShort("may not repeat", "未必能重现").
+		orSentence("This run may not repeat: {1}.", "这次运行的结果未必能重现：{1}。"),
+	fact("whole-database", "the model of a lock table makes {1} wait for any open transaction; InnoDB would wait only for the same row",
+		"锁表的模型让 {1} 等待任何未结束的事务；真实的 InnoDB 只在争用同一行时才等待").orShort("the model's wait", "模型造成的等待"),
+	fact("session-blocked", "{1} waits for {2}", "{1} 在等待 {2}").orShort("{1} waits", "{1} 等待"),
 	fact("session-waits", "{1} waits for {2}, behind {3}", "{1} 在等待 {2}，排在 {3} 之后").orShort("{1} waits", "{1} 等待").
 		orSentence("{1} has to wait for {2}, behind {3}.", "{1} 排在 {3} 之后，阻塞等待 {2}。"),
 	fact("session-locks-freed", "the connection of {1} is gone, and its session locks with it", "{1} 的连接已断，会话锁随之释放").orShort("freed", "已释放").

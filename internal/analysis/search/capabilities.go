@@ -39,7 +39,7 @@ type capabilities struct {
 // those that package libhost has measured.
 func probed(s runner.Settings) capabilities {
 	if s.Lock == nil || s.Lock.Library == nil {
-		return capabilities{connectionBound: s.Scenario != nil && endsWithConnection(paramsOf(s)["kind"])}
+		return capabilities{connectionBound: s.Scenario != nil && endsWithConnection(s)}
 	}
 	l := s.Lock.Library
 	return capabilities{
@@ -50,8 +50,12 @@ func probed(s runner.Settings) capabilities {
 	}
 }
 
-func endsWithConnection(kind string) bool {
-	return ReferenceOf(kind) == "rowlock" || ReferenceOf(kind) == "sessionlock"
+// endsWithConnection reports whether the lock is a database's own: one of ours, or whatever the scenario's SQL takes.
+func endsWithConnection(s runner.Settings) bool {
+	params := paramsOf(s)
+	ownSQL, _ := s.Scenario.SQLStoreOf(variantOf(s).Name.Text, params) // the settings are checked
+	reference := ReferenceOf(params["kind"])
+	return reference == "rowlock" || reference == "sessionlock" || ownSQL != "" && ownSQL == s.Scenario.StoreOf(params)
 }
 
 // lasts reports whether a hold can be longer than the TTL.

@@ -58,7 +58,7 @@ func (r *reporter) explain(ctx context.Context, n *Suspect, st story.Story) (*Fi
 		f.usual = Play(ctx, story.Story{Base: st.Base}).Trace
 	}
 	// A foreign lock's run parts from the reference's at its first request.
-	if f.Neighbour == nil && f.Verdict == Defect && !n.workload.can.foreign {
+	if f.Neighbour == nil && f.Verdict == Defect && !n.workload.can.foreign && r.subject.reference() != "" {
 		if ref := Play(ctx, r.onReference(n, st)); !ref.Missed && !ref.Breaks(n.Invariant) {
 			f.Neighbour = ref.Trace
 		}

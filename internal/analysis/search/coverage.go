@@ -1,6 +1,7 @@
 package search
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -30,6 +31,8 @@ type Coverage struct {
 
 	// These describe the first story of their kind. They keep nobody out, so they get no verdict.
 	strayActivity, spent i18n.Text
+
+	unsure trace.Fact // the first reason why a run on a real database may not repeat
 }
 
 func newCoverage(w *Workload) Coverage {
@@ -57,6 +60,9 @@ func (c *Coverage) add(w *Workload, o Outcome) {
 	}
 	working := map[string]bool{}
 	for e := range events(o.Trace) {
+		if e.Fact.ID() == "may-not-repeat" {
+			c.unsure = cmp.Or(c.unsure, e.Fact.Args()[0])
+		}
 		c.Loss = c.Loss || working[e.Actor] && e.State == "" && endsBelief(e, e.Actor)
 		if e.Kind == trace.KindCall || e.Kind == trace.KindReturn {
 			working[e.Actor] = begins(e, Hold)

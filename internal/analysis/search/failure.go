@@ -7,8 +7,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/simsql/realdb"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
+	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/story"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -16,7 +18,7 @@ import (
 
 // endsSearch reports whether the error of a workload is more than a step that the lock cannot perform.
 func endsSearch(ctx context.Context, err error) bool {
-	return err != nil && (ctx.Err() != nil || errors.Is(err, ownlock.ErrDriver))
+	return err != nil && (ctx.Err() != nil || errors.Is(err, ownlock.ErrDriver) || errors.Is(err, realdb.ErrServer))
 }
 
 // refusalError ends a search like [ownlock.ErrDriver], but its text does not blame the driver alone.
@@ -66,8 +68,12 @@ func (o Outcome) driverFailure() error {
 	return fmt.Errorf("%w\nthe story's faults, which may not have struck yet: %s", cause, strings.Join(settings.Faults, ", "))
 }
 
-// leavesGap reports whether the lock or its driver, rather than the simulator, has kept the story
+// leavesGap reports whether the lock, its driver or its SQL, rather than the simulator, has kept the story
 // from being judged.
 func (o Outcome) leavesGap() bool {
-	return o.Err != nil && !is[*kernel.LimitError](o.Err) && !is[script.Errors](o.Err)
+	return o.isRefused() || o.Err != nil && !is[*kernel.LimitError](o.Err) && !is[script.Errors](o.Err)
+}
+
+func (o Outcome) isRefused() bool {
+	return errors.Is(o.Err, runner.ErrRefused)
 }

@@ -97,12 +97,11 @@ func (o Outcome) Limit(invariant string) Limit { return o.limitOf(o.violation(in
 
 func (o Outcome) limitOf(v trace.StepViolation) Limit {
 	invariant := v.Invariant
-	info, _ := check.Find(invariant)
-	if info.Liveness {
+	if aboutLiveness(invariant) {
 		return o.outage(invariant)
 	}
-	acts := info.Topic == check.Data || invariant == "one-at-work"
-	overlap := acts || info.Topic == check.Beliefs
+	acts := check.TopicOf(invariant) == check.Data || invariant == "one-at-work"
+	overlap := acts || check.TopicOf(invariant) == check.Beliefs
 	world := o.Trace.At(v.Step)
 	forgets := overlap || invariant == "tokens-grow" || invariant == "no-false-renewal"
 	switch {
@@ -231,8 +230,7 @@ func revivedGrant(d story.Deviation, sc scale, invariant string) time.Duration {
 
 // aboutSafety reports whether an invariant guards beliefs or data.
 func aboutSafety(invariant string) bool {
-	info, _ := check.Find(invariant)
-	return info.Topic != check.Lock
+	return check.TopicOf(invariant) != check.Lock
 }
 
 func aboutLiveness(invariant string) bool {

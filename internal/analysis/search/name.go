@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 	"github.com/lockstep-sim/lockstep/sim/check"
 	"github.com/lockstep-sim/lockstep/sim/story"
@@ -70,8 +71,8 @@ func (n Name) covers(other Name) bool {
 }
 
 // ParseNames reads names that are separated by commas or white space. The error names the
-// first part that does not exist.
-func ParseNames(text string) ([]Name, error) {
+// first part that does not exist. rules are the names of a scenario's own invariants.
+func ParseNames(text string, rules ...string) ([]Name, error) {
 	var out []Name
 	for _, word := range strings.Fields(strings.ReplaceAll(text, ",", " ")) {
 		parts := strings.Split(word, "/")
@@ -79,7 +80,7 @@ func ParseNames(text string) ([]Name, error) {
 			return nil, fmt.Errorf("%q is not INVARIANT/CLASS/CALL, such as only-owner-releases/pause/release", word)
 		}
 		n := Name{parts[0], parts[1], Call(parts[2])}
-		if err := n.check(); err != nil {
+		if err := n.check(rules); err != nil {
 			return nil, err
 		}
 		out = append(out, n)
@@ -87,12 +88,9 @@ func ParseNames(text string) ([]Name, error) {
 	return out, nil
 }
 
-func (n Name) check() error {
-	var invariants []string
-	for _, info := range check.All() {
-		invariants = append(invariants, info.Name)
-	}
-	if err := checkPart("invariant", n.Invariant, invariants); err != nil {
+func (n Name) check(rules []string) error {
+	invariants := slicex.Map(check.All(), func(info check.Info) string { return info.Name })
+	if err := checkPart("invariant", n.Invariant, slicex.Unique(append(invariants, rules...))); err != nil {
 		return err
 	}
 	classes := append(strings.Fields(join(AllClasses, " ")), noClass)

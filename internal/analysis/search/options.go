@@ -115,6 +115,8 @@ type Tried struct {
 	// Unjudged counts those of the stories above that ended in an error, such as a limit
 	// of the simulator.
 	Unjudged int `json:"unjudged"`
+	// Refused counts those of Unjudged whose SQL the database has refused.
+	Refused int `json:"refused,omitempty"`
 }
 
 // Runs returns the number of stories, which [Options.Runs] bounds.
@@ -131,6 +133,9 @@ func (t *Tried) add(o Outcome, of trial) {
 	}
 	if o.Err != nil {
 		t.Unjudged++
+	}
+	if o.isRefused() {
+		t.Refused++
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/simsql/realdb"
 	"github.com/lockstep-sim/lockstep/sim/story"
 )
 
@@ -37,9 +38,11 @@ type Report struct {
 	// further ones. It depends on the options, but not on the machine. Users know them as the standard stories.
 	Core   int
 	Ending EndReason
+	// OnServer means that the subject's SQL has run on a real database.
+	OnServer bool
 	// Unjudged holds the first few stories whose runs ended in an error.
 	Unjudged []Outcome
-	// Unrepeated holds the broken invariant of each story of a library that fresh replays did not confirm.
+	// Unrepeated holds the broken invariant of each story, on a library or a real database, that replays did not confirm.
 	Unrepeated []string
 
 	can            capabilities
@@ -114,7 +117,7 @@ func Search(ctx context.Context, subject Subject, opts Options) (*Report, error)
 		can: first.can, accept: opts.Accept, classesLeftOut: len(opts.Only)+len(opts.Skip) > 0,
 		faultsLeftOut: subject.hasFaults(), inapplicable: inapplicable(opts.Only, workloads),
 		ownLock: subject.Own != "" && !subject.isScenario(), sharded: opts.Shards > 1,
-		meanings: map[Name]i18n.Text{},
+		meanings: map[Name]i18n.Text{}, OnServer: realdb.From(ctx) != nil,
 	}
 	r := reporter{judge: newJudge(subject, opts), report: report, seen: map[suspectKey]bool{}}
 	admit := func(budget context.Context, n *Suspect) bool { return r.admit(ctx, budget, n) }

@@ -6,6 +6,9 @@ import (
 	"errors"
 	"slices"
 	"time"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/simsql/realdb"
 )
 
 // reporter admits suspects, and turns them into the findings, limits and stories of a report.
@@ -136,9 +139,14 @@ func (r *reporter) findingOf(ctx context.Context, n *Suspect) *Finding {
 	if afresh && errors.Is(err, ErrNotRepeatable) { // jitter can spoil a story that is 1 ms past its threshold
 		f, err = r.confirm(ctx, n, n.Story, afresh)
 	}
+	for tries := 1; r.report.OnServer && err != nil && !endsSearch(ctx, err) && tries < freshReplays; tries++ {
+		f, err = r.confirm(ctx, n, n.Story, false) // the server may order its waiters differently
+	}
 	switch {
 	case err == nil:
 		n.finding = f
+	case r.report.OnServer && !errors.Is(err, realdb.ErrServer):
+		r.report.Unrepeated = slicex.Unique(append(r.report.Unrepeated, n.Invariant))
 	case varies && ctx.Err() != nil:
 	case varies && (errors.Is(err, ErrNotRepeatable) || n.workload.isPlanned() || !r.isFinding(n)):
 		if afresh && len(r.report.Unrepeated) < maxUnrepeated {

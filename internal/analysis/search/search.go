@@ -2,10 +2,12 @@ package search
 
 import (
 	"context"
+	"errors"
 	"math/rand/v2"
 	"slices"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/simsql/realdb"
 	"github.com/lockstep-sim/lockstep/sim/story"
 )
 
@@ -47,7 +49,7 @@ type Searcher struct {
 	finished []story.Class // the classes that have shown a severe defect
 	settled  bool          // a severe defect was accepted, so the search ends after the core stories
 	done     bool          // further stories cannot improve the answer
-	failure  error         // of a library's driver; it ends the search
+	failure  error         // of a library's driver or a real database; it ends the search
 
 	core     int // see Report.Core
 	tried    Tried
@@ -192,6 +194,10 @@ func (s *Searcher) runBatch(ctx context.Context) {
 // record judges the run of a trial, or for the zero trial that of the workload, and counts it. It
 // returns false if the end of ctx or the driver's failure has cut that short.
 func (s *Searcher) record(ctx context.Context, w *Workload, o Outcome, t trial) bool {
+	if errors.Is(o.Err, realdb.ErrServer) && ctx.Err() == nil {
+		s.failure, s.done = o.Err, true
+		return false
+	}
 	if err := s.driverFailure(ctx, o); err != nil && ctx.Err() == nil {
 		// A driver that cannot stand an everyday fault needs fixing before anything else. One that
 		// fails in a planned story, or after a defect, must not take the other results with it.

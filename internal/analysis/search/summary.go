@@ -6,6 +6,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/story"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // summary begins a report with the verdict, and says how far that verdict reaches.
@@ -26,7 +27,14 @@ func (p *page) summary(r *Report) {
 		p.hang("", 2, i18n.Sprintf("Checked: %v.", "已检查：%v。", r.checked(p.full)))
 	}
 	p.hang("", 2, i18n.Sprintf("Not checked: %v.", "未检查：%v。", i18n.Join(i18n.New("; ", "；"), r.unchecked(p.full)...)))
-	if len(r.Unrepeated) > 0 {
+	if why := r.Coverage.unsure; why != (trace.Fact{}) {
+		p.line(0, i18n.Sprintf("Some stories may not repeat: %v.", "有些场景的结果未必能重现：%v。", i18n.Of(func(lang i18n.Lang) string { return why.In(string(lang)) })))
+	}
+	switch {
+	case len(r.Unrepeated) == 0:
+	case r.OnServer:
+		p.line(0, i18n.Sprintf("%v has broken once, but not again in the same story.", "%v 被违反过一次，但同一场景没能重现。", r.Unrepeated[0]))
+	default:
 		p.line(0, unrepeatedWarning)
 	}
 	p.gap()
@@ -49,6 +57,9 @@ func (r *Report) headline() i18n.Text {
 		return i18n.New("wasted work found, but no harmful defect.", "发现了多余的开销，但没有发现有害的缺陷。")
 	case r.Result() == Defective:
 		return i18n.New("defect found.", "发现缺陷。")
+	case r.gaps > 0 && r.Tried.Refused > 0:
+		return i18n.Sprintf("inconclusive. The database has refused %v of the %v standard stories.",
+			"尚无结论。数据库拒绝了 %v 个标准场景（共 %v 个）。", i18n.Count(r.gaps), i18n.Count(r.Core))
 	case r.gaps > 0:
 		return i18n.Sprintf("inconclusive. The lock or its driver could not finish %v of the %v standard stories.",
 			"尚无结论。锁或驱动程序没能跑完 %v 个标准场景（共 %v 个）。", i18n.Count(r.gaps), i18n.Count(r.Core))
@@ -155,8 +166,11 @@ func (r *Report) unchecked(full bool) (out textList) {
 	out.addIf(r.faultsLeftOut, i18n.New("the scenario's own faults", "场景原有的故障"))
 	out.addIf(r.can.opaque,
 		i18n.New("wrong releases and stuck locks (no key shows the owner)", "误删锁和锁不释放（从 key 上看不出持有者）"))
-	out.addIf(r.Tried.Unjudged > 0,
-		i18n.Sprintf("stories that ended in an error (%v)", "运行出错的 %v 个场景", i18n.Count(r.Tried.Unjudged)))
+	failed, refused := r.Tried.Unjudged-r.Tried.Refused, r.Tried.Refused
+	out.addIf(failed > 0, i18n.Sprintf("stories that ended in an error (%v)", "运行出错的 %v 个场景", i18n.Count(failed)))
+	out.addIf(refused > 0 && r.OnServer, i18n.Sprintf("stories whose SQL was refused (%v)", "SQL 被拒绝的 %v 个场景", i18n.Count(refused)))
+	out.addIf(refused > 0 && !r.OnServer,
+		i18n.Sprintf("stories that need --database (%v)", "需要 --database 的 %v 个场景", i18n.Count(refused)))
 	out.addIf(r.can.endless, i18n.New("the end of a lease", "锁过期"))
 	if r.Unfinished() { // it is too early to say what the lock never does
 		return append(out, i18n.New("the remaining stories", "其余场景"))

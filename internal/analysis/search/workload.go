@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/story"
@@ -151,8 +152,10 @@ func clientsOnly(s runner.Settings) (runner.Settings, error) {
 	sc.Marks, sc.Tells, sc.Asks = sc.StepMarks(), nil, nil
 	sc.Clients, sc.Faults, sc.Expects, sc.Measures, sc.Goldens = nil, nil, nil, nil, nil
 	var starts []story.Deviation
-	for _, m := range s.Scenario.Members(v.Name.Text, params) {
-		sc.Clients = append(sc.Clients, script.Client{Name: script.Word{Text: m.Name}, Steps: m.Steps})
+	members := s.Scenario.Members(v.Name.Text, params)
+	sc.Locks = slicex.Map(s.Scenario.LocksOf(members), func(key string) script.Word { return script.Word{Text: key} })
+	for _, m := range members {
+		sc.Clients = append(sc.Clients, script.Client{Name: script.Word{Text: m.Name}, Steps: s.Scenario.StepsOf(m)})
 		if m.Index > 0 && m.Every != nil {
 			starts = append(starts, story.Deviation{
 				Class:  story.Shift,

@@ -21,7 +21,8 @@ type Verb struct {
 	Options []Arg    // written NAME=VALUE, each at most once
 	Either  []string // options that exclude one another
 	Flags   []string
-	Label   bool // it may have a name in quotes
+	Label   bool   // it may have a name in quotes
+	Second  string // with the trait SQL: what the statement's second word has to begin with
 
 	Summary, Example string // for the reference
 
@@ -79,6 +80,8 @@ const (
 	Returns                            // the client skips its remaining steps, except for its releases
 	Ends                               // the client does nothing more
 	Service                            // it belongs to an example service, and runs in the store of the data
+	SQL                                // it is a statement of the scenario's own SQL
+	Answers                            // it is SQL with a result that NAME = STEP can keep
 )
 
 // Has reports whether v has at least one of the traits.

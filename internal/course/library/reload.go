@@ -9,6 +9,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/course/reallib"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/simsql/realdb"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
@@ -36,7 +37,7 @@ func (*Library) Recorded(id string) bool { return reallib.Find(id) != nil }
 
 // Reload implements [catalog.Reloader]. It compares the content, because two quick saves can
 // have the same time and size. A missing or empty file is an error only if it stays so.
-func (l *Library) Reload(context.Context) (string, error) {
+func (l *Library) Reload(ctx context.Context) (string, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	old := l.own.Load()
@@ -62,6 +63,10 @@ func (l *Library) Reload(context.Context) (string, error) {
 		return "", err
 	}
 	sc.ID = old.sc.ID
-	l.own.Store(newOwn(sc, old.limit))
+	saved := newOwn(sc, old.limit)
+	if realdb.From(ctx) != nil { // a listing would run it on the built-in database
+		saved.outcomes(ctx)
+	}
+	l.own.Store(saved)
 	return sc.ID, nil
 }

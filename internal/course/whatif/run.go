@@ -129,12 +129,7 @@ func newViolations(base, t *trace.Trace) []trace.StepViolation {
 	})
 }
 
-func topic(invariant string) check.Topic {
-	info, _ := check.Find(invariant)
-	return info.Topic
-}
-
-func aboutData(invariant string) bool { return topic(invariant) == check.Data }
+func aboutData(invariant string) bool { return check.TopicOf(invariant) == check.Data }
 
 // keepsData reports whether a run writes data, and its checks find them right.
 func keepsData(t *trace.Trace) bool {

@@ -89,7 +89,7 @@ func verdict(r *runner.Result) catalog.Verdict {
 		return catalog.GoesWrong
 	case len(broken) == 0:
 		return catalog.StaysRight
-	case keepsData(t) && !slices.ContainsFunc(broken, func(name string) bool { return topic(name) != check.Beliefs }):
+	case keepsData(t) && !slices.ContainsFunc(broken, func(name string) bool { return check.TopicOf(name) != check.Beliefs }):
 		return catalog.DataRight
 	}
 	return catalog.GoesWrong

@@ -38,7 +38,7 @@ func scriptStep(script string) i18n.Text {
 		return fill(starts[words[0]], from(2), valueOf(words[1]))
 	case len(words) > 4 && words[0] == "if":
 		return i18n.Sprintf("if %s, %s", "若 %s，则 %s", strings.Join(words[1:4], " "), from(4))
-	case len(words) == 0 || verbs.Of(words[0]) == verbs.Unknown:
+	case len(words) == 0 || verbs.Of(words[0]) == verbs.Unknown || verbs.Has(words[0], verbs.SQL):
 		return i18n.Same(script)
 	}
 	v := verbs.Of(words[0])

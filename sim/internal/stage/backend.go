@@ -14,8 +14,8 @@ type backend any
 // Node is one server of a store. Its other methods tell the runner which faults it supports.
 type Node interface{ Name() string }
 
-// Backends is a set of simulated stores. PostgreSQL and MySQL have two each: one
-// models lock tables, the other row locks.
+// Backends is a set of simulated stores. PostgreSQL and MySQL have three each: one
+// models lock tables, one row locks, and one runs a scenario's own SQL.
 type Backends uint
 
 const (
@@ -25,14 +25,17 @@ const (
 	inConsul
 	inPostgresTables
 	inPostgresRows
+	inPostgresOwn
 	inMySQLTables
 	inMySQLRows
+	inMySQLOwn
 	inSQLite
 	inProcess // no store
 
 	everywhere = inProcess<<1 - 1
 	inTables   = inSQLite | inPostgresTables | inMySQLTables
 	inRows     = inPostgresRows | inMySQLRows
+	inOwnSQL   = inPostgresOwn | inMySQLOwn
 	inSessions = inZooKeeper | inEtcd | inConsul
 )
 
@@ -51,8 +54,10 @@ var models = []model{
 	{inConsul, "consul", "", newConsul},
 	{inPostgresTables, "postgres", "lock table", newTableStore},
 	{inPostgresRows, "postgres", "row locks", newRowStore},
+	{inPostgresOwn, "postgres", "your own SQL", newOwnSQL},
 	{inMySQLTables, "mysql", "lock table", newTableStore},
 	{inMySQLRows, "mysql", "row locks", newRowStore},
+	{inMySQLOwn, "mysql", "your own SQL", newOwnSQL},
 	{inSQLite, "sqlite", "", newTableStore},
 	{inProcess, "", "", func(*Stage, assignment) (backend, error) { return noStore{}, nil }},
 }
@@ -65,7 +70,7 @@ func modelOf(store string, among Backends) (model, bool) {
 
 // Family returns the family of the store that keeps the locks, or "".
 func (x *Stage) Family() trace.Family {
-	if x.model.id.has(inTables | inRows) {
+	if x.model.id.has(inTables | inRows | inOwnSQL) {
 		return trace.FamilySQL
 	}
 	return trace.Family(x.model.store)
@@ -96,7 +101,7 @@ func (b Backends) String() string {
 	for _, m := range models {
 		switch {
 		case !b.has(m.id) || m.store == "":
-		case slices.Contains((everywhere &^ b).Stores(), m.store):
+		case slices.Contains((everywhere &^ inOwnSQL &^ b).Stores(), m.store):
 			out = append(out, m.store+" ("+m.part+")")
 		default:
 			out = append(out, m.store)

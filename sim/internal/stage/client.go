@@ -7,6 +7,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/internal/base/verbs"
+	"github.com/lockstep-sim/lockstep/internal/simsql/sqltext"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -29,9 +30,10 @@ type Client struct {
 	history []*grant // all successful attempts, oldest first
 	stopped bool     // an attempt with or-stop has failed
 
-	variables       map[string]variable // those that have a value
-	bypassedAttempt bool                // a false "if" has left out one of its attempts
-	returned        bool                // it has performed a stop, or has failed to read a variable's value
+	sql             sqlState
+	variables       map[string]variable
+	bypassedAttempt bool // a false "if" has left out one of its attempts
+	returned        bool // it has performed a stop, or a statement or the read of a variable has failed
 }
 
 func (x *Stage) newClient(r Role) (*Client, error) {
@@ -69,12 +71,17 @@ func (c *Client) run() {
 		s, last := &c.Steps[i], i == len(c.Steps)-1
 		c.wait(s)
 		why, skipped := c.whySkipped(s)
-		if skipped {
+		deferred := skipped && c.cleansUpSQL(s)
+		switch {
+		case deferred && s.Verb.Verb == verbs.Commit:
+			c.rollBack(s, last)
+		case skipped && !deferred:
 			c.skip(s, why, last)
-		} else if s.Verb.Has(verbs.Ends) {
+		case s.Verb.Has(verbs.Ends):
 			c.quit(s, c.Steps[i+1:])
-			break
-		} else {
+			c.Ended = true
+			return
+		default:
 			c.perform(c.withValue(s), last)
 		}
 	}
@@ -83,7 +90,7 @@ func (c *Client) run() {
 
 // wait sleeps until the step is due. A stop leaves out all later delays, and a false condition the one that follows it.
 func (c *Client) wait(s *Step) {
-	if c.returned || s.If != nil && s.If.BeforeDelay && !c.holdsTrue(s.If) {
+	if c.returned || s.If != nil && s.If.BeforeDelay && !c.holdsTrue(s) {
 		return
 	}
 	d := s.After
@@ -146,6 +153,9 @@ func (c *Client) perform(s *Step, last bool) {
 		}
 	}
 	end := c.end(call.Action, c.report(s, err), err)
+	if word := sqlOutcome(s, err); word != "" {
+		end.Outcome, end.Fact = word, trace.NewFact(word, s.Verb.Name)
+	}
 	end.State, end.Kept = ending(last), c.keep(s, err)
 	c.x.rec.Add(end)
 	r.Outcome, r.Last, r.Ended = end.Outcome, c.x.rec.Len(), c.x.k.Now()
@@ -170,6 +180,9 @@ func (c *Client) end(a *trace.Action, result trace.Fact, err error) trace.Event 
 	}
 	if err != nil {
 		e.Reply = err.Error()
+	}
+	if verbs.Has(a.Verb, verbs.SQL) { // a real server quotes the file's values
+		e.Reply = sqltext.Printable(e.Reply)
 	}
 	return e
 }

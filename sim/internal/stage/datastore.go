@@ -23,6 +23,10 @@ func (s Setup) dataBackends() Backends {
 	if len(s.Resources) > 0 && !s.OwnResources() {
 		backends = resourceBackends[s.Params["resource"]]
 	}
+	if s.SQL != nil {
+		own, _ := modelOf(s.SQL.Store, inOwnSQL)
+		backends &= own.id
+	}
 	for _, r := range s.Roles {
 		for _, step := range r.Steps {
 			if step.Verb.Has(verbs.Service) {

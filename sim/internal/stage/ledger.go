@@ -51,7 +51,11 @@ func insertEntry(ctx context.Context, conn sqlfencing.Conn, entry string) error 
 func (b *tableBackend) prepareLedger() error {
 	return b.setUp(func(db *sql.DB) error {
 		rows := b.rows(db, nil)
-		_, err := rows.Exec(background, "CREATE TABLE "+ledgerTable+" (id INTEGER PRIMARY KEY, entry TEXT NOT NULL)")
+		id := "id INTEGER PRIMARY KEY" // SQLite numbers such a column by itself
+		if _, ok := b.engine.(innoDB); ok {
+			id += " AUTO_INCREMENT"
+		}
+		_, err := rows.Exec(background, "CREATE TABLE "+ledgerTable+" ("+id+", entry TEXT NOT NULL)")
 		return errors.Join(err, sqlfencing.NewIdempotency(rows, ledgerRuns).CreateSchema(background))
 	})
 }

@@ -137,10 +137,12 @@ var Params = []Param{
 		Summary: "what the step `press` locks: `post` locks the whole post, and `user` the pair of post and user; `joined` is like `user`, but does not escape the key's parts",
 		Value: oneOf(func(c *config, template string) { c.keyTemplate = template },
 			[]choice[string]{{"post", "post:like:{post}"}, {"user", "post:like:{post}:{user}"}, {"joined", ""}})},
-	{Name: "isolation", Default: "read-committed", On: inPostgresTables, scope: forBoth,
-		Summary: "whether a transaction takes a snapshot at every statement or only at its first",
-		Value:   word(func(c *config, w sqlstore.Isolation) { c.isolation = w }, "read-committed", "repeatable-read"),
-		caveat:  isolatesOnlyLocks},
+	{Name: "isolation", Default: "default", On: inPostgresTables | inOwnSQL, scope: forBoth,
+		Summary: "the isolation level of transactions. The default is read-committed on PostgreSQL and repeatable-read on MySQL; serializable needs your own SQL on a real database",
+		Value: oneOf(func(c *config, level sqlstore.Isolation) { c.isolation = level }, []choice[sqlstore.Isolation]{
+			{"default", ""}, {"read-committed", sqlstore.ReadCommitted}, {"repeatable-read", sqlstore.RepeatableRead},
+			{"serializable", serializable}}),
+		caveat: isolatesOnlyLocks},
 	{Name: "pool", Default: "0", On: inRows, scope: forBoth,
 		Summary: "how many connections the clients share; 0: no limit",
 		Value:   integer(0, maxRows, func(c *config, n int64) { c.pool = int(n) })},
@@ -197,7 +199,7 @@ func alwaysRenewed(in Backends, value string) error {
 
 // ignoresTTL reports whether neither the lock nor a seat's hold has a time to live.
 func ignoresTTL(x *Stage) bool {
-	return (inRows | inProcess).has(x.model.id) && !x.uses(verbs.Book)
+	return (inRows | inOwnSQL | inProcess).has(x.model.id) && !x.uses(verbs.Book)
 }
 
 func ignoresPoll(x *Stage) bool {
@@ -222,9 +224,11 @@ func cappedTimeout(x *Stage) string {
 	return ""
 }
 
+const serializable sqlstore.Isolation = "serializable"
+
 // isolatesOnlyLocks reports an isolation level that reaches the lock table but not the data.
 func isolatesOnlyLocks(x *Stage) string {
-	if x.dataModel.id == inPostgresTables {
+	if x.dataModel.id.has(inPostgresTables | inOwnSQL) {
 		return ""
 	}
 	return fmt.Sprintf("counts only for the locks: it is ignored by %v, which keeps the data", x.dataModel.id)

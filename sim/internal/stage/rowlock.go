@@ -39,10 +39,7 @@ func newRowStore(x *Stage, d assignment) (backend, error) {
 	proc := x.newServer(d.store)
 	b.engine = rowstore.New(rowstore.Config{
 		Kind: dialects[d.store].Kind(), Idle: x.cfg.idleTimeout, IdleSession: x.cfg.idleTimeout, Pooler: x.cfg.pooler,
-		After: func(d time.Duration, do func()) (cancel func()) {
-			e := proc.At(x.k.Now()+kernel.Time(d), do)
-			return func() { x.k.Cancel(e) }
-		},
+		After: x.timers(proc),
 	})
 	views := b.views()
 	b.store = sqlstore.New(proc, x.net, x.rec, b.engine, sqlstore.Config{
@@ -59,6 +56,14 @@ func newRowStore(x *Stage, d assignment) (backend, error) {
 	}
 	b.store.Begin()
 	return b, nil
+}
+
+// timers returns the function with which a database sets its timers.
+func (x *Stage) timers(proc *kernel.Process) func(time.Duration, func()) (cancel func()) {
+	return func(d time.Duration, do func()) func() {
+		e := proc.At(x.k.Now()+kernel.Time(d), do)
+		return func() { x.k.Cancel(e) }
+	}
 }
 
 // locks reports whether clients of the run take locks that are rows.

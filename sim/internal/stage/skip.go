@@ -22,7 +22,7 @@ func (c *Client) whySkipped(s *Step) (why trace.Fact, skipped bool) {
 	if name := c.missingValue(s); name != "" {
 		return trace.NewFact("skipped-null", verb, name), true
 	}
-	if s.If != nil && !c.holdsTrue(s.If) {
+	if s.If != nil && !c.holdsTrue(s) {
 		return trace.NewFact("skipped-if", verb, s.If.Variable, c.show(s.If.Variable).Value, c.spell(s.If)), true
 	}
 	return trace.Fact{}, false
@@ -61,7 +61,7 @@ func (c *Client) skipsAfterRefusal(s *Step) bool {
 // handlesRefusal reports whether a step has a true condition, and is meant to run without the lock. That holds
 // for a step that ends the script, and for one whose variable was set by a refusal or after it.
 func (c *Client) handlesRefusal(s *Step) bool {
-	if s.If == nil || !c.holdsTrue(s.If) {
+	if s.If == nil || !c.holdsTrue(s) {
 		return false
 	}
 	return s.Verb.Has(verbs.Returns|verbs.Ends) || c.variables[s.If.Variable].afterRefusal
@@ -72,7 +72,7 @@ func (c *Client) handlesRefusal(s *Step) bool {
 func (c *Client) skip(s *Step, why trace.Fact, last bool) {
 	c.x.rec.Add(trace.Event{Actor: c.Name, Kind: trace.KindReturn, Action: s.action(), Fact: why, State: ending(last)})
 	c.addResult(s, "skipped", why)
-	if s.If == nil || c.holdsTrue(s.If) {
+	if s.If == nil || c.holdsTrue(s) {
 		delete(c.variables, s.Into)
 	} else if s.attempts() {
 		c.bypassedAttempt = true

@@ -1,18 +1,20 @@
 package stage
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"errors"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock"
 	sqlanti "github.com/lockstep-sim/lockstep/impl/sqllock/antipattern"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/internal/foreign"
+	"github.com/lockstep-sim/lockstep/sim/kernel"
+	"github.com/lockstep-sim/lockstep/sim/store/rowstore"
 	"github.com/lockstep-sim/lockstep/sim/store/sqlstore"
 )
 
@@ -48,13 +50,17 @@ const (
 		"CASE owner WHEN '' THEN NULL ELSE expires_ms END FROM " + lockTable
 )
 
-// database is the engine of a run: the real SQLite, or a model that keeps its rows
-// in one.
+// database is the engine of a run: the real SQLite, or a model.
 type database interface {
 	sqlstore.Engine
 	Dialect() dialect.Dialect
 	Run(statements ...string) error // in SQLite's dialect
 }
+
+// innoDB keeps an application's tables on MySQL. It cannot run the statements of a lock table.
+type innoDB struct{ *rowstore.DB }
+
+func (innoDB) Dialect() dialect.Dialect { return dialect.MySQL() }
 
 // tableBackend is one database with a table of locks, the data of the run, or both.
 type tableBackend struct {
@@ -63,11 +69,16 @@ type tableBackend struct {
 }
 
 // openDatabase returns the engine of a store with lock tables.
-func (x *Stage) openDatabase(d assignment, clk clock.Clock) (database, error) {
-	switch d.id {
-	case inPostgresTables:
-		return sqlstore.NewSnapshots(clk, x.cfg.isolation)
-	case inMySQLTables:
+func (x *Stage) openDatabase(d assignment, proc *kernel.Process) (database, error) {
+	clk := proc.Clock()
+	switch {
+	case d.id == inPostgresTables && x.cfg.isolation == serializable:
+		return nil, errors.New("isolation=serializable is only for your own SQL on a real database")
+	case d.id == inPostgresTables:
+		return sqlstore.NewSnapshots(clk, cmp.Or(x.cfg.isolation, sqlstore.ReadCommitted))
+	case d.id == inMySQLTables && d.locks == nil:
+		return innoDB{rowstore.New(rowstore.Config{Kind: dialect.KindMySQL, After: x.timers(proc)})}, nil
+	case d.id == inMySQLTables:
 		return sqlstore.NewLeftToRight(clk)
 	}
 	engine, err := sqlstore.NewSQLite(clk)
@@ -79,7 +90,7 @@ func (x *Stage) openDatabase(d assignment, clk clock.Clock) (database, error) {
 
 func newTableStore(x *Stage, d assignment) (backend, error) {
 	proc := x.newServer(d.store)
-	engine, err := x.openDatabase(d, proc.Clock())
+	engine, err := x.openDatabase(d, proc)
 	if err != nil {
 		return nil, err
 	}

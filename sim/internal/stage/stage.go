@@ -8,6 +8,7 @@ package stage
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -34,6 +35,7 @@ type Setup struct {
 	Params    map[string]string // a value for every row of [Params]
 	Resources []Resource
 	Roles     []Role
+	SQL       *OwnSQL       // nil without SQL of the scenario's own
 	Own       *ownlock.Lock // the lock of kind=own; nil for other kinds
 }
 
@@ -83,6 +85,10 @@ func New(s Setup) (*Stage, error) {
 	if !ok {
 		return nil, fmt.Errorf("store %q has no lock of kind=%s", s.Store, s.Params["kind"])
 	}
+	if s.SQL != nil && s.dataBackends() == 0 {
+		return nil, errors.New("your own SQL has its database to itself: it cannot be combined with an example service, " +
+			"or with a resource that a store keeps")
+	}
 	x := &Stage{
 		Setup:     s,
 		kind:      kind,
@@ -101,6 +107,9 @@ func New(s Setup) (*Stage, error) {
 func (s Setup) lockKind() *Kind {
 	if s.Own != nil {
 		return &Own
+	}
+	if s.SQL != nil && s.SQL.Store == s.Store {
+		return &noLock
 	}
 	return cmp.Or(findKind(s.Params["kind"]), &Kind{})
 }

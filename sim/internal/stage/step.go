@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/verbs"
+	"github.com/lockstep-sim/lockstep/internal/simsql"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -17,8 +18,9 @@ type Step struct {
 	Options map[string]string
 	Flags   []string
 	Label   string
-	If      *Condition // nil for a step without one
-	Into    string     // the variable that keeps the result, or empty
+	SQL     simsql.Statement // of a step that is one; the arguments for its variables are nil
+	If      *Condition       // nil for a step without one
+	Into    string           // the variable that keeps the result, or empty
 	// At delays the step until this long after the client's start. If At is nil, the
 	// step begins After the end of the previous one.
 	At    *time.Duration
@@ -75,15 +77,20 @@ func (c *Client) act(s *Step) error {
 		err = cannot(err.Error())
 	}
 	if why, ok := errors.AsType[cannot](err); ok {
-		same := func(m Impossible) bool { return m.Step.Line == s.Line && m.Step.Col == s.Col }
-		if !slices.ContainsFunc(c.x.Impossible, same) { // once for a whole group
-			c.x.Impossible = append(c.x.Impossible, Impossible{s, string(why)})
-		}
+		c.refuse(s, why)
 		if c.x.isLibrary() { // a holder that cannot let go would keep its driver busy for a virtual day
 			c.x.k.Stop()
 		}
 	}
 	return err
+}
+
+// refuse adds a step to Impossible, once for a whole group.
+func (c *Client) refuse(s *Step, why cannot) {
+	same := func(m Impossible) bool { return m.Step.Line == s.Line && m.Step.Col == s.Col }
+	if !slices.ContainsFunc(c.x.Impossible, same) {
+		c.x.Impossible = append(c.x.Impossible, Impossible{s, string(why)})
+	}
 }
 
 // withLock adapts a verb that needs a lock of type L. Any other lock refuses the step.

@@ -29,7 +29,7 @@ const (
 )
 
 // Verbs has a row for each of [verbs.All].
-var Verbs = []Verb{
+var Verbs = append([]Verb{
 	{Verb: verbs.Acquire, On: everywhere, run: (*Client).acquire},
 	{Verb: verbs.Try, On: everywhere, run: (*Client).try},
 	{Verb: verbs.Release, On: everywhere, run: (*Client).release},
@@ -66,4 +66,4 @@ var Verbs = []Verb{
 	{Verb: verbs.Move, On: inRows, run: withStock((*Client).move), refusal: noRows},
 	{Verb: verbs.TakeCoupons, On: inRows, run: (*Client).takeCoupons, refusal: noRows},
 	{Verb: verbs.Claim, On: inRows, run: (*Client).claim, refusal: noRows},
-}
+}, slicex.Map(verbs.With(verbs.SQL), func(v *verbs.Verb) Verb { return Verb{Verb: v, On: everywhere, run: (*Client).send} })...)

@@ -33,6 +33,12 @@ type Config struct {
 	// Pooler makes connections borrow a server session for each transaction or single
 	// statement, as PgBouncer does in transaction mode. The pool has no limit.
 	Pooler bool
+	// Isolation is "read-committed" or "repeatable-read". Empty means the database's default: the
+	// first on PostgreSQL, and the second on InnoDB.
+	Isolation string
+	// Exact is for SQL that the model was not written for. It takes a smaller language, checks types, and
+	// refuses any statement whose answer or wait may differ on a real server.
+	Exact bool
 }
 
 const (
@@ -43,14 +49,17 @@ const (
 )
 
 // DB is one database. It implements sqlstore.Engine and is not safe for
-// concurrent use.
+// concurrent use. A statement that waits keeps a goroutine until its session or the database is closed.
 type DB struct {
 	cfg      Config
 	tables   map[string]*table
 	sessions []*session
+	open     []*transaction
 	waits    []*wait // in the order in which they began
 	commits  int64   // how many transactions have committed
 	changed  func(text string, s simsql.Session)
+
+	spellings map[string]string // see admitText
 
 	holds    []hold     // of session locks, oldest first
 	spare    []*backend // idle in the pooler
@@ -64,7 +73,12 @@ func New(cfg Config) *DB {
 	if cfg.LockWait == 0 && cfg.Kind == dialect.KindMySQL {
 		cfg.LockWait = innodbLockWait
 	}
-	return &DB{cfg: cfg, tables: map[string]*table{}, changed: func(string, simsql.Session) {}}
+	if cfg.Isolation == "" {
+		if cfg.Isolation = string(readCommitted); cfg.Kind == dialect.KindMySQL {
+			cfg.Isolation = string(repeatableRead)
+		}
+	}
+	return &DB{cfg: cfg, tables: map[string]*table{}, spellings: map[string]string{}, changed: func(string, simsql.Session) {}}
 }
 
 // innodb reports whether the model is that of InnoDB.
@@ -75,60 +89,76 @@ func (db *DB) OnChange(f func(text string, s simsql.Session)) { db.changed = f }
 
 // Open implements sqlstore.Engine.
 func (db *DB) Open() (simsql.Session, error) {
-	s := &session{db: db, lockWait: db.cfg.LockWait}
+	s := db.newSession()
 	db.sessions = append(db.sessions, s)
 	return s, nil
 }
 
-// View implements sqlstore.Engine.
-func (db *DB) View(query string) ([][]driver.Value, error) {
-	return db.view(query, nil, db.commits)
+func (db *DB) newSession() *session {
+	return &session{db: db, lockWait: db.cfg.LockWait, level: isolation(db.cfg.Isolation)}
 }
 
-// view runs a query as a transaction with a snapshot sees it.
-func (db *DB) view(query string, tx *transaction, snapshot int64) ([][]driver.Value, error) {
-	st, err := parse(query, nil)
-	if err != nil {
-		return nil, err
-	}
-	t, err := db.table(st.table)
-	if err != nil {
-		return nil, err
-	}
-	return t.read(st, tx, snapshot).Rows, nil
+// View implements sqlstore.Engine.
+func (db *DB) View(query string) ([][]driver.Value, error) {
+	a := db.read(simsql.Statement{Text: query}, nil, db.commits)
+	return a.Rows, a.Err
+}
+
+// read runs a query as a transaction with a snapshot sees it.
+func (db *DB) read(s simsql.Statement, tx *transaction, snapshot int64) (a simsql.Answer) {
+	a.Err = db.catch(func() {
+		r := &running{db: db, st: db.parse(s), tx: tx, snapshot: snapshot}
+		if r.st.verb != "SELECT" || r.st.table == nil {
+			unsupported(0, "a rule that reads no table")
+		}
+		r.st.lock = noLock
+		a = r.query()
+	})
+	return a
 }
 
 // Run executes statements outside any session, for example a schema. It fails if one would wait.
 func (db *DB) Run(statements ...string) error {
-	s := &session{db: db}
+	s := db.newSession()
 	for _, text := range statements {
-		err := fmt.Errorf("%q waits", text)
-		s.Do(simsql.Statement{Text: text}, func(a simsql.Answer) { err = a.Err })
-		if err != nil {
+		if err := s.runAtOnce(simsql.Statement{Text: text}); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
+// Prepare is like Run for one statement with arguments.
+func (db *DB) Prepare(s simsql.Statement) error { return db.newSession().runAtOnce(s) }
+
+func (s *session) runAtOnce(st simsql.Statement) error {
+	err := fmt.Errorf("%q waits", st.Text)
+	s.Do(st, func(a simsql.Answer) { err = a.Err })
+	s.db.abandon(s.sent)
+	return err
+}
+
+// AbandonWaits ends the statements that wait, without an answer, as the death of the server does.
+func (db *DB) AbandonWaits() { db.abandon(func(*wait) bool { return true }) }
+
 // Close implements sqlstore.Engine. It abandons running statements.
 func (db *DB) Close() {
+	db.AbandonWaits()
 	for _, s := range db.sessions {
 		s.closed = true
 	}
-	db.sessions, db.waits = nil, nil
+	db.sessions = nil
 }
 
 // LockedBy implements sqlstore.RowLocker: the session that has locked the row of
 // a table with the given primary key, or nil.
 func (db *DB) LockedBy(tableName, key string) simsql.Session {
-	t, ok := db.tables[tableName]
-	if !ok {
-		return nil
+	if t, ok := db.tables[tableName]; ok {
+		for _, e := range t.indexes[0].with([]driver.Value{key}) {
+			if tx := e.lock.exclusive; tx != nil {
+				return tx.session
+			}
+		}
 	}
-	i, found := t.find([]driver.Value{key})
-	if !found || t.rows[i].locker == nil {
-		return nil
-	}
-	return t.rows[i].locker.session
+	return nil
 }

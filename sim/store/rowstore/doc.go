@@ -1,19 +1,16 @@
 // Package rowstore models the row locks of PostgreSQL and InnoDB, with transactions, snapshots and
-// queues. It is an engine for package sqlstore and executes the statements of impl/rowlock and
-// impl/sessionlock.
+// queues, at READ COMMITTED and REPEATABLE READ. It is an engine for package sqlstore, and executes the statements
+// of the packages in impl/ or, with [Config.Exact], a scenario's own SQL.
 //
-// PostgreSQL runs at READ COMMITTED: a statement sees the data committed before it began, locks
-// the matching rows, and rechecks a row that it waited for. InnoDB runs at REPEATABLE READ: plain
-// SELECTs share the snapshot of the first one, while a statement that locks or writes sees the
-// newest rows and locks every row and gap that it scans.
+// On PostgreSQL, a statement locks the rows that match in its snapshot, and rechecks a row that it waited for.
+// On InnoDB, a statement that locks or writes sees the newest rows, and locks the index entries and gaps that it passes.
+//
+// A real server also depends on what the model does not know: the plan that it chooses, the collation of a text, and
+// when InnoDB purges a deleted entry. With Exact, the model refuses a statement whose answer or wait may depend on
+// these. Without it, the model takes the first index that fits, compares bytes, and purges at once.
 //
 // The model omits SELECT … FOR SHARE, other isolation levels, table locks and roles: the server is
-// always a writable primary. A statement that waited restarts with the locks that it has, so an
-// INSERT that waits for a gap of a secondary index has no row yet, unlike in InnoDB. Rows are
-// locked whole, whereas InnoDB locks each index entry, so that a waiter there may already hold the
-// secondary one.
-//
-// Session locks queue and count re-entry as on the servers, and a pooler can share their
-// sessions. The model finds no deadlocks among them, savepoints do not affect them, and
-// it has only PostgreSQL's 64-bit keys.
+// always a writable primary. Session locks queue and count re-entry as on the servers, and a pooler can share their
+// sessions. Savepoints do not affect them, the model has only PostgreSQL's 64-bit keys, and
+// only with Exact does it look for deadlocks among them.
 package rowstore

@@ -23,6 +23,7 @@ const (
 	noTable
 	notNull
 	syntax
+	serialize     // PostgreSQL only
 	inTransaction // MySQL only
 )
 
@@ -36,6 +37,7 @@ var postgresErrors = map[errorKind]pgconn.PgError{
 	idleSession: {Severity: "FATAL", Code: "57P05", Message: "terminating connection due to idle-session timeout"},
 	noTable:     {Severity: "ERROR", Code: "42P01", Message: "relation does not exist"},
 	notNull:     {Severity: "ERROR", Code: "23502", Message: "null value violates not-null constraint"},
+	serialize:   {Severity: "ERROR", Code: "40001", Message: "could not serialize access due to concurrent update"},
 	syntax:      {Severity: "ERROR", Code: "42601", Message: "syntax error"},
 }
 

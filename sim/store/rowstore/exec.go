@@ -1,190 +1,200 @@
 package rowstore
 
 import (
-	"database/sql/driver"
+	"errors"
+	"fmt"
+	"iter"
 	"slices"
 
+	"github.com/go-sql-driver/mysql"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/simsql"
+	"github.com/lockstep-sim/lockstep/internal/simsql/sqltext"
 )
 
-// running is a statement that is being executed, or waits.
+// running is a statement that is being executed, or waits. It runs as a coroutine, so that it
+// continues where it has waited.
 type running struct {
+	db       *DB
 	session  *session
 	st       *statement
-	err      error // from parsing
 	tx       *transaction
 	mark     int   // how many changes the transaction had before
-	snapshot int64 // PostgreSQL: of the statement
+	snapshot int64 // what its reads see
 	done     func(simsql.Answer)
 
-	results []driver.Value // of the functions called so far
-	calls   int            // how many of them this evaluation has used
-	wants   *wanted        // set while a function waits
+	answer  simsql.Answer
+	suspend func(*wait) bool // returns false if the statement is abandoned
+	next    func() (*wait, bool)
+	stop    func()
+
+	group     []hit // the rows that its aggregates fold
+	unordered []hit // PostgreSQL: the rows that it locks in an order that only the server knows
 }
 
-func failed(err error) simsql.Answer { return simsql.Answer{Err: err} }
+// failure is the panic that ends a statement with an error.
+type failure struct{ err error }
 
-// attempt executes a statement from its beginning. It ends with an answer or
-// with a wait.
-func (db *DB) attempt(r *running) {
-	s := r.session
-	if s.tx != nil && s.tx.broken && (r.err != nil || !slices.Contains([]string{"ROLLBACK", "ROLLBACK TO", "COMMIT"}, r.st.verb)) {
-		db.answer(r, failed(db.fail(aborted)))
-		return
-	}
-	if r.tx == nil && s.tx != nil {
-		r.tx, r.mark = s.tx, len(s.tx.undo)
-	}
-	if r.err != nil {
-		db.finish(r, failed(r.err))
-		return
-	}
-	if a, isControl := s.control(r.st); isControl {
-		if a.Err != nil {
-			db.undoFailed(r, a.Err)
+// catch calls f, and returns the error of its failure.
+func (db *DB) catch(f func()) (err error) {
+	defer func() {
+		switch r := recover().(type) {
+		case nil:
+		case failure:
+			err = r.err
+		default:
+			panic(r)
 		}
-		db.answer(r, a)
-		return
-	}
-	if r.tx == nil {
-		r.tx = newTransaction(s, false)
-	}
-	a, w := db.execute(r)
-	if w != nil {
-		r.tx.back(r.mark)
-		db.enqueue(w)
-		return
-	}
-	db.finish(r, a)
+		if refusal, ok := errors.AsType[*simsql.Refusal](err); ok && !db.cfg.Exact {
+			err = db.explain(syntax, refusal.Why)
+		}
+	}()
+	f()
+	return nil
 }
 
-// finish ends a statement: what it did is undone after an error, and one outside
-// a transaction commits.
-func (db *DB) finish(r *running, a simsql.Answer) {
+func (r *running) fail(kind errorKind) { panic(failure{r.db.fail(kind)}) }
+
+// doubt refuses the statement if the model has to be exact. The text says what the model does not know.
+func (r *running) doubt(format string, args ...any) {
+	if r.db.cfg.Exact {
+		panic(failure{inexact(fmt.Sprintf(format, args...))})
+	}
+}
+
+func inexact(why string) error {
+	return &simsql.Refusal{Why: "the built-in database cannot run this statement exactly, because " + sqltext.Printable(why), Inexact: true}
+}
+
+// start executes a statement until it answers or waits.
+func (db *DB) start(s *session, sent simsql.Statement, done func(simsql.Answer)) {
+	r := &running{db: db, session: s, tx: s.tx, snapshot: db.commits, done: done}
+	if s.tx != nil {
+		r.mark = len(s.tx.undo)
+	}
+	r.next, r.stop = iter.Pull(func(suspend func(*wait) bool) {
+		r.suspend = suspend
+		r.answer.Err = db.catch(func() { r.answer = r.execute(sent) })
+	})
+	db.resume(r)
+}
+
+// resume continues a statement. When it ends, its changes are undone after an error, and committed outside
+// a transaction. The client gets its answer before the waiters are woken.
+func (db *DB) resume(r *running) {
+	if w, waits := r.next(); waits {
+		db.enqueue(w)
+		db.wake() // at READ COMMITTED, it may have unlocked a row
+		return
+	}
 	switch {
-	case a.Err != nil:
-		db.undoFailed(r, a.Err)
-	case r.tx != nil && !r.tx.explicit:
+	case r.tx == nil:
+	case r.answer.Err != nil:
+		r.undoFailed()
+	case !r.tx.explicit:
 		db.commit(r.tx)
 	}
-	db.answer(r, a)
+	r.session.startIdling()
+	r.session.giveBack()
+	r.done(r.answer)
+	db.wake()
 }
 
 // undoFailed handles an error. Outside a transaction, and for InnoDB's deadlock victim, it rolls
 // back everything. Otherwise it undoes the statement, and PostgreSQL aborts the transaction.
-func (db *DB) undoFailed(r *running, err error) {
+func (r *running) undoFailed() {
+	tx := r.tx
+	e, _ := errors.AsType[*mysql.MySQLError](r.answer.Err)
 	switch {
-	case r.tx == nil:
-	case !r.tx.explicit || db.innodb() && isDeadlock(err):
-		db.rollback(r.tx)
-	case db.innodb():
-		r.tx.back(r.mark)
+	case !tx.explicit || e != nil && e.Number == mysqlErrors[deadlock].Number:
+		r.db.rollback(tx)
+	case r.db.innodb():
+		tx.back(r.mark)
 	default:
 		// What came after the last savepoint is gone at once, its locks included;
 		// the client still has to say ROLLBACK.
-		if n := len(r.tx.saved); n > 0 {
-			r.tx.rollbackTo(n - 1)
+		if n := len(tx.saved); n > 0 {
+			tx.rollbackTo(n - 1)
 		} else {
-			r.tx.back(0)
-			r.tx.unlock(0)
-			db.dropHolds(r.tx)
+			tx.back(0)
+			tx.unlock(0)
+			r.db.dropHolds(tx)
 		}
-		r.tx.broken = true
+		tx.broken = true
 	}
 }
 
-// answer replies to the client and then wakes the waiters.
-func (db *DB) answer(r *running, a simsql.Answer) {
-	r.session.startIdling()
-	r.session.giveBack()
-	r.done(a)
-	db.wake()
+func (r *running) execute(sent simsql.Statement) simsql.Answer {
+	r.st = r.db.parse(sent)
+	st, s := r.st, r.session
+	if r.tx != nil && r.tx.broken && !slices.Contains([]string{"ROLLBACK", "ROLLBACK TO", "COMMIT"}, st.verb) {
+		r.fail(aborted)
+	}
+	if s.nextLevel != "" && st.verb != "BEGIN" {
+		r.doubt("it comes between SET TRANSACTION and BEGIN")
+	}
+	if r.control() {
+		return simsql.Answer{Affected: simsql.NoCount}
+	}
+	if r.tx == nil {
+		r.tx = newTransaction(s, false)
+	}
+	r.tx.begun = true
+	if r.tx.level == repeatableRead && (!r.db.innodb() || st.verb == "SELECT" && st.lock == noLock && st.table != nil) {
+		r.takeSnapshot()
+	}
+	switch st.verb {
+	case "SELECT":
+		return r.query()
+	case "INSERT":
+		return simsql.Answer{Affected: r.insert()}
+	case "UPDATE", "DELETE":
+		return simsql.Answer{Affected: r.modify()}
+	}
+	r.create()
+	return simsql.Answer{Affected: simsql.NoCount}
 }
 
-func (db *DB) execute(r *running) (simsql.Answer, *wait) {
-	st := r.st
-	if st.verb == "CREATE" {
-		if _, exists := db.tables[st.table]; !exists {
-			db.tables[st.table] = st.def
-		}
-		return simsql.Answer{Affected: -1}, nil
-	}
-	if st.formula != nil && st.table == "" {
-		return r.compute()
-	}
-	if st.table == "" { // SELECT 1
-		return (&table{}).project(st, []hit{{}}), nil
-	}
-	t, err := db.table(st.table)
-	if err != nil {
-		return failed(err), nil
-	}
-	switch {
-	case st.verb == "INSERT":
-		return db.insert(r, t)
-	case st.verb == "SELECT" && st.lock == noLock:
-		return t.read(st, r.tx, db.snapshot(r)), nil
-	}
-	found, w, err := db.lockRows(r, t)
-	if err != nil || w != nil {
-		return failed(err), w
-	}
-	if st.formula != nil { // it reads no column, so it is the same for every row
-		a, w := r.compute()
-		a.Rows = slices.Repeat(a.Rows, len(found))
-		return a, w
-	}
-	if st.verb == "SELECT" {
-		a := t.project(st, found)
-		if db.innodb() && st.limit < 0 {
-			path := t.path(st.where)
-			a.Scanned = path.points == nil && path.prefix == nil
-		}
-		return a, nil
-	}
-	return db.modify(r, t, found), nil
-}
-
-// snapshot returns the snapshot of a plain SELECT.
-func (db *DB) snapshot(r *running) int64 {
-	if !db.innodb() {
-		return r.snapshot
-	}
+// takeSnapshot makes the statement read from its transaction's snapshot, and takes that if there is none.
+func (r *running) takeSnapshot() {
 	if r.tx.snapshot < 0 {
-		r.tx.snapshot = db.commits
+		r.tx.snapshot = r.db.commits
+		if r.tx.explicit {
+			r.checkPossible()
+		}
 	}
-	return r.tx.snapshot
+	r.snapshot = r.tx.snapshot
 }
 
-// modify updates or deletes rows, which are locked.
-func (db *DB) modify(r *running, t *table, found []hit) simsql.Answer {
-	affected := int64(0)
-	for _, h := range found {
-		var values []driver.Value
-		if r.st.verb != "DELETE" {
-			var err error
-			if values, err = t.assign(r.st.set, h.values); err != nil {
-				return failed(err)
-			}
-			if db.innodb() && compareAll(values, h.values) == 0 {
-				continue // InnoDB does not count it
-			}
-		}
-		r.tx.change(t, h.row, values)
-		affected++
-	}
-	return simsql.Answer{Affected: affected}
+// others returns the open transactions of the other sessions.
+func (r *running) others() []*transaction {
+	return slicex.Filter(r.db.open, func(tx *transaction) bool { return tx != r.tx })
 }
 
-// assign returns the values after SET.
-func (t *table) assign(set []assignment, old []driver.Value) ([]driver.Value, error) {
-	values := slices.Clone(old)
-	for _, a := range set {
-		v, err := t.value(a.value, old)
-		if err != nil {
-			return nil, err
-		}
-		values[t.column(a.column)] = v
+// create adds a table or an index.
+func (r *running) create() {
+	t := r.st.table
+	if len(r.db.sessions) > 0 {
+		r.doubt(`it changes the schema during the run, and not in an "sql" line`)
 	}
-	return values, nil
+	if r.st.index == nil {
+		if r.db.tables[t.name] == nil {
+			r.db.tables[t.name] = t
+		}
+		return
+	}
+	old := t.rows
+	t.rows, t.indexes = nil, append(t.indexes, r.st.index)
+	if r.db.innodb() {
+		t.sortIndexes()
+	}
+	for _, ix := range t.indexes {
+		ix.entries = nil
+	}
+	for _, row := range old {
+		if values := row.newest(nil); values != nil {
+			r.insertRow(values)
+		}
+	}
 }

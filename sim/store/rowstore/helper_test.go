@@ -65,6 +65,7 @@ func newModel(t testing.TB, kind dialect.Kind, change ...func(*rowstore.Config))
 		f(&cfg)
 	}
 	m.db = rowstore.New(cfg)
+	t.Cleanup(m.db.Close)
 	if err := m.db.Run(tables(kind)...); err != nil {
 		t.Fatal(err)
 	}

@@ -3,70 +3,144 @@ package rowstore
 import (
 	"database/sql/driver"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/internal/base/memo"
+	"github.com/lockstep-sim/lockstep/internal/simsql"
+	"github.com/lockstep-sim/lockstep/internal/simsql/sqltext"
 )
 
-// tokens are words and numbers, literals in single quotes (a quote within one is
-// doubled), placeholders, and signs.
-var tokens = regexp.MustCompile(`'(?:[^']|'')*'|\$\d+|[@A-Za-z_][@A-Za-z0-9_.]*|\d+|<=|>=|<>|!=|::|\|\||[-+*=<>(),?;]`)
-
-// lex returns the tokens of a statement. Callers must not change them.
-var lex = memo.Of(func(text string) []string { return tokens.FindAllString(text, -1) })
-
-// parser reads one statement.
+// parser reads one statement. Its errors unwind it as a [failure].
 type parser struct {
-	list []string
+	db   *DB
+	list []sqltext.Token
 	next int
 	args []driver.Value
-	seen int // how many ? have been met
+	seen int // how many of args have been used in order
 }
 
-// syntaxError unwinds the parser.
-type syntaxError string
-
-func (p *parser) errorf(format string, args ...any) {
-	panic(syntaxError(fmt.Sprintf(format, args...)))
-}
-
-// label returns the next token as it is written; it is empty at the end.
-func (p *parser) label() string {
-	if p.next == len(p.list) {
-		return ""
+func newParser(db *DB, s simsql.Statement) *parser {
+	isRemark := func(t sqltext.Token) bool { // MySQL executes /*! and obeys /*+
+		return t.Kind == sqltext.Block && t.Text[2] != '!' && t.Text[2] != '+'
 	}
-	return p.list[p.next]
+	list := sqltext.Tokens(s.Text)
+	if slices.ContainsFunc(list, isRemark) {
+		list = slices.DeleteFunc(slices.Clone(list), isRemark)
+	}
+	return &parser{db: db, list: list, args: s.Args}
 }
 
-// peek is like label, with words in upper case.
-func (p *parser) peek() string { return strings.ToUpper(p.label()) }
+// unsupported ends the statement at an offset, because the model lacks something.
+func unsupported(at int, format string, args ...any) {
+	why := "the built-in database does not run " + sqltext.Printable(fmt.Sprintf(format, args...))
+	panic(failure{&simsql.Refusal{Why: why, Inexact: true, Offset: at}})
+}
+
+// mistake ends the statement at an offset, because no database would run it.
+func mistake(at int, format string, args ...any) {
+	panic(failure{&simsql.Refusal{Why: sqltext.Printable(fmt.Sprintf(format, args...)), Offset: at}})
+}
+
+// unexpected refuses the next token.
+func (p *parser) unexpected() {
+	if t := p.peek(); t.Kind != sqltext.End {
+		unsupported(t.At, "%q here", t.Text)
+	}
+	mistake(p.peek().At, "the statement ends too early")
+}
+
+// peek returns the next token.
+func (p *parser) peek() sqltext.Token {
+	switch {
+	case p.next < len(p.list):
+		return p.list[p.next]
+	case len(p.list) > 0:
+		return sqltext.Token{At: p.list[len(p.list)-1].End}
+	}
+	return sqltext.Token{}
+}
+
+// sees reports whether the given words come next.
+func (p *parser) sees(words ...string) bool {
+	end := p.next + len(words)
+	return end <= len(p.list) && slices.EqualFunc(p.list[p.next:end], words, sqltext.Token.Is)
+}
 
 // take reads the given words if all of them come next.
 func (p *parser) take(words ...string) bool {
-	end := p.next + len(words)
-	if end > len(p.list) || !slices.EqualFunc(p.list[p.next:end], words, strings.EqualFold) {
+	if !p.sees(words...) {
 		return false
 	}
-	p.next = end
+	p.next += len(words)
 	return true
+}
+
+// takeInexact is like take, for SQL that the model runs only as far as the packages in impl/ need it.
+func (p *parser) takeInexact(words ...string) bool {
+	if p.db.cfg.Exact && p.sees(words...) {
+		unsupported(p.peek().At, "%s", strings.Join(words, " "))
+	}
+	return p.take(words...)
 }
 
 // need reads words that must come next.
 func (p *parser) need(words ...string) {
-	if !p.take(words...) {
-		p.errorf("%s expected before %q", strings.Join(words, " "), p.peek())
+	for _, w := range words {
+		if !p.take(w) {
+			p.unexpected()
+		}
 	}
 }
 
-// word reads any token as it is written.
-func (p *parser) word() string {
+// token reads any token.
+func (p *parser) token() sqltext.Token {
 	if p.next == len(p.list) {
-		p.errorf("unexpected end of the statement")
+		p.unexpected()
 	}
 	p.next++
 	return p.list[p.next-1]
+}
+
+// reserved lists the words that are names only in quotes: those that can follow a name, and common mistakes.
+var reserved = strings.Fields(`ALL AND AS ASC CASE CHECK CONSTRAINT CROSS CURRENT_DATE CURRENT_TIME CURRENT_TIMESTAMP
+	CURRENT_USER DEFAULT DESC DISTINCT FOR FOREIGN FROM GROUP HAVING IN INNER INTO JOIN LEFT LIKE LIMIT NOT NULL ON OR
+	ORDER PRIMARY REFERENCES RIGHT SELECT TABLE TO UNION UNIQUE USING WHERE`)
+
+var (
+	reservedByPostgres = strings.Fields("END EXCEPT FETCH FULL OFFSET ONLY RETURNING USER")
+	reservedByMySQL    = strings.Fields("FORCE IGNORE INDEX INTERVAL KEY LOCK RANK READ RELEASE USE VALUES WRITE")
+)
+
+// seesName reports whether a name comes next.
+func (p *parser) seesName() bool {
+	t, quote, more := p.peek(), `"`, reservedByPostgres
+	if p.db.innodb() {
+		quote, more = "`", reservedByMySQL
+	}
+	if t.Kind == sqltext.Word {
+		return !slices.ContainsFunc(reserved, t.Is) && !slices.ContainsFunc(more, t.Is)
+	}
+	return t.Kind == sqltext.Quoted && strings.HasPrefix(t.Text, quote)
+}
+
+// name is the name of a table or a column, with its offset.
+type name struct {
+	text string
+	at   int
+}
+
+func (p *parser) name() name {
+	if !p.seesName() {
+		p.unexpected()
+	}
+	switch t := p.token(); {
+	case t.Kind == sqltext.Quoted:
+		return name{t.Unquoted(), t.At}
+	case p.db.cfg.Exact && !p.db.innodb():
+		return name{strings.ToLower(t.Text), t.At}
+	default:
+		return name{t.Text, t.At}
+	}
 }
 
 // each reads items with commas between them.
@@ -83,6 +157,3 @@ func bracketed[T any](p *parser, item func() T) (out []T) {
 	p.need(")")
 	return out
 }
-
-// names reads names in brackets.
-func (p *parser) names() []string { return bracketed(p, p.word) }

@@ -1,33 +1,35 @@
 package rowstore
 
 import (
-	"database/sql/driver"
-	"fmt"
 	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/simsql"
+	"github.com/lockstep-sim/lockstep/internal/simsql/sqltext"
 )
 
 // statement is a parsed statement with its arguments filled in.
 type statement struct {
-	verb  string // CREATE, SELECT, INSERT, UPDATE, DELETE or one of control
-	table string
+	verb  string // CREATE TABLE, CREATE INDEX, SELECT, INSERT, UPDATE, DELETE or one of control
+	table *table // nil for a SELECT without one
+	alias string // by which the statement calls its table
 
-	def *table // CREATE
+	index *index // CREATE INDEX
 
-	columns []string // SELECT: the names of what is selected; INSERT: of what is given
-	exprs   []expr   // SELECT
-	rows    [][]expr // INSERT
-	onDup   onDup    // INSERT
-	set     []assignment
+	labels     []string // SELECT: the names of what is selected
+	exprs      []*expr  // SELECT; nil for *
+	aggregates bool
+	order      []ordering
+	limit      int64 // -1: none
+	lock       locking
+	where      *expr // nil: none
 
-	formula, filter formula // SELECT with functions: the value, and whether there is a row
+	rows  [][]*expr // INSERT: for each column of the table its value, or nil for its default
+	onDup onDup
+	set   []assignment
 
-	where []condition
-	order string
-	limit int64 // -1: none
-	lock  locking
-
-	name     string // of a savepoint
-	settings []setting
+	level     isolation // BEGIN, SET TRANSACTION, SET SESSION; empty if it names none
+	savepoint string
+	settings  []setting
 }
 
 // onDup says how an INSERT treats an existing row.
@@ -49,38 +51,25 @@ const (
 	lockSkips
 )
 
-type assignment struct {
-	column string
-	value  expr
-}
+type assignment struct{ column, value *expr }
 
-type condition struct {
-	column string
-	op     string // = <> < <= > >= IN
-	values []expr
+type ordering struct {
+	column     *expr
+	descending bool
 }
 
 // setting is one assignment of SET.
 type setting struct{ name, value string }
 
-// parse reads a statement.
-func parse(text string, args []driver.Value) (st *statement, err error) {
-	p := &parser{list: lex(text), args: args}
-	defer func() {
-		switch r := recover().(type) {
-		case nil:
-		case syntaxError:
-			st, err = nil, fmt.Errorf("%s in %q", string(r), text)
-		default:
-			panic(r)
-		}
-	}()
-	st = p.statement()
-	p.take(";")
-	if p.peek() != "" {
-		p.errorf("unexpected %q", p.peek())
+// parse reads a statement, and resolves its names.
+func (db *DB) parse(s simsql.Statement) *statement {
+	p := newParser(db, s)
+	st := p.statement()
+	if p.take(";"); p.peek().Kind != sqltext.End {
+		p.unexpected()
 	}
-	return st, nil
+	db.bind(st)
+	return st
 }
 
 func (p *parser) statement() *statement {
@@ -88,20 +77,24 @@ func (p *parser) statement() *statement {
 	switch {
 	case p.take("SELECT"):
 		p.selectFrom(st)
-	case p.take("SHOW"):
-		st.verb, st.formula, st.filter = "SELECT", show(p.word()), constant(true)
+	case p.takeInexact("SHOW"):
+		st.verb, st.labels = "SELECT", []string{""}
+		st.exprs = []*expr{{op: "CURRENT_SETTING", args: []*expr{{value: p.token().Text}, {value: true}}}}
 	case p.take("INSERT"):
 		p.insert(st)
 	case p.take("UPDATE"):
-		st.verb, st.table = "UPDATE", p.word()
+		st.verb = "UPDATE"
+		p.from(st)
 		p.need("SET")
 		p.assignments(st)
 		p.wherePart(st)
-	case p.take("DELETE", "FROM"):
-		st.verb, st.table = "DELETE", p.word()
+	case p.take("DELETE"):
+		st.verb = "DELETE"
+		p.need("FROM")
+		p.from(st)
 		p.wherePart(st)
-	case p.take("CREATE", "TABLE"):
-		p.createTable(st)
+	case p.take("CREATE"):
+		p.create(st)
 	default:
 		p.control(st)
 	}
@@ -111,117 +104,195 @@ func (p *parser) statement() *statement {
 // control reads the statements about transactions and settings.
 func (p *parser) control(st *statement) {
 	switch {
-	case p.take("BEGIN", "ISOLATION", "LEVEL", "READ", "COMMITTED"), p.take("BEGIN"), p.take("START", "TRANSACTION"):
+	case p.take("BEGIN"), p.take("START", "TRANSACTION"):
 		st.verb = "BEGIN"
-	case p.take("SET", "TRANSACTION", "READ", "WRITE"):
+		if !p.db.innodb() {
+			p.take("TRANSACTION")
+		}
+		if !p.db.innodb() && p.sees("ISOLATION") {
+			st.level = p.isolation()
+		}
+	case p.takeInexact("SET", "TRANSACTION", "READ", "WRITE"):
 		st.verb = "SET TRANSACTION"
+	case p.take("SET", "TRANSACTION"):
+		st.verb, st.level = "SET TRANSACTION", p.isolation()
+	case p.db.innodb() && p.take("SET", "SESSION", "TRANSACTION"):
+		st.verb, st.level = "SET SESSION", p.isolation()
 	case p.take("COMMIT"):
 		st.verb = "COMMIT"
-	case p.take("ROLLBACK", "TO", "SAVEPOINT"):
-		st.verb, st.name = "ROLLBACK TO", p.word()
+	case p.takeInexact("ROLLBACK", "TO", "SAVEPOINT"):
+		st.verb, st.savepoint = "ROLLBACK TO", p.token().Text
 	case p.take("ROLLBACK"):
 		st.verb = "ROLLBACK"
-	case p.take("SAVEPOINT"):
-		st.verb, st.name = "SAVEPOINT", p.word()
-	case p.take("RELEASE", "SAVEPOINT"):
-		st.verb, st.name = "RELEASE", p.word()
-	case p.take("SET"):
+	case p.takeInexact("SAVEPOINT"):
+		st.verb, st.savepoint = "SAVEPOINT", p.token().Text
+	case p.takeInexact("RELEASE", "SAVEPOINT"):
+		st.verb, st.savepoint = "RELEASE", p.token().Text
+	case p.takeInexact("SET"):
 		st.verb = "SET"
 		p.each(func() { st.settings = append(st.settings, p.setting()) })
 	default:
-		p.errorf("%q is not understood", p.peek())
+		unsupported(0, "%s", strings.ToUpper(p.token().Text))
 	}
 }
 
+func (p *parser) isolation() isolation {
+	p.need("ISOLATION", "LEVEL")
+	if p.take("READ", "COMMITTED") {
+		return readCommitted
+	}
+	p.need("REPEATABLE", "READ")
+	return repeatableRead
+}
+
 func (p *parser) setting() setting {
-	name := p.word()
-	for strings.EqualFold(name, "SESSION") || strings.EqualFold(name, "LOCAL") {
-		name = p.word()
+	name := p.token()
+	for name.Is("SESSION") || name.Is("LOCAL") {
+		name = p.token()
 	}
 	p.need("=")
-	return setting{strings.ToLower(name), strings.ToLower(p.word())}
+	return setting{strings.ToLower(name.Text), strings.ToLower(p.token().Text)}
+}
+
+// tableName reads the name of a table. PostgreSQL's default schema may precede it.
+func (p *parser) tableName() name {
+	n := p.name()
+	if n.text == "public" && !p.db.innodb() && p.take(".") {
+		return p.name()
+	}
+	for !p.db.cfg.Exact && p.take(".") {
+		n.text += "." + p.name().text
+	}
+	if p.sees(".") {
+		unsupported(n.at, "a table of another schema")
+	}
+	return n
+}
+
+// from reads the table of a statement, and its alias.
+func (p *parser) from(st *statement) {
+	if p.sees("(") {
+		unsupported(p.peek().At, "a subquery")
+	}
+	st.table = p.db.table(p.tableName())
+	if st.alias = st.table.name; p.take("AS") || p.seesName() && !p.sees("SET") {
+		st.alias = p.name().text
+	}
+	if p.sees(",") {
+		unsupported(p.peek().At, "a statement on two tables")
+	}
 }
 
 func (p *parser) selectFrom(st *statement) {
 	st.verb = "SELECT"
-	if p.isFormula() {
-		p.selectFormula(st)
-	} else {
-		p.each(func() {
-			st.columns = append(st.columns, p.label())
-			st.exprs = append(st.exprs, p.expr())
-		})
+	if !p.take("*") {
+		p.each(func() { p.selected(st) })
 	}
-	if !p.take("FROM") {
+	switch {
+	case !p.db.cfg.Exact && p.sees("FROM", "PG_LOCKS"):
+		st.where = p.ownLock()
+		return
+	case st.exprs == nil:
+		p.need("FROM")
+	case !p.take("FROM"):
 		return
 	}
-	st.table = p.word()
+	p.from(st)
 	p.wherePart(st)
 	if p.take("ORDER", "BY") {
-		st.order = p.word()
+		p.each(func() {
+			column := p.column()
+			st.order = append(st.order, ordering{column, !p.take("ASC") && p.take("DESC")})
+		})
 	}
 	if p.take("LIMIT") {
-		st.limit = p.number()
+		st.limit = p.count()
 	}
 	if p.take("FOR", "UPDATE") {
 		st.lock = lockWaits
-		if p.take("NOWAIT") {
+		if p.takeInexact("NOWAIT") {
 			st.lock = lockNoWait
-		} else if p.take("SKIP", "LOCKED") {
+		} else if p.takeInexact("SKIP", "LOCKED") {
 			st.lock = lockSkips
 		}
-	} else if st.formula != nil {
-		p.errorf("FOR UPDATE expected before %q", p.peek())
 	}
+}
+
+// selected reads an expression and its name. A computed one has no name unless it is given one.
+func (p *parser) selected(st *statement) {
+	e := p.expr()
+	label := e.column.text
+	if p.take("AS") || p.seesName() {
+		label = p.name().text
+	}
+	st.exprs, st.labels = append(st.exprs, e), append(st.labels, label)
+}
+
+// count reads the number after LIMIT. A variable that has no value yet counts as 0.
+func (p *parser) count() int64 {
+	e := p.operand()
+	n, isNumber := e.value.(int64)
+	if e.op != "" || e.value != nil && !isNumber {
+		unsupported(e.at, "this LIMIT")
+	}
+	return max(n, 0)
 }
 
 func (p *parser) insert(st *statement) {
 	st.verb = "INSERT"
 	p.need("INTO")
-	st.table = p.word()
-	if p.peek() == "(" {
-		st.columns = p.names()
+	t := p.db.table(p.tableName())
+	st.table, st.alias = t, t.name
+	columns := t.allColumns()
+	if p.sees("(") {
+		columns = p.columnsOf(t)
 	}
 	p.need("VALUES")
-	p.each(func() { st.rows = append(st.rows, bracketed(p, p.expr)) })
+	p.each(func() { st.rows = append(st.rows, p.row(t, columns)) })
 	switch {
-	case p.take("ON", "CONFLICT"):
-		p.names()
+	case p.takeInexact("ON", "CONFLICT"):
+		p.columnsOf(t)
 		p.need("DO")
 		if st.onDup = dupIgnored; !p.take("NOTHING") {
 			p.need("UPDATE", "SET")
 			st.onDup = dupUpdates
 			p.assignments(st)
 		}
-	case p.take("ON", "DUPLICATE", "KEY", "UPDATE"):
+	case p.takeInexact("ON", "DUPLICATE", "KEY", "UPDATE"):
 		st.onDup = dupUpdates
 		p.assignments(st)
 	}
 }
 
+// row reads the values for some columns, and returns them in the order of the table.
+func (p *parser) row(t *table, columns []int) []*expr {
+	at := p.peek().At
+	values := bracketed(p, func() *expr {
+		if p.take("DEFAULT") {
+			return nil
+		}
+		return p.expr()
+	})
+	if len(values) != len(columns) {
+		unsupported(at, "an INSERT of %d values into %d columns", len(values), len(columns))
+	}
+	row := make([]*expr, len(t.columns))
+	for i, c := range columns {
+		row[c] = values[i]
+	}
+	return row
+}
+
 func (p *parser) assignments(st *statement) {
 	p.each(func() {
-		column := p.word()
+		column := p.column()
 		p.need("=")
 		st.set = append(st.set, assignment{column, p.expr()})
 	})
 }
 
 func (p *parser) wherePart(st *statement) {
-	for more := p.take("WHERE"); more; more = p.take("AND") {
-		st.where = append(st.where, p.condition())
+	if p.take("WHERE") {
+		st.where = p.expr()
 	}
-}
-
-func (p *parser) condition() condition {
-	c := condition{column: p.word(), op: strings.ToUpper(p.word())}
-	switch c.op {
-	case "IN":
-		c.values = bracketed(p, p.expr)
-	case "=", "<>", "!=", "<", "<=", ">", ">=":
-		c.values = []expr{p.expr()}
-	default:
-		p.errorf("%q is no comparison", c.op)
-	}
-	return c
 }

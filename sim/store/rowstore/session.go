@@ -3,7 +3,6 @@ package rowstore
 import (
 	"database/sql/driver"
 	"slices"
-	"strconv"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/simsql"
@@ -11,15 +10,17 @@ import (
 
 // session is one connection at the server.
 type session struct {
-	db       *DB
-	backend  *backend     // nil while it has none; see borrow
-	tx       *transaction // nil between transactions
-	lockWait time.Duration
-	saved    time.Duration // the bound before it was changed, as impl/rowlock keeps it in a variable
-	waiting  *wait
-	closed   bool
-	timedOut bool   // closed for Config.IdleSession
-	idle     func() // cancels the end of an idle session
+	db        *DB
+	backend   *backend     // nil while it has none; see borrow
+	tx        *transaction // nil between transactions
+	level     isolation
+	nextLevel isolation // of the next transaction only, or empty
+	lockWait  time.Duration
+	saved     time.Duration // the bound before it was changed, as impl/rowlock keeps it in a variable
+	waiting   *wait
+	closed    bool
+	timedOut  bool   // closed for Config.IdleSession
+	idle      func() // cancels the end of an idle session
 }
 
 var _ simsql.Observed = (*session)(nil)
@@ -36,12 +37,11 @@ func (s *session) Do(st simsql.Statement, done func(simsql.Answer)) {
 		return
 	}
 	s.borrow()
-	parsed, err := parse(st.Text, st.Args)
-	if err != nil {
-		err = s.db.explain(syntax, err.Error())
-	}
-	s.db.attempt(&running{session: s, st: parsed, err: err, done: done, snapshot: s.db.commits})
+	s.db.start(s, st, done)
 }
+
+// sent reports whether the waiting statement is one of the session's.
+func (s *session) sent(w *wait) bool { return w.running.session == s }
 
 // Close implements sqlstore.Session.
 func (s *session) Close() { s.end("rolled back: the connection is gone") }
@@ -53,16 +53,14 @@ func (s *session) end(why string) {
 		return
 	}
 	s.closed = true
-	undone := s.current()
-	if s.waiting != nil {
-		s.db.forget(s.waiting)
-	}
+	undone := s.current() != nil
+	s.db.abandon(s.sent)
 	freed := s.hasSessionLock()
 	s.db.holds = slices.DeleteFunc(s.db.holds, s.has)
-	if undone != nil {
-		s.db.rollback(undone)
+	if s.tx != nil {
+		s.db.rollback(s.tx)
 	}
-	if undone != nil || freed {
+	if undone || freed {
 		s.db.changed(why, s)
 	}
 	s.db.sessions = slices.DeleteFunc(s.db.sessions, func(o *session) bool { return o == s })
@@ -101,93 +99,6 @@ func (s *session) stopIdling() {
 	}
 }
 
-// control executes a transaction control statement, and reports false for any other.
-func (s *session) control(st *statement) (simsql.Answer, bool) {
-	switch st.verb {
-	case "BEGIN":
-		s.begin()
-	case "COMMIT", "ROLLBACK":
-		s.finish(st.verb == "COMMIT")
-	case "SAVEPOINT", "ROLLBACK TO", "RELEASE":
-		return simsql.Answer{Affected: -1, Err: s.savepoint(st)}, true
-	case "SET TRANSACTION":
-		if s.tx != nil && s.db.innodb() {
-			return failed(s.db.fail(inTransaction)), true
-		}
-	case "SET":
-		for _, v := range st.settings {
-			s.set(v)
-		}
-	default:
-		return simsql.Answer{}, false
-	}
-	return simsql.Answer{Affected: -1}, true
-}
-
-// begin starts a transaction. If one is open, InnoDB commits it and PostgreSQL only warns.
-func (s *session) begin() {
-	if s.tx != nil && !s.db.innodb() {
-		return
-	}
-	if s.tx != nil {
-		s.db.commit(s.tx)
-	}
-	s.tx = newTransaction(s, true)
-}
-
-// finish ends the open transaction, if any. An aborted one is always rolled back.
-func (s *session) finish(commit bool) {
-	switch {
-	case s.tx == nil:
-	case commit && !s.tx.broken:
-		s.db.commit(s.tx)
-	default:
-		s.db.rollback(s.tx)
-	}
-	if !s.db.innodb() { // on PostgreSQL a setting that is LOCAL ends with the transaction
-		s.lockWait = s.db.cfg.LockWait
-	}
-}
-
-func (s *session) savepoint(st *statement) error {
-	if s.tx == nil {
-		if st.verb == "SAVEPOINT" && s.db.innodb() {
-			return nil // it is forgotten at once
-		}
-		return s.db.explain(syntax, st.verb+" outside a transaction")
-	}
-	if st.verb == "SAVEPOINT" {
-		s.tx.save(st.name)
-		return nil
-	}
-	i := s.tx.savepoint(st.name)
-	switch {
-	case i < 0:
-		return s.db.explain(syntax, "no savepoint "+st.name)
-	case st.verb == "RELEASE":
-		s.tx.saved = s.tx.saved[:i]
-	default:
-		s.tx.rollbackTo(i)
-	}
-	return nil
-}
-
-// set changes the bound on waits: milliseconds on PostgreSQL, seconds on InnoDB. A variable
-// restores the value saved in it.
-func (s *session) set(v setting) {
-	n, err := strconv.Atoi(v.value)
-	switch {
-	case v.name == "lock_timeout" && err == nil:
-		s.lockWait = time.Duration(n) * time.Millisecond
-	case v.name == "innodb_lock_wait_timeout" && err == nil:
-		s.lockWait = time.Duration(n) * time.Second
-	case v.name == "innodb_lock_wait_timeout":
-		s.lockWait = s.saved
-	case v.name[0] == '@':
-		s.saved = s.lockWait
-	}
-}
-
 // State implements sqlstore.Observed.
 func (s *session) State() simsql.SessionState {
 	tx := s.current()
@@ -198,14 +109,16 @@ func (s *session) State() simsql.SessionState {
 	if tx.broken {
 		out.State = "aborted"
 	}
-	for _, r := range tx.locks {
+	for _, r := range tx.rows() {
 		out.Hold(r.name())
 	}
 	for _, g := range tx.gaps {
-		out.Hold(g.name())
+		if !g.inDoubt {
+			out.Hold(g.name())
+		}
 	}
 	if w := s.waiting; w != nil {
-		out.Wait(w.name())
+		out.Wait(w.name)
 		for _, blocker := range s.db.blockers(w, simsql.MaxFor+1) {
 			out.For = append(out.For, blocker.session)
 		}
@@ -215,11 +128,17 @@ func (s *session) State() simsql.SessionState {
 
 // View implements sqlstore.Observed.
 func (s *session) View(query string) ([][]driver.Value, error) {
-	tx, snapshot := s.current(), s.db.commits
-	if tx != nil && tx.snapshot >= 0 {
-		snapshot = tx.snapshot
+	tx, snapshot := s.sees()
+	a := s.db.read(simsql.Statement{Text: query}, tx, snapshot)
+	return a.Rows, a.Err
+}
+
+// sees returns the transaction and the snapshot of the session's next read.
+func (s *session) sees() (tx *transaction, snapshot int64) {
+	if tx = s.current(); tx != nil && tx.snapshot >= 0 {
+		return tx, tx.snapshot
 	}
-	return s.db.view(query, tx, snapshot)
+	return tx, s.db.commits
 }
 
 // current returns the transaction of the session, that of a single statement which

@@ -7,6 +7,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/simsql"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // hold is one grant of a session lock. A backend that locks twice must unlock twice.
@@ -21,7 +22,7 @@ type hold struct {
 type wanted struct {
 	hold
 	limit   time.Duration // zero: none
-	granted driver.Value  // the function's result on success
+	granted bool
 }
 
 // SessionLock implements sqlstore.SessionLocker.
@@ -49,12 +50,14 @@ func (r *running) tryLock(key driver.Value, withTx bool) bool {
 	return true
 }
 
-// lock takes a session lock and returns granted, or else suspends the statement.
-func (r *running) lock(key driver.Value, withTx bool, limit time.Duration, granted driver.Value) driver.Value {
-	if !r.tryLock(key, withTx) {
-		r.wants = &wanted{hold{key, r.session.backend, r.tx, withTx}, limit, granted}
+// awaitLock takes a session lock. It reports false if MySQL has given up after the limit.
+func (r *running) awaitLock(key driver.Value, withTx bool, limit time.Duration) bool {
+	if r.tryLock(key, withTx) {
+		return true
 	}
-	return granted
+	w := &wanted{hold: hold{key, r.session.backend, r.tx, withTx}, limit: limit}
+	r.await(&wait{name: trace.NewFact("session-lock"), wanted: w})
+	return w.granted
 }
 
 // unlock removes one of the backend's holds. The server only counts them; choosing the
@@ -73,27 +76,7 @@ func (r *running) unlock(key driver.Value) bool {
 	return found >= 0
 }
 
-// resume supplies the result of the function that has waited.
-func (r *running) resume(result driver.Value) { r.results, r.wants = append(r.results, result), nil }
-
 // dropHolds frees the locks that end with tx.
 func (db *DB) dropHolds(tx *transaction) {
 	db.holds = slices.DeleteFunc(db.holds, func(h hold) bool { return h.withTx && h.tx == tx })
-}
-
-// limitWanted ends a wait for a session lock after its limit: with an error on
-// PostgreSQL, with the result 0 on MySQL.
-func (db *DB) limitWanted(w *wait) {
-	if w.running.wants.limit <= 0 {
-		return
-	}
-	w.cancel = append(w.cancel, db.cfg.After(w.running.wants.limit, func() {
-		if !db.innodb() {
-			db.giveUp(w, lockTimeout)
-			return
-		}
-		db.forget(w)
-		w.running.resume(int64(0))
-		db.attempt(w.running)
-	}))
 }

@@ -7,25 +7,38 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
+// isolation is an isolation level, as [Config.Isolation] spells it.
+type isolation string
+
+const (
+	readCommitted  isolation = "read-committed"
+	repeatableRead isolation = "repeatable-read"
+)
+
 // transaction is an explicit transaction, or the implicit one of a single statement.
 type transaction struct {
 	session  *session
+	level    isolation
 	explicit bool  // begun by BEGIN
+	begun    bool  // it has run a statement other than BEGIN and SET
 	broken   bool  // PostgreSQL: an error has aborted it
-	snapshot int64 // InnoDB: of the first plain SELECT; -1 before it
-	locks    []*row
-	shares   []*row
-	gaps     []gap
-	undo     []undo
-	saved    []savepoint
-	configs  []config
+	snapshot int64 // at REPEATABLE READ, once it has taken one; otherwise -1
+
+	locks  []*lock
+	gaps   []gap
+	tables []*table // InnoDB: those in which it may have locks
+
+	written []*row
+	entries []placed // that it has added or deleted
+	undo    []func()
+	saved   []savepoint
+	configs []config
 }
 
-// undo reverts one change of a row.
-type undo struct {
-	table  *table
-	row    *row
-	before *version
+// placed is an entry with its index.
+type placed struct {
+	index *index
+	*entry
 }
 
 type savepoint struct {
@@ -34,69 +47,48 @@ type savepoint struct {
 }
 
 func newTransaction(s *session, explicit bool) *transaction {
-	return &transaction{session: s, explicit: explicit, snapshot: -1}
-}
-
-// change sets the values of a row that the transaction has locked.
-func (tx *transaction) change(t *table, r *row, values []driver.Value) {
-	tx.undo = append(tx.undo, undo{t, r, r.pending})
-	r.pending = &version{values: values}
-}
-
-// lock gives the transaction a row that is free.
-func (tx *transaction) lock(r *row) {
-	if r.locker != tx {
-		r.locker = tx
-		tx.locks = append(tx.locks, r)
+	tx := &transaction{session: s, level: s.level, explicit: explicit, snapshot: -1}
+	if s.nextLevel != "" {
+		tx.level, s.nextLevel = s.nextLevel, ""
 	}
+	s.db.open = append(s.db.open, tx)
+	return tx
 }
 
-// share takes a shared lock on a row, as InnoDB does when an INSERT finds a duplicate.
-func (tx *transaction) share(r *row) {
-	if !slices.Contains(tx.shares, r) {
-		r.sharers = append(r.sharers, tx)
-		tx.shares = append(tx.shares, r)
-	}
+// write sets the values of a row that the transaction has locked; nil deletes it.
+func (tx *transaction) write(r *row, values []driver.Value) {
+	pending, writer := r.pending, r.writer
+	r.pending, r.writer, tx.written = values, tx, append(tx.written, r)
+	tx.onUndo(func() { r.pending, r.writer, tx.written = pending, writer, tx.written[:len(tx.written)-1] })
 }
+
+func (tx *transaction) onUndo(f func()) { tx.undo = append(tx.undo, f) }
 
 // back undoes all changes but the first n.
 func (tx *transaction) back(n int) {
-	for _, u := range slices.Backward(tx.undo[n:]) {
-		u.row.pending = u.before
-		u.table.forget(u.row)
+	for _, undo := range slices.Backward(tx.undo[n:]) {
+		undo()
 	}
 	tx.undo = tx.undo[:n]
-}
-
-// forget removes a row that has never existed for anybody.
-func (t *table) forget(r *row) {
-	if r.pending != nil || len(r.committed) > 0 {
-		return
-	}
-	if i, found := t.find(r.key); found && t.rows[i] == r {
-		t.rows = slices.Delete(t.rows, i, i+1)
-	}
-}
-
-// unlock frees all rows but the first n.
-func (tx *transaction) unlock(n int) {
-	for _, r := range tx.locks[n:] {
-		r.locker = nil
-	}
-	tx.locks = tx.locks[:n]
 }
 
 // commit publishes the changes and unlocks the rows.
 func (db *DB) commit(tx *transaction) {
 	db.commits++
 	tx.keepConfigs()
-	for _, u := range tx.undo {
-		if u.row.pending != nil {
-			u.row.committed = append(u.row.committed, version{db.commits, u.row.pending.values})
-			u.row.pending = nil
+	for _, r := range tx.written {
+		if r.writer == tx {
+			r.committed = append(r.committed, version{db.commits, r.pending})
+			r.pending, r.writer = nil, nil
 		}
 	}
-	tx.undo = nil
+	for _, e := range tx.entries {
+		if e.writer == tx {
+			if e.writer = nil; e.deleted {
+				db.inherit(e.index, e.entry, false)
+			}
+		}
+	}
 	db.end(tx)
 }
 
@@ -109,10 +101,12 @@ func (db *DB) rollback(tx *transaction) {
 func (db *DB) end(tx *transaction) {
 	tx.unlock(0)
 	db.dropHolds(tx)
-	for _, r := range tx.shares {
-		r.sharers = slices.DeleteFunc(r.sharers, func(o *transaction) bool { return o == tx })
+	for _, t := range tx.tables {
+		if t.vague == tx {
+			t.vague = nil
+		}
 	}
-	tx.shares, tx.gaps = nil, nil
+	db.open = slices.DeleteFunc(db.open, func(o *transaction) bool { return o == tx })
 	if tx.session.tx == tx {
 		tx.session.tx = nil
 	}

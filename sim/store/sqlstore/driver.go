@@ -169,13 +169,20 @@ func (c *conn) do(ctx context.Context, s Statement) (_ Answer, err error) {
 	r, texts := request(c.node.readable(s))
 	r.Op = c.op(s, texts.row)
 	r.Op.Terms = c.terms(texts, r.Op)
+	a, err := c.exchange(ctx, r, s, c.node.abbreviations(texts))
+	c.rechecks = grantedAfterWait(s, a)
+	return a, err
+}
+
+// exchange sends the request that carries a statement, and waits for the answer.
+func (c *conn) exchange(ctx context.Context, r *network.Request, s Statement, short []string) (Answer, error) {
 	var answer *Answer
 	done := c.clk.NewEvent()
 	c.done = done
 	c.link.Send(r, func() {
 		c.node.execute(c, r, s, writer(ctx), func(a Answer) { answer = &a; done.Set() })
 	})
-	c.node.rec.Abbreviate(r.ID, c.node.abbreviations(texts))
+	c.node.rec.Abbreviate(r.ID, short)
 	if err := done.Wait(ctx, clock.NoLimit); err != nil {
 		r.GiveUp()
 		c.broken = true
@@ -185,7 +192,6 @@ func (c *conn) do(ctx context.Context, s Statement) (_ Answer, err error) {
 		return Answer{}, errBroken
 	}
 	c.broken = c.broken || answer.Last
-	c.rechecks = grantedAfterWait(s, *answer)
 	return *answer, answer.Err
 }
 

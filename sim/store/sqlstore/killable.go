@@ -9,14 +9,17 @@ import (
 var errDown = &netError{"the database cannot be reached: connection refused", "dial"}
 
 // Killable is a node whose process can die and start again. Its engine must be
-// one of this package.
+// one of this package, or that of package rowstore.
 type Killable struct{ *Node }
 
 // Kill ends the server's process. Connections break and open transactions roll back.
 func (n Killable) Kill() {
 	n.down = true
-	if db, ok := n.engine.(*Snapshots); ok {
-		db.abandonWaits() // or they would be executed as the sessions end one by one
+	switch db := n.engine.(type) { // or the waiting statements would be executed as the sessions end one by one
+	case *Snapshots:
+		db.abandonWaits()
+	case interface{ AbandonWaits() }:
+		db.AbandonWaits()
 	}
 	n.rec.Add(trace.Event{
 		Actor: n.Name(), Kind: trace.KindFault, Fact: trace.NewFact("kill"), State: trace.StateCrashed,

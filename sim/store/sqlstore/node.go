@@ -2,9 +2,11 @@ package sqlstore
 
 import (
 	"database/sql/driver"
+	"errors"
 	"slices"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/simsql"
 	"github.com/lockstep-sim/lockstep/sim/internal/simserver"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/network"
@@ -39,6 +41,10 @@ type Config struct {
 	SessionKeys map[string]driver.Value
 	// Owner maps the value of such a row to the client whose grant it is.
 	Owner func(value string) (client string)
+	// OwnSQL means that the engine runs a scenario's own SQL, which clients send through [Node.Connect].
+	// All its rows are then shown, and so are the values of Rules.
+	OwnSQL bool
+	Rules  []Rule
 }
 
 // Node is one database server with its own clock.
@@ -97,15 +103,31 @@ func (n *Node) Jump(d time.Duration) {
 // execute lets the database execute a statement that has arrived, and sends the
 // answer when there is one.
 func (n *Node) execute(c *conn, r *network.Request, s Statement, w *writing, receive func(Answer)) {
+	own := n.cfg.OwnSQL
+	if own && c.pending != nil { // a fault has duplicated it, and a connection runs one statement at a time
+		return
+	}
+	sent := s
+	if !own {
+		sent = withoutCatalogue(s)
+	}
 	c.pending = r
-	c.session.Do(withoutCatalogue(s), func(a Answer) {
+	c.session.Do(sent, func(a Answer) {
 		c.pending = nil
+		if _, refused := errors.AsType[*simsql.Refusal](a.Err); refused {
+			n.net.Kernel().Fail(simsql.Locate(s, a.Err))
+			return
+		}
 		n.recordExpiries() // a statement can precede the timer of the same instant, but does not end the lease
 		e := simserver.Execution(c.link, r)
 		e.Reply, e.ShortReply = a.String(), shortReply(s, a.Err)
 		n.settle(&e)
-		w.note(&e, s, a)
-		c.noteEffect(&e, &r.Op, s, a)
+		if own {
+			noteOwn(&e, r.Op, a)
+		} else {
+			w.note(&e, s, a)
+			c.noteEffect(&e, &r.Op, s, a)
+		}
 		c.noteDeadline()
 		n.rec.Add(e)
 		c.link.Answer(r, e.Reply, func() { receive(a) })

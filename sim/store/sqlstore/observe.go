@@ -46,6 +46,10 @@ func (n *Node) settle(e *trace.Event) {
 			now[c.Key] = c
 		}
 	}
+	if err := n.showOwn(now); err != nil {
+		n.net.Kernel().Fail(err)
+		return
+	}
 	n.showSessionLocks(now)
 	n.keys.Settle(e, n.Name(), now)
 	n.judge(e)

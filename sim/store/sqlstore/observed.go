@@ -51,6 +51,9 @@ func (n *Node) sessionEnded(text string, s Session) {
 
 // recordWait records that a statement waits, if it does.
 func (n *Node) recordWait(c *conn) {
+	if _, wholeDatabase := n.engine.(*LeftToRight); wholeDatabase {
+		n.rec.Add(trace.Event{Actor: n.Name(), Kind: trace.KindNote, Fact: trace.NewFact("whole-database", c.name)})
+	}
 	o, ok := c.session.(Observed)
 	if !ok {
 		return
@@ -64,6 +67,9 @@ func (n *Node) recordWait(c *conn) {
 	c.pending.Op.HeldFor = e.Hold.For
 	_, waits := simsql.Facts(st)
 	e.Fact = trace.NewFact("session-waits", c.name, waits.Or(st.Waits), trace.List(n.namesOf(st.For)))
+	if len(st.For) == 0 { // MariaDB does not say for whom
+		e.Fact = trace.NewFact("session-blocked", c.name, waits.Or(st.Waits))
+	}
 	n.record(e)
 }
 
@@ -109,7 +115,11 @@ func (n *Node) observe(e *trace.Event) {
 			State: st.State, Holds: st.Holds, Waits: st.Waits, For: n.namesOf(st.For),
 			HoldFacts: holds, WaitFact: waits, WaitsOn: simsql.WaitsOn(st),
 		}
-		if !now.Gone {
+		switch {
+		case now.Gone:
+		case n.cfg.OwnSQL:
+			now.Sees = n.seesOwn(o)
+		default:
 			now.Sees = n.sees(o, committed())
 		}
 		if c.recorded.State == "" && now.Gone || same(c.recorded, now) {

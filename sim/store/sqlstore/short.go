@@ -105,6 +105,8 @@ func shortReply(s Statement, err error) trace.Fact {
 	switch f, known := errorFacts[code]; {
 	case code == "55P03" && strings.HasSuffix(s.Text, " NOWAIT"): // it shares the state of a timeout
 		return trace.NewFact("reply-locked")
+	case code == "40001" && s.Line > 0:
+		return trace.NewFact("reply-conflict")
 	case known:
 		return f
 	case dialect.SQLite().Class(err) == dialect.Duplicate:

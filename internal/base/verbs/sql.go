@@ -1,0 +1,40 @@
+package verbs
+
+import (
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+)
+
+// The first words of a scenario's own SQL statements. The only argument of such a step is the whole statement.
+var (
+	Commit   = statement("COMMIT", "", 0)
+	Rollback = statement("ROLLBACK", "", 0)
+
+	_ = []*Verb{
+		statement("SELECT", "", Answers), statement("INSERT", "", Answers), statement("UPDATE", "", Answers),
+		statement("DELETE", "", Answers), statement("REPLACE", "", Answers), statement("MERGE", "", Answers),
+		statement("WITH", "", Answers), statement("CALL", "", Answers), statement("SHOW", "", Answers),
+		statement("BEGIN", "", 0), statement("START", "TRANSACTION", 0), statement("SET", "", 0),
+		statement("SAVEPOINT", "", 0), statement("RELEASE", "SAVEPOINT", 0),
+		statement("LOCK", "TABLE", 0), statement("UNLOCK", "TABLE", 0),
+		statement("CREATE", "", 0), statement("ALTER", "", 0), statement("DROP", "", 0), statement("TRUNCATE", "", 0),
+	}
+)
+
+func statement(word, second string, traits Trait) *Verb {
+	return add(Verb{
+		Name: word, Second: second, Traits: SQL | traits, Flags: []string{"or-continue"},
+		Summary: "an SQL statement", Example: strings.TrimSpace(word + " " + second),
+		Plan: i18n.New("%s", "%s"),
+	})
+}
+
+// OfSQL returns the verb of the statement that begins with two words in any case, or [Unknown]. Other verbs win.
+func OfSQL(first, second string) *Verb {
+	v := Of(strings.ToUpper(first))
+	if !v.Has(SQL) || !strings.HasPrefix(strings.ToUpper(second), v.Second) || Of(first) != v && Of(first) != Unknown {
+		return Unknown
+	}
+	return v
+}

@@ -1,0 +1,94 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/internal/simsql/realdb"
+	"github.com/lockstep-sim/lockstep/scenarios"
+	"github.com/lockstep-sim/lockstep/sim/script"
+)
+
+const databaseFlag = "--database"
+
+const databaseLong = `
+
+--database runs a file's own SQL on a real PostgreSQL or MySQL, in scratch
+databases that are dropped afterwards. That SQL has all rights of the URL's
+user, so use only files that you trust.`
+
+// withDatabase gives a command the flag --database. It connects before the command runs, and drops the
+// scratch databases afterwards, even if a signal has ended the command.
+func (a *app) withDatabase(cmd *cobra.Command) *cobra.Command {
+	url := cmd.Flags().String("database", "", "run the file's SQL on the server at `URL`")
+	completeFunc(cmd, "database", cobra.NoFileCompletions)
+	cmd.Long += databaseLong
+	run := cmd.RunE
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if !cmd.Flags().Changed("database") {
+			return run(cmd, args)
+		}
+		server, err := connectFor(cmd.Context(), *url, args)
+		if err != nil {
+			return err
+		}
+		defer func() {
+			if err := server.Close(); err != nil {
+				a.warn(err)
+			}
+		}()
+		a.notice(realdb.Warning)
+		if left := server.Leftovers(); left != "" {
+			a.notice(left)
+		}
+		cmd.SetContext(realdb.With(cmd.Context(), server))
+		return run(cmd, args)
+	}
+	return cmd
+}
+
+// connectFor connects to a server, unless it does not suit the named scenarios. The command reports those that
+// cannot be opened.
+func connectFor(ctx context.Context, url string, names []string) (*realdb.Server, error) {
+	store, err := realdb.StoreOf(url)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", databaseFlag, err)
+	}
+	if len(names) == 0 {
+		return nil, fmt.Errorf("%s needs a file with SQL", databaseFlag)
+	}
+	for _, name := range names {
+		_, isKind := script.Kinds[name]
+		if sc, err := openScenario(name); err == nil && !isKind && scenarios.Misfit(sc, store) != "" {
+			return nil, fmt.Errorf("%s: %s %s", databaseFlag, script.Printable(name), scenarios.Misfit(sc, store))
+		} else if isKind || isRecording(name) {
+			return nil, fmt.Errorf("%s needs a file with SQL, and %s is none", databaseFlag, script.Printable(name))
+		}
+	}
+	return realdb.Connect(ctx, url)
+}
+
+// withoutDatabase returns the arguments without the URL of --database.
+func withoutDatabase(args []string) []string {
+	return mapDatabase(args, func(string) string { return "" })
+}
+
+// hideDatabase returns the arguments with a URL of --database that can be printed.
+func hideDatabase(args []string) []string { return mapDatabase(args, lock.Redact) }
+
+func mapDatabase(args []string, change func(url string) string) []string {
+	out := slices.Clone(args)
+	for i, arg := range args {
+		if url, joined := strings.CutPrefix(arg, databaseFlag+"="); joined {
+			out[i] = databaseFlag + "=" + change(url)
+		} else if i > 0 && args[i-1] == databaseFlag {
+			out[i] = change(arg)
+		}
+	}
+	return out
+}

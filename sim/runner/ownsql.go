@@ -1,0 +1,120 @@
+package runner
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/simsql"
+	"github.com/lockstep-sim/lockstep/internal/simsql/realdb"
+	"github.com/lockstep-sim/lockstep/internal/simsql/sqltext"
+	"github.com/lockstep-sim/lockstep/sim/check"
+	"github.com/lockstep-sim/lockstep/sim/internal/stage"
+	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/store/sqlstore"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// ErrRefused is wrapped, together with a script.Errors that has the reason, by the error of a run whose own SQL is
+// wrong, or is more than the built-in database can run exactly.
+var ErrRefused = errors.New("the SQL is refused")
+
+type refusedError struct{ script.Errors }
+
+func (e refusedError) Unwrap() []error { return []error{e.Errors, ErrRefused} }
+
+// ownSQL returns the variant's database, or nil if it has no SQL.
+func (p *plan) ownSQL() (*stage.OwnSQL, error) {
+	store, err := p.sc.SQLStoreOf(p.variant.Name.Text, p.params)
+	if mistake, ok := errors.AsType[script.Error](err); ok {
+		return nil, script.Errors{mistake}
+	}
+	if store == "" {
+		return nil, nil
+	}
+	own := &stage.OwnSQL{Store: store}
+	for _, line := range p.sc.SchemaOf(p.variant.Name.Text) {
+		own.Schema = append(own.Schema, p.statement(line.Statement))
+	}
+	for _, r := range p.sc.Rules {
+		own.Rules = append(own.Rules, sqlstore.Rule{Name: r.Name.Text, Query: p.statement(r.Query)})
+	}
+	return own, nil
+}
+
+// statement returns SQL with the values of its parameters as arguments. Those of its variables are nil.
+func (p *plan) statement(w script.Word) simsql.Statement {
+	s := simsql.Statement{Text: w.Text, Line: max(w.Pos.Line, 1), Col: w.Pos.Col}
+	for _, t := range sqltext.Variables(w.Text) {
+		var arg any
+		if value, isParam := p.params[t.Text[1:]]; isParam {
+			arg = stage.Argument(value)
+		}
+		s.Args = append(s.Args, arg)
+	}
+	return s
+}
+
+// useServer makes the variant's SQL run on the real database of ctx, if there are both.
+func (p *plan) useServer(ctx context.Context) error {
+	server, own := realdb.From(ctx), p.setup.SQL
+	if server == nil || own == nil {
+		return nil
+	}
+	if server.Store() != own.Store {
+		return &UsageError{fmt.Sprintf("%s: variant %s runs its SQL on %s, but the URL is one of %s",
+			script.Printable(p.sc.File), p.variant.Name.Text, own.Store, server.Store())}
+	}
+	own.Open = func(cfg realdb.Config) (*realdb.DB, error) { return server.Open(ctx, cfg) }
+	return nil
+}
+
+// refused returns the error for a statement that has ended the run.
+func (p *plan) refused(r *simsql.Refusal) error {
+	e := script.Error{File: p.sc.File, Pos: script.Pos{Line: r.Line, Col: r.Col}, Msg: r.Why}
+	if r.Line == 0 {
+		e.Pos = p.variant.Name.Pos
+	}
+	if r.Inexact {
+		e.Msg += fmt.Sprintf("; use --database %s://USER@HOST to run the file on a real server", p.setup.SQL.Store)
+	}
+	return refusedError{script.Errors{e}}
+}
+
+// rules returns the scenario's own invariants.
+func (p *plan) rules() (out []check.Info) {
+	for _, r := range p.sc.Rules {
+		holds := func(sign int) bool { return stage.Compare(int64(sign), r.Op, 0) }
+		out = append(out, check.Rule(r.Name.Text, r.Op+" "+p.text(r.Limit), p.integer(r.Limit), holds))
+	}
+	return out
+}
+
+// brokenAtStart reports the rules that the sql lines alone have broken.
+func (p *plan) brokenAtStart(t *trace.Trace) (errs script.Errors) {
+	for _, v := range t.Violations() {
+		for _, r := range p.sc.Rules {
+			if r.Name.Text == v.Invariant && t.Event(v.Step).Fact.ID() == "initial-rows" {
+				why := "before any client has acted, " + v.Reason + ": a rule has to hold from the start"
+				errs = append(errs, script.Error{File: p.sc.File, Pos: r.Name.Pos, Msg: why})
+			}
+		}
+	}
+	return errs
+}
+
+// MayNotRepeat reports whether the run has used a real database in a way whose result can differ the next time.
+// [Result.Notices] says why.
+func (r *Result) MayNotRepeat() bool { return len(caveats(r.Trace, "may-not-repeat")) > 0 }
+
+// caveats returns the facts of a run's events that have one of the ids.
+func caveats(t *trace.Trace, ids ...string) (out []trace.Fact) {
+	for i := 1; i <= t.Len(); i++ {
+		if f := t.Event(i).Fact; slices.Contains(ids, f.ID()) {
+			out = append(out, f)
+		}
+	}
+	return slicex.Unique(out)
+}

@@ -1,0 +1,46 @@
+package rowstore
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/simsql"
+)
+
+var _ simsql.Database = (*DB)(nil)
+
+// Check returns the error of a statement that the model cannot parse, or whose names or types do not fit the tables.
+func (db *DB) Check(s simsql.Statement) error {
+	return db.catch(func() { db.parse(s) })
+}
+
+// Query answers a SELECT without locks from the committed data.
+func (db *DB) Query(s simsql.Statement) simsql.Answer { return db.read(s, nil, db.commits) }
+
+// Rows returns the committed rows of all tables, without the columns whose types the model lacks. It never fails.
+func (db *DB) Rows() ([]simsql.Row, error) { return db.rows(nil, db.commits), nil }
+
+// Rows returns the rows that the session sees.
+func (s *session) Rows() []simsql.Row { return s.db.rows(s.sees()) }
+
+func (db *DB) rows(tx *transaction, snapshot int64) (out []simsql.Row) {
+	for _, name := range slices.Sorted(maps.Keys(db.tables)) {
+		t := db.tables[name]
+		for _, r := range t.rows {
+			values := r.at(tx, snapshot)
+			if values == nil {
+				continue
+			}
+			row := simsql.Row{Table: name}
+			for i, c := range t.columns {
+				if slices.Contains(t.indexes[0].columns, i) {
+					row.Key = append(row.Key, values[i])
+				} else if c.typ.kind != other {
+					row.Values = append(row.Values, values[i])
+				}
+			}
+			out = append(out, row)
+		}
+	}
+	return out
+}
