@@ -23,7 +23,7 @@ func refuseCredentials(root *cobra.Command, args []string) error {
 	if cmd.Annotations[takesURL] != "" || len(args) > 0 && strings.HasPrefix(args[0], cobra.ShellCompRequestCmd) {
 		return nil
 	}
-	if slices.ContainsFunc(values(withoutDatabase(args)), func(v string) bool { return hasCredentials(v) && !exists(v) }) {
+	if slices.ContainsFunc(values(hideDatabase(args)), func(v string) bool { return hasCredentials(v) && !exists(v) }) {
 		return notAFile(cmd)
 	}
 	return nil

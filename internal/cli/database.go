@@ -8,7 +8,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/internal/simsql/realdb"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -73,21 +72,14 @@ func connectFor(ctx context.Context, url string, names []string) (*realdb.Server
 	return realdb.Connect(ctx, url)
 }
 
-// withoutDatabase returns the arguments without the URL of --database.
-func withoutDatabase(args []string) []string {
-	return mapDatabase(args, func(string) string { return "" })
-}
-
-// hideDatabase returns the arguments with a URL of --database that can be printed.
-func hideDatabase(args []string) []string { return mapDatabase(args, lock.Redact) }
-
-func mapDatabase(args []string, change func(url string) string) []string {
+// hideDatabase returns the arguments with the word URL in place of the value of --database.
+func hideDatabase(args []string) []string {
 	out := slices.Clone(args)
 	for i, arg := range args {
-		if url, joined := strings.CutPrefix(arg, databaseFlag+"="); joined {
-			out[i] = databaseFlag + "=" + change(url)
+		if strings.HasPrefix(arg, databaseFlag+"=") {
+			out[i] = databaseFlag + "=URL"
 		} else if i > 0 && args[i-1] == databaseFlag {
-			out[i] = change(arg)
+			out[i] = "URL"
 		}
 	}
 	return out

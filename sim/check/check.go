@@ -3,7 +3,6 @@
 package check
 
 import (
-	"cmp"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
@@ -102,10 +101,13 @@ func Find(name string) (Info, bool) {
 	return info, info.Name != ""
 }
 
-// TopicOf returns the topic of an invariant. A name that [Find] does not know is that of a [Rule].
+// TopicOf returns the topic of an invariant. Any name that [Find] does not know is that of a [Rule].
 func TopicOf(name string) Topic {
-	info, _ := Find(name)
-	return cmp.Or(info.Topic, Data)
+	info, builtIn := Find(name)
+	if !builtIn && name != "" {
+		return Data
+	}
+	return info.Topic
 }
 
 // define returns the row of an invariant that create builds.

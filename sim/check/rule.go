@@ -27,7 +27,7 @@ func (r *rule) Check(_ *trace.World, e *trace.Event) string {
 			continue
 		}
 		if value, ok := new(big.Rat).SetString(c.Value); ok && !r.holds(value.Cmp(r.limit)) {
-			return r.because(trace.NewFact("rule-broken", c.Value, r.condition, r.name))
+			return r.because(trace.NewFact("rule-broken", r.name, c.Value, r.condition))
 		}
 	}
 	return ""

@@ -45,7 +45,7 @@ func TestSettingsNotices_dataInAnotherStore(t *testing.T) {
 	for _, c := range []struct{ text, want string }{
 		{"store redis mysql\nparam isolation=repeatable-read" + like,
 			"isolation=repeatable-read is ignored by mysql (lock table), which keeps the data, " +
-				"and by redis, which keeps the locks: it counts only for postgres (lock table)"},
+				"and by redis, which keeps the locks: it counts only for postgres (lock table), your own SQL"},
 		{"store redis postgres\nparam isolation=repeatable-read" + like, ""},
 		{"store postgres mysql\nparam isolation=repeatable-read" + buy,
 			"isolation=repeatable-read counts only for the locks: " +
@@ -127,6 +127,9 @@ func TestVerbs_eachCanBePerformed(t *testing.T) {
 // The reference lists a store for a verb only if some kind of lock supports it there.
 func TestVerbs_listedStores(t *testing.T) {
 	for _, v := range stage.Verbs {
+		if v.Has(verbs.SQL) { // it needs no lock
+			continue
+		}
 		for _, store := range v.On.Stores() {
 			if !slices.ContainsFunc(stage.Kinds, func(k stage.Kind) bool {
 				return slices.Contains((k.On&v.On).Stores(), store) && performs(t, store, k.Name, v.Example)

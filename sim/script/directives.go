@@ -34,7 +34,7 @@ var directives = []directive{
 	{Entry: Entry{"title", "TEXT", "what the scenario shows, at most 60 columns wide; the first directive", "title DEL deletes another's lock"},
 		once:  true,
 		parse: (*parser).title, items: items{printTitle, func(s *Scenario) int { return present(s.Title != "") }}},
-	{Entry: Entry{"store", "STORE …", "the store; list several if the variants need different ones, or to [keep the data apart](#data-in-another-store)", "store redis"},
+	{Entry: Entry{"store", "STORE …", "the store; list several if the variants need different ones, or to [keep the data apart](#data-in-another-store)", "store redis mysql"},
 		once:  true,
 		parse: (*parser).store, items: items{printStore, func(s *Scenario) int { return present(len(s.Stores) > 0) }}},
 	{Entry: Entry{"lock", "KEY …", "the keys of the locks that the scenario is about; steps and expectations use the first by default", "lock lock:order:1"},

@@ -27,8 +27,8 @@ var reasonWords = []wording{
 		orSentence("The value of {1} is {2}, but must never fall below {3}.", "{1} 变成了 {2}，低于下限 {3}。"),
 	fact("lost-update", "{1} made {2} {3} out of {4}, and overwrote {5}", "{1} 根据 {4} 算出 {2} = {3}，覆盖了 {5}").
 		orSentence("{1} wrote {3} after reading {4}, although {2} had changed to {5} in the meantime.", "{1} 根据旧值 {4} 写入 {3}，可 {2} 在这期间已经变成了 {5}。"),
-	fact("rule-broken", "its query returns {1}, but must be {2}", "查询结果为 {1}，而规则要求 {2}").
-		orSentence("The query of {3} returns {1}, but must be {2}.", "{3} 的查询结果为 {1}，而规则要求 {2}。"),
+	fact("rule-broken", "{1} is {2}, but must be {3}", "{1} 为 {2}，而规则要求 {3}").
+		orSentence("The query of {1} returns {2}, but must be {3}.", "{1} 的查询结果为 {2}，而规则要求 {3}。"),
 	fact("duplicate-row", "{1} holds twice: {2}", "{1} 表中有两行相同的记录：{2}").
 		orSentence("The table {1} has the same row twice: {2}.", "{1} 表中有两行相同的记录：{2}。"),
 	fact("forgotten-waiter", "{1} has been free for {2}, and nobody has told {3}", "{1} 已空闲 {2}，{3} 却没收到通知").withDuration(2).

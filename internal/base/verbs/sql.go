@@ -2,8 +2,6 @@ package verbs
 
 import (
 	"strings"
-
-	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 )
 
 // The first words of a scenario's own SQL statements. The only argument of such a step is the whole statement.
@@ -25,8 +23,6 @@ var (
 func statement(word, second string, traits Trait) *Verb {
 	return add(Verb{
 		Name: word, Second: second, Traits: SQL | traits, Flags: []string{"or-continue"},
-		Summary: "an SQL statement", Example: strings.TrimSpace(word + " " + second),
-		Plan: i18n.New("%s", "%s"),
 	})
 }
 

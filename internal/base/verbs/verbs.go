@@ -27,7 +27,7 @@ type Verb struct {
 	Summary, Example string // for the reference
 
 	// Plan words the step in a list of what a client will do, such as "read %s". It may take the first
-	// argument, or the name and the value of an Assign. Every verb needs it; the other words are optional.
+	// argument, or the name and the value of an Assign. Every verb but SQL needs it; the other words are optional.
 	Plan i18n.Text
 	// Begins and Succeeds follow the client's name at the start of the step and at its successful end.
 	// They may take the step's lock, duration or resource.

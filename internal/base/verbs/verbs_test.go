@@ -20,6 +20,9 @@ var chinese = regexp.MustCompile(`\p{Han}`)
 
 func TestAll_haveWords(t *testing.T) {
 	for _, v := range verbs.All() {
+		if v.Has(verbs.SQL) { // a statement is shown as it is written
+			continue
+		}
 		if v.Summary == "" || !strings.Contains(v.Example, v.Name) {
 			t.Errorf("%s needs a Summary and an Example for the reference", v.Name)
 		}
@@ -119,5 +122,5 @@ var nameOfRow = regexp.MustCompile(`^verbs\.\w+\.Name$`)
 
 func isName(e ast.Expr) bool {
 	text, err := strconv.Unquote(types.ExprString(e))
-	return err == nil && verbs.Of(text) != verbs.Unknown || nameOfRow.MatchString(types.ExprString(e))
+	return err == nil && verbs.Of(text) != verbs.Unknown && !verbs.Has(text, verbs.SQL) || nameOfRow.MatchString(types.ExprString(e))
 }

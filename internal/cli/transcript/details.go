@@ -39,6 +39,8 @@ func (t *transcript) change(c trace.KeyChange) string {
 			"%s 现在是 %s，接受过的最大 token 是 %d", c.Key, value, c.Seen)
 	case c.Store == c.Key:
 		return t.format("%s is now %s", "%s 现在是 %s", c.Key, value)
+	case c.Use == trace.ObjectRule:
+		return t.format("%s: the query of %s returns %s", "%s：%s 的查询结果为 %s", c.Store, c.Key, value)
 	case c.Expires == 0 && c.Session != "":
 		return t.format("%s: %s = %s, as long as the session of %s",
 			"%s：%s = %s，绑定 %s 的会话", c.Store, c.Key, value, c.Session)

@@ -72,6 +72,9 @@ func (s *mysqlFamily) DSN() string {
 	return "lockstep:lockstep@tcp(" + s.Addr() + ")/lockstep?interpolateParams=true"
 }
 
+// URL returns the address in the form that --database takes.
+func (s *mysqlFamily) URL() string { return "mysql://lockstep:lockstep@" + s.Addr() }
+
 // findMySQL returns the first mysqld on PATH that is not MariaDB's, which
 // installs a link of that name.
 func findMySQL(t testing.TB) string {

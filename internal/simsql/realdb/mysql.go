@@ -46,11 +46,13 @@ var mySQL = dialect{
 	reset:  []string{"ROLLBACK", "DO RELEASE_ALL_LOCKS(), LAST_INSERT_ID(0)"},
 	limit:  "SELECT CONCAT(@@innodb_lock_wait_timeout, 's')",
 	cancel: "KILL QUERY %d",
-	// The blocker's thread comes from its table lock, because the lock on a new row is listed under its first waiter.
+	// A transaction's thread comes from its table lock, because a row's lock can be listed under another thread that has touched it.
 	waits: func(ctx context.Context, l *link, ids []int64) (map[int64]block, error) {
-		return blocks(l.run(ctx, `SELECT r.processlist_id, b.processlist_id, kind FROM (
-			SELECT requesting_thread_id r, l.thread_id b, 'row' kind FROM performance_schema.data_lock_waits
-			JOIN performance_schema.data_locks l ON engine_transaction_id = blocking_engine_transaction_id AND lock_type = 'TABLE'
+		return blocks(l.run(ctx, `WITH owners AS (
+			SELECT DISTINCT engine_transaction_id id, thread_id FROM performance_schema.data_locks WHERE lock_type = 'TABLE')
+			SELECT r.processlist_id, b.processlist_id, kind FROM (
+			SELECT r.thread_id r, b.thread_id b, 'row' kind FROM performance_schema.data_lock_waits
+			JOIN owners r ON r.id = requesting_engine_transaction_id JOIN owners b ON b.id = blocking_engine_transaction_id
 			UNION SELECT p.owner_thread_id, g.owner_thread_id, IF(object_type = 'USER LEVEL LOCK', 'advisory', 'table')
 			FROM performance_schema.metadata_locks p JOIN performance_schema.metadata_locks g USING (object_type, object_name)
 			WHERE p.lock_status = 'PENDING' AND g.lock_status = 'GRANTED' AND p.object_schema <=> g.object_schema
@@ -138,7 +140,9 @@ func (c mysqlConn) do(ctx context.Context, st simsql.Statement) simsql.Answer {
 		return simsql.Answer{Err: err}
 	}
 	a := readRows(rows)
-	a.Err = cmp.Or(a.Err, rows.Err(), rows.Close())
+	if err := cmp.Or(a.Err, rows.Err(), rows.Close()); err != nil {
+		return simsql.Answer{Err: err}
+	}
 	return a
 }
 

@@ -101,11 +101,15 @@ func (b Backends) String() string {
 	for _, m := range models {
 		switch {
 		case !b.has(m.id) || m.store == "":
+		case inOwnSQL.has(m.id) && b.has(inOwnSQL&^m.id): // both are named together
 		case slices.Contains((everywhere &^ inOwnSQL &^ b).Stores(), m.store):
 			out = append(out, m.store+" ("+m.part+")")
 		default:
 			out = append(out, m.store)
 		}
+	}
+	if b&inOwnSQL == inOwnSQL {
+		out = append(out, "your own SQL")
 	}
 	return strings.Join(slices.Compact(out), ", ")
 }

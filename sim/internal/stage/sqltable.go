@@ -191,10 +191,13 @@ func (b *tableBackend) config(c *Client) sqllock.Config {
 		TTL: b.x.cfg.ttl, NoRenew: b.x.cfg.noRenew,
 		Rand: noJitter,
 	}
+	if _, isInnoDB := b.engine.(innoDB); isInnoDB || c != nil { // the other engines are set up as SQLite
+		cfg.Dialect = b.engine.Dialect()
+	}
 	if c == nil {
 		cfg.Clock = b.x.k.NewProcess("setup").Clock()
 	} else {
-		cfg.Dialect, cfg.Clock, cfg.NewOwner = b.engine.Dialect(), c.clk, c.newOwner
+		cfg.Clock, cfg.NewOwner = c.clk, c.newOwner
 	}
 	return cfg
 }

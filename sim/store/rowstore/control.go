@@ -21,7 +21,7 @@ func (r *running) control() bool {
 	case "SET TRANSACTION":
 		r.setLevel()
 	case "SET SESSION":
-		s.level = st.level
+		s.level, s.nextLevel = st.level, ""
 	case "SET":
 		for _, v := range st.settings {
 			s.set(v)
@@ -36,6 +36,9 @@ func (r *running) control() bool {
 func (r *running) begin() {
 	s := r.session
 	if s.tx != nil && r.db.innodb() {
+		if s.tx.level != s.level {
+			r.doubt("it begins a transaction within one that has a level of its own")
+		}
 		r.db.commit(s.tx)
 	}
 	if s.tx == nil {
@@ -63,7 +66,7 @@ func (r *running) setLevel() {
 // finish ends the open transaction, if any. An aborted one is always rolled back.
 func (r *running) finish(commit bool) {
 	s, tx := r.session, r.tx
-	if r.tx = nil; !r.db.innodb() { // on PostgreSQL a setting that is LOCAL ends with the transaction
+	if r.tx, s.nextLevel = nil, ""; !r.db.innodb() { // on PostgreSQL a setting that is LOCAL ends with the transaction
 		s.lockWait = r.db.cfg.LockWait
 	}
 	switch {

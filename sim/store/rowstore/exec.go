@@ -29,6 +29,8 @@ type running struct {
 	next    func() (*wait, bool)
 	stop    func()
 
+	waited    bool
+	changed   int   // how many rows it has begun to write
 	group     []hit // the rows that its aggregates fold
 	unordered []hit // PostgreSQL: the rows that it locks in an order that only the server knows
 }
@@ -108,7 +110,9 @@ func (r *running) undoFailed() {
 	e, _ := errors.AsType[*mysql.MySQLError](r.answer.Err)
 	switch {
 	case !tx.explicit || e != nil && e.Number == mysqlErrors[deadlock].Number:
-		r.db.rollback(tx)
+		if r.db.rollback(tx); tx.explicit && tx.level != r.session.level { // a deadlock does not reset SET TRANSACTION
+			r.session.nextLevel = tx.level
+		}
 	case r.db.innodb():
 		tx.back(r.mark)
 	default:
@@ -131,11 +135,11 @@ func (r *running) execute(sent simsql.Statement) simsql.Answer {
 	if r.tx != nil && r.tx.broken && !slices.Contains([]string{"ROLLBACK", "ROLLBACK TO", "COMMIT"}, st.verb) {
 		r.fail(aborted)
 	}
-	if s.nextLevel != "" && st.verb != "BEGIN" {
-		r.doubt("it comes between SET TRANSACTION and BEGIN")
-	}
 	if r.control() {
 		return simsql.Answer{Affected: simsql.NoCount}
+	}
+	if s.nextLevel != "" {
+		r.doubt("it comes after SET TRANSACTION, but outside a transaction")
 	}
 	if r.tx == nil {
 		r.tx = newTransaction(s, false)

@@ -93,7 +93,7 @@ func (s *scan) own(g gap) gap {
 }
 
 // read locks an entry and its row, and visits the row if it matches. At READ COMMITTED it unlocks any
-// other row again, unless it had to wait for it.
+// other row again, unless it had to wait for it, or is a SELECT that has looked the row up by a unique key.
 func (s *scan) read(e *entry, before *gap) {
 	if s.skips(e) {
 		if before != nil {
@@ -101,7 +101,7 @@ func (s *scan) read(e *entry, before *gap) {
 		}
 		return
 	}
-	mark := len(s.tx.locks)
+	mark, had := len(s.tx.locks), e.lock.exclusive == s.tx
 	waited := s.lock(e.lock, false, before)
 	if e.isGhost() {
 		s.passGhost(s.index, e, true)
@@ -110,11 +110,14 @@ func (s *scan) read(e *entry, before *gap) {
 		return
 	}
 	waitedForRow := s.lock(&e.row.lock, false, nil)
+	keeps := waited || waitedForRow || s.unique && s.st.verb == "SELECT"
 	if values := e.row.newest(s.tx); s.matches(values) {
 		s.left--
 		s.visit(hit{e.row, values})
-	} else if s.tx.level == readCommitted && !waited && !waitedForRow {
-		s.tx.unlock(mark)
+	} else if s.tx.level == readCommitted && !keeps {
+		if s.tx.unlock(mark); !had { // it keeps a shared lock
+			e.lock.exclusive = nil
+		}
 	}
 }
 

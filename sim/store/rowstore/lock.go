@@ -36,6 +36,10 @@ func (r *running) lock(l *lock, shared bool, g *gap) (waited bool) {
 	if r.st.lock == lockNoWait && r.db.blocked(w) {
 		r.fail(lockedNow)
 	}
+	queued := func(o *wait) bool { return o.lock == l && !o.shared }
+	if shared && l.exclusive != r.tx && slices.Contains(l.shared, l.exclusive) && slices.ContainsFunc(r.db.waits, queued) {
+		r.doubt(turnIsOpen) // the holder gives up its two locks one after the other
+	}
 	if r.await(w) {
 		return true
 	}

@@ -152,7 +152,8 @@ func (r *running) checkPossible() {
 			mentions[e.place]++
 			return mentions[e.place] > 1
 		}
-		return e.op == "" && e.value == nil || e.op == "IS NULL" || r.mayFold(e)
+		neverNull := e.op == "IS NULL" && (!e.args[0].isColumn() || st.table.columns[e.args[0].place].notNull)
+		return e.op == "" && e.value == nil || neverNull || r.mayFold(e)
 	})
 	matches := func(row *row) bool { return r.matches(row.newest(r.tx)) }
 	if (suspicious || st.where != nil && len(mentions) == 0) && !slices.ContainsFunc(st.table.rows, matches) {

@@ -212,7 +212,7 @@ func (p *parser) option(t *table, c *column) bool {
 // defaultOf reads the default of a column.
 func (p *parser) defaultOf(c *column) driver.Value {
 	at := p.peek().At
-	if c.typ.kind == other && !p.sees("NULL") { // such as 0.00, b'0' or CURRENT_TIMESTAMP(3)
+	if p.db.cfg.Exact && c.typ.kind == other && !p.sees("NULL") { // such as 0.00, b'0' or CURRENT_TIMESTAMP(3)
 		if t := p.token(); t.Is("B") || t.Is("-") {
 			p.token()
 		}

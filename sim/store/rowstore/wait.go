@@ -38,7 +38,7 @@ func (r *running) await(w *wait) bool {
 	if w.running = r; !r.db.blocked(w) {
 		return false
 	}
-	if !r.suspend(w) {
+	if r.waited = true; !r.suspend(w) {
 		w.err = r.db.fail(terminated)
 	}
 	if w.err != nil {
@@ -61,15 +61,20 @@ func (db *DB) anyHolder(w *wait, matches func(*transaction) bool) bool {
 	return !w.lock.removed && (other(w.lock.exclusive) || !w.shared && slices.ContainsFunc(w.lock.shared, other))
 }
 
-// queuesBehind reports whether w has to let an earlier wait go first. A transaction that has a lock never
-// queues for it.
+// queuesBehind reports whether w has to let an earlier wait go first. A transaction that shares
+// a lock overtakes those that want it exclusively, since they wait for it anyway.
 func (w *wait) queuesBehind(earlier *wait) bool {
 	tx, l := w.running.tx, w.lock
 	if l == nil {
 		return w.index != nil && earlier.gap != nil && earlier.gap.contains(w.index, w.key)
 	}
-	has := l.exclusive == tx || slices.Contains(l.shared, tx)
-	return earlier.lock == l && !l.removed && !has && !(w.shared && earlier.shared)
+	if earlier.lock != l || l.removed || l.exclusive == tx {
+		return false
+	}
+	if slices.Contains(l.shared, tx) {
+		return !w.shared && earlier.shared
+	}
+	return !w.shared || !earlier.shared
 }
 
 // anyBlocker is like anyHolder, and also tries the earlier waiters.
@@ -168,8 +173,19 @@ func (db *DB) abandon(matches func(*wait) bool) {
 // before any continues.
 func (db *DB) wake() {
 	for ready := db.granted(); len(ready) > 0; ready = db.granted() {
+		db.checkRace(ready)
 		for _, w := range ready {
 			db.resume(w.running)
+		}
+	}
+}
+
+// checkRace refuses an INSERT that is woken together with a scan that is about to lock its gap.
+func (db *DB) checkRace(ready []*wait) {
+	for _, w := range ready {
+		scans := func(o *wait) bool { return o.gap != nil && o.gap.scanned && o.gap.index == w.index }
+		if db.cfg.Exact && w.index != nil && slices.ContainsFunc(ready, scans) {
+			w.err = inexact("it races with another statement that is woken at the same time")
 		}
 	}
 }
@@ -193,6 +209,8 @@ func (db *DB) granted() (ready []*wait) {
 	}
 }
 
+const turnIsOpen = "InnoDB may give the lock to a later waiter"
+
 // checkTurn refuses to grant a lock that MySQL may give to a later waiter: it prefers one for whom others wait.
 func (db *DB) checkTurn(w *wait) error {
 	if !db.cfg.Exact || !db.innodb() {
@@ -201,7 +219,7 @@ func (db *DB) checkTurn(w *wait) error {
 	for _, elsewhere := range db.waits {
 		queues := func(tx *transaction) bool { return tx.session.waiting != nil && tx.session.waiting.lock == w.lock }
 		if elsewhere.lock != w.lock && db.anyHolder(elsewhere, queues) {
-			return inexact("InnoDB may give the lock to a later waiter")
+			return inexact(turnIsOpen)
 		}
 	}
 	return nil

@@ -104,6 +104,7 @@ func (r *running) checkRow(values []driver.Value) {
 // insertRow adds a row. If another has one of its unique keys, it fails or, in an upsert, returns that row.
 func (r *running) insertRow(values []driver.Value) (same *row) {
 	t, primary := r.st.table, r.st.table.indexes[0]
+	r.changed++
 	n := &row{key: primary.of(values)}
 	if n.lock.row = n; primary.columns == nil {
 		t.lastHidden++
@@ -182,8 +183,12 @@ func (r *running) addEntry(ix *index, key []driver.Value, n *row) {
 	r.tx.onUndo(func() {
 		ix.entries = slices.DeleteFunc(ix.entries, func(o *entry) bool { return o == e })
 		r.db.inherit(ix, e, true)
-		if r.db.innodb() && r.tx.level == repeatableRead { // its own lock becomes one on the gap too
+		switch {
+		case !r.db.innodb():
+		case r.tx.level == repeatableRead: // its own lock becomes one on the gap too
 			r.tx.lockGap(ix.gapBefore(key))
+		case r.waited || r.changed > 1: // it does if anybody has looked at the entry meanwhile
+			r.tx.mayLockGap(ix.gapBefore(key))
 		}
 	})
 }
@@ -217,9 +222,13 @@ func (r *running) modify() (affected int64) {
 func (r *running) change(h hit) int64 {
 	t, values := r.st.table, r.assign(h.values)
 	if r.db.innodb() && compareAll(values, h.values) == 0 {
+		if r.tx.snapshot >= 0 && compareAll(h.row.at(r.tx, r.tx.snapshot), values) != 0 {
+			r.doubt("it leaves a newer row as it is, and whether the snapshot then shows that row depends on the binary log")
+		}
 		return 0
 	}
 	r.tx.write(h.row, values)
+	r.changed++
 	for _, ix := range t.indexes {
 		old := t.keyIn(ix, h.row, h.values)
 		if values != nil && compareAll(old, t.keyIn(ix, h.row, values)) == 0 {

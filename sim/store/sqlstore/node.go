@@ -120,11 +120,12 @@ func (n *Node) execute(c *conn, r *network.Request, s Statement, w *writing, rec
 		}
 		n.recordExpiries() // a statement can precede the timer of the same instant, but does not end the lease
 		e := simserver.Execution(c.link, r)
-		e.Reply, e.ShortReply = a.String(), shortReply(s, a.Err)
+		e.ShortReply = shortReply(s, a.Err)
 		n.settle(&e)
 		if own {
 			noteOwn(&e, r.Op, a)
 		} else {
+			e.Reply = a.String()
 			w.note(&e, s, a)
 			c.noteEffect(&e, &r.Op, s, a)
 		}

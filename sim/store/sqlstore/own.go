@@ -101,10 +101,12 @@ func tableOf(statement string) string {
 // noteOwn describes the answer to a scenario's own statement. It leaves out the names of columns, which
 // differ between databases.
 func noteOwn(e *trace.Event, op trace.Op, a Answer) {
-	e.Effect = trace.EffectDone
+	if e.Effect = trace.EffectDone; len(a.Rows) == 0 {
+		e.Reply = sqltext.Printable(a.String())
+	}
 	switch {
 	case a.Err != nil:
-		e.Effect, e.Reply = trace.EffectFailed, sqltext.Printable(e.Reply)
+		e.Effect = trace.EffectFailed
 	case !a.Query && a.Affected == noCount:
 	case !a.Query:
 		if e.Result = (&trace.Result{Rows: true, Count: int(a.Affected)}); a.Affected == 0 {
