@@ -1,6 +1,8 @@
 package script
 
 import (
+	"maps"
+	"slices"
 	"strings"
 	"testing"
 
@@ -21,6 +23,9 @@ func FuzzParse(f *testing.F) {
 		"title a\u00a0#b # c\nclient A: try", "title \u3000#\nclient A: try",
 	} {
 		f.Add(src)
+	}
+	for _, text := range slices.Sorted(maps.Keys(pastedSQL)) {
+		f.Add(withSQL + text)
 	}
 	for _, line := range exampleLines() {
 		f.Add(backdrop + line + "\n")

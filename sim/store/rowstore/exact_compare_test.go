@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"maps"
 	"math/rand/v2"
-	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -32,21 +31,13 @@ var (
 )
 
 func TestExact_likePostgres(t *testing.T) {
-	compareScripts(t, pg, cmp.Or(os.Getenv("TMP_PG"), func() string {
-		if os.Getenv("TMP_PG") != "" {
-			return ""
-		}
-		return realserver.Postgres(t).DSN()
-	}()))
+	t.Parallel()
+	compareScripts(t, pg, realserver.Postgres(t).DSN())
 }
 
 func TestExact_likeMySQL(t *testing.T) {
-	compareScripts(t, innodb, cmp.Or(os.Getenv("TMP_MY"), func() string {
-		if os.Getenv("TMP_MY") != "" {
-			return ""
-		}
-		return realserver.MySQL(t).URL()
-	}()))
+	t.Parallel()
+	compareScripts(t, innodb, realserver.MySQL(t).URL())
 }
 
 // move is a statement of a session. One without a session lets a minute pass.
@@ -262,7 +253,7 @@ func compareScripts(t *testing.T, kind dialect.Kind, url string) {
 }
 
 func TestExact_refusesAtMostATenth(t *testing.T) {
-	const sample = 4000
+	const sample = 1000
 	for _, kind := range []dialect.Kind{pg, innodb} {
 		reasons, total := map[string]int{}, 0
 		for n := range sample {

@@ -81,7 +81,12 @@ func (r *running) matching() (found []hit) {
 		r.checkSnapshot()
 	}
 	for _, row := range r.st.table.rows {
-		if values := row.at(r.tx, r.snapshot); r.matches(values) {
+		values := row.at(r.tx, r.snapshot)
+		unclear := r.tx != nil && row.writer != r.tx && slices.Contains(r.tx.touched, row)
+		if unclear && (r.matches(values) || r.matches(row.newest(r.tx))) {
+			r.doubt("whether the snapshot shows a row that an UPDATE has left as it was depends on the binary log")
+		}
+		if r.matches(values) {
 			found = append(found, hit{row, values})
 		}
 	}

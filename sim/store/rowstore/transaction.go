@@ -29,6 +29,7 @@ type transaction struct {
 	tables []*table // InnoDB: those in which it may have locks
 
 	written []*row
+	touched []*row   // InnoDB: those newer than its snapshot that an UPDATE has left as they were
 	entries []placed // that it has added or deleted
 	undo    []func()
 	saved   []savepoint

@@ -223,7 +223,7 @@ func (r *running) change(h hit) int64 {
 	t, values := r.st.table, r.assign(h.values)
 	if r.db.innodb() && compareAll(values, h.values) == 0 {
 		if r.tx.snapshot >= 0 && compareAll(h.row.at(r.tx, r.tx.snapshot), values) != 0 {
-			r.doubt("it leaves a newer row as it is, and whether the snapshot then shows that row depends on the binary log")
+			r.tx.touched = append(r.tx.touched, h.row)
 		}
 		return 0
 	}
