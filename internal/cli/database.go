@@ -3,8 +3,10 @@ package cli
 import (
 	"context"
 	"fmt"
+	"os/signal"
 	"slices"
 	"strings"
+	"syscall"
 
 	"github.com/spf13/cobra"
 
@@ -32,7 +34,9 @@ func (a *app) withDatabase(cmd *cobra.Command) *cobra.Command {
 		if !cmd.Flags().Changed("database") {
 			return run(cmd, args)
 		}
-		server, err := connectFor(cmd.Context(), *url, args)
+		ctx, stop := untilHangUp(cmd.Context())
+		defer stop()
+		server, err := connectFor(ctx, *url, args)
 		if err != nil {
 			return err
 		}
@@ -45,10 +49,18 @@ func (a *app) withDatabase(cmd *cobra.Command) *cobra.Command {
 		if left := server.Leftovers(); left != "" {
 			a.notice(left)
 		}
-		cmd.SetContext(realdb.With(cmd.Context(), server))
+		cmd.SetContext(realdb.With(ctx, server))
 		return run(cmd, args)
 	}
 	return cmd
+}
+
+// untilHangUp returns a context that ends when the terminal closes, unless the process was started to outlive it.
+func untilHangUp(ctx context.Context) (context.Context, context.CancelFunc) {
+	if signal.Ignored(syscall.SIGHUP) {
+		return context.WithCancel(ctx)
+	}
+	return signal.NotifyContext(ctx, syscall.SIGHUP)
 }
 
 // connectFor connects to a server, unless it does not suit the named scenarios. The command reports those that

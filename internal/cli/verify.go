@@ -49,6 +49,9 @@ func (a *app) verifyCommand() *cobra.Command {
 			return err
 		}
 		v := &verification{app: a, update: update, unreadable: len(problems)}
+		if realdb.From(cmd.Context()) != nil {
+			v.database = " " + databaseFlag + " URL"
+		}
 		for _, p := range problems {
 			v.complain(p)
 		}
@@ -97,6 +100,7 @@ func targets(args []string, update bool) (out []string, problems []error, err er
 type verification struct {
 	*app
 	update              bool
+	database            string // the words that repeat --database in a command, or empty
 	scenarios, variants int
 	failed, skipped     int // scenarios
 	failedVariants      int // of those
@@ -163,7 +167,7 @@ func (v *verification) details(report *scenarios.Report, name string) (lines []s
 			lines = append(lines, scenarios.ErrFailing.Error())
 		}
 	}
-	if hint := report.RecordHint("lockstep verify --update " + shell.Path(name)); hint != "" && scenarios.IsFile(name) {
+	if hint := report.RecordHint("lockstep verify --update " + shell.Path(name) + v.database); hint != "" && scenarios.IsFile(name) {
 		lines = append(lines, hint)
 	}
 	return lines

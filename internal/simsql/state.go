@@ -43,10 +43,18 @@ func WaitsOn(s SessionState) trace.Object {
 	switch {
 	case s.Waits == "":
 		return ""
-	case s.waitFact.ID() == "session-lock":
+	case s.waitFact.ID() == "session-lock", s.waitFact == OwnLock(true), s.waitFact == OwnLock(false):
 		return trace.ObjectLock
 	}
 	return trace.ObjectRow
+}
+
+// OwnLock names the kind of lock that a scenario's own SQL takes with a function.
+func OwnLock(onMySQL bool) trace.Fact {
+	if onMySQL {
+		return trace.NewFact("named-lock")
+	}
+	return trace.NewFact("advisory-lock")
 }
 
 // MaxFor limits the named blockers of a session. In a long queue each waiter blocks all

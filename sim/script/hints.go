@@ -37,6 +37,8 @@ func foreignVerb(word string) string {
 		return `write "acquire" or "try"`
 	case "unlock":
 		return `write "release"`
+	case "/*":
+		return `begin the comment with "--", or move it into the statement`
 	case "pause":
 		return `a pause is a fault, such as "fault pause A at 1s for 5s"`
 	}

@@ -129,13 +129,21 @@ func (p *parser) line() {
 		p.scn.lines = append(p.scn.lines, line{comment: trimmed})
 	case isSpace(text[0]) && findDirective(firstWord(text)) == nil:
 		p.n++
-		why := `a line that starts with white space goes on with a client whose line before ends in ";" or ":"`
-		if p.starts != nil {
-			why += ", or with an SQL statement whose first line is indented less"
-		}
-		p.fail(Pos{Line: p.n, Col: 1}, "%s", why)
+		p.strayLine()
 	default:
 		p.directive()
+	}
+}
+
+// strayLine reports the indented line before p.n. In a file with SQL, it also skips those that follow.
+func (p *parser) strayLine() {
+	if p.starts == nil {
+		p.fail(Pos{Line: p.n, Col: 1}, `a line that starts with white space goes on with a client whose line before ends in ";" or ":"`)
+		return
+	}
+	p.fail(Pos{Line: p.n, Col: 1}, `if this is a new step, end the one before it with ";"; if it continues a statement, indent it deeper`)
+	for p.broken["client"] = true; p.n < len(p.input) && p.indented() && !p.beginsDirective(MaxLine); {
+		p.n++
 	}
 }
 

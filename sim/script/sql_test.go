@@ -33,6 +33,8 @@ var pastedSQL = map[string][]string{
 	"client A: SELECT 1 -- it's; not\n  FROM t -- end":                  {"SELECT 1 -- it's; not\n  FROM t"},
 	"client A:\n  UPDATE t SET\n   title = 'a\n\nb';\n  release":        {"UPDATE t SET\n   title = 'a\n\nb'"},
 	"client A:\n\tSELECT 1\n\t\tFROM t\n\t\t;\n\t-- c\n\tCOMMIT":        {"SELECT 1\n\t\tFROM t", "COMMIT"},
+	"client A:\n  select\n    a\n  from\n    t\n  where b;\n  try":      {"select\n    a\n  from\n    t\n  where b"},
+	"client A: SELECT\n 1; SELECT 2":                                    {"SELECT\n 1", "SELECT 2"},
 	"client A: SELECT 1\n FROM t; SELECT 2":                             {"SELECT 1\n FROM t", "SELECT 2"},
 	"client A: at 1s n = SELECT 1; if n = 'a; b' SELECT $n or-continue": {"SELECT 1", "SELECT $n"},
 	"client A：BEGIN；n＝SELECT\u00a01；COMMIT":                             {"BEGIN", "SELECT\u00a01", "COMMIT"},
@@ -75,7 +77,7 @@ func checkKeepsSQL(t *testing.T, s *Scenario) {
 func TestFormat_randomSQL(t *testing.T) {
 	pieces := []string{
 		"SELECT", " select ", "; COMMIT", "; n = SELECT", "; work 1s", ";\n    BEGIN", ";\n  SELECT", ";", " x", " 1", "(", ")", "(\n)",
-		"'a;b'", "'\n'", " -- c", " # c", "--1", " #>", "/* ; */", " or-continue", "，", "\n", "\n ", "\n  ", "\n\t", "\n      ", "\n      y",
+		"'a;b'", "'\n'", " -- c", " # c", "--1", " #>", "/* ; */", " or-continue", "，", "\n", "\n ", "\n  ", "\n\t", "\n      ", "\n      y", "\nFROM",
 	}
 	random, valid := rand.New(rand.NewPCG(1, 2)), 0
 	for range 5000 {
@@ -106,7 +108,7 @@ func TestParse_mistakesInSQL(t *testing.T) {
 		"client A: SELECT $i":                                   "2:18: $i is the number of a group's member",
 		"client A: n = BEGIN":                                   "2:15: BEGIN has no result",
 		"client A: COMMIT or-stop":                              `2:18: unknown word after a statement "or-stop"`,
-		"client A:\n  SELECT 1\n  FROM t":                       "4:1: a line that starts with white space",
+		"client A:\n  BEGIN\n  acquire;\n  COMMIT":              `4:1: if this is a new step`,
 		"client A: aquire; COMMIT":                              `2:11: unknown verb "aquire": did you mean "acquire"?`,
 		"client A: lock order":                                  `2:11: unknown verb "lock": write "acquire"`,
 		"client A: commit\nexpect A.commit = ok":                "3:10: write the verb of an SQL step in capitals",

@@ -1,6 +1,7 @@
 package script
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/simsql/sqltext"
@@ -19,7 +20,7 @@ type statement struct {
 // the statement's last line, now the current one, goes on.
 //
 // A statement ends at a semicolon or at a suffix of the language. Otherwise it continues while a quote or a bracket
-// is open, or while the next line is indented deeper than its first.
+// is open, or while the next line is indented deeper than its first or begins a clause.
 func (p *parser) takeStatement(col int) (st statement, next int) {
 	text, depth := p.rest(), indentOf(p.input[p.n])
 	var brackets []int
@@ -31,7 +32,7 @@ func (p *parser) takeStatement(col int) (st statement, next int) {
 			trailing = append(trailing, t)
 			continue
 		}
-		if len(brackets) == 0 && !continues(text[:t.End], to, t.At, depth) {
+		if len(brackets) == 0 && !continues(text, to, t, depth) {
 			trailing = nil // they are read as lines of their own
 			break
 		}
@@ -53,7 +54,7 @@ func (p *parser) takeStatement(col int) (st statement, next int) {
 	if from >= 0 {
 		st.Word = Word{Text: text[from:to], Pos: p.posIn(text, from)}
 	}
-	if t.Kind != sqltext.End && continues(text[:t.End], to, t.At, depth) { // it goes on with a semicolon or a suffix
+	if t.Kind != sqltext.End && continues(text, to, t, depth) { // it goes on with a semicolon or a suffix
 		st.comments, to = append(st.comments, commentTexts(trailing)...), t.At
 	}
 	end := p.posIn(text, to)
@@ -92,11 +93,14 @@ func (p Pos) after(text string) Pos {
 	return p.shift(len(text))
 }
 
-// continues reports whether the token at an offset is on the same line as the one that ends at last, or
-// on one that is indented deeper than depth.
-func continues(text string, last, offset, depth int) bool {
-	i := strings.LastIndexByte(text[last:offset], '\n')
-	return i < 0 || indentOf(text[last+i+1:]) > depth
+// clauses are the words with which formatters of SQL begin a line that they do not indent.
+var clauses = strings.Fields("AND FOR FROM GROUP HAVING INNER INTO JOIN LEFT LIMIT OFFSET ON OR ORDER RETURNING SET UNION VALUES WHERE")
+
+// continues reports whether a token is on the same line as the one that ends at last, on one that is indented
+// deeper than depth, or begins a clause.
+func continues(text string, last int, t sqltext.Token, depth int) bool {
+	i := strings.LastIndexByte(text[last:t.At], '\n')
+	return i < 0 || indentOf(text[last+i+1:]) > depth || slices.ContainsFunc(clauses, t.Is)
 }
 
 // tabWidth is the number of spaces that a tab counts as.
@@ -169,15 +173,15 @@ func (p *parser) giveUp() (col int) {
 	return len(p.input[p.n])
 }
 
-// continuationIndent returns the least indentation among the lines that continue a step's statement outside
-// its brackets and quotes, or 0 if there are none.
+// continuationIndent returns the least indentation among the lines that continue a step's statement only
+// by their indentation, or 0 if there are none.
 func (st Step) continuationIndent() (least int) {
 	if !st.IsSQL() {
 		return 0
 	}
 	statement, open, end := st.Args[0].Text, 0, 0
 	for _, t := range sqltext.Tokens(statement) {
-		if i := strings.LastIndexByte(statement[end:t.At], '\n'); i >= 0 && open == 0 {
+		if i := strings.LastIndexByte(statement[end:t.At], '\n'); i >= 0 && open == 0 && !slices.ContainsFunc(clauses, t.Is) {
 			if width := indentOf(statement[end+i+1:]); least == 0 || width < least {
 				least = width
 			}

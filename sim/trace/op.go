@@ -76,7 +76,7 @@ const (
 
 	DetailCount   Detail = "count"   // a read of the number of rows
 	DetailCheck   Detail = "check"   // a read that asks whether a token is still good
-	DetailLocking Detail = "locking" // a read that locks its rows
+	DetailLocking Detail = "locking" // a read that locks its rows; on a session, SQL that takes or frees one of its locks
 
 	DetailOpen   Detail = "open"   // starts a session
 	DetailClose  Detail = "close"  // ends a session or a watch

@@ -15,6 +15,8 @@ var partWords = []wording{
 	fact("unsure-woken", "several statements were woken at once, and the server chooses their order", "多条语句同时被唤醒，先后顺序由服务器决定"),
 	fact("unsure-function", "{1} can give another value each time", "{1} 每次的值都可能不同"),
 	fact("unsure-timer", "one of the server's own timers, which run in real time, has ended a wait", "服务器按真实时间计时的定时器结束了一次等待"),
+	fact("advisory-lock", "an advisory lock", "咨询锁"),
+	fact("named-lock", "a named lock", "命名锁"),
 	fact("session-lock", "a session lock", "会话锁"),
 	fact("db-session", "session {1}", "会话 {1}"),
 	fact("db-session-times", "session {1} ×{2}", "会话 {1} ×{2}"),

@@ -1,6 +1,8 @@
 package scene
 
 import (
+	"slices"
+
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -39,7 +41,7 @@ func rowsHeadline(m moment) Headline {
 		})
 	}
 	if len(holders) == 0 {
-		h.Sides = []Side{{Tone: ToneTruth, Label: i18n.New("locked rows", "被锁住的行"), Value: i18n.New("none", "无")}}
+		h.Sides = []Side{noHolderSide(m)}
 	}
 	if len(waiters) > 0 {
 		h.Sides = append(h.Sides, Side{
@@ -51,6 +53,23 @@ func rowsHeadline(m moment) Headline {
 		showVictim(m, &h)
 	}
 	return h
+}
+
+// noHolderSide says that no row is locked. A real database does not report its locked rows, so for a
+// scenario's own SQL it names the open transactions instead.
+func noHolderSide(m moment) Side {
+	side := Side{Tone: ToneTruth, Label: i18n.New("locked rows", "被锁住的行"), Value: i18n.New("none", "无")}
+	if !m.timeline.OwnSQL {
+		return side
+	}
+	var busy []string
+	for _, s := range m.world.Sessions {
+		busy = append(busy, s.Actor)
+	}
+	if side.Label = i18n.New("open transactions", "未结束的事务"); len(busy) > 0 {
+		side.Value = who(slices.Compact(slices.SortedFunc(slices.Values(busy), m.timeline.CompareActors)))
+	}
+	return side
 }
 
 // showVictim adds the client that the database has rolled back to end a deadlock.

@@ -23,14 +23,14 @@ var starts = map[string]i18n.Text{
 	"after": i18n.New("after %[2]s %[1]s", "%[2]s 后 %[1]s"),
 }
 
-// scriptWord matches a word of a step, or its label.
-var scriptWord = regexp.MustCompile(`"[^"]*"|\S+`)
+// scriptWord matches a word of a step, its label, or the text in its condition.
+var scriptWord = regexp.MustCompile(`"[^"]*"|'(?:[^']|'')*'\B|\S+`)
 
 // scriptStep words a step of a script, such as "at 1s work 4s until-lost", in a few words. An unknown
 // step stays as it is.
 func scriptStep(script string) i18n.Text {
 	words := scriptWord.FindAllString(script, -1)
-	from := func(i int) i18n.Text { return scriptStep(strings.Join(words[i:], " ")) }
+	from := func(i int) i18n.Text { return scriptStep(script[scriptWord.FindAllStringIndex(script, i+1)[i][0]:]) }
 	switch {
 	case len(words) > 2 && words[1] == "=":
 		return i18n.Sprintf("%s = %s", "%s = %s", words[0], from(2))

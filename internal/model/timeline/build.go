@@ -50,6 +50,7 @@ func newBuilder(tr *trace.Trace) *builder {
 		hops:           hops(tr),
 		counts:         make([]Counts, tr.Len()+1),
 	}
+	t.OwnSQL, t.LocksInSQL = ownSQLIn(tr)
 	for i, a := range h.Actors {
 		t.actors[a.Name] = i
 		if a.Role == trace.RoleStore {

@@ -3,6 +3,7 @@ package timeline
 import (
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -27,7 +28,7 @@ func subjectOf(tr *trace.Trace) Subject {
 			slices.ContainsFunc(e.Holdings, func(h trace.Holding) bool { return len(h.Owners) > 0 }) {
 			return SubjectLock
 		}
-		rows = rows || len(e.Sessions) > 0
+		rows = rows || len(e.Sessions) > 0 || locksInSQL(e)
 		counted = counted || slices.ContainsFunc(e.Holdings, func(h trace.Holding) bool { return h.Count > 0 })
 		named = named || mentions(e, lock)
 	}
@@ -41,6 +42,21 @@ func subjectOf(tr *trace.Trace) Subject {
 	default:
 		return SubjectNone
 	}
+}
+
+// ownSQLIn returns [Timeline.OwnSQL] and [Timeline.LocksInSQL].
+func ownSQLIn(tr *trace.Trace) (own, locks bool) {
+	for step := 1; step <= tr.Len(); step++ {
+		e := tr.Event(step)
+		own = own || e.Action != nil && verbs.Has(e.Action.Verb, verbs.SQL)
+		locks = locks || locksInSQL(e)
+	}
+	return own, locks
+}
+
+// locksInSQL reports whether a scenario's own statement takes or frees a lock of its session.
+func locksInSQL(e *trace.Event) bool {
+	return e.Request().Object == trace.ObjectSession && e.Request().Detail == trace.DetailLocking
 }
 
 // mentions reports whether an event asks for a lock, changes its key, or is a request about it.

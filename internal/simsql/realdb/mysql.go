@@ -96,7 +96,7 @@ func mysqlDialer(a lock.Address, _ string) (dialer, error) {
 	base.Addr, errHost = a.HostPort("3306")
 	_, errTLS := mysql.NewConnector(base)
 	if err := cmp.Or(errHost, a.Params.Err(), errTLS); err != nil {
-		return nil, a.Redact(err)
+		return nil, aboutURL(a.Redact(err))
 	}
 	return func(ctx context.Context, database string) (conn, error) {
 		cfg := base.Clone()

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"net/url"
 	"slices"
 	"strconv"
 	"strings"
@@ -54,11 +55,12 @@ var postgres = dialect{
 	},
 }
 
-func postgresDialer(_ lock.Address, url string) (dialer, error) {
-	_, rest, _ := strings.Cut(url, ":")
-	base, err := pgconn.ParseConfig("postgres:" + rest)
+func postgresDialer(a lock.Address, rawURL string) (dialer, error) {
+	_, params, _ := strings.Cut(rawURL, "?")
+	escaped := url.URL{Scheme: "postgres", User: a.User, Host: a.Hosts[0], Path: a.Path, RawQuery: params} // pgconn cuts at the first @
+	base, err := pgconn.ParseConfig(escaped.String())
 	if err != nil { // it would quote the URL
-		return nil, errors.New("the URL has a parameter that PostgreSQL's driver refuses")
+		return nil, errors.New("PostgreSQL's driver refuses one of the URL's parameters, or a PG variable of the environment")
 	}
 	if base.Database == "" {
 		base.Database = "postgres"

@@ -131,15 +131,16 @@ sql CREATE TABLE t (id INT PRIMARY KEY, n INT)
 sql INSERT INTO t VALUES (1, 0)
 rule order != 921: SELECT n FROM t WHERE id = 1
 client H: BEGIN; UPDATE t SET n = 9 WHERE id = 1; work 50ms; COMMIT
+client B: at 10ms SELECT n FROM t WHERE id = 1 FOR UPDATE
 client A[2] every 1ms: at 10ms UPDATE t SET n = n * 10 + $i WHERE id = 1`
 
 func testUnsure(t *testing.T, s server) {
 	ctx, _ := connect(t, s.url)
 	for text, want := range map[string]string{
-		twoWoken:                                     "the run may not repeat: several statements were woken at once",
-		"\nclient A: SELECT now()":                   "the run may not repeat: now() can give another value",
-		"\nclient A: SELECT 'now()'":                 "",
-		strings.Replace(twoWoken, "A[2]", "A[1]", 1): "",
+		twoWoken:                     "the run may not repeat: several statements were woken at once",
+		"\nclient A: SELECT now()":   "the run may not repeat: now() can give another value",
+		"\nclient A: SELECT 'now()'": "",
+		twoWoken[:strings.Index(twoWoken, "client A")]: "",
 	} {
 		r, err := settings(t, "store "+s.store+text).Run(ctx)
 		if err != nil {
@@ -177,11 +178,11 @@ func testMistakes(t *testing.T, s server) {
 // testRights runs the statements that an error suggests.
 func testRights(t *testing.T, s server) {
 	if s.store == "mysql" {
-		s.exec(t, "CREATE USER modest@'127.0.0.1' IDENTIFIED BY 'sesame-1234'")
+		s.exec(t, "CREATE USER modest@'127.0.0.1' IDENTIFIED BY 'sesame@1234'")
 	} else {
-		s.exec(t, "CREATE USER modest PASSWORD 'sesame-1234'")
+		s.exec(t, "CREATE USER modest PASSWORD 'sesame@1234'")
 	}
-	url := s.store + "://modest:sesame-1234@" + s.addr
+	url := s.store + "://modest:sesame@1234@" + s.addr
 	_, err := realdb.Connect(t.Context(), url)
 	_, grants, found := strings.Cut(fmt.Sprint(err), "can grant: ")
 	if !found || strings.Contains(err.Error(), "sesame") {
@@ -240,7 +241,7 @@ func testClosedDuringSearch(t *testing.T, s server) {
 }
 
 func testKilled(t *testing.T, s server) {
-	url := s.store + "://modest:sesame-1234@" + s.addr
+	url := s.store + "://modest:sesame@1234@" + s.addr
 	db, err := realdb.Connect(t.Context(), url)
 	if err != nil {
 		t.Fatal(err)

@@ -61,11 +61,16 @@ func StoreOf(url string) (string, error) {
 	store := map[string]string{"postgres": "postgres", "postgresql": "postgres", "mysql": "mysql"}[a.Scheme]
 	switch {
 	case strings.Contains(url, "://") && err != nil:
-		return "", err
+		return "", aboutURL(err)
 	case store == "" || len(a.Hosts) != 1:
 		return "", errors.New("the URL must have the form postgres://USER:PASSWORD@HOST:PORT or mysql://USER:PASSWORD@HOST:PORT")
 	}
 	return store, nil
+}
+
+// aboutURL removes the words about a lock from an error of package lock.
+func aboutURL(err error) error {
+	return errors.New(strings.TrimPrefix(err.Error(), lock.ErrInvalid.Error()+": "))
 }
 
 // Connect checks that the server at a URL answers, and that its user has the necessary rights. The caller

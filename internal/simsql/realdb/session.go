@@ -63,6 +63,7 @@ func (db *DB) Open() (simsql.Session, error) {
 var (
 	// ordinary matches those that change no table's definition, and commit nothing within a transaction.
 	ordinary = regexp.MustCompile(`^(SELECT|INSERT|UPDATE|DELETE|REPLACE|MERGE|WITH|SHOW|SAVEPOINT|RELEASE|ROLLBACK)\b`)
+	writes   = regexp.MustCompile(`^(INSERT|UPDATE|DELETE|REPLACE|MERGE|WITH)\b`)
 	// configures matches the ordinary ones that change the session.
 	configures = regexp.MustCompile(`\bSET_CONFIG \(|@`)
 	// commitsImplicitly matches those that end a transaction on MySQL.
@@ -74,7 +75,33 @@ func (s *session) Do(st simsql.Statement, done func(simsql.Answer)) {
 	db := s.db
 	db.guard(sqltext.Outline(st.Text))
 	db.noteVolatile(st)
-	r := &request{statement: st, done: done, reply: make(chan simsql.Answer, 1), limit: s.waitLimit()}
+	mayBlock := func(o *session) bool { return o != s && (o.open || o.configured || o.request != nil) }
+	if s.open || !writes.MatchString(sqltext.Outline(st.Text)) || !slices.ContainsFunc(db.sessions, mayBlock) {
+		s.send(st, done)
+		return
+	}
+	// If the statement committed by itself after a wait, nobody could see what the commit before it has left.
+	db.run(s.link, "BEGIN")
+	s.send(st, func(a simsql.Answer) {
+		end := simsql.Statement{Text: "COMMIT", Line: st.Line, Col: st.Col}
+		if a.Err != nil {
+			end.Text = "ROLLBACK"
+		}
+		s.send(end, func(ended simsql.Answer) {
+			if ended.Err != nil {
+				a = ended
+			}
+			done(a)
+		})
+	})
+}
+
+func (s *session) send(st simsql.Statement, done func(simsql.Answer)) {
+	db := s.db
+	r := &request{statement: st, done: done, reply: make(chan simsql.Answer, 1)}
+	if !sqltext.Ends.MatchString(sqltext.Outline(st.Text)) {
+		r.limit = s.waitLimit()
+	}
 	if db.failure != nil {
 		return
 	}
@@ -211,7 +238,7 @@ func (s *session) State() (out simsql.SessionState) {
 	switch {
 	case s.request != nil && s.answer == nil:
 		if out.Wait(trace.NewFact("some-lock")); s.block.kind == advisory {
-			out.Wait(trace.NewFact("session-lock"))
+			out.Wait(simsql.OwnLock(s.db.dialect.store == "mysql"))
 		}
 		for _, o := range s.blockers() {
 			out.For = append(out.For, o)

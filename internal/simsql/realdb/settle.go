@@ -75,7 +75,9 @@ const (
 func (db *DB) settle(actor *session) (woken []*session) {
 	before := map[*session]block{}
 	for _, s := range db.pending {
-		before[s] = s.block
+		if s.answer == nil && s != actor {
+			before[s] = s.block
+		}
 	}
 	var last map[int64]block
 	began, since := time.Now(), time.Now()
@@ -99,7 +101,10 @@ func (db *DB) settle(actor *session) (woken []*session) {
 			db.ok(simsql.Locate(cmp.Or(slow, db.pending[0]).statement, tooSlow()))
 		}
 	}
-	return slicex.Filter(db.pending, func(s *session) bool { return s != actor && s.hasMoved(before[s]) })
+	return slicex.Filter(db.pending, func(s *session) bool {
+		block, waited := before[s]
+		return waited && s.hasMoved(block)
+	})
 }
 
 // sleep waits for a time, or until an answer arrives.

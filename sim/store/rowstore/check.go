@@ -151,6 +151,19 @@ func (b binder) arithmeticType(e *expr) valueType {
 	return integerOf(64, unsigned)
 }
 
+// checkNulls refuses an operation on nothing but NULLs, for which PostgreSQL may find no type. It cannot be checked
+// before the run, when all variables are NULL.
+func (r *running) checkNulls() {
+	if !r.db.cfg.Exact || r.db.innodb() {
+		return
+	}
+	typed := func(e *expr) bool { return e.typ.kind != null }
+	untyped := func(e *expr) bool { return e.args != nil && !slices.ContainsFunc(e.args, typed) }
+	if slices.ContainsFunc(r.st.expressions(), func(e *expr) bool { return e.any(untyped) }) {
+		r.doubt("all operands of an operation are NULL")
+	}
+}
+
 // commonType returns the widest type of expressions that must be of one kind.
 func commonType(list []*expr) (common valueType) {
 	for _, e := range list {

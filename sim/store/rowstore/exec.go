@@ -141,6 +141,7 @@ func (r *running) execute(sent simsql.Statement) simsql.Answer {
 	if s.nextLevel != "" {
 		r.doubt("it comes after SET TRANSACTION, but outside a transaction")
 	}
+	r.checkNulls()
 	if r.tx == nil {
 		r.tx = newTransaction(s, false)
 	}

@@ -43,10 +43,14 @@ func mistake(at int, format string, args ...any) {
 
 // unexpected refuses the next token.
 func (p *parser) unexpected() {
-	if t := p.peek(); t.Kind != sqltext.End {
+	switch t := p.peek(); {
+	case t.Kind == sqltext.End:
+		mistake(t.At, "the statement ends too early")
+	case t.Kind == sqltext.Sign && strings.ContainsAny(t.Text, "‘’“”"):
+		mistake(t.At, "SQL needs straight quotes in place of %s", t.Text)
+	default:
 		unsupported(t.At, "%q here", t.Text)
 	}
-	mistake(p.peek().At, "the statement ends too early")
 }
 
 // peek returns the next token.
@@ -107,7 +111,7 @@ var reserved = strings.Fields(`ALL AND AS ASC CASE CHECK CONSTRAINT CROSS CURREN
 	ORDER PRIMARY REFERENCES RIGHT SELECT TABLE TO UNION UNIQUE USING WHERE`)
 
 var (
-	reservedByPostgres = strings.Fields("END EXCEPT FETCH FULL OFFSET ONLY RETURNING USER")
+	reservedByPostgres = strings.Fields("END EXCEPT FETCH FULL OFFSET ONLY RETURNING USER CMAX CMIN CTID TABLEOID XMAX XMIN")
 	reservedByMySQL    = strings.Fields("FORCE IGNORE INDEX INTERVAL KEY LOCK RANK READ RELEASE USE VALUES WRITE")
 )
 

@@ -128,7 +128,9 @@ func (p *parser) control(st *statement) {
 		st.verb, st.savepoint = "SAVEPOINT", p.token().Text
 	case p.takeInexact("RELEASE", "SAVEPOINT"):
 		st.verb, st.savepoint = "RELEASE", p.token().Text
-	case p.takeInexact("SET"):
+	case p.db.cfg.Exact && p.sees("SET"):
+		unsupported(0, "a SET other than SET TRANSACTION ISOLATION LEVEL")
+	case p.take("SET"):
 		st.verb = "SET"
 		p.each(func() { st.settings = append(st.settings, p.setting()) })
 	default:

@@ -47,10 +47,19 @@ func (p *parser) conjunction() *expr { return p.chain(p.negation, "AND") }
 func (p *parser) chain(operand func() *expr, ops ...string) *expr {
 	e := operand()
 	for slices.ContainsFunc(ops, p.peek().Is) {
-		op := p.token()
+		op := p.operator()
 		e = &expr{op: strings.ToUpper(op.Text), args: []*expr{e, operand()}, at: op.At}
 	}
 	return e
+}
+
+// operator reads an operator. PostgreSQL would take a minus directly after % or != for a part of it.
+func (p *parser) operator() sqltext.Token {
+	op := p.token()
+	if (op.Is("%") || op.Is("!=")) && p.sees("-") && p.peek().At == op.End && !p.db.innodb() {
+		mistake(op.At, "PostgreSQL needs a space after %s", op.Text)
+	}
+	return op
 }
 
 func (p *parser) negation() *expr {
@@ -66,7 +75,7 @@ func (p *parser) comparison() *expr {
 	e := p.sum()
 	switch {
 	case slices.ContainsFunc(comparisons, p.peek().Is):
-		op := p.token()
+		op := p.operator()
 		return &expr{op: op.Text, args: []*expr{e, p.sum()}, at: op.At}
 	case p.take("IS", "NULL"):
 		return operation("IS NULL", e)
@@ -194,6 +203,8 @@ func (p *parser) call() *expr {
 	e := &expr{op: strings.ToUpper(t.Text), at: t.At}
 	f, known := functions[e.op]
 	switch {
+	case e.isAggregate() && p.peek().At > t.End && p.db.innodb():
+		mistake(t.End, "MySQL allows no space after %s", t.Text)
 	case e.op == "COUNT" && p.take("(", "*", ")"):
 		e.args = []*expr{{value: int64(1), at: t.At}}
 	case e.op == "COUNT" && p.take("(", "DISTINCT"):

@@ -195,9 +195,9 @@ func (p *parser) option(t *table, c *column) bool {
 		c.initial = p.defaultOf(c)
 	case mysql && c.typ.kind == other && p.take("ON", "UPDATE"):
 		p.defaultOf(c)
-	case mysql && p.take("AUTO_INCREMENT"), p.take("GENERATED", "BY", "DEFAULT", "AS", "IDENTITY"):
+	case mysql && p.take("AUTO_INCREMENT"), !mysql && p.take("GENERATED", "BY", "DEFAULT", "AS", "IDENTITY"):
 		c.auto, c.notNull = true, true
-	case p.take("GENERATED", "ALWAYS", "AS", "IDENTITY"):
+	case !mysql && p.take("GENERATED", "ALWAYS", "AS", "IDENTITY"):
 		c.auto, c.notNull, c.autoOnly = true, true, true
 	case p.takeInexact("CHECK"): // the statements never break it
 		for p.need("("); !p.take(")"); {

@@ -56,7 +56,11 @@ func (r *running) awaitLock(key driver.Value, withTx bool, limit time.Duration) 
 		return true
 	}
 	w := &wanted{hold: hold{key, r.session.backend, r.tx, withTx}, limit: limit}
-	r.await(&wait{name: trace.NewFact("session-lock"), wanted: w})
+	name := trace.NewFact("session-lock")
+	if r.db.cfg.Exact {
+		name = simsql.OwnLock(r.db.innodb())
+	}
+	r.await(&wait{name: name, wanted: w})
 	return w.granted
 }
 

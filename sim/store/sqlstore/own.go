@@ -73,6 +73,8 @@ func ownOp(s Statement, outline string) trace.Op {
 		return data
 	case verb == "UPDATE", verb == "DELETE", verb == "REPLACE", verb == "MERGE":
 		return data
+	case sqltext.Locks.MatchString(outline), sqltext.Unlocks.MatchString(outline):
+		return trace.Op{Object: trace.ObjectSession, Detail: trace.DetailLocking}
 	default:
 		return trace.Op{}
 	}
