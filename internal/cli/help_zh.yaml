@@ -16,6 +16,7 @@ groups:
   Other: 其他：
 
 flags:
+  database: 在 `URL` 指向的数据库上执行文件里的 SQL
   all: 显示全部结果（默认只显示前五条）
   ascii: 图形和英文只用 ASCII 字符
   at: 跳到 `MOMENT`：时间（如 102ms）或标记名
@@ -73,6 +74,9 @@ commands:
 
       加上 -- COMMAND，就和 lockstep run 一样，通过驱动用你自己的锁跑一个方案，
       再打开运行记录。
+
+      --database 把文件里的 SQL 放到真实的 PostgreSQL 或 MySQL 上执行，用的是临时
+      数据库，结束后删除。这些 SQL 拥有 URL 中用户的全部权限，请只运行可信的文件。
   web:
     short: 在浏览器里学习，还能自己制造故障
     long: |-

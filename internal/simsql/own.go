@@ -23,6 +23,8 @@ type Database interface {
 	Query(Statement) Answer
 	// Rows returns the committed rows of all tables.
 	Rows() ([]Row, error)
+	// Version returns a number that stays the same for as long as the committed data are sure to.
+	Version() int64
 }
 
 // Row is a row of a table.

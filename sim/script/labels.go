@@ -21,6 +21,12 @@ const quotes = `"＂“”`
 // hidden replaces each byte of a label while its row is split into tokens. No file can contain it.
 const hidden = "\x00"
 
+// widestLine is MaxLine in full-width characters. Nothing after it needs a look, since that line is refused.
+const widestLine = 3 * MaxLine
+
+// conditionLength is enough bytes for "if NAME OP ".
+const conditionLength = 100
+
 var endsInCondition = regexp.MustCompile(`(^|[\s;:])if\s+\w+\s*[!<>]?[=<>]\s*$`)
 
 func isLabel(text string) bool { return strings.IndexAny(text, quotes) == 0 }
@@ -41,7 +47,7 @@ func hideLabels(row string) (code string, labels []string) {
 		case takesLabel && afterSpace && isLabel(text):
 			labels = append(labels, firstLabel(row[i:]))
 			text = strings.Repeat(hidden, len(labels[len(labels)-1]))
-		case r == '\'' && endsInCondition.MatchString(textfile.Narrow(row[max(0, i-MaxLine):i])):
+		case r == '\'' && i < widestLine && endsInCondition.MatchString(textfile.Narrow(row[max(0, i-conditionLength):i])):
 			labels = append(labels, sqltext.Next(row, i).Text)
 			text = strings.Repeat(hidden, len(labels[len(labels)-1]))
 		case c == ' ' || c == '\t':

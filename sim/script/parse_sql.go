@@ -21,7 +21,7 @@ func findSQL(directive, text string, fromStart bool) (sql, remark int) {
 	if directive != "client" && directive != "sql" && directive != "rule" {
 		return -1, len(text)
 	}
-	code, _ := hideLabels(text)
+	code, _ := hideLabels(text[:min(len(text), widestLine)])
 	code, _ = splitComment(narrowInPlace(code))
 	toks := lex(code, Pos{})
 	colon := strings.IndexByte(code, ':')

@@ -61,13 +61,20 @@ func (p *parser) beginsDirective(depth int) bool {
 	return indentOf(p.input[p.n]) <= depth && findDirective(firstWord(line)) != nil && !p.cursor(lex(line, Pos{}), Pos{}).assigns()
 }
 
+// maxStatementsInRow does for SQL what MaxLine does for other steps.
+const maxStatementsInRow = 50
+
 // readRow adds the tokens and the comment of the row on the current line. It returns the row up to its comment
 // or its first SQL, and the position of that.
 func (p *parser) readRow(src *source, directive string) (first string, start Pos) {
 	var comments []string
 	start = Pos{Line: p.n + 1, Col: 1}
-	for col, isFirst := 0, true; ; isFirst = false {
-		text, pos := p.input[p.n][col:], Pos{Line: p.n + 1, Col: col + 1}
+	for col, statements := 0, 0; ; statements++ {
+		if statements > maxStatementsInRow {
+			p.fail(start, "more than %d statements follow each other without a line break", maxStatementsInRow)
+			col = p.giveUp()
+		}
+		text, pos, isFirst := p.input[p.n][col:], Pos{Line: p.n + 1, Col: col + 1}, statements == 0
 		sql, remark := findSQL(directive, text, isFirst && len(src.comments) == 0)
 		if sql >= 0 {
 			remark = sql

@@ -104,6 +104,7 @@ func TestParse_mistakesInSQL(t *testing.T) {
 		"client A: SELECT " + strings.Repeat("(", 33):           "2:50: more than 32 brackets",
 		"client A: SELECT 1" + strings.Repeat("+1", 10_000):     "2:11: the statement is longer than 20,000 bytes",
 		"client A: SELECT 1\n   + $n":                           `3:6: unknown parameter "n", and no earlier step sets it`,
+		"client A: " + strings.Repeat("BEGIN;", 100_000):        "2:1: more than 50 statements",
 		"client A: SELECT $1":                                   "2:18: write a value, a $variable or a $parameter in place of $1",
 		"client A: SELECT $i":                                   "2:18: $i is the number of a group's member",
 		"client A: n = BEGIN":                                   "2:15: BEGIN has no result",

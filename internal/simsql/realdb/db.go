@@ -45,8 +45,8 @@ type DB struct {
 	changed  func(text string, s simsql.Session)
 
 	tables  []table                  // nil after a statement that may have changed them
-	answers map[string]simsql.Answer // of the observer, by query
-	current map[string]bool          // the queries that have been asked since the last commit
+	answers map[string]simsql.Answer // the observer's last ones, by query
+	version int64                    // counts the statements that may have committed
 
 	guarded bool // it has guardLock
 	unsure  []trace.Fact
@@ -64,7 +64,7 @@ func (s *Server) Open(ctx context.Context, cfg Config) (*DB, error) {
 	sc.used = true
 	return &DB{
 		scratch: sc, server: s, dialect: s.dialect, cfg: cfg, ctx: ctx, arrived: make(chan struct{}, 1),
-		answers: map[string]simsql.Answer{}, current: map[string]bool{}, changed: func(string, simsql.Session) {},
+		answers: map[string]simsql.Answer{}, changed: func(string, simsql.Session) {},
 	}, nil
 }
 
@@ -153,15 +153,15 @@ func (db *DB) Prepare(st simsql.Statement) error { return db.observe(st).Err }
 // Query implements simsql.Database. While a session has locked a table against reads, it repeats its last answer.
 func (db *DB) Query(st simsql.Statement) simsql.Answer {
 	key := fmt.Sprint(st.Text, st.Args)
-	if !db.current[key] {
-		a := db.observe(st)
-		if _, known := db.answers[key]; !known || !isTimeout(a.Err) {
-			db.answers[key] = a
-		}
-		db.current[key] = true
+	a := db.observe(st)
+	if _, known := db.answers[key]; !known || !isTimeout(a.Err) {
+		db.answers[key] = a
 	}
 	return db.answers[key]
 }
+
+// Version implements simsql.Database.
+func (db *DB) Version() int64 { return db.version }
 
 // View implements simsql.Engine.
 func (db *DB) View(query string) ([][]driver.Value, error) {

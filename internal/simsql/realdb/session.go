@@ -136,7 +136,7 @@ func (s *session) finish() {
 		s.configured = true
 	}
 	if wasOpen && control || !s.open || !ordinary.MatchString(outline) && !control {
-		if clear(db.current); s.configured {
+		if db.version++; s.configured {
 			db.tables = nil
 		}
 	}
@@ -225,7 +225,7 @@ func (s *session) Close() {
 		s.interrupt()
 	}
 	s.release()
-	clear(db.current)
+	db.version++ // it may have locked a table against reads
 	woken := db.settle(nil)
 	if undoes && db.failure == nil {
 		db.changed("rolled back: the connection is gone", s)

@@ -20,8 +20,17 @@ func (db *DB) Query(s simsql.Statement) simsql.Answer { return db.read(s, nil, d
 // Rows returns the committed rows of all tables, without the columns whose types the model lacks. It never fails.
 func (db *DB) Rows() ([]simsql.Row, error) { return db.rows(nil, db.commits), nil }
 
-// Rows returns the rows that the session sees.
-func (s *session) Rows() []simsql.Row { return s.db.rows(s.sees()) }
+// Version returns the number of commits.
+func (db *DB) Version() int64 { return db.commits }
+
+// Rows returns the rows that the session sees, unless it is sure to see the committed ones.
+func (s *session) Rows() (rows []simsql.Row, mayDiffer bool) {
+	tx, snapshot := s.sees()
+	if snapshot == s.db.commits && (tx == nil || len(tx.written) == 0) {
+		return nil, false
+	}
+	return s.db.rows(tx, snapshot), true
+}
 
 func (db *DB) rows(tx *transaction, snapshot int64) (out []simsql.Row) {
 	for _, name := range slices.Sorted(maps.Keys(db.tables)) {

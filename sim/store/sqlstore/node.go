@@ -65,6 +65,9 @@ type Node struct {
 	down   bool // its process is dead
 
 	clientOf map[Session]string // of closed connections too, whose locks a pooler may keep
+
+	own        ledger.Keys // the rules and rows of a scenario's own SQL
+	ownVersion int64       // of the data in own
 }
 
 // New puts a database behind the network. The engine's clock must be that of

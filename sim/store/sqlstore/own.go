@@ -129,6 +129,21 @@ func (n *Node) showOwn(keys ledger.Keys) error {
 		return nil
 	}
 	db := n.engine.(simsql.Database)
+	if n.own == nil || n.ownVersion != db.Version() {
+		if err := n.readOwn(db); err != nil {
+			return err
+		}
+	}
+	maps.Copy(keys, n.own)
+	return nil
+}
+
+func (n *Node) readOwn(db simsql.Database) error {
+	rows, err := db.Rows()
+	if err != nil {
+		return err
+	}
+	keys := n.keysOf(rows)
 	for _, r := range n.cfg.Rules {
 		value, err := ruleValue(db.Query(r.Query), r.Query.Text)
 		if err != nil {
@@ -136,9 +151,8 @@ func (n *Node) showOwn(keys ledger.Keys) error {
 		}
 		keys[r.Name] = trace.KeyChange{Store: n.Name(), Key: r.Name, Value: value, Use: trace.ObjectRule}
 	}
-	rows, err := db.Rows()
-	maps.Copy(keys, n.keysOf(rows))
-	return err
+	n.own, n.ownVersion = keys, db.Version()
+	return nil
 }
 
 // ruleValue returns the number that a rule's query has answered.
@@ -197,12 +211,16 @@ const maxSeen = 10
 
 // seesOwn describes how a session's rows differ from the committed ones, if its engine knows.
 func (n *Node) seesOwn(s Session) string {
-	reader, ok := s.(interface{ Rows() []simsql.Row })
+	reader, ok := s.(interface{ Rows() ([]simsql.Row, bool) })
 	if !ok {
 		return ""
 	}
+	rows, mayDiffer := reader.Rows()
+	if !mayDiffer {
+		return ""
+	}
 	var parts, missing []string
-	seen := n.keysOf(reader.Rows())
+	seen := n.keysOf(rows)
 	for name, row := range seen {
 		if committed, exists := n.keys[name]; !exists || committed.Value != row.Value {
 			parts = append(parts, name+"="+row.Value)
