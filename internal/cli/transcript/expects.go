@@ -1,6 +1,8 @@
 package transcript
 
 import (
+	"slices"
+
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -54,7 +56,8 @@ func (t *transcript) expectation(o runner.Outcome) string {
 	return text
 }
 
-// notices prints the run's notices, unless a lesson narrates it. It reports whether there were any.
+// notices prints the run's notices, unless a lesson narrates it. It reports whether any of them casts
+// doubt on this run, rather than on the next.
 func (t *transcript) notices() bool {
 	if narrated := t.opts.Lesson != nil && !isChanged(t.r); narrated {
 		return false
@@ -63,7 +66,7 @@ func (t *transcript) notices() bool {
 	for _, n := range notices {
 		t.print("Notice: %s", "注意：%s", n.In(string(t.opts.Lang)))
 	}
-	return len(notices) > 0
+	return slices.ContainsFunc(notices, func(n trace.Fact) bool { return n.ID() != "may-not-repeat" })
 }
 
 // invariants sums up a run for which the file gives no verdict.

@@ -41,7 +41,10 @@ func rowsHeadline(m moment) Headline {
 		})
 	}
 	if len(holders) == 0 {
-		h.Sides = []Side{noHolderSide(m)}
+		h.Sides = []Side{{Tone: ToneTruth, Label: i18n.New("locked rows", "被锁住的行"), Value: i18n.New("none", "无")}}
+	}
+	if len(holders) == 0 && m.timeline.OwnSQL {
+		h.Ask, h.Sides = i18n.New("Who waits for whom?", "谁在等谁？"), []Side{ownSQLSide(m)}
 	}
 	if len(waiters) > 0 {
 		h.Sides = append(h.Sides, Side{
@@ -55,19 +58,22 @@ func rowsHeadline(m moment) Headline {
 	return h
 }
 
-// noHolderSide says that no row is locked. A real database does not report its locked rows, so for a
-// scenario's own SQL it names the open transactions instead.
-func noHolderSide(m moment) Side {
-	side := Side{Tone: ToneTruth, Label: i18n.New("locked rows", "被锁住的行"), Value: i18n.New("none", "无")}
-	if !m.timeline.OwnSQL {
-		return side
+// ownSQLSide names those for whom others wait, or else the open transactions. It claims nothing about rows,
+// because a real database does not report which are locked.
+func ownSQLSide(m moment) Side {
+	side := Side{Tone: ToneTruth, Label: i18n.New("open transactions", "未结束的事务"), Value: i18n.New("none", "无")}
+	var names []string
+	for _, s := range m.sessions {
+		side.Label, side.Value = i18n.New("waited for", "被等待的"), i18n.New("unknown", "未知")
+		names = append(names, slicex.Filter(s.For, func(name string) bool { return name != trace.AndMore })...)
 	}
-	var busy []string
-	for _, s := range m.world.Sessions {
-		busy = append(busy, s.Actor)
+	if len(m.sessions) == 0 {
+		for _, s := range m.world.Sessions {
+			names = append(names, s.Name)
+		}
 	}
-	if side.Label = i18n.New("open transactions", "未结束的事务"); len(busy) > 0 {
-		side.Value = who(slices.Compact(slices.SortedFunc(slices.Values(busy), m.timeline.CompareActors)))
+	if len(names) > 0 {
+		side.Value = who(slices.Compact(slices.Sorted(slices.Values(names))))
 	}
 	return side
 }

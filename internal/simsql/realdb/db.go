@@ -1,7 +1,6 @@
 package realdb
 
 import (
-	"cmp"
 	"context"
 	"database/sql/driver"
 	"errors"
@@ -72,7 +71,7 @@ func (s *Server) Open(ctx context.Context, cfg Config) (*DB, error) {
 func (db *DB) ok(err error) bool {
 	if err != nil && db.failure == nil {
 		if _, refused := errors.AsType[*simsql.Refusal](err); !refused {
-			err = cmp.Or(db.ctx.Err(), db.server.fail(err))
+			err = db.server.fail(db.ctx, err)
 		}
 		db.failure = err
 		db.cfg.Fail(err)
@@ -134,7 +133,7 @@ func (db *DB) observe(st simsql.Statement) (a simsql.Answer) {
 	}
 	db.noteVolatile(st)
 	db.cfg.Outside(func() { a = db.observer.ask(db.ctx, st) })
-	if errors.Is(a.Err, context.DeadlineExceeded) && db.ctx.Err() == nil {
+	if errors.Is(a.Err, context.DeadlineExceeded) && ended(db.ctx) == nil {
 		a.Err = simsql.Locate(st, tooSlow())
 	}
 	if state(a.Err) == "" && !db.ok(a.Err) {

@@ -88,7 +88,7 @@ func (s *Server) open(ctx context.Context, database string) (*link, error) {
 func (s *Server) connect(ctx context.Context, database string) (*link, error) {
 	l, err := s.open(ctx, database)
 	if err != nil {
-		return nil, s.fail(err)
+		return nil, s.fail(ctx, err)
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -94,8 +94,10 @@ func mysqlDialer(a lock.Address, _ string) (dialer, error) {
 	base.Params = map[string]string{"autocommit": "1", "completion_type": "0", "innodb_lock_wait_timeout": "50"}
 	var errHost error
 	base.Addr, errHost = a.HostPort("3306")
-	_, errTLS := mysql.NewConnector(base)
-	if err := cmp.Or(errHost, a.Params.Err(), errTLS); err != nil {
+	if _, err := mysql.NewConnector(base); err != nil && errHost == nil {
+		return nil, errors.New("tls must be true, false, preferred or skip-verify")
+	}
+	if err := cmp.Or(errHost, a.Params.Err()); err != nil {
 		return nil, aboutURL(a.Redact(err))
 	}
 	return func(ctx context.Context, database string) (conn, error) {

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	_ "github.com/go-sql-driver/mysql"
 	_ "github.com/jackc/pgx/v5/stdlib"
@@ -116,6 +117,7 @@ func testServer(t *testing.T, s server) {
 		"rights":    testRights,
 		"leftovers": testLeftovers,
 		"search":    testSearch,
+		"deadline":  testDeadline,
 		"closed":    testClosedDuringSearch,
 	} {
 		t.Run(name, func(t *testing.T) { test(t, s) })
@@ -211,6 +213,20 @@ func testSearch(t *testing.T, s server) {
 	}
 	if text := report.Wrapped("en", 200); report.Tried.Unjudged > 0 || !strings.Contains(text, "may not repeat") {
 		t.Errorf("got:\n%s", text)
+	}
+}
+
+// The end of a search's budget must not make the server useless for the replays that follow.
+func testDeadline(t *testing.T, s server) {
+	ctx, _ := connect(t, s.url)
+	slow := map[string]string{"postgres": "pg_sleep(2)", "mysql": "SLEEP(2)"}[s.store]
+	limited, cancel := context.WithTimeout(ctx, 100*time.Millisecond)
+	defer cancel()
+	if _, err := settings(t, "store "+s.store+"\nclient A: SELECT "+slow).Run(limited); !errors.Is(err, context.DeadlineExceeded) {
+		t.Errorf("got %v", err)
+	}
+	if _, err := settings(t, "store "+s.store+twoWoken).Run(ctx); err != nil {
+		t.Error(err)
 	}
 }
 

@@ -58,11 +58,12 @@ func (s *Server) borrow(ctx context.Context) (*scratch, error) {
 	s.mu.Unlock()
 	if sc != nil && sc.used {
 		wipe := slicex.Map(s.dialect.wipe, func(text string) string { return strings.ReplaceAll(text, "@", sc.name) })
-		if _, err := sc.observer.run(ctx, wipe...); state(err) != "" { // before version 15, "public" belongs to PostgreSQL
+		_, err := sc.observer.run(context.WithoutCancel(ctx), wipe...)
+		if state(err) != "" { // before version 15, "public" belongs to PostgreSQL
 			s.discard(sc)
 			sc = nil
 		} else if err != nil {
-			return nil, s.fail(err)
+			return nil, s.fail(context.WithoutCancel(ctx), err)
 		}
 	}
 	if sc != nil {
@@ -70,7 +71,7 @@ func (s *Server) borrow(ctx context.Context) (*scratch, error) {
 	}
 	sc, err := s.create(ctx)
 	if err != nil {
-		return nil, s.fail(err)
+		return nil, s.fail(ctx, err)
 	}
 	return sc, nil
 }

@@ -100,7 +100,7 @@ func (s *Server) start(ctx context.Context) (err error) {
 	}
 	about, err := s.admin.run(ctx, fmt.Sprintf(s.dialect.introduce, s.owner))
 	if err != nil {
-		return s.fail(err)
+		return s.fail(ctx, err)
 	}
 	if s.user = s.dialect.grantee(fmt.Sprint(about[0][0])); strings.Contains(fmt.Sprint(about[0][1]), "MariaDB") {
 		s.dialect = &mariaDB
@@ -110,7 +110,7 @@ func (s *Server) start(ctx context.Context) (err error) {
 	}
 	left, err := s.admin.run(ctx, s.dialect.leftovers)
 	if err != nil {
-		return s.fail(err)
+		return s.fail(ctx, err)
 	}
 	for _, row := range left {
 		s.left = append(s.left, fmt.Sprint(row[0]))
@@ -128,7 +128,7 @@ func (s *Server) start(ctx context.Context) (err error) {
 		return fmt.Errorf("%w's user lacks a right, which an administrator can grant: %s;", ErrServer, strings.Join(grants, "; "))
 	}
 	if err := errors.Join(errCreate, errWaits); err != nil {
-		return s.fail(err)
+		return s.fail(ctx, err)
 	}
 	s.giveBack(first)
 	return nil
@@ -154,17 +154,26 @@ func (s *Server) drops(names []string) string {
 	return strings.Join(statements, " ")
 }
 
-// fail returns a short error for a server that has not answered, and gives the server up.
-func (s *Server) fail(cause error) error {
+// fail returns a short error for a server that has not answered, and gives the server up. If ctx has ended,
+// only its run is over.
+func (s *Server) fail(ctx context.Context, cause error) error {
+	if err := ended(ctx); err != nil {
+		return err
+	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if errors.Is(cause, context.Canceled) && s.failure == nil {
-		return context.Canceled // only that run is over
-	}
 	if s.failure == nil {
 		s.failure = s.describe(cause)
 	}
 	return s.failure
+}
+
+// ended is like ctx.Err. A socket can notice a deadline before the context does.
+func ended(ctx context.Context) error {
+	if deadline, ok := ctx.Deadline(); ok && !time.Now().Before(deadline) {
+		<-ctx.Done()
+	}
+	return ctx.Err()
 }
 
 func (s *Server) describe(cause error) error {

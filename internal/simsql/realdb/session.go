@@ -73,6 +73,10 @@ var (
 // Do implements simsql.Session. Once the run has failed, it answers nothing.
 func (s *session) Do(st simsql.Statement, done func(simsql.Answer)) {
 	db := s.db
+	if !slices.Contains(db.sessions, s) { // its link may serve another session by now
+		done(simsql.Answer{Err: errors.New("the connection is closed"), Last: true})
+		return
+	}
 	db.guard(sqltext.Outline(st.Text))
 	db.noteVolatile(st)
 	mayBlock := func(o *session) bool { return o != s && (o.open || o.configured || o.request != nil) }

@@ -56,7 +56,7 @@ func (w *wait) take() {
 	if w.gap != nil {
 		tx.lockGap(*w.gap)
 	}
-	if l.removed || l.exclusive == tx {
+	if w.isMoot() || l.exclusive == tx {
 		return
 	}
 	if !slices.Contains(l.shared, tx) {

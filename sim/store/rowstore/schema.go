@@ -253,7 +253,7 @@ func (p *parser) characters() bool {
 		return false
 	}
 	p.take("=")
-	if t := p.token(); p.db.cfg.Exact && !strings.HasPrefix(strings.ToLower(t.Text), "utf8") {
+	if t := p.token(); p.db.cfg.Exact && !strings.HasPrefix(strings.ToLower(strings.Trim(t.Text, "'`")), "utf8") {
 		unsupported(t.At, "the character set of %s", t.Text)
 	}
 	return true

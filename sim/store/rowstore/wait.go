@@ -58,7 +58,12 @@ func (db *DB) anyHolder(w *wait, matches func(*transaction) bool) bool {
 	case w.index != nil:
 		return slices.ContainsFunc(db.open, func(tx *transaction) bool { return tx.hasGap(w.index, w.key, false) && other(tx) })
 	}
-	return !w.lock.removed && (other(w.lock.exclusive) || !w.shared && slices.ContainsFunc(w.lock.shared, other))
+	return other(w.lock.exclusive) || !w.shared && slices.ContainsFunc(w.lock.shared, other)
+}
+
+// isMoot reports whether the lock is of no use any longer: its entry is gone, or PostgreSQL will refuse its row.
+func (w *wait) isMoot() bool {
+	return w.lock != nil && (w.lock.removed || !w.running.db.innodb() && w.running.overtaken(w.lock.row))
 }
 
 // queuesBehind reports whether w has to let an earlier wait go first. A transaction that shares
@@ -68,7 +73,7 @@ func (w *wait) queuesBehind(earlier *wait) bool {
 	if l == nil {
 		return w.index != nil && earlier.gap != nil && earlier.gap.contains(w.index, w.key)
 	}
-	if earlier.lock != l || l.removed || l.exclusive == tx {
+	if earlier.lock != l || l.exclusive == tx {
 		return false
 	}
 	if slices.Contains(l.shared, tx) {
@@ -79,6 +84,9 @@ func (w *wait) queuesBehind(earlier *wait) bool {
 
 // anyBlocker is like anyHolder, and also tries the earlier waiters.
 func (db *DB) anyBlocker(w *wait, matches func(*transaction) bool) bool {
+	if w.isMoot() {
+		return false
+	}
 	if db.anyHolder(w, matches) {
 		return true
 	}

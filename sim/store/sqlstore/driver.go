@@ -95,6 +95,7 @@ type conn struct {
 	clk      clock.Clock
 	done     clock.Event // of the statement under way
 	broken   bool
+	orphaned bool                // the client is gone, but its statement still waits
 	pending  *network.Request    // waits at the server
 	recorded trace.SessionChange // as last recorded
 	onEnd    func()              // called when the server ends the session; may be called twice

@@ -135,6 +135,9 @@ func (n *Node) execute(c *conn, r *network.Request, s Statement, w *writing, rec
 		c.noteDeadline()
 		n.rec.Add(e)
 		c.link.Answer(r, e.Reply, func() { receive(a) })
+		if k := n.net.Kernel(); c.orphaned {
+			k.At(k.Now(), func() { n.hangUp(c) })
+		}
 	})
 	if c.pending != nil {
 		r.Op.HeldFor = trace.ObjectTransaction // unless the engine says more
@@ -156,6 +159,9 @@ func (w *writing) note(e *trace.Event, s Statement, a Answer) {
 
 // hangUp ends the session of a connection that is gone.
 func (n *Node) hangUp(c *conn) {
+	if c.orphaned = n.cfg.OwnSQL && c.pending != nil && !watchesClient(c.session); c.orphaned {
+		return // a server notices only when it sends the answer
+	}
 	c.session.Close()
 	c.onEnd()
 	if c.pending != nil && n.cfg.Locks == nil {

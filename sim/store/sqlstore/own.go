@@ -238,3 +238,9 @@ func (n *Node) seesOwn(s Session) string {
 	}
 	return strings.Join(parts, ", ")
 }
+
+// watchesClient reports whether a statement that waits would notice the end of its connection, as only GET_LOCK does.
+func watchesClient(s Session) bool {
+	_, waits := simsql.Facts(s.(Observed).State())
+	return waits == simsql.OwnLock(true)
+}
