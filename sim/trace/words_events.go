@@ -167,7 +167,7 @@ var eventWords = []wording{
 	fact("may-not-repeat", "the run may not repeat: {1}", "这次运行的结果未必能重现：{1}").orShort("may not repeat", "未必能重现").
 		orSentence("The run may not repeat: {1}.", "这次运行的结果未必能重现：{1}。"),
 	fact("whole-database", "the model of a lock table makes {1} wait for any open transaction; InnoDB would wait only for the same row",
-		"锁表的模型让 {1} 等待任何未结束的事务；真实的 InnoDB 只在争用同一行时才等待").orShort("the model's wait", "模型造成的等待"),
+		"锁记录表的模型让 {1} 等待任何未结束的事务；真实的 InnoDB 只在争用同一行时才等待").orShort("the model's wait", "模型造成的等待"),
 	fact("session-blocked", "{1} waits for {2}", "{1} 在等待 {2}").orShort("{1} waits", "{1} 等待"),
 	fact("session-waits", "{1} waits for {2}, behind {3}", "{1} 在等待 {2}，排在 {3} 之后").orShort("{1} waits", "{1} 等待").
 		orSentence("{1} has to wait for {2}, behind {3}.", "{1} 排在 {3} 之后，阻塞等待 {2}。"),

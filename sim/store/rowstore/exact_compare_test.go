@@ -60,7 +60,6 @@ type player struct {
 	model // for its clock, sessions and answers
 	db    simsql.Database
 	err   error
-	raced bool
 }
 
 func (p *player) prepare(schema []string) {
@@ -148,11 +147,11 @@ func newScript(kind dialect.Kind, n int) *script {
 }
 
 // replay returns a server's results up to the first that differs from the model's.
-func (s *script) replay(t *testing.T, server *realdb.Server) (results []string, raced bool) {
+func (s *script) replay(t *testing.T, server *realdb.Server) (results []string) {
 	p := &player{}
 	db, err := server.Open(t.Context(), realdb.Config{
 		Isolation: s.level, After: p.after, Outside: func(f func()) { f() },
-		Fail: func(err error) { p.err = err }, Unsure: func(trace.Fact) { p.raced = true },
+		Fail: func(err error) { p.err = err }, Unsure: func(trace.Fact) {},
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -171,7 +170,7 @@ func (s *script) replay(t *testing.T, server *realdb.Server) (results []string, 
 	if p.err != nil {
 		t.Fatalf("%v\n%s", p.err, s.report(results))
 	}
-	return results, p.raced
+	return results
 }
 
 func (s *script) report(results []string) string {
@@ -192,13 +191,12 @@ const (
 	agrees      = "agree"
 	otherVictim = "agree up to a deadlock's victim"
 	notRepeated = "do not repeat on the server"
-	afterRace   = "differ after a race"
 	refused     = "are refused"
 	wrong       = "are wrong"
 )
 
-// replays is how often a server may try to give the model's results, if it has given others.
-const replays = 20
+// replays is how often a server has to repeat other results than the model's. A race can have one winner for long.
+const replays = 100
 
 func (s *script) judge(t *testing.T, server *realdb.Server) string {
 	if _, ok := errors.AsType[*simsql.Refusal](s.refusal); ok {
@@ -206,7 +204,7 @@ func (s *script) judge(t *testing.T, server *realdb.Server) string {
 	} else if s.refusal != nil {
 		t.Fatalf("%v\n%s", s.refusal, s.report(s.results))
 	}
-	results, raced := s.replay(t, server)
+	results := s.replay(t, server)
 	last := len(results) - 1
 	switch {
 	case slices.Equal(results, s.results):
@@ -215,13 +213,9 @@ func (s *script) judge(t *testing.T, server *realdb.Server) string {
 		return otherVictim
 	}
 	for range replays {
-		if again, _ := s.replay(t, server); !slices.Equal(again, results) {
+		if !slices.Equal(s.replay(t, server), results) {
 			return notRepeated
 		}
-	}
-	if raced { // such a race can have the same winner for a long time
-		t.Logf("after two statements were woken at once:\n%s", s.report(results))
-		return afterRace
 	}
 	t.Errorf("the server disagrees:\n%s", s.report(results))
 	return wrong

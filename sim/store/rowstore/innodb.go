@@ -76,8 +76,8 @@ func (s *scan) walk(prefix []driver.Value) {
 		if locksGaps && (!s.unique || e.deleted && !primary) {
 			before = new(s.own(ix.gapBefore(e.key)))
 		}
-		s.read(e, before)
-		if s.unique && !e.lock.removed && (!e.deleted || primary && !e.isGhost()) {
+		exists := s.read(e, before)
+		if s.unique && (exists || primary && !e.lock.removed && !e.isGhost()) {
 			return
 		}
 	}
@@ -94,12 +94,13 @@ func (s *scan) own(g gap) gap {
 
 // read locks an entry and its row, and visits the row if it matches. At READ COMMITTED it unlocks any
 // other row again, unless it had to wait for it, or is a SELECT that has looked the row up by a unique key.
-func (s *scan) read(e *entry, before *gap) {
+// It reports whether the entry had a row.
+func (s *scan) read(e *entry, before *gap) (exists bool) {
 	if s.skips(e) {
 		if before != nil {
 			s.tx.lockGap(*before)
 		}
-		return
+		return true
 	}
 	mark, had := len(s.tx.locks), e.lock.exclusive == s.tx
 	waited := s.lock(e.lock, false, before)
@@ -107,7 +108,7 @@ func (s *scan) read(e *entry, before *gap) {
 		s.passGhost(s.index, e, true)
 	}
 	if e.lock.removed || e.deleted {
-		return
+		return false
 	}
 	waitedForRow := s.lock(&e.row.lock, false, nil)
 	keeps := waited || waitedForRow || s.unique && s.st.verb == "SELECT"
@@ -119,6 +120,7 @@ func (s *scan) read(e *entry, before *gap) {
 			e.lock.exclusive = nil
 		}
 	}
+	return true
 }
 
 // skips reports whether the scan passes a locked row without waiting: with SKIP LOCKED, and in an UPDATE at

@@ -71,9 +71,14 @@ func (r *running) idOnInnoDB(own driver.Value, ids *reservation) driver.Value {
 		r.doubt("it gives an id to some of its rows, and not to others")
 	}
 	if ids.given = isTrue(own); ids.given {
+		id, _ := own.(int64)
+		t.highestOwnID = max(t.highestOwnID, id)
 		return own
 	}
 	if ids.last == 0 {
+		if t.highestOwnID == t.lastID+1 {
+			r.doubt("MySQL may skip the next id, which an unsuccessful INSERT has named")
+		}
 		ids.last, t.lastID = t.lastID, t.lastID+int64(len(r.st.rows))
 	}
 	ids.last++
