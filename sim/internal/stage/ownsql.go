@@ -1,18 +1,17 @@
 package stage
 
 import (
+	"cmp"
 	"context"
 	"database/sql/driver"
+	"errors"
+	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/go-sql-driver/mysql"
 	"github.com/jackc/pgx/v5/pgconn"
-
-	"cmp"
-	"errors"
-	"fmt"
-	"slices"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/internal/base/verbs"
