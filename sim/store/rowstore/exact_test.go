@@ -18,6 +18,7 @@ func newExact(t testing.TB, kind dialect.Kind) *player {
 	p.prepare([]string{
 		"CREATE TABLE t (id INT PRIMARY KEY, n SMALLINT NOT NULL DEFAULT 0, s VARCHAR(5), at TIMESTAMP DEFAULT CURRENT_TIMESTAMP)",
 		"INSERT INTO t (id, s) VALUES (1, 'paid'), (2, 'New')",
+		"CREATE TABLE names (id INT PRIMARY KEY, u INT UNIQUE)", "INSERT INTO names VALUES (2, 2), (4, 4)",
 	})
 	if p.err != nil {
 		t.Fatal(p.err)
@@ -60,6 +61,7 @@ func TestExact_refusals(t *testing.T) {
 		{innodb, "BEGIN; ^SELECT 1 FROM t WHERE id = NULL", "takes no snapshot"},
 		{innodb, "BEGIN; UPDATE t SET n = 1 WHERE id > 1; B ^INSERT INTO t (id) VALUES (0)", "the index that MySQL chooses"},
 		{innodb, "DELETE FROM t WHERE id = 1; BEGIN; DELETE FROM t WHERE id = 1; B ^DELETE FROM t WHERE id = 1", "purged"},
+		{innodb, "BEGIN; UPDATE names SET u = 2 WHERE id = 4; B ^INSERT INTO names VALUES (5, 4)", "a failed statement"},
 		{innodb, "^INSERT INTO t (id) VALUES (3)" + manyRows(), "more than 1,000 rows"},
 	} {
 		p, offset := newExact(t, c.kind), 0

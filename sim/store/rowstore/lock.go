@@ -12,6 +12,7 @@ type lock struct {
 	exclusive *transaction
 	shared    []*transaction // InnoDB: transactions whose INSERT has looked at it for a duplicate
 	removed   bool           // its entry was rolled back, so nobody waits for it any longer
+	undoneBy  *transaction   // InnoDB: has undone a change of the entry, which frees a lock that was only implicit
 }
 
 // name describes a row by its first column, which usually identifies it.
@@ -35,6 +36,9 @@ func (r *running) lock(l *lock, shared bool, g *gap) (waited bool) {
 	w.gap = g
 	if r.st.lock == lockNoWait && r.db.blocked(w) {
 		r.fail(lockedNow)
+	}
+	if l.exclusive != nil && l.exclusive == l.undoneBy && l.exclusive != r.tx {
+		r.doubt("whether it waits depends on whether a failed statement has kept its lock in an index")
 	}
 	queued := func(o *wait) bool { return o.lock == l && !o.shared }
 	if shared && l.exclusive != r.tx && slices.Contains(l.shared, l.exclusive) && slices.ContainsFunc(r.db.waits, queued) {

@@ -200,7 +200,6 @@ func (r *running) addEntry(ix *index, key []driver.Value, n *row) {
 
 // markEntry deletes an entry, or takes that back.
 func (r *running) markEntry(ix *index, e *entry, deleted bool) {
-	t := r.st.table
 	if r.db.innodb() {
 		r.lock(e.lock, false, nil)
 	}
@@ -211,8 +210,8 @@ func (r *running) markEntry(ix *index, e *entry, deleted bool) {
 		if *e = before; e.isGhost() {
 			r.db.inherit(ix, e, false)
 			r.tx.mayLockGap(ix.gapBefore(e.key))
-		} else if r.tx.level == readCommitted && r.db.cfg.Exact && r.db.innodb() { // the server may drop the lock
-			t.vague = r.tx
+		} else if !e.lock.isOfRow() {
+			e.lock.undoneBy = r.tx
 		}
 	})
 }
