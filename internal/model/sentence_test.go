@@ -45,6 +45,21 @@ func told(tl *timeline.Timeline, lang i18n.Lang) (texts []string) {
 	return texts
 }
 
+func TestOf_requestThatHasArrived(t *testing.T) {
+	sc, err := script.Parse("a.scn", []byte(`store mysql
+client A: SELECT GET_LOCK('job', 10); work 2s
+client B: at 10ms SELECT GET_LOCK('job', 10)
+fault crash B at 1s
+`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	texts := told(run(t, sc, ""), i18n.English)
+	if want := "B's request waits in MySQL no longer, and gets no answer."; !slices.Contains(texts, want) {
+		t.Errorf("%q is not among %q", want, texts)
+	}
+}
+
 func TestOf_decisiveSteps(t *testing.T) {
 	for _, c := range []struct{ id, variant, en, zh string }{
 		{"fencing/01", "plain-resource", "The price accepts A's write, although B has written since. Its value is now 80.", "B 已经写入，price 却仍接受了 A 迟到的写入。现在的值是 80。"},

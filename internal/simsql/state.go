@@ -61,5 +61,9 @@ func OwnLock(onMySQL bool) trace.Fact {
 // later ones.
 const MaxFor = 20
 
-// IdleSession is the text of sqlstore.Spontaneous for a session that timed out between transactions.
-const IdleSession = "locks freed: the session was idle for too long"
+// These texts of sqlstore.Spontaneous say why a session has ended.
+const (
+	RolledBack  = "rolled back: the connection is gone"
+	LocksFreed  = "locks freed: the connection is gone"            // between transactions
+	IdleSession = "locks freed: the session was idle for too long" // between transactions
+)

@@ -27,6 +27,7 @@ type capabilities struct {
 	opaque          bool // no key shows its owner
 	endless         bool // it outlasts a crashed holder by more than any story
 	connectionBound bool // it ends with its connection
+	locksInSQL      bool // it is whatever the scenario's own SQL takes
 
 	ownTTL time.Duration // 0 if it follows the scenario's
 	keyTTL time.Duration // of its key in the store; 0 if that has none
@@ -39,7 +40,11 @@ type capabilities struct {
 // those that package libhost has measured.
 func probed(s runner.Settings) capabilities {
 	if s.Lock == nil || s.Lock.Library == nil {
-		return capabilities{connectionBound: s.Scenario != nil && endsWithConnection(s)}
+		if s.Scenario == nil {
+			return capabilities{}
+		}
+		inSQL := locksInSQL(s)
+		return capabilities{connectionBound: inSQL || endsWithConnection(paramsOf(s)["kind"]), locksInSQL: inSQL}
 	}
 	l := s.Lock.Library
 	return capabilities{
@@ -50,12 +55,15 @@ func probed(s runner.Settings) capabilities {
 	}
 }
 
-// endsWithConnection reports whether the lock is a database's own: one of ours, or whatever the scenario's SQL takes.
-func endsWithConnection(s runner.Settings) bool {
+func endsWithConnection(kind string) bool {
+	return ReferenceOf(kind) == "rowlock" || ReferenceOf(kind) == "sessionlock"
+}
+
+// locksInSQL reports whether a scenario has no lock but whatever its own SQL takes.
+func locksInSQL(s runner.Settings) bool {
 	params := paramsOf(s)
-	ownSQL, _ := s.Scenario.SQLStoreOf(variantOf(s).Name.Text, params) // the settings are checked
-	reference := ReferenceOf(params["kind"])
-	return reference == "rowlock" || reference == "sessionlock" || ownSQL != "" && ownSQL == s.Scenario.StoreOf(params)
+	store, _ := s.Scenario.SQLStoreOf(variantOf(s).Name.Text, params) // the settings are checked
+	return store != "" && store == s.Scenario.StoreOf(params)
 }
 
 // lasts reports whether a hold can be longer than the TTL.

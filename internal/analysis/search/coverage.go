@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/sim/check"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/story"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -32,6 +33,7 @@ type Coverage struct {
 	// These describe the first story of their kind. They keep nobody out, so they get no verdict.
 	strayActivity, spent i18n.Text
 
+	rules  bool       // the scenario has invariants of its own
 	unsure trace.Fact // the first reason why a run on a real database may not repeat
 }
 
@@ -47,7 +49,8 @@ func newCoverage(w *Workload) Coverage {
 // add notes what a run has reached.
 func (c *Coverage) add(w *Workload, o Outcome) {
 	for _, name := range o.Trace.Header().Checks {
-		c.invariants[name] = true
+		_, builtIn := check.Find(name)
+		c.invariants[name], c.rules = true, c.rules || !builtIn
 	}
 	for _, d := range o.Story.Deviations {
 		c.classes[d.Class] = true

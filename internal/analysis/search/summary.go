@@ -146,6 +146,10 @@ func (l *textList) addIf(condition bool, text i18n.Text) {
 
 func (r *Report) harmsLookedFor() (out textList) {
 	c := r.Coverage
+	out.addIf(c.rules, i18n.New("breaks of your rules", "违反你的规则"))
+	if r.can.locksInSQL { // no invariant knows who holds such a lock
+		return out
+	}
 	out.addIf(c.invariants["mutual-exclusion"], i18n.New("two holders at once", "同时有两个持有者"))
 	out.addIf(c.invariants["only-owner-releases"], i18n.New("releases of another's lock", "误删别人的锁"))
 	out.addIf(c.invariants["eventual-release"], i18n.New("stuck locks", "锁不释放"))
@@ -166,6 +170,7 @@ func (r *Report) unchecked(full bool) (out textList) {
 	out.addIf(r.faultsLeftOut, i18n.New("the scenario's own faults", "场景原有的故障"))
 	out.addIf(r.can.opaque,
 		i18n.New("wrong releases and stuck locks (no key shows the owner)", "误删锁和锁不释放（从 key 上看不出持有者）"))
+	out.addIf(r.can.locksInSQL, i18n.New("who holds a lock that is written in SQL, and for how long", "用 SQL 写的锁由谁持有、持有多久"))
 	failed, refused := r.Tried.Unjudged-r.Tried.Refused, r.Tried.Refused
 	out.addIf(failed > 0, i18n.Sprintf("stories that ended in an error (%v)", "运行出错的 %v 个场景", i18n.Count(failed)))
 	out.addIf(refused > 0 && r.OnServer, i18n.Sprintf("stories whose SQL was refused (%v)", "SQL 被拒绝的 %v 个场景", i18n.Count(refused)))

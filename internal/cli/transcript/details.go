@@ -44,6 +44,8 @@ func (t *transcript) change(c trace.KeyChange) string {
 	case c.Expires == 0 && c.Session != "":
 		return t.format("%s: %s = %s, as long as the session of %s",
 			"%s：%s = %s，绑定 %s 的会话", c.Store, c.Key, value, c.Session)
+	case c.Expires == 0 && c.Use == trace.ObjectData && c.Table != "":
+		return t.format("%s: %s = %s", "%s：%s = %s", c.Store, c.Key, value)
 	case c.Expires == 0:
 		return t.format("%s: %s = %s, which does not expire", "%s：%s = %s，永不过期", c.Store, c.Key, value)
 	}

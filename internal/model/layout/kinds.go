@@ -48,7 +48,7 @@ var Meanings = []Meaning{
 	mean(KindLock, "This line is the lock. It goes to the row of its owner.", "这条线表示锁，画在哪一行，就是谁持有。"),
 	mean(KindBelief, "This bar: while WHO believes it has the lock.", "色条：WHO 以为自己持有锁的时段。"),
 	mean(KindMistake, "Hatching: WHO wrongly thinks it has the lock.", "斜线：WHO 以为自己持有锁，其实没有。"),
-	mean(KindOverdue, "Shading: WHO's time is up, but it is not done.", "阴影：WHO 持锁已超时，业务还没执行完。"),
+	mean(KindOverdue, "Shading: WHO's turn is over, but it is not done.", "阴影：WHO 持锁已结束，业务还没执行完。"),
 	mean(KindWait, "Dots: WHO waits.", "点线：WHO 在等待。"),
 	mean(KindRequest, "An arrow is a request.", "箭头表示请求。"),
 	mean(KindGauge, "This gauge is the TENURE that is left.", "这一条表示TENURE的剩余过期时间。"),

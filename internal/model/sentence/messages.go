@@ -101,9 +101,24 @@ func (b *builder) lose() {
 		b.say("A message from %s to %s is stuck behind an earlier one that was lost.", "%s 发给 %s 的消息被前面丢失的消息堵住了。", from, to)
 	case len(args) > 0 && args[0].ID() == "answer":
 		b.say("The reply from %s is lost, so %s cannot tell whether its request was executed.", "%s 的响应丢了，%s 无法确定请求有没有执行。", from, to)
+	case b.hasWaited():
+		b.say("%s's request waits in %s no longer, and gets no answer.", "%s 的请求不再在 %s 中等待，也不会有响应。", from, to)
 	case len(args) > 0 && args[0].ID() == "request":
 		b.say("%s's request is lost on its way to %s.", "%s 的请求在发往 %s 的途中丢了。", from, to)
 	default:
 		b.say("A message from %s is lost on its way to %s.", "%s 的消息在发往 %s 的途中丢了。", from, to)
 	}
+}
+
+// hasWaited reports whether the step's request has arrived earlier, and was made to wait.
+func (b *builder) hasWaited() bool {
+	for step := b.e.Step - 1; step > 0; step-- {
+		switch e := b.Trace.Event(step); {
+		case e.Msg == b.e.Msg && e.Kind == trace.KindSend:
+			return false
+		case e.Hold != nil && e.Hold.Msg == b.e.Msg:
+			return true
+		}
+	}
+	return false
 }

@@ -224,15 +224,19 @@ func (s *session) Close() {
 	if !slices.Contains(db.sessions, s) {
 		return
 	}
-	undoes := s.open || s.request != nil
+	why := ""
 	if s.request != nil {
+		why = simsql.LocksFreed
 		s.interrupt()
+	}
+	if s.open {
+		why = simsql.RolledBack
 	}
 	s.release()
 	db.version++ // it may have locked a table against reads
 	woken := db.settle(nil)
-	if undoes && db.failure == nil {
-		db.changed("rolled back: the connection is gone", s)
+	if why != "" && db.failure == nil {
+		db.changed(why, s)
 	}
 	db.deliver(nil, woken)
 }

@@ -44,7 +44,13 @@ func (s *session) Do(st simsql.Statement, done func(simsql.Answer)) {
 func (s *session) sent(w *wait) bool { return w.running.session == s }
 
 // Close implements sqlstore.Session.
-func (s *session) Close() { s.end("rolled back: the connection is gone") }
+func (s *session) Close() {
+	if s.tx == nil && s.db.cfg.Exact {
+		s.end(simsql.LocksFreed)
+	} else {
+		s.end(simsql.RolledBack)
+	}
+}
 
 // end closes the session, and says why if that undoes something.
 func (s *session) end(why string) {

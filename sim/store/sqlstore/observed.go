@@ -37,7 +37,7 @@ func (n *Node) sessionEnded(text string, s Session) {
 	switch {
 	case text == IdleSession:
 		e.Fact = trace.NewFact("session-idle", c.name)
-	case c.recorded.State == "" && n.cfg.SessionKeys != nil: // there was no transaction to roll back
+	case text == simsql.LocksFreed, c.recorded.State == "" && n.cfg.SessionKeys != nil: // there was no transaction to roll back
 		e.Fact = trace.NewFact("session-locks-freed", c.name)
 	}
 	cause := trace.CauseDisconnected
