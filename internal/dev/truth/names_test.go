@@ -73,7 +73,7 @@ func (c claim) namesLock(label string) bool {
 	}
 	if count, counted := strings.CutSuffix(label, " locks"); counted {
 		w := c.after(c.e)
-		if len(w.Sessions) == 0 && len(w.Trusted) == 1 {
+		if len(c.e.Sessions) == 0 && len(w.Trusted) == 1 { // the sessions of another store do not count
 			return optional(count, holdsOn(w, w.Trusted[0], c.name()))
 		}
 		return slices.ContainsFunc(c.e.Sessions, func(s trace.SessionChange) bool {
