@@ -153,3 +153,21 @@ func performs(t *testing.T, store, kind, step string) bool {
 	r, err := Settings{Scenario: parse(t, text+"\nclient A: "+step)}.Run(t.Context())
 	return err == nil && !strings.Contains(strings.Join(Golden(r.Trace), "\n"), "skipped")
 }
+
+// A waiting statement and its duplicate are both answered. The session has one idle timer all the same.
+func TestRun_duplicateStartsNoSecondIdleTimer(t *testing.T) {
+	r, err := Settings{Scenario: parse(t, `store postgres
+param kind=rowlock ttl=6s idle-timeout=5s
+client A: at 1s acquire; work 8s; release
+client B: acquire; work 2s; release
+fault duplicate request of A SELECT#1
+`)}.Run(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	for step := 1; step <= r.Trace.Len(); step++ {
+		if e := r.Trace.Event(step); e.Fact.ID() == "session-ended" {
+			t.Errorf("step %d: %s", step, e.Text)
+		}
+	}
+}

@@ -75,6 +75,7 @@ func (s *session) end(why string) {
 
 // startIdling ends the session if it stays idle for too long.
 func (s *session) startIdling() {
+	s.stopIdling() // a duplicated statement is answered twice
 	switch cfg := s.db.cfg; {
 	case s.closed:
 	case s.tx != nil && cfg.Idle > 0:
