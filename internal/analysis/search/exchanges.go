@@ -104,10 +104,16 @@ func timedOut(t *trace.Trace, sent *trace.Event) *trace.Event {
 	if first == nil || first.Kind == trace.KindCall || time.Duration(sent.At-first.At) <= briefDelay {
 		return nil
 	}
-	if reply := stage(t, first, trace.KindReceive); reply != nil && reply.Step < sent.Step {
+	if answeredBefore(t, first, sent.Step) {
 		return nil
 	}
 	return first
+}
+
+// answeredBefore reports whether the reply to a request has reached its client before a step.
+func answeredBefore(t *trace.Trace, sent *trace.Event, step int) bool {
+	reply := stage(t, sent, trace.KindReceive)
+	return reply != nil && reply.Step < step
 }
 
 // bothTries returns, for an executed request that was sent twice, the second sending and both executions.

@@ -135,17 +135,18 @@ func pausedHolder(a trace.ActorView) bool { return a.State == trace.StatePaused 
 // which struck at a request that the acquire does not wait for. Any lock can pause after its last check.
 func (o Outcome) pausedAfterCheck(v trace.StepViolation) bool {
 	granted := o.Trace.Event(v.Step)
-	if !ends(granted, Acquire) {
-		return false
+	heldUp := func(e *trace.Event) bool {
+		return e.Kind == trace.KindSend && e.Actor == granted.Actor && e.At == granted.At &&
+			o.pausedBefore(e) && !answeredBefore(o.Trace, e, granted.Step)
 	}
-	sent := o.Trace.Event(v.Step - 1)
-	if sent.Kind != trace.KindSend || sent.Actor != granted.Actor || sent.At != granted.At {
-		return false
-	}
-	heldUp := func(d story.Deviation) bool {
+	return ends(granted, Acquire) && acceptsExpired(granted) && lastEvent(o.Trace, granted.Step, heldUp) != nil
+}
+
+// pausedBefore reports whether the story pauses a client just before it sends a command of this name.
+func (o Outcome) pausedBefore(sent *trace.Event) bool {
+	return slices.ContainsFunc(o.Story.Deviations, func(d story.Deviation) bool {
 		return d.Class == story.Pause && d.Actor == sent.Actor && d.Command == sent.Sent().Name && !d.Reply
-	}
-	return acceptsExpired(granted) && slices.ContainsFunc(o.Story.Deviations, heldUp)
+	})
 }
 
 // acceptsExpired reports whether an event makes a client believe in a lease that has already run out.

@@ -263,18 +263,45 @@ func TestFits_oneSnapshotAtATime(t *testing.T) {
 // B has checked its grant, and pauses while it leaves the queue in the background.
 func TestLimit_pauseAfterTheLastCheck(t *testing.T) {
 	t.Parallel()
-	sc := parse(t, `store redis
-param kind=redis ttl=6s
+	const clients = `
 client A: acquire; work 3s; release
 client B: at 100ms acquire; work 3s; release
-client C: at 200ms acquire; work 3s; release
+client C: at 200ms acquire; work 3s; release`
+	for name, c := range map[string]struct{ invariant, text string }{
+		"the acquire returns next": {"mutual-exclusion", `kind=redis
 fault disconnect B at 1s
-fault partition B redis from 1s to 2.401s`)
-	pause := story.Deviation{Class: story.Pause, Actor: "B", Command: "leave.lua", Nth: 1, Length: 7 * time.Second}
-	base := runner.Settings{Scenario: sc}
-	o := Play(t.Context(), story.Story{Base: base}.With(pause))
-	if !o.Breaks("mutual-exclusion") || o.Limit("mutual-exclusion") != PausedHolder {
-		t.Errorf("broken %v, error %v; want mutual-exclusion, excused as a paused holder", o.Broken(), o.Err)
+fault partition B redis from 1s to 2.401s`},
+		"a notification comes before the return": {"at-most-permits", `kind=redis/semaphore
+fault break request of B semaphore_acquire.lua#3`},
+	} {
+		base := runner.Settings{Scenario: parse(t, "store redis\ncheck "+c.invariant+"\nparam ttl=6s "+c.text+clients)}
+		pause := story.Deviation{Class: story.Pause, Actor: "B", Command: "leave.lua", Nth: 1, Length: 7 * time.Second}
+		o := Play(t.Context(), story.Story{Base: base}.With(pause))
+		if !o.Breaks(c.invariant) || o.Limit(c.invariant) != PausedHolder {
+			t.Errorf("%s: broken %v, error %v; want %s, excused as a paused holder", name, o.Broken(), o.Err, c.invariant)
+		}
+	}
+}
+
+// Without latency, a reply comes in the instant of its request. A lock that waits for it can still check its deadline.
+func TestLimit_pauseBeforeAnAwaitedRequest(t *testing.T) {
+	t.Parallel()
+	const request, notification = 1, 2
+	const resumed, leaseEnd = int64(7 * time.Second), int64(6 * time.Second)
+	pause := story.Deviation{Class: story.Pause, Actor: "A", Command: "SET", Nth: 1, Length: 7 * time.Second}
+	for received, want := range map[int]bool{request: false, notification: true} {
+		run := trace.New(trace.Header{}, []trace.Event{
+			{Step: 1, At: resumed, Actor: "A", Kind: trace.KindSend, Text: "SET", Msg: request},
+			{Step: 2, At: resumed, Actor: "A", Kind: trace.KindReceive, Msg: received},
+			{
+				Step: 3, At: resumed, Actor: "A", Kind: trace.KindReturn, Action: &trace.Action{Verb: "acquire"}, Outcome: "ok",
+				Beliefs: []trace.Belief{{Actor: "A", Holds: true, Until: leaseEnd}},
+			},
+		}, nil)
+		o := Outcome{Story: story.Story{}.With(pause), Trace: run}
+		if got := o.pausedAfterCheck(trace.StepViolation{Step: 3}); got != want {
+			t.Errorf("A receives message %d before it returns: excused %v, want %v", received, got, want)
+		}
 	}
 }
 
