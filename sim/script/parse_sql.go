@@ -147,11 +147,11 @@ func (p *parser) schema(src source) {
 var isQuery = regexp.MustCompile(`^(SELECT|WITH)\b`)
 
 func (p *parser) rule(src source) {
-	if last := slices.IndexFunc(src.toks, func(t token) bool { return t.sql }) - 1; last < 0 {
-		p.fail(src.pos.shift(1), `expected a rule such as "one-invoice <= 1: SELECT count(*) FROM invoices"`)
+	c := src.cursor(p)
+	if slices.IndexFunc(src.toks, func(t token) bool { return t.sql }) < 1 {
+		p.fail(c.peek().pos, `expected a rule such as "one-invoice <= 1: SELECT count(*) FROM invoices"`)
 		return
 	}
-	c := src.cursor(p)
 	r := Rule{Name: c.name("the name of a rule"), Op: c.operator(), Limit: c.value(TypeInteger, "a whole number")}
 	c.need(":")
 	r.Query = c.sql()

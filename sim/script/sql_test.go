@@ -116,6 +116,7 @@ func TestParse_mistakesInSQL(t *testing.T) {
 		"client A: n = SELECT 1; if n > 'a' stop":               `2:32: ">" is for numbers`,
 		"client A: try\nsql BEGIN":                              `3:5: an "sql" line only creates and fills tables`,
 		"client A: try\nsql DROP TABLE a; DROP TABLE b":         `3:19: unexpected "DROP": each statement needs an "sql" line`,
+		"client A: try\nrule":                                   "3:5: expected a rule such as",
 		"client A: try\nrule r <= 1":                            "3:6: expected a rule such as",
 		"client A: try\nrule r = 1: SELECT 1 FROM t FOR UPDATE": "3:13: the query of a rule is a SELECT that takes no lock",
 		"client A: try\nrule fifo = 1: SELECT 1":                `3:6: "fifo" is a built-in invariant`,
