@@ -2,9 +2,11 @@ package rowlock_test
 
 import (
 	"context"
+	"database/sql"
 	"errors"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -201,6 +203,14 @@ func mutexNoTTL(t *testing.T, w *world) {
 	wantErr(t, "Acquire without a key", err, lock.ErrInvalid)
 }
 
+// lateContext can have a deadline that has passed, without having ended yet.
+type lateContext struct {
+	context.Context
+	overdue atomic.Bool
+}
+
+func (c *lateContext) Deadline() (time.Time, bool) { return time.Unix(1, 0), c.overdue.Load() }
+
 // Without an UPDATE policy, PostgreSQL shows the row to a SELECT, but not to FOR UPDATE.
 func TestMutex_rowSecurity(t *testing.T) {
 	t.Parallel()
@@ -227,9 +237,17 @@ func TestMutex_rowSecurity(t *testing.T) {
 	defer m.Close()
 
 	_, tried := m.TryAcquire(t.Context(), key)
-	ctx, cancel := context.WithTimeout(t.Context(), realserver.TTL)
+
+	// The wait runs out after the first refusal, and the next dial notices that before the context does.
+	db.SetMaxIdleConns(0)
+	running, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
-	_, waited := m.Acquire(ctx, key)
+	ctx := &lateContext{Context: running}
+	_, waited := m.Acquire(ctx, key, lock.WithObserver(lock.ObserverFunc(func(_ context.Context, e lock.Event) {
+		if errors.Is(e.Err, sql.ErrNoRows) && !ctx.overdue.Swap(true) {
+			time.AfterFunc(200*time.Millisecond, cancel)
+		}
+	})))
 	for _, err := range []error{tried, waited} {
 		if !errors.Is(err, lock.ErrNotAcquired) || !strings.Contains(err.Error(), "UPDATE policy") {
 			t.Errorf("got %v, want a refusal that names the missing policy", err)
