@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"net"
+	"os"
 	"testing"
 	"time"
 
@@ -120,6 +121,46 @@ func TestOutage_oneWarningForEachSeries(t *testing.T) {
 		w.wantErr(err, context.DeadlineExceeded, errUnsent)
 		w.wantLog(&w.events, "warning 0s, warning 0s, waiting 0s, not acquired 1s")
 	})
+}
+
+// lateContext has a deadline that passes some time before the context ends.
+type lateContext struct {
+	context.Context
+	deadline time.Time
+}
+
+func (c lateContext) Deadline() (time.Time, bool) { return c.deadline, true }
+
+func TestOutage_connectionNoticesTheDeadlineFirst(t *testing.T) {
+	readTimeout := &net.OpError{Op: "read", Err: os.ErrDeadlineExceeded}
+	dialTimeout := &net.OpError{Op: "dial", Err: context.DeadlineExceeded}
+	held := (*lifecycle.Call).Held
+	for name, tc := range map[string]struct {
+		before   func(*lifecycle.Call)
+		timeLeft time.Duration
+		failure  error
+		want     error
+	}{
+		"a read on a busy lock":  {held, 0, readTimeout, lock.ErrHeld},
+		"a dial on a busy lock":  {held, 0, dialTimeout, lock.ErrHeld},
+		"in an outage":           {func(c *lifecycle.Call) { c.Outage(io.EOF) }, 0, readTimeout, io.EOF},
+		"with no earlier reason": {(*lifecycle.Call).Answered, 0, readTimeout, readTimeout},
+		"before the deadline":    {held, time.Nanosecond, readTimeout, readTimeout},
+		"another failure":        {held, 0, io.EOF, io.EOF},
+	} {
+		t.Run(name, func(t *testing.T) {
+			run(t, nil, func(w *world) {
+				ctx := lateContext{w.timeout(time.Second), w.start.Add(tc.timeLeft)}
+				_, err := w.call(ctx, func(c *lifecycle.Call) (*lifecycle.Lease, error) {
+					tc.before(c)
+					c.Outage(tc.failure)
+					<-c.Waiting().Done()
+					return nil, c.Waiting().Err()
+				})
+				w.wantErr(err, context.DeadlineExceeded, tc.want)
+			})
+		})
+	}
 }
 
 func TestLeaveFailed(t *testing.T) {

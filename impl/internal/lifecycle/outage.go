@@ -43,11 +43,23 @@ func DialFailed(err error) bool {
 
 // Outage records a failure after which the call retries. The first of a series is
 // reported as a warning, and the last becomes part of the error if the call gives up.
+// The end of the caller's own time does not replace an earlier reason for waiting.
 func (c *Call) Outage(err error) {
+	if (c.held || c.outage != nil) && c.ranOutOfTime(err) {
+		return
+	}
 	if c.outage == nil {
 		c.Warn(err)
 	}
 	c.outage, c.held = err, false
+}
+
+// ranOutOfTime reports whether err is a timeout at the caller's deadline. A connection
+// can notice that deadline just before the context does.
+func (c *Call) ranOutOfTime(err error) bool {
+	timeout := errors.Is(err, os.ErrDeadlineExceeded) || errors.Is(err, context.DeadlineExceeded)
+	deadline, limited := c.ctx.Deadline()
+	return timeout && limited && !c.keeper.clk.Now().Before(deadline)
 }
 
 var errStillQueued = errors.New("the server did not confirm that the waiter has left the queue")

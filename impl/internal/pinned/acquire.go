@@ -93,10 +93,6 @@ func (c *call) wait(ctx context.Context) error {
 	for ; ; slice = cfg.Slice {
 		began := cfg.Clock.Now()
 		err := c.attempt(ctx, slice)
-		if deadline, ok := ctx.Deadline(); ok && lifecycle.DialFailed(err) && !cfg.Clock.Now().Before(deadline) {
-			// A dial can notice the deadline just before ctx does. That is no outage, so wait for ctx to end.
-			_ = cfg.Clock.Sleep(ctx, cfg.RequestTimeout)
-		}
 		if err == nil || !c.retryable(ctx, err) {
 			return err
 		}
