@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/compat"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
@@ -223,9 +224,8 @@ func TestBoard_releasedWrongAnswers(t *testing.T) {
 
 // returning opens the start screen with a copy of a release's progress file.
 func returning(t *testing.T, file string) *screen.App {
-	data, err := os.ReadFile("../internal/dev/compat/testdata/" + file)
 	path := filepath.Join(t.TempDir(), "progress.json")
-	if err != nil || os.WriteFile(path, data, 0o600) != nil {
+	if err := os.WriteFile(path, compat.Read(t, file), 0o600); err != nil {
 		t.Fatal("cannot copy the file", err)
 	}
 	a := newcomer(t)
@@ -234,10 +234,7 @@ func returning(t *testing.T, file string) *screen.App {
 }
 
 func retakeCourse(t *testing.T, file string, stored score, leastAdded, broke int) {
-	released, err := os.ReadFile("../internal/dev/compat/testdata/" + file)
-	if err != nil {
-		t.Fatal(err)
-	}
+	released := compat.Read(t, file)
 	a := returning(t, file)
 	if got := scoreOf(a, lessons.Path()...); got != stored {
 		t.Fatalf("the score is %+v, want %+v", got, stored)

@@ -13,6 +13,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/dev/compat"
 	"github.com/lockstep-sim/lockstep/internal/dev/libtest"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui"
@@ -292,11 +293,7 @@ func TestRun_releasedDriver(t *testing.T) {
 		"304b3678": {"separate-incr", "no-stale-write"},
 	} {
 		t.Run(commit, func(t *testing.T) {
-			dir := t.TempDir()
-			if err := os.CopyFS(dir, os.DirFS("../dev/compat/testdata/"+commit+"/driver")); err != nil {
-				t.Fatal(err)
-			}
-			t.Chdir(dir)
+			t.Chdir(compat.Copy(t, commit+"/driver"))
 			got := commandLine("run story.scn --key lock:NAME -- python3 driver.py " + want.mistake)
 			wantParts(t, got, statusOK, "VIOLATION of "+want.violation, "Expectations")
 			wantNoDrivers(t)

@@ -1,10 +1,12 @@
 package cli
 
 import (
+	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/dev/compat"
 	"github.com/lockstep-sim/lockstep/tui"
 )
 
@@ -16,5 +18,5 @@ func TestPlay_recordingOffersNoChanges(t *testing.T) {
 				t.Errorf("%s: want w and b: %t (%v)\n%s", id, want, err, seen)
 			}
 		}
-	}, "play", "../dev/compat/testdata/ab955ea/runs/fencing-01.json")
+	}, "play", filepath.Join(compat.Copy(t, "ab955ea/runs"), "fencing-01.json"))
 }

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/course/incidents"
+	"github.com/lockstep-sim/lockstep/internal/dev/compat"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/scenarios"
 )
@@ -126,8 +127,8 @@ func TestVerify_noticesOfRun(t *testing.T) {
 
 func TestVerify_savedStory(t *testing.T) {
 	for _, release := range []string{"01572ea9", "4ddd3021", "74c40cf2", "304b3678"} {
-		folder := "../dev/compat/testdata/" + release + "/driver"
-		wantParts(t, commandLine("verify "+folder), statusOK, "the breaktest test that saved it replays it")
+		folder := compat.Copy(t, release+"/driver")
+		wantParts(t, lockstep("verify", folder), statusOK, "the breaktest test that saved it replays it")
 		if got := lockstep("verify", folder+"/story.scn"); got.status != statusUsage {
 			t.Errorf("a story that is named must not pass unchecked: %+v", got)
 		}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/recording"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/compat"
 	"github.com/lockstep-sim/lockstep/internal/dev/libtest"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 )
@@ -154,7 +155,7 @@ func releasedOwn(t *testing.T, l Language) Folder {
 // copyReleased copies a folder of the releases' test data into f, and replaces the files that exist.
 func copyReleased(t *testing.T, f Folder, dir string) {
 	t.Helper()
-	dir = filepath.Join("../dev/compat/testdata", dir)
+	dir = compat.Copy(t, dir)
 	must(t, fs.WalkDir(os.DirFS(dir), ".", func(name string, entry fs.DirEntry, err error) error {
 		if err != nil {
 			return err

@@ -1,20 +1,18 @@
-// Package compat_test opens the files that released versions wrote. Each folder of
-// testdata is named after the commit that wrote or verified its files; never edit them.
 package compat_test
 
 import (
 	"archive/zip"
 	"bytes"
 	"io/fs"
-	"os"
 	"os/exec"
-	"path/filepath"
+	"path"
 	"strconv"
 	"strings"
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/training"
+	"github.com/lockstep-sim/lockstep/internal/dev/compat"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -24,15 +22,14 @@ import (
 // places, which put a fault on every command that a lock sent. If a place is no
 // longer reached, add a row to successors in sim/runner.
 func TestReplay_releasedFiles(t *testing.T) {
-	replayAll(t, os.DirFS("testdata"), "*/recorded/*"+scenarios.Ext)
-	replayAll(t, os.DirFS("testdata"), "*/places/*"+scenarios.Ext)
+	replayAll(t, compat.Files(), "*/recorded/*"+scenarios.Ext)
+	replayAll(t, compat.Files(), "*/places/*"+scenarios.Ext)
 }
 
 // TestReplay_releasedLessons replays every lesson of every release, from git.
 func TestReplay_releasedLessons(t *testing.T) {
 	sweep.Only(t)
-	each(t, "", func(t *testing.T, folder string) {
-		commit := filepath.Base(folder)
+	each(t, "", func(t *testing.T, commit string) {
 		if err := exec.Command("git", "cat-file", "-e", commit).Run(); err != nil {
 			t.Skipf("needs git and a clone that contains commit %s: %v", commit, err)
 		}
@@ -48,8 +45,8 @@ func TestReplay_releasedLessons(t *testing.T) {
 func TestBuild_releasedPlans(t *testing.T) {
 	each(t, "plans/*.txt", func(t *testing.T, file string) {
 		t.Parallel()
-		name := strings.Split(filepath.Base(file), ".") // MINUTES.LANG.txt
-		s, err := training.Build(t.Context(), file, i18n.Lang(name[1]))
+		name := strings.Split(path.Base(file), ".") // MINUTES.LANG.txt
+		s, err := training.Build(t.Context(), onDisk(t, file), i18n.Lang(name[1]))
 		must(t, err)
 		for _, p := range s.Parts {
 			if p.Duel != nil && p.Needs > p.Minutes {

@@ -3,7 +3,8 @@ package compat_test
 import (
 	"encoding/json"
 	"fmt"
-	"os"
+	"io/fs"
+	"path"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -12,21 +13,27 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/analysis/recording"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/dev/compat"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// each runs test on every file of testdata/COMMIT that matches pattern.
+// each runs test on every file of a release that matches pattern. The file's name begins with the commit.
 func each(t *testing.T, pattern string, test func(t *testing.T, file string)) {
-	files, _ := filepath.Glob(filepath.Join("testdata/*", pattern))
+	files, _ := fs.Glob(compat.Files(), path.Join("*", pattern))
 	if len(files) == 0 {
 		t.Fatalf("no release has %s", pattern)
 	}
 	for _, file := range files {
 		t.Run(file, func(t *testing.T) { test(t, file) })
 	}
+}
+
+// onDisk copies a released file, with the rest of its folder, and returns the path of the copy.
+func onDisk(t *testing.T, file string) string {
+	return filepath.Join(compat.Copy(t, path.Dir(file)), path.Base(file))
 }
 
 func must(t *testing.T, err error) {
@@ -38,16 +45,14 @@ func must(t *testing.T, err error) {
 
 func decodeFile(t *testing.T, file string, into any) {
 	t.Helper()
-	data, err := os.ReadFile(file)
-	must(t, err)
-	must(t, json.Unmarshal(data, into))
+	must(t, json.Unmarshal(compat.Read(t, file), into))
 }
 
 // TestReadFile_releasedRuns checks that "lockstep play" opens a recorded run and loses
 // none of its values.
 func TestReadFile_releasedRuns(t *testing.T) {
 	each(t, "runs/*.json", func(t *testing.T, file string) {
-		r, err := recording.ReadFile(file)
+		r, err := recording.ReadFile(onDisk(t, file))
 		must(t, err)
 		var stored, read map[string]any
 		decodeFile(t, file, &stored)

@@ -23,7 +23,7 @@ func TestBuild_releasedQuestions(t *testing.T) {
 		"redis/09 async a-granted", "redis/09 lost-token a-writes", "redis/15 watchdog-early b-asks", "redis/15 watchdog-late-25s b-asks",
 		"redis/13 marked a-writes", "why/03 lock-outside b-sees", "choose/01 row b-waits",
 	}
-	s, err := training.Build(t.Context(), "testdata/01572ea9/questions.txt", i18n.English)
+	s, err := training.Build(t.Context(), onDisk(t, "01572ea9/questions.txt"), i18n.English)
 	must(t, err)
 	var got []string
 	add := func(lesson string, run agenda.Showing) {

@@ -56,7 +56,7 @@ func TestReleasedBoard_sameOutcome(t *testing.T) {
 		Page, Variant string
 		Wins          bool // the attack breaks the lock
 	}
-	decodeFile(t, "testdata/304b3678/links.json", &links)
+	decodeFile(t, "304b3678/links.json", &links)
 	lib, cells := library.New(nil), 0
 	for _, link := range links {
 		if !strings.HasPrefix(link.Page, "board/") || link.Variant == "" {
@@ -137,7 +137,7 @@ func TestProgress_releasedQuestionNumbers(t *testing.T) {
 // storedQuestions returns the questions that a release's browser has answered, sorted, each with its present mark.
 func storedQuestions(t *testing.T, commit string) []string {
 	var storage map[string]string
-	decodeFile(t, "testdata/"+commit+"/storage.json", &storage)
+	decodeFile(t, commit+"/storage.json", &storage)
 	var progress map[string]struct{ Answers map[string]bool }
 	must(t, json.Unmarshal([]byte(storage["lockstep-progress"]), &progress))
 	lib := library.New(nil)

@@ -8,6 +8,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/course/matrix"
+	"github.com/lockstep-sim/lockstep/internal/dev/compat"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
@@ -39,7 +40,7 @@ func TestEndingOf_releasedRecordings(t *testing.T) {
 		"fencing-01.json":  "Who thinks they have the lock? more than one holder, up to 1.601 s",
 		"exercise-03.json": "What goes wrong? another's lock is taken away, up to 6.113 s",
 	}
-	paths, _ := filepath.Glob("../../dev/compat/testdata/*/runs/*.json")
+	paths, _ := filepath.Glob(filepath.Join(compat.Copy(t, "."), "*/runs/*.json"))
 	if len(paths) < len(want) {
 		t.Fatalf("found only %v", paths)
 	}

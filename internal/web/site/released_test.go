@@ -4,10 +4,10 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/url"
-	"os"
 	"slices"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/dev/compat"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 )
@@ -58,9 +58,7 @@ var releases = []release{
 
 // read returns a file that was recorded from the release's site.
 func (r release) read(v visitor, name string) []byte {
-	data, err := os.ReadFile("../../dev/compat/testdata/" + r.commit + "/" + name)
-	must(v.t, err)
-	return data
+	return compat.Read(v.t, r.commit+"/"+name)
 }
 
 // view is what a lesson's page shows.

@@ -3,13 +3,14 @@ package progress
 import (
 	"os"
 	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/dev/compat"
 )
 
 // TestOpen_releasedFile reads a file that the player of 19a8ac36 wrote. Commit ab955ea
 // kept no progress.
 func TestOpen_releasedFile(t *testing.T) {
-	data, err := os.ReadFile("../../../internal/dev/compat/testdata/19a8ac36/progress.json")
-	must(t, err)
+	data := compat.Read(t, "19a8ac36/progress.json")
 	path := fileWith(t, string(data))
 	s := open(t, path)
 
@@ -31,8 +32,7 @@ func TestOpen_releasedFile(t *testing.T) {
 
 // TestOpen_releasedScore reads a file of 01572ea9, which added the theme, the answers and the dare.
 func TestOpen_releasedScore(t *testing.T) {
-	data, err := os.ReadFile("../../../internal/dev/compat/testdata/01572ea9/progress.json")
-	must(t, err)
+	data := compat.Read(t, "01572ea9/progress.json")
 	path := fileWith(t, string(data))
 	s := open(t, path)
 
@@ -51,8 +51,7 @@ func TestOpen_releasedScore(t *testing.T) {
 // TestOpen_releasedCourse reads a file of 4ddd3021, which added the signs. Its player has been through
 // the course with all moves, and through a mock interview.
 func TestOpen_releasedCourse(t *testing.T) {
-	data, err := os.ReadFile("../../../internal/dev/compat/testdata/4ddd3021/progress.json")
-	must(t, err)
+	data := compat.Read(t, "4ddd3021/progress.json")
 	path := fileWith(t, string(data))
 	s := open(t, path)
 
@@ -73,8 +72,7 @@ func TestOpen_releasedCourse(t *testing.T) {
 // TestOpen_releasedDuels reads a file of 74c40cf2, which added the patches, the answers shown and the latest lesson.
 // Its player has been through the course and every card, and has left some duels halfway.
 func TestOpen_releasedDuels(t *testing.T) {
-	data, err := os.ReadFile("../../../internal/dev/compat/testdata/74c40cf2/progress.json")
-	must(t, err)
+	data := compat.Read(t, "74c40cf2/progress.json")
 	path := fileWith(t, string(data))
 	s := open(t, path)
 
@@ -95,8 +93,7 @@ func TestOpen_releasedDuels(t *testing.T) {
 
 // TestOpen_releasedMotion reads a file of 503d0aef, which added the setting that turns motion off.
 func TestOpen_releasedMotion(t *testing.T) {
-	data, err := os.ReadFile("../../../internal/dev/compat/testdata/503d0aef/progress.json")
-	must(t, err)
+	data := compat.Read(t, "503d0aef/progress.json")
 	path := fileWith(t, string(data))
 	s := open(t, path)
 
@@ -111,8 +108,7 @@ func TestOpen_releasedMotion(t *testing.T) {
 
 // TestOpen_releasedBoard reads a file of 304b3678, which stores the runs of the board as lessons.
 func TestOpen_releasedBoard(t *testing.T) {
-	data, err := os.ReadFile("../../../internal/dev/compat/testdata/304b3678/progress.json")
-	must(t, err)
+	data := compat.Read(t, "304b3678/progress.json")
 	path := fileWith(t, string(data))
 	s := open(t, path)
 

@@ -9,6 +9,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/analysis/recording"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/dev/compat"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -17,7 +18,7 @@ import (
 func TestDraw_releasedRuns(t *testing.T) {
 	// A label names its command, or else says what the request is for.
 	purposes := map[string]string{"LIST": "who is in line?", "CREATE": "joins the queue", "WRITE": "2, token 1"}
-	files, _ := filepath.Glob("../../../internal/dev/compat/testdata/*/runs/*.json")
+	files, _ := filepath.Glob(filepath.Join(compat.Copy(t, "."), "*/runs/*.json"))
 	if len(files) == 0 {
 		t.Fatal("no recorded runs")
 	}
