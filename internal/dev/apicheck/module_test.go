@@ -33,7 +33,12 @@ func TestAPI(t *testing.T) {
 		t.Fatal(strings.Join(breaks, "\n"))
 	}
 	latest := releases[len(releases)-1].API
-	golden.Check(t, nextFile, Additions(latest, module.Describe(latest)).String())
+	current := module.Describe(latest)
+	if symbols := refused(latest, current, exceptions); len(symbols) > 0 {
+		t.Fatalf("machinery and antipattern packages may not grow; api/README.md says what to do instead:\n%s",
+			strings.Join(symbols, "\n"))
+	}
+	golden.Check(t, nextFile, Additions(latest, current).String())
 }
 
 // addRelease appends the API of a commit to the history. It takes the source from git.
