@@ -194,6 +194,7 @@ func TestBoard_releasedProgress(t *testing.T) {
 		"74c40cf2/progress.json": {score{Right: 5, Answered: 10, Wrong: 3, Broke: 8}, 0, 8},
 		"503d0aef/progress.json": {score{Right: 8, Answered: 10, Wrong: 2, Broke: 5}, 0, 5},
 		"304b3678/progress.json": {score{Right: 3, Answered: 9, Wrong: 5, Broke: 4}, 0, 4},
+		"df87767d/progress.json": {score{Answered: 1, Wrong: 1, Broke: 6}, 1, 6},
 	} {
 		t.Run(file, func(t *testing.T) { retakeCourse(t, file, c.stored, c.added, c.broke) })
 	}
@@ -201,7 +202,7 @@ func TestBoard_releasedProgress(t *testing.T) {
 
 // TestResume_releasedProgress goes on with the duels that a learner left halfway.
 func TestResume_releasedProgress(t *testing.T) {
-	for _, commit := range []string{"74c40cf2", "503d0aef", "304b3678"} {
+	for _, commit := range []string{"74c40cf2", "503d0aef", "304b3678", "df87767d"} {
 		a := returning(t, commit+"/progress.json")
 		for id, phase := range map[string]string{
 			"database/06-deadlock-order": catalog.AttackPhase,

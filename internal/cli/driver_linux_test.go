@@ -283,7 +283,7 @@ func TestRun_driverWithAFaultAtItsOwnCommand(t *testing.T) {
 
 // TestRun_releasedDriver replays the stories that releases saved, on the drivers that they were found with.
 // The driver of 74c40cf2 announces the feature "try". 503d0aef saved the same story for it.
-// The driver of 304b3678 announces "token".
+// The driver of 304b3678 announces "token". df87767d saved the same story for it.
 func TestRun_releasedDriver(t *testing.T) {
 	libtest.Need(t, "python3")
 	for commit, want := range map[string]struct{ mistake, violation string }{

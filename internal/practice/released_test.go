@@ -17,6 +17,7 @@ import (
 
 // TestCheck_releasedFolder goes on with the folders that releases wrote, after the checkout
 // that they point to was updated. Commit ab955ea had no exercises, and 304b3678 wrote the same files as 503d0aef.
+// So did df87767d, except for a comment in go.mod.
 func TestCheck_releasedFolder(t *testing.T) {
 	for _, commit := range []string{"19a8ac36", "01572ea9", "4ddd3021", "74c40cf2", "503d0aef"} {
 		t.Run(commit, func(t *testing.T) {
@@ -56,15 +57,25 @@ func TestCheck_releasedSolution(t *testing.T) {
 	})
 }
 
-// TestOwn_releasedState reads the folders of "own" that 304b3678 wrote. The one in Python was started in Chinese.
+// ownReleases are the releases with folders of "own", oldest first. Each has the files that differ from the one before.
+var ownReleases = []string{"304b3678", "df87767d"}
+
+// TestOwn_releasedState reads the folders of "own" that releases wrote. Those in Python were started in Chinese.
 func TestOwn_releasedState(t *testing.T) {
+	for _, commit := range ownReleases {
+		t.Run(commit, func(t *testing.T) { checkOwnState(t, commit) })
+	}
+}
+
+func checkOwnState(t *testing.T, commit string) {
 	for l, lang := range map[Language]i18n.Lang{Go: i18n.English, Java: i18n.English, Python: i18n.Chinese} {
 		t.Run(string(l), func(t *testing.T) {
 			f := releasedOwn(t, l)
+			copyReleased(t, f, commit+"/own/started/"+string(l))
 			if e, open, err := f.Exercise(); err != nil || e.Language != l || open != 0 || f.Solved() {
 				t.Errorf("Exercise = %+v, %d, %v; want an unsolved one without hints", e, open, err)
 			}
-			copyReleased(t, f, "304b3678/own/solved/"+string(l))
+			copyReleased(t, f, commit+"/own/solved/"+string(l))
 			if e, _, err := f.Exercise(); err != nil || e.Language != l || !f.Solved() {
 				t.Errorf("Exercise = %+v, %v; want one that has kept its tick", e, err)
 			}
@@ -75,16 +86,22 @@ func TestOwn_releasedState(t *testing.T) {
 	}
 }
 
-// The folder stores the failed attack by its number. This learner's lock has no watchdog yet.
+// The folder stores the failed attack by its number, and since df87767d the mistake by its name.
+// This learner's lock has no watchdog yet.
 func TestOwn_releasedHints(t *testing.T) {
-	f := releasedOwn(t, Python)
-	copyReleased(t, f, "304b3678/own/halfway/python")
-	if e, open, err := f.Hint(); err != nil || e.Lesson != "redis/05" || open != 3 {
-		t.Errorf("Hint = %+v, %d, %v; want the third hint on redis/05", e, open, err)
+	for commit, want := range map[string]int{"304b3678": 3, "df87767d": 2} {
+		f := releasedOwn(t, Python)
+		copyReleased(t, f, commit+"/own/halfway/python")
+		e, open, err := f.Hint()
+		must(t, err)
+		if e.Lesson != "redis/05" || open != want || !strings.Contains(e.Hints[0], "check that it starts") {
+			t.Errorf("%s: Hint = %+v, %d; want hint %d on a missing watchdog", commit, e, open, want)
+		}
 	}
 }
 
-// TestOwn_releasedFolders checks the folders of 304b3678, first as they were written, and then with a right lock.
+// TestOwn_releasedFolders checks the folders of 304b3678, first as they were written, and then with a right lock
+// and the model lock that df87767d wrote beside it.
 func TestOwn_releasedFolders(t *testing.T) {
 	for l, c := range map[Language]struct {
 		needs   []string
@@ -106,7 +123,9 @@ func TestOwn_releasedFolders(t *testing.T) {
 				runIn(t, f, c.install)
 			}
 			wantVerdict(t, f, toolchains[l].file+`:\d+: [^\n]*(write|请实现) \w+`)
-			copyReleased(t, f, "304b3678/own/solved/"+string(l))
+			for _, commit := range ownReleases {
+				copyReleased(t, f, commit+"/own/solved/"+string(l))
+			}
 			if l == Go || *allAttempts {
 				wantVerdict(t, f, solved)
 			} else {

@@ -13,6 +13,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/training"
 	"github.com/lockstep-sim/lockstep/internal/dev/compat"
+	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -24,6 +25,15 @@ import (
 func TestReplay_releasedFiles(t *testing.T) {
 	replayAll(t, compat.Files(), "*/recorded/*"+scenarios.Ext)
 	replayAll(t, compat.Files(), "*/places/*"+scenarios.Ext)
+}
+
+// TestReplay_releasedOnPostgres replays the files whose SQL needs a real PostgreSQL. Without one, it only parses them.
+func TestReplay_releasedOnPostgres(t *testing.T) {
+	each(t, "postgres/*"+scenarios.Ext, func(t *testing.T, file string) {
+		_, err := script.Parse(file, compat.Read(t, file))
+		must(t, err)
+		t.Run("server", func(t *testing.T) { scenarios.VerifyOn(t, onDisk(t, file), realserver.Postgres(t).DSN()) })
+	})
 }
 
 // TestReplay_releasedLessons replays every lesson of every release, from git.

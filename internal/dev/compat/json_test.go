@@ -1,6 +1,7 @@
 package compat_test
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"io/fs"
@@ -59,6 +60,10 @@ func TestReadFile_releasedRuns(t *testing.T) {
 		data, err := json.Marshal(r.Trace)
 		must(t, err)
 		must(t, json.Unmarshal(data, &read))
+		marks, _ := stored["marks"].([]any)
+		slices.SortStableFunc(marks, func(a, b any) int { // df87767d saved them unsorted; the reader sorts them
+			return cmp.Compare(a.(map[string]any)["at_ns"].(float64), b.(map[string]any)["at_ns"].(float64))
+		})
 		for _, key := range []string{"header", "marks", "events"} {
 			wantKept(t, key, stored[key], read[key])
 		}

@@ -2,6 +2,7 @@ package compat_test
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -37,6 +38,27 @@ func TestBuild_releasedQuestions(t *testing.T) {
 		}
 		for _, task := range part.Questions {
 			add(task.Lesson.ID, task.Run)
+		}
+	}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Error(diff)
+	}
+}
+
+// A plan of df87767d may name a lesson as "8" or "8/12". Both must open the same lesson after the course has grown.
+func TestBuild_releasedLessonNumbers(t *testing.T) {
+	eightToTwelve := []string{"redis/13", "zookeeper/02", "database/01", "why/03", "choose/01"}
+	exercise := []string{"database/01", "why/03"}
+	want := slices.Concat(eightToTwelve, eightToTwelve, exercise, eightToTwelve) // "8", "8/12", the exercise, the quiz
+	s, err := training.Build(t.Context(), onDisk(t, "df87767d/numbers.txt"), i18n.English)
+	must(t, err)
+	var got []string
+	for _, part := range s.Parts {
+		if part.Kind == agenda.Lesson {
+			got = append(got, lessonid.Short(part.Lesson.ID))
+		}
+		for _, task := range part.Questions {
+			got = append(got, lessonid.Short(task.Lesson.ID))
 		}
 	}
 	if diff := cmp.Diff(want, got); diff != "" {

@@ -52,11 +52,17 @@ func TestReleasedPicks_sameOutcome(t *testing.T) {
 
 // TestReleasedBoard_sameOutcome checks that a link into the board opens a run with the outcome that its cell showed.
 func TestReleasedBoard_sameOutcome(t *testing.T) {
+	for commit, cells := range map[string]int{"304b3678": 20, "df87767d": 5} {
+		t.Run(commit, func(t *testing.T) { checkBoardLinks(t, commit, cells) })
+	}
+}
+
+func checkBoardLinks(t *testing.T, commit string, wantCells int) {
 	var links []struct {
 		Page, Variant string
 		Wins          bool // the attack breaks the lock
 	}
-	decodeFile(t, "304b3678/links.json", &links)
+	decodeFile(t, commit+"/links.json", &links)
 	lib, cells := library.New(nil), 0
 	for _, link := range links {
 		if !strings.HasPrefix(link.Page, "board/") || link.Variant == "" {
@@ -69,8 +75,8 @@ func TestReleasedBoard_sameOutcome(t *testing.T) {
 			t.Errorf("%+v: the run exists: %v, and breaks the lock: %v", link, found, breaks)
 		}
 	}
-	if cells != 20 {
-		t.Errorf("checked %d cells, want 20", cells)
+	if cells != wantCells {
+		t.Errorf("checked %d cells, want %d", cells, wantCells)
 	}
 }
 
@@ -124,6 +130,15 @@ func TestProgress_releasedQuestionNumbers(t *testing.T) {
 			"zookeeper/01 crash/2 session-expires",
 			"zookeeper/01 disconnect/1 connection-breaks",
 			"zookeeper/03 queue/1 a-releases",
+		},
+		"df87767d": {
+			"database/01 insert-only/1 a-crashes",
+			"etcd/01 textbook-crash/2 lease-over",
+			"etcd/01 textbook/1 b-queues",
+			"why/01 local-mutex/2 sold-once",
+			"zookeeper/01 crash/1 a-crashes",
+			"zookeeper/01 crash/2 session-expires",
+			"zookeeper/01 disconnect/1 connection-breaks",
 		},
 	} {
 		t.Run(commit, func(t *testing.T) {

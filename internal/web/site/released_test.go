@@ -54,6 +54,17 @@ var releases = []release{
 			"consul/01-session-and-acquire": "shared-session",
 		},
 	},
+	{
+		commit: "df87767d", broke: "7", practised: "2", weak: "4",
+		rewritten: []string{},
+		again:     []string{"why/01-local-mutex"},
+		resumes: map[string]string{
+			"zookeeper/05-session-expiry":   "mend",
+			"etcd/02-keepalive-lost":        "rematch",
+			"database/03-clock":             "move",
+			"consul/01-session-and-acquire": "shared-session",
+		},
+	},
 }
 
 // read returns a file that was recorded from the release's site.

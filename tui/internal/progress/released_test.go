@@ -125,6 +125,21 @@ func TestOpen_releasedBoard(t *testing.T) {
 	wantFile(t, path, string(data))
 }
 
+// TestOpen_releasedIncidents reads a file of df87767d, which stores the built-in incidents as lessons.
+func TestOpen_releasedIncidents(t *testing.T) {
+	data := compat.Read(t, "df87767d/progress.json")
+	path := fileWith(t, string(data))
+	s := open(t, path)
+
+	wantEqual(t, s.Lesson("incidents/unlock-before-commit"), LessonState{Seen: []string{"bug", "fix"}, Done: true})
+	wantEqual(t, s.Lesson("incidents/snapshot-before-lock").Resume, Resume{Variant: "bug", Step: 64, Time: "17 ms"})
+
+	must(t, os.Remove(path))
+	s.SetStill(true)
+	wantNone(t, s.Save())
+	wantFile(t, path, string(data))
+}
+
 // The player of 19a8ac36 ignores unknown fields, but does not save to a file of a higher version.
 func TestSetTheme_keepsTheReleasedVersion(t *testing.T) {
 	path := fileWith(t, `{"version": 1}`)

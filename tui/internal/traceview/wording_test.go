@@ -17,7 +17,9 @@ import (
 // Every request of a released run has a label, although the early releases recorded no short forms.
 func TestDraw_releasedRuns(t *testing.T) {
 	// A label names its command, or else says what the request is for.
-	purposes := map[string]string{"LIST": "who is in line?", "CREATE": "joins the queue", "WRITE": "2, token 1"}
+	purposes := map[string]string{
+		"LIST": "who is in line?", "CREATE": "joins the queue", "WRITE": "2, token 1", "SELECT": "reads",
+	}
 	files, _ := filepath.Glob(filepath.Join(compat.Copy(t, "."), "*/runs/*.json"))
 	if len(files) == 0 {
 		t.Fatal("no recorded runs")

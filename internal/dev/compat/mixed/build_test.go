@@ -19,6 +19,7 @@ var releases = []struct{ name, commit string }{
 	{"74c40cf2", "74c40cf2140c26b8eac4c4f36a51a913bb0c5db4"},
 	{"503d0aef", "503d0aefa9714193a3194b8ba6f2f88930f0c014"},
 	{"304b3678", "304b36785449f65823bb24b973ff3b71adfbde12"},
+	{"df87767d", "df87767d06fb32cafe1a8f16ab3e0ab2eae6b075"},
 }
 
 // buildReleased builds the worker against the source of a commit and returns its path.
