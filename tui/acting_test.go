@@ -8,7 +8,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/tracetest"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/tui"
@@ -19,13 +19,13 @@ import (
 // quickLab is the real library with short searches and a directory for saved files. It does
 // not watch files, which never ends.
 type quickLab struct {
-	*library.Library
+	*extended.Library
 	dir  string
 	runs int // after which a search is stopped
 }
 
 func newQuickLab(t *testing.T, sc *script.Scenario, runs int) quickLab {
-	return quickLab{library.New(sc), t.TempDir(), runs}
+	return quickLab{extended.New(sc), t.TempDir(), runs}
 }
 
 func (quickLab) Watches(string) bool { return false }
@@ -134,7 +134,7 @@ func TestActing_nextSession(t *testing.T) {
 func BenchmarkLessonFrame(b *testing.B) {
 	for _, c := range [][2]string{{tracetest.MisDeleteID, "del"}, {"zookeeper/02-herd", "herd-1000"}} {
 		b.Run(c[1], func(b *testing.B) {
-			a, p := open(b, library.New(nil), tui.Options{Lesson: c[0], Variant: c[1]})
+			a, p := open(b, extended.New(nil), tui.Options{Lesson: c[0], Variant: c[1]})
 			a.Theme = looks.NewTheme(false, looks.Colors256, looks.BackgroundUnknown)
 			screentest.Resize(a, 200, 50)
 			p.MoveTo(p.View().Shown.Run.Trace.Violations()[0].Step)
@@ -151,7 +151,7 @@ func BenchmarkFirstScreen(b *testing.B) {
 	for _, c := range [][2]string{{"list", ""}, {"lesson", tracetest.MisDeleteID}} {
 		b.Run(c[0], func(b *testing.B) {
 			for b.Loop() {
-				if _, err := tui.Frame(b.Context(), library.New(nil), tui.Options{Lesson: c[1]}, 200, 50, 0); err != nil {
+				if _, err := tui.Frame(b.Context(), extended.New(nil), tui.Options{Lesson: c[1]}, 200, 50, 0); err != nil {
 					b.Fatal(err)
 				}
 			}
@@ -163,7 +163,7 @@ func BenchmarkFirstScreen(b *testing.B) {
 func BenchmarkWhatIf(b *testing.B) {
 	for b.Loop() {
 		b.StopTimer()
-		a, _ := open(b, library.New(nil), tui.Options{Lesson: tracetest.MisDeleteID, At: "102ms"})
+		a, _ := open(b, extended.New(nil), tui.Options{Lesson: tracetest.MisDeleteID, At: "102ms"})
 		screentest.Resize(a, 200, 50)
 		b.StartTimer()
 		screentest.Press(a, "w", "enter")

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/tui"
@@ -72,7 +72,7 @@ func TestApproaches_enterLeadsToEachLock(t *testing.T) {
 }
 
 type withExercises struct {
-	*library.Library
+	*extended.Library
 	catalog.Practice
 }
 
@@ -83,7 +83,7 @@ func (withExercises) Exercises(tui.Lang) []catalog.Exercise {
 func (withExercises) Started(int) bool { return false }
 
 func TestBoard_leadsOnward(t *testing.T) {
-	a := tui.NewApp(t.Context(), withExercises{Library: library.New(nil)}, tui.Options{})
+	a := tui.NewApp(t.Context(), withExercises{Library: extended.New(nil)}, tui.Options{})
 	screentest.Resize(a, 80, 24)
 	for _, id := range lessons.Path() {
 		a.Progress.Answer(id, "any", false)

@@ -6,13 +6,13 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/tui"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
 
 func TestCourse_fits80x24(t *testing.T) {
-	lib := library.New(nil)
+	lib := extended.New(nil)
 	for _, opts := range []tui.Options{{Lang: tui.English}, {Lang: tui.Chinese}, {Lang: tui.English, ASCII: true, NoColor: true}} {
 		a := tui.NewApp(t.Context(), lib, opts)
 		screentest.Resize(a, 80, 24)

@@ -10,8 +10,8 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/tui"
@@ -148,7 +148,7 @@ func TestDial_showsTheLostKeepAlive(t *testing.T) {
 
 // It takes every wrong patch, turns every dial to every position, and steps through each of those runs.
 func TestDuels_nothingIsCutOrJumps(t *testing.T) {
-	lib, ids := library.New(nil), []string{delLesson}
+	lib, ids := extended.New(nil), []string{delLesson}
 	if sweep.Wanted() {
 		ids = lessonIDs(lib)
 	}
@@ -277,7 +277,7 @@ func (c screenCheck) still(frame string, rows map[string]int) {
 func BenchmarkDial(b *testing.B) {
 	for _, id := range []string{delLesson, "redis/09-failover", "zookeeper/02-herd"} {
 		b.Run(id, func(b *testing.B) {
-			a := tui.NewApp(b.Context(), library.New(nil), tui.Options{})
+			a := tui.NewApp(b.Context(), extended.New(nil), tui.Options{})
 			screentest.Resize(a, 200, 50)
 			turns := len(viewOf(atPhase(a, id, catalog.AttackPhase)).StaticScreen.Duel.Attack().Values) - 1
 			for i := 0; b.Loop(); i++ {
@@ -297,7 +297,7 @@ func BenchmarkDial(b *testing.B) {
 
 // BenchmarkRound draws the first frame of a round that has been prepared. The limit is 50 ms.
 func BenchmarkRound(b *testing.B) {
-	a := tui.NewApp(b.Context(), library.New(nil), tui.Options{})
+	a := tui.NewApp(b.Context(), extended.New(nil), tui.Options{})
 	screentest.Resize(a, 80, 24)
 	atPhase(a, a.Library.Path()[7], catalog.AttackPhase)
 	for b.Loop() {

@@ -9,20 +9,20 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
 
-type brokenActivities struct{ *library.Library }
+type brokenActivities struct{ *extended.Library }
 
 func (brokenActivities) Activities(context.Context, string) (*catalog.Activities, error) {
 	return nil, errors.New("no store")
 }
 
 func TestDuel_failureDoesNotEndTheRoute(t *testing.T) {
-	a := tui.NewApp(t.Context(), brokenActivities{library.New(nil)}, tui.Options{Lesson: delLesson})
+	a := tui.NewApp(t.Context(), brokenActivities{extended.New(nil)}, tui.Options{Lesson: delLesson})
 	screentest.Finish(a, a.Init())
 	screentest.Resize(a, 80, 24)
 	screentest.WantSeen(t, a, "Only the narrated variants run: no store")

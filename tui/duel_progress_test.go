@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/tui"
@@ -58,7 +58,7 @@ func TestDuel_releasedRematchWithoutPatch(t *testing.T) {
 func TestDuel_acrossRestarts(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "progress.json")
 	start := func(lesson string) *screen.App {
-		a := tui.NewApp(t.Context(), library.New(nil), tui.Options{Lesson: lesson, ProgressFile: file})
+		a := tui.NewApp(t.Context(), extended.New(nil), tui.Options{Lesson: lesson, ProgressFile: file})
 		screentest.Finish(a, a.Init())
 		screentest.Resize(a, 80, 24)
 		return a

@@ -10,8 +10,8 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/tui"
@@ -210,7 +210,7 @@ func TestDuel_visitsTheNarratedVariants(t *testing.T) {
 
 func TestDuel_everySizeInASCII(t *testing.T) {
 	sweep.Only(t)
-	a := tui.NewApp(t.Context(), library.New(nil), tui.Options{ASCII: true})
+	a := tui.NewApp(t.Context(), extended.New(nil), tui.Options{ASCII: true})
 	for _, size := range [][2]int{{40, 12}, {56, 16}, {60, 40}, {200, 50}} {
 		for _, id := range []string{crashLesson, delLesson} {
 			screentest.Resize(a, size[0], size[1])

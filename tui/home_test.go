@@ -7,13 +7,13 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
-	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/tui"
 )
 
 func TestFrame_startScreenHasItsRun(t *testing.T) {
-	frame, err := tui.Frame(t.Context(), library.New(nil), tui.Options{NoColor: true}, 80, 24, 0)
+	frame, err := tui.Frame(t.Context(), extended.New(nil), tui.Options{NoColor: true}, 80, 24, 0)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -8,8 +8,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/internal/web/page/browsertest"
@@ -76,7 +76,7 @@ func screensOfTerminal(a *screen.App) []string {
 
 // Without sweeps, it walks the course. A link to the last variant enters late, or off the route.
 func TestRoute_sameScreensAsThePage(t *testing.T) {
-	browser, lib, ids := browsertest.Start(t), library.New(nil), lessons.Path()
+	browser, lib, ids := browsertest.Start(t), extended.New(nil), lessons.Path()
 	if sweep.Wanted() {
 		ids = lessonIDs(lib)
 	}

@@ -8,7 +8,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/lessons"
@@ -20,7 +20,7 @@ import (
 )
 
 func newcomer(t *testing.T) *screen.App {
-	a := tui.NewApp(t.Context(), library.New(nil), tui.Options{})
+	a := tui.NewApp(t.Context(), extended.New(nil), tui.Options{})
 	screentest.Resize(a, 80, 24)
 	return a
 }
@@ -92,7 +92,7 @@ func TestPath_screensExplainThemselves(t *testing.T) {
 }
 
 func TestPath_goesOnWhereAWhatIfBegan(t *testing.T) {
-	a, _ := open(t, library.New(nil), tui.Options{Lesson: "redis/02-del-mis-delete", Variant: "del", At: "102ms"})
+	a, _ := open(t, extended.New(nil), tui.Options{Lesson: "redis/02-del-mis-delete", Variant: "del", At: "102ms"})
 	tui.KnowSigns(a)
 	screentest.Resize(a, 80, 24)
 	before := screentest.Seen(a)
@@ -137,7 +137,7 @@ func TestCode_whereItHelps(t *testing.T) {
 }
 
 func TestChanged_opensWithItsOwnText(t *testing.T) {
-	a, p := open(t, library.New(nil), tui.Options{
+	a, p := open(t, extended.New(nil), tui.Options{
 		Lesson: "redis/05-watchdog", Variant: "watchdog", Changes: &tui.Change{If: []string{"crash B after wait.lua"}},
 	})
 	screentest.Resize(a, 120, 40)

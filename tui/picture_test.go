@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/tui"
@@ -72,7 +72,7 @@ func TestSigns_rememberedFromAnyLesson(t *testing.T) {
 	opts := tui.Options{Lesson: "redis/06-renew-without-owner", ProgressFile: filepath.Join(t.TempDir(), "progress.json")}
 	var visits [2][]layout.Kind
 	for i := range visits {
-		a := tui.NewApp(t.Context(), library.New(nil), opts)
+		a := tui.NewApp(t.Context(), extended.New(nil), opts)
 		screentest.Finish(a, a.Init())
 		screentest.Resize(a, 80, 24)
 		visits[i] = taughtIn(t, a)

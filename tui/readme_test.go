@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/dev/golden"
 	"github.com/lockstep-sim/lockstep/internal/dev/termsvg"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
@@ -28,7 +28,7 @@ func TestReadme_picture(t *testing.T) {
 		if err := os.WriteFile(opts.ProgressFile, []byte(`{"version": 1, "settings": {"theme": "dark"}}`), 0o644); err != nil {
 			t.Fatal(err)
 		}
-		a := tui.NewColoredApp(t.Context(), library.New(nil), opts)
+		a := tui.NewColoredApp(t.Context(), extended.New(nil), opts)
 		screentest.Resize(a, width, height)
 		screentest.Press(a, "j", "j", "enter")
 		skipTo(t, a, catalog.AttackPhase)

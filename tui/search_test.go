@@ -6,7 +6,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/tui"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
@@ -18,7 +18,7 @@ func TestSearch_enterOpensTheAnswer(t *testing.T) {
 		"what is a distributed lock":                        "glossary",
 		"redis/2":                                           fmt.Sprintf("3/%d", len(lessons.Path())),
 	} {
-		a := tui.NewApp(t.Context(), library.New(nil), tui.Options{Lang: tui.English})
+		a := tui.NewApp(t.Context(), extended.New(nil), tui.Options{Lang: tui.English})
 		screentest.Resize(a, 80, 24)
 		screentest.Press(a, "/")
 		a.Update(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune(query), Paste: true})

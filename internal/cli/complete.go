@@ -8,7 +8,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/course/incidents"
-	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
@@ -33,7 +33,7 @@ func completeScenarios(_ *cobra.Command, _ []string, word string) ([]cobra.Compl
 		if !strings.HasPrefix(id, word) {
 			continue
 		}
-		if sc, err := library.Load(id); err == nil {
+		if sc, err := extended.New(nil).Scenario(id); err == nil {
 			out = append(out, cobra.CompletionWithDesc(id, sc.Title))
 		}
 	}

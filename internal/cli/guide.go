@@ -8,9 +8,8 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
-	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/course/matrix"
-	"github.com/lockstep-sim/lockstep/internal/course/whatif"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
 )
@@ -55,7 +54,7 @@ func (a *app) guideCommand() *cobra.Command {
 
 // printGuidePage prints one page of the guide or one interview question, with the commands that lead on.
 func (a *app) printGuidePage(typed string) error {
-	pages := library.New(nil).Guide(a.answerLang(typed))
+	pages := extended.New(nil).Guide(a.answerLang(typed))
 	ids := slicex.Map(pages, func(q catalog.Question) string { return q.ID })
 	id := resolveText(typed, ids, catalog.GuideText, catalog.CardText)
 	if id == "" {
@@ -79,5 +78,5 @@ func answerCommand(answer catalog.Answer) string {
 	if answer.Changes != nil {
 		setup.Change = *answer.Changes
 	}
-	return whatif.Command(setup, answer.At)
+	return catalog.Command(setup, answer.At)
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
 )
@@ -34,7 +34,7 @@ func (a *app) lessonsCommand() *cobra.Command {
 }
 
 func (a *app) listLessons(lang i18n.Lang) error {
-	chapters := library.New(nil).Chapters(lang)
+	chapters := extended.New(nil).Chapters(lang)
 	width := 0
 	for _, c := range chapters {
 		for _, l := range c.Lessons {
@@ -88,7 +88,7 @@ type (
 
 func (a *app) encodeLessons(lang i18n.Lang) error {
 	list := lessonList{Version: lessonsVersion, Lang: lang, Chapters: []chapterInfo{}}
-	for _, c := range library.New(nil).Chapters(lang) {
+	for _, c := range extended.New(nil).Chapters(lang) {
 		chapter := chapterInfo{Title: c.Title, Lessons: []lessonInfo{}}
 		for _, l := range c.Lessons {
 			info := lessonInfo{ID: l.ID, Title: l.Title, Question: l.Question, Variants: []variantInfo{}}

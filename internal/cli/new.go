@@ -50,7 +50,7 @@ func (a *app) newCommand() *cobra.Command {
 		if err != nil {
 			return err
 		}
-		play := whatif.Command(catalog.Setup{Lesson: path}, "")
+		play := catalog.Command(catalog.Setup{Lesson: path}, "")
 		written := fmt.Sprintf(newWritten.In(a.lang), script.Printable(path), play)
 		return a.printf("%s%s", written, newIncident.In(a.lang))
 	}

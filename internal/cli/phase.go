@@ -10,8 +10,8 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 	"github.com/lockstep-sim/lockstep/internal/cli/transcript"
 	"github.com/lockstep-sim/lockstep/internal/course/duel"
-	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/course/whatif"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
@@ -82,7 +82,7 @@ func findDuelRun(name string, m *momentFlags) (*subject, error) {
 		return nil, err
 	}
 	setup := catalog.Setup{Lesson: sc.ID, Variant: m.variant, Change: m.change()}
-	return &subject{Source: page.Source{Library: library.New(nil), ID: sc.ID}, setup: setup}, nil
+	return &subject{Source: page.Source{Library: extended.New(nil), ID: sc.ID}, setup: setup}, nil
 }
 
 // printPhase prints the phase that --variant names.

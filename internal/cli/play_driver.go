@@ -7,7 +7,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/analysis/recording"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
-	"github.com/lockstep-sim/lockstep/internal/course/whatif"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -29,7 +29,7 @@ func (a *app) playOnDriver(ctx context.Context, name string, r runRequest, opts 
 	// No such file exists. The player shows the last element, and keeps its position under the whole path.
 	file := path.Join(sc.ID, result.Variant, r.name())
 	run := &recording.Stored{Trace: result.Trace, Summary: sc.ID + ": " + script.Printable(result.Scenario.Title)}
-	lib := catalog.ContentOf(library.WithRecording(file, run))
+	lib := catalog.ContentOf(extended.WithRecording(file, run))
 	lib.Lab = onDriver{
 		Lab:    lib.Lab,
 		setup:  catalog.Setup{Lesson: name, Variant: result.Variant, Change: r.moment.change()},
@@ -49,7 +49,7 @@ type onDriver struct {
 // Command returns the command that makes the run again.
 func (l onDriver) Command(s catalog.Setup, at string) string {
 	if s.Lesson == library.RecordedID {
-		return whatif.Command(l.setup, at) + l.suffix
+		return catalog.Command(l.setup, at) + l.suffix
 	}
 	return l.Lab.Command(s, at)
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/course/incidents"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/course/lookup"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
 
@@ -106,7 +107,7 @@ func resolveText(typed string, ids []string, kinds ...catalog.TextKind) string {
 	if strings.HasPrefix(typed, "q-") || strings.Contains(typed, "-") && suggest.DidYouMean(typed, ids) != "" {
 		return ""
 	}
-	for _, text := range library.New(nil).Find(typed) {
+	for _, text := range extended.New(nil).Find(typed) {
 		if slices.Contains(kinds, text.Kind) {
 			return text.ID
 		}

@@ -12,6 +12,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/course/matrix"
 	"github.com/lockstep-sim/lockstep/internal/course/reallib"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/scenarios"
@@ -37,7 +38,7 @@ func findSubject(name string, m *momentFlags) (*subject, error) {
 		if err != nil {
 			return nil, err
 		}
-		src := page.Source{Library: library.WithRecording(name, r), ID: library.RecordedID, File: name}
+		src := page.Source{Library: extended.WithRecording(name, r), ID: library.RecordedID, File: name}
 		return &subject{Source: src, setup: catalog.Setup{Lesson: src.ID}, recorded: r}, nil
 	}
 	if s := reallib.Find(name); s != nil {
@@ -45,7 +46,7 @@ func findSubject(name string, m *momentFlags) (*subject, error) {
 		if err != nil {
 			return nil, err
 		}
-		src := page.Source{Library: library.New(nil), ID: s.ID}
+		src := page.Source{Library: extended.New(nil), ID: s.ID}
 		return &subject{Source: src, setup: catalog.Setup{Lesson: s.ID, Variant: r.Variant}, real: s}, nil
 	}
 	sc, err := openScenario(name)
@@ -71,14 +72,14 @@ func findSubject(name string, m *momentFlags) (*subject, error) {
 // sourceOf returns the source of a scenario that was opened by name.
 func sourceOf(name string, sc *script.Scenario) page.Source {
 	if scenarios.IsFile(name) {
-		return page.Source{Library: library.New(sc), ID: sc.ID, Scenario: sc, File: name}
+		return page.Source{Library: extended.New(sc), ID: sc.ID, Scenario: sc, File: name}
 	}
-	return page.Source{Library: library.New(nil), ID: sc.ID, Scenario: sc}
+	return page.Source{Library: extended.New(nil), ID: sc.ID, Scenario: sc}
 }
 
 // prepare prints the notices of all variants and of added faults, and runs a scenario file for its verdicts.
 func (a *app) prepare(ctx context.Context, s *subject, m *momentFlags) {
-	if lib, ok := s.Library.(*library.Library); ok && s.Scenario != nil {
+	if lib, ok := s.Library.(*extended.Library); ok && s.Scenario != nil {
 		a.noteParams(ctx, s.Scenario, "", m)
 		if len(m.faults) > 0 {
 			if r, err := a.runVariant(ctx, s.Scenario, m, s.setup.Variant, 0); err == nil { // the command reports an error
@@ -117,13 +118,13 @@ func openScenario(name string) (*script.Scenario, error) {
 	}
 	if !scenarios.IsFile(name) {
 		if strings.HasPrefix(name, matrix.Prefix) || strings.HasPrefix(name, catalog.BoardPrefix) {
-			return library.Load(name)
+			return extended.New(nil).Scenario(name)
 		}
 		id, err := resolveID(name)
 		if err != nil {
 			return nil, err
 		}
-		return library.Load(id)
+		return extended.New(nil).Scenario(id)
 	}
 	sc, err := scenarios.Open(name)
 	if _, invalid := errors.AsType[script.Errors](err); invalid && isRecording(name) {

@@ -11,8 +11,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/course/training"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/web/outfile"
@@ -111,7 +111,7 @@ func (a *app) train(ctx context.Context, name string, f *trainingFlags) error {
 	case !a.terminal():
 		return a.printAgenda(s)
 	}
-	return a.show(ctx, sessionLibrary{catalog.ContentOf(library.New(nil)), sessionTrainings{name, s}}, opts)
+	return a.show(ctx, sessionLibrary{catalog.ContentOf(extended.New(nil)), sessionTrainings{name, s}}, opts)
 }
 
 // readPlan returns a plan with its text, and recognizes names that were meant as something else.

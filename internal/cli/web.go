@@ -9,7 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/internal/web/server"
@@ -112,7 +112,7 @@ func reopener(file string) func(context.Context) (page.Source, error) {
 		if err != nil {
 			return page.Source{}, err
 		}
-		if lib, ok := s.Library.(*library.Library); ok {
+		if lib, ok := s.Library.(*extended.Library); ok {
 			lib.Prepare(ctx)
 		}
 		return s.Source, nil

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/listing"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
@@ -17,7 +17,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-var lib = library.New(nil)
+var lib = extended.New(nil)
 
 func record(t *testing.T, id, variant string) *catalog.Recording {
 	t.Helper()

@@ -10,8 +10,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/internal/analysis/diagnosis"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/lockrule"
 	"github.com/lockstep-sim/lockstep/internal/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -63,7 +63,7 @@ type Cell struct {
 	// Attack says what that run does to the lock.
 	Attack i18n.Text
 	// Harm is the rule that the run breaks, and Text says that in words. Both are zero if the lock passed.
-	Harm diagnosis.Harm
+	Harm lockrule.Harm
 	Text i18n.Text
 }
 

@@ -10,25 +10,8 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/lockrule"
 	"github.com/lockstep-sim/lockstep/sim/trace"
-)
-
-// Harm is a rule that a run has broken.
-type Harm struct {
-	// Rule is the name of an invariant, or one of the constants below.
-	Rule string
-	Step int
-	// Client is the one whose call goes wrong. Only the rules below need it.
-	Client string
-}
-
-// The rules about a lock's answers. No invariant checks them, but the course's attacks do.
-const (
-	FreeLockIsGranted = "free-lock-is-granted"
-	TryDoesNotWait    = "try-does-not-wait"
-	CallsSucceed      = "calls-succeed"
-	LossIsReported    = "loss-is-reported"
-	NoFalseAlarm      = "no-false-alarm"
 )
 
 // Cause is what the lock did. The zero value means that the run does not show it.
@@ -41,7 +24,7 @@ type Cause struct {
 }
 
 // Of returns the cause of a harm. ttl is the lease that the lock is meant to have.
-func Of(t *trace.Trace, harm Harm, ttl time.Duration) Cause {
+func Of(t *trace.Trace, harm lockrule.Harm, ttl time.Duration) Cause {
 	r, e := newRun(t, ttl), t.Event(harm.Step)
 	switch harm.Rule {
 	case "mutual-exclusion", "one-at-work":
@@ -60,15 +43,15 @@ func Of(t *trace.Trace, harm Harm, ttl time.Duration) Cause {
 		return r.tokenTooLow(e)
 	case "no-stale-write":
 		return r.staleWrite(e)
-	case FreeLockIsGranted:
+	case lockrule.FreeLockIsGranted:
 		return r.refusal(harm.Client, e.Step)
-	case TryDoesNotWait:
+	case lockrule.TryDoesNotWait:
 		return r.waitingTry(harm.Client, e.Step)
-	case CallsSucceed:
+	case lockrule.CallsSucceed:
 		return r.failedCall(harm.Client, e.Step)
-	case LossIsReported:
+	case lockrule.LossIsReported:
 		return r.lostLock(harm.Client, e.Step)
-	case NoFalseAlarm:
+	case lockrule.NoFalseAlarm:
 		return r.falseAlarm(harm.Client, e.Step)
 	}
 	return Cause{}

@@ -3,6 +3,7 @@ package search
 import (
 	"github.com/lockstep-sim/lockstep/internal/analysis/diagnosis"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/lockrule"
 )
 
 // Cause returns what the caller's own lock has done wrong in a defect's run. It is zero for any other finding.
@@ -17,7 +18,7 @@ func (f *Finding) diagnose() diagnosis.Cause {
 	if f.Violation.Invariant == "no-stale-write" && !f.run().fenced() { // no token would help
 		return diagnosis.Cause{}
 	}
-	harm := diagnosis.Harm{Rule: f.Violation.Invariant, Step: f.Violation.Step}
+	harm := lockrule.Harm{Rule: f.Violation.Invariant, Step: f.Violation.Step}
 	return diagnosis.Of(f.Trace, harm, scaleOf(f.Story.Base).ttl)
 }
 

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/clientplan"
 	"github.com/lockstep-sim/lockstep/internal/course/plain"
-	"github.com/lockstep-sim/lockstep/internal/course/whatif"
 	"github.com/lockstep-sim/lockstep/internal/manifest"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
@@ -69,7 +69,7 @@ func (r *run) recording(texts map[i18n.Lang]catalog.Explanations) (*catalog.Reco
 	params := r.params()
 	rec := &catalog.Recording{
 		Texts: map[i18n.Lang]catalog.Explanations{}, Mistake: plain.Mistake(params["kind"]),
-		Plans: whatif.Plans(r.Scenario, r.round, params), Params: params,
+		Plans: clientplan.Lines(r.Scenario, r.round, params), Params: params,
 		Focus: catalog.Focus{Headline: cmp.Or(r.file.Headline, lessons.RouteOf(r.id).Headline), Rows: r.file.Rows},
 	}
 	if r.round == catalog.FixPhase { // the lock's other mistakes belong to later lessons

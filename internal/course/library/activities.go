@@ -11,12 +11,12 @@ import (
 	"github.com/lockstep-sim/lockstep/scenarios"
 )
 
-var _ catalog.Extras = (*Library)(nil)
+var _ catalog.Builtin = (*Library)(nil)
 
 // builtActivities keeps the *catalog.Activities of built-in lessons by ID, since a duel takes up to a hundred runs.
 var builtActivities sync.Map
 
-// Phases implements [catalog.Extras]. A user's copy of a lesson has none.
+// Phases implements [catalog.Builtin]. A user's copy of a lesson has none.
 func (l *Library) Phases(id string) []catalog.Phase {
 	if l.Watches(id) || outlines()[id] == nil {
 		return nil
@@ -24,7 +24,7 @@ func (l *Library) Phases(id string) []catalog.Phase {
 	return duel.Phases(id)
 }
 
-// Activities implements [catalog.Extras].
+// Activities implements [catalog.Builtin].
 func (l *Library) Activities(ctx context.Context, id string) (*catalog.Activities, error) {
 	if l.Phases(id) == nil {
 		return nil, nil
@@ -43,8 +43,8 @@ func (l *Library) Activities(ctx context.Context, id string) (*catalog.Activitie
 	return m, err
 }
 
-// duelRun parses the name of a duel's run; see [catalog.RunName].
-func (l *Library) duelRun(id, name string) (round string, position int, ok bool) {
+// DuelRun parses the name of a duel's run; see [catalog.RunName].
+func (l *Library) DuelRun(id, name string) (round string, position int, ok bool) {
 	round, position, ok = catalog.ParseRunName(name)
 	return round, position, ok && l.Phases(id) != nil
 }
@@ -72,7 +72,7 @@ func (l *Library) sharedTexts(ctx context.Context, id string) (map[i18n.Lang]cat
 		if err != nil {
 			return nil, err
 		}
-		t := commonTexts(lang)
+		t := CommonTexts(lang)
 		t.Summary = lesson.Section("remember")
 		if t.Lesson, err = l.withMeasures(ctx, sc, lesson.Body()); err != nil {
 			return nil, err

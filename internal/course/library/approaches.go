@@ -6,7 +6,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
 
-// Approaches implements [catalog.Extras].
+// Approaches implements [catalog.Builtin].
 func (*Library) Approaches() []catalog.Approach {
 	return []catalog.Approach{{
 		ID: "redis", Name: i18n.Same("Redis"), File: plain.File("redis/plain"),

@@ -40,7 +40,7 @@ func findCell(id string) *boardCell {
 	return slicex.Find(boardCells(), func(c *boardCell) bool { return c.id == id })
 }
 
-// Board implements [catalog.Extras].
+// Board implements [catalog.Builtin].
 func (*Library) Board() (catalog.Board, error) {
 	b := catalog.Board{Versions: slicex.Map(attacks.Versions, func(l attacks.Lock) i18n.Text { return l.Title })}
 	for cells := range slices.Chunk(boardCells(), len(b.Versions)) {
@@ -56,6 +56,14 @@ func (*Library) Board() (catalog.Board, error) {
 		b.Rows = append(b.Rows, row)
 	}
 	return b, nil
+}
+
+// Unlisted implements [catalog.Builtin] for the runs of the board.
+func (*Library) Unlisted(id string, lang i18n.Lang) (catalog.Lesson, bool) {
+	if c := findCell(id); c != nil {
+		return c.entry(lang), true
+	}
+	return catalog.Lesson{}, false
 }
 
 func (c *boardCell) name() i18n.Text {

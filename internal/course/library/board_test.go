@@ -77,7 +77,7 @@ func checkCell(t *testing.T, lib *Library, cell catalog.BoardCell, want cellShow
 }
 
 func checkCellClaims(t *testing.T, id, claims string) {
-	sc, err := Load(id)
+	sc, err := New(nil).Scenario(id)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -20,6 +20,9 @@ func (l *Library) Chapters(lang i18n.Lang) []catalog.Chapter {
 	if own := l.own.Load(); own != nil {
 		out = append(out, catalog.Chapter{Title: ownTitle.In(lang), Lessons: []catalog.Lesson{own.describe(lang)}})
 	}
+	if l.recorded != nil {
+		out = append(out, catalog.Chapter{Title: ownTitle.In(lang), Lessons: []catalog.Lesson{l.recorded.entry(lang)}})
+	}
 	for _, c := range lessons.Chapters() {
 		entries := slicex.Map(c.Lessons(), func(id string) catalog.Lesson { return cachedLesson(id, lang) })
 		out = append(out, catalog.Chapter{Title: c.Title(lang), Lessons: entries})
@@ -60,11 +63,11 @@ func lesson(id string, lang i18n.Lang) catalog.Lesson {
 			out.Variants[i].Text = text.Variant(out.Variants[i].Name)
 		}
 	}
-	return labelled(out, lang, func(variant string) i18n.Text { return manifest.Of(id).Variants[variant].Label })
+	return Labelled(out, lang, func(variant string) i18n.Text { return manifest.Of(id).Variants[variant].Label })
 }
 
-// labelled gives a lesson's variants their labels, also where one's description cites another.
-func labelled(l catalog.Lesson, lang i18n.Lang, label func(variant string) i18n.Text) catalog.Lesson {
+// Labelled gives a lesson's variants their labels, also where one's description cites another.
+func Labelled(l catalog.Lesson, lang i18n.Lang, label func(variant string) i18n.Text) catalog.Lesson {
 	var citations []string
 	for i, v := range l.Variants {
 		l.Variants[i].Label = label(v.Name).In(lang)
@@ -85,8 +88,8 @@ var verdicts = map[script.Verdict]catalog.Verdict{
 	script.GoesWrong:  catalog.GoesWrong,
 }
 
-// describe returns an entry with the scenario's title and variants.
-func describe(sc *script.Scenario) catalog.Lesson {
+// Describe returns an entry with the scenario's title and variants.
+func Describe(sc *script.Scenario) catalog.Lesson {
 	variant := func(v script.Variant) catalog.Variant {
 		return catalog.Variant{Name: v.Name.Text, Verdict: verdicts[v.Verdict]}
 	}
@@ -106,7 +109,7 @@ func readOutlines() map[string]*catalog.Lesson {
 		out[id] = entry
 		wg.Go(func() {
 			if sc, err := scenarios.Load(id); err == nil {
-				*entry = describe(sc)
+				*entry = Describe(sc)
 			}
 		})
 	}

@@ -5,17 +5,13 @@ package library
 
 import (
 	"context"
-	"strings"
 	"sync"
 	"sync/atomic"
 
 	"github.com/lockstep-sim/lockstep/impl"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/course/incidents"
-	"github.com/lockstep-sim/lockstep/internal/course/matrix"
+	"github.com/lockstep-sim/lockstep/internal/course/clientplan"
 	"github.com/lockstep-sim/lockstep/internal/course/plain"
-	"github.com/lockstep-sim/lockstep/internal/course/reallib"
-	"github.com/lockstep-sim/lockstep/internal/course/whatif"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/scenarios"
@@ -26,7 +22,8 @@ import (
 
 // Library implements [catalog.Library]. It is safe for concurrent use.
 type Library struct {
-	own atomic.Pointer[own] // replaced when the file is saved
+	own      atomic.Pointer[own] // replaced when the file is saved
+	recorded *recorded           // nil unless the user has opened a recording
 
 	mu       sync.Mutex
 	lastRead string                      // the user's file, or its error, as Reload last saw it
@@ -46,19 +43,24 @@ func New(sc *script.Scenario) *Library {
 
 // Open implements [catalog.Library].
 func (l *Library) Open(ctx context.Context, id, variant string) (*catalog.Recording, error) {
-	if s := reallib.Find(id); s != nil {
-		return openReal(s, variant)
+	if l.Recorded(id) {
+		return l.recorded.open(), nil
 	}
-	if round, position, ok := l.duelRun(id, variant); ok {
+	if round, position, ok := l.DuelRun(id, variant); ok {
 		return l.openDuelRun(ctx, id, round, position)
 	}
-	if err := incidents.CheckServer(ctx, id); err != nil {
-		return nil, err
-	}
-	sc, err := l.scenario(id)
+	sc, err := l.Scenario(id)
 	if err != nil {
 		return nil, err
 	}
+	return l.Run(ctx, sc, variant, l.texts)
+}
+
+// Texts returns the texts and questions of a run in one language.
+type Texts func(context.Context, *runner.Result, i18n.Lang) catalog.Explanations
+
+// Run runs a variant of a scenario, which need not be a lesson. An empty variant means the first one.
+func (l *Library) Run(ctx context.Context, sc *script.Scenario, variant string, texts Texts) (*catalog.Recording, error) {
 	r, err := runner.Settings{Scenario: sc, Variant: variant}.Run(ctx)
 	if err != nil {
 		return nil, err
@@ -70,13 +72,13 @@ func (l *Library) Open(ctx context.Context, id, variant string) (*catalog.Record
 	kind := params["kind"]
 	rec := &catalog.Recording{
 		Trace: r.Trace, Texts: map[i18n.Lang]catalog.Explanations{}, Mistake: plain.Mistake(kind),
-		Plans: whatif.Plans(sc, r.Variant, params), Params: params,
+		Plans: clientplan.Lines(sc, r.Variant, params), Params: params,
 	}
 	if rec.Focus, err = l.focus(ctx, sc, params); err != nil {
 		return nil, err
 	}
 	for _, lang := range lessons.Langs {
-		text := l.texts(ctx, r, lang)
+		text := texts(ctx, r, lang)
 		if text.Lesson, err = l.withMeasures(ctx, sc, text.Lesson); err != nil {
 			return nil, err
 		}
@@ -118,29 +120,19 @@ func (l *Library) measures(ctx context.Context, sc *script.Scenario) ([]*runner.
 	return results, nil
 }
 
-func (l *Library) scenario(id string) (*script.Scenario, error) {
+// Scenario returns the user's scenario, or that of a lesson or a run of the board, by its full ID.
+func (l *Library) Scenario(id string) (*script.Scenario, error) {
 	if l.Watches(id) {
 		return l.own.Load().sc, nil
-	}
-	return Load(id)
-}
-
-// Load returns the scenario of a lesson, an incident, or a run of the board or the matrix, by its full ID.
-func Load(id string) (*script.Scenario, error) {
-	if in := incidents.Find(id); in != nil {
-		return in.Scenario()
 	}
 	if c := findCell(id); c != nil {
 		return c.scenario()
 	}
-	if strings.HasPrefix(id, matrix.Prefix) {
-		return matrix.Load(id)
-	}
 	return scenarios.Load(id)
 }
 
-// commonTexts returns the texts that do not depend on the run.
-func commonTexts(lang i18n.Lang) catalog.Explanations {
+// CommonTexts returns the texts that do not depend on the run.
+func CommonTexts(lang i18n.Lang) catalog.Explanations {
 	t := catalog.Explanations{Narration: map[string]catalog.Narration{}, Invariants: map[string]string{}}
 	for _, i := range check.All() {
 		t.Invariants[i.Name] = lessons.Rule(i.Name, lang)
@@ -148,7 +140,13 @@ func commonTexts(lang i18n.Lang) catalog.Explanations {
 	return t
 }
 
-// Source implements [catalog.Library].
-func (*Library) Source(file string) (string, error) { return impl.Source(file) }
+// Source implements [catalog.Library]. It prefers the embedded files, which the lessons need whole.
+func (l *Library) Source(file string) (string, error) {
+	text, err := impl.Source(file)
+	if err != nil && l.recorded != nil {
+		return l.recorded.run.Source(file)
+	}
+	return text, err
+}
 
 var _ catalog.Library = (*Library)(nil)

@@ -5,8 +5,6 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/course/incidents"
-	"github.com/lockstep-sim/lockstep/internal/course/matrix"
 	"github.com/lockstep-sim/lockstep/internal/manifest"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/prose"
@@ -20,20 +18,13 @@ func (l *Library) texts(ctx context.Context, r *runner.Result, lang i18n.Lang) c
 	if lesson, err := lessons.Load(r.Scenario.ID, lang); err == nil {
 		return lessonTexts(r, lesson)
 	}
-	if in := incidents.Find(r.Scenario.ID); in != nil {
-		return incidentTexts(in, r, lang)
-	}
-	t := commonTexts(lang)
+	t := CommonTexts(lang)
 	if c := findCell(r.Scenario.ID); c != nil {
 		t.Lesson, t.Summary = c.text().In(lang), c.text().In(lang)
 		return t
 	}
-	if run, ok := matrix.Find(r.Scenario.ID); ok {
-		t.Lesson = matrixText(run, lang)
-	} else {
-		o := outcomeOf(r)
-		t.Lesson, t.Narration = o.report(lang), ownNarration(r, lang)
-	}
+	o := outcomeOf(r)
+	t.Lesson, t.Narration = o.report(lang), Narration(r, func(text string) string { return text })
 	t.Summary, t.Predictions = t.Lesson, l.ownPredictions(ctx, r, lang)
 	return t
 }
@@ -42,7 +33,7 @@ func (l *Library) texts(ctx context.Context, r *runner.Result, lang i18n.Lang) c
 var shopRule = i18n.New("a stock or balance must not fall below its minimum", "库存或余额不能低于下限")
 
 func lessonTexts(r *runner.Result, lesson *lessons.Lesson) catalog.Explanations {
-	t := commonTexts(lesson.Lang)
+	t := CommonTexts(lesson.Lang)
 	t.Invariants["no-oversell"] = shopRule.In(lesson.Lang)
 	t.Lesson, t.Summary, t.Predictions = lesson.Body(), lesson.Section("remember"), lessonQuestions(r, lesson)
 	skipped := manifest.Of(lesson.ID).Variants[r.Variant].SkippedMarks
@@ -67,12 +58,12 @@ func (l *Library) ownPredictions(ctx context.Context, r *runner.Result, lang i18
 	return ownQuestions(r, all, lang)
 }
 
-// ownNarration returns the narration of a file's tell lines for the marks of a run.
-func ownNarration(r *runner.Result, lang i18n.Lang) map[string]catalog.Narration {
+// Narration returns the narration of a file's tell lines for the marks of a run.
+func Narration(r *runner.Result, translate func(string) string) map[string]catalog.Narration {
 	out := map[string]catalog.Narration{}
 	for _, m := range r.Trace.Marks() {
 		if text := r.Scenario.Narration(m.Name, r.Variant); text != "" {
-			out[m.Name] = catalog.Narration{Body: prose.Escape(incidents.Translate(r.Scenario.ID, text, lang))}
+			out[m.Name] = catalog.Narration{Body: prose.Escape(translate(text))}
 		}
 	}
 	return out

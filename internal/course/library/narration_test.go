@@ -1,9 +1,11 @@
 package library
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/prose"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -33,5 +35,12 @@ func TestEscape_staysText(t *testing.T) {
 		if got := page.PlainText(prose.Escape(text)); got != text {
 			t.Errorf("%q reads as %q", text, got)
 		}
+	}
+}
+
+func TestLabels_replaceCitedNames(t *testing.T) {
+	v, _ := catalog.FindVariant(lesson("choose/02-holder-pause", i18n.English), "redis-fenced")
+	if !strings.HasPrefix(v.Text, "Like “Redis”") {
+		t.Errorf("the description is %q", v.Text)
 	}
 }

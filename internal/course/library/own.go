@@ -136,7 +136,7 @@ func (o *outcome) verdict(claimed catalog.Verdict) catalog.Verdict {
 
 // describe returns the scenario's entry for the list. Each variant reports only its own outcome.
 func (o *own) describe(lang i18n.Lang) catalog.Lesson {
-	out := describe(o.sc)
+	out := Describe(o.sc)
 	out.Summary = prose.Escape(o.sc.Narration(script.StartMark, ""))
 	outcomes, bad, slow := o.outcomes(context.Background()), 0, 0
 	for i := range outcomes {

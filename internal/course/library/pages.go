@@ -17,12 +17,14 @@ func (*Library) Glossary(lang i18n.Lang) []catalog.Term {
 
 // Guide implements [catalog.Library]. It returns nil for an unknown language.
 func (*Library) Guide(lang i18n.Lang) []catalog.Question {
-	questions, err := lessons.Guide(lang)
-	if err != nil {
-		return nil
-	}
+	questions, _ := lessons.Guide(lang) // nil after an error
+	return GuidePages(questions)
+}
+
+// GuidePages converts questions of the guide for the views.
+func GuidePages(questions []lessons.Question) []catalog.Question {
 	var out []catalog.Question
-	for _, q := range withMatrix(questions, lang) {
+	for _, q := range questions {
 		answers := slicex.Map(q.Answers, guideAnswer)
 		out = append(out, catalog.Question{ID: q.ID, Title: q.Title, Text: q.Text, Answers: answers})
 	}

@@ -1,14 +1,12 @@
 package library
 
 import (
-	"context"
 	"path/filepath"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/recording"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
-	"github.com/lockstep-sim/lockstep/internal/course/whatif"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -18,18 +16,22 @@ import (
 // RecordedID is the ID under which [WithRecording] lists its run.
 const RecordedID = "recording"
 
-// recorded is the library of lessons with a recorded run in front.
+// recorded is a run that was read from a file.
 type recorded struct {
-	*Library
 	path string
 	run  *recording.Stored
 }
 
 // WithRecording returns a library of the embedded lessons, preceded by the run that was
 // read from path.
-func WithRecording(path string, run *recording.Stored) catalog.Library {
-	return &recorded{New(nil), path, run}
+func WithRecording(path string, run *recording.Stored) *Library {
+	l := New(nil)
+	l.recorded = &recorded{path, run}
+	return l
 }
+
+// Recorded implements [catalog.Builtin].
+func (l *Library) Recorded(id string) bool { return l.recorded != nil && id == RecordedID }
 
 func (r *recorded) outcome() outcome {
 	t := r.run.Trace
@@ -37,7 +39,7 @@ func (r *recorded) outcome() outcome {
 	return outcome{variant: inCode(t.Header().Variant), open: true, overlap: overlapOf(t), broken: broken}
 }
 
-func (r *recorded) Chapters(lang i18n.Lang) []catalog.Chapter {
+func (r *recorded) entry(lang i18n.Lang) catalog.Lesson {
 	o := r.outcome()
 	entry := catalog.Lesson{ID: RecordedID, Title: script.Printable(filepath.Base(r.path)), Question: r.run.Summary, Variants: []catalog.Variant{
 		{Name: o.variant, Text: o.invariants(lang), Verdict: o.verdict(catalog.Unjudged)},
@@ -45,17 +47,14 @@ func (r *recorded) Chapters(lang i18n.Lang) []catalog.Chapter {
 	if r.run.Summary != "" { // it says the same in plain words
 		entry.Variants[0].Text = ""
 	}
-	return append([]catalog.Chapter{{Title: ownTitle.In(lang), Lessons: []catalog.Lesson{entry}}}, r.Library.Chapters(lang)...)
+	return entry
 }
 
-func (r *recorded) Open(ctx context.Context, id, variant string) (*catalog.Recording, error) {
-	if id != RecordedID {
-		return r.Library.Open(ctx, id, variant)
-	}
+func (r *recorded) open() *catalog.Recording {
 	rec := &catalog.Recording{Trace: r.run.Trace, Texts: map[i18n.Lang]catalog.Explanations{}, Plans: stepsTaken(r.run.Trace)}
 	o := r.outcome()
 	for _, lang := range lessons.Langs {
-		t := commonTexts(lang)
+		t := CommonTexts(lang)
 		t.Lesson = o.report(lang)
 		if r.run.Summary != "" { // as code, so that it cannot become a link
 			t.Lesson = "`" + inCode(r.run.Summary) + "`"
@@ -63,7 +62,7 @@ func (r *recorded) Open(ctx context.Context, id, variant string) (*catalog.Recor
 		t.Summary = t.Lesson
 		rec.Texts[lang] = t
 	}
-	return rec, nil
+	return rec
 }
 
 // stepsTaken returns each client's first steps as one line. It stands in for the plans, which a recording lacks.
@@ -76,31 +75,4 @@ func stepsTaken(t *trace.Trace) map[string]string {
 		}
 	}
 	return plans
-}
-
-// File returns the recording's path, and "" for a lesson.
-func (r *recorded) File(id string) string {
-	if id == RecordedID {
-		return r.path
-	}
-	return ""
-}
-
-// Recorded tells the player not to offer changes.
-func (r *recorded) Recorded(id string) bool { return id == RecordedID || r.Library.Recorded(id) }
-
-// Command names the recording by its file.
-func (r *recorded) Command(s catalog.Setup, at string) string {
-	if s.Lesson == RecordedID {
-		return whatif.Command(catalog.Setup{Lesson: r.path}, at)
-	}
-	return r.Library.Command(s, at)
-}
-
-// Source prefers the embedded files, which the lessons need whole.
-func (r *recorded) Source(file string) (string, error) {
-	if text, err := r.Library.Source(file); err == nil {
-		return text, nil
-	}
-	return r.run.Source(file)
 }

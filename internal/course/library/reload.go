@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io/fs"
 
-	"github.com/lockstep-sim/lockstep/internal/course/reallib"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/simsql/realdb"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -23,17 +22,6 @@ func (l *Library) Watches(id string) bool {
 	own := l.own.Load()
 	return own != nil && own.sc.ID == id
 }
-
-// File returns the path of the user's scenario file if id names it, and "" otherwise.
-func (l *Library) File(id string) string {
-	if l.Watches(id) {
-		return id
-	}
-	return ""
-}
-
-// Recorded implements [catalog.Extras]. It is true for the runs of real libraries.
-func (*Library) Recorded(id string) bool { return reallib.Find(id) != nil }
 
 // Reload implements [catalog.Reloader]. It compares the content, because two quick saves can
 // have the same time and size. A missing or empty file is an error only if it stays so.

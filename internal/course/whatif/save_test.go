@@ -51,7 +51,7 @@ func TestCommand_survivesTheShell(t *testing.T) {
 		t.Skip(err)
 	}
 	for _, file := range []string{"it's $HOME `pwd` *.scn", "~/锁.scn", "a\n\x1b'\xff1.scn"} {
-		line := Command(catalog.Setup{Lesson: file, Change: catalog.Change{If: []string{"a; b"}, Set: []string{"ttl=1s"}}}, "1s#2")
+		line := catalog.Command(catalog.Setup{Lesson: file, Change: catalog.Change{If: []string{"a; b"}, Set: []string{"ttl=1s"}}}, "1s#2")
 		got := string(must(exec.Command(shell, "-c", `lockstep() { printf '%s|' "$@"; }; `+line).Output()))
 		if want := "play|" + file + "|--at|1s#2|--if|a; b|--set|ttl=1s|"; got != want || script.Printable(line) != line {
 			t.Errorf("%q gives %q", line, got)

@@ -15,6 +15,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/dev/compat"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/lessons"
@@ -76,7 +77,7 @@ func TestReadFile_releasedRuns(t *testing.T) {
 			_, err := r.Source(name)
 			must(t, err)
 		}
-		_, err = library.WithRecording(file, r).Open(t.Context(), library.RecordedID, "")
+		_, err = extended.WithRecording(file, r).Open(t.Context(), library.RecordedID, "")
 		must(t, err)
 	})
 }
@@ -129,7 +130,7 @@ func TestProgress_releasedNames(t *testing.T) {
 			Signs []layout.Kind
 		}
 		decodeFile(t, file, &progress)
-		lib := library.New(nil)
+		lib := extended.New(nil)
 		for id, lesson := range progress.Lessons {
 			for _, variant := range lesson.Seen {
 				_, err := lib.Open(t.Context(), id, variant)
@@ -190,7 +191,7 @@ func TestProgress_productionRequests(t *testing.T) {
 			}
 		}
 		decodeFile(t, file, &progress)
-		lib, opened := library.New(nil), 0
+		lib, opened := extended.New(nil), 0
 		for id, lesson := range progress.Lessons {
 			for _, own := range lesson.Own {
 				trial, err := lib.Try(t.Context(), catalog.Setup{Lesson: id, Variant: own.Base, Change: own.Change})

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/diagnosis"
+	"github.com/lockstep-sim/lockstep/internal/base/lockrule"
 )
 
 // A user's lock and scenario can make any run, so none may cause a panic or a garbled fact. What the facts say is
@@ -14,7 +15,7 @@ func TestDiagnosis_anyViolation(t *testing.T) {
 	Each(t, func(t *testing.T, r Run) {
 		run := r.Recording.Trace
 		for _, v := range run.Violations() {
-			c := diagnosis.Of(run, diagnosis.Harm{Rule: v.Invariant, Step: v.Step}, 6*time.Second)
+			c := diagnosis.Of(run, lockrule.Harm{Rule: v.Invariant, Step: v.Step}, 6*time.Second)
 			if c.Fact.IsZero() != (c.Mistake == nil) || strings.Contains(c.Fact.En+c.Fact.Zh, "%!") {
 				t.Errorf("%s: got %+v", v.Invariant, c)
 			}

@@ -14,6 +14,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/dev/dice"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
@@ -41,7 +42,7 @@ type Run struct {
 // parallel, under names such as lessons/redis/02/del and random/etcd/3.
 func Each(t *testing.T, check func(*testing.T, Run)) {
 	t.Run("lessons", func(t *testing.T) {
-		lib := library.New(nil)
+		lib := extended.New(nil)
 		for _, chapter := range lib.Chapters(i18n.English) {
 			for _, lesson := range chapter.Lessons {
 				if id := library.ShortID(lesson.ID); sweep.Wanted() || slices.Contains(sample, id) {
@@ -53,7 +54,7 @@ func Each(t *testing.T, check func(*testing.T, Run)) {
 	t.Run("incidents", func(t *testing.T) {
 		for _, id := range []string{"unlock-before-commit", "check-before-lock", "snapshot-before-lock", "unlock-in-aborted"} {
 			for _, variant := range []string{"bug", "fix"} {
-				t.Run(id+"/"+variant, func(t *testing.T) { check(t, open(t, library.New(nil), "incidents/"+id, variant)) })
+				t.Run(id+"/"+variant, func(t *testing.T) { check(t, open(t, extended.New(nil), "incidents/"+id, variant)) })
 			}
 		}
 	})
@@ -71,7 +72,7 @@ func Open(t *testing.T, lesson, variant string) Run {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return open(t, library.New(nil), id, variant)
+	return open(t, extended.New(nil), id, variant)
 }
 
 func open(t *testing.T, lib catalog.Library, id, variant string) Run {
@@ -83,7 +84,7 @@ func open(t *testing.T, lib catalog.Library, id, variant string) Run {
 	return runOf(t, rec, timeline.New(rec.Trace))
 }
 
-func eachOfLesson(t *testing.T, lib *library.Library, lesson catalog.Lesson, check func(*testing.T, Run)) {
+func eachOfLesson(t *testing.T, lib *extended.Library, lesson catalog.Lesson, check func(*testing.T, Run)) {
 	t.Parallel()
 	for _, v := range lesson.Variants {
 		t.Run(v.Name, func(t *testing.T) { check(t, open(t, lib, lesson.ID, v.Name)) })

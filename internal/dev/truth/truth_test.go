@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/course/reallib"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -154,7 +154,7 @@ func (v *evidence) missingRings(signs []layout.Sign) (found []string) {
 }
 
 func TestSigns_foreignLibrary(t *testing.T) {
-	lib := library.New(nil)
+	lib := extended.New(nil)
 	for _, story := range reallib.Stories() {
 		r := open(t, lib, story.ID, "")
 		for _, lie := range evidenceOf(r).lies(signsOf(r.Scene)) {

@@ -11,7 +11,7 @@ import (
 type Content struct {
 	Library
 	Course
-	Extras
+	Builtin
 
 	Lab      Lab
 	Reloader Reloader
@@ -25,12 +25,12 @@ func ContentOf(lib Library) *Content {
 	if resolved, ok := lib.(interface{ content() *Content }); ok {
 		return resolved.content()
 	}
-	c := &Content{Library: lib, Course: noCourse{}, Extras: NoExtras{}}
+	c := &Content{Library: lib, Course: noCourse{}, Builtin: NoBuiltin{}}
 	if course, ok := lib.(Course); ok {
 		c.Course = course
 	}
-	if extras, ok := lib.(Extras); ok {
-		c.Extras = extras
+	if builtin, ok := lib.(Builtin); ok {
+		c.Builtin = builtin
 	}
 	c.Lab, _ = lib.(Lab)
 	c.Reloader, _ = lib.(Reloader)
@@ -42,8 +42,8 @@ func ContentOf(lib Library) *Content {
 
 func (c *Content) content() *Content { return c }
 
-// Extras is what the built-in lessons offer beyond the interfaces that an importer's library can implement.
-type Extras interface {
+// Builtin is what the built-in lessons offer beyond the interfaces that an importer's library can implement.
+type Builtin interface {
 	// Minutes estimates the time for a lesson's route. It returns 0 for an unknown lesson.
 	Minutes(id string) int
 
@@ -82,16 +82,16 @@ type noCourse struct{}
 func (noCourse) Path() []string         { return nil }
 func (noCourse) Cards(i18n.Lang) []Card { return nil }
 
-// NoExtras is the [Extras] of a library that has none. Every method returns zero values.
-type NoExtras struct{}
+// NoBuiltin is the [Builtin] of a library that has none. Every method returns zero values.
+type NoBuiltin struct{}
 
-func (NoExtras) Minutes(string) int                                      { return 0 }
-func (NoExtras) AskedNext() []string                                     { return nil }
-func (NoExtras) Approaches() []Approach                                  { return nil }
-func (NoExtras) Board() (Board, error)                                   { return Board{}, nil }
-func (NoExtras) Phases(string) []Phase                                   { return nil }
-func (NoExtras) Activities(context.Context, string) (*Activities, error) { return nil, nil }
-func (NoExtras) Real(string) (Real, bool)                                { return Real{}, false }
-func (NoExtras) Unlisted(string, i18n.Lang) (Lesson, bool)               { return Lesson{}, false }
-func (NoExtras) File(string) string                                      { return "" }
-func (NoExtras) Recorded(string) bool                                    { return false }
+func (NoBuiltin) Minutes(string) int                                      { return 0 }
+func (NoBuiltin) AskedNext() []string                                     { return nil }
+func (NoBuiltin) Approaches() []Approach                                  { return nil }
+func (NoBuiltin) Board() (Board, error)                                   { return Board{}, nil }
+func (NoBuiltin) Phases(string) []Phase                                   { return nil }
+func (NoBuiltin) Activities(context.Context, string) (*Activities, error) { return nil, nil }
+func (NoBuiltin) Real(string) (Real, bool)                                { return Real{}, false }
+func (NoBuiltin) Unlisted(string, i18n.Lang) (Lesson, bool)               { return Lesson{}, false }
+func (NoBuiltin) File(string) string                                      { return "" }
+func (NoBuiltin) Recorded(string) bool                                    { return false }

@@ -10,6 +10,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/course/matrix"
 	"github.com/lockstep-sim/lockstep/internal/dev/compat"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 )
@@ -49,7 +50,7 @@ func TestEndingOf_releasedRecordings(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		got := closing(t, path, library.WithRecording(path, run), library.RecordedID)
+		got := closing(t, path, extended.WithRecording(path, run), library.RecordedID)
 		if want, listed := want[filepath.Base(path)]; listed && got != want {
 			t.Errorf("%s: %q, want %q", path, got, want)
 		}
@@ -64,7 +65,7 @@ func TestEndingOf_matrix(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		closing(t, sc.ID, library.New(nil), sc.ID)
+		closing(t, sc.ID, extended.New(nil), sc.ID)
 	}
 }
 

@@ -9,9 +9,9 @@ import (
 	"github.com/rivo/uniseg"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/dev/golden"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
@@ -69,7 +69,7 @@ func inLine(h scene.Headline, lang i18n.Lang, brief bool) string {
 // TestLessons checks the headlines of all variants, and records the ending of each route.
 func TestLessons(t *testing.T) {
 	sweep.Only(t)
-	lib := library.New(nil)
+	lib := extended.New(nil)
 	var endings strings.Builder
 	for _, chapter := range lib.Chapters(i18n.English) {
 		for _, lesson := range chapter.Lessons {

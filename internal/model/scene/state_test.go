@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/dev/truth"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/manifest"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
@@ -98,7 +98,7 @@ func TestRows_chosenKinds(t *testing.T) {
 }
 
 func TestRows_lessonsChooseExistingKinds(t *testing.T) {
-	for _, chapter := range library.New(nil).Chapters(i18n.English) {
+	for _, chapter := range extended.New(nil).Chapters(i18n.English) {
 		for _, lesson := range chapter.Lessons {
 			for _, kind := range manifest.Of(lesson.ID).Rows {
 				shown := false

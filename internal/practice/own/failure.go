@@ -7,13 +7,14 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/analysis/diagnosis"
 	"github.com/lockstep-sim/lockstep/internal/analysis/recording"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/lockrule"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // failure is a run that has broken the lock.
 type failure struct {
 	run   *trace.Trace
-	harm  diagnosis.Harm
+	harm  lockrule.Harm
 	cause diagnosis.Cause
 	// story says what the run does to the lock, and what goes wrong; harmText says only the latter.
 	story, harmText i18n.Text
@@ -23,7 +24,7 @@ type failure struct {
 // fail words a failure, and records its run.
 func (c *checker) fail(f failure) (err error) {
 	thrown := lastError(f.run, f.harm.Step)
-	if thrown != nil && f.harm.Rule == diagnosis.CallsSucceed && c.Row == 0 { // no attack is to blame, so there is nothing to watch
+	if thrown != nil && f.harm.Rule == lockrule.CallsSucceed && c.Row == 0 { // no attack is to blame, so there is nothing to watch
 		c.Text = errorText(thrown)
 		if !unwritten.MatchString(c.Text) {
 			c.Mistake = codeFails
@@ -34,7 +35,7 @@ func (c *checker) fail(f failure) (err error) {
 	c.Mistake = unknownCause
 	if f.cause.Mistake != nil {
 		text, c.Mistake = i18n.Sprintf("%v\n%v", "%v\n%v", text, f.cause.Fact), f.cause.Mistake.Name
-	} else if thrown != nil && f.harm.Rule == diagnosis.CallsSucceed {
+	} else if thrown != nil && f.harm.Rule == lockrule.CallsSucceed {
 		c.Mistake = codeFails
 	}
 	c.Text = text.In(c.lang)

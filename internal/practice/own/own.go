@@ -11,6 +11,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/analysis/diagnosis"
 	"github.com/lockstep-sim/lockstep/internal/analysis/search"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/lockrule"
 	"github.com/lockstep-sim/lockstep/internal/libhost"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -152,7 +153,7 @@ func (c *checker) search(ctx context.Context, lock *ownlock.Lock) error {
 			story = i18n.Sprintf("%v %v is one more client that asks for the lock.", "%v%v 是另一个来加锁的客户端。", story, search.Witness)
 		}
 		return c.fail(failure{
-			run: f.Trace, harm: diagnosis.Harm{Rule: f.Violation.Invariant, Step: f.Violation.Step}, cause: cause,
+			run: f.Trace, harm: lockrule.Harm{Rule: f.Violation.Invariant, Step: f.Violation.Step}, cause: cause,
 			story: story, harmText: f.Text(),
 			replay: func() { search.Play(ctx, f.Story) },
 		})

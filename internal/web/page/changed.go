@@ -6,7 +6,6 @@ import (
 	"regexp"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/course/whatif"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
@@ -78,7 +77,7 @@ func Changed(src Source, s catalog.Setup, t *catalog.Trial) Variant {
 			Base:     scene.Clean(base),
 			Question: convert(plainHTML, en, zh),
 			Intro:    convert(plainHTML, t.Effect[i18n.English], t.Effect[i18n.Chinese]),
-			Command:  whatif.Command(s, ""),
+			Command:  catalog.Command(s, ""),
 		},
 	}
 }

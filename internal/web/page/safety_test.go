@@ -9,6 +9,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/recording"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -26,7 +27,7 @@ func savedRun(r reader, text string) []byte {
 			Violations: []trace.Violation{{Invariant: text, Reason: text}},
 		},
 	}, nil)
-	lib := library.WithRecording(text, &recording.Stored{Trace: tr, Summary: text})
+	lib := extended.WithRecording(text, &recording.Stored{Trace: tr, Summary: text})
 	return written(r.t, build(r.t, Source{Library: lib, ID: library.RecordedID}), Options{})
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 )
@@ -19,7 +20,7 @@ func fixOf(t *testing.T, lesson string) (*figure, []drawnText) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	m, err := library.New(nil).Activities(t.Context(), id)
+	m, err := extended.New(nil).Activities(t.Context(), id)
 	if err != nil {
 		t.Fatal(err)
 	}

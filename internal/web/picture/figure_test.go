@@ -10,8 +10,8 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
@@ -59,7 +59,7 @@ func ownRun(t *testing.T, text, at string) Selection {
 	if err != nil {
 		t.Fatal(err)
 	}
-	rec, err := library.New(sc).Open(t.Context(), sc.ID, "")
+	rec, err := extended.New(sc).Open(t.Context(), sc.ID, "")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -20,7 +20,7 @@ type writer = func(io.Writer, Selection) error
 
 var (
 	formats  = map[string]writer{"svg": SVG, "mermaid": Mermaid, "text": drawText}
-	lessons  = library.New(nil)
+	lessons  = extended.New(nil)
 	chapters = map[i18n.Lang][]catalog.Chapter{i18n.English: lessons.Chapters(i18n.English), i18n.Chinese: lessons.Chapters(i18n.Chinese)}
 )
 

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 )
 
 func stillsOf(t *testing.T, variant string) (s *Stills, stepAt func(mark string) int) {
@@ -98,7 +98,7 @@ func TestStills_size(t *testing.T) {
 }
 
 func TestStills_fixedAxis(t *testing.T) {
-	m, err := library.New(nil).Activities(t.Context(), "redis/02-del-mis-delete")
+	m, err := extended.New(nil).Activities(t.Context(), "redis/02-del-mis-delete")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -14,7 +14,7 @@ import (
 
 	"go.uber.org/goleak"
 
-	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/scenarios"
 )
@@ -75,7 +75,7 @@ func startOwn(t testing.TB, text string) *client {
 		if err != nil {
 			return page.Source{}, err
 		}
-		return page.Source{Library: library.New(sc), ID: sc.ID, Scenario: sc, File: file}, nil
+		return page.Source{Library: extended.New(sc), ID: sc.ID, Scenario: sc, File: file}, nil
 	}
 	return start(t, Config{Own: new(must(open(t.Context()))), Reopen: open})
 }

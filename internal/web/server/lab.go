@@ -5,7 +5,7 @@ import (
 	"encoding/json"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/moment"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
@@ -87,9 +87,9 @@ type download struct {
 }
 
 func (p *player) scenario(ctx context.Context, q request) (any, error) {
-	lib, ok := p.lab.(*library.Library)
+	lib, ok := p.lab.(*extended.Library)
 	if !ok {
-		return nil, library.ErrRecorded
+		return nil, extended.ErrRecorded
 	}
 	x, err := lib.Experiment(ctx, p.setupOf(q.Run))
 	if err != nil {

@@ -8,7 +8,7 @@ import (
 	"net/http"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 )
@@ -38,7 +38,7 @@ func (s *Server) handle(w http.ResponseWriter, r *http.Request, work func(contex
 			return err
 		}
 		if p.lab == nil {
-			return library.ErrRecorded
+			return extended.ErrRecorded
 		}
 		return work(ctx, p, q)
 	})

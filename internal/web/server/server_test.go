@@ -15,6 +15,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/analysis/recording"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/internal/web/site"
@@ -83,8 +84,8 @@ func TestServe_savedFile(t *testing.T) {
 }
 
 func TestServe_recordedRun(t *testing.T) {
-	run := &recording.Stored{Trace: must(library.New(nil).Open(t.Context(), misDelete, "del")).Trace}
-	src := page.Source{Library: library.WithRecording("run.json", run), ID: library.RecordedID, File: "run.json"}
+	run := &recording.Stored{Trace: must(extended.New(nil).Open(t.Context(), misDelete, "del")).Trace}
+	src := page.Source{Library: extended.WithRecording("run.json", run), ID: library.RecordedID, File: "run.json"}
 	c := start(t, Config{Own: &src, Reopen: func(context.Context) (page.Source, error) { return src, nil }})
 	if bytes.Contains(c.expect(c.get(c.page), 200, "run.json"), []byte("`/api/")) {
 		t.Error("the page offers changes")

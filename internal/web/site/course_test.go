@@ -11,7 +11,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/web/page/browsertest"
@@ -34,7 +34,7 @@ const readToEnding = `((...patches) => {
 
 // duelOf returns a lesson's duel, or an empty one.
 func duelOf(t *testing.T, id string) *catalog.Duel {
-	m, err := library.New(nil).Activities(t.Context(), id)
+	m, err := extended.New(nil).Activities(t.Context(), id)
 	must(t, err)
 	if m == nil || m.Duel == nil {
 		return &catalog.Duel{}

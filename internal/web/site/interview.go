@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/drill"
 )
@@ -45,7 +45,7 @@ type interviewCard struct {
 
 // Interview returns the questions by subject, and the words around them.
 func (d document) Interview() (interview, error) {
-	lib := library.New(nil)
+	lib := extended.New(nil)
 	cards, chapters := lib.Cards(d.Lang), catalog.Chapters(lib.Chapters(d.Lang))
 	data := interview{Words: map[string]string{}}
 	for i, c := range cards {

@@ -15,6 +15,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/course/matrix"
 	"github.com/lockstep-sim/lockstep/internal/course/reallib"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/lessons"
@@ -42,7 +43,7 @@ func (r *run) build(ctx context.Context) (p *PlayerPage, err error) {
 	}
 	embedded := r.source.File == "" && reallib.Find(r.source.ID) == nil // and can be run again
 	if embedded {
-		if p.Source.Scenario, err = library.Load(r.source.ID); err != nil {
+		if p.Source.Scenario, err = extended.New(nil).Scenario(r.source.ID); err != nil {
 			return nil, err
 		}
 	}

@@ -13,7 +13,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
-	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/lessons"
@@ -33,7 +33,7 @@ type Config struct {
 type Site struct {
 	lang   i18n.Lang
 	served bool
-	lib    *library.Library
+	lib    *extended.Library
 	paths  []string
 	files  map[string]renderer // by path
 	runs   map[string]*run     // by path
@@ -47,7 +47,7 @@ func New(c Config) (*Site, error) {
 	s := &Site{
 		lang:   c.Lang,
 		served: c.Served,
-		lib:    library.New(nil),
+		lib:    extended.New(nil),
 		files:  map[string]renderer{},
 		runs:   map[string]*run{},
 	}

@@ -13,9 +13,9 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/course/reallib"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/web/outfile"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/lessons"
@@ -37,7 +37,7 @@ func ownFile(t *testing.T, name, text string) page.Source {
 	t.Helper()
 	sc, err := script.Parse(name, []byte(text))
 	must(t, err)
-	return page.Source{Library: library.New(sc), ID: sc.ID, File: name, Scenario: sc}
+	return page.Source{Library: extended.New(sc), ID: sc.ID, File: name, Scenario: sc}
 }
 
 func newSite(t testing.TB, own ...page.Source) *Site {

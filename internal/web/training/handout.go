@@ -4,7 +4,6 @@ import (
 	"html/template"
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/internal/course/whatif"
 	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/listing"
@@ -79,7 +78,7 @@ func (t *training) takeaways() (all []takeaway) {
 // showDuel gives a takeaway the attack and the patch that the room has seen.
 func (item *takeaway) showDuel(p *part) {
 	d, r := p.Duel.Activities.Duel, p.attack
-	item.Command = whatif.Command(catalog.Setup{Lesson: p.Lesson.ID}, "")
+	item.Command = catalog.Command(catalog.Setup{Lesson: p.Lesson.ID}, "")
 	item.Result = d.Attack().Positions[d.Attack().Answer()].Result.In(r.lang)
 	item.Figure = r.thumbnail(len(r.stills.Steps)-1, duelSize.Ahead)
 	if right := d.RightPatch(); right >= 0 {

@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/course/whatif"
 	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/prose"
@@ -98,7 +97,7 @@ func (r *run) command(lesson catalog.Lesson, at string) string {
 	if len(lesson.Variants) > 0 && lesson.Variants[0].Name != r.Variant.Name {
 		setup.Variant = r.Variant.Name
 	}
-	return whatif.Command(setup, at)
+	return catalog.Command(setup, at)
 }
 
 // ending returns the point of a lesson, and the run of each outcome.

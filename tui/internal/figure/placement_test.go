@@ -9,9 +9,9 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/dev/truth"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
@@ -59,7 +59,7 @@ fault pause sqlite at 6.001s for 200ms`))
 	if err != nil {
 		t.Fatal(err)
 	}
-	rec, err := library.New(sc).Open(t.Context(), sc.ID, "")
+	rec, err := extended.New(sc).Open(t.Context(), sc.ID, "")
 	if err != nil {
 		t.Fatal(err)
 	}

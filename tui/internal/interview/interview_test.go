@@ -12,8 +12,8 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/dev/golden"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/progress"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
@@ -212,7 +212,7 @@ func TestScore_enterSaysThatItIsMissing(t *testing.T) {
 
 func TestCard_takesFivePresses(t *testing.T) {
 	for _, lang := range []i18n.Lang{i18n.English, i18n.Chinese} {
-		a := screentest.NewApp(library.New(nil), 80, 24)
+		a := screentest.NewApp(extended.New(nil), 80, 24)
 		a.Lang = lang
 		Open(a)
 		m := a.Top().(*menu)
@@ -233,7 +233,7 @@ func TestCard_takesFivePresses(t *testing.T) {
 }
 
 func TestState_mergedCards(t *testing.T) {
-	a := screentest.NewApp(library.New(nil), 80, 24)
+	a := screentest.NewApp(extended.New(nil), 80, 24)
 	a.Progress.SetCard("del", progress.CardResult{Practised: true})
 	a.Progress.SetCard("code-renew", progress.CardResult{Practised: true})
 	a.Progress.SetCard("renewal", progress.CardResult{Again: true})

@@ -13,7 +13,7 @@ import (
 // Doors is a [Course] with minutes, a browser and two exercises. It only notes what it is asked to do.
 type Doors struct {
 	Course
-	catalog.NoExtras
+	catalog.NoBuiltin
 	Browsed   []string // the lessons
 	Written   []int    // the exercises
 	Own       []string // the languages in which the exercise "own" was started
@@ -22,7 +22,7 @@ type Doors struct {
 	Err       error // of Browse, StartExercise and StartOwn
 }
 
-// Minutes implements [catalog.Extras]. The lessons of the path take 4, 5 and 6 minutes.
+// Minutes implements [catalog.Builtin]. The lessons of the path take 4, 5 and 6 minutes.
 func (d *Doors) Minutes(id string) int { return 4 + slices.Index(d.Path(), id) }
 
 // Browse implements [catalog.Browser].

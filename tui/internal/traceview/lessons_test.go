@@ -6,14 +6,14 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/traceview"
 )
 
-var lessons = library.New(nil)
+var lessons = extended.New(nil)
 
 // stepOf returns the first step of a kind whose text contains text.
 func stepOf(t testing.TB, v traceview.View, kind trace.Kind, text string) int {

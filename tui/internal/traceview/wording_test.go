@@ -10,6 +10,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/dev/compat"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -29,7 +30,7 @@ func TestDraw_releasedRuns(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		v := open(t, library.WithRecording(file, r), library.RecordedID, "")
+		v := open(t, extended.WithRecording(file, r), library.RecordedID, "")
 		for v.Step = 1; v.Step <= r.Trace.Len(); v.Step++ {
 			frame, e := strings.Join(strings.Fields(draw(v)), " "), r.Trace.Event(v.Step)
 			name := strings.TrimSuffix(e.Sent().Name, ".lua")

@@ -15,9 +15,9 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/course/library"
 	plans "github.com/lockstep-sim/lockstep/internal/course/training"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 	"github.com/lockstep-sim/lockstep/tui/internal/progress"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
@@ -26,7 +26,7 @@ import (
 
 // trainer has the built-in plans.
 type trainer struct {
-	*library.Library
+	*extended.Library
 	plan string
 }
 
@@ -45,7 +45,7 @@ func start(t *testing.T, plan string, width, height int) (*screen.App, *presente
 	moment := time.Unix(1, 0)
 	now = func() time.Time { return moment }
 	t.Cleanup(func() { now = time.Now })
-	app := st.NewApp(trainer{library.New(nil), plan}, width, height)
+	app := st.NewApp(trainer{extended.New(nil), plan}, width, height)
 	Start(app)
 	st.Finish(app, app.Init())
 	return app, app.Top().(*presenter), &moment

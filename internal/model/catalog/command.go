@@ -1,15 +1,14 @@
-package whatif
+package catalog
 
 import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/shell"
-	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
 
 // Command returns the shell command that opens a setup at a moment, which may be empty.
 // The setup's lesson is an ID or the path of a file.
-func Command(s catalog.Setup, at string) string {
+func Command(s Setup, at string) string {
 	words := []string{"lockstep", "play", shell.Path(s.Lesson)}
 	add := func(flag string, values ...string) {
 		for _, value := range values {

@@ -1,12 +1,10 @@
-package library
+package extended
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/rivo/uniseg"
 
-	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/reallib"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
@@ -30,12 +28,5 @@ func TestLabels_everyVariant(t *testing.T) {
 				taken[v.Label] = true
 			}
 		}
-	}
-}
-
-func TestLabels_replaceCitedNames(t *testing.T) {
-	v, _ := catalog.FindVariant(lesson("choose/02-holder-pause", i18n.English), "redis-fenced")
-	if !strings.HasPrefix(v.Text, "Like “Redis”") {
-		t.Errorf("the description is %q", v.Text)
 	}
 }

@@ -1,4 +1,4 @@
-package library
+package extended
 
 import (
 	"github.com/lockstep-sim/lockstep/internal/course/lookup"

@@ -5,7 +5,9 @@ import (
 	"regexp"
 	"strconv"
 
+	"github.com/lockstep-sim/lockstep/internal/base/lessonid"
 	"github.com/lockstep-sim/lockstep/internal/base/textfile"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/scenarios"
 )
@@ -28,4 +30,37 @@ func Resolve(name string) (string, error) {
 		return "", fmt.Errorf("the course has the lessons 1 to %d, and no %s: the others have IDs such as redis/20", len(course), name)
 	}
 	return course[n-1], nil
+}
+
+// ShortID returns a lesson's ID up to its number, such as redis/02, if that is unambiguous.
+func ShortID(id string) string {
+	short := lessonid.Short(id)
+	if full, err := scenarios.Resolve(short); err == nil && full == id {
+		return short
+	}
+	return id
+}
+
+// File implements [catalog.Builtin].
+func (l *Library) File(id string) string {
+	switch {
+	case l.Watches(id):
+		return id
+	case l.Recorded(id):
+		return l.recorded.path
+	}
+	return ""
+}
+
+// Command returns the shell command that opens a setup at a moment, which may be empty.
+func (l *Library) Command(s catalog.Setup, at string) string {
+	switch {
+	case l.Watches(s.Lesson):
+		s.Lesson = l.own.Load().sc.File
+	case l.Recorded(s.Lesson):
+		s = catalog.Setup{Lesson: l.recorded.path}
+	default:
+		s.Lesson = ShortID(s.Lesson)
+	}
+	return catalog.Command(s, at)
 }

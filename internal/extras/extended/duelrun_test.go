@@ -1,18 +1,18 @@
-package library_test
+package extended_test
 
 import (
 	"slices"
 	"testing"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
 )
 
 func TestLab_changesADuelsOwnRun(t *testing.T) {
-	lib, ctx := library.New(nil), t.Context()
+	lib, ctx := extended.New(nil), t.Context()
 	for _, id := range sweep.Sample(lessons.Path()) {
 		m, err := lib.Activities(ctx, id)
 		if err != nil {
@@ -49,7 +49,7 @@ func TestLab_lockStuckAtTheEndOfADuel(t *testing.T) {
 	for fault, want := range map[string]bool{"drop request of A EXPIRE": true, "drop reply of A EXPIRE": false} {
 		change := catalog.Change{If: []string{fault}}
 		setup := catalog.Setup{Lesson: "redis/01-setnx-expire-crash", Variant: "meet@0", Change: change}
-		trial, err := library.New(nil).Try(t.Context(), setup)
+		trial, err := extended.New(nil).Try(t.Context(), setup)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -60,7 +60,7 @@ func TestLab_lockStuckAtTheEndOfADuel(t *testing.T) {
 }
 
 func TestLab_firstOfferChangesWhatBreaks(t *testing.T) {
-	lib, ctx := library.New(nil), t.Context()
+	lib, ctx := extended.New(nil), t.Context()
 	for _, run := range []string{"move@2", "move@6", "rematch@6"} {
 		setup := catalog.Setup{Lesson: "redis/02-del-mis-delete", Variant: run}
 		base, err := lib.Open(ctx, setup.Lesson, run)
@@ -83,7 +83,7 @@ func TestLab_firstOfferChangesWhatBreaks(t *testing.T) {
 }
 
 func TestOpen_unknownDuelRun(t *testing.T) {
-	lib := library.New(nil)
+	lib := extended.New(nil)
 	for _, name := range []string{"move@99", "move@-1", "nothing@0", "@"} {
 		if _, err := lib.Open(t.Context(), lessons.Path()[2], name); err == nil {
 			t.Errorf("%s opens", name)

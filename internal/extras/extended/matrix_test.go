@@ -1,4 +1,4 @@
-package library_test
+package extended_test
 
 import (
 	"slices"
@@ -6,12 +6,12 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
 
 func TestGuide_leadsToMatrixRun(t *testing.T) {
-	lib := library.New(nil)
+	lib := extended.New(nil)
 	guide := lib.Guide(i18n.English)
 	answer := catalog.Answer{Next: guide[0].ID}
 	for _, choice := range []string{"See what breaks", "The holder pauses", "etcd"} {

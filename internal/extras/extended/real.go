@@ -1,16 +1,17 @@
-package library
+package extended
 
 import (
 	"cmp"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/clientplan"
+	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/course/reallib"
-	"github.com/lockstep-sim/lockstep/internal/course/whatif"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
 )
 
-// Real implements [catalog.Extras].
+// Real implements [catalog.Builtin].
 func (*Library) Real(id string) (catalog.Real, bool) {
 	s := cmp.Or(reallib.Find(id), reallib.OfLesson(id))
 	if s == nil {
@@ -19,17 +20,20 @@ func (*Library) Real(id string) (catalog.Real, bool) {
 	return catalog.Real{ID: s.ID, Lesson: s.Lesson, Library: s.Library.Name, Version: s.Library.Version}, true
 }
 
+// Recorded implements [catalog.Builtin]. It is also true for the runs of real libraries.
+func (l *Library) Recorded(id string) bool { return reallib.Find(id) != nil || l.Library.Recorded(id) }
+
 // realEntry returns the entry of a real library's runs.
 func realEntry(s *reallib.Story, lang i18n.Lang) catalog.Lesson {
 	out := catalog.Lesson{ID: s.ID}
 	if sc, err := s.Scenario(); err == nil { // opening a run reports the error
-		out = describe(sc)
+		out = library.Describe(sc)
 	}
 	out.Title, out.Question, out.Summary = s.Title().In(lang), s.Question.In(lang), s.Intro.In(lang)
 	for i, v := range out.Variants {
 		out.Variants[i].Text = s.Variants[v.Name].In(lang)
 	}
-	return labelled(out, lang, func(variant string) i18n.Text { return s.Labels[variant] })
+	return library.Labelled(out, lang, func(variant string) i18n.Text { return s.Labels[variant] })
 }
 
 // openReal reads the recorded run of a variant, and adds its texts.
@@ -42,10 +46,10 @@ func openReal(s *reallib.Story, variant string) (*catalog.Recording, error) {
 	rec := &catalog.Recording{
 		Trace: r.Trace, Texts: map[i18n.Lang]catalog.Explanations{},
 		Focus: catalog.Focus{Headline: s.Headline, Ending: s.Ending, Pair: s.Pair},
-		Plans: whatif.Plans(sc, r.Variant, sc.ParamsOf(sc.Variant(r.Variant))),
+		Plans: clientplan.Lines(sc, r.Variant, sc.ParamsOf(sc.Variant(r.Variant))),
 	}
 	for _, lang := range lessons.Langs {
-		t := commonTexts(lang)
+		t := library.CommonTexts(lang)
 		t.Summary = s.Summary.In(lang)
 		t.Lesson = s.Origin().In(lang) + "\n\n" + t.Summary
 		for _, m := range r.Trace.Marks() {

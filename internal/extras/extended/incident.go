@@ -1,8 +1,11 @@
-package library
+package extended
 
 import (
+	"context"
+
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/incidents"
+	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 )
@@ -19,10 +22,11 @@ func incidentEntry(in *incidents.Incident, lang i18n.Lang) catalog.Lesson {
 
 var copyIncident = i18n.New("For the file: `lockstep show %s`", "查看场景文件：`lockstep show %s`")
 
-// incidentTexts returns the texts of an incident's run.
-func incidentTexts(in *incidents.Incident, r *runner.Result, lang i18n.Lang) catalog.Explanations {
-	t := commonTexts(lang)
+func incidentTexts(_ context.Context, r *runner.Result, lang i18n.Lang) catalog.Explanations {
+	in := incidents.Find(r.Scenario.ID)
+	t := library.CommonTexts(lang)
 	t.Summary = in.Remember.In(lang) + "\n\n" + copyIncident.Format(lang, in.ID)
-	t.Lesson, t.Narration = in.Report.In(lang)+"\n\n"+t.Summary, ownNarration(r, lang)
+	t.Lesson = in.Report.In(lang) + "\n\n" + t.Summary
+	t.Narration = library.Narration(r, func(text string) string { return incidents.Translate(in.ID, text, lang) })
 	return t
 }

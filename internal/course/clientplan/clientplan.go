@@ -1,4 +1,5 @@
-package whatif
+// Package clientplan writes the script of each client as one line, which the views show before a run begins.
+package clientplan
 
 import (
 	"cmp"
@@ -12,9 +13,9 @@ import (
 // parameter matches $name. It also matches a whole label, so that a $ in there stays.
 var parameter = regexp.MustCompile(`\$[\w-]+|"[^"]*"`)
 
-// Plans returns each client's script as one line, by the client's name, with the values of
+// Lines returns each client's script as one line, by the client's name, with the values of
 // params and a group member's number filled in. Its times count from the start of the run.
-func Plans(sc *script.Scenario, variant string, params map[string]string) map[string]string {
+func Lines(sc *script.Scenario, variant string, params map[string]string) map[string]string {
 	plans := map[string]string{}
 	for _, m := range sc.Members(variant, params) {
 		var steps []string

@@ -1,21 +1,19 @@
-package library
+package extended
 
 import (
 	"context"
 	"errors"
 
-	"github.com/lockstep-sim/lockstep/internal/base/lessonid"
 	"github.com/lockstep-sim/lockstep/internal/course/duel"
 	"github.com/lockstep-sim/lockstep/internal/course/whatif"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
-	"github.com/lockstep-sim/lockstep/scenarios"
 )
 
 var _ catalog.Lab = (*Library)(nil)
 
 // Experiment returns a variant or a duel's run with the setup's change. It fails for a recorded run.
 func (l *Library) Experiment(ctx context.Context, s catalog.Setup) (*whatif.Experiment, error) {
-	if round, position, ok := l.duelRun(s.Lesson, s.Variant); ok {
+	if round, position, ok := l.DuelRun(s.Lesson, s.Variant); ok {
 		sc, err := duel.Scenario(s.Lesson, round, position)
 		if err != nil {
 			return nil, err
@@ -26,8 +24,8 @@ func (l *Library) Experiment(ctx context.Context, s catalog.Setup) (*whatif.Expe
 		}
 		return x.WithOpenEnd(), nil
 	}
-	sc, err := l.scenario(s.Lesson)
-	if err != nil && (s.Lesson == RecordedID || l.Recorded(s.Lesson)) {
+	sc, err := l.Scenario(s.Lesson)
+	if err != nil && l.Recorded(s.Lesson) {
 		err = ErrRecorded
 	}
 	if err != nil {
@@ -92,23 +90,4 @@ func (l *Library) Save(ctx context.Context, s catalog.Setup, dir, name string) (
 		return "", err
 	}
 	return x.Save(ctx, dir, name)
-}
-
-// Command implements [catalog.Lab].
-func (l *Library) Command(s catalog.Setup, at string) string {
-	if l.Watches(s.Lesson) {
-		s.Lesson = l.own.Load().sc.File
-	} else {
-		s.Lesson = ShortID(s.Lesson)
-	}
-	return whatif.Command(s, at)
-}
-
-// ShortID returns a lesson's ID up to its number, such as redis/02, if that is unambiguous.
-func ShortID(id string) string {
-	short := lessonid.Short(id)
-	if full, err := scenarios.Resolve(short); err == nil && full == id {
-		return short
-	}
-	return id
 }
