@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/internal/analysis/vet"
+	"github.com/lockstep-sim/lockstep/internal/extras/vet"
 )
 
 func TestImpl_threeRules(t *testing.T) {

@@ -78,6 +78,6 @@
 // The files in internal/course/lessondata write a text as [English, Chinese]. The Go type that
 // a file is decoded into documents its keys:
 //
-//	redisson, curator  the stories of real libraries; internal/course/reallib.Story
+//	redisson, curator  the stories of real libraries; internal/extras/reallib.Story
 //	asked-next         the lessons that interviewers ask about after the course
 package lessons

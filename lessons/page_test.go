@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/internal/course/reallib"
 	"github.com/lockstep-sim/lockstep/internal/dev/golden"
+	"github.com/lockstep-sim/lockstep/internal/extras/reallib"
 	"github.com/lockstep-sim/lockstep/lessons"
 )
 

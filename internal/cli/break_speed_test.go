@@ -16,11 +16,11 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/dev/homegrown"
 	"github.com/lockstep-sim/lockstep/internal/extras/extended"
+	leaselock "github.com/lockstep-sim/lockstep/internal/extras/practice/solutions/lease"
+	"github.com/lockstep-sim/lockstep/internal/extras/server"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	exercises "github.com/lockstep-sim/lockstep/internal/practice/judge"
-	leaselock "github.com/lockstep-sim/lockstep/internal/practice/solutions/lease"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
-	"github.com/lockstep-sim/lockstep/internal/web/server"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/breaktest"
 )

@@ -9,9 +9,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/lockstep-sim/lockstep/internal/cli/demo"
-	"github.com/lockstep-sim/lockstep/internal/cli/demo/backend"
-	"github.com/lockstep-sim/lockstep/internal/cli/demo/contest"
+	"github.com/lockstep-sim/lockstep/internal/extras/demo"
+	"github.com/lockstep-sim/lockstep/internal/extras/demo/backend"
+	"github.com/lockstep-sim/lockstep/internal/extras/demo/contest"
 )
 
 const demoLong = `Let workers compete for a real lock to increment a counter. Each worker reads

@@ -7,8 +7,8 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/internal/cli/demo"
-	"github.com/lockstep-sim/lockstep/internal/cli/demo/contest"
+	"github.com/lockstep-sim/lockstep/internal/extras/demo"
+	"github.com/lockstep-sim/lockstep/internal/extras/demo/contest"
 )
 
 func TestALostUpdateUnderTheLockGivesStatus1(t *testing.T) {

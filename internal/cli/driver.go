@@ -7,9 +7,9 @@ import (
 	"fmt"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/cli/recast"
-	"github.com/lockstep-sim/lockstep/internal/libhost"
-	"github.com/lockstep-sim/lockstep/internal/libhost/process"
+	"github.com/lockstep-sim/lockstep/internal/extras/libhost"
+	"github.com/lockstep-sim/lockstep/internal/extras/libhost/process"
+	"github.com/lockstep-sim/lockstep/internal/extras/recast"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )

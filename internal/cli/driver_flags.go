@@ -12,7 +12,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/shell"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
-	"github.com/lockstep-sim/lockstep/internal/libhost"
+	"github.com/lockstep-sim/lockstep/internal/extras/libhost"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 

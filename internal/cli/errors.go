@@ -14,7 +14,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
-	"github.com/lockstep-sim/lockstep/internal/libhost"
+	"github.com/lockstep-sim/lockstep/internal/extras/libhost"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 

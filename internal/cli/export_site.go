@@ -10,8 +10,8 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/extras/site"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
-	"github.com/lockstep-sim/lockstep/internal/web/site"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )

@@ -16,8 +16,8 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/shell"
+	"github.com/lockstep-sim/lockstep/internal/extras/practice"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
-	"github.com/lockstep-sim/lockstep/internal/practice"
 )
 
 const practiceLong = `List the exercises: short locks in Go, each with one defect for you to fix.

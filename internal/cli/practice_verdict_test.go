@@ -9,12 +9,12 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
-	"github.com/lockstep-sim/lockstep/internal/analysis/attacks"
-	"github.com/lockstep-sim/lockstep/internal/analysis/diagnosis"
-	"github.com/lockstep-sim/lockstep/internal/analysis/recording"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/practice"
-	"github.com/lockstep-sim/lockstep/internal/practice/own"
+	"github.com/lockstep-sim/lockstep/internal/course/attacks"
+	"github.com/lockstep-sim/lockstep/internal/extras/diagnosis"
+	"github.com/lockstep-sim/lockstep/internal/extras/practice"
+	"github.com/lockstep-sim/lockstep/internal/extras/practice/own"
+	"github.com/lockstep-sim/lockstep/internal/recording"
 )
 
 func TestVerdictScreen_boardAndPictureFit(t *testing.T) {

@@ -12,7 +12,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/shell"
-	"github.com/lockstep-sim/lockstep/internal/practice"
+	"github.com/lockstep-sim/lockstep/internal/extras/practice"
 )
 
 // exerciseWatcher is the loop of "practice check --watch". It reads whole lines, so only the

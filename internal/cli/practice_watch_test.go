@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/practice"
+	"github.com/lockstep-sim/lockstep/internal/extras/practice"
 )
 
 const watchedLock = "practice-01/lock.go"

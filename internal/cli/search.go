@@ -11,10 +11,10 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
-	"github.com/lockstep-sim/lockstep/internal/course/incidents"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
-	"github.com/lockstep-sim/lockstep/internal/course/lookup"
 	"github.com/lockstep-sim/lockstep/internal/extras/extended"
+	"github.com/lockstep-sim/lockstep/internal/extras/incidents"
+	"github.com/lockstep-sim/lockstep/internal/extras/lookup"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
 

@@ -12,7 +12,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/shell"
-	"github.com/lockstep-sim/lockstep/internal/course/incidents"
+	"github.com/lockstep-sim/lockstep/internal/extras/incidents"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/simsql/realdb"
 	"github.com/lockstep-sim/lockstep/scenarios"

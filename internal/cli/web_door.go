@@ -6,9 +6,9 @@ import (
 	"sync"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/extras/server"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
-	"github.com/lockstep-sim/lockstep/internal/web/server"
 )
 
 // sessionBrowser implements [catalog.Browser]. It starts the server of lockstep web when it is first needed.

@@ -12,10 +12,10 @@ import (
 
 	"github.com/go-zookeeper/zk"
 
-	"github.com/lockstep-sim/lockstep/internal/analysis/search"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/libhost"
-	"github.com/lockstep-sim/lockstep/internal/libhost/bubble"
+	"github.com/lockstep-sim/lockstep/internal/extras/libhost"
+	"github.com/lockstep-sim/lockstep/internal/extras/libhost/bubble"
+	"github.com/lockstep-sim/lockstep/internal/extras/search"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/story"

@@ -14,8 +14,8 @@ import (
 	"github.com/redis/go-redis/v9/logging"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/libhost"
-	"github.com/lockstep-sim/lockstep/internal/libhost/bubble"
+	"github.com/lockstep-sim/lockstep/internal/extras/libhost"
+	"github.com/lockstep-sim/lockstep/internal/extras/libhost/bubble"
 )
 
 // go-redis logs each connection that a story breaks, which buries the finding. Its logger is an

@@ -20,7 +20,7 @@ var Module = strings.TrimSuffix(reflect.TypeFor[marker]().PkgPath(), "internal/b
 
 var (
 	machinery = []string{
-		Module + "sim/", Module + "impl/", Module + "internal/libhost/", Module + "internal/base/",
+		Module + "sim/", Module + "impl/", Module + "internal/extras/libhost/", Module + "internal/base/",
 		"github.com/redis/go-redis/", "github.com/hashicorp/consul/",
 		"github.com/alicebob/", "github.com/yuin/gopher-lua", "modernc.org/",
 	}

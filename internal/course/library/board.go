@@ -5,9 +5,9 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/lockstep-sim/lockstep/internal/analysis/attacks"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/course/attacks"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )

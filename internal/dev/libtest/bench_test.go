@@ -3,7 +3,7 @@ package libtest
 import (
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/internal/analysis/search"
+	"github.com/lockstep-sim/lockstep/internal/extras/search"
 )
 
 // BenchmarkStories searches each example, and counts the start of its drivers too.

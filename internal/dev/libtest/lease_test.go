@@ -3,7 +3,7 @@ package libtest
 import (
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/internal/analysis/search"
+	"github.com/lockstep-sim/lockstep/internal/extras/search"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/story"
 )

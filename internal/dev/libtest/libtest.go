@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
-	"github.com/lockstep-sim/lockstep/internal/libhost/process"
+	"github.com/lockstep-sim/lockstep/internal/extras/libhost/process"
 )
 
 // Example is a driver in examples/.

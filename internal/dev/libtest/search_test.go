@@ -9,10 +9,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/internal/analysis/search"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/libhost"
-	"github.com/lockstep-sim/lockstep/internal/libhost/process"
+	"github.com/lockstep-sim/lockstep/internal/extras/libhost"
+	"github.com/lockstep-sim/lockstep/internal/extras/libhost/process"
+	"github.com/lockstep-sim/lockstep/internal/extras/search"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 )

@@ -6,13 +6,13 @@ import (
 	"context"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/internal/analysis/recording"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/course/incidents"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
-	"github.com/lockstep-sim/lockstep/internal/course/matrix"
-	"github.com/lockstep-sim/lockstep/internal/course/reallib"
+	"github.com/lockstep-sim/lockstep/internal/extras/incidents"
+	"github.com/lockstep-sim/lockstep/internal/extras/matrix"
+	"github.com/lockstep-sim/lockstep/internal/extras/reallib"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/recording"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 

@@ -1,7 +1,7 @@
 package extended
 
 import (
-	"github.com/lockstep-sim/lockstep/internal/course/lookup"
+	"github.com/lockstep-sim/lockstep/internal/extras/lookup"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
 

@@ -5,7 +5,7 @@ import (
 	"errors"
 
 	"github.com/lockstep-sim/lockstep/internal/course/duel"
-	"github.com/lockstep-sim/lockstep/internal/course/whatif"
+	"github.com/lockstep-sim/lockstep/internal/extras/whatif"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
 

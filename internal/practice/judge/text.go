@@ -9,10 +9,10 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
-	"github.com/lockstep-sim/lockstep/internal/analysis/recording"
-	"github.com/lockstep-sim/lockstep/internal/analysis/search"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/practice"
+	"github.com/lockstep-sim/lockstep/internal/extras/practice"
+	"github.com/lockstep-sim/lockstep/internal/extras/search"
+	"github.com/lockstep-sim/lockstep/internal/recording"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 

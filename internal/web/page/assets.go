@@ -60,7 +60,7 @@ func Bundle(files fs.FS, entry string) string {
 		}
 		seen[name] = true
 		from, file := files, name
-		if own, ok := strings.CutPrefix(name, "../page/"); ok {
+		if _, own, ok := strings.Cut(name, "/page/"); ok {
 			from, file = assets, own
 		}
 		code := compact(readAsset(from, file))

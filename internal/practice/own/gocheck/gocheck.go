@@ -18,8 +18,8 @@ import (
 	"github.com/redis/go-redis/v9/logging"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/libhost/bubble"
-	"github.com/lockstep-sim/lockstep/internal/practice/own"
+	"github.com/lockstep-sim/lockstep/internal/extras/libhost/bubble"
+	"github.com/lockstep-sim/lockstep/internal/extras/practice/own"
 )
 
 // Work runs under the lock.

@@ -1,0 +1,119 @@
+// Package backend starts an embedded server by its name, or connects to one by its URL.
+// It gives each worker a client of its own, and counts their requests.
+package backend
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/go-sql-driver/mysql"
+	"github.com/redis/go-redis/v9/logging"
+
+	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/internal/base/suggest"
+	"github.com/lockstep-sim/lockstep/internal/extras/demo/contest"
+)
+
+// prefix may precede the name of an embedded backend, as in the URLs of lock.Open.
+const prefix = "embedded:"
+
+// Backend is an open backend.
+type Backend struct {
+	Name     string // for messages; without user and password
+	Embedded bool   // the server runs in this process; only then does Traffic count
+	Notice   string // a line about the server; usually empty
+	Warning  error  // set by Connect if the URL looks mistaken
+
+	connect func(context.Context) (lock.Locker, error)
+	meter   meter
+	closers []func() error
+}
+
+// embedded starts each in-process server and sets b.connect. A ttl of 0 means the lock's default.
+var embedded = map[string]func(ctx context.Context, b *Backend, ttl time.Duration) error{
+	"consul":    startConsul,
+	"etcd":      startEtcd,
+	"redis":     startRedis,
+	"row":       startRow,
+	"table":     startSQLite,
+	"zookeeper": startZK,
+}
+
+// approach resolves an alias, and returns any other name unchanged.
+func approach(name string) string { return cmp.Or(suggest.ApproachOf(name).Name, name) }
+
+// Names returns the names of the embedded backends in alphabetical order.
+func Names() []string { return slices.Sorted(maps.Keys(embedded)) }
+
+// silenceClients stops their logging, which would spoil the screen. They return the same
+// problems as errors.
+var silenceClients = sync.OnceFunc(func() {
+	logging.Disable()
+	_ = mysql.SetLogger(&mysql.NopLogger{}) // fails for nil only
+})
+
+// Open opens the backend with a name or URL. A ttl of 0 means the lock's default.
+// The caller must close the backend.
+func Open(ctx context.Context, target string, ttl time.Duration) (*Backend, error) {
+	silenceClients()
+	name := strings.TrimPrefix(target, prefix)
+	if start, ok := embedded[approach(name)]; ok {
+		b := &Backend{Name: "embedded " + name, Embedded: true}
+		if err := start(ctx, b, ttl); err != nil {
+			_ = b.Close() // the error above says what matters
+			return nil, fmt.Errorf("%s: %w", b.Name, err)
+		}
+		return b, nil
+	}
+	if !strings.Contains(target, ":") || name != target {
+		return nil, unknown(name)
+	}
+	return openURL(target, ttl)
+}
+
+// unknown does not quote the name, which may be a mistyped URL with a password.
+func unknown(name string) error {
+	if name == "mysql" || name == "postgres" {
+		return fmt.Errorf("there is no embedded %s: give the URL of a server, such as %[1]s://user@localhost/app", name)
+	}
+	hint := suggest.DidYouMean(strings.TrimLeft(name, "/"), suggest.WithAliases(Names()))
+	all := ": there are " + strings.Join(Names(), ", ") + ", or a URL such as redis://localhost:6379"
+	return fmt.Errorf("unknown backend%s", cmp.Or(hint, all))
+}
+
+// Connect returns a locker with a client of its own, as another process would
+// have. Close closes it. It is not safe for concurrent use.
+func (b *Backend) Connect(ctx context.Context) (lock.Locker, error) { return b.connect(ctx) }
+
+// Traffic returns the requests of all clients so far.
+func (b *Backend) Traffic() contest.Traffic {
+	return contest.Traffic{Requests: b.meter.requests.Load(), Renewals: b.meter.renewals.Load()}
+}
+
+// onClose registers f to be called by Close, the latest first.
+func (b *Backend) onClose(f func() error) { b.closers = append(b.closers, f) }
+
+// own takes the results of a lock's constructor, and leaves closing the lock to Close.
+func (b *Backend) own(l lock.Client, err error) (lock.Locker, error) {
+	if err != nil {
+		return nil, err
+	}
+	b.onClose(l.Close)
+	return l, nil
+}
+
+// Close closes the clients and ends an embedded server. It returns only the first error,
+// because the others usually have the same cause.
+func (b *Backend) Close() (err error) {
+	for _, f := range slices.Backward(b.closers) {
+		err = cmp.Or(err, f())
+	}
+	b.closers = nil
+	return err
+}

@@ -1,0 +1,180 @@
+// Package lookup ranks the lessons, the incidents, the glossary, the guide and the interview questions
+// by the words of a query, in English and in Chinese.
+package lookup
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/lessonid"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/extras/incidents"
+	"github.com/lockstep-sim/lockstep/internal/manifest"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/lessons"
+)
+
+// Entry is a text that can be found. Its texts are plain, not Markdown.
+type Entry struct {
+	Kind        catalog.TextKind
+	ID          string
+	Title, Text i18n.Text
+
+	numbers   []string  // of a lesson: redis/02, redis/2, 3, 3/12
+	former    i18n.Text // a lesson's title in earlier releases
+	keywords  string    // other people's words for a lesson's subject
+	alsoAsked []string  // other ways to ask for it, in both languages
+	questions string    // those that it answers
+	related   string    // texts elsewhere that explain the same
+}
+
+// field is a part of an entry. Each of its words counts weight times.
+type field struct {
+	text   string
+	weight float64
+}
+
+func (e Entry) fields() []field {
+	title := e.Title.En + "\n" + e.Title.Zh
+	return []field{
+		{e.ID + "\n" + title, 5},
+		{cmp.Or(e.keywords, title), 8},
+		{strings.Join(e.alsoAsked, "\n"), 4},
+		{e.questions, 2},
+		{e.Text.En + "\n" + e.Text.Zh, 1},
+		{e.related, 0.5},
+	}
+}
+
+// Embedded returns the index of all embedded texts. It fails if one is malformed.
+var Embedded = sync.OnceValues(func() (*Index, error) {
+	entries, enErr := read(i18n.English)
+	chinese, zhErr := read(i18n.Chinese)
+	if err := errors.Join(enErr, zhErr); err != nil {
+		return nil, err
+	}
+	for _, zh := range chinese {
+		i := slices.IndexFunc(entries, func(e Entry) bool { return e.Kind == zh.Kind && e.ID == zh.ID })
+		if i < 0 {
+			return nil, fmt.Errorf("%s has no English text", zh.ID)
+		}
+		e := &entries[i]
+		e.Title.Zh, e.Text.Zh = zh.Title.Zh, zh.Text.Zh
+		e.questions, e.related = e.questions+zh.questions, e.related+zh.related
+		e.alsoAsked = slices.Concat(e.alsoAsked, zh.alsoAsked)
+	}
+	return New(entries), nil
+})
+
+func newEntry(kind catalog.TextKind, id, title, markdown string) Entry {
+	title, text := Plain(title), Plain(markdown)
+	return Entry{Kind: kind, ID: id, Title: i18n.New(title, title), Text: i18n.New(text, text)}
+}
+
+// seeLesson matches a term's reference to a lesson, whose ID would make it the excerpt.
+var seeLesson = regexp.MustCompile(`(?:See|见) [a-z]+/\d\d[^.。]*[.。]`)
+
+// read returns all entries with their texts in one language.
+func read(lang i18n.Lang) ([]Entry, error) {
+	cards, cardsErr := lessons.Cards(lang)
+	out, lessonsErr := readLessons(lang, cards)
+	terms, termsErr := lessons.Glossary(lang)
+	for _, t := range terms {
+		out = append(out, newEntry(catalog.TermText, t.ID, t.Name, seeLesson.ReplaceAllString(t.Text, "")))
+	}
+	guide, guideErr := lessons.Guide(lang)
+	for _, q := range guide {
+		if strings.HasPrefix(q.ID, lessons.GuideInterview) || strings.HasPrefix(q.ID, "q-") {
+			continue // made from the cards
+		}
+		text := q.Text
+		for _, a := range q.Answers {
+			text += "\n" + a.Text
+		}
+		out = append(out, newEntry(catalog.GuideText, q.ID, q.Title, text))
+	}
+	for _, c := range cards {
+		text, asked := strings.Join(c.Points, "\n"), ""
+		for _, f := range c.FollowUps {
+			text += "\n" + f.Question + " " + f.Answer
+			asked += f.Question + "\n"
+		}
+		e := newEntry(catalog.CardText, "q-"+c.ID, c.Question, text)
+		e.alsoAsked, e.questions, e.related = c.AlsoAsked, asked, c.Answer+"\n"
+		out = append(out, e)
+	}
+	out = append(out, readIncidents(lang)...)
+	return out, errors.Join(cardsErr, lessonsErr, termsErr, guideErr)
+}
+
+// readLessons returns the lessons. The interview questions that lead to one count as its own,
+// and so does its Java.
+func readLessons(lang i18n.Lang, cards []lessons.Card) (out []Entry, err error) {
+	asked, answered := map[string]string{}, map[string]string{}
+	for _, c := range cards {
+		asked[c.See.Lesson] += c.Question + "\n"
+		answered[c.See.Lesson] += c.Answer + "\n"
+		for _, f := range c.FollowUps {
+			asked[f.Lesson] += f.Question + "\n"
+			answered[f.Lesson] += f.Answer + "\n"
+		}
+	}
+	for _, chapter := range lessons.Chapters() {
+		for _, id := range chapter.Lessons() {
+			l, err := lessons.Load(id, lang)
+			if err != nil {
+				return nil, err
+			}
+			number := lessonid.Short(id)
+			e := newEntry(catalog.LessonText, id, l.Title, l.Question+"\n"+l.Body())
+			e.keywords = strings.Join(manifest.Of(id).Keywords, "\n")
+			e.alsoAsked = askedIn(lang, manifest.Of(id).AlsoAsked)
+			e.questions = l.Question + "\n" + asked[id]
+			e.related, e.numbers = answered[id], []string{number, strings.Replace(number, "/0", "/", 1)}
+			e.related += variantTexts(l)
+			if n := slices.Index(lessons.Path(), id) + 1; n > 0 {
+				e.numbers = append(e.numbers, fmt.Sprint(n), fmt.Sprintf("%d/%d", n, len(lessons.Path())))
+			}
+			e.former = manifest.Of(id).Released.Title
+			e.questions += e.former.In(lang) + "\n"
+			if java := lessons.JavaOf(id); java != nil {
+				for _, s := range append([]lessons.Snippet{java.Mistake, java.Cure}, java.Other...) {
+					e.related += s.Code + "\n" + s.Caption(lang) + "\n"
+				}
+			}
+			out = append(out, e)
+		}
+	}
+	return out, nil
+}
+
+// readIncidents returns the built-in incidents.
+func readIncidents(lang i18n.Lang) (out []Entry) {
+	for _, in := range incidents.All() {
+		e := newEntry(catalog.IncidentText, in.ID, in.Title.In(lang), in.Report.In(lang)+"\n"+in.Remember.In(lang))
+		e.keywords, e.alsoAsked = strings.Join(in.Keywords, "\n"), askedIn(lang, in.AlsoAsked)
+		out = append(out, e)
+	}
+	return out
+}
+
+// askedIn returns the questions that are in a language.
+func askedIn(lang i18n.Lang, questions []string) []string {
+	return slicex.Filter(questions, func(q string) bool { return IsChinese(q) == (lang == i18n.Chinese) })
+}
+
+// variantTexts returns the descriptions of a lesson's variants. Those off the route have subjects
+// that the title and the points to remember leave out.
+func variantTexts(l *lessons.Lesson) string {
+	var b strings.Builder
+	for _, name := range l.Variants() {
+		b.WriteString(l.Variant(name) + "\n")
+	}
+	return b.String()
+}

@@ -1,0 +1,39 @@
+package site
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/extras/matrix"
+	"github.com/lockstep-sim/lockstep/lessons"
+)
+
+// Terms returns the glossary.
+func (d document) Terms() ([]lessons.Term, error) { return lessons.Glossary(d.Lang) }
+
+// fromCards reports whether a page of the guide repeats the interview questions. Its ID is
+// then an anchor in their document.
+func fromCards(id string) bool {
+	return strings.HasPrefix(id, lessons.GuideInterview+"-") || strings.HasPrefix(id, "q-")
+}
+
+// Questions returns the pages of the guide.
+func (d document) Questions() ([]lessons.Question, error) {
+	guide, err := lessons.Guide(d.Lang)
+	return slices.DeleteFunc(guide, func(q lessons.Question) bool { return fromCards(q.ID) }), err
+}
+
+// Target returns the address to which an answer of the guide leads.
+func (d document) Target(a lessons.Answer) string {
+	switch {
+	case a.Changes != nil:
+		return changedPath(a) + d.fragment()
+	case a.Lesson != "":
+		return d.Run(a.Lesson, a.Variant, a.At)
+	case a.Next == matrix.GuideID:
+		return d.Href("matrix")
+	case fromCards(a.Next):
+		return documentPath("interview", d.Lang) + "#" + a.Next
+	}
+	return "#" + a.Next
+}
