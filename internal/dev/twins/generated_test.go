@@ -5,6 +5,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/impl"
@@ -58,7 +59,7 @@ func TestGenerated_isCurrent(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, file := range found {
-			if files[file] == "" && file != guardedRow {
+			if files[file] == "" && file != guardedRow && !strings.HasSuffix(file, "_test.go") {
 				t.Errorf("nothing generates %s: delete it", file)
 			}
 		}

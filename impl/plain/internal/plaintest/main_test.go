@@ -1,6 +1,6 @@
-// Package plain_test runs the six plain locks on embedded and real servers, and compares every
+// Package plaintest runs the six plain locks on embedded and real servers, and compares every
 // file with its twin in the simulator.
-package plain_test
+package plaintest
 
 import (
 	"context"

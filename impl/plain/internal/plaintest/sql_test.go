@@ -1,4 +1,4 @@
-package plain_test
+package plaintest
 
 import (
 	"cmp"
@@ -42,7 +42,7 @@ func sqlFiles(l intable.Lock) map[string]do {
 
 // schema returns the SQL in the package comment of a lock.
 func schema(t *testing.T, folder string) string {
-	file, err := parser.ParseFile(token.NewFileSet(), folder+"/lock.go", nil, parser.ParseComments)
+	file, err := parser.ParseFile(token.NewFileSet(), "../../"+folder+"/lock.go", nil, parser.ParseComments)
 	must(t, err)
 	for _, block := range new(comment.Parser).Parse(file.Doc.Text()).Content {
 		if code, ok := block.(*comment.Code); ok {
