@@ -8,6 +8,7 @@ import (
 	"github.com/muesli/termenv"
 
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/tui/internal/app"
 	"github.com/lockstep-sim/lockstep/tui/internal/home"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/player"
@@ -24,7 +25,7 @@ func Frame(ctx context.Context, lib Library, opts Options, width, height, step i
 			opts.Variant = variants[0].Name
 		}
 	}
-	a := newApp(ctx, lib, opts, opts.colors(termenv.ANSI256))
+	a := app.New(ctx, lib, opts, app.Colors(opts, termenv.ANSI256))
 	a.Update(tea.WindowSizeMsg{Width: width, Height: height})
 	if first, ok := a.Top().(*home.Screen); ok {
 		first.Load(ctx)

@@ -8,6 +8,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+	"github.com/lockstep-sim/lockstep/tui/internal/app"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/figure"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -20,7 +21,7 @@ func Picture(rec *Recording, opts Options, width, height, step int) string {
 	if err != nil || width < figure.MinWidth {
 		return ""
 	}
-	theme := looks.NewTheme(opts.ASCII, opts.colors(termenv.ANSI), looks.BackgroundUnknown)
+	theme := looks.NewTheme(opts.ASCII, app.Colors(opts, termenv.ANSI), looks.BackgroundUnknown)
 	signs := layout.Of(run)
 	for _, density := range []figure.Density{figure.Spaced, figure.Tight} {
 		f := figure.New(signs, figure.Options{Theme: theme, Lang: opts.Lang, Width: width, Density: density})

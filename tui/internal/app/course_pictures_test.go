@@ -1,0 +1,48 @@
+package app_test
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
+)
+
+func TestAttack_namesTheHarm(t *testing.T) {
+	sweep.Only(t)
+	for id, want := range map[string]string{
+		"redis/05-watchdog":           `A and B work at once`,
+		"redis/15-long-pause":         `writes 80 over B's 120`,
+		"redis/13-redlock-clock-jump": `n5 +× +B[^×\n]*\n`,
+		"zookeeper/02-herd":           `W3 [^!\n]*![^!\n]*woken for nothing`,
+		"why/03-lock-and-transaction": `(?s)insert\b.*insert\b.*postgres`,
+	} {
+		a := inLesson(t, id)
+		skipTo(t, a, catalog.AttackPhase)
+		screentest.Press(a, "enter")
+		if seen := screentest.Seen(a); !regexp.MustCompile(want).MatchString(seen) {
+			t.Errorf("%s: no %s in\n%s", id, want, seen)
+		}
+	}
+}
+
+func TestFinale_chartThenRulesThenTheLock(t *testing.T) {
+	a := inLesson(t, "choose/01-holder-crash")
+	skipTo(t, a, "all")
+	screentest.WantSeen(t, a, "▏ 2 ms", "█ 43 s", "Redis", "lock table", "etcd")
+	length := map[string]int{}
+	for line := range strings.Lines(screentest.Seen(a)) {
+		if strings.Contains(line, "█") {
+			length[strings.Fields(line)[0]] = strings.Count(line, "█")
+		}
+	}
+	if want := length["Consul"] * 15 / 43; length["ZooKeeper"] != want {
+		t.Errorf("15 s take %d cells, want %d", length["ZooKeeper"], want)
+	}
+	screentest.Press(a, "enter")
+	screentest.WantSeen(t, a, "Remember", "F the finished lock")
+	screentest.Press(a, "F")
+	screentest.WantSeen(t, a, "package onredis")
+}

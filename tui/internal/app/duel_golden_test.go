@@ -1,0 +1,36 @@
+package app_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/dev/golden"
+	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
+)
+
+// TestDuel_golden plays one duel, and records each kind of screen and each way out of it.
+func TestDuel_golden(t *testing.T) {
+	a := inLesson(t, "redis/02-del-mis-delete")
+	var frames strings.Builder
+	for _, s := range []struct{ name, keys string }{
+		{"the code", "n"},
+		{"the dial", "n"},
+		{"a winning attack", "tab"},
+		{"a stop of the attack", "enter"},
+		{"beside the harmless run", "c"},
+		{"a narrated variant", "c v"},
+		{"the patches", "q n"},
+		{"a wrong patch", "1"},
+		{"the second attack", "enter"},
+		{"the wrong patch breaks", "down"},
+		{"the right patch", "enter 2"},
+		{"a stop of the fix", "n n"},
+		{"the ending", "n"},
+		{"the ending in Chinese", "L"},
+	} {
+		screentest.Press(a, strings.Fields(s.keys)...)
+		fmt.Fprintf(&frames, "== %s\n%s\n", s.name, screentest.Seen(a))
+	}
+	golden.Check(t, "testdata/duel.golden", frames.String())
+}

@@ -1,0 +1,79 @@
+package app_test
+
+import (
+	"fmt"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/tui"
+	"github.com/lockstep-sim/lockstep/tui/internal/app"
+	"github.com/lockstep-sim/lockstep/tui/internal/screen"
+	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
+)
+
+func TestDuel_score(t *testing.T) {
+	sweep.Only(t)
+	for keys, want := range map[string]score{
+		"EDGE":                              {Broke: 1},
+		"right":                             {},
+		"enter EDGE":                        {},
+		"tab EDGE":                          {},
+		"p EDGE p g":                        {},
+		"n pgup pgup pgup pgup pgup n EDGE": {},
+		"n RIGHT":                           {},
+		"n WRONG enter down enter RIGHT":    {},
+		"tab q enter EDGE":                  {},
+		"right q enter EDGE":                {Broke: 1},
+	} {
+		a, d := atAttack(t)
+		right, wrong := patchKeys(d)
+		edge := "g" + strings.Repeat(" +", d.Attack().Edge)
+		typed := strings.NewReplacer("RIGHT", right, "WRONG", wrong, "EDGE", edge).Replace(keys)
+		screentest.Press(a, strings.Fields(typed)...)
+		if got := scoreOf(a, delLesson); got != want {
+			t.Errorf("%s: the score is %+v, want %+v", keys, got, want)
+		}
+	}
+}
+
+func TestDuel_resumes(t *testing.T) {
+	a, _ := atAttack(t)
+	screentest.Press(a, "n", "q")
+	screentest.WantSeen(t, a, "go on: fix it")
+	screentest.Press(a, "enter")
+	wantPhase(t, a, catalog.PatchPhase)
+	walkToEnd(t, a)
+	screentest.Press(a, "q", "k")
+	screentest.WantSeen(t, a, "see it again", fmt.Sprintf("1 of %d", len(lessons.Path())))
+}
+
+func TestDuel_releasedRematchWithoutPatch(t *testing.T) {
+	wantPhase(t, atPhase(newcomer(t), "redis/15-long-pause", catalog.FixPhase), catalog.AttackPhase)
+}
+
+func TestDuel_acrossRestarts(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "progress.json")
+	start := func(lesson string) *screen.App {
+		a := app.NewApp(t.Context(), extended.New(nil), tui.Options{Lesson: lesson, ProgressFile: file})
+		screentest.Finish(a, a.Init())
+		screentest.Resize(a, 80, 24)
+		return a
+	}
+	a := start(delLesson)
+	skipTo(t, a, catalog.PatchPhase)
+	screentest.Press(a, "tab", "q")
+	screentest.Press(start(delLesson), "right", "q")
+
+	a = start("")
+	screentest.Press(a, "enter")
+	wantPhase(t, a, catalog.PatchPhase)
+	screentest.Press(atPhase(a, delLesson, catalog.AttackPhase), "right", "right", "right")
+	if got := scoreOf(a, delLesson); got != (score{}) {
+		t.Errorf("shown answers score %+v", got)
+	}
+}

@@ -1,0 +1,82 @@
+package app_test
+
+import (
+	"os"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/golden"
+	"github.com/lockstep-sim/lockstep/internal/extras/incidents"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/tui"
+	"github.com/lockstep-sim/lockstep/tui/internal/app"
+	"github.com/lockstep-sim/lockstep/tui/internal/screen"
+	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
+)
+
+const firstIncident = "incidents/unlock-before-commit"
+
+// opened returns a newcomer's player at the start of a run.
+func opened(t *testing.T, id string, lang tui.Lang) *screen.App {
+	a := newcomer(t)
+	if a.Lang != lang {
+		a.SwitchLang()
+	}
+	a.Open(catalog.Link{Lesson: id})
+	screentest.Finish(a, a.Init())
+	return a
+}
+
+func TestIncidents_enterLeadsToTheEnding(t *testing.T) {
+	for _, in := range incidents.All() {
+		if in.Server != "" {
+			continue
+		}
+		for _, lang := range []tui.Lang{tui.English, tui.Chinese} {
+			a := opened(t, in.ID, lang)
+			walkToEnd(t, a)
+			summary := i18n.New("Summary", "小结").In(lang) // not "Lesson done"
+			screentest.WantSeen(t, a, summary, "lockstep show "+in.ID)
+		}
+	}
+}
+
+func TestIncidents_endingOfLesson11(t *testing.T) {
+	for _, lang := range []tui.Lang{tui.English, tui.Chinese} {
+		a := opened(t, "why/03-lock-and-transaction", lang)
+		walkToEnd(t, a)
+		screentest.WantSeen(t, a, firstIncident)
+	}
+}
+
+func TestIncidents_openFromTheSearch(t *testing.T) {
+	for query, want := range map[string]string{
+		"unlock before commit":     "An order was billed twice",
+		"FOR UPDATE with subquery": "needs a real database",
+	} {
+		a := newcomer(t)
+		screentest.Press(a, "/", query, "enter")
+		screentest.WantSeen(t, a, want)
+	}
+}
+
+// TestIncidentsPage_screen compares the picture in docs/incidents.md with the player. With -update, it rewrites it.
+func TestIncidentsPage_screen(t *testing.T) {
+	const path = "../../../docs/incidents.md"
+	page, err := os.ReadFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	block := regexp.MustCompile("(?s)```screen\n.*?```").FindString(string(page))
+	if block == "" {
+		t.Fatalf("%s shows no screen", path)
+	}
+	a := opened(t, firstIncident, tui.English)
+	app.KnowSigns(a)
+	enterUntil(t, a, "Rule broken")
+	picture, _, _ := strings.Cut(screentest.Seen(a), "\n ╭")
+	picture = regexp.MustCompile(`(?m) +$`).ReplaceAllString(picture, "")
+	golden.Check(t, path, strings.Replace(string(page), block, "```screen\n"+strings.TrimRight(picture, "\n")+"\n```", 1))
+}

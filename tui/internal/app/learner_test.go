@@ -1,0 +1,67 @@
+package app_test
+
+import (
+	"strconv"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/model/route"
+	"github.com/lockstep-sim/lockstep/tui/internal/player"
+	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
+	"github.com/lockstep-sim/lockstep/tui/internal/screen"
+	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
+)
+
+// takeLesson goes on until it leaves the lesson, as a learner who is right at the first try. It
+// calls see with the screen before each press.
+func takeLesson(t *testing.T, a *screen.App, see func(frame string)) {
+	t.Helper()
+	p := a.Top().(*player.Player)
+	for range 120 {
+		if a.Top() != screen.Screen(p) {
+			return
+		}
+		see(screentest.Seen(a))
+		key := "enter"
+		if q := p.View().Question; q != nil {
+			key = strconv.Itoa(q.Answer + 1)
+		} else if v := p.View(); v.Shows(route.KindPatches) {
+			key = strconv.Itoa(v.StaticScreen.Duel.RightPatch() + 1)
+		} else if v.Shows(route.KindDial) && !v.StaticScreen.Round().Wins(v.StaticScreen.Position) {
+			key = "right"
+		}
+		screentest.Press(a, key)
+	}
+	t.Fatalf("the lesson does not end:\n%s", screentest.Seen(a))
+}
+
+// takeWrongPatches goes on until it leaves the lesson, as a learner who tries every wrong patch first.
+// It calls see before each press.
+func takeWrongPatches(t *testing.T, a *screen.App, see func(*runscreen.View)) {
+	t.Helper()
+	p := a.Top()
+	for range 300 {
+		if a.Top() != p {
+			return
+		}
+		v, key := viewOf(a), "enter"
+		see(v)
+		if v.Shows(route.KindPatches) {
+			for i, patch := range v.StaticScreen.Duel.Patches {
+				if !patch.Right && !v.StaticScreen.Tried[i] {
+					key = strconv.Itoa(i + 1)
+				}
+			}
+		}
+		screentest.Press(a, key)
+	}
+	t.Fatalf("the lesson does not end:\n%s", screentest.Seen(a))
+}
+
+// entrances returns the variant that opens each route of a lesson: none for the usual one, and
+// beside a duel the first narrated one.
+func entrances(a *screen.App, id string) []string {
+	if route.HasVariants(a.Library.Phases(id)) {
+		return []string{""}
+	}
+	return []string{"", route.MainVariants(a.Entry(id))[0]}
+}

@@ -1,0 +1,83 @@
+package app
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"os"
+
+	tea "github.com/charmbracelet/bubbletea"
+	"github.com/charmbracelet/lipgloss"
+	"github.com/muesli/termenv"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
+	"github.com/lockstep-sim/lockstep/tui/terminal"
+)
+
+// Options say how the interface starts.
+type Options struct {
+	Lang    i18n.Lang       // the language at the start; anything unknown means English
+	ASCII   bool            // draw with ASCII characters only
+	NoColor bool            // no colours, whatever the terminal and NO_COLOR say
+	Lesson  string          // id of the lesson to open at once; empty for the list
+	Variant string          // its variant; empty for the start of its route, or with At or Changes for the first one
+	At      string          // the moment to open: a time, such as "102ms", or a mark; empty for the beginning
+	Changes *catalog.Change // applied to the variant; may be nil
+
+	// ProgressFile keeps settings, progress and own variants between sessions; see
+	// tui.ProgressFile. If it is empty, nothing is read or stored.
+	ProgressFile string
+	// LangIsDefault lets the language that the user last switched to override Lang.
+	LangIsDefault bool
+	// QuitAfterLesson ends the program when the user leaves Lesson, instead of showing the other lessons.
+	QuitAfterLesson bool
+
+	background looks.Background
+	terminal   io.Writer // receives requests to copy
+}
+
+// Run shows the interface in the terminal. Package tui documents its signals and errors.
+func Run(ctx context.Context, lib catalog.Library, opts Options) error {
+	opts.terminal = os.Stdout
+	return run(ctx, lib, opts, tea.WithAltScreen(), tea.WithMouseCellMotion())
+}
+
+// Colors returns the colours to use on a terminal with the given profile.
+func Colors(o Options, profile termenv.Profile) looks.Colors {
+	switch {
+	case o.NoColor || profile == termenv.Ascii:
+		return looks.NoColor
+	case profile == termenv.ANSI:
+		return looks.Colors16
+	}
+	return looks.Colors256
+}
+
+func run(ctx context.Context, lib catalog.Library, opts Options, more ...tea.ProgramOption) error {
+	ctx, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+	caught := terminal.Catch()
+	defer caught.Stop()
+	if ctx.Err() != nil {
+		return context.Cause(ctx)
+	}
+	opts.background = looks.BackgroundFrom(os.Getenv("COLORFGBG"))
+	model := New(ctx, lib, opts, Colors(opts, lipgloss.ColorProfile()))
+	model.signals, model.Terminal, model.Tick = caught, opts.terminal, tea.Tick
+	program := tea.NewProgram(model, append(more, tea.WithContext(ctx), tea.WithoutSignalHandler())...)
+	caught.Handle(program, cancel)
+	go keepClocks(ctx, program)
+	_, err := program.Run()
+	if problem := model.Progress.Flush(); problem != nil {
+		fmt.Fprintln(os.Stderr, problem.In(model.Lang))
+	}
+	switch {
+	case ctx.Err() != nil:
+		return context.Cause(ctx)
+	case err != nil:
+		return fmt.Errorf("tui: %w", err)
+	}
+	return nil
+}

@@ -1,0 +1,31 @@
+package app_test
+
+import (
+	"fmt"
+	"testing"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"github.com/lockstep-sim/lockstep/internal/extras/extended"
+	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/tui"
+	"github.com/lockstep-sim/lockstep/tui/internal/app"
+	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
+)
+
+func TestSearch_enterOpensTheAnswer(t *testing.T) {
+	for query, want := range map[string]string{
+		"What is the herd effect, and how do you avoid it?": "It's when one release wakes every waiter",
+		"what is a distributed lock":                        "glossary",
+		"redis/2":                                           fmt.Sprintf("3/%d", len(lessons.Path())),
+	} {
+		a := app.NewApp(t.Context(), extended.New(nil), tui.Options{Lang: tui.English})
+		screentest.Resize(a, 80, 24)
+		screentest.Press(a, "/")
+		a.Update(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune(query), Paste: true})
+		screentest.Press(a, "enter")
+		screentest.WantSeen(t, a, want)
+		screentest.Press(a, "q")
+		screentest.WantSeen(t, a, "found: ")
+	}
+}
