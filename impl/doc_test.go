@@ -1,11 +1,14 @@
 package impl_test
 
 import (
+	"go/build"
 	"go/doc/comment"
 	"go/parser"
 	"go/token"
+	"io/fs"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 )
@@ -25,6 +28,44 @@ func TestPackageComment_startsWithItsExample(t *testing.T) {
 				t.Errorf("%s in %s lacks the code of the package comment:\n%s", name, file, code)
 			}
 		})
+	}
+}
+
+// roles gives the words that a package's first sentence must contain. The first pattern that matches its folder applies.
+var roles = []struct{ folder, words string }{
+	{`/(antipattern|wrong)$`, "wrong on purpose"},
+	{`^impl/textbook/`, "deprecated"},
+	{`^impl/plain/`, "to read and copy"},
+	{`^impl/drivers`, "lock.Open driver"},
+	{`^impl/(cache|caslock|likes|seats)$`, "example code"},
+	{`^impl/embedded/\w+$|^impl/locktest$|^sim/breaktest$`, "for tests"},
+	{`^impl/embedded/|^sim/`, "machinery"},
+	{`^impl/`, "production"},
+}
+
+// pkg.go.dev lists each public package with its first sentence, and nothing else.
+func TestPackageComment_givesItsRole(t *testing.T) {
+	err := fs.WalkDir(os.DirFS(".."), ".", func(dir string, entry fs.DirEntry, err error) error {
+		if err != nil || !entry.IsDir() {
+			return err
+		}
+		if name := entry.Name(); name == "internal" || name == "testdata" || name == ".git" {
+			return fs.SkipDir
+		}
+		for _, role := range roles {
+			if !regexp.MustCompile(role.folder).MatchString(dir) {
+				continue
+			}
+			pkg, _ := build.ImportDir("../"+dir, 0) // a folder without a package has no GoFiles
+			if len(pkg.GoFiles) > 0 && !strings.Contains(pkg.Doc, role.words) {
+				t.Errorf("the first sentence of %s does not say %q: %s", dir, role.words, pkg.Doc)
+			}
+			break
+		}
+		return nil
+	})
+	if err != nil {
+		t.Fatal(err)
 	}
 }
 

@@ -1,5 +1,5 @@
-// Package lessons holds the chapters, lesson texts, glossary, guide and interview questions
-// in every language. Each lesson has a folder, named by its scenario's ID:
+// Package lessons is machinery of the lockstep command: it holds the chapters, lesson texts, glossary,
+// guide and interview questions in every language. Each lesson has a folder, named by its scenario's ID:
 //
 //	en.md, zh.md   the texts, described below
 //	lesson.yaml    the manifest, with labels and keywords; see internal/manifest

@@ -1,5 +1,5 @@
-// Package scenarios replays scenario files against their expectations and recorded traces.
-// In a test, that is one line:
+// Package scenarios is for tests of your own scenario files: it replays them against their
+// expectations and recorded traces. In a test, that is one line:
 //
 //	func TestScenarios(t *testing.T) { scenarios.Verify(t, "testdata") }
 //

@@ -1,5 +1,5 @@
-// Package cache is the example of a lock that only saves work: when a cache entry is missing,
-// one client rebuilds it and the others wait. "lockstep why/07" opens its lesson.
+// Package cache is example code for a lesson, with a lock that only saves work: one client rebuilds
+// a missing cache entry, and the others wait. "lockstep why/07" opens its lesson.
 package cache
 
 import (

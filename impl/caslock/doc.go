@@ -1,5 +1,5 @@
-// Package caslock builds a distributed lock from compare-and-swap alone, for a store without
-// expiry or sessions.
+// Package caslock is example code for a lesson: a distributed lock built from compare-and-swap
+// alone, for a store without expiry or sessions.
 //
 //	client, err := etcdlock.NewClient(clientv3.Config{Endpoints: []string{addr}})
 //	if err != nil {

@@ -1,5 +1,5 @@
-// Package clock gives the locks in impl their time, timers and goroutines. Production code
-// uses [Real]; a simulator passes its own [Clock], and the same code runs in virtual time.
+// Package clock supports the production locks: it gives them their time, timers and goroutines. Production
+// code uses [Real]; a simulator passes its own [Clock], and the same code runs in virtual time.
 package clock
 
 import (

@@ -1,4 +1,4 @@
-// Package consullock provides a distributed [Mutex] and [Semaphore] on Consul.
+// Package consullock is for production use: it provides a distributed [Mutex] and [Semaphore] on Consul.
 //
 //	client, err := api.NewClient(&api.Config{Address: addr})
 //	if err != nil {

@@ -1,4 +1,4 @@
-// Package drivers lists the backends that lock.Open can reach by a URL.
+// Package drivers lists the lock.Open drivers, which open a production lock by its URL.
 //
 //	locker, err := lock.Open(ctx, "redis://"+addr+"?ttl=10s&prefix=shop/")
 //	if err != nil {

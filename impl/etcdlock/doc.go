@@ -1,4 +1,4 @@
-// Package etcdlock provides a fair distributed lock on etcd.
+// Package etcdlock is for production use: it provides a fair distributed lock on etcd.
 //
 //	client, err := etcdlock.NewClient(clientv3.Config{Endpoints: []string{addr}})
 //	if err != nil {

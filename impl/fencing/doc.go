@@ -1,4 +1,4 @@
-// Package fencing protects a resource from holders that have lost their lock.
+// Package fencing is for production use: it protects a resource from holders that have lost their lock.
 //
 //	locker, err := lock.Open(ctx, "redis://"+addr+"?fencing=true")
 //	if err != nil {

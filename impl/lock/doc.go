@@ -1,4 +1,4 @@
-// Package lock runs work under a distributed lock, with one interface for every backend.
+// Package lock is for production use: it runs work under a distributed lock, with one interface for every backend.
 //
 //	rdb := redis.NewClient(&redis.Options{Addr: addr, ContextTimeoutEnabled: true})
 //	defer rdb.Close()

@@ -1,5 +1,5 @@
-// Package locktest is a conformance suite for implementations of lock.Locker, in the style
-// of testing/fstest.
+// Package locktest is for tests of your own lock: a conformance suite for implementations of
+// lock.Locker, in the style of testing/fstest.
 //
 //	func TestConformance(t *testing.T) {
 //		locktest.Run(t, locktest.Suite{

@@ -1,4 +1,4 @@
-// Package redislock provides distributed locks on Redis.
+// Package redislock is for production use: it provides distributed locks on Redis.
 //
 //	rdb := redis.NewClient(&redis.Options{Addr: addr, ContextTimeoutEnabled: true})
 //	defer rdb.Close()

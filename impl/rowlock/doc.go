@@ -1,4 +1,4 @@
-// Package rowlock locks rows of an SQL database for the length of a transaction.
+// Package rowlock is for production use: it locks rows of an SQL database for the length of a transaction.
 //
 //	db, err := sql.Open("pgx", dsn) // a pool for locks only
 //	if err != nil {

@@ -1,5 +1,5 @@
-// Package seats is the example of a reservation that needs no lock: a seat's row says who holds it
-// and until when, and a conditional write sells it. "lockstep why/08" opens its lesson.
+// Package seats is example code for a lesson, with a reservation that needs no lock: a seat's row says
+// who holds it and until when, and a conditional write sells it. "lockstep why/08" opens its lesson.
 //
 // The statements are for PostgreSQL or SQLite, with the function now_ms of impl/plain/intable.
 package seats

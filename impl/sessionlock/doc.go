@@ -1,4 +1,4 @@
-// Package sessionlock locks with pg_advisory_lock on PostgreSQL, and with GET_LOCK on MySQL and MariaDB.
+// Package sessionlock is for production use: it takes the advisory locks of PostgreSQL, MySQL and MariaDB.
 //
 //	db, err := sql.Open("pgx", dsn) // a pool for locks only
 //	if err != nil {

@@ -1,4 +1,4 @@
-// Package sqllock keeps distributed locks in a table of PostgreSQL, MySQL, MariaDB or SQLite.
+// Package sqllock is for production use: it keeps locks in a table of PostgreSQL, MySQL, MariaDB or SQLite.
 //
 //	db, err := sql.Open("sqlite", dsn)
 //	if err != nil {

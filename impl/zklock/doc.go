@@ -1,4 +1,4 @@
-// Package zklock provides fair distributed locks on ZooKeeper.
+// Package zklock is for production use: it provides fair distributed locks on ZooKeeper.
 //
 //	locker, err := zklock.Open(ctx, "zk://"+addr+"/locks")
 //	if err != nil {

@@ -1,6 +1,6 @@
-// Package breaktest searches for a short story that breaks your own lock, from a Go test.
-// It runs your code in virtual time against a simulated store, with crashes, pauses and
-// late or lost messages.
+// Package breaktest is for tests of your own lock: it searches for a short story that breaks the
+// lock. It runs your code in virtual time against a simulated store, with crashes, pauses and late
+// or lost messages.
 //
 // [RunLibrary] takes unmodified code on Redis or ZooKeeper. [Run] takes code that follows the
 // simulator's rules, on five stores. See docs/own-lock.md for the rules and the limits.

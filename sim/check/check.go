@@ -1,5 +1,5 @@
-// Package check holds the invariants of a run. An invariant inspects the world after every step
-// and, when it breaks, gives the reason in one line.
+// Package check is simulator machinery: it holds the invariants of a run. An invariant inspects the
+// world after every step and, when it breaks, gives the reason in one line.
 package check
 
 import (

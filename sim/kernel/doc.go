@@ -1,5 +1,5 @@
-// Package kernel runs concurrent code in virtual time, one step after the other and always in
-// the same order.
+// Package kernel is simulator machinery: it runs concurrent code in virtual time, one step after
+// the other and always in the same order.
 //
 //	k := kernel.New(1, kernel.Limits{})
 //	defer k.Close()

@@ -1,5 +1,5 @@
-// Package network carries messages between simulated processes and stores. It
-// injects loss, delay and partitions, and crashes or pauses a client at a command.
+// Package network is simulator machinery: it carries messages between simulated processes and
+// stores. It injects loss, delay and partitions, and crashes or pauses a client at a command.
 //
 // A request and its answer are one exchange. Each connection keeps the order of
 // its messages, as TCP does: a late or lost message holds back all later ones.

@@ -1,5 +1,5 @@
-// Package ownlock describes a lock that you wrote, so that the simulator can run it in
-// scenarios with kind=own.
+// Package ownlock is simulator machinery: it describes a lock that you wrote, so that scenarios
+// with kind=own can run it.
 //
 //	mine := &ownlock.Lock{
 //		Store: "redis",

@@ -1,5 +1,5 @@
-// Package record builds the trace of a run. It stamps each event with virtual time, the
-// executing line of impl/ and changes of belief, and then checks the invariants.
+// Package record is simulator machinery: it builds the trace of a run. It stamps each event with
+// virtual time, the executing line of impl/ and changes of belief, and then checks the invariants.
 package record
 
 import (

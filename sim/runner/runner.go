@@ -1,5 +1,5 @@
-// Package runner runs scenarios and compares what happened with what they expect. Every
-// run is made from one [Settings] value, which can also be written as a scenario file.
+// Package runner is simulator machinery: it runs scenarios and compares what happened with what they
+// expect. Every run is made from one [Settings] value, which can also be written as a scenario file.
 package runner
 
 import (

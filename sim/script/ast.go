@@ -1,5 +1,5 @@
-// Package script parses, checks, formats and rewrites scenario files, and generates the
-// language's reference. Verbs, kinds of lock and parameters are defined in
+// Package script is simulator machinery: it parses, checks, formats and rewrites scenario files,
+// and generates the language's reference. Verbs, kinds of lock and parameters are defined in
 // sim/internal/stage; package runner runs scenarios.
 package script
 

@@ -1,5 +1,5 @@
-// Package story describes a run as a scenario plus deviations from it, such as a late
-// message or a client that gives up. A story can be run, and written as a scenario file.
+// Package story is simulator machinery: it describes a run as a scenario plus deviations from it, such
+// as a late message or a client that gives up. A story can be run, and written as a scenario file.
 package story
 
 import (

@@ -1,4 +1,4 @@
-// Package trace is the immutable record of one run of the simulator: its events in order,
+// Package trace is simulator machinery: the immutable record of one run, with its events in order
 // and the state of the world after every step. Events describe what happened as a [Fact], an
 // [Action] or a [Command], and facts render themselves in English and Chinese.
 package trace

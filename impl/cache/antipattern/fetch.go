@@ -1,4 +1,4 @@
-// Package antipattern has WRONG variants of cache.Fetch, for lessons, scenarios and tests.
+// Package antipattern is wrong on purpose: its variants of cache.Fetch are for lessons and tests.
 // They return the right value, but overload the database.
 package antipattern
 

@@ -1,5 +1,5 @@
-// Package antipattern has a WRONG variant of the lock in package caslock, for lessons, scenarios
-// and tests. Do not import or copy it.
+// Package antipattern is wrong on purpose: its variant of the lock in package caslock is for
+// lessons and tests. Do not import or copy it.
 package antipattern
 
 import (

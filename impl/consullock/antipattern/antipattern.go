@@ -1,6 +1,6 @@
-// Package antipattern contains Consul locks that are WRONG, each in one respect, for lessons,
-// scenarios and tests. Apart from its one mistake, each runs the code of consullock.Mutex.
-// Do not import or copy them.
+// Package antipattern is wrong on purpose: its Consul locks are for lessons and tests.
+// Apart from its one mistake, each runs the code of consullock.Mutex. Do not import or copy
+// them.
 package antipattern
 
 import (

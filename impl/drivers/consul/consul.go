@@ -1,5 +1,5 @@
-// Package consul registers the scheme consul with lock.Open: a lock on Consul (package
-// consullock). Import it for its side effect.
+// Package consul is the lock.Open driver for Consul: it registers the scheme consul, which opens a
+// lock of package consullock. Import it for its side effect.
 //
 //	consul://[:token@]host[:port]
 //

@@ -1,5 +1,5 @@
-// Package etcd registers the scheme etcd with lock.Open: a lock on etcd (package
-// etcdlock). Import it for its side effect.
+// Package etcd is the lock.Open driver for etcd: it registers the scheme etcd, which opens a lock
+// of package etcdlock. Import it for its side effect.
 //
 //	etcd://[user:password@]host[:port][,host…]
 //

@@ -1,5 +1,5 @@
-// Package mysql registers the schemes for MySQL and MariaDB with lock.Open. Import it
-// for its side effect.
+// Package mysql is the lock.Open driver for MySQL and MariaDB: it registers their URL schemes.
+// Import it for its side effect.
 //
 //	mysql://[user:password@]host[:port]/database          a lock table (package sqllock)
 //	mysql+session://[user:password@]host[:port]/database  a session lock (package sessionlock)

@@ -1,5 +1,5 @@
-// Package postgres registers the schemes for PostgreSQL with lock.Open. Import it
-// for its side effect.
+// Package postgres is the lock.Open driver for PostgreSQL: it registers that database's URL
+// schemes. Import it for its side effect.
 //
 //	postgres://[user:password@]host[:port][,host…]/database          a lock table (package sqllock)
 //	postgres+session://[user:password@]host[:port][,host…]/database  a session lock (package sessionlock)

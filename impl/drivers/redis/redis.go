@@ -1,5 +1,5 @@
-// Package redis registers the schemes for Redis with lock.Open. Import it
-// for its side effect.
+// Package redis is the lock.Open driver for Redis: it registers the URL schemes that open a lock of
+// package redislock. Import it for its side effect.
 //
 //	redis://[user:password@]host[:port][/db]                  one server
 //	redis+sentinel://[user:password@]host[:port],…/name[/db]  the primary that sentinels know by name

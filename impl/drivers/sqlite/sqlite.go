@@ -1,5 +1,5 @@
-// Package sqlite registers the scheme sqlite with lock.Open: a lock table in a
-// file, for the processes of one machine. Import it for its side effect.
+// Package sqlite is the lock.Open driver for SQLite: it registers the scheme sqlite, a lock table
+// in a file for the processes of one machine. Import it for its side effect.
 //
 //	sqlite:///absolute/path.db
 //	sqlite:path.db

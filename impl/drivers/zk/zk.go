@@ -1,5 +1,5 @@
-// Package zk registers the scheme zk with lock.Open: a lock on ZooKeeper (package
-// zklock). Import it for its side effect.
+// Package zk is the lock.Open driver for ZooKeeper: it registers the scheme zk, which opens a lock
+// of package zklock. Import it for its side effect.
 //
 //	zk://[user:password@]host[:port][,host…][/base]
 //

@@ -1,5 +1,5 @@
-// Package consul is a small Consul server inside the process. It has what locks need:
-// sessions, the key/value store, transactions and blocking queries.
+// Package consul is for tests and examples: it runs a small Consul server inside the process. It
+// has what locks need: sessions, the key/value store, transactions and blocking queries.
 //
 // [Store] is the server's state machine. It runs on a clock.Clock without goroutines, so
 // a simulator can drive it. [Server] serves its HTTP API on a loopback port, and

@@ -1,6 +1,6 @@
-// Package etcd runs a real etcd inside the process, on loopback ports and with its
-// data in a temporary folder: one member as a [Server], three as a [Cluster].
-// Tests, examples and the demo use it; nothing has to be installed.
+// Package etcd is for tests and examples: it runs a real etcd inside the process. One member is a
+// [Server], and three are a [Cluster]. They listen on loopback ports and keep their data in a
+// temporary folder; nothing has to be installed.
 //
 // It is etcd's own code (go.etcd.io/etcd/server/v3/embed), and differs from an
 // installed etcd in two ways: writes are not forced to disk, and elections are

@@ -1,5 +1,5 @@
-// Package redisd runs a Redis inside the process, for tests, examples and the demo. It is
-// miniredis (github.com/alicebob/miniredis) with keys that expire by the clock.
+// Package redisd is for tests and examples: it runs a Redis inside the process. It is miniredis
+// (github.com/alicebob/miniredis) with keys that expire by the clock.
 //
 // It has neither replicas nor persistence. Like Redis, it deletes an expired key on the
 // next access.

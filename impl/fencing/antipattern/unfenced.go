@@ -1,6 +1,6 @@
-// Package antipattern contains resources that are WRONG, for lessons and tests: do not
-// use it. Each has the methods of fencing.Resource or fencing.Log, so it can replace
-// them.
+// Package antipattern is wrong on purpose: its resources are for lessons and tests. Each has the
+// methods of fencing.Resource or fencing.Log, so it can replace them in a scenario. Do not import
+// or copy them.
 package antipattern
 
 import (

@@ -1,5 +1,5 @@
-// Package pgxfencing lets programs that use pgx without database/sql work with
-// lock.DoTx and package sqlfencing. The lock itself may live on any backend.
+// Package pgxfencing is for production use: it makes lock.DoTx and package sqlfencing work with
+// pgx, without database/sql. The lock itself may live on any backend.
 package pgxfencing
 
 import (

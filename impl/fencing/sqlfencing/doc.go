@@ -1,4 +1,4 @@
-// Package sqlfencing keeps data in an SQL database correct even if its lock fails.
+// Package sqlfencing is for production use: it keeps data in an SQL database correct even if its lock fails.
 //
 //	accounts := sqlfencing.Fence{Table: "accounts", Key: "id", Token: "token"}
 //	begin := func(ctx context.Context) (*sql.Tx, error) { return db.BeginTx(ctx, nil) }

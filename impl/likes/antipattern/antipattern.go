@@ -1,5 +1,5 @@
-// Package antipattern has WRONG ways to combine a lock and a transaction. They are for
-// lessons and tests only.
+// Package antipattern is wrong on purpose: its ways to combine a lock and a transaction are for
+// lessons and tests. Do not import or copy them.
 package antipattern
 
 import (

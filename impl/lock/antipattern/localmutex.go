@@ -1,5 +1,5 @@
-// Package antipattern has WRONG locks and keys that need no backend. They are for lessons,
-// scenarios and tests only.
+// Package antipattern is wrong on purpose: its locks and keys, which need no backend, are for
+// lessons and tests. Do not import or copy them.
 package antipattern
 
 import (

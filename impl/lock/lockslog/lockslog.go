@@ -1,4 +1,4 @@
-// Package lockslog writes the events of locks to a log/slog logger.
+// Package lockslog is for production use: it writes the events of locks to a log/slog logger.
 //
 //	locker = lock.Observe(locker, lockslog.New(logger))
 package lockslog

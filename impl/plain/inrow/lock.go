@@ -1,6 +1,6 @@
-// Package inrow is a lock on a row of PostgreSQL: an open transaction that
-// has selected the row FOR UPDATE. Nothing expires; the database queues
-// the waiters, and frees the row when the transaction or connection ends.
+// Package inrow is a PostgreSQL row lock to read and copy: a transaction
+// that has selected the row FOR UPDATE. Nothing expires. Waiters queue in
+// the database, and the lock ends with the transaction or its connection.
 //
 //	CREATE TABLE lockstep_rows (name text PRIMARY KEY);
 package inrow

@@ -1,8 +1,8 @@
-// Package intable is a lock in a table of PostgreSQL 14 or later: a row
-// with an owner and an expiry. Anybody can take the row over once it has
-// expired by the database's clock, so its holder keeps renewing it.
-// Times are in milliseconds, not timestamps, so that the same statements
-// also run on SQLite.
+// Package intable is a lock table to read and copy, for PostgreSQL 14 or
+// later: each lock is a row with an owner and an expiry. Anybody can take
+// the row over once it has expired by the database's clock, so its holder
+// keeps renewing it. Times are in milliseconds, not timestamps, so that the
+// same statements also run on SQLite.
 //
 //	CREATE TABLE locks (name text PRIMARY KEY, owner text,
 //		token bigint, expires_ms bigint);

@@ -1,6 +1,6 @@
-// Package onconsul is a lock on Consul: a key that one session at a time
-// can acquire. If that session ends without a release, the key stays
-// closed for a further "lock-delay", which gives its holder time to stop.
+// Package onconsul is a Consul lock to read and copy: a key that one
+// session at a time can acquire. If that session ends without a release,
+// the key stays closed for a "lock-delay", so its holder has time to stop.
 package onconsul
 
 import (

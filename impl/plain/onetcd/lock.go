@@ -1,6 +1,6 @@
-// Package onetcd is a lock on etcd: a queue of keys, each of which ends
-// with its client's lease. The oldest key holds the lock, and each waiter
-// watches the key just before its own.
+// Package onetcd is an etcd lock to read and copy: a queue of keys, each of
+// which ends with its client's lease. The oldest key holds the lock, and
+// each waiter watches the key just before its own.
 package onetcd
 
 import (

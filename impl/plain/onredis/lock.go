@@ -1,5 +1,5 @@
-// Package onredis is a lock on Redis: whoever creates the key holds it.
-// The key expires unless its holder renews it, so a crash frees the lock.
+// Package onredis is a Redis lock to read and copy. Whoever creates the key
+// holds it. The key expires unless renewed, so a crash frees the lock.
 package onredis
 
 import (

@@ -1,6 +1,6 @@
-// Package onzookeeper is a lock on ZooKeeper: a queue of numbered nodes,
-// each of which ends with its client's session. The lowest number holds
-// the lock, and each waiter watches the node just before its own.
+// Package onzookeeper is a ZooKeeper lock to read and copy: a queue of
+// numbered nodes, each of which ends with its client's session. The lowest
+// number holds the lock; each waiter watches the node just before its own.
 //
 // ZooKeeper is a group of servers. A client talks to any one of them, and
 // one, the leader, ends the sessions that have been silent for too long.

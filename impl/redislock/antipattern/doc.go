@@ -1,5 +1,5 @@
-// Package antipattern holds locks on Redis that are WRONG, each in one respect:
-// a command too many, a check left out, a goroutine never stopped.
+// Package antipattern is wrong on purpose: its Redis locks are for lessons and tests. Each has one
+// mistake: a command too many, a check left out, a goroutine never stopped.
 //
 // They are for lessons, scenarios and tests only. The comment of each type names its
 // mistake, the consequence and the fix. Otherwise each behaves like package redislock, with

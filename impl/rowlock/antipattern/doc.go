@@ -1,3 +1,3 @@
-// Package antipattern contains row locks that are WRONG, for lessons and tests: do not
-// use it. Each type makes one mistake.
+// Package antipattern is wrong on purpose: its row locks are for lessons and tests. Each type makes
+// one mistake. Do not import or copy them.
 package antipattern

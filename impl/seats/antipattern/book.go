@@ -1,4 +1,4 @@
-// Package antipattern has a WRONG variant of seats.Book, for lessons, scenarios and tests.
+// Package antipattern is wrong on purpose: its variant of seats.Book is for lessons and tests.
 package antipattern
 
 import (

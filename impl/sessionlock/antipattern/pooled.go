@@ -1,5 +1,5 @@
-// Package antipattern is wrong on purpose: do not use it. It shows how a connection
-// pool breaks the session locks of a database.
+// Package antipattern is wrong on purpose: it shows how a connection pool breaks the session locks
+// of a database. Do not import or copy it.
 package antipattern
 
 import (

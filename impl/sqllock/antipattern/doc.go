@@ -1,6 +1,6 @@
-// Package antipattern contains lock tables that are WRONG, for lessons and tests: do not
-// use it. Each type differs from package sqllock by one mistake, and takes the same
-// configuration.
+// Package antipattern is wrong on purpose: its lock tables are for lessons and tests. Each type
+// differs from package sqllock by one mistake, and takes the same configuration. Do not import or
+// copy them.
 package antipattern
 
 import (

@@ -1,5 +1,5 @@
-// Package dialect covers the differences between SQLite, PostgreSQL and MySQL (with
-// MariaDB): placeholders, the database's clock, and the meaning of errors.
+// Package dialect supports the production locks on SQL: it covers how SQLite, PostgreSQL and MySQL
+// (with MariaDB) differ in placeholders, the database's clock, and the meaning of errors.
 package dialect
 
 import (

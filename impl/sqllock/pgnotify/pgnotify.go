@@ -1,7 +1,7 @@
-// Package pgnotify wakes the waiters of a sqllock.Mutex when another process releases a
-// lock on PostgreSQL. It uses pgx to LISTEN for the notifications that
-// sqllock.Config.Notify sends, so a hand-over takes a round trip or two instead of half a
-// polling interval.
+// Package pgnotify is for production use: it wakes the waiters of a sqllock.Mutex when another
+// process releases a lock on PostgreSQL. It uses pgx to LISTEN for the notifications that
+// sqllock.Config.Notify sends, so a hand-over takes a round trip or two instead of half a polling
+// interval.
 //
 // Notifications can be lost, for example with the listening connection. Waiters keep
 // polling, so a loss costs at most one pause.

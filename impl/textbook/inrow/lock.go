@@ -1,5 +1,5 @@
-// Package inrow is a lock on a row of PostgreSQL: the holder keeps a transaction open that has
-// selected the row FOR UPDATE. The row is never updated, and nothing expires. Waiters
+// Package inrow is a deprecated lock on a row of PostgreSQL. The holder keeps a transaction open
+// that has selected the row FOR UPDATE. The row is never updated, and nothing expires. Waiters
 // queue in the database, and the lock ends with the transaction.
 //
 //	CREATE TABLE lockstep_rows (name text PRIMARY KEY);

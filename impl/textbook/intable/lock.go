@@ -1,6 +1,6 @@
-// Package intable is a lock in a table of PostgreSQL 14 or later: a row with an owner and an
-// expiry. The holder keeps moving the expiry. Once it has passed by the database's clock, any
-// client can take the row over, so a dead holder blocks the others for one TTL at most.
+// Package intable is a deprecated lock in a table of PostgreSQL 14 or later: a row with an owner
+// and an expiry. The holder keeps moving the expiry. Once it has passed by the database's clock,
+// any client can take the row over, so a dead holder blocks the others for one TTL at most.
 //
 //	CREATE TABLE locks (name text PRIMARY KEY, owner text, token bigint, expires_ms bigint);
 //	CREATE FUNCTION now_ms() RETURNS bigint RETURN floor(extract(epoch FROM clock_timestamp()) * 1000);

@@ -1,5 +1,5 @@
-// Package onconsul is a lock on Consul: a key that one session at a time can acquire. If the client stops renewing,
-// Consul ends the session after one to two TTLs. The key then stays closed for the lock-delay, so a slow holder can stop.
+// Package onconsul is a deprecated lock on Consul: a key that one session at a time can acquire. An unrenewed session
+// ends after one to two TTLs. The key then stays closed for the lock-delay, so a slow holder can stop.
 //
 // The production package consullock adds what is missing here ("lockstep consul/01" opens a lesson):
 //   - Recovery: an error ends Acquire (consul/03).

@@ -1,6 +1,6 @@
-// Package onetcd is a lock on etcd: a queue of keys, ordered by revision, which is etcd's count of
-// all writes. The oldest key holds the lock, and each waiter watches the key just before its own.
-// Every key is tied to a session, which etcd calls a lease. One TTL after a client dies, both go.
+// Package onetcd is a deprecated lock on etcd: a queue of keys, ordered by revision, which is etcd's
+// count of all writes. The oldest key holds the lock, and each waiter watches the key just before its
+// own. Every key is tied to a session, which etcd calls a lease. One TTL after a client dies, both go.
 //
 // The production package etcdlock adds what is missing here ("lockstep etcd/01" opens a lesson):
 //   - Recovery: an error ends Acquire (zookeeper/06), and a stuck connection costs the lock (redis/23).

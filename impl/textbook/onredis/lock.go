@@ -1,5 +1,5 @@
-// Package onredis is a lock on one Redis server: a key that contains its owner's id. The key
-// expires unless the holder renews it, so a dead holder blocks the others for one TTL at most.
+// Package onredis is a deprecated lock on one Redis server: a key that contains its owner's id. The
+// key expires unless the holder renews it, so a dead holder blocks the others for one TTL at most.
 //
 // The production package redislock adds what is missing here ("lockstep redis/20" opens a lesson):
 //   - Wake-ups: waiters poll, in no order (redis/20).

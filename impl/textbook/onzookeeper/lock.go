@@ -1,5 +1,5 @@
-// Package onzookeeper is a lock on ZooKeeper: a queue of numbered nodes. The lowest number holds
-// the lock, and each waiter watches the node just before its own. The nodes are ephemeral:
+// Package onzookeeper is a deprecated lock on ZooKeeper: a queue of numbered nodes. The lowest number
+// holds the lock, and each waiter watches the node just before its own. The nodes are ephemeral:
 // ZooKeeper deletes them when their client's session ends, one timeout after its last ping.
 //
 // The production package zklock adds what is missing here ("lockstep zookeeper/06" opens a lesson):

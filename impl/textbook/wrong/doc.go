@@ -1,3 +1,3 @@
-// Package wrong contains the textbook locks with one mistake each, for released scenario files. Do
-// not import it: it is wrong on purpose, and any version may change it.
+// Package wrong is wrong on purpose: it has the deprecated textbook locks with one mistake each,
+// for released scenario files. Do not import it; any version may change it.
 package wrong

@@ -1,6 +1,6 @@
-// Package zkconn defines the ZooKeeper client that package zklock needs, and implements it
-// on github.com/go-zookeeper/zk. It replaces that client's channels with contexts and
-// callbacks, so that the locks block only in a [Conn] or a clock.Clock.
+// Package zkconn supports the production locks on ZooKeeper: it defines the client that package
+// zklock needs, and implements it on github.com/go-zookeeper/zk. It replaces that client's channels
+// with contexts and callbacks, so that the locks block only in a [Conn] or a clock.Clock.
 package zkconn
 
 import (

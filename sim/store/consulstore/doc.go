@@ -1,5 +1,5 @@
-// Package consulstore runs the server of impl/embedded/consul behind the simulated network and on
-// the virtual clock, for the unmodified client of github.com/hashicorp/consul/api.
+// Package consulstore is simulator machinery: it runs the server of impl/embedded/consul behind the
+// simulated network and on the virtual clock, for the unmodified client of github.com/hashicorp/consul/api.
 //
 // There is one server, so a write is answered as soon as it arrives. A session ends at twice its
 // TTL, as on a real server that keeps its leader. Blocking queries have no jitter, which keeps

@@ -1,5 +1,5 @@
-// Package etcdstore runs a model of etcd behind the simulated network and on the virtual clock.
-// Its [Client] is the etcdlock.Store that the locks of impl/etcdlock use.
+// Package etcdstore is simulator machinery: it runs a model of etcd behind the simulated network
+// and on the virtual clock. Its [Client] is the etcdlock.Store that the locks of impl/etcdlock use.
 //
 // The model has one member, so a write is answered as soon as it arrives. Like etcd, it revokes
 // expired leases every 500 ms; until then their keys exist and their keep-alives wait. A watch

@@ -1,5 +1,5 @@
-// Package ledger remembers the recorded state of a store, so that each event contains only
-// changes.
+// Package ledger is simulator machinery: it remembers the recorded state of a store, so that each
+// event contains only changes.
 package ledger
 
 import (

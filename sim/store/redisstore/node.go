@@ -1,6 +1,6 @@
-// Package redisstore runs miniredis behind the simulated network and on the virtual clock, for
-// unmodified go-redis clients. It implements publish and subscribe itself, because miniredis
-// delivers messages from its own goroutines, and runs preloaded scripts itself for speed.
+// Package redisstore is simulator machinery: it runs miniredis behind the simulated network and on the
+// virtual clock, for unmodified go-redis clients. It implements publish and subscribe itself, because
+// miniredis delivers messages from its own goroutines, and runs preloaded scripts itself for speed.
 //
 // Libraries with clients of their own connect with [Node.Dial] and [Group.Dial]. In reading order:
 // wire.go, serve.go, commands.go.

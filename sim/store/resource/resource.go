@@ -1,5 +1,5 @@
-// Package resource simulates the protected resource: a service whose registers clients read
-// and write over the network. impl/fencing decides whether a write is accepted.
+// Package resource is simulator machinery: it models the protected resource, a service whose registers
+// clients read and write over the network. impl/fencing decides whether a write is accepted.
 package resource
 
 import (

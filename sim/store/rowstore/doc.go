@@ -1,6 +1,6 @@
-// Package rowstore models the row locks of PostgreSQL and InnoDB, with transactions, snapshots and
-// queues, at READ COMMITTED and REPEATABLE READ. It is an engine for package sqlstore, and executes the statements
-// of the packages in impl/ or, with [Config.Exact], a scenario's own SQL.
+// Package rowstore is simulator machinery: it models the row locks of PostgreSQL and InnoDB, with transactions,
+// snapshots and queues, at READ COMMITTED and REPEATABLE READ. It is an engine for package sqlstore, and
+// executes the statements of the packages in impl/ or, with [Config.Exact], a scenario's own SQL.
 //
 // On PostgreSQL, a statement locks the rows that match in its snapshot, and rechecks a row that it waited for.
 // On InnoDB, a statement that locks or writes sees the newest rows, and locks the index entries and gaps that it passes.

@@ -1,6 +1,6 @@
-// Package zkstore runs the state machine of impl/embedded/zk behind the simulated network and on
-// the virtual clock. Its [Client] is the zkconn.Conn that the locks of impl/zklock use, and
-// [Store.Dial] serves ZooKeeper's own clients.
+// Package zkstore is simulator machinery: it runs the state machine of impl/embedded/zk behind the
+// simulated network and on the virtual clock. Its [Client] is the zkconn.Conn that the locks of
+// impl/zklock use, and [Store.Dial] serves ZooKeeper's own clients.
 //
 // An ensemble has one tree, and messages between its servers take no time. A server without a
 // majority breaks a connection as soon as the client sends anything; a real one waits for its sync

@@ -1,7 +1,7 @@
-// Package consul registers embedded:consul with lock.Open. Each Open starts a Consul
-// inside the process, which ends with Close. Import it for its side effect. The
-// parameters are the lock's parameters in drivers/consul; minttl is 1s by default, and
-// lockdelay 0s.
+// Package consul is the lock.Open driver for embedded:consul, a test server. Each Open starts a
+// Consul inside the process, which ends with Close. Import it for its side effect. The
+// parameters are the lock's parameters in drivers/consul; minttl is 1s by default, and lockdelay
+// 0s.
 package consul
 
 import (

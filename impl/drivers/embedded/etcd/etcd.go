@@ -1,5 +1,5 @@
-// Package etcd registers embedded:etcd with lock.Open. Each Open starts a real etcd
-// inside the process, which ends with Close. Import it for its side effect. Parameters:
+// Package etcd is the lock.Open driver for embedded:etcd, a test server. Each Open starts a real
+// etcd inside the process, which ends with Close. Import it for its side effect. Parameters:
 //
 //	session   the lease of the session in whole seconds, 10s
 //	ttl       another name for session

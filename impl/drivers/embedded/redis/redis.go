@@ -1,6 +1,6 @@
-// Package redis registers embedded:redis with lock.Open. Each Open starts a Redis inside
-// the process, which ends with Close. Import it for its side effect. The parameters are
-// the lock's parameters in drivers/redis.
+// Package redis is the lock.Open driver for embedded:redis, a test server. Each Open starts a Redis
+// inside the process, which ends with Close. Import it for its side effect. The parameters are the
+// lock's parameters in drivers/redis.
 package redis
 
 import (

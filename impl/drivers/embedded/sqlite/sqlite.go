@@ -1,5 +1,5 @@
-// Package sqlite registers embedded:sqlite with lock.Open. Each Open creates a lock table
-// in memory, which ends with Close. Import it for its side effect. The parameters are
+// Package sqlite is the lock.Open driver for embedded:sqlite, a test database. Each Open creates a
+// lock table in memory, which ends with Close. Import it for its side effect. The parameters are
 // those of package drivers/sqlite.
 package sqlite
 

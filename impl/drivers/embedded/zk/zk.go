@@ -1,5 +1,5 @@
-// Package zk registers embedded:zk with lock.Open. Each Open starts a ZooKeeper inside
-// the process, which ends with Close. Import it for its side effect. Parameters:
+// Package zk is the lock.Open driver for embedded:zk, a test server. Each Open starts a ZooKeeper
+// inside the process, which ends with Close. Import it for its side effect. Parameters:
 //
 //	session   the session timeout, 4s; from 100ms to 1h
 //	ttl       another name for session

@@ -1,5 +1,5 @@
-// Package antipattern guards SQL data in ways that are WRONG, for lessons and tests: do
-// not use it. Each type makes one mistake.
+// Package antipattern is wrong on purpose: its guards for SQL data are for lessons and tests. Each
+// type makes one mistake. Do not import or copy them.
 package antipattern
 
 import (

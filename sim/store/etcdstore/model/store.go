@@ -1,5 +1,5 @@
-// Package model is a pure state machine of one etcd member: keys with revisions, transactions,
-// leases and watches for deletions. Callers pass in the time.
+// Package model is simulator machinery: a pure state machine of one etcd member, with revisions,
+// transactions, leases and watches for deletions. Callers pass in the time.
 //
 // A test runs random sequences of operations against this package and against a
 // real etcd, and compares. Not modelled, because no lock uses them: reads at a
