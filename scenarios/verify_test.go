@@ -103,10 +103,10 @@ func TestVerify_outsideTheCheckout(t *testing.T) {
 	write(t, m.dir, "testdata/notes.txt", "")
 	m.want("", false, "no .scn file in this folder")
 
-	write(t, m.dir, "testdata/invoice.scn", fromReadme(t, `(?m)^    store .*\n(    .+\n)+`))
+	write(t, m.dir, "testdata/pause.scn", fromReadme(t, `(?m)^    store .*\n(    .+\n)+`))
 	save := func(text string) string { return write(t, m.dir, "testdata/more/late del.scn", text) }
 	file := save(lateDelete)
-	m.want("", true, "--- PASS: TestScenarios/invoice.scn/bug", "--- PASS: TestScenarios/more/late_del.scn/del")
+	m.want("", true, "--- PASS: TestScenarios/pause.scn/unfenced", "--- PASS: TestScenarios/more/late_del.scn/del")
 	m.want("please", false, `LOCKSTEP_UPDATE is "please"`)
 
 	failing := lateDelete + "variant safe kind=redis expect no-violation\nexpect owner at 403ms = B\n"
@@ -122,7 +122,7 @@ func TestVerify_outsideTheCheckout(t *testing.T) {
 	}
 
 	save("client A: acquire; release\n")
-	m.want("", false, "variant", "--- PASS: TestScenarios/invoice.scn")
+	m.want("", false, "variant", "--- PASS: TestScenarios/pause.scn")
 	save(strings.Replace(lateDelete, "acquire;", "aquire;", 1))
 	m.want("", false, "late del.scn:5:11")
 

@@ -82,11 +82,18 @@ func TestReadmes_scenario(t *testing.T) {
 		t.Errorf("the Chinese README has another scenario:\n%s", chinese)
 	}
 	t.Chdir(t.TempDir())
-	fixed := strings.NewReplacer("release;", "", "COMMIT", "COMMIT; release", "violation one-invoice", "no-violation")
-	for _, text := range []string{file, fixed.Replace(file)} {
-		write(t, "invoice.scn", text)
-		if got := lockstep("verify", "invoice.scn"); got.status != statusOK {
-			t.Errorf("%+v for:\n%s", got, text)
+	const claims = "expect value balance at end = 1 when variant=unfenced\nexpect A.write = rejected when variant=fenced\n"
+	for _, tt := range []struct {
+		text   string
+		status int
+	}{
+		{file, statusOK},
+		{file + claims, statusOK},
+		{strings.Replace(file, "ttl=3s", "ttl=30s", 1), statusDiffers}, // the lease outlasts the pause
+	} {
+		write(t, "pause.scn", tt.text)
+		if got := lockstep("verify", "pause.scn"); got.status != tt.status {
+			t.Errorf("want status %d, got %+v for:\n%s", tt.status, got, tt.text)
 		}
 	}
 }
