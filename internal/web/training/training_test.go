@@ -80,6 +80,15 @@ func TestFiles_markedAndRepeatable(t *testing.T) {
 	}
 }
 
+// The module is not published, as docs/install.md says.
+func TestFiles_omitTheModuleAddress(t *testing.T) {
+	for name, data := range written(t, session(t, smallPlan, i18n.English)) {
+		if bytes.Contains(data, []byte(strings.TrimPrefix(page.Repository, "https://"))) {
+			t.Errorf("%s sends people to %s", name, page.Repository)
+		}
+	}
+}
+
 func TestFiles_noneIsEmpty(t *testing.T) {
 	for plan, want := range map[string][]string{
 		smallPlan:                    {"deck", "handout", "quiz", "worksheet"},

@@ -41,7 +41,6 @@ var words = map[string]i18n.Text{
 	"close":        i18n.New("Now break a lock yourself", "自己动手，复现锁失效"),
 	"tryCourse":    i18n.New("Make today's attacks yourself, and go on to other locks.", "亲手复现今天讲的问题，再看看其他几种锁。"),
 	"tryWeb":       i18n.New("The same in your browser.", "也可以在浏览器里操作。"),
-	"getIt":        i18n.New("Get the program:", "获取程序："),
 	"aim":          i18n.New("The question that we will come to", "这一课要回答的问题"),
 	"butFirst":     i18n.New("But first: %s", "先看：%s"),
 	"inGo":         i18n.New("The clients are written in Go. Ignore `ctx`: it only lets a caller cancel.", "客户端是用 Go 写的。`ctx` 只用来取消调用，可以略过。"),
