@@ -77,6 +77,32 @@ func TestDocs_indexHasEveryPage(t *testing.T) {
 	}
 }
 
+func TestDocs_everyFolderHasAReadme(t *testing.T) {
+	for _, folder := range []string{"api", "docs", "examples", "impl", "impl/plain", "lessons", "scenarios", "scripts", "sim", "tui"} {
+		readText(t, folder+"/README.md")
+	}
+	for _, script := range glob(t, "scripts/*") {
+		if name := path.Base(script); name != "README.md" && !strings.Contains(readText(t, "scripts/README.md"), "| ["+name+"](") {
+			t.Errorf("scripts/README.md has no line for %s", name)
+		}
+	}
+}
+
+// A reader who follows several pages must not overwrite the file of an earlier one.
+func TestDocs_filesToSaveHaveTheirOwnNames(t *testing.T) {
+	saved := regexp.MustCompile("(?:Save [^.]* as `|> )([\\w-]+\\.scn)")
+	pageOf := map[string]string{}
+	for _, page := range slices.Concat([]string{"README.md"}, glob(t, "docs/*.md"), glob(t, "docs/reference/*.md")) {
+		for _, found := range saved.FindAllStringSubmatch(readText(t, page), -1) {
+			name := found[1]
+			if other := pageOf[name]; other != "" && other != page {
+				t.Errorf("%s and %s both save a file as %s", other, page, name)
+			}
+			pageOf[name] = page
+		}
+	}
+}
+
 func TestDocs_links(t *testing.T) {
 	code := regexp.MustCompile("(?s)```.*?```")
 	link := regexp.MustCompile(`\]\(([\w./-]*)(?:#([^)\s]+))?\)`)
