@@ -127,6 +127,24 @@ func TestImports_followFloors(t *testing.T) {
 	}
 }
 
+// The floors must keep the extras above the core, however the page is edited.
+func TestImports_coreNeedsNoExtra(t *testing.T) {
+	r := parseRules(readText(t, "docs/architecture.md"))
+	extras := []string{"internal/extras", "internal/practice", "sim/breaktest"}
+	imported := slices.Concat(glob(t, "internal/extras/*"), extras)
+	for _, file := range sourceFiles(t) {
+		pkg := path.Dir(file)
+		if within(pkg, extras...) || within(pkg, "internal/cli", "examples") || within(pkg, r.testsOnly...) {
+			continue
+		}
+		for _, extra := range imported {
+			if r.forbid(pkg, extra) == "" {
+				t.Fatalf("docs/architecture.md lets %s import %s", pkg, extra)
+			}
+		}
+	}
+}
+
 func checkImports(t *testing.T, r rules, file string) {
 	t.Helper()
 	tree, err := parser.ParseFile(token.NewFileSet(), "../"+file, nil, parser.ImportsOnly)
