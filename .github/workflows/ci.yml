@@ -32,9 +32,6 @@ jobs:
       - uses: actions/setup-node@v7
         with:
           node-version: 24
-      - uses: mamba-org/setup-micromamba@v2 # .ci/run installs MySQL from conda-forge
-        with:
-          init-shell: none
       - name: Trust the checkout, which belongs to the runner's user
         run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/run

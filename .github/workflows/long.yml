@@ -1,4 +1,4 @@
-# Runs each part of scripts/long once a week, or on request. See CONTRIBUTING.md.
+# Runs each part of scripts/long once a week, or on request. See docs/maintainers/checks.md.
 name: Long checks
 
 on:
