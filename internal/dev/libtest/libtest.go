@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/dev/testenv"
 	"github.com/lockstep-sim/lockstep/internal/extras/libhost/process"
 )
 
@@ -37,14 +38,14 @@ var Examples = []Example{
 // or fails it if the value is "require".
 func Command(t testing.TB, name string) []string {
 	t.Helper()
-	skipUnlessWanted(t)
+	drivers.SkipUnlessSet(t)
 	e := slicex.Find(Examples, func(e Example) bool { return e.Name == name })
 	if e.Name == "" {
 		t.Fatalf("there is no example %q", name)
 	}
-	command, mark := e.command(filepath.Join(root(t), "examples", name))
+	command, mark := e.command(filepath.Join(testenv.Root, "examples", name))
 	if _, err := os.Stat(mark); err != nil {
-		missing(t, "%s is not installed: run examples/install %[1]s", name)
+		drivers.Missing(t, "%s is not installed: run examples/install %[1]s", name)
 	}
 	Need(t, command[0])
 	return command
@@ -75,47 +76,17 @@ var versionChecks = map[string][]string{
 // Need skips or fails the test like [Command], unless all the programs can run as drivers here.
 func Need(t testing.TB, programs ...string) {
 	t.Helper()
-	skipUnlessWanted(t)
+	drivers.SkipUnlessSet(t)
 	for _, program := range programs {
 		host, err := process.New(t.Context(), []string{program})
 		if err != nil {
-			missing(t, "%v", err)
+			drivers.Missing(t, "%v", err)
 		}
 		host.Close()
 		if args, ok := versionChecks[program]; ok && exec.CommandContext(t.Context(), program, args...).Run() != nil {
-			missing(t, "%s is too old: see examples/README.md", program)
+			drivers.Missing(t, "%s is too old: see examples/README.md", program)
 		}
 	}
 }
 
-const variable = "LOCKSTEP_DRIVERS"
-
-func skipUnlessWanted(t testing.TB) {
-	t.Helper()
-	if os.Getenv(variable) == "" {
-		t.Skipf("a test with a driver: set %s=1 to run it", variable)
-	}
-}
-
-func missing(t testing.TB, format string, args ...any) {
-	t.Helper()
-	if os.Getenv(variable) == "require" {
-		t.Fatalf(format, args...)
-	}
-	t.Skipf(format, args...)
-}
-
-// root returns the nearest folder with examples/install, from where the test binary started.
-func root(t testing.TB) string {
-	t.Helper()
-	for dir := started; dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
-		if _, err := os.Stat(filepath.Join(dir, "examples", "install")); err == nil {
-			return dir
-		}
-	}
-	missing(t, "no folder above %q has examples/install", started)
-	return ""
-}
-
-// started is read before a test can change the folder.
-var started, _ = os.Getwd()
+const drivers testenv.Switch = "LOCKSTEP_DRIVERS"

@@ -26,7 +26,7 @@ func planted(t *testing.T, language string) []string {
 	}
 	Need(t, "java")
 	if _, err := os.Stat("testdata/java/target/installed"); err != nil {
-		missing(t, "run examples/install ../internal/dev/libtest/testdata/java")
+		drivers.Missing(t, "run examples/install ../internal/dev/libtest/testdata/java")
 	}
 	return append(java("testdata/java/target/classes:testdata/java/target/dependency/*", "Planted"), language)
 }

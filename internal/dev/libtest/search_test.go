@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/testenv"
 	"github.com/lockstep-sim/lockstep/internal/extras/libhost"
 	"github.com/lockstep-sim/lockstep/internal/extras/libhost/process"
 	"github.com/lockstep-sim/lockstep/internal/extras/search"
@@ -125,9 +126,9 @@ func TestKazoo_leakFound(t *testing.T) {
 // testdata/bugs/node-redlock describes this fault.
 func TestExamples_leaseEndedOnArrival(t *testing.T) {
 	Need(t, "node")
-	folder := filepath.Join(root(t), "internal", "dev", "libtest", "testdata", "bugs", "node-redlock")
+	folder := filepath.Join(testenv.Root, "internal", "dev", "libtest", "testdata", "bugs", "node-redlock")
 	if _, err := os.Stat(filepath.Join(folder, "node_modules", "installed")); err != nil {
-		missing(t, "run examples/install ../internal/dev/libtest/testdata/bugs/node-redlock")
+		drivers.Missing(t, "run examples/install ../internal/dev/libtest/testdata/bugs/node-redlock")
 	}
 	r := searchLock(t, "redis", "NAME", []string{"node", filepath.Join(folder, "driver.js")}, search.Options{Runs: 10})
 	f := r.Best()

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/testenv"
 	"github.com/lockstep-sim/lockstep/internal/extras/search"
 )
 
@@ -15,7 +16,7 @@ import (
 func TestSpring_plainDeleteFound(t *testing.T) {
 	Command(t, "spring")
 	Need(t, "javac")
-	example, dir := filepath.Join(root(t), "examples", "spring"), t.TempDir()
+	example, dir := filepath.Join(testenv.Root, "examples", "spring"), t.TempDir()
 	right, err := os.ReadFile(filepath.Join(example, "RedisLock.java"))
 	if err != nil {
 		t.Fatal(err)

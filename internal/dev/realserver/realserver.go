@@ -12,6 +12,8 @@ import (
 	"os/exec"
 	"strings"
 	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/dev/testenv"
 )
 
 const (
@@ -49,9 +51,7 @@ func missing(o Owner, server, why string) {
 // Slow skips a test that needs a real server or much real time, unless LOCKSTEP_REAL is set.
 func Slow(t testing.TB) {
 	t.Helper()
-	if os.Getenv(variable) == "" {
-		t.Skipf("a test on real servers: set %s=1 to run it", variable)
-	}
+	testenv.Switch(variable).SkipUnlessSet(t)
 }
 
 // Need skips or fails the test as for a missing server, if the search for pkg returned err.

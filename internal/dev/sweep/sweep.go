@@ -5,6 +5,8 @@ package sweep
 import (
 	"os"
 	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/dev/testenv"
 )
 
 const variable = "LOCKSTEP_SWEEPS"
@@ -15,9 +17,7 @@ func Wanted() bool { return os.Getenv(variable) != "" }
 // Only skips the test unless sweeps are [Wanted].
 func Only(t testing.TB) {
 	t.Helper()
-	if !Wanted() {
-		t.Skipf("a sweep: set %s=1 to run it", variable)
-	}
+	testenv.Switch(variable).SkipUnlessSet(t)
 }
 
 // sampleStep is the distance between two items of a sample. Of the lessons, it leaves seven.

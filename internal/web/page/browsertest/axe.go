@@ -3,16 +3,22 @@ package browsertest
 import (
 	"os"
 	"path/filepath"
+
+	"github.com/lockstep-sim/lockstep/internal/dev/testenv"
 )
 
 // axeScript is where .ci/web installs axe-core, relative to the module's root.
 const axeScript = "internal/web/page/_tools/node_modules/axe-core/axe.min.js"
 
 // Axe reports the serious and critical findings of axe-core as test errors. Without axe-core
-// it skips the test, or fails it if [Required].
+// it skips the test, or fails it if LOCKSTEP_BROWSER is "require".
 func (b *Browser) Axe() {
 	b.t.Helper()
-	b.Eval("if (!window.axe) {"+b.readAxe()+"\n}; 0", nil)
+	script, err := os.ReadFile(filepath.Join(testenv.Root, axeScript))
+	if err != nil {
+		variable.Missing(b.t, "axe-core is not installed (run .ci/web): %v", err)
+	}
+	b.Eval("if (!window.axe) {"+string(script)+"\n}; 0", nil)
 	var findings []string
 	b.Eval(`axe.run({preload: false, resultTypes: ["violations"]}).then(result => result.violations
 		.filter(v => ["serious", "critical"].includes(v.impact))
@@ -20,17 +26,4 @@ func (b *Browser) Axe() {
 	for _, f := range findings {
 		b.t.Error(f)
 	}
-}
-
-func (b *Browser) readAxe() string {
-	b.t.Helper()
-	dir, err := os.Getwd()
-	b.check(err)
-	for ; dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
-		if script, err := os.ReadFile(filepath.Join(dir, axeScript)); err == nil {
-			return string(script)
-		}
-	}
-	missing(b.t, "axe-core is not installed (run .ci/web)")
-	return ""
 }

@@ -5,7 +5,6 @@ package browsertest
 import (
 	"context"
 	"fmt"
-	"os"
 	"os/exec"
 	"slices"
 	"strings"
@@ -18,13 +17,15 @@ import (
 	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
+
+	"github.com/lockstep-sim/lockstep/internal/dev/testenv"
 )
 
 // actionTimeout bounds each action, so that a hanging page fails its own test.
 const actionTimeout = 2 * time.Minute
 
 // variable switches the browser tests on. With the value "require", a missing tool fails them.
-const variable = "LOCKSTEP_BROWSER"
+const variable testenv.Switch = "LOCKSTEP_BROWSER"
 
 // Browser is one tab. Its methods end the test when they fail.
 type Browser struct {
@@ -44,13 +45,11 @@ type observed struct {
 // value is "require".
 func Start(t testing.TB) *Browser {
 	t.Helper()
-	if os.Getenv(variable) == "" {
-		t.Skipf("a test in a browser: set %s=1 to run it", variable)
-	}
+	variable.SkipUnlessSet(t)
 	names := []string{"chromium", "chromium-browser", "google-chrome"}
 	found := slices.IndexFunc(names, func(name string) bool { _, err := exec.LookPath(name); return err == nil })
 	if found < 0 {
-		missing(t, "Chromium is not installed (on Debian: apt-get install chromium)")
+		variable.Missing(t, "Chromium is not installed (on Debian: apt-get install chromium)")
 	}
 	allocator, stopBrowser := chromedp.NewExecAllocator(context.Background(), append(chromedp.DefaultExecAllocatorOptions[:],
 		chromedp.ExecPath(names[found]), chromedp.DisableGPU, chromedp.StartTimeout(actionTimeout),
@@ -63,17 +62,9 @@ func Start(t testing.TB) *Browser {
 	ctx, closeTab := chromedp.NewContext(allocator, chromedp.WithListener(seen.note))
 	t.Cleanup(closeTab)
 	if err := chromedp.Do(ctx); err != nil {
-		missing(t, "Chromium does not start: "+err.Error())
+		variable.Missing(t, "Chromium does not start: %v", err)
 	}
 	return (&Browser{ctx: ctx, seen: seen}).For(t)
-}
-
-func missing(t testing.TB, why string) {
-	t.Helper()
-	if os.Getenv(variable) == "require" {
-		t.Fatal(why)
-	}
-	t.Skip(why)
 }
 
 // For returns the same tab for a subtest, with the window as [Start] leaves it.
