@@ -79,5 +79,4 @@
 // a file is decoded into documents its keys:
 //
 //	redisson, curator  the stories of real libraries; internal/extras/reallib.Story
-//	asked-next         the lessons that interviewers ask about after the course
 package lessons

@@ -3,6 +3,8 @@ package tui
 import (
 	"context"
 
+	tea "github.com/charmbracelet/bubbletea"
+
 	"github.com/lockstep-sim/lockstep/tui/internal/app"
 )
 
@@ -23,5 +25,5 @@ type Options = app.Options
 // Run honours NO_COLOR and terminals without colour. If COLORFGBG is set, it picks
 // colours that suit the background.
 func Run(ctx context.Context, lib Library, opts Options) error {
-	return app.Run(ctx, lib, opts)
+	return app.Run(ctx, lib, opts, tea.WithAltScreen(), tea.WithMouseCellMotion())
 }

@@ -9,9 +9,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 	"github.com/lockstep-sim/lockstep/internal/cli/transcript"
-	"github.com/lockstep-sim/lockstep/internal/course/duel"
 	"github.com/lockstep-sim/lockstep/internal/extras/extended"
-	"github.com/lockstep-sim/lockstep/internal/extras/whatif"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
@@ -73,16 +71,11 @@ func findDuelRun(name string, m *momentFlags) (*subject, error) {
 	if err != nil {
 		return nil, err
 	}
-	round, position, _ := catalog.ParseRunName(m.variant)
-	run, err := duel.Scenario(sc.ID, round, position)
-	if err != nil {
+	lib, setup := extended.New(nil), catalog.Setup{Lesson: sc.ID, Variant: m.variant, Change: m.change()}
+	if _, err := lib.Experiment(context.Background(), setup); err != nil {
 		return nil, err
 	}
-	if _, err := whatif.Open(context.Background(), run, round, m.change()); err != nil {
-		return nil, err
-	}
-	setup := catalog.Setup{Lesson: sc.ID, Variant: m.variant, Change: m.change()}
-	return &subject{Source: page.Source{Library: extended.New(nil), ID: sc.ID}, setup: setup}, nil
+	return &subject{Source: page.Source{Library: lib, ID: sc.ID}, setup: setup}, nil
 }
 
 // printPhase prints the phase that --variant names.

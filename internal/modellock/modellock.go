@@ -4,9 +4,9 @@ package modellock
 
 import (
 	"embed"
-	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/textfile"
 )
 
 //go:embed en/*ock.* zh/*ock.*
@@ -15,9 +15,5 @@ var files embed.FS
 // Source returns the model that has the name of a learner's file, such as "mylock.py". The Java one contains
 // the markers of the lesson's regions. Source panics if there is no such model.
 func Source(file string, lang i18n.Lang) string {
-	code, err := files.ReadFile(string(lang) + "/" + file)
-	if err != nil {
-		panic(err)
-	}
-	return strings.ReplaceAll(string(code), "\r\n", "\n")
+	return textfile.Embedded(files, string(lang)+"/"+file)
 }

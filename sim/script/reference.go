@@ -18,9 +18,6 @@ import (
 //go:embed reference.md.tmpl
 var referenceText string
 
-//go:embed lesson-words.md.tmpl
-var lessonWordsText string
-
 // lessonParams lists the parameters that set up an example service or a lesson's special case.
 var lessonParams = []string{
 	"coupons", "defence", "index", "key-per", "order", "sequence", "share-session", "skip-list", "wrap",

@@ -1,12 +1,16 @@
 package script
 
 import (
+	_ "embed"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/dev/golden"
 )
+
+//go:embed lesson-words.md.tmpl
+var lessonWordsText string
 
 func TestReferenceIsUpToDate(t *testing.T) {
 	golden.Check(t, "../../docs/reference/scenario-language.md", string(Reference()))

@@ -6,6 +6,7 @@ import (
 	"bytes"
 	"encoding/binary"
 	"fmt"
+	"io/fs"
 	"strings"
 	"unicode"
 	"unicode/utf16"
@@ -88,6 +89,15 @@ func joinsEmoji(line string, i int) bool {
 	inside := i > 0 && rest != ""
 	followsEmoji := before > unicode.MaxASCII && unicode.In(before, unicode.So, unicode.Sk, unicode.Variation_Selector)
 	return joiner && inside && followsEmoji && unicode.Is(unicode.So, after)
+}
+
+// Embedded returns an embedded file with LF line ends, whichever the checkout had. It panics if the file is missing.
+func Embedded(files fs.FS, name string) string {
+	content, err := fs.ReadFile(files, name)
+	if err != nil {
+		panic(err)
+	}
+	return strings.ReplaceAll(string(content), "\r\n", "\n")
 }
 
 // Decode returns a file as UTF-8 without a byte order mark. Lines end in LF or CR LF.

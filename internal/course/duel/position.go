@@ -13,6 +13,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/course/plain"
 	"github.com/lockstep-sim/lockstep/internal/manifest"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -59,7 +60,7 @@ func (r *run) position(stops []stop, texts map[i18n.Lang]catalog.Explanations) (
 			marks = append(marks, r.markOn(step, fmt.Sprintf("kept-%d", i+1)))
 		}
 	}
-	r.Trace = withMarks(r.Trace, marks)
+	r.Trace = trace.New(r.Trace.Header(), timeline.Events(r.Trace), marks)
 	p.Recording.Trace = r.Trace
 	return p, nil
 }
@@ -140,13 +141,4 @@ func (r *run) fits(e *trace.Event, words []string) bool {
 func (r *run) markOn(step int, name string) trace.Mark {
 	e := r.Trace.Event(step)
 	return trace.Mark{Name: name, At: e.At, Actor: e.Actor, Says: e.Text}
-}
-
-// withMarks returns the same run with other marks.
-func withMarks(t *trace.Trace, marks []trace.Mark) *trace.Trace {
-	events := make([]trace.Event, t.Len())
-	for i := range events {
-		events[i] = *t.Event(i + 1)
-	}
-	return trace.New(t.Header(), events, marks)
 }

@@ -89,15 +89,10 @@ func (r *run) execute(ctx context.Context, lines, conditions []string) (*runner.
 	for _, c := range expected {
 		lines = append(lines, "expect "+c)
 	}
-	src := r.file.scenarioOf(r.round)
-	for _, line := range append(lines, "mark "+lastMark+" at end") {
-		src += line + " when variant=" + r.round + "\n"
-	}
-	sc, err := script.Parse("scenario", []byte(strings.ReplaceAll(src, "{dial}", r.value)))
+	sc, err := r.file.parse(r.id, r.round, r.value, lines)
 	if err != nil {
 		return nil, nil, err
 	}
-	sc.ID = r.id
 	result, err := runner.Settings{Scenario: sc, Variant: r.round}.Run(ctx)
 	if err != nil {
 		return nil, nil, err

@@ -18,8 +18,16 @@ func Scenario(id, round string, position int) (*script.Scenario, error) {
 	if position < 0 || position >= len(values) {
 		return nil, fmt.Errorf("%s has no round %q with a position %d", id, round, position)
 	}
-	src := f.scenarioOf(round) + "mark " + lastMark + " at end when variant=" + round + "\n"
-	sc, err := script.Parse("scenario", []byte(strings.ReplaceAll(src, "{dial}", values[position])))
+	return f.parse(id, round, values[position], nil)
+}
+
+// parse returns the scenario of a round at a value of the dial. The lines are added to the round's variant.
+func (f *file) parse(id, round, value string, lines []string) (*script.Scenario, error) {
+	src := f.scenarioOf(round)
+	for _, line := range append(lines, "mark "+lastMark+" at end") {
+		src += line + " when variant=" + round + "\n"
+	}
+	sc, err := script.Parse("scenario", []byte(strings.ReplaceAll(src, "{dial}", value)))
 	if err != nil {
 		return nil, err
 	}

@@ -1,5 +1,5 @@
-// Package lessondata holds the content that belongs to no single lesson: suggested lessons,
-// the questions of a quiz, and the narration of real libraries.
+// Package lessondata holds the content that belongs to no single lesson: the questions of a quiz,
+// and the narration of real libraries.
 package lessondata
 
 import (

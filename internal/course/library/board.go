@@ -58,14 +58,6 @@ func (*Library) Board() (catalog.Board, error) {
 	return b, nil
 }
 
-// Unlisted implements [catalog.Builtin] for the runs of the board.
-func (*Library) Unlisted(id string, lang i18n.Lang) (catalog.Lesson, bool) {
-	if c := findCell(id); c != nil {
-		return c.entry(lang), true
-	}
-	return catalog.Lesson{}, false
-}
-
 func (c *boardCell) name() i18n.Text {
 	verdict := i18n.New("fails", "扛不住")
 	if result, _ := c.result(); result.Passed {
@@ -108,7 +100,12 @@ func (c *boardCell) scenario() (*script.Scenario, error) {
 	return sc, err
 }
 
-func (c *boardCell) entry(lang i18n.Lang) catalog.Lesson {
+// Unlisted implements [catalog.Builtin] for the runs of the board.
+func (*Library) Unlisted(id string, lang i18n.Lang) (catalog.Lesson, bool) {
+	c := findCell(id)
+	if c == nil {
+		return catalog.Lesson{}, false
+	}
 	result, _ := c.result() // opening the run reports the error
 	v := catalog.Variant{Name: c.row.Name, Label: c.lock.Title.In(lang), Verdict: catalog.GoesWrong}
 	if result.Passed {
@@ -117,5 +114,5 @@ func (c *boardCell) entry(lang i18n.Lang) catalog.Lesson {
 	return catalog.Lesson{
 		ID: c.id, Title: c.row.Title.In(lang), Summary: result.Attack.In(lang), Variants: []catalog.Variant{v},
 		Question: i18n.New("How does the version “%s” cope?", "“%s”这一代锁扛得住吗？").Format(lang, v.Label),
-	}
+	}, true
 }

@@ -59,7 +59,8 @@ func TestBoard_cellsSayWhatTheirRunsShow(t *testing.T) {
 }
 
 func checkCell(t *testing.T, lib *Library, cell catalog.BoardCell, want cellShows) {
-	rec, err := lib.Open(t.Context(), cell.ID, findCell(cell.ID).entry(i18n.English).Variants[0].Name)
+	entry, _ := lib.Unlisted(cell.ID, i18n.English)
+	rec, err := lib.Open(t.Context(), cell.ID, entry.Variants[0].Name)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -18,11 +18,6 @@ func (*Library) Glossary(lang i18n.Lang) []catalog.Term {
 // Guide implements [catalog.Library]. It returns nil for an unknown language.
 func (*Library) Guide(lang i18n.Lang) []catalog.Question {
 	questions, _ := lessons.Guide(lang) // nil after an error
-	return GuidePages(questions)
-}
-
-// GuidePages converts questions of the guide for the views.
-func GuidePages(questions []lessons.Question) []catalog.Question {
 	var out []catalog.Question
 	for _, q := range questions {
 		answers := slicex.Map(q.Answers, guideAnswer)

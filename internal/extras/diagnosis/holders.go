@@ -72,7 +72,7 @@ func (r *run) lostLock(client string, step int) Cause {
 	if grant == nil {
 		return Cause{}
 	}
-	end := r.next(grant.Step, func(e *trace.Event) bool {
+	end := Next(r.Trace, grant.Step, func(e *trace.Event) bool {
 		owner, changed := r.newOwner(e)
 		return changed && owner != client
 	})
@@ -134,10 +134,10 @@ func (r *run) expired(client string, step int, end *trace.Event) Cause {
 // oldSession finds a holder that has changed to a new session between creating its node and getting the lock. The
 // node ends with the old session, at the event end.
 func (r *run) oldSession(client string, step int, end *trace.Event) Cause {
-	created := r.last(end.Step, func(e *trace.Event) bool {
+	created := Last(r.Trace, end.Step, func(e *trace.Event) bool {
 		return slices.ContainsFunc(e.Changes, func(c trace.KeyChange) bool { return c.Session == client && !c.Deleted })
 	})
-	changed := r.last(r.began(client, step, holding).Step, func(e *trace.Event) bool {
+	changed := Last(r.Trace, r.began(client, step, holding).Step, func(e *trace.Event) bool {
 		return e.Actor == client && e.Fact.ID() == "opens-session"
 	})
 	if created == nil || changed == nil || changed.Step < created.Step {

@@ -87,7 +87,7 @@ func (r *run) sharesID(q *request) Cause {
 
 // clocksDiffer reports whether a fault has changed a client's clock by a step.
 func (r *run) clocksDiffer(step int) bool {
-	return r.last(step, func(e *trace.Event) bool {
+	return Last(r.Trace, step, func(e *trace.Event) bool {
 		return slices.ContainsFunc(e.Readings, func(reading trace.Reading) bool {
 			return (reading.Meter == trace.MeterOffset || reading.Meter == trace.MeterJumps) && !r.isStore(reading.Actor)
 		})

@@ -36,7 +36,7 @@ func (r *run) notRenewed(client string, end *trace.Event) Cause {
 	if c := r.errorReply(sent); c.found() {
 		return c
 	}
-	first := r.next(leased.done.Step, func(e *trace.Event) bool { return e.Kind == trace.KindSend && e.Actor == client })
+	first := Next(r.Trace, leased.done.Step, func(e *trace.Event) bool { return e.Kind == trace.KindSend && e.Actor == client })
 	switch q := lastOf(sent); {
 	case q != nil && q.done != nil && q.done.Step < end.Step:
 		return r.uselessRenewals(sent)

@@ -92,7 +92,7 @@ func (r *run) isIncidental(q *request) bool {
 	case slices.Contains([]string{"MULTI", "DISCARD", "WATCH", "UNWATCH"}, q.command()):
 		return true
 	case q.done != nil && q.done.Reply == "NOSCRIPT":
-		next := r.next(q.done.Step, func(e *trace.Event) bool { return e.Kind == trace.KindSend && e.Actor == q.client() })
+		next := Next(r.Trace, q.done.Step, func(e *trace.Event) bool { return e.Kind == trace.KindSend && e.Actor == q.client() })
 		return next != nil && (next.Sent().Name == "EVAL" || next.Sent().Name == "SCRIPT")
 	}
 	return q.done != nil && q.done.Reply == "QUEUED"
@@ -118,7 +118,7 @@ func (r *run) requestsOfCall(client string, step int) []*request {
 // collectRequests leaves out.
 func (r *run) sentNothing(client string, step int) bool {
 	call := r.began(client, step, acquiring, releasing)
-	sent := r.last(step, func(e *trace.Event) bool { return e.Kind == trace.KindSend && e.Actor == client })
+	sent := Last(r.Trace, step, func(e *trace.Event) bool { return e.Kind == trace.KindSend && e.Actor == client })
 	return call != nil && (sent == nil || sent.Step < call.Step)
 }
 

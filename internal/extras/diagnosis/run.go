@@ -35,20 +35,20 @@ func (r *run) onRedis() bool { return r.Header().Family == trace.FamilyRedis }
 
 func at(e *trace.Event) time.Duration { return time.Duration(e.At) }
 
-// last returns the last matching event up to a step.
-func (r *run) last(step int, matches func(*trace.Event) bool) *trace.Event {
+// Last returns the last matching event up to a step, or nil.
+func Last(t *trace.Trace, step int, matches func(*trace.Event) bool) *trace.Event {
 	for ; step > 0; step-- {
-		if e := r.Event(step); matches(e) {
+		if e := t.Event(step); matches(e) {
 			return e
 		}
 	}
 	return nil
 }
 
-// next returns the first matching event after a step.
-func (r *run) next(step int, matches func(*trace.Event) bool) *trace.Event {
-	for step++; step <= r.Len(); step++ {
-		if e := r.Event(step); matches(e) {
+// Next returns the first matching event after a step, or nil.
+func Next(t *trace.Trace, step int, matches func(*trace.Event) bool) *trace.Event {
+	for step++; step <= t.Len(); step++ {
+		if e := t.Event(step); matches(e) {
 			return e
 		}
 	}
@@ -70,7 +70,7 @@ func (r *run) newOwner(e *trace.Event) (owner string, changed bool) {
 
 // granted returns the last event up to a step that makes a client the owner.
 func (r *run) granted(client string, step int) *trace.Event {
-	return r.last(step, func(e *trace.Event) bool {
+	return Last(r.Trace, step, func(e *trace.Event) bool {
 		owner, changed := r.newOwner(e)
 		return changed && owner == client
 	})
@@ -78,13 +78,13 @@ func (r *run) granted(client string, step int) *trace.Event {
 
 // showsOwners reports whether the run knows who owns the lock. It does not if no single key says so.
 func (r *run) showsOwners() bool {
-	return r.last(r.Len(), func(e *trace.Event) bool { return len(e.Truths) > 0 }) != nil
+	return Last(r.Trace, r.Len(), func(e *trace.Event) bool { return len(e.Truths) > 0 }) != nil
 }
 
 // key returns the state of the lock's key after a step, and the event that has set it.
 func (r *run) key(step int) (key trace.KeyChange, set *trace.Event) {
 	isLock := func(c trace.KeyChange) bool { return c.Key == r.lock || c.Lock == r.lock }
-	set = r.last(step, func(e *trace.Event) bool { return slices.ContainsFunc(e.Changes, isLock) })
+	set = Last(r.Trace, step, func(e *trace.Event) bool { return slices.ContainsFunc(e.Changes, isLock) })
 	if set != nil {
 		key = set.Changes[slices.IndexFunc(set.Changes, isLock)]
 	}
@@ -121,7 +121,7 @@ func phaseFrom(e *trace.Event) (p phase, begins bool) {
 
 // began returns the event with which a client last entered one of some phases, up to a step.
 func (r *run) began(client string, step int, phases ...phase) *trace.Event {
-	return r.last(step, func(e *trace.Event) bool {
+	return Last(r.Trace, step, func(e *trace.Event) bool {
 		p, begins := phaseFrom(e)
 		return begins && e.Actor == client && slices.Contains(phases, p)
 	})
@@ -143,7 +143,7 @@ func (r *run) warning(client string, step int) *trace.Event {
 	if hold == nil {
 		return nil
 	}
-	end := r.next(hold.Step, func(e *trace.Event) bool {
+	end := Next(r.Trace, hold.Step, func(e *trace.Event) bool {
 		return slices.ContainsFunc(e.Beliefs, func(b trace.Belief) bool { return b.Actor == client && !b.Holds })
 	})
 	if end == nil || end.State != "" || r.phase(client, end.Step) != holding {
@@ -154,11 +154,11 @@ func (r *run) warning(client string, step int) *trace.Event {
 
 // paused reports whether a client is paused at any time between two steps.
 func (r *run) paused(client string, from, to int) bool {
-	start := r.last(to, func(e *trace.Event) bool { return e.Actor == client && e.State == trace.StatePaused })
+	start := Last(r.Trace, to, func(e *trace.Event) bool { return e.Actor == client && e.State == trace.StatePaused })
 	if start == nil {
 		return false
 	}
-	end := r.next(start.Step, func(e *trace.Event) bool { return e.Actor == client && e.State != "" })
+	end := Next(r.Trace, start.Step, func(e *trace.Event) bool { return e.Actor == client && e.State != "" })
 	return end == nil || end.Step > from
 }
 
@@ -166,14 +166,14 @@ func (r *run) paused(client string, from, to int) bool {
 // up to a step. The run does not show a request that waits for a new connection meanwhile. TCP's back-off can
 // double the length of the fault.
 func (r *run) unreachable(client string, from time.Duration, to int) bool {
-	start := r.last(to, func(e *trace.Event) bool {
+	start := Last(r.Trace, to, func(e *trace.Event) bool {
 		storeStops := r.isStore(e.Actor) && e.State != "" && e.State != trace.StateRunning
 		return storeStops || e.Actor == client && e.Fact.ID() == "partition"
 	})
 	if start == nil {
 		return false
 	}
-	end := r.next(start.Step, func(e *trace.Event) bool {
+	end := Next(r.Trace, start.Step, func(e *trace.Event) bool {
 		return e.Actor == start.Actor && (e.State == trace.StateRunning || e.Fact.ID() == "heal")
 	})
 	return end == nil || 2*at(end)-at(start) > from

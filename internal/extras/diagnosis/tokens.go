@@ -41,7 +41,7 @@ func tokenFrom(e *trace.Event) (token uint64) {
 
 // tokenTooLow explains the acquire that returns at an event with a token that is not the highest yet.
 func (r *run) tokenTooLow(e *trace.Event) Cause {
-	earlier := r.last(e.Step-1, func(other *trace.Event) bool {
+	earlier := Last(r.Trace, e.Step-1, func(other *trace.Event) bool {
 		p, _ := phaseFrom(other)
 		return p == holding && tokenFrom(other) > 0
 	})
@@ -53,7 +53,7 @@ func (r *run) tokenTooLow(e *trace.Event) Cause {
 
 // staleWrite explains the execution of a write that replaces a later holder's.
 func (r *run) staleWrite(e *trace.Event) Cause {
-	newer := r.last(e.Step, func(other *trace.Event) bool { return other.Write != nil && other.Peer != e.Peer })
+	newer := Last(r.Trace, e.Step, func(other *trace.Event) bool { return other.Write != nil && other.Peer != e.Peer })
 	acquired := r.began(e.Peer, e.Step, holding)
 	if newer == nil || e.Write == nil || acquired == nil {
 		return Cause{}
@@ -125,14 +125,14 @@ func (r *run) lostCounter(key string, from, to int) Cause {
 		change = slicex.Find(e.Changes, func(c trace.KeyChange) bool { return c.Key == key })
 		return change.Key != ""
 	}
-	gone := r.last(to, func(e *trace.Event) bool { return changes(e) && change.Deleted })
+	gone := Last(r.Trace, to, func(e *trace.Event) bool { return changes(e) && change.Deleted })
 	if gone == nil || gone.Step < from {
 		return Cause{}
 	}
 	if q := r.requestAt(gone); q != nil {
 		return because(losesCounter, i18n.Sprintf("%v's %v deleted the counter %v.", "%v 的 %v 删掉了计数器 %v。", q.client(), q.name(), key), q)
 	}
-	if q := r.requestAt(r.last(gone.Step-1, changes)); q != nil && change.TTL > 0 && gone.Kind == trace.KindExpire {
+	if q := r.requestAt(Last(r.Trace, gone.Step-1, changes)); q != nil && change.TTL > 0 && gone.Kind == trace.KindExpire {
 		return because(losesCounter, i18n.Sprintf("%v's %v gave the counter %v an expiry of %v.",
 			"%v 的 %v 给计数器 %v 设置了 %v 的过期时间。", q.client(), q.name(), key, time.Duration(change.TTL)), q)
 	}

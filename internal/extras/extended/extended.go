@@ -36,10 +36,10 @@ func (l *Library) Open(ctx context.Context, id, variant string) (*catalog.Record
 		return nil, err
 	}
 	var texts library.Texts
-	switch {
+	switch _, inMatrix := matrix.Find(id); {
 	case incidents.Find(id) != nil:
 		texts = incidentTexts
-	case l.inMatrix(id):
+	case inMatrix:
 		texts = matrixTexts
 	default:
 		return l.Library.Open(ctx, id, variant)
@@ -56,15 +56,10 @@ func (l *Library) Scenario(id string) (*script.Scenario, error) {
 	if in := incidents.Find(id); in != nil {
 		return in.Scenario()
 	}
-	if l.inMatrix(id) {
+	if strings.HasPrefix(id, matrix.Prefix) && !l.Watches(id) { // the user's file may lie in a folder "matrix"
 		return matrix.Load(id)
 	}
 	return l.Library.Scenario(id)
-}
-
-// inMatrix reports whether id names a run of the matrix, and not a user's file in a folder "matrix".
-func (l *Library) inMatrix(id string) bool {
-	return strings.HasPrefix(id, matrix.Prefix) && !l.Watches(id)
 }
 
 // Unlisted implements [catalog.Builtin].

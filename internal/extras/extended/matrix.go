@@ -9,7 +9,6 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/extras/matrix"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/prose"
-	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 )
 
@@ -34,11 +33,11 @@ func matrixTexts(_ context.Context, r *runner.Result, lang i18n.Lang) catalog.Ex
 }
 
 // Guide implements [catalog.Library]. It adds the pages of the matrix, and an answer that leads to them.
-func (*Library) Guide(lang i18n.Lang) []catalog.Question {
-	guide, err := lessons.Guide(lang)
-	if err != nil {
+func (l *Library) Guide(lang i18n.Lang) []catalog.Question {
+	guide := l.Library.Guide(lang)
+	if guide == nil {
 		return nil
 	}
-	guide[0].Answers = append(guide[0].Answers, lessons.Answer{Text: matrix.Invitation.In(lang), Next: matrix.GuideID})
-	return library.GuidePages(append(guide, matrix.Guide(lang)...))
+	guide[0].Answers = append(guide[0].Answers, catalog.Answer{Text: matrix.Invitation.In(lang), Next: matrix.GuideID})
+	return append(guide, matrix.Guide(lang)...)
 }

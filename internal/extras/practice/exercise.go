@@ -11,6 +11,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/base/textfile"
 	"github.com/lockstep-sim/lockstep/internal/course/attacks"
 	"github.com/lockstep-sim/lockstep/internal/extras/practice/own"
 )
@@ -18,13 +19,7 @@ import (
 //go:embed text exercises/*/lock.go skeleton/*/*ock.* skeleton/pom.xml driver/*.py driver/*.java
 var files embed.FS
 
-func embedded(name string) string {
-	data, err := files.ReadFile(name)
-	if err != nil {
-		panic(err)
-	}
-	return strings.ReplaceAll(string(data), "\r\n", "\n")
-}
+func embedded(name string) string { return textfile.Embedded(files, name) }
 
 // Exercise is the text of an exercise in one language.
 type Exercise struct {

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/extras/diagnosis"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -13,7 +14,7 @@ import (
 func (o Outcome) attempt(client string, step int) *trace.Event {
 	// A holder's nested attempt does not begin its belief.
 	for step > 0 {
-		e := lastEvent(o.Trace, step, func(e *trace.Event) bool { return e.Actor == client && begins(e, Acquire) })
+		e := diagnosis.Last(o.Trace, step, func(e *trace.Event) bool { return e.Actor == client && begins(e, Acquire) })
 		if e == nil {
 			break
 		}
@@ -41,7 +42,7 @@ func (o Outcome) believers(step int) []string {
 func (o Outcome) grant(client string, step int) *trace.Event {
 	asked, opaque := o.attempt(client, step), probed(o.Story.Base).opaque
 	if !opaque && o.Trace.At(asked.Step).Truth[o.lock()].Owner == client {
-		return lastEvent(o.Trace, asked.Step, func(e *trace.Event) bool { return makesOwner(e, client) })
+		return diagnosis.Last(o.Trace, asked.Step, func(e *trace.Event) bool { return makesOwner(e, client) })
 	}
 	for i := asked.Step; i <= step; i++ {
 		if e := o.Trace.Event(i); makesOwner(e, client) || opaque && e.Kind == trace.KindExec && e.Peer == client {
@@ -123,7 +124,7 @@ func (o Outcome) leaseEnded(client string, v trace.StepViolation) bool {
 	}
 	age := time.Duration(v.At) + silence(o.Story, client)
 	acquired := func(e *trace.Event) bool { return e.Actor == client && ends(e, Acquire) }
-	if e := lastEvent(o.Trace, v.Step, acquired); e != nil {
+	if e := diagnosis.Last(o.Trace, v.Step, acquired); e != nil {
 		age -= time.Duration(e.At)
 	}
 	return !can.endless && 2*age >= scaleOf(o.Story.Base).ttl

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/extras/diagnosis"
 	"github.com/lockstep-sim/lockstep/sim/story"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -77,7 +78,7 @@ func (f *Finding) lastWait() *trace.Event {
 		return nil
 	}
 	client := f.faultyClient()
-	latest := lastEvent(f.Trace, f.lastStep(), func(e *trace.Event) bool {
+	latest := diagnosis.Last(f.Trace, f.lastStep(), func(e *trace.Event) bool {
 		own := e.Kind == trace.KindSend && e.Actor == client || isRequestOf(e, client)
 		return own && blocks(e) || e.Actor == client && begins(e, Acquire)
 	})
@@ -99,7 +100,7 @@ func (f *Finding) parties() []string {
 	case "no-stale-write":
 		return []string{e.Peer, cmp.Or(f.overwritten(), e).Peer}
 	case "tokens-grow":
-		return []string{cmp.Or(lastEvent(f.Trace, v.Step-1, acquires), e).Actor}
+		return []string{cmp.Or(diagnosis.Last(f.Trace, v.Step-1, acquires), e).Actor}
 	}
 	return nil
 }
@@ -110,7 +111,7 @@ func (f *Finding) overwritten() *trace.Event {
 		return nil
 	}
 	stale := f.Trace.Event(f.Violation.Step)
-	return lastEvent(f.Trace, stale.Step, func(e *trace.Event) bool {
+	return diagnosis.Last(f.Trace, stale.Step, func(e *trace.Event) bool {
 		return e.Write != nil && e.Write.Accepted && e.Peer != stale.Peer
 	})
 }
@@ -120,8 +121,8 @@ func acquires(e *trace.Event) bool { return ends(e, Acquire) && e.Outcome == "ok
 // grantTo returns the events that show a client's latest grant before the violation. Some may be nil.
 func (f *Finding) grantTo(client string) []*trace.Event {
 	t, v := f.Trace, f.Violation
-	granted := lastEvent(t, v.Step, func(e *trace.Event) bool { return makesOwner(e, client) })
-	learned := lastEvent(t, v.Step, func(e *trace.Event) bool { return e.Actor == client && acquires(e) })
+	granted := diagnosis.Last(t, v.Step, func(e *trace.Event) bool { return makesOwner(e, client) })
+	learned := diagnosis.Last(t, v.Step, func(e *trace.Event) bool { return e.Actor == client && acquires(e) })
 	if v.Invariant == "mutual-exclusion" || v.Invariant == "tokens-grow" { // the store may disagree
 		return []*trace.Event{learned}
 	}
@@ -187,8 +188,8 @@ func (f *Finding) faultySteps() []*trace.Event {
 	}
 	client := f.faultyClient()
 	asks := func(e *trace.Event) bool { return isRequestOf(e, client) && !onlyAsksForScript(f.Trace, e) }
-	last := func(matches func(*trace.Event) bool) *trace.Event { return lastEvent(f.Trace, v.Step, matches) }
-	next := func(matches func(*trace.Event) bool) *trace.Event { return nextEvent(f.Trace, v.Step, matches) }
+	last := func(matches func(*trace.Event) bool) *trace.Event { return diagnosis.Last(f.Trace, v.Step, matches) }
+	next := func(matches func(*trace.Event) bool) *trace.Event { return diagnosis.Next(f.Trace, v.Step, matches) }
 	switch {
 	case v.Invariant == noHerd:
 		return f.herdSteps()
@@ -216,7 +217,7 @@ func (f *Finding) herdSteps() (out []*trace.Event) {
 	second := f.Trace.Event(f.Violation.Step)
 	for _, woken := range []*trace.Event{cmp.Or(wokenBefore(f.Trace, second), second), second} {
 		asks := func(e *trace.Event) bool { return e.Kind == trace.KindExec && e.Peer == woken.Actor }
-		out = append(out, woken, lastEvent(f.Trace, woken.Step, asks))
+		out = append(out, woken, diagnosis.Last(f.Trace, woken.Step, asks))
 	}
 	return out
 }
@@ -252,7 +253,7 @@ func (o Outcome) unansweredWrite(v trace.StepViolation) *trace.Event {
 	}
 	owner := o.Trace.At(v.Step - 1).Truth[o.lock()].Owner
 	deleted := map[string]bool{}
-	return lastEvent(o.Trace, v.Step-1, func(e *trace.Event) bool {
+	return diagnosis.Last(o.Trace, v.Step-1, func(e *trace.Event) bool {
 		lasts := false
 		for _, c := range e.Changes {
 			deleted[c.Key] = deleted[c.Key] || c.Deleted

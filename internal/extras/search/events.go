@@ -26,16 +26,6 @@ func firstEvent(t *trace.Trace, matches func(*trace.Event) bool) *trace.Event {
 	return nil
 }
 
-// lastEvent returns the last event up to a step that matches, or nil.
-func lastEvent(t *trace.Trace, step int, matches func(*trace.Event) bool) *trace.Event {
-	for ; step > 0; step-- {
-		if e := t.Event(step); matches(e) {
-			return e
-		}
-	}
-	return nil
-}
-
 // callOf returns the call of the lock that an event's action makes, or "".
 func callOf(e *trace.Event) Call {
 	switch v := verbs.Of(e.Act().Verb); {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/extras/diagnosis"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -14,16 +15,6 @@ import (
 
 func isRequestOf(e *trace.Event, client string) bool {
 	return e.Kind == trace.KindExec && e.Peer == client
-}
-
-// nextEvent returns the first event after a step that matches, or nil.
-func nextEvent(t *trace.Trace, step int, matches func(*trace.Event) bool) *trace.Event {
-	for step++; step <= t.Len(); step++ {
-		if e := t.Event(step); matches(e) {
-			return e
-		}
-	}
-	return nil
 }
 
 func isQueued(e *trace.Event) bool { return e.Kind == trace.KindExec && e.Reply == "QUEUED" }
@@ -36,7 +27,7 @@ func carriedOut(t *trace.Trace, e *trace.Event) *trace.Event {
 	if !isQueued(e) {
 		return e
 	}
-	end := nextEvent(t, e.Step, func(other *trace.Event) bool {
+	end := diagnosis.Next(t, e.Step, func(other *trace.Event) bool {
 		return isRequestOf(other, e.Peer) && other.Request().Purpose == trace.PurposeTransaction
 	})
 	if end == nil || !isExec(end) {
@@ -83,7 +74,7 @@ func onlyAsksForScript(t *trace.Trace, e *trace.Event) bool {
 	if e.Kind != trace.KindExec || e.Reply != "NOSCRIPT" {
 		return false
 	}
-	again := nextEvent(t, e.Step, func(other *trace.Event) bool {
+	again := diagnosis.Next(t, e.Step, func(other *trace.Event) bool {
 		return isRequestOf(other, e.Peer) && strings.HasPrefix(other.Sent().Name, "EVAL")
 	})
 	return again != nil && again.Reply != e.Reply && time.Duration(again.At-e.At) <= briefDelay
@@ -98,7 +89,7 @@ func timedOut(t *trace.Trace, sent *trace.Event) *trace.Event {
 	if sent.Kind != trace.KindSend {
 		return nil
 	}
-	first := lastEvent(t, sent.Step-1, func(e *trace.Event) bool {
+	first := diagnosis.Last(t, sent.Step-1, func(e *trace.Event) bool {
 		return e.Actor == sent.Actor && (e.Kind == trace.KindCall || e.Kind == trace.KindSend && e.Text == sent.Text)
 	})
 	if first == nil || first.Kind == trace.KindCall || time.Duration(sent.At-first.At) <= briefDelay {
@@ -129,7 +120,7 @@ func bothTries(t *trace.Trace, executed *trace.Event) []*trace.Event {
 	first, second := timedOut(t, sent), sent
 	if first == nil {
 		first = sent
-		second = nextEvent(t, sent.Step, func(e *trace.Event) bool {
+		second = diagnosis.Next(t, sent.Step, func(e *trace.Event) bool {
 			return e.Step < executed.Step && e.Text == sent.Text && timedOut(t, e) == sent
 		})
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/verbs"
+	"github.com/lockstep-sim/lockstep/internal/extras/diagnosis"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/story"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -102,7 +103,7 @@ func endsSession(e *trace.Event, client, database string) bool {
 // another change, up to a step.
 func (o Outcome) halfDone(c script.Client, step int) excuse {
 	name := c.Name.Text
-	if lastEvent(o.Trace, step, func(e *trace.Event) bool { return e.Peer == name && changesData(e) }) == nil {
+	if diagnosis.Last(o.Trace, step, func(e *trace.Event) bool { return e.Peer == name && changesData(e) }) == nil {
 		return excuse{}
 	}
 	givesUp := slices.ContainsFunc(o.Story.Deviations, func(d story.Deviation) bool {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/extras/diagnosis"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -92,5 +93,5 @@ func removesOwnGrant(f *Finding) bool {
 
 // lastFreed returns the last event before the violation that leaves the lock without an owner, or nil.
 func (f *Finding) lastFreed() *trace.Event {
-	return lastEvent(f.Trace, f.Violation.Step, func(e *trace.Event) bool { return makesOwner(e, "") })
+	return diagnosis.Last(f.Trace, f.Violation.Step, func(e *trace.Event) bool { return makesOwner(e, "") })
 }

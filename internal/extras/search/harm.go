@@ -7,6 +7,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/verbs"
+	"github.com/lockstep-sim/lockstep/internal/extras/diagnosis"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -226,10 +227,10 @@ func (s *incident) herd(string) (i18n.Text, bool) {
 
 // wokenBefore returns the latest wake-up of another client before a given one, or nil.
 func wokenBefore(t *trace.Trace, woken *trace.Event) *trace.Event {
-	return lastEvent(t, woken.Step, func(e *trace.Event) bool { return e.Wake && e.Actor != woken.Actor })
+	return diagnosis.Last(t, woken.Step, func(e *trace.Event) bool { return e.Wake && e.Actor != woken.Actor })
 }
 
 // last returns the latest matching event before the violation, or nil.
 func (s *incident) last(matches func(*trace.Event) bool) *trace.Event {
-	return lastEvent(s.trace, s.event.Step-1, matches)
+	return diagnosis.Last(s.trace, s.event.Step-1, matches)
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/extras/diagnosis"
 	"github.com/lockstep-sim/lockstep/internal/simsql/sqltext"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -101,7 +102,7 @@ func (f *Finding) clientMoments() (out []moment) {
 func (f *Finding) decisiveSteps() (needed []*trace.Event, clients []string) {
 	t, end := f.Trace, f.Violation.Step
 	last := func(client string, matches func(*trace.Event) bool) *trace.Event {
-		return lastEvent(t, end, func(e *trace.Event) bool { return clientOf(e) == client && matches(e) })
+		return diagnosis.Last(t, end, func(e *trace.Event) bool { return clientOf(e) == client && matches(e) })
 	}
 	for _, d := range f.Story.Deviations {
 		needed = append(needed, f.faultOf(d))
@@ -123,9 +124,9 @@ func (f *Finding) decisiveSteps() (needed []*trace.Event, clients []string) {
 	if overdue(violation) {
 		culprit = f.faultyClient()
 	}
-	other := lastEvent(t, end, func(e *trace.Event) bool { return changesData(e) && e.Peer != culprit })
+	other := diagnosis.Last(t, end, func(e *trace.Event) bool { return changesData(e) && e.Peer != culprit })
 	if violation.Outcome == "deadlock" { // its other half has waited, and committed nothing
-		other = lastEvent(t, end, func(e *trace.Event) bool { return e.Hold != nil && e.Hold.Client != culprit })
+		other = diagnosis.Last(t, end, func(e *trace.Event) bool { return e.Hold != nil && e.Hold.Client != culprit })
 	}
 	clients = []string{culprit, f.excuse.client}
 	if other != nil {

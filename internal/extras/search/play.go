@@ -118,7 +118,7 @@ func (o Outcome) lock() string { return o.Story.Base.Scenario.Lock() }
 // end returns the time at which the run was cut off, or else that of its last event.
 func (o Outcome) end() time.Duration {
 	if until := o.finite().Base.Scenario.Until; until != nil {
-		return duration(paramsOf(o.Story.Base), until.Text)
+		return Duration(paramsOf(o.Story.Base), until.Text)
 	}
 	return time.Duration(o.Trace.Event(o.Trace.Len()).At)
 }

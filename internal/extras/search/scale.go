@@ -19,8 +19,8 @@ func withParam(s runner.Settings, name string, value time.Duration) runner.Setti
 	return s
 }
 
-// duration resolves a literal or a $parameter that the parser has checked.
-func duration(params map[string]string, text string) time.Duration {
+// Duration resolves a literal or a $parameter. Anything but a duration gives 0.
+func Duration(params map[string]string, text string) time.Duration {
 	if name, isRef := strings.CutPrefix(text, "$"); isRef {
 		text = params[name]
 	}
@@ -44,22 +44,22 @@ func (sc scale) recovery() time.Duration { return sc.ttl + sc.linger }
 
 func scaleOf(s runner.Settings) scale {
 	params := paramsOf(s)
-	sc := scale{ttl: duration(params, "$ttl"), latency: duration(params, "$latency"), bound: duration(params, "$bound")}
-	sc.lag, sc.downAfter = duration(params, "$lag"), duration(params, "$down-after")
+	sc := scale{ttl: Duration(params, "$ttl"), latency: Duration(params, "$latency"), bound: Duration(params, "$bound")}
+	sc.lag, sc.downAfter = Duration(params, "$lag"), Duration(params, "$down-after")
 	if s.Scenario.StoreOf(params) == "consul" {
-		sc.linger = sc.ttl + duration(params, "$lock-delay")
+		sc.linger = sc.ttl + Duration(params, "$lock-delay")
 	}
 	var latest time.Duration
 	for _, c := range s.Scenario.Clients {
 		for _, step := range c.Steps {
 			if step.At != nil {
-				latest = max(latest, duration(params, step.At.Text))
+				latest = max(latest, Duration(params, step.At.Text))
 			}
 			if step.After != nil {
-				sc.span += duration(params, step.After.Text)
+				sc.span += Duration(params, step.After.Text)
 			}
 			if verbs.Is(step.Verb.Text, verbs.Work, verbs.Do) {
-				work := duration(params, step.Args[0].Text)
+				work := Duration(params, step.Args[0].Text)
 				sc.work, sc.span = max(sc.work, work), sc.span+work
 			}
 		}

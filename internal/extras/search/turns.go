@@ -119,7 +119,7 @@ func patience(c script.Client, params map[string]string, lockIsSQL bool) (longes
 	}
 	for _, step := range c.Steps {
 		if timeout, ok := step.Option("timeout"); ok {
-			longest = max(longest, duration(params, timeout.Text))
+			longest = max(longest, Duration(params, timeout.Text))
 		}
 	}
 	return longest
@@ -130,16 +130,16 @@ func idleTime(c script.Client, params map[string]string) time.Duration {
 	var start, now time.Duration
 	for i, step := range c.Steps {
 		if step.At != nil {
-			now = max(now, duration(params, step.At.Text))
+			now = max(now, Duration(params, step.At.Text))
 		}
 		if step.After != nil {
-			now += duration(params, step.After.Text)
+			now += Duration(params, step.After.Text)
 		}
 		if i == 0 {
 			start = now
 		}
 		if verbs.Is(step.Verb.Text, verbs.Work, verbs.Do) {
-			now += duration(params, step.Args[0].Text)
+			now += Duration(params, step.Args[0].Text)
 		}
 	}
 	return (now - start).Truncate(time.Millisecond)

@@ -166,7 +166,7 @@ func clientsOnly(s runner.Settings) (runner.Settings, error) {
 			starts = append(starts, story.Deviation{
 				Class:  story.Shift,
 				Actor:  m.Name,
-				Length: time.Duration(m.Index) * duration(params, m.Every.Text),
+				Length: time.Duration(m.Index) * Duration(params, m.Every.Text),
 			})
 		}
 	}

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/extras/search"
 	"github.com/lockstep-sim/lockstep/internal/manifest"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/moment"
@@ -124,14 +125,7 @@ func (x *Experiment) variant() *script.Variant {
 
 func (x *Experiment) params() map[string]string { return x.settings.Scenario.ParamsOf(x.variant()) }
 
-// duration resolves a literal or a $parameter. Anything but a duration gives 0.
-func (x *Experiment) duration(text string) time.Duration {
-	if name, isRef := strings.CutPrefix(text, "$"); isRef {
-		text = x.params()[name]
-	}
-	d, _ := script.ParseDuration(text)
-	return d
-}
+func (x *Experiment) duration(text string) time.Duration { return search.Duration(x.params(), text) }
 
 // parse returns the valid faults in texts.
 func (x *Experiment) parse(texts ...string) []script.Fault {

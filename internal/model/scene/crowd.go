@@ -20,7 +20,6 @@ const (
 
 // Crowd counts the clients that share a lane. Those with a lane of their own are left out.
 type Crowd struct {
-	Size  int
 	Waits Track[bool] // any of them
 	Woken Track[int]  // in the instant
 	Herd  Track[bool] // the instant's wake-ups break a rule
@@ -32,7 +31,7 @@ func crowdOf(x *index) *Crowd {
 	if x.crowd == None {
 		return nil
 	}
-	c := &Crowd{Size: len(x.members)}
+	c := &Crowd{}
 	for step, now := range x.replay() {
 		contradicts := func(actor int) bool { return x.tl.State(now.world.Step, actor).Holder.Contradicts() }
 		woken := slicex.Count(x.members, now.woken)

@@ -12,19 +12,12 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/lockstep-sim/lockstep/internal/base/textfile"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 )
 
 //go:embed page.html css/*.css js/*.js
 var assets embed.FS
-
-func readAsset(files fs.FS, name string) string {
-	content, err := fs.ReadFile(files, name)
-	if err != nil {
-		panic(err) // the names are fixed at compile time
-	}
-	return strings.ReplaceAll(string(content), "\r\n", "\n")
-}
 
 // compact drops indents, empty lines, and the comments that begin a line. It never looks
 // inside a line, so a string may contain anything but a line break.
@@ -63,7 +56,7 @@ func Bundle(files fs.FS, entry string) string {
 		if _, own, ok := strings.Cut(name, "/page/"); ok {
 			from, file = assets, own
 		}
-		code := compact(readAsset(from, file))
+		code := compact(textfile.Embedded(from, file))
 		for strings.HasPrefix(code, "import ") {
 			var statement string
 			statement, code, _ = strings.Cut(code, "\";\n")
@@ -117,7 +110,7 @@ var playerStyle = sync.OnceValue(func() string {
 // a block. It panics if one is missing.
 func Styles(files fs.FS, names ...string) (style string) {
 	for _, name := range names {
-		style += strings.ReplaceAll(compact(readAsset(files, name)), " {\n", "{")
+		style += strings.ReplaceAll(compact(textfile.Embedded(files, name)), " {\n", "{")
 	}
 	return style
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/shell"
+	"github.com/lockstep-sim/lockstep/internal/base/textfile"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
@@ -63,7 +64,7 @@ type pageData struct {
 }
 
 var pageTemplate = sync.OnceValue(func() *template.Template {
-	return template.Must(template.New("page").Parse(compact(readAsset(assets, "page.html"))))
+	return template.Must(template.New("page").Parse(compact(textfile.Embedded(assets, "page.html"))))
 })
 
 // Write writes the page. The same page and options give the same bytes. It fails without

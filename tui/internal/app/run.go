@@ -3,7 +3,6 @@ package app
 import (
 	"context"
 	"fmt"
-	"io"
 	"os"
 
 	tea "github.com/charmbracelet/bubbletea"
@@ -35,13 +34,6 @@ type Options struct {
 	QuitAfterLesson bool
 
 	background looks.Background
-	terminal   io.Writer // receives requests to copy
-}
-
-// Run shows the interface in the terminal. Package tui documents its signals and errors.
-func Run(ctx context.Context, lib catalog.Library, opts Options) error {
-	opts.terminal = os.Stdout
-	return run(ctx, lib, opts, tea.WithAltScreen(), tea.WithMouseCellMotion())
 }
 
 // Colors returns the colours to use on a terminal with the given profile.
@@ -55,7 +47,8 @@ func Colors(o Options, profile termenv.Profile) looks.Colors {
 	return looks.Colors256
 }
 
-func run(ctx context.Context, lib catalog.Library, opts Options, more ...tea.ProgramOption) error {
+// Run shows the interface. Package tui documents its signals and errors.
+func Run(ctx context.Context, lib catalog.Library, opts Options, more ...tea.ProgramOption) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	caught := terminal.Catch()
@@ -65,7 +58,7 @@ func run(ctx context.Context, lib catalog.Library, opts Options, more ...tea.Pro
 	}
 	opts.background = looks.BackgroundFrom(os.Getenv("COLORFGBG"))
 	model := New(ctx, lib, opts, Colors(opts, lipgloss.ColorProfile()))
-	model.signals, model.Terminal, model.Tick = caught, opts.terminal, tea.Tick
+	model.signals, model.Terminal, model.Tick = caught, os.Stdout, tea.Tick
 	program := tea.NewProgram(model, append(more, tea.WithContext(ctx), tea.WithoutSignalHandler())...)
 	caught.Handle(program, cancel)
 	go keepClocks(ctx, program)

@@ -163,11 +163,8 @@ type Cursor struct {
 	Ahead  int
 }
 
-// Draw draws the figure on a blank area, and returns the column of the cursor's step.
-func (f *Figure) Draw(a cells.Area, m Cursor) (nowColumn int) {
-	p := f.paint(a, m)
-	return p.x(p.step)
-}
+// Draw draws the figure on a blank area.
+func (f *Figure) Draw(a cells.Area, m Cursor) { f.paint(a, m) }
 
 func (f *Figure) paint(a cells.Area, m Cursor) *painter {
 	step := max(0, min(m.Step, f.scale.Last))

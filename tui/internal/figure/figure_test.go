@@ -50,7 +50,8 @@ func open(t testing.TB, id, variant, at string) (*scene.Run, int) {
 // draw draws a figure on a canvas with a free row and free columns beyond its size.
 func draw(f *Figure, m Cursor) (c *cells.Canvas, now int) {
 	c = f.options.Theme.Canvas(f.options.Width+5, f.Height()+1)
-	return c, f.Draw(c.Area(), m)
+	p := f.paint(c.Area(), m)
+	return c, p.x(p.step)
 }
 
 func text(c *cells.Canvas) string { return c.String(func(cells.Look) string { return "" }) }
