@@ -42,7 +42,7 @@ type session struct {
 
 // Do takes the lock, calls work, and releases the lock. If work is told to
 // stop, Do returns the cause, such as ErrLost. Otherwise it returns work's
-// error, or else the release's: cmp.Or picks the first that is not nil.
+// error, or else the release's.
 func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if l.Key == "" || l.TTL <= 0 {
 		return errors.New("the lock needs a Key and a TTL")
@@ -64,7 +64,7 @@ func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	}
 	defer func() { err = cmp.Or(err, l.release(ctx, ours)) }()
 	err = work(held, token)
-	return cmp.Or(context.Cause(held), err) // the first that is not nil
+	return cmp.Or(context.Cause(held), err)
 }
 
 // open creates a session that depends on its TTL, not on health checks.
@@ -186,7 +186,7 @@ func (l Lock) destroy(ctx context.Context, ours session) {
 }
 
 // The Consul client takes a context in the options of each request. Its
-// methods also return statistics, which this file discards with _.
+// methods also return statistics, which this file does not need.
 
 func writeOptions(ctx context.Context) *api.WriteOptions {
 	return new(api.WriteOptions).WithContext(ctx)

@@ -45,7 +45,7 @@ type lease struct {
 
 // Do takes the lock, calls work, and releases the lock. If work is told to
 // stop, Do returns the cause, such as ErrLost. Otherwise it returns work's
-// error, or else the release's: cmp.Or picks the first that is not nil.
+// error, or else the release's.
 func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if l.Key == "" || l.TTL <= 0 || l.Poll <= 0 {
 		return errors.New("the lock needs a Key, a TTL and a Poll")
@@ -60,7 +60,7 @@ func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	defer stop(nil)
 	go l.watchdog(held, ours, func() { stop(ErrLost) })
 	err = work(held, ours.token)
-	return cmp.Or(context.Cause(held), err) // the first that is not nil
+	return cmp.Or(context.Cause(held), err)
 }
 
 // acquire tries again and again, until Wait is over.

@@ -41,7 +41,7 @@ type Work func(ctx context.Context, token int64) error
 
 // Do takes the lock, calls work, and releases the lock. If work is told to
 // stop, Do returns the cause, such as ErrLost. Otherwise it returns work's
-// error, or else the release's: cmp.Or picks the first that is not nil.
+// error, or else the release's.
 func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if l.Key == "" || l.TTL <= 0 {
 		return errors.New("the lock needs a Key and a TTL")

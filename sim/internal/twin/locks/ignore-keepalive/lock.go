@@ -48,7 +48,7 @@ type lease struct {
 
 // Do takes the lock, calls work, and releases the lock. If work is told to
 // stop, Do returns the cause, such as ErrLost. Otherwise it returns work's
-// error, or else the release's: cmp.Or picks the first that is not nil.
+// error, or else the release's.
 func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if l.Key == "" || l.TTL <= 0 {
 		return errors.New("the lock needs a Key and a TTL")
@@ -71,7 +71,7 @@ func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if err == nil {
 		err = work(held, revision) // revisions only grow: a good token
 	}
-	return cmp.Or(context.Cause(held), err) // the first that is not nil
+	return cmp.Or(context.Cause(held), err)
 }
 
 // grant asks for a new lease. etcd counts its TTL in whole seconds.

@@ -40,7 +40,7 @@ const insertSQL = `INSERT INTO lockstep_rows (name) VALUES ($1)
 
 // Do takes the lock, calls work, and releases the lock. If work is told to
 // stop, Do returns the cause, such as ErrLost. Otherwise it returns work's
-// error, or else the release's: cmp.Or picks the first that is not nil.
+// error, or else the release's.
 func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if l.Key == "" {
 		return errors.New("the lock needs a Key")
@@ -99,7 +99,7 @@ func hold(ctx context.Context, tx *sql.Tx, work Work) error {
 		twin.Select(ctx, stopped) // so that tx is free for the release
 	}()
 	err := work(held)
-	return cmp.Or(context.Cause(held), err) // the first that is not nil
+	return cmp.Or(context.Cause(held), err)
 }
 
 // watchdog pings every second until ctx ends, so that the transaction

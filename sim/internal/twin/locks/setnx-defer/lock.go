@@ -49,7 +49,7 @@ type lease struct {
 
 // Do takes the lock, calls work, and releases the lock. If work is told to
 // stop, Do returns the cause, such as ErrLost. Otherwise it returns work's
-// error, or else the release's: cmp.Or picks the first that is not nil.
+// error, or else the release's.
 func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if l.Key == "" || l.TTL <= 0 || l.Poll <= 0 {
 		return errors.New("the lock needs a Key, a TTL and a Poll")
@@ -64,7 +64,7 @@ func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	held, stop := twin.WithDeadlineCause(ctx, expiry, ErrLost)
 	defer stop()
 	err = work(held)
-	return cmp.Or(context.Cause(held), err) // the first that is not nil
+	return cmp.Or(context.Cause(held), err)
 }
 
 // acquire tries again and again, until Wait is over.
