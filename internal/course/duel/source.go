@@ -3,13 +3,11 @@ package duel
 import (
 	"cmp"
 	"fmt"
-	"go/ast"
-	"go/parser"
-	"go/token"
 	"slices"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/impl"
+	"github.com/lockstep-sim/lockstep/internal/course/excerpt"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/listing"
 )
@@ -44,38 +42,11 @@ func signature(lines []string) []string {
 	return lines[:1+slices.IndexFunc(lines, func(line string) bool { return strings.HasSuffix(line, " {") })]
 }
 
-// declaration returns the lines of a function, type or constant in a file of impl/, without the comment
-// above it. It returns nil if the file has no such name.
+// declaration is [excerpt.Declaration] for a file of impl/.
 func declaration(file, name string) ([]string, error) {
 	source, err := impl.Source(file)
 	if err != nil {
 		return nil, err
 	}
-	source = strings.NewReplacer("\r", "", "\t", "  ").Replace(source)
-	set := token.NewFileSet()
-	tree, err := parser.ParseFile(set, file, source, parser.SkipObjectResolution)
-	if err != nil {
-		return nil, err
-	}
-	for _, d := range tree.Decls {
-		if declaredName(d) == name {
-			return strings.Split(source[set.Position(d.Pos()).Offset:set.Position(d.End()).Offset], "\n"), nil
-		}
-	}
-	return nil, nil
-}
-
-func declaredName(d ast.Decl) string {
-	switch d := d.(type) {
-	case *ast.FuncDecl:
-		return d.Name.Name
-	case *ast.GenDecl:
-		switch s := d.Specs[0].(type) {
-		case *ast.TypeSpec:
-			return s.Name.Name
-		case *ast.ValueSpec:
-			return s.Names[0].Name
-		}
-	}
-	return ""
+	return excerpt.Declaration(file, source, name)
 }

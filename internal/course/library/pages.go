@@ -1,10 +1,11 @@
 package library
 
 import (
-	"slices"
+	"context"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/course/tasks"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
 )
@@ -40,28 +41,26 @@ func guideAnswer(a lessons.Answer) catalog.Answer {
 // Path implements [catalog.Course].
 func (*Library) Path() []string { return lessons.Path() }
 
-// firstMock lists the cards of the first mock interview: four opening questions, then four that
-// the course prepares for. The learner may work in any language, so the code that it asks for is Lua.
-var firstMock = []string{"mutex", "ways", "redis-lock", "failures", "ttl", "code-release", "token", "zookeeper"}
-
 // Cards implements [catalog.Course]. It returns nil for an unknown language.
 func (*Library) Cards(lang i18n.Lang) []catalog.Card {
 	cards, _ := lessons.Cards(lang) // nil after an error
 	var out []catalog.Card
 	for _, c := range cards {
-		card := catalog.Card{
+		out = append(out, catalog.Card{
 			ID: c.ID, Aliases: c.Aliases, Subject: c.Subject, Level: c.Level.Title(lang),
 			Question: c.Question, Code: c.Code, Points: c.Points, Answer: c.Answer, See: catalog.Sight(c.See),
 			FollowUps: slicex.Map(c.FollowUps, followUp), Difficulty: int(c.Level),
-		}
-		if slices.Contains(firstMock, c.ID) {
-			card.Difficulty = 0
-		} else if lessons.StageOf(c.See.Lesson) != lessons.InCourse {
-			card.Difficulty += 3 // after all three levels of the course's cards
-		}
-		out = append(out, card)
+		})
 	}
 	return out
+}
+
+// Tasks implements [catalog.Builtin].
+func (*Library) Tasks() []string { return tasks.IDs() }
+
+// Task implements [catalog.Builtin].
+func (*Library) Task(ctx context.Context, id string, seed uint64) (*catalog.Task, error) {
+	return tasks.Draw(ctx, id, seed)
 }
 
 func followUp(f lessons.FollowUp) catalog.FollowUp { return catalog.FollowUp(f) }

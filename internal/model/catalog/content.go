@@ -67,6 +67,13 @@ type Builtin interface {
 	// and must not be changed. It is nil for a lesson without phases.
 	Activities(ctx context.Context, id string) (*Activities, error)
 
+	// Tasks returns the IDs of the interview tasks, the easiest first.
+	Tasks() []string
+
+	// Task draws the numbers of a task and makes its two runs, within a few milliseconds.
+	// The same seed gives the same task.
+	Task(ctx context.Context, id string, seed uint64) (*Task, error)
+
 	// Real finds the recorded runs of a real library by their own ID or by their lesson's.
 	Real(id string) (Real, bool)
 
@@ -95,6 +102,8 @@ func (NoBuiltin) Approaches() []Approach                                  { retu
 func (NoBuiltin) Board(string) (Board, error)                             { return Board{}, nil }
 func (NoBuiltin) Phases(string) []Phase                                   { return nil }
 func (NoBuiltin) Activities(context.Context, string) (*Activities, error) { return nil, nil }
+func (NoBuiltin) Tasks() []string                                         { return nil }
+func (NoBuiltin) Task(context.Context, string, uint64) (*Task, error)     { return nil, nil }
 func (NoBuiltin) Real(string) (Real, bool)                                { return Real{}, false }
 func (NoBuiltin) Unlisted(string, i18n.Lang) (Lesson, bool)               { return Lesson{}, false }
 func (NoBuiltin) File(string) string                                      { return "" }

@@ -42,8 +42,7 @@ type Card struct {
 	Answer         string     // Markdown: a model answer, as spoken; may be empty
 	FollowUps      []FollowUp
 	See            Sight
-	// Difficulty orders the unseen cards for a mock interview, lowest first. It is 0 for
-	// the cards of the first mock interview.
+	// Difficulty is the level as a number, lowest first. It has no effect.
 	Difficulty int
 }
 

@@ -1,0 +1,96 @@
+package tasks
+
+import (
+	"cmp"
+	"fmt"
+	"hash/fnv"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/sim/runner"
+	"github.com/lockstep-sim/lockstep/sim/script"
+)
+
+// Offer lists the values from which a parameter of a scenario is drawn.
+type Offer struct {
+	Name   string
+	Values []string // at least one, each once
+}
+
+// ParseOffer reads an offer such as "ttl=9s|12s". It does not check the values.
+func ParseOffer(word string) (Offer, error) {
+	name, list, _ := strings.Cut(word, "=")
+	values := strings.Split(list, "|")
+	if name == "" || slices.Contains(values, "") {
+		return Offer{}, fmt.Errorf("%q lacks a name or a value: write it like ttl=9s|12s", word)
+	}
+	return Offer{name, slicex.Unique(values)}, nil
+}
+
+// Lot returns the randomness for one part of an interview. It does not depend on the plan's other parts.
+func Lot(seed uint64, part string) *rand.Rand {
+	hash := fnv.New64a()
+	hash.Write([]byte(part))
+	return rand.New(rand.NewPCG(seed, hash.Sum64()))
+}
+
+// draw is a variant with one value of each offer.
+type draw struct {
+	runner.Settings
+	breaks bool
+}
+
+// combine returns a draw for each combination of values.
+func combine(sc *script.Scenario, variant string, offers []Offer) []draw {
+	draws := []draw{{Settings: runner.Settings{Scenario: sc, Variant: variant, Params: map[string]string{}}}}
+	for _, offer := range offers {
+		var more []draw
+		for _, d := range draws {
+			for _, value := range offer.Values {
+				d.Params = maps.Clone(d.Params)
+				d.Params[offer.Name] = value
+				more = append(more, d)
+			}
+		}
+		draws = more
+	}
+	return draws
+}
+
+// paramsOf returns the parameters that the file or the draw sets.
+func paramsOf(s runner.Settings) map[string]string {
+	params := map[string]string{}
+	maps.Copy(params, s.Scenario.ParamsOf(s.Scenario.Variant(cmp.Or(s.Variant, s.Scenario.Variants[0].Name.Text))))
+	maps.Copy(params, s.Params)
+	return params
+}
+
+// differences returns the names of the parameters in which two draws differ, in order.
+func differences(a, b draw) []string {
+	ofA, ofB := paramsOf(a.Settings), paramsOf(b.Settings)
+	names := slices.Concat(slices.Collect(maps.Keys(ofA)), slices.Collect(maps.Keys(ofB)))
+	slices.Sort(names)
+	return slicex.Filter(slices.Compact(names), func(name string) bool { return ofA[name] != ofB[name] })
+}
+
+// pair draws one that breaks, and a harmless one that differs from it in as few values as possible. It returns
+// them in either order. If all draws are of one kind, it returns a single one.
+func pair(draws []draw, lot *rand.Rand) []draw {
+	draws = slices.Clone(draws)
+	lot.Shuffle(len(draws), func(i, j int) { draws[i], draws[j] = draws[j], draws[i] })
+	breaking := slicex.Filter(draws, func(d draw) bool { return d.breaks })
+	harmless := slicex.Filter(draws, func(d draw) bool { return !d.breaks })
+	if len(breaking) == 0 || len(harmless) == 0 {
+		return draws[:1]
+	}
+	nearest := slices.MinFunc(harmless, func(a, b draw) int {
+		return len(differences(a, breaking[0])) - len(differences(b, breaking[0]))
+	})
+	if lot.IntN(2) == 0 {
+		return []draw{nearest, breaking[0]}
+	}
+	return []draw{breaking[0], nearest}
+}

@@ -1,0 +1,174 @@
+# The words of the tasks; tasks.go has the format. Each task runs the scenario file of its id, and has a rule in rules.go.
+- id: release
+  title: [The release, 释放锁]
+  file: impl/plain/internal/redis2/lock.go
+  names: [try, release]
+  values: ttl=4s|5s|6s work=2s|3s|8s|9s|10s|11s hold=10s|12s|15s
+  lesson: redis/02-del-mis-delete
+  intro:
+    - A Redis lock. `try` takes it, and `release` runs when the work returns. Nothing renews the key.
+    - 这是一把 Redis 锁。`try` 加锁，任务返回后调用 `release`。没有续期。
+  story:
+    - A locks at 0 s with a TTL of $ttl, and works for $work, whatever happens. B keeps trying from 1 s, and then works for $hold. C keeps trying from 7 s. B and C use a TTL of 60 s.
+    - A 在 0 s 加锁，TTL 是 $ttl，任务要执行 $work，中途不会停。B 从 1 s 起不断重试，拿到锁后执行 $hold。C 从 7 s 起不断重试。B 和 C 的 TTL 都是 60 s。
+  ask: ["When does C get the lock? Round to a second.", C 在第几秒拿到锁？四舍五入到秒。]
+  difference:
+    - If A finishes within its TTL, its `DEL` removes its own key. If it finishes later, the key is B's by then, and `DEL` removes it all the same.
+    - A 在 TTL 之内做完，`DEL` 删的是自己的 key。做完时已经超过 TTL，key 就是 B 的了，`DEL` 照删不误。
+  follow-ups:
+    - ask: ["A colleague's patch sends `GET` first, and `DEL` only if the value is ours. Do you approve?", 同事的补丁先 `GET`，值是自己的才 `DEL`。你同意合入吗？]
+      answer:
+        - No. The key can expire and go to B between the two commands. One Lua script must compare and delete.
+        - 不同意。两条命令之间 key 可能过期，被 B 拿走。比较和删除必须放在同一个 Lua 脚本里。
+    - ask: ["With that script, is the run that broke correct?", 改用脚本之后，出错的那次运行就没问题了吗？]
+      answer:
+        - C now waits for B, but A still works beside B. A must stop when its TTL ends, or renew the key.
+        - C 会等 B 了，但 A 仍然和 B 同时在执行。A 必须在 TTL 到期时停下，或者给 key 续期。
+  weak: ["“The work took too long.” Cannot say whose key A deleted.", “任务执行太久了。”说不出 A 删的是谁的 key。]
+  solid: ["“A's key had expired, so A deleted B's. The release must check the owner.”", “A 的 key 已经过期，所以删掉的是 B 的。释放时必须核对持有者。”]
+  strong: ["Also: “Check and delete must be one step. And A still overlaps with B, so it must stop or renew.”", 还能说出：“核对和删除必须是原子的。而且 A 仍然和 B 重叠，所以要么停下，要么续期。”]
+
+- id: failover
+  title: [The failover, 主从切换]
+  file: impl/plain/internal/redis3/lock.go
+  names: [try]
+  values: ttl=6s|20s|30s lag=200ms|400ms|600ms kill=100ms|300ms|500ms|800ms try=8s|10s
+  lesson: redis/09-failover
+  intro:
+    - A Redis lock, on a primary with one replica. If the primary dies, the replica takes over within 5 s. A holder stops when its TTL ends, and nothing renews the key.
+    - 这是一把 Redis 锁，Redis 是一主一从。主节点宕机后，从节点在 5 s 内接手。持有者在 TTL 到期时停下，没有续期。
+  story:
+    - A locks at 0 s with a TTL of $ttl, for a long job. A write takes $lag to reach the replica. The primary dies at $kill, with all that it is still sending. B tries once, at $try.
+    - A 在 0 s 加锁，TTL 是 $ttl，任务很长。写入同步到从节点要 $lag。主节点在 $kill 宕机，还没同步完的数据随之丢失。B 在 $try 尝试加锁一次。
+  ask: &believers ["Just after B's try, who thinks that they hold the lock?", B 尝试之后，谁以为自己持有锁？]
+  difference:
+    - Redis says OK before the replica has the key. A run breaks if the primary dies in between, and B comes while A still relies on that OK.
+    - Redis 不等从节点收到 key 就返回 OK。主节点恰好在这期间宕机，而 B 到来时 A 还以为锁是自己的，就会出错。
+  follow-ups:
+    - ask: ["A colleague adds more replicas and a longer TTL. Do you approve?", 同事多加了几个从节点，又调长了 TTL。你同意吗？]
+      answer:
+        - No. All replicas get the key after the OK, and a longer TTL only makes the overlap longer.
+        - 不同意。每个从节点都是在 OK 之后才收到 key，TTL 越长，重叠的时间反而越长。
+    - ask: ["The job must never run twice. What do you do?", 这个任务绝不能执行两次，你怎么办？]
+      answer:
+        - Let the database refuse the second write, by a unique key or a version. A store with a majority, such as etcd, keeps the lock through a failover.
+        - 让数据库用唯一键或版本号拒绝第二次写入。etcd 这类多数派存储在切换时不会丢锁。
+  weak: ["“The server died.” It died in both runs, and the candidate cannot say what else matters.", “因为服务器宕机了。”可两次都宕机了，候选人说不出区别在哪。]
+  solid: ["“A heard OK before the replica had the key, so the new primary does not know of A.”", “从节点还没收到 key，A 就收到了 OK，所以新的主节点不知道 A 加过锁。”]
+  strong: ["Also: “No setting of the TTL closes that gap. I need a majority, or a check in the database.”", 还能说出：“TTL 怎么调都堵不上这个窗口，得用多数派，或者靠数据库兜底。”]
+
+- id: reply
+  title: [The deadline, 截止时间]
+  file: impl/plain/internal/count-from-reply/lock.go
+  names: [Do]
+  values: ttl=15s|18s|20s delay=2s|3s|4s try=14s|16s|17s|19s|21s|22s|23s
+  lesson: redis/24-count-from-request
+  intro:
+    - A Redis lock. `acquire` sends `SET NX PX` with the TTL, and nothing renews the key. The work stops as soon as `held` ends.
+    - 这是一把 Redis 锁。`acquire` 发送带 TTL 的 `SET NX PX`，没有续期。`held` 一结束，任务就停下。
+  story:
+    - A sends its `SET` at 0 s with a TTL of $ttl, for a long job. Redis executes it at once, but the OK takes $delay to arrive. B tries once, at $try.
+    - A 在 0 s 发出 `SET`，TTL 是 $ttl，任务很长。Redis 立刻执行了，但 OK 过了 $delay 才到。B 在 $try 尝试加锁一次。
+  ask: *believers
+  difference:
+    - Redis counts the TTL from the `SET`, and A from the late OK. A run breaks if B comes between those two deadlines.
+    - Redis 从执行 `SET` 时开始算 TTL，A 却从收到 OK 时开始算。B 在这两个截止时间之间到来，就会出错。
+  follow-ups:
+    - ask: ["A colleague takes one second off the deadline, to be safe. Do you approve?", 同事为了保险，把截止时间提前了一秒。你同意吗？]
+      answer:
+        - No. A reply can be later than any margin. Count from the time before the request was sent.
+        - 不同意。响应的延迟可能超过任何余量。应该从发出请求之前开始计时。
+    - ask: ["What does that fix still assume?", 这样改了之后，还依赖哪些前提？]
+      answer:
+        - That both clocks run at about the same speed, and that A is not paused between its last check and its write.
+        - 两边的时钟走得差不多快，而且 A 在最后一次检查和写入之间没有停顿。
+  weak: ["“The network was slow.” Cannot name the two deadlines.", “网络太慢了。”说不出有两个截止时间。]
+  solid: ["“A starts its clock at the reply, so it outlives the key. Start it before the request.”", “A 收到响应才开始计时，所以 key 过期了它还不知道。应该在发请求之前开始计时。”]
+  strong: ["Also: “A margin is for clock drift, not for delay. And no deadline stops a write that has left.”", 还能说出：“余量是留给时钟漂移的，不是留给延迟的。已经发出去的写入，截止时间也拦不住。”]
+
+- id: pause
+  title: [The watchdog, 看门狗]
+  file: impl/plain/internal/redis4/lock.go
+  names: [watchdog]
+  values: ttl=9s|12s|15s from=7s|11s|13s|14s pause=5s|7s|9s|12s|15s work=30s|35s
+  lesson: redis/15-long-pause
+  intro:
+    - This goroutine runs beside the work of a Redis lock. `renew` restarts the TTL if the key is ours, and `lost` cancels the work. `ours.sent` starts as the time of the `SET`.
+    - Redis 锁的任务执行期间，这个 goroutine 在后台运行。key 是自己的，`renew` 就重置 TTL；`lost` 取消任务。`ours.sent` 的初值是发出 `SET` 的时刻。
+  story:
+    - A locks at 0 s with a TTL of $ttl. Unless it is cancelled, its work ends at $work. At $from, A's whole process freezes for $pause. B keeps trying from 1 s.
+    - A 在 0 s 加锁，TTL 是 $ttl。只要不被取消，任务就在 $work 结束。到 $from 时，A 的整个进程停顿 $pause。B 从 1 s 起不断重试。
+  ask: ["When does B get the lock? Round to a second.", B 在第几秒拿到锁？四舍五入到秒。]
+  difference:
+    - The watchdog freezes with the work, so the key expires one TTL after the last renewal. A run breaks if A is still frozen then.
+    - 看门狗和任务一起停顿，所以 key 在最后一次续期之后再过一个 TTL 就过期。那时 A 还没恢复，就会出错。
+  follow-ups:
+    - ask: ["What is the shortest freeze that can lose the lock?", 最短多长的停顿就可能丢锁？]
+      answer:
+        - Two thirds of the TTL, if it begins just before a renewal.
+        - TTL 的三分之二，前提是停顿正好发生在续期之前。
+    - ask: ["A colleague checks `ctx.Err()` before each write, to make this safe. Do you approve?", 同事在每次写入前检查 `ctx.Err()`，认为这样就安全了。你同意吗？]
+      answer:
+        - It saves wasted work, but it is not safe. A can freeze between the check and the write, or the write can be late. The storage must refuse it.
+        - 能少做无用功，但并不安全。A 可能在检查和写入之间停顿，写入也可能迟到。必须由存储来拒绝。
+  weak: ["“The watchdog should have renewed.” Cannot say why it did in only one run.", “看门狗应该会续期啊。”说不出为什么只有一次续上了。]
+  solid: ["“The watchdog freezes too. What counts is the last renewal plus the TTL.”", “看门狗也一起停了。关键是最后一次续期的时刻加上 TTL。”]
+  strong: ["Also: “No check in A can close this, because A can freeze after it. The database must refuse the write.”", 还能说出：“A 自己怎么检查都没用，检查完照样可能停顿。必须让数据库拒绝这次写入。”]
+
+- id: token
+  title: [The token, fencing token]
+  file: impl/plain/internal/row-fenced/row.go
+  names: [updateSQL, Write]
+  values: ttl=3s|4s|5s pause=2s|6s|7s|8s|12s|14s work=4s|5s|6s
+  lesson: fencing/01-stale-write
+  intro:
+    - Each holder of a Redis lock gets a higher token. It reads the stock with a plain `SELECT`. If one item is left, it writes 0 with this code, and has sold the item if that succeeds.
+    - 每次加 Redis 锁都会得到一个更大的 token。持有者用普通的 `SELECT` 读库存；还剩一件，就用这段代码写入 0，写入成功就算卖出。
+  story:
+    - One item is left. A locks at 0 s with a TTL of $ttl, and reads. Just as its `UPDATE` is about to leave, A freezes for $pause. B keeps trying from 1 s. With the lock, B reads at once, and writes $work later.
+    - 库存只剩一件。A 在 0 s 加锁，TTL 是 $ttl，随即读库存。`UPDATE` 正要发出时，A 停顿了 $pause。B 从 1 s 起不断重试，拿到锁就读库存，过 $work 再写入。
+  ask: ["Who sells the item?", 谁卖出了这件商品？]
+  difference:
+    - The row learns B's token only when B writes. A run breaks if A's write lands between B's read and B's write, because then both are accepted.
+    - 这一行要等 B 写入时才知道 B 的 token。A 的写入落在 B 读完之后、写入之前，两次写入就都会成功。
+  follow-ups:
+    - ask: ["A colleague changes `token <=` to `token <`. Do you approve?", 同事把 `token <=` 改成了 `token <`。你同意吗？]
+      answer:
+        - No. Both writes still pass, since their tokens grow. And a holder's second write now fails.
+        - 不同意。两次写入的 token 是递增的，照样都能通过；而且同一个持有者的第二次写入反而会失败。
+    - ask: ["How do you fix it?", 你会怎么改？]
+      answer:
+        - B stores its token in the row before it reads. Or sell with `SET value = value - 1 WHERE value > 0`, which needs no lock.
+        - B 先把自己的 token 写进这一行，再读库存。或者用 `SET value = value - 1 WHERE value > 0` 扣减，连锁都不需要。
+  weak: ["“A's token is older.” It is older in both runs, and the candidate cannot say why the row accepts it.", “A 的 token 更旧。”可两次都更旧，候选人说不出为什么这一行还是接受了它。]
+  solid: ["“The row has not seen B's token yet, so A's write passes, and B has already read 1.”", “这一行还没见过 B 的 token，所以 A 写入成功，而 B 已经读到了 1。”]
+  strong: ["Also: “B must store its token before it reads. But I would sell with one conditional `UPDATE`, and drop the lock.”", 还能说出：“B 应该先写 token 再读。不过我会直接用一条带条件的 `UPDATE` 扣减，不用锁。”]
+
+- id: queue
+  title: [The queue, 排队]
+  file: impl/plain/internal/predecessor-gone/lock.go
+  names: [awaitTurn]
+  values: work=5s|6s|8s|9s patience=2s|3s|6s|9s|10s hold=2s|3s|4s
+  lesson: zookeeper/04-middle-leaves
+  intro:
+    - In ZooKeeper, each client adds a node to a queue. `predecessor` lists the queue, and returns the node just before ours. `changed` fires when that node is deleted. A client deletes its node when it finishes or gives up. `nil` means that we hold the lock.
+    - 每个客户端在 ZooKeeper 的队列里建一个节点。`predecessor` 列出队列，返回紧挨在前面的节点；那个节点被删除时，`changed` 触发。客户端做完或放弃时都会删掉自己的节点。返回 `nil` 表示拿到了锁。
+  story:
+    - A locks at 0 s, and works for $work. B joins the queue at 1 s, and waits at most $patience; with the lock, it would work for $hold. C joins at 2 s, and never gives up.
+    - A 在 0 s 加锁，执行 $work。B 在 1 s 排队，最多等 $patience，拿到锁就执行 $hold。C 在 2 s 排队，会一直等。
+  ask: ["When does C get the lock? Round to a second.", C 在第几秒拿到锁？四舍五入到秒。]
+  difference:
+    - C enters as soon as B's node goes. That is right if B had the lock, and wrong if B gave up while A still holds it.
+    - B 的节点一消失，C 就认为轮到了自己。B 是持锁做完才走的，这没有问题；B 是等不及放弃的，A 还持有锁，就会出错。
+  follow-ups:
+    - ask: ["Which line do you change, and how?", 你会改哪一行？怎么改？]
+      answer:
+        - Delete the `return nil` after `changed`, so that the loop lists the queue again. C must also find its own node in that list.
+        - 删掉 `changed` 后面的 `return nil`，让循环重新列出队列。C 还要确认自己的节点仍在队列里。
+    - ask: ["The tests passed. Which test was missing?", 测试都通过了。缺的是哪个测试？]
+      answer:
+        - A test with three clients, in which the middle one gives up or loses its session. Two clients never show the bug.
+        - 三个客户端的测试，中间那个放弃等待或会话过期。只有两个客户端，永远测不出来。
+  weak: ["“ZooKeeper let two in.” Cannot find the line that does it.", “ZooKeeper 放进来了两个。”找不出是哪一行代码造成的。]
+  solid: ["“B gave up, and C took that for its turn. C must list the queue again.”", “B 放弃了，C 却以为轮到了自己。C 必须重新列出队列。”]
+  strong: ["Also: “A waiter that crashes does the same. The test needs three clients.”", 还能说出：“排队的客户端崩溃也会这样。测试需要三个客户端。”]

@@ -1,0 +1,95 @@
+package tasks
+
+import (
+	"slices"
+	"strconv"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/course/clientplan"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/sim/check"
+	"github.com/lockstep-sim/lockstep/sim/runner"
+	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// whole returns a run with the words of the rules that it breaks.
+func whole(r *runner.Result) *catalog.Recording {
+	params := paramsOf(r.Settings)
+	rec := &catalog.Recording{
+		Trace: r.Trace, Texts: map[i18n.Lang]catalog.Explanations{},
+		Plans: clientplan.Lines(r.Scenario, r.Variant, params), Params: params,
+	}
+	for _, lang := range lessons.Langs {
+		words := map[string]string{}
+		for _, name := range r.Trace.Broken() {
+			words[name] = lessons.Rule(name, lang)
+		}
+		rec.Texts[lang] = catalog.Explanations{Invariants: words}
+	}
+	return rec
+}
+
+// stopped returns a run up to a step. The later events are gone, so no picture of it can give them away.
+func stopped(r *runner.Result, step int) *catalog.Recording {
+	header := r.Trace.Header()
+	header.End = r.Trace.At(step).At
+	var events []trace.Event
+	for i := 1; i <= step; i++ {
+		events = append(events, *r.Trace.Event(i))
+	}
+	return &catalog.Recording{Trace: trace.New(header, events, nil), Focus: catalog.Focus{Rows: []string{}}}
+}
+
+// markedStep returns the step of a mark, or 0 if the run lacks it.
+func markedStep(t *trace.Trace, name string) int {
+	return slicex.Find(t.Marks(), func(m trace.Mark) bool { return m.Name == name }).Step
+}
+
+// breaks reports whether a run breaks an invariant. One about beliefs does not count if the variant calls it harmless.
+func breaks(r *runner.Result) bool {
+	excused := r.Scenario.Variant(r.Variant).Verdict == script.DataRight
+	return slices.ContainsFunc(r.Trace.Broken(), func(name string) bool {
+		return !excused || check.TopicOf(name) != check.Beliefs
+	})
+}
+
+// successes returns the events that end a step with a verb as "ok".
+func successes(t *trace.Trace, verb string) (events []*trace.Event) {
+	for step := 1; step <= t.Len(); step++ {
+		if e := t.Event(step); e.Kind == trace.KindReturn && e.Act().Verb == verb && e.Outcome == "ok" {
+			events = append(events, e)
+		}
+	}
+	return events
+}
+
+// entryOf returns a function that reads when a client got the lock, rounded to a second.
+func entryOf(client string) func(*trace.Trace) string {
+	return func(t *trace.Trace) string {
+		for _, e := range successes(t, "acquire") {
+			if e.Actor == client {
+				return inSeconds(time.Duration(e.At).Round(time.Second))
+			}
+		}
+		return ""
+	}
+}
+
+func inSeconds(d time.Duration) string { return strconv.Itoa(int(d / time.Second)) }
+
+// believers returns the clients that think they hold the lock at the mark "answer".
+func believers(t *trace.Trace) string {
+	world := t.At(markedStep(t, "answer"))
+	return catalog.ClientsAnswer(slices.Sorted(slices.Values(world.Believers(t.Header().Lock))))
+}
+
+// sellers returns the clients whose write was accepted.
+func sellers(t *trace.Trace) string {
+	clients := slicex.Map(successes(t, "write"), func(e *trace.Event) string { return e.Actor })
+	slices.Sort(clients)
+	return catalog.ClientsAnswer(clients)
+}
