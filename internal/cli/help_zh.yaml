@@ -134,6 +134,33 @@ commands:
         5 min   incidents/double payment.scn
         8 min   exercise redis/03, redis/07
         3 min   quiz
+  interview:
+    short: 生成面试用的页面，用来面试别人
+    long: |-
+      生成一场面试的页面：junior（初级，20 分钟）、senior（高级，30 分钟，默认），
+      或者你自己的计划。候选人阅读真实代码，并预测运行结果。
+
+      共三个页面：候选人页面、运行结果，以及带评分表的面试官指南。
+      它们写入一个新目录，或者 DIR。你自己写的或改过的文件，只有加上 --force 才会被覆盖。
+
+      每次都会抽取新的数字，并输出所用的种子。种子相同，面试内容就相同。
+
+      计划是下面这样的文本文件。--plan 输出内置的计划，可以照着改。
+
+        interview 后端工程师
+        7 min   task release
+        4 min   q-payment
+        5 min   code ours/lock.go Unlock
+          - 这段代码你会同意合入吗？
+          > 优秀：看出它可能删掉别人的 key。
+        6 min   late-write.scn ttl=3s|9s
+        6 min   case
+
+      想自己练习，请运行 lockstep 再按 i。
+    flags:
+      output: 把页面写到目录 `DIR`
+      plan: 输出面试计划，可以照着改成自己的
+      seed: 用种子 `NUMBER` 抽取和上次相同的数字
   guide:
     short: 查看选型指南和面试题
     long: |-

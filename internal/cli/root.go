@@ -56,7 +56,7 @@ func (a *app) addCommands(root *cobra.Command) {
 	}
 	help := helpCommand()
 	group("Learn", a.lessonsCommand(), a.withDatabase(a.playCommand()), a.webCommand(), a.practiceCommand(), a.trainingCommand(),
-		a.guideCommand(), a.glossaryCommand(), a.searchCommand())
+		a.interviewCommand(), a.guideCommand(), a.glossaryCommand(), a.searchCommand())
 	group("Write scenarios", a.newCommand(), a.showCommand(), a.withDatabase(a.runCommand()),
 		a.withDatabase(a.verifyCommand()), a.withDatabase(a.exportCommand()))
 	group("Test a lock", a.withDatabase(a.breakCommand()), a.vetCommand())

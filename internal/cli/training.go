@@ -51,6 +51,14 @@ type trainingFlags struct {
 	writer outfile.Writer
 }
 
+// add adds the flags that training and interview share.
+func (f *trainingFlags) add(cmd *cobra.Command, outputUsage string) {
+	cmd.Flags().VarP(outputPath{&f.dir}, "output", "o", outputUsage)
+	cmd.Flags().BoolVar(&f.writer.Force, "force", false, "also replace files that you wrote or edited")
+	cmd.Flags().BoolVar(&f.plan, "plan", false, "print the plan, as a start for your own")
+	completeFunc(cmd, "output", cobra.FixedCompletions(nil, cobra.ShellCompDirectiveFilterDirs))
+}
+
 func (a *app) trainingCommand() *cobra.Command {
 	f := &trainingFlags{writer: outfile.Writer{Ours: isExport}}
 	cmd := &cobra.Command{
@@ -62,10 +70,7 @@ func (a *app) trainingCommand() *cobra.Command {
 		ValidArgsFunction: firstOnly(completePlan),
 	}
 	f.screen = addScreenFlags(cmd)
-	cmd.Flags().VarP(outputPath{&f.dir}, "output", "o", "write the slides and handouts into the folder `DIR`")
-	cmd.Flags().BoolVar(&f.writer.Force, "force", false, "also replace files that you wrote or edited")
-	cmd.Flags().BoolVar(&f.plan, "plan", false, "print the plan, as a start for your own")
-	completeFunc(cmd, "output", cobra.FixedCompletions(nil, cobra.ShellCompDirectiveFilterDirs))
+	f.add(cmd, "write the slides and handouts into the folder `DIR`")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if err := f.check(cmd.Flags().Changed("output")); err != nil {
 			return err
@@ -116,9 +121,11 @@ func (a *app) train(ctx context.Context, name string, f *trainingFlags) error {
 
 // readPlan returns a plan with its text, and recognizes names that were meant as something else.
 func readPlan(name string, lang i18n.Lang) ([]byte, *training.Plan, error) {
-	src, err := training.Source(name, lang)
-	if _, unknown := scenarios.Resolve(name); scenarios.HasExt(name) || err != nil && unknown == nil {
-		return nil, nil, fmt.Errorf("%s is a scenario, not a plan: write \"5 min %[1]s\" into a text file, and name that file", script.Printable(name))
+	src, err := training.Source(name, training.BuiltIn(), lang)
+	_, resolveErr := scenarios.Resolve(name)
+	isLesson := err != nil && resolveErr == nil
+	if isLesson || scenarios.HasExt(name) {
+		return nil, nil, errNotAPlan(name)
 	}
 	if errors.Is(err, fs.ErrNotExist) {
 		err = fmt.Errorf("%w; the built-in plans are %s", err, strings.Join(training.BuiltIn(), ", "))
@@ -128,6 +135,10 @@ func readPlan(name string, lang i18n.Lang) ([]byte, *training.Plan, error) {
 	}
 	plan, err := training.Parse(name, src)
 	return src, plan, err
+}
+
+func errNotAPlan(scenario string) error {
+	return fmt.Errorf(`%s is a scenario, not a plan: write "5 min %[1]s" into a text file, and name that file`, script.Printable(scenario))
 }
 
 // sessionTrainings implements [agenda.Trainer].

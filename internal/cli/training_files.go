@@ -18,12 +18,16 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
-// trainingFiles says what each file of a workshop is for.
+// trainingFiles says what each file of a workshop or an interview is for.
 var trainingFiles = map[string]i18n.Text{
 	"deck.html":      i18n.New("the slides, with your notes: open it in a browser", "幻灯片和讲者备注，用浏览器打开"),
 	"handout.html":   i18n.New("print one for each person, for the end", "讲义，每人打印一份，结束时发"),
 	"worksheet.html": i18n.New("print one for each pair", "练习纸，两人打印一份"),
 	"quiz.html":      i18n.New("the quiz on paper; keep its last page, the key", "纸质测验，最后一页是答案，请自己留着"),
+
+	"candidate.html": i18n.New("share this one; it contains no answer", "共享给候选人，里面没有答案"),
+	"results.html":   i18n.New("how the runs end: show it after each task's predictions", "运行结果，每道题预测完再展示"),
+	"guide.html":     i18n.New("open this first: your steps, the answers, the score sheet", "先看这份：面试步骤、答案和评分表"),
 }
 
 // check refuses flags that do not go together.
@@ -64,18 +68,22 @@ func (a *app) writeTraining(ctx context.Context, s *agenda.Training, f *training
 	if err = cmp.Or(err, ctx.Err()); err != nil {
 		return err
 	}
-	var files []outfile.File
-	var list strings.Builder
-	for _, r := range rendered {
-		files = append(files, outfile.File{
-			Path: filepath.Join(f.dir, r.Name), Content: outfile.Seal(r.Data, page.Generator),
-		})
-		fmt.Fprintf(&list, "  %-16s%s\n", r.Name, trainingFiles[r.Name].In(s.Lang))
-	}
-	if err := f.writer.WriteAll(files); err != nil {
+	report, err := writePages(f.writer, f.dir, rendered, s.Lang)
+	if err != nil {
 		return err
 	}
-	return a.printf(i18n.New("Wrote into %s:\n%s", "已写入 %s：\n%s").In(s.Lang), script.Printable(f.dir), &list)
+	return a.printf("%s", report)
+}
+
+// writePages writes all pages or none, and returns a text that says what each is for.
+func writePages(w outfile.Writer, dir string, pages []webtraining.File, lang i18n.Lang) (string, error) {
+	var files []outfile.File
+	var list strings.Builder
+	for _, p := range pages {
+		files = append(files, outfile.File{Path: filepath.Join(dir, p.Name), Content: outfile.Seal(p.Data, page.Generator)})
+		fmt.Fprintf(&list, "  %-16s%s\n", p.Name, trainingFiles[p.Name].In(lang))
+	}
+	return i18n.New("Wrote into %s:\n%s", "已写入 %s：\n%s").Format(lang, script.Printable(dir), &list), w.WriteAll(files)
 }
 
 // printAgenda prints when each part begins, its minutes and its title.

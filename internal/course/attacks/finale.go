@@ -8,6 +8,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/yamlfile"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
@@ -47,6 +48,9 @@ type FinaleRow struct {
 	Cells      map[string]i18n.Text // by the lock's name
 	// DocumentedToPass names those locks without a run that pass according to their documentation.
 	DocumentedToPass []string `yaml:"documented-to-pass"`
+
+	// Grades of a case has examples of answers, for an interviewer.
+	Grades catalog.Grades
 
 	Scenario *script.Scenario `yaml:"-"`
 }

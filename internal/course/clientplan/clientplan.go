@@ -25,14 +25,15 @@ func Lines(sc *script.Scenario, variant string, params map[string]string) map[st
 				at := start + planned(cmp.Or(s.At, s.After), params)
 				s.At, s.After = &script.Value{Text: at.String()}, nil
 			}
-			steps = append(steps, withParams(s.String(), params))
+			steps = append(steps, WithParams(s.String(), params))
 		}
 		plans[m.Name] = strings.Join(steps, " · ")
 	}
 	return plans
 }
 
-func withParams(text string, params map[string]string) string {
+// WithParams replaces each $name in a text with its value, except between double quotes. Unknown names stay.
+func WithParams(text string, params map[string]string) string {
 	return parameter.ReplaceAllStringFunc(text, func(ref string) string { return cmp.Or(params[ref[1:]], ref) })
 }
 
@@ -41,6 +42,6 @@ func planned(v *script.Value, params map[string]string) time.Duration {
 	if v == nil {
 		return 0
 	}
-	d, _ := time.ParseDuration(withParams(v.Text, params)) // the scenario has been checked
+	d, _ := time.ParseDuration(WithParams(v.Text, params)) // the scenario has been checked
 	return d
 }

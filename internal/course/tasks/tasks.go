@@ -26,16 +26,16 @@ var files embed.FS
 
 // task is an entry of files/tasks.yaml. Most fields are those of [catalog.Task].
 type task struct {
-	ID                  string // its scenario is files/ID.scn, whose mark "stop" ends the stopped picture
-	Title               i18n.Text
-	File                string   // of impl/
-	Names               []string // the declarations to show
-	Values              string   // offers, as [ParseOffer] reads them, with spaces between them
-	Lesson              string
-	Intro, Story, Ask   i18n.Text // in the story, $NAME stands for a drawn value
-	Difference          i18n.Text
-	FollowUps           []catalog.TaskFollowUp `yaml:"follow-ups"`
-	Weak, Solid, Strong i18n.Text
+	ID                string // its scenario is files/ID.scn, whose mark "stop" ends the stopped picture
+	Title             i18n.Text
+	File              string   // of impl/
+	Names             []string // the declarations to show
+	Values            string   // offers, as [ParseOffer] reads them, with spaces between them
+	Lesson            string
+	Intro, Story, Ask i18n.Text // in the story, $NAME stands for a drawn value
+	Difference        i18n.Text
+	FollowUps         []catalog.TaskFollowUp `yaml:"follow-ups"`
+	Grades            catalog.Grades
 }
 
 // all panics if the embedded file has a mistake.
@@ -81,8 +81,7 @@ func Draw(ctx context.Context, id string, seed uint64) (*catalog.Task, error) {
 	}
 	out := &catalog.Task{
 		ID: id, Title: t.Title, Code: code, Intro: t.Intro, Clients: rules[id].clients,
-		Difference: t.Difference, FollowUps: t.FollowUps, Lesson: t.Lesson,
-		Grades: catalog.Grades{Weak: t.Weak, Solid: t.Solid, Strong: t.Strong},
+		Difference: t.Difference, FollowUps: t.FollowUps, Grades: t.Grades, Lesson: t.Lesson,
 	}
 	chosen := pair(draws, Lot(seed, id))
 	for _, d := range chosen {

@@ -15,7 +15,7 @@ import (
 // Build reads a plan as [Source] finds it, and runs its lessons. The error of a wrong plan
 // is a [script.Errors].
 func Build(ctx context.Context, name string, lang i18n.Lang) (*agenda.Training, error) {
-	src, err := Source(name, lang)
+	src, err := Source(name, BuiltIn(), lang)
 	if err != nil {
 		return nil, err
 	}

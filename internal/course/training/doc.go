@@ -1,3 +1,3 @@
-// Package training reads the plan of a workshop and runs its lessons. The result is a
-// workshop of package agenda, which the terminal presents and from which the deck and the handouts are made.
+// Package training reads the plan of a workshop or an interview, and makes its runs. The results are those of
+// package agenda, from which the terminal's presentation and the pages are made.
 package training

@@ -19,16 +19,32 @@ var (
 	noteLine    = regexp.MustCompile(`^[>》]([>》])?`)
 	pointLine   = regexp.MustCompile(`^([-–—•·・●○◦▪■‣\x{f0a7}\x{f0b7}\x{f0d8}]|([*+]|\d\d?[.)])(\s|$)|\d\d?、)`)
 	wordBullet  = regexp.MustCompile(`^\s*o\t`) // Word's second level
-	titleLine   = regexp.MustCompile(`(?i)^(title|标题)(\s*:|\s|$)`)
+	titleLine   = regexp.MustCompile(`(?i)^(title|标题|interview)(\s*:|\s|$)`)
 	minutesLine = regexp.MustCompile(`(?i)^(\d+)(?:\s*(?:分钟|分)|(?:\s*(?:minutes?|mins?|m)\.?)?(?:\s*:)?(?:\s|$))\s*(?::|[-–—]+\s|[–—]+)?`)
 	otherTime   = regexp.MustCompile(`(?i)^(-?\d+\s*((s|secs?|seconds?|h|hrs?|hours?)\b|秒|小时)|[-–]\d\S*\s*(min|分))`)
 )
 
-const example = `such as "5 min redis/02"`
+var errInterview = errors.New(`this is the plan of an interview: use the command "lockstep interview"`)
 
-// Parse reads a plan. Its error is a [script.Errors] with the line and the cause of each mistake.
-func Parse(file string, src []byte) (*Plan, error) {
-	p, wrong := parser{Plan: &Plan{file: file}}, mistakes{file: file}
+// example returns the end of a message about a wrong line.
+func (p *Plan) example() string {
+	if p.interview {
+		return `such as "8 min task pause"`
+	}
+	return `such as "5 min redis/02"`
+}
+
+// Parse reads a workshop's plan. Its error is a [script.Errors] with the line and the cause of each mistake.
+func Parse(file string, src []byte) (*Plan, error) { return parse(&Plan{file: file}, src) }
+
+// ParseInterview is [Parse] for the plan of an interview.
+func ParseInterview(file string, src []byte) (*Plan, error) {
+	return parse(&Plan{file: file, interview: true}, src)
+}
+
+func parse(plan *Plan, src []byte) (*Plan, error) {
+	file := plan.file
+	p, wrong := parser{Plan: plan}, mistakes{file: file}
 	if len(src) > MaxBytes {
 		wrong.add(1, fmt.Errorf("larger than %d KiB: not a plan", MaxBytes>>10))
 		return nil, wrong.err()
@@ -38,8 +54,12 @@ func Parse(file string, src []byte) (*Plan, error) {
 		return nil, script.Errors{{File: file, Pos: script.Pos{Line: flaw.Line, Col: flaw.Col}, Msg: flaw.Msg}}
 	}
 	for i, line := range lines {
-		if err := p.parseLine(i+1, line); err != nil {
+		err := p.parseLine(i+1, line)
+		if err != nil {
 			wrong.add(i+1, err)
+		}
+		if err == errInterview { // its other lines would all be mistakes too
+			break
 		}
 	}
 	if len(wrong.all) == 0 {
@@ -82,7 +102,9 @@ func (p *parser) parseLine(number int, line string) error {
 	open := p.open
 	p.open = nil
 	if m, note := cut(noteLine, line); m != nil {
-		p.begin(p.openNotes(m[1] != ""), note, indent)
+		if !p.addGrade(note, indent) {
+			p.begin(p.openNotes(m[1] != "" && !p.interview), note, indent)
+		}
 		return nil
 	}
 	if m, point := cut(pointLine, line); m != nil && !matches(otherTime, line) {
@@ -93,11 +115,14 @@ func (p *parser) parseLine(number int, line string) error {
 		return nil
 	}
 	if m, title := cut(titleLine, line); m != nil {
+		if strings.EqualFold(m[1], "interview") && !p.interview {
+			return errInterview
+		}
 		return p.setTitle(title)
 	}
 	// A wrong part stays in the list, so that its points cause no further mistakes.
 	p.items = append(p.items, item{line: number, kind: agenda.Talk})
-	return p.items[len(p.items)-1].parse(line)
+	return p.parseItem(&p.items[len(p.items)-1], line)
 }
 
 // openNotes returns the list for the next note. If turns is set, that note begins the part's next slide.
@@ -141,18 +166,21 @@ func (p *parser) addPoint(point string, indent int) error {
 	return nil
 }
 
-func (it *item) parse(line string) error {
+func (p *Plan) parseItem(it *item, line string) error {
 	m, rest := cut(minutesLine, line)
 	other, _ := cut(otherTime, line)
 	switch first := textfile.Narrow(line)[0]; {
 	case other != nil, m == nil && '0' <= first && first <= '9':
-		return errors.New("write how long the part takes in whole minutes, " + example)
+		return errors.New("write how long the part takes in whole minutes, " + p.example())
 	case m == nil:
-		return errors.New("the minutes are missing: they come first, " + example + `; a point begins with "-", and a note with ">"`)
+		return errors.New("the minutes are missing: they come first, " + p.example() + `; a point begins with "-", and a note with ">"`)
 	}
 	var err error
 	if it.minutes, err = strconv.Atoi(m[1]); err != nil || it.minutes < 1 || it.minutes > MaxMinutes {
 		return fmt.Errorf("a part takes from 1 to %d minutes", MaxMinutes)
+	}
+	if p.interview {
+		return it.parseTopic(rest)
 	}
 	return it.parseSubject(rest)
 }

@@ -147,7 +147,7 @@ func TestSource_noItalics(t *testing.T) {
 	italics := regexp.MustCompile(`[^*]\*[^*]+\*[^*]`)
 	for _, name := range BuiltIn() {
 		for _, lang := range []i18n.Lang{i18n.English, i18n.Chinese} {
-			if src, _ := Source(name, lang); italics.Match(src) {
+			if src, _ := Source(name, BuiltIn(), lang); italics.Match(src) {
 				t.Errorf("plan %s would show the stars of %.40q", name, italics.Find(src))
 			}
 		}
@@ -168,7 +168,7 @@ func FuzzParse(f *testing.F) {
 		f.Add([]byte(seed))
 	}
 	for _, lang := range []i18n.Lang{i18n.English, i18n.Chinese} {
-		src, _ := Source("30", lang)
+		src, _ := Source("30", BuiltIn(), lang)
 		f.Add(src)
 	}
 	f.Fuzz(func(t *testing.T, src []byte) {

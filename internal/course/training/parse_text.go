@@ -22,7 +22,7 @@ const (
 
 func (p *Plan) checkSize(wrong *mistakes) {
 	if len(p.items) == 0 {
-		wrong.add(1, errors.New("the plan is empty: it needs a line "+example))
+		wrong.add(1, errors.New("the plan is empty: it needs a line "+p.example()))
 	}
 	minutes := 0
 	for i := range p.items {
@@ -77,6 +77,7 @@ func (p *Plan) markUp() {
 	lists := [][]string{p.notes}
 	for i := range p.items {
 		lists = append(append(lists, p.items[i].points, p.items[i].notes), p.items[i].further...)
+		lists = append(lists, p.items[i].grades[:]...)
 	}
 	for _, texts := range lists {
 		for i, text := range texts {

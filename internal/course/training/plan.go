@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
@@ -24,6 +25,8 @@ type Plan struct {
 	title string
 	notes []string
 	items []item
+
+	interview bool // it has the parts of an interview, not those of a workshop
 }
 
 // item is a line with minutes, together with the points and notes below it.
@@ -35,6 +38,9 @@ type item struct {
 	points, notes []string   // Markdown, once Parse has returned
 	further       [][]string // the notes of the second slide and of each after it
 	transfers     bool       // of a Quiz: it asks the questions of transfer.json
+
+	topic  topic       // in an interview; the kind is then Talk or Legend
+	grades [3][]string // in an interview: examples of a weak, a solid and a strong answer
 }
 
 // source names a lesson or a scenario file, and optionally some of its variants.
@@ -52,9 +58,15 @@ var plans embed.FS
 // BuiltIn returns the names of the built-in plans, which are their minutes.
 func BuiltIn() []string { return []string{"30", "60", "90"} }
 
-// Source returns the text of a plan: a built-in one in lang, or else the file with that name.
-func Source(name string, lang i18n.Lang) ([]byte, error) {
-	if slices.Contains(BuiltIn(), name) {
+// Interviews returns the names of the built-in interviews.
+func Interviews() []string {
+	return slicex.Map(agenda.Levels, func(l agenda.Level) string { return l.Plan })
+}
+
+// Source returns the text of a plan: one of builtIn in lang, or else the file with that name.
+// builtIn is [BuiltIn] or [Interviews].
+func Source(name string, builtIn []string, lang i18n.Lang) ([]byte, error) {
+	if slices.Contains(builtIn, name) {
 		return plans.ReadFile("plans/" + name + i18n.New(".en.txt", ".zh.txt").In(lang))
 	}
 	src, err := script.ReadRegular(name, MaxBytes+1)

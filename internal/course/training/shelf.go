@@ -86,10 +86,7 @@ func (s *shelf) find(ctx context.Context, src source) (*library.Library, catalog
 		l.Question, l.Summary = uncited(l.Question), uncited(l.Summary)
 		return s.lessons, l, nil
 	}
-	path := filepath.FromSlash(strings.ReplaceAll(src.name, `\`, "/")) // a plan may come from Windows
-	if !filepath.IsAbs(path) {
-		path = filepath.Join(s.folder, path)
-	}
+	path := s.path(src.name)
 	sc, err := scenarios.LoadFile(path)
 	if err != nil {
 		return nil, catalog.Lesson{}, err
@@ -105,6 +102,15 @@ func (s *shelf) find(ctx context.Context, src source) (*library.Library, catalog
 		l.Title = filepath.Base(path)
 	}
 	return lib, l, nil
+}
+
+// path returns the path of a file that the plan names.
+func (s *shelf) path(name string) string {
+	path := filepath.FromSlash(strings.ReplaceAll(name, `\`, "/")) // a plan may come from Windows
+	if filepath.IsAbs(path) {
+		return path
+	}
+	return filepath.Join(s.folder, path)
 }
 
 func unknownVariant(src source, l catalog.Lesson, name string) error {

@@ -1,5 +1,5 @@
-// Package agenda describes a workshop as the terminal and the deck show it. Package
-// internal/course/training builds it from a plan.
+// Package agenda describes a workshop or an interview as the terminal and the pages show it. Package
+// internal/course/training builds both from a plan.
 package agenda
 
 import (

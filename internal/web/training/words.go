@@ -1,14 +1,20 @@
 package training
 
-import "github.com/lockstep-sim/lockstep/internal/base/i18n"
+import (
+	"cmp"
 
-// say returns a word in the session's language. It panics if the key is unknown.
-func (t *training) say(key string, args ...any) string {
-	word, ok := words[key]
-	if !ok {
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+)
+
+func (t *training) say(key string, args ...any) string { return say(t.Lang, key, args...) }
+
+// say returns a word of a workshop or an interview. It panics if the key is unknown.
+func say(lang i18n.Lang, key string, args ...any) string {
+	word := cmp.Or(words[key], interviewWords[key])
+	if word.IsZero() {
 		panic("no word " + key) // the keys are fixed at compile time
 	}
-	return word.Format(t.Lang, args...)
+	return word.Format(lang, args...)
 }
 
 var words = map[string]i18n.Text{

@@ -120,6 +120,10 @@
   answer:
     - Rule out every lease of 15 s. Only the row lock ends at once, with the dead process's connection. On Redis or in a table, a TTL of 500 ms would do, but then a short pause loses the lock. ZooKeeper, etcd and Consul do not grant so short a TTL by default.
     - TTL 为 15 s 的锁都要排除，只有行锁随进程的连接关闭立即释放。Redis 和锁记录表可以把 TTL 设成 500 ms，代价是稍一停顿就丢锁；ZooKeeper、etcd 和 Consul 默认不允许这么短的 TTL。
+  grades:
+    weak: ["“Redis, because it is fast.” Does not ask what frees a dead holder's lock.", “Redis，因为它快。”没有去想持有者死了以后锁靠什么释放。]
+    solid: ["“Every lease waits out its TTL. The row lock ends with the connection, so I take that.”", “带 TTL 的锁都得等过期。行锁随连接释放，所以选它。”]
+    strong: ["Also: “That holds for a killed process, not for a lost machine. And a short TTL would trade waiting for lost locks.”", 还能说出：“这只适用于进程被杀，整机断电就不行。把 TTL 调短也可以，代价是容易丢锁。”]
   harm: ["The successor has to wait until the dead worker's time is up.", 接班的 worker 只能等前一个的锁过期。]
   pass:
     - A's operating system closes the connection, which ends the transaction and its lock.
@@ -141,6 +145,10 @@
   answer:
     - Rule out the row lock, because each holder occupies a connection. The times show how long the last report waits for its lock. A lock table needs a connection only for one statement at a time, so it suits long work.
     - 排除行锁，因为每个持有者都要占一条连接。表里是最后一个报表等锁的时间。锁记录表只在执行语句时才用连接，所以更适合耗时长的任务。
+  grades:
+    weak: ["“The row lock, because we have a database.” Does not count the connections.", “行锁，反正有数据库。”没有算连接数。]
+    solid: ["“Not the row lock: each holder keeps a connection. A lock table needs none while it works.”", “不能用行锁，每个持有者都占着一条连接。锁记录表在执行任务时不占连接。”]
+    strong: ["Also: “The table needs no new server, but its renewals share that pool. If a report runs twice, is that only waste?”", 还能说出：“锁记录表不用加新服务，但续期也要用这个连接池。另外得问清楚，报表跑两次是不是只浪费点资源。”]
   pass: ["A holder occupies no database connection, so all eight work at once.", 持锁不占数据库连接，八个报表同时执行。]
   harm: ["Four holders occupy all connections, so the other four reports wait.", 四个持有者占满了连接，另外四个报表只能等。]
 
@@ -156,6 +164,10 @@
   answer:
     - Rule out Redis, whose replica can repeat a token. ZooKeeper's tokens survive. The cells marked “docs” are not simulated. etcd's and Consul's survive too. A table is out unless its replica is synchronous, and a row lock has no token.
     - 排除主从架构的 Redis，它的 token 可能重复；ZooKeeper 不会。标着“文档”的几格没有模拟：etcd 和 Consul 的 token 也不会丢；锁记录表除非用同步复制，否则要排除；行锁没有 token，也要排除。
+  grades:
+    weak: ["“Redis with `INCR`, since a counter only grows.” Does not ask what the replica has.", “Redis 加 `INCR`，计数器只增不减。”没有去想从节点上有什么。]
+    solid: ["“A replica can lose the counter and repeat a token. I take etcd or ZooKeeper, where a majority stores it.”", “从节点可能丢掉计数器，导致 token 重复。我选 etcd 或 ZooKeeper，它们先写入多数派。”]
+    strong: ["Also: “The revision or zxid is the token. A table would do with a synchronous replica. Without a majority, nobody leads.”", 还能说出：“revision 或 zxid 就是 token。锁记录表配上同步复制也可以。凑不齐多数派时就没有 leader。”]
   harm:
     - The replica never got the counter, so both leaders have token 1. The old leader's plan replaces the new one.
     - 计数器没同步到从节点，新旧两个 leader 的 token 都是 1，旧计划覆盖了新计划。

@@ -24,9 +24,10 @@
       answer:
         - C now waits for B, but A still works beside B. A must stop when its TTL ends, or renew the key.
         - C 会等 B 了，但 A 仍然和 B 同时在执行。A 必须在 TTL 到期时停下，或者给 key 续期。
-  weak: ["“The work took too long.” Cannot say whose key A deleted.", “任务执行太久了。”说不出 A 删的是谁的 key。]
-  solid: ["“A's key had expired, so A deleted B's. The release must check the owner.”", “A 的 key 已经过期，所以删掉的是 B 的。释放时必须核对持有者。”]
-  strong: ["Also: “Check and delete must be one step. And A still overlaps with B, so it must stop or renew.”", 还能说出：“核对和删除必须是原子的。而且 A 仍然和 B 重叠，所以要么停下，要么续期。”]
+  grades:
+    weak: ["“The work took too long.” Cannot say whose key A deleted.", “任务执行太久了。”说不出 A 删的是谁的 key。]
+    solid: ["“A's key had expired, so A deleted B's. The release must check the owner.”", “A 的 key 已经过期，所以删掉的是 B 的。释放时必须核对持有者。”]
+    strong: ["Also: “Check and delete must be one step. And A still overlaps with B, so it must stop or renew.”", 还能说出：“核对和删除必须是原子的。而且 A 仍然和 B 重叠，所以要么停下，要么续期。”]
 
 - id: failover
   title: [The failover, 主从切换]
@@ -53,9 +54,10 @@
       answer:
         - Let the database refuse the second write, by a unique key or a version. A store with a majority, such as etcd, keeps the lock through a failover.
         - 让数据库用唯一键或版本号拒绝第二次写入。etcd 这类多数派存储在切换时不会丢锁。
-  weak: ["“The server died.” It died in both runs, and the candidate cannot say what else matters.", “因为服务器宕机了。”可两次都宕机了，候选人说不出区别在哪。]
-  solid: ["“A heard OK before the replica had the key, so the new primary does not know of A.”", “从节点还没收到 key，A 就收到了 OK，所以新的主节点不知道 A 加过锁。”]
-  strong: ["Also: “No setting of the TTL closes that gap. I need a majority, or a check in the database.”", 还能说出：“TTL 怎么调都堵不上这个窗口，得用多数派，或者靠数据库兜底。”]
+  grades:
+    weak: ["“The server died.” It died in both runs, and the candidate cannot say what else matters.", “因为服务器宕机了。”可两次都宕机了，候选人说不出区别在哪。]
+    solid: ["“A heard OK before the replica had the key, so the new primary does not know of A.”", “从节点还没收到 key，A 就收到了 OK，所以新的主节点不知道 A 加过锁。”]
+    strong: ["Also: “No setting of the TTL closes that gap. I need a majority, or a check in the database.”", 还能说出：“TTL 怎么调都堵不上这个窗口，得用多数派，或者靠数据库兜底。”]
 
 - id: reply
   title: [The deadline, 截止时间]
@@ -82,9 +84,10 @@
       answer:
         - That both clocks run at about the same speed, and that A is not paused between its last check and its write.
         - 两边的时钟走得差不多快，而且 A 在最后一次检查和写入之间没有停顿。
-  weak: ["“The network was slow.” Cannot name the two deadlines.", “网络太慢了。”说不出有两个截止时间。]
-  solid: ["“A starts its clock at the reply, so it outlives the key. Start it before the request.”", “A 收到响应才开始计时，所以 key 过期了它还不知道。应该在发请求之前开始计时。”]
-  strong: ["Also: “A margin is for clock drift, not for delay. And no deadline stops a write that has left.”", 还能说出：“余量是留给时钟漂移的，不是留给延迟的。已经发出去的写入，截止时间也拦不住。”]
+  grades:
+    weak: ["“The network was slow.” Cannot name the two deadlines.", “网络太慢了。”说不出有两个截止时间。]
+    solid: ["“A starts its clock at the reply, so it outlives the key. Start it before the request.”", “A 收到响应才开始计时，所以 key 过期了它还不知道。应该在发请求之前开始计时。”]
+    strong: ["Also: “A margin is for clock drift, not for delay. And no deadline stops a write that has left.”", 还能说出：“余量是留给时钟漂移的，不是留给延迟的。已经发出去的写入，截止时间也拦不住。”]
 
 - id: pause
   title: [The watchdog, 看门狗]
@@ -111,9 +114,10 @@
       answer:
         - It saves wasted work, but it is not safe. A can freeze between the check and the write, or the write can be late. The storage must refuse it.
         - 能少做无用功，但并不安全。A 可能在检查和写入之间停顿，写入也可能迟到。必须由存储来拒绝。
-  weak: ["“The watchdog should have renewed.” Cannot say why it did in only one run.", “看门狗应该会续期啊。”说不出为什么只有一次续上了。]
-  solid: ["“The watchdog freezes too. What counts is the last renewal plus the TTL.”", “看门狗也一起停了。关键是最后一次续期的时刻加上 TTL。”]
-  strong: ["Also: “No check in A can close this, because A can freeze after it. The database must refuse the write.”", 还能说出：“A 自己怎么检查都没用，检查完照样可能停顿。必须让数据库拒绝这次写入。”]
+  grades:
+    weak: ["“The watchdog should have renewed.” Cannot say why it did in only one run.", “看门狗应该会续期啊。”说不出为什么只有一次续上了。]
+    solid: ["“The watchdog freezes too. What counts is the last renewal plus the TTL.”", “看门狗也一起停了。关键是最后一次续期的时刻加上 TTL。”]
+    strong: ["Also: “No check in A can close this, because A can freeze after it. The database must refuse the write.”", 还能说出：“A 自己怎么检查都没用，检查完照样可能停顿。必须让数据库拒绝这次写入。”]
 
 - id: token
   title: [The token, fencing token]
@@ -140,9 +144,10 @@
       answer:
         - B stores its token in the row before it reads. Or sell with `SET value = value - 1 WHERE value > 0`, which needs no lock.
         - B 先把自己的 token 写进这一行，再读库存。或者用 `SET value = value - 1 WHERE value > 0` 扣减，连锁都不需要。
-  weak: ["“A's token is older.” It is older in both runs, and the candidate cannot say why the row accepts it.", “A 的 token 更旧。”可两次都更旧，候选人说不出为什么这一行还是接受了它。]
-  solid: ["“The row has not seen B's token yet, so A's write passes, and B has already read 1.”", “这一行还没见过 B 的 token，所以 A 写入成功，而 B 已经读到了 1。”]
-  strong: ["Also: “B must store its token before it reads. But I would sell with one conditional `UPDATE`, and drop the lock.”", 还能说出：“B 应该先写 token 再读。不过我会直接用一条带条件的 `UPDATE` 扣减，不用锁。”]
+  grades:
+    weak: ["“A's token is older.” It is older in both runs, and the candidate cannot say why the row accepts it.", “A 的 token 更旧。”可两次都更旧，候选人说不出为什么这一行还是接受了它。]
+    solid: ["“The row has not seen B's token yet, so A's write passes, and B has already read 1.”", “这一行还没见过 B 的 token，所以 A 写入成功，而 B 已经读到了 1。”]
+    strong: ["Also: “B must store its token before it reads. But I would sell with one conditional `UPDATE`, and drop the lock.”", 还能说出：“B 应该先写 token 再读。不过我会直接用一条带条件的 `UPDATE` 扣减，不用锁。”]
 
 - id: queue
   title: [The queue, 排队]
@@ -169,6 +174,7 @@
       answer:
         - A test with three clients, in which the middle one gives up or loses its session. Two clients never show the bug.
         - 三个客户端的测试，中间那个放弃等待或会话过期。只有两个客户端，永远测不出来。
-  weak: ["“ZooKeeper let two in.” Cannot find the line that does it.", “ZooKeeper 放进来了两个。”找不出是哪一行代码造成的。]
-  solid: ["“B gave up, and C took that for its turn. C must list the queue again.”", “B 放弃了，C 却以为轮到了自己。C 必须重新列出队列。”]
-  strong: ["Also: “A waiter that crashes does the same. The test needs three clients.”", 还能说出：“排队的客户端崩溃也会这样。测试需要三个客户端。”]
+  grades:
+    weak: ["“ZooKeeper let two in.” Cannot find the line that does it.", “ZooKeeper 放进来了两个。”找不出是哪一行代码造成的。]
+    solid: ["“B gave up, and C took that for its turn. C must list the queue again.”", “B 放弃了，C 却以为轮到了自己。C 必须重新列出队列。”]
+    strong: ["Also: “A waiter that crashes does the same. The test needs three clients.”", 还能说出：“排队的客户端崩溃也会这样。测试需要三个客户端。”]

@@ -1,0 +1,153 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"math/rand/v2"
+	"path/filepath"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/shell"
+	"github.com/lockstep-sim/lockstep/internal/course/training"
+	"github.com/lockstep-sim/lockstep/internal/model/agenda"
+	"github.com/lockstep-sim/lockstep/internal/web/outfile"
+	webtraining "github.com/lockstep-sim/lockstep/internal/web/training"
+	"github.com/lockstep-sim/lockstep/scenarios"
+)
+
+const interviewLong = `Write the pages for an interview: junior (20 minutes), senior (30, the
+default), or your own plan. The candidate reads real code and predicts its runs.
+
+You get a page for the candidate, one with the results, and a guide with a
+score sheet. They go into a new folder, or into DIR. A file that you wrote or
+edited is replaced only with --force.
+
+Each call draws new numbers, and prints its seed. The same seed gives the same
+interview.
+
+A plan is a text file like this one. --plan prints a built-in plan to edit.
+
+  interview Backend engineer
+  7 min   task release
+  4 min   q-payment
+  5 min   code ours/lock.go Unlock
+    - Would you approve this?
+    > strong: Sees that it can delete another client's key.
+  6 min   late-write.scn ttl=3s|9s
+  6 min   case
+
+To practise alone, run lockstep and press i.`
+
+const interviewExample = `  lockstep interview junior
+  lockstep interview senior --seed 4711 -o round-1
+  lockstep interview senior --plan > ours.txt
+  lockstep interview ours.txt`
+
+// A seed that lockstep chooses has six digits.
+const leastSeed, seedRange = 100_000, 900_000
+
+func newSeed() uint64 { return leastSeed + rand.Uint64N(seedRange) }
+
+func (a *app) interviewCommand() *cobra.Command {
+	f := &trainingFlags{writer: outfile.Writer{Ours: isExport}}
+	cmd := &cobra.Command{
+		Use:               "interview [junior|senior|PLAN]",
+		Short:             "Write the pages to interview somebody",
+		Long:              interviewLong,
+		Example:           interviewExample,
+		Args:              func(cmd *cobra.Command, args []string) error { return atMostOne(cmd, args, "plan") },
+		ValidArgsFunction: firstOnly(cobra.FixedCompletions(training.Interviews(), cobra.ShellCompDirectiveDefault)),
+	}
+	f.add(cmd, "write the pages into the folder `DIR`")
+	seed := cmd.Flags().String("seed", "", "draw the same numbers as before, from this `NUMBER`")
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		r := interviewRequest{plan: append(args, "senior")[0], lang: a.lang, seed: newSeed(), dir: f.dir, writer: f.writer}
+		if cmd.Flags().Changed("seed") {
+			var err error
+			if r.seed, err = strconv.ParseUint(*seed, 10, 64); err != nil {
+				return fmt.Errorf("--seed takes a whole number such as 4711, not %.40q", *seed)
+			}
+		}
+		if cmd.Flags().Changed("output") {
+			if err := f.check(true); err != nil {
+				return err
+			}
+		}
+		src, plan, err := r.read()
+		switch {
+		case err != nil:
+			return err
+		case f.plan:
+			return a.printf("%s", src)
+		}
+		report, err := r.write(cmd.Context(), plan)
+		if err != nil {
+			return err
+		}
+		return a.printf("%s", report)
+	}
+	return cmd
+}
+
+// interviewRequest says which interview to write, and where.
+type interviewRequest struct {
+	plan   string // a built-in name, or a path
+	lang   i18n.Lang
+	seed   uint64
+	dir    string // empty for a folder that is named after the seed
+	writer outfile.Writer
+}
+
+func (r interviewRequest) read() (src []byte, plan *training.Plan, err error) {
+	if scenarios.HasExt(r.plan) {
+		return nil, nil, errNotAPlan(r.plan)
+	}
+	src, err = training.Source(r.plan, training.Interviews(), r.lang)
+	if errors.Is(err, fs.ErrNotExist) {
+		err = fmt.Errorf("%w; the built-in interviews are %s", err, strings.Join(training.Interviews(), " and "))
+	}
+	if err != nil {
+		return nil, nil, err
+	}
+	plan, err = training.ParseInterview(r.plan, src)
+	return src, plan, err
+}
+
+// write writes the pages, and returns what to tell the user.
+func (r interviewRequest) write(ctx context.Context, plan *training.Plan) (report string, err error) {
+	in, err := plan.Interview(ctx, r.lang, r.seed)
+	if err != nil {
+		return "", err
+	}
+	// The guide gets passed on, so it omits the folders of a plan, which are private.
+	in.Command = fmt.Sprintf("lockstep interview %s --seed %d", shell.Path(filepath.Base(r.plan)), r.seed)
+	pages, err := webtraining.InterviewFiles(ctx, in)
+	if err != nil {
+		return "", err
+	}
+	if r.dir == "" {
+		name := strings.TrimSuffix(filepath.Base(r.plan), filepath.Ext(r.plan))
+		r.dir = fmt.Sprintf("interview-%s-%d", name, r.seed)
+	}
+	report, err = writePages(r.writer, r.dir, pages, r.lang)
+	again := i18n.New("For the same numbers again:\n  lockstep interview %s --seed %d\n", "要再次得到同一组数字：\n  lockstep interview %s --seed %d\n")
+	return report + again.Format(r.lang, shell.Path(r.plan), r.seed), err
+}
+
+var _ agenda.Interviewer = sessionLibrary{}
+
+// WriteInterview implements [agenda.Interviewer].
+func (sessionLibrary) WriteInterview(ctx context.Context, name string, lang i18n.Lang) (string, error) {
+	r := interviewRequest{plan: name, lang: lang, seed: newSeed(), writer: outfile.Writer{Ours: isExport}}
+	_, plan, err := r.read()
+	if err != nil {
+		return "", err
+	}
+	return r.write(ctx, plan)
+}

@@ -1,0 +1,149 @@
+package training
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/base/suggest"
+	"github.com/lockstep-sim/lockstep/internal/course/attacks"
+	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/course/tasks"
+	"github.com/lockstep-sim/lockstep/internal/model/agenda"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/prose"
+	"github.com/lockstep-sim/lockstep/scenarios"
+	"github.com/lockstep-sim/lockstep/sim/script"
+)
+
+// Interview draws the numbers of a plan from [ParseInterview], and makes its runs. The same seed gives the same
+// numbers in both languages. The error of a wrong plan is a [script.Errors].
+func (p *Plan) Interview(ctx context.Context, lang i18n.Lang, seed uint64) (*agenda.Interview, error) {
+	s := newShelf(p.file, lang)
+	out := &agenda.Interview{Title: cmp.Or(p.title, interviewTitle.In(lang)), Lang: lang, Notes: paragraphs(p.notes...)}
+	wrong, uses := mistakes{file: p.file}, map[string]uint64{}
+	for i := range p.items {
+		it := &p.items[i]
+		t, err := s.topic(ctx, it, seed+uses[it.topic.name]) // a task that is named twice gets new numbers
+		uses[it.topic.name]++
+		if ctx.Err() != nil {
+			return nil, context.Cause(ctx)
+		}
+		if err != nil {
+			wrong.add(it.line, err)
+		}
+		t.Start, t.Minutes = out.Minutes, it.minutes
+		t.Text, t.Notes = paragraphs(t.Text, list(it.points)), paragraphs(t.Notes, paragraphs(it.notes...))
+		for level, grade := range []*i18n.Text{&t.Grades.Weak, &t.Grades.Solid, &t.Grades.Strong} {
+			if it.grades[level] != nil {
+				*grade = i18n.Same(paragraphs(it.grades[level]...))
+			}
+		}
+		out.Topics, out.Minutes = append(out.Topics, t), out.Minutes+it.minutes
+	}
+	if err := wrong.err(); err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// topic returns what an item names, without its own points, notes and grades.
+func (s *shelf) topic(ctx context.Context, it *item, seed uint64) (agenda.Topic, error) {
+	switch it.topic.kind {
+	case taskTopic:
+		return s.task(ctx, it.topic.name, seed)
+	case scenarioTopic:
+		return s.ownTask(ctx, it.topic, seed)
+	case caseTopic:
+		return s.lockCase(it.topic.name, seed)
+	case questionTopic:
+		return s.question(it.topic.name)
+	case codeTopic:
+		code, err := s.code(it.topic.name, it.topic.names)
+		return agenda.Topic{Title: codeTitle.In(s.lang), Code: code, Source: "code " + it.topic.name}, err
+	}
+	if it.kind != agenda.Legend {
+		return agenda.Topic{Title: it.heading}, nil
+	}
+	example, err := tasks.Example(ctx)
+	return agenda.Topic{
+		Title: legendTitle.In(s.lang), Text: exampleText.In(s.lang), Example: example, Answer: exampleAnswer.In(s.lang),
+	}, err
+}
+
+func (s *shelf) task(ctx context.Context, id string, seed uint64) (agenda.Topic, error) {
+	t, err := s.lessons.Task(ctx, id, seed)
+	if err != nil {
+		return agenda.Topic{}, err
+	}
+	return agenda.Topic{
+		Title: t.Title.In(s.lang), Text: t.Intro.In(s.lang), Code: t.Code, Task: t, Source: "task " + id,
+		Answer: t.Difference.In(s.lang), FollowUps: t.FollowUps, Grades: t.Grades, Lesson: t.Lesson,
+	}, nil
+}
+
+// ownTask keeps the scenario's title from the candidate, because it may tell the answer.
+func (s *shelf) ownTask(ctx context.Context, t topic, seed uint64) (agenda.Topic, error) {
+	sc, err := scenarios.LoadFile(s.path(t.name))
+	if err != nil {
+		return agenda.Topic{}, err
+	}
+	lesson := library.Describe(sc)
+	variants := slicex.Map(sc.Variants, func(v script.Variant) string { return v.Name.Text })
+	if len(t.names) > 0 {
+		variants = slicex.Unique(asSpelledIn(lesson, t.names))
+	}
+	for _, name := range variants {
+		if sc.Variant(name) == nil {
+			return agenda.Topic{}, fmt.Errorf("%w (values are written like ttl=9s|12s)", unknownVariant(source{name: t.name}, lesson, name))
+		}
+	}
+	task, err := tasks.Own(ctx, sc, variants, t.offers, tasks.Lot(seed, t.name))
+	return agenda.Topic{Title: ownTaskTitle.In(s.lang), Task: task, Source: t.name, Grades: ownTaskGrades}, err
+}
+
+// lockCase returns a case of the course's finale. The seed draws one if name is empty.
+func (s *shelf) lockCase(name string, seed uint64) (agenda.Topic, error) {
+	cases := slicex.Filter(attacks.FinaleRows(), func(r attacks.FinaleRow) bool { return r.Case })
+	names := slicex.Map(cases, func(r attacks.FinaleRow) string { return r.Name })
+	name = cmp.Or(name, names[tasks.Lot(seed, "case").IntN(len(names))])
+	i := slices.Index(names, name)
+	if i < 0 {
+		return agenda.Topic{}, fmt.Errorf("no case %q: the cases are %s", name, strings.Join(names, ", "))
+	}
+	board, err := s.lessons.Board(catalog.FinaleID)
+	if err != nil {
+		return agenda.Topic{}, err
+	}
+	t := agenda.Topic{
+		Title: caseTitle.In(s.lang), Text: prose.Escape(cases[i].Story.In(s.lang)), Source: "case " + name,
+		Answer: prose.Escape(cases[i].Answer.In(s.lang)), FollowUps: caseFollowUps, Grades: cases[i].Grades,
+	}
+	row := slicex.Find(board.Rows, func(r catalog.BoardRow) bool { return r.Name == name })
+	for column, cell := range row.Cells {
+		t.Case = append(t.Case, agenda.CaseResult{Lock: board.Columns[column].Title, BoardCell: cell})
+	}
+	return t, nil
+}
+
+// question returns a question of the guide, by an ID such as "q-payment".
+func (s *shelf) question(id string) (agenda.Topic, error) {
+	cards, name := s.lessons.Cards(s.lang), strings.TrimPrefix(id, "q-")
+	i := slices.IndexFunc(cards, func(c catalog.Card) bool { return c.ID == name || slices.Contains(c.Aliases, name) })
+	if i < 0 {
+		ids := slicex.Map(cards, func(c catalog.Card) string { return "q-" + c.ID })
+		return agenda.Topic{}, fmt.Errorf("no question %q%s", id, cmp.Or(suggest.DidYouMean(id, ids), `: "lockstep guide" lists them`))
+	}
+	c := &cards[i]
+	t := agenda.Topic{
+		Title: c.Question, Source: id, Answer: paragraphs(list(c.Points), c.Code), Grades: questionGrades, Lesson: c.See.Lesson,
+	}
+	for _, f := range slices.Concat(c.Steps, c.FollowUps) {
+		t.FollowUps = append(t.FollowUps, catalog.TaskFollowUp{Ask: i18n.Same(f.Question), Answer: i18n.Same(f.Answer)})
+	}
+	return t, nil
+}

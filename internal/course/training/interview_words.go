@@ -1,0 +1,38 @@
+package training
+
+import (
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+)
+
+var (
+	interviewTitle = i18n.New("Distributed locks", "分布式锁")
+	codeTitle      = i18n.New("Read this code", "请读这段代码")
+	ownTaskTitle   = i18n.New("Predict a run", "预测运行结果")
+	caseTitle      = i18n.New("Choose a lock", "选型")
+
+	exampleText = i18n.New("Time runs to the right, and each client has a row. What happens in this run?",
+		"时间从左往右，每个客户端占一行。这次运行发生了什么？")
+	exampleAnswer = i18n.New("A holds the lock for 3 s. B tries every second, and gets it after A's release.",
+		"A 持锁 3 s。B 每秒试一次，在 A 释放之后拿到锁。")
+)
+
+var questionGrades = catalog.Grades{
+	Weak:   i18n.New("Names one of the points at most, or only products and commands.", "最多说出一条要点，或者只会报产品和命令的名字。"),
+	Solid:  i18n.New("Names most of the points, each with its reason.", "说出大部分要点，而且每条都讲得出原因。"),
+	Strong: i18n.New("Also answers the follow-ups, with a concrete sequence of events.", "还能用具体的事件顺序回答追问。"),
+}
+
+var ownTaskGrades = catalog.Grades{
+	Weak:   i18n.New("Cannot explain the result, even after seeing it.", "看了结果也解释不了。"),
+	Solid:  i18n.New("Names the step that decides the result.", "能指出决定结果的那一步。"),
+	Strong: i18n.New("Also proposes a fix, and says what it leaves open.", "还能提出改法，并说出它解决不了什么。"),
+}
+
+var caseFollowUps = []catalog.TaskFollowUp{{
+	Ask: i18n.New("With the lock that you chose, the holder freezes for a minute, and then writes. What protects the data?",
+		"用你选的锁，持有者停顿一分钟之后才写入。靠什么保护数据？"),
+	Answer: i18n.New("Not the lock: any TTL or timeout lets a second holder in. The data must check a token or a version, "+
+		"or be written in the row lock's own transaction.",
+		"靠锁不行：只要有 TTL 或超时，就会放进第二个持有者。存数据的一方必须校验 token 或版本号，或者在行锁自己的事务里写入。"),
+}}
