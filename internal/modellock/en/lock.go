@@ -67,7 +67,7 @@ func (l Lock) Do(ctx context.Context, work func(ctx context.Context, token int64
 	}()
 	go l.watchdog(held, owner, sent, func() { stop(ErrLost) })
 	err = work(held, token)
-	return cmp.Or(context.Cause(held), err) // the first that is not nil
+	return cmp.Or(context.Cause(held), err)
 }
 
 // watchdog renews the key after each third of the TTL, until ctx ends. It calls

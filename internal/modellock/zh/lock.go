@@ -67,7 +67,7 @@ func (l Lock) Do(ctx context.Context, work func(ctx context.Context, token int64
 	}()
 	go l.watchdog(held, owner, sent, func() { stop(ErrLost) })
 	err = work(held, token)
-	return cmp.Or(context.Cause(held), err) // 取第一个不为 nil 的
+	return cmp.Or(context.Cause(held), err)
 }
 
 // watchdog 每隔三分之一个 TTL 续期一次，直到 ctx 结束。

@@ -42,8 +42,8 @@ sheets:
       - of: impl/plain/internal/redis1/lock.go
         whole: [try]
     say:
-      - "`try` makes one attempt, with a random `owner` that our pictures call A#1. It returns the error `ErrHeld` if the key exists, and `cmp.Or` picks the first error that is not nil. But a process can **crash** between any two lines, and then runs no further one."
-      - "`try` 只抢一次锁，`owner` 是随机生成的唯一标识，图中记作 A#1。key 已存在就返回 `ErrHeld`（`cmp.Or` 取第一个非 nil 的错误）。注意，进程执行到任何一行都可能**崩溃**，后面的代码就不会执行了。"
+      - "`try` makes one attempt, with a random `owner` that our pictures call A#1. It returns `ErrHeld` if the key exists. But a process can **crash** between any two lines, and then runs no further one."
+      - "`try` 只抢一次锁，`owner` 是随机生成的唯一标识，图中记作 A#1。key 已存在就返回 `ErrHeld`。注意，进程执行到任何一行都可能**崩溃**，后面的代码就不会执行了。"
 
 results:
   - if: breaks
@@ -101,14 +101,14 @@ rounds:
           - B 已经连续失败 {B.sends[SETNX]} 次。key 本该由 A 删除，A 一崩溃，等多久都没用。
         claims: B.acquire = waiting; ttl at end = none; requests of B from {now} to end = 0
   defer:
-    label: [DEL in finally, finally 里删 key]
+    label: [DEL in defer, defer 里删 key]
     shown: before EXPIRE
     axis: [4ms 36, 10ms 46, 14ms 66, 50s 100]
     results:
       - if: breaks
         say:
-          - B's first `EXPIRE` only failed, so its `finally` sent the `DEL`. But A crashed, and never ran its own. B waits for ever.
-          - B 第一次 `EXPIRE` 只是报错，`finally` 删掉了 key。A 却是崩溃，执行不到 `finally`，B 还是永远拿不到锁。
+          - B's first `EXPIRE` only failed, so its `defer` sent the `DEL`. But A crashed, and never ran its own. B waits for ever.
+          - B 第一次 `EXPIRE` 只是报错，`defer` 删掉了 key。A 却是崩溃，执行不到 `defer`，B 还是永远拿不到锁。
         claims: B.sends[DEL] = 1; A.sends[DEL] = 0; B.acquire = waiting
   rematch:
     label: [one SET, 一条 SET]
@@ -127,12 +127,12 @@ patches:
     code:
       - {from: impl/plain/internal/redis1/lock.go, to: impl/plain/internal/redis2/lock.go, in: [try]}
     verdict:
-      - "`NX` means \"only if absent\", and `PX` is the TTL in ms. One command is **atomic**: the key and its TTL come together, or not at all. A `finally` would not do, since a killed process never runs it."
-      - "`NX` 表示不存在才写入，`PX` 是过期时间（毫秒）。单条命令是**原子操作**，加锁和设置过期时间要么都成功，要么都失败。靠 `finally` 不行，进程被 kill 时执行不到。"
-  - label: ["in a finally block, DEL the key if it got no TTL", 没设上过期时间就在 finally 里删 key]
+      - "`NX` means \"only if absent\", and `PX` is the TTL in ms. One command is **atomic**: the key and its TTL come together, or not at all. A `defer` would not do, since a killed process never runs it."
+      - "`NX` 表示不存在才写入，`PX` 是过期时间（毫秒）。单条命令是**原子操作**，加锁和设置过期时间要么都成功，要么都失败。靠 `defer` 不行，进程被 kill 时执行不到。"
+  - label: ["in a deferred call, DEL the key if it got no TTL", 没设上过期时间就在 defer 里删 key]
     rounds: [defer]
     code:
       - {from: impl/plain/internal/redis1/lock.go, to: impl/plain/internal/setnx-defer/lock.go, in: [try]}
     verdict:
-      - A `finally`, which Go writes as `defer`, helps when `EXPIRE` returns an error. But a killed process never runs it.
-      - "`finally`（Go 里写作 `defer`）只能应对 `EXPIRE` 报错。进程被 kill 时，它根本不会执行。"
+      - The `defer` helps when `EXPIRE` returns an error. But a killed process never runs it.
+      - "`defer` 只能应对 `EXPIRE` 报错。进程被 kill 时，它根本不会执行。"

@@ -40,7 +40,7 @@ sheets:
         of: impl/plain/internal/redis2/lock.go
         whole: [release]
     say:
-      - "`release` deletes the key, and returns the error `ErrLost` if there was none. Your attack needs no crash. It only changes how long A works first."
+      - "`release` deletes the key, and returns `ErrLost` if there was none. Your attack needs no crash. It only changes how long A works first."
       - "`release` 直接删除 key，key 不存在就返回 `ErrLost`。这次不用让进程崩溃，只调整 A 的业务耗时就能复现问题。"
   script:
     title: [The safe release, 用 Lua 脚本校验后再删除]

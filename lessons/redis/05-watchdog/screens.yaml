@@ -41,8 +41,8 @@ sheets:
         since: impl/plain/internal/redis3/lock.go
         whole: [Do]
     say:
-      - "`go` starts the watchdog in the background. `held` is a stop signal, like a thread's interrupt flag: it tells the work that the lock is lost, and the watchdog that the work is done."
-      - "`go` 在后台启动看门狗。`held` 类似线程的中断标志，有两个作用：锁丢失时通知业务中止，业务结束时通知看门狗退出。"
+      - "The end of `held` tells the work that the lock is lost, and the watchdog that the work is done."
+      - "取消 `held` 有两个作用：锁丢失时通知业务中止，业务结束时通知看门狗退出。"
   renewal:
     title: [The loop that renews, 看门狗：循环定时续期]
     blocks:
@@ -141,8 +141,8 @@ rounds:
     stops:
       - at: 31s B recv
         say:
-          - "Here B got in before. Now each renewal fills the lease back to {$ttl}, so B is refused until the work ends. Redisson, the usual Java library, has a watchdog too, unless you pass a positive `leaseTime`."
-          - "刚才 B 就是这时拿到锁的。现在每次续期都把过期时间重置为 {$ttl}，业务结束前 B 都抢不到。Java 常用的 Redisson 也有看门狗，但 `leaseTime` 传了正数就不生效。"
+          - "Here B got in before. Now each renewal fills the lease back to {$ttl}, so B is refused until the work ends. redsync and redislock, the usual Go libraries, leave the watchdog to you."
+          - "刚才 B 就是这时拿到锁的。现在每次续期都把过期时间重置为 {$ttl}，业务结束前 B 都抢不到。Go 常用的 redsync 和 redislock 都不带看门狗，要自己写。"
         claims: owner at {now} = A; ttl at 30001ms = {$ttl}; A.release = ok; B.acquire.at > {A.work.at}
   cut-off:
     label: ["and if A is cut off?", A 断网了呢？]

@@ -22,5 +22,5 @@ sheets:
             return fn(held)
           }
     say:
-      - "`Acquire` starts the watchdog, and `Release` stops it. A's own code lacked the second `defer`, which releases even if the work `fn` fails or panics."
-      - "`Acquire` 启动看门狗，`Release` 停掉看门狗。A 自己的代码缺的是第二个 `defer`：有了它，即使业务函数 `fn` 出错或 panic，锁也会释放。"
+      - "`Acquire` starts the watchdog, and `Release` stops it. A's own code lacked the second `defer`, which releases the lock."
+      - "`Acquire` 启动看门狗，`Release` 停掉看门狗。A 自己的代码缺的是第二个 `defer`，也就是释放锁的那个。"
