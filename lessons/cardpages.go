@@ -13,7 +13,7 @@ var (
 	subjectAdvice = i18n.New("Say your answer aloud, then open the question to compare.", "先把答案说出来，再打开题目对照。")
 )
 
-// CardsPage returns all interview questions with their answers as one Markdown text.
+// CardsPage returns all interview questions with their IDs and answers as one Markdown text.
 func CardsPage(lang Lang) (string, error) {
 	cards, err := Cards(lang)
 	if err != nil {
@@ -25,7 +25,7 @@ func CardsPage(lang Lang) (string, error) {
 		if i == 0 || c.Subject != cards[i-1].Subject {
 			fmt.Fprintf(&b, "## %s%s\n\n", subjectPrefix.In(lang), c.Subject)
 		}
-		fmt.Fprintf(&b, "### %s\n\n%s\n\n", c.title(lang), c.solution())
+		fmt.Fprintf(&b, "### %s `q-%s`\n\n%s\n\n", c.title(lang), c.ID, c.solution())
 		for _, f := range c.FollowUps {
 			fmt.Fprintf(&b, "%s → %s\n\n", f.markdown(), f.Lesson)
 		}

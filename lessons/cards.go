@@ -25,7 +25,7 @@ import (
 //
 //	See: What happens there -> LESSON --variant VARIANT --at MARK
 //
-// A card that asks for code names it in a line "Code: NAME", a Lua script or a Java snippet.
+// A card that asks for code names it in a line "Code: NAME"; cardcode.go has the names.
 // A card that replaces others lists their IDs in a line "Aliases: ID ID".
 type Card struct {
 	ID        string   // the same in every language

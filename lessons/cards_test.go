@@ -84,6 +84,49 @@ func TestGuide_releasedCardPages(t *testing.T) {
 	}
 }
 
+// javaWords matches the names and the vocabulary of Java.
+var javaWords = regexp.MustCompile(`Java|java|JVM|Redisson|Curator|Spring|ShedLock|Jedis|RLock|InterProcess|` +
+	`Template|@[A-Z]|finally|synchronized|tryLock|leaseTime|[Tt]hread|[Ee]xception|Full GC|线程|抛异常`)
+
+func TestCards_javaOnlyInTheLastGroup(t *testing.T) {
+	for _, lang := range Langs {
+		var group []string
+		for _, c := range mustCards(t, lang) {
+			if strings.HasPrefix(c.Subject, "Java") {
+				group = append(group, c.ID)
+				continue
+			}
+			if group != nil {
+				t.Errorf("%s: %s comes after the Java group", lang, c.ID)
+			}
+			if word := javaWords.FindString(c.Question + "\n" + c.solution()); word != "" {
+				t.Errorf("%s: %s has %q; move that into a follow-up", lang, c.ID, word)
+			}
+		}
+		want := []string{"trylock", "redisson", "redisson-watchdog", "other-thread", "aspect", "suspended"}
+		if !slices.Equal(group, want) {
+			t.Errorf("%s: the Java group has %q, want %q", lang, group, want)
+		}
+	}
+}
+
+func TestCards_answersNameTheGoLibraries(t *testing.T) {
+	for _, lang := range Langs {
+		answers := map[string]string{}
+		for _, c := range mustCards(t, lang) {
+			answers[c.ID] = c.Answer
+		}
+		for id, library := range map[string]string{
+			"redlock": "redsync", "redis-lock": "redislock", "etcd": "concurrency",
+			"zookeeper": "go-zookeeper", "lock-delay": "consul/api", "for-update": "pgx",
+		} {
+			if !strings.Contains(answers[id], library) {
+				t.Errorf("%s: the answer of %s does not name %s", lang, id, library)
+			}
+		}
+	}
+}
+
 func TestCards_answersTakeAMinute(t *testing.T) {
 	for _, c := range mustCards(t, English) {
 		if n := len(strings.Fields(c.Answer)); n < 110 || n > 150 {
@@ -142,7 +185,7 @@ func TestGuidePage_printsCardsOnce(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, c := range mustCards(t, lang) {
-			texts := []string{c.Question, c.Points[3], c.Answer, c.FollowUps[1].Answer}
+			texts := []string{c.Question, "`q-" + c.ID + "`", c.Points[3], c.Answer, c.FollowUps[1].Answer}
 			if c.Code != "" {
 				texts = append(texts, c.Code)
 			}

@@ -98,7 +98,7 @@ func TestJavaSnippet_size(t *testing.T) {
 	longer := map[string]int{
 		"why/03 mistake": 14, "why/03 cure": 14, "why/03 aspect": 28, "why/03 key": 22, "redis/09 cure": 14,
 		"choose/01 together": 26, "choose/01 withLock": 20, "database/01 mysql": 16, "redis/08 cure": 15,
-		"database/09 mistake": 15, "database/09 cure": 15, "zookeeper/05 cure": 19, "zookeeper-loop": 22,
+		"database/09 mistake": 15, "database/09 cure": 15, "zookeeper/05 cure": 19, "zookeeper/02 loop": 25,
 		"redis/05 watchdog": 22, "redis/05 deadline": 16,
 	}
 	seen := map[string]bool{}

@@ -28,6 +28,7 @@ type javaRegion struct {
 // javaAliases maps released names to the regions that replace them.
 var javaAliases = map[string]string{
 	"withLock":              "choose/01 withLock",
+	"zookeeper-loop":        "zookeeper/02 loop",
 	"zookeeper/02 listener": "zookeeper/05 cure",
 }
 

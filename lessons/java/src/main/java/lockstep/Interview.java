@@ -12,7 +12,7 @@ import org.apache.zookeeper.ZooKeeper;
 import org.redisson.api.RLock;
 import org.redisson.api.RedissonClient;
 
-/** The answers of the interview cards that ask for code. */
+/** The Java that an interviewer may ask for: work under a lock, and ZooKeeper's recipe. */
 abstract class Interview {
     RedissonClient redisson;
     ZooKeeper zk;
@@ -35,22 +35,30 @@ abstract class Interview {
     }
 
     String lock(String dir) throws Exception {
-        // @start region="zookeeper-loop"
-        String path = zk.create(dir + "/lock-", // an interrupt can leak it
-            new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL_SEQUENTIAL);
+        // @start region="zookeeper/02 loop"
+        String path = zk.create( // an interrupt can leak it
+            dir + "/lock-", new byte[0], Ids.OPEN_ACL_UNSAFE,
+            CreateMode.EPHEMERAL_SEQUENTIAL);
+        String name = path.substring(dir.length() + 1);
         try {
-            while (true) { // list again: the one ahead may have given up
+            // list again: the one ahead may have given up
+            while (true) {
                 List<String> queue = zk.getChildren(dir, false);
-                queue.sort(comparing(n -> n.substring(n.length() - 10)));
-                int place = queue.indexOf(path.substring(dir.length() + 1));
+                queue.sort(comparing(
+                    n -> n.substring(n.length() - 10)));
+                int place = queue.indexOf(name);
                 if (place < 0) throw new LockLostException();
-                if (place == 0) return path; // delete it to unlock
+                // delete it to unlock
+                if (place == 0) return path;
+                String ahead = dir + "/" + queue.get(place - 1);
                 CountDownLatch gone = new CountDownLatch(1);
-                if (zk.exists(dir + "/" + queue.get(place - 1), // just ahead
-                    event -> gone.countDown()) != null) gone.await();
+                if (zk.exists(ahead, e -> gone.countDown())
+                    != null) gone.await();
             }
-        } catch (Exception e) { // our node would block everybody behind
-            deleteWithRetries(zk, path); // our session may outlive an outage
+        } catch (Exception e) {
+            // our node would block everybody behind
+            // our session may outlive an outage
+            deleteWithRetries(zk, path);
             throw e;
         }
         // @end
