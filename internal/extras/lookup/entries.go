@@ -28,6 +28,7 @@ type Entry struct {
 
 	numbers   []string  // of a lesson: redis/02, redis/2, 3, 3/12
 	former    i18n.Text // a lesson's title in earlier releases
+	names     []string  // queries that find it first, as its title does
 	keywords  string    // other people's words for a lesson's subject
 	alsoAsked []string  // other ways to ask for it, in both languages
 	questions string    // those that it answers
@@ -80,6 +81,16 @@ func newEntry(kind catalog.TextKind, id, title, markdown string) Entry {
 // seeLesson matches a term's reference to a lesson, whose ID would make it the excerpt.
 var seeLesson = regexp.MustCompile(`(?:See|见) [a-z]+/\d\d[^.。]*[.。]`)
 
+// guideNames lists the names that lead to a page of the guide. By its words alone, a library's name
+// would lead to the texts about its store.
+var guideNames = map[string][]string{
+	"go": {
+		"redsync", "go-redsync", "go-redsync/redsync", "redislock", "bsm/redislock",
+		"concurrency", "etcd concurrency", "go-zookeeper", "go-zookeeper/zk",
+		"consul/api", "hashicorp/consul/api", "pgx", "jackc/pgx",
+	},
+}
+
 // read returns all entries with their texts in one language.
 func read(lang i18n.Lang) ([]Entry, error) {
 	cards, cardsErr := lessons.Cards(lang)
@@ -97,7 +108,9 @@ func read(lang i18n.Lang) ([]Entry, error) {
 		for _, a := range q.Answers {
 			text += "\n" + a.Text
 		}
-		out = append(out, newEntry(catalog.GuideText, q.ID, q.Title, text))
+		e := newEntry(catalog.GuideText, q.ID, q.Title, text)
+		e.names = guideNames[q.ID]
+		out = append(out, e)
 	}
 	for _, c := range cards {
 		text, asked := strings.Join(c.Points, "\n"), ""

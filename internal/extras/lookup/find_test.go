@@ -268,3 +268,34 @@ func firstIDs(x *Index, query string) (ids []string) {
 	}
 	return ids[:min(3, len(ids))]
 }
+
+func TestFind_goLibraries(t *testing.T) {
+	x := mustEmbedded(t)
+	for library, queries := range map[string][]string{
+		"redsync":      {"redsync", "go-redsync/redsync"},
+		"redislock":    {"redislock", "bsm/redislock"},
+		"concurrency":  {"concurrency", "etcd concurrency", "etcd 的 concurrency"},
+		"go-zookeeper": {"go-zookeeper", "go-zookeeper/zk"},
+		"consul/api":   {"consul/api", "hashicorp/consul/api"},
+		"pgx":          {"pgx", "jackc/pgx"},
+	} {
+		for _, query := range queries {
+			q := x.Parse(query)
+			found := q.Find()
+			if len(found) == 0 {
+				t.Errorf("%q finds nothing", query)
+				continue
+			}
+			for _, text := range []string{found[0].Text.En, found[0].Text.Zh} {
+				if excerpt := q.Excerpt(text); found[0].ID != "go" || !strings.Contains(excerpt, library) {
+					t.Errorf("%q finds %s first, with %q; want the guide's page go on %s", query, found[0].ID, excerpt, library)
+				}
+			}
+		}
+		for _, question := range []string{"how do I use " + library, library + " 怎么用"} {
+			if got := firstIDs(x, question); slices.Index(got, "go") != 0 {
+				t.Errorf("%q finds %v, want go first", question, got)
+			}
+		}
+	}
+}

@@ -16,7 +16,7 @@ var filler = strings.Fields(`a about after all also am an and any are as at be b
 	which while who why will with would you your`)
 
 // chineseFiller matches the particles and question words of Chinese. No pair of characters spans one.
-var chineseFiller = regexp.MustCompile(`了解|解释一下|说一下|说说|讲一下|讲讲|聊聊|谈谈|介绍一下|请问|有什么|有哪些|什么是|是什么|为什么|为啥|怎么办|怎么样|怎么|怎样|什么|如何|哪些|哪种|哪个|是不是|是否|可以|一个|[你的了吗呢吧啊和与把就也都这那]`)
+var chineseFiller = regexp.MustCompile(`了解|解释一下|说一下|说说|讲一下|讲讲|聊聊|谈谈|介绍一下|请问|有什么|有哪些|什么是|是什么|为什么|为啥|怎么办|怎么用|怎么样|怎么|怎样|什么|如何|哪些|哪种|哪个|是不是|是否|可以|一个|[你的了吗呢吧啊和与把就也都这那]`)
 
 // chineseSubject matches the product's subject. No pair of characters joins it to its neighbours.
 var chineseSubject = regexp.MustCompile(`分[布散]式锁?`)
