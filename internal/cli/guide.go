@@ -2,6 +2,7 @@ package cli
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -17,16 +18,18 @@ import (
 const guideLong = `Print the guide to choosing a lock, followed by the interview questions.
 The answers point to lessons where you can watch each case run.
 
-With an ID from lockstep search, or with a question, print only that answer.`
+Each question has an ID beside it, such as q-payment. With one or more IDs, or
+with a question in your own words, print only those answers.`
 
 const guideExample = `  lockstep guide
   lockstep guide q-redlock
+  lockstep guide q-payment q-ttl
   lockstep guide how does the watchdog work
   lockstep guide --matrix`
 
 func (a *app) guideCommand() *cobra.Command {
 	cmd := &cobra.Command{
-		Use:               "guide [ID|WORDS...]",
+		Use:               "guide [ID...|WORDS...]",
 		Short:             "Find the right lock for your case, or an interview answer",
 		Long:              guideLong,
 		Example:           guideExample,
@@ -40,7 +43,7 @@ func (a *app) guideCommand() *cobra.Command {
 		case *wantMatrix:
 			return a.printf("%s", matrix.Plain(a.lang))
 		case len(args) > 0:
-			return a.printGuidePage(strings.Join(args, " "))
+			return a.printGuidePages(strings.Join(args, " "))
 		}
 		page, err := lessons.GuidePage(a.lang)
 		if err != nil {
@@ -52,21 +55,53 @@ func (a *app) guideCommand() *cobra.Command {
 	return cmd
 }
 
-// printGuidePage prints one page of the guide or one interview question, with the commands that lead on.
-func (a *app) printGuidePage(typed string) error {
+// printGuidePages prints the pages of the guide or the interview questions that were asked for, with the
+// commands that lead on. It prints nothing if one of them is unknown.
+func (a *app) printGuidePages(typed string) error {
 	pages := extended.New(nil).Guide(a.answerLang(typed))
 	ids := slicex.Map(pages, func(q catalog.Question) string { return q.ID })
-	id := resolveText(typed, ids, catalog.GuideText, catalog.CardText)
-	if id == "" {
-		return a.missingText(i18n.New("the guide has nothing on %.80q", "指南里没有 %.80q"), typed, ids)
+	var texts []string
+	for _, request := range guideRequests(typed, ids) {
+		id := resolveText(request, ids, catalog.GuideText, catalog.CardText)
+		if id == "" || request != typed && !slices.Contains(ids, request) {
+			return a.missingText(i18n.New("the guide has nothing on %.80q", "指南里没有 %.80q"), request, ids)
+		}
+		page := slicex.Find(pages, func(q catalog.Question) bool { return q.ID == id })
+		texts = append(texts, guideText(page, a.langArgument(typed)))
 	}
-	page := slicex.Find(pages, func(q catalog.Question) bool { return q.ID == id })
+	return a.printf("%s", strings.Join(texts, "\n"))
+}
+
+// questionPrefix begins the ID of every interview question.
+const questionPrefix = "q-"
+
+// guideRequests splits a list of IDs, and leaves a question in one piece. The IDs of the guide's own pages are
+// ordinary words, such as "stock" and "job", so only the ID of an interview question marks a list.
+func guideRequests(typed string, ids []string) []string {
+	words := strings.Fields(strings.ToLower(typed))
+	for _, word := range words {
+		if strings.HasPrefix(word, questionPrefix) {
+			return words
+		}
+		if !slices.Contains(ids, word) {
+			break
+		}
+	}
+	return []string{typed}
+}
+
+// guideText returns a page as Markdown. langArgument ends each of its commands.
+func guideText(page catalog.Question, langArgument string) string {
+	title := page.Title
+	if strings.HasPrefix(page.ID, questionPrefix) {
+		title += " `" + page.ID + "`"
+	}
 	var b strings.Builder
-	fmt.Fprintf(&b, "## %s\n\n%s\n\n", page.Title, page.Text)
+	fmt.Fprintf(&b, "## %s\n\n%s\n\n", title, page.Text)
 	for _, answer := range page.Answers {
-		fmt.Fprintf(&b, "- %s\n  %s%s\n", answer.Text, answerCommand(answer), a.langArgument(typed))
+		fmt.Fprintf(&b, "- %s\n  %s%s\n", answer.Text, answerCommand(answer), langArgument)
 	}
-	return a.printf("%s", b.String())
+	return b.String()
 }
 
 // answerCommand returns the command that follows an answer.

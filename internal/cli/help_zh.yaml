@@ -165,10 +165,12 @@ commands:
     short: 查看选型指南和面试题
     long: |-
       输出选型指南和全部面试题，每个答案都附有对应的演示。
-      后面跟上 lockstep search 给出的 ID，或者直接写问题，就只输出那一条。
+      每道题旁边都标着 ID，比如 q-payment。
+      后面跟上一个或多个 ID，或者直接写问题，就只输出对应的答案。
     example: |2-
         lockstep guide
         lockstep guide q-redlock
+        lockstep guide q-payment q-ttl
         lockstep guide 分布式锁怎么优化
         lockstep guide --matrix
   glossary:
