@@ -22,11 +22,10 @@ return 0`,
 var cardFunctions = map[string]string{
 	"with-lock.go": `func withLock(ctx context.Context, locks *redislock.Client, id string,
   work func(context.Context) error) error {
-  const ttl = 30 * time.Second
-  ctx, cancel := context.WithTimeout(ctx, ttl-5*time.Second)
+  ctx, cancel := context.WithTimeout(ctx, 25*time.Second)
   defer cancel()
   pause := redislock.LinearBackoff(100 * time.Millisecond)
-  lock, err := locks.Obtain(ctx, "lock:order:"+id, ttl,
+  lock, err := locks.Obtain(ctx, "lock:order:"+id, 30*time.Second,
     &redislock.Options{RetryStrategy: redislock.LimitRetry(pause, 30)})
   if err != nil {
     return err
@@ -38,29 +37,20 @@ var cardFunctions = map[string]string{
   }()
   return work(ctx)
 }`,
-	"zookeeper-loop.go": `func lock(conn *zk.Conn, dir string) (node string, err error) {
-  node, err = conn.Create(dir+"/lock-", nil,
-    zk.FlagEphemeralSequential, zk.WorldACL(zk.PermAll))
-  if err != nil {
-    return "", err
-  }
+	"zookeeper-loop.go": `func awaitTurn(conn *zk.Conn, dir, node string) error {
   for {
     queue, _, err := conn.Children(dir)
-    if err != nil {
-      return "", err
-    }
     slices.Sort(queue)
-    place := slices.Index(queue, path.Base(node))
-    if place < 0 {
-      return "", errors.New("our node is gone")
-    } else if place == 0 {
-      return node, nil
+    i := slices.Index(queue, path.Base(node))
+    if err != nil || i < 0 {
+      return cmp.Or(err, zk.ErrNoNode)
+    } else if i == 0 {
+      return nil
     }
-    _, _, changed, err := conn.GetW(dir + "/" + queue[place-1])
-    if err == nil {
-      <-changed
+    if _, _, gone, err := conn.GetW(dir + "/" + queue[i-1]); err == nil {
+      <-gone
     } else if err != zk.ErrNoNode {
-      return "", err
+      return err
     }
   }
 }`,

@@ -1,6 +1,7 @@
 package lessons
 
 import (
+	"cmp"
 	"errors"
 	"path"
 	"slices"
@@ -26,30 +27,21 @@ func TestCardFunctions_equalCompiledCode(t *testing.T) {
 	}
 }
 
-// lock is the code of the card code-zookeeper.
-func lock(conn *zk.Conn, dir string) (node string, err error) {
-	node, err = conn.Create(dir+"/lock-", nil,
-		zk.FlagEphemeralSequential, zk.WorldACL(zk.PermAll))
-	if err != nil {
-		return "", err
-	}
+// awaitTurn is the code of the card code-zookeeper.
+func awaitTurn(conn *zk.Conn, dir, node string) error {
 	for {
 		queue, _, err := conn.Children(dir)
-		if err != nil {
-			return "", err
-		}
 		slices.Sort(queue)
-		place := slices.Index(queue, path.Base(node))
-		if place < 0 {
-			return "", errors.New("our node is gone")
-		} else if place == 0 {
-			return node, nil
+		i := slices.Index(queue, path.Base(node))
+		if err != nil || i < 0 {
+			return cmp.Or(err, zk.ErrNoNode)
+		} else if i == 0 {
+			return nil
 		}
-		_, _, changed, err := conn.GetW(dir + "/" + queue[place-1])
-		if err == nil {
-			<-changed
+		if _, _, gone, err := conn.GetW(dir + "/" + queue[i-1]); err == nil {
+			<-gone
 		} else if err != zk.ErrNoNode {
-			return "", err
+			return err
 		}
 	}
 }
@@ -72,23 +64,25 @@ func TestCardFunctions_zookeeperLoop(t *testing.T) {
 	if _, err := a.Create("/job", nil, zk.FlagPersistent, zk.WorldACL(zk.PermAll)); err != nil {
 		t.Fatal(err)
 	}
-	held, err := lock(a, "/job")
-	if err != nil {
-		t.Fatal(err)
+	join := func(conn *zk.Conn) string {
+		node, err := conn.Create("/job/lock-", nil, zk.FlagEphemeralSequential, zk.WorldACL(zk.PermAll))
+		if err != nil {
+			t.Fatal(err)
+		}
+		return node
 	}
-	_, _, joined, err := a.ChildrenW("/job")
-	if err != nil {
+	held, waiting := join(a), join(b)
+	if err := awaitTurn(a, "/job", held); err != nil {
 		t.Fatal(err)
 	}
 	done := make(chan error, 1)
 	go func() {
-		_, err := lock(b, "/job")
+		err := awaitTurn(b, "/job", waiting)
 		if stillHeld, _, _ := b.Exists(held); stillHeld {
 			err = errors.New("B has the lock before A has released it")
 		}
 		done <- err
 	}()
-	<-joined
 	for range 20 { // round trips, in which a wrong B would get through
 		if _, _, err := a.Exists(held); err != nil {
 			t.Fatal(err)
@@ -99,5 +93,8 @@ func TestCardFunctions_zookeeperLoop(t *testing.T) {
 	}
 	if err := <-done; err != nil {
 		t.Error(err)
+	}
+	if err := awaitTurn(a, "/job", held); err == nil {
+		t.Error("A has the lock, although its node is gone")
 	}
 }

@@ -15,11 +15,10 @@ import (
 // withLock is the code of the interview card code-finally.
 func withLock(ctx context.Context, locks *redislock.Client, id string,
 	work func(context.Context) error) error {
-	const ttl = 30 * time.Second
-	ctx, cancel := context.WithTimeout(ctx, ttl-5*time.Second)
+	ctx, cancel := context.WithTimeout(ctx, 25*time.Second)
 	defer cancel()
 	pause := redislock.LinearBackoff(100 * time.Millisecond)
-	lock, err := locks.Obtain(ctx, "lock:order:"+id, ttl,
+	lock, err := locks.Obtain(ctx, "lock:order:"+id, 30*time.Second,
 		&redislock.Options{RetryStrategy: redislock.LimitRetry(pause, 30)})
 	if err != nil {
 		return err
