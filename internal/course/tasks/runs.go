@@ -39,9 +39,32 @@ func stopped(r *runner.Result, step int) *catalog.Recording {
 	header.End = r.Trace.At(step).At
 	var events []trace.Event
 	for i := 1; i <= step; i++ {
-		events = append(events, *r.Trace.Event(i))
+		e := *r.Trace.Event(i)
+		// The recorder notes a lost copy at the step that sent it, although the loss comes later.
+		e.Missed = slicex.Filter(e.Missed, func(m trace.Missed) bool { return m.Due <= header.End })
+		events = append(events, e)
 	}
-	return &catalog.Recording{Trace: trace.New(header, events, nil), Focus: catalog.Focus{Rows: []string{}}}
+	return &catalog.Recording{
+		Trace: trace.New(header, events, nil),
+		Focus: catalog.Focus{Rows: []string{}, Stopped: true},
+	}
+}
+
+// shareAxis draws the runs' ends on one axis, on which time runs evenly, so that a reader can compare them.
+func shareAxis(runs []catalog.TaskRun) {
+	const tick = 5 * time.Second
+	var end time.Duration
+	for _, r := range runs {
+		end = max(end, time.Duration(r.Whole.Trace.Header().End))
+	}
+	var axis []catalog.AxisPoint
+	for at := time.Duration(0); at < end; at += tick {
+		axis = append(axis, catalog.AxisPoint{At: float64(at.Milliseconds()), Share: at.Seconds() / end.Seconds()})
+	}
+	axis = append(axis, catalog.AxisPoint{At: float64(end.Milliseconds()), Share: 1})
+	for _, r := range runs {
+		r.Whole.Focus.Axis, r.Whole.Focus.Rows = axis, []string{}
+	}
 }
 
 // markedStep returns the step of a mark, or 0 if the run lacks it.

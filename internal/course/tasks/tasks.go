@@ -97,6 +97,7 @@ func Draw(ctx context.Context, id string, seed uint64) (*catalog.Task, error) {
 			Why: rules[id].predict(durations(d)).why,
 		})
 	}
+	shareAxis(out.Runs)
 	return out, nil
 }
 

@@ -11,8 +11,9 @@ var (
 	ownTaskTitle   = i18n.New("Predict a run", "预测运行结果")
 	caseTitle      = i18n.New("Choose a lock", "选型")
 
-	exampleText = i18n.New("Time runs to the right, and each client has a row. What happens in this run?",
-		"时间从左往右，每个客户端占一行。这次运行发生了什么？")
+	exampleText = i18n.New("Time runs to the right. The thick line is the lock, in the row of its real owner. "+
+		"A bar means that a client believes it has the lock. What happens in this run?",
+		"时间从左往右。粗线是锁，画在真正的持有者那一行；横条表示客户端以为自己持有锁。这次运行发生了什么？")
 	exampleAnswer = i18n.New("A holds the lock for 3 s. B tries every second, and gets it after A's release.",
 		"A 持锁 3 s。B 每秒试一次，在 A 释放之后拿到锁。")
 )

@@ -16,6 +16,8 @@ type Focus struct {
 	// Axis fixes the time axis, so that it stays while a dial changes the run. Its axis points ascend from
 	// time 0 and share 0 to share 1, and time runs evenly between them. Nil fits the axis to the run.
 	Axis []AxisPoint
+	// Stopped means that the reader is to predict the rest of the run. Pictures then leave out how long a lease lasts.
+	Stopped bool
 }
 
 // AxisPoint is a point of a fixed axis.

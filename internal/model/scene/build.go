@@ -33,7 +33,6 @@ func OfRecording(rec *catalog.Recording, tl *timeline.Timeline, keep ...int) (*R
 		Rules:     rulesOf(rec),
 		Waits:     waitsOf(x, past),
 		Crowd:     crowdOf(x),
-		Gauges:    gaugesOf(x, rec.Focus.Axis != nil && about.isLease()),
 		Rows:      rowsOf(x, about, rec.Focus.Rows),
 		Paths:     pathsOf(x, flights),
 		Ghosts:    ghostsOf(x),
@@ -48,6 +47,9 @@ func OfRecording(rec *catalog.Recording, tl *timeline.Timeline, keep ...int) (*R
 		Axis:      rec.Focus.Axis,
 		history:   past,
 		topic:     about,
+	}
+	if !rec.Focus.Stopped {
+		r.Gauges = gaugesOf(x, rec.Focus.Axis != nil && about.isLease())
 	}
 	r.Violations, r.Broken = violationsOf(x)
 	r.Keys, r.Contents = contentsOf(x)
@@ -85,6 +87,9 @@ func OfRecording(rec *catalog.Recording, tl *timeline.Timeline, keep ...int) (*R
 			lane.Owns = ownsOf(x, lines, i)
 		} else {
 			lane.Holds = holdsOf(x, lines, i)
+		}
+		if rec.Focus.Stopped {
+			lane.Until = nil
 		}
 		lane.Transaction = sql.open[i]
 		lane.Tags = sql.tags[i]

@@ -6,6 +6,7 @@ import (
 	"html/template"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
@@ -42,6 +43,7 @@ type view struct {
 	Heading     string // plain text
 	Text        string // Markdown
 	Code        []catalog.CodeLine
+	Columns     bool // the code continues in a second column
 	Figure      template.HTML
 	Answer      string              // plain text; only among the results
 	Locks       []agenda.CaseResult // only among the results
@@ -75,7 +77,7 @@ type interviewPages struct {
 }
 
 // The size of a picture below a task's story, on a slide of 1600 by 900 pixels.
-var taskSize = picture.Options{Width: 1472, Height: 470, Type: 22, Legend: true, Brief: true}
+var taskSize = picture.Options{Width: 1472, Height: 530, Type: 23, Ahead: 0.14, Legend: true, Bare: true}
 
 func (p *interviewPages) add(t *agenda.Topic) error {
 	g := guideTopic{Topic: t, Number: len(p.guide) + 1, First: len(p.candidate) + 1}
@@ -91,7 +93,7 @@ func (p *interviewPages) add(t *agenda.Topic) error {
 		opening.Kind = "example"
 		opening.Figure, err = p.figure(t.Example, taskSize)
 	case t.Code != nil:
-		opening.Kind, opening.Part = "code", part
+		opening.Kind, opening.Part, opening.Columns = "code", part, needsColumns(t.Code)
 	case t.Case != nil:
 		opening.Kind = "case"
 	}
@@ -112,6 +114,13 @@ func (p *interviewPages) add(t *agenda.Topic) error {
 	g.Last = len(p.candidate)
 	p.guide = append(p.guide, g)
 	return err
+}
+
+// needsColumns reports whether code is tall and narrow, so that two columns allow larger type than one.
+func needsColumns(code []catalog.CodeLine) bool {
+	const tall, narrow, mostWrapped = 22, 46, 2 // lines, characters, lines
+	wrapped := slicex.Count(code, func(l catalog.CodeLine) bool { return len(l.Text) > narrow })
+	return len(code) > tall && wrapped <= mostWrapped
 }
 
 func (p *interviewPages) addRuns(t *catalog.Task, part string) error {

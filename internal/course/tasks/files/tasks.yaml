@@ -11,7 +11,7 @@
   story:
     - A locks at 0 s with a TTL of $ttl, and works for $work, whatever happens. B keeps trying from 1 s, and then works for $hold. C keeps trying from 7 s. B and C use a TTL of 60 s.
     - A 在 0 s 加锁，TTL 是 $ttl，任务要执行 $work，中途不会停。B 从 1 s 起不断重试，拿到锁后执行 $hold。C 从 7 s 起不断重试。B 和 C 的 TTL 都是 60 s。
-  ask: ["When does C get the lock? Round to a second.", C 在第几秒拿到锁？四舍五入到秒。]
+  ask: ["When does C get the lock, to the nearest second?", C 在第几秒拿到锁（四舍五入）？]
   difference:
     - If A finishes within its TTL, its `DEL` removes its own key. If it finishes later, the key is B's by then, and `DEL` removes it all the same.
     - A 在 TTL 之内做完，`DEL` 删的是自己的 key。做完时已经超过 TTL，key 就是 B 的了，`DEL` 照删不误。
@@ -101,7 +101,7 @@
   story:
     - A locks at 0 s with a TTL of $ttl. Unless it is cancelled, its work ends at $work. At $from, A's whole process freezes for $pause. B keeps trying from 1 s.
     - A 在 0 s 加锁，TTL 是 $ttl。只要不被取消，任务就在 $work 结束。到 $from 时，A 的整个进程停顿 $pause。B 从 1 s 起不断重试。
-  ask: ["When does B get the lock? Round to a second.", B 在第几秒拿到锁？四舍五入到秒。]
+  ask: ["When does B get the lock, to the nearest second?", B 在第几秒拿到锁（四舍五入）？]
   difference:
     - The watchdog freezes with the work, so the key expires one TTL after the last renewal. A run breaks if A is still frozen then.
     - 看门狗和任务一起停顿，所以 key 在最后一次续期之后再过一个 TTL 就过期。那时 A 还没恢复，就会出错。
@@ -161,7 +161,7 @@
   story:
     - A locks at 0 s, and works for $work. B joins the queue at 1 s, and waits at most $patience; with the lock, it would work for $hold. C joins at 2 s, and never gives up.
     - A 在 0 s 加锁，执行 $work。B 在 1 s 排队，最多等 $patience，拿到锁就执行 $hold。C 在 2 s 排队，会一直等。
-  ask: ["When does C get the lock? Round to a second.", C 在第几秒拿到锁？四舍五入到秒。]
+  ask: ["When does C get the lock, to the nearest second?", C 在第几秒拿到锁（四舍五入）？]
   difference:
     - C enters as soon as B's node goes. That is right if B had the lock, and wrong if B gave up while A still holds it.
     - B 的节点一消失，C 就认为轮到了自己。B 是持锁做完才走的，这没有问题；B 是等不及放弃的，A 还持有锁，就会出错。
