@@ -67,7 +67,7 @@ func TestPath_enterLeadsThroughTheCourse(t *testing.T) {
 	if attacks != len(lessons.Path())-1 || screens > 175 {
 		t.Errorf("%d lessons have an attack, and the course has %d screens", attacks, screens)
 	}
-	screentest.WantSeen(t, a, "finished the course", "▸ Try an interview", "More comparisons")
+	screentest.WantSeen(t, a, "finished the course", "▸ Practise for an interview", "More comparisons")
 	if got := scoreOf(a, lessons.Path()...); got != (score{}) {
 		t.Errorf("enter alone earns %+v", got)
 	}

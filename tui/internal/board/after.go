@@ -27,7 +27,7 @@ func openAfter(app *screen.App) {
 	}
 	app.Push(newMenu(app, head, func() (all []entry) {
 		if len(app.Library.Cards(app.Lang)) > 0 {
-			all = append(all, entry{text: i18n.New("Try an interview", "来一场模拟面试"), open: func() { interview.Open(app) }})
+			all = append(all, entry{text: i18n.New("Practise for an interview", "练一练面试题"), open: func() { interview.Open(app) }})
 		}
 		return append(all, furtherEntries(app, catalog.FinaleID, app.Library.Path())...)
 	}))

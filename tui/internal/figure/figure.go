@@ -36,6 +36,8 @@ type Options struct {
 	// steps up to Until over the whole width. It saves the row of times, and that of the ruler.
 	Bare  bool
 	Until int
+	// Entire fits all steps into the width. Otherwise those after the story's end run over the edge.
+	Entire bool
 	// Alike, if not nil, is another variant whose columns the figure shares up to their first
 	// difference, provided that leaves enough room for the rest.
 	Alike *Figure
@@ -113,6 +115,8 @@ func newFigure(l *layout.Figure, o Options) *Figure {
 	f.scale = layout.ScaleOf(f.run)
 	if o.Bare {
 		f.scale = layout.ScaleUpTo(f.run, o.Until)
+	} else if o.Entire {
+		f.scale.StoryEnd = f.scale.Last
 	}
 	f.rows = rowsOf(l, f.signs, o)
 	f.left = f.margin() + f.nameLanes() + 2

@@ -29,7 +29,7 @@ func TestAnswer_opensVariantAndPractice(t *testing.T) {
 		t.Errorf("opened %+v, want %+v", got, want)
 	}
 	screentest.Press(a, "j", "enter")
-	screentest.WantSeen(t, a, "▸ Mock interview")
+	screentest.WantSeen(t, a, "▸ All questions")
 	screentest.Press(a, "q")
 	screentest.WantSeen(t, a, "▸ Practise")
 }

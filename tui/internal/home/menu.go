@@ -28,12 +28,7 @@ type menuItem struct {
 func (s *Screen) offeredMenu() (menu []menuItem) {
 	app := s.app
 	if n := len(app.Library.Cards(app.Lang)); n > 0 {
-		menu = append(menu, menuItem{
-			key: "i", name: i18n.New("Interview", "面试"), note: i18n.Sprintf("%d questions", "%d 道题", n),
-			about: i18n.New("A mock interview of twenty minutes, or one question at a time. Answer aloud, then compare with a model answer.",
-				"二十分钟的模拟面试，也可以逐题练习。先自己说，再对照参考回答。"),
-			help: i18n.New("practise for an interview", "面试练习"), open: func() { interview.Open(app) },
-		})
+		menu = append(menu, s.interviewItem(n))
 	}
 	if n := len(door.Exercises(app)); n > 0 {
 		menu = append(menu, menuItem{
@@ -75,6 +70,23 @@ func (s *Screen) offeredMenu() (menu []menuItem) {
 		})
 	}
 	return menu
+}
+
+// interviewItem describes both uses, or only the questions if the library has nothing else.
+func (s *Screen) interviewItem(questions int) menuItem {
+	item := menuItem{
+		key: "i", name: i18n.New("Interview", "面试"), note: i18n.Sprintf("%d questions", "%d 道题", questions),
+		about: i18n.New("One question at a time. Answer aloud, then compare with a model answer.",
+			"逐题练习。先自己说，再对照参考回答。"),
+		help: i18n.New("practise for an interview", "面试练习"), open: func() { interview.Open(s.app) },
+	}
+	if len(s.app.Library.Tasks()) > 0 {
+		item.note = i18n.New("practise or ask", "练习或面试别人")
+		item.about = i18n.Sprintf("Practise: predict runs of real code, or study %d questions. Or get the pages to interview somebody.",
+			"自己练习：预测真实代码的运行结果，或自学 %d 道题。也可以生成材料，用来面试别人。", questions)
+		item.help = i18n.New("practise, or interview somebody", "面试练习，或面试别人")
+	}
+	return item
 }
 
 func (s *Screen) allLessons() menuItem {

@@ -15,12 +15,7 @@ import (
 func (r *round) Draw(area cells.Area) {
 	lang := r.app.Lang
 	position, short := drill.QuestionOf.Format(lang, r.at+1, len(r.turns)), drill.CountOf.Format(lang, r.at+1, len(r.turns))
-	if !r.isMock() {
-		r.sheet().draw(area, title, position, short)
-		return
-	}
-	clock := r.app.Theme.Sign.Separator + drill.Clock.Format(lang, r.minutes(), drill.MockMinutes)
-	r.sheet().draw(area, drill.MockTitle, position+clock, short+clock, short)
+	r.sheet().draw(area, title, position, short)
 }
 
 // sheet lays out the question, the current part of the card, and the earlier parts that fit.
@@ -99,7 +94,7 @@ func (r *round) addAsked(s *sheet, f catalog.FollowUp, asked int) {
 func (r *round) addCode(s *sheet) {
 	s.end(r.index(code, 0))
 	s.prose(nil, r.card().Code)
-	s.items[len(s.items)-1].to = len(s.lines)
+	s.extend()
 }
 
 // The first column of the numbers that score a card, and the cells of each.

@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"strings"
 	"testing"
-	"time"
 
 	tea "github.com/charmbracelet/bubbletea"
 
@@ -20,19 +19,17 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
 
-// start opens the menu. Its clock stands still, and its mock interview draws the cards in order.
+// start opens the menu of a library that has only cards.
 func start(keys ...string) *screen.App {
 	a := screentest.NewApp(&screentest.Course{}, 80, 24)
 	a.Open = func(catalog.Link) {}
 	Open(a)
-	m := a.Top().(*menu)
-	m.now, m.random = func() time.Time { return time.Unix(0, 0) }, func(int) int { return 0 }
 	screentest.Press(a, keys...)
 	return a
 }
 
-// shortMock begins a mock interview, and cuts it down to Q1 and Q5.
-func shortMock() *screen.App {
+// shortRound begins with all cards, and cuts the round down to Q1 and Q5.
+func shortRound() *screen.App {
 	a := start("enter")
 	r := a.Top().(*round)
 	r.turns = append(r.turns[:1], r.turns[4])
@@ -64,18 +61,18 @@ func wantRest(t *testing.T, a *screen.App, want string) {
 }
 
 func TestDraw_golden(t *testing.T) {
-	a := shortMock()
+	a := shortRound()
 	golden.Check(t, "testdata/question.golden", screentest.Gallery(a))
 	screentest.Press(a, "enter", "2", "enter")
 	golden.Check(t, "testdata/card.golden", screentest.Gallery(a))
-	screentest.Press(a, "tab", "tab")
+	screentest.Press(a, "tab", "tab", "tab")
 	golden.Check(t, "testdata/result.golden", screentest.Gallery(a))
 	screentest.Press(a, "esc")
 	golden.Check(t, "testdata/menu.golden", screentest.Gallery(a))
 }
 
 func TestWeakCard_returnsUntilAnsweredWell(t *testing.T) {
-	a := start("j", "enter")
+	a := start("enter")
 	answer(a, 4)
 	answer(a, 0)
 	screentest.WantSeen(t, a, "will come back")
@@ -99,30 +96,28 @@ func TestWeakCard_fromReleasedProgram(t *testing.T) {
 	a := start()
 	a.Progress.SetCard("Q6", progress.CardResult{Practised: true, Again: true})
 	screentest.WantSeen(t, a, "0 of 8 answered well")
-	screentest.Press(a, "j", "j", "enter")
+	screentest.Press(a, "j", "enter")
 	wantRest(t, a, "Q6")
 }
 
 func TestSkip_recordsNothing(t *testing.T) {
-	if a := start("j", "enter", "tab"); a.Progress.Card("Q1") != (progress.CardResult{}) || len(a.Top().(*round).turns) != 8 {
+	if a := start("enter", "tab"); a.Progress.Card("Q1") != (progress.CardResult{}) || len(a.Top().(*round).turns) != 8 {
 		t.Errorf("stored %+v:\n%s", a.Progress.Card("Q1"), screentest.Seen(a))
 	}
 }
 
-func TestMock_clockResultAndSecondTry(t *testing.T) {
-	a := shortMock()
-	a.Top().(*round).menu.now = func() time.Time { return time.Unix(200, 0) }
-	screentest.WantSeen(t, a, "Mock interview", "question 1 of 2", "3 of 20 min")
+func TestResult_opensRunOfWeakCard(t *testing.T) {
+	a := shortRound()
 	answer(a, 3)
+	answer(a, 1)
 	answer(a, 1)
 	screentest.WantSeen(t, a, "1 of 2 questions well", "Q5", "1 of 4", "redis/02")
 	var opened catalog.Link
 	a.Open = func(l catalog.Link) { opened = l }
-	screentest.Press(a, " ", "enter")
+	screentest.Press(a, " ")
 	if opened.At != "a-wakes" {
 		t.Errorf("space opened %+v", opened)
 	}
-	wantRest(t, a, "Q5")
 }
 
 func TestCard_hidesEachAnswerUntilEnter(t *testing.T) {
@@ -178,7 +173,7 @@ func TestKeys_choiceComesIntoView(t *testing.T) {
 }
 
 func TestEnter_showsEverythingAndEnds(t *testing.T) {
-	a := start("j", "enter")
+	a := start("enter")
 	screentest.Resize(a, 40, 12)
 	r := a.Top().(*round)
 	r.menu.cards[0].Answer = strings.Repeat("word ", 70) + "middle " + strings.Repeat("word ", 70) + "last"

@@ -42,16 +42,28 @@ func (r *round) declareKeys() []screen.Key {
 				Do:  func() { r.at, r.scroll = r.at-1, 0 },
 				Off: screen.OffIf(func() bool { return r.at == 0 }, firstCard),
 			},
-			{
-				Names: []string{"esc", "q"}, Help: i18n.New("end the practice", "结束练习"),
-				Do:    r.app.Pop,
-				Hints: []screen.Hint{{Rank: 50, Text: i18n.New("end", "结束")}},
-			},
+			endKey(r.app),
 		},
 		r.scoreKeys(),
 		moves,
 		r.app.GlobalKeys(nil),
 	)
+}
+
+func endKey(app *screen.App) screen.Key {
+	return screen.Key{
+		Names: []string{"esc", "q"}, Help: i18n.New("end the practice", "结束练习"),
+		Do:    app.Pop,
+		Hints: []screen.Hint{{Rank: 50, Text: i18n.New("end", "结束")}},
+	}
+}
+
+// scrollKeys returns the keys that scroll a sheet. The footer mentions them if the sheet is too tall.
+func scrollKeys(scrollBy func(int), current func() *sheet) []screen.Key {
+	keys := screen.LineKeys(i18n.New("scroll", "滚动"), scrollBy)
+	keys[0].Hints[0].Rank = 15
+	keys[0].Hints[0].When = func() bool { return current().scrolled(screen.Far) > 0 }
+	return append(keys, screen.EndKeys(scrollBy)...)
 }
 
 // scoreKeys returns a key for each number of points. All cards have equally many.

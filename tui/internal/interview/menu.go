@@ -1,13 +1,11 @@
-// Package interview holds the screens for interview practice: a menu, the cards of a mock
-// interview or of a deck, and the result. The learner compares and scores, and package drill
-// decides which cards are asked.
+// Package interview holds the screens behind the key i: practice with tasks, whose runs mark the learner's
+// predictions; self-study of the cards, which package drill orders; and the way to interview somebody.
 package interview
 
 import (
 	"math/rand/v2"
 	"slices"
 	"strconv"
-	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
@@ -18,41 +16,41 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 )
 
-// menuWidth keeps a deck's count near its name, in cells.
+// menuWidth keeps an entry's count near its name, in cells.
 const menuWidth = 60
 
 type menu struct {
 	app    *screen.App
 	keys   []screen.Key
 	cards  []catalog.Card // in the current language
-	chosen int            // the index of a deck
-	now    func() time.Time
-	random func(n int) int
+	chosen int            // the index of an entry
+	seed   func() uint64  // of a round of tasks
 }
 
-// The first entries of the menu.
-const (
-	mockDeck = iota
-	allDeck
-	weakDeck
-)
+// entry is a line of the menu.
+type entry struct {
+	group        i18n.Text // its heading; may be empty
+	name, remark string
+	about        i18n.Text // may be empty
+	open         func()
+}
 
 // deck is a selection of cards.
 type deck struct {
-	group i18n.Text // its heading in the menu; may be empty
+	group i18n.Text // its heading in the menu
 	name  string
 	cards []int // indexes into menu.cards
 }
 
-// Open pushes the menu of decks. It does nothing and returns false if the library has
+// Open pushes the menu. It does nothing and returns false if the library has
 // no cards.
 func Open(app *screen.App) bool {
-	m := &menu{app: app, now: time.Now, random: rand.IntN}
+	m := &menu{app: app, seed: rand.Uint64}
 	m.Translate()
 	if len(m.cards) == 0 {
 		return false
 	}
-	begin := screen.OpenKey(i18n.New("practise these questions", "练习这组题目"), m.begin)
+	begin := screen.OpenKey(i18n.New("begin with the chosen entry", "开始所选的一项"), m.begin)
 	begin.Hints[0].Text = i18n.New("begin", "开始")
 	m.keys = app.MenuKeys(m.move, app.TextRows, begin, screen.BackKey(app.Pop, "esc", "q", "left", "h"))
 	app.Push(m)
@@ -88,19 +86,37 @@ func (m *menu) having(state drill.Mastery, cards []int) []int {
 	return slicex.Filter(cards, func(card int) bool { return m.state(card) == state })
 }
 
-func (m *menu) decks() []deck {
+func (m *menu) entries() (all []entry) {
+	lang := m.app.Lang
+	if tasks := m.app.Library.Tasks(); len(tasks) > 0 {
+		right := slicex.Count(tasks, func(id string) bool { return m.app.Progress.Card(drill.TaskID(id)).Practised })
+		all = append(all, entry{
+			name: drill.PredictTitle.In(lang), remark: drill.TasksRightOf.Format(lang, right, len(tasks)),
+			about: drill.PredictAbout, open: func() { openPractice(m.app, m.seed) },
+		})
+	}
+	if m.app.Interviewer != nil {
+		all = append(all, entry{name: drill.InterviewSomebody.In(lang), about: hostAbout, open: func() { openHost(m.app) }})
+	}
+	return append(all, m.deckEntries()...)
+}
+
+func (m *menu) deckEntries() []entry {
 	var all, subjects, levels []deck
 	for i := range m.cards {
-		all = addCard(all, i18n.Text{}, drill.AllQuestions.In(m.app.Lang), i)
+		all = addCard(all, drill.SelfStudy, drill.AllQuestions.In(m.app.Lang), i)
 		subjects = addCard(subjects, bySubject, m.cards[i].Subject, i)
 		levels = addCard(levels, byLevel, m.cards[i].Level, i)
 	}
-	first := []deck{
-		mockDeck: {name: drill.MockTitle.In(m.app.Lang)},
-		allDeck:  all[0],
-		weakDeck: {name: drill.ToSeeAgain.In(m.app.Lang), cards: m.having(drill.Weak, all[0].cards)},
+	var entries []entry
+	for _, d := range slices.Concat(all, subjects, levels) {
+		entries = append(entries, entry{group: d.group, name: d.name, remark: m.count(d), open: func() { m.study(d.cards) }})
 	}
-	return slices.Concat(first, subjects, levels)
+	weak := m.having(drill.Weak, all[0].cards)
+	return slices.Insert(entries, 1, entry{
+		group: drill.SelfStudy, name: drill.ToSeeAgain.In(m.app.Lang), remark: strconv.Itoa(len(weak)),
+		open: func() { m.study(weak) },
+	})
 }
 
 // addCard adds a card to the named deck, which it creates if needed.
@@ -113,22 +129,19 @@ func addCard(decks []deck, group i18n.Text, name string, card int) []deck {
 	return decks
 }
 
-func (m *menu) move(by int) { m.chosen = max(0, min(m.chosen+by, len(m.decks())-1)) }
+func (m *menu) move(by int) { m.chosen = max(0, min(m.chosen+by, len(m.entries())-1)) }
 
-func (m *menu) begin() {
-	switch d := m.decks()[m.chosen]; {
-	case m.chosen == mockDeck:
-		r := newRound(m, drill.Mock(m.cards, m.state, m.random))
-		r.began = m.now()
-		m.app.Push(r)
-	case len(d.cards) == 0:
+func (m *menu) begin() { m.entries()[m.chosen].open() }
+
+func (m *menu) study(cards []int) {
+	if len(cards) == 0 {
 		m.app.Notice = noneAgain.In(m.app.Lang)
-	default:
-		m.app.Push(newRound(m, drill.Order(d.cards, m.state)))
+		return
 	}
+	m.app.Push(newRound(m, drill.Order(cards, m.state)))
 }
 
-// Mouse chooses a deck. A click on the chosen one begins it.
+// Mouse chooses an entry. A click on the chosen one begins it.
 func (m *menu) Mouse(_, y, wheel int) {
 	switch i := m.sheet().itemAt(y); {
 	case wheel != 0:
@@ -140,33 +153,33 @@ func (m *menu) Mouse(_, y, wheel int) {
 	}
 }
 
-func (m *menu) Draw(area cells.Area) { m.sheet().draw(area, title) }
+func (m *menu) Draw(area cells.Area) { m.sheet().draw(area, menuTitle) }
+
+func (m *menu) width() int { return min(m.app.TextWidth(), menuWidth) }
 
 func (m *menu) sheet() *sheet {
-	s := &sheet{app: m.app, width: min(m.app.TextWidth(), menuWidth), chosen: m.chosen}
-	s.blank()
+	s := &sheet{app: m.app, width: m.width(), chosen: m.chosen}
 	var group i18n.Text
-	for i, d := range m.decks() {
-		if d.group != group {
-			group = d.group
+	for i, e := range m.entries() {
+		if e.group != group || group.IsZero() {
 			s.blank()
+		}
+		if e.group != group {
+			group = e.group
 			s.text(group.In(m.app.Lang), looks.Title)
 		}
-		s.item(i, cells.Span{}, d.name, m.count(i, d, s.width))
+		s.item(i, cells.Span{}, e.name, e.remark)
+		if !e.about.IsZero() {
+			s.aside(e.about.In(m.app.Lang))
+		}
 	}
 	return s
 }
 
 // count says how far the learner is with a deck.
-func (m *menu) count(entry int, d deck, width int) string {
-	switch entry {
-	case mockDeck:
-		return drill.MockLength.In(m.app.Lang)
-	case weakDeck:
-		return strconv.Itoa(len(d.cards))
-	}
+func (m *menu) count(d deck) string {
 	practised := len(m.having(drill.Practised, d.cards))
-	if width < menuWidth {
+	if m.width() < menuWidth {
 		return drill.CountOf.Format(m.app.Lang, practised, len(d.cards))
 	}
 	return drill.PractisedOf.Format(m.app.Lang, practised, len(d.cards))

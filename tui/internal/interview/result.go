@@ -21,7 +21,6 @@ type result struct {
 	scored, well int     // numbers of different cards
 	again        []*turn // the last attempt at each card that was weak or not scored
 	chosen       int     // an index into again
-	took         int     // minutes, in a mock interview
 }
 
 func newResult(r *round) *result {
@@ -37,9 +36,6 @@ func newResult(r *round) *result {
 	e.again = slicex.Filter(last, func(t *turn) bool { return !t.scored || r.isWeak(t) })
 	e.scored = slicex.Count(last, func(t *turn) bool { return t.scored })
 	e.well = len(last) - len(e.again)
-	if r.isMock() {
-		e.took = r.minutes()
-	}
 	e.keys = e.declareKeys()
 	return e
 }
@@ -62,13 +58,9 @@ func (e *result) declareKeys() []screen.Key {
 	if len(e.again) == 0 {
 		return append([]screen.Key{enter, back}, e.app.GlobalKeys(nil)...)
 	}
-	if e.round.isMock() { // in practice, they have returned already
-		enter.Help, enter.Do = i18n.New("try these questions again", "把这些题再练一遍"), e.tryAgain
-		enter.Hints[0].Text = i18n.New("try again", "再练一遍")
-	}
 	open := screen.Key{
 		Names: []string{" "}, Help: i18n.New("open the run that shows the answer", "打开演示答案的运行记录"),
-		Do: e.open, Hints: []screen.Hint{{Rank: 15, Text: i18n.New("see the lesson", "看课程")}},
+		Do: e.open, Hints: []screen.Hint{{Rank: 15, Text: seeLesson}},
 	}
 	moves := slicex.Map(screen.LineKeys(txt.HintChoose, e.move), func(k screen.Key) screen.Key { return k.Ranked(40) })
 	return slices.Concat([]screen.Key{enter, open, back}, moves, e.app.GlobalKeys(nil))
@@ -77,11 +69,6 @@ func (e *result) declareKeys() []screen.Key {
 func (e *result) move(by int) { e.chosen = max(0, min(e.chosen+by, len(e.again)-1)) }
 
 func (e *result) open() { e.app.Open(runOf(&e.round.menu.cards[e.again[e.chosen].card])) }
-
-func (e *result) tryAgain() {
-	e.app.Pop()
-	e.app.Push(newRound(e.round.menu, cardsOf(e.again)))
-}
 
 // Mouse opens the run of the card that is clicked.
 func (e *result) Mouse(_, y, wheel int) {
@@ -93,13 +80,7 @@ func (e *result) Mouse(_, y, wheel int) {
 	}
 }
 
-func (e *result) Draw(area cells.Area) {
-	if e.round.isMock() {
-		e.sheet().draw(area, drill.MockTitle, drill.Clock.Format(e.app.Lang, e.took, drill.MockMinutes))
-		return
-	}
-	e.sheet().draw(area, title)
-}
+func (e *result) Draw(area cells.Area) { e.sheet().draw(area, title) }
 
 func (e *result) sheet() *sheet {
 	s, lang := &sheet{app: e.app, width: e.app.TextWidth(), chosen: e.chosen}, e.app.Lang

@@ -2,7 +2,6 @@ package interview
 
 import (
 	"slices"
-	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
@@ -11,15 +10,14 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 )
 
-// round is the screen that asks the cards of a deck or of a mock interview.
+// round is the screen that asks the cards of a deck.
 type round struct {
 	app    *screen.App
 	menu   *menu
 	keys   []screen.Key
 	turns  []*turn
-	at     int       // the index of the current turn
-	scroll int       // the lines scrolled within a passage that is taller than the screen
-	began  time.Time // zero unless this is a mock interview
+	at     int // the index of the current turn
+	scroll int // the lines scrolled within a passage that is taller than the screen
 }
 
 func newRound(m *menu, cards []int) *round {
@@ -28,8 +26,6 @@ func newRound(m *menu, cards []int) *round {
 	r.keys = r.declareKeys()
 	return r
 }
-
-func (r *round) isMock() bool { return !r.began.IsZero() }
 
 func (r *round) turn() *turn { return r.turns[r.at] }
 
@@ -117,7 +113,7 @@ func (r *round) openLink() {
 
 // next goes to the next question, or to the result after the last.
 func (r *round) next() {
-	if !r.isMock() && r.isWeak(r.turn()) {
+	if r.isWeak(r.turn()) {
 		r.askAgain()
 	}
 	if r.at+1 < len(r.turns) {
@@ -134,6 +130,3 @@ func (r *round) askAgain() {
 		r.app.Notice = drill.ComesBack.In(r.app.Lang)
 	}
 }
-
-// minutes returns how long a mock interview has lasted.
-func (r *round) minutes() int { return int(r.menu.now().Sub(r.began).Minutes()) }

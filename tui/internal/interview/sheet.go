@@ -63,7 +63,7 @@ func (s *sheet) item(id int, box cells.Span, text, remark string) {
 	s.end(id)
 	s.prose(cells.Line{{Text: sign, Look: looks.Accent | cells.Bold}, box}, text)
 	s.remark(remark)
-	s.items[len(s.items)-1].to = len(s.lines)
+	s.extend()
 }
 
 // end makes the lines since the last item the headings of a new, empty item.
@@ -79,14 +79,24 @@ func (s *sheet) end(id int) {
 func (s *sheet) detail(text, remark string) {
 	s.prose(cells.Line{{Text: "  "}}, text)
 	s.remark(remark)
-	s.items[len(s.items)-1].to = len(s.lines)
+	s.extend()
 }
 
 // note adds a quiet line to the last item.
 func (s *sheet) note(text string) {
 	s.lines = append(s.lines, cells.Line{{Text: "  " + s.app.Theme.Fit(text, s.width-2), Look: looks.Dim}})
-	s.items[len(s.items)-1].to = len(s.lines)
+	s.extend()
 }
+
+// aside adds a quiet paragraph to the last item.
+func (s *sheet) aside(text string) {
+	lines := cells.Wrap(cells.Line{{Text: text, Look: looks.Dim}}, s.width-2)
+	s.lines = append(s.lines, cells.Indent(lines, cells.Blank(2), cells.Blank(2))...)
+	s.extend()
+}
+
+// extend makes the last item reach to the last line.
+func (s *sheet) extend() { s.items[len(s.items)-1].to = len(s.lines) }
 
 // view returns the first visible line, and the number of the chosen item's lines below the screen.
 func (s *sheet) view() (top, below int) {
@@ -102,6 +112,14 @@ func (s *sheet) view() (top, below int) {
 func (s *sheet) below() int {
 	_, below := s.view()
 	return below
+}
+
+// scrolled returns the scroll after a move by some lines, within the chosen item.
+func (s *sheet) scrolled(by int) int {
+	unscrolled := *s
+	unscrolled.scroll = 0
+	most := unscrolled.below()
+	return max(0, min(min(s.scroll, most)+by, most))
 }
 
 // showsFrom reports whether the screen holds everything from an item to the end of the chosen one.

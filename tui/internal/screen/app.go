@@ -29,9 +29,10 @@ type App struct {
 	Stack
 	Context       context.Context // ends all background work
 	Library       *catalog.Content
-	Trainer       agenda.Trainer   // nil if the library has no workshops
-	Chapters      catalog.Chapters // in Lang
-	Progress      *progress.Store  // never nil; saved after every message
+	Trainer       agenda.Trainer     // nil if the library has no workshops
+	Interviewer   agenda.Interviewer // nil if the library cannot write an interview
+	Chapters      catalog.Chapters   // in Lang
+	Progress      *progress.Store    // never nil; saved after every message
 	Theme         *looks.Theme
 	Lang          i18n.Lang
 	Width, Height int // in cells; 0 until the terminal reports its size
@@ -58,9 +59,10 @@ func NewApp(lib catalog.Library, theme *looks.Theme, lang i18n.Lang) *App {
 		lang = i18n.English
 	}
 	trainer, _ := lib.(agenda.Trainer)
+	interviewer, _ := lib.(agenda.Interviewer)
 	return &App{
-		Context: context.Background(), Library: catalog.ContentOf(lib), Trainer: trainer, Chapters: lib.Chapters(lang),
-		Progress: progress.New(), Theme: theme, Lang: lang,
+		Context: context.Background(), Library: catalog.ContentOf(lib), Chapters: lib.Chapters(lang),
+		Trainer: trainer, Interviewer: interviewer, Progress: progress.New(), Theme: theme, Lang: lang,
 	}
 }
 
