@@ -28,8 +28,8 @@ var (
 	RunHarmless  = i18n.New("This run is harmless.", "这次运行没有问题。")
 	Difference   = i18n.New("Why only one run breaks", "为什么只有一次出错")
 	SeeLesson    = i18n.New("See the lesson", "看课程")
-	TasksResult  = i18n.New("You predicted both runs in %d of %d tasks.", "两次都预测对的有 %d 题，共 %d 题。")
-	NewRound     = i18n.New("Again, with new numbers", "换一组数字再来")
+	TasksResult  = i18n.New("You got both runs right in %d of %d tasks.", "两次都预测对的有 %d 题，共 %d 题。")
+	NewRound     = i18n.New("again, with new numbers", "换一组数字再来")
 
 	InterviewSomebody = i18n.New("Interview somebody", "面试别人")
 	SelfStudy         = i18n.New("Study the questions", "自学面试题")

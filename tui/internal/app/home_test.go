@@ -8,6 +8,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/extras/extended"
 	"github.com/lockstep-sim/lockstep/tui"
+	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
 
 func TestFrame_startScreenHasItsRun(t *testing.T) {
@@ -19,5 +20,16 @@ func TestFrame_startScreenHasItsRun(t *testing.T) {
 		if !strings.Contains(ansi.Strip(frame), want) {
 			t.Errorf("%q is not on the screen:\n%s", want, frame)
 		}
+	}
+}
+
+func TestInterview_fromStartScreen(t *testing.T) {
+	a := newcomer(t)
+	screentest.Resize(a, 120, 40)
+	screentest.WantSeen(t, a, "practise or ask")
+	screentest.Press(a, "i", "enter", "?")
+	screentest.WantSeen(t, a, "to 9: type the seconds", "This line is the lock")
+	if strings.Contains(screentest.Seen(a), "\n 1 ") {
+		t.Errorf("the help lists each digit:\n%s", screentest.Seen(a))
 	}
 }

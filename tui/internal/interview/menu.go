@@ -96,7 +96,9 @@ func (m *menu) entries() (all []entry) {
 		})
 	}
 	if m.app.Interviewer != nil {
-		all = append(all, entry{name: drill.InterviewSomebody.In(lang), about: hostAbout, open: func() { openHost(m.app) }})
+		all = append(all, entry{
+			name: drill.InterviewSomebody.In(lang), about: hostAbout, open: func() { openHost(m.app) },
+		})
 	}
 	return append(all, m.deckEntries()...)
 }
@@ -110,7 +112,9 @@ func (m *menu) deckEntries() []entry {
 	}
 	var entries []entry
 	for _, d := range slices.Concat(all, subjects, levels) {
-		entries = append(entries, entry{group: d.group, name: d.name, remark: m.count(d), open: func() { m.study(d.cards) }})
+		entries = append(entries, entry{
+			group: d.group, name: d.name, remark: m.count(d), open: func() { m.study(d.cards) },
+		})
 	}
 	weak := m.having(drill.Weak, all[0].cards)
 	return slices.Insert(entries, 1, entry{

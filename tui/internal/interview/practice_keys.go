@@ -80,11 +80,9 @@ func (p *practice) answerKeys() (keys []screen.Key) {
 	if clients == nil {
 		for n := range 10 {
 			digit := strconv.Itoa(n)
-			keys = append(keys, screen.Key{
-				Names: []string{digit}, Help: i18n.New("type the seconds", "输入秒数"),
-				Do: func() { p.typeDigit(digit) },
-			})
+			keys = append(keys, screen.Key{Names: []string{digit}, Do: func() { p.typeDigit(digit) }})
 		}
+		keys[0].Help = i18n.New("to 9: type the seconds", "到 9：输入秒数")
 		keys[0].Hints = []screen.Hint{{Rank: 5, Text: i18n.New("seconds", "秒数"), Keys: []string{"0-9"}}}
 		return append(keys, screen.Key{
 			Names: []string{"backspace"}, Help: i18n.New("delete a digit", "删除一位"), Do: p.deleteDigit,

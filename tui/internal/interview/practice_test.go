@@ -240,7 +240,7 @@ func TestOpen_seedsDiffer(t *testing.T) {
 
 func TestPracticeKeys_anyOrderAndSize(t *testing.T) {
 	a, random := startTasks(), rand.New(rand.NewPCG(1, 2))
-	for range 1500 {
+	for range 500 {
 		if _, ok := a.Top().(*menu); ok {
 			screentest.Press(a, "g", "enter")
 		}

@@ -3,7 +3,6 @@ package interview
 import (
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/drill"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
@@ -21,8 +20,7 @@ type tally struct {
 
 func newTally(p *practice) *tally {
 	t := &tally{app: p.app, round: p}
-	again := screen.Action(i18n.New("again, with new numbers", "换一组数字再来"), t.again, "enter")
-	own := []screen.Key{again, screen.BackKey(t.app.Pop, "esc", "q")}
+	own := []screen.Key{screen.Action(drill.NewRound, t.again, "enter"), screen.BackKey(t.app.Pop, "esc", "q")}
 	t.keys = slices.Concat(own, scrollKeys(t.scrollBy, t.sheet), t.app.GlobalKeys(nil))
 	return t
 }
@@ -52,7 +50,8 @@ func (t *tally) sheet() *sheet {
 		if a.marked {
 			mark = verdict(t.app, a.allRight())
 		}
-		s.lines = append(s.lines, cells.Line{mark, cells.Blank(markWidth - cells.Width(mark.Text)), {Text: a.Title.In(lang)}})
+		gap := cells.Blank(markWidth - cells.Width(mark.Text))
+		s.lines = append(s.lines, cells.Line{mark, gap, {Text: a.Title.In(lang)}})
 	}
 	s.extend()
 	return s

@@ -78,6 +78,9 @@ func (h help) keys(width int) []section {
 	lang := h.app.Lang
 	out := []section{h.subheading(i18n.New("Keys", "按键"))}
 	for _, k := range h.about.Keys() {
+		if k.Help.IsZero() {
+			continue
+		}
 		name := h.app.Theme.Fit(h.app.KeyLabels(k.Names), keyColumn-1)
 		text := cells.Line{{Text: k.Help.In(lang)}}
 		if reason := k.WhyOff(); !reason.IsZero() {

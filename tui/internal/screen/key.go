@@ -10,8 +10,8 @@ import (
 
 // Key declares a key once. Dispatch, the help and the footer all derive from it.
 type Key struct {
-	Names []string // as Bubble Tea names them; hints show the first
-	Help  i18n.Text
+	Names []string  // as Bubble Tea names them; hints show the first
+	Help  i18n.Text // empty if the help of another key covers this one
 	// First is the key's wording on the first page of the help. Most keys have none.
 	First i18n.Text
 	Do    func()
