@@ -60,7 +60,7 @@ func combine(sc *script.Scenario, variant string, offers []Offer) []draw {
 	return draws
 }
 
-// paramsOf returns the parameters that the file or the draw sets.
+// paramsOf returns all parameters of a run.
 func paramsOf(s runner.Settings) map[string]string {
 	params := map[string]string{}
 	maps.Copy(params, s.Scenario.ParamsOf(s.Scenario.Variant(cmp.Or(s.Variant, s.Scenario.Variants[0].Name.Text))))
@@ -71,9 +71,7 @@ func paramsOf(s runner.Settings) map[string]string {
 // differences returns the names of the parameters in which two draws differ, in order.
 func differences(a, b draw) []string {
 	ofA, ofB := paramsOf(a.Settings), paramsOf(b.Settings)
-	names := slices.Concat(slices.Collect(maps.Keys(ofA)), slices.Collect(maps.Keys(ofB)))
-	slices.Sort(names)
-	return slicex.Filter(slices.Compact(names), func(name string) bool { return ofA[name] != ofB[name] })
+	return slicex.Filter(slices.Sorted(maps.Keys(ofA)), func(name string) bool { return ofA[name] != ofB[name] })
 }
 
 // pair draws one that breaks, and a harmless one that differs from it in as few values as possible. It returns

@@ -117,16 +117,8 @@ func scriptLines(d draw) (lines []string) {
 
 // ownStory lists a draw's script and settings, and makes those lines bold that the first of the chosen draws lacks.
 func ownStory(d draw, chosen []draw) string {
-	linesOf := func(d draw) []string {
-		settings := paramsOf(d.Settings)
-		maps.DeleteFunc(settings, func(name, _ string) bool {
-			if name == "kind" { // a wrong lock is named after its mistake
-				return !slices.Contains(differences(chosen[0], chosen[len(chosen)-1]), name)
-			}
-			return !slices.ContainsFunc(script.Params(), func(p script.Param) bool { return p.Name == name })
-		})
-		return append(scriptLines(d), assignments(settings))
-	}
+	differing := differences(chosen[0], chosen[len(chosen)-1])
+	linesOf := func(d draw) []string { return append(scriptLines(d), assignments(settingsOf(d, differing))) }
 	var story strings.Builder
 	for _, line := range linesOf(d) {
 		switch {
@@ -138,6 +130,19 @@ func ownStory(d draw, chosen []draw) string {
 		}
 	}
 	return story.String()
+}
+
+// settingsOf returns those of the language's parameters that a reader needs: the TTL, those that the scenario changes,
+// and those in which two draws differ. Otherwise it leaves out the kind, because a wrong lock is named after its mistake.
+func settingsOf(d draw, differing []string) map[string]string {
+	params, settings := paramsOf(d.Settings), map[string]string{}
+	for _, p := range script.Params() {
+		changed := params[p.Name] != p.Default && p.Name != "kind"
+		if changed || p.Name == "ttl" || slices.Contains(differing, p.Name) {
+			settings[p.Name] = params[p.Name]
+		}
+	}
+	return settings
 }
 
 // assignments returns a text such as "pause=7s ttl=9s".

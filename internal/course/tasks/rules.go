@@ -88,8 +88,8 @@ func predictReply(v values) prediction {
 		return prediction{tie: true}
 	case try < expires:
 		return because("A", harmless,
-			"The key lasts until %s, so B is refused at %s.",
-			"key 到 %s 才过期，所以 B 在 %s 加锁失败。", expires, try)
+			"The key lasts until %s, so B is refused at %s. A does outlive its key, but nobody comes then.",
+			"key 到 %s 才过期，所以 B 在 %s 加锁失败。key 过期后 A 确实还在执行，只是那时没有人来。", expires, try)
 	case try < stops:
 		return because("A B", broken,
 			"The key expires at %s, but A counts from the OK, and works until %s. B gets the lock in between, at %s.",
@@ -133,8 +133,9 @@ func predictToken(v values) prediction {
 			bReads, aWrites, bWrites)
 	default:
 		return because("B", harmless,
-			"The key expires at %s, and B reads 1. B writes its higher token at %s, so the row refuses A's write at %s.",
-			"key 在 %s 过期，B 读到 1。B 在 %s 写入了更大的 token，所以 A 在 %s 的写入被拒绝。", bReads, bWrites, aWrites)
+			"A loses the lock at %s, and B reads 1. But B writes its higher token at %s, so the row refuses A's write at %s.",
+			"A 在 %s 丢了锁，B 读到 1。但 B 在 %s 写入了更大的 token，所以 A 在 %s 的写入被拒绝。",
+			bReads, bWrites, aWrites)
 	}
 }
 
