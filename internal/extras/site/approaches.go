@@ -62,16 +62,21 @@ func (d document) oneFile() (*oneFile, error) {
 	if err != nil {
 		return nil, err
 	}
-	var rows []listing.Row
-	for _, line := range listing.Parse(a.File, text).Lines {
-		rows = append(rows, listing.Row{Line: line})
-	}
 	f := &oneFile{
 		document: d, Title: words["lockTitle"].With(a.Name).In(d.Lang), Idea: a.Idea.In(d.Lang), File: a.File,
-		Code: template.HTML(page.JavaRows(rows)),
+		Code: highlighted(a.File, text),
 	}
 	if i+1 < len(all) {
 		f.Next = &d.Approaches()[i+1]
 	}
 	return f, nil
+}
+
+// highlighted returns source code in colour. The file's name tells the language.
+func highlighted(file, text string) template.HTML {
+	var rows []listing.Row
+	for _, line := range listing.Parse(file, text).Lines {
+		rows = append(rows, listing.Row{Line: line})
+	}
+	return template.HTML(page.JavaRows(rows))
 }

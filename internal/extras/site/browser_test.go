@@ -158,7 +158,8 @@ func visitLanguage(v visitor) {
 func visitAccessible(v visitor) {
 	for _, href := range []string{
 		Index, "index.zh.html#q=redlock", "guide.html#case", "matrix.html", "interview.html#q-mutex", "glossary.zh.html",
-		"score.html", "finale.html", "finale.zh.html", "lock-etcd.html", "exercises.zh.html", coursePath(lessons.Path()[0]) + "#ending=1",
+		"score.html", "finale.html", "finale.zh.html", "lock-etcd.html", "exercises.zh.html", "task-token.zh.html",
+		coursePath(lessons.Path()[0]) + "#ending=1",
 	} {
 		v.visit(href)
 		for width, dark := range map[int]bool{1440: false, 360: true} {

@@ -12,6 +12,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
+	"github.com/lockstep-sim/lockstep/internal/web/picture"
 )
 
 // documents name the pages that show no run, in the order of the top bar. Each has a
@@ -53,6 +54,17 @@ func (d document) render(ctx context.Context) ([]byte, error) {
 	css := page.BaseStyle() + page.Styles(assets, "css/frame.css", "css/index.css", "css/paths.css", "css/reference.css")
 	if d.Name == "interview" {
 		scripts, css = append(scripts, page.Bundle(assets, "js/interview/main.js")), css+page.Styles(assets, "css/interview.css")
+		if data, err = d.interview(ctx); err != nil {
+			return nil, err
+		}
+	}
+	if id := d.taskID(); id != "" {
+		scripts, css = append(scripts, page.Bundle(assets, "js/task.js")), css+picture.Style()+page.Styles(assets, "css/task.css")
+		task, err := d.task(ctx, id)
+		if err != nil {
+			return nil, err
+		}
+		data, layout, title = task, "task", task.Title.In(d.Lang)
 	}
 	if d.Name == score {
 		css += page.Styles(assets, "css/board.css")

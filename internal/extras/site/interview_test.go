@@ -21,7 +21,7 @@ func TestInterview_inBrowser(t *testing.T) {
 	html, err := newSite(t).Render(t.Context(), "interview.html")
 	must(t, err)
 	for name, visit := range map[string]func(visitor){
-		"sameRules": visitRules, "mock": visitMock, "weakCards": visitWeakCards, "badStorage": visitBadStorage, "phone": visitPhone,
+		"sameRules": visitRules, "result": visitResult, "weakCards": visitWeakCards, "badStorage": visitBadStorage, "phone": visitPhone,
 		"enterAlone": visitEnterAlone, "mergedCards": visitMergedCards,
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -50,8 +50,8 @@ func visitRules(v visitor) {
 		}
 		state := func(card int) drill.Mastery { return states[card] }
 		round := []int{random(9), random(9), random(9), random(9), random(9), random(9)}
-		want = append(want, drill.Mock(cards, state, random), drill.Order(all, state),
-			[]int{drill.Return(round, random(6)), int(drill.Grade(random(5), 4)), drill.MockMinutes})
+		want = append(want, drill.Order(all, state),
+			[]int{drill.Return(round, random(6)), int(drill.Grade(random(5), 4))})
 	}
 	v.Eval(`(() => {`+page.Bundle(assets, "js/interview/drill.js")+page.Bundle(assets, "js/interview/cards.js")+`
 		let seed = 1;
@@ -60,8 +60,8 @@ func visitRules(v visitor) {
 			const weak = 2 + random(40);
 			const states = new Map(allCards.map((c) => [c, random(weak) && 1 + random(2)])), state = (c) => states.get(c);
 			const round = Array.from({length: 6}, () => random(9));
-			return [indexes(mock(allCards, state, random)), indexes(order(allCards, state)),
-				[returnAt(round, random(6)), grade(random(5), 4), MOCK_MINUTES]];
+			return [indexes(order(allCards, state)),
+				[returnAt(round, random(6)), grade(random(5), 4)]];
 		});
 	})()`, &got)
 	if diff := cmp.Diff(want, got); diff != "" {
@@ -79,39 +79,38 @@ func (v visitor) answer(points int) string {
 	return question
 }
 
+// practiseCode starts a round of four cards.
+const practiseCode = "section:has(#q-code-release) button"
+
 func visitEnterAlone(v visitor) {
-	v.Click("#mock")
+	v.Click(practiseCode)
 	v.Press(kb.Enter, kb.Enter)
 	v.sees("#shown", "Not scored yet. Press 0 to 4")
-	v.Press(slices.Repeat([]string{kb.Enter}, 8*5-2)...)
+	v.Press(slices.Repeat([]string{kb.Enter}, 4*5-2)...)
 	v.sees("#question", "No question was scored")
 	v.finds(`localStorage.getItem("lockstep-cards") === null`)
-	v.Press(kb.Enter, kb.Enter, kb.Enter)
+	v.Press(kb.Enter)
+	v.Click("#all")
+	v.Press(kb.Enter, kb.Enter)
 	v.Click(".scores button:last-child")
 	v.finds(`JSON.parse(localStorage.getItem("lockstep-cards")).mutex == "practised" && !document.querySelector(".unscored")`)
 }
 
-func visitMock(v visitor) {
-	v.Eval("Math.random = () => 0; now = 1; Date.now = () => now", nil)
-	v.Click("#mock")
-	v.sees(".status", "question 1 of 8 0 of 20 min")
+func visitResult(v visitor) {
+	v.Click(practiseCode)
+	v.sees(".status", "question 1 of 4")
 	v.finds(`document.querySelector("#shown").children.length == 1 && !document.querySelector("details").checkVisibility()`)
-	v.Eval("now += 200_000", nil)
 	weak := v.answer(2)
-	v.sees(".status", "question 2 of 8 3 of 20 min")
 	v.Click("#skip")
-	for range 6 {
-		v.answer(3)
+	for _, points := range []int{3, 3, 2} {
+		v.answer(points)
 	}
-	v.sees("#question", "6 of 7")
-	v.sees("#shown", weak+" why/01")
+	v.sees("#question", "2 of 3")
+	v.sees("#shown", weak+" redis/02")
 	v.sees("#shown", "not scored")
-	v.Press(kb.Enter)
-	v.sees("#round", "question 1 of 2 End Opening questions · basic "+weak)
 }
 
 func visitWeakCards(v visitor) {
-	const practiseCode = "section:has(#q-code-release) button"
 	v.Click(practiseCode)
 	var asked []string
 	for _, ticks := range []int{4, 0, 3, 4, 2} {
@@ -130,7 +129,7 @@ func visitWeakCards(v visitor) {
 	}
 	v.Press(kb.Escape)
 	v.finds(`document.querySelector("#weak").hidden && document.activeElement.id == "all"`)
-	v.Click("#mock")
+	v.Click("#all")
 	v.Eval(`location.hash = "q-del"`, nil)
 	v.Wait(`document.querySelector("#q-code-release .model").checkVisibility()`)
 }
@@ -163,7 +162,7 @@ func visitBadStorage(v visitor) {
 
 func visitPhone(v visitor) {
 	v.Size(360, 640)
-	v.Click("section:has(#q-code-release) button")
+	v.Click(practiseCode)
 	for range 3 {
 		v.Click("#skip")
 	}

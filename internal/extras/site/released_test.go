@@ -161,7 +161,7 @@ func (r release) keepsPosition(link releasedLink, params url.Values, got arrival
 	return params.Has("screen") || got.Move != link.Move || got.Screen == link.Screen
 }
 
-// visitStorage returns with the local storage of a reader who has taken the course and a mock interview.
+// visitStorage returns with the local storage of a reader who has taken the course and studied questions.
 func (r release) visitStorage(v visitor) {
 	numbered, err := json.Marshal(manifest.Numbered())
 	must(v.t, err)

@@ -54,6 +54,7 @@ func New(c Config) (*Site, error) {
 	s.addOwn(c.Own)
 	s.addLessons()
 	s.addApproaches()
+	s.addTasks()
 	s.addMatrix()
 	s.addReal()
 	s.addIncidents()

@@ -4,6 +4,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/extras/matrix"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/drill"
 )
 
 // words include, for each of the documents, its label under NAME and its title under NAMETitle.
@@ -31,21 +32,22 @@ var words = map[string]i18n.Text{
 	"given": i18n.New("A's lock lasts 300 ms. B and C want it too.", "A 的锁 300 ms 后过期，B 和 C 也要抢锁。"),
 	"partCure": i18n.New("**Cured:** A no longer deletes B's lock. **Not cured:** A works on after its lease, beside the next holder.",
 		"**已解决：**A 不再误删 B 的锁。**未解决：**锁过期后 A 还在执行业务，和下一个持有者同在临界区。"),
-	"releases":       i18n.New("How A releases the lock", "A 释放锁的方式"),
-	"deck":           i18n.New("Slides for your team", "团队分享用的幻灯片"),
-	"noScript":       i18n.New("The slider needs JavaScript. This is one of its runs.", "滑块需要 JavaScript。下面是其中一个取值的结果。"),
-	"seeWhy":         i18n.New("See why, step by step · %d min", "一步步看原因 · %d 分钟"),
-	"continue":       i18n.New("Continue: ", "继续："),
-	"start":          i18n.New("Start from the beginning", "从第一课开始"),
-	"path":           i18n.New("The course: two parts of about 70 minutes", "入门课程：上下两篇，各约 70 分钟"),
-	"done":           i18n.New("done", "已学完"),
-	"broke":          i18n.New("you broke it", "已复现"),
-	"more":           i18n.New("More", "拓展"),
-	"moreAbout":      i18n.New("%d lessons for after the course", "%d 课，学完入门课程再看"),
-	"advanced":       i18n.New("Advanced", "进阶"),
-	"advancedAbout":  i18n.New("%d lessons on the rarer cases", "%d 课，讲更少见的情况"),
-	"interviewDoor":  i18n.New("Prepare an interview", "准备面试"),
-	"interviewAbout": i18n.New("Twenty minutes of questions, with follow-ups and model answers.", "二十分钟的模拟面试，有追问，也有参考回答。"),
+	"releases":      i18n.New("How A releases the lock", "A 释放锁的方式"),
+	"deck":          i18n.New("Slides for your team", "团队分享用的幻灯片"),
+	"noScript":      i18n.New("The slider needs JavaScript. This is one of its runs.", "滑块需要 JavaScript。下面是其中一个取值的结果。"),
+	"seeWhy":        i18n.New("See why, step by step · %d min", "一步步看原因 · %d 分钟"),
+	"continue":      i18n.New("Continue: ", "继续："),
+	"start":         i18n.New("Start from the beginning", "从第一课开始"),
+	"path":          i18n.New("The course: two parts of about 70 minutes", "入门课程：上下两篇，各约 70 分钟"),
+	"done":          i18n.New("done", "已学完"),
+	"broke":         i18n.New("you broke it", "已复现"),
+	"more":          i18n.New("More", "拓展"),
+	"moreAbout":     i18n.New("%d lessons for after the course", "%d 课，学完入门课程再看"),
+	"advanced":      i18n.New("Advanced", "进阶"),
+	"advancedAbout": i18n.New("%d lessons on the rarer cases", "%d 课，讲更少见的情况"),
+	"interviewDoor": i18n.New("Practise for an interview, or hold one", "准备面试，或面试别人"),
+	"interviewAbout": i18n.New("Read real code, and predict its runs. There are questions with model answers too.",
+		"读真实的代码，预测运行结果。另有面试题和参考回答。"),
 	"incidents":      i18n.New("Incident", "事故"),
 	"incidentsTitle": i18n.New("Replay an incident", "重放线上事故"),
 	"incidentsAbout": i18n.New("The lock works, but the code around it has a bug. Copy the closest file, put in your own SQL, "+
@@ -77,7 +79,7 @@ var words = map[string]i18n.Text{
 	"seeAgain":    catalog.SeeAgain,
 	"toBoard":     i18n.New("Back to the board", "回到总表"),
 	"totalBroke":  i18n.New("Locks that you broke yourself: {broke}.", "你亲手复现了 {broke} 把锁的问题。"),
-	"toInterview": i18n.New("On to the interview", "去模拟面试"),
+	"toInterview": i18n.New("On to interview practice", "去做面试练习"),
 	"toPartTwo":   catalog.ToPartTwo,
 
 	"finaleTitle":   catalog.FinaleHeading,
@@ -115,8 +117,26 @@ var words = map[string]i18n.Text{
 		"点击有底色的格子可以查看运行过程。黄色表示锁会失效，但有 fencing token 兜底，数据不会错。"),
 	"matrixTitle": matrix.Title,
 
-	"interview":      i18n.New("Interview", "面试题"),
-	"interviewTitle": i18n.New("Interview questions", "面试题"),
+	"interview":      i18n.New("Interview", "面试"),
+	"interviewTitle": i18n.New("Interviews", "面试"),
+
+	"taskOf":      drill.TaskOf,
+	"bothFirst":   drill.BothFirst,
+	"seconds":     drill.Seconds,
+	"yourAnswer":  drill.YourAnswer,
+	"runSays":     drill.RunSays,
+	"right":       drill.Right,
+	"wrong":       drill.Wrong,
+	"runBreaks":   drill.RunBreaks,
+	"runHarmless": drill.RunHarmless,
+	"difference":  drill.Difference,
+	"followUps":   drill.FollowUps,
+	"seeLesson":   drill.SeeLesson,
+	"runBoth":     i18n.New("Run both", "运行"),
+	"nextTask":    i18n.New("Next task", "下一题"),
+	"skipTask":    i18n.New("Skip", "跳过"),
+	"toResults":   i18n.New("See your results", "查看成绩"),
+	"taskScript":  i18n.New("The tasks need JavaScript.", "做题需要 JavaScript。"),
 
 	"glossary":      i18n.New("Glossary", "术语表"),
 	"glossaryTitle": i18n.New("Glossary", "术语表"),

@@ -1,6 +1,6 @@
 // The cards and the words, read from the list that the page shows without script.
 
-/** @typedef {{ids: string[], subject: string, minutes: number, difficulty: number, source: HTMLElement}} Card */
+/** @typedef {{ids: string[], subject: string, source: HTMLElement}} Card */
 
 /**
  * @param {string} selector
@@ -18,8 +18,6 @@ export const copy = (node) => /** @type {T} */ (node.cloneNode(true));
 export const allCards = [...document.querySelectorAll("details")].map((source) => ({
   ids: [source, ...source.querySelectorAll(".alias")].map(({ id }) => id.slice("q-".length)),
   subject: source.dataset.subject ?? "",
-  minutes: Number(source.dataset.minutes),
-  difficulty: Number(source.dataset.difficulty),
   source,
 }));
 

@@ -1,8 +1,11 @@
-// The interview's page lists every card without this script, which adds the mock interview and the practice.
+// The interview's page lists every card without this script, which adds their self-study and the stored results.
+import { selectAll } from "../../../../web/page/js/dom.js";
 import { allCards, one, say } from "./cards.js";
-import { mock, NEW, order, PRACTISED, WEAK } from "./drill.js";
-import { beginRound, endRound, goOn, inRound, nextCard, showClock } from "./round.js";
+import { NEW, order, PRACTISED, WEAK } from "./drill.js";
+import { beginRound, endRound, goOn, inRound, nextCard } from "./round.js";
 import { stateOf } from "./states.js";
+
+const tasks = [...selectAll("[data-task]")].map((source) => ({ ids: [source.dataset.task ?? ""], source }));
 
 /** @param {number} state */
 const cardsIn = (state) => allCards.filter((card) => stateOf(card) === state);
@@ -11,7 +14,10 @@ function showStates() {
   one("#all span").textContent = say("practisedOf", cardsIn(PRACTISED).length, allCards.length);
   one("#weak span").textContent = `${cardsIn(WEAK).length}`;
   one("#weak").hidden = cardsIn(WEAK).length === 0;
-  for (const card of allCards) {
+  const tried = tasks.filter((task) => stateOf(task) !== NEW);
+  const right = tasks.filter((task) => stateOf(task) === PRACTISED);
+  one("#tasks-right").textContent = tried.length > 0 ? say("tasksRightOf", right.length, tasks.length) : "";
+  for (const card of [...tasks, ...allCards]) {
     const state = stateOf(card);
     const label = one(".state", card.source);
     label.textContent = state === NEW ? "" : say(state === WEAK ? "again" : "practised");
@@ -19,7 +25,7 @@ function showStates() {
   }
 }
 
-let opener = one("#mock");
+let opener = one("#all");
 
 /**
  * @param {HTMLElement} button
@@ -29,7 +35,7 @@ function startWith(button, choose) {
   button.hidden = false;
   button.addEventListener("click", () => {
     opener = button;
-    beginRound(choose(), button.id === "mock");
+    beginRound(choose());
   });
 }
 
@@ -45,10 +51,9 @@ function handleKey(event) {
   event.preventDefault();
 }
 
-startWith(one("#mock"), () => mock(allCards, stateOf, (n) => Math.floor(Math.random() * n)));
 startWith(one("#all"), () => order(allCards, stateOf));
 startWith(one("#weak"), () => cardsIn(WEAK));
-for (const section of document.querySelectorAll("#questions section")) {
+for (const section of document.querySelectorAll("#questions > section")) {
   const cards = allCards.filter((card) => section.contains(card.source));
   startWith(one("button", section), () => order(cards, stateOf));
 }
@@ -57,7 +62,7 @@ one("#skip").addEventListener("click", nextCard);
 one("#end").addEventListener("click", endRound);
 one("#round").addEventListener("close", () => {
   showStates();
-  (opener.hidden ? one("#mock") : opener).focus();
+  (opener.hidden ? one("#all") : opener).focus();
 });
 addEventListener("keydown", handleKey);
 addEventListener("hashchange", () => {
@@ -65,7 +70,6 @@ addEventListener("hashchange", () => {
   endRound();
   document.querySelector(":target")?.scrollIntoView();
 });
-addEventListener("storage", showStates);
-setInterval(showClock, 5000);
+for (const event of ["pageshow", "storage"]) addEventListener(event, showStates);
 one("#decks").hidden = false;
 showStates();

@@ -21,9 +21,6 @@ function lastAttempts(turns) {
 const missed = (turns) => lastAttempts(turns).filter(({ score }) => !score || grade(...score) === WEAK);
 
 /** @param {Turn[]} turns */
-export const cardsToSeeAgain = (turns) => missed(turns).map((turn) => turn.card);
-
-/** @param {Turn[]} turns */
 export function resultParts(turns) {
   const last = lastAttempts(turns);
   const scored = last.filter((turn) => turn.score).length;

@@ -1,8 +1,8 @@
-// A mock interview or a round of practice: one card at a time, and with each "go on" its parts up to the next question.
+// A round of self-study: one card at a time, and with each "go on" its parts up to the next question.
 import { el } from "../../../../web/page/js/dom.js";
 import { one, partsOf, questionOf, say } from "./cards.js";
-import { grade, MOCK_MINUTES, returnAt, WEAK } from "./drill.js";
-import { cardsToSeeAgain, resultParts } from "./result.js";
+import { grade, returnAt, WEAK } from "./drill.js";
+import { resultParts } from "./result.js";
 import { setState } from "./states.js";
 
 /** @typedef {import("./cards.js").Card} Card */
@@ -12,19 +12,15 @@ const round = {
   /** @type {Turn[]} */ turns: [],
   at: 0, // turns.length at the result
   /** @type {HTMLElement[]} */ hidden: [],
-  began: 0, // 0 unless it is a mock interview
 };
 
 const atResult = () => round.at === round.turns.length;
 
 export const inRound = () => !one("#round").hidden;
 
-/**
- * @param {Card[]} cards
- * @param {boolean} timed
- */
-export function beginRound(cards, timed) {
-  Object.assign(round, { turns: cards.map((card) => ({ card })), at: 0, began: timed ? Date.now() : 0 });
+/** @param {Card[]} cards */
+export function beginRound(cards) {
+  Object.assign(round, { turns: cards.map((card) => ({ card })), at: 0 });
   one("#round").hidden = false;
   ask("");
 }
@@ -32,12 +28,6 @@ export function beginRound(cards, timed) {
 export function endRound() {
   one("#round").hidden = true;
   one("#round").dispatchEvent(new Event("close"));
-}
-
-export function showClock() {
-  if (atResult()) return;
-  const minutes = Math.floor((Date.now() - round.began) / 60_000);
-  one("#clock").textContent = round.began ? say("clock", minutes, MOCK_MINUTES) : "";
 }
 
 /** @param {string} notice */
@@ -48,7 +38,6 @@ function ask(notice) {
   one("#position").textContent = say("questionOf", round.at + 1, round.turns.length);
   one("#notice").textContent = notice;
   one("#topic").textContent = `${card.subject} · ${one(".level-name", card.source).textContent}`;
-  showClock();
   showPage([...questionOf(card)], [prompt], "compare");
 }
 
@@ -74,12 +63,8 @@ function offer(word) {
 export function goOn() {
   if (round.hidden.length > 0) reveal();
   else if (!atResult()) nextCard();
-  else if (triesAgain()) beginRound(cardsToSeeAgain(round.turns), false);
   else endRound();
 }
-
-/** In practice, the weak cards have returned already. */
-const triesAgain = () => round.began > 0 && cardsToSeeAgain(round.turns).length > 0;
 
 function reveal() {
   for (const prompt of document.querySelectorAll("#shown .prompt")) prompt.remove();
@@ -118,12 +103,12 @@ function addScores(part) {
 export function nextCard() {
   const { card, score } = round.turns[round.at];
   const cards = round.turns.map((turn) => turn.card);
-  const again = !round.began && score && grade(...score) === WEAK ? returnAt(cards, round.at) : -1;
+  const again = score && grade(...score) === WEAK ? returnAt(cards, round.at) : -1;
   if (again >= 0) round.turns.splice(again, 0, { card });
   round.at++;
   if (!atResult()) return ask(again >= 0 ? say("comesBack") : "");
   round.hidden = [];
   for (const id of ["#position", "#notice", "#topic"]) one(id).textContent = "";
   const { heading, body } = resultParts(round.turns);
-  showPage([heading], body, triesAgain() ? "tryAgain" : "done");
+  showPage([heading], body, "done");
 }

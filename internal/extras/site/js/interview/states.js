@@ -1,4 +1,4 @@
-// The cards' states, in the browser's storage. Where that is denied, they last until the page is closed.
+// The states of the cards and the tasks, in the browser's storage. Where that is denied, they last until the page is closed.
 
 import { storedRecord } from "../../../../web/page/js/storage.js";
 import { NEW, PRACTISED, WEAK } from "./drill.js";
