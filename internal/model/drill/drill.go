@@ -6,8 +6,6 @@ package drill
 import (
 	"cmp"
 	"slices"
-
-	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
 
 // Mastery is how well the learner knows a card. Lower states are asked first.
@@ -44,48 +42,4 @@ func Return(round []int, at int) int {
 		return -1
 	}
 	return min(at+1+gap, len(round))
-}
-
-// MockMinutes is the length of a mock interview.
-const MockMinutes = 20
-
-// Minutes returns the time for a card and its follow-ups. The first subject is the warm-up.
-func Minutes(cards []catalog.Card, card int) int {
-	switch c := &cards[card]; {
-	case len(c.Steps) > 0:
-		return 6
-	case c.Subject == cards[0].Subject:
-		return 2
-	}
-	return 3
-}
-
-// Mock returns the cards of a mock interview, in the order of their subjects. It fills the time
-// with weak cards, then new ones, then the rest. New cards of difficulty 0 precede the other new ones.
-// Otherwise it spreads a state's cards over the subjects, and takes new cards from easy to hard and the
-// others by lot. random returns a number from 0 to n-1.
-func Mock(cards []catalog.Card, state func(card int) Mastery, random func(n int) int) []int {
-	var mock, left, rank []int
-	for i := range cards {
-		left, rank = append(left, i), append(rank, cards[i].Difficulty)
-		if state(i) != New {
-			rank[i] = 1 + random(1000)
-		}
-	}
-	asked := map[string]int{} // by subject
-	for minutes := MockMinutes; ; {
-		left = slices.DeleteFunc(left, func(card int) bool {
-			return Minutes(cards, card) > minutes || slices.Contains(mock, card)
-		})
-		if len(left) == 0 {
-			slices.Sort(mock)
-			return mock
-		}
-		card := slices.MinFunc(left, func(a, b int) int {
-			spread := asked[cards[a].Subject] - asked[cards[b].Subject]
-			return cmp.Or(cmp.Compare(state(a), state(b)), min(rank[a], 1)-min(rank[b], 1), spread, rank[a]-rank[b])
-		})
-		mock, minutes = append(mock, card), minutes-Minutes(cards, card)
-		asked[cards[card].Subject]++
-	}
 }

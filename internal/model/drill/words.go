@@ -4,13 +4,10 @@ import "github.com/lockstep-sim/lockstep/internal/base/i18n"
 
 // The words that the terminal and the site share.
 var (
-	MockTitle    = i18n.New("Mock interview", "模拟面试")
-	MockLength   = i18n.Sprintf("%d minutes, with follow-ups", "%d 分钟，含追问", MockMinutes)
 	AllQuestions = i18n.New("All questions", "全部题目")
 	ToSeeAgain   = i18n.New("To see again", "待复习")
 	PractisedOf  = i18n.New("%d of %d answered well", "已掌握 %d/%d")
 	QuestionOf   = i18n.New("question %d of %d", "第 %d 题，共 %d 题")
-	Clock        = i18n.New("%d of %d min", "%d/%d 分钟")
 	SayIt        = i18n.New("Say your answer aloud, in about a minute.", "先口述一遍，一分钟左右。")
 	WriteIt      = i18n.New("Write it on paper or in your editor.", "先在纸上或编辑器里写出来。")
 	StepByStep   = i18n.New("The interviewer leads you through %d steps. Answer each aloud.", "面试官会分 %d 步来问，每一步都先自己说。")
