@@ -14,10 +14,10 @@ func TestCompletion(t *testing.T) {
 		want []string // without descriptions
 	}{
 		{[]string{"le"}, []string{"lessons"}},
-		{[]string{""}, []string{"lessons", "play", "web", "practice", "training", "guide", "glossary", "search", "new", "show", "run", "verify", "export", "break", "vet", "demo", "locks", "version", "completion", "help"}},
+		{[]string{""}, []string{"lessons", "play", "web", "practice", "training", "interview", "guide", "glossary", "search", "new", "show", "run", "verify", "export", "break", "vet", "demo", "locks", "version", "completion", "help"}},
 		{[]string{"redis/02"}, []string{"redis/02-del-mis-delete"}},
 		{[]string{"redis/02", ""}, nil},
-		{[]string{"help", ""}, []string{"lessons", "play", "web", "practice", "training", "guide", "glossary", "search", "new", "show", "run", "verify", "export", "break", "vet", "demo", "locks", "version", "completion"}},
+		{[]string{"help", ""}, []string{"lessons", "play", "web", "practice", "training", "interview", "guide", "glossary", "search", "new", "show", "run", "verify", "export", "break", "vet", "demo", "locks", "version", "completion"}},
 		{[]string{"help", "run", ""}, nil},
 		{[]string{"run", "redis/02"}, []string{"redis/02-del-mis-delete"}},
 		{[]string{"run", "mine"}, nil},

@@ -31,7 +31,6 @@ func TestRules_agreeWithEveryRun(t *testing.T) {
 			if len(draws) < 40 || len(answers) < 3 {
 				t.Errorf("%d draws with the answers %v are few enough to learn by heart", len(draws), answers)
 			}
-			t.Log(len(draws), answers)
 		})
 	}
 }

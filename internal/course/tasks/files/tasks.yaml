@@ -153,7 +153,7 @@
   title: [The queue, 排队]
   file: impl/plain/internal/predecessor-gone/lock.go
   names: [awaitTurn]
-  values: work=5s|6s|8s|9s patience=2s|3s|6s|9s|10s hold=2s|3s|4s
+  values: work=5s|6s|8s|9s patience=2s|3s|6s|9s|10s hold=3s|4s|5s
   lesson: zookeeper/04-middle-leaves
   intro:
     - In ZooKeeper, each client adds a node to a queue. `predecessor` lists the queue, and returns the node just before ours. `changed` fires when that node is deleted. A client deletes its node when it finishes or gives up. `nil` means that we hold the lock.

@@ -1,0 +1,46 @@
+package cli
+
+import (
+	"context"
+	"io"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/agenda"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/tui"
+)
+
+func TestInterview_fromTheStartScreen(t *testing.T) {
+	t.Chdir(t.TempDir())
+	var report string
+	a := &app{out: &pipeWriter{w: io.Discard}, errOut: io.Discard, language: language{lang: i18n.English}, terminal: func() bool { return true }}
+	a.show = func(ctx context.Context, lib catalog.Library, _ tui.Options) (err error) {
+		report, err = lib.(agenda.Interviewer).WriteInterview(ctx, "junior", i18n.English)
+		return err
+	}
+	status := a.execute([]string{"--fresh"})
+	pages, _ := filepath.Glob("interview-junior-*/*.html")
+	if status != 0 || len(pages) != 3 || !strings.Contains(report, filepath.Dir(pages[0])) {
+		t.Errorf("status %d, pages %v, report %q", status, pages, report)
+	}
+}
+
+func TestInterview_exampleOfTheManual(t *testing.T) {
+	blocks := strings.Split(strings.ReplaceAll(read(t, "../../docs/interview.md"), "\r", ""), "```")
+	t.Chdir(t.TempDir())
+	write(t, "ours.txt", blocks[1])
+	write(t, "late.scn", blocks[3])
+	write(t, "ours/lock.go", "package ours\n\nfunc Unlock() {}\n")
+	got := lockstep("interview", "ours.txt", "-o", ".")
+	if got.status != 0 {
+		t.Fatalf("got %+v", got)
+	}
+	for _, answer := range []string{"<strong>80</strong>", "<strong>120</strong>"} {
+		if !strings.Contains(read(t, "results.html"), answer) {
+			t.Errorf("the results lack %s", answer)
+		}
+	}
+}
