@@ -68,7 +68,7 @@ var requestChecks = map[string]check{
 		name, ttl, hasTTL := strings.Cut(p[0], " ")
 		return c.e.Msg != 0 && (c.namesCommand(p[0]) || hasTTL && c.proves(`^<1> \S+ <2> `, name, ttl))
 	},
-	"result": plainly(claim.isExecution), "read-result": plainly(claim.isExecution),
+	"result": plainly(claim.isExecution), "read-result": plainly(claim.isExecution), "write-result": plainly(claim.rejected),
 	"abandons": func(c claim, _ []string) bool {
 		return c.isExecution() && c.events[c.part(c.e, trace.KindReceive).Step+1].Outcome == "rejected"
 	},

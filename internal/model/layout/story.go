@@ -34,7 +34,7 @@ func needsLabel(run *scene.Run, in scene.Incident) bool {
 		stored := run.RoleOf(in.To) == trace.RoleStore || slices.ContainsFunc(run.Rows, isTarget)
 		toResource := in.Kind == scene.IncidentRequest && run.RoleOf(in.To) == trace.RoleResource
 		narratedRead := in.Narrated && (in.Label.ID == "read-result" || in.Label.ID == "command" && toResource)
-		hasResult := in.Label.ID == "result" && (in.Narrated || !aftermath)
+		hasResult := (in.Label.ID == "result" || in.Label.ID == "write-result") && (in.Narrated || !aftermath)
 		return hasResult || narratedRead || stored && (in.Narrated || len(run.Lines) == 0)
 	}
 	return false

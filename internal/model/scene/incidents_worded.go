@@ -37,6 +37,8 @@ func requestLabel(x *index, step int) sentence.Phrase {
 	asks, gets := sentence.StepOf(x.tl, e).Paraphrase()
 	switch op := e.Request(); {
 	case gets.IsZero():
+	case e.Write != nil && !e.Write.Accepted: // shortened to "writes 80", it would read as a success
+		return label("write-result", asks, gets)
 	case fails(e):
 		return label("result", asks, gets)
 	case op.Detail == trace.DetailLocking: // the line is its result

@@ -9,6 +9,7 @@ var phrases = phrasebook{
 	"command":      {{"%s", "%s"}},
 	"result":       {{"%s → %s", "%s → %s"}, {"%[1]s", "%[1]s"}},
 	"read-result":  {{"%s → %s", "%s → %s"}, {"reads %[2]s", "读到 %[2]s"}, {"%[1]s", "%[1]s"}},
+	"write-result": {{"%s → %s", "%s → %s"}, {"write rejected", "写入被拒绝"}, {"rejected", "被拒绝"}},
 	"abandons":     {{"%s → %s: gives up", "%s → %s：放弃"}, {"sees %[2]s: gives up", "看到 %[2]s：放弃"}},
 	"repeats":      {{"%s, every %s", "%s，每 %s 一次"}, {"%[1]s", "%[1]s"}},
 	"removes":      {{i18n.RemovesLock.En, i18n.RemovesLock.Zh}, {"%[1]s", "%[1]s"}},

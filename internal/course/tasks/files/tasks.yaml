@@ -16,7 +16,7 @@
     - If A finishes within its TTL, its `DEL` removes its own key. If it finishes later, the key is B's by then, and `DEL` removes it all the same.
     - A 在 TTL 之内做完，`DEL` 删的是自己的 key。做完时已经超过 TTL，key 就是 B 的了，`DEL` 照删不误。
   follow-ups:
-    - ask: ["A colleague's patch sends `GET` first, and `DEL` only if the value is ours. Do you approve?", 同事的补丁先 `GET`，值是自己的才 `DEL`。你同意合入吗？]
+    - ask: ["A colleague's patch sends `GET` first, and `DEL` only if the value is ours. Do you approve?", 同事改成先 `GET`，值是自己的才 `DEL`。你同意合入吗？]
       answer:
         - No. The key can expire and go to B between the two commands. One Lua script must compare and delete.
         - 不同意。两条命令之间 key 可能过期，被 B 拿走。比较和删除必须放在同一个 Lua 脚本里。
