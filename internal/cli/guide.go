@@ -78,7 +78,7 @@ const questionPrefix = "q-"
 // guideRequests splits a list of IDs, and leaves a question in one piece. The IDs of the guide's own pages are
 // ordinary words, such as "stock" and "job", so only the ID of an interview question marks a list.
 func guideRequests(typed string, ids []string) []string {
-	words := strings.Fields(strings.ToLower(typed))
+	words := slicex.Unique(strings.Fields(strings.NewReplacer(",", " ", "，", " ", "、", " ").Replace(strings.ToLower(typed))))
 	for _, word := range words {
 		if strings.HasPrefix(word, questionPrefix) {
 			return words

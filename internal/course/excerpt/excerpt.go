@@ -6,12 +6,14 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"go/types"
 	"strings"
 )
 
-// Declaration returns the lines of a function, type or constant, without the comment above it, and with two
-// spaces for a tab. It returns nil if the source has no such name. file names the source in a syntax error.
-func Declaration(file, source, name string) ([]string, error) {
+// Declaration returns the lines of a function, type or constant, without the comment above it, and with two spaces
+// for a tab. A method is named "Lock" or "Mutex.Lock". It returns nil if the source has no such name, and fails if it
+// has several. file names the source in an error.
+func Declaration(file, source, name string) (lines []string, err error) {
 	source = strings.NewReplacer("\r", "", "\t", "  ").Replace(source)
 	set := token.NewFileSet()
 	tree, err := parser.ParseFile(set, file, source, parser.SkipObjectResolution)
@@ -19,12 +21,26 @@ func Declaration(file, source, name string) ([]string, error) {
 		return nil, err
 	}
 	for _, d := range tree.Decls {
-		if declaredName(d) == name {
-			offset := set.File(d.Pos()).Offset
-			return strings.Split(source[offset(d.Pos()):offset(d.End())], "\n"), nil
+		if declaredName(d) != name && receiver(d)+"."+declaredName(d) != name {
+			continue
 		}
+		if lines != nil {
+			return nil, fmt.Errorf("%s declares %q twice: name a method with its type, as in Mutex.Lock", file, name)
+		}
+		offset := set.File(d.Pos()).Offset
+		lines = strings.Split(source[offset(d.Pos()):offset(d.End())], "\n")
 	}
-	return nil, nil
+	return lines, nil
+}
+
+// receiver returns the name of a method's type, or "".
+func receiver(d ast.Decl) string {
+	f, ok := d.(*ast.FuncDecl)
+	if !ok || f.Recv == nil || len(f.Recv.List) == 0 {
+		return ""
+	}
+	name, _, _ := strings.Cut(types.ExprString(f.Recv.List[0].Type), "[")
+	return strings.TrimPrefix(name, "*")
 }
 
 func declaredName(d ast.Decl) string {

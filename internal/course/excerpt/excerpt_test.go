@@ -35,3 +35,13 @@ func TestUncommented_mistakes(t *testing.T) {
 		}
 	}
 }
+
+func TestDeclaration_methodsOfOneName(t *testing.T) {
+	const methods = "package x\nfunc (a A) Lock() {}\nfunc (b *B[T]) Lock() {}\n"
+	if lines, err := Declaration("x.go", methods, "B.Lock"); err != nil || strings.Join(lines, "") != "func (b *B[T]) Lock() {}" {
+		t.Errorf("got %q, %v", lines, err)
+	}
+	if lines, err := Declaration("x.go", methods, "Lock"); err == nil {
+		t.Errorf("an ambiguous name gives %q", lines)
+	}
+}

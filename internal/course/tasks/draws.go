@@ -68,27 +68,29 @@ func paramsOf(s runner.Settings) map[string]string {
 	return params
 }
 
-// differences returns the names of the parameters in which two draws differ, in order.
-func differences(a, b draw) []string {
-	ofA, ofB := paramsOf(a.Settings), paramsOf(b.Settings)
-	return slicex.Filter(slices.Sorted(maps.Keys(ofA)), func(name string) bool { return ofA[name] != ofB[name] })
+// distance counts the parameters in which two draws differ.
+func distance(a, b draw) (n int) {
+	ofB := paramsOf(b.Settings)
+	for name, value := range paramsOf(a.Settings) {
+		if value != ofB[name] {
+			n++
+		}
+	}
+	return n
 }
 
 // pair draws one that breaks, and a harmless one that differs from it in as few values as possible. It returns
-// them in either order. If all draws are of one kind, it returns a single one.
-func pair(draws []draw, lot *rand.Rand) []draw {
+// them in either order. Both kinds must be among the draws.
+func pair(draws []draw, lot *rand.Rand) [2]draw {
 	draws = slices.Clone(draws)
 	lot.Shuffle(len(draws), func(i, j int) { draws[i], draws[j] = draws[j], draws[i] })
 	breaking := slicex.Filter(draws, func(d draw) bool { return d.breaks })
 	harmless := slicex.Filter(draws, func(d draw) bool { return !d.breaks })
-	if len(breaking) == 0 || len(harmless) == 0 {
-		return draws[:1]
-	}
 	nearest := slices.MinFunc(harmless, func(a, b draw) int {
-		return len(differences(a, breaking[0])) - len(differences(b, breaking[0]))
+		return distance(a, breaking[0]) - distance(b, breaking[0])
 	})
 	if lot.IntN(2) == 0 {
-		return []draw{nearest, breaking[0]}
+		return [2]draw{nearest, breaking[0]}
 	}
-	return []draw{breaking[0], nearest}
+	return [2]draw{breaking[0], nearest}
 }

@@ -10,9 +10,11 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/course/clientplan"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/prose"
+	"github.com/lockstep-sim/lockstep/sim/check"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -24,9 +26,36 @@ const (
 	MaxScriptLines = 6   // clients and faults together, which must fit above the picture
 )
 
-// Own makes a task of a user's scenario. The first "ask" line of each variant gives the question, the stop and the answer.
+// Own makes a task of a user's scenario. The first "ask" line of each variant gives the question and the answer.
 // It runs every combination of the variants, which must exist, and the offered values, so that no seed hides a mistake.
+// It fails unless some of these runs break, and some do not.
 func Own(ctx context.Context, sc *script.Scenario, variants []string, offers []Offer, lot *rand.Rand) (*catalog.Task, error) {
+	draws, err := ownDraws(ctx, sc, variants, offers)
+	if err != nil {
+		return nil, err
+	}
+	chosen := pair(draws, lot)
+	var results [2]*runner.Result
+	for i, d := range chosen {
+		if results[i], err = runOwn(ctx, d); err != nil {
+			return nil, err
+		}
+	}
+	task := &catalog.Task{ID: sc.ID, Title: i18n.Same(sc.Title)}
+	for i, r := range results {
+		ask := sc.AsksOf(r.Variant)[0]
+		answer := r.Answers[ask.Mark.Text]
+		stop := min(stepBefore(r.Trace, ask.Mark.Text), commonSteps(results[0].Trace, results[1].Trace))
+		task.Runs = append(task.Runs, catalog.TaskRun{
+			Story: i18n.Same(ownStory(r, results)), Ask: i18n.Same(clientplan.WithParams(ask.Text, paramsOf(r.Settings))),
+			Stopped: stopped(r, stop), Whole: whole(r),
+			Answer: answer, Result: i18n.Same(answer), Breaks: chosen[i].breaks, Why: harmOf(r),
+		})
+	}
+	return task, nil
+}
+
+func ownDraws(ctx context.Context, sc *script.Scenario, variants []string, offers []Offer) (draws []draw, err error) {
 	count := len(variants)
 	for _, offer := range offers {
 		count = min(count*len(offer.Values), MaxDraws+1)
@@ -34,60 +63,70 @@ func Own(ctx context.Context, sc *script.Scenario, variants []string, offers []O
 	if count > MaxDraws {
 		return nil, fmt.Errorf("the variants and values make more than %d combinations", MaxDraws)
 	}
-	var draws []draw
 	for _, variant := range variants {
 		for _, d := range combine(sc, variant, offers) {
 			r, err := runOwn(ctx, d)
 			if err != nil {
 				return nil, err
 			}
-			d.breaks = breaks(r)
+			d.breaks = !harmOf(r).IsZero()
 			draws = append(draws, d)
 		}
 	}
-	task := &catalog.Task{ID: sc.ID, Title: i18n.Same(sc.Title)}
-	chosen := pair(draws, lot)
-	for _, d := range chosen {
-		r, err := runOwn(ctx, d)
-		if err != nil {
-			return nil, err
-		}
-		ask := sc.AsksOf(d.Variant)[0]
-		answer := r.Answers[ask.Mark.Text]
-		task.Runs = append(task.Runs, catalog.TaskRun{
-			Story: i18n.Same(ownStory(d, chosen)), Ask: i18n.Same(clientplan.WithParams(ask.Text, paramsOf(d.Settings))),
-			Stopped: stopped(r, stepBefore(r.Trace, ask.Mark.Text)), Whole: whole(r),
-			Answer: answer, Result: i18n.Same(answer), Breaks: d.breaks, Why: brokenRules(r.Trace),
-		})
+	const needsBoth = "a task needs a harmless run and one that breaks, but %s: add a variant, or offer values such as ttl=3s|9s"
+	switch slicex.Count(draws, func(d draw) bool { return d.breaks }) {
+	case 0:
+		return nil, fmt.Errorf(needsBoth, "no run breaks an invariant")
+	case len(draws):
+		return nil, fmt.Errorf(needsBoth+`. A variant that keeps its data right can say "expect harmless-violation"`, "every run breaks")
 	}
-	return task, nil
+	return draws, nil
 }
 
 // runOwn fails unless the run is as its story will say, and answers its question.
 func runOwn(ctx context.Context, d draw) (*runner.Result, error) {
 	asks := d.Scenario.AsksOf(d.Variant)
-	if len(asks) == 0 || asks[0].Text == "" {
-		return nil, fmt.Errorf(`the variant %q has no question: add lines such as "mark late after A.write" `+
-			`and "ask late value price at end: What is the price in the end?"`, d.Variant)
+	switch {
+	case len(asks) == 0:
+		return nil, fmt.Errorf(`the variant %q has no question: add lines such as "mark asked at 1s" `+
+			`and "ask asked value price at end: What is the price in the end?"`, d.Variant)
+	case asks[0].Text == "":
+		return nil, fmt.Errorf(`the "ask" in line %d needs its question, after a colon`, asks[0].Mark.Pos.Line)
 	}
 	if err := d.Check(); err != nil {
-		return nil, err
+		return nil, errors.New(strings.TrimPrefix(err.Error(), "--set "))
 	}
-	if n := len(scriptLines(d)); n > MaxScriptLines {
+	if n := len(scriptLines(d.Settings)); n > MaxScriptLines {
 		return nil, fmt.Errorf("the scenario has %d clients and faults, and %d fit on a slide", n, MaxScriptLines)
 	}
 	r, err := d.Run(ctx)
-	switch {
+	switch mark := asks[0].Mark; {
 	case err != nil:
 	case len(r.Missed) > 0:
 		err = errors.New(r.Missed[0].Msg)
-	case r.Answers[asks[0].Mark.Text] == "":
-		err = fmt.Errorf("the run does not reach the mark %q, or the time that its question names", asks[0].Mark.Text)
+	case r.Answers[mark.Text] == "":
+		err = fmt.Errorf(`the "ask" in line %d has no answer: no step matches its mark %q, or the run ends too early`, mark.Pos.Line, mark.Text)
 	}
 	if err != nil && len(d.Params) > 0 {
 		err = fmt.Errorf("with %s: %w", assignments(d.Params), err)
 	}
 	return r, err
+}
+
+// harmOf says how a run goes wrong, as Markdown, and is empty for a harmless one. Like the player, it lets
+// a variant's verdict excuse wrong beliefs, and two clients that work at once.
+func harmOf(r *runner.Result) i18n.Text {
+	verdict := r.Scenario.Variant(r.Variant).Verdict
+	broken := slicex.Filter(r.Trace.Broken(), func(name string) bool {
+		return verdict != script.DataRight || check.TopicOf(name) != check.Beliefs
+	})
+	if len(broken) > 0 {
+		return i18n.Sprintf("Broken: %s.", "违反的规则：%s。", prose.Escape(strings.Join(broken, ", ")))
+	}
+	if _, overlaps := r.Trace.UncheckedOverlap(); overlaps && verdict == script.NoVerdict {
+		return i18n.New("Two clients work at once.", "两个客户端同时在执行任务。")
+	}
+	return i18n.Text{}
 }
 
 // stepBefore returns the last step before a mark. If the mark ends a client's step, that is before the step begins,
@@ -102,9 +141,22 @@ func stepBefore(t *trace.Trace, mark string) int {
 	return marked.Step - 1
 }
 
-// scriptLines returns what each client does, and then the faults, as plain text.
-func scriptLines(d draw) (lines []string) {
-	params := paramsOf(d.Settings)
+// commonSteps counts the steps before two runs part, or a rule breaks. A picture of these cannot tell which run is which.
+// It does not compare the steps' texts, which contain the drawn values.
+func commonSteps(a, b *trace.Trace) (n int) {
+	for ; n < min(a.Len(), b.Len()); n++ {
+		x, y := a.Event(n+1), b.Event(n+1)
+		same := x.At == y.At && x.Actor == y.Actor && x.Kind == y.Kind && x.Effect == y.Effect && x.Outcome == y.Outcome
+		if !same || len(x.Violations)+len(y.Violations) > 0 {
+			break
+		}
+	}
+	return n
+}
+
+// scriptLines returns what each client does, the faults, and the SQL that only this variant has, as plain text.
+func scriptLines(d runner.Settings) (lines []string) {
+	params := paramsOf(d)
 	plans := clientplan.Lines(d.Scenario, d.Variant, params)
 	for _, m := range d.Scenario.Members(d.Variant, params) {
 		lines = append(lines, m.Name+": "+plans[m.Name])
@@ -112,18 +164,32 @@ func scriptLines(d draw) (lines []string) {
 	for _, fault := range d.Scenario.FaultsOf(d.Variant) {
 		lines = append(lines, clientplan.WithParams(fault.String(), params))
 	}
+	for _, schema := range d.Scenario.Schema {
+		if slices.ContainsFunc(schema.When, func(variant script.Word) bool { return variant.Text == d.Variant }) {
+			lines = append(lines, strings.Join(strings.Fields(schema.Statement.Text), " "))
+		}
+	}
 	return lines
 }
 
-// ownStory lists a draw's script and settings, and makes those lines bold that the first of the chosen draws lacks.
-func ownStory(d draw, chosen []draw) string {
-	differing := differences(chosen[0], chosen[len(chosen)-1])
-	linesOf := func(d draw) []string { return append(scriptLines(d), assignments(settingsOf(d, differing))) }
+// ownStory lists a run's script and settings, and makes those lines bold that the first of both runs lacks.
+func ownStory(r *runner.Result, both [2]*runner.Result) string {
+	shown := shownParams(both)
+	linesOf := func(r *runner.Result) []string {
+		params, settings := paramsOf(r.Settings), map[string]string{}
+		for _, name := range shown {
+			settings[name] = params[name]
+		}
+		if until := r.Scenario.Until; until != nil {
+			settings["until"] = clientplan.WithParams(until.Text, params)
+		}
+		return append(scriptLines(r.Settings), assignments(settings))
+	}
 	var story strings.Builder
-	for _, line := range linesOf(d) {
+	for _, line := range linesOf(r) {
 		switch {
 		case line == "":
-		case slices.Contains(linesOf(chosen[0]), line):
+		case slices.Contains(linesOf(both[0]), line):
 			fmt.Fprintf(&story, "- %s\n", prose.Escape(line))
 		default:
 			fmt.Fprintf(&story, "- **%s**\n", prose.Escape(line))
@@ -132,17 +198,25 @@ func ownStory(d draw, chosen []draw) string {
 	return story.String()
 }
 
-// settingsOf returns those of the language's parameters that a reader needs: the TTL, those that the scenario changes,
-// and those in which two draws differ. Otherwise it leaves out the kind, because a wrong lock is named after its mistake.
-func settingsOf(d draw, differing []string) map[string]string {
-	params, settings := paramsOf(d.Settings), map[string]string{}
-	for _, p := range script.Params() {
-		changed := params[p.Name] != p.Default && p.Name != "kind"
-		if changed || p.Name == "ttl" || slices.Contains(differing, p.Name) {
-			settings[p.Name] = params[p.Name]
+// shownParams names those of the language's parameters that a reader needs: those in which the runs differ, those
+// that the scenario changes, and the defaults for a lease if a run uses them. A kind is shown only if it differs,
+// because a wrong lock is named after its mistake.
+func shownParams(both [2]*runner.Result) (names []string) {
+	a, b := paramsOf(both[0].Settings), paramsOf(both[1].Settings)
+	used := map[string]bool{}
+	for _, r := range both {
+		for step := 1; step <= r.Trace.Len(); step++ {
+			e := r.Trace.Event(step)
+			used["renew"] = used["renew"] || e.Request().Purpose == trace.PurposeRenew
+			used["ttl"] = used["ttl"] || used["renew"] || e.Kind == trace.KindExpire
 		}
 	}
-	return settings
+	for _, p := range script.Params() {
+		if a[p.Name] != b[p.Name] || used[p.Name] || a[p.Name] != p.Default && p.Name != "kind" {
+			names = append(names, p.Name)
+		}
+	}
+	return names
 }
 
 // assignments returns a text such as "pause=7s ttl=9s".
@@ -152,12 +226,4 @@ func assignments(params map[string]string) string {
 		all = append(all, name+"="+params[name])
 	}
 	return strings.Join(all, " ")
-}
-
-func brokenRules(t *trace.Trace) i18n.Text {
-	if len(t.Broken()) == 0 {
-		return i18n.New("No invariant breaks.", "没有违反任何规则。")
-	}
-	names := prose.Escape(strings.Join(t.Broken(), ", "))
-	return i18n.Sprintf("Broken: %s.", "违反的规则：%s。", names)
 }

@@ -124,17 +124,17 @@ func predictToken(v values) prediction {
 		return prediction{tie: true}
 	case aWrites < bReads:
 		return because("A", harmless,
-			"A writes at %s, before its key would expire at %s. B gets the lock afterwards, and reads 0.",
-			"A 在 %s 写入，key 要到 %s 才过期。B 之后才拿到锁，读到的是 0。", aWrites, bReads)
+			"A writes at %s, before its key would expire at %s. B gets the lock afterwards, and reads 501.",
+			"A 在 %s 写入，key 要到 %s 才过期。B 之后才拿到锁，读到的是 501。", aWrites, bReads)
 	case aWrites < bWrites:
 		return because("A B", broken,
-			"The key expires at %s, and B reads 1. At %s the row accepts A's write, because it has not seen B's token. B writes at %s.",
-			"key 在 %s 过期，B 读到 1。A 在 %s 写入，这一行还没见过 B 的 token，所以接受了。B 又在 %s 写入。",
+			"The key expires at %s, and B reads 0. At %s the row accepts A's write, because it has not seen B's token. B writes at %s.",
+			"key 在 %s 过期，B 读到 0。A 在 %s 写入，这一行还没见过 B 的 token，所以接受了。B 又在 %s 写入。",
 			bReads, aWrites, bWrites)
 	default:
 		return because("B", harmless,
-			"A loses the lock at %s, and B reads 1. But B writes its higher token at %s, so the row refuses A's write at %s.",
-			"A 在 %s 丢了锁，B 读到 1。但 B 在 %s 写入了更大的 token，所以 A 在 %s 的写入被拒绝。",
+			"A loses the lock at %s, and B reads 0. But B writes its higher token at %s, so the row refuses A's write at %s.",
+			"A 在 %s 丢了锁，B 读到 0。但 B 在 %s 写入了更大的 token，所以 A 在 %s 的写入被拒绝。",
 			bReads, bWrites, aWrites)
 	}
 }

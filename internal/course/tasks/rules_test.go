@@ -19,7 +19,7 @@ func TestRules_agreeWithEveryRun(t *testing.T) {
 					t.Fatalf("%v: %v, missed %v", d.Params, err, r)
 				}
 				want := rules[task.ID].predict(durations(d))
-				if got := rules[task.ID].observe(r.Trace); got != want.answer || breaks(r) != want.breaks {
+				if got := rules[task.ID].observe(r.Trace); got != want.answer || (len(r.Trace.Broken()) > 0) != want.breaks {
 					t.Errorf("%v: the run gives %q and breaks %v, but the rule says %q: %s",
 						d.Params, got, r.Trace.Broken(), want.answer, want.why.En)
 				}

@@ -10,9 +10,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/course/clientplan"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
-	"github.com/lockstep-sim/lockstep/sim/check"
 	"github.com/lockstep-sim/lockstep/sim/runner"
-	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -70,14 +68,6 @@ func shareAxis(runs []catalog.TaskRun) {
 // markedStep returns the step of a mark, or 0 if the run lacks it.
 func markedStep(t *trace.Trace, name string) int {
 	return slicex.Find(t.Marks(), func(m trace.Mark) bool { return m.Name == name }).Step
-}
-
-// breaks reports whether a run breaks an invariant. One about beliefs does not count if the variant calls it harmless.
-func breaks(r *runner.Result) bool {
-	excused := r.Scenario.Variant(r.Variant).Verdict == script.DataRight
-	return slices.ContainsFunc(r.Trace.Broken(), func(name string) bool {
-		return !excused || check.TopicOf(name) != check.Beliefs
-	})
 }
 
 // successes returns the events that end a step with a verb as "ok".

@@ -31,6 +31,8 @@ type task struct {
 	File              string   // of impl/
 	Names             []string // the declarations to show
 	Values            string   // offers, as [ParseOffer] reads them, with spaces between them
+	Headline          string   // of its ends, as in a lesson's manifest; may be empty
+	Help              i18n.Text
 	Lesson            string
 	Intro, Story, Ask i18n.Text // in the story, $NAME stands for a drawn value
 	Difference        i18n.Text
@@ -81,7 +83,7 @@ func Draw(ctx context.Context, id string, seed uint64) (*catalog.Task, error) {
 	}
 	out := &catalog.Task{
 		ID: id, Title: t.Title, Code: code, Intro: t.Intro, Clients: rules[id].clients,
-		Difference: t.Difference, FollowUps: t.FollowUps, Grades: t.Grades, Lesson: t.Lesson,
+		Help: t.Help, Difference: t.Difference, FollowUps: t.FollowUps, Grades: t.Grades, Lesson: t.Lesson,
 	}
 	chosen := pair(draws, Lot(seed, id))
 	for _, d := range chosen {
@@ -93,11 +95,14 @@ func Draw(ctx context.Context, id string, seed uint64) (*catalog.Task, error) {
 		out.Runs = append(out.Runs, catalog.TaskRun{
 			Story: t.story(d, chosen[0]), Ask: t.Ask,
 			Stopped: stopped(r, markedStep(r.Trace, "stop")), Whole: whole(r),
-			Answer: answer, Result: out.InWords(answer), Breaks: breaks(r),
+			Answer: answer, Result: out.InWords(answer), Breaks: len(r.Trace.Broken()) > 0,
 			Why: rules[id].predict(durations(d)).why,
 		})
 	}
 	shareAxis(out.Runs)
+	for _, r := range out.Runs {
+		r.Whole.Focus.Headline = t.Headline
+	}
 	return out, nil
 }
 

@@ -25,11 +25,11 @@ import (
 func (p *Plan) Interview(ctx context.Context, lang i18n.Lang, seed uint64) (*agenda.Interview, error) {
 	s := newShelf(p.file, lang)
 	out := &agenda.Interview{Title: cmp.Or(p.title, interviewTitle.In(lang)), Lang: lang, Notes: paragraphs(p.notes...)}
-	wrong, uses := mistakes{file: p.file}, map[string]uint64{}
+	wrong, uses := mistakes{file: p.file}, map[string]int{}
 	for i := range p.items {
 		it := &p.items[i]
-		t, err := s.topic(ctx, it, seed+uses[it.topic.name]) // a task that is named twice gets new numbers
-		uses[it.topic.name]++
+		t, err := s.topic(ctx, it, seed, uses[it.topic.key()])
+		uses[it.topic.key()]++
 		if ctx.Err() != nil {
 			return nil, context.Cause(ctx)
 		}
@@ -51,15 +51,16 @@ func (p *Plan) Interview(ctx context.Context, lang i18n.Lang, seed uint64) (*age
 	return out, nil
 }
 
-// topic returns what an item names, without its own points, notes and grades.
-func (s *shelf) topic(ctx context.Context, it *item, seed uint64) (agenda.Topic, error) {
+// topic returns what an item names, without its own points, notes and grades. earlier counts the
+// items before it that name the same, so that it can differ from those.
+func (s *shelf) topic(ctx context.Context, it *item, seed uint64, earlier int) (agenda.Topic, error) {
 	switch it.topic.kind {
 	case taskTopic:
-		return s.task(ctx, it.topic.name, seed)
+		return s.task(ctx, it.topic.name, seed+uint64(earlier))
 	case scenarioTopic:
-		return s.ownTask(ctx, it.topic, seed)
+		return s.ownTask(ctx, it.topic, seed+uint64(earlier))
 	case caseTopic:
-		return s.lockCase(it.topic.name, seed)
+		return s.lockCase(it.topic.name, seed, earlier)
 	case questionTopic:
 		return s.question(it.topic.name)
 	case codeTopic:
@@ -82,7 +83,7 @@ func (s *shelf) task(ctx context.Context, id string, seed uint64) (agenda.Topic,
 	}
 	return agenda.Topic{
 		Title: t.Title.In(s.lang), Text: t.Intro.In(s.lang), Code: t.Code, Task: t, Source: "task " + id,
-		Answer: t.Difference.In(s.lang), FollowUps: t.FollowUps, Grades: t.Grades, Lesson: t.Lesson,
+		Help: t.Help.In(s.lang), Answer: t.Difference.In(s.lang), FollowUps: t.FollowUps, Grades: t.Grades, Lesson: t.Lesson,
 	}, nil
 }
 
@@ -106,11 +107,15 @@ func (s *shelf) ownTask(ctx context.Context, t topic, seed uint64) (agenda.Topic
 	return agenda.Topic{Title: ownTaskTitle.In(s.lang), Task: task, Source: t.name, Grades: ownTaskGrades}, err
 }
 
+// sixLocks leaves out the last column of the finale, the row lock with a timeout. No case tells it from the row lock.
+const sixLocks = 6
+
 // lockCase returns a case of the course's finale. The seed draws one if name is empty.
-func (s *shelf) lockCase(name string, seed uint64) (agenda.Topic, error) {
+func (s *shelf) lockCase(name string, seed uint64, earlier int) (agenda.Topic, error) {
 	cases := slicex.Filter(attacks.FinaleRows(), func(r attacks.FinaleRow) bool { return r.Case })
 	names := slicex.Map(cases, func(r attacks.FinaleRow) string { return r.Name })
-	name = cmp.Or(name, names[tasks.Lot(seed, "case").IntN(len(names))])
+	drawn := tasks.Lot(seed, "case").IntN(len(names))
+	name = cmp.Or(name, names[(drawn+earlier)%len(names)])
 	i := slices.Index(names, name)
 	if i < 0 {
 		return agenda.Topic{}, fmt.Errorf("no case %q: the cases are %s", name, strings.Join(names, ", "))
@@ -121,10 +126,11 @@ func (s *shelf) lockCase(name string, seed uint64) (agenda.Topic, error) {
 	}
 	t := agenda.Topic{
 		Title: caseTitle.In(s.lang), Text: prose.Escape(cases[i].Story.In(s.lang)), Source: "case " + name,
+		Help:   caseHelp.In(s.lang),
 		Answer: prose.Escape(cases[i].Answer.In(s.lang)), FollowUps: caseFollowUps, Grades: cases[i].Grades,
 	}
 	row := slicex.Find(board.Rows, func(r catalog.BoardRow) bool { return r.Name == name })
-	for column, cell := range row.Cells {
+	for column, cell := range row.Cells[:sixLocks] {
 		t.Case = append(t.Case, agenda.CaseResult{Lock: board.Columns[column].Title, BoardCell: cell})
 	}
 	return t, nil

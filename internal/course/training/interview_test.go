@@ -23,13 +23,27 @@ resource price=100
 client A: acquire; work 2s; write price=80; release
 client B: at 1s acquire; work 1s; write price=120; release
 fault pause A at 500ms for $pause
-mark asked after A.write
+mark asked after A.release
 ask asked value price at end: A freezes for $pause. What is the price?
 `
 
 var besideInterview = map[string]string{
 	"late.scn":   lateWrite,
 	"fenced.scn": lateWrite + "variant plain\nvariant fenced fencing=on resource=fenced expect harmless-violation mutual-exclusion\n",
+	"bare.scn":   strings.Replace(lateWrite, ": A freezes for $pause. What is the price?", "", 1),
+	"overlap.scn": "param work=1s\nclient A: acquire lease=3s; work $work; release\nclient B: at 500ms acquire; work 5s; release\n" +
+		"mark m at 500ms\nask m A.release: How does it end?\n",
+	"index.scn": `store postgres
+until 4s
+sql CREATE TABLE invoices (id INT)
+sql CREATE UNIQUE INDEX one ON invoices (id) when variant=unique
+rule once <= 1: SELECT count(*) FROM invoices
+variant open
+variant unique
+client A[2] every 1s: INSERT INTO invoices VALUES (1)
+mark m after A2.INSERT
+ask m A2.INSERT: How does it end?
+`,
 	"silent.scn": ownScenario,
 	"crowd.scn":  lateWrite + "client C[9]: try\n",
 	"never.scn":  lateWrite + "fault crash A after renew.lua#9\n",
@@ -103,17 +117,9 @@ func TestInterview_builtIn(t *testing.T) {
 }
 
 func TestInterview_seniorEndsWithACase(t *testing.T) {
-	cases := map[string]bool{}
-	for seed := range uint64(12) {
-		topics := mustInterview(t, "senior", i18n.English, seed).Topics
-		last := topics[len(topics)-1]
-		if len(last.Case) < 6 || last.Grades.Strong.IsZero() {
-			t.Fatalf("it ends with %+v", last)
-		}
-		cases[last.Source] = true
-	}
-	if len(cases) != 3 {
-		t.Errorf("the seeds drew %v", cases)
+	topics := mustInterview(t, "senior", i18n.English, 1).Topics
+	if last := topics[len(topics)-1]; len(last.Case) != 6 {
+		t.Errorf("it ends with %+v", last)
 	}
 }
 
@@ -161,10 +167,9 @@ func TestInterview_code(t *testing.T) {
 
 func TestInterview_ownScenario(t *testing.T) {
 	for line, want := range map[string]map[bool]string{ // the answers, by whether the run breaks
-		"late.scn pause=1s|2s|7s|9s": {false: "120", true: "80"},
-		"fenced.scn":                 {false: "120", true: "80"},
-		"fenced.scn Fenced":          {false: "120"},
-		"late.scn":                   {true: "80"},
+		"late.scn pause=1s|2s|7s|9s":   {false: "120", true: "80"},
+		"fenced.scn":                   {false: "120", true: "80"},
+		"fenced.scn Plain pause=1s|7s": {false: "120", true: "80"},
 	} {
 		topic := mustInterview(t, "5 min "+line, i18n.English, 1).Topics[0]
 		got := map[bool]string{}
@@ -173,13 +178,45 @@ func TestInterview_ownScenario(t *testing.T) {
 			if pause := r.Whole.Params["pause"]; r.Ask.En != "A freezes for "+pause+". What is the price?" || !strings.Contains(r.Story.En, pause) {
 				t.Errorf("%s, with %s: %s %s", line, pause, r.Story.En, r.Ask.En)
 			}
-			if beganWrite(r.Stopped, "A") || !beganWrite(r.Whole, "A") {
-				t.Errorf("%s does not stop before A's write", line)
+			if beganWrite(r.Stopped, "A") || beganWrite(r.Stopped, "B") || len(r.Stopped.Trace.Broken()) > 0 {
+				t.Errorf("%s stops only after a write, or after the harm", line)
 			}
 		}
 		if diff := cmp.Diff(want, got); diff != "" || len(topic.Task.Runs) != len(want) {
 			t.Errorf("%s has %d runs:\n%s", line, len(topic.Task.Runs), diff)
 		}
+	}
+}
+
+func TestInterview_ownRunsDifferVisibly(t *testing.T) {
+	for line, want := range map[string][]string{
+		"index.scn":              {"CREATE UNIQUE INDEX", "until=4s"},
+		"late.scn pause=1s|7s":   {"renew=on", "ttl=3s"},
+		"overlap.scn work=1s|4s": {"work 4s", "Two clients work at once."},
+	} {
+		runs := mustInterview(t, "5 min "+line, i18n.English, 1).Topics[0].Task.Runs
+		all := strings.ReplaceAll(runs[0].Story.En+runs[0].Why.En+runs[1].Story.En+runs[1].Why.En, `\`, "")
+		if !strings.Contains(all, want[0]) || !strings.Contains(all, want[1]) || runs[0].Story == runs[1].Story {
+			t.Errorf("%s: %s", line, all)
+		}
+	}
+}
+
+func TestInterview_listInANoteStaysPrivate(t *testing.T) {
+	topic := mustInterview(t, "5 min slide Q\n  > strong: knows\n    1. one\n    - two\n  - shown", i18n.English, 1).Topics[0]
+	if strong := topic.Grades.Strong.En; topic.Text != "- shown" || !strings.Contains(strong, "one") || !strings.Contains(strong, "two") {
+		t.Errorf("the candidate sees %q, and the grade is %q", topic.Text, strong)
+	}
+}
+
+func TestInterview_casesDoNotRepeat(t *testing.T) {
+	in := mustInterview(t, strings.Repeat("5 min case\n", 3), i18n.English, 1)
+	if slices.ContainsFunc(in.Topics, func(c agenda.Topic) bool { return c.Grades.Strong.IsZero() }) {
+		t.Error("a case has no grades")
+	}
+	sources := drawn(in)
+	if slices.Sort(sources); len(slices.Compact(sources)) != 3 {
+		t.Errorf("got %q", sources)
 	}
 }
 
@@ -205,7 +242,7 @@ func TestInterview_mistakes(t *testing.T) {
 		"5 min case pause":                 "the cases are successor, reports, leader",
 		"5 min redis/02":                   "cannot be part of an interview",
 		"5 min quiz":                       "cannot be part of an interview",
-		"5 min code":                       "the file is missing",
+		"5 min code":                       "name a file",
 		"5 min code gone.go F":             "gone.go",
 		"5 min code a lock.go Lock":        `does not declare "Lock"`,
 		"5 min code Lock.java unlock":      "only in a Go file",
@@ -214,6 +251,10 @@ func TestInterview_mistakes(t *testing.T) {
 		"5 min code colour.py":             "colour.py:2:",
 		"5 min gone.scn":                   "gone.scn",
 		"5 min silent.scn":                 `"del" has no question`,
+		"5 min bare.scn":                   "line 8 needs its question",
+		"5 min late.scn":                   "every run breaks",
+		"5 min late.scn pause=1s|2s":       "no run breaks",
+		"- weak: Yes.":                     `begins with ">"`,
 		"5 min crowd.scn":                  "12 clients and faults",
 		"5 min never.scn pause=1s|2s":      "with pause=1s: ",
 		"5 min late.scn puase=1s":          `"puase"`,

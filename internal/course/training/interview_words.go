@@ -25,10 +25,16 @@ var questionGrades = catalog.Grades{
 }
 
 var ownTaskGrades = catalog.Grades{
-	Weak:   i18n.New("Cannot explain the result, even after seeing it.", "看了结果也解释不了。"),
-	Solid:  i18n.New("Names the step that decides the result.", "能指出决定结果的那一步。"),
+	Weak:   i18n.New("Cannot explain the difference, even after seeing both results.", "看了两次的结果，也解释不了区别。"),
+	Solid:  i18n.New("Names the step at which the runs part, and why it matters.", "能指出两次从哪一步开始不同，以及为什么有影响。"),
 	Strong: i18n.New("Also proposes a fix, and says what it leaves open.", "还能提出改法，并说出它解决不了什么。"),
 }
+
+var caseHelp = i18n.New("Redis answers before its replicas have a write, and so does PostgreSQL by default. ZooKeeper, etcd and Consul "+
+	"answer only when a majority of their servers has it. Their sessions and leases end unless the client renews them, like a TTL. "+
+	"A row lock has no TTL, and ends with its transaction or its connection.",
+	"Redis 不等从节点收到写入就返回，PostgreSQL 默认也是如此。ZooKeeper、etcd 和 Consul 要等多数派写入才返回；"+
+		"它们的会话和 Lease 与 TTL 类似，客户端不续期就会结束。行锁没有 TTL，随事务或连接结束。")
 
 var caseFollowUps = []catalog.TaskFollowUp{{
 	Ask: i18n.New("With the lock that you chose, the holder freezes for a minute, and then writes. What protects the data?",

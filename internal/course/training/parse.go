@@ -91,6 +91,7 @@ type parser struct {
 	*Plan
 	open   *string // the point or note that a further line may continue
 	indent int     // of the line that began it
+	inNote bool    // in an interview: open is a note
 }
 
 func (p *parser) parseLine(number int, line string) error {
@@ -101,10 +102,13 @@ func (p *parser) parseLine(number int, line string) error {
 	}
 	open := p.open
 	p.open = nil
-	if m, note := cut(noteLine, line); m != nil {
-		if !p.addGrade(note, indent) {
-			p.begin(p.openNotes(m[1] != "" && !p.interview), note, indent)
+	if p.interview {
+		if handled, err := p.interviewLine(line, indent, open); handled {
+			return err
 		}
+	}
+	if m, note := cut(noteLine, line); m != nil {
+		p.begin(p.openNotes(m[1] != ""), note, indent)
 		return nil
 	}
 	if m, point := cut(pointLine, line); m != nil && !matches(otherTime, line) {
@@ -143,7 +147,7 @@ func (p *Plan) openNotes(turns bool) *[]string {
 // begin appends a point or a note to its list.
 func (p *parser) begin(list *[]string, text string, indent int) {
 	*list = append(*list, text)
-	p.open, p.indent = &(*list)[len(*list)-1], indent
+	p.open, p.indent, p.inNote = &(*list)[len(*list)-1], indent, false
 }
 
 func (p *Plan) setTitle(title string) error {

@@ -33,6 +33,9 @@ type topic struct {
 	offers []tasks.Offer // of a scenario
 }
 
+// key is the same for two topics that name the same thing.
+func (t topic) key() string { return fmt.Sprint(t.kind, t.name) }
+
 var (
 	topicWord = regexp.MustCompile(`(?i)^(task|case|code)(\s*:|\s|[.。;]*$)`)
 	codePath  = regexp.MustCompile(`^[` + quotes + `]?(.*?\.\w+)[` + quotes + `]?(?:[\s\p{Zs},，:：]|$)`)
@@ -78,7 +81,7 @@ func (t *topic) parseNamed(word, rest string) error {
 	if word == "code" {
 		m := codePath.FindStringSubmatch(rest)
 		if m == nil {
-			return errors.New(`the file is missing, as in "code lock.go Unlock"`)
+			return errors.New(`name a file with its extension, as in "code lock.go Unlock"`)
 		}
 		*t = topic{kind: codeTopic, name: m[1], names: words(rest[len(m[0]):])}
 		return nil
@@ -114,13 +117,26 @@ func (t *topic) parseDraws(text string) error {
 	return nil
 }
 
-// addGrade reports whether a note of an interview gives an example for a grade, as in "weak: …", and stores it if so.
-func (p *parser) addGrade(note string, indent int) bool {
-	m, example := cut(gradeLine, note)
-	if m == nil || !p.interview || len(p.items) == 0 {
-		return false
+// interviewLine handles a note of an interview, and any line that would show the candidate what was meant for the
+// interviewer. It reports false for all other lines. open is the point or note that the line may continue.
+func (p *parser) interviewLine(line string, indent int, open *string) (handled bool, err error) {
+	if m, note := cut(noteLine, line); m != nil {
+		list := p.openNotes(false)
+		if m, example := cut(gradeLine, note); m != nil && len(p.items) > 0 {
+			level := slices.IndexFunc(m[1:], func(word string) bool { return word != "" })
+			list, note = &p.items[len(p.items)-1].grades[level], example
+		}
+		p.begin(list, note, indent)
+		p.inNote = true
+		return true, nil
 	}
-	level := slices.IndexFunc(m[1:], func(word string) bool { return word != "" })
-	p.begin(&p.items[len(p.items)-1].grades[level], example, indent)
-	return true
+	bullet, text := cut(pointLine, line)
+	if matches(gradeLine, text) {
+		return true, errors.New(`a grade is a note, and begins with ">", so that the candidate does not see it`)
+	}
+	if bullet != nil && open != nil && p.inNote && indent > p.indent {
+		*open, p.open = joinLines(*open, line), open
+		return true, nil
+	}
+	return false, nil
 }

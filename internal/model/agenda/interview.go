@@ -32,6 +32,7 @@ type Topic struct {
 
 	// What only the interviewer sees.
 	Source    string // plain text: what the plan names, such as "task pause"
+	Help      string // background, for the candidate's questions
 	Answer    string
 	FollowUps []catalog.TaskFollowUp
 	Grades    catalog.Grades // zero if the topic is not graded

@@ -15,10 +15,11 @@ type Task struct {
 	Intro i18n.Text  // what the reader must know besides the code
 	// Clients are the names to choose from if the answer is a set of clients. It is nil if the answer is a time.
 	Clients []string
-	// Runs holds a harmless run and one that breaks, in either order. An own scenario may have only one run.
+	// Runs holds a harmless run and one that breaks, in either order.
 	Runs []TaskRun
 
 	// The remaining fields tell the answer.
+	Help       i18n.Text // explains the code's other names, for an interviewer who is asked
 	Difference i18n.Text // why one run breaks, and the other does not
 	FollowUps  []TaskFollowUp
 	Grades     Grades

@@ -80,7 +80,7 @@ func OfRecording(rec *catalog.Recording, tl *timeline.Timeline, keep ...int) (*R
 		costIncidents(x, about, past),
 	)
 	r.Incidents = mergeIncidents(x, withStory(x, about, r))
-	labelRenewals(x, r.Incidents)
+	labelRenewals(x, r.Incidents, rec.Focus.Stopped)
 	for i := range r.Lanes {
 		lane := &r.Lanes[i]
 		if wouldCross {

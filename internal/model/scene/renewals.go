@@ -125,10 +125,11 @@ func (all renewals) executes(client string, event int) bool {
 }
 
 // labelRenewals labels the first renewal of each client. The others speak for themselves.
-func labelRenewals(x *index, incidents []Incident) {
+// With each, it labels them all, so that a picture without a gauge still shows the latest.
+func labelRenewals(x *index, incidents []Incident, each bool) {
 	labelled := map[int]bool{} // by lane
 	for i, in := range incidents {
-		if in.Kind != IncidentRenewal || labelled[in.Lane] {
+		if in.Kind != IncidentRenewal || labelled[in.Lane] && !each {
 			continue
 		}
 		if i > 0 && incidents[i-1].Kind == IncidentFailure && incidents[i-1].Lane == in.Lane {

@@ -4,9 +4,9 @@ import (
 	"context"
 	"fmt"
 	"html/template"
+	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
@@ -38,12 +38,11 @@ func InterviewFiles(ctx context.Context, in *agenda.Interview) ([]File, error) {
 
 // view is a slide of an interview. It has no field for notes, so the candidate's page cannot contain any.
 type view struct {
-	Kind        string // selects the layout in html/interview.html
-	Part, Label string // the line at the top
-	Heading     string // plain text
-	Text        string // Markdown
-	Code        []catalog.CodeLine
-	Columns     bool // the code continues in a second column
+	Kind        string               // selects the layout in html/interview.html
+	Part, Label string               // the line at the top
+	Heading     string               // plain text
+	Text        string               // Markdown
+	Code        [][]catalog.CodeLine // in one column or two
 	Figure      template.HTML
 	Answer      string              // plain text; only among the results
 	Locks       []agenda.CaseResult // only among the results
@@ -55,15 +54,12 @@ type guide struct {
 	Topics         []guideTopic
 }
 
-// guideTopic is a topic with the numbers of its slides, which count from 1.
+// guideTopic is a topic with the numbers of its slides, which count from 1 and are the same on both pages.
 type guideTopic struct {
 	*agenda.Topic
-	Number        int
-	First, Last   int // on the candidate's page
-	FirstRun      int // of a task, on the candidate's page
-	Result        int // the first slide with a result; 0 if there is none
-	Clock         string
-	LessonCommand string
+	Number, First, Last int
+	Clock               string
+	LessonCommand       string
 }
 
 // Graded reports whether the topic has a row on the score sheet.
@@ -85,62 +81,78 @@ func (p *interviewPages) add(t *agenda.Topic) error {
 	if t.Lesson != "" {
 		g.LessonCommand = catalog.Command(catalog.Setup{Lesson: t.Lesson}, "")
 	}
-	opening := view{Kind: "heading", Part: say(p.lang, "part", g.Number), Heading: t.Title, Text: t.Text, Code: t.Code}
-	part := opening.Part + " · " + t.Title
-	var err error
+	opening, err := p.opening(t, say(p.lang, "part", g.Number))
+	if err != nil {
+		return err
+	}
+	p.show(opening, opening)
 	switch {
-	case t.Example != nil:
-		opening.Kind = "example"
-		opening.Figure, err = p.figure(t.Example, taskSize)
-	case t.Code != nil:
-		opening.Kind, opening.Part, opening.Columns = "code", part, needsColumns(t.Code)
 	case t.Case != nil:
-		opening.Kind = "case"
-	}
-	if t.Task == nil || t.Code != nil || t.Text != "" {
-		p.candidate = append(p.candidate, opening)
-	}
-	if t.Task != nil || t.Case != nil { // one key too many must not show the next result
-		p.results = append(p.results, view{Kind: "heading", Heading: part, Text: say(p.lang, "resultsFollow")})
-		g.Result = len(p.results) + 1
-	}
-	if t.Case != nil {
-		p.results = append(p.results, view{Kind: "locks", Part: part, Text: t.Text, Locks: t.Case})
-	}
-	if t.Task != nil {
-		g.FirstRun = len(p.candidate) + 1
-		err = p.addRuns(t.Task, part)
+		asked := view{Kind: "case", Part: opening.Part, Text: t.Text}
+		answered := asked
+		answered.Locks = t.Case
+		p.show(asked, answered)
+	case t.Task != nil:
+		err = p.addRuns(t.Task, say(p.lang, "part", g.Number)+" · "+t.Title)
 	}
 	g.Last = len(p.candidate)
 	p.guide = append(p.guide, g)
 	return err
 }
 
-// needsColumns reports whether code is tall and narrow, so that two columns allow larger type than one.
-func needsColumns(code []catalog.CodeLine) bool {
-	const tall, narrow, mostWrapped = 22, 46, 2 // lines, characters, lines
-	wrapped := slicex.Count(code, func(l catalog.CodeLine) bool { return len(l.Text) > narrow })
-	return len(code) > tall && wrapped <= mostWrapped
+// show adds a slide as the candidate's page has it, and as the results have it.
+func (p *interviewPages) show(asked, answered view) {
+	p.candidate, p.results = append(p.candidate, asked), append(p.results, answered)
 }
 
-func (p *interviewPages) addRuns(t *catalog.Task, part string) error {
+// opening returns a topic's first slide. It has no result, so one key too many does not show the next answer.
+func (p *interviewPages) opening(t *agenda.Topic, part string) (v view, err error) {
+	switch {
+	case t.Example != nil:
+		v = view{Kind: "example", Part: part, Heading: t.Title, Text: t.Text}
+		v.Figure, err = p.figure(t.Example, taskSize)
+	case t.Code != nil:
+		v = view{Kind: "code", Part: part + " · " + t.Title, Text: t.Text, Code: inColumns(t.Code)}
+	case t.Case != nil:
+		v = view{Kind: "locks", Part: part + " · " + t.Title}
+	default:
+		v = view{Kind: "heading", Part: part, Heading: t.Title, Text: t.Text}
+	}
+	return v, err
+}
+
+// inColumns splits tall code after a block near its middle, if two columns allow larger type than one.
+func inColumns(code []catalog.CodeLine) [][]catalog.CodeLine {
+	const tall, nearMiddle, mostWidth = 22, 2, 102 // lines, lines, characters
+	width := func(lines []catalog.CodeLine) (most int) {
+		for _, l := range lines {
+			most = max(most, len(l.Text))
+		}
+		return most
+	}
+	for cut := len(code)/2 - nearMiddle; len(code) > tall && cut <= len(code)/2+nearMiddle; cut++ {
+		if strings.TrimSpace(code[cut-1].Text) == "}" && width(code[:cut])+width(code[cut:]) <= mostWidth {
+			return [][]catalog.CodeLine{code[:cut], code[cut:]}
+		}
+	}
+	return [][]catalog.CodeLine{code}
+}
+
+func (p *interviewPages) addRuns(t *catalog.Task, part string) (err error) {
 	asking := taskSize
 	asking.Asking = true
 	for i, r := range t.Runs {
-		stopped := view{Kind: "run", Part: part, Heading: r.Ask.In(p.lang), Text: r.Story.In(p.lang)}
-		if len(t.Runs) > 1 {
-			stopped.Label = say(p.lang, "runOf", i+1, len(t.Runs))
-		}
+		label := say(p.lang, "runOf", i+1, len(t.Runs))
+		stopped := view{Kind: "run", Part: part, Label: label, Heading: r.Ask.In(p.lang), Text: r.Story.In(p.lang)}
 		ended := stopped
 		ended.Answer = r.Result.In(p.lang)
-		var err error
 		if stopped.Figure, err = p.figure(r.Stopped, asking); err != nil {
 			return err
 		}
 		if ended.Figure, err = p.figure(r.Whole, taskSize); err != nil {
 			return err
 		}
-		p.candidate, p.results = append(p.candidate, stopped), append(p.results, ended)
+		p.show(stopped, ended)
 	}
 	return nil
 }

@@ -92,7 +92,7 @@ func TestInterviewFiles_answersOnlyInTheGuide(t *testing.T) {
 		in, files := interviewed(t, everyTopic, nil, lang, 1)
 		secrets := []string{in.Notes}
 		for _, topic := range in.Topics {
-			secrets = append(secrets, topic.Answer, topic.Notes)
+			secrets = append(secrets, topic.Answer, topic.Notes, topic.Help)
 			secrets = append(secrets, topic.Grades.Weak.In(lang), topic.Grades.Solid.In(lang), topic.Grades.Strong.In(lang))
 			for _, f := range topic.FollowUps {
 				secrets = append(secrets, f.Ask.In(lang), f.Answer.In(lang))
@@ -176,8 +176,8 @@ func TestInterviewFiles_guideNamesTheRightSlides(t *testing.T) {
 			continue
 		}
 		for i, r := range g.Task.Runs {
-			asked, ended := p.candidate[g.FirstRun+i-1], p.results[g.Result+i-1]
-			if asked.Text != r.Story.En || ended.Text != r.Story.En || ended.Answer != r.Result.En || g.FirstRun+i > g.Last {
+			asked, ended := p.candidate[g.First+i], p.results[g.First+i] // the opening comes first
+			if asked.Text != r.Story.En || ended.Text != r.Story.En || ended.Answer != r.Result.En || g.First+2 != g.Last {
 				t.Errorf("%s, run %d: the slides show %q and %q", g.Source, i+1, asked.Text, ended.Text)
 			}
 		}
@@ -196,7 +196,7 @@ func TestInterviewFiles_markedAndRepeatable(t *testing.T) {
 
 func TestInterviewFiles_textStaysText(t *testing.T) {
 	const text = `<img src=x> [a](http://x.test) _b_`
-	plan := fmt.Sprintf("interview %s\n> %[1]s\n1 min slide %[1]s\n- %[1]s\n> %[1]s\n> weak: %[1]s\n1 min code a.txt\n1 min a.scn", text)
+	plan := fmt.Sprintf("interview %s\n> %[1]s\n1 min slide %[1]s\n- %[1]s\n> %[1]s\n> weak: %[1]s\n1 min code a.txt\n1 min a.scn pause=1s|7s", text)
 	scenario := strings.NewReplacer("A secret title", text, "What is the price?", text, "work 2s", `work 2s "`+text+`"`).Replace(secretScenario)
 	_, files := interviewed(t, plan, map[string]string{"a.txt": text, "a.scn": scenario}, i18n.English, 1)
 	for name, data := range files {

@@ -13,41 +13,43 @@ var interviewWords = map[string]i18n.Text{
 	"welcome": i18n.New("Think aloud, and use pen and paper if you like. Ask about any command that you do not know. Your reasons count, not your arithmetic.",
 		"请边想边说，可以用纸笔。遇到不熟悉的命令，尽管问。我们看的是思路，不是心算。"),
 	"resultsLead":   i18n.New("How the runs ended. Every picture is a run of real code.", "各次运行的结果。每张图都是真实代码跑出来的。"),
-	"resultsFollow": i18n.New("The result is on the next slide.", "下一页是结果。"),
 	"part":          i18n.New("Part %d", "第 %d 部分"),
 	"runOf":         i18n.New("Run %d of %d", "第 %d 次运行，共 %d 次"),
+	"sixLocks":      i18n.New("Six locks to choose from", "六种可选的锁"),
 	"chooseAsk":     i18n.New("Which locks do you rule out, and which one do you choose?", "你会排除哪些锁？最后选哪一种？"),
 	"lockRedis":     i18n.New("a key with a TTL, on a primary with replicas", "带 TTL 的 key，主从架构"),
-	"lockZooKeeper": i18n.New("an ephemeral node, on a cluster", "临时节点，集群部署"),
-	"lockEtcd":      i18n.New("a key with a lease, on a cluster", "绑定 Lease 的 key，集群部署"),
-	"lockConsul":    i18n.New("a key with a session, on a cluster", "绑定会话的 key，集群部署"),
+	"lockZooKeeper": i18n.New("a node that ends with its session, in a cluster (ZAB)", "随会话结束的节点，集群部署（ZAB）"),
+	"lockEtcd":      i18n.New("a key that ends with its lease, in a cluster (Raft)", "随 Lease 结束的 key，集群部署（Raft）"),
+	"lockConsul":    i18n.New("a key that is held by a session, in a cluster (Raft)", "由会话持有的 key，集群部署（Raft）"),
 	"table":         i18n.New("lock table", "锁记录表"),
-	"lockTable":     i18n.New("a row with an owner and an expiry, in PostgreSQL", "PostgreSQL 里记录持有者和过期时间的一行"),
+	"lockTable":     i18n.New("a row with an owner and an expiry, in PostgreSQL with a replica", "PostgreSQL（主从）里记录持有者和过期时间的一行"),
 	"row":           i18n.New("row lock", "行锁"),
-	"lockRow":       i18n.New("SELECT FOR UPDATE in an open transaction, in PostgreSQL", "在 PostgreSQL 的事务里 SELECT FOR UPDATE"),
+	"lockRow":       i18n.New("SELECT FOR UPDATE, in PostgreSQL", "PostgreSQL 的 SELECT FOR UPDATE"),
 	"meets":         i18n.New("meets it", "满足要求"),
 	"fails":         i18n.New("fails", "不满足"),
 	"waited":        i18n.New("wait: %s", "等待 %s"),
-	"documented":    i18n.New("by its documentation; not run", "依据文档，未运行"),
+	"documented":    i18n.New("with default settings, by its documentation; not run", "按默认配置，依据文档，未运行"),
 
 	// In the guide.
-	"howTo": i18n.New(`1. Open **candidate.html** and **results.html** in two tabs of one window, and share only that window. The arrow keys turn the slides. Keep this guide on paper, or in another window.
-2. In a task, take both predictions before you show a result. Then ask why the runs differ, and grade that explanation. A wrong number costs nothing; a candidate who sees the result and then explains it is solid.
-3. Explain any command or product on request. If time runs short, skip the second follow-up.`,
-		`1. 在同一个窗口的两个标签页里打开 **candidate.html** 和 **results.html**，只共享这个窗口，用方向键翻页。本指南请打印出来，或者放在另一个窗口。
-2. 预测题要先听完两次预测，再给结果，然后问两次为什么不同，按这段解释评分。数字算错不扣分；看了结果能解释清楚，就算合格。
-3. 候选人问到命令或产品时，直接解释。时间不够就跳过第二个追问。`),
+	"howTo": i18n.New(`1. Open **candidate.html** and **results.html** in two tabs, and share only that window. Both have the same slides, and the arrow keys turn them. Keep this guide on paper, or in another window.
+2. In a task, take both predictions before you show a result. Go back to the code whenever the candidate wants it.
+3. Grade the explanation, never the prediction. Solid means explaining the difference, also after seeing the results. Strong needs one more insight, with or without a follow-up question. The examples show the depth; any other correct answer counts too.
+4. If time runs short, skip a follow-up. Plan extra time for the greeting and for the candidate's questions.`,
+		`1. 在两个标签页里打开 **candidate.html** 和 **results.html**，只共享这个窗口。两个页面的页码相同，用方向键翻页。本指南请打印出来，或者放在另一个窗口。
+2. 预测题要先听完两次预测，再给结果。候选人想再看代码，随时翻回去。
+3. 只给解释评分，不给预测评分。能解释两次的区别就是合格，看了结果再解释也算。优秀要再多一层认识，经过追问也算。示例只表示深度，其他正确的回答同样有效。
+4. 时间不够就跳过一个追问。寒暄和候选人提问的时间要另外留。`),
 	"again":      i18n.New("For the same numbers in a whole hiring round:", "同一轮招聘要用同一组数字，请运行："),
-	"slide":      i18n.New("candidate's slide %d", "候选人页面第 %d 页"),
-	"slides":     i18n.New("candidate's slides %d to %d", "候选人页面第 %d 至 %d 页"),
-	"readCode":   i18n.New("Let the candidate read slide %d, and say what the code does.", "请候选人读第 %d 页，说说这段代码在做什么。"),
+	"slide":      i18n.New("slide %d", "第 %d 页"),
+	"slides":     i18n.New("slides %d to %d", "第 %d 至 %d 页"),
+	"readCode":   i18n.New("Give the candidate a minute to read slide %d.", "给候选人一分钟，读第 %d 页。"),
+	"ifAsked":    i18n.New("If asked:", "如果被问到："),
 	"predict":    i18n.New("Take a prediction for each run, without comment.", "请候选人逐次预测，先不点评。"),
 	"runOnSlide": i18n.New("Slide %d.", "第 %d 页。"),
 	"runBreaks":  i18n.New("breaks", "出错"),
 	"runIsFine":  i18n.New("harmless", "没出错"),
-	"showResult": i18n.New("Show results.html from slide %d, and ask:", "从 results.html 第 %d 页起展示结果，然后问："),
+	"showResult": i18n.New("Show slides %d and %d of results.html, and ask:", "展示 results.html 的第 %d 页和第 %d 页，然后问："),
 	"whyDiffer":  i18n.New("Why does one run go wrong, and not the other?", "为什么一次出错，另一次没有？"),
-	"whySo":      i18n.New("Why does it end like this?", "为什么是这个结果？"),
 	"thenShow":   i18n.New("After the choice, show slide %d of results.html.", "候选人选完之后，展示 results.html 第 %d 页。"),
 	"answer":     i18n.New("A good answer:", "参考答案："),
 	"followUp":   i18n.New("Follow up:", "追问："),

@@ -140,16 +140,22 @@ func (p *practice) predict(to prediction) {
 	p.scrollBy(screen.Far)
 }
 
+// typeDigit also takes a decimal point, because "7.5" without it would pass for 75.
 func (p *practice) typeDigit(digit string) {
 	if number := strings.TrimPrefix(p.prediction().answer, "0") + digit; len(number) <= maxDigits {
-		p.predict(prediction{true, number})
+		p.predictSeconds(number)
 	}
 }
 
 func (p *practice) deleteDigit() {
 	if number := p.prediction().answer; number != "" {
-		p.predict(prediction{len(number) > 1, number[:len(number)-1]})
+		p.predictSeconds(number[:len(number)-1])
 	}
+}
+
+// predictSeconds shows what was typed. Only a whole number counts as a prediction.
+func (p *practice) predictSeconds(typed string) {
+	p.predict(prediction{typed != "" && !strings.Contains(typed, "."), typed})
 }
 
 func (p *practice) isTicked(client string) bool {

@@ -2,7 +2,6 @@ package interview
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -11,7 +10,7 @@ import (
 )
 
 var (
-	typeSeconds = i18n.New("Type your prediction first, in whole seconds.", "请先输入你的预测，单位是秒。")
+	typeSeconds = i18n.New("Type your prediction first, in whole seconds.", "请先输入你的预测，写整数秒。")
 	tickClients = i18n.New("First tick one client or more with %s, or press n for nobody.", "请先按 %s 勾选客户端，可多选；没有人就按 n。")
 	nobody      = i18n.New("nobody", "没有人")
 	noWayBack   = i18n.New("there is no way back from here", "这里不能再后退")
@@ -78,8 +77,7 @@ func (p *practice) answerKeys() (keys []screen.Key) {
 	}
 	clients := p.task().Clients
 	if clients == nil {
-		for n := range 10 {
-			digit := strconv.Itoa(n)
+		for digit := range strings.SplitSeq("0123456789.", "") {
 			keys = append(keys, screen.Key{Names: []string{digit}, Do: func() { p.typeDigit(digit) }})
 		}
 		keys[0].Help = i18n.New("to 9: type the seconds", "到 9：输入秒数")

@@ -94,6 +94,12 @@ func TestPredict_seconds(t *testing.T) {
 	wantStored(t, a, "task-release", progress.CardResult{Again: true})
 }
 
+func TestPredict_fractionIsRefused(t *testing.T) {
+	a := startTasks("enter")
+	predict(a, "7.5")
+	screentest.WantSeen(t, a, "Run 1 of 2", ": 7.5_ s", "whole seconds")
+}
+
 func TestPredict_clients(t *testing.T) {
 	a := startTasks("enter", "tab")
 	predict(a, "aa")

@@ -123,7 +123,7 @@
   grades:
     weak: ["“Redis, because it is fast.” Does not ask what frees a dead holder's lock.", “Redis，因为它快。”没有去想持有者死了以后锁靠什么释放。]
     solid: ["“Every lease waits out its TTL. The row lock ends with the connection, so I take that.”", “带 TTL 的锁都得等过期。行锁随连接释放，所以选它。”]
-    strong: ["Also: “That holds for a killed process, not for a lost machine. And a short TTL would trade waiting for lost locks.”", 还能说出：“这只适用于进程被杀，整机断电就不行。把 TTL 调短也可以，代价是容易丢锁。”]
+    strong: ["Also names a price of that choice, such as “it does not help if the machine loses power”.", 还能说出这个选择的代价，比如“整机断电时就不管用了”。]
   harm: ["The successor has to wait until the dead worker's time is up.", 接班的 worker 只能等前一个的锁过期。]
   pass:
     - A's operating system closes the connection, which ends the transaction and its lock.
@@ -148,7 +148,7 @@
   grades:
     weak: ["“The row lock, because we have a database.” Does not count the connections.", “行锁，反正有数据库。”没有算连接数。]
     solid: ["“Not the row lock: each holder keeps a connection. A lock table needs none while it works.”", “不能用行锁，每个持有者都占着一条连接。锁记录表在执行任务时不占连接。”]
-    strong: ["Also: “The table needs no new server, but its renewals share that pool. If a report runs twice, is that only waste?”", 还能说出：“锁记录表不用加新服务，但续期也要用这个连接池。另外得问清楚，报表跑两次是不是只浪费点资源。”]
+    strong: ["Also weighs the other five, such as “a table needs no new server” or “what does a second run of a report cost?”", 还能权衡其余五种，比如“锁记录表不用加新服务”或“报表跑两次有什么后果？”]
   pass: ["A holder occupies no database connection, so all eight work at once.", 持锁不占数据库连接，八个报表同时执行。]
   harm: ["Four holders occupy all connections, so the other four reports wait.", 四个持有者占满了连接，另外四个报表只能等。]
 
@@ -167,7 +167,7 @@
   grades:
     weak: ["“Redis with `INCR`, since a counter only grows.” Does not ask what the replica has.", “Redis 加 `INCR`，计数器只增不减。”没有去想从节点上有什么。]
     solid: ["“A replica can lose the counter and repeat a token. I take etcd or ZooKeeper, where a majority stores it.”", “从节点可能丢掉计数器，导致 token 重复。我选 etcd 或 ZooKeeper，它们先写入多数派。”]
-    strong: ["Also: “The revision or zxid is the token. A table would do with a synchronous replica. Without a majority, nobody leads.”", 还能说出：“revision 或 zxid 就是 token。锁记录表配上同步复制也可以。凑不齐多数派时就没有 leader。”]
+    strong: ["Also says where the token comes from, or what a majority costs: “Without one, nobody leads.”", 还能说出 token 从哪来，或者多数派的代价：“凑不齐多数派，就没有 leader。”]
   harm:
     - The replica never got the counter, so both leaders have token 1. The old leader's plan replaces the new one.
     - 计数器没同步到从节点，新旧两个 leader 的 token 都是 1，旧计划覆盖了新计划。

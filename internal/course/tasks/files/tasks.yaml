@@ -8,6 +8,9 @@
   intro:
     - A Redis lock. `try` takes it, and `release` runs when the work returns. Nothing renews the key.
     - 这是一把 Redis 锁。`try` 加锁，任务返回后调用 `release`。没有续期。
+  help:
+    - "`SET … NX PX` creates the key only if it is missing, and Redis deletes it after that many milliseconds. `DEL` deletes a key, whatever its value. The timeouts only limit one request, and play no part here."
+    - "`SET … NX PX` 只在 key 不存在时创建它，过了指定的毫秒数，Redis 就把它删掉。`DEL` 不看值，直接删除。代码里的超时只限制单个请求，与本题无关。"
   story:
     - A locks at 0 s with a TTL of $ttl, and works for $work, whatever happens. B keeps trying from 1 s, and then works for $hold. C keeps trying from 7 s. B and C use a TTL of 60 s.
     - A 在 0 s 加锁，TTL 是 $ttl，任务要执行 $work，中途不会停。B 从 1 s 起不断重试，拿到锁后执行 $hold。C 从 7 s 起不断重试。B 和 C 的 TTL 都是 60 s。
@@ -27,7 +30,7 @@
   grades:
     weak: ["“The work took too long.” Cannot say whose key A deleted.", “任务执行太久了。”说不出 A 删的是谁的 key。]
     solid: ["“A's key had expired, so A deleted B's. The release must check the owner.”", “A 的 key 已经过期，所以删掉的是 B 的。释放时必须核对持有者。”]
-    strong: ["Also: “Check and delete must be one step. And A still overlaps with B, so it must stop or renew.”", 还能说出：“核对和删除必须是原子的。而且 A 仍然和 B 重叠，所以要么停下，要么续期。”]
+    strong: ["Also sees one of these: check and delete must be one step; A still overlaps with B after that fix.", 还能看出其中一点：核对和删除必须是原子的；改完之后 A 仍然和 B 重叠。]
 
 - id: failover
   title: [The failover, 主从切换]
@@ -38,6 +41,9 @@
   intro:
     - A Redis lock, on a primary with one replica. If the primary dies, the replica takes over within 5 s. A holder stops when its TTL ends, and nothing renews the key.
     - 这是一把 Redis 锁，Redis 是一主一从。主节点宕机后，从节点在 5 s 内接手。持有者在 TTL 到期时停下，没有续期。
+  help:
+    - "`SET … NX PX` creates the key only if it is missing, and Redis deletes it after that many milliseconds. The primary answers at once, and copies the write to its replica afterwards. Sentinels are the processes that notice a dead primary, and promote the replica."
+    - "`SET … NX PX` 只在 key 不存在时创建它，过了指定的毫秒数，Redis 就把它删掉。主节点先返回，再把写入同步给从节点。哨兵（sentinels）负责发现主节点宕机，并把从节点提升为主节点。"
   story:
     - A locks at 0 s with a TTL of $ttl, for a long job. A write takes $lag to reach the replica. The primary dies at $kill, with all that it is still sending. B tries once, at $try.
     - A 在 0 s 加锁，TTL 是 $ttl，任务很长。写入同步到从节点要 $lag。主节点在 $kill 宕机，还没同步完的数据随之丢失。B 在 $try 尝试加锁一次。
@@ -57,7 +63,7 @@
   grades:
     weak: ["“The server died.” It died in both runs, and the candidate cannot say what else matters.", “因为服务器宕机了。”可两次都宕机了，候选人说不出区别在哪。]
     solid: ["“A heard OK before the replica had the key, so the new primary does not know of A.”", “从节点还没收到 key，A 就收到了 OK，所以新的主节点不知道 A 加过锁。”]
-    strong: ["Also: “No setting of the TTL closes that gap. I need a majority, or a check in the database.”", 还能说出：“TTL 怎么调都堵不上这个窗口，得用多数派，或者靠数据库兜底。”]
+    strong: ["Also names a real remedy, such as “a store with a majority” or “a unique key in the database”.", 还能给出真正有效的办法，比如“多数派存储”或“数据库的唯一键”。]
 
 - id: reply
   title: [The deadline, 截止时间]
@@ -68,6 +74,9 @@
   intro:
     - A Redis lock. `acquire` sends `SET NX PX` with the TTL, and nothing renews the key. The work stops as soon as `held` ends.
     - 这是一把 Redis 锁。`acquire` 发送带 TTL 的 `SET NX PX`，没有续期。`held` 一结束，任务就停下。
+  help:
+    - "`SET … NX PX` creates the key only if it is missing, and Redis deletes it after that many milliseconds. `acquire` returns when the OK arrives. `release` deletes the key only if it is still ours."
+    - "`SET … NX PX` 只在 key 不存在时创建它，过了指定的毫秒数，Redis 就把它删掉。`acquire` 收到 OK 才返回。`release` 只在 key 还是自己的时候才删除。"
   story:
     - A sends its `SET` at 0 s with a TTL of $ttl, for a long job. Redis executes it at once, but the OK takes $delay to arrive. B tries once, at $try.
     - A 在 0 s 发出 `SET`，TTL 是 $ttl，任务很长。Redis 立刻执行了，但 OK 过了 $delay 才到。B 在 $try 尝试加锁一次。
@@ -87,7 +96,7 @@
   grades:
     weak: ["“The network was slow.” Cannot name the two deadlines.", “网络太慢了。”说不出有两个截止时间。]
     solid: ["“A starts its clock at the reply, so it outlives the key. Start it before the request.”", “A 收到响应才开始计时，所以 key 过期了它还不知道。应该在发请求之前开始计时。”]
-    strong: ["Also: “A margin is for clock drift, not for delay. And no deadline stops a write that has left.”", 还能说出：“余量是留给时钟漂移的，不是留给延迟的。已经发出去的写入，截止时间也拦不住。”]
+    strong: ["Also sees what the fix still assumes, such as “A can be paused after its last check”.", 还能看出改完之后依赖的前提，比如“A 可能在最后一次检查之后停顿”。]
 
 - id: pause
   title: [The watchdog, 看门狗]
@@ -96,11 +105,14 @@
   values: ttl=9s|12s|15s from=7s|11s|13s|14s pause=5s|7s|9s|12s|15s work=30s|35s
   lesson: redis/15-long-pause
   intro:
-    - This goroutine runs beside the work of a Redis lock. `renew` restarts the TTL if the key is ours, and `lost` cancels the work. `ours.sent` starts as the time of the `SET`.
-    - Redis 锁的任务执行期间，这个 goroutine 在后台运行。key 是自己的，`renew` 就重置 TTL；`lost` 取消任务。`ours.sent` 的初值是发出 `SET` 的时刻。
+    - This goroutine runs beside the work of a Redis lock. `renew` restarts the TTL if the key is ours, and `lost` cancels the work. `ours.sent` starts as the time of the `SET`. The next pictures draw only the latest renewal.
+    - Redis 锁的任务执行期间，这个 goroutine 在后台运行。key 是自己的，`renew` 就重置 TTL；`lost` 取消任务。`ours.sent` 的初值是发出 `SET` 的时刻。接下来的图只画最近一次续期。
+  help:
+    - "`sleepUntil` waits until that time, and returns false if the work has ended. `renew` gives up after a third of the TTL, but Redis answers within 1 ms here. `expiry` is a local timer, which tells A when its key must have gone. Clocks run on during a freeze."
+    - "`sleepUntil` 等到指定的时刻；任务已经结束，就返回 false。`renew` 最多等 TTL 的三分之一，不过本题里 Redis 1 ms 就响应。`expiry` 是本地定时器，key 该过期时通知 A。停顿期间时钟照常走。"
   story:
-    - A locks at 0 s with a TTL of $ttl. Unless it is cancelled, its work ends at $work. At $from, A's whole process freezes for $pause. B keeps trying from 1 s.
-    - A 在 0 s 加锁，TTL 是 $ttl。只要不被取消，任务就在 $work 结束。到 $from 时，A 的整个进程停顿 $pause。B 从 1 s 起不断重试。
+    - A locks at 0 s with a TTL of $ttl. At $from, its whole process freezes for $pause. Unless its work is cancelled, A releases when the clock shows $work. B keeps trying from 1 s.
+    - A 在 0 s 加锁，TTL 是 $ttl。到 $from 时，A 的整个进程停顿 $pause。只要任务没被取消，A 就在时钟走到 $work 时释放锁。B 从 1 s 起不断重试。
   ask: ["When does B get the lock, to the nearest second?", B 在第几秒拿到锁（四舍五入）？]
   difference:
     - The watchdog freezes with the work, so the key expires one TTL after the last renewal. A run breaks if A is still frozen then.
@@ -117,7 +129,7 @@
   grades:
     weak: ["“The watchdog should have renewed.” Cannot say why it did in only one run.", “看门狗应该会续期啊。”说不出为什么只有一次续上了。]
     solid: ["“The watchdog freezes too. What counts is the last renewal plus the TTL.”", “看门狗也一起停了。关键是最后一次续期的时刻加上 TTL。”]
-    strong: ["Also: “No check in A can close this, because A can freeze after it. The database must refuse the write.”", 还能说出：“A 自己怎么检查都没用，检查完照样可能停顿。必须让数据库拒绝这次写入。”]
+    strong: ["Also rejects the colleague's check: “A can freeze after any check, so the database must refuse the write.”", 还能否定同事的检查：“检查完照样可能停顿，必须让数据库拒绝这次写入。”]
 
 - id: token
   title: [The token, fencing token]
@@ -125,12 +137,16 @@
   names: [updateSQL, Write]
   values: ttl=3s|4s|5s pause=2s|6s|7s|8s|12s|14s work=4s|5s|6s
   lesson: fencing/01-stale-write
+  headline: tokens
   intro:
-    - Each holder of a Redis lock gets a higher token. It reads the stock with a plain `SELECT`. If one item is left, it writes 0 with this code, and has sold the item if that succeeds.
-    - 每次加 Redis 锁都会得到一个更大的 token。持有者用普通的 `SELECT` 读库存；还剩一件，就用这段代码写入 0，写入成功就算卖出。
+    - A row holds the order that has bought the last item, or 0. Each holder of a Redis lock gets a higher token, and has a watchdog. It reads the row with a plain `SELECT`. If that says 0, it writes its order with this code, and has sold the item if that succeeds.
+    - 这一行记录着买走最后一件商品的订单号，没卖出就是 0。每次加 Redis 锁都会得到一个更大的 token，并有看门狗续期。持有者用普通的 `SELECT` 读这一行；读到 0，就用这段代码写入自己的订单号，写入成功就算卖出。
+  help:
+    - "The token is a counter that Redis raises at each grant. The row keeps the token of its last write. A's watchdog freezes with A, and B's keeps B's lock alive. A's `UPDATE` is past every check in the process, so it leaves as soon as A wakes."
+    - "token 是 Redis 里的计数器，每次加锁都加一。这一行保存着最后一次写入的 token。A 的看门狗和 A 一起停顿，B 的看门狗正常续期。A 的 `UPDATE` 已经过了进程里的所有检查，A 一恢复就会发出去。"
   story:
-    - One item is left. A locks at 0 s with a TTL of $ttl, and reads. Just as its `UPDATE` is about to leave, A freezes for $pause. B keeps trying from 1 s. With the lock, B reads at once, and writes $work later.
-    - 库存只剩一件。A 在 0 s 加锁，TTL 是 $ttl，随即读库存。`UPDATE` 正要发出时，A 停顿了 $pause。B 从 1 s 起不断重试，拿到锁就读库存，过 $work 再写入。
+    - A locks at 0 s with a TTL of $ttl, and reads 0. Just as its `UPDATE` for order 501 is about to leave, A freezes for $pause. B keeps trying from 1 s. With the lock, B reads at once, and needs $work until it can write order 502.
+    - A 在 0 s 加锁，TTL 是 $ttl，读到 0。写入订单 501 的 `UPDATE` 正要发出时，A 停顿了 $pause。B 从 1 s 起不断重试，拿到锁就读，再过 $work 才能写入订单 502。
   ask: ["Who sells the item?", 谁卖出了这件商品？]
   difference:
     - The row learns B's token only when B writes. A run breaks if A's write lands between B's read and B's write, because then both are accepted.
@@ -142,12 +158,12 @@
         - 不同意。两次写入的 token 是递增的，照样都能通过；而且同一个持有者的第二次写入反而会失败。
     - ask: ["How do you fix it?", 你会怎么改？]
       answer:
-        - B stores its token in the row before it reads. Or sell with `SET value = value - 1 WHERE value > 0`, which needs no lock.
-        - B 先把自己的 token 写进这一行，再读库存。或者用 `SET value = value - 1 WHERE value > 0` 扣减，连锁都不需要。
+        - B stores its token in the row before it reads. Or sell with `WHERE value = 0`, which needs no lock. Reading with `FOR UPDATE` in the write's transaction works too.
+        - B 先把自己的 token 写进这一行，再读。或者写入时加上 `WHERE value = 0`，连锁都不需要。在写入的事务里用 `FOR UPDATE` 读也可以。
   grades:
     weak: ["“A's token is older.” It is older in both runs, and the candidate cannot say why the row accepts it.", “A 的 token 更旧。”可两次都更旧，候选人说不出为什么这一行还是接受了它。]
-    solid: ["“The row has not seen B's token yet, so A's write passes, and B has already read 1.”", “这一行还没见过 B 的 token，所以 A 写入成功，而 B 已经读到了 1。”]
-    strong: ["Also: “B must store its token before it reads. But I would sell with one conditional `UPDATE`, and drop the lock.”", 还能说出：“B 应该先写 token 再读。不过我会直接用一条带条件的 `UPDATE` 扣减，不用锁。”]
+    solid: ["“The row has not seen B's token yet, so A's write passes, and B has already read 0.”", “这一行还没见过 B 的 token，所以 A 写入成功，而 B 已经读到了 0。”]
+    strong: ["Also gives a fix that works, such as “B stores its token before it reads” or “a conditional `UPDATE`, and no lock”.", 还能给出有效的改法，比如“B 先写 token 再读”或“用带条件的 `UPDATE`，不用锁”。]
 
 - id: queue
   title: [The queue, 排队]
@@ -155,18 +171,24 @@
   names: [awaitTurn]
   values: work=5s|6s|8s|9s patience=2s|3s|6s|9s|10s hold=3s|4s|5s
   lesson: zookeeper/04-middle-leaves
+  headline: wait:C
   intro:
-    - In ZooKeeper, each client adds a node to a queue. `predecessor` lists the queue, and returns the node just before ours. `changed` fires when that node is deleted. A client deletes its node when it finishes or gives up. `nil` means that we hold the lock.
-    - 每个客户端在 ZooKeeper 的队列里建一个节点。`predecessor` 列出队列，返回紧挨在前面的节点；那个节点被删除时，`changed` 触发。客户端做完或放弃时都会删掉自己的节点。返回 `nil` 表示拿到了锁。
+    - In ZooKeeper, clients queue up with one node each, which they delete when they finish or give up. `predecessor` returns the node just before ours, and `changed` fires when that is deleted. A client starts its work when `awaitTurn` returns nil.
+    - 客户端在 ZooKeeper 里各建一个节点排队，做完或放弃时删掉。`predecessor` 返回紧挨在前面的节点；那个节点被删除时，`changed` 触发。`awaitTurn` 返回 nil，客户端就开始执行任务。
+  help:
+    - "A client's node is an entry that ZooKeeper numbers in order of arrival, and the lowest number owns the lock. The node also goes when its client's session ends, as after a crash. `GetW` reads a node, and returns a channel that fires once when it changes. All sessions stay alive in these runs."
+    - "节点是 ZooKeeper 按先后顺序编号的一条记录，编号最小的持有锁。客户端的会话结束（比如崩溃）时，节点也会被删除。`GetW` 读取一个节点，并返回一个 channel，节点变化时触发一次。这两次运行里，会话都一直有效。"
   story:
     - A locks at 0 s, and works for $work. B joins the queue at 1 s, and waits at most $patience; with the lock, it would work for $hold. C joins at 2 s, and never gives up.
     - A 在 0 s 加锁，执行 $work。B 在 1 s 排队，最多等 $patience，拿到锁就执行 $hold。C 在 2 s 排队，会一直等。
-  ask: ["When does C get the lock, to the nearest second?", C 在第几秒拿到锁（四舍五入）？]
+  ask:
+    - When does C start its work, to the nearest second?
+    - C 在第几秒开始执行任务（四舍五入）？
   difference:
     - C enters as soon as B's node goes. That is right if B had the lock, and wrong if B gave up while A still holds it.
     - B 的节点一消失，C 就认为轮到了自己。B 是持锁做完才走的，这没有问题；B 是等不及放弃的，A 还持有锁，就会出错。
   follow-ups:
-    - ask: ["Which line do you change, and how?", 你会改哪一行？怎么改？]
+    - ask: ["What do you change in the code?", 这段代码你会怎么改？]
       answer:
         - Delete the `return nil` after `changed`, so that the loop lists the queue again. C must also find its own node in that list.
         - 删掉 `changed` 后面的 `return nil`，让循环重新列出队列。C 还要确认自己的节点仍在队列里。
@@ -177,4 +199,4 @@
   grades:
     weak: ["“ZooKeeper let two in.” Cannot find the line that does it.", “ZooKeeper 放进来了两个。”找不出是哪一行代码造成的。]
     solid: ["“B gave up, and C took that for its turn. C must list the queue again.”", “B 放弃了，C 却以为轮到了自己。C 必须重新列出队列。”]
-    strong: ["Also: “A waiter that crashes does the same. The test needs three clients.”", 还能说出：“排队的客户端崩溃也会这样。测试需要三个客户端。”]
+    strong: ["Also names the missing test: “Three clients, and the middle one gives up or crashes.”", 还能说出缺少的测试：“三个客户端，中间那个放弃或崩溃。”]
