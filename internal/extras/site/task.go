@@ -10,6 +10,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/drill"
+	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/internal/web/picture"
 	"github.com/lockstep-sim/lockstep/lessons"
 )
@@ -82,6 +83,11 @@ func (s *Site) draws(ctx context.Context, id string) (draws []*catalog.Task, err
 func (p *taskPage) Listing() template.HTML {
 	lines := slicex.Map(p.Code, func(line catalog.CodeLine) string { return line.Text })
 	return highlighted("task.go", strings.Join(lines, "\n"))
+}
+
+// Story returns what happens in a run.
+func (p *taskPage) Story(r catalog.TaskRun) template.HTML {
+	return p.Prose(page.KeepUnits(r.Story.In(p.Lang)))
 }
 
 // Stopped draws a run up to the question.

@@ -121,3 +121,8 @@ func linkLessons(parent ast.Node, source []byte, link func(ref string) string) {
 func Inline(text string) string {
 	return codeSpan.ReplaceAllString(html.EscapeString(scene.Clean(text)), "<code>$1</code>")
 }
+
+var beforeUnit = regexp.MustCompile(`(\d) (m?s\b|毫?秒)`)
+
+// KeepUnits puts a no-break space between each time and its unit.
+func KeepUnits(text string) string { return beforeUnit.ReplaceAllString(text, "$1\u00a0$2") }

@@ -10,12 +10,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 )
 
-// beforeUnit finds the spaces at which a line must not break.
-var beforeUnit = regexp.MustCompile(`(\d) (m?s\b|毫?秒)`)
-
-func markdown(text string) template.HTML {
-	return page.Markdown(beforeUnit.ReplaceAllString(text, "$1\u00a0$2"), nil)
-}
+func markdown(text string) template.HTML { return page.Markdown(page.KeepUnits(text), nil) }
 
 // sentenceEnd also matches a full stop that is escaped or followed by closing marks.
 var sentenceEnd = regexp.MustCompile(`[.!?][*)”"]*\s+|[。！？][*）”]*`)

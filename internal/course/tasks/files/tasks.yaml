@@ -142,8 +142,8 @@
     - A row holds the order that has bought the last item, or 0. Each holder of a Redis lock gets a higher token, and has a watchdog. It reads the row with a plain `SELECT`. If that says 0, it writes its order with this code, and has sold the item if that succeeds.
     - 这一行记录着买走最后一件商品的订单号，没卖出就是 0。每次加 Redis 锁都会得到一个更大的 token，并有看门狗续期。持有者用普通的 `SELECT` 读这一行；读到 0，就用这段代码写入自己的订单号，写入成功就算卖出。
   help:
-    - "The token is a counter that Redis raises at each grant. The row keeps the token of its last write. A's watchdog freezes with A, and B's keeps B's lock alive. A's `UPDATE` is past every check in the process, so it leaves as soon as A wakes."
-    - "token 是 Redis 里的计数器，每次加锁都加一。这一行保存着最后一次写入的 token。A 的看门狗和 A 一起停顿，B 的看门狗正常续期。A 的 `UPDATE` 已经过了进程里的所有检查，A 一恢复就会发出去。"
+    - "The token is a counter that Redis raises at each grant. The row keeps the token of its last write. A's watchdog freezes with A, and B's keeps B's lock alive. A's `UPDATE` is past every check in the process, so it leaves as soon as A wakes. A exits right after it, and leaves its key to expire."
+    - "token 是 Redis 里的计数器，每次加锁都加一。这一行保存着最后一次写入的 token。A 的看门狗和 A 一起停顿，B 的看门狗正常续期。A 的 `UPDATE` 已经过了进程里的所有检查，A 一恢复就会发出去。A 写完就退出，key 留给 Redis 自行过期。"
   story:
     - A locks at 0 s with a TTL of $ttl, and reads 0. Just as its `UPDATE` for order 501 is about to leave, A freezes for $pause. B keeps trying from 1 s. With the lock, B reads at once, and needs $work until it can write order 502.
     - A 在 0 s 加锁，TTL 是 $ttl，读到 0。写入订单 501 的 `UPDATE` 正要发出时，A 停顿了 $pause。B 从 1 s 起不断重试，拿到锁就读，再过 $work 才能写入订单 502。
