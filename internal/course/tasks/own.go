@@ -76,7 +76,7 @@ func ownDraws(ctx context.Context, sc *script.Scenario, variants []string, offer
 	const needsBoth = "a task needs a harmless run and one that breaks, but %s: add a variant, or offer values such as ttl=3s|9s"
 	switch slicex.Count(draws, func(d draw) bool { return d.breaks }) {
 	case 0:
-		return nil, fmt.Errorf(needsBoth, "no run breaks an invariant")
+		return nil, fmt.Errorf(needsBoth+". Leases are renewed unless the file says renew=off", "no run breaks an invariant")
 	case len(draws):
 		return nil, fmt.Errorf(needsBoth+`. A variant that keeps its data right can say "expect harmless-violation"`, "every run breaks")
 	}

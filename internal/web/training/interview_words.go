@@ -17,18 +17,17 @@ var interviewWords = map[string]i18n.Text{
 	"runOf":         i18n.New("Run %d of %d", "第 %d 次运行，共 %d 次"),
 	"sixLocks":      i18n.New("Six locks to choose from", "六种可选的锁"),
 	"chooseAsk":     i18n.New("Which locks do you rule out, and which one do you choose?", "你会排除哪些锁？最后选哪一种？"),
-	"lockRedis":     i18n.New("a key with a TTL, on a primary with replicas", "带 TTL 的 key，主从架构"),
-	"lockZooKeeper": i18n.New("a node that ends with its session, in a cluster (ZAB)", "随会话结束的节点，集群部署（ZAB）"),
-	"lockEtcd":      i18n.New("a key that ends with its lease, in a cluster (Raft)", "随 Lease 结束的 key，集群部署（Raft）"),
-	"lockConsul":    i18n.New("a key that is held by a session, in a cluster (Raft)", "由会话持有的 key，集群部署（Raft）"),
+	"lockRedis":     i18n.New("a key with a TTL, on three servers, with Sentinel", "带 TTL 的 key，三台服务器，哨兵模式"),
+	"lockZooKeeper": i18n.New("a node that ends with its session, on three servers", "随会话结束的节点，三台服务器"),
+	"lockEtcd":      i18n.New("a key that ends with its lease, on three servers", "随 Lease 结束的 key，三台服务器"),
+	"lockConsul":    i18n.New("a key that is held by a session, on three servers", "由会话持有的 key，三台服务器"),
 	"table":         i18n.New("lock table", "锁记录表"),
-	"lockTable":     i18n.New("a row with an owner and an expiry, in PostgreSQL with a replica", "PostgreSQL（主从）里记录持有者和过期时间的一行"),
+	"lockTable":     i18n.New("a row with an owner and an expiry, in PostgreSQL with default replication", "PostgreSQL（默认的主从复制）里记录持有者和过期时间的一行"),
 	"row":           i18n.New("row lock", "行锁"),
 	"lockRow":       i18n.New("SELECT FOR UPDATE, in PostgreSQL", "PostgreSQL 的 SELECT FOR UPDATE"),
 	"meets":         i18n.New("meets it", "满足要求"),
 	"fails":         i18n.New("fails", "不满足"),
 	"waited":        i18n.New("wait: %s", "等待 %s"),
-	"documented":    i18n.New("with default settings, by its documentation; not run", "按默认配置，依据文档，未运行"),
 
 	// In the guide.
 	"howTo": i18n.New(`1. Open **candidate.html** and **results.html** in two tabs, and share only that window. Both have the same slides, and the arrow keys turn them. Keep this guide on paper, or in another window.
@@ -62,6 +61,8 @@ var interviewWords = map[string]i18n.Text{
 	"by":         i18n.New("Interviewer", "面试官"),
 	"date":       i18n.New("Date", "日期"),
 	"predicted":  i18n.New("Prediction %d (not graded):", "预测 %d（不计分）："),
+	"unaided":    i18n.New("unaided", "独立答出"),
+	"prompted":   i18n.New("after results or hints", "看了结果或经提示"),
 	"said":       i18n.New("What the candidate said:", "候选人的说法："),
 	"decision":   i18n.New("Decision, and why:", "结论及理由："),
 }

@@ -162,8 +162,8 @@
     - leader 要改写另一个系统里的调度计划，对方靠 fencing token 拒绝旧 leader。即使锁服务器宕机，token 也必须递增。TTL 是 30 s。
   ask: ["Which locks do you rule out?", 你会排除哪些锁？]
   answer:
-    - Rule out Redis, whose replica can repeat a token. ZooKeeper's tokens survive. The cells marked “docs” are not simulated. etcd's and Consul's survive too. A table is out unless its replica is synchronous, and a row lock has no token.
-    - 排除主从架构的 Redis，它的 token 可能重复；ZooKeeper 不会。标着“文档”的几格没有模拟：etcd 和 Consul 的 token 也不会丢；锁记录表除非用同步复制，否则要排除；行锁没有 token，也要排除。
+    - Rule out Redis, whose replica can repeat a token. ZooKeeper's tokens survive. The other locks are not simulated. By their documentation, etcd's and Consul's survive too. A table is out unless its replica is synchronous, and a row lock has no token.
+    - 排除主从架构的 Redis，它的 token 可能重复；ZooKeeper 不会。其余几种没有模拟，依据文档：etcd 和 Consul 的 token 也不会丢；锁记录表除非用同步复制，否则要排除；行锁没有 token，也要排除。
   grades:
     weak: ["“Redis with `INCR`, since a counter only grows.” Does not ask what the replica has.", “Redis 加 `INCR`，计数器只增不减。”没有去想从节点上有什么。]
     solid: ["“A replica can lose the counter and repeat a token. I take etcd or ZooKeeper, where a majority stores it.”", “从节点可能丢掉计数器，导致 token 重复。我选 etcd 或 ZooKeeper，它们先写入多数派。”]

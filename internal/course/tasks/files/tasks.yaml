@@ -45,7 +45,7 @@
     - "`SET … NX PX` creates the key only if it is missing, and Redis deletes it after that many milliseconds. The primary answers at once, and copies the write to its replica afterwards. Sentinels are the processes that notice a dead primary, and promote the replica."
     - "`SET … NX PX` 只在 key 不存在时创建它，过了指定的毫秒数，Redis 就把它删掉。主节点先返回，再把写入同步给从节点。哨兵（sentinels）负责发现主节点宕机，并把从节点提升为主节点。"
   story:
-    - A locks at 0 s with a TTL of $ttl, for a long job. A write takes $lag to reach the replica. The primary dies at $kill, with all that it is still sending. B tries once, at $try.
+    - A locks at 0 s with a TTL of $ttl, for a long job. A write takes $lag to reach the replica. The primary dies at $kill; a write that is still on its way is lost. B tries once, at $try.
     - A 在 0 s 加锁，TTL 是 $ttl，任务很长。写入同步到从节点要 $lag。主节点在 $kill 宕机，还没同步完的数据随之丢失。B 在 $try 尝试加锁一次。
   ask: &believers ["Just after B's try, who thinks that they hold the lock?", B 尝试之后，谁以为自己持有锁？]
   difference:
@@ -105,11 +105,11 @@
   values: ttl=9s|12s|15s from=7s|11s|13s|14s pause=5s|7s|9s|12s|15s work=30s|35s
   lesson: redis/15-long-pause
   intro:
-    - This goroutine runs beside the work of a Redis lock. `renew` restarts the TTL if the key is ours, and `lost` cancels the work. `ours.sent` starts as the time of the `SET`. The next pictures draw only the latest renewal.
-    - Redis 锁的任务执行期间，这个 goroutine 在后台运行。key 是自己的，`renew` 就重置 TTL；`lost` 取消任务。`ours.sent` 的初值是发出 `SET` 的时刻。接下来的图只画最近一次续期。
+    - This goroutine runs beside the work of a Redis lock. `renew` restarts the TTL if the key is ours, and `lost` cancels the work. `ours.sent` starts as the time of the `SET`. The stopped pictures draw only the latest renewal.
+    - Redis 锁的任务执行期间，这个 goroutine 在后台运行。key 是自己的，`renew` 就重置 TTL；`lost` 取消任务。`ours.sent` 的初值是发出 `SET` 的时刻。题目的图只画最近一次续期。
   help:
-    - "`sleepUntil` waits until that time, and returns false if the work has ended. `renew` gives up after a third of the TTL, but Redis answers within 1 ms here. `expiry` is a local timer, which tells A when its key must have gone. Clocks run on during a freeze."
-    - "`sleepUntil` 等到指定的时刻；任务已经结束，就返回 false。`renew` 最多等 TTL 的三分之一，不过本题里 Redis 1 ms 就响应。`expiry` 是本地定时器，key 该过期时通知 A。停顿期间时钟照常走。"
+    - "`sleepUntil` waits until that time, unless it has passed, and returns false if the work has ended. `renew` gives up after a third of the TTL, but Redis answers within 1 ms here. `expiry` is a local timer, which tells A when its key must have gone. Clocks run on during a freeze. In a result, “unlock if mine” is A's release after it wakes."
+    - "`sleepUntil` 等到指定的时刻，已经过了就立即返回；任务已经结束，就返回 false。`renew` 最多等 TTL 的三分之一，不过本题里 Redis 1 ms 就响应。`expiry` 是本地定时器，key 该过期时通知 A。停顿期间时钟照常走。结果图里的“是自己的才解锁”是 A 恢复后在释放锁。"
   story:
     - A locks at 0 s with a TTL of $ttl. At $from, its whole process freezes for $pause. Unless its work is cancelled, A releases when the clock shows $work. B keeps trying from 1 s.
     - A 在 0 s 加锁，TTL 是 $ttl。到 $from 时，A 的整个进程停顿 $pause。只要任务没被取消，A 就在时钟走到 $work 时释放锁。B 从 1 s 起不断重试。
@@ -142,11 +142,11 @@
     - A row holds the order that has bought the last item, or 0. Each holder of a Redis lock gets a higher token, and has a watchdog. It reads the row with a plain `SELECT`. If that says 0, it writes its order with this code, and has sold the item if that succeeds.
     - 这一行记录着买走最后一件商品的订单号，没卖出就是 0。每次加 Redis 锁都会得到一个更大的 token，并有看门狗续期。持有者用普通的 `SELECT` 读这一行；读到 0，就用这段代码写入自己的订单号，写入成功就算卖出。
   help:
-    - "The token is a counter that Redis raises at each grant. The row keeps the token of its last write. A's watchdog freezes with A, and B's keeps B's lock alive. A's `UPDATE` is past every check in the process, so it leaves as soon as A wakes. A exits right after it, and leaves its key to expire."
-    - "token 是 Redis 里的计数器，每次加锁都加一。这一行保存着最后一次写入的 token。A 的看门狗和 A 一起停顿，B 的看门狗正常续期。A 的 `UPDATE` 已经过了进程里的所有检查，A 一恢复就会发出去。A 写完就退出，key 留给 Redis 自行过期。"
+    - "The token is a counter that Redis raises at each grant. The row keeps the token of its last write. A's watchdog freezes with A, and B's keeps B's lock alive. A's `UPDATE` is past every check in the process, so it leaves as soon as A wakes. A exits right after it, and leaves its key to expire. In the results, red marks the second sale, although B holds the lock, and green a write that the row refuses."
+    - "token 是 Redis 里的计数器，每次加锁都加一。这一行保存着最后一次写入的 token。A 的看门狗和 A 一起停顿，B 的看门狗正常续期。A 的 `UPDATE` 已经过了进程里的所有检查，A 一恢复就会发出去。A 写完就退出，key 留给 Redis 自行过期。结果图里，红色是第二次卖出（尽管 B 确实持有锁），绿色是被这一行拒绝的写入。"
   story:
-    - A locks at 0 s with a TTL of $ttl, and reads 0. Just as its `UPDATE` for order 501 is about to leave, A freezes for $pause. B keeps trying from 1 s. With the lock, B reads at once, and needs $work until it can write order 502.
-    - A 在 0 s 加锁，TTL 是 $ttl，读到 0。写入订单 501 的 `UPDATE` 正要发出时，A 停顿了 $pause。B 从 1 s 起不断重试，拿到锁就读，再过 $work 才能写入订单 502。
+    - A locks at 0 s with a TTL of $ttl, and reads 0. A freezes for $pause just before it sends the `UPDATE` for order 501, too late to cancel it. B keeps trying from 1 s. With the lock, B reads at once, and needs $work until it can write order 502.
+    - A 在 0 s 加锁，TTL 是 $ttl，读到 0。写入订单 501 的 `UPDATE` 正要发出、已经无法取消时，A 停顿了 $pause。B 从 1 s 起不断重试，拿到锁就读，再过 $work 才能写入订单 502。
   ask: ["Who sells the item?", 谁卖出了这件商品？]
   difference:
     - The row learns B's token only when B writes. A run breaks if A's write lands between B's read and B's write, because then both are accepted.
@@ -173,11 +173,11 @@
   lesson: zookeeper/04-middle-leaves
   headline: wait:C
   intro:
-    - In ZooKeeper, clients queue up with one node each, which they delete when they finish or give up. `predecessor` returns the node just before ours, and `changed` fires when that is deleted. A client starts its work when `awaitTurn` returns nil.
-    - 客户端在 ZooKeeper 里各建一个节点排队，做完或放弃时删掉。`predecessor` 返回紧挨在前面的节点；那个节点被删除时，`changed` 触发。`awaitTurn` 返回 nil，客户端就开始执行任务。
+    - In ZooKeeper, clients queue up with one node each, which they delete when they finish or give up. `predecessor` returns the node just before ours, and `GetW`'s channel fires when that is deleted. A client starts its work when `awaitTurn` returns nil.
+    - 客户端在 ZooKeeper 里各建一个节点排队，做完或放弃时删掉。`predecessor` 返回紧挨在前面的节点；那个节点被删除时，`GetW` 返回的 channel 触发。`awaitTurn` 返回 nil，客户端就开始执行任务。
   help:
-    - "A client's node is an entry that ZooKeeper numbers in order of arrival, and the lowest number owns the lock. The node also goes when its client's session ends, as after a crash. `GetW` reads a node, and returns a channel that fires once when it changes. All sessions stay alive in these runs."
-    - "节点是 ZooKeeper 按先后顺序编号的一条记录，编号最小的持有锁。客户端的会话结束（比如崩溃）时，节点也会被删除。`GetW` 读取一个节点，并返回一个 channel，节点变化时触发一次。这两次运行里，会话都一直有效。"
+    - "A client's node is an entry that ZooKeeper numbers in order of arrival, and the lowest number owns the lock. The node also goes when its client's session ends, as after a crash. `GetW` reads a node, and returns a channel that fires once when it changes. All sessions stay alive in these runs; “renews” in a result is a holder that checks its own."
+    - "节点是 ZooKeeper 按先后顺序编号的一条记录，编号最小的持有锁。客户端的会话结束（比如崩溃）时，节点也会被删除。`GetW` 读取一个节点，并返回一个 channel，节点变化时触发一次。这两次运行里，会话都一直有效；结果图里的“续期”是持有者在确认自己的会话。"
   story:
     - A locks at 0 s, and works for $work. B joins the queue at 1 s, and waits at most $patience; with the lock, it would work for $hold. C joins at 2 s, and never gives up.
     - A 在 0 s 加锁，执行 $work。B 在 1 s 排队，最多等 $patience，拿到锁就执行 $hold。C 在 2 s 排队，会一直等。
@@ -188,15 +188,15 @@
     - C enters as soon as B's node goes. That is right if B had the lock, and wrong if B gave up while A still holds it.
     - B 的节点一消失，C 就认为轮到了自己。B 是持锁做完才走的，这没有问题；B 是等不及放弃的，A 还持有锁，就会出错。
   follow-ups:
-    - ask: ["What do you change in the code?", 这段代码你会怎么改？]
+    - ask: ["What do you change in the code, and which test was missing?", 这段代码你会怎么改？缺的是哪个测试？]
       answer:
-        - Delete the `return nil` after `changed`, so that the loop lists the queue again. C must also find its own node in that list.
-        - 删掉 `changed` 后面的 `return nil`，让循环重新列出队列。C 还要确认自己的节点仍在队列里。
-    - ask: ["The tests passed. Which test was missing?", 测试都通过了。缺的是哪个测试？]
+        - Delete the `return nil` after `changed`, so that the loop lists the queue again. The test needs three clients, of which the middle one gives up.
+        - 删掉 `changed` 后面的 `return nil`，让循环重新列出队列。测试要有三个客户端，中间那个放弃等待。
+    - ask: ["While it waits, C is cut off for a minute. Then it lists the queue, and sees no node ahead. May it start?", C 等待期间断网了一分钟。恢复后列出队列，前面已经没有节点。它可以开始执行吗？]
       answer:
-        - A test with three clients, in which the middle one gives up or loses its session. Two clients never show the bug.
-        - 三个客户端的测试，中间那个放弃等待或会话过期。只有两个客户端，永远测不出来。
+        - Only if its own node is still in the list. Its session has probably ended, and a later client owns the lock.
+        - 除非它自己的节点还在队列里。它的会话多半已经过期，锁已经归后来的客户端了。
   grades:
     weak: ["“ZooKeeper let two in.” Cannot find the line that does it.", “ZooKeeper 放进来了两个。”找不出是哪一行代码造成的。]
     solid: ["“B gave up, and C took that for its turn. C must list the queue again.”", “B 放弃了，C 却以为轮到了自己。C 必须重新列出队列。”]
-    strong: ["Also names the missing test: “Three clients, and the middle one gives up or crashes.”", 还能说出缺少的测试：“三个客户端，中间那个放弃或崩溃。”]
+    strong: ["Also sees that C itself can drop out: “It must find its own node in the list.”", 还能想到 C 自己也可能掉队：“它必须确认自己的节点还在队列里。”]
