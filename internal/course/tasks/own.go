@@ -49,7 +49,7 @@ func Own(ctx context.Context, sc *script.Scenario, variants []string, offers []O
 		task.Runs = append(task.Runs, catalog.TaskRun{
 			Story: i18n.Same(ownStory(r, results)), Ask: i18n.Same(clientplan.WithParams(ask.Text, paramsOf(r.Settings))),
 			Stopped: stopped(r, stop), Whole: whole(r),
-			Answer: answer, Result: i18n.Same(answer), Breaks: chosen[i].breaks, Why: harmOf(r),
+			Answer: answer, Result: i18n.Same(answer), Breaks: chosen[i].breaks, Why: i18n.Of(func(lang i18n.Lang) string { return prose.Escape(harmOf(r).In(lang)) }),
 		})
 	}
 	return task, nil
@@ -63,22 +63,29 @@ func ownDraws(ctx context.Context, sc *script.Scenario, variants []string, offer
 	if count > MaxDraws {
 		return nil, fmt.Errorf("the variants and values make more than %d combinations", MaxDraws)
 	}
+	var answers, harms []string
 	for _, variant := range variants {
 		for _, d := range combine(sc, variant, offers) {
 			r, err := runOwn(ctx, d)
 			if err != nil {
 				return nil, err
 			}
-			d.breaks = !harmOf(r).IsZero()
-			draws = append(draws, d)
+			if harm := harmOf(r); !harm.IsZero() {
+				d.breaks, harms = true, append(harms, fmt.Sprintf("In %q: %s", variant, harm.En))
+			}
+			draws, answers = append(draws, d), append(answers, r.Answers[sc.AsksOf(variant)[0].Mark.Text])
 		}
 	}
-	const needsBoth = "a task needs a harmless run and one that breaks, but %s: add a variant, or offer values such as ttl=3s|9s"
-	switch slicex.Count(draws, func(d draw) bool { return d.breaks }) {
-	case 0:
-		return nil, fmt.Errorf(needsBoth+". Leases are renewed unless the file says renew=off", "no run breaks an invariant")
-	case len(draws):
-		return nil, fmt.Errorf(needsBoth+`. A variant that keeps its data right can say "expect harmless-violation"`, "every run breaks")
+	const needsBoth = "a task needs a harmless run and one that breaks, but "
+	switch {
+	case len(harms) == 0:
+		return nil, errors.New(needsBoth + "no run of this line breaks: use more variants, or values such as ttl=3s|9s. " +
+			"Leases are renewed unless the file says renew=off")
+	case len(harms) == len(draws):
+		return nil, fmt.Errorf(needsBoth+"every run of this line breaks. %s Use more variants or values, "+
+			`or give a harmless variant its verdict with "expect"`, strings.Join(slicex.Unique(harms), " "))
+	case len(slicex.Unique(answers)) == 1:
+		return nil, fmt.Errorf("the question has the answer %q in every run: ask about something that goes wrong", answers[0])
 	}
 	return draws, nil
 }
@@ -108,12 +115,12 @@ func runOwn(ctx context.Context, d draw) (*runner.Result, error) {
 		err = fmt.Errorf(`the "ask" in line %d has no answer: no step matches its mark %q, or the run ends too early`, mark.Pos.Line, mark.Text)
 	}
 	if err != nil && len(d.Params) > 0 {
-		err = fmt.Errorf("with %s: %w", assignments(d.Params), err)
+		err = fmt.Errorf("with %s: %w", assignments(d.Params, slices.Collect(maps.Keys(d.Params))), err)
 	}
 	return r, err
 }
 
-// harmOf says how a run goes wrong, as Markdown, and is empty for a harmless one. Like the player, it lets
+// harmOf says how a run goes wrong, in plain text, and is empty for a harmless one. Like the player, it lets
 // a variant's verdict excuse wrong beliefs, and two clients that work at once.
 func harmOf(r *runner.Result) i18n.Text {
 	verdict := r.Scenario.Variant(r.Variant).Verdict
@@ -121,7 +128,7 @@ func harmOf(r *runner.Result) i18n.Text {
 		return verdict != script.DataRight || check.TopicOf(name) != check.Beliefs
 	})
 	if len(broken) > 0 {
-		return i18n.Sprintf("Broken: %s.", "违反的规则：%s。", prose.Escape(strings.Join(broken, ", ")))
+		return i18n.Sprintf("Broken: %s.", "违反的规则：%s。", strings.Join(broken, ", "))
 	}
 	if _, overlaps := r.Trace.UncheckedOverlap(); overlaps && verdict == script.NoVerdict {
 		return i18n.New("Two clients work at once.", "两个客户端同时在执行任务。")
@@ -174,16 +181,14 @@ func scriptLines(d runner.Settings) (lines []string) {
 
 // ownStory lists a run's script and settings, and makes those lines bold that the first of both runs lacks.
 func ownStory(r *runner.Result, both [2]*runner.Result) string {
-	shown := shownParams(both)
+	common, differing := shownParams(both)
 	linesOf := func(r *runner.Result) []string {
-		params, settings := paramsOf(r.Settings), map[string]string{}
-		for _, name := range shown {
-			settings[name] = params[name]
-		}
+		params := paramsOf(r.Settings)
+		lines := append(scriptLines(r.Settings), assignments(params, common), assignments(params, differing))
 		if until := r.Scenario.Until; until != nil {
-			settings["until"] = clientplan.WithParams(until.Text, params)
+			lines = append(lines, "until "+clientplan.WithParams(until.Text, params))
 		}
-		return append(scriptLines(r.Settings), assignments(settings))
+		return lines
 	}
 	var story strings.Builder
 	for _, line := range linesOf(r) {
@@ -198,10 +203,10 @@ func ownStory(r *runner.Result, both [2]*runner.Result) string {
 	return story.String()
 }
 
-// shownParams names those of the language's parameters that a reader needs: those in which the runs differ, those
-// that the scenario changes, and the defaults for a lease if a run uses them. A kind is shown only if it differs,
-// because a wrong lock is named after its mistake.
-func shownParams(both [2]*runner.Result) (names []string) {
+// shownParams names the parameters that a reader needs. Those in common are the lock's settings that the scenario
+// changes, and the defaults for a lease if a run uses them. A wrong lock is named after its mistake, so the kind
+// appears only if the runs have different locks on one store.
+func shownParams(both [2]*runner.Result) (common, differing []string) {
 	a, b := paramsOf(both[0].Settings), paramsOf(both[1].Settings)
 	used := map[string]bool{}
 	for _, r := range both {
@@ -212,18 +217,21 @@ func shownParams(both [2]*runner.Result) (names []string) {
 		}
 	}
 	for _, p := range script.Params() {
-		if a[p.Name] != b[p.Name] || used[p.Name] || a[p.Name] != p.Default && p.Name != "kind" {
-			names = append(names, p.Name)
+		if a[p.Name] == b[p.Name] && p.Name != "kind" && (used[p.Name] || a[p.Name] != p.Default) {
+			common = append(common, p.Name)
 		}
 	}
-	return names
+	for name := range a {
+		if a[name] != b[name] && (name != "kind" || a["store"] == b["store"]) {
+			differing = append(differing, name)
+		}
+	}
+	return common, differing
 }
 
-// assignments returns a text such as "pause=7s ttl=9s".
-func assignments(params map[string]string) string {
-	var all []string
-	for _, name := range slices.Sorted(maps.Keys(params)) {
-		all = append(all, name+"="+params[name])
-	}
+// assignments returns some of the parameters in a text such as "pause=7s ttl=9s".
+func assignments(params map[string]string, names []string) string {
+	all := slicex.Map(names, func(name string) string { return name + "=" + params[name] })
+	slices.Sort(all)
 	return strings.Join(all, " ")
 }

@@ -30,7 +30,10 @@ ask asked value price at end: A freezes for $pause. What is the price?
 var besideInterview = map[string]string{
 	"late.scn":   lateWrite,
 	"fenced.scn": lateWrite + "variant plain\nvariant fenced fencing=on resource=fenced expect harmless-violation mutual-exclusion\n",
-	"bare.scn":   strings.Replace(lateWrite, ": A freezes for $pause. What is the price?", "", 1),
+	"same.scn":   strings.Replace(lateWrite, "value price at end", "B.acquire", 1),
+	"floor.scn": "param m=0 pause=1s\nresource stock=1 min=$m\nclient A: take stock; work $pause\nclient B: change stock=-2\n" +
+		"mark m at 0s\nask m violation[no-oversell].at: When?\n",
+	"bare.scn": strings.Replace(lateWrite, ": A freezes for $pause. What is the price?", "", 1),
 	"overlap.scn": "param work=1s\nclient A: acquire lease=3s; work $work; release\nclient B: at 500ms acquire; work 5s; release\n" +
 		"mark m at 500ms\nask m A.release: How does it end?\n",
 	"index.scn": `store postgres
@@ -190,8 +193,9 @@ func TestInterview_ownScenario(t *testing.T) {
 
 func TestInterview_ownRunsDifferVisibly(t *testing.T) {
 	for line, want := range map[string][]string{
-		"index.scn":              {"CREATE UNIQUE INDEX", "until=4s"},
+		"index.scn":              {"CREATE UNIQUE INDEX", "until 4s"},
 		"late.scn pause=1s|7s":   {"renew=on", "ttl=3s"},
+		"floor.scn m=0|-5":       {"m=0", "m=-5"},
 		"overlap.scn work=1s|4s": {"work 4s", "Two clients work at once."},
 	} {
 		runs := mustInterview(t, "5 min "+line, i18n.English, 1).Topics[0].Task.Runs
@@ -203,9 +207,16 @@ func TestInterview_ownRunsDifferVisibly(t *testing.T) {
 }
 
 func TestInterview_listInANoteStaysPrivate(t *testing.T) {
-	topic := mustInterview(t, "5 min slide Q\n  > strong: knows\n    1. one\n    - two\n  - shown", i18n.English, 1).Topics[0]
+	topic := mustInterview(t, "5 min slide Q\n  - shown\n  > strong - knows\n    1. one\n  > - two", i18n.English, 1).Topics[0]
 	if strong := topic.Grades.Strong.En; topic.Text != "- shown" || !strings.Contains(strong, "one") || !strings.Contains(strong, "two") {
 		t.Errorf("the candidate sees %q, and the grade is %q", topic.Text, strong)
+	}
+}
+
+func TestInterview_pointBelowANote(t *testing.T) {
+	_, err := interviewOf(t, "5 min slide Q\n  > Things to hear:\n  1. the owner", i18n.English, 1)
+	if err == nil || !strings.Contains(err.Error(), "plan.txt:3:1: the candidate would see this line") {
+		t.Errorf("got %v", err)
 	}
 }
 
@@ -251,9 +262,10 @@ func TestInterview_mistakes(t *testing.T) {
 		"5 min code colour.py":             "colour.py:2:",
 		"5 min gone.scn":                   "gone.scn",
 		"5 min silent.scn":                 `"del" has no question`,
+		"5 min same.scn pause=1s|7s":       `the answer "ok" in every run`,
 		"5 min bare.scn":                   "line 8 needs its question",
-		"5 min late.scn":                   "every run breaks",
-		"5 min late.scn pause=1s|2s":       "no run breaks",
+		"5 min late.scn":                   "every run of this line breaks",
+		"5 min late.scn pause=1s|2s":       "no run of this line breaks",
 		"- weak: Yes.":                     `begins with ">"`,
 		"5 min crowd.scn":                  "12 clients and faults",
 		"5 min never.scn pause=1s|2s":      "with pause=1s: ",

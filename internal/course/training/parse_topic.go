@@ -40,7 +40,7 @@ var (
 	topicWord = regexp.MustCompile(`(?i)^(task|case|code)(\s*:|\s|[.。;]*$)`)
 	codePath  = regexp.MustCompile(`^[` + quotes + `]?(.*?\.\w+)[` + quotes + `]?(?:[\s\p{Zs},，:：]|$)`)
 	offerSign = regexp.MustCompile(`\s*([=|])\s*`)
-	gradeLine = regexp.MustCompile(`(?i)^\**(?:(weak|较弱)|(solid|合格)|(strong|优秀))\**\s*:(?:\*\*(?:\s|$))?`)
+	gradeLine = regexp.MustCompile(`(?i)^\**(?:(weak|较弱)|(solid|合格)|(strong|优秀))\**(?:\s*:|\s+[-–—]\s)(?:\*\*(?:\s|$))?`)
 )
 
 const topicsHint = `an interview has "task pause", a question such as "q-payment", "case", "code FILE NAME", a .scn file, "slide" and "legend"`
@@ -120,23 +120,32 @@ func (t *topic) parseDraws(text string) error {
 // interviewLine handles a note of an interview, and any line that would show the candidate what was meant for the
 // interviewer. It reports false for all other lines. open is the point or note that the line may continue.
 func (p *parser) interviewLine(line string, indent int, open *string) (handled bool, err error) {
-	if m, note := cut(noteLine, line); m != nil {
-		list := p.openNotes(false)
-		if m, example := cut(gradeLine, note); m != nil && len(p.items) > 0 {
-			level := slices.IndexFunc(m[1:], func(word string) bool { return word != "" })
-			list, note = &p.items[len(p.items)-1].grades[level], example
-		}
-		p.begin(list, note, indent)
-		p.inNote = true
-		return true, nil
-	}
-	bullet, text := cut(pointLine, line)
-	if matches(gradeLine, text) {
+	isNote, text := cut(noteLine, line)
+	bullet, point := cut(pointLine, text)
+	inNote := open != nil && p.inNote
+	switch {
+	case isNote == nil && matches(gradeLine, point):
 		return true, errors.New(`a grade is a note, and begins with ">", so that the candidate does not see it`)
+	case bullet != nil && inNote && (isNote != nil || indent > p.indent) && !matches(gradeLine, point): // a list in a note
+		*open, p.open = joinLines(*open, text), open
+	case isNote != nil:
+		p.addNote(text, indent)
+	case bullet != nil && inNote:
+		return true, errors.New(`the candidate would see this line: put it above the notes if so, and otherwise begin it with ">"`)
+	default:
+		return false, nil
 	}
-	if bullet != nil && open != nil && p.inNote && indent > p.indent {
-		*open, p.open = joinLines(*open, line), open
-		return true, nil
+	return true, nil
+}
+
+// addNote adds a note to an interview, or an example for a grade if it begins like "weak:".
+func (p *parser) addNote(note string, indent int) {
+	list := p.openNotes(false)
+	_, unlisted := cut(pointLine, note)
+	if m, example := cut(gradeLine, unlisted); m != nil && len(p.items) > 0 {
+		level := slices.IndexFunc(m[1:], func(word string) bool { return word != "" })
+		list, note = &p.items[len(p.items)-1].grades[level], example
 	}
-	return false, nil
+	p.begin(list, note, indent)
+	p.inNote = true
 }

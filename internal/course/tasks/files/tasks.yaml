@@ -105,8 +105,8 @@
   values: ttl=9s|12s|15s from=7s|11s|13s|14s pause=5s|7s|9s|12s|15s work=30s|35s
   lesson: redis/15-long-pause
   intro:
-    - This goroutine runs beside the work of a Redis lock. `renew` restarts the TTL if the key is ours, and `lost` cancels the work. `ours.sent` starts as the time of the `SET`. The stopped pictures draw only the latest renewal.
-    - Redis 锁的任务执行期间，这个 goroutine 在后台运行。key 是自己的，`renew` 就重置 TTL；`lost` 取消任务。`ours.sent` 的初值是发出 `SET` 的时刻。题目的图只画最近一次续期。
+    - This goroutine runs beside the work of a Redis lock. `renew` restarts the TTL if the key is ours, and `lost` cancels the work. `ours.sent` starts as the time of the `SET`. In a stopped picture, the arrow is the latest renewal.
+    - Redis 锁的任务执行期间，这个 goroutine 在后台运行。key 是自己的，`renew` 就重置 TTL；`lost` 取消任务。`ours.sent` 的初值是发出 `SET` 的时刻。题目的图里，箭头是最近一次续期。
   help:
     - "`sleepUntil` waits until that time, unless it has passed, and returns false if the work has ended. `renew` gives up after a third of the TTL, but Redis answers within 1 ms here. `expiry` is a local timer, which tells A when its key must have gone. Clocks run on during a freeze. In a result, “unlock if mine” is A's release after it wakes."
     - "`sleepUntil` 等到指定的时刻，已经过了就立即返回；任务已经结束，就返回 false。`renew` 最多等 TTL 的三分之一，不过本题里 Redis 1 ms 就响应。`expiry` 是本地定时器，key 该过期时通知 A。停顿期间时钟照常走。结果图里的“是自己的才解锁”是 A 恢复后在释放锁。"
