@@ -167,7 +167,7 @@ func visitPhone(v visitor) {
 		v.Click("#skip")
 	}
 	v.Click("#go-on")
-	v.sees("#shown", "getChildren")
+	v.sees("#shown", "conn.Children")
 	v.finds(`document.documentElement.scrollWidth <= innerWidth && document.querySelector("#go-on").getBoundingClientRect().bottom <= innerHeight`)
 	v.Axe()
 }
