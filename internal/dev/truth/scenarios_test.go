@@ -44,6 +44,11 @@ func TestSigns_coincidences(t *testing.T) {
 		"othersCall": {"redis", "kind=redis/semaphore permits=2", `client A: try; work 8s until-lost; release; exit
 client B: at 1s acquire; work 8s until-lost; release; exit
 fault block A redis from 2.002s to 17.002s`},
+		"duplicateWaitsForRow": {"mysql", "kind=sessionlock/pooled resource=stock", `resource n=5
+client A: acquire; buy n work=1s; release
+client B: read n; work 1s; write n=1
+fault delay reply of B UPDATE by 1s
+fault duplicate request of B UPDATE`},
 		"renewalAfterRefusal": {"etcd", "kind=etcd/watch-gap", `client A: acquire; work 2s; release
 client B: at 1s try; release
 fault pause B at 1.004s for 15s`},

@@ -58,6 +58,8 @@ func messagePaths(x *index, flights []int) (paths []Path) {
 			lostBefore[p.From] = true
 			p.Label = lossLabel(e)
 		case p.Lost:
+		case arrival.Kind == e.Kind: // a duplicate's second execution is no journey
+			continue
 		case took > delayFactor*latency && !waitsAtReceiver(x.tl, e, arrival):
 			p.Label = delayLabel(e, arrival.Write, Rounded(millis(took-latency)))
 		default:
