@@ -195,7 +195,9 @@ var beliefChecks = map[string]check{
 	"works-on": plainly(func(c claim) bool {
 		return c.throughout(overdue) && c.restsOn("lease") && !actor(c.after(c.e), c.name()).Performs("write")
 	}),
-	"ping":          plainly(func(c claim) bool { return c.proves(`^SELECT (1|IS_USED_LOCK.*) → 1$`) }),
+	"ping": plainly(func(c claim) bool {
+		return c.proves(`^SELECT (1|.*NOT @@read_only|IS_USED_LOCK.*) → 1$|^SHOW default_transaction_read_only → 'off'$`)
+	}),
 	"works-knowing": plainly(lasting(overdue)),
 	"works-after": plainly(func(c claim) bool {
 		return c.throughout(overdue) && slices.ContainsFunc(c.events[:c.e.Step], func(e *trace.Event) bool {
