@@ -28,7 +28,10 @@ const finishesLock = "fencing/01-stale-write"
 // FinishedLock returns the approach whose file a lesson offers.
 func (c *Content) FinishedLock(lesson string) (a Approach, offered bool) {
 	a = c.ApproachOf(lesson)
-	return a, a.File != "" && slices.Index(a.Lessons, lesson) >= slices.Index(a.Lessons, finishesLock)
+	// Redis offers its file only once the lock is finished. The other approaches offer theirs at once.
+	finishedAt := slices.Index(a.Lessons, finishesLock)
+	unfinished := finishedAt >= 0 && slices.Index(a.Lessons, lesson) < finishedAt
+	return a, a.File != "" && !unfinished
 }
 
 // The screens that end a part of the course.
