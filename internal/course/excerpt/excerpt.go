@@ -8,6 +8,8 @@ import (
 	"go/token"
 	"go/types"
 	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/model/listing"
 )
 
 // Declaration returns the lines of a function, type or constant, without the comment above it, and with two spaces
@@ -48,15 +50,7 @@ func declaredName(d ast.Decl) string {
 	case *ast.FuncDecl:
 		return d.Name.Name
 	case *ast.GenDecl:
-		if len(d.Specs) == 0 {
-			return ""
-		}
-		switch s := d.Specs[0].(type) {
-		case *ast.TypeSpec:
-			return s.Name.Name
-		case *ast.ValueSpec:
-			return s.Names[0].Name
-		}
+		return listing.FirstName(d)
 	}
 	return ""
 }

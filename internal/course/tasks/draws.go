@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"hash/fnv"
 	"maps"
+	"math"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -62,21 +63,27 @@ func combine(sc *script.Scenario, variant string, offers []Offer) []draw {
 
 // paramsOf returns all parameters of a run.
 func paramsOf(s runner.Settings) map[string]string {
-	params := map[string]string{}
-	maps.Copy(params, s.Scenario.ParamsOf(s.Scenario.Variant(cmp.Or(s.Variant, s.Scenario.Variants[0].Name.Text))))
+	variant := s.Scenario.Variant(cmp.Or(s.Variant, s.Scenario.Variants[0].Name.Text))
+	params := s.Scenario.ParamsOf(variant)
 	maps.Copy(params, s.Params)
 	return params
 }
 
-// distance counts the parameters in which two draws differ.
-func distance(a, b draw) (n int) {
-	ofB := paramsOf(b.Settings)
-	for name, value := range paramsOf(a.Settings) {
-		if value != ofB[name] {
-			n++
+// nearest returns the first of the draws that differ from another in the fewest parameters.
+func nearest(draws []draw, to draw) (best draw) {
+	target, fewest := paramsOf(to.Settings), math.MaxInt
+	for _, d := range draws {
+		differing := 0
+		for name, value := range paramsOf(d.Settings) {
+			if value != target[name] {
+				differing++
+			}
+		}
+		if differing < fewest {
+			best, fewest = d, differing
 		}
 	}
-	return n
+	return best
 }
 
 // pair draws one that breaks, and a harmless one that differs from it in as few values as possible. It returns
@@ -84,13 +91,10 @@ func distance(a, b draw) (n int) {
 func pair(draws []draw, lot *rand.Rand) [2]draw {
 	draws = slices.Clone(draws)
 	lot.Shuffle(len(draws), func(i, j int) { draws[i], draws[j] = draws[j], draws[i] })
-	breaking := slicex.Filter(draws, func(d draw) bool { return d.breaks })
-	harmless := slicex.Filter(draws, func(d draw) bool { return !d.breaks })
-	nearest := slices.MinFunc(harmless, func(a, b draw) int {
-		return distance(a, breaking[0]) - distance(b, breaking[0])
-	})
+	breaking := slicex.Find(draws, func(d draw) bool { return d.breaks })
+	harmless := nearest(slicex.Filter(draws, func(d draw) bool { return !d.breaks }), breaking)
 	if lot.IntN(2) == 0 {
-		return [2]draw{nearest, breaking[0]}
+		return [2]draw{harmless, breaking}
 	}
-	return [2]draw{breaking[0], nearest}
+	return [2]draw{breaking, harmless}
 }

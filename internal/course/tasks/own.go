@@ -22,8 +22,8 @@ import (
 
 // The limits of a user's scenario.
 const (
-	MaxDraws       = 100 // combinations of variants and values
-	MaxScriptLines = 6   // clients and faults together, which must fit above the picture
+	maxDraws       = 100 // combinations of variants and values
+	maxScriptLines = 6   // clients and faults together, which must fit above the picture
 )
 
 // Own makes a task of a user's scenario. The first "ask" line of each variant gives the question and the answer.
@@ -44,12 +44,13 @@ func Own(ctx context.Context, sc *script.Scenario, variants []string, offers []O
 	task := &catalog.Task{ID: sc.ID, Title: i18n.Same(sc.Title)}
 	for i, r := range results {
 		ask := sc.AsksOf(r.Variant)[0]
-		answer := r.Answers[ask.Mark.Text]
+		answer, harm := r.Answers[ask.Mark.Text], harmOf(r)
 		stop := min(stepBefore(r.Trace, ask.Mark.Text), commonSteps(results[0].Trace, results[1].Trace))
 		task.Runs = append(task.Runs, catalog.TaskRun{
 			Story: i18n.Same(ownStory(r, results)), Ask: i18n.Same(clientplan.WithParams(ask.Text, paramsOf(r.Settings))),
 			Stopped: stopped(r, stop), Whole: whole(r),
-			Answer: answer, Result: i18n.Same(answer), Breaks: chosen[i].breaks, Why: i18n.Of(func(lang i18n.Lang) string { return prose.Escape(harmOf(r).In(lang)) }),
+			Answer: answer, Result: i18n.Same(answer), Breaks: chosen[i].breaks,
+			Why: i18n.New(prose.Escape(harm.En), prose.Escape(harm.Zh)),
 		})
 	}
 	return task, nil
@@ -58,10 +59,10 @@ func Own(ctx context.Context, sc *script.Scenario, variants []string, offers []O
 func ownDraws(ctx context.Context, sc *script.Scenario, variants []string, offers []Offer) (draws []draw, err error) {
 	count := len(variants)
 	for _, offer := range offers {
-		count = min(count*len(offer.Values), MaxDraws+1)
+		count = min(count*len(offer.Values), maxDraws+1)
 	}
-	if count > MaxDraws {
-		return nil, fmt.Errorf("the variants and values make more than %d combinations", MaxDraws)
+	if count > maxDraws {
+		return nil, fmt.Errorf("the variants and values make more than %d combinations", maxDraws)
 	}
 	var answers, harms []string
 	for _, variant := range variants {
@@ -103,8 +104,8 @@ func runOwn(ctx context.Context, d draw) (*runner.Result, error) {
 	if err := d.Check(); err != nil {
 		return nil, errors.New(strings.TrimPrefix(err.Error(), "--set "))
 	}
-	if n := len(scriptLines(d.Settings)); n > MaxScriptLines {
-		return nil, fmt.Errorf("the scenario has %d clients and faults, and %d fit on a slide", n, MaxScriptLines)
+	if n := len(scriptLines(d.Settings)); n > maxScriptLines {
+		return nil, fmt.Errorf("the scenario has %d clients and faults, and %d fit on a slide", n, maxScriptLines)
 	}
 	r, err := d.Run(ctx)
 	switch mark := asks[0].Mark; {

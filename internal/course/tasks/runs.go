@@ -5,30 +5,15 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
-	"github.com/lockstep-sim/lockstep/internal/course/clientplan"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
-	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// whole returns a run with the words of the rules that it breaks.
+// whole returns a run up to its end.
 func whole(r *runner.Result) *catalog.Recording {
-	params := paramsOf(r.Settings)
-	rec := &catalog.Recording{
-		Trace: r.Trace, Texts: map[i18n.Lang]catalog.Explanations{},
-		Plans: clientplan.Lines(r.Scenario, r.Variant, params), Params: params,
-	}
-	for _, lang := range lessons.Langs {
-		words := map[string]string{}
-		for _, name := range r.Trace.Broken() {
-			words[name] = lessons.Rule(name, lang)
-		}
-		rec.Texts[lang] = catalog.Explanations{Invariants: words}
-	}
-	return rec
+	return &catalog.Recording{Trace: r.Trace, Params: paramsOf(r.Settings)}
 }
 
 // stopped returns a run up to a step. The later events are gone, so no picture of it can give them away.

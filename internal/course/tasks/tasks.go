@@ -73,7 +73,7 @@ func Draw(ctx context.Context, id string, seed uint64) (*catalog.Task, error) {
 		return nil, err
 	}
 	t := slicex.Find(all(), func(t task) bool { return t.ID == id })
-	code, err := Code(t.File, t.Names)
+	code, err := t.code()
 	if err != nil {
 		return nil, err
 	}
@@ -106,13 +106,13 @@ func Draw(ctx context.Context, id string, seed uint64) (*catalog.Task, error) {
 	return out, nil
 }
 
-// Code returns declarations of a file of impl/ without their comments, which would tell the answer.
-func Code(file string, names []string) ([]catalog.CodeLine, error) {
-	source, err := impl.Source(file)
+// code returns the task's declarations without their comments, which would tell the answer.
+func (t *task) code() ([]catalog.CodeLine, error) {
+	source, err := impl.Source(t.File)
 	if err != nil {
 		return nil, err
 	}
-	lines, err := excerpt.Uncommented(file, source, names)
+	lines, err := excerpt.Uncommented(t.File, source, t.Names)
 	return slicex.Map(lines, func(line string) catalog.CodeLine { return catalog.CodeLine{Text: line} }), err
 }
 
@@ -152,14 +152,14 @@ func (t *task) draws() ([]draw, error) {
 		}
 		offers = append(offers, offer)
 	}
-	var clear []draw
+	var kept []draw
 	for _, d := range combine(sc, "", offers) {
 		if p := rules[t.ID].predict(durations(d)); !p.tie {
 			d.breaks = p.breaks
-			clear = append(clear, d)
+			kept = append(kept, d)
 		}
 	}
-	return clear, nil
+	return kept, nil
 }
 
 // story puts a draw's values into the story, and makes those bold that differ from the first draw's.

@@ -17,11 +17,10 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/prose"
 	"github.com/lockstep-sim/lockstep/scenarios"
-	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
 // Interview draws the numbers of a plan from [ParseInterview], and makes its runs. The same seed gives the same
-// numbers in both languages. The error of a wrong plan is a [script.Errors].
+// numbers in both languages. The error of a wrong plan lists its mistakes, as that of [Parse] does.
 func (p *Plan) Interview(ctx context.Context, lang i18n.Lang, seed uint64) (*agenda.Interview, error) {
 	s := newShelf(p.file, lang)
 	out := &agenda.Interview{Title: cmp.Or(p.title, interviewTitle.In(lang)), Lang: lang, Notes: paragraphs(p.notes...)}
@@ -37,7 +36,7 @@ func (p *Plan) Interview(ctx context.Context, lang i18n.Lang, seed uint64) (*age
 			wrong.add(it.line, err)
 		}
 		t.Start, t.Minutes = out.Minutes, it.minutes
-		t.Text, t.Notes = paragraphs(t.Text, list(it.points)), paragraphs(t.Notes, paragraphs(it.notes...))
+		t.Text, t.Notes = paragraphs(t.Text, list(it.points)), paragraphs(it.notes...)
 		for level, grade := range []*i18n.Text{&t.Grades.Weak, &t.Grades.Solid, &t.Grades.Strong} {
 			if it.grades[level] != nil {
 				*grade = i18n.Same(paragraphs(it.grades[level]...))
@@ -94,7 +93,7 @@ func (s *shelf) ownTask(ctx context.Context, t topic, seed uint64) (agenda.Topic
 		return agenda.Topic{}, err
 	}
 	lesson := library.Describe(sc)
-	variants := slicex.Map(sc.Variants, func(v script.Variant) string { return v.Name.Text })
+	variants := catalog.VariantNames(lesson)
 	if len(t.names) > 0 {
 		variants = slicex.Unique(asSpelledIn(lesson, t.names))
 	}

@@ -133,7 +133,7 @@ func (f *File) outline(text string) {
 				f.Folds[0].Last = fold.Last
 				continue
 			}
-			doc, fold.Title = d.Doc, strings.TrimSpace(d.Tok.String()+" "+firstName(d))
+			doc, fold.Title = d.Doc, strings.TrimSpace(d.Tok.String()+" "+FirstName(d))
 		}
 		if doc != nil {
 			fold.First = line(doc.Pos())
@@ -196,7 +196,8 @@ func (f *File) joinFolds(upper, lower int) {
 	}
 }
 
-func firstName(d *ast.GenDecl) string {
+// FirstName returns the first type, constant or variable that a declaration names, or "".
+func FirstName(d *ast.GenDecl) string {
 	if len(d.Specs) > 0 {
 		switch s := d.Specs[0].(type) {
 		case *ast.TypeSpec:

@@ -9,6 +9,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/drill"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/internal/web/picture"
@@ -142,7 +143,7 @@ func (p *interviewPages) addRuns(t *catalog.Task, part string) (err error) {
 	asking := taskSize
 	asking.Asking = true
 	for i, r := range t.Runs {
-		label := say(p.lang, "runOf", i+1, len(t.Runs))
+		label := drill.RunOf.Format(p.lang, i+1, len(t.Runs))
 		stopped := view{Kind: "run", Part: part, Label: label, Heading: r.Ask.In(p.lang), Text: r.Story.In(p.lang)}
 		ended := stopped
 		ended.Answer = r.Result.In(p.lang)

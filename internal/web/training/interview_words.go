@@ -14,7 +14,6 @@ var interviewWords = map[string]i18n.Text{
 		"请边想边说，可以用纸笔。遇到不熟悉的命令，尽管问。我们看的是思路，不是心算。"),
 	"resultsLead":   i18n.New("How the runs ended. Every picture is a run of real code.", "各次运行的结果。每张图都是真实代码跑出来的。"),
 	"part":          i18n.New("Part %d", "第 %d 部分"),
-	"runOf":         i18n.New("Run %d of %d", "第 %d 次运行，共 %d 次"),
 	"sixLocks":      i18n.New("Six locks to choose from", "六种可选的锁"),
 	"chooseAsk":     i18n.New("Which locks do you rule out, and which one do you choose?", "你会排除哪些锁？最后选哪一种？"),
 	"lockRedis":     i18n.New("a key with a TTL, on three servers, with Sentinel", "带 TTL 的 key，三台服务器，哨兵模式"),
