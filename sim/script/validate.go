@@ -193,7 +193,8 @@ func (p *parser) verdicts() {
 
 // checked reports an invariant that the file does not check.
 func (p *parser) checked(invariant Word) {
-	unknown := func(w Word) bool { return !slices.Contains(p.scn.InvariantNames(), w.Text) } // reported by known
+	names := p.scn.InvariantNames()
+	unknown := func(w Word) bool { return !slices.Contains(names, w.Text) } // reported by known
 	if !p.parsed("check", "rule") || unknown(invariant) || slices.ContainsFunc(p.scn.Checks, unknown) {
 		return
 	}

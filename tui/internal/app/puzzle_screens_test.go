@@ -146,8 +146,8 @@ func BenchmarkPuzzleMove(b *testing.B) {
 	}
 }
 
-// BenchmarkPuzzleOpen starts the player and draws a first board. The limit is 300 ms. A process keeps
-// a lesson's activities, so only -benchtime=1x measures a cold start.
+// BenchmarkPuzzleOpen starts the player and draws a first board. The aim is 300 ms. A process keeps the list
+// of lessons and their activities, so only one lesson with -benchtime=1x measures a cold start.
 func BenchmarkPuzzleOpen(b *testing.B) {
 	for _, id := range puzzleLessons {
 		b.Run(id, func(b *testing.B) {
