@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/dev/homegrown"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -151,6 +152,7 @@ func TestTakeover_refused(t *testing.T) {
 		onEtcd + "fault pause etcd at 9s for 1s\n":                                       "several servers",
 		onEtcd + "fault expire A at 2s\n":                                                "during its takeover",
 		"store mysql\nparam kind=rowlock takeover=2s\nclient A: try\n":                   "not on mysql",
+		"store postgres\nparam takeover=2s\nclient A: SELECT 1\n":                        "your own SQL",
 		"store postgres\nparam kind=rowlock pooler=on takeover=2s\nclient A: try\n":      "pooler=on",
 		"store postgres\nparam kind=rowlock\nclient A: try\nfault kill postgres at 1s\n": "cannot suffer",
 		"store postgres\nparam kind=rowlock takeover=2s resource=stock\nresource n=5\nuntil 5s\n" +
@@ -160,5 +162,13 @@ func TestTakeover_refused(t *testing.T) {
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: the error is %v, want %q", text, err, want)
 		}
+	}
+}
+
+func TestTakeover_refusedForOwnLock(t *testing.T) {
+	sc := parse(t, "store etcd\nparam kind=own takeover=2s\nclient A: try")
+	_, err := Settings{Scenario: sc, Lock: homegrown.Lock("etcd", "")}.Run(t.Context())
+	if err == nil || !strings.Contains(err.Error(), "not for your own lock") {
+		t.Errorf("the error is %v, want a refusal", err)
 	}
 }
