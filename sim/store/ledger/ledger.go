@@ -3,7 +3,6 @@
 package ledger
 
 import (
-	"maps"
 	"slices"
 	"strings"
 
@@ -16,25 +15,19 @@ type Keys map[string]trace.KeyChange
 // Settle adds the new, changed and deleted keys to e, sorted by name. current holds all the
 // keys of store.
 func (k *Keys) Settle(e *trace.Event, store string, current Keys) {
-	first := len(e.Changes)
-	for key := range *k {
-		if _, exists := current[key]; !exists {
-			e.Changes = append(e.Changes, trace.KeyChange{Store: store, Key: key, Deleted: true})
-		}
-	}
-	for key, now := range current {
-		if old, known := (*k)[key]; !known || old != now {
-			e.Changes = append(e.Changes, now)
-		}
-	}
-	slices.SortFunc(e.Changes[first:], func(a, b trace.KeyChange) int { return strings.Compare(a.Key, b.Key) })
 	if *k == nil {
 		*k = Keys{}
 	}
-	if len(e.Changes) > first { // copying lets the caller keep its map on the stack
-		clear(*k)
-		maps.Copy(*k, current)
+	first := len(e.Changes)
+	for key := range *k {
+		if _, exists := current[key]; !exists {
+			k.SettleOne(e, trace.KeyChange{Store: store, Key: key, Deleted: true})
+		}
 	}
+	for _, now := range current {
+		k.SettleOne(e, now)
+	}
+	slices.SortFunc(e.Changes[first:], func(a, b trace.KeyChange) int { return strings.Compare(a.Key, b.Key) })
 }
 
 // SettleOne adds one key, or its deletion, to e if that is a change.
