@@ -13,7 +13,7 @@ import (
 )
 
 // lastRelease is the commit whose redaction the current one must match or exceed.
-const lastRelease = "9fba1f8b"
+const lastRelease = "6c0c5eb8"
 
 // TestRedact_hidesWhatReleasesHid compares Redact, Address.String and the errors of Open with
 // those of the last release, built from git.
@@ -42,7 +42,7 @@ func releasedSource(t *testing.T) string {
 		t.Skipf("needs git and a clone that contains commit %s: %v", lastRelease, err)
 	}
 	archive := output(t, "../..", nil, "git", "archive", "--format=zip", lastRelease,
-		"go.mod", "go.sum", "impl/lock", "impl/clock", "internal/base")
+		"go.mod", "go.sum", "impl/lock", "impl/clock", "base")
 	files, err := zip.NewReader(bytes.NewReader(archive), int64(len(archive)))
 	if err != nil {
 		t.Fatal(err)

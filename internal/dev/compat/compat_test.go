@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"os/exec"
 	"path"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -72,9 +73,11 @@ func TestBuild_releasedPlans(t *testing.T) {
 
 // TestInterview_releasedPlans builds the plans that "lockstep interview --plan" printed for editing.
 func TestInterview_releasedPlans(t *testing.T) {
-	topics := map[string][]string{ // the legend, which comes first, has no source
-		"junior": {"", "q-mutex", "task release", "task failover", "q-payment"},
-		"senior": {"", "task pause", "task token", "task queue", "case leader"},
+	topics := map[string]string{ // patterns, since a plan may leave a topic to chance; the legend has no source
+		"9fba1f8b junior": ", q-mutex, task release, task failover, q-payment",
+		"9fba1f8b senior": ", task pause, task token, task queue, case leader",
+		"6c0c5eb8 junior": ", q-mutex, puzzle redis/02[^,]*, task failover, q-payment",
+		"6c0c5eb8 senior": ", task [^,]+, task [^,]+, puzzle [^,]+, case [^,]+",
 	}
 	each(t, "interviews/*.txt", func(t *testing.T, file string) {
 		t.Parallel()
@@ -87,7 +90,9 @@ func TestInterview_releasedPlans(t *testing.T) {
 		for _, topic := range interview.Topics {
 			got = append(got, topic.Source)
 		}
-		if want := topics[name[0]]; !slices.Equal(got, want) {
+		commit, _, _ := strings.Cut(file, "/")
+		want := topics[commit+" "+name[0]]
+		if !regexp.MustCompile("^" + want + "$").MatchString(strings.Join(got, ", ")) {
 			t.Errorf("the topics are %q, want %q", got, want)
 		}
 	})

@@ -171,6 +171,9 @@ func TestSite_courseFromFrontPage(t *testing.T) {
 	for _, r := range releases {
 		t.Run("releasedStorage/"+r.commit, func(t *testing.T) { r.visitStorage(visitor{b.For(t), t, v.root}) })
 	}
-	t.Run("releasedLinks/"+withFinale.commit, func(t *testing.T) { withFinale.visitLinks(visitor{b.For(t), t, v.root}) })
+	for _, r := range []release{withFinale, withPuzzles} {
+		t.Run("releasedLinks/"+r.commit, func(t *testing.T) { r.visitLinks(visitor{b.For(t), t, v.root}) })
+	}
+	t.Run("releasedStorage/"+withPuzzles.commit, func(t *testing.T) { withPuzzles.visitPuzzles(visitor{b.For(t), t, v.root}) })
 	t.Run("releasedStorage/"+withFinale.commit, func(t *testing.T) { withFinale.visitFinaleAndTasks(visitor{b.For(t), t, v.root}) })
 }

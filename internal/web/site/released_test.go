@@ -63,6 +63,9 @@ var releases = []release{
 // withFinale is the first release whose site has the finale and the interview's tasks.
 var withFinale = release{commit: "9fba1f8b"}
 
+// withPuzzles is the first release whose lessons have puzzles.
+var withPuzzles = release{commit: "6c0c5eb8"}
+
 // read returns a file that was recorded from the release's site.
 func (r release) read(v visitor, name string) []byte {
 	return compat.Read(v.t, r.commit+"/"+name)
@@ -154,4 +157,19 @@ func (r release) visitFinaleAndTasks(v visitor) {
 	v.finds(`document.querySelectorAll("#grid tbody")[1].className == "answered"`)
 	v.visit("interview.html#lang=en")
 	v.sees("#tasks-right", "1 of 6")
+}
+
+// visitPuzzles returns with the local storage of a reader who has finished two lessons, and has left
+// two others at their puzzle and at the choice of a patch.
+func (r release) visitPuzzles(v visitor) {
+	v.visit(Index)
+	v.Eval(fmt.Sprintf("localStorage.clear(); Object.assign(localStorage, %s); 0", r.read(v, "storage.json")), nil)
+	v.visit("score.html#lang=en")
+	v.finds(`document.querySelectorAll("#path .done").length == 2`)
+	v.visit(Index)
+	v.sees(`[data-lesson="redis/02-del-mis-delete"]`, "you found the attack")
+	for id, want := range map[string]string{"why/03-lock-and-transaction": "puzzle 0", "fencing/01-stale-write": "mend"} {
+		v.visit(coursePath(id))
+		v.finds(fmt.Sprintf("lockstep.now().screen == %q", want))
+	}
 }

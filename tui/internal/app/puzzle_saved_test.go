@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/internal/dev/compat"
 	"github.com/lockstep-sim/lockstep/internal/extras"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/puzzle"
@@ -159,6 +160,27 @@ func TestPuzzle_releasedOwnVariants(t *testing.T) {
 			if own := a.Progress.Lesson(delLesson).Own; len(own) != 1 || own[0].Base != base {
 				t.Errorf("the own variants are %+v", own)
 			}
+		})
+	}
+}
+
+// A stored base names a position of a dial, or the moves of a win. Each must keep its meaning.
+func TestOwn_releasedChangesInDuels(t *testing.T) {
+	for _, c := range []struct{ lesson, name, base string }{
+		{"redis/05-watchdog", "B crashes at 20 s", "one lease, 45 s"},
+		{delLesson, "the TTL is 250 ms", "plain DEL, 850 ms"},
+		{delLesson, "B crashes at 400 ms", "GET, then DEL, after the check"},
+		{delLesson, "B crashes at 40.302 s", "plain DEL"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			a := withProgress(t, filepath.Join(compat.Copy(t, "6c0c5eb8"), "progress.json"))
+			screentest.Resize(a, 120, 30)
+			atPhase(a, c.lesson, c.name)
+			if v := viewOf(a); !v.Shown.Own || v.Shown.Name != c.name || v.Shown.Run.Trace.Len() == 0 {
+				t.Fatalf("want a run of the own variant:\n%s", screentest.Seen(a))
+			}
+			screentest.WantSeen(t, a, c.base)
+			viewAndLeave(t, a)
 		})
 	}
 }

@@ -155,6 +155,24 @@ func TestOpen_releasedFinaleAndTasks(t *testing.T) {
 	wantFile(t, path, string(data))
 }
 
+// TestOpen_releasedChangesInDuels reads a file of 6c0c5eb8, whose own variants can also change a puzzle's win.
+func TestOpen_releasedChangesInDuels(t *testing.T) {
+	data := compat.Read(t, "6c0c5eb8/progress.json")
+	path := fileWith(t, string(data))
+	s := open(t, path)
+
+	wantEqual(t, s.Lesson("redis/02-del-mis-delete").Own, []Own{
+		{Name: "B crashes at 400 ms", Base: "check-gap@1", If: []string{"crash B at 400ms"}},
+		{Name: "the TTL is 250 ms", Base: "move@7", Set: []string{"ttl=250ms"}},
+		{Name: "B crashes at 40.302 s", Base: "win-aatba@0", If: []string{"crash B at 40.302s"}},
+	})
+
+	must(t, os.Remove(path))
+	s.SetStill(false)
+	wantNone(t, s.Save())
+	wantFile(t, path, string(data))
+}
+
 // The player of 19a8ac36 ignores unknown fields, but does not save to a file of a higher version.
 func TestSetTheme_keepsTheReleasedVersion(t *testing.T) {
 	path := fileWith(t, `{"version": 1}`)
