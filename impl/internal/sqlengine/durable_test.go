@@ -22,6 +22,13 @@ func noFsync(w *world) {
 	w.acquire(w.locker(session, w.dial(url))).granted()
 }
 
+// A stock server with Neon's settings stands in for Neon. Nothing answers as walproposer, so no lock is taken.
+func neon(w *world) {
+	server := realserver.Postgres(w, "fsync=off", "synchronous_standby_names=walproposer", "synchronous_commit=local")
+	_, err := sqltest.Open(w, server.DSN())
+	must(w, err)
+}
+
 // A deferred trigger records the setting with which each write to a lock commits.
 func synchronousCommits(w *world) {
 	w.exec(`CREATE TABLE commits (setting text);
@@ -30,7 +37,7 @@ $$ BEGIN INSERT INTO commits VALUES (current_setting('synchronous_commit')); RET
 	for _, kind := range []string{table, record} {
 		w.exec("CREATE CONSTRAINT TRIGGER note AFTER INSERT OR UPDATE ON " + w.table(kind) +
 			" INITIALLY DEFERRED FOR EACH ROW WHEN (NEW.token > 0) EXECUTE FUNCTION note_commit()")
-		for given, want := range map[string]string{"off": "on", "local": "local", "remote_apply": "remote_apply"} {
+		for given, want := range map[string]string{"off": "on", "local": "on", "remote_apply": "remote_apply"} {
 			w.exec("TRUNCATE commits")
 			db := w.pool("&synchronous_commit=" + given)
 			db.SetMaxOpenConns(1)
@@ -45,6 +52,28 @@ $$ BEGIN INSERT INTO commits VALUES (current_setting('synchronous_commit')); RET
 				w.Errorf("%s with %s: grant, renewal and release commit with %q, and leave %q", kind, given, got, after)
 			}
 		}
+	}
+}
+
+// With synchronous_commit=local, a commit would not wait for the standby, and a failover would lose the grant.
+func synchronousStandby(w *world) {
+	primary := realserver.Postgres(w, "synchronous_commit=local", "synchronous_standby_names=*")
+	standby := primary.Standby(w)
+	w = newWorld(w.T, sqltest.Backend{Name: w.b.Name, DB: w.dial(primary.DSN()), Dialect: w.b.Dialect, Server: primary})
+	w.until("SELECT count(*) FROM pg_stat_replication WHERE sync_state = 'sync'")
+	for _, kind := range []string{table, record} {
+		w.acquire(w.locker(kind, w.b.DB)).granted()
+	}
+
+	standby.Kill()
+	var calls []*call
+	for _, kind := range []string{table, record} {
+		calls = append(calls, w.acquire(w.locker(kind, w.b.DB)))
+	}
+	w.until("SELECT (count(*) = 2)::int FROM pg_stat_activity WHERE wait_event = 'SyncRep'")
+	standby.Restart(w)
+	for _, c := range calls {
+		must(w, c.result())
 	}
 }
 
@@ -88,5 +117,27 @@ func TestCheck_sqlite(t *testing.T) {
 		m, err = sqllock.New(db, sqllock.Config{Dialect: dialect.SQLite(), Accept: lock.RiskDataLoss})
 		must(t, err)
 		must(t, m.Ping(t.Context()))
+	}
+}
+
+// The pool has one connection, which is all that holds the user's setting and a database in memory.
+func TestCheck_sqliteKeepsTheConnection(t *testing.T) {
+	for path, want := range map[string]error{filepath.Join(t.TempDir(), "locks.db"): lock.ErrUnsafeServer, ":memory:": nil} {
+		db, err := sql.Open("sqlite", path)
+		must(t, err)
+		defer db.Close()
+		db.SetMaxOpenConns(1)
+		_, err = db.Exec("PRAGMA synchronous = OFF; PRAGMA foreign_keys = ON; CREATE TABLE orders (id INTEGER)")
+		must(t, err)
+		m, err := sqllock.New(db, sqllock.Config{Dialect: dialect.SQLite()})
+		must(t, err)
+		if err := m.CreateSchema(t.Context()); !errors.Is(err, want) {
+			t.Errorf("%s: CreateSchema = %v, want %v", path, err, want)
+		}
+		var enforced bool
+		err = db.QueryRow("SELECT foreign_keys FROM pragma_foreign_keys LEFT JOIN orders").Scan(&enforced)
+		if err != nil || !enforced {
+			t.Errorf("%s: after the check, foreign_keys is %v: %v", path, enforced, err)
+		}
 	}
 }

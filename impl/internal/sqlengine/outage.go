@@ -143,8 +143,12 @@ func (c codes) match(err error) bool {
 
 // permanent reports whether the server will give the same error next time, as for
 // a missing privilege or an unknown function.
-func permanent(err error) bool {
-	return fromServer(err) && !interrupted.match(err) && !timedOut.match(err) && !unavailable.match(err)
+func permanent(d dialect.Dialect, err error) bool {
+	if d.Kind() == dialect.KindSQLite {
+		return d.Class(err) == dialect.Rejected
+	}
+	passing := d.Class(err).Transient() || interrupted.match(err) || timedOut.match(err) || unavailable.match(err)
+	return fromServer(err) && !passing
 }
 
 func fromServer(err error) bool {

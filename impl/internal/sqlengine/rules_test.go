@@ -26,3 +26,18 @@ func TestJudge_rareFacts(t *testing.T) {
 		}
 	}
 }
+
+func TestJudge_binaryLogInInnoDB(t *testing.T) {
+	for _, c := range []struct {
+		engine, flush string
+		refused       bool
+	}{{"", "1", true}, {"innodb", "1", false}, {"InnoDB", "1", false}, {"innodb", "2", true}} {
+		v := Server{Lock: TableLock}.evaluate(facts{
+			{name: "log_bin", value: "ON"}, {name: "sync_binlog", value: "0"},
+			{name: "binlog_storage_engine", value: c.engine}, {name: "innodb_flush_log_at_trx_commit", value: c.flush},
+		})
+		if (v.Refusal != nil) != c.refused {
+			t.Errorf("%+v: %v", c, v.Refusal)
+		}
+	}
+}

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
@@ -118,7 +119,7 @@ var rules = []rule{
 
 	// Durability. Row and session locks end with the server anyway.
 	{
-		fact: "fsync", bad: is("off"), refuse: committedRow, risk: lock.RiskDataLoss,
+		fact: "fsync", bad: is("off"), when: storesOnOwnDisk, refuse: committedRow, risk: lock.RiskDataLoss,
 		consequence: lostInCrash + "set fsync=on",
 	},
 	{
@@ -171,12 +172,18 @@ var rules = []rule{
 	},
 }
 
+// storesOnOwnDisk is false for Neon, whose commits wait until its storage service has them. Neon's source
+// calls that standby walproposer, and its "Postgres compatibility" page explains fsync=off.
+func storesOnOwnDisk(all facts) bool { return all.value("synchronous_standby_names") != "walproposer" }
+
 func hasBinaryLog(all facts) bool { return all.value("log_bin") == "ON" }
 
 // recoversFromBinaryLog reports whether a restart rolls back the commits that the binary log has lost.
 // See MariaDB's "Binary Log Group Commit and InnoDB Flushing Performance", which also explains the 3.
+// Its "InnoDB-Based Binary Log" is flushed with the commit, whatever sync_binlog says.
 func recoversFromBinaryLog(all facts) bool {
-	return hasBinaryLog(all) && all.value("innodb_flush_log_at_trx_commit") != "3"
+	inInnoDB := strings.EqualFold(all.value("binlog_storage_engine"), "InnoDB")
+	return hasBinaryLog(all) && !inInnoDB && all.value("innodb_flush_log_at_trx_commit") != "3"
 }
 
 func is(values ...string) func(string, Server) bool {
@@ -196,12 +203,17 @@ func belowMaxIdle(unit time.Duration) func(string, Server) bool {
 	}
 }
 
-// Check returns a function that checks the server's settings within timeout.
+// minCheckTimeout leaves the check time for a new connection and several queries, however short the locker's
+// requests must be.
+const minCheckTimeout = 3 * time.Second
+
+// Check returns a function that checks the server's settings within timeout, or minCheckTimeout if that is longer.
 func (s Server) Check(clk clock.Clock, timeout time.Duration) lifecycle.Check {
 	return func(ctx context.Context) (lifecycle.Verdict, error) {
-		ctx, cancel := clk.WithTimeout(ctx, timeout)
+		ctx, cancel := clk.WithTimeout(ctx, max(timeout, minCheckTimeout))
 		defer cancel()
-		v, err := s.verdict(ctx)
+		busy := func(err error) bool { return s.Dialect.Class(err).Transient() }
+		v, err := Retry(ctx, clk, &Backoff{Min: defaultPollMin, Max: defaultPollMax}, maxTries, busy, s.verdict)
 		if err != nil || v.Refusal != nil {
 			return v, err
 		}

@@ -61,6 +61,13 @@ var settingCases = []serverCase{
 		w.risky(w.b.DB, "same node", "several-servers", kinds...)
 	}},
 	{"Check_noFsync", "postgres", noFsync},
+	{"Check_neon", "postgres", neon},
+	{"Check_refusalKeepsTheConnection", everywhere, refusalKeepsTheConnection},
+	{"Check_leavesNoTransaction", mysqlFamily, leavesNoTransaction},
+	{"Check_unanswered", everywhere, unansweredCheck},
+	{"Check_busyCatalogue", everywhere, busyCatalogue},
+	{"Check_ownTimeout", "postgres", ownTimeout},
+	{"Acquire_synchronousStandby", "postgres", synchronousStandby},
 	{"Commit_synchronous", "postgres", synchronousCommits},
 	{"Acquire_crashWithAsynchronousCommit", "postgres", crashWithAsynchronousCommit},
 	{"Lease_transactionTimeout", "postgres", transactionTimeout},

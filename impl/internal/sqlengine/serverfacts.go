@@ -47,8 +47,8 @@ func (f fact) String() string {
 // Queries for facts. Each returns rows of a name and a value. The arguments of those
 // about a MySQL table are its schema, or NULL, and its name.
 const (
-	postgresSettings = "SELECT name, setting FROM pg_settings WHERE name IN ('" + transactionTimeout + "', %s) AND " +
-		"(name <> '" + PostgresReadOnly + "' OR " + serverWide + ")"
+	postgresSettings = "SELECT name, setting FROM pg_settings WHERE name IN ('" + transactionTimeout + "', " +
+		"'synchronous_standby_names', %s) AND (name <> '" + PostgresReadOnly + "' OR " + serverWide + ")"
 	postgresRole = "SELECT 'pg_is_in_recovery()', pg_is_in_recovery()::text"
 	// The rows may be stored in the table's partitions, or in the tables below a view.
 	postgresTable = "WITH RECURSIVE below(whole, part) AS (SELECT inhparent, inhrelid FROM pg_inherits UNION ALL " +
@@ -60,11 +60,12 @@ const (
 	postgresSubscribed = "SELECT '" + factReplication + "', 'running' FROM pg_subscription_rel " +
 		"JOIN pg_subscription ON pg_subscription.oid = srsubid WHERE srrelid = to_regclass($1::text) AND subenabled"
 
+	// A database without a file has no commits to keep.
 	sqliteSynchronous = "SELECT '" + factSynchronous + "', CASE WHEN synchronous = 0 THEN 'OFF' " +
 		"WHEN synchronous = 1 AND journal_mode = 'wal' THEN 'NORMAL in WAL mode' ELSE 'durable' END " +
-		"FROM pragma_synchronous, pragma_journal_mode"
+		"FROM pragma_synchronous, pragma_journal_mode, pragma_database_list WHERE name = 'main' AND file <> ''"
 
-	mysqlSettings = "SHOW VARIABLES WHERE Variable_name IN ('version', 'log_bin', %s)"
+	mysqlSettings = "SHOW VARIABLES WHERE Variable_name IN ('version', 'log_bin', 'binlog_storage_engine', %s)"
 	ofTable       = " WHERE TABLE_SCHEMA = COALESCE(?, DATABASE()) AND TABLE_NAME = ?"
 	mysqlEngine   = "SELECT '" + factEngine + "', ENGINE FROM information_schema.TABLES" + ofTable + " AND ENGINE IS NOT NULL"
 	mysqlKeyType  = "SELECT '" + factKeyType + "', IF(CHARACTER_MAXIMUM_LENGTH >= 255 AND " +
@@ -83,12 +84,14 @@ const (
 // collector gathers facts over one connection. It skips the queries that the server
 // refuses, and stops at the first one that gets no answer.
 type collector struct {
-	conn  *sql.Conn
-	facts facts
-	err   error
+	conn    *sql.Conn
+	dialect dialect.Dialect
+	facts   facts
+	err     error
 }
 
-// facts returns those inputs of the rules that the user's privileges allow to read.
+// facts returns those inputs of the rules that the user's privileges allow to read. It leaves
+// the connection as it was, unless that leads to a read-only server.
 func (s Server) facts(ctx context.Context) (facts, error) {
 	conn, err := Conn(ctx, s.DB)
 	if err != nil {
@@ -99,7 +102,7 @@ func (s Server) facts(ctx context.Context) (facts, error) {
 	if s.Table != nil {
 		tables = s.Table.names
 	}
-	c := &collector{conn: conn}
+	c := &collector{conn: conn, dialect: s.Dialect}
 	switch s.Dialect.Kind() {
 	case dialect.KindPostgres:
 		c.postgres(ctx, tables)
@@ -108,8 +111,7 @@ func (s Server) facts(ctx context.Context) (facts, error) {
 	default:
 		c.collect(ctx, "", sqliteSynchronous)
 	}
-	// The next connection may lead to the primary, and this one may be in a transaction.
-	if s.evaluate(c.facts).Refusal != nil || c.facts.value("autocommit") == "OFF" {
+	if ReadOnly(s.evaluate(c.facts).Refusal) { // the pool's next connection may lead to the primary
 		Discard(conn)
 	}
 	return c.facts, c.err
@@ -129,6 +131,12 @@ func (c *collector) mysql(ctx context.Context, tables []string) {
 	if c.replicates(ctx) {
 		c.facts = append(c.facts, fact{name: factReplication, value: "running"})
 	}
+	// Without autocommit, MySQL's information_schema begins a transaction. The SET fails in one that is the user's.
+	if c.facts.value("autocommit") == "OFF" {
+		if _, ours := c.query(ctx, "SET TRANSACTION READ ONLY"); ours {
+			defer c.rollBack(ctx)
+		}
+	}
 	for i, table := range tables {
 		args := tableArgs(table)
 		c.collect(ctx, table, mysqlEngine, args...)
@@ -139,6 +147,12 @@ func (c *collector) mysql(ctx context.Context, tables []string) {
 		if keys, answered := c.query(ctx, mysqlUniqueName, args...); answered && len(keys) == 0 {
 			c.facts = append(c.facts, fact{factPrimaryKey, "missing", table})
 		}
+	}
+}
+
+func (c *collector) rollBack(ctx context.Context) {
+	if _, answered := c.query(ctx, "ROLLBACK AND NO CHAIN NO RELEASE"); !answered {
+		Discard(c.conn)
 	}
 }
 
@@ -186,7 +200,7 @@ func (c *collector) query(ctx context.Context, statement string, args ...any) (r
 		return nil, false
 	}
 	rows, err := readText(ctx, c.conn, statement, args)
-	if err != nil && !permanent(err) {
+	if err != nil && !permanent(c.dialect, err) {
 		c.err = err
 	}
 	return rows, err == nil
