@@ -38,18 +38,17 @@ func (r *Resource) Create(ctx context.Context, name string, value int64) error {
 	return err
 }
 
-// Read returns the number, or [ErrNoRow]. If ctx has a token, Read calls [Resource.Raise] with it
-// first, so that the caller can write what it computes from the number. Under several locks it
-// returns lock.ErrInvalid.
+// Read returns the number, or [ErrNoRow]. Under a lease with a token it returns lock.ErrInvalid,
+// because it cannot know whether that lock guards the number. Call [Resource.Raise] if it does and
+// you will write what you compute from the number, and otherwise [Resource.Peek].
 func (r *Resource) Read(ctx context.Context, name string) (value int64, err error) {
-	token, err := heldToken(ctx)
-	if err != nil {
-		return 0, fmt.Errorf("sqlfencing: read %q: %w; call Raise with the token of its lock, or Peek", name, err)
+	for _, lease := range lock.LeasesFrom(ctx) {
+		if _, ok := lease.Token(); ok {
+			return 0, fmt.Errorf("sqlfencing: read %q: %w: the context holds %q; "+
+				"call Raise with the token of the number's lock before a write, or else Peek", name, lock.ErrInvalid, lease.Key())
+		}
 	}
-	if token == 0 {
-		return r.Peek(ctx, name)
-	}
-	return r.Raise(ctx, name, token)
+	return r.Peek(ctx, name)
 }
 
 // Raise shuts out the holders before token, and returns the number. Its errors are those of [Fence.Update].
@@ -61,7 +60,7 @@ func (r *Resource) Raise(ctx context.Context, name string, token lock.Token) (va
 }
 
 // Peek returns the number, or [ErrNoRow], and leaves the fence alone. Use it for a number that
-// the lock in ctx does not guard.
+// you will not write back, as under a read lock.
 func (r *Resource) Peek(ctx context.Context, name string) (value int64, err error) {
 	err = r.conn.One(ctx, "SELECT value FROM "+r.fence.Table+" WHERE name = ?", []any{name}, &value)
 	return value, lifecycle.Wrapf(err, "sqlfencing: read %q", name)
