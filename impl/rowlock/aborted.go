@@ -1,24 +1,54 @@
 package rowlock
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 
 	"github.com/go-sql-driver/mysql"
 
+	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
 // mysqlInTransaction is ER_CANT_CHANGE_TX_CHARACTERISTICS.
 const mysqlInTransaction = 1568
 
+// end records that the transaction is over, and its locks are free.
+func (t *Tx) end(cause error) {
+	t.aborted, t.ended = cause, true
+	if t.onEnd != nil {
+		t.onEnd()
+	}
+}
+
+// sendChecked sends a statement that may end the transaction, and ends t unless it has not. A savepoint
+// lasts only as long as its transaction, so it also exposes a procedure that commits and begins another.
+func (t *Tx) sendChecked(ctx context.Context, send func() error) error {
+	if err := t.send(ctx, "SAVEPOINT lockstep_same"); err != nil {
+		return err
+	}
+	err := send()
+	if t.db.isVictim(err) {
+		return err
+	}
+	ctx, cancel := t.db.detached(ctx)
+	defer cancel()
+	if gone := t.send(ctx, "RELEASE SAVEPOINT lockstep_same"); gone != nil {
+		t.end(fmt.Errorf("%w: it ended during a statement, which may have committed it: %w",
+			lock.ErrUnknownOutcome, cmp.Or(err, gone)))
+		return fmt.Errorf("rowlock: %w", t.usable(ctx))
+	}
+	return err
+}
+
 // usable returns [ErrAborted] if an error has undone the transaction. On MySQL and
 // SQLite the error code does not show that: it depends on settings such as
 // innodb_rollback_on_timeout and on clauses such as OR ROLLBACK.
 func (t *Tx) usable(ctx context.Context) error {
 	if t.suspect != nil && !t.isOpen(ctx) {
-		t.aborted = t.suspect
+		t.end(t.suspect)
 	}
 	t.suspect = nil
 	if t.aborted != nil {

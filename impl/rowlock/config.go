@@ -24,7 +24,7 @@ var (
 	// ErrWaitTimeout means that the row was still locked at the end of a bounded wait.
 	ErrWaitTimeout = errors.New("lock wait timed out")
 
-	// ErrAborted means that an earlier error has rolled the transaction back.
+	// ErrAborted means that an earlier error or statement has ended the transaction.
 	ErrAborted = errors.New("transaction aborted by an earlier error")
 
 	// ErrNoRow means that the row to be locked does not exist.

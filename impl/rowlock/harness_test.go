@@ -18,6 +18,7 @@ import (
 
 func TestMain(m *testing.M) {
 	testflag.MostlyWaiting()
+	testflag.Default(map[string]string{"rapid.seed": "1", "rapid.nofailfile": "true"})
 	goleak.VerifyTestMain(m)
 }
 
@@ -53,12 +54,21 @@ func TestEachDatabase(t *testing.T) {
 	t.Parallel()
 	sqltest.Each(t, func(t *testing.T, b sqltest.Backend) {
 		t.Run("antipattern", func(t *testing.T) { antipatterns(t, b) })
-		for _, tests := range []suite{txTests, beginTests, stockTests, queueTests, recordTests, recordTxTests, mutexTests, inLeaseTests, holderTests, settingsTests, pinnedTests} {
+		for _, tests := range []suite{txTests, sqlTests, beginTests, stockTests, queueTests, recordTests, recordTxTests, mutexTests, inLeaseTests, holderTests, settingsTests, pinnedTests} {
 			for name, test := range tests {
 				t.Run(name, func(t *testing.T) { test(t, newWorld(t, b)) })
 			}
 		}
 	})
+}
+
+// TestMySQL runs the tests in which MySQL may differ from MariaDB.
+func TestMySQL(t *testing.T) {
+	t.Parallel()
+	b := sqltest.MySQL(t)
+	for name, test := range sqlTests {
+		t.Run(name, func(t *testing.T) { test(t, newWorld(t, b)) })
+	}
 }
 
 // numbers makes a table of rows 1 to n, all with the value 0.

@@ -15,8 +15,8 @@ import (
 // PostgreSQL the transaction runs at READ COMMITTED, whatever the default is.
 //
 // If work returns an error, its writes are undone and the lock stays. The lock is
-// lost if work panics, if ctx ends during a statement, or if the database has
-// undone the transaction; the error is then also lock.ErrNotHeld.
+// lost if work panics, if ctx ends during a statement, or if the transaction
+// ends (see [Tx]); the error is then also lock.ErrNotHeld.
 //
 // The connection is not checked meanwhile, so a loss shows only in work's own
 // statements, and only ctx limits them. A lease of another locker is
@@ -26,7 +26,9 @@ func InLease(ctx context.Context, lease lock.Lease, work func(context.Context, *
 	if !ok {
 		return fmt.Errorf("rowlock: in lease: %w: %T is not a lease of a Mutex", lock.ErrInvalid, lease)
 	}
-	err := pinned.Use(ctx, lease.(*pinned.Lease), func(ctx context.Context) (intact bool, err error) {
+	held := lease.(*pinned.Lease)
+	err := pinned.Use(ctx, held, func(ctx context.Context) (intact bool, err error) {
+		s.tx.onEnd = func() { held.End(lock.ErrLost) }
 		var failed error
 		err = s.tx.Try(ctx, func(ctx context.Context) error {
 			failed = work(ctx, s.tx)

@@ -7,14 +7,12 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
-	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
 var inLeaseTests = suite{
 	"what is written in the lease counts from the release on": inLeaseCounts,
 	"it is undone when the lock is lost":                      inLeaseUndone,
 	"work in the lease that fails leaves the lock":            inLeaseFails,
-	"InLease_statementWouldCommit":                            inLeaseCannotCommit,
 	"work in the lease that panics costs the lock":            inLeasePanics,
 	"a context that ends during a statement costs the lock":   inLeaseCancelled,
 	"the signs of life go on after work in the lease":         inLeaseStaysWatched,
@@ -71,33 +69,6 @@ func inLeaseFails(t *testing.T, w *world) {
 	wantErr(t, "TryAcquire of another", err, lock.ErrNotAcquired)
 	release(t, lease)
 	w.wantNumber(t, table, 1, 0)
-}
-
-func inLeaseCannotCommit(t *testing.T, w *world) {
-	m, table := w.mutex(t, rowlock.MutexConfig{}), w.numbers(t, 1)
-	lease := acquire(t, m)
-	ending := []string{"COMMIT", " /* done */ commit;", "-- undo\nROLLBACK", "END"}
-	harmless := []string{"SAVEPOINT mine", "ROLLBACK TO SAVEPOINT mine", "CREATE TEMPORARY TABLE " + table + "_scratch (n INT)"}
-	harmless = append(harmless, "/* one */ SELECT CASE WHEN 1 = 1 THEN 1 /* two */ END")
-	if w.Dialect.Kind() == dialect.KindMySQL {
-		ending = append(ending, "TRUNCATE TABLE "+table, "CREATE TABLE IF NOT EXISTS "+table+" (n INT)", "ANALYZE TABLE "+table)
-	}
-	err := rowlock.InLease(t.Context(), lease, func(ctx context.Context, tx *rowlock.Tx) error {
-		for _, statement := range ending {
-			_, err := tx.Exec(ctx, statement)
-			wantErr(t, statement, err, lock.ErrInvalid)
-			wantErr(t, statement, tx.One(ctx, statement, nil), lock.ErrInvalid)
-		}
-		for _, statement := range harmless {
-			_, err := tx.Exec(ctx, statement)
-			wantErr(t, statement, err, nil)
-		}
-		_, err := m.TryAcquire(t.Context(), key)
-		wantErr(t, "TryAcquire of another", err, lock.ErrNotAcquired)
-		return nil
-	})
-	wantErr(t, "InLease", err, nil)
-	release(t, lease)
 }
 
 func inLeasePanics(t *testing.T, w *world) {

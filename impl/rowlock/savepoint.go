@@ -3,15 +3,19 @@ package rowlock
 import (
 	"context"
 	"errors"
+	"strconv"
 )
-
-// savepoint names all savepoints: a newer one shadows an older one until it is released.
-const savepoint = "lockstep"
 
 // Try runs part under a savepoint. If part fails, its changes are rolled back and the
 // transaction can continue. PostgreSQL needs this, because there any error aborts the
 // transaction. It does not help after a deadlock, which ends the whole transaction.
 func (t *Tx) Try(ctx context.Context, part func(context.Context) error) error {
+	savepoint := "lockstep"
+	if t.depth > 0 { // on MySQL a savepoint replaces an older one of the same name
+		savepoint += strconv.Itoa(t.depth)
+	}
+	t.depth++
+	defer func() { t.depth-- }()
 	if _, err := t.Exec(ctx, "SAVEPOINT "+savepoint); err != nil {
 		return err
 	}
@@ -20,7 +24,7 @@ func (t *Tx) Try(ctx context.Context, part func(context.Context) error) error {
 		_, err := t.Exec(ctx, "RELEASE SAVEPOINT "+savepoint)
 		return err
 	}
-	if t.db.isVictim(t.aborted) {
+	if t.ended {
 		return failed
 	}
 	t.suspect = nil // if the transaction is gone, so is the savepoint
@@ -29,7 +33,7 @@ func (t *Tx) Try(ctx context.Context, part func(context.Context) error) error {
 		err = t.send(ctx, "RELEASE SAVEPOINT "+savepoint)
 	}
 	if err != nil {
-		t.aborted = err
+		t.end(err)
 		return errors.Join(failed, t.explain(err))
 	}
 	t.aborted = nil

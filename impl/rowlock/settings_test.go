@@ -44,7 +44,7 @@ func (w *world) careless(table string, updates int) func(context.Context, *rowlo
 	fatal := map[dialect.Kind]string{
 		dialect.KindSQLite:   "INSERT OR ROLLBACK INTO " + table + " VALUES (1, 0)",
 		dialect.KindPostgres: "SELECT 1/0",
-		dialect.KindMySQL:    "IF TRUE THEN ROLLBACK; SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = 1205; END IF",
+		dialect.KindMySQL:    "IF TRUE THEN EXECUTE IMMEDIATE 'ROLLBACK'; SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = 1205; END IF",
 	}[w.Kind()]
 	return func(ctx context.Context, tx *rowlock.Tx) error {
 		_, _ = tx.Exec(ctx, fatal)

@@ -1,6 +1,7 @@
 package rowlock
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"fmt"
@@ -14,18 +15,26 @@ import (
 // and is not safe for concurrent use.
 //
 // Statements use ? for their arguments on every database, and {lock} at the end of a
-// SELECT that should lock its rows. After an error that has rolled the transaction back,
-// every statement fails with [ErrAborted].
+// SELECT that should lock its rows; see [dialect.Dialect.Rewrite]. Once the transaction has
+// ended, as after a deadlock, every statement fails with [ErrAborted].
 //
-// A statement that would end the transaction is lock.ErrInvalid, such as COMMIT or, on MySQL,
-// TRUNCATE and CREATE TABLE. A commit inside a stored procedure goes unnoticed.
+// SQL that plainly ends the transaction is lock.ErrInvalid and is not sent, such as COMMIT or, on
+// MySQL, TRUNCATE and CREATE TABLE.
+//
+// On MySQL a commit can also hide in a statement such as CALL or EXECUTE. So anything but a query,
+// a write or a savepoint must be last in its text, and costs two more requests, which check that the
+// transaction is still the same. If it is not, the error is [ErrAborted] and lock.ErrUnknownOutcome:
+// the locks are gone, and the earlier writes and those of that statement may have been committed.
 type Tx struct {
 	db      *DB
 	conn    *sql.Conn
 	wait    Wait
 	script  script
-	aborted error // the error that has undone the transaction
-	suspect error // an error that may have undone it
+	aborted error  // the error that has undone the transaction
+	suspect error  // an error that may have undone it
+	ended   bool   // no savepoint can bring the transaction back
+	onEnd   func() // if not nil, called when ended is set
+	depth   int    // of the calls of Try
 }
 
 // Dialect returns the dialect of the database.
@@ -72,23 +81,30 @@ func (t *Tx) Each(ctx context.Context, query string, args []any, row func(scan f
 				return err
 			}
 		}
-		return rows.Err()
+		return cmp.Or(rows.Err(), rows.Close()) // Close reads further results, which may fail
 	})
 }
 
 // guard sends a statement only while the transaction is open. After a rollback by
 // the database, the statement would commit by itself.
 func (t *Tx) guard(ctx context.Context, statement string, send func() error) error {
-	if endsTransaction(t.Dialect().Kind(), statement) {
-		return fmt.Errorf("rowlock: %w: this statement would end the transaction; run it outside", lock.ErrInvalid)
+	mayEnd, err := screen(t.Dialect().Kind(), statement)
+	if err != nil {
+		return fmt.Errorf("rowlock: %w: %w", lock.ErrInvalid, err)
 	}
 	if err := t.usable(ctx); err != nil {
 		return fmt.Errorf("rowlock: %w", err)
 	}
-	err := send()
+	if mayEnd {
+		err = t.sendChecked(ctx, send)
+	} else {
+		err = send()
+	}
 	switch {
-	case err == nil:
-	case t.Dialect().Kind() == dialect.KindPostgres || t.db.isVictim(err):
+	case err == nil, t.ended:
+	case t.db.isVictim(err):
+		t.end(err)
+	case t.Dialect().Kind() == dialect.KindPostgres:
 		t.aborted = err
 	default:
 		t.suspect = err

@@ -112,6 +112,7 @@ func boundedWaitEnds(t *testing.T, w *world) {
 func waitSucceeds(t *testing.T, w *world) {
 	table := w.numbers(t, 1)
 	result := make(chan error, 1)
+	defer w.Tap.Clear() // only one of the two statements is sent
 	w.lockNumber(t, table, 1, func() {
 		begun := make(chan struct{})
 		w.Tap.On("BEGIN", signal(begun))

@@ -1,29 +1,108 @@
 package rowlock
 
 import (
+	"errors"
 	"regexp"
+	"slices"
+	"strings"
 
+	"github.com/lockstep-sim/lockstep/impl/internal/sqlscan"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
-// opening returns a pattern for statements that begin with one of the alternatives, after any comments.
-func opening(alternatives string) *regexp.Regexp {
-	const comment = `(?:--|#)[^\n]*\n|/\*(?:[^*]|\*+[^*/])*\*+/`
-	return regexp.MustCompile(`(?i)^(?:\s|` + comment + `)*(?:` + alternatives + `)\b`)
-}
-
 var (
-	explicitEnd = opening(`COMMIT|END|ABORT|ROLLBACK|PREPARE\s+TRANSACTION`)
-	// Source: "Statements That Cause an Implicit Commit" in MySQL's manual.
-	implicitCommit = opening(`ALTER|CREATE|DROP|RENAME|TRUNCATE|INSTALL|UNINSTALL|GRANT|REVOKE|SET\s+PASSWORD|` +
-		`BEGIN|START|STOP|CHANGE|LOCK|UNLOCK|ANALYZE|CACHE|CHECK|FLUSH|LOAD\s+INDEX|OPTIMIZE|REPAIR|RESET`)
-	// These begin like the above, but leave the transaction open.
-	staysOpen = opening(`ROLLBACK\s+(?:WORK\s+|TRANSACTION\s+)?TO|(?:CREATE|DROP)\s+TEMPORARY`)
+	errWouldEnd = errors.New("this SQL would end the transaction; run it outside")
+	errNotLast  = errors.New("one of these statements may end the transaction before the next; send them one at a time")
 )
 
-// endsTransaction reports whether a statement would commit or undo the transaction that it runs in.
-// That would free the transaction's locks, and each later statement would commit by itself.
-func endsTransaction(kind dialect.Kind, statement string) bool {
-	ends := explicitEnd.MatchString(statement) || kind == dialect.KindMySQL && implicitCommit.MatchString(statement)
-	return ends && !staysOpen.MatchString(statement)
+// These patterns match one of the results of [statements].
+var (
+	// ordinary statements cannot end a transaction, except by an error.
+	ordinary = regexp.MustCompile(`^(\( )*(SELECT |INSERT |UPDATE |DELETE |REPLACE |WITH |SHOW |SET @ \w[^,]*$|` +
+		`SAVEPOINT |RELEASE |ROLLBACK (WORK |TRANSACTION )?TO )`)
+
+	// Only these end a transaction on PostgreSQL and SQLite, where no procedure or trigger can commit.
+	explicitEnd = regexp.MustCompile(`^(COMMIT|END|ABORT|ROLLBACK|PREPARE TRANSACTION) `)
+	// The END after one of these closes the body of a routine or trigger.
+	opensBody = map[dialect.Kind]*regexp.Regexp{
+		dialect.KindPostgres: regexp.MustCompile(`^CREATE (OR REPLACE )?(FUNCTION|PROCEDURE) .* BEGIN ATOMIC `),
+		dialect.KindSQLite:   regexp.MustCompile(`^CREATE (TEMP |TEMPORARY )?TRIGGER `),
+	}
+
+	// mysqlEnd need not be complete: it spares the caller a commit that could only be reported afterwards.
+	mysqlEnd = regexp.MustCompile(`^(BEGIN (WORK )?$|(COMMIT|ROLLBACK|START|LOCK|ALTER|CREATE|DROP|RENAME|TRUNCATE|` +
+		`GRANT|REVOKE|FLUSH|CHECK|OPTIMIZE|REPAIR|ANALYZE (\w+ )?TABLES?) )`)
+	mysqlHarmless = regexp.MustCompile(`^((CREATE (OR REPLACE )?|DROP )TEMPORARY|DROP PREPARE) `)
+	// mariadbPrefix matches what comes before a statement within another one.
+	mariadbPrefix = regexp.MustCompile(`^(BEGIN NOT ATOMIC |SET STATEMENT .*? FOR |(IF|ELSEIF) .*? THEN |ELSE )+`)
+)
+
+// screen returns an error for SQL that must not run in a transaction, whatever the server's settings are.
+// It reports whether the SQL may end the transaction all the same.
+func screen(kind dialect.Kind, sql string) (mayEnd bool, err error) {
+	for _, tokens := range sqlscan.Readings(string(kind), sql) {
+		all := statements(tokens)
+		first := slices.IndexFunc(all, func(s string) bool { return !ordinary.MatchString(s) })
+		switch {
+		case first < 0:
+		case kind != dialect.KindMySQL:
+			if endsExplicitly(kind, all) {
+				return false, errWouldEnd
+			}
+		case slices.ContainsFunc(all, endsOnMySQL):
+			return false, errWouldEnd
+		case first < len(all)-1 && !closesBlock(all[len(all)-1]):
+			return false, errNotLast
+		default:
+			mayEnd = true
+		}
+	}
+	return mayEnd, nil
+}
+
+// statements splits tokens at the semicolons. Each token is in upper case and followed by a space,
+// and a literal or quoted name is reduced to one quote.
+func statements(tokens []sqlscan.Token) (all []string) {
+	var b strings.Builder
+	for i, t := range tokens {
+		switch {
+		case t.Text == ";":
+		case strings.ContainsAny(t.Text[:1], "'\"`[$"):
+			b.WriteString("' ")
+		default:
+			b.WriteString(t.Text)
+			b.WriteByte(' ')
+		}
+		if b.Len() > 0 && (t.Text == ";" || i == len(tokens)-1) {
+			all = append(all, strings.ToUpper(b.String()))
+			b.Reset()
+		}
+	}
+	return all
+}
+
+func endsExplicitly(kind dialect.Kind, statements []string) bool {
+	inBody := false
+	for _, s := range statements {
+		switch {
+		case inBody && s == "END ":
+			inBody = false
+		case opensBody[kind].MatchString(s):
+			inBody = !strings.HasSuffix(s, " ATOMIC END ")
+		case explicitEnd.MatchString(s) && !ordinary.MatchString(s):
+			return true
+		}
+	}
+	return false
+}
+
+func endsOnMySQL(statement string) bool {
+	s := mariadbPrefix.ReplaceAllString(statement, "")
+	return mysqlEnd.MatchString(s) && !mysqlHarmless.MatchString(s) && !ordinary.MatchString(s)
+}
+
+// closesBlock reports whether statement is the last part of a compound statement of MariaDB,
+// which is one statement despite its semicolons.
+func closesBlock(statement string) bool {
+	return strings.HasPrefix(statement, "END ") || strings.HasPrefix(statement, "UNTIL ")
 }

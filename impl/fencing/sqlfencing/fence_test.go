@@ -130,19 +130,51 @@ func withoutToken(t *testing.T, w *world) {
 }
 
 // A reads and loses its lease. B reads the same number, so only one of them may write.
-func readRaisesFence(t *testing.T, w *world) {
+func raiseShutsOut(t *testing.T, w *world) {
 	r := w.resource(t)
-	a, b := holding(t, t.Context(), "x", 1), holding(t, t.Context(), "x", 2)
-	for _, ctx := range []context.Context{a, b, b} {
-		if value, err := r.Read(ctx, "x"); value != 10 || err != nil {
-			t.Fatalf("Read = %d, %v", value, err)
+	for _, token := range []lock.Token{1, 2, 2} {
+		if value, err := r.Raise(t.Context(), "x", token); value != 10 || err != nil {
+			t.Fatalf("Raise = %d, %v", value, err)
 		}
 	}
-	wantErr(t, "A's write", r.Write(a, "x", 9, 1), fencing.ErrStale)
-	_, err := r.Read(a, "x")
+	wantErr(t, "A's write", r.Write(t.Context(), "x", 9, 1), fencing.ErrStale)
+	_, err := r.Raise(t.Context(), "x", 1)
 	wantErr(t, "A's second read", err, fencing.ErrStale)
-	must(t, r.Write(b, "x", 9, 2))
+	must(t, r.Write(t.Context(), "x", 9, 2))
 	wantValue(t, r, 9, 2)
+}
+
+func readUnderOtherLock(t *testing.T, w *world) {
+	r := w.resource(t)
+	report := holding(t, t.Context(), "report", 200)
+	for _, ctx := range []context.Context{report, holding(t, report, "no tokens", 0)} {
+		_, err := r.Read(ctx, "x")
+		if !errors.Is(err, lock.ErrInvalid) || !strings.Contains(err.Error(), "Raise") || !strings.Contains(err.Error(), "Peek") {
+			t.Errorf("Read = %v, want an error that names Raise and Peek", err)
+		}
+	}
+	_, err := r.Read(holding(t, t.Context(), "no tokens", 0), "x")
+	must(t, err)
+	must(t, r.Write(t.Context(), "x", 9, 1))
+}
+
+func markersInLiterals(t *testing.T, w *world) {
+	const link = "https://shop.example/pay?id={now}"
+	table, on := w.table("links"), sqlfencing.On(w.DB, w.Dialect)
+	w.Exec(t, "CREATE TABLE "+table+" (id INTEGER PRIMARY KEY, a TEXT, b TEXT, token BIGINT NOT NULL)")
+	for _, want := range []bool{true, false} {
+		inserted, err := sqlfencing.InsertOnce(t.Context(), on, "INSERT INTO "+table+" VALUES (?, '"+link+"', '', 0) -- new?", 1)
+		if inserted != want || err != nil {
+			t.Fatalf("InsertOnce = %v, %v; want %v", inserted, err, want)
+		}
+	}
+	fence := sqlfencing.Fence{Table: table, Key: "id", Token: "token"}
+	must(t, fence.Update(t.Context(), on, 1, 1, "b = '"+link+"'"))
+	var a, b string
+	w.Scan(t, "SELECT a, b FROM "+table, nil, &a, &b)
+	if a != link || b != link {
+		t.Errorf("stored %q and %q, want %q", a, b, link)
+	}
 }
 
 func raiseBeforeSelect(t *testing.T, w *world) {

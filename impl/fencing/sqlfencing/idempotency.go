@@ -39,6 +39,10 @@ func (i *Idempotency) CreateSchema(ctx context.Context) error {
 // and on MySQL so is a key or a result of more than 255 bytes; nothing is then committed.
 // When work fails, everything is undone and the key is free again. Work must make
 // its changes through tx, because its other effects are repeated with every try.
+//
+// On MySQL a procedure that work calls can commit half of the work; see rowlock.Tx. It is then safe
+// neither to repeat the request nor to skip it. So every call with that key fails with
+// lock.ErrUnknownOutcome, until you delete the key's row.
 func (i *Idempotency) Do(
 	ctx context.Context, key string, work func(ctx context.Context, tx *rowlock.Tx) (result string, err error),
 ) (result string, replayed bool, err error) {
@@ -51,12 +55,13 @@ func (i *Idempotency) Do(
 	for {
 		working := false
 		err = i.db.InTx(ctx, rowlock.Wait{}, func(ctx context.Context, tx *rowlock.Tx) (err error) {
-			working, err = InsertOnce(ctx, tx, "INSERT INTO "+i.table+" (request, result) VALUES (?, '')", key)
+			working, err = i.claim(ctx, tx, key)
 			if err != nil {
 				return err
 			}
 			if !working {
-				return tx.One(ctx, "SELECT result FROM "+i.table+" WHERE request = ?", []any{key}, &result)
+				result, err = i.replay(ctx, tx, key)
+				return err
 			}
 			if result, err = work(ctx, tx); err != nil {
 				return err
@@ -70,6 +75,27 @@ func (i *Idempotency) Do(
 			return "", false, fmt.Errorf("sqlfencing: request %q: %w", key, err)
 		}
 	}
+}
+
+// unfinished is a key's result on MySQL while its work runs. Others see it only if the work commits.
+const unfinished = "lockstep: unfinished"
+
+// claim inserts the key, and reports false if another call has committed it.
+func (i *Idempotency) claim(ctx context.Context, tx *rowlock.Tx, key string) (bool, error) {
+	result := ""
+	if tx.Dialect().Kind() == dialect.KindMySQL {
+		result = unfinished
+	}
+	return InsertOnce(ctx, tx, "INSERT INTO "+i.table+" (request, result) VALUES (?, '"+result+"')", key)
+}
+
+func (i *Idempotency) replay(ctx context.Context, tx *rowlock.Tx, key string) (result string, err error) {
+	err = tx.One(ctx, "SELECT result FROM "+i.table+" WHERE request = ?", []any{key}, &result)
+	if err == nil && result == unfinished {
+		err = fmt.Errorf("%w: an earlier call committed before its work was done; "+
+			"undo its writes, and delete its row from %s", lock.ErrUnknownOutcome, i.table)
+	}
+	return result, err
 }
 
 func (i *Idempotency) store(ctx context.Context, tx *rowlock.Tx, key, result string) error {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/go-sql-driver/mysql"
 
+	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
@@ -103,5 +104,29 @@ func waitersDeadlock(t *testing.T, w *world) {
 	}
 	if _, _, err := i.Do(t.Context(), "request", transfer); err != nil || count() != 1 {
 		t.Errorf("Do = %v after %d transfers", err, count())
+	}
+}
+
+// procedureCommits commits the request's key before its work is done.
+func procedureCommits(t *testing.T, w *world) {
+	if w.Kind() != dialect.KindMySQL {
+		return // elsewhere a procedure cannot commit its caller's transaction
+	}
+	i, transfer, count := w.transfers(t)
+	w.Exec(t, "CREATE PROCEDURE "+w.table("commits")+"() COMMIT")
+	_, _, err := i.Do(t.Context(), "request", func(ctx context.Context, tx *rowlock.Tx) (string, error) {
+		_, _ = tx.Exec(ctx, "CALL "+w.table("commits")+"()")
+		return transfer(ctx, tx)
+	})
+	wantErr(t, "Do", err, rowlock.ErrAborted)
+	_, _, err = i.Do(t.Context(), "request", transfer)
+	wantErr(t, "the retry", err, lock.ErrUnknownOutcome)
+	if n := count(); n != 0 {
+		t.Errorf("%d transfers after the transaction had ended", n)
+	}
+
+	w.Exec(t, "DELETE FROM "+w.table("requests"))
+	if _, replayed, err := i.Do(t.Context(), "request", transfer); replayed || err != nil {
+		t.Errorf("Do without the key's row = %v, %v", replayed, err)
 	}
 }

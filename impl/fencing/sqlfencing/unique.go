@@ -16,7 +16,7 @@ import (
 func InsertOnce(ctx context.Context, c Conn, insert string, args ...any) (inserted bool, err error) {
 	mysql := c.Dialect().Kind() == dialect.KindMySQL
 	if !mysql {
-		insert += " ON CONFLICT DO NOTHING"
+		insert += "\nON CONFLICT DO NOTHING" // the line break ends a comment in insert
 	}
 	changed, err := c.Exec(ctx, insert, args...) // INSERT, unless a unique index refuses the row
 	// MySQL's INSERT IGNORE would swallow other errors as well, and its

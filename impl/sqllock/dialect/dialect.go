@@ -2,11 +2,6 @@
 // (with MariaDB) differ in placeholders, the database's clock, and the meaning of errors.
 package dialect
 
-import (
-	"strconv"
-	"strings"
-)
-
 // Kind identifies a family of databases.
 type Kind string
 
@@ -56,28 +51,4 @@ func (d Dialect) Now() string { return d.now }
 func (d Dialect) WithNow(expr string) Dialect {
 	d.now = expr
 	return d
-}
-
-// Rewrite translates a statement into the dialect: ? becomes its placeholder, {now} its
-// clock, and {name} the value of names["name"]. It trims surrounding space. Literals in
-// the statement must not contain these markers.
-func (d Dialect) Rewrite(statement string, names map[string]string) string {
-	pairs := []string{"{now}", d.now}
-	for name, to := range names {
-		pairs = append(pairs, "{"+name+"}", to)
-	}
-	statement = strings.TrimSpace(strings.NewReplacer(pairs...).Replace(statement))
-	if d.kind != KindPostgres {
-		return statement
-	}
-	parts := strings.Split(statement, "?")
-	var b strings.Builder
-	b.Grow(len(statement) + 2*len(parts)) // room for numbers of two digits
-	b.WriteString(parts[0])
-	for i, part := range parts[1:] {
-		b.WriteByte('$')
-		b.WriteString(strconv.Itoa(i + 1))
-		b.WriteString(part)
-	}
-	return b.String()
 }

@@ -1,6 +1,7 @@
 package dialect_test
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -26,6 +27,33 @@ func TestRewrite(t *testing.T) {
 	} {
 		if got := c.d.Rewrite(statement, names); got != c.want {
 			t.Errorf("%s: %q, want %q", c.d.Kind(), got, c.want)
+		}
+	}
+}
+
+func TestRewrite_onlyCode(t *testing.T) {
+	postgres, my, sqlite := dialect.Postgres(), dialect.MySQL(), dialect.SQLite()
+	for _, c := range []struct {
+		d          dialect.Dialect
+		text, want string // an empty want means unchanged
+	}{
+		{postgres, `(?, 'pay?id=7', 'the {lock}', "a?", ?) {lock}`, `($1, 'pay?id=7', 'the {lock}', "a?", $2) L`},
+		{postgres, `E'\'?' || ? || $$?$$ || $a$ $$? $a$ || a$b$ || ?`, `E'\'?' || $1 || $$?$$ || $a$ $$? $a$ || a$b$ || $2`},
+		{postgres, "E'a'\n'\\'?' -- ?\r?", "E'a'\n'\\'?' -- ?\r$1"},
+		{postgres, `/* a /* ? */ ? */ a[?] # ?`, `/* a /* ? */ ? */ a[$1] # $2`},
+		{postgres, `a LIKE ? ESCAPE '\' AND b LIKE ? ESCAPE '\'`, `a LIKE $1 ESCAPE '\' AND b LIKE $2 ESCAPE '\'`},
+		{postgres, `tags ? $1 AND tags ?| $2 {lock}`, `tags ? $1 AND tags ?| $2 L`},
+		{postgres, `'\', ? -- '`, ""}, // depends on standard_conforming_strings
+		{my, "'it\\'s {lock}' \"{lock}\" `{lock}` {lock} # {lock}", "'it\\'s {lock}' \"{lock}\" `{lock}` L # {lock}"},
+		{my, "1--{lock} -- {lock}\n/* /* */ {lock}", "1--L -- {lock}\n/* /* */ L"},
+		{my, `'\' {lock} # '`, ""},     // depends on NO_BACKSLASH_ESCAPES
+		{my, `"\" {lock} # "`, ""},     // depends on ANSI_QUOTES
+		{my, `/*!90000 {lock} */`, ""}, // depends on the version
+		{sqlite, "[{lock}] `{lock}` '\\' {lock} /* {lock}", "[{lock}] `{lock}` '\\' L /* {lock}"},
+		{sqlite, `{other} {} { {lock`, ""},
+	} {
+		if got, want := c.d.Rewrite(c.text, map[string]string{"lock": "L"}), cmp.Or(c.want, c.text); got != want {
+			t.Errorf("%s: %q, want %q", c.d.Kind(), got, want)
 		}
 	}
 }

@@ -1,0 +1,201 @@
+package rowlock_test
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/impl/internal/sqltest"
+	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/impl/rowlock"
+	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
+)
+
+// sqlTests cover the SQL that a caller gives to a Tx.
+var sqlTests = suite{
+	"Tx_storesLiterals":    storesLiterals,
+	"Tx_findsEveryCommit":  findsEveryCommit,
+	"Tx_jsonbOperators":    jsonbOperators,
+	"Tx_wouldEnd":          wouldEnd,
+	"Tx_harmless":          harmless,
+	"InLease_hiddenCommit": hiddenCommit,
+	"InLease_nestedTry":    nestedTry,
+	"InLease_requests":     leaseRequests,
+}
+
+// multi returns the world through connections that accept several statements in one text.
+func (w *world) multi(t *testing.T) *world {
+	if w.Kind() != dialect.KindMySQL {
+		return w
+	}
+	return w.with(t, "multiStatements=true")
+}
+
+func jsonbOperators(t *testing.T, w *world) {
+	w.only(t, dialect.KindPostgres)
+	var found bool
+	err := w.rows.InTx(t.Context(), rowlock.Wait{}, func(ctx context.Context, tx *rowlock.Tx) error {
+		return tx.One(ctx, `SELECT '{"a": 1}'::jsonb ? $1 AND '{"b": 1}'::jsonb ?| '{a,b}'`, []any{"a"}, &found)
+	})
+	if !found || err != nil {
+		t.Errorf("got %v, %v", found, err)
+	}
+}
+
+// afterWrite runs statements in a transaction that has written, and then rolls it back. It fails
+// the test if the transaction has ended earlier.
+func (w *world) afterWrite(t *testing.T, table string, statements func(context.Context, *rowlock.Tx)) {
+	t.Helper()
+	err := w.multi(t).rows.InTx(t.Context(), rowlock.Wait{}, func(ctx context.Context, tx *rowlock.Tx) error {
+		_, err := tx.Exec(ctx, "UPDATE "+table+" SET value = 7")
+		wantErr(t, "UPDATE", err, nil)
+		statements(ctx, tx)
+		wantErr(t, "reading the write", tx.One(ctx, "SELECT id FROM "+table+" WHERE value = 7", nil, new(int)), nil)
+		return errWork
+	})
+	wantErr(t, "InTx", err, errWork)
+	w.wantNumber(t, table, 1, 0)
+}
+
+func wouldEnd(t *testing.T, w *world) {
+	table := w.numbers(t, 1)
+	update := "UPDATE " + table + " SET value = 1"
+	texts := []string{
+		"COMMIT", " /* done */ commit;", "-- undo\nROLLBACK", ";COMMIT", update + "; COMMIT", "BEGIN; " + update + "; COMMIT;",
+	}
+	texts = append(texts, map[dialect.Kind][]string{
+		dialect.KindSQLite: {
+			"END", "\ufeffCOMMIT", "COMMIT; SELECT '",
+			"CREATE TRIGGER never AFTER DELETE ON " + table + " BEGIN SELECT 1; END; END",
+		},
+		dialect.KindPostgres: {
+			"END", "ABORT", "/* a /* b */ c */ COMMIT", "COMMIT AND CHAIN", "PREPARE TRANSACTION 'x'",
+			`SELECT 'a\''; COMMIT; -- '`, "CREATE PROCEDURE never() BEGIN ATOMIC END; END",
+		},
+		dialect.KindMySQL: {
+			"BEGIN", "START TRANSACTION", "TRUNCATE TABLE " + table, "CREATE TABLE IF NOT EXISTS " + table + " (n INT)",
+			"ANALYZE TABLE " + table, "/*!40000 ALTER TABLE " + table + " DISABLE KEYS */", "/*!99999 SELECT */ COMMIT",
+			"SET STATEMENT max_statement_time = 9 FOR TRUNCATE " + table, "BEGIN NOT ATOMIC COMMIT; END",
+			"IF 1 THEN COMMIT; END IF", "CALL anything(); " + update,
+		},
+	}[w.Kind()]...)
+	w.afterWrite(t, table, func(ctx context.Context, tx *rowlock.Tx) {
+		for _, text := range texts {
+			_, err := tx.Exec(ctx, text)
+			wantErr(t, text, err, lock.ErrInvalid)
+			wantErr(t, text, tx.One(ctx, text, nil), lock.ErrInvalid)
+		}
+	})
+}
+
+func harmless(t *testing.T, w *world) {
+	table := w.numbers(t, 1)
+	texts := []string{
+		"SAVEPOINT mine", "CREATE TEMPORARY TABLE " + table + "_scratch (n INT)", "ROLLBACK TO SAVEPOINT mine",
+		"RELEASE SAVEPOINT mine", "/* one */ SELECT CASE WHEN 1 = 1 THEN 1 /* two */ END", "SELECT '; COMMIT'; SELECT 2;",
+	}
+	texts = append(texts, map[string][]string{
+		"sqlite": {"CREATE TRIGGER once AFTER DELETE ON " + table + " BEGIN SELECT 1; SELECT 2; END"},
+		"postgres": {
+			"CREATE FUNCTION once() RETURNS int BEGIN ATOMIC SELECT 1; END", "DO $$ BEGIN PERFORM 1; END $$",
+			"SET LOCAL work_mem = '8MB'",
+		},
+		"mysql": {"CALL " + table + "_reads()", "DO 1", `SELECT 'it\'s over; commit'`},
+		"mariadb": {
+			"CALL " + table + "_reads()", "CREATE OR REPLACE TEMPORARY TABLE " + table + "_scratch (n INT)",
+			"BEGIN NOT ATOMIC DECLARE n INT; IF 1 THEN SET n = 1; END IF; END", "ANALYZE SELECT 1",
+			"EXECUTE IMMEDIATE 'SELECT 1'", "SET STATEMENT max_statement_time = 9 FOR SELECT 1 FOR UPDATE",
+		},
+	}[w.Name]...)
+	if w.Kind() == dialect.KindMySQL {
+		w.Exec(t, "CREATE PROCEDURE "+table+"_reads() SELECT 1")
+	}
+	w.afterWrite(t, table, func(ctx context.Context, tx *rowlock.Tx) {
+		for _, text := range texts {
+			_, err := tx.Exec(ctx, text)
+			wantErr(t, text, err, nil)
+		}
+	})
+}
+
+func hiddenCommit(t *testing.T, w *world) {
+	w.only(t, dialect.KindMySQL)
+	m, table := w.mutex(t, rowlock.MutexConfig{}), w.numbers(t, 1)
+	w.Exec(t, "CREATE TABLE "+table+"_scratch (n INT)")
+	var texts []string
+	for name, body := range map[string]string{
+		"truncates": "TRUNCATE " + table + "_scratch",
+		"chains":    "COMMIT; START TRANSACTION; SELECT 1",
+		"fails":     "COMMIT; START TRANSACTION; SIGNAL SQLSTATE '45000'",
+	} {
+		w.Exec(t, "CREATE PROCEDURE "+w.table(name)+"() BEGIN "+body+"; END")
+		texts = append(texts, "CALL "+w.table(name)+"()")
+	}
+	if w.Name == "mariadb" {
+		texts = append(texts, "EXECUTE IMMEDIATE 'TRUNCATE "+table+"_scratch'")
+	}
+	for _, text := range texts {
+		work := func(ctx context.Context, tx *rowlock.Tx) {
+			err := tx.Each(ctx, text, nil, func(func(...any) error) error { return nil })
+			wantErr(t, text, err, rowlock.ErrAborted)
+			wantErr(t, text, err, lock.ErrUnknownOutcome)
+			_, err = tx.Exec(ctx, "UPDATE "+table+" SET value = 1")
+			wantErr(t, "the statement after "+text, err, rowlock.ErrAborted)
+		}
+		lease := acquire(t, m)
+		err := rowlock.InLease(t.Context(), lease, func(ctx context.Context, tx *rowlock.Tx) error {
+			work(ctx, tx)
+			wantErr(t, "the lease after "+text, lease.Err(), lock.ErrLost)
+			return nil
+		})
+		wantErr(t, "InLease", err, lock.ErrNotHeld)
+		wantErr(t, "Release", lease.Release(t.Context()), lock.ErrNotHeld)
+		err = w.rows.InTx(t.Context(), rowlock.NoWait(), func(ctx context.Context, tx *rowlock.Tx) error {
+			work(ctx, tx)
+			return nil
+		})
+		wantErr(t, "InTx", err, rowlock.ErrAborted)
+		w.wantNumber(t, table, 1, 0)
+	}
+}
+
+func nestedTry(t *testing.T, w *world) {
+	m, table := w.mutex(t, rowlock.MutexConfig{}), w.numbers(t, 1)
+	lease := acquire(t, m)
+	err := rowlock.InLease(t.Context(), lease, func(ctx context.Context, tx *rowlock.Tx) error {
+		wantErr(t, "Try", tx.Try(ctx, func(context.Context) error { return errWork }), errWork)
+		_, err := tx.Exec(ctx, "UPDATE "+table+" SET value = 1")
+		return err
+	})
+	wantErr(t, "InLease", err, nil)
+	release(t, lease)
+	w.wantNumber(t, table, 1, 1)
+}
+
+// leaseRequests pins the requests of a lock, of ordinary statements and of a release.
+func leaseRequests(t *testing.T, w *world) {
+	m, table := w.mutex(t, rowlock.MutexConfig{CheckEvery: time.Hour}), w.numbers(t, 1)
+	release(t, acquire(t, m)) // checks the server, and creates the row
+	w.Tap.Requests()
+	lease, err := m.TryAcquire(t.Context(), key)
+	sqltest.Must(t, err)
+	sqltest.Must(t, rowlock.InLease(t.Context(), lease, func(ctx context.Context, tx *rowlock.Tx) error {
+		for _, text := range []string{
+			"insert into " + table + " values (2, 0);", "/* a */ UPDATE " + table + " SET value = 1",
+			"(SELECT 1)", "WITH a AS (SELECT 1) SELECT * FROM a", "DELETE FROM " + table,
+		} {
+			_, err := tx.Exec(ctx, text)
+			wantErr(t, text, err, nil)
+		}
+		return nil
+	}))
+	release(t, lease)
+	requests := slices.DeleteFunc(w.Tap.Requests(), func(r string) bool {
+		return strings.HasPrefix(r, "SHOW") // follows a locking statement that took long
+	})
+	if want := 2 + 2 + 5 + 1; len(requests) != want { // lock, savepoint, statements, release
+		t.Errorf("%d requests, want %d: %q", len(requests), want, requests)
+	}
+}
