@@ -176,10 +176,38 @@ func TestForget_dataWrittenMeanwhile(t *testing.T) {
 	})
 }
 
-// An importer's own Conn has only the methods of the interface.
+// A wrapper's sweep deletes an empty node, but not one that gets data just before the deletion.
+func TestSweep_wrapper(t *testing.T) {
+	inBubble(t, func(t *testing.T, w world) {
+		app := w.process()
+		m := must(zklock.New(struct{ zkconn.Conn }{w.dial(w.srv.NewLink())}, zklock.Config{}))
+		defer m.Close()
+		w.release(w.acquire(m, "empty"))
+		w.release(w.acquire(m, "written"))
+		w.srv.SetFault(func(_ int64, req state.Request) zkAction {
+			if req.Op == state.OpDelete && req.Path == "/lockstep/written" {
+				must(0, app.conn.Set(context.Background(), req.Path, []byte("precious")))
+			}
+			return pass
+		})
+		time.Sleep(2 * time.Minute)
+		if got := must(app.conn.Children(t.Context(), "/lockstep")); !slices.Equal(got, []string{"written"}) {
+			t.Errorf("nodes %q, want only the written one", got)
+		}
+	})
+}
+
+// ownConn is an importer's own Conn: it has only the methods of the interface, and its own sessions.
+type ownConn struct{ zkconn.Conn }
+
+func (c ownConn) Session() zkconn.Session {
+	s := c.Conn.Session()
+	return zkconn.Session{ID: s.ID, Timeout: s.Timeout}
+}
+
 func TestForget_ownConn(t *testing.T) {
 	inBubble(t, func(t *testing.T, w world) {
-		conn := struct{ zkconn.Conn }{w.dial(w.srv.NewLink())}
+		conn := ownConn{w.dial(w.srv.NewLink())}
 		m := must(zklock.New(conn, zklock.Config{}))
 		defer m.Close()
 		w.release(w.acquire(m, "k"))

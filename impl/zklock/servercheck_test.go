@@ -61,10 +61,12 @@ func TestAcquire_severalStandaloneServers(t *testing.T) {
 		inBubble(t, func(t *testing.T, w world) {
 			conn := must(zkconn.Dial(t.Context(), zkconn.Config{Servers: servers, Dialer: w.srv.Dial}))
 			defer conn.Close()
-			refusing := must(zklock.New(conn, zklock.Config{}))
-			defer refusing.Close()
-			if _, err := refusing.TryAcquire(t.Context(), "k"); !errors.Is(err, lock.ErrUnsafeServer) {
-				t.Errorf("%s: TryAcquire = %v, want ErrUnsafeServer", servers, err)
+			for _, conn := range []zkconn.Conn{conn, struct{ zkconn.Conn }{conn}} {
+				refusing := must(zklock.New(conn, zklock.Config{}))
+				defer refusing.Close()
+				if _, err := refusing.TryAcquire(t.Context(), "k"); !errors.Is(err, lock.ErrUnsafeServer) {
+					t.Errorf("%s, %T: TryAcquire = %v, want ErrUnsafeServer", servers, conn, err)
+				}
 			}
 			accepting := must(zklock.New(conn, zklock.Config{Accept: lock.RiskSeveralServers}))
 			defer accepting.Close()

@@ -7,10 +7,15 @@ import (
 	"path"
 
 	"github.com/go-zookeeper/zk"
+
+	"github.com/lockstep-sim/lockstep/impl/zklock/internal/hint"
 )
 
 // Delete implements [Conn].
 func (c *Client) Delete(ctx context.Context, p string) error {
+	if ctx.Value(hint.IfEmpty{}) != nil {
+		return c.Prune(ctx, p)
+	}
 	_, err := call(ctx, c, func() (none, error) { return none{}, c.zk.Delete(p, -1) })
 	if errors.Is(err, zk.ErrNoAuth) {
 		err = fmt.Errorf("%w: this needs the DELETE right on %s", err, path.Dir(p))

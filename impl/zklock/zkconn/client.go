@@ -35,9 +35,7 @@ var _ Conn = (*Client)(nil)
 // Session implements [Conn].
 func (c *Client) Session() Session {
 	s := c.sessions.get()
-	if s.Ensemble() {
-		s.client = c
-	}
+	s.client = c
 	return s
 }
 

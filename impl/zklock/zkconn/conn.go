@@ -71,10 +71,13 @@ type Session struct {
 	// Timeout is the negotiated timeout: the session expires after that much silence.
 	Timeout time.Duration
 
-	// Both are nil on a standalone server.
-	traffic *traffic
+	traffic *traffic // nil on a standalone server
 	client  *Client
 }
+
+// Client returns the client that has the session, or nil if it is not a [Client]'s. Through it a lock
+// checks the server, also if it was given a wrapper of the client.
+func (s Session) Client() *Client { return s.client }
 
 // Node is a node as one request saw it.
 type Node struct {
@@ -97,6 +100,8 @@ type Node struct {
 // connection is lost or the context ends. A request whose context ended may
 // still be applied, and later than requests that were made after it. Methods
 // are safe for concurrent use.
+//
+// A wrapper of a [Client], as for metrics, must return the client's [Session] and pass contexts on.
 type Conn interface {
 	// Session returns the current session.
 	Session() Session

@@ -8,12 +8,12 @@ import (
 
 	"github.com/go-zookeeper/zk"
 
-	"github.com/lockstep-sim/lockstep/impl/zklock/internal/onsend"
+	"github.com/lockstep-sim/lockstep/impl/zklock/internal/hint"
 )
 
 // Create implements [Conn]. It leaves [Node.Alone] false.
 func (c *Client) Create(ctx context.Context, p string, mode Mode) (Node, error) {
-	if f := ctx.Value(onsend.Key{}); f != nil {
+	if f := ctx.Value(hint.OnSend{}); f != nil {
 		c.creates.onSend.Store(p, f)
 		defer c.creates.onSend.Delete(p)
 	}
@@ -61,7 +61,7 @@ func (c *Client) Prune(ctx context.Context, p string) error {
 // server answers a write right after applying it, so the zxid in the header of the
 // answer is the write's (FinalRequestProcessor in ZooKeeper's source).
 type creates struct {
-	onSend sync.Map // a func() by path; see [onsend.Key]
+	onSend sync.Map // a func() by path; see [hint.OnSend]
 
 	mu      sync.Mutex
 	pending map[xid]bool     // the creates that await an answer on this connection

@@ -9,7 +9,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/lock"
-	"github.com/lockstep-sim/lockstep/impl/zklock/internal/onsend"
+	"github.com/lockstep-sim/lockstep/impl/zklock/internal/hint"
 	"github.com/lockstep-sim/lockstep/impl/zklock/zkconn"
 )
 
@@ -68,7 +68,7 @@ func (t *Ticket) sendCreate(ctx context.Context) error {
 	p, mode := t.spec.Naming.Node(t)
 	t.keeper.Go(func() {
 		defer c.done.Set()
-		ctx := context.WithValue(context.WithoutCancel(ctx), onsend.Key{}, func() { c.next.Store(t.startListing()) })
+		ctx := context.WithValue(context.WithoutCancel(ctx), hint.OnSend{}, func() { c.next.Store(t.startListing()) })
 		c.node, c.err = t.conn.Create(ctx, p, mode)
 	})
 	err := c.done.Wait(ctx, t.requestTimeout())

@@ -34,12 +34,6 @@ type Engine struct {
 	nextSweep clock.Timer // nil unless a sweep is scheduled
 }
 
-// checker has the methods of zkconn.Client that judge its server. A zkconn.Conn may lack them.
-type checker interface {
-	ServerRefusal(accepted lock.Risk) error
-	ServerWarnings() []error
-}
-
 // New checks cfg and fills in its defaults. The error is lock.ErrInvalid.
 func New(conn zkconn.Conn, cfg Config) (*Engine, error) {
 	if conn == nil {
@@ -55,13 +49,17 @@ func New(conn zkconn.Conn, cfg Config) (*Engine, error) {
 		owned:  make(map[ownerKey]*hold),
 		keeper: lifecycle.NewKeeper("zklock", cfg.Clock),
 	}
-	if c, ok := conn.(checker); ok {
-		e.keeper.SetCheck(func(context.Context) (lifecycle.Verdict, error) {
-			return lifecycle.Verdict{Refusal: c.ServerRefusal(cfg.Accept), Warnings: c.ServerWarnings()}, nil
-		})
-	}
+	e.keeper.SetCheck(e.checkServer)
 	e.stopEvents = conn.OnSessionEnd(e.sessionEnded)
 	return e, nil
+}
+
+// checkServer is the lifecycle.Check. It sends nothing, because zkconn.Dial fails unless the server has answered.
+func (e *Engine) checkServer(context.Context) (v lifecycle.Verdict, _ error) {
+	if c := e.conn.Session().Client(); c != nil {
+		v = lifecycle.Verdict{Refusal: c.ServerRefusal(e.cfg.Accept), Warnings: c.ServerWarnings()}
+	}
+	return v, nil
 }
 
 // Spec describes one kind of lock.

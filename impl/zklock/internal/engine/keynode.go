@@ -7,6 +7,7 @@ import (
 	"path"
 
 	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
+	"github.com/lockstep-sim/lockstep/impl/zklock/internal/hint"
 	"github.com/lockstep-sim/lockstep/impl/zklock/zkconn"
 )
 
@@ -63,8 +64,8 @@ func (t *Ticket) resetCounter(ctx context.Context) {
 	}
 }
 
-// prune deletes a node that has neither children nor data. Only a pruner also
-// notices data that is written between the read and the deletion.
+// prune deletes a node that has neither children nor data. Only a pruner, or a wrapper
+// of zkconn.Client, also notices data that is written between the read and the deletion.
 func (e *Engine) prune(ctx context.Context, p string) error {
 	if c, ok := e.conn.(pruner); ok {
 		return c.Prune(ctx, p)
@@ -76,5 +77,5 @@ func (e *Engine) prune(ctx context.Context, p string) error {
 	if len(n.Data) > 0 {
 		return fmt.Errorf("delete %s: %w: the node has data", p, zkconn.ErrRefused)
 	}
-	return e.conn.Delete(ctx, p)
+	return e.conn.Delete(context.WithValue(ctx, hint.IfEmpty{}, true), p)
 }

@@ -21,7 +21,8 @@ const (
 // sweepLater records nodes for the next sweep, so that unused keys do not pile up. It skips a Conn
 // that cannot delete a node without risk to its data, and a simulated one, whose trace shows only locking.
 func (e *Engine) sweepLater(paths ...string) {
-	if _, ok := e.conn.(pruner); !ok || clock.Simulated(e.clk) {
+	_, prunes := e.conn.(pruner)
+	if clock.Simulated(e.clk) || !prunes && e.conn.Session().Client() == nil {
 		return
 	}
 	e.mu.Lock()
