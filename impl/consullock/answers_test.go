@@ -12,6 +12,7 @@ import (
 
 	"github.com/hashicorp/consul/api"
 
+	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
@@ -112,7 +113,7 @@ func TestAcquire_serverWarnings(t *testing.T) {
 		{http.StatusOK, `{"DebugConfig":{"DevMode":true}}`, "-dev"},
 		{http.StatusOK, `{"Config":{"Version":"1.21.5+ent"}}`, "colon"},
 		{http.StatusForbidden, "Permission denied", ""},
-		{http.StatusBadGateway, "", ""},
+		{http.StatusNotFound, "", ""},
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			a := newProcess(t, newStore(t), Config{})
@@ -126,6 +127,40 @@ func TestAcquire_serverWarnings(t *testing.T) {
 			mustRelease(t, mustAcquire(t, a, "k", observer))
 			if len(*warnings) != min(len(c.want), 1) || !strings.Contains(strings.Join(*warnings, ""), c.want) {
 				t.Errorf("%d %s: warnings %q, want %q", c.status, c.body, *warnings, c.want)
+			}
+		})
+	}
+}
+
+// The first answer that counts comes late and shows -dev, so no lease may ever exist.
+func TestAcquire_unansweredCheck(t *testing.T) {
+	silence := func(ctx context.Context) error {
+		<-ctx.Done()
+		return ctx.Err()
+	}
+	for name, failure := range map[string]fault{
+		"silence":     {kind: describe, before: silence},
+		"bad gateway": {kind: describe, instead: reply(http.StatusBadGateway, "")},
+		"busy":        {kind: describe, instead: reply(http.StatusTooManyRequests, "")},
+		"cut off":     {kind: describe, instead: reply(http.StatusOK, `{"DebugCon`)},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			a := newProcess(t, newStore(t), Config{Fencing: true, RequestTimeout: 100 * time.Millisecond})
+			for range 8 {
+				a.net.inject(failure)
+			}
+			a.net.inject(fault{
+				kind: describe, instead: reply(http.StatusOK, `{"DebugConfig":{"DevMode":true}}`),
+				before: func(ctx context.Context) error { return clock.Real().Sleep(ctx, 2*time.Second) },
+			})
+			if err := a.Ping(t.Context()); err == nil {
+				t.Errorf("%s: Ping succeeded", name)
+			}
+			if _, err := a.TryAcquire(t.Context(), "k"); err == nil || errors.Is(err, lock.ErrUnsafeServer) {
+				t.Errorf("%s: TryAcquire = %v, want the check's failure", name, err)
+			}
+			if _, err := a.Acquire(t.Context(), "k"); !errors.Is(err, lock.ErrUnsafeServer) {
+				t.Errorf("%s: Acquire = %v, want ErrUnsafeServer", name, err)
 			}
 		})
 	}

@@ -71,7 +71,12 @@ type Config struct {
 	// bits from crypto/rand.
 	NewOwner func() string
 
+	// Fencing says that the caller relies on the tokens, which every lease has anyway. An agent that
+	// runs with -dev is then lock.ErrUnsafeServer, because its restart starts them again.
+	Fencing bool
+
 	// Accept lists the unsafe settings that the lock puts up with: lock.RiskLockDelay for a lease
-	// that outlasts its lock-delay, and for BehaviorDelete. Zero refuses both.
+	// that outlasts its lock-delay and for BehaviorDelete, and lock.RiskDataLoss for Fencing
+	// with -dev. Zero refuses all.
 	Accept lock.Risk
 }

@@ -36,7 +36,8 @@
 //
 // A holder that is paused for longer than its lease keeps working until it checks its context.
 // If a late write would do harm, let the resource refuse old tokens; see package fencing.
-// Tokens go back if the cluster is rebuilt from an old snapshot.
+// Tokens go back if the cluster is rebuilt from an old snapshot, or if an agent with -dev restarts.
+// Set Config.Fencing to refuse such an agent.
 //
 // A session ends at once when its agent leaves, as a client agent does on SIGTERM. Only the
 // lock-delay then keeps the next holder out. So a holder ends its leases one TTL or one lock-delay,

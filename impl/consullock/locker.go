@@ -58,7 +58,8 @@ func (l locker) TryAcquire(ctx context.Context, key string, opts ...lock.Option)
 }
 
 // Ping checks, until ctx ends, that the server answers, has a leader and knows the
-// token. It needs no rights. After it has succeeded, Acquire waits through outages.
+// token. The first time it also checks the agent's settings, if the token may read them;
+// see Config.Fencing. After it has succeeded, Acquire waits through outages.
 func (l locker) Ping(ctx context.Context) error { return l.engine.Ping(ctx) }
 
 // Inspect implements lock.Inspector. Consul reports neither the waiters nor the time

@@ -130,3 +130,12 @@ func TestOpen_consulEnvironment(t *testing.T) {
 		}
 	})
 }
+
+func TestOpen_consulDevAgent(t *testing.T) {
+	t.Parallel()
+	server := realserver.Consul(t, func(c *testutil.TestServerConfig) { c.Args = append(c.Args, "-dev") })
+	url := "consul://" + server.Addr() + patient
+	works(t, url)
+	unsafeAtOpen(t, url+"&fencing=true")
+	works(t, url+"&fencing=true&accept=data-loss")
+}

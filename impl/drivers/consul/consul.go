@@ -14,6 +14,8 @@
 //	tls        whether to connect over TLS, as the environment says
 //	token      alternative to the token before the @
 //
+// fencing=true refuses an agent that runs with -dev, unless the URL has accept=data-loss.
+//
 // A path is ignored with a warning; prefix separates keys.
 //
 // The variables of Consul's own command line apply where the URL is silent. CONSUL_HTTP_SSL=true

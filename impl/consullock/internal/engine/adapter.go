@@ -174,7 +174,7 @@ func (a API) Ping(ctx context.Context) error {
 // Agent implements [Backend].
 func (a API) Agent(ctx context.Context) (agent Agent, err error) {
 	_, err = a.Client.Raw().Query("/v1/agent/self", &agent, new(api.QueryOptions).WithContext(ctx))
-	return agent, err
+	return agent, Classify(err)
 }
 
 // WatchKey implements [Backend].

@@ -38,6 +38,7 @@ type Config struct {
 	RequestTimeout time.Duration
 	Name           string
 	NewOwner       func() string
+	Fencing        bool
 	Accept         lock.Risk
 }
 

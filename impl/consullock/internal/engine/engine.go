@@ -5,7 +5,6 @@ package engine
 import (
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -54,13 +53,14 @@ func (en *Engine) withTimeout(ctx context.Context, ttl time.Duration) (context.C
 	return en.clk.WithTimeout(ctx, lifecycle.RequestTimeout(en.cfg.RequestTimeout, ttl))
 }
 
-// Ping checks that the server answers before ctx ends and knows the token.
+// Ping checks that the server answers before ctx ends, knows the token and passes the check of its settings.
 func (en *Engine) Ping(ctx context.Context) error {
-	if err := en.backend.Ping(ctx); err != nil {
-		return fmt.Errorf("consullock: %w", err)
+	err := en.backend.Ping(ctx)
+	if err == nil {
+		en.reached.Store(true)
+		err = en.keeper.CheckServer(ctx)
 	}
-	en.reached.Store(true)
-	return nil
+	return lifecycle.Wrapf(err, "consullock")
 }
 
 // Close ends all waits with lock.ErrClosed, releases all leases and destroys the

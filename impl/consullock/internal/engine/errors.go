@@ -70,7 +70,7 @@ func isAmbiguous(err error) bool {
 
 // isFinal reports whether no retry can help after err.
 func isFinal(err error) bool {
-	return isAny(err, ErrRejected, errTLS, lock.ErrInvalid, lock.ErrClosed, lock.ErrSessionExpired)
+	return isAny(err, ErrRejected, errTLS, lock.ErrInvalid, lock.ErrUnsafeServer, lock.ErrClosed, lock.ErrSessionExpired)
 }
 
 func isAny(err error, kinds ...error) bool {

@@ -12,13 +12,14 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// Config reads session, minttl, lockdelay, wait, timeout and accept.
+// Config reads session, minttl, lockdelay, wait, timeout, fencing and accept.
 func Config(p *lock.Params) consullock.Config {
 	cfg := consullock.Config{
 		TTL:            urlopt.Session(p, 0),
 		MinTTL:         p.Duration("minttl", 0),
 		Wait:           p.Duration("wait", 0),
 		RequestTimeout: p.Duration("timeout", 0),
+		Fencing:        p.Bool("fencing", false),
 		Accept:         p.Accept(),
 	}
 	if p.String("lockdelay", "") == "0s" {
