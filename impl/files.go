@@ -225,6 +225,7 @@ import "embed"
 //go:embed sqllock/config.go
 //go:embed sqllock/dialect/dialect.go
 //go:embed sqllock/dialect/errors.go
+//go:embed sqllock/dialect/rewrite.go
 //go:embed sqllock/doc.go
 //go:embed sqllock/internal/table/cleanup.go
 //go:embed sqllock/internal/table/config.go
@@ -269,7 +270,7 @@ import "embed"
 //go:embed zklock/internal/engine/ticket.go
 //go:embed zklock/internal/engine/turn.go
 //go:embed zklock/internal/engine/wait.go
-//go:embed zklock/internal/onsend/onsend.go
+//go:embed zklock/internal/hint/hint.go
 //go:embed zklock/mutex.go
 //go:embed zklock/open.go
 //go:embed zklock/queues.go
@@ -353,6 +354,7 @@ import "embed"
 //go:embed internal/sqlengine/spec.go
 //go:embed internal/sqlengine/table.go
 //go:embed internal/sqlengine/waiters.go
+//go:embed internal/sqlscan/sqlscan.go
 //go:embed internal/sqltest/backend.go
 //go:embed internal/sqltest/client.go
 //go:embed internal/sqltest/dial.go
