@@ -26,7 +26,11 @@ func (l *Locker) acquire(ctx context.Context, key string, req lock.Request, wait
 		return nil, fmt.Errorf("etcdlock: acquire: %w", err)
 	}
 	var t *ticket
-	held, err := l.keeper.Acquire(ctx, key, req, func(base *lifecycle.Call) (_ *lifecycle.Lease, err error) {
+	startupEnd := l.clk.Now().Add(2 * l.timeout) // a server that has never answered gets the time of any request
+	waitsThrough := func(err error) bool {
+		return waits && isOutage(err) && (l.keeper.HasReached() || l.clk.Now().Before(startupEnd))
+	}
+	held, err := l.keeper.Acquire(ctx, key, req, waitsThrough, func(base *lifecycle.Call) (_ *lifecycle.Lease, err error) {
 		c := &call{Call: base, locker: l, name: key, req: req, waits: waits}
 		t, err = c.run(ctx)
 		switch {

@@ -35,6 +35,7 @@ type client struct {
 	leases  clientv3.Lease // names keys as kv does if the client has a namespace
 	lease   pb.LeaseClient
 	stream  atomic.Uint64 // the number of the stream for new watches; 0 is the client's usual one
+	cluster atomic.Uint64 // the id of the cluster that has passed the check; 0 admits any
 }
 
 // send runs a request and classifies its error. A member without a leader would
@@ -72,6 +73,10 @@ func (c *client) Grant(ctx context.Context, id LeaseID, ttl time.Duration) (time
 		return 0, fmt.Errorf("%w: %w", down, err)
 	case err != nil:
 		return 0, err
+	}
+	// An endpoint that was down during the check may belong to another cluster. Without a lease there, no key gets there.
+	if checked := c.cluster.Load(); checked != 0 && checked != reply.GetHeader().GetClusterId() {
+		return 0, fmt.Errorf("%w: %w", ErrRefused, errOtherCluster)
 	}
 	return time.Duration(reply.TTL) * time.Second, nil
 }

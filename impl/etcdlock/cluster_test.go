@@ -64,6 +64,30 @@ func testOtherCluster(w *world, cluster *etcdcluster.Cluster) {
 	})
 }
 
+func TestAcquire_otherClusterWasDownDuringTheCheck(t *testing.T) {
+	realserver.Slow(t)
+	own, stranger := newRealTimeWorld(t).server, newRealTimeWorld(t).server
+	if err := stranger.Stop(); err != nil {
+		t.Fatal(err)
+	}
+	client, err := clientv3.New(clientv3.Config{Endpoints: []string{own.Endpoint(), stranger.Endpoint()}, Logger: zap.NewNop()})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer client.Close()
+	l, err := etcdlock.New(client, etcdlock.Config{TTL: time.Minute})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer l.Close()
+	if err := errors.Join(l.Ping(t.Context()), stranger.Restart(t.Context()), own.Stop()); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := l.Acquire(t.Context(), "k"); !errors.Is(err, lock.ErrUnsafeServer) {
+		t.Errorf("Acquire = %v, want ErrUnsafeServer", err)
+	}
+}
+
 // The member that is cut off would keep each request until its timeout.
 func testFollowerCutOff(w *world, cluster *etcdcluster.Cluster) {
 	t := w.t

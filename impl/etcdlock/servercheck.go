@@ -13,16 +13,20 @@ import (
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 
+	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// statusLimit is the longest that a silent member delays the first lock.
-const statusLimit = time.Second
+// stragglerLimit is the longest that a silent member delays the first lock, once another has answered.
+const stragglerLimit = time.Second
 
 // inconsistentVersions can lose a committed write on one member when it crashes under
 // load. Source: "v3.5 data inconsistency postmortem" in etcd's Documentation/postmortems.
 var inconsistentVersions = []string{"3.5.0", "3.5.1", "3.5.2"}
+
+var errOtherCluster = fmt.Errorf("%w: the endpoints belong to different etcd clusters: list the members of only one",
+	lock.ErrUnsafeServer)
 
 // member is the answer of one endpoint to a request for its status.
 type member struct {
@@ -71,19 +75,30 @@ func judge(members []member, accepted lock.Risk) (v lifecycle.Verdict) {
 // checkServer is the lifecycle.Check. It asks all endpoints at once, and fails only if
 // none answers.
 func (l *Locker) checkServer(ctx context.Context, c *client) (lifecycle.Verdict, error) {
-	ctx, cancel := l.clk.WithTimeout(ctx, min(l.timeout, statusLimit))
+	ctx, cancel := l.clk.WithTimeout(ctx, lifecycle.CheckTimeout(l.timeout))
 	defer cancel()
 	endpoints := c.etcd.Endpoints()
-	members := make([]member, len(endpoints))
+	members, limits := make([]member, len(endpoints)), make([]clock.Timer, len(endpoints))
 	lifecycle.Together(l.clk, len(members), func(i int) {
 		reply, err := c.status(ctx, endpoints[i], len(endpoints) == 1)
 		members[i] = member{endpoints[i], reply, err}
+		if answered(err) {
+			limits[i] = l.clk.AfterFunc(stragglerLimit, cancel)
+		}
 	})
-	// An etcd that answers other requests but not this one must not delay every lock.
-	if !l.keeper.HasReached() && !slices.ContainsFunc(members, func(m member) bool { return answered(m.err) }) {
-		return lifecycle.Verdict{}, cmp.Or(ctx.Err(), errOutage)
+	for _, limit := range limits {
+		if limit != nil {
+			limit.Stop()
+		}
 	}
-	return judge(slices.DeleteFunc(members, func(m member) bool { return m.err != nil }), l.cfg.Accept), nil
+	if !slices.ContainsFunc(members, func(m member) bool { return answered(m.err) }) {
+		return lifecycle.Verdict{}, fmt.Errorf("%w: %v", errOutage, members[0].err) // a timeout is not the caller's
+	}
+	members = slices.DeleteFunc(members, func(m member) bool { return m.err != nil })
+	if len(members) > 0 && l.cfg.Accept&lock.RiskSeveralServers == 0 {
+		c.cluster.Store(members[0].status.GetHeader().GetClusterId())
+	}
+	return judge(members, l.cfg.Accept), nil
 }
 
 // status asks one endpoint. Unlike clientv3's Status it does not wait for a member that

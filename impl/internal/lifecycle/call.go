@@ -31,10 +31,15 @@ type Call struct {
 // Acquire runs get as one call for a key and a request that have been validated.
 // get returns a lease from [Call.Start] or [Call.Attempt], or the cause of its
 // failure. Every error of Acquire is lock.ErrNotAcquired and names the key.
-func (k *Keeper) Acquire(ctx context.Context, key string, req lock.Request, get func(*Call) (*Lease, error)) (*Lease, error) {
+//
+// get runs only once the server has passed its [Check]. If the check gets no answer, the call
+// repeats it as long as waitsThrough accepts the error. For TryAcquire, waitsThrough is nil.
+func (k *Keeper) Acquire(
+	ctx context.Context, key string, req lock.Request, waitsThrough func(error) bool, get func(*Call) (*Lease, error),
+) (*Lease, error) {
 	c := &Call{keeper: k, key: key, ctx: ctx, observer: req.Observer, reentrant: req.Owner != ""}
 	c.began = c.now()
-	l, err := c.run(get)
+	l, err := c.run(waitsThrough, get)
 	if err != nil {
 		err = k.Describe("acquire", key, c.annotate(err))
 		c.report(lock.EventNotAcquired, "", c.began, err)
@@ -43,7 +48,7 @@ func (k *Keeper) Acquire(ctx context.Context, key string, req lock.Request, get 
 	return l, nil
 }
 
-func (c *Call) run(get func(*Call) (*Lease, error)) (*Lease, error) {
+func (c *Call) run(waitsThrough func(error) bool, get func(*Call) (*Lease, error)) (*Lease, error) {
 	defer c.keeper.exit()
 	if !c.keeper.enter() {
 		return nil, lock.ErrClosed
@@ -51,7 +56,11 @@ func (c *Call) run(get func(*Call) (*Lease, error)) (*Lease, error) {
 	if err := c.ctx.Err(); err != nil {
 		return nil, err
 	}
-	l, err := c.getChecked(get)
+	var l *Lease
+	err := c.awaitCheck(waitsThrough)
+	if err == nil {
+		l, err = get(c)
+	}
 	if c.waiting != nil {
 		if err != nil && c.waiting.Err() != nil && c.ctx.Err() == nil {
 			err = Also(lock.ErrClosed, err)
@@ -62,26 +71,6 @@ func (c *Call) run(get func(*Call) (*Lease, error)) (*Lease, error) {
 		return nil, err
 	}
 	return l, l.register()
-}
-
-// getChecked runs get unless the server check refuses. If the check gets no answer, get
-// deals with the outage, and the check runs again after the grant.
-func (c *Call) getChecked(get func(*Call) (*Lease, error)) (*Lease, error) {
-	checkErr := c.checkServer()
-	switch {
-	case errors.Is(checkErr, lock.ErrUnsafeServer):
-		return nil, checkErr
-	case checkErr != nil && c.ctx.Err() != nil:
-		return nil, Also(c.ctx.Err(), checkErr)
-	}
-	l, err := get(c)
-	if err != nil || checkErr == nil {
-		return l, err
-	}
-	if err := c.checkServer(); errors.Is(err, lock.ErrUnsafeServer) {
-		return nil, l.discard(err)
-	}
-	return l, nil
 }
 
 // annotate adds what the call has learned to the cause of its failure.

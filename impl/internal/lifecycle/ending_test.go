@@ -75,7 +75,7 @@ func TestLost_slowObserverDoesNotDelayWork(t *testing.T) {
 				<-time.After(5 * time.Second)
 			}
 		})
-		l := w.must(w.keeper.Acquire(w.Context(), "k", lock.Request{Observer: slow}, func(c *lifecycle.Call) (*lifecycle.Lease, error) {
+		l := w.must(w.keeper.Acquire(w.Context(), "k", lock.Request{Observer: slow}, nil, func(c *lifecycle.Call) (*lifecycle.Lease, error) {
 			return c.Attempt(w.Context(), w, w.terms)
 		}))
 		work, stop := lock.WithLease(w.Context(), l)

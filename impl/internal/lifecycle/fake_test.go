@@ -41,6 +41,8 @@ type world struct {
 	terms  lifecycle.Terms
 	start  time.Time
 
+	waitsThrough func(error) bool
+
 	mu               sync.Mutex
 	replies          []reply
 	requests, events []string
@@ -106,7 +108,7 @@ func (s session) Release(ctx context.Context, lost bool) error {
 }
 
 func (w *world) call(ctx context.Context, get func(*lifecycle.Call) (*lifecycle.Lease, error)) (*lifecycle.Lease, error) {
-	return w.keeper.Acquire(ctx, "k", lock.Request{Observer: w}, get)
+	return w.keeper.Acquire(ctx, "k", lock.Request{Observer: w}, w.waitsThrough, get)
 }
 
 func (w *world) try(ctx context.Context) (*lifecycle.Lease, error) {

@@ -44,7 +44,7 @@ func TestRelease_interruptible(t *testing.T) {
 						outcomes = append(outcomes, e.Err)
 					}
 				})
-				l := w.must(w.keeper.Acquire(w.Context(), "k", lock.Request{Observer: observer}, func(c *lifecycle.Call) (*lifecycle.Lease, error) {
+				l := w.must(w.keeper.Acquire(w.Context(), "k", lock.Request{Observer: observer}, nil, func(c *lifecycle.Call) (*lifecycle.Lease, error) {
 					l := c.Start(lock.GrantInfo{Key: "k"}, interruptible{session{w}, new(bool)})
 					lifecycle.Interruptible(l)
 					return l, nil
@@ -79,7 +79,7 @@ func TestHandOver_sendsNothing(t *testing.T) {
 
 func TestHandOver_refused(t *testing.T) {
 	run(t, nil, func(w *world) {
-		reentered := w.must(w.keeper.Acquire(w.Context(), "k", lock.Request{Owner: "A"}, func(c *lifecycle.Call) (*lifecycle.Lease, error) {
+		reentered := w.must(w.keeper.Acquire(w.Context(), "k", lock.Request{Owner: "A"}, nil, func(c *lifecycle.Call) (*lifecycle.Lease, error) {
 			return c.Attempt(w.Context(), w, w.terms)
 		}))
 		foreign := struct{ lock.Lease }{w.lease()}

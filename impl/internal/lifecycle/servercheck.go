@@ -2,18 +2,31 @@ package lifecycle
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"strings"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// Check asks a server for the settings and roles that break a lock, with its own timeout.
-// An error means that the server did not answer. If a permission or the command is missing,
-// the Verdict is empty.
+const (
+	minCheckTimeout = 3 * time.Second
+	// checkPause is the time between two checks of a server that does not answer.
+	checkPause = 200 * time.Millisecond
+)
+
+// CheckTimeout returns the time limit of a [Check]. It does not shrink with the lock's requests,
+// because the check may have to connect first, and sends several.
+func CheckTimeout(requestTimeout time.Duration) time.Duration {
+	return max(requestTimeout, minCheckTimeout)
+}
+
+// Check asks a server for the settings and roles that break a lock, within [CheckTimeout].
+// An error means that the server did not answer.
 type Check func(ctx context.Context) (Verdict, error)
 
 // Verdict is the result of a [Check].
@@ -103,16 +116,27 @@ func (s *serverCheck) takeWarnings() []error {
 	return warnings
 }
 
-// checkServer runs the check for a call and reports its warnings.
-func (c *Call) checkServer() error {
-	if err := c.keeper.CheckServer(c.ctx); err != nil {
-		return err
+// awaitCheck returns nil once the server has passed the check, and reports its warnings.
+func (c *Call) awaitCheck(waitsThrough func(error) bool) error {
+	for ctx := c.ctx; ; {
+		err := c.keeper.CheckServer(ctx)
+		if err == nil {
+			break
+		}
+		if waitsThrough == nil || errors.Is(err, lock.ErrUnsafeServer) || ctx.Err() != nil || !waitsThrough(err) {
+			return Also(ctx.Err(), err)
+		}
+		ctx = c.Waiting()
+		c.Outage(err)
+		if err := c.keeper.clk.Sleep(ctx, checkPause); err != nil {
+			return err
+		}
 	}
-	if c.observer == nil {
-		return nil
-	}
-	for _, w := range c.keeper.server.takeWarnings() {
-		c.Warn(w)
+	c.outage = nil
+	if c.observer != nil {
+		for _, w := range c.keeper.server.takeWarnings() {
+			c.Warn(w)
+		}
 	}
 	return nil
 }

@@ -47,19 +47,39 @@ func TestCheckServer_refusalIsNotRemembered(t *testing.T) {
 	})
 }
 
-func TestCheckServer_refusalAfterAnOutage(t *testing.T) {
-	run(t, []reply{unanswered, yes, no}, func(w *world) {
-		w.checkWith()
-		_, err := w.try(w.Context())
-		w.wantErr(err, lock.ErrNotAcquired, lock.ErrUnsafeServer)
-		w.wantLog(&w.requests, "check, grant, check, release")
-	})
+func TestCheckServer_unanswered(t *testing.T) {
+	isOutage := func(err error) bool { return errors.Is(err, errUnanswered) }
+	for name, c := range map[string]struct {
+		waitsThrough func(error) bool
+		replies      []reply
+		requests     string
+		want         []error
+	}{
+		"a try fails":          {nil, []reply{unanswered}, "check", []error{errUnanswered}},
+		"a waiter asks again":  {isOutage, []reply{unanswered, unanswered}, "check, check, check, grant", nil},
+		"and may be refused":   {isOutage, []reply{unanswered, no}, "check, check", []error{lock.ErrUnsafeServer}},
+		"a final error counts": {isOutage, []reply{unanswered, unsent}, "check, check", []error{errUnsent}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			run(t, c.replies, func(w *world) {
+				w.checkWith()
+				w.waitsThrough = c.waitsThrough
+				_, err := w.try(w.Context())
+				w.wantErr(err, c.want...)
+				w.wantLog(&w.requests, c.requests)
+			})
+		})
+	}
 }
 
-func TestCheckServer_neverAnswered(t *testing.T) {
-	run(t, []reply{unanswered, yes, unanswered}, func(w *world) {
-		w.checkWith()
-		w.wantErr(w.lease().Err())
+func TestCheckServer_closeEndsTheWait(t *testing.T) {
+	run(t, nil, func(w *world) {
+		w.keeper.SetCheck(func(context.Context) (lifecycle.Verdict, error) { return lifecycle.Verdict{}, errUnanswered })
+		w.waitsThrough = func(error) bool { return true }
+		time.AfterFunc(time.Minute, func() { _ = w.keeper.Close() })
+		_, err := w.try(w.Context())
+		w.wantErr(err, lock.ErrClosed, errUnanswered)
+		w.wantLog(&w.requests, "")
 	})
 }
 

@@ -30,20 +30,22 @@ type call struct {
 
 // Acquire implements lock.Locker. The lease is a [*Lease].
 func (l *Locker) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	return l.run(ctx, key, lock.NewRequest(opts...), (*call).wait)
+	return l.run(ctx, key, lock.NewRequest(opts...), l.isOutage, (*call).wait)
 }
 
 // TryAcquire implements lock.Locker. The lease is a [*Lease].
 func (l *Locker) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	return l.run(ctx, key, lock.NewRequest(opts...), (*call).try)
+	return l.run(ctx, key, lock.NewRequest(opts...), nil, (*call).try)
 }
 
-func (l *Locker) run(ctx context.Context, key string, req lock.Request, get func(*call, context.Context) error) (lock.Lease, error) {
+func (l *Locker) run(
+	ctx context.Context, key string, req lock.Request, waitsThrough func(error) bool, get func(*call, context.Context) error,
+) (lock.Lease, error) {
 	if err := validate(key, req); err != nil {
 		return nil, l.keeper.Describe("acquire", key, err)
 	}
 	c := &call{locker: l, key: key}
-	_, err := l.keeper.Acquire(ctx, key, req, func(life *lifecycle.Call) (*lifecycle.Lease, error) {
+	_, err := l.keeper.Acquire(ctx, key, req, waitsThrough, func(life *lifecycle.Call) (*lifecycle.Lease, error) {
 		c.Call = life
 		if err := get(c, ctx); err != nil {
 			return nil, appendErr(appendErr(err, ctx.Err()), c.unknown)
@@ -109,7 +111,6 @@ func (c *call) wait(ctx context.Context) error {
 
 // retryable reports whether a waiter should retry after err, and records the reason.
 func (c *call) retryable(ctx context.Context, err error) bool {
-	d := c.locker.cfg.Dialect
 	switch {
 	case errors.Is(err, lock.ErrHeld):
 		c.Held()
@@ -117,12 +118,16 @@ func (c *call) retryable(ctx context.Context, err error) bool {
 		c.Outage(err)
 	case errors.Is(err, ErrRetry):
 		c.Answered()
-	case ctx.Err() == nil && (d.Class(err).Transient() || sqlengine.Outage(c.locker.keeper, d, err)):
+	case ctx.Err() == nil && c.locker.isOutage(err):
 		c.Outage(err)
 	default:
 		return false
 	}
 	return true
+}
+
+func (l *Locker) isOutage(err error) bool {
+	return l.cfg.Dialect.Class(err).Transient() || sqlengine.Outage(l.keeper, l.cfg.Dialect, err)
 }
 
 func (c *call) warn() {

@@ -51,12 +51,12 @@ func New(protocol Protocol, cfg Config) (*Engine, error) {
 
 // Acquire implements lock.Locker.
 func (e *Engine) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	return e.run(ctx, key, opts, (*request).acquire)
+	return e.run(ctx, key, opts, e.isOutage, (*request).acquire)
 }
 
 // TryAcquire implements lock.Locker.
 func (e *Engine) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	return e.run(ctx, key, opts, (*request).attempt)
+	return e.run(ctx, key, opts, nil, (*request).attempt)
 }
 
 // ReleaseAs implements lock.Releaser.
@@ -73,8 +73,13 @@ func (e *Engine) Wake(key string) { e.waiters.wake(key) }
 // WakeAll makes one waiter for each key retry at once.
 func (e *Engine) WakeAll() { e.waiters.wakeAll() }
 
+// isOutage reports whether a waiter retries after err.
+func (e *Engine) isOutage(err error) bool {
+	return e.class(err).Transient() || Outage(e.keeper, e.cfg.Dialect, err)
+}
+
 func (e *Engine) run(
-	ctx context.Context, key string, opts []lock.Option,
+	ctx context.Context, key string, opts []lock.Option, waitsThrough func(error) bool,
 	acquire func(*request, context.Context, *lifecycle.Call) (*Lease, error),
 ) (lock.Lease, error) {
 	req := lock.NewRequest(opts...)
@@ -82,7 +87,7 @@ func (e *Engine) run(
 	if err != nil {
 		return nil, e.keeper.Describe("acquire", key, err)
 	}
-	lease, err := e.keeper.Acquire(ctx, key, req, func(call *lifecycle.Call) (*Lease, error) {
+	lease, err := e.keeper.Acquire(ctx, key, req, waitsThrough, func(call *lifecycle.Call) (*Lease, error) {
 		return acquire(&request{e, e.protocol, spec}, ctx, call)
 	})
 	if err != nil {

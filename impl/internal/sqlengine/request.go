@@ -115,7 +115,7 @@ func (r *request) acquire(ctx context.Context, call *lifecycle.Call) (lease *Lea
 		case err == nil:
 			return lease, nil
 		case errors.Is(err, lock.ErrHeld), errors.Is(err, lifecycle.ErrTooLate), e.transient(err):
-		case ctx.Err() == nil && (e.class(err).Transient() || Outage(e.keeper, e.cfg.Dialect, err)):
+		case ctx.Err() == nil && e.isOutage(err):
 			call.Outage(err)
 			r = r.forRetry(err)
 		default:

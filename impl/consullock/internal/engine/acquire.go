@@ -36,7 +36,8 @@ func (en *Engine) Acquire(ctx context.Context, key string, t Target, waits bool,
 		return nil, err
 	}
 	c := &call{Engine: en, target: t, key: key, req: req, owner: en.cfg.NewOwner(), waits: waits, ctx: ctx}
-	held, err := en.keeper.Acquire(ctx, key, req, func(base *lifecycle.Call) (*lifecycle.Lease, error) {
+	waitsThrough := func(err error) bool { return c.waitsThrough(err, false) }
+	held, err := en.keeper.Acquire(ctx, key, req, waitsThrough, func(base *lifecycle.Call) (*lifecycle.Lease, error) {
 		c.base = base
 		held, err := c.runInTurn()
 		if err != nil {

@@ -51,13 +51,18 @@ func (c *call) waitForFree() ([]KeyVersion, error) {
 // backOff pauses before a retry, or returns err if the call gives up. It retries on a server
 // that has never answered only if mayBeStarting is true.
 func (c *call) backOff(err error, mayBeStarting bool) error {
-	known := c.reached.Load() || errors.Is(err, errBusy)
-	if !c.waits || c.ctx.Err() != nil || isFinal(err) || !known && !mayBeStarting {
+	if !c.waitsThrough(err, mayBeStarting) {
 		return err
 	}
 	ctx := c.waiting()
 	c.outage(err)
 	return c.clk.Sleep(ctx, retryPause)
+}
+
+// waitsThrough reports whether the call retries after err.
+func (c *call) waitsThrough(err error, mayBeStarting bool) bool {
+	known := c.reached.Load() || errors.Is(err, errBusy)
+	return c.waits && c.ctx.Err() == nil && !isFinal(err) && (known || mayBeStarting)
 }
 
 // readFree sends one query for the free keys. It blocks unless since is 0.

@@ -19,9 +19,10 @@ type Lease struct {
 // antipatterns export the methods of Lease.
 func SpecOf(l *Lease) Spec { return l.requests.spec }
 
-// acquire runs one Acquire or TryAcquire, which differ in get.
+// acquire runs one Acquire or TryAcquire, which differ in waitsThrough and get.
 func (l *Locker) acquire(
-	ctx context.Context, key string, opts []lock.Option, get func(*acquisition, context.Context) error,
+	ctx context.Context, key string, opts []lock.Option,
+	waitsThrough func(error) bool, get func(*acquisition, context.Context) error,
 ) (lock.Lease, error) {
 	req := lock.NewRequest(opts...)
 	s, err := l.NewSpec(key, req)
@@ -29,7 +30,7 @@ func (l *Locker) acquire(
 		return nil, l.keeper.Describe("acquire", key, err)
 	}
 	a := &acquisition{locker: l, requests: &requests{protocol: l.kind.Protocol, spec: s}}
-	granted, err := l.keeper.Acquire(ctx, key, req, func(call *lifecycle.Call) (*lifecycle.Lease, error) {
+	granted, err := l.keeper.Acquire(ctx, key, req, waitsThrough, func(call *lifecycle.Call) (*lifecycle.Lease, error) {
 		a.Call = call
 		err := get(a, ctx)
 		return a.lease, err

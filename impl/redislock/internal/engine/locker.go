@@ -76,12 +76,12 @@ func (l *Locker) noteConnected(rdb Client) {
 
 // Acquire implements lock.Locker.
 func (l *Locker) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	return l.acquire(ctx, key, opts, (*acquisition).wait)
+	return l.acquire(ctx, key, opts, l.isOutage, (*acquisition).wait)
 }
 
 // TryAcquire implements lock.Locker.
 func (l *Locker) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	return l.acquire(ctx, key, opts, (*acquisition).attempt)
+	return l.acquire(ctx, key, opts, nil, (*acquisition).attempt)
 }
 
 // ReleaseAs implements lock.Releaser.

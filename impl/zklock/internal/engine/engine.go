@@ -82,7 +82,7 @@ func (e *Engine) Acquire(ctx context.Context, spec *Spec, key string, waits bool
 	if err != nil {
 		return nil, e.keeper.Describe("acquire", key, err)
 	}
-	l, err := e.keeper.Acquire(ctx, key, req, func(call *lifecycle.Call) (*lifecycle.Lease, error) {
+	l, err := e.keeper.Acquire(ctx, key, req, nil, func(call *lifecycle.Call) (*lifecycle.Lease, error) {
 		t.call, t.waits = call, waits
 		if t.owner != "" {
 			return t.reenter(ctx)
