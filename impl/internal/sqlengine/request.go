@@ -44,11 +44,8 @@ type request struct {
 	spec     LeaseSpec
 }
 
-// attempt asks for the lock once, but not before the server has passed its check.
+// attempt asks for the lock once.
 func (r *request) attempt(ctx context.Context, call *lifecycle.Call) (*Lease, error) {
-	if err := r.engine.keeper.CheckServer(ctx); err != nil {
-		return nil, NoEffect(err)
-	}
 	spec, cfg := r.spec, &r.engine.cfg
 	timeout := lifecycle.RequestTimeout(cfg.RequestTimeout, spec.TTL)
 	terms := lifecycle.Terms{Owner: spec.Owner, TTL: spec.TTL, Timeout: timeout, Resend: true}

@@ -203,14 +203,10 @@ func belowMaxIdle(unit time.Duration) func(string, Server) bool {
 	}
 }
 
-// minCheckTimeout leaves the check time for a new connection and several queries, however short the locker's
-// requests must be.
-const minCheckTimeout = 3 * time.Second
-
-// Check returns a function that checks the server's settings within timeout, or minCheckTimeout if that is longer.
+// Check returns a function that checks the server's settings for a locker with this request timeout.
 func (s Server) Check(clk clock.Clock, timeout time.Duration) lifecycle.Check {
 	return func(ctx context.Context) (lifecycle.Verdict, error) {
-		ctx, cancel := clk.WithTimeout(ctx, max(timeout, minCheckTimeout))
+		ctx, cancel := clk.WithTimeout(ctx, lifecycle.CheckTimeout(timeout))
 		defer cancel()
 		busy := func(err error) bool { return s.Dialect.Class(err).Transient() }
 		v, err := Retry(ctx, clk, &Backoff{Min: defaultPollMin, Max: defaultPollMax}, maxTries, busy, s.verdict)

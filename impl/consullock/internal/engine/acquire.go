@@ -96,12 +96,8 @@ func (c *call) run(free []KeyVersion) (*lifecycle.Lease, error) {
 	}
 }
 
-// takeAny tries the keys in turn, once the server has passed its check. Without a grant, it returns
-// Delayed only if all are delayed.
+// takeAny tries the keys in turn. Without a grant, it returns Delayed only if all are delayed.
 func (c *call) takeAny(free []KeyVersion) (*lifecycle.Lease, Outcome, error) {
-	if err := c.keeper.CheckServer(c.ctx); err != nil {
-		return nil, Refused, err
-	}
 	all := Delayed
 	for _, v := range free {
 		held, outcome, err := c.take(v)

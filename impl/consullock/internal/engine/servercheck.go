@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"strings"
-	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
@@ -36,12 +35,9 @@ func (a Agent) verdict(cfg Config) (v lifecycle.Verdict) {
 	return v
 }
 
-// minCheckTimeout leaves the check time for a new connection, however short the locker's requests are.
-const minCheckTimeout = 3 * time.Second
-
 // checkServer is the lifecycle.Check. It needs the permission agent:read, or it finds nothing.
 func (en *Engine) checkServer(ctx context.Context) (lifecycle.Verdict, error) {
-	ctx, cancel := en.clk.WithTimeout(ctx, max(en.cfg.RequestTimeout, minCheckTimeout))
+	ctx, cancel := en.clk.WithTimeout(ctx, lifecycle.CheckTimeout(en.cfg.RequestTimeout))
 	defer cancel()
 	agent, err := en.backend.Agent(ctx)
 	if err != nil && !errors.Is(err, ErrRejected) {
