@@ -39,6 +39,11 @@
 // All backends share an interface, but they differ in fairness, in fencing tokens and in what a
 // failover does. Read the comment of the lock behind the URL, such as package redislock.
 //
+// A lock table keeps a row for every key. If your keys have no bound, such as one for each order, run
+// this periodically; see lock.Cleaner:
+//
+//	deleted, err := locker.(lock.Cleaner).CleanUp(ctx, time.Hour)
+//
 // # Parameters
 //
 // Write the characters @ / ? & # % + ; = and a space within a part of a URL as

@@ -9,6 +9,7 @@ import (
 	"io"
 	"slices"
 	"sync/atomic"
+	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
@@ -102,6 +103,19 @@ func (h *Handle) inspector() (lock.Inspector, error) {
 		return i, nil
 	}
 	return nil, errors.ErrUnsupported
+}
+
+// CleanUp implements lock.Cleaner.
+func (h *Handle) CleanUp(ctx context.Context, idle time.Duration) (deleted int64, err error) {
+	if h.closed.Load() {
+		return 0, fmt.Errorf("clean up: %w", lock.ErrClosed)
+	}
+	table, ok := h.locker.(lock.Cleaner)
+	if !ok {
+		return 0, fmt.Errorf("clean up: %w", errors.ErrUnsupported)
+	}
+	deleted, err = table.CleanUp(ctx, idle)
+	return deleted, h.address.Redact(err)
 }
 
 // Acquire implements lock.Locker. After Close it returns lock.ErrClosed.
