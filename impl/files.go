@@ -75,6 +75,7 @@ import "embed"
 //go:embed lock/antipattern/forgetfulmulti.go
 //go:embed lock/antipattern/joinkey.go
 //go:embed lock/antipattern/localmutex.go
+//go:embed lock/cleaner.go
 //go:embed lock/context.go
 //go:embed lock/do.go
 //go:embed lock/doc.go
@@ -342,6 +343,7 @@ import "embed"
 //go:embed internal/sqlengine/durable.go
 //go:embed internal/sqlengine/engine.go
 //go:embed internal/sqlengine/names.go
+//go:embed internal/sqlengine/namesake.go
 //go:embed internal/sqlengine/outage.go
 //go:embed internal/sqlengine/pool.go
 //go:embed internal/sqlengine/readonly.go

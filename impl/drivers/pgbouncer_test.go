@@ -44,7 +44,7 @@ func TestOpen_pgbouncer(t *testing.T) {
 			s.install("public")
 			s.wantUnsafe(s.pooler().DSN()+"&schema=shop", migration)
 		},
-		"the table of earlier releases": func(s shop) {
+		"a table where the dropped path leads": func(s shop) {
 			s.install("public")
 			pooled := s.pooler(dropsPath).DSN()
 			s.wantUnsafe(pooled+"&schema=shop", migration)

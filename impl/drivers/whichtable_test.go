@@ -133,7 +133,7 @@ func TestOpen_schemaLikeAFlag(t *testing.T) {
 	inShop(t, map[string]func(shop){
 		"it is a name": func(s shop) {
 			for _, name := range []string{"t", "T", "1", "f", "F", "0"} {
-				s.wantUnsafe(withSchema(s, name), "earlier releases")
+				s.wantUnsafe(withSchema(s, name), "give all clients table=")
 				s.wantTablesIn("")
 			}
 		},
@@ -142,7 +142,7 @@ func TestOpen_schemaLikeAFlag(t *testing.T) {
 			s.wantOneLock(s.url("postgres")+"&schema=t", s.url("postgres")+"&schema=0")
 			s.wantTablesIn("public")
 		},
-		"an earlier release has read it as true": func(s shop) {
+		"a client has read it as true": func(s shop) {
 			url := withSchema(s, "t")
 			s.install("public")
 			s.install("shop") // another tenant

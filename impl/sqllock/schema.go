@@ -14,13 +14,14 @@ func Schema(cfg Config) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	return table.Schema(cfg.Dialect, name), nil
+	return append(table.Schema(cfg.Dialect, name), sqlengine.MarkSeparate(cfg.Dialect, name)...), nil
 }
 
 // CreateSchema creates the missing tables, and checks the server's settings as
 // [Mutex.Ping] does. Several processes may call it at once. A table name that is a
 // reserved word, or an existing MySQL table that is not InnoDB, is lock.ErrInvalid.
 // On PostgreSQL, a table in several schemas of the search_path is lock.ErrUnsafeServer.
+// A new table whose name has a schema gets a comment there; see [Config.Table].
 func (m *Mutex) CreateSchema(ctx context.Context) error {
 	statements := table.Schema(m.protocol.Dialect, m.protocol.Table.Configured())
 	return m.engine.Create(ctx, m.engine.Schema(statements))

@@ -38,5 +38,5 @@ func verifyPath(ctx context.Context, db *sql.DB, path string) error {
 		return err
 	}
 	return fmt.Errorf("%w: a pooler has dropped search_path=%s, and the session searches %s: write schema=NAME instead; "+
-		"earlier releases may have a table there for this URL: %s", lock.ErrUnsafeServer, path, searched, sqlengine.TwoTablesAdvice)
+		"clients with this URL may have a table there already: %s", lock.ErrUnsafeServer, path, searched, sqlengine.TwoTablesAdvice)
 }

@@ -3,8 +3,6 @@ package postgres
 import (
 	"context"
 	"database/sql"
-	"fmt"
-	"regexp"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/impl/drivers/internal/sqlurl"
@@ -28,9 +26,6 @@ func namedSchema(ctx context.Context, db *sql.DB, p *lock.Params) (string, error
 	return name, nil
 }
 
-// oneSchema matches a search_path with a single entry, other than $user.
-var oneSchema = regexp.MustCompile(`^([^",$]+|("[^"$]*")+)$`)
-
 // locate returns the schema of the URL's lock table, unless the table's name contains one.
 func (c *connector) locate(ctx context.Context, db *sql.DB, s sqlurl.Settings, named string) (sqlengine.Location, error) {
 	table, params := s.Lock.Table, c.hosts[0].RuntimeParams
@@ -38,46 +33,22 @@ func (c *connector) locate(ctx context.Context, db *sql.DB, s sqlurl.Settings, n
 	if err != nil || strings.Contains(table, ".") {
 		return sqlengine.Location{}, err
 	}
-	if named != "" && params["search_path"] == "" && !sqlengine.LooksLikeFlag(named) {
-		return sqlengine.Location{Schema: named}, refuseTableOnPath(ctx, db, named, table)
-	}
-	path := askedPath(params)
-	if err := verifyPath(ctx, db, path); err != nil {
-		return sqlengine.Location{}, err
-	}
 	schema := sqlengine.Schema{
 		Dialect: s.Lock.Dialect, Tables: []string{table, table + "_floor"}, Statements: statements,
-		Read: sqlengine.Pool{DB: db}.One,
+		ForLock: true, AskedPath: askedPath(params), Read: sqlengine.Pool{DB: db}.One,
 		Exec: func(ctx context.Context, statement string, args ...any) (int64, error) {
 			return sqlengine.Changed(db.ExecContext(ctx, statement, args...))
 		},
 	}
-	if named == "" && oneSchema.MatchString(path) { // the URL names an existing table as clearly as with schema=
-		if location, err := schema.Resolve(ctx, "", false); err != nil || location.Schema != "" {
-			return location, err
-		}
+	if named != "" && params["search_path"] == "" && !sqlengine.LooksLikeFlag(named) {
+		return sqlengine.Location{Schema: named}, schema.CheckNamed(ctx, named)
 	}
-	schema.ForLock = true
+	if err := verifyPath(ctx, db, schema.AskedPath); err != nil {
+		return sqlengine.Location{}, err
+	}
 	location, err := schema.Resolve(ctx, named, s.Schema)
 	if location.Schema == "" { // the mutex looks again, and gives the warning itself
 		return sqlengine.Location{}, err
 	}
 	return location, nil
-}
-
-// refuseTableOnPath returns lock.ErrUnsafeServer if the same URL without schema= leads to a table in
-// another schema. Behind a pooler that drops search_path, releases 1 to 3 lock there too.
-func refuseTableOnPath(ctx context.Context, db *sql.DB, named, table string) error {
-	const query = "SELECT COALESCE(max(nspname::text), '') FROM pg_class c " +
-		"JOIN pg_namespace n ON n.oid = relnamespace WHERE c.oid = to_regclass($1::text)"
-	var other string
-	err := db.QueryRowContext(ctx, query, table).Scan(&other)
-	switch {
-	case sqlengine.NoCatalogue(err): // such a user can still lock
-		return nil
-	case err != nil || other == "" || other == named:
-		return err
-	}
-	return fmt.Errorf("%w: clients without schema=%s lock in %s.%s, and do not share these locks: %s, "+
-		"as in table=SCHEMA.%[4]s", lock.ErrUnsafeServer, named, other, table, sqlengine.TwoTablesAdvice)
 }

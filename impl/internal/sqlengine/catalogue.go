@@ -14,6 +14,9 @@ type namespace struct {
 	ID       int64
 	Name     string
 	HasTable bool // it contains the table or its companion
+	Marked   bool // one of them has separateMark in its comment
+	Visible  bool // one of them is what its name means in this session
+	Writable bool // the user has the right to lock in one of them
 	Searched bool // it is on the search_path, even if it is not usable
 	Usable   bool // the user has the right USAGE
 	Personal bool // the search_path leads the user of this name to it
@@ -29,13 +32,16 @@ FROM regexp_matches(current_setting('search_path'), '(("[^"]*")+|[^,[:space:]]+)
 SELECT oid::bigint AS id, nspname AS name, has_schema_privilege(oid, 'USAGE') AS usable,
 nspname IN (SELECT CASE entry WHEN '$user' THEN current_user ELSE entry::name END FROM path) AS searched,
 to_regrole(quote_ident(nspname)) IS NOT NULL AND '$user' IN (SELECT entry FROM path) AS personal,
-oid IN (SELECT relnamespace {tables}) AS hastable
+oid IN (SELECT relnamespace {tables}) AS hastable,
+oid IN (SELECT relnamespace {tables} AND obj_description(pg_class.oid, 'pg_class') ~ '` + separateMark + `') AS marked,
+oid IN (SELECT relnamespace {tables} AND pg_table_is_visible(pg_class.oid)) AS visible,
+oid IN (SELECT relnamespace {tables} AND has_any_column_privilege(pg_class.oid, 'UPDATE')) AS writable
 FROM pg_namespace)
 SELECT COALESCE(json_agg(schemas ORDER BY name)::text, '[]') FROM schemas WHERE hastable OR searched OR personal`
 
 func (s Schema) namespaces(ctx context.Context) (all []namespace, err error) {
 	var list []byte
-	if err := s.Read(ctx, strings.Replace(listNamespaces, "{tables}", s.fromTables(), 1), nil, &list); err != nil {
+	if err := s.Read(ctx, strings.ReplaceAll(listNamespaces, "{tables}", s.fromTables()), nil, &list); err != nil {
 		return nil, err
 	}
 	err = json.Unmarshal(list, &all)
@@ -70,7 +76,7 @@ func (s Schema) createFirst(ctx context.Context, all []namespace) error {
 	}
 	var reachable []string
 	for _, n := range all {
-		if n.Searched || n.Personal {
+		if (n.Searched || n.Personal) && !n.Marked {
 			reachable = append(reachable, fmt.Sprint(n.ID))
 		}
 	}

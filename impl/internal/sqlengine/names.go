@@ -16,7 +16,7 @@ var plainName = regexp.MustCompile(`^([A-Za-z_][A-Za-z0-9_]{0,40}\.)?[A-Za-z_][A
 var quotedSchema = regexp.MustCompile(`^("[^"?{\x00]+")+\.`)
 
 // Channel returns the name under which a table's releases are announced. It omits a quoted
-// schema, so that a URL with schema= shares its channel with earlier releases.
+// schema, so that clients share a channel whether or not their URL has schema=.
 func Channel(table string) string { return quotedSchema.ReplaceAllString(table, "") }
 
 // TableName returns name, or fallback if name is empty. Only the schema may be quoted, and

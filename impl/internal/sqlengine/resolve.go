@@ -4,16 +4,12 @@ import (
 	"context"
 	"fmt"
 	"regexp"
-	"slices"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
-
-// TwoTablesAdvice is appended to the errors about two tables of the same name.
-const TwoTablesAdvice = `if the clients must share their locks, see "Merging two lock tables" in lockstep's ` +
-	"docs/production.md; if both tables are meant, name yours"
 
 // withoutSchema matches a table name, quoted or not, that has no schema.
 var withoutSchema = regexp.MustCompile(`^([^".]+|("[^"]*")+)$`)
@@ -47,7 +43,7 @@ func (l Location) Qualify(table string) string {
 // table is missing, create lets Resolve settle the question by creating the first table.
 //
 // The error is lock.ErrUnsafeServer if clients with the same settings can end up in different tables.
-// For the table of a lock, a namesake outside the search_path is reason enough.
+// For the table of a lock, a namesake outside the search_path is reason enough, unless the two are [separate].
 func (s Schema) Resolve(ctx context.Context, named string, create bool) (Location, error) {
 	table := s.Tables[0]
 	if !dependsOnPath(s.Dialect, table) {
@@ -65,6 +61,15 @@ func (s Schema) Resolve(ctx context.Context, named string, create bool) (Locatio
 	}
 	location, err := choose(table, named, all)
 	if s.ForLock && location.rival != nil {
+		if named == "" && location.Schema != "" {
+			asked, err := s.asksForOneSchema(ctx)
+			if err != nil {
+				return Location{}, err
+			}
+			if asked {
+				return location, nil
+			}
+		}
 		return Location{}, fmt.Errorf("%w: %w", lock.ErrUnsafeServer, location.rival)
 	}
 	if err != nil || location.Schema != "" || !create || len(all) == 0 {
@@ -82,39 +87,34 @@ func (s Schema) Resolve(ctx context.Context, named string, create bool) (Locatio
 	return location, err
 }
 
-// LooksLikeFlag reports whether a value of schema= is one of t, T, 1, f, F and 0. Releases 1 to 5
-// read these as true or false, even if a schema has that name.
+// LooksLikeFlag reports whether a value of schema= is one of t, T, 1, f, F and 0. Other
+// clients may have read it as true or false, and created their table on the search_path.
 func LooksLikeFlag(schema string) bool { return len(schema) == 1 && strings.Contains("tT1fF0", schema) }
 
 // exampleSchema is where examples/plain/row leaves its table. No application locks there.
 const exampleSchema = "lockstep_example"
 
 // choose picks the schema whose table is on the search_path, or else the named one. An existing
-// table comes first because earlier releases lock there in spite of schema=, if the URL also has
-// a search_path or the name [LooksLikeFlag].
+// table comes first because it may hold the locks and tokens of other clients with this URL.
 func choose(table, named string, all []namespace) (Location, error) {
 	var onPath []string
-	chosen, usable := named, true
-	namedOnPath := false
+	chosen := named
 	for _, n := range all {
 		if n.HasTable && n.Searched {
 			onPath = append(onPath, n.Name)
-			chosen, usable = n.Name, n.Usable
-		}
-		if n.Name == named {
-			namedOnPath = n.Searched
+			chosen = n.Name
 		}
 	}
+	own := slicex.Find(all, func(n namespace) bool { return n.Name == chosen })
 	var namesakes []string
 	for _, n := range all {
-		if n.HasTable && n.Name != chosen && n.Name != exampleSchema {
+		// With a value like a flag, clients of this URL cannot have locked in a third schema.
+		unrelated := n.Name == exampleSchema || LooksLikeFlag(named) || separate(own, n)
+		if n.HasTable && n.Name != chosen && (n.Name == named || !unrelated) {
 			namesakes = append(namesakes, n.Name)
 		}
 	}
 	overruled := named != "" && chosen != named
-	if LooksLikeFlag(named) { // clients of this URL cannot have locked in a third schema
-		namesakes = slices.DeleteFunc(namesakes, func(schema string) bool { return schema != named })
-	}
 
 	location := Location{Schema: chosen}
 	switch {
@@ -123,21 +123,22 @@ func choose(table, named string, all []namespace) (Location, error) {
 			"so clients may not exclude each other: %s, as in table=SCHEMA.%[2]s",
 			lock.ErrUnsafeServer, table, listSchemas(onPath), TwoTablesAdvice)
 	case overruled && len(namesakes) > 0:
-		return Location{}, fmt.Errorf("%w: earlier releases lock in %s.%s in spite of schema=%s, and another schema "+
-			"has that table too (%s): %s, as in table=%[2]s.%[3]s",
+		return Location{}, fmt.Errorf("%w: the search_path leads to %s.%s in spite of schema=%s, and another "+
+			"schema has that table too (%s): %s, as in table=%[2]s.%[3]s",
 			lock.ErrUnsafeServer, showSchema(chosen), table, named, listSchemas(namesakes), TwoTablesAdvice)
-	case !usable:
+	case len(onPath) == 1 && !own.Usable:
 		return Location{}, fmt.Errorf("%w: table %s is in schema %s, but permission is denied: "+
 			"run GRANT USAGE ON SCHEMA %[3]s", lock.ErrUnsafeServer, table, showSchema(chosen))
 	case overruled:
-		location.Warning = fmt.Errorf("the locks stay in %s.%s in spite of schema=%s, because earlier releases "+
-			"lock there with this URL: give all clients table=%[1]s.%[2]s", showSchema(chosen), table, named)
-	case named != "" && !namedOnPath:
-		location.rival = fmt.Errorf("schema=%s means %[1]s.%s, but with this URL earlier releases follow the "+
-			"search_path to another table: give all clients table=%[1]s.%[2]s instead", showSchema(chosen), table)
+		location.Warning = fmt.Errorf("the locks stay in %s.%s in spite of schema=%s, because the search_path "+
+			"leads to that table: give all clients table=%[1]s.%[2]s", showSchema(chosen), table, named)
+	case named != "" && !own.Searched:
+		location.rival = fmt.Errorf("schema=%s means %[1]s.%s, but the search_path omits that schema, so clients "+
+			"may use another table: give all clients table=%[1]s.%[2]s instead", showSchema(chosen), table)
 	case named == "" && len(namesakes) > 0:
+		other := slicex.Find(all, func(n namespace) bool { return n.Name == namesakes[0] })
 		location.rival = fmt.Errorf("there is a table %s in another schema (%s), whose clients do not share "+
-			"these locks: %s, as in table=SCHEMA.%[1]s", table, listSchemas(namesakes), TwoTablesAdvice)
+			"these locks: %s", table, listSchemas(namesakes), namesakeAdvice(own, other, table))
 	}
 	return location, nil
 }

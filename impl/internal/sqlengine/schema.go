@@ -38,6 +38,8 @@ type Schema struct {
 	Tables, Statements []string
 	// ForLock marks the tables of a lock, which all of its clients must share.
 	ForLock bool
+	// AskedPath is the search_path of a URL. If it is empty, the server is asked for the login's.
+	AskedPath string
 	// Location is where a locker has found the tables before, or zero.
 	Location Location
 }
@@ -69,6 +71,9 @@ func (s Schema) Create(ctx context.Context) (err error) {
 			err = s.Location.Warning
 		default:
 			err = s.create(ctx, statement)
+			if err == nil && i == 0 && s.ForLock {
+				err = s.mark(ctx)
+			}
 		}
 		err = explainSyntax(s.Tables[0], err)
 	}
@@ -76,6 +81,16 @@ func (s Schema) Create(ctx context.Context) (err error) {
 		err = RequireInnoDB(ctx, s.Dialect, s.Read, s.Tables...)
 	}
 	return lifecycle.Wrapf(err, "%s: create schema", s.Package)
+}
+
+// mark applies [MarkSeparate] to the first table. If another user has just created it, that user marks it.
+func (s Schema) mark(ctx context.Context) error {
+	for _, statement := range MarkSeparate(s.Dialect, s.Tables[0]) {
+		if _, err := s.Exec(ctx, statement); err != nil && !NoCatalogue(err) {
+			return err
+		}
+	}
+	return nil
 }
 
 // exists asks first because IF NOT EXISTS needs the CREATE privilege even if the table
