@@ -17,6 +17,7 @@ func TestPackageComment_startsWithItsExample(t *testing.T) {
 	for _, dir := range []string{
 		"caslock", "consullock", "drivers", "etcdlock", "fencing", "fencing/sqlfencing", "lock",
 		"redislock", "rowlock", "sessionlock", "sqllock", "zklock", "../sim/kernel", "../sim/ownlock",
+		"../sim/store/simsql/rowserver",
 	} {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			file, name := dir+"/example_test.go", "Example"
@@ -37,7 +38,7 @@ var roles = []struct{ folder, words string }{
 	{`^impl/plain/`, "to read and copy"},
 	{`^impl/drivers`, "lock.Open driver"},
 	{`^impl/(cache|caslock|likes|seats)$`, "example code"},
-	{`^impl/embedded/\w+$|^impl/locktest$|^sim/breaktest$`, "for tests"},
+	{`^impl/embedded/\w+$|^impl/locktest$|^sim/breaktest$|/rowserver$`, "for tests"},
 	{`^impl/embedded/|^sim/`, "machinery"},
 	{`^impl/`, "production"},
 }

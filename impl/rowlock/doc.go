@@ -28,6 +28,8 @@
 // For MySQL or MariaDB, import github.com/go-sql-driver/mysql, and use "mysql", dialect.MySQL()
 // and "user:password@tcp(host)/shop".
 //
+// To try a Mutex without a server, use package sim/store/simsql/rowserver. It runs none of your own SQL.
+//
 // There are three ways to lock:
 //
 //   - [Mutex] keeps a transaction open while the lock is held. [InLease] writes in that transaction.
@@ -49,6 +51,9 @@
 // If the holder's host is lost or cut off, its rows stay locked until a timeout ends the connection.
 // So set the server's keep-alive (tcp_keepalives_idle on PostgreSQL) and its limit for idle
 // transactions (idle_in_transaction_session_timeout, or idle_transaction_timeout on MariaDB).
+//
+// On MySQL a procedure can commit the transaction that calls it. The call then fails and the lease
+// ends, but the commit stays; see [Tx].
 //
 // Replicas and the nodes of a cluster such as Galera do not share row locks, and on MySQL only
 // InnoDB has any. Mutex and Record refuse such servers and tables, but InTx does not check them.

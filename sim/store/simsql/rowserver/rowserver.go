@@ -1,6 +1,3 @@
-// Package rowserver is simulator machinery: it stands in for PostgreSQL in the row lock's example and demo. It
-// serves the simulator's model of row locks through database/sql, in real time, and knows only the statements
-// that inrow.Lock and rowlock.Mutex send to take, check and release a lock.
 package rowserver
 
 import (

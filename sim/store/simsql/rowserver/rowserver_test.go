@@ -147,3 +147,17 @@ func TestServer_refusesOtherStatements(t *testing.T) {
 		}
 	}
 }
+
+func TestServer_limits(t *testing.T) {
+	ctx, db := t.Context(), sql.OpenDB(New())
+	m := newMutex(t, db, Clock())
+	wantErr(t, m.CreateSchema(ctx), errors.ErrUnsupported)
+	_, err := m.Inspect(ctx, "k")
+	wantErr(t, err, errors.ErrUnsupported)
+	lease, err := m.Acquire(ctx, "k")
+	wantErr(t, err, nil)
+	wantErr(t, rowlock.InLease(ctx, lease, func(context.Context, *rowlock.Tx) error { return nil }), errors.ErrUnsupported)
+
+	_, err = newMutex(t, sql.OpenDB(New()), nil).Acquire(ctx, "k") // without Clock, it fails and does not wait
+	wantErr(t, err, errors.ErrUnsupported)
+}
