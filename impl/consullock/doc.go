@@ -39,6 +39,9 @@
 // Tokens go back if the cluster is rebuilt from an old snapshot, or if an agent with -dev restarts.
 // Set Config.Fencing to refuse such an agent.
 //
+// An election on servers with default settings outlasts the default TTL, so holders give up, which is
+// safe. A TTL of 60 s lets them keep their locks, but a dead holder then blocks for up to 181 s instead of 46 s.
+//
 // A session ends at once when its agent leaves, as a client agent does on SIGTERM. Only the
 // lock-delay then keeps the next holder out. So a holder ends its leases one TTL or one lock-delay,
 // whichever is shorter, after it sent the last successful renewal.

@@ -48,7 +48,8 @@
 // ends leases early or late.
 //
 // The mutex refuses a replica, a cluster with several primaries, and a server that can lose a commit
-// in a crash; see [Config.Accept]. Its own commits are synchronous, even with synchronous_commit=off.
+// in a crash; see [Config.Accept]. Its own commits wait for the disk and for synchronous standbys,
+// even with synchronous_commit=off or local.
 //
 // Take the lock outside the transaction that it guards, and release it after the commit, as
 // lock.DoTx does. A pool with autocommit off is refused.

@@ -53,8 +53,8 @@
 // A lock never writes the node of its key, so you can lock a node that has data.
 // A locker creates a missing node as a persistent one. Once a minute, and in Close, it deletes
 // the nodes that it has created, unless they have children or data. That needs the right DELETE
-// on the base path. A process that ends without Close leaves its empty nodes behind.
-// [Mutex.Forget] deletes such a node.
+// on the base path. An empty node stays if its creator ends without Close, or while another client
+// uses the key. [Mutex.Forget] deletes such a node.
 //
 // Create the node yourself, before the first lock, if other code needs it to stay while it is
 // empty: kazoo's recipes create their node only once.
