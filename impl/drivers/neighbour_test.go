@@ -103,6 +103,13 @@ func TestOpen_neighbours(t *testing.T) {
 			s.wantUnsafe(s.url("app"), "schema (locks)")
 			s.wantTablesIn("locks")
 		},
+		"the users may not read comments": func(s shop) {
+			s.exec("REVOKE SELECT ON pg_description FROM PUBLIC")
+			defer s.exec("GRANT SELECT ON pg_description TO PUBLIC")
+			useLock(s, s.url("app"))
+			useLock(s, s.url("job")+"&schema=job")
+			s.wantUnsafe(s.url("app"), "schema (job)")
+		},
 		"two marked tables on one path": func(s shop) {
 			useLock(s, s.url("app")+"&table=app.lockstep_locks")
 			useLock(s, s.url("app")+"&table=public.lockstep_locks")

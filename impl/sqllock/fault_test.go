@@ -45,7 +45,7 @@ func answerOfGrantLost(t *testing.T, w *world) {
 
 func cleanUpFails(t *testing.T, w *world) {
 	w.Tap.LoseReply("INSERT")
-	w.Tap.LoseRequest("UPDATE")
+	w.Tap.LoseRequest("SET owner = ''")
 	_, err := w.mutex(t, sqllock.Config{}).TryAcquire(t.Context(), key)
 	wantErr(t, "TryAcquire", err, lock.ErrNotAcquired)
 	wantErr(t, "TryAcquire", err, lock.ErrUnknownOutcome)

@@ -33,7 +33,8 @@ SELECT oid::bigint AS id, nspname AS name, has_schema_privilege(oid, 'USAGE') AS
 nspname IN (SELECT CASE entry WHEN '$user' THEN current_user ELSE entry::name END FROM path) AS searched,
 to_regrole(quote_ident(nspname)) IS NOT NULL AND '$user' IN (SELECT entry FROM path) AS personal,
 oid IN (SELECT relnamespace {tables}) AS hastable,
-oid IN (SELECT relnamespace {tables} AND obj_description(pg_class.oid, 'pg_class') ~ '` + separateMark + `') AS marked,
+oid IN (SELECT relnamespace {tables} AND CASE WHEN has_table_privilege('pg_description', 'SELECT')
+THEN obj_description(pg_class.oid, 'pg_class') ~ '` + separateMark + `' END) AS marked,
 oid IN (SELECT relnamespace {tables} AND pg_table_is_visible(pg_class.oid)) AS visible,
 oid IN (SELECT relnamespace {tables} AND has_any_column_privilege(pg_class.oid, 'UPDATE')) AS writable
 FROM pg_namespace)
