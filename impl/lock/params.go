@@ -48,8 +48,8 @@ func (p *Params) Alias(name string, others ...string) {
 // can pass the URL that it also uses for its own connections.
 func (p *Params) Ignore(names ...string) { p.unlisted = append(p.unlisted, names...) }
 
-// read returns a parameter as the URL spells it. Giving it twice is an error.
-func (p *Params) read(name string) (found param, given bool) {
+// readAll returns every occurrence of a parameter, as the URL spells it.
+func (p *Params) readAll(name string) []param {
 	if !slices.Contains(p.known, name) {
 		p.known = append(p.known, name)
 		p.Ignore(p.aliases[name]...)
@@ -60,6 +60,12 @@ func (p *Params) read(name string) (found param, given bool) {
 			all = append(all, g)
 		}
 	}
+	return all
+}
+
+// read returns a parameter as the URL spells it. Giving it twice is an error.
+func (p *Params) read(name string) (found param, given bool) {
+	all := p.readAll(name)
 	switch {
 	case len(all) == 0:
 		return param{}, false
@@ -128,20 +134,18 @@ func (p *Params) Bool(name string, fallback bool) bool {
 	return b
 }
 
-// Accept returns the risks that the parameter accept lists, separated by commas.
+// Accept returns the risks that the parameter accept lists, separated by commas. It may be repeated.
 func (p *Params) Accept() Risk {
-	g, given := p.read("accept")
-	if !given {
-		return 0
-	}
 	var accepted Risk
-	for name := range strings.SplitSeq(g.value, ",") {
-		i := slices.Index(riskNames, name)
-		if i < 0 {
-			p.addError("accept takes one or more of %s, separated by commas", listed(riskNames))
-			return 0
+	for _, g := range p.readAll("accept") {
+		for name := range strings.SplitSeq(g.value, ",") {
+			i := slices.Index(riskNames, name)
+			if i < 0 {
+				p.addError("accept takes one or more of %s, separated by commas", listed(riskNames))
+				return 0
+			}
+			accepted |= 1 << i
 		}
-		accepted |= 1 << i
 	}
 	return accepted
 }
