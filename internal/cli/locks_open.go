@@ -12,6 +12,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/internal/extras/demo/backend"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -25,6 +26,11 @@ func (a *app) withInspector(ctx context.Context, rawURL string, use func(server 
 		return err
 	}
 	b, client, err := connectFirst(ctx, urls)
+	if refusal := err; errors.Is(refusal, lock.ErrUnsafeServer) {
+		if b, client, err = connectFirst(ctx, slicex.Map(urls, acceptingLosses)); err == nil {
+			a.warn(refusal)
+		}
+	}
 	if err != nil {
 		return cmp.Or(ctx.Err(), err)
 	}
@@ -37,6 +43,16 @@ func (a *app) withInspector(ctx context.Context, rawURL string, use func(server 
 		return fmt.Errorf("inspect %s: %w", b.Name, errors.ErrUnsupported)
 	}
 	return use(b.Name, inspector)
+}
+
+// acceptingLosses adds to a URL the risks that endanger only holders. The others stay refused,
+// because a replica or one server of several may show a lock wrongly.
+func acceptingLosses(rawURL string) string {
+	separator := "?"
+	if strings.Contains(rawURL, "?") {
+		separator = "&"
+	}
+	return strings.TrimSuffix(rawURL, "#") + separator + "accept=" + (lock.RiskEviction | lock.RiskDataLoss | lock.RiskLockDelay).String()
 }
 
 // connectFirst connects to the first URL that works, or returns the error of the first.

@@ -123,6 +123,19 @@ func TestLocks_servers(t *testing.T) {
 	}
 }
 
+func TestLocks_evictingRedis(t *testing.T) {
+	server := realserver.Redis(t)
+	url := "redis://" + server.Addr()
+	lease := holdOrder(t, url)
+	server.Do(t, "CONFIG", "SET", "maxmemory", "1gb", "maxmemory-policy", "allkeys-lru")
+	for _, url := range []string{url, url + "?accept=replica"} {
+		got := lockstep("locks", url, "order:1")
+		if !strings.Contains(got.stdout, lease.Owner()) || !strings.Contains(got.stderr, "allkeys-lru") {
+			t.Errorf("want the holder %s and a warning: %+v", lease.Owner(), got)
+		}
+	}
+}
+
 func TestLocks_schemaLikeAFlag(t *testing.T) {
 	url := realserver.Postgres(t).DSN()
 	db, err := sql.Open("pgx", url)
