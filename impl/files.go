@@ -123,6 +123,7 @@ import "embed"
 //go:embed redislock/inspect.go
 //go:embed redislock/inspect_server.go
 //go:embed redislock/internal/engine/acquire.go
+//go:embed redislock/internal/engine/admit.go
 //go:embed redislock/internal/engine/await.go
 //go:embed redislock/internal/engine/config.go
 //go:embed redislock/internal/engine/conn.go
@@ -157,6 +158,7 @@ import "embed"
 //go:embed redislock/internal/lua/latch_set.lua
 //go:embed redislock/internal/lua/leave.lua
 //go:embed redislock/internal/lua/lua.go
+//go:embed redislock/internal/lua/next_token.lua
 //go:embed redislock/internal/lua/raise_token.lua
 //go:embed redislock/internal/lua/reentrant_acquire.lua
 //go:embed redislock/internal/lua/reentrant_release.lua
@@ -176,6 +178,7 @@ import "embed"
 //go:embed redislock/readwrite.go
 //go:embed redislock/redlock.go
 //go:embed redislock/redlock_protocol.go
+//go:embed redislock/redlock_restore.go
 //go:embed redislock/reentrant.go
 //go:embed redislock/replicated.go
 //go:embed redislock/scripts.go

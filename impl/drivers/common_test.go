@@ -20,11 +20,7 @@ const common = "ttl=1m&renew=true&timeout=10s&dial=30s"
 
 // tokenStores start a server each, and return its URL up to the first parameter.
 var tokenStores = map[string]func(*testing.T) string{
-	"redis": func(t *testing.T) string {
-		server := realserver.Redis(t)
-		server.Do(t, "CONFIG", "SET", "appendonly", "yes")
-		return "redis://" + server.Addr() + "?"
-	},
+	"redis":    func(t *testing.T) string { return "redis://" + realserver.Redis(t).Addr() + "?" },
 	"zk":       func(t *testing.T) string { return "zk://" + realserver.ZooKeeper(t).Addr() + "?" },
 	"etcd":     func(t *testing.T) string { return "etcd://" + listenAll(t)["etcd"] + "?" },
 	"consul":   func(t *testing.T) string { return "consul://" + realserver.Consul(t).Addr() + "?" },

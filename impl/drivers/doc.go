@@ -59,7 +59,7 @@
 //	fencing      whether leases must have tokens, false; redlock and +session refuse true
 //	accept       unsafe settings to put up with, such as eviction,data-loss; see lock.Risk
 //
-// Redis gives tokens only with fencing=true, and needs an append-only file or a replica for them.
+// Redis gives tokens only with fencing=true.
 // The other locks with tokens always give them.
 //
 // With a prefix, leases and events still report the key without it, but a lease cannot be converted

@@ -32,7 +32,7 @@ func TestOpen_cluster(t *testing.T) {
 		for _, node := range []*realserver.RedisServer{c.first, c.second, c.replica} { // PING goes to any of them
 			node.Do(t, documentedACL(t, "a cluster", "tokens", "other kinds")...)
 		}
-		url := strings.Replace(c.url, "://", "://app:s3cret@", 1) + "&prefix=lock:&fencing=true&accept=data-loss&kind=reentrant"
+		url := strings.Replace(c.url, "://", "://app:s3cret@", 1) + "&prefix=lock:&fencing=true&kind=reentrant"
 		must(t, start(t, open(t, url), "job")().Release(t.Context()))
 	})
 	t.Run("across nodes", c.acrossNodes)
@@ -56,7 +56,7 @@ func handOver(t *testing.T, lease lock.Lease, granted func() lock.Lease) {
 // The waiters' one connection leads to the first node, and hears the second's release.
 func (c cluster) acrossNodes(t *testing.T) {
 	for _, kind := range []string{"mutex", "reentrant", "fair"} {
-		holder, waiter := open(t, c.url+"&fencing=true&accept=data-loss&kind="+kind), open(t, c.url+"&fencing=true&accept=data-loss&kind="+kind)
+		holder, waiter := open(t, c.url+"&fencing=true&kind="+kind), open(t, c.url+"&fencing=true&kind="+kind)
 		a, b := start(t, holder, "a")(), start(t, holder, "b")()
 		nextB := start(t, waiter, "b")
 		c.first.Await(t, "{b}:released", "PUBSUB", "CHANNELS")
@@ -83,7 +83,7 @@ func (c cluster) oddBraces(t *testing.T) {
 	lease, granted := start(t, holder, "{b}later")(), start(t, waiter, "{b}later")
 	c.first.Await(t, "1", "ZCARD", "{b}later:waiters")
 	handOver(t, lease, granted)
-	if _, err := open(t, c.url+"&fencing=true&accept=data-loss").Acquire(t.Context(), "z}y"); !redis.HasErrorPrefix(err, "CROSSSLOT") {
+	if _, err := open(t, c.url+"&fencing=true").Acquire(t.Context(), "z}y"); !redis.HasErrorPrefix(err, "CROSSSLOT") {
 		t.Errorf("Acquire with a counter in another slot = %v, want CROSSSLOT", err)
 	}
 }
@@ -104,7 +104,7 @@ func (c cluster) readOnly(t *testing.T) {
 }
 
 func (c cluster) migration(t *testing.T) {
-	plain, fenced := open(t, c.url), open(t, c.url+"&fencing=true&accept=data-loss")
+	plain, fenced := open(t, c.url), open(t, c.url+"&fencing=true")
 	lease, granted := start(t, plain, "c")(), start(t, plain, "c")
 	c.first.Await(t, "1", "ZCARD", "{c}:waiters")
 	slot, from, to := c.first.Do(t, "CLUSTER", "KEYSLOT", "c"), c.first.Do(t, "CLUSTER", "MYID"), c.second.Do(t, "CLUSTER", "MYID")

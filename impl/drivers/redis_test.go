@@ -142,7 +142,7 @@ func TestOpen_redisUserWithoutScripts(t *testing.T) {
 
 func TestOpen_redisRaisesTheTokenOfAPrefixedKey(t *testing.T) {
 	t.Parallel()
-	c := open(t, "redis://"+realserver.Redis(t).Addr()+untimed+"&fencing=true&accept=data-loss&prefix=staging/")
+	c := open(t, "redis://"+realserver.Redis(t).Addr()+untimed+"&fencing=true&prefix=staging/")
 	raiser, ok := c.(interface {
 		RaiseToken(context.Context, string, lock.Token) (lock.Token, error)
 	})

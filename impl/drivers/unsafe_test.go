@@ -54,15 +54,15 @@ func TestOpen_unsafeServer(t *testing.T) {
 		_, err = m.Acquire(t.Context(), "other")
 		must(t, err)
 	})
-	t.Run("Redis that loses locks or tokens", func(t *testing.T) {
+	t.Run("Redis that evicts locks", func(t *testing.T) {
 		server := realserver.Redis(t)
 		url := "redis://" + server.Addr() + untimed
 		works(t, url)
-		unsafeAtOpen(t, url+"&fencing=true")
+		works(t, url+"&fencing=true")
 		server.Do(t, "CONFIG", "SET", "maxmemory", "1gb", "maxmemory-policy", "allkeys-lru")
 		unsafeAtOpen(t, url)
-		unsafeAtOpen(t, url+"&fencing=true&accept=eviction")
-		works(t, url+"&fencing=true&accept=eviction,data-loss")
+		unsafeAtOpen(t, url+"&accept=data-loss")
+		works(t, url+"&accept=data-loss&accept=eviction")
 	})
 	t.Run("Consul without a lock-delay", func(t *testing.T) {
 		unsafeAtOpen(t, "consul://"+listenAll(t)["consul"]+patient+"&lockdelay=0s")

@@ -147,7 +147,7 @@ func unknownEmbedded(a Address, known []string) error {
 	approach := suggest.ApproachOf(name)
 	if approach.Name == "row" {
 		return fmt.Errorf("%w: no embedded database has row locks for your own SQL: give rowlock.NewMutex a real "+
-			`PostgreSQL or MySQL; "lockstep demo row" shows the lock on a stand-in`, ErrInvalid)
+			`PostgreSQL or MySQL; package sim/store/simsql/rowserver and "lockstep demo row" run it on a stand-in`, ErrInvalid)
 	}
 	name = cmp.Or(approach.Scheme, name)
 	var names []string

@@ -14,7 +14,7 @@ type Risk uint
 
 // The risks that a locker can accept.
 const (
-	// RiskEviction ("eviction") is a server that removes held locks when its memory is full.
+	// RiskEviction ("eviction") is a server that may remove held locks when its memory is full.
 	RiskEviction Risk = 1 << iota
 	// RiskDataLoss ("data-loss") is a server that forgets acknowledged grants or tokens in a crash.
 	RiskDataLoss

@@ -22,6 +22,9 @@ func TestParams_accept(t *testing.T) {
 			t.Errorf("accept=%v gives %v, %v", want, got, err)
 		}
 	}
+	if got, err := read("accept=eviction&accept=data-loss,eviction"); got != lock.RiskEviction|lock.RiskDataLoss || err != nil {
+		t.Errorf("a repeated accept gives %v, %v; want both risks", got, err)
+	}
 	for _, query := range []string{"accept=", "accept=true", "accept=eviction,all"} {
 		got, err := read(query)
 		if got != 0 || !errors.Is(err, lock.ErrInvalid) || !strings.Contains(err.Error(), "eviction, data-loss") {

@@ -7,7 +7,6 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/redisd"
-	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/redislock"
 	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
@@ -58,7 +57,7 @@ func BenchmarkLockUnlock(b *testing.B) {
 	onEachServer(b, func(b *testing.B, options *redis.Options) {
 		for name, fencing := range map[string]bool{"plain": false, "fencing": true} {
 			b.Run(name, func(b *testing.B) {
-				m := benchMutex(b, options, redislock.Config{Fencing: fencing, Accept: lock.RiskDataLoss})
+				m := benchMutex(b, options, redislock.Config{Fencing: fencing})
 				for b.Loop() {
 					lockAndUnlock(b.Context(), b, m)
 				}

@@ -153,7 +153,7 @@ func TestDeployment_movingSlot(t *testing.T) {
 	for kind, build := range lockKinds {
 		for _, fencing := range []bool{false, true} {
 			cfg := unhurried
-			cfg.Fencing, cfg.Accept = fencing, lock.RiskDataLoss
+			cfg.Fencing = fencing
 			for name, test := range map[string]func(t *testing.T, m move, holder, waiter lock.Locker){
 				"alone": aloneInMove, "hand over": handOverInMove, "give up": giveUpInMove, "operator": operatorInMove,
 			} {
@@ -270,7 +270,6 @@ func TestCluster_untaggedTokenKey(t *testing.T) {
 	defer routing.Close()
 	cfg := unhurried
 	cfg.Fencing, cfg.TokenKey = true, func(string) string { return "orders" }
-	cfg.Accept = lock.RiskDataLoss
 	const key = "{orders}:lock"
 	for _, rdb := range []redislock.Client{routing, clientOf(t, node)} {
 		for _, kind := range []string{"mutex", "reentrant", "fair", "writer"} {
@@ -278,12 +277,13 @@ func TestCluster_untaggedTokenKey(t *testing.T) {
 				node.Do(t, "FLUSHALL")
 				l, _ := lockKinds[kind](rdb, cfg)
 				closeWithTest(t, l)
+				node.Do(t, "SET", "orders", ahead)
 				lease := checkToken(t, startOn(t.Context(), l, key).granted(t), 1)
-				if _, err := redislock.RaiseToken(t.Context(), rdb, cfg, key, 500); err != nil {
+				if _, err := redislock.RaiseToken(t.Context(), rdb, cfg, key, ahead+500); err != nil {
 					t.Fatal(err)
 				}
 				state, err := l.(lock.Inspector).Inspect(t.Context(), key)
-				if err != nil || len(state.Holders) != 1 || state.Holders[0].Token != 1 {
+				if err != nil || len(state.Holders) != 1 || state.Holders[0].Token != ahead+1 {
 					t.Errorf("Inspect = %+v, %v; want one holder with token 1", state, err)
 				}
 				release(t, lease)

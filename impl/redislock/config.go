@@ -37,10 +37,9 @@ type Config struct {
 	// lock.WithFixedLease does it for one grant.
 	NoRenew bool
 
-	// Fencing gives every lease a token. It costs a second key for each lock
-	// ever used, which never expires: evicting or deleting it makes the tokens
-	// start again from 1; see [RaiseToken]. The server needs an append-only file or a
-	// replica. Kinds of lock without tokens reject it.
+	// Fencing gives every lease a token, which needs 64 bits; see the package comment. It
+	// costs a second key for each lock ever used, which never expires. Kinds of lock
+	// without tokens reject it.
 	Fencing bool
 
 	// PreferWriters makes new readers of a [ReadWrite] wait behind a waiting

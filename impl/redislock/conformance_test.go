@@ -100,7 +100,6 @@ func TestConformance_realServer(t *testing.T) {
 func (k exclusive) suite(clk clock.Clock, options func(t *testing.T) *redis.Options) locktest.Suite {
 	k.caps.TTL = conformanceTTL
 	cfg := redislock.Config{TTL: conformanceTTL, Poll: conformanceTTL / 3, Fencing: k.caps.Fencing, Clock: clk}
-	cfg.Accept = lock.RiskDataLoss // the test servers have no append-only file
 	return locktest.Suite{Capabilities: k.caps, Start: func(t *testing.T) locktest.Backend {
 		o := options(t)
 		admin := connect(t, o)

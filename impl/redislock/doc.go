@@ -25,7 +25,11 @@
 // A mutex has one holder at a time, as long as Redis keeps its data. Only that holder can renew
 // or release it. The lease is renewed in the background, and a dead holder blocks the others
 // for one TTL at most. A holder that cannot reach Redis ends its lease before the key expires.
-// With Config.Fencing, every grant has a larger token than the one before.
+//
+// With Config.Fencing, every grant has a larger token than the one before: the last token plus one,
+// or the server's time in microseconds if that is more. So tokens keep growing after a restart, a
+// power failure or a failover, as long as the clock afterwards is not behind by more than the
+// outage lasted. Otherwise use [RaiseToken].
 //
 // # Limits
 //
@@ -61,17 +65,19 @@
 //
 // # The server's settings
 //
-// Before its first grant a locker reads INFO, on a cluster from every primary. It returns
+// A locker asks a server for a lock only after it has read that server's INFO. It returns
 // lock.ErrUnsafeServer for each of these, unless Config.Accept has the risk:
 //
 //   - maxmemory with a policy that evicts keys: lock.RiskEviction
-//   - Config.Fencing on a server with neither an append-only file nor a replica: lock.RiskDataLoss
+//   - a user without INFO, or a wrapper that hides a *redis.ClusterClient: lock.RiskEviction
 //   - a [Redlock] that has the same server twice: lock.RiskDataLoss
 //   - a replica that accepts writes: lock.RiskReplica
 //   - a redis.Ring with several shards: lock.RiskSeveralServers
 //
-// It also refuses a user who may not run the scripts or the commands of a release. The check skips
-// a server that does not answer, and settings that the user may not read.
+// It also refuses a user who may not run the scripts, the commands of a release or, with
+// Config.Fencing, TIME. A shard of a cluster or a server of a [Redlock] that is down at first is
+// checked when it answers. If such a server fails the check, a Redlock goes on without it and
+// sends a lock.EventWarning.
 //
 // # The client
 //

@@ -40,6 +40,7 @@ func (s *store) dead(cfg redislock.Config) {
 func TestFairServesInTheOrderOfArrival(t *testing.T) {
 	onEachStore(t, func(t *testing.T, s *store) {
 		l, _ := locker(s, redislock.NewFair, redislock.Config{TTL: long, Fencing: true})
+		raiseToken(t, s, 0)
 		current := acquire(t, l)
 		var waiting []*acquisition
 		for range 5 {
@@ -52,8 +53,8 @@ func TestFairServesInTheOrderOfArrival(t *testing.T) {
 			if err != nil {
 				t.Fatalf("waiter %d: %v", i, err)
 			}
-			if token, _ := lease.Token(); token != lock.Token(i+2) {
-				t.Errorf("waiter %d has token %d, want %d", i, token, i+2)
+			if token, _ := lease.Token(); token != ahead+lock.Token(i+2) {
+				t.Errorf("waiter %d has token %d, want %d", i, token, ahead+lock.Token(i+2))
 			}
 			current = lease
 		}
@@ -261,10 +262,8 @@ func TestAFairGrantIsTheSameHoweverOftenItIsSent(t *testing.T) {
 			_ = send()
 			return send()
 		})
-		lease := acquire(t, l)
-		if token, ok := lease.Token(); !ok || token != 1 {
-			t.Errorf("token %d, want 1", token)
-		}
+		raiseToken(t, s, 0)
+		lease := checkToken(t, acquire(t, l), 1)
 		w.fail(nil)
 		release(t, lease)
 		if want := []string{"fair_acquire.lua", "fair_release.lua"}; !slices.Equal(w.requests(), want) {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io"
 	"net"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -83,7 +84,9 @@ func TestAnAttemptIsNotRepeatedByTheClient(t *testing.T) {
 func TestAReleaseWhoseAnswerIsCutOff(t *testing.T) {
 	onEachStore(t, func(t *testing.T, s *store) {
 		o := s.options()
-		cut := &answerCutter{dial: o.Dialer, command: "EVALSHA"}
+		scripts := redislock.Scripts()
+		i := slices.IndexFunc(scripts, func(s redislock.Script) bool { return s.Name == "release.lua" })
+		cut := &answerCutter{dial: o.Dialer, command: scripts[i].SHA}
 		o.Dialer = cut.dialer
 		rdb := redis.NewClient(o)
 		defer rdb.Close()
@@ -92,7 +95,6 @@ func TestAReleaseWhoseAnswerIsCutOff(t *testing.T) {
 			t.Fatal(err)
 		}
 		lease := acquire(t, m)
-		cut.sent.Store(0) // the check of the server has sent one
 		if err := lease.Release(t.Context()); !errors.Is(err, lock.ErrUnknownOutcome) || !errors.Is(err, io.EOF) {
 			t.Errorf("Release = %v, want ErrUnknownOutcome and the cause", err)
 		}

@@ -3,12 +3,17 @@ package redislock_test
 import (
 	"context"
 	"errors"
+	"fmt"
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/impl/fencing"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/redislock"
 )
+
+// ahead is a counter that no server's clock has reached, so that its tokens go up by one.
+// raiseToken and checkToken count from it.
+const ahead = 4_000_000_000_000_000
 
 func token(t *testing.T, lease lock.Lease) lock.Token {
 	t.Helper()
@@ -43,6 +48,7 @@ func TestTokensGrowFromGrantToGrant(t *testing.T) {
 func TestRefusedAttemptsCostNoToken(t *testing.T) {
 	onEachStore(t, func(t *testing.T, s *store) {
 		m, _ := s.mutex(redislock.Config{TTL: long, Fencing: true})
+		raiseToken(t, s, 0)
 		first := acquire(t, m)
 		for range 3 {
 			if _, err := m.TryAcquire(t.Context(), key); !errors.Is(err, lock.ErrNotAcquired) {
@@ -120,7 +126,7 @@ func TestNamesOfKeysCanBeChosen(t *testing.T) {
 			t.Fatal(err)
 		}
 		lease := acquire(t, m)
-		if got := s.admin.Get(t.Context(), "tokens/"+key).Val(); got != "1" || s.owner(key) != "the owner" {
+		if got := s.admin.Get(t.Context(), "tokens/"+key).Val(); got != fmt.Sprint(token(t, lease)) || s.owner(key) != "the owner" {
 			t.Errorf("counter %q, owner %q", got, s.owner(key))
 		}
 		release(t, lease)
@@ -135,7 +141,7 @@ func TestRaiseToken(t *testing.T) {
 		cfg := redislock.Config{TTL: long, Fencing: true, Clock: s.clock, TokenKey: func(key string) string { return "n:" + key }}
 		m, _ := s.mutex(cfg)
 		const high = 1<<52 - 1
-		for _, step := range []struct{ floor, counter lock.Token }{{40, 40}, {7, 41}, {0, 42}, {high, high}, {100, high + 1}} {
+		for _, step := range []struct{ floor, counter lock.Token }{{ahead, ahead}, {7, ahead + 1}, {0, ahead + 2}, {high, high}, {100, high + 1}} {
 			if got, err := redislock.RaiseToken(t.Context(), s.admin, cfg, key, step.floor); got != step.counter || err != nil {
 				t.Fatalf("RaiseToken(%d) = %d, %v; want %d", step.floor, got, err, step.counter)
 			}
@@ -159,23 +165,23 @@ func TestRaiseToken(t *testing.T) {
 
 func raiseToken(t *testing.T, s *store, floor lock.Token) {
 	t.Helper()
-	if _, err := redislock.RaiseToken(t.Context(), s.admin, redislock.Config{Clock: s.clock}, key, floor); err != nil {
+	if _, err := redislock.RaiseToken(t.Context(), s.admin, redislock.Config{Clock: s.clock}, key, ahead+floor); err != nil {
 		t.Fatal(err)
 	}
 }
 
 func checkToken(t *testing.T, lease lock.Lease, want lock.Token) lock.Lease {
 	t.Helper()
-	if got := token(t, lease); got != want {
-		t.Errorf("token %d, want %d", got, want)
+	if got := token(t, lease); got != ahead+want {
+		t.Errorf("token %d, want %d", got, ahead+want)
 	}
 	return lease
 }
 
 func TestRaiseToken_holdKeepsItsToken(t *testing.T) {
-	const high = 1<<52 - 1
+	const high = 1<<52 - 1 - ahead
 	onEachStore(t, func(t *testing.T, s *store) {
-		cfg := redislock.Config{TTL: long, Fencing: true, Clock: s.clock, Accept: lock.RiskDataLoss}
+		cfg := redislock.Config{TTL: long, Fencing: true, Clock: s.clock}
 		preferring := cfg
 		preferring.PreferWriters = true
 		for kind, l := range map[string]lock.Locker{
@@ -186,6 +192,7 @@ func TestRaiseToken_holdKeepsItsToken(t *testing.T) {
 			t.Log(kind)
 			s.admin.FlushAll(t.Context())
 			enter := func(want lock.Token) lock.Lease { return checkToken(t, acquire(t, l, lock.WithOwner("me")), want) }
+			raiseToken(t, s, 0)
 			last := enter(1)
 			for _, floor := range []lock.Token{500, 400, high} {
 				raiseToken(t, s, floor)
@@ -193,7 +200,7 @@ func TestRaiseToken_holdKeepsItsToken(t *testing.T) {
 				release(t, last) // the token outlasts the hold that drew it
 				last = next
 				state, err := l.(lock.Inspector).Inspect(t.Context(), key)
-				if err != nil || len(state.Holders) != 1 || state.Holders[0].Token != 1 {
+				if err != nil || len(state.Holders) != 1 || state.Holders[0].Token != ahead+1 {
 					t.Errorf("Inspect = %+v, %v; want one holder with token 1", state, err)
 				}
 			}
@@ -215,6 +222,7 @@ func TestRaiseToken_betweenTwoCopiesOfAFairGrant(t *testing.T) {
 			}
 			return send()
 		})
+		raiseToken(t, s, 0)
 		release(t, checkToken(t, granted(t, l), 1))
 	})
 }
@@ -243,7 +251,7 @@ func TestReentrant_tokenOfAHold(t *testing.T) {
 
 func TestReadWrite_tokenOfAHold(t *testing.T) {
 	onEachStore(t, func(t *testing.T, s *store) {
-		cfg := redislock.Config{TTL: long, Fencing: true, Clock: s.clock, Accept: lock.RiskDataLoss}
+		cfg := redislock.Config{TTL: long, Fencing: true, Clock: s.clock}
 		rw := must(redislock.NewReadWrite(s.admin, cfg))
 		closeWithTest(t, rw)
 		enter := func(want lock.Token) lock.Lease {
@@ -292,6 +300,9 @@ func TestFair_counterLostBetweenTwoCopiesOfAGrant(t *testing.T) {
 			}
 			return send()
 		})
-		release(t, checkToken(t, granted(t, l), 1))
+		began := lock.Token(s.admin.Time(t.Context()).Val().UnixMicro())
+		if got := token(t, granted(t, l)); got < began {
+			t.Errorf("token %d, want at least the server's time %d", got, began)
+		}
 	})
 }

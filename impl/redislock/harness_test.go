@@ -304,7 +304,7 @@ func (w *wire) ProcessPipelineHook(next redis.ProcessPipelineHook) redis.Process
 func (w *wire) ProcessHook(next redis.ProcessHook) redis.ProcessHook {
 	return func(ctx context.Context, cmd redis.Cmder) error {
 		name := requestName(cmd)
-		if name == "HELLO" || name == "INFO" || isProbe(cmd) { // the set-up of a connection, and the check of the server
+		if name == "HELLO" || name == "INFO" || name == "TIME" || isProbe(cmd) { // the set-up of a connection, and the check of the server
 			return next(ctx, cmd)
 		}
 		w.mu.Lock()

@@ -33,7 +33,7 @@ func openHolder(_ context.Context, args []string) (lock.Locker, error) {
 	logging.Disable()
 	rdb := redis.NewClient(&redis.Options{Addr: args[1], ContextTimeoutEnabled: true})
 	return holderKinds[args[0]].open(rdb, redislock.Config{
-		TTL: holderTTL, RenewEvery: holderRenews, Fencing: true, Accept: lock.RiskDataLoss, Clock: realserver.PatientClock(),
+		TTL: holderTTL, RenewEvery: holderRenews, Fencing: true, Clock: realserver.PatientClock(),
 	})
 }
 
@@ -109,7 +109,7 @@ func onEachKind(t *testing.T, test func(*testing.T, holdertest.Backend)) {
 			t.Parallel() // most of the time is waiting
 			onRealServer(t, func(t *testing.T, s *store, server *realserver.RedisServer) {
 				rdb, _ := s.client()
-				next, err := kind.open(rdb, redislock.Config{Fencing: true, Accept: lock.RiskDataLoss, Poll: time.Hour})
+				next, err := kind.open(rdb, redislock.Config{Fencing: true, Poll: time.Hour})
 				if err != nil {
 					t.Fatal(err)
 				}

@@ -18,7 +18,7 @@ import (
 // lists every owner that some server has: Detail says on how many, and Minority that
 // they are too few.
 func (l locker) Inspect(ctx context.Context, key string) (lock.State, error) {
-	states := make([]lock.State, l.engine.Servers())
+	states := make([]lock.State, len(l.engine.Servers()))
 	var failed atomic.Int32
 	err := l.visit(key, func(i int, target storedLock) error {
 		s, err := target.state(ctx)
@@ -44,7 +44,7 @@ func (l locker) Free(ctx context.Context, key string, h lock.Holder) error {
 	if _, err := strconv.ParseUint(h.ID, 10, 64); err == nil && !h.HasRemaining && strings.HasSuffix(key, ":token") {
 		return fmt.Errorf("redislock: free %q: %w: this is a lock's token counter, and without it the tokens would start again", key, lock.ErrInvalid)
 	}
-	freed := make([]bool, l.engine.Servers())
+	freed := make([]bool, len(l.engine.Servers()))
 	err := l.visit(key, func(i int, target storedLock) (err error) {
 		freed[i], err = target.free(ctx, h)
 		return err

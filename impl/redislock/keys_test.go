@@ -22,7 +22,7 @@ func TestAcquire_oddKeys(t *testing.T) {
 	}
 	onRealServer(t, func(t *testing.T, s *store, _ *realserver.RedisServer) {
 		cfg := unhurried
-		cfg.Fencing, cfg.Accept = true, lock.RiskDataLoss
+		cfg.Fencing = true
 		rdb, _ := s.client()
 		for kind, l := range map[string]lock.Locker{
 			"mutex": must(redislock.New(rdb, cfg)), "fair": must(redislock.NewFair(rdb, cfg)),
@@ -145,4 +145,40 @@ func TestReadWrite_ringWithClosingBrace(t *testing.T) {
 	if _, err := rw.Reader().TryAcquire(t.Context(), "z}y"); !errors.Is(err, lock.ErrInvalid) {
 		t.Errorf("TryAcquire = %v, want ErrInvalid", err)
 	}
+}
+
+func TestSemaphore_expiredPermitOfANamedOwner(t *testing.T) {
+	onEachStore(t, func(t *testing.T, s *store) {
+		named, _ := s.semaphore(2, redislock.Config{TTL: short, NoRenew: true, NewOwner: func() string { return "worker-1" }})
+		plain, _ := s.semaphore(2, redislock.Config{TTL: long})
+		dead, last := granted(t, named), granted(t, plain)
+		eventually(t, "the named owner's permit expires", func() bool { return time.Since(dead.Deadline()) > short })
+		next := granted(t, plain)
+		release(t, last)
+		release(t, next)
+	})
+}
+
+func TestSemaphore_endsWithItsLastPermit(t *testing.T) {
+	onEachStore(t, func(t *testing.T, s *store) {
+		named, _ := s.semaphore(2, redislock.Config{TTL: long, NewOwner: func() string { return "worker-1" }})
+		plain, _ := s.semaphore(2, redislock.Config{TTL: time.Second})
+		defer release(t, granted(t, named))
+		release(t, granted(t, plain, lock.WithTTL(time.Hour)))
+		release(t, granted(t, plain))
+	})
+}
+
+func TestFair_waitersQueueAgainWithoutTheirDeadlines(t *testing.T) {
+	onEachStore(t, func(t *testing.T, s *store) {
+		l, w := locker(s, redislock.NewFair, redislock.Config{TTL: long, Poll: 200 * time.Millisecond})
+		lease := granted(t, l)
+		waiter := start(t.Context(), l)
+		deadlines := "{" + key + "}:deadlines"
+		eventually(t, "it waits", func() bool { return s.admin.Del(t.Context(), deadlines).Val() == 1 })
+		attempts := w.answered("fair_acquire.lua")
+		eventually(t, "it tries again", func() bool { return waiter.ended() || w.answered("fair_acquire.lua") > attempts+1 })
+		release(t, lease)
+		release(t, waiter.granted(t))
+	})
 }

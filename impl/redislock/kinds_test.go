@@ -20,7 +20,6 @@ func locker[L any](s *store, f func(redislock.Client, redislock.Config) (L, erro
 	if cfg.Clock == nil {
 		cfg.Clock = s.clock
 	}
-	cfg.Accept |= lock.RiskDataLoss // the test servers have no append-only file
 	l, err := f(rdb, cfg)
 	if err != nil {
 		s.t.Fatal(err)

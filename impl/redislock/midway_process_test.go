@@ -15,7 +15,7 @@ import (
 
 // midway is for locks whose requests may wait as long as a test likes.
 func midway(fencing bool) redislock.Config {
-	return redislock.Config{TTL: long, RequestTimeout: long / 3, Fencing: fencing, Accept: lock.RiskDataLoss}
+	return redislock.Config{TTL: long, RequestTimeout: long / 3, Fencing: fencing}
 }
 
 // acquiring is what asks for a lock, with tokens and without.

@@ -22,7 +22,7 @@ const lineKey = "{" + key + "}:waiters"
 var lined = map[string]func(redislock.Client) (lock.Locker, error){
 	"mutex": func(c redislock.Client) (lock.Locker, error) { return redislock.New(c, redislock.Config{}) },
 	"fenced": func(c redislock.Client) (lock.Locker, error) {
-		return redislock.New(c, redislock.Config{Fencing: true, Accept: lock.RiskDataLoss})
+		return redislock.New(c, redislock.Config{Fencing: true})
 	},
 	"reentrant": func(c redislock.Client) (lock.Locker, error) { return redislock.NewReentrant(c, redislock.Config{}) },
 	"semaphore": func(c redislock.Client) (lock.Locker, error) { return redislock.NewSemaphore(c, 1, redislock.Config{}) },
@@ -185,7 +185,7 @@ func TestAcquire_busyLockKeepsItsSubscription(t *testing.T) {
 }
 
 func TestAcquire_restrictedUser(t *testing.T) {
-	const commands = "+evalsha +eval +set +get +del +exists +pttl +pexpire +zadd +zrange +zrank +zrem +publish +subscribe +unsubscribe "
+	const commands = "+info +evalsha +eval +set +get +del +exists +pttl +pexpire +zadd +zrange +zrank +zrem +publish +subscribe +unsubscribe "
 	for name, c := range map[string]struct{ rights, warning string }{
 		"documented rights":   {commands + "~lock:* ~{lock:* &{lock:*", ""},
 		"only the lock's key": {"+@all ~lock:* &*", "wakes all waiters"},

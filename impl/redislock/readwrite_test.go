@@ -28,8 +28,8 @@ func TestReadersShareAndAWriterExcludes(t *testing.T) {
 		writer := granted(t, w)
 		refused(t, r)
 		refused(t, w)
-		if token, ok := writer.Token(); !ok || token != 1 {
-			t.Errorf("token of the writer %d, %v; want 1", token, ok)
+		if token, ok := writer.Token(); !ok || token == 0 {
+			t.Errorf("token of the writer %d, %v; want one", token, ok)
 		}
 		if token, ok := first.Token(); ok {
 			t.Errorf("a reader has token %d", token)
@@ -221,8 +221,8 @@ func TestPreferWriters_laterReadersWait(t *testing.T) {
 		release(t, overtaker)
 
 		lease := writer.granted(t)
-		if got := token(t, lease); got != 1 {
-			t.Errorf("token %d, want 1", got)
+		if got := token(t, lease); got == 0 {
+			t.Error("the preferred writer has the token 0")
 		}
 		refused(t, plain)
 		refused(t, plainWriter)

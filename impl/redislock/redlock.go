@@ -28,6 +28,9 @@ import (
 // attempt is undone on all servers, including those that refused or did not reply, since
 // only the reply may have been lost. Renewal and release also need a majority.
 //
+// A renewal that a majority has confirmed puts the key back on the servers that lack it.
+// So the lock survives restarts in turn, if a renewal falls between them.
+//
 // # No fencing tokens
 //
 // The servers do not know of each other, so none of them can number the grants:
@@ -65,17 +68,23 @@ func NewRedlock(servers []Client, cfg Config) (*Redlock, error) {
 	}
 	cfg.Poll = cmp.Or(cfg.Poll, redlockPoll)
 	p := &redlock{clk: clock.Or(cfg.Clock), poll: cfg.Poll, timeout: cfg.RequestTimeout}
+	var nodes []engine.Conn
 	for i, rdb := range servers {
 		if rdb == nil {
 			return nil, fmt.Errorf("redislock: %w: server %d of the Redlock has no client", lock.ErrInvalid, i+1)
 		}
-		p.nodes = append(p.nodes, engine.NewConn(rdb, cfg.Clock))
+		nodes = append(nodes, engine.NewConn(rdb, cfg.Clock))
 	}
 	cfg.Poll *= 2 // the engine's limit on a sleep must not cut off the jitter
-	return newLock[Redlock](engine.Kind{
+	l, err := newLock[Redlock](engine.Kind{
 		Protocol: p,
 		Waiting:  engine.Polling,
 		Needs:    engine.Needs{Timeout: p.nodeTimeout(cmp.Or(cfg.TTL, engine.DefaultTTL)), Release: ownerInString.Release},
 		Drift:    func(ttl time.Duration) time.Duration { return ttl/100 + 2*time.Millisecond },
-	}, cfg, p.nodes...)
+	}, cfg, nodes...)
+	if err != nil {
+		return nil, err
+	}
+	p.nodes = l.engine.Servers()
+	return l, nil
 }

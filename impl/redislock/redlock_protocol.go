@@ -19,6 +19,15 @@ type redlock struct {
 	clk     clock.Clock
 	poll    time.Duration
 	timeout time.Duration
+	// restoring is set in the copy that serves one id.
+	restoring *restoring
+}
+
+// ForOneID returns the protocol for the requests of one id.
+func (p *redlock) ForOneID() engine.Protocol {
+	one := *p
+	one.restoring = new(restoring)
+	return &one
 }
 
 func (p *redlock) quorum() int { return len(p.nodes)/2 + 1 }
@@ -26,6 +35,9 @@ func (p *redlock) quorum() int { return len(p.nodes)/2 + 1 }
 // Grant asks all servers. Without a majority it releases the lock on all of them at once.
 func (p *redlock) Grant(ctx context.Context, s engine.Spec) (engine.Outcome, error) {
 	v := p.ask(ctx, s, func(n engine.Mutex, ctx context.Context, s engine.Spec) (bool, error) {
+		if err := n.Conn.Admit(ctx, s); err != nil {
+			return false, err
+		}
 		out, err := n.Grant(ctx, s)
 		return out.Granted, err
 	})
@@ -47,14 +59,19 @@ func (p *redlock) Grant(ctx context.Context, s engine.Spec) (engine.Outcome, err
 	return out, nil
 }
 
-// Renew needs a majority.
+// Renew needs a majority. Only then does it put the key back where it is missing.
 func (p *redlock) Renew(ctx context.Context, s engine.Spec) (bool, error) {
-	return p.byQuorum(ctx, s, engine.Mutex.Renew)
+	v := p.ask(ctx, s, engine.Mutex.Renew)
+	if v.yes >= p.quorum() && len(v.lacking) > 0 {
+		p.restore(ctx, s, v.lacking)
+	}
+	return p.byQuorum(ctx, v)
 }
 
 // Release is sent to all servers.
 func (p *redlock) Release(ctx context.Context, s engine.Spec) (bool, error) {
-	return p.byQuorum(ctx, s, engine.Mutex.Release)
+	p.restoring.end(ctx)
+	return p.byQuorum(ctx, p.ask(ctx, s, engine.Mutex.Release))
 }
 
 // nodeRequest sends one request to one server, and returns its vote.
@@ -62,8 +79,7 @@ type nodeRequest func(engine.Mutex, context.Context, engine.Spec) (bool, error)
 
 // byQuorum reports whether a majority voted yes. It returns an error if that depends on
 // the servers that did not reply.
-func (p *redlock) byQuorum(ctx context.Context, s engine.Spec, send nodeRequest) (bool, error) {
-	v := p.ask(ctx, s, send)
+func (p *redlock) byQuorum(ctx context.Context, v votes) (bool, error) {
 	switch {
 	case v.yes >= p.quorum():
 		return true, nil
@@ -77,6 +93,8 @@ func (p *redlock) byQuorum(ctx context.Context, s engine.Spec, send nodeRequest)
 type votes struct {
 	yes, no int
 	errs    []error
+	// lacking are the servers that said no, or that had closed the connection, as a restart does.
+	lacking []engine.Conn
 }
 
 // unanswered counts the servers that may have executed the request without replying.
@@ -90,7 +108,10 @@ func (p *redlock) ask(ctx context.Context, s engine.Spec, send nodeRequest) vote
 	errs := make([]error, len(p.nodes))
 	lifecycle.Together(p.clk, len(p.nodes), func(i int) { yes[i], errs[i] = send(engine.Mutex{Conn: p.nodes[i]}, ctx, s) })
 	var v votes
-	for i := range p.nodes {
+	for i, node := range p.nodes {
+		if !yes[i] && (errs[i] == nil || hungUp(errs[i])) {
+			v.lacking = append(v.lacking, node)
+		}
 		switch {
 		case errs[i] != nil:
 			v.errs = append(v.errs, fmt.Errorf("server %d: %w", i+1, errs[i]))

@@ -238,11 +238,13 @@ func TestRedlockExtendsByMajority(t *testing.T) {
 		for _, s := range all[:2] {
 			s.admin.Del(t.Context(), key)
 		}
-		<-time.After(10 * time.Second)
-		if lease.Err() != nil {
-			t.Fatalf("lost with 3 of 5 nodes: %v", lease.Err())
+		<-time.After(10*time.Second + time.Millisecond)
+		if n := all.owned(lease.Owner()); lease.Err() != nil || n != 5 {
+			t.Fatalf("Err = %v with the key on %d nodes, want it back on all 5", lease.Err(), n)
 		}
-		all[2].admin.Del(t.Context(), key)
+		for _, s := range all[:3] {
+			s.admin.Del(t.Context(), key)
+		}
 		<-time.After(time.Second + time.Millisecond)
 		if !errors.Is(lease.Err(), lock.ErrLost) {
 			t.Errorf("Err = %v with 2 of 5 nodes, want ErrLost", lease.Err())

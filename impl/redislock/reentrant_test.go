@@ -37,8 +37,8 @@ func TestReentryCountsTheHolds(t *testing.T) {
 		refused(t, l, bob)
 		refused(t, l) // an owner of its own
 		a, _ := outer.Token()
-		if b, ok := inner.Token(); !ok || a != b || a != 1 {
-			t.Errorf("tokens %d and %d, want 1 and the same", a, b)
+		if b, ok := inner.Token(); !ok || a != b || a == 0 {
+			t.Errorf("tokens %d and %d, want the same", a, b)
 		}
 		release(t, outer) // the order does not matter
 		check("1")
@@ -46,8 +46,8 @@ func TestReentryCountsTheHolds(t *testing.T) {
 		release(t, inner)
 		check("")
 		next := granted(t, l, bob)
-		if token, _ := next.Token(); token != 2 {
-			t.Errorf("token of the next owner %d, want 2", token)
+		if token, _ := next.Token(); token <= a {
+			t.Errorf("token of the next owner %d, after %d", token, a)
 		}
 		release(t, next)
 		releaseIs(t, next, lock.ErrNotHeld)

@@ -21,7 +21,7 @@ var ErrReplicas = errors.New("too few replicas have the grant")
 //
 // A wrapper around the last two must embed the pointer, not redis.UniversalClient, so
 // that the lock can find a key's shard. On a cluster any other wrapper is
-// lock.ErrUnsafeServer; around a Ring it goes unnoticed.
+// lock.ErrUnsafeServer, whatever Config.Accept says; around a Ring it goes unnoticed.
 type PipelineClient interface {
 	Client
 	Pipelined(ctx context.Context, fn func(redis.Pipeliner) error) ([]redis.Cmder, error)

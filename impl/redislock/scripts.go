@@ -16,7 +16,8 @@ type Script struct {
 	Name string
 	// SHA is the hexadecimal digest by which EVALSHA names it.
 	SHA string
-	// Source is its text. Scripts that free a lock end with the shared wake.lua.
+	// Source is its text. Scripts that grant with a token begin with the shared next_token.lua,
+	// and those that free a lock end with wake.lua.
 	Source string
 }
 

@@ -21,6 +21,10 @@ func TestScriptsAreTheFiles(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	nextToken, err := os.ReadFile("internal/lua/next_token.lua")
+	if err != nil {
+		t.Fatal(err)
+	}
 	var names []string
 	for _, s := range redislock.Scripts() {
 		names = append(names, s.Name)
@@ -31,6 +35,9 @@ func TestScriptsAreTheFiles(t *testing.T) {
 		if bytes.Contains(source, []byte("wake.lua, which follows")) {
 			source = append(source, wake...)
 		}
+		if bytes.Contains(source, []byte("next_token(")) {
+			source = slices.Concat(nextToken, source)
+		}
 		sum := sha1.Sum(source)
 		if s.Source != string(source) || s.SHA != hex.EncodeToString(sum[:]) {
 			t.Errorf("%s: source or digest differs from the file", s.Name)
@@ -39,7 +46,8 @@ func TestScriptsAreTheFiles(t *testing.T) {
 	for i := range files {
 		files[i] = filepath.Base(files[i])
 	}
-	if !slices.Equal(append(names, "wake.lua"), files) {
+	files = slices.DeleteFunc(files, func(name string) bool { return name == "next_token.lua" || name == "wake.lua" })
+	if !slices.Equal(names, files) {
 		t.Errorf("Scripts() = %v, the folder has %v", names, files)
 	}
 }

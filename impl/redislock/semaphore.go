@@ -18,8 +18,7 @@ import (
 type Semaphore struct{ locker }
 
 // NewSemaphore returns a semaphore with the given number of permits, at least one. All
-// users of a key must agree on that number. They should also all set Config.NewOwner, or none:
-// a user without it can take the others' expired permits for foreign data, which is lock.ErrInvalid.
+// users of a key must agree on that number.
 // It sends nothing. Config.Fencing and invalid settings are lock.ErrInvalid.
 func NewSemaphore(rdb Client, permits int, cfg Config) (*Semaphore, error) {
 	if permits < 1 {

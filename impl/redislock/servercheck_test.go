@@ -95,10 +95,6 @@ func mutexOn(rdb redislock.Client) func(redislock.Config) (*redislock.Mutex, err
 
 func TestServerCheck(t *testing.T) {
 	onRealServer(t, func(t *testing.T, s *store, server *realserver.RedisServer) {
-		fenced := func(cfg redislock.Config) (*redislock.Mutex, error) {
-			cfg.Fencing = true
-			return redislock.New(s.admin, cfg)
-		}
 		other, third := realserver.Redis(t), realserver.Redis(t)
 		t.Run("defaults", func(t *testing.T) { checkWarnings(t, must(redislock.New(s.admin, unhurried))) })
 		t.Run("eviction", func(t *testing.T) {
@@ -107,16 +103,22 @@ func TestServerCheck(t *testing.T) {
 			if err := must(redislock.NewFair(s.admin, unhurried)).Ping(t.Context()); !errors.Is(err, lock.ErrUnsafeServer) {
 				t.Errorf("Ping = %v, want ErrUnsafeServer", err)
 			}
-			checkWarnings(t, s.as(t, "+@all -info ~* &*").newLocker("mutex"))
+		})
+		t.Run("without INFO", func(t *testing.T) {
+			rdb, _ := s.as(t, "+@all -@dangerous ~* &*").client()
+			checkRefused(t, lock.RiskEviction, `\+info`, mutexOn(rdb))
+		})
+		t.Run("tokens without TIME", func(t *testing.T) {
+			rdb, _ := s.as(t, "+@all -time ~* &*").client()
+			checkWarnings(t, must(redislock.New(rdb, unhurried)))
+			err := must(redislock.New(rdb, redislock.Config{Fencing: true, Accept: ^lock.Risk(0)})).Ping(t.Context())
+			if !errors.Is(err, lock.ErrUnsafeServer) || !strings.Contains(err.Error(), "+time") {
+				t.Errorf("Ping = %v, want ErrUnsafeServer that names +time", err)
+			}
 		})
 		t.Run("policy without a limit", func(t *testing.T) {
 			configure(t, server, "maxmemory-policy", "allkeys-lru")
 			checkWarnings(t, must(redislock.New(s.admin, unhurried)))
-		})
-		t.Run("tokens", func(t *testing.T) {
-			checkRefused(t, lock.RiskDataLoss, "appendonly yes", fenced)
-			configure(t, server, "appendonly", "yes")
-			checkWarnings(t, must(fenced(unhurried)))
 		})
 		t.Run("ring", func(t *testing.T) {
 			ring := func(addrs map[string]string) *redis.Ring {
@@ -133,21 +135,22 @@ func TestServerCheck(t *testing.T) {
 		})
 
 		replica := server.Replica(t)
-		t.Run("tokens with a replica", func(t *testing.T) { checkWarnings(t, must(fenced(unhurried))) })
-		withAndWithoutINFO := func(name string, test func(*testing.T)) {
-			replica.Do(t, "ACL", "SETUSER", "default", "-info")
-			t.Run(name+" without INFO", test)
-			replica.Do(t, "ACL", "SETUSER", "default", "+info")
-			t.Run(name, test)
-		}
-		withAndWithoutINFO("read-only replica", func(t *testing.T) {
+		t.Run("read-only replica", func(t *testing.T) {
 			err := must(redislock.New(clientOf(t, replica), unhurried)).Ping(t.Context())
 			if err == nil || errors.Is(err, lock.ErrUnsafeServer) {
 				t.Errorf("Ping = %v, want a refusal other than ErrUnsafeServer", err)
 			}
 		})
 		replica.Do(t, "CONFIG", "SET", "replica-read-only", "no")
-		withAndWithoutINFO("writable replica", func(t *testing.T) {
+		t.Run("writable replica without INFO", func(t *testing.T) {
+			replica.Do(t, "ACL", "SETUSER", "default", "-info")
+			defer replica.Do(t, "ACL", "SETUSER", "default", "+info")
+			_, err := must(redislock.New(clientOf(t, replica), redislock.Config{Accept: lock.RiskEviction})).TryAcquire(t.Context(), key)
+			if !errors.Is(err, lock.ErrUnsafeServer) || !strings.Contains(err.Error(), "is a replica") {
+				t.Errorf("TryAcquire = %v, want ErrUnsafeServer for the replica", err)
+			}
+		})
+		t.Run("writable replica", func(t *testing.T) {
 			checkRefused(t, lock.RiskReplica, "is a replica", mutexOn(clientOf(t, replica)))
 			if err := must(redislock.New(clientOf(t, replica), redislock.Config{Accept: lock.RiskReplica})).Ping(t.Context()); err != nil {
 				t.Errorf("Ping with the risk accepted = %v", err)
@@ -171,7 +174,7 @@ func TestServerCheck(t *testing.T) {
 		})
 		t.Run("redlock with a minority that cannot release", func(t *testing.T) {
 			third.Do(t, "ACL", "SETUSER", "default", "-@scripting")
-			checkWarnings(t, must(redlock(server, other, third)(unhurried)), "server 3: a lock could not be released")
+			checkWarnings(t, must(redlock(server, other, third)(unhurried)), "server 3 has no vote: a lock could not be released")
 		})
 	})
 }
@@ -186,7 +189,7 @@ func TestServerCheck_userThatCannotRelease(t *testing.T) {
 		} {
 			for rule := range strings.FieldsSeq(rules) {
 				s.admin.FlushAll(t.Context())
-				_, err := s.as(t, "+@all -info ~lock:* ~{lock:* &* "+rule).newLocker(kind).TryAcquire(t.Context(), key)
+				_, err := s.as(t, "+@all ~lock:* ~{lock:* &* "+rule).newLocker(kind).TryAcquire(t.Context(), key)
 				if !errors.Is(err, lock.ErrUnsafeServer) || !strings.Contains(err.Error(), "could not be released") {
 					t.Errorf("%s with %s: TryAcquire = %v, want ErrUnsafeServer", kind, rule, err)
 				}

@@ -17,10 +17,10 @@ const maxFloor = 1 << 52
 // and returns the counter. It never lowers the counter, so it is safe to repeat and to
 // call while the lock is in use. The current holder keeps its token, also when it enters again.
 //
-// Call it after Redis has lost data: tokens then start again, and a fenced resource
-// refuses them. floor is the highest token that the resource has seen, plus a margin for
-// holders that have not written yet. cfg must have the TokenKey of the lock. A floor
-// above 2⁵² is lock.ErrInvalid.
+// Call it if a fenced resource refuses new holders, because Redis has lost data and its
+// clock is behind. floor is the highest token that the resource has seen, plus a margin for
+// holders that have not written yet. A floor ahead of the server's clock is lost with the next
+// loss of data. cfg must have the TokenKey of the lock. A floor above 2⁵² is lock.ErrInvalid.
 //
 // key is the name in Redis, so it includes a URL's prefix. The client of lock.Open has a
 // method RaiseToken that adds the prefix itself; see package drivers/redis.

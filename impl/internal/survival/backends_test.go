@@ -78,8 +78,8 @@ func byURL(url string) opener {
 func startRedis(t *testing.T) []backend {
 	servers := []string{realserver.Redis(t).Addr(), realserver.Redis(t).Addr(), realserver.Redis(t).Addr()}
 	return []backend{
-		redisBackend(t, "mutex", "redis://HOSTS?ttl=TTL&fencing=true&accept=data-loss", servers[:1]),
-		redisBackend(t, "fair", "redis://HOSTS?ttl=TTL&fencing=true&accept=data-loss&kind=fair", servers[:1]),
+		redisBackend(t, "mutex", "redis://HOSTS?ttl=TTL&fencing=true", servers[:1]),
+		redisBackend(t, "fair", "redis://HOSTS?ttl=TTL&fencing=true&kind=fair", servers[:1]),
 		redisBackend(t, "redlock", "redlock://HOSTS?ttl=TTL", servers),
 	}
 }

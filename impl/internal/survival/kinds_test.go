@@ -40,7 +40,7 @@ type kind struct {
 // kinds are named STORE/LOCK, after one of [stores].
 var kinds = map[string]kind{
 	"redis/mutex":        {open: url("redis", "ttl=TTL")},
-	"redis/fenced":       {open: url("redis", "ttl=TTL&fencing=true&accept=data-loss")},
+	"redis/fenced":       {open: url("redis", "ttl=TTL&fencing=true")},
 	"redis/fair":         {open: url("redis", "ttl=TTL&kind=fair")},
 	"redis/reentrant":    {open: url("redis", "ttl=TTL&kind=reentrant")},
 	"redis/reader":       {open: on(dialRedis, redisSide((*redislock.ReadWrite).Reader))},

@@ -8,6 +8,7 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
+	"github.com/lockstep-sim/lockstep/impl"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/redislock"
 	redisanti "github.com/lockstep-sim/lockstep/impl/redislock/antipattern"
@@ -82,7 +83,8 @@ var luaScripts = sync.OnceValue(func() map[string]redisstore.Script {
 	out := map[string]redisstore.Script{}
 	add := func(folder string, scripts []redislock.Script) {
 		for _, s := range scripts {
-			out[s.SHA] = newScript(s.Name, s.Source, folder+s.Name, firstCode(s.Source))
+			file, _ := impl.Source(folder + s.Name) // the script may begin with a shared file
+			out[s.SHA] = newScript(s.Name, s.Source, folder+s.Name, firstCode(file))
 		}
 	}
 	add("impl/redislock/internal/lua/", redislock.Scripts())

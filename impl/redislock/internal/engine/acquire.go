@@ -29,7 +29,7 @@ func (l *Locker) acquire(
 	if err != nil {
 		return nil, l.keeper.Describe("acquire", key, err)
 	}
-	a := &acquisition{locker: l, requests: &requests{protocol: l.kind.Protocol, spec: s}}
+	a := &acquisition{locker: l, requests: l.newRequests(s)}
 	granted, err := l.keeper.Acquire(ctx, key, req, waitsThrough, func(call *lifecycle.Call) (*lifecycle.Lease, error) {
 		a.Call = call
 		err := get(a, ctx)
@@ -87,7 +87,7 @@ func (a *acquisition) spec() Spec { return a.requests.spec }
 
 func (a *acquisition) try(ctx context.Context) (done bool, err error) {
 	if a.requests.last.NeedsNewID {
-		a.requests = &requests{protocol: a.requests.protocol, spec: a.locker.withNewID(a.spec())}
+		a.requests = a.locker.newRequests(a.locker.withNewID(a.spec()))
 		a.refused = false
 	}
 	err = a.attempt(ctx)
@@ -107,12 +107,26 @@ func (a *acquisition) retryAfter(ctx context.Context) (time.Duration, error) {
 
 // requests binds a protocol to one Spec, for lifecycle.Call.Attempt.
 type requests struct {
+	locker   *Locker
 	protocol Protocol
 	spec     Spec
 	last     Outcome // of the latest Grant
 }
 
+func (l *Locker) newRequests(s Spec) *requests {
+	r := &requests{locker: l, protocol: l.kind.Protocol, spec: s}
+	if p, ok := r.protocol.(stateful); ok {
+		r.protocol = p.ForOneID()
+	}
+	return r
+}
+
 func (r *requests) Grant(ctx context.Context) (_ lifecycle.Answer, err error) {
+	if servers := r.locker.servers; len(servers) == 1 { // a Redlock admits each server as it asks it
+		if err := servers[0].Admit(ctx, r.spec); err != nil {
+			return lifecycle.Answer{}, err
+		}
+	}
 	r.last, err = r.protocol.Grant(ctx, r.spec)
 	if Aborted(err) {
 		err = r.undo(ctx, err)

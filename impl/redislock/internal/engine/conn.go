@@ -33,6 +33,11 @@ type Conn struct {
 	cluster cluster
 	// pool is set if rdb can count its idle connections without asking a server.
 	pool pool
+	// addr is set if rdb is one shard of a cluster client or a Ring.
+	addr string
+	// admissions is set in the Conns of a Locker that checks its servers, and index is the place among them.
+	admissions *admissions
+	index      int
 }
 
 type pool interface{ PoolStats() *redis.PoolStats }

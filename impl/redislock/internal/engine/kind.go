@@ -67,6 +67,12 @@ type retryTimer interface {
 	RetryAfter(ctx context.Context, s Spec, refused Outcome) (time.Duration, error)
 }
 
+// stateful is a [Protocol] that remembers something between the requests for one id.
+type stateful interface {
+	// ForOneID returns the Protocol that sends them.
+	ForOneID() Protocol
+}
+
 // Outcome is the result of Grant.
 type Outcome struct {
 	Granted  bool

@@ -25,20 +25,30 @@ type Locker struct {
 	keeper  *lifecycle.Keeper
 	pubsub  pubsub
 
-	lastWait *atomic.Pointer[time.Time] // when the latest wait ended
+	stopChecks context.CancelFunc
+	lastWait   *atomic.Pointer[time.Time] // when the latest wait ended
 	// A cluster refuses the queue of every untaggable key. That must not suspend the
 	// queues of other keys, so the two groups are tracked apart.
 	queues, untaggableQueues *queueBreaker
 }
 
-// New returns a Locker that checks the settings of its servers before the first grant.
+// New returns a Locker that checks the settings of each server before it asks it for a lock.
 // The error is lock.ErrInvalid.
 func New(kind Kind, cfg Config, servers ...Conn) (*Locker, error) {
 	l, err := NewUnchecked(kind, cfg, servers...)
 	if err != nil {
 		return nil, err
 	}
-	l.keeper.SetCheck(l.checkServers)
+	if clock.Simulated(l.clk) {
+		return l, nil
+	}
+	a := &admissions{locker: l, latest: map[serverID]*admission{}, warned: map[serverID]bool{}, runIDs: map[string]int{}}
+	a.listed = make([]atomic.Bool, len(servers))
+	a.ctx, l.stopChecks = context.WithCancel(context.Background())
+	for i := range l.servers {
+		l.servers[i].admissions, l.servers[i].index = a, i
+	}
+	l.keeper.SetCheck(a.checkFirst)
 	return l, nil
 }
 
@@ -52,7 +62,7 @@ func NewUnchecked(kind Kind, cfg Config, servers ...Conn) (*Locker, error) {
 		return nil, fmt.Errorf("redislock: %w", err)
 	}
 	l := &Locker{
-		kind: kind, cfg: cfg, clk: cfg.Clock, servers: servers,
+		kind: kind, cfg: cfg, clk: cfg.Clock, servers: slices.Clone(servers), stopChecks: func() {},
 		keeper:   lifecycle.NewKeeper("redislock", cfg.Clock),
 		lastWait: new(atomic.Pointer[time.Time]),
 		queues:   &queueBreaker{clk: cfg.Clock}, untaggableQueues: &queueBreaker{clk: cfg.Clock},
@@ -92,17 +102,18 @@ func (l *Locker) ReleaseAs(ctx context.Context, key, owner string) error {
 	if owner == "" {
 		return l.keeper.Describe("release", key, fmt.Errorf("%w: the owner is empty", lock.ErrInvalid))
 	}
-	return l.keeper.ReleaseAs(ctx, key, &requests{protocol: l.kind.Protocol, spec: l.spec(key, owner, l.cfg.TTL)})
+	return l.keeper.ReleaseAs(ctx, key, l.newRequests(l.spec(key, owner, l.cfg.TTL)))
 }
 
 // Close ends all waits and releases all leases.
 func (l *Locker) Close() error {
 	defer l.pubsub.dropIdle()
+	l.stopChecks()
 	return l.keeper.Close()
 }
 
-// Servers returns the number of independent servers.
-func (l *Locker) Servers() int { return len(l.servers) }
+// Servers returns a Conn for each independent server.
+func (l *Locker) Servers() []Conn { return l.servers }
 
 // OnMajority calls f for all servers concurrently, and fails unless a majority succeeds.
 func (l *Locker) OnMajority(f func(i int, conn Conn) error) error {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
+	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/redislock/internal/lua"
 )
@@ -46,6 +47,9 @@ func (c Conn) RunPair(ctx context.Context, s Spec, script *lua.Script, keys []st
 // RunGrant runs a script that returns a status and a value. With fencing it appends the
 // token counter and its note to keys, and the outcome has the token.
 func (c Conn) RunGrant(ctx context.Context, s Spec, script *lua.Script, fencing bool, keys []string, args ...any) (Outcome, error) {
+	if fencing && !clock.Simulated(c.clk) { // a simulator counts from 1, which is easier to read
+		args = append(args, "clock")
+	}
 	var status, value int64
 	run := func(more ...string) (err error) {
 		status, value, err = c.RunPair(ctx, s, script, append(keys, more...), args...)

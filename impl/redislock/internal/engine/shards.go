@@ -58,9 +58,24 @@ func (c Conn) shards(ctx context.Context) ([]Conn, error) {
 	case cluster:
 		return c.primaries(ctx)
 	case ring:
-		return slicex.Map(r.GetShardClients(), func(shard *redis.Client) Conn { return NewConn(shard, c.clk) }), nil
+		return slicex.Map(r.GetShardClients(), c.toShard), nil
 	}
 	return []Conn{c}, nil
+}
+
+// shardOf returns the one of c's shards that stores key.
+func (c Conn) shardOf(ctx context.Context, key string) (Conn, error) {
+	shard, err := Shard(ctx, c.rdb, key)
+	if shard == nil {
+		return c, err
+	}
+	return c.toShard(shard), err
+}
+
+func (c Conn) toShard(shard *redis.Client) Conn {
+	c = NewConn(shard, c.clk)
+	c.addr = shard.Options().Addr
+	return c
 }
 
 // primaries asks in the background, since go-redis may ignore the end of ctx.
@@ -74,7 +89,7 @@ func (c Conn) primaries(ctx context.Context) ([]Conn, error) {
 		err = c.cluster.ForEachMaster(ctx, func(_ context.Context, node *redis.Client) error {
 			mu.Lock()
 			defer mu.Unlock()
-			all = append(all, NewConn(node, c.clk))
+			all = append(all, c.toShard(node))
 			return nil
 		})
 	})

@@ -9,27 +9,27 @@
 local lock, queue, deadlines, owner = KEYS[1], KEYS[2], KEYS[3], ARGV[1]
 if redis.call("EXISTS", lock, queue) == 0 then
   -- The counter comes first, so that nothing is granted if it fails.
-  local token = KEYS[4] and redis.call("INCR", KEYS[4]) or 0
+  local token = KEYS[4] and next_token(KEYS[4]) or 0
   redis.call("SET", lock, owner, "PX", ARGV[2])
   return {1, token}
 end
--- A queue has deadlines, which expire.
-local deadlines_ttl = redis.call("PTTL", deadlines)
-if deadlines_ttl == -1 or deadlines_ttl == -2 and redis.call("EXISTS", queue) == 1 then
+-- A queue and its deadlines expire with the last waiter. Without deadlines, its waiters queue again.
+local waiter_ttl, alive_for = tonumber(ARGV[3]), tonumber(ARGV[4] or ARGV[3])
+local deadlines_ttl, queue_ttl = redis.call("PTTL", deadlines), redis.call("PTTL", queue)
+if deadlines_ttl == -1 or deadlines_ttl == -2 and (queue_ttl == -1 or queue_ttl > alive_for + 1) then
   return {-2, 0}
 end
-local waiter_ttl = tonumber(ARGV[3])
 local t = redis.call("TIME")
 local now = t[1] * 1000 + math.floor(t[2] / 1000)
 
 local holder = redis.call("GET", lock)
 if holder == owner then -- a repeated request
-  local counter = KEYS[4] and (redis.call("GET", KEYS[4]) or redis.call("INCR", KEYS[4])) or "0"
+  local counter = KEYS[4] and (redis.call("GET", KEYS[4]) or next_token(KEYS[4])) or "0"
   local note = KEYS[5] and redis.call("GET", KEYS[5]) or ""
   return {1, tonumber(string.match(note, "^" .. counter .. " (%d+)$") or counter)}
 end
 -- A later deadline than any waiter could have means that the clock was set back.
-local latest = now + tonumber(ARGV[4] or waiter_ttl)
+local latest = now + alive_for
 if latest > now then
   for _, waiter in ipairs(redis.call("ZRANGEBYSCORE", deadlines, "(" .. latest, "+inf")) do
     redis.call("ZADD", deadlines, latest, waiter)
@@ -48,7 +48,7 @@ while head and tonumber(redis.call("ZSCORE", deadlines, head) or 0) < now do
 end
 
 if not holder and (not head or head == owner) then
-  local token = KEYS[4] and redis.call("INCR", KEYS[4]) or 0
+  local token = KEYS[4] and next_token(KEYS[4]) or 0
   redis.call("SET", lock, owner, "PX", ARGV[2])
   if head then
     redis.call("LPOP", queue)

@@ -29,8 +29,8 @@ var all []*Script
 
 // The scripts, in the order of their names.
 var (
-	Acquire          = load("acquire.lua")
-	FairAcquire      = load("fair_acquire.lua")
+	Acquire          = loadGrant("acquire.lua")
+	FairAcquire      = loadGrant("fair_acquire.lua")
 	FairLeave        = load("fair_leave.lua")
 	FairRelease      = load("fair_release.lua")
 	Free             = load("free.lua")
@@ -41,12 +41,12 @@ var (
 	LatchSet         = load("latch_set.lua")
 	Leave            = load("leave.lua", "wake.lua")
 	RaiseToken       = load("raise_token.lua")
-	ReentrantAcquire = load("reentrant_acquire.lua")
+	ReentrantAcquire = loadGrant("reentrant_acquire.lua")
 	ReentrantRelease = load("reentrant_release.lua", "wake.lua")
 	ReentrantRenew   = load("reentrant_renew.lua")
 	Release          = load("release.lua", "wake.lua")
 	Renew            = load("renew.lua")
-	RWAcquire        = load("rw_acquire.lua")
+	RWAcquire        = loadGrant("rw_acquire.lua")
 	RWRelease        = load("rw_release.lua", "wake.lua")
 	RWWithdraw       = load("rw_withdraw.lua")
 	SemaphoreAcquire = load("semaphore_acquire.lua")
@@ -55,16 +55,21 @@ var (
 )
 
 // load concatenates files into one script, named after the first.
-func load(names ...string) *Script {
+func load(names ...string) *Script { return join(names[0], names...) }
+
+// loadGrant returns the script of a file that calls next_token.
+func loadGrant(name string) *Script { return join(name, "next_token.lua", name) }
+
+func join(name string, parts ...string) *Script {
 	var source []byte
-	for _, name := range names {
-		text, err := files.ReadFile(name)
+	for _, part := range parts {
+		text, err := files.ReadFile(part)
 		if err != nil {
 			panic(err) // the files are embedded
 		}
 		source = append(source, text...)
 	}
-	s := New(names[0], string(source))
+	s := New(name, string(source))
 	all = append(all, s)
 	return s
 }

@@ -22,7 +22,7 @@ if not free then
 end
 local token = 0
 if KEYS[2] and free then
-  token = redis.call("INCR", KEYS[2]) -- first, so that nothing is granted if it fails
+  token = next_token(KEYS[2]) -- first, so that nothing is granted if it fails
 elseif KEYS[2] then
   -- Older versions write holds without a token. Theirs is the counter, unless that was raised.
   local counter, note = redis.call("GET", KEYS[2]) or "0", redis.call("GET", KEYS[3]) or ""

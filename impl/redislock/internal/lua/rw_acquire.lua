@@ -84,7 +84,7 @@ if mode == "write" and counter and writes then -- re-entry
   local value, note = redis.call("GET", counter) or "0", redis.call("GET", KEYS[#KEYS]) or ""
   token = tonumber(string.match(kept or "", "%d+") or string.match(note, "^" .. value .. " (%d+)$") or value)
 elseif mode == "write" and counter then
-  token = redis.call("INCR", counter)
+  token = next_token(counter)
 end
 add(wanted, ARGV[4])
 if kept and not writes then

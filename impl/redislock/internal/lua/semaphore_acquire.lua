@@ -7,8 +7,8 @@ local t = redis.call("TIME")
 local now = t[1] * 1000 + math.floor(t[2] / 1000)
 
 -- is_permits reports whether the set is one of permits: it expires, and its scores are times.
--- Timestamps of other data look the same, so a caller with a default owner expects that form of
--- the others too. A member of another form must be alive, and end about when the set does.
+-- Timestamps of other data look the same, so a caller with a default owner also wants that form
+-- of the first member, or a set that ends with its last member, or about then if all are alive.
 local function is_permits(pttl)
   local first = redis.call("ZRANGE", KEYS[1], 0, 0, "WITHSCORES")
   local earliest = tonumber(first[2])
@@ -21,7 +21,8 @@ local function is_permits(pttl)
   if string.find(first[1], DEFAULT_OWNER) or not string.find(ARGV[1], DEFAULT_OWNER) then
     return true
   end
-  return earliest >= now and math.abs(now + pttl - latest) <= tonumber(ARGV[2])
+  local SAME_INSTANT = 100 -- milliseconds; TIME and PTTL do not read the clock together
+  return math.abs(now + pttl - latest) <= math.max(SAME_INSTANT, earliest >= now and tonumber(ARGV[2]) or 0)
 end
 
 local pttl = redis.call("PTTL", KEYS[1])

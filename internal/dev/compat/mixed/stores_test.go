@@ -29,7 +29,7 @@ var settings = fmt.Sprintf("?ttl=%v&timeout=%v", never, timeout)
 var stores = map[string]func(*testing.T) []subject{
 	"redis": func(t *testing.T) []subject {
 		server := realserver.Redis(t)
-		server.Do(t, "CONFIG", "SET", "appendonly", "yes") // for the tokens
+		server.Do(t, "CONFIG", "SET", "appendonly", "yes") // the last release wants it for tokens
 		addr := server.Addr()
 		url := "redis://" + addr + settings + "&poll=" + never.String()
 		return []subject{

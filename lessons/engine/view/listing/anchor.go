@@ -47,7 +47,7 @@ const (
 
 // redlockCalls holds Redlock's line that calls each method of that lock.
 var redlockCalls = map[string]string{
-	"Grant": "n.Grant(ctx, s)", "Renew": "s, engine.Mutex.Renew)", "Release": "byQuorum(ctx, s, engine.Mutex.Release)",
+	"Grant": "n.Grant(ctx, s)", "Renew": "s, engine.Mutex.Renew)", "Release": "p.ask(ctx, s, engine.Mutex.Release)",
 }
 
 // redlockCaller returns the line of Redlock to show in place of the lock for one server, or the zero value.
