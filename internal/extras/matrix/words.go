@@ -14,8 +14,11 @@ var (
 		"No lock stops a late write by itself: what differs is whether it gives you a fencing token, and what it makes of its own servers' faults.",
 		"每一格都是实际运行锁的代码后找到的最坏结果。单靠锁，哪一种都拦不住延迟到达的写入；区别在于有没有 fencing token，以及锁服务自身出故障时表现如何。")
 	Legend = i18n.New("With two holders or a stale write, the data are at risk unless they check a token or a version. "+
-		"\"Safe\" means that no run broke the lock, which is no proof.",
-		"出现两个持有者或迟到写入时，如果存储层不校验 token 或版本号，数据就可能出错。“安全”只表示试过的场景都没出错，不等于证明。")
+		"\"Safe\" means that no run broke the lock, which is no proof. "+
+		"In these runs, Redis tokens are a plain counter. On a real server `redislock` raises them to the server's time, "+
+		"so they outlast a loss of data unless the clock is then behind by more than the outage lasted.",
+		"出现两个持有者或迟到写入时，如果存储层不校验 token 或版本号，数据就可能出错。“安全”只表示试过的场景都没出错，不等于证明。"+
+			"这里 Redis 的 token 是普通计数器。在真实服务器上，`redislock` 会让 token 不小于服务器时间，只要恢复后时钟落后的幅度不超过故障时长，丢数据也不会回退。")
 )
 
 // DetailsTitle is the heading of [Details].
