@@ -31,7 +31,7 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 60
     container: # the parts install Debian's packages as root
-      image: golang:1.26-bookworm
+      image: golang:1.27-bookworm
       options: --init # reaps the processes that tests kill
     env:
       LANG: C.UTF-8

@@ -114,6 +114,27 @@ var (
 
 // build compiles the check, which uses the given names from the learner's code.
 func (f Folder) build(ctx context.Context, program, names string) (complaint string, err error) {
+	log, err := f.goBuild(ctx, program)
+	if staleModule.MatchString(log) {
+		if err := f.updateModuleFiles(ctx, filepath.Dir(program)); err != nil {
+			return "", err
+		}
+		log, err = f.goBuild(ctx, program)
+	}
+	switch {
+	case log == "":
+		return "", err
+	case inCode.MatchString(log):
+		return f.doesNotCompile(log), nil
+	case inCheck.MatchString(log):
+		return f.doesNotCompile(log) + textKeepNames.Format(f.Lang, names), nil
+	default:
+		return "", f.setupError(log)
+	}
+}
+
+// goBuild runs "go build" on the check. If that fails, log says why.
+func (f Folder) goBuild(ctx context.Context, program string) (log string, err error) {
 	// With -trimpath from GOFLAGS, the recording could not show the learner's code. Optimized code can lose the
 	// line of an endless loop.
 	cmd, err := f.goCommand(ctx, filepath.Dir(program), "build", "-v", "-buildvcs=false", "-trimpath=false",
@@ -124,17 +145,10 @@ func (f Folder) build(ctx context.Context, program, names string) (complaint str
 	progress := &buildLog{folder: f}
 	progress.compiling()
 	cmd.Dir, cmd.Stderr = f.Dir, progress
-	err = cmd.Run()
-	switch log := progress.complaints.String(); {
-	case err == nil:
-		return "", nil
-	case inCode.MatchString(log):
-		return f.doesNotCompile(log), nil
-	case inCheck.MatchString(log):
-		return f.doesNotCompile(log) + textKeepNames.Format(f.Lang, names), nil
-	default:
-		return "", f.setupError(cmp.Or(log, err.Error()))
+	if err := cmd.Run(); err != nil {
+		return cmp.Or(progress.complaints.String(), err.Error()), nil
 	}
+	return "", nil
 }
 
 // run takes the verdict from a file, because the learner's code may print or exit.

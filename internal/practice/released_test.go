@@ -26,7 +26,7 @@ func TestCheck_releasedFolder(t *testing.T) {
 				t.Fatalf("Hint = %+v, %d, %v; want the second hint of the exercise on redis/03", e, open, err)
 			}
 			t.Run("check", func(t *testing.T) {
-				sweep.Only(t) // it may download the release's version of go-redis, and compiles the simulator with it
+				sweep.Only(t) // it may download the go.mod files of the release's libraries
 				v, err := f.Check(t.Context())
 				if err != nil || v.Passed || !strings.Contains(v.Text, "DEL") {
 					t.Fatalf("Check = %q, %v; want the story of the DEL", v.Text, err)

@@ -37,6 +37,9 @@ func (f Folder) goCommand(ctx context.Context, scratch string, args ...string) (
 	return cmd, f.NeedGo()
 }
 
+// staleModule matches the go command's complaints about module files that lag behind the code.
+var staleModule = regexp.MustCompile(`missing go.sum entry|updates to go.mod needed`)
+
 // setupProblems are the go command's complaints that are not about the learner's code.
 var setupProblems = []struct {
 	pattern string
@@ -50,7 +53,7 @@ var setupProblems = []struct {
 		i18n.New("Go has no usable cache: set GOMODCACHE and GOCACHE to writable folders", "Go 没有可用的缓存：请把 GOMODCACHE 和 GOCACHE 设为可写的目录")},
 	{`GOPROXY|(Get "|reading )(https?|file)://|unknown revision|git ls-remote`,
 		i18n.New("a module is not in Go's module cache and cannot be downloaded: check the network and GOPROXY", "Go 的模块缓存里缺少模块，而且无法下载：请检查网络和 GOPROXY")},
-	{`missing go.sum entry|updates to go.mod needed`,
+	{staleModule.String(),
 		i18n.New("go.mod or go.sum is out of date: run go mod tidy in the exercise's folder", "go.mod 或 go.sum 需要更新：请在练习目录里运行 go mod tidy")},
 }
 

@@ -3,7 +3,7 @@ package library
 import (
 	"context"
 
-	lru "github.com/hashicorp/golang-lru"
+	lru "github.com/hashicorp/golang-lru/v2"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/lessons"
@@ -15,8 +15,8 @@ import (
 // keptActivities limits builtActivities, because the runs of all duels would outweigh everything else.
 const keptActivities = 8
 
-// builtActivities keeps the *catalog.Activities of the latest lessons by ID, since a duel takes up to a hundred runs.
-var builtActivities, _ = lru.New(keptActivities) // fails only for a size below 1
+// builtActivities keeps the activities of the latest lessons by ID, since a duel takes up to a hundred runs.
+var builtActivities, _ = lru.New[string, *catalog.Activities](keptActivities) // fails only for a size below 1
 
 // Phases implements [catalog.Library]. A user's copy of a lesson has none.
 func (l *Library) Phases(id string) []catalog.Phase {
@@ -32,7 +32,7 @@ func (l *Library) Activities(ctx context.Context, id string) (*catalog.Activitie
 		return nil, nil
 	}
 	if known, ok := builtActivities.Get(id); ok {
-		return known.(*catalog.Activities), nil
+		return known, nil
 	}
 	texts, err := l.sharedTexts(ctx, id)
 	if err != nil {

@@ -16,7 +16,7 @@ func TestBuild_labAgreesWithTheExercise(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	version := regexp.MustCompile(`(?m)^go (\S+)`).FindStringSubmatch(string(goMod))[1]
+	version := regexp.MustCompile(`(?m)^go (\d+\.\d+)`).FindStringSubmatch(string(goMod))[1]
 	for _, lang := range []i18n.Lang{i18n.English, i18n.Chinese} {
 		s, err := Build(t.Context(), "90", lang)
 		if err != nil {
