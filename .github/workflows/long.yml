@@ -41,12 +41,16 @@ jobs:
         with:
           fetch-depth: 0
           persist-credentials: false
-      - uses: actions/setup-node@v7
+      - uses: mamba-org/setup-micromamba@v2 # some servers come from conda-forge, too
         with:
-          node-version: 24
-      - uses: mamba-org/setup-micromamba@v2 # some servers come from conda-forge
-        with:
+          environment-file: .ci/toolchains.yml
+          micromamba-root-path: /opt/micromamba
           init-shell: none
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
+      - name: Put the toolchains on PATH
+        run: echo /opt/micromamba/envs/toolchains/bin >>"$GITHUB_PATH"
       - name: Trust the checkout, which belongs to the runner's user
         run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - run: scripts/long "$PART"

@@ -17,7 +17,7 @@ func wantError(t *testing.T, args, english, chinese string) {
 	wantParts(t, commandLine("break --lang en "+args), statusUsage, english)
 	got := commandLine("break --lang zh " + args)
 	wantParts(t, got, statusUsage, chinese)
-	for line := range strings.Lines(strings.ReplaceAll(got.stderr, "apt install gcc", "")) {
+	for line := range strings.Lines(got.stderr) {
 		if !strings.HasPrefix(line, "  ") && englishPhrase.MatchString(line) {
 			t.Errorf("%s: English in %q", args, line)
 		}

@@ -43,7 +43,7 @@ var toolchains = map[Language]toolchain{
 		file: "MyLock.java", model: "ModelLock%s.java",
 		install: "mvn -q dependency:copy-dependencies", library: "lib/jedis-*.jar",
 		tools: []tool{
-			{"JDK 17+ (javac)", []string{"javac", "--release", "17", "-version"}},
+			{"JDK 25+ (javac)", []string{"javac", "--release", "25", "-version"}},
 			{"Maven (mvn)", []string{"mvn", "--version"}},
 		},
 	},
@@ -51,7 +51,7 @@ var toolchains = map[Language]toolchain{
 		file: "mylock.py", model: "model_lock%s.py",
 		install: "python3 -m pip install -q --target lib redis==8.2.1", library: "lib/redis/client.py",
 		tools: []tool{
-			{"Python 3.10+ (python3)", []string{"python3", "-c", "import sys; sys.exit(sys.version_info < (3, 10))"}},
+			{"Python 3.15+ (python3)", []string{"python3", "-c", "import sys; sys.exit(sys.version_info < (3, 15))"}},
 			{"pip", []string{"python3", "-c", "import pip"}},
 		},
 	},

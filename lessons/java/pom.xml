@@ -8,7 +8,7 @@
 
   <properties>
     <!-- The lessons name these versions. After a change, check their rows in lessons/facts.md. -->
-    <redisson.version>4.8.0</redisson.version>
+    <redisson.version>4.9.0</redisson.version>
     <curator.version>5.9.0</curator.version>
     <spring.version>7.1.1</spring.version>
     <spring-data-redis.version>4.2.1</spring-data-redis.version>
@@ -16,7 +16,7 @@
 
     <!-- The snippets keep to Java 8's syntax and API. To run, this Spring needs Java 17 and this jetcd Java 11. -->
     <maven.compiler.release>8</maven.compiler.release>
-    <maven.compiler.testRelease>17</maven.compiler.testRelease>
+    <maven.compiler.testRelease>25</maven.compiler.testRelease>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
 
@@ -26,7 +26,7 @@
         <!-- ZooKeeper brings parts of Netty 4.1, which break Lettuce. This is Redisson's version. -->
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
-        <version>4.2.18.Final</version>
+        <version>4.2.22.Final</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -78,19 +78,19 @@
     <dependency>
       <groupId>io.lettuce</groupId>
       <artifactId>lettuce-core</artifactId>
-      <version>7.8.0.RELEASE</version>
+      <version>7.9.0.RELEASE</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.mybatis</groupId>
       <artifactId>mybatis</artifactId>
-      <version>3.5.19</version>
+      <version>3.6.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.mybatis</groupId>
       <artifactId>mybatis-spring</artifactId>
-      <version>4.0.0</version>
+      <version>4.1.0</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -99,11 +99,11 @@
     <plugins>
       <plugin>
         <artifactId>maven-resources-plugin</artifactId>
-        <version>3.3.1</version>
+        <version>3.5.0</version>
       </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.14.1</version>
+        <version>3.16.0</version>
         <configuration>
           <parameters>true</parameters>
           <proc>none</proc>
@@ -116,7 +116,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.5.4</version>
+        <version>3.7.0</version>
         <configuration>
           <failIfNoTests>true</failIfNoTests>
         </configuration>
@@ -132,7 +132,7 @@
         <dependency>
           <groupId>com.mysql</groupId>
           <artifactId>mysql-connector-j</artifactId>
-          <version>9.4.0</version>
+          <version>26.10.0</version>
           <scope>test</scope>
           <exclusions>
             <exclusion>
@@ -145,32 +145,32 @@
         <dependency>
           <groupId>org.mariadb.jdbc</groupId>
           <artifactId>mariadb-java-client</artifactId>
-          <version>3.5.6</version>
+          <version>4.0.0</version>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>org.postgresql</groupId>
           <artifactId>postgresql</artifactId>
-          <version>42.7.8</version>
+          <version>42.7.15</version>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>org.xerial</groupId>
           <artifactId>sqlite-jdbc</artifactId>
-          <version>3.50.3.0</version>
+          <version>3.55.0.0</version>
           <scope>test</scope>
         </dependency>
         <!-- ZooKeeper's server needs these two. -->
         <dependency>
           <groupId>io.dropwizard.metrics</groupId>
           <artifactId>metrics-core</artifactId>
-          <version>4.1.12.1</version>
+          <version>4.2.40</version>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>org.xerial.snappy</groupId>
           <artifactId>snappy-java</artifactId>
-          <version>1.1.10.5</version>
+          <version>1.1.10.13</version>
           <scope>test</scope>
         </dependency>
       </dependencies>

@@ -47,7 +47,7 @@ func compile(name string, flags ...string) (string, error) {
 		return "", err
 	}
 	path := filepath.Join(scratch, name)
-	if out, err := exec.Command(cc[0], append(append(cc[1:], flags...), "-pthread", "-o", path, "testdata/driver.c")...).CombinedOutput(); err != nil {
+	if out, err := exec.Command(cc[0], append(append(cc[1:], flags...), "-std=gnu23", "-pthread", "-o", path, "testdata/driver.c")...).CombinedOutput(); err != nil {
 		return "", fmt.Errorf("%w: %s", err, out)
 	}
 	return path, nil

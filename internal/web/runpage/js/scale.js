@@ -35,7 +35,7 @@ function sharedScale(group, until = Infinity) {
  */
 export function unitsAt({ times, units }, time) {
   let low = 0;
-  for (let high = times.length; high - low > 1; ) {
+  for (let high = times.length; high - low > 1;) {
     const middle = (low + high) >> 1;
     if (times[middle] <= time) low = middle;
     else high = middle;

@@ -43,7 +43,7 @@ export const ask = async (name, request, signal) => (await post(name, request, s
  */
 export async function search(request, signal, report) {
   const reader = ((await post("search", request, signal)).body ?? gone()).pipeThrough(new TextDecoderStream()).getReader();
-  for (let rest = ""; ; ) {
+  for (let rest = ""; ;) {
     const lines = (rest + ((await reader.read().catch(gone)).value ?? gone())).split("\n");
     rest = lines.pop() ?? "";
     for (const line of lines) {

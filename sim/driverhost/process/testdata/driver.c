@@ -39,7 +39,7 @@ static pthread_t start(void *(*run)(void *), long argument) {
 static void *alarm_after(void *argument) {
   sleep((long)argument / 1000);
   printf("rang %ld\n", (long)argument);
-  return NULL;
+  return nullptr;
 }
 
 // relay passes a turn around a ring of threads, each time to one that was started earlier.
@@ -56,13 +56,13 @@ static void *relay(void *argument) {
       pthread_cond_signal(&turns[turn]);
     }
   }
-  return NULL;
+  return nullptr;
 }
 
 // contend waits for a signal with a time limit, and then for a mutex that its signaller keeps for long.
 static void *contend(void *unused) {
   pthread_mutex_lock(&mutex);
-  pthread_cond_timedwait(&turns[0], &mutex, &(struct timespec){time(NULL) + 1, 0});
+  pthread_cond_timedwait(&turns[0], &mutex, &(struct timespec){time(nullptr) + 1, 0});
   pthread_mutex_unlock(&mutex);
   for (long until = millis(CLOCK_THREAD_CPUTIME_ID) + 20; millis(CLOCK_THREAD_CPUTIME_ID) < until;) {}
   puts("got it");
@@ -73,7 +73,7 @@ static void *contend(void *unused) {
 static void *doze(void *times) {
   for (long n = (long)times; n > 0; n--) usleep(1);
   dozed = 1;
-  return NULL;
+  return nullptr;
 }
 
 // dial returns 0 if the port refuses.
@@ -103,7 +103,7 @@ static void obey(const char *verb, long n) {
   ON("spinlock") { dozed = 0; start(doze, n); while (!dozed) {} puts("done"); }
   ON("overstay") { // as Ruby sleeps
     long end = millis(CLOCK_MONOTONIC) + n;
-    for (long now; (now = millis(CLOCK_MONOTONIC)) <= end;) poll(NULL, 0, end - now);
+    for (long now; (now = millis(CLOCK_MONOTONIC)) <= end;) poll(nullptr, 0, end - now);
     puts("done");
   }
   ON("tick") { // as a maker of time-based ids waits
@@ -116,10 +116,10 @@ static void obey(const char *verb, long n) {
   ON("contend") start(contend, 0);
   ON("hold") { pthread_mutex_lock(&mutex); pthread_cond_signal(&turns[0]); sleep(n); pthread_mutex_unlock(&mutex); }
   ON("threads") while (n--) start(alarm_after, 1000000000);
-  ON("cancel") while (n--) { pthread_t t = start(alarm_after, 1000); usleep(1000); pthread_cancel(t); pthread_join(t, NULL); }
+  ON("cancel") while (n--) { pthread_t t = start(alarm_after, 1000); usleep(1000); pthread_cancel(t); pthread_join(t, nullptr); }
   ON("orphan") { // a grandchild in a session of its own
     if (fork() == 0) { setsid(); if (fork() == 0) { printf("%d\n", getpid()); alarm_after((void *)n); } _exit(0); }
-    wait(NULL);
+    wait(nullptr);
   }
   ON("pid") printf("%d\n", getpid());
   ON("dial") { if (!dial(n)) puts("refused"); }
@@ -129,16 +129,16 @@ static void obey(const char *verb, long n) {
   ON("hangup") close(conn);
   ON("exit") { puts("bye"); fputs("the cause\n", stderr); exit(n); }
   ON("raise") raise(n);
-  ON("spin") for (;;) time(NULL);
+  ON("spin") for (;;) time(nullptr);
   ON("flood") for (memset(block, 'x', sizeof block); write(n ? n : conn, block, sizeof block) > 0;) {}
   ON("log") { while (n--) fputs("a line of the log, which is forty bytes\n", stderr); puts("done"); }
   ON("deaf") n ? sleep(n) : (unsigned)pause();
   ON("mute") close(1);
-  ON("timerfd") timerfd_settime(timerfd_create(CLOCK_MONOTONIC, 0), 0, &(struct itimerspec){.it_value = {1, 0}}, NULL);
+  ON("timerfd") timerfd_settime(timerfd_create(CLOCK_MONOTONIC, 0), 0, &(struct itimerspec){.it_value = {1, 0}}, nullptr);
   else abort();
 }
 
-int main(void) {
+int main() {
   char line[100], verb[100];
   setlinebuf(stdout);
   puts("ready");

@@ -20,6 +20,9 @@ var source embed.FS
 // LibraryName appears in the memory map of each process that has loaded the library.
 const LibraryName = "lockstep-shim"
 
+// standard selects C23 with GNU's statement expressions.
+const standard = "-std=gnu23"
+
 // targets has the compiler's arguments for each program, in the order of the fields of [Programs].
 var targets = [...]struct{ name, args string }{
 	{LibraryName, "-O2 -shared -fPIC -pthread c/shim.c -ldl"},
@@ -76,8 +79,8 @@ func (b binaries) open(test func(*Programs) error) (*Programs, error) {
 	return p, nil
 }
 
-var installHint = i18n.New("install gcc and the C headers (Debian and Ubuntu: apt install gcc libc6-dev), or name a compiler in CC",
-	"请安装 gcc 和 C 头文件（Debian 和 Ubuntu：apt install gcc libc6-dev），或用环境变量 CC 指定编译器")
+var installHint = i18n.New("install GCC 16 and the C headers (Debian and Ubuntu: libc6-dev), or name a C23 compiler in CC",
+	"请安装 GCC 16 和 C 头文件（Debian 和 Ubuntu：libc6-dev），或用环境变量 CC 指定支持 C23 的编译器")
 
 // Compiler returns the command of the C compiler: $CC, or the first of cc, gcc and clang.
 func Compiler() ([]string, error) {
@@ -116,7 +119,7 @@ func build(ctx context.Context) (built binaries, err error) {
 			"无法编译虚拟时钟：%w。请把 TMPDIR 设为可写的目录", err)
 	}
 	for i, target := range targets {
-		cmd := exec.CommandContext(ctx, cc[0], slices.Concat(cc[1:], []string{"-o", target.name}, strings.Fields(target.args))...)
+		cmd := exec.CommandContext(ctx, cc[0], slices.Concat(cc[1:], []string{"-o", target.name, standard}, strings.Fields(target.args))...)
 		cmd.Dir, cmd.Env = dir, append(os.Environ(), "LC_ALL=C")
 		output, err := cmd.CombinedOutput()
 		if err == nil {

@@ -15,7 +15,7 @@ func TestSource_noWarnings(t *testing.T) {
 	if err != nil || exec.Command(cc[0], append(cc[1:], "-E", "c/page.h")...).Run() != nil {
 		t.Skip("needs a C compiler and glibc")
 	}
-	args := strings.Fields("-Wall -Wextra -Werror -fsyntax-only c/shim.c c/keeper.c c/selftest.c")
+	args := strings.Fields(standard + " -Wall -Wextra -Werror -fsyntax-only c/shim.c c/keeper.c c/selftest.c")
 	if out, err := exec.Command(cc[0], append(cc[1:], args...)...).CombinedOutput(); err != nil {
 		t.Errorf("%v\n%s", err, out)
 	}
@@ -123,7 +123,7 @@ func TestLoad_cannotBuild(t *testing.T) {
 	fakeCompiler(t, `echo 'c/page.h:8:2: error: #error "LOCKSTEP_NEEDS_GLIBC"'; exit 1`)
 	check("glibc 2.31 or later")
 	fakeCompiler(t, `printf 'In file included\nfatal error: features.h: No such file\ncompilation terminated.\n'; exit 1`)
-	check(`features.h: No such file"): install gcc and the C headers`)
+	check(`features.h: No such file"): install GCC 16 and the C headers`)
 	t.Setenv("CC", "no-such-compiler -O2")
 	check("which is no program")
 	t.Setenv("CC", "")

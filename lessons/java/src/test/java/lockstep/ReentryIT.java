@@ -51,7 +51,7 @@ class ReentryIT extends Reentry {
         RLock theirs = redisson.getLock("key");
         theirs.lock(60, SECONDS);
         theirs.lock(20, SECONDS);
-        assertEquals("2", server.send("HGET", "key", redisson.getId() + ":" + Thread.currentThread().getId()));
+        assertEquals("2", server.send("HGET", "key", redisson.getId() + ":" + Thread.currentThread().threadId()));
         assertEquals(15, redis.getExpire("key"), 5);
         theirs.unlock();
         assertFalse(server.send("INFO", "commandstats").contains("publish:"));

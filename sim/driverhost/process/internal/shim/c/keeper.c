@@ -20,7 +20,7 @@
 
 static void run_driver(char **argv, const sigset_t *mask) {
   prctl(PR_SET_PDEATHSIG, SIGKILL);
-  sigprocmask(SIG_SETMASK, mask, NULL);
+  sigprocmask(SIG_SETMASK, mask, nullptr);
   close(LIFELINE);
   setenv("LD_PRELOAD", argv[1], 1);
   execvp(argv[2], argv + 3);
@@ -42,13 +42,13 @@ static int await(pid_t driver, int signals) {
 }
 
 // kill_all kills one generation after the other: the children of the dead become the keeper's.
-static void kill_all(void) {
+static void kill_all() {
   do {
     FILE *children = fopen("/proc/thread-self/children", "r");
     if (!children) kill(0, SIGKILL);
     for (int child; fscanf(children, "%d", &child) == 1;) kill(child, SIGKILL);
     fclose(children);
-  } while (wait(NULL) > 0);
+  } while (wait(nullptr) > 0);
 }
 
 int main(int argc, char **argv) {
@@ -74,7 +74,7 @@ int main(int argc, char **argv) {
   if (WIFSIGNALED(status)) {
     prctl(PR_SET_DUMPABLE, 0); // no second core dump
     signal(WTERMSIG(status), SIG_DFL);
-    sigprocmask(SIG_UNBLOCK, &watched, NULL);
+    sigprocmask(SIG_UNBLOCK, &watched, nullptr);
     raise(WTERMSIG(status));
   }
   return WEXITSTATUS(status);

@@ -32,19 +32,19 @@ static time_t seconds(clockid_t clock) {
     time_t monotonic = seconds(CLOCK_MONOTONIC), wall = seconds(CLOCK_REALTIME);  \
     struct timeval day;                                                           \
     if (!(function arguments timeout)) exit(1);                                   \
-    gettimeofday(&day, NULL);                                                     \
+    gettimeofday(&day, nullptr);                                                  \
     if (seconds(CLOCK_MONOTONIC) != monotonic + HOUR) exit(1);                    \
-    if (time(NULL) != wall + HOUR || day.tv_sec != wall + HOUR) exit(1);          \
+    if (time(nullptr) != wall + HOUR || day.tv_sec != wall + HOUR) exit(1);       \
   } while (0)
 
 static void try_sleeping(const sigset_t *all) {
   struct timespec hour = {HOUR, 0};
   TRY(sleep, (HOUR), == 0);
   TRY(usleep, (HOUR * 1000000U), == 0);
-  TRY(nanosleep, (&hour, NULL), == 0);
-  TRY(clock_nanosleep, (CLOCK_MONOTONIC, TIMER_ABSTIME, IN_AN_HOUR(CLOCK_MONOTONIC), NULL), == 0);
-  TRY(clock_nanosleep, (CLOCK_REALTIME, TIMER_ABSTIME, IN_AN_HOUR(CLOCK_REALTIME), NULL), == 0);
-  TRY(sigtimedwait, (all, NULL, &hour), < 0 && errno == EAGAIN);
+  TRY(nanosleep, (&hour, nullptr), == 0);
+  TRY(clock_nanosleep, (CLOCK_MONOTONIC, TIMER_ABSTIME, IN_AN_HOUR(CLOCK_MONOTONIC), nullptr), == 0);
+  TRY(clock_nanosleep, (CLOCK_REALTIME, TIMER_ABSTIME, IN_AN_HOUR(CLOCK_REALTIME), nullptr), == 0);
+  TRY(sigtimedwait, (all, nullptr, &hour), < 0 && errno == EAGAIN);
 }
 
 static void try_files(const sigset_t *all) {
@@ -58,15 +58,15 @@ static void try_files(const sigset_t *all) {
   FD_SET(pair[0], &set);
   TRY(poll, (&input, 1, HOUR * 1000), == 0);
   TRY(ppoll, (&input, 1, &hour, all), == 0);
-  TRY(select, (pair[0] + 1, &set, NULL, NULL, &(struct timeval){HOUR, 0}), == 0 && !FD_ISSET(pair[0], &set));
-  TRY(pselect, (0, NULL, NULL, NULL, &hour, all), == 0);
+  TRY(select, (pair[0] + 1, &set, nullptr, nullptr, &(struct timeval){HOUR, 0}), == 0 && !FD_ISSET(pair[0], &set));
+  TRY(pselect, (0, nullptr, nullptr, nullptr, &hour, all), == 0);
   TRY(epoll_wait, (epoll, &event, 1, HOUR * 1000), == 0);
   TRY(epoll_pwait, (epoll, &event, 1, HOUR * 1000, all), == 0);
   setsockopt(pair[0], SOL_SOCKET, SO_RCVTIMEO, &(struct timeval){HOUR, 0}, sizeof(struct timeval));
   TRY(recv, (pair[0], &event, 1, 0), < 0 && errno == EAGAIN);
 }
 
-static void try_threads(void) {
+static void try_threads() {
   pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
   pthread_cond_t wall_cond = PTHREAD_COND_INITIALIZER, monotonic_cond;
   pthread_condattr_t attributes;
@@ -88,7 +88,7 @@ static void try_threads(void) {
 static void *try_all(void *unused) {
   sigset_t all;
   sigfillset(&all);
-  pthread_sigmask(SIG_BLOCK, &all, NULL);
+  pthread_sigmask(SIG_BLOCK, &all, nullptr);
   try_sleeping(&all);
   try_files(&all);
   try_threads();
@@ -96,9 +96,9 @@ static void *try_all(void *unused) {
   return unused;
 }
 
-int main(void) {
+int main() {
   pthread_t thread;
   setlinebuf(stdout);
-  if (pthread_create(&thread, NULL, try_all, NULL)) return 1;
+  if (pthread_create(&thread, nullptr, try_all, nullptr)) return 1;
   return getchar() != EOF;
 }

@@ -14,7 +14,6 @@
 #include <semaphore.h>
 #include <signal.h>
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -34,7 +33,7 @@
 // next returns the function that this library hides. Before glibc 2.36, dlsym alone would find
 // the obsolete condition variables on x86-64.
 static void *next(const char *name) {
-  void *found = strncmp(name, "pthread_cond", 12) ? NULL : dlvsym(RTLD_NEXT, name, "GLIBC_2.3.2");
+  void *found = strncmp(name, "pthread_cond", 12) ? nullptr : dlvsym(RTLD_NEXT, name, "GLIBC_2.3.2");
   return found ? found : dlsym(RTLD_NEXT, name);
 }
 
@@ -42,31 +41,31 @@ static void *next(const char *name) {
   ({                                 \
     static void *_Atomic found;      \
     if (!found) found = next(#name); \
-    (__typeof__(name) *)found;       \
+    (typeof(name) *)found;           \
   })
 
 // ---- The page ----
 
-static void interrupt(int signal) { (void)signal; }
+static void interrupt(int) {}
 
 // page maps the page at first use, which may be in the constructor of another library.
-static struct page *page(void) {
+static struct page *page() {
   static struct page *_Atomic mapped;
   if (mapped) return mapped;
   const char *path = getenv(PAGE_VARIABLE);
   int fd = path ? open(path, O_RDWR | O_CLOEXEC) : -1;
-  void *memory = mmap(NULL, sizeof *mapped, PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
+  void *memory = mmap(nullptr, sizeof *mapped, PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
   if (memory == MAP_FAILED) {
     fputs("lockstep: cannot open the clock: pass " PAGE_VARIABLE " on together with LD_PRELOAD\n", stderr);
     _exit(127);
   }
   close(fd);
-  sigaction(WAKE_SIGNAL, &(struct sigaction){.sa_handler = interrupt, .sa_flags = SA_ONSTACK}, NULL);
+  sigaction(WAKE_SIGNAL, &(struct sigaction){.sa_handler = interrupt, .sa_flags = SA_ONSTACK}, nullptr);
   return mapped = memory;
 }
 
 // The program may change its environment once it runs.
-__attribute__((constructor)) static void start(void) { page(); }
+[[gnu::constructor]] static void start() { page(); }
 
 // ---- Clocks ----
 
@@ -78,7 +77,7 @@ static int64_t now(clockid_t clock) { return is_wall(clock) ? page()->wall : pag
 
 // How often this thread has done something at the present moment.
 struct streak { int64_t moment, count; };
-static __thread __attribute__((tls_model("initial-exec"))) struct streak readings, empty_waits, short_sleeps, refusals, empty_reads;
+[[gnu::tls_model("initial-exec")]] static thread_local struct streak readings, empty_waits, short_sleeps, refusals, empty_reads;
 
 static int64_t extend(struct streak *s) {
   if (s->moment != now(CLOCK_MONOTONIC)) *s = (struct streak){now(CLOCK_MONOTONIC), 0};
@@ -101,7 +100,7 @@ int clock_gettime(clockid_t clock, struct timespec *t) {
 }
 
 int gettimeofday(struct timeval *restrict t, void *restrict zone) {
-  struct timeval *volatile out = t; // the header rules out NULL, but the kernel allows it
+  struct timeval *volatile out = t; // the header rules out nullptr, but the kernel allows it
   if (out) *out = to_timeval(reading(CLOCK_REALTIME));
   if (zone) *(struct timezone *)zone = (struct timezone){0, 0};
   return 0;
@@ -119,7 +118,7 @@ int timespec_get(struct timespec *t, int base) {
 
 // ---- Deadlines, all on the monotonic clock ----
 
-// after returns the end of a timeout; NULL means none.
+// after returns the end of a timeout; nullptr means none.
 static int64_t after(const struct timespec *t) {
   if (!t || t->tv_sec > DECADES) return NEVER;
   return now(CLOCK_MONOTONIC) + (t->tv_sec < 0 ? 0 : t->tv_sec * SECOND + t->tv_nsec);
@@ -151,7 +150,7 @@ static bool is_backoff(int64_t length) { return length < MILLISECOND && extend(&
 // One call that may block.
 struct wait {
   int32_t thread;
-  struct waiter *entry;         // may be NULL
+  struct waiter *entry;         // may be nullptr
   const struct timespec *limit; // for glibc; it serves as a timeout and as a deadline alike
 };
 
@@ -163,7 +162,7 @@ static struct waiter *take_entry(int32_t thread) {
     return &p->waiters[i];
   }
   p->trouble = TOO_MANY_WAITERS;
-  return NULL;
+  return nullptr;
 }
 
 // ring tells lockstep that the driver may be quiet in a moment, so that it need not poll.
@@ -174,7 +173,7 @@ static void ring(int32_t thread) {
   if (atomic_exchange(&p->listening, 0)) syscall(SYS_futex, &p->bell, FUTEX_WAKE, 1);
 }
 
-// block announces a wait; cond may be NULL. Lockstep ends a wait only while its thread sleeps, so
+// block announces a wait; cond may be nullptr. Lockstep ends a wait only while its thread sleeps, so
 // the signal cannot come before the thread is inside the call.
 static struct wait block(int64_t until, void *cond) {
   static const struct timespec endless = {DECADES, 0};
@@ -189,7 +188,7 @@ static struct wait block(int64_t until, void *cond) {
     sigset_t wake;
     sigemptyset(&wake);
     sigaddset(&wake, WAKE_SIGNAL);
-    pthread_sigmask(SIG_UNBLOCK, &wake, NULL);
+    pthread_sigmask(SIG_UNBLOCK, &wake, nullptr);
   }
   empty_waits.count = 0;
   ring(w.thread);
@@ -221,7 +220,7 @@ static int end_call(struct wait w, int result, int timeout) { return end(w) && r
 
 // wakeable returns a caller's signal mask without lockstep's signal.
 static const sigset_t *wakeable(const sigset_t *mask, sigset_t *copy) {
-  if (!mask) return NULL;
+  if (!mask) return nullptr;
   *copy = *mask;
   sigdelset(copy, WAKE_SIGNAL);
   return copy;
@@ -234,9 +233,9 @@ int clock_nanosleep(clockid_t clock, int flags, const struct timespec *t, struct
   bool absolute = flags & TIMER_ABSTIME;
   int64_t until = absolute ? at(clock, t) : after(t);
   int saved = errno;
-  struct wait w = !absolute && is_backoff(left(until)) ? block(now(CLOCK_MONOTONIC), NULL) : begin(until, NULL);
+  struct wait w = !absolute && is_backoff(left(until)) ? block(now(CLOCK_MONOTONIC), nullptr) : begin(until, nullptr);
   if (w.entry && !absolute && left(until) < MILLISECOND) w.entry->short_sleeper = w.thread;
-  REAL(ppoll)(NULL, 0, w.limit, NULL);
+  REAL(ppoll)(nullptr, 0, w.limit, nullptr);
   errno = saved;
   if (end(w)) return 0;
   if (rest && !absolute) *rest = to_timespec(left(until));
@@ -250,7 +249,7 @@ int nanosleep(const struct timespec *t, struct timespec *rest) {
 
 int usleep(useconds_t us) {
   struct timespec t = to_timespec(us * 1000L);
-  return nanosleep(&t, NULL);
+  return nanosleep(&t, nullptr);
 }
 
 unsigned sleep(unsigned seconds) {
@@ -259,8 +258,8 @@ unsigned sleep(unsigned seconds) {
 }
 
 int sigtimedwait(const sigset_t *restrict set, siginfo_t *restrict info, const struct timespec *restrict t) {
-  struct wait w = begin(after(t), NULL);
-  int result = end_call(w, REAL(sigtimedwait)(wakeable(set, &(sigset_t){0}), info, w.limit), 0);
+  struct wait w = begin(after(t), nullptr);
+  int result = end_call(w, REAL(sigtimedwait)(wakeable(set, &(sigset_t){}), info, w.limit), 0);
   return result ? result : (errno = EAGAIN, -1);
 }
 
@@ -269,11 +268,11 @@ int sigtimedwait(const sigset_t *restrict set, siginfo_t *restrict info, const s
 static int poll_until(struct pollfd *fds, nfds_t n, int64_t until, const sigset_t *mask) {
   int ready = REAL(ppoll)(fds, n, &(struct timespec){0, 0}, mask);
   if (ready || !left(until = unless_spinning(until))) return ready;
-  struct wait w = block(until, NULL);
-  return end_call(w, REAL(ppoll)(fds, n, w.limit, wakeable(mask, &(sigset_t){0})), 0);
+  struct wait w = block(until, nullptr);
+  return end_call(w, REAL(ppoll)(fds, n, w.limit, wakeable(mask, &(sigset_t){})), 0);
 }
 
-int poll(struct pollfd *fds, nfds_t n, int ms) { return poll_until(fds, n, after_ms(ms), NULL); }
+int poll(struct pollfd *fds, nfds_t n, int ms) { return poll_until(fds, n, after_ms(ms), nullptr); }
 
 int ppoll(struct pollfd *fds, nfds_t n, const struct timespec *t, const sigset_t *mask) {
   return poll_until(fds, n, after(t), mask);
@@ -282,11 +281,11 @@ int ppoll(struct pollfd *fds, nfds_t n, const struct timespec *t, const sigset_t
 static int epoll_until(int fd, struct epoll_event *events, int n, int64_t until, const sigset_t *mask) {
   int ready = REAL(epoll_pwait)(fd, events, n, 0, mask);
   if (ready || !left(until = unless_spinning(until))) return ready;
-  struct wait w = block(until, NULL);
-  return end_call(w, REAL(epoll_pwait)(fd, events, n, -1, wakeable(mask, &(sigset_t){0})), 0);
+  struct wait w = block(until, nullptr);
+  return end_call(w, REAL(epoll_pwait)(fd, events, n, -1, wakeable(mask, &(sigset_t){})), 0);
 }
 
-int epoll_wait(int fd, struct epoll_event *events, int n, int ms) { return epoll_until(fd, events, n, after_ms(ms), NULL); }
+int epoll_wait(int fd, struct epoll_event *events, int n, int ms) { return epoll_until(fd, events, n, after_ms(ms), nullptr); }
 
 int epoll_pwait(int fd, struct epoll_event *events, int n, int ms, const sigset_t *mask) {
   return epoll_until(fd, events, n, after_ms(ms), mask);
@@ -298,8 +297,8 @@ int epoll_pwait2(int fd, struct epoll_event *events, int n, const struct timespe
 
 int pselect(int n, fd_set *restrict in, fd_set *restrict out, fd_set *restrict odd, const struct timespec *restrict t,
             const sigset_t *restrict mask) {
-  struct wait w = begin(after(t), NULL);
-  int ready = end_call(w, REAL(pselect)(n, in, out, odd, w.limit, wakeable(mask, &(sigset_t){0})), 0);
+  struct wait w = begin(after(t), nullptr);
+  int ready = end_call(w, REAL(pselect)(n, in, out, odd, w.limit, wakeable(mask, &(sigset_t){})), 0);
   fd_set *sets[] = {in, out, odd};
   for (int i = 0; ready == 0 && i < 3; i++) // a set may be shorter or longer than an fd_set
     for (int word = 0; sets[i] && word * NFDBITS < n; word++) ((fd_mask *)sets[i])[word] = 0;
@@ -307,10 +306,10 @@ int pselect(int n, fd_set *restrict in, fd_set *restrict out, fd_set *restrict o
 }
 
 int select(int n, fd_set *restrict in, fd_set *restrict out, fd_set *restrict odd, struct timeval *restrict t) {
-  if (!t) return pselect(n, in, out, odd, NULL, NULL);
+  if (!t) return pselect(n, in, out, odd, nullptr, nullptr);
   struct timespec timeout = {t->tv_sec, t->tv_usec * 1000};
   int64_t until = after(&timeout);
-  int ready = pselect(n, in, out, odd, &timeout, NULL);
+  int ready = pselect(n, in, out, odd, &timeout, nullptr);
   if (until != NEVER) *t = to_timeval(left(until));
   return ready;
 }
@@ -323,7 +322,7 @@ static void stop_if_spinning(int fd) {
   empty_reads.count = 0;
   if (getsockopt(fd, SOL_SOCKET, SO_TYPE, &(int){0}, &(socklen_t){sizeof(int)})) return; // no socket
   page()->trouble = SPINS_AT_END;
-  for (;;) poll(NULL, 0, -1);
+  for (;;) poll(nullptr, 0, -1);
 }
 
 // READ makes a call that reads from fd. It keeps to a socket's SO_RCVTIMEO in virtual time.
@@ -345,8 +344,8 @@ static bool begin_read(int fd, int flags, struct wait *w) {
   if (flags & MSG_DONTWAIT || REAL(poll)(&input, 1, 0) || fcntl(fd, F_GETFL) & O_NONBLOCK) return errno = saved, true;
   getsockopt(fd, SOL_SOCKET, SO_RCVTIMEO, &t, &(socklen_t){sizeof t});
   errno = saved;
-  if (!timerisset(&t)) return *w = block(NEVER, NULL), true;
-  int ready = poll_until(&input, 1, after(&(struct timespec){t.tv_sec, t.tv_usec * 1000}), NULL);
+  if (!timerisset(&t)) return *w = block(NEVER, nullptr), true;
+  int ready = poll_until(&input, 1, after(&(struct timespec){t.tv_sec, t.tv_usec * 1000}), nullptr);
   if (ready == 0) errno = EAGAIN;
   return ready > 0;
 }
@@ -360,7 +359,7 @@ ssize_t recvfrom(int fd, void *restrict to, size_t n, int flags, __SOCKADDR_ARG 
 }
 
 // Programs that were built with _FORTIFY_SOURCE call these. The last size is that of the buffer.
-extern void __chk_fail(void) __attribute__((noreturn));
+[[noreturn]] extern void __chk_fail();
 
 int __poll_chk(struct pollfd *fds, nfds_t n, int ms, size_t size) {
   if (size / sizeof *fds < n) __chk_fail();
@@ -387,9 +386,9 @@ ssize_t __recv_chk(int fd, void *to, size_t n, size_t size, int flags) {
 
 // pace_refusals lets time pass for a thread that reconnects without a pause. Otherwise the dead
 // server would never come back.
-static void pace_refusals(void) {
+static void pace_refusals() {
   if (extend(&refusals) <= INSTANT_REFUSALS) return;
-  poll(NULL, 0, REFUSAL_MS);
+  poll(nullptr, 0, REFUSAL_MS);
   refusals.moment = now(CLOCK_MONOTONIC); // the streak goes on
 }
 
@@ -429,7 +428,7 @@ static bool is_like(const pthread_cond_t *cond, clockid_t clock, int sharing) {
 
 static int cond_until(pthread_cond_t *cond, pthread_mutex_t *mutex, int64_t until) {
   bool shared = is_like(cond, CLOCK_REALTIME, PTHREAD_PROCESS_SHARED); // another process knows it by another address
-  struct wait w = begin(until, shared ? NULL : cond);
+  struct wait w = begin(until, shared ? nullptr : cond);
   int error = REAL(pthread_cond_clockwait)(cond, mutex, CLOCK_MONOTONIC, w.limit);
   end(w);
   return error;
@@ -451,7 +450,7 @@ int pthread_cond_timedwait(pthread_cond_t *restrict cond, pthread_mutex_t *restr
 static int signalled(void *cond, int error) {
   struct page *p = page();
   for (int32_t i = 0; i < p->used; i++)
-    if (p->waiters[i].cond == cond) p->waiters[i].cond = NULL;
+    if (p->waiters[i].cond == cond) p->waiters[i].cond = nullptr;
   return error;
 }
 
@@ -460,7 +459,7 @@ int pthread_cond_signal(pthread_cond_t *cond) { return signalled(cond, REAL(pthr
 int pthread_cond_broadcast(pthread_cond_t *cond) { return signalled(cond, REAL(pthread_cond_broadcast)(cond)); }
 
 int pthread_mutex_clocklock(pthread_mutex_t *restrict mutex, clockid_t clock, const struct timespec *restrict t) {
-  struct wait w = begin(at(clock, t), NULL);
+  struct wait w = begin(at(clock, t), nullptr);
   int error = REAL(pthread_mutex_clocklock)(mutex, CLOCK_MONOTONIC, w.limit);
   end(w);
   return error;
@@ -471,7 +470,7 @@ int pthread_mutex_timedlock(pthread_mutex_t *restrict mutex, const struct timesp
 }
 
 int pthread_join(pthread_t thread, void **result) {
-  struct wait w = block(NEVER, NULL);
+  struct wait w = block(NEVER, nullptr);
   int error = REAL(pthread_join)(thread, result);
   end(w);
   return error;
@@ -479,7 +478,7 @@ int pthread_join(pthread_t thread, void **result) {
 
 int sem_wait(sem_t *sem) {
   if (sem_trywait(sem) == 0) return 0;
-  struct wait w = block(NEVER, NULL);
+  struct wait w = block(NEVER, nullptr);
   int result = REAL(sem_wait)(sem);
   end(w);
   return result;
@@ -487,7 +486,7 @@ int sem_wait(sem_t *sem) {
 
 int sem_clockwait(sem_t *restrict sem, clockid_t clock, const struct timespec *restrict t) {
   if (sem_trywait(sem) == 0) return 0;
-  struct wait w = begin(at(clock, t), NULL);
+  struct wait w = begin(at(clock, t), nullptr);
   int result = REAL(sem_clockwait)(sem, CLOCK_MONOTONIC, w.limit);
   if (end(w) && result < 0 && errno == EINTR) errno = ETIMEDOUT;
   return result;
