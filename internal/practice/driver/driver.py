@@ -58,7 +58,7 @@ class Pool(ConnectionPool):
 class Attempt:
     """One MyLock. It reports a loss from its grant on, until its client begins another attempt."""
 
-    def __init__(self, client: "Client", key: str) -> None:
+    def __init__(self, client: Client, key: str) -> None:
         from mylock import MyLock  # here, so that a failing import is answered like any other error
 
         self.client = client

@@ -25,7 +25,7 @@ func TestReal_fromEndingAndBack(t *testing.T) {
 		lesson, hint, title string
 		keys                []string
 	}{
-		{"redis/05-watchdog", "in Java, with real Redisson", "Real Redisson 4.8.0, recorded", []string{"J", "enter"}},
+		{"redis/05-watchdog", "in Java, with real Redisson", "Real Redisson 4.9.0, recorded", []string{"J", "enter"}},
 		{"zookeeper/06-connection-loss", "J with real Curator", "Real Curator 5.9.0, recorded", []string{"J"}},
 	} {
 		a := overList(t, realLessons, 80, 24)

@@ -5,7 +5,7 @@ import "github.com/lockstep-sim/lockstep/base/i18n"
 // Real is a lesson's story as recorded with the real library that the lesson imitates.
 type Real struct {
 	ID, Lesson       string // of the recorded runs, which no chapter lists, and of the lesson
-	Library, Version string // such as Redisson and 4.8.0
+	Library, Version string // such as Redisson and 4.9.0
 }
 
 // Offer returns the words that lead from the lesson to the recorded runs.
