@@ -53,3 +53,35 @@ func TestFind_publicQuestions(t *testing.T) {
 		}
 	}
 }
+
+// TestFind_bugReports asks the reports of testdata/README.md. One of the first three hits must be right.
+func TestFind_bugReports(t *testing.T) {
+	x := mustEmbedded(t)
+	for file, least := range map[string]int{"reports.tsv": 34, "reports-held-out.tsv": 25} {
+		table, err := os.ReadFile("testdata/" + file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		right, all := 0, 0
+		for _, row := range rows(string(table)) {
+			cells := strings.Split(row, "\t")
+			isAnswer := func(id string) bool {
+				return slices.ContainsFunc(strings.Split(cells[0], ","), func(want string) bool {
+					return id == want || strings.HasPrefix(id, want+"-") && strings.Contains(want, "/")
+				})
+			}
+			for _, query := range cells[1:] {
+				all++
+				if got := firstIDs(x, query); slices.ContainsFunc(got, isAnswer) {
+					right++
+				} else if file == "reports.tsv" {
+					t.Logf("%s: got %v, want %s", query, got, cells[0])
+				}
+			}
+		}
+		t.Logf("%s: %d of %d", file, right, all)
+		if right < least {
+			t.Errorf("%s: want at least %d", file, least)
+		}
+	}
+}

@@ -18,6 +18,7 @@ keywords:
   - session TTL, invalidated, twice the TTL, health check, serfHealth, behavior delete, 会话失效, 健康检查
   - lock not released after the process dies, session expiry takes longer, destroy
   - 持有者崩溃后，Consul 多久释放锁
+  - a new leader restarts the session timers, 重新选举
 
 also-asked:
   - Why can nobody acquire a Consul key after its session was destroyed?

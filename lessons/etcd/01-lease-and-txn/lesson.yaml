@@ -15,3 +15,4 @@ variants:
 
 keywords:
   - concurrency.Mutex, NewSession, lease, Txn, KeepAlive, how it works, implement, jetcd, 实现原理, 租约
+  - leader change restarts the lease, lease renewed or revoked in an etcd election, etcd 选主, 切主, 租约重新计时

@@ -12,3 +12,4 @@ variants:
 
 keywords:
   - ReleaseOnCancel, LeaderElectionReleaseOnCancel, graceful shutdown, two leaders, 双主, 优雅停机
+  - second leader during a rolling update, 滚动更新

@@ -20,6 +20,7 @@ teaches:
 keywords:
   - SETNX, EXPIRE, SET NX PX, SET NX EX, setIfAbsent, not atomic, never expires, deadlock, simplest Redis lock, implement, 原子性, 死锁, 宕机, 实现分布式锁
   - how to implement a distributed lock with Redis, which commands, RedisTemplate, Jedis, holder crashes without releasing, 如何用 Redis 实现, 命令
+  - GETSET, SETNX and GETSET, GETSET overwrites the expiry time in the value, 时间戳, GETSET 覆盖
 
 also-asked:
   - Why can nobody get the lock since our last deployment?

@@ -17,3 +17,4 @@ variants:
 keywords:
   - Redlock algorithm, antirez, quorum, majority, independent masters, ErrFailed, unable to achieve a quorum, 红锁算法, 原理, 过半
   - how many nodes, N/2+1, split vote, ExecutionError, lock already taken, 几个节点
+  - one server down, one node unreachable, slow redsync, 挂一台, 一个节点宕机, 节点连不上

@@ -15,3 +15,4 @@ postponed:
 keywords:
   - renewal fails once, sometimes does not renew, 偶尔不续期, Can't update lock expiration, network blip, watchdog stops, 续期失败, 网络抖动
   - 看门狗半途而废
+  - renewal does not start again, later locks are not renewed, acquired a second time, 再次加锁, 看门狗没有启动

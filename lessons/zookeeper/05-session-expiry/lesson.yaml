@@ -24,3 +24,4 @@ keywords:
   - SessionExpiredException, SUSPENDED, LOST, session lost while holding, 会话断开, ConnectionStateListener, session timeout, two holders, 会话过期, 会话超时
   - connection lost while holding the lock, network partition, reconnect, is a ZooKeeper lock safe, 网络断开, 安全
   - 会话结束了，持有者还不知道
+  - two leaders, LeaderLatch, leadership after a rolling restart of the servers, 滚动重启, 双主

@@ -13,3 +13,4 @@ keywords:
   - ConnectionLossException, withProtection, protected mode, GUID, orphan znode, retry create, 连接丢失, 孤儿节点
   - CONNECTIONLOSS during create, duplicate node, deadlock after reconnect, 重复节点
   - go-zookeeper, ErrConnectionClosed, zk connection closed, node created but the client is unaware, response lost in a network partition
+  - nodes sorted by name, sort by sequence number, prefix of the node, 排序, 节点名, 前缀
