@@ -110,3 +110,6 @@ func (n *noOversell) Check(_ *trace.World, e *trace.Event) string {
 	}
 	return n.because(trace.NewFact("below-minimum", e.Write.Name, value, least))
 }
+
+// Undo implements [Undoer]. Each write is judged alone, so there is nothing to forget.
+func (*noOversell) Undo(*trace.Event) {}

@@ -1,6 +1,7 @@
 package check
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -10,22 +11,34 @@ import (
 // never knew the value overwrites it on purpose.
 type noLostUpdate struct {
 	base
-	written map[string]string // resource → the value that was accepted last
+	written map[string][]*trace.Write // by resource: the accepted writes, oldest first
 }
 
-func newNoLostUpdate(b base) Invariant { return &noLostUpdate{base: b, written: map[string]string{}} }
+func newNoLostUpdate(b base) Invariant {
+	return &noLostUpdate{base: b, written: map[string][]*trace.Write{}}
+}
 
 func (n *noLostUpdate) Check(_ *trace.World, e *trace.Event) string {
 	w := e.Write
 	if w == nil || !w.Accepted {
 		return ""
 	}
-	before, known := n.written[w.Name]
-	n.written[w.Name] = w.Value
-	if !known || w.From == "" || w.From == before {
+	earlier := n.written[w.Name]
+	n.written[w.Name] = append(earlier, w)
+	if len(earlier) == 0 || w.From == "" {
+		return ""
+	}
+	before := earlier[len(earlier)-1].Value
+	if w.From == before {
 		return ""
 	}
 	return n.because(trace.NewFact("lost-update", e.Peer, w.Name, w.Value, w.From, before))
+}
+
+// Undo implements [Undoer].
+func (n *noLostUpdate) Undo(e *trace.Event) {
+	name := e.Write.Name
+	n.written[name] = slices.DeleteFunc(n.written[name], func(w *trace.Write) bool { return w == e.Write })
 }
 
 // noDuplicates looks at rows that are shown as TABLE#ID.

@@ -130,6 +130,26 @@ func (r *Recorder) Miss(step int, m trace.Missed) {
 	r.events[step-1].Missed = append(r.events[step-1].Missed, m)
 }
 
+// Undo notes that the write of a step was rolled back, and withdraws the violations that needed it to last.
+// After Finish, and for a step that is not recorded, it does nothing.
+func (r *Recorder) Undo(step int) {
+	if r.sealed || step < 1 || step > len(r.events) {
+		return
+	}
+	e := r.events[step-1]
+	for _, c := range r.checks {
+		undoer, ok := c.(check.Undoer)
+		if !ok {
+			continue
+		}
+		undoer.Undo(e)
+		e.Violations = slices.DeleteFunc(e.Violations, func(v trace.Violation) bool { return v.Invariant == c.Name() })
+		r.world.Violations = slices.DeleteFunc(r.world.Violations, func(v trace.StepViolation) bool {
+			return v.Step == step && v.Invariant == c.Name()
+		})
+	}
+}
+
 // append numbers an event, applies it to the world and checks the invariants.
 func (r *Recorder) append(e *trace.Event) {
 	r.events = append(r.events, e)

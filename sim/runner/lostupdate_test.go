@@ -42,3 +42,33 @@ variant v `+variant+"\n")
 		})
 	}
 }
+
+// Both clients write in the transaction that holds the lock, so a write lasts only if its release commits.
+func TestLostUpdate_rollback(t *testing.T) {
+	const (
+		afterA = "client A: acquire; change s=-1; work 1s; release\nclient B: at 100ms acquire; change s=-1; release\n"
+		// B reads before it has the lock, and so before A's commit.
+		stale = "client A: acquire; change s=-1; work 200ms; release\n" +
+			"client B: at 100ms read s; acquire; write s=3; work 1s; release\n"
+		oversold = "client A: acquire; write s=-1; work 1s; release\n"
+	)
+	for _, c := range []struct{ name, body, want string }{
+		{"committed", afterA, ""},
+		{"crash", afterA + "fault crash A at 500ms", ""},
+		{"lost connection", afterA + "fault disconnect A at 500ms", ""},
+		{"idle timeout", afterA + "param idle-timeout=2s\nfault pause A at 500ms for 5s", ""},
+		{"stale and committed", stale, "no-lost-update"},
+		{"stale and rolled back", stale + "fault crash B at 500ms", ""},
+		{"oversold and committed", oversold, "no-oversell"},
+		{"oversold and rolled back", oversold + "fault crash A at 500ms", ""},
+	} {
+		for _, lock := range []string{"kind=rowlock store=postgres", "kind=rowlock store=mysql", "kind=rowlock/plain store=postgres"} {
+			text := "store postgres mysql\ncheck no-lost-update no-oversell\nresource s=5 min=0\n" +
+				"param resource=stock-in-lock " + lock + "\n" + c.body + "\n"
+			tr := runDefault(t, text, Settings{})
+			if got := strings.Join(tr.Broken(), " "); got != c.want {
+				t.Errorf("%s, %s: broke %q, want %q:\n%s", c.name, lock, got, c.want, strings.Join(Golden(tr), "\n"))
+			}
+		}
+	}
+}

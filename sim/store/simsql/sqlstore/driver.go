@@ -101,8 +101,9 @@ type conn struct {
 	outline  simsql.Outline      // of recorded
 	onEnd    func()              // called when the server ends the session; may be called twice
 
-	tx       progress
-	rechecks bool // the next statement takes no time; see grantedAfterWait
+	tx          progress
+	uncommitted []int // the steps at which the open transaction has written to a resource
+	rechecks    bool  // the next statement takes no time; see grantedAfterWait
 }
 
 var (

@@ -119,8 +119,15 @@ func (n *Node) execute(c *conn, r *network.Request, s Statement, w *writing, rec
 	}
 	c.pending = r
 	hadSnapshot := hasSnapshot(c.session)
+	var committing []int
+	if command(s.Text) == "COMMIT" {
+		committing, c.uncommitted = c.uncommitted, nil
+	}
 	c.session.Do(sent, func(a Answer) {
 		c.pending = nil
+		if a.Err != nil {
+			n.undo(committing)
+		}
 		if _, refused := errors.AsType[*simsql.Refusal](a.Err); refused {
 			n.net.Kernel().Fail(simsql.Locate(s, a.Err))
 			return
@@ -140,6 +147,7 @@ func (n *Node) execute(c *conn, r *network.Request, s Statement, w *writing, rec
 		}
 		c.noteDeadline()
 		n.rec.Add(e)
+		c.trackWrite(&e)
 		c.link.Answer(r, e.Reply, func() { receive(a) })
 		if k := n.net.Kernel(); c.orphaned {
 			k.At(k.Now(), func() { n.hangUp(c) })
@@ -169,6 +177,8 @@ func (n *Node) hangUp(c *conn) {
 	if c.orphaned {
 		return // a server notices only when it sends the answer
 	}
+	n.undo(c.uncommitted)
+	c.uncommitted = nil
 	c.session.Close()
 	c.onEnd()
 	if c.pending != nil && n.cfg.Locks == nil {

@@ -31,6 +31,7 @@ func (n *Node) record(e trace.Event) {
 
 // settle adds the unrecorded changes to e and schedules the end of the next lease.
 func (n *Node) settle(e *trace.Event) {
+	n.undoRolledBack()
 	now := ledger.Keys{}
 	clear(n.ends)
 	for _, view := range n.cfg.Views {
