@@ -11,7 +11,7 @@ func TestNoteParams_onceOnStandardError(t *testing.T) {
 		write(t, "x.scn", file)
 		want := output{
 			stdout: lockstep(args...).stdout,
-			stderr: "lockstep: notice: x.scn:6:7: lag=1s is ignored by etcd: it counts only for redis\n",
+			stderr: "lockstep: notice: x.scn:6:7: lag=1s is ignored by etcd: it counts only for redis, and with takeover for postgres\n",
 		}
 		write(t, "x.scn", file+"param lag=1s\n")
 		if got := lockstep(args...); got != want {

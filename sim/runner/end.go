@@ -51,15 +51,26 @@ func (x *execution) idledOut(err error) bool {
 	return limit && x.rested
 }
 
-// explainEndless adds the usual cause to a limit that a run without until has
-// reached: a holder that never releases.
+// explainEndless adds the usual causes to a limit that a run has reached: a takeover that does not
+// end in time or, in a run without until, a holder that never releases.
 func (x *execution) explainEndless(err error) error {
-	if _, limit := errors.AsType[*kernel.LimitError](err); !limit || x.sc.Until != nil {
+	limit, ok := errors.AsType[*kernel.LimitError](err)
+	if !ok {
+		return err
+	}
+	if x.awaitsSuccessor() {
+		return &longTakeoverError{limit, x.params["takeover"], x.nodes[0]}
+	}
+	if x.sc.Until != nil {
 		return err
 	}
 	w := x.rec.World()
 	for _, key := range x.stage.Locks {
-		if a, ok := w.Actor(w.Truth[key].Owner); ok && a.State == trace.StateDone {
+		a, ok := w.Actor(w.Truth[key].Owner)
+		if !ok || a.State != trace.StateDone {
+			continue
+		}
+		if _, unreleased := a.Belief(key); unreleased {
 			return fmt.Errorf(`%w; %s has no steps left and still holds %s: add "release", "exit" or an "until" line`,
 				err, a.Name, key)
 		}

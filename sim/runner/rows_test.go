@@ -13,10 +13,11 @@ import (
 func TestSettingsNotices(t *testing.T) {
 	const cut = "request-timeout=3s is cut to 1s, a third of the TTL of 3s, so that a lost request leaves time for another"
 	for head, want := range map[string]string{
-		"store etcd\nparam lag=1s":                           "2:7: lag=1s is ignored by etcd: it counts only for redis",
+		"store etcd\nparam lag=1s":                           "2:7: lag=1s is ignored by etcd: it counts only for redis, and with takeover for postgres",
+		"store postgres\nparam quorum-lag=1s":                "2:7: quorum-lag=1s is ignored by postgres (lock table): it counts only for zookeeper, and with takeover for etcd, consul",
 		"store etcd\nparam sentinels=3\nvariant v":           "2:7: sentinels=3 is ignored by etcd: it counts only for redis",
 		"store postgres\nvariant v pool=2":                   "2:11: pool=2 is ignored by postgres (lock table): it counts only for postgres (row locks), mysql (row locks)",
-		"variant v kind=etcd lag=1s\nvariant w":              "1:21: lag=1s is ignored by etcd: it counts only for redis",
+		"variant v kind=etcd lag=1s\nvariant w":              "1:21: lag=1s is ignored by etcd: it counts only for redis, and with takeover for postgres",
 		"param lag=1s\nvariant v kind=etcd\nvariant w":       "",
 		"store etcd\nparam lag=1s\nclient B: work $lag":      "",
 		"param request-timeout=3s ttl=3s":                    "1:7: " + cut,

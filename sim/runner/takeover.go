@@ -4,6 +4,8 @@ import (
 	"fmt"
 
 	"github.com/lockstep-sim/lockstep/base/slicex"
+	"github.com/lockstep-sim/lockstep/sim/kernel"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // checkTakeover rejects a fault that the model of a takeover cannot show. That model has one state and
@@ -35,3 +37,25 @@ func (x *execution) checkTakeover(f *fault) error {
 	}
 	return nil
 }
+
+// awaitsSuccessor reports whether a takeover is under way.
+func (x *execution) awaitsSuccessor() bool {
+	if x.stage.Takeover() == 0 {
+		return false
+	}
+	store, ok := x.rec.World().Actor(x.nodes[0])
+	return ok && store.State == trace.StateCrashed
+}
+
+// longTakeoverError is a limit that a run has reached during a takeover.
+type longTakeoverError struct {
+	limit           *kernel.LimitError
+	takeover, store string
+}
+
+func (e *longTakeoverError) Error() string {
+	return fmt.Sprintf(`takeover=%s is too long: the run reaches its limit of %s before a successor of %s serves. `+
+		`Shorten it, or end the run earlier with "until"`, e.takeover, e.limit.Limit, e.store)
+}
+
+func (e *longTakeoverError) Unwrap() error { return e.limit }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/dev/homegrown"
+	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -170,5 +171,23 @@ func TestTakeover_refusedForOwnLock(t *testing.T) {
 	_, err := Settings{Scenario: sc, Lock: homegrown.Lock("etcd", "")}.Run(t.Context())
 	if err == nil || !strings.Contains(err.Error(), "not for your own lock") {
 		t.Errorf("the error is %v, want a refusal", err)
+	}
+}
+
+func TestTakeover_tooLong(t *testing.T) {
+	for _, store := range []string{"postgres", "etcd", "consul"} {
+		sc := parse(t, fmt.Sprintf("store %[1]s\nparam takeover=25h\nclient A: acquire; work 1s; release\nfault kill %[1]s at 100ms\n", store))
+		_, err := Settings{Scenario: sc, Limits: kernel.Limits{Time: time.Hour}}.Run(t.Context())
+		if err == nil || !strings.Contains(err.Error(), "takeover=25h is too long") || strings.Contains(err.Error(), "release") {
+			t.Errorf("%s: %v", store, err)
+		}
+	}
+}
+
+func TestRun_endlessAfterAFailedRelease(t *testing.T) {
+	sc := parse(t, "store postgres\nclient A: acquire; work 1s; release\nfault kill postgres at 100ms\nfault restart postgres at 23h from log\n")
+	_, err := Settings{Scenario: sc, Limits: kernel.Limits{Time: time.Hour}}.Run(t.Context())
+	if err == nil || strings.Contains(err.Error(), `add "release"`) {
+		t.Errorf("got %v, want a limit without advice to release", err)
 	}
 }

@@ -106,6 +106,9 @@ func (x *Testbed) Caveat(p *Param) string {
 		why = fmt.Sprintf("is ignored by %s, unless takeover is set", x.storesOf(p))
 	case !x.storeUses(p):
 		why = fmt.Sprintf("is ignored by %s: it counts only for %v", x.storesOf(p), p.On)
+		if p.withTakeover != 0 {
+			why += fmt.Sprintf(", and with takeover for %v", p.withTakeover)
+		}
 	case x.Ignores(p):
 		why = "is ignored by kind=" + x.kind.Name
 	case p.caveat != nil:
