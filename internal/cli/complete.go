@@ -53,7 +53,7 @@ func completeVariant(cmd *cobra.Command, args []string, _ string) ([]cobra.Compl
 	return out, cobra.ShellCompDirectiveNoFileComp
 }
 
-// completeSetting offers the parameters that the scenario declares.
+// completeSetting offers the parameters that the scenario declares, and after a first letter all others too.
 func completeSetting(_ *cobra.Command, args []string, word string) ([]cobra.Completion, cobra.ShellCompDirective) {
 	var out []cobra.Completion
 	sc, ok := argument(args)
@@ -63,7 +63,7 @@ func completeSetting(_ *cobra.Command, args []string, word string) ([]cobra.Comp
 	name, _, hasValue := strings.Cut(word, "=")
 	for _, p := range sc.Parameters() {
 		switch {
-		case !p.Declared:
+		case !strings.HasPrefix(p.Name, name), !p.Declared && word == "":
 		case hasValue && p.Name == name:
 			for _, choice := range p.Choices {
 				out = append(out, p.Name+"="+choice)

@@ -29,6 +29,7 @@ func TestCompletion(t *testing.T) {
 		{[]string{"play", "--variant", ""}, nil},
 		{[]string{"run", "mine.scn", "--set", ""}, []string{"ttl=", "renew=", "work="}},
 		{[]string{"run", "mine.scn", "--set", "renew="}, []string{"renew=on", "renew=off"}},
+		{[]string{"run", "mine.scn", "--set", "lock-d"}, []string{"lock-delay="}},
 		{[]string{"run", "mine.scn", "--set", "work="}, nil},
 		{[]string{"run", "--set", ""}, nil},
 		{[]string{"run", "--format", ""}, []string{"text", "json"}},

@@ -52,7 +52,7 @@ func (m *momentFlags) change() catalog.Change {
 func (m *momentFlags) setup(sc *script.Scenario) (catalog.Setup, error) {
 	s := catalog.Setup{Lesson: sc.ID, Variant: m.variant, Change: m.change()}
 	variant := cmp.Or(m.variant, sc.Variants[0].Name.Text)
-	if err := (runner.Settings{Scenario: sc, Variant: variant, Params: m.set}).CheckDeclared(); err != nil { // only declared parameters
+	if err := (runner.Settings{Scenario: sc, Variant: variant, Params: m.set}).CheckFlags(); err != nil {
 		return s, err
 	}
 	if _, err := whatif.New(sc, variant, s.Change); err != nil {
@@ -82,8 +82,7 @@ func (m *momentFlags) checkAt(run *trace.Trace) error {
 
 // marks returns the names and times of a variant's marks.
 func (m *momentFlags) marks(sc *script.Scenario, variant string) (out []trace.Mark) {
-	params := sc.ParamsOf(sc.Variant(variant))
-	maps.Copy(params, m.set)
+	params := sc.ParamsWith(sc.Variant(variant), m.set)
 	for _, mark := range sc.Marks {
 		at := script.MaxTime // the end of the run
 		if mark.At != nil {

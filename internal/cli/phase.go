@@ -59,7 +59,7 @@ func (m *momentFlags) checkVariant(sc *script.Scenario, phases []string) error {
 		return nil
 	}
 	return fmt.Errorf("%w\n--variant also takes a part of the route: %s%s",
-		runner.Settings{Scenario: sc, Variant: m.variant}.CheckDeclared(), strings.Join(phases, ", "), suggest.DidYouMean(m.variant, phases))
+		runner.Settings{Scenario: sc, Variant: m.variant}.Check(), strings.Join(phases, ", "), suggest.DidYouMean(m.variant, phases))
 }
 
 // phaseSubject returns a lesson that opens at the phase which --variant names.

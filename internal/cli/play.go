@@ -25,9 +25,9 @@ The beginning of an ID is enough if it is unique. The player runs a scenario
 file again whenever you save it. It also opens recorded runs (.json), such as
 those saved by package breaktest.
 
---if adds a fault, written as in a scenario file, and --set changes a parameter
-that the scenario declares. --at opens the last step up to a time; 102ms#2 means
-the second step at 102ms. In the player, y copies the command for what you see.
+--if adds a fault, written as in a scenario file, and --set changes a
+parameter. --at opens the last step up to a time; 102ms#2 means the second step
+at 102ms. In the player, y copies the command for what you see.
 
 --variant also takes a part of a lesson's route: move is the attack, mend the
 choice of a patch, and rematch the attack on the fix.

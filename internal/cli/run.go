@@ -26,8 +26,8 @@ const runLong = `Run a scenario and print what happens, step by step.
 --brief prints only changes of owner and belief, along with faults, writes
 and violations. --at stops at a moment and prints the owners and beliefs there.
 
---if adds a fault, written as in a scenario file. --set changes a parameter that
-the scenario declares with "param". After either change, unmet expectations do
+--if adds a fault, written as in a scenario file. --set changes a built-in
+parameter or one of the scenario's. After either change, unmet expectations do
 not count as failures. The exit status is still 1 if an invariant breaks that
 the variant expects to hold.
 
@@ -148,7 +148,7 @@ func (a *app) runVariants(ctx context.Context, sc *script.Scenario, m *momentFla
 func (a *app) runVariant(
 	ctx context.Context, sc *script.Scenario, m *momentFlags, variant string, seed uint64,
 ) (*runner.Result, error) {
-	if err := (runner.Settings{Scenario: sc, Variant: variant, Params: m.set}).CheckDeclared(); err != nil { // only declared parameters
+	if err := (runner.Settings{Scenario: sc, Variant: variant, Params: m.set}).CheckFlags(); err != nil {
 		return nil, err
 	}
 	x, err := whatif.Open(ctx, sc, variant, m.change())

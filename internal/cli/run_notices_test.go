@@ -19,3 +19,11 @@ func TestNoteParams_onceOnStandardError(t *testing.T) {
 		}
 	}
 }
+
+func TestSet_builtInParameterWithoutParamLine(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "x.scn", "store consul\nclient A: acquire; release\n")
+	wantParts(t, commandLine("run x.scn --set lock-delay=45s"), statusOK, "lock-delay 45s")
+	wantParts(t, commandLine("play x.scn --plain --set lock-delay=45s"), statusOK, "lock-delay 45s")
+	wantParts(t, commandLine("run x.scn --set replicas=1"), statusOK, "replicas=1 is ignored by consul")
+}

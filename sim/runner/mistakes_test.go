@@ -18,9 +18,9 @@ func TestWrongChoicesAreExplained(t *testing.T) {
 		{"x", nil, `has no variant "x"`},
 		{"v", map[string]string{"wrok": "1s"}, `did you mean "work"?`},
 		{"v", map[string]string{"work": "soon"}, `bad duration "soon"`},
-		{"v", map[string]string{"latency": "1s"}, "not declared by this scenario"},
+		{"v", map[string]string{"latency": "soon"}, "--set latency=soon: "},
 	} {
-		err := Settings{Scenario: sc, Variant: tc.variant, Params: tc.set}.CheckDeclared()
+		err := Settings{Scenario: sc, Variant: tc.variant, Params: tc.set}.CheckFlags()
 		var usage *UsageError
 		if !errors.As(err, &usage) || !strings.Contains(err.Error(), tc.want) {
 			t.Errorf("%v %v: got %v, want %q", tc.variant, tc.set, err, tc.want)

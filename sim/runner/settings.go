@@ -46,8 +46,8 @@ func (s Settings) Check() error {
 	return err
 }
 
-// CheckDeclared is like [Settings.Check], but allows only the parameters that the scenario declares, as --set does.
-func (s Settings) CheckDeclared() error {
+// CheckFlags is like [Settings.Check], but names a wrong parameter as a --set flag.
+func (s Settings) CheckFlags() error {
 	for _, name := range slices.Sorted(maps.Keys(s.Params)) {
 		if err := s.Scenario.CheckSetting(name, s.Params[name]); err != nil {
 			return &UsageError{fmt.Sprintf("--set %s=%s: %v", name, s.Params[name], err)}

@@ -20,6 +20,8 @@ func (p *plan) testbedSetup() testbed.Setup {
 		Params: p.params,
 		Own:    p.own,
 		Locks:  p.sc.LocksOf(p.members),
+
+		LockChoosesDelay: p.sc.LockChoosesDelay(p.variant, p.params["kind"]),
 	}
 	for _, r := range p.sc.Resources {
 		s.Resources = append(s.Resources, testbed.Resource{Name: r.Name.Text, Initial: p.integer(r.Initial)})

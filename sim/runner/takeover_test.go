@@ -191,3 +191,50 @@ func TestRun_endlessAfterAFailedRelease(t *testing.T) {
 		t.Errorf("got %v, want a limit without advice to release", err)
 	}
 }
+
+func TestConsul_lockDelayFollowsTheTTL(t *testing.T) {
+	for _, c := range []struct{ params, option, want, param string }{
+		{"ttl=10s", "", "15s", "15s"},
+		{"", "", "30s", "30s"},
+		{"ttl=60s", "", "60s", "60s"},
+		{"ttl=5m", "", "60s", "60s"},
+		{"ttl=10s", "ttl=40s", "40s", "15s"},
+		{"ttl=60s lock-delay=15s", "", "15s", "15s"},
+		{"ttl=60s kind=consul/stuck-index", "", "15s", "15s"},
+	} {
+		sc := parse(t, "store consul\nparam latency=1ms "+c.params+"\nclient A: acquire "+c.option+"; release\n")
+		r, err := Settings{Scenario: sc}.Run(t.Context())
+		if err != nil {
+			t.Fatal(err)
+		}
+		got, param := strings.Join(Golden(r.Trace), "\n"), sc.ParamsOf(&sc.Variants[0])["lock-delay"]
+		if !strings.Contains(got, "lock-delay "+c.want) || param != c.param {
+			t.Errorf("%+v: $lock-delay is %s, and the run is\n%s", c, param, got)
+		}
+	}
+}
+
+func TestTakeover_consulWithALongTTL(t *testing.T) {
+	const text = `store consul
+param takeover=15s
+check no-lost-lease
+client A: acquire; work 50s until-lost; release
+fault kill consul at 4s
+`
+	for lockDelay, lost := range map[string]bool{"": false, "60s": false, "15s": true} {
+		s := Settings{Scenario: parse(t, text), Params: map[string]string{"ttl": "60s"}}
+		if lockDelay != "" {
+			s.Params["lock-delay"] = lockDelay
+		}
+		if err := s.CheckFlags(); err != nil {
+			t.Fatal(err)
+		}
+		r, err := s.Run(t.Context())
+		if err != nil {
+			t.Fatal(err)
+		}
+		if broken := r.Trace.Broken(); (len(broken) > 0) != lost {
+			t.Errorf("lock-delay=%q breaks %v", lockDelay, broken)
+		}
+	}
+}

@@ -1,7 +1,6 @@
 package script
 
 import (
-	"errors"
 	"maps"
 	"slices"
 
@@ -14,12 +13,7 @@ func (s *Scenario) VariantWith(v *Variant, params map[string]string) (*Variant, 
 	out := *v
 	out.Set = slices.Clone(v.Set)
 	for _, name := range slices.Sorted(maps.Keys(params)) {
-		all := s.Parameters()
-		i := slices.IndexFunc(all, isNamed(name))
-		if i < 0 {
-			return nil, errors.New(unknown("parameter", name, paramNames(all)))
-		}
-		if err := all[i].Check(params[name]); err != nil {
+		if err := s.CheckSetting(name, params[name]); err != nil {
 			return nil, err
 		}
 		out.Set = append(slices.DeleteFunc(out.Set, sets(name)), Setting{Word{Text: name}, Value{Text: params[name]}})

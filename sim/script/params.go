@@ -5,10 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/internal/testbed"
 )
 
@@ -22,8 +20,7 @@ type Param struct {
 	Least   time.Duration // TypeDuration: the shortest value
 	Range   *Range        // TypeInteger: the allowed values; nil means any
 	Summary string
-	// Declared reports that the scenario has a param line for it, which allows --set to
-	// change it.
+	// Declared reports that the scenario has a param line for it.
 	Declared bool
 }
 
@@ -127,23 +124,19 @@ func (s *Scenario) defaults() map[string]string {
 	return out
 }
 
-// CheckSetting returns an error unless the scenario declares the parameter and the
+// CheckSetting returns an error unless the language or the scenario has the parameter, and the
 // parameter accepts value.
 func (s *Scenario) CheckSetting(name, value string) error {
-	params := slicex.Filter(s.Parameters(), func(p Param) bool { return p.Declared })
-	declared := paramNames(params)
-	if i := slices.Index(declared, name); i >= 0 {
-		return params[i].Check(value)
+	params := s.Parameters()
+	i := slices.IndexFunc(params, isNamed(name))
+	if i < 0 {
+		return errors.New(unknown("parameter", name, paramNames(params)))
 	}
-	if slices.ContainsFunc(Params(), isNamed(name)) {
-		if len(declared) == 0 {
-			return fmt.Errorf(`parameter %q is not declared by this scenario: add a "param" line for it`, name)
-		}
-		return fmt.Errorf("parameter %q is not declared by this scenario, which declares: %s",
-			name, strings.Join(declared, ", "))
-	}
-	return errors.New(unknown("parameter", name, declared))
+	return params[i].Check(value)
 }
+
+// Declares reports whether the scenario has a param line for a parameter.
+func (s *Scenario) Declares(param string) bool { return slices.ContainsFunc(s.Params, sets(param)) }
 
 // RefersTo reports whether the file that s was parsed from contains $param.
 func (s *Scenario) RefersTo(param string) bool {

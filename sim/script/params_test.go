@@ -47,7 +47,8 @@ func TestSettingsFromOutside(t *testing.T) {
 		{"who", "B;C", `who: bad word "B;C": a letter from a to z or A to Z, then such letters, digits and . _ / -`},
 		{"kind", "redis/plian", `unknown value of kind "redis/plian": did you mean "redis/plain"?`},
 		{"tll", "5s", `unknown parameter "tll": did you mean "ttl"?`},
-		{"poll", "5s", `parameter "poll" is not declared by this scenario, which declares: latency, ttl, kind, w, n, who, long`},
+		{"poll", "5s", ""}, // built in, and not declared
+		{"poll", "0s", `poll: duration "0s" is too short: at least 1ms`},
 	} {
 		got := ""
 		if err := s.CheckSetting(tt.name, tt.value); err != nil {

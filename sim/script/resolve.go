@@ -80,6 +80,17 @@ func (s *Scenario) ParamsOf(v *Variant) map[string]string {
 	return s.paramsIn(v, s.defaults())
 }
 
+// ParamsWith is like [Scenario.ParamsOf] for a variant with further valid settings. Defaults that
+// depend on those follow them.
+func (s *Scenario) ParamsWith(v *Variant, set map[string]string) map[string]string {
+	changed := *v
+	changed.Set = slices.Clone(v.Set)
+	for name, value := range set {
+		changed.Set = append(changed.Set, Setting{Word{Text: name}, Value{Text: value}})
+	}
+	return s.ParamsOf(&changed)
+}
+
 // counts returns a reader for numbers of nodes. Invalid values count as 0; they are
 // reported where they are set.
 func counts(params map[string]string) func(string) int {

@@ -63,12 +63,19 @@ func (s *Scenario) paramsIn(v *Variant, defaults map[string]string) map[string]s
 	for _, set := range v.Set {
 		out[set.Name.Text] = set.Value.Text
 	}
-	named := slices.ContainsFunc(v.Set, sets("kind")) || slices.ContainsFunc(s.Params, sets("kind"))
-	if !named && !s.suits(v, out) {
+	if !s.names(v, "kind") && !s.suits(v, out) {
 		out["kind"] = cmp.Or(defaultKind(out["store"]), out["kind"])
 	}
 	out["store"] = storeNamed(out["store"])
+	if s.LockChoosesDelay(v, out["kind"]) {
+		out["lock-delay"] = lockDelayFor(out["ttl"])
+	}
 	return out
+}
+
+// names reports whether a variant or a param line sets a parameter.
+func (s *Scenario) names(v *Variant, param string) bool {
+	return slices.ContainsFunc(v.Set, sets(param)) || s.Declares(param)
 }
 
 // suits reports whether a variant keeps the default kind of lock in the store that it names.

@@ -98,7 +98,5 @@ func variantOf(s runner.Settings) *script.Variant {
 
 // paramsOf returns the value of every parameter of checked settings.
 func paramsOf(s runner.Settings) map[string]string {
-	params := s.Scenario.ParamsOf(variantOf(s))
-	maps.Copy(params, s.Params)
-	return params
+	return s.Scenario.ParamsWith(variantOf(s), s.Params)
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 	"time"
 
@@ -28,8 +27,7 @@ func edited(s runner.Settings, d Deviation) (*script.Scenario, error) {
 	if i < 0 {
 		return nil, fmt.Errorf("deviation %q: variant %s has no such client line", d, variant)
 	}
-	params := sc.ParamsOf(sc.Variant(variant))
-	maps.Copy(params, s.Params)
+	params := sc.ParamsWith(sc.Variant(variant), s.Params)
 	steps, err := d.edit(slices.Clone(sc.Clients[i].Steps), params)
 	if err != nil {
 		return nil, fmt.Errorf("deviation %q: %w", d, err)

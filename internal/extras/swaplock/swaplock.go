@@ -65,7 +65,7 @@ func Variants(sc *script.Scenario, name string, set map[string]string, title str
 			return []Variant{v}, nil
 		}
 	}
-	return nil, runner.Settings{Scenario: sc, Variant: name}.CheckDeclared()
+	return nil, runner.Settings{Scenario: sc, Variant: name}.Check()
 }
 
 func swap(sc *script.Scenario, original *script.Variant, set map[string]string, title string) Variant {

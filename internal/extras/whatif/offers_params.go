@@ -16,6 +16,9 @@ const longRun = 5000
 func (m *menu) parameters(ctx context.Context) {
 	limit := len(m.offers) + maxParams
 	for _, name := range []string{"ttl", "work", "pause", "lag", "lock-delay", "renew", "poll"} {
+		if !m.x.settings.Scenario.Declares(name) {
+			continue
+		}
 		offer := catalog.Offer{Subject: catalog.TranslationsOf(i18n.New("the run", "全局参数"))}
 		for _, value := range m.otherValues(name) {
 			if len(m.offers) == limit || m.x.settings.Scenario.CheckSetting(name, value) != nil {

@@ -88,7 +88,7 @@ func TestOf_purposesAndCauses(t *testing.T) {
 		{"store etcd" + waiter, "To show that it is alive, B sends KEEPALIVE", "lock and sends KEEPALIVE"},
 		{"store zookeeper" + waiter, "To undo its attempt, B sends DELETE", "lock and sends DELETE"},
 		{"store zookeeper" + waiter + "fault expire A at 2s", "ends A's session before its time", "not heard"},
-		{"store consul" + waiter + "fault expire A at 2s", "Nobody can get the lock until 17 s.", "is free"},
+		{"store consul" + waiter + "fault expire A at 2s", "Nobody can get the lock until 32 s.", "is free"},
 		{"store sqlite" + waiter, "To renew its lease, A sends UPDATE", "To renew its lease, B"},
 		{"param kind=redis/reentrant\nclient A: do 1s", "To release the lock, A sends reentrant_release.lua", "renew"},
 		{"client A: acquire timeout=1s; after 5s try\nfault delay reply of A SET by 4s", "comes too late", "To release"},

@@ -17,6 +17,9 @@ func onConsul[L lock.Locker](build func(*api.Client, consullock.Config) (L, erro
 		}
 		cfg := c.x.cfg.consul
 		cfg.Clock, cfg.NewOwner, cfg.TTL, cfg.Wait = c.clk, c.newOwner, c.x.cfg.ttl, c.x.cfg.poll
+		if c.x.LockChoosesDelay {
+			cfg.LockDelay = 0
+		}
 		return build(client, cfg)
 	})
 }

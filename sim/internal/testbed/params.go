@@ -174,7 +174,7 @@ var Params = []Param{
 		Value:   duration(time.Millisecond, func(c *config, d time.Duration) { c.poll = d }),
 		ignored: ignoresPoll},
 	{Name: "lock-delay", Default: "15s", On: inConsul,
-		Summary: "how long nobody can take a key after its holder's session is invalidated; 0s: no delay",
+		Summary: "how long nobody can take a key after its holder's session is invalidated; 0s: no delay. With `kind=consul`, the default is the session's TTL, but at least 15s and at most 60s",
 		Value: duration(0, func(c *config, d time.Duration) {
 			c.consul.LockDelay = cmp.Or(d, consullock.NoLockDelay)
 		})},

@@ -37,6 +37,9 @@ type Setup struct {
 	Roles     []Role
 	SQL       *OwnSQL       // nil without SQL of the scenario's own
 	Own       *ownlock.Lock // the lock of kind=own; nil for other kinds
+
+	// LockChoosesDelay leaves the lock-delay to Consul's lock, which follows the TTL of each session.
+	LockChoosesDelay bool
 }
 
 // Resource is a number that clients read and write.
