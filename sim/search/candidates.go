@@ -38,7 +38,7 @@ func (o Outcome) Candidates(name story.Class) []Candidate {
 		for _, length := range lengths {
 			d := p.Deviation
 			d.Class, d.Length = name, length.Truncate(time.Millisecond)
-			if fits(o.Story, d) && !g.sparesDatabase(d) {
+			if g.fits(o.Story, d) && !g.sparesDatabase(d) {
 				out = append(out, Candidate{d, p.role, p.verb})
 			}
 		}
@@ -46,14 +46,20 @@ func (o Outcome) Candidates(name story.Class) []Candidate {
 	return out
 }
 
-// fits reports whether a story can take a further deviation. A client has no steps after
-// its exit, a server that is down cannot go down again, and it keeps only one snapshot.
-func fits(st story.Story, d story.Deviation) bool {
-	if atStep := d.Nth > 0 && d.Command == ""; atStep {
-		_, err := st.With(d).Settings()
-		return err == nil
+// fits reports whether a story can take a further deviation. A server that is down cannot go down
+// again or end a session, and it keeps only one snapshot.
+func (g *generator) fits(st story.Story, d story.Deviation) bool {
+	return !slices.ContainsFunc(st.Deviations, func(other story.Deviation) bool {
+		return downTogether(d, other) || g.expiresDuring(d, other) || g.expiresDuring(other, d)
+	})
+}
+
+// expiresDuring reports whether one deviation ends a session during the takeover that another has caused.
+func (g *generator) expiresDuring(expiry, failover story.Deviation) bool {
+	if expiry.Class != story.Expire || failover.Class != story.Failover || g.takeover == 0 {
+		return false
 	}
-	return !slices.ContainsFunc(st.Deviations, func(other story.Deviation) bool { return downTogether(d, other) })
+	return failover.At <= expiry.At && expiry.At <= failover.At+g.takeover
 }
 
 // downTogether reports whether two deviations stop one server for overlapping intervals.
@@ -78,11 +84,13 @@ func never(story.Deviation) time.Duration         { return script.MaxTime }
 type generator struct {
 	points
 	scale
-	clients   []script.Client
-	servers   []string // a primary comes first
+	clients   []script.Client // with the story's changes: a client has no steps after its exit
+	servers   []string        // a primary comes first
 	sentinels []string
 	renews    bool   // the lock is a library that renews
 	database  string // the store of a scenario's own SQL, if any
+	// commits holds the times of the commits that a standby must have, since its model cannot take them back.
+	commits []time.Duration
 }
 
 // sparesDatabase reports whether a deviation is left out because of the scenario's own database. No steps can
@@ -96,6 +104,9 @@ func (g *generator) sparesDatabase(d story.Deviation) bool {
 
 func newGenerator(o Outcome) *generator {
 	g := &generator{scale: scaleOf(o.Story.Base), clients: o.Story.Base.Scenario.Clients}
+	if changed, err := o.Story.Settings(); err == nil {
+		g.clients = changed.Scenario.Clients
+	}
 	var assumedTTL time.Duration
 	can := probed(o.Story.Base)
 	g.renews, g.database = can.renews, databaseOf(o.Story.Base)
@@ -103,6 +114,9 @@ func newGenerator(o Outcome) *generator {
 		assumedTTL = g.ttl
 	}
 	g.points = pointsOf(o.Trace, g.latency, assumedTTL)
+	if g.takeover > 0 && g.lag > 0 && can.connectionBound {
+		g.commits = commitTimes(o.Trace)
+	}
 	for _, a := range o.Trace.Header().Actors {
 		switch a.Role {
 		case trace.RoleStore:
@@ -199,31 +213,6 @@ func eachServer(g *generator) (out []point) {
 		for _, name := range g.servers {
 			out = append(out, point{Deviation: story.Deviation{Actor: name, At: p.At}})
 		}
-	}
-	return out
-}
-
-// failovers kills the primary while a grant is on its way to the replicas, and in each quiet
-// stretch. It also cuts the primary off before each grant, which loses the grant whatever the lag.
-func failovers(g *generator) (out []point) {
-	if len(g.sentinels) == 0 || len(g.servers) < 2 {
-		return nil
-	}
-	var instants []time.Duration
-	for _, at := range g.grants {
-		instants = append(instants, roundBetween(at, at+g.lag))
-	}
-	for _, p := range g.quiet {
-		instants = append(instants, p.At)
-	}
-	slices.Sort(instants)
-	primary, others := g.servers[0], slices.Concat(g.servers[1:], g.sentinels)
-	for _, at := range slices.Compact(instants) {
-		out = append(out, point{Deviation: story.Deviation{Actor: primary, At: at}})
-	}
-	for _, granted := range g.grants {
-		at := max(granted-g.latency-g.downAfter/2, 0).Truncate(time.Millisecond)
-		out = append(out, point{Deviation: story.Deviation{Actor: primary, Peers: others, At: at, Length: g.downAfter + g.ttl}})
 	}
 	return out
 }

@@ -229,7 +229,7 @@ var classTable = []Class{
 		Name: story.Failover, Summary: "a replica takes over from a dead or cut-off primary",
 		Noun:  i18n.New("failover", "主从切换"),
 		scope: inSpecial, optional: true, places: failovers, backAt: never,
-		limit: Unreplicated, outage: untilPromotion,
+		limit: Unreplicated, disconnects: true, outage: untilPromotion,
 		cause: narrator.failover,
 	},
 }

@@ -1,6 +1,7 @@
 package search
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -112,7 +113,7 @@ func (o Outcome) limitOf(v trace.StepViolation) Limit {
 		return LostLease
 	case forgets && o.struck(v, reveals(LostState)):
 		return LostState
-	case forgets && o.struck(v, reveals(Unreplicated)):
+	case forgets && o.struck(v, reveals(Unreplicated)) && o.mayLackGrants(v):
 		return Unreplicated
 	case invariant == "no-stale-write" && o.fenced(), !overlap, o.neverGranted(v) != "":
 		return ""
@@ -126,6 +127,13 @@ func (o Outcome) limitOf(v trace.StepViolation) Limit {
 		return Unnoticed
 	}
 	return ""
+}
+
+// mayLackGrants reports whether a failover before the violation can have lost writes. An elected leader has
+// them all, and so has a standby that was not behind.
+func (o Outcome) mayLackGrants(v trace.StepViolation) bool {
+	behind := func(e *trace.Event) bool { return e.Fact.ID() == "standby-promoted-behind" }
+	return scaleOf(o.Story.Base).takeover == 0 || inspect.Last(o.Trace, v.Step, behind) != nil
 }
 
 func disconnects(c *Class) bool { return c.disconnects }
@@ -217,7 +225,7 @@ func withBackOff(d story.Deviation, sc scale, _ string) time.Duration {
 }
 
 func untilPromotion(_ story.Deviation, sc scale, _ string) time.Duration {
-	return sc.downAfter + sc.recovery()
+	return cmp.Or(sc.takeover, sc.downAfter) + sc.recovery()
 }
 
 // revivedGrant allows for a snapshot that brings back the grant of a holder that left long ago.

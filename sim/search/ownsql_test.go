@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
@@ -288,5 +289,35 @@ func TestReport_sqlStaysText(t *testing.T) {
 		if strings.Contains(text, "\t") || !strings.Contains(text, "VALUES ('%v") {
 			t.Errorf("got:\n%s", text)
 		}
+	}
+}
+
+func sales(t *testing.T, n int) Subject {
+	return file(t, "store redis postgres\nsql CREATE TABLE stock (n INT)\nsql INSERT INTO stock VALUES (1000)\nclient A[3]:\n"+
+		strings.Repeat("    acquire; UPDATE stock SET n = n - 1; release;\n", n))
+}
+
+func TestSearch_planningKeepsToTheBudget(t *testing.T) {
+	t.Parallel()
+	planned := func(wholeCore bool) int {
+		opts := Options{Budget: time.Nanosecond, WholeCore: wholeCore, Only: []story.Class{story.Shift}}
+		return search(t, sales(t, 1), opts).Core
+	}
+	if cut, whole := planned(false), planned(true); cut >= whole {
+		t.Errorf("%d standard stories were planned after the budget had ended, and %d without one", cut, whole)
+	}
+}
+
+// Allocations stand for time, since they do not depend on the machine.
+func TestCandidates_growLinearly(t *testing.T) {
+	allocations := func(n int) float64 {
+		workloads, err := sales(t, n).Workloads(t.Context())
+		if err != nil {
+			t.Fatal(err)
+		}
+		return testing.AllocsPerRun(1, func() { workloads[0].Candidates(story.Exit) })
+	}
+	if few, many := allocations(5), allocations(40); many > 16*few {
+		t.Errorf("8 times the steps take %.0f times the allocations", many/few)
 	}
 }

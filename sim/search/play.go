@@ -63,6 +63,9 @@ func horizon(st story.Story) time.Duration {
 	var faults time.Duration
 	for _, d := range st.Deviations {
 		faults += d.At + d.Length
+		if d.Class == story.Failover {
+			faults += sc.takeover
+		}
 	}
 	end := sc.span + sc.recovery() + sc.bound + faults
 	return min(end.Truncate(10*time.Second)+10*time.Second, script.MaxTime)

@@ -116,7 +116,12 @@ func Search(ctx context.Context, subject Subject, opts Options) (*Report, error)
 	if err := subject.checkLimits(); err != nil {
 		return nil, err
 	}
-	workloads, err := subject.Workloads(ctx)
+	budget, cancel := opts.within(ctx, opts.Budget)
+	defer cancel()
+	if opts.WholeCore {
+		budget = ctx
+	}
+	workloads, err := subject.workloads(ctx, budget)
 	if err != nil {
 		return nil, err
 	}

@@ -33,6 +33,8 @@ type scale struct {
 	ttl, latency, bound time.Duration
 	// lag is that of a replica, and downAfter how long the sentinels wait before a failover.
 	lag, downAfter time.Duration
+	// takeover is how long a leader or primary needs to be replaced, on the stores that model that.
+	takeover, quorumLag time.Duration
 	// linger is how long the store may keep others out after a lease has ended.
 	linger time.Duration
 	work   time.Duration // the longest work
@@ -46,7 +48,11 @@ func scaleOf(s runner.Settings) scale {
 	params := paramsOf(s)
 	sc := scale{ttl: Duration(params, "$ttl"), latency: Duration(params, "$latency"), bound: Duration(params, "$bound")}
 	sc.lag, sc.downAfter = Duration(params, "$lag"), Duration(params, "$down-after")
-	if s.Scenario.StoreOf(params) == "consul" {
+	store := s.Scenario.StoreOf(params)
+	if store == "etcd" || store == "consul" || store == "postgres" {
+		sc.takeover, sc.quorumLag = Duration(params, "$takeover"), Duration(params, "$quorum-lag")
+	}
+	if store == "consul" {
 		sc.linger = sc.ttl + Duration(params, "$lock-delay")
 	}
 	var latest time.Duration

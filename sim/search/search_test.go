@@ -271,7 +271,7 @@ func restore(at, age time.Duration) story.Deviation {
 func TestFits_oneSnapshotAtATime(t *testing.T) {
 	st := story.Story{}.With(restore(20*time.Second, 10*time.Second))
 	for at, want := range map[time.Duration]bool{5 * time.Second: true, 15 * time.Second: false, 21 * time.Second: false, 25 * time.Second: true} {
-		if got := fits(st, restore(at, 2*time.Second)); got != want {
+		if got := new(generator).fits(st, restore(at, 2*time.Second)); got != want {
 			t.Errorf("a restore at %v fits: %v, want %v", at, got, want)
 		}
 	}

@@ -88,6 +88,9 @@ func (n narrator) failover() i18n.Text {
 	if len(n.Peers) > 0 {
 		return i18n.Sprintf("%v is cut off from the other servers at %v, a replica takes over", "%v 在 %v 时与其他服务器失联，触发主从切换", n.Actor, n.At)
 	}
+	if n.Actor == "etcd" || n.Actor == "consul" {
+		return i18n.Sprintf("the leader of %v dies at %v, another is elected", "%v 的 leader 在 %v 时宕机，触发重新选举", n.Actor, n.At)
+	}
 	return i18n.Sprintf("%v dies at %v, a replica takes over", "%v 在 %v 时宕机，触发主从切换", n.Actor, n.At)
 }
 

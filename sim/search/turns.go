@@ -15,7 +15,7 @@ import (
 const maxAlike = 3
 
 // turns returns the stories in which one client runs before a request of another, for each request
-// and each pair of clients.
+// and each pair of clients. Each pair takes a run, so the list is incomplete if ctx ends.
 func (w *Workload) turns(ctx context.Context) (out []trial) {
 	var clients []script.Client
 	members := map[script.Pos]int{}
@@ -28,7 +28,7 @@ func (w *Workload) turns(ctx context.Context) (out []trial) {
 	}
 	for _, first := range clients {
 		for _, second := range clients {
-			if first.Name.Text != second.Name.Text && len(out) < maxPoints {
+			if first.Name.Text != second.Name.Text && len(out) < maxPoints && ctx.Err() == nil {
 				out = append(out, w.turnsOf(ctx, first, second)...)
 			}
 		}

@@ -28,9 +28,12 @@ type Workload struct {
 
 // Workloads returns the subject's workloads, each run once. A panic or a stuck
 // run is reported in the workload's outcome, and a stuck run ends the list.
-func (s Subject) Workloads(ctx context.Context) ([]*Workload, error) {
+func (s Subject) Workloads(ctx context.Context) ([]*Workload, error) { return s.workloads(ctx, ctx) }
+
+// workloads is like [Subject.Workloads]. The end of budget cuts short the runs that only plan further stories.
+func (s Subject) workloads(ctx, budget context.Context) ([]*Workload, error) {
 	if s.isScenario() {
-		return s.scenarioWorkloads(ctx)
+		return s.scenarioWorkloads(ctx, budget)
 	}
 	if _, known := script.Kinds[s.Kind]; !known {
 		return nil, fmt.Errorf("unknown kind of lock %q%s", s.Kind, script.SuggestKind(s.Kind))
@@ -63,7 +66,7 @@ func (s Subject) Workloads(ctx context.Context) ([]*Workload, error) {
 	return out, nil
 }
 
-func (s Subject) scenarioWorkloads(ctx context.Context) ([]*Workload, error) {
+func (s Subject) scenarioWorkloads(ctx, budget context.Context) ([]*Workload, error) {
 	base, err := clientsOnly(s.Settings)
 	if err != nil {
 		return nil, err
@@ -88,7 +91,7 @@ func (s Subject) scenarioWorkloads(ctx context.Context) ([]*Workload, error) {
 		return nil, err
 	}
 	if can.ownSQL && w.Err == nil {
-		w.planned = w.turns(ctx)
+		w.planned = w.turns(budget)
 	}
 	return []*Workload{w}, nil
 }
