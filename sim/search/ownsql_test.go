@@ -128,7 +128,7 @@ func TestReport_adviceFollowsFromRun(t *testing.T) {
 			"two locks and one unlock",
 			file(t, tables+"client A: SELECT pg_advisory_lock(1); SELECT pg_advisory_lock(1); SELECT pg_advisory_unlock(1)\n"+
 				"client B: at 1s SELECT pg_advisory_lock(1); SELECT pg_advisory_unlock(1)\n"),
-			"until the connection that took it frees it", "without unlocking",
+			"A locked twice and unlocked once", "a pool keeps",
 		},
 		{
 			"a deadlock on a gap",
@@ -288,6 +288,28 @@ func TestReport_sqlStaysText(t *testing.T) {
 	for _, text := range []string{r.Text(i18n.English), r.Short(i18n.Chinese, 80, 19)} {
 		if strings.Contains(text, "\t") || !strings.Contains(text, "VALUES ('%v") {
 			t.Errorf("got:\n%s", text)
+		}
+	}
+}
+
+func TestSearch_stackedSessionLock(t *testing.T) {
+	t.Parallel()
+	const (
+		lock7, lock8, unlock7 = "SELECT pg_try_advisory_lock(7); ", "SELECT pg_advisory_lock(8); ", "SELECT pg_advisory_unlock(7); "
+		waits                 = "SELECT pg_advisory_lock(7)"
+		pools                 = "a pool keeps its connections open"
+	)
+	for _, c := range []struct{ store, a, b, want string }{
+		{"postgres", lock7 + lock7 + lock7 + unlock7, waits, "A locked three times and unlocked once."},
+		{"postgres", lock7 + lock7, waits, "A locked twice and never unlocked."},
+		{"postgres", lock7 + lock8, waits, pools},
+		{"mysql", "SELECT GET_LOCK('a', 0); SELECT GET_LOCK('a', 1); SELECT RELEASE_LOCK('a'); ", "SELECT GET_LOCK('a', 5)",
+			"A locked twice and unlocked once."},
+	} {
+		text := "store " + c.store + "\nsql CREATE TABLE t (n INT)\nclient A: " + c.a + "work 1ms\nclient B: at 1s " + c.b + "\n"
+		got := strings.Join(strings.Fields(search(t, file(t, text), Options{Runs: 1}).Text(i18n.English)), " ")
+		if !strings.Contains(got, c.want) || strings.Contains(got, "A, A") {
+			t.Errorf("%s: want %q in\n%s", c.a, c.want, got)
 		}
 	}
 }

@@ -3,6 +3,7 @@ package search
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/lockstep-sim/lockstep/sim/inspect"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql/sqltext"
@@ -65,6 +66,20 @@ func refuses(e *trace.Event) bool {
 // unlocks reports whether an event begins a release, or executes a statement that unlocks.
 func unlocks(e *trace.Event) bool {
 	return begins(e, Release) || runsStep(e) && sqltext.Unlocks.MatchString(sqltext.Outline(e.Text))
+}
+
+// sessionLockOf returns the key in a statement that only takes or frees a lock of its session, or else "".
+func sessionLockOf(e *trace.Event) string {
+	op := e.Request()
+	if op.Object != trace.ObjectSession || op.Purpose == "" {
+		return ""
+	}
+	_, args, _ := strings.Cut(e.Text, "(")
+	args, _, _ = strings.Cut(args, ")")
+	if strings.Contains(sqltext.Outline(e.Text), "GET_LOCK") { // its second argument is a timeout
+		args = args[:max(strings.LastIndex(args, ","), 0)]
+	}
+	return strings.ReplaceAll(args, " ", "")
 }
 
 // stepEnd returns the return of the step that an event belongs to. It returns e if that step never ends.

@@ -2,6 +2,7 @@ package search
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -50,12 +51,56 @@ func (f *Finding) stepsAdvice(orderIsRight bool) i18n.Text {
 	case f.wait != nil && f.wait.circular():
 		return i18n.New("Take locks in the same order everywhere, and each only once.", "请在各处按同一顺序加锁，同一把锁只加一次。")
 	case f.wait != nil && f.wait.Finished != "" && f.wait.Store != "":
+		if advice := f.stackedLockAdvice(); !advice.IsZero() {
+			return advice
+		}
 		return i18n.New("A lock stays until the connection that took it frees it or is closed, and a pool keeps its connections open.",
 			"只有加锁的那个连接释放了锁或者断开，锁才会消失，而连接池不会断开连接。")
 	case f.wait != nil && f.wait.Finished != "", staysTaken(f.Name.Invariant):
 		return i18n.New("Release the lock on every path, also after an error.", "请在每条路径上都释放锁，出错时也不例外。")
 	}
 	return i18n.Text{}
+}
+
+// stackedLockAdvice explains a wait behind a client that has taken one lock several times, and unlocked it
+// less often. It is zero for any other wait.
+func (f *Finding) stackedLockAdvice() i18n.Text {
+	holder := f.wait.Finished
+	waiting := lastOf(f.Trace, f.wait.Client, f.Violation.Step, func(e *trace.Event) bool { return e.Hold != nil })
+	if waiting == nil {
+		return i18n.Text{}
+	}
+	isRequest := func(e *trace.Event) bool { return e.Kind == trace.KindSend && e.Msg == waiting.Hold.Msg }
+	sent := inspect.First(f.Trace, isRequest)
+	if sent == nil || sessionLockOf(sent) == "" {
+		return i18n.Text{}
+	}
+	locked, unlocked := 0, 0
+	for e := range inspect.Between(f.Trace, 1, f.Violation.Step) {
+		switch {
+		case endsSession(e, holder, f.wait.Store), unlocks(e) && e.Peer == holder && sessionLockOf(e) == "": // it frees all
+			locked, unlocked = 0, 0
+		case !runsStep(e) || e.Peer != holder || refuses(e) || sessionLockOf(e) != sessionLockOf(sent):
+		case unlocks(e):
+			unlocked++
+		case !strings.Contains(sqltext.Outline(e.Text), "_XACT_"): // that lock ends with its transaction
+			locked++
+		}
+	}
+	if locked < 2 || unlocked >= locked {
+		return i18n.Text{}
+	}
+	if unlocked == 0 {
+		return i18n.Sprintf("%v locked %v and never unlocked. A session must unlock as often as it has locked.",
+			"%v 加锁 %v，却没有解锁。同一个会话加了几次锁，就要解锁几次。", holder, times(locked))
+	}
+	return i18n.Sprintf("%v locked %v and unlocked %v. A session must unlock as often as it has locked.",
+		"%v 加锁 %v，只解锁了 %v。同一个会话加了几次锁，就要解锁几次。", holder, times(locked), times(unlocked))
+}
+
+func times(n int) i18n.Text {
+	words := map[int]string{1: "once", 2: "twice", 3: "three times"}
+	return i18n.New(cmp.Or(words[n], fmt.Sprintf("%d times", n)), fmt.Sprintf("%d 次", n))
 }
 
 func (f *Finding) databaseAdvice() i18n.Text {

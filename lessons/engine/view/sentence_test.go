@@ -92,6 +92,8 @@ func TestOf_purposesAndCauses(t *testing.T) {
 		{"store sqlite" + waiter, "To renew its lease, A sends UPDATE", "To renew its lease, B"},
 		{"param kind=redis/reentrant\nclient A: do 1s", "To release the lock, A sends reentrant_release.lua", "renew"},
 		{"client A: acquire timeout=1s; after 5s try\nfault delay reply of A SET by 4s", "comes too late", "To release"},
+		{"store postgres\nclient A: SELECT pg_try_advisory_lock(7)", "SELECT pg_try_advisory_lock(7)", "SELECT SELECT"},
+		{"store postgres\nclient A: SELECT pg_advisory_lock(7); SELECT pg_advisory_unlock(7)", "To release", "To undo"},
 	} {
 		sc, err := script.Parse("case.scn", []byte("until 19s\n"+c.scenario))
 		if err != nil {

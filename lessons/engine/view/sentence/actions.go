@@ -32,6 +32,9 @@ func (b *builder) begin() {
 func (b *builder) does(forms Forms) { b.say("%s %s.", "%s %s。", b.e.Actor, forms[0]) }
 
 func withoutOptions(a trace.Action) string {
+	if verbs.Has(a.Verb, verbs.SQL) && len(a.Args) == 1 { // the argument is the whole statement
+		return a.Args[0]
+	}
 	return strings.Join(append([]string{a.Verb}, a.Args...), " ")
 }
 

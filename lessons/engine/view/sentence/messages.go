@@ -30,7 +30,7 @@ func (b *builder) send() {
 		b.say("To show that it is alive, %s sends %s to %s.", "%[1]s 向 %[3]s 发送心跳 %[2]s。", e.Actor, command, to)
 	case op.Purpose == trace.PurposeRenew:
 		b.say("To renew its lease, %s sends %s to %s.", "%[1]s 向 %[3]s 发送 %[2]s 来续期。", e.Actor, command, to)
-	case op.Purpose == trace.PurposeRelease && !verbs.Has(a.Verb, verbs.Releases) && (asking || !b.hasHeld(e.Actor)):
+	case op.Purpose == trace.PurposeRelease && !verbs.Has(a.Verb, verbs.Releases|verbs.SQL) && (asking || !b.hasHeld(e.Actor)):
 		b.say("To undo its attempt, %s sends %s to %s.", "%[1]s 向 %[3]s 发送 %[2]s，撤销这次加锁。", e.Actor, command, to)
 	case op.Purpose == trace.PurposeRelease:
 		b.say("To release %[2]s, %[1]s sends %[3]s to %[4]s.", "%[1]s 向 %[4]s 发送 %[3]s 来释放 %[2]s。", e.Actor, lock, command, to)

@@ -125,11 +125,12 @@ func anyone(*transaction) bool { return true }
 
 func (db *DB) blocked(w *wait) bool { return db.anyBlocker(w, anyone) }
 
-// blockers returns up to most distinct transactions that block w.
+// blockers returns the transactions that block w, of up to most distinct sessions. A session that has
+// taken a session lock several times counts once.
 func (db *DB) blockers(w *wait, most int) []*transaction {
 	out := make([]*transaction, 0, most)
 	db.anyBlocker(w, func(tx *transaction) bool {
-		if !slices.Contains(out, tx) {
+		if !slices.ContainsFunc(out, func(other *transaction) bool { return other.session == tx.session }) {
 			out = append(out, tx)
 		}
 		return len(out) == most
