@@ -132,6 +132,12 @@ func TestRun_driverMustKeepAFilesInvariants(t *testing.T) {
 	wantParts(t, commandLine("run safe.scn --brief -- python3 driver.py"), statusDiffers, "got violation mutual-exclusion")
 }
 
+func TestRun_driverWhoseKeysShowNoOwner(t *testing.T) {
+	besideDriver(t)
+	wantParts(t, commandLine("run redis/02 --brief -- python3 driver.py two-keys"), statusOK,
+		"wrong releases and stuck locks are not checked")
+}
+
 func TestPlay_driver(t *testing.T) {
 	besideDriver(t)
 	t.Setenv("BROWSER", "./missing")

@@ -106,6 +106,9 @@ func (r runRequest) runAll(
 	if len(results) == 0 {
 		return nil, nil, refused
 	}
+	if own.Library.Opaque {
+		remarks = append(remarks, "no key shows the owner of the driver's lock, so wrong releases and stuck locks are not checked")
+	}
 	return results, remarks, nil
 }
 

@@ -60,6 +60,7 @@ type fake struct {
 	runs     int
 	forgot   bool
 	now, ttl time.Duration
+	wall     time.Time
 	asked    time.Duration // when it last tried to take the lock, if its host keeps track
 	out      []driverhost.Chunk
 	err      error
@@ -102,7 +103,7 @@ func (f *fake) request(args []string, then func(reply string)) {
 }
 
 func (f *fake) Step(now driverhost.Clocks, in *driverhost.Chunk) (out []driverhost.Chunk, idle time.Duration, err error) {
-	f.now = now.Uptime
+	f.now, f.wall = now.Uptime, now.Wall
 	switch {
 	case in == nil:
 	case in.Conn == driverhost.Lines:

@@ -8,10 +8,12 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
+	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/sim/driverhost"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/runner"
+	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/search"
 	"github.com/lockstep-sim/lockstep/sim/story"
 )
@@ -165,6 +167,56 @@ func TestSearch_refusesLockThatFailsWithoutFault(t *testing.T) {
 		}
 		if text := err.Error(); !strings.Contains(text, "the lock has a bug") || !strings.Contains(text, "or its driver") {
 			t.Errorf("%q does not name both possible causes", text)
+		}
+	}
+}
+
+// The lock is right in one run only. Whichever run of the search that is, it must end with a report.
+func TestSearch_oneRunDiffers(t *testing.T) {
+	sc, err := script.Parse("late.scn", []byte("store redis\nparam kind=own ttl=6s\ncheck only-owner-releases\n"+
+		"client A: try; work 1s; release\nclient B: at 7s try; work 5s; release\n"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var runs, lucky int
+	// It refuses a slow grant, so the story must delay the DEL, which the one run does not send.
+	h := &host{ready: "ready 1 try\n", tweak: func(f *fake, line []string) bool {
+		if line[0] != "acquire" {
+			return false
+		}
+		f.name, f.asked = line[1], f.now
+		f.request([]string{"SET", "lock:" + f.name, f.id, "NX", "PX", f.px()}, func(reply string) {
+			if reply == "+OK" && f.now-f.asked < time.Second {
+				f.say("ok")
+			} else {
+				f.say("no")
+			}
+		})
+		return true
+	}}
+	h.release = func(f *fake) []string {
+		if runs == lucky {
+			return f.ifOwner("'del',KEYS[1]")
+		}
+		return plainDelete(f)
+	}
+	s := subjectOf(mustOpen(t, h))
+	s.Settings.Scenario = sc
+	newLock := s.Settings.Lock.New
+	s.Settings.Lock.New = func(env ownlock.Env) (lock.Locker, error) {
+		if env.Process == "A" {
+			runs++
+		}
+		return newLock(env)
+	}
+	for lucky = 2; lucky == 2 || lucky <= runs; lucky++ { // the first run only shows where faults can go
+		runs = 0
+		r, err := search.Search(t.Context(), s, search.Options{Only: []story.Class{story.Delay}, Faults: 1, Workers: 1})
+		if err != nil {
+			t.Fatalf("right in run %d: %v", lucky, err)
+		}
+		if len(r.Findings)+len(r.Unrepeated) == 0 {
+			t.Errorf("right in run %d:\n%s", lucky, r.Text(i18n.English))
 		}
 	}
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
+	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/search"
 	"github.com/lockstep-sim/lockstep/sim/story"
 )
@@ -175,5 +176,70 @@ func TestSearch_listsLeaseThatGrows(t *testing.T) {
 	r := mustSearch(t, mustOpen(t, h), search.Options{Runs: 60, Only: []story.Class{story.Crash}})
 	if text := r.Text(i18n.English); len(r.Findings) > 0 || len(r.Slow) != 1 || !strings.Contains(text, "the lock outlasts its holder by") {
 		t.Error(text)
+	}
+}
+
+const takenOver = `store redis
+param kind=own ttl=6s
+until 20s
+client A: try; crash
+client B: at 7s try; work 1s; release
+`
+
+// B replaces the value that A has left, which is how such a lock ends.
+func TestSearch_fileWithExpiryInValue(t *testing.T) {
+	sc, err := script.Parse("taken-over.scn", []byte(takenOver))
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := subjectOf(mustOpen(t, expiryInValue(deleteIfOwner)))
+	s.Settings.Scenario = sc
+	r, err := search.Search(t.Context(), s, search.Options{Only: []story.Class{story.Crash}, Faults: 1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if len(r.Findings) > 0 || r.Result() != search.NothingFound {
+		t.Error(r.Text(i18n.English))
+	}
+}
+
+// swapsTimestamps returns a lock whose value is the end of its lease. It takes an expired one over with GETSET
+// or, unless blind is set, with a script that compares first.
+func swapsTimestamps(blind bool) *host {
+	const (
+		read    = "return {ok = redis.call('get', KEYS[1]) or '0'}"
+		getSet  = "return {ok = redis.call('getset', KEYS[1], ARGV[1]) or '0'}"
+		compare = "if (redis.call('get', KEYS[1]) or '0') ~= ARGV[2] then return {ok = 'changed'} end "
+	)
+	swap := getSet
+	if !blind {
+		swap = compare + getSet
+	}
+	return &host{ready: "ready 1 try\n", tweak: func(f *fake, line []string) bool {
+		if line[0] != "acquire" {
+			return false
+		}
+		f.name, f.id = line[1], fmt.Sprint(f.wall.Add(f.ttl).UnixMilli())
+		f.request([]string{"EVAL", read, "1", "lock:" + f.name}, func(reply string) {
+			seen := strings.TrimPrefix(reply, "+")
+			if reply == "" || milliseconds(seen).Milliseconds() > f.wall.UnixMilli() {
+				f.say("no")
+				return
+			}
+			f.request([]string{"EVAL", swap, "1", "lock:" + f.name, f.id, seen}, func(replaced string) {
+				f.say(map[bool]string{true: "ok", false: "no"}[replaced == reply])
+			})
+		})
+		return true
+	}}
+}
+
+func TestSearch_loserOverwritesTheWinner(t *testing.T) {
+	for _, blind := range []bool{true, false} {
+		opts := search.Options{Only: []story.Class{story.Pause}, Faults: 1}
+		r := mustSearch(t, mustOpen(t, swapsTimestamps(blind)), opts)
+		if want := map[bool]search.Result{true: search.Defective, false: search.NothingFound}[blind]; r.Result() != want {
+			t.Errorf("blind %v: want %s:\n%s", blind, want, r.Text(i18n.English))
+		}
 	}
 }

@@ -75,12 +75,17 @@ func (x *execution) invariants() []check.Invariant {
 	return slicex.Map(x.judgedBy(), func(info check.Info) check.Invariant { return info.New(setup) })
 }
 
-// judgedBy returns the invariants that apply to the run. The scenario's rules always do.
+// judgedBy returns the invariants that apply to the run. The scenario's rules always do. Those about
+// the lock's owner do not apply to a library whose keys do not show one: they would blame a correct lock.
 func (x *execution) judgedBy() []check.Info {
 	wanted := texts(x.sc.Checks)
 	harmless := x.variant.Verdict == script.DataRight // every invariant about data must confirm this
+	opaque := x.own != nil && x.own.Library != nil && x.own.Library.Opaque
 	var infos []check.Info
 	for _, info := range check.All() {
+		if opaque && info.NeedsOwner {
+			continue
+		}
 		chosen := slices.Contains(wanted, info.Name) || len(wanted) == 0 && info.Default
 		if chosen || harmless && info.Topic == check.Data {
 			infos = append(infos, info)

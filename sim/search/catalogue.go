@@ -162,6 +162,14 @@ client B: at 100ms acquire; work 8s until-lost; release`},
 		early: []story.Class{story.Delay}, earlyOnly: true, checks: "only-owner-releases", body: `lock job
 client A: acquire; work 6s; work 6s; release
 client B: acquire; work 6s; work 6s; release`},
+	// If the lease is in the key's value, a late write of an attempt can shorten that of the next holder.
+	{name: "abandoned", setting: i18n.New("A exits without releasing, and others take its lock over", "A 没有释放锁就退出，其他客户端接管这把锁"),
+		only: []string{"redis"}, needs: func(c capabilities) bool { return c.opaque && !c.endless }, ownCore: true,
+		early: []story.Class{story.Pause}, earlyOnly: true, checks: "mutual-exclusion", body: `lock job
+client A: try; exit
+client B: at 7s try; release
+client C: at 14s try; work $work; release
+client D: at 16s try; release`},
 	{name: "replicas", setting: i18n.New("Sentinels watch a primary and its replica", "Redis 采用一主一从加哨兵"),
 		only: []string{"redis"}, early: []story.Class{story.Failover}, earlyOnly: true,
 		params: "replicas=1 sentinels=3 down-after=1s", checks: "mutual-exclusion", body: `lock job

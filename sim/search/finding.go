@@ -142,6 +142,9 @@ func replay(ctx context.Context, st story.Story) (file []byte, run *trace.Trace,
 		return nil, nil, err
 	}
 	r, err := saved.Run(ctx)
+	if is[script.Errors](err) { // this run misses a fault or an instant that the one before has reached
+		return nil, nil, ErrNotRepeatable
+	}
 	if err != nil {
 		return nil, nil, err
 	}

@@ -49,6 +49,8 @@ for line in sys.stdin:
                     time.sleep(int(ttl_ms) / 10_000)
                 if mistake == "separate-incr" and answer == "ok":  # wrong: the lease can end before this request
                     answer = f"ok {int(call('INCR', 'tokens')[1:])}"
+                if mistake == "two-keys" and answer == "ok":  # either key could be the lock
+                    call("SET", "holder:" + name, owner, "PX", ttl_ms)
             case ["release"] if mistake == "plain-delete":
                 call("DEL", key)
             case ["release"]:

@@ -131,14 +131,11 @@ func (r Row) judge(run *runner.Result) Cell {
 	return cell
 }
 
-// applies reports whether an expectation is fair to the lock. If no single key shows the owner, the
-// run cannot tell whose lock a request changes, and an eviction may miss.
+// applies reports whether an expectation is fair to the lock. If no single key shows the owner, an
+// eviction may miss, so A needs to lose its lease only if B has got the lock.
 func applies(expected runner.Outcome, run *runner.Result) bool {
-	if own := run.Settings.Lock; own == nil || !own.Library.Opaque {
+	if own := run.Settings.Lock; own == nil || !own.Library.Opaque || expected.Text != "A.work = lost" {
 		return true
 	}
-	if expected.Text == "A.work = lost" {
-		return lastCall(run.Trace, "B", verbs.Acquire).Outcome == "ok"
-	}
-	return !strings.Contains(expected.Text, "only-owner")
+	return lastCall(run.Trace, "B", verbs.Acquire).Outcome == "ok"
 }
