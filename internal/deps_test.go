@@ -163,7 +163,7 @@ func checkImports(t *testing.T, r rules, file string) {
 	}
 	for _, imp := range tree.Imports {
 		name := strings.Trim(imp.Path.Value, `"`)
-		if name == "github.com/charmbracelet/bubbletea" {
+		if name == "charm.land/bubbletea/v2" {
 			name = module + "tui" // whoever may import the one may import the other
 		}
 		if own, ok := strings.CutPrefix(name, module); ok {

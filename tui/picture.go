@@ -3,7 +3,7 @@ package tui
 import (
 	"strings"
 
-	"github.com/muesli/termenv"
+	"github.com/charmbracelet/colorprofile"
 
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/layout"
@@ -22,7 +22,7 @@ func Picture(rec *catalog.Recording, opts Options, width, height, step int) stri
 	if err != nil || width < figure.MinWidth {
 		return ""
 	}
-	theme := looks.NewTheme(opts.ASCII, app.Colors(opts, termenv.ANSI), looks.BackgroundUnknown)
+	theme := looks.NewTheme(opts.ASCII, app.Colors(opts, colorprofile.ANSI), looks.BackgroundUnknown)
 	signs := layout.Of(run)
 	for _, density := range []figure.Density{figure.Spaced, figure.Tight} {
 		f := figure.New(signs, figure.Options{Theme: theme, Lang: opts.Lang, Width: width, Density: density})

@@ -3,8 +3,6 @@ package tui
 import (
 	"context"
 
-	tea "github.com/charmbracelet/bubbletea"
-
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/app"
 )
@@ -26,5 +24,5 @@ type Options = app.Options
 // Run honours NO_COLOR and terminals without colour. If COLORFGBG is set, it picks
 // colours that suit the background.
 func Run(ctx context.Context, lib *catalog.Content, opts Options) error {
-	return app.Run(ctx, lib, opts, tea.WithAltScreen(), tea.WithMouseCellMotion())
+	return app.Run(ctx, lib, opts)
 }

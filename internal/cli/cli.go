@@ -11,7 +11,6 @@ import (
 	"os/signal"
 	"syscall"
 
-	"github.com/lockstep-sim/lockstep/internal/cli/noquery"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/tui"
@@ -25,9 +24,6 @@ const (
 	statusInconclusive = 3   // break --strict has no answer
 	statusInterrupted  = 130 // a signal ended the command before it had a result
 )
-
-// noquery has done its work, since Bubble Tea is initialised before this package.
-func init() { noquery.Restore() }
 
 // app holds the streams and the environment that all commands share.
 type app struct {

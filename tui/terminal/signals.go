@@ -7,7 +7,7 @@ import (
 	"sync"
 	"syscall"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 )
 
 // Signals handles the signals of a terminal program. Bubble Tea's own handler drops

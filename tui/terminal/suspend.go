@@ -3,7 +3,7 @@ package terminal
 import (
 	"io"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 )
 
 // SuspendMsg reports SIGTSTP. The program should return [Signals.Suspend].

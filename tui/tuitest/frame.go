@@ -5,8 +5,8 @@ import (
 	"context"
 	"fmt"
 
-	tea "github.com/charmbracelet/bubbletea"
-	"github.com/muesli/termenv"
+	tea "charm.land/bubbletea/v2"
+	"github.com/charmbracelet/colorprofile"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
@@ -26,14 +26,14 @@ func Frame(ctx context.Context, lib *catalog.Content, opts app.Options, width, h
 			opts.Variant = variants[0].Name
 		}
 	}
-	a := app.New(ctx, lib, opts, app.Colors(opts, termenv.ANSI256))
+	a := app.New(ctx, lib, opts, app.Colors(opts, colorprofile.ANSI256))
 	a.Update(tea.WindowSizeMsg{Width: width, Height: height})
 	if first, ok := a.Top().(*home.Screen); ok {
 		first.Load(ctx)
 	}
 	p, ok := a.Top().(*player.Player)
 	if !ok {
-		return a.View(), nil
+		return a.View().Content, nil
 	}
 	if err := p.Load(ctx); err != nil {
 		return "", fmt.Errorf("tui: lesson %q: %w", opts.Lesson, err)
@@ -46,5 +46,5 @@ func Frame(ctx context.Context, lib *catalog.Content, opts app.Options, width, h
 		p.LoadRoute(ctx)
 	}
 	p.MoveTo(step)
-	return a.View(), nil
+	return a.View().Content, nil
 }

@@ -5,8 +5,7 @@ import (
 	"fmt"
 	"time"
 
-	tea "github.com/charmbracelet/bubbletea"
-	"github.com/charmbracelet/lipgloss"
+	tea "charm.land/bubbletea/v2"
 
 	"github.com/lockstep-sim/lockstep/internal/extras/demo/contest"
 	"github.com/lockstep-sim/lockstep/tui/terminal"
@@ -53,13 +52,13 @@ type live struct {
 
 func newLive(s *session, stop context.CancelFunc) *live {
 	return &live{
-		session: s, stop: stop, style: newStyles(lipgloss.DefaultRenderer()),
+		session: s, stop: stop, style: newStyles(true),
 		past: []contest.Snapshot{s.contest.Snapshot()},
 	}
 }
 
 // Init implements tea.Model.
-func (l *live) Init() tea.Cmd { return nextFrame() }
+func (l *live) Init() tea.Cmd { return tea.Batch(nextFrame(), tea.RequestBackgroundColor) }
 
 func nextFrame() tea.Cmd {
 	return tea.Tick(frame, func(time.Time) tea.Msg { return frameMsg{} })
@@ -70,7 +69,9 @@ func (l *live) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	switch msg := msg.(type) {
 	case tea.WindowSizeMsg:
 		l.width, l.height = msg.Width, msg.Height
-	case tea.KeyMsg:
+	case tea.BackgroundColorMsg:
+		l.style = newStyles(msg.IsDark())
+	case tea.KeyPressMsg:
 		switch msg.String() {
 		case "ctrl+c", "q", "esc":
 			l.stop()
@@ -104,7 +105,9 @@ func (l *live) remember(now contest.Snapshot) {
 }
 
 // View implements tea.Model.
-func (l *live) View() string {
+func (l *live) View() tea.View { return tea.View{Content: l.draw(), AltScreen: true} }
+
+func (l *live) draw() string {
 	if l.width < minWidth || l.height < minHeight {
 		return fmt.Sprintf("The demo needs %d×%d cells.\n", minWidth, minHeight)
 	}

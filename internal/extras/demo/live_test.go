@@ -10,8 +10,7 @@ import (
 	"testing"
 	"time"
 
-	tea "github.com/charmbracelet/bubbletea"
-	"github.com/charmbracelet/lipgloss"
+	tea "charm.land/bubbletea/v2"
 	"github.com/charmbracelet/x/ansi"
 
 	"github.com/lockstep-sim/lockstep/internal/extras/demo/contest"
@@ -30,7 +29,7 @@ func view(width, height int, o Options, now contest.Snapshot) []string {
 	l := newLive(s, func() {})
 	l.Update(tea.WindowSizeMsg{Width: width, Height: height})
 	l.past = []contest.Snapshot{{Elapsed: 2200 * time.Millisecond, Grants: 122457}, now}
-	return strings.Split(l.View(), "\n")
+	return strings.Split(ansi.Strip(l.View().Content), "\n")
 }
 
 func TestThePictureFitsAndSaysEverything(t *testing.T) {
@@ -97,14 +96,6 @@ func TestThePresentRateIsThatOfTheLastSecond(t *testing.T) {
 	}
 }
 
-func TestColoursSayNothingAlone(t *testing.T) {
-	plain := lipgloss.NewRenderer(io.Discard)
-	s := newStyles(plain)
-	if got := s.bad.Render("lost updates 3"); got != "lost updates 3" {
-		t.Errorf("without colours it is %q", got)
-	}
-}
-
 // screen is the output of a program; others can wait for what appears on it.
 type screen struct {
 	mu   sync.Mutex
@@ -158,7 +149,7 @@ func TestEverythingEndsTheLiveView(t *testing.T) {
 			o.Live, o.Duration = true, tt.duration
 			done := make(chan error, 1)
 			go func() {
-				_, err := run(ctx, o, tea.WithAltScreen(), tea.WithInput(keys), tea.WithOutput(on), tea.WithFilter(sized))
+				_, err := run(ctx, o, tea.WithInput(keys), tea.WithOutput(on), tea.WithWindowSize(80, 24))
 				done <- err
 			}()
 			on.wait(t, "worker 4")
@@ -176,12 +167,4 @@ func TestEverythingEndsTheLiveView(t *testing.T) {
 			}
 		})
 	}
-}
-
-// sized gives the program a size, which a pipe does not have.
-func sized(m tea.Model, msg tea.Msg) tea.Msg {
-	if l := m.(*live); l.width == 0 {
-		l.width, l.height = 80, 24
-	}
-	return msg
 }

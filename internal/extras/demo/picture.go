@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/charmbracelet/lipgloss"
+	"charm.land/lipgloss/v2"
 	"github.com/charmbracelet/x/ansi"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
@@ -23,13 +23,13 @@ type styles struct {
 	title, dim, good, bad, bar lipgloss.Style
 }
 
-func newStyles(r *lipgloss.Renderer) styles {
+func newStyles(darkBackground bool) styles {
 	color := func(light, dark string) lipgloss.Style {
-		return r.NewStyle().Foreground(lipgloss.AdaptiveColor{Light: light, Dark: dark})
+		return lipgloss.NewStyle().Foreground(lipgloss.LightDark(darkBackground)(lipgloss.Color(light), lipgloss.Color(dark)))
 	}
 	return styles{
-		title: r.NewStyle().Bold(true),
-		dim:   r.NewStyle().Faint(true),
+		title: lipgloss.NewStyle().Bold(true),
+		dim:   lipgloss.NewStyle().Faint(true),
 		good:  color("2", "10"),
 		bad:   color("1", "9").Bold(true),
 		bar:   color("4", "14"),

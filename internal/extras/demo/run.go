@@ -10,7 +10,7 @@ import (
 	"io"
 	"time"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/internal/extras/demo/backend"
@@ -42,7 +42,7 @@ type Options struct {
 // of ctx is an error only before the workers begin. Run also fails if no worker got the
 // lock, if the server is gone at the end, or if writing fails.
 func Run(ctx context.Context, o Options) (contest.Snapshot, error) {
-	return run(ctx, o, tea.WithAltScreen())
+	return run(ctx, o)
 }
 
 func run(ctx context.Context, o Options, program ...tea.ProgramOption) (result contest.Snapshot, err error) {

@@ -110,8 +110,8 @@ func TestActing_asciiWithoutColour(t *testing.T) {
 		a, _ := open(t, lib, tui.Options{Lesson: id, Variant: s.variant, At: s.at, ASCII: true})
 		screentest.Resize(a, 80, 24)
 		screentest.Press(a, strings.Fields(s.keys)...)
-		if !plain.MatchString(a.View()) {
-			t.Errorf("%s: %q", s.name, a.View())
+		if !plain.MatchString(a.View().Content) {
+			t.Errorf("%s: %q", s.name, a.View().Content)
 		}
 	}
 }

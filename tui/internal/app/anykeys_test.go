@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
@@ -37,7 +37,7 @@ func TestLessons_randomInput(t *testing.T) {
 					screentest.Finish(a, a.Init())
 				}
 				size = act(a, keys, rng, size)
-				fits(t, n, size, a.View())
+				fits(t, n, size, a.View().Content)
 			}
 			escapeToList(t, a)
 		})
@@ -74,7 +74,7 @@ func TestActing_randomInput(t *testing.T) {
 					screentest.Finish(a, late[0])
 					late = late[1:]
 				}
-				fits(t, n, size, a.View())
+				fits(t, n, size, a.View().Content)
 			}
 			screentest.Finish(a, tea.Batch(late...))
 			escapeToList(t, a)
@@ -120,7 +120,7 @@ func act(a tea.Model, keys []string, rng *rand.Rand, size [2]int) [2]int {
 		size = [2]int{1 + rng.IntN(140), 1 + rng.IntN(50)}
 		screentest.Resize(a, size[0], size[1])
 	case 3:
-		buttons := []tea.MouseButton{tea.MouseButtonLeft, tea.MouseButtonWheelUp, tea.MouseButtonWheelDown}
+		buttons := []tea.MouseButton{tea.MouseLeft, tea.MouseWheelUp, tea.MouseWheelDown}
 		screentest.MouseAt(a, rng.IntN(size[0]), rng.IntN(size[1]), buttons[rng.IntN(len(buttons))])
 	default:
 		screentest.Press(a, keys[rng.IntN(len(keys))])

@@ -5,7 +5,7 @@ package app
 import (
 	"context"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
@@ -63,7 +63,6 @@ func (a *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		if msg.Err != nil {
 			a.Notice = msg.Err.Error()
 		}
-		a.Start(tea.EnableMouseCellMotion) // Bubble Tea does not restore the mouse
 	}
 	_, cmd := a.App.Update(msg)
 	if a.exit != nil && (a.Base() == a.exit || a.IsFirst(a.Base())) {

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
-	"github.com/muesli/termenv"
+	tea "charm.land/bubbletea/v2"
+	"github.com/charmbracelet/colorprofile"
 
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/timeline/tracetest"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
@@ -14,7 +14,7 @@ import (
 // start returns the whole program at a size, with its lesson loaded.
 func start(t testing.TB, width, height int, opts Options) *Model {
 	t.Helper()
-	a := New(t.Context(), screentest.Only(&screentest.Fixtures{}), opts, Colors(opts, termenv.ANSI256))
+	a := New(t.Context(), screentest.Only(&screentest.Fixtures{}), opts, Colors(opts, colorprofile.ANSI256))
 	screentest.Finish(a, a.Init())
 	screentest.Resize(a, width, height)
 	return a
@@ -33,7 +33,7 @@ func TestList_opensLesson(t *testing.T) {
 
 func TestList_filterSurvivesLesson(t *testing.T) {
 	a := start(t, 80, 24, Options{})
-	screentest.Press(a, "/", "P", "a", "u", "s", "e", " ", "r", "e", "d", "i", "s")
+	screentest.Press(a, "/", "P", "a", "u", "s", "e", "space", "r", "e", "d", "i", "s")
 	screentest.WantSeen(t, a, "▸ A long pause", "found: 1")
 	if strings.Contains(screentest.Seen(a), "DEL deletes") || strings.Contains(screentest.Seen(a), "Why distributed locks") {
 		t.Errorf("too much is left:\n%s", screentest.Seen(a))
@@ -71,7 +71,7 @@ func TestList_mouse(t *testing.T) {
 	screentest.WantSeen(t, a, "▸ A long pause", "Does it still hold")
 	screentest.Click(t, a, "Locks on Redis") // a chapter cannot be chosen
 	screentest.WantSeen(t, a, "▸ A long pause")
-	screentest.MouseAt(a, 5, 5, tea.MouseButtonWheelUp)
+	screentest.MouseAt(a, 5, 5, tea.MouseWheelUp)
 	screentest.WantSeen(t, a, "▸ Failover")
 	screentest.Click(t, a, "A long pause")
 	screentest.WantSeen(t, a, "▸ A long pause")
@@ -99,9 +99,9 @@ func TestGuide_closes(t *testing.T) {
 	for _, keys := range [][]string{{"W", "W"}, {"W", "q"}, {"W", "enter", "h", "h"}, {"W", "K", "K", "W"}, {"K", "W", "K", "K"}} {
 		a := start(t, 80, 24, Options{Lesson: tracetest.MisDeleteID})
 		screentest.Press(a, "7", "l")
-		before := a.View()
+		before := a.View().Content
 		screentest.Press(a, keys...)
-		if a.View() != before {
+		if a.View().Content != before {
 			t.Errorf("%q leads to another place:\n%s", keys, screentest.Seen(a))
 		}
 	}
@@ -134,11 +134,11 @@ func TestPage_opensLesson(t *testing.T) {
 	screentest.Press(a, "7", "l", "K", "enter")
 	screentest.WantSeen(t, a, "tab chooses a lesson that is named here")
 	screentest.Press(a, "tab")
-	glossary := a.View()
+	glossary := a.View().Content
 	screentest.Press(a, "enter")
 	screentest.WantSeen(t, a, "A long pause", "Does it still hold", "go on")
 	screentest.Press(a, "q")
-	if a.View() != glossary {
+	if a.View().Content != glossary {
 		t.Errorf("another page than before:\n%s", screentest.Seen(a))
 	}
 	screentest.Press(a, "q") // what was open before the glossary
@@ -152,9 +152,9 @@ func TestPage_keepsListChoice(t *testing.T) {
 	} {
 		a := start(t, 80, 24, Options{})
 		screentest.Press(a, "g")
-		before := a.View()
+		before := a.View().Content
 		screentest.Press(a, keys...)
-		if a.View() != before {
+		if a.View().Content != before {
 			t.Errorf("after %q:\n%s", keys, screentest.Seen(a))
 		}
 	}

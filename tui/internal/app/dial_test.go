@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
@@ -54,20 +54,20 @@ func TestDial_keysAndMouse(t *testing.T) {
 	screentest.Press(a, "tab", "g", "left", "right", "right", "left")
 	wantPosition(t, a, 1)
 	before, _ := cellOf(screentest.Seen(a), knob)
-	screentest.MouseAt(a, 40, 8, tea.MouseButtonWheelDown)
+	screentest.MouseAt(a, 40, 8, tea.MouseWheelDown)
 	wantPosition(t, a, 2)
 	x, y := cellOf(screentest.Seen(a), knob)
 	each := x - before
-	screentest.MouseAt(a, x+5*each, y, tea.MouseButtonLeft)
+	screentest.MouseAt(a, x+5*each, y, tea.MouseLeft)
 	wantPosition(t, a, 7)
 	drag := func(x int) {
-		a.Update(tea.MouseMsg{X: x, Y: y - 3, Button: tea.MouseButtonLeft, Action: tea.MouseActionMotion})
+		a.Update(tea.MouseMotionMsg{X: x, Y: y - 3, Button: tea.MouseLeft})
 	}
 	drag(x + 2*each)
 	wantPosition(t, a, 4)
 	drag(0)
 	wantPosition(t, a, 0)
-	screentest.MouseAt(a, 40, 8, tea.MouseButtonLeft) // on the picture
+	screentest.MouseAt(a, 40, 8, tea.MouseLeft) // on the picture
 	drag(60)
 	wantPosition(t, a, 0)
 	screentest.Press(a, "G", "right")

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/extras"
@@ -228,7 +228,7 @@ func TestDuel_anyKeys(t *testing.T) {
 			size := sizes[rng.IntN(len(sizes))]
 			screentest.Resize(atPhase(a, id, phase.Name), size[0], size[1])
 			for n := 0; n < 40 && !a.IsFirst(a.Top()); n++ {
-				screentest.MouseAt(a, rng.IntN(size[0]), rng.IntN(size[1]), tea.MouseButtonLeft)
+				screentest.MouseAt(a, rng.IntN(size[0]), rng.IntN(size[1]), tea.MouseLeft)
 				screentest.Press(a, keys[rng.IntN(len(keys))])
 				fits(t, n, size, screentest.Seen(a))
 			}

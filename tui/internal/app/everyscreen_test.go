@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/charmbracelet/lipgloss"
+	"charm.land/lipgloss/v2"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
@@ -56,7 +56,7 @@ func everyScreen(t *testing.T, a *screen.App, p *player.Player) {
 		size := sizes[step*len(sizes)/(steps+1)]
 		screentest.Resize(a, size[0], size[1])
 		p.MoveTo(step)
-		fits(t, step, size, a.View())
+		fits(t, step, size, a.View().Content)
 	}
 }
 

@@ -3,7 +3,7 @@ package app
 import (
 	"context"
 
-	"github.com/muesli/termenv"
+	"github.com/charmbracelet/colorprofile"
 
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/layout"
@@ -18,7 +18,7 @@ func NewApp(ctx context.Context, lib *catalog.Content, opts Options) *screen.App
 
 // NewColoredApp is NewApp with 256 colours.
 func NewColoredApp(ctx context.Context, lib *catalog.Content, opts Options) *screen.App {
-	return New(ctx, lib, opts, Colors(opts, termenv.ANSI256)).App
+	return New(ctx, lib, opts, Colors(opts, colorprofile.ANSI256)).App
 }
 
 // KnowSigns marks every sign as explained, so that none adds a sentence.

@@ -17,12 +17,12 @@ func TestFrame_matchesProgram(t *testing.T) {
 	screentest.Resize(a, 100, 30)
 	screentest.Press(a, "2", "2", "l")
 	got, err := tuitest.Frame(t.Context(), screentest.Only(&screentest.Fixtures{}), tui.Options{Lesson: tracetest.MisDeleteID}, 100, 30, 22)
-	if err != nil || got != a.View() {
+	if err != nil || got != a.View().Content {
 		t.Errorf("error %v, or another screen:\n%s", err, got)
 	}
 	screentest.Press(a, "G")
 	got, _ = tuitest.Frame(t.Context(), screentest.Only(&screentest.Fixtures{}), tui.Options{Lesson: tracetest.MisDeleteID}, 100, 30, -1)
-	if got != a.View() {
+	if got != a.View().Content {
 		t.Error("step -1 is not the end")
 	}
 	if _, err := tuitest.Frame(t.Context(), screentest.Only(&screentest.Fixtures{}), tui.Options{Lesson: "redis/09-failover"}, 100, 30, 0); !errors.Is(err, screentest.ErrOpen) {

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
@@ -55,10 +55,10 @@ func TestGuess_mouse(t *testing.T) {
 	const each = 4 // columns of a position
 	a := atGuess(t)
 	x, y := cellOf(screentest.Seen(a), "[●]")
-	screentest.MouseAt(a, x+9*each, y, tea.MouseButtonLeft)
+	screentest.MouseAt(a, x+9*each, y, tea.MouseLeft)
 	screentest.WantSeen(t, a, "Your guess: A works for ◂ 55 s ▸")
-	a.Update(tea.MouseMsg{X: x + 5*each, Y: y - 3, Button: tea.MouseButtonLeft, Action: tea.MouseActionMotion})
-	screentest.MouseAt(a, 40, 8, tea.MouseButtonWheelDown)
+	a.Update(tea.MouseMotionMsg{X: x + 5*each, Y: y - 3, Button: tea.MouseLeft})
+	screentest.MouseAt(a, 40, 8, tea.MouseWheelDown)
 	wantUnseen(t, a, "██ 85 s")
 	screentest.Click(t, a, "check my guess")
 	screentest.WantSeen(t, a, "Close: 5 s too high", "···█", "██ 85 s")

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/timeline/tracetest"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
@@ -34,9 +34,9 @@ func TestKeys_wellFormed(t *testing.T) {
 			switch msg := screentest.KeyMsg(name); {
 			case slices.Contains(bound[:i], name):
 				t.Errorf("%s: %q is bound twice", where, name)
-			case len(msg.Runes) > 1:
+			case msg.Code == tea.KeyExtended:
 				t.Errorf("%s: Bubble Tea has no key %q", where, name)
-			case strings.ContainsAny(string(msg.Runes), "0123456789"):
+			case strings.ContainsAny(msg.Text, "0123456789"):
 				t.Errorf("%s: %q is reserved for counts", where, name)
 			}
 		}
@@ -120,10 +120,10 @@ func TestHelp_unavailableKeys(t *testing.T) {
 func TestHelp_closes(t *testing.T) {
 	for _, key := range []string{"?", "esc", "q"} {
 		a := start(t, 80, 24, Options{Lesson: tracetest.MisDeleteID})
-		before := a.View()
+		before := a.View().Content
 		allKeys(a)
 		screentest.Press(a, "j", key)
-		if a.View() != before {
+		if a.View().Content != before {
 			t.Errorf("%s does not close the help", key)
 		}
 	}
@@ -141,7 +141,7 @@ func TestHelp_scrolls(t *testing.T) {
 func TestHelp_wheel(t *testing.T) {
 	a := start(t, 40, 12, Options{Lesson: tracetest.MisDeleteID})
 	allKeys(a)
-	screentest.MouseAt(a, 1, 1, tea.MouseButtonWheelDown)
+	screentest.MouseAt(a, 1, 1, tea.MouseWheelDown)
 	screentest.WantSeen(t, a, "▲")
 }
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"github.com/lockstep-sim/lockstep/internal/extras"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
@@ -55,7 +55,7 @@ func TestOwn_inputMethodAndPaste(t *testing.T) {
 		t.Errorf("at step %d", got)
 	}
 	screentest.Press(a, "ｗ", "up", "up", "enter", "ctrl+u", "？")
-	a.Update(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune("\x1b[31mred\x1b[0m\r\nname\n"), Paste: true})
+	a.Update(tea.PasteMsg{Content: "\x1b[31mred\x1b[0m\r\nname\n"})
 	screentest.WantSeen(t, a, "name: ？red name")
 }
 

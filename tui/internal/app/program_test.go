@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 	"go.uber.org/goleak"
 
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/timeline/tracetest"
@@ -62,21 +62,11 @@ func program(t *testing.T, ctx context.Context, opts Options) (in *io.PipeWriter
 	r, in := io.Pipe()
 	out, done = newOutput(), make(chan error, 1)
 	go func() {
-		done <- Run(ctx, screentest.Only(&screentest.Fixtures{}), opts, tea.WithInput(r), tea.WithOutput(out), tea.WithAltScreen(), tea.WithMouseCellMotion(),
-			tea.WithFilter(sized))
+		done <- Run(ctx, screentest.Only(&screentest.Fixtures{}), opts, tea.WithInput(r), tea.WithOutput(out), tea.WithWindowSize(80, 24))
 		r.Close()
 	}()
 	t.Cleanup(func() { in.Close() })
-	io.WriteString(in, "x") // means nothing, but lets the program learn its size
 	return in, out, done
-}
-
-// sized gives the program a size, which a pipe does not have.
-func sized(m tea.Model, msg tea.Msg) tea.Msg {
-	if a := m.(*Model); a.Width == 0 {
-		a.Width, a.Height = 80, 24
-	}
-	return msg
 }
 
 func ended(t *testing.T, done chan error) error {

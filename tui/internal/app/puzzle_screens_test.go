@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/dev/golden"
@@ -117,7 +117,7 @@ func TestPuzzles_anyKeys(t *testing.T) {
 			screentest.Resize(atPhase(a, id, []string{catalog.AttackPhase, catalog.PatchPhase}[round%2]), size[0], size[1])
 			for n := 0; n < 60 && !a.IsFirst(a.Top()); n++ {
 				if n%5 == 0 {
-					screentest.MouseAt(a, rng.IntN(size[0]), rng.IntN(size[1]), tea.MouseButtonLeft)
+					screentest.MouseAt(a, rng.IntN(size[0]), rng.IntN(size[1]), tea.MouseLeft)
 				}
 				key := keys[rng.IntN(len(keys))]
 				if key == puzzle.StepB && !onBoard(a) {

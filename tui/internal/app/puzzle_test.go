@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/puzzle"
@@ -95,13 +95,13 @@ func TestPuzzle_mouse(t *testing.T) {
 		if x < 0 {
 			t.Fatalf("the card lacks %q:\n%s", text, screentest.Seen(a))
 		}
-		screentest.MouseAt(a, x, y+strings.Count(above, "\n")+1, tea.MouseButtonLeft)
+		screentest.MouseAt(a, x, y+strings.Count(above, "\n")+1, tea.MouseLeft)
 	}
 	_, row := cellOf(screentest.Seen(a), "▸")
-	screentest.MouseAt(a, 60, row, tea.MouseButtonLeft)
+	screentest.MouseAt(a, 60, row, tea.MouseLeft)
 	wantPlayed(t, a, "b")
 	clickOnCard(puzzle.Inputs[puzzle.Undo].En)
-	screentest.MouseAt(a, 10, row, tea.MouseButtonLeft)
+	screentest.MouseAt(a, 10, row, tea.MouseLeft)
 	wantPlayed(t, a, "a")
 	clickOnCard(puzzle.Inputs[puzzle.Hint].En)
 	wantOnCard(t, a, gameOf(t, a).Board().Idea.En)
@@ -109,7 +109,7 @@ func TestPuzzle_mouse(t *testing.T) {
 		clickOnCard(label(key))
 	}
 	wantTitle(t, a, puzzle.TitleYouBroke)
-	screentest.MouseAt(a, 60, row, tea.MouseButtonLeft)
+	screentest.MouseAt(a, 60, row, tea.MouseLeft)
 	wantPlayed(t, a, winOfA)
 	clickOnCard(puzzle.Inputs[puzzle.Restart].En)
 	wantPlayed(t, a, "")

@@ -31,7 +31,7 @@ func TestReadme_pictures(t *testing.T) {
 		a := app.NewColoredApp(t.Context(), extras.Content(nil), opts)
 		app.KnowSigns(a)
 		draw := func(name string, title i18n.Text) {
-			svg, err := termsvg.Render(a.View(), width, height, title.In(lang))
+			svg, err := termsvg.Render(a.View().Content, width, height, title.In(lang))
 			if err != nil {
 				t.Fatal(err)
 			}

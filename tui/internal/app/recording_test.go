@@ -112,7 +112,7 @@ func playRecording(t *testing.T, r *recording.Stored) {
 	screentest.WantSeen(t, a, "run.json", "go on")
 	for range r.Trace.Len() + 1 {
 		screentest.Press(a, "right")
-		if strings.Contains(a.View(), "\x1b[2J") {
+		if strings.Contains(a.View().Content, "\x1b[2J") {
 			t.Fatal("a text of the file reached the terminal")
 		}
 	}

@@ -5,9 +5,8 @@ import (
 	"fmt"
 	"os"
 
-	tea "github.com/charmbracelet/bubbletea"
-	"github.com/charmbracelet/lipgloss"
-	"github.com/muesli/termenv"
+	tea "charm.land/bubbletea/v2"
+	"github.com/charmbracelet/colorprofile"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/agenda"
@@ -41,11 +40,11 @@ type Options struct {
 }
 
 // Colors returns the colours to use on a terminal with the given profile.
-func Colors(o Options, profile termenv.Profile) looks.Colors {
+func Colors(o Options, profile colorprofile.Profile) looks.Colors {
 	switch {
-	case o.NoColor || profile == termenv.Ascii:
+	case o.NoColor || profile <= colorprofile.ASCII:
 		return looks.NoColor
-	case profile == termenv.ANSI:
+	case profile == colorprofile.ANSI:
 		return looks.Colors16
 	}
 	return looks.Colors256
@@ -61,9 +60,11 @@ func Run(ctx context.Context, lib *catalog.Content, opts Options, more ...tea.Pr
 		return context.Cause(ctx)
 	}
 	opts.background = looks.BackgroundFrom(os.Getenv("COLORFGBG"))
-	model := New(ctx, lib, opts, Colors(opts, lipgloss.ColorProfile()))
+	model := New(ctx, lib, opts, Colors(opts, colorprofile.Detect(os.Stdout, os.Environ())))
 	model.signals, model.Terminal, model.Tick = caught, os.Stdout, tea.Tick
-	program := tea.NewProgram(model, append(more, tea.WithContext(ctx), tea.WithoutSignalHandler())...)
+	// The theme already suits the terminal. Bubble Tea would also drop reverse video where there are no colours.
+	unchanged := tea.WithColorProfile(colorprofile.ANSI256)
+	program := tea.NewProgram(model, append(more, unchanged, tea.WithContext(ctx), tea.WithoutSignalHandler())...)
 	caught.Handle(program, cancel)
 	go keepClocks(ctx, program)
 	_, err := program.Run()

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 	"github.com/charmbracelet/x/ansi"
 	"pgregory.net/rapid"
 
@@ -54,10 +54,9 @@ func TestView_anySize(t *testing.T) {
 		for range rapid.IntRange(0, 25).Draw(r, "n") {
 			switch rapid.IntRange(0, 9).Draw(r, "what") {
 			case 0:
-				a.Update(tea.MouseMsg{
-					X: rapid.IntRange(0, width).Draw(r, "x"), Y: rapid.IntRange(0, height).Draw(r, "y"),
-					Button: rapid.SampledFrom([]tea.MouseButton{tea.MouseButtonLeft, tea.MouseButtonWheelUp, tea.MouseButtonWheelDown}).Draw(r, "button"),
-				})
+				buttons := rapid.SampledFrom([]tea.MouseButton{tea.MouseLeft, tea.MouseWheelUp, tea.MouseWheelDown})
+				x, y := rapid.IntRange(0, width).Draw(r, "x"), rapid.IntRange(0, height).Draw(r, "y")
+				screentest.MouseAt(a, x, y, buttons.Draw(r, "button"))
 			case 1:
 				screentest.Resize(a, anySize(200).Draw(r, "width"), anySize(60).Draw(r, "height"))
 			default:
@@ -70,7 +69,7 @@ func TestView_anySize(t *testing.T) {
 
 // checkSize fails unless the view has the terminal's height and fits its width.
 func checkSize(t *rapid.T, a *Model) {
-	view := a.View()
+	view := a.View().Content
 	if a.Width == 0 || a.Height == 0 {
 		return
 	}
@@ -91,7 +90,7 @@ func TestView_noColour(t *testing.T) {
 	for _, s := range screens {
 		a := start(t, 100, 30, Options{NoColor: true, Lesson: s.lesson})
 		screentest.Press(a, s.keys...)
-		for _, m := range sgr.FindAllStringSubmatch(a.View(), -1) {
+		for _, m := range sgr.FindAllStringSubmatch(a.View().Content, -1) {
 			for code := range strings.SplitSeq(m[1], ";") {
 				if !slices.Contains([]string{"", "0", "1", "4", "7"}, code) {
 					t.Errorf("%s: sequence %q is none of bold, underline and reverse", s.name, m[0])
@@ -106,7 +105,7 @@ func TestView_sixteenColours(t *testing.T) {
 		a := start(t, 100, 30, Options{Lesson: s.lesson})
 		a.Theme = looks.NewTheme(false, looks.Colors16, looks.BackgroundUnknown)
 		screentest.Press(a, s.keys...)
-		view := a.View()
+		view := a.View().Content
 		if !strings.Contains(view, "\x1b[") {
 			t.Errorf("%s: no colours at all", s.name)
 		}
@@ -157,7 +156,7 @@ func TestView_controlCharacters(t *testing.T) {
 	a := start(t, 80, 24, Options{})
 	a.Chapters = []catalog.Chapter{{Title: "x\x1b[2J", Lessons: []catalog.Lesson{{ID: "a", Title: "b\x1b]0;c\x07\u009bd", Summary: "e\x1b[31m"}}}}
 	a.Push(home.NewList(a.App, ""))
-	if view := a.View(); strings.ContainsAny(sgr.ReplaceAllString(view, ""), "\x1b\x07\u009b") || strings.Contains(view, "\x1b[2J") {
+	if view := a.View().Content; strings.ContainsAny(sgr.ReplaceAllString(view, ""), "\x1b\x07\u009b") || strings.Contains(view, "\x1b[2J") {
 		t.Errorf("control characters reach the terminal: %q", view)
 	}
 }

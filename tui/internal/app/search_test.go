@@ -3,7 +3,7 @@ package app_test
 import (
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/extras"
@@ -21,7 +21,7 @@ func TestSearch_enterOpensTheAnswer(t *testing.T) {
 		a := app.NewApp(t.Context(), extras.Content(nil), tui.Options{Lang: i18n.English})
 		screentest.Resize(a, 80, 24)
 		screentest.Press(a, "/")
-		a.Update(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune(query), Paste: true})
+		a.Update(tea.PasteMsg{Content: query})
 		screentest.Press(a, "enter")
 		screentest.WantSeen(t, a, want)
 		screentest.Press(a, "q")

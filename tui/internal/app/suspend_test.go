@@ -5,7 +5,7 @@ import (
 	"reflect"
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/timeline/tracetest"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
@@ -29,7 +29,7 @@ func TestSuspend_anywhere(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			a := start(t, tt.width, 24, Options{Lesson: tt.lesson})
 			screentest.Press(a, tt.keys...)
-			before := a.View()
+			before := a.View().Content
 			for _, msg := range []tea.Msg{screentest.KeyMsg("ctrl+z"), terminal.SuspendMsg{}} {
 				_, cmd := a.Update(msg)
 				// Bubble Tea does not export the message that has a command executed.
@@ -37,8 +37,8 @@ func TestSuspend_anywhere(t *testing.T) {
 					t.Errorf("%v does not suspend", msg)
 				}
 			}
-			if a.View() != before {
-				t.Errorf("the screen is another one:\n%s", a.View())
+			if a.View().Content != before {
+				t.Errorf("the screen is another one:\n%s", a.View().Content)
 			}
 		})
 	}
@@ -58,12 +58,8 @@ func TestSuspend_withoutShell(t *testing.T) {
 	}
 }
 
-func TestResume_enablesMouse(t *testing.T) {
+func TestResume_showsError(t *testing.T) {
 	a := start(t, 80, 24, Options{})
-	_, cmd := a.Update(terminal.ResumedMsg{})
-	if cmd == nil || cmd() != tea.EnableMouseCellMotion() {
-		t.Error("the mouse is not switched on")
-	}
 	a.Update(terminal.ResumedMsg{Err: errors.New("no terminal")})
 	screentest.WantSeen(t, a, "no terminal")
 }

@@ -187,7 +187,7 @@ func (f *finale) Keys() []screen.Key { return f.keys }
 func (f *finale) declareKeys() []screen.Key {
 	textMark := i18n.New("mark a lock", "标记")
 	marks := append(screen.AnswerKeys(len(f.grid.Columns), textMark, f.mark),
-		screen.Unhinted(screen.Action(i18n.New("mark the chosen lock", "标记选中的锁"), func() { f.mark(f.x) }, " ", "x")))
+		screen.Unhinted(screen.Action(i18n.New("mark the chosen lock", "标记选中的锁"), func() { f.mark(f.x) }, "space", "x")))
 	for i := range marks {
 		marks[i].Off = screen.OffIf(func() bool { return !f.asking && !f.choosing() || f.browsing }, i18n.New("no question is open", "现在没有待回答的问题"))
 	}

@@ -3,7 +3,7 @@ package home
 import (
 	"slices"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/launcher"
@@ -84,9 +84,9 @@ func (l *List) Remark() string {
 }
 
 // Type edits the filter and chooses the best match. The arrows still move the choice, and enter opens it.
-func (l *List) Type(msg tea.KeyMsg) {
+func (l *List) Type(msg tea.KeyPressMsg) {
 	best := false
-	switch msg.Type {
+	switch msg.Code {
 	case tea.KeyEnter:
 		l.filter.Active = false
 		if l.filter.Value() != "" && l.index() >= 0 {

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
@@ -111,7 +111,7 @@ func TestFilter_followsTheLibrarysRanking(t *testing.T) {
 func TestFilter_keepsAPastedError(t *testing.T) {
 	a, pasted := startList(80, 24), strings.Repeat("at some.Frame\n", 20)+"needle"
 	screentest.Press(a, "/")
-	a.Update(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune(pasted), Paste: true})
+	a.Update(tea.PasteMsg{Content: pasted})
 	if got := a.Top().(*List).filter.Value(); got != strings.ReplaceAll(pasted, "\n", " ") {
 		t.Errorf("the filter is %q", got)
 	}

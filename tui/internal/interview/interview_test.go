@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/dev/golden"
@@ -114,7 +114,7 @@ func TestResult_opensRunOfWeakCard(t *testing.T) {
 	screentest.WantSeen(t, a, "1 of 2 questions well", "Q5", "1 of 4", "redis/02")
 	var opened catalog.Link
 	a.Open = func(l catalog.Link) { opened = l }
-	screentest.Press(a, " ")
+	screentest.Press(a, "space")
 	if opened.At != "a-wakes" {
 		t.Errorf("space opened %+v", opened)
 	}
@@ -148,7 +148,7 @@ func TestSpace_opensRuns(t *testing.T) {
 	a := start("enter", "G")
 	var got []catalog.Link
 	a.Open = func(l catalog.Link) { got = append(got, l) }
-	screentest.Press(a, " ")
+	screentest.Press(a, "space")
 	screentest.Click(t, a, "And a pause?")
 	want := []catalog.Link{
 		{Lesson: "redis/02-del-mis-delete", Variant: "del-unlock", At: "a-wakes", Before: true},
@@ -165,7 +165,7 @@ func TestKeys_choiceComesIntoView(t *testing.T) {
 		keys := a.Top().Keys()
 		screentest.Press(a, keys[random.IntN(len(keys))].Names[0])
 		screentest.Resize(a, 40+random.IntN(45), 12+random.IntN(14))
-		screentest.MouseAt(a, 5, random.IntN(60), tea.MouseButtonLeft)
+		screentest.MouseAt(a, 5, random.IntN(60), tea.MouseLeft)
 		if r, ok := a.Top().(*round); ok && !slices.Contains([]kind{question, code}, r.turn().passage().kind) && r.sheet().below() == 0 {
 			screentest.WantSeen(t, a, "▸")
 		}

@@ -28,7 +28,7 @@ func (r *round) declareKeys() []screen.Key {
 				},
 			},
 			{
-				Names: []string{" "}, Help: i18n.New("open the lesson or the run of the chosen answer", "打开所选回答对应的课程或运行记录"),
+				Names: []string{"space"}, Help: i18n.New("open the lesson or the run of the chosen answer", "打开所选回答对应的课程或运行记录"),
 				Do: r.openLink, Off: screen.OffIf(func() bool { return !atLink() }, noAction),
 				Hints: []screen.Hint{{Rank: 15, Text: txt.HintOpen, When: atLink}},
 			},

@@ -40,7 +40,7 @@ func (p *practice) Keys() []screen.Key {
 			Hints: []screen.Hint{{Rank: 20, Text: i18n.New("code", "代码"), When: func() bool { return !p.readsCode }}},
 		},
 		{
-			Names: []string{" "}, Help: seeLesson,
+			Names: []string{"space"}, Help: seeLesson,
 			Do:    func() { p.app.OpenLesson(t.Lesson) },
 			Off:   screen.OffIf(func() bool { return !t.marked }, lessonLater),
 			Hints: []screen.Hint{{Rank: 25, Text: seeLesson}},

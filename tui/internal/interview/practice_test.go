@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/dev/golden"
@@ -151,8 +151,8 @@ func TestPredict_showsNothingOfTheAnswer(t *testing.T) {
 		screentest.Resize(real, size[0], size[1])
 		screentest.Resize(blank, size[0], size[1])
 		for range real.Library.Tasks() {
-			for _, key := range []string{"G", "c", " ", "a", "1", "enter", "b", "2", " ", "c", "c", "left", "tab"} {
-				if real.View() != blank.View() {
+			for _, key := range []string{"G", "c", "space", "a", "1", "enter", "b", "2", "space", "c", "c", "left", "tab"} {
+				if real.View().Content != blank.View().Content {
 					t.Fatalf("the answer changes this screen:\n%s", screentest.Seen(real))
 				}
 				screentest.Press(real, key)
@@ -166,7 +166,7 @@ func TestPredict_changedNumberWithoutColours(t *testing.T) {
 	a := startTasks("enter")
 	a.Theme = looks.NewTheme(false, looks.NoColor, looks.BackgroundUnknown)
 	predict(a, "14")
-	if view := a.View(); !strings.Contains(view, "\x1b[1;4m8") {
+	if view := a.View().Content; !strings.Contains(view, "\x1b[1;4m8") {
 		t.Errorf("the new number is not bold and underlined: %q", view)
 	}
 }
@@ -216,7 +216,7 @@ func TestSpace_opensLessonOfTask(t *testing.T) {
 	a, opened := startTasks("enter"), ""
 	a.Open = func(l catalog.Link) { opened = l.Lesson }
 	predict(a, "1", "1")
-	if screentest.Press(a, " "); opened != "redis/02-del-mis-delete" {
+	if screentest.Press(a, "space"); opened != "redis/02-del-mis-delete" {
 		t.Errorf("opened %q", opened)
 	}
 }
@@ -263,7 +263,7 @@ func TestPracticeKeys_anyOrderAndSize(t *testing.T) {
 			screentest.Press(a, name, "enter")
 		}
 		screentest.Resize(a, 40+random.IntN(120), 12+random.IntN(35))
-		screentest.MouseAt(a, random.IntN(100), random.IntN(30), tea.MouseButtonLeft)
+		screentest.MouseAt(a, random.IntN(100), random.IntN(30), tea.MouseLeft)
 		a.View()
 	}
 }

@@ -59,7 +59,7 @@ func (e *result) declareKeys() []screen.Key {
 		return append([]screen.Key{enter, back}, e.app.GlobalKeys(nil)...)
 	}
 	open := screen.Key{
-		Names: []string{" "}, Help: i18n.New("open the run that shows the answer", "打开演示答案的运行记录"),
+		Names: []string{"space"}, Help: i18n.New("open the run that shows the answer", "打开演示答案的运行记录"),
 		Do: e.open, Hints: []screen.Hint{{Rank: 15, Text: seeLesson}},
 	}
 	moves := slicex.Map(screen.LineKeys(txt.HintChoose, e.move), func(k screen.Key) screen.Key { return k.Ranked(40) })

@@ -106,7 +106,7 @@ func straight(t testing.TB, like *Player) string {
 	here, _ := like.cursor.Here()
 	playerOf(a).cursor.SetFollows(here.Follows)
 	playerOf(a).mover.SetStep(like.cursor.Step())
-	return a.View()
+	return a.View().Content
 }
 
 func TestCursor_anyPathShowsTheSame(t *testing.T) {
@@ -122,7 +122,7 @@ func TestCursor_anyPathShowsTheSame(t *testing.T) {
 		screentest.Press(a, rapid.SliceOfN(rapid.SampledFrom(moves), 1, 60).Draw(r, "more")...)
 		a.Notice, a.Count = "", 0 // these depend on the last key, not on the step
 		want := straight(t, playerOf(a))
-		if got := a.View(); got != want {
+		if got := a.View().Content; got != want {
 			r.Fatalf("step %d of %s:\n%s\nstraight:\n%s", playerOf(a).cursor.Step(), playerOf(a).cursor.Variant(), got, want)
 		}
 	})

@@ -21,7 +21,7 @@ func (p *Player) declareKeys() []screen.Key {
 func (p *Player) routeKeys() []screen.Key {
 	return []screen.Key{
 		{
-			Names: []string{"enter", " "}, Help: i18n.New("go on: next stop, answer, variant, lesson", "继续：下一处、答案、下一个方案、下一课"),
+			Names: []string{"enter", "space"}, Help: i18n.New("go on: next stop, answer, variant, lesson", "继续：下一处、答案、下一个方案、下一课"),
 			First: i18n.New("go on: next stop, answer, next variant, next lesson. Also space", "继续：下一处、答案、下一个方案、下一课。也可以按空格"),
 			Do:    p.walker.GoOn,
 		},

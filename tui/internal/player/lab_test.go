@@ -11,7 +11,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
@@ -216,7 +216,7 @@ func (s *session) press(keys string, texts ...string) {
 	s.t.Helper()
 	for key := range strings.FieldsSeq(keys) {
 		if key == "space" {
-			key = " "
+			key = "space"
 		}
 		_, cmd := s.Update(screentest.KeyMsg(key))
 		s.settle(cmd)

@@ -3,7 +3,7 @@ package player
 import (
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/timeline/tracetest"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
@@ -26,15 +26,15 @@ func TestPanes_scrollLimits(t *testing.T) {
 	for _, key := range []string{"z", "s"} {
 		a := start(t, 40, 12, options{Lesson: tracetest.MisDeleteID})
 		screentest.Press(a, "2", "2", "l", key)
-		top := a.View()
+		top := a.View().Content
 		screentest.Press(a, "9", "9", "pgdown")
-		bottom := a.View()
+		bottom := a.View().Content
 		screentest.Press(a, "k")
-		if a.View() == bottom {
+		if a.View().Content == bottom {
 			t.Errorf("%s: one line up from the bottom changes nothing", key)
 		}
 		screentest.Press(a, "9", "9", "pgup")
-		if a.View() != top {
+		if a.View().Content != top {
 			t.Errorf("%s: pgup does not lead back to the top", key)
 		}
 		wantStep(t, a, 22)
@@ -77,13 +77,13 @@ func TestMouse_clicks(t *testing.T) {
 func TestMouse_wheel(t *testing.T) {
 	a := start(t, 80, 14, options{Lesson: tracetest.MisDeleteID})
 	for range 3 {
-		screentest.MouseAt(a, 20, 3, tea.MouseButtonWheelDown)
+		screentest.MouseAt(a, 20, 3, tea.MouseWheelDown)
 	}
-	screentest.MouseAt(a, 20, 3, tea.MouseButtonWheelUp)
+	screentest.MouseAt(a, 20, 3, tea.MouseWheelUp)
 	wantStep(t, a, 2)
 	screentest.Press(a, "s")
 	before := screentest.Seen(a)
-	screentest.MouseAt(a, 20, 3, tea.MouseButtonWheelDown)
+	screentest.MouseAt(a, 20, 3, tea.MouseWheelDown)
 	wantStep(t, a, 2)
 	if screentest.Seen(a) == before {
 		t.Error("the wheel over the code does not scroll it")

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
@@ -102,18 +102,18 @@ func TestKeys_typedAtOnce(t *testing.T) {
 	a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID})
 	screentest.Press(a, "12lh")
 	wantStep(t, a, 11)
-	a.Update(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune("Gq"), Paste: true})
+	a.Update(tea.PasteMsg{Content: "Gq"})
 	wantStep(t, a, 11)
 }
 
 func TestTranslate_keepsPosition(t *testing.T) {
 	a := start(t, 100, 30, options{Lesson: tracetest.MisDeleteID})
 	screentest.Press(a, "2", "1", "l", "tab")
-	before := a.View()
+	before := a.View().Content
 	screentest.Press(a, "L")
 	screentest.WantSeen(t, a, "DEL 删掉了别人的锁", "存储")
 	screentest.Press(a, "L")
-	if a.View() != before {
+	if a.View().Content != before {
 		t.Error("switching the language there and back shows another screen")
 	}
 }

@@ -24,7 +24,7 @@ func (p *Player) presentKeys() []screen.Key {
 	stop := screen.Action(i18n.New("stop presenting", "结束演示"), p.togglePresenting, "p", "esc", "q")
 	stop.Hints[0].Rank = screen.Pinned
 	keys := []screen.Key{
-		screen.Action(txt.GoOn, p.walker.GoOn, "pgdown", "right", "l", " ", "down", "j", "enter"),
+		screen.Action(txt.GoOn, p.walker.GoOn, "pgdown", "right", "l", "space", "down", "j", "enter"),
 		screen.Action(txt.HintBack, p.walker.GoBack, "pgup", "left", "h", "up", "k"),
 		screen.Unhinted(screen.Action(i18n.New("blank the screen", "黑屏"), p.cursor.Blank, "b", ".")),
 		stop,

@@ -1,7 +1,7 @@
 package player
 
 import (
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
@@ -27,7 +27,7 @@ func (p *Player) Remark() string {
 }
 
 // Type edits a variant's name, or edits the query and moves to its first hit.
-func (p *Player) Type(msg tea.KeyMsg) {
+func (p *Player) Type(msg tea.KeyPressMsg) {
 	if p.display.Naming() {
 		p.experiments.TypeName(msg)
 		return

@@ -13,7 +13,7 @@ import (
 
 func TestSearch_keys(t *testing.T) {
 	a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID})
-	screentest.Press(a, "5", "l", "/", "D", "e", "l", " ", "r", "e", "d", "i", "s")
+	screentest.Press(a, "5", "l", "/", "D", "e", "l", "space", "r", "e", "d", "i", "s")
 	wantStep(t, a, 21) // the first hit after the cursor, in any case
 	screentest.WantSeen(t, a, "/Del redis", "1/9")
 	screentest.Press(a, "enter", "n")

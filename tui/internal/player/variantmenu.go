@@ -65,7 +65,7 @@ func (p *Player) listVariants() {
 	p.display.Open(&display.Dialog{Card: p.variantCard, Unrequested: true, Keys: []screen.Key{
 		screen.Action(i18n.New("next; 3v the third", "下一个；3v 第三个"), p.nextOrNthVariant, "v"),
 		screen.Action(i18n.New("previous", "上一个"), func() { p.flipBy(-1) }, "V"),
-		screen.Action(i18n.New("close the list", "关闭列表"), p.display.CloseDialog, "enter", "esc", " ", "pgdown"),
+		screen.Action(i18n.New("close the list", "关闭列表"), p.display.CloseDialog, "enter", "esc", "space", "pgdown"),
 	}})
 }
 

@@ -12,15 +12,15 @@ import (
 func TestSwitchVariant_sameInstant(t *testing.T) {
 	a := start(t, 100, 30, options{Lesson: tracetest.MisDeleteID})
 	screentest.Press(a, "2", "1", "l") // A sends its DEL at 402 ms, the second event of that time
-	before := a.View()
+	before := a.View().Content
 	at := playerOf(a).cursor.Timeline().At(21)
 	screentest.Press(a, "v")
 	if got := playerOf(a).cursor.Timeline().At(playerOf(a).cursor.Step()); playerOf(a).cursor.Variant() != "compare-and-delete" || got != at {
 		t.Errorf("variant %s at %d ns, want compare-and-delete at %d ns", playerOf(a).cursor.Variant(), got, at)
 	}
 	screentest.Press(a, "v")
-	if a.View() != before {
-		t.Errorf("switching there and back shows another screen:\n%s\nwant:\n%s", a.View(), before)
+	if a.View().Content != before {
+		t.Errorf("switching there and back shows another screen:\n%s\nwant:\n%s", a.View().Content, before)
 	}
 }
 

@@ -6,7 +6,7 @@ import (
 	"io"
 	"time"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 	"github.com/charmbracelet/x/ansi"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
@@ -123,8 +123,10 @@ func (a *App) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	switch msg := msg.(type) {
 	case tea.WindowSizeMsg:
 		a.Width, a.Height = msg.Width, msg.Height
-	case tea.KeyMsg:
-		a.keys(msg)
+	case tea.KeyPressMsg:
+		a.key(msg)
+	case tea.PasteMsg:
+		a.paste(msg.Content)
 	case tea.MouseMsg:
 		a.settle()
 		a.mouse(msg)
@@ -153,7 +155,11 @@ func (a *App) refit() {
 }
 
 // View implements tea.Model.
-func (a *App) View() string {
+func (a *App) View() tea.View {
+	return tea.View{Content: a.draw(), AltScreen: true, MouseMode: tea.MouseModeCellMotion}
+}
+
+func (a *App) draw() string {
 	if a.Width <= 0 || a.Height <= 0 {
 		return ""
 	}

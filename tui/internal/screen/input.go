@@ -5,34 +5,27 @@ import (
 	"strconv"
 	"strings"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 	"github.com/charmbracelet/x/ansi"
 )
 
 var pastedBreaks = strings.NewReplacer("\r\n", " ", "\r", " ", "\n", " ", "\t", " ")
 
-// keys splits a message into keys, because fast typing arrives as one message. Pasted
-// text only ever fills a prompt.
-func (a *App) keys(msg tea.KeyMsg) {
-	switch {
-	case msg.Paste && a.editing() == nil:
-		return
-	case msg.Paste:
-		msg.Runes = []rune(pastedBreaks.Replace(strings.Trim(ansi.Strip(string(msg.Runes)), "\r\n")))
-	case len(msg.Runes) < 2:
-		a.key(msg)
+// paste types text into the active prompt. Pasted text never runs a key's action.
+func (a *App) paste(text string) {
+	if a.editing() == nil {
 		return
 	}
-	for _, r := range msg.Runes {
-		a.key(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune{r}, Alt: msg.Alt})
+	for _, r := range pastedBreaks.Replace(strings.Trim(ansi.Strip(text), "\r\n")) {
+		a.key(tea.KeyPressMsg{Code: tea.KeyExtended, Text: string(r)})
 		a.refit()
 	}
 }
 
-func (a *App) key(msg tea.KeyMsg) {
+func (a *App) key(msg tea.KeyPressMsg) {
 	a.settle()
 	a.Notice, a.problem = "", nil
-	if k := a.lookUp(msg.Type.String()); k != nil && k.Always {
+	if k := a.lookUp(msg.String()); k != nil && k.Always {
 		a.Perform(k)
 		return
 	}
@@ -43,7 +36,7 @@ func (a *App) key(msg tea.KeyMsg) {
 		e.Type(msg)
 		return
 	}
-	msg.Runes = []rune(strings.Map(keycap, string(msg.Runes)))
+	msg.Code, msg.Text = keycap(msg.Code), strings.Map(keycap, msg.Text)
 	if a.digit(msg) {
 		return
 	}
@@ -105,7 +98,7 @@ const maxCount = 1_000_000
 
 // digit appends a digit to the count and reports whether it did. A count cannot start
 // with 0, and a digit that is an available key does not count.
-func (a *App) digit(msg tea.KeyMsg) bool {
+func (a *App) digit(msg tea.KeyPressMsg) bool {
 	_, counts := a.Top().(Counter)
 	n, err := strconv.Atoi(msg.String())
 	if !counts || err != nil || n == 0 && a.Count == 0 {
@@ -118,22 +111,26 @@ func (a *App) digit(msg tea.KeyMsg) bool {
 	return true
 }
 
-func (a *App) mouse(e tea.MouseMsg) {
+func (a *App) mouse(msg tea.MouseMsg) {
 	if a.tooSmall() {
 		return
 	}
-	if d, ok := a.Top().(Dragger); ok && e.Action == tea.MouseActionMotion && e.Button == tea.MouseButtonLeft {
-		d.Drag(e.X)
-	}
-	if e.Action != tea.MouseActionPress {
-		return
-	}
-	switch e.Button {
-	case tea.MouseButtonLeft:
-		a.Top().Mouse(e.X, e.Y, 0)
-	case tea.MouseButtonWheelUp:
-		a.Top().Mouse(e.X, e.Y, -1)
-	case tea.MouseButtonWheelDown:
-		a.Top().Mouse(e.X, e.Y, 1)
+	e := msg.Mouse()
+	switch msg.(type) {
+	case tea.MouseMotionMsg:
+		if d, ok := a.Top().(Dragger); ok && e.Button == tea.MouseLeft {
+			d.Drag(e.X)
+		}
+	case tea.MouseClickMsg:
+		if e.Button == tea.MouseLeft {
+			a.Top().Mouse(e.X, e.Y, 0)
+		}
+	case tea.MouseWheelMsg:
+		switch e.Button {
+		case tea.MouseWheelUp:
+			a.Top().Mouse(e.X, e.Y, -1)
+		case tea.MouseWheelDown:
+			a.Top().Mouse(e.X, e.Y, 1)
+		}
 	}
 }

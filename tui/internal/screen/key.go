@@ -125,7 +125,7 @@ func PageKeys(rows func() int, move func(by int)) []Key {
 			Do: func() { move(-rows()) },
 		},
 		{
-			Names: []string{"pgdown", " "}, Help: txt.HelpPageDown,
+			Names: []string{"pgdown", "space"}, Help: txt.HelpPageDown,
 			Do: func() { move(rows()) },
 		},
 	}, EndKeys(move)...)

@@ -6,10 +6,8 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/charmbracelet/bubbles/cursor"
-	"github.com/charmbracelet/bubbles/key"
-	"github.com/charmbracelet/bubbles/textinput"
-	tea "github.com/charmbracelet/bubbletea"
+	"charm.land/bubbles/v2/textinput"
+	tea "charm.land/bubbletea/v2"
 	"github.com/rivo/uniseg"
 
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
@@ -34,24 +32,20 @@ func (p *Prompt) Value() string { return p.input.Value() }
 // SetValue replaces the text, and puts the cursor at its end.
 func (p *Prompt) SetValue(text string) {
 	p.input = textinput.New()
-	p.input.Cursor.SetMode(cursor.CursorStatic)
+	p.input.SetVirtualCursor(false)        // draw shows the cursor
 	p.input.KeyMap.Paste.SetEnabled(false) // ctrl+v would run a clipboard program; the terminal pastes instead
 	p.input.Focus()
 	p.input.SetValue(text)
 }
 
 // Edit applies a key to the text. The screen handles enter and escape itself.
-func (p *Prompt) Edit(msg tea.KeyMsg) {
+func (p *Prompt) Edit(msg tea.KeyPressMsg) {
 	if !p.input.Focused() { // the zero value
 		p.SetValue("")
 	}
-	onLast := p.input.Position() == utf8.RuneCountInString(p.Value())-1
-	if onLast && key.Matches(msg, p.input.KeyMap.DeleteWordForward) {
-		msg = tea.KeyMsg{Type: tea.KeyDelete} // bubbles v1.0.0 would read past the end and panic
-	}
-	msg.Runes = []rune(strings.Map(plainRune, string(msg.Runes)))
+	msg.Text = strings.Map(plainRune, msg.Text)
 	p.input.CharLimit = p.limit()
-	p.input, _ = p.input.Update(msg) // only blinking and ctrl+v return commands
+	p.input, _ = p.input.Update(msg) // only a virtual cursor and ctrl+v return commands
 }
 
 func (p *Prompt) limit() int { return cmp.Or(p.Limit, defaultPromptLimit) }

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
@@ -50,10 +50,7 @@ func TestPrompt_editing(t *testing.T) {
 		p.SetValue(c.text)
 		got := drawn(&p)
 		for name := range strings.FieldsSeq(c.keys) {
-			name, alt := strings.CutPrefix(name, "alt+")
-			msg := screentest.KeyMsg(name)
-			msg.Alt = alt
-			p.Edit(msg)
+			p.Edit(screentest.KeyMsg(name))
 			got = drawn(&p)
 		}
 		if got != c.want {
@@ -70,7 +67,9 @@ func TestPrompt_paste(t *testing.T) {
 		strings.Repeat("锁", 1000):        strings.Repeat("锁", 80),
 	} {
 		var p screen.Prompt
-		p.Edit(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune(pasted), Paste: true})
+		for _, r := range pasted {
+			p.Edit(tea.KeyPressMsg{Code: tea.KeyExtended, Text: string(r)})
+		}
 		if p.Value() != want {
 			t.Errorf("pasting %.20q: got %q, want %q", pasted, p.Value(), want)
 		}

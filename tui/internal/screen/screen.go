@@ -4,7 +4,7 @@
 package screen
 
 import (
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
@@ -26,7 +26,7 @@ type Screen interface {
 type Editor interface {
 	Prompt() *Prompt
 	// Type handles a key while the prompt is active.
-	Type(tea.KeyMsg)
+	Type(tea.KeyPressMsg)
 	// Remark returns the text beside the prompt, such as the number of hits.
 	Remark() string
 }

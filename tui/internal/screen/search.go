@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/match"
@@ -27,8 +27,8 @@ func (s *TextSearch) Begin(at int) {
 
 // Take handles a key in the prompt. It returns the position to show (the first hit, the
 // origin, or -1 to stay) and a notice for the footer, which is usually empty.
-func (s *TextSearch) Take(msg tea.KeyMsg, lang i18n.Lang, find func(query string) match.Hits) (at int, notice string) {
-	switch msg.Type {
+func (s *TextSearch) Take(msg tea.KeyPressMsg, lang i18n.Lang, find func(query string) match.Hits) (at int, notice string) {
+	switch msg.Code {
 	case tea.KeyEnter:
 		s.Active = false
 		if s.Value() != "" && len(s.Hits) == 0 {

@@ -3,7 +3,7 @@ package screen
 import (
 	"context"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 )
 
 // result brings the outcome of background work back to the goroutine of the screens.

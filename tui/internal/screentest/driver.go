@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 	"github.com/charmbracelet/x/ansi"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
@@ -56,17 +56,29 @@ func Press(a tea.Model, keys ...string) tea.Msg {
 	return last
 }
 
-// KeyMsg returns the message of a key with a Bubble Tea name.
-func KeyMsg(name string) tea.KeyMsg {
-	if name == " " {
-		return tea.KeyMsg{Type: tea.KeySpace, Runes: []rune(name)}
-	}
-	for k := tea.KeyType(-100); k < 128; k++ {
-		if k != tea.KeyRunes && k.String() == name {
-			return tea.KeyMsg{Type: k}
+// KeyMsg returns the message of a key with a Bubble Tea name. Any other name is typed as text.
+func KeyMsg(name string) tea.KeyPressMsg {
+	for prefix, mod := range map[string]tea.KeyMod{"ctrl+": tea.ModCtrl, "alt+": tea.ModAlt, "shift+": tea.ModShift} {
+		if rest, ok := strings.CutPrefix(name, prefix); ok {
+			return tea.KeyPressMsg{Code: KeyMsg(rest).Code, Mod: mod}
 		}
 	}
-	return tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune(name)}
+	for _, key := range namedKeys {
+		if key.String() == name {
+			return key
+		}
+	}
+	if runes := []rune(name); len(runes) == 1 {
+		return tea.KeyPressMsg{Code: runes[0], Text: name}
+	}
+	return tea.KeyPressMsg{Code: tea.KeyExtended, Text: name}
+}
+
+var namedKeys = []tea.KeyPressMsg{
+	{Code: tea.KeySpace, Text: " "}, {Code: tea.KeyEnter}, {Code: tea.KeyEsc}, {Code: tea.KeyTab},
+	{Code: tea.KeyBackspace}, {Code: tea.KeyDelete}, {Code: tea.KeyHome}, {Code: tea.KeyEnd},
+	{Code: tea.KeyUp}, {Code: tea.KeyDown}, {Code: tea.KeyLeft}, {Code: tea.KeyRight},
+	{Code: tea.KeyPgUp}, {Code: tea.KeyPgDown},
 }
 
 // Click presses the left button on the first occurrence of text.
@@ -74,7 +86,7 @@ func Click(t *testing.T, a tea.Model, text string) tea.Msg {
 	t.Helper()
 	for y, line := range strings.Split(Seen(a), "\n") {
 		if before, _, ok := strings.Cut(line, text); ok {
-			return MouseAt(a, cells.Width(before), y, tea.MouseButtonLeft)
+			return MouseAt(a, cells.Width(before), y, tea.MouseLeft)
 		}
 	}
 	t.Fatalf("%q is not on the screen:\n%s", text, Seen(a))
@@ -83,7 +95,11 @@ func Click(t *testing.T, a tea.Model, text string) tea.Msg {
 
 // MouseAt presses a button or turns the wheel at a cell.
 func MouseAt(a tea.Model, x, y int, button tea.MouseButton) tea.Msg {
-	_, cmd := a.Update(tea.MouseMsg{X: x, Y: y, Button: button})
+	var msg tea.Msg = tea.MouseClickMsg{X: x, Y: y, Button: button}
+	if button == tea.MouseWheelUp || button == tea.MouseWheelDown {
+		msg = tea.MouseWheelMsg{X: x, Y: y, Button: button}
+	}
+	_, cmd := a.Update(msg)
 	return Finish(a, cmd)
 }
 
@@ -93,7 +109,7 @@ func Resize(a tea.Model, width, height int) {
 }
 
 // Seen returns the screen without colours.
-func Seen(a tea.Model) string { return ansi.Strip(a.View()) }
+func Seen(a tea.Model) string { return ansi.Strip(a.View().Content) }
 
 // WantSeen fails the test unless the screen contains all texts.
 func WantSeen(t *testing.T, a tea.Model, texts ...string) {

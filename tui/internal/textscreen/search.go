@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"strings"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
@@ -16,7 +16,7 @@ func (p *page) Prompt() *screen.Prompt { return &p.search.Prompt }
 
 func (p *page) Remark() string { return p.currentSearch().Remark(p.at) }
 
-func (p *page) Type(msg tea.KeyMsg) {
+func (p *page) Type(msg tea.KeyPressMsg) {
 	d := p.document()
 	at, notice := p.currentSearch().Take(msg, p.app.Lang, func(query string) match.Hits {
 		return startsOf(d.found(query))

@@ -41,7 +41,7 @@ func pageOf(a *screen.App) *page { return a.Top().(*page) }
 func TestSearch_keys(t *testing.T) {
 	a := start(40, 12)
 	screentest.Press(a, "t")
-	top := a.View()
+	top := a.View().Content
 	screentest.Press(a, "/", "o", "w", "n", "e", "r")
 	screentest.WantSeen(t, a, "1/2", "owner and delete in one script")
 	screentest.Press(a, "enter", "G", "N")

@@ -56,7 +56,7 @@ func (m *menu) Keys() []screen.Key {
 	start := i18n.New("present", "开始演示")
 	return slices.Concat([]screen.Key{
 		{
-			Names: []string{"enter", " ", "pgdown"},
+			Names: []string{"enter", "space", "pgdown"},
 			Help:  start,
 			Do:    m.start,
 			Hints: []screen.Hint{{Rank: 20, Text: start}},

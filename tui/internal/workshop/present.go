@@ -154,7 +154,7 @@ func (p *presenter) Keys() []screen.Key {
 	}
 	keys := slices.Concat([]screen.Key{
 		{
-			Names: []string{"enter", " ", "pgdown", "right", "down", "l", "j"}, Help: textNext, Do: p.next,
+			Names: []string{"enter", "space", "pgdown", "right", "down", "l", "j"}, Help: textNext, Do: p.next,
 			Hints: []screen.Hint{{Rank: 10, Text: textNext}, {Rank: screen.Pinned, Text: p.time(), Keys: []string{}}},
 		},
 		{

@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/extras"
@@ -158,7 +158,7 @@ func TestPresent_smallTerminalTurnsPages(t *testing.T) {
 func TestPresent_clockNotesAndLanguage(t *testing.T) {
 	app, _, moment := start(t, "30", 80, 24)
 	*moment = moment.Add(time.Hour) // people are still arriving
-	st.Press(app, " ")
+	st.Press(app, "space")
 	*moment = moment.Add(3 * time.Minute)
 	st.Press(app, "tab", "tab", "tab", "tab", "n")
 	st.WantSeen(t, app, "3 min, planned 5-13", "defer unlock()")

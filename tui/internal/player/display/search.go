@@ -1,7 +1,7 @@
 package display
 
 import (
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -26,7 +26,7 @@ func (d *State) WhyNoHits() i18n.Text { return d.search.WhyNoHits() }
 func (d *State) BeginSearch() { d.search.Begin(d.cursor.Step()) }
 
 // TypeQuery edits the query. Its results are those of [screen.TextSearch.Take].
-func (d *State) TypeQuery(msg tea.KeyMsg) (step int, notice string) {
+func (d *State) TypeQuery(msg tea.KeyPressMsg) (step int, notice string) {
 	return d.search.Take(msg, d.app.Lang, d.find)
 }
 

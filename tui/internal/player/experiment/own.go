@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	tea "github.com/charmbracelet/bubbletea"
+	tea "charm.land/bubbletea/v2"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
@@ -75,11 +75,11 @@ func (x *Dialogs) TypedName() (name string, taken bool) {
 }
 
 // TypeName handles a key while the user renames a variant.
-func (x *Dialogs) TypeName(msg tea.KeyMsg) {
+func (x *Dialogs) TypeName(msg tea.KeyPressMsg) {
 	switch name, taken := x.TypedName(); {
-	case msg.Type == tea.KeyEsc:
+	case msg.Code == tea.KeyEsc:
 		x.display.EndNaming()
-	case msg.Type != tea.KeyEnter:
+	case msg.Code != tea.KeyEnter:
 		x.display.Prompt().Edit(msg)
 	case !taken:
 		x.display.EndNaming()

@@ -47,7 +47,7 @@ func outcome(t *catalog.Trial) int {
 func (x *Dialogs) askGuess() {
 	answer := func(guess int) { x.showResult(guess, true) }
 	keys := append(screen.AnswerKeys(len(guesses), txt.Answer, answer),
-		screen.Action(txt.ShowMe, func() { answer(x.display.Pointer() - 1) }, "enter", " ", "pgdown"),
+		screen.Action(txt.ShowMe, func() { answer(x.display.Pointer() - 1) }, "enter", "space", "pgdown"),
 		screen.Unhinted(screen.Action(txt.ShowMe, func() { answer(runscreen.Skipped) }, "right", "l", "m")),
 		x.display.CloseKey(txt.HintBack))
 	point := func(by int) { x.display.MovePointer(by, len(guesses)) }
