@@ -1,39 +1,59 @@
 package runpage
 
 import (
+	"fmt"
 	"html"
 	"html/template"
+	"io"
 	"regexp"
 	"strings"
 	"sync"
 
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/extension"
-	extast "github.com/yuin/goldmark/extension/ast"
-	"github.com/yuin/goldmark/renderer"
-	"github.com/yuin/goldmark/text"
-	"github.com/yuin/goldmark/util"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/extension"
+	extast "github.com/yuin/goldmark/v2/extension/ast"
+	"github.com/yuin/goldmark/v2/renderer"
+	mdhtml "github.com/yuin/goldmark/v2/renderer/html"
+	"github.com/yuin/goldmark/v2/text"
 
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/prose"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/scene"
 )
 
 // htmlRenderer writes the tree of package prose.
-var htmlRenderer = sync.OnceValue(func() renderer.Renderer {
-	return goldmark.New(
-		goldmark.WithExtensions(extension.NewTable(extension.WithTableCellAlignMethod(extension.TableCellAlignAttribute))),
-		goldmark.WithRendererOptions(renderer.WithNodeRenderers(util.Prioritized(noImages{}, 0))),
-	).Renderer()
+var htmlRenderer = sync.OnceValue(func() mdhtml.Renderer {
+	tables := extension.NewTableHTMLRenderer(extension.WithTableCellAlignMethod(extension.TableCellAlignAttribute))
+	return mdhtml.New(
+		mdhtml.WithExtensions(tables),
+		mdhtml.WithNodeRendererDecorator(ast.KindImage, func(mdhtml.NodeRenderer) mdhtml.NodeRenderer {
+			return mdhtml.NodeRendererFunc(renderDescription)
+		}),
+		mdhtml.WithNodeRenderer(kindLessonLink, mdhtml.NodeRendererFunc(renderLessonLink)),
+	)
 })
 
-// noImages renders an image as its description.
-type noImages struct{}
+// renderDescription leaves only the children of an image, which describe it.
+func renderDescription(io.Writer, []byte, ast.Node, bool, renderer.Context) (ast.WalkStatus, error) {
+	return ast.WalkContinue, nil
+}
 
-func (noImages) RegisterFuncs(r renderer.NodeRendererFuncRegisterer) {
-	r.Register(ast.KindImage, func(util.BufWriter, []byte, ast.Node, bool) (ast.WalkStatus, error) {
-		return ast.WalkContinue, nil
-	})
+var kindLessonLink = ast.NewNodeKind("LessonLink")
+
+// lessonLink is a link within the site.
+type lessonLink struct {
+	ast.BaseInline
+	href, name string
+}
+
+func (*lessonLink) Kind() ast.NodeKind { return kindLessonLink }
+
+func (l *lessonLink) Dump([]byte) *ast.NodeDump { return ast.NewNodeDump(l, nil) }
+
+func renderLessonLink(w io.Writer, _ []byte, n ast.Node, entering bool, _ renderer.Context) (_ ast.WalkStatus, err error) {
+	if l := n.(*lessonLink); entering {
+		_, err = fmt.Fprintf(w, `<a data-site href="%s">%s</a>`, html.EscapeString(l.href), html.EscapeString(l.name))
+	}
+	return ast.WalkContinue, err
 }
 
 var (
@@ -68,19 +88,17 @@ func PlainText(markdown string) string {
 		}
 		switch n := n.(type) {
 		case *ast.Text:
-			value := string(n.Value(source))
-			if !n.IsRaw() { // an escaped & starts no entity
-				value = html.UnescapeString(string(util.UnescapePunctuations([]byte(strings.ReplaceAll(value, `\&`, "&amp;")))))
-			}
-			b.WriteString(value)
+			b.WriteString(n.Value.Value(source))
 			if n.SoftLineBreak() || n.HardLineBreak() {
 				b.WriteByte('\n')
 			}
 		case *ast.AutoLink:
-			b.Write(n.Label(source))
-		case *ast.CodeBlock, *ast.FencedCodeBlock:
-			b.WriteString("\n" + string(n.Lines().Value(source)))
-		case *ast.Paragraph, *ast.TextBlock, *ast.Heading:
+			b.WriteString(n.Label.Value(source))
+		case *ast.CodeSpan:
+			b.WriteString(n.Value.Value(source))
+		case *ast.CodeBlock:
+			b.WriteString("\n" + n.Value.Str(source))
+		case *ast.Paragraph, *ast.Heading:
 			b.WriteByte('\n')
 		}
 		return ast.WalkContinue, nil
@@ -93,28 +111,28 @@ func linkLessons(parent ast.Node, source []byte, link func(ref string) string) {
 	for child := parent.FirstChild(); child != nil; child = child.NextSibling() {
 		t, ok := child.(*ast.Text)
 		if !ok {
-			if kind := child.Kind(); kind != ast.KindLink && kind != ast.KindCodeSpan {
+			if child.Kind() != ast.KindLink {
 				linkLessons(child, source, link)
 			}
 			continue
 		}
-		// moveOut moves the text up to stop into a node before t, followed by an HTML tag.
-		moveOut := func(stop int, tag string) {
-			markup := ast.NewString([]byte(tag))
-			markup.SetCode(true) // written as it is
-			parent.InsertBefore(parent, t, ast.NewTextSegment(text.NewSegment(t.Segment.Start, stop)))
-			parent.InsertBefore(parent, t, markup)
-			t.Segment.Start = stop
-		}
-		offset := t.Segment.Start
-		for _, m := range lessonName.FindAllIndex(source[offset:t.Segment.Stop], -1) {
-			start, stop := offset+m[0], offset+m[1]
-			if href := link(string(source[start:stop])); href != "" {
-				moveOut(start, `<a data-site href="`+html.EscapeString(href)+`">`)
-				moveOut(stop, "</a>")
+		words, done := t.Value.Value(source), 0
+		for _, m := range lessonName.FindAllStringIndex(words, -1) {
+			l := &lessonLink{name: words[m[0]:m[1]]}
+			if l.href = link(l.name); l.href == "" {
+				continue
 			}
+			l.Init(l)
+			parent.InsertBefore(t, ast.NewText(literal(words[done:m[0]])))
+			parent.InsertBefore(t, l)
+			done = m[1]
 		}
+		t.Value = literal(words[done:])
 	}
+}
+
+func literal(words string) text.SingleLineValue {
+	return text.NewSingleLineValueFromString(words, text.IdentityDecoder)
 }
 
 // Inline converts a line that may come from a user's file. Only code spans are markup.

@@ -1,10 +1,10 @@
 package markdown
 
 import (
+	"regexp"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/util"
+	"github.com/yuin/goldmark/v2/ast"
 
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 )
@@ -17,19 +17,17 @@ func (l layout) inline(line cells.Line, parent ast.Node) cells.Line {
 		case *ast.Text:
 			line = l.add(line, l.text(n))
 		case *ast.CodeSpan:
-			line = l.with(l.style.Code).inline(line, n)
+			line = l.with(l.style.Code).add(line, n.Value.Value(l.src))
 		case *ast.Emphasis:
-			look := l.style.Emphasis
-			if n.Level > 1 {
-				look = l.style.Strong
-			}
-			line = l.with(look).inline(line, n)
+			line = l.with(l.style.Emphasis).inline(line, n)
+		case *ast.Strong:
+			line = l.with(l.style.Strong).inline(line, n)
 		case *ast.AutoLink:
-			line = l.add(line, "<"+string(n.Label(l.src))+">")
+			line = l.add(line, "<"+n.Label.Str(l.src)+">")
 		case *ast.Link:
 			label := l.inline(nil, n)
 			line = append(line, label...)
-			if address := string(n.Destination); strings.Contains(address, "://") && address != label.Text() {
+			if address := n.Destination.Str(l.src); strings.Contains(address, "://") && address != label.Text() {
 				line = l.add(line, " <"+address+">")
 			}
 		default:
@@ -39,12 +37,11 @@ func (l layout) inline(line cells.Line, parent ast.Node) cells.Line {
 	return line
 }
 
+var escapedSign = regexp.MustCompile(`\\([[:punct:]])`)
+
 // text returns the content of a text node, with the line break that follows it.
 func (l layout) text(n *ast.Text) string {
-	if n.IsRaw() { // in a code span
-		return strings.ReplaceAll(strings.ReplaceAll(string(n.Value(l.src)), "\r\n", " "), "\n", " ")
-	}
-	text := string(util.UnescapePunctuations(n.Value(l.src)))
+	text := escapedSign.ReplaceAllString(n.Value.Str(l.src), "$1")
 	switch {
 	case n.HardLineBreak():
 		return text + "\n"

@@ -4,12 +4,11 @@ package markdown
 
 import (
 	"fmt"
-	"iter"
 	"slices"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
-	east "github.com/yuin/goldmark/extension/ast"
+	"github.com/yuin/goldmark/v2/ast"
+	east "github.com/yuin/goldmark/v2/extension/ast"
 
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/prose"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
@@ -35,21 +34,13 @@ func Render(src string, width int, style Style) []cells.Line {
 func Sections(src string, width int, style Style) [][]cells.Line {
 	l := layout{style: style, src: []byte(src), width: max(width, 4)}
 	out := [][]cells.Line{nil}
-	for n := range children(prose.Parse(l.src)) {
+	for n := range prose.Parse(l.src).Children() {
 		if n.Kind() == ast.KindHeading && n.PreviousSibling() != nil {
 			out = append(out, nil)
 		}
 		out[len(out)-1] = l.appendBlock(out[len(out)-1], n)
 	}
 	return out
-}
-
-func children(n ast.Node) iter.Seq[ast.Node] {
-	return func(yield func(ast.Node) bool) {
-		for child := n.FirstChild(); child != nil && yield(child); {
-			child = child.NextSibling()
-		}
-	}
 }
 
 // layout is the context of a node. Nested nodes get a changed copy.
@@ -82,7 +73,7 @@ func (l layout) block(n ast.Node) (lines []cells.Line) {
 		return cells.Wrap(l.with(l.style.Heading).inline(nil, n), l.width)
 	case *ast.List:
 		number := n.Start
-		for item := range children(n) {
+		for item := range n.Children() {
 			mark := l.style.Bullet + " "
 			if n.IsOrdered() {
 				mark, number = fmt.Sprintf("%d%c ", number, n.Marker), number+1
@@ -92,8 +83,8 @@ func (l layout) block(n ast.Node) (lines []cells.Line) {
 	case *ast.Blockquote:
 		bar := cells.Span{Text: l.style.Bar + " ", Look: l.style.Quote}
 		return l.with(l.style.Quote).nested(n, bar, bar)
-	case *ast.FencedCodeBlock, *ast.CodeBlock:
-		for line := range strings.Lines(string(n.Lines().Value(l.src))) {
+	case *ast.CodeBlock:
+		for line := range strings.Lines(n.Value.Str(l.src)) {
 			lines = append(lines, l.code(line)...)
 		}
 	case *ast.ThematicBreak:
@@ -113,7 +104,7 @@ func (l layout) nested(n ast.Node, first, rest cells.Span) (lines []cells.Line) 
 		first, rest = cells.Span{}, cells.Span{}
 	}
 	l.width -= cells.Width(first.Text)
-	for child := range children(n) {
+	for child := range n.Children() {
 		lines = l.appendBlock(lines, child)
 	}
 	if lines == nil { // keep the mark of an empty item

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
 
 	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
@@ -18,9 +18,12 @@ const widestWord = 8
 
 // table lays out a table. One that is too wide is transposed or, failing that, becomes a list.
 func (l layout) table(n ast.Node) (lines []cells.Line) {
-	var rows [][]ast.Node // goldmark gives all rows the length of the first
-	for row := range children(n) {
-		rows = append(rows, slices.Collect(children(row)))
+	header := n.FirstChild()
+	rows := [][]ast.Node{slices.Collect(header.Children())} // goldmark gives all rows the length of the first
+	if body := header.NextSibling(); body != nil {
+		for row := range body.Children() {
+			rows = append(rows, slices.Collect(row.Children()))
+		}
 	}
 	for _, t := range [][][]ast.Node{rows, transposed(rows)} {
 		if widths, ok := l.columnWidths(t); ok {

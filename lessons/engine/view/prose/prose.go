@@ -9,17 +9,17 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/extension"
-	"github.com/yuin/goldmark/parser"
-	"github.com/yuin/goldmark/text"
-	"github.com/yuin/goldmark/util"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/extension"
+	"github.com/yuin/goldmark/v2/parser"
+	"github.com/yuin/goldmark/v2/text"
+	"github.com/yuin/goldmark/v2/util"
 )
 
 // Parse returns the syntax tree of src, whose nodes refer to src. Every text is valid
 // Markdown. Parse is safe for concurrent use.
 func Parse(src []byte) ast.Node {
-	tree := dialect().Parse(text.NewReader(src))
+	tree := dialect().Parse(src)
 	joinChineseLines(tree, src)
 	return tree
 }
@@ -32,19 +32,19 @@ func Escape(line string) string { return markup.ReplaceAllString(line, `$1\$2$3`
 
 // dialect has goldmark's default parsers, except those for HTML, which therefore stays text.
 var dialect = sync.OnceValue(func() parser.Parser {
-	return parser.NewParser(
+	return parser.New(
+		parser.WithDefaultParsers(false),
 		parser.WithBlockParsers(inOrder(
 			parser.NewSetextHeadingParser(), parser.NewThematicBreakParser(), parser.NewListParser(), parser.NewListItemParser(),
 			parser.NewCodeBlockParser(), parser.NewATXHeadingParser(), parser.NewFencedCodeBlockParser(),
 			parser.NewBlockquoteParser(), parser.NewParagraphParser())...),
-		parser.WithInlineParsers(inOrder(
+		parser.WithInlineParsers(inOrder[parser.InlineParser](
 			parser.NewCodeSpanParser(), parser.NewLinkParser(), parser.NewAutoLinkParser(), emphasis{parser.NewEmphasisParser()})...),
-		parser.WithParagraphTransformers(inOrder(extension.NewTableParagraphTransformer())...),
-		parser.WithASTTransformers(inOrder(extension.NewTableASTTransformer())...),
+		parser.WithExtensions(extension.NewTableParser()),
 	)
 })
 
-func inOrder(parsers ...any) (out []util.PrioritizedValue) {
+func inOrder[P any](parsers ...P) (out []util.PrioritizedValue[P]) {
 	for i, p := range parsers {
 		out = append(out, util.Prioritized(p, i))
 	}
@@ -56,7 +56,7 @@ func inOrder(parsers ...any) (out []util.PrioritizedValue) {
 type emphasis struct{ parser.InlineParser }
 
 func (e emphasis) Parse(parent ast.Node, block text.Reader, pc parser.Context) ast.Node {
-	before := block.PrecendingCharacter()
+	before := block.PrecedingCharacter()
 	line, _ := block.PeekLine()
 	node := e.InlineParser.Parse(parent, block, pc)
 	d, ok := node.(*parser.Delimiter)
@@ -76,8 +76,9 @@ func (e emphasis) Parse(parent ast.Node, block text.Reader, pc parser.Context) a
 // Chinese characters, and beside Chinese punctuation.
 func joinChineseLines(n ast.Node, src []byte) {
 	if t, ok := n.(*ast.Text); ok && t.SoftLineBreak() {
-		last, _ := utf8.DecodeLastRune(bytes.TrimRight(src[:t.Segment.Stop], "*"))
-		first, _ := utf8.DecodeRune(bytes.TrimLeft(src[t.Segment.Stop:], " \t\r\n>*"))
+		stop := t.Value.Index().Stop
+		last, _ := utf8.DecodeLastRune(bytes.TrimRight(src[:stop], "*"))
+		first, _ := utf8.DecodeRune(bytes.TrimLeft(src[stop:], " \t\r\n>*"))
 		joined := chinese(last) && chinese(first) || chinesePunctuation(last) || chinesePunctuation(first)
 		t.SetSoftLineBreak(!joined)
 	}

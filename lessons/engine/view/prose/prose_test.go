@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/yuin/goldmark"
+	"github.com/yuin/goldmark/v2/renderer/html"
 )
 
 func TestParse_dialect(t *testing.T) {
@@ -22,7 +22,7 @@ func TestParse_dialect(t *testing.T) {
 		"<b>x</b>":            "&lt;b&gt;x&lt;/b&gt;",
 	} {
 		var got strings.Builder
-		if err := goldmark.DefaultRenderer().Render(&got, []byte(src), Parse([]byte(src))); err != nil || got.String() != "<p>"+want+"</p>\n" {
+		if err := html.New().Render(&got, []byte(src), Parse([]byte(src))); err != nil || got.String() != "<p>"+want+"</p>\n" {
 			t.Errorf("%q gives %q (error: %v), want %q", src, &got, err, want)
 		}
 	}
