@@ -93,7 +93,7 @@ func lessonIDs() (ids []string) {
 
 func gzipped(text string) int {
 	var b bytes.Buffer
-	w := gzip.NewWriter(&b)
+	w, _ := gzip.NewWriterLevel(&b, gzip.BestCompression) // the default level differs between versions of Go
 	w.Write([]byte(text))
 	w.Close()
 	return b.Len()

@@ -43,12 +43,17 @@ func Finish(a tea.Model, cmd tea.Cmd) (last tea.Msg) {
 	return last
 }
 
-// Press types keys by their Bubble Tea names and returns the last command's message. It
-// drops the command of P, a playback tick that would take real time.
+// Press types keys by their Bubble Tea names, and any other text character by character. It returns
+// the last command's message. It drops the command of P, a playback tick that would take real time.
 func Press(a tea.Model, keys ...string) tea.Msg {
 	var last tea.Msg
 	for _, k := range keys {
-		_, cmd := a.Update(KeyMsg(k))
+		msg := KeyMsg(k)
+		if msg.Code == tea.KeyExtended {
+			last = Press(a, strings.Split(k, "")...)
+			continue
+		}
+		_, cmd := a.Update(msg)
 		if k != "P" {
 			last = Finish(a, cmd)
 		}
@@ -56,7 +61,7 @@ func Press(a tea.Model, keys ...string) tea.Msg {
 	return last
 }
 
-// KeyMsg returns the message of a key with a Bubble Tea name. Any other name is typed as text.
+// KeyMsg returns the message of a key with a Bubble Tea name. Any other name gives the code tea.KeyExtended.
 func KeyMsg(name string) tea.KeyPressMsg {
 	for prefix, mod := range map[string]tea.KeyMod{"ctrl+": tea.ModCtrl, "alt+": tea.ModAlt, "shift+": tea.ModShift} {
 		if rest, ok := strings.CutPrefix(name, prefix); ok {

@@ -39,7 +39,8 @@ var dialect = sync.OnceValue(func() parser.Parser {
 			parser.NewCodeBlockParser(), parser.NewATXHeadingParser(), parser.NewFencedCodeBlockParser(),
 			parser.NewBlockquoteParser(), parser.NewParagraphParser())...),
 		parser.WithInlineParsers(inOrder[parser.InlineParser](
-			parser.NewCodeSpanParser(), parser.NewLinkParser(), parser.NewAutoLinkParser(), emphasis{parser.NewEmphasisParser()})...),
+			parser.NewCodeSpanParser(), parser.NewLinkParser(), parser.NewAutoLinkParser(),
+			asterisks{}, parser.NewEmphasisParser())...),
 		parser.WithExtensions(extension.NewTableParser()),
 	)
 })
@@ -51,25 +52,45 @@ func inOrder[P any](parsers ...P) (out []util.PrioritizedValue[P]) {
 	return out
 }
 
-// emphasis departs from CommonMark in two rules for asterisks. Beside Chinese text they
+// asterisks parses emphasis, and departs from CommonMark in two rules. Beside Chinese text asterisks
 // need no space, as in "**锁没了。**于是", and within "2*TTL" they are no markup.
-type emphasis struct{ parser.InlineParser }
+type asterisks struct{}
 
-func (e emphasis) Parse(parent ast.Node, block text.Reader, pc parser.Context) ast.Node {
-	before := block.PrecedingCharacter()
-	line, _ := block.PeekLine()
-	node := e.InlineParser.Parse(parent, block, pc)
-	d, ok := node.(*parser.Delimiter)
-	if !ok || d.Char != '*' || d.Length == len(line) {
-		return node
+func (asterisks) Trigger() []byte { return []byte{'*'} }
+
+func (a asterisks) Parse(_ ast.Node, block text.Reader, pc parser.Context) ast.Node {
+	line, segment := block.PeekLine()
+	rest := bytes.TrimLeft(line, "*")
+	length := len(line) - len(rest)
+	before, after := block.PrecedingCharacter(), ' '
+	if len(rest) > 0 {
+		after, _ = utf8.DecodeRune(rest)
 	}
-	switch after, _ := utf8.DecodeRune(line[d.Length:]); {
+	opens, closes := parser.IsLeftFlankingDelimiterRun(before, after), parser.IsRightFlankingDelimiterRun(before, after)
+	switch {
 	case chinese(before) || chinese(after):
-		d.CanOpen, d.CanClose = !unicode.IsSpace(after), !unicode.IsSpace(before)
-	case d.Length == 1 && alphanumeric(before) && alphanumeric(after):
-		d.CanOpen = false
+		opens, closes = !unicode.IsSpace(after), !unicode.IsSpace(before)
+	case length == 1 && alphanumeric(before) && alphanumeric(after):
+		opens = false
 	}
+	d := parser.NewDelimiter(opens, closes, length, '*', a)
+	d.Value = text.NewSingleLineValueFromSegment(segment.WithStop(segment.Start+length), block.Decoder())
+	block.Advance(length)
+	pc.PushDelimiter(d)
 	return d
+}
+
+func (asterisks) IsDelimiter(b byte) bool { return b == '*' }
+
+func (asterisks) CanOpenCloser(opener, closer *parser.Delimiter) bool {
+	return opener.Char == closer.Char
+}
+
+func (asterisks) OnMatch(length int) ast.Node {
+	if length == 1 {
+		return ast.NewEmphasis()
+	}
+	return ast.NewStrong()
 }
 
 // joinChineseLines removes the line breaks that do not stand for a space: those between
