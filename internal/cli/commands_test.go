@@ -117,6 +117,8 @@ func describe(b *strings.Builder, c *cobra.Command) {
 // describeFlags lists a command's flags, but only names those that the root's section already explains.
 func describeFlags(b *strings.Builder, c *cobra.Command) {
 	unpadded := func(s string) string { return strings.Join(strings.Fields(s), " ") }
+	plainSwitches(c.Root())
+	plainSwitches(c)
 	rootFlags := unpadded(c.Root().LocalFlags().FlagUsages())
 	var own, shared []string
 	for line := range strings.Lines(c.LocalFlags().FlagUsages()) {

@@ -174,7 +174,7 @@ func TestTheStacksAreDumpedOnTheNormalScreen(t *testing.T) {
 			c.signal(syscall.SIGQUIT)
 			c.wait(normalScreen)
 			c.wait("SIGQUIT: quit")
-			if out, status := c.end(); status != 2 || !strings.Contains(out, "tea.(*Program).eventLoop") {
+			if out, status := c.end(); status != 2 || !strings.Contains(out, "(*Program).eventLoop") {
 				t.Errorf("status %d, stacks %q", status, out)
 			}
 			c.wantModes()

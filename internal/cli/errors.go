@@ -85,11 +85,11 @@ func flagError(cmd *cobra.Command, err error) error {
 	}
 	if e, ok := errors.AsType[*pflag.InvalidValueError](err); ok {
 		cause := e.Unwrap()
-		switch {
-		case e.GetFlag().Value.Type() == "bool":
+		switch e.GetFlag().Value.Type() {
+		case "bool":
 			cause = i18n.Errorf("%q is neither true nor false",
 				"%q 既不是 true 也不是 false", e.GetValue())
-		case errors.Is(cause, strconv.ErrSyntax) || errors.Is(cause, strconv.ErrRange):
+		case "int", "uint64":
 			cause = i18n.Errorf("%q is not a whole number from 0 to 2^64-1",
 				"%q 不是 0 到 2^64-1 之间的整数", e.GetValue())
 		}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 )
@@ -13,6 +14,7 @@ import (
 func (a *app) setHelp(root *cobra.Command) {
 	write := root.HelpFunc()
 	root.SetHelpFunc(func(cmd *cobra.Command, args []string) {
+		plainSwitches(cmd)
 		if a.lang == i18n.Chinese {
 			a.helpErr = translateHelp(cmd)
 			if a.helpErr != nil {
@@ -52,4 +54,13 @@ func helpCommand() *cobra.Command {
 			return names, cobra.ShellCompDirectiveNoFileComp
 		},
 	}
+}
+
+// plainSwitches keeps pflag from writing "[=true|false]" after every switch, which makes the help wider than 80 columns.
+func plainSwitches(cmd *cobra.Command) {
+	cmd.LocalFlags().VisitAll(func(f *pflag.Flag) {
+		if f.Value.Type() == "bool" {
+			f.Value = struct{ pflag.Value }{f.Value} // hides the method IsBoolFlag
+		}
+	})
 }

@@ -119,7 +119,8 @@ func linkLessons(parent ast.Node, source []byte, link func(ref string) string) {
 		words, done := t.Value.Value(source), 0
 		for _, m := range lessonName.FindAllStringIndex(words, -1) {
 			l := &lessonLink{name: words[m[0]:m[1]]}
-			if l.href = link(l.name); l.href == "" {
+			l.href = link(l.name)
+			if l.href == "" {
 				continue
 			}
 			l.Init(l)
