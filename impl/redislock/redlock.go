@@ -28,8 +28,8 @@ import (
 // attempt is undone on all servers, including those that refused or did not reply, since
 // only the reply may have been lost. Renewal and release also need a majority.
 //
-// A renewal that a majority has confirmed puts the key back on the servers that lack it.
-// So the lock survives restarts in turn, if a renewal falls between them.
+// A renewal that a majority has confirmed puts the key back on the servers that lack it, and keeps
+// trying while waiters are in the way. So the lock survives restarts in turn, if a renewal falls between them.
 //
 // # No fencing tokens
 //

@@ -62,10 +62,13 @@ func (p *redlock) Grant(ctx context.Context, s engine.Spec) (engine.Outcome, err
 // Renew needs a majority. Only then does it put the key back where it is missing.
 func (p *redlock) Renew(ctx context.Context, s engine.Spec) (bool, error) {
 	v := p.ask(ctx, s, engine.Mutex.Renew)
-	if v.yes >= p.quorum() && len(v.lacking) > 0 {
+	held, err := p.byQuorum(ctx, v)
+	if held {
 		p.restore(ctx, s, v.lacking)
+	} else if err == nil {
+		p.restoring.end(ctx)
 	}
-	return p.byQuorum(ctx, v)
+	return held, err
 }
 
 // Release is sent to all servers.

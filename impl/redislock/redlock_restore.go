@@ -6,63 +6,128 @@ import (
 	"io"
 	"sync"
 	"syscall"
+	"time"
+
+	"github.com/redis/go-redis/v9"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
+	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/redislock/internal/engine"
 )
 
-// restore puts the key of a held lock back on servers that have lost it. It takes the key there
-// for a moment and then renews it, so that a request which arrives after its timeout, and perhaps
-// after the release, leaves nothing that lasts. After a failure the next renewal tries again.
+// The pause between two tries of a restore is minRestorePause, plus the time since the first try
+// divided by restorePauseDivisor. That makes about 180 tries in 10 s.
+const (
+	minRestorePause     = time.Millisecond
+	restorePauseDivisor = 32
+)
+
+// restore puts the key of a held lock back on servers that have lost it, and replaces the previous restore.
+// Every failing attempt of a waiter has the key there for a moment. So if the first try misses, restore
+// goes on in the background, for at most a third of the TTL.
 func (p *redlock) restore(ctx context.Context, s engine.Spec, nodes []engine.Conn) {
-	done := p.clk.NewEvent()
-	defer done.Set()
-	if !p.restoring.begin(done) {
+	ctx = context.WithoutCancel(ctx) // a silent server may have used up the renewal's time
+	run := &restoreRun{stop: p.clk.NewEvent(), done: p.clk.NewEvent()}
+	if !p.restoring.begin(ctx, run) {
 		return
 	}
-	ctx = context.WithoutCancel(ctx) // a silent server may have used up the renewal's time
-	s.Timeout = min(p.nodeTimeout(s.TTL), s.TTL/10)
-	moment := s
-	moment.TTL = 2 * s.Timeout
-	lifecycle.Together(p.clk, len(nodes), func(i int) {
-		n := engine.Mutex{Conn: nodes[i]}
-		if n.Conn.Admit(ctx, s) != nil {
-			return
-		}
-		if out, _ := n.Grant(ctx, moment); out.Granted {
-			_, _ = n.Renew(ctx, s)
+	began := p.clk.Now()
+	if nodes = p.putBack(ctx, s, nodes); len(nodes) == 0 {
+		run.done.Set()
+		return
+	}
+	p.clk.Go(func() {
+		defer run.done.Set()
+		for len(nodes) > 0 {
+			elapsed := p.clk.Now().Sub(began)
+			if elapsed >= s.TTL/3 || run.stop.Wait(ctx, minRestorePause+elapsed/restorePauseDivisor) == nil {
+				return
+			}
+			missed := p.putBack(ctx, s, nodes)
+			if len(missed) < len(nodes) && p.freedByOthers(ctx, s) {
+				p.ask(ctx, s, engine.Mutex.Release)
+				return
+			}
+			nodes = missed
 		}
 	})
 }
 
-// restoring keeps a lease's restores and its release apart.
-type restoring struct {
-	mu       sync.Mutex
-	released bool
-	latest   clock.Event // set when the latest restore is over
+// putBack tries once, and returns the servers that need another try. It takes the key for a moment and then
+// renews it, so that a request which arrives after its timeout, and perhaps after the release, leaves nothing that lasts.
+func (p *redlock) putBack(ctx context.Context, s engine.Spec, nodes []engine.Conn) (missed []engine.Conn) {
+	s.Timeout = min(p.nodeTimeout(s.TTL), s.TTL/10)
+	moment := s
+	moment.TTL = 2 * s.Timeout
+	settled := make([]bool, len(nodes))
+	lifecycle.Together(p.clk, len(nodes), func(i int) {
+		n := engine.Mutex{Conn: nodes[i]}
+		if err := n.Conn.Admit(ctx, s); err != nil {
+			settled[i] = errors.Is(err, lock.ErrUnsafeServer)
+		} else if out, _ := n.Grant(ctx, moment); out.Granted {
+			settled[i], _ = n.Renew(ctx, s)
+		}
+	})
+	for i, node := range nodes {
+		if !settled[i] {
+			missed = append(missed, node)
+		}
+	}
+	return missed
 }
 
-// begin reports whether a restore may start: not after the release, and not beside another.
-func (r *restoring) begin(done clock.Event) bool {
+// freedByOthers reports whether a majority no longer has the key, as after a ReleaseAs.
+func (p *redlock) freedByOthers(ctx context.Context, s engine.Spec) bool {
+	v := p.ask(ctx, s, func(n engine.Mutex, ctx context.Context, s engine.Spec) (bool, error) {
+		owner, err := n.Conn.Do(ctx, s, "GET", s.Key).Text()
+		if errors.Is(err, redis.Nil) {
+			return false, nil
+		}
+		return owner == s.Owner, err
+	})
+	return v.no >= p.quorum()
+}
+
+// restoreRun is one restore. It sets done when it has ended.
+type restoreRun struct{ stop, done clock.Event }
+
+// finish stops the restore, if there is one, and waits for its requests.
+func (r *restoreRun) finish(ctx context.Context) {
+	if r != nil && !r.done.IsSet() {
+		r.stop.Set()
+		_ = r.done.Wait(ctx, clock.NoLimit) // the requests have timeouts
+	}
+}
+
+// restoring keeps a lease's restores apart from each other and from its release.
+type restoring struct {
+	mu     sync.Mutex
+	ended  bool
+	latest *restoreRun
+}
+
+// begin reports whether run may start, and if so finishes the previous restore.
+func (r *restoring) begin(ctx context.Context, run *restoreRun) bool {
 	r.mu.Lock()
-	defer r.mu.Unlock()
-	if r.released || r.latest != nil && !r.latest.IsSet() {
+	if r.ended {
+		r.mu.Unlock()
 		return false
 	}
-	r.latest = done
+	previous := r.latest
+	r.latest = run
+	r.mu.Unlock()
+	previous.finish(ctx)
 	return true
 }
 
-// end forbids further restores, and waits for one that is under way.
+// end forbids further restores, and finishes the latest.
 func (r *restoring) end(ctx context.Context) {
 	r.mu.Lock()
-	r.released = true
+	r.ended = true
 	latest := r.latest
 	r.mu.Unlock()
-	if latest != nil && !latest.IsSet() {
-		_ = latest.Wait(ctx, clock.NoLimit) // its requests have timeouts
-	}
+	latest.finish(ctx)
 }
 
 // hungUp reports whether the server had closed the connection.

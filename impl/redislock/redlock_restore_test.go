@@ -101,3 +101,74 @@ func TestRedlock_unansweredRestoreLeavesNothingThatLasts(t *testing.T) {
 		}
 	})
 }
+
+// contended holds a lock whose key on the last server belongs to a waiter for 200 ms, and renews it.
+func contended(t *testing.T, all nodes) (*redislock.Redlock, lock.Lease, []*wire) {
+	l, wires := all.redlock(redislock.Config{NoRenew: true})
+	lease := granted(t, l)
+	all[4].admin.Set(t.Context(), key, "waiter", 200*time.Millisecond)
+	if err := lease.(lock.Renewer).Renew(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	return l, lease, wires
+}
+
+func TestRedlock_restoreMeetsAWaiter(t *testing.T) {
+	t.Run("it tries again", func(t *testing.T) {
+		fiveInVirtualTime(t, func(t *testing.T, all nodes) {
+			_, lease, _ := contended(t, all)
+			defer release(t, lease)
+			if owner := all[4].owner(key); owner != "waiter" {
+				t.Errorf("the waiter's key went to %q", owner)
+			}
+			<-time.After(time.Second)
+			if n := all.owned(lease.Owner()); n != 5 {
+				t.Errorf("the holder has %d servers, want 5", n)
+			}
+		})
+	})
+	for name, free := range map[string]func(context.Context, *redislock.Redlock, lock.Lease) error{
+		"Release": func(ctx context.Context, _ *redislock.Redlock, lease lock.Lease) error { return lease.Release(ctx) },
+		"Close":   func(_ context.Context, l *redislock.Redlock, _ lock.Lease) error { return l.Close() },
+		"ReleaseAs": func(ctx context.Context, l *redislock.Redlock, lease lock.Lease) error {
+			return l.ReleaseAs(ctx, key, lease.Owner())
+		},
+	} {
+		t.Run("it ends with "+name, func(t *testing.T) {
+			fiveInVirtualTime(t, func(t *testing.T, all nodes) {
+				l, lease, _ := contended(t, all)
+				defer l.Close()
+				if err := free(t.Context(), l, lease); err != nil {
+					t.Fatal(err)
+				}
+				<-time.After(time.Second)
+				if n := all.owned(""); n != 5 {
+					t.Errorf("free on %d servers, want 5", n)
+				}
+			})
+		})
+	}
+	t.Run("it gives up", func(t *testing.T) {
+		fiveInVirtualTime(t, func(t *testing.T, all nodes) {
+			_, lease, wires := contended(t, all)
+			defer release(t, lease)
+			all[4].admin.Set(t.Context(), key, "dead waiter", time.Hour)
+			<-time.After(11 * time.Second)
+			tries := wires[4].count("SET")
+			<-time.After(11 * time.Second)
+			if later := wires[4].count("SET"); tries > 200 || later != tries {
+				t.Errorf("%d tries in a third of the TTL and %d in all, want at most 200 and no more", tries, later)
+			}
+		})
+	})
+	t.Run("the next renewal restores another server", func(t *testing.T) {
+		fiveInVirtualTime(t, func(t *testing.T, all nodes) {
+			_, lease, _ := contended(t, all)
+			defer release(t, lease)
+			all[0].admin.Del(t.Context(), key)
+			if err := lease.(lock.Renewer).Renew(t.Context()); err != nil || all[0].owner(key) != lease.Owner() {
+				t.Errorf("Renew = %v, and the first server has %q", err, all[0].owner(key))
+			}
+		})
+	})
+}
