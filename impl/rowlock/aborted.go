@@ -30,14 +30,14 @@ func (t *Tx) sendChecked(ctx context.Context, send func() error) error {
 		return err
 	}
 	err := send()
-	if t.db.isVictim(err) {
-		return err
-	}
 	ctx, cancel := t.db.detached(ctx)
 	defer cancel()
 	if gone := t.send(ctx, "RELEASE SAVEPOINT lockstep_same"); gone != nil {
-		t.end(fmt.Errorf("%w: it ended during a statement, which may have committed it: %w",
-			lock.ErrUnknownOutcome, cmp.Or(err, gone)))
+		cause := cmp.Or(err, gone)
+		if t.Dialect().Class(cause).Transient() { // a deadlock may follow a commit, so its code must not invite a retry
+			cause = errors.New(cause.Error())
+		}
+		t.end(fmt.Errorf("%w: it ended during a statement, which may have committed it: %w", lock.ErrUnknownOutcome, cause))
 		return fmt.Errorf("rowlock: %w", t.usable(ctx))
 	}
 	return err

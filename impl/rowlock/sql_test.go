@@ -15,14 +15,15 @@ import (
 
 // sqlTests cover the SQL that a caller gives to a Tx.
 var sqlTests = suite{
-	"Tx_storesLiterals":    storesLiterals,
-	"Tx_findsEveryCommit":  findsEveryCommit,
-	"Tx_jsonbOperators":    jsonbOperators,
-	"Tx_wouldEnd":          wouldEnd,
-	"Tx_harmless":          harmless,
-	"InLease_hiddenCommit": hiddenCommit,
-	"InLease_nestedTry":    nestedTry,
-	"InLease_requests":     leaseRequests,
+	"Tx_storesLiterals":       storesLiterals,
+	"Tx_findsEveryCommit":     findsEveryCommit,
+	"Tx_jsonbOperators":       jsonbOperators,
+	"Tx_wouldEnd":             wouldEnd,
+	"Tx_harmless":             harmless,
+	"InLease_hiddenCommit":    hiddenCommit,
+	"InTx_commitThenDeadlock": commitThenDeadlock,
+	"InLease_nestedTry":       nestedTry,
+	"InLease_requests":        leaseRequests,
 }
 
 // multi returns the world through connections that accept several statements in one text.
@@ -159,6 +160,29 @@ func hiddenCommit(t *testing.T, w *world) {
 		wantErr(t, "InTx", err, rowlock.ErrAborted)
 		w.wantNumber(t, table, 1, 0)
 	}
+}
+
+func commitThenDeadlock(t *testing.T, w *world) {
+	w.only(t, dialect.KindMySQL)
+	table, procedure := w.numbers(t, 1), w.table("deadlocks")
+	w.Exec(t, "CREATE PROCEDURE "+procedure+"() BEGIN START TRANSACTION; ROLLBACK; "+
+		"SIGNAL SQLSTATE '40001' SET MYSQL_ERRNO = 1213; END")
+	work := func(ctx context.Context, tx *rowlock.Tx) error {
+		_, err := tx.Exec(ctx, "UPDATE "+table+" SET value = value + 1")
+		wantErr(t, "UPDATE", err, nil)
+		_, err = tx.Exec(ctx, "CALL "+procedure+"()")
+		return err
+	}
+	err := w.rows.InTx(t.Context(), rowlock.Wait{}, work)
+	wantErr(t, "InTx", err, lock.ErrUnknownOutcome)
+	if w.Dialect.Class(err).Transient() {
+		t.Errorf("%v invites a retry", err)
+	}
+	w.wantNumber(t, table, 1, 1)
+
+	lease := acquire(t, w.mutex(t, rowlock.MutexConfig{}))
+	wantErr(t, "InLease", rowlock.InLease(t.Context(), lease, work), lock.ErrUnknownOutcome)
+	wantErr(t, "the lease", lease.Err(), lock.ErrLost)
 }
 
 func nestedTry(t *testing.T, w *world) {
