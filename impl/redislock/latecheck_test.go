@@ -54,6 +54,20 @@ func TestServerCheck_slowAnswer(t *testing.T) {
 	})
 }
 
+func TestServerCheck_distantServer(t *testing.T) {
+	inVirtualTime(t, func(t *testing.T, s *store) {
+		release(t, granted(t, must(redislock.New(distant{s.admin}, redislock.Config{}))))
+	})
+}
+
+// distant is a client whose every request takes 900 ms.
+type distant struct{ redislock.Client }
+
+func (c distant) Process(ctx context.Context, cmd redis.Cmder) error {
+	<-time.After(900 * time.Millisecond)
+	return c.Client.Process(ctx, cmd)
+}
+
 func TestRedlock_serverVotesOnlyAfterItsCheck(t *testing.T) {
 	fiveInVirtualTime(t, func(t *testing.T, all nodes) {
 		var clients []redislock.Client

@@ -19,13 +19,13 @@ const (
 	checkPause = 200 * time.Millisecond
 )
 
-// CheckTimeout returns the time limit of a [Check]. It does not shrink with the lock's requests,
-// because the check may have to connect first, and sends several.
+// CheckTimeout returns the time limit of each request of a [Check]. It does not shrink with the lock's
+// requests, because the check may have to connect first. The whole check has no limit: a distant server would never pass.
 func CheckTimeout(requestTimeout time.Duration) time.Duration {
 	return max(requestTimeout, minCheckTimeout)
 }
 
-// Check asks a server for the settings and roles that break a lock, within [CheckTimeout].
+// Check asks a server for the settings and roles that break a lock, each request within [CheckTimeout].
 // An error means that the server did not answer.
 type Check func(ctx context.Context) (Verdict, error)
 
@@ -89,7 +89,7 @@ func (k *Keeper) CheckServer(ctx context.Context) error {
 	}
 	verdict, err := s.check(ctx)
 	if err != nil {
-		return err
+		return fmt.Errorf("check the server's settings: %w", err)
 	}
 	k.Reached()
 	if verdict.Refusal != nil {

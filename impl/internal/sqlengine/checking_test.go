@@ -3,6 +3,7 @@ package sqlengine_test
 import (
 	"context"
 	"errors"
+	"strings"
 	"testing"
 	"time"
 
@@ -84,6 +85,8 @@ func (w *world) wantNoLease(cause error) {
 		failChecks(w, w.b, cause)
 		if _, err := l.TryAcquire(w.Context(), w.key); !errors.Is(err, cause) || errors.Is(err, lock.ErrHeld) {
 			w.Fatalf("%s: TryAcquire = %v, want %v", kind, err, cause)
+		} else if !strings.Contains(err.Error(), "check the server's settings") {
+			w.Errorf("%s: %q does not name the check", kind, err)
 		}
 		w.b.Tap.Clear()
 		w.acquire(l).granted()
@@ -103,6 +106,23 @@ func ownTimeout(w *world) {
 		if limit := deadline.Sub(began); limit < 3*time.Second {
 			w.Errorf("%s: the check may take %v", kind, limit)
 		}
+	}
+}
+
+// With one limit for all of its requests, the check of a distant server would never end.
+func limitsEachRequest(w *world) {
+	l := w.locker(table, w.b.DB)
+	var deadlines []time.Time
+	for range 3 {
+		w.b.Tap.On("", func(ctx context.Context, send func() error) error {
+			deadline, _ := ctx.Deadline()
+			deadlines = append(deadlines, deadline)
+			return send()
+		})
+	}
+	w.acquire(l).granted()
+	if !deadlines[0].Before(deadlines[1]) || !deadlines[1].Before(deadlines[2]) {
+		w.Errorf("the requests share a limit: %v", deadlines)
 	}
 }
 

@@ -205,26 +205,38 @@ func belowMaxIdle(unit time.Duration) func(string, Server) bool {
 
 // Check returns a function that checks the server's settings for a locker with this request timeout.
 func (s Server) Check(clk clock.Clock, timeout time.Duration) lifecycle.Check {
+	limit := func(ctx context.Context) (context.Context, context.CancelFunc) {
+		return clk.WithTimeout(ctx, lifecycle.CheckTimeout(timeout))
+	}
+	verdict := func(ctx context.Context) (lifecycle.Verdict, error) { return s.verdict(ctx, limit) }
 	return func(ctx context.Context) (lifecycle.Verdict, error) {
-		ctx, cancel := clk.WithTimeout(ctx, lifecycle.CheckTimeout(timeout))
-		defer cancel()
 		busy := func(err error) bool { return s.Dialect.Class(err).Transient() }
-		v, err := Retry(ctx, clk, &Backoff{Min: defaultPollMin, Max: defaultPollMax}, maxTries, busy, s.verdict)
+		v, err := Retry(ctx, clk, &Backoff{Min: defaultPollMin, Max: defaultPollMax}, maxTries, busy, verdict)
 		if err != nil || v.Refusal != nil {
 			return v, err
 		}
-		if err = s.Table.Pin(ctx); errors.Is(err, lock.ErrUnsafeServer) {
+		if err = s.Table.pinWithin(ctx, limit); errors.Is(err, lock.ErrUnsafeServer) {
 			return lifecycle.Verdict{Refusal: err}, nil
 		}
 		return v, err
 	}
 }
 
+// A requestLimit returns the context for one request.
+type requestLimit func(context.Context) (context.Context, context.CancelFunc)
+
+// conn is [Conn] within the limit.
+func (limit requestLimit) conn(ctx context.Context, db *sql.DB) (*sql.Conn, error) {
+	ctx, cancel := limit(ctx)
+	defer cancel()
+	return Conn(ctx, db)
+}
+
 // verdict judges the primary, even if the pool has idle connections to its predecessor.
-func (s Server) verdict(ctx context.Context) (v lifecycle.Verdict, err error) {
+func (s Server) verdict(ctx context.Context, limit requestLimit) (v lifecycle.Verdict, err error) {
 	var all facts
 	_ = OnPrimary(ctx, s.DB, func() error { // the results keep its error
-		all, err = s.facts(ctx)
+		all, err = s.facts(ctx, limit)
 		v = s.evaluate(all)
 		return v.Refusal
 	})

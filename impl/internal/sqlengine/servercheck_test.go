@@ -67,6 +67,7 @@ var settingCases = []serverCase{
 	{"Check_unanswered", everywhere, unansweredCheck},
 	{"Check_busyCatalogue", everywhere, busyCatalogue},
 	{"Check_ownTimeout", "postgres", ownTimeout},
+	{"Check_limitsEachRequest", everywhere, limitsEachRequest},
 	{"Acquire_synchronousStandby", "postgres", synchronousStandby},
 	{"Commit_synchronous", "postgres", synchronousCommits},
 	{"Acquire_crashWithAsynchronousCommit", "postgres", crashWithAsynchronousCommit},

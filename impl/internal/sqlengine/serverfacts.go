@@ -86,14 +86,15 @@ const (
 type collector struct {
 	conn    *sql.Conn
 	dialect dialect.Dialect
+	limit   requestLimit
 	facts   facts
 	err     error
 }
 
 // facts returns those inputs of the rules that the user's privileges allow to read. It leaves
 // the connection as it was, unless that leads to a read-only server.
-func (s Server) facts(ctx context.Context) (facts, error) {
-	conn, err := Conn(ctx, s.DB)
+func (s Server) facts(ctx context.Context, limit requestLimit) (facts, error) {
+	conn, err := limit.conn(ctx, s.DB)
 	if err != nil {
 		return nil, err
 	}
@@ -102,7 +103,7 @@ func (s Server) facts(ctx context.Context) (facts, error) {
 	if s.Table != nil {
 		tables = s.Table.names
 	}
-	c := &collector{conn: conn, dialect: s.Dialect}
+	c := &collector{conn: conn, dialect: s.Dialect, limit: limit}
 	switch s.Dialect.Kind() {
 	case dialect.KindPostgres:
 		c.postgres(ctx, tables)
@@ -199,6 +200,8 @@ func (c *collector) query(ctx context.Context, statement string, args ...any) (r
 	if c.err != nil {
 		return nil, false
 	}
+	ctx, cancel := c.limit(ctx)
+	defer cancel()
 	rows, err := readText(ctx, c.conn, statement, args)
 	if err != nil && !permanent(c.dialect, err) {
 		c.err = err

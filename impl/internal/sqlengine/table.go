@@ -44,15 +44,21 @@ func (t *Table) Attach(db *sql.DB, keeper *lifecycle.Keeper, clk clock.Clock) {
 // Pin runs [Schema.Resolve] until it has found the table once; afterwards it sends nothing.
 // A missing table is no error: the server reports it for the next statement.
 func (t *Table) Pin(ctx context.Context) error {
+	return t.pinWithin(ctx, context.WithCancel)
+}
+
+func (t *Table) pinWithin(ctx context.Context, limit requestLimit) error {
 	if t == nil || t.pinned.Load() != nil {
 		return nil
 	}
-	conn, err := Conn(ctx, t.db)
+	conn, err := limit.conn(ctx, t.db)
 	if err != nil {
 		return err
 	}
 	defer conn.Close()
 	read := func(ctx context.Context, query string, args []any, dest ...any) error {
+		ctx, cancel := limit(ctx)
+		defer cancel()
 		return conn.QueryRowContext(ctx, query, args...).Scan(dest...)
 	}
 	location, err := Schema{Dialect: t.dialect, Read: read, Tables: t.names, ForLock: true}.Resolve(ctx, "", false)

@@ -47,8 +47,6 @@ func answered(err error) bool { return err == nil || isRefusal(err) }
 // One unsafe server refuses the lock, while a minority that cannot release only loses its votes.
 func (a *admissions) checkFirst(ctx context.Context) (lifecycle.Verdict, error) {
 	l := a.locker
-	ctx, cancel := l.clk.WithTimeout(ctx, lifecycle.CheckTimeout(l.cfg.RequestTimeout))
-	defer cancel()
 	n := len(l.servers)
 	errs := l.askUntil(ctx, n, n/2+1, func(ctx context.Context, i int) error { return a.checkClient(ctx, l.servers[i]) })
 	var failures []error
@@ -78,7 +76,9 @@ func (a *admissions) checkClient(ctx context.Context, c Conn) error {
 	if c.ringSize() > 1 && a.locker.cfg.Accept&lock.RiskSeveralServers == 0 {
 		return refusal{lifecycle.Unless(0, lock.RiskSeveralServers, errRing)}
 	}
-	shards, err := c.shards(ctx)
+	listing, cancel := c.clk.WithTimeout(ctx, lifecycle.CheckTimeout(a.locker.cfg.RequestTimeout))
+	defer cancel()
+	shards, err := c.shards(listing)
 	if err != nil {
 		return err
 	}
@@ -176,10 +176,9 @@ func (a *admissions) start(c, shard Conn) *admission {
 	a.latest[id] = ad
 	l.keeper.Go(func() {
 		defer ad.done.Set()
-		ctx, cancel := l.clk.WithTimeout(a.ctx, lifecycle.CheckTimeout(l.cfg.RequestTimeout))
-		defer cancel()
 		var runID string
-		runID, ad.err = shard.check(ctx, l.kind.Needs, l.cfg)
+		server := checker{shard, lifecycle.CheckTimeout(l.cfg.RequestTimeout)}
+		runID, ad.err = server.check(a.ctx, l.kind.Needs, l.cfg)
 		if twice := lifecycle.Unless(l.cfg.Accept, lock.RiskDataLoss, errSameServer); ad.err == nil && twice != nil && !a.claim(runID, c.index) {
 			ad.err = refusal{twice}
 		}

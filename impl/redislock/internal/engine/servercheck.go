@@ -9,6 +9,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/redis/go-redis/v9"
+
 	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/redislock/internal/lua"
@@ -55,10 +57,21 @@ func isRefusal(err error) bool {
 	return ok
 }
 
+// checker sends the requests of a check to one server.
+type checker struct {
+	Conn
+	timeout time.Duration // of each request
+}
+
+func (c checker) ask(ctx context.Context, request []any) *redis.Cmd {
+	ctx, cancel := c.clk.WithTimeout(ctx, c.timeout)
+	defer cancel()
+	return c.cancelable().send(ctx, request)
+}
+
 // check asks one server for its settings and the user's rights, and returns its run_id if it
 // reveals it. Any error but a [refusal] means that it has not answered.
-func (c Conn) check(ctx context.Context, needs Needs, cfg Config) (runID string, err error) {
-	c = c.cancelable()
+func (c checker) check(ctx context.Context, needs Needs, cfg Config) (runID string, err error) {
 	in, err := c.info(ctx)
 	if err != nil {
 		return "", err
@@ -80,9 +93,9 @@ func (c Conn) check(ctx context.Context, needs Needs, cfg Config) (runID string,
 // checkRights refuses a server that denies scripts, one of the commands of a release, or the clock
 // for tokens. It tries the commands on a key that nobody has; a refusal of that key does not count,
 // since the server checks the command first (ACLSelectorCheckCmd in acl.c).
-func (c Conn) checkRights(ctx context.Context, release []string, fencing bool) error {
+func (c checker) checkRights(ctx context.Context, release []string, fencing bool) error {
 	try := func(otherwise string, request ...any) error {
-		err := c.send(ctx, request).Err()
+		err := c.ask(ctx, request).Err()
 		switch {
 		case hasCode(err, "unknown command") || hasCode(err, "NOPERM") && strings.Contains(err.Error(), "to run the"):
 			return refusal{fmt.Errorf("%s: %w +%s: %w", otherwise, errNoRight, strings.ToLower(fmt.Sprint(request[0])), err)}
@@ -136,9 +149,9 @@ func (in info) unsafeSetting(cfg Config) error {
 
 // info asks with INFO, since hosted servers often disable CONFIG. For a user without
 // that permission it falls back on HELLO, which needs none but reports only role and mode.
-func (c Conn) info(ctx context.Context) (info, error) {
+func (c checker) info(ctx context.Context) (info, error) {
 	in := info{}
-	answer, err := c.send(ctx, []any{"INFO"}).Result()
+	answer, err := c.ask(ctx, []any{"INFO"}).Result()
 	if text, ok := answer.(string); ok {
 		for line := range strings.Lines(text) {
 			name, value, _ := strings.Cut(strings.TrimSpace(line), ":")
@@ -147,7 +160,7 @@ func (c Conn) info(ctx context.Context) (info, error) {
 		return in, nil
 	}
 	if err == nil || withheld(err) {
-		answer, err = c.send(ctx, []any{"HELLO"}).Result()
+		answer, err = c.ask(ctx, []any{"HELLO"}).Result()
 	}
 	if err != nil && !withheld(err) {
 		return nil, err
@@ -167,8 +180,8 @@ func (c Conn) info(ctx context.Context) (info, error) {
 
 // acceptsWrites reports whether a replica starts a script that may write. A read-only one refuses it
 // (scriptPrepareForRun in script.c). Before Redis 7 the script is a syntax error, and the result is true.
-func (c Conn) acceptsWrites(ctx context.Context) bool {
-	err := c.send(ctx, []any{"EVAL", "#!lua\nreturn 1", 0}).Err()
+func (c checker) acceptsWrites(ctx context.Context) bool {
+	err := c.ask(ctx, []any{"EVAL", "#!lua\nreturn 1", 0}).Err()
 	return err == nil || Refused(err)
 }
 
@@ -177,7 +190,9 @@ func withheld(err error) bool { return Refused(err) && !hasCode(err, loginRefuse
 
 // onlyShard reports whether one primary has all slots, so that a plain client works.
 func (c Conn) onlyShard(ctx context.Context) bool {
-	info, _ := c.send(ctx, []any{"CLUSTER", "INFO"}).Text()
+	ctx, cancel := c.clk.WithTimeout(ctx, lifecycle.CheckTimeout(0))
+	defer cancel()
+	info, _ := c.cancelable().send(ctx, []any{"CLUSTER", "INFO"}).Text()
 	return strings.Contains(info, "cluster_size:1\r")
 }
 
