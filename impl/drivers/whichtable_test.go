@@ -66,7 +66,7 @@ func TestOpen_whichTable(t *testing.T) {
 func (s shop) wantTables(params string, want []string) {
 	for i, existing := range existingTables {
 		s.dropTables()
-		for _, schema := range strings.Fields(existing) {
+		for schema := range strings.FieldsSeq(existing) {
 			s.install(schema)
 		}
 		if got := s.openedTable(s.url("app") + params); got != want[i] {

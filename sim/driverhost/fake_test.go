@@ -127,7 +127,7 @@ func (f *fake) Step(now driverhost.Clocks, in *driverhost.Chunk) (out []driverho
 func (f *fake) receive(in *driverhost.Chunk) {
 	data := strings.ReplaceAll(string(in.Data), "\r\n$6\r\nsignal\r\n$1\r\n1", "") // the items of BLPOP's reply
 	data = strings.ReplaceAll(data, " No matching script. Please use EVAL.", "")
-	for _, reply := range strings.Fields(data) {
+	for reply := range strings.FieldsSeq(data) {
 		if then := f.replies; len(then) > 0 {
 			f.replies = then[1:]
 			then[0](reply)

@@ -58,7 +58,7 @@ func (r reader) openPuzzle(id string) *puzzle.Game {
 func (r reader) plays(g *puzzle.Game, keys string) {
 	r.t.Helper()
 	r.Press(keys)
-	for _, key := range strings.Split(keys, "") {
+	for key := range strings.SplitSeq(keys, "") {
 		g.Press(strings.Replace(key, kb.Enter, puzzle.GoOn, 1))
 	}
 	r.showsGame(g)
@@ -123,7 +123,7 @@ func puzzleByTaps(r reader) {
 		var controls float64
 		r.Eval(buttons, &first)
 		r.Eval(`controls.getBoundingClientRect().top`, &controls)
-		for _, key := range strings.Split("rhabuu"+p.ShortestWin(p.Tempting())+"u", "") {
+		for key := range strings.SplitSeq("rhabuu"+p.ShortestWin(p.Tempting())+"u", "") {
 			at := first[key]
 			if at.Width < 44 || at.Height < 44 || at.Y+at.Height > controls {
 				r.t.Errorf("at %v, a finger cannot reach %q: %+v", size, key, at)

@@ -49,7 +49,7 @@ func newTree(keeper int) (*tree, error) {
 
 // adopt reports whether a thread has new children, and watches them from then on.
 func (t *tree) adopt(parent *thread) (found bool, err error) {
-	for _, child := range bytes.Fields(bytes.Clone(t.read(parent.children))) {
+	for child := range bytes.FieldsSeq(bytes.Clone(t.read(parent.children))) {
 		if pid, _ := strconv.Atoi(string(child)); t.threads[pid] == nil && err == nil {
 			p := &process{pid: pid}
 			t.processes = append(t.processes, p)

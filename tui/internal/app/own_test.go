@@ -103,7 +103,7 @@ func TestOwn_namesStayTextAndApart(t *testing.T) {
 	a, _ := open(t, newQuickLab(t, sc, 1), tui.Options{Lesson: sc.ID})
 	screentest.Resize(a, 80, 24)
 	var names []string
-	for _, row := range strings.Split(screentest.Seen(a), "\n") {
+	for row := range strings.SplitSeq(screentest.Seen(a), "\n") {
 		if name, _, _ := strings.Cut(strings.TrimSpace(row), " "); strings.Contains(row, "unlock") {
 			names = append(names, name)
 		}

@@ -105,7 +105,7 @@ func TestPuzzle_mouse(t *testing.T) {
 	wantPlayed(t, a, "a")
 	clickOnCard(puzzle.Inputs[puzzle.Hint].En)
 	wantOnCard(t, a, gameOf(t, a).Board().Idea.En)
-	for _, key := range strings.Split(winOfA[1:], "") {
+	for key := range strings.SplitSeq(winOfA[1:], "") {
 		clickOnCard(label(key))
 	}
 	wantTitle(t, a, puzzle.TitleYouBroke)

@@ -16,7 +16,7 @@ type crowded struct{ reader }
 
 func (c crowded) Keys() []screen.Key {
 	var keys []screen.Key
-	for _, name := range strings.Fields("enter right v d w b q") {
+	for name := range strings.FieldsSeq("enter right v d w b q") {
 		keys = append(keys, screen.Key{Names: []string{name}, Help: i18n.Same("all about " + name), First: i18n.Same("first about " + name)})
 	}
 	keys[1].Hints = []screen.Hint{{Keys: []string{"left", "right"}}}

@@ -76,7 +76,7 @@ func TestStore_lines(t *testing.T) {
 
 func TestStore_latestOfManyKeysFirst(t *testing.T) {
 	var changes []trace.KeyChange
-	for _, key := range strings.Fields("a b c d e f g") {
+	for key := range strings.FieldsSeq("a b c d e f g") {
 		changes = append(changes, trace.KeyChange{Store: "redis", Key: key, Value: "1"})
 	}
 	if got := linesText(keysScene(len(changes), []string{"redis"}, changes...).Store(20, 1).Lines); got != "g = 1 ◂\nf = 1" {

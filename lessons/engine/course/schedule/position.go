@@ -157,7 +157,7 @@ func (b *Board) play(ctx context.Context, moves string) (*position, error) {
 		return nil, fmt.Errorf("a game has at most %d moves", maxMoves)
 	}
 	p, err := b.start(ctx)
-	for _, key := range strings.Split(moves, "") {
+	for key := range strings.SplitSeq(moves, "") {
 		if err != nil {
 			break
 		}
