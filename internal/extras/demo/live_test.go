@@ -159,7 +159,7 @@ func TestEverythingEndsTheLiveView(t *testing.T) {
 			case tt.duration == time.Hour:
 				cancel()
 			}
-			if err := <-done; err != nil || !strings.Contains(out.String(), "no update was lost.") {
+			if err := <-done; err != nil || !strings.Contains(out.String(), "lost updates  0") {
 				t.Errorf("%v, and the verdict is\n%s", err, out)
 			}
 			if !strings.HasPrefix(out.String(), "embedded redis, 4 workers, one lock") {
