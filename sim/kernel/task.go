@@ -162,8 +162,11 @@ func (t *Task) wake(result error) bool {
 
 // Yield lets everything else that is due at this instant run first. A crash or
 // pause of the running process takes effect here.
-func (k *Kernel) Yield() {
+func (k *Kernel) Yield() { k.YieldUntil(k.now) }
+
+// YieldUntil is like [Kernel.Yield], but the task does not go on before a virtual time.
+func (k *Kernel) YieldUntil(at Time) {
 	t := k.mustTask("Yield")
-	k.move(&t.wakeup, k.now)
+	k.move(&t.wakeup, max(at, k.now))
 	t.park()
 }

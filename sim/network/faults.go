@@ -33,7 +33,7 @@ type Rule struct {
 // Hit reports whether the run has reached the place.
 func (r *Rule) Hit() bool { return r.hit }
 
-// Action is the effect of a fault: [Crash] or [Pause] to the client, [Drop], [Delay],
+// Action is the effect of a fault: [Crash], [Pause] or [Sleep] to the client, [Drop], [Delay],
 // [Hold], [Break] or [Duplicate] to the message.
 type Action interface{ fault() }
 
@@ -42,6 +42,10 @@ type Crash struct{}
 
 // Pause stops the client for a time.
 type Pause struct{ For time.Duration }
+
+// Sleep keeps the task that is about to send a request waiting until a virtual time. The client's other
+// tasks go on. It comes before the other faults at [BeforeSend], and leaves no event.
+type Sleep struct{ Until time.Duration }
 
 // Drop loses the message for good. Later messages in its direction are stuck until
 // the connection is given up.
@@ -65,6 +69,7 @@ func (Duplicate) fault() {}
 
 func (Crash) fault() {}
 func (Pause) fault() {}
+func (Sleep) fault() {}
 func (Drop) fault()  {}
 func (Delay) fault() {}
 func (Hold) fault()  {}
@@ -101,6 +106,15 @@ func (m matched) of(p Point) matched {
 		r.hit = true
 	}
 	return out
+}
+
+// sleep suspends the running task for each [Sleep] before its request.
+func (n *Network) sleep(m matched) {
+	for _, r := range m.of(BeforeSend) {
+		if s, ok := r.Do.(Sleep); ok {
+			n.k.YieldUntil(kernel.Time(s.Until))
+		}
+	}
 }
 
 // strike applies the faults at p to the process itself. It reports whether

@@ -129,6 +129,7 @@ func (l *Link) Send(r *Request, deliver func()) {
 	n := l.n
 	r.Op.Name, r.Op.Learned = cmp.Or(r.Op.Name, r.Command), trace.LearnedNothing
 	rules := n.faults.match(l.client.Name(), r.Command)
+	n.sleep(rules)
 	if before := n.rec.Len(); n.strike(rules, BeforeSend, l.client) {
 		if l.client.Dead() {
 			n.rec.Miss(before+1, trace.Missed{Peer: l.server, Command: r.command(), Op: &r.Op})

@@ -39,6 +39,7 @@ var effects = map[string]effect{
 		client:  func(x *execution, f *fault, c *kernel.Process) { x.net.PauseProcess(c, x.optional(f.For)) },
 		node:    (*execution).pauseNode,
 	},
+	"sleep":      {message: func(p *plan, f *fault) network.Action { return network.Sleep{Until: p.optional(f.Until)} }},
 	"drop":       {message: always(network.Drop{})},
 	"delay":      {message: func(p *plan, f *fault) network.Action { return network.Delay{By: p.optional(f.By)} }},
 	"hold":       {message: func(p *plan, f *fault) network.Action { return network.Hold{Until: p.optional(f.Until)} }},

@@ -37,6 +37,7 @@ type Scenario struct {
 	Goldens   []Golden
 	Tells     []Tell
 	Asks      []Ask
+	Puzzle    []PuzzleLine
 
 	// least has an entry for each parameter that the file refers to: the shortest duration
 	// that those references allow.

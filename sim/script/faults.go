@@ -27,6 +27,8 @@ var faultForms = []faultForm{
 		"the whole process stops, including the watchdog, as in garbage collection or after SIGSTOP", "pause A after GET for 400ms"},
 	{"pause ACTOR at T for D",
 		"a client or a server stops in the same way, at an instant", "pause A at 5s for 15s"},
+	{"sleep CLIENT before COMMAND until T",
+		"only the goroutine that sends the command waits; pictures show a late request, and no fault", "sleep A before GET until 300ms"},
 	{"drop DIR of CLIENT COMMAND",
 		"the message never arrives, and later ones in its direction are stuck until the client gives up the connection", "drop reply of B SET#2"},
 	{"delay DIR of CLIENT COMMAND by D",

@@ -98,7 +98,7 @@ func (c *cursor) fill(f *Fault, w, before string) {
 		f.State = c.next().text
 	case "DIR":
 		f.Dir = c.next().text
-	case "SIDE":
+	case "SIDE", "before":
 		f.Place = &Place{Before: c.next().text == "before"}
 	case "COMMAND":
 		f.Place = cmp.Or(f.Place, &Place{})

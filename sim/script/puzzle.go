@@ -1,0 +1,47 @@
+package script
+
+import "github.com/lockstep-sim/lockstep/base/slicex"
+
+// The keys of puzzle lines.
+const (
+	PuzzleGoal  = "goal"  // its value is the invariant to break
+	PuzzleMoves = "moves" // its value says what the player may do
+)
+
+// The values of [PuzzleMoves]. Each includes those before it.
+const (
+	MovesOrder  = "order"  // step either client
+	MovesFreeze = "freeze" // let time pass, wherever the clients stand
+	MovesCrash  = "crash"  // crash the first client
+)
+
+// PuzzleLine is one of the lines that make a puzzle of a scenario. A scenario has at most one for each key.
+type PuzzleLine struct{ Key, Value Word }
+
+// PuzzleSetting returns the value of the puzzle line with a key, or "".
+func (s *Scenario) PuzzleSetting(key string) string {
+	return slicex.Find(s.Puzzle, func(l PuzzleLine) bool { return l.Key.Text == key }).Value.Text
+}
+
+func (p *parser) puzzle(src source) {
+	c := src.cursor(p)
+	l := PuzzleLine{Key: c.oneOf("puzzle line", []string{PuzzleGoal, PuzzleMoves})}
+	if !c.failed && p.scn.PuzzleSetting(l.Key.Text) != "" {
+		c.fail(l.Key.Pos, `a second "puzzle %s" line: there can be only one`, l.Key.Text)
+	}
+	c.accept(":")
+	if l.Key.Text == PuzzleGoal {
+		l.Value = c.invariant()
+	} else {
+		l.Value = c.oneOf("set of moves", []string{MovesOrder, MovesFreeze, MovesCrash})
+	}
+	c.finish()
+	p.scn.Puzzle = append(p.scn.Puzzle, l)
+}
+
+func printPuzzleLine(l PuzzleLine) string {
+	if l.Key.Text == PuzzleMoves {
+		return l.Key.Text + ": " + l.Value.Text
+	}
+	return l.Key.Text + " " + l.Value.Text
+}
