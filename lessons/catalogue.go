@@ -12,7 +12,7 @@ import (
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/manifest"
 )
 
-//go:embed en zh order.yaml */[0-9]*/*.md */[0-9]*/*.yaml */[0-9]*/puzzle.json
+//go:embed en zh order.yaml retired.yaml */[0-9]*/*.md */[0-9]*/*.yaml */[0-9]*/puzzle.*
 var texts embed.FS
 
 func init() { manifest.SetFiles(texts) }

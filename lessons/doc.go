@@ -3,10 +3,10 @@
 //
 //	en.md, zh.md   the texts, described below
 //	lesson.yaml    the manifest, with labels and keywords; see lessons/engine/course/manifest
-//	screens.yaml   the sheets of code and the duel, if any; see lessons/engine/course/duel
-//	puzzle.yaml    the puzzle, if any; see lessons/engine/course/duel
+//	screens.yaml   the sheets of code, and the dial or the puzzle's texts; see lessons/engine/course/duel
+//	puzzle.scn     the puzzle's rules, if it has one; see lessons/engine/course/schedule
 //	puzzle.json    all positions of that puzzle, generated from runs
-//	strips.golden  where the duel's dial breaks each lock; only tests read it
+//	strips.golden  where the dial breaks each lock; only tests read it
 //
 // # The format of a lesson
 //
@@ -74,7 +74,7 @@
 //
 // # Other content
 //
-// order.yaml lists the lessons by level. The folders en and zh hold the glossary, the guide and
+// order.yaml lists the lessons by level, and retired.yaml the dials that only stored progress needs. The folders en and zh hold the glossary, the guide and
 // the interview.
 //
 // The files in lessons/engine/course/lessondata write a text as [English, Chinese]. The Go type that

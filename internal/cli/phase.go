@@ -12,9 +12,11 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/extras"
 	"github.com/lockstep-sim/lockstep/internal/extras/whatif"
 	"github.com/lockstep-sim/lockstep/internal/web/runpage"
+	"github.com/lockstep-sim/lockstep/lessons/engine/course/duel"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/library"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/route"
+	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
@@ -72,6 +74,32 @@ func phaseSubject(src runpage.Source, lib *library.Library, m *momentFlags, aske
 	return &subject{Source: src, setup: setup, lib: lib, isPhase: true, asked: asked}, nil
 }
 
+// namesRun reports whether --variant names a run of a lesson's round; see [catalog.RunName].
+func namesRun(lesson string, m *momentFlags) bool {
+	_, _, ok := catalog.ParseRunName(m.variant)
+	return ok && !scenarios.IsFile(lesson)
+}
+
+// printRoundRun prints the run that [namesRun], with any change.
+func (a *app) printRoundRun(ctx context.Context, lesson string, r runRequest) error {
+	s, err := findDuelRun(lesson, r.moment)
+	if err != nil {
+		return err
+	}
+	round, position, _ := catalog.ParseRunName(r.moment.variant)
+	sc, err := duel.Scenario(ctx, s.ID, round, position)
+	if err != nil {
+		return err
+	}
+	m := *r.moment
+	m.variant = round
+	results, err := a.runVariants(ctx, sc, &m, r.seed)
+	if err != nil {
+		return err
+	}
+	return transcript.WriteAll(a.out, results, transcript.Options{Lang: r.lang, At: m.at})
+}
+
 // findDuelRun returns a lesson that opens at the duel's run which --variant names, with any change.
 // The player writes such commands for a what-if in a duel.
 func findDuelRun(name string, m *momentFlags) (*subject, error) {
@@ -106,12 +134,14 @@ func (s *subject) phaseRun(ctx context.Context) (runpage.Variant, error) {
 	if name == catalog.AttackPhase {
 		name = m.BreakingRound()
 	}
-	if m.Duel != nil && s.asked != s.setup.Variant && m.Duel.Rounds[s.asked] != nil { // it is only off the route
-		name = s.asked
+	r := m.Rounds[name]
+	if right := m.RightPatch(); s.asked == catalog.FixPhase && m.Puzzle != nil && right >= 0 {
+		if r, err = m.Puzzle.PatchTimeline(ctx, right); err != nil {
+			return runpage.Variant{}, err
+		}
 	}
-	if m.Duel == nil || m.Duel.Rounds[name] == nil {
+	if r == nil {
 		return runpage.Variant{}, fmt.Errorf("%q has no run to draw: export it with --format html", s.setup.Variant)
 	}
-	r := m.Duel.Rounds[name]
 	return runpage.Variant{Label: r.Label, Recording: r.Positions[r.Shown].Recording}, nil
 }

@@ -57,7 +57,7 @@ func TestExport_drawsAPuzzlesRuns(t *testing.T) {
 			seen[got.stdout] = true
 		}
 	}
-	wantParts(t, commandLine("export -o - --format text redis/02 --variant race"), 0, "GET")
+	wantParts(t, commandLine("export -o - --format text redis/02 --variant race"), 0, "plain DEL") // a retired round
 	if got := commandLine("export -o - --format text redis/02 --variant move"); strings.Contains(got.stdout, " C ") {
 		t.Errorf("want the puzzle's win, which has two clients:\n%s", got.stdout)
 	}
@@ -73,4 +73,9 @@ func TestFindDuelRun(t *testing.T) {
 			t.Errorf("%+v is accepted", m)
 		}
 	}
+}
+
+func TestPlay_roundsRunAsText(t *testing.T) {
+	wantParts(t, commandLine("play redis/02 --plain --variant win-aatba@0 --at 40.401s"), 0, "DEL lock:order:1")
+	wantParts(t, commandLine("play redis/02 --plain --variant move@7 --set ttl=250ms"), 0, "PX 250")
 }

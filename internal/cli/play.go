@@ -12,8 +12,6 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/cli/transcript"
 	"github.com/lockstep-sim/lockstep/internal/extras/incidents"
 	"github.com/lockstep-sim/lockstep/internal/extras/matrix"
-	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
-	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/tui"
@@ -77,7 +75,7 @@ func (a *app) playCommand() *cobra.Command {
 // command line.
 func (a *app) play(ctx context.Context, name string, m *momentFlags, opts tui.Options) error {
 	find := findSubject
-	if _, _, ok := catalog.ParseRunName(m.variant); ok && !scenarios.IsFile(name) {
+	if namesRun(name, m) {
 		find = findDuelRun
 	}
 	s, err := find(name, m)
@@ -106,6 +104,9 @@ func (a *app) printLesson(ctx context.Context, name string, r runRequest) error 
 		})
 	}
 	return promptly(ctx, func() error {
+		if namesRun(name, r.moment) {
+			return a.printRoundRun(ctx, name, r)
+		}
 		s, err := findSubject(name, r.moment)
 		switch {
 		case err != nil:

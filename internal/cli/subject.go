@@ -59,7 +59,7 @@ func findSubject(name string, m *momentFlags) (*subject, error) {
 	}
 	src, lib := sourceOf(name, sc)
 	phases, asked := phaseNames(src), m.variant
-	if src.File == "" && m.variant != catalog.FixPhase && duel.Replaced(src.ID, m.variant) {
+	if src.File == "" && m.variant != catalog.FixPhase && duel.Retired(src.ID, m.variant) {
 		m.variant = catalog.AttackPhase
 	}
 	if err := m.checkVariant(sc, phases); err != nil {

@@ -18,10 +18,10 @@ func TestLab_changesADuelsOwnRun(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if m == nil || m.Duel == nil {
+		if m == nil {
 			continue
 		}
-		for name, round := range m.Duel.Rounds {
+		for name, round := range m.Rounds {
 			setup := catalog.Setup{Lesson: id, Variant: catalog.RunName(round.Name, round.Shown)}
 			same, err := lib.Lab.Try(ctx, setup)
 			if err != nil || same.Step != 0 || same.Recording != round.Positions[round.Shown].Recording {

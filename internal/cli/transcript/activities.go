@@ -47,7 +47,7 @@ func (t *phaseText) phase(phase catalog.Phase) {
 		t.puzzlePhase(phase.Kind)
 		return
 	}
-	switch d := t.Duel; phase.Kind {
+	switch d := t.Activities; phase.Kind {
 	case catalog.PhaseCode:
 		sheet := t.Sheets[phase.Name]
 		t.say("## ", sheet.Title)
@@ -131,12 +131,11 @@ func (t *phaseText) strip(r *catalog.Round, second bool) {
 	if second {
 		t.say("", i18n.Sprintf("A second attack: %s", "换一种方式复现：%s", r.Question))
 	}
-	t.say("- ", i18n.Sprintf("%s: %s", "%s：%s", r.Label, t.Duel.InWords(r)))
+	t.say("- ", i18n.Sprintf("%s: %s", "%s：%s", r.Label, t.InWords(r)))
 }
 
 func (t *phaseText) attack(r *catalog.Round) {
 	t.say("## ", i18n.New("Break it", "复现问题"))
-	t.code(r.Code)
 	t.result(r, 0)
 	t.say("", r.Goal)
 	t.say("", i18n.New("Guess before you read on.", "先猜一猜，再往下看。"))
@@ -152,7 +151,7 @@ func (t *phaseText) attack(r *catalog.Round) {
 
 // patches writes all patches before the first verdict, so that the reader can choose. It calls verdict for each.
 func (t *phaseText) patches(verdict func(patch int)) {
-	d := t.Duel
+	d := t.Activities
 	t.say("## ", i18n.New("Fix it", "修复问题"))
 	t.say("", d.Ask)
 	for i, p := range d.Patches {
@@ -171,7 +170,7 @@ func (t *phaseText) patches(verdict func(patch int)) {
 
 // dialVerdict writes what the dials show of a patch.
 func (t *phaseText) dialVerdict(patch int) {
-	d, p := t.Duel, t.Duel.Patches[patch]
+	d, p := t.Activities, t.Patches[patch]
 	t.say("", p.Verdict)
 	for attack, name := range p.Rounds {
 		t.strip(d.Rounds[name], attack > 0)
@@ -187,11 +186,11 @@ func (t *phaseText) ending() {
 		t.puzzleEnding()
 		return
 	}
-	t.say("", t.Duel.Attack().Question)
-	for _, s := range t.Duel.Strips() {
+	t.say("", t.Attack().Question)
+	for _, s := range t.Strips() {
 		t.strip(s.Round, s.Second)
 	}
-	if t.Duel.RightPatch() >= 0 {
+	if t.RightPatch() >= 0 {
 		t.say("", catalog.NoProof)
 	}
 }

@@ -74,7 +74,7 @@ func TestWriteLesson_duel(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	d := m.Duel
+	d := m
 	for _, lang := range []i18n.Lang{i18n.English, i18n.Chinese} {
 		text := plain(t, "redis/09", lang, nil)
 		code := m.Sheets[m.Phases[1].Name].Blocks[0].Lines[0].Text

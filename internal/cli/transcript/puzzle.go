@@ -17,7 +17,7 @@ func (t *phaseText) puzzlePhase(kind catalog.PhaseKind) {
 	t.say("## ", i18n.New("Break it", "复现问题"))
 	t.say("", t.Puzzle.Goal)
 	t.board(0)
-	t.stops(t.Duel.Rounds[catalog.WinRound])
+	t.stops(t.Rounds[catalog.WinRound])
 }
 
 // board writes a board's shortest win, or that it is safe.

@@ -101,7 +101,7 @@ func TestRules_plantedLiesAboutMajority(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	attack := activities.Duel.Attack()
+	attack := activities.Attack()
 	rec := attack.Positions[attack.Shown].Recording
 	r := runOf(t, rec, timeline.New(rec.Trace))
 	for name, c := range map[string]struct {

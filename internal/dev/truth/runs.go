@@ -94,10 +94,10 @@ func eachOfLesson(t *testing.T, lib *catalog.Content, lesson catalog.Lesson, che
 	if err != nil {
 		t.Fatal(err)
 	}
-	if activities == nil || activities.Duel == nil {
+	if activities == nil {
 		return
 	}
-	for name, round := range activities.Duel.Rounds {
+	for name, round := range activities.Rounds {
 		for i, p := range round.Positions {
 			if sweep.Wanted() || i == round.Shown {
 				t.Run(fmt.Sprint("duel-", name, i+1), func(t *testing.T) {

@@ -24,7 +24,7 @@ func fixOf(t *testing.T, lesson string) (*figure, []drawnText) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	round := m.Duel.Rounds[catalog.FixPhase]
+	round := m.Rounds[catalog.FixPhase]
 	at := round.Positions[round.Shown]
 	s, err := NewStills(at.Recording, i18n.English, at.Stops...)
 	if err != nil {

@@ -99,12 +99,12 @@ func TestStills_size(t *testing.T) {
 }
 
 func TestStills_fixedAxis(t *testing.T) {
-	m, err := extras.Content(nil).Activities(t.Context(), "redis/02-del-mis-delete")
+	m, err := extras.Content(nil).Activities(t.Context(), "redis/05-watchdog")
 	if err != nil {
 		t.Fatal(err)
 	}
 	xs := map[float64]bool{}
-	for _, p := range m.Duel.Attack().Positions {
+	for _, p := range m.Attack().Positions {
 		s, err := NewStills(p.Recording, i18n.English)
 		if err != nil {
 			t.Fatal(err)

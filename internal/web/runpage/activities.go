@@ -32,12 +32,13 @@ type codeLine struct {
 }
 
 type duel struct {
-	dial
-	Ask      i18n.Text `json:"ask"`
-	NoProof  i18n.Text `json:"noProof"`
-	Patches  []patch   `json:"patches"`
-	Tempting int       `json:"tempting"`
-	Strips   []strip   `json:"strips"`
+	Counted  i18n.Text         `json:"counted,omitzero"` // what the numbers in the strips count
+	Rounds   map[string]*round `json:"rounds"`
+	Ask      i18n.Text         `json:"ask"`
+	NoProof  i18n.Text         `json:"noProof"`
+	Patches  []patch           `json:"patches"`
+	Tempting int               `json:"tempting"`
+	Strips   []strip           `json:"strips"`
 }
 
 type patch struct {
@@ -69,8 +70,8 @@ func (p *Page) activitiesOf(m *catalog.Activities, graph *route.Graph) (converte
 		}
 		converted.Sheets[name] = to
 	}
-	if m.Duel != nil {
-		converted.Duel, err = p.duelOf(m.Duel, graph, m.Puzzle != nil)
+	if len(m.Rounds) > 0 {
+		converted.Duel, err = p.duelOf(m, graph)
 	}
 	if m.Puzzle != nil {
 		converted.Puzzle = p.source.PuzzleData(m.Puzzle.Puzzle)
@@ -78,12 +79,12 @@ func (p *Page) activitiesOf(m *catalog.Activities, graph *route.Graph) (converte
 	return converted, err
 }
 
-func (p *Page) duelOf(from *catalog.Duel, graph *route.Graph, hasPuzzle bool) (*duel, error) {
+func (p *Page) duelOf(from *catalog.Activities, graph *route.Graph) (*duel, error) {
 	d := &duel{
-		dial: newDial(from), Ask: from.Ask, NoProof: catalog.NoProof, Tempting: from.TemptingPatch(),
+		Counted: from.Counted, Rounds: map[string]*round{}, Ask: from.Ask, NoProof: catalog.NoProof, Tempting: from.TemptingPatch(),
 	}
 	for name, r := range from.Rounds {
-		u := use{shownOnly: hasPuzzle}
+		var u use
 		for _, s := range graph.Screens {
 			if s.Round == name {
 				u.dial, u.stops = u.dial || s.Kind == route.KindDial, u.stops || s.Kind == route.KindWhy
@@ -101,7 +102,7 @@ func (p *Page) duelOf(from *catalog.Duel, graph *route.Graph, hasPuzzle bool) (*
 		}
 		d.Patches = append(d.Patches, to)
 	}
-	if !hasPuzzle {
+	if from.Attack() != nil {
 		for _, row := range from.Strips() {
 			d.Strips = append(d.Strips, strip{row.Name, row.Patch, row.Verdict != catalog.Unjudged, row.Second})
 		}

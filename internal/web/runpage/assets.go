@@ -118,14 +118,6 @@ func Styles(files fs.FS, names ...string) (style string) {
 // PuzzleStyle returns the CSS of a puzzle's board.
 func PuzzleStyle() string { return Styles(assets, "css/puzzle.css") }
 
-// SliderScript returns the module that runs the front page's slider on [SliderData].
-func SliderScript() string { return Bundle(assets, "js/slider.js") }
-
-// SliderStyle returns the CSS that the front page's slider needs besides [BaseStyle].
-func SliderStyle() string {
-	return Styles(assets, "css/headline.css", "css/figure.css", "css/dial.css", "css/slider.css")
-}
-
 // BaseStyle returns the CSS that all pages share: colours of both schemes, type, buttons,
 // dialogs, and class "prose" for the result of [Markdown].
 func BaseStyle() string { return Styles(assets, "css/base.css") }

@@ -8,12 +8,6 @@ import (
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/layout"
 )
 
-// dial is the part of a duel that a lesson and the front page share; see js/dial.js.
-type dial struct {
-	Counted i18n.Text         `json:"counted,omitzero"` // what the numbers in the strips count
-	Rounds  map[string]*round `json:"rounds"`
-}
-
 // round is a [catalog.Round].
 type round struct {
 	Label     i18n.Text   `json:"label"`
@@ -51,17 +45,10 @@ type position struct {
 	Sketch *sketch      `json:"sketch,omitempty"`
 }
 
-func newDial(d *catalog.Duel) dial {
-	return dial{Counted: d.Counted, Rounds: map[string]*round{}}
-}
-
 // use says which screens show a round, besides its strip.
-type use struct {
-	dial, stops bool
-	shownOnly   bool // no dial can choose another run for the stops
-}
+type use struct{ dial, stops bool }
 
-func (p *Page) roundOf(d *catalog.Duel, from *catalog.Round, u use) (*round, error) {
+func (p *Page) roundOf(d *catalog.Activities, from *catalog.Round, u use) (*round, error) {
 	r := &round{
 		Label: from.Label, Question: from.Question, Goal: from.Goal, Edge: from.Edge, Shown: from.Shown,
 		Dial: from.Dial, Values: from.Values, Places: from.Places,
@@ -81,7 +68,7 @@ func (p *Page) roundOf(d *catalog.Duel, from *catalog.Round, u use) (*round, err
 		if u.dial {
 			to.Result = p.source.html(at.Result)
 		}
-		if narrated := u.stops && len(at.Stops) > 0 && (!u.shownOnly || i == from.Shown); narrated || u.dial {
+		if narrated := u.stops && len(at.Stops) > 0; narrated || u.dial {
 			run, err := p.roundRun(from, i)
 			if err != nil {
 				return nil, fmt.Errorf("round %s: %w", from.Name, err)

@@ -31,14 +31,14 @@ func TestDuel_inBrowser(t *testing.T) {
 }
 
 // openDuel opens a lesson as a reader without progress.
-func (r reader) openDuel(id, fragment string) *catalog.Duel {
+func (r reader) openDuel(id, fragment string) *catalog.Activities {
 	r.Eval("try { localStorage.clear() } catch {}", nil) // a blank tab has no storage
 	r.OpenHTML(lessonPage(r.t, id, Options{Lesson: id}), fragment)
 	m := built[id].plan.Activities
 	if m == nil {
 		r.t.Fatalf("%s has no duel", id)
 	}
-	return m.Duel
+	return m
 }
 
 func (r reader) isOn(screen string) {

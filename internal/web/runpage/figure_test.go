@@ -67,7 +67,7 @@ func showsClimaxOnPhone(r reader) {
 		labels      map[string]int
 	}{
 		{"redis/09-failover", "leg=move&dial=4", map[string]int{"token 33": 2}},
-		{misDelete, "leg=mend", map[string]int{"paused": 1, "DEL": 1}},
+		{misDelete, "leg=mend", map[string]int{"lease over": 1, "DEL": 1}},
 		{"why/03-lock-and-transaction", "leg=mend", map[string]int{"BEGIN": 2, "COMMIT": 2}},
 	} {
 		r.OpenHTML(lessonPage(r.t, c.id, Options{}), c.address)

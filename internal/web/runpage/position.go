@@ -49,15 +49,18 @@ func (p *Page) roundRun(r *catalog.Round, index int) (*variantData, error) {
 }
 
 // roundOfRun returns the round of a [catalog.RunName] and its first screen, or nil if the duel has no such run.
-// A puzzle stands in for the screens that it has replaced.
+// A puzzle's win stands in for the runs of a retired dial.
 func (p *Page) roundOfRun(name string) (*catalog.Round, *route.Screen) {
 	round, index, ok := catalog.ParseRunName(name)
 	m, key := p.plan.Activities, catalog.RoundKey(round)
-	if !ok || m == nil || m.Duel == nil || m.Duel.Rounds[key] == nil || index >= len(m.Duel.Rounds[key].Positions) {
+	if ok && m != nil && m.Rounds[key] == nil && m.Puzzle != nil && !m.Puzzle.RunLabel(name).IsZero() {
+		key, index = catalog.WinRound, 0
+	}
+	if !ok || m == nil || m.Rounds[key] == nil || index >= len(m.Rounds[key].Positions) {
 		return nil, nil
 	}
 	first := slicex.Find(p.graph.Screens, func(s *route.Screen) bool { return s.Round == key })
-	return m.Duel.Rounds[key], cmp.Or(first, p.graph.Screen(p.graph.Phases[catalog.AttackPhase]))
+	return m.Rounds[key], cmp.Or(first, p.graph.Screen(p.graph.Phases[catalog.AttackPhase]))
 }
 
 // sketch is the part of a run that a dial needs: its figure as a whole, and its code.

@@ -49,7 +49,7 @@ func (p *Page) EncodeWin(ctx context.Context, moves string) (json.RawMessage, er
 	if err != nil {
 		return nil, err
 	}
-	r, err := p.roundOf(m.Duel, win, use{stops: true})
+	r, err := p.roundOf(m, win, use{stops: true})
 	if err != nil {
 		return nil, err
 	}

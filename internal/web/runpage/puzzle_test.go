@@ -218,7 +218,7 @@ func patchedPuzzle(r reader) {
 	const diffShown = `document.querySelector("#panel .excerpt").checkVisibility()`
 	r.Size(375, 667)
 	first := r.openPuzzle(misDelete)
-	right := built[misDelete].plan.Activities.Duel.RightPatch() + 1
+	right := built[misDelete].plan.Activities.RightPatch() + 1
 	r.Press(winByB, kb.Enter, kb.End, kb.Enter, fmt.Sprint(right))
 	r.finds(diffShown, true)
 	g := puzzle.NewGame(first.Puzzle, right, winByB)

@@ -53,7 +53,7 @@ func (p *Page) addGraph(ctx context.Context) error {
 		p.plan.Variants = append(p.plan.Variants, d.onRoute())
 	}
 	graph := p.plan.Graph()
-	if m != nil && m.Duel != nil && m.Puzzle == nil && m.Duel.Rounds[catalog.FixPhase] != nil {
+	if m != nil && m.Attack() != nil && m.Rounds[catalog.FixPhase] != nil {
 		addDialOnFix(graph)
 	}
 	p.graph = graph

@@ -113,8 +113,8 @@ func (r reader) readsLesson(id string) {
 	if sweep.Wanted() {
 		args = "1,"
 	}
-	if m := built[id].plan.Activities; m != nil && m.Duel != nil {
-		for i, p := range m.Duel.Patches {
+	if m := built[id].plan.Activities; m != nil {
+		for i, p := range m.Patches {
 			if !p.Right {
 				args += fmt.Sprint(i, ",")
 			}

@@ -64,13 +64,13 @@ func ownWin(r reader) {
 	r.Wait(`lockstep.now().screen == "mend"`)
 }
 
-// changedDialRun follows a link to a changed run of a dial that a puzzle has replaced.
+// changedDialRun follows a link to a changed run of a dial that a puzzle has replaced. It leads on to the win.
 func changedDialRun(r reader) {
 	const changed = "move@3|ttl=10ms"
 	for _, keys := range []string{kb.End + kb.Enter, "c" + kb.End + kb.Enter} {
 		r.openLesson("variant=" + changed)
 		r.waitsForRun(changed)
 		r.Press(keys)
-		r.Wait(`lockstep.now().screen == "puzzle 0"`)
+		r.Wait(`lockstep.now().screen == "why 0 win"`)
 	}
 }

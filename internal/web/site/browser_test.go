@@ -55,7 +55,7 @@ func TestSite_fromDisk(t *testing.T) {
 	must(t, trim(newSite(t, own)).Write(t.Context(), dir, writer, noProgress))
 	for name, visit := range map[string]func(visitor){
 		"lessons": visitLessons, "search": visitSearch, "reference": visitReference, "accessible": visitAccessible,
-		"print": visitPrint, "language": visitLanguage, "slider": visitSlider, "opening": visitOpening, "narrow": visitNarrow, "progress": visitProgress,
+		"print": visitPrint, "language": visitLanguage, "puzzle": visitPuzzle, "narrow": visitNarrow, "progress": visitProgress,
 		"fold": visitFold,
 	} {
 		t.Run(name, func(t *testing.T) { visit(visitor{b.For(t), t, "file://" + filepath.ToSlash(dir) + "/"}) })

@@ -33,13 +33,13 @@ const readToEnding = `((...patches) => {
 })`
 
 // duelOf returns a lesson's duel, or an empty one.
-func duelOf(t *testing.T, id string) *catalog.Duel {
+func duelOf(t *testing.T, id string) *catalog.Activities {
 	m, err := extras.Content(nil).Activities(t.Context(), id)
 	must(t, err)
-	if m == nil || m.Duel == nil {
-		return &catalog.Duel{}
+	if m == nil {
+		return &catalog.Activities{}
 	}
-	return m.Duel
+	return m
 }
 
 // takesLesson reads the open lesson with its wrong patches and then the right one.

@@ -60,7 +60,7 @@ func (d document) render(ctx context.Context) (_ []byte, err error) {
 	task := slices.IndexFunc(d.site.lib.Tasks(), func(id string) bool { return drill.TaskID(id) == d.Name })
 	switch {
 	case d.Name == "index":
-		scripts, css = append(scripts, runpage.SliderScript()), css+runpage.SliderStyle()
+		scripts, css = append(scripts, runpage.Bundle(assets, "js/front.js")), css+runpage.PuzzleStyle()+runpage.Styles(assets, "css/front.css")
 		data, err = d.front(ctx)
 	case d.Name == "interview":
 		scripts, css = append(scripts, runpage.Bundle(assets, "js/interview/main.js")), css+runpage.Styles(assets, "css/interview.css")

@@ -4,23 +4,23 @@ import (
 	"bytes"
 	"context"
 	"encoding/base64"
+	"encoding/json"
 	"html/template"
 
 	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/web/picture"
-	"github.com/lockstep-sim/lockstep/internal/web/runpage"
 )
 
-// showcase is the lesson whose slider the front page has.
+// showcase is the lesson whose first board the front page has.
 const showcase = "redis/02-del-mis-delete"
 
 // front is the data of the front page, which begins with the showcase.
 type front struct {
 	document
-	Onward, Title string
-	Minutes       int
-	Data          template.JS
-	Picture       template.URL // for a reader without script
+	Onward, Title, Goal string
+	Minutes             int
+	Data                template.JS  // a [runpage.PuzzleData]
+	Picture             template.URL // for a reader without script
 }
 
 // entry is a row of a list.
@@ -37,7 +37,13 @@ func (e entry) About() template.HTML { return document{}.Line(e.Text) }
 
 func (d document) front(ctx context.Context) (*front, error) {
 	src := d.site.embedded(showcase)
-	data, err := runpage.SliderData(ctx, src, d.Lang, words["partCure"])
+	activities, err := d.site.lib.Activities(ctx, showcase)
+	if err != nil {
+		return nil, err
+	}
+	game := *activities.Puzzle.Puzzle
+	game.Boards, game.Rules = game.Boards[:1], words["rules"]
+	data, err := json.Marshal(src.PuzzleData(&game))
 	if err != nil {
 		return nil, err
 	}
@@ -49,7 +55,7 @@ func (d document) front(ctx context.Context) (*front, error) {
 	var svg bytes.Buffer
 	err = picture.SVG(&svg, picture.Selection{ID: showcase, Title: lesson.Title, Recording: rec, Lang: d.Lang})
 	return &front{
-		document: d, Onward: coursePath(showcase) + d.fragment(), Title: lesson.Title,
+		document: d, Onward: coursePath(showcase) + d.fragment(), Title: lesson.Title, Goal: game.Goal.In(d.Lang),
 		Minutes: d.site.lib.Minutes(showcase), Data: template.JS(data),
 		Picture: template.URL("data:image/svg+xml;base64," + base64.StdEncoding.EncodeToString(svg.Bytes())),
 	}, err

@@ -71,8 +71,9 @@ func TestPreviewPicture(t *testing.T) {
 			b := browsertest.Start(t)
 			b.Size(width, height)
 			b.OpenHTML([]byte(rendered(t, newSite(t), documentPath("index", lang))), "#lang="+string(lang))
-			b.Eval(`for (const e of document.querySelectorAll("header, #onward, .onward, #search, #lists, footer")) e.style.display = "none";
-				document.documentElement.style.cssText = "font-size: 17px; overflow: hidden"; dispatchEvent(new Event("resize"))`, nil)
+			b.Press("atb")
+			b.Eval(`for (const e of document.querySelectorAll("header, .start, .onward, #search, #lists, footer")) e.style.display = "none";
+				document.documentElement.style.cssText = "font-size: 17px; overflow: hidden"; game.style.height = "28rem"`, nil)
 			b.Screenshot(path)
 		}
 		f, err := os.Open(path)
@@ -85,64 +86,50 @@ func TestPreviewPicture(t *testing.T) {
 	}
 }
 
-func visitSlider(v visitor) {
+func visitPuzzle(v visitor) {
 	v.Open("about:blank")
 	v.Requests() // drops those of earlier pages
 	v.visit(Index)
 	if loaded := v.Requests(); len(loaded) != 1 {
 		v.t.Errorf("the front page loads %q", loaded)
 	}
-	d := duelOf(v.t, showcase)
-	shows := func(r *catalog.Round, at int) {
-		v.t.Helper()
-		v.sees(".reading", r.Dial.En+" "+d.Attack().Values[at].En)
-		v.sees("#verdict", runpage.PlainText(r.Positions[at].Result.En))
-		v.sees("#dialInWords", d.InWords(r).En)
-	}
-	shows(d.Attack(), d.Attack().Shown)
-	v.sees(".canvas", "lease: "+regexp.MustCompile(`\d+ m?s`).FindString(words["given"].En))
-	v.Click(".track")
-	v.Press(kb.Home)
-	shows(d.Attack(), 0)
-	v.Press(kb.End)
-	v.Click("#cure")
-	v.sees("#verdict", runpage.PlainText(words["partCure"].En)) // the dial stays at its end
-	v.Click(".track")
-	v.Press(kb.Home)
-	shows(d.Rounds[catalog.FixPhase], 0)
-	v.finds(`document.querySelectorAll("#approaches a").length == 6`)
-	v.Size(360, 740)
-	v.finds(`[...document.querySelectorAll(".slider input")].every(e => e.offsetHeight >= 44)`)
+	p := duelOf(v.t, showcase).Puzzle
+	v.sees("#game", p.Goal.En)
+	v.sees("#remark", words["rules"].En)
+	v.Press("abb")
+	v.sees("#remark", "B asks again")
+	v.Press("r/at") // the search field keeps its letters
+	v.sees(".stores", "empty")
+
+	v.visit(Index)
+	v.Size(360, 640)
+	v.finds(`[...document.querySelectorAll(".pad button")].every(e => e.offsetHeight >= 44) && !fix.checkVisibility()`)
+	win := p.ShortestWin(0)
+	var first struct{ X, Y float64 }
+	v.Eval(fmt.Sprintf(`document.querySelector("[data-key=%c]").getBoundingClientRect().toJSON()`, win[0]), &first)
+	v.Swipe(first.X+20, first.X+20, first.Y+20)
+	v.WaitText(".stores", "TTL")
+	v.Click(fmt.Sprintf("[data-key=%c]", win[1]))
+	v.Press(win[2:])
+	v.sees("#title", "You broke it!")
+	v.sees("#remark", runpage.PlainText(p.Boards[0].Verdict.En))
+	v.Axe()
+	v.Leave(kb.Enter)
+	v.finds(`lockstep.now().screen == "why 0 win"`)
 }
 
 func visitFold(v visitor) {
+	const fits = `(link => link.bottom <= innerHeight && link.top >= remark.getBoundingClientRect().bottom)(%s.getBoundingClientRect())
+		&& (e => e.scrollHeight <= e.clientHeight)(document.querySelector(".clients"))`
 	for _, size := range [][2]int{{360, 640}, {390, 664}, {390, 844}, {1366, 650}} {
 		for _, lang := range lessons.Langs {
 			v.Size(size[0], size[1])
 			v.visit(documentPath("index", lang))
-			v.finds(`onward.getBoundingClientRect().bottom <= innerHeight`)
-			v.finds(`onward.getBoundingClientRect().top >= verdict.firstChild.getBoundingClientRect().bottom`)
+			v.finds(fmt.Sprintf(fits, "onward"))
+			v.Press(duelOf(v.t, showcase).Puzzle.ShortestWin(0))
+			v.finds(fmt.Sprintf(fits, "fix"))
 		}
 	}
-}
-
-func visitOpening(v visitor) {
-	const play = `(ticks => { const seen = [], sign = () => document.querySelector("#dial .current").textContent;
-		for (let next; ticks-- && (next = window.tick); next()) { seen.push(sign()); window.tick = null }
-		return seen.join("") + sign() })`
-	v.Motion()
-	v.OnLoad(`window.setTimeout = f => { window.tick = f }; window.clearTimeout = () => { window.tick = null }`)
-	v.visit(Index)
-	v.finds(`/^✓+✗+$/.test(` + play + `(99)) && !window.tick`)
-	d := duelOf(v.t, showcase)
-	v.sees(".reading", d.Attack().Values[d.Attack().Shown].En)
-
-	v.visit(Index)
-	v.Eval(play+"(2)", nil)
-	v.Eval(`document.querySelector("#dial input").focus()`, nil)
-	v.Press(kb.ArrowLeft)
-	v.finds("!window.tick")
-	v.sees(".reading", d.Attack().Values[1].En)
 }
 
 func TestFront_linksToTheDeck(t *testing.T) {
@@ -176,7 +163,7 @@ func visitProgress(v visitor) {
 	v.visit(Index)
 	v.Eval(`localStorage.clear(); localStorage.setItem("lockstep-progress", '{"`+course[0]+`": {"answers": 7}, "`+course[1]+`": null}')`, nil)
 	v.Reload()
-	v.sees("#onward", "break it yourself")
+	v.sees("#onward", "the whole lesson")
 	v.Eval(`localStorage.setItem("lockstep-progress", "{damaged")`, nil)
 
 	// The first visit gets every question right, and the second one wrong.

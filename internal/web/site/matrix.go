@@ -19,7 +19,7 @@ func (document) Summary() []matrix.Row { return matrix.Summary }
 func (document) Colour(e matrix.Entry) string {
 	switch {
 	case e.Outcome == matrix.Safe:
-		return "holds"
+		return "kept"
 	case e.Fenced():
 		return "fenced"
 	}
@@ -35,7 +35,7 @@ func (d document) MatrixDetails() template.HTML {
 		for _, c := range l.Cells {
 			for _, r := range c.Runs {
 				link, title := `<a href="`+href(r)+`"`, ` title="`+html.EscapeString(r.Sentence.In(d.Lang))+`"`
-				edits = append(edits, link+"><strong>", link+title+` class="breaks"><strong>`, link, link+title+` class="holds"`)
+				edits = append(edits, link+"><strong>", link+title+` class="breaks"><strong>`, link, link+title+` class="kept"`)
 			}
 		}
 	}

@@ -49,7 +49,7 @@ func newSite(t testing.TB, own ...runpage.Source) *Site {
 
 // trim leaves out most runs, to save time.
 func trim(s *Site) *Site {
-	kept := regexp.MustCompile(`^([^/]+$|own/|why/01|redis/0[25]|path/(why|redis)/01|matrix/redis/pause)`)
+	kept := regexp.MustCompile(`^([^/]+$|own/|why/01|redis/0[25]|path/(why/01|redis/0[12])|matrix/redis/pause)`)
 	s.paths = slices.DeleteFunc(s.paths, func(path string) bool { return !kept.MatchString(path) })
 	return s
 }
@@ -108,12 +108,12 @@ func TestNew_namesOwnFiles(t *testing.T) {
 }
 
 func TestMatrix_coloursByEntry(t *testing.T) {
-	entries := regexp.MustCompile(`class="(holds|breaks)">(?:<strong>)?(\w+)`).FindAllStringSubmatch(string(document{Lang: i18n.English}.MatrixDetails()), -1)
+	entries := regexp.MustCompile(`class="(kept|breaks)">(?:<strong>)?(\w+)`).FindAllStringSubmatch(string(document{Lang: i18n.English}.MatrixDetails()), -1)
 	if len(entries) == 0 {
 		t.Fatal("no entry has a colour")
 	}
 	for _, m := range entries {
-		if holds := slices.Contains([]string{"ok", "holds", "yes", "within"}, m[2]); holds != (m[1] == "holds") {
+		if holds := slices.Contains([]string{"ok", "holds", "yes", "within"}, m[2]); holds != (m[1] == "kept") {
 			t.Fatalf("the entry %q has the class %s", m[2], m[1])
 		}
 	}

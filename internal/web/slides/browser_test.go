@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -14,6 +15,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/web/runpage/browsertest"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/agenda"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/route"
 )
 
 func TestBrowser(t *testing.T) {
@@ -71,6 +73,9 @@ func testPatches(t *testing.T, b *browsertest.Browser) {
 	b.OpenHTML(written(t, s)["deck"], fmt.Sprint(first))
 	for i := range d.Slides { // a clicker passes every slide
 		waitForSlide(b, first+i)
+		if d.Slides[i].Kind == route.KindPuzzle {
+			b.Press(slices.Repeat([]string{kb.PageDown}, len(s.Parts[0].Puzzle.ShortestWin(0)))...)
+		}
 		b.Press(kb.PageDown)
 	}
 	if n := pages(b); n != first+len(d.Slides) {
@@ -93,7 +98,7 @@ func testPatches(t *testing.T, b *browsertest.Browser) {
 			b.Press(agenda.Letter(i)) // the vote is still open
 			waitForSlide(b, first+o.First)
 			b.Press(kb.PageDown)
-			b.WaitText(".shown .setting", "it breaks")
+			b.WaitText(".shown", "A's DEL removes it")
 			b.Press(kb.PageDown)
 			b.WaitText(fmt.Sprintf(`.shown .tried[data-choice="%d"]`, i), o.Label.En)
 		}

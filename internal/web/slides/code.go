@@ -3,7 +3,6 @@ package slides
 import (
 	"cmp"
 	"fmt"
-	"html"
 	"html/template"
 	"regexp"
 	"strings"
@@ -49,19 +48,12 @@ func fencedBlock(language, code string) template.HTML {
 	return linesOfCode(lines, func(text string) listing.Line { return listing.Line{{Text: text}} })
 }
 
-// placeSign marks a line that is no code, but names a place between two lines of it.
-const placeSign = "▸"
-
 // codeBlock colours lines of Go. Those of a patch begin with their signs.
 func codeBlock(lines []catalog.CodeLine) template.HTML { return linesOfCode(lines, listing.Colour) }
 
 func linesOfCode(lines []catalog.CodeLine, colour func(string) listing.Line) template.HTML {
 	var b strings.Builder
 	for _, l := range lines {
-		if l.Sign == placeSign {
-			fmt.Fprintf(&b, "<p>%s</p>", html.EscapeString(l.Text))
-			continue
-		}
 		tag := cmp.Or(map[string]string{"-": "del", "+": "ins"}[l.Sign], "div")
 		fmt.Fprintf(&b, "<%s>%s</%[1]s>", tag, runpage.JavaRows([]listing.Row{{Line: colour(l.Text)}}))
 	}

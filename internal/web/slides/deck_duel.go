@@ -2,15 +2,12 @@ package slides
 
 import (
 	"cmp"
-	"fmt"
-	"slices"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/web/picture"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/agenda"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/route"
-	"github.com/lockstep-sim/lockstep/lessons/engine/view/sentence"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/timeline"
 )
 
@@ -27,9 +24,11 @@ type dial struct {
 func (t *training) drawDuel(p *part) error {
 	d, runs := p.Duel, map[*catalog.Recording]*run{}
 	for i := range d.Slides {
-		b := withPicture(d.Activities.Duel, d.Slides[i])
+		b := withPicture(d.Activities, d.Slides[i])
 		var s slide
-		if round := d.Activities.Duel.Rounds[b.Round]; round == nil {
+		if round := d.Activities.Rounds[b.Round]; b.Kind == route.KindPuzzle {
+			s = slide{Kind: "puzzle-slide", Game: p.game, weight: 5}
+		} else if round == nil {
 			s = t.panel(p, &b)
 		} else {
 			at := &round.Positions[b.Position]
@@ -48,7 +47,7 @@ func (t *training) drawDuel(p *part) error {
 		s.weight = cmp.Or(s.weight, 2)
 		p.duelSlides = append(p.duelSlides, s)
 	}
-	attack := d.Activities.Duel.Attack()
+	attack := d.Activities.Rounds[d.Activities.BreakingRound()]
 	p.attack = runs[attack.Positions[attack.Answer()].Recording]
 	t.addVote(d, p.duelSlides)
 	return nil
@@ -56,8 +55,8 @@ func (t *training) drawDuel(p *part) error {
 
 // withPicture gives the verdict on a wrong patch the run that breaks it, if the patch has no code to show and
 // no further slide.
-func withPicture(d *catalog.Duel, b agenda.Slide) agenda.Slide {
-	if b.Kind != route.KindVerdict {
+func withPicture(d *catalog.Activities, b agenda.Slide) agenda.Slide {
+	if b.Kind != route.KindVerdict || d.Puzzle != nil {
 		return b
 	}
 	if patch := d.Patches[b.Patch]; !patch.Right && patch.Lines == nil && len(patch.Rounds) == 1 {
@@ -88,7 +87,7 @@ func (t *training) addVote(d *agenda.Duel, slides []slide) {
 
 // roundSlide draws a duel's slide with a run: a stop, or the whole run.
 func (t *training) roundSlide(p *part, b *agenda.Slide, index int, r *run) slide {
-	d, size := p.Duel.Activities.Duel, duelSize
+	d, size := p.Duel.Activities, duelSize
 	round := d.Rounds[b.Round]
 	size.Legend, size.Until = len(r.stills.Lanes) <= mostLanesWithLegend, len(r.stills.Steps)-1
 	s := slide{Label: round.Label.In(t.Lang), Cue: t.say("cueRead")}
@@ -97,7 +96,12 @@ func (t *training) roundSlide(p *part, b *agenda.Slide, index int, r *run) slide
 	}
 	if b.Kind != route.KindWhy {
 		size.Bare = true
-		s.Kind, s.Dial, s.Figure = "dial", setting(), r.stills.Figure(size.Until, size)
+		s.Figure = r.stills.Figure(size.Until, size)
+		if b.Kind == route.KindPatches { // addVote adds the patches
+			s.Kind, s.Heading, s.Label = "mend", d.Ask.In(t.Lang), ""
+			return s
+		}
+		s.Kind, s.Dial = "dial", setting()
 		t.headWholeRun(&s, p, b)
 		return s
 	}
@@ -118,40 +122,28 @@ func (t *training) roundSlide(p *part, b *agenda.Slide, index int, r *run) slide
 	return s
 }
 
-// headWholeRun writes what stands above a whole run: the vote, a verdict, the attack's goal, or a round's result.
+// headWholeRun writes what stands above a whole run: a verdict, the attack's goal, or a round's result.
 func (t *training) headWholeRun(s *slide, p *part, b *agenda.Slide) {
-	d := p.Duel.Activities.Duel
+	d := p.Duel.Activities
 	round := d.Rounds[b.Round]
 	s.Heading, s.Text = round.Question.In(t.Lang), round.Positions[b.Position].Result.In(t.Lang)
 	switch {
-	case b.Kind == route.KindPatches: // addVote adds the patches
-		s.Kind, s.Heading = "mend", d.Ask.In(t.Lang)
 	case b.Kind == route.KindVerdict:
 		s.Heading, s.Text = verdictTitle(d.Patches[b.Patch], t.Lang), d.Patches[b.Patch].Verdict.In(t.Lang)
 	case b.Round == catalog.AttackPhase:
 		s.Heading = round.Goal.In(t.Lang)
 		if b.Position == 0 {
-			t.askForAttack(s, round, len(d.Patches) == 0)
+			t.askForAttack(s, round)
 		}
 	}
 }
 
-// askForAttack makes the harmless run the slide at which the room guesses. Places in code are guessed at the code.
-func (t *training) askForAttack(s *slide, attack *catalog.Round, votes bool) {
+// askForAttack makes the harmless run the slide at which the room guesses.
+func (t *training) askForAttack(s *slide, attack *catalog.Round) {
 	s.Cue, s.weight = t.say("cueAttack"), 3
 	if attack.Edge > 0 {
 		s.Cue = t.say("cueEdge", attack.Values[attack.Edge].In(t.Lang), attack.Values[attack.Edge-1].In(t.Lang))
 	}
-	if attack.Code == nil || votes {
-		return
-	}
-	code := slices.Clone(attack.Code)
-	for i, gap := range slices.Backward(attack.Gaps) {
-		place := attack.Dial.In(t.Lang) + sentence.Gap(t.Lang) + attack.Values[i].In(t.Lang)
-		code = slices.Insert(code, gap, catalog.CodeLine{Sign: placeSign, Text: fmt.Sprintf("%d) %s", i+1, place)})
-	}
-	s.Kind, s.Blocks, s.Text, s.Figure = "places", []catalog.Block{{Lines: code}}, "", ""
-	s.Cue = t.say("cuePlaces", attack.Answer()+1)
 }
 
 // mostRowsWithText is the height of the tallest code, with its captions, that leaves room for its explanation.
@@ -165,7 +157,7 @@ func (t *training) panel(p *part, b *agenda.Slide) (s slide) {
 		s = slide{Heading: sheet.Title.In(t.Lang), Blocks: sheet.Blocks, Chart: sheet.Chart, Text: sheet.Text.In(t.Lang)}
 		s.Cue, s.weight = t.say("cueCode"), 3
 	case route.KindVerdict:
-		patch := m.Duel.Patches[b.Patch]
+		patch := m.Patches[b.Patch]
 		s = slide{Heading: verdictTitle(patch, t.Lang), Text: patch.Verdict.In(t.Lang), Cue: t.say("cueVerdict")}
 		if patch.Lines == nil {
 			s.Kind = "remember"

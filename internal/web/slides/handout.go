@@ -81,9 +81,13 @@ func (t *training) takeaways() (all []takeaway) {
 
 // showDuel gives a takeaway the attack and the patch that the room has seen.
 func (item *takeaway) showDuel(p *part) {
-	d, r := p.Duel.Activities.Duel, p.attack
+	d, r := p.Duel.Activities, p.attack
 	item.Command = catalog.Command(catalog.Setup{Lesson: p.Lesson.ID}, "")
-	item.Result = d.Attack().Positions[d.Attack().Answer()].Result.In(r.lang)
+	if p.Puzzle != nil {
+		item.Result = d.Puzzle.Boards[0].Verdict.In(r.lang)
+	} else {
+		item.Result = d.Attack().Positions[d.Attack().Answer()].Result.In(r.lang)
+	}
 	item.Figure = r.thumbnail(len(r.stills.Steps)-1, duelSize.Ahead)
 	if right := d.RightPatch(); right >= 0 {
 		item.Patch = d.Patches[right].Lines

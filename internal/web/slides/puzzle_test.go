@@ -83,6 +83,31 @@ func TestBrowser_puzzleInARoom(t *testing.T) {
 	b.WaitText(".shown", "commit first")
 }
 
+func TestBrowser_moveWithItsNotesWindow(t *testing.T) {
+	const board = 5 // after the title, the agenda and the opening run
+	b := browsertest.Start(t)
+	b.OpenHTML(written(t, session(t, "7 min redis/02 move", i18n.English))["deck"], fmt.Sprint(board))
+	b.Click(`.shown [data-key="a"]`)
+	b.Press(" ") // it plays the wait, and does not repeat the click
+	b.WaitText(".shown .puzzle", "its lease runs out")
+	b.Press("r")
+
+	notes := b.Popup(func() { b.Press("n") })
+	notes.Size(1000, 400)
+	notes.WaitText("#notes", "The shortest win")
+	notes.Eval(`document.getElementById("notes").scrollTop = 20`, nil)
+	notes.Click(`#ballot [data-key="b"]`)
+	b.WaitText(".shown .puzzle", "lock = B")
+	notes.Wait(`document.getElementById("notes").scrollTop == 20`)
+
+	b.Press("t", "a", "b", "b")
+	b.Wait(`!!document.querySelector(".shown.won")`)
+	b.Press(kb.PageDown)
+	b.WaitText(".shown", "gives the lock to B")
+	b.Press(kb.PageDown, kb.PageDown, "a")
+	b.WaitText(".shown", "✗ send a GET")
+}
+
 func TestBrowser_puzzleGoesOnPastAWin(t *testing.T) {
 	b := browsertest.Start(t)
 	in, files := interviewed(t, "5 min puzzle fencing/01 b", nil, i18n.English, 1)

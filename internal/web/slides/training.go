@@ -82,11 +82,13 @@ func (t *training) draw(p *part, asked int) (err error) {
 			return err
 		}
 	}
-	if p.Duel != nil {
-		err = t.drawDuel(p)
-	}
 	if p.Puzzle != nil {
-		p.game, err = roomGame(p.Puzzle, t.Lang)
+		if p.game, err = roomGame(p.Puzzle, t.Lang); err != nil {
+			return err
+		}
 	}
-	return err
+	if p.Duel != nil {
+		return t.drawDuel(p)
+	}
+	return nil
 }

@@ -103,16 +103,26 @@ func TestFiles_noneIsEmpty(t *testing.T) {
 }
 
 func TestFiles_shortestAttack(t *testing.T) {
-	for id, want := range map[string]string{"redis/02": "350 ms", "redis/05": "35 s", "fencing/01": "35 s"} {
+	for id, want := range map[string]string{"redis/05": "35 s"} {
 		s := session(t, "9 min "+id+" move", i18n.English)
 		slides := slidesOf(t, s)
 		asks := slices.IndexFunc(slides, func(s slide) bool { return s.Dial != nil })
 		if cue, got := slides[asks].Cue, slides[asks+1].Dial.Value; got != want || !strings.Contains(cue, "is "+want) {
 			t.Errorf("%s: the slide answers %s, and the notes say %q; want %s", id, got, cue, want)
 		}
-		attack := s.Parts[0].Duel.Activities.Duel.Attack()
+		attack := s.Parts[0].Duel.Activities.Attack()
 		if result := markdown(attack.Positions[attack.Answer()].Result.En); !bytes.Contains(written(t, s)["handout"], []byte(result)) {
 			t.Errorf("%s: the handout lacks %s", id, result)
+		}
+	}
+}
+
+func TestFiles_handoutOfAPuzzle(t *testing.T) {
+	s := session(t, "7 min redis/02 move", i18n.English)
+	handout := written(t, s)["handout"]
+	for _, want := range []string{string(markdown(s.Parts[0].Puzzle.Boards[0].Verdict.En)), "DEL removes B", "releaseScript"} {
+		if !bytes.Contains(handout, []byte(want)) {
+			t.Errorf("the handout lacks %s", want)
 		}
 	}
 }

@@ -82,7 +82,6 @@ var words = map[string]i18n.Text{
 	"cueRead":    i18n.New("Read the text aloud, and point at it in the picture.", "念出文字，并在图上指出来。"),
 	"cueCode":    i18n.New("These are the lines that run. Read the explanation aloud, and point at each line that it mentions.", "这就是实际运行的代码。念出说明，说到哪一行就指哪一行。"),
 	"cueVerdict": i18n.New("Point at what the patch changes, and then read the text aloud.", "先指出改了什么，再念出文字。"),
-	"cuePlaces":  i18n.New("Call out the numbers, and count hands. The answer is %d, and the next slides show it.", "按编号请大家举手。答案是 %d，后面几页会演示。"),
 	"cueOwn":     i18n.New("Read the steps aloud. Ask who sees a problem, but leave it open: the run shows it.", "念出这些步骤，问问谁看出了问题。先不公布答案，后面会演示。"),
 	"cueSteps":   i18n.New("Point at the lines marked − and +, and ask whether that is enough.", "指出标了 − 和 + 的行，问问大家这样改够不够。"),
 	"cueEnding":  i18n.New("Let the room explain the result before you do.", "先请大家解释这个结果，你再讲。"),

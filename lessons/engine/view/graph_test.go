@@ -186,8 +186,8 @@ func TestGraph_duel(t *testing.T) {
 	}
 
 	fix := g.Screen(g.Phases[catalog.FixPhase])
-	for attack, want := range map[int]int{0: m.Duel.Attack().Shown, 11: 11} {
-		if got := (route.Dials{catalog.AttackPhase: attack}).Position(m.Duel, fix); got != want {
+	for attack, want := range map[int]int{0: m.Attack().Shown, 11: 11} {
+		if got := (route.Dials{catalog.AttackPhase: attack}).Position(m, fix); got != want {
 			t.Errorf("after an attack at %d, the fix tells position %d, want %d", attack, got, want)
 		}
 	}

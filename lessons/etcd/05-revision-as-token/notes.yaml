@@ -2,10 +2,10 @@ first:
   - - '**Say:** "Two of our controllers change a setting in etcd, each under an etcd lock. Both are told OK, and yet one change is gone."'
     - '**这样讲**：“两个 controller 修改 etcd 里的同一项配置，都加了 etcd 的锁。两边都返回成功，却有一次修改不见了。”'
 attack:
-  - - '**Ask:** "How long must A pause?" Until its lease has ended, and B has read the price. B then computes from a price that A is about to change.'
-    - '**提问**：“A 要停顿多久？”停到 Lease 过期、B 读完价格。这样 B 用来计算的，就是 A 马上要改掉的价格。'
-  - - '**Usual wrong answer:** "Until B has written." B''s read is enough.'
-    - '**常见错答**：“要停到 B 写完。”B 读完就够了。'
+  - - '**Ask:** "How far must B get before A writes?" Only as far as its read. B then computes from a price that A is about to change.'
+    - '**提问**：“A 写入之前，B 要走到哪一步？”读完价格就够了。这样 B 用来计算的，就是 A 马上要改掉的价格。'
+  - - '**Usual wrong answer:** "Let the time pass while A works." A renews its lease there. It must be frozen, after its read.'
+    - '**常见错答**：“趁 A 执行业务时快进。”这时 A 还在续期。得让它读完价格之后卡住。'
 result:
   - - '**Point at** B''s read of 100, then at the price: A''s 80 lands between B''s read and B''s write.'
     - '**指出**：先看 B 读到 100，再看价格那一行：A 的 80 正好落在 B 的读和写之间。'

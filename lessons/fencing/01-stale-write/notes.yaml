@@ -2,10 +2,10 @@ first:
   - - '**Say:** "A job writes a price while it has the lock, and the next job writes a newer one. In the morning the shop shows the old price, and both jobs logged success."'
     - '**这样讲**：“一个任务加锁后写了价格，下一个任务又写了更新的价格。第二天早上，页面上却是旧价格，而两个任务的日志都显示成功。”'
 attack:
-  - - '**Ask:** "How long must the pause last?" Until A''s lease has ended, and B has locked and written.'
-    - '**提问**：“停顿多久会出问题？”要停到 A 的锁过期，B 拿到锁并且写完。'
-  - - '**Usual wrong answer:** "Just past the lease." A then writes without the lock, but before B, so 120 stands.'
-    - '**常见错答**：“锁一过期就出问题。”那时 A 虽然没有锁，却写在 B 之前，结果还是 120。'
+  - - '**Ask:** "Where must A stand while the time passes?" Just before its `UPDATE`, where it is frozen. Then B locks and writes.'
+    - '**提问**：“快进时，A 得停在哪一步？”停在 `UPDATE` 之前，这时它是卡住的。然后让 B 加锁并写入。'
+  - - '**Usual wrong answer:** "At its work." Play it: the watchdog renews the lease, and nothing happens.'
+    - '**常见错答**：“停在执行业务。”照着走一遍：看门狗一直在续期，什么也不会发生。'
 result:
   - - '**Point at** A''s write, which lands after B''s, then at the two tokens.'
     - '**指出**：先看 A 的写入比 B 的晚到，再看两个 token。'

@@ -1,31 +1,4 @@
-# This route is for slides; puzzle.yaml has the learner's.
-route: [run meet, code token, code write, attack, patches, fix, code together]
-
-scenario: |
-  store redis sqlite
-  lock lock:price
-  resource price=100
-  check no-stale-write tokens-grow
-  param kind=redis/plain ttl=30s renew=on fencing=on first-token=33 poll=5s resource=row
-  until 66s
-  variant meet
-  variant move
-  variant check-lock resource=row-check-lock
-  variant check-token resource=row-check-token
-  variant rematch resource=row-fenced
-  client A: acquire; work 14s; write price=80; release
-  client B: at 2s acquire; work 3s; write price=120; release
-  fault pause A before UPDATE for {dial} when variant=move,check-lock,check-token,rematch
-dial:
-  label: [A pauses for, A 的停顿时长]
-  values: 5s 10s 15s 20s 25s 30s 35s 40s 45s 50s
-axis: [40s 48, 54s 84, 66s 100]
-keep: [sqlite exec A SELECT]
-rule: no-stale-write
-edge: true
-goal: ["What is the shortest pause before A's write that overwrites B's price?", A 写入前至少停顿多久，才会覆盖 B 写的价格？]
-question: ["When does A overwrite B's price?", 什么情况下 A 会覆盖 B 写的价格？]
-ask: ["An old price replaced a newer one. Which change to the write stops that?", 旧价格覆盖了新价格，写入逻辑该怎么改？]
+route: [run meet, code token, attack, patches, code together]
 
 sheets:
   token:
@@ -37,50 +10,29 @@ sheets:
     say:
       - One script takes the lock and raises the counter, so a later holder always gets a higher token.
       - 加锁和自增在同一个脚本里完成，所以后拿到锁的，token 一定更大。
-  write:
-    title: [The write, 更新价格]
-    blocks:
-      - caption: ["The price is a row in a database, whose token starts at 0", 价格存在数据库的一条记录里，token 字段初始为 0]
-        of: impl/plain/internal/row/row.go
-        whole: [updateSQL, Write]
-    say:
-      - The row stores the token, but nothing looks at it yet. The attack pauses A just before it sends this `UPDATE`.
-      - 目前只是把 token 存进表里，还没有校验。接下来制造故障：让 A 在发出这条 `UPDATE` 之前停顿。
   together:
     title: [The finished lock in use, 最终版的用法：加锁后带着 token 写库]
     blocks:
-      - run: rematch
+      - run: fenced
         of: impl/plain/internal/row-fenced/row.go
         whole: [updateSQL, SetPrice]
     say:
       - "`Do` passes the token to the work, which passes it to the `UPDATE`. The whole lock is `impl/plain/onredis/lock.go`, and its last comment lists its limits."
       - "`Do` 把 token 传给业务函数，业务函数再传给 `UPDATE`。完整代码见 `impl/plain/onredis/lock.go`，文件末尾的注释列出了它的局限。"
 
-results:
-  - if: breaks
-    say:
-      - B wrote 120 during the pause. A's older 80 arrives at {violation[no-stale-write].at}, and replaces it.
-      - A 停顿期间 B 写入了 120。A 的请求 {violation[no-stale-write].at} 才到，又把价格改成了旧值 80。
-    claims: B.write.at < {A.write.at}; value price at end = 80
-  - if: A.write = rejected
-    say:
-      - A's write comes last, but its token {A.token} is below B's {B.token}, so it is refused.
-      - A 的请求最后才到，但 token 是 {A.token}，小于 B 的 {B.token}，所以写入失败。
-    claims: A.token < {B.token}; value price at end = 120
-  - if: A.release = not-held
-    say:
-      - A's lease is over, and its write is accepted all the same. By luck B writes later, so 120 stands.
-      - A 的锁已经过期，却照样写入成功。只是 B 碰巧写得更晚，结果才是 120。
-    claims: owner at {A.write.at} != A; A.write = ok; value price at end = 120
-  - say:
-      - A wakes and writes while it still has the lock. B writes later, so 120 stands.
-      - A 恢复后写入时锁还没过期，之后 B 再写，结果是 120。
-    claims: owner at {A.write.at} = A; value price at end = 120
-
 rounds:
   meet:
     label: [all goes well, 正常流程]
-    shown: 0s
+    scenario: |
+      store redis sqlite
+      lock lock:price
+      resource price=100
+      check no-stale-write tokens-grow
+      param kind=redis/plain ttl=30s renew=on fencing=on first-token=33 poll=5s resource=row
+      until 66s
+      variant meet
+      client A: acquire; work 14s; write price=80; release
+      client B: at 2s acquire; work 3s; write price=120; release
     axis: [22s 92, 66s 100]
     stops:
       - at: A return acquire
@@ -93,72 +45,107 @@ rounds:
           - A wrote the price 80. B is the next holder, so its token is {B.token}, and it writes 120. Each sends its token along.
           - A 已把价格改成 80。接着 B 拿到锁，token 是 {B.token}，写入 120。两次写入都带上了 token。
         claims: B.token > {A.token}; B.write = ok; value price at end = 120
-  move:
-    label: [any write passes, 不校验 token]
-    shown: 40s
-    stops:
-      - at: A fault
-        say:
-          - A has the lock, and is about to write 80. Now the pause begins, and it freezes A's watchdog too.
-          - A 持有锁，正要写入 80。这时停顿开始，看门狗也跟着停了。
-        claims: owner at {now} = A; A.write.at > {now}
-      - at: broken
-        say:
-          - B had the lock by right, and wrote 120. A's `UPDATE` never passes through Redis, so the lock cannot stop it. A write from an earlier holder is called **stale**.
-          - B 正常加锁并写入了 120。但 A 的 `UPDATE` 不经过 Redis，锁拦不住。这就是旧持有者的**迟到写入**。
-        claims: B.write.at < {now}; value price at {now} = 80; owner at {now} != A
-  check-lock:
-    label: [check the lock, 先检查锁]
-    shown: 40s
-    results:
-      - if: breaks
-        say:
-          - A had the lock when it checked, and paused only afterwards. Its 80 replaces B's 120.
-          - A 检查时锁还在，检查完才停顿，结果 80 还是覆盖了 B 的 120。
-        claims: owner at {A.write.start} = A; value price at end = 80
-  check-token:
-    label: ["SELECT, then UPDATE", 先 SELECT 再 UPDATE]
-    shown: 40s
-    results:
-      - if: breaks
-        say:
-          - A's `SELECT` came before the pause, and found no higher token. Its `UPDATE` comes after B's, and replaces it.
-          - A 在停顿前执行 `SELECT`，token 校验通过。等执行 `UPDATE` 时 B 已经写完，结果还是覆盖了。
-        claims: A.sends[SELECT].at < {B.write.at}; value price at end = 80
-  rematch:
-    label: [token in WHERE, WHERE 里校验]
-    shown: 40s
-    stops:
-      - at: sqlite exec B UPDATE
-        say:
-          - B's token {B.token} is stored beside the price, as the highest so far. Until this write, A's token would still have passed.
-          - B 的 token {B.token} 是目前最大的，和价格一起存进了表里。在这之前，A 的 token 仍然能通过校验。
-        claims: B.write = ok; A.write.at > {now}
-      - at: sqlite exec A UPDATE
-        say:
-          - After the same pause of {dial}, A's `UPDATE` matches no row. That takes one comparison, with no clock and no question to Redis.
-          - 同样停顿 {dial}，这次 A 的 `UPDATE` 没匹配到记录。只比较 token 大小，不依赖时钟，也不用查 Redis。
-        claims: A.write = rejected; value price at end = 120
 
-patches:
-  - label: ["check the watchdog's signal just before the UPDATE", UPDATE 前先检查看门狗有没有报告丢锁]
-    rounds: [check-lock]
-    code:
-      - {from: impl/plain/internal/row/row.go, to: impl/plain/internal/row-check-lock/row.go, in: [Write]}
-    verdict:
-      - Nothing changes. The pause begins after the check, so the check is old when the write arrives.
-      - 没有用。A 是检查完才停顿的，等写请求到达，检查结果早就失效了。
-  - label: ["stop if a plain SELECT first finds a higher token", 普通 SELECT 查到更大的 token 就不写]
-    rounds: [check-token]
-    code:
-      - {from: impl/plain/internal/row/row.go, to: impl/plain/internal/row-check-token/row.go, in: [Write]}
-    verdict:
-      - The right comparison, in the wrong place. As with `GET` and `DEL`, a pause fits between two statements.
-      - 思路对，但不是原子操作。和先 `GET` 再 `DEL` 一样，两条语句之间仍可能停顿。
-  - label: ["add the row's token to the UPDATE's conditions", 把 token 的比较写进 UPDATE 条件里]
-    rounds: [rematch]
-    code:
-      - {from: impl/plain/internal/row/row.go, to: impl/plain/internal/row-fenced/row.go, in: [updateSQL], context: true}
-    verdict:
-      - This is **fencing**. The database checks and writes in one step, so no pause fits between. With `<=`, a holder may write more than once.
-      - 这就是 **fencing** 机制：校验和写入由数据库原子完成，不怕停顿。条件用 `<=`，是为了让同一个持有者能多次写入。
+puzzle:
+  goal: [Make an earlier holder overwrite a later holder's price., 让先拿到锁的客户端覆盖后来者写的价格。]
+  sign:
+    - "The `UPDATE` with token 33 is accepted after the one with token 34."
+    - "token 34 写入之后，token 33 的写入还是成功了。"
+  say:
+    - The price is a row in a database. Leave a client at `work`, and its watchdog renews the lease. Leave it before a request, and both are frozen.
+    - 价格存在数据库的一条记录里。客户端停在“执行业务”时，看门狗会一直续期；停在其他步骤时，它和看门狗都卡住了。
+  left-out:
+    - "Not tried: the loss of Redis, which can repeat a token (lesson 7), and a holder that reads before it writes (part 2)."
+    - 没有试过：Redis 宕机，它可能让 token 重复（第 7 课）；先读后写的业务（下篇）。
+  ask: ["An old price replaced a newer one. Which change to the write stops that?", 旧价格覆盖了新价格，写入逻辑该怎么改？]
+
+  boards:
+    - variant: any
+      label: [any write passes, 不校验 token]
+      idea:
+        - The watchdog keeps the lease while its client works. At which step can the lease run out, with the write still to come?
+        - 执行业务期间，看门狗会保住锁。停在哪一步，锁会过期，而写入还没发出？
+      verdict:
+        - The old holder's `UPDATE` came last, and replaced the newer price.
+        - 旧持有者的 `UPDATE` 最后才到，覆盖了更新的价格。
+      stops:
+        - at: sqlite exec OTHER UPDATE
+          say:
+            - CULPRIT froze before its write, and so did its watchdog. Its lease ran out. OTHER has got the lock by right, with the higher token {OTHER.token}, and writes.
+            - CULPRIT 在写入之前卡住，看门狗也停了，锁随即过期。OTHER 正常拿到锁，token 是更大的 {OTHER.token}，现在写入价格。
+          claims: CULPRIT.token < {OTHER.token}; CULPRIT.sends[UPDATE].at > {now}
+        - at: broken
+          say:
+            - CULPRIT wakes and writes. Its `UPDATE` never passes through Redis, so the lock cannot stop it. It carries the older token {CULPRIT.token}, but nothing looks at that yet. Such a write is called **stale**.
+            - CULPRIT 恢复后照样写入。它的 `UPDATE` 不经过 Redis，锁拦不住；带的是旧的 token {CULPRIT.token}，但目前没人校验。这就是旧持有者的**迟到写入**。
+          claims: CULPRIT.token < {OTHER.token}; OTHER.write.at < {now}; owner at {now} != CULPRIT
+    - variant: check-lock
+      label: [check the lock, 先检查锁]
+      change: ["check the watchdog's signal just before the UPDATE", UPDATE 前先检查看门狗有没有报告丢锁]
+      code:
+        - {from: impl/plain/internal/row/row.go, to: impl/plain/internal/row-check-lock/row.go, in: [Write]}
+      check: {before: UPDATE, say: [ask the watchdog, 问看门狗], reply: [still ours, 锁还在]}
+      idea:
+        - The check sends no request, and passes at once. Where does the client stand after it?
+        - 这次检查不发请求，立刻就通过了。之后客户端停在哪里？
+      verdict:
+        - The client had the lock when it checked, and froze only afterwards. By the time the write arrives, the check is old.
+        - 检查时锁确实还在，客户端是检查完才卡住的。等写请求到达，检查结果早就过时了。
+    - variant: check-token
+      label: ["SELECT, then UPDATE", 先 SELECT 再 UPDATE]
+      change: ["stop if a plain SELECT first finds a higher token", 普通 SELECT 查到更大的 token 就不写]
+      code:
+        - {from: impl/plain/internal/row/row.go, to: impl/plain/internal/row-check-token/row.go, in: [Write]}
+      idea:
+        - Think of `GET` and `DEL`. Let the old holder's `SELECT` pass first, and freeze it after that.
+        - 想想先 `GET` 再 `DEL`。先让旧持有者的 `SELECT` 通过，再让它卡住。
+      verdict:
+        - The right comparison, in the wrong place. As with `GET` and `DEL`, another client's write fits between two statements.
+        - 思路对，但不是原子操作。和先 `GET` 再 `DEL` 一样，两条语句之间插得进别人的写入。
+    - variant: fenced
+      label: [token in WHERE, WHERE 里校验]
+      change: ["add the row's token to the UPDATE's conditions", 把 token 的比较写进 UPDATE 条件里]
+      right: true
+      code:
+        - {from: impl/plain/internal/row/row.go, to: impl/plain/internal/row-fenced/row.go, in: [updateSQL], context: true}
+      idea:
+        - You need a gap between the comparison and the write. Who compares now, and when?
+        - 你需要比较和写入之间有空隙。现在是谁在比较？什么时候比较？
+      verdict:
+        - This is **fencing**. The database compares and writes in one step. A client whose write is refused must lock again and redo its work, or report a failure.
+        - 这就是 **fencing** 机制：比较和写入由数据库一步完成。写入被拒的客户端要重新加锁再做一遍，或者报告失败。
+      moves: aatbbba
+      stops:
+        - at: sqlite exec B UPDATE
+          say:
+            - B's token {B.token} is stored beside the price, as the highest so far. Until this write, A's token would still have passed.
+            - B 的 token {B.token} 是目前最大的，和价格一起存进了表里。在这之前，A 的 token 仍然能通过校验。
+          claims: B.write = ok; A.write.at > {now}
+        - at: sqlite exec A UPDATE
+          say:
+            - After the same pause, A's `UPDATE` matches no row. That takes one comparison, with no clock and no question to Redis.
+            - 同样的停顿之后，这次 A 的 `UPDATE` 没匹配到记录。只比较 token 大小，不依赖时钟，也不用查 Redis。
+          claims: A.write = rejected; value price at end = 120
+
+  requests:
+    - of: 'acquire.lua .*'
+      say: [take the lock, 加锁]
+      replies: {"0": [refused, 失败], (nil): [refused, 失败]}
+      reply: {of: '(\d+)', say: token $1}
+    - {of: 'SELECT token .*', say: SELECT token, reply: {of: 'token (\d+)', say: $1}}
+    - of: 'UPDATE data SET value = (\d+), token = \d+ WHERE name = \S+ AND token <= (\d+)'
+      say: [UPDATE $1 WHERE token <= $2, 写入 $1 WHERE token <= $2]
+      ahead: [UPDATE if our token is not older, token 不比表里的旧才写入]
+      replies: {1 row: OK, 0 rows: [refused, 被拒]}
+    - of: 'UPDATE data SET value = (\d+), token = (\d+) .*'
+      say: ["UPDATE $1, token $2", "写入 $1，token $2"]
+      ahead: [UPDATE the price, 写入价格]
+      replies: {1 row: OK}
+    - {of: 'release.lua .*', say: [release, 释放锁], replies: {"1": OK, "0": [not yours, 不是你的]}}
+  keys:
+    - {of: 'redis: lock:price = (\w) TTL 30s', say: ["lock = $1, TTL 30 s", "lock = $1，TTL 30 s"]}
+    - {of: 'sqlite: price = (\d+) token (\d+)', say: ["price = $1, token $2", "price = $1，token $2"]}
+    - {of: '\w+: price = (\d+).*', say: price = $1}
+  outcomes:
+    - {of: 'write: rejected', say: [it must lock and try again, 它得重新加锁再试]}
+    - {of: 'release: .*'}

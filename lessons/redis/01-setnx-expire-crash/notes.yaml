@@ -2,10 +2,10 @@ first:
   - - '**Say:** "A deploy or the OOM killer can end a Go process on any line. If it was locking an order, every other instance has to live with what it left in Redis."'
     - '**这样讲**：“一次发版、一次 OOM，都可能让 Go 进程停在任意一行。如果它正在给订单加锁，留在 Redis 里的东西就会影响其他所有实例。”'
 attack:
-  - - '**Ask:** "At which of the three places does a crash leave a key for ever?" After one command: the key exists, and has no TTL yet.'
-    - '**提问**：“这三个位置，在哪里崩溃会让 key 永远留着？”第一条命令之后：key 已经创建，却还没有过期时间。'
-  - - '**Usual wrong answer:** "With the lock." That key has its TTL, so it expires.'
-    - '**常见错答**：“拿到锁之后。”这时已经设好过期时间，到期就会释放。'
+  - - '**Say:** "Each column is a client, and the arrow is its next step. You decide who moves, and you may kill A."'
+    - '**这样讲**：“每一列是一个客户端，箭头指着它的下一步。谁走由大家决定，还可以 kill 掉 A。”'
+  - - '**Usual wrong answer:** "Crash A while it works." Play it, and let the time pass: that key has its TTL, so it expires. `r` starts again.'
+    - '**常见错答**：“让 A 在执行业务时崩溃。”照着走一遍再快进：这时已经设好过期时间，到期就会释放。按 `r` 重来。'
 result:
   - - '**Point at** the `EXPIRE` that was never sent, then at the red block, which never shrinks.'
     - '**指出**：先看没发出去的 `EXPIRE`，再看下面的红色色块，它一直不会变矮。'

@@ -2,19 +2,19 @@ first:
   - - '**Say:** "We all write `defer unlock()` without a second thought. Then one day a payment call is slow, and that line runs much later than we planned."'
     - '**这样讲**：“`defer unlock()` 大家都是随手就写。可哪天支付接口一慢，这一行就会比预想的晚很多才执行。”'
 attack:
-  - - '**Ask:** "How long must A work to do harm?" Just over its lease, so that B has the key when A releases.'
-    - '**提问**：“A 的业务执行多久会出问题？”比过期时间稍长就够了，这样 A 释放时，锁已经是 B 的。'
+  - - '**Ask:** "When can a key that A has set be B''s?" After A''s lease has run out. So the time must pass while A is not done.'
+    - '**提问**：“A 加的锁，什么时候会变成 B 的？”A 的锁过期之后。所以要在 A 还没做完的时候快进。'
   - - '**Usual wrong answer:** "A gets an error when its lease ends." Redis tells nobody.'
     - '**常见错答**：“锁过期时 A 会收到报错。”Redis 不会通知客户端。'
 result:
-  - - '**Point at** A''s `DEL`, then at B''s hatched bar, which goes on while C has the lock.'
-    - '**指出**：先看 A 的 `DEL`，再看 B 的斜线横条：C 已经拿到锁，B 还以为自己持有。'
+  - - '**Point at** A''s `DEL`, then at B''s bar, which goes on although its key is gone.'
+    - '**指出**：先看 A 的 `DEL`，再看 B 的横条：key 已经没了，B 还以为自己持有锁。'
   - - '**Ask:** "What did A''s `DEL` return?" 1, like any good release. So A sees no error either.'
     - '**提问**：“A 的 `DEL` 返回了什么？”返回 1，和正常释放一样，所以 A 也看不到报错。'
 vote:
   - - '**Point at** the two choices: both compare the id. A script is a few lines of Lua that we send to Redis.'
     - '**指出**：两种改法都会校验唯一标识。Lua 脚本是发给 Redis 执行的几行代码。'
-  - - '**Usual wrong answer:** "a does the same without Lua." If nobody chooses a, play it first anyway.'
+  - - '**Usual wrong answer:** "a does the same without Lua." If b wins the vote, press a first anyway: its failure is the best part.'
     - '**常见错答**：“a 效果一样，还不用 Lua。”就算没人选 a，也先演示它。'
 a:
   - - '**Say:** "The `GET` was right when Redis answered it. But A deletes on the strength of an old answer. In Go, you would hold a mutex across both steps; here nothing does."'

@@ -1,34 +1,5 @@
-# This route is for slides; puzzle.yaml has the learner's.
-route: [run meet, code release, attack, patches, code script, fix]
-
-scenario: |
-  store redis
-  lock lock:order:1
-  param kind=redis/plain/del ttl=300ms long=3s work={dial} renew=off poll=98ms
-  until 2500ms
-  variant meet
-  variant move
-  variant check kind=redis/plain/get-then-delete
-  variant check-paused kind=redis/plain/get-then-delete work=200ms
-  variant race kind=redis/plain/get-then-delete work=200ms
-  variant rematch kind=redis/plain
-  variant script-paused kind=redis/plain work=200ms
-  client A: acquire; work $work; release
-  client B when variant=meet,move,check,rematch: at 101ms acquire ttl=$long; work 1450ms; release
-  client B when variant=check-paused,race,script-paused: at 301ms acquire ttl=$long; work 2190ms
-  client C when variant=meet,move,check,rematch: at 1450ms try; work 150ms; release
-  fault pause A before DEL for {dial} when variant=check-paused,race
-  fault pause A before release.lua for {dial} when variant=script-paused
-dial:
-  label: [A works for, A 的业务耗时]
-  values: 150ms 250ms 350ms 450ms 550ms 650ms 750ms 850ms 950ms 1050ms 1150ms 1250ms
-axis: [300ms 19, 500ms 35, 1800ms 93, 2500ms 100]
+route: [run turns, code release, attack, patches]
 keep: [redis exec A GET, redis exec A DEL, redis exec A release.lua]
-rule: only-owner-releases
-edge: true
-goal: ["What is the shortest work that makes A delete B's lock?", A 的业务至少耗时多久，才会误删 B 的锁？]
-question: ["When does A delete B's lock?", 什么情况下 A 会误删 B 的锁？]
-ask: ["One client deleted the other's lock. Which change is safe?", "误删了别人的锁，怎么改才安全？"]
 
 sheets:
   release:
@@ -40,32 +11,6 @@ sheets:
     say:
       - "`release` deletes the key, and returns `ErrLost` if there was none."
       - "`release` 直接删除 key，key 不存在就返回 `ErrLost`。"
-  script:
-    title: [The safe release, 用 Lua 脚本校验后再删除]
-    blocks:
-      - run: rematch
-        of: impl/plain/internal/redis3/lock.go
-        since: impl/plain/internal/redis2/lock.go
-        whole: [releaseScript, release]
-    say:
-      - "`Eval` sends the Lua script, with the key as `KEYS[1]` and our id as `ARGV[1]`. The answer 0 means \"not yours any more\", and the caller learns that."
-      - "`Eval` 执行这段 Lua 脚本，`KEYS[1]` 是锁的 key，`ARGV[1]` 是自己的唯一标识。脚本返回 0 说明锁已丢失，`release` 会报错。"
-
-results:
-  - if: breaks
-    say:
-      - A's lease was over after {$ttl}, so its `DEL` at {violation[only-owner-releases].at} removed B's key. Then C got in beside B.
-      - A 的锁 {$ttl} 就过期了，{violation[only-owner-releases].at} 再 `DEL`，删的是 B 的锁。结果 C 和 B 同时进了临界区。
-    claims: A.release.start > {$ttl}; B.acquire.at <= {violation[only-owner-releases].at}; believers at {C.try.at} = B, C
-  - if: A.release = ok
-    say:
-      - A finishes within its lease of {$ttl}, and deletes its own key. B is next, and C is refused.
-      - A 在 {$ttl} 内执行完，删的是自己的锁。随后 B 拿到锁，C 加锁失败。
-    claims: A.release.at < {$ttl}; B.release = ok; C.try = not-acquired
-  - say:
-      - A is late, but its release finds B's id in the key, and deletes nothing. C stays out.
-      - A 超时了，但释放时发现 value 是 B 的，没有误删，所以 C 加锁失败。
-    claims: A.release.start > {$ttl}; owner at {A.release.at} = B; C.try = not-acquired; B.release = ok
 
 rounds:
   turns:
@@ -90,107 +35,89 @@ rounds:
           - A took the lock with a lease of {$ttl}, and stored a random id in it, here A#1. It finished in time and released with `DEL`. Then it was B's turn.
           - A 加锁时设了 {$ttl} 的过期时间，value 是随机生成的唯一标识，记作 A#1。它按时做完业务，用 `DEL` 释放了锁，接着轮到 B。
         claims: holds; A.release = ok; owner at {now} = B
-  meet:
-    label: [all goes well, 正常流程]
-    shown: 150ms
-    stops:
-      - at: start
-        say:
-          - Three clients share the lock. A has a short lease of {$ttl}, and B a long one of {$long}. C will try once, while B is at work.
-          - 三个客户端抢同一把锁。A 设的过期时间只有 {$ttl}，B 设的是 {$long}。B 执行业务期间，C 会来抢一次锁。
-        claims: holds; ttl at {B.acquire.at} > {$ttl}; owner at {C.try.at} = B
-  move:
-    label: [plain DEL, 直接 DEL]
-    shown: 750ms
-    stops:
-      - at: redis exec B OK
-        say:
-          - A needs {dial}, but its key expired after {$ttl}. Nothing stops A's work, and Redis gives the lock to B.
-          - A 的业务要 {dial}，锁却 {$ttl} 就过期了。业务不会因此中断，而 B 已经拿到了锁。
-        claims: owner at {now} = B; A.work = ok; A.work.at >= {now}
-      - at: broken
-        say:
-          - A releases at {now}. `DEL` takes only the key's name, and never looks whose it is. Nobody tells B.
-          - A 在 {now} 释放锁。`DEL` 只按 key 删除，不管锁是谁加的，B 对此毫无感知。
-        claims: A.sends[DEL].reply = 1; owner at {now} = none; believers at {now} = B
-      - at: C return try
-        say:
-          - C finds no key and walks in. B did nothing wrong, and still counts on its lease.
-          - key 没了，C 加锁成功。B 毫不知情，还以为自己持有锁。
-        claims: believers at {now} = B, C
-  check:
-    label: ["GET, then DEL", 先 GET 再 DEL]
-    shown: 150ms
-  check-paused:
-    label: ["GET, then DEL", 先 GET 再 DEL]
-    dial: {label: [A's release stalls, A 释放锁时停顿]}
-    question: ["A finishes in time, but stalls in its release. Is B's lock safe?", A 的业务没超时，但释放锁时卡住了，还会误删 B 的锁吗？]
-    shown: 750ms
-    results:
-      - say:
-          - A's `GET` saw its own id. Then A stalled for {dial}, the lock passed to B, and A's `DEL` removed it.
-          - A 用 `GET` 校验通过后，卡住了 {dial}。其间 B 拿到了锁，A 恢复后执行 `DEL`，还是误删了。
-        claims: breaks; owner at {A.release.start} = A; A.sends[GET] = 1; A.sends[DEL].reply = 1
-  check-gap: # only saved changes run this round and the next
-    label: ["GET, then DEL", 先 GET 再 DEL]
-    scenario: |
-      store redis
-      lock lock:order:1
-      param kind=redis/plain/get-then-delete ttl=300ms long=3s pause=750ms renew=off poll=98ms
-      until 2500ms
-      variant check-gap
-      client A: acquire; work 200ms; release
-      client B: at 301ms acquire ttl=$long; work 2190ms
-      fault pause A {dial} for $pause
-    dial:
-      label: [A pauses, A 的停顿点：]
-      places:
-        - {value: before GET, label: [before the check, 校验之前]}
-        - {value: before DEL, label: [after the check, 校验之后]}
-        - {value: after DEL, label: [after the DEL, 删除之后]}
-    shown: before DEL
-    axis: [300ms 35, 1200ms 97, 2500ms 100]
-  race:
-    label: ["why not GET, then DEL?", 为什么不先 GET 再 DEL？]
-    values: [750ms]
-    shown: 750ms
-    axis: [300ms 35, 1200ms 97, 2500ms 100]
-  script-paused:
-    label: [check in a script, Lua 脚本校验]
-    dial: {label: [A's release stalls, A 释放锁时停顿]}
-    question: ["A finishes in time, but stalls in its release. Is B's lock safe?", A 的业务没超时，但释放锁时卡住了，还会误删 B 的锁吗？]
-    shown: 750ms
-    results:
-      - say:
-          - A stalls for {dial} in its release. That can only delay the whole script, which then finds B's id and deletes nothing.
-          - A 释放锁时卡了 {dial}，但只是整个脚本晚执行。脚本发现 value 是 B 的，不会误删。
-        claims: A.sends[release.lua].reply = 0; owner at end = B
-  rematch:
-    label: [check in a script, Lua 脚本校验]
-    shown: 750ms
-    stops:
-      - at: C return try
-        say:
-          - A was late again, but its script found B's id and deleted nothing. So C is refused. The release is safe, though A still worked beyond its lease.
-          - A 还是超时了，但脚本发现 value 是 B 的，没有删除，所以 C 加锁失败。误删解决了，不过业务没执行完锁就过期的问题还在。
-        claims: A.release.reply = 0; C.try = not-acquired; owner at {now} = B; A.work.at > {$ttl}
 
-patches:
-  - label: ["send a GET, and then a DEL if the key is ours", 先发 GET 校验，锁是自己的再发 DEL]
-    rounds: [check, check-paused]
-    code:
-      - from: impl/plain/internal/redis2/lock.go
-        to: impl/plain/internal/get-then-delete/lock.go
-        in: [release]
-        omit: [WithoutCancel, cancel()]
-        context: true
-    verdict:
-      - That stops the first attack. But suppose that A finishes in time, and stalls between its `GET` and its `DEL`. That second attack breaks it.
-      - 刚才的场景是防住了。但即使业务没超时，只要 A 在 `GET` 和 `DEL` 之间卡住，照样会误删。
-  - label: ["DEL from a Lua script, only if the key is ours", 用 Lua 脚本校验，锁是自己的才删除]
-    rounds: [rematch, script-paused]
-    code:
-      - {from: impl/plain/internal/redis2/lock.go, to: impl/plain/internal/redis3/lock.go, in: [releaseScript, release]}
-    verdict:
-      - "`KEYS[1]` is the key, and `ARGV[1]` our id. Redis runs a Lua script as one step, so it also survives a second attack, in which A stalls during its release."
-      - "`KEYS[1]` 是 key，`ARGV[1]` 是自己的唯一标识。脚本是原子执行的，中间插不进别的命令，所以就算 A 释放锁时卡住，也不会误删。"
+puzzle:
+  goal: [Make one client delete the other's lock., 让一个客户端删掉另一个的锁。]
+  sign:
+    - "One client's release answers \"deleted\" while Redis shows the other's id."
+    - "Redis 里还是对方的标识，某个客户端的释放却返回了“已删除”。"
+  say:
+    - You decide who goes next. A client that stands at `work` is just slow. One that stands before a request is **frozen**, as in a long garbage collection.
+    - 谁先走由你决定。停在“执行业务”，表示业务很慢；停在某条命令之前，表示进程**卡住**了，比如遇到长时间的 GC。
+  left-out:
+    - "Not tried: a crash, a lost reply, the loss of Redis (lesson 7). Two clients can still work at once (lesson 4)."
+    - 没有试过：崩溃、响应丢失、Redis 宕机（第 7 课）。两个客户端仍可能同时执行业务（第 4 课）。
+  ask: ["One client deleted the other's lock. Which change is safe?", "误删了别人的锁，怎么改才安全？"]
+
+  boards:
+    - variant: del
+      label: [plain DEL, 直接 DEL]
+      idea:
+        - A lease runs out whether or not the work is done. Who can take the lock then, and what does the first client send next?
+        - 不管业务做没做完，锁到时间就会过期。这时谁能拿到锁？前一个客户端接下来又会发什么？
+      verdict:
+        - One client's lease ran out, and the other took the lock. The late `DEL` removed that lock, so a third client can now walk in.
+        - 一方的锁过期后，另一方拿到了锁。迟到的 `DEL` 删掉的正是这把锁，第三个客户端就能趁机进来。
+      stops:
+        - at: redis exec OTHER OK
+          say:
+            - CULPRIT has not released, but its lease ran out after {$ttl}. Redis tells nobody, and gives the lock to OTHER.
+            - CULPRIT 还没释放，锁却在 {$ttl} 后过期了。Redis 不会通知谁，直接把锁给了 OTHER。
+          claims: owner at {now} = OTHER; CULPRIT.acquire.at < {now}; CULPRIT.sends[DEL].at > {now}
+        - at: broken
+          say:
+            - Now CULPRIT releases. `DEL` takes only the key's name, and never looks whose it is. OTHER still counts on its lock, and a third client could get in beside it.
+            - 这时 CULPRIT 才来释放。`DEL` 只按 key 删除，不管锁是谁加的。OTHER 还以为自己持有锁，再来一个客户端就能和它同时进入临界区。
+          claims: CULPRIT.sends[DEL].reply = 1; owner at {now} = none
+    - variant: get
+      label: ["GET, then DEL", 先 GET 再 DEL]
+      change: ["send a GET, and then a DEL if the key is ours", 先发 GET 校验，锁是自己的再发 DEL]
+      code:
+        - from: impl/plain/internal/redis2/lock.go
+          to: impl/plain/internal/get-then-delete/lock.go
+          in: [release]
+          omit: [WithoutCancel, cancel()]
+          context: true
+      idea:
+        - The check and the delete are two requests. What if the `GET` says "yours", and the lease runs out only after that?
+        - 校验和删除是两条命令。如果 `GET` 时锁还是自己的，之后才过期呢？
+      verdict:
+        - A client can freeze between its `GET` and its `DEL`, which then acts on an old answer. A check protects nothing if another request fits between it and the act.
+        - "客户端可能卡在 `GET` 和 `DEL` 之间，`DEL` 依据的就是过时的结果。只要校验和操作之间插得进别的命令，校验就不管用。"
+      stops:
+        - at: broken
+          say:
+            - That change stops a slow worker. But here A finishes in time, and its `GET` sees its own id. Then A freezes, the lock passes to B, and A's `DEL` removes it.
+            - 这个改法防得住业务超时。但这一次 A 按时做完，`GET` 校验也通过了，随后才卡住。其间 B 拿到了锁，A 恢复后执行 `DEL`，还是误删了。
+          claims: owner at {A.release.start} = A; A.sends[GET] = 1; A.sends[DEL].reply = 1; B.acquire.at < {now}
+    - variant: script
+      label: [check in a script, Lua 脚本校验]
+      change: ["DEL from a Lua script, only if the key is ours", 用 Lua 脚本校验，锁是自己的才删除]
+      right: true
+      code:
+        - {from: impl/plain/internal/redis2/lock.go, to: impl/plain/internal/redis3/lock.go, in: [releaseScript, release]}
+      idea:
+        - You need a gap between the check and the delete. How many requests does this release send?
+        - 你需要校验和删除之间有空隙。这次释放锁一共发几条命令？
+      verdict:
+        - "`KEYS[1]` is the key, and `ARGV[1]` our id. Redis runs the script as **one step**, so nothing fits between its `GET` and its `DEL`. A late release deletes nothing."
+        - "`KEYS[1]` 是 key，`ARGV[1]` 是自己的唯一标识。Redis 把脚本当作**一步**执行，`GET` 和 `DEL` 之间插不进别的命令，迟到的释放也就不会误删。"
+      moves: atbaa
+      stops:
+        - at: redis exec A release.lua
+          say:
+            - A is late again, but its script finds B's id and deletes nothing. The release is safe, though A still worked beyond its lease.
+            - A 还是超时了，但脚本发现 value 是 B 的，没有删除。误删解决了，不过业务没执行完锁就过期的问题还在。
+          claims: A.release.reply = 0; owner at end = B; A.work.at > {$ttl}
+
+  requests:
+    - {of: 'SET \S+ (\w) NX PX 30000', say: SET lock $1 NX PX 30000, replies: {(nil): [refused, 失败]}}
+    - {of: 'GET \S+', say: GET lock, replies: {(nil): [no key, 不存在]}}
+    - {of: 'DEL \S+', say: DEL lock, replies: {"1": [deleted, 已删除], "0": [no key, 不存在]}}
+    - of: 'release.lua \S+ (\w)'
+      say: ["script: DEL if lock = $1", "脚本：lock = $1 才 DEL"]
+      replies: {"1": [deleted, 已删除], "0": [not yours, 不是你的]}
+  keys:
+    - {of: 'redis: lock:order:1 = (\w) TTL 30s', say: ["lock = $1, TTL 30 s", "lock = $1，TTL 30 s"]}
+  outcomes:
+    - {of: 'release: .*'}

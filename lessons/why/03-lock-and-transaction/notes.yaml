@@ -2,13 +2,13 @@ first:
   - - '**Say:** "A user double-clicks, and two instances each get one request. Our handler has a lock and a transaction, it passed review, and the table still has two rows."'
     - '**这样讲**：“用户双击了一下，两个请求落到两个实例上。接口里有锁也有事务，评审也过了，表里却还是多了一条记录。”'
 attack:
-  - - '**Ask:** "Where would you pause A?" Before `COMMIT`. The lock is free by then, and nobody else can see the like yet.'
-    - '**提问**：“A 在哪一步停顿会出问题？”`COMMIT` 之前。这时锁已经释放，别人却还查不到这条点赞。'
-  - - '**Usual wrong answer:** "Before its check." A has the lock there, so B only waits.'
-    - '**常见错答**：“查询之前。”这时 A 还持有锁，B 只能等。'
+  - - '**Ask:** "Where would you leave A?" Before `COMMIT`. The lock is free by then, and nobody else can see the like yet.'
+    - '**提问**：“让 A 停在哪一步？”`COMMIT` 之前。这时锁已经释放，别人却还查不到这条点赞。'
+  - - '**Usual wrong answer:** "Before its check." A has the lock there, so B is refused.'
+    - '**常见错答**：“查询之前。”这时 A 还持有锁，B 加不上锁。'
 result:
-  - - '**Point at** A''s pause between unlock and `COMMIT`. All of B''s transaction fits into it.'
-    - '**指出**：A 在释放锁和 `COMMIT` 之间停顿，B 就在这期间执行完了整个事务。'
+  - - '**Point at** the gap between A''s unlock and its `COMMIT`. B looks for the like in there.'
+    - '**指出**：A 释放锁和 `COMMIT` 之间的空隙，B 正是在这期间查询的。'
   - - '**Ask:** "Did two clients ever have the lock at once?" No. The two transactions overlap, but the two blue bars do not.'
     - '**提问**：“有没有哪一刻，两个客户端同时持有锁？”没有。两个事务有重叠，两根蓝色横条却没有。'
 vote:

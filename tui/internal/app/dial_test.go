@@ -35,7 +35,7 @@ func wantPosition(t *testing.T, a *screen.App, want int) {
 	if b.Position != want {
 		t.Fatalf("the dial is at %d, want %d:\n%s", b.Position, want, screentest.Seen(a))
 	}
-	screentest.WantSeen(t, a, b.Duel.Attack().Values[want].In(a.Lang))
+	screentest.WantSeen(t, a, b.Attack().Values[want].In(a.Lang))
 }
 
 // cellOf returns the first cell that shows a text, or -1, -1.
@@ -71,12 +71,12 @@ func TestDial_keysAndMouse(t *testing.T) {
 	drag(60)
 	wantPosition(t, a, 0)
 	screentest.Press(a, "G", "right")
-	wantPosition(t, a, len(viewOf(a).StaticScreen.Duel.Attack().Values)-1)
+	wantPosition(t, a, len(viewOf(a).StaticScreen.Attack().Values)-1)
 }
 
 func TestDial_places(t *testing.T) {
 	a := atPhase(newcomer(t), "choose/01-holder-crash", catalog.AttackPhase)
-	screentest.Click(t, a, "? "+viewOf(a).StaticScreen.Duel.Attack().Values[2].En)
+	screentest.Click(t, a, "? "+viewOf(a).StaticScreen.Attack().Values[2].En)
 	screentest.Press(a, "enter")
 	wantPosition(t, a, 2)
 }
@@ -206,7 +206,7 @@ func codeOf(v *runscreen.View) (lines []catalog.CodeLine) {
 			lines = append(lines, block.Lines...)
 		}
 	case v.Shows(route.KindVerdict):
-		return b.Duel.Patches[b.Screen.Patch].Lines
+		return b.Patches[b.Screen.Patch].Lines
 	}
 	return lines
 }
@@ -241,7 +241,7 @@ func BenchmarkDial(b *testing.B) {
 		b.Run(id, func(b *testing.B) {
 			a := app.NewApp(b.Context(), extras.Content(nil), tui.Options{})
 			screentest.Resize(a, 200, 50)
-			turns := len(viewOf(atPhase(a, id, catalog.AttackPhase)).StaticScreen.Duel.Attack().Values) - 1
+			turns := len(viewOf(atPhase(a, id, catalog.AttackPhase)).StaticScreen.Attack().Values) - 1
 			screentest.Press(a, "tab")
 			for i := 0; b.Loop(); i++ {
 				if i%turns == 0 {

@@ -79,7 +79,7 @@ func TestDuel_preparesRoundsAhead(t *testing.T) {
 		t.Fatalf("want the next run's first stop:\n%s", frame)
 	}
 	background.Wait()
-	for name := range b.Duel.Rounds {
+	for name := range b.Rounds {
 		if !b.Ready(name) {
 			t.Errorf("%s is not prepared", name)
 		}

@@ -21,7 +21,7 @@ func wantUnseen(t *testing.T, a *screen.App, text string) {
 
 func TestPatch_learnerMakesTheSecondAttack(t *testing.T) {
 	a := atPhase(newcomer(t), dialLesson, catalog.PatchPhase)
-	d := viewOf(a).StaticScreen.Duel
+	d := viewOf(a).StaticScreen.Activities.Activities
 	patch, key := d.Patches[d.TemptingPatch()], strconv.Itoa(d.TemptingPatch()+1)
 
 	screentest.Press(a, key)
@@ -71,7 +71,7 @@ func TestPatches_standBelowTheBrokenRun(t *testing.T) {
 			if !v.ShowsFigure() || !v.StaticScreen.Result().Breaks {
 				t.Errorf("want the picture of a broken run:\n%s", screentest.Seen(a))
 			}
-			for _, patch := range v.StaticScreen.Duel.Patches {
+			for _, patch := range v.StaticScreen.Patches {
 				screentest.WantSeen(t, a, patch.Label.In(a.Lang))
 			}
 			screentest.Press(a, "L")

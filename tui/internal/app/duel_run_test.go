@@ -84,7 +84,7 @@ func TestDuel_linkToAChangedRun(t *testing.T) {
 func TestDuel_runHasTheUsualKeys(t *testing.T) {
 	a := atPhase(newcomer(t), dialLesson, catalog.FixPhase)
 	screentest.Press(a, "c")
-	screentest.WantSeen(t, a, viewOf(a).DuelRun.Duel.Attack().Label.En)
+	screentest.WantSeen(t, a, viewOf(a).DuelRun.Attack().Label.En)
 	screentest.Press(a, "c", "3", "G")
 	if viewOf(a).Step != 3 {
 		t.Errorf("3G leads to step %d", viewOf(a).Step)

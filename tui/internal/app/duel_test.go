@@ -47,11 +47,11 @@ func wantPhase(t *testing.T, a *screen.App, name string) {
 }
 
 // atAttack enters the course's fourth lesson from the start screen, and skips to its dial.
-func atAttack(t *testing.T) (*screen.App, *catalog.Duel) {
+func atAttack(t *testing.T) (*screen.App, *catalog.Activities) {
 	a := newcomer(t)
 	screentest.Press(a, "4", "enter")
 	skipTo(t, a, catalog.AttackPhase)
-	return a, viewOf(a).StaticScreen.Duel
+	return a, viewOf(a).StaticScreen.Activities.Activities
 }
 
 func skipTo(t *testing.T, a *screen.App, phase string) {
@@ -86,7 +86,7 @@ func TestDuel_withoutAChoice(t *testing.T) {
 	a := inLesson(t, id)
 	skipTo(t, a, catalog.AttackPhase)
 	screentest.WantSeen(t, a, "pgup look back")
-	screentest.Press(a, slices.Repeat([]string{"right"}, viewOf(a).StaticScreen.Duel.Attack().Edge)...)
+	screentest.Press(a, slices.Repeat([]string{"right"}, viewOf(a).StaticScreen.Attack().Edge)...)
 	screentest.Press(a, "enter")
 	screentest.WantSeen(t, a, "Exactly right!")
 	screentest.Press(a, "n")
@@ -131,13 +131,13 @@ func TestTitle_numbersOnlyTheCoursesRuns(t *testing.T) {
 }
 
 // patchKeys returns the keys of the right patch and of a wrong one.
-func patchKeys(d *catalog.Duel) (right, wrong string) {
+func patchKeys(d *catalog.Activities) (right, wrong string) {
 	return strconv.Itoa(d.RightPatch() + 1), strconv.Itoa((d.RightPatch()+1)%len(d.Patches) + 1)
 }
 
 func TestDuel_wrongPatch(t *testing.T) {
 	a := atPhase(newcomer(t), "redis/09-failover", catalog.PatchPhase)
-	d := viewOf(a).StaticScreen.Duel
+	d := viewOf(a).StaticScreen.Activities.Activities
 	for _, patch := range d.Patches {
 		if patch.Right {
 			continue

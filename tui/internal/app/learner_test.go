@@ -28,7 +28,7 @@ func takeLesson(t *testing.T, a *screen.App, see func(frame string)) {
 		if q := p.View().Question; q != nil {
 			key = strconv.Itoa(q.Answer + 1)
 		} else if v := p.View(); v.Shows(route.KindPatches) {
-			key = strconv.Itoa(v.StaticScreen.Duel.RightPatch() + 1)
+			key = strconv.Itoa(v.StaticScreen.RightPatch() + 1)
 		} else if b := v.StaticScreen; b != nil && b.Guessing && !b.Round().Guess.Outcomes[b.Guess].Right {
 			key = "right"
 		} else if v.Shows(route.KindPuzzle) {
@@ -66,7 +66,7 @@ func takeWrongPatches(t *testing.T, a *screen.App, see func(*runscreen.View)) {
 		v, key := viewOf(a), "enter"
 		see(v)
 		if v.Shows(route.KindPatches) {
-			for i, patch := range v.StaticScreen.Duel.Patches {
+			for i, patch := range v.StaticScreen.Patches {
 				if !patch.Right && !v.StaticScreen.Tried[i] {
 					key = strconv.Itoa(i + 1)
 				}

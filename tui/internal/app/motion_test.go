@@ -108,11 +108,11 @@ func TestMotion_delaysNoKey(t *testing.T) {
 
 func TestMotion_off(t *testing.T) {
 	a, _, clock := atFirstStop(t)
-	screentest.Press(a, "A", "enter")
+	screentest.Press(a, "O", "enter")
 	if clock.timer != nil || !a.Progress.Settings().Still {
 		t.Error("A does not turn motion off")
 	}
-	screentest.Press(a, "A", "pgup", "enter")
+	screentest.Press(a, "O", "pgup", "enter")
 	if clock.timer == nil {
 		t.Error("A does not turn motion on again")
 	}

@@ -34,7 +34,7 @@ expect A.release = ok when variant=typo`))
 		shown      bool
 	}{
 		{"", "breaks", false}, {"q", "breaks", false}, {"v", "breaks", false}, {"G G", "breaks no", false},
-		{"a", "breaks only-owner", true}, {"G g", "breaks only-owner", true}, {"G q", "breaks only-owner", true},
+		{"i", "breaks only-owner", true}, {"G g", "breaks only-owner", true}, {"G q", "breaks only-owner", true},
 		{"V g", "line 8: expected", true},
 	} {
 		a, _ := open(t, lib, tui.Options{Lesson: sc.ID})

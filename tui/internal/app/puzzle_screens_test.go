@@ -79,7 +79,7 @@ func TestPuzzles_nothingIsCut(t *testing.T) {
 func (c screenCheck) wholeBoard(b *runscreen.StaticScreen, frame string) {
 	texts := []i18n.Text{b.Game.Goal}
 	if b.Game.AwaitsReplay() {
-		for _, line := range b.Duel.Patches[b.Screen.Board-1].Lines {
+		for _, line := range b.Patches[b.Screen.Board-1].Lines {
 			texts = append(texts, i18n.Same(line.Text))
 		}
 	} else {

@@ -1,6 +1,7 @@
 package app_test
 
 import (
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -8,6 +9,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/puzzle"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/route"
@@ -23,7 +25,7 @@ var puzzleLessons = []string{
 
 // Two wins on the first board of delLesson, named by the client that deletes the other's lock.
 const (
-	winOfA = "aatba"
+	winOfA = "atbaa"
 	winOfB = "bbtab"
 )
 
@@ -197,12 +199,12 @@ func TestPuzzle_ownWinReplaysOnAPatch(t *testing.T) {
 
 func TestPuzzle_callSafe(t *testing.T) {
 	a := atPuzzle(t)
-	p, right := gameOf(t, a).Puzzle, viewOf(a).StaticScreen.Duel.RightPatch()+1
+	p, right := gameOf(t, a).Puzzle, viewOf(a).StaticScreen.RightPatch()+1
 	screentest.Press(a, "n", strconv.Itoa(p.Tempting()), "enter", puzzle.CallSafe)
 	wantTitle(t, a, puzzle.TitleNotSafe)
 	wantOnCard(t, a, p.Boards[p.Tempting()].Idea.En)
 	screentest.Press(a, "pgup")
-	wantUnseen(t, a, viewOf(a).StaticScreen.Duel.Patches[p.Tempting()-1].Label.En+" ✗")
+	wantUnseen(t, a, viewOf(a).StaticScreen.Patches[p.Tempting()-1].Label.En+" ✗")
 
 	screentest.Press(a, strconv.Itoa(right), "enter", puzzle.CallSafe)
 	wantTitle(t, a, puzzle.TitleRight)
@@ -236,16 +238,53 @@ func TestPuzzle_endingActsOnTheFix(t *testing.T) {
 			walkToEnd(t, a)
 			a.Update(screentest.KeyMsg("b"))
 			screentest.WantSeen(t, a, "What breaks this run?")
-			wantPhase(t, a, catalog.FixPhase)
+			fix, _, _ := strings.Cut(viewOf(a).Shown.Name, "@")
+			if main := lessons.RouteOf(id).Variants; fix != catalog.FixPhase && fix != main[len(main)-1] {
+				t.Errorf("the screen shows %s", fix)
+			}
 
 			a = inLesson(t, id)
 			walkToEnd(t, a)
 			screentest.Press(a, "w", "down", "enter", "enter", "m")
 			own := a.Progress.Lesson(id).Own
-			if len(own) != 1 || !strings.HasPrefix(own[0].Base, catalog.FixPhase+"@") {
+			if len(own) != 1 || !strings.HasPrefix(own[0].Base, fix) {
 				t.Fatalf("the own variants are %+v, want one of the fix:\n%s", own, screentest.Seen(a))
 			}
 			escapeToList(t, a)
 		})
+	}
+}
+
+func TestPuzzle_noMoveChangesASetting(t *testing.T) {
+	for _, key := range []string{"a", "A", "b", "B", "t", "x"} {
+		a := atPuzzle(t)
+		before := a.Progress.Settings()
+		play(a, winOfA)
+		screentest.Press(a, "enter")
+		a.Update(screentest.KeyMsg(key))
+		if got := a.Progress.Settings(); got != before {
+			t.Errorf("%s after the win changes the settings to %+v", key, got)
+		}
+		screentest.Press(a, "esc")
+	}
+}
+
+func TestPuzzle_smallestScreen(t *testing.T) {
+	a := atPhase(newcomer(t), "redis/01-setnx-expire-crash", catalog.AttackPhase)
+	screentest.Resize(a, 40, 12)
+	screentest.WantSeen(t, a, "Leave the lock taken", "a b step", "t wait", "x crash")
+	play(a, "ab")
+	screentest.WantSeen(t, a, "SETNX lock A → 1, created", "SETNX lock B → 0, refused", "lock = A, no TTL")
+	screentest.Press(a, "L")
+	screentest.WantSeen(t, a, "t 快进", "x 崩溃")
+}
+
+func TestHelp_cutsNoKeysName(t *testing.T) {
+	a := atPuzzle(t)
+	screentest.Resize(a, 100, 200)
+	screentest.Press(a, "p", "?", "?")
+	cutName := regexp.MustCompile(`(?m)^ .{1,10}… `)
+	if seen := screentest.Seen(a); !strings.Contains(seen, "this help") || cutName.MatchString(seen) {
+		t.Errorf("the help is\n%s", seen)
 	}
 }

@@ -43,7 +43,7 @@ func TestReadme_pictures(t *testing.T) {
 		play(a, "atba")
 		draw("terminal", board)
 		if lang == i18n.English { // the manual has no translation
-			screentest.Press(a, "a", "enter", "enter")
+			screentest.Press(a, "i", "enter", "enter")
 			wantRun(t, a, "atbaa")
 			draw("timeline", timeline)
 		}

@@ -211,7 +211,7 @@ func (w *walk) checkCard(v *runscreen.View) {
 	case v.Shows(route.KindDial):
 		markdown = append(markdown, v.StaticScreen.Result().Result.In(v.Lang))
 	case v.Shows(route.KindVerdict):
-		markdown = append(markdown, v.StaticScreen.Duel.Patches[v.StaticScreen.Screen.Patch].Verdict.In(v.Lang))
+		markdown = append(markdown, v.StaticScreen.Patches[v.StaticScreen.Screen.Patch].Verdict.In(v.Lang))
 	case v.Shows(route.KindPuzzle):
 		for _, paragraph := range v.StaticScreen.Card.Text {
 			markdown = append(markdown, paragraph.In(v.Lang))

@@ -101,7 +101,7 @@ func firstRun(ctx context.Context, lib *catalog.Content, lesson catalog.Lesson) 
 	if err != nil {
 		return nil, err
 	}
-	rec := *cmp.Or(m.Duel.Rounds[m.Phases[0].Name], m.Duel.Attack()).Positions[0].Recording
+	rec := *cmp.Or(m.Rounds[m.Phases[0].Name], m.Attack()).Positions[0].Recording
 	rec.Focus.Axis = nil // no dial turns here
 	return &rec, nil
 }

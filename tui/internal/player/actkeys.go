@@ -57,7 +57,7 @@ func (p *Player) actKeys() []screen.Key {
 			Hints: []screen.Hint{{Rank: 52, Text: i18n.New("undo", "撤销")}},
 		},
 		{
-			Names: []string{"a"}, Help: i18n.New("questions on or off", "开启或关闭提问"),
+			Names: []string{"i"}, Help: i18n.New("questions on or off", "开启或关闭提问"),
 			Do:    p.learner.ToggleQuestions,
 			Hints: []screen.Hint{{Rank: 90, Text: i18n.New("ask me", "考考我"), When: func() bool { return !p.learner.Asks() }}},
 		},

@@ -90,7 +90,7 @@ func (p *Player) playKeys() []screen.Key {
 			Names: []string{"-"}, Help: i18n.New("play slower", "减慢播放"),
 			Do: func() { p.display.ChangeSpeed(-1) }, Off: p.needsRun,
 		},
-		{Names: []string{"A"}, Help: i18n.New("motion from stop to stop, on or off", "开启或关闭过渡动画"), Do: p.display.ToggleMotion},
+		{Names: []string{"O"}, Help: i18n.New("motion from stop to stop, on or off", "开启或关闭过渡动画"), Do: p.display.ToggleMotion},
 	}
 }
 

@@ -131,7 +131,7 @@ func TestLoadAhead_slowVariant(t *testing.T) {
 		lab := &gatedLab{gate: make(chan struct{})}
 		s := &session{overList(t, withLab(lab), 80, 24), t, make(chan tea.Msg, 100)}
 		s.open(catalog.Link{})
-		s.press("a 5 l w enter", "New variant: long") // it blocks neither the keys nor a changed run
+		s.press("i 5 l w enter", "New variant: long") // it blocks neither the keys nor a changed run
 		s.press("backspace G enter enter")
 		s.wantAt(wrong, 40)
 		s.press("", "enter  loading…")

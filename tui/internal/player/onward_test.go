@@ -61,7 +61,7 @@ func TestGoOn_readsOn(t *testing.T) {
 func TestGoOn_ticksOnlyAWalkedRoute(t *testing.T) {
 	inSession(t, &fakeLab{}, func(s *session) {
 		done := func() bool { return s.Progress.Lesson(tracetest.MisDeleteID).Done }
-		s.press("a v 2 9 G v")
+		s.press("i v 2 9 G v")
 		if done() {
 			s.t.Error("a glance at the other variant's last stop ticks the lesson")
 		}

@@ -62,7 +62,7 @@ func TestCopyCommand_withChanges(t *testing.T) {
 		const want = "play del-unlock 403ms [long]"
 		var copied strings.Builder
 		s.Terminal = &copied
-		s.press("a 2 2 G w enter y", want)
+		s.press("i 2 2 G w enter y", want)
 		if copied.String() != ansi.SetSystemClipboard(want) {
 			s.t.Errorf("copied %q", &copied)
 		}
@@ -128,7 +128,7 @@ func TestWatch_variantGone(t *testing.T) {
 func TestWatch_changeNoLongerFits(t *testing.T) {
 	lab := &fakeLab{saves: make(chan error, 1)}
 	inSession(t, lab, func(s *session) {
-		s.press("a 2 2 G w enter", "✎ long")
+		s.press("i 2 2 G w enter", "✎ long")
 		lab.misfit = errors.New("unknown client")
 		lab.saves <- nil
 		s.wait(time.Second)

@@ -70,7 +70,7 @@ func (p *Player) staticScreenKeys() (keys []screen.Key) {
 			screen.Action(textLookBack, p.walker.GoBack, "left", "h"),
 		}
 		if s.Kind == route.KindVerdict {
-			keys = append(keys, screen.AnswerKeys(len(b.Duel.Patches), hintTestPatch, p.mover.ChoosePatch)...)
+			keys = append(keys, screen.AnswerKeys(len(b.Patches), hintTestPatch, p.mover.ChoosePatch)...)
 		}
 		if s.Kind == route.KindRemember || s.Kind == route.KindPuzzle {
 			keys = slicex.Map(keys, screen.Unhinted)

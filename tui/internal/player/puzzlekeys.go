@@ -19,6 +19,14 @@ var otherPuzzleKeys = map[string][]string{
 	puzzle.StepA: {"A", "left"}, puzzle.StepB: {"B", "right"}, puzzle.Undo: {"backspace"},
 }
 
+// shortHints name the moves in the footer of a narrow screen, where all of them must fit.
+var shortHints = map[string][]screen.Hint{
+	puzzle.StepA: {{Rank: 1, Text: i18n.New("step", "单步"), Keys: []string{puzzle.StepA, puzzle.StepB}}},
+	puzzle.StepB: nil,
+	puzzle.Wait:  {{Rank: 2, Text: i18n.New("wait", "快进")}},
+	puzzle.Crash: {{Rank: 3, Text: i18n.New("crash", "崩溃")}},
+}
+
 // puzzleKeys returns the inputs of the shown board. Its card names them, unless the screen is narrow.
 func (p *Player) puzzleKeys() (keys []screen.Key) {
 	s := p.cursor.Visited()
@@ -33,6 +41,8 @@ func (p *Player) puzzleKeys() (keys []screen.Key) {
 		}
 		if p.app.Width >= runscreen.PuzzleKeysWidth || p.cursor.Presenting() {
 			k = screen.Unhinted(k)
+		} else if short, isMove := shortHints[input.Key]; isMove {
+			k.Hints = short
 		}
 		keys = append(keys, k)
 	}

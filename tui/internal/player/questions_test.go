@@ -69,8 +69,8 @@ func TestQuestions_playbackStops(t *testing.T) {
 func TestQuestions_skipping(t *testing.T) {
 	inSession(t, &fakeLab{}, func(s *session) {
 		s.press("7 G right 2 1 G right right", "!turns the questions off")
-		s.press("right esc", "Press a to turn the questions off", "!after step 23?")
-		s.press("G G a a 7 G", "after step 8?")
+		s.press("right esc", "Press i to turn the questions off", "!after step 23?")
+		s.press("G G i i 7 G", "after step 8?")
 	})
 }
 
@@ -90,13 +90,13 @@ func TestQuestions_clickAndLeave(t *testing.T) {
 func TestSettings_remembered(t *testing.T) {
 	inSession(t, &fakeLab{}, func(s *session) {
 		screentest.Resize(s, 120, 24)
-		s.press("2 l", "!a ask me")
+		s.press("2 l", "!i ask me")
 		if playerOf(s.App).walker.View().Future {
 			s.t.Error("later steps are shown at first")
 		}
-		s.press("a f q")
+		s.press("i f q")
 		s.open(catalog.Link{})
-		s.press("m m", "a ask me")
+		s.press("m m", "i ask me")
 		s.wantAt(wrong, 12)
 		if !playerOf(s.App).walker.View().Future {
 			s.t.Error("f is forgotten")
@@ -111,7 +111,7 @@ func TestVerdict_hiddenUntilSeen(t *testing.T) {
 		s.press("G", "!✓ "+right)
 		s.press("g", "✗ "+wrong)
 		s.press("v", "!✓ "+right)
-		s.press("a", "✓ "+right)
+		s.press("i", "✓ "+right)
 	})
 }
 

@@ -84,7 +84,7 @@ func TestSearch_noHits(t *testing.T) {
 
 func TestSearch_onlyStepsShown(t *testing.T) {
 	inSession(t, &fakeLab{}, func(s *session) {
-		s.press("a 5 l / DEL enter", "f shows later steps")
+		s.press("i 5 l / DEL enter", "f shows later steps")
 		s.wantAt(wrong, 5)
 		s.press("2 2 G n")
 		s.wantAt(wrong, 21)

@@ -32,7 +32,7 @@ func TestWhatIf_guessThenResult(t *testing.T) {
 
 func TestWhatIf_noDifference(t *testing.T) {
 	inSession(t, &fakeLab{}, func(s *session) {
-		s.press("a 5 l w right enter", "No difference: short", "enter  try long")
+		s.press("i 5 l w right enter", "No difference: short", "enter  try long")
 		s.press("esc")
 		s.wantAt(wrong, 5)
 		s.wantOwn()
@@ -43,7 +43,7 @@ func TestWhatIf_noDifference(t *testing.T) {
 
 func TestWhatIf_undoAndRedo(t *testing.T) {
 	inSession(t, &fakeLab{}, func(s *session) {
-		s.press("a backspace", "only your own variants")
+		s.press("i backspace", "only your own variants")
 		s.press("5 l w enter w right enter")
 		s.wantOwn("long", "long+short")
 		s.press("backspace")
@@ -59,7 +59,7 @@ func TestWhatIf_undoAndRedo(t *testing.T) {
 
 func TestWhatIf_names(t *testing.T) {
 	inSession(t, &fakeLab{}, func(s *session) {
-		s.press("a w enter v w enter esc v w enter")
+		s.press("i w enter v w enter esc v w enter")
 		s.wantOwn("long", "long (2)")
 		s.press("w up up enter ctrl+u long enter", "this name is taken")
 		s.press("er enter L", "✎ longer")
@@ -70,7 +70,7 @@ func TestWhatIf_names(t *testing.T) {
 
 func TestWhatIf_nameAtItsLimit(t *testing.T) {
 	inSession(t, &fakeLab{}, func(s *session) {
-		s.press("a w enter w up up enter ctrl+u "+strings.Repeat("x", 100), "at most 80 characters")
+		s.press("i w enter w up up enter ctrl+u "+strings.Repeat("x", 100), "at most 80 characters")
 		s.press("enter")
 		s.wantOwn(strings.Repeat("x", 80))
 	})
@@ -78,7 +78,7 @@ func TestWhatIf_nameAtItsLimit(t *testing.T) {
 
 func TestWhatIf_errorsKeepTheRun(t *testing.T) {
 	inSession(t, &fakeLab{}, func(s *session) {
-		s.press("a 5 l w down enter", "no such fault")
+		s.press("i 5 l w down enter", "no such fault")
 		s.wantAt(wrong, 5)
 		s.wantOwn()
 		s.press("w enter w up enter", "could not be saved", "read-only")
@@ -123,7 +123,7 @@ func TestUndo_variantThatNoLongerRuns(t *testing.T) {
 
 func TestVariantMenu_manyVariants(t *testing.T) {
 	inSession(t, &fakeLab{}, func(s *session) {
-		s.press("a 6 l 2 v", "!same instant")
+		s.press("i 6 l 2 v", "!same instant")
 		s.wantAt(right, 6)
 		s.press("3 v", "this lesson has 2 variants")
 		s.press("w enter w enter esc 1 v", "4 variants, same instant", "▸  1 ✗ "+wrong, "4 ✎ long+long")
@@ -137,7 +137,7 @@ func TestVariantMenu_manyVariants(t *testing.T) {
 
 func TestCompare_counterpart(t *testing.T) {
 	inSession(t, &fakeLab{}, func(s *session) {
-		for _, c := range [][2]string{{"a c", right}, {"v", wrong}, {"w enter c", right}, {"esc", ""}} {
+		for _, c := range [][2]string{{"i c", right}, {"v", wrong}, {"w enter c", right}, {"esc", ""}} {
 			s.press(c[0])
 			if got := cmp.Or(playerOf(s.App).walker.View().Beside, &runscreen.Variant{}).Name; got != c[1] {
 				s.t.Errorf("after %q the other variant is %q, want %q", c[0], got, c[1])
@@ -171,7 +171,7 @@ func TestBreakIt_otherVariantEndsSearch(t *testing.T) {
 
 func TestWhatIf_pageKeysStayInMenu(t *testing.T) {
 	inSession(t, &fakeLab{}, func(s *session) {
-		s.press("a 5 l w enter w G", "▸ save as a scenario file")
+		s.press("i 5 l w enter w G", "▸ save as a scenario file")
 		s.press("pgup", "▸ pauses")
 		s.wantAt("long", 5)
 	})

@@ -28,19 +28,17 @@ type preparedRound struct {
 // PrepareActivities wraps a lesson's activities. It prepares no run yet.
 func PrepareActivities(m *catalog.Activities, source func(file string) (string, error)) *Activities {
 	rounds := map[string]*preparedRound{}
-	if m.Duel != nil {
-		for name := range m.Duel.Rounds {
-			rounds[name] = &preparedRound{}
-		}
+	for name := range m.Rounds {
+		rounds[name] = &preparedRound{}
 	}
 	return &Activities{m, source, rounds}
 }
 
 // WithWin returns a copy of the activities that shows another win of the puzzle.
 func (m *Activities) WithWin(win *catalog.Round) *Activities {
-	activities, duel := *m.Activities, *m.Duel
-	duel.Rounds = maps.Clone(duel.Rounds)
-	activities.Duel, duel.Rounds[catalog.WinRound] = &duel, win
+	activities := *m.Activities
+	activities.Rounds = maps.Clone(m.Rounds)
+	activities.Rounds[catalog.WinRound] = win
 	rounds := maps.Clone(m.rounds)
 	rounds[catalog.WinRound] = &preparedRound{}
 	return &Activities{&activities, m.source, rounds}
@@ -53,7 +51,7 @@ func (m *Activities) Runs(round string) []*Prepared {
 		return nil
 	}
 	r.once.Do(func() {
-		for _, p := range m.Duel.Rounds[round].Positions {
+		for _, p := range m.Rounds[round].Positions {
 			r.runs = append(r.runs, Prepare(p.Recording, timeline.New(p.Recording.Trace), m.source))
 		}
 		r.ready.Store(true)
@@ -72,12 +70,7 @@ func (m *Activities) PrepareAll(ctx context.Context) {
 	for _, phase := range m.Phases {
 		names = append(names, phase.Name)
 	}
-	if m.Puzzle != nil { // its route has no dial
-		names = slices.DeleteFunc(names, func(name string) bool { return name == catalog.AttackPhase })
-	} else {
-		names = slices.AppendSeq(names, maps.Keys(m.rounds))
-	}
-	for _, name := range names {
+	for _, name := range slices.AppendSeq(names, maps.Keys(m.rounds)) {
 		if ctx.Err() != nil {
 			return
 		}

@@ -28,12 +28,11 @@ type layoutKey struct {
 	run     *Prepared
 	width   int
 	setting string // see [View.Setting]
-	code    int    // see [layout]
 }
 
 type roundKey struct {
-	round       *catalog.Round
-	width, code int
+	round *catalog.Round
+	width int
 }
 
 type bareKey struct {

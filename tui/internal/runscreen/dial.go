@@ -14,12 +14,9 @@ import (
 
 var (
 	textTurn   = i18n.New("%s change it", "%s 调一调")
-	textMove   = i18n.New("%s move it", "%s 挪一挪")
 	textBreaks = i18n.New("attack works", "已复现")
 	textHolds  = i18n.New("attack fails", "未复现")
 )
-
-const upAndDown = "↑ ↓"
 
 // widestCell limits the columns of one position on a scale.
 const widestCell = 8
@@ -35,27 +32,22 @@ func (v *View) dialCard(width int) *card.Card {
 		look, state = looks.Bad, cells.Span{Text: v.Sign.No + " " + v.tr(textBreaks), Look: looks.Bad | cells.Bold}
 	}
 	c, keys := v.emptyDialCard(width, look)
-	hint := v.tr(textTurn, keys)
-	if v.DialIsCode() {
-		hint = v.tr(textMove, keys)
-	}
 	c.Remark(state.Text, state.Look) // below the dial if the border is full
 	c.Add(v.Markdown(b.Result().Result.In(v.Lang), c.Measure())...)
 	if v.Choose != nil {
-		c.Foot = cells.Line{{Text: hint, Look: looks.Yours | cells.Bold}}
+		c.Foot = cells.Line{{Text: v.tr(textTurn, keys), Look: looks.Yours | cells.Bold}}
 	}
 	return c
 }
 
 // emptyDialCard returns a dial's card without its text, and the keys that turn it.
 func (v *View) emptyDialCard(width int, look cells.Look) (c *card.Card, keys string) {
-	if v.DialIsCode() {
-		c, keys = card.New(v.Theme, width, look), v.turnKeys(upAndDown)
-	} else {
-		c, keys = v.scaleCard(width, look), v.turnKeys("← →")
-	}
+	c = v.scaleCard(width, look)
 	c.Flush = true
-	return c, keys
+	if v.Presenting { // a clicker's arrows go on
+		return c, "- +"
+	}
+	return c, v.Text("← →")
 }
 
 // scaleCard returns a card with the dial's value as its title, and all positions in its first row.
@@ -77,17 +69,6 @@ func (v *View) scaleCard(width int, look cells.Look) *card.Card {
 		c.Gap()
 	}
 	return c
-}
-
-// turnKeys names the keys that turn a dial or highlight a patch.
-func (v *View) turnKeys(arrows string) string {
-	switch {
-	case v.Presenting: // a clicker's arrows go on
-		return "- +"
-	case v.ASCII && arrows == upAndDown:
-		return "up down"
-	}
-	return v.Text(arrows)
 }
 
 // values returns the labels of the dial's positions.
@@ -176,7 +157,7 @@ func (v *View) addPlaces(c *card.Card) bool {
 func (v *View) goal() []cells.Line {
 	b, width := v.StaticScreen, v.mainWidth()-2*margin
 	if v.Shows(route.KindPatches) {
-		return v.say(b.Duel.Ask, looks.Yours|cells.Bold, width)
+		return v.say(b.Ask, looks.Yours|cells.Bold, width)
 	}
 	text := cmp.Or(b.Round().Goal, b.Round().Question)
 	lines := v.say(text, looks.Yours|cells.Bold, width)
@@ -191,7 +172,7 @@ func (v *View) goal() []cells.Line {
 // layOutDialMessages lays out a whole run without a figure. The messages get the rows that the goal and the card leave.
 func (f *Frame) layOutDialMessages(l *layout) {
 	v, goal := f.view, f.view.goal()
-	y := 1 + len(goal) + l.code
+	y := 1 + len(goal)
 	f.top = f.bottom - l.cards[card.Brief]
 	if f.top-y < leastDiagram {
 		f.top = y
@@ -199,7 +180,6 @@ func (f *Frame) layOutDialMessages(l *layout) {
 	f.card.Least = f.bottom - f.top
 	f.body = func(a cells.Area) {
 		a.PutLines(margin, 1, goal)
-		f.drawDialCode(a, 1+len(goal))
 		if f.top > y {
 			v.Trace().Draw(a.Sub(0, y, v.mainWidth(), f.top-y))
 		}

@@ -10,7 +10,7 @@ type DuelRun struct {
 }
 
 // Round returns the run's round.
-func (r *DuelRun) Round() *catalog.Round { return r.Duel.Rounds[r.RoundName] }
+func (r *DuelRun) Round() *catalog.Round { return r.Rounds[r.RoundName] }
 
 // Result returns the run's position in its round.
 func (r *DuelRun) Result() *catalog.Position { return &r.Round().Positions[r.Position] }

@@ -189,7 +189,6 @@ func (f *Frame) drawFigure(a cells.Area, l *layout) {
 		l.figure.MarkPresent(at.Of(a), step)
 	}
 	f.drawHeadline(a, y, cursor.Step, l.density == figure.Thick)
-	f.drawDialCode(a, l.level.top())
 	f.aim(at, func(x, _ int) Target { return Target{Step: run.Steps[l.figure.StepAt(x, step)].Event} })
 }
 

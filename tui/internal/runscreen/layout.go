@@ -52,7 +52,7 @@ type seat struct{ row, rows int }
 // That one depends only on the screen, unless the card is longer than usual, so it is the same in most lessons.
 func (v *View) seats(need int) (all []seat) {
 	bottom, usual := v.Height-1, max(need, tallCard)
-	if v.Height >= codeScreen && !v.DialIsCode() { // the card stays near the figure
+	if v.Height >= codeScreen { // the card stays near the figure
 		all = append(all, seat{bottom - v.Height/5 - usual, usual})
 	}
 	least := min(need, leastCard)
@@ -65,21 +65,12 @@ type heights [card.Brief + 1]int
 // layout is fixed for a run and a size, so that going on moves nothing.
 type layout struct {
 	level
-	code   int // the rows of a dial's code, between the headline and the figure
 	seat   seat
 	figure *figure.Figure // nil if the run has no scene, or its rows do not fit
 	cards  heights        // of the route's loaded variants
 
 	options  figure.Options  // of figure
 	squeezed map[int]*layout // by the rows of a card that is longer than seat
-}
-
-// top returns the figure's first row.
-func (l *layout) top() int {
-	if l.code > 0 && !l.cramped {
-		return l.level.top() + l.code + 1
-	}
-	return l.level.top() + l.code
 }
 
 // layoutOf returns a variant's layout. The route's loaded variants share the card's size if there is room.
@@ -138,7 +129,7 @@ func (v *View) fitTall(l *layout, run *Prepared) {
 // fitShort offers the figure all rows that the variant's cards do not need. The card gets what it leaves.
 func (v *View) fitShort(l *layout, run *Prepared, own heights) {
 	withRequest := max(own[card.Brief], min(own[card.Dense], usualCard))
-	if v.Number != "" && l.code == 0 { // in the course, the card keeps its place
+	if v.Number != "" { // in the course, the card keeps its place
 		withRequest = max(withRequest, usualCard)
 	}
 	tight := level{density: figure.Tight, cramped: true}
@@ -184,7 +175,7 @@ func (v *View) makeRoom(usual *layout, rows int) *layout {
 	}
 	l, run := *usual, v.Shown.Run
 	usual.squeezed[rows] = &l
-	tightest := level{cramped: true}.top() + l.code + figure.Height(run.Layout, figure.Options{Density: figure.Tight})
+	tightest := level{cramped: true}.top() + figure.Height(run.Layout, figure.Options{Density: figure.Tight})
 	l.seat = v.lowestSeat(min(rows, v.Height-1-tightest))
 	l.seat.row = min(l.seat.row, usual.seat.row)
 	if l.top()+l.figure.Height() <= l.seat.row {

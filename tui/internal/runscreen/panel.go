@@ -110,8 +110,8 @@ func (v *View) panel(width, height int) (p panel) {
 	case route.KindPuzzle:
 		return v.puzzlePanel(width, height)
 	}
-	if right := b.Duel.RightPatch(); right >= 0 {
-		patch := b.Duel.Patches[right]
+	if right := b.RightPatch(); right >= 0 {
+		patch := b.Patches[right]
 		p.gap(partGap)
 		p.add(v.say(patch.Label, looks.Title, width-margin)...)
 		p.add(codeview.Excerpt(patch.Lines, width)...)

@@ -27,7 +27,7 @@ func (v *View) verdict(width, height int) panel {
 	b := v.StaticScreen
 	var p panel
 	p.gap(topGap)
-	if lines := b.Duel.Patches[b.Screen.Patch].Lines; lines != nil {
+	if lines := b.Patches[b.Screen.Patch].Lines; lines != nil {
 		p.add(codeview.Excerpt(lines, width)...)
 		p.gap(partGap)
 	}
@@ -41,7 +41,7 @@ func (v *View) verdict(width, height int) panel {
 }
 
 func (v *View) patchSign(i int) cells.Span {
-	if v.StaticScreen.Duel.Patches[i].Right {
+	if v.StaticScreen.Patches[i].Right {
 		return cells.Span{Text: v.Sign.Yes, Look: looks.Good}
 	}
 	return cells.Span{Text: v.Sign.No, Look: looks.Bad}
@@ -54,7 +54,7 @@ func (v *View) patchesCard(width int) *card.Card {
 		title = textVote
 	}
 	c := card.New(v.Theme, width, looks.Yours, v.tr(title))
-	for i, patch := range v.StaticScreen.Duel.Patches {
+	for i, patch := range v.StaticScreen.Patches {
 		pointer, label := cells.Blank(1), cells.Line{{Text: patch.Label.In(v.Lang), Look: looks.Title}}
 		if v.StaticScreen.Tried[i] {
 			label[0].Look = looks.Dim
@@ -71,7 +71,7 @@ func (v *View) patchesCard(width int) *card.Card {
 
 func (v *View) verdictCard(width int) *card.Card {
 	b := v.StaticScreen
-	patch, sign := &b.Duel.Patches[b.Screen.Patch], v.patchSign(b.Screen.Patch)
+	patch, sign := &b.Patches[b.Screen.Patch], v.patchSign(b.Screen.Patch)
 	outcome, text := textPatchFails, patch.Verdict
 	if patch.Right {
 		outcome = textPatchHolds
@@ -82,9 +82,9 @@ func (v *View) verdictCard(width int) *card.Card {
 	c := card.New(v.Theme, width, sign.Look, title+v.tr(txt.Colon)+patch.Label.In(v.Lang), title)
 	v.addParagraph(c, text.In(v.Lang))
 	if b.OffersTempting {
-		i := b.Duel.TemptingPatch()
+		i := b.TemptingPatch()
 		head := cells.Line{card.Key(v.Theme, v.choiceName(i), looks.Yours), cells.Blank(1)}
-		offer := cells.Line{{Text: v.tr(textTempting, b.Duel.Patches[i].Label.In(v.Lang)), Look: looks.Yours}}
+		offer := cells.Line{{Text: v.tr(textTempting, b.Patches[i].Label.In(v.Lang)), Look: looks.Yours}}
 		c.Item(head, offer, false, func(int) { v.Choose(i) })
 	}
 	return c

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
+	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/puzzle"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/route"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
@@ -15,6 +16,9 @@ import (
 
 // PuzzleKeysWidth is the number of columns from which a puzzle's card names its keys.
 const PuzzleKeysWidth = 70
+
+// boardScreen is the number of rows from which a puzzle shows all steps of its clients.
+const boardScreen = 16
 
 // clientGap is the number of cells between the two clients.
 const clientGap = 2
@@ -30,10 +34,16 @@ func (v *View) puzzlePanel(width, height int) panel {
 	b := v.StaticScreen
 	p := v.newPanel(textGoal.With(b.Game.Goal), looks.Yours|cells.Bold, width)
 	board := v.board(width - margin)
+	if v.Height < boardScreen {
+		board = v.briefBoard(width)
+		if b.Game.Played() != "" { // the goal gives way to the replies
+			p = nil
+		}
+	}
 	if !b.Game.Patched() {
 		return append(p, board...)
 	}
-	patch := b.Duel.Patches[b.Screen.Board-1]
+	patch := b.Patches[b.Screen.Board-1]
 	withChange := slices.Clone(p)
 	withChange.add(v.say(patch.Label, looks.Title, width-margin)...)
 	withChange.add(codeview.Excerpt(patch.Lines, width)...)
@@ -72,6 +82,20 @@ func (v *View) board(width int) (p panel) {
 		}
 	}
 	p.gap(partGap)
+	for _, store := range g.Stores() {
+		p.add(v.storeLines(store, width)...)
+	}
+	return p
+}
+
+// briefBoard returns the clients one above the other, each with only its last step and its next, and then the stores.
+func (v *View) briefBoard(width int) (p panel) {
+	g := v.StaticScreen.Game
+	for _, c := range g.Clients() {
+		done := slicex.Count(c.Lines, func(l puzzle.Line) bool { return l.When == puzzle.Past })
+		c.Lines = slices.DeleteFunc(c.Lines[max(done-1, 0):], func(l puzzle.Line) bool { return l.When == puzzle.Later })
+		p.add(v.column(c, width)...)
+	}
 	for _, store := range g.Stores() {
 		p.add(v.storeLines(store, width)...)
 	}
@@ -172,7 +196,7 @@ func (v *View) addInputs(c *card.Card, inputs []puzzle.Move, first int) {
 
 // aimAtColumns lets a click on a client's half of the board step that client.
 func (f *Frame) aimAtColumns(r cells.Rect) {
-	if v := f.view; v.Shows(route.KindPuzzle) && v.StaticScreen.Card.Moves != nil {
+	if v := f.view; v.Shows(route.KindPuzzle) && v.StaticScreen.Card.Moves != nil && v.Height >= boardScreen {
 		f.aim(r, func(x, _ int) Target { return Target{Option: 1 + 2*x/r.W} })
 	}
 }

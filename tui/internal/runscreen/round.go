@@ -1,7 +1,6 @@
 package runscreen
 
 import (
-	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/route"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/figure"
@@ -9,9 +8,9 @@ import (
 )
 
 // roundLayout returns the layout of a duel's run. All runs of a round have the same level, rows and
-// seat, on the dial and at their stops. Only a dial through code has its own.
+// seat, on the dial and at their stops.
 func (v *View) roundLayout() *layout {
-	key := layoutKey{run: v.Shown.Run, width: v.mainWidth(), code: len(v.dialCode())}
+	key := layoutKey{run: v.Shown.Run, width: v.mainWidth()}
 	if l := v.cache().layouts[key]; l != nil {
 		return l
 	}
@@ -28,11 +27,11 @@ func (v *View) roundLayout() *layout {
 
 // sharedLayout fits the round's tallest run and its longest card.
 func (v *View) sharedLayout() *layout {
-	key := roundKey{v.DuelRun.Round(), v.mainWidth(), len(v.dialCode())}
+	key := roundKey{v.DuelRun.Round(), v.mainWidth()}
 	if l := v.cache().rounds[key]; l != nil {
 		return l
 	}
-	l := &layout{code: key.code, cards: v.longestInRound()}
+	l := &layout{cards: v.longestInRound()}
 	l.options = figure.Options{Theme: v.Theme, Lang: v.Lang, Width: key.width}
 	v.Cache.rounds[key] = l
 	runs := v.DuelRun.Runs(v.DuelRun.RoundName)
@@ -62,8 +61,8 @@ func (v *View) longestInRound() heights {
 		Theme: v.Theme, Lang: v.Lang, Width: v.Width, Height: v.Height, Lesson: v.Lesson, Presenting: v.Presenting,
 		DuelRun: &b.DuelRun,
 	}
-	width, isCode := v.mainWidth()-2, v.DialIsCode()
-	if (b.RoundName == catalog.AttackPhase || b.RoundName == catalog.WinRound) && !isCode {
+	width := v.mainWidth() - 2
+	if b.RoundName == b.BreakingRound() {
 		choice := sample
 		choice.StaticScreen = &b
 		h.measure(choice.patchesCard(width))
@@ -79,9 +78,6 @@ func (v *View) longestInRound() heights {
 				guessing.Guessing, dial.StaticScreen = true, &guessing
 				h.measure(dial.dialCard(width))
 			}
-		}
-		if isCode {
-			continue
 		}
 		for _, sample.Step = range b.Result().Stops {
 			h.measure(sample.story(width))

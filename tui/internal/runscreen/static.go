@@ -33,7 +33,7 @@ type StaticScreen struct {
 	ShowsChange bool        // the patch's code replaces the board if there is no room for both
 
 	// On a verdict:
-	OffersTempting    bool // it invites the learner to try [catalog.Duel.TemptingPatch]
+	OffersTempting    bool // it invites the learner to try [catalog.Activities.TemptingPatch]
 	HidesSecondAttack bool // the learner has yet to make that attack on the wrong patch
 }
 

@@ -46,7 +46,7 @@ func centred(text, glyph string, width int) string {
 // addStrips adds the duel's question, the strips of the lock and of the patch, and their legend. With others,
 // it includes the other patches whose verdicts are known. Each strip keeps its columns when those join it.
 func (v *View) addStrips(p *panel, width int, others bool) {
-	b, d := v.StaticScreen, v.StaticScreen.Duel
+	b, d := v.StaticScreen, v.StaticScreen.Activities
 	dial := func(r *catalog.Round) cells.Line { return cells.Line{{Text: r.Dial.In(v.Lang), Look: looks.Dim}} }
 	left := 0
 	for _, s := range d.Strips() {
@@ -135,7 +135,7 @@ func (v *View) stripLabel(s catalog.Strip) cells.Line {
 // stripValues names the positions above strips that give each so many columns: all places, or
 // evenly spaced values of a scale.
 func (v *View) stripValues(each, width int) []cells.Line {
-	attack := v.StaticScreen.Duel.Attack()
+	attack := v.StaticScreen.Attack()
 	var values []cells.Line
 	widest := 0
 	for _, value := range attack.Values {

@@ -81,7 +81,11 @@ func (h help) keys(width int) []section {
 		if k.Help.IsZero() {
 			continue
 		}
-		name := h.app.Theme.Fit(h.app.KeyLabels(k.Names), keyColumn-1)
+		names := k.Names
+		for len(names) > 1 && cells.Width(h.app.KeyLabels(names)) >= keyColumn {
+			names = names[:len(names)-1]
+		}
+		name := h.app.KeyLabels(names)
 		text := cells.Line{{Text: k.Help.In(lang)}}
 		if reason := k.WhyOff(); !reason.IsZero() {
 			text[0].Look = looks.Dim

@@ -108,7 +108,7 @@ func (p *presenter) showDuelSlide(v *runscreen.View) {
 	}
 	b := &runscreen.StaticScreen{DuelRun: run, Screen: &s.duelSlide.Screen, Tried: map[int]bool{}}
 	tried := p.chosen[first+d.Vote]
-	for i := range b.Duel.Patches {
+	for i := range b.Patches {
 		b.Tried[i] = slices.Contains(tried, i) || !d.Undecided(p.at-first)
 	}
 	v.ShowStaticScreen(b)

@@ -51,6 +51,9 @@ func (p *presenter) puzzleView(part *agenda.Part) *runscreen.View {
 		Lesson: catalog.Lesson{Title: part.Title}, Presenting: true, Settings: runscreen.Settings{Scroll: p.scroll()},
 		Choose: func(i int) { p.play(slices.Concat(card.Moves, card.Tools)[i].Key) },
 	}
+	if p.slide().covered {
+		v.Lesson.Title = part.Cover
+	}
 	v.ShowStaticScreen(&runscreen.StaticScreen{Screen: &route.Screen{Kind: route.KindPuzzle}, Game: g, Card: card})
 	return v
 }

@@ -98,6 +98,8 @@ func lessonSlides(part int, p *agenda.Part, lang i18n.Lang, source sourceFunc) (
 		for i := range p.Duel.Slides {
 			s := slide{part: part, stage: duel, duelSlide: &p.Duel.Slides[i]}
 			switch s.duelSlide.Kind { // the player's screens for these have grids
+			case route.KindPuzzle:
+				s.puzzle = p.Puzzle
 			case route.KindVerdict:
 				s.stage = nil
 			case route.KindRemember:

@@ -39,7 +39,7 @@ func (p *presenter) text() []cells.Line {
 		case s.text != "":
 			title, body = cmp.Or(s.title, title), p.points(s.text, width)
 		case s.duelSlide != nil:
-			title, body = p.verdict(part.Duel.Activities.Duel, s.duelSlide.Patch, width)
+			title, body = p.verdict(part.Duel.Activities, s.duelSlide.Patch, width)
 		case part.Kind == agenda.Legend:
 			body = append(body, p.signs(width)...)
 		}
@@ -56,7 +56,7 @@ func (p *presenter) text() []cells.Line {
 }
 
 // verdict returns the title and the lines of the slide that judges a patch.
-func (p *presenter) verdict(d *catalog.Duel, index, width int) (title string, lines []cells.Line) {
+func (p *presenter) verdict(d *catalog.Activities, index, width int) (title string, lines []cells.Line) {
 	patch, sign := &d.Patches[index], p.app.Theme.Sign.No
 	if patch.Right {
 		sign = p.app.Theme.Sign.Yes

@@ -60,6 +60,17 @@ func walk(t *testing.T, app *screen.App) (frames []string) {
 	return frames
 }
 
+// pressed returns the slide that each press of "next" shows. A board stays for the moves of its win.
+func pressed(p *presenter) (slides []slide) {
+	for _, s := range p.show.slides {
+		slides = append(slides, s)
+		if s.puzzle != nil {
+			slides = append(slides, slices.Repeat([]slide{s}, len(s.puzzle.ShortestWin(0)))...)
+		}
+	}
+	return slides
+}
+
 func TestPresent_javaHour(t *testing.T) {
 	for _, lang := range []i18n.Lang{i18n.English, i18n.Chinese} {
 		app, p, _ := start(t, "java", 80, 24)
@@ -67,14 +78,8 @@ func TestPresent_javaHour(t *testing.T) {
 			st.Press(app, "L")
 		}
 		frames := walk(t, app)
-		moves := 0
-		for _, s := range p.show.slides {
-			if s.puzzle != nil {
-				moves += len(s.puzzle.ShortestWin(0))
-			}
-		}
-		if len(frames) > len(p.show.slides)+moves {
-			t.Errorf("%s: %d presses for %d slides and %d moves", lang, len(frames), len(p.show.slides), moves)
+		if len(frames) > len(pressed(p)) {
+			t.Errorf("%s: %d presses, want %d", lang, len(frames), len(pressed(p)))
 		}
 		all := strings.Join(frames, "\n")
 		for _, want := range []string{"a-c", "postgres", "@Transactional", "isHeldByCurrentThread", "• c) "} {
@@ -99,7 +104,7 @@ func TestPresent_ninetyMinutes(t *testing.T) {
 		app, p, _ := start(t, "90", 80, 24)
 		st.Press(app, language...)
 		frames := walk(t, app)
-		if len(frames) != len(p.show.slides) {
+		if len(frames) != len(pressed(p)) {
 			t.Errorf("%d presses for %d slides: some do not fit the screen", len(frames), len(p.show.slides))
 		}
 		all := strings.Join(frames, "\n")
@@ -115,10 +120,10 @@ func TestPresent_nextAloneShowsEverySlide(t *testing.T) {
 	const plan = "7 choose/01 redis? zookeeper row?\n9 redis/02 move\n8 exercise why/05 release-at-once, redis/07 forgotten\n3 quiz"
 	app, p, _ := start(t, saved(t, plan), 80, 24)
 	frames := walk(t, app)
-	if len(frames) != len(p.show.slides) {
+	if len(frames) != len(pressed(p)) {
 		t.Errorf("%d presses for %d slides: some do not fit the screen", len(frames), len(p.show.slides))
 	}
-	for i, s := range p.show.slides[:min(len(frames), len(p.show.slides))] {
+	for i, s := range pressed(p)[:min(len(frames), len(pressed(p)))] {
 		if asks := strings.Contains(frames[i], "What happens next?"); asks != (s.waypoint.Asks != nil) || asks && strings.Contains(frames[i], "The answer") {
 			t.Errorf("slide %d misses its question, or answers it:\n%s", i, frames[i])
 		}

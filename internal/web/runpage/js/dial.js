@@ -1,4 +1,4 @@
-// The dial of a lesson and of the front page: a strip of cells over a native slider.
+// The dial of a lesson: a strip of cells over a native slider.
 import { el, fill, set } from "./dom.js";
 import { say, unbroken } from "./text.js";
 import { words } from "./words.js";
@@ -19,7 +19,7 @@ export class Dial {
 
   /**
    * @param {HTMLElement} box
-   * @param {DialData} data
+   * @param {Duel} duel
    * @param {(index: number) => void} onTurn
    */
   constructor(box, { counted }, onTurn) {

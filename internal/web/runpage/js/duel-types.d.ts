@@ -5,11 +5,9 @@ type Sheet = { title: Words; blocks: { caption: Words; lines: CodeLine[] }[]; te
 type Patch = { label: Words; lines: CodeLine[]; right?: boolean; verdict: Markup; challenges?: string[] };
 type Strip = { round: string; patch: number; judged?: boolean; second?: boolean };
 
-interface DialData {
+interface Duel {
   counted?: Words;
   rounds: Record<string, Round>;
-}
-interface Duel extends DialData {
   ask: Words;
   noProof: Words;
   patches: Patch[];

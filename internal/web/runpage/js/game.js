@@ -53,10 +53,12 @@ export class Play {
     return this.board.positions[this.at].slice(4);
   }
 
-  /** The first move that leads closer to a win, if there is one. */
+  /** A move that leads closer to a win, if there is one: the first that leaves a client overdue, or else the first. */
   get best() {
-    const { toWin } = this.board;
-    return this.puzzle.moves[this.successors.findIndex((next) => toWin[this.at] > 0 && toWin[next] === toWin[this.at] - 1)];
+    const { toWin, positions, columns } = this.board;
+    const closer = this.successors.filter((next) => toWin[this.at] > 0 && toWin[next] === toWin[this.at] - 1);
+    const overdue = closer.find((next) => positions[next].slice(0, 2).some((column) => columns[column].state === "overdue"));
+    return this.puzzle.moves[this.successors.indexOf(overdue ?? closer[0])];
   }
 
   /** The number of moves to take back until a win is possible. */

@@ -3,7 +3,7 @@ import { roundRuns, stepAt, withObjects } from "./runs.js";
 
 /**
  * Decodes the runs of a dial's positions.
- * @param {DialData} dial
+ * @param {Pick<Duel, "rounds">} duel
  */
 export function addRounds({ rounds }) {
   for (const [round, { label, positions }] of Object.entries(rounds)) {

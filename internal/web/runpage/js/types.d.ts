@@ -148,7 +148,6 @@ interface PageData {
   links: SiteLink[] | null;
   next?: SiteLink;
   lesson?: string;
-  slider?: Packed;
   command: string;
 }
 

@@ -97,7 +97,8 @@ const clicks = {
   a: () => {},
   ".puzzle": () => {},
   "[data-choice]": (target) => choose(Number(target.closest("[data-choice]")?.getAttribute("data-choice"))),
-  ".votes": () => {},
+  "#ballot [data-key]": (target) => pressInGame(`${target.closest("[data-key]")?.getAttribute("data-key")}`),
+  ".votes, .pad": () => {},
   ".open-notes": openNotes,
   "#set-clock": () => move({ started: state.slide && plannedStart() }),
   "#skip": skip,
@@ -110,7 +111,7 @@ const clicks = {
 document.documentElement.addEventListener("click", (event) => {
   const target = /** @type {Element} */ (event.target);
   Object.entries(clicks).find(([selector]) => target.closest(selector))?.[1](target);
-  if (event.detail) target.closest("button")?.blur(); // or Space would press it again
+  if (event.detail && document.activeElement instanceof HTMLButtonElement) document.activeElement.blur(); // or Space would press it again
 });
 
 const addressed = () => ({ slide: (Number.parseInt(location.hash.slice(1), 10) || 1) - 1 });

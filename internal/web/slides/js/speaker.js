@@ -23,14 +23,20 @@ export function showClock() {
   byId("elapsed").textContent = `${Math.floor(seconds / 60)}:${`${seconds % 60}`.padStart(2, "0")}`;
 }
 
+/** @type {HTMLElement | undefined} the slide whose notes are shown; a move on its board leaves them as they are */
+let noted;
+
 export function showNotes() {
   const slide = slides[state.slide];
   const notes = /** @type {HTMLTemplateElement} */ (slide.lastElementChild);
   byId("current").replaceChildren(...preview(slide));
   byId("coming").replaceChildren(...preview(slides[neighbour("next")]));
-  byId("ballot").replaceChildren(slide.querySelector(".votes")?.cloneNode(true) ?? "");
-  byId("notes").replaceChildren(notes.content.cloneNode(true));
-  byId("notes").scrollTop = 0;
+  byId("ballot").replaceChildren(slide.querySelector(".votes, .pad")?.cloneNode(true) ?? "");
+  if (noted !== slide) {
+    byId("notes").replaceChildren(notes.content.cloneNode(true));
+    byId("notes").scrollTop = 0;
+    noted = slide;
+  }
   byId("blanked").hidden = !state.blank;
   showClock();
 }

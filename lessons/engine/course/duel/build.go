@@ -3,6 +3,7 @@ package duel
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"runtime"
@@ -22,6 +23,7 @@ type builder struct {
 	id    string
 	texts map[i18n.Lang]catalog.Explanations
 	runs  map[string][]*run // by round and position
+	rules *rules            // nil without a puzzle
 }
 
 // Build makes all runs of a lesson that has [Phases]. Each recording gets the texts, with its own narration.
@@ -39,16 +41,32 @@ func Build(ctx context.Context, id string, texts map[i18n.Lang]catalog.Explanati
 }
 
 func (b *builder) activities(ctx context.Context) (m *catalog.Activities, err error) {
-	m = &catalog.Activities{Phases: b.phases(), OnSlides: parseRoute(b.Route), Sheets: map[string]catalog.Sheet{}}
-	if b.Scenario != "" {
-		if m.Duel, err = b.duel(ctx); err != nil {
+	m = &catalog.Activities{Phases: b.phases(), Sheets: map[string]catalog.Sheet{}, Rounds: map[string]*catalog.Round{}}
+	if b.Puzzle != nil {
+		if b.rules, err = rulesOf(b.id); err != nil {
+			return nil, err
+		}
+		withRule := *b.file
+		withRule.Rule, b.file = b.rules.boards[0].Rule, &withRule
+	}
+	if err := b.runAll(ctx); err != nil {
+		return nil, err
+	}
+	for _, name := range slices.Sorted(maps.Keys(b.Rounds)) {
+		if m.Rounds[name], err = b.round(name); err != nil {
 			return nil, err
 		}
 	}
-	if b.puzzle != nil {
-		if err := b.addPuzzle(ctx, m); err != nil {
-			return nil, fmt.Errorf("puzzle: %w", err)
-		}
+	switch {
+	case b.Puzzle != nil && m.Attack() != nil:
+		err = errors.New("a lesson has a puzzle or a dial, never both")
+	case b.Puzzle != nil:
+		err = b.addPuzzle(ctx, m)
+	case m.Attack() != nil:
+		err = b.addDial(ctx, m)
+	}
+	if err != nil {
+		return nil, err
 	}
 	for name, s := range b.Sheets {
 		if m.Sheets[name], err = b.sheet(ctx, s); err != nil {
@@ -58,45 +76,36 @@ func (b *builder) activities(ctx context.Context) (m *catalog.Activities, err er
 	return m, nil
 }
 
-func (b *builder) duel(ctx context.Context) (d *catalog.Duel, err error) {
-	if err := b.runAll(ctx); err != nil {
-		return nil, err
-	}
-	d = &catalog.Duel{Counted: b.Counted, Rounds: map[string]*catalog.Round{}}
-	for _, name := range slices.Sorted(maps.Keys(b.Rounds)) {
-		if d.Rounds[name], err = b.round(name); err != nil {
-			return nil, err
-		}
-	}
-	if d.Attack() == nil { // the lesson has a puzzle, and no slides of it
-		return d, nil
-	}
-	attack, shown := d.Attack(), b.shownRun(catalog.AttackPhase)
-	attack.Goal, d.Ask = shown.fill(b.Goal), shown.fill(b.Ask)
+// addDial adds the goal, the guesses and the patches to the rounds of a dial.
+func (b *builder) addDial(ctx context.Context, m *catalog.Activities) (err error) {
+	attack, shown := m.Attack(), b.shownRun(catalog.AttackPhase)
+	attack.Goal, m.Ask, m.Counted = shown.fill(b.Goal), shown.fill(b.Ask), b.Counted
 	if b.Edge {
 		attack.Edge = slices.IndexFunc(b.runs[catalog.AttackPhase], (*run).breaks)
 	}
-	for name, round := range d.Rounds {
+	for name, round := range m.Rounds {
 		if !round.HasGoal() {
 			continue
 		}
 		if round.Guess, err = b.guess(round); err != nil {
-			return nil, fmt.Errorf("round %s: %w", name, err)
+			return fmt.Errorf("round %s: %w", name, err)
 		}
 	}
 	for _, p := range b.Patches {
-		made, err := b.patch(p)
-		if err != nil {
-			return nil, fmt.Errorf("patch %s: %w", p.Rounds[0], err)
+		made := catalog.Patch{
+			Label: p.Label, Right: p.Rounds[0] == catalog.FixPhase, Rounds: p.Rounds, Challenge: p.Challenge,
+			Verdict: b.shownRun(p.Rounds[0]).fill(p.Verdict),
 		}
-		d.Patches = append(d.Patches, made)
+		if made.Lines, err = b.changedLines(ctx, p.Code, p.Rounds[0]); err != nil {
+			return fmt.Errorf("patch %s: %w", p.Rounds[0], err)
+		}
+		m.Patches = append(m.Patches, made)
 	}
-	return d, nil
+	return nil
 }
 
 func (f *file) isSingleRun(round string) bool {
-	run := catalog.Phase{Kind: catalog.PhaseRun, Name: round}
-	return slices.Contains(f.phases(), run) || slices.Contains(parseRoute(f.Route), run)
+	return slices.Contains(f.phases(), catalog.Phase{Kind: catalog.PhaseRun, Name: round})
 }
 
 // hasResults reports whether a dial or a strip can show a round. Others are single runs, or serve saved changes.
@@ -143,13 +152,6 @@ func (b *builder) round(name string) (*catalog.Round, error) {
 	_, round.Values = dial.positions()
 	round.CodeStep = shown.findStep(cmp.Or(spec.Code, "broken"), 0)
 	round.Question, round.Goal = shown.fill(cmp.Or(spec.Question, b.Question)), shown.fill(spec.Goal)
-	if dial.Code != nil {
-		var err error
-		round.Code, round.Gaps, err = dial.code(shown.Result)
-		if err != nil {
-			return nil, fmt.Errorf("the dial of round %s: %w", name, err)
-		}
-	}
 	for i, r := range b.runs[name] {
 		var stops []stop
 		if b.isSingleRun(name) || b.runs[catalog.AttackPhase][i].breaks() { // the learner can step through it
@@ -166,19 +168,21 @@ func (b *builder) round(name string) (*catalog.Round, error) {
 
 func (b *builder) shownRun(round string) *run { return b.runs[round][b.shown(round)] }
 
-func (b *builder) patch(p patch) (catalog.Patch, error) {
-	made := catalog.Patch{
-		Label: p.Label, Right: p.Rounds[0] == catalog.FixPhase, Rounds: p.Rounds, Challenge: p.Challenge,
-		Verdict: b.shownRun(p.Rounds[0]).fill(p.Verdict),
+// changedLines returns the code of a patch, after checking it against the runs before and after it.
+func (b *builder) changedLines(ctx context.Context, code []change, patched string) (all []catalog.CodeLine, err error) {
+	before, errBefore := b.resultOf(ctx, "")
+	after, errAfter := b.resultOf(ctx, patched)
+	if err := cmp.Or(errBefore, errAfter); err != nil {
+		return nil, err
 	}
-	for _, c := range p.Code {
-		lines, err := c.lines(b.shownRun(catalog.AttackPhase).Result, b.shownRun(p.Rounds[0]).Result)
+	for _, c := range code {
+		lines, err := c.lines(before, after)
 		if err != nil {
-			return made, err
+			return nil, err
 		}
-		made.Lines = append(made.Lines, lines...)
+		all = append(all, lines...)
 	}
-	return made, nil
+	return all, nil
 }
 
 func (b *builder) sheet(ctx context.Context, s sheet) (catalog.Sheet, error) {
@@ -203,13 +207,16 @@ func (b *builder) sheet(ctx context.Context, s sheet) (catalog.Sheet, error) {
 	return made, nil
 }
 
-// resultOf returns the shown run of a round, or else runs the lesson's variant of that name.
+// resultOf returns the shown run of a round, or else runs the board or the lesson's variant of that name.
+// The empty name stands for the lock as it is.
 func (b *builder) resultOf(ctx context.Context, name string) (*runner.Result, error) {
-	if name == "" {
-		name = catalog.AttackPhase
+	if r := cmp.Or(name, catalog.AttackPhase); b.runs[r] != nil {
+		return b.shownRun(r).Result, nil
 	}
-	if b.runs[name] != nil {
-		return b.shownRun(name).Result, nil
+	if b.rules != nil {
+		if result, err := b.rules.run(ctx, cmp.Or(name, b.Puzzle.Boards[0].Variant)); result != nil || err != nil {
+			return result, err
+		}
 	}
 	sc, err := scenarios.Load(b.id)
 	if err != nil {

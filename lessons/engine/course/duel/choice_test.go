@@ -12,6 +12,17 @@ import (
 	"github.com/lockstep-sim/lockstep/scenarios"
 )
 
+// choices returns the patches of a dial or a puzzle in one form.
+func choices(f *file) (all []board) {
+	if f.Puzzle != nil {
+		return f.Puzzle.Boards[1:]
+	}
+	for _, p := range f.Patches {
+		all = append(all, board{Variant: p.Rounds[0], Change: p.Label, Right: p.Rounds[0] == catalog.FixPhase})
+	}
+	return all
+}
+
 func TestPatches_lengthGivesNothingAway(t *testing.T) {
 	const mostColumns, mostSpread = 50, 5
 	for name, ids := range map[string][]string{"the course": lessons.Path(), "all lessons": scenarios.List()} {
@@ -23,14 +34,14 @@ func TestPatches_lengthGivesNothingAway(t *testing.T) {
 					continue
 				}
 				var widths []int
-				for _, p := range f.Patches {
-					widths = append(widths, uniseg.StringWidth(p.Label.In(lang)))
+				for _, p := range choices(f) {
+					widths = append(widths, uniseg.StringWidth(p.Change.In(lang)))
 				}
 				most, least := slices.Max(widths), slices.Min(widths)
 				if most > mostColumns || most-least > mostSpread {
 					t.Errorf("%s in %s: the labels have %v columns", id, lang, widths)
 				}
-				right := slices.IndexFunc(f.Patches, func(p patch) bool { return p.Rounds[0] == catalog.FixPhase })
+				right := slices.IndexFunc(choices(f), func(p board) bool { return p.Right })
 				duels++
 				if widths[right] == most { // a tie counts as a win
 					longest++
@@ -53,19 +64,19 @@ func TestPatches_keepTheirReleasedLetters(t *testing.T) {
 		"database/03-clock":           "rematch mixed",
 		"database/06-deadlock-order":  "postgres rematch",
 		"etcd/02-keepalive-lost":      "told rematch",
-		"fencing/01-stale-write":      "check-lock check-token rematch",
-		"redis/01-setnx-expire-crash": "rematch defer",
-		"redis/02-del-mis-delete":     "check rematch",
+		"fencing/01-stale-write":      "check-lock check-token fenced",
+		"redis/01-setnx-expire-crash": "set defer",
+		"redis/02-del-mis-delete":     "get script",
 		"redis/05-watchdog":           "rematch blind longer",
 		"redis/09-failover":           "faster rematch min-replicas",
 		"redis/13-redlock-clock-jump": "rematch seven fsync",
-		"why/03-lock-and-transaction": "wrapper rematch read-committed",
+		"why/03-lock-and-transaction": "helper outside read-committed",
 		"zookeeper/02-herd":           "one-node rematch",
 		"zookeeper/05-session-expiry": "rematch check-lock",
 	} {
 		var got []string
-		for _, p := range fileOf(id).Patches {
-			got = append(got, p.Rounds[0])
+		for _, p := range choices(fileOf(id)) {
+			got = append(got, p.Variant)
 		}
 		if !strings.HasPrefix(strings.Join(got, " "), released) {
 			t.Errorf("%s has the patches %q, but was released with %q", id, got, released)

@@ -21,7 +21,7 @@ import (
 // TestBuild_everyLesson makes each lesson's runs once, and checks all that its screens say.
 func TestBuild_everyLesson(t *testing.T) {
 	for _, id := range scenarios.List() {
-		if _, err := os.Stat(stripsFile(id)); err == nil && (fileOf(id) == nil || fileOf(id).Scenario == "") {
+		if _, err := os.Stat(stripsFile(id)); err == nil && (fileOf(id) == nil || fileOf(id).Scenario == "" || fileOf(id).Puzzle != nil) {
 			t.Errorf("%s has a strips.golden, but no screens.yaml with a duel", id)
 		}
 		if Phases(id) == nil {
@@ -41,17 +41,17 @@ func TestBuild_everyLesson(t *testing.T) {
 			if isTaught(id) {
 				checkCode(t, m)
 			}
-			if m.Duel == nil {
+			if len(m.Rounds) == 0 {
 				checkVariants(t, id, m.Phases)
 				return
 			}
-			if m.Duel.Attack() != nil {
-				t.Run("strips", func(t *testing.T) { checkStrips(t, id, m.Duel) })
+			if m.Attack() != nil {
+				t.Run("strips", func(t *testing.T) { checkStrips(t, id, m) })
 			}
-			t.Run("guesses", func(t *testing.T) { checkGuesses(t, m.Duel) })
+			t.Run("guesses", func(t *testing.T) { checkGuesses(t, m) })
 			t.Run("claims", func(t *testing.T) { checkClaims(t, b) })
 			t.Run("cards", func(t *testing.T) { checkCards(t, b) })
-			t.Run("runs", func(t *testing.T) { checkRuns(t, b, m.Duel) })
+			t.Run("runs", func(t *testing.T) { checkRuns(t, b, m) })
 		})
 	}
 }
@@ -60,7 +60,7 @@ func TestBuild_everyLesson(t *testing.T) {
 func isTaught(id string) bool {
 	f := fileOf(id)
 	isWhole := func(s sheet) bool { return s.Blocks[0].Whole != nil }
-	return slices.Contains(lessons.Path(), id) || f.Scenario != "" || slices.ContainsFunc(slices.Collect(maps.Values(f.Sheets)), isWhole)
+	return slices.Contains(lessons.Path(), id) || len(f.Rounds) > 0 || slices.ContainsFunc(slices.Collect(maps.Values(f.Sheets)), isWhole)
 }
 
 // checkCode requires that no line is cut or wraps at 80×24, and that each sheet fits.
@@ -79,16 +79,11 @@ func checkCode(t *testing.T, m *catalog.Activities) {
 			t.Errorf("the sheet %s has %d rows", name, height)
 		}
 	}
-	if m.Duel != nil {
-		for _, r := range m.Duel.Rounds {
-			all = append(all, r.Code...)
-		}
-		for _, p := range m.Duel.Patches {
-			all = append(all, p.Lines...)
-		}
-		if len(m.Duel.Patches) == 1 {
-			t.Error("one patch is no choice")
-		}
+	for _, p := range m.Patches {
+		all = append(all, p.Lines...)
+	}
+	if len(m.Patches) == 1 {
+		t.Error("one patch is no choice")
 	}
 	for _, l := range all {
 		if utf8.RuneCountInString(l.Text) > columns || strings.Contains(l.Text, "…") {
@@ -148,7 +143,7 @@ func falseClaims(t *testing.T, r *run) []string {
 
 func TestClaims_plantedLie(t *testing.T) {
 	const id = "redis/02-del-mis-delete"
-	r := &run{file: fileOf(id), id: id, round: catalog.AttackPhase, value: "400ms"}
+	r := &run{file: retiredFiles()[id], id: id, round: catalog.AttackPhase, value: "400ms"}
 	if err := r.measure(t.Context()); err != nil {
 		t.Fatal(err)
 	}
@@ -200,7 +195,7 @@ func checkCards(t *testing.T, b *builder) {
 }
 
 // checkRuns requires that no run is cut short, which could hide a violation, and that each stop is narrated.
-func checkRuns(t *testing.T, b *builder, d *catalog.Duel) {
+func checkRuns(t *testing.T, b *builder, d *catalog.Activities) {
 	for name, round := range d.Rounds {
 		if name == catalog.WinRound { // it ends with the damage; see TestPuzzle_timelines
 			continue
@@ -246,7 +241,7 @@ func stripsFile(id string) string { return "../../../" + id + "/strips.golden" }
 
 // checkStrips compares a duel's outcomes with its golden file and with the verdicts on its patches.
 // The file has a line for each round: an x where the dial breaks the rule, else a dot, and any count.
-func checkStrips(t *testing.T, id string, d *catalog.Duel) {
+func checkStrips(t *testing.T, id string, d *catalog.Activities) {
 	cells, got := map[string]string{}, ""
 	for _, s := range d.Strips() {
 		for _, p := range s.Positions {
@@ -268,7 +263,7 @@ func checkStrips(t *testing.T, id string, d *catalog.Duel) {
 			t.Errorf("the runs contradict the verdict on %q", p.Label.En)
 		}
 		challenge := d.Rounds[p.Challenge]
-		if survives := !p.Right && len(p.Rounds) > 1 && fileOf(id).puzzle == nil; survives != (challenge != nil && challenge.HasGoal()) {
+		if survives := !p.Right && len(p.Rounds) > 1; survives != (challenge != nil && challenge.HasGoal()) {
 			t.Errorf("%q must have a challenge with a goal if, and only if, it survives the first attack", p.Label.En)
 		}
 		if unfilled.MatchString(p.Verdict.En) || unfilled.MatchString(p.Verdict.Zh) {

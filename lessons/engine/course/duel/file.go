@@ -1,5 +1,5 @@
-// Package duel makes a lesson's [catalog.Activities] from its screens.yaml. It runs every
-// position of every round, and fills the cards with each run's numbers.
+// Package duel makes a lesson's [catalog.Activities] from its screens.yaml: sheets of code, narrated runs, and
+// either a dial or a puzzle. It makes every run, and fills the cards with each run's numbers.
 //
 // file.go describes the format, and docs/extending.md shows an example.
 package duel
@@ -19,15 +19,15 @@ type file struct {
 	Route  []string // "attack", "patches", "fix", or another kind of phase followed by its name
 	Sheets map[string]sheet
 
-	// Scenario has a variant for each round, and {dial} where the dial's value goes. It is empty
-	// if the lesson has no duel.
+	// Scenario has a variant for each round, and {dial} where the dial's value goes. A round
+	// may have its own instead.
 	Scenario string
 	Dial     dial
 	Axis     []string  // the axis points after 0, each as a time and a percentage, such as "300ms 40"
 	Headline string    // as in a manifest; empty keeps the lesson's
 	Rows     []string  // as in a manifest; nil keeps the lesson's
 	Keep     []string  // the steps whose requests stay in the picture, if a run has them; see findStep in position.go
-	Rule     string    // the invariant that the strips check
+	Rule     string    // the invariant that the strips check, and that "breaks" and "holds" are about
 	Count    string    // the subject whose value the strips show; usually empty
 	Counted  i18n.Text // follows that value, such as "woken"
 	Guesses  []int     // with Count: the numbers from which the learner guesses that of the shown run
@@ -38,7 +38,8 @@ type file struct {
 	Rounds              map[string]round
 	Patches             []patch
 
-	puzzle *puzzleFile // nil if the lesson has none
+	// Puzzle takes the place of Dial, and of the keys from Count to Patches except Rounds. Its rounds are single runs.
+	Puzzle *puzzleTexts
 }
 
 type dial struct {
@@ -47,9 +48,7 @@ type dial struct {
 	Places []struct {
 		Value string
 		Label i18n.Text
-		Above string // with Code: the line below the fault, or else a part of it, or empty for the end
 	}
-	Code *quote // the attack moves its fault through these lines
 }
 
 type round struct {
@@ -97,7 +96,7 @@ type sheet struct {
 	Chart      bool // it shows the chart of the lesson's manifest, in place of a title and blocks
 	Blocks     []struct {
 		Caption i18n.Text
-		Run     string // the round or variant that runs it; empty for the attack
+		Run     string // the round, board or variant that runs it; empty for the lock as it is
 		quote   `yaml:",inline"`
 	}
 }
@@ -111,9 +110,6 @@ func fileOf(id string) *file {
 	}
 	var f *file
 	manifest.MustDecodeScreens(id, &f)
-	if f != nil {
-		manifest.MustDecodePuzzle(id, &f.puzzle)
-	}
 	files.Store(id, f)
 	return f
 }
@@ -126,16 +122,9 @@ func Phases(id string) []catalog.Phase {
 	return nil
 }
 
-// phases returns the learner's route.
-func (f *file) phases() []catalog.Phase {
-	if f.puzzle != nil {
-		return parseRoute(f.puzzle.Route)
-	}
-	return parseRoute(f.Route)
-}
-
-func parseRoute(route []string) (phases []catalog.Phase) {
-	for _, entry := range route {
+// phases returns the route.
+func (f *file) phases() (phases []catalog.Phase) {
+	for _, entry := range f.Route {
 		kind, name, _ := strings.Cut(entry, " ")
 		switch catalog.PhaseKind(kind) {
 		case catalog.PhaseAttack:
@@ -169,9 +158,6 @@ func (f *file) dialOf(round string) dial {
 	}
 	shared := f.Dial
 	shared.Label = cmp.Or(own.Label, shared.Label)
-	if round != catalog.AttackPhase { // the other locks have other code
-		shared.Code = nil
-	}
 	return shared
 }
 

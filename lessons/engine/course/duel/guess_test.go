@@ -9,7 +9,7 @@ import (
 )
 
 // checkGuesses compares the outcome of every possible guess with the runs.
-func checkGuesses(t *testing.T, d *catalog.Duel) {
+func checkGuesses(t *testing.T, d *catalog.Activities) {
 	for name, r := range d.Rounds {
 		if !r.HasGoal() {
 			continue
@@ -62,7 +62,7 @@ func TestGuess_howClose(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		got, guess := map[string]string{}, m.Duel.Attack().Guess
+		got, guess := map[string]string{}, m.Attack().Guess
 		for i, o := range guess.Outcomes {
 			got[guess.Values[i].En] = o.Verdict.En + " " + o.Detail.En
 		}

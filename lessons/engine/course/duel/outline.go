@@ -16,8 +16,8 @@ type Screen struct {
 // a patch is right. It runs nothing, and returns nil for a variant.
 func Outline(id string, phase catalog.Phase) (screens []Screen) {
 	f := fileOf(id)
-	if f.puzzle != nil && (phase.Kind == catalog.PhaseAttack || phase.Kind == catalog.PhasePatches) {
-		return f.puzzleOutline(phase)
+	if f.Puzzle != nil && (phase.Kind == catalog.PhaseAttack || phase.Kind == catalog.PhasePatches) {
+		return f.Puzzle.outline(phase)
 	}
 	var texts []i18n.Text
 	var code []catalog.CodeLine
@@ -37,7 +37,7 @@ func Outline(id string, phase catalog.Phase) (screens []Screen) {
 				continue
 			}
 			verdict = p.Verdict
-			code = p.read()
+			code = read(p.Code)
 		}
 		return []Screen{screenOf(nil, append(texts, f.Ask)...), screenOf(code, f.Question, verdict)}
 	case catalog.PhaseAttack:
@@ -49,37 +49,36 @@ func Outline(id string, phase catalog.Phase) (screens []Screen) {
 	return screens
 }
 
-// puzzleOutline returns the screens of a puzzle's phase. Of the wrong patches, the reader meets one.
-func (f *file) puzzleOutline(phase catalog.Phase) (screens []Screen) {
-	p := f.puzzle
-	board := func(i int, code []catalog.CodeLine, text i18n.Text) Screen {
-		s := screenOf(code, p.Goal, p.Boards[i].Verdict, text)
+// outline returns the screens of a puzzle's phase. Of the wrong patches, the reader meets one.
+func (p *puzzleTexts) outline(phase catalog.Phase) (screens []Screen) {
+	screen := func(b board, text i18n.Text) Screen {
+		s := screenOf(read(b.Code), p.Goal, b.Verdict, text)
 		s.Puzzle = true
 		return s
 	}
 	if phase.Kind == catalog.PhaseAttack {
-		screens = append(screens, board(0, nil, p.Say))
-		for _, s := range p.Stops {
+		screens = append(screens, screen(p.Boards[0], p.Say))
+		for _, s := range p.Boards[0].Stops {
 			screens = append(screens, screenOf(nil, s.Say))
 		}
 		return screens
 	}
-	labels := []i18n.Text{f.Ask}
+	labels := []i18n.Text{p.Ask}
 	var right, wrong Screen
-	for i, patch := range f.Patches {
-		labels = append(labels, patch.Label)
-		if patch.Rounds[0] == catalog.FixPhase {
-			right = board(i+1, patch.read(), p.LeftOut)
+	for _, b := range p.Boards[1:] {
+		labels = append(labels, b.Change)
+		if b.Right {
+			right = screen(b, p.LeftOut)
 		} else {
-			wrong = board(i+1, patch.read(), i18n.Text{})
+			wrong = screen(b, i18n.Text{})
 		}
 	}
 	return []Screen{screenOf(nil, labels...), right, wrong}
 }
 
 // read returns a patch's lines without checking them. Build reports any error.
-func (p patch) read() (code []catalog.CodeLine) {
-	for _, c := range p.Code {
+func read(changes []change) (code []catalog.CodeLine) {
+	for _, c := range changes {
 		lines, _ := c.read()
 		code = append(code, lines...)
 	}

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/lessonid"
@@ -15,170 +14,153 @@ import (
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/puzzle"
 	"github.com/lockstep-sim/lockstep/scenarios"
-	"github.com/lockstep-sim/lockstep/sim/trace"
+	"github.com/lockstep-sim/lockstep/sim/runner"
+	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
-// puzzleFile is a lesson's puzzle.yaml. Its graphs are generated into puzzle.json.
-type puzzleFile struct {
-	// Route is the learner's, in which "attack" and "patches" play the puzzle. The route of screens.yaml
-	// is then only for slides.
-	Route          []string
-	schedule.Rules `yaml:",inline"`
-
+// puzzleTexts is the key "puzzle" of a screens.yaml. The rules are in the lesson's puzzle.scn.
+type puzzleTexts struct {
 	Goal, Say i18n.Text // Say tells the learner what the moves do
 	Sign      i18n.Text // tells an interviewer how to recognise a win
-	LeftOut   i18n.Text `yaml:"left-out"`
+	LeftOut   i18n.Text `yaml:"left-out"` // the faults that no move offers
+	Ask       i18n.Text // heads the patches
 	Boards    []board   // the lock as it is, and then one for each patch
 
-	// Stops narrate every win on the first board. CULPRIT and OTHER stand for the clients of a [schedule.Win].
-	Stops []stop
+	schedule.Vocabulary `yaml:",inline"`
 }
 
 type board struct {
-	schedule.Lock        `yaml:",inline"`
+	Variant              string // of puzzle.scn
 	Label, Idea, Verdict i18n.Text
+	Check                schedule.Check
+
+	// A patch has these.
+	Change i18n.Text // all that the choice shows
+	Right  bool      // no order of moves breaks it
+	Code   []change  // nil if it changes only a setting
+
+	// Stops narrate a timeline. On the first board they must fit every win, and CULPRIT and OTHER stand for the clients
+	// of a [schedule.Replay]. On a patch they are optional, and for slides: they narrate Moves, or else the shortest win.
+	Moves string
+	Stops []stop
 }
 
-func (f *puzzleFile) board(i int) *schedule.Board {
-	return &schedule.Board{Rules: &f.Rules, Lock: f.Boards[i].Lock}
+// rules is a lesson's puzzle, ready to run.
+type rules struct {
+	*file
+	id       string
+	scenario *script.Scenario
+	boards   []*schedule.Board
 }
 
 // PuzzleIDs returns the built-in lessons that have a puzzle.
 func PuzzleIDs() []string {
-	return slicex.Filter(scenarios.List(), func(id string) bool { return fileOf(id) != nil && fileOf(id).puzzle != nil })
+	return slicex.Filter(scenarios.List(), func(id string) bool { return fileOf(id) != nil && fileOf(id).Puzzle != nil })
+}
+
+// rulesOf reads the puzzle.scn of a lesson that has a puzzle.
+func rulesOf(id string) (*rules, error) {
+	name, src, err := manifest.ReadFile(id + "/puzzle.scn")
+	if err != nil {
+		return nil, err
+	}
+	r := &rules{file: fileOf(id), id: id}
+	if r.scenario, err = script.Parse(name, src); err != nil {
+		return nil, err
+	}
+	for _, texts := range r.Puzzle.Boards {
+		b, err := schedule.NewBoard(r.scenario, texts.Variant, &r.Puzzle.Vocabulary)
+		if err != nil {
+			return nil, err
+		}
+		b.Check = texts.Check
+		r.boards = append(r.boards, b)
+	}
+	if len(r.boards) != len(r.scenario.Variants) {
+		return nil, fmt.Errorf("%s has %d variants, and screens.yaml %d boards", name, len(r.scenario.Variants), len(r.boards))
+	}
+	return r, nil
 }
 
 // Puzzle returns the puzzle of a built-in lesson, or nil if it has none. It runs nothing.
 func Puzzle(id string) (*puzzle.Puzzle, error) {
-	f := fileOf(id)
-	if f == nil || f.puzzle == nil {
+	if f := fileOf(id); f == nil || f.Puzzle == nil {
 		return nil, nil
 	}
-	var graphs []puzzle.Graph
-	if err := manifest.DecodeGraphs(id, &graphs); err != nil {
+	r, err := rulesOf(id)
+	if err != nil {
 		return nil, err
 	}
-	from := f.puzzle
-	if len(graphs) != len(from.Boards) {
-		return nil, fmt.Errorf("%s has %d graphs for %d boards", id, len(graphs), len(from.Boards))
+	return r.puzzle()
+}
+
+// puzzle joins the stored graphs and the texts.
+func (r *rules) puzzle() (*puzzle.Puzzle, error) {
+	graphs, err := r.storedGraphs()
+	if err != nil {
+		return nil, err
 	}
-	p := &puzzle.Puzzle{Goal: from.Goal, Rules: from.Say, Moves: from.Moves(), LeftOut: from.LeftOut}
-	for i, text := range from.Boards {
-		b := puzzle.NewBoard(graphs[i])
-		b.Label, b.Idea, b.Verdict = text.Label, text.Idea, text.Verdict
+	p := &puzzle.Puzzle{Goal: r.Puzzle.Goal, Rules: r.Puzzle.Say, Moves: r.boards[0].Moves(), LeftOut: r.Puzzle.LeftOut}
+	for i, texts := range r.Puzzle.Boards {
+		b := puzzle.NewBoard(graphs[i].Graph)
+		if b.Safe() != texts.Right {
+			return nil, fmt.Errorf("the board %s has right: %t, but the search says %t", texts.Variant, texts.Right, b.Safe())
+		}
+		b.Label, b.Idea, b.Verdict = texts.Label, texts.Idea, texts.Verdict
 		p.Boards = append(p.Boards, b)
 	}
 	return p, nil
 }
 
-// addPuzzle adds the lesson's puzzle, and the round of its shortest win.
+// addPuzzle adds the lesson's puzzle, its patches, and the round of its shortest win.
 func (b *builder) addPuzzle(ctx context.Context, m *catalog.Activities) error {
-	p, err := Puzzle(b.id)
+	r, texts := b.rules, b.texts // the functions must not keep the builder's runs
+	p, err := r.puzzle()
 	if err != nil {
 		return err
 	}
-	f, id, texts := b.file, b.id, b.texts // the functions must not keep the builder's runs
 	m.Puzzle = &catalog.Puzzle{
-		Puzzle: p, Sign: f.puzzle.Sign,
+		Puzzle: p, Sign: r.Puzzle.Sign, Scenario: r.saved,
 		Timeline: func(ctx context.Context, moves string) (*catalog.Round, error) {
-			round, _, err := f.winRound(ctx, id, moves, texts)
+			round, _, err := r.timeline(ctx, 0, moves, texts)
 			return round, err
 		},
-		Scenario: func(ctx context.Context, board int, moves string) (name, text string, err error) {
-			return f.puzzle.saved(ctx, id, board, moves)
+		PatchTimeline: func(ctx context.Context, patch int) (*catalog.Round, error) {
+			if r.Puzzle.Boards[patch+1].Stops == nil {
+				return nil, nil
+			}
+			round, _, err := r.timeline(ctx, patch+1, r.shownMoves(p, patch+1), texts)
+			return round, err
 		},
+		RunLabel: r.runLabel,
 	}
-	m.Duel.Rounds[catalog.WinRound], err = m.Puzzle.Timeline(ctx, p.ShortestWin(0))
+	m.Ask = r.Puzzle.Ask
+	for _, patched := range r.Puzzle.Boards[1:] {
+		patch := catalog.Patch{Label: patched.Change, Right: patched.Right, Verdict: patched.Verdict}
+		if patch.Lines, err = b.changedLines(ctx, patched.Code, patched.Variant); err != nil {
+			return fmt.Errorf("the board %s: %w", patched.Variant, err)
+		}
+		m.Patches = append(m.Patches, patch)
+	}
+	m.Rounds[catalog.WinRound], err = m.Puzzle.Timeline(ctx, p.ShortestWin(0))
 	return err
 }
 
-// winFile returns a file whose only round is a win on the first board.
-func (f *file) winFile(ctx context.Context, moves string) (*file, error) {
-	win, err := f.puzzle.board(0).Win(ctx, moves)
-	if err != nil {
-		return nil, err
+// run runs a variant of puzzle.scn as it stands, or returns nil if there is none of that name.
+func (r *rules) run(ctx context.Context, variant string) (*runner.Result, error) {
+	if !slices.ContainsFunc(r.Puzzle.Boards, func(b board) bool { return b.Variant == variant }) {
+		return nil, nil
 	}
-	name, cast := catalog.WinName(moves), strings.NewReplacer("CULPRIT", win.Culprit, "OTHER", win.Other)
-	spec := round{Label: f.puzzle.Boards[0].Label, Scenario: win.Scenario(name)}
-	for _, s := range f.puzzle.Stops {
-		say := i18n.New(cast.Replace(s.Say.En), cast.Replace(s.Say.Zh))
-		spec.Stops = append(spec.Stops, stop{cast.Replace(s.At), card{Claims: cast.Replace(s.Claims), Say: say}})
-	}
-	return &file{
-		Route: []string{"run " + name}, Rounds: map[string]round{name: spec},
-		Rule: f.puzzle.Rule, Headline: f.Headline, Rows: f.Rows, Keep: f.Keep,
-	}, nil
-}
-
-// winRound returns the round of a win, and its run.
-func (f *file) winRound(
-	ctx context.Context, id, moves string, texts map[i18n.Lang]catalog.Explanations,
-) (*catalog.Round, *run, error) {
-	own, err := f.winFile(ctx, moves)
-	if err != nil {
-		return nil, nil, err
-	}
-	b, name := &builder{file: own, id: id, texts: texts}, catalog.WinName(moves)
-	if err := b.runAll(ctx); err != nil {
-		return nil, nil, err
-	}
-	round, err := b.round(name)
-	if err != nil {
-		return nil, nil, err
-	}
-	rec := round.Positions[0].Recording
-	rec.Focus.Axis = stepAxis(rec.Trace)
-	return round, b.shownRun(name), nil
-}
-
-// stepAxis gives each step of a win the same width, as on the board, and a wait only a little more.
-func stepAxis(t *trace.Trace) []catalog.AxisPoint {
-	const waitWidth = 1.8 // in steps
-	axis := []catalog.AxisPoint{{}}
-	add := func(at int64) {
-		last, ms := axis[len(axis)-1], float64(at)/float64(time.Millisecond)
-		width := 1.0
-		if ms-last.At > float64(time.Second/time.Millisecond) {
-			width = waitWidth
-		}
-		if ms > last.At {
-			axis = append(axis, catalog.AxisPoint{At: ms, Share: last.Share + width})
-		}
-	}
-	for step := 1; step <= t.Len(); step++ {
-		e := t.Event(step)
-		isStep := e.Kind == trace.KindExec && e.Request().Purpose != trace.PurposeRenew &&
-			(len(e.Changes) > 0 || e.Request().Object != trace.ObjectQueue && e.Request().Object != trace.ObjectSession)
-		if isStep || e.Kind == trace.KindExpire || e.State == trace.StateCrashed || len(e.Violations) > 0 {
-			add(e.At)
-		}
-	}
-	add(t.Header().End)
-	total := axis[len(axis)-1].Share
-	for i := range axis {
-		axis[i].Share /= total
-	}
-	return axis
-}
-
-// Replaced reports whether a name is that of a round or a sheet which the lesson's puzzle has taken off the route.
-func Replaced(id, name string) bool {
-	f := fileOf(id)
-	if f == nil || f.puzzle == nil || slices.ContainsFunc(f.phases(), func(p catalog.Phase) bool { return p.Name == name }) {
-		return false
-	}
-	_, isRound := f.Rounds[name]
-	_, isSheet := f.Sheets[name]
-	return isRound || isSheet
+	return runner.Settings{Scenario: r.scenario, Variant: variant}.Run(ctx)
 }
 
 // saved returns a win as a scenario file, and a name for it.
-func (f *puzzleFile) saved(ctx context.Context, id string, board int, moves string) (name, text string, err error) {
-	win, err := f.board(board).Win(ctx, moves)
+func (r *rules) saved(ctx context.Context, board int, moves string) (name, text string, err error) {
+	win, err := r.boards[board].Win(ctx, moves)
 	if err != nil {
 		return "", "", err
 	}
-	short := lessonid.Short(id)
-	head := fmt.Sprintf("title %s: %s\n# %s\n", short, f.Boards[board].Label.En, f.Goal.En)
+	short := lessonid.Short(r.id)
+	head := fmt.Sprintf("title %s: %s\n# %s\n", short, r.Puzzle.Boards[board].Label.En, r.Puzzle.Goal.En)
 	return strings.ReplaceAll(short, "/", "-") + "-attack", head + win.Test("attack"), nil
 }

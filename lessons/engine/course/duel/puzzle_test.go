@@ -1,13 +1,13 @@
 package duel
 
 import (
-	"encoding/json"
 	"os"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/base/lessonid"
+	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/dev/golden"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
@@ -15,20 +15,25 @@ import (
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 func graphsFile(id string) string { return "../../../" + id + "/puzzle.json" }
 
 // eachPuzzle runs a test for each lesson with a puzzle.
-func eachPuzzle(t *testing.T, test func(t *testing.T, id string, f *file, p *puzzle.Puzzle)) {
+func eachPuzzle(t *testing.T, test func(t *testing.T, id string, f *rules, p *puzzle.Puzzle)) {
 	for _, id := range PuzzleIDs() {
 		t.Run(lessonid.Short(id), func(t *testing.T) {
 			t.Parallel()
-			p, err := Puzzle(id)
+			r, err := rulesOf(id)
 			if err != nil {
 				t.Fatal(err)
 			}
-			test(t, id, fileOf(id), p)
+			p, err := r.puzzle()
+			if err != nil {
+				t.Fatal(err)
+			}
+			test(t, id, r, p)
 		})
 	}
 }
@@ -40,48 +45,21 @@ func TestPuzzle_graphs(t *testing.T) {
 	}
 	for _, id := range PuzzleIDs() {
 		t.Run(lessonid.Short(id), func(t *testing.T) {
-			f := fileOf(id).puzzle
-			var graphs []puzzle.Graph
-			for i := range f.Boards {
-				g, err := f.board(i).Search(t.Context())
-				if err != nil {
-					t.Fatalf("%s: %v", f.Boards[i].Label.En, err)
-				}
-				t.Logf("%s: %d positions, shortest win %d", f.Boards[i].Label.En, len(g.Positions), g.Distances()[0])
-				graphs = append(graphs, g)
+			graphs, err := Graphs(t.Context(), id, sweep.Wanted())
+			if err != nil {
+				t.Fatal(err)
 			}
-			golden.Check(t, graphsFile(id), encodeGraphs(t, graphs))
+			golden.Check(t, graphsFile(id), graphs)
 		})
 	}
 }
 
-// encodeGraphs writes each row, column and position on a line of its own, so that a diff can be read.
-func encodeGraphs(t *testing.T, graphs []puzzle.Graph) string {
-	var boards []string
-	for _, g := range graphs {
-		boards = append(boards, `{"rows":`+lines(t, g.Rows)+`,"stores":`+lines(t, g.Stores)+
-			`,"columns":`+lines(t, g.Columns)+`,"positions":`+lines(t, g.Positions)+"}")
-	}
-	return "[" + strings.Join(boards, ",\n") + "]\n"
-}
-
-func lines[T any](t *testing.T, values []T) string {
-	var all []string
-	for _, v := range values {
-		line, err := json.Marshal(v)
-		if err != nil {
-			t.Fatal(err)
-		}
-		all = append(all, string(line))
-	}
-	return "[\n" + strings.Join(all, ",\n") + "\n]"
-}
-
 // TestPuzzle_graphsAreCurrent runs a sample of the positions again, with each row and each store among them.
 func TestPuzzle_graphsAreCurrent(t *testing.T) {
-	eachPuzzle(t, func(t *testing.T, _ string, f *file, p *puzzle.Puzzle) {
+	eachPuzzle(t, func(t *testing.T, _ string, f *rules, p *puzzle.Puzzle) {
+		stored, _ := f.storedGraphs()
 		for i, b := range p.Boards {
-			if err := f.puzzle.board(i).Verify(t.Context(), &b.Graph); err != nil {
+			if err := f.verify(t.Context(), i, &stored[i]); err != nil {
 				t.Errorf("%s: %v\nrun scripts/lesson, or: go test ./lessons/engine/course/duel -run TestPuzzle_graphs$ -update", b.Label.En, err)
 			}
 		}
@@ -102,32 +80,28 @@ func TestPuzzle_graphsAreSmall(t *testing.T) {
 	}
 }
 
-// TestPuzzle_boardsAreThePatches requires that a board runs the lock of its patch, and is safe only if that is right.
-func TestPuzzle_boardsAreThePatches(t *testing.T) {
-	eachPuzzle(t, func(t *testing.T, id string, f *file, p *puzzle.Puzzle) {
-		if len(p.Boards) != len(f.Patches)+1 || p.Boards[0].Safe() {
-			t.Fatalf("%d boards for %d patches, and the first is safe: %t", len(p.Boards), len(f.Patches), p.Boards[0].Safe())
+func TestPuzzle_verdicts(t *testing.T) {
+	want := map[string][]string{
+		"why/01": {"aabbab"}, "redis/01": {"ax", "", "ax"}, "redis/02": {"atbaa", "aaatba", ""},
+		"fencing/01": {"aatbbba", "aatbbba", "aaatbbbba", ""}, "etcd/05": {"aaabtbbab", "aaabtbbab", ""},
+		"why/03": {"aaaaabbbabbb", "aaaaabbbabbb", "", "aaaaabbbabbb"},
+	}
+	eachPuzzle(t, func(t *testing.T, id string, _ *rules, p *puzzle.Puzzle) {
+		var got []string
+		for i, b := range p.Boards {
+			got = append(got, p.ShortestWin(i))
+			if b.Safe() && p.LeftOut.IsZero() {
+				t.Errorf("%s is safe, and nothing says what was not tried", b.Label.En)
+			}
 		}
-		for i, patch := range f.Patches {
-			round := patch.Rounds[0]
-			if b := p.Boards[i+1]; b.Safe() != (round == catalog.FixPhase) || b.Safe() && p.LeftOut.IsZero() {
-				t.Errorf("%s is safe: %t, but for %q", b.Label.En, b.Safe(), p.LeftOut.En)
-			}
-			sc, err := Scenario(t.Context(), id, round, 0)
-			if err != nil {
-				t.Fatal(err)
-			}
-			for param := range strings.FieldsSeq(f.puzzle.Boards[i+1].Params) {
-				if name, value, _ := strings.Cut(param, "="); sc.ParamsOf(sc.Variant(round))[name] != value {
-					t.Errorf("the round %s does not have %s", round, param)
-				}
-			}
+		if want, pinned := want[lessonid.Short(id)]; pinned && !slices.Equal(got, want) {
+			t.Errorf("the shortest wins are %q, want %q", got, want)
 		}
 	})
 }
 
 func TestPuzzle_noMindlessWin(t *testing.T) {
-	eachPuzzle(t, func(t *testing.T, id string, _ *file, p *puzzle.Puzzle) {
+	eachPuzzle(t, func(t *testing.T, id string, _ *rules, p *puzzle.Puzzle) {
 		var patterns []string
 		var cycle string
 		for _, m := range p.Moves {
@@ -152,12 +126,12 @@ func TestPuzzle_noMindlessWin(t *testing.T) {
 
 // TestPuzzle_savedWins runs each shortest win from the file that the learner would save.
 func TestPuzzle_savedWins(t *testing.T) {
-	eachPuzzle(t, func(t *testing.T, id string, f *file, p *puzzle.Puzzle) {
+	eachPuzzle(t, func(t *testing.T, id string, f *rules, p *puzzle.Puzzle) {
 		for board, b := range p.Boards {
 			if b.Safe() {
 				continue
 			}
-			_, text, err := f.puzzle.saved(t.Context(), id, board, p.ShortestWin(board))
+			_, text, err := f.saved(t.Context(), board, p.ShortestWin(board))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -172,38 +146,132 @@ func TestPuzzle_savedWins(t *testing.T) {
 				t.Errorf("%s: %v", b.Label.En, notices)
 			}
 			result, err := runner.Settings{Scenario: sc}.Run(t.Context())
-			if err != nil || !slices.Equal(result.Trace.Broken(), []string{f.puzzle.Rule}) {
-				t.Errorf("%s does not break only %s: %v\n%s", b.Label.En, f.puzzle.Rule, err, text)
+			if err != nil || !slices.Equal(result.Trace.Broken(), []string{f.boards[0].Rule}) {
+				t.Errorf("%s does not break only %s: %v\n%s", b.Label.En, f.boards[0].Rule, err, text)
 			}
 		}
 	})
 }
 
-// TestPuzzle_timelines requires that the narration is true of every win. The gate takes a sample.
+// TestPuzzle_timelines requires that each narration is true, and that of the first board of every win.
+// The gate takes a sample of the wins.
 func TestPuzzle_timelines(t *testing.T) {
-	eachPuzzle(t, func(t *testing.T, id string, f *file, p *puzzle.Puzzle) {
+	eachPuzzle(t, func(t *testing.T, _ string, f *rules, p *puzzle.Puzzle) {
 		wins := firstWins(p)
 		for i, moves := range wins {
-			if !sweep.Wanted() && i != 0 && i != len(wins)/2 && i != len(wins)-1 {
-				continue
+			if sweep.Wanted() || i == 0 || i == len(wins)/2 || i == len(wins)-1 {
+				checkTimeline(t, f, 0, moves)
 			}
-			round, r, err := f.winRound(t.Context(), id, moves, nil)
-			if err != nil {
-				t.Fatalf("%s: %v", moves, err)
-			}
-			if got := len(round.Positions[0].Stops); got != len(f.puzzle.Stops) || len(r.said) != got {
-				t.Errorf("%s has %d stops", moves, got)
-			}
-			for _, claim := range falseClaims(t, r) {
-				t.Errorf("%s: false claim: %s", moves, claim)
-			}
-			for _, c := range r.said {
-				if text := r.fill(c.Say); c.Claims == "" || unfilled.MatchString(text.En) || unfilled.MatchString(text.Zh) {
-					t.Errorf("%s: a claim or a value is missing in %q", moves, text)
-				}
+		}
+		for i, b := range f.Puzzle.Boards {
+			if b.Stops != nil {
+				checkTimeline(t, f, i, f.shownMoves(p, i))
 			}
 		}
 	})
+}
+
+func checkTimeline(t *testing.T, f *rules, board int, moves string) {
+	round, r, err := f.timeline(t.Context(), board, moves, nil)
+	if err != nil {
+		t.Fatalf("%s: %v", moves, err)
+	}
+	if got := len(round.Positions[0].Stops); got != len(f.Puzzle.Boards[board].Stops) || len(r.said) != got {
+		t.Errorf("%s has %d stops", moves, got)
+	}
+	for _, claim := range falseClaims(t, r) {
+		t.Errorf("%s: false claim: %s", moves, claim)
+	}
+	for _, c := range r.said {
+		if text := r.fill(c.Say); c.Claims == "" || unfilled.MatchString(text.En) || unfilled.MatchString(text.Zh) {
+			t.Errorf("%s: a claim or a value is missing in %q", moves, text)
+		}
+	}
+}
+
+func mustRules(t *testing.T, short string) *rules {
+	t.Helper()
+	r, err := rulesOf(slicex.Find(PuzzleIDs(), func(id string) bool { return lessonid.Short(id) == short }))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return r
+}
+
+// TestTimeline_onlyThePlayersMoves lists the faults and the requests in the timelines of some wins.
+func TestTimeline_onlyThePlayersMoves(t *testing.T) {
+	for _, c := range []struct{ lesson, moves, want string }{
+		{"why/01", "ababab", "A READ, B READ, A ADD, B ADD"},
+		{"fencing/01", "aatbbba", "A acquire.lua, A is paused for 40s, B acquire.lua, B UPDATE, A UPDATE"},
+		{"redis/01", "btabtax", "B SETNX, B is paused for 40s, A SETNX, A is paused for 40s, B EXPIRE, A SETNX, A crashes"},
+		{"redis/02", "aattba", "A SET, A is paused for 80s, B SET, A DEL"},
+	} {
+		_, r, err := mustRules(t, c.lesson).timeline(t.Context(), 0, c.moves, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var got []string
+		for step := 1; step <= r.Trace.Len(); step++ {
+			switch e := r.Trace.Event(step); {
+			case e.Kind == trace.KindFault:
+				got = append(got, e.Actor+" "+e.Text)
+			case e.Kind == trace.KindSend && e.Request().Purpose != trace.PurposeRenew:
+				got = append(got, e.Actor+" "+e.Sent().Name)
+			}
+		}
+		if got := strings.Join(got, ", "); got != c.want {
+			t.Errorf("%s %s:\n got %s\nwant %s", c.lesson, c.moves, got, c.want)
+		}
+	}
+}
+
+func gameAfter(t *testing.T, lesson string, board int, moves string) *puzzle.Game {
+	t.Helper()
+	p, err := mustRules(t, lesson).puzzle()
+	if err != nil {
+		t.Fatal(err)
+	}
+	g := puzzle.NewGame(p, board, "")
+	for _, key := range moves {
+		g.Press(string(key))
+	}
+	return g
+}
+
+func TestPuzzle_noWinWhileTheKeyCanBeDeleted(t *testing.T) {
+	for moves, want := range map[string]bool{"bbtax": false, "bbtaxt": false, "bbtaxtbb": false, "bbbbax": true} {
+		if got := gameAfter(t, "redis/01", 0, moves).Won(); got != want {
+			t.Errorf("%s wins: %t", moves, got)
+		}
+	}
+}
+
+func TestPuzzle_checkStandsBeforeTheExpiry(t *testing.T) {
+	var got []string
+	for _, line := range gameAfter(t, "fencing/01", 1, "aat").Clients()[0].Lines {
+		got = append(got, line.Text.En)
+	}
+	if want := []string{"take the lock", "work", "ask the watchdog", "its lease runs out"}; !slices.Equal(got[:4], want) {
+		t.Errorf("A's column is %q", got)
+	}
+}
+
+// TestRetiredRun makes every run that a saved change can name.
+func TestRetiredRun(t *testing.T) {
+	for id, f := range retiredFiles() {
+		r := mustRules(t, lessonid.Short(id))
+		for round := range f.Rounds {
+			if _, clashes := r.Rounds[round]; clashes {
+				t.Errorf("%s has a round %s again", id, round)
+			}
+			for position := range f.valuesOf(round) {
+				rec, err := RetiredRun(t.Context(), id, round, position, nil)
+				if name := catalog.RunName(round, position); err != nil || rec.Trace.Len() == 0 || r.runLabel(name).IsZero() {
+					t.Errorf("%s %s has no run or no label: %v", id, name, err)
+				}
+			}
+		}
+	}
 }
 
 // firstWins returns a list of moves for each way into a win on the first board.

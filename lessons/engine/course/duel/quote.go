@@ -53,26 +53,6 @@ func (q quote) read() (lines []catalog.CodeLine, err error) {
 	return lines, nil
 }
 
-// code returns the lines of a dial that moves a fault through them, and the number of lines above each place.
-func (d dial) code(attack *runner.Result) (lines []catalog.CodeLine, gaps []int, err error) {
-	if lines, err = d.Code.lines(attack); err != nil {
-		return nil, nil, err
-	}
-	for _, p := range d.Places {
-		gap := len(lines)
-		if exact := slices.Index(lines, catalog.CodeLine{Text: p.Above}); p.Above != "" && exact >= 0 {
-			gap = exact
-		} else if p.Above != "" {
-			gap = slices.IndexFunc(lines, func(l catalog.CodeLine) bool { return strings.Contains(l.Text, p.Above) })
-		}
-		if gap < 0 || len(gaps) > 0 && gap <= gaps[len(gaps)-1] {
-			return nil, nil, fmt.Errorf("no line for %q below that of the place before", p.Value)
-		}
-		gaps = append(gaps, gap)
-	}
-	return lines, gaps, nil
-}
-
 // checkExecuted accepts a plain lock's file only if the run executes it, because its variants share most lines.
 func checkExecuted(file string, run *runner.Result) error {
 	if strings.HasPrefix(file, plain.Folder) && !executes(run.Trace, file) {

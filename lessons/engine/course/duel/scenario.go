@@ -5,27 +5,54 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
-// Scenario returns the scenario of a duel's run, with the dial's value filled in. The variant to run has the
+// Scenario returns the scenario of a round's run, with the dial's value filled in. The variant to run has the
 // name of the round. It fails if the lesson has no such round or position.
-func Scenario(ctx context.Context, id, round string, position int) (_ *script.Scenario, err error) {
-	var values []string
+func Scenario(ctx context.Context, id, round string, position int) (*script.Scenario, error) {
+	r, err := findRun(ctx, id, round, position)
+	if err != nil {
+		return nil, err
+	}
+	return r.file.parse(id, round, r.value, nil)
+}
+
+// RetiredRun makes the run of a round that is [Retired]. It has no narration.
+func RetiredRun(
+	ctx context.Context, id, round string, position int, texts map[i18n.Lang]catalog.Explanations,
+) (*catalog.Recording, error) {
+	r, err := findRun(ctx, id, round, position)
+	if err != nil {
+		return nil, err
+	}
+	if err := r.measure(ctx); err != nil {
+		return nil, err
+	}
+	p, err := r.position(nil, texts)
+	return p.Recording, err
+}
+
+// findRun returns a run that has yet to be made: that of a lesson's round, of a win, or of a retired round.
+func findRun(ctx context.Context, id, round string, position int) (*run, error) {
 	f := fileOf(id)
-	if moves, isWin := catalog.ParseWinName(round); isWin && f != nil && f.puzzle != nil {
-		if f, err = f.winFile(ctx, moves); err != nil {
+	if moves, isWin := catalog.ParseWinName(round); isWin && f != nil && f.Puzzle != nil {
+		r, err := rulesOf(id)
+		if err != nil {
 			return nil, err
 		}
+		if f, _, err = r.timelineFile(ctx, 0, moves); err != nil {
+			return nil, err
+		}
+	} else if Retired(id, round) {
+		f = retiredFiles()[id]
 	}
-	if f != nil {
-		values = f.valuesOf(round)
-	}
-	if position < 0 || position >= len(values) {
+	if f == nil || position < 0 || position >= len(f.valuesOf(round)) {
 		return nil, fmt.Errorf("%s has no round %q with a position %d", id, round, position)
 	}
-	return f.parse(id, round, values[position], nil)
+	return &run{file: f, id: id, round: round, value: f.valuesOf(round)[position]}, nil
 }
 
 // parse returns the scenario of a round at a value of the dial. The lines are added to the round's variant.

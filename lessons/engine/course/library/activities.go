@@ -52,6 +52,13 @@ func (l *Library) DuelRun(id, name string) (round string, position int, ok bool)
 }
 
 func (l *Library) openDuelRun(ctx context.Context, id, round string, position int) (*catalog.Recording, error) {
+	if duel.Retired(id, round) {
+		texts, err := l.sharedTexts(ctx, id)
+		if err != nil {
+			return nil, err
+		}
+		return duel.RetiredRun(ctx, id, round, position, texts)
+	}
 	if _, err := duel.Scenario(ctx, id, round, position); err != nil {
 		return nil, err
 	}
@@ -59,7 +66,7 @@ func (l *Library) openDuelRun(ctx context.Context, id, round string, position in
 	if err != nil {
 		return nil, err
 	}
-	r := m.Duel.Rounds[catalog.RoundKey(round)]
+	r := m.Rounds[catalog.RoundKey(round)]
 	if moves, isWin := catalog.ParseWinName(round); isWin && r.Name != round {
 		if r, err = m.Puzzle.Timeline(ctx, moves); err != nil {
 			return nil, err

@@ -3,7 +3,6 @@
 package manifest
 
 import (
-	"encoding/json"
 	"io/fs"
 	"sync"
 
@@ -74,16 +73,13 @@ func MustDecodeScreens(id string, v any) { mustDecode(id+"/screens.yaml", v) }
 // MustDecodeNotes is [MustDecodeScreens] for notes.yaml, which has a workshop's notes for the speaker.
 func MustDecodeNotes(id string, v any) { mustDecode(id+"/notes.yaml", v) }
 
-// MustDecodePuzzle is [MustDecodeScreens] for puzzle.yaml.
-func MustDecodePuzzle(id string, v any) { mustDecode(id+"/puzzle.yaml", v) }
+// MustDecodeRetired is [MustDecodeScreens] for retired.yaml, which has the rounds that only stored progress needs.
+func MustDecodeRetired(v any) { mustDecode("retired.yaml", v) }
 
-// DecodeGraphs decodes the puzzle.json of a built-in lesson into v.
-func DecodeGraphs(id string, v any) error {
-	src, err := readFile(id + "/puzzle.json")
-	if err != nil {
-		return err
-	}
-	return json.Unmarshal(src, v)
+// ReadFile returns a file below lessons/, and its name for messages.
+func ReadFile(name string) (path string, src []byte, err error) {
+	src, err = readFile(name)
+	return folder + name, src, err
 }
 
 func mustDecode(name string, v any) {

@@ -41,7 +41,7 @@ func TestManifests_matchTheLessons(t *testing.T) {
 		if !slices.Contains(scenarios.List(), path.Dir(name)) {
 			t.Errorf("%s%s belongs to no lesson", folder, name)
 		}
-		known := []string{"lesson.yaml", "screens.yaml", "puzzle.yaml", "notes.yaml"}
+		known := []string{"lesson.yaml", "screens.yaml", "notes.yaml"}
 		if !slices.Contains(known, path.Base(name)) {
 			t.Errorf("%s%s is never read; give it one of the names %q", folder, name, known)
 		}

@@ -261,7 +261,7 @@ func TestBuild_mistakes(t *testing.T) {
 		"5 redis/01, redis/02":              "a line of its own",
 		"5 redis/07 stop-and-join?":         "asks no question",
 		"5 redis/22 java":                   "has no Java",
-		"5 why/01 move":                     "has no move",
+		"5 why/01 move":                     "has no patches",
 		"5 redis/02 move del?":              "remove each",
 		"1 legend redis/02":                 "nothing may follow",
 		"30 lab own":                        "nothing may follow",

@@ -4,9 +4,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/base/lessonid"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/agenda"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/route"
@@ -17,6 +19,7 @@ const (
 	perSlide  = 40 * time.Second // to let the room guess, or to read a patch and its verdict
 	perSheet  = time.Minute      // to go through a whole function
 	perBallot = 80 * time.Second // to read the patches, think, and count hands
+	perBoard  = 80 * time.Second // to let the room call the moves of a win
 )
 
 // depth says how much of a duel's route gets slides. The failure always builds up stop by stop.
@@ -29,16 +32,26 @@ const (
 	wholeRoute              // also the runs after the vote, and the code after the fix
 )
 
-// duel gives a part as much of its lesson's duel as fits its minutes.
+// duel gives a part as much of its lesson's attack and patches as fits its minutes.
 func (s *shelf) duel(ctx context.Context, part *agenda.Part, src source) error {
 	m, err := s.lessons.Activities(ctx, src.name)
 	switch {
 	case err != nil:
 		return err
-	case m == nil || m.Duel == nil || m.Duel.Attack() == nil:
+	case m == nil || m.Attack() == nil && m.Puzzle == nil:
 		return fmt.Errorf("%s has no move", src.name)
+	case m.Puzzle != nil && len(m.Patches) == 0:
+		return fmt.Errorf(`%s has no patches to vote on: write "puzzle %s"`, src.name, lessonid.Short(src.name))
 	case len(src.votes) > 0:
 		return errors.New(`with "move", the room votes on the move: remove each "?"`)
+	}
+	if m.Puzzle != nil {
+		if part.Puzzle, err = s.puzzle(ctx, source{name: src.name}); err != nil {
+			return err
+		}
+		if m, err = withPatchRounds(ctx, m); err != nil {
+			return err
+		}
 	}
 	part.Compares, part.Needs = len(src.variants) > 0, perDuel
 	least := essentials
@@ -57,12 +70,31 @@ func (s *shelf) duel(ctx context.Context, part *agenda.Part, src source) error {
 	return nil
 }
 
+// withPatchRounds returns a copy of a puzzle's activities, in which a patch has the round that slides show, if any.
+func withPatchRounds(ctx context.Context, from *catalog.Activities) (*catalog.Activities, error) {
+	m, win := *from, *from.Rounds[catalog.WinRound]
+	m.Rounds, m.Patches = maps.Clone(m.Rounds), slices.Clone(m.Patches)
+	m.Rounds[catalog.WinRound], win.Label = &win, shortestWin.With(win.Label)
+	for i := range m.Patches {
+		round, err := m.Puzzle.PatchTimeline(ctx, i)
+		if err != nil {
+			return nil, err
+		}
+		if round != nil {
+			m.Rounds[round.Name], m.Patches[i].Rounds = round, []string{round.Name}
+		}
+	}
+	return &m, nil
+}
+
 // duelTime returns how long all slides of a part with a duel take.
 func duelTime(p *agenda.Part) (total time.Duration) {
 	for i, b := range p.Duel.Slides {
 		switch {
 		case i == p.Duel.Vote:
 			total += perBallot
+		case b.Kind == route.KindPuzzle:
+			total += perBoard
 		case b.Kind == route.KindCode:
 			total += perSheet
 		case b.Kind == route.KindWhy:
@@ -83,16 +115,15 @@ func duelTime(p *agenda.Part) (total time.Duration) {
 // slideRow is a duel whose slides are being laid out.
 type slideRow struct {
 	agenda.Duel
-	duel  *catalog.Duel
 	named map[slideName]int // indexes into the slides
 }
 
 func layOut(m *catalog.Activities, d depth) *slideRow {
-	r := &slideRow{agenda.Duel{Activities: m}, m.Duel, map[slideName]int{}}
-	for i, phase := range m.OnSlides {
+	r := &slideRow{agenda.Duel{Activities: m}, map[slideName]int{}}
+	for i, phase := range m.Phases {
 		switch phase.Kind {
 		case catalog.PhaseCode:
-			anotherFollows := i+1 < len(m.OnSlides) && m.OnSlides[i+1].Kind == catalog.PhaseCode
+			anotherFollows := i+1 < len(m.Phases) && m.Phases[i+1].Kind == catalog.PhaseCode
 			if d == essentials || d == withSheet && anotherFollows {
 				continue
 			}
@@ -100,21 +131,26 @@ func layOut(m *catalog.Activities, d depth) *slideRow {
 			r.add(route.Screen{Kind: route.KindCode, Sheet: phase.Name}, 0)
 		case catalog.PhaseRun:
 			if _, fixed := r.named[fixSlide]; !fixed || d == wholeRoute {
-				r.addStops(m.Duel.Rounds[phase.Name])
+				r.addStops(m.Rounds[phase.Name])
 			}
 		case catalog.PhaseFix:
-			r.addStops(m.Duel.Rounds[phase.Name])
+			r.addStops(m.Rounds[phase.Name])
 		case catalog.PhaseAttack:
-			r.addAttack()
-			if len(m.Duel.Patches) > 0 { // even if the route has no choice, because plans have notes for their letters
+			if m.Puzzle != nil {
+				r.addPuzzle()
+			} else {
+				r.addAttack()
+			}
+			if len(m.Patches) > 0 { // even if the route has no choice, because plans have notes for their letters
 				r.addPatches()
 			}
 		}
-		if phase.Kind == catalog.PhaseFix && d < wholeRoute {
+		isFix := phase.Kind == catalog.PhaseFix || phase.Kind == catalog.PhasePatches && m.Puzzle != nil
+		if isFix && d < wholeRoute {
 			break
 		}
 	}
-	if len(m.Duel.Patches) == 0 && !route.HasVariants(m.OnSlides) { // no verdict has made the point
+	if len(m.Patches) == 0 && !route.HasVariants(m.Phases) { // no verdict has made the point
 		r.add(route.Screen{Kind: route.KindRemember}, 0)
 	}
 	for i, o := range r.Options {
@@ -140,26 +176,39 @@ func (r *slideRow) addRun(round *catalog.Round, position int) int {
 	return r.add(route.Screen{Kind: route.KindDial, Round: round.Name}, position)
 }
 
+// breakingPosition returns the position of the run in which the room sees the lock break.
+func (r *slideRow) breakingPosition() int {
+	return r.Activities.Rounds[r.Activities.BreakingRound()].Answer()
+}
+
 func (r *slideRow) addStops(round *catalog.Round) {
-	position := round.PlayedPosition(r.duel.Attack().Answer())
+	position := round.PlayedPosition(r.breakingPosition())
 	for _, step := range round.Positions[position].Stops {
-		i := r.add(route.Screen{Kind: route.KindWhy, Round: round.Name}, position)
+		i := r.add(route.Screen{Kind: route.KindWhy, Round: catalog.RoundKey(round.Name)}, position)
 		r.Slides[i].Step = step
 	}
+}
+
+// addPuzzle adds the first board, and the timeline of its shortest win.
+func (r *slideRow) addPuzzle() {
+	r.name(attackSlide)
+	r.add(route.Screen{Kind: route.KindPuzzle}, 0)
+	r.addStops(r.Activities.Rounds[catalog.WinRound])
+	r.named[resultSlide] = len(r.Slides) - 1
 }
 
 // addAttack adds a harmless run, above which the room guesses the attack, and then the failure.
 // Without patches, that guess is the duel's vote.
 func (r *slideRow) addAttack() {
-	attack := r.duel.Attack()
+	attack := r.Activities.Attack()
 	r.name(attackSlide)
 	guess := r.addRun(attack, 0)
-	if len(r.duel.Patches) > 0 {
+	if len(r.Activities.Patches) > 0 {
 		r.addFailure()
 		return
 	}
 	r.Vote, r.named[voteSlide] = guess, guess
-	for i, position := range ballot(r.duel) {
+	for i, position := range ballot(r.Activities) {
 		o := agenda.Option{Label: attack.Values[position], Right: attack.Positions[position].Breaks}
 		if position == attack.Answer() {
 			r.Answer = i
@@ -176,7 +225,7 @@ func (r *slideRow) addAttack() {
 
 // addFailure adds the stops of the run that answers the goal. If it has fewer than two, the whole run follows.
 func (r *slideRow) addFailure() {
-	attack := r.duel.Attack()
+	attack := r.Activities.Attack()
 	stops := len(attack.Positions[attack.Answer()].Stops)
 	if stops > 0 {
 		r.addStops(attack)
@@ -189,7 +238,7 @@ func (r *slideRow) addFailure() {
 
 // ballot returns the positions to vote on, ascending: the places, or else the winning value and up to two
 // harmless ones. It avoids the first value, whose run the room sees while it votes.
-func ballot(d *catalog.Duel) []int {
+func ballot(d *catalog.Activities) []int {
 	attack := d.Attack()
 	var all, harmless []int
 	for i, p := range attack.Positions {
@@ -209,24 +258,34 @@ func ballot(d *catalog.Duel) []int {
 
 // addPatches adds the patches, and their verdicts. That of the right one comes last.
 func (r *slideRow) addPatches() {
+	m := r.Activities
 	r.name(voteSlide)
-	choice := r.add(route.Screen{Kind: route.KindPatches, Round: catalog.AttackPhase}, r.duel.Attack().Answer())
-	right := r.duel.RightPatch()
-	var options []agenda.Option
-	for i, p := range r.duel.Patches {
-		o := agenda.Option{Label: p.Label, Right: p.Right}
-		if !p.Right {
-			broken := r.duel.Rounds[p.LastRound()]
-			o.First = r.add(route.Screen{Kind: route.KindVerdict, Patch: i}, 0)
-			o.Last = o.First
-			if len(p.Rounds) > 1 { // the room has seen the first attack
-				o.Last = r.addRun(broken, broken.Shown)
-			}
+	r.Vote, r.Answer = r.add(route.Screen{Kind: route.KindPatches, Round: m.BreakingRound()}, r.breakingPosition()), m.RightPatch()
+	r.Options = make([]agenda.Option, len(m.Patches))
+	for i, p := range m.Patches {
+		if p.Right {
+			continue
 		}
-		options = append(options, o)
+		verdict := r.add(route.Screen{Kind: route.KindVerdict, Patch: i}, 0)
+		if m.Puzzle != nil {
+			r.addTimeline(p)
+		} else if len(p.Rounds) > 1 { // the room has seen the first attack
+			broken := m.Rounds[p.LastRound()]
+			r.addRun(broken, broken.Shown)
+		}
+		r.Options[i] = agenda.Option{Label: p.Label, First: verdict, Last: len(r.Slides) - 1}
 	}
 	r.name(fixSlide)
-	verdict := r.add(route.Screen{Kind: route.KindVerdict, Patch: right}, 0)
-	options[right].First, options[right].Last = verdict, verdict
-	r.Vote, r.Options, r.Answer = choice, options, right
+	right, verdict := m.Patches[r.Answer], r.add(route.Screen{Kind: route.KindVerdict, Patch: r.Answer}, 0)
+	r.Options[r.Answer] = agenda.Option{Label: right.Label, Right: true, First: verdict, Last: verdict}
+	if m.Puzzle != nil {
+		r.addTimeline(right)
+	}
+}
+
+// addTimeline adds the stops of a patch of a puzzle, if it has any.
+func (r *slideRow) addTimeline(p catalog.Patch) {
+	for _, name := range p.Rounds {
+		r.addStops(r.Activities.Rounds[name])
+	}
 }

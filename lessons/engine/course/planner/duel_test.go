@@ -15,14 +15,16 @@ import (
 func TestBuild_everyOptionPlaysItsOwnRun(t *testing.T) {
 	for _, id := range []string{"redis/01", "redis/02", "redis/13", "redis/15", "zookeeper/02", "choose/01"} {
 		p := mustBuild(t, "3 "+id+" Move").Parts[0]
-		d, duel := p.Duel, p.Duel.Activities.Duel
+		d, duel := p.Duel, p.Duel.Activities
 		if p.Needs > p.Minutes || len(d.Options) < 2 || !d.Options[d.Answer].Right {
 			t.Fatalf("%s needs %d minutes, and has the options %v", id, p.Needs, d.Options)
 		}
 		for i, o := range d.Options {
 			first, last := d.Slides[o.First], d.Slides[o.Last]
-			plays := duel.Attack().Values[last.Position] == o.Label && duel.Attack().Positions[last.Position].Breaks == o.Right
-			if len(duel.Patches) > 1 {
+			var plays bool
+			if duel.Patches == nil {
+				plays = duel.Attack().Values[last.Position] == o.Label && duel.Attack().Positions[last.Position].Breaks == o.Right
+			} else {
 				plays = first.Patch == i && (o.First == o.Last ||
 					slices.Contains(duel.Patches[i].Rounds, last.Round) &&
 						duel.Rounds[last.Round].Positions[last.Position].Breaks)
@@ -47,9 +49,9 @@ func TestBuild_duelFollowsTheMinutes(t *testing.T) {
 func TestBuild_failureBuildsUp(t *testing.T) {
 	for _, id := range []string{"redis/01", "redis/02", "redis/05", "fencing/01", "redis/09", "zookeeper/02"} {
 		d := mustBuild(t, "3 "+id+" move").Parts[0].Duel
-		attack := d.Activities.Duel.Attack()
+		attack := d.Activities.Rounds[d.Activities.BreakingRound()]
 		want := attack.Positions[attack.Answer()].Stops
-		guess := slices.IndexFunc(d.Slides, func(b agenda.Slide) bool { return b.Round == catalog.AttackPhase })
+		guess := slices.IndexFunc(d.Slides, func(b agenda.Slide) bool { return b.Kind == route.KindDial || b.Kind == route.KindPuzzle })
 		got := slicex.Map(d.Slides[guess+1:][:len(want)], func(b agenda.Slide) int { return b.Step })
 		if len(want) == 0 || !slices.Equal(got, want) {
 			t.Errorf("%s shows the steps %v after the guess, want %v", id, got, want)
@@ -57,10 +59,25 @@ func TestBuild_failureBuildsUp(t *testing.T) {
 	}
 }
 
+func TestBuild_movePlaysThePuzzle(t *testing.T) {
+	p := mustBuild(t, "7 redis/02 move").Parts[0]
+	var got []string
+	for _, s := range p.Duel.Slides {
+		got = append(got, strings.TrimSpace(string(s.Kind)+" "+s.Round))
+	}
+	const want = "why turns, why turns, puzzle, why win, why win, mend win, verdict, why patch-get, verdict, why rematch"
+	if strings.Join(got, ", ") != want {
+		t.Errorf("the slides are %q", got)
+	}
+	if notes := p.NotesAt(2, false); p.Puzzle == nil || !strings.Contains(notes, "**The shortest win,**") {
+		t.Errorf("the board has the notes %q", notes)
+	}
+}
+
 func TestBuild_attackArrivesUnsolved(t *testing.T) {
-	d := mustBuild(t, "3 redis/02 move").Parts[0].Duel
+	d := mustBuild(t, "3 redis/05 move").Parts[0].Duel
 	first := slices.IndexFunc(d.Slides, func(b agenda.Slide) bool { return b.Round == catalog.AttackPhase })
-	if d.Activities.Duel.Attack().Positions[d.Slides[first].Position].Breaks {
+	if d.Activities.Attack().Positions[d.Slides[first].Position].Breaks {
 		t.Error("the attack's first slide gives it away")
 	}
 }
@@ -69,9 +86,9 @@ func TestBuild_notesOfADuel(t *testing.T) {
 	planNote := regexp.MustCompile(`(?m)^[a-e]$`) // the others are the lesson's
 	const unnamed = " move java\n> a\n>> b\n>> c\n>> d"
 	for plan, want := range map[string]string{
-		"redis/02" + unnamed:                                              "dial:a why:b java:c java:d",
+		"redis/02" + unnamed:                                              "puzzle:a why:b java:c java:d",
 		"redis/05" + unnamed:                                              "dial:c why:d java:a java:b",
-		"redis/02 move\n> a\n>> [b] b\n>> [a] c":                          "why:a dial:c verdict:b",
+		"redis/02 move\n> a\n>> [b] b\n>> [a] c":                          "why:a why:c verdict:b",
 		"redis/13 move\n> a\n>> [a] b\n>> [c] c":                          "why:a verdict:c verdict:b", // its route has no choice
 		"redis/02 move\n> a\n> b":                                         "why:a end:b",
 		"redis/02 move\n> a\n>> [vote] b\n>> c\n>> [code] d\n>> [cure] e": "why:a code:d mend:b verdict:c end:e",
@@ -108,7 +125,7 @@ func TestBuild_noRunRepeats(t *testing.T) {
 			if b.Kind != route.KindDial {
 				continue
 			}
-			at := p.Duel.Activities.Duel.Rounds[b.Round].Positions[b.Position]
+			at := p.Duel.Activities.Rounds[b.Round].Positions[b.Position]
 			if seen[at.Result.En] {
 				t.Errorf("%s: slide %d repeats a run: %s", p.Lesson.ID, i, at.Result.En)
 			}

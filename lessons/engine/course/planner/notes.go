@@ -78,12 +78,12 @@ func placeNotes(p *agenda.Part, named map[slideName]int, lang i18n.Lang) {
 			placed[slide] = paragraphs(placed[slide], notes[name])
 		}
 	}
-	try := tryDial
-	if p.Duel.Activities.Puzzle != nil {
-		try = tryPuzzle
-	}
 	command := catalog.Command(catalog.Setup{Lesson: lessonid.Short(p.Lesson.ID), Variant: catalog.AttackPhase}, "")
-	placed[named[attackSlide]] = paragraphs(placed[named[attackSlide]], try.Format(lang, command))
+	howTo := tryDial.Format(lang, command)
+	if p.Puzzle != nil {
+		howTo = boardNotes(p.Puzzle, lang)
+	}
+	placed[named[attackSlide]] = paragraphs(placed[named[attackSlide]], howTo)
 	p.Notes, p.Further, p.Closing = placed[0], placed[1:], cmp.Or(p.Closing, notes[lastSlide])
 }
 

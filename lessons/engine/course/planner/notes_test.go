@@ -40,7 +40,7 @@ func TestBuild_lessonsBringTheirNotes(t *testing.T) {
 				t.Errorf("%s: no slide has the note %q", plan, name)
 			}
 		}
-		if dial := "`lockstep play " + lessonid.Short(id) + " --variant move`"; p.Duel != nil && !strings.Contains(allNotes(&p), dial) {
+		if dial := "`lockstep play " + lessonid.Short(id) + " --variant move`"; p.Duel != nil && p.Puzzle == nil && !strings.Contains(allNotes(&p), dial) {
 			t.Errorf("%s: no note has %s", plan, dial)
 		}
 	}

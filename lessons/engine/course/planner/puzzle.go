@@ -28,10 +28,11 @@ var (
 	puzzleFollowUp = i18n.New("What would you change, so that no order breaks it?", "怎么改，才能让任何顺序都不出错？")
 	puzzleNotes    = i18n.New(
 		"**Ask** for each move: \"Who goes next, and what will the answer be?\" Press its key.\n\n**If they are stuck:** %s\n\n"+
-			"**The shortest win,** which \"next\" plays move by move:\n\n%s\n\n%s\n\n**Ask** before you go on: \"What would you change?\"",
+			"**The shortest win,** which \"next\" plays move by move:\n\n%s",
 		"每一步都**提问**：“接下来谁走？会得到什么结果？”然后按对应的字母。\n\n**卡住时提示**：%s\n\n"+
-			"**最短的复现步骤**（按“下一页”会逐步演示）：\n\n%s\n\n%s\n\n翻页之前先**提问**：“该怎么改？”")
-	fixNotes = i18n.New("**Ask:** \"Where in our code could this order of steps occur?\"", "**提问**：“我们的代码里，哪里可能出现这样的顺序？”")
+			"**最短的复现步骤**（按“下一页”会逐步演示）：\n\n%s")
+	askForFix = i18n.New("**Ask** before you go on: \"What would you change?\"", "翻页之前先**提问**：“该怎么改？”")
+	fixNotes  = i18n.New("**Ask:** \"Where in our code could this order of steps occur?\"", "**提问**：“我们的代码里，哪里可能出现这样的顺序？”")
 )
 
 var puzzleGrades = catalog.Grades{
@@ -99,17 +100,22 @@ func (s *shelf) puzzle(ctx context.Context, src source) (*agenda.Puzzle, error) 
 		p.Win += fmt.Sprintf("%d. `%c` %s\n", i+1, alone.ShortestWin(0)[i], prose.Escape(told.In(s.lang)))
 	}
 
-	win := m.Duel.Rounds[catalog.WinRound].Positions[0]
+	win := m.Rounds[catalog.WinRound].Positions[0]
 	texts := catalog.TextIn(win.Recording, s.lang)
 	if index == 0 {
 		p.Why = agenda.Narration(timeline.New(win.Recording.Trace), texts, win.Stops[len(win.Stops)-1])
 	}
 	p.Fix = uncited(texts.Summary)
-	if right := m.Duel.RightPatch(); right >= 0 {
+	if right := m.RightPatch(); right >= 0 {
 		safe := m.Puzzle.Boards[right+1]
 		p.Fix = paragraphs(puzzleFix.With(safe.Label).In(s.lang), safe.Verdict.In(s.lang))
 	}
 	return p, nil
+}
+
+// boardNotes returns the Markdown that tells a speaker how to play a board with a room.
+func boardNotes(p *agenda.Puzzle, lang i18n.Lang) string {
+	return fmt.Sprintf(puzzleNotes.In(lang), p.Boards[0].Idea.In(lang), strings.TrimSpace(p.Win))
 }
 
 // game fills the part in which a room calls the moves of a puzzle.
@@ -121,7 +127,7 @@ func (b *builder) game(ctx context.Context, part *agenda.Part, src source) error
 	part.Puzzle, part.Needs = p, puzzleMinutes
 	part.Title = puzzleTitle.Format(b.lang, b.chapters.Find(src.name).Title)
 	p.Rules = i18n.Same(paragraphs(p.Rules.In(b.lang), part.Text))
-	part.Notes = paragraphs(part.Notes, fmt.Sprintf(puzzleNotes.In(b.lang), p.Boards[0].Idea.In(b.lang), p.Win, p.Why))
+	part.Notes = paragraphs(part.Notes, boardNotes(p, b.lang), p.Why, askForFix.In(b.lang))
 	part.Closing = paragraphs(part.Closing, fixNotes.In(b.lang))
 	part.Solutions = []agenda.Solution{{Title: fixTitle.In(b.lang), Text: p.Fix}}
 	return nil

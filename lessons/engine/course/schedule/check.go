@@ -96,7 +96,7 @@ func (p *position) compare(g *puzzle.Graph, stored puzzle.Position) error {
 	if err != nil {
 		return err
 	}
-	same := reflect.DeepEqual(got.Stores, g.Stores[stored.Stores]) && (stored.Won || !got.Broken)
+	same := reflect.DeepEqual(got.Stores, g.Stores[stored.Stores]) && (stored.Won || p.culprit() == "")
 	for i, c := range got.Columns {
 		want := g.Columns[stored.Columns[i]]
 		var next puzzle.Row

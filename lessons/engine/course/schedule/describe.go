@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
@@ -56,7 +55,7 @@ func (p *position) describe() (s shown, err error) {
 			return s, fmt.Errorf("after the moves %q: %w", p.moves, err)
 		}
 		if at := p.standing(client); at != nil && !p.isDead(client) {
-			c.Done, c.Next = append(c.Done, p.checked(at.next)...), p.stepAt(at.next)
+			c.Next = p.stepAt(at.next)
 		}
 	}
 	return s, nil
@@ -74,7 +73,7 @@ func (p *position) identity(s shown) string {
 	var late [2]bool
 	for i, client := range puzzle.Clients {
 		if at := p.standing(client); at != nil && !p.isDead(client) {
-			late[i] = strings.HasPrefix(at.place, "before") && at.from < p.waited
+			late[i] = at.holdsRequest() && !at.isRetry() && p.waitsAt(*at) > 0
 		}
 	}
 	return fmt.Sprintf("%v %q %v", s, owners, late)
@@ -93,7 +92,7 @@ func (p *position) state(w *trace.World, client string) puzzle.State {
 		return puzzle.Overdue
 	case len(actor.Beliefs) == 0:
 		return ""
-	case !p.Mutex && w.Truth[actor.Beliefs[0].Lock].Owner != client:
+	case !p.mutex && w.Truth[actor.Beliefs[0].Lock].Owner != client:
 		return puzzle.Mistaken
 	}
 	return puzzle.Holds
@@ -111,20 +110,26 @@ func (b *Board) stepAt(e *trace.Event) row {
 	return step(textLock, i18n.Text{})
 }
 
-// checked returns the row of the check that a client has passed to get to a request, if there is one.
-func (b *Board) checked(e *trace.Event) []row {
-	if e.Kind != trace.KindSend || e.Sent().Name != b.Check.Before {
-		return nil
+// checks returns the times at which a client has passed the board's [Check].
+func (p *position) checks(client string) (times []time.Duration) {
+	for _, at := range p.stops {
+		if at.client == client && at.next.Kind == trace.KindSend && at.next.Sent().Name == p.Check.Before {
+			times = append(times, at.from)
+		}
 	}
-	return []row{step(i18n.Text(b.Check.Say), i18n.Text(b.Check.Reply))}
+	return times
 }
 
 // done lists what a client has done, and what has happened to it. A new attempt replaces a refused one.
 func (p *position) done(client string) (rows []row, err error) {
 	requests := map[int]int{} // the row of each message
 	refused := puzzle.None    // the row of the last step, if the lock was refused in it
+	checks, check := p.checks(client), step(i18n.Text(p.Check.Say), i18n.Text(p.Check.Reply))
 	for i := 1; i <= p.trace.Len(); i++ {
 		e := p.trace.Event(i)
+		if len(checks) > 0 && checks[0] < time.Duration(e.At) {
+			rows, checks = append(rows, check), checks[1:]
+		}
 		expires := func(end trace.End) bool { return end.Owner == client && end.Cause == trace.CauseExpired }
 		if slices.ContainsFunc(e.Ends, expires) {
 			rows = append(rows, event(textExpires))
@@ -144,7 +149,7 @@ func (p *position) done(client string) (rows []row, err error) {
 			if refused != puzzle.None && rows[refused].Text == p.stepAt(e).Text {
 				rows = slices.Delete(rows, refused, refused+1)
 			}
-			rows = append(append(rows, p.checked(e)...), p.stepAt(e))
+			rows = append(rows, p.stepAt(e))
 			requests[e.Msg], refused = len(rows)-1, puzzle.None
 		case e.State == trace.StateCrashed:
 			rows = append(rows, event(textCrashes))
@@ -155,6 +160,9 @@ func (p *position) done(client string) (rows []row, err error) {
 			}
 			rows = append(rows, ending...)
 		}
+	}
+	if len(checks) > 0 {
+		rows = append(rows, check)
 	}
 	return rows, nil
 }
@@ -173,9 +181,9 @@ func (b *Board) returned(e *trace.Event) ([]row, error) {
 		}
 	case performs(e, trace.KindReturn, verbs.Work):
 		return []row{step(textWork, textDone)}, nil
-	case b.Mutex && performs(e, trace.KindReturn, verbs.Acquire):
+	case b.mutex && performs(e, trace.KindReturn, verbs.Acquire):
 		return []row{step(textLock, textDone)}, nil
-	case b.Mutex && performs(e, trace.KindReturn, verbs.Release):
+	case b.mutex && performs(e, trace.KindReturn, verbs.Release):
 		return []row{step(textUnlock, textDone)}, nil
 	}
 	return nil, nil
@@ -191,7 +199,7 @@ func (p *position) stores(w *trace.World) (stores []puzzle.Store) {
 		}
 	}
 	for _, a := range w.Actors {
-		if a.Role == trace.RoleClient || a.Role == trace.RoleStore && p.Mutex {
+		if a.Role == trace.RoleClient || a.Role == trace.RoleStore && p.mutex {
 			continue
 		}
 		store := puzzle.Store{Name: a.Name}

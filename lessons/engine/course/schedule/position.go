@@ -1,12 +1,14 @@
 package schedule
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/puzzle"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -17,14 +19,11 @@ import (
 // before any timeout or renewal.
 const slot = 100 * time.Millisecond
 
+// leastTTL is the shortest lease that is not renewed within [maxMoves].
+const leastTTL = 3 * maxMoves * slot
+
 // maxMoves is more than any way through a graph has. It bounds the moves that a link can name.
 const maxMoves = 50
-
-// Board is a puzzle with one lock. Its methods are safe for concurrent use.
-type Board struct {
-	*Rules
-	Lock
-}
 
 // The places of a stop, besides those of a pause, such as "before DEL#1".
 const (
@@ -37,49 +36,46 @@ const (
 type stop struct {
 	client   string
 	place    string
+	request  string        // the one that it is about to send, such as "DEL#1"; empty for work
 	from, to time.Duration // to is 0 until a move steps the client
 	next     *trace.Event  // what it then does
 }
 
+// holdsRequest reports whether only a fault can keep the client at the stop.
+func (at stop) holdsRequest() bool { return at.place != atStart && at.place != atWork }
+
+// isRetry reports whether the client stands between a refusal and its next attempt.
+func (at stop) isRetry() bool { return strings.HasPrefix(at.place, "after") }
+
 // position is a scenario after some moves, with its run. It never changes once a move has returned it.
 type position struct {
 	*Board
-	moves  string
-	now    time.Duration
-	waited time.Duration // when the last wait ended
-	crash  string        // where A crashes, such as "at 200ms"; or empty
-	stops  []stop
-	trace  *trace.Trace
+	moves string
+	now   time.Duration
+	waits []time.Duration // when each wait began
+	died  time.Duration   // when A crashed, or 0
+	stops []stop
+	trace *trace.Trace
 }
 
-// scenario returns the position's file, with one variant. Clients that stand still do so beyond its end.
-func (p *position) scenario(variant, verdict string) string {
+// end returns when a client leaves a stop. One that still stands there does so beyond the end of the run.
+func (p *position) end(at stop) time.Duration { return cmp.Or(at.to, p.now+slot) }
+
+// waitsAt returns the number of waits through which a client has stood at a stop.
+func (p *position) waitsAt(at stop) int {
+	return slicex.Count(p.waits, func(began time.Duration) bool { return at.from <= began && began < p.end(at) })
+}
+
+// scenario returns the position's file, with one variant.
+func (p *position) scenario(variant, verdict string, faults []string) string {
 	var s strings.Builder
-	fmt.Fprintf(&s, "%scheck %s\nuntil %v\n", p.Scenario, p.Rule, p.now)
-	fmt.Fprintln(&s, strings.Join(strings.Fields("variant "+variant+" "+p.Params+" "+verdict), " "))
-	var faults []string
-	for i, client := range puzzle.Clients {
-		var begin time.Duration
-		work := p.now + slot
-		for _, at := range p.stops {
-			if at.to == 0 {
-				at.to = p.now + slot
-			}
-			switch {
-			case at.client != client:
-			case at.place == atStart:
-				begin = at.to
-			case at.place == atWork:
-				work = at.to - at.from
-			default:
-				faults = append(faults, fmt.Sprintf("pause %s %s for %v", client, at.place, at.to-at.from))
-			}
-		}
-		steps := strings.Replace(p.Clients[i], "work;", fmt.Sprintf("work %v;", work), 1)
-		fmt.Fprintf(&s, "client %s: at %v %s\n", client, begin, steps)
+	fmt.Fprintf(&s, "%suntil %v\nvariant %s", p.head, p.now, variant)
+	for _, set := range p.settings {
+		fmt.Fprintf(&s, " %s=%s", set.Name.Text, set.Value.Text)
 	}
-	if p.crash != "" {
-		faults = append(faults, fmt.Sprintf("crash %s %s", puzzle.Clients[0], p.crash))
+	fmt.Fprintln(&s, strings.TrimRight(" "+verdict, " "))
+	for i, client := range puzzle.Clients {
+		fmt.Fprintf(&s, "client %s: %s\n", client, strings.Join(slicex.Map(p.timedSteps(i), script.Step.String), "; "))
 	}
 	for _, fault := range faults {
 		fmt.Fprintln(&s, "fault", fault)
@@ -87,9 +83,42 @@ func (p *position) scenario(variant, verdict string) string {
 	return s.String()
 }
 
-// run makes the position's run.
-func (p *position) run(ctx context.Context) error {
-	text := p.scenario("game", "")
+// timedSteps returns a client's steps with the time of the first, and the length of its work.
+func (p *position) timedSteps(client int) []script.Step {
+	begin, work := time.Duration(0), p.now+slot
+	for _, at := range p.stops {
+		switch {
+		case at.client != puzzle.Clients[client]:
+		case at.place == atStart:
+			begin = p.end(at)
+		case at.place == atWork:
+			work = p.end(at) - at.from
+		}
+	}
+	steps := slices.Clone(p.clients[client])
+	steps[0].At = &script.Value{Text: begin.String()}
+	if i := slices.IndexFunc(steps, isWork); i >= 0 {
+		steps[i].Args = []script.Value{{Text: work.String()}}
+	}
+	return steps
+}
+
+// pauses returns the faults of the search, which freeze a client at each of its requests.
+func (p *position) pauses() (faults []string) {
+	for _, at := range p.stops {
+		if at.holdsRequest() {
+			faults = append(faults, fmt.Sprintf("pause %s %s for %v", at.client, at.place, p.end(at)-at.from))
+		}
+	}
+	if p.died > 0 {
+		faults = append(faults, fmt.Sprintf("crash %s at %v", puzzle.Clients[0], p.died))
+	}
+	return faults
+}
+
+// run makes the position's run, in which some faults keep the clients at their stops.
+func (p *position) run(ctx context.Context, faults []string) error {
+	text := p.scenario("game", "", faults)
 	sc, err := script.Parse("puzzle", []byte(text))
 	if err != nil {
 		return fmt.Errorf("after the moves %q: %w\n%s", p.moves, err, text)
@@ -106,6 +135,14 @@ func (p *position) world() trace.World { return p.trace.At(p.trace.Len()) }
 
 func (p *position) broken() bool { return len(p.trace.Violations()) > 0 }
 
+// culprit returns the client whose request has broken the rule, or "" if none has.
+func (p *position) culprit() string {
+	if !p.broken() {
+		return ""
+	}
+	return p.trace.Event(p.trace.Violations()[0].Step).Peer
+}
+
 // standing returns the stop at which a client stands, or nil if it waits for the store or has finished.
 func (p *position) standing(client string) *stop {
 	for i := range p.stops {
@@ -116,7 +153,7 @@ func (p *position) standing(client string) *stop {
 	return nil
 }
 
-func (p *position) isDead(client string) bool { return p.crash != "" && client == puzzle.Clients[0] }
+func (p *position) isDead(client string) bool { return p.died > 0 && client == puzzle.Clients[0] }
 
 // start returns the position before the first move.
 func (b *Board) start(ctx context.Context) (*position, error) {
@@ -130,13 +167,13 @@ func (p *position) move(ctx context.Context, key string) (*position, error) {
 	q.moves, q.stops = p.moves+key, slices.Clone(p.stops)
 	switch key {
 	case puzzle.Wait:
-		q.waited = p.now + p.Wait
-		return &q, q.advance(ctx, p.Wait, "")
+		q.waits = append(slices.Clip(p.waits), p.now)
+		return &q, q.advance(ctx, p.wait, "")
 	case puzzle.Crash:
-		if p.crash != "" || p.standing(puzzle.Clients[0]) == nil {
+		if p.died > 0 || p.standing(puzzle.Clients[0]) == nil {
 			return nil, nil
 		}
-		q.crash = fmt.Sprint("at ", p.now)
+		q.died = p.now
 		return &q, q.advance(ctx, slot, "")
 	}
 	client := strings.ToUpper(key)
@@ -178,7 +215,7 @@ func (p *position) advance(ctx context.Context, by time.Duration, mover string) 
 	since := p.now
 	p.now += by
 	for {
-		if err := p.run(ctx); err != nil {
+		if err := p.run(ctx, p.pauses()); err != nil {
 			return err
 		}
 		at, err := p.unwantedStep(since, mover)

@@ -7,14 +7,19 @@ import (
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/yamlfile"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/puzzle"
+	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
 const testRules = `
-scenario: |
-  param ttl=30s poll=1ms
-clients: [acquire; work; release, acquire; work; release]
-rule: only-owner-releases
-wait: 40s
+param ttl=30s poll=1ms
+variant del kind=redis/plain/del
+variant get kind=redis/plain/get-then-delete
+client Clerk[2] every 1s: acquire; work 8s; at 9s release
+puzzle goal only-owner-releases
+puzzle moves: freeze
+`
+
+const testWords = `
 requests:
   - {of: '(\w+) .*', say: $1}
 keys:
@@ -23,25 +28,67 @@ outcomes:
   - {of: 'release: .*'}
 `
 
-func testBoard(t *testing.T, params string) *Board {
+func newBoard(t *testing.T, rules, variant string) (*Board, error) {
 	t.Helper()
-	b := &Board{Rules: &Rules{}, Lock: Lock{Params: params}}
-	if _, err := yamlfile.Decode("rules", []byte(testRules), b.Rules); err != nil {
+	sc, err := script.Parse("rules.scn", []byte(rules))
+	if err != nil {
+		return nil, err
+	}
+	words := new(Vocabulary)
+	if _, err := yamlfile.Decode("words", []byte(testWords), words); err != nil {
+		t.Fatal(err)
+	}
+	return NewBoard(sc, variant, words)
+}
+
+func testBoard(t *testing.T, variant string) *Board {
+	t.Helper()
+	b, err := newBoard(t, testRules, variant)
+	if err != nil {
 		t.Fatal(err)
 	}
 	return b
 }
 
+func TestNewBoard_refusals(t *testing.T) {
+	for _, c := range []struct{ old, new, want string }{
+		{"Clerk[2]", "Clerk[3]", "rules.scn:3:9: variant del has 3 clients"},
+		{"ttl=30s", "ttl=2s", "rules.scn:3:9: variant del needs a ttl of at least 15s"},
+		{"work 8s", "work 4s; work 4s", `rules.scn:5:8: a puzzle's client can have only one "work"`},
+		{"variant del", "variant plain", `there is no variant "del"`},
+		{"puzzle moves: freeze", "", "rules.scn:1:1: a puzzle needs a"},
+		{"moves: freeze", "moves: frieze", `rules.scn:7:15: unknown set of moves "frieze"`},
+		{"moves: freeze", "goal no-oversell", `rules.scn:7:8: a second "puzzle goal"`},
+		{"only-owner-releases", "owner", `rules.scn:6:13: unknown invariant "owner"`},
+	} {
+		_, err := newBoard(t, strings.ReplaceAll(testRules, c.old, c.new), "del")
+		if err == nil || !strings.Contains(err.Error(), c.want) {
+			t.Errorf("%s for %s: %v, want %s", c.new, c.old, err, c.want)
+		}
+	}
+}
+
+func TestDigest(t *testing.T) {
+	digest := testBoard(t, "del").Digest()
+	commented, _ := newBoard(t, "# a remark\n"+testRules, "del")
+	longer, _ := newBoard(t, strings.ReplaceAll(testRules, "30s", "60s"), "del")
+	reworded := testBoard(t, "del")
+	reworded.Requests[0].Ahead.En = "soon"
+	if commented.Digest() != digest || longer.Digest() == digest || reworded.Digest() == digest {
+		t.Error("the digest must follow the rules and the words, and nothing else")
+	}
+}
+
 // TestWin_getThenDelete plays "GET, expiry, B, DEL", in which a request goes out long after its client has decided.
 func TestWin_getThenDelete(t *testing.T) {
-	b := testBoard(t, "kind=redis/plain/get-then-delete")
+	b := testBoard(t, "get")
 	win, err := b.Win(t.Context(), "bbbtab")
 	if err != nil {
 		t.Fatal(err)
 	}
 	text := win.Test("attack")
-	if win.Culprit != "B" || strings.Count(text, "fault ") != 1 || !strings.Contains(text, "fault pause B before DEL#1 for 40") {
-		t.Errorf("the culprit is %s, and the pause before the GET should be gone:\n%s", win.Culprit, text)
+	if win.Culprit != "B" || strings.Count(text, "fault pause") != 1 || !strings.Contains(text, "fault pause B before DEL#1 for 40s") {
+		t.Errorf("the culprit is %s, and only the wait should be a pause:\n%s", win.Culprit, text)
 	}
 	if _, err := b.Win(t.Context(), "bbtab"); err == nil {
 		t.Error("a GET after the expiry wins too")
@@ -52,7 +99,7 @@ func TestWin_getThenDelete(t *testing.T) {
 }
 
 func TestSearch_requestWithoutWords(t *testing.T) {
-	b := testBoard(t, "kind=redis/plain/del")
+	b := testBoard(t, "del")
 	b.Requests = nil
 	if _, err := b.Search(t.Context()); err == nil || !strings.Contains(err.Error(), `matches "SET lock`) {
 		t.Errorf("got %v", err)
@@ -61,8 +108,8 @@ func TestSearch_requestWithoutWords(t *testing.T) {
 
 // TestSearch_checks plants faults that the checks of merging and of stored graphs must notice.
 func TestSearch_checks(t *testing.T) {
-	b := testBoard(t, "kind=redis/plain/del")
-	b.Wait = 0 // a small graph
+	b := testBoard(t, "del")
+	b.wait = 0 // a small graph
 	s, err := b.search(t.Context())
 	if err != nil {
 		t.Fatal(err)
@@ -71,10 +118,11 @@ func TestSearch_checks(t *testing.T) {
 	if err := b.Verify(t.Context(), &g); err != nil || g.Distances()[0] != puzzle.None {
 		t.Fatalf("without waiting, the lock is safe and its graph current: %v", err)
 	}
-	if err := testBoard(t, "kind=redis/plain/del").Verify(t.Context(), &g); err == nil {
+	if err := testBoard(t, "del").Verify(t.Context(), &g); err == nil {
 		t.Error("a new move goes unnoticed")
 	}
-	other := &Board{Rules: b.Rules, Lock: Lock{Params: "kind=redis/plain/get-then-delete"}}
+	other := testBoard(t, "get")
+	other.wait = 0
 	if err := other.Verify(t.Context(), &g); err == nil {
 		t.Error("another lock goes unnoticed")
 	}

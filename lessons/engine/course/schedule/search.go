@@ -3,6 +3,7 @@ package schedule
 import (
 	"context"
 	"fmt"
+	"maps"
 	"runtime"
 	"slices"
 
@@ -19,12 +20,19 @@ const maxPositions = 5000
 type node struct {
 	*position
 	shown
-	id string // see [position.identity]
+	id     string // see [position.identity]
+	owners string // of the locks, now
+	byTime bool   // no request has broken the rule, but the passing of time
 }
 
 func (p *position) node() (*node, error) {
 	s, err := p.describe()
-	return &node{p, s, p.identity(s)}, err
+	n := &node{position: p, shown: s, id: p.identity(s), byTime: p.broken() && p.culprit() == ""}
+	truths := p.world().Truth
+	for _, lock := range slices.Sorted(maps.Keys(truths)) {
+		n.owners += truths[lock].Owner
+	}
+	return n, err
 }
 
 // successors returns the node after each move, or nil where that is not possible.
@@ -126,10 +134,9 @@ func (s *search) add(n *node) int {
 func (s *search) graph(moves []puzzle.Move) (g puzzle.Graph) {
 	rows, columns, stores := list[puzzle.Row]{}, list[puzzle.Column]{}, list[[]puzzle.Store]{}
 	plans := [2][]i18n.Text{s.plan(0), s.plan(1)}
-	wait := slices.IndexFunc(moves, func(m puzzle.Move) bool { return m.Key == puzzle.Wait })
+	wins := s.wins(slices.IndexFunc(moves, func(m puzzle.Move) bool { return m.Key == puzzle.Wait }))
 	for i, n := range s.nodes {
-		p := puzzle.Position{Stores: stores.add(n.Stores), Next: s.next[i]}
-		p.Won = n.Broken || wait != puzzle.None && s.nodes[s.next[i][wait]].Broken
+		p := puzzle.Position{Stores: stores.add(n.Stores), Won: wins[i], Next: s.next[i]}
 		for client, from := range n.Columns {
 			c := puzzle.Column{State: from.State, Next: puzzle.None}
 			for _, r := range from.Done {
@@ -147,6 +154,35 @@ func (s *search) graph(moves []puzzle.Move) (g puzzle.Graph) {
 	}
 	g.Rows, g.Columns, g.Stores = rows.values, columns.values, stores.values
 	return g
+}
+
+// wins reports for each node whether the rule is broken, or will break if nobody moves; wait is the index of that move.
+// A rule that time breaks, as in redis/01, counts only while the lock is taken, and no move can free it.
+func (s *search) wins(wait int) []bool {
+	wins, canChange := make([]bool, len(s.nodes)), s.ownerCanChange()
+	for i, n := range s.nodes {
+		isStuck := n.owners != "" && !canChange[i]
+		if !n.Broken && wait != puzzle.None {
+			n = s.nodes[s.next[i][wait]]
+		}
+		wins[i] = n.Broken && (isStuck || !n.byTime)
+	}
+	return wins
+}
+
+// ownerCanChange reports for each node whether some moves lead to other owners.
+func (s *search) ownerCanChange() []bool {
+	can := make([]bool, len(s.nodes))
+	for found := true; found; {
+		found = false
+		for i, n := range s.nodes {
+			changes := func(next int) bool { return next != puzzle.None && (can[next] || s.nodes[next].owners != n.owners) }
+			if !can[i] && slices.ContainsFunc(s.next[i], changes) {
+				can[i], found = true, true
+			}
+		}
+	}
+	return can
 }
 
 // plan returns the steps that a client takes when it runs alone. Its move has the client's index.

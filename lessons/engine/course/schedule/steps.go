@@ -48,7 +48,8 @@ func (p *position) steps() (steps []stop, err error) {
 			} else if !counts {
 				continue
 			}
-			at.place = fmt.Sprintf("before %s#%d", command[1], sent[command])
+			at.request = fmt.Sprintf("%s#%d", command[1], sent[command])
+			at.place = "before " + at.request
 			// A freeze inside the next attempt would use up its timeout, so the client stops before that begins.
 			if r := refusals[e.Actor]; r != nil && r.Sent().Name == command[1] {
 				at.place, at.from = fmt.Sprintf("after %s#%d", command[1], sent[command]-1), time.Duration(r.At)
@@ -56,7 +57,7 @@ func (p *position) steps() (steps []stop, err error) {
 			delete(refusals, e.Actor)
 		case performs(e, trace.KindCall, verbs.Work):
 			at.place = atWork
-		case p.Mutex && performs(e, trace.KindCall, verbs.Acquire):
+		case p.mutex && performs(e, trace.KindCall, verbs.Acquire):
 		default:
 			continue
 		}

@@ -57,7 +57,7 @@ type Part struct {
 	Compares  bool           // of a Lesson with a Duel: the ending of the Runs follows that
 	Excerpt   bool           // of a Lesson: one of its several narrated variants, without the ending and the points
 	Questions []Task         // of a Room or a Quiz
-	Puzzle    *Puzzle        // of a Game
+	Puzzle    *Puzzle        // of a Game, or of a Lesson whose Duel has a board
 	Solutions []Solution     // of a Room, a Lab or a Game: its last slides
 }
 

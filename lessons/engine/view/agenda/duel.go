@@ -6,8 +6,8 @@ import (
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/route"
 )
 
-// Duel is a lesson's duel as a row of slides with one vote. The slides of all options follow the vote, those
-// of the answer last, so a clicker and a printout pass them all.
+// Duel is a lesson's attack, on its dial or its board, as a row of slides with one vote. The slides of all options
+// follow the vote, those of the answer last, so a clicker and a printout pass them all.
 type Duel struct {
 	Activities *catalog.Activities
 	Slides     []Slide
@@ -53,9 +53,9 @@ func (d *Duel) AfterChoice(slide int) (next, back int) {
 
 // Question returns the vote as a question.
 func (d *Duel) Question(lang i18n.Lang) *catalog.Prediction {
-	q := &catalog.Prediction{Text: d.Activities.Duel.Attack().Goal.In(lang), Answer: d.Answer}
-	if d.Slides[d.Vote].Kind == route.KindPatches {
-		q.Text = d.Activities.Duel.Ask.In(lang)
+	q := &catalog.Prediction{Text: d.Activities.Ask.In(lang), Answer: d.Answer}
+	if d.Slides[d.Vote].Kind == route.KindDial {
+		q.Text = d.Activities.Attack().Goal.In(lang)
 	}
 	for _, o := range d.Options {
 		q.Choices = append(q.Choices, catalog.Choice{Text: o.Label.In(lang)})

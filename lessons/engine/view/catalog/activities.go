@@ -4,14 +4,20 @@ import (
 	"github.com/lockstep-sim/lockstep/base/i18n"
 )
 
-// Activities holds the parts of a route that are no narrated variants: reading code, and a duel.
+// Activities holds the parts of a route that are no narrated variants: reading code, and breaking a lock.
+// The learner breaks it in a puzzle, or else in a duel, which has a dial. Texts are plain unless they say otherwise.
 type Activities struct {
 	Phases []Phase
-	// OnSlides holds the phases that a workshop shows. They differ from Phases only if the lesson has a puzzle.
-	OnSlides []Phase
-	Sheets   map[string]Sheet // by the name of a phase
-	Duel     *Duel            // may be nil
-	Puzzle   *Puzzle          // may be nil; a lesson that has one also has a Duel, with the [WinRound]
+	Sheets map[string]Sheet // by the name of a phase
+	// Rounds holds all rounds by name. In a duel, [AttackPhase] is the lock as it is, and [FixPhase] has the right
+	// patch. A puzzle has the [WinRound].
+	Rounds map[string]*Round
+	Ask    i18n.Text // heads the patches, such as "A deleted B's lock. Which change is safe?"
+	// Patches has none, two or three entries, of which one is right.
+	// If the route has no [PhasePatches], only a workshop offers them.
+	Patches []Patch
+	Counted i18n.Text // what [Position.Count] counts, such as "woken"; usually empty
+	Puzzle  *Puzzle   // may be nil
 }
 
 // Phase is a stretch of a route with one purpose, such as the attack. Links and pages call it a "leg".

@@ -7,18 +7,6 @@ import (
 	"github.com/lockstep-sim/lockstep/base/slicex"
 )
 
-// Duel is an attack on a lock with one dial, and the patches that may stop it. Its texts are plain
-// text unless they say otherwise.
-type Duel struct {
-	Counted i18n.Text // what [Position.Count] counts, such as "woken"; usually empty
-	// Rounds holds all rounds by name. [AttackPhase] is the lock as it is, and [FixPhase] has the right patch.
-	Rounds map[string]*Round
-	Ask    i18n.Text // heads the patches, such as "A deleted B's lock. Which change is safe?"
-	// Patches has none, two or three entries, of which one is right.
-	// If the route has no [PhasePatches], only a workshop offers them.
-	Patches []Patch
-}
-
 // Round is one lock with a run for each position of the dial. That of a [PhaseRun] has one run, and no dial.
 type Round struct {
 	Name     string
@@ -36,10 +24,6 @@ type Round struct {
 	// a strip have the same.
 	Values []i18n.Text
 	Places bool // the values are a few named choices, and no scale
-	// Code holds the lines through which the learner moves the fault, or is nil. Gaps then has,
-	// for each position, the number of lines above the fault. The numbers ascend.
-	Code []CodeLine
-	Gaps []int
 
 	Positions []Position
 	Shown     int // the position that makes the round's point
@@ -65,12 +49,12 @@ type Patch struct {
 	Label i18n.Text  // all that the choice shows, in at most 50 columns
 	Lines []CodeLine // for the verdict: the difference between two files that run; nil for a changed setting
 	Right bool
-	// Rounds names the attack on the patched lock. If that leaves a wrong patch clean, a second
+	// In a duel, Rounds names the attack on the patched lock. If that leaves a wrong patch clean, a second
 	// round with another attack follows, which the right patch then faces too.
 	Rounds []string
 	// Challenge names the round in which the learner makes that second attack on a wrong patch, or is empty.
 	Challenge string
-	Verdict   i18n.Text // Markdown: what its strips show
+	Verdict   i18n.Text // Markdown: why it holds or breaks
 }
 
 // LastRound names the hardest attack on the patch.
@@ -84,8 +68,8 @@ func (p Patch) BreakingRounds() []string {
 	return []string{p.LastRound(), p.Challenge}
 }
 
-// Attack returns the round of the lock as it is. It is nil if a lesson has only a puzzle.
-func (d *Duel) Attack() *Round { return d.Rounds[AttackPhase] }
+// Attack returns the round of the lock as it is. It is nil unless the lesson has a duel.
+func (m *Activities) Attack() *Round { return m.Rounds[AttackPhase] }
 
 // HasGoal reports whether the learner attacks the round's lock.
 func (r *Round) HasGoal() bool { return !r.Goal.IsZero() }
@@ -99,8 +83,8 @@ func (r *Round) Answer() int {
 }
 
 // RightPatch returns the index of the right patch, or -1 if there are no patches.
-func (d *Duel) RightPatch() int {
-	for i, p := range d.Patches {
+func (m *Activities) RightPatch() int {
+	for i, p := range m.Patches {
 		if p.Right {
 			return i
 		}
@@ -110,10 +94,13 @@ func (d *Duel) RightPatch() int {
 
 // TemptingPatch returns the index of the first wrong patch that survives most of the learner's attack,
 // or -1 if there are no patches.
-func (d *Duel) TemptingPatch() int {
+func (m *Activities) TemptingPatch() int {
+	if m.Puzzle != nil {
+		return max(m.Puzzle.Tempting(), 0) - 1
+	}
 	tempting, fewest := -1, math.MaxInt
-	for i, p := range d.Patches {
-		breaks := slicex.Count(d.Rounds[p.Rounds[0]].Positions, func(at Position) bool { return at.Breaks })
+	for i, p := range m.Patches {
+		breaks := slicex.Count(m.Rounds[p.Rounds[0]].Positions, func(at Position) bool { return at.Breaks })
 		if !p.Right && breaks < fewest {
 			tempting, fewest = i, breaks
 		}

@@ -9,11 +9,11 @@ import (
 // InWords describes a round's strip for a screen reader or a transcript. Neighbouring positions with the
 // same result share a sentence:
 // "The attack fails (A works for 100 ms to 200 ms). The attack succeeds (A works for 300 ms to 1.6 s)."
-func (d *Duel) InWords(r *Round) i18n.Text {
+func (m *Activities) InWords(r *Round) i18n.Text {
 	var sentences []i18n.Text
 	for first := 0; first < len(r.Positions); {
 		last := r.lastAlike(first)
-		result, setting := d.resultAt(r.Positions[first]), r.Setting(r.valueRange(first, last))
+		result, setting := m.resultAt(r.Positions[first]), r.Setting(r.valueRange(first, last))
 		sentences = append(sentences, i18n.Sprintf("%s (%s).", "%s（%s）。", result, setting))
 		first = last + 1
 	}
@@ -33,7 +33,7 @@ func (r *Round) lastAlike(first int) int {
 }
 
 // resultAt words a cell. The strips of zookeeper/02 also count: "The attack succeeds with 3 woken in all".
-func (d *Duel) resultAt(p Position) i18n.Text {
+func (m *Activities) resultAt(p Position) i18n.Text {
 	result := i18n.New("The attack fails", "未复现")
 	if p.Breaks {
 		result = i18n.New("The attack succeeds", "已复现")
@@ -41,7 +41,7 @@ func (d *Duel) resultAt(p Position) i18n.Text {
 	if p.Count == "" {
 		return result
 	}
-	return i18n.Sprintf("%s with %s %s", "%s，%s %s", result, p.Count, d.Counted)
+	return i18n.Sprintf("%s with %s %s", "%s，%s %s", result, p.Count, m.Counted)
 }
 
 // Setting returns the dial's name with a value, such as "A works for 400 ms" or "waiters: 3".

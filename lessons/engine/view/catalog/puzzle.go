@@ -11,7 +11,7 @@ import (
 // WinRound is the key of the round that shows a puzzle's win as a timeline. It has one position.
 const WinRound = "win"
 
-// Puzzle takes the place of a duel's dials and strips on the learner's route.
+// Puzzle is a lesson's puzzle. Each board after the first belongs to one of the [Activities.Patches].
 type Puzzle struct {
 	*puzzle.Puzzle
 	Sign i18n.Text // Markdown: how to recognise a win where the board does not announce it
@@ -19,6 +19,11 @@ type Puzzle struct {
 	// Timeline returns the round of a win on the first board, to replace the shortest win as [WinRound].
 	// It has the same number of stops, and fails if the moves do not win.
 	Timeline func(ctx context.Context, moves string) (*Round, error)
+	// PatchTimeline returns the round in which slides show a patch hold or break, or nil if they show none.
+	PatchTimeline func(ctx context.Context, patch int) (*Round, error)
+	// RunLabel labels a [RunName] that a saved change can have as its base, although no round has it: any win, or a
+	// run of a dial that the lesson once had. It returns the zero text for other names.
+	RunLabel func(name string) i18n.Text
 	// Scenario returns a win on any board as a file that "lockstep verify" takes, and a name for it.
 	Scenario func(ctx context.Context, board int, moves string) (name, text string, err error)
 }
@@ -32,7 +37,7 @@ func ParseWinName(round string) (moves string, ok bool) {
 	return strings.CutPrefix(round, WinRound+"-")
 }
 
-// RoundKey returns the key of a round in [Duel.Rounds], given its name.
+// RoundKey returns the key of a round in [Activities.Rounds], given its name.
 func RoundKey(name string) string {
 	if _, ok := ParseWinName(name); ok {
 		return WinRound

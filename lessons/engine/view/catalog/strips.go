@@ -13,7 +13,7 @@ var NoProof = i18n.New("Surviving these runs is no proof that a lock is safe.", 
 // with a cell for each position of the dial.
 type Strip struct {
 	*Round
-	Patch int // an index into [Duel.Patches], or -1 for the unpatched lock
+	Patch int // an index into [Activities.Patches], or -1 for the unpatched lock
 	// Verdict is StaysRight for the right patch, GoesWrong for the attack that exposes a wrong patch,
 	// and otherwise Unjudged.
 	Verdict Verdict
@@ -23,20 +23,20 @@ type Strip struct {
 // Strips returns the rows of the table: the unpatched lock, the patches under the learner's attack, and
 // then the patches under the second attack. A duel has a second attack if a wrong patch survives the first,
 // as "GET, then DEL" does in redis/02.
-func (d *Duel) Strips() []Strip {
-	unpatched := Strip{Round: d.Attack(), Patch: -1, Verdict: Unjudged}
-	return slices.Concat([]Strip{unpatched}, d.patchStrips(0), d.patchStrips(1))
+func (m *Activities) Strips() []Strip {
+	unpatched := Strip{Round: m.Attack(), Patch: -1, Verdict: Unjudged}
+	return slices.Concat([]Strip{unpatched}, m.patchStrips(0), m.patchStrips(1))
 }
 
 // patchStrips returns a strip for each patch that faces an attack, which is an index into [Patch.Rounds].
 // The right patch comes last, as the conclusion.
-func (d *Duel) patchStrips(attack int) []Strip {
+func (m *Activities) patchStrips(attack int) []Strip {
 	var wrong, right []Strip
-	for i, p := range d.Patches {
+	for i, p := range m.Patches {
 		if attack >= len(p.Rounds) {
 			continue
 		}
-		s := Strip{Round: d.Rounds[p.Rounds[attack]], Patch: i, Verdict: Unjudged, Second: attack > 0}
+		s := Strip{Round: m.Rounds[p.Rounds[attack]], Patch: i, Verdict: Unjudged, Second: attack > 0}
 		if p.Right {
 			s.Verdict = StaysRight
 			right = append(right, s)

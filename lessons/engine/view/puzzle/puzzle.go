@@ -46,11 +46,20 @@ func NewBoard(g Graph) *Board { return &Board{Graph: g, ToWin: g.Distances()} }
 // Safe reports whether no position wins.
 func (b *Board) Safe() bool { return b.ToWin[0] == None }
 
-// Best returns the index of the first move that leads closer to a win, or None.
+// Best returns the index of a move that leads closer to a win, or None. It prefers one after which a client is
+// [Overdue], because slow work is a likelier story than a frozen process, and otherwise takes the first.
 func (b *Board) Best(position int) int {
-	return slices.IndexFunc(b.Positions[position].Next, func(next int) bool {
+	isCloser := func(next int) bool {
 		return next != None && b.ToWin[position] > 0 && b.ToWin[next] == b.ToWin[position]-1
-	})
+	}
+	isOverdue := func(column int) bool { return b.Columns[column].State == Overdue }
+	moves := b.Positions[position].Next
+	for i, next := range moves {
+		if isCloser(next) && slices.ContainsFunc(b.Positions[next].Columns[:], isOverdue) {
+			return i
+		}
+	}
+	return slices.IndexFunc(moves, isCloser)
 }
 
 // ShortestWin returns the keys of a shortest win on a board, or "" if it is safe.

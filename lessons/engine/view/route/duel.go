@@ -25,7 +25,7 @@ var (
 func activityPart(m *catalog.Activities, phase catalog.Phase) *part {
 	switch {
 	case m.Puzzle != nil && phase.Kind == catalog.PhaseAttack:
-		return puzzlePart(m.Duel)
+		return puzzlePart(m)
 	case m.Puzzle != nil && phase.Kind == catalog.PhasePatches:
 		return patchedPuzzlePart(m)
 	case phase.Kind == catalog.PhaseCode:
@@ -35,9 +35,9 @@ func activityPart(m *catalog.Activities, phase catalog.Phase) *part {
 		}
 		return chain([]*Screen{{ID: ID("code " + phase.Name), Kind: KindCode, Sheet: phase.Name}}, enter)
 	case phase.Kind == catalog.PhasePatches:
-		return patchPart(m.Duel)
+		return patchPart(m)
 	}
-	round := m.Duel.Rounds[phase.Name]
+	round := m.Rounds[phase.Name]
 	stops := stopScreens(round)
 	switch phase.Kind {
 	case catalog.PhaseAttack:
@@ -83,7 +83,7 @@ func stopScreens(r *catalog.Round) (screens []*Screen) {
 
 // patchPart returns the choice and a verdict for each patch. A wrong one leads to a dial that breaks it,
 // and from there to the choice, or to the right verdict if the reader has seen that.
-func patchPart(d *catalog.Duel) *part {
+func patchPart(d *catalog.Activities) *part {
 	choice := &Screen{ID: "mend", Kind: KindPatches, Round: catalog.AttackPhase}
 	p := &part{screens: []*Screen{choice}, enter: Edge{To: choice.ID, Label: labelPatches}, back: []*Way{&choice.Back}}
 	right := verdictID(d.RightPatch())
@@ -127,7 +127,7 @@ func (dials Dials) Guessing(r *catalog.Round) bool {
 
 // Position returns the position whose run a screen with a round shows. A dial with a goal starts at a harmless
 // value. Any other screen shows the run where a wrong patch breaks, or where the reader has broken the lock.
-func (dials Dials) Position(d *catalog.Duel, s *Screen) int {
+func (dials Dials) Position(d *catalog.Activities, s *Screen) int {
 	round := d.Rounds[s.Round]
 	at, turned := dials[s.Round]
 	if s.Kind == KindDial && (turned || round.HasGoal()) {

@@ -17,7 +17,7 @@ func boardScreen(board int) *Screen {
 }
 
 // puzzlePart returns the puzzle on the lock as it is, and the stops of the win.
-func puzzlePart(d *catalog.Duel) *part {
+func puzzlePart(d *catalog.Activities) *part {
 	board := boardScreen(0)
 	p := chain(append([]*Screen{board}, stopScreens(d.Rounds[catalog.WinRound])...), Edge{Label: labelAttack})
 	board.Next[0].Label = labelTimeline
@@ -29,9 +29,9 @@ func puzzlePart(d *catalog.Duel) *part {
 func patchedPuzzlePart(m *catalog.Activities) *part {
 	choice := &Screen{ID: "mend", Kind: KindPatches, Round: catalog.WinRound}
 	p := &part{screens: []*Screen{choice}, enter: Edge{To: choice.ID, Label: labelPatches}, back: []*Way{&choice.Back}}
-	right, tempting := boardScreen(m.Duel.RightPatch()+1).ID, boardScreen(m.Puzzle.Tempting()).ID
+	right, tempting := boardScreen(m.RightPatch()+1).ID, boardScreen(m.Puzzle.Tempting()).ID
 	choice.Next, p.reenter = Way{{To: right, Label: labelShow}}, Way{{To: right}}
-	for i := range m.Duel.Patches {
+	for i := range m.Patches {
 		board := boardScreen(i + 1)
 		board.Back = Way{{To: choice.ID}}
 		board.Next = Way{{To: choice.ID, Label: labelChooseAgain, Unless: []ID{right}}}
@@ -41,9 +41,5 @@ func patchedPuzzlePart(m *catalog.Activities) *part {
 		choice.Choices = append(choice.Choices, Edge{To: board.ID, Label: labelTryPatch})
 		p.screens, p.onward = append(p.screens, board), append(p.onward, &board.Next)
 	}
-	// No edge leads to the run of the fix. A reader gets there by changing it, from the lesson's ending.
-	fix := chain(stopScreens(m.Duel.Rounds[catalog.FixPhase]), Edge{})
-	fix.join(p.reenter, nil)
-	p.screens, p.onward = append(p.screens, fix.screens...), append(p.onward, fix.onward...)
 	return p
 }

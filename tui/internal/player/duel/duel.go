@@ -40,7 +40,7 @@ func New(app *screen.App, variants *variants.Set, presenting func() bool) *State
 	}
 }
 
-func (d *State) duel() *catalog.Duel { return d.variants.Activities().Duel }
+func (d *State) duel() *catalog.Activities { return d.variants.Activities().Activities }
 
 // Position returns the position, from 0, of the run that a screen with a round shows.
 func (d *State) Position(s *route.Screen) int { return d.dials.Position(d.duel(), s) }
@@ -85,7 +85,7 @@ func (d *State) Choose(g *route.Graph, patch int) *route.Screen {
 
 // Visit records what a screen shows. The lesson need not have a duel.
 func (d *State) Visit(s *route.Screen) {
-	if d.duel() == nil {
+	if len(d.duel().Rounds) == 0 {
 		return
 	}
 	switch s.Kind {

@@ -12,8 +12,8 @@ import (
 
 var (
 	textQuestionsOn  = i18n.New("Questions are on, in all lessons.", "已开启提问，对所有课生效。")
-	textQuestionsOff = i18n.New("Questions are off, in all lessons. Press a to turn them on again.", "已关闭提问，对所有课生效。按 a 重新开启。")
-	textSkipping     = i18n.New("Prefer to just watch? Press a to turn the questions off.", "只想看看？按 a 可以关闭提问。")
+	textQuestionsOff = i18n.New("Questions are off, in all lessons. Press i to turn them on again.", "已关闭提问，对所有课生效。按 i 重新开启。")
+	textSkipping     = i18n.New("Prefer to just watch? Press i to turn the questions off.", "只想看看？按 i 可以关闭提问。")
 )
 
 // skipsBeforeHint is the number of questions skipped in a row before the player mentions

@@ -33,7 +33,7 @@ func (r *Record) TaughtSign(v *runscreen.View) *layout.First {
 
 // inAttack reports whether the winning attack has a kind of sign.
 func inAttack(m *runscreen.Activities, kind layout.Kind) bool {
-	signs := m.Runs(m.BreakingRound())[m.Duel.Rounds[m.BreakingRound()].Shown].Signs
+	signs := m.Runs(m.BreakingRound())[m.Rounds[m.BreakingRound()].Shown].Signs
 	return slices.ContainsFunc(signs, func(s layout.First) bool { return s.Kind == kind })
 }
 

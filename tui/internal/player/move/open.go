@@ -101,9 +101,7 @@ func (m *Mover) fetchActivities(then func()) {
 		var activities *runscreen.Activities
 		if err == nil {
 			activities = runscreen.PrepareActivities(loaded, lib.Source)
-			if loaded.Puzzle == nil { // its phases begin without a dial
-				activities.Runs(phase)
-			}
+			activities.Runs(phase)
 		}
 		return func() {
 			m.variants.SetActivities(activities)

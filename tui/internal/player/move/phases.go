@@ -68,7 +68,7 @@ func (m *Mover) takeWholeRun(s *route.Screen) {
 
 // takeDuelRun makes a duel's run the shown one. It leaves the cursor to its caller.
 func (m *Mover) takeDuelRun(round string, position int) {
-	name := m.variants.Activities().Duel.Rounds[round].Name
+	name := m.variants.Activities().Rounds[round].Name
 	setup := catalog.Setup{Lesson: m.variants.LessonID(), Variant: catalog.RunName(name, position)}
 	run := &runs.Run{Prepared: m.variants.Activities().Runs(round)[position], Setup: setup}
 	m.loader.Keep(run)

@@ -105,15 +105,21 @@ func (m *Mover) ToOrigin() {
 // need not be the route's last variant.
 func (m *Mover) OnFix(act func()) func() {
 	return func() {
-		if m.cursor.Shows(route.KindRemember) {
+		fix := ""
+		switch pair := m.cursor.Run().Recording.Focus.Pair; {
+		case m.cursor.Shows(route.KindRemember) && duel.LastStop(m.cursor.Graph()) != nil:
 			m.showStop(duel.LastStop(m.cursor.Graph()))
+		case m.cursor.Shows(route.KindRemember): // a puzzle's fix has no round
+			main := route.MainVariants(m.variants.Lesson())
+			fix = main[len(main)-1]
+		case m.cursor.AtLessonEnding() && len(pair) > 0 && pair[1] != m.cursor.Variant():
+			fix = pair[1]
 		}
-		pair := m.cursor.Run().Recording.Focus.Pair
-		if !m.cursor.AtLessonEnding() || len(pair) == 0 || pair[1] == m.cursor.Variant() {
+		if fix == "" {
 			act()
 			return
 		}
-		m.SwitchTo(pair[1], func() {
+		m.SwitchTo(fix, func() {
 			m.ToStep(m.cursor.Timeline().Len())
 			act()
 		})

@@ -35,30 +35,35 @@ func (vs *Set) IsAfter(s *route.Screen, phase string) bool {
 func (vs *Set) DuelRunOf(name string) *runscreen.DuelRun {
 	round, position, ok := catalog.ParseRunName(name)
 	m := vs.activities
-	if !ok || m == nil || m.Duel == nil {
+	if !ok || m == nil {
 		return nil
 	}
 	key := catalog.RoundKey(round)
-	if r := m.Duel.Rounds[key]; r == nil || r.Name != round || position >= len(r.Positions) {
+	if r := m.Rounds[key]; r == nil || r.Name != round || position >= len(r.Positions) {
 		return nil
 	}
 	return &runscreen.DuelRun{Activities: m, RoundName: key, Position: position}
 }
 
-// isOfDuel reports whether a name is that of a duel's run, or of any win of the puzzle.
-func (vs *Set) isOfDuel(name string) bool { return vs.DuelRunOf(name) != nil || vs.isWin(name) }
+// isOfDuel reports whether a name is that of a round's run, or of one that only a saved change uses.
+func (vs *Set) isOfDuel(name string) bool {
+	return vs.DuelRunOf(name) != nil || !vs.puzzleLabel(name).IsZero()
+}
 
-func (vs *Set) isWin(name string) bool {
-	round, _, ok := catalog.ParseRunName(name)
-	return ok && catalog.RoundKey(round) == catalog.WinRound && vs.activities != nil && vs.activities.Puzzle != nil
+// puzzleLabel returns the [catalog.Puzzle.RunLabel] of a name, or the zero text.
+func (vs *Set) puzzleLabel(name string) i18n.Text {
+	if vs.activities == nil || vs.activities.Puzzle == nil {
+		return i18n.Text{}
+	}
+	return vs.activities.Puzzle.RunLabel(name)
 }
 
 // LabelOf returns what the user calls a variant or a duel's run.
 func (vs *Set) LabelOf(name string) string {
 	r := vs.DuelRunOf(name)
-	switch {
-	case vs.isWin(name):
-		return vs.activities.Puzzle.Boards[0].Label.In(vs.app.Lang)
+	switch label := vs.puzzleLabel(name); {
+	case !label.IsZero():
+		return label.In(vs.app.Lang)
 	case r == nil:
 		return catalog.LabelIn(vs.lesson, name)
 	case r.HasDial():

@@ -1,24 +1,14 @@
-// Package schedule makes the graphs of puzzles from runs. A position is an ordinary scenario, in which each
-// client stands still until a move lets it take one step; the simulator does not know that it is being played.
 package schedule
 
 import (
 	"fmt"
 	"regexp"
-	"time"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
-	"github.com/lockstep-sim/lockstep/lessons/engine/view/puzzle"
 )
 
-// Rules is the part of a lesson's puzzle.yaml that all its locks share.
-type Rules struct {
-	Scenario string        // the lines before the clients: the store, the lock, resources and parameters
-	Clients  [2]string     // the steps of A and B; a "work" among them has no length
-	Rule     string        // the invariant to break
-	Wait     time.Duration // how much time a move can let pass; 0 for no such move
-	Crash    bool          // a move can crash A
-
+// Vocabulary has the short words in which a board shows its runs.
+type Vocabulary struct {
 	// Requests words each request, by the first entry that matches. Every request needs one.
 	Requests []Request
 	// Keys words the keys and rows of the stores, each written as in "redis: lock = A TTL 30s", or with the token
@@ -29,16 +19,10 @@ type Rules struct {
 	Outcomes []Wording
 }
 
-// Lock is what sets one board apart.
-type Lock struct {
-	Params string // those of its variant
-	// Mutex means that the lock sends no requests. Taking it is a step all the same.
-	Mutex bool
-	// Check is a test that sends no request. A client has passed it when it gets to the request Before.
-	Check struct {
-		Before     string // the name of a command
-		Say, Reply Words
-	}
+// Check is a test that sends no request. A client has passed it when it gets to the request Before.
+type Check struct {
+	Before     string // the name of a command
+	Say, Reply Words
 }
 
 // Wording shortens a text of a run. In that text, an owner's id such as "A#2" is only its client's name.
@@ -66,6 +50,14 @@ func (p *Pattern) UnmarshalText(text []byte) (err error) {
 	return err
 }
 
+// String returns the expression, or "" for the zero pattern.
+func (p Pattern) String() string {
+	if p.Regexp == nil {
+		return ""
+	}
+	return p.Regexp.String()
+}
+
 // Words is a text that may be written once for both languages.
 type Words i18n.Text
 
@@ -76,21 +68,6 @@ func (w *Words) UnmarshalYAML(decode func(any) error) error {
 		return nil
 	}
 	return decode((*i18n.Text)(w))
-}
-
-// Moves returns the moves that the rules offer.
-func (r *Rules) Moves() []puzzle.Move {
-	moves := []puzzle.Move{
-		{Key: puzzle.StepA, Label: i18n.New("step A", "A 走一步")},
-		{Key: puzzle.StepB, Label: i18n.New("step B", "B 走一步")},
-	}
-	if r.Wait > 0 {
-		moves = append(moves, puzzle.Move{Key: puzzle.Wait, Label: i18n.Sprintf("let %s pass", "快进 %s", i18n.Duration(r.Wait))})
-	}
-	if r.Crash {
-		moves = append(moves, puzzle.Move{Key: puzzle.Crash, Label: i18n.New("crash A", "让 A 崩溃")})
-	}
-	return moves
 }
 
 var ownerID = regexp.MustCompile(`\b([AB])#\d+`)
@@ -115,10 +92,10 @@ func word(list []Wording, text string) (i18n.Text, bool) {
 }
 
 // request returns the entry for a request, and its wording.
-func (r *Rules) request(text string) (*Request, i18n.Text, error) {
-	for i := range r.Requests {
-		if said, ok := r.Requests[i].apply(text); ok {
-			return &r.Requests[i], said, nil
+func (v *Vocabulary) request(text string) (*Request, i18n.Text, error) {
+	for i := range v.Requests {
+		if said, ok := v.Requests[i].apply(text); ok {
+			return &v.Requests[i], said, nil
 		}
 	}
 	return nil, i18n.Text{}, fmt.Errorf("no entry of \"requests\" matches %q", text)

@@ -1,0 +1,97 @@
+package duel
+
+import (
+	"cmp"
+	"context"
+	"strings"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/base/i18n"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/puzzle"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// shownMoves returns the moves that the stops of a patch's board narrate.
+func (r *rules) shownMoves(p *puzzle.Puzzle, board int) string {
+	return cmp.Or(r.Puzzle.Boards[board].Moves, p.ShortestWin(board))
+}
+
+// timelineFile returns a file whose only round replays a game, and the name of that round.
+// The moves must win, unless the board is that of the right patch.
+func (r *rules) timelineFile(ctx context.Context, board int, moves string) (f *file, name string, err error) {
+	texts, replay := r.Puzzle.Boards[board], r.boards[board].Win
+	switch {
+	case board == 0:
+		name = catalog.WinName(moves)
+	case texts.Right:
+		name, replay = catalog.FixPhase, r.boards[board].Replay
+	default:
+		name = "patch-" + texts.Variant
+	}
+	game, err := replay(ctx, moves)
+	if err != nil {
+		return nil, "", err
+	}
+	cast := strings.NewReplacer("CULPRIT", game.Culprit, "OTHER", game.Other)
+	spec := round{Label: texts.Label, Scenario: game.Scenario(name)}
+	for _, s := range texts.Stops {
+		say := i18n.New(cast.Replace(s.Say.En), cast.Replace(s.Say.Zh))
+		spec.Stops = append(spec.Stops, stop{cast.Replace(s.At), card{Claims: cast.Replace(s.Claims), Say: say}})
+	}
+	return &file{
+		Route: []string{"run " + name}, Rounds: map[string]round{name: spec},
+		Rule: r.boards[board].Rule, Headline: r.Headline, Rows: r.Rows, Keep: r.Keep,
+	}, name, nil
+}
+
+// timeline returns the round that replays a game, and its run.
+func (r *rules) timeline(
+	ctx context.Context, board int, moves string, texts map[i18n.Lang]catalog.Explanations,
+) (*catalog.Round, *run, error) {
+	f, name, err := r.timelineFile(ctx, board, moves)
+	if err != nil {
+		return nil, nil, err
+	}
+	b := &builder{file: f, id: r.id, texts: texts}
+	if err := b.runAll(ctx); err != nil {
+		return nil, nil, err
+	}
+	round, err := b.round(name)
+	if err != nil {
+		return nil, nil, err
+	}
+	rec := round.Positions[0].Recording
+	rec.Focus.Axis = stepAxis(rec.Trace)
+	return round, b.shownRun(name), nil
+}
+
+// stepAxis gives each step of a win the same width, as on the board, and a wait only a little more.
+func stepAxis(t *trace.Trace) []catalog.AxisPoint {
+	const waitWidth = 1.8 // in steps
+	axis := []catalog.AxisPoint{{}}
+	add := func(at int64) {
+		last, ms := axis[len(axis)-1], float64(at)/float64(time.Millisecond)
+		width := 1.0
+		if ms-last.At > float64(time.Second/time.Millisecond) {
+			width = waitWidth
+		}
+		if ms > last.At {
+			axis = append(axis, catalog.AxisPoint{At: ms, Share: last.Share + width})
+		}
+	}
+	for step := 1; step <= t.Len(); step++ {
+		e := t.Event(step)
+		isStep := e.Kind == trace.KindExec && e.Request().Purpose != trace.PurposeRenew &&
+			(len(e.Changes) > 0 || e.Request().Object != trace.ObjectQueue && e.Request().Object != trace.ObjectSession)
+		if isStep || e.Kind == trace.KindExpire || e.State == trace.StateCrashed || len(e.Violations) > 0 {
+			add(e.At)
+		}
+	}
+	add(t.Header().End)
+	total := axis[len(axis)-1].Share
+	for i := range axis {
+		axis[i].Share /= total
+	}
+	return axis
+}

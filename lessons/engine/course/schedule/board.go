@@ -1,0 +1,100 @@
+// Package schedule makes the graph of a puzzle from runs. The rules are a scenario with "puzzle" lines, and each of
+// its variants is a [Board]. A position is an ordinary scenario too, in which each client stands still until a move
+// lets it take one step. The simulator does not know that it is being played.
+package schedule
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/base/i18n"
+	"github.com/lockstep-sim/lockstep/base/slicex"
+	"github.com/lockstep-sim/lockstep/base/verbs"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/puzzle"
+	"github.com/lockstep-sim/lockstep/sim/script"
+)
+
+// Board is one variant of a puzzle. Its methods are safe for concurrent use.
+type Board struct {
+	*Vocabulary
+	Check Check  // set it before the first call of a method
+	Rule  string // the invariant to break
+
+	head     string           // the scenario's lines that all positions share
+	settings []script.Setting // of the variant
+	clients  [2][]script.Step // without their times
+	wait     time.Duration    // how much time a move can let pass; 0 for no such move
+	crash    bool             // a move can crash A
+	mutex    bool             // the lock sends no requests, and taking it is a step all the same
+}
+
+// NewBoard returns the board of a variant. It keeps the steps, the lock and the data, and drops all times and
+// faults, which the player chooses. The error is a [script.Errors].
+func NewBoard(sc *script.Scenario, variant string, words *Vocabulary) (*Board, error) {
+	fail := func(pos script.Pos, format string, args ...any) (*Board, error) {
+		return nil, script.Errors{{File: sc.File, Pos: pos, Msg: fmt.Sprintf(format, args...)}}
+	}
+	v, top := sc.Variant(variant), script.Pos{Line: 1, Col: 1}
+	if sc.PuzzleSetting(script.PuzzleGoal) == "" || sc.PuzzleSetting(script.PuzzleMoves) == "" {
+		return fail(top, `a puzzle needs a "puzzle goal" and a "puzzle moves" line`)
+	}
+	if v == nil {
+		return fail(top, "there is no variant %q", variant)
+	}
+	params, moves := sc.ParamsOf(v), sc.PuzzleSetting(script.PuzzleMoves)
+	b := &Board{
+		Vocabulary: words, Rule: sc.PuzzleSetting(script.PuzzleGoal), settings: v.Set,
+		crash: moves == script.MovesCrash, mutex: params["kind"] == "local-mutex",
+	}
+	b.head = string(script.Format(&script.Scenario{
+		Stores: sc.Stores, Locks: sc.Locks, Params: sc.Params, Resources: sc.Resources,
+		Schema: sc.SchemaOf(variant), Rules: sc.Rules, Checks: []script.Word{{Text: b.Rule}},
+	}))
+	if moves != script.MovesOrder {
+		ttl, err := script.ParseDuration(params["ttl"])
+		if err != nil || ttl < leastTTL {
+			return fail(v.Name.Pos, "variant %s needs a ttl of at least %v, so that no step takes a lease's time", variant, leastTTL)
+		}
+		b.wait = ttl + ttl/3
+	}
+	members := sc.Members(variant, params)
+	if len(members) != len(b.clients) {
+		return fail(v.Name.Pos, "variant %s has %d clients, and a puzzle needs two", variant, len(members))
+	}
+	for i, m := range members {
+		b.clients[i] = slices.Clone(sc.StepsOf(m))
+		for j := range b.clients[i] {
+			b.clients[i][j].At, b.clients[i][j].After = nil, nil
+		}
+		if slicex.Count(b.clients[i], isWork) > 1 {
+			return fail(m.Client.Name.Pos, `a puzzle's client can have only one "work"`)
+		}
+	}
+	return b, nil
+}
+
+func isWork(st script.Step) bool { return st.Verb.Text == verbs.Work.Name }
+
+// Moves returns the moves that the board offers.
+func (b *Board) Moves() []puzzle.Move {
+	moves := []puzzle.Move{
+		{Key: puzzle.StepA, Label: i18n.New("step A", "A 走一步")},
+		{Key: puzzle.StepB, Label: i18n.New("step B", "B 走一步")},
+	}
+	if b.wait > 0 {
+		moves = append(moves, puzzle.Move{Key: puzzle.Wait, Label: i18n.Sprintf("let %s pass", "快进 %s", i18n.Duration(b.wait))})
+	}
+	if b.crash {
+		moves = append(moves, puzzle.Move{Key: puzzle.Crash, Label: i18n.New("crash A", "让 A 崩溃")})
+	}
+	return moves
+}
+
+// Digest returns a text that changes with the board's rules and words. It does not cover the code of the lock.
+func (b *Board) Digest() string {
+	start := &position{Board: b}
+	sum := sha256.Sum256(fmt.Append(nil, start.scenario("game", "", nil), b.Moves(), *b.Vocabulary, b.Check))
+	return fmt.Sprintf("%x", sum[:8])
+}

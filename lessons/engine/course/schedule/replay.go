@@ -1,0 +1,111 @@
+package schedule
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/puzzle"
+)
+
+// Replay is a game as an ordinary scenario, which shows what the player did and nothing else. It ends where the
+// board did, and its only pauses are the player's waits.
+type Replay struct {
+	// Culprit is the client whose request has broken the rule, or else A. Other is the other one.
+	Culprit, Other string
+
+	position *position
+}
+
+// Replay plays moves. It fails if they are not possible.
+func (b *Board) Replay(ctx context.Context, moves string) (*Replay, error) {
+	p, err := b.play(ctx, moves)
+	if err != nil {
+		return nil, err
+	}
+	return p.replay(ctx)
+}
+
+// Win is like [Board.Replay], but also fails if the moves do not break the rule.
+func (b *Board) Win(ctx context.Context, moves string) (*Replay, error) {
+	p, err := b.play(ctx, moves)
+	if err != nil {
+		return nil, err
+	}
+	if waits := p.waits; !p.broken() && b.wait > 0 { // the damage may only show with time
+		if p, err = p.move(ctx, puzzle.Wait); err != nil {
+			return nil, err
+		}
+		p.waits = waits // the player has frozen nobody for this one
+	}
+	if !p.broken() {
+		return nil, fmt.Errorf("the moves %q do not break %s", moves, b.Rule)
+	}
+	return p.replay(ctx)
+}
+
+// replay runs the position again with the player's own faults, and fails unless the clients do the same.
+func (p *position) replay(ctx context.Context) (*Replay, error) {
+	again := *p
+	if err := again.run(ctx, p.ownFaults()); err != nil {
+		return nil, err
+	}
+	for _, client := range puzzle.Clients {
+		want, _ := p.done(client) // a row without words cannot be the same
+		got, err := again.done(client)
+		if err != nil {
+			return nil, err
+		}
+		if !slices.Equal(got, want) || again.broken() != p.broken() {
+			return nil, fmt.Errorf("after the moves %q, the timeline of %s would differ from the board", p.moves, client)
+		}
+	}
+	r := &Replay{Culprit: puzzle.Clients[0], Other: puzzle.Clients[1], position: p}
+	if p.culprit() == r.Other {
+		r.Culprit, r.Other = r.Other, r.Culprit
+	}
+	return r, nil
+}
+
+// ownFaults is like [position.pauses], but a client that only awaits its turn sleeps, which no picture shows.
+// It is paused for exactly the waits through which it has stood.
+func (p *position) ownFaults() (faults []string) {
+	add := func(format string, args ...any) { faults = append(faults, fmt.Sprintf(format, args...)) }
+	crash := fmt.Sprint("at ", p.died)
+	for _, at := range p.stops {
+		if !at.holdsRequest() {
+			continue
+		}
+		frozen, end := time.Duration(p.waitsAt(at))*p.wait, p.end(at)
+		if p.isDead(at.client) && at.to == 0 {
+			frozen = time.Duration(p.waitsAt(stop{from: at.from, to: p.died})) * p.wait
+			end = p.died + slot
+			if frozen == 0 && !at.isRetry() { // the picture then names the request that it misses
+				crash, end = at.place, p.died
+			}
+		}
+		if at.isRetry() { // the pause comes before the attempt, and so before the sleep
+			add("sleep %s before %s until %v", at.client, at.request, end)
+		} else {
+			add("sleep %s before %s until %v", at.client, at.request, end-frozen)
+		}
+		if frozen > 0 {
+			add("pause %s %s for %v", at.client, at.place, frozen)
+		}
+	}
+	if p.died > 0 {
+		add("crash %s %s", puzzle.Clients[0], crash)
+	}
+	return faults
+}
+
+// Scenario returns the game's file, whose one variant has the given name.
+func (r *Replay) Scenario(variant string) string {
+	return r.position.scenario(variant, "", r.position.ownFaults())
+}
+
+// Test is like [Replay.Scenario] for a win, but the variant expects the violation.
+func (r *Replay) Test(variant string) string {
+	return r.position.scenario(variant, "expect violation "+r.position.Rule, r.position.ownFaults())
+}

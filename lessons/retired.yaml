@@ -1,0 +1,198 @@
+# The rounds that lessons had before their puzzles, in the format of screens.yaml. No route shows them, but progress files
+# and links can name one of their runs, such as "move@7", as the base of a change. Never edit or reorder their values.
+
+redis/01-setnx-expire-crash:
+  scenario: |
+    store redis
+    lock lock:order:1
+    param kind=redis/plain/setnx-expire ttl=30s poll=10s bound=45s
+    until 50s
+    variant meet
+    variant move
+    variant defer kind=redis/plain/setnx-defer
+    variant rematch kind=redis/plain/del
+    client A when variant=meet,move,rematch: acquire; work 15s; release
+    client B when variant=meet,move,rematch: at 1s acquire; work 5s; release
+    client A when variant=defer: at 10ms acquire; work 15s; release
+    client B when variant=defer: try; at 1s acquire; work 5s; release
+    fault disconnect B at 2500us when variant=defer
+    fault crash A {dial} when variant=move,defer,rematch
+  dial:
+    label: [A crashes, A 的崩溃点：]
+    places:
+      - {value: before SETNX, label: [at the start, 加锁之前]}
+      - {value: before EXPIRE, label: [after one command, 第一条命令后]}
+      - {value: after EXPIRE, label: [with the lock, 拿到锁之后]}
+  axis: [1ms 6, 4ms 32, 50s 100]
+  keep: [redis exec B DEL]
+  rule: eventual-release
+  rounds:
+    move:
+      label: ["SETNX, then EXPIRE", 先 SETNX 再 EXPIRE]
+    defer:
+      label: [DEL in defer, defer 里删 key]
+      axis: [4ms 36, 10ms 46, 14ms 66, 50s 100]
+    rematch:
+      label: [one SET, 一条 SET]
+      values: [before SET, after SET, at 3ms]
+
+redis/02-del-mis-delete:
+  scenario: |
+    store redis
+    lock lock:order:1
+    param kind=redis/plain/del ttl=300ms long=3s work={dial} renew=off poll=98ms
+    until 2500ms
+    variant meet
+    variant move
+    variant check kind=redis/plain/get-then-delete
+    variant check-paused kind=redis/plain/get-then-delete work=200ms
+    variant race kind=redis/plain/get-then-delete work=200ms
+    variant rematch kind=redis/plain
+    variant script-paused kind=redis/plain work=200ms
+    client A: acquire; work $work; release
+    client B when variant=meet,move,check,rematch: at 101ms acquire ttl=$long; work 1450ms; release
+    client B when variant=check-paused,race,script-paused: at 301ms acquire ttl=$long; work 2190ms
+    client C when variant=meet,move,check,rematch: at 1450ms try; work 150ms; release
+    fault pause A before DEL for {dial} when variant=check-paused,race
+    fault pause A before release.lua for {dial} when variant=script-paused
+  dial:
+    label: [A works for, A 的业务耗时]
+    values: 150ms 250ms 350ms 450ms 550ms 650ms 750ms 850ms 950ms 1050ms 1150ms 1250ms
+  axis: [300ms 19, 500ms 35, 1800ms 93, 2500ms 100]
+  keep: [redis exec A GET, redis exec A DEL, redis exec A release.lua]
+  rule: only-owner-releases
+  sheets: {script: {}}
+  rounds:
+    meet:
+      label: [all goes well, 正常流程]
+      values: [150ms]
+    move:
+      label: [plain DEL, 直接 DEL]
+    check:
+      label: ["GET, then DEL", 先 GET 再 DEL]
+    check-paused:
+      label: ["GET, then DEL", 先 GET 再 DEL]
+    check-gap:
+      label: ["GET, then DEL", 先 GET 再 DEL]
+      scenario: |
+        store redis
+        lock lock:order:1
+        param kind=redis/plain/get-then-delete ttl=300ms long=3s pause=750ms renew=off poll=98ms
+        until 2500ms
+        variant check-gap
+        client A: acquire; work 200ms; release
+        client B: at 301ms acquire ttl=$long; work 2190ms
+        fault pause A {dial} for $pause
+      dial:
+        label: [A pauses, A 的停顿点：]
+        places:
+          - {value: before GET, label: [before the check, 校验之前]}
+          - {value: before DEL, label: [after the check, 校验之后]}
+          - {value: after DEL, label: [after the DEL, 删除之后]}
+      axis: [300ms 35, 1200ms 97, 2500ms 100]
+    race:
+      label: ["why not GET, then DEL?", 为什么不先 GET 再 DEL？]
+      values: [750ms]
+      axis: [300ms 35, 1200ms 97, 2500ms 100]
+    script-paused:
+      label: [check in a script, Lua 脚本校验]
+    rematch:
+      label: [check in a script, Lua 脚本校验]
+
+fencing/01-stale-write:
+  scenario: |
+    store redis sqlite
+    lock lock:price
+    resource price=100
+    check no-stale-write tokens-grow
+    param kind=redis/plain ttl=30s renew=on fencing=on first-token=33 poll=5s resource=row
+    until 66s
+    variant meet
+    variant move
+    variant check-lock resource=row-check-lock
+    variant check-token resource=row-check-token
+    variant rematch resource=row-fenced
+    client A: acquire; work 14s; write price=80; release
+    client B: at 2s acquire; work 3s; write price=120; release
+    fault pause A before UPDATE for {dial} when variant=move,check-lock,check-token,rematch
+  dial:
+    label: [A pauses for, A 的停顿时长]
+    values: 5s 10s 15s 20s 25s 30s 35s 40s 45s 50s
+  axis: [40s 48, 54s 84, 66s 100]
+  keep: [sqlite exec A SELECT]
+  rule: no-stale-write
+  sheets: {write: {}}
+  rounds:
+    move:
+      label: [any write passes, 不校验 token]
+    check-lock:
+      label: [check the lock, 先检查锁]
+    check-token:
+      label: ["SELECT, then UPDATE", 先 SELECT 再 UPDATE]
+    rematch:
+      label: [token in WHERE, WHERE 里校验]
+
+etcd/05-revision-as-token:
+  scenario: |
+    store etcd sqlite
+    lock lock:price
+    resource price=100
+    check no-lost-update
+    param kind=etcd/plain ttl=9s resource=etcd
+    until 18s
+    variant meet
+    variant move
+    variant token resource=row-fenced
+    variant rematch resource=etcd-guarded
+    client A: acquire; read price; work 2s; write price=80; release
+    client B: at 1500ms acquire; read price; work 6s; write price=120; release
+    fault pause A at 1s for {dial} when variant=move,token,rematch
+  dial:
+    label: [A pauses for, A 的停顿时长]
+    values: 1s 2s 3s 4s 5s 6s 7s 8s 9s 10s 11s 12s 13s 14s
+  axis: [9s 36, 11s 62, 18s 100]
+  headline: holders
+  keep: [etcd exec A GET price, etcd exec B GET price, sqlite exec B SELECT]
+  rule: no-lost-update
+  rounds:
+    move:
+      label: [a plain Put, 直接 Put]
+    token:
+      label: [a token at the write, 写入时校验 token]
+    rematch:
+      label: [a Txn checks the lock, Txn 校验锁]
+
+why/03-lock-and-transaction:
+  scenario: |
+    store postgres
+    lock lock:like:1:ann
+    check mutual-exclusion no-duplicates
+    param ttl=9s pause=30ms isolation=repeatable-read order=plain-inside
+    until 80ms
+    variant meet
+    variant move
+    variant wrapper order=plain-helper
+    variant read-committed isolation=read-committed
+    variant rematch order=plain-outside
+    client A: lock-and-like
+    client B: at 16ms lock-and-like
+    fault pause A {dial} for $pause when variant=move,wrapper,read-committed,rematch
+  dial:
+    label: [A pauses, A 的停顿点：]
+    places:
+      - {value: before BEGIN, label: [before BEGIN, BEGIN 之前]}
+      - {value: before SELECT, label: [before its check, 查询之前]}
+      - {value: before COMMIT, label: [before COMMIT, COMMIT 之前]}
+      - {value: after COMMIT, label: [after COMMIT, COMMIT 之后]}
+  axis: [5ms 13, 7ms 26, 10ms 34, 16ms 36, 21ms 50, 23ms 63, 28ms 78, 42ms 85, 80ms 100]
+  rule: no-duplicates
+  rounds:
+    move:
+      label: [unlock first, 先释放锁]
+    wrapper:
+      label: [defer in a helper, 辅助函数里 defer]
+    read-committed:
+      label: [read committed, 读已提交]
+    rematch:
+      label: [commit first, 先提交]
+      axis: [10ms 32, 38ms 52, 42ms 64, 56ms 67, 68ms 98, 80ms 100]
