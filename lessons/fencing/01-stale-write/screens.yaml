@@ -52,7 +52,7 @@ puzzle:
     - "The `UPDATE` with token 33 is accepted after the one with token 34."
     - "token 34 写入之后，token 33 的写入还是成功了。"
   say:
-    - The price is a row in a database. Leave a client at `work`, and its watchdog renews the lease. Leave it before a request, and both are frozen.
+    - The price is a row in a database. While a client stands at `work`, its watchdog renews the lease. Before a request, both are frozen.
     - 价格存在数据库的一条记录里。客户端停在“执行业务”时，看门狗会一直续期；停在其他步骤时，它和看门狗都卡住了。
   left-out:
     - "Not tried: the loss of Redis, which can repeat a token (lesson 7), and a holder that reads before it writes (part 2)."

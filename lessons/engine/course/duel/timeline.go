@@ -84,7 +84,7 @@ func stepAxis(t *trace.Trace) []catalog.AxisPoint {
 		e := t.Event(step)
 		isStep := e.Kind == trace.KindExec && e.Request().Purpose != trace.PurposeRenew &&
 			(len(e.Changes) > 0 || e.Request().Object != trace.ObjectQueue && e.Request().Object != trace.ObjectSession)
-		if isStep || e.Kind == trace.KindExpire || e.State == trace.StateCrashed || len(e.Violations) > 0 {
+		if isStep || e.Kind == trace.KindExpire || e.Kind == trace.KindFault || len(e.Violations) > 0 {
 			add(e.At)
 		}
 	}
