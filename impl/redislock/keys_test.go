@@ -159,6 +159,40 @@ func TestSemaphore_expiredPermitOfANamedOwner(t *testing.T) {
 	})
 }
 
+func TestSemaphore_onlyNamedOwners(t *testing.T) {
+	onEachStore(t, func(t *testing.T, s *store) {
+		named := func(owner string, ttl time.Duration) lock.Lease {
+			l, _ := s.semaphore(3, redislock.Config{TTL: ttl, NoRenew: true, NewOwner: func() string { return owner }})
+			return granted(t, l)
+		}
+		plain, _ := s.semaphore(3, redislock.Config{TTL: long})
+		for _, lastWrite := range []func(lock.Lease){
+			func(lock.Lease) {},
+			func(l lock.Lease) { _ = l.(lock.Renewer).Renew(t.Context()) },
+			func(lock.Lease) { release(t, named("brief", 2*long)) },
+		} {
+			alive, dead := named("alive", long), named("dead", short)
+			lastWrite(alive)
+			eventually(t, "a permit expires", func() bool { return time.Since(dead.Deadline()) > short })
+			release(t, granted(t, plain))
+			release(t, alive)
+		}
+	})
+}
+
+func TestSemaphore_neighbourScoredByExpiry(t *testing.T) {
+	onEachStore(t, func(t *testing.T, s *store) {
+		at := func(d time.Duration) float64 { return float64(time.Now().Add(d).UnixMilli()) }
+		s.admin.ZAdd(t.Context(), key, redis.Z{Score: at(-time.Hour), Member: "alice"}, redis.Z{Score: at(time.Hour), Member: "bob"})
+		s.admin.PExpireAt(t.Context(), key, time.UnixMilli(int64(s.admin.ZScore(t.Context(), key, "bob").Val())))
+		l, _ := s.semaphore(3, redislock.Config{})
+		_, err := l.TryAcquire(t.Context(), key)
+		if members := s.admin.ZRange(t.Context(), key, 0, -1).Val(); !errors.Is(err, lock.ErrInvalid) || len(members) != 2 || members[0] != "alice" {
+			t.Errorf("TryAcquire = %v and left %q, want ErrInvalid and no change", err, members)
+		}
+	})
+}
+
 func TestSemaphore_endsWithItsLastPermit(t *testing.T) {
 	onEachStore(t, func(t *testing.T, s *store) {
 		named, _ := s.semaphore(2, redislock.Config{TTL: long, NewOwner: func() string { return "worker-1" }})

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/redislock/internal/engine"
 	"github.com/lockstep-sim/lockstep/impl/redislock/internal/lua"
@@ -28,28 +29,42 @@ func NewSemaphore(rdb Client, permits int, cfg Config) (*Semaphore, error) {
 		return nil, err
 	}
 	conn := engine.NewConn(rdb, cfg.Clock)
-	kind := engine.Kind{Protocol: semaphore{conn, permits}, Waiting: engine.InQueue, Capacity: engine.Capacity{Permits: permits}}
+	p := semaphore{conn: conn, permits: permits, simulated: clock.Simulated(clock.Or(cfg.Clock))}
+	kind := engine.Kind{Protocol: p, Waiting: engine.InQueue, Capacity: engine.Capacity{Permits: permits}}
 	kind.Needs = holdsInSet
 	return newLock[Semaphore](kind, cfg, conn)
 }
 
 // semaphore implements engine.Protocol.
 type semaphore struct {
-	conn    engine.Conn
-	permits int
+	conn      engine.Conn
+	permits   int
+	simulated bool
+}
+
+// marginMillis is how long the set of permits outlasts the last of them. That tells it from other data which
+// is scored by expiry, whatever the owners look like, and changes nothing that an older process reads.
+const marginMillis = 250
+
+// withMargin appends the margin to a script's arguments. A simulator's timelines are clearer without it.
+func (p semaphore) withMargin(args ...any) []any {
+	if p.simulated {
+		return args
+	}
+	return append(args, marginMillis)
 }
 
 // Grant takes a permit if one is left.
 func (p semaphore) Grant(ctx context.Context, s engine.Spec) (engine.Outcome, error) {
-	return p.conn.RunGrant(ctx, s, lua.SemaphoreAcquire, false, []string{s.Key}, s.Owner, s.Millis(), p.permits)
+	return p.conn.RunGrant(ctx, s, lua.SemaphoreAcquire, false, []string{s.Key}, p.withMargin(s.Owner, s.Millis(), p.permits)...)
 }
 
 // Renew extends the permit.
 func (p semaphore) Renew(ctx context.Context, s engine.Spec) (bool, error) {
-	return p.conn.Run(ctx, s, lua.HoldRenew, []string{s.Key}, s.Owner, s.Millis()).Bool()
+	return p.conn.Run(ctx, s, lua.HoldRenew, []string{s.Key}, p.withMargin(s.Owner, s.Millis())...).Bool()
 }
 
 // Release returns the permit.
 func (p semaphore) Release(ctx context.Context, s engine.Spec) (bool, error) {
-	return p.conn.RunRelease(ctx, s, lua.SemaphoreRelease, s.Key, s.Owner, s.Channel)
+	return p.conn.RunRelease(ctx, s, lua.SemaphoreRelease, s.Key, p.withMargin(s.Owner, s.Channel)...)
 }

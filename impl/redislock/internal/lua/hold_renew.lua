@@ -1,6 +1,7 @@
 -- Resets the TTL of one hold, if it exists, but never shortens it.
 -- KEYS: the holds, a sorted set scored by expiry in milliseconds of this server's clock.
--- ARGV: hold, TTL in milliseconds. Returns 1, or 0 if there is no such hold.
+-- ARGV: hold, TTL in milliseconds, optionally the margin of semaphore_acquire.lua.
+-- Returns 1, or 0 if there is no such hold.
 if not redis.call("ZSCORE", KEYS[1], ARGV[1]) then -- checked first: foreign data must not be trimmed
   return 0
 end
@@ -14,5 +15,5 @@ end
 redis.call("ZADD", KEYS[1], math.max(tonumber(expiry), now + ARGV[2]), ARGV[1])
 -- The set lasts as long as the last of its holds.
 local last = redis.call("ZRANGE", KEYS[1], -1, -1, "WITHSCORES")
-redis.call("PEXPIRE", KEYS[1], last[2] - now + 1)
+redis.call("PEXPIRE", KEYS[1], last[2] - now + (ARGV[3] or 1))
 return 1

@@ -1,18 +1,20 @@
 -- Grants a permit if one is free.
 -- KEYS: the permits in use, a sorted set scored by expiry in milliseconds of this server's clock.
--- ARGV: owner, TTL in milliseconds, number of permits.
+-- ARGV: owner, TTL in milliseconds, number of permits, optionally the margin in milliseconds.
 -- Returns {1, 0} if granted, {0, milliseconds until the first permit expires} if none is free,
 -- {-2, 0} if the key is not a lock.
 local t = redis.call("TIME")
 local now = t[1] * 1000 + math.floor(t[2] / 1000)
+local margin = tonumber(ARGV[4] or 1)
 
 -- is_permits reports whether the set is one of permits: it expires, and its scores are times.
--- Timestamps of other data look the same, so a caller with a default owner also wants that form
--- of the first member, or a set that ends with its last member, or about then if all are alive.
+-- Timestamps of other data look the same, so a caller with a default owner wants one more sign: an
+-- owner of that form, a set that outlasts its last member by the margin, or one that ends about then
+-- and has no expired member to lose.
 local function is_permits(pttl)
   local first = redis.call("ZRANGE", KEYS[1], 0, 0, "WITHSCORES")
-  local earliest = tonumber(first[2])
-  local latest = tonumber(redis.call("ZRANGE", KEYS[1], -1, -1, "WITHSCORES")[2])
+  local last = redis.call("ZRANGE", KEYS[1], -1, -1, "WITHSCORES")
+  local earliest, latest = tonumber(first[2]), tonumber(last[2])
   local YEAR_1973, YEAR_2603 = 1e11, 2e13
   local DEFAULT_OWNER = "^" .. string.rep("[A-Z2-7]", 26) .. "$"
   if pttl == -1 or earliest < YEAR_1973 or latest > YEAR_2603 then
@@ -22,7 +24,9 @@ local function is_permits(pttl)
     return true
   end
   local SAME_INSTANT = 100 -- milliseconds; TIME and PTTL do not read the clock together
-  return math.abs(now + pttl - latest) <= math.max(SAME_INSTANT, earliest >= now and tonumber(ARGV[2]) or 0)
+  local outlasts = now + pttl - latest
+  return string.find(last[1], DEFAULT_OWNER) or math.abs(outlasts - margin) <= SAME_INSTANT
+    or earliest >= now and math.abs(outlasts) <= tonumber(ARGV[2])
 end
 
 local pttl = redis.call("PTTL", KEYS[1])
@@ -37,5 +41,5 @@ end
 redis.call("ZADD", KEYS[1], now + ARGV[2], ARGV[1])
 -- The set lasts as long as the last of its permits.
 local last = redis.call("ZRANGE", KEYS[1], -1, -1, "WITHSCORES")
-redis.call("PEXPIRE", KEYS[1], last[2] - now + 1)
+redis.call("PEXPIRE", KEYS[1], last[2] - now + margin)
 return {1, 0}

@@ -1,5 +1,6 @@
 -- Frees a permit and wakes the next waiter.
--- KEYS: the permits in use, optionally the queue. ARGV: owner, channel. Returns 1, or 0 if the owner has none.
+-- KEYS: the permits in use, optionally the queue. ARGV: owner, channel, optionally the margin of
+-- semaphore_acquire.lua. Returns 1, or 0 if the owner has none.
 if not redis.call("ZSCORE", KEYS[1], ARGV[1]) then -- checked first: foreign data must not be trimmed
   return 0
 end
@@ -13,7 +14,7 @@ end
 -- just become empty is an error.
 local last = (redis.pcall("ZRANGE", KEYS[1], -1, -1, "WITHSCORES") or {})[2]
 if last then
-  redis.pcall("PEXPIRE", KEYS[1], last - now + 1)
+  redis.pcall("PEXPIRE", KEYS[1], last - now + (ARGV[3] or 1))
 end
 -- A waiter that got its permit out of turn is still in the queue. It must not use up this wakeup.
 while KEYS[2] do
