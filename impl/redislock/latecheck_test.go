@@ -3,6 +3,7 @@ package redislock_test
 import (
 	"context"
 	"errors"
+	"fmt"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -117,11 +118,24 @@ func TestRedlock_unsafeServerThatWasDownAtFirst(t *testing.T) {
 		}
 		return strings.Contains(warned.text(), "server 3 has no vote: the policy volatile-lru")
 	})
-	late.Do(t, "CONFIG", "SET", "maxmemory-policy", "noeviction")
-	defer release(t, granted(t, l))
-	if late.Do(t, "EXISTS", key) != "1" {
-		t.Error("the repaired server was not asked")
+
+	late.Do(t, "CONFIG", "RESETSTAT")
+	began := time.Now()
+	for range 20 {
+		release(t, granted(t, l))
 	}
+	var checks int
+	_, stats, _ := strings.Cut(late.Do(t, "INFO", "commandstats"), "cmdstat_info:")
+	_, _ = fmt.Sscanf(stats, "calls=%d", &checks) // the line is missing if there was none
+	if took := time.Since(began); checks > 1+int(took/time.Second) {
+		t.Errorf("%d checks of the refused server in %v, want one a second", checks, took)
+	}
+
+	late.Do(t, "CONFIG", "SET", "maxmemory-policy", "noeviction")
+	eventually(t, "the repaired server is asked", func() bool {
+		defer release(t, granted(t, l))
+		return late.Do(t, "EXISTS", key) == "1"
+	})
 }
 
 func TestCluster_unsafeShardThatWasSilentAtFirst(t *testing.T) {

@@ -36,9 +36,13 @@ type serverID struct {
 
 // admission is one check of one server.
 type admission struct {
-	done clock.Event
-	err  error // nil if it has passed, a refusal, or else why it got no answer
+	done  clock.Event
+	err   error // nil if it has passed, a refusal, or else why it got no answer
+	began time.Time
 }
+
+// recheckAfter is how long a Redlock goes on without a refused server before it checks that server again.
+const recheckAfter = time.Second
 
 // answered reports whether err is the verdict of a check.
 func answered(err error) bool { return err == nil || isRefusal(err) }
@@ -83,7 +87,7 @@ func (a *admissions) checkClient(ctx context.Context, c Conn) error {
 		return err
 	}
 	a.listed[c.index].Store(true)
-	errs := a.locker.askUntil(ctx, len(shards), 1, func(ctx context.Context, i int) error { return a.start(c, shards[i]).wait(ctx) })
+	errs := a.locker.askUntil(ctx, len(shards), 1, func(ctx context.Context, i int) error { return a.start(c, shards[i], false).wait(ctx) })
 	if i := slices.IndexFunc(errs, isRefusal); i >= 0 {
 		return errs[i]
 	}
@@ -135,7 +139,7 @@ func (c Conn) Admit(ctx context.Context, s Spec) error {
 	}
 	shard, err := c.shardOf(ctx, s.Key)
 	if err == nil {
-		ad := a.start(c, shard)
+		ad := a.start(c, shard, len(a.locker.servers) > 1)
 		if ad.done.IsSet() && ad.err == nil {
 			return nil
 		}
@@ -164,15 +168,18 @@ func (ad *admission) wait(ctx context.Context) error {
 }
 
 // start returns the check that has passed or is running, or else a new one. It runs in the
-// background, because a Redlock gives a server less time than a check may need.
-func (a *admissions) start(c, shard Conn) *admission {
+// background, because a Redlock gives a server less time than a check may need. With keepRefusal
+// it also returns a recent refusal.
+func (a *admissions) start(c, shard Conn, keepRefusal bool) *admission {
 	l, id := a.locker, serverID{c.index, shard.addr}
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	if ad := a.latest[id]; ad != nil && (!ad.done.IsSet() || ad.err == nil) {
+	switch ad := a.latest[id]; {
+	case ad == nil:
+	case !ad.done.IsSet(), ad.err == nil, keepRefusal && isRefusal(ad.err) && l.clk.Now().Sub(ad.began) < recheckAfter:
 		return ad
 	}
-	ad := &admission{done: l.clk.NewEvent()}
+	ad := &admission{done: l.clk.NewEvent(), began: l.clk.Now()}
 	a.latest[id] = ad
 	l.keeper.Go(func() {
 		defer ad.done.Set()
