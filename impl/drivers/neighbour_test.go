@@ -48,6 +48,32 @@ func TestOpen_neighbours(t *testing.T) {
 			}
 			s.wantTablesIn("locks public")
 		},
+		"a named table after one on everybody's path": func(s shop) {
+			s.exec("ALTER ROLE app SET search_path = public")
+			useLock(s, s.url("app"))
+			s.exec("REVOKE ALL ON ALL TABLES IN SCHEMA public FROM PUBLIC")
+			for range 2 {
+				useLock(s, s.url("job")+"&schema=locks")
+				useLock(s, s.url("app"))
+			}
+			s.wantTablesIn("locks public")
+		},
+		"a migration finds its table": func(s shop) {
+			s.install("locks")
+			s.exec("COMMENT ON TABLE locks.lockstep_locks IS 'team payments'")
+			statements, err := sqllock.Schema(sqllock.Config{Dialect: dialect.Postgres(), Table: "locks.lockstep_locks"})
+			must(s.T, err)
+			for _, user := range []string{"app", "postgres"} {
+				db := dialSQL(s.T, "postgres", s.url(user))
+				_, err = db.Exec(statements[0])
+				must(s.T, err)
+				var comment string
+				must(s.T, db.QueryRow("SELECT obj_description('locks.lockstep_locks'::regclass)").Scan(&comment))
+				if comment != "team payments" {
+					s.Errorf("%s has changed the comment to %q", user, comment)
+				}
+			}
+		},
 		"a migration names the schema": func(s shop) {
 			useLock(s, s.url("app"))
 			statements, err := sqllock.Schema(sqllock.Config{Dialect: dialect.Postgres(), Table: oddSchema + ".lockstep_locks"})

@@ -73,7 +73,8 @@ func (s shop) wantTablesIn(want string) {
 func (s shop) install(schema string) {
 	creates, err := sqllock.Schema(sqllock.Config{Dialect: dialect.Postgres(), Table: schema + ".lockstep_locks"})
 	must(s.T, err)
-	s.exec(strings.Join(creates[:2], "; ") + "; GRANT ALL ON ALL TABLES IN SCHEMA " + schema + " TO PUBLIC")
+	s.exec(strings.Join(creates, "; ") + "; COMMENT ON TABLE " + schema + ".lockstep_locks IS NULL" +
+		"; GRANT ALL ON ALL TABLES IN SCHEMA " + schema + " TO PUBLIC")
 }
 
 // wantOneLock checks that clients of the two URLs exclude each other.

@@ -8,13 +8,16 @@ import (
 )
 
 // Schema returns the statements that CreateSchema runs, for use in your own migrations. A
-// bad table name is lock.ErrInvalid.
+// bad table name is lock.ErrInvalid. If the name has a PostgreSQL schema, the first statement
+// is a DO block, which must not be split at its semicolons.
 func Schema(cfg Config) ([]string, error) {
 	name, err := sqlengine.TableName("sqllock", cfg.Dialect, cfg.Table, DefaultTable)
 	if err != nil {
 		return nil, err
 	}
-	return append(table.Schema(cfg.Dialect, name), sqlengine.MarkSeparate(cfg.Dialect, name)...), nil
+	statements := table.Schema(cfg.Dialect, name)
+	statements[0] = sqlengine.MarkIfNew(cfg.Dialect, name, statements[0])
+	return statements, nil
 }
 
 // CreateSchema creates the missing tables, and checks the server's settings as

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"regexp"
+	"strings"
 
 	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/impl/lock"
@@ -15,12 +16,20 @@ import (
 // table says that it is meant to be separate, and a comment on the table keeps that decision.
 const separateMark = "deliberately separate"
 
-// MarkSeparate returns the statement that marks a new lock table, if its name has a PostgreSQL schema.
-func MarkSeparate(d dialect.Dialect, table string) []string {
+// createMarked creates and marks a table in one step, and leaves an existing table alone. If another
+// session has just created it, the block ends before the comment.
+const createMarked = `DO $lockstep$ BEGIN IF to_regclass('%s') IS NULL THEN %s;
+%s;
+END IF; EXCEPTION WHEN duplicate_table THEN END $lockstep$`
+
+// MarkIfNew returns create, the CREATE TABLE IF NOT EXISTS of a lock table. If the table's name
+// has a PostgreSQL schema, the statement also marks the table that it creates.
+func MarkIfNew(d dialect.Dialect, table, create string) string {
 	if d.Kind() != dialect.KindPostgres || dependsOnPath(d, table) {
-		return nil
+		return create
 	}
-	return []string{markStatement(table)}
+	create = strings.Replace(create, "IF NOT EXISTS ", "", 1)
+	return fmt.Sprintf(createMarked, strings.ReplaceAll(table, "'", "''"), create, markStatement(table))
 }
 
 func markStatement(table string) string {
@@ -60,6 +69,7 @@ func (s Schema) CheckNamed(ctx context.Context, named string) error {
 		return nil
 	}
 	own := slicex.Find(all, func(n namespace) bool { return n.Name == named })
+	own.Marked = own.Marked || !own.HasTable // it will be created with the mark
 	other := slicex.Find(all, func(n namespace) bool { return n.Visible && n.Name != named })
 	if other.Name == "" || separate(own, other) {
 		return err

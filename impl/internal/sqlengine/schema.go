@@ -69,11 +69,10 @@ func (s Schema) Create(ctx context.Context) (err error) {
 		case err != nil || exists:
 		case s.Location.hidden: // it could be a second table
 			err = s.Location.Warning
+		case i == 0 && s.ForLock:
+			err = s.create(ctx, MarkIfNew(s.Dialect, s.Tables[0], statement))
 		default:
 			err = s.create(ctx, statement)
-			if err == nil && i == 0 && s.ForLock {
-				err = s.mark(ctx)
-			}
 		}
 		err = explainSyntax(s.Tables[0], err)
 	}
@@ -81,16 +80,6 @@ func (s Schema) Create(ctx context.Context) (err error) {
 		err = RequireInnoDB(ctx, s.Dialect, s.Read, s.Tables...)
 	}
 	return lifecycle.Wrapf(err, "%s: create schema", s.Package)
-}
-
-// mark applies [MarkSeparate] to the first table. If another user has just created it, that user marks it.
-func (s Schema) mark(ctx context.Context) error {
-	for _, statement := range MarkSeparate(s.Dialect, s.Tables[0]) {
-		if _, err := s.Exec(ctx, statement); err != nil && !NoCatalogue(err) {
-			return err
-		}
-	}
-	return nil
 }
 
 // exists asks first because IF NOT EXISTS needs the CREATE privilege even if the table
