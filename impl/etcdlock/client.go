@@ -76,7 +76,7 @@ func (c *client) Grant(ctx context.Context, id LeaseID, ttl time.Duration) (time
 	}
 	// An endpoint that was down during the check may belong to another cluster. Without a lease there, no key gets there.
 	if checked := c.cluster.Load(); checked != 0 && checked != reply.GetHeader().GetClusterId() {
-		return 0, fmt.Errorf("%w: %w", ErrRefused, errOtherCluster)
+		return 0, fmt.Errorf("%w: %w", ErrRefused, otherCluster(len(c.etcd.Endpoints())))
 	}
 	return time.Duration(reply.TTL) * time.Second, nil
 }

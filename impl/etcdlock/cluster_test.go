@@ -3,6 +3,7 @@ package etcdlock_test
 import (
 	"context"
 	"errors"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -85,6 +86,24 @@ func TestAcquire_otherClusterWasDownDuringTheCheck(t *testing.T) {
 	}
 	if _, err := l.Acquire(t.Context(), "k"); !errors.Is(err, lock.ErrUnsafeServer) {
 		t.Errorf("Acquire = %v, want ErrUnsafeServer", err)
+	}
+}
+
+func TestAcquire_clusterWasReplaced(t *testing.T) {
+	realserver.Slow(t)
+	old, successor := newRealTimeWorld(t), newRealTimeWorld(t)
+	l, err := etcdlock.New(old.client, etcdlock.Config{TTL: time.Minute})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer l.Close()
+	if err := errors.Join(l.Ping(t.Context()), old.server.Stop()); err != nil {
+		t.Fatal(err)
+	}
+	old.client.SetEndpoints(successor.server.Endpoint())
+	_, err = l.Acquire(t.Context(), "k")
+	if !errors.Is(err, lock.ErrUnsafeServer) || !strings.HasSuffix(err.Error(), "open the locker again") {
+		t.Errorf("Acquire = %v, want ErrUnsafeServer and the advice to open the locker again", err)
 	}
 }
 

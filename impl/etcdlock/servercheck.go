@@ -25,8 +25,14 @@ const stragglerLimit = time.Second
 // load. Source: "v3.5 data inconsistency postmortem" in etcd's Documentation/postmortems.
 var inconsistentVersions = []string{"3.5.0", "3.5.1", "3.5.2"}
 
-var errOtherCluster = fmt.Errorf("%w: the endpoints belong to different etcd clusters: list the members of only one",
-	lock.ErrUnsafeServer)
+// otherCluster returns the refusal of an answer from another cluster than the one that has passed the check.
+func otherCluster(endpoints int) error {
+	cause := "the etcd cluster was replaced after its check, so its locks are gone and its tokens may repeat: open the locker again"
+	if endpoints > 1 {
+		cause += "; or else the endpoints belong to different clusters: list the members of only one"
+	}
+	return fmt.Errorf("%w: %s", lock.ErrUnsafeServer, cause)
+}
 
 // member is the answer of one endpoint to a request for its status.
 type member struct {
