@@ -18,6 +18,8 @@ var sqlTests = suite{
 	"Tx_storesLiterals":       storesLiterals,
 	"Tx_findsEveryCommit":     findsEveryCommit,
 	"Tx_jsonbOperators":       jsonbOperators,
+	"Tx_arguments":            arguments,
+	"Tx_rowCountAfterCall":    rowCountAfterCall,
 	"Tx_wouldEnd":             wouldEnd,
 	"Tx_harmless":             harmless,
 	"InLease_hiddenCommit":    hiddenCommit,
@@ -43,6 +45,47 @@ func jsonbOperators(t *testing.T, w *world) {
 	if !found || err != nil {
 		t.Errorf("got %v, %v", found, err)
 	}
+}
+
+func arguments(t *testing.T, w *world) {
+	w.only(t, dialect.KindPostgres)
+	read := func(w *world, query string, args ...any) (got string, err error) {
+		err = w.rows.InTx(t.Context(), rowlock.Wait{}, func(ctx context.Context, tx *rowlock.Tx) error {
+			return tx.One(ctx, query, args, &got)
+		})
+		return got, err
+	}
+	for query, want := range map[string]string{
+		`SELECT 'yes' WHERE 'a' LIKE 'a' ESCAPE '\' AND 'x' = ? -- the user's name`: "yes",
+		`SELECT ?::text || $1`: "xx",
+	} {
+		if got, err := read(w, query, "x"); got != want || err != nil {
+			t.Errorf("%s = %q, %v, want %q", query, got, err, want)
+		}
+	}
+	if got, err := read(w.with(t, "standard_conforming_strings=off"), `SELECT 'a\' ?' -- '`); err == nil && got != "a' ?" {
+		t.Errorf("with another setting, the literal became %q", got)
+	}
+}
+
+func rowCountAfterCall(t *testing.T, w *world) {
+	w.only(t, dialect.KindMySQL)
+	table, procedure := w.numbers(t, 1), w.table("inserts")
+	w.Exec(t, "CREATE PROCEDURE "+procedure+"() INSERT INTO "+table+" VALUES (2, 0), (3, 0)")
+	w.afterWrite(t, table, func(ctx context.Context, tx *rowlock.Tx) {
+		if n, err := tx.Exec(ctx, "CALL "+procedure+"()"); n != 2 || err != nil {
+			t.Errorf("CALL = %d, %v, want 2 rows", n, err)
+		}
+		var n int
+		for _, query := range []string{"SELECT row_count()", "SHOW COUNT(*) WARNINGS"} {
+			wantErr(t, query, tx.One(ctx, query, nil, &n), lock.ErrInvalid)
+		}
+		_, err := tx.Exec(ctx, "DELETE FROM "+table+" WHERE id = 2")
+		wantErr(t, "DELETE", err, nil)
+		if err := tx.One(ctx, "SELECT ROW_COUNT()", nil, &n); n != 1 || err != nil {
+			t.Errorf("ROW_COUNT() after DELETE = %d, %v", n, err)
+		}
+	})
 }
 
 // afterWrite runs statements in a transaction that has written, and then rolls it back. It fails
@@ -80,6 +123,9 @@ func wouldEnd(t *testing.T, w *world) {
 			"ANALYZE TABLE " + table, "/*!40000 ALTER TABLE " + table + " DISABLE KEYS */", "/*!99999 SELECT */ COMMIT",
 			"SET STATEMENT max_statement_time = 9 FOR TRUNCATE " + table, "BEGIN NOT ATOMIC COMMIT; END",
 			"IF 1 THEN COMMIT; END IF", "CALL anything(); " + update,
+			"SET PASSWORD FOR nobody = 'x'", "CACHE INDEX " + table + " IN default", "LOAD INDEX INTO CACHE " + table,
+			"SET @a = (1), autocommit = 1; " + update, "SET foreign_key_checks = 0, @@SESSION.`autocommit` := 1; " + update,
+			"SET STATEMENT unique_checks = 0 FOR CALL anything(); " + update,
 		},
 	}[w.Kind()]...)
 	w.afterWrite(t, table, func(ctx context.Context, tx *rowlock.Tx) {
@@ -112,6 +158,9 @@ func harmless(t *testing.T, w *world) {
 	}[w.Name]...)
 	if w.Kind() == dialect.KindMySQL {
 		w.Exec(t, "CREATE PROCEDURE "+table+"_reads() SELECT 1")
+		texts = append(texts, `SELECT ('Don\'t; drop it, it\'s mine')`, "SET @a = CONCAT('a', 'b'), @b := 2; SELECT @a",
+			"SET FOREIGN_KEY_CHECKS=0; SELECT 1; SET @@session.foreign_key_checks = 1",
+			"SELECT id FROM "+table+` WHERE 'a' IN ('it\'s', 'x') {lock} -- user's`)
 	}
 	w.afterWrite(t, table, func(ctx context.Context, tx *rowlock.Tx) {
 		for _, text := range texts {

@@ -22,9 +22,14 @@ import (
 // MySQL, TRUNCATE and CREATE TABLE.
 //
 // On MySQL a commit can also hide in a statement such as CALL or EXECUTE. So anything but a query,
-// a write or a savepoint must be last in its text, and costs two more requests, which check that the
-// transaction is still the same. If it is not, the error is [ErrAborted] and lock.ErrUnknownOutcome:
-// the locks are gone, and the earlier writes and those of that statement may have been committed.
+// a write, a savepoint or a SET of user variables or of common settings such as foreign_key_checks must be
+// last in its text, and costs two more requests, which check that the transaction is still the same.
+// If it is not, also after a deadlock, the error is [ErrAborted] and lock.ErrUnknownOutcome, and nothing
+// is retried: the locks are gone, and the earlier writes and those of that statement may have been committed.
+//
+// That check uses a savepoint. So a procedure's savepoints end with its CALL, and its ROLLBACK TO an older
+// savepoint counts as an end; use [Tx.Try] instead. ROW_COUNT() or SHOW WARNINGS right after such a
+// statement is lock.ErrInvalid, because the answer would describe the check.
 type Tx struct {
 	db      *DB
 	conn    *sql.Conn
@@ -33,6 +38,7 @@ type Tx struct {
 	aborted error  // the error that has undone the transaction
 	suspect error  // an error that may have undone it
 	ended   bool   // no savepoint can bring the transaction back
+	checked bool   // the latest statement went through sendChecked
 	onEnd   func() // if not nil, called when ended is set
 	depth   int    // of the calls of Try
 }
@@ -89,12 +95,16 @@ func (t *Tx) Each(ctx context.Context, query string, args []any, row func(scan f
 // the database, the statement would commit by itself.
 func (t *Tx) guard(ctx context.Context, statement string, send func() error) error {
 	mayEnd, err := screen(t.Dialect().Kind(), statement)
+	if err == nil && t.checked && asksAboutPrevious(statement) {
+		err = errCleared
+	}
 	if err != nil {
 		return fmt.Errorf("rowlock: %w: %w", lock.ErrInvalid, err)
 	}
 	if err := t.usable(ctx); err != nil {
 		return fmt.Errorf("rowlock: %w", err)
 	}
+	t.checked = mayEnd
 	if mayEnd {
 		err = t.sendChecked(ctx, send)
 	} else {

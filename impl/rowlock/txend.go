@@ -13,13 +13,22 @@ import (
 var (
 	errWouldEnd = errors.New("this SQL would end the transaction; run it outside")
 	errNotLast  = errors.New("one of these statements may end the transaction before the next; send them one at a time")
+	errCleared  = errors.New("ROW_COUNT() and the warnings of the previous statement are gone, because the transaction " +
+		"was checked after it; use the count that Exec returns, or read them inside the procedure")
 )
 
 // These patterns match one of the results of [statements].
 var (
 	// ordinary statements cannot end a transaction, except by an error.
-	ordinary = regexp.MustCompile(`^(\( )*(SELECT |INSERT |UPDATE |DELETE |REPLACE |WITH |SHOW |SET @ \w[^,]*$|` +
+	ordinary = regexp.MustCompile(`^(\( )*(SELECT |INSERT |UPDATE |DELETE |REPLACE |WITH |SHOW |` +
 		`SAVEPOINT |RELEASE |ROLLBACK (WORK |TRANSACTION )?TO )`)
+	parentheses = regexp.MustCompile(`\([^()]*\)`)
+	// harmlessAssignment sets a user variable of MySQL, or a session variable that has no effect on a transaction.
+	harmlessAssignment = regexp.MustCompile(`^(@ [^@]|(@ @ )?((SESSION|LOCAL) (\. )?)?(FOREIGN_KEY_CHECKS|UNIQUE_CHECKS|` +
+		`SQL_SAFE_UPDATES|TIME_ZONE|GROUP_CONCAT_MAX_LEN|(INNODB_)?LOCK_WAIT_TIMEOUT|MAX_(EXECUTION|STATEMENT)_TIME) (: )?=)`)
+	// diagnostics matches MySQL's questions about the previous statement.
+	diagnostics = regexp.MustCompile(`\bROW_COUNT \( \)|@ @ (SESSION \. )?(WARNING|ERROR)_COUNT |` +
+		`^SHOW (WARNINGS|ERRORS|COUNT) |^GET (CURRENT )?DIAGNOSTICS `)
 
 	// Only these end a transaction on PostgreSQL and SQLite, where no procedure or trigger can commit.
 	explicitEnd = regexp.MustCompile(`^(COMMIT|END|ABORT|ROLLBACK|PREPARE TRANSACTION) `)
@@ -31,7 +40,8 @@ var (
 
 	// mysqlEnd need not be complete: it spares the caller a commit that could only be reported afterwards.
 	mysqlEnd = regexp.MustCompile(`^(BEGIN (WORK )?$|(COMMIT|ROLLBACK|START|LOCK|ALTER|CREATE|DROP|RENAME|TRUNCATE|` +
-		`GRANT|REVOKE|FLUSH|CHECK|OPTIMIZE|REPAIR|ANALYZE (\w+ )?TABLES?) )`)
+		`GRANT|REVOKE|FLUSH|CHECK|OPTIMIZE|REPAIR|ANALYZE (\w+ )?TABLES?|SET (PASSWORD|DEFAULT ROLE)|(CACHE|LOAD) INDEX|` +
+		`INSTALL|UNINSTALL|STOP|CHANGE|RESET) )`)
 	mysqlHarmless = regexp.MustCompile(`^((CREATE (OR REPLACE )?|DROP )TEMPORARY|DROP PREPARE) `)
 	// mariadbPrefix matches what comes before a statement within another one.
 	mariadbPrefix = regexp.MustCompile(`^(BEGIN NOT ATOMIC |SET STATEMENT .*? FOR |(IF|ELSEIF) .*? THEN |ELSE )+`)
@@ -42,7 +52,7 @@ var (
 func screen(kind dialect.Kind, sql string) (mayEnd bool, err error) {
 	for _, tokens := range sqlscan.Readings(string(kind), sql) {
 		all := statements(tokens)
-		first := slices.IndexFunc(all, func(s string) bool { return !ordinary.MatchString(s) })
+		first := slices.IndexFunc(all, func(s string) bool { return !ordinary.MatchString(s) && !setsHarmlessly(s) })
 		switch {
 		case first < 0:
 		case kind != dialect.KindMySQL:
@@ -79,6 +89,29 @@ func statements(tokens []sqlscan.Token) (all []string) {
 		}
 	}
 	return all
+}
+
+// setsHarmlessly reports whether statement is a SET of nothing but harmless assignments.
+func setsHarmlessly(statement string) bool {
+	list, isSet := strings.CutPrefix(statement, "SET ")
+	if !isSet {
+		return false
+	}
+	for parentheses.MatchString(list) {
+		list = parentheses.ReplaceAllString(list, "")
+	}
+	for assignment := range strings.SplitSeq(list, ", ") {
+		if !harmlessAssignment.MatchString(assignment) {
+			return false
+		}
+	}
+	return true
+}
+
+// asksAboutPrevious reports whether MySQL's answer to sql describes the statement before it.
+func asksAboutPrevious(sql string) bool {
+	all := statements(sqlscan.Readings(string(dialect.KindMySQL), sql)[0])
+	return len(all) > 0 && diagnostics.MatchString(all[0])
 }
 
 func endsExplicitly(kind dialect.Kind, statements []string) bool {

@@ -16,11 +16,12 @@ type Token struct {
 // Readings returns the tokens of text, without its comments, for each way in which a server may read it.
 // That depends on the server's settings and version. The family is a dialect.Kind.
 //
-// A reading that ends inside a quote or comment is a syntax error, and is left out unless all do.
+// A reading that ends inside a quote or comment, or has a backslash outside them, is a syntax error. It is
+// left out unless all are. The reading of a server with default settings comes first.
 func Readings(family, text string) [][]Token {
 	var complete, broken [][]Token
 	for _, s := range scanners(family, text) {
-		if s.scan(text) {
+		if s.scan(text) && !hasStrayBackslash(s.tokens) {
 			complete = append(complete, s.tokens)
 		} else {
 			broken = append(broken, s.tokens)
@@ -30,6 +31,16 @@ func Readings(family, text string) [][]Token {
 		return broken
 	}
 	return complete
+}
+
+// hasStrayBackslash allows only MySQL's \N, which means NULL.
+func hasStrayBackslash(tokens []Token) bool {
+	for i, t := range tokens {
+		if t.Text == `\` && (i+1 == len(tokens) || tokens[i+1].Text != "N") {
+			return true
+		}
+	}
+	return false
 }
 
 // scanner reads a text as a server with certain settings does.

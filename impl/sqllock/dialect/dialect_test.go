@@ -33,6 +33,7 @@ func TestRewrite(t *testing.T) {
 
 func TestRewrite_onlyCode(t *testing.T) {
 	postgres, my, sqlite := dialect.Postgres(), dialect.MySQL(), dialect.SQLite()
+	const onlyAsCode = " /* '\\ \"\\ `\\ ]\\ */"
 	for _, c := range []struct {
 		d          dialect.Dialect
 		text, want string // an empty want means unchanged
@@ -43,9 +44,12 @@ func TestRewrite_onlyCode(t *testing.T) {
 		{postgres, `/* a /* ? */ ? */ a[?] # ?`, `/* a /* ? */ ? */ a[$1] # $2`},
 		{postgres, `a LIKE ? ESCAPE '\' AND b LIKE ? ESCAPE '\'`, `a LIKE $1 ESCAPE '\' AND b LIKE $2 ESCAPE '\'`},
 		{postgres, `tags ? $1 AND tags ?| $2 {lock}`, `tags ? $1 AND tags ?| $2 L`},
-		{postgres, `'\', ? -- '`, ""}, // depends on standard_conforming_strings
+		{postgres, `?::text || $1`, `$1::text || $1`},
+		{postgres, `'\', ? -- '`, `'\', $1` + onlyAsCode + ` -- '`}, // depends on standard_conforming_strings
+		{postgres, `'\'', $$ ' ? ' $$ --'`, ""},
 		{my, "'it\\'s {lock}' \"{lock}\" `{lock}` {lock} # {lock}", "'it\\'s {lock}' \"{lock}\" `{lock}` L # {lock}"},
 		{my, "1--{lock} -- {lock}\n/* /* */ {lock}", "1--L -- {lock}\n/* /* */ L"},
+		{my, `'\'' {lock} # '`, `'\'' L` + onlyAsCode + ` # '`},
 		{my, `'\' {lock} # '`, ""},     // depends on NO_BACKSLASH_ESCAPES
 		{my, `"\" {lock} # "`, ""},     // depends on ANSI_QUOTES
 		{my, `/*!90000 {lock} */`, ""}, // depends on the version

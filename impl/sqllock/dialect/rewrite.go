@@ -13,14 +13,13 @@ import (
 // they are. It trims surrounding space.
 //
 // On PostgreSQL a statement may number its arguments itself. Its ? then stay, so that it can use
-// the operators of jsonb, as in "tags ? $1".
+// the operators of jsonb, as in "tags ? $1", unless one of them cannot be an operator.
 //
-// Rewrite does not guess the server's settings, such as whether a backslash escapes a quote. If they
-// decide whether a marker is inside a literal, the marker stays. A server that reads it as code
-// then refuses the statement.
+// The server's settings, such as whether a backslash escapes a quote, can decide whether a marker is inside
+// a literal. Rewrite then follows the default settings, in a form that any other server refuses.
 func (d Dialect) Rewrite(statement string, names map[string]string) string {
 	readings := sqlscan.Readings(string(d.kind), statement)
-	numbers := d.kind == KindPostgres && !slices.ContainsFunc(readings[0], isNumbered)
+	numbers := d.kind == KindPostgres && (!slices.ContainsFunc(readings[0], isNumbered) || hasPlainArgument(readings[0]))
 	var b strings.Builder
 	b.Grow(2 * len(statement))
 	copied, arguments := 0, 0
@@ -28,7 +27,6 @@ func (d Dialect) Rewrite(statement string, names map[string]string) string {
 		var to string
 		found := false
 		switch {
-		case !inAll(readings[1:], t):
 		case t.Text == "?" && numbers:
 			arguments++
 			to, found = "$"+strconv.Itoa(arguments), true
@@ -36,6 +34,10 @@ func (d Dialect) Rewrite(statement string, names map[string]string) string {
 			to, found = d.now, true
 		case t.Text[0] == '{':
 			to, found = names[strings.Trim(t.Text, "{}")]
+		}
+		if found && !inAll(readings[1:], t) {
+			to += onlyAsCode
+			found = d.kind != KindPostgres || !slices.ContainsFunc(readings, hasDollarQuote)
 		}
 		if found {
 			b.WriteString(statement[copied:t.At])
@@ -45,6 +47,29 @@ func (d Dialect) Rewrite(statement string, names map[string]string) string {
 	}
 	b.WriteString(statement[copied:])
 	return strings.TrimSpace(b.String())
+}
+
+// onlyAsCode is a comment. Inside any quotes but PostgreSQL's $$, it ends them and is a syntax error.
+const onlyAsCode = " /* '\\ \"\\ `\\ ]\\ */"
+
+func hasDollarQuote(tokens []sqlscan.Token) bool {
+	return slices.ContainsFunc(tokens, func(t sqlscan.Token) bool { return t.Text[0] == '$' && !isNumbered(t) })
+}
+
+// hasPlainArgument reports whether a ? lacks an operand on one side, and so is no operator.
+func hasPlainArgument(tokens []sqlscan.Token) bool {
+	for i, t := range tokens {
+		if t.Text != "?" {
+			continue
+		}
+		if i == 0 || i+1 == len(tokens) {
+			return true
+		}
+		if strings.Contains("(,=<>[|", tokens[i-1].Text) || strings.Contains(":,)]=;", tokens[i+1].Text) {
+			return true
+		}
+	}
+	return false
 }
 
 // isNumbered reports whether t is a placeholder such as $1.
