@@ -67,7 +67,7 @@ func NewRedlock(servers []Client, cfg Config) (*Redlock, error) {
 		return nil, err
 	}
 	cfg.Poll = cmp.Or(cfg.Poll, redlockPoll)
-	p := &redlock{clk: clock.Or(cfg.Clock), poll: cfg.Poll, timeout: cfg.RequestTimeout}
+	p := &redlock{clk: clock.Or(cfg.Clock), poll: cfg.Poll, timeout: cfg.RequestTimeout, leftovers: make([]leftovers, len(servers))}
 	var nodes []engine.Conn
 	for i, rdb := range servers {
 		if rdb == nil {

@@ -15,10 +15,11 @@ import (
 
 // redlock implements engine.Protocol over several servers.
 type redlock struct {
-	nodes   []engine.Conn
-	clk     clock.Clock
-	poll    time.Duration
-	timeout time.Duration
+	nodes     []engine.Conn
+	clk       clock.Clock
+	poll      time.Duration
+	timeout   time.Duration
+	leftovers []leftovers // by server
 	// restoring is set in the copy that serves one id.
 	restoring *restoring
 }
@@ -53,6 +54,10 @@ func (p *redlock) Grant(ctx context.Context, s engine.Spec) (engine.Outcome, err
 	// majority is reachable.
 	undone := p.ask(context.WithoutCancel(ctx), s, engine.Mutex.Release)
 	out := engine.Outcome{NeedsNewID: undone.unanswered() > 0}
+	if out.NeedsNewID {
+		p.abandon(s, undone)
+	}
+	p.sweep(ctx, undone)
 	if v.yes+v.no < p.quorum() {
 		return out, &quorumError{votes: v, quorum: p.quorum(), undone: true}
 	}
@@ -64,7 +69,7 @@ func (p *redlock) Renew(ctx context.Context, s engine.Spec) (bool, error) {
 	v := p.ask(ctx, s, engine.Mutex.Renew)
 	held, err := p.byQuorum(ctx, v)
 	if held {
-		p.restore(ctx, s, v.lacking)
+		p.restore(ctx, s, v)
 	} else if err == nil {
 		p.restoring.end(ctx)
 	}
@@ -74,7 +79,9 @@ func (p *redlock) Renew(ctx context.Context, s engine.Spec) (bool, error) {
 // Release is sent to all servers.
 func (p *redlock) Release(ctx context.Context, s engine.Spec) (bool, error) {
 	p.restoring.end(ctx)
-	return p.byQuorum(ctx, p.ask(ctx, s, engine.Mutex.Release))
+	v := p.ask(ctx, s, engine.Mutex.Release)
+	p.abandon(s, v)
+	return p.byQuorum(ctx, v)
 }
 
 // nodeRequest sends one request to one server, and returns its vote.
@@ -97,7 +104,9 @@ type votes struct {
 	yes, no int
 	errs    []error
 	// lacking are the servers that said no, or that had closed the connection, as a restart does.
-	lacking []engine.Conn
+	lacking []int
+	// failed are the servers of errs.
+	failed []int
 }
 
 // unanswered counts the servers that may have executed the request without replying.
@@ -111,12 +120,13 @@ func (p *redlock) ask(ctx context.Context, s engine.Spec, send nodeRequest) vote
 	errs := make([]error, len(p.nodes))
 	lifecycle.Together(p.clk, len(p.nodes), func(i int) { yes[i], errs[i] = send(engine.Mutex{Conn: p.nodes[i]}, ctx, s) })
 	var v votes
-	for i, node := range p.nodes {
+	for i := range p.nodes {
 		if !yes[i] && (errs[i] == nil || hungUp(errs[i])) {
-			v.lacking = append(v.lacking, node)
+			v.lacking = append(v.lacking, i)
 		}
 		switch {
 		case errs[i] != nil:
+			v.failed = append(v.failed, i)
 			v.errs = append(v.errs, fmt.Errorf("server %d: %w", i+1, errs[i]))
 		case yes[i]:
 			v.yes++

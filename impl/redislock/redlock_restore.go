@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"slices"
 	"sync"
 	"syscall"
 	"time"
@@ -12,7 +13,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
-	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/redislock/internal/engine"
 )
 
@@ -23,58 +23,78 @@ const (
 	restorePauseDivisor = 32
 )
 
-// restore puts the key of a held lock back on servers that have lost it, and replaces the previous restore.
-// Every failing attempt of a waiter has the key there for a moment. So if the first try misses, restore
-// goes on in the background, for at most a third of the TTL.
-func (p *redlock) restore(ctx context.Context, s engine.Spec, nodes []engine.Conn) {
+// maxRestoreFailures is the number of unanswered tries after which a restore gives up on a server.
+const maxRestoreFailures = 8
+
+// A gap is a server that may lack the holder's key.
+type gap struct {
+	node     engine.Conn
+	failures int
+	filled   bool
+}
+
+func (g *gap) settled() bool { return g.filled || g.failures >= maxRestoreFailures }
+
+// restore puts the key of a held lock back on the servers that did not confirm a renewal, and replaces the previous
+// restore. Every failing attempt of a waiter has the key there for a moment, and a server that has just restarted
+// is slow. So restore goes on in the background, for at most a third of the TTL.
+func (p *redlock) restore(ctx context.Context, s engine.Spec, renewal votes) {
 	ctx = context.WithoutCancel(ctx) // a silent server may have used up the renewal's time
 	run := &restoreRun{stop: p.clk.NewEvent(), done: p.clk.NewEvent()}
 	if !p.restoring.begin(ctx, run) {
 		return
 	}
 	began := p.clk.Now()
-	if nodes = p.putBack(ctx, s, nodes); len(nodes) == 0 {
+	var gaps []*gap
+	for _, i := range renewal.lacking {
+		gaps = append(gaps, &gap{node: p.nodes[i]})
+	}
+	p.putBack(ctx, s, gaps)
+	for _, i := range renewal.failed {
+		if !slices.Contains(renewal.lacking, i) { // a silent server must not hold up the renewal again
+			gaps = append(gaps, &gap{node: p.nodes[i], failures: 1})
+		}
+	}
+	if gaps = slices.DeleteFunc(gaps, (*gap).settled); len(gaps) == 0 {
 		run.done.Set()
 		return
 	}
 	p.clk.Go(func() {
 		defer run.done.Set()
-		for len(nodes) > 0 {
+		for ; len(gaps) > 0; gaps = slices.DeleteFunc(gaps, (*gap).settled) {
 			elapsed := p.clk.Now().Sub(began)
 			if elapsed >= s.TTL/3 || run.stop.Wait(ctx, minRestorePause+elapsed/restorePauseDivisor) == nil {
 				return
 			}
-			missed := p.putBack(ctx, s, nodes)
-			if len(missed) < len(nodes) && p.freedByOthers(ctx, s) {
+			p.putBack(ctx, s, gaps)
+			if slices.ContainsFunc(gaps, func(g *gap) bool { return g.filled }) && p.freedByOthers(ctx, s) {
 				p.ask(ctx, s, engine.Mutex.Release)
 				return
 			}
-			nodes = missed
 		}
 	})
 }
 
-// putBack tries once, and returns the servers that need another try. It takes the key for a moment and then
-// renews it, so that a request which arrives after its timeout, and perhaps after the release, leaves nothing that lasts.
-func (p *redlock) putBack(ctx context.Context, s engine.Spec, nodes []engine.Conn) (missed []engine.Conn) {
+// putBack tries once to fill each gap. It takes the key for a moment and then renews it, so that a request
+// which arrives after its timeout, and perhaps after the release, leaves nothing that lasts.
+func (p *redlock) putBack(ctx context.Context, s engine.Spec, gaps []*gap) {
 	s.Timeout = min(p.nodeTimeout(s.TTL), s.TTL/10)
 	moment := s
 	moment.TTL = 2 * s.Timeout
-	settled := make([]bool, len(nodes))
-	lifecycle.Together(p.clk, len(nodes), func(i int) {
-		n := engine.Mutex{Conn: nodes[i]}
-		if err := n.Conn.Admit(ctx, s); err != nil {
-			settled[i] = errors.Is(err, lock.ErrUnsafeServer)
-		} else if out, _ := n.Grant(ctx, moment); out.Granted {
-			settled[i], _ = n.Renew(ctx, s)
+	lifecycle.Together(p.clk, len(gaps), func(i int) {
+		g, n := gaps[i], engine.Mutex{Conn: gaps[i].node}
+		var out engine.Outcome
+		err := n.Conn.Admit(ctx, s)
+		if err == nil {
+			out, err = n.Grant(ctx, moment)
+		}
+		if err == nil && (out.Granted || g.failures > 0) { // after a failure, the key may be the holder's already
+			g.filled, err = n.Renew(ctx, s)
+		}
+		if err != nil {
+			g.failures++
 		}
 	})
-	for i, node := range nodes {
-		if !settled[i] {
-			missed = append(missed, node)
-		}
-	}
-	return missed
 }
 
 // freedByOthers reports whether a majority no longer has the key, as after a ReleaseAs.

@@ -3,6 +3,7 @@ package redislock_test
 import (
 	"context"
 	"errors"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -100,6 +101,42 @@ func TestRedlock_unansweredRestoreLeavesNothingThatLasts(t *testing.T) {
 			t.Errorf("the key lasts for %v, want at most 100ms", pttl)
 		}
 	})
+}
+
+// failOnce makes the next request of that name fail without being carried out.
+func failOnce(w *wire, request string) {
+	var failed atomic.Bool
+	w.fail(func(_ context.Context, name string, send func() error) error {
+		if name == request && !failed.Swap(true) {
+			return context.DeadlineExceeded
+		}
+		return send()
+	})
+}
+
+func TestRedlock_restartedServerIsSlow(t *testing.T) {
+	for _, request := range []string{"renew.lua", "release.lua"} {
+		t.Run(request, func(t *testing.T) {
+			fiveInVirtualTime(t, func(t *testing.T, all nodes) {
+				l, wires := all.redlock(redislock.Config{NoRenew: true})
+				waiter, waiterWires := all.redlock(redislock.Config{})
+				lease := granted(t, l)
+				defer release(t, lease)
+				all[4].admin.Del(t.Context(), key)
+				failOnce(wires[4], request)
+				failOnce(waiterWires[4], request)
+				refused(t, waiter)
+				if err := lease.(lock.Renewer).Renew(t.Context()); err != nil {
+					t.Fatal(err)
+				}
+				refused(t, waiter)
+				<-time.After(time.Second)
+				if n := all.owned(lease.Owner()); n != 5 {
+					t.Errorf("the holder has %d servers, want 5", n)
+				}
+			})
+		})
+	}
 }
 
 // contended holds a lock whose key on the last server belongs to a waiter for 200 ms, and renews it.
