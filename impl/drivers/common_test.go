@@ -84,7 +84,7 @@ func TestFence_movingToAnotherStore(t *testing.T) {
 }
 
 func moveTo(t *testing.T, store lock.Locker, data sqltest.Backend) {
-	const oldToken = 1 << 40
+	const oldToken = 1 << 60
 	data.Exec(t, "CREATE TABLE stock (id INTEGER PRIMARY KEY, mugs INTEGER NOT NULL, token BIGINT NOT NULL)")
 	data.Exec(t, "INSERT INTO stock VALUES (1, 10, ?)", int64(oldToken))
 	conn := sqlfencing.On(data.DB, data.Dialect)

@@ -100,8 +100,9 @@ func TestOpen_sentinel(t *testing.T) {
 	renewed(t, lease)
 	replica.Await(t, "{job}:released", "PUBSUB", "CHANNELS")
 	must(t, lease.Release(t.Context()))
-	if token, _ := granted().Token(); token != 2 {
-		t.Errorf("the waiter has token %d, want 2", token)
+	first, _ := lease.Token()
+	if token, _ := granted().Token(); token <= first {
+		t.Errorf("the waiter has token %d, want more than %d", token, first)
 	}
 }
 
@@ -149,12 +150,13 @@ func TestOpen_redisRaisesTheTokenOfAPrefixedKey(t *testing.T) {
 	if !ok {
 		t.Fatal("the client has no RaiseToken")
 	}
-	_, err := raiser.RaiseToken(t.Context(), "job", 500)
+	const floor = 1 << 52 // ahead of the server's clock
+	_, err := raiser.RaiseToken(t.Context(), "job", floor)
 	must(t, err)
 	lease, err := c.Acquire(t.Context(), "job")
 	must(t, err)
-	if token, _ := lease.Token(); token != 501 {
-		t.Errorf("token %d, want 501", token)
+	if token, _ := lease.Token(); token != floor+1 {
+		t.Errorf("token %d, want %d", token, floor+1)
 	}
 }
 
