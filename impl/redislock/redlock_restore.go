@@ -23,13 +23,17 @@ const (
 	restorePauseDivisor = 32
 )
 
-// maxRestoreFailures is the number of unanswered tries after which a restore gives up on a server.
-const maxRestoreFailures = 8
+const (
+	// maxRestoreFailures is the number of unanswered tries in a row after which a restore gives up on a server.
+	maxRestoreFailures = 8
+	// slowFactor stretches the time limit after a failure, which has probably cost the connection.
+	slowFactor = 5
+)
 
 // A gap is a server that may lack the holder's key.
 type gap struct {
 	node     engine.Conn
-	failures int
+	failures int // in a row
 	filled   bool
 }
 
@@ -78,11 +82,15 @@ func (p *redlock) restore(ctx context.Context, s engine.Spec, renewal votes) {
 // putBack tries once to fill each gap. It takes the key for a moment and then renews it, so that a request
 // which arrives after its timeout, and perhaps after the release, leaves nothing that lasts.
 func (p *redlock) putBack(ctx context.Context, s engine.Spec, gaps []*gap) {
-	s.Timeout = min(p.nodeTimeout(s.TTL), s.TTL/10)
-	moment := s
-	moment.TTL = 2 * s.Timeout
 	lifecycle.Together(p.clk, len(gaps), func(i int) {
 		g, n := gaps[i], engine.Mutex{Conn: gaps[i].node}
+		s := s
+		s.Timeout = min(p.nodeTimeout(s.TTL), s.TTL/10)
+		if g.failures > 0 {
+			s.Timeout = min(slowFactor*s.Timeout, s.TTL/10)
+		}
+		moment := s
+		moment.TTL = 2 * s.Timeout
 		var out engine.Outcome
 		err := n.Conn.Admit(ctx, s)
 		if err == nil {
@@ -93,6 +101,8 @@ func (p *redlock) putBack(ctx context.Context, s engine.Spec, gaps []*gap) {
 		}
 		if err != nil {
 			g.failures++
+		} else {
+			g.failures = 0
 		}
 	})
 }
