@@ -2,8 +2,6 @@ package lessons
 
 import (
 	"embed"
-	"fmt"
-	"io/fs"
 	"path"
 	"slices"
 	"strings"
@@ -49,15 +47,17 @@ func (c *Chapter) Lessons() []string {
 	return slices.DeleteFunc(manifest.Order(), func(id string) bool { return !strings.HasPrefix(id, c.ID+"/") })
 }
 
-// Load reads the text of a lesson by the ID of its scenario. The error wraps
-// fs.ErrNotExist if there is none in this language.
+// Load reads the text of a lesson by the ID of its scenario. A draft without Chinese has its English text
+// in both languages. The error wraps fs.ErrNotExist if there is no text.
 func Load(id string, lang Lang) (*Lesson, error) {
-	file := path.Join(id, string(lang)+ext)
-	src, err := texts.ReadFile(file)
-	if err != nil {
-		return nil, fmt.Errorf("no text of lesson %s in language %s: %w", id, lang, fs.ErrNotExist)
+	file, src, err := manifest.ReadFile(path.Join(id, string(lang)+ext))
+	if err != nil && lang == Chinese {
+		file, src, err = manifest.ReadFile(path.Join(id, string(English)+ext))
 	}
-	l, err := Parse(path.Join("lessons", file), src)
+	if err != nil {
+		return nil, err
+	}
+	l, err := Parse(file, src)
 	if err != nil {
 		return nil, err
 	}

@@ -150,7 +150,7 @@ func TestPlain_namesExistingLessons(t *testing.T) {
 			t.Fatalf("nothing matches %s: %v", pattern, err)
 		}
 		for _, file := range files {
-			ids := neighbour.FindAllString(readText(t, repository, file), -1)
+			ids := lessonID.FindAllString(readText(t, repository, file), -1)
 			if len(ids) == 0 {
 				t.Errorf("%s names no lesson", file)
 			}
@@ -163,3 +163,6 @@ func TestPlain_namesExistingLessons(t *testing.T) {
 		}
 	}
 }
+
+// lessonID matches the ID of a lesson, or its beginning.
+var lessonID = regexp.MustCompile(`\b[a-z]+/\d\d(-[a-z0-9-]+)?`)

@@ -31,6 +31,7 @@ type mark struct {
 	name     string
 	variants []string // empty means all
 	text     string
+	line     int
 }
 
 // section is a part of a lesson: its key in the file, and its heading.

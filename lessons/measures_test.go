@@ -4,7 +4,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 )
 
@@ -43,35 +42,5 @@ func TestAMeasureThatIsNotTakenIsNamed(t *testing.T) {
 	_, err := WithMeasures("{{measures approach; freee=free after}}", measuredRuns())
 	if err == nil || !strings.Contains(err.Error(), `"freee" is no measure`) {
 		t.Errorf("got %v", err)
-	}
-}
-
-func TestTablesOfLessonsAreMadeOfMeasures(t *testing.T) {
-	for _, lang := range Langs {
-		each(t, lang, func(t *testing.T, l *Lesson) {
-			if !strings.Contains(l.Body(), measuresOpen) {
-				return
-			}
-			sc, err := scenarios.Load(l.ID)
-			if err != nil {
-				t.Fatal(err)
-			}
-			results, err := runner.Settings{Scenario: sc}.RunAll(t.Context())
-			if err != nil {
-				t.Fatal(err)
-			}
-			for line := range strings.Lines(l.Body()) {
-				if !HasMeasures(line) {
-					continue
-				}
-				table, err := WithMeasures(line, results)
-				if err != nil {
-					t.Fatal(err)
-				}
-				if strings.Contains(table, "| none |") {
-					t.Errorf("a cell says none; give its column a word, as in NAME=TITLE|never:\n%s", table)
-				}
-			}
-		})
 	}
 }

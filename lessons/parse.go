@@ -25,23 +25,31 @@ func (e Error) Error() string { return fmt.Sprintf("%s:%d: %s", e.File, e.Line, 
 // Parse reads the text of a lesson. The file name is only used in messages. The
 // error joins an [Error] for every mistake.
 func Parse(file string, src []byte) (*Lesson, error) {
-	p := &parser{
-		file:      file,
-		lesson:    &Lesson{sections: map[string]string{}, variants: map[string]string{}, asks: map[string]Ask{}},
-		sectionAt: map[string]int{},
-	}
-	for _, b := range blocks(string(src)) {
-		p.block(b)
-	}
-	p.complete()
+	p := parse(file, src)
 	if len(p.errs) > 0 {
 		return nil, errors.Join(p.errs...)
 	}
 	return p.lesson, nil
 }
 
+// parse reads as much of a text as it can.
+func parse(file string, src []byte) *parser {
+	p := &parser{
+		file:      file,
+		blocks:    blocks(string(src)),
+		lesson:    &Lesson{sections: map[string]string{}, variants: map[string]string{}, asks: map[string]Ask{}},
+		sectionAt: map[string]int{},
+	}
+	for _, b := range p.blocks {
+		p.block(b)
+	}
+	p.complete()
+	return p
+}
+
 type parser struct {
 	file      string
+	blocks    []block
 	lesson    *Lesson
 	sectionAt map[string]int // the line of each section
 	errs      []error
@@ -138,7 +146,7 @@ func (p *parser) mark(b block, words []string) {
 		p.fail(b.line, "expected \"mark NAME\" or \"mark NAME variant=V,…\"")
 		return
 	}
-	m := mark{name: words[0], text: b.text}
+	m := mark{name: words[0], text: b.text, line: b.line}
 	if limited {
 		m.variants = strings.Split(list, ",")
 	}

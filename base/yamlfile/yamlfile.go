@@ -3,7 +3,6 @@
 package yamlfile
 
 import (
-	"bytes"
 	"fmt"
 	"slices"
 	"strconv"
@@ -12,36 +11,41 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// Decode decodes src into the value that v points to. The error names the file, and lists the lines
-// of all unknown keys, repeated keys, values of the wrong type and missing languages.
-func Decode(file string, src []byte, v any) (Source, error) {
-	d := yaml.NewDecoder(bytes.NewReader(src))
-	d.KnownFields(true)
-	if err := d.Decode(v); err != nil {
-		return Source{}, fmt.Errorf("%s: %w", file, err)
-	}
-	return Source{file, src}, nil
-}
-
 // Source is a file that has been decoded.
 type Source struct {
-	file string
-	src  []byte
+	file  string
+	src   []byte
+	below int // see [Source.Below]
+}
+
+// Below returns a source whose errors lie some lines below their values, as in a block of text.
+func (s Source) Below(lines int) Source {
+	s.below = lines
+	return s
 }
 
 // Errorf returns an error that begins with the file and the line of the value at path. If the
 // file lacks that value, the line is that of the nearest enclosing one. A path leads through keys
 // and list indexes, with dots between them: "variants.del.label" or "rows.0".
 func (s Source) Errorf(path, format string, args ...any) error {
-	return fmt.Errorf("%s:%d: %s", s.file, s.line(path), fmt.Sprintf(format, args...))
+	return s.errorAt(s.line(path)+s.below, fmt.Sprintf(format, args...))
+}
+
+func (s Source) errorAt(line int, message string) error {
+	return fmt.Errorf("%s:%d: %s", s.file, line, message)
+}
+
+// root returns the file's top value, or an empty one.
+func (s Source) root() *yaml.Node {
+	var document yaml.Node
+	if yaml.Unmarshal(s.src, &document) != nil || len(document.Content) == 0 {
+		return &yaml.Node{Line: 1}
+	}
+	return document.Content[0]
 }
 
 func (s Source) line(path string) int {
-	var document yaml.Node
-	if yaml.Unmarshal(s.src, &document) != nil || len(document.Content) == 0 {
-		return 1
-	}
-	n := document.Content[0]
+	n := s.root()
 	line := n.Line
 	for name := range strings.SplitSeq(path, ".") {
 		value, at := child(n, name)

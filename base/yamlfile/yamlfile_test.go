@@ -2,7 +2,7 @@ package yamlfile
 
 import (
 	"reflect"
-	"strings"
+	"regexp"
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
@@ -11,12 +11,13 @@ import (
 type inner struct{ Code string }
 
 type sample struct {
-	Name   string
-	IsOpen bool `yaml:"is-open"`
-	List   []string
-	Texts  map[string]i18n.Text
-	Next   *inner
-	inner  `yaml:",inline"`
+	Name    string
+	IsOpen  bool `yaml:"is-open"`
+	List    []string
+	Texts   map[string]i18n.Text
+	Next    *inner
+	Pattern *regexp.Regexp
+	inner   `yaml:",inline"`
 }
 
 func TestDecode(t *testing.T) {
@@ -37,25 +38,32 @@ func TestDecode(t *testing.T) {
 }
 
 func TestDecode_mistakes(t *testing.T) {
-	const notAText = "a text must be [English, Chinese]"
+	const notAText = "f.yaml:2: a text must be one string, or [English, Chinese]; quote one that has a comma or a colon"
 	for _, c := range []struct{ name, src, want string }{
-		{"unknown key", "name: a\nlsit: []", "line 2: field lsit not found"},
-		{"unknown inner key", "next:\n  code: a\n  zzz: b", "line 3: field zzz not found"},
-		{"repeated key", "name: a\n\nname: b", `line 3: mapping key "name" already defined`},
-		{"list for string", "\nname: [a]", "line 2: cannot unmarshal"},
+		{"unknown keys", "lsit: []\nnext:\n  zzz: b", `f.yaml:1: unknown key "lsit"` + "\n" + `f.yaml:3: unknown key "zzz"`},
+		{"repeated key", "name: a\n\nname: b", `f.yaml:3: mapping key "name" already defined at line 1`},
+		{"list for string", "\nname: [a]", "f.yaml:2: expected one value of type string"},
+		{"string for list", "list: a", "f.yaml:1: expected a list"},
+		{"string for keys", "next: a", "f.yaml:1: expected keys with values"},
 		{"one language", "texts:\n  a: [lock]", notAText},
 		{"empty language", "texts:\n  a: [lock, '']", notAText},
-		{"string for text", "texts:\n  a: lock", notAText},
 		{"unquoted comma", "texts:\n  a: [lock, unlock, 锁]", notAText},
 		{"unquoted colon", "texts:\n  a: [lock: yes, 锁]", notAText},
-		{"syntax", "name: a\nlist: b: c", "line 2: mapping values are not allowed"},
-		{"empty file", "# nothing\n", "EOF"},
-		{"line of a wrong text", "texts:\n  a: lock", "line 2: "},
+		{"draft", "texts:\n  a: lock", "f.yaml:2: write [English, Chinese]; texts without Chinese: 1"},
+		{"syntax", "name: a\nlist: b: c", "f.yaml:2: mapping values are not allowed in this context"},
+		{"own syntax", "name: a\npattern: (", "f.yaml:2: error parsing regexp: missing closing ): `(`"},
+		{"empty file", "# nothing\n", "f.yaml:1: the file is empty"},
 	} {
-		_, err := Decode("f.yaml", []byte(c.src), new(sample))
-		if err == nil || !strings.HasPrefix(err.Error(), "f.yaml: ") || !strings.Contains(err.Error(), c.want) {
-			t.Errorf("%s: got %v, want the file's name and %s", c.name, err, c.want)
+		if _, err := Decode("f.yaml", []byte(c.src), new(sample)); err == nil || err.Error() != c.want {
+			t.Errorf("%s: got %v, want %s", c.name, err, c.want)
 		}
+	}
+}
+
+func TestDecodeDraft(t *testing.T) {
+	var got sample
+	if _, err := DecodeDraft("f.yaml", []byte("texts: {a: lock}"), &got); err != nil || got.Texts["a"] != i18n.Same("lock") {
+		t.Errorf("got %+v, %v", got, err)
 	}
 }
 

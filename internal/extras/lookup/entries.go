@@ -150,7 +150,7 @@ func readLessons(lang i18n.Lang, cards []catalog.Card) (out []Entry, err error) 
 		for _, id := range chapter.Lessons() {
 			l, err := lessons.Load(id, lang)
 			if err != nil {
-				return nil, err
+				continue // opening the lesson reports the error
 			}
 			number := lessonid.Short(id)
 			e := newEntry(catalog.LessonText, id, l.Title, l.Question+"\n"+l.Body())

@@ -6,7 +6,9 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
+	"html"
 	"io/fs"
 	"maps"
 	"slices"
@@ -16,6 +18,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/extras"
 	"github.com/lockstep-sim/lockstep/internal/web/runpage"
 	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/course/library"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/drill"
 )
@@ -113,7 +116,11 @@ func (s *Site) Render(ctx context.Context, path string) ([]byte, error) {
 	if !ok {
 		return nil, fmt.Errorf("%q: %w", path, fs.ErrNotExist)
 	}
-	return render(ctx)
+	content, err := render(ctx)
+	if malformed, ok := errors.AsType[library.Malformed](err); ok { // the other pages must still work
+		return []byte("<!doctype html><meta charset=utf-8><pre>" + html.EscapeString(malformed.Error()) + "</pre>\n"), nil
+	}
+	return content, err
 }
 
 // PlayerPage is the page of a run before it is written.

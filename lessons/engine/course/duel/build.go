@@ -12,34 +12,45 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
+	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/runner"
+	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
 // builder makes the activities of one lesson.
 type builder struct {
 	*file
-	id    string
-	texts map[i18n.Lang]catalog.Explanations
-	runs  map[string][]*run // by round and position
-	rules *rules            // nil without a puzzle
+	id       string
+	variants *script.Scenario // the lesson's narrated ones
+	texts    map[i18n.Lang]catalog.Explanations
+	runs     map[string][]*run // by round and position
+	rules    *rules            // nil without a puzzle
 }
 
 // Build makes all runs of a lesson that has [Phases]. Each recording gets the texts, with its own narration.
 // It fails if ctx ends, or if a run lacks a stop or a line of code that the file names.
 func Build(ctx context.Context, id string, texts map[i18n.Lang]catalog.Explanations) (*catalog.Activities, error) {
-	b := &builder{file: fileOf(id), id: id, texts: texts}
+	sc, err := scenarios.Load(id)
+	if err != nil {
+		return nil, err
+	}
+	b := &builder{file: fileOf(id), id: id, variants: sc, texts: texts}
 	if b.file == nil {
 		return nil, fmt.Errorf("%s has only variants on its route", id)
 	}
 	m, err := b.activities(ctx)
+	if err == nil && b.Puzzle != nil {
+		err = b.addPuzzle(ctx, m)
+	}
 	if err != nil {
-		return nil, fmt.Errorf("%s: %w", id, err)
+		return nil, distinct(ctx, err)
 	}
 	return m, nil
 }
 
+// activities makes all but a puzzle's boards. Once the runs are made, it returns the activities even with an error.
 func (b *builder) activities(ctx context.Context) (m *catalog.Activities, err error) {
 	m = &catalog.Activities{Phases: b.phases(), Sheets: map[string]catalog.Sheet{}, Rounds: map[string]*catalog.Round{}}
 	if b.Puzzle != nil {
@@ -52,28 +63,21 @@ func (b *builder) activities(ctx context.Context) (m *catalog.Activities, err er
 	if err := b.runAll(ctx); err != nil {
 		return nil, err
 	}
+	var errs []error
 	for _, name := range slices.Sorted(maps.Keys(b.Rounds)) {
-		if m.Rounds[name], err = b.round(name); err != nil {
-			return nil, err
-		}
+		m.Rounds[name], err = b.round(name)
+		errs = append(errs, err)
 	}
-	switch {
-	case b.Puzzle != nil && m.Attack() != nil:
-		err = errors.New("a lesson has a puzzle or a dial, never both")
-	case b.Puzzle != nil:
-		err = b.addPuzzle(ctx, m)
-	case m.Attack() != nil:
-		err = b.addDial(ctx, m)
+	if b.Puzzle != nil {
+		errs = append(errs, b.addPuzzlePatches(ctx, m))
+	} else if m.Attack() != nil {
+		errs = append(errs, b.addDial(ctx, m))
 	}
-	if err != nil {
-		return nil, err
+	for _, name := range slices.Sorted(maps.Keys(b.Sheets)) {
+		m.Sheets[name], err = b.sheet(ctx, name)
+		errs = append(errs, err)
 	}
-	for name, s := range b.Sheets {
-		if m.Sheets[name], err = b.sheet(ctx, s); err != nil {
-			return nil, fmt.Errorf("sheet %s: %w", name, err)
-		}
-	}
-	return m, nil
+	return m, errors.Join(errs...)
 }
 
 // addDial adds the goal, the guesses and the patches to the rounds of a dial.
@@ -83,25 +87,23 @@ func (b *builder) addDial(ctx context.Context, m *catalog.Activities) (err error
 	if b.Edge {
 		attack.Edge = slices.IndexFunc(b.runs[catalog.AttackPhase], (*run).breaks)
 	}
+	var errs []error
 	for name, round := range m.Rounds {
 		if !round.HasGoal() {
 			continue
 		}
-		if round.Guess, err = b.guess(round); err != nil {
-			return fmt.Errorf("round %s: %w", name, err)
-		}
+		round.Guess, err = b.guess(round)
+		errs = append(errs, b.at("rounds."+name, err))
 	}
-	for _, p := range b.Patches {
+	for i, p := range b.Patches {
 		made := catalog.Patch{
 			Label: p.Label, Right: p.Rounds[0] == catalog.FixPhase, Rounds: p.Rounds, Challenge: p.Challenge,
 			Verdict: b.shownRun(p.Rounds[0]).fill(p.Verdict),
 		}
-		if made.Lines, err = b.changedLines(ctx, p.Code, p.Rounds[0]); err != nil {
-			return fmt.Errorf("patch %s: %w", p.Rounds[0], err)
-		}
-		m.Patches = append(m.Patches, made)
+		made.Lines, err = b.changedLines(ctx, item("patches", i), p.Code, p.Rounds[0])
+		m.Patches, errs = append(m.Patches, made), append(errs, err)
 	}
-	return nil
+	return errors.Join(errs...)
 }
 
 func (f *file) isSingleRun(round string) bool {
@@ -118,10 +120,11 @@ func (f *file) hasResults(round string) bool {
 // runAll makes the runs of all rounds, on all processors.
 func (b *builder) runAll(ctx context.Context) error {
 	b.runs = map[string][]*run{}
-	group, ctx := errgroup.WithContext(ctx)
+	var group errgroup.Group
+	var all []*run
 	group.SetLimit(runtime.GOMAXPROCS(0))
-	for name, spec := range b.Rounds {
-		values := b.valuesOf(name)
+	for _, name := range slices.Sorted(maps.Keys(b.Rounds)) {
+		spec, values := b.Rounds[name], b.valuesOf(name)
 		_, labels := b.dialOf(name).positions()
 		if b.isSingleRun(name) {
 			labels = []i18n.Text{i18n.Same(readable(spec.Shown))}
@@ -129,82 +132,85 @@ func (b *builder) runAll(ctx context.Context) error {
 		for i, value := range values {
 			r := &run{file: b.file, id: b.id, round: name, value: value, label: labels[i]}
 			b.runs[name] = append(b.runs[name], r)
-			group.Go(func() error { return r.named(r.measure(ctx)) })
+			group.Go(func() error {
+				r.err = r.measure(ctx)
+				return r.err
+			})
+			all = append(all, r)
 		}
 	}
-	return group.Wait()
+	if group.Wait() == nil {
+		return nil
+	}
+	return errors.Join(slicex.Map(all, func(r *run) error { return r.err })...)
 }
 
-// shown returns the position that makes a round's point, or -1 if the dial lacks it.
+// shown returns the position that makes a round's point.
 func (b *builder) shown(round string) int {
 	return slices.IndexFunc(b.runs[round], func(r *run) bool { return r.value == b.Rounds[round].Shown })
 }
 
+// round returns a round whose runs are made, even with an error.
 func (b *builder) round(name string) (*catalog.Round, error) {
 	spec, dial := b.Rounds[name], b.dialOf(name)
 	round := &catalog.Round{
 		Name: name, Label: spec.Label, Dial: dial.Label, Places: dial.Places != nil, Shown: b.shown(name),
 	}
-	if round.Shown < 0 {
-		return nil, fmt.Errorf("round %s: the dial has no value %q", name, spec.Shown)
-	}
 	shown := b.shownRun(name)
 	_, round.Values = dial.positions()
 	round.CodeStep = shown.findStep(cmp.Or(spec.Code, "broken"), 0)
 	round.Question, round.Goal = shown.fill(cmp.Or(spec.Question, b.Question)), shown.fill(spec.Goal)
+	var errs []error
 	for i, r := range b.runs[name] {
 		var stops []stop
 		if b.isSingleRun(name) || b.runs[catalog.AttackPhase][i].breaks() { // the learner can step through it
 			stops = spec.Stops
 		}
 		position, err := r.position(stops, b.texts)
-		if err != nil {
-			return nil, r.named(err)
-		}
-		round.Positions = append(round.Positions, position)
+		round.Positions, errs = append(round.Positions, position), append(errs, err)
 	}
-	return round, nil
+	return round, errors.Join(errs...)
 }
 
 func (b *builder) shownRun(round string) *run { return b.runs[round][b.shown(round)] }
 
-// changedLines returns the code of a patch, after checking it against the runs before and after it.
-func (b *builder) changedLines(ctx context.Context, code []change, patched string) (all []catalog.CodeLine, err error) {
+// changedLines returns the code of the patch at a path, after checking it against the runs before and after it.
+func (b *builder) changedLines(ctx context.Context, path string, code []change, patched string) ([]catalog.CodeLine, error) {
 	before, errBefore := b.resultOf(ctx, "")
 	after, errAfter := b.resultOf(ctx, patched)
 	if err := cmp.Or(errBefore, errAfter); err != nil {
-		return nil, err
+		return nil, b.at(path, err)
 	}
-	for _, c := range code {
+	var all []catalog.CodeLine
+	var errs []error
+	for i, c := range code {
 		lines, err := c.lines(before, after)
-		if err != nil {
-			return nil, err
-		}
-		all = append(all, lines...)
+		all, errs = append(all, lines...), append(errs, b.at(item(path+".code", i), err))
 	}
-	return all, nil
+	return all, errors.Join(errs...)
 }
 
-func (b *builder) sheet(ctx context.Context, s sheet) (catalog.Sheet, error) {
+func (b *builder) sheet(ctx context.Context, name string) (catalog.Sheet, error) {
+	s, path := b.Sheets[name], "sheets."+name
 	if s.Chart {
-		return b.chartSheet(ctx, s)
+		made, err := b.chartSheet(ctx, s)
+		return made, b.at(path, err)
 	}
 	made := catalog.Sheet{Title: s.Title, Text: s.Say}
 	if b.runs[catalog.AttackPhase] != nil {
 		made.Text = b.shownRun(catalog.AttackPhase).fill(s.Say)
 	}
-	for _, block := range s.Blocks {
+	var errs []error
+	for i, block := range s.Blocks {
+		var lines []catalog.CodeLine
 		result, err := b.resultOf(ctx, block.Run)
-		if err != nil {
-			return made, err
-		}
-		lines, err := block.lines(result)
-		if err != nil {
-			return made, err
+		if err == nil {
+			lines, err = block.lines(result)
 		}
 		made.Blocks = append(made.Blocks, catalog.Block{Caption: block.Caption, Lines: lines})
+		errs = append(errs, b.at(item(path+".blocks", i), err))
 	}
-	return made, nil
+	return made, errors.Join(errs...)
 }
 
 // resultOf returns the shown run of a round, or else runs the board or the lesson's variant of that name.
@@ -218,9 +224,5 @@ func (b *builder) resultOf(ctx context.Context, name string) (*runner.Result, er
 			return result, err
 		}
 	}
-	sc, err := scenarios.Load(b.id)
-	if err != nil {
-		return nil, err
-	}
-	return runner.Settings{Scenario: sc, Variant: name}.Run(ctx)
+	return runner.Settings{Scenario: b.variants, Variant: name}.Run(ctx)
 }

@@ -3,13 +3,13 @@ package duel
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/manifest"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
-	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 )
 
@@ -31,11 +31,10 @@ func ChartOf(m *manifest.Manifest, results []*runner.Result) (*catalog.Chart, er
 
 // chartSheet runs the lesson's variants, and returns a sheet with their chart.
 func (b *builder) chartSheet(ctx context.Context, s sheet) (catalog.Sheet, error) {
-	sc, err := scenarios.Load(b.id)
-	if err != nil {
-		return catalog.Sheet{}, err
+	if manifest.Of(b.id).Chart == nil {
+		return catalog.Sheet{}, errors.New("lesson.yaml has no chart")
 	}
-	results, err := runner.Settings{Scenario: sc}.RunAll(ctx)
+	results, err := runner.Settings{Scenario: b.variants}.RunAll(ctx)
 	if err != nil {
 		return catalog.Sheet{}, err
 	}

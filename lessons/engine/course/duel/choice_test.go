@@ -24,7 +24,6 @@ func choices(f *file) (all []board) {
 }
 
 func TestPatches_lengthGivesNothingAway(t *testing.T) {
-	const mostColumns, mostSpread = 50, 5
 	for name, ids := range map[string][]string{"the course": lessons.Path(), "all lessons": scenarios.List()} {
 		for _, lang := range lessons.Langs {
 			duels, longest, shortest := 0, 0, 0
@@ -38,9 +37,6 @@ func TestPatches_lengthGivesNothingAway(t *testing.T) {
 					widths = append(widths, uniseg.StringWidth(p.Change.In(lang)))
 				}
 				most, least := slices.Max(widths), slices.Min(widths)
-				if most > mostColumns || most-least > mostSpread {
-					t.Errorf("%s in %s: the labels have %v columns", id, lang, widths)
-				}
 				right := slices.IndexFunc(choices(f), func(p board) bool { return p.Right })
 				duels++
 				if widths[right] == most { // a tie counts as a win

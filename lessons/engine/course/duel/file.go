@@ -6,15 +6,17 @@ package duel
 
 import (
 	"cmp"
+	"errors"
+	"io/fs"
 	"strings"
-	"sync"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
+	"github.com/lockstep-sim/lockstep/base/yamlfile"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/manifest"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 )
 
-// file is a lesson's screens.yaml. Each text is a list of the English and the Chinese wording.
+// file is a lesson's screens.yaml. Each text is [English, Chinese], or one string in a draft.
 type file struct {
 	Route  []string // "attack", "patches", "fix", or another kind of phase followed by its name
 	Sheets map[string]sheet
@@ -40,6 +42,8 @@ type file struct {
 
 	// Puzzle takes the place of Dial, and of the keys from Count to Patches except Rounds. Its rounds are single runs.
 	Puzzle *puzzleTexts
+
+	source yamlfile.Source
 }
 
 type dial struct {
@@ -67,15 +71,19 @@ type round struct {
 	Axis    []string // nil keeps the duel's
 	Results []card
 	Stops   []stop
+
+	path string // in the file
 }
 
 // card is a text with what it claims. In both, {dial} stands for the dial's value, {now} for the time of
 // the stop, {$NAME} for a parameter, and any other {SUBJECT} for a measure of the run.
 type card struct {
 	// If and Claims are conditions separated by semicolons: "breaks", "holds", or what may follow "expect".
-	// The first card of a list whose If is true appears. The tests check its Claims wherever it does.
+	// The first card of a list whose If is true appears. [Check] tests its Claims wherever it does.
 	If, Claims string
 	Say        i18n.Text
+
+	path string // in the file
 }
 
 type stop struct {
@@ -101,16 +109,28 @@ type sheet struct {
 	}
 }
 
-var files sync.Map // *file by lesson
+// load reads and validates a lesson's screens.yaml. It returns nil if there is none, or with an error.
+func load(id string) (*file, error) {
+	name := id + "/screens.yaml"
+	return manifest.Once(name, func() (f *file, err error) {
+		f = new(file)
+		f.source, err = manifest.Decode(name, f)
+		if errors.Is(err, fs.ErrNotExist) {
+			return nil, nil
+		}
+		if err == nil {
+			err = f.validate()
+		}
+		if err != nil {
+			return nil, err
+		}
+		return f, nil
+	})
+}
 
-// fileOf returns the file of a built-in lesson, or nil if it has none.
+// fileOf returns the file of a built-in lesson, or nil if it has none, or a malformed one.
 func fileOf(id string) *file {
-	if known, ok := files.Load(id); ok {
-		return known.(*file)
-	}
-	var f *file
-	manifest.MustDecodeScreens(id, &f)
-	files.Store(id, f)
+	f, _ := load(id)
 	return f
 }
 

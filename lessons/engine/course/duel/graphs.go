@@ -3,7 +3,9 @@ package duel
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/manifest"
@@ -20,46 +22,52 @@ type storedGraph struct {
 func (r *rules) storedGraphs() (graphs []storedGraph, err error) {
 	name, src, err := manifest.ReadFile(r.id + "/puzzle.json")
 	if err != nil {
-		return nil, err
+		return nil, fmt.Errorf("%w; scripts/lesson writes it", err)
 	}
-	if err := json.Unmarshal(src, &graphs); err != nil {
-		return nil, fmt.Errorf("%s: %w", name, err)
-	}
-	if len(graphs) != len(r.boards) {
-		return nil, fmt.Errorf("%s has %d graphs for %d boards", name, len(graphs), len(r.boards))
+	err = json.Unmarshal(src, &graphs)
+	misfits := func(g storedGraph) bool { return !g.fits(len(r.boards[0].Moves())) }
+	if err != nil || len(graphs) != len(r.boards) || slices.ContainsFunc(graphs, misfits) {
+		return nil, fmt.Errorf("%s:1: the file is damaged or out of date; scripts/lesson writes it", name)
 	}
 	return graphs, nil
 }
 
-// verify fails if a stored graph is not that of a board: if the rules or the words have changed, or if a sample of
-// its positions runs differently.
-func (r *rules) verify(ctx context.Context, board int, stored *storedGraph) error {
-	if stored.Digest != r.boards[board].Digest() {
-		return fmt.Errorf("the rules or the words of the board %s have changed", r.Puzzle.Boards[board].Variant)
+// fits reports whether each index of the graph is in range, and each position has a successor for each move.
+func (g *storedGraph) fits(moves int) bool {
+	within := func(least, length int, indexes ...int) bool {
+		return !slices.ContainsFunc(indexes, func(i int) bool { return i < least || i >= length })
 	}
-	return r.boards[board].Verify(ctx, &stored.Graph)
+	for _, c := range g.Columns {
+		if !within(0, len(g.Rows), slices.Concat(c.Done, c.Later)...) || !within(puzzle.None, len(g.Rows), c.Next) {
+			return false
+		}
+	}
+	for _, p := range g.Positions {
+		hasParts := within(0, len(g.Columns), p.Columns[:]...) && within(0, len(g.Stores), p.Stores)
+		if !hasParts || len(p.Next) != moves || !within(puzzle.None, len(g.Positions), p.Next...) {
+			return false
+		}
+	}
+	return len(g.Positions) > 0
 }
 
-// Graphs returns the content of the puzzle.json of a lesson with a puzzle. A search takes up to a minute, so it keeps
-// each stored graph that is still current, unless all is set.
-func Graphs(ctx context.Context, id string, all bool) (string, error) {
-	r, err := rulesOf(id)
-	if err != nil {
-		return "", err
-	}
+// graphs returns the content of puzzle.json. A search takes up to a minute. So unless all is set, it keeps a stored
+// graph if the board's rules and words are the same, and a sample of its positions runs as before.
+func (r *rules) graphs(ctx context.Context, all bool) (_ string, err error) {
 	stored, _ := r.storedGraphs() // without them, all boards are searched
 	var encoded []string
+	var errs []error
 	for i, b := range r.boards {
 		g := storedGraph{Digest: b.Digest()}
-		if !all && stored != nil && r.verify(ctx, i, &stored[i]) == nil {
+		if !all && stored != nil && stored[i].Digest == g.Digest && b.Verify(ctx, &stored[i].Graph) == nil {
 			g = stored[i]
 		} else if g.Graph, err = b.Search(ctx); err != nil {
-			return "", fmt.Errorf("the board %s: %w", r.Puzzle.Boards[i].Variant, err)
+			errs = append(errs, r.at(boardPath(i), err))
 		}
 		encoded = append(encoded, fmt.Sprintf(`{"digest":%q,"rows":%s,"stores":%s,"columns":%s,"positions":%s}`,
 			g.Digest, lines(g.Rows), lines(g.Stores), lines(g.Columns), lines(g.Positions)))
 	}
-	return "[" + strings.Join(encoded, ",\n") + "]\n", nil
+	return "[" + strings.Join(encoded, ",\n") + "]\n", errors.Join(errs...)
 }
 
 // lines returns a JSON list with each value on a line of its own, so that a diff can be read.

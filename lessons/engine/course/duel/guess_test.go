@@ -62,6 +62,7 @@ func TestGuess_howClose(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+		checkGuesses(t, m)
 		got, guess := map[string]string{}, m.Attack().Guess
 		for i, o := range guess.Outcomes {
 			got[guess.Values[i].En] = o.Verdict.En + " " + o.Detail.En

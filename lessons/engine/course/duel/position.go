@@ -2,6 +2,7 @@ package duel
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -25,30 +26,26 @@ const lastMark = "last"
 // for each stop.
 func (r *run) position(stops []stop, texts map[i18n.Lang]catalog.Explanations) (p catalog.Position, err error) {
 	p = catalog.Position{Breaks: r.breaks(), Count: r.values["{"+r.file.Count+"}"]}
-	if p.Recording, err = r.recording(texts); err != nil {
-		return p, err
-	}
+	p.Recording = r.recording(texts)
 	if results := r.results(); results != nil {
-		if p.Result, err = r.say(results); err != nil {
-			return p, err
-		}
+		p.Result, err = r.say(results)
 	}
 	marks, step := slices.Clone(r.Trace.Marks()), 0
 	for i, s := range stops {
 		name := lessons.Start
 		if s.At != lessons.Start {
-			step = r.findStep(s.At, step)
-			if step == 0 {
-				return p, fmt.Errorf("no step for the stop %q", s.At)
+			found := r.findStep(s.At, step)
+			if found == 0 {
+				err = errors.Join(err, r.errorf(s.path, "the stop %q does not occur after the one before it", s.At))
+				continue
 			}
+			step = found
 			name = fmt.Sprintf("stop-%d", i+1)
 			marks = append(marks, r.markOn(step, name))
 			r.values["{now}"] = time.Duration(r.Trace.Event(step).At).String()
 		}
-		text, err := r.say([]card{s.card})
-		if err != nil {
-			return p, err
-		}
+		text, unsaid := r.say([]card{s.card})
+		err = errors.Join(err, unsaid)
 		for lang, explanations := range p.Recording.Texts {
 			explanations.Narration[name] = catalog.Narration{Body: text.In(lang)}
 		}
@@ -61,11 +58,11 @@ func (r *run) position(stops []stop, texts map[i18n.Lang]catalog.Explanations) (
 	}
 	r.Trace = trace.WithMarks(r.Trace, marks)
 	p.Recording.Trace = r.Trace
-	return p, nil
+	return p, err
 }
 
 // recording returns the run's recording. The caller adds the trace and the narration.
-func (r *run) recording(texts map[i18n.Lang]catalog.Explanations) (*catalog.Recording, error) {
+func (r *run) recording(texts map[i18n.Lang]catalog.Explanations) *catalog.Recording {
 	params := r.params()
 	rec := &catalog.Recording{
 		Texts: map[i18n.Lang]catalog.Explanations{}, Mistake: plain.Mistake(params["kind"]),
@@ -87,20 +84,25 @@ func (r *run) recording(texts map[i18n.Lang]catalog.Explanations) (*catalog.Reco
 	if axis == nil {
 		axis = r.file.Axis
 	}
+	rec.Focus.Axis, _ = parseAxis(axis) // the file has been validated
+	return rec
+}
+
+func parseAxis(axis []string) (points []catalog.AxisPoint, err error) {
 	if len(axis) > 0 {
-		rec.Focus.Axis = []catalog.AxisPoint{{}}
+		points = []catalog.AxisPoint{{}}
 	}
 	for _, axisPoint := range axis {
 		instant, percentage, _ := strings.Cut(axisPoint, " ")
 		at, timeErr := script.ParseDuration(instant)
 		percent, numberErr := strconv.Atoi(percentage)
-		if err := cmp.Or(timeErr, numberErr); err != nil {
-			return nil, fmt.Errorf("the axis: %w", err)
+		point := catalog.AxisPoint{At: float64(at) / float64(time.Millisecond), Share: float64(percent) / 100}
+		if last := points[len(points)-1]; timeErr != nil || numberErr != nil || point.At <= last.At || point.Share <= last.Share {
+			return nil, fmt.Errorf(`%q must be a time and a percentage, as in "300ms 40", and both must grow`, axisPoint)
 		}
-		ms := float64(at) / float64(time.Millisecond)
-		rec.Focus.Axis = append(rec.Focus.Axis, catalog.AxisPoint{At: ms, Share: float64(percent) / 100})
+		points = append(points, point)
 	}
-	return rec, nil
+	return points, nil
 }
 
 // findStep returns the first step after another that fits a description, or 0. The description is "broken",
@@ -108,7 +110,8 @@ func (r *run) recording(texts map[i18n.Lang]catalog.Explanations) (*catalog.Reco
 // text, as in "redis exec A DEL". A time before it, as in "31s B recv", excludes earlier steps.
 func (r *run) findStep(description string, after int) int {
 	words := strings.Fields(description)
-	earliest, err := script.ParseDuration(words[0])
+	first, _, _ := strings.Cut(description, " ")
+	earliest, err := script.ParseDuration(first)
 	if err == nil {
 		words = words[1:]
 	}
@@ -121,11 +124,11 @@ func (r *run) findStep(description string, after int) int {
 }
 
 func (r *run) fits(e *trace.Event, words []string) bool {
-	if words[0] == "broken" {
+	if slices.Equal(words, []string{"broken"}) {
 		rule := r.file.ruleOf(r.round)
 		return slices.ContainsFunc(e.Violations, func(v trace.Violation) bool { return v.Invariant == rule })
 	}
-	if e.Actor != words[0] || string(e.Kind) != words[1] {
+	if len(words) < 2 || e.Actor != words[0] || string(e.Kind) != words[1] {
 		return false
 	}
 	for _, word := range words[2:] {

@@ -2,6 +2,7 @@ package duel
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -68,19 +69,29 @@ func rulesOf(id string) (*rules, error) {
 	if r.scenario, err = script.Parse(name, src); err != nil {
 		return nil, err
 	}
-	for _, texts := range r.Puzzle.Boards {
+	var errs []error
+	for i, texts := range r.Puzzle.Boards {
+		if r.scenario.Variant(texts.Variant) == nil {
+			errs = append(errs, r.source.Errorf(boardPath(i), "puzzle.scn has no variant %q", texts.Variant))
+			continue
+		}
 		b, err := schedule.NewBoard(r.scenario, texts.Variant, &r.Puzzle.Vocabulary)
 		if err != nil {
-			return nil, err
+			errs = append(errs, err)
+			continue
 		}
 		b.Check = texts.Check
 		r.boards = append(r.boards, b)
 	}
-	if len(r.boards) != len(r.scenario.Variants) {
-		return nil, fmt.Errorf("%s has %d variants, and screens.yaml %d boards", name, len(r.scenario.Variants), len(r.boards))
+	for _, v := range r.scenario.Variants {
+		if !slices.ContainsFunc(r.Puzzle.Boards, func(b board) bool { return b.Variant == v.Name.Text }) {
+			errs = append(errs, script.Error{File: name, Pos: v.Name.Pos, Msg: "screens.yaml has no board for this variant"})
+		}
 	}
-	return r, nil
+	return r, errors.Join(errs...)
 }
+
+func boardPath(board int) string { return item("puzzle.boards", board) }
 
 // Puzzle returns the puzzle of a built-in lesson, or nil if it has none. It runs nothing.
 func Puzzle(id string) (*puzzle.Puzzle, error) {
@@ -101,18 +112,33 @@ func (r *rules) puzzle() (*puzzle.Puzzle, error) {
 		return nil, err
 	}
 	p := &puzzle.Puzzle{Goal: r.Puzzle.Goal, Rules: r.Puzzle.Say, Moves: r.boards[0].Moves(), LeftOut: r.Puzzle.LeftOut}
+	var errs []error
 	for i, texts := range r.Puzzle.Boards {
 		b := puzzle.NewBoard(graphs[i].Graph)
-		if b.Safe() != texts.Right {
-			return nil, fmt.Errorf("the board %s has right: %t, but the search says %t", texts.Variant, texts.Right, b.Safe())
-		}
 		b.Label, b.Idea, b.Verdict = texts.Label, texts.Idea, texts.Verdict
 		p.Boards = append(p.Boards, b)
+		switch path := boardPath(i) + ".right"; {
+		case texts.Right && !b.Safe():
+			errs = append(errs, r.source.Errorf(path, "this board is not right: the moves %s break it", p.ShortestWin(i)))
+		case !texts.Right && b.Safe():
+			errs = append(errs, r.source.Errorf(path, `no order of moves breaks this board; only a patch with "right: true" may hold`))
+		}
 	}
-	return p, nil
+	return p, errors.Join(errs...)
 }
 
-// addPuzzle adds the lesson's puzzle, its patches, and the round of its shortest win.
+func (b *builder) addPuzzlePatches(ctx context.Context, m *catalog.Activities) error {
+	m.Ask = b.Puzzle.Ask
+	var errs []error
+	for i, patched := range b.Puzzle.Boards[1:] {
+		lines, err := b.changedLines(ctx, boardPath(i+1), patched.Code, patched.Variant)
+		patch := catalog.Patch{Label: patched.Change, Right: patched.Right, Verdict: patched.Verdict, Lines: lines}
+		m.Patches, errs = append(m.Patches, patch), append(errs, err)
+	}
+	return errors.Join(errs...)
+}
+
+// addPuzzle adds the lesson's puzzle, and the round of its shortest win.
 func (b *builder) addPuzzle(ctx context.Context, m *catalog.Activities) error {
 	r, texts := b.rules, b.texts // the functions must not keep the builder's runs
 	p, err := r.puzzle()
@@ -133,14 +159,6 @@ func (b *builder) addPuzzle(ctx context.Context, m *catalog.Activities) error {
 			return round, err
 		},
 		RunLabel: r.runLabel,
-	}
-	m.Ask = r.Puzzle.Ask
-	for _, patched := range r.Puzzle.Boards[1:] {
-		patch := catalog.Patch{Label: patched.Change, Right: patched.Right, Verdict: patched.Verdict}
-		if patch.Lines, err = b.changedLines(ctx, patched.Code, patched.Variant); err != nil {
-			return fmt.Errorf("the board %s: %w", patched.Variant, err)
-		}
-		m.Patches = append(m.Patches, patch)
 	}
 	m.Rounds[catalog.WinRound], err = m.Puzzle.Timeline(ctx, p.ShortestWin(0))
 	return err

@@ -9,7 +9,7 @@ import (
 	"github.com/lockstep-sim/lockstep/base/lessonid"
 	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/dev/golden"
-	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
+	"github.com/lockstep-sim/lockstep/lessons/engine/course/manifest"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/puzzle"
 	"github.com/lockstep-sim/lockstep/scenarios"
@@ -38,34 +38,6 @@ func eachPuzzle(t *testing.T, test func(t *testing.T, id string, f *rules, p *pu
 	}
 }
 
-// TestPuzzle_graphs searches every board again, and checks that merged positions behave alike.
-func TestPuzzle_graphs(t *testing.T) {
-	if !golden.Updating() {
-		sweep.Only(t)
-	}
-	for _, id := range PuzzleIDs() {
-		t.Run(lessonid.Short(id), func(t *testing.T) {
-			graphs, err := Graphs(t.Context(), id, sweep.Wanted())
-			if err != nil {
-				t.Fatal(err)
-			}
-			golden.Check(t, graphsFile(id), graphs)
-		})
-	}
-}
-
-// TestPuzzle_graphsAreCurrent runs a sample of the positions again, with each row and each store among them.
-func TestPuzzle_graphsAreCurrent(t *testing.T) {
-	eachPuzzle(t, func(t *testing.T, _ string, f *rules, p *puzzle.Puzzle) {
-		stored, _ := f.storedGraphs()
-		for i, b := range p.Boards {
-			if err := f.verify(t.Context(), i, &stored[i]); err != nil {
-				t.Errorf("%s: %v\nrun scripts/lesson, or: go test ./lessons/engine/course/duel -run TestPuzzle_graphs$ -update", b.Label.En, err)
-			}
-		}
-	})
-}
-
 func TestPuzzle_graphsAreSmall(t *testing.T) {
 	var total int64
 	for _, id := range PuzzleIDs() {
@@ -88,38 +60,11 @@ func TestPuzzle_verdicts(t *testing.T) {
 	}
 	eachPuzzle(t, func(t *testing.T, id string, _ *rules, p *puzzle.Puzzle) {
 		var got []string
-		for i, b := range p.Boards {
+		for i := range p.Boards {
 			got = append(got, p.ShortestWin(i))
-			if b.Safe() && p.LeftOut.IsZero() {
-				t.Errorf("%s is safe, and nothing says what was not tried", b.Label.En)
-			}
 		}
 		if want, pinned := want[lessonid.Short(id)]; pinned && !slices.Equal(got, want) {
 			t.Errorf("the shortest wins are %q, want %q", got, want)
-		}
-	})
-}
-
-func TestPuzzle_noMindlessWin(t *testing.T) {
-	eachPuzzle(t, func(t *testing.T, id string, _ *rules, p *puzzle.Puzzle) {
-		var patterns []string
-		var cycle string
-		for _, m := range p.Moves {
-			patterns, cycle = append(patterns, m.Key), cycle+m.Key
-		}
-		if short := lessonid.Short(id); short != "why/01" && short != "redis/01" {
-			patterns = append(patterns, cycle)
-		}
-		for board, b := range p.Boards {
-			for _, pattern := range patterns {
-				g := puzzle.NewGame(p, board, "")
-				for _, key := range strings.Repeat(pattern, 40) {
-					g.Press(string(key))
-				}
-				if g.Won() {
-					t.Errorf("%s: repeating %q wins", b.Label.En, pattern)
-				}
-			}
 		}
 	})
 }
@@ -151,42 +96,6 @@ func TestPuzzle_savedWins(t *testing.T) {
 			}
 		}
 	})
-}
-
-// TestPuzzle_timelines requires that each narration is true, and that of the first board of every win.
-// The gate takes a sample of the wins.
-func TestPuzzle_timelines(t *testing.T) {
-	eachPuzzle(t, func(t *testing.T, _ string, f *rules, p *puzzle.Puzzle) {
-		wins := firstWins(p)
-		for i, moves := range wins {
-			if sweep.Wanted() || i == 0 || i == len(wins)/2 || i == len(wins)-1 {
-				checkTimeline(t, f, 0, moves)
-			}
-		}
-		for i, b := range f.Puzzle.Boards {
-			if b.Stops != nil {
-				checkTimeline(t, f, i, f.shownMoves(p, i))
-			}
-		}
-	})
-}
-
-func checkTimeline(t *testing.T, f *rules, board int, moves string) {
-	round, r, err := f.timeline(t.Context(), board, moves, nil)
-	if err != nil {
-		t.Fatalf("%s: %v", moves, err)
-	}
-	if got := len(round.Positions[0].Stops); got != len(f.Puzzle.Boards[board].Stops) || len(r.said) != got {
-		t.Errorf("%s has %d stops", moves, got)
-	}
-	for _, claim := range falseClaims(t, r) {
-		t.Errorf("%s: false claim: %s", moves, claim)
-	}
-	for _, c := range r.said {
-		if text := r.fill(c.Say); c.Claims == "" || unfilled.MatchString(text.En) || unfilled.MatchString(text.Zh) {
-			t.Errorf("%s: a claim or a value is missing in %q", moves, text)
-		}
-	}
 }
 
 func mustRules(t *testing.T, short string) *rules {
@@ -258,6 +167,10 @@ func TestPuzzle_checkStandsBeforeTheExpiry(t *testing.T) {
 
 // TestRetiredRun makes every run that a saved change can name.
 func TestRetiredRun(t *testing.T) {
+	if retiredFiles() == nil {
+		_, err := manifest.Decode("retired.yaml", new(map[string]*file))
+		t.Fatal(err)
+	}
 	for id, f := range retiredFiles() {
 		r := mustRules(t, lessonid.Short(id))
 		for round := range f.Rounds {
@@ -272,24 +185,6 @@ func TestRetiredRun(t *testing.T) {
 			}
 		}
 	}
-}
-
-// firstWins returns a list of moves for each way into a win on the first board.
-func firstWins(p *puzzle.Puzzle) (wins []string) {
-	b, ways := p.Boards[0], map[int]string{0: ""}
-	for queue := []int{0}; len(queue) > 0; queue = queue[1:] {
-		for m, next := range b.Positions[queue[0]].Next {
-			moves := ways[queue[0]] + p.Moves[m].Key
-			switch _, known := ways[next]; {
-			case next == puzzle.None:
-			case b.Positions[next].Won:
-				wins = append(wins, moves)
-			case !known:
-				ways[next], queue = moves, append(queue, next)
-			}
-		}
-	}
-	return wins
 }
 
 func TestScenario_movesThatDoNotWin(t *testing.T) {

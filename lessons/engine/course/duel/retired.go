@@ -10,7 +10,9 @@ import (
 
 // retiredFiles holds lessons/retired.yaml, by lesson.
 var retiredFiles = sync.OnceValue(func() (all map[string]*file) {
-	manifest.MustDecodeRetired(&all)
+	if _, err := manifest.Decode("retired.yaml", &all); err != nil {
+		return nil // TestRetiredRun fails
+	}
 	return all
 })
 

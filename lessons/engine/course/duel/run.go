@@ -21,6 +21,7 @@ type run struct {
 	label     i18n.Text // the same for a reader
 
 	*runner.Result
+	err    error             // why there is no result
 	values map[string]string // by placeholder
 	met    map[string]bool   // by condition
 	said   []card            // those that appear, with the placeholders of their claims filled
@@ -51,14 +52,10 @@ func (r *run) measure(ctx context.Context) (err error) {
 
 // needs returns the placeholders to measure, and the conditions that choose among the cards.
 func (r *run) needs() (subjects, ifs []string) {
-	cards := r.results()
-	for _, s := range r.file.Rounds[r.round].Stops {
-		cards = append(cards, s.card)
-	}
 	if r.file.Count != "" {
 		subjects = append(subjects, "{"+r.file.Count+"}")
 	}
-	for _, c := range cards {
+	for _, c := range r.cards() {
 		ifs = append(ifs, conditions(c.If)...)
 		for _, p := range placeholder.FindAllString(c.Say.En+c.Say.Zh+c.Claims, -1) {
 			if p != "{dial}" && p != "{now}" && !strings.HasPrefix(p, "{$") && !slices.Contains(subjects, p) {
@@ -67,6 +64,15 @@ func (r *run) needs() (subjects, ifs []string) {
 		}
 	}
 	return subjects, ifs
+}
+
+// cards returns all that the run can show.
+func (r *run) cards() []card {
+	cards := slices.Clone(r.results())
+	for _, s := range r.file.Rounds[r.round].Stops {
+		cards = append(cards, s.card)
+	}
+	return cards
 }
 
 // results returns the cards that can sum up the run.
@@ -91,11 +97,11 @@ func (r *run) execute(ctx context.Context, lines, conditions []string) (*runner.
 	}
 	sc, err := r.file.parse(r.id, r.round, r.value, lines)
 	if err != nil {
-		return nil, nil, err
+		return nil, nil, r.located(err, lines)
 	}
 	result, err := runner.Settings{Scenario: sc, Variant: r.round}.Run(ctx)
 	if err != nil {
-		return nil, nil, err
+		return nil, nil, r.located(err, lines)
 	}
 	breaks := slices.Contains(result.Trace.Broken(), r.file.ruleOf(r.round))
 	met := map[string]bool{"breaks": breaks, "holds": !breaks}
@@ -109,14 +115,6 @@ func (r *run) breaks() bool { return r.met["breaks"] }
 
 func (r *run) params() map[string]string { return r.Scenario.ParamsOf(r.Scenario.Variant(r.round)) }
 
-// named adds the run's name to an error, which may be nil.
-func (r *run) named(err error) error {
-	if err != nil {
-		return fmt.Errorf("round %s at %s: %w", r.round, r.value, err)
-	}
-	return nil
-}
-
 // say returns the text of the first card that fits the run.
 func (r *run) say(cards []card) (i18n.Text, error) {
 	for _, c := range cards {
@@ -127,7 +125,7 @@ func (r *run) say(cards []card) (i18n.Text, error) {
 		r.said = append(r.said, c)
 		return r.fill(c.Say), nil
 	}
-	return i18n.Text{}, fmt.Errorf("no card fits, not even %q", cards[len(cards)-1].Say.En)
+	return i18n.Text{}, r.errorf(cards[len(cards)-1].path, `no "if" is true, not even this last one`)
 }
 
 // fill replaces the placeholders of a text. An unknown one stays.

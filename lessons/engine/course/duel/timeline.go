@@ -31,21 +31,21 @@ func (r *rules) timelineFile(ctx context.Context, board int, moves string) (f *f
 	}
 	game, err := replay(ctx, moves)
 	if err != nil {
-		return nil, "", err
+		return nil, "", r.at(boardPath(board)+".moves", err)
 	}
 	cast := strings.NewReplacer("CULPRIT", game.Culprit, "OTHER", game.Other)
-	spec := round{Label: texts.Label, Scenario: game.Scenario(name)}
+	spec := round{Label: texts.Label, Scenario: game.Scenario(name), path: boardPath(board)}
 	for _, s := range texts.Stops {
 		say := i18n.New(cast.Replace(s.Say.En), cast.Replace(s.Say.Zh))
-		spec.Stops = append(spec.Stops, stop{cast.Replace(s.At), card{Claims: cast.Replace(s.Claims), Say: say}})
+		spec.Stops = append(spec.Stops, stop{cast.Replace(s.At), card{Claims: cast.Replace(s.Claims), Say: say, path: s.path}})
 	}
 	return &file{
 		Route: []string{"run " + name}, Rounds: map[string]round{name: spec},
-		Rule: r.boards[board].Rule, Headline: r.Headline, Rows: r.Rows, Keep: r.Keep,
+		Rule: r.boards[board].Rule, Headline: r.Headline, Rows: r.Rows, Keep: r.Keep, source: r.source,
 	}, name, nil
 }
 
-// timeline returns the round that replays a game, and its run.
+// timeline returns the round that replays a game, and its run. If only a stop fails, it returns them with the error.
 func (r *rules) timeline(
 	ctx context.Context, board int, moves string, texts map[i18n.Lang]catalog.Explanations,
 ) (*catalog.Round, *run, error) {
@@ -58,12 +58,9 @@ func (r *rules) timeline(
 		return nil, nil, err
 	}
 	round, err := b.round(name)
-	if err != nil {
-		return nil, nil, err
-	}
 	rec := round.Positions[0].Recording
 	rec.Focus.Axis = stepAxis(rec.Trace)
-	return round, b.shownRun(name), nil
+	return round, b.shownRun(name), err
 }
 
 // stepAxis gives each step of a win the same width, as on the board, and a wait only a little more.

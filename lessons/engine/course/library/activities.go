@@ -1,6 +1,7 @@
 package library
 
 import (
+	"cmp"
 	"context"
 
 	lru "github.com/hashicorp/golang-lru/v2"
@@ -28,8 +29,8 @@ func (l *Library) Phases(id string) []catalog.Phase {
 
 // Activities implements [catalog.Library].
 func (l *Library) Activities(ctx context.Context, id string) (*catalog.Activities, error) {
-	if l.Phases(id) == nil {
-		return nil, nil
+	if err := l.validate(id); err != nil || l.Phases(id) == nil {
+		return nil, err
 	}
 	if known, ok := builtActivities.Get(id); ok {
 		return known, nil
@@ -39,10 +40,11 @@ func (l *Library) Activities(ctx context.Context, id string) (*catalog.Activitie
 		return nil, err
 	}
 	m, err := duel.Build(ctx, id, texts)
-	if err == nil {
-		builtActivities.Add(id, m)
+	if err != nil {
+		return nil, cmp.Or[error](ctx.Err(), Malformed{err})
 	}
-	return m, err
+	builtActivities.Add(id, m)
+	return m, nil
 }
 
 // DuelRun parses the name of a duel's run; see [catalog.RunName].

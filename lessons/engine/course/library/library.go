@@ -51,6 +51,9 @@ func (l *Library) Open(ctx context.Context, id, variant string) (*catalog.Record
 	if l.isRecording(id) {
 		return l.recorded.open(), nil
 	}
+	if err := l.validate(id); err != nil {
+		return nil, err
+	}
 	if round, position, ok := l.DuelRun(id, variant); ok {
 		return l.openDuelRun(ctx, id, round, position)
 	}

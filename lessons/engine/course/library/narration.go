@@ -17,7 +17,7 @@ import (
 // results of its expectations replace the lesson.
 func (l *Library) texts(ctx context.Context, r *runner.Result, lang i18n.Lang) catalog.Explanations {
 	if lesson, err := lessons.Load(r.Scenario.ID, lang); err == nil {
-		return lessonTexts(r, lesson)
+		return LessonTexts(r, lesson)
 	}
 	t := CommonTexts(lang)
 	if c := findCell(r.Scenario.ID); c != nil {
@@ -34,7 +34,8 @@ func (l *Library) texts(ctx context.Context, r *runner.Result, lang i18n.Lang) c
 // shopRule words the invariant no-oversell for the lessons, whose resources are stocks and balances.
 var shopRule = i18n.New("a stock or balance must not fall below its minimum", "库存或余额不能低于下限")
 
-func lessonTexts(r *runner.Result, lesson *lessons.Lesson) catalog.Explanations {
+// LessonTexts returns the texts and questions of a lesson's run.
+func LessonTexts(r *runner.Result, lesson *lessons.Lesson) catalog.Explanations {
 	t := CommonTexts(lesson.Lang)
 	t.Invariants["no-oversell"] = shopRule.In(lesson.Lang)
 	t.Lesson, t.Summary, t.Predictions = lesson.Body(), lesson.Section("remember"), lessonQuestions(r, lesson)

@@ -2,7 +2,6 @@ package library
 
 import (
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -38,7 +37,7 @@ func eachQuestion(t *testing.T, ids []string, check func(r *runner.Result, run r
 			if err != nil {
 				t.Fatal(err)
 			}
-			text := lessonTexts(r, l)
+			text := LessonTexts(r, l)
 			rec := &catalog.Recording{Trace: r.Trace, Texts: map[i18n.Lang]catalog.Explanations{i18n.English: text}}
 			run := route.Recorded{Recording: rec, Timeline: timeline.New(r.Trace)}
 			for i, q := range text.Predictions {
@@ -53,23 +52,6 @@ func eachQuestion(t *testing.T, ids []string, check func(r *runner.Result, run r
 func subjectOf(r *runner.Result, q *catalog.Prediction) script.Subject {
 	asks := r.Scenario.AsksOf(r.Variant)
 	return asks[slices.IndexFunc(asks, func(a script.Ask) bool { return a.Mark.Text == q.Mark })].Subject
-}
-
-// A guess is judged on the screen that shows the answer, before the reader has forgotten the question.
-func TestQuestions_answeredSoon(t *testing.T) {
-	sweep.Only(t)
-	const mostBetween = 3 // screens
-	eachQuestion(t, scenarios.List(), func(r *runner.Result, run route.Recorded, q *catalog.Prediction) {
-		waypoints := route.Waypoints(run, run.Recording.Texts[i18n.English].Predictions, 0)
-		asked := slices.IndexFunc(waypoints, func(h route.Waypoint) bool { return h.Asks == q })
-		answered := slices.Index(waypoints, route.Waypoint{Step: catalog.AnswerStep(q)})
-		if between := answered - asked - 1; between < 0 || between > mostBetween {
-			t.Errorf("%s %s: %d screens lie between %s and its answer", r.Scenario.ID, r.Variant, between, q.Mark)
-		}
-		if catalog.IsSkipped(run.Recording, run.Timeline.MarksOn(catalog.AnswerStep(q))) {
-			t.Errorf("%s %s: the answer to %s is skipped", r.Scenario.ID, r.Variant, q.Mark)
-		}
-	})
 }
 
 // The step that judges a guess shows its answer. A count or a value has reached it, but for a reply on its
@@ -131,25 +113,4 @@ func TestQuestions_answerIsNotOnTheScreen(t *testing.T) {
 			t.Errorf("%s %s: %s is asked when the store has already given %s the lock", r.Scenario.ID, r.Variant, q.Mark, owner)
 		}
 	})
-}
-
-// A choice follows the number of its key.
-func TestQuestions_noChoiceBeginsWithANumber(t *testing.T) {
-	number := regexp.MustCompile(`^[-−]?\d`)
-	for _, id := range scenarios.List() {
-		for _, lang := range lessons.Langs {
-			l, err := lessons.Load(id, lang)
-			if err != nil {
-				t.Fatal(err)
-			}
-			for _, mark := range l.Marks() {
-				ask, _ := l.Ask(mark)
-				for _, c := range ask.Choices {
-					if number.MatchString(c.Text) {
-						t.Errorf("%s/%s, ask %s: %q", lang, id, mark, c.Text)
-					}
-				}
-			}
-		}
-	}
 }

@@ -25,7 +25,7 @@ type checker struct {
 }
 
 func (c *checker) fail(path, format string, args ...any) {
-	c.errs = append(c.errs, c.Errorf(path, format, args...))
+	c.errs = append(c.errs, c.source.Errorf(path, format, args...))
 }
 
 // name checks that the name at path is one of those known. The noun says what it names.

@@ -58,7 +58,7 @@ func TestParseAndCheck(t *testing.T) {
 	for _, c := range []struct{ name, old, new, want string }{
 		{"valid", "", "", ""},
 		{"postponed to a time", "granted: released", "granted: 2ms", ""},
-		{"unknown key", "pair:", "pairs:", decoding + "5: field pairs not found in type manifest.Manifest"},
+		{"unknown key", "pair:", "pairs:", `m.yaml:5: unknown key "pairs"`},
 		{"no headline", "headline: holders\n", "", "m.yaml:1: headline is missing"},
 		{"no main variant", "[bad, good]\npair: [bad, good]", "[]", "m.yaml:4: main-variants must have 1 to 4 variants"},
 		{"unknown main variant", "main-variants: [", "main-variants: [zzz, ", `m.yaml:4: unknown variant "zzz"`},
@@ -66,8 +66,8 @@ func TestParseAndCheck(t *testing.T) {
 		{"half a pair", "pair: [bad, ", "pair: [", "m.yaml:5: pair must have two variants"},
 		{"pair with a spare", "pair: [bad", "pair: [spare", `m.yaml:5: unknown main variant "spare"`},
 		{"no label", "    label: [wrong, 错]\n", "", "m.yaml:7: variants.bad.label is missing"},
-		{"one language", "[right, 对]", "[right]", decoding + "12: cannot unmarshal !!seq into i18n.pair: " +
-			"a text must be [English, Chinese]; quote one that has a comma or a colon"},
+		{"one language", "[right, 对]", "[right]", "m.yaml:12: " +
+			"a text must be one string, or [English, Chinese]; quote one that has a comma or a colon"},
 		{"other variant", "spare:", "zzz:", "m.yaml:6: variants.spare is missing\n" + `m.yaml:13: unknown variant "zzz"`},
 		{"another variant's mark", "[start, ", "[released, ", `m.yaml:9: unknown mark "released"`},
 		{"mark without question", "questions: [granted]", "questions: [start]", `m.yaml:10: unknown question "start"`},
@@ -95,6 +95,3 @@ func TestParseAndCheck(t *testing.T) {
 		}
 	}
 }
-
-// decoding begins an error of the YAML library, up to the number of its line.
-const decoding = "m.yaml: yaml: unmarshal errors:\n  line "

@@ -13,27 +13,8 @@ import (
 // These tests cannot import package lessons, which imports this one.
 func init() { SetFiles(os.DirFS("../../..")) }
 
-func TestManifests_matchTheLessons(t *testing.T) {
-	for _, id := range scenarios.List() {
-		sc, err := scenarios.Load(id)
-		if err != nil {
-			t.Fatal(err)
-		}
-		name := id + "/lesson.yaml"
-		src, err := readFile(name)
-		if err != nil {
-			t.Errorf("%s%s is missing", folder, name)
-			continue
-		}
-		m, err := Parse(folder+name, src)
-		if err == nil {
-			err = m.Check(sc)
-		}
-		if err != nil {
-			t.Error(err)
-		}
-	}
-	names, err := fs.Glob(files, "*/[0-9]*/*.y*ml")
+func TestFiles_belongToLessons(t *testing.T) {
+	names, err := fs.Glob(files, "*/[0-9]*/*")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -41,23 +22,9 @@ func TestManifests_matchTheLessons(t *testing.T) {
 		if !slices.Contains(scenarios.List(), path.Dir(name)) {
 			t.Errorf("%s%s belongs to no lesson", folder, name)
 		}
-		known := []string{"lesson.yaml", "screens.yaml", "notes.yaml"}
+		known := []string{"lesson.yaml", "screens.yaml", "notes.yaml", "en.md", "zh.md", "puzzle.scn", "puzzle.json", "strips.golden"}
 		if !slices.Contains(known, path.Base(name)) {
 			t.Errorf("%s%s is never read; give it one of the names %q", folder, name, known)
-		}
-	}
-}
-
-func TestOrder_hasEachLessonOnce(t *testing.T) {
-	ids := Order()
-	for i, id := range ids {
-		if !slices.Contains(scenarios.List(), id) || slices.Index(ids, id) < i {
-			t.Errorf("%s%s: the lesson %q is unknown or listed twice", folder, orderFile, id)
-		}
-	}
-	for _, id := range scenarios.List() {
-		if !slices.Contains(ids, id) {
-			t.Errorf("%s%s lacks %s", folder, orderFile, id)
 		}
 	}
 }

@@ -37,8 +37,7 @@ var slideNames = []slideName{
 
 // lessonNotes returns the Markdown of a built-in lesson's notes by slide. It is empty for most lessons outside the course.
 func lessonNotes(id string, lang i18n.Lang) map[slideName]string {
-	var file map[string][]i18n.Text
-	manifest.MustDecodeNotes(id, &file)
+	file, _, _ := manifest.Notes(id) // opening the lesson has reported any error
 	notes := map[slideName]string{}
 	for name, texts := range file {
 		notes[slideName(name)] = paragraphs(slicex.Map(texts, func(t i18n.Text) string { return t.In(lang) })...)

@@ -213,3 +213,18 @@ func horizon(m moment) int {
 	}
 	return last
 }
+
+// Kinds returns the kinds of headline and of ending that a lesson can name.
+func Kinds() (headlines, endings []string) {
+	for name, k := range kinds {
+		if k.headline != nil {
+			headlines = append(headlines, name)
+		}
+		if k.ending != nil {
+			endings = append(endings, name)
+		}
+	}
+	slices.Sort(headlines)
+	slices.Sort(endings)
+	return headlines, endings
+}

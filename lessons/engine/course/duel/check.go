@@ -1,0 +1,231 @@
+package duel
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"github.com/rivo/uniseg"
+
+	"github.com/lockstep-sim/lockstep/base/i18n"
+	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
+	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// Generated receives the content of a generated file in a lesson's folder, or "" if the lesson needs none.
+// It must fail unless the file has that content afterwards.
+type Generated func(name, content string) error
+
+// checker compares all that a screens.yaml says with its runs.
+type checker struct {
+	*builder
+	wrong, draft mistakes
+}
+
+// Check makes all runs of a lesson's screens, given its scenario. It returns their mistakes, and what only a draft
+// may lack. [Validate] reports the rest. A thorough check searches each board again, and narrates every win.
+func Check(ctx context.Context, sc *script.Scenario, thorough bool, generated Generated) (wrong, draft error) {
+	f, err := load(sc.ID)
+	if err != nil {
+		return nil, nil
+	}
+	var errs []error
+	if f == nil || f.Puzzle == nil {
+		errs = append(errs, generated("puzzle.json", ""))
+	}
+	if f == nil || f.valuesOf(catalog.AttackPhase) == nil {
+		errs = append(errs, generated("strips.golden", ""))
+	}
+	if f == nil {
+		return errors.Join(errs...), nil
+	}
+	c := &checker{&builder{file: f, id: sc.ID, variants: sc}, mistakes{source: f.source}, mistakes{source: f.source}}
+	m, err := c.activities(ctx)
+	errs = append(errs, err)
+	if m != nil {
+		c.checkCode(m)
+		c.checkRounds(ctx, m)
+		if err == nil { // or else a card may be missing for another reason
+			c.checkCardsAppear()
+		}
+		if m.Attack() != nil {
+			errs = append(errs, generated("strips.golden", c.checkStrips(m)))
+		}
+		if f.Puzzle != nil {
+			errs = append(errs, c.checkPuzzle(ctx, thorough, generated))
+		}
+	}
+	return distinct(ctx, append(errs, c.wrong.errs...)...), distinct(ctx, append(c.draft.errs, f.source.Untranslated(f))...)
+}
+
+// checkCode requires that the code fits 80×24, and that no patch's label stands out by its length.
+func (c *checker) checkCode(m *catalog.Activities) {
+	const columns, rows = 76, 17
+	const labelColumns, labelSpread = 50, 5
+	c.draft.need(len(m.Sheets) > 0, "route", `the route shows no code: add a sheet`)
+	// The sheets of other lessons may quote a production lock, whose lines are longer.
+	mustFit := slices.Contains(lessons.Path(), c.id) || len(c.Rounds) > 0 || c.Puzzle != nil
+	for _, s := range c.Sheets {
+		mustFit = mustFit || len(s.Blocks) > 0 && s.Blocks[0].Whole != nil
+	}
+	fit := func(path string, lines []catalog.CodeLine) {
+		for _, l := range lines {
+			fits := utf8.RuneCountInString(l.Text) <= columns && !strings.Contains(l.Text, "…")
+			c.draft.need(fits || !mustFit, path, "this line is cut, or wider than %d columns: %s", columns, l.Text)
+		}
+	}
+	for _, name := range names(m.Sheets) {
+		height := 0
+		for _, b := range m.Sheets[name].Blocks {
+			fit("sheets."+name, b.Lines)
+			height += len(b.Lines)
+			if !b.Caption.IsZero() {
+				height++
+			}
+		}
+		c.draft.need(height <= rows || !mustFit, "sheets."+name, "the sheet has %d rows: at most %d", height, rows)
+	}
+	path := "patches"
+	if c.Puzzle != nil {
+		path = "puzzle.boards"
+	}
+	for _, lang := range lessons.Langs {
+		var widths []int
+		for _, p := range m.Patches {
+			fit(path, p.Lines)
+			widths = append(widths, uniseg.StringWidth(p.Label.In(lang)))
+		}
+		if slices.Contains(c.Route, string(catalog.PhasePatches)) {
+			most, least := slices.Max(widths), slices.Min(widths)
+			c.draft.need(most <= labelColumns && most-least <= labelSpread, path,
+				"the patches' labels take %v columns: at most %d, and within %d of each other", widths, labelColumns, labelSpread)
+		}
+	}
+}
+
+// checkRounds checks the cards of each run, and that no run is cut short, which could hide a violation.
+func (c *checker) checkRounds(ctx context.Context, m *catalog.Activities) {
+	for _, name := range names(c.Rounds) {
+		spec, round := c.Rounds[name], m.Rounds[name]
+		c.wrong.need(spec.Code == "" || round.CodeStep > 0, spec.path+".code", "the step %q does not occur", spec.Code)
+		for i, r := range c.runs[name] {
+			c.checkCards(ctx, r)
+			axis, end := round.Positions[i].Recording.Focus.Axis, r.Trace.Header().End
+			last := catalog.AxisPoint{At: float64(end) / float64(time.Millisecond), Share: 1}
+			if len(axis) > 0 && axis[len(axis)-1] != last || len(axis) == 0 && len(round.Positions) > 1 {
+				c.fail(r.errorf(spec.path+".axis", `the axis must end with "%s 100"`, trace.Instant(end)))
+			}
+			waitsForEver := r.breaks() && c.Rule == "eventual-release"
+			if busy := unfinished(r.Trace); len(busy) > 0 && !waitsForEver {
+				c.fail(r.errorf(spec.path, "the run ends before %s has finished", busy[0]))
+			}
+		}
+	}
+}
+
+func (c *checker) fail(err error) { c.wrong.errs = append(c.wrong.errs, err) }
+
+// unfinished returns the living clients that are in the middle of an action at the end.
+func unfinished(tr *trace.Trace) []string {
+	busy := map[string]bool{}
+	for step := 1; step <= tr.Len(); step++ {
+		switch e := tr.Event(step); {
+		case e.Kind == trace.KindCall:
+			busy[e.Actor] = true
+		case e.Kind == trace.KindReturn, e.State == trace.StateCrashed:
+			delete(busy, e.Actor)
+		}
+	}
+	return slices.Sorted(maps.Keys(busy))
+}
+
+var (
+	handwrittenTime = regexp.MustCompile(`\d ?m?s\b`)
+	unfilled        = regexp.MustCompile(`[{}]|\bnone\b| -\d|  |^$`)
+)
+
+func lacksValue(t i18n.Text) bool { return unfilled.MatchString(t.En) || unfilled.MatchString(t.Zh) }
+
+// checkCards checks the cards that a run has shown. It makes the run again, with their claims as expectations.
+func (c *checker) checkCards(ctx context.Context, r *run) {
+	measured := func(text string) []string {
+		return slices.Compact(slices.Sorted(slices.Values(placeholder.FindAllString(text, -1))))
+	}
+	var claims []string
+	for _, said := range r.said {
+		claims = append(claims, conditions(said.Claims)...)
+		if text := r.fill(said.Say); lacksValue(text) {
+			c.fail(r.errorf(said.path+".say", "a value is missing in %q", text.En))
+		}
+		words := placeholder.ReplaceAllString(said.Say.En+" "+said.Say.Zh, "")
+		c.draft.need(said.Claims != "", said.path, `"claims" is missing`)
+		c.draft.need(!handwrittenTime.MatchString(words), said.path+".say", "write each time as a placeholder, such as {$ttl}")
+		c.draft.need(slices.Equal(measured(said.Say.En), measured(said.Say.Zh)), said.path+".say", "the Chinese has other placeholders")
+	}
+	_, met, err := r.execute(ctx, nil, claims)
+	if err != nil {
+		c.fail(err)
+		return
+	}
+	for _, said := range r.said {
+		for _, claim := range conditions(said.Claims) {
+			if !met[claim] {
+				c.fail(r.errorf(said.path+".claims", "false claim: %s", claim))
+			}
+		}
+	}
+}
+
+func (c *checker) checkCardsAppear() {
+	appears, all := map[string]bool{}, slices.Clone(c.Results)
+	for _, name := range names(c.Rounds) {
+		all = append(all, c.Rounds[name].Results...)
+		for _, s := range c.Rounds[name].Stops {
+			all = append(all, s.card)
+		}
+		for _, r := range c.runs[name] {
+			for _, said := range r.said {
+				appears[said.path] = true
+			}
+		}
+	}
+	for _, card := range all {
+		c.wrong.need(appears[card.path], card.path, "no run shows this text")
+	}
+}
+
+// checkStrips compares a duel's outcomes with the verdicts on its patches, and returns its strips.golden.
+// That has a line for each round: an x where the dial breaks the rule, else a dot, and any count.
+func (c *checker) checkStrips(m *catalog.Activities) (strips string) {
+	cells := map[string]string{}
+	for _, s := range m.Strips() {
+		for _, p := range s.Positions {
+			cell := "."
+			if p.Breaks {
+				cell = "x"
+			}
+			cells[s.Name] += cell + p.Count
+		}
+		strips += cells[s.Name] + " " + s.Name + "\n"
+	}
+	if stops := c.Rounds[catalog.AttackPhase].Stops; len(stops) > 0 {
+		c.wrong.need(stops[0].At != "broken", stops[0].path, "the first stop must come before the lock breaks")
+	}
+	for i, p := range m.Patches {
+		path, last, challenge := item("patches", i), m.Rounds[p.LastRound()], m.Rounds[p.Challenge]
+		c.wrong.need(!p.Right || !strings.Contains(cells[p.Rounds[0]]+cells[last.Name], "x"), path, "the right patch breaks")
+		c.wrong.need(p.Right || last.Positions[last.Shown].Breaks, path, "a wrong patch must break at its last round's shown value")
+		survives := !p.Right && len(p.Rounds) > 1
+		c.wrong.need(survives == (challenge != nil && challenge.HasGoal()), path,
+			"a patch has a challenge with a goal if, and only if, it is wrong and has two rounds")
+		c.wrong.need(!lacksValue(p.Verdict), path+".verdict", "the verdict, or a value in it, is missing")
+	}
+	return strips
+}
