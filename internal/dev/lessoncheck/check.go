@@ -77,7 +77,7 @@ func (c checker) replay(ctx context.Context) (*script.Scenario, []*runner.Result
 	var errs []error
 	for _, r := range report.Results {
 		for _, stray := range r.StrayMarks {
-			errs = append(errs, errorAt(sc, stray.Pos.Line, "variant %s: %s", r.Variant, stray.Msg))
+			errs = append(errs, errorAt(sc, stray.Pos.Line, "%s", stray.Msg))
 		}
 	}
 	if c.write && report.Expected() {

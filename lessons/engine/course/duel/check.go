@@ -13,6 +13,7 @@ import (
 	"github.com/rivo/uniseg"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
+	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -169,16 +170,23 @@ func (c *checker) checkCards(ctx context.Context, r *run) {
 		c.draft.need(!handwrittenTime.MatchString(words), said.path+".say", "write each time as a placeholder, such as {$ttl}")
 		c.draft.need(slices.Equal(measured(said.Say.En), measured(said.Say.Zh)), said.path+".say", "the Chinese has other placeholders")
 	}
-	_, met, err := r.execute(ctx, nil, claims)
+	result, met, err := r.execute(ctx, nil, claims)
 	if err != nil {
 		c.fail(err)
 		return
 	}
+	expected := slices.DeleteFunc(claims, isVerdict)
 	for _, said := range r.said {
-		for _, claim := range conditions(said.Claims) {
-			if !met[claim] {
-				c.fail(r.errorf(said.path+".claims", "false claim: %s", claim))
+		for i, claim := range conditions(said.Claims) {
+			if met[claim] {
+				continue
 			}
+			var got string
+			if j := slices.Index(expected, claim); j >= 0 {
+				got = ", which gives " + result.Expects[j].Found()
+			}
+			written := conditions(slicex.Find(r.cards(), func(c card) bool { return c.path == said.path }).Claims)[i]
+			c.fail(c.source.Errorf(said.path+".claims", "false claim: %s%s%s%s)", written, inRun, r.name(), got))
 		}
 	}
 }

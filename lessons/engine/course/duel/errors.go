@@ -13,15 +13,17 @@ import (
 // inRun precedes the name of a run in an error.
 const inRun = " (in the run "
 
+// name returns the run's name in errors.
+func (r *run) name() string {
+	if moves, isWin := catalog.ParseWinName(r.round); isWin {
+		return "of the moves " + moves
+	}
+	return strings.TrimSuffix(r.round+" at "+r.value, " at ")
+}
+
 // errorf returns an error at a path of the file, and names the run.
 func (r *run) errorf(path, format string, args ...any) error {
-	name := r.round
-	if moves, isWin := catalog.ParseWinName(name); isWin {
-		name = "of the moves " + moves
-	} else if r.value != "" {
-		name += " at " + r.value
-	}
-	return r.file.source.Errorf(path, format+inRun+"%s)", append(args, name)...)
+	return r.file.source.Errorf(path, format+inRun+"%s)", append(args, r.name())...)
 }
 
 // at gives an error, which may be nil, the line of a path in the file.

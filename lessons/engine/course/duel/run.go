@@ -89,9 +89,7 @@ func (r *run) results() []card {
 
 // execute runs the scenario with further lines, and reports which conditions it meets.
 func (r *run) execute(ctx context.Context, lines, conditions []string) (*runner.Result, map[string]bool, error) {
-	expected := slices.DeleteFunc(slices.Clone(conditions), func(c string) bool {
-		return c == "breaks" || c == "holds"
-	})
+	expected := slices.DeleteFunc(slices.Clone(conditions), isVerdict)
 	for _, c := range expected {
 		lines = append(lines, "expect "+c)
 	}
@@ -110,6 +108,8 @@ func (r *run) execute(ctx context.Context, lines, conditions []string) (*runner.
 	}
 	return result, met, nil
 }
+
+func isVerdict(condition string) bool { return condition == "breaks" || condition == "holds" }
 
 func (r *run) breaks() bool { return r.met["breaks"] }
 

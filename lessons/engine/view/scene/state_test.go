@@ -106,7 +106,7 @@ func TestRows_lessonsChooseExistingKinds(t *testing.T) {
 					shown = shown || rowTexts(withRows(t, lesson.ID, v.Name, []string{kind})) != ""
 				}
 				if !shown {
-					t.Error(manifest.Of(lesson.ID).Errorf("rows", "no variant has a row of the kind %q", kind))
+					t.Error(manifest.Of(lesson.ID).Source().Errorf("rows", "no variant has a row of the kind %q", kind))
 				}
 			}
 		}
