@@ -2,9 +2,9 @@
 
 import { Dial } from "./dial.js";
 import { button, byId, el, fill, set } from "./dom.js";
-import { attackLeg, dialAt, turn } from "./duel.js";
+import { attackLeg, dialAt } from "./duel.js";
 import { edgeOf, graph, here, shareDone } from "./graph.js";
-import { handleAt, openGuess } from "./guess.js";
+import { handleAt, openGuess, turn } from "./guess.js";
 import { flipTo } from "./moves.js";
 import { nextAction } from "./route.js";
 import { data, lastStep, mainRuns, runs } from "./runs.js";

@@ -1,6 +1,5 @@
-// What the reader does in a duel: turn the dial, and choose a patch.
+// The screens of a duel: which run each shows, and the choice of a patch.
 import { graph, screenOf } from "./graph.js";
-import { openGuess } from "./guess.js";
 import { go } from "./moves.js";
 import { addRounds } from "./rounds.js";
 import { mainRuns } from "./runs.js";
@@ -92,19 +91,6 @@ export function showRun(run, step, also = {}) {
   }
   if (positions.length > 1 && duel.rounds[attackLeg].positions[index].breaks) state.dials[attackLeg] = index;
   go(step, { run, compared: undefined, ...also });
-}
-
-/**
- * Moves the handle of the dial on the screen, if it has that position.
- * @param {number} index
- */
-export function turn(index) {
-  const { screen } = state;
-  if (!screen?.round) return;
-  const guess = openGuess(screen);
-  if (!(guess ?? duel.rounds[screen.round]).values[index]) return;
-  (guess ? state.marks : state.dials)[screen.round] = index;
-  showLeg(screen);
 }
 
 /**

@@ -1,4 +1,4 @@
-// The guess that precedes the results of a dial with a goal. Go's catalog.Guess has its words.
+// The handle of a dial, and the guess that precedes its results. Go's catalog.Guess has its words.
 import { attackLeg, dialAt, duel, showLeg } from "./duel.js";
 import { scoreWin } from "./score.js";
 import { state } from "./state.js";
@@ -17,6 +17,19 @@ export function openGuess(screen) {
  * @param {RouteScreen} screen
  */
 export const handleAt = (screen) => (openGuess(screen) ? (state.marks[`${screen.round}`] ?? 0) : dialAt(screen).index);
+
+/**
+ * Moves the handle of the dial on the screen, if it has that position.
+ * @param {number} index
+ */
+export function turn(index) {
+  const { screen } = state;
+  if (!screen?.round) return;
+  const guess = openGuess(screen);
+  if (!(guess ?? duel.rounds[screen.round]).values[index]) return;
+  (guess ? state.marks : state.dials)[screen.round] = index;
+  showLeg(screen);
+}
 
 /**
  * Returns how close the reader's guess was, if there was one.

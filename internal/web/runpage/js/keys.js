@@ -1,8 +1,8 @@
 // One table gives the keys their actions and their list.
 import { byId, el, fill, selectAll } from "./dom.js";
-import { choose, dialAt, turn } from "./duel.js";
+import { choose, dialAt } from "./duel.js";
 import { graph } from "./graph.js";
-import { handleAt, openGuess } from "./guess.js";
+import { handleAt, openGuess, turn } from "./guess.js";
 import { showJava } from "./java.js";
 import { advance, flip, go, nextStop, stopBefore, toggleBlank, toggleCompare, toggleLanguage, togglePresent } from "./moves.js";
 import { togglePlay } from "./playback.js";
