@@ -106,11 +106,13 @@ var playerStyle = sync.OnceValue(func() string {
 		"css/modes.css", "css/small.css", "css/activities.css", "css/print.css")
 })
 
-// Styles joins style sheets without their indents, their leading comments, and the line break that opens
-// a block. It panics if one is missing.
+var joinDeclarations = strings.NewReplacer(" {\n", "{", ";\n}\n", "}", ";\n", ";")
+
+// Styles joins style sheets without their indents, their leading comments, and the line breaks after
+// braces and declarations. It panics if one is missing.
 func Styles(files fs.FS, names ...string) (style string) {
 	for _, name := range names {
-		style += strings.ReplaceAll(compact(textfile.Embedded(files, name)), " {\n", "{")
+		style += joinDeclarations.Replace(compact(textfile.Embedded(files, name)))
 	}
 	return style
 }

@@ -21,7 +21,7 @@ func TestPuzzle_inBrowser(t *testing.T) {
 	b := browsertest.Start(t)
 	for name, test := range map[string]func(reader){
 		"enterAlone": puzzlesByEnter, "taps": puzzleByTaps, "history": puzzleHistory, "timeline": winTimeline,
-		"star": puzzleStar, "focus": puzzleFocus, "patch": patchedPuzzle, "links": puzzleLinks,
+		"star": puzzleStar, "focus": puzzleFocus, "patch": patchedPuzzle, "links": puzzleLinks, "smallPhone": puzzleOnSmallPhone,
 	} {
 		t.Run(name, func(t *testing.T) { test(reader{b.For(t), t}) })
 	}
@@ -140,6 +140,25 @@ func puzzleByTaps(r reader) {
 	}
 }
 
+// puzzleOnSmallPhone checks after each move that both clients' names and next steps are in view, and the moves in reach.
+func puzzleOnSmallPhone(r reader) {
+	const id = "fencing/01-stale-write" // it has the most stores and steps
+	const hidden = `[...document.querySelectorAll(".state b, .clients:not(:has(.damage)) .next, .damage, .pad > button")].filter(e => {
+		const { left, width, bottom } = e.getBoundingClientRect();
+		return !e.contains(document.elementFromPoint(left + width / 2, bottom - 6));
+	}).map(e => e.textContent)`
+	for _, size := range [][2]int{{320, 568}, {568, 320}, {667, 375}} {
+		r.Size(size[0], size[1])
+		p := puzzleOf(r.t, id)
+		r.openDuel(id, fmt.Sprint("leg=mend&screen=", p.Tempting()+1))
+		r.Press(kb.Enter, "r")
+		for key := range strings.SplitSeq(p.ShortestWin(p.Tempting()), "") {
+			r.Press(key)
+			r.finds(hidden, "[]")
+		}
+	}
+}
+
 func puzzleHistory(r reader) {
 	const move = `new Promise(done => { addEventListener("hashchange", () => done(lockstep.now().screen)); history.%s() })`
 	r.openDuel(misDelete, "leg=release")
@@ -197,7 +216,7 @@ func puzzleFocus(r reader) {
 	const focus = `document.activeElement.dataset.key ?? document.activeElement.id`
 	g := r.openPuzzle(misDelete)
 	r.Axe()
-	r.Eval(`document.querySelector(".clients").focus()`, nil)
+	r.Focus(".clients section + section")
 	r.Press(kb.Tab, kb.Tab, kb.Enter) // presses B's button
 	g.Press(puzzle.StepB)
 	r.showsGame(g)

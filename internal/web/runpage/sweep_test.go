@@ -39,7 +39,7 @@ const readAll = `((stride, ...wrongPatches) => {
 		if (all(".pad").length) {
 			const pad = boxes(".pad button");
 			flaw("puzzle's button moved", (pads[lockstep.now().screen] ??= pad) != pad);
-			flaw("column cut", all(".clients").some(e => e.scrollHeight > e.clientHeight + 1));
+			flaw("column cut", all(".clients section").some(e => e.scrollHeight > e.clientHeight + 1));
 		}
 		flaw("card empty", !$("narration").textContent.trim());
 		flaw("text cut", all(".excerpt, .reading, .places .cell, .in-round #request, #next span")

@@ -2,6 +2,7 @@ package runpage
 
 import (
 	"cmp"
+	"crypto/sha256"
 	"encoding/json"
 	"fmt"
 	"html/template"
@@ -61,6 +62,7 @@ type pageData struct {
 	Counterparts []string  `json:"counterparts"` // by variant, the one to set beside it; may be empty
 	Command      i18n.Text `json:"command"`
 	Lesson       string    `json:"lesson,omitempty"`
+	Edition      string    `json:"edition"` // changes with the code, and with the lesson's screens
 }
 
 var pageTemplate = sync.OnceValue(func() *template.Template {
@@ -84,7 +86,7 @@ func (p *Page) Write(w io.Writer, o Options) error {
 		lessonData: p.lesson, Lang: o.Lang, Variant: v.Name, MomentOf: momentOf, Bare: bare, Phase: phase,
 		Live: o.Script != "", Links: o.Links, Next: o.Next,
 		Command: scene.Plain("lockstep " + shell.Word(p.source.Name())), Counterparts: p.counterparts(),
-		Lesson: o.Lesson,
+		Lesson: o.Lesson, Edition: fmt.Sprintf("%s%.4x", sharedVersion(), sha256.Sum256(p.lesson.Way)),
 	}
 	event, _, err := moment.Find(v.timeline.Trace, o.Moment)
 	if err != nil {

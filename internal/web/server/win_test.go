@@ -40,13 +40,17 @@ func (r reader) waitsForRun(name string) {
 	r.Wait(fmt.Sprintf("lockstep.now().variant == %q", name))
 }
 
-// ownWin sees the reader's win as a timeline, and changes it. The keys b and u belong to the puzzle only on its board.
+// ownWin sees the reader's win as a timeline, and changes it. The keys b, u and w do so only after the board.
 func ownWin(r reader) {
 	win := catalog.RunName(catalog.WinName(winByB), 0)
 	r.openLesson("leg=move")
-	r.Press("bu", winByB, kb.Enter)
+	r.Press("buw", winByB, kb.Enter)
 	r.waitsForRun(win)
 	r.Reload()
+	r.waitsForRun(win)
+	var link string
+	r.Eval("location.hash.slice(1)", &link)
+	r.openLesson(link)
 	r.waitsForRun(win)
 	if got := r.Text(".when"); strings.Contains(got, "shortest") {
 		r.t.Errorf("the reader's own win is called %q", got)

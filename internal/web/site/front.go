@@ -17,10 +17,10 @@ const showcase = "redis/02-del-mis-delete"
 // front is the data of the front page, which begins with the showcase.
 type front struct {
 	document
-	Onward, Title, Goal string
-	Minutes             int
-	Data                template.JS  // a [runpage.PuzzleData]
-	Picture             template.URL // for a reader without script
+	ID, Onward, Title, Goal string
+	Minutes                 int
+	Data                    template.JS  // a [runpage.PuzzleData]
+	Picture                 template.URL // for a reader without script
 }
 
 // entry is a row of a list.
@@ -55,7 +55,7 @@ func (d document) front(ctx context.Context) (*front, error) {
 	var svg bytes.Buffer
 	err = picture.SVG(&svg, picture.Selection{ID: showcase, Title: lesson.Title, Recording: rec, Lang: d.Lang})
 	return &front{
-		document: d, Onward: coursePath(showcase) + d.fragment(), Title: lesson.Title, Goal: game.Goal.In(d.Lang),
+		document: d, ID: showcase, Onward: coursePath(showcase) + d.fragment(), Title: lesson.Title, Goal: game.Goal.In(d.Lang),
 		Minutes: d.site.lib.Minutes(showcase), Data: template.JS(data),
 		Picture: template.URL("data:image/svg+xml;base64," + base64.StdEncoding.EncodeToString(svg.Bytes())),
 	}, err

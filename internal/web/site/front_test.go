@@ -104,7 +104,7 @@ func visitPuzzle(v visitor) {
 	v.visit(Index)
 	v.Size(360, 640)
 	v.finds(`[...document.querySelectorAll(".pad button")].every(e => e.offsetHeight >= 44) && !fix.checkVisibility()`)
-	win := p.ShortestWin(0)
+	const win = "btabb" // not the shortest win, which the lesson's page has
 	var first struct{ X, Y float64 }
 	v.Eval(fmt.Sprintf(`document.querySelector("[data-key=%c]").getBoundingClientRect().toJSON()`, win[0]), &first)
 	v.Swipe(first.X+20, first.X+20, first.Y+20)
@@ -115,12 +115,14 @@ func visitPuzzle(v visitor) {
 	v.sees("#remark", runpage.PlainText(p.Boards[0].Verdict.En))
 	v.Axe()
 	v.Leave(kb.Enter)
-	v.finds(`lockstep.now().screen == "why 0 win"`)
+	v.sees(".when", "the shortest win, not your own moves")
+	v.visit(Index)
+	v.sees(`[data-lesson="`+showcase+`"]`, "you found the attack")
 }
 
 func visitFold(v visitor) {
 	const fits = `(link => link.bottom <= innerHeight && link.top >= remark.getBoundingClientRect().bottom)(%s.getBoundingClientRect())
-		&& (e => e.scrollHeight <= e.clientHeight)(document.querySelector(".clients"))`
+		&& [...document.querySelectorAll(".clients section")].every(e => e.scrollHeight <= e.clientHeight)`
 	for _, size := range [][2]int{{360, 640}, {390, 664}, {390, 844}, {1366, 650}} {
 		for _, lang := range lessons.Langs {
 			v.Size(size[0], size[1])

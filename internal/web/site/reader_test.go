@@ -27,6 +27,7 @@ func TestReader_keepsState(t *testing.T) {
 		"finaleSteps": visitFinaleSteps, "finaleTabs": visitFinaleTabs, "finaleNarrow": visitFinaleNarrow,
 		"releasedClosing": visitReleasedClosing, "taskSteps": visitTaskSteps, "taskTabs": visitTaskTabs,
 		"secondRound": visitSecondRound, "wayOn": visitWayOn, "seeAgain": visitSeeAgain, "bareAddress": visitBareAddress,
+		"backInChinese": visitBackInChinese, "doubleClick": visitDoubleClick,
 	} {
 		t.Run(name, func(t *testing.T) {
 			v := visitor{b.For(t), t, "file://" + filepath.ToSlash(dir) + "/"}
@@ -112,6 +113,10 @@ func visitFinaleSteps(v visitor, s *Site) {
 		v.sees(".answered", rows[0].Answer.En)
 		v.sees(".answered .verdict", "You were ")
 		v.seesMarks(i, fmt.Sprintf("%d,%d", first, first+1))
+		for column := first; column < first+2; column++ {
+			outcome := map[bool]string{false: "right", true: "wrong"}[rows[0].Cells[column].Passed]
+			v.sees(fmt.Sprintf(".answered td:nth-of-type(%d) .mine", column+1), "you said it fails "+outcome)
+		}
 		leave()
 		v.Press(kb.Enter)
 	}
@@ -131,6 +136,10 @@ func visitFinaleSteps(v visitor, s *Site) {
 	v.pressOn("#restart", kb.Enter)
 	v.Reload()
 	v.finds(`grid.tBodies[0].matches(".asking") && !grid.querySelector(":checked")`)
+	v.pressOn(boxAt(3), " ")
+	v.Click("#undo")
+	v.finds(`closing.checkVisibility() && !undo.checkVisibility()`)
+	v.seesMarks(0, "0,1")
 }
 
 func visitFinaleTabs(older visitor, _ *Site) {
@@ -321,4 +330,25 @@ func visitBareAddress(v visitor, _ *Site) {
 	opensIn(lesson, "zh")
 	v.Press("L")
 	opensIn(Index, "en")
+}
+
+func visitBackInChinese(v visitor, _ *Site) {
+	v.visit(Index + "#lang=en")
+	v.enter("#first")
+	v.Click("#language")
+	v.Back()
+	v.Reaches("index.zh.html")
+
+	v.visit(coursePath(lessons.Path()[0]) + "#lang=en")
+	v.enter(".brand")
+	v.enter(".translation")
+	v.Back()
+	v.Wait(`lockstep.now().lang == "zh"`)
+}
+
+func visitDoubleClick(v visitor, _ *Site) {
+	v.visit("finale.html#lang=en")
+	v.DoubleClick("#step")
+	v.sees(".answered", "Attack 1 of 5")
+	v.finds(`!grid.querySelector(":checked")`)
 }

@@ -90,7 +90,8 @@ var words = map[string]i18n.Text{
 	"closingAnswer": catalog.ClosingAnswer,
 	"markThem":      i18n.New("Mark them in the row above.", "请在上面这一行里标记。"),
 	"opensRun":      i18n.New("Each result opens its run, and each name its code.", "点结果可以看运行过程，点锁的名字可以看代码。"),
-	"you":           i18n.New("you: ", "你："),
+	"youSaidFails":  i18n.New("you said it fails", "你猜它不行"),
+	"yourPick":      i18n.New("your pick", "你的选择"),
 	"choiceTitle":   catalog.ChoiceTitle,
 	"choiceAsk":     catalog.ChoiceAsk,
 	"pickOne":       i18n.New("Pick it in the row above.", "请在上面这一行里选择。"),
@@ -98,6 +99,7 @@ var words = map[string]i18n.Text{
 	"goOn":          i18n.New("Go on", "继续"),
 	"back":          i18n.New("Back", "上一步"),
 	"startOver":     i18n.New("Start over", "从头再来"),
+	"undoStartOver": i18n.New("Bring back my earlier marks", "恢复之前的标记"),
 
 	"approaches": i18n.New("Six locks to read, each in one file", "六种锁的完整实现（单文件）"),
 	"nextLock":   i18n.New("Next: ", "接下来："),

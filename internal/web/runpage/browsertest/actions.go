@@ -45,9 +45,20 @@ func (b *Browser) load(what string, navigate chromedp.Action[chromedp.Void]) {
 	b.t.Helper()
 	b.Eval("document.outgoing = true", nil)
 	run(b, what, navigate)
+	b.waitForDocument(what, "!document.outgoing")
+}
+
+// Reaches waits until a page has led by itself to the file with a name.
+func (b *Browser) Reaches(name string) {
+	b.t.Helper()
+	b.waitForDocument("reach "+name, fmt.Sprintf("location.pathname.endsWith(%q)", name))
+}
+
+func (b *Browser) waitForDocument(what, condition string) {
+	b.t.Helper()
 	ctx, cancel := context.WithTimeout(b.ctx, actionTimeout)
 	defer cancel()
-	isLoaded := chromedp.Evaluate[bool](`!document.outgoing && document.readyState == "complete"`)
+	isLoaded := chromedp.Evaluate[bool](condition + ` && document.readyState == "complete"`)
 	for {
 		loaded, err := chromedp.Run(ctx, isLoaded) // it fails while the documents change
 		if loaded {
@@ -126,6 +137,16 @@ func (b *Browser) Focus(selector string) {
 func (b *Browser) Click(selector string) {
 	b.t.Helper()
 	run(b, "click "+selector, chromedp.Click(chromedp.CSS(selector)))
+}
+
+// DoubleClick clicks twice on the place of a visible element, whatever the first click puts there.
+func (b *Browser) DoubleClick(selector string) {
+	b.t.Helper()
+	var box struct{ X, Y, Width, Height float64 }
+	b.Eval(fmt.Sprintf(`document.querySelector(%q).getBoundingClientRect().toJSON()`, selector), &box)
+	for count := range 2 {
+		run(b, "click "+selector, chromedp.MouseClickXY(box.X+box.Width/2, box.Y+box.Height/2, chromedp.ClickCount(count+1)))
+	}
 }
 
 // Drag moves the pressed mouse from one point of the window to another.

@@ -75,9 +75,13 @@ export function writeAddress(arrived) {
   const walked = arrived && !readingAddress;
   const method = (walked || leavingEntry) && fragment() !== location.hash ? "pushState" : "replaceState";
   // Safari limits how often the address may change, and previews in chats forbid it.
-  attempt(() => history[method](savedVisit(), "", fragment()));
+  attempt(() => {
+    if (!history.state) history.replaceState({}, "");
+    history[method](savedVisit(), "", fragment());
+  });
   const onRoute = !state.run.base && (onLeg() || !graph.legs.remember);
-  if (walked && onRoute && !state.presenting) saveBookmark(atLessonEnd() ? undefined : `${positionParams(false)}`);
+  const played = !readingAddress && (state.screen?.kind === "puzzle" || state.screen?.kind === "dial");
+  if ((walked || played) && onRoute && !state.presenting) saveBookmark(atLessonEnd() ? undefined : `${positionParams(false)}`);
 }
 
 /**
@@ -97,10 +101,10 @@ export function isBare() {
   return !!data.bare && !data.leg && [...params.keys()].every((key) => key === "lang");
 }
 
-/** @param {string} position parameters to add to those of the address */
+/** @param {string} position parameters that take precedence over those of the address */
 export function readAddress(position = "") {
   readingAddress = true;
-  openAddress(new URLSearchParams(`${location.hash.slice(1)}&${position}`));
+  openAddress(new URLSearchParams(`${position}&${location.hash.slice(1)}`));
   readingAddress = false;
 }
 

@@ -1,5 +1,5 @@
 // Draws a position of a puzzle: the stores, a column for each client, and a button for each input.
-import { button, el, set } from "./dom.js";
+import { button, el, selectAll, set } from "./dom.js";
 
 /**
  * @typedef {object} BoardView
@@ -45,7 +45,8 @@ function clientColumn(view, client) {
     ...later.map((row) => line(row, "later")),
   );
   const belief = el("p.state", el("b", puzzle.moves[client].key.toUpperCase()), " ", state && say(puzzle.states[state]));
-  return el(state ? `section.${state}` : "section", belief, steps);
+  // A column scrolls in a low window, so a keyboard must reach it.
+  return set(el(state ? `section.${state}` : "section", belief, steps), { tabindex: 0 });
 }
 
 /** @param {BoardView} view */
@@ -60,18 +61,16 @@ export function boardOf(view) {
     ...puzzle.moves.map(({ key, label }) => inputButton(view, key, label)),
     el("div.aids", ...tools.map((key) => inputButton(view, key, puzzle.inputs[key]))),
   );
-  // The columns scroll in a low window, so a keyboard must reach them.
-  const board = el("div.puzzle", el("div.stores", ...stores), set(clients, { tabindex: 0 }), pad);
+  const board = el("div.puzzle", el("div.stores", ...stores), clients, pad);
   const lengths = graph.columns.map(({ done = [], next, later = [] }) => done.length + +(next >= 0) + later.length);
   board.style.setProperty("--lines", `${Math.max(...lengths)}`);
   return board;
 }
 
-/**
- * Scrolls the columns to the last step, if they do not fit.
- * @param {Element} clients
- */
-export function revealLastStep(clients) {
-  const bottoms = [...clients.querySelectorAll(".fresh, .fresh + .next")].map((line) => line.getBoundingClientRect().bottom);
-  clients.scrollTop += Math.max(0, ...bottoms.map((bottom) => bottom + 4 - clients.getBoundingClientRect().bottom));
+/** Scrolls each column that does not fit to its client's next step, or else to the last one. */
+export function revealNextSteps() {
+  for (const column of selectAll(".clients section")) {
+    const line = /** @type {Element} */ (column.querySelector(".damage") ?? column.querySelector(".next, li:last-child"));
+    column.scrollTop += Math.max(0, line.getBoundingClientRect().bottom + 4 - column.getBoundingClientRect().bottom);
+  }
 }

@@ -70,6 +70,20 @@ export function shrinkToFit(node, least, fits = holdsContent) {
   }
 }
 
+/** Drops the second click of a double click on a main button. It would act on a screen that the reader has not seen. */
+export function ignoreDoubleClicks() {
+  let onMainButton = false;
+  /** @param {MouseEvent} event */
+  function filter(event) {
+    if (event.detail < 2) onMainButton = !!(/** @type {Element} */ (event.target).closest(".primary"));
+    else if (onMainButton) {
+      event.preventDefault();
+      event.stopImmediatePropagation();
+    }
+  }
+  addEventListener("click", filter, { capture: true });
+}
+
 export const remSize = () => Number.parseFloat(getComputedStyle(document.documentElement).fontSize);
 
 /** Matches a phone, upright or on its side. */

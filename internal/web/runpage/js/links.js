@@ -4,6 +4,7 @@ import { attackLeg, dialAt, duel, fixLeg, patchLeg } from "./duel.js";
 import { graph } from "./graph.js";
 import { openGuess } from "./guess.js";
 import { unchangedRun } from "./notice.js";
+import { adoptWin } from "./puzzle.js";
 import { runNamed } from "./runs.js";
 import { state } from "./state.js";
 
@@ -26,6 +27,7 @@ export function legParams(screen, shared) {
   if (number > 1) params.set("screen", `${number}`);
   const turns = screen.round && dialAt(screen).round.positions.length > 1;
   if (turns && !openGuess(screen) && !(shared && screen.show)) params.set("dial", `${dialAt(screen).index + 1}`);
+  if (screen.round === "win" && state.games[0]?.win) params.set("moves", state.games[0].win);
   return params;
 }
 
@@ -48,6 +50,7 @@ function legInPlaceOf(name, params) {
 export function openLeg(params) {
   const move = params.get("ending") === "try" ? attackLeg : [attackLeg, fixLeg][Number(params.get("move")) - 1];
   const variant = params.get("variant");
+  if (graph.puzzle) adoptWin(params.get("moves") ?? "");
   const name = move ?? params.get("leg") ?? (runNamed(variant) ? "" : (variant ?? ""));
   const leg = screensOfLeg(legInPlaceOf(name, params));
   const numbered = screensOfLeg(name)[Number(params.get("screen")) - 1];

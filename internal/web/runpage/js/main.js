@@ -1,7 +1,7 @@
 // Connects the reader's input to the state, and the state to the page.
 import { copyLink, isBare, readAddress, writeAddress } from "./address.js";
 import { focusDial, reveal } from "./controls.js";
-import { byId, fill, smallWindow } from "./dom.js";
+import { byId, fill, ignoreDoubleClicks, smallWindow } from "./dom.js";
 import { openGuess } from "./guess.js";
 import { prepareHandout } from "./handout.js";
 import { hook } from "./hook.js";
@@ -10,13 +10,13 @@ import { setMotion, wantsMotion } from "./motion.js";
 import { toggleBlank, toggleMore } from "./moves.js";
 import { spokenText } from "./narration.js";
 import { schedulePlay } from "./playback.js";
-import { followReader, recordProgress } from "./reader.js";
+import { followLanguage, followReader, recordProgress } from "./reader.js";
 import { render } from "./render.js";
 import { follow } from "./route.js";
 import { data } from "./runs.js";
 import { dropUnaskedAnswers } from "./score.js";
 import { startScrub } from "./stage.js";
-import { atLessonEnd, state } from "./state.js";
+import { atLessonEnd, state, update } from "./state.js";
 import { finishTravel } from "./travel.js";
 import { restoreVisit, resumeVisit } from "./visit.js";
 
@@ -49,6 +49,7 @@ followReader(() => {
   motionBox.checked = wantsMotion();
 });
 motionBox.onchange = () => setMotion(motionBox.checked);
+ignoreDoubleClicks();
 // After a click with the mouse, Enter goes on instead of pressing that button again, and the arrows turn the dial.
 addEventListener("click", ({ detail }) => {
   const focus = document.activeElement;
@@ -64,7 +65,7 @@ state.more =
   (!!data.standsAlone || (!resumed && !state.screen && !state.ending && !state.run.round)) &&
   !state.presenting &&
   !smallWindow.matches;
-restoreVisit();
+restoreVisit(history.state);
 dropUnaskedAnswers();
 render();
 
@@ -82,7 +83,9 @@ document.addEventListener("lockstep", () => {
 });
 for (const input of ["keydown", "pointerdown"]) addEventListener(input, finishTravel, { capture: true });
 addEventListener("keydown", onKey);
-addEventListener("hashchange", () => readAddress());
+// Only an entry that the reader has been on has a state. Back and Forward keep the language.
+addEventListener("hashchange", () => readAddress(history.state && state.langChosen ? `lang=${state.lang}` : ""));
+followLanguage((lang) => data.links && lang !== state.lang && update({ lang, langChosen: true }));
 addEventListener("resize", render);
 addEventListener("beforeprint", prepareHandout);
 window.lockstep = hook;

@@ -1,6 +1,6 @@
 // Every way of moving through the runs.
 import { graph, here, runOf } from "./graph.js";
-import { storeText } from "./reader.js";
+import { chooseLanguage } from "./reader.js";
 import {
   counterpart,
   data,
@@ -115,5 +115,5 @@ export const toggleBlank = () => update({ blank: !state.blank });
 
 export function toggleLanguage() {
   update({ lang: state.lang === "zh" ? "en" : "zh", langChosen: true });
-  if (data.links) storeText("language", state.lang);
+  if (data.links) chooseLanguage(state.lang);
 }

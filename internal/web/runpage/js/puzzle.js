@@ -44,7 +44,8 @@ export function playKey(key) {
 const otherPuzzleKeys = { ArrowLeft: "a", ArrowRight: "b", A: "a", B: "b", Backspace: "u" };
 
 /**
- * Plays a key of the keyboard, and reports whether the game on the screen takes it.
+ * Plays a key of the keyboard, and reports whether the game on the screen takes it. It also takes the letters that
+ * would leave the board or make a move for the reader, because they are easily pressed by mistake.
  * @param {string} name
  */
 export function pressInPuzzle(name) {
@@ -53,7 +54,15 @@ export function pressInPuzzle(name) {
   const key = (!state.presenting && !play.over && otherPuzzleKeys[name]) || name;
   const takes = play.moveOf(key) >= 0 || /^[urhs]$/.test(key);
   if (takes && (!play.over || play.card().tools.includes(key))) playKey(key);
-  return takes;
+  return takes || (/^[a-z]$/i.test(key) && !"pJL".includes(key));
+}
+
+/** @param {string} moves from an address; if they win, they become the reader's game on the first board */
+export function adoptWin(moves) {
+  if (moves === state.games[0]?.win) return;
+  const play = new Play(lessonPuzzle(), { ...newGame(0, ""), aided: true });
+  for (const key of moves) if (play.moveOf(key) >= 0) play.press(key);
+  if (play.won) state.games[0] = play.game;
 }
 
 /** Returns the moves of the reader's win if the timeline is that of another. */

@@ -63,7 +63,7 @@ export function followReader(show) {
   show();
 }
 
-/** @typedef {"site" | "board"} TabFlag whether this tab has shown a document, or has unfolded the board */
+/** @typedef {"site" | "board" | "switched"} TabFlag whether this tab has shown a document, the board, or the other language */
 
 /** @param {TabFlag} flag gives undefined if the browser refuses */
 export const tabHas = (flag) => attempt(() => !!sessionStorage.getItem(`lockstep-${flag}`));
@@ -73,6 +73,21 @@ export const setInTab = (flag) => attempt(() => sessionStorage.setItem(`lockstep
 
 /** Returns the language to which the reader has last switched, if any. */
 export const chosenLanguage = () => /** @type {const} */ (["en", "zh"]).find((lang) => lang === storedText("language"));
+
+/** @param {Lang} lang */
+export function chooseLanguage(lang) {
+  storeText("language", lang);
+  setInTab("switched");
+}
+
+/** @param {(lang: Lang) => void} show is called when Back or Forward returns to the page in a tab that has switched its language */
+export function followLanguage(show) {
+  addEventListener("pageshow", ({ persisted }) => {
+    const [load] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
+    const lang = chosenLanguage();
+    if (lang && tabHas("switched") && (persisted || load?.type === "back_forward")) show(lang);
+  });
+}
 
 /**
  * @typedef {object} LessonProgress
@@ -115,15 +130,15 @@ export function keepAnswers(lesson, questions) {
   if (kept.length < all.length) storeEntry("progress", lesson, { ...progress, answers: Object.fromEntries(kept) });
 }
 
-/** @typedef {{address: string, follows?: unknown, finished?: unknown}} Bookmark where the reader left a lesson */
+/** @typedef {{address: string} & Record<string, unknown>} Bookmark where the reader left a lesson; visit.js adds the rest */
 
 /**
  * @param {string | undefined} lesson
  * @returns {Bookmark | undefined}
  */
 export function bookmarkIn(lesson) {
-  const { address, follows, finished } = asRecord(lesson && storedTable("places")[lesson]);
-  return typeof address === "string" ? { address, follows, finished } : undefined;
+  const { address, ...rest } = asRecord(lesson && storedTable("places")[lesson]);
+  return typeof address === "string" ? { address, ...rest } : undefined;
 }
 
 /**

@@ -1,6 +1,6 @@
 // Brings the page in line with the state.
 
-import { revealLastStep } from "./board.js";
+import { revealNextSteps } from "./board.js";
 import { focusDial, showControls, showDial, showVariants } from "./controls.js";
 import { byId, el, fill, remSize, selectAll, set, shrinkToFit, smallWindow } from "./dom.js";
 import { endingPlaces } from "./ending.js";
@@ -85,8 +85,8 @@ function fitCard() {
 function fitPanel() {
   const [clients] = selectAll(".puzzle .clients");
   if (!clients) return shrinkToFit(byId("panel"), 0.68, () => smallWindow.matches || byId("player").offsetHeight <= innerHeight);
-  shrinkToFit(clients, 0.85);
-  revealLastStep(clients);
+  shrinkToFit(clients, 0.85, () => [...clients.children].every((column) => column.scrollHeight <= column.clientHeight + 1));
+  revealNextSteps();
 }
 
 /**

@@ -148,6 +148,7 @@ interface PageData {
   links: SiteLink[] | null;
   next?: SiteLink;
   lesson?: string;
+  edition: string;
   command: string;
 }
 

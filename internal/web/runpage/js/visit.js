@@ -5,35 +5,34 @@ import { state } from "./state.js";
 
 export function savedVisit() {
   const { follows, finished, more, dials, marks, checked, games, broken, tried, chose, revealed } = state;
+  const sets = { broken: [...broken], tried: [...tried], revealed: [...revealed] };
   return {
     finished: [...finished].map((run) => run.name),
-    kept: { follows, more, dials, marks, checked, games, broken, tried, chose, revealed },
+    kept: { follows, more, dials, marks, checked, games, chose, ...sets },
   };
 }
 
-/** @param {unknown} names */
-function markFinished(names) {
-  for (const run of runs) if (Array.isArray(names) && names.includes(run.name)) state.finished.add(run);
-}
-
-export function restoreVisit() {
-  Object.assign(state, history.state?.kept);
-  markFinished(history.state?.finished);
+/** @param {{finished?: unknown, kept?: unknown} | null} visit as from savedVisit */
+export function restoreVisit(visit) {
+  Object.assign(state, visit?.kept);
+  Object.assign(state, { broken: new Set(state.broken), tried: new Set(state.tried), revealed: new Set(state.revealed) });
+  for (const run of runs) if (Array.isArray(visit?.finished) && visit.finished.includes(run.name)) state.finished.add(run);
 }
 
 /** @param {string} [address] none at the ending, after which the lesson opens at its start again */
 export function saveBookmark(address) {
-  recordBookmark(data.lesson, address ? { address, follows: state.follows, finished: savedVisit().finished } : undefined);
+  recordBookmark(data.lesson, address ? { address, follows: state.follows, edition: data.edition, ...savedVisit() } : undefined);
 }
 
 /**
- * Returns to where the reader left the lesson, and reports whether there is one.
+ * Returns to where the reader left the lesson, and reports whether there is one. Moves and guesses are
+ * indexes into the page's data, so only the same edition can use them.
  * @param {(address: string) => void} open
  */
 export function resumeVisit(open) {
   const bookmark = bookmarkIn(data.lesson);
   if (!bookmark) return false;
-  markFinished(bookmark.finished);
+  restoreVisit({ finished: bookmark.finished, kept: bookmark.edition === data.edition && bookmark.kept });
   open(bookmark.address);
   state.follows = bookmark.follows === true;
   return true;

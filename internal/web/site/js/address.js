@@ -1,10 +1,12 @@
 // The fragment is an anchor, or parameters: #lang=zh&q=lease.
-import { chosenLanguage, setInTab, storeText, tabHas } from "../../runpage/js/reader.js";
+import { chooseLanguage, chosenLanguage, followLanguage, setInTab, tabHas } from "../../runpage/js/reader.js";
 
 const root = document.documentElement;
 export const lang = root.lang.slice(0, 2);
 const otherLang = lang === "en" ? "zh" : "en";
 const translations = [...document.querySelectorAll("a")].filter((link) => link.matches(".translation"));
+
+const translate = () => location.replace(translations[0].href);
 
 export const parameters = () => new URLSearchParams(location.hash.slice(1));
 
@@ -21,8 +23,17 @@ function wantedLang(anchored) {
   return chosenLanguage() || root.dataset.preferred || navigator.language.slice(0, 2);
 }
 
+/** A switch of the language adds no entry to the history, and Back does not undo it. */
 export function rememberTranslation() {
-  for (const link of translations) link.onclick = () => storeText("language", otherLang);
+  for (const link of translations) {
+    link.onclick = (event) => {
+      chooseLanguage(otherLang);
+      if (event.ctrlKey || event.metaKey || event.shiftKey) return; // opens another tab or window
+      event.preventDefault();
+      translate();
+    };
+  }
+  followLanguage((chosen) => chosen === otherLang && translate());
 }
 
 /** Shows what the address names, and points the links to the translation at the same place. */
@@ -31,7 +42,7 @@ export function followAddress() {
   const translated = parameters();
   translated.set("lang", otherLang);
   for (const link of translations) link.hash = target?.id ?? `${translated}`;
-  if (wantedLang(!!target) === otherLang) location.replace(translations[0].href);
+  if (wantedLang(!!target) === otherLang) translate();
   target?.closest("details")?.setAttribute("open", "");
   for (const link of document.querySelectorAll("main nav a")) {
     link.ariaCurrent = link.getAttribute("href") === location.hash ? "location" : null;

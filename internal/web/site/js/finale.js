@@ -36,10 +36,13 @@ function storedPlace() {
   return { step: Math.max(step, 0), marks: boxes.map((_, i) => marks[i] === "1"), chosen };
 }
 
+/** Returns the address that "Start over" has replaced last, if any. */
+const discarded = () => `${bookmarkIn("finale")?.discarded ?? ""}`;
+
 /** @param {Partial<Place>} change */
 function changePlace(change) {
   const { step, marks, chosen } = { ...storedPlace(), ...change };
-  recordBookmark("finale", { address: [steps[step].name, marks.map(Number).join(""), chosen].join(":") });
+  recordBookmark("finale", { address: [steps[step].name, marks.map(Number).join(""), chosen].join(":"), discarded: discarded() });
   if (steps[step].kind === "closing") recordProgress("finale", { done: true });
   showFinale();
 }
@@ -82,6 +85,7 @@ function showFinale() {
   for (const [i, box] of boxes.entries()) box.checked = marks[i];
   for (const option of options) option.checked = option.value === chosen;
   for (const review of selectAll("[data-review]")) review.hidden = review.dataset.review !== chosen;
+  byId("undo").hidden = step > 0 || !discarded();
   if (steps[step].kind === "answered") showVerdict(rows[steps[step].row]);
   if (step !== shownStep) showStep(step);
 }
@@ -101,7 +105,14 @@ for (const option of options) {
 byId("steps").hidden = false;
 byId("step").onclick = () => turnStep(1);
 byId("step-back").onclick = () => turnStep(-1);
-byId("restart").onclick = () => changePlace({ step: 0, marks: [], chosen: "" });
+byId("restart").onclick = () => {
+  recordBookmark("finale", { address: "", discarded: bookmarkIn("finale")?.address });
+  showFinale();
+};
+byId("undo").onclick = () => {
+  recordBookmark("finale", { address: discarded() });
+  showFinale();
+};
 addEventListener("keydown", (event) => {
   if (event.key !== "Enter" || /** @type {Element} */ (event.target).closest("a, button")) return;
   event.preventDefault(); // or the same key would press the button that gets the focus

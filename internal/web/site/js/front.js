@@ -1,14 +1,16 @@
 // The front page's puzzle: a lesson's first board, with the course's rules.
-import { boardOf, revealLastStep } from "../../runpage/js/board.js";
+import { boardOf, revealNextSteps } from "../../runpage/js/board.js";
 import { byId, fill } from "../../runpage/js/dom.js";
 import { newGame, Play } from "../../runpage/js/game.js";
 import { mayMove } from "../../runpage/js/motion.js";
+import { recordProgress } from "../../runpage/js/reader.js";
 
 const play = new Play(JSON.parse(byId("data").textContent), newGame(0, ""));
 
 /** @param {Words} text */
 const say = (text = "") => (typeof text === "string" ? text : text[+document.documentElement.lang.startsWith("zh")]);
 
+const fixLink = /** @type {HTMLAnchorElement} */ (byId("fix"));
 const tools = ["u", "r", "h"];
 const moves = play.puzzle.moves.map(({ key }) => key);
 
@@ -21,7 +23,7 @@ function show() {
   byId("game").classList.toggle("won", won);
   byId("title").textContent = say(puzzle.titles[won ? card.title : "yourMove"]);
   byId("remark").innerHTML = say(card.text[0]).replace("{0}", say(card.subject));
-  revealLastStep(/** @type {Element} */ (document.querySelector(".clients")));
+  revealNextSteps();
   const focus = won ? "#fix" : `[data-key="${focused}"]`;
   /** @type {HTMLElement | null} */ (document.querySelector(focus))?.focus({ preventScroll: true });
 }
@@ -29,6 +31,8 @@ function show() {
 /** @param {string} key */
 function press(key) {
   play.press(key);
+  if (play.won) fixLink.href = `${fixLink.dataset.timeline}&moves=${play.game.win}`;
+  if (play.won && !play.game.aided) recordProgress(byId("game").dataset.id, { broke: true });
   show();
 }
 

@@ -1,4 +1,5 @@
 // The documents work without this script, except for the search.
+import { ignoreDoubleClicks } from "../../runpage/js/dom.js";
 import { followReader } from "../../runpage/js/reader.js";
 import { followAddress, rememberTranslation } from "./address.js";
 import { showProgress } from "./course.js";
@@ -7,6 +8,7 @@ import { startSearch } from "./search.js";
 followAddress();
 addEventListener("hashchange", followAddress);
 rememberTranslation();
+ignoreDoubleClicks();
 followReader(showProgress);
 const searchField = document.querySelector("#search input");
 if (searchField instanceof HTMLInputElement) startSearch(searchField);
