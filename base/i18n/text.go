@@ -58,6 +58,14 @@ func (t Text) In(lang Lang) string {
 	return t.En
 }
 
+// Capitalized returns the text with its first English letter in upper case.
+func (t Text) Capitalized() Text {
+	if first, size := utf8.DecodeRuneInString(t.En); size > 0 {
+		t.En = string(unicode.ToUpper(first)) + t.En[size:]
+	}
+	return t
+}
+
 // With fills in the arguments in both languages, as [Text.Format] does.
 func (t Text) With(args ...any) Text {
 	return Text{t.Format(English, args...), t.Format(Chinese, args...)}

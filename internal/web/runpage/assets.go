@@ -37,7 +37,7 @@ func compact(code string) string {
 	return b.String()
 }
 
-var playerScript = sync.OnceValue(func() string { return Bundle(assets, "js/main.js") })
+var playerScript = sync.OnceValue(func() string { return DeclareWords(words) + Bundle(assets, "js/main.js") })
 
 // Bundle joins the modules of a folder into one, each after its imports, because a file on disk
 // cannot import. Imports must come first in a module, template literals must stay on one

@@ -3,7 +3,14 @@ package runpage
 import (
 	"testing"
 	"testing/fstest"
+
+	"github.com/lockstep-sim/lockstep/base/textfile"
+	"github.com/lockstep-sim/lockstep/internal/web/runpage/browsertest"
 )
+
+func TestWords_matchTheCode(t *testing.T) {
+	browsertest.CheckWords(t, playerScript()+textfile.Embedded(assets, "page.html"), words)
+}
 
 func TestBundle_keepsStrings(t *testing.T) {
 	const body = `const glob = "js/*.js";

@@ -10,6 +10,7 @@ import (
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/layout"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/route"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/scene"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/uitext"
 )
 
 // ending is the point of the lesson, with the text that sums it up.
@@ -139,7 +140,7 @@ func addDialOnFix(g *route.Graph) {
 	onward := cmp.Or(g.Phases[catalog.FixPhase], g.Phases[string(route.Remember)], route.Ending)
 	g.Screens = append(g.Screens, &route.Screen{
 		ID: "dial " + catalog.FixPhase, Kind: route.KindDial, Phase: catalog.FixPhase, Round: catalog.FixPhase,
-		Next: route.Way{{To: onward, Label: i18n.New("go on", "继续")}},
+		Next: route.Way{{To: onward, Label: uitext.GoOn}},
 		Back: route.Way{{To: g.Phases[catalog.AttackPhase]}},
 	})
 }

@@ -43,6 +43,8 @@ func (r reader) panel(text string) {
 	r.Axe()
 }
 
+func TestWords_matchTheCode(t *testing.T) { browsertest.CheckWords(t, labScript(), words) }
+
 func TestLab_inBrowser(t *testing.T) {
 	b := browsertest.Start(t)
 	for name, test := range map[string]func(reader){

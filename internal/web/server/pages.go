@@ -20,7 +20,7 @@ import (
 var (
 	//go:embed js/*.js
 	modules   embed.FS
-	labScript = sync.OnceValue(func() string { return runpage.Bundle(modules, "js/main.js") })
+	labScript = sync.OnceValue(func() string { return runpage.DeclareWords(words) + runpage.Bundle(modules, "js/main.js") })
 
 	//go:embed lab.css
 	labStyle string

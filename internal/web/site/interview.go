@@ -7,6 +7,7 @@ import (
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/drill"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/uitext"
 )
 
 // interviewWords serve the template and the script, which fills in each %d.
@@ -26,7 +27,7 @@ var interviewWords = map[string]i18n.Text{
 	"compare":   i18n.New("Compare", "对照"),
 	"goOn":      i18n.New("Go on", "继续"),
 	"next":      i18n.New("Next question", "下一题"),
-	"skip":      i18n.New("Skip", "跳过"),
+	"skip":      uitext.Skip,
 	"end":       i18n.New("End", "结束"),
 	"done":      i18n.New("Done", "完成"),
 

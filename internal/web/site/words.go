@@ -5,6 +5,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/extras/matrix"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/drill"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/uitext"
 )
 
 // words include, for each of the documents, its label under NAME and its title under NAMETitle.
@@ -17,8 +18,8 @@ var words = map[string]i18n.Text{
 	"toLesson": i18n.New("Back to the lesson", "回到本课"),
 	"next":     i18n.New("Next lesson", "下一课"),
 	"onPath":   i18n.New("%d of %d", "入门 %d/%d"),
-	"source":   i18n.New("Source", "源码"),
-	"download": i18n.New("Download", "下载"),
+	"source":   uitext.Source,
+	"download": uitext.Download,
 	"footer": i18n.New("Every timeline is a run of real lock code in virtual time. Nothing is scripted.",
 		"每条时间线都是真实的锁代码在虚拟时间里跑出来的，没有一步是预先编排的。"),
 
@@ -143,7 +144,7 @@ var words = map[string]i18n.Text{
 	"seeLesson":   drill.SeeLesson,
 	"runBoth":     i18n.New("Run both", "运行"),
 	"nextTask":    i18n.New("Next task", "下一题"),
-	"skipTask":    i18n.New("Skip", "跳过"),
+	"skipTask":    uitext.Skip,
 	"toResults":   i18n.New("See your results", "查看成绩"),
 	"taskScript":  i18n.New("The tasks need JavaScript.", "做题需要 JavaScript。"),
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/uitext"
 )
 
 func (t *training) say(key string, args ...any) string { return say(t.Lang, key, args...) }
@@ -45,7 +46,7 @@ var words = map[string]i18n.Text{
 	"onceMore":  i18n.New("Once more, with one change", "改动一处，再来一遍"),
 	"mistake":   i18n.New("✗ The mistake in Java", "✗ Java 里的错误写法"),
 	"cure":      i18n.New("✓ The cure in Java", "✓ Java 里的正确写法"),
-	"remember":  i18n.New("Remember", "要点"),
+	"remember":  uitext.Remember,
 	"close":     i18n.New("Now break a lock yourself", "自己动手，复现锁失效"),
 	"tryCourse": i18n.New("Make today's attacks yourself, and go on to other locks.", "亲手复现今天讲的问题，再看看其他几种锁。"),
 	"tryWeb":    i18n.New("The same in your browser.", "也可以在浏览器里操作。"),

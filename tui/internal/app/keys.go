@@ -2,6 +2,7 @@ package app
 
 import (
 	"github.com/lockstep-sim/lockstep/base/i18n"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/uitext"
 	"github.com/lockstep-sim/lockstep/tui/internal/guide"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/textscreen"
@@ -21,7 +22,7 @@ func (a *Model) globalKeys() []screen.Key {
 }
 
 func (a *Model) languageKey() screen.Key {
-	help, hint := i18n.New("switch to Chinese (中文)", "切换到英文（English）"), i18n.New("中文", "English")
+	help, hint := i18n.New("switch to Chinese (中文)", "切换到英文（English）"), uitext.OtherLanguage
 	if a.Theme.ASCII { // the terminal may lack Chinese characters
 		help, hint = i18n.New("switch to Chinese", "切换到英文（English）"), i18n.New("Chinese", "English")
 	}

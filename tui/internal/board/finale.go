@@ -5,9 +5,9 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/uitext"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/textscreen"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 // finaleLeft is where the finale's first column begins, in cells.
@@ -103,7 +103,7 @@ func (f *finale) next() (label i18n.Text, do func()) {
 	case f.asking:
 		return i18n.New("run it", "运行"), f.reveal
 	case f.closing():
-		return txt.GoOn, func() {
+		return uitext.GoOn, func() {
 			f.app.Pop()
 			openAfter(f.app)
 		}
@@ -193,7 +193,7 @@ func (f *finale) declareKeys() []screen.Key {
 	}
 	return slices.Concat(
 		[]screen.Key{
-			{Names: []string{"enter"}, Help: txt.GoOn, Do: f.enter},
+			{Names: []string{"enter"}, Help: uitext.GoOn, Do: f.enter},
 			screen.BackKey(f.back, "esc", "q"),
 			{Names: []string{"pgup"}, Help: i18n.New("the row before", "上一行"), Do: func() { f.turnTo(f.neighbour(-1)) }},
 			{Names: []string{"n", "pgdown"}, Help: i18n.New("skip to the next row", "跳到下一行"), Do: func() { f.turnTo(f.neighbour(1)) }},

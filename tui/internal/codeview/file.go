@@ -8,15 +8,14 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/listing"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/uitext"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
 
 var (
 	noCode    = i18n.New("This run has no lock code to show.", "这个场景没有可显示的锁代码。")
-	wrongCopy = i18n.New("a wrong copy of %s", "%s 的错误版本")
 	wrong     = i18n.New("wrong", "错误版本")
-	reduced   = i18n.New("a reduced copy of %s", "%s 的删减版本")
 	moreLines = i18n.New("%d more", "还有 %d 行")
 )
 
@@ -47,9 +46,9 @@ func File(t *looks.Theme, lang i18n.Lang, f *listing.File, line, width, height i
 	look := looks.Dim
 	switch {
 	case f.CopyOf != "":
-		notes, look = []string{fmt.Sprintf(wrongCopy.In(lang), f.CopyOf), wrong.In(lang)}, looks.Bad
+		notes, look = []string{fmt.Sprintf(uitext.WrongCopy.In(lang), f.CopyOf), wrong.In(lang)}, looks.Bad
 	case f.PartOf != "":
-		notes = []string{fmt.Sprintf(reduced.In(lang), f.PartOf)}
+		notes = []string{fmt.Sprintf(uitext.ReducedCopy.In(lang), f.PartOf)}
 	}
 	out := []cells.Line{heading(t, cells.Span{Text: f.Name, Look: looks.Title}, notes, look, width)}
 	if height == 1 {

@@ -5,6 +5,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/slicex"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/uitext"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
@@ -30,7 +31,7 @@ func (s *Screen) Draw(area cells.Area) {
 	if lay.card.H > 0 {
 		s.drawCard(lay.card.Of(area))
 	}
-	lay.more.Of(area).Put(1, 0, i18n.New("More", "更多").In(s.app.Lang), looks.Title)
+	lay.more.Of(area).Put(1, 0, uitext.More.In(s.app.Lang), looks.Title)
 	for i, r := range lay.menu {
 		s.drawItem(r.Of(area), i, lay.more.H > 0)
 	}

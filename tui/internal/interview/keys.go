@@ -6,6 +6,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/slicex"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/uitext"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
@@ -24,7 +25,7 @@ func (r *round) declareKeys() []screen.Key {
 				Do:    r.goOn,
 				Hints: []screen.Hint{
 					{Rank: 10, Text: i18n.New("compare", "对照"), When: r.awaitsAnswer},
-					{Rank: 10, Text: goOn, When: func() bool { return !r.awaitsAnswer() }},
+					{Rank: 10, Text: uitext.GoOn, When: func() bool { return !r.awaitsAnswer() }},
 				},
 			},
 			{

@@ -6,6 +6,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/slicex"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/uitext"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 )
 
@@ -25,7 +26,7 @@ func (p *practice) Keys() []screen.Key {
 	}
 	return slices.Concat(p.answerKeys(), []screen.Key{
 		{
-			Names: []string{"enter", "right", "l"}, Help: goOn, Do: p.goOn,
+			Names: []string{"enter", "right", "l"}, Help: uitext.GoOn, Do: p.goOn,
 			Hints: []screen.Hint{{Rank: 10, Text: p.enterHint()}},
 		},
 		{
@@ -37,7 +38,7 @@ func (p *practice) Keys() []screen.Key {
 		{
 			Names: []string{"c"}, Help: i18n.New("show or hide the code", "显示或收起代码"),
 			Do: p.toggleCode, Off: screen.OffIf(p.codeIsBeside, codeShows),
-			Hints: []screen.Hint{{Rank: 20, Text: i18n.New("code", "代码"), When: func() bool { return !p.readsCode }}},
+			Hints: []screen.Hint{{Rank: 20, Text: uitext.Code, When: func() bool { return !p.readsCode }}},
 		},
 		{
 			Names: []string{"space"}, Help: seeLesson,
@@ -57,7 +58,7 @@ func (p *practice) Keys() []screen.Key {
 func (p *practice) enterHint() i18n.Text {
 	switch {
 	case p.showsCode() || p.atEnd() || p.sheet().below() > 0:
-		return goOn
+		return uitext.GoOn
 	case p.stage == predicting:
 		return i18n.New("run 2", "第 2 次运行")
 	case p.stage < ended:

@@ -7,6 +7,7 @@ import (
 	"github.com/lockstep-sim/lockstep/base/lessonid"
 	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/drill"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/uitext"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
@@ -53,7 +54,7 @@ func (e *result) declareKeys() []screen.Key {
 		Names: []string{"enter"},
 		Help:  txt.HelpBack,
 		Do:    e.app.Pop,
-		Hints: []screen.Hint{{Rank: 10, Text: goOn}},
+		Hints: []screen.Hint{{Rank: 10, Text: uitext.GoOn}},
 	}
 	if len(e.again) == 0 {
 		return append([]screen.Key{enter, back}, e.app.GlobalKeys(nil)...)

@@ -15,5 +15,4 @@ var (
 	tooEarly  = i18n.New("enter shows the points first", "先按 enter 看要点")
 	pressOne  = i18n.New("press a number", "请按数字")
 	seeLesson = i18n.New("see the lesson", "看课程")
-	goOn      = i18n.New("go on", "继续")
 )

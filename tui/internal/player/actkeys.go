@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/uitext"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 )
 
@@ -26,7 +27,7 @@ func (p *Player) variantKeys() []screen.Key {
 				{Rank: 20, Text: i18n.New("one variant", "结束对比"), When: p.cursor.Comparing},
 				{
 					Rank: 94,
-					Text: i18n.New("compare", "对比"),
+					Text: uitext.Compare,
 					When: func() bool { return p.hasWideFooter() && !p.cursor.Comparing() },
 				},
 			},
@@ -48,13 +49,13 @@ func (p *Player) actKeys() []screen.Key {
 			First: i18n.New("break this lock: search for the shortest fault", "找漏洞：自动搜索最短的复现步骤"),
 			Do:    p.mover.OnFix(p.experiments.BreakIt), Off: p.needsLab,
 			Hints: []screen.Hint{{
-				Rank: 70, Text: i18n.New("break it", "找漏洞"), When: func() bool { return !p.prefersCodeHint() },
+				Rank: 70, Text: uitext.BreakIt, When: func() bool { return !p.prefersCodeHint() },
 			}},
 		},
 		{
 			Names: []string{"backspace"}, Help: i18n.New("undo the last change", "撤销上一次改动"),
 			Do: p.experiments.Undo, Off: p.needsOwn,
-			Hints: []screen.Hint{{Rank: 52, Text: i18n.New("undo", "撤销")}},
+			Hints: []screen.Hint{{Rank: 52, Text: uitext.Undo}},
 		},
 		{
 			Names: []string{"i"}, Help: i18n.New("questions on or off", "开启或关闭提问"),
@@ -64,7 +65,7 @@ func (p *Player) actKeys() []screen.Key {
 		{
 			Names: []string{"p"}, Help: i18n.New("present, on or off", "开启或关闭演示模式"),
 			Do: p.togglePresenting, Off: p.needsRun,
-			Hints: []screen.Hint{{Rank: 96, Text: i18n.New("present", "演示"), When: p.hasWideFooter}},
+			Hints: []screen.Hint{{Rank: 96, Text: uitext.Present, When: p.hasWideFooter}},
 		},
 		{
 			Names: []string{"y"}, Help: i18n.New("copy the command that opens this moment", "复制直达这一步的命令"),

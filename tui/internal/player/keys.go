@@ -5,6 +5,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/uitext"
 	"github.com/lockstep-sim/lockstep/tui/internal/launcher"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/textscreen"
@@ -80,7 +81,7 @@ func (p *Player) playKeys() []screen.Key {
 		{
 			Names: []string{"P"}, Help: i18n.New("play or pause; it stops before an answer", "开始或暂停播放；在答案揭晓前停下"),
 			Do: p.walker.TogglePlay, Off: p.needsSteps,
-			Hints: []screen.Hint{{Rank: 5, Text: i18n.New("pause", "暂停播放"), When: func() bool { return p.display.Playback() != nil }}},
+			Hints: []screen.Hint{{Rank: 5, Text: uitext.Pause, When: func() bool { return p.display.Playback() != nil }}},
 		},
 		{
 			Names: []string{"+", "="}, Help: i18n.New("play faster", "加快播放"),

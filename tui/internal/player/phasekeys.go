@@ -5,8 +5,8 @@ import (
 	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/route"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/uitext"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 var (
@@ -66,7 +66,7 @@ func (p *Player) staticScreenKeys() (keys []screen.Key) {
 			firstAction(showMe, p.walker.ToNextScreen, "tab"))
 	default:
 		keys = []screen.Key{
-			screen.Unhinted(screen.Action(txt.GoOn, p.walker.GoOn, "right", "l")),
+			screen.Unhinted(screen.Action(uitext.GoOn, p.walker.GoOn, "right", "l")),
 			screen.Action(textLookBack, p.walker.GoBack, "left", "h"),
 		}
 		if s.Kind == route.KindVerdict {
@@ -77,7 +77,7 @@ func (p *Player) staticScreenKeys() (keys []screen.Key) {
 		}
 	}
 	keys = append(keys,
-		screen.Unhinted(screen.Action(txt.GoOn, p.walker.GoOn, "m")),
+		screen.Unhinted(screen.Action(uitext.GoOn, p.walker.GoOn, "m")),
 		screen.Unhinted(screen.Action(textLookBack, p.walker.GoBack, "M")))
 	return append(keys, screen.EndKeys(p.walker.ShiftOnStaticScreen)...)
 }

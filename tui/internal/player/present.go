@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/uitext"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
@@ -24,7 +25,7 @@ func (p *Player) presentKeys() []screen.Key {
 	stop := screen.Action(i18n.New("stop presenting", "结束演示"), p.togglePresenting, "p", "esc", "q")
 	stop.Hints[0].Rank = screen.Pinned
 	keys := []screen.Key{
-		screen.Action(txt.GoOn, p.walker.GoOn, "pgdown", "right", "l", "space", "down", "j", "enter"),
+		screen.Action(uitext.GoOn, p.walker.GoOn, "pgdown", "right", "l", "space", "down", "j", "enter"),
 		screen.Action(txt.HintBack, p.walker.GoBack, "pgup", "left", "h", "up", "k"),
 		screen.Unhinted(screen.Action(i18n.New("blank the screen", "黑屏"), p.cursor.Blank, "b", ".")),
 		stop,

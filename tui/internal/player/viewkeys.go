@@ -2,6 +2,7 @@ package player
 
 import (
 	"github.com/lockstep-sim/lockstep/base/i18n"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/uitext"
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 )
@@ -37,13 +38,13 @@ func (p *Player) viewKeys() []screen.Key {
 			Hints: []screen.Hint{
 				{
 					Rank: 20,
-					Text: i18n.New("code", "代码"),
+					Text: uitext.Code,
 					When: func() bool { return !showsCode() && p.display.RunView().AtDifference() },
 				},
-				{Rank: 92, Text: i18n.New("code", "代码"), When: func() bool {
+				{Rank: 92, Text: uitext.Code, When: func() bool {
 					return p.hasWideFooter() && !showsCode() && p.cursor.Run().HasCode() && !p.display.RunView().AtDifference()
 				}},
-				{Rank: 70, Text: i18n.New("code", "代码"), When: func() bool {
+				{Rank: 70, Text: uitext.Code, When: func() bool {
 					return p.prefersCodeHint() && !showsCode() && !p.display.RunView().AtDifference()
 				}},
 				{
@@ -53,7 +54,7 @@ func (p *Player) viewKeys() []screen.Key {
 				},
 				{
 					Rank: 20,
-					Text: i18n.New("close", "关闭"),
+					Text: uitext.Close,
 					When: func() bool { return p.display.Settings().Code == runscreen.CodeFile },
 				},
 			},

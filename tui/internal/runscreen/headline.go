@@ -6,6 +6,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/scene"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/uitext"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
@@ -107,7 +108,7 @@ func (w headlineWriter) sentence(h scene.Headline) (line cells.Line) {
 func (w headlineWriter) sign(h scene.Headline) cells.Span {
 	sign := w.theme.Text(h.Sign)
 	if h.Sign == scene.SignDeadlock && len(h.Sides) == 2 && w.notes && !h.Sides[0].Note.IsZero() { // it stands for both notes
-		sign += " " + w.text(i18n.New("each waits for the other", "互相等待")) + " " + sign
+		sign += " " + w.text(uitext.Deadlock) + " " + sign
 	}
 	return cells.Span{Text: sign, Look: looks.Tone(h.Tone) | cells.Bold}
 }

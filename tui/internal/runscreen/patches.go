@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/uitext"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/codeview"
@@ -12,12 +13,7 @@ import (
 )
 
 var (
-	textChoose   = i18n.New("Test a change. If it fails, try another.", "选一个改法来验证，不行就再换一个。")
-	textVote     = i18n.New("Vote. lockstep then attacks your choice.", "请投票，lockstep 会验证选中的改法。")
-	textSurvives = i18n.New("It survives your attack", "扛住了你的故障")
-	textNotYet   = i18n.New("That stops your first attack. But is the lock safe now? Try to break it in another way.",
-		"刚才的场景是防住了。可这样就安全了吗？换一种故障再试试。")
-	textTempting   = i18n.New("Why not this one? %s", "这样改为什么不行？%s")
+	textVote       = i18n.New("Vote. lockstep then attacks your choice.", "请投票，lockstep 会验证选中的改法。")
 	textPatchHolds = i18n.New("That stops it", "改法有效")
 	textPatchFails = i18n.New("It still breaks", "还是会出错")
 )
@@ -49,7 +45,7 @@ func (v *View) patchSign(i int) cells.Span {
 
 // patchesCard lists the patches by their labels, because their code would give the answer away.
 func (v *View) patchesCard(width int) *card.Card {
-	title := textChoose
+	title := uitext.ChoosePatch
 	if v.Voting {
 		title = textVote
 	}
@@ -76,7 +72,7 @@ func (v *View) verdictCard(width int) *card.Card {
 	if patch.Right {
 		outcome = textPatchHolds
 	} else if b.HidesSecondAttack {
-		sign, outcome, text = cells.Span{Text: v.Sign.Unknown, Look: looks.Yours}, textSurvives, textNotYet
+		sign, outcome, text = cells.Span{Text: v.Sign.Unknown, Look: looks.Yours}, uitext.Survives, uitext.NotYet
 	}
 	title := sign.Text + " " + v.tr(outcome)
 	c := card.New(v.Theme, width, sign.Look, title+v.tr(txt.Colon)+patch.Label.In(v.Lang), title)
@@ -84,7 +80,7 @@ func (v *View) verdictCard(width int) *card.Card {
 	if b.OffersTempting {
 		i := b.TemptingPatch()
 		head := cells.Line{card.Key(v.Theme, v.choiceName(i), looks.Yours), cells.Blank(1)}
-		offer := cells.Line{{Text: v.tr(textTempting, b.Patches[i].Label.In(v.Lang)), Look: looks.Yours}}
+		offer := cells.Line{{Text: v.tr(uitext.Tempting, b.Patches[i].Label.In(v.Lang)), Look: looks.Yours}}
 		c.Item(head, offer, false, func(int) { v.Choose(i) })
 	}
 	return c

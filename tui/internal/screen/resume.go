@@ -6,6 +6,7 @@ import (
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/route"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/uitext"
 )
 
 var (
@@ -17,7 +18,7 @@ var (
 
 var goOnWithPhase = map[catalog.PhaseKind]i18n.Text{
 	catalog.PhaseCode:    i18n.New("on to the code", "接着看代码"),
-	catalog.PhaseRun:     i18n.New("go on", "继续"),
+	catalog.PhaseRun:     uitext.GoOn,
 	catalog.PhaseAttack:  i18n.New("go on: break it", "接着复现问题"),
 	catalog.PhasePatches: i18n.New("go on: fix it", "接着修复"),
 	catalog.PhaseFix:     i18n.New("on to the fix", "接着看修复效果"),

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/uitext"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/figure"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -80,7 +81,7 @@ func (h firstHelp) rule(title i18n.Text, width int) section {
 func (p *page) fewKeys() []screen.Key {
 	scroll := screen.LineKeys(i18n.New("scroll", "滚动"), p.scrollBy)
 	scroll[0].Hints[0].When = func() bool { return len(p.document().lines) > p.app.TextRows() }
-	closeText := i18n.New("close", "关闭")
+	closeText := uitext.Close
 	return slices.Concat(
 		[]screen.Key{
 			{

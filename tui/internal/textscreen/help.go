@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/uitext"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
@@ -76,7 +77,7 @@ func (h help) document() document {
 // keys lists the screen's keys, with the reason for each unavailable one.
 func (h help) keys(width int) []section {
 	lang := h.app.Lang
-	out := []section{h.subheading(i18n.New("Keys", "按键"))}
+	out := []section{h.subheading(uitext.Keys)}
 	for _, k := range h.about.Keys() {
 		if k.Help.IsZero() {
 			continue

@@ -3,6 +3,7 @@ package textscreen
 import (
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/slicex"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/uitext"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/markdown"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
@@ -25,7 +26,7 @@ func LessonKey(app *screen.App) screen.Key {
 	return screen.Key{
 		Names: []string{LessonKeyName}, Help: i18n.New("read the lesson", "查看详解"),
 		Do: func() { toggle(app, "lesson", l) }, Off: l.needsText,
-		Hints: []screen.Hint{{Text: i18n.New("read", "详解")}},
+		Hints: []screen.Hint{{Text: uitext.Read}},
 	}
 }
 

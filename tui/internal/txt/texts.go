@@ -72,7 +72,6 @@ var (
 
 // Texts that several parts of the player use.
 var (
-	GoOn         = i18n.New("go on", "继续")
 	ShowMe       = i18n.New("just show me", "直接看")
 	Answer       = i18n.New("answer", "回答")
 	Loading      = i18n.New("loading…", "正在加载……")

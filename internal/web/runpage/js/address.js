@@ -12,7 +12,6 @@ import { data, runNamed, runs, stepAt, stepOfEvent } from "./runs.js";
 import { atLessonEnd, onLeg, state } from "./state.js";
 import { say } from "./text.js";
 import { saveBookmark, savedVisit } from "./visit.js";
-import { words } from "./words.js";
 
 /** @type {Record<string, number>} */
 const millisPer = { ns: 1e-6, us: 1e-3, µs: 1e-3, ms: 1, s: 1e3, m: 6e4, min: 6e4, h: 36e5 };

@@ -11,7 +11,6 @@ import { data, lastStep, mainRuns, runs } from "./runs.js";
 import { hasSource, showsSource } from "./source.js";
 import { aboutOf, onLeg, onPanel, state, staticScreen, update } from "./state.js";
 import { markup, say, titleOf, variantName } from "./text.js";
-import { words } from "./words.js";
 
 /** @param {string} id of a part below the player */
 export function reveal(id) {

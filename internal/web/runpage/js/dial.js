@@ -1,7 +1,6 @@
 // The dial of a lesson: a strip of cells over a native slider.
 import { el, fill, set } from "./dom.js";
 import { say, unbroken } from "./text.js";
-import { words } from "./words.js";
 
 /**
  * Returns a cell of a strip. It has a sign or a count besides its colour.

@@ -3,7 +3,6 @@ import { el, set } from "./dom.js";
 import { javaOffer } from "./java.js";
 import { data, runNamed, signOf, unpack } from "./runs.js";
 import { markup, say, titleOf } from "./text.js";
-import { words } from "./words.js";
 
 /**
  * Returns the run of an outcome. Of two, each has only the signs in which it differs.

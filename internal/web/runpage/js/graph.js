@@ -2,7 +2,6 @@
 import { progressOf } from "./reader.js";
 import { data, mainRuns, runNamed, unpack } from "./runs.js";
 import { state } from "./state.js";
-import { words } from "./words.js";
 
 /** @type {Graph} */
 export const graph = unpack(data.way);

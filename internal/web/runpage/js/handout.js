@@ -5,7 +5,6 @@ import { violationText } from "./headline.js";
 import { counterpart, data, firstDifference, lastStep, mainRuns, runs } from "./runs.js";
 import { state } from "./state.js";
 import { duration, markup, say, sentenceOf, variantName } from "./text.js";
-import { words } from "./words.js";
 
 /**
  * @param {Run} run

@@ -4,7 +4,7 @@ import { endingHeadline } from "./ending.js";
 import { brokenAt, data } from "./runs.js";
 import { atEnd, state } from "./state.js";
 import { markup, say } from "./text.js";
-import { dataRight, signWords, words } from "./words.js";
+import { dataRight } from "./verdicts.js";
 
 /** @param {Cursor} cursor */
 export const headlineAt = ({ run, step }) => run.headlines[run.steps[step].headline];
@@ -34,7 +34,7 @@ export function sidesOf({ sides, sign = "", tone }, answers = false) {
   const columns = sides.flatMap((side, i) => [
     i > 0 &&
       (sign && (i === 1 || sign === "⇄")
-        ? set(el(`span.sign.${tone || "quiet"}`, sign), { role: "img", "aria-label": say(signWords[sign]) })
+        ? set(el(`span.sign.${tone || "quiet"}`, sign), { role: "img", "aria-label": say(words[sign]) })
         : el("span.gap")),
     sideOf(side, answers),
   ]);

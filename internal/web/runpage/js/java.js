@@ -2,7 +2,6 @@
 import { button, byId, el, fill, set } from "./dom.js";
 import { data } from "./runs.js";
 import { markup, say } from "./text.js";
-import { words } from "./words.js";
 
 const javaDialog = /** @type {HTMLDialogElement} */ (byId("inJava"));
 

@@ -13,7 +13,6 @@ import { toggleSource } from "./source.js";
 import { state, staticScreen } from "./state.js";
 import { say } from "./text.js";
 import { travel } from "./travel.js";
-import { words } from "./words.js";
 
 /** @type {{keys: string[], label: Words, run?(index: number): void}[]} one without `run` is only listed */
 export const bindings = [

@@ -4,7 +4,6 @@ import { shape } from "./dom.js";
 import { isClient } from "./frame.js";
 import { valueAt } from "./runs.js";
 import { say } from "./text.js";
-import { words } from "./words.js";
 
 /** @type {Partial<Record<Lane["role"], string>>} */
 const nameTones = { store: "truth", monitor: "quiet", state: "quiet" };

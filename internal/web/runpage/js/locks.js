@@ -2,7 +2,6 @@
 /** @import { Frame } from "./frame.js" */
 import { shape } from "./dom.js";
 import { say, titleOf } from "./text.js";
-import { words } from "./words.js";
 
 /**
  * @typedef {object} Level a horizontal part of a line

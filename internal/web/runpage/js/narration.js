@@ -8,7 +8,6 @@ import { answer } from "./route.js";
 import { data, stopAt } from "./runs.js";
 import { aboutOf, atEnd, state, staticScreen } from "./state.js";
 import { duration, markup, say, sentenceOf, titleOf } from "./text.js";
-import { signWords, words } from "./words.js";
 
 /** @param {Question} question */
 function questionCard({ text, choices }) {
@@ -97,7 +96,7 @@ export function spokenText(turned) {
       ? [say(ask)]
       : [atOpening() && about, answerLine()?.textContent, duration(run.steps[step].at), story().textContent]),
     sides.map((side) => `${say(side.label)} ${say(side.value)}${side.note ? ` (${say(side.note)})` : ""}`).join(", "),
-    say(signWords[sign]),
+    say(words[sign]),
     brokenText().replaceAll("✗ ", ""),
     ending && markup(data.ending.summary).textContent,
   ];

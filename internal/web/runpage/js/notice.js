@@ -2,7 +2,6 @@
 import { el } from "./dom.js";
 import { data, runNamed } from "./runs.js";
 import { say } from "./text.js";
-import { words } from "./words.js";
 
 /** @param {string} word */
 const shellWord = (word) => (/^[\w=./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);

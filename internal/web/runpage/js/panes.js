@@ -6,7 +6,7 @@ import { firstDifference, inOrder, mainRuns, valueAt } from "./runs.js";
 import { codeLine } from "./source.js";
 import { aboutOf, isOpen, state, staticScreen } from "./state.js";
 import { duration, markup, say, sentenceOf, variantName } from "./text.js";
-import { verdicts, words } from "./words.js";
+import { verdicts } from "./verdicts.js";
 
 /** @param {Run} run */
 const aboutPane = (run) => el("div.about", el("p", variantName(run)), markup(aboutOf(run)));

@@ -10,7 +10,6 @@ import { unpack } from "./runs.js";
 import { scoreWin } from "./score.js";
 import { state, update } from "./state.js";
 import { markup, say, unbroken } from "./text.js";
-import { words } from "./words.js";
 
 /** Only the screens of a puzzle may use it. */
 const lessonPuzzle = () => /** @type {Puzzle} */ (graph.puzzle);

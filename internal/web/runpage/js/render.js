@@ -22,7 +22,6 @@ import { staticParts } from "./static.js";
 import { listSteps, markStep } from "./steps.js";
 import { markup, requestOf, say } from "./text.js";
 import { cancelTravel } from "./travel.js";
-import { words } from "./words.js";
 
 /** @type {Partial<typeof state>} */
 let rendered = {};
@@ -30,12 +29,10 @@ let entered = -1;
 
 /** Renders the parts that depend only on the language and the lesson's text. */
 function renderTexts() {
-  /** @type {Record<string, Words>} */
-  const named = words;
   document.documentElement.lang = say(["en", "zh-Hans"]);
   document.title = `${say(data.title)} · lockstep`;
-  for (const node of selectAll("[data-word]")) fill(node, say(named[`${node.dataset.word}`]));
-  for (const node of selectAll("[data-name]")) set(node, { "aria-label": say(named[`${node.dataset.name}`]) });
+  for (const node of selectAll("[data-word]")) fill(node, say(words[`${node.dataset.word}`]));
+  for (const node of selectAll("[data-name]")) set(node, { "aria-label": say(words[`${node.dataset.name}`]) });
   set(byId("language"), { lang: say(["zh-Hans", "en"]) });
   set(fill(byId("title"), say(data.title)), { title: say(data.title) });
   fill(byId("chapter"), say(data.chapter));

@@ -5,7 +5,6 @@ import { tokensOf } from "./excerpt.js";
 import { files, valueAt } from "./runs.js";
 import { onPanel, onWholeRun, state, update } from "./state.js";
 import { say } from "./text.js";
-import { words } from "./words.js";
 
 /** @type {SourceFile | undefined} */
 let listedFile;

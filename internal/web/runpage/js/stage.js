@@ -13,7 +13,6 @@ import { brokenAt, data, firstDifference, stepAt } from "./runs.js";
 import { onPanel, state, staticScreen } from "./state.js";
 import { drawExplained } from "./teach.js";
 import { duration, markup, say, variantName } from "./text.js";
-import { words } from "./words.js";
 
 const stage = byId("figures");
 

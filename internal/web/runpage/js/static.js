@@ -10,7 +10,6 @@ import { data } from "./runs.js";
 import { state } from "./state.js";
 import { patchSign, stripsOf } from "./strips.js";
 import { markup, say, unbroken } from "./text.js";
-import { words } from "./words.js";
 
 /** @param {Words} text */
 const largeText = (text) => el("p.opening", unbroken(text));
@@ -46,12 +45,12 @@ function dialParts(screen) {
 
 /**
  * @param {number} index of a patch
- * @param {string} prefix of its label
+ * @param {Words} format of its label
  */
-function patchButton(index, prefix = "") {
+function patchButton(index, format = "{0}") {
   const patch = duel.patches[index];
   const mark = isTried(index) ? patchSign(patch) : el("i.number", `${index + 1}`);
-  return button(() => choose(index), el("span.label", mark, " ", el("span", prefix, unbroken(patch.label))));
+  return button(() => choose(index), el("span.label", mark, " ", el("span", say(format, unbroken(patch.label)))));
 }
 
 const patchesParts = () => ({
@@ -75,7 +74,7 @@ function verdictParts({ patch: index = 0 }) {
       card: [el("p", say(words.notYet))],
       panel,
     };
-  const offer = right && !isTried(duel.tempting) && el("div.patches", patchButton(duel.tempting, say(words.tryToo)));
+  const offer = right && !isTried(duel.tempting) && el("div.patches", patchButton(duel.tempting, words.tryToo));
   return {
     headline: [el(right ? "p.opening.good" : "p.opening.wrong", patchSign(patch), unbroken(label))],
     card: [markup(patch.verdict), offer],

@@ -3,7 +3,6 @@ import { byId, el, fill, set } from "./dom.js";
 import { go } from "./moves.js";
 import { state } from "./state.js";
 import { duration, requestOf, say, sentenceOf, titleOf } from "./text.js";
-import { words } from "./words.js";
 
 /** @type {{run?: Run, lang?: Lang}} */
 let listed = {};

@@ -3,7 +3,6 @@ import { cellOf } from "./dial.js";
 import { el, set } from "./dom.js";
 import { duel } from "./duel.js";
 import { say, unbroken } from "./text.js";
-import { words } from "./words.js";
 
 /** A scale with more values labels only some. */
 const mostLabels = 8;

@@ -1,7 +1,7 @@
 // Puts data into the reader's language.
 import { el, set } from "./dom.js";
 import { isOpen, state } from "./state.js";
-import { verdicts } from "./words.js";
+import { verdicts } from "./verdicts.js";
 
 /**
  * @param {Words} text

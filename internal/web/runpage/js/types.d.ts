@@ -189,4 +189,7 @@ interface View extends Cursor {
   printed?: boolean;
 }
 
+/** Go declares it from the package's words.go. */
+declare const words: Record<string, Words>;
+
 declare var lockstep: typeof import("./hook.js").hook;

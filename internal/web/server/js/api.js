@@ -1,6 +1,5 @@
 // Requests to the server. Errors carry a message for the reader.
 import { say } from "./helpers.js";
-import { words } from "./words.js";
 
 // With a file of the user's, every path begins with a secret, which is new at each start.
 const secretRoot = /^\/~\w+\//;

@@ -2,7 +2,6 @@
 import { ask } from "./api.js";
 import { el, say, set } from "./helpers.js";
 import { notify, work } from "./panel.js";
-import { words } from "./words.js";
 
 /** @param {AbortSignal} signal */
 async function download(signal) {

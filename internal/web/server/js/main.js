@@ -6,7 +6,6 @@ import { closePanel } from "./panel.js";
 import { breakIt } from "./search.js";
 import { own, undo, withRuns } from "./variants.js";
 import { loadWin } from "./win.js";
-import { words } from "./words.js";
 
 /**
  * Makes the changed runs that an address names.

@@ -5,7 +5,6 @@ import { button, byId, duration, el, fill, say, set } from "./helpers.js";
 import { addActions, notify, showPanel, work } from "./panel.js";
 import { change } from "./trial.js";
 import { undone } from "./variants.js";
-import { words } from "./words.js";
 
 /**
  * @param {Offer} offer

@@ -1,6 +1,5 @@
 // The one dialog. Closing it, or showing something else in it, aborts its requests.
 import { button, byId, el, fill, say, set } from "./helpers.js";
-import { words } from "./words.js";
 
 const dialog = set(document.createElement("dialog"), { id: "lab", "aria-labelledby": "labTitle", tabindex: -1 });
 const notice = set(el("p"), { id: "labNotice", role: "status" });

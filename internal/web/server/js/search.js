@@ -4,7 +4,6 @@ import { el, fill, say, set } from "./helpers.js";
 import { whatIf } from "./offers.js";
 import { addActions, closePanel, panelText, showPanel, work } from "./panel.js";
 import { load } from "./variants.js";
-import { words } from "./words.js";
 
 /** @typedef {{run: string, id: string, runs: number, result?: Finding}} SearchState */
 

@@ -4,7 +4,6 @@ import { downloadAction } from "./export.js";
 import { button, byId, el, fill, say, set } from "./helpers.js";
 import { addActions, closePanel, notify, panelText, showPanel, work } from "./panel.js";
 import { load, own, undo } from "./variants.js";
-import { words } from "./words.js";
 
 /**
  * Shows a changed form of the current run at the same moment. If it fails, the panel stays.

@@ -2,7 +2,6 @@
 import { ask } from "./api.js";
 import { byId, fill, say } from "./helpers.js";
 import { closePanel, notify, showPanel, work } from "./panel.js";
-import { words } from "./words.js";
 
 /** @type {Map<string, Trial>} by name */
 export const own = new Map();

@@ -1,6 +1,9 @@
 package puzzle
 
-import "github.com/lockstep-sim/lockstep/base/i18n"
+import (
+	"github.com/lockstep-sim/lockstep/base/i18n"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/uitext"
+)
 
 // Note names a text of the card below the board.
 type Note string
@@ -82,7 +85,7 @@ const (
 
 // Inputs holds the labels of the inputs that are no moves, by key.
 var Inputs = map[string]i18n.Text{
-	Undo:     i18n.New("undo", "撤销"),
+	Undo:     uitext.Undo,
 	Restart:  i18n.New("restart", "重来"),
 	Hint:     i18n.New("hint", "提示"),
 	CallSafe: i18n.New("it is safe", "它是安全的"),

@@ -5,11 +5,11 @@ import (
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/layout"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/scene"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/uitext"
 )
 
 // The labels of edges.
 var (
-	labelGoOn        = i18n.New("go on", "继续")
 	labelShow        = i18n.New("just show me", "直接看")
 	labelNext        = i18n.New("next: %s", "接下来：%s")
 	labelNextVariant = i18n.New("next variant", "下一个方案")
@@ -88,7 +88,7 @@ func (p *Plan) Extra(v Variant, origin string) []*Screen {
 func chain(screens []*Screen, enter Edge) *part {
 	for i, s := range screens[1:] {
 		before := screens[i]
-		before.Next, s.Back = Way{{To: s.ID, Label: labelGoOn}}, Way{{To: before.ID}}
+		before.Next, s.Back = Way{{To: s.ID, Label: uitext.GoOn}}, Way{{To: before.ID}}
 		if before.Kind == KindQuestion {
 			before.Show = Way{{To: s.ID, Label: labelShow}}
 		}

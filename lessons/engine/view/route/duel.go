@@ -5,6 +5,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/uitext"
 )
 
 // The labels of a duel's edges.
@@ -50,7 +51,7 @@ func activityPart(m *catalog.Activities, phase catalog.Phase) *part {
 	case catalog.PhaseFix:
 		return chain(stops, Edge{Label: labelSeeFix})
 	}
-	return chain(stops, Edge{Label: labelNext.With(round.Label), Short: labelGoOn})
+	return chain(stops, Edge{Label: labelNext.With(round.Label), Short: uitext.GoOn})
 }
 
 func dialID(round string) ID { return ID("dial " + round) }

@@ -6,7 +6,7 @@ import (
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/route"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/uitext"
 )
 
 // builtGraph is a graph with what it was made from.
@@ -109,7 +109,7 @@ func (c *Cursor) AtLessonEnding() bool {
 func (c *Cursor) WayOn() route.Way {
 	s, _ := c.Here()
 	if c.beforeFirstStop() {
-		return route.Way{{To: s.ID, Label: txt.GoOn}}
+		return route.Way{{To: s.ID, Label: uitext.GoOn}}
 	}
 	return s.Next
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/uitext"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -17,13 +18,11 @@ import (
 )
 
 var (
-	textWhatBreaks = i18n.New("What breaks this run?", "什么故障会导致出错？")
-	textFewFaults  = []i18n.Text{i18n.New("One fault", "一个故障"), i18n.New("Two faults", "两个故障")}
-	textFaults     = i18n.New("%d faults", "%d 个故障")
-	textTried      = i18n.New("%d of %d tried", "已试 %d/%d")
-	textAllTried   = i18n.New("done", "已完成")
-	textNotNeeded  = i18n.New("not needed so far", "暂时用不到")
-	textNoSearch   = i18n.New("The search failed", "搜索失败")
+	textFewFaults = []i18n.Text{i18n.New("One fault", "一个故障"), i18n.New("Two faults", "两个故障")}
+	textFaults    = i18n.New("%d faults", "%d 个故障")
+	textTried     = i18n.New("%d of %d tried", "已试 %d/%d")
+	textAllTried  = i18n.New("done", "已完成")
+	textNotNeeded = i18n.New("not needed so far", "暂时用不到")
 )
 
 const (
@@ -62,7 +61,7 @@ func (x *Dialogs) continueSearch(h *breakSearch) {
 	id := runs.IDOf(x.cursor.Run().Setup)
 	x.display.Open(&display.Dialog{
 		Card: func() *card.Card { return x.progressCard(h.state.Load()) }, Persistent: true,
-		Keys: []screen.Key{screen.Action(i18n.New("stop for now", "先停一下"), stop, "esc", "q", "b")},
+		Keys: []screen.Key{screen.Action(uitext.StopSearch, stop, "esc", "q", "b")},
 		Closed: func() {
 			stop()
 			if h.result == nil {
@@ -75,7 +74,7 @@ func (x *Dialogs) continueSearch(h *breakSearch) {
 		defer context.AfterFunc(job, stop)()
 		result, err := h.search.Next(ctx, func(s catalog.SearchProgress) { h.state.Store(&s) })
 		if err != nil {
-			return func() { x.display.ShowError(textNoSearch, err) }
+			return func() { x.display.ShowError(uitext.SearchFailed, err) }
 		}
 		return func() {
 			h.result = result
@@ -89,7 +88,7 @@ func (x *Dialogs) continueSearch(h *breakSearch) {
 func (x *Dialogs) redrawProgress() { x.jobs.After(runs.SlotDialog, progressEvery, x.redrawProgress) }
 
 func (x *Dialogs) progressCard(s *catalog.SearchProgress) *card.Card {
-	b := x.display.NewCard(x.app.Text(textWhatBreaks), looks.Yours)
+	b := x.display.NewCard(x.app.Text(uitext.WhatBreaks), looks.Yours)
 	for n := 1; n <= max(s.Faults, 2); n++ {
 		state := cells.Span{Text: x.app.Text(textAllTried), Look: looks.Dim}
 		switch {
@@ -118,11 +117,11 @@ func (x *Dialogs) faults(n int) string {
 }
 
 func (x *Dialogs) showFinding(h *breakSearch) {
-	r, look, more := h.result, looks.Title, i18n.New("search on", "继续搜索")
-	keys := []screen.Key{screen.Action(i18n.New("try something yourself", "自己试试"), x.WhatIf, "w")}
+	r, look, more := h.result, looks.Title, uitext.SearchOn
+	keys := []screen.Key{screen.Action(uitext.TryYourself, x.WhatIf, "w")}
 	if r.Found {
-		look, more = looks.Bad, i18n.New("find another way", "再找一种")
-		keys[0] = screen.Action(i18n.New("watch it happen", "看出错过程"), func() { x.watchFinding(r) }, "enter")
+		look, more = looks.Bad, uitext.AnotherWay
+		keys[0] = screen.Action(uitext.Watch, func() { x.watchFinding(r) }, "enter")
 	}
 	if r.More {
 		keys = append(keys, screen.Action(more, func() { x.continueSearch(h) }, "b"))

@@ -7,6 +7,7 @@ import (
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/uitext"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/player/display"
@@ -17,12 +18,9 @@ import (
 )
 
 var (
-	hintNextStop     = i18n.New("next stop", "下一处")
-	textGuess        = i18n.New("%s. What comes of it?", "%s，结果会怎样？")
-	textNewVariant   = i18n.New("New variant: %s", "新方案：%s")
-	textNoDifference = i18n.New("No difference: %s", "没有区别：%s")
-	textYouBroke     = i18n.New("You broke it: %s", "复现成功：%s")
-	hintTry          = i18n.New("try %s", "试试 %s")
+	hintNextStop = i18n.New("next stop", "下一处")
+	textGuess    = i18n.New("%s. What comes of it?", "%s，结果会怎样？")
+	textYouBroke = i18n.New("You broke it: %s", "复现成功：%s")
 )
 
 // guesses are the outcomes of a change, in the order of [outcome].
@@ -71,7 +69,7 @@ func (x *Dialogs) showResult(guess int, isNew bool) {
 	useless := isNew && !x.cursor.Run().Trial.Matters
 	if useless {
 		d.Keys = []screen.Key{
-			screen.Action(i18n.New("something else", "换一个"), func() { x.discard(x.WhatIf) }, "w"),
+			screen.Action(uitext.SomethingElse, func() { x.discard(x.WhatIf) }, "w"),
 			screen.Action(txt.HintBack, func() { x.discard(x.display.CloseDialog) }, "esc", "q"),
 		}
 	}
@@ -95,7 +93,7 @@ func (x *Dialogs) showResult(guess int, isNew bool) {
 
 // thresholdKey returns the key that tries the length from which a fault matters.
 func (x *Dialogs) thresholdKey(t *catalog.Threshold, replace bool) screen.Key {
-	text := hintTry.With(t.Length)
+	text := uitext.Try.With(t.Length)
 	run := func() { x.change(t.Change, false) }
 	if replace {
 		return screen.Action(text, func() { x.discard(run) }, "enter")
@@ -111,24 +109,24 @@ func (x *Dialogs) resultKeys() []screen.Key {
 	}
 	return []screen.Key{
 		onward,
-		screen.Action(i18n.New("without it", "原方案"), func() { x.mover.SwitchTo(x.cursor.Run().Setup.Variant, nil) }, "v"),
+		screen.Action(uitext.Without, func() { x.mover.SwitchTo(x.cursor.Run().Setup.Variant, nil) }, "v"),
 		screen.Action(i18n.New("compare", "并排对比"), func() {
 			x.display.CloseDialog()
 			x.mover.UncoverRun()
 			x.mover.ToggleCompare()
 		}, "c"),
-		screen.Action(i18n.New("undo", "撤销"), x.Undo, "backspace"),
+		screen.Action(uitext.Undo, x.Undo, "backspace"),
 		x.display.CloseKey(txt.HintBack),
 	}
 }
 
 func (x *Dialogs) resultCard(guess int, threshold catalog.Translations) *card.Card {
-	t, title := x.cursor.Run().Trial, textNewVariant
+	t, title := x.cursor.Run().Trial, uitext.NewVariant
 	switch {
 	case x.brokeFix():
 		title = textYouBroke
 	case !t.Matters:
-		title = textNoDifference
+		title = uitext.NoDifference
 	}
 	b := x.display.NewCard(x.app.Text(title, x.cursor.Variant()), looks.Yours)
 	if guess != runscreen.Skipped {

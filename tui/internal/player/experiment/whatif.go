@@ -6,6 +6,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/uitext"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -16,9 +17,6 @@ import (
 )
 
 var (
-	textWhatIf    = i18n.New("What if, at %s …", "如果在 %s 时……")
-	textNoOffers  = i18n.New("Nothing can be changed here.", "这里没有可以改动的地方。")
-	textLooking   = i18n.New("looking at what can happen…", "正在列出可选的故障……")
 	textFindBreak = i18n.New("find the shortest way to break this lock", "找出让这把锁出错的最简方式")
 )
 
@@ -110,7 +108,7 @@ func (x *Dialogs) menuKeys(m *menu) []screen.Key {
 func (x *Dialogs) entries(offers []catalog.Offer) []*entry {
 	var all []*entry
 	if own := x.undone; own != nil && runs.IDOf(x.parent(x.variants.OwnSetup(*own))) == runs.IDOf(x.cursor.Run().Setup) {
-		all = append(all, actionEntry(i18n.New("again", "重做"), i18n.Same(own.Name), func() { x.redo(*own) }))
+		all = append(all, actionEntry(uitext.Again, i18n.Same(own.Name), func() { x.redo(*own) }))
 	}
 	for _, o := range offers {
 		all = append(all, &entry{Offer: o})
@@ -133,7 +131,7 @@ func (x *Dialogs) choose(e *entry) {
 }
 
 func (x *Dialogs) menuCard(m *menu) *card.Card {
-	b := x.display.NewCard(x.app.Text(textWhatIf, x.cursor.Now()), looks.Yours)
+	b := x.display.NewCard(x.app.Text(uitext.WhatIf, x.cursor.Now()), looks.Yours)
 	width := 0
 	for _, e := range m.entries {
 		width = max(width, cells.Width(x.app.Words(e.Subject))+2)
@@ -154,9 +152,9 @@ func (x *Dialogs) menuCard(m *menu) *card.Card {
 		})
 	}
 	if !m.ready {
-		b.Say(x.app.Text(textLooking), looks.Dim)
+		b.Say(x.app.Text(uitext.Looking), looks.Dim)
 	} else if len(m.entries) == 0 {
-		b.Say(x.app.Text(textNoOffers), looks.Plain)
+		b.Say(x.app.Text(uitext.NoOffers), looks.Plain)
 	}
 	b.Gap()
 	key := cells.Line{{Text: card.Pad("", width) + "b ", Look: looks.Accent | cells.Bold}}
