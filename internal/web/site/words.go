@@ -91,7 +91,7 @@ var words = map[string]i18n.Text{
 	"closingAnswer": catalog.ClosingAnswer,
 	"markThem":      i18n.New("Mark them in the row above.", "请在上面这一行里标记。"),
 	"opensRun":      i18n.New("Each result opens its run, and each name its code.", "点结果可以看运行过程，点锁的名字可以看代码。"),
-	"youSaidFails":  i18n.New("you said it fails", "你猜它不行"),
+	"youSaidFails":  i18n.New("you said it fails", "你猜不行"),
 	"yourPick":      i18n.New("your pick", "你的选择"),
 	"choiceTitle":   catalog.ChoiceTitle,
 	"choiceAsk":     catalog.ChoiceAsk,

@@ -72,7 +72,7 @@ export function shrinkToFit(node, least, fits = holdsContent) {
 
 /** Drops the second click of a double click on a main button. It would act on a screen that the reader has not seen. */
 export function ignoreDoubleClicks() {
-  let onMainButton = false;
+  let onMainButton = true; // the first click may have been on the page before
   /** @param {MouseEvent} event */
   function filter(event) {
     if (event.detail < 2) onMainButton = !!(/** @type {Element} */ (event.target).closest(".primary"));
