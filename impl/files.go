@@ -177,6 +177,7 @@ import "embed"
 //go:embed redislock/mutex.go
 //go:embed redislock/readwrite.go
 //go:embed redislock/redlock.go
+//go:embed redislock/redlock_leftover.go
 //go:embed redislock/redlock_protocol.go
 //go:embed redislock/redlock_restore.go
 //go:embed redislock/reentrant.go

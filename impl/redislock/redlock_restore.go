@@ -59,7 +59,8 @@ func (p *redlock) restore(ctx context.Context, s engine.Spec, renewal votes) {
 			gaps = append(gaps, &gap{node: p.nodes[i], failures: 1})
 		}
 	}
-	if gaps = slices.DeleteFunc(gaps, (*gap).settled); len(gaps) == 0 {
+	gaps = slices.DeleteFunc(gaps, (*gap).settled)
+	if len(gaps) == 0 {
 		run.done.Set()
 		return
 	}
