@@ -59,7 +59,7 @@
 //	- B: still B
 //	- none: nobody
 //
-// The words after ## are keys, the same in every language.
+// The words after ## are keys, the same in every language. A draft needs no zh.md.
 //
 // # Questions
 //

@@ -81,7 +81,10 @@ func TestMalformed_order(t *testing.T) {
 			if list := mustRun(t, "lessons"); !strings.Contains(list, "redis/05-watchdog") {
 				t.Errorf("the list is:\n%s", list)
 			}
-			mustRun(t, "run", "1")
+			if _, err := library.Resolve("1"); err == nil || !strings.HasPrefix(err.Error(), "lessons/order.yaml:") {
+				t.Errorf("a lesson's number gives the error %v", err)
+			}
+			mustRun(t, "run", "redis/05")
 			s, err := site.New(site.Config{})
 			if err != nil {
 				t.Fatal(err)

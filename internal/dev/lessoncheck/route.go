@@ -19,7 +19,7 @@ import (
 // mostBetween is the number of screens that may lie between a question and its answer.
 const mostBetween = 3
 
-// checkRoute requires a narration wherever the reader rests, and an answer soon after each question.
+// checkRoute requires a step for each mark, a narration wherever the reader rests, and an answer soon after each question.
 func checkRoute(sc *script.Scenario, results []*runner.Result) error {
 	lesson, err := lessons.Load(sc.ID, i18n.English)
 	if err != nil {
@@ -48,6 +48,15 @@ func checkRoute(sc *script.Scenario, results []*runner.Result) error {
 				fail(line, "the answer must come within %d screens, at a mark that is not skipped", mostBetween)
 			}
 		}
+		isMain := slices.Contains(lessons.RouteOf(sc.ID).Variants, r.Variant)
+		for _, m := range r.Trace.Marks() {
+			line := slicex.Find(sc.Marks, func(s script.Mark) bool { return s.Name.Text == m.Name }).Name.Pos.Line
+			if r.Trace.Event(m.Step).At != m.At {
+				fail(line, "the run has no step at the mark %s", m.Name)
+			} else if isMain && !text.Narration[m.Name].Aside && isAmbiguous(r.Trace, m) {
+				fail(line, `the mark %s fits several steps; add "on LANE WORD"`, m.Name)
+			}
+		}
 		isNarrated := func(m trace.Mark) bool { return text.Narration[m.Name].Body != "" }
 		for _, step := range rests {
 			if step > 0 && !slices.ContainsFunc(tl.MarksOn(step), isNarrated) {
@@ -58,4 +67,17 @@ func checkRoute(sc *script.Scenario, results []*runner.Result) error {
 		}
 	}
 	return errors.Join(errs...)
+}
+
+// isAmbiguous reports whether a mark also fits an earlier step of its instant. The picture keeps only one.
+func isAmbiguous(t *trace.Trace, m trace.Mark) bool {
+	if m.Says != "" || m.Step == t.Len() || t.Event(m.Step).Actor == "" {
+		return false
+	}
+	for step := t.StepAt(m.At); step < m.Step; step++ {
+		if m.Meets(t.Event(step)) {
+			return true
+		}
+	}
+	return false
 }

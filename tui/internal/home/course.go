@@ -26,7 +26,7 @@ func courseRows(app *screen.App) (rows []courseRow) {
 			row := courseRow{Lesson: app.Chapters.Find(id), minutes: lib.Minutes(id)}
 			if n := lib.Number(id); n > 0 {
 				row.label = strconv.Itoa(n)
-			} else if a := lib.ApproachOf(id); a.Lessons[0] == id {
+			} else if a := lib.ApproachOf(id); slices.Index(a.Lessons, id) == 0 {
 				row.label = app.Text(a.Name)
 			}
 			rows = append(rows, row)

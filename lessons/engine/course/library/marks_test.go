@@ -27,23 +27,6 @@ func eachRouteRun(t *testing.T, check func(id, variant string, run *trace.Trace,
 	}
 }
 
-// The picture keeps the step of a mark, so the author has to choose among the steps of an instant.
-func TestMarks_nameTheirStep(t *testing.T) {
-	sweep.Only(t)
-	eachRouteRun(t, func(id, variant string, run *trace.Trace, text catalog.Explanations) {
-		for _, m := range run.Marks() {
-			if m.Says != "" || text.Narration[m.Name].Aside || m.Step == run.Len() || run.Event(m.Step).Actor == "" {
-				continue
-			}
-			for step := run.StepAt(m.At); step < m.Step; step++ {
-				if m.Meets(run.Event(step)) {
-					t.Errorf(`%s %s: mark %s fits steps %d and %d; add "on LANE WORD"`, id, variant, m.Name, step, m.Step)
-				}
-			}
-		}
-	})
-}
-
 func TestQuestions_postponed(t *testing.T) {
 	sweep.Only(t)
 	found := 0

@@ -29,6 +29,9 @@ func Resolve(name string) (string, error) {
 	if !IsCourseNumber(name) {
 		return scenarios.Resolve(name)
 	}
+	if _, err := manifest.LoadOrder(); err != nil {
+		return "", err
+	}
 	number, of, _ := strings.Cut(textfile.Narrow(name), "/")
 	numbered, first := manifest.Numbered(), lessons.Acts()[0].Lessons
 	if of == strconv.Itoa(len(first)) {
