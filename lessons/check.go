@@ -14,6 +14,7 @@ import (
 	"github.com/lockstep-sim/lockstep/base/lessonid"
 	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/manifest"
+	"github.com/lockstep-sim/lockstep/lessons/engine/course/plain"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
@@ -47,7 +48,7 @@ func Check(id string, sc *script.Scenario, results []*runner.Result) (wrong, dra
 			return wrong, errors.Join(draft, err)
 		}
 		c := &checker{parser: parse(file, src), lang: lang}
-		c.style(id)
+		c.style(id, results)
 		if sc != nil {
 			c.narration(sc)
 			c.questions(sc, results)
@@ -120,7 +121,7 @@ func (c *checker) atMost(line int, text string, most int) {
 var startsWithNumber = regexp.MustCompile(`^[-−]?\d`)
 
 func (c *checker) questions(sc *script.Scenario, results []*runner.Result) {
-	plain := func(line int, text string, cells int) {
+	fits := func(line int, text string, cells int) {
 		if uniseg.StringWidth(text) > cells || strings.ContainsAny(text, "`*") {
 			c.fail(line, "%q must be plain text of at most %d cells", text, cells)
 		}
@@ -132,9 +133,9 @@ func (c *checker) questions(sc *script.Scenario, results []*runner.Result) {
 		if !slices.ContainsFunc(sc.Asks, func(a script.Ask) bool { return a.Mark.Text == mark }) {
 			c.fail(line, `the scenario has no line "ask %s SUBJECT"`, mark)
 		}
-		plain(line, a.Text, maxQuestion)
+		fits(line, a.Text, maxQuestion)
 		for _, choice := range a.Choices {
-			plain(line, choice.Text, maxChoice)
+			fits(line, choice.Text, maxChoice)
 			c.want(!startsWithNumber.MatchString(choice.Text), line, "a choice follows its key, so it must not begin with a number")
 		}
 	}
@@ -178,7 +179,7 @@ var (
 	spaceAfterPunctuation = regexp.MustCompile(`[，。；：！？、（）]\**[ \n]\**[^\s*-]`)
 )
 
-func (c *checker) style(id string) {
+func (c *checker) style(id string, results []*runner.Result) {
 	var all string
 	for _, b := range c.blocks[1:] {
 		if strings.HasPrefix(b.heading, "## ask ") || strings.HasPrefix(b.heading, "## variant ") {
@@ -193,7 +194,29 @@ func (c *checker) style(id string) {
 	isOther := func(short string) bool { return short != lessonid.Short(id) && slices.Contains(others, short) }
 	c.want(slices.ContainsFunc(shortID.FindAllString(all, -1), isOther), c.line("source"), "name a related lesson, such as redis/02")
 	c.want(strings.Contains(c.lesson.Section("source"), "https://"), c.line("source"), "cite a source with its https address")
-	c.want(strings.Contains(all, "impl/"), c.line("instead"), "name the lock's file in impl/")
+	files := plainFiles(results)
+	if files == nil {
+		files = []string{"impl/"}
+	}
+	isNamed := func(file string) bool { return strings.Contains(all, file) }
+	c.want(results == nil || slices.ContainsFunc(files, isNamed), c.line("instead"), "name the code that runs: "+strings.Join(files, " or "))
+}
+
+// plainFiles returns the files of impl/plain that the runs execute, and the .diff of each generated one.
+func plainFiles(results []*runner.Result) (files []string) {
+	for _, r := range results {
+		for step := 1; step <= r.Trace.Len(); step++ {
+			file := r.Trace.Event(step).Source.File
+			if !strings.HasPrefix(file, plain.Folder) || slices.Contains(files, file) {
+				continue
+			}
+			files = append(files, file)
+			if strings.HasPrefix(file, plain.VariantFolder) {
+				files = append(files, path.Dir(file)+".diff")
+			}
+		}
+	}
+	return files
 }
 
 // sameAs compares the marks and the choices of a translation with those of the original.

@@ -3,7 +3,6 @@ package lessons
 import (
 	"io/fs"
 	"os"
-	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -11,8 +10,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/plain"
 	"github.com/lockstep-sim/lockstep/scenarios"
-	"github.com/lockstep-sim/lockstep/sim/runner"
-	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
 // implPath matches a path in impl/, unless it is part of a longer path or of an address.
@@ -92,55 +89,6 @@ func TestImplPaths_containTheNames(t *testing.T) {
 			}
 		}
 	})
-}
-
-func TestPlain_lessonsNameTheFileThatRuns(t *testing.T) {
-	each(t, English, func(t *testing.T, l *Lesson) {
-		sc, err := scenarios.Load(l.ID)
-		if err != nil {
-			t.Fatal(err)
-		}
-		named := implPaths(strings.Join(allTexts(l), "\n"))
-		var ran []string
-		for _, v := range sc.Variants {
-			if plain.File(sc.ParamsOf(&v)["kind"]) == "" {
-				continue
-			}
-			ran = append(ran, plainFiles(t, sc, v.Name.Text)...)
-			if slices.ContainsFunc(ran, func(file string) bool { return slices.Contains(named, file) }) {
-				return
-			}
-		}
-		if ran != nil {
-			slices.Sort(ran)
-			t.Errorf("names %q, want one of %q", named, slices.Compact(ran))
-		}
-	})
-}
-
-// plainFiles returns the files of impl/plain that a variant executes, and the .diff of each
-// generated file among them.
-func plainFiles(t *testing.T, sc *script.Scenario, variant string) []string {
-	t.Helper()
-	r, err := runner.Settings{Scenario: sc, Variant: variant}.Run(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
-	var files []string
-	for step := 1; step <= r.Trace.Len(); step++ {
-		file := r.Trace.Event(step).Source.File
-		if !strings.HasPrefix(file, plain.Folder) || slices.Contains(files, file) {
-			continue
-		}
-		files = append(files, file)
-		if strings.HasPrefix(file, plain.VariantFolder) {
-			files = append(files, path.Dir(file)+".diff")
-		}
-	}
-	if files == nil {
-		t.Fatalf("variant %s executes no line of impl/plain", variant)
-	}
-	return files
 }
 
 func TestPlain_namesExistingLessons(t *testing.T) {

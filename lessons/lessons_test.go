@@ -2,7 +2,6 @@ package lessons
 
 import (
 	"io/fs"
-	"path"
 	"slices"
 	"strings"
 	"testing"
@@ -11,33 +10,6 @@ import (
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/check"
 )
-
-// files lists the lessons that have a text in a language.
-func files(t *testing.T, lang Lang) []string {
-	t.Helper()
-	names, err := fs.Glob(texts, "*/*/"+string(lang)+ext)
-	if err != nil {
-		t.Fatal(err)
-	}
-	for i, n := range names {
-		names[i] = path.Dir(n)
-	}
-	return names
-}
-
-// each runs a test for every lesson that has a text.
-func each(t *testing.T, lang Lang, test func(*testing.T, *Lesson)) {
-	t.Helper()
-	for _, id := range files(t, lang) {
-		t.Run(string(lang)+"/"+id, func(t *testing.T) {
-			l, err := Load(id, lang)
-			if err != nil {
-				t.Fatal(err)
-			}
-			test(t, l)
-		})
-	}
-}
 
 func TestEveryScenarioHasAChapter(t *testing.T) {
 	var listed []string
@@ -56,17 +28,6 @@ func TestEveryScenarioHasAChapter(t *testing.T) {
 	if want := scenarios.List(); !slices.Equal(listed, want) {
 		t.Errorf("the chapters list %q, the scenarios are %q", listed, want)
 	}
-}
-
-func allTexts(l *Lesson) []string {
-	out := []string{l.Title, l.Question}
-	for _, key := range Sections() {
-		out = append(out, l.Section(key))
-	}
-	for _, m := range l.marks {
-		out = append(out, m.text)
-	}
-	return out
 }
 
 func TestInvariantsHaveTitles(t *testing.T) {

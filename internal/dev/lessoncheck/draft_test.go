@@ -50,10 +50,11 @@ func edit(t *testing.T, root, name, pattern, replacement string) {
 
 // TestCheck_exampleOfTheManual pastes the files of docs/extending.md, and then plants mistakes in them.
 func TestCheck_exampleOfTheManual(t *testing.T) {
-	const id, folder, scenario = "redis/99-example", "lessons/redis/99-example/", "scenarios/redis/99-example.scn"
+	const id, folder, scenario = "redis/00-pasted", "lessons/redis/00-pasted/", "scenarios/redis/00-pasted.scn"
 	root := copyLessons(t)
 	example := regexp.MustCompile("(?ms)^`(\\w+/" + id + "[^`]+)`.*?^```\\w*\n(.*?)^```")
-	for _, file := range example.FindAllStringSubmatch(read(t, repository+"/docs/extending.md"), -1) {
+	manual := strings.ReplaceAll(read(t, repository+"/docs/extending.md"), "redis/99-example", id) // a reader may have that one
+	for _, file := range example.FindAllStringSubmatch(manual, -1) {
 		golden.Write(t, filepath.Join(root, file[1]), file[2])
 	}
 	c := checker{root: root, id: id, write: true}
@@ -65,18 +66,18 @@ func TestCheck_exampleOfTheManual(t *testing.T) {
 		t.Error("no trace was recorded")
 	}
 
-	const screens, manifest, text = folder + "screens.yaml", folder + "lesson.yaml", folder + "en.md"
+	const screens, lesson, text = folder + "screens.yaml", folder + "lesson.yaml", folder + "en.md"
 	var got strings.Builder
 	got.WriteString("> the draft\n" + strings.Join(draft, "\n") + "\n\n")
 	for _, planted := range [][][3]string{
 		{ // one call reports them all
 			{scenario, "= B when", "= A when"}, {text, "## why", "## wy"}, {text, "mark granted", "mark grant"},
-			{manifest, "holders", "holder"}, {manifest, "script: {", "scrip: {"}, {screens, `\[release\]`, "[free]"},
+			{lesson, "holders", "holder"}, {lesson, "script: {", "scrip: {"}, {screens, `\[release\]`, "[free]"},
 			{screens, "= none", "= CULPRIT"},
 		},
 		{{scenario, "work 400ms", "wrok 400ms"}, {text, "- Release", "Release"}},
 		{{scenario, "301ms", "1ms"}, {scenario, "mark done .*", ""}, {text, "- none", "- A"}},
-		{{screens, "title", "titel"}, {screens, "label: plain DEL", "label: [plain DEL]"}, {manifest, "  del:", "\tdel:"}},
+		{{screens, "title", "titel"}, {screens, "label: plain DEL", "label: [plain DEL]"}, {lesson, "  del:", "\tdel:"}},
 		{{screens, "code release", "code free, run nowhere, dance"}, {screens, "at: broken", "at:"}},
 		{{screens, `GET \\S\+`, "GET ("}},
 		{{screens, "at: broken", "at: redis"}},

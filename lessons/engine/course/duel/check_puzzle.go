@@ -7,6 +7,8 @@ import (
 
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/puzzle"
+	"github.com/lockstep-sim/lockstep/sim/runner"
+	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
 // checkPuzzle generates puzzle.json, and compares the boards' verdicts and narrations with their runs.
@@ -38,6 +40,9 @@ func (c *checker) checkPuzzle(ctx context.Context, thorough bool, generated Gene
 			c.checkTimeline(ctx, i, c.rules.shownMoves(p, i))
 		}
 		c.checkNoMindlessWin(p, i)
+		if !p.Boards[i].Safe() {
+			c.checkSavedWin(ctx, i, p.ShortestWin(i))
+		}
 	}
 	return err
 }
@@ -47,6 +52,22 @@ func (c *checker) checkTimeline(ctx context.Context, board int, moves string) {
 	c.fail(err)
 	if r != nil {
 		c.checkCards(ctx, r)
+	}
+}
+
+// checkSavedWin requires that the file which a learner saves runs without a notice.
+func (c *checker) checkSavedWin(ctx context.Context, board int, moves string) {
+	name, text, err := c.rules.saved(ctx, board, moves)
+	var sc *script.Scenario
+	if err == nil {
+		sc, err = script.Parse(name, []byte(text))
+	}
+	if err != nil {
+		c.fail(c.at(boardPath(board), err))
+		return
+	}
+	for _, notice := range (runner.Settings{Scenario: sc}).Notices() {
+		c.draft.need(false, boardPath(board), "change puzzle.scn, since a saved win gets this notice: %v", notice)
 	}
 }
 

@@ -87,9 +87,6 @@ func TestPuzzle_savedWins(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if notices := (runner.Settings{Scenario: sc}).Notices(); notices != nil {
-				t.Errorf("%s: %v", b.Label.En, notices)
-			}
 			result, err := runner.Settings{Scenario: sc}.Run(t.Context())
 			if err != nil || !slices.Equal(result.Trace.Broken(), []string{f.boards[0].Rule}) {
 				t.Errorf("%s does not break only %s: %v\n%s", b.Label.En, f.boards[0].Rule, err, text)
