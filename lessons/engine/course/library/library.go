@@ -139,7 +139,11 @@ func (l *Library) Scenario(id string) (*script.Scenario, error) {
 	if c := findCell(id); c != nil {
 		return c.scenario()
 	}
-	return scenarios.Load(id)
+	sc, err := scenarios.Load(id)
+	if err != nil && outlines()[id] != nil {
+		return nil, Malformed{err}
+	}
+	return sc, err
 }
 
 // CommonTexts returns the texts that do not depend on the run.

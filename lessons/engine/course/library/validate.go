@@ -11,7 +11,13 @@ import (
 )
 
 // Malformed is the error for a built-in lesson whose files have mistakes. It has a line "file:line: message" for each.
-type Malformed struct{ error }
+type Malformed struct{ Err error }
+
+// Error returns those lines.
+func (m Malformed) Error() string { return m.Err.Error() }
+
+// Unwrap returns the mistakes.
+func (m Malformed) Unwrap() error { return m.Err }
 
 // validate returns [Malformed] if id is a built-in lesson that cannot be opened. It runs nothing.
 func (l *Library) validate(id string) error {
