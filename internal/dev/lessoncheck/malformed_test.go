@@ -27,11 +27,11 @@ func TestMalformed_stopsOnlyItsLesson(t *testing.T) {
 	const puzzle, duel, all = "redis/01-setnx-expire-crash/", "consul/04-lock-delay/", `(?s).*`
 	root := copyLessons(t)
 	for _, c := range []struct{ file, old, new string }{
+		{puzzle + "en.md", all, "\x00"}, // first, because the search makes its index only once
 		{puzzle + "lesson.yaml", all, ""},
 		{puzzle + "lesson.yaml", all, "- a\n- b"},
 		{puzzle + "lesson.yaml", "headline: .*", "headline: nonsense"},
 		{puzzle + "notes.yaml", all, "first: {a: b}"},
-		{puzzle + "en.md", all, "\x00"},
 		{puzzle + "zh.md", "## why", "## "},
 		{puzzle + "puzzle.scn", all, "nonsense"},
 		{puzzle + "puzzle.scn", "client B.*", ""},

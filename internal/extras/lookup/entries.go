@@ -64,6 +64,9 @@ var Embedded = sync.OnceValues(func() (*Index, error) {
 	}
 	for _, zh := range chinese {
 		i := slices.IndexFunc(entries, func(e Entry) bool { return e.Kind == zh.Kind && e.ID == zh.ID })
+		if i < 0 && zh.Kind == catalog.LessonText {
+			continue // opening the lesson reports the error
+		}
 		if i < 0 {
 			return nil, fmt.Errorf("%s has no English text", zh.ID)
 		}
