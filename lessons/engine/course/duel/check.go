@@ -106,7 +106,7 @@ func (c *checker) checkCode(m *catalog.Activities) {
 		if slices.Contains(c.Route, string(catalog.PhasePatches)) {
 			most, least := slices.Max(widths), slices.Min(widths)
 			c.draft.need(most <= labelColumns && most-least <= labelSpread, path,
-				"the patches' labels take %v columns: at most %d, and within %d of each other", widths, labelColumns, labelSpread)
+				"the patches' texts in the choice take %v columns: at most %d, and within %d of each other", widths, labelColumns, labelSpread)
 		}
 	}
 }

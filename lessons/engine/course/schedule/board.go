@@ -68,6 +68,9 @@ func NewBoard(sc *script.Scenario, variant string, words *Vocabulary) (*Board, e
 		for j := range b.clients[i] {
 			b.clients[i][j].At, b.clients[i][j].After = nil, nil
 		}
+		if j := slices.IndexFunc(b.clients[i], isRenewal); j >= 0 {
+			return fail(b.clients[i][j].Verb.Pos, "a renewal is no move of a puzzle: remove it, and set renew=on for a watchdog")
+		}
 		if slicex.Count(b.clients[i], isWork) > 1 {
 			return fail(m.Client.Name.Pos, `a puzzle's client can have only one "work"`)
 		}
@@ -76,6 +79,8 @@ func NewBoard(sc *script.Scenario, variant string, words *Vocabulary) (*Board, e
 }
 
 func isWork(st script.Step) bool { return st.Verb.Text == verbs.Work.Name }
+
+func isRenewal(st script.Step) bool { return st.Verb.Text == verbs.Renew.Name }
 
 // Moves returns the moves that the board offers.
 func (b *Board) Moves() []puzzle.Move {

@@ -170,6 +170,7 @@ func (p *position) done(client string) (rows []row, err error) {
 // returned returns the row for the end of an action, if it needs one.
 func (b *Board) returned(e *trace.Event) ([]row, error) {
 	switch {
+	case e.Outcome == "": // the client has skipped it
 	case e.Outcome != "ok":
 		outcome := e.Act().Verb + ": " + e.Outcome
 		text, ok := word(b.Outcomes, outcome)

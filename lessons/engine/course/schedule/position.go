@@ -3,6 +3,7 @@ package schedule
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -118,17 +119,24 @@ func (p *position) pauses() (faults []string) {
 
 // run makes the position's run, in which some faults keep the clients at their stops.
 func (p *position) run(ctx context.Context, faults []string) error {
-	text := p.scenario("game", "", faults)
-	sc, err := script.Parse("puzzle", []byte(text))
+	sc, err := script.Parse("puzzle", []byte(p.scenario("game", "", faults)))
 	if err != nil {
-		return fmt.Errorf("after the moves %q: %w\n%s", p.moves, err, text)
+		return p.failed(err)
 	}
 	result, err := runner.Settings{Scenario: sc, NoSource: true}.Run(ctx)
 	if err != nil {
-		return fmt.Errorf("after the moves %q: %w\n%s", p.moves, err, text)
+		return p.failed(err)
 	}
 	p.trace = result.Trace
 	return nil
+}
+
+// failed words an error of the position's run. It omits the place in the scenario, which no author has written.
+func (p *position) failed(err error) error {
+	if mistakes, ok := errors.AsType[script.Errors](err); ok {
+		err = errors.New(mistakes[0].Msg)
+	}
+	return fmt.Errorf("after the moves %q: %w", p.moves, err)
 }
 
 func (p *position) world() trace.World { return p.trace.At(p.trace.Len()) }

@@ -55,6 +55,7 @@ func TestNewBoard_refusals(t *testing.T) {
 		{"Clerk[2]", "Clerk[3]", "rules.scn:3:9: variant del has 3 clients"},
 		{"ttl=30s", "ttl=2s", "rules.scn:3:9: variant del needs a ttl of at least 15s"},
 		{"work 8s", "work 4s; work 4s", `rules.scn:5:8: a puzzle's client can have only one "work"`},
+		{"work 8s", "renew", "rules.scn:5:36: a renewal is no move"},
 		{"variant del", "variant plain", `there is no variant "del"`},
 		{"puzzle moves: freeze", "", "rules.scn:1:1: a puzzle needs a"},
 		{"moves: freeze", "moves: frieze", `rules.scn:7:15: unknown set of moves "frieze"`},
@@ -101,7 +102,7 @@ func TestWin_getThenDelete(t *testing.T) {
 func TestSearch_requestWithoutWords(t *testing.T) {
 	b := testBoard(t, "del")
 	b.Requests = nil
-	if _, err := b.Search(t.Context()); err == nil || !strings.Contains(err.Error(), `matches "SET lock`) {
+	if _, err := b.Search(t.Context()); err == nil || !strings.Contains(err.Error(), `matches "SET lock A NX`) {
 		t.Errorf("got %v", err)
 	}
 }

@@ -72,9 +72,12 @@ func (w *Words) UnmarshalYAML(decode func(any) error) error {
 
 var ownerID = regexp.MustCompile(`\b([AB])#\d+`)
 
+// withoutAttempts turns each owner's id, such as "A#2", into its client's name.
+func withoutAttempts(text string) string { return ownerID.ReplaceAllString(text, "$1") }
+
 // apply returns the wording of a text, and whether the pattern matches it.
 func (w Wording) apply(text string) (i18n.Text, bool) {
-	text = ownerID.ReplaceAllString(text, "$1")
+	text = withoutAttempts(text)
 	if w.Of.Regexp == nil || !w.Of.MatchString(text) {
 		return i18n.Same(text), false
 	}
@@ -98,7 +101,7 @@ func (v *Vocabulary) request(text string) (*Request, i18n.Text, error) {
 			return &v.Requests[i], said, nil
 		}
 	}
-	return nil, i18n.Text{}, fmt.Errorf("no entry of \"requests\" matches %q", text)
+	return nil, i18n.Text{}, fmt.Errorf("no entry of \"requests\" matches %q", withoutAttempts(text))
 }
 
 func (q *Request) reply(text string) i18n.Text {
