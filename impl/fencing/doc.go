@@ -6,17 +6,20 @@
 //	}
 //	defer locker.Close()
 //	stock := fencing.NewResource(map[string]int64{"mugs": 10})
+//	var tokens []lock.Token
 //	sell := func(ctx context.Context) error {
 //		token, _ := lock.TokenFrom(ctx)
+//		tokens = append(tokens, token)
 //		mugs, err := stock.Raise("mugs", token) // reads, and shuts out earlier holders
 //		if err != nil {
 //			return err
 //		}
 //		return stock.Write("mugs", mugs-1, token)
 //	}
-//	fmt.Println(lock.Do(ctx, locker, "mugs", sell)) // writes with token 1
-//	fmt.Println(lock.Do(ctx, locker, "mugs", sell)) // writes with token 2
-//	fmt.Println(stock.Write("mugs", 9, 1))          // a late write with token 1 is refused
+//	fmt.Println(lock.Do(ctx, locker, "mugs", sell))
+//	fmt.Println(lock.Do(ctx, locker, "mugs", sell)) // has a higher token
+//	late := stock.Write("mugs", 9, tokens[0])
+//	fmt.Println("the first holder's late write is stale:", errors.Is(late, fencing.ErrStale))
 //
 // The code also imports:
 //
