@@ -145,6 +145,12 @@ func TestLocks_schemaLikeAFlag(t *testing.T) {
 	}
 	showAndFree(t, url+"&schema=1") // there is no such schema
 	lease := holdOrder(t, url+"&table=t.lockstep_locks")
+	if got := lockstep("locks", url+"&schema=t", "order:1"); got.status != 0 || strings.Contains(got.stdout, lease.Owner()) {
+		t.Errorf("want the table on the search_path, which a locker with this URL uses: %+v", got)
+	}
+	if _, err := db.Exec("ALTER TABLE public.lockstep_locks RENAME TO former_locks"); err != nil {
+		t.Fatal(err)
+	}
 	if got := lockstep("locks", url+"&schema=t", "order:1"); !strings.Contains(got.stdout, lease.Owner()) {
 		t.Errorf("want the holder %s: %+v", lease.Owner(), got)
 	}
