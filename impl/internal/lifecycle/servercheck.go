@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -118,10 +119,14 @@ func (s *serverCheck) takeWarnings() []error {
 
 // awaitCheck returns nil once the server has passed the check, and reports its warnings.
 func (c *Call) awaitCheck(waitsThrough func(error) bool) error {
-	for ctx := c.ctx; ; {
+	for ctx, isFirst := c.ctx, true; ; isFirst = false {
 		err := c.keeper.CheckServer(ctx)
 		if err == nil {
 			break
+		}
+		timedOut := errors.Is(err, context.DeadlineExceeded) || errors.Is(err, os.ErrDeadlineExceeded)
+		if isFirst && timedOut && waitsThrough != nil && ctx.Err() == nil { // a short stall need not fail a first call
+			continue
 		}
 		if waitsThrough == nil || errors.Is(err, lock.ErrUnsafeServer) || ctx.Err() != nil || !waitsThrough(err) {
 			return Also(ctx.Err(), err)

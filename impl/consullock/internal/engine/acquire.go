@@ -36,7 +36,10 @@ func (en *Engine) Acquire(ctx context.Context, key string, t Target, waits bool,
 		return nil, err
 	}
 	c := &call{Engine: en, target: t, key: key, req: req, owner: en.cfg.NewOwner(), waits: waits, ctx: ctx}
-	waitsThrough := func(err error) bool { return c.waitsThrough(err, false) }
+	began, readsFirst := en.clk.Now(), t.Guess() == nil
+	waitsThrough := func(err error) bool { // the check is as patient as the request that follows it
+		return c.waitsThrough(err, readsFirst && c.mayBeStarting(err, began))
+	}
 	held, err := en.keeper.Acquire(ctx, key, req, waitsThrough, func(base *lifecycle.Call) (*lifecycle.Lease, error) {
 		c.base = base
 		held, err := c.runInTurn()

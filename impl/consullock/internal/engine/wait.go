@@ -20,16 +20,14 @@ func (c *call) waiting() context.Context {
 }
 
 // waitForFree returns the free keys as soon as there are any. TryAcquire reads once.
-// A server that has never answered gets one TTL to come up.
 func (c *call) waitForFree() ([]KeyVersion, error) {
 	var since uint64
-	startupEnd := c.clk.Now().Add(c.cfg.TTL)
+	began := c.clk.Now()
 	for {
 		free, next, err := c.readFree(since)
 		switch {
 		case err != nil:
-			_, unknownHost := errors.AsType[*net.DNSError](err)
-			since, err = 0, c.backOff(err, !unknownHost && !c.clk.Now().After(startupEnd))
+			since, err = 0, c.backOff(err, c.mayBeStarting(err, began))
 		case len(free) > 0:
 			return free, nil
 		case !c.waits:
@@ -46,6 +44,12 @@ func (c *call) waitForFree() ([]KeyVersion, error) {
 			return nil, err
 		}
 	}
+}
+
+// mayBeStarting reports whether a server that has never answered is still within the one TTL that it gets to come up.
+func (c *call) mayBeStarting(err error, began time.Time) bool {
+	_, unknownHost := errors.AsType[*net.DNSError](err)
+	return !unknownHost && c.clk.Now().Sub(began) <= c.cfg.TTL
 }
 
 // backOff pauses before a retry, or returns err if the call gives up. It retries on a server
