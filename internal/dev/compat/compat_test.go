@@ -29,6 +29,11 @@ func TestReplay_releasedFiles(t *testing.T) {
 	replayAll(t, compat.Files(), "*/places/*"+scenarios.Ext)
 }
 
+// TestReplay_releasedPuzzles replays the variants of users' files with puzzle lines.
+func TestReplay_releasedPuzzles(t *testing.T) {
+	replayAll(t, compat.Files(), "*/puzzles/*"+scenarios.Ext)
+}
+
 // TestReplay_releasedOnPostgres replays the files whose SQL needs a real PostgreSQL. Without one, it only parses them.
 func TestReplay_releasedOnPostgres(t *testing.T) {
 	each(t, "postgres/*"+scenarios.Ext, func(t *testing.T, file string) {
@@ -78,6 +83,8 @@ func TestInterview_releasedPlans(t *testing.T) {
 		"9fba1f8b senior": ", task pause, task token, task queue, case leader",
 		"6c0c5eb8 junior": ", q-mutex, puzzle redis/02[^,]*, task failover, q-payment",
 		"6c0c5eb8 senior": ", task [^,]+, task [^,]+, puzzle [^,]+, case [^,]+",
+		"780b23f4 senior": ", task [^,]+, task [^,]+, puzzle [^,]+, case [^,]+",
+		"780b23f4 java":   "puzzle why/03[^,]*, code redis/05[^,]*, case reports",
 	}
 	each(t, "interviews/*.txt", func(t *testing.T, file string) {
 		t.Parallel()

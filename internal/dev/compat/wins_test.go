@@ -67,6 +67,32 @@ func TestPuzzle_releasedWins(t *testing.T) {
 	})
 }
 
+// releasedChange is an entry of a release's changes.json, which has the run of each change in its progress.json.
+type releasedChange struct {
+	Lesson string `json:"lesson"`
+	Name   string `json:"name"`
+	Base   string `json:"base"`
+	catalog.Change
+	Times string `json:"times"` // see timesOf
+}
+
+// TestTry_releasedChanges checks that a saved change on a dial or a win still makes the run that its user saw.
+func TestTry_releasedChanges(t *testing.T) {
+	each(t, "changes.json", func(t *testing.T, file string) {
+		var changes []releasedChange
+		decodeFile(t, file, &changes)
+		lib := extras.Content(nil)
+		for _, c := range changes {
+			t.Run(c.Lesson+"/"+c.Base, func(t *testing.T) {
+				setup := catalog.Setup{Lesson: c.Lesson, Variant: c.Base, Change: c.Change}
+				trial, err := lib.Lab.Try(t.Context(), setup)
+				must(t, err)
+				wantTimes(t, c.Name, trial.Recording.Trace, c.Times)
+			})
+		}
+	})
+}
+
 // open returns the present puzzle, with its library and its ID there.
 func (r releasedPuzzle) open(t *testing.T) (lib *catalog.Content, id string, p *catalog.Puzzle) {
 	lib, id = extras.Content(nil), r.Lesson

@@ -202,14 +202,22 @@ func TestResume_releasedDials(t *testing.T) {
 
 // A stored base names a position of a dial, or the moves of a win. Each must keep its meaning.
 func TestOwn_releasedChangesInDuels(t *testing.T) {
-	for _, c := range []struct{ lesson, name, base string }{
-		{"redis/05-watchdog", "B crashes at 20 s", "one lease, 45 s"},
-		{delLesson, "the TTL is 250 ms", "plain DEL, 850 ms"},
-		{delLesson, "B crashes at 400 ms", "GET, then DEL, after the check"},
-		{delLesson, "B crashes at 40.302 s", "plain DEL"},
+	const watchdog, consul = "redis/05-watchdog", "consul/02-session-invalidated"
+	for _, c := range []struct{ commit, lesson, name, base string }{
+		{"6c0c5eb8", watchdog, "B crashes at 20 s", "one lease, 45 s"},
+		{"6c0c5eb8", delLesson, "the TTL is 250 ms", "plain DEL, 850 ms"},
+		{"6c0c5eb8", delLesson, "B crashes at 400 ms", "GET, then DEL, after the check"},
+		{"6c0c5eb8", delLesson, "B crashes at 40.302 s", "plain DEL"},
+		{"780b23f4", watchdog, "A crashes before its SET", "one lease, 45 s"},
+		{"780b23f4", watchdog, "the poll interval is 5 s", "renew if ours, 55 s"},
+		{"780b23f4", consul, "A pauses for 4 s before its CREATE", "a long copy, 24 s"},
+		{"780b23f4", consul, "A crashes before its CREATE", "twice the TTL, 36 s"},
+		{"780b23f4", consul, "B crashes at 9.038 s", "the work stops, 32 s"},
+		{"780b23f4", delLesson, "A crashes at 40.302 s", "plain DEL"},
+		{"780b23f4", "redis/09-failover", "A crashes at 2.603 s", "the finished lock"},
 	} {
-		t.Run(c.name, func(t *testing.T) {
-			a := withProgress(t, filepath.Join(compat.Copy(t, "6c0c5eb8"), "progress.json"))
+		t.Run(c.commit+"/"+c.name, func(t *testing.T) {
+			a := withProgress(t, filepath.Join(compat.Copy(t, c.commit), "progress.json"))
 			screentest.Resize(a, 120, 30)
 			atPhase(a, c.lesson, c.name)
 			if v := viewOf(a); !v.Shown.Own || v.Shown.Name != c.name || v.Shown.Run.Trace.Len() == 0 {

@@ -173,6 +173,24 @@ func TestOpen_releasedChangesInDuels(t *testing.T) {
 	wantFile(t, path, string(data))
 }
 
+// TestOpen_releasedChangesOnDials reads a file of 780b23f4, and saves it unchanged.
+func TestOpen_releasedChangesOnDials(t *testing.T) {
+	data := compat.Read(t, "780b23f4/progress.json")
+	path := fileWith(t, string(data))
+	s := open(t, path)
+
+	wantEqual(t, s.Lesson("consul/02-session-invalidated").Own, []Own{
+		{Name: "A pauses for 4 s before its CREATE", Base: "move@5", If: []string{"pause A before CREATE for 4s"}},
+		{Name: "A crashes before its CREATE", Base: "longer@8", If: []string{"crash A before CREATE"}},
+		{Name: "B crashes at 9.038 s", Base: "rematch@7", If: []string{"crash B at 9.038s"}},
+	})
+
+	must(t, os.Remove(path))
+	s.SetStill(false)
+	wantNone(t, s.Save())
+	wantFile(t, path, string(data))
+}
+
 // The player of 19a8ac36 ignores unknown fields, but does not save to a file of a higher version.
 func TestSetTheme_keepsTheReleasedVersion(t *testing.T) {
 	path := fileWith(t, `{"version": 1}`)
