@@ -13,7 +13,7 @@ import (
 )
 
 // lastRelease is the commit whose redaction the current one must match or exceed.
-const lastRelease = "6c0c5eb8"
+const lastRelease = "780b23f4"
 
 // TestRedact_hidesWhatReleasesHid compares Redact, Address.String and the errors of Open with
 // those of the last release, built from git.
