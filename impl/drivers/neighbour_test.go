@@ -8,147 +8,90 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/internal/sqltest"
 	"github.com/lockstep-sim/lockstep/impl/lock"
-	"github.com/lockstep-sim/lockstep/impl/rowlock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
-// markAsAdvised lets owner run the statement that a user's refusal gives.
-func (s shop) markAsAdvised(owner, user, params string) {
+// asAdvised returns url with the first table= that its refusal names.
+func (s shop) asAdvised(url string) string {
 	s.Helper()
-	url := s.url(user) + params
 	_, err := sqltest.Open(s, url)
 	if !errors.Is(err, lock.ErrUnsafeServer) {
 		s.Fatalf("Open(%s) = %v, want ErrUnsafeServer", url, err)
 	}
-	statement := regexp.MustCompile(`COMMENT ON .*'`).FindString(err.Error())
-	if statement == "" {
-		s.Fatalf("the refusal gives no statement: %v", err)
+	table := regexp.MustCompile(`table=\w+\.\w+`).FindString(err.Error())
+	if table == "" {
+		s.Fatalf("the refusal names no table: %v", err)
 	}
-	_, err = dialSQL(s.T, "postgres", s.url(owner)).Exec(statement)
-	must(s.T, err)
+	return url + "&" + table
 }
 
-// The users app and job are two applications, unless a case says otherwise.
+// mark writes the comment with which release 11 called a table separate.
+func (s shop) mark(schema string) {
+	s.exec("COMMENT ON TABLE " + schema + ".lockstep_locks IS 'deliberately separate'")
+}
+
 func TestOpen_neighbours(t *testing.T) {
 	cases := map[string]func(shop){
-		"an unnamed table after a named one": func(s shop) {
-			for range 2 {
-				useLock(s, s.url("job")+"&schema=job")
-				useLock(s, s.url("app"))
-			}
-			useLock(s, s.url("job"))
-			s.wantTablesIn("app job")
-		},
-		"a later table on the path of a named one": func(s shop) {
-			s.exec("ALTER ROLE app SET search_path = public")
-			for range 2 {
-				useLock(s, s.url("job")+"&schema=locks")
-				useLock(s, s.url("app"))
-			}
-			s.wantTablesIn("locks public")
-		},
-		"a named table after one on everybody's path": func(s shop) {
-			s.exec("ALTER ROLE app SET search_path = public")
-			useLock(s, s.url("app"))
-			s.exec("REVOKE ALL ON ALL TABLES IN SCHEMA public FROM PUBLIC")
-			for range 2 {
-				useLock(s, s.url("job")+"&schema=locks")
-				useLock(s, s.url("app"))
-			}
-			s.wantTablesIn("locks public")
-		},
-		"a migration finds its table": func(s shop) {
-			s.install("locks")
-			s.exec("COMMENT ON TABLE locks.lockstep_locks IS 'team payments'")
-			statements, err := sqllock.Schema(sqllock.Config{Dialect: dialect.Postgres(), Table: "locks.lockstep_locks"})
-			must(s.T, err)
-			for _, user := range []string{"app", "postgres"} {
-				db := dialSQL(s.T, "postgres", s.url(user))
-				_, err = db.Exec(statements[0])
-				must(s.T, err)
-				var comment string
-				must(s.T, db.QueryRow("SELECT obj_description('locks.lockstep_locks'::regclass)").Scan(&comment))
-				if comment != "team payments" {
-					s.Errorf("%s has changed the comment to %q", user, comment)
-				}
-			}
-		},
-		"a migration names the schema": func(s shop) {
-			useLock(s, s.url("app"))
-			statements, err := sqllock.Schema(sqllock.Config{Dialect: dialect.Postgres(), Table: oddSchema + ".lockstep_locks"})
-			must(s.T, err)
-			s.exec(strings.Join(statements, "; "))
-			useLock(s, s.url("app"))
-		},
-		"all locks of the constructors": func(s shop) {
-			first, second := dialSQL(s.T, "postgres", s.url("app")), dialSQL(s.T, "postgres", s.url("job"))
-			s.tableLockers(first)
-			create := func(c creator, err error) {
-				must(s.T, err)
-				must(s.T, c.CreateSchema(s.Context()))
-			}
-			d := dialect.Postgres()
-			create(sqllock.New(second, sqllock.Config{Dialect: d, Table: "job.lockstep_locks"}))
-			create(rowlock.NewMutex(second, rowlock.MutexConfig{Dialect: d, Table: "job.lockstep_rows"}))
-			create(rowlock.NewRecord(second, rowlock.RecordConfig{Dialect: d, Table: "job.lockstep_records"}))
-			s.tableLockers(first)
-		},
-		"two tables without a mark": func(s shop) {
-			useLock(s, s.url("app"))
-			s.install("job")
-			s.exec("REVOKE ALL ON ALL TABLES IN SCHEMA job FROM PUBLIC; " +
-				"ALTER TABLE job.lockstep_locks OWNER TO job; ALTER TABLE job.lockstep_locks_floor OWNER TO job")
-			useLock(s, s.url("job")+"&schema=job") // it marks only a table that it creates
-			s.wantUnsafe(s.url("job"), "schema (app)")
-			s.markAsAdvised("job", "app", "")
-			useLock(s, s.url("app"))
-			useLock(s, s.url("job"))
-		},
-		"the other schema needs quotes": func(s shop) {
-			s.install("public")
-			s.install(oddSchema)
-			s.exec("CREATE USER lockstep; GRANT ALL ON ALL TABLES IN SCHEMA public TO lockstep") // errors hide a user's name
-			s.markAsAdvised("postgres", "lockstep", "")
-			useLock(s, s.url("app"))
-		},
-		"one application moves to a marked table": func(s shop) {
-			useLock(s, s.url("app"))
-			useLock(s, s.url("app")+"&table=locks.lockstep_locks")
-			s.wantUnsafe(s.url("app")+"&schema=locks", "clients without schema=locks")
-			s.markAsAdvised("app", "app", "&schema=locks")
-			useLock(s, s.url("app")+"&schema=locks")
-		},
-		"one application with two users, beside a neighbour": func(s shop) {
-			useLock(s, s.url("postgres")+"&schema=locks")
-			useLock(s, s.url("app"))
-			s.wantUnsafe(s.url("job"), "schema (app)")
-		},
-		"one process has forgotten the schema": func(s shop) {
-			useLock(s, s.url("app")+"&schema=locks")
-			s.wantUnsafe(s.url("app"), "schema (locks)")
+		"one user, with and without a schema": func(s shop) {
+			named := s.url("postgres") + "&schema=locks"
+			useLock(s, named)
+			s.wantOneLock(named, s.asAdvised(s.url("postgres")))
 			s.wantTablesIn("locks")
 		},
-		"the users may not read comments": func(s shop) {
-			s.exec("REVOKE SELECT ON pg_description FROM PUBLIC")
-			defer s.exec("GRANT SELECT ON pg_description TO PUBLIC")
-			useLock(s, s.url("app"))
-			useLock(s, s.url("job")+"&schema=job")
-			s.wantUnsafe(s.url("app"), "schema (job)")
+		"a schema after a table that the user may not write": func(s shop) {
+			useLock(s, s.url("postgres"))
+			advised := s.asAdvised(s.url("job") + "&schema=locks")
+			s.exec("GRANT ALL ON ALL TABLES IN SCHEMA public TO job")
+			s.wantOneLock(s.url("postgres"), advised)
+			s.wantTablesIn("public")
 		},
-		"two marked tables on one path": func(s shop) {
-			useLock(s, s.url("app")+"&table=app.lockstep_locks")
-			useLock(s, s.url("app")+"&table=public.lockstep_locks")
-			s.wantUnsafe(s.url("app"), "several schemas")
+		"two tables in use, one with a mark": func(s shop) {
+			s.install("public")
+			s.install("locks")
+			s.mark("locks")
+			s.wantOneLock(s.asAdvised(s.url("app")), s.url("job")+"&table=public.lockstep_locks")
+			s.wantOneLock(s.asAdvised(s.url("app")+"&schema=locks"), s.url("job")+"&table=locks.lockstep_locks")
 		},
-	}
-	for _, named := range []string{"&schema=job", "&table=job.lockstep_locks", "&schema=job&search_path=job"} {
-		cases["a named table after an unnamed one/"+named] = func(s shop) {
+		"several other tables": func(s shop) {
+			s.install("shop")
+			s.install("locks")
+			s.wantUnsafe(s.url("app"), "table=SCHEMA.lockstep_locks")
+		},
+		"the other schema needs quotes": func(s shop) {
+			s.install(oddSchema)
+			s.wantUnsafe(s.url("app"), "table="+oddSchema+".lockstep_locks")
+		},
+		"a separate application takes another name": func(s shop) {
 			for range 2 {
 				useLock(s, s.url("app"))
-				useLock(s, s.url("job")+named)
+				useLock(s, s.url("job")+"&table=job_locks")
 			}
 			s.wantTablesIn("app job")
+		},
+		"a migration is split at its semicolons": func(s shop) {
+			statements, err := sqllock.Schema(sqllock.Config{Dialect: dialect.Postgres(), Table: "locks.lockstep_locks"})
+			must(s.T, err)
+			for statement := range strings.SplitSeq(strings.Join(statements, ";"), ";") {
+				s.exec(statement)
+			}
+			s.wantUnsafe(s.url("app"), "schema (locks)")
+		},
+	}
+	for _, named := range []string{"&schema=public", "&table=public.lockstep_locks", "&schema=public&search_path=public"} {
+		cases["a worker with another role names no schema/"+named] = func(s shop) {
+			s.exec("ALTER ROLE app SET search_path = app")
+			first := s.url("postgres") + named
+			useLock(s, first)
+			s.mark("public")
+			advised := s.asAdvised(s.url("app"))
+			worker := s.newLockers(dialSQL(s.T, "postgres", s.url("app")))["lockstep_locks"]
+			if err := worker.CreateSchema(s.Context()); !errors.Is(err, lock.ErrUnsafeServer) {
+				s.Errorf("CreateSchema = %v, want ErrUnsafeServer", err)
+			}
+			s.exec("GRANT ALL ON ALL TABLES IN SCHEMA public TO app")
+			s.wantOneLock(first, advised)
+			s.wantTablesIn("public")
 		}
 	}
 	inShop(t, cases)

@@ -42,12 +42,12 @@ func TestOpen_pgbouncer(t *testing.T) {
 	cases := map[string]func(shop){
 		"schema beside another table": func(s shop) {
 			s.install("public")
-			s.wantUnsafe(s.pooler().DSN()+"&schema=shop", migration)
+			s.wantUnsafe(s.pooler().DSN()+"&schema=shop", "write table=public.lockstep_locks")
 		},
 		"a table where the dropped path leads": func(s shop) {
 			s.install("public")
 			pooled := s.pooler(dropsPath).DSN()
-			s.wantUnsafe(pooled+"&schema=shop", migration)
+			s.wantUnsafe(pooled+"&schema=shop", "write table=public.lockstep_locks")
 			s.wantTablesIn("public")
 			s.wantOneLock(pooled+"&schema=public", s.url("postgres"))
 			s.wantOneLock(pooled+"&table=shop.lockstep_locks", s.url("postgres")+"&table=shop.lockstep_locks")

@@ -69,12 +69,11 @@ func (s shop) wantTablesIn(want string) {
 	}
 }
 
-// install creates the lock tables in a schema, for all users. They have no mark, as if a search_path had led there.
+// install creates the lock tables in a schema, for all users.
 func (s shop) install(schema string) {
 	creates, err := sqllock.Schema(sqllock.Config{Dialect: dialect.Postgres(), Table: schema + ".lockstep_locks"})
 	must(s.T, err)
-	s.exec(strings.Join(creates, "; ") + "; COMMENT ON TABLE " + schema + ".lockstep_locks IS NULL" +
-		"; GRANT ALL ON ALL TABLES IN SCHEMA " + schema + " TO PUBLIC")
+	s.exec(strings.Join(creates, "; ") + "; GRANT ALL ON ALL TABLES IN SCHEMA " + schema + " TO PUBLIC")
 }
 
 // wantOneLock checks that clients of the two URLs exclude each other.

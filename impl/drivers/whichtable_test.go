@@ -260,7 +260,7 @@ func TestNew_whichTable(t *testing.T) {
 			for name, l := range s.newLockers(dialSQL(s.T, "postgres", s.url("app"))) {
 				_, errAcquire := l.TryAcquire(s.Context(), "one")
 				for _, err := range []error{errAcquire, l.CreateSchema(s.Context())} {
-					if !errors.Is(err, lock.ErrUnsafeServer) || !strings.Contains(err.Error(), "table=SCHEMA."+name) {
+					if !errors.Is(err, lock.ErrUnsafeServer) || !strings.Contains(err.Error(), "table=public."+name) {
 						s.Errorf("%s: got %v, want a refusal that says to name the table", name, err)
 					}
 				}

@@ -24,8 +24,7 @@ type Config struct {
 	// On PostgreSQL, the first request looks for a name without a schema on the search_path.
 	// The mutex then keeps to that schema, and lock.Event.Table shows it. A table of that name
 	// in another schema is lock.ErrUnsafeServer, unless the dsn's search_path is one schema that has
-	// the table, or the other table is marked as separate. A table is marked if it is created with
-	// its schema named; see "Which table on PostgreSQL?" in docs/production.md.
+	// the table. See "Which table on PostgreSQL?" in docs/production.md.
 	Table string
 
 	// Notify makes every release on PostgreSQL send a NOTIFY on the channel named like the

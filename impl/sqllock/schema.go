@@ -8,23 +8,19 @@ import (
 )
 
 // Schema returns the statements that CreateSchema runs, for use in your own migrations. A
-// bad table name is lock.ErrInvalid. If the name has a PostgreSQL schema, the first statement
-// is a DO block, which must not be split at its semicolons.
+// bad table name is lock.ErrInvalid.
 func Schema(cfg Config) ([]string, error) {
 	name, err := sqlengine.TableName("sqllock", cfg.Dialect, cfg.Table, DefaultTable)
 	if err != nil {
 		return nil, err
 	}
-	statements := table.Schema(cfg.Dialect, name)
-	statements[0] = sqlengine.MarkIfNew(cfg.Dialect, name, statements[0])
-	return statements, nil
+	return table.Schema(cfg.Dialect, name), nil
 }
 
 // CreateSchema creates the missing tables, and checks the server's settings as
 // [Mutex.Ping] does. Several processes may call it at once. A table name that is a
 // reserved word, or an existing MySQL table that is not InnoDB, is lock.ErrInvalid.
 // On PostgreSQL, a table in several schemas of the search_path is lock.ErrUnsafeServer.
-// A new table whose name has a schema gets a comment there; see [Config.Table].
 func (m *Mutex) CreateSchema(ctx context.Context) error {
 	statements := table.Schema(m.protocol.Dialect, m.protocol.Table.Configured())
 	return m.engine.Create(ctx, m.engine.Schema(statements))

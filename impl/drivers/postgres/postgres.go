@@ -34,9 +34,7 @@
 // Every statement of a lock table names its schema: that of table or schema, or else the one in
 // which Open finds the table. Unless table contains the schema, Open returns lock.ErrUnsafeServer if
 // other clients may be using such a table in another schema, or if a pooler has dropped the
-// search_path that the URL asks for. A table that is created with its schema named is marked as
-// separate, and does not stop the clients of another table. "Which table on PostgreSQL?" in
-// docs/production.md has all cases.
+// search_path that the URL asks for. "Which table on PostgreSQL?" in docs/production.md has all cases.
 //
 // Among several hosts the driver uses the one that accepts writes, and looks for it
 // again after a failover. With only standbys, Open returns lock.ErrUnsafeServer.

@@ -14,9 +14,7 @@ type namespace struct {
 	ID       int64
 	Name     string
 	HasTable bool // it contains the table or its companion
-	Marked   bool // one of them has separateMark in its comment
 	Visible  bool // one of them is what its name means in this session
-	Writable bool // the user has the right to lock in one of them
 	Searched bool // it is on the search_path, even if it is not usable
 	Usable   bool // the user has the right USAGE
 	Personal bool // the search_path leads the user of this name to it
@@ -33,10 +31,7 @@ SELECT oid::bigint AS id, nspname AS name, has_schema_privilege(oid, 'USAGE') AS
 nspname IN (SELECT CASE entry WHEN '$user' THEN current_user ELSE entry::name END FROM path) AS searched,
 to_regrole(quote_ident(nspname)) IS NOT NULL AND '$user' IN (SELECT entry FROM path) AS personal,
 oid IN (SELECT relnamespace {tables}) AS hastable,
-oid IN (SELECT relnamespace {tables} AND CASE WHEN has_table_privilege('pg_description', 'SELECT')
-THEN obj_description(pg_class.oid, 'pg_class') ~ '` + separateMark + `' END) AS marked,
-oid IN (SELECT relnamespace {tables} AND pg_table_is_visible(pg_class.oid)) AS visible,
-oid IN (SELECT relnamespace {tables} AND has_any_column_privilege(pg_class.oid, 'UPDATE')) AS writable
+oid IN (SELECT relnamespace {tables} AND pg_table_is_visible(pg_class.oid)) AS visible
 FROM pg_namespace)
 SELECT COALESCE(json_agg(schemas ORDER BY name)::text, '[]') FROM schemas WHERE hastable OR searched OR personal`
 
@@ -77,7 +72,7 @@ func (s Schema) createFirst(ctx context.Context, all []namespace) error {
 	}
 	var reachable []string
 	for _, n := range all {
-		if (n.Searched || n.Personal) && !n.Marked {
+		if n.Searched || n.Personal {
 			reachable = append(reachable, fmt.Sprint(n.ID))
 		}
 	}

@@ -4,61 +4,27 @@ import (
 	"context"
 	"fmt"
 	"regexp"
-	"strings"
 
 	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/impl/lock"
-	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
-
-// Two lock tables of one name in a PostgreSQL database belong either to two applications, or to
-// one whose clients do not exclude each other. Only the user knows which. Naming the schema of a new
-// table says that it is meant to be separate, and a comment on the table keeps that decision.
-const separateMark = "deliberately separate"
-
-// createMarked creates and marks a table in one step, and leaves an existing table alone. If another
-// session has just created it, the block ends before the comment.
-const createMarked = `DO $lockstep$ BEGIN IF to_regclass('%s') IS NULL THEN %s;
-%s;
-END IF; EXCEPTION WHEN duplicate_table THEN END $lockstep$`
-
-// MarkIfNew returns create, the CREATE TABLE IF NOT EXISTS of a lock table. If the table's name
-// has a PostgreSQL schema, the statement also marks the table that it creates.
-func MarkIfNew(d dialect.Dialect, table, create string) string {
-	if d.Kind() != dialect.KindPostgres || dependsOnPath(d, table) {
-		return create
-	}
-	create = strings.Replace(create, "IF NOT EXISTS ", "", 1)
-	return fmt.Sprintf(createMarked, strings.ReplaceAll(table, "'", "''"), create, markStatement(table))
-}
-
-func markStatement(table string) string {
-	return "COMMENT ON TABLE " + table + " IS '" + separateMark + "'"
-}
-
-// separate reports whether a client of the table in own may ignore the one in other.
-func separate(own, other namespace) bool {
-	if other.Writable { // a client without a table has probably forgotten to name this one
-		return other.Marked && own.HasTable
-	}
-	return other.Marked || own.Marked // a neighbour may create an unmarked table beside a marked one
-}
 
 // TwoTablesAdvice is appended to the errors about two tables of the same name.
 const TwoTablesAdvice = `if the clients must share their locks, see "Merging two lock tables" in lockstep's ` +
 	"docs/production.md; if both tables are meant, name yours"
 
-// namesakeAdvice is [TwoTablesAdvice], followed by the statement that marks the other table if that would help.
-func namesakeAdvice(own, other namespace, table string) string {
-	advice := TwoTablesAdvice + ", as in table=SCHEMA." + table
-	other.Marked = true
-	if !separate(own, other) {
-		return advice
+// namesakeAdvice returns the advice for a client of the schema own that has found its table in other schemas.
+// It never sends a client away from an existing table, where other processes may hold locks.
+func namesakeAdvice(own namespace, others []string, table string) string {
+	if own.HasTable {
+		return fmt.Sprintf("%s, as in table=%s.%s", TwoTablesAdvice, showSchema(own.Name), table)
 	}
-	if !other.Visible || !other.Personal { // otherwise the schema is named like the user, which errors hide
-		table = Location{Schema: other.Name}.Qualify(table)
+	schema := "SCHEMA"
+	if len(others) == 1 {
+		schema = showSchema(others[0])
 	}
-	return advice + ", or let the other table's owner run " + markStatement(table)
+	return fmt.Sprintf("to share them, write table=%s.%s in the URL, or that name in Config.Table; "+
+		"only a new, separate application should take a table of another name", schema, table)
 }
 
 // CheckNamed returns lock.ErrUnsafeServer if a client that names a schema does not share its locks
@@ -69,13 +35,13 @@ func (s Schema) CheckNamed(ctx context.Context, named string) error {
 		return nil
 	}
 	own := slicex.Find(all, func(n namespace) bool { return n.Name == named })
-	own.Marked = own.Marked || !own.HasTable // it will be created with the mark
 	other := slicex.Find(all, func(n namespace) bool { return n.Visible && n.Name != named })
-	if other.Name == "" || separate(own, other) {
+	if other.Name == "" {
 		return err
 	}
 	return fmt.Errorf("%w: clients without schema=%s lock in %s.%s, and do not share these locks: %s",
-		lock.ErrUnsafeServer, named, showSchema(other.Name), s.Tables[0], namesakeAdvice(own, other, s.Tables[0]))
+		lock.ErrUnsafeServer, named, showSchema(other.Name), s.Tables[0],
+		namesakeAdvice(own, []string{other.Name}, s.Tables[0]))
 }
 
 // oneSchema matches a search_path with a single entry, other than $user.

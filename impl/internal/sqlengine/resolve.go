@@ -43,7 +43,7 @@ func (l Location) Qualify(table string) string {
 // table is missing, create lets Resolve settle the question by creating the first table.
 //
 // The error is lock.ErrUnsafeServer if clients with the same settings can end up in different tables.
-// For the table of a lock, a namesake outside the search_path is reason enough, unless the two are [separate].
+// For the table of a lock, a namesake outside the search_path is reason enough.
 func (s Schema) Resolve(ctx context.Context, named string, create bool) (Location, error) {
 	table := s.Tables[0]
 	if !dependsOnPath(s.Dialect, table) {
@@ -109,7 +109,7 @@ func choose(table, named string, all []namespace) (Location, error) {
 	var namesakes []string
 	for _, n := range all {
 		// With a value like a flag, clients of this URL cannot have locked in a third schema.
-		unrelated := n.Name == exampleSchema || LooksLikeFlag(named) || separate(own, n)
+		unrelated := n.Name == exampleSchema || LooksLikeFlag(named)
 		if n.HasTable && n.Name != chosen && (n.Name == named || !unrelated) {
 			namesakes = append(namesakes, n.Name)
 		}
@@ -136,9 +136,8 @@ func choose(table, named string, all []namespace) (Location, error) {
 		location.rival = fmt.Errorf("schema=%s means %[1]s.%s, but the search_path omits that schema, so clients "+
 			"may use another table: give all clients table=%[1]s.%[2]s instead", showSchema(chosen), table)
 	case named == "" && len(namesakes) > 0:
-		other := slicex.Find(all, func(n namespace) bool { return n.Name == namesakes[0] })
 		location.rival = fmt.Errorf("there is a table %s in another schema (%s), whose clients do not share "+
-			"these locks: %s", table, listSchemas(namesakes), namesakeAdvice(own, other, table))
+			"these locks: %s", table, listSchemas(namesakes), namesakeAdvice(own, namesakes, table))
 	}
 	return location, nil
 }

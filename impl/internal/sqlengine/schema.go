@@ -69,8 +69,6 @@ func (s Schema) Create(ctx context.Context) (err error) {
 		case err != nil || exists:
 		case s.Location.hidden: // it could be a second table
 			err = s.Location.Warning
-		case i == 0 && s.ForLock:
-			err = s.create(ctx, MarkIfNew(s.Dialect, s.Tables[0], statement))
 		default:
 			err = s.create(ctx, statement)
 		}
