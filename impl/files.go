@@ -230,7 +230,6 @@ import "embed"
 //go:embed sqllock/config.go
 //go:embed sqllock/dialect/dialect.go
 //go:embed sqllock/dialect/errors.go
-//go:embed sqllock/dialect/rewrite.go
 //go:embed sqllock/doc.go
 //go:embed sqllock/internal/table/cleanup.go
 //go:embed sqllock/internal/table/config.go
@@ -360,6 +359,7 @@ import "embed"
 //go:embed internal/sqlengine/spec.go
 //go:embed internal/sqlengine/table.go
 //go:embed internal/sqlengine/waiters.go
+//go:embed internal/sqlscan/rewrite.go
 //go:embed internal/sqlscan/sqlscan.go
 //go:embed internal/sqltest/backend.go
 //go:embed internal/sqltest/client.go

@@ -98,7 +98,8 @@ func (d *DB) Exec(ctx context.Context, statement string, args ...any) (changed i
 		return 0, err
 	}
 	pool := sqlengine.Pool{DB: d.db}
-	r, err := pool.Exec(ctx, d.cfg.Dialect.Rewrite(statement, nil), args...) // the caller's statement, in no transaction
+	statement = sqlengine.Rewrite(d.cfg.Dialect, statement, nil, args)
+	r, err := pool.Exec(ctx, statement, args...) // the caller's statement, in no transaction
 	return sqlengine.Changed(r, err)
 }
 
@@ -119,7 +120,7 @@ func (d *DB) requireAutocommit(ctx context.Context) error {
 
 // One reads the first row of the result, or returns [ErrNoRow].
 func (d *DB) One(ctx context.Context, query string, args []any, dest ...any) error {
-	err := d.db.QueryRowContext(ctx, d.cfg.Dialect.Rewrite(query, nil), args...).Scan(dest...)
+	err := d.db.QueryRowContext(ctx, sqlengine.Rewrite(d.cfg.Dialect, query, nil, args), args...).Scan(dest...)
 	if errors.Is(err, sql.ErrNoRows) {
 		return ErrNoRow
 	}

@@ -8,7 +8,9 @@ import (
 
 // Try runs part under a savepoint. If part fails, its changes are rolled back and the
 // transaction can continue. PostgreSQL needs this, because there any error aborts the
-// transaction. It does not help after a deadlock, which ends the whole transaction.
+// transaction. Try does not recover from a deadlock or a serialization failure: MySQL has then
+// rolled back everything, and on PostgreSQL the Tx gives up too. [DB.InTx] then starts again, and
+// [InLease] loses its lock.
 func (t *Tx) Try(ctx context.Context, part func(context.Context) error) error {
 	savepoint := "lockstep"
 	if t.depth > 0 { // on MySQL a savepoint replaces an older one of the same name

@@ -2,11 +2,15 @@ package rowlock_test
 
 import (
 	"context"
+	"io"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/go-sql-driver/mysql"
+
+	"github.com/lockstep-sim/lockstep/impl/fencing/sqlfencing"
 	"github.com/lockstep-sim/lockstep/impl/internal/sqltest"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
@@ -15,17 +19,22 @@ import (
 
 // sqlTests cover the SQL that a caller gives to a Tx.
 var sqlTests = suite{
-	"Tx_storesLiterals":       storesLiterals,
-	"Tx_findsEveryCommit":     findsEveryCommit,
-	"Tx_jsonbOperators":       jsonbOperators,
-	"Tx_arguments":            arguments,
-	"Tx_rowCountAfterCall":    rowCountAfterCall,
-	"Tx_wouldEnd":             wouldEnd,
-	"Tx_harmless":             harmless,
-	"InLease_hiddenCommit":    hiddenCommit,
-	"InTx_commitThenDeadlock": commitThenDeadlock,
-	"InLease_nestedTry":       nestedTry,
-	"InLease_requests":        leaseRequests,
+	"Tx_storesLiterals":           storesLiterals,
+	"Tx_findsEveryCommit":         findsEveryCommit,
+	"Tx_jsonbOperators":           jsonbOperators,
+	"Tx_arguments":                arguments,
+	"Tx_rowCountAfterCall":        rowCountAfterCall,
+	"Tx_wouldEnd":                 wouldEnd,
+	"Tx_harmless":                 harmless,
+	"InLease_hiddenCommit":        hiddenCommit,
+	"InTx_commitThenDeadlock":     commitThenDeadlock,
+	"Each_stopsEarly":             eachStopsEarly,
+	"Each_failsAfterTheStop":      eachFailsAfterTheStop,
+	"Tx_warningsAfterLoad":        warningsAfterLoad,
+	"Tx_temporaryTableFirst":      temporaryTableFirst,
+	"Tx_operatorWithoutArguments": operatorWithoutArguments,
+	"InLease_nestedTry":           nestedTry,
+	"InLease_requests":            leaseRequests,
 }
 
 // multi returns the world through connections that accept several statements in one text.
@@ -45,6 +54,88 @@ func jsonbOperators(t *testing.T, w *world) {
 	if !found || err != nil {
 		t.Errorf("got %v, %v", found, err)
 	}
+}
+
+func operatorWithoutArguments(t *testing.T, w *world) {
+	w.only(t, dialect.KindPostgres)
+	const query = `SELECT '{"a": 1}'::jsonb ? 'a' AND {now} > 0`
+	check := func(ctx context.Context, c sqlfencing.Conn, query string) {
+		var found bool
+		if err := c.One(ctx, query, nil, &found); !found || err != nil {
+			t.Errorf("%T: One = %v, %v", c, found, err)
+		}
+		_, err := c.Exec(ctx, query)
+		wantErr(t, "Exec", err, nil)
+	}
+	check(t.Context(), w.rows, query)
+	check(t.Context(), sqlfencing.On(w.DB, w.Dialect), query)
+	table := w.numbers(t, 1)
+	err := w.rows.InTx(t.Context(), rowlock.Wait{}, func(ctx context.Context, tx *rowlock.Tx) error {
+		check(ctx, tx, query+" FROM "+table+" {lock}")
+		return nil
+	})
+	wantErr(t, "InTx", err, nil)
+}
+
+func eachStopsEarly(t *testing.T, w *world) {
+	m, table := w.mutex(t, rowlock.MutexConfig{}), w.numbers(t, 3)
+	lease := acquire(t, m)
+	sqltest.Must(t, writeInLease(t.Context(), lease, table, 1, nothing))
+	err := rowlock.InLease(t.Context(), lease, func(ctx context.Context, tx *rowlock.Tx) error {
+		calls := 0
+		err := tx.Each(ctx, "SELECT id FROM "+table, nil, func(func(...any) error) error {
+			calls++
+			return errWork
+		})
+		if err != errWork || calls != 1 {
+			t.Errorf("Each = %v after %d calls, want the callback's error after one", err, calls)
+		}
+		_, err = tx.Exec(ctx, "UPDATE "+table+" SET value = 2 WHERE id = 2")
+		wantErr(t, "the next statement", err, nil)
+		return nil
+	})
+	wantErr(t, "InLease", err, nil)
+	release(t, lease)
+	w.wantNumber(t, table, 1, 1)
+	w.wantNumber(t, table, 2, 2)
+}
+
+// The query fails in a row that the callback never sees.
+func eachFailsAfterTheStop(t *testing.T, w *world) {
+	w.only(t, dialect.KindPostgres)
+	err := w.rows.InTx(t.Context(), rowlock.Wait{}, func(ctx context.Context, tx *rowlock.Tx) error {
+		const query = "SELECT 1 / (3 - n) FROM generate_series(1, 3) AS n"
+		err := tx.Each(ctx, query, nil, func(func(...any) error) error { return errWork })
+		wantNot(t, "Each", err, errWork)
+		wantNot(t, "Each", err, nil)
+		return nil
+	})
+	wantErr(t, "InTx", err, rowlock.ErrAborted)
+}
+
+func warningsAfterLoad(t *testing.T, w *world) {
+	w.only(t, dialect.KindMySQL)
+	table := w.numbers(t, 1)
+	w.Exec(t, "SET GLOBAL local_infile = ON")
+	mysql.RegisterReaderHandler(table, func() io.Reader { return strings.NewReader("1\t0\n2\t0\n") })
+	defer mysql.DeregisterReaderHandler(table)
+	w.afterWrite(t, table, func(ctx context.Context, tx *rowlock.Tx) {
+		_, err := tx.Exec(ctx, "LOAD DATA LOCAL INFILE 'Reader::"+table+"' INTO TABLE "+table)
+		wantErr(t, "LOAD DATA", err, nil)
+		var level, code, message string
+		if err := tx.One(ctx, "SHOW WARNINGS", nil, &level, &code, &message); !strings.Contains(message, "Duplicate") {
+			t.Errorf("SHOW WARNINGS = %q, %v, want the duplicate row", message, err)
+		}
+	})
+}
+
+func temporaryTableFirst(t *testing.T, w *world) {
+	w.only(t, dialect.KindMySQL)
+	w.afterWrite(t, w.numbers(t, 1), func(ctx context.Context, tx *rowlock.Tx) {
+		const text = "CREATE TEMPORARY TABLE basket (n INT); INSERT INTO basket VALUES (1); DROP TEMPORARY TABLE basket; SELECT 1"
+		_, err := tx.Exec(ctx, text)
+		wantErr(t, text, err, nil)
+	})
 }
 
 func arguments(t *testing.T, w *world) {

@@ -15,21 +15,26 @@ import (
 // and is not safe for concurrent use.
 //
 // Statements use ? for their arguments on every database, and {lock} at the end of a
-// SELECT that should lock its rows; see [dialect.Dialect.Rewrite]. Once the transaction has
+// SELECT that should lock its rows; see [dialect.Dialect.Rewrite]. In a statement without
+// arguments a ? stays, as PostgreSQL's operators of jsonb need. Once the transaction has
 // ended, as after a deadlock, every statement fails with [ErrAborted].
 //
 // SQL that plainly ends the transaction is lock.ErrInvalid and is not sent, such as COMMIT or, on
 // MySQL, TRUNCATE and CREATE TABLE.
 //
 // On MySQL a commit can also hide in a statement such as CALL or EXECUTE. So anything but a query,
-// a write, a savepoint or a SET of user variables or of common settings such as foreign_key_checks must be
-// last in its text, and costs two more requests, which check that the transaction is still the same.
+// a write, LOAD DATA, a savepoint, the CREATE or DROP of a temporary table, or a SET of user variables or
+// of common settings such as foreign_key_checks must be last in its text, and costs two more requests,
+// which check that the transaction is still the same.
 // If it is not, also after a deadlock, the error is [ErrAborted] and lock.ErrUnknownOutcome, and nothing
 // is retried: the locks are gone, and the earlier writes and those of that statement may have been committed.
 //
 // That check uses a savepoint. So a procedure's savepoints end with its CALL, and its ROLLBACK TO an older
 // savepoint counts as an end; use [Tx.Try] instead. ROW_COUNT() or SHOW WARNINGS right after such a
 // statement is lock.ErrInvalid, because the answer would describe the check.
+//
+// MariaDB refuses savepoints once the transaction has read an Aria table. Such a statement then fails,
+// and so do [Tx.Try] and a further [InLease].
 type Tx struct {
 	db      *DB
 	conn    *sql.Conn
@@ -50,7 +55,7 @@ func (t *Tx) Dialect() dialect.Dialect { return t.db.cfg.Dialect }
 // that already had the new values.
 func (t *Tx) Exec(ctx context.Context, statement string, args ...any) (changed int64, err error) {
 	err = t.guard(ctx, statement, func() error {
-		r, err := t.conn.ExecContext(ctx, t.rewrite(statement), args...) // the caller's statement, in the transaction
+		r, err := t.conn.ExecContext(ctx, t.rewrite(statement, args), args...) // the caller's statement, in the transaction
 		changed, err = sqlengine.Changed(r, err)
 		return err
 	})
@@ -75,20 +80,23 @@ func (t *Tx) One(ctx context.Context, query string, args []any, dest ...any) err
 
 // Each calls row for every row of the result, with the function that reads it.
 // The next statement must wait until Each has returned.
+//
+// If row returns an error, Each stops and returns it, and the transaction stays usable. If the
+// query itself fails, even in a row that was not read, Each returns the query's error instead.
 func (t *Tx) Each(ctx context.Context, query string, args []any, row func(scan func(...any) error) error) error {
-	return t.guard(ctx, query, func() error {
-		rows, err := t.conn.QueryContext(ctx, t.rewrite(query), args...)
+	var stopped error
+	err := t.guard(ctx, query, func() error {
+		rows, err := t.conn.QueryContext(ctx, t.rewrite(query, args), args...)
 		if err != nil {
 			return err
 		}
-		defer rows.Close()
-		for rows.Next() {
-			if err := row(rows.Scan); err != nil {
-				return err
-			}
+		defer rows.Close() // in case row panics
+		for stopped == nil && rows.Next() {
+			stopped = row(rows.Scan)
 		}
-		return cmp.Or(rows.Err(), rows.Close()) // Close reads further results, which may fail
+		return cmp.Or(rows.Close(), rows.Err()) // Close reads the remaining rows and results, which may fail
 	})
+	return cmp.Or(err, stopped)
 }
 
 // guard sends a statement only while the transaction is open. After a rollback by
@@ -145,8 +153,7 @@ func (t *Tx) explain(err error) error {
 	return fmt.Errorf("%w: %w", ErrWaitTimeout, err)
 }
 
-func (t *Tx) rewrite(statement string) string {
-	return t.db.cfg.Dialect.Rewrite(statement, map[string]string{
-		"lock": t.wait.clause(t.db.cfg.Dialect.Kind()),
-	})
+func (t *Tx) rewrite(statement string, args []any) string {
+	d := t.Dialect()
+	return sqlengine.Rewrite(d, statement, map[string]string{"lock": t.wait.clause(d.Kind())}, args)
 }

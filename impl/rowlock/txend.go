@@ -19,9 +19,9 @@ var (
 
 // These patterns match one of the results of [statements].
 var (
-	// ordinary statements cannot end a transaction, except by an error.
-	ordinary = regexp.MustCompile(`^(\( )*(SELECT |INSERT |UPDATE |DELETE |REPLACE |WITH |SHOW |` +
-		`SAVEPOINT |RELEASE |ROLLBACK (WORK |TRANSACTION )?TO )`)
+	// ordinary statements cannot end a transaction, except by an error. LOAD DATA commits only on NDB tables.
+	ordinary = regexp.MustCompile(`^(\( )*(SELECT |INSERT |UPDATE |DELETE |REPLACE |WITH |SHOW |LOAD DATA |` +
+		`(CREATE|DROP) TEMPORARY TABLE |SAVEPOINT |RELEASE |ROLLBACK (WORK |TRANSACTION )?TO )`)
 	parentheses = regexp.MustCompile(`\([^()]*\)`)
 	// harmlessAssignment sets a user variable of MySQL, or a session variable that has no effect on a transaction.
 	harmlessAssignment = regexp.MustCompile(`^(@ [^@]|(@ @ )?((SESSION|LOCAL) (\. )?)?(FOREIGN_KEY_CHECKS|UNIQUE_CHECKS|` +

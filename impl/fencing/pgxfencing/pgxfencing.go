@@ -12,6 +12,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/fencing/sqlfencing"
+	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
@@ -68,12 +69,12 @@ type conn struct{ q Querier }
 func (conn) Dialect() dialect.Dialect { return dialect.Postgres() }
 
 func (c conn) Exec(ctx context.Context, statement string, args ...any) (int64, error) {
-	tag, err := c.q.Exec(ctx, c.Dialect().Rewrite(statement, nil), args...)
+	tag, err := c.q.Exec(ctx, sqlengine.Rewrite(c.Dialect(), statement, nil, args), args...)
 	return tag.RowsAffected(), err
 }
 
 func (c conn) One(ctx context.Context, query string, args []any, dest ...any) error {
-	err := c.q.QueryRow(ctx, c.Dialect().Rewrite(query, nil), args...).Scan(dest...)
+	err := c.q.QueryRow(ctx, sqlengine.Rewrite(c.Dialect(), query, nil, args), args...).Scan(dest...)
 	if errors.Is(err, pgx.ErrNoRows) {
 		return sqlfencing.ErrNoRow
 	}

@@ -34,11 +34,11 @@ type sqlConn struct {
 func (c sqlConn) Dialect() dialect.Dialect { return c.d }
 
 func (c sqlConn) Exec(ctx context.Context, statement string, args ...any) (int64, error) {
-	return sqlengine.Changed(c.q.ExecContext(ctx, c.d.Rewrite(statement, nil), args...))
+	return sqlengine.Changed(c.q.ExecContext(ctx, sqlengine.Rewrite(c.d, statement, nil, args), args...))
 }
 
 func (c sqlConn) One(ctx context.Context, query string, args []any, dest ...any) error {
-	err := c.q.QueryRowContext(ctx, c.d.Rewrite(query, nil), args...).Scan(dest...)
+	err := c.q.QueryRowContext(ctx, sqlengine.Rewrite(c.d, query, nil, args), args...).Scan(dest...)
 	if errors.Is(err, sql.ErrNoRows) {
 		return ErrNoRow
 	}

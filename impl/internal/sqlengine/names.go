@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/impl/internal/sqlscan"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
@@ -56,6 +57,11 @@ var needlessQuotes = regexp.MustCompile(`^"([a-z_][a-z0-9_]*)"(\.|$)`)
 func dropQuotes(name string) string { return needlessQuotes.ReplaceAllString(name, "$1$2") }
 
 func showSchema(schema string) string { return dropQuotes(quote(schema)) }
+
+// Rewrite is d.Rewrite for a caller's statement. Without args a ? is no placeholder, and stays.
+func Rewrite(d dialect.Dialect, statement string, names map[string]string, args []any) string {
+	return sqlscan.Rewrite(string(d.Kind()), d.Now(), statement, names, len(args) > 0)
+}
 
 var markerEscapes = strings.NewReplacer(`\`, `\\`, "?", `\003F`, "{", `\007B`)
 

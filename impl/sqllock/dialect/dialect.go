@@ -2,6 +2,8 @@
 // (with MariaDB) differ in placeholders, the database's clock, and the meaning of errors.
 package dialect
 
+import "github.com/lockstep-sim/lockstep/impl/internal/sqlscan"
+
 // Kind identifies a family of databases.
 type Kind string
 
@@ -51,4 +53,17 @@ func (d Dialect) Now() string { return d.now }
 func (d Dialect) WithNow(expr string) Dialect {
 	d.now = expr
 	return d
+}
+
+// Rewrite translates a statement into the dialect: ? becomes its placeholder, {now} its
+// clock, and {name} the value of names["name"]. Literals, quoted names and comments stay as
+// they are. It trims surrounding space.
+//
+// On PostgreSQL a statement may number its arguments itself. Its ? then stay, so that it can use
+// the operators of jsonb, as in "tags ? $1", unless one of them cannot be an operator.
+//
+// The server's settings, such as whether a backslash escapes a quote, can decide whether a marker is inside
+// a literal. Rewrite then follows the default settings, in a form that any other server refuses.
+func (d Dialect) Rewrite(statement string, names map[string]string) string {
+	return sqlscan.Rewrite(string(d.kind), d.now, statement, names, true)
 }
