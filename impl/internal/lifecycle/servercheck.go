@@ -53,12 +53,18 @@ func Unless(accepted, risk lock.Risk, setting error) error {
 
 // serverCheck runs a Check until it has passed once.
 type serverCheck struct {
-	check   Check
-	due     atomic.Bool
-	running atomic.Pointer[clock.Event] // set while a caller asks; the others wait for it
+	check Check
+	due   atomic.Bool
 
 	mu       sync.Mutex
+	latest   *checkRun
 	warnings []error // until a call with an observer reports them
+}
+
+// checkRun is one run of a Check, which all callers share.
+type checkRun struct {
+	done clock.Event
+	err  error
 }
 
 // SetCheck makes the first call ask the server before it takes a lock. It must be
@@ -70,35 +76,58 @@ func (k *Keeper) SetCheck(check Check) {
 
 // CheckServer runs the check, unless it has passed before. A refusal is
 // lock.ErrUnsafeServer. It is not remembered, since settings and roles change.
+//
+// The check continues if ctx ends, and Close ends it. If it began again with each
+// call, short calls to a distant server would never get past it.
 func (k *Keeper) CheckServer(ctx context.Context) error {
+	if !k.server.due.Load() {
+		return nil
+	}
+	run := k.startCheck(context.WithoutCancel(ctx))
+	if err := run.done.Wait(ctx, clock.NoLimit); err != nil {
+		return fmt.Errorf("check the server's settings: %w", err)
+	}
+	return run.err
+}
+
+// startCheck returns the run that is in progress or has passed, or else a new one.
+func (k *Keeper) startCheck(ctx context.Context) *checkRun {
 	s := &k.server
-	if !s.due.Load() {
-		return nil
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if run := s.latest; run != nil && (!run.done.IsSet() || run.err == nil) {
+		return run
 	}
-	done := k.clk.NewEvent()
-	if s.running.CompareAndSwap(nil, &done) {
-		defer done.Set()
-		defer s.running.Store(nil)
-	} else if other := s.running.Load(); other != nil {
-		// If the other caller fails, the waiting ones ask concurrently, which costs one timeout in all.
-		if err := (*other).Wait(ctx, clock.NoLimit); err != nil {
-			return err
-		}
+	run := &checkRun{done: k.clk.NewEvent()}
+	s.latest = run
+	k.Go(func() {
+		defer run.done.Set()
+		run.err = k.runCheck(ctx)
+	})
+	return run
+}
+
+func (k *Keeper) runCheck(ctx context.Context) error {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	entry := k.add(&k.waits, cancel)
+	if entry == nil {
+		return lock.ErrClosed
 	}
-	if !s.due.Load() {
-		return nil
-	}
-	verdict, err := s.check(ctx)
-	if err != nil {
+	defer k.remove(&k.waits, entry)
+	verdict, err := k.server.check(ctx)
+	switch {
+	case ctx.Err() != nil:
+		return lock.ErrClosed
+	case err != nil:
 		return fmt.Errorf("check the server's settings: %w", err)
 	}
 	k.Reached()
 	if verdict.Refusal != nil {
 		return Also(lock.ErrUnsafeServer, verdict.Refusal)
 	}
-	if s.due.Swap(false) {
-		k.WarnLater(verdict.Warnings...)
-	}
+	k.WarnLater(verdict.Warnings...)
+	k.server.due.Store(false)
 	return nil
 }
 

@@ -83,6 +83,35 @@ func TestCheckServer_closeEndsTheWait(t *testing.T) {
 	})
 }
 
+// checkFor sets a check that passes after d, unless its context ends first.
+func (w *world) checkFor(d time.Duration) {
+	w.keeper.SetCheck(func(ctx context.Context) (lifecycle.Verdict, error) {
+		return lifecycle.Verdict{}, clock.Real().Sleep(ctx, d)
+	})
+}
+
+func TestCheckServer_outlivesShortCalls(t *testing.T) {
+	run(t, nil, func(w *world) {
+		w.checkFor(320 * time.Millisecond)
+		_, err := w.try(w.timeout(200 * time.Millisecond))
+		w.wantErr(err, context.DeadlineExceeded)
+		w.must(w.try(w.timeout(200 * time.Millisecond)))
+		w.wantTime(320 * time.Millisecond)
+	})
+}
+
+func TestCheckServer_closeEndsTheCheck(t *testing.T) {
+	run(t, nil, func(w *world) {
+		w.checkFor(time.Hour)
+		time.AfterFunc(time.Second, func() { _ = w.keeper.Close() })
+		_, err := w.try(w.Context())
+		w.wantErr(err, lock.ErrClosed)
+		w.wantErr(w.keeper.Close())
+		w.wantErr(w.keeper.CheckServer(w.Context()), lock.ErrClosed)
+		w.wantTime(time.Second)
+	})
+}
+
 func TestCheckServer_manyFirstCalls(t *testing.T) {
 	for _, c := range []struct {
 		name   string
@@ -91,7 +120,7 @@ func TestCheckServer_manyFirstCalls(t *testing.T) {
 		took   time.Duration
 	}{
 		{"one asks for all", nil, 1, time.Second},
-		{"a mute server costs two timeouts", errUnanswered, 20, 2 * time.Second},
+		{"a mute server costs one timeout", errUnanswered, 1, time.Second},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			run(t, nil, func(w *world) {

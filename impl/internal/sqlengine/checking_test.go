@@ -56,13 +56,15 @@ func leavesNoTransaction(w *world) {
 	}
 }
 
+// settingsQuery is a part of the check's query for the server's settings.
+var settingsQuery = map[dialect.Kind]string{
+	dialect.KindPostgres: "setting FROM pg_settings", dialect.KindMySQL: "SHOW VARIABLES", dialect.KindSQLite: "pragma_synchronous",
+}
+
 // failChecks makes the next 20 queries for settings fail with err.
 func failChecks(t testing.TB, b sqltest.Backend, err error) {
-	query := map[dialect.Kind]string{
-		dialect.KindPostgres: "setting FROM pg_settings", dialect.KindMySQL: "SHOW VARIABLES", dialect.KindSQLite: "pragma_synchronous",
-	}
 	for range 20 {
-		b.Tap.On(query[b.Kind()], func(context.Context, func() error) error { return err })
+		b.Tap.On(settingsQuery[b.Kind()], func(context.Context, func() error) error { return err })
 	}
 	t.Cleanup(b.Tap.Clear)
 }
@@ -90,6 +92,28 @@ func (w *world) wantNoLease(cause error) {
 		}
 		w.b.Tap.Clear()
 		w.acquire(l).granted()
+	}
+}
+
+// If the check began again with each call, short calls to a distant server would never get a lock.
+func outlivesItsCall(w *world) {
+	query := settingsQuery[w.b.Kind()]
+	for _, kind := range kinds {
+		l := w.locker(kind, w.b.DB)
+		first, giveUp := context.WithCancel(w.Context())
+		w.b.Tap.On(query, func(_ context.Context, send func() error) error {
+			giveUp()
+			return send()
+		})
+		_, err := l.TryAcquire(first, w.key)
+		giveUp()
+		w.want("TryAcquire", err, context.Canceled)
+		w.b.Tap.On(query, func(_ context.Context, send func() error) error {
+			w.Errorf("%s: the check began again", kind)
+			return send()
+		})
+		w.acquire(l).granted()
+		w.b.Tap.Clear()
 	}
 }
 

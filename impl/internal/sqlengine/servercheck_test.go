@@ -66,6 +66,7 @@ var settingCases = []serverCase{
 	{"Check_leavesNoTransaction", mysqlFamily, leavesNoTransaction},
 	{"Check_unanswered", everywhere, unansweredCheck},
 	{"Check_busyCatalogue", everywhere, busyCatalogue},
+	{"Check_outlivesItsCall", everywhere, outlivesItsCall},
 	{"Check_ownTimeout", "postgres", ownTimeout},
 	{"Check_limitsEachRequest", everywhere, limitsEachRequest},
 	{"Acquire_synchronousStandby", "postgres", synchronousStandby},
