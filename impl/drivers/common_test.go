@@ -122,3 +122,13 @@ func TestUpdateHeld_withoutFencing(t *testing.T) {
 		t.Errorf("UpdateHeld = %v, want ErrNoToken with its cure", err)
 	}
 }
+
+func TestAcquire_fixedLeaseOfZero(t *testing.T) {
+	for _, scheme := range lock.Schemes() {
+		if strings.HasPrefix(scheme, "embedded:") {
+			if _, err := open(t, scheme).Acquire(t.Context(), "k", lock.WithFixedLease(0)); !errors.Is(err, lock.ErrInvalid) {
+				t.Errorf("%s: Acquire = %v, want ErrInvalid", scheme, err)
+			}
+		}
+	}
+}

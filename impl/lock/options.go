@@ -25,7 +25,7 @@ func WithTTL(d time.Duration) Option {
 
 // WithFixedLease grants the lock for at most d and turns the watchdog off, as
 // an explicit leaseTime does in Redisson. To set the lease time and keep
-// renewal, use [WithTTL].
+// renewal, use [WithTTL]. With a d of zero or less, the call returns [ErrInvalid].
 func WithFixedLease(d time.Duration) Option {
 	return func(r *Request) { r.TTL, r.Fixed = d, true }
 }

@@ -1,7 +1,6 @@
 package sqlengine
 
 import (
-	"cmp"
 	"fmt"
 	"strings"
 	"time"
@@ -34,7 +33,7 @@ func (e *Engine) newSpec(key string, r lock.Request) (LeaseSpec, error) {
 	if err := CheckName("key", key); err != nil {
 		return LeaseSpec{}, err
 	}
-	ttl := cmp.Or(r.TTL, e.cfg.TTL)
+	ttl := lifecycle.AskedTTL(r, e.cfg.TTL)
 	if err := lifecycle.CheckTTL(ttl, e.cfg.RenewEvery); err != nil {
 		return LeaseSpec{}, err
 	}
