@@ -29,7 +29,8 @@
 // With Config.Fencing, every grant has a larger token than the one before: the last token plus one,
 // or the server's time in microseconds if that is more. So tokens keep growing after a restart, a
 // power failure or a failover, as long as the clock afterwards is not behind by more than the
-// outage lasted. Otherwise use [RaiseToken].
+// outage lasted. Otherwise use [RaiseToken]. A token has 16 digits: in a fence written in Lua, keep
+// it as a string, because cjson rounds numbers to 14.
 //
 // # Limits
 //
@@ -68,7 +69,7 @@
 // A locker asks a server for a lock only after it has read that server's INFO. It returns
 // lock.ErrUnsafeServer for each of these, unless Config.Accept has the risk:
 //
-//   - maxmemory with a policy that evicts keys: lock.RiskEviction
+//   - maxmemory with a policy that evicts keys, or a Redis that reports no policy: lock.RiskEviction
 //   - a user without INFO, or a wrapper that hides a *redis.ClusterClient: lock.RiskEviction
 //   - a [Redlock] that has the same server twice: lock.RiskDataLoss
 //   - a replica that accepts writes: lock.RiskReplica

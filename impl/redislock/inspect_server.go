@@ -69,7 +69,7 @@ func (l storedLock) free(ctx context.Context, h lock.Holder) (bool, error) {
 	if h.Detail == readerDetail {
 		key = engine.Subkey(key, "readers")
 	}
-	return l.conn.Run(ctx, l.spec, lua.Free, []string{key}, h.ID, l.spec.Channel).Bool()
+	return l.conn.Run(ctx, l.spec, lua.Free, []string{key}, h.ID, l.spec.Channel, marginMillis).Bool()
 }
 
 // token returns the token of the latest grant, or 0 if it cannot be read.

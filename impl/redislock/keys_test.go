@@ -203,6 +203,31 @@ func TestSemaphore_endsWithItsLastPermit(t *testing.T) {
 	})
 }
 
+func TestSemaphore_lastPermitFreed(t *testing.T) {
+	onEachStore(t, func(t *testing.T, s *store) {
+		named, _ := s.semaphore(2, redislock.Config{TTL: long, NewOwner: func() string { return "worker-1" }})
+		plain, _ := s.semaphore(2, redislock.Config{TTL: long})
+		kept, freed := granted(t, named), granted(t, plain, lock.WithFixedLease(100*long))
+		if err := plain.Free(t.Context(), key, lock.Holder{ID: freed.Owner()}); err != nil {
+			t.Fatal(err)
+		}
+		release(t, granted(t, plain))
+		release(t, kept)
+	})
+}
+
+func TestFree_keepsTheTTLOfOtherData(t *testing.T) {
+	onEachStore(t, func(t *testing.T, s *store) {
+		last := redis.Z{Score: float64(time.Now().Add(time.Hour).UnixMilli()), Member: "bob"}
+		s.admin.ZAdd(t.Context(), key, redis.Z{Score: 10, Member: "ann"}, last)
+		s.admin.Expire(t.Context(), key, 24*time.Hour)
+		l, _ := s.semaphore(2, redislock.Config{})
+		if err := l.Free(t.Context(), key, lock.Holder{ID: "bob"}); err != nil || s.pttl(key) < 23*time.Hour {
+			t.Errorf("Free = %v and left a TTL of %v, want a day", err, s.pttl(key))
+		}
+	})
+}
+
 func TestFair_waitersQueueAgainWithoutTheirDeadlines(t *testing.T) {
 	onEachStore(t, func(t *testing.T, s *store) {
 		l, w := locker(s, redislock.NewFair, redislock.Config{TTL: long, Poll: 200 * time.Millisecond})

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/alicebob/miniredis/v2"
 	"github.com/redis/go-redis/v9"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
@@ -93,6 +94,27 @@ func mutexOn(rdb redislock.Client) func(redislock.Config) (*redislock.Mutex, err
 	return func(cfg redislock.Config) (*redislock.Mutex, error) { return redislock.New(rdb, cfg) }
 }
 
+// noPolicy is a client whose server leaves maxmemory_policy out of INFO, as a hosted one may.
+type noPolicy struct{ redislock.Client }
+
+func (c noPolicy) Process(ctx context.Context, cmd redis.Cmder) error {
+	err := c.Client.Process(ctx, cmd)
+	if err == nil && cmd.Name() == "info" {
+		info := cmd.(interface {
+			Val() any
+			SetVal(any)
+		})
+		info.SetVal(regexp.MustCompile(`maxmemory_policy:.*\n`).ReplaceAllString(info.Val().(string), ""))
+	}
+	return err
+}
+
+func TestServerCheck_plainMiniredis(t *testing.T) {
+	rdb := redis.NewClient(&redis.Options{Addr: miniredis.RunT(t).Addr(), ReadTimeout: patience})
+	defer rdb.Close()
+	checkWarnings(t, must(redislock.New(rdb, unhurried)))
+}
+
 func TestServerCheck(t *testing.T) {
 	onRealServer(t, func(t *testing.T, s *store, server *realserver.RedisServer) {
 		other, third := realserver.Redis(t), realserver.Redis(t)
@@ -103,6 +125,10 @@ func TestServerCheck(t *testing.T) {
 			if err := must(redislock.NewFair(s.admin, unhurried)).Ping(t.Context()); !errors.Is(err, lock.ErrUnsafeServer) {
 				t.Errorf("Ping = %v, want ErrUnsafeServer", err)
 			}
+		})
+		t.Run("INFO without a policy", func(t *testing.T) {
+			configure(t, server, evicting...)
+			checkRefused(t, lock.RiskEviction, "no maxmemory_policy", mutexOn(noPolicy{s.admin}))
 		})
 		t.Run("without INFO", func(t *testing.T) {
 			rdb, _ := s.as(t, "+@all -@dangerous ~* &*").client()

@@ -24,6 +24,8 @@ var (
 	// develop/reference/eviction: the volatile policies pick keys with a TTL, as locks are.
 	errEviction = errors.New("evicts held locks when the server is full: set maxmemory-policy noeviction")
 	errNoInfo   = errors.New("the server denies INFO, so it may evict held locks unnoticed: give the user +info")
+	errNoPolicy = errors.New("the server's INFO has no maxmemory_policy, so it may evict held locks unnoticed: " +
+		"use a server that reports noeviction")
 	// develop/clients/patterns/distributed-locks: the servers are "totally independent".
 	errSameServer = errors.New("another of the Redlock's clients leads to the same server, so one crash loses " +
 		"both votes: list each server once")
@@ -137,12 +139,13 @@ func (in info) unsafeSetting(cfg Config) error {
 	if in["role"] == "slave" && in["cluster_enabled"] != "1" && in["slave_read_only"] == "0" {
 		replica = lifecycle.Unless(cfg.Accept, lock.RiskReplica, errWritableReplica)
 	}
-	// Some hosted servers report the policy without the limit.
-	if policy := in["maxmemory_policy"]; policy != "" && policy != "noeviction" && in["maxmemory"] != "0" {
-		eviction = lifecycle.Unless(cfg.Accept, lock.RiskEviction, fmt.Errorf("the policy %s %w", policy, errEviction))
-	}
-	if in[infoDenied] != "" {
+	switch policy := in["maxmemory_policy"]; {
+	case in[infoDenied] != "":
 		eviction = lifecycle.Unless(cfg.Accept, lock.RiskEviction, errNoInfo)
+	case policy == "" && in["redis_version"] != "": // miniredis reports neither, and never evicts
+		eviction = lifecycle.Unless(cfg.Accept, lock.RiskEviction, errNoPolicy)
+	case policy != "" && policy != "noeviction" && in["maxmemory"] != "0": // some hosted servers omit the limit
+		eviction = lifecycle.Unless(cfg.Accept, lock.RiskEviction, fmt.Errorf("the policy %s %w", policy, errEviction))
 	}
 	return cmp.Or(replica, eviction)
 }
