@@ -98,7 +98,7 @@ func TestOpen_postgres(t *testing.T) {
 		_, err := admin.Exec("CREATE SCHEMA shop")
 		must(t, err)
 		works(t, "postgresql"+at+"&options=-c%20search_path%3Dshop&table=shop_locks&connect_timeout=60&target_session_attrs=read-write"+
-			"&pool_max_conns=4&statement_timeout=1&default_query_exec_mode=simple_protocol&application_name=it%27s%5C")
+			"&pool_max_conns=4&pool_ping_timeout=1s&statement_timeout=1&default_query_exec_mode=simple_protocol&application_name=it%27s%5C")
 		if number(t, admin, "SELECT count(*) FROM shop.shop_locks") == 0 {
 			t.Error("the lock is not in the schema of the URL")
 		}
@@ -151,7 +151,8 @@ func TestOpen_mysql(t *testing.T) {
 	})
 	t.Run("session pool", func(t *testing.T) { sessionPool(t, "mysql+session"+at) })
 	t.Run("an application's URL", func(t *testing.T) {
-		works(t, "mysql://lockstep:lockstep@tcp("+server.Addr()+")/lockstep"+patient+"&parseTime=true&loc=Local&charset=gbk&autocommit=0&ssl-mode=REQUIRED")
+		works(t, "mysql://lockstep:lockstep@tcp("+server.Addr()+")/lockstep"+patient+
+			"&parseTime=true&tinyInt1IsBool=true&loc=Local&charset=gbk&autocommit=0&ssl-mode=REQUIRED")
 		var socket string
 		must(t, admin.QueryRow("SELECT @@socket").Scan(&socket))
 		works(t, "mysql://root@/lockstep"+patient+"&tls=false&socket="+url.QueryEscape(socket))

@@ -12,13 +12,16 @@ import (
 	"net"
 	"net/url"
 	"os"
+	"os/exec"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"sync"
 	"testing"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
 
 // certificates are the PEM files of a private CA, and of a certificate that it has
@@ -129,5 +132,33 @@ func TestOpen_privateCA(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+// Anybody can get a certificate that the system trusts, so without a CA file only the name identifies a server.
+// Go reads the system's roots once, so the test continues in a process that trusts its CA.
+func TestOpen_verifyCAWithSystemRoots(t *testing.T) {
+	const namedURL, misnamedURL = "LOCKSTEP_TEST_NAMED_URL", "LOCKSTEP_TEST_MISNAMED_URL"
+	if os.Getenv(namedURL) != "" {
+		for _, ca := range []string{"", "&sslrootcert=system"} {
+			works(t, os.Getenv(namedURL)+ca)
+			refused(t, os.Getenv(misnamedURL)+ca, "wanted to match localhost")
+		}
+		return
+	}
+	if runtime.GOOS != "linux" {
+		t.Skip("needs SSL_CERT_FILE")
+	}
+	t.Parallel()
+	certs := newCertificates(t, "127.0.0.1")
+	_, port, err := net.SplitHostPort(realserver.MySQL(t, "ssl-cert="+certs.cert, "ssl-key="+certs.key).Addr())
+	must(t, err)
+	at := func(host string) string {
+		return "mysql://lockstep:lockstep@" + host + ":" + port + "/lockstep" + patient + "&ssl-mode=VERIFY_CA"
+	}
+	cmd := exec.CommandContext(t.Context(), os.Args[0], "-test.run=^"+t.Name()+"$")
+	cmd.Env = append(cmd.Environ(), "SSL_CERT_FILE="+certs.ca, namedURL+"="+at("127.0.0.1"), misnamedURL+"="+at("localhost"))
+	if out, err := cmd.CombinedOutput(); err != nil {
+		t.Errorf("%v\n%s", err, out)
 	}
 }

@@ -21,7 +21,8 @@ var ignored = []string{
 	// go-sql-driver/mysql
 	"allowAllFiles", "autocommit", "charset", "checkConnLiveness", "clientFoundRows", "collation",
 	"columnsWithAlias", "compress", "connectionAttributes", "interpolateParams", "loc", "maxAllowedPacket", "multiStatements",
-	"parseTime", "readTimeout", "rejectReadOnly", "sql_mode", "time_zone", "timeTruncate", "transaction_isolation", "writeTimeout",
+	"parseTime", "readTimeout", "rejectReadOnly", "sql_mode", "time_zone", "timeTruncate", "tinyInt1IsBool",
+	"transaction_isolation", "writeTimeout",
 	// Connector/J
 	"allowMultiQueries", "allowPublicKeyRetrieval", "autoReconnect", "characterEncoding", "connectTimeout",
 	"rewriteBatchedStatements", "serverTimezone", "socketTimeout", "useUnicode", "zeroDateTimeBehavior",
@@ -90,6 +91,7 @@ func setTLS(cfg *mysql.Config, p *lock.Params) (err error) {
 	unverified := mode == "preferred" || mode == "skip-verify"
 	switch {
 	case mode == "true" || p.String("tls", "") == "":
+	case mode == "verify_ca" && cfg.TLS.RootCAs == nil: // the system's CAs sign for anybody, so the name must match
 	case mode == "verify_ca" || unverified && files.CA != "": // a CA is never ignored
 		urlopt.AcceptNames(cfg.TLS)
 	case unverified:

@@ -25,7 +25,8 @@
 // Parameters of both:
 //
 //	tls       true, false, preferred, skip-verify or verify_ca; preferred, or true with
-//	          a certificate file. ssl-mode and its values work too
+//	          a certificate file. ssl-mode and its values work too. Without a CA file,
+//	          verify_ca also checks the server's name
 //	socket    path of a Unix socket, which replaces the host
 //
 // allowCleartextPasswords and allowNativePasswords work as in go-sql-driver/mysql. The

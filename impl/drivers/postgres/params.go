@@ -39,7 +39,8 @@ var ignored = []string{
 	"DateStyle", "datestyle", "idle_in_transaction_session_timeout", "lock_timeout", "statement_timeout", "TimeZone", "timezone",
 	// pgxpool, lib/pq and Prisma
 	"pool_health_check_period", "pool_max_conn_idle_time", "pool_max_conn_lifetime", "pool_max_conn_lifetime_jitter",
-	"pool_max_conns", "pool_min_conns", "pool_min_idle_conns", "binary_parameters", "connection_limit", "pgbouncer", "pool_timeout",
+	"pool_max_conns", "pool_min_conns", "pool_min_idle_conns", "pool_ping_timeout",
+	"binary_parameters", "connection_limit", "pgbouncer", "pool_timeout",
 }
 
 // configs returns the settings for each host of a. It reports bad parameters, so the
