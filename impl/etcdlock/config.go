@@ -90,8 +90,6 @@ func checkRequest(key string, req lock.Request) error {
 		return err
 	case req.Owner != "":
 		return fmt.Errorf("%w: etcdlock is not reentrant, an owner cannot be chosen", lock.ErrInvalid)
-	case req.Fixed && req.TTL <= 0:
-		return fmt.Errorf("%w: fixed lease of %v", lock.ErrInvalid, req.TTL)
 	case !req.Fixed && req.TTL != 0:
 		return checkTTL(req.TTL)
 	}

@@ -30,13 +30,16 @@ type Call struct {
 
 // Acquire runs get as one call for a key and a request that have been validated.
 // get returns a lease from [Call.Start] or [Call.Attempt], or the cause of its
-// failure. Every error of Acquire is lock.ErrNotAcquired and names the key.
+// failure. Every error of Acquire names the key, and is lock.ErrNotAcquired or lock.ErrInvalid.
 //
 // get runs only once the server has passed its [Check]. If the check gets no answer, the call
 // repeats it as long as waitsThrough accepts the error. For TryAcquire, waitsThrough is nil.
 func (k *Keeper) Acquire(
 	ctx context.Context, key string, req lock.Request, waitsThrough func(error) bool, get func(*Call) (*Lease, error),
 ) (*Lease, error) {
+	if req.Fixed && req.TTL <= 0 { // zero must not mean the locker's TTL
+		return nil, k.Describe("acquire", key, fmt.Errorf("%w: a fixed lease of %v", lock.ErrInvalid, req.TTL))
+	}
 	c := &Call{keeper: k, key: key, ctx: ctx, observer: req.Observer, reentrant: req.Owner != ""}
 	c.began = c.now()
 	l, err := c.run(waitsThrough, get)

@@ -37,6 +37,9 @@ type Keeper struct {
 	address atomic.Pointer[lock.Address] // nil unless errors are redacted; see Lease.RedactWith
 	idle    clock.Event                  // set once it is closed and nothing is running
 
+	checks     context.Context // of the checks of servers
+	stopChecks context.CancelFunc
+
 	mu      sync.Mutex
 	closed  bool
 	running int       // calls and clean-ups
@@ -46,7 +49,8 @@ type Keeper struct {
 
 // NewKeeper returns a Keeper whose errors begin with name.
 func NewKeeper(name string, clk clock.Clock) *Keeper {
-	return &Keeper{name: name, clk: clk, idle: clk.NewEvent()}
+	checks, stop := context.WithCancel(context.Background())
+	return &Keeper{name: name, clk: clk, idle: clk.NewEvent(), checks: checks, stopChecks: stop}
 }
 
 // SetTable sets lock.Event.Table for all later events.
@@ -134,6 +138,7 @@ func (k *Keeper) markClosed() (leases []*Lease) {
 		return nil
 	}
 	k.closed = true
+	k.stopChecks()
 	for e := k.waits.Front(); e != nil; e = e.Next() {
 		e.Value.(context.CancelFunc)()
 	}

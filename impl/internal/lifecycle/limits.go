@@ -11,14 +11,6 @@ import (
 // round trip of a local network.
 const minTTL = 10 * time.Millisecond
 
-// AskedTTL returns the TTL of a request, or else the locker's. A fixed lease has no default.
-func AskedTTL(r lock.Request, lockerTTL time.Duration) time.Duration {
-	if r.TTL == 0 && !r.Fixed {
-		return lockerTTL
-	}
-	return r.TTL
-}
-
 // CheckTTL returns lock.ErrInvalid if ttl is too short, or not longer than renewEvery.
 func CheckTTL(ttl, renewEvery time.Duration) error {
 	if ttl < minTTL {

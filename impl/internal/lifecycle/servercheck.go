@@ -57,14 +57,33 @@ type serverCheck struct {
 	due   atomic.Bool
 
 	mu       sync.Mutex
-	latest   *checkRun
+	latest   *CheckRun
 	warnings []error // until a call with an observer reports them
 }
 
-// checkRun is one run of a Check, which all callers share.
-type checkRun struct {
-	done clock.Event
-	err  error
+// CheckRun is a check of a server in the background. It outlives the call that began it: if it
+// began again with each call, short calls to a distant server would never get past it.
+type CheckRun struct {
+	Done clock.Event
+	Err  error // valid once Done is set
+}
+
+// StartCheck runs check in the background, with a context that Close ends.
+func (k *Keeper) StartCheck(check func(context.Context) error) *CheckRun {
+	run := &CheckRun{Done: k.clk.NewEvent()}
+	k.Go(func() {
+		defer run.Done.Set()
+		run.Err = check(k.checks)
+	})
+	return run
+}
+
+// Wait returns the result of the check.
+func (r *CheckRun) Wait(ctx context.Context) error {
+	if err := r.Done.Wait(ctx, clock.NoLimit); err != nil {
+		return fmt.Errorf("no answer to the check of the server: %w", err)
+	}
+	return r.Err
 }
 
 // SetCheck makes the first call ask the server before it takes a lock. It must be
@@ -76,45 +95,21 @@ func (k *Keeper) SetCheck(check Check) {
 
 // CheckServer runs the check, unless it has passed before. A refusal is
 // lock.ErrUnsafeServer. It is not remembered, since settings and roles change.
-//
-// The check continues if ctx ends, and Close ends it. If it began again with each
-// call, short calls to a distant server would never get past it.
 func (k *Keeper) CheckServer(ctx context.Context) error {
-	if !k.server.due.Load() {
+	s := &k.server
+	if !s.due.Load() {
 		return nil
 	}
-	run := k.startCheck(context.WithoutCancel(ctx))
-	if err := run.done.Wait(ctx, clock.NoLimit); err != nil {
-		return fmt.Errorf("check the server's settings: %w", err)
-	}
-	return run.err
-}
-
-// startCheck returns the run that is in progress or has passed, or else a new one.
-func (k *Keeper) startCheck(ctx context.Context) *checkRun {
-	s := &k.server
 	s.mu.Lock()
-	defer s.mu.Unlock()
-	if run := s.latest; run != nil && (!run.done.IsSet() || run.err == nil) {
-		return run
+	if s.latest == nil || s.latest.Done.IsSet() && s.latest.Err != nil {
+		s.latest = k.StartCheck(k.runCheck)
 	}
-	run := &checkRun{done: k.clk.NewEvent()}
-	s.latest = run
-	k.Go(func() {
-		defer run.done.Set()
-		run.err = k.runCheck(ctx)
-	})
-	return run
+	run := s.latest
+	s.mu.Unlock()
+	return run.Wait(ctx)
 }
 
 func (k *Keeper) runCheck(ctx context.Context) error {
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-	entry := k.add(&k.waits, cancel)
-	if entry == nil {
-		return lock.ErrClosed
-	}
-	defer k.remove(&k.waits, entry)
 	verdict, err := k.server.check(ctx)
 	switch {
 	case ctx.Err() != nil:

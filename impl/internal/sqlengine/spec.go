@@ -1,6 +1,7 @@
 package sqlengine
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"time"
@@ -33,7 +34,7 @@ func (e *Engine) newSpec(key string, r lock.Request) (LeaseSpec, error) {
 	if err := CheckName("key", key); err != nil {
 		return LeaseSpec{}, err
 	}
-	ttl := lifecycle.AskedTTL(r, e.cfg.TTL)
+	ttl := cmp.Or(r.TTL, e.cfg.TTL)
 	if err := lifecycle.CheckTTL(ttl, e.cfg.RenewEvery); err != nil {
 		return LeaseSpec{}, err
 	}

@@ -19,11 +19,10 @@ import (
 // for a lock, so one that is down at first is checked when it comes up.
 type admissions struct {
 	locker *Locker
-	ctx    context.Context // of the checks; Close ends it
-	listed []atomic.Bool   // by client: it has named its shards
+	listed []atomic.Bool // by client: it has named its shards
 
 	mu     sync.Mutex
-	latest map[serverID]*admission
+	latest map[serverID]admission
 	warned map[serverID]bool
 	runIDs map[string]int // the client that leads to each server
 }
@@ -34,10 +33,9 @@ type serverID struct {
 	addr   string
 }
 
-// admission is one check of one server.
+// admission is one check of one server. Its error is a refusal, or else why it got no answer.
 type admission struct {
-	done  clock.Event
-	err   error // nil if it has passed, a refusal, or else why it got no answer
+	*lifecycle.CheckRun
 	began time.Time
 }
 
@@ -87,7 +85,7 @@ func (a *admissions) checkClient(ctx context.Context, c Conn) error {
 		return err
 	}
 	a.listed[c.index].Store(true)
-	errs := a.locker.askUntil(ctx, len(shards), 1, func(ctx context.Context, i int) error { return a.start(c, shards[i], false).wait(ctx) })
+	errs := a.locker.askUntil(ctx, len(shards), 1, func(ctx context.Context, i int) error { return a.start(c, shards[i], false).Wait(ctx) })
 	if i := slices.IndexFunc(errs, isRefusal); i >= 0 {
 		return errs[i]
 	}
@@ -140,12 +138,12 @@ func (c Conn) Admit(ctx context.Context, s Spec) error {
 	shard, err := c.shardOf(ctx, s.Key)
 	if err == nil {
 		ad := a.start(c, shard, len(a.locker.servers) > 1)
-		if ad.done.IsSet() && ad.err == nil {
+		if ad.Done.IsSet() && ad.Err == nil {
 			return nil
 		}
 		ctx, cancel := c.clk.WithTimeout(ctx, s.Timeout)
 		defer cancel()
-		err = ad.wait(ctx)
+		err = ad.Wait(ctx)
 	}
 	switch {
 	case err == nil:
@@ -159,38 +157,28 @@ func (c Conn) Admit(ctx context.Context, s Spec) error {
 	return fmt.Errorf("%w: %w", ErrNotSent, err)
 }
 
-// wait returns the result of the check.
-func (ad *admission) wait(ctx context.Context) error {
-	if err := ad.done.Wait(ctx, clock.NoLimit); err != nil {
-		return fmt.Errorf("no answer to the check of the server: %w", err)
-	}
-	return ad.err
-}
-
 // start returns the check that has passed or is running, or else a new one. It runs in the
 // background, because a Redlock gives a server less time than a check may need. With keepRefusal
 // it also returns a recent refusal.
-func (a *admissions) start(c, shard Conn, keepRefusal bool) *admission {
+func (a *admissions) start(c, shard Conn, keepRefusal bool) admission {
 	l, id := a.locker, serverID{c.index, shard.addr}
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	switch ad := a.latest[id]; {
-	case ad == nil:
-	case !ad.done.IsSet(), ad.err == nil, keepRefusal && isRefusal(ad.err) && l.clk.Now().Sub(ad.began) < recheckAfter:
+	switch ad, known := a.latest[id]; {
+	case !known:
+	case !ad.Done.IsSet(), ad.Err == nil, keepRefusal && isRefusal(ad.Err) && l.clk.Now().Sub(ad.began) < recheckAfter:
 		return ad
 	}
-	ad := &admission{done: l.clk.NewEvent(), began: l.clk.Now()}
-	a.latest[id] = ad
-	l.keeper.Go(func() {
-		defer ad.done.Set()
-		var runID string
-		server := checker{shard, lifecycle.CheckTimeout(l.cfg.RequestTimeout)}
-		runID, ad.err = server.check(a.ctx, l.kind.Needs, l.cfg)
-		if twice := lifecycle.Unless(l.cfg.Accept, lock.RiskDataLoss, errSameServer); ad.err == nil && twice != nil && !a.claim(runID, c.index) {
-			ad.err = refusal{twice}
+	run := l.keeper.StartCheck(func(ctx context.Context) error {
+		runID, err := checker{shard, lifecycle.CheckTimeout(l.cfg.RequestTimeout)}.check(ctx, l.kind.Needs, l.cfg)
+		twice := lifecycle.Unless(l.cfg.Accept, lock.RiskDataLoss, errSameServer)
+		if err == nil && twice != nil && !a.claim(runID, c.index) {
+			return refusal{twice}
 		}
+		return err
 	})
-	return ad
+	a.latest[id] = admission{run, l.clk.Now()}
+	return a.latest[id]
 }
 
 // claim reports whether client is the first that leads to the server with runID.

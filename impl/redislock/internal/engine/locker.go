@@ -25,8 +25,7 @@ type Locker struct {
 	keeper  *lifecycle.Keeper
 	pubsub  pubsub
 
-	stopChecks context.CancelFunc
-	lastWait   *atomic.Pointer[time.Time] // when the latest wait ended
+	lastWait *atomic.Pointer[time.Time] // when the latest wait ended
 	// A cluster refuses the queue of every untaggable key. That must not suspend the
 	// queues of other keys, so the two groups are tracked apart.
 	queues, untaggableQueues *queueBreaker
@@ -42,9 +41,8 @@ func New(kind Kind, cfg Config, servers ...Conn) (*Locker, error) {
 	if clock.Simulated(l.clk) {
 		return l, nil
 	}
-	a := &admissions{locker: l, latest: map[serverID]*admission{}, warned: map[serverID]bool{}, runIDs: map[string]int{}}
+	a := &admissions{locker: l, latest: map[serverID]admission{}, warned: map[serverID]bool{}, runIDs: map[string]int{}}
 	a.listed = make([]atomic.Bool, len(servers))
-	a.ctx, l.stopChecks = context.WithCancel(context.Background())
 	for i := range l.servers {
 		l.servers[i].admissions, l.servers[i].index = a, i
 	}
@@ -62,7 +60,7 @@ func NewUnchecked(kind Kind, cfg Config, servers ...Conn) (*Locker, error) {
 		return nil, fmt.Errorf("redislock: %w", err)
 	}
 	l := &Locker{
-		kind: kind, cfg: cfg, clk: cfg.Clock, servers: slices.Clone(servers), stopChecks: func() {},
+		kind: kind, cfg: cfg, clk: cfg.Clock, servers: slices.Clone(servers),
 		keeper:   lifecycle.NewKeeper("redislock", cfg.Clock),
 		lastWait: new(atomic.Pointer[time.Time]),
 		queues:   &queueBreaker{clk: cfg.Clock}, untaggableQueues: &queueBreaker{clk: cfg.Clock},
@@ -108,7 +106,6 @@ func (l *Locker) ReleaseAs(ctx context.Context, key, owner string) error {
 // Close ends all waits and releases all leases.
 func (l *Locker) Close() error {
 	defer l.pubsub.dropIdle()
-	l.stopChecks()
 	return l.keeper.Close()
 }
 

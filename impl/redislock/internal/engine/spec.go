@@ -64,7 +64,7 @@ func WithNote(s Spec, send func(noteKey string) error) error {
 
 // NewSpec returns a Spec with a new id. The error is lock.ErrInvalid.
 func (l *Locker) NewSpec(key string, r lock.Request) (Spec, error) {
-	ttl := lifecycle.AskedTTL(r, l.cfg.TTL)
+	ttl := cmp.Or(r.TTL, l.cfg.TTL)
 	if err := cmp.Or(checkKey(key), l.checkOwner(r.Owner), lifecycle.CheckTTL(ttl, l.cfg.RenewEvery)); err != nil {
 		return Spec{}, err
 	}

@@ -50,7 +50,7 @@ func (e *Engine) newTicket(spec *Spec, key string, r lock.Request) (*Ticket, err
 	switch {
 	case r.Owner != "" && spec.Kind == Permit:
 		return nil, fmt.Errorf("%w: this lock is not reentrant, so it takes no owner", lock.ErrInvalid)
-	case r.TTL < 0 || r.Fixed && r.TTL == 0:
+	case r.TTL < 0:
 		return nil, fmt.Errorf("%w: a lease of %v", lock.ErrInvalid, r.TTL)
 	case r.TTL > 0 && !r.Fixed:
 		return nil, fmt.Errorf("%w: a lock on ZooKeeper has no TTL of its own, it lives with its session; set the session timeout, or ask for a fixed lease", lock.ErrInvalid)
