@@ -35,7 +35,6 @@ var ignored = []string{
 func connect(a lock.Address, limit int) (*sql.DB, error) {
 	p := a.Params
 	p.Ignore(ignored...)
-	p.Ignore("replica") // it is read after p.Err, which would list it among the valid parameters
 	cfg := mysql.NewConfig()
 	cfg.InterpolateParams = true // one request for a statement instead of three
 	// With other defaults on the server, a grant would stay uncommitted.
@@ -55,10 +54,6 @@ func connect(a lock.Address, limit int) (*sql.DB, error) {
 	errTLS := setTLS(cfg, p)
 	if err := cmp.Or(errHost, p.Err(), errLogin, errTLS); err != nil {
 		return nil, err
-	}
-	if p.String("replica", "") != "" {
-		return nil, fmt.Errorf("%w: remove the parameter replica; to lock on a writable replica, write accept=replica",
-			lock.ErrInvalid)
 	}
 	connector, err := mysql.NewConnector(cfg)
 	if err != nil {

@@ -240,7 +240,7 @@ func writableReplica(w *world) {
 	for _, scheme := range []string{"mysql", "mysql+session"} {
 		url := scheme + "://lockstep:lockstep@" + w.b.Server.Addr() + "/lockstep?tls=false"
 		sqltest.Refused(w, url, "is a replica")
-		sqltest.Refused(w, url+"&replica=true", "write accept=replica")
+		sqltest.Refused(w, url+"&replica=true", "unknown parameter")
 		_, err := sqltest.Open(w, url+"&accept=replica")
 		must(w, err)
 	}
