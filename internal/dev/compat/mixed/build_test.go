@@ -11,7 +11,7 @@ import (
 )
 
 // lastRelease is the commit whose processes must share their locks with the current ones.
-const lastRelease = "6c0c5eb8b89976863ea5333b82e4e19f9544a44c"
+const lastRelease = "780b23f44b0a50ba49ce59b28d50840bc7166892"
 
 // buildReleased builds the worker against the source of lastRelease.
 // An overlay adds this package, so the cached source stays as it was committed. The worker uses

@@ -28,9 +28,7 @@ var settings = fmt.Sprintf("?ttl=%v&timeout=%v", never, timeout)
 // onredis and intable, which have no notifications. All other waiters must be woken.
 var stores = map[string]func(*testing.T) []subject{
 	"redis": func(t *testing.T) []subject {
-		server := realserver.Redis(t)
-		server.Do(t, "CONFIG", "SET", "appendonly", "yes") // the last release wants it for tokens
-		addr := server.Addr()
+		addr := realserver.Redis(t).Addr()
 		url := "redis://" + addr + settings + "&poll=" + never.String()
 		return []subject{
 			{name: "mutex", kind: "url", address: url},
