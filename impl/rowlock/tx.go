@@ -34,7 +34,7 @@ import (
 // statement is lock.ErrInvalid, because the answer would describe the check.
 //
 // MariaDB refuses savepoints once the transaction has read an Aria table. Such a statement then fails,
-// and so do [Tx.Try] and a further [InLease].
+// and so does [Tx.Try]. A further [InLease] loses the lock.
 type Tx struct {
 	db      *DB
 	conn    *sql.Conn
