@@ -119,7 +119,8 @@ function openAddress(params) {
   if (lang === "en" || lang === "zh") Object.assign(state, { lang, langChosen: true });
   const presenting = params.get("present") === "1";
   // The server's script makes changed runs itself.
-  const lacks = (/** @type {string | null} */ name) => name && !runNamed(name) && !(data.live && name.includes("|"));
+  /** @param {string | null} name */
+  const lacks = (name) => name && !runNamed(name) && !(data.live && name.includes("|"));
   const missing = [params.get("variant"), params.get("compare")].find(lacks) ?? "";
   const bare = data.bare && !namesMoment && !["variant", "compare", "ending"].some((key) => params.has(key));
   const screen = openLeg(params) ?? (bare ? screenOf(graph.start) : undefined);

@@ -47,7 +47,8 @@ export function drawCaption(f) {
   const rows = [0, 1, -1, 2, -2, 3, -3, 4, 6]
     .map((n) => y + n * f.rem)
     .filter((row) => row > f.top + f.rem && row < f.bottom - 0.6 * f.rem);
-  const spots = rows.map((row) => /** @type {Spot} */ ([f.nowX + gap, row]));
+  /** @type {Spot[]} */
+  const spots = rows.map((row) => [f.nowX + gap, row]);
   const node = f.labels.put(text + reply, spots, look);
   if (!node) return;
   node.textContent = text;

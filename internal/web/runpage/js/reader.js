@@ -83,7 +83,8 @@ export function chooseLanguage(lang) {
 /** @param {(lang: Lang) => void} show is called when Back or Forward returns to the page in a tab that has switched its language */
 export function followLanguage(show) {
   addEventListener("pageshow", ({ persisted }) => {
-    const [load] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
+    /** @type {Partial<PerformanceNavigationTiming>[]} */
+    const [load] = performance.getEntriesByType("navigation");
     const lang = chosenLanguage();
     if (lang && tabHas("switched") && (persisted || load?.type === "back_forward")) show(lang);
   });

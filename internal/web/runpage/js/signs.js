@@ -35,7 +35,8 @@ export function drawSigns(f) {
 export function labelSigns(f, late) {
   const spread = f.run.lanes.map((_, lane) => !late && labelValues(f, lane));
   const labelled = new Set();
-  const turn = (/** @type {Sign} */ sign) => (sign.look.first && f.view.fixed ? -1 : sign.rank);
+  /** @param {Sign} sign */
+  const turn = (sign) => (sign.look.first && f.view.fixed ? -1 : sign.rank);
   for (const sign of f.signs.toSorted((a, b) => turn(a) - turn(b))) {
     const { style, look } = sign;
     if (!!look.late !== late || (look.roomy && !f.roomy) || (look.once && labelled.has(style))) continue;
@@ -128,7 +129,8 @@ function spotsOf(f, sign, spot, width) {
     inside: [visible + width * anchor, x2 - dx - width * (1 - anchor)],
     ahead: [x2 + dx, f.right],
   }[at];
-  const spills = (/** @type {number} */ y) => y > f.tops[lane] + f.heights[lane] || (lane > 0 && y < f.tops[lane]);
+  /** @param {number} y */
+  const spills = (y) => y > f.tops[lane] + f.heights[lane] || (lane > 0 && y < f.tops[lane]);
   if (f.layout.tagged && sign.look.roomy && spills(f.rowY(lane, spot))) return []; // into a neighbour's lane
   const rows =
     lane < 0 ? f.tops.map((y, i) => y + f.heights[i]) : [f.rowY(lane, spot)].filter((y) => y + 0.4 * f.rem < f.view.height);
@@ -136,5 +138,5 @@ function spotsOf(f, sign, spot, width) {
     { length: Math.min((to - from) / measures.slideStep + 1, mostSlides) },
     (_, i) => measures.slideStep * i,
   );
-  return shifts.flatMap((shift) => rows.map((y) => /** @type {Spot} */ ([anchor === 1 ? to - shift : from + shift, y, anchor])));
+  return shifts.flatMap((shift) => rows.map((y) => [anchor === 1 ? to - shift : from + shift, y, anchor]));
 }

@@ -63,7 +63,8 @@ function verdictParts({ patch: index = 0 }) {
   const patch = duel.patches[index];
   const { right, label, lines } = patch;
   const hidesSecond = right ? state.chose && awaitsChallenge(duel.tempting) : awaitsChallenge(index);
-  const isKnown = (/** @type {number} */ i) => right || i < 0 || i === index || isTried(i);
+  /** @param {number} i */
+  const isKnown = (i) => right || i < 0 || i === index || isTried(i);
   const strips = duel.strips.filter((strip) => isKnown(strip.patch) && !(hidesSecond && strip.second));
   const panel = [!!lines?.length && excerptOf(lines), stripsOf(strips, index)];
   if (hidesSecond && !right)

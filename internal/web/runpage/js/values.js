@@ -18,7 +18,8 @@ const valueArrow = "\u00a0\u00a0→";
  * @param {number} arrow its width
  */
 function spreadValues(f, boxes, arrow) {
-  const chain = (/** @type {number} */ i) => {
+  /** @param {number} i */
+  const chain = (i) => {
     const box = boxes[i];
     const overlaps = box.x + box.width > boxes[i + 1].x;
     if (overlaps && !box.chained) Object.assign(box, { chained: true, width: box.width + arrow });
