@@ -70,6 +70,8 @@ type Info struct {
 	New     func(Setup) Invariant
 	// Liveness means that it breaks when a wait exceeds the bound, as a long outage can make any lock do.
 	Liveness bool
+	// NeedsLock means that it says nothing about a run in which no client asks for a lock, such as one with only SQL.
+	NeedsLock bool
 	// NeedsOwner means that it can be judged only if the store shows who owns the lock.
 	NeedsOwner bool
 }
@@ -77,16 +79,16 @@ type Info struct {
 // All lists the invariants in the order in which they are shown.
 func All() []Info {
 	return []Info{
-		define("mutual-exclusion", Beliefs, "at most one client believes that it holds the lock", true, perLock(newMutualExclusion)),
+		define("mutual-exclusion", Beliefs, "at most one client believes that it holds the lock", true, perLock(newMutualExclusion)).locked(),
 		define("one-at-work", Lock, "at most one client is working, whether or not it holds the lock", false, newOneAtWork),
 		define("only-owner-releases", Lock, "no client removes another owner's lock", true, perLock(newOnlyOwnerReleases)).owned(),
 		define("only-owner-renews", Lock, "only its owner prolongs a lock", true, perLock(newOnlyOwnerRenews)).owned(),
 		define("eventual-release", Lock, "a lock becomes free within the bound after its holder is gone", true, perLock(newEventualRelease)).live().owned(),
-		define("no-stale-write", Data, "a resource accepts no write of an earlier grant after one of a later grant of the same lock", true, newNoStaleWrite),
+		define("no-stale-write", Data, "a resource accepts no write of an earlier grant after one of a later grant of the same lock", true, newNoStaleWrite).locked(),
 		define("no-oversell", Data, "a resource never falls below its lower bound", true, newNoOversell),
 		define("no-lost-update", Data, "no write is based on a value that another client has changed since it was read; a write that is rolled back does not count", true, newNoLostUpdate),
 		define("no-duplicates", Data, "a table has no duplicate rows", false, newNoDuplicates),
-		define("tokens-grow", Lock, "every grant has a larger fencing token than all before", true, newTokensGrow),
+		define("tokens-grow", Lock, "every grant has a larger fencing token than all before", true, newTokensGrow).locked(),
 		define("no-forgotten-waiter", Lock, "no client waits for longer than the bound for a lock that is free", false, perLock(newNoForgottenWaiter)).live().owned(),
 		define("no-deadlock", Lock, "no client waits for its own lock, directly or through other clients, for longer than the bound", false, newNoDeadlock),
 		define("no-long-wait", Lock, "no client waits for longer than the bound for one lock, one row or a connection", false, newNoLongWait).live(),
@@ -94,11 +96,11 @@ func All() []Info {
 		define("no-lost-sale", Lock, "no step ends as sold-out or refused when a resource is above its lower bound", false, newNoLostSale),
 		define("no-orphan", Lock, "no live client owns a lock without knowing it for longer than the bound", false, perLock(newNoOrphan)).live().owned(),
 		define("no-false-renewal", Lock, "after the store has ended a grant, its client extends its own deadline at most once", false, perLock(newNoFalseRenewal)).owned(),
-		define("no-lost-lease", Lock, "no client's lease ends while it works", false, newNoLostLease),
-		define("no-herd", Lock, "the end of a grant wakes at most one waiter", false, newNoHerd),
-		define("fifo", Lock, "grants follow the order in which clients have asked", false, newFIFO),
-		define("at-most-permits", Beliefs, "the clients that believe they hold a permit never outnumber the permits", false, newAtMostPermits),
-		define("no-lost-permit", Lock, "no client waits for longer than the bound while a permit has no holder", false, newNoLostPermit).live(),
+		define("no-lost-lease", Lock, "no client's lease ends while it works", false, newNoLostLease).locked(),
+		define("no-herd", Lock, "the end of a grant wakes at most one waiter", false, newNoHerd).locked(),
+		define("fifo", Lock, "grants follow the order in which clients have asked", false, newFIFO).locked(),
+		define("at-most-permits", Beliefs, "the clients that believe they hold a permit never outnumber the permits", false, newAtMostPermits).locked(),
+		define("no-lost-permit", Lock, "no client waits for longer than the bound while a permit has no holder", false, newNoLostPermit).live().locked(),
 		define("no-skipped-job", Lock, "if a client skips its work because it did not get the lock, some client starts work during the run", false, newNoSkippedJob),
 		define("nothing-left-behind", Lock, "at the end the lock is free", false, perLock(newNothingLeftBehind)).owned(),
 	}
@@ -131,9 +133,14 @@ func (i Info) live() Info {
 	return i
 }
 
+func (i Info) locked() Info {
+	i.NeedsLock = true
+	return i
+}
+
 func (i Info) owned() Info {
 	i.NeedsOwner = true
-	return i
+	return i.locked()
 }
 
 // base gives invariants their name, their [Setup], their explanation and an end without a verdict.

@@ -34,7 +34,7 @@ func (l Limits) check(at Time, steps, instant uint64) error {
 	case steps > l.Steps:
 		return &LimitError{Limit: "steps", Value: fmt.Sprint(l.Steps), At: at}
 	case at > Time(l.Time):
-		return &LimitError{Limit: limitTime, Value: l.Time.String(), At: at}
+		return &LimitError{Limit: LimitTime, Value: l.Time.String(), At: at}
 	}
 	return nil
 }
@@ -42,15 +42,14 @@ func (l Limits) check(at Time, steps, instant uint64) error {
 // LimitEvents is the limit on the length of the record, which the recorder sets.
 const LimitEvents = "events"
 
-// The limits that an endless run reaches.
-const (
-	limitInstant = "steps at one instant"
-	limitTime    = "virtual time"
-)
+// LimitTime is the limit on virtual time.
+const LimitTime = "virtual time"
+
+const limitInstant = "steps at one instant"
 
 // LimitError reports which limit a run has reached.
 type LimitError struct {
-	Limit string // "steps", "steps at one instant", "virtual time" or LimitEvents
+	Limit string // "steps", "steps at one instant", LimitTime or LimitEvents
 	Value string
 	At    Time // virtual time at which it was reached
 }
@@ -62,7 +61,7 @@ func (e *LimitError) Error() string {
 		return fmt.Sprintf("the run reached its limit of %s events at %v: fewer clients or an earlier end (\"until\") keep it below", e.Value, at)
 	case limitInstant:
 		return fmt.Sprintf("the run reached its limit of %s %s at %v: something in it repeats for ever and takes no time", e.Value, e.Limit, at)
-	case limitTime:
+	case LimitTime:
 		return fmt.Sprintf("the run is longer than %s of virtual time, and goes on at %v: %s", e.Value, at, hint)
 	}
 	return fmt.Sprintf("the run reached its limit of %s %s at %v: %s", e.Value, e.Limit, at, hint)

@@ -32,7 +32,7 @@ func (x *execution) scheduleEnd() {
 // atRest reports whether every client has ended, no message is under way and the
 // locks are free. A forgotten watchdog keeps its lock taken, and so the run going.
 func (x *execution) atRest() bool {
-	if slices.ContainsFunc(x.stage.Clients, func(c *testbed.Client) bool { return !c.Ended && !c.Proc.Dead() }) {
+	if x.hasStepsLeft() {
 		return false
 	}
 	w := x.rec.World()
@@ -44,11 +44,26 @@ func (x *execution) atRest() bool {
 	return len(w.InFlight) == 0
 }
 
-// idledOut reports whether err is a limit that the run reached after it had come
-// to rest. The heartbeats of idle sessions must not make a generous until an error.
+func (x *execution) hasStepsLeft() bool {
+	return slices.ContainsFunc(x.stage.Clients, func(c *testbed.Client) bool { return !c.Ended && !c.Proc.Dead() })
+}
+
+// idledOut reports whether err is a limit that the run reached after its story was over. The heartbeats of idle
+// sessions must not make a generous until an error, and neither must the lock of a dead client that outlasts the run.
 func (x *execution) idledOut(err error) bool {
-	_, limit := errors.AsType[*kernel.LimitError](err)
-	return limit && x.rested
+	limit, ok := errors.AsType[*kernel.LimitError](err)
+	return ok && (x.rested || limit.Limit == kernel.LimitTime && x.onlyDeadOwners())
+}
+
+// onlyDeadOwners reports whether every client has ended, and no living one owns a lock.
+func (x *execution) onlyDeadOwners() bool {
+	w := x.rec.World()
+	for _, t := range w.Truth {
+		if t.Owner != "" && !w.Gone(t.Owner) {
+			return false
+		}
+	}
+	return !x.hasStepsLeft()
 }
 
 // explainEndless adds the usual causes to a limit that a run has reached: a takeover that does not

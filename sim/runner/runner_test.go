@@ -429,3 +429,12 @@ func BenchmarkDelMisDelete(b *testing.B) {
 		}
 	}
 }
+
+func TestRun_deadOwnerOutlastsTheRun(t *testing.T) {
+	for _, params := range []string{"kind=sqlite/insert-only", "ttl=48h"} {
+		run := runFile(t, "variant v "+params+"\nclient A: acquire; work 60s; release\nclient B: at 5m try\nfault crash A at 10s\n")
+		if got := run.Broken(); len(got) != 1 || got[0] != "eventual-release" {
+			t.Errorf("%s: the run breaks %v, want eventual-release", params, got)
+		}
+	}
+}

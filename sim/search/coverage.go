@@ -36,6 +36,7 @@ type Coverage struct {
 
 	rules  bool         // the scenario has invariants of its own
 	unsure []trace.Fact // why the runs on a real database are not certain
+	sight  *sight       // nil unless the subject is a scenario
 }
 
 func newCoverage(w *Workload) Coverage {
@@ -52,6 +53,9 @@ func (c *Coverage) add(w *Workload, o Outcome) {
 	for _, name := range o.Trace.Header().Checks {
 		_, builtIn := check.Find(name)
 		c.invariants[name], c.rules = true, c.rules || !builtIn
+	}
+	if c.sight != nil {
+		c.sight.add(o)
 	}
 	for _, d := range o.Story.Deviations {
 		c.classes[d.Class] = true

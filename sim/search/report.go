@@ -90,7 +90,7 @@ const (
 
 // Result is [Inconclusive] if the search has found no defect but ended within its core, or has
 // a failure that it could not explain, repeat or judge. It is also inconclusive if none of the chosen
-// faults can happen, or if the result depends on a real server's clock.
+// faults can happen, if the result depends on a real server's clock, or if no story can answer a scenario's question.
 func (r *Report) Result() Result {
 	unexplained := slicex.Count(r.Findings, func(f *Finding) bool { return f.Verdict == Unexplained })
 	limits := slicex.Count(r.Findings, func(f *Finding) bool { return f.Verdict == KnownLimit })
@@ -98,6 +98,8 @@ func (r *Report) Result() Result {
 	case len(r.Findings) > unexplained+limits:
 		return Defective
 	case r.Unfinished(), unexplained > 0, len(r.Unrepeated) > 0, r.gaps > 0, r.noFault, r.Coverage.StillClock():
+		return Inconclusive
+	case len(r.Findings) == 0 && !r.Coverage.blindSpot().IsZero():
 		return Inconclusive
 	}
 	return NothingFound
@@ -132,6 +134,9 @@ func Search(ctx context.Context, subject Subject, opts Options) (*Report, error)
 		faultsLeftOut: subject.hasFaults(), inapplicable: inapplicable(opts.Only, workloads),
 		ownLock: subject.Own != "" && !subject.isScenario(), sharded: opts.Shards > 1,
 		oneFault: opts.Faults == 1, meanings: map[Name]i18n.Text{}, OnServer: realdb.From(ctx) != nil,
+	}
+	if subject.isScenario() {
+		report.Coverage.sight = newSight(subject.Settings.Scenario)
 	}
 	report.noFault = len(opts.Only) > 0 && len(report.inapplicable) == len(opts.Only)
 	r := reporter{judge: newJudge(subject, opts), report: report, seen: map[suspectKey]bool{}}

@@ -205,7 +205,7 @@ func (x excuse) leadsTo(harm i18n.Text) i18n.Text {
 func (o Outcome) failedStatement() i18n.Text {
 	e := inspect.First(o.Trace, func(e *trace.Event) bool {
 		if e.Outcome == "deadlock" {
-			return needsOnlyTiming(o.Story) && !o.asks("no-conflict-error")
+			return needsOnlyTiming(o.Story) && !o.asks(noConflictError)
 		}
 		return e.Outcome == "timeout" && len(o.Story.Deviations) == 0
 	})

@@ -20,6 +20,9 @@ func (p *page) summary(r *Report) {
 		verdict = i18n.Sprintf("%v The search was stopped early.", "%v搜索被提前中止。", verdict)
 	}
 	p.line(0, verdict)
+	if why := r.Coverage.blindSpot(); !why.IsZero() && len(r.Findings) == 0 {
+		p.line(0, why)
+	}
 	if r.passesAsFixedLease() {
 		p.line(0, fixedLeaseWarning)
 	}
@@ -148,14 +151,14 @@ func (r *Report) harmsLookedFor() (out textList) {
 	c := r.Coverage
 	out.addIf(c.rules, i18n.New("breaks of your rules", "违反你的规则"))
 	if r.can.ownSQL {
-		out.addIf(c.invariants["no-conflict-error"], i18n.New("conflict errors", "死锁等冲突错误"))
-		out.addIf(c.invariants["one-at-work"], i18n.New("overlapping work", "业务同时执行"))
+		out.addIf(c.judges(noConflictError), i18n.New("conflict errors", "死锁等冲突错误"))
+		out.addIf(c.judges("one-at-work"), i18n.New("overlapping work", "业务同时执行"))
 		return append(out, i18n.New("waiters that never get through", "永远等不到锁"))
 	}
-	out.addIf(c.invariants["mutual-exclusion"], i18n.New("two holders at once", "同时有两个持有者"))
-	out.addIf(c.invariants["only-owner-releases"], i18n.New("releases of another's lock", "误删别人的锁"))
-	out.addIf(c.invariants["eventual-release"], i18n.New("stuck locks", "锁不释放"))
-	out.addIf(c.invariants["no-lost-lease"] && c.Renewal, i18n.New("failing watchdogs", "看门狗失效"))
+	out.addIf(c.judges("mutual-exclusion"), i18n.New("two holders at once", "同时有两个持有者"))
+	out.addIf(c.judges("only-owner-releases"), i18n.New("releases of another's lock", "误删别人的锁"))
+	out.addIf(c.judges("eventual-release"), i18n.New("stuck locks", "锁不释放"))
+	out.addIf(c.judges("no-lost-lease") && c.Renewal, i18n.New("failing watchdogs", "看门狗失效"))
 	out.addIf(r.can.owesWarning && c.Loss, i18n.New("late warnings of a lost lock", "丢锁通知不及时"))
 	out.addIf(r.can.givesTokens, i18n.New("wrong fencing tokens", "fencing token 有误"))
 	return out
@@ -172,6 +175,9 @@ func (r *Report) unchecked(full bool) (out textList) {
 	out.addIf(r.faultsLeftOut, i18n.New("the scenario's own faults", "场景原有的故障"))
 	out.addIf(r.can.opaque,
 		i18n.New("wrong releases and stuck locks (no key shows the owner)", "误删锁和锁不释放（从 key 上看不出持有者）"))
+	if rules := r.Coverage.unseenRules(); len(rules) > 0 {
+		out = append(out, i18n.Sprintf("%v (lockstep sees no lock in these steps)", "%v（lockstep 在这些步骤里看不到锁）", names(rules)))
+	}
 	failed, refused := r.Tried.Unjudged-r.Tried.Refused, r.Tried.Refused
 	out.addIf(failed > 0, i18n.Sprintf("stories that ended in an error (%v)", "运行出错的 %v 个场景", i18n.Count(failed)))
 	out.addIf(refused > 0 && r.OnServer, i18n.Sprintf("stories whose SQL was refused (%v)", "SQL 被拒绝的 %v 个场景", i18n.Count(refused)))

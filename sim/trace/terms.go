@@ -83,6 +83,18 @@ type Result struct {
 	// Uncommitted names the clients whose uncommitted changes would alter that reply. Only the built-in database
 	// reports them.
 	Uncommitted []string `json:"uncommitted,omitempty"`
+	// Locked is set if a scenario's own statement has locked several rows. Records do not keep it.
+	Locked *RowLocks `json:"-"`
+}
+
+// RowLocks describes the rows that one statement has locked. A run locks them at once, and a server one by one.
+type RowLocks struct {
+	Table string
+	// Rows names them in the order of locking. It is nil on a real database, which does not reveal them.
+	Rows []string
+	// Ordered means that the order is certain. Without Rows, OrderBy is the clause that sets it.
+	Ordered bool
+	OrderBy string
 }
 
 // MaxOwners limits [Result.Owners].

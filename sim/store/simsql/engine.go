@@ -56,6 +56,10 @@ type Answer struct {
 	Last     bool  // the server has closed the connection
 	Scanned  bool  // a locking read has locked every row, for want of an index
 	AnyFirst bool  // a real server may begin the answer with another value, for want of an ORDER BY
+	// Locked names the rows whose locks the statement has asked for, in order. AnyOrder means that a real server
+	// may choose another. Only the built-in database reports them, and only for a scenario's own SQL.
+	Locked   []string
+	AnyOrder bool
 }
 
 // String returns the answer in a few words.

@@ -467,3 +467,22 @@ func TestSearch_halfDoneInLockedTable(t *testing.T) {
 		t.Errorf("got:\n%s", report.Text("en"))
 	}
 }
+
+func TestSearch_severalRows(t *testing.T) {
+	ctx, _ := connect(t, postgres(t).url)
+	for order, want := range map[string]search.Result{"id": search.NothingFound, "id DESC": search.Inconclusive} {
+		subject := search.Subject{Settings: settings(t, `store postgres
+sql CREATE TABLE t (id INT PRIMARY KEY)
+sql INSERT INTO t VALUES (1), (2)
+check no-conflict-error
+client A: SELECT id FROM t ORDER BY id FOR UPDATE
+client B: SELECT id FROM t ORDER BY `+order+" FOR UPDATE\n")}
+		report, err := search.Search(ctx, subject, search.Options{Only: []story.Class{story.Shift, story.Pause}, AfterCore: 1})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if report.Result() != want {
+			t.Errorf("ORDER BY %s: got %s:\n%s", order, report.Result(), report.Text("en"))
+		}
+	}
+}

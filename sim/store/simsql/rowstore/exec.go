@@ -33,6 +33,9 @@ type running struct {
 	changed   int   // how many rows it has begun to write
 	group     []hit // the rows that its aggregates fold
 	unordered []hit // PostgreSQL: the rows that it locks in an order that only the server knows
+
+	locked   []string // see [simsql.Answer.Locked]
+	anyOrder bool
 }
 
 // failure is the panic that ends a statement with an error.
@@ -78,6 +81,7 @@ func (db *DB) start(s *session, sent simsql.Statement, done func(simsql.Answer))
 	r.next, r.stop = iter.Pull(func(suspend func(*wait) bool) {
 		r.suspend = suspend
 		r.answer.Err = db.catch(func() { r.answer = r.execute(sent) })
+		r.answer.Locked, r.answer.AnyOrder = r.locked, r.anyOrder
 	})
 	db.resume(r)
 }

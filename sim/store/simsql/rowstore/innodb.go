@@ -24,6 +24,7 @@ func (r *running) lockOnInnoDB(visit func(hit)) {
 	}
 	if r.db.cfg.Exact && !r.isCertain(s.plan) {
 		r.claimTable()
+		r.anyOrder = true
 		s.plan, s.left = plan{index: st.table.indexes[0], prefixes: [][]driver.Value{nil}}, -1
 		if st.changesUniqueKey() {
 			r.doubt(planIsOpen)

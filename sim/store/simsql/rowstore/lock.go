@@ -3,6 +3,7 @@ package rowstore
 import (
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/sim/store/simsql"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -35,6 +36,10 @@ func (r *running) request(l *lock, shared bool) *wait {
 func (r *running) lock(l *lock, shared bool, g *gap) (waited bool) {
 	w := r.request(l, shared)
 	w.gap = g
+	mayWait := r.st.lock != lockNoWait && r.st.lock != lockSkips && l.exclusive != r.tx
+	if r.db.cfg.Exact && mayWait && l.isOfRow() {
+		r.locked = append(r.locked, simsql.Tuple(l.row.key))
+	}
 	if r.st.lock == lockNoWait && r.db.blocked(w) {
 		r.fail(lockedNow)
 	}

@@ -74,7 +74,7 @@ func (r *running) checkAnyOrder(candidates []hit) {
 	if len(slicex.Unique(blockers))+len(errs) > 1 || r.st.changesUniqueKey() {
 		r.doubt(orderIsOpen)
 	}
-	r.unordered = candidates
+	r.unordered, r.anyOrder = candidates, true
 }
 
 // checkNotAwaited refuses a row that a waiting statement may or may not have locked.

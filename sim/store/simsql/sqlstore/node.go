@@ -139,6 +139,7 @@ func (n *Node) execute(c *conn, r *network.Request, s Statement, w *writing, rec
 		if own {
 			noteOwn(&e, r.Op, a)
 			n.noteMissed(&e, c, r.Op, s, a)
+			noteLocked(&e, c.session, r.Op, s, a)
 			e.Snapshot = !hadSnapshot && hasSnapshot(c.session)
 		} else {
 			e.Reply = a.String()
