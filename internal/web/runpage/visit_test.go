@@ -15,6 +15,7 @@ func TestVisit_inBrowser(t *testing.T) {
 	b := browsertest.Start(t)
 	for name, test := range map[string]func(reader){
 		"puzzle": resumesPuzzle, "guess": resumesGuess, "otherEdition": resumesOtherEdition, "ownWin": linksToOwnWin,
+		"otherGraph": resumesOnOtherGraph, "lostWin": resumesLostWin,
 		"language": backKeepsLanguage, "doubleClick": doubleClick, "strayKeys": strayKeys,
 	} {
 		t.Run(name, func(t *testing.T) { test(reader{b.For(t), t}) })
@@ -59,12 +60,64 @@ func resumesGuess(r reader) {
 	r.sees(".patches", "✗ "+d.Patches[d.TemptingPatch()].Label.En)
 }
 
+// resumesOtherEdition keeps a game, which is a list of moves, and drops a guess, which is an index.
 func resumesOtherEdition(r reader) {
+	openNext := func(id string) {
+		page := lessonPage(r.t, id, Options{Lesson: id})
+		r.OpenHTML(bytes.Replace(page, []byte(`"edition":"`), []byte(`"edition":"next`), 1), "")
+	}
 	g := r.openPuzzle(misDelete)
-	r.Press(winByB[:3])
-	page := lessonPage(r.t, misDelete, Options{Lesson: misDelete})
-	r.OpenHTML(bytes.Replace(page, []byte(`"edition":"`), []byte(`"edition":"next`), 1), "")
+	r.plays(g, winByB[:3])
+	openNext(misDelete)
 	r.showsGame(g)
+
+	r.openDuel(lockDelay, "leg=move")
+	r.Press(kb.ArrowRight, kb.ArrowRight)
+	openNext(lockDelay)
+	r.isOn("dial move")
+	r.finds(`document.querySelector(".reading b")?.textContent == "12 s"`, false)
+}
+
+// storesGames changes the games of [misDelete] in the history and in the bookmark. The script can use "games".
+func (r reader) storesGames(script string) {
+	r.Eval(fmt.Sprintf(`{
+		const visit = history.state, places = JSON.parse(localStorage["lockstep-places"]);
+		for (const {kept: {games}} of [visit, places[%q]]) { %s }
+		history.replaceState(visit, "");
+		localStorage["lockstep-places"] = JSON.stringify(places);
+	}`, misDelete, script), nil)
+}
+
+// resumesOnOtherGraph restores games from a graph with other position numbers and one more board.
+// In that graph, B's second request for the lock was a move.
+func resumesOnOtherGraph(r reader) {
+	const played, stored = "ab", "abb"
+	for _, restore := range []func(){r.Reload, func() { r.continues(misDelete) }} {
+		g := r.openPuzzle(misDelete)
+		r.plays(g, played)
+		r.storesGames(fmt.Sprintf(`games[0].moves = %q; games[0].path = [0, 2, 1, 9999];
+			games[99] = {...games[0], board: 99}`, stored))
+		restore()
+		r.showsGame(g)
+		r.plays(g, puzzle.Undo)
+		r.plays(g, "tbaa")
+	}
+}
+
+// resumesLostWin restores games whose outcome the graph no longer confirms.
+func resumesLostWin(r reader) {
+	g := r.openPuzzle(misDelete)
+	r.plays(g, "a")
+	r.storesGames(`games[0].win = "a"; games[0].note = "stillBreaks"`)
+	r.Reload()
+	r.showsGame(g)
+	r.storesGames(`games[0].note = "safe"`)
+	r.Reload()
+	r.showsGame(g)
+
+	r.Eval(fmt.Sprintf(`location.hash = "leg=mend&screen=%d"`, g.Tempting()+1), nil)
+	r.Wait(`lockstep.now().screen != "puzzle 0"`)
+	r.plays(puzzle.NewGame(g.Puzzle, g.Tempting(), g.ShortestWin(0)), kb.Enter)
 }
 
 func linksToOwnWin(r reader) {

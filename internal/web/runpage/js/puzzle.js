@@ -5,6 +5,7 @@ import { attackLeg, duel, showLeg } from "./duel.js";
 import { excerptOf } from "./excerpt.js";
 import { newGame, Play } from "./game.js";
 import { graph } from "./graph.js";
+import { asRecord } from "./reader.js";
 import { addRounds } from "./rounds.js";
 import { unpack } from "./runs.js";
 import { scoreWin } from "./score.js";
@@ -16,7 +17,7 @@ const lessonPuzzle = () => /** @type {Puzzle} */ (graph.puzzle);
 
 /** Returns the moves that a patch faces first: the reader's own win, or else the shortest. */
 function firstAttack() {
-  const shortest = new Play(lessonPuzzle(), newGame(0, ""));
+  const shortest = playMoves(0, "");
   shortest.press("tab");
   return state.games[0]?.win || shortest.game.win;
 }
@@ -56,12 +57,38 @@ export function pressInPuzzle(name) {
   return takes || (/^[a-z]$/i.test(key) && !"pJL".includes(key));
 }
 
+/**
+ * Plays moves from the start of a board. The game leaves out those that change nothing.
+ * @param {number} board
+ * @param {string} moves
+ */
+function playMoves(board, moves) {
+  const play = new Play(lessonPuzzle(), newGame(board, ""));
+  for (const key of moves) if (play.moveOf(key) >= 0) play.press(key);
+  return play;
+}
+
+/**
+ * Rebuilds stored games from their moves, because their positions may be those of another graph.
+ * A game loses its note if its outcome has changed.
+ */
+export function rebuildGames() {
+  const { games } = state;
+  state.games = {};
+  for (const game of Object.values(asRecord(games))) {
+    if (!graph.puzzle?.boards[game.board]) continue;
+    const play = playMoves(game.board, game.moves);
+    const { path, moves } = play.game;
+    const win = play.game.win || playMoves(game.board, game.win).game.win;
+    if (win !== game.win || (game.note === "safe" && !play.safe)) game.note = "";
+    state.games[game.board] = { ...game, path, moves, win };
+  }
+}
+
 /** @param {string} moves from an address; if they win, they become the reader's game on the first board */
 export function adoptWin(moves) {
-  if (moves === state.games[0]?.win) return;
-  const play = new Play(lessonPuzzle(), { ...newGame(0, ""), aided: true });
-  for (const key of moves) if (play.moveOf(key) >= 0) play.press(key);
-  if (play.won) state.games[0] = play.game;
+  const { won, game } = playMoves(0, moves);
+  if (won && game.win !== state.games[0]?.win) state.games[0] = { ...game, aided: true };
 }
 
 /** Returns the moves of the reader's win if the timeline is that of another. */

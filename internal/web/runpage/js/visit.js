@@ -1,5 +1,6 @@
 // What the reader has done on this page. The history keeps it for a reload, and the storage keeps the bookmark for another day.
-import { bookmarkIn, recordBookmark } from "./reader.js";
+import { rebuildGames } from "./puzzle.js";
+import { asRecord, bookmarkIn, recordBookmark } from "./reader.js";
 import { data, runs } from "./runs.js";
 import { state } from "./state.js";
 
@@ -12,10 +13,11 @@ export function savedVisit() {
   };
 }
 
-/** @param {{finished?: unknown, kept?: unknown} | null} visit as from savedVisit */
+/** @param {Record<string, unknown> | null} visit as from savedVisit */
 export function restoreVisit(visit) {
   Object.assign(state, visit?.kept);
   Object.assign(state, { broken: new Set(state.broken), tried: new Set(state.tried), revealed: new Set(state.revealed) });
+  rebuildGames();
   for (const run of runs) if (Array.isArray(visit?.finished) && visit.finished.includes(run.name)) state.finished.add(run);
 }
 
@@ -25,14 +27,15 @@ export function saveBookmark(address) {
 }
 
 /**
- * Returns to where the reader left the lesson, and reports whether there is one. Moves and guesses are
- * indexes into the page's data, so only the same edition can use them.
+ * Returns to where the reader left the lesson, and reports whether there is one. Dials and guesses are
+ * indexes into the page's data, so another edition keeps only the games.
  * @param {(address: string) => void} open
  */
 export function resumeVisit(open) {
   const bookmark = bookmarkIn(data.lesson);
   if (!bookmark) return false;
-  restoreVisit({ finished: bookmark.finished, kept: bookmark.edition === data.edition && bookmark.kept });
+  const { games } = asRecord(bookmark.kept);
+  restoreVisit(bookmark.edition === data.edition ? bookmark : { ...bookmark, kept: { games } });
   open(bookmark.address);
   state.follows = bookmark.follows === true;
   return true;
