@@ -172,9 +172,11 @@ func TestSite_courseFromFrontPage(t *testing.T) {
 	for _, r := range releases {
 		t.Run("releasedStorage/"+r.commit, func(t *testing.T) { r.visitStorage(visitor{b.For(t), t, v.root}) })
 	}
-	for _, r := range []release{withFinale, withPuzzles} {
+	for _, r := range []release{withFinale, withPuzzles, withGames} {
 		t.Run("releasedLinks/"+r.commit, func(t *testing.T) { r.visitLinks(visitor{b.For(t), t, v.root}) })
 	}
+	t.Run("releasedWins/"+withGames.commit, func(t *testing.T) { withGames.visitWins(visitor{b.For(t), t, v.root}) })
+	t.Run("releasedStorage/"+withGames.commit, func(t *testing.T) { withGames.visitGames(visitor{b.For(t), t, v.root}) })
 	t.Run("releasedStorage/"+withPuzzles.commit, func(t *testing.T) { withPuzzles.visitPuzzles(visitor{b.For(t), t, v.root}) })
 	t.Run("releasedStorage/"+withFinale.commit, func(t *testing.T) { withFinale.visitFinaleAndTasks(visitor{b.For(t), t, v.root}) })
 }

@@ -66,6 +66,9 @@ var withFinale = release{commit: "9fba1f8b"}
 // withPuzzles is the first release whose lessons have puzzles.
 var withPuzzles = release{commit: "6c0c5eb8"}
 
+// withGames is the first release whose bookmarks contain games.
+var withGames = release{commit: "780b23f4"}
+
 // read returns a file that was recorded from the release's site.
 func (r release) read(v visitor, name string) []byte {
 	return compat.Read(v.t, r.commit+"/"+name)
@@ -120,6 +123,20 @@ func (r release) visitLinks(v visitor) {
 		if got.Move != link.Move || got.Screen != link.Screen || link.Option != "" && got.Wins != link.Wins {
 			v.t.Errorf("%+v opens %+v", link, got)
 		}
+	}
+}
+
+// visitWins opens the release's links to the wins of puzzles as a new reader, and finds each first board won.
+func (r release) visitWins(v visitor) {
+	var links []struct{ Page, Fragment, Screen string }
+	must(v.t, json.Unmarshal(r.read(v, "links.json"), &links))
+	for _, link := range links {
+		if link.Screen != "why 0 win" {
+			continue
+		}
+		v.visit(link.Page + "#" + link.Fragment)
+		v.Press("y")
+		v.finds(`lockstep.now().screen == "puzzle 0" && !!document.querySelector("#headline .win")`)
 	}
 }
 
@@ -184,4 +201,33 @@ func (r release) visitPuzzles(v visitor) {
 		v.visit(coursePath(id))
 		v.finds(fmt.Sprintf("lockstep.now().screen == %q", want))
 	}
+}
+
+// visitGames returns with the local storage of a reader who has finished two lessons. The reader has left four
+// others: at a half-played puzzle, at a won one, at the timeline of a win, and at the choice of a patch.
+func (r release) visitGames(v visitor) {
+	v.visit(Index)
+	v.Eval(fmt.Sprintf("localStorage.clear(); Object.assign(localStorage, %s); 0", r.read(v, "storage.json")), nil)
+	v.visit("score.html#lang=en")
+	v.finds(`document.querySelectorAll("#path .done").length == 2`)
+	v.visit(Index)
+	v.sees(`[data-lesson="redis/01-setnx-expire-crash"]`, "you found the attack")
+
+	v.visit(coursePath("fencing/01-stale-write"))
+	v.sees("#headline", "Your move")
+	v.sees(".clients", "its lease runs out")
+	v.Press("bbba")
+	v.sees("#headline", "You broke it!")
+
+	v.visit(coursePath("redis/02-del-mis-delete"))
+	v.sees("#headline", "You broke it!")
+	v.sees(".damage", "DEL")
+
+	v.visit(coursePath("redis/09-failover"))
+	v.finds(`lockstep.now().screen == "why 0 win"`)
+	v.Press("y")
+	v.sees("#headline", "You broke it!")
+
+	v.visit(coursePath("consul/02-session-invalidated"))
+	v.finds(`lockstep.now().screen == "mend"`)
 }
