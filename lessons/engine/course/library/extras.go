@@ -33,19 +33,6 @@ type Subject struct {
 	Recording func(variant string) (*catalog.Recording, error)
 }
 
-// subject returns the extras' subject with an ID, or nil.
-func (l *Library) subject(id string) *Subject {
-	if l.Watches(id) { // the user's file may lie in a folder such as "matrix"
-		return nil
-	}
-	for _, find := range l.Extras.Subjects {
-		if s := find(id); s != nil {
-			return s
-		}
-	}
-	return nil
-}
-
 func (l *Library) openSubject(ctx context.Context, s *Subject, variant string) (*catalog.Recording, error) {
 	if s.Recording != nil {
 		return s.Recording(variant)
@@ -64,7 +51,7 @@ func (l *Library) openSubject(ctx context.Context, s *Subject, variant string) (
 
 // Unlisted implements [catalog.Library] for the extras' subjects, and the runs of the board and the finale.
 func (l *Library) Unlisted(id string, lang i18n.Lang) (catalog.Lesson, bool) {
-	if s := l.subject(id); s != nil {
+	if s := l.origin(id).subject(); s != nil {
 		return s.Entry(lang)
 	}
 	if c := findCell(id); c != nil {

@@ -5,6 +5,7 @@ package library
 
 import (
 	"context"
+	"fmt"
 	"sync"
 	"sync/atomic"
 
@@ -12,11 +13,12 @@ import (
 	"github.com/lockstep-sim/lockstep/impl"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/clientplan"
+	"github.com/lockstep-sim/lockstep/lessons/engine/course/duel"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/plain"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
-	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/check"
 	"github.com/lockstep-sim/lockstep/sim/runner"
+	"github.com/lockstep-sim/lockstep/sim/schedule"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
@@ -45,9 +47,27 @@ func New(sc *script.Scenario) *Library {
 	return l
 }
 
+// origin supplies what differs between the user's file and a built-in ID.
+type origin interface {
+	isLesson() bool    // whether it is one of the embedded lessons
+	subject() *Subject // nil unless it is one of the extras
+	scenario() (*script.Scenario, error)
+	phases() []catalog.Phase
+	activities(context.Context) (*catalog.Activities, error)
+	roundScenario(ctx context.Context, round string, position int) (*script.Scenario, error)
+}
+
+// origin prefers the user's file, which may have the ID of a lesson, or lie in a folder such as "matrix".
+func (l *Library) origin(id string) origin {
+	if l.Watches(id) {
+		return userFile{l.own.Load(), schedule.Solver{Cache: l.PuzzleCache}}
+	}
+	return builtIn{l, id}
+}
+
 // Open implements [catalog.Library].
 func (l *Library) Open(ctx context.Context, id, variant string) (*catalog.Recording, error) {
-	if s := l.subject(id); s != nil {
+	if s := l.origin(id).subject(); s != nil {
 		return l.openSubject(ctx, s, variant)
 	}
 	if l.isRecording(id) {
@@ -131,21 +151,52 @@ func (l *Library) measures(ctx context.Context, sc *script.Scenario) ([]*runner.
 }
 
 // Scenario returns the user's scenario, or that of a lesson, a [Subject] or a run of the board, by its full ID.
-func (l *Library) Scenario(id string) (*script.Scenario, error) {
-	if l.Watches(id) {
-		return l.own.Load().sc, nil
+func (l *Library) Scenario(id string) (*script.Scenario, error) { return l.origin(id).scenario() }
+
+// Phases implements [catalog.Library]. A user's copy of a lesson has none, unless it has puzzle lines.
+func (l *Library) Phases(id string) []catalog.Phase { return l.origin(id).phases() }
+
+// Activities implements [catalog.Library].
+func (l *Library) Activities(ctx context.Context, id string) (*catalog.Activities, error) {
+	if err := l.validate(id); err != nil || l.Phases(id) == nil {
+		return nil, err
 	}
-	if s := l.subject(id); s != nil && s.Scenario != nil {
-		return s.Scenario()
+	return l.origin(id).activities(ctx)
+}
+
+// DuelRun parses the name of a duel's run; see [catalog.RunName].
+func (l *Library) DuelRun(id, name string) (round string, position int, ok bool) {
+	round, position, ok = catalog.ParseRunName(name)
+	return round, position, ok && l.Phases(id) != nil
+}
+
+// RoundScenario returns the scenario of a run that [Library.DuelRun] has parsed; see [duel.Scenario].
+func (l *Library) RoundScenario(ctx context.Context, id, round string, position int) (*script.Scenario, error) {
+	return l.origin(id).roundScenario(ctx, round, position)
+}
+
+func (l *Library) openDuelRun(ctx context.Context, id, round string, position int) (*catalog.Recording, error) {
+	if l.origin(id).isLesson() && duel.Retired(id, round) {
+		texts, err := l.sharedTexts(ctx, id)
+		if err != nil {
+			return nil, err
+		}
+		return duel.RetiredRun(ctx, id, round, position, texts)
 	}
-	if c := findCell(id); c != nil {
-		return c.scenario()
+	m, err := l.Activities(ctx, id)
+	if err != nil {
+		return nil, err
 	}
-	sc, err := scenarios.Load(id)
-	if err != nil && outlines()[id] != nil {
-		return nil, Malformed{err}
+	r := m.Rounds[catalog.RoundKey(round)]
+	if moves, isWin := catalog.ParseWinName(round); isWin && m.Puzzle != nil && r.Name != round {
+		if r, err = m.Puzzle.Timeline(ctx, moves); err != nil {
+			return nil, err
+		}
 	}
-	return sc, err
+	if r == nil || r.Name != round || position < 0 || position >= len(r.Positions) {
+		return nil, fmt.Errorf("%s has no round %q with a position %d", id, round, position)
+	}
+	return r.Positions[position].Recording, nil
 }
 
 // CommonTexts returns the texts that do not depend on the run.

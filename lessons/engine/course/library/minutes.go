@@ -37,7 +37,7 @@ var estimates sync.Map // ID → int
 
 // Minutes implements [catalog.Library].
 func (l *Library) Minutes(id string) int {
-	if l.Watches(id) || outlines()[id] == nil {
+	if !l.origin(id).isLesson() {
 		return 0
 	}
 	minutes, ok := estimates.Load(id)

@@ -28,10 +28,17 @@ func (l *Library) texts(ctx context.Context, r *runner.Result, lang i18n.Lang) c
 	}
 	o := outcomeOf(r)
 	t.Lesson, t.Narration = o.report(lang), Narration(r, func(text string) string { return text })
-	t.Summary, t.Predictions = t.Lesson, l.ownPredictions(ctx, r, lang)
+	t.Summary = t.Lesson
+	var all []*runner.Result
 	if own := l.own.Load(); own != nil && own.sc == r.Scenario {
-		t.Summary = cmp.Or(own.puzzle.summary().In(lang), t.Summary) // a variant that holds in this run may not in another
+		t.Summary = cmp.Or(own.puzzleSummary().In(lang), t.Summary) // a variant that holds in this run may not in another
+		for _, out := range own.outcomes(ctx) {
+			if out.run != nil {
+				all = append(all, out.run)
+			}
+		}
 	}
+	t.Predictions = ownQuestions(r, all, lang)
 	return t
 }
 
@@ -50,19 +57,6 @@ func LessonTexts(r *runner.Result, lesson *lessons.Lesson) catalog.Explanations 
 		}
 	}
 	return t
-}
-
-// ownPredictions returns the questions of a run that has no lesson.
-func (l *Library) ownPredictions(ctx context.Context, r *runner.Result, lang i18n.Lang) []catalog.Prediction {
-	var all []*runner.Result
-	if o := l.own.Load(); o != nil && o.sc == r.Scenario {
-		for _, out := range o.outcomes(ctx) {
-			if out.run != nil {
-				all = append(all, out.run)
-			}
-		}
-	}
-	return ownQuestions(r, all, lang)
 }
 
 // Narration returns the narration of a file's tell lines for the marks of a run.

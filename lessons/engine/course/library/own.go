@@ -9,10 +9,13 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/slicex"
+	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/course/duel"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/prose"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/timeline"
 	"github.com/lockstep-sim/lockstep/sim/runner"
+	"github.com/lockstep-sim/lockstep/sim/schedule"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -27,7 +30,10 @@ type own struct {
 	once    sync.Once
 	mu      sync.Mutex
 	results []outcome
-	puzzle  ownPuzzle
+
+	solving sync.Mutex
+	solved  *duel.Own // nil until the puzzle has been searched
+	puzzle  *catalog.Activities
 }
 
 func newOwn(sc *script.Scenario, limit time.Duration) *own { return &own{sc: sc, limit: limit} }
@@ -159,4 +165,78 @@ func (o *own) describe(lang i18n.Lang) catalog.Lesson {
 		out.Question = countVariants(lang, len(outcomes), bad, slow)
 	}
 	return out
+}
+
+// puzzleSummary returns Markdown about all variants, or the zero text if no puzzle has been searched.
+func (o *own) puzzleSummary() i18n.Text {
+	o.solving.Lock()
+	defer o.solving.Unlock()
+	if o.solved == nil {
+		return i18n.Text{}
+	}
+	return o.solved.Summary()
+}
+
+// solve searches the scenario's puzzle, unless an earlier call has succeeded.
+func (o *own) solve(ctx context.Context, solver schedule.Solver) (*duel.Own, *catalog.Activities, error) {
+	o.solving.Lock()
+	defer o.solving.Unlock()
+	if o.solved != nil {
+		return o.solved, o.puzzle, nil
+	}
+	for _, name := range []string{catalog.AttackPhase, catalog.PatchPhase} {
+		if v := o.sc.Variant(name); v != nil {
+			return nil, nil, script.Errors{{File: o.sc.File, Pos: v.Name.Pos, Msg: "links use this name for a part of the puzzle: rename the variant"}}
+		}
+	}
+	solution, err := solver.Solve(ctx, o.sc)
+	if err != nil {
+		return nil, nil, err
+	}
+	texts := map[i18n.Lang]catalog.Explanations{}
+	for _, lang := range lessons.Langs {
+		texts[lang] = CommonTexts(lang)
+	}
+	solved := duel.NewOwn(o.sc, solution)
+	activities, err := solved.Activities(ctx, texts)
+	if err != nil {
+		return nil, nil, err
+	}
+	o.solved, o.puzzle = solved, activities
+	return solved, activities, nil
+}
+
+// Solve searches the puzzle of the user's scenario, if it has one, and returns why it is refused. Without it, the
+// first call of [Library.Activities] searches, and shows no progress.
+func (l *Library) Solve(ctx context.Context, progress func(variant string, positions int)) error {
+	own := l.own.Load()
+	if own == nil || !own.sc.IsPuzzle() {
+		return nil
+	}
+	_, _, err := own.solve(ctx, schedule.Solver{Cache: l.PuzzleCache, Progress: progress})
+	return err
+}
+
+// userFile is the [origin] of the user's scenario.
+type userFile struct {
+	*own
+	solver schedule.Solver
+}
+
+func (userFile) isLesson() bool                        { return false }
+func (userFile) subject() *Subject                     { return nil }
+func (f userFile) scenario() (*script.Scenario, error) { return f.sc, nil }
+func (f userFile) phases() []catalog.Phase             { return duel.OwnPhases(f.sc) }
+
+func (f userFile) activities(ctx context.Context) (*catalog.Activities, error) {
+	_, m, err := f.solve(ctx, f.solver)
+	return m, err
+}
+
+func (f userFile) roundScenario(ctx context.Context, round string, _ int) (*script.Scenario, error) {
+	solved, _, err := f.solve(ctx, f.solver)
+	if err != nil {
+		return nil, err
+	}
+	return solved.Scenario(ctx, round)
 }

@@ -32,7 +32,7 @@ func WithRecording(path string, run *recording.Stored) *Library {
 
 // Recorded implements [catalog.Library].
 func (l *Library) Recorded(id string) bool {
-	if s := l.subject(id); s != nil {
+	if s := l.origin(id).subject(); s != nil {
 		return s.Recording != nil
 	}
 	return l.isRecording(id)

@@ -25,7 +25,7 @@ func (l *Library) focus(ctx context.Context, sc *script.Scenario, params map[str
 		f.Ending = c.ending
 	}
 	f.Permits, _ = strconv.Atoi(params["permits"])
-	if m.Table == nil && m.Chart == nil || l.Watches(sc.ID) {
+	if m.Table == nil && m.Chart == nil || !l.origin(sc.ID).isLesson() {
 		return f, nil
 	}
 	results, err := l.measures(ctx, sc)
