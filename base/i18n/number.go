@@ -4,6 +4,9 @@ import (
 	"fmt"
 	"strconv"
 	"time"
+
+	"golang.org/x/text/language"
+	"golang.org/x/text/message"
 )
 
 // Duration formats a length or a virtual time for readers, rounded to three decimals: 0.25 ms,
@@ -31,11 +34,5 @@ func Plural[N int | int64](n N, noun string) string {
 	return fmt.Sprintf("%d %ss", n, noun)
 }
 
-// Count formats n ≥ 0 with thousands separators: 4,999.
-func Count(n int) string {
-	s := strconv.Itoa(n)
-	for i := len(s) - 3; i > 0; i -= 3 {
-		s = s[:i] + "," + s[i:]
-	}
-	return s
-}
+// Count formats n with thousands separators, which are the same in both languages: 4,999.
+func Count(n int) string { return message.NewPrinter(language.English).Sprint(n) }
