@@ -21,13 +21,24 @@ type Statement struct{ Client, Text string }
 // Add notes the statements of a run.
 func (o *RowOrders) Add(t *trace.Trace) {
 	var running []Statement
+	ordered := map[string][]string{} // by client with an open transaction: the tables whose rows it has locked in order
 	for e := range Events(t) {
 		switch locked := e.Answer().Locked; {
 		case e.Kind == trace.KindCall:
 			running = append(running, Statement{e.Actor, e.Text})
 		case e.Kind == trace.KindReturn:
 			running = slices.DeleteFunc(running, func(s Statement) bool { return s.Client == e.Actor })
-		case e.Kind == trace.KindExec && locked != nil:
+		case e.Kind != trace.KindExec:
+		case e.Request().Detail == trace.DetailBegin:
+			ordered[e.Peer] = []string{}
+		case e.Request().Detail == trace.DetailCommit, e.Request().Detail == trace.DetailRollback:
+			delete(ordered, e.Peer)
+		case locked == nil:
+		case locked.Rows == nil && slices.Contains(ordered[e.Peer], locked.Table): // it has taken its rows beforehand
+		default:
+			if locked.Ordered && !locked.Shared && ordered[e.Peer] != nil {
+				ordered[e.Peer] = append(ordered[e.Peer], locked.Table)
+			}
 			o.note(slicex.Find(running, func(s Statement) bool { return s.Client == e.Peer }), *locked, running)
 		}
 	}
@@ -65,7 +76,7 @@ func (o *RowOrders) Clash() (pair [2]Statement, found bool) {
 func canDeadlock(a, b trace.RowLocks) bool {
 	ordered := a.Ordered && b.Ordered
 	switch {
-	case a.Table != b.Table:
+	case a.Table != b.Table && a.Table != "" && b.Table != "", a.Shared && b.Shared:
 		return false
 	case a.Rows == nil:
 		return !ordered || a.OrderBy != b.OrderBy

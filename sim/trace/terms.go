@@ -89,7 +89,8 @@ type Result struct {
 
 // RowLocks describes the rows that one statement has locked. A run locks them at once, and a server one by one.
 type RowLocks struct {
-	Table string
+	Table  string // empty if it is not known
+	Shared bool   // the locks let other readers in
 	// Rows names them in the order of locking. It is nil on a real database, which does not reveal them.
 	Rows []string
 	// Ordered means that the order is certain. Without Rows, OrderBy is the clause that sets it.

@@ -470,19 +470,26 @@ func TestSearch_halfDoneInLockedTable(t *testing.T) {
 
 func TestSearch_severalRows(t *testing.T) {
 	ctx, _ := connect(t, postgres(t).url)
-	for order, want := range map[string]search.Result{"id": search.NothingFound, "id DESC": search.Inconclusive} {
+	for _, c := range []struct {
+		steps, otherOrder string
+		want              search.Result
+	}{
+		{"SELECT id FROM t ORDER BY id FOR UPDATE", "id DESC", search.Inconclusive},
+		{"WITH x AS (SELECT id FROM t ORDER BY id FOR UPDATE) SELECT count(*) FROM x", "id DESC", search.Inconclusive},
+		{"SELECT id FROM t ORDER BY id FOR SHARE", "id DESC", search.NothingFound},
+		{"BEGIN; SELECT id FROM t ORDER BY id FOR UPDATE; UPDATE t SET n = 1; COMMIT", "id", search.NothingFound},
+	} {
 		subject := search.Subject{Settings: settings(t, `store postgres
-sql CREATE TABLE t (id INT PRIMARY KEY)
-sql INSERT INTO t VALUES (1), (2)
+sql CREATE TABLE t (id INT PRIMARY KEY, n INT)
+sql INSERT INTO t VALUES (1, 0), (2, 0)
 check no-conflict-error
-client A: SELECT id FROM t ORDER BY id FOR UPDATE
-client B: SELECT id FROM t ORDER BY `+order+" FOR UPDATE\n")}
+client A: `+c.steps+"\nclient B: "+strings.Replace(c.steps, "BY id", "BY "+c.otherOrder, 1)+"\n")}
 		report, err := search.Search(ctx, subject, search.Options{Only: []story.Class{story.Shift, story.Pause}, AfterCore: 1})
 		if err != nil {
 			t.Fatal(err)
 		}
-		if report.Result() != want {
-			t.Errorf("ORDER BY %s: got %s:\n%s", order, report.Result(), report.Text("en"))
+		if report.Result() != c.want {
+			t.Errorf("%s: got %s:\n%s", c.steps, report.Result(), report.Text("en"))
 		}
 	}
 }

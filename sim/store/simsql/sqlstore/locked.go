@@ -2,6 +2,7 @@ package sqlstore
 
 import (
 	"regexp"
+	"strings"
 
 	"github.com/lockstep-sim/lockstep/sim/store/simsql"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql/sqltext"
@@ -11,8 +12,8 @@ import (
 // Patterns for outlines.
 var (
 	orderBy = regexp.MustCompile(`\bORDER BY (.*?)( LIMIT\b| FOR\b| LOCK\b| \)|$)`)
-	// waitsForRows matches a write that can meet existing rows.
-	waitsForRows = regexp.MustCompile(`^(UPDATE|DELETE|REPLACE|MERGE|INSERT IGNORE)\b|\bON (CONFLICT|DUPLICATE)\b`)
+	// waitsForRows matches FOR UPDATE, and a write that can meet existing rows.
+	waitsForRows = regexp.MustCompile(`\b(UPDATE|DELETE|REPLACE|MERGE|INSERT IGNORE|ON CONFLICT)\b`)
 	neverWaits   = regexp.MustCompile(`\b(NOWAIT|SKIP LOCKED)\b`)
 )
 
@@ -22,10 +23,14 @@ func noteLocked(e *trace.Event, session Session, op trace.Op, s Statement, a Ans
 	count := len(a.Locked)
 	if _, builtIn := session.(simsql.Transparent); !builtIn {
 		outline := sqltext.Outline(s.Text)
-		if op.Detail != trace.DetailLocking && !waitsForRows.MatchString(outline) || neverWaits.MatchString(outline) {
+		locked.Shared = !waitsForRows.MatchString(outline)
+		if locked.Shared && !sqltext.LocksRows.MatchString(outline) || neverWaits.MatchString(outline) {
 			return
 		}
 		count, locked.Ordered = max(len(a.Rows), int(a.Affected)), false
+		if strings.HasPrefix(outline, "WITH ") { // its answer does not count the rows that its parts lock
+			count = 2
+		}
 		if clause := orderBy.FindStringSubmatch(outline); clause != nil {
 			locked.Ordered, locked.OrderBy = true, clause[1]
 		}
