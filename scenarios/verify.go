@@ -29,8 +29,8 @@ const updateVariable = "LOCKSTEP_UPDATE"
 // without scenarios fail too. Notices are only logged. A folder's files with a [SkipReason] are skipped, but the
 // test fails if that leaves none.
 //
-// A file with puzzle lines has a further subtest, "puzzle", which logs each variant's shortest win. It fails only if
-// the file cannot be a fair puzzle.
+// A file with puzzle lines has a further subtest, "puzzle", which logs each variant's shortest win. It fails if
+// the file cannot be a fair puzzle, or if an order breaks a variant on its "puzzle holds" line.
 //
 // With LOCKSTEP_UPDATE=1 in the environment, Verify formats each file and records the traces of all its
 // variants in it, unless an expectation fails.
@@ -135,6 +135,9 @@ func verifyPuzzle(ctx context.Context, t *testing.T, sc *script.Scenario) {
 		t.Fatal(err)
 	}
 	t.Log(strings.Join(PuzzleLines(sc, solution), "\n"))
+	for _, lines := range Fallen(sc, solution) {
+		t.Error(strings.Join(lines, "\n"))
+	}
 }
 
 func mustLoad(t *testing.T, file string) *script.Scenario {

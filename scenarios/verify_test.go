@@ -133,6 +133,8 @@ func TestVerify_outsideTheCheckout(t *testing.T) {
 		"puzzle goal no-lost-update\npuzzle moves: order\n"
 	save(puzzle)
 	m.want("", true, "puzzle: late holds in its own run, but falls to a b a b")
+	save(puzzle + "puzzle holds: late\n")
+	m.want("", false, "--- FAIL: TestScenarios/more/late_del.scn/puzzle", "it must hold against every order", "b  B: WRITE n = 1")
 	save(strings.Replace(puzzle, "W[2]", "W[3]", 1))
 	m.want("", false, "--- FAIL: TestScenarios/more/late_del.scn/puzzle", "a puzzle needs exactly two")
 

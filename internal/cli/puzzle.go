@@ -1,16 +1,43 @@
 package cli
 
 import (
+	"context"
+	"fmt"
+	"time"
+
 	"github.com/lockstep-sim/lockstep/base/i18n"
+	"github.com/lockstep-sim/lockstep/lessons/engine/course/library"
 	"github.com/lockstep-sim/lockstep/sim/schedule"
+	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
 var textSolving = i18n.New("Searching the puzzle: %s, %d positions. Ctrl-C stops.",
 	"正在搜索谜题：%s，%d 个局面。按 Ctrl-C 停止。")
 
+// solvingLogGap is the time between two lines of a puzzle's progress where no line can be redrawn.
+const solvingLogGap = 5 * time.Second
+
 // solver returns the solver for users' puzzles. The caller erases its line of progress with a.progress("").
 func (a *app) solver() schedule.Solver {
-	return schedule.Solver{Cache: schedule.CacheFolder(), Progress: func(variant string, positions int) {
-		a.progress(textSolving.Format(a.lang, variant, positions))
-	}}
+	return schedule.Solver{Cache: schedule.CacheFolder(), Progress: a.solvingProgress(time.Now)}
+}
+
+func (a *app) solvingProgress(now func() time.Time) func(variant string, positions int) {
+	last := now()
+	return func(variant string, positions int) {
+		text := textSolving.Format(a.lang, variant, positions)
+		a.progress(text)
+		if at := now(); !canRedraw(a.errOut) && at.Sub(last) >= solvingLogGap {
+			fmt.Fprintln(a.errOut, "lockstep:", text)
+			last = at
+		}
+	}
+}
+
+// openPuzzle searches a file's puzzle, and prepares it as the player and the pages do, so that it fails where they would.
+func (a *app) openPuzzle(ctx context.Context, sc *script.Scenario) (*schedule.Solution, error) {
+	defer a.progress("")
+	solver, lib := a.solver(), library.New(sc)
+	lib.PuzzleCache = solver.Cache
+	return lib.Solve(ctx, solver.Progress)
 }

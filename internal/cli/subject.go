@@ -107,7 +107,8 @@ func (a *app) prepare(ctx context.Context, s *subject, m *momentFlags) error {
 		return nil
 	}
 	defer a.progress("")
-	return s.lib.Solve(ctx, a.solver().Progress)
+	_, err := s.lib.Solve(ctx, a.solver().Progress)
+	return err
 }
 
 // openSubject finds and prepares a subject.

@@ -34,7 +34,8 @@ names only the latter; without --database, it skips the one that needs a server.
 For a folder, it replays every .scn file below it, except those with kind=own.
 If it skips every file, the exit status is 2.
 For a file with puzzle lines, it also reports each variant's shortest win. A win
-is no failure, but a file that cannot be a fair puzzle is invalid.
+is a failure only in a variant on the file's "puzzle holds" line. A file that
+cannot be a fair puzzle is invalid.
 
 --update records new traces and formats the files, but skips any file with a
 failing expectation.`
@@ -176,10 +177,14 @@ func (v *verification) verify(ctx context.Context, name string, named bool) erro
 	}
 	lines := v.details(report, name)
 	if sc.IsPuzzle() && scenarios.IsFile(name) && report.OK() {
-		solution, err := v.solver().Solve(ctx, report.Scenario)
-		v.progress("")
+		solution, err := v.openPuzzle(ctx, report.Scenario)
 		if err != nil {
 			return v.unusable(ctx, name, err)
+		}
+		if fallen := scenarios.Fallen(sc, solution); len(fallen) > 0 {
+			word, lines = "FAILED", append(lines, slices.Concat(fallen...)...)
+			v.failed++
+			v.failedVariants += len(fallen)
 		}
 		lines = append(lines, scenarios.PuzzleLines(sc, solution)...)
 	}

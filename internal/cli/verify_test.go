@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/dev/compat"
 	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
@@ -152,4 +153,17 @@ func TestVerify_skipsEveryFileOnServer(t *testing.T) {
 func TestVerify_namedIncidentNeedsServer(t *testing.T) {
 	ids := incidents.IDs()
 	wantParts(t, lockstep("verify", ids[0], ids[len(ids)-1]), statusUsage, "--database")
+}
+
+func TestSolvingProgress_inAPipe(t *testing.T) {
+	var log strings.Builder
+	var at time.Time
+	progress := (&app{errOut: &log}).solvingProgress(func() time.Time { return at })
+	for positions := range 12 {
+		progress("bug", positions)
+		at = at.Add(time.Second)
+	}
+	if got := log.String(); strings.Count(got, "\n") != 2 || !strings.Contains(got, "bug, 10 positions") {
+		t.Errorf("got %q", got)
+	}
 }

@@ -114,7 +114,7 @@ func reopener(file string) func(context.Context) (runpage.Source, error) {
 		}
 		if s.lib != nil {
 			s.lib.Prepare(ctx)
-			err = s.lib.Solve(ctx, nil)
+			_, err = s.lib.Solve(ctx, nil)
 		}
 		return s.Source, err
 	}

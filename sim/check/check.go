@@ -70,6 +70,8 @@ type Info struct {
 	New     func(Setup) Invariant
 	// Liveness means that it breaks when a wait exceeds the bound, as a long outage can make any lock do.
 	Liveness bool
+	// AboutTime means that no step breaks it, but a wait or the end of the run. Liveness implies it.
+	AboutTime bool
 	// NeedsLock means that it says nothing about a run in which no client asks for a lock, such as one with only SQL.
 	NeedsLock bool
 	// NeedsOwner means that it can be judged only if the store shows who owns the lock.
@@ -90,7 +92,7 @@ func All() []Info {
 		define("no-duplicates", Data, "a table has no duplicate rows", false, newNoDuplicates),
 		define("tokens-grow", Lock, "every grant has a larger fencing token than all before", true, newTokensGrow).locked(),
 		define("no-forgotten-waiter", Lock, "no client waits for longer than the bound for a lock that is free", false, perLock(newNoForgottenWaiter)).live().owned(),
-		define("no-deadlock", Lock, "no client waits for its own lock, directly or through other clients, for longer than the bound", false, newNoDeadlock),
+		define("no-deadlock", Lock, "no client waits for its own lock, directly or through other clients, for longer than the bound", false, newNoDeadlock).timed(),
 		define("no-long-wait", Lock, "no client waits for longer than the bound for one lock, one row or a connection", false, newNoLongWait).live(),
 		define("no-conflict-error", Lock, "no step fails with a deadlock, a duplicate key, a serialization failure or an aborted transaction; a timeout does not count", false, newNoConflictError),
 		define("no-lost-sale", Lock, "no step ends as sold-out or refused when a resource is above its lower bound", false, newNoLostSale),
@@ -101,8 +103,8 @@ func All() []Info {
 		define("fifo", Lock, "grants follow the order in which clients have asked", false, newFIFO).locked(),
 		define("at-most-permits", Beliefs, "the clients that believe they hold a permit never outnumber the permits", false, newAtMostPermits).locked(),
 		define("no-lost-permit", Lock, "no client waits for longer than the bound while a permit has no holder", false, newNoLostPermit).live().locked(),
-		define("no-skipped-job", Lock, "if a client skips its work because it did not get the lock, some client starts work during the run", false, newNoSkippedJob),
-		define("nothing-left-behind", Lock, "at the end the lock is free", false, perLock(newNothingLeftBehind)).owned(),
+		define("no-skipped-job", Lock, "if a client skips its work because it did not get the lock, some client starts work during the run", false, newNoSkippedJob).timed(),
+		define("nothing-left-behind", Lock, "at the end the lock is free", false, perLock(newNothingLeftBehind)).owned().timed(),
 	}
 }
 
@@ -130,6 +132,11 @@ func define(name string, topic Topic, summary string, isDefault bool, create fun
 
 func (i Info) live() Info {
 	i.Liveness = true
+	return i.timed()
+}
+
+func (i Info) timed() Info {
+	i.AboutTime = true
 	return i
 }
 

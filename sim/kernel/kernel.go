@@ -26,6 +26,7 @@ type Kernel struct {
 	queue     queue
 	unused    []Event // allocated in batches, because a run needs hundreds
 	current   *Task
+	processes []*Process
 	tasks     []*Task
 	idle      []*coroutine
 	finished  int // tasks in the list that have ended

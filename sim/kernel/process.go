@@ -23,7 +23,11 @@ type Process struct {
 }
 
 // NewProcess adds a process.
-func (k *Kernel) NewProcess(name string) *Process { return &Process{k: k, name: name} }
+func (k *Kernel) NewProcess(name string) *Process {
+	p := &Process{k: k, name: name}
+	k.processes = append(k.processes, p)
+	return p
+}
 
 // Name returns the name given to NewProcess.
 func (p *Process) Name() string { return p.name }

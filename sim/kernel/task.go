@@ -18,6 +18,8 @@ type Task struct {
 	co     *coroutine // nil once the task has ended
 	wakeup Event      // the one event that continues this task
 	done   bool
+	mark   int  // see [Kernel.Mark]
+	leads  bool // it has called that
 
 	waiting bool
 	result  error
@@ -58,6 +60,7 @@ func (p *Process) newTask(name string, f func()) *Task {
 	}
 	t := &Task{k: k, proc: p, name: name}
 	t.wakeup = Event{proc: p, task: t, index: -1}
+	t.inheritMark(true)
 	k.assign(t, f)
 	k.tasks = append(k.tasks, t)
 	return t
@@ -156,6 +159,7 @@ func (t *Task) wake(result error) bool {
 		return false
 	}
 	t.waiting, t.result = false, result
+	t.inheritMark(false)
 	t.k.move(&t.wakeup, t.k.now)
 	return true
 }

@@ -30,6 +30,7 @@ type Network struct {
 	beforePause map[*kernel.Process]trace.ActorState
 	onDeath     map[*kernel.Process][]func()
 	stalls      map[string]*stall // of the servers that have been paused
+	onSend      func(client string, r *Request)
 }
 
 // New returns a network in which a message takes latency one way.
@@ -44,6 +45,9 @@ func New(k *kernel.Kernel, rec *record.Recorder, latency time.Duration, faults *
 
 // Kernel returns the run that the network belongs to.
 func (n *Network) Kernel() *kernel.Kernel { return n.k }
+
+// OnSend calls f on the task that is about to send a request, before any fault strikes. f may wait.
+func (n *Network) OnSend(f func(client string, r *Request)) { n.onSend = f }
 
 // Latency returns the time that a message takes one way.
 func (n *Network) Latency() time.Duration { return n.latency }
@@ -129,6 +133,9 @@ func (l *Link) Send(r *Request, deliver func()) {
 	n := l.n
 	r.Op.Name, r.Op.Learned = cmp.Or(r.Op.Name, r.Command), trace.LearnedNothing
 	rules := n.faults.match(l.client.Name(), r.Command)
+	if n.onSend != nil && !n.k.Closing() {
+		n.onSend(l.client.Name(), r)
+	}
 	n.sleep(rules)
 	if before := n.rec.Len(); n.strike(rules, BeforeSend, l.client) {
 		if l.client.Dead() {

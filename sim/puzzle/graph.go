@@ -41,6 +41,8 @@ type Column struct {
 	Done  []int `json:"done,omitempty"`
 	Next  int   `json:"next"`            // the step at which it stands, or None
 	Later []int `json:"later,omitempty"` // the steps that follow when it runs alone
+	// Damage is the number of the line, from 1, at which this client has broken the rule; 0 if it has not.
+	Damage int `json:"damage,omitempty"`
 }
 
 // Len returns the number of the column's lines.
@@ -137,6 +139,7 @@ func (g *Graph) Unjudged() Graph {
 		blind.Positions[i].Won = false
 	}
 	for i, c := range blind.Columns {
+		blind.Columns[i].Damage = 0
 		if c.State == Mistaken {
 			blind.Columns[i].State = Holds
 		}

@@ -11,14 +11,20 @@ import (
 const (
 	StepA = "a"
 	StepB = "b"
-	Wait  = "t" // nobody moves for longer than a lease
+	Wait  = "t" // time passes, and nobody moves
 	Crash = "x" // A's process ends
+
+	WaitAlmost = "e" // like Wait, but it ends just before something runs out
+	FreezeWork = "z" // like Wait, but it also freezes a client at its work
 
 	Quit         = Crash // A gives up its place in the queue
 	Disconnect   = "d"   // the connection of A's lock breaks
 	KillPrimary  = "k"
 	StepReplica1 = "1"
 	StepReplica2 = "2"
+	FailRenewal  = "f" // like Wait, and A's renewal gets an error
+	DropRenewal  = "g" // like Wait, and A's renewal gets no answer
+	EndSession   = "o" // the store ends A's session
 )
 
 // Puzzle is a goal with the locks on which to reach it. It never changes.

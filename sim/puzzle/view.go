@@ -37,12 +37,16 @@ type Client struct {
 func (g *Game) Clients() (clients [2]Client) {
 	b := g.Board()
 	now, before := b.Positions[g.at()], b.Positions[g.path[max(len(g.path)-2, 0)]]
+	byTime := b.Columns[now.Columns[0]].Damage+b.Columns[now.Columns[1]].Damage == 0 // the last move gets the blame
 	for i, name := range Clients {
 		column, old := b.Columns[now.Columns[i]], b.Columns[before.Columns[i]].Done
-		c := Client{Name: name, State: column.State}
+		c, damage := Client{Name: name, State: column.State}, column.Damage
+		if byTime {
+			damage = len(old) + 1
+		}
 		for j, row := range column.Done {
 			fresh := j >= len(old) || old[j] != row
-			c.Lines = append(c.Lines, Line{Row: b.Rows[row], Fresh: fresh, Damage: now.Won && j == len(old)})
+			c.Lines = append(c.Lines, Line{Row: b.Rows[row], Fresh: fresh, Damage: now.Won && j+1 == damage})
 		}
 		if column.Next != None {
 			c.Lines = append(c.Lines, Line{Row: b.Rows[column.Next], When: Next})

@@ -60,6 +60,9 @@ func New(k *kernel.Kernel, h trace.Header, checks []check.Invariant) *Recorder {
 // World returns the current state. It must not be changed.
 func (r *Recorder) World() *trace.World { return &r.world }
 
+// Event returns the event of a step, from 1. It must not be changed.
+func (r *Recorder) Event(step int) *trace.Event { return r.events[step-1] }
+
 // Len returns the number of events so far.
 func (r *Recorder) Len() int { return len(r.events) }
 

@@ -61,6 +61,7 @@ func (x *execution) build() error {
 		}
 	}
 	x.scheduleEnd()
+	x.direct()
 	return nil
 }
 

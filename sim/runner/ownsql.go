@@ -21,6 +21,9 @@ import (
 // wrong, or is more than the built-in database can run exactly.
 var ErrRefused = errors.New("the SQL is refused")
 
+// UseDatabase begins the advice at the end of a refusal by the built-in database.
+const UseDatabase = "; use --database"
+
 type refusedError struct{ script.Errors }
 
 func (e refusedError) Unwrap() []error { return []error{e.Errors, ErrRefused} }
@@ -80,7 +83,7 @@ func (p *plan) refused(r *simsql.Refusal) error {
 		e.Pos = p.variant.Name.Pos
 	}
 	if r.Inexact {
-		e.Msg += fmt.Sprintf("; use --database %s://USER@HOST to run the file on a real server", p.setup.SQL.Store)
+		e.Msg += fmt.Sprintf("%s %s://USER@HOST to run the file on a real server", UseDatabase, p.setup.SQL.Store)
 	}
 	return refusedError{script.Errors{e}}
 }

@@ -55,6 +55,9 @@ func (x *execution) result(ctx context.Context) (*Result, error) {
 	if errs := x.brokenAtStart(t); len(errs) > 0 {
 		return nil, errs
 	}
+	if x.settings.Director != nil {
+		return &Result{Trace: t}, nil
+	}
 	missed := slices.Concat(x.unreached(t), x.lateFaults(t))
 	var stray script.Errors
 	if !x.altered() { // a changed run may take another course

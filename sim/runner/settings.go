@@ -37,6 +37,8 @@ type Settings struct {
 	NoSource bool
 	// Lock is your own lock. Variants with kind=own need it, and others ignore it.
 	Lock *ownlock.Lock
+	// Director is nil, except for a run of a puzzle. It serves only one run.
+	Director Director
 }
 
 // Check returns the errors of [Settings.Run] that show without running: a [UsageError] for

@@ -1,6 +1,9 @@
 // Package schedule is simulator machinery: it makes the graph of a puzzle from runs. The rules are a scenario with
-// "puzzle" lines, and each of its variants is a [Board]. A position is an ordinary scenario too, in which each client
-// stands still until a move lets it take one step. The runner does not know that it is being played.
+// "puzzle" lines, and each of its variants is a [Board].
+//
+// A position is one run of the variant's own steps, in which each client waits at a gate until a move opens it. Every
+// gate has an exact spelling in a scenario, so that run is the board, the timeline and the saved test. Read gate.go,
+// director.go and position.go first, and then identity.go and search.go.
 package schedule
 
 import (
@@ -8,6 +11,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/slicex"
@@ -20,30 +24,59 @@ import (
 // Board is one variant of a puzzle. Its methods are safe for concurrent use.
 type Board struct {
 	Variant string
-	Check   Check    // set it before the first call of a method
 	Rules   []string // the invariants that one step must break
 
-	pace
-	words     wording
-	head      string            // the scenario's lines that all positions share
-	settings  []script.Setting  // of the variant
-	params    map[string]string // all of the variant's
-	lock      string            // the key of the main lock
-	resources []string
-	clients   [2][]script.Step // without their times
-	others    []string         // the lines of further clients, which no move controls
-	trouble   trouble          // nil if the moves include no fault besides a crash
-	freezes   bool             // time can pass wherever the clients stand
-	crash     bool             // a move can crash A
-	mutex     bool             // the lock sends no requests, and taking it is a step all the same
-	byTime    bool             // no step breaks the rule, but the passing of time
-	// forgetsOwners means that neither a rule nor a token depends on the order of earlier grants.
-	forgetsOwners bool
+	Options
+	moveSet
+	words   wording
+	head    script.Scenario // the lines that all positions share, with the variant
+	params  map[string]string
+	clients [2][]script.Step // as written
+	others  []script.Client  // that no move controls
+	extra   string           // the keys among [puzzle.WaitAlmost] and [puzzle.FreezeWork] that it offers
+	mutex   bool             // the lock sends no requests, and taking it is a step all the same
+	byTime  bool             // no step breaks the rule, but the passing of time
+}
+
+// Options say how a board is played. Besides them, only its words distinguish a lesson from a user's file.
+type Options struct {
+	// Slot is the virtual time of a step. It must have room for some requests, and a hundred of them must be shorter
+	// than any lease or timeout.
+	Slot time.Duration
+	// Wait is the time that a move lets pass, a multiple of a hundred slots. With 0, it passes until something changes.
+	Wait time.Duration
+	// Settle is the longest time that a move goes on while a waiter has yet to find a free lock, or a database a deadlock.
+	Settle time.Duration
+	// GoesOn means that moves are possible after a win.
+	GoesOn bool
+	// Check is a test without a request that the board shows as a step.
+	Check Check
+}
+
+// moveSet is the meaning of a "puzzle moves" line.
+type moveSet struct {
+	waits   bool    // time can pass
+	freezes bool    // it can do so wherever the clients stand
+	crash   bool    // a move can crash A
+	trouble trouble // nil if the moves include no other fault
+}
+
+var moveSets = map[string]moveSet{
+	script.MovesOrder:  {},
+	script.MovesSlow:   {waits: true},
+	script.MovesFreeze: {waits: true, freezes: true},
+	script.MovesCrash:  {waits: true, freezes: true, crash: true},
+
+	script.MovesFailover:   {trouble: failover{}},
+	script.MovesQuit:       {trouble: quit{}},
+	script.MovesDisconnect: {trouble: disconnect{}},
+	script.MovesRenewals:   {trouble: renewals{}, waits: true},
+	script.MovesSession:    {trouble: session{}, waits: true},
 }
 
 // NewBoard returns the board of a lesson's variant. It keeps the steps, the lock and the data, and drops all times
 // and faults, which the player chooses. The error is a [script.Errors].
-func NewBoard(sc *script.Scenario, variant string, words *Vocabulary) (*Board, error) {
+func NewBoard(sc *script.Scenario, variant string, words *Vocabulary, opts Options) (*Board, error) {
 	v := sc.Variant(variant)
 	switch {
 	case !sc.IsPuzzle():
@@ -55,7 +88,10 @@ func NewBoard(sc *script.Scenario, variant string, words *Vocabulary) (*Board, e
 	if err != nil {
 		return nil, err
 	}
-	b.words, b.head = words, headOf(sc, variant, sc.Params)
+	b.words, b.Options = words, opts
+	if b.waits && (b.Wait <= 0 || b.Wait%b.grain() != 0) {
+		return nil, refusal(sc, v.Name.Pos, "these moves need a wait that is a multiple of %v", b.grain())
+	}
 	return b, nil
 }
 
@@ -65,75 +101,85 @@ func refusal(sc *script.Scenario, pos script.Pos, format string, args ...any) er
 	return script.Errors{{File: sc.File, Pos: pos, Msg: fmt.Sprintf(format, args...)}}
 }
 
-// newBoard returns a board without its words and its head.
+// newBoard returns a board without its words and its options.
 func newBoard(sc *script.Scenario, v *script.Variant) (*Board, error) {
 	params, moves := sc.ParamsOf(v), sc.PuzzleSetting(script.PuzzleMoves)[0]
+	members := sc.Members(v.Name.Text, params)
 	b := &Board{
-		Variant: v.Name.Text, Rules: sc.PuzzleSetting(script.PuzzleGoal), settings: v.Set, params: params, lock: sc.Lock(),
-		resources: slicex.Map(sc.Resources, func(r script.Resource) string { return r.Name.Text }),
-		trouble:   troubles[moves], freezes: moves != script.MovesSlow, crash: moves == script.MovesCrash,
+		Variant: v.Name.Text, Rules: sc.PuzzleSetting(script.PuzzleGoal), moveSet: moveSets[moves], params: params,
 		mutex: params["kind"] == "local-mutex",
+		head: script.Scenario{
+			Stores: sc.Stores, Locks: words(sc.LocksOf(members)), Params: sc.Params, Resources: sc.Resources,
+			Schema: sc.SchemaOf(v.Name.Text), Rules: sc.Rules, Variants: []script.Variant{{Set: v.Set}},
+		},
 	}
 	rule, _ := check.Find(b.Rules[0])
-	b.byTime = rule.Liveness
-	members := sc.Members(b.Variant, params)
+	b.byTime = rule.AboutTime
 	if len(members) < len(b.clients) || len(members) > len(b.clients) && moves != script.MovesQuit {
-		return nil, refusal(sc, v.Name.Pos, "a puzzle needs exactly two clients, and variant %s has %d", b.Variant, len(members))
+		advice := ""
+		if len(members) > len(b.clients) {
+			advice = ": keep the two whose race matters"
+		}
+		return nil, refusal(sc, v.Name.Pos, "a puzzle needs exactly two clients, and variant %s has %d%s", b.Variant, len(members), advice)
 	}
-	for _, m := range members[len(b.clients):] {
-		b.others = append(b.others, clientLine(m.Name, sc.StepsOf(m)))
-	}
-	for i, m := range members[:len(b.clients)] {
-		b.clients[i] = untimed(sc.StepsOf(m))
-	}
-	b.pace = paceOf(sc, params, slices.Concat(b.clients[:]...))
-	if b.trouble != nil || moves == script.MovesOrder {
-		b.wait, b.shortWaits = 0, nil
+	for i, m := range members {
+		if i < len(b.clients) {
+			b.clients[i] = renameClients(sc.StepsOf(m), members)
+		} else {
+			b.others = append(b.others, script.Client{Name: asWord(m.Name), Steps: sc.StepsOf(m)})
+		}
 	}
 	return b, nil
 }
 
-// untimed returns steps without their times. It takes a "do" apart, so that moves can come in between.
-func untimed(steps []script.Step) (out []script.Step) {
-	for _, st := range steps {
-		st.At, st.After = nil, nil
-		if isWork(st) {
-			st.Args = []script.Value{{Text: "1s"}}
+// renameClients returns steps that name the clients as a board does.
+func renameClients(steps []script.Step, members []script.Member) []script.Step {
+	steps = slices.Clone(steps)
+	for i := range steps {
+		steps[i].Opts = slices.Clone(steps[i].Opts)
+		for j, o := range steps[i].Opts {
+			client := slices.IndexFunc(members[:len(puzzle.Clients)], func(m script.Member) bool { return m.Name == o.Value.Text })
+			if o.Name.Text == "of" && client >= 0 {
+				steps[i].Opts[j].Value.Text = puzzle.Clients[client]
+			}
 		}
-		if !verbs.Is(st.Verb.Text, verbs.Do) {
-			out = append(out, st)
-			continue
-		}
-		out = append(out,
-			script.Step{If: st.If, Verb: script.Word{Text: verbs.Acquire.Name}, Opts: st.Opts},
-			script.Step{If: st.If, Verb: script.Word{Text: verbs.Work.Name}, Args: []script.Value{{Text: "1s"}}, Flags: st.Flags},
-			script.Step{If: st.If, Verb: script.Word{Text: verbs.Release.Name}, Opts: st.Opts})
 	}
-	return out
+	return steps
 }
 
-func headOf(sc *script.Scenario, variant string, params []script.Setting) string {
-	return string(script.Format(&script.Scenario{
-		Stores: sc.Stores, Locks: sc.Locks, Params: params, Resources: sc.Resources, Schema: sc.SchemaOf(variant), Rules: sc.Rules,
-	}))
-}
+func asWord(text string) script.Word { return script.Word{Text: text} }
 
-func clientLine(name string, steps []script.Step) string {
-	return fmt.Sprintf("client %s: %s\n", name, strings.Join(slicex.Map(steps, script.Step.String), "; "))
-}
+func words(texts []string) []script.Word { return slicex.Map(texts, asWord) }
 
-func isWork(st script.Step) bool { return verbs.Is(st.Verb.Text, verbs.Work) }
+func clientIndex(name string) int { return slices.Index(puzzle.Clients[:], name) }
 
-func (b *Board) isOwn() bool {
-	_, own := b.words.(ownWords)
-	return own
+func isWork(st *script.Step) bool { return verbs.Is(st.Verb.Text, verbs.Work) }
+
+func takesLock(st script.Step) bool { return verbs.Has(st.Verb.Text, verbs.Asks|verbs.Wraps) }
+
+// usesLock reports whether a step of the board takes a lock.
+func (b *Board) usesLock() bool {
+	return slices.ContainsFunc(slices.Concat(b.clients[:]...), takesLock)
 }
 
 // isHeldByConnection reports whether the lock is one of the database's own, which lasts as long as its connection.
 func (b *Board) isHeldByConnection() bool {
 	family, _, _ := strings.Cut(b.params["kind"], "/")
-	return family == "rowlock" || family == "sessionlock"
+	return b.usesLock() && (family == "rowlock" || family == "sessionlock")
 }
+
+// with returns a copy of the board that offers the extra moves with some keys, as far as its set of moves allows.
+func (b *Board) with(extra string) *Board {
+	c := *b
+	c.extra = extra
+	return &c
+}
+
+var (
+	textOutwait    = i18n.New("let time pass until something runs out", "快进到下一次过期或超时")
+	textWaitAlmost = i18n.New("stop just before that", "只快进到那之前")
+	textFreezeWork = i18n.New("freeze the work until then", "让业务卡到那时")
+)
 
 // Moves returns the moves that the board offers.
 func (b *Board) Moves() []puzzle.Move {
@@ -141,24 +187,25 @@ func (b *Board) Moves() []puzzle.Move {
 		{Key: puzzle.StepA, Label: i18n.New("step A", "A 走一步")},
 		{Key: puzzle.StepB, Label: i18n.New("step B", "B 走一步")},
 	}
-	if len(b.shortWaits) > 0 {
-		moves = append(moves, puzzle.Move{Key: puzzle.Wait, Label: textOutwait})
-	} else if b.wait > 0 {
-		moves = append(moves, puzzle.Move{Key: puzzle.Wait, Label: i18n.Sprintf("let %s pass", "快进 %s", i18n.Duration(b.wait))})
+	offer := func(condition bool, key string, label i18n.Text) {
+		if condition {
+			moves = append(moves, puzzle.Move{Key: key, Label: label})
+		}
 	}
-	if b.crash {
-		moves = append(moves, puzzle.Move{Key: puzzle.Crash, Label: i18n.New("crash A", "让 A 崩溃")})
-	}
+	offer(b.waits && b.Wait == 0, puzzle.Wait, textOutwait)
+	offer(b.waits && b.Wait > 0, puzzle.Wait, i18n.Sprintf("let %s pass", "快进 %s", i18n.Duration(b.Wait)))
+	offer(b.waits && strings.Contains(b.extra, puzzle.WaitAlmost), puzzle.WaitAlmost, textWaitAlmost)
+	offer(b.freezes && strings.Contains(b.extra, puzzle.FreezeWork), puzzle.FreezeWork, textFreezeWork)
+	offer(b.crash, puzzle.Crash, i18n.New("crash A", "让 A 崩溃"))
 	if b.trouble != nil {
 		moves = append(moves, b.trouble.moves()...)
 	}
 	return moves
 }
 
-// Digest returns a text that changes with a lesson board's rules and words. It does not cover the code of the lock.
+// Digest returns a text that changes with a lesson board's rules, options and words. It does not cover the lock's code.
 func (b *Board) Digest() string {
-	start := &position{Board: b}
 	words, _ := b.words.(*Vocabulary)
-	sum := sha256.Sum256(fmt.Append(nil, start.scenario("game", "", b.Rules, nil), b.Moves(), *words, b.Check))
+	sum := sha256.Sum256(fmt.Append(nil, b.template(), b.Moves(), *words, b.Options))
 	return fmt.Sprintf("%x", sum[:8])
 }

@@ -1,39 +1,15 @@
 package schedule
 
 import (
+	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"reflect"
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/puzzle"
 )
-
-var errHiddenState = errors.New("two positions look equal, but differ")
-
-// checkMerging makes every move from each position that the search has merged with another, and fails if
-// one leads elsewhere than from that other.
-func (s *search) checkMerging(ctx context.Context) error {
-	for merged := range slices.Chunk(s.merged, batch) {
-		all, err := successorsOf(ctx, merged)
-		if err != nil {
-			return err
-		}
-		for i, successors := range all {
-			kept := s.index[merged[i].id]
-			for m, n := range successors {
-				want := s.next[kept][m]
-				if (n == nil) != (want == puzzle.None) || n != nil && n.id != s.nodes[want].id {
-					return fmt.Errorf("%w: those after the moves %q and %q, with the next move %q",
-						errHiddenState, s.nodes[kept].moves, merged[i].moves, s.nodes[kept].Moves()[m].Key)
-				}
-			}
-		}
-		s.progress(len(merged))
-	}
-	return nil
-}
 
 // Verify runs a sample of a graph's positions again, in which each of its rows and stores occurs. It fails
 // if the graph shows anything else than those runs. It takes a small part of the time of [Board.Search].
@@ -50,7 +26,7 @@ func (b *Board) Verify(ctx context.Context, g *puzzle.Graph) error {
 			}
 		}
 	}
-	start, err := b.start(ctx)
+	start, err := b.opening(ctx)
 	if err != nil {
 		return err
 	}
@@ -100,22 +76,27 @@ func sample(g *puzzle.Graph) []int {
 
 // compare fails if the position's run shows anything else than a position of a graph.
 func (p *position) compare(g *puzzle.Graph, stored puzzle.Position) error {
-	got, err := p.describe()
+	w := p.trace.At(p.trace.Len())
+	got := p.describe(&w)
+	edits, err := p.edits(0)
 	if err != nil {
 		return err
 	}
-	same := reflect.DeepEqual(got.Stores, g.StoresAt(stored)) && (stored.Won || p.culprit() == "")
-	for i, c := range got.Columns {
-		want := g.Columns[stored.Columns[i]]
+	if !reflect.DeepEqual(got.Stores, g.StoresAt(stored)) || !p.byTime && stored.Won != p.broken() {
+		return fmt.Errorf("after the moves %q, the graph does not show %v, or has another verdict", p.moves, got.Stores)
+	}
+	for i, client := range puzzle.Clients {
+		c, want := column{}.after(edits[i]), g.Columns[stored.Columns[i]]
 		var next puzzle.Row
 		if want.Next != puzzle.None {
 			next = g.Rows[want.Next]
 		}
-		same = same && c.State == want.State && c.Next.Row == next &&
-			slices.EqualFunc(c.Done, want.Done, func(r row, index int) bool { return r.Row == g.Rows[index] })
-	}
-	if !same {
-		return fmt.Errorf("after the moves %q, the graph does not show %v", p.moves, got)
+		sameRows := slices.EqualFunc(c.Done, want.Done, func(r row, index int) bool { return r.Row == g.Rows[index] })
+		if !sameRows || got.States[i] != want.State || got.Next[i].Row != next || c.Damage != want.Damage {
+			texts := slicex.Map(c.Done, func(r row) string { return r.Text.En + " " + r.Reply.En })
+			return fmt.Errorf("after the moves %q, the graph does not show that %s %s after %q, and stands before %q",
+				p.moves, client, cmp.Or(puzzle.States[got.States[i]].En, "has no lock"), texts, got.Next[i].Text.En)
+		}
 	}
 	return nil
 }

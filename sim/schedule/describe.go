@@ -1,8 +1,6 @@
 package schedule
 
 import (
-	"cmp"
-	"fmt"
 	"slices"
 	"time"
 
@@ -13,207 +11,170 @@ import (
 )
 
 var (
-	textWork    = i18n.New("work", "执行业务")
-	textDone    = i18n.New("done", "完成")
-	textRefused = i18n.New("refused", "失败")
-	textLock    = i18n.Same("mu.Lock()")
-	textUnlock  = i18n.Same("mu.Unlock()")
-	textExpires = i18n.New("its lease runs out", "它的锁过期了")
-	textCrashes = i18n.New("its process is killed", "进程被 kill")
+	textWork          = i18n.New("work", "执行业务")
+	textDone          = i18n.New("done", "完成")
+	textRefused       = i18n.New("refused", "失败")
+	textLock          = i18n.Same("mu.Lock()")
+	textUnlock        = i18n.Same("mu.Unlock()")
+	textExpires       = i18n.New("its lease runs out", "它的锁过期了")
+	textFreezesAtWork = i18n.New("it freezes at its work", "执行业务时卡住了")
+	textCrashes       = i18n.New("its process is killed", "进程被 kill")
 )
 
-// shown is all that the board shows of a position.
+// shown is what the board shows of a position, besides the rows that the clients have done.
 type shown struct {
-	Columns [2]column
-	Stores  []puzzle.Store
-	Broken  bool
+	States [2]puzzle.State
+	Next   [2]row // zero for a client that cannot move
+	Stores []puzzle.Store
 }
 
-type column struct {
-	State puzzle.State
-	Done  []row
-	Next  row // zero if the client cannot move
+func (p *position) describe(w *trace.World) shown {
+	s := shown{Stores: p.words.stores(p, w)}
+	for i := range puzzle.Clients {
+		s.States[i] = p.state(w, i)
+		if g := p.standing(i); g != nil {
+			s.Next[i] = g.next
+		}
+	}
+	return s
 }
 
-// describe words the position.
-func (p *position) describe() (s shown, err error) {
-	w := p.world()
-	s.Broken, s.Stores = p.broken(), p.words.stores(p, &w)
-	for i, client := range puzzle.Clients {
-		c := &s.Columns[i]
-		c.State = p.state(&w, client)
-		if c.Done, err = p.done(client); err != nil {
-			return s, fmt.Errorf("after the moves %q: %w", p.moves, err)
-		}
-		if at := p.standing(client); at != nil && !p.isDead(client) {
-			c.Next = at.next
-		}
-	}
-	return s, nil
-}
-
-// identity is equal for positions that the search merges. Besides what they show, that is who has owned the lock
-// in which order and with which token, whether a client has been frozen for longer than its timeouts, and what
-// a transaction sees.
-func (p *position) identity(s shown) string {
-	var owners []string
-	for i := 1; i <= p.trace.Len() && !p.forgetsOwners; i++ {
-		e := p.trace.Event(i)
-		for _, truth := range e.Truths {
-			owners = append(owners, truth.Owner)
-		}
-		for _, belief := range e.Beliefs {
-			token := fmt.Sprint(belief.Token)
-			if p.isOwn() && belief.Token > 0 && !slices.Contains(owners, token) { // a lesson shows the tokens that matter
-				owners = append(owners, token)
-			}
-		}
-	}
-	var late [2]bool
-	for i, client := range puzzle.Clients {
-		if at := p.standing(client); at != nil && !p.isDead(client) && !p.clients[i][at.step].IsSQL() {
-			wokeInWait := p.isOwn() && slices.ContainsFunc(p.waits, func(w wait) bool { return at.from < w.began+w.length })
-			late[i] = at.holdsRequest() && !at.isRetry() && (p.waitedAt(*at) > 0 || wokeInWait)
-		}
-	}
-	hidden := ""
-	if p.trouble != nil {
-		hidden = p.trouble.hidden(p)
-	}
-	return fmt.Sprintf("%v %q %v %s %v", s, owners, late, hidden, p.snapshots())
-}
-
-// snapshots returns, for each open transaction with a snapshot, how often each client had changed the data by then.
-func (p *position) snapshots() map[string]string {
-	changes, open, sent := map[string]int{}, map[string]string{}, map[string]string{}
-	for e, d := range p.events {
-		if e.Kind == trace.KindSend && d.Step != nil && d.IsSQL() && !d.isWatchdog(e) {
-			sent[e.Actor] = fmt.Sprint(changes) // a statement that waits for a lock takes its snapshot before that
-		}
-		if e.Kind == trace.KindReturn {
-			delete(sent, e.Actor)
-		}
-		if e.Kind != trace.KindExec {
-			continue
-		}
-		if e.Snapshot {
-			open[e.Peer] = sent[e.Peer]
-		}
-		if detail := e.Request().Detail; detail == trace.DetailCommit || detail == trace.DetailRollback {
-			delete(open, e.Peer)
-		}
-		if slices.ContainsFunc(e.Changes, func(k trace.KeyChange) bool { return k.Table != "" }) {
-			changes[e.Peer]++
-		}
-	}
-	for client, seen := range sent { // it still waits for the answer
-		open[client] = cmp.Or(open[client], seen)
-	}
-	return open
-}
-
-func (p *position) state(w *trace.World, client string) puzzle.State {
-	actor, _ := w.Actor(client)
-	switch {
+func (p *position) state(w *trace.World, client int) puzzle.State {
+	actor, _ := w.Actor(puzzle.Clients[client])
+	switch g := p.standing(client); {
 	case p.isDead(client):
 		return puzzle.Crashed
-	case p.hasFinished(client):
+	case p.hasFinished(w, client):
 		return puzzle.Finished
-	case p.standing(client) == nil:
+	case g == nil:
 		return puzzle.Waits
-	case len(actor.Beliefs) == 0 && p.standing(client).place == atWork && p.wait > 0 && p.hasHeld(client):
+	case len(actor.Beliefs) == 0 && g.kind == inWork && p.waits && p.hasHeld(actor.Name):
 		return puzzle.Overdue
 	case len(actor.Beliefs) == 0:
 		return ""
 	case p.mutex, slices.ContainsFunc(w.Trusted, w.Gone): // no store can disagree
-	case w.Truth[actor.Beliefs[0].Lock].Owner != client:
+	case !owns(w, actor.Name, actor.Beliefs[0].Lock):
 		return puzzle.Mistaken
 	}
 	return puzzle.Holds
 }
 
+// owns reports whether the store has a client as the owner of a lock, or as one of those that share it.
+func owns(w *trace.World, client, lock string) bool {
+	return w.Truth[lock].Owner == client || slices.Contains(w.Tally(lock).Owners, client)
+}
+
 // hasHeld reports whether a client has got a lock, and has not released one since.
 func (p *position) hasHeld(client string) (held bool) {
-	for e := range p.events {
-		if e.Actor == client && e.Kind == trace.KindReturn && e.Outcome != "" && verbs.Has(e.Act().Verb, verbs.Asks|verbs.Releases) {
+	for e, d := range p.events {
+		switch {
+		case e.Actor != client:
+		case d.is(verbs.Do):
+			held = d.working
+		case e.Kind == trace.KindReturn && e.Outcome != "" && verbs.Has(e.Act().Verb, verbs.Asks|verbs.Releases):
 			held = e.Outcome == "ok" && verbs.Has(e.Act().Verb, verbs.Asks)
 		}
 	}
 	return held
 }
 
-// checks returns the times at which a client has passed the board's [Check].
-func (p *position) checks(client string) (times []time.Duration) {
-	for _, at := range p.stops {
-		if at.client == client && at.command != "" && at.command == p.Check.Before {
-			times = append(times, at.from)
-		}
-	}
-	return times
-}
-
-// done lists what a client has done, and what has happened to it. A new attempt replaces a refused one.
-func (p *position) done(client string) (rows []row, err error) {
-	type request struct {
-		saying
-		at int
-	}
-	requests := map[int]request{} // by message
-	refused := puzzle.None        // the row of the last step, if the lock was refused in it
-	checks, check := p.checks(client), step(i18n.Text(p.Check.Say), i18n.Text(p.Check.Reply))
-	for e, d := range p.events {
-		if len(checks) > 0 && checks[0] < time.Duration(e.At) {
-			rows, checks = append(rows, check), checks[1:]
-		}
-		if p.hasQuit(client, time.Duration(e.At)) && !slices.Contains(rows, event(textTimesOut)) {
-			rows = append(rows, event(textTimesOut))
-		}
-		expires := slices.ContainsFunc(e.Ends, func(end trace.End) bool { return isExpiry(end) && end.Owner == client })
-		if expires && (len(rows) == 0 || rows[len(rows)-1] != event(textExpires)) { // a library may open new sessions
-			rows = append(rows, event(textExpires))
-		}
-		switch sent := requests[e.Msg]; {
-		case e.Kind == trace.KindExec && sent.reply != nil:
-			rows[sent.at].Reply = sent.reply(e)
-			if isRefusal(e) {
-				refused = sent.at
-			}
-		case e.Actor != client:
-		case e.Kind == trace.KindSend:
-			said, err := p.say(e, d)
-			if err != nil || said.role == roleFree { // steps has reported any error
+// edits returns what the run does to each client's column from some time on.
+func (p *position) edits(since time.Duration) (all [2][]edit, err error) {
+	damage, culprit := p.damage(p.trace), p.culprit()
+	for i, client := range puzzle.Clients {
+		unseen := p.unseenRows(i, since)
+		for e, d := range p.events {
+			if time.Duration(e.At) < since {
 				continue
 			}
-			if refused != puzzle.None && rows[refused].Text == said.Text {
-				said.Ahead = rows[refused].Ahead
-				rows = slices.Delete(rows, refused, refused+1)
+			for ; len(unseen) > 0 && unseen[0].before <= time.Duration(e.At); unseen = unseen[1:] {
+				all[i] = append(all[i], edit{addRow, unseen[0].row})
 			}
-			rows = append(rows, said.row)
-			requests[e.Msg], refused = request{said, len(rows) - 1}, puzzle.None
-		case e.State == trace.StateCrashed:
-			rows = append(rows, event(textCrashes))
-		case e.Kind == trace.KindCall:
-			rows = p.words.called(rows, e, d)
-		case e.Kind == trace.KindReturn && p.mutex && e.Outcome == "ok" && verbs.Has(d.Verb.Text, verbs.Asks):
-			rows = append(rows, step(textLock, textDone))
-		case e.Kind == trace.KindReturn && p.mutex && e.Outcome == "ok" && d.is(verbs.Release):
-			rows = append(rows, step(textUnlock, textDone))
-		case e.Kind == trace.KindReturn:
-			if rows, err = p.words.returned(rows, e, d); err != nil {
-				return nil, err
+			edits, err := p.editsOf(client, e, d)
+			if err != nil {
+				return all, p.failed(err)
 			}
-			refused = puzzle.None
-		default:
-			rows = append(rows, p.connectionRows(e)...)
+			all[i] = append(all[i], edits...)
+			if e == damage && culprit == client {
+				all[i] = append(all[i], edit{kind: blame})
+			}
+		}
+		for _, u := range unseen {
+			all[i] = append(all[i], edit{addRow, u.row})
 		}
 	}
-	if len(checks) > 0 {
-		rows = append(rows, check)
-	}
-	return rows, nil
+	return all, nil
 }
 
-// isExpiry reports whether a lease has run out. A queue of waiters can expire too.
+// unseenRow is a row for which the run has no event.
+type unseenRow struct {
+	row
+	before time.Duration // it stands before the events from this time on
+}
+
+// unseenRows returns the times at which a client has passed the board's [Check], or has given up.
+func (p *position) unseenRows(client int, since time.Duration) (rows []unseenRow) {
+	for _, g := range p.gates[client] {
+		if g.command != "" && g.command == p.Check.Before && g.from >= since {
+			rows = append(rows, unseenRow{step(i18n.Text(p.Check.Say), i18n.Text(p.Check.Reply)), g.from + 1})
+		}
+	}
+	if at := p.struck(puzzle.Quit); p.hasQuit(client, p.now) && at >= since {
+		rows = append(rows, unseenRow{event(textTimesOut), at})
+	}
+	return rows
+}
+
+// editsOf returns what an event does to a client's column.
+func (p *position) editsOf(client string, e *trace.Event, d doing) (edits []edit, err error) {
+	if slices.ContainsFunc(e.Ends, func(end trace.End) bool { return isExpiry(end) && end.Owner == client }) {
+		edits = []edit{{addOnce, event(textExpires)}} // a library may open new sessions
+	}
+	var more []edit
+	switch {
+	case e.Kind == trace.KindSend && e.Actor == client, e.Kind == trace.KindExec && e.Peer == client:
+		more, err = p.requestEdits(e)
+	case e.Actor != client:
+	case e.State == trace.StateCrashed:
+		more = adding(event(textCrashes))
+	case e.State == trace.StatePaused && d.working:
+		more = adding(event(textFreezesAtWork))
+	case e.Kind == trace.KindCall:
+		more = p.words.called(d)
+	case e.Kind == trace.KindReturn && p.mutex && e.Outcome == "ok" && verbs.Has(d.Verb.Text, verbs.Asks):
+		more = adding(step(textLock, textDone))
+	case e.Kind == trace.KindReturn && p.mutex && e.Outcome == "ok" && d.is(verbs.Release):
+		more = adding(step(textUnlock, textDone))
+	case e.Kind == trace.KindReturn:
+		more, err = p.words.returned(e, d)
+		more = append(more, edit{kind: endStep})
+	default:
+		more = adding(p.connectionRows(e)...)
+	}
+	return append(edits, more...), err
+}
+
+// requestEdits words a request when it is sent, and its reply when it is executed. A watchdog renews by itself.
+func (p *position) requestEdits(e *trace.Event) ([]edit, error) {
+	sent, scripted := p.requests[e.Op]
+	if !scripted {
+		return nil, nil
+	}
+	said, err := p.words.request(sent.text, e.Op.Purpose, sent.doing)
+	switch {
+	case err != nil, said.role == roleFree:
+		return nil, err
+	case e.Kind == trace.KindSend:
+		return []edit{{addRequest, said.row}}, nil
+	case said.reply == nil:
+		return nil, nil
+	case isRefusal(e):
+		return []edit{{setRefusal, step(said.Text, said.reply(e))}}, nil
+	}
+	return []edit{{setReply, step(said.Text, said.reply(e))}}, nil
+}
+
+// isExpiry reports whether a lease has run out. A queue of waiters can expire too, and so can an idle session.
 func isExpiry(end trace.End) bool {
-	return end.Cause == trace.CauseExpired && end.Object != trace.ObjectQueue
+	return end.Cause == trace.CauseExpired && end.Owner != "" && end.Object != trace.ObjectQueue && end.Object != trace.ObjectSession
 }

@@ -1,6 +1,7 @@
 package schedule
 
 import (
+	"context"
 	"fmt"
 	"time"
 
@@ -25,15 +26,15 @@ func (disconnect) moves() []puzzle.Move {
 	return []puzzle.Move{{Key: puzzle.Disconnect, Label: i18n.New("break A's connection", "断开 A 的连接")}}
 }
 
-// strike is possible while A holds the lock. If A stands at its work, that lasts until the watchdog has noticed.
-func (disconnect) strike(p *position, _ string) time.Duration {
-	switch at := p.standing(puzzle.Clients[0]); {
-	case at == nil, at.place == atStart, p.struck(puzzle.Disconnect) > 0:
-		return 0
-	case at.place == atWork:
-		return pingEvery
+// play is possible while A holds the lock. If A stands at its work, the move lasts until the watchdog has noticed.
+func (disconnect) play(ctx context.Context, p *position, key string) (*position, error) {
+	switch g := p.standing(0); {
+	case g == nil, g.kind == beforeStep, p.struck(key) > 0:
+		return nil, nil
+	case g.kind == inWork:
+		return p.after(key).strike(ctx, pingEvery, "")
 	}
-	return p.slot
+	return p.after(key).strike(ctx, p.Slot, "")
 }
 
 func (disconnect) faults(p *position) []string {
@@ -41,7 +42,7 @@ func (disconnect) faults(p *position) []string {
 	if at == 0 {
 		return nil
 	}
-	return []string{fmt.Sprintf("disconnect %s from %s at %v", puzzle.Clients[0], p.lock, at)}
+	return []string{fmt.Sprintf("disconnect %s from %s at %v", puzzle.Clients[0], p.parsed.Lock(), at)}
 }
 
 // hidden is empty, because A's column shows the break.

@@ -1,6 +1,7 @@
 package schedule
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -30,20 +31,29 @@ func (failover) moves() []puzzle.Move {
 	}
 }
 
-func (f failover) strike(p *position, key string) time.Duration {
+func (f failover) play(ctx context.Context, p *position, key string) (*position, error) {
+	takes := f.takes(p, key)
+	if takes == 0 {
+		return nil, nil
+	}
+	return p.after(key).strike(ctx, takes, "")
+}
+
+// takes returns how much time the effects of a move need, or 0 if it is not possible.
+func (f failover) takes(p *position, key string) time.Duration {
 	killed, primary := p.struck(puzzle.KillPrimary), f.primary(p)
 	switch {
 	case p.finished, key == puzzle.KillPrimary && killed > 0:
 		return 0
 	case key == puzzle.KillPrimary:
-		return p.slot
+		return p.Slot
 	case primary == "":
 		downAfter, _ := script.ParseDuration(p.params["down-after"]) // the parser has checked it
-		return max(killed+downAfter-p.now, 0) + 2*p.slot
+		return max(killed+downAfter-p.now, 0) + 2*p.Slot
 	case primary == replica(key):
 		return 0
 	}
-	return p.slot
+	return p.Slot
 }
 
 // primary returns the server that takes writes, or "".
@@ -76,7 +86,7 @@ func (failover) faults(p *position) (faults []string) {
 				from = s.at + s.takes
 			}
 		}
-		lag(p.now + p.slot)
+		lag(p.now + p.Slot)
 	}
 	return faults
 }

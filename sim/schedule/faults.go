@@ -1,39 +1,36 @@
 package schedule
 
 import (
+	"context"
 	"slices"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/sim/puzzle"
-	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
 // trouble is a fault that the player causes with moves of its own.
 type trouble interface {
 	moves() []puzzle.Move
-	// strike prepares a copy of a position for one of those moves. It returns how much time the effects need,
-	// or 0 if the move is not possible.
-	strike(p *position, key string) time.Duration
+	// play returns the position after one of those moves, or nil if it is not possible.
+	play(ctx context.Context, p *position, key string) (*position, error)
 	// faults returns the fault lines for the strikes of a position.
 	faults(p *position) []string
-	// hidden returns all that later moves depend on, but the board does not show. If it omits a lasting fault,
+	// hidden returns all that later moves depend on, but the run does not show yet. If it omits a lasting fault,
 	// the search merges different positions, and can call a board safe that is not.
 	hidden(p *position) string
-}
-
-// troubles has the values of a "puzzle moves" line that name a fault.
-var troubles = map[string]trouble{
-	script.MovesFailover: failover{},
-
-	script.MovesQuit: quit{},
-
-	script.MovesDisconnect: disconnect{},
 }
 
 // strike is a move of a [trouble], with its time.
 type strike struct {
 	key       string
 	at, takes time.Duration
+	request   string // that it strikes, such as "renew.lua#2"; mostly empty
+}
+
+// strike makes the run of a move of the board's trouble, on a copy from [position.after].
+func (p *position) strike(ctx context.Context, takes time.Duration, request string) (*position, error) {
+	p.strikes = append(p.strikes, strike{p.moves[len(p.moves)-1:], p.now, takes, request})
+	return p, p.advance(ctx, takes)
 }
 
 // struck returns the time of the first strike with a key, or 0 if there is none.

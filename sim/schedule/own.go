@@ -1,6 +1,7 @@
 package schedule
 
 import (
+	"context"
 	"fmt"
 	"maps"
 	"regexp"
@@ -11,15 +12,23 @@ import (
 	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/check"
+	"github.com/lockstep-sim/lockstep/sim/inspect"
 	"github.com/lockstep-sim/lockstep/sim/puzzle"
 	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // maxSteps is the most steps of a client in a user's file, so that a game fits into [maxMoves].
 const maxSteps = 20
 
-// maxWait has room for a lease of an hour on any store, and lets a game fit into the day that a run may last.
-const maxWait = 3 * time.Hour
+// The pace of a user's board follows from its shortest lease or timeout.
+const (
+	usualSlot     = time.Millisecond
+	slotsPerLease = 3000 // at least
+	pollsPerLease = 10   // of a waiter without notifications
+	// settleLimit is how long a production lock may need to find a free lock, or a database to find a deadlock.
+	settleLimit = 2 * time.Second
+)
 
 // ownMoves lists the sets of moves that a user's file can have, each with the faults that it stands for.
 var ownMoves = map[string][]string{
@@ -29,34 +38,42 @@ var ownMoves = map[string][]string{
 	script.MovesCrash:  {"sleep", "pause", "crash"},
 }
 
-// timeRules are about how long something takes, or about the end of a run, besides those of [check.Info.Liveness].
-var timeRules = []string{"no-deadlock", "no-skipped-job", "nothing-left-behind"}
-
 // ownBoards returns a board for each variant of a user's file, or why the file cannot be a fair puzzle. It runs nothing.
 func ownBoards(sc *script.Scenario) (boards []*Board, err error) {
 	if moves := sc.PuzzleLine(script.PuzzleMoves).Values[0]; ownMoves[moves.Text] == nil {
 		return nil, refusal(sc, moves.Pos, "only lessons have the moves %q: choose order, slow, freeze or crash", moves.Text)
 	}
 	for _, name := range sc.PuzzleLine(script.PuzzleGoal).Values {
-		if rule, _ := check.Find(name.Text); rule.Liveness || slices.Contains(timeRules, name.Text) {
+		if rule, _ := check.Find(name.Text); rule.AboutTime {
 			return nil, refusal(sc, name.Pos, "%s is about how long clients wait or how a run ends, and in a puzzle the player "+
 				"decides that: choose a rule that one step breaks, such as a rule about your data", name.Text)
 		}
 	}
-	shapes := map[string]string{}
+	templates := map[string]string{}
 	for i := range sc.Variants {
 		v := &sc.Variants[i]
 		b, err := ownBoard(sc, v)
 		if err != nil {
 			return nil, err
 		}
-		if same := shapes[b.shape(sc)]; same != "" {
-			return nil, refusal(sc, v.Name.Pos, "variants %s and %s differ only in durations or faults, which the player chooses, "+
+		if same := templates[b.shape()]; same != "" {
+			return nil, refusal(sc, v.Name.Pos, "variants %s and %s differ only in times or faults, which the player chooses, "+
 				"so they would be the same board: remove one of them, or move it to a file without puzzle lines", same, b.Variant)
 		}
-		shapes[b.shape(sc)], boards = b.Variant, append(boards, b)
+		templates[b.shape()], boards = b.Variant, append(boards, b)
 	}
 	return boards, nil
+}
+
+// shape is equal for boards that are played alike.
+func (b *Board) shape() string {
+	var slow []bool
+	for _, steps := range b.clients {
+		for _, st := range steps[1:] {
+			slow = append(slow, st.At != nil || st.After != nil)
+		}
+	}
+	return fmt.Sprint(b.template(), slow)
 }
 
 func ownBoard(sc *script.Scenario, v *script.Variant) (*Board, error) {
@@ -64,9 +81,8 @@ func ownBoard(sc *script.Scenario, v *script.Variant) (*Board, error) {
 	if err != nil {
 		return nil, err
 	}
-	if b.wait > maxWait {
-		return nil, refusal(sc, v.Name.Pos, "variant %s has a lease or timeout of more than an hour: shorten it, since the player "+
-			"decides when it runs out", b.Variant)
+	if b.waits && slices.Max(b.limits()) > maxTimer {
+		return nil, refusal(sc, v.Name.Pos, "variant %s has a lease or timeout of more than three hours: %s", b.Variant, shortenIt)
 	}
 	members := sc.Members(b.Variant, b.params)
 	if err := checkFaults(sc, b, members); err != nil {
@@ -77,22 +93,60 @@ func ownBoard(sc *script.Scenario, v *script.Variant) (*Board, error) {
 			return nil, refusal(sc, members[i].Client.Name.Pos, "%s has %d steps, and a puzzle's client can have %d: leave out those "+
 				"that the race does not need", members[i].Name, len(steps), maxSteps)
 		}
-		for j, st := range steps {
+		for _, st := range steps {
 			if _, perFile := st.Option("per-file"); perFile || verbs.Has(st.Verb.Text, verbs.Service) {
 				return nil, refusal(sc, st.Verb.Pos, "this step spends time by itself, so no move can interrupt it: write it as SQL and a plain work")
 			}
-			steps[j].Opts = renameClients(st.Opts, members)
 		}
 	}
 	kind := b.params["kind"]
-	b.words = ownWords{
+	words := ownWords{
 		says:       slicex.Filter(sc.Puzzle, func(l script.PuzzleLine) bool { return l.Key.Text == script.PuzzleSay }),
 		production: kind == "" || script.Kinds[kind].Reference == kind,
 	}
-	isBuiltInRule := func(name string) bool { _, found := check.Find(name); return found }
-	b.forgetsOwners = len(sc.Resources) == 0 && !slices.ContainsFunc(b.Rules, isBuiltInRule)
-	b.head, b.settings = headOf(sc, b.Variant, b.ownParams(sc, v)), nil
+	shortest := slices.Min(b.limits())
+	b.words, b.Slot = words, usualSlot
+	for b.Slot*slotsPerLease > shortest {
+		b.Slot /= 10
+	}
+	fitted := map[string]string{"latency": (b.Slot / 100).String()}
+	b.Settle = settleLimit
+	if !b.mutex && !words.production && polls(sc.StoreOf(b.params)) {
+		poll := max(shortest/pollsPerLease, time.Millisecond)
+		fitted["poll"], b.Settle = poll.String(), max(settleLimit, 2*poll)
+	}
+	b.head.Params, b.head.Variants = b.ownParams(slices.Concat(sc.Params, v.Set), fitted), []script.Variant{{}}
 	return b, nil
+}
+
+const shortenIt = "shorten it, since the player decides when it runs out"
+
+// limits returns the leases and timeouts that the board's steps and parameters name. It has at least one.
+func (b *Board) limits() (limits []time.Duration) {
+	add := func(text string) {
+		if name, isParam := strings.CutPrefix(text, "$"); isParam {
+			text = b.params[name]
+		}
+		if d, _ := script.ParseDuration(text); d > 0 { // the parser has checked it
+			limits = append(limits, d)
+		}
+	}
+	add("$idle-timeout")
+	add("$request-timeout")
+	usesTTL := !b.usesLock()
+	for _, st := range slices.Concat(b.clients[:]...) {
+		ttl, hasTTL := st.Option("ttl")
+		lease, hasLease := st.Option("lease")
+		timeout, _ := st.Option("timeout")
+		add(ttl.Text)
+		add(lease.Text)
+		add(timeout.Text)
+		usesTTL = usesTTL || takesLock(st) && !hasTTL && !hasLease
+	}
+	if usesTTL {
+		add("$ttl")
+	}
+	return limits
 }
 
 // checkFaults refuses a fault that no move offers. A board without it could be called safe although it is not.
@@ -114,63 +168,67 @@ func checkFaults(sc *script.Scenario, b *Board, members []script.Member) error {
 	return nil
 }
 
-// checkSays refuses a "puzzle say" line that is likely mistyped, because it names no step and no request.
-func checkSays(sc *script.Scenario, variants []SolvedVariant, graphs []puzzle.Graph) error {
-	var steps []string
-	var rows []puzzle.Row
-	for i, v := range variants {
-		for _, st := range slices.Concat(v.clients[:]...) {
-			steps = append(steps, names(&st)...)
+// checkSays refuses a "puzzle say" line that is likely mistyped, because it names no step, and no request of a run.
+// It looks at each variant's own run, and at a game in which one client goes after the other.
+func checkSays(ctx context.Context, sc *script.Scenario, boards []*Board, runs []*trace.Trace) error {
+	var texts []string
+	for _, b := range boards {
+		for _, st := range slices.Concat(b.clients[:]...) {
+			texts = append(texts, names(&st)...)
+			if hasWork(&st) {
+				texts = append(texts, verbs.Work.Name)
+			}
 		}
-		rows = append(rows, graphs[i].Rows...)
+		p, err := b.inTurn(ctx)
+		if err != nil {
+			return cannotRun(ctx, sc, b, err)
+		}
+		runs = append(runs, p.trace)
+	}
+	for _, run := range runs {
+		for e := range inspect.Events(run) {
+			if e.Kind == trace.KindSend {
+				texts = append(texts, ownText(e.Text))
+			}
+		}
 	}
 	for _, l := range sc.Puzzle {
-		shows := func(r puzzle.Row) bool { return strings.HasSuffix(r.Text.En, "= "+l.Text) || r.Text.En == l.Text }
-		if l.Key.Text == script.PuzzleSay && !slices.ContainsFunc(rows, shows) && (ownWords{says: []script.PuzzleLine{l}}).saidFor(steps...) == "" {
+		if l.Key.Text == script.PuzzleSay && (ownWords{says: []script.PuzzleLine{l}}).saidFor(texts...) == "" {
 			return refusal(sc, l.Values[0].Pos, "no step begins with %q: copy the beginning of the step", l.Values[0].Text)
 		}
 	}
 	return nil
 }
 
-// renameClients returns options that name the clients as a board does.
-func renameClients(options []script.Setting, members []script.Member) []script.Setting {
-	options = slices.Clone(options)
-	for i, o := range options {
-		client := slices.IndexFunc(members, func(m script.Member) bool { return m.Name == o.Value.Text })
-		if o.Name.Text == "of" && client >= 0 {
-			options[i].Value.Text = puzzle.Clients[client]
+// inTurn returns the end of the game in which B moves only when A cannot.
+func (b *Board) inTurn(ctx context.Context) (*position, error) {
+	p, err := b.start(ctx)
+	for err == nil && len(p.moves) < maxMoves && (p.standing(0) != nil || p.standing(1) != nil) {
+		key := puzzle.StepA
+		if p.standing(0) == nil {
+			key = puzzle.StepB
 		}
+		p, err = p.move(ctx, key)
 	}
-	return options
+	return p, err
 }
 
-// ownParams returns the parameters that a board still uses. Messages and polls must fit into its slots.
-func (b *Board) ownParams(sc *script.Scenario, v *script.Variant) (params []script.Setting) {
-	uses := headOf(sc, b.Variant, nil) + clientLine("", slices.Concat(b.clients[:]...))
-	values := map[string]string{}
-	for _, set := range slices.Concat(sc.Params, v.Set) {
-		name := set.Name.Text
-		if isBuiltIn(name) || slices.Contains(paramReference.FindAllString(uses, -1), "$"+name) {
+// ownParams returns those of a file's settings that the board still uses, and the values that fit its pace.
+func (b *Board) ownParams(settings []script.Setting, fitted map[string]string) (params []script.Setting) {
+	bare := *b
+	bare.head.Params, bare.head.Variants = nil, []script.Variant{{}}
+	uses, values := paramReference.FindAllString(bare.template(), -1), map[string]string{}
+	for _, set := range settings {
+		if name := set.Name.Text; isBuiltIn(name) || slices.Contains(uses, "$"+name) {
 			values[name] = b.params[name]
 		}
 	}
-	delete(values, "latency")
-	if latency := b.slot / 100; latency != time.Millisecond {
-		values["latency"] = latency.String()
-	}
-	delete(values, "poll")
-	if !b.mutex && !b.words.(ownWords).production && polls(sc.StoreOf(b.params)) {
-		values["poll"] = max(pollSlots*b.slot, time.Millisecond).String()
-	}
+	maps.Copy(values, fitted)
 	for _, name := range slices.Sorted(maps.Keys(values)) {
-		params = append(params, script.Setting{Name: script.Word{Text: name}, Value: script.Value{Text: values[name]}})
+		params = append(params, script.Setting{Name: asWord(name), Value: script.Value{Text: values[name]}})
 	}
 	return params
 }
-
-// pollSlots is how often a waiter without notifications asks again.
-const pollSlots = 10
 
 var paramReference = regexp.MustCompile(`\$[\w-]*\w`)
 
@@ -179,15 +237,3 @@ func polls(store string) bool { return store != "zookeeper" && store != "etcd" }
 func isBuiltIn(param string) bool {
 	return slices.ContainsFunc(script.Params(), func(p script.Param) bool { return p.Name == param })
 }
-
-// shape is equal for boards that differ only in durations. Whether a duration is 0 is more than that: it turns
-// a feature off.
-func (b *Board) shape(sc *script.Scenario) string {
-	text := headOf(sc, b.Variant, nil) + clientLine("", b.clients[0]) + clientLine("", b.clients[1])
-	for _, name := range slices.Sorted(maps.Keys(b.params)) {
-		text += fmt.Sprintf(" %s=%s", name, b.params[name])
-	}
-	return someDuration.ReplaceAllString(text, "=D")
-}
-
-var someDuration = regexp.MustCompile(`=(?:[\d.]*[1-9][\d.]*(?:ns|us|µs|ms|s|m|h))+\b`)

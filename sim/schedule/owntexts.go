@@ -2,7 +2,6 @@ package schedule
 
 import (
 	"cmp"
-	"strings"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/puzzle"
@@ -13,29 +12,29 @@ import (
 var moveTexts = map[string]struct{ rules, leftOut i18n.Text }{
 	script.MovesOrder: {
 		i18n.New("You choose whose step comes next. Hardly any time passes.", "由你决定下一步轮到谁，时间几乎不走。"),
-		i18n.New("slow work, a pause, a crash", "业务执行慢、进程停顿、进程崩溃"),
+		i18n.New("slow work, a pause or a crash", "业务执行慢、进程停顿、进程崩溃"),
 	},
 	script.MovesSlow: {
 		i18n.New("Time can pass while each client is at its work, waits, or has not begun.",
 			"只有每个客户端都在执行业务、等待或还没开始时，才能快进。"),
-		i18n.New("a pause between two requests, a crash", "两次请求之间的停顿、进程崩溃"),
+		i18n.Sprintf("a pause, a crash, or %s", "进程停顿、进程崩溃、%s", textWindow),
 	},
-	script.MovesFreeze: {textFreezes, i18n.New("a pause in the middle of work, a crash", "执行业务中途的停顿、进程崩溃")},
-	script.MovesCrash:  {textFreezes, i18n.New("a pause in the middle of work, a crash of B", "执行业务中途的停顿、B 崩溃")},
+	script.MovesFreeze: {textFreezes, i18n.Sprintf("a crash, or %s", "进程崩溃、%s", textWindow)},
+	script.MovesCrash:  {textFreezes, i18n.Sprintf("a crash of B, or %s", "B 崩溃、%s", textWindow)},
 }
+
+var textWindow = i18n.New("a step at just the right moment between three timers", "恰好落在三个定时器之间某个时刻的一步")
 
 var textFreezes = i18n.New("While time passes, a client at its work is only slow. At any other step it is frozen, with any watchdog.",
 	"快进时，正在执行业务的客户端只是慢；停在其他步骤的则完全卡住，看门狗也不例外。")
 
-// textOutwait labels the wait if it does not always have the same length.
-var textOutwait = i18n.New("let time pass until something runs out", "快进到下一次过期或超时")
-
-func (b *Board) goal() string { return strings.Join(b.Rules, " and ") }
-
 // NotTried names, as plain text, what the moves of a user's file leave out.
 func NotTried(sc *script.Scenario) i18n.Text {
-	return i18n.Sprintf("%s, lost or late messages, a failing server, a wrong clock, and a third client",
-		"%s、消息丢失或迟到、服务器故障、时钟不准，以及第三个客户端", moveTexts[sc.PuzzleSetting(script.PuzzleMoves)[0]].leftOut)
+	return i18n.Sprintf(
+		"%s; lost or late messages, a failing server, a wrong clock or a third client; comparisons of timestamps; and "+
+			"anything inside one SQL statement or one call of a production lock",
+		"%s；消息丢失或迟到、服务器故障、时钟不准、第三个客户端；时间戳的比较；一条 SQL 语句内部或生产级锁的一次调用内部发生的事",
+		moveTexts[sc.PuzzleSetting(script.PuzzleMoves)[0]].leftOut)
 }
 
 // addTexts words a user's puzzle. Its Markdown has no text of the file besides names, which are only letters,
@@ -58,8 +57,8 @@ func (s *Solution) addTexts(sc *script.Scenario) {
 			"找找哪一步依赖之前得到的结果。在这两步之间，另一个客户端能改变什么？")
 		switch {
 		case b.Safe():
-			b.Verdict = i18n.Sprintf("The search has played every order of these moves, and the rule `%s` always holds.",
-				"这些操作的每一种顺序都搜索过了，规则 `%s` 始终成立。", goal)
+			b.Verdict = i18n.Sprintf("The search has played every order of these moves, and the rule `%s` always holds. It also holds in runs with random times.",
+				"这些操作的每一种顺序都搜索过了，规则 `%s` 始终成立；随机安排时间运行，它也成立。", goal)
 		case v.BreaksAsWritten || i == 0:
 			b.Verdict = i18n.Sprintf("This order breaks the rule `%s`. The shortest one has %d moves.",
 				"这个顺序违反了规则 `%s`。最短的走法是 %d 步。", goal, len(v.Win))

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -21,6 +22,8 @@ var (
 	textOK       = i18n.Same("OK")
 	textLocks    = i18n.New("locks", "锁")
 	textGetsLock = i18n.New("it gets the lock at a later try", "重试后拿到了锁")
+	textTime     = i18n.New("time", "时间")
+	textAlmost   = i18n.New("a lease or a timeout is about to run out", "有锁即将过期，或有等待即将超时")
 	textReturns  = i18n.New("it returns early", "提前返回")
 )
 
@@ -34,18 +37,34 @@ type ownWords struct {
 }
 
 // isWhole reports whether a step of the script is one row, with its outcome as the reply.
-func (o ownWords) isWhole(st *script.Step) bool {
-	return o.production && verbs.Has(st.Verb.Text, verbs.Asks|verbs.Releases|verbs.Renews)
+func (o ownWords) isWhole(st *script.Step) bool { return o.production && callsLock(st) }
+
+func (o ownWords) waitsBefore(st *script.Step) bool { return o.isWhole(st) || takesLock(*st) }
+
+func (o ownWords) isTold(request doing) bool { return !o.isWhole(request.Step) && !request.refused }
+
+func (o ownWords) ahead(st *script.Step) row {
+	return step(i18n.Same(cmp.Or(o.said(st, names(st)...), written(st))), noReply)
 }
 
 // written returns a step on one line, without its condition.
 func written(st *script.Step) string {
 	bare := *st
 	bare.If, bare.At, bare.After = nil, nil, nil
+	if verbs.Is(st.Verb.Text, verbs.Do) { // the player chooses its length
+		bare.Args = nil
+	}
 	return oneLine(bare.String())
 }
 
 func oneLine(text string) string { return sqltext.Printable(strings.Join(strings.Fields(text), " ")) }
+
+var tokenNumber = regexp.MustCompile(` token \d+$`)
+
+// ownText returns a request or a reply without the numbers that depend on how often a waiter has asked.
+func ownText(text string) string {
+	return oneLine(tokenNumber.ReplaceAllString(withoutAttempts(text), " with its token"))
+}
 
 // saidFor returns the text of the "puzzle say" line that matches the longest beginning of one of some texts.
 func (o ownWords) saidFor(texts ...string) (said string) {
@@ -67,28 +86,34 @@ func names(st *script.Step) []string {
 	return []string{written(st), written(&bare)}
 }
 
-func (o ownWords) request(send *trace.Event, d doing) (saying, error) {
-	purpose, sent := send.Request().Purpose, oneLine(withoutAttempts(send.Text))
+// said is like [ownWords.saidFor], but keeps the variable of a step.
+func (o ownWords) said(st *script.Step, texts ...string) string {
+	said := o.saidFor(texts...)
+	if said != "" && st.Into.Text != "" {
+		return st.Into.Text + " = " + said
+	}
+	return said
+}
+
+func (o ownWords) request(text string, purpose trace.Purpose, d doing) (saying, error) {
 	if d.requests > 0 && (o.isWhole(d.Step) || d.refused || purpose == trace.PurposeWait || purpose == trace.PurposeHousekeeping) {
 		return saying{role: roleFree}, nil
 	}
+	sent := ownText(text)
 	text, ahead, candidates := sent, sent, []string{sent}
 	if d.requests == 0 {
 		ahead, candidates = written(d.Step), append(candidates, names(d.Step)...)
 	}
-	reply := func(exec *trace.Event) i18n.Text { return i18n.Same(oneLine(withoutAttempts(exec.Reply))) }
+	reply := func(exec *trace.Event) i18n.Text { return i18n.Same(ownText(exec.Reply)) }
 	switch {
 	case o.isWhole(d.Step):
 		text, reply = ahead, nil
-	case verbs.Has(d.Verb.Text, verbs.Asks|verbs.Releases|verbs.Renews): // the gaps between its requests matter
+	case callsLock(d.Step) && !takesLock(*d.Step): // the gaps between its requests matter
 		ahead = sent
 	case d.IsSQL() && d.Into.Text != "":
 		text = d.Into.Text + " = " + sent
 	}
-	said := o.saidFor(candidates...)
-	if said != "" && d.Into.Text != "" {
-		said = d.Into.Text + " = " + said
-	}
+	said := o.said(d.Step, candidates...)
 	return saying{row: row{puzzle.Row{Text: i18n.Same(cmp.Or(said, text))}, i18n.Same(cmp.Or(said, ahead))}, reply: reply}, nil
 }
 
@@ -105,48 +130,59 @@ func passed(st *script.Step) row {
 	return step(i18n.Same(text), textYes)
 }
 
-func (ownWords) called(rows []row, _ *trace.Event, d doing) []row {
-	if d.If != nil {
-		rows = append(rows, passed(d.Step))
+func (o ownWords) called(d doing) []edit {
+	if d.is(verbs.Do) && d.working {
+		return o.ended(d, "ok")
 	}
 	switch {
-	case d.If == nil && d.is(verbs.Stop):
-		rows = append(rows, event(textReturns))
-	case d.If == nil && verbs.Has(d.Verb.Text, verbs.Ends) && !d.is(verbs.Crash):
-		rows = append(rows, event(i18n.Same(d.Verb.Text)))
+	case d.If != nil:
+		return adding(passed(d.Step))
+	case d.is(verbs.Stop):
+		return adding(event(textReturns))
+	case verbs.Has(d.Verb.Text, verbs.Ends) && !d.is(verbs.Crash):
+		return adding(event(i18n.Same(d.Verb.Text)))
 	}
-	return rows
+	return nil
 }
 
-func (o ownWords) returned(rows []row, e *trace.Event, d doing) ([]row, error) {
-	outcome := i18n.Same(e.Outcome)
-	if e.Outcome == "ok" {
-		outcome = textOK
-	}
-	last := len(rows) - 1
-	for last >= 0 && rows[last].Event {
-		last--
-	}
+func (o ownWords) returned(e *trace.Event, d doing) ([]edit, error) {
 	switch {
 	case e.Fact.ID() == "skipped-if":
 		skipped := oneLine(d.If.String()) + " " + cmp.Or(o.saidFor(names(d.Step)...), d.Label, written(d.Step))
-		return append(rows, step(i18n.Same(skipped), textNo)), nil
+		return adding(step(i18n.Same(skipped), textNo)), nil
 	case e.Outcome == "": // it was skipped
-	case d.is(verbs.Work):
-		return append(rows, step(o.work(d.Step), outcome)), nil
-	case d.requests > 0 && (o.isWhole(d.Step) || d.IsSQL() && e.Outcome != "ok"):
-		rows[last].Reply = outcome
-	case d.refused && e.Outcome == "ok":
-		return append(rows, event(textGetsLock)), nil
-	case e.Outcome != "ok":
-		return append(rows, event(i18n.Same(d.Verb.Text+": "+e.Outcome))), nil
+		return nil, nil
+	case d.working:
+		return adding(step(o.work(d.Step), outcomeText(e.Outcome))), nil
+	case d.worked:
+		d.requests = 0 // its row is that of the attempt
 	}
-	return rows, nil
+	return o.ended(d, e.Outcome), nil
+}
+
+// ended adds the outcome of a step, or of the attempt within a "do".
+func (o ownWords) ended(d doing, outcome string) []edit {
+	switch {
+	case d.requests > 0 && (o.isWhole(d.Step) || d.IsSQL() && outcome != "ok"):
+		return []edit{{setOutcome, step(noReply, outcomeText(outcome))}}
+	case d.refused && outcome == "ok":
+		return adding(event(textGetsLock))
+	case outcome != "ok":
+		return adding(event(i18n.Same(d.Verb.Text + ": " + outcome)))
+	}
+	return nil
+}
+
+func outcomeText(outcome string) i18n.Text {
+	if outcome == "ok" {
+		return textOK
+	}
+	return i18n.Same(outcome)
 }
 
 // stores shows who owns each lock, and all data. A lock's keys would show times and ids that depend on the moves.
 func (ownWords) stores(p *position, w *trace.World) (stores []puzzle.Store) {
-	if slices.ContainsFunc(slices.Concat(p.clients[:]...), asksForLock) && !p.mutex {
+	if p.usesLock() && !p.mutex {
 		locks := puzzle.Store{Name: textLocks}
 		for _, name := range slices.Sorted(maps.Keys(w.Truth)) {
 			if owner := w.Truth[name].Owner; owner != "" {
@@ -158,20 +194,23 @@ func (ownWords) stores(p *position, w *trace.World) (stores []puzzle.Store) {
 	for _, a := range w.Actors {
 		store := puzzle.Store{Name: i18n.Same(a.Name)}
 		for _, k := range w.KeysOf(a.Name) {
-			if k.Use == trace.ObjectData || k.Use == trace.ObjectRule || slices.Contains(p.resources, k.Key) {
-				store.Items = append(store.Items, i18n.Same(dataItem(k)))
+			isResource := slices.ContainsFunc(p.head.Resources, func(r script.Resource) bool { return r.Name.Text == k.Key })
+			if k.Use == trace.ObjectData || k.Use == trace.ObjectRule || isResource {
+				store.Items = append(store.Items, p.dataItem(k))
 			}
 		}
 		if store.Items != nil {
 			stores = append(stores, store)
 		}
 	}
+	if p.almost {
+		stores = append(stores, puzzle.Store{Name: textTime, Items: []i18n.Text{textAlmost}})
+	}
 	return stores
 }
 
-func asksForLock(st script.Step) bool { return verbs.Has(st.Verb.Text, verbs.Asks) }
-
-func dataItem(k trace.KeyChange) string {
+// dataItem names a token by its client, because its number can depend on how often a waiter has asked.
+func (p *position) dataItem(k trace.KeyChange) i18n.Text {
 	text := k.Key + " = " + k.Value
 	switch {
 	case strings.Contains(k.Columns, ","):
@@ -179,8 +218,10 @@ func dataItem(k trace.KeyChange) string {
 	case k.Columns != "":
 		text = fmt.Sprintf("%s: %s = %s", k.Key, k.Columns, k.Value)
 	}
-	if k.Seen > 0 {
-		text += fmt.Sprint(", token ", k.Seen)
+	for e := range p.events {
+		if k.Seen > 0 && slices.ContainsFunc(e.Beliefs, func(b trace.Belief) bool { return b.Token == k.Seen }) {
+			return i18n.Sprintf("%s, with %s's token", "%s，带有 %s 的 token", text, e.Actor)
+		}
 	}
-	return text
+	return i18n.Same(text)
 }

@@ -1,6 +1,7 @@
 package schedule
 
 import (
+	"context"
 	"slices"
 	"time"
 
@@ -19,25 +20,21 @@ func (quit) moves() []puzzle.Move {
 	return []puzzle.Move{{Key: puzzle.Quit, Label: i18n.New("A gives up", "让 A 放弃")}}
 }
 
-func (quit) strike(p *position, _ string) time.Duration {
-	client := puzzle.Clients[0]
+func (quit) play(ctx context.Context, p *position, key string) (*position, error) {
 	// A plain lock's Wait counts from its first look at the queue, which is the step after joining.
-	look := slices.IndexFunc(p.stops, func(at stop) bool { return at.client == client && at.place != atStart })
-	if look < 0 || p.hasQuit(client, p.now) {
-		return 0
+	const look = 1
+	if len(p.gates[0]) <= look || p.hasQuit(0, p.now) {
+		return nil, nil
 	}
-	timeout := script.Setting{
-		Name: script.Word{Text: "timeout"}, Value: script.Value{Text: (p.now - p.stops[look].from).String()},
-	}
-	board := *p.Board
-	board.clients[0] = slices.Clone(board.clients[0])
-	acquire := &board.clients[0][0]
+	q := p.after(key)
+	q.steps[0] = slices.Clone(p.steps[0])
+	acquire := &q.steps[0][0]
+	timeout := script.Setting{Name: asWord("timeout"), Value: *duration(p.now - p.gates[0][look].from)}
 	acquire.Opts = append(slices.Clip(acquire.Opts), timeout)
-	p.Board = &board
-	if at := p.standing(client); at != nil {
-		at.to = p.now
+	if g := q.standing(0); g != nil {
+		g.to = p.now
 	}
-	return p.slot
+	return q.strike(ctx, p.Slot, "")
 }
 
 func (quit) faults(*position) []string { return nil }
@@ -45,7 +42,7 @@ func (quit) faults(*position) []string { return nil }
 func (quit) hidden(*position) string { return "" }
 
 // hasQuit reports whether a client has given up by some time. From then on, its requests need no moves.
-func (p *position) hasQuit(client string, by time.Duration) bool {
+func (p *position) hasQuit(client int, by time.Duration) bool {
 	at := p.struck(puzzle.Quit)
-	return client == puzzle.Clients[0] && at > 0 && at <= by
+	return client == 0 && at > 0 && at <= by
 }

@@ -3,6 +3,7 @@ package schedule
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/yamlfile"
@@ -14,7 +15,7 @@ const testRules = `
 param ttl=30s poll=1ms
 variant del kind=redis/plain/del
 variant get kind=redis/plain/get-then-delete
-client Clerk[2] every 1s: acquire; work 8s; at 9s release
+client Clerk[2] every 1s: acquire; work 8s; release
 puzzle goal only-owner-releases
 puzzle moves: freeze
 `
@@ -38,7 +39,7 @@ func lessonBoard(t *testing.T, rules, variant string) (*Board, error) {
 	if _, err := yamlfile.Decode("words", []byte(testWords), words); err != nil {
 		t.Fatal(err)
 	}
-	return NewBoard(sc, variant, words)
+	return NewBoard(sc, variant, words, Options{Slot: 100 * time.Millisecond, Wait: 40 * time.Second, GoesOn: true})
 }
 
 func testBoard(t *testing.T, variant string) *Board {
@@ -85,7 +86,7 @@ func TestWin_getThenDelete(t *testing.T) {
 		t.Fatal(err)
 	}
 	text := win.Test("attack")
-	if win.Culprit != "B" || strings.Count(text, "fault pause") != 1 || !strings.Contains(text, "fault pause B before DEL#1 for 40s") {
+	if win.Culprit != "B" || strings.Count(text, "fault pause") != 1 || !strings.Contains(text, "fault pause B before DEL for 40s") {
 		t.Errorf("the culprit is %s, and only the wait should be a pause:\n%s", win.Culprit, text)
 	}
 	if _, err := b.Win(t.Context(), "bbtab"); err == nil {
@@ -104,36 +105,75 @@ func TestSearch_requestWithoutWords(t *testing.T) {
 	}
 }
 
-// TestSearch_checks plants faults that the checks of merging and of stored graphs must notice.
-func TestSearch_checks(t *testing.T) {
-	b := testBoard(t, "del")
-	b.wait = 0 // a small graph
-	s, err := b.search(t.Context(), maxPositions, func(int) {})
+// TestVerify plants faults that the check of a stored graph must notice.
+func TestVerify(t *testing.T) {
+	withoutWaits := func(variant string) *Board {
+		b := testBoard(t, variant)
+		b.moveSet = moveSet{}
+		return b
+	}
+	b := withoutWaits("del")
+	g, err := b.Search(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
-	g := s.graph(b.Moves())
 	if err := b.Verify(t.Context(), &g); err != nil || g.Distances()[0] != puzzle.None {
 		t.Fatalf("without waiting, the lock is safe and its graph current: %v", err)
 	}
 	if err := testBoard(t, "del").Verify(t.Context(), &g); err == nil {
 		t.Error("a new move goes unnoticed")
 	}
-	other := testBoard(t, "get")
-	other.wait = 0
-	if err := other.Verify(t.Context(), &g); err == nil {
+	if err := withoutWaits("get").Verify(t.Context(), &g); err == nil {
 		t.Error("another lock goes unnoticed")
 	}
 	g.Rows[len(g.Rows)-1].Reply = i18n.Same("planted")
 	if err := b.Verify(t.Context(), &g); err == nil {
 		t.Error("another reply goes unnoticed")
 	}
+}
 
-	if err := s.checkMerging(t.Context()); err != nil {
-		t.Fatal(err)
-	}
-	s.merged[0].id = s.nodes[0].id
-	if err := s.checkMerging(t.Context()); err == nil {
-		t.Error("a position that is merged with the start goes unnoticed")
+// TestTicks plays boards whose waits are shorter than a lease.
+func TestTicks(t *testing.T) {
+	const words = `
+requests:
+  - {of: '(SET|ACQUIRE) .*', say: lock}
+  - {of: '.*', free: true}
+outcomes:
+  - {of: '.*'}
+`
+	for _, c := range []struct {
+		params, moves string
+		wait          time.Duration
+		win, lose     string
+	}{
+		{"kind=redis/plain ttl=30s", "renewals", 10 * time.Second, "afftb", "aftfb"},
+		{"kind=redis/plain ttl=30s", "renewals", 10 * time.Second, "aggtb", "attttb"},
+		{"kind=consul/plain ttl=15s", "session", 5 * time.Second, "aotttb", "aottb"},
+	} {
+		sc := parse(t, "param "+c.params+"\nclient A: acquire; work 1s; release\nclient B: try; work 1s; release\n"+
+			"puzzle goal one-at-work\npuzzle moves: "+c.moves)
+		vocabulary := new(Vocabulary)
+		if _, err := yamlfile.Decode("words", []byte(words), vocabulary); err != nil {
+			t.Fatal(err)
+		}
+		b, err := NewBoard(sc, "default", vocabulary, Options{Slot: 10 * time.Millisecond, Wait: c.wait})
+		if err != nil {
+			t.Fatal(err)
+		}
+		g, err := b.Search(t.Context())
+		if err != nil {
+			t.Fatal(err)
+		}
+		for moves, want := range map[string]bool{c.win: true, c.lose: false} {
+			game := puzzle.NewGame(&puzzle.Puzzle{Moves: b.Moves(), Boards: []*puzzle.Board{puzzle.NewBoard(g)}}, 0, moves)
+			game.Press(puzzle.GoOn)
+			p, err := b.play(t.Context(), moves)
+			if err != nil || p.broken() != want || game.Won() != want {
+				t.Fatalf("%s, %s: the graph is won: %t, want %t for it and for the run; %v", c.params, moves, game.Won(), want, err)
+			}
+			if err := sameAsSaved(t, p); err != nil {
+				t.Errorf("%s, %s: %v", c.params, moves, err)
+			}
+		}
 	}
 }

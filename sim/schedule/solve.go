@@ -5,13 +5,16 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
+	"time"
 
 	"github.com/lockstep-sim/lockstep/base/garbage"
-	"github.com/lockstep-sim/lockstep/sim/check"
+	"github.com/lockstep-sim/lockstep/sim/inspect"
 	"github.com/lockstep-sim/lockstep/sim/puzzle"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql/realdb"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // Solver searches the puzzles of users' files. The zero value keeps nothing, and reports no progress.
@@ -48,54 +51,146 @@ func (s Solver) Solve(ctx context.Context, sc *script.Scenario) (*Solution, erro
 	if err != nil {
 		return nil, err
 	}
-	variants := make([]SolvedVariant, len(boards))
+	variants, runs := make([]SolvedVariant, len(boards)), make([]*trace.Trace, len(boards))
 	for i, b := range boards {
 		result, err := runner.Settings{Scenario: sc, Variant: b.Variant, NoSource: true}.Run(ctx)
 		if err != nil {
 			return nil, cannotRun(ctx, sc, b, err)
 		}
-		variants[i] = SolvedVariant{Board: b, BreaksAsWritten: (&position{Board: b, trace: result.Trace}).broken()}
+		variants[i], runs[i] = SolvedVariant{Board: b, BreaksAsWritten: b.damage(result.Trace) != nil}, result.Trace
 	}
-	graphs := s.cached(sc, boards)
-	if graphs == nil {
-		if graphs, err = s.search(ctx, sc, variants); err != nil {
+	found, known := s.cached(sc, boards)
+	if !known {
+		if err := checkSays(ctx, sc, boards, runs); err != nil {
 			return nil, err
 		}
-		s.keep(sc, graphs)
+		if found, err = (&solving{Solver: s, sc: sc}).solve(ctx, variants); err != nil {
+			return nil, err
+		}
+		s.keep(sc, found)
 	}
-	return solution(sc, variants, graphs)
+	for i := range variants {
+		variants[i].Board = variants[i].with(found.Extra)
+	}
+	return solution(sc, variants, found.Graphs)
 }
 
-// search leaves the merge checks to the end, because they take most of the time, and a refusal should come early.
-func (s Solver) search(ctx context.Context, sc *script.Scenario, variants []SolvedVariant) (graphs []puzzle.Graph, err error) {
+// graphs is the result of searching a file.
+type graphs struct {
+	Extra  string         `json:"extra"` // the keys of the further moves that all boards offer
+	Graphs []puzzle.Graph `json:"graphs"`
+}
+
+// solving is one call of [Solver.Solve].
+type solving struct {
+	Solver
+	sc    *script.Scenario
+	tried int // positions, in all searches
+}
+
+// solve searches each board with the usual moves. Where they find no win, it tries the extra ones. If a board needs
+// one of those, all boards offer it, or its key would give the answer away.
+func (s *solving) solve(ctx context.Context, variants []SolvedVariant) (found graphs, err error) {
 	defer garbage.CollectRarely(searchMemory)()
-	var searches []*search
-	tried, left := 0, maxPositions
 	for _, v := range variants {
-		found, err := v.search(ctx, left, func(positions int) {
-			tried += positions
-			if s.Progress != nil {
-				s.Progress(v.Variant, tried)
-			}
-		})
+		g, extra, err := s.solveVariant(ctx, v)
 		if err != nil {
-			return nil, cannotRun(ctx, sc, v.Board, err)
+			return found, err
 		}
-		g := found.graph(v.Moves())
-		if err := v.checkFair(sc, &g); err != nil {
-			return nil, err
+		found.Graphs, found.Extra = append(found.Graphs, g), found.Extra+extra
+	}
+	for i, v := range variants {
+		if found.Extra == "" {
+			break
 		}
-		searches, graphs, left = append(searches, found), append(graphs, g), left-len(g.Positions)
-	}
-	if err := checkSays(sc, variants, graphs); err != nil {
-		return nil, err
-	}
-	for i, found := range searches {
-		if err := found.checkMerging(ctx); err != nil {
-			return nil, cannotRun(ctx, sc, variants[i].Board, err)
+		all := s.newSearch(v.with(found.Extra))
+		if found.Graphs[i], err = all.runForGraph(ctx); err != nil {
+			return found, cannotRun(ctx, s.sc, v.Board, err)
 		}
 	}
-	return graphs, nil
+	return found, nil
+}
+
+func (s *solving) newSearch(b *Board) *search {
+	return &search{Board: b, limit: maxPositions, progress: func(added int) {
+		s.tried += added
+		if s.Progress != nil {
+			s.Progress(b.Variant, s.tried)
+		}
+	}}
+}
+
+const extraMoves = puzzle.WaitAlmost + puzzle.FreezeWork
+
+// solveVariant returns a board's graph with the usual moves, and the keys of the extra moves that a win needs.
+func (s *solving) solveVariant(ctx context.Context, v SolvedVariant) (g puzzle.Graph, extra string, err error) {
+	var orders inspect.RowOrders
+	observe := func(t *trace.Trace) {
+		if slices.Contains(v.Rules, "no-conflict-error") {
+			orders.Add(t)
+		}
+	}
+	last := s.newSearch(v.Board)
+	last.observe = observe
+	if g, err = last.runForGraph(ctx); err != nil {
+		return g, "", cannotRun(ctx, s.sc, v.Board, err)
+	}
+	if last.win == nil && v.waits {
+		last = s.newSearch(v.with(extraMoves))
+		last.verdictOnly = true
+		if err := last.run(ctx); err != nil {
+			return g, "", cannotRun(ctx, s.sc, v.Board, err)
+		}
+	}
+	switch {
+	case last.win == nil:
+		return g, "", s.checkNoWin(ctx, v, last.longestTimer(), &orders, observe)
+	case last.win.moves == "":
+		return g, "", s.refuse(v, "variant %s breaks %s before the first move: begin each client with a step that is not work")
+	}
+	for key := range strings.SplitSeq(extraMoves, "") {
+		if strings.Contains(last.win.moves, key) {
+			extra += key
+		}
+	}
+	return g, extra, nil
+}
+
+// refuse returns a refusal at a variant. The first two operands of its format are that variant and the goal.
+func (s *solving) refuse(v SolvedVariant, format string, args ...any) error {
+	return refusal(s.sc, s.sc.Variant(v.Variant).Name.Pos, format, append([]any{v.Variant, v.goal()}, args...)...)
+}
+
+// checkNoWin refuses a board without a win if it would wrongly seem to hold.
+func (s *solving) checkNoWin(
+	ctx context.Context, v SolvedVariant, longest time.Duration, orders *inspect.RowOrders, observe func(*trace.Trace),
+) error {
+	const apart = "keep it in a file without puzzle lines"
+	switch more := nextMoves[s.sc.PuzzleSetting(script.PuzzleMoves)[0]]; {
+	case v.BreaksAsWritten && more != "":
+		return s.refuse(v, `variant %s breaks %s as written, but no order of the puzzle's moves does: try "puzzle moves: %s"`, more)
+	case v.BreaksAsWritten:
+		return s.refuse(v, "variant %s breaks %s as written, but no order of the puzzle's moves does: "+
+			"its story needs something that no move offers, so "+apart)
+	case v.freezes && v.isHeldByConnection():
+		// It outlasts any one freeze, but its holder gives it up if a ping comes late, and a second freeze then does harm.
+		return s.refuse(v, "the lock of variant %s lets go by itself after a pause inside one of its pings, which no move causes, so "+
+			`%s could wrongly seem to hold: write "puzzle moves: slow", and try pauses with lockstep break`)
+	}
+	file, err := v.tryTimes(ctx, 1, longest, observe)
+	if err != nil {
+		return cannotRun(ctx, s.sc, v.Board, err)
+	}
+	if file != "" {
+		return s.refuse(v, "no order of the puzzle's moves makes variant %s break %s, but the times below do. "+
+			"Fix the variant, or "+apart+". To see that run, save it and open it with lockstep play:\n\n%s", strings.TrimSpace(file))
+	}
+	if pair, found := orders.Clash(); found {
+		return s.refuse(v, "variant %s could wrongly seem to keep %s: a server locks the rows of a statement one by one, and a move all "+
+			"at once, so no order shows whether %s and %s deadlock. Lock one row in each statement, or give both the same ORDER BY on a key",
+			pair[0].Text, pair[1].Text)
+	}
+	return nil
 }
 
 // cannotRun words an error of a variant's run or search as a refusal.
@@ -103,49 +198,19 @@ func cannotRun(ctx context.Context, sc *script.Scenario, b *Board, err error) er
 	if ctx.Err() != nil {
 		return context.Cause(ctx)
 	}
-	advice := "a puzzle needs steps that the simulator and its built-in database can run in any order"
+	advice := "puzzles run only on the built-in database, and their steps must run in any order"
 	if mistakes, ok := errors.AsType[script.Errors](err); ok {
-		return refusal(sc, mistakes[0].Pos, "variant %s cannot be a puzzle, because %s: %s", b.Variant, advice, mistakes[0].Msg)
+		why, _, _ := strings.Cut(mistakes[0].Msg, runner.UseDatabase)
+		return refusal(sc, mistakes[0].Pos, "variant %s cannot be a puzzle: %s; %s", b.Variant, why, advice)
 	}
 	switch {
 	case errors.Is(err, errTooLarge):
-		advice = `all variants count, so leave out variants or steps that the race does not need, or choose fewer moves, such as "puzzle moves: order"`
-	case errors.Is(err, errHiddenState):
-		advice = "it depends on something that a board does not show, such as a timer, so a verdict could be wrong. " +
-			`Try "puzzle moves: order", or the lock on Redis; lockstep break can still search the file as it is`
+		advice = `leave out steps that the race does not need, or choose fewer moves, such as "puzzle moves: order"`
+	case errors.Is(err, errTooLong):
+		advice = shortenIt
 	}
-	return refusal(sc, sc.Variant(b.Variant).Name.Pos, "variant %s cannot be a puzzle (%v): %s", b.Variant, err, advice)
-}
-
-// checkFair refuses a board that is won at its start, or that would be called safe although the file breaks it.
-func (v SolvedVariant) checkFair(sc *script.Scenario, g *puzzle.Graph) error {
-	pos := sc.Variant(v.Variant).Name.Pos
-	pauses := slices.Contains(ownMoves[sc.PuzzleSetting(script.PuzzleMoves)[0]], "pause")
-	switch distance := g.Distances()[0]; {
-	case distance == 0:
-		return refusal(sc, pos, "variant %s breaks %s before the first move: begin each client with a step that is not work", v.Variant, v.goal())
-	case distance == puzzle.None && pauses && slices.ContainsFunc(v.Rules, canBreakDuringWork):
-		return refusal(sc, pos, "a pause during work can break %s, and a move freezes a client only before a request, so variant %s could "+
-			`wrongly seem to hold: add a read before its work, choose a rule about your data, or write "puzzle moves: slow"`, v.goal(), v.Variant)
-	case distance == puzzle.None && pauses && v.isHeldByConnection():
-		// It outlasts any one freeze, but its holder gives it up if a ping comes late, and a second freeze then does harm.
-		return refusal(sc, pos, "the lock of variant %s lets go by itself after a pause during its work, which no move causes, so "+
-			`it could wrongly seem to hold: write "puzzle moves: slow", and try pauses with lockstep break`, v.Variant)
-	case distance == puzzle.None && v.BreaksAsWritten:
-		advice := "its story needs something that no move offers, so keep it in a file without puzzle lines"
-		if more := nextMoves[sc.PuzzleSetting(script.PuzzleMoves)[0]]; more != "" {
-			advice = fmt.Sprintf(`try "puzzle moves: %s"`, more)
-		}
-		return refusal(sc, pos, "variant %s breaks %s as written, but no order of the puzzle's moves does: %s", v.Variant, v.goal(), advice)
-	}
-	return nil
-}
-
-// requestRules are those that only a request breaks, besides the rules about data.
-var requestRules = []string{"only-owner-releases", "only-owner-renews", "tokens-grow", "no-conflict-error", "no-lost-sale"}
-
-func canBreakDuringWork(rule string) bool {
-	return check.TopicOf(rule) != check.Data && !slices.Contains(requestRules, rule)
+	why, _, _ := strings.Cut(err.Error(), runner.UseDatabase)
+	return refusal(sc, sc.Variant(b.Variant).Name.Pos, "variant %s cannot be a puzzle (%s): %s", b.Variant, why, advice)
 }
 
 var nextMoves = map[string]string{
@@ -173,10 +238,6 @@ func solution(sc *script.Scenario, variants []SolvedVariant, graphs []puzzle.Gra
 	}
 	s.Variants, s.Boards = toFront(s.Variants, bug), toFront(s.Boards, bug)
 	s.Moves = s.Variants[0].Moves()
-	if slices.ContainsFunc(variants, func(v SolvedVariant) bool { return !slices.Equal(v.Moves(), s.Moves) }) {
-		wait := slices.IndexFunc(s.Moves, func(m puzzle.Move) bool { return m.Key == puzzle.Wait })
-		s.Moves[wait].Label = textOutwait
-	}
 	for i := range s.Variants {
 		s.Variants[i].Win = s.ShortestWin(i)
 	}

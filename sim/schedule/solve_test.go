@@ -10,9 +10,12 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
+	"github.com/lockstep-sim/lockstep/sim/inspect"
 	"github.com/lockstep-sim/lockstep/sim/puzzle"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 const coupon = `store redis postgres
@@ -98,7 +101,7 @@ func TestSolve_ownFile(t *testing.T) {
 	if boardAfter(s, 2, "at") != boardAfter(s, 2, "a") {
 		t.Error("with slow, time passes although A stands between two requests")
 	}
-	if !strings.Contains(s.LeftOut.En, "a pause between two requests") || !strings.Contains(s.LeftOut.En, "lockstep break") {
+	if !strings.Contains(s.LeftOut.En, "a pause, a crash") || !strings.Contains(s.LeftOut.En, "lockstep break") {
 		t.Errorf("the verdict hides its limits: %s", s.LeftOut.En)
 	}
 
@@ -123,10 +126,10 @@ func TestSolve_refusals(t *testing.T) {
 	const lease = "param ttl=1s renew=off\nresource n=0\nvariant v\nclient A: acquire; work 2s; write n=1; release\n" +
 		"client B: at 5ms acquire; write n=2; release\npuzzle goal no-stale-write\npuzzle moves: slow\n"
 	for _, c := range []struct{ old, new, want string }{
-		{"variant v", "variant v\nclient C: try", "3:9: a puzzle needs exactly two clients, and variant v has 3"},
+		{"variant v", "variant v\nclient C: try", "3:9: a puzzle needs exactly two clients, and variant v has 3: keep the two whose race matters"},
 		{"no-stale-write", "eventual-release", "6:13: eventual-release is about how long clients wait"},
 		{"no-stale-write", "nothing-left-behind", "how a run ends"},
-		{"variant v", "variant v\nvariant longer ttl=1m", "4:9: variants v and longer differ only in durations"},
+		{"variant v", "variant v\nvariant slower latency=5ms", "4:9: variants v and slower differ only in times or faults"},
 		{"variant v", "variant v\nfault drop reply of A SET", "4:1: no move of a puzzle causes this fault"},
 		{"variant v", "variant v\nfault pause A at 1s for 1s", `write "puzzle moves: freeze"`},
 		{"slow", "crash\nfault crash B at 1s", "put the line of B before that of A"},
@@ -134,7 +137,8 @@ func TestSolve_refusals(t *testing.T) {
 		{"renew=off", "renew=on", `no order of these moves breaks no-stale-write in any variant`},
 		{"slow", "failover", "only lessons have the moves"},
 		{"work 2s; ", strings.Repeat("read n; ", 20), "A has 23 steps"},
-		{"ttl=1s", "ttl=10h", "more than an hour: shorten it"},
+		{"ttl=1s", "ttl=3h1s", "more than three hours: shorten it"},
+		{"5ms acquire;", "5ms acquire timeout=4h;", "more than three hours: shorten it"},
 		{"variant v", "variant v\npuzzle say DLE: let go", `4:12: no step begins with "DLE"`},
 		{"work 2s", "work 2s per-file=1s", "spends time by itself"},
 		{"variant v", "variant v\nstore redis postgres\nsql CREATE TABLE t (n INT)\npuzzle say UPDATE t: raise it", `no step begins with "UPDATE t"`},
@@ -145,7 +149,8 @@ func TestSolve_refusals(t *testing.T) {
 		}
 	}
 	inexact := strings.Replace(coupon, "ttl=2s", "ttl=2s isolation=serializable", 1)
-	if _, err := (Solver{}).Solve(t.Context(), parse(t, inexact)); err == nil || !strings.Contains(err.Error(), "built-in database") {
+	if _, err := (Solver{}).Solve(t.Context(), parse(t, inexact)); err == nil || strings.Contains(err.Error(), "--database") ||
+		!strings.Contains(err.Error(), "puzzles run only on the built-in database") {
 		t.Errorf("SQL that needs a real database: %v", err)
 	}
 }
@@ -155,7 +160,7 @@ func TestSearch_limit(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := boards[2].search(t.Context(), 10, func(int) {}); !errors.Is(err, errTooLarge) {
+	if err := (&search{Board: boards[2], limit: 10}).run(t.Context()); !errors.Is(err, errTooLarge) {
 		t.Errorf("got %v", err)
 	}
 }
@@ -196,35 +201,149 @@ func TestSolve_cacheProgressAndCancel(t *testing.T) {
 	}
 }
 
-// BenchmarkSolve searches voucher.scn. The targets on two cores are 10 s, and 0.3 s from the cache.
-func BenchmarkSolve(b *testing.B) {
-	src, err := os.ReadFile("testdata/voucher.scn")
+func testFile(t testing.TB, name string) *script.Scenario {
+	t.Helper()
+	src, err := os.ReadFile("testdata/files/" + name + ".scn")
 	if err != nil {
-		b.Fatal(err)
+		t.Fatal(err)
 	}
-	for name, solver := range map[string]Solver{"search": {}, "cached": {Cache: b.TempDir()}} {
-		b.Run(name, func(b *testing.B) {
-			run := func() {
-				s, err := solver.Solve(b.Context(), parse(b, string(src)))
-				if want := []string{"shipped true aatbbbbaa", "watchdog false aaaabtbbb", "claim false "}; err != nil || !slices.Equal(wins(s), want) {
-					b.Fatal(s, err)
+	return parse(t, string(src))
+}
+
+// TestSolve_files pins the verdicts of files on which a simpler engine goes wrong. A variant without moves holds.
+func TestSolve_files(t *testing.T) {
+	for name, want := range map[string]string{
+		"after":             "nolock=abab lease=aabtbab",
+		"consul-refused":    "plain=abttba fenced=",
+		"coupon":            "shipped=aatbbbbaa watchdog=aaabtbabb guarded=",
+		"deadlock":          "shipped=aabbab ordered=",
+		"do":                "no order of these moves breaks one-at-work in any variant",
+		"etcd-unplayable":   "plain=abtba fenced=",
+		"freeze-renew":      "by-hand=atbaa watchdog=abza",
+		"freeze-row":        "lets go by itself",
+		"late-renewal":      "bug=aatbbbaa heartbeat=aabeaataabab",
+		"long-timeout":      "no-lock=aababb ignores-result=aabtababb",
+		"mysql-freeze":      "bug=abab guarded=",
+		"payout":            "shipped=aatbbbbbbbaaaaa watchdog=aaaaaabtbabbbbb recheck=atbbbbbbaaaaaba claim-row=",
+		"redlock-refused":   "redlock=aatbbbbaa",
+		"serial":            "bug=aaabbabb",
+		"several-rows":      "locks the rows of a statement one by one",
+		"timeout-and-lease": "bug=aatbbbaa checks-lease=aabtaabab",
+		"two-keys":          "bug=aabbab",
+	} {
+		t.Run(name, func(t *testing.T) {
+			if slices.Contains([]string{"consul-refused", "coupon", "freeze-renew", "payout"}, name) {
+				sweep.Only(t)
+			}
+			s, err := Solver{}.Solve(t.Context(), testFile(t, name))
+			if err != nil {
+				if strings.Contains(want, "=") || !strings.Contains(err.Error(), want) {
+					t.Errorf("got %v, want %s", err, want)
+				}
+				return
+			}
+			var got []string
+			for _, v := range s.Variants {
+				got = append(got, v.Variant+"="+v.Win)
+				if p, err := v.play(t.Context(), v.Win); err != nil || p.broken() != (v.Win != "") || sameAsSaved(t, p) != nil {
+					t.Errorf("the win of %s does not replay: %v", v.Variant, err)
 				}
 			}
-			if solver.Cache != "" {
-				run()
-			}
-			for b.Loop() {
-				run()
+			if got := strings.Join(got, " "); got != want {
+				t.Errorf("got %s, want %s", got, want)
 			}
 		})
 	}
 }
 
-func TestSolve_waitsOfDifferentLengths(t *testing.T) {
-	s := solve(t, "resource n=0\nparam ttl=1s renew=off\nvariant short\nvariant long ttl=10m fencing=on\n"+
-		"client W[2]: acquire; work 2s; write n=1\npuzzle goal no-stale-write\npuzzle moves: slow")
-	if label := s.Moves[2].Label; label != textOutwait {
-		t.Errorf("the move %q does not fit both boards", label.En)
+func TestSolve_blamesTheDeadlocksVictim(t *testing.T) {
+	s, err := Solver{}.Solve(t.Context(), testFile(t, "deadlock"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	g := puzzle.NewGame(s.Puzzle, 0, "aabbab")
+	g.Press(puzzle.GoOn)
+	var blamed []string
+	for _, c := range g.Clients() {
+		for _, l := range c.Lines {
+			if l.Damage {
+				blamed = append(blamed, c.Name+": "+l.Reply.En)
+			}
+		}
+	}
+	if !slices.Equal(blamed, []string{"A: deadlock"}) {
+		t.Errorf("got %q", blamed)
+	}
+}
+
+func TestSolve_extraMovesOnlyWhereNeeded(t *testing.T) {
+	for name, want := range map[string]string{"after": "abt", "late-renewal": "abte"} {
+		s, err := Solver{}.Solve(t.Context(), testFile(t, name))
+		if err != nil {
+			t.Fatal(err)
+		}
+		keys := ""
+		for _, m := range s.Moves {
+			keys += m.Key
+		}
+		if keys != want || !s.Boards[0].Fits(len(want)) || !s.Boards[1].Fits(len(want)) {
+			t.Errorf("%s has the moves %q, want %q on all boards", name, keys, want)
+		}
+	}
+}
+
+// With a search that lacks its waits, only the timed runs can notice that the lease runs out.
+func TestSolve_timedRunsOverruleTheSearch(t *testing.T) {
+	sc := testFile(t, "after")
+	boards, err := ownBoards(sc)
+	if err != nil {
+		t.Fatal(err)
+	}
+	err = (&solving{sc: sc}).checkNoWin(t.Context(), SolvedVariant{Board: boards[1]}, 0, &inspect.RowOrders{}, func(*trace.Trace) {})
+	_, file, shown := strings.Cut(fmt.Sprint(err), "lockstep play:")
+	if !shown {
+		t.Fatalf("got %v", err)
+	}
+	result, err := runner.Settings{Scenario: parse(t, file)}.Run(t.Context())
+	if err != nil || !slices.Contains(result.Trace.Broken(), "no-oversell") {
+		t.Errorf("the run that the refusal shows breaks nothing: %v\n%s", err, file)
+	}
+}
+
+func TestSolve_mistypedSayComesBeforeTheSearch(t *testing.T) {
+	solver := Solver{Progress: func(string, int) { t.Error("it searches") }}
+	_, err := solver.Solve(t.Context(), parse(t, coupon+"puzzle say UPDATE cupons: use the coupon\n"))
+	if err == nil || !strings.Contains(err.Error(), `no step begins with "UPDATE cupons"`) {
+		t.Errorf("got %v", err)
+	}
+}
+
+func TestSolve_longestLease(t *testing.T) {
+	s := solve(t, "param ttl=3h renew=off\nclient W[2]: acquire; work 5s; release\npuzzle goal one-at-work\npuzzle moves: slow")
+	if _, err := s.Variants[0].Board.Win(t.Context(), s.Variants[0].Win); err != nil {
+		t.Error(err)
+	}
+}
+
+// BenchmarkSolve searches two files. The targets on two cores are half the time of release 11 for the first, which
+// scripts/speed compares, and 30 s for the second; from the cache, 0.3 s.
+func BenchmarkSolve(b *testing.B) {
+	for _, name := range []string{"coupon", "payout"} {
+		for how, solver := range map[string]Solver{"search": {}, "cached": {Cache: b.TempDir()}} {
+			b.Run(name+"/"+how, func(b *testing.B) {
+				run := func() {
+					if _, err := solver.Solve(b.Context(), testFile(b, name)); err != nil {
+						b.Fatal(err)
+					}
+				}
+				if solver.Cache != "" {
+					run()
+				}
+				for b.Loop() {
+					run()
+				}
+			})
+		}
 	}
 }
 
@@ -269,16 +388,10 @@ func TestSolve_renewalsMakeNoNewPositions(t *testing.T) {
 	}
 }
 
-func TestSolve_noFalseSafe(t *testing.T) {
-	for name, text := range map[string]string{
-		"a row lock lets go after a late ping": "store postgres\nparam kind=rowlock\nresource n=0\n" +
-			"client W[2]: acquire; work 1s; write n=1; release\npuzzle goal no-stale-write",
-		"only a pause in the work breaks it": "client W[2]: acquire; work 1s; release\npuzzle goal mutual-exclusion",
-	} {
-		_, err := Solver{}.Solve(t.Context(), parse(t, text+"\npuzzle moves: freeze"))
-		if err == nil || !strings.Contains(err.Error(), "wrongly seem to hold") {
-			t.Errorf("%s: %v", name, err)
-		}
+func TestSolve_freezeAtWork(t *testing.T) {
+	s := solve(t, "client W[2]: acquire; work 1s; release\npuzzle goal one-at-work\npuzzle moves: freeze")
+	if win := s.Variants[0].Win; win != "abz" {
+		t.Errorf("%q wins without a freeze", win)
 	}
 }
 

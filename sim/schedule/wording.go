@@ -2,6 +2,7 @@ package schedule
 
 import (
 	"github.com/lockstep-sim/lockstep/base/i18n"
+	"github.com/lockstep-sim/lockstep/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/puzzle"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -10,11 +11,16 @@ import (
 // wording decides which requests are steps, and words a board. A lesson has a [Vocabulary], and a user's file
 // has the words of its own script.
 type wording interface {
-	request(send *trace.Event, d doing) (saying, error)
+	request(text string, purpose trace.Purpose, d doing) (saying, error)
 	work(*script.Step) i18n.Text
-	// called and returned add to a client's rows at the beginning and at the end of a step of its script.
-	called(rows []row, e *trace.Event, d doing) []row
-	returned(rows []row, e *trace.Event, d doing) ([]row, error)
+	// waitsBefore reports whether a client waits before a step, and not only before its requests. ahead words that step.
+	waitsBefore(*script.Step) bool
+	ahead(*script.Step) row
+	// isTold reports whether the reply to a request can decide what its step does after a further move.
+	isTold(request doing) bool
+	// called and returned edit a client's column at the beginning and at the end of a step of its script.
+	called(d doing) []edit
+	returned(e *trace.Event, d doing) ([]edit, error)
 	stores(p *position, w *trace.World) []puzzle.Store
 }
 
@@ -33,14 +39,7 @@ const (
 	roleFree                      // like roleJoined, and it is not shown
 )
 
-// row is a line of a column. Ahead names a step without the values that depend on the moves.
-type row struct {
-	puzzle.Row
-	Ahead i18n.Text
+// callsLock reports whether a step is a call of the client's lock.
+func callsLock(st *script.Step) bool {
+	return verbs.Has(st.Verb.Text, verbs.Asks|verbs.Wraps|verbs.Releases|verbs.Renews)
 }
-
-var noReply i18n.Text
-
-func step(text, reply i18n.Text) row { return row{puzzle.Row{Text: text, Reply: reply}, text} }
-
-func event(text i18n.Text) row { return row{Row: puzzle.Row{Text: text, Event: true}} }

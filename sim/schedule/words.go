@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
-	"github.com/lockstep-sim/lockstep/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/puzzle"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -125,8 +124,8 @@ func (v *Vocabulary) IsFree(text string) bool {
 	return err == nil && q.Free
 }
 
-func (v *Vocabulary) request(send *trace.Event, _ doing) (saying, error) {
-	q, text, err := v.entry(send.Text)
+func (v *Vocabulary) request(sent string, _ trace.Purpose, _ doing) (saying, error) {
+	q, text, err := v.entry(sent)
 	if err != nil {
 		return saying{}, err
 	}
@@ -152,9 +151,15 @@ func (q *Request) reply(exec *trace.Event) i18n.Text {
 
 func (*Vocabulary) work(*script.Step) i18n.Text { return textWork }
 
-func (*Vocabulary) called(rows []row, _ *trace.Event, _ doing) []row { return rows }
+func (*Vocabulary) waitsBefore(*script.Step) bool { return false }
 
-func (v *Vocabulary) returned(rows []row, e *trace.Event, d doing) ([]row, error) {
+func (*Vocabulary) ahead(st *script.Step) row { return step(i18n.Same(written(st)), noReply) }
+
+func (*Vocabulary) isTold(doing) bool { return true }
+
+func (*Vocabulary) called(doing) []edit { return nil }
+
+func (v *Vocabulary) returned(e *trace.Event, d doing) ([]edit, error) {
 	switch {
 	case e.Outcome == "": // the client has skipped it
 	case e.Outcome != "ok":
@@ -164,12 +169,12 @@ func (v *Vocabulary) returned(rows []row, e *trace.Event, d doing) ([]row, error
 			return nil, fmt.Errorf("no entry of \"outcomes\" matches %q (%s)", outcome, e.Reply)
 		}
 		if !text.IsZero() {
-			return append(rows, event(text)), nil
+			return adding(event(text)), nil
 		}
-	case d.is(verbs.Work):
-		return append(rows, step(textWork, textDone)), nil
+	case d.working:
+		return adding(step(textWork, textDone)), nil
 	}
-	return rows, nil
+	return nil, nil
 }
 
 // stores words the keys of each server. It gives a key's full time to live, since merged positions differ in

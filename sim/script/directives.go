@@ -76,7 +76,7 @@ var directives = []directive{
 		parse: (*parser).expect, items: listed(func(s *Scenario) []Expect { return s.Expects }, printExpect)},
 	{Entry: Entry{"measure", "NAME = SUBJECT [- SUBJECT or - T] [when variant=V,…]", "a column of the table that compares the variants", "measure waited = A.release.at - A.release.start"},
 		parse: (*parser).measure, items: listed(func(s *Scenario) []Measure { return s.Measures }, printMeasure)},
-	{Entry: Entry{"puzzle", "goal INVARIANT[: TEXT]", "makes [a puzzle](../scenario-language.md#make-it-a-puzzle) of the file, with a line `puzzle moves: order`, `slow`, `freeze` or `crash`. `puzzle say STEP: TEXT` renames the steps that begin with STEP. A run ignores these lines", "puzzle goal only-owner-releases: Make A delete B's lock."},
+	{Entry: Entry{"puzzle", "goal INVARIANT[: TEXT]", "makes [a puzzle](../scenario-language.md#make-it-a-puzzle) of the file, with a line `puzzle moves: order`, `slow`, `freeze` or `crash`. `puzzle say STEP: TEXT` renames the steps that begin with STEP. `puzzle holds: VARIANT, …` makes `verify` fail if an order breaks one of these variants. A run ignores these lines", "puzzle goal only-owner-releases: Make A delete B's lock."},
 		parse: (*parser).puzzle, items: listed(func(s *Scenario) []PuzzleLine { return s.Puzzle }, printPuzzleLine)},
 	{Entry: Entry{"trace", "VARIANT", "the variant's recorded run, between two `----` lines", "trace del-unlock"},
 		parse: (*parser).trace, items: listed(func(s *Scenario) []Golden { return s.Goldens }, printTrace)},

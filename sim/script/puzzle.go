@@ -12,6 +12,7 @@ const (
 	PuzzleGoal  = "goal"  // its values are the invariants that one step must break
 	PuzzleMoves = "moves" // its value says what the player may do
 	PuzzleSay   = "say"   // its value is the beginning of a step or a request, which its text replaces
+	PuzzleHolds = "holds" // its values are the variants that no order of the moves may break
 )
 
 // The values of [PuzzleMoves]. Each includes those before it.
@@ -22,14 +23,18 @@ const (
 	MovesCrash  = "crash"  // crash the first client
 )
 
-// Further values of [PuzzleMoves], for the lessons. Each adds one fault to [MovesOrder].
+// Further values of [PuzzleMoves], for the lessons. Each adds one fault to [MovesOrder], and the last two to [MovesSlow].
 const (
 	MovesFailover   = "failover"   // kill Redis's primary, and step its replicas
 	MovesQuit       = "quit"       // the first client leaves the queue; further clients run by themselves
 	MovesDisconnect = "disconnect" // break the connection of the first client's lock
+	MovesRenewals   = "renewals"   // let time pass in which the first client's renewal fails
+	MovesSession    = "session"    // end the first client's session
 )
 
-var puzzleMoves = []string{MovesOrder, MovesSlow, MovesFreeze, MovesCrash, MovesFailover, MovesQuit, MovesDisconnect}
+var puzzleMoves = []string{
+	MovesOrder, MovesSlow, MovesFreeze, MovesCrash, MovesFailover, MovesQuit, MovesDisconnect, MovesRenewals, MovesSession,
+}
 
 // PuzzleLine is one of the lines that make a puzzle of a scenario. Only [PuzzleSay] can have several.
 type PuzzleLine struct {
@@ -54,7 +59,7 @@ func (p *parser) puzzle(src source) {
 	begin := len(src.rest) - len(strings.TrimLeft(src.rest, " \t:"))
 	end := begin + strings.IndexAny(src.rest[begin:]+" ", " \t:")
 	c := p.cursor(lex(strings.ToLower(src.rest[begin:end]), src.pos.shift(begin)), src.pos)
-	l := PuzzleLine{Key: c.oneOf("puzzle line", []string{PuzzleGoal, PuzzleMoves, PuzzleSay})}
+	l := PuzzleLine{Key: c.oneOf("puzzle line", []string{PuzzleGoal, PuzzleMoves, PuzzleSay, PuzzleHolds})}
 	if c.failed {
 		return
 	}
@@ -84,6 +89,11 @@ func (p *parser) puzzle(src source) {
 		l.Values, l.Text = []Word{c.oneOf("set of moves", puzzleMoves)}, ""
 		if !c.failed && c.more() {
 			c.fail(pos, "name one set of moves; each of order, slow, freeze and crash includes those before it")
+		}
+	case PuzzleHolds:
+		c = p.cursor(lex(rest, pos), pos)
+		for l.Text = ""; l.Values == nil || !c.failed && (c.accept(",") || c.accept("and") || c.more()); {
+			l.Values = append(l.Values, c.distinct(l.Values, c.use(useVariant)))
 		}
 	default:
 		l.Values = []Word{{Text: strings.Join(strings.Fields(value), " "), Pos: pos}}
@@ -130,8 +140,8 @@ func (p *parser) puzzleLines() {
 }
 
 func printPuzzleLine(l PuzzleLine) string {
-	if l.Key.Text == PuzzleMoves {
-		return l.Key.Text + ": " + l.Values[0].Text
+	if l.Key.Text == PuzzleMoves || l.Key.Text == PuzzleHolds {
+		return l.Key.Text + ": " + strings.Join(texts(l.Values), ", ")
 	}
 	return l.Key.Text + " " + strings.Join(texts(l.Values), " and ") + afterColon(l.Text)
 }

@@ -55,7 +55,11 @@ func TestPuzzle_releasedWins(t *testing.T) {
 			for _, win := range board.Wins {
 				t.Run(fmt.Sprintf("%d-%s", i, win.Moves), func(t *testing.T) {
 					wantWon(t, p, i, win.Moves)
-					wantTimes(t, "the saved attack", savedAttack(t, p, i, win.Moves), win.Times)
+					saved := savedAttack(t, p, i, win.Moves)
+					if want.File != "" { // a wait in a user's file has no fixed length
+						return
+					}
+					wantTimes(t, "the saved attack", saved, win.Times)
 					if i == 0 { // only the first board's wins have a timeline
 						r, err := lib.Open(t.Context(), id, catalog.RunName(catalog.WinName(win.Moves), 0))
 						must(t, err)
@@ -109,15 +113,15 @@ func (r releasedPuzzle) open(t *testing.T) (lib *catalog.Content, id string, p *
 	return lib, id, activities.Puzzle
 }
 
-// wantWon checks that a board takes every move, and is won after the last one.
+// wantWon checks that a board is won after the moves. It leaves out a wait that makes no difference.
 func wantWon(t *testing.T, p *catalog.Puzzle, board int, moves string) {
 	t.Helper()
 	game := puzzle.NewGame(p.Puzzle, board, "")
 	for _, key := range moves {
 		game.Press(string(key))
 	}
-	if game.Played() != moves || !game.Won() {
-		t.Errorf("the board took the moves %q, and won = %v", game.Played(), game.Won())
+	if !game.Won() {
+		t.Errorf("the board took the moves %q, and is not won", game.Played())
 	}
 }
 

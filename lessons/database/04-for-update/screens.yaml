@@ -97,6 +97,7 @@ puzzle:
             - B 已经写入 120。现在 A 写入 80：`sql.DB` 给了它另一个正常的连接，而这个连接和锁毫无关系。
           claims: B.write.at < {now}; A.write = ok; value stock at {now} = 80
     - variant: timeout
+      slot: 10ms
       label: [an idle timeout, 事务空闲超时]
       change: ["let the server end a transaction that stays idle", 给事务设置空闲超时，由数据库回滚]
       idea:

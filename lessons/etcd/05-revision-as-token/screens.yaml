@@ -69,6 +69,7 @@ puzzle:
         - "Also: “etcd must check my lock key, or the price's version, in the same step as the write.”"
         - "还能说出：“要让 etcd 在写入的同一步里校验我的锁 key，或者价格的版本。”"
 
+  wait: 40s
   boards:
     - variant: put
       label: [a plain Put, 直接 Put]

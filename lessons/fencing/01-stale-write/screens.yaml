@@ -77,6 +77,7 @@ puzzle:
         - "Also: “No check in the client helps. The database must compare the token in the write itself.”"
         - "还能说出：“客户端怎么检查都没用，必须由数据库在写入的同时比较 token。”"
 
+  wait: 40s
   boards:
     - variant: any
       label: [any write passes, 不校验 token]

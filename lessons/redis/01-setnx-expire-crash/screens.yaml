@@ -78,6 +78,7 @@ puzzle:
         - "Also: “One `SET NX PX` does both. No cleanup in the client helps, since a killed process runs none.”"
         - "还能说出：“用一条 `SET NX PX` 同时完成两件事。客户端里怎么善后都没用，进程被 kill 就不会执行了。”"
 
+  wait: 40s
   boards:
     - variant: setnx
       label: ["SETNX, then EXPIRE", 先 SETNX 再 EXPIRE]

@@ -71,6 +71,7 @@ puzzle:
         - "Also: “The comparison and the delete must be one step, in a script”, or “even then, A has worked beside B.”"
         - "还能说出：“校验和删除必须用脚本一步完成”，或者“即便如此，A 和 B 还是同时执行过业务”。"
 
+  wait: 40s
   boards:
     - variant: del
       label: [plain DEL, 直接 DEL]

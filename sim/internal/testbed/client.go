@@ -69,8 +69,11 @@ func (c *Client) run() {
 	_ = c.clk.Sleep(background, c.Start) // the context is never cancelled
 	for i := range c.Steps {
 		s, last := &c.Steps[i], i == len(c.Steps)-1
-		c.wait(s)
+		delayed := c.wait(s)
 		why, skipped := c.whySkipped(s)
+		if c.x.AtStep != nil {
+			c.x.AtStep(c.Name, i, delayed, !skipped)
+		}
 		deferred := skipped && c.cleansUpSQL(s)
 		switch {
 		case deferred && s.Verb.Verb == verbs.Commit:
@@ -89,15 +92,17 @@ func (c *Client) run() {
 }
 
 // wait sleeps until the step is due. A stop leaves out all later delays, and a false condition the one that follows it.
-func (c *Client) wait(s *Step) {
+// It then returns false.
+func (c *Client) wait(s *Step) bool {
 	if c.returned || s.If != nil && s.If.BeforeDelay && !c.holdsTrue(s) {
-		return
+		return false
 	}
 	d := s.After
 	if s.At != nil {
 		d = c.Start + *s.At - time.Duration(c.x.k.Now())
 	}
 	_ = c.clk.Sleep(background, d) // the context is never cancelled
+	return true
 }
 
 // addResult adds the result of a step that has begun and ended with the latest event.

@@ -63,6 +63,14 @@ func newOwnSQL(x *Testbed, d assignment) (backend, error) {
 	return b, nil
 }
 
+// DumpSQL returns [sqlstore.Node.Dump] for the database of the scenario's own SQL, or "" if there is none.
+func (x *Testbed) DumpSQL() string {
+	if own, ok := x.data.(*ownBackend); ok {
+		return own.store.Dump()
+	}
+	return ""
+}
+
 func (x *Testbed) openOwn(proc *kernel.Process) (simsql.Database, error) {
 	level := string(x.cfg.isolation)
 	if x.SQL.Open != nil {

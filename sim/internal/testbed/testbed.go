@@ -38,6 +38,10 @@ type Setup struct {
 	SQL       *OwnSQL       // nil without SQL of the scenario's own
 	Own       *ownlock.Lock // the lock of kind=own; nil for other kinds
 
+	// AtStep, unless nil, is called on a client's task when a step is due, and may wait. delayed means that an "at"
+	// or "after" of the step applies, and runs that the step is not skipped.
+	AtStep func(client string, step int, delayed, runs bool)
+
 	// LockChoosesDelay leaves the lock-delay to Consul's lock, which follows the TTL of each session.
 	LockChoosesDelay bool
 }

@@ -22,6 +22,8 @@ var otherPuzzleKeys = map[string][]string{
 // shortHints name the faults and the wait in the footer of a narrow screen, where all moves must fit.
 var shortHints = map[string][]screen.Hint{
 	puzzle.Wait:        {{Rank: 2, Text: i18n.New("wait", "快进")}},
+	puzzle.WaitAlmost:  {{Rank: 3, Text: i18n.New("almost", "将到期")}},
+	puzzle.FreezeWork:  {{Rank: 3, Text: i18n.New("freeze", "卡住")}},
 	puzzle.Crash:       {{Rank: 3, Text: i18n.New("end A", "终止")}},
 	puzzle.Disconnect:  {{Rank: 2, Text: i18n.New("break", "断开")}},
 	puzzle.KillPrimary: {{Rank: 2, Text: i18n.New("kill", "宕机")}},

@@ -32,6 +32,8 @@ function clientColumn(view, client) {
   const columnAt = (/** @type {number} */ position) => graph.columns[graph.positions[position][client]];
   const { state, done = [], next, later = [] } = columnAt(path[path.length - 1]);
   const old = columnAt(path[Math.max(path.length - 2, 0)]).done ?? [];
+  const damages = graph.positions[path[path.length - 1]].slice(0, 2).map((column) => graph.columns[column].damage);
+  const damage = damages.some(Boolean) ? damages[client] : old.length + 1;
   /** @type {(row: number, ...classes: (string | false | undefined)[]) => HTMLElement} */
   const line = (row, ...classes) => {
     const { text, reply, event } = graph.rows[row];
@@ -40,7 +42,7 @@ function clientColumn(view, client) {
   };
   const steps = el(
     "ol",
-    ...done.map((row, i) => line(row, old[i] !== row && "fresh", won && i === old.length && !graph.rows[row].event && "damage")),
+    ...done.map((row, i) => line(row, old[i] !== row && "fresh", won && i + 1 === damage && !graph.rows[row].event && "damage")),
     next >= 0 && set(line(next, "next"), { "aria-current": "step" }),
     ...later.map((row) => line(row, "later")),
   );

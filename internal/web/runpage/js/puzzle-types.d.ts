@@ -2,7 +2,7 @@
 
 interface PuzzleGraph {
   rows: { text: Words; reply?: Words; event?: boolean }[];
-  columns: { state?: string; done?: number[]; next: number; later?: number[] }[];
+  columns: { state?: string; done?: number[]; next: number; later?: number[]; damage?: number }[];
   servers: { name: Words; items?: Words[] }[];
   stores: number[][];
   /** Each has the two columns, the stores, 1 for a win, and then the position after each move. */

@@ -20,8 +20,8 @@ import (
 
 // Own is the puzzle of a user's file. Its other variants are the patches, of which any number may be right.
 type Own struct {
+	Solution *schedule.Solution
 	rules    *rules
-	solution *schedule.Solution
 }
 
 // OwnPhases returns the route of a user's file, or nil if it is no puzzle.
@@ -50,12 +50,12 @@ func NewOwn(sc *script.Scenario, s *schedule.Solution) *Own {
 	r.Puzzle.Boards[0].Stops = []stop{{At: "broken", card: card{Say: i18n.Sprintf(
 		"This step breaks the rule `%s`. What did its client rely on, and what has changed since?",
 		"这一步违反了规则 `%s`。这个客户端依据的是什么？那之后又发生了什么？", rule)}}}
-	return &Own{r, s}
+	return &Own{s, r}
 }
 
 // Activities returns the puzzle with its patches. Each recording gets the texts, with a summary of all variants.
 func (o *Own) Activities(ctx context.Context, texts map[i18n.Lang]catalog.Explanations) (*catalog.Activities, error) {
-	r, s := o.rules, o.solution
+	r, s := o.rules, o.Solution
 	for lang, t := range texts {
 		t.Summary = o.Summary().In(lang)
 		t.Lesson = t.Summary
@@ -95,26 +95,26 @@ func (o *Own) Scenario(ctx context.Context, round string) (*script.Scenario, err
 }
 
 func (o *Own) saved(ctx context.Context, board int, moves string) (name, text string, err error) {
-	v, sc := o.solution.Variants[board], o.rules.scenario
+	v, sc := o.Solution.Variants[board], o.rules.scenario
 	win, err := v.Board.Win(realdb.With(ctx, nil), moves)
 	if err != nil {
 		return "", "", err
 	}
 	stem := strings.TrimSuffix(filepath.Base(sc.File), filepath.Ext(sc.File))
-	return stem + "-attack", fmt.Sprintf("# %s\n%s", o.solution.Goal.En, win.Test(v.Variant)), nil
+	return stem + "-attack", fmt.Sprintf("# %s\n%s", o.Solution.Goal.En, win.Test(v.Variant)), nil
 }
 
 // Summary returns Markdown that says how each variant came out.
 func (o *Own) Summary() i18n.Text {
 	var points []i18n.Text
-	for _, v := range o.solution.Variants {
+	for _, v := range o.Solution.Variants {
 		point := i18n.Sprintf("- `%s`: no order of these moves breaks it.", "- `%s`：这些操作怎么排都不会出错。", v.Variant)
 		if v.Win != "" {
 			point = i18n.Sprintf("- `%s` breaks in %d moves.", "- `%s`：%d 步就会出错。", v.Variant, len(v.Win))
 		}
 		points = append(points, point)
 	}
-	return i18n.Join(i18n.Same("\n\n"), i18n.Join(i18n.Same("\n"), points...), o.solution.LeftOut)
+	return i18n.Join(i18n.Same("\n\n"), i18n.Join(i18n.Same("\n"), points...), o.Solution.LeftOut)
 }
 
 // changedLines returns the lines in which two variants differ. It lists a change that both clients have only once.

@@ -1,11 +1,13 @@
 package duel
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/lessonid"
@@ -26,7 +28,9 @@ type puzzleTexts struct {
 	LeftOut   i18n.Text `yaml:"left-out"` // the faults that no move offers
 	Ask       i18n.Text // heads the patches
 	Interview brief     // for every board
-	Boards    []board   // the lock as it is, and then one for each patch
+	// Wait is the time that a move lets pass. Stored progress names moves and times, so it must never change.
+	Wait   time.Duration
+	Boards []board // the lock as it is, and then one for each patch
 
 	schedule.Vocabulary `yaml:",inline"`
 }
@@ -35,7 +39,8 @@ type board struct {
 	Variant              string // of puzzle.scn
 	Label, Idea, Verdict i18n.Text
 	Check                schedule.Check
-	Interview            brief // replaces texts of the puzzle's
+	Slot                 time.Duration // the time of a step, if a timeout is too short for the usual one; it must never change either
+	Interview            brief         // replaces texts of the puzzle's
 
 	// A patch has these.
 	Change i18n.Text // all that the choice shows
@@ -47,6 +52,9 @@ type board struct {
 	Moves string
 	Stops []stop
 }
+
+// usualSlot is the virtual time of a step in a lesson.
+const usualSlot = 100 * time.Millisecond
 
 // rules is a lesson's puzzle, ready to run.
 type rules struct {
@@ -77,12 +85,12 @@ func rulesOf(id string) (*rules, error) {
 			errs = append(errs, r.source.Errorf(boardPath(i), "puzzle.scn has no variant %q", texts.Variant))
 			continue
 		}
-		b, err := schedule.NewBoard(r.scenario, texts.Variant, &r.Puzzle.Vocabulary)
+		opts := schedule.Options{Slot: cmp.Or(texts.Slot, usualSlot), Wait: r.Puzzle.Wait, GoesOn: true, Check: texts.Check}
+		b, err := schedule.NewBoard(r.scenario, texts.Variant, &r.Puzzle.Vocabulary, opts)
 		if err != nil {
 			errs = append(errs, err)
 			continue
 		}
-		b.Check = texts.Check
 		r.boards = append(r.boards, b)
 	}
 	for _, v := range r.scenario.Variants {

@@ -206,15 +206,18 @@ func (o *own) solve(ctx context.Context, solver schedule.Solver) (*duel.Own, *ca
 	return solved, activities, nil
 }
 
-// Solve searches the puzzle of the user's scenario, if it has one, and returns why it is refused. Without it, the
-// first call of [Library.Activities] searches, and shows no progress.
-func (l *Library) Solve(ctx context.Context, progress func(variant string, positions int)) error {
+// Solve searches the puzzle of the user's scenario, if it has one, and returns it or why it is refused. Without it,
+// the first call of [Library.Activities] searches, and shows no progress.
+func (l *Library) Solve(ctx context.Context, progress func(variant string, positions int)) (*schedule.Solution, error) {
 	own := l.own.Load()
 	if own == nil || !own.sc.IsPuzzle() {
-		return nil
+		return nil, nil
 	}
-	_, _, err := own.solve(ctx, schedule.Solver{Cache: l.PuzzleCache, Progress: progress})
-	return err
+	solved, _, err := own.solve(ctx, schedule.Solver{Cache: l.PuzzleCache, Progress: progress})
+	if err != nil {
+		return nil, err
+	}
+	return solved.Solution, nil
 }
 
 // userFile is the [origin] of the user's scenario.

@@ -46,7 +46,7 @@ func (s *shelf) activities(ctx context.Context, src source) (_ *catalog.Activiti
 	}
 	lib := library.New(sc)
 	lib.PuzzleCache = s.solver.Cache
-	if err := lib.Solve(ctx, s.solver.Progress); err != nil {
+	if _, err := lib.Solve(ctx, s.solver.Progress); err != nil {
 		return nil, "", err
 	}
 	m, err := lib.Activities(ctx, sc.ID)

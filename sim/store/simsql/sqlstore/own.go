@@ -178,6 +178,18 @@ func (n *Node) readOwn(db simsql.Database) error {
 	return nil
 }
 
+// Dump returns a text that is equal for two states of the built-in database only if they answer all further
+// statements alike. It is empty for a real database.
+func (n *Node) Dump() string {
+	db, ok := n.engine.(interface {
+		Dump(client func(Session) string) string
+	})
+	if !ok {
+		return ""
+	}
+	return db.Dump(func(s Session) string { return n.clientOf[s] })
+}
+
 // ruleValue returns the number that a rule's query has answered.
 func ruleValue(a Answer, query string) (string, error) {
 	why := ""
