@@ -74,7 +74,7 @@ func (c Coverage) blindSpot() i18n.Text {
 			"A server locks the rows of a statement one by one, and a story all at once. So no story shows whether "+
 				"%v's %v and %v's %v deadlock. Lock those rows first, with the same ORDER BY on a key in both.",
 			"数据库是逐行加锁的，而场景里一条语句一次锁住所有行，所以看不出 %v 的 %v 和 %v 的 %v 会不会死锁。"+
-				"请先锁住这些行，两边都按同一个键 ORDER BY。",
+				"请先锁住这些行，两边都按同一列 ORDER BY。",
 			pair[0].Client, pair[0].Text, pair[1].Client, pair[1].Text)
 	}
 	asks := func(invariant string) bool { // the default ones need a lock or a resource
