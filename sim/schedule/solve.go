@@ -22,7 +22,7 @@ type Solver struct {
 	// Cache is a folder in which it keeps the graphs, such as that of [CacheFolder]; empty for none.
 	Cache string
 	// Progress, unless nil, is called now and then during a search, on the caller's goroutine. positions counts those
-	// that it has played so far, in all variants.
+	// that this search has played so far. A variant can have several searches.
 	Progress func(variant string, positions int)
 }
 
@@ -84,8 +84,7 @@ type graphs struct {
 // solving is one call of [Solver.Solve].
 type solving struct {
 	Solver
-	sc    *script.Scenario
-	tried int // positions, in all searches
+	sc *script.Scenario
 }
 
 // solve searches each board with the usual moves. Where they find no win, it tries the extra ones. If a board needs
@@ -112,10 +111,11 @@ func (s *solving) solve(ctx context.Context, variants []SolvedVariant) (found gr
 }
 
 func (s *solving) newSearch(b *Board) *search {
+	tried := 0
 	return &search{Board: b, limit: maxPositions, progress: func(added int) {
-		s.tried += added
+		tried += added
 		if s.Progress != nil {
-			s.Progress(b.Variant, s.tried)
+			s.Progress(b.Variant, tried)
 		}
 	}}
 }
@@ -206,6 +206,9 @@ func cannotRun(ctx context.Context, sc *script.Scenario, b *Board, err error) er
 	switch {
 	case errors.Is(err, errTooLarge):
 		advice = `leave out steps that the race does not need, or choose fewer moves, such as "puzzle moves: order"`
+		if kind, _, isPlain := strings.Cut(sc.ParamsOf(sc.Variant(b.Variant))["kind"], "/plain"); isPlain {
+			advice += fmt.Sprintf("; or use the production lock for %s, whose acquire is one step", kind)
+		}
 	case errors.Is(err, errTooLong):
 		advice = shortenIt
 	}

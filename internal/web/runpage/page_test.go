@@ -103,7 +103,7 @@ func TestWrite_sizeOfCode(t *testing.T) {
 	code := playerScript() + playerStyle()
 	t.Logf("%d bytes, %d gzipped", len(code), gzipped(code))
 	if len(code) > 190_000 || gzipped(code) > 58_000 {
-		t.Error("the limits are 190 KB and 57 KB")
+		t.Error("the limits are 190 KB and 58 KB")
 	}
 }
 
