@@ -57,7 +57,8 @@ type director struct {
 	*position
 	runner.Stage
 	ending
-	clients [2]follower
+	clients  [2]follower
+	unworded error // why a request has no words; it ends the run
 }
 
 // follower is the director's knowledge of a client.
@@ -128,6 +129,7 @@ func (d *director) AtRequest(client string, r *network.Request) {
 	}
 	said, err := d.words.request(r.Text, r.Op.Purpose, before)
 	if err != nil {
+		d.unworded = err
 		d.Kernel.Fail(err)
 	}
 	if err != nil || said.role != roleStep || d.passes(i, said.row) {

@@ -1,6 +1,7 @@
 package schedule
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -123,7 +124,7 @@ func (p *position) run(ctx context.Context, end time.Duration, how ending) (endi
 	sc, d := p.spell(open).scenario(p.parsed), &director{position: p, ending: how}
 	result, err := runner.Settings{Scenario: sc, Faults: p.troubleFaults(), NoSource: true, Director: d}.Run(ctx)
 	if err != nil {
-		return how, p.failed(err)
+		return how, p.failed(cmp.Or(d.unworded, err))
 	}
 	if d.planned > 0 { // it has not settled, so that time must not count
 		*p = *before
