@@ -8,22 +8,61 @@ func (p *Puzzle) Tell(board int, moves string) (told []i18n.Text) {
 	g := NewGame(p, board, "")
 	for _, key := range moves {
 		g.Press(string(key))
-		var parts []i18n.Text
-		if k := string(key); k != StepA && k != StepB && k != Crash {
-			parts = append(parts, p.Moves[p.move(k)].Label)
-		}
-		for _, c := range g.Clients() {
-			for _, l := range c.Lines {
-				switch {
-				case !l.Fresh:
-				case l.Reply.IsZero():
-					parts = append(parts, i18n.Sprintf("%s: %s", "%s：%s", c.Name, l.Text))
-				default:
-					parts = append(parts, i18n.Sprintf("%s: %s (%s)", "%s：%s（%s）", c.Name, l.Text, l.Reply))
-				}
-			}
-		}
-		told = append(told, i18n.Join(i18n.New("; ", "；"), parts...))
+		told = append(told, i18n.Join(i18n.New("; ", "；"), g.effects(string(key))...))
 	}
 	return told
+}
+
+// effects returns the label of the last move, unless its lines say the same, and then those lines.
+func (g *Game) effects(key string) (parts []i18n.Text) {
+	if key != StepA && key != StepB && key != Crash {
+		parts = append(parts, g.Moves[g.move(key)].Label)
+	}
+	for _, c := range g.Clients() {
+		for _, l := range c.Lines {
+			switch {
+			case !l.Fresh:
+			case l.Reply.IsZero():
+				parts = append(parts, i18n.Sprintf("%s: %s", "%s：%s", c.Name, l.Text))
+			default:
+				parts = append(parts, i18n.Sprintf("%s: %s (%s)", "%s：%s（%s）", c.Name, l.Text, l.Reply))
+			}
+		}
+	}
+	return parts
+}
+
+// LastMove returns plain text that says what the last move has done, and which clients it has put into another
+// state. It is the zero text before the first move.
+func (g *Game) LastMove() i18n.Text {
+	if g.moves == "" {
+		return i18n.Text{}
+	}
+	key, b := g.moves[len(g.moves)-1:], g.Board()
+	effects := g.effects(key)
+	if effects == nil {
+		effects = []i18n.Text{g.Moves[g.move(key)].Label}
+	}
+	told := i18n.Sprintf("%s.", "%s。", i18n.Join(i18n.New("; ", "；"), effects...))
+	before := b.Positions[g.path[len(g.path)-2]]
+	for i, c := range g.Clients() {
+		if c.State != "" && c.State != b.Columns[before.Columns[i]].State {
+			told = i18n.Sprintf("%s Now %s %s.", "%s现在 %s %s。", told, c.Name, States[c.State])
+		}
+	}
+	return told
+}
+
+// MovedForLearner reports whether the card only says that [GoOn] has made a move.
+func (g *Game) MovedForLearner() bool {
+	return !g.Over() && (g.note == NoteStepped || g.note == NoteShown)
+}
+
+// Routine reports whether a move has been made, and the card has no more to say than [Game.LastMove] and the rules.
+func (g *Game) Routine() bool {
+	if g.moves == "" || g.Over() {
+		return false
+	}
+	_, text := g.remark()
+	return g.MovedForLearner() || text == g.Rules || text == Notes[NoteAnew]
 }

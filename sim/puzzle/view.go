@@ -16,6 +16,12 @@ type Line struct {
 	Damage bool // it is the step that has won
 }
 
+// WorkDone is the reply of a client's work.
+var WorkDone = i18n.New("done", "完成")
+
+// IsFinishedWork reports whether the line only says that a client has done its work.
+func (l Line) IsFinishedWork() bool { return l.When == Past && l.Reply == WorkDone }
+
 // When says whether a client has taken a step.
 type When int
 
@@ -34,9 +40,13 @@ type Client struct {
 }
 
 // Clients returns the columns of the game's position.
-func (g *Game) Clients() (clients [2]Client) {
+func (g *Game) Clients() [2]Client {
 	b := g.Board()
-	now, before := b.Positions[g.at()], b.Positions[g.path[max(len(g.path)-2, 0)]]
+	return b.ClientsAt(b.Positions[g.at()], b.Positions[g.path[max(len(g.path)-2, 0)]])
+}
+
+// ClientsAt returns the columns of a position. The lines that the position before it lacks are fresh.
+func (b *Board) ClientsAt(now, before Position) (clients [2]Client) {
 	byTime := b.Columns[now.Columns[0]].Damage+b.Columns[now.Columns[1]].Damage == 0 // the last move gets the blame
 	for i, name := range Clients {
 		column, old := b.Columns[now.Columns[i]], b.Columns[before.Columns[i]].Done

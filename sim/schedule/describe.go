@@ -12,7 +12,6 @@ import (
 
 var (
 	textWork          = i18n.New("work", "执行业务")
-	textDone          = i18n.New("done", "完成")
 	textRefused       = i18n.New("refused", "失败")
 	textLock          = i18n.Same("mu.Lock()")
 	textUnlock        = i18n.Same("mu.Unlock()")
@@ -142,9 +141,9 @@ func (p *position) editsOf(client string, e *trace.Event, d doing) (edits []edit
 	case e.Kind == trace.KindCall:
 		more = p.words.called(d)
 	case e.Kind == trace.KindReturn && p.mutex && e.Outcome == "ok" && verbs.Has(d.Verb.Text, verbs.Asks):
-		more = adding(step(textLock, textDone))
+		more = adding(step(textLock, puzzle.WorkDone))
 	case e.Kind == trace.KindReturn && p.mutex && e.Outcome == "ok" && d.is(verbs.Release):
-		more = adding(step(textUnlock, textDone))
+		more = adding(step(textUnlock, puzzle.WorkDone))
 	case e.Kind == trace.KindReturn:
 		more, err = p.words.returned(e, d)
 		more = append(more, edit{kind: endStep})

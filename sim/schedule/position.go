@@ -19,6 +19,8 @@ import (
 // maxMoves is more than any way through a graph has. It bounds the moves that a link can name.
 const maxMoves = 100
 
+var errTooManyMoves = fmt.Errorf("a game has at most %d moves", maxMoves)
+
 // position is a game after some moves, with its run.
 type position struct {
 	*Board
@@ -55,22 +57,27 @@ func (b *Board) start(ctx context.Context) (*position, error) {
 // play returns the position after some moves. It fails if one of them is not possible.
 func (b *Board) play(ctx context.Context, moves string) (*position, error) {
 	if len(moves) > maxMoves {
-		return nil, fmt.Errorf("a game has at most %d moves", maxMoves)
+		return nil, errTooManyMoves
 	}
 	p, err := b.start(ctx)
 	for key := range strings.SplitSeq(moves, "") {
 		if err != nil {
 			break
 		}
-		offered := slices.ContainsFunc(b.Moves(), func(m puzzle.Move) bool { return m.Key == key })
-		if offered {
-			p, err = p.move(ctx, key)
-		}
-		if err == nil && (!offered || p == nil) {
-			return nil, fmt.Errorf("the moves %q are not possible", moves)
-		}
+		p, err = p.offeredMove(ctx, key)
 	}
 	return p, err
+}
+
+// offeredMove is like [position.move], but fails if the board does not offer the move, or it is not possible.
+func (p *position) offeredMove(ctx context.Context, key string) (q *position, err error) {
+	if slices.ContainsFunc(p.Moves(), func(m puzzle.Move) bool { return m.Key == key }) {
+		q, err = p.move(ctx, key)
+	}
+	if err == nil && q == nil {
+		return nil, fmt.Errorf("the moves %q are not possible", p.moves+key)
+	}
+	return q, err
 }
 
 // after returns a copy of the position for a move, which has yet to run.

@@ -29,15 +29,21 @@ func (b *Board) Replay(ctx context.Context, moves string) (*Replay, error) {
 // Win is like [Board.Replay], but also fails if the moves do not break the rule.
 func (b *Board) Win(ctx context.Context, moves string) (*Replay, error) {
 	p, err := b.play(ctx, moves)
-	if err == nil && !p.broken() && b.byTime { // the damage only shows with time, for which the player has frozen nobody
-		p = p.after("")
-		err = p.advance(ctx, b.Wait)
-	}
 	if err != nil {
 		return nil, err
 	}
+	return p.win(ctx)
+}
+
+func (p *position) win(ctx context.Context) (*Replay, error) {
+	if !p.broken() && p.byTime { // the damage only shows with time, for which the player has frozen nobody
+		p = p.after("")
+		if err := p.advance(ctx, p.Wait); err != nil {
+			return nil, err
+		}
+	}
 	if !p.broken() {
-		return nil, fmt.Errorf("the moves %q do not break %s", moves, b.goal())
+		return nil, fmt.Errorf("the moves %q do not break %s", p.moves, p.goal())
 	}
 	return p.replay(), nil
 }

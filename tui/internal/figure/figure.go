@@ -43,6 +43,8 @@ type Options struct {
 	Alike *Figure
 	// Family lists runs that replace each other on the screen, this one among them. Their lanes stay in place.
 	Family []*layout.Figure
+	// Growing is nil unless the run is a game that goes on.
+	Growing *Growing
 }
 
 // screen returns the class of the terminal, which decides the budget of labels.
@@ -84,6 +86,9 @@ func New(l *layout.Figure, o Options) *Figure {
 		alike = other.axis
 	}
 	width := float64(f.width - 1)
+	if o.Growing != nil {
+		width -= float64(o.Growing.Inset)
+	}
 	axis := f.scale.Axis(width, alike)
 	if over := f.overhang(axis); over > 0 {
 		axis = f.scale.Axis(width-over, alike)
@@ -190,6 +195,10 @@ func (f *Figure) paint(a cells.Area, m Cursor) *painter {
 	p.drawMarks(f.marks)
 	if !f.options.Bare || step < f.scale.Last {
 		p.drawPassing()
+	}
+	if growing := f.options.Growing; growing != nil {
+		p.drawTicks(growing.Ticks)
+		return p
 	}
 	if !f.options.Bare {
 		p.drawTimes(f.marks)

@@ -13,6 +13,8 @@ import (
 // timesRow is the row of the times. The ruler, if any, follows.
 const timesRow = 0
 
+var textTimeRuns = i18n.New("time runs to the right", "时间从左到右")
+
 // placeTimes names the instants that matter most, as far as they have room.
 func (p *placer) placeTimes() {
 	var named []mark
@@ -50,7 +52,7 @@ func (p *painter) drawTimes(marks []mark) {
 	present := mark{x: x, text: i18n.Duration(scene.Duration(at))}
 	end := p.area.Put(p.start(present), timesRow, present.text, looks.Title)
 	if p.step == 0 {
-		p.area.Put(end+2, timesRow, p.text(i18n.New("time runs to the right", "时间从左到右")), looks.Dim)
+		p.area.Put(end+2, timesRow, p.text(textTimeRuns), looks.Dim)
 	}
 	p.area.Fill(p.left, p.rows.ruler, p.now-p.left, p.glyphs.thin, looks.Ghost)
 	for _, m := range marks {

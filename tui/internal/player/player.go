@@ -126,11 +126,13 @@ func (p *Player) Status() string { return p.jobs.Status() }
 // Settle implements [screen.Animator].
 func (p *Player) Settle() { p.display.Settle() }
 
-// Refit implements [screen.Refitter]. A digit that comes too early must not become a count.
+// Refit implements [screen.Refitter]. It also keeps a board's picture up to date.
+// A digit that comes too early must not become a count.
 func (p *Player) Refit() {
 	if p.variants.AwaitsRoute() {
 		p.app.Count = 0
 	}
+	p.mover.FollowGame()
 }
 
 // Translate implements [screen.Translator].

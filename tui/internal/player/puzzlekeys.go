@@ -5,6 +5,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/puzzle"
+	"github.com/lockstep-sim/lockstep/tui/internal/player/duel"
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 )
@@ -29,6 +30,11 @@ var shortHints = map[string][]screen.Hint{
 	puzzle.KillPrimary: {{Rank: 2, Text: i18n.New("kill", "宕机")}},
 }
 
+// toolRanks orders the tools in the footer, which names them below a picture.
+var toolRanks = map[string]int{
+	puzzle.CallSafe: 1, duel.Save.Key: 2, puzzle.Undo: 3, puzzle.Restart: 4, puzzle.Hint: 5, puzzle.ShowAll: 30,
+}
+
 // stepHint names all moves that step a client or a replica. They share one hint in a narrow footer.
 func stepHint(moves []puzzle.Move) screen.Hint {
 	hint := screen.Hint{Rank: 1, Text: i18n.New("step", "单步")}
@@ -40,10 +46,11 @@ func stepHint(moves []puzzle.Move) screen.Hint {
 	return hint
 }
 
-// puzzleKeys returns the inputs of the shown board. Its card names them, unless the screen is narrow.
+// puzzleKeys returns the inputs of the shown board. Its card names the moves, unless the screen is narrow.
 func (p *Player) puzzleKeys() (keys []screen.Key) {
 	s := p.cursor.Visited()
 	game, card := p.duel.Game(s), p.duel.Card(s)
+	hasPicture := p.display.RunView().ShowsPicture()
 	for _, input := range slices.Concat(game.Moves, card.Tools) {
 		k := firstAction(input.Label, func() { p.mover.Play(input.Key) }, input.Key)
 		if !p.cursor.Presenting() && !game.Over() { // a clicker's arrows go on
@@ -52,7 +59,9 @@ func (p *Player) puzzleKeys() (keys []screen.Key) {
 		if game.Over() && !slices.Contains(card.Tools, input) {
 			k.Off = func() i18n.Text { return textOver }
 		}
-		if p.app.Width >= runscreen.PuzzleKeysWidth || p.cursor.Presenting() {
+		if hasPicture && slices.Contains(card.Tools, input) {
+			k = k.Ranked(toolRanks[input.Key])
+		} else if p.app.Width >= runscreen.PuzzleKeysWidth || p.cursor.Presenting() {
 			k = screen.Unhinted(k)
 		} else if input.Key == puzzle.StepA {
 			k.Hints = []screen.Hint{stepHint(game.Moves)}

@@ -15,8 +15,9 @@ import (
 // but only one may use them.
 type Activities struct {
 	*catalog.Activities
-	source func(file string) (string, error)
-	rounds map[string]*preparedRound
+	source   func(file string) (string, error)
+	rounds   map[string]*preparedRound
+	shortest *Activities // the same, with the puzzle's shortest win
 }
 
 type preparedRound struct {
@@ -31,7 +32,9 @@ func PrepareActivities(m *catalog.Activities, source func(file string) (string, 
 	for name := range m.Rounds {
 		rounds[name] = &preparedRound{}
 	}
-	return &Activities{m, source, rounds}
+	prepared := &Activities{Activities: m, source: source, rounds: rounds}
+	prepared.shortest = prepared
+	return prepared
 }
 
 // WithWin returns a copy of the activities that shows another win of the puzzle.
@@ -41,7 +44,7 @@ func (m *Activities) WithWin(win *catalog.Round) *Activities {
 	activities.Rounds[catalog.WinRound] = win
 	rounds := maps.Clone(m.rounds)
 	rounds[catalog.WinRound] = &preparedRound{}
-	return &Activities{&activities, m.source, rounds}
+	return &Activities{&activities, m.source, rounds, m.shortest}
 }
 
 // Runs returns the run of each position of a round, or nil if no round has that name. The first call is slow.

@@ -4,6 +4,7 @@ import (
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	model "github.com/lockstep-sim/lockstep/lessons/engine/view/layout"
+	"github.com/lockstep-sim/lockstep/sim/puzzle"
 	"github.com/lockstep-sim/lockstep/tui/internal/figure"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
@@ -15,6 +16,7 @@ type Cache struct {
 	rounds  map[roundKey]*layout
 	cards   map[layoutKey]heights
 	bare    map[bareKey]bareFigures
+	plans   map[*puzzle.Board]*livePlan // nil for a board without room for its picture
 	ending  *pair
 }
 
@@ -56,7 +58,7 @@ func (v *View) cache() *Cache {
 		*v.Cache = Cache{
 			screen: key, layouts: map[layoutKey]*layout{},
 			cards: map[layoutKey]heights{}, bare: map[bareKey]bareFigures{},
-			rounds: map[roundKey]*layout{},
+			rounds: map[roundKey]*layout{}, plans: map[*puzzle.Board]*livePlan{},
 		}
 	}
 	return v.Cache

@@ -39,7 +39,9 @@ type Frame struct {
 // Frame lays the view out.
 func (v *View) Frame() *Frame {
 	f := &Frame{view: v, card: v.currentCard(), bottom: v.Height - 1}
-	if v.showsPanel() {
+	if plan := v.livePlan(); plan != nil {
+		f.layOutLive(plan)
+	} else if v.showsPanel() {
 		f.layOutPanel()
 	} else {
 		f.layOutRun()
@@ -130,6 +132,8 @@ func (v *View) currentCard() (c *card.Card) {
 		return v.Dialog
 	case v.showsPane():
 		c = v.paneCard(width)
+	case v.ShowsPicture():
+		c = v.liveCard(v.livePlan())
 	case v.showsPanel():
 		c = v.panelCard(width)
 	case v.Shows(route.KindDial):

@@ -151,14 +151,34 @@ func (v *View) columnLine(l puzzle.Line) (cells.Span, cells.Line) {
 func (v *View) storeLines(store puzzle.Store, width int) []cells.Line {
 	const nameWidth = 8
 	name := card.Key(v.Theme, card.Pad(store.Name.In(v.Lang), nameWidth), looks.Store)
-	items := cells.Span{Text: puzzle.Empty.In(v.Lang), Look: looks.Dim}
-	if store.Items != nil {
-		items = cells.Span{Text: i18n.Join(i18n.Same(v.Sign.Separator), store.Items...).In(v.Lang), Look: looks.Store | cells.Bold}
+	return cells.Hang(cells.Line{name, cells.Blank(1), v.storeItems(store)}, width, cells.Width(name.Text)+1)
+}
+
+func (v *View) storeItems(store puzzle.Store) cells.Span {
+	if store.Items == nil {
+		return cells.Span{Text: puzzle.Empty.In(v.Lang), Look: looks.Dim}
 	}
-	return cells.Hang(cells.Line{name, cells.Blank(1), items}, width, cells.Width(name.Text)+1)
+	return cells.Span{Text: i18n.Join(i18n.Same(v.Sign.Separator), store.Items...).In(v.Lang), Look: looks.Store | cells.Bold}
 }
 
 func (v *View) puzzleCard(width int) *card.Card {
+	b := v.StaticScreen
+	c := v.newPuzzleCard(width)
+	v.addMoves(c, b.Card.Moves)
+	if b.Game.MovedForLearner() {
+		v.addLastMove(c)
+	} else {
+		for _, text := range b.Card.Text {
+			v.addParagraph(c, text.In(v.Lang))
+		}
+	}
+	c.Gap()
+	v.addInputs(c, b.Card.Tools, len(b.Card.Moves))
+	return c
+}
+
+// newPuzzleCard returns an empty card with the game's title and its moves so far.
+func (v *View) newPuzzleCard(width int) *card.Card {
 	b := v.StaticScreen
 	title, look := puzzle.Titles[b.Card.Title].In(v.Lang), looks.Yours
 	switch {
@@ -169,21 +189,20 @@ func (v *View) puzzleCard(width int) *card.Card {
 	}
 	c := card.New(v.Theme, width, look, title)
 	c.Flush = true
-	firstRow := len(b.Card.Moves)
-	if replicas := slices.IndexFunc(b.Card.Moves, func(m puzzle.Move) bool { return m.Key == puzzle.StepReplica1 }); replicas > 0 {
-		firstRow = replicas
-	}
-	v.addInputs(c, b.Card.Moves[:firstRow], 0)
-	v.addInputs(c, b.Card.Moves[firstRow:], firstRow)
-	for _, text := range b.Card.Text {
-		v.addParagraph(c, text.In(v.Lang))
-	}
-	c.Gap()
-	v.addInputs(c, b.Card.Tools, len(b.Card.Moves))
 	if played := b.Game.Played(); played != "" {
 		c.Foot = cells.Line{{Text: v.tr(textPlayed, strings.Join(strings.Split(played, ""), " ")), Look: looks.Dim}}
 	}
 	return c
+}
+
+// addMoves adds the keys of the moves. Those of the replicas have a row of their own.
+func (v *View) addMoves(c *card.Card, moves []puzzle.Move) {
+	firstRow := len(moves)
+	if replicas := slices.IndexFunc(moves, func(m puzzle.Move) bool { return m.Key == puzzle.StepReplica1 }); replicas > 0 {
+		firstRow = replicas
+	}
+	v.addInputs(c, moves[:firstRow], 0)
+	v.addInputs(c, moves[firstRow:], firstRow)
 }
 
 // addInputs adds a row of keys. A click on the first one chooses the given number.

@@ -31,6 +31,8 @@ type StaticScreen struct {
 	Game        *puzzle.Game
 	Card        puzzle.Card // [View.Choose] counts its moves, and then its tools
 	ShowsChange bool        // the patch's code replaces the board if there is no room for both
+	Live        bool        // the board shows the timeline of its moves if there is room
+	Picture     *Picture    // that timeline, or the one before it until it is made; may be nil
 
 	// On a verdict:
 	OffersTempting    bool // it invites the learner to try [catalog.Activities.TemptingPatch]

@@ -26,11 +26,11 @@ type tab struct {
 // user's file replaces the title.
 func (f *Frame) drawTitle(a cells.Area) {
 	v := f.view
-	var left cells.Line
-	if v.Number != "" {
-		left = cells.Line{{Text: v.Number + "  ", Look: looks.Dim}}
-	}
+	left := v.numberLine()
 	if f.heading != nil {
+		if left.Width()+f.heading.Width() >= v.Width-2*margin {
+			left = nil
+		}
 		left = append(left, f.heading...)
 	} else {
 		left = append(left, cells.Span{Text: v.Lesson.Title, Look: looks.Title})
@@ -65,6 +65,14 @@ func (f *Frame) drawTitle(a cells.Area) {
 		f.aim(cells.NewRect(x, 0, t.line.Width(), 1), func(int, int) Target { return Target{Variant: t.variant} })
 		x = a.PutLine(x, 0, t.line)
 	}
+}
+
+// numberLine returns the lesson's number with a gap after it, or nil.
+func (v *View) numberLine() cells.Line {
+	if v.Number == "" {
+		return nil
+	}
+	return cells.Line{{Text: v.Number + "  ", Look: looks.Dim}}
 }
 
 func widthOf(tabs []tab) int {

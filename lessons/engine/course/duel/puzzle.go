@@ -174,6 +174,7 @@ func (r *rules) catalogPuzzle(p *puzzle.Puzzle, texts map[i18n.Lang]catalog.Expl
 			round, _, err := r.timeline(ctx, patch+1, r.shownMoves(p, patch+1), texts)
 			return round, err
 		},
+		Picture:  r.newPainter(p, texts).picture,
 		RunLabel: r.runLabel,
 	}
 }

@@ -40,10 +40,15 @@ func (r *rules) timelineFile(ctx context.Context, board int, moves string) (f *f
 		say := i18n.New(cast.Replace(s.Say.En), cast.Replace(s.Say.Zh))
 		spec.Stops = append(spec.Stops, stop{cast.Replace(s.At), card{Claims: cast.Replace(s.Claims), Say: say, path: s.path}})
 	}
+	return r.gameFile(board, name, spec), name, nil
+}
+
+// gameFile returns a file whose only round is a game on a board.
+func (r *rules) gameFile(board int, name string, spec round) *file {
 	return &file{
 		Route: []string{"run " + name}, Rounds: map[string]round{name: spec},
 		Rule: r.boards[board].Rules[0], Headline: r.Headline, Rows: r.Rows, Keep: r.Keep, source: r.source,
-	}, name, nil
+	}
 }
 
 // timeline returns the round that replays a game, and its run. If only a stop fails, it returns them with the error.

@@ -21,6 +21,8 @@ type Puzzle struct {
 	// Timeline returns the round of a win on the first board, to replace the shortest win as [WinRound].
 	// It has the same number of stops, and fails if the moves do not win.
 	Timeline func(ctx context.Context, moves string) (*Round, error)
+	// Picture runs any moves that a game on a board has played.
+	Picture func(ctx context.Context, board int, moves string) (*Picture, error)
 	// PatchTimeline returns the round in which slides show a patch hold or break, or nil if they show none.
 	PatchTimeline func(ctx context.Context, patch int) (*Round, error)
 	// RunLabel labels a [RunName] that a saved change can have as its base, although no round has it: any win, or a

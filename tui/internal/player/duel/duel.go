@@ -27,7 +27,8 @@ type State struct {
 	chose    bool                        // the user has chosen a patch, and has not just asked for the right one
 
 	games       map[int]*puzzle.Game // by the board of the puzzle
-	showsChange bool                 // see [runscreen.StaticScreen]
+	pictures    pictures
+	showsChange bool // see [runscreen.StaticScreen]
 }
 
 // New returns the state of a new visit. An answer that an earlier visit has given away still earns no star.

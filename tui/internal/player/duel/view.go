@@ -19,6 +19,7 @@ func (d *State) View(s *route.Screen) *runscreen.StaticScreen {
 	}
 	if s.Kind == route.KindPuzzle {
 		v.Game, v.Card, v.ShowsChange = d.Game(s), d.Card(s), d.showsChange
+		v.Live, v.Picture = true, d.pictures.shown(s.Board)
 	}
 	for board, game := range d.games {
 		v.Tried[board-1] = game.Solved()

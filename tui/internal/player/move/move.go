@@ -15,7 +15,7 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 )
 
-// Mover makes the moves. All state is in the parts that it updates.
+// Mover makes the moves. Nearly all state is in the parts that it updates.
 type Mover struct {
 	app      *screen.App
 	jobs     *runs.Jobs
@@ -27,6 +27,7 @@ type Mover struct {
 	display  *display.State
 
 	reloaded func()
+	painting position // that of the job in [runs.SlotPicture]
 }
 
 // New returns a mover. It calls reloaded whenever a saved file replaces the lesson's runs.

@@ -15,13 +15,14 @@ type Slot int
 
 // The slots.
 const (
-	SlotRun    Slot = iota // the run to show next
-	SlotBeside             // the run to compare with
-	SlotAhead              // a run of the route that is not needed yet
-	SlotRounds             // the runs of a duel that are not needed yet
-	SlotDialog             // whatever the open dialog waits for
-	SlotSave               // an own variant that is being saved
-	slotWatch              // the user's file
+	SlotRun     Slot = iota // the run to show next
+	SlotBeside              // the run to compare with
+	SlotAhead               // a run of the route that is not needed yet
+	SlotRounds              // the runs of a duel that are not needed yet
+	SlotDialog              // whatever the open dialog waits for
+	SlotSave                // an own variant that is being saved
+	SlotPicture             // the timeline of a board's moves
+	slotWatch               // the user's file
 	numSlots
 )
 
