@@ -16,11 +16,8 @@ type Line struct {
 	Damage bool // it is the step that has won
 }
 
-// WorkDone is the reply of a client's work.
-var WorkDone = i18n.New("done", "完成")
-
-// IsFinishedWork reports whether the line only says that a client has done its work.
-func (l Line) IsFinishedWork() bool { return l.When == Past && l.Reply == WorkDone }
+// FinishedWork is the row of a lesson's client that has done its work. A board that is short of room may omit it.
+var FinishedWork = Row{Text: i18n.New("work", "执行业务"), Reply: i18n.New("done", "完成")}
 
 // When says whether a client has taken a step.
 type When int

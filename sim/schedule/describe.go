@@ -11,7 +11,8 @@ import (
 )
 
 var (
-	textWork          = i18n.New("work", "执行业务")
+	textWork          = puzzle.FinishedWork.Text
+	textDone          = puzzle.FinishedWork.Reply
 	textRefused       = i18n.New("refused", "失败")
 	textLock          = i18n.Same("mu.Lock()")
 	textUnlock        = i18n.Same("mu.Unlock()")
@@ -141,9 +142,9 @@ func (p *position) editsOf(client string, e *trace.Event, d doing) (edits []edit
 	case e.Kind == trace.KindCall:
 		more = p.words.called(d)
 	case e.Kind == trace.KindReturn && p.mutex && e.Outcome == "ok" && verbs.Has(d.Verb.Text, verbs.Asks):
-		more = adding(step(textLock, puzzle.WorkDone))
+		more = adding(step(textLock, textDone))
 	case e.Kind == trace.KindReturn && p.mutex && e.Outcome == "ok" && d.is(verbs.Release):
-		more = adding(step(textUnlock, puzzle.WorkDone))
+		more = adding(step(textUnlock, textDone))
 	case e.Kind == trace.KindReturn:
 		more, err = p.words.returned(e, d)
 		more = append(more, edit{kind: endStep})

@@ -172,7 +172,7 @@ func (v *Vocabulary) returned(e *trace.Event, d doing) ([]edit, error) {
 			return adding(event(text)), nil
 		}
 	case d.working:
-		return adding(step(textWork, puzzle.WorkDone)), nil
+		return adding(step(textWork, textDone)), nil
 	}
 	return nil, nil
 }

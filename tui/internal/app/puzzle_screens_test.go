@@ -86,7 +86,9 @@ func (c screenCheck) wholeBoard(b *runscreen.StaticScreen, frame string) {
 		for _, client := range b.Game.Clients() {
 			texts = append(texts, puzzle.States[client.State])
 			for _, line := range client.Lines {
-				texts = append(texts, line.Text, line.Reply)
+				if line.Row != puzzle.FinishedWork || !viewOf(c.app).ShowsPicture() {
+					texts = append(texts, line.Text, line.Reply)
+				}
 			}
 		}
 		for _, store := range b.Game.Stores() {

@@ -2,6 +2,7 @@ package figure
 
 import (
 	"math"
+	"slices"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/scene"
@@ -11,24 +12,28 @@ import (
 
 // Growing describes a run that a player extends move by move. Its figure names only some times.
 type Growing struct {
+	Now   float64   // the present in ms, which may be later than the last step
 	Ticks []float64 // the times to name, in ms and in order
 	Inset int       // columns at the right that the axis leaves free; labels may use them
 }
 
-// drawTicks names the start and the ticks that have room. Without a tick, it says which way time runs.
+// drawTicks names the start and the ticks that have room above their instants. Without a tick, it says which way time runs.
 func (p *painter) drawTicks(ticks []float64) {
 	p.area.Fill(p.left, p.rows.ruler, p.now-p.left, p.glyphs.thin, looks.Ghost)
-	end, last := p.area.Put(p.left, timesRow, "0", looks.Dim), ""
+	zeroEnd := p.area.Put(p.left, timesRow, "0", looks.Dim)
 	if len(ticks) == 0 {
-		p.area.Put(end+2, timesRow, p.text(textTimeRuns), looks.Dim)
+		p.area.Put(zeroEnd+2, timesRow, p.text(textTimeRuns), looks.Dim)
 	}
-	for _, ms := range ticks {
+	limit, later := p.edge, "" // the column before which a tick must end, and the tick after it
+	for _, ms := range slices.Backward(ticks) {
 		x, text := p.xOfTime(ms), tickText(ms)
-		if x <= end || text == last || x+cells.Width(text) > p.edge {
+		start := min(x, limit-cells.Width(text))
+		if text == later || start <= zeroEnd || start+cells.Width(text) <= x {
 			continue
 		}
-		end, last = p.area.Put(x, timesRow, text, looks.Dim), text
+		p.area.Put(start, timesRow, text, looks.Dim)
 		p.area.Put(x, p.rows.ruler, p.glyphs.tick, looks.Ghost)
+		limit, later = start-1, text
 	}
 }
 

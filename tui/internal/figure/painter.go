@@ -58,7 +58,9 @@ func (f *Figure) newPainter(a cells.Area, step, first int) *painter {
 	}
 	tail := min(column(f.axis.Next(step))-f.columns.of(step)-1, layout.Tail)
 	p.now = max(p.left, min(p.x(step)+1+max(tail, 0), p.edge))
-	if step == 0 {
+	if growing := f.options.Growing; growing != nil {
+		p.now = min(max(p.x(step)+layout.Tail, p.xOfTime(growing.Now)+1), p.edge)
+	} else if step == 0 {
 		p.now = p.left + 1
 	}
 	p.steps, p.grid = make([]int, p.now), make([]cell, p.edge*f.rows.height)

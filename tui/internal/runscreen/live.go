@@ -11,10 +11,10 @@ import (
 )
 
 var (
-	textLastMove  = i18n.New("Last move: ", "上一步：")
+	textLastMove  = i18n.New("Last move", "上一步")
 	textNow       = i18n.New("now:", "当前：")
 	textNoPicture = i18n.New("These moves have no timeline: %s", "这些步骤画不出时间线：%s")
-	textRule      = i18n.New("rule: %s", "规则：%s")
+	textRule      = i18n.New("Broken rule: %s.", "违反的规则：%s。")
 )
 
 // layOutLive puts the picture above the steps, and the card below them. When they outgrow the plan, the picture
@@ -34,9 +34,8 @@ func (f *Frame) layOutLive(p *livePlan) {
 	rows = max(rows, min(p.steps, room-picture-gap))
 	f.top = top + picture + gap + rows + p.stores
 	f.card.Least = cardRows
-	f.bottom = min(f.bottom, f.top+max(cardRows, f.card.Height(card.Dense)))
-	if v.Height <= PictureScreen {
-		f.bottom = v.Height - 1
+	if v.Dialog == nil {
+		f.bottom = min(f.bottom, f.top+cardRows)
 	}
 	f.body = func(a cells.Area) {
 		a = a.Sub(f.left, 0, v.mainWidth(), a.Height())
@@ -79,7 +78,9 @@ func (v *View) drawPicture(a cells.Area, p *livePlan) {
 		a.PutLines(margin, p.headline, lines)
 		return
 	}
-	a.PutLines(margin, 0, headlineLines(v.Theme, v.Lang, b.Picture.headline(b.Game.Won()), width, false))
+	if b.Picture.Moves != "" {
+		a.PutLines(margin, 0, headlineLines(v.Theme, v.Lang, b.Picture.headline(b.Game.Won()), width, false))
+	}
 	a = a.Sub(0, p.headline, a.Width(), a.Height()-p.headline)
 	options := p.options
 	if a.Height() < p.picture {
@@ -113,33 +114,41 @@ func (v *View) drawValues(a cells.Area, fig *figure.Figure) {
 func (v *View) liveCard(p *livePlan) *card.Card {
 	b := v.StaticScreen
 	c := v.newPuzzleCard(v.CardWidth())
-	switch rule := v.brokenRule(); {
-	case rule != "" && c.FitsRemark(rule):
-		c.Remark(rule, looks.Bad)
-	case p.heading != nil && !v.titleHasTab(p.heading):
+	if p.heading != nil && !v.titleHasTab(p.heading) {
 		c.Remark(v.Shown.Label, looks.Title)
 	}
 	v.addMoves(c, b.Card.Moves)
-	if !b.Game.Routine() {
-		for _, text := range b.Card.Text {
-			v.addParagraph(c, text.In(v.Lang))
+	if p.spaced {
+		c.Gap()
+	}
+	if b.Game.Routine() {
+		v.addLastMove(c)
+		if p.rules && !b.Game.Patched() {
+			c.Extra(v.Markdown(b.Game.Rules.In(v.Lang), c.Measure())...)
 		}
 		return c
 	}
-	v.addLastMove(c)
-	if !b.Game.Patched() {
-		c.Extra(v.Markdown(b.Game.Rules.In(v.Lang), c.Measure())...)
+	if b.Game.Won() {
+		c.Add(v.brokenRule(c.Width()))
+	}
+	for _, text := range b.Card.Text {
+		c.Add(v.Markdown(text.In(v.Lang), c.Measure())...)
 	}
 	return c
 }
 
-// brokenRule names the rule that a win has broken, once its picture is there. Otherwise it returns "".
-func (v *View) brokenRule() string {
-	b := v.StaticScreen
-	if !b.Game.Won() || b.Picture == nil || b.Picture.violation() == nil {
-		return ""
+// brokenRule names the rule that a win has broken. The line is empty until the win's picture is there.
+func (v *View) brokenRule(width int) cells.Line {
+	picture := v.StaticScreen.Picture
+	if picture == nil || picture.violation() == nil {
+		return nil
 	}
-	return v.tr(textRule, b.Picture.layout.Scene.Rules[b.Picture.violation().Invariant].In(v.Lang))
+	rule := picture.layout.Scene.Rules[picture.violation().Invariant].In(v.Lang)
+	line := cells.Line{{Text: v.tr(textRule, rule), Look: looks.Bad}}
+	if line.Width() > width {
+		line[0].Text = rule
+	}
+	return line.Fit(width, v.Sign.Ellipsis)
 }
 
 // titleHasTab reports whether the title has room for the board's name beside a heading.
@@ -149,8 +158,8 @@ func (v *View) titleHasTab(heading cells.Line) bool {
 
 func (v *View) addLastMove(c *card.Card) {
 	line := cells.Line{
-		{Text: v.tr(textLastMove), Look: looks.Dim}, {Text: v.StaticScreen.Game.LastMove().In(v.Lang), Look: looks.Plain},
+		{Text: v.tr(textLastMove) + v.Sign.Separator, Look: looks.Dim},
+		{Text: v.StaticScreen.Game.LastMove().In(v.Lang), Look: looks.Plain},
 	}
-	c.Gap()
 	c.Add(cells.Wrap(line, c.Measure())...)
 }

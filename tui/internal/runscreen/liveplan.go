@@ -31,6 +31,9 @@ type livePlan struct {
 	head    []cells.Line // the rows between the title and the headline
 	inset   int          // columns for the stores' values beside their lanes; 0 if they stand below the steps
 
+	rules  bool // the card has room for them below the last move
+	spaced bool // and for empty rows between its paragraphs
+
 	// Heights. The picture shrinks to leastPicture when the steps or the card need more than theirs.
 	headline, picture, leastPicture, gap, steps, stores, card int
 }
@@ -80,7 +83,7 @@ func (v *View) planLive() *livePlan {
 		p.stores = v.storesHeight(positions)
 	}
 	brief, whole := v.stepsHeights(positions)
-	p.leastPicture = height(figure.Tight) + clientLabels
+	p.leastPicture = figure.FullHeight(pattern, p.options) + clientLabels
 	room := v.Height - 2 - len(p.head) - p.headline - p.stores - p.card // less the title and the footer
 	if p.leastPicture+brief > room {
 		return nil
@@ -92,25 +95,33 @@ func (v *View) planLive() *livePlan {
 		by := max(min(to-*part, room), 0)
 		*part, room = *part+by, room-by
 	}
-	prepend := func(lines ...cells.Line) {
-		if len(lines) <= room {
-			p.head, room = slices.Concat(lines, p.head), room-len(lines)
+	take := func(rows int) bool {
+		if rows > room {
+			return false
 		}
+		room -= rows
+		return true
 	}
 	grow(&p.gap, 1)
 	grow(&p.picture, height(figure.Spaced))
 	grow(&p.steps, whole)
-	grow(&p.headline, 2)
-	if len(p.head) > 0 && room > 0 {
-		p.head, room = append(p.head, nil), room-1
-	}
-	grow(&p.card, p.card+liveText) // for the rules beside the last move
 	grow(&p.steps, whole+1)
-	prepend(nil)
-	if change := v.changeLines(width - margin); len(change) <= room {
-		p.head, room = append(p.head, change...), room-len(change)
+	grow(&p.headline, 2)
+	if len(p.head) > 0 && take(1) {
+		p.head = append(p.head, nil)
 	}
-	grow(&p.card, p.card+2) // for the gaps between its paragraphs
+	if p.rules = take(liveText); p.rules {
+		p.card += liveText
+	}
+	if take(1) {
+		p.head = slices.Insert(p.head, 0, nil)
+	}
+	if change := v.changeLines(width - margin); take(len(change)) {
+		p.head = append(p.head, change...)
+	}
+	if p.spaced = p.rules && take(1); p.spaced {
+		p.card++
+	}
 	grow(&p.picture, height(figure.Ruled)+pictureGaps)
 	if p.picture >= height(figure.Ruled)+pictureGaps {
 		p.options.Density = figure.Ruled
@@ -180,7 +191,7 @@ func (v *View) stepsHeight(p puzzle.Position, withWork bool) (rows int) {
 }
 
 func withoutWork(c puzzle.Client) puzzle.Client {
-	c.Lines = slices.DeleteFunc(slices.Clone(c.Lines), func(l puzzle.Line) bool { return l.IsFinishedWork() && !l.Damage })
+	c.Lines = slices.DeleteFunc(slices.Clone(c.Lines), func(l puzzle.Line) bool { return l.Row == puzzle.FinishedWork && !l.Damage })
 	return c
 }
 

@@ -20,7 +20,8 @@ type Picture struct {
 
 	layout *model.Figure
 	ticks  []float64
-	drawn  *figure.Figure // the latest, for drawnFor
+	now    float64
+	drawn  *figure.Figure // the latest, for key
 	key    figureKey
 }
 
@@ -40,7 +41,7 @@ func (m *Activities) Picture(ctx context.Context, board int, moves string) *Pict
 		run, err = scene.OfRecording(made.Recording, timeline.New(made.Trace))
 	}
 	if p.Err = err; err == nil {
-		p.layout, p.ticks = model.Of(run), made.Ticks
+		p.layout, p.ticks, p.now = model.Of(run), made.Ticks, made.Now
 	}
 	return p
 }
@@ -54,7 +55,7 @@ func (m *Activities) pattern() *model.Figure {
 // figure lays the picture out in at most some rows, as far as its lanes allow.
 func (p *Picture) figure(o figure.Options, rows, inset int) *figure.Figure {
 	if key := (figureKey{o.Theme, o.Lang, o.Width, rows, inset}); p.drawn == nil || p.key != key {
-		o.Growing = &figure.Growing{Ticks: p.ticks, Inset: inset}
+		o.Growing = &figure.Growing{Now: p.now, Ticks: p.ticks, Inset: inset}
 		o.Spare = max(rows-figure.Height(p.layout, o), 0)
 		p.drawn, p.key = figure.New(p.layout, o), key
 	}

@@ -166,6 +166,7 @@ func (v *View) puzzleCard(width int) *card.Card {
 	c := v.newPuzzleCard(width)
 	v.addMoves(c, b.Card.Moves)
 	if b.Game.MovedForLearner() {
+		c.Gap()
 		v.addLastMove(c)
 	} else {
 		for _, text := range b.Card.Text {

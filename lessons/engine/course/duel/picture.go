@@ -53,7 +53,7 @@ func (p *painter) picture(ctx context.Context, board int, moves string) (*catalo
 	rec, slot := position.Recording, p.boards[board].Slot
 	rec.Plans = nil // they have the times of the gates, and the board lists the steps anyway
 	rec.Focus.Axis = moveAxis(times, slot, p.usualLength(board))
-	return &catalog.Picture{Recording: rec, Ticks: ticks(rec.Trace, times, slot)}, nil
+	return &catalog.Picture{Recording: rec, Now: millis(times[len(times)-1]), Ticks: ticks(rec.Trace, times, slot)}, nil
 }
 
 func wins(p *puzzle.Puzzle, board int, moves string) bool {

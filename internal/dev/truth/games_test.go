@@ -1,0 +1,106 @@
+package truth
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
+	"github.com/lockstep-sim/lockstep/internal/extras"
+	"github.com/lockstep-sim/lockstep/lessons/engine/course/duel"
+	"github.com/lockstep-sim/lockstep/lessons/engine/course/library"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/scene"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/timeline"
+	"github.com/lockstep-sim/lockstep/scenarios"
+	"github.com/lockstep-sim/lockstep/sim/puzzle"
+)
+
+// ownPuzzles names users' files, with a lease, a watchdog and SQL among them.
+var ownPuzzles = []string{"do", "freeze-renew", "coupon", "deadlock"}
+
+func TestSigns_agreeWithGames(t *testing.T) {
+	for _, id := range duel.PuzzleIDs() {
+		t.Run(library.ShortID(id), func(t *testing.T) {
+			t.Parallel()
+			checkGames(t, extras.Content(nil), id)
+		})
+	}
+	for _, name := range ownPuzzles {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			sc, err := scenarios.LoadFile("../../../sim/schedule/testdata/files/" + name + ".scn")
+			if err != nil {
+				t.Fatal(err)
+			}
+			checkGames(t, extras.Content(sc), sc.ID)
+		})
+	}
+}
+
+// checkGames checks each position of a shortest win and of some random games, on every board of a puzzle.
+func checkGames(t *testing.T, lib *catalog.Content, id string) {
+	const presses = 16
+	activities, err := lib.Activities(t.Context(), id)
+	if err != nil {
+		t.Fatal(err)
+	}
+	p, rng, games := activities.Puzzle, rand.New(rand.NewPCG(*seed, 0)), *workloads
+	if sweep.Wanted() {
+		games *= 10
+	}
+	for board := range p.Boards {
+		seen := map[string]bool{}
+		play := func(keys []byte) {
+			g := puzzle.NewGame(p.Puzzle, board, "")
+			for i := 0; ; i++ {
+				if !seen[g.Played()] {
+					seen[g.Played()] = true
+					t.Run(fmt.Sprint(board, "-", g.Played()), func(t *testing.T) { checkPicture(t, p, board, g) })
+				}
+				if i == len(keys) {
+					return
+				}
+				g.Press(string(keys[i]))
+			}
+		}
+		play([]byte(p.ShortestWin(board)))
+		for range games {
+			keys := make([]byte, presses)
+			for i := range keys {
+				keys[i] = p.Moves[rng.IntN(len(p.Moves))].Key[0]
+			}
+			play(keys)
+		}
+	}
+}
+
+// checkPicture checks that a game's picture agrees with its run and its board, and shows nothing that is still ahead.
+func checkPicture(t *testing.T, p *catalog.Puzzle, board int, g *puzzle.Game) {
+	picture, err := p.Picture(t.Context(), board, g.Played())
+	if err != nil {
+		t.Fatal(err)
+	}
+	r := runOf(t, picture.Recording, timeline.New(picture.Trace))
+	v, last := evidenceOf(r), len(r.Scene.Steps)-1
+	for _, lie := range append(v.lies(signsOf(r.Scene)), v.wrongParaphrases(r)...) {
+		t.Error(lie)
+	}
+	if broken := len(r.Scene.Violations) > 0; broken != g.Won() {
+		t.Errorf("the picture shows a broken rule: %t, but the game is won: %t", broken, g.Won())
+	}
+	for _, c := range g.Clients() {
+		lane := slices.IndexFunc(r.Scene.Lanes, func(l scene.Lane) bool { return l.Name.En == c.Name })
+		if lane < 0 {
+			t.Fatalf("%s has no lane", c.Name)
+		}
+		status := r.Scene.Lanes[lane].Status.At(last)
+		if c.State == puzzle.Holds && status == scene.StatusWrong || c.State == puzzle.Mistaken && status == scene.StatusHolds {
+			t.Errorf("the board says that %s %s, but the picture says %q", c.Name, puzzle.States[c.State].En, status)
+		}
+	}
+	if end := r.Scene.Steps[last].At; end > picture.Now || picture.Plans != nil {
+		t.Errorf("the moves end at %v ms, but the picture at %v ms, with the plans %v", picture.Now, end, picture.Plans)
+	}
+}
