@@ -22,9 +22,9 @@ func pictureOf(a *screen.App) *runscreen.Picture { return viewOf(a).StaticScreen
 
 // atTallPuzzle opens a board in a window that has room for any picture.
 func atTallPuzzle(t *testing.T) *screen.App {
-	a := atPuzzle(t)
+	a := newcomer(t)
 	screentest.Resize(a, 120, 40)
-	return a
+	return atPhase(a, delLesson, catalog.AttackPhase)
 }
 
 func TestPicture_growsAndShrinks(t *testing.T) {
@@ -36,10 +36,19 @@ func TestPicture_growsAndShrinks(t *testing.T) {
 	play(a, "t")
 	screentest.WantSeen(t, a, "expires", "let 40 s pass; A: its lease runs out")
 	play(a, "baa")
-	screentest.WantSeen(t, a, "DEL removes B's lock", "A deleted B's lock", "Broken rule: only the owner")
+	screentest.WantSeen(t, a, "DEL removes B's lock", "A deleted B's lock", "Rule broken: only the owner")
 	play(a, "uuuu")
 	if seen := screentest.Seen(a); seen != first {
 		t.Errorf("undo leads to\n%s\nwant\n%s", seen, first)
+	}
+}
+
+func TestPicture_refusedReleaseOfEitherClient(t *testing.T) {
+	for _, win := range []string{winOfA, winOfB} {
+		a := atTallPuzzle(t)
+		play(a, win)
+		screentest.Press(a, "n", "2", "enter")
+		screentest.WantSeen(t, a, "not mine")
 	}
 }
 
@@ -80,7 +89,7 @@ func TestPicture_ownFile(t *testing.T) {
 	if p := pictureOf(a); p == nil || p.Moves != "abab" || p.Err != nil {
 		t.Errorf("the picture is %+v:\n%s", p, screentest.Seen(a))
 	}
-	screentest.WantSeen(t, a, "Broken rule")
+	screentest.WantSeen(t, a, "Rule broken")
 }
 
 func TestPicture_needsRoom(t *testing.T) {

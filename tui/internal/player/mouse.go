@@ -3,6 +3,7 @@ package player
 import (
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/route"
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
+	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 )
 
 // Mouse implements [screen.Screen]. The wheel scrolls a long card or the code, and otherwise
@@ -25,6 +26,10 @@ func (p *Player) Mouse(x, y, wheel int) {
 		f.Page.Click(at.X, at.Y)
 	case at.Option > 0:
 		p.walker.View().Choose(at.Option - 1)
+	case p.cursor.Shows(route.KindPuzzle): // below a picture, only the footer has the tools
+		if k := screen.FindKey(p.puzzleKeys(), p.app.HintedKeyAt(x, y)); k != nil {
+			p.app.Perform(k)
+		}
 	case p.cursor.OnStaticScreen():
 	case at.Variant != "" && at.Variant != p.cursor.Variant() && !p.cursor.InActivity():
 		p.mover.SwitchTo(at.Variant, nil)

@@ -14,7 +14,6 @@ var (
 	textLastMove  = i18n.New("Last move", "上一步")
 	textNow       = i18n.New("now:", "当前：")
 	textNoPicture = i18n.New("These moves have no timeline: %s", "这些步骤画不出时间线：%s")
-	textRule      = i18n.New("Broken rule: %s.", "违反的规则：%s。")
 )
 
 // layOutLive puts the picture above the steps, and the card below them. When they outgrow the plan, the picture
@@ -144,7 +143,7 @@ func (v *View) brokenRule(width int) cells.Line {
 		return nil
 	}
 	rule := picture.layout.Scene.Rules[picture.violation().Invariant].In(v.Lang)
-	line := cells.Line{{Text: v.tr(textRule, rule), Look: looks.Bad}}
+	line := cells.Line{{Text: v.tr(textRuleBroken, rule), Look: looks.Bad}}
 	if line.Width() > width {
 		line[0].Text = rule
 	}

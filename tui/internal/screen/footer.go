@@ -46,26 +46,54 @@ func (a *App) drawFooter(area cells.Area) {
 	a.drawHints(area)
 }
 
-// drawHints draws the hints by rank, until one does not fit.
+// placedHint is a hint with its first column in the footer.
+type placedHint struct {
+	Hint
+	x    int
+	line cells.Line
+}
+
 func (a *App) drawHints(area cells.Area) {
+	if a.Count > 0 {
+		area.Put(footerMargin, 0, strconv.Itoa(a.Count), cells.Reverse)
+	}
+	for _, h := range a.placeHints(area.Width()) {
+		area.PutLine(h.x, 0, h.line)
+	}
+}
+
+// HintedKeyAt returns the name of the key whose hint covers a cell of the screen, or "".
+func (a *App) HintedKeyAt(x, y int) string {
+	for _, h := range a.placeHints(a.Width) {
+		if y == a.Height-1 && h.x <= x && x < h.x+h.line.Width() {
+			return h.Keys[0]
+		}
+	}
+	return ""
+}
+
+// placeHints places the hints by rank, until one does not fit.
+func (a *App) placeHints(width int) (placed []placedHint) {
 	hints := a.hints()
-	x, end := footerMargin, area.Width()-footerMargin
+	x, end := footerMargin, width-footerMargin
 	if len(hints) > 0 && hints[0].Rank == Pinned {
 		line := a.HintLine(hints[0].Text, hints[0].Keys...)
 		end -= line.Width()
-		area.PutLine(end, 0, line)
+		placed = append(placed, placedHint{hints[0], end, line})
 		hints, end = hints[1:], end-hintGap
 	}
 	if a.Count > 0 {
-		x = area.Put(x, 0, strconv.Itoa(a.Count), cells.Reverse) + hintGap
+		x += len(strconv.Itoa(a.Count)) + hintGap
 	}
 	for _, h := range hints {
 		line := a.HintLine(h.Text, h.Keys...)
 		if x+line.Width() > end {
-			return
+			break
 		}
-		x = area.PutLine(x, 0, line) + hintGap
+		placed = append(placed, placedHint{h, x, line})
+		x += line.Width() + hintGap
 	}
+	return placed
 }
 
 // hints returns the top screen's hints that apply, by rank and with Keys filled in.

@@ -3,6 +3,7 @@ package duel
 import (
 	"context"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
@@ -43,6 +44,7 @@ func (p *painter) picture(ctx context.Context, board int, moves string) (*catalo
 	}
 	spec := round{Scenario: game.Scenario(name), path: boardPath(board)}
 	b := &builder{file: p.gameFile(board, name, spec), id: p.id, texts: p.texts}
+	b.Keep = forBothClients(b.Keep)
 	if err := b.runAll(ctx); err != nil {
 		return nil, err
 	}
@@ -54,6 +56,12 @@ func (p *painter) picture(ctx context.Context, board int, moves string) (*catalo
 	rec.Plans = nil // they have the times of the gates, and the board lists the steps anyway
 	rec.Focus.Axis = moveAxis(times, slot, p.usualLength(board))
 	return &catalog.Picture{Recording: rec, Now: millis(times[len(times)-1]), Ticks: ticks(rec.Trace, times, slot)}, nil
+}
+
+// forBothClients adds to the descriptions of steps those in which A and B trade places, as a player may make them do.
+func forBothClients(steps []string) []string {
+	swap := strings.NewReplacer(" A ", " B ", " B ", " A ")
+	return slicex.Unique(slices.Concat(steps, slicex.Map(steps, swap.Replace)))
 }
 
 func wins(p *puzzle.Puzzle, board int, moves string) bool {
