@@ -18,7 +18,7 @@ import (
 )
 
 // ownPuzzles names users' files, with a lease, a watchdog and SQL among them.
-var ownPuzzles = []string{"do", "freeze-renew", "coupon", "deadlock"}
+var ownPuzzles = []string{"after", "freeze-renew", "coupon", "deadlock"}
 
 func TestSigns_agreeWithGames(t *testing.T) {
 	for _, id := range duel.PuzzleIDs() {
