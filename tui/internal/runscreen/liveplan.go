@@ -83,7 +83,10 @@ func (v *View) planLive() *livePlan {
 		p.stores = v.storesHeight(positions)
 	}
 	brief, whole := v.stepsHeights(positions)
-	p.leastPicture = figure.FullHeight(pattern, p.options) + clientLabels
+	p.leastPicture = height(figure.Tight) + clientLabels
+	if lanes := figure.FullHeight(pattern, p.options); lanes > height(figure.Tight) { // with rows of state, such as a queue
+		p.leastPicture = 1 + lanes + clientLabels // the first row has the times
+	}
 	room := v.Height - 2 - len(p.head) - p.headline - p.stores - p.card // less the title and the footer
 	if p.leastPicture+brief > room {
 		return nil
