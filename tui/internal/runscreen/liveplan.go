@@ -75,11 +75,13 @@ func (v *View) planLive() *livePlan {
 		return figure.Height(pattern, o)
 	}
 	goal := v.say(textGoal.With(b.Game.Goal), looks.Yours|cells.Bold, width-2*margin)
-	if p.head = goal; len(goal) == 1 && v.Height < tallScreen {
+	p.head = goal
+	if len(goal) == 1 && v.Height < tallScreen {
 		p.heading, p.head = goal[0], nil
 	}
 	positions := playable(b.Game.Board())
-	if p.inset = v.valuesWidth(positions, p.options); p.inset == 0 {
+	p.inset = v.valuesWidth(positions, p.options)
+	if p.inset == 0 {
 		p.stores = v.storesHeight(positions)
 	}
 	brief, whole := v.stepsHeights(positions)
@@ -93,43 +95,49 @@ func (v *View) planLive() *livePlan {
 	}
 
 	p.picture, p.steps = p.leastPicture, min(brief, v.stepsHeight(positions[0], true)+1)
-	room -= p.picture + p.steps
+	p.share(room-p.picture-p.steps, wishes{
+		spaced: height(figure.Spaced), ruled: height(figure.Ruled) + pictureGaps, steps: whole,
+		change: v.changeLines(width - margin),
+	})
+	return p
+}
+
+// wishes holds what the parts of a plan could use.
+type wishes struct {
+	spaced, ruled int // heights of the picture
+	steps         int
+	change        []cells.Line
+}
+
+// share hands out spare rows, to the most useful parts first.
+func (p *livePlan) share(room int, want wishes) {
 	grow := func(part *int, to int) {
 		by := max(min(to-*part, room), 0)
 		*part, room = *part+by, room-by
 	}
-	take := func(rows int) bool {
-		if rows > room {
-			return false
-		}
-		room -= rows
-		return true
-	}
 	grow(&p.gap, 1)
-	grow(&p.picture, height(figure.Spaced))
-	grow(&p.steps, whole)
-	grow(&p.steps, whole+1)
+	grow(&p.picture, want.spaced)
+	grow(&p.steps, want.steps+1)
 	grow(&p.headline, 2)
-	if len(p.head) > 0 && take(1) {
-		p.head = append(p.head, nil)
+	if len(p.head) > 0 && room > 0 {
+		p.head, room = append(p.head, nil), room-1
 	}
-	if p.rules = take(liveText); p.rules {
-		p.card += liveText
+	if room >= liveText {
+		p.rules, p.card, room = true, p.card+liveText, room-liveText
 	}
-	if take(1) {
-		p.head = slices.Insert(p.head, 0, nil)
+	if room > 0 {
+		p.head, room = slices.Insert(p.head, 0, nil), room-1
 	}
-	if change := v.changeLines(width - margin); take(len(change)) {
-		p.head = append(p.head, change...)
+	if room >= len(want.change) {
+		p.head, room = append(p.head, want.change...), room-len(want.change)
 	}
-	if p.spaced = p.rules && take(1); p.spaced {
-		p.card++
+	if p.rules && room > 0 {
+		p.spaced, p.card, room = true, p.card+1, room-1
 	}
-	grow(&p.picture, height(figure.Ruled)+pictureGaps)
-	if p.picture >= height(figure.Ruled)+pictureGaps {
+	grow(&p.picture, want.ruled)
+	if p.picture >= want.ruled {
 		p.options.Density = figure.Ruled
 	}
-	return p
 }
 
 // changeLines returns the patch with its code and an empty row, or nil on the first board.

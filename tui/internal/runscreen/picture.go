@@ -34,16 +34,15 @@ type figureKey struct {
 
 // Picture runs the moves of a game. It is slow, and any goroutine may call it.
 func (m *Activities) Picture(ctx context.Context, board int, moves string) *Picture {
-	p := &Picture{Board: board, Moves: moves}
 	made, err := m.Puzzle.Picture(ctx, board, moves)
 	var run *scene.Run
 	if err == nil {
 		run, err = scene.OfRecording(made.Recording, timeline.New(made.Trace))
 	}
-	if p.Err = err; err == nil {
-		p.layout, p.ticks, p.now = model.Of(run), made.Ticks, made.Now
+	if err != nil {
+		return &Picture{Board: board, Moves: moves, Err: err}
 	}
-	return p
+	return &Picture{Board: board, Moves: moves, layout: model.Of(run), ticks: made.Ticks, now: made.Now}
 }
 
 // pattern returns the run whose rows the pictures of all games keep, or nil if it is too large to draw. It is the
