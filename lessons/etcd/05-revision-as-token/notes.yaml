@@ -34,8 +34,8 @@ last:
     - '**有人问**：“用 `concurrency.Mutex` 该怎么写？”每次写入都用 `Txn`，把它的 `IsOwner()` 传给 `If`。'
   - - '**If asked** "Is it not enough to watch the session''s `Done()`?" Stop the work when it closes. But a paused process sees that too late.'
     - '**有人问**：“监听会话的 `Done()` 还不够吗？”它关闭时应该中止业务，但停顿中的进程来不及反应。'
-  - - '**If asked** "And if the data is in MySQL?" Use the create revision as a fencing token, and store it in the row before you read.'
-    - '**有人问**：“数据在 MySQL 里呢？”把 create revision 当作 fencing token，先写进记录，再读数据。'
+  - - '**If asked** "And if the data is in MySQL?" Use the create revision as a fencing token, and store it in the row before you read. Connect with `clientFoundRows=true`, so that 0 rows means a stale write and not an unchanged value.'
+    - '**有人问**：“数据在 MySQL 里呢？”把 create revision 当作 fencing token，先写进记录，再读数据。连接要设置 `clientFoundRows=true`，这样影响 0 行才表示 token 过时，而不是值没变。'
 mistake:
   - - '**Point at** the result of `lock`, which is thrown away.'
     - '**指出**：`lock` 的返回值被丢掉了。'

@@ -25,13 +25,13 @@ b:
 fix:
   - - '**Point at** `AND token <= $2`.'
     - '**指出**：`AND token <= $2`。'
-  - - '**Ask:** "How does A learn that it was refused?" `RowsAffected` is 0. The statement itself returns no error, so the code must check that count.'
-    - '**提问**：“A 怎么知道写入被拒绝了？”`RowsAffected` 为 0。SQL 本身不报错，所以代码必须检查影响行数。'
+  - - '**Ask:** "How does A learn that it was refused?" `RowsAffected` is 0. The statement itself returns no error, so the code must check that count. On MySQL, connect with `clientFoundRows=true`, or a write that changes no value gives 0 too.'
+    - '**提问**：“A 怎么知道写入被拒绝了？”`RowsAffected` 为 0。SQL 本身不报错，所以代码必须检查影响行数。MySQL 的连接要设置 `clientFoundRows=true`，否则值没变的写入也返回 0。'
 last:
   - - '**Say:** "The lock decides who may start, and only the data can decide whose write still counts."'
     - '**这样讲**：“锁只能决定谁可以开始，谁的写入还算数，要由存储层决定。”'
-  - - '**If asked** "Do the Go libraries give me a token?" Neither redsync nor bsm/redislock does. redislock''s `Token()` is the owner''s random id, which has no order.'
-    - '**有人问**：“Go 的现成库提供 fencing token 吗？”redsync 和 bsm/redislock 都不提供。redislock 的 `Token()` 是随机的唯一标识，分不出先后。'
+  - - '**If asked** "Do the Go libraries give me a token?" redsync does not, and neither does bsm/redislock 0.10, whose `Token()` is the owner''s random id. Its main branch adds `FenceToken()`.'
+    - '**有人问**：“Go 的现成库提供 fencing token 吗？”redsync 不提供，bsm/redislock 0.10 也不提供，它的 `Token()` 只是随机的唯一标识。它的 main 分支新增了 `FenceToken()`。'
   - - '**If asked** "Should a refused write be sent again?" No, its token stays too old. Lock again, and read again.'
     - '**有人问**：“写入被拒绝后可以重试吗？”不行，token 还是旧的。应该重新加锁，重新读取。'
   - - '**If asked** "What if I read before I write?" Store your token in the row first. Otherwise an older holder can still write after your read.'

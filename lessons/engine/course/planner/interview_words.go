@@ -40,12 +40,12 @@ var ownTaskGrades = catalog.Grades{
 
 var caseHelp = i18n.New("Redis answers before its replicas have a write, and so does PostgreSQL by default. ZooKeeper, etcd and Consul "+
 	"answer only when a majority of their servers has it. Their sessions and leases end unless the client renews them, like a TTL. "+
-	"A row lock has no TTL, and ends with its transaction or its connection. "+
+	"A row lock has no TTL, and ends with its transaction, its connection or its server. "+
 	"A fencing token is a number that grows with each grant. The holder sends it with its writes, and the data refuses one below the highest it has seen. "+
 	"For that, ZooKeeper has the zxid of the node's creation, etcd the key's create revision, and Consul the key's ModifyIndex "+
 	"at the grant. HashiCorp's documentation uses the key, its LockIndex and the session together instead; accept that too.",
 	"Redis 不等从节点收到写入就返回，PostgreSQL 默认也是如此。ZooKeeper、etcd 和 Consul 要等多数派写入才返回；"+
-		"它们的会话和 Lease 与 TTL 类似，客户端不续期就会结束。行锁没有 TTL，随事务或连接结束。"+
+		"它们的会话和 Lease 与 TTL 类似，客户端不续期就会结束。行锁没有 TTL，随事务或连接结束，服务器宕机也会丢。"+
 		"fencing token 是每次加锁都会变大的编号：持有者写入时带上它，存数据的一方见过更大的编号，就拒绝这次写入。"+
 		"可以当这个编号用的，ZooKeeper 是创建节点的 zxid，etcd 是 key 的 create revision，Consul 是加锁时 key 的 ModifyIndex。"+
 		"HashiCorp 的文档用的是 key、LockIndex 和会话三者的组合，这样回答也算对。")
@@ -53,8 +53,10 @@ var caseHelp = i18n.New("Redis answers before its replicas have a write, and so 
 var caseFollowUps = []catalog.TaskFollowUp{{
 	Ask: i18n.New("What does your choice cost, and when does it stop working?", "你的选择有什么代价？什么情况下会不管用？"),
 	Answer: i18n.New("A ZooKeeper, etcd or Consul cluster is one more system to run, and grants nothing without a majority. A row lock occupies a connection, "+
-		"and outlasts a machine that loses power. Redis and a lock table can lose the lock in a failover.",
-		"用 ZooKeeper、etcd 或 Consul，要多运维一套集群，凑不齐多数派就加不了锁。行锁要占一条连接，整机断电后迟迟不释放。Redis 和锁记录表在主从切换时可能丢锁。"),
+		"and outlasts a machine that loses power. "+
+		"A failover always loses a row lock. It can lose a Redis lock, and a lock table's unless the standby is synchronous.",
+		"用 ZooKeeper、etcd 或 Consul，要多运维一套集群，凑不齐多数派就加不了锁。行锁要占一条连接，整机断电后迟迟不释放。"+
+			"主从切换时，行锁一定会丢，Redis 锁可能会丢；锁记录表不用同步从库也可能丢。"),
 }, {
 	Ask: i18n.New("Would Redlock change your choice?", "换成 Redlock，你的选择会变吗？"),
 	Answer: i18n.New("Redlock takes the key on a majority of independent Redis servers, so one may die without a failover. "+
