@@ -49,8 +49,8 @@ results:
     claims: ttl at {dial} < {$pause}; B.write.at < {A.write.at}; value price at end = 80
   - if: A.release = not-held
     say:
-      - Close. Only {ttl at {dial}} were left, so A lost its lease. But B needs over a second more to ask again and write, so A's write came first.
-      - 就差一点。锁只剩 {ttl at {dial}}，确实过期了，但 B 重试加锁再写入还要一秒多，A 赶在了前面。
+      - Only {ttl at {dial}} were left, so A lost its lease. But B needs over a second more to ask again and write, so A wrote first, and B's price stands.
+      - 锁只剩 {ttl at {dial}}，确实过期了，但 B 重试加锁再写入还要一秒多，A 赶在了前面，B 的价格没被覆盖。
     claims: ttl at {dial} < {$pause}; A.write.at < {B.write.at}
   - say:
       - The lease had {ttl at {dial}} left, more than the pause of {$pause}. A wakes in time and keeps the lock.

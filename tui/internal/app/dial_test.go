@@ -86,9 +86,9 @@ func TestDial_resultOnTheSmallestScreen(t *testing.T) {
 		a := atPhase(newcomer(t), id, catalog.AttackPhase)
 		screentest.Resize(a, 40, 12)
 		screentest.Press(a, "tab")
-		screentest.WantSeen(t, a, "✗ attack works")
+		screentest.WantSeen(t, a, "attack works")
 		screentest.Press(a, "g")
-		screentest.WantSeen(t, a, "✓ attack fails")
+		wantUnseen(t, a, "attack works")
 	}
 }
 

@@ -87,7 +87,7 @@ func TestDuel_enterAloneShowsAllStrips(t *testing.T) {
 
 func TestDuel_withoutAGuess(t *testing.T) {
 	a, _ := atAttack(t)
-	screentest.WantSeen(t, a, "✗ attack works", "now fix it")
+	screentest.WantSeen(t, a, "attack works", "now fix it")
 	wantUnseen(t, a, "guess")
 	screentest.Press(a, "enter")
 	wantPhase(t, a, catalog.PatchPhase)

@@ -15,24 +15,26 @@ import (
 var (
 	textTurn   = i18n.New("%s change it", "%s 调一调")
 	textBreaks = i18n.New("attack works", "已复现")
-	textHolds  = i18n.New("attack fails", "未复现")
 )
 
 // widestCell limits the columns of one position on a scale.
 const widestCell = 8
 
-// dialCard returns the dial with the result of its position.
+// dialCard returns the dial with the result of its position. A dial has no ticks or crosses, which would
+// seem to judge the guess.
 func (v *View) dialCard(width int) *card.Card {
 	b := v.StaticScreen
 	if b.Guessing {
 		return v.guessCard(width)
 	}
-	look, state := looks.Yours, cells.Span{Text: v.Sign.Yes + " " + v.tr(textHolds), Look: looks.Good}
+	look := looks.Yours
 	if b.Result().Breaks {
-		look, state = looks.Bad, cells.Span{Text: v.Sign.No + " " + v.tr(textBreaks), Look: looks.Bad | cells.Bold}
+		look = looks.Bad
 	}
 	c, keys := v.emptyDialCard(width, look)
-	c.Remark(state.Text, state.Look) // below the dial if the border is full
+	if b.Result().Breaks {
+		c.Remark(v.tr(textBreaks), looks.Yours|cells.Bold) // below the dial if the border is full
+	}
 	c.Add(v.Markdown(b.Result().Result.In(v.Lang), c.Measure())...)
 	if v.Choose != nil {
 		c.Foot = cells.Line{{Text: v.tr(textTurn, keys), Look: looks.Yours | cells.Bold}}
@@ -131,9 +133,9 @@ func (v *View) addPlaces(c *card.Card) bool {
 	for i, p := range b.Round().Positions {
 		sign, look := v.Sign.Unknown, looks.Plain
 		if b.reveals(i) && p.Breaks {
-			sign, look = v.Sign.No, looks.Bad
+			sign, look = v.Sign.Holds, looks.Bad
 		} else if b.reveals(i) {
-			sign, look = v.Sign.Yes, looks.Good
+			sign, look = v.Sign.Clean, looks.Good
 		}
 		text := card.Pad(sign, cells.Width(v.Sign.Yes)+1) + b.Round().Values[i].In(v.Lang)
 		place := cells.Span{Text: " " + text + " ", Look: look}

@@ -58,8 +58,8 @@ export class Dial {
   show(round, index) {
     const { values, positions } = round;
     const { counted } = this;
-    // A count on the handle would read as the dial's value.
-    const cells = positions.map(({ breaks }) => cellOf({ breaks }));
+    // A count on the handle would read as the dial's value, and a tick or a cross as a verdict on the guess.
+    const cells = positions.map(({ breaks }) => cellOf({ breaks, count: breaks ? "■" : "·" }));
     const count = counted ? ` · ${say(words.counts, say(counted), positions[index].count ?? "")}` : "";
     const hint = this.place(round, cells, index);
     fill(this.reading, el("span", say(round.dial), " ", el("b", unbroken(values[index])), count), el("small", ...hint));
@@ -75,7 +75,7 @@ export class Dial {
    * @param {number} index
    */
   showGuess(round, { label, values, none }, index) {
-    const cells = values.map((_, i) => (i ? el("span.cell", (i === index || !!round.places) && el("b", "?")) : cellOf({})));
+    const cells = values.map((_, i) => (i ? el("span.cell", (i === index || !!round.places) && el("b", "?")) : cellOf({ count: "·" })));
     const hint = this.place({ ...round, values }, cells, index);
     fill(this.reading, el("span", say(label), " ", el("b", index ? unbroken(values[index]) : "?")), el("small", ...hint));
     fill(this.inWords);

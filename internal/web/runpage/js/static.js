@@ -31,7 +31,7 @@ function attackHeadline(screen) {
   }
   const { round, index, position } = dialAt(screen);
   const guess = openGuess(screen);
-  const status = guess ? say(guess.hint) : say(position.breaks ? words.breaksAt : words.holdsAt, say(round.values[index]));
+  const status = guess ? say(guess.hint) : say(position.breaks ? words.breaksAt : "{0}", say(round.values[index]));
   return [el("p.ask.status", el("b.fault", status)), largeText(round.goal ?? "")];
 }
 

@@ -48,7 +48,7 @@ func mean(kind Kind, en, zh string) Meaning { return Meaning{kind, i18n.New(en, 
 // Meanings lists all kinds of signs, the most common first.
 var Meanings = []Meaning{
 	mean(KindLock, "This line is the lock. It goes to the row of its owner.", "这条线表示锁，画在哪一行，就是谁持有。"),
-	mean(KindBelief, "This bar: while WHO believes it has the lock.", "色条：WHO 以为自己持有锁的时段。"),
+	mean(KindBelief, "This bar: WHO rightly thinks it has the lock.", "色条：WHO 认为自己持有锁，也确实持有。"),
 	mean(KindMistake, "Hatching: WHO wrongly thinks it has the lock.", "斜线：WHO 以为自己持有锁，其实没有。"),
 	mean(KindOverdue, "Shading: WHO's turn is over, but it is not done.", "阴影：WHO 持锁已结束，业务还没执行完。"),
 	mean(KindWait, "Dots: WHO waits.", "点线：WHO 在等待。"),
