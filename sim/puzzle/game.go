@@ -63,6 +63,9 @@ func (g *Game) Solved() bool { return g.solved }
 // Aided reports whether the learner has been shown a move or the verdict.
 func (g *Game) Aided() bool { return g.aided }
 
+// Refuted reports whether the last input called a patch safe that has a win.
+func (g *Game) Refuted() bool { return g.note == NoteNotSafe }
+
 // Win returns the moves of the learner's last win, or "".
 func (g *Game) Win() string { return g.win }
 

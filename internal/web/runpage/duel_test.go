@@ -257,9 +257,9 @@ func honestScore(r reader) {
 	right, wrong := fmt.Sprint(d.RightPatch()+1), fmt.Sprint((d.RightPatch()+1)%len(d.Patches)+1)
 	toEdge := kb.Home + strings.Repeat(kb.ArrowRight, d.Attack().Edge) + kb.Enter
 	for _, c := range []struct{ fragment, keys, afterReload, want string }{
-		{"leg=move", toEdge, "", "[true]"},
-		{"leg=move", kb.End + kb.Enter, toEdge, "[false]"},
-		{"leg=move", kb.End, toEdge, "[true]"},
+		{"leg=move", toEdge, "", "[true true]"},
+		{"leg=move", kb.End + kb.Enter, toEdge, "[false false]"},
+		{"leg=move", kb.End, toEdge, "[true true]"},
 		{"leg=move", kb.Enter + kb.Home, toEdge, "[false]"},
 		{fmt.Sprint("leg=move&dial=", d.Attack().Edge+1), toEdge, "", "[false]"},
 		{"leg=move", "p" + toEdge, "", "[false]"},

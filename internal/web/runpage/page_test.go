@@ -102,8 +102,8 @@ func gzipped(text string) int {
 func TestWrite_sizeOfCode(t *testing.T) {
 	code := playerScript() + playerStyle()
 	t.Logf("%d bytes, %d gzipped", len(code), gzipped(code))
-	if len(code) > 190_000 || gzipped(code) > 58_000 {
-		t.Error("the limits are 190 KB and 57 KB")
+	if len(code) > 193_000 || gzipped(code) > 59_000 {
+		t.Error("the limits are 193 KB and 59 KB")
 	}
 }
 

@@ -22,6 +22,7 @@ func TestPuzzle_inBrowser(t *testing.T) {
 	for name, test := range map[string]func(reader){
 		"enterAlone": puzzlesByEnter, "taps": puzzleByTaps, "history": puzzleHistory, "timeline": winTimeline,
 		"star": puzzleStar, "focus": puzzleFocus, "patch": patchedPuzzle, "links": puzzleLinks, "smallPhone": puzzleOnSmallPhone,
+		"patchesOnItsSide": patchesOnItsSide,
 	} {
 		t.Run(name, func(t *testing.T) { test(reader{b.For(t), t}) })
 	}
@@ -179,6 +180,21 @@ func puzzleHistory(r reader) {
 }
 
 // winTimeline checks that an exported page says when its timeline is not the reader's win.
+// patchesOnItsSide checks that a phone on its side shows every patch whole.
+func patchesOnItsSide(r reader) {
+	const hidden = `[...document.querySelectorAll(".patches button")].filter(e => {
+		const { left, width, bottom } = e.getBoundingClientRect();
+		return !e.contains(document.elementFromPoint(left + width / 2, bottom - 3));
+	}).map(e => e.textContent)`
+	r.Size(667, 375)
+	for _, id := range append(puzzleLessons(r.t), lockDelay) {
+		for _, lang := range []string{"en", "zh"} {
+			r.openDuel(id, "leg=mend&lang="+lang)
+			r.finds(hidden, "[]")
+		}
+	}
+}
+
 func winTimeline(r reader) {
 	shortest := puzzleOf(r.t, misDelete).ShortestWin(0)
 	for _, moves := range []string{shortest, winByB} {

@@ -17,6 +17,7 @@ func TestVisit_inBrowser(t *testing.T) {
 		"puzzle": resumesPuzzle, "guess": resumesGuess, "otherEdition": resumesOtherEdition, "ownWin": linksToOwnWin,
 		"otherGraph": resumesOnOtherGraph, "lostWin": resumesLostWin,
 		"language": backKeepsLanguage, "doubleClick": doubleClick, "strayKeys": strayKeys,
+		"quickClicks": quickClicks,
 	} {
 		t.Run(name, func(t *testing.T) { test(reader{b.For(t), t}) })
 	}
@@ -149,6 +150,16 @@ func doubleClick(r reader) {
 	r.openDuel(misDelete, "leg=release")
 	r.DoubleClick("#next")
 	r.showsGame(puzzle.NewGame(puzzleOf(r.t, misDelete), 0, ""))
+}
+
+func quickClicks(r reader) {
+	r.openDuel(misDelete, "variant=del")
+	r.Press(kb.Enter, kb.Enter, kb.Enter)
+	var want string
+	r.Eval("lockstep.now().screen ?? location.hash", &want)
+	r.openDuel(misDelete, "variant=del")
+	r.ClickQuickly("#next", 4)
+	r.finds("lockstep.now().screen ?? location.hash", want)
 }
 
 func strayKeys(r reader) {

@@ -168,7 +168,7 @@ func visitProgress(v visitor) {
 	v.sees("#onward", "the whole lesson")
 	v.Eval(`localStorage.setItem("lockstep-progress", "{damaged")`, nil)
 
-	// The first visit gets every question right, and the second one wrong.
+	// The first visit gets every question wrong, the second one right, and the third one wrong again.
 	const answerAll = `((answers, right) => {
 		for (let presses = 0; presses < 99 && !location.hash.includes("ending"); presses++) {
 			const answer = answers[lockstep.now().variant + document.querySelector(".card b")?.textContent];
@@ -176,9 +176,11 @@ func visitProgress(v visitor) {
 			(choice ?? document.getElementById("next")).click();
 		}
 	})`
-	for _, right := range []bool{true, false} {
+	for i, right := range []bool{false, true, false} {
 		v.visit(coursePath(course[0]) + "#step=0") // its narrated variants have the questions
 		v.Eval(fmt.Sprintf("%s(%s, %t)", answerAll, answersOf(v.t, course[0]), right), nil)
+		v.visit("score.html#lang=en")
+		v.finds(fmt.Sprintf(`again.querySelectorAll("[data-lesson='%s']").length == %d`, course[0], max(1-i, 0)))
 	}
 
 	v.visit(Index)
@@ -194,7 +196,6 @@ func visitProgress(v visitor) {
 	v.finds(`board.querySelector("a[href*=write-token]").ariaLabel.endsWith("writes: “fencing token” passes")`)
 	v.finds(`board.querySelector("a[href*=failover-token]").ariaLabel.endsWith("“fencing token” fails")`)
 	v.finds(`document.querySelector("#asked-next a").href.includes("redis/13")`)
-	v.finds(fmt.Sprintf(`[...document.querySelectorAll("#again a")].map(a => a.dataset.lesson).join() == %q`, course[0]))
 
 	// Storage without the order of the lessons leads on from the furthest one.
 	v.Eval(`localStorage.clear(); localStorage.setItem("lockstep-progress", '{"`+course[2]+`": {"done": true}}')`, nil)

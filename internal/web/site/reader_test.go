@@ -19,7 +19,7 @@ import (
 // TestReader_keepsState uses the site with the keyboard, and leaves its pages in every way.
 func TestReader_keepsState(t *testing.T) {
 	b, dir, s := browsertest.Start(t), t.TempDir(), newSite(t)
-	needed := regexp.MustCompile(`^(path/(why|redis)/01|player\.|(index|score|finale|interview|(task|lock)-[a-z-]+)\.html|` +
+	needed := regexp.MustCompile(`^(path/(why/01|redis/0[129]|zookeeper/02)|player\.|(index|score|finale|interview|(task|lock)-[a-z-]+)\.html|` +
 		`(index|finale|task-pause|task-token)\.zh)`)
 	s.paths = slices.DeleteFunc(s.paths, func(path string) bool { return !needed.MatchString(path) })
 	must(t, s.Write(t.Context(), dir, writer, noProgress))
@@ -29,6 +29,8 @@ func TestReader_keepsState(t *testing.T) {
 		"secondRound": visitSecondRound, "wayOn": visitWayOn, "seeAgain": visitSeeAgain, "result": visitCourseResult,
 		"bareAddress":   visitBareAddress,
 		"backInChinese": visitBackInChinese, "doubleClick": visitDoubleClick,
+		"missedGuess": visitMissedGuess, "calledSafe": visitCalledSafe, "finaleScore": visitFinaleScore,
+		"frontHints": visitFrontHints, "wayToBoard": visitWayToBoard, "replay": visitReplay, "finaleLow": visitFinaleLow,
 	} {
 		t.Run(name, func(t *testing.T) {
 			v := visitor{b.For(t), t, "file://" + filepath.ToSlash(dir) + "/"}
@@ -267,7 +269,7 @@ func visitSecondRound(v visitor, s *Site) {
 func (v visitor) finishes(id string) {
 	v.visit(coursePath(id) + "#lang=en")
 	for range 100 {
-		if v.Press(kb.Enter); strings.Contains(v.Text("#next"), "Next lesson") {
+		if v.Press(kb.Enter); strings.Contains(v.Text("#next"), "Next lesson") || strings.Contains(v.Text("#next"), "The board") {
 			return
 		}
 	}
@@ -324,9 +326,7 @@ func visitCourseResult(v visitor, _ *Site) {
 	v.Eval(fmt.Sprintf(`localStorage["lockstep-progress"] = '{%q: {"broke": true}, %q: {"answers": {"any/1": false}}}'`, broken, missed), nil)
 	v.visit("index.html#lang=en")
 	v.visit("finale.html#lang=en")
-	for presses := 0; presses < 40 && v.Text("#step") != ""; presses++ {
-		v.Press(kb.Enter)
-	}
+	v.endsFinale()
 	v.finds(fmt.Sprintf(`[...document.querySelectorAll("#result a")].filter(a => a.checkVisibility()).map(a => a.dataset.lesson) == %q`,
 		broken+","+missed))
 	v.finds(`!document.getElementById("none-broken").checkVisibility()`)

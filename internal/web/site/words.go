@@ -81,6 +81,7 @@ var words = map[string]i18n.Text{
 	"brokeUnaided": catalog.BrokeUnaided,
 	"noneBroken":   catalog.NoneBroken,
 	"missed":       catalog.MissedTitle,
+	"finaleScore":  catalog.FinaleScore.With("{right}", "{answered}"),
 	"toBoard":      i18n.New("Back to the board", "回到总表"),
 	"totalBroke":   i18n.New("Attacks that you found yourself: {broke}.", "你亲手复现了 {broke} 把锁的问题。"),
 	"toInterview":  i18n.New("On to interview practice", "去做面试练习"),

@@ -74,7 +74,7 @@ func TestBoard_cellsOpenAndLeadBack(t *testing.T) {
 	screentest.Press(a, "enter")
 	screentest.WantSeen(t, a, "fencing", "[✗]")
 	screentest.Press(a, "down", "down", "down", "down", "down")
-	screentest.WantSeen(t, a, "What no version can do", "Back to the start screen")
+	screentest.WantSeen(t, a, "What all five lack", "Back to the start screen")
 	screentest.Press(a, "g", "down", "right")
 	before := screentest.Seen(a)
 	screentest.WantSeen(t, a, "[✗]", "A's DEL removes B's lock")

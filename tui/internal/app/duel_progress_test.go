@@ -79,7 +79,8 @@ func TestDuel_acrossRestarts(t *testing.T) {
 	screentest.Press(a, "enter")
 	wantPhase(t, a, catalog.PatchPhase)
 	screentest.Press(atPhase(a, dialed, catalog.AttackPhase), "2", "right", "enter")
-	if got := scoreOf(a, dialed); got != (score{}) {
-		t.Errorf("shown answers score %+v", got)
+	screentest.WantSeen(t, a, "Exactly right!")
+	if a.Progress.Lesson(dialed).Broke {
+		t.Error("an answer that an earlier start has shown earns a star")
 	}
 }

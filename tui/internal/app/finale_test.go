@@ -64,6 +64,15 @@ func TestFinale_opensRunsAndFiles(t *testing.T) {
 	screentest.WantSeen(t, a, "Attack 2 of 5")
 }
 
+func TestFinale_explainsAStop(t *testing.T) {
+	a := atFinale(t)
+	screentest.Press(a, "n", "n", "n", "enter")
+	screentest.WantSeen(t, a, "“Stops” means")
+	screentest.Click(t, a, "stops")
+	enterUntil(t, a, "back to the board")
+	screentest.WantSeen(t, a, "✓ Consul, but A stops")
+}
+
 func TestFinale_mouse(t *testing.T) {
 	a := atFinale(t)
 	screentest.Click(t, a, "  6  ")

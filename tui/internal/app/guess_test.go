@@ -39,8 +39,9 @@ func TestGuess_keys(t *testing.T) {
 			a, _ := atGuess(t)
 			screentest.Press(a, strings.Fields(c.keys)...)
 			screentest.WantSeen(t, a, c.headline, "─ A pauses for ◂ "+c.dial+" ▸", c.enter)
-			if got := a.Progress.Lesson(guessLesson); got.Broke != c.star || got.HasWrong() {
-				t.Errorf("the progress is %+v, want a star: %t", got, c.star)
+			missed := strings.Contains(c.headline, "You said") || strings.Contains(c.headline, "too high")
+			if got := a.Progress.Lesson(guessLesson); got.Broke != c.star || got.HasWrong() != missed {
+				t.Errorf("the progress is %+v, want a star: %t, and a miss: %t", got, c.star, missed)
 			}
 		})
 	}

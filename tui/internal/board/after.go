@@ -9,6 +9,7 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/interview"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
+	"github.com/lockstep-sim/lockstep/tui/internal/progress"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 )
 
@@ -26,40 +27,81 @@ func openAfter(app *screen.App) {
 		}
 		return []cells.Line{heading(app, catalog.YourResult, done, width)}
 	}
+	score := finaleScore(app)
 	m := newMenu(app, head, func() []entry {
 		var onward []entry
 		if len(app.Library.Cards(app.Lang)) > 0 {
 			onward = append(onward, entry{text: i18n.New("Practise for an interview", "练一练面试题"), open: func() { interview.Open(app) }})
 		}
 		onward = append(onward, furtherEntries(app, catalog.FinaleID)...)
-		lessons, rest := result(app)
+		lessons, rest := result(app, score)
 		onward[0].above = append(rest, nil)
 		return append(lessons, onward...)
 	})
-	lessons, _ := result(app)
+	lessons, _ := result(app, score)
 	m.chosen = len(lessons)
 	m.keepTopInView()
 	app.Push(m)
 }
 
-// result lists the lessons that the learner has broken unaided, and those with a missed prediction.
-// rest has the lines that follow the last entry.
-func result(app *screen.App) (all []entry, rest []cells.Line) {
-	add := func(title i18n.Text, ids []string) {
+// score sums up the learner's first answers in the finale.
+type score struct {
+	answered int     // rows
+	wrong    []entry // for each row with a wrong mark; it opens the first run that contradicts one
+}
+
+func finaleScore(app *screen.App) (s score) {
+	answers := app.Progress.Lesson(catalog.FinaleID).Answers
+	if len(answers) == 0 {
+		return s
+	}
+	grid, err := app.Library.Board(catalog.FinaleID)
+	if err != nil {
+		app.Notice = err.Error()
+		return s
+	}
+	for _, row := range grid.Rows {
+		if answers[row.Cells[0].ID] != "" {
+			s.answered++
+		}
+		var locks []i18n.Text
+		var runs []string
+		for x, cell := range row.Cells {
+			if answers[cell.ID] == progress.Wrong {
+				locks, runs = append(locks, grid.Columns[x].Title), append(runs, cell.ID)
+			}
+		}
+		if len(runs) > 0 {
+			text := i18n.Sprintf("%s: %s", "%s：%s", row.Label, i18n.Join(i18n.New(", ", "、"), locks...))
+			s.wrong = append(s.wrong, entry{action: textWatch, text: text, open: func() { app.OpenLesson(runs[0]) }})
+		}
+	}
+	return s
+}
+
+// result lists the lessons that the learner has broken unaided, those with a missed prediction, and the finale's
+// score. rest has the lines that follow the last entry.
+func result(app *screen.App, s score) (all []entry, rest []cells.Line) {
+	entries := func(ids []string) []entry {
+		return slicex.Map(ids, func(id string) entry { return lessonEntry(app, id) })
+	}
+	add := func(title i18n.Text, list []entry) {
 		rest = append(rest, nil, cells.Line{{Text: app.Text(title), Look: looks.Dim}})
-		for _, id := range ids {
-			e := lessonEntry(app, id)
+		for _, e := range list {
 			e.above, rest = rest, nil
 			all = append(all, e)
 		}
 	}
 	broken := slicex.Filter(app.Library.Path(), func(id string) bool { return app.Progress.Lesson(id).Broke })
-	add(catalog.BrokeUnaided, broken)
+	add(catalog.BrokeUnaided, entries(broken))
 	if len(broken) == 0 {
 		rest = append(rest, cells.Line{cells.Blank(2), {Text: app.Text(catalog.NoneBroken)}})
 	}
 	if again, _ := missed(app, app.Library.Path()); len(again) > 0 {
-		add(catalog.MissedTitle, again)
+		add(catalog.MissedTitle, entries(again))
+	}
+	if s.answered > 0 {
+		add(catalog.FinaleScore.With(s.answered-len(s.wrong), s.answered), s.wrong)
 	}
 	return all, rest
 }

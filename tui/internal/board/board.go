@@ -35,7 +35,18 @@ func openBoard(app *screen.App) {
 	if app.AllDone(b.lessons) {
 		b.show()
 	}
+	if IsDue(app) {
+		app.Progress.SetLatest(app.Library.Parts()[1].Lessons[0])
+	}
 	app.Push(b)
+}
+
+// IsDue reports whether the learner's latest step was to finish the first part's last lesson, so that the board is next.
+func IsDue(app *screen.App) bool {
+	latest := app.Progress.Latest()
+	part := app.Library.PartOf(latest)
+	isLast := part.Ending == catalog.BoardID && latest == part.Lessons[len(part.Lessons)-1]
+	return isLast && app.Progress.Lesson(latest).Finished()
 }
 
 // show adds the grid, and chooses the entry after it unless that would scroll the grid away.
@@ -122,7 +133,7 @@ func (b *board) attacks() (all []entry) {
 	return all
 }
 
-// card explains the chosen cell, or else what no version can do.
+// card explains the chosen cell, or else what all five locks lack.
 func (b *board) card() []cells.Line {
 	app, width := b.app, width(b.app)-2
 	c := card.New(app.Theme, width, looks.Title, app.Text(catalog.LimitsTitle))

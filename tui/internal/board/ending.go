@@ -47,10 +47,10 @@ func AfterLesson(app *screen.App, ending string) {
 	Open(app, ending)
 }
 
-// Return opens the grid of a cell after its run, unless the user came from there.
+// Return opens the grid of a cell after its run, unless the user came from there, or from the result.
 func Return(app *screen.App, cell string) {
 	switch app.Top().(type) {
-	case *board, *finale:
+	case *board, *finale, *menu:
 	default:
 		Open(app, catalog.GridOf(cell))
 	}

@@ -24,10 +24,11 @@ type finale struct {
 	grid grid
 	keys []screen.Key
 
-	row    int    // the row in turn; len(grid.Rows) at the learner's choice, and one more at the closing answer
-	asking bool   // the results of that row are still hidden
-	marked []bool // by column: the learner expects the lock to fail
-	chosen int    // the column of the learner's own choice, or none
+	row    int      // the row in turn; len(grid.Rows) at the learner's choice, and one more at the closing answer
+	asking bool     // the results of that row are still hidden
+	seen   int      // the rows whose results this visit has shown; they take no more marks
+	marks  [][]bool // by row and column: the learner expects the lock to fail
+	chosen int      // the column of the learner's own choice, or none
 
 	browsing bool // the arrows have chosen a result or a head, in place of the row's card
 	x, y     int  // the chosen column, and the chosen row while browsing
@@ -42,6 +43,9 @@ func openFinale(app *screen.App) {
 		return
 	}
 	f := &finale{app: app, grid: grid{results, app, finaleLeft}, chosen: none}
+	for range results.Rows {
+		f.marks = append(f.marks, make([]bool, len(results.Columns)))
+	}
 	f.keys = f.declareKeys()
 	f.turnTo(0)
 	if !app.Progress.Lesson(catalog.FinaleID).Done {
@@ -82,15 +86,32 @@ func (f *finale) neighbour(by int) int {
 
 func (f *finale) turnTo(row int) {
 	f.row, f.browsing, f.x, f.scroll = row, false, 0, 0
-	f.asking, f.marked = row < len(f.grid.Rows), make([]bool, len(f.grid.Columns))
+	f.see(min(row, len(f.grid.Rows)))
+	f.asking = row == f.seen && row < len(f.grid.Rows)
 	if f.closing() {
 		f.app.Progress.SetDone(catalog.FinaleID)
 	}
 }
 
+// see records that the results of the first n rows are known. In the learner's first finale, the marks of each
+// row that has any become the answers, by the cell's ID.
+func (f *finale) see(n int) {
+	store := f.app.Progress
+	for ; f.seen < n; f.seen++ {
+		row, marked := f.grid.Rows[f.seen], f.marks[f.seen]
+		store.SetShown(catalog.FinaleID, row.Name)
+		if store.Lesson(catalog.FinaleID).Done || !slices.Contains(marked, true) {
+			continue
+		}
+		for x, cell := range row.Cells {
+			store.Answer(catalog.FinaleID, cell.ID, !cell.Contradicts(marked[x]))
+		}
+	}
+}
+
 func (f *finale) reveal() {
 	f.asking, f.scroll = false, 0
-	f.app.Progress.SetShown(catalog.FinaleID, f.grid.Rows[f.row].Name)
+	f.see(f.row + 1)
 }
 
 // next returns what enter does, and its words.
@@ -166,10 +187,12 @@ func (f *finale) sideways(by int) {
 }
 
 func (f *finale) mark(column int) {
-	f.x, f.marked[column] = column, !f.marked[column]
+	f.x = column
 	if f.choosing() {
 		f.chosen, f.scroll = column, 0
+		return
 	}
+	f.marks[f.row][column] = !f.marks[f.row][column]
 }
 
 // back returns from a chosen result to the row's card, and from there leaves the finale.

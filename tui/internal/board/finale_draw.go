@@ -128,7 +128,7 @@ func (f *finale) choiceLine() cells.Line {
 
 // guesses returns the open row's marks. An unmarked column shows the digit that marks it.
 func (f *finale) guesses() (marks []cells.Span) {
-	for x, marked := range f.marked {
+	for x, marked := range f.marks[f.row] {
 		mark := cells.Span{Text: strconv.Itoa(x + 1), Look: looks.Yours | looks.ServerBand}
 		if marked {
 			mark.Text = f.app.Theme.Sign.No + "?"
@@ -181,12 +181,12 @@ func (f *finale) card() (c *card.Card) {
 
 // sayVerdict compares the learner's marks with the results. It says nothing if they have marked no lock.
 func (f *finale) sayVerdict(c *card.Card) {
-	if !slices.Contains(f.marked, true) {
+	if !slices.Contains(f.marks[f.row], true) {
 		return
 	}
 	var wrong []i18n.Text
 	for x, cell := range f.grid.Rows[f.row].Cells {
-		if cell.Contradicts(f.marked[x]) {
+		if cell.Contradicts(f.marks[f.row][x]) {
 			wrong = append(wrong, f.grid.Columns[x].Title)
 		}
 	}

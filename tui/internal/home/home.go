@@ -49,8 +49,11 @@ func newScreen(app *screen.App, id string) *Screen {
 	}
 	latest := app.Progress.Latest()
 	s.chosen = s.rowOf(latest)
-	if s.chosen < 0 || app.Progress.Lesson(latest).Done {
+	switch {
+	case s.chosen < 0:
 		s.chooseAfter("")
+	case app.Progress.Lesson(latest).Finished():
+		s.chooseAfter(latest)
 	}
 	return s
 }
@@ -70,10 +73,14 @@ func (s *Screen) Refit() {
 	s.previews.want(s.lessonID())
 }
 
-// chooseAfter chooses the course's next lesson. After the last one it chooses the finale, and then all lessons.
+// chooseAfter chooses the board if it is due, or else the course's next lesson.
+// After the last one it chooses the finale, and then all lessons.
 func (s *Screen) chooseAfter(id string) {
 	next, _ := s.app.NextLesson(id)
 	s.chosen = s.rowOf(next.ID)
+	if board.IsDue(s.app) {
+		s.chosen = s.rowOf(catalog.BoardID)
+	}
 	if s.chosen < 0 && !s.app.Progress.Lesson(catalog.FinaleID).Done {
 		s.chosen = s.rowOf(catalog.FinaleID)
 	}

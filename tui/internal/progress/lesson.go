@@ -22,6 +22,9 @@ type LessonState struct {
 	Shown   []string         `json:"shown,omitempty"` // the phases whose answers the learner has seen
 }
 
+// Finished reports whether the lesson is done, and the learner is not in the middle of taking it again.
+func (l LessonState) Finished() bool { return l.Done && l.Resume == Resume{} }
+
 // Resume is where the learner left a lesson. The zero value means the beginning.
 type Resume struct {
 	Variant string `json:"variant"` // or the name of a phase, without a step

@@ -142,9 +142,15 @@ func (b *Browser) Click(selector string) {
 // DoubleClick clicks twice on the place of a visible element, whatever the first click puts there.
 func (b *Browser) DoubleClick(selector string) {
 	b.t.Helper()
+	b.ClickQuickly(selector, 2)
+}
+
+// ClickQuickly clicks several times on the place of a visible element, so quickly that the browser counts the clicks.
+func (b *Browser) ClickQuickly(selector string, times int) {
+	b.t.Helper()
 	var box struct{ X, Y, Width, Height float64 }
 	b.Eval(fmt.Sprintf(`document.querySelector(%q).getBoundingClientRect().toJSON()`, selector), &box)
-	for count := range 2 {
+	for count := range times {
 		run(b, "click "+selector, chromedp.MouseClickXY(box.X+box.Width/2, box.Y+box.Height/2, chromedp.ClickCount(count+1)))
 	}
 }

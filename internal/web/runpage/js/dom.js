@@ -70,12 +70,15 @@ export function shrinkToFit(node, least, fits = holdsContent) {
   }
 }
 
-/** Drops the second click of a double click on a main button. It would act on a screen that the reader has not seen. */
+/**
+ * Drops the second click of a double click on a main button. It would act on a screen that the reader has not seen.
+ * Further quick clicks count, because that reader is hurrying on purpose.
+ */
 export function ignoreDoubleClicks() {
   let onMainButton = true; // the first click may have been on the page before
   /** @param {MouseEvent} event */
   function filter(event) {
-    if (event.detail < 2) onMainButton = !!(/** @type {Element} */ (event.target).closest(".primary"));
+    if (event.detail !== 2) onMainButton = !!(/** @type {Element} */ (event.target).closest(".primary"));
     else if (onMainButton) {
       event.preventDefault();
       event.stopImmediatePropagation();

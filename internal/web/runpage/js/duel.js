@@ -1,8 +1,9 @@
 // The screens of a duel: which run each shows, and the choice of a patch.
 import { graph, screenOf } from "./graph.js";
 import { go } from "./moves.js";
+import { recordShown } from "./reader.js";
 import { addRounds } from "./rounds.js";
-import { mainRuns } from "./runs.js";
+import { data, mainRuns } from "./runs.js";
 import { state } from "./state.js";
 
 /** Only the screens of a duel may use it. */
@@ -52,6 +53,7 @@ function noteSeen(screen) {
   }
   if (kind === "verdict") state.tried.add(patch);
   if (kind === "remember" || name === "win" || leg === patchLeg || leg === fixLeg) state.revealed.add(attackLeg);
+  if (state.revealed.has(attackLeg)) recordShown(data.lesson);
 }
 
 /**

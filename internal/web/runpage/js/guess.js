@@ -1,6 +1,6 @@
 // The handle of a dial, and the guess that precedes its results. Go's catalog.Guess has its words.
 import { attackLeg, dialAt, duel, showLeg } from "./duel.js";
-import { scoreWin } from "./score.js";
+import { scoreGuess, scoreWin } from "./score.js";
 import { state } from "./state.js";
 
 /**
@@ -45,7 +45,10 @@ export function checkGuess(screen) {
   const name = `${screen.round}`;
   state.checked[name] = handleAt(screen);
   const outcome = /** @type {Outcome} */ (outcomeOn(screen));
-  if (outcome.right && name === attackLeg) scoreWin(name);
+  if (name === attackLeg) {
+    scoreGuess(!!outcome.right);
+    if (outcome.right && !duel.counted) scoreWin(name);
+  }
   state.dials[name] = outcome.position;
   showLeg(screen);
 }

@@ -5,10 +5,10 @@ import { attackLeg, duel, showLeg } from "./duel.js";
 import { excerptOf } from "./excerpt.js";
 import { newGame, Play } from "./game.js";
 import { graph } from "./graph.js";
-import { asRecord } from "./reader.js";
+import { asRecord, recordShown } from "./reader.js";
 import { addRounds } from "./rounds.js";
-import { unpack } from "./runs.js";
-import { scoreWin } from "./score.js";
+import { data, unpack } from "./runs.js";
+import { scorePatch, scoreWin } from "./score.js";
 import { state, update } from "./state.js";
 import { markup, say, unbroken } from "./text.js";
 
@@ -33,9 +33,12 @@ export function shownPlay() {
 /** @param {string} key of an input to the game on the screen */
 export function playKey(key) {
   const play = /** @type {Play} */ (shownPlay());
+  const inPlay = !play.game.attack && !play.over;
   play.press(key);
   const { board, aided } = play.game;
-  if (board === 0 && play.won && !aided) scoreWin(attackLeg);
+  if (board === 0 && aided) recordShown(data.lesson);
+  else if (board === 0 && play.won) scoreWin(attackLeg);
+  else if (board > 0 && inPlay) scorePatch(play);
   if (play.over) state.tried.add(board - 1);
   update();
 }

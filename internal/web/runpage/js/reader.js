@@ -94,7 +94,8 @@ export function followLanguage(show) {
  * @typedef {object} LessonProgress
  * @property {boolean} done
  * @property {boolean} broke whether the reader has broken the lesson's lock unaided
- * @property {Record<string, boolean>} answers whether the latest answer that counts was right, by "variant/number"
+ * @property {boolean} shown whether a page has given the attack away
+ * @property {Record<string, boolean>} answers whether an answer that counts was right, by the question's key
  */
 
 /**
@@ -102,21 +103,26 @@ export function followLanguage(show) {
  * @returns {LessonProgress}
  */
 export function progressOf(lesson) {
-  const { done, broke, answers } = asRecord(storedTable("progress")[lesson]);
-  return { done: done === true, broke: broke === true, answers: asRecord(answers) };
+  const { done, broke, shown, answers } = asRecord(storedTable("progress")[lesson]);
+  return { done: done === true, broke: broke === true, shown: shown === true, answers: asRecord(answers) };
 }
 
 /**
- * Adds to a lesson's progress. An answer replaces an earlier one to the same question.
+ * Adds to a lesson's progress. A right answer stays right, and an attack that was shown is no win.
  * @param {string | undefined} lesson none on a page that is no lesson of a site
  * @param {Partial<LessonProgress>} news
  */
 export function recordProgress(lesson, news) {
   if (!lesson) return;
-  const { done, broke, answers } = progressOf(lesson);
-  const merged = { done: done || !!news.done, broke: broke || !!news.broke, answers: { ...answers, ...news.answers } };
-  storeEntry("progress", lesson, merged);
+  const { done, broke, shown, answers } = progressOf(lesson);
+  for (const [key, right] of Object.entries(news.answers ?? {})) answers[key] ||= right;
+  storeEntry("progress", lesson, { done: done || !!news.done, broke: broke || (!!news.broke && !shown), shown, answers });
   storeWord("recent", lesson);
+}
+
+/** @param {string | undefined} lesson whose attack a page has given away */
+export function recordShown(lesson) {
+  if (lesson) storeEntry("progress", lesson, { ...progressOf(lesson), shown: true });
 }
 
 /**

@@ -1,6 +1,6 @@
 // Shows the reader's progress: ticks, the way on, and the lessons to see again.
 import { byId, el } from "../../runpage/js/dom.js";
-import { bookmarkIn, progressOf, setInTab, storedWords, tabHas } from "../../runpage/js/reader.js";
+import { bookmarkIn, progressOf, setInTab, storedWords, storeWord, tabHas } from "../../runpage/js/reader.js";
 
 /** @param {string} selector */
 const linksMatching = (selector) => [.../** @type {NodeListOf<HTMLAnchorElement>} */ (document.querySelectorAll(selector))];
@@ -28,8 +28,11 @@ function latestIn(course) {
   );
 }
 
+/** @type {Record<string, string>} the legs that ask the activities' predictions, by their keys in score.js */
+const askingLegs = { guess: "move", safe: "mend" };
+
 /**
- * Returns a copy of a lesson's entry that opens the variant with a wrongly answered question, if it has one.
+ * Returns a copy of a lesson's entry that opens the leg or the variant with a wrongly answered question, if it has one.
  * The lesson's route may not pass that question.
  * @param {HTMLAnchorElement} link
  */
@@ -37,20 +40,37 @@ function entryToSeeAgain(link) {
   const [question] = Object.entries(answersIn(link)).find(([, right]) => right === false) ?? [];
   if (!question) return [];
   const again = /** @type {HTMLAnchorElement} */ (link.cloneNode(true));
-  again.hash += `&variant=${encodeURIComponent(question.replace(/\/\d+$/, ""))}`;
+  const leg = askingLegs[question];
+  again.hash += leg ? `&leg=${leg}` : `&variant=${encodeURIComponent(question.replace(/\/\d+$/, ""))}`;
   return [el("li", again)];
 }
 
 /**
- * Points the dark button of the front page at the first open lesson from the one that the reader has worked
- * on last, and then at those left out. The finale counts as a lesson, and is also the way on once all are done.
+ * Reports whether a lesson is done, and the reader is not in the middle of taking it again.
+ * The finale keeps its bookmark at its end.
+ * @param {HTMLAnchorElement} link
+ */
+const isFinished = (link) => link.matches(".done") && (link.dataset.lesson === "finale" || !bookmarkIn(link.dataset.lesson));
+
+/**
+ * Points the dark button of the front page at the lesson that the reader has worked on last. If that is finished, the board
+ * follows the first part, or else the next open lesson, and then those left out. The finale counts as a lesson, and is also
+ * the way on once all are done. Opening the board moves the reader on to the second part.
  * @param {HTMLAnchorElement[]} course
  */
 function showWayOn(course) {
   const [onward] = linksMatching("#onward");
   const latest = latestIn(course);
-  if (!onward || latest < 0) return;
-  const next = [...course.slice(latest), ...course].find((link) => !link.matches(".done")) ?? course[course.length - 1];
+  if (latest < 0) return;
+  const [board] = linksMatching("#path a:not([data-lesson])");
+  const finished = isFinished(course[latest]);
+  const boardIsDue = finished && course[latest].parentElement?.nextElementSibling === board.parentElement;
+  if (boardIsDue && document.getElementById("board")) storeWord("recent", `${course[latest + 1].dataset.lesson}`);
+  if (!onward) return;
+  let next = course[latest];
+  if (boardIsDue) next = board;
+  else if (finished)
+    next = [...course.slice(latest), ...course].find((link) => !link.matches(".done")) ?? course[course.length - 1];
   onward.href = next.href;
   onward.textContent = `${onward.dataset.continue}${next.querySelector("b")?.textContent}`;
 }

@@ -1,8 +1,8 @@
 // Takes the finale's rows in turn: the reader marks the locks that should fail, and then sees the results.
 // The page shows what the bookmark says, and each input changes only its own part of that.
 // Without this script, the page shows all rows at once.
-import { byId, selectAll } from "../../runpage/js/dom.js";
-import { bookmarkIn, followReader, recordBookmark, recordProgress } from "../../runpage/js/reader.js";
+import { byId, el, selectAll, set } from "../../runpage/js/dom.js";
+import { bookmarkIn, followReader, progressOf, recordBookmark, recordProgress } from "../../runpage/js/reader.js";
 
 const grid = /** @type {HTMLTableElement} */ (byId("grid"));
 const rows = [...grid.tBodies].filter((body) => body.id !== "choice");
@@ -27,13 +27,15 @@ const steps = [
  * @property {number} step an index into steps
  * @property {boolean[]} marks by box
  * @property {string} chosen the value of an option, or empty
+ * @property {number} furthest the furthest step so far, stored beside the address; the rows before it take no more marks
  */
 
 /** @returns {Place} */
 function storedPlace() {
   const [name, marks = "", chosen = ""] = (bookmarkIn("finale")?.address ?? "").split(":");
-  const step = steps.findIndex((step) => step.name === name);
-  return { step: Math.max(step, 0), marks: boxes.map((_, i) => marks[i] === "1"), chosen };
+  const step = Math.max(steps.map((step) => step.name).indexOf(name), 0);
+  const furthest = Math.max(step, Number(bookmarkIn("finale")?.furthest) || 0);
+  return { step, marks: boxes.map((_, i) => marks[i] === "1"), chosen, furthest };
 }
 
 /** Returns the address that "Start over" has replaced last, if any. */
@@ -41,25 +43,59 @@ const discarded = () => `${bookmarkIn("finale")?.discarded ?? ""}`;
 
 /** @param {Partial<Place>} change */
 function changePlace(change) {
-  const { step, marks, chosen } = { ...storedPlace(), ...change };
-  recordBookmark("finale", { address: [steps[step].name, marks.map(Number).join(""), chosen].join(":"), discarded: discarded() });
+  const { step, marks, chosen, furthest } = { ...storedPlace(), ...change };
+  const address = [steps[step].name, marks.map(Number).join(""), chosen].join(":");
+  recordBookmark("finale", { address, furthest: Math.max(step, furthest), discarded: discarded() });
+  if (step > furthest && steps[step].kind === "answered") scoreRow(rows[steps[step].row]);
   if (steps[step].kind === "closing") recordProgress("finale", { done: true });
   showFinale();
 }
 
 /**
+ * Reports whether a box's run contradicts it. A holder that has stopped counts neither way.
+ * @param {HTMLInputElement} box
+ */
+const isWrong = (box) => box.parentElement?.querySelector(".result:not(.stopped)")?.matches(".passed") === box.checked;
+
+/** @param {HTMLInputElement[]} marks */
+const lockNames = (marks) => new Intl.ListFormat(document.documentElement.lang).format(marks.map((mark) => `${mark.ariaLabel}`));
+
+/**
+ * In the reader's first finale, the marks of a row that has any become the answers, by the cell's ID.
+ * @param {HTMLElement} row
+ */
+function scoreRow(row) {
+  const marks = [...row.querySelectorAll("input")];
+  if (progressOf("finale").done || !marks.some((mark) => mark.checked)) return;
+  recordProgress("finale", { answers: Object.fromEntries(marks.map((mark) => [mark.value, !isWrong(mark)])) });
+}
+
+/** Counts the rows that were right. Each of the others links to the first run that contradicts a mark. */
+function showScore() {
+  const { answers } = progressOf("finale");
+  const answered = rows.filter((row) => `${row.querySelector("input")?.value}` in answers);
+  const links = answered.flatMap((row) => {
+    const wrong = [...row.querySelectorAll("input")].filter((mark) => answers[mark.value] === false);
+    if (!wrong.length) return [];
+    const link = el("a", el("b", row.querySelector("th")?.textContent), " · ", lockNames(wrong));
+    return [el("li", set(link, { href: `${wrong[0].parentElement?.querySelector("a")?.href}` }))];
+  });
+  const score = byId("score");
+  const text = `${score.dataset.text}`.replace("{right}", `${answered.length - links.length}`);
+  score.querySelector("h3")?.replaceChildren(text.replace("{answered}", `${answered.length}`));
+  score.querySelector("ul")?.replaceChildren(...links);
+  score.hidden = !answered.length;
+}
+
+/**
  * Compares the reader's marks in a row with its results. It says nothing if they have marked no lock.
- * A holder that has stopped counts neither way.
  * @param {HTMLElement} row
  */
 function showVerdict(row) {
   const marks = [...row.querySelectorAll("input")];
-  const wrong = marks.filter(
-    (mark) => mark.parentElement?.querySelector(".result:not(.stopped)")?.matches(".passed") === mark.checked,
-  );
-  const names = new Intl.ListFormat(document.documentElement.lang).format(wrong.map((mark) => `${mark.ariaLabel}`));
+  const wrong = marks.filter(isWrong);
   const verdict = row.querySelector(".verdict");
-  const text = wrong.length ? `${grid.dataset.disagree}${names}` : `${grid.dataset.agree}`;
+  const text = wrong.length ? `${grid.dataset.disagree}${lockNames(wrong)}` : `${grid.dataset.agree}`;
   verdict?.replaceChildren(marks.some((mark) => mark.checked) ? text : "");
   verdict?.classList.toggle("agrees", !wrong.length);
 }
@@ -78,9 +114,13 @@ function showStep(step) {
   byId("closing").hidden = byId("after").hidden = byId("restart").hidden = !closing;
   byId("step").hidden = closing;
   byId("step").textContent = byId("step").dataset[kind] ?? "";
-  byId("step-back").hidden = step === 0;
+  byId("step-back").hidden = row === 0;
   byId(closing ? "closing" : "step").focus({ preventScroll: true });
   if (step > 0) byId(closing ? "closing" : "steps").scrollIntoView({ block: closing ? "start" : "nearest" });
+  if (closing) return;
+  // In a low window, the row matters more than the buttons, and the locks' names stay above it.
+  const covered = (grid.tHead?.offsetHeight ?? 0) - grid.tBodies[row].getBoundingClientRect().top;
+  if (covered > 0) scrollBy(0, -covered);
 }
 
 function showFinale() {
@@ -90,12 +130,15 @@ function showFinale() {
   for (const review of selectAll("[data-review]")) review.hidden = review.dataset.review !== chosen;
   byId("undo").hidden = step > 0 || !discarded();
   if (steps[step].kind === "answered") showVerdict(rows[steps[step].row]);
+  showScore();
   if (step !== shownStep) showStep(step);
 }
 
-/** @param {number} by 1 or -1 */
+/** @param {number} by 1 or -1; it passes over a question whose results the reader has seen */
 function turnStep(by) {
-  if (steps[shownStep + by]) changePlace({ step: shownStep + by });
+  let step = shownStep + by;
+  if (steps[step]?.kind === "asking" && step < storedPlace().furthest) step += by;
+  if (steps[step]) changePlace({ step });
 }
 
 for (const [i, box] of boxes.entries()) box.onchange = () => changePlace({ marks: storedPlace().marks.with(i, box.checked) });

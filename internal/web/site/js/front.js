@@ -3,7 +3,7 @@ import { boardOf, revealNextSteps } from "../../runpage/js/board.js";
 import { byId, fill } from "../../runpage/js/dom.js";
 import { newGame, Play } from "../../runpage/js/game.js";
 import { mayMove } from "../../runpage/js/motion.js";
-import { recordProgress } from "../../runpage/js/reader.js";
+import { recordProgress, recordShown } from "../../runpage/js/reader.js";
 
 const play = new Play(JSON.parse(byId("data").textContent), newGame(0, ""));
 
@@ -32,7 +32,9 @@ function show() {
 function press(key) {
   play.press(key);
   if (play.won) fixLink.href = `${fixLink.dataset.timeline}&moves=${play.game.win}`;
-  if (play.won && !play.game.aided) recordProgress(byId("game").dataset.id, { broke: true });
+  const lesson = byId("game").dataset.id;
+  if (play.game.aided) recordShown(lesson);
+  else if (play.won) recordProgress(lesson, { broke: true });
   show();
 }
 

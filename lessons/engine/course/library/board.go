@@ -132,8 +132,11 @@ func (c *boardCell) entry(lang i18n.Lang) catalog.Lesson {
 	if result.Passed {
 		v.Verdict = catalog.StaysRight
 	}
+	if result.Stopped { // a tick alone would hide that the lock was lost
+		v.Label = i18n.New("%s, but A stops", "%s，但 A 停下了").Format(lang, v.Label)
+	}
 	return catalog.Lesson{
 		ID: c.id, Title: c.title.In(lang), Summary: result.Attack.In(lang), Variants: []catalog.Variant{v},
-		Question: i18n.New("How does “%s” cope?", "“%s”扛得住吗？").Format(lang, v.Label),
+		Question: i18n.New("How does “%s” cope?", "“%s”扛得住吗？").Format(lang, c.lock),
 	}
 }

@@ -64,10 +64,10 @@ func GridOf(cell string) string {
 // The plain texts around the board.
 var (
 	BoardTitle = i18n.New("The board: five Redis locks", "总表：五代 Redis 锁")
-	BoardAbout = i18n.New("The attacks of part 1 against the five versions of its lock. Each mark opens its run.",
+	BoardAbout = i18n.New("The attacks of part 1 against each of its five locks. Each mark opens its run.",
 		"用上篇的故障逐一检验五代 Redis 锁，每一格都能打开看运行过程。")
 	ShowBoard   = i18n.New("Show the board (it spoils the fixes)", "现在就看总表（会剧透各课的改法）")
-	LimitsTitle = i18n.New("What no version can do", "哪一代都做不到的事")
+	LimitsTitle = i18n.New("What all five lack", "哪一代都做不到的事")
 	Limits      = i18n.New("A failover can lose any of these locks, and repeat a token. So let the database have the last word, as the version column did.",
 		"主从切换后，哪一代锁都可能丢失，连 token 也会重复。所以最终要靠数据库兜底，比如用版本号。")
 	ToPartTwo = i18n.New("Go on to part 2: the other five locks", "继续学下篇：另外五种锁")

@@ -24,18 +24,26 @@ var (
 	Finished     = i18n.New("You have finished the course", "入门课程学完了")
 	YourResult   = i18n.New("Your result", "你的成绩")
 	BrokeUnaided = i18n.New("Locks that you broke without help", "你独立复现了问题的锁")
-	NoneBroken   = i18n.New("None so far: you had each attack shown.", "还没有：每次都是看了答案。")
+	NoneBroken   = i18n.New("None so far.", "还没有。")
 	MissedTitle  = i18n.New("Worth another look: you missed a prediction", "值得再看：有预测答错了")
+	// FinaleScore takes the rows without a wrong mark, and all rows in which the learner has marked a lock.
+	FinaleScore = i18n.New("Your first answers in the finale: %v of %v right", "同场对比的首次作答：答对 %v 题，共答 %v 题")
+)
+
+// The predictions of a lesson's activities, as the learner's progress names them. js/score.js has the same names.
+const (
+	GuessAnswer = "guess" // the guess on the attack's dial
+	SafeAnswer  = "safe"  // the claim that a patch is safe
 )
 
 // ClosingAnswer is the answer with which the course ends, as Markdown.
 var ClosingAnswer = i18n.New(`First I try **no lock**: a conditional update or a unique index often does the job. Otherwise I ask what a second holder would cost.
 
 - **Redis**, if it only wastes work. It is fast, but a failover can lose the lock. (bsm/redislock; Redisson)
-- **A row lock**, for short work on data in that database. I write in its transaction, at READ COMMITTED, and set an idle timeout.
+- **A row lock**, for short work on data in that database. I lock the data's own row, write in that transaction, and set short TCP keepalives.
 - **A lock table**, for long work if we have only a database. It is a lease, and holds no connection.
 
-To survive a server's death, a grant must be copied before its OK. PostgreSQL can, with a synchronous standby as the only successor. These three use a majority, and I take the one that we already run:
+To survive a server's death, a grant must be copied before its OK. A row lock never is; a lock table can be, if only a synchronous standby takes over. These three use a majority, and I take the one that we already run:
 
 - **ZooKeeper** queues waiters, and wakes one. (go-zookeeper/zk; Curator)
 - **etcd** does too, and can guard data in etcd. (package concurrency)
@@ -45,10 +53,10 @@ To survive a server's death, a grant must be copied before its OK. PostgreSQL ca
 	`我会先看能不能**不加锁**：带条件的更新或唯一索引往往就够了。确实要加锁，就问：出现两个持有者的代价有多大？
 
 - **Redis**：只是重复干活就用它。速度快，但主从切换可能丢锁。（bsm/redislock；Redisson）
-- **行锁**：任务短，数据就在这个库里。在加锁的事务里写入，用 READ COMMITTED，并设置空闲超时。
+- **行锁**：任务短，数据就在这个库里。直接锁数据行，在同一事务里写入，并调短 TCP keepalive。
 - **锁记录表**：任务长，又只有数据库。锁会过期，持锁不占连接。
 
-要想服务器宕机也不丢锁，就得先复制再返回 OK。PostgreSQL 用同步从库、并且只让它接管，就能做到；下面三种靠多数派，团队已经在用哪个就选哪个：
+要想服务器宕机也不丢锁，就得先复制再返回 OK。行锁做不到；锁记录表只让同步从库接管，就能做到。下面三种靠多数派，团队已经在用哪个就选哪个：
 
 - **ZooKeeper**：等待者排队，每次只唤醒一个。（go-zookeeper/zk；Curator）
 - **etcd**：同样排队，写入 etcd 时还能校验锁。（concurrency 包）

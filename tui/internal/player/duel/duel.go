@@ -29,6 +29,7 @@ type State struct {
 	games       map[int]*puzzle.Game // by the board of the puzzle
 	pictures    pictures
 	showsChange bool // see [runscreen.StaticScreen]
+	refuted     bool // the user has wrongly called a patch safe
 }
 
 // New returns the state of a new visit. An answer that an earlier visit has given away still earns no star.

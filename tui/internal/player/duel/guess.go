@@ -21,15 +21,17 @@ func (d *State) Knob(dial *route.Screen) int {
 // HasGuess reports whether a screen is a dial with a guess that the user has yet to commit to.
 func (d *State) HasGuess(s *route.Screen) bool { return d.Guessing(s) && d.guesses[s.Round] > 0 }
 
-// CheckGuess commits to the guess on a dial, and turns the dial to its run. A right guess at the attack
-// earns a star, unless the answer was given away.
+// CheckGuess commits to the guess on a dial, and turns the dial to its run. A guess at the attack counts as a
+// prediction. A right one earns a star, unless the answer was given away, or is only a count.
 func (d *State) CheckGuess(dial *route.Screen) {
 	name := dial.Round
 	outcome := &d.duel().Rounds[name].Guess.Outcomes[d.guesses[name]]
 	id := d.variants.LessonID()
-	unaided := !d.app.Progress.Shown(id, catalog.AttackPhase) && !d.presenting()
-	if name == catalog.AttackPhase && outcome.Right && unaided {
-		d.app.Progress.SetBroke(id)
+	if name == catalog.AttackPhase && !d.presenting() {
+		d.app.Progress.Answer(id, catalog.GuessAnswer, outcome.Right)
+		if outcome.Right && d.duel().Counted.IsZero() && !d.app.Progress.Shown(id, catalog.AttackPhase) {
+			d.app.Progress.SetBroke(id)
+		}
 	}
 	d.outcomes[name], d.dials[name] = outcome, outcome.Position
 }

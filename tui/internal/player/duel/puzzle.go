@@ -37,14 +37,31 @@ func (d *State) Card(s *route.Screen) puzzle.Card {
 // an earlier one has given a move away.
 func (d *State) Play(s *route.Screen, key string) {
 	game := d.Game(s)
+	inPlay := !game.AwaitsReplay() && !game.Over()
 	game.Press(key)
 	d.showsChange = false
 	switch id := d.variants.LessonID(); {
 	case s.Board > 0:
+		if inPlay && !d.presenting() {
+			d.scorePatch(game)
+		}
 	case game.Aided():
 		d.app.Progress.SetShown(id, catalog.AttackPhase)
 	case game.Won() && !d.presenting() && !d.app.Progress.Shown(id, catalog.AttackPhase):
 		d.app.Progress.SetBroke(id)
+	}
+}
+
+// scorePatch records a wrong claim that a patch is safe. Breaking a patch unaided on a later visit corrects it.
+func (d *State) scorePatch(game *puzzle.Game) {
+	id := d.variants.LessonID()
+	_, claimed := d.app.Progress.Lesson(id).Answers[catalog.SafeAnswer]
+	switch {
+	case game.Refuted():
+		d.refuted = true
+		d.app.Progress.Answer(id, catalog.SafeAnswer, false)
+	case claimed && !d.refuted && game.Won() && !game.Aided():
+		d.app.Progress.Answer(id, catalog.SafeAnswer, true)
 	}
 }
 

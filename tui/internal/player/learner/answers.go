@@ -21,7 +21,8 @@ func (r *Record) keepAnswer(choice int) {
 // the board would recommend the lesson for ever.
 func (r *Record) settle(offRoute func(question string) bool) {
 	for name, guess := range r.app.Progress.Lesson(r.variants.LessonID()).Answers {
-		if guess == progress.Wrong && offRoute(name) {
+		ofActivity := name == catalog.GuessAnswer || name == catalog.SafeAnswer
+		if guess == progress.Wrong && !ofActivity && offRoute(name) {
 			r.app.Progress.Answer(r.variants.LessonID(), name, true)
 		}
 	}

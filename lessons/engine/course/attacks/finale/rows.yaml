@@ -66,8 +66,8 @@
     - A 加锁成功 50 ms 后，处理这次加锁的服务器进程被杀。服务器之间同步一次要 100 ms。PostgreSQL 的复制方式和 Redis 一样，两者都调成了 2 s 完成切换。锁一报告丢失，A 就中止业务。
   ask: ["Which locks let B in while A still works?", 哪些锁会在 A 还在执行业务时放 B 进来？]
   answer:
-    - Redis, and by default PostgreSQL, say OK before the copy, so B gets in, unless A notices first. With the usual 30 s to take over, A would. Consul has the copy, but its election takes longer than our lock waits for a renewal. “Stops” means that A gave up in time; your mark does not count there.
-    - Redis 和默认配置的 PostgreSQL 不等同步就返回 OK，所以 B 进得来，除非 A 先发现丢锁；切换通常要 30 s，那样 A 就来得及。Consul 没丢数据，但选主太久，我们的锁等不到续期成功就放弃了。“停下”表示 A 及时中止了业务；这几格不计对错。
+    - “Stops” means that A lost its lock, but gave up before B got in; no mark counts there. A row lock dies with its server, and Consul's election outlasts A's wait for a renewal. Redis, and by default PostgreSQL, say OK before the copy, so B gets in. With the usual 30 s to take over, A would stop first.
+    - “停下”表示 A 丢了锁，但在 B 进来之前中止了业务，这几格不计对错：行锁随服务器一起丢失；Consul 选主太久，A 等不到续期成功。Redis 和默认配置的 PostgreSQL 不等同步就返回 OK，所以 B 进得来；切换通常要 30 s，那样 A 会先停下。
   cells:
     redis:
       - The replica never got A's key, so B gets the lock too. With Sentinel's default of 30 s, A would stop before B gets in.
@@ -94,8 +94,8 @@
   title: [A's write arrives late, A 的写入迟到]
   ending: data
   story:
-    - A sends its write and crashes. The write is stuck in the network until B has written. It is not part of the row lock's transaction.
-    - A 发出写入（不在行锁的事务里）后崩溃，请求堵在网络里，等 B 写完才到达。
+    - A sends its write and crashes. The write is stuck in the network until B has written. It checks no token, and is outside the row lock's transaction.
+    - A 发出写入（不校验 token，也不在行锁的事务里）后崩溃，请求堵在网络里，等 B 写完才到达。
   ask: ["Which locks let it replace B's price?", 哪些锁拦不住这次覆盖？]
   answer:
     - "All of them, although every lock worked: there was never a second holder. A lock cannot call back a write that is on its way. In the row below, each UPDATE checks the version that it has read, and A's changes nothing. Only the data can refuse a late write."
@@ -123,16 +123,16 @@
     - worker 进程被杀后，下一个必须在 1 s 内接手。TTL 是 15 s。
   ask: ["Which locks do you rule out?", 你会排除哪些锁？]
   answer:
-    - Rule out every lease of 15 s. Only the row lock ends at once, with the dead process's connection. On Redis or in a table, a TTL of 500 ms and quick retries would do, but then a short pause loses the lock. ZooKeeper, etcd and Consul do not grant so short a TTL by default.
-    - TTL 为 15 s 的锁都要排除，只有行锁随进程的连接关闭立即释放。Redis 和锁记录表可以把 TTL 设成 500 ms 并加快重试，代价是稍一停顿就丢锁；ZooKeeper、etcd 和 Consul 默认不允许这么短的 TTL。
+    - Rule out every lease of 15 s. Only the row lock ends with the dead process's connection, at once unless a statement is running. On Redis or in a table, a TTL of 500 ms and quick retries would do, but then a short pause loses the lock. ZooKeeper, etcd and Consul do not grant so short a TTL by default.
+    - TTL 为 15 s 的锁都要排除，只有行锁随进程的连接关闭而释放：只要没有语句在执行，就立即释放。Redis 和锁记录表可以把 TTL 设成 500 ms 并加快重试，代价是稍一停顿就丢锁；ZooKeeper、etcd 和 Consul 默认不允许这么短的 TTL。
   grades:
     weak: ["“Redis, because it is fast.” Does not ask what frees a dead holder's lock.", “Redis，因为它快。”没有去想持有者死了以后锁靠什么释放。]
     solid: ["“Every lease waits out its TTL. The row lock ends with the connection, so I take that.”", “带 TTL 的锁都得等过期。行锁随连接释放，所以选它。”]
     strong: ["Also names a price of that choice, such as “it does not help if the machine loses power”.", 还能说出这个选择的代价，比如“整机断电时就不管用了”。]
   harm: ["The successor has to wait until the dead worker's time is up.", 接管的 worker 只能等前一个的锁过期。]
   pass:
-    - A's operating system closes the connection, which ends the transaction and its lock.
-    - 操作系统关闭了 A 的连接，事务回滚，行锁随之释放。
+    - A's operating system closes the connection, which ends the transaction and its lock. A running statement would finish first, unless PostgreSQL's client_connection_check_interval is set.
+    - 操作系统关闭了 A 的连接，事务回滚，行锁随之释放。如果还有语句在执行，就要等它结束，除非设置了 PostgreSQL 的 client_connection_check_interval。
   cells:
     consul:
       - Consul ends the session two TTLs after its last renewal, and then keeps the key closed for the lock-delay.
@@ -167,8 +167,8 @@
     - leader 要改写另一个系统里的调度计划，对方靠 fencing token 拒绝旧 leader。即使刚加锁成功锁服务器就宕机、旧 leader 停顿，token 也必须递增。PostgreSQL 的复制方式和 Redis 一样，TTL 是 30 s。
   ask: ["Which locks do you rule out?", 你会排除哪些锁？]
   answer:
-    - Rule out Redis and the lock table, whose successors can repeat a token, unless PostgreSQL copies before its OK to the standby that will take over. Rule out the row lock, which has no token. ZooKeeper, etcd and Consul store each token on a majority.
-    - 排除 Redis 和锁记录表，接手的服务器可能发出重复的 token，除非 PostgreSQL 先复制到将要接管的从库，再返回 OK。行锁没有 token，也要排除。ZooKeeper、etcd 和 Consul 的 token 都先写入多数派。
+    - Rule out Redis and the lock table, whose successors can repeat a token; the table is safe if only a synchronous standby takes over. Rule out the row lock, which has no token, and which no standby keeps. ZooKeeper, etcd and Consul store each token on a majority.
+    - 排除 Redis 和锁记录表，接手的服务器可能发出重复的 token，只让同步从库接管的话，锁记录表就没问题。行锁没有 token，任何从库也都不保留它，同样要排除。ZooKeeper、etcd 和 Consul 的 token 都先写入多数派。
   grades:
     weak: ["“Redis with `INCR`, since a counter only grows.” Does not ask what the replica has.", “Redis 加 `INCR`，计数器只增不减。”没有去想从节点上有什么。]
     solid: ["“A replica can lose the counter and repeat a token. I take etcd or ZooKeeper, where a majority stores it.”", “从节点可能丢掉计数器，导致 token 重复。我选 etcd 或 ZooKeeper，它们先写入多数派。”]

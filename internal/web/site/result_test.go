@@ -1,0 +1,139 @@
+package site
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/chromedp/chromedp/kb"
+
+	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
+	"github.com/lockstep-sim/lockstep/sim/puzzle"
+)
+
+// endsFinale presses Enter up to the closing answer.
+func (v visitor) endsFinale() {
+	for presses := 0; presses < 40 && v.Text("#step") != ""; presses++ {
+		v.Press(kb.Enter)
+	}
+}
+
+// seesResult opens the result, and checks which lessons it lists as broken, and as worth another look.
+func (v visitor) seesResult(broken, again string) {
+	v.t.Helper()
+	const listed = `[...document.querySelectorAll("#%s a")].filter(a => a.checkVisibility()).map(a => a.dataset.lesson) == %q`
+	v.visit("finale.html#lang=en")
+	v.endsFinale()
+	v.finds(fmt.Sprintf(listed, "broken", broken))
+	v.finds(fmt.Sprintf(listed, "again", again))
+}
+
+func visitMissedGuess(v visitor, _ *Site) {
+	const herd = "zookeeper/02-herd"
+	outcomes := duelOf(v.t, herd).Attack().Guess.Outcomes
+	right := slices.IndexFunc(outcomes, func(o catalog.Outcome) bool { return o.Right })
+	guessRight := strings.Repeat(kb.ArrowRight, right) + kb.Enter
+	v.visit(coursePath(herd) + "#lang=en&leg=move")
+	v.Press(kb.ArrowRight, kb.Enter)
+	v.finishes(herd)
+	v.seesResult("", herd)
+	v.enter("#again a")
+	v.Press(guessRight)
+	v.seesResult("", "")
+
+	v.Eval("localStorage.clear()", nil)
+	v.visit(coursePath(herd) + "#lang=en&leg=move")
+	v.Press(guessRight)
+	v.sees("#headline", "Exactly right!")
+	v.seesResult("", "") // a count breaks no lock
+	v.sees("#none-broken", "None so far.")
+}
+
+func visitCalledSafe(v visitor, _ *Site) {
+	p := duelOf(v.t, showcase).Puzzle
+	toPatch, win := fmt.Sprint(p.Tempting(), kb.Enter, puzzle.Restart), p.ShortestWin(p.Tempting())
+	v.visit(coursePath(showcase) + "#lang=en&leg=mend")
+	v.Press(toPatch, puzzle.CallSafe, win)
+	v.finishes(showcase)
+	v.seesResult("", showcase)
+	v.enter("#again a")
+	v.Press(toPatch, "hh", win)
+	v.seesResult("", showcase)
+	v.enter("#again a")
+	v.Press(toPatch, win)
+	v.seesResult("", "")
+}
+
+func visitFinaleScore(v visitor, _ *Site) {
+	v.visit("finale.html#lang=en")
+	v.Press(kb.Enter, kb.Enter)
+	v.pressOn(boxAt(5), " ", kb.Enter, kb.Enter)
+	v.Click("#step-back")
+	v.Click("#step-back")
+	v.Reload()
+	v.Click("#step")
+	v.sees(".answered .verdict", "You were wrong about: Redis")
+	v.Click("#step")
+	v.Click(boxAt(5))
+	v.Click(boxAt(6))
+	v.endsFinale()
+	v.sees("#score", "finale: 1 of 2 right 60 s pause · Redis, ZooKeeper")
+	v.finds(`again.hidden && score.querySelector("a").href.includes("finale-pause-redis")`)
+	v.Axe()
+
+	v.Click("#restart")
+	v.pressOn(boxAt(5), " ")
+	v.endsFinale()
+	v.sees("#score", "finale: 1 of 2 right")
+}
+
+func visitFrontHints(v visitor, _ *Site) {
+	win := duelOf(v.t, showcase).Puzzle.ShortestWin(0)
+	for hints, broken := range map[string]string{"h": showcase, "hh": ""} { // the first hint names no move
+		v.Eval("localStorage.clear()", nil)
+		v.visit(Index + "#lang=en")
+		v.Press(hints)
+		v.visit(coursePath(showcase) + "#lang=en&leg=move")
+		v.Press(win)
+		v.seesResult(broken, "")
+	}
+}
+
+func visitWayToBoard(v visitor, _ *Site) {
+	v.finishes(lessons.Path()[6])
+	v.visit(Index + "#lang=en")
+	v.enter("#onward")
+	v.sees("h1", catalog.BoardTitle.En)
+	v.visit(Index + "#lang=en")
+	v.finds(fmt.Sprintf("onward.href.includes(%q)", coursePath(lessons.Path()[7])))
+}
+
+func visitReplay(v visitor, _ *Site) {
+	const screen = "lockstep.now().screen"
+	var first, left string
+	id := lessons.Path()[0]
+	v.visit(coursePath(id) + "#lang=en")
+	v.Eval(screen, &first)
+	v.finishes(id)
+	v.visit(coursePath(id) + "#lang=en")
+	v.Press(kb.Enter, kb.Enter)
+	v.Eval(screen, &left)
+	v.visit(Index + "#lang=en")
+	v.enter("#onward")
+	v.finds(fmt.Sprintf("location.href.includes(%q) && %s == %q", coursePath(id), screen, left))
+	v.visit(Index + "#lang=en")
+	v.enter("#first")
+	v.finds(fmt.Sprintf("%s == %q && %q != %q", screen, first, first, left))
+}
+
+// visitFinaleLow checks on a phone on its side that each row stays below the locks' names.
+func visitFinaleLow(v visitor, _ *Site) {
+	v.Size(667, 375)
+	v.visit("finale.html#lang=en")
+	for range 16 {
+		v.Click("#step")
+		v.finds(`(row => row.top >= grid.tHead.getBoundingClientRect().bottom - 1 && row.bottom <= innerHeight)(
+			grid.querySelector(":is(.asking, .answered, .choosing) tr").getBoundingClientRect())`)
+	}
+}

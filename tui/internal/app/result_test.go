@@ -1,0 +1,113 @@
+package app_test
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
+	"github.com/lockstep-sim/lockstep/sim/puzzle"
+	"github.com/lockstep-sim/lockstep/tui/internal/board"
+	"github.com/lockstep-sim/lockstep/tui/internal/home"
+	"github.com/lockstep-sim/lockstep/tui/internal/screen"
+	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
+)
+
+const herdGuessLesson = "zookeeper/02-herd"
+
+// wantOnResult opens the result, and checks whether it names a lesson.
+func wantOnResult(t *testing.T, a *screen.App, id string, want bool) {
+	t.Helper()
+	a.PopAll()
+	board.Open(a, catalog.AfterID)
+	if seen := screentest.Seen(a); strings.Contains(seen, a.Chapters.Find(id).Title) != want {
+		t.Errorf("want %s on the result: %t\n%s", id, want, seen)
+	}
+	a.PopAll()
+}
+
+func TestResult_missedGuess(t *testing.T) {
+	a := atPhase(newcomer(t), herdGuessLesson, catalog.AttackPhase)
+	outcomes := viewOf(a).StaticScreen.Round().Guess.Outcomes
+	right := slices.IndexFunc(outcomes, func(o catalog.Outcome) bool { return o.Right })
+	guessRight := append(slices.Repeat([]string{"right"}, right), "enter")
+	screentest.Press(a, "right", "enter")
+	enterUntil(t, a, "done. Remember")
+	wantOnResult(t, a, herdGuessLesson, true)
+	screentest.Press(atPhase(a, herdGuessLesson, catalog.AttackPhase), guessRight...)
+	wantOnResult(t, a, herdGuessLesson, false)
+
+	a = atPhase(newcomer(t), herdGuessLesson, catalog.AttackPhase)
+	screentest.Press(a, guessRight...)
+	screentest.WantSeen(t, a, "Exactly right!")
+	wantOnResult(t, a, herdGuessLesson, false) // a count breaks no lock
+}
+
+func TestResult_breakablePatchCalledSafe(t *testing.T) {
+	a := newcomer(t)
+	// atPatch opens the tempting patch, and returns the keys that break it.
+	atPatch := func() []string {
+		p := viewOf(atPhase(a, delLesson, catalog.PatchPhase)).StaticScreen.Activities.Puzzle
+		screentest.Press(a, strconv.Itoa(p.Tempting()), "enter", puzzle.Restart)
+		return strings.Split(p.ShortestWin(p.Tempting()), "")
+	}
+	win := atPatch()
+	screentest.Press(a, puzzle.CallSafe)
+	screentest.Press(a, win...)
+	enterUntil(t, a, "done. Remember")
+	wantOnResult(t, a, delLesson, true)
+	atPatch()
+	screentest.Press(a, puzzle.ShowAll)
+	wantOnResult(t, a, delLesson, true)
+	screentest.Press(a, atPatch()...)
+	wantOnResult(t, a, delLesson, false)
+}
+
+func TestResult_finaleCountsFirstAnswers(t *testing.T) {
+	a := atFinale(t)
+	screentest.Press(a, "1", "enter", "enter", "pgup", "1", "6")
+	screentest.WantSeen(t, a, "wrong about: Redis, row lock")
+	screentest.Press(a, "enter", "n", "pgup", "6") // skipping a row shows its results too
+	wantUnseen(t, a, "run it")
+	screentest.Press(a, "enter", "6", "7", "enter")
+	screentest.WantSeen(t, a, "You were right about every lock.")
+	enterUntil(t, a, "Your result")
+	screentest.WantSeen(t, a, "None so far.", "finale: 1 of 2 right", "power loss: Redis, row lock")
+	screentest.Click(t, a, "power loss")
+	screentest.Finish(a, a.Init())
+	screentest.WantSeen(t, a, "How does “Redis” cope?")
+	enterUntil(t, a, "Your result")
+
+	a.PopAll()
+	board.Open(a, catalog.FinaleID)
+	screentest.Press(a, "6", "enter", "enter", "1")
+	enterUntil(t, a, "Your result")
+	screentest.WantSeen(t, a, "finale: 1 of 2 right")
+}
+
+func TestStartScreen_wayOn(t *testing.T) {
+	a, course := newcomer(t), lessons.Path()
+	// continues opens the start screen as on another day, and presses enter.
+	continues := func() {
+		a.PopAll()
+		home.Push(a, "")
+		screentest.Press(a, "enter")
+	}
+	enterUntil(t, atPhase(a, course[6], ""), "done. Remember")
+	continues()
+	screentest.WantSeen(t, a, "Go on to part 2")
+	continues()
+	if got := viewOf(a).Lesson.ID; got != course[7] {
+		t.Errorf("%s follows the board", got)
+	}
+
+	a.Progress.SetDone(delLesson)
+	a.PopAll()
+	skipTo(t, atPhase(a, delLesson, ""), catalog.AttackPhase)
+	continues()
+	if got := viewOf(a).Lesson.ID; got != delLesson {
+		t.Errorf("%s follows half a replay", got)
+	}
+}
