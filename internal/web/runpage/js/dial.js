@@ -75,7 +75,9 @@ export class Dial {
    * @param {number} index
    */
   showGuess(round, { label, values, none }, index) {
-    const cells = values.map((_, i) => (i ? el("span.cell", (i === index || !!round.places) && el("b", "?")) : cellOf({ count: "·" })));
+    const cells = values.map((_, i) =>
+      i ? el("span.cell", (i === index || !!round.places) && el("b", "?")) : cellOf({ count: "·" }),
+    );
     const hint = this.place({ ...round, values }, cells, index);
     fill(this.reading, el("span", say(label), " ", el("b", index ? unbroken(values[index]) : "?")), el("small", ...hint));
     fill(this.inWords);
