@@ -383,6 +383,8 @@ import "embed"
 //go:embed plain/internal/abandoned-node.diff
 //go:embed plain/internal/application-clock/lock.go
 //go:embed plain/internal/application-clock.diff
+//go:embed plain/internal/clock-on-failure/lock.go
+//go:embed plain/internal/clock-on-failure.diff
 //go:embed plain/internal/count-from-reply/lock.go
 //go:embed plain/internal/count-from-reply.diff
 //go:embed plain/internal/del-in-time/lock.go
@@ -420,6 +422,10 @@ import "embed"
 //go:embed plain/internal/mixed-clocks.diff
 //go:embed plain/internal/no-deadline/lock.go
 //go:embed plain/internal/no-deadline.diff
+//go:embed plain/internal/no-delay/lock.go
+//go:embed plain/internal/no-delay.diff
+//go:embed plain/internal/no-timer/lock.go
+//go:embed plain/internal/no-timer.diff
 //go:embed plain/internal/nothing-to-watch/lock.go
 //go:embed plain/internal/nothing-to-watch.diff
 //go:embed plain/internal/predecessor-gone/lock.go
@@ -456,6 +462,8 @@ import "embed"
 //go:embed plain/internal/stock-on-pool.diff
 //go:embed plain/internal/table-fixed/lock.go
 //go:embed plain/internal/table-fixed.diff
+//go:embed plain/internal/three-failures/lock.go
+//go:embed plain/internal/three-failures.diff
 //go:embed plain/internal/watch-gap/lock.go
 //go:embed plain/internal/watch-gap.diff
 //go:embed plain/internal/watch-queue/lock.go

@@ -9,6 +9,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/internal/twin"
 	abandonednode "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/abandoned-node"
 	applicationclock "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/application-clock"
+	clockonfailure "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/clock-on-failure"
 	countfromreply "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/count-from-reply"
 	delintime "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/del-in-time"
 	etcdholder "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/etcd-holder"
@@ -23,6 +24,8 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/internal/twin/locks/intable"
 	mixedclocks "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/mixed-clocks"
 	nodeadline "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/no-deadline"
+	nodelay "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/no-delay"
+	notimer "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/no-timer"
 	nothingtowatch "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/nothing-to-watch"
 	"github.com/lockstep-sim/lockstep/sim/internal/twin/locks/onconsul"
 	"github.com/lockstep-sim/lockstep/sim/internal/twin/locks/onetcd"
@@ -38,6 +41,7 @@ import (
 	setnxdefer "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/setnx-defer"
 	setnxretry "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/setnx-retry"
 	tablefixed "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/table-fixed"
+	threefailures "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/three-failures"
 	watchgap "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/watch-gap"
 	watchqueue "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/watch-queue"
 	zookeeper1 "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/zookeeper1"
@@ -50,6 +54,7 @@ type (
 	redisTwin     func(onredis.Lock) twin.Do
 	tableTwin     func(intable.Lock) twin.Do
 	etcdTwin      func(onetcd.Lock) twin.Do
+	consulTwin    func(onconsul.Lock) twin.Do
 	zooKeeperTwin func(onzookeeper.Lock) twin.Do
 )
 
@@ -61,6 +66,9 @@ func setnxDefer(l onredis.Lock) twin.Do     { return twin.Unfenced(setnxdefer.Lo
 func setnxRetry(l onredis.Lock) twin.Do     { return twin.Unfenced(setnxretry.Lock(l).Do) }
 func delInTime(l onredis.Lock) twin.Do      { return twin.Unfenced(delintime.Lock(l).Do) }
 func blindRenewal(l onredis.Lock) twin.Do   { return twin.Unfenced(renewwithoutowner.Lock(l).Do) }
+func noTimer(l onredis.Lock) twin.Do        { return twin.Unfenced(notimer.Lock(l).Do) }
+func threeFailures(l onredis.Lock) twin.Do  { return twin.Unfenced(threefailures.Lock(l).Do) }
+func clockOnFailure(l onredis.Lock) twin.Do { return twin.Unfenced(clockonfailure.Lock(l).Do) }
 
 func insertOnly(l intable.Lock) twin.Do       { return twin.Fenced(insertonly.Lock(l).Do) }
 func applicationClock(l intable.Lock) twin.Do { return twin.Fenced(applicationclock.Lock(l).Do) }
@@ -68,6 +76,8 @@ func mixedClocks(l intable.Lock) twin.Do      { return twin.Fenced(mixedclocks.L
 
 func ignoreKeepAlive(l onetcd.Lock) twin.Do { return twin.Fenced(ignorekeepalive.Lock(l).Do) }
 func noDeadline(l onetcd.Lock) twin.Do      { return twin.Fenced(nodeadline.Lock(l).Do) }
+
+func noDelay(l onconsul.Lock) twin.Do { return twin.Fenced(nodelay.Lock(l).Do) }
 
 func abandonedNode(l onzookeeper.Lock) twin.Do   { return twin.Fenced(abandonednode.Lock(l).Do) }
 func goneMeansTurn(l onzookeeper.Lock) twin.Do   { return twin.Fenced(gonemeansturn.Lock(l).Do) }
@@ -194,11 +204,16 @@ func plainEtcd(mistake etcdTwin) builder {
 	})
 }
 
-func plainConsul() builder {
+// plainConsul runs a mistake, or else the lock.
+func plainConsul(mistake consulTwin) builder {
 	return plainKind(inConsul, func(b *consulBackend, c *Client) (chooser, error) {
 		client, err := b.client(c)
 		return c.renewing(func(key string, ttl, wait time.Duration) twin.Do {
-			return twin.Fenced(onconsul.Lock{Consul: client, Key: key, TTL: ttl, Wait: wait}.Do)
+			l := onconsul.Lock{Consul: client, Key: key, TTL: ttl, Wait: wait}
+			if mistake != nil {
+				return mistake(l)
+			}
+			return twin.Fenced(l.Do)
 		}), err
 	}, "behavior", "delay-poll", "lock-delay")
 }

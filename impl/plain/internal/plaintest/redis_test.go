@@ -10,9 +10,11 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/redisd"
+	clockonfailure "github.com/lockstep-sim/lockstep/impl/plain/internal/clock-on-failure"
 	countfromreply "github.com/lockstep-sim/lockstep/impl/plain/internal/count-from-reply"
 	delintime "github.com/lockstep-sim/lockstep/impl/plain/internal/del-in-time"
 	getthendelete "github.com/lockstep-sim/lockstep/impl/plain/internal/get-then-delete"
+	notimer "github.com/lockstep-sim/lockstep/impl/plain/internal/no-timer"
 	redisfixed "github.com/lockstep-sim/lockstep/impl/plain/internal/redis-fixed"
 	redis1 "github.com/lockstep-sim/lockstep/impl/plain/internal/redis1"
 	redis2 "github.com/lockstep-sim/lockstep/impl/plain/internal/redis2"
@@ -21,6 +23,7 @@ import (
 	renewwithoutowner "github.com/lockstep-sim/lockstep/impl/plain/internal/renew-without-owner"
 	setnxdefer "github.com/lockstep-sim/lockstep/impl/plain/internal/setnx-defer"
 	setnxretry "github.com/lockstep-sim/lockstep/impl/plain/internal/setnx-retry"
+	threefailures "github.com/lockstep-sim/lockstep/impl/plain/internal/three-failures"
 	"github.com/lockstep-sim/lockstep/impl/plain/onredis"
 	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
@@ -37,6 +40,9 @@ func redisFiles(l onredis.Lock) map[string]do {
 		"setnx-retry":         unfenced(setnxretry.Lock(l).Do),
 		"del-in-time":         unfenced(delintime.Lock(l).Do),
 		"renew-without-owner": unfenced(renewwithoutowner.Lock(l).Do),
+		"clock-on-failure":    unfenced(clockonfailure.Lock(l).Do),
+		"no-timer":            unfenced(notimer.Lock(l).Do),
+		"three-failures":      unfenced(threefailures.Lock(l).Do),
 		"count-from-reply":    unfenced(countfromreply.Lock(l).Do),
 		"get-then-delete":     unfenced(getthendelete.Lock(l).Do),
 	}

@@ -42,6 +42,9 @@ var twinStores = []twinStore{
 		"setnx-retry":         "kind=redis/plain/setnx-retry",
 		"del-in-time":         "kind=redis/plain/del-in-time",
 		"renew-without-owner": "kind=redis/plain/renew-without-owner",
+		"clock-on-failure":    "kind=redis/plain/clock-on-failure",
+		"no-timer":            "kind=redis/plain/no-timer",
+		"three-failures":      "kind=redis/plain/three-failures",
 		"count-from-reply":    "kind=redis/plain/count-from-reply",
 		"get-then-delete":     "kind=redis/plain/get-then-delete",
 	}},
@@ -70,7 +73,10 @@ var twinStores = []twinStore{
 		"no-deadline":      "kind=etcd/plain/no-deadline",
 		"etcd-holder":      "kind=etcd/plain resource=etcd-guarded",
 	}},
-	{"consul", embeddedConsul, true, asShown, map[string]string{"onconsul": "kind=consul/plain"}},
+	{"consul", embeddedConsul, true, asShown, map[string]string{
+		"onconsul": "kind=consul/plain",
+		"no-delay": "kind=consul/plain/no-delay",
+	}},
 }
 
 func asShown(e *trace.Event) string { return e.Text }
@@ -274,6 +280,10 @@ func TestTwin_storiesTellFilesApart(t *testing.T) {
 		for file := range store.files {
 			// Two differ from redis1 only if EXPIRE returns an error, and the third only in what its work gets.
 			if file == "setnx-defer" || file == "setnx-retry" || file == "etcd-holder" {
+				continue
+			}
+			// It differs from redis4 only if errors are followed by a silence, as in the puzzle of redis/05.
+			if file == "clock-on-failure" {
 				continue
 			}
 			var all []string
