@@ -58,6 +58,7 @@ type moveSet struct {
 	waits   bool    // time can pass
 	freezes bool    // it can do so wherever the clients stand
 	crash   bool    // a move can crash A
+	ticks   bool    // a wait is shorter than a lease, so the board shows renewals and the time that is left
 	trouble trouble // nil if the moves include no other fault
 }
 
@@ -70,8 +71,8 @@ var moveSets = map[string]moveSet{
 	script.MovesFailover:   {trouble: failover{}},
 	script.MovesQuit:       {trouble: quit{}},
 	script.MovesDisconnect: {trouble: disconnect{}},
-	script.MovesRenewals:   {trouble: renewals{}, waits: true},
-	script.MovesSession:    {trouble: session{}, waits: true},
+	script.MovesRenewals:   {trouble: renewals{}, waits: true, ticks: true},
+	script.MovesSession:    {trouble: session{}, waits: true, ticks: true},
 }
 
 // NewBoard returns the board of a lesson's variant. It keeps the steps, the lock and the data, and drops all times

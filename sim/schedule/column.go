@@ -11,12 +11,15 @@ import (
 // row is a line of a column. Ahead names a step without the values that depend on the moves.
 type row struct {
 	puzzle.Row
-	Ahead i18n.Text
+	Ahead   i18n.Text
+	Renewal bool // it reports a renewal of the watchdog
 }
 
 var noReply i18n.Text
 
-func step(text, reply i18n.Text) row { return row{puzzle.Row{Text: text, Reply: reply}, text} }
+func step(text, reply i18n.Text) row {
+	return row{Row: puzzle.Row{Text: text, Reply: reply}, Ahead: text}
+}
 
 func event(text i18n.Text) row { return row{Row: puzzle.Row{Text: text, Event: true}} }
 
@@ -40,6 +43,8 @@ const (
 	addRow     editKind = iota
 	addRequest          // a new attempt replaces a refused one
 	addOnce             // unless the last row is the same
+	addRenewal          // it replaces the rows of all earlier renewals
+	addFailure          // of a renewal; only the latest few keep their rows
 	setReply            // of the request with the row's text
 	setRefusal          // the same, if the reply refuses the lock
 	setOutcome          // as the reply of the last step
@@ -73,6 +78,12 @@ func (c *column) apply(e edit) {
 		if len(c.Done) == 0 || c.Done[len(c.Done)-1] != e.row {
 			c.Done = append(c.Done, e.row)
 		}
+	case addRenewal:
+		c.dropRenewals(0)
+		c.Done = append(c.Done, e.row)
+	case addFailure:
+		c.dropRenewals(shownRenewals - 1)
+		c.Done = append(c.Done, e.row)
 	case setReply, setRefusal:
 		i := slicex.LastIndex(c.Done, func(r row) bool { return r.Text == e.Text && r.Reply == noReply })
 		c.Done[i].Reply = e.Reply
@@ -85,5 +96,21 @@ func (c *column) apply(e edit) {
 		c.Refused = 0
 	case blame:
 		c.Damage = lastStep + 1
+	}
+}
+
+// shownRenewals is the most renewals in a column. A watchdog goes on for ever, and the graph must end.
+const shownRenewals = 3
+
+// dropRenewals removes the rows of all renewals but the latest few.
+func (c *column) dropRenewals(keep int) {
+	for i := len(c.Done) - 1; i >= 0; i-- {
+		switch {
+		case !c.Done[i].Renewal:
+		case keep > 0:
+			keep--
+		default:
+			c.Done = slices.Delete(c.Done, i, i+1)
+		}
 	}
 }

@@ -112,7 +112,7 @@ type unseenRow struct {
 	before time.Duration // it stands before the events from this time on
 }
 
-// unseenRows returns the times at which a client has passed the board's [Check], or has given up.
+// unseenRows returns the times at which a client has passed the board's [Check], has given up, or has lost its session.
 func (p *position) unseenRows(client int, since time.Duration) (rows []unseenRow) {
 	for _, g := range p.gates[client] {
 		if g.command != "" && g.command == p.Check.Before && g.from >= since {
@@ -121,6 +121,9 @@ func (p *position) unseenRows(client int, since time.Duration) (rows []unseenRow
 	}
 	if at := p.struck(puzzle.Quit); p.hasQuit(client, p.now) && at >= since {
 		rows = append(rows, unseenRow{event(textTimesOut), at})
+	}
+	if at := p.struck(puzzle.EndSession); client == 0 && at > 0 && at >= since {
+		rows = append(rows, unseenRow{event(textSessionEnds), at})
 	}
 	return rows
 }
@@ -132,6 +135,8 @@ func (p *position) editsOf(client string, e *trace.Event, d doing) (edits []edit
 	}
 	var more []edit
 	switch {
+	case p.ticks && e.Actor == client && e.Request().Purpose == trace.PurposeRenew:
+		more = p.renewalEdits(e)
 	case e.Kind == trace.KindSend && e.Actor == client, e.Kind == trace.KindExec && e.Peer == client:
 		more, err = p.requestEdits(e)
 	case e.Actor != client:

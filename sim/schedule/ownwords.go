@@ -114,7 +114,8 @@ func (o ownWords) request(text string, purpose trace.Purpose, d doing) (saying, 
 		text = d.Into.Text + " = " + sent
 	}
 	said := o.said(d.Step, candidates...)
-	return saying{row: row{puzzle.Row{Text: i18n.Same(cmp.Or(said, text))}, i18n.Same(cmp.Or(said, ahead))}, reply: reply}, nil
+	r := row{Row: puzzle.Row{Text: i18n.Same(cmp.Or(said, text))}, Ahead: i18n.Same(cmp.Or(said, ahead))}
+	return saying{row: r, reply: reply}, nil
 }
 
 func (o ownWords) work(st *script.Step) i18n.Text {

@@ -19,7 +19,8 @@ type Vocabulary struct {
 	// Requests words each request, by the first entry that matches. Every request needs one.
 	Requests []Request
 	// Keys words the keys and rows of the stores, each written as in "redis: lock = A TTL 30s", or with the token
-	// of its last write as in "sqlite: price = 80 token 33". Those without an entry are not shown.
+	// of its last write as in "sqlite: price = 80 token 33". Where a wait is shorter than a lease, the seconds
+	// that remain follow the TTL, as in "TTL 30s left 20". Keys without an entry are not shown.
 	Keys []Wording
 	// Outcomes words the steps that end with neither "ok" nor a reply that explains it, such as "take: sold-out".
 	// Every such outcome needs an entry; one without a text is not shown.
@@ -129,7 +130,7 @@ func (v *Vocabulary) request(sent string, _ trace.Purpose, _ doing) (saying, err
 	if err != nil {
 		return saying{}, err
 	}
-	said := saying{row: row{puzzle.Row{Text: text}, cmp.Or(i18n.Text(q.Ahead), text)}, reply: q.reply}
+	said := saying{row: row{Row: puzzle.Row{Text: text}, Ahead: cmp.Or(i18n.Text(q.Ahead), text)}, reply: q.reply}
 	if q.Free {
 		said.role = roleFree
 	} else if q.Joined {
@@ -178,7 +179,7 @@ func (v *Vocabulary) returned(e *trace.Event, d doing) ([]edit, error) {
 }
 
 // stores words the keys of each server. It gives a key's full time to live, since merged positions differ in
-// the time that is left.
+// the time that is left. Only a board whose waits are shorter than a lease adds that time.
 func (v *Vocabulary) stores(p *position, w *trace.World) (stores []puzzle.Store) {
 	tokens := map[string]uint64{} // by key: that of its last write
 	for i := 1; i <= p.trace.Len(); i++ {
@@ -201,12 +202,18 @@ func (v *Vocabulary) stores(p *position, w *trace.World) (stores []puzzle.Store)
 			if k.Expires > 0 {
 				text += " TTL " + time.Duration(k.TTL).String()
 			}
+			if k.Expires > 0 && p.ticks {
+				text += fmt.Sprint(" left ", p.left(k.Expires).Seconds())
+			}
 			if tokens[k.Key] > 0 {
 				text += fmt.Sprint(" token ", tokens[k.Key])
 			}
 			if item, ok := word(v.Keys, text); ok {
 				store.Items = append(store.Items, item)
 			}
+		}
+		if p.ticks {
+			store.Items = append(store.Items, p.lockDelayLeft()...)
 		}
 		stores = append(stores, store)
 	}

@@ -28,6 +28,9 @@ var shortHints = map[string][]screen.Hint{
 	puzzle.Crash:       {{Rank: 3, Text: i18n.New("end A", "终止")}},
 	puzzle.Disconnect:  {{Rank: 2, Text: i18n.New("break", "断开")}},
 	puzzle.KillPrimary: {{Rank: 2, Text: i18n.New("kill", "宕机")}},
+	puzzle.FailRenewal: {{Rank: 2, Text: i18n.New("error", "报错")}},
+	puzzle.DropRenewal: {{Rank: 2, Text: i18n.New("silence", "无响应")}},
+	puzzle.EndSession:  {{Rank: 2, Text: i18n.New("end session", "销毁会话")}},
 }
 
 // toolRanks orders the tools in the footer, which names them below a picture.
