@@ -40,7 +40,7 @@ func (d *State) View(s *route.Screen) *runscreen.StaticScreen {
 }
 
 // Counterpart names the run to compare a screen's run with: the attack without the patch or, before any
-// patch, the harmless one.
+// patch, the harmless one. An attack that counts its waste is compared with the fix, since its dial only sets a size.
 func (d *State) Counterpart(s *route.Screen, r *runscreen.DuelRun) string {
 	if m := d.variants.Activities(); m.Puzzle != nil && m.Phases[0].Kind == catalog.PhaseAttack {
 		return d.variants.Names()[0] // a user's puzzle has no harmless run, but the file's own
@@ -48,6 +48,9 @@ func (d *State) Counterpart(s *route.Screen, r *runscreen.DuelRun) string {
 		return catalog.RunName(m.Phases[0].Name, 0)
 	}
 	if s.Kind == route.KindPatches || !d.variants.IsAfter(s, catalog.AttackPhase) {
+		if r.RoundName == catalog.AttackPhase && !d.duel().Counted.IsZero() {
+			return catalog.RunName(catalog.FixPhase, r.Position)
+		}
 		return catalog.RunName(catalog.AttackPhase, 0)
 	}
 	return catalog.RunName(catalog.AttackPhase, d.duel().Attack().PlayedPosition(r.Position))
