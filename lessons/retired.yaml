@@ -100,7 +100,112 @@ redis/02-del-mis-delete:
       label: [check in a script, Lua 脚本校验]
 
 redis/05-watchdog:
+  scenario: |
+    store redis
+    lock lock:order:1
+    check one-at-work mutual-exclusion eventual-release only-owner-renews
+    param kind=redis/plain ttl=30s renew=off poll=10s
+    until 104s
+    variant meet
+    variant move
+    variant longer ttl=60s
+    variant blind kind=redis/plain/renew-without-owner
+    variant blind-evicted kind=redis/plain/renew-without-owner
+    variant rematch renew=on
+    variant evicted renew=on
+    variant cut-off renew=on
+    variant crash renew=on
+    client A when variant=meet,move,longer,blind,blind-evicted,rematch,evicted,crash: acquire; work {dial}; release
+    client A when variant=cut-off: acquire; work {dial} until-lost; release
+    client B when variant=meet,move,longer,blind,rematch,cut-off,crash: at 1s acquire; work 9s; release
+    client B when variant=blind-evicted,evicted: at 16s acquire; work 85s; release
+    fault evict lock:order:1 from redis at 15500ms when variant=blind-evicted,evicted
+    fault partition A redis from 15s to 60s when variant=cut-off
+    fault crash A at 42s when variant=crash
+  dial:
+    label: [A works for, A 的业务耗时]
+    values: 10s 15s 20s 25s 30s 35s 40s 45s 50s 55s 60s 65s 70s 75s 80s 85s
+  axis: [104s 100]
+  rule: one-at-work
   sheets: {lease: {}}
+  rounds:
+    meet:
+      label: [all goes well, 正常流程]
+      values: [10s]
+    move:
+      label: [one lease, 不续期]
+    longer:
+      label: [a longer lease, 调大过期时间]
+    blind:
+      label: [renew blindly, 不校验就续期]
+    blind-evicted:
+      label: [renew blindly, 不校验就续期]
+      rule: only-owner-renews
+    blind-fault:
+      label: [renew blindly, 不校验就续期]
+      scenario: |
+        store redis
+        lock lock:order:1
+        check only-owner-renews
+        param kind=redis/plain/renew-without-owner ttl=30s poll=10s
+        until 104s
+        variant blind-fault
+        client A: acquire; work 75s until-lost; release
+        client B: at 6s acquire; work 25s; release
+        fault {dial}
+      dial:
+        label: [the fault is, 故障是]
+        places:
+          - {value: pause A at 15s for 10s, label: [a short pause, 短时间停顿]}
+          - {value: crash A at 15s, label: [a crash, 崩溃]}
+          - {value: evict lock:order:1 from redis at 15s, label: [an evicted key, key 被淘汰]}
+          - {value: partition A redis from 15s to 55s, label: [a long cut-off, 长时间断网]}
+      rule: only-owner-renews
+    evicted:
+      label: [renew if ours, 先校验再续期]
+      rule: only-owner-renews
+    rematch:
+      label: [renew if ours, 先校验再续期]
+    cut-off:
+      label: ["and if A is cut off?", A 断网了呢？]
+      values: [75s]
+      axis: [50s 92, 104s 100]
+
+consul/02-session-invalidated:
+  scenario: |
+    store consul etcd
+    lock lock:export
+    check one-at-work
+    param kind=consul/plain ttl=15s
+    until 44s
+    variant meet
+    variant on-etcd kind=etcd/plain
+    variant move
+    variant longer ttl=30s
+    variant shorter ttl=10s
+    variant rematch
+    client A when variant=meet,move,longer,shorter: acquire; work {dial} per-file=4s; release
+    client A when variant=on-etcd,rematch: acquire; work {dial} per-file=4s until-lost; release
+    client B: at 500ms acquire; work 8s; release
+    fault expire A at 1s
+  dial:
+    label: [A's copying takes, A 复制文件耗时]
+    values: 4s 8s 12s 16s 20s 24s 28s 32s 36s 40s
+  axis: [24s 78, 44s 100]
+  rule: one-at-work
+  rounds:
+    on-etcd:
+      label: [the same on etcd, 换成 etcd]
+      values: [8s]
+      axis: [10s 94, 44s 100]
+    move:
+      label: [a long copy, 复制耗时很长]
+    longer:
+      label: [twice the TTL, TTL 加倍]
+    shorter:
+      label: [a shorter TTL, 调小 TTL]
+    rematch:
+      label: [the work stops, 丢锁就停]
 
 fencing/01-stale-write:
   scenario: |
@@ -255,6 +360,20 @@ database/04-for-update:
   keep: [2s postgres exec A SELECT]
   rule: no-stale-write
   rounds:
+    meet:
+      label: [all goes well, 正常流程]
+      values: [1s]
+      scenario: |
+        store postgres
+        lock lock:stock
+        resource stock=100
+        check no-stale-write
+        param kind=rowlock/plain resource=stock-on-pool idle-timeout=0s
+        until 3500ms
+        variant meet
+        client A: acquire; work 2900ms; write stock=80; release
+        client B: at 100ms acquire; work 200ms; write stock=120; release
+      axis: [200ms 20, 2800ms 72, 3500ms 100]
     move:
       label: [another connection, 另一个连接写入]
     timeout:

@@ -11,7 +11,7 @@ import (
 
 func TestVariantFlag_opensAPhase(t *testing.T) {
 	for args, want := range map[string]string{
-		"redis/02 --variant move": "move", "redis/02 --variant mend": "mend", "redis/05 --variant rematch": "rematch",
+		"redis/02 --variant move": "move", "redis/02 --variant mend": "mend", "consul/04 --variant rematch": "rematch",
 		"redis/02 --variant remember": "remember", "redis/15 --variant rematch": "move",
 		"redis/02 --variant rematch": "mend", "redis/02 --variant race": "move", "redis/02 --variant script": "move",
 		"fencing/01 --variant write": "move", "why/01 --variant move": "move", "why/01 --variant local-mutex": "local-mutex",

@@ -99,7 +99,7 @@ func TestStills_size(t *testing.T) {
 }
 
 func TestStills_fixedAxis(t *testing.T) {
-	m, err := extras.Content(nil).Activities(t.Context(), "redis/05-watchdog")
+	m, err := extras.Content(nil).Activities(t.Context(), "consul/04-lock-delay")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -21,7 +21,7 @@ func TestDuel_inBrowser(t *testing.T) {
 	b := browsertest.Start(t)
 	for name, test := range map[string]func(reader){
 		"dialKeys": dialKeys, "dialPointer": dialPointer, "steps": stepsInRound,
-		"ownRun": ownRun, "patches": patches, "challenge": challenge, "dialSource": dialSource,
+		"ownRun": ownRun, "patches": patches, "dialSource": dialSource,
 		"score": honestScore, "links": duelLinks, "clicker": duelClicker, "fewControls": fewControls,
 		"wakeUps": wakeUps, "deadlock": deadlock, "noFuture": noFuture, "history": history, "resume": resume,
 		"comparison": noVerdictInComparison, "patchesOnPhone": patchesOnPhone,
@@ -74,8 +74,7 @@ func dialKeys(r reader) {
 	r.Press(kb.Home)
 	r.finds("location.hash", "#leg=move&dial=1")
 
-	r.openDuel(watchdog, "leg=move")
-	r.sees(".reading b", "55 s") // without a guess, the dial starts at a run that breaks
+	r.openDuel("zookeeper/02-herd", "leg=move&dial=3")
 	r.Press("J")
 	r.finds("inJava.open", true)
 
@@ -167,13 +166,13 @@ func ownRun(r reader) {
 }
 
 func noVerdictInComparison(r reader) {
-	d := r.openDuel(watchdog, "step=1&compare="+catalog.RunName(catalog.FixPhase, 9))
+	d := r.openDuel(tableClock, "step=1&compare="+catalog.RunName(catalog.FixPhase, 9))
 	r.sees("#figures", d.Rounds[catalog.FixPhase].Label.En)
 	r.finds(`[...document.querySelectorAll(".compared .variant")].some(e => e.textContent.includes("?"))`, false)
 }
 
 func dialSource(r reader) {
-	r.openDuel(watchdog, "leg=move")
+	r.openDuel(tableClock, "leg=move&dial=16")
 	r.finds("source.hidden", true)
 	r.Click("#code")
 	r.sees("#lines", "ErrHeld")
@@ -215,11 +214,6 @@ func patches(r reader) {
 	r.Axe()
 	r.Dark(true)
 	r.Axe()
-
-	d = r.openDuel(watchdog, "leg=mend")
-	r.Press(kb.Enter)
-	r.finds(shown+".length", len(d.Strips()))
-	r.sees(".strips h2", "Second attack: "+d.Rounds[d.Patches[d.RightPatch()].LastRound()].Question.En)
 }
 
 func patchesOnPhone(r reader) {
@@ -227,27 +221,6 @@ func patchesOnPhone(r reader) {
 	r.openDuel(tableClock, "leg=mend")
 	r.finds(`parseFloat(getComputedStyle(document.querySelector(".patches button")).fontSize) >= 14`, true)
 	r.finds(`(e => e.scrollHeight <= e.clientHeight + 1)(document.querySelector("#narration"))`, true)
-}
-
-func challenge(r reader) {
-	const strips = `document.querySelectorAll(".strips .cells[role=img]").length`
-	d := r.openDuel(watchdog, "leg=mend")
-	r.Press(fmt.Sprint(d.RightPatch() + 1))
-	r.finds(strips, len(d.Strips())-2) // those of the second attack would give it away
-	r.Click("#narration button")
-	r.sees("#headline", "It survives your attack")
-	r.finds(strips, 3) // those of the first attack
-	r.Axe()
-	r.Press(kb.Enter)
-	r.sees("#headline", d.Rounds[d.Patches[d.TemptingPatch()].Challenge].Goal.En)
-	r.finds(`document.querySelectorAll("#dial .breaking").length`, 0)
-	r.Press(kb.ArrowRight, kb.ArrowRight, kb.Enter)
-	r.finds(`!!document.querySelector("#dial .current.breaking")`, true)
-	r.Reload()
-	r.Press(kb.Enter)
-	r.isOn(fmt.Sprint("verdict ", d.RightPatch()))
-	r.finds(strips, len(d.Strips()))
-	r.finds(`!!document.querySelector("#narration button")`, false)
 }
 
 func honestScore(r reader) {
@@ -384,7 +357,7 @@ func BenchmarkDial_turn(b *testing.B) {
 		requestAnimationFrame(() => setTimeout(done, 0, took));
 	})`
 	browser := browsertest.Start(b)
-	for _, id := range []string{watchdog, tableClock, "redis/13-redlock-clock-jump", herd} {
+	for _, id := range []string{tableClock, "redis/13-redlock-clock-jump", herd} {
 		b.Run(id, func(b *testing.B) {
 			tab := browser.For(b)
 			tab.OpenHTML(lessonPage(b, id, Options{}), "leg=move&dial=2")

@@ -9,10 +9,8 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/web/runpage/browsertest"
 )
 
-const (
-	watchdog  = "redis/05-watchdog"    // it has no guess, but a patch with a second attack
-	lockDelay = "consul/04-lock-delay" // its dial goes from 4 s to 64 s, and the lock breaks from 24 s on
-)
+// The dial of lockDelay goes from 4 s to 64 s, and the lock breaks from 24 s on.
+const lockDelay = "consul/04-lock-delay"
 
 const (
 	hasStar       = `(localStorage["lockstep-progress"] ?? "").includes('"broke":true')`

@@ -83,9 +83,20 @@ type view struct {
 // mergedScreens has, by lesson, the screens that now say what a released screen said.
 var mergedScreens = map[string]map[string]view{
 	"redis/05-watchdog": {
-		"why 0 move": {Move: "move", Screen: "dial move"},
-		"why 1 move": {Move: "move", Screen: "dial move"},
-		"code lease": {Move: "renewal", Screen: "code renewal"},
+		"why 0 move":    {Move: "move", Screen: "why 0 win"},
+		"why 1 move":    {Move: "move", Screen: "puzzle 0"},
+		"why 0 cut-off": {Move: "move", Screen: "puzzle 0"},
+		"verdict 0":     {Move: "mend", Screen: "puzzle 1"},
+		"why 0 rematch": {Move: "mend", Screen: "mend"},
+		"code lease":    {Move: "renewal", Screen: "code renewal"},
+	},
+	"consul/02-session-invalidated": {
+		"why 0 on-etcd": {Move: "move", Screen: "puzzle 0"},
+		"verdict 0":     {Move: "mend", Screen: "puzzle 1"},
+		"why 0 rematch": {Move: "mend", Screen: "mend"},
+	},
+	"database/04-for-update": {
+		"why 1 meet": {Move: "buy", Screen: "why 0 buy"},
 	},
 }
 

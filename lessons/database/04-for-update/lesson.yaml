@@ -14,6 +14,7 @@ postponed:
 
 teaches:
   - {en: 'row lock|FOR UPDATE', zh: '行锁|FOR UPDATE'}
+  - {en: 'NOWAIT', zh: 'NOWAIT'}
 
 keywords:
   - SELECT FOR UPDATE, pessimistic lock, idle in transaction, idle_in_transaction_session_timeout, TCP keepalive, 悲观锁, 排他锁, 行锁释放

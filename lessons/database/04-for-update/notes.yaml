@@ -34,6 +34,8 @@ last:
     - '**有人问**：“持有行锁时能调用别的服务吗？”能，但调用期间锁可能已经丢了。而且持有者和每个等待者都占一个连接，业务要尽量短。'
   - - '**If asked** "What about advisory locks?" Prefer `pg_advisory_xact_lock`, which ends with the transaction, at READ COMMITTED. pgx''s pool does not reset a session, so a forgotten `pg_advisory_lock` stays held.'
     - '**有人问**：“用 advisory lock 呢？”优先用 `pg_advisory_xact_lock`，它随事务释放，隔离级别用 READ COMMITTED。pgx 的连接池不会重置会话，`pg_advisory_lock` 忘了释放就会一直占着。'
+  - - '**If asked** "Does a crash always free the row at once?" Not while a statement runs: the server usually notices only when it sends the results. PostgreSQL''s `client_connection_check_interval` shortens that.'
+    - '**有人问**：“进程崩溃，行锁一定立即释放吗？”有语句正在执行时不会：数据库通常要到返回结果时才发现。PostgreSQL 的 `client_connection_check_interval` 可以缩短这段时间。'
   - - '**If asked** "Does it block readers?" Only locking reads. A plain `SELECT` does not wait.'
     - '**有人问**：“行锁会阻塞读吗？”只阻塞加锁读，普通的 `SELECT` 不用等。'
 mistake:

@@ -1,11 +1,11 @@
-route: [run meet, code acquire, attack, patches]
+route: [run buy, code acquire, attack, patches]
 headline: holders
 
 sheets:
   acquire:
     title: ["Lock the row, then write", 先加行锁，再写入]
     blocks:
-      - caption: ["Do locks a row in the transaction tx; %s is the key, safely escaped", "Do 在事务 tx 里锁住一行；%s 是锁名，已安全转义"]
+      - caption: ["Our Do locks a row of its own in the transaction tx; %s is the escaped key", "Do 在事务 tx 里锁住专用的一行；%s 是锁名，已安全转义"]
         of: impl/plain/inrow/lock.go
         whole: [lockSQL]
         mark: [FOR UPDATE]
@@ -18,30 +18,32 @@ sheets:
       - "没有过期时间，也没有 token。事务 `tx` 不结束，锁就一直在，同时占着 `db` 的一个连接。看门狗每秒在这个连接上发一次心跳。"
 
 rounds:
-  meet:
-    label: [all goes well, 正常流程]
+  buy:
+    label: [three buyers, 三个买家]
     scenario: |
       store postgres
       lock lock:stock
-      resource stock=100
-      check no-stale-write
-      param kind=rowlock/plain resource=stock-on-pool idle-timeout=0s
-      until 3500ms
-      variant meet
-      client A: acquire; work 2900ms; write stock=80; release
-      client B: at 100ms acquire; work 200ms; write stock=120; release
-    axis: [200ms 20, 2800ms 72, 3500ms 100]
+      resource mug=2 min=0
+      check no-oversell
+      param kind=rowlock resource=stock
+      until 130ms
+      variant buy
+      client A: buy mug work=100ms
+      client B: at 20ms buy mug
+      client C: at 50ms buy mug nowait
+    headline: wait:B
+    axis: [5ms 12, 20ms 18, 25ms 32, 50ms 40, 57ms 60, 103ms 68, 114ms 96, 130ms 100]
     stops:
       - at: start
         say:
-          - Every lock so far could expire under its holder. This one cannot, so it looks safe.
-          - 前面的锁都可能在持有期间过期，这一种不会，看起来很安全。
+          - A buys a mug. It reads the stock's row with `SELECT … FOR UPDATE`. That is a **row lock**, which lasts until A's transaction ends.
+          - A 要买一个杯子（mug）。它用 `SELECT … FOR UPDATE` 查库存记录，这就加上了**行锁**，事务结束才释放。
         claims: holds
-      - at: postgres note waits
+      - at: B return buy
         say:
-          - A **row lock** is an open transaction that has selected a row `FOR UPDATE`. B asks for the same row, and the database makes it wait. Both want to store their count of the stock.
-          - 开启事务，用 `SELECT … FOR UPDATE` 查一条记录，就加上了**行锁**。B 查同一条记录，被数据库阻塞。两者都要更新库存（stock）。
-        claims: owner at {now} = A; B.acquire.at > {now}
+          - B asked for the same row, and waited until A committed. C added `NOWAIT`, and was refused at once. Nothing could expire under A, so this lock looks safe.
+          - B 查同一条记录，被阻塞到 A 提交为止。C 加了 `NOWAIT`，立即被拒绝。这把锁不会在持有期间过期，看起来很安全。
+        claims: B.buy.at > {A.buy.at}; C.buy = busy; C.buy.at < {A.buy.at}; A.buy = ok; B.buy = ok; value mug at end = 0; holds
 
 puzzle:
   goal: [Make A overwrite the count of a later holder., 让 A 覆盖后来的持有者写的库存。]
@@ -88,8 +90,8 @@ puzzle:
       stops:
         - at: postgres note rolled
           say:
-            - The server sees the connection close, and rolls A's transaction back. The row is free at once. That is ideal after a crash, but A is alive.
-            - 数据库发现连接关闭，回滚 A 的事务，行锁立即释放。如果 A 崩溃了，这正合适；可 A 还在运行。
+            - The server sees the connection close, and rolls A's transaction back. No statement is running, so the row is free at once. That is ideal after a crash, but A is alive.
+            - 数据库发现连接关闭，回滚 A 的事务。这时没有语句在执行，所以行锁立即释放。如果 A 崩溃了，这正合适；可 A 还在运行。
           claims: owner at {now} != A; A.write.at > {now}
         - at: broken
           say:

@@ -22,8 +22,5 @@ variants:
 postponed:
   a-holds: 13ms
 
-teaches:
-  - {en: 'NOWAIT', zh: 'NOWAIT'}
-
 keywords:
   - NOWAIT, could not obtain lock on row, 55P03, 3572, deduct stock, fail fast, 扣库存, 快速失败, savepoint, 保存点

@@ -163,17 +163,17 @@ func TestGraph_puzzle(t *testing.T) {
 }
 
 func TestGraph_duel(t *testing.T) {
-	m, err := lib.Activities(t.Context(), "redis/05-watchdog")
+	m, err := lib.Activities(t.Context(), "database/03-clock")
 	if err != nil {
 		t.Fatal(err)
 	}
 	g := (&route.Plan{MainVariants: []string{"del"}, Variants: []route.Variant{{Name: "del"}}, Activities: m}).Graph()
-	const fromChoice = "mend move, verdict, code, why rematch, why cut-off, why crash"
+	const fromChoice = "mend move, verdict, why rematch"
 	choices := g.Screen(g.Phases[catalog.PatchPhase]).Choices
 	variant, _ := g.Locate(route.Cursor{Variant: "del"})
 	for from, want := range map[route.ID]string{
-		g.Start:       "why meet, dial move, " + fromChoice,
-		choices[1].To: "verdict, dial blind-fault, " + fromChoice,
+		g.Start:       "why meet, code, dial move, " + fromChoice,
+		choices[1].To: "verdict, dial mixed, " + fromChoice,
 		variant.ID:    "opening",
 	} {
 		var got []string
@@ -186,7 +186,7 @@ func TestGraph_duel(t *testing.T) {
 	}
 
 	fix := g.Screen(g.Phases[catalog.FixPhase])
-	for attack, want := range map[int]int{0: m.Attack().Shown, 11: 11} {
+	for attack, want := range map[int]int{0: m.Rounds[catalog.FixPhase].Shown, 11: 11} {
 		if got := (route.Dials{catalog.AttackPhase: attack}).Position(m, fix); got != want {
 			t.Errorf("after an attack at %d, the fix tells position %d, want %d", attack, got, want)
 		}

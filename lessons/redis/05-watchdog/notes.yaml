@@ -1,28 +1,34 @@
 first:
   - - '**Say:** "Our export usually takes seconds, and somebody chose its lock''s TTL with that in mind. Then the biggest customer signs up."'
     - '**这样讲**：“我们的导出任务平时几秒就跑完，锁的过期时间也是照这个定的。后来，来了一个数据量特别大的客户。”'
+  - - '**Point at** the wedge: in the first run it runs out, and in the second the watchdog refills it.'
+    - '**指出**：Redis 那一行的三角形。第一次它到头了，锁就过期；第二次看门狗不断把它续满。'
+  - - '**If asked** "Why not a plain `PEXPIRE`?" Like a plain `DEL`, it never asks whose key that is. So a script renews only a key that is ours.'
+    - '**有人问**：“直接 `PEXPIRE` 不行吗？”它和直接 `DEL` 一样，不管锁是谁的。所以要用脚本，只给自己的 key 续期。'
 attack:
-  - - '**If asked** "Does A''s release not check the id?" That protects B''s key, but does not stop A''s work.'
-    - '**有人问**：“释放时不是校验了唯一标识吗？”那只能防止误删，A 的业务照样在执行。'
+  - - '**Ask:** "A stops when Redis says that the key is not its own. How can we keep Redis from saying that?" Let three renewals fail, and then step B.'
+    - '**提问**：“Redis 说 key 不是 A 的，A 就会停。怎样让 Redis 说不了这句话？”让续期连续失败三次，再让 B 走一步。'
+  - - '**Usual wrong answer:** "One failed renewal is enough." The lease then still has 20 s, and the next renewal refills it.'
+    - '**常见错答**：“续期失败一次就够了。”这时锁还剩 20 秒，下次续期又会续满。'
 result:
   - - '**Point at** the wedge that runs out, then at the red end of A''s bar.'
     - '**指出**：先看 Redis 那一行，三角形到头，锁就过期了；再看 A 的横条末尾变红的那一段。'
-  - - '**Ask:** "Which TTL would be safe for our slowest job?" No fixed one, unless the job has a hard time limit.'
-    - '**提问**：“我们最慢的任务，过期时间设多长才保险？”除非任务有硬性的时间上限，否则设多长都不保险。'
+  - - '**Ask:** "Who could have told A?" Nobody. A cannot reach Redis, so it has only its own clock.'
+    - '**提问**：“谁能通知 A？”没有人。A 连不上 Redis，只能靠自己的时钟。'
 vote:
-  - - '**Point at** the wedge. With a and b, a goroutine refills it while the work runs; c makes it longer.'
-    - '**指出**：Redis 那一行的剩余过期时间。a 和 b 是在业务执行期间由后台任务不断续期，c 是一开始就设得更长。'
-  - - '**Usual wrong answer:** "b, since only the holder renews." A holder can have lost its key, and not know.'
-    - '**常见错答**：“选 b，反正只有持有者才会续期。”持有者可能已经丢了锁，自己却不知道。'
+  - - '**Point at** the moment at which the key expires. All three choices mean to stop A there; ask what each of them waits for.'
+    - '**指出**：key 过期的那一刻。三种改法都想让 A 在这时停下，问大家：它们各自要先等到什么？'
+  - - '**Usual wrong answer:** "c, since it uses the clock too." It looks only after a renewal has returned.'
+    - '**常见错答**：“选 c，它也看时钟。”可它要等续期返回之后才看。'
 b:
-  - - '**Say:** "One `PEXPIRE` looks too simple to be wrong. But like a plain `DEL`, it goes by the key''s name, and never asks whose key that is."'
-    - '**这样讲**：“就一条 `PEXPIRE`，看着不可能出错。可它和直接 `DEL` 一样，只认 key，不管锁是谁的。”'
+  - - '**Say:** "Three times 10 s is 30 s, if every failure comes at once. A request into a broken network fails only at its timeout."'
+    - '**这样讲**：“三个 10 秒正好 30 秒，前提是每次都立即报错。可网络不通时，请求要等到超时才失败。”'
 c:
-  - - '**Say:** "This is the usual hotfix, because it changes one number. It holds until the data has grown again."'
-    - '**这样讲**：“线上救急通常就这么改，因为只动一个数字。等数据量再涨上去，问题又会回来。”'
+  - - '**Say:** "The comparison is right, but it stands behind a call that can block. Nobody looks at the clock while that call waits."'
+    - '**这样讲**：“判断本身没错，但它排在一个可能阻塞的调用后面。调用不返回，就没人看时钟。”'
 fix:
-  - - '**Point at** the `if`, which is the same check as in a safe release.'
-    - '**指出**：这个 `if`，和释放锁时的校验是同一个。'
+  - - '**Point at** `time.AfterFunc`, which calls `lost` in a goroutine of its own. Only a good renewal puts it off.'
+    - '**指出**：`time.AfterFunc`，它在单独的 goroutine 里调用 `lost`。只有续期成功才会把它推迟。'
   - - '**Ask:** "A crashes. Does its lock get renewed for ever?" No. The watchdog dies with the process, so the lock is free within 30 s.'
     - '**提问**：“A 崩溃后，锁会一直续下去吗？”不会。看门狗随进程一起退出，锁在 30 秒内就会过期。'
 last:

@@ -1,182 +1,67 @@
-route: [run meet, attack, patches, code renewal, fix, run cut-off, run crash]
-
-scenario: |
-  store redis
-  lock lock:order:1
-  check one-at-work mutual-exclusion eventual-release only-owner-renews
-  param kind=redis/plain ttl=30s renew=off poll=10s
-  until 104s
-  variant meet
-  variant move
-  variant longer ttl=60s
-  variant blind kind=redis/plain/renew-without-owner
-  variant blind-evicted kind=redis/plain/renew-without-owner
-  variant rematch renew=on
-  variant evicted renew=on
-  variant cut-off renew=on
-  variant crash renew=on
-  client A when variant=meet,move,longer,blind,blind-evicted,rematch,evicted,crash: acquire; work {dial}; release
-  client A when variant=cut-off: acquire; work {dial} until-lost; release
-  client B when variant=meet,move,longer,blind,rematch,cut-off,crash: at 1s acquire; work 9s; release
-  client B when variant=blind-evicted,evicted: at 16s acquire; work 85s; release
-  fault evict lock:order:1 from redis at 15500ms when variant=blind-evicted,evicted
-  fault partition A redis from 15s to 60s when variant=cut-off
-  fault crash A at 42s when variant=crash
-dial:
-  label: [A works for, A 的业务耗时]
-  values: 10s 15s 20s 25s 30s 35s 40s 45s 50s 55s 60s 65s 70s 75s 80s 85s
-axis: [104s 100]
+route: [run outlasts, run renews, code renewal, attack, patches, run crash]
 rule: one-at-work
-question: ["When do A and B work at once?", 什么情况下 A 和 B 会并发执行？]
-ask: ["A's lease ended in the middle of its work. Which change is safe?", A 的业务没执行完，锁就过期了，怎么改才安全？]
 
 sheets:
   renewal:
     title: [The loop that renews, 看门狗：循环定时续期]
     blocks:
-      - run: rematch
-        of: impl/plain/internal/redis4/lock.go
-        whole: [watchdog]
-        mark: [time.AfterFunc, sleepUntil]
+      - of: impl/plain/internal/no-timer/lock.go
+        whole: [watchdog, renewScript]
+        mark: [err == ErrLost, '"GET"']
     say:
-      - It renews after each third of the TTL, so one failure is harmless. A whole TTL after **sending** the last good renewal, the timer cancels the work's `ctx`. That is in time, unless A pauses or its clock runs slow.
-      - 每隔 TTL 的三分之一续期一次，失败一次也不要紧。从上次成功的续期**发出**时算起，满一个 TTL，定时器就取消业务的 `ctx`。只要 A 没停顿、时钟不偏慢，就不会晚于 Redis 上的过期。
-
-results:
-  - if: breaks
-    say:
-      - Redis cannot tell a slow holder from a dead one, so it deletes A's key after {$ttl}. Nobody tells A. From {B.acquire.at} on, B works too.
-      - Redis 分不清持有者是慢还是崩溃了，{$ttl} 一到就删掉 key，A 毫不知情。{B.acquire.at} 时 B 也进了临界区。
-    claims: A.sends[renew.lua] = 0; B.acquire.at > {$ttl}; A.work.at > {B.acquire.at}
-  - if: A.release = not-held
-    say:
-      - A's lease ends just before its work does. That goes unpunished only because B does not ask in that moment.
-      - A 快执行完时锁已经过期，只是 B 碰巧没来抢锁，才没出事。
-    claims: A.work.at > {$ttl}; B.acquire.at > {A.work.at}
-  - if: A.sends[renew.lua] > 0
-    say:
-      - The watchdog keeps refilling the lease, so A has the lock for all {dial}. B gets it afterwards.
-      - 看门狗不断续期，这 {dial} 里 A 一直持有锁，释放后才轮到 B。
-    claims: A.release = ok; B.acquire.at > {A.release.at}
-  - say:
-      - A finishes within its lease of {$ttl}. B gets the lock afterwards.
-      - A 在 {$ttl} 内执行完，锁没过期，之后才轮到 B。
-    claims: A.release.at < {$ttl}; B.acquire.at > {A.release.at}
+      - The script renews only a key that is ours; a plain `PEXPIRE` would extend B's. If the key is not ours, `lost` cancels the work's `ctx`. After any other error, the loop tries again.
+      - 脚本只给自己的 key 续期；直接 `PEXPIRE` 会连 B 的锁也续上。发现 key 不是自己的，就调用 `lost`，取消业务的 `ctx`。遇到其他错误，下一轮再试。
 
 rounds:
-  meet:
-    label: [all goes well, 正常流程]
-    shown: 10s
-    stops:
-      - at: start
-        say:
-          - A lock is there so that only one client works at a time. But A's lease of {$ttl} is chosen before anybody knows how long its job takes.
-          - 加锁是为了保证同一时刻只有一个客户端进入临界区。但 {$ttl} 的过期时间是提前定的，业务实际要执行多久，谁也说不准。
-        claims: holds
-  move:
+  outlasts:
     label: [one lease, 不续期]
-    shown: 55s
-  longer:
-    label: [a longer lease, 调大过期时间]
-    shown: 75s
-  blind:
-    label: [renew blindly, 不校验就续期]
-    shown: 55s
-  blind-evicted:
-    label: [renew blindly, 不校验就续期]
-    question: ["Redis loses A's key, and B locks. When does A renew B's lock?", A 的 key 丢失后 B 拿到了锁。A 什么时候会误续 B 的锁？]
-    rule: only-owner-renews
-    shown: 55s
-    results:
-      - if: breaks
-        say:
-          - This Redis may evict. It ran out of memory and dropped A's key. A's next renewal extends B's key instead. It succeeds, so it gives A no warning.
-          - Redis 开启了淘汰，内存不足时淘汰了 A 的 key。之后 A 续的其实是 B 的锁。续期返回成功，所以 A 发现不了。
-        claims: A.work = ok; A.sends[renew.lua].reply = 1; owner at 21s = B
-      - say:
-          - A is done after {dial}, before it would renew B's key.
-          - A 的业务 {dial} 就结束了，还没来得及给 B 续期。
-        claims: A.work.at < 20100ms; holds
-  blind-fault:
-    label: [renew blindly, 不校验就续期]
-    goal: ["Which fault makes A renew B's lock?", 哪种故障会让 A 误续 B 的锁？]
-    question: ["Which fault makes A renew B's lock?", 哪种故障会让 A 误续 B 的锁？]
     scenario: |
       store redis
       lock lock:order:1
-      check only-owner-renews
-      param kind=redis/plain/renew-without-owner ttl=30s poll=10s
-      until 104s
-      variant blind-fault
-      client A: acquire; work 75s until-lost; release
-      client B: at 6s acquire; work 25s; release
-      fault {dial}
-    dial:
-      label: [the fault is, 故障是]
-      places:
-        - {value: pause A at 15s for 10s, label: [a short pause, 短时间停顿]}
-        - {value: crash A at 15s, label: [a crash, 崩溃]}
-        - {value: evict lock:order:1 from redis at 15s, label: [an evicted key, key 被淘汰]}
-        - {value: partition A redis from 15s to 55s, label: [a long cut-off, 长时间断网]}
-    rule: only-owner-renews
-    shown: evict lock:order:1 from redis at 15s
-    results:
-      - if: breaks
+      check one-at-work
+      param kind=redis/plain ttl=30s poll=10s renew=off
+      until 72s
+      variant outlasts
+      client A: acquire; work 55s; release
+      client B: at 1s acquire; work 9s; release
+    axis: [72s 100]
+    stops:
+      - at: broken
         say:
-          - This Redis may evict. It ran out of memory and dropped A's key, so B locked. A's next renewal extends B's key. It succeeds, so A never learns that it should stop.
-          - Redis 开启了淘汰，内存不足时淘汰了 A 的 key，B 随即拿到锁。之后 A 续的其实是 B 的锁。续期返回成功，所以 A 不知道该停。
-        claims: owner at 21s = B; believers at 21s = A, B
-      - if: A.work = ok
-        say:
-          - A's renewal comes late, but the key is still its own.
-          - A 的续期晚了一些，但 key 还是它自己的。
-        claims: A.release = ok; holds
-      - if: A.work = lost
-        say:
-          - B gets the lock. But A has had no answer for {$ttl}, so it has given up, and renews no more.
-          - B 拿到了锁。但 A 已经 {$ttl} 没续上，自己放弃了，不会再续期。
-        claims: A.work.at < {B.acquire.at}; holds
-      - say:
-          - B gets the lock, but the renewals have died with A.
-          - B 拿到了锁，但 A 一崩溃，续期也就停了。
-        claims: requests of A from 15s to end = 0; B.acquire = ok
-  evicted:
-    label: [renew if ours, 先校验再续期]
-    question: ["Redis loses A's key, and B locks. When does A renew B's lock?", A 的 key 丢失后 B 拿到了锁。A 什么时候会误续 B 的锁？]
-    rule: only-owner-renews
-    shown: 55s
-    results:
-      - if: A.sends[renew.lua].reply = 0
-        say:
-          - A's next renewal finds B's id, and tells A that the lock is lost.
-          - A 再续期时发现 value 是 B 的，就知道锁丢了。
-        claims: believers at 21s = B
-      - say:
-          - A is done after {dial}, before its next renewal.
-          - A 的业务 {dial} 就结束了，还没到下次续期。
-        claims: A.work.at < 20100ms
-  rematch:
-    label: [renew if ours, 先校验再续期]
-    shown: 55s
+          - The work takes longer than A's lease of {$ttl}. Redis cannot tell a slow holder from a dead one, so it deletes A's key, and now B works too. A longer lease only moves that edge, and blocks everybody for longer after a crash.
+          - 业务还没执行完，锁就过期了。Redis 分不清持有者是慢还是崩溃了，{$ttl} 一到就删掉 key，于是 B 也进了临界区。调大过期时间治标不治本，崩溃后大家还要等得更久。
+        claims: A.sends[renew.lua] = 0; B.acquire.at > {$ttl}; A.work.at > {now}
+  renews:
+    label: [a watchdog, 看门狗]
+    scenario: |
+      store redis
+      lock lock:order:1
+      check one-at-work
+      param kind=redis/plain/no-timer ttl=30s poll=10s
+      until 72s
+      variant renews
+      client A: acquire; work 55s; release
+      client B: at 1s acquire; work 9s; release
+    axis: [72s 100]
     stops:
       - at: 31s B recv
         say:
-          - "This is where B got in last time. Now each renewal fills the lease back to {$ttl}, so B is refused until the work ends. redsync and bsm/redislock, the usual Go libraries, leave the watchdog to you."
-          - "刚才 B 就是这时拿到锁的。现在每次续期都把过期时间重置为 {$ttl}，业务结束前 B 都抢不到。Go 常用的 redsync 和 bsm/redislock 都不带看门狗，要自己写。"
+          - "Now a background task, the **watchdog**, **renews** the lease after each third of it, back to {$ttl}. So B is refused until the work ends. redsync and bsm/redislock, the usual Go libraries, leave the watchdog to you."
+          - "现在有个后台任务，每过 TTL 的三分之一就**续期**一次，把过期时间重置为 {$ttl}，这就是**看门狗**。业务结束前 B 都抢不到锁。Go 常用的 redsync 和 bsm/redislock 都不带看门狗，要自己写。"
         claims: owner at {now} = A; ttl at 30001ms = {$ttl}; A.release = ok; B.acquire.at > {A.work.at}
-  cut-off:
-    label: ["and if A is cut off?", A 断网了呢？]
-    shown: 75s
-    axis: [50s 92, 104s 100]
-    stops:
-      - at: B return acquire
-        say:
-          - A is cut off, so Redis cannot tell it that the lock is lost. That is why the watchdog has its `expiry` timer. It stopped A's work at {A.work.at}, before B got in.
-          - A 断网了，锁丢了也收不到 Redis 的响应，所以看门狗才需要 `expiry` 定时器。它在 {A.work.at} 中止了 A 的业务，之后 B 才拿到锁。
-        claims: A.work = lost; A.work.at < {now}; believers at {now} = B; holds
   crash:
     label: ["and if A crashes?", A 崩溃了呢？]
-    shown: 75s
+    scenario: |
+      store redis
+      lock lock:order:1
+      check one-at-work mutual-exclusion eventual-release only-owner-renews
+      param kind=redis/plain ttl=30s poll=10s
+      until 104s
+      variant crash
+      client A: acquire; work 75s; release
+      client B: at 1s acquire; work 9s; release
+      fault crash A at 42s
+    axis: [104s 100]
     stops:
       - at: B return acquire
         say:
@@ -184,24 +69,99 @@ rounds:
           - A 崩溃后看门狗也停了，最后一次续期后再过 {$ttl}，锁自动过期。所以业务耗时再长，也不必调大过期时间。
         claims: requests of A from 42s to end = 0; ttl at 40001ms = {$ttl}; owner at 70001ms = none; owner at {now} = B
 
-patches:
-  - label: ["renew every 10 s, as long as the key has our id", 只要 value 还是自己的，就定时续期]
-    rounds: [rematch, evicted]
-    code:
-      - {from: impl/plain/internal/redis3/lock.go, to: impl/plain/internal/redis4/lock.go, in: [renewScript]}
-    verdict:
-      - A background task, the **watchdog**, now **renews** the lease. Renewing blindly would also extend a key that is now B's, and never tell A to stop.
-      - 这个定时**续期**的后台任务就是**看门狗**。如果不校验就续期，锁归了 B 也照续不误，A 就不知道该停。
-  - label: ["renew every 10 s, by simply resetting the TTL", 定时续期，到点就直接重置过期时间]
-    rounds: [blind, blind-evicted]
-    challenge: blind-fault
-    code:
-      - {from: impl/plain/internal/redis3/lock.go, to: impl/plain/internal/renew-without-owner/lock.go, in: [renewScript]}
-    verdict:
-      - That stops the first attack. But if A ever loses its key, it keeps B's alive instead, and never learns that it should stop.
-      - 刚才的场景是防住了。但 A 的 key 一旦丢失，续的就是 B 的锁，A 自己发现不了，也就不会中止业务。
-  - label: ["double the TTL to 60 s, well above the usual job", 把过期时间调到 60 s，给业务留足余量]
-    rounds: [longer]
-    verdict:
-      - A lease of {$ttl} only moves the edge. And after a crash, everybody would wait twice as long.
-      - 调到 {$ttl} 治标不治本，业务再慢些照样过期。而且一旦崩溃，等锁的时间也要翻倍。
+puzzle:
+  goal: [Make B work while A still does., 让 B 在 A 还没停下时就开始执行业务。]
+  sign:
+    - "B's `SET` succeeds while A still stands at `work`."
+    - "A 还停在“执行业务”，B 的 `SET` 却成功了。"
+  say:
+    - Nobody freezes here, and each client tries once. In every 10 s, A's watchdog sends one renewal. You decide whether it succeeds, fails at once, or gets no answer.
+    - 这一局没有进程卡住，每个客户端只尝试加锁一次。每过 10 s，A 的看门狗续期一次，是成功、立即报错还是没有响应，由你决定。
+  left-out:
+    - "Not tried: a pause (lesson 5), a slow clock, work that is slow to stop, and the loss of the key."
+    - 本题未覆盖：进程停顿（第 5 课）、时钟偏慢、业务不能立即停下、key 丢失。
+  ask: ["A's lease ran out, and A worked on. Which change stops it in time?", 锁过期了，A 还在执行业务。怎么改才能及时停下？]
+  interview:
+    setting:
+      - "The lock is a Redis key that expires after 30 s. A watchdog renews it every 10 s, and stops the work if Redis says that the key is not its own."
+      - "锁是 Redis 里的一个 key，30 s 后过期。看门狗每 10 s 续期一次；如果 Redis 说 key 不是自己的，就中止业务。"
+    fix:
+      - "Keep a timer beside the renewals. It stops the work one TTL after the last good renewal was **sent**, whether or not Redis answers."
+      - "在续期之外另设一个定时器：从上次成功的续期**发出**时算起，满一个 TTL 就中止业务，不管 Redis 有没有响应。"
+    grades:
+      weak:
+        - "“The watchdog renews, so the lock cannot expire.”"
+        - "“有看门狗续期，锁不会过期。”"
+      solid:
+        - "“A's renewals fail until the key expires. Redis cannot tell A, so A must stop by its own clock.”"
+        - "“A 一直续不上，key 就过期了。Redis 通知不到 A，所以 A 得按自己的时钟停下。”"
+      strong:
+        - "Also: “A renewal can hang, so it takes a separate timer”, or “a pause defeats that timer too.”"
+        - "还能说出：“续期可能一直没有响应，所以要用单独的定时器”，或者“进程一停顿，定时器也没用”。"
+
+  wait: 10s
+  boards:
+    - variant: no-timer
+      label: [stop when told, 得知丢锁才停]
+      idea:
+        - A stops when Redis says that the key is not its own. What if no renewal gets through until the lease is over?
+        - Redis 说 key 不是 A 的，A 才会停。如果直到锁过期，续期都到不了 Redis 呢？
+      verdict:
+        - No renewal reached Redis, so the key expired. For the same reason, Redis could not tell A to stop.
+        - 续期一直到不了 Redis，key 就过期了。同样因为连不上，Redis 也没法让 A 停下。
+      stops:
+        - at: broken
+          say:
+            - A's key has expired, and B rightly starts. A's watchdog waits for Redis to say "not yours", but that needs a renewal that gets through.
+            - A 的 key 已经过期，B 正常拿到锁。A 的看门狗要等 Redis 说“锁不是你的”才停，可续期根本到不了 Redis。
+          claims: owner at {now} = B; A.sends[renew.lua] > 2
+    - variant: timer
+      label: [a timer, 定时器]
+      change: ["stop by a timer, 30 s after the last good renewal", 设定时器，续期成功后满 30 s 就停]
+      right: true
+      code:
+        - {from: impl/plain/internal/no-timer/lock.go, to: impl/plain/internal/redis4/lock.go, in: [watchdog]}
+      idea:
+        - You need A to miss the end of its lease. Does the timer wait for anything that you can hold up?
+        - 你需要让 A 错过锁过期的时刻。定时器要等的东西里，有你能拖住的吗？
+      verdict:
+        - The timer needs no answer from Redis. It counts from the **sending** of the last good renewal, so it fires before the key expires.
+        - 定时器不用等 Redis 的响应。它从上次成功的续期**发出**时算起，所以会赶在 key 过期之前触发。
+      moves: afffb
+      stops:
+        - at: B return try
+          say:
+            - Again no renewal gets through, so Redis tells A nothing. But the timer stopped A's work at {A.work.at}, just before the key expired. B works alone.
+            - 续期还是到不了 Redis，A 收不到任何通知。但定时器在 {A.work.at} 中止了 A 的业务，刚好赶在 key 过期之前。只有 B 在执行业务。
+          claims: A.work = lost; owner at {A.work.at} = A; believers at {now} = B; holds
+    - variant: three-failures
+      label: [three failures, 失败三次就停]
+      change: ["stop after three failed renewals, which make 30 s", 连续三次续期失败，正好 30 s，就停]
+      code:
+        - {from: impl/plain/internal/no-timer/lock.go, to: impl/plain/internal/three-failures/lock.go, in: [watchdog]}
+      idea:
+        - The third renewal goes out just as the lease ends. How long can it take to fail?
+        - 第三次续期发出时，锁正好到期。它要多久才算失败？
+      verdict:
+        - A renewal without an answer fails only at its timeout, 10 s later. The lease was over while A still counted two failures.
+        - 没有响应的续期，要等 10 s 超时才算失败。锁已经过期，A 却才数到两次。
+    - variant: clock
+      label: [look at the clock, 失败后看时钟]
+      change: ["after a failed renewal, stop if 30 s have passed", 续期失败后看时钟，已满 30 s 就停]
+      code:
+        - {from: impl/plain/internal/no-timer/lock.go, to: impl/plain/internal/clock-on-failure/lock.go, in: [watchdog]}
+      idea:
+        - A looks at its clock only when a renewal has returned. Can you keep it from looking as the lease ends?
+        - 续期返回之后，A 才会看时钟。能不能让它在锁到期时顾不上看？
+      verdict:
+        - The clock was right, but the loop was waiting for an answer as the lease ended. The deadline needs a timer of its own.
+        - 时钟没错，但锁到期时，循环还在等续期的响应。到期时间得由单独的定时器来管。
+
+  requests:
+    - {of: 'SET \S+ (\w) NX PX 30000', say: SET lock $1 NX PX 30000, replies: {(nil): [refused, 失败]}}
+    - {of: 'release.lua .*', say: [release, 释放锁], joined: true, replies: {"1": OK, "0": [not yours, 不是你的]}}
+  keys:
+    - {of: 'redis: lock:order:1 = (\w) TTL 30s left (\d+)', say: ["lock = $1, $2 s left", "lock = $1，还剩 $2 s"]}
+  outcomes:
+    - {of: 'work: lost', say: ["ctx ends: it stops its work", ctx 被取消，业务中止]}
+    - {of: '(release|try): .*'}

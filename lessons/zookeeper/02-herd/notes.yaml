@@ -1,6 +1,6 @@
 first:
-  - - '**Say:** "First, the failover that Redis lost. ZooKeeper keeps the lock, at the price of a slower write."'
-    - '**这样讲**：“先看让 Redis 丢锁的那种切换。ZooKeeper 不会丢，代价是写入更慢。”'
+  - - '**Say:** "In Redis, each key has its own TTL. In ZooKeeper, the client has one lease, and its nodes end with it."'
+    - '**这样讲**：“Redis 是每个 key 各有过期时间。ZooKeeper 是每个客户端一个会话，它的节点都随会话结束。”'
   - - '**Say** after that run: "At midnight, every one of our pods wants the same lock. Only one of them works at a time, and yet the lock''s servers are busier than they are all day."'
     - '**这样讲**（演示完之后）：“一到零点，所有 Pod 都来抢同一把锁。同一时刻明明只有一个在干活，锁服务却比全天任何时候都忙。”'
 attack:
@@ -32,6 +32,8 @@ fix:
 last:
   - - '**Say:** "Let each waiter watch only the one ahead, and a release costs one wake-up however long the queue is."'
     - '**这样讲**：“每个等待者只监听前一个节点，队伍再长，释放一次也只唤醒一个。”'
+  - - '**Say:** "ZooKeeper also survives the failover that Redis lost, because a majority stores each node. The price is a slower write."'
+    - '**这样讲**：“让 Redis 丢锁的那种切换，ZooKeeper 不怕，因为每个节点都由过半的服务器保存。代价是写入更慢。”'
   - - '**If asked** "Does go-zookeeper''s `Lock` do this?" Yes. But it takes no context, and does not report a lost lock. After an error it can leave its node in the queue, so close the connection.'
     - '**有人问**：“go-zookeeper 的 `Lock` 是这样做的吗？”是的。但它不接收 context，丢锁也不通知。出错后节点可能残留在队列里，所以要关闭连接。'
   - - '**If asked** "Do waiters on Redis queue too?" Not with redsync or bsm/redislock. They poll, so whoever asks first after a release wins.'

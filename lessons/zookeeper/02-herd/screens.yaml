@@ -1,4 +1,4 @@
-route: [run failover, run meet, attack, patches, code queue, fix]
+route: [run crash, run meet, attack, patches, code queue, fix, run failover]
 
 scenario: |
   store zookeeper
@@ -32,11 +32,21 @@ sheets:
     blocks:
       - run: rematch
         of: impl/plain/internal/zookeeper1/lock.go
-        whole: [predecessor]
+        caption: ["predecessor, after listing the nodes", predecessor 函数：查到节点列表之后]
         mark: [place-1]
+        text: |
+          slices.Sort(queue) // all numbers have ten digits, so they sort as text
+          place := slices.Index(queue, path.Base(node))
+          switch place {
+          case -1:
+            return "", ErrLost // our node is gone
+          case 0:
+            return "", nil
+          }
+          return l.Key + "/" + queue[place-1], nil
     say:
-      - An empty result means that we have the lock. Otherwise we watch that node, and call this again when it goes. These nodes are **ephemeral**, so a crashed client's node ends with its **session**, a lease that pings renew.
-      - 返回空串表示拿到锁，否则监听返回的节点，等它删除后再判断一次。客户端崩溃了节点也会删除：它是**临时节点**，随**会话**结束而消失，会话靠心跳续期。
+      - An empty result means that we have the lock. Otherwise we watch that node, and call this again when it goes. It also goes if its client crashes. A node that ends with its session is called **ephemeral**.
+      - 返回空串表示拿到锁，否则监听返回的节点，等它删除后再判断一次。客户端崩溃了节点也会删除：这种随会话结束而消失的节点叫**临时节点**。
 
 results:
   - if: breaks
@@ -50,27 +60,32 @@ results:
     claims: wakeups from 1s to 1100ms = 1; owner at 1050ms = W1
 
 rounds:
-  failover:
-    label: [the leader dies, Leader 宕机]
+  crash:
+    label: [the holder crashes, 持有者崩溃]
     scenario: |
       store zookeeper
-      lock lock:price
+      lock lock:order:1
       check mutual-exclusion no-herd
-      param kind=zookeeper/plain servers=3 quorum-lag=100ms ttl=30s
-      until 5s
-      variant failover
-      client A: try; work 4s; release
-      client B: at 3s try; work 1s; release
-      fault kill zk1 at 266ms
-    headline: votes
+      param kind=zookeeper/plain ttl=6s
+      until 12s
+      variant crash
+      client A: acquire; work 20s; release
+      client B: at 10s try; work 1s; release
+      fault crash A at 1s
+    headline: holders
     shown: "1"
-    axis: [206ms 45, 266ms 55, 3s 70, 3500ms 90, 5s 100]
+    axis: [6ms 22, 1s 34, 10s 72, 10010ms 92, 12s 100]
     stops:
+      - at: A return acquire
+        say:
+          - "**ZooKeeper** calls its keys **nodes**. A has created one, and so it has the lock. This node has no TTL. What happens if A crashes?"
+          - "**ZooKeeper** 把 key 叫作**节点**。A 创建了一个节点，就拿到了锁。这个节点没有过期时间，A 崩溃了怎么办？"
+        claims: owner at {now} = A
       - at: B return try
         say:
-          - "First, can a lock survive lesson 7's failover? In **ZooKeeper**, A locks by creating a **node**. The **leader** says OK only once a **majority** has it; without one, nobody can lock. So the node outlives the leader, and so does A's token, the write's number (**zxid**). B is refused. (We skip the election.)"
-          - 先看第 7 课的切换：锁能不丢吗？在 **ZooKeeper** 里，加锁就是创建**节点**。**Leader** 要等**过半**的服务器写入才返回 OK，否则谁也加不了锁。所以它宕机后节点还在，A 的 token，即这次写入的事务 ID（**zxid**），也不会重复。B 加锁失败。（省略了重新选主。）
-        claims: A.try.at = 206ms; B.try = not-acquired; owner at {now} = A; A.release = ok
+          - A's node belongs to its **session**, a lease of {$ttl} that its client renews with pings. After the crash, the session ran out, the node vanished with it, and B got the lock.
+          - A 的节点属于它的**会话**。会话的过期时间是 {$ttl}，靠客户端的心跳续期。A 一崩溃，心跳就停了；会话过期，节点随之消失，B 拿到了锁。
+        claims: owner at 5s = A; owner at 9s = none; B.try = ok
   meet:
     label: [one waiter, 一个等待者]
     shown: "1"
@@ -118,6 +133,27 @@ rounds:
           - The {dial} waiters now form a chain, and only W1 watched H's node. Each release wakes one waiter, so {wakeups from 1s to end} wake-ups serve them all.
           - "{dial} 个等待者各自监听前一个节点，监听 H 的只有 W1。每次释放只唤醒一个，总共 {wakeups from 1s to end} 次。"
         claims: owner at {now} = W1; wakeups from 1s to 1100ms = 1; wakeups from 1s to end = {dial}
+  failover:
+    label: [the leader dies, Leader 宕机]
+    scenario: |
+      store zookeeper
+      lock lock:price
+      check mutual-exclusion no-herd
+      param kind=zookeeper/plain servers=3 quorum-lag=100ms ttl=30s
+      until 5s
+      variant failover
+      client A: try; work 4s; release
+      client B: at 3s try; work 1s; release
+      fault kill zk1 at 266ms
+    headline: votes
+    shown: "1"
+    axis: [206ms 45, 266ms 55, 3s 70, 3500ms 90, 5s 100]
+    stops:
+      - at: B return try
+        say:
+          - "Last, lesson 7's failover. ZooKeeper's **leader** says OK only once a **majority** of the servers has the node; without one, nobody can lock. So A's node outlives the leader, and B is refused. A's token survives too: it is the number of that write (zxid). (We skip the election.)"
+          - 最后看第 7 课的切换。ZooKeeper 的 **Leader** 要等**过半**的服务器写入节点才返回 OK，否则谁也加不了锁。所以 Leader 宕机后 A 的节点还在，B 加锁失败。A 的 token 是这次写入的事务 ID（zxid），也不会重复。（省略了重新选主。）
+        claims: A.try.at = 206ms; B.try = not-acquired; owner at {now} = A; A.release = ok
 
 patches:
   - label: ["watch one fixed node, which only one can create", 都监听一个固定节点，谁创建成功谁持锁]

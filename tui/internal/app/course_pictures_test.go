@@ -64,8 +64,8 @@ func TestEnding_offersTheWholeLock(t *testing.T) {
 }
 
 func TestCourse_lessonsOpenWithTheirQuestions(t *testing.T) {
-	narrated := map[string]i18n.Text{ // it first answers the question that the first part has left open
-		"zookeeper/02-herd": i18n.New("survive lesson 7's failover?", "锁能不丢吗？"),
+	narrated := map[string]i18n.Text{ // it first introduces ZooKeeper
+		"zookeeper/02-herd": i18n.New("What happens if A crashes?", "A 崩溃了怎么办？"),
 	}
 	for _, lang := range lessons.Langs {
 		for _, id := range lessons.Path() {

@@ -29,16 +29,14 @@ func TestDuel_golden(t *testing.T) {
 		{"beside the harmless run", "c"},
 	})
 	record(dialLesson, []step{
-		{"a dial without a guess", "n"},
+		{"a dial with patches", "n n"},
 		{"the narrated variants", "v"},
 		{"the patches", "q n"},
 		{"a wrong patch", "2"},
-		{"the second attack", "enter"},
-		{"the wrong patch breaks", "right right enter"},
+		{"the wrong patch breaks", "enter"},
 		{"the right patch", "enter 1"},
-		{"the code", "n"},
 		{"a stop of the fix", "n"},
-		{"the ending", "n n n"},
+		{"the ending", "n"},
 		{"the ending in Chinese", "L"},
 	})
 	golden.Check(t, "testdata/duel.golden", frames.String())

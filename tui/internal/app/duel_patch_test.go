@@ -2,7 +2,6 @@ package app_test
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 
@@ -17,46 +16,6 @@ func wantUnseen(t *testing.T, a *screen.App, text string) {
 	if seen := screentest.Seen(a); strings.Contains(seen, text) {
 		t.Errorf("the screen shows %q:\n%s", text, seen)
 	}
-}
-
-func TestPatch_learnerMakesTheSecondAttack(t *testing.T) {
-	a := atPhase(newcomer(t), dialLesson, catalog.PatchPhase)
-	d := viewOf(a).StaticScreen.Activities.Activities
-	patch, key := d.Patches[d.TemptingPatch()], strconv.Itoa(d.TemptingPatch()+1)
-
-	screentest.Press(a, key)
-	screentest.WantSeen(t, a, "It survives your attack", "now break it")
-	wantUnseen(t, a, "✗")
-	screentest.Press(a, "pgup")
-	wantUnseen(t, a, patch.Label.En+" ✗")
-
-	screentest.Press(a, key, "enter")
-	screentest.WantSeen(t, a, d.Rounds[patch.Challenge].Goal.En, "guess first", "just show me")
-	screentest.Press(a, "right", "right", "enter")
-	screentest.WantSeen(t, a, "Right!")
-	screentest.Press(a, "enter")
-	screentest.WantSeen(t, a, patch.Label.En+" ✗")
-	screentest.Press(a, key)
-	screentest.WantSeen(t, a, "It still breaks", "see it break")
-}
-
-func TestPatch_enterShowsTheSecondAttack(t *testing.T) {
-	a := atPhase(newcomer(t), dialLesson, catalog.PatchPhase)
-	screentest.Press(a, "2", "enter", "enter")
-	screentest.WantSeen(t, a, "dropped A's key", "choose again")
-	wantUnseen(t, a, "Right!")
-}
-
-func TestPatch_rightOneOffersTheTemptingOne(t *testing.T) {
-	a := atPhase(newcomer(t), dialLesson, catalog.PatchPhase)
-	screentest.Press(a, "1")
-	wantUnseen(t, a, "✗ renew blindly")
-	screentest.Click(t, a, "Why not this one? renew every")
-	screentest.Press(a, "enter", "right", "right", "enter")
-	screentest.WantSeen(t, a, "Right!", "back to the fix")
-	screentest.Press(a, "enter")
-	screentest.WantSeen(t, a, "That stops it", "✗ renew blindly")
-	wantUnseen(t, a, "Why not this one")
 }
 
 func TestPatches_standBelowTheBrokenRun(t *testing.T) {

@@ -47,7 +47,9 @@ func TestDuel_score(t *testing.T) {
 }
 
 func TestDuel_resumes(t *testing.T) {
-	a, _ := atAttack(t)
+	a := newcomer(t)
+	screentest.Press(a, "4", "enter")
+	skipTo(t, a, catalog.AttackPhase)
 	screentest.Press(a, "n", "q")
 	screentest.WantSeen(t, a, "go on: fix it")
 	screentest.Press(a, "enter")

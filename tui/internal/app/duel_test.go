@@ -26,7 +26,7 @@ import (
 
 const (
 	crashLesson = "redis/01-setnx-expire-crash"
-	dialLesson  = "redis/05-watchdog"    // it has no guess, but a patch with a second attack
+	dialLesson  = "database/03-clock"    // it has three patches, of which the first is right
 	guessLesson = "consul/04-lock-delay" // its dial goes from 4 s to 64 s, and the lock breaks from 24 s on
 )
 
@@ -47,10 +47,9 @@ func wantPhase(t *testing.T, a *screen.App, name string) {
 	}
 }
 
-// atAttack enters the course's fourth lesson from the start screen, and skips to its dial.
+// atAttack opens a lesson of the course, and skips to its dial.
 func atAttack(t *testing.T) (*screen.App, *catalog.Activities) {
-	a := newcomer(t)
-	screentest.Press(a, "4", "enter")
+	a := inLesson(t, dialLesson)
 	skipTo(t, a, catalog.AttackPhase)
 	return a, viewOf(a).StaticScreen.Activities.Activities
 }
@@ -78,19 +77,11 @@ func TestDuel_enterAloneShowsAllStrips(t *testing.T) {
 	for _, s := range d.Strips() {
 		screentest.WantSeen(t, a, s.Label.En, s.Dial.En, s.Question.En)
 	}
-	screentest.WantSeen(t, a, "✗ renew blindly", "Why not this one")
+	screentest.WantSeen(t, a, "✗ "+d.Rounds["mixed"].Label.En)
 	walkToEnd(t, a)
 	if seen := screentest.Seen(a); strings.Contains(seen, d.Attack().Question.En) {
 		t.Errorf("the ending repeats the strips:\n%s", seen)
 	}
-}
-
-func TestDuel_withoutAGuess(t *testing.T) {
-	a, _ := atAttack(t)
-	screentest.WantSeen(t, a, "attack works", "now fix it")
-	wantUnseen(t, a, "guess")
-	screentest.Press(a, "enter")
-	wantPhase(t, a, catalog.PatchPhase)
 }
 
 func TestDuel_freeLockStartsAtThePrimary(t *testing.T) {
@@ -193,9 +184,15 @@ func TestDuel_clickerGoesOnAndBack(t *testing.T) {
 	}
 }
 
+func TestDuel_comparesTheHerdWithItsCure(t *testing.T) {
+	a := inLesson(t, "zookeeper/02-herd")
+	screentest.Press(a, "enter", "enter", "enter", "enter", "c")
+	screentest.WantSeen(t, a, "watch the holder", "watch the one ahead")
+}
+
 func TestDuel_visitsTheNarratedVariants(t *testing.T) {
 	a, _ := atAttack(t)
-	screentest.Press(a, "g", "right", "y")
+	screentest.Press(a, "tab", "g", "right", "y")
 	screentest.WantSeen(t, a, "--variant move")
 	screentest.Press(a, "v")
 	wantPhase(t, a, route.MainVariants(a.Entry(dialLesson))[0])
@@ -206,7 +203,7 @@ func TestDuel_visitsTheNarratedVariants(t *testing.T) {
 	wantPosition(t, a, 1)
 	screentest.Press(a, "v")
 	enterUntil(t, a, "back to the lesson")
-	screentest.WantSeen(t, a, "✗ no renewal  A and B at once", "✓ watchdog  one at a time")
+	screentest.WantSeen(t, a, "✗ each client's clock", "✓ the database's clock")
 	screentest.Press(a, "enter")
 	wantPosition(t, a, 1)
 	walkToEnd(t, a)

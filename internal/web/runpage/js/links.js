@@ -38,9 +38,10 @@ export function legParams(screen, shared) {
  */
 function legInPlaceOf(name, params) {
   if (screensOfLeg(name).length) return name;
-  // Two sheets of redis/05 have become one.
-  if (!graph.puzzle) return name === "lease" ? "renewal" : name;
+  if (name === "lease") return "renewal"; // two sheets of redis/05 have become one
+  if (!graph.puzzle) return name;
   if (name === fixLeg) return patchLeg;
+  if (name === "meet") return graph.screens.find(({ leg }) => leg)?.leg ?? attackLeg; // it has always opened its lesson
   const isRunOfDial = /^[\w-]+@\d+(\||$)/.test(name) && !unchangedRun(name);
   return params.has("leg") || isRunOfDial ? attackLeg : name;
 }

@@ -126,7 +126,7 @@ var Rows = []Row{
 		},
 	},
 	{
-		Name: "cut", Title: i18n.New("A is cut off, or loses its key", "A 断网或丢了 key"), Lesson: 4, Play: "redis/05 --variant cut-off",
+		Name: "cut", Title: i18n.New("A is cut off, or loses its key", "A 断网或丢了 key"), Lesson: 4, Play: "redis/05 --variant move",
 		quiet: "cut-released",
 		Demand: i18n.New("the holder is told to stop before its lease ends, or when a renewal finds the key gone, and at no other time.",
 			"锁过期之前，或续期时发现 key 没了，都要通知业务中止，其他时候不能误报。"),

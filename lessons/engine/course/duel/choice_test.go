@@ -56,7 +56,7 @@ func TestPatches_lengthGivesNothingAway(t *testing.T) {
 // Training plans attach notes to patches by letter.
 func TestPatches_keepTheirReleasedLetters(t *testing.T) {
 	for id, released := range map[string]string{
-		"consul/02-session-invalidated": "rematch longer",
+		"consul/02-session-invalidated": "checks-ctx longer",
 		"consul/04-lock-delay":          "delay rematch",
 		"database/03-clock":             "rematch mixed",
 		"database/04-for-update":        "timeout in-lock",
@@ -66,7 +66,7 @@ func TestPatches_keepTheirReleasedLetters(t *testing.T) {
 		"fencing/01-stale-write":        "check-lock check-token fenced",
 		"redis/01-setnx-expire-crash":   "set defer",
 		"redis/02-del-mis-delete":       "get script",
-		"redis/05-watchdog":             "rematch blind longer",
+		"redis/05-watchdog":             "timer",                     // the same lock; b and c belonged to a dial without renewals
 		"redis/09-failover":             "wait version min-replicas", // a was a faster link, which no move can show
 		"redis/13-redlock-clock-jump":   "rematch seven fsync",
 		"why/03-lock-and-transaction":   "helper outside read-committed",

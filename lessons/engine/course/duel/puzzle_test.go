@@ -58,6 +58,7 @@ func TestPuzzle_verdicts(t *testing.T) {
 		"fencing/01": {"aatbbba", "aatbbba", "aaatbbbba", ""}, "etcd/05": {"aaabtbbab", "aaabtbbab", "", "aaaabtbbabb"},
 		"redis/09": {"aak1bbba", "a1ak2b1bba", "", "aak12bbba"}, "database/04": {"aabdbba", "aabdbba", "", "aabdbba"},
 		"why/03": {"aaaaabbbabbb", "aaaaabbbabbb", "", "aaaaabbbabbb"}, "zookeeper/04": {"abbbx", "abbxb", "", "abbbx"},
+		"redis/05": {"afffb", "", "affgb", "affgb"}, "consul/02": {"aotttb", "", "aottttttb", "aob"},
 	}
 	eachPuzzle(t, func(t *testing.T, id string, _ *rules, p *puzzle.Puzzle) {
 		var got []string

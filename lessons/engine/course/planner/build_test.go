@@ -266,7 +266,7 @@ func TestBuild_mistakes(t *testing.T) {
 		"1 legend redis/02":                 "nothing may follow",
 		"30 lab own":                        "nothing may follow",
 		"5 incidents/check-before-lock":     "not available",
-		"5 puzzle":                          "name the puzzle's lesson: database/04, etcd/05, ",
+		"5 puzzle":                          "name the puzzle's lesson: consul/02, database/04, etcd/05, ",
 		"5 puzzle redis/02 move":            "only one patch",
 		"5 quiz":                            "no lesson before this quiz",
 		"5 exercise redis/07 stop-and-join": "asks no question",

@@ -74,10 +74,10 @@ func TestBuild_movePlaysThePuzzle(t *testing.T) {
 	}
 }
 
-// Release 10 had these dials on its course. Its plans can name them, and the slides of a dial in their notes.
+// Releases had these dials on their course. Their plans can name them, and the slides of a dial in their notes.
 func TestBuild_releasedDials(t *testing.T) {
 	names := []string{"attack", "result", "vote", "a", "b", "c", "code", "cure"}
-	for _, id := range []string{"redis/09", "database/04", "zookeeper/09"} {
+	for _, id := range []string{"redis/09", "database/04", "zookeeper/09", "redis/05", "consul/02"} {
 		mustBuild(t, "5 "+id)
 		plan := "8 " + id + " move"
 		for _, name := range names {
@@ -104,24 +104,12 @@ func TestBuild_attackArrivesUnsolved(t *testing.T) {
 	}
 }
 
-func TestBuild_attackWithoutAGuess(t *testing.T) {
-	p := mustBuild(t, "6 redis/05 move\n>> [attack] first note\n>> [result] second note").Parts[0]
-	last := p.Duel.Vote - 1
-	slide, notes := p.Duel.Slides[last], p.NotesAt(last, false)
-	if !p.Duel.Activities.Attack().Positions[slide.Position].Breaks || p.Duel.Slides[last-1].Round == catalog.AttackPhase {
-		t.Errorf("want the failure as the attack's only slide, got %+v", p.Duel.Slides[:last+1])
-	}
-	if !strings.Contains(notes, "first note") || !strings.Contains(notes, "second note") {
-		t.Errorf("the failure has the notes %q", notes)
-	}
-}
-
 func TestBuild_notesOfADuel(t *testing.T) {
 	planNote := regexp.MustCompile(`(?m)^[a-e]$`) // the others are the lesson's
 	const unnamed = " move java\n> a\n>> b\n>> c\n>> d"
 	for plan, want := range map[string]string{
 		"redis/02" + unnamed:                                              "puzzle:a why:b java:c java:d",
-		"redis/05" + unnamed:                                              "dial:c java:a java:b", // c and d share the only slide of its attack
+		"redis/05" + unnamed:                                              "puzzle:c why:d java:a java:b", // its released notes have the attack last
 		"redis/02 move\n> a\n>> [b] b\n>> [a] c":                          "why:a why:c verdict:b",
 		"redis/13 move\n> a\n>> [a] b\n>> [c] c":                          "why:a verdict:c verdict:b", // its route has no choice
 		"redis/02 move\n> a\n> b":                                         "why:a end:b",
@@ -153,7 +141,7 @@ func TestBuild_exerciseIsNoPatch(t *testing.T) {
 }
 
 func TestBuild_noRunRepeats(t *testing.T) {
-	for _, p := range mustBuild(t, "20 redis/05 move\n20 why/03 move").Parts {
+	for _, p := range mustBuild(t, "20 database/03 move\n20 zookeeper/02 move").Parts {
 		seen := map[string]bool{}
 		for i, b := range p.Duel.Slides {
 			if b.Kind != route.KindDial {

@@ -37,6 +37,7 @@ const (
 	waitersLeave
 	commitBeforeUnlock
 	lockEndsWithConnection
+	workMustStop
 	holderNeedsConnection
 	idempotency
 )
@@ -51,16 +52,17 @@ var insights = map[string][]insight{
 	"token":    {dataRefusesTheWrite},
 	"queue":    {waitersLeave},
 
-	"why/01-local-mutex":          {mutexIsLocal},
-	"why/03-lock-and-transaction": {commitBeforeUnlock},
-	"redis/01-setnx-expire-crash": {expiryWithTheKey},
-	"redis/02-del-mis-delete":     {checksGetOld},
-	"redis/05-watchdog":           {renewal},
-	"redis/09-failover":           {copyComesLater, dataRefusesTheWrite},
-	"fencing/01-stale-write":      {checksGetOld, dataRefusesTheWrite},
-	"etcd/05-revision-as-token":   {dataRefusesTheWrite},
-	"zookeeper/04-middle-leaves":  {waitersLeave},
-	"database/04-for-update":      {lockEndsWithConnection},
+	"why/01-local-mutex":            {mutexIsLocal},
+	"why/03-lock-and-transaction":   {commitBeforeUnlock},
+	"redis/01-setnx-expire-crash":   {expiryWithTheKey},
+	"redis/02-del-mis-delete":       {checksGetOld},
+	"redis/05-watchdog":             {renewal},
+	"redis/09-failover":             {copyComesLater, dataRefusesTheWrite},
+	"fencing/01-stale-write":        {checksGetOld, dataRefusesTheWrite},
+	"etcd/05-revision-as-token":     {dataRefusesTheWrite},
+	"zookeeper/04-middle-leaves":    {waitersLeave},
+	"database/04-for-update":        {lockEndsWithConnection},
+	"consul/02-session-invalidated": {workMustStop},
 
 	"successor": {lockEndsWithConnection},
 	"reports":   {holderNeedsConnection},

@@ -343,7 +343,7 @@ func TestInterview_mistakes(t *testing.T) {
 		"5 min":                            "nothing follows the minutes",
 		"5 min tsak pause":                 `did you mean "task"`,
 		"5 min task xyzzy":                 "the tasks are release, failover",
-		"5 min puzzle redis/05":            "has no puzzle: these have one: database/04, etcd/05, ",
+		"5 min puzzle redis/15":            "has no puzzle: these have one: consul/02, database/04, etcd/05, ",
 		"5 min puzzle redis/02 b":          `write no letter, or a for "GET, then DEL"`,
 		"5 min task puase":                 `did you mean "pause"`,
 		"5 min task pause ttl=3s":          "only a .scn file takes values",
