@@ -83,8 +83,8 @@ rounds:
         claims: owner at {now} = A
       - at: B return try
         say:
-          - A's node belongs to its **session**, a lease of {$ttl} that its client renews with pings. After the crash, the session ran out, the node vanished with it, and B got the lock.
-          - A 的节点属于它的**会话**。会话的过期时间是 {$ttl}，靠客户端的心跳续期。A 一崩溃，心跳就停了；会话过期，节点随之消失，B 拿到了锁。
+          - A's node belongs to its **session**, a lease that its client renews with pings. After the crash, the session ran out, the node vanished with it, and B got the lock.
+          - A 的节点属于它的**会话**。会话有过期时间，靠客户端的心跳续期。A 一崩溃，心跳就停了；会话过期，节点随之消失，B 拿到了锁。
         claims: owner at 5s = A; owner at 9s = none; B.try = ok
   meet:
     label: [one waiter, 一个等待者]
