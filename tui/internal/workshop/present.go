@@ -18,7 +18,8 @@ var textNext = i18n.New("next", "下一页")
 // presenter is the screen that walks the slides.
 type presenter struct {
 	app    *screen.App
-	plan   string
+	plan   planFunc
+	alone  bool  // one person watches, who needs no clock and no notes
 	show   *show // nil until it has loaded
 	err    error
 	cancel func()    // ends the loading
@@ -37,17 +38,21 @@ func Start(app *screen.App) bool {
 	if app.Trainer == nil || app.Trainer.Presents() == "" {
 		return false
 	}
-	present(app, app.Trainer.Presents(), nil)
+	present(app, planNamed(app.Trainer, app.Trainer.Presents()), nil)
 	return true
 }
 
+// Watch shows the six classic timelines. The app must have a Trainer.
+func Watch(app *screen.App) { present(app, app.Trainer.Timelines, nil).alone = true }
+
 // present opens a plan. It loads the plan if s is nil.
-func present(app *screen.App, plan string, s *show) {
+func present(app *screen.App, plan planFunc, s *show) *presenter {
 	p := &presenter{app: app, plan: plan, show: s, cancel: func() {}, chosen: map[int][]int{}, played: map[int]string{}}
 	app.Push(p)
 	if s == nil {
 		p.Translate()
 	}
+	return p
 }
 
 // Translate loads the plan in the current language, and keeps the position.
@@ -89,6 +94,8 @@ func (p *presenter) next() {
 		p.toggleNotes()
 	case p.slide().puzzle != nil && !p.game().Won():
 		p.play(puzzle.GoOn)
+	case p.at == len(p.show.slides)-1 && p.alone:
+		p.leave()
 	case p.at == len(p.show.slides)-1:
 		p.app.Notice = i18n.New("That was the last slide. q leaves.", "这是最后一页，按 q 退出。").In(p.app.Lang)
 	default:
@@ -152,6 +159,18 @@ func (p *presenter) Keys() []screen.Key {
 	if votes != nil || p.hasVoted() && !p.blank { // b is a choice or a move, or a choice pressed twice
 		blank = blank[:1]
 	}
+	speaker := []screen.Key{
+		{
+			Names: []string{"n"},
+			Help:  i18n.New("the speaker's notes", "讲者备注"),
+			Do:    p.toggleNotes,
+			Hints: []screen.Hint{{Rank: 30, Text: notes}},
+		},
+		{Names: blank, Help: i18n.New("blank the screen", "黑屏"), Do: func() { p.blank = true }},
+	}
+	if p.alone {
+		speaker, quit.Names = nil, append(quit.Names, "esc")
+	}
 	keys := slices.Concat([]screen.Key{
 		{
 			Names: []string{"enter", "space", "pgdown", "right", "down", "l", "j"}, Help: textNext, Do: p.next,
@@ -165,16 +184,7 @@ func (p *presenter) Keys() []screen.Key {
 		},
 		{Names: []string{"tab"}, Help: i18n.New("skip to the next part", "跳到下一个环节"), Do: func() { p.skip(1) }},
 		{Names: []string{"shift+tab"}, Help: i18n.New("to the previous part", "回到上一个环节"), Do: func() { p.skip(-1) }},
-		{
-			Names: []string{"n"},
-			Help:  i18n.New("the speaker's notes", "讲者备注"),
-			Do:    p.toggleNotes,
-			Hints: []screen.Hint{{Rank: 30, Text: notes}},
-		},
-		{Names: blank, Help: i18n.New("blank the screen", "黑屏"), Do: func() { p.blank = true }},
-		textscreen.JavaKey(p.app, p.java, nil),
-		quit,
-	}, votes, p.app.GlobalKeys(map[string]int{"?": 50}))
+	}, speaker, []screen.Key{textscreen.JavaKey(p.app, p.java, nil), quit}, votes, p.app.GlobalKeys(map[string]int{"?": 50}))
 	for i := range keys {
 		if k := &keys[i]; p.blank && !k.Always {
 			k.Do, k.Hints = func() { p.blank = false }, nil

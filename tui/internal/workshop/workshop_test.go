@@ -26,7 +26,11 @@ import (
 // trainer has the built-in plans.
 type trainer struct{ plan string }
 
-func (trainer) Plans() []string    { return planner.BuiltIn() }
+func (trainer) Plans() []string { return planner.BuiltIn() }
+func (trainer) Timelines(ctx context.Context, lang i18n.Lang) (*agenda.Training, error) {
+	return planner.Timelines(ctx, lang)
+}
+
 func (t trainer) Presents() string { return t.plan }
 
 func (trainer) Training(ctx context.Context, plan string, lang i18n.Lang) (*agenda.Training, error) {

@@ -27,6 +27,20 @@ func Build(ctx context.Context, name string, lang i18n.Lang) (*agenda.Training, 
 	return p.Build(ctx, lang)
 }
 
+// Timelines runs the six classic timelines, each with its fix, for somebody who only watches.
+func Timelines(ctx context.Context, lang i18n.Lang) (*agenda.Training, error) {
+	const name = "watch"
+	src, err := Source(name, []string{name}, lang)
+	if err != nil {
+		return nil, err
+	}
+	p, err := Parse(name, src)
+	if err != nil {
+		return nil, err
+	}
+	return p.Build(ctx, lang)
+}
+
 // Build runs the lessons of the plan. Workshops in different languages have the same stops.
 func (p *Plan) Build(ctx context.Context, lang i18n.Lang) (*agenda.Training, error) {
 	b := &builder{shelf: newShelf(p, lang), plan: p}
