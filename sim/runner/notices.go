@@ -14,6 +14,8 @@ type Notice struct {
 	File string
 	Pos  script.Pos // zero for a parameter from [Settings.Params]
 	Text string
+	// Param names the parameter that the run does not use as written, or is empty.
+	Param string
 }
 
 // String returns "file:line:col: text", or only the text if there is no position.
@@ -45,7 +47,7 @@ func (s Settings) Notices() []Notice {
 			continue
 		}
 		if text := st.Caveat(param); text != "" {
-			out = append(out, Notice{File: p.sc.File, Pos: set.Name.Pos, Text: text})
+			out = append(out, Notice{File: p.sc.File, Pos: set.Name.Pos, Text: text, Param: param.Name})
 		}
 	}
 	return out

@@ -51,19 +51,16 @@ func (x *Experiment) ignoredSetting(production *Experiment) string {
 	sc := x.settings.Scenario
 	unchanged := sc.ParamsOf(sc.Variant(x.settings.Variant))
 	for _, name := range slices.Sorted(maps.Keys(x.settings.Params)) {
-		setting := name + "=" + x.settings.Params[name]
-		if unchanged[name] != x.settings.Params[name] && x.doubts(setting) && !production.doubts(setting) {
-			return setting
+		if value := x.settings.Params[name]; unchanged[name] != value && x.doubts(name) && !production.doubts(name) {
+			return name + "=" + value
 		}
 	}
 	return ""
 }
 
-// doubts reports whether the run does not use a setting as it is written.
-func (x *Experiment) doubts(setting string) bool {
-	return slices.ContainsFunc(x.settings.Notices(), func(n runner.Notice) bool {
-		return strings.HasPrefix(n.Text, setting+" ")
-	})
+// doubts reports whether the run does not use a parameter as it is written.
+func (x *Experiment) doubts(param string) bool {
+	return slices.ContainsFunc(x.settings.Notices(), func(n runner.Notice) bool { return n.Param == param })
 }
 
 // missedPlaces returns the added faults whose request the run never sends. It reports false if

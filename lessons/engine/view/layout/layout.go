@@ -42,7 +42,8 @@ type Figure struct {
 	leasesDiffer bool // see [Sign.Unequal]
 }
 
-// Of returns the layout of a run.
+// Of returns the layout of a run. The order of its passes matters: the axis comes first, since signs are placed on it.
+// Signs are then added, and only the last passes take any away, when they know what competes for the room.
 func Of(run *scene.Run) *Figure {
 	p := newPlanner(run)
 	p.Gaps = ScaleOf(run).Gaps()

@@ -23,7 +23,7 @@ type ValueBox struct {
 }
 
 // Spread moves the values of a row apart, to the right if possible. Chained values grow by the width of an arrow.
-// It reports whether all fit between left and right. The page's values.js does the same.
+// It reports whether all fit between left and right. The page's spread.js does the same.
 func Spread(boxes []ValueBox, arrow, left, right float64) bool {
 	chain := func(i int) bool {
 		b := &boxes[i]
