@@ -130,10 +130,8 @@ func (s *subject) phaseRun(ctx context.Context) (runpage.Variant, error) {
 		name = m.BreakingRound()
 	}
 	r := m.Rounds[name]
-	if right := m.RightPatch(); s.asked == catalog.FixPhase && m.Puzzle != nil && right >= 0 {
-		if r, err = m.Puzzle.PatchTimeline(ctx, right); err != nil {
-			return runpage.Variant{}, err
-		}
+	if holds := m.Rounds[catalog.HoldRound]; s.asked == catalog.FixPhase && holds != nil {
+		r = holds
 	}
 	if r == nil {
 		return runpage.Variant{}, fmt.Errorf("%q has no run to draw: export it with --format html", s.setup.Variant)

@@ -17,6 +17,7 @@ type Game struct {
 	*Puzzle
 	board  int
 	attack string // the moves that replay first on a patch; empty once they have
+	failed string // those that took effect then
 
 	path    []int  // the positions so far, from the start
 	moves   string // the keys between them
@@ -108,7 +109,7 @@ func (g *Game) replay() {
 			g.play(string(key))
 		}
 	}
-	g.attack, g.note = "", NoteSurvived
+	g.attack, g.failed, g.note = "", g.moves, NoteSurvived
 	if g.Won() {
 		g.note = NoteStillBreaks
 	}
@@ -159,7 +160,7 @@ func (g *Game) hint() {
 // callSafe judges the claim. After a wrong one, the learner gets the idea, and a position from which it works.
 func (g *Game) callSafe() {
 	if g.Board().Safe() {
-		g.note = NoteSafe
+		g.endSafe()
 		return
 	}
 	if g.lost() > 0 {
@@ -168,12 +169,22 @@ func (g *Game) callSafe() {
 	g.note, g.hinted, g.breaks = NoteNotSafe, true, true
 }
 
+// endSafe gives the verdict on a safe board. In place of an empty board, it shows the attack that has failed.
+func (g *Game) endSafe() {
+	if g.moves == "" {
+		for _, key := range g.failed {
+			g.play(string(key))
+		}
+	}
+	g.note = NoteSafe
+}
+
 // showMove makes the best move. Where no win is left, it first takes back the moves that have lost it.
 func (g *Game) showMove() {
 	b := g.Board()
 	g.aided = true
 	if b.Safe() {
-		g.note = NoteSafe
+		g.endSafe()
 		return
 	}
 	g.breaks = true

@@ -32,25 +32,17 @@ func (g *Game) effects(key string) (parts []i18n.Text) {
 	return parts
 }
 
-// LastMove returns plain text that says what the last move has done, and which clients it has put into another
-// state. It is the zero text before the first move.
+// LastMove returns plain text that says what the last move has done. It is the zero text before the first move.
 func (g *Game) LastMove() i18n.Text {
 	if g.moves == "" {
 		return i18n.Text{}
 	}
-	key, b := g.moves[len(g.moves)-1:], g.Board()
+	key := g.moves[len(g.moves)-1:]
 	effects := g.effects(key)
 	if effects == nil {
 		effects = []i18n.Text{g.Moves[g.move(key)].Label}
 	}
-	told := i18n.Sprintf("%s.", "%s。", i18n.Join(i18n.New("; ", "；"), effects...))
-	before := b.Positions[g.path[len(g.path)-2]]
-	for i, c := range g.Clients() {
-		if c.State != "" && c.State != b.Columns[before.Columns[i]].State {
-			told = i18n.Sprintf("%s Now %s %s.", "%s现在 %s %s。", told, c.Name, States[c.State])
-		}
-	}
-	return told
+	return i18n.Sprintf("%s.", "%s。", i18n.Join(i18n.New("; ", "；"), effects...))
 }
 
 // MovedForLearner reports whether the card only says that [GoOn] has made a move.

@@ -43,10 +43,6 @@ func (t *phaseText) say(prefix string, text i18n.Text) {
 }
 
 func (t *phaseText) phase(phase catalog.Phase) {
-	if t.Puzzle != nil && (phase.Kind == catalog.PhaseAttack || phase.Kind == catalog.PhasePatches) {
-		t.puzzlePhase(phase.Kind)
-		return
-	}
 	switch d := t.Activities; phase.Kind {
 	case catalog.PhaseCode:
 		sheet := t.Sheets[phase.Name]
@@ -62,6 +58,10 @@ func (t *phaseText) phase(phase catalog.Phase) {
 	case catalog.PhaseRun:
 		t.say("## ", i18n.Sprintf("A run: %s", "运行：%s", d.Rounds[phase.Name].Label))
 		t.stops(d.Rounds[phase.Name])
+	case catalog.PhasePuzzle:
+		t.puzzle()
+	case catalog.PhaseBoards:
+		t.patches(func(patch int) { t.board(patch + 1) })
 	case catalog.PhaseAttack:
 		t.attack(d.Attack())
 	case catalog.PhasePatches:

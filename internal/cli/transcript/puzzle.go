@@ -8,12 +8,8 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/puzzle"
 )
 
-// puzzlePhase writes the attack or the patches of a lesson with a puzzle.
-func (t *phaseText) puzzlePhase(kind catalog.PhaseKind) {
-	if kind == catalog.PhasePatches {
-		t.patches(func(patch int) { t.board(patch + 1) })
-		return
-	}
+// puzzle writes the first board, and the stops of its shortest win.
+func (t *phaseText) puzzle() {
 	t.say("## ", i18n.New("Break it", "复现问题"))
 	t.say("", t.Puzzle.Goal)
 	t.board(0)

@@ -26,9 +26,7 @@ func fixOf(t *testing.T, lesson string) (*figure, []drawnText) {
 	}
 	round := m.Rounds[catalog.FixPhase]
 	if m.Puzzle != nil {
-		if round, err = m.Puzzle.PatchTimeline(t.Context(), m.RightPatch()); err != nil {
-			t.Fatal(err)
-		}
+		round = m.Rounds[catalog.HoldRound]
 	}
 	at := round.Positions[round.Shown]
 	s, err := NewStills(at.Recording, i18n.English, at.Stops...)

@@ -90,6 +90,9 @@ func (p *Page) duelOf(from *catalog.Activities, graph *route.Graph) (*duel, erro
 				u.dial, u.stops = u.dial || s.Kind == route.KindDial, u.stops || s.Kind == route.KindWhy
 			}
 		}
+		if !u.stops && from.Attack() == nil { // only slides show it
+			continue
+		}
 		var err error
 		if d.Rounds[name], err = p.roundOf(from, r, u); err != nil {
 			return nil, err

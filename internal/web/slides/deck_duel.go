@@ -91,6 +91,9 @@ func (t *training) roundSlide(p *part, b *agenda.Slide, index int, r *run) slide
 	round := d.Rounds[b.Round]
 	size.Legend, size.Until = len(r.stills.Lanes) <= mostLanesWithLegend, len(r.stills.Steps)-1
 	s := slide{Label: round.Label.In(t.Lang), Cue: t.say("cueRead")}
+	if b.Round == catalog.WinRound {
+		s.Label = t.say("ofShortestWin", s.Label)
+	}
 	setting := func() *dial {
 		return &dial{round.Dial.In(t.Lang), round.Values[b.Position].In(t.Lang), round.Positions[b.Position].Breaks}
 	}

@@ -60,10 +60,10 @@ rounds:
     label: [all goes well, 正常流程]
     shown: 1s
     stops:
-      - at: start
+      - at: B return try
         say:
-          - In a **lock table**, a row has an owner, an expiry and a token. A takes it for {$ttl}, and a watchdog renews it, as on Redis. Waiters have to poll.
-          - "**锁记录表**里每把锁一条记录，存持有者、过期时间和 token。A 加锁 {$ttl}，和 Redis 一样由看门狗续期。想等锁只能轮询。"
+          - In a **lock table**, a row has an owner, an expiry and a token. A has taken it for {$ttl}, and a watchdog renews it, as on Redis. B is refused, and has to poll.
+          - "**锁记录表**里每把锁一条记录，存持有者、过期时间和 token。A 加锁 {$ttl}，和 Redis 一样由看门狗续期。B 加锁失败，想等锁只能轮询。"
         claims: holds; A.release = ok; B.try = not-acquired
   move:
     label: [the client's clock, 客户端的时钟]

@@ -24,20 +24,15 @@ rounds:
       param kind=etcd/plain ttl=30s resource=etcd
       until 18s
       variant meet
-      client A: acquire; read price; work 2s; write price=80; release
-      client B: at 1500ms acquire; read price; work 6s; write price=120; release
+      client A: acquire; work 2s; read price; write price=80; release
+      client B: at 1500ms acquire; work 6s; read price; write price=120; release
     axis: [3s 55, 9s 94, 18s 100]
     stops:
-      - at: start
-        say:
-          - "**etcd** is a key-value store. It keeps the lock, and the price too. A and B each read the price, and write a new one."
-          - "**etcd** 是 key-value 存储，锁和价格都存在里面。A 和 B 都是先查价格，再改价。"
-        claims: holds
       - at: etcd exec B WATCH
         say:
-          - "etcd numbers its writes; the number is a **revision**. Each client puts a key with a lease, and the key with the lowest **create revision** has the lock. B watches the key ahead of its own."
-          - "etcd 的每次写入都有递增的编号，叫 **revision**。每个客户端写一个带 Lease（过期时间）的 key 排队，**create revision**（创建时的编号）最小的持有锁。B 监听前一个 key。"
-        claims: owner at {now} = A; A.token < {B.token}
+          - "**etcd** is a key-value store, and keeps both the lock and a price. It numbers its writes; the number is a **revision**. Each client puts a key with a lease, and the lowest **create revision** has the lock. B watches the key ahead."
+          - "**etcd** 是 key-value 存储，锁和价格都存在里面。每次写入都有递增的编号，叫 **revision**。每个客户端写一个带 Lease（过期时间）的 key 排队，**create revision**（创建时的编号）最小的持有锁。B 监听前一个 key。"
+        claims: owner at {now} = A; A.token < {B.token}; holds
 
 puzzle:
   goal: ["Lose an update: overwrite a price that the writer never read.", 造成丢失更新：覆盖一个自己没读到过的价格。]
@@ -88,6 +83,7 @@ puzzle:
     - variant: token
       label: [a token at the write, 写入时校验 token]
       change: ["move the price to a row that refuses old tokens", 价格改存数据库，每次写入都校验 token]
+      offered: true
       code:
         - {from: impl/plain/internal/key/key.go, to: impl/plain/internal/row-fenced/row.go, in: [updateSQL]}
       interview:

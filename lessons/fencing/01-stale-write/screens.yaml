@@ -36,16 +36,11 @@ rounds:
       client B: at 2s acquire; work 3s; write price=120; release
     axis: [22s 92, 66s 100]
     stops:
-      - at: start
-        say:
-          - No lock can stop a paused holder, so the data must defend itself. For that, the lock now gives each holder a number, its **token**.
-          - 进程停顿靠锁防不住，只能在存储层兜底。为此，每次加锁都发一个递增的编号，叫作 **fencing token**。
-        claims: holds
       - at: sqlite exec B UPDATE
         say:
-          - A had token {A.token}, and wrote the price 80. B is the next holder, so its token is {B.token}, and it writes 120. Each sends its token along.
-          - A 的 token 是 {A.token}，已把价格改成 80。接着 B 拿到锁，token 是 {B.token}，写入 120。两次写入都带上了 token。
-        claims: B.token > {A.token}; B.write = ok; value price at end = 120
+          - The data must defend itself. For that, the lock now gives each holder a number, its **token**. A had token {A.token}, and wrote the price 80. B is next, so its token is {B.token}, and it writes 120. Each sends its token along.
+          - 只能在存储层兜底。为此，每次加锁都发一个递增的编号，叫作 **fencing token**。A 的 token 是 {A.token}，已把价格改成 80。接着 B 拿到 {B.token}，写入 120。两次写入都带上了 token。
+        claims: B.token > {A.token}; B.write = ok; value price at end = 120; holds
 
 puzzle:
   goal: [Make an earlier holder overwrite a later holder's price., 让先拿到锁的客户端覆盖后来者写的价格。]
@@ -113,6 +108,7 @@ puzzle:
     - variant: check-token
       label: ["SELECT, then UPDATE", 先 SELECT 再 UPDATE]
       change: ["stop if a plain SELECT first finds a higher token", 普通 SELECT 查到更大的 token 就不写]
+      offered: true
       code:
         - {from: impl/plain/internal/row/row.go, to: impl/plain/internal/row-check-token/row.go, in: [Write]}
       interview:

@@ -30,16 +30,11 @@ rounds:
       client B: at 1s acquire; work 5s; release
     axis: [1ms 6, 4ms 32, 50s 100]
     stops:
-      - at: start
-        say:
-          - We start with the lock that much old code has. Each lesson breaks it, and fixes one thing.
-          - 我们从老项目里常见的写法开始，手写一把锁，每课复现一个问题，再把它修好。
-        claims: holds
       - at: redis exec A SETNX
         say:
-          - "`SETNX` means \"set if not exists\". There was no key, so A has the lock. The key's value, A#1, is a random id that names the owner."
-          - "`SETNX` 表示不存在才写入。之前没有这个 key，所以 A 加锁成功。value 是随机生成的唯一标识，记作 A#1。"
-        claims: owner at {now} = A
+          - "Much old code locks like this. `SETNX` means \"set if not exists\". There was no key, so A has the lock. The key's value, A#1, is a random id that names the owner."
+          - 很多老项目是这样加锁的。`SETNX` 表示不存在才写入。之前没有这个 key，所以 A 加锁成功。value 是随机生成的唯一标识，记作 A#1。
+        claims: owner at {now} = A; holds
       - at: redis exec A EXPIRE
         say:
           - "`EXPIRE` gives the key a **time to live (TTL)**: after {$ttl}, Redis deletes it. A lock that ends by itself is called a **lease**."

@@ -30,15 +30,10 @@ rounds:
       client B: at 3s acquire; work 5s; release
     axis: [16s 100]
     stops:
-      - at: start
-        say:
-          - A and B use the lock from the last lesson, whose key expires after {$ttl}. First see how it is meant to work.
-          - A 和 B 用的是上一课的锁，key 在 {$ttl} 后过期。先看看正常情况。
-        claims: holds
       - at: B return acquire
         say:
-          - A took the lock with a lease of {$ttl}, and stored a random id in it, here A#1. It finished in time and released with `DEL`. Then it was B's turn.
-          - A 加锁时设了 {$ttl} 的过期时间，value 是随机生成的唯一标识，记作 A#1。它按时做完业务，用 `DEL` 释放了锁，接着轮到 B。
+          - This is how it is meant to work. A took the lock with a lease of {$ttl}, and stored a random id in it, here A#1. It finished in time and released with `DEL`. Then it was B's turn.
+          - 先看正常情况。A 加锁时设了 {$ttl} 的过期时间，value 是随机生成的唯一标识，记作 A#1。它按时做完业务，用 `DEL` 释放了锁，接着轮到 B。
         claims: holds; A.release = ok; owner at {now} = B
 
 puzzle:
@@ -95,6 +90,7 @@ puzzle:
     - variant: get
       label: ["GET, then DEL", 先 GET 再 DEL]
       change: ["send a GET, and then a DEL if the key is ours", 先发 GET 校验，锁是自己的再发 DEL]
+      offered: true
       code:
         - from: impl/plain/internal/redis2/lock.go
           to: impl/plain/internal/get-then-delete/lock.go

@@ -43,16 +43,11 @@ rounds:
       fault kill primary at 300ms
     axis: [100ms 22, 300ms 36, 2s 46, 4s 56, 8s 100]
     stops:
-      - at: start
-        say:
-          - One Redis server can die, so here are three. Clients talk to the **primary**. Two **replicas** keep a copy of its keys. A and B read the price before they change it.
-          - 单机 Redis 有单点故障，所以改成一主两从。客户端只访问**主节点**，数据同步到**从节点**。A 和 B 都是先查出价格，再改价。
-        claims: holds
       - at: replica2 note copies
         say:
-          - The primary gave A the lock at once. The copy of A's key reaches the replicas {$lag} later.
-          - 主节点立即返回加锁成功，但 A 的 key 过了 {$lag} 才同步到从节点。
-        claims: A.try.at = 2ms; owner at {now} = A
+          - One Redis server can die, so here are three. Clients talk to the **primary**, which gave A the lock at once. Two **replicas** keep a copy of its keys, and get A's key {$lag} later.
+          - 单机 Redis 有单点故障，所以改成一主两从。客户端只访问**主节点**，它立即返回加锁成功，但 A 的 key 过了 {$lag} 才同步到**从节点**。
+        claims: A.try.at = 2ms; owner at {now} = A; holds
       - at: B return try
         say:
           - The primary has died. Monitors called **sentinels** promoted replica1 (▲) in its place, which is a **failover**. It has A's key, so B is refused.
@@ -65,8 +60,8 @@ puzzle:
     - Both clients read 100 and have token 33. The first holder's `UPDATE` is accepted after the second holder's.
     - 两个客户端都读到 100，token 都是 33。后拿到锁的写完之后，先拿到锁的还是写入成功了。
   say:
-    - Until you step a replica, nothing reaches it. A step lets it copy the primary or, if that is dead, hear from the sentinels and take over.
-    - 你不让从节点走，它就收不到任何消息。走一步，它会同步主节点的数据；如果主节点已宕机，它就响应哨兵并接管。
+    - Both read the price before they change it. Until you step a replica, nothing reaches it. A step lets it copy the primary or, if that is dead, hear from the sentinels and take over.
+    - A 和 B 都是先查价格，再改价。你不让从节点走，它就收不到任何消息。走一步，它会同步主节点的数据；如果主节点已宕机，它就响应哨兵并接管。
   left-out:
     - "Not tried: pauses, a lease that runs out, a second failover, and a write without a read."
     - 本题未覆盖：进程停顿、锁过期、再次主从切换，以及不读就写的业务。
@@ -112,6 +107,7 @@ puzzle:
     - variant: wait
       label: [WAIT 1, WAIT 1]
       change: ["after locking, WAIT until one replica has a copy", 加锁后用 WAIT 等从节点同步完成]
+      offered: true
       idea:
         - A client now goes on only after you have stepped a replica. Must that be the one that takes over?
         - 现在要先让一个从节点走一步，客户端才能继续。接管的一定是这个从节点吗？

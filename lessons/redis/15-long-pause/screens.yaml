@@ -63,16 +63,11 @@ rounds:
     shown: 4s
     axis: [25s 90, 47s 100]
     stops:
-      - at: start
-        say:
-          - This lock guards a price outside Redis. A's work is to wait for another service, and it then sets the price to 80. B is next and sets it to 120, so 120 should stand.
-          - 这次用锁保护商品价格，价格保存在 Redis 之外。A 调用下游服务，返回后把价格改成 80，接着 B 改成 120，所以正确结果是 120。
-        claims: value price at end = 120
       - at: A resume
         say:
-          - A has **paused** for {$pause}. A garbage collection or a stalled machine freezes the whole process, watchdog included. The lease ran on, but A is back in time to renew it.
-          - A **停顿**了 {$pause}。GC 或机器卡顿会让整个进程停住，看门狗也不例外，而 Redis 还在倒计时。好在 A 及时恢复，赶上了续期。
-        claims: requests of A from {dial} to {now} = 0; owner at {now} = A; ttl at 12001ms = {$ttl}; holds
+          - A will set a price to 80, and then B to 120. A has just **paused** for {$pause}. A garbage collection or a stalled machine freezes the whole process, watchdog included. The lease ran on, but A is back in time to renew it.
+          - A 要把价格改成 80，接着 B 改成 120。A 刚**停顿**了 {$pause}：GC 或机器卡顿会让整个进程停住，看门狗也不例外，而 Redis 还在倒计时。好在 A 及时恢复，赶上了续期。
+        claims: requests of A from {dial} to {now} = 0; owner at {now} = A; ttl at 12001ms = {$ttl}; holds; value price at end = 120
   move:
     code: redis exec A renew.lua
     label: [with a watchdog, 有看门狗]

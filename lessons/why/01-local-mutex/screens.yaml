@@ -28,16 +28,11 @@ rounds:
   meet:
     label: [all goes well, 正常流程]
     stops:
-      - at: start
-        say:
-          - A shop runs as two processes, A and B, and one item is left. Each locks a `sync.Mutex`, reads the stock, and sells if it saw an item.
-          - 商城部署了 A、B 两个进程，库存只剩一件。它们都是先锁上 `sync.Mutex`，再读库存，有货就卖。
-        claims: holds
       - at: B return take
         say:
-          - A's customer came first and got the item. B came later, read 0, and sold nothing. Every test passes like this. But what if they come together?
-          - A 的顾客先到，买走了这件商品。B 晚到一步，读到 0，就没有卖。这样测，怎么测都没问题。可要是两人同时到呢？
-        claims: A.take = ok; B.take = sold-out; B.read.reply = 0
+          - A shop runs as two processes, A and B, and one item is left. Each locks a `sync.Mutex`, reads the stock, and sells if it saw an item. A came first and sold it; B read 0. But what if they come together?
+          - 商城部署了 A、B 两个进程，库存只剩一件。它们都是先锁上 `sync.Mutex`，再读库存，有货就卖。A 先到，卖掉了；B 读到 0，没有卖。可要是同时到呢？
+        claims: A.take = ok; B.take = sold-out; B.read.reply = 0; holds
   rematch:
     label: [one lock in Redis, Redis 分布式锁]
     stops:

@@ -33,15 +33,10 @@ rounds:
       client B: at 16ms lock-and-like
     axis: [12ms 48, 16ms 54, 28ms 98, 80ms 100]
     stops:
-      - at: start
-        say:
-          - Ann clicks "like" twice. A and B each take a lock, look for her like, and insert it if it is missing.
-          - 用户 Ann 连点了两次赞，请求分别落到 A 和 B。两边都是加锁后查点赞记录，没有就插入。
-        claims: holds
       - at: postgres exec B SELECT
         say:
-          - A's **transaction** has committed, so B sees A's like, and inserts nothing.
-          - A 的**事务**已经提交，所以 B 查得到记录，不再插入。
+          - Ann clicks "like" twice. A and B each take a lock, look for her like, and insert it if it is missing. A's **transaction** has committed, so B sees A's like, and inserts nothing.
+          - 用户 Ann 连点了两次赞，请求分别落到 A 和 B。两边都是加锁后查点赞记录，没有就插入。A 的**事务**已经提交，所以 B 查得到记录，不再插入。
         claims: holds; A.lock-and-like = ok; owner at {now} = B; B.lock-and-like = already
 
 puzzle:

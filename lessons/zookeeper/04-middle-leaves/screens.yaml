@@ -40,8 +40,8 @@ rounds:
     stops:
       - at: B return acquire
         say:
-          - When the node ahead goes, is it your turn? This lock thinks so. H's node went, and A started. Then A's went, and B started.
-          - 前一个节点没了，就轮到自己了吗？这把锁是这么认为的：H 的节点删除，A 开始执行；A 的节点删除，B 开始执行。
+          - This lock thinks so. H's node went, and A started. Then A's went, and B started.
+          - 这把锁是这么认为的：H 的节点删除，A 开始执行；A 的节点删除，B 开始执行。
         claims: owner at {now} = B; believers at {now} = B; B.sends[LIST] = 1
 
 puzzle:
@@ -89,6 +89,7 @@ puzzle:
     - variant: after-wake-up
       label: [list after a wake-up, 唤醒后重查]
       change: ["list the queue again whenever the watch fires", 每次被监听唤醒，都重新查一遍队列]
+      offered: true
       code:
         - {from: impl/plain/internal/gone-means-turn/lock.go, to: impl/plain/internal/nothing-to-watch/lock.go, in: [awaitTurn]}
       idea:

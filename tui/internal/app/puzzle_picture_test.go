@@ -31,7 +31,7 @@ func TestPicture_growsAndShrinks(t *testing.T) {
 	a := atTallPuzzle(t)
 	play(a, "a")
 	first := screentest.Seen(a)
-	screentest.WantSeen(t, a, "lease: 30 s", "A: SET lock A NX PX 30000 (OK). Now A thinks it has the lock.")
+	screentest.WantSeen(t, a, "lease: 30 s", "A: SET lock A NX PX 30000 (OK).")
 	wantUnseen(t, a, "expires")
 	play(a, "t")
 	screentest.WantSeen(t, a, "expires", "let 40 s pass; A: its lease runs out")

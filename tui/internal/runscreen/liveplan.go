@@ -14,8 +14,9 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
 
-// PictureScreen is the number of rows from which a board can show the timeline of its moves.
-const PictureScreen = 24
+// PictureScreen is the number of rows from which a board can show the timeline of its moves. It would often fit
+// into 24 rows, but readers find that screen less clear than the plain board.
+const PictureScreen = 30
 
 const (
 	clientLabels = 2  // that a picture needs besides its lanes, one for each client

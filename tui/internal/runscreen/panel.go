@@ -91,8 +91,8 @@ func (p panel) lines() []cells.Line {
 	return slicex.Map(p, func(r panelRow) cells.Line { return r.line })
 }
 
-// panel returns the rows of a static screen without a run. It leaves out the ending's patch if that would
-// exceed the height. Only code uses the last columns of the width.
+// panel returns the rows of a static screen without a run. The ending has none.
+// Only code uses the last columns of the width.
 func (v *View) panel(width, height int) (p panel) {
 	b := v.StaticScreen
 	switch b.Screen.Kind {
@@ -115,16 +115,7 @@ func (v *View) panel(width, height int) (p panel) {
 	case route.KindPuzzle:
 		return v.puzzlePanel(width, height)
 	}
-	if right := b.RightPatch(); right >= 0 {
-		patch := b.Patches[right]
-		p.gap(partGap)
-		p.add(v.say(patch.Label, looks.Title, width-margin)...)
-		p.add(codeview.Excerpt(v.Theme, patch.Lines, width)...)
-	}
-	if !p.fits(height) {
-		return nil
-	}
-	return p
+	return nil
 }
 
 func (v *View) panelCard(width int) *card.Card {
@@ -161,7 +152,7 @@ func (f *Frame) layOutPanel() {
 	}
 	var seat seat
 	switch {
-	case v.Shows(route.KindRemember): // the rules follow the patch, or stand alone in the middle
+	case v.Shows(route.KindRemember): // the rules stand alone in the middle
 		seat.row, seat.rows = (room-need-len(p))/2, 0
 	case v.Height >= tallScreen:
 		seat = v.seats(max(need, v.roomyCard()))[0]

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
+	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	model "github.com/lockstep-sim/lockstep/lessons/engine/view/layout"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/scene"
@@ -76,5 +77,10 @@ func (p *Picture) headline(won bool) scene.Headline {
 	if v := p.violation(); won && v != nil {
 		step = v.Step
 	}
-	return run.Headlines[run.Steps[step].Headline]
+	h := run.Headlines[run.Steps[step].Headline]
+	h.Sides = slicex.Map(h.Sides, func(s scene.Side) scene.Side {
+		s.Note = i18n.Text{} // the heads of the clients' columns say the same
+		return s
+	})
+	return h
 }

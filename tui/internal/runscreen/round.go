@@ -1,6 +1,8 @@
 package runscreen
 
 import (
+	"slices"
+
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/route"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/figure"
@@ -84,6 +86,12 @@ func (v *View) longestInRound() heights {
 		}
 	}
 	return h
+}
+
+// isFirstPicture reports whether the view shows the stop with which the lesson begins.
+func (v *View) isFirstPicture() bool {
+	r := v.DuelRun
+	return r != nil && !v.Presenting && r.Phases[0].Name == r.RoundName && slices.Index(r.Result().Stops, v.Step) == 0
 }
 
 // roundOpening introduces a run without a dial. The lesson's first one also asks its question, if there is room.

@@ -34,6 +34,10 @@ func (v *View) story(width int) *card.Card {
 		rule, sign := v.rule(broken[0].Invariant), v.Sign.Broken+" "
 		c = card.New(v.Theme, width, looks.Bad, sign+v.tr(textRuleBroken, rule), sign+rule)
 	}
+	if v.isFirstPicture() {
+		c.Add(v.lessonQuestion(c.Measure())...)
+		c.Gap()
+	}
 	v.addGuess(c)
 	v.addRequest(c)
 	verdict := v.verdicts()

@@ -13,14 +13,18 @@ var (
 	beginText  = i18n.New("begin", "开始")
 	againText  = i18n.New("see it again", "再看一遍")
 	goOnAt     = i18n.New("go on at %s", "从 %s 继续")
+	goOnBreak  = i18n.New("go on: break it", "接着复现问题")
+	goOnFix    = i18n.New("go on: fix it", "接着修复")
 	goOnWithIt = i18n.New("go on with %s", "接着看 %s")
 )
 
 var goOnWithPhase = map[catalog.PhaseKind]i18n.Text{
 	catalog.PhaseCode:    i18n.New("on to the code", "接着看代码"),
 	catalog.PhaseRun:     uitext.GoOn,
-	catalog.PhaseAttack:  i18n.New("go on: break it", "接着复现问题"),
-	catalog.PhasePatches: i18n.New("go on: fix it", "接着修复"),
+	catalog.PhaseAttack:  goOnBreak,
+	catalog.PhasePuzzle:  goOnBreak,
+	catalog.PhasePatches: goOnFix,
+	catalog.PhaseBoards:  goOnFix,
 	catalog.PhaseFix:     i18n.New("on to the fix", "接着看修复效果"),
 }
 
@@ -38,7 +42,7 @@ func (a *App) Resume(lesson catalog.Lesson) (link catalog.Link, text string) {
 	case phase.Name != "":
 		return catalog.Link{Lesson: lesson.ID, Variant: phase.Name}, goOnWithPhase[phase.Kind].In(a.Lang)
 	case !own && !listed && at.Variant != "" && at.Step == 0 && !route.HasVariants(phases): // a puzzle has replaced that phase
-		return catalog.Link{Lesson: lesson.ID, Variant: catalog.AttackPhase}, goOnWithPhase[catalog.PhaseAttack].In(a.Lang)
+		return catalog.Link{Lesson: lesson.ID, Variant: catalog.AttackPhase}, goOnBreak.In(a.Lang)
 	case p.Done:
 		return catalog.Link{Lesson: lesson.ID}, againText.In(a.Lang)
 	case len(p.Seen) > 0 && missing != "" && route.HasVariants(phases):

@@ -10,6 +10,7 @@ const noIndex = -1;
 export const newGame = (board, attack) => ({
   board,
   attack,
+  failed: "",
   path: [0],
   moves: "",
   note: attack ? "patched" : "",
@@ -95,7 +96,7 @@ export class Play {
 
   replay() {
     for (const key of this.game.attack) if (!this.won) this.move(key);
-    Object.assign(this.game, { attack: "", note: this.won ? "stillBreaks" : "survived" });
+    Object.assign(this.game, { attack: "", failed: this.game.moves, note: this.won ? "stillBreaks" : "survived" });
   }
 
   /** @param {number} moves how many to keep */
@@ -126,14 +127,20 @@ export class Play {
   }
 
   callSafe() {
-    if (!this.safe && this.lost) this.backTo(0);
-    Object.assign(this.game, this.safe ? { note: "safe" } : { note: "notSafe", hinted: true, breaks: true });
+    if (this.safe) return this.endSafe();
+    if (this.lost) this.backTo(0);
+    Object.assign(this.game, { note: "notSafe", hinted: true, breaks: true });
+  }
+
+  endSafe() {
+    if (!this.game.moves) for (const key of this.game.failed) this.move(key);
+    this.game.note = "safe";
   }
 
   showMove() {
     const { game, lost } = this;
     game.aided = true;
-    if (this.safe) return void Object.assign(game, { note: "safe" });
+    if (this.safe) return this.endSafe();
     game.breaks = true;
     if (lost) this.backTo(game.moves.length - lost);
     else this.move(this.best.key);

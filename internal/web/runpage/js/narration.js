@@ -1,7 +1,7 @@
 // The text beside the headline, and its spoken form.
 import { button, byId, el, selectAll } from "./dom.js";
 import { endingText } from "./ending.js";
-import { here } from "./graph.js";
+import { graph, here } from "./graph.js";
 import { brokenText, currentHeadline } from "./headline.js";
 import { unshownWin } from "./puzzle.js";
 import { answer } from "./route.js";
@@ -66,6 +66,7 @@ export function narrationParts(flipped) {
   const remark = run.round === "win" && unshownWin() ? say(words.shortestWin) : count;
   return [
     el("p.when", el("b", duration(run.steps[step].at)), " ", broken ? el("b.wrong", broken) : remark && `· ${remark}`),
+    run.round && stopAt(state) && here().screen.id === graph.start && el("p", el("b", markup(data.question, "span"))),
     answerLine(),
     ...(opens ? openingParts() : [story()]),
     flipped && !run.round && !opens && !narrated() && markup(aboutOf(run), "div.quiet"),

@@ -33,6 +33,7 @@ interface Puzzle extends PuzzleWords {
 interface Game {
   board: number;
   attack: string;
+  failed: string;
   path: number[];
   moves: string;
   note: string;

@@ -84,7 +84,7 @@ export function rebuildGames() {
     const { path, moves } = play.game;
     const win = play.game.win || playMoves(game.board, game.win).game.win;
     if (win !== game.win || (game.note === "safe" && !play.safe)) game.note = "";
-    state.games[game.board] = { ...game, path, moves, win };
+    state.games[game.board] = { ...play.game, ...game, path, moves, win };
   }
 }
 

@@ -81,16 +81,11 @@ function verdictParts({ patch: index = 0 }) {
   };
 }
 
-function rememberParts() {
-  const right = graph.duel?.patches.find((patch) => patch.right);
-  const code = !!right?.lines?.length && excerptOf(right.lines);
-  const fix = right && el("section", el("h2", patchSign(right), unbroken(right.label)), code);
-  return {
-    headline: [largeText(words.remember), el("p.closing", javaOffer())],
-    card: [markup(data.ending.summary)],
-    panel: [fix && el("div.sheet", fix)],
-  };
-}
+const rememberParts = () => ({
+  headline: [largeText(words.remember), el("p.closing", javaOffer())],
+  card: [markup(data.ending.summary)],
+  panel: [],
+});
 
 /** @type {Record<string, (screen: RouteScreen) => ScreenParts>} */
 const partsByKind = {

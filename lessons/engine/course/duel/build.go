@@ -41,7 +41,7 @@ func Build(ctx context.Context, id string, texts map[i18n.Lang]catalog.Explanati
 		return nil, fmt.Errorf("%s has only variants on its route", id)
 	}
 	m, err := b.activities(ctx)
-	if err == nil && b.Puzzle != nil {
+	if err == nil && b.rules != nil {
 		err = b.addPuzzle(ctx, m)
 	}
 	if err != nil {
@@ -57,8 +57,6 @@ func (b *builder) activities(ctx context.Context) (m *catalog.Activities, err er
 		if b.rules, err = rulesOf(b.id); err != nil {
 			return nil, err
 		}
-		withRule := *b.file
-		withRule.Rule, b.file = b.rules.boards[0].Rules[0], &withRule
 	}
 	if err := b.runAll(ctx); err != nil {
 		return nil, err
@@ -130,7 +128,7 @@ func (b *builder) runAll(ctx context.Context) error {
 			labels = []i18n.Text{i18n.Same(readable(spec.Shown))}
 		}
 		for i, value := range values {
-			r := &run{file: b.file, id: b.id, round: name, value: value, label: labels[i]}
+			r := &run{file: b.file, id: b.id, round: name, rule: b.rule(name), value: value, label: labels[i]}
 			b.runs[name] = append(b.runs[name], r)
 			group.Go(func() error {
 				r.err = r.measure(ctx)
@@ -143,6 +141,14 @@ func (b *builder) runAll(ctx context.Context) error {
 		return nil
 	}
 	return errors.Join(slicex.Map(all, func(r *run) error { return r.err })...)
+}
+
+// rule returns the invariant that a round's runs are about.
+func (b *builder) rule(round string) string {
+	if b.rules != nil {
+		return b.rules.boards[0].Rules[0]
+	}
+	return b.ruleOf(round)
 }
 
 // shown returns the position that makes a round's point.

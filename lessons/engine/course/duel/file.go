@@ -155,9 +155,18 @@ func (f *file) phases() (phases []catalog.Phase) {
 		case catalog.PhaseFix:
 			name = catalog.FixPhase
 		}
-		phases = append(phases, catalog.Phase{Kind: catalog.PhaseKind(kind), Name: name})
+		phase := catalog.Phase{Kind: catalog.PhaseKind(kind), Name: name}
+		if f.Puzzle != nil {
+			phase.Kind = cmp.Or(inPuzzle[phase.Kind], phase.Kind)
+		}
+		phases = append(phases, phase)
 	}
 	return phases
+}
+
+// inPuzzle holds what the entries of a route mean in a file with a puzzle.
+var inPuzzle = map[catalog.PhaseKind]catalog.PhaseKind{
+	catalog.PhaseAttack: catalog.PhasePuzzle, catalog.PhasePatches: catalog.PhaseBoards,
 }
 
 // positions returns the dial's values as a scenario writes them, and their labels.
@@ -185,7 +194,7 @@ func (f *file) dialOf(round string) dial {
 // scenarioOf returns the scenario that has a round's variant.
 func (f *file) scenarioOf(round string) string { return cmp.Or(f.Rounds[round].Scenario, f.Scenario) }
 
-// ruleOf returns the invariant that a round's strip checks.
+// ruleOf returns the invariant that the file states for a round. A puzzle states it in its puzzle.scn.
 func (f *file) ruleOf(round string) string { return cmp.Or(f.Rounds[round].Rule, f.Rule) }
 
 func conditions(list string) (all []string) {

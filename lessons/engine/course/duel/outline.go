@@ -2,6 +2,7 @@ package duel
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
@@ -18,12 +19,13 @@ type Screen struct {
 // a patch is right. It runs nothing, and returns nil for a variant.
 func Outline(id string, phase catalog.Phase) (screens []Screen) {
 	f := fileOf(id)
-	if f.Puzzle != nil && (phase.Kind == catalog.PhaseAttack || phase.Kind == catalog.PhasePatches) {
-		return f.Puzzle.outline(phase)
-	}
 	var texts []i18n.Text
 	var code []catalog.CodeLine
 	switch phase.Kind {
+	case catalog.PhasePuzzle:
+		return f.Puzzle.outlineBoard(f.Puzzle.Boards[0], f.Puzzle.Say)
+	case catalog.PhaseBoards:
+		return f.Puzzle.outlinePatches()
 	case catalog.PhaseCode:
 		s := f.Sheets[phase.Name]
 		for _, b := range s.Blocks {
@@ -51,31 +53,29 @@ func Outline(id string, phase catalog.Phase) (screens []Screen) {
 	return screens
 }
 
-// outline returns the screens of a puzzle's phase. Of the wrong patches, the reader meets one.
-func (p *puzzleTexts) outline(phase catalog.Phase) (screens []Screen) {
-	screen := func(b board, text i18n.Text) Screen {
-		s := screenOf(read(b.Code), p.Goal, b.Verdict, text)
-		s.Puzzle = true
-		return s
+// outlineBoard returns a board with one more text, and its last stop if the route shows that.
+func (p *puzzleTexts) outlineBoard(b board, text i18n.Text) []Screen {
+	screens := []Screen{screenOf(read(b.Code), p.Goal, b.Verdict, text)}
+	screens[0].Puzzle = true
+	if len(b.Stops) > 0 && !b.Offered {
+		screens = append(screens, screenOf(nil, b.Stops[len(b.Stops)-1].Say))
 	}
-	if phase.Kind == catalog.PhaseAttack {
-		screens = append(screens, screen(p.Boards[0], p.Say))
-		for _, s := range p.Boards[0].Stops {
-			screens = append(screens, screenOf(nil, s.Say))
-		}
-		return screens
-	}
+	return screens
+}
+
+// outlinePatches returns the choice, the right patch, and the one that is offered.
+func (p *puzzleTexts) outlinePatches() []Screen {
 	labels := []i18n.Text{p.Ask}
-	var right, wrong Screen
+	var right, offered []Screen
 	for _, b := range p.Boards[1:] {
 		labels = append(labels, b.Change)
 		if b.Right {
-			right = screen(b, p.LeftOut)
-		} else {
-			wrong = screen(b, i18n.Text{})
+			right = p.outlineBoard(b, p.LeftOut)
+		} else if b.Offered {
+			offered = p.outlineBoard(b, i18n.Text{})
 		}
 	}
-	return []Screen{screenOf(nil, labels...), right, wrong}
+	return slices.Concat([]Screen{screenOf(nil, labels...)}, right, offered)
 }
 
 // read returns a patch's lines without checking them. Build reports any error.

@@ -29,11 +29,11 @@ func OwnPhases(sc *script.Scenario) []catalog.Phase {
 	if !sc.IsPuzzle() {
 		return nil
 	}
-	f := file{Route: []string{string(catalog.PhaseAttack)}}
+	phases := []catalog.Phase{{Kind: catalog.PhasePuzzle, Name: catalog.AttackPhase}}
 	if len(sc.Variants) > 1 {
-		f.Route = append(f.Route, string(catalog.PhasePatches))
+		phases = append(phases, catalog.Phase{Kind: catalog.PhaseBoards, Name: catalog.PatchPhase})
 	}
-	return f.phases()
+	return phases
 }
 
 // NewOwn gives a solution the texts that a lesson has in its screens.yaml.
@@ -68,7 +68,9 @@ func (o *Own) Activities(ctx context.Context, texts map[i18n.Lang]catalog.Explan
 	for i, v := range s.Variants[1:] {
 		b := s.Boards[i+1]
 		lines := changedLines(r.scenario, s.Variants[0].Variant, v.Variant)
-		m.Patches = append(m.Patches, catalog.Patch{Label: b.Label, Right: b.Safe(), Verdict: b.Verdict, Lines: lines})
+		m.Patches = append(m.Patches, catalog.Patch{
+			Label: b.Label, Right: b.Safe(), Offered: s.Tempting() == i+1, Verdict: b.Verdict, Lines: lines,
+		})
 	}
 	m.Puzzle = r.catalogPuzzle(s.Puzzle, texts)
 	timeline := m.Puzzle.Timeline

@@ -70,7 +70,7 @@ func (r *run) recording(texts map[i18n.Lang]catalog.Explanations) *catalog.Recor
 		Plans: clientplan.Lines(r.Scenario, r.round, params), Params: params,
 		Focus: catalog.Focus{Headline: headline, Rows: r.file.Rows},
 	}
-	if r.round == catalog.FixPhase { // the lock's other mistakes belong to later lessons
+	if catalog.ShowsFix(r.round) { // the lock's other mistakes belong to later lessons
 		rec.Mistake = nil
 	}
 	if rec.Focus.Rows == nil {
@@ -126,8 +126,7 @@ func (r *run) findStep(description string, after int) int {
 
 func (r *run) fits(e *trace.Event, words []string) bool {
 	if slices.Equal(words, []string{"broken"}) {
-		rule := r.file.ruleOf(r.round)
-		return slices.ContainsFunc(e.Violations, func(v trace.Violation) bool { return v.Invariant == rule })
+		return slices.ContainsFunc(e.Violations, func(v trace.Violation) bool { return v.Invariant == r.rule })
 	}
 	if len(words) < 2 || e.Actor != words[0] || string(e.Kind) != words[1] {
 		return false

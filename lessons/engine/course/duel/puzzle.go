@@ -45,10 +45,12 @@ type board struct {
 	// A patch has these.
 	Change i18n.Text // all that the choice shows
 	Right  bool      // no order of moves breaks it
-	Code   []change  // nil if it changes only a setting
+	// Offered leads the route to a wrong patch that the learner has not chosen. It must teach something new.
+	Offered bool
+	Code    []change // nil if it changes only a setting
 
 	// Stops narrate a timeline. On the first board they must fit every win, and CULPRIT and OTHER stand for the clients
-	// of a [schedule.Replay]. On a patch they are optional, and for slides: they narrate Moves, or else the shortest win.
+	// of a [schedule.Replay]. On a patch they narrate Moves, or else the shortest win; only slides show a wrong patch's.
 	Moves string
 	Stops []stop
 }
@@ -142,13 +144,13 @@ func (b *builder) addPuzzlePatches(ctx context.Context, m *catalog.Activities) e
 	var errs []error
 	for i, patched := range b.Puzzle.Boards[1:] {
 		lines, err := b.changedLines(ctx, boardPath(i+1), patched.Code, patched.Variant)
-		patch := catalog.Patch{Label: patched.Change, Right: patched.Right, Verdict: patched.Verdict, Lines: lines}
+		patch := catalog.Patch{Label: patched.Change, Right: patched.Right, Offered: patched.Offered, Verdict: patched.Verdict, Lines: lines}
 		m.Patches, errs = append(m.Patches, patch), append(errs, err)
 	}
 	return errors.Join(errs...)
 }
 
-// addPuzzle adds the lesson's puzzle, and the round of its shortest win.
+// addPuzzle adds the lesson's puzzle, the round of its shortest win, and those of its patches.
 func (b *builder) addPuzzle(ctx context.Context, m *catalog.Activities) error {
 	r, texts := b.rules, b.texts // the functions must not keep the builder's runs
 	p, err := r.puzzle()
@@ -156,8 +158,20 @@ func (b *builder) addPuzzle(ctx context.Context, m *catalog.Activities) error {
 		return err
 	}
 	m.Puzzle = r.catalogPuzzle(p, texts)
-	m.Rounds[catalog.WinRound], err = m.Puzzle.Timeline(ctx, p.ShortestWin(0))
-	return err
+	if m.Rounds[catalog.WinRound], err = m.Puzzle.Timeline(ctx, p.ShortestWin(0)); err != nil {
+		return err
+	}
+	for i, patched := range r.Puzzle.Boards[1:] {
+		if patched.Stops == nil {
+			continue
+		}
+		round, _, err := r.timeline(ctx, i+1, r.shownMoves(p, i+1), texts)
+		if err != nil {
+			return err
+		}
+		m.Rounds[round.Name], m.Patches[i].Rounds = round, []string{round.Name}
+	}
+	return nil
 }
 
 func (r *rules) catalogPuzzle(p *puzzle.Puzzle, texts map[i18n.Lang]catalog.Explanations) *catalog.Puzzle {
@@ -165,13 +179,6 @@ func (r *rules) catalogPuzzle(p *puzzle.Puzzle, texts map[i18n.Lang]catalog.Expl
 		Puzzle: p, Sign: r.Puzzle.Sign, Briefs: r.Puzzle.briefs(), Scenario: r.saved,
 		Timeline: func(ctx context.Context, moves string) (*catalog.Round, error) {
 			round, _, err := r.timeline(ctx, 0, moves, texts)
-			return round, err
-		},
-		PatchTimeline: func(ctx context.Context, patch int) (*catalog.Round, error) {
-			if r.Puzzle.Boards[patch+1].Stops == nil {
-				return nil, nil
-			}
-			round, _, err := r.timeline(ctx, patch+1, r.shownMoves(p, patch+1), texts)
 			return round, err
 		},
 		Picture:  r.newPainter(p, texts).picture,

@@ -17,6 +17,7 @@ import (
 type run struct {
 	file      *file
 	id, round string
+	rule      string    // the invariant that "breaks" and "holds" are about
 	value     string    // of the dial, as the scenario writes it
 	label     i18n.Text // the same for a reader
 
@@ -101,7 +102,7 @@ func (r *run) execute(ctx context.Context, lines, conditions []string) (*runner.
 	if err != nil {
 		return nil, nil, r.located(err, lines)
 	}
-	breaks := slices.Contains(result.Trace.Broken(), r.file.ruleOf(r.round))
+	breaks := slices.Contains(result.Trace.Broken(), r.rule)
 	met := map[string]bool{"breaks": breaks, "holds": !breaks}
 	for i, c := range expected {
 		met[c] = result.Expects[i].Status == runner.Met

@@ -35,15 +35,15 @@ func RetiredRun(
 	return p.Recording, err
 }
 
-// findRun returns a run that has yet to be made: that of a lesson's round, of a win, or of a retired round.
+// findRun returns a run that has yet to be made: that of a lesson's round, of a puzzle's game, or of a retired round.
 func findRun(ctx context.Context, id, round string, position int) (*run, error) {
 	f := fileOf(id)
-	if moves, isWin := catalog.ParseWinName(round); isWin && f != nil && f.Puzzle != nil {
+	if board, moves, isGame := f.gameOf(round); isGame {
 		r, err := rulesOf(id)
 		if err != nil {
 			return nil, err
 		}
-		if f, _, err = r.timelineFile(ctx, 0, moves); err != nil {
+		if f, _, err = r.timelineFile(ctx, board, moves); err != nil {
 			return nil, err
 		}
 	} else if Retired(id, round) {
@@ -52,7 +52,7 @@ func findRun(ctx context.Context, id, round string, position int) (*run, error) 
 	if f == nil || position < 0 || position >= len(f.valuesOf(round)) {
 		return nil, fmt.Errorf("%s has no round %q with a position %d", id, round, position)
 	}
-	return &run{file: f, id: id, round: round, value: f.valuesOf(round)[position]}, nil
+	return &run{file: f, id: id, round: round, rule: f.ruleOf(round), value: f.valuesOf(round)[position]}, nil
 }
 
 // parse returns the scenario of a round at a value of the dial. The lines are added to the round's variant.

@@ -18,6 +18,20 @@ func (r *rules) shownMoves(p *puzzle.Puzzle, board int) string {
 	return cmp.Or(r.Puzzle.Boards[board].Moves, p.ShortestWin(board))
 }
 
+// gameOf returns the game that a round replays, if it is a win or the [catalog.HoldRound]. The file may be nil.
+func (f *file) gameOf(round string) (board int, moves string, ok bool) {
+	if f == nil || f.Puzzle == nil {
+		return 0, "", false
+	}
+	for i, b := range f.Puzzle.Boards {
+		if b.Right && round == catalog.HoldRound {
+			return i, b.Moves, true
+		}
+	}
+	moves, ok = catalog.ParseWinName(round)
+	return 0, moves, ok
+}
+
 // timelineFile returns a file whose only round replays a game, and the name of that round.
 // The moves must win, unless the board is that of the right patch.
 func (r *rules) timelineFile(ctx context.Context, board int, moves string) (f *file, name string, err error) {
@@ -26,7 +40,7 @@ func (r *rules) timelineFile(ctx context.Context, board int, moves string) (f *f
 	case board == 0:
 		name = catalog.WinName(moves)
 	case texts.Right:
-		name, replay = catalog.FixPhase, r.boards[board].Replay
+		name, replay = catalog.HoldRound, r.boards[board].Replay
 	default:
 		name = "patch-" + texts.Variant
 	}

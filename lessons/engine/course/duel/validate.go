@@ -138,6 +138,8 @@ func (f *file) validateRoute(v *mistakes) {
 		v.need(first == i, path, "the route has %q twice", phase.Name)
 		switch phase.Kind {
 		case catalog.PhaseVariant: // see validateVariants
+		case catalog.PhasePuzzle, catalog.PhaseBoards:
+			v.need(phase.Name == catalog.AttackPhase || phase.Name == catalog.PatchPhase, path, `write "attack" or "patches"`)
 		case catalog.PhaseCode:
 			v.name(path, "sheet", phase.Name, names(f.Sheets))
 		case catalog.PhaseRun, catalog.PhaseFix:
@@ -146,7 +148,7 @@ func (f *file) validateRoute(v *mistakes) {
 			}
 		case catalog.PhaseAttack, catalog.PhasePatches:
 			_, hasDial := f.Rounds[catalog.AttackPhase]
-			v.need(f.Puzzle != nil || hasDial && len(f.Results) > 0, path, `%s needs "puzzle", or "results" and a round "move"`, phase.Kind)
+			v.need(hasDial && len(f.Results) > 0, path, `%s needs "puzzle", or "results" and a round "move"`, phase.Kind)
 		default:
 			v.name(path, "entry", string(phase.Kind), []string{"variant", "code", "run", "attack", "patches", "fix"})
 		}

@@ -30,6 +30,7 @@ const (
 // toPlay is the time for guessing at a dial or weighing patches, beyond the reading.
 var toPlay = map[catalog.PhaseKind]time.Duration{
 	catalog.PhaseAttack: 40 * time.Second, catalog.PhasePatches: 45 * time.Second,
+	catalog.PhasePuzzle: 40 * time.Second, catalog.PhaseBoards: 45 * time.Second,
 }
 
 // estimates caches the lessons' minutes, which the start screen and every ending show.

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 	"time"
 
@@ -49,9 +48,6 @@ func (s *shelf) duel(ctx context.Context, part *agenda.Part, src source) error {
 		if part.Puzzle, err = s.puzzle(ctx, source{name: src.name}); err != nil {
 			return err
 		}
-		if m, err = withPatchRounds(ctx, m); err != nil {
-			return err
-		}
 	}
 	part.Compares, part.Needs = len(src.variants) > 0, perDuel
 	least := essentials
@@ -68,23 +64,6 @@ func (s *shelf) duel(ctx context.Context, part *agenda.Part, src source) error {
 	}
 	placeNotes(part, row.named, s.lang)
 	return nil
-}
-
-// withPatchRounds returns a copy of a puzzle's activities, in which a patch has the round that slides show, if any.
-func withPatchRounds(ctx context.Context, from *catalog.Activities) (*catalog.Activities, error) {
-	m, win := *from, *from.Rounds[catalog.WinRound]
-	m.Rounds, m.Patches = maps.Clone(m.Rounds), slices.Clone(m.Patches)
-	m.Rounds[catalog.WinRound], win.Label = &win, shortestWin.With(win.Label)
-	for i := range m.Patches {
-		round, err := m.Puzzle.PatchTimeline(ctx, i)
-		if err != nil {
-			return nil, err
-		}
-		if round != nil {
-			m.Rounds[round.Name], m.Patches[i].Rounds = round, []string{round.Name}
-		}
-	}
-	return &m, nil
 }
 
 // duelTime returns how long all slides of a part with a duel take.
@@ -130,23 +109,26 @@ func layOut(m *catalog.Activities, d depth) *slideRow {
 			r.name(codeSlide)
 			r.add(route.Screen{Kind: route.KindCode, Sheet: phase.Name}, 0)
 		case catalog.PhaseRun:
+			if i == 0 && m.Rounds[phase.Name].Positions[0].Stops[0] > 0 { // the slide with the lesson's question
+				r.add(route.Screen{Kind: route.KindWhy, Round: phase.Name}, 0)
+			}
 			if _, fixed := r.named[fixSlide]; !fixed || d == wholeRoute {
 				r.addStops(m.Rounds[phase.Name])
 			}
 		case catalog.PhaseFix:
 			r.addStops(m.Rounds[phase.Name])
 		case catalog.PhaseAttack:
-			if m.Puzzle != nil {
-				r.addPuzzle()
-			} else {
-				r.addAttack()
-			}
+			r.addAttack()
 			if len(m.Patches) > 0 { // even if the route has no choice, because plans have notes for their letters
-				r.addPatches()
+				r.addPatches(r.addSecondAttack)
 			}
+		case catalog.PhasePuzzle:
+			r.addPuzzle()
+		case catalog.PhaseBoards:
+			r.addPatches(r.addTimeline)
+			r.addTimeline(m.Patches[r.Answer])
 		}
-		isFix := phase.Kind == catalog.PhaseFix || phase.Kind == catalog.PhasePatches && m.Puzzle != nil
-		if isFix && d < wholeRoute {
+		if (phase.Kind == catalog.PhaseFix || phase.Kind == catalog.PhaseBoards) && d < wholeRoute {
 			break
 		}
 	}
@@ -261,7 +243,8 @@ func ballot(d *catalog.Activities) []int {
 }
 
 // addPatches adds the patches, and their verdicts. That of the right one comes last.
-func (r *slideRow) addPatches() {
+// After each other one, showBreak adds the slides that back it.
+func (r *slideRow) addPatches(showBreak func(catalog.Patch)) {
 	m := r.Activities
 	r.name(voteSlide)
 	r.Vote, r.Answer = r.add(route.Screen{Kind: route.KindPatches, Round: m.BreakingRound()}, r.breakingPosition()), m.RightPatch()
@@ -271,19 +254,19 @@ func (r *slideRow) addPatches() {
 			continue
 		}
 		verdict := r.add(route.Screen{Kind: route.KindVerdict, Patch: i}, 0)
-		if m.Puzzle != nil {
-			r.addTimeline(p)
-		} else if len(p.Rounds) > 1 { // the room has seen the first attack
-			broken := m.Rounds[p.LastRound()]
-			r.addRun(broken, broken.Shown)
-		}
+		showBreak(p)
 		r.Options[i] = agenda.Option{Label: p.Label, First: verdict, Last: len(r.Slides) - 1}
 	}
 	r.name(fixSlide)
 	right, verdict := m.Patches[r.Answer], r.add(route.Screen{Kind: route.KindVerdict, Patch: r.Answer}, 0)
 	r.Options[r.Answer] = agenda.Option{Label: right.Label, Right: true, First: verdict, Last: verdict}
-	if m.Puzzle != nil {
-		r.addTimeline(right)
+}
+
+// addSecondAttack adds the run that breaks a duel's patch, unless that is the attack which the room has seen.
+func (r *slideRow) addSecondAttack(p catalog.Patch) {
+	if len(p.Rounds) > 1 {
+		broken := r.Activities.Rounds[p.LastRound()]
+		r.addRun(broken, broken.Shown)
 	}
 }
 

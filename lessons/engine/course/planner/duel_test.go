@@ -65,7 +65,7 @@ func TestBuild_movePlaysThePuzzle(t *testing.T) {
 	for _, s := range p.Duel.Slides {
 		got = append(got, strings.TrimSpace(string(s.Kind)+" "+s.Round))
 	}
-	const want = "why turns, why turns, puzzle, why win, why win, mend win, verdict, why patch-get, verdict, verdict, why rematch"
+	const want = "why turns, why turns, puzzle, why win, why win, mend win, verdict, why patch-get, verdict, verdict, why patch-holds"
 	if strings.Join(got, ", ") != want {
 		t.Errorf("the slides are %q", got)
 	}

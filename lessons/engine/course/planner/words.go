@@ -16,7 +16,6 @@ var (
 	fixesTitle  = i18n.New("What would you change?", "该怎么改？")
 	isItSafe    = i18n.New("Is this code safe?", "这段代码有问题吗？")
 	fixesOf     = i18n.New("What to change: %s", "怎么改：%s")
-	shortestWin = i18n.New("%s: the shortest win", "%s：最短的复现步骤")
 	tryDial     = i18n.New(
 		"**To try another value**, run `%s` in a terminal, and turn the dial with the arrow keys.",
 		"**想试别的取值**：在终端里运行 `%s`，再用方向键调整。")

@@ -10,7 +10,7 @@ type Activities struct {
 	Phases []Phase
 	Sheets map[string]Sheet // by the name of a phase
 	// Rounds holds all rounds by name. In a duel, [AttackPhase] is the lock as it is, and [FixPhase] has the right
-	// patch. A puzzle has the [WinRound].
+	// patch. A puzzle has the [WinRound], and those that its patches name.
 	Rounds map[string]*Round
 	Ask    i18n.Text // heads the patches, such as "A deleted B's lock. Which change is safe?"
 	// Patches has none, two or three entries, of which one is right. A user's puzzle has any number of either kind.
@@ -36,9 +36,15 @@ const (
 	PhaseVariant PhaseKind = "variant" // steps through a narrated variant
 	PhaseCode    PhaseKind = "code"    // reads a sheet
 	PhaseRun     PhaseKind = "run"     // steps through a round of one position, such as the run in which all goes well
-	PhaseAttack  PhaseKind = "attack"  // guesses where the lock breaks, or wins the puzzle, and steps through that run
+
+	// A duel has these.
+	PhaseAttack  PhaseKind = "attack"  // guesses where the lock breaks, and steps through that run
 	PhasePatches PhaseKind = "patches" // chooses patches, and sees their verdicts, until one is right
 	PhaseFix     PhaseKind = "fix"     // steps through the same attack on the right patch
+
+	// A puzzle has these, with the names [AttackPhase] and [PatchPhase].
+	PhasePuzzle PhaseKind = "puzzle" // wins the first board, and sees that run
+	PhaseBoards PhaseKind = "boards" // chooses patches, attacks their boards, and sees the right one hold
 )
 
 // The names of the phases that a duel has at most once. Links use the first and the last.

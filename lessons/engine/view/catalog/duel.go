@@ -49,8 +49,11 @@ type Patch struct {
 	Label i18n.Text  // all that the choice shows, in at most 50 columns
 	Lines []CodeLine // for the verdict: the difference between two files that run; nil for a changed setting
 	Right bool
+	// Offered marks the wrong patch of a puzzle to which the route leads, even if the learner has not chosen it.
+	Offered bool
 	// In a duel, Rounds names the attack on the patched lock. If that leaves a wrong patch clean, a second
 	// round with another attack follows, which the right patch then faces too.
+	// In a puzzle, it names the run in which the patch holds or breaks, or is empty.
 	Rounds []string
 	// Challenge names the round in which the learner makes that second attack on a wrong patch, or is empty.
 	Challenge string

@@ -11,6 +11,12 @@ import (
 // WinRound is the key of the round that shows a puzzle's win as a timeline. It has one position.
 const WinRound = "win"
 
+// HoldRound is the name of the round in which an attack fails on a puzzle's right patch. It has one position.
+const HoldRound = "patch-holds"
+
+// ShowsFix reports whether a round runs the right patch of a duel or of a puzzle.
+func ShowsFix(round string) bool { return round == FixPhase || round == HoldRound }
+
 // Puzzle is a lesson's puzzle. Each board after the first belongs to one of the [Activities.Patches].
 type Puzzle struct {
 	*puzzle.Puzzle
@@ -23,8 +29,6 @@ type Puzzle struct {
 	Timeline func(ctx context.Context, moves string) (*Round, error)
 	// Picture runs any moves that a game on a board has played.
 	Picture func(ctx context.Context, board int, moves string) (*Picture, error)
-	// PatchTimeline returns the round in which slides show a patch hold or break, or nil if they show none.
-	PatchTimeline func(ctx context.Context, patch int) (*Round, error)
 	// RunLabel labels a [RunName] that a saved change can have as its base, although no round has it: any win, or a
 	// run of a dial that the lesson once had. It returns the zero text for other names.
 	RunLabel func(name string) i18n.Text

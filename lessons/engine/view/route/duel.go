@@ -24,18 +24,18 @@ var (
 
 // activityPart returns the screens of a phase that is no variant.
 func activityPart(m *catalog.Activities, phase catalog.Phase) *part {
-	switch {
-	case m.Puzzle != nil && phase.Kind == catalog.PhaseAttack:
+	switch phase.Kind {
+	case catalog.PhasePuzzle:
 		return puzzlePart(m)
-	case m.Puzzle != nil && phase.Kind == catalog.PhasePatches:
+	case catalog.PhaseBoards:
 		return patchedPuzzlePart(m)
-	case phase.Kind == catalog.PhaseCode:
+	case catalog.PhaseCode:
 		enter := Edge{Label: labelCode}
 		if m.Sheets[phase.Name].Chart != nil {
 			enter.Label = labelChart
 		}
 		return chain([]*Screen{{ID: ID("code " + phase.Name), Kind: KindCode, Sheet: phase.Name}}, enter)
-	case phase.Kind == catalog.PhasePatches:
+	case catalog.PhasePatches:
 		return patchPart(m)
 	}
 	round := m.Rounds[phase.Name]

@@ -23,7 +23,7 @@ const (
 	KindPatches  Kind = "mend"     // offers the patches, beside the whole run that broke the lock
 	KindVerdict  Kind = "verdict"  // shows a patch's code, and its strips beside those of the lock
 	KindPuzzle   Kind = "puzzle"   // lets the reader play a board of the puzzle
-	KindRemember Kind = "remember" // ends a duel's lesson with its rules and the right patch
+	KindRemember Kind = "remember" // ends a duel's lesson with its rules
 )
 
 // ShowsWholeRun reports whether a screen of this kind shows a round's run at once, without steps.

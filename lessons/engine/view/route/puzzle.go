@@ -9,7 +9,8 @@ import (
 )
 
 var (
-	labelTimeline  = i18n.New("see it as a timeline", "在时间线上回看")
+	labelTimeline  = i18n.New("see why on the timeline", "在时间线上看原因")
+	labelHolds     = i18n.New("see the attack fail", "看它怎么防住的")
 	labelNextPatch = i18n.New("test the next change", "试下一个改法")
 	labelTempting  = i18n.New("now test a tempting change", "再试一个看似可行的改法")
 )
@@ -18,34 +19,46 @@ func boardScreen(board int) *Screen {
 	return &Screen{ID: ID(fmt.Sprintf("puzzle %d", board)), Kind: KindPuzzle, Board: board}
 }
 
-// puzzlePart returns the puzzle on the lock as it is, and the stops of the win.
+// puzzlePart returns the puzzle on the lock as it is, and the stops of the win. Enter leads to the last one.
 func puzzlePart(d *catalog.Activities) *part {
 	board := boardScreen(0)
 	p := chain(append([]*Screen{board}, stopScreens(d.Rounds[catalog.WinRound])...), Edge{Label: labelAttack})
-	board.Next[0].Label = labelTimeline
+	board.Next = Way{{To: p.reenter[0].To, Label: labelTimeline}}
 	return p
 }
 
-// patchedPuzzlePart returns the choice and a board for each patch. The reader leaves it after solving the right
-// patch and the most tempting wrong one, in either order.
+// patchedPuzzlePart returns the choice, a board for each patch, and the stops in which the right one holds.
+// The reader leaves it after solving the right patch and any that is offered, in either order.
 func patchedPuzzlePart(m *catalog.Activities) *part {
 	choice := &Screen{ID: "mend", Kind: KindPatches, Round: catalog.WinRound}
 	p := &part{screens: []*Screen{choice}, enter: Edge{To: choice.ID, Label: labelPatches}, back: []*Way{&choice.Back}}
-	if slicex.Count(m.Patches, func(p catalog.Patch) bool { return p.Right }) != 1 || m.Puzzle.Tempting() < 0 {
+	if slicex.Count(m.Patches, func(p catalog.Patch) bool { return p.Right }) != 1 {
 		return everyPatchPart(p, len(m.Patches))
 	}
-	right, tempting := boardScreen(m.RightPatch()+1).ID, boardScreen(m.Puzzle.Tempting()).ID
-	choice.Next, p.reenter = Way{{To: right, Label: labelShow}}, Way{{To: right}}
-	for i := range m.Patches {
+	right := boardScreen(m.RightPatch() + 1).ID
+	choice.Next = Way{{To: right, Label: labelShow}}
+	var afterRight Way
+	for i, patch := range m.Patches {
 		board := boardScreen(i + 1)
 		board.Back = Way{{To: choice.ID}}
-		board.Next = Way{{To: choice.ID, Label: labelChooseAgain, Unless: []ID{right}}}
-		if board.ID == right {
-			board.Next = Way{{To: tempting, Label: labelTempting, Unless: []ID{tempting}}}
+		if !patch.Right {
+			board.Next = Way{{To: choice.ID, Label: labelChooseAgain, Unless: []ID{right}}}
+			p.onward = append(p.onward, &board.Next)
+		}
+		if patch.Offered {
+			afterRight = append(afterRight, Edge{To: board.ID, Label: labelTempting, Unless: []ID{board.ID}})
 		}
 		choice.Choices = append(choice.Choices, Edge{To: board.ID, Label: labelTryPatch})
-		p.screens, p.onward = append(p.screens, board), append(p.onward, &board.Next)
+		p.screens = append(p.screens, board)
 	}
+	last := p.screens[m.RightPatch()+1]
+	if holds := m.Rounds[catalog.HoldRound]; holds != nil { // its screens come last, because links count the others
+		board, stops := last, stopScreens(holds)
+		chain(append([]*Screen{board}, stops...), Edge{})
+		last = stops[len(stops)-1]
+		board.Next, p.screens = Way{{To: last.ID, Label: labelHolds}}, append(p.screens, stops...)
+	}
+	last.Next, p.reenter, p.onward = afterRight, Way{{To: last.ID}}, append(p.onward, &last.Next)
 	return p
 }
 

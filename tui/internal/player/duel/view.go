@@ -42,7 +42,9 @@ func (d *State) View(s *route.Screen) *runscreen.StaticScreen {
 // Counterpart names the run to compare a screen's run with: the attack without the patch or, before any
 // patch, the harmless one. An attack that counts its waste is compared with the fix, since its dial only sets a size.
 func (d *State) Counterpart(s *route.Screen, r *runscreen.DuelRun) string {
-	if m := d.variants.Activities(); m.Puzzle != nil && m.Phases[0].Kind == catalog.PhaseAttack {
+	if m := d.variants.Activities(); r.RoundName == catalog.HoldRound {
+		return catalog.RunName(m.Rounds[catalog.WinRound].Name, 0)
+	} else if m.Phases[0].Kind == catalog.PhasePuzzle {
 		return d.variants.Names()[0] // a user's puzzle has no harmless run, but the file's own
 	} else if m.Puzzle != nil {
 		return catalog.RunName(m.Phases[0].Name, 0)
@@ -64,16 +66,16 @@ func (d *State) IsFixed(s *route.Screen) bool {
 		return s.Patch == right
 	case s.Kind == route.KindPuzzle:
 		return d.Game(s).Over() && !d.Game(s).Won()
-	case s.Round == catalog.FixPhase:
+	case catalog.ShowsFix(s.Round):
 		return true
 	}
 	return right >= 0 && d.variants.IsAfter(s, catalog.PatchPhase)
 }
 
-// LastStop returns the last stop of the fix or, if the lesson has none, of the attack. It is nil for most puzzles.
+// LastStop returns the last stop of the fix or, if the lesson has none, of the attack. It is nil for a user's puzzle.
 func LastStop(g *route.Graph) (last *route.Screen) {
 	for _, s := range g.Screens {
-		if s.Kind == route.KindWhy && (s.Round == catalog.AttackPhase || s.Round == catalog.FixPhase) {
+		if s.Kind == route.KindWhy && (s.Round == catalog.AttackPhase || catalog.ShowsFix(s.Round)) {
 			last = s
 		}
 	}

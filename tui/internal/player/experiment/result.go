@@ -153,6 +153,6 @@ func (x *Dialogs) resultCard(guess int, threshold catalog.Translations) *card.Ca
 func (x *Dialogs) brokeFix() bool {
 	base, _ := catalog.FindVariant(x.variants.Lesson(), x.cursor.Run().Setup.Variant)
 	round, _, _ := catalog.ParseRunName(x.cursor.Run().Setup.Variant)
-	isFix := base.Verdict == catalog.StaysRight || base.Verdict == catalog.DataRight || round == catalog.FixPhase
+	isFix := base.Verdict == catalog.StaysRight || base.Verdict == catalog.DataRight || catalog.ShowsFix(round)
 	return x.cursor.Changed() && x.cursor.Run().Trial.Breaks && isFix
 }

@@ -1,0 +1,49 @@
+package duel
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/route"
+	"github.com/lockstep-sim/lockstep/sim/puzzle"
+)
+
+// byEnter returns the screens of a lesson to which Enter alone leads, with a board as one.
+func byEnter(m *catalog.Activities) (screens []*route.Screen) {
+	g := (&route.Plan{Activities: m}).Graph()
+	done := func(s *route.Screen) bool { return slices.Contains(screens, s) }
+	for s := g.Screen(g.Start); s.Kind != route.KindRemember; s = g.Screen(g.Take(s.Next, done).To) {
+		screens = append(screens, s)
+	}
+	return screens
+}
+
+func TestPuzzle_enterShowsTheFix(t *testing.T) {
+	eachPuzzle(t, func(t *testing.T, id string, _ *rules, p *puzzle.Puzzle) {
+		m, err := Build(t.Context(), id, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		screens := byEnter(m)
+		if first := screens[0]; first.Kind != route.KindWhy || m.Rounds[first.Round].Positions[0].Stops[first.Stop] == 0 {
+			t.Errorf("the lesson does not open with a picture: %+v", first)
+		}
+		for i, s := range screens {
+			if s.Kind != route.KindPuzzle || s.Board == 0 {
+				continue
+			}
+			if m.Patches[s.Board-1].Right {
+				if i+1 == len(screens) || screens[i+1].Round != catalog.HoldRound {
+					t.Error("no picture follows the right patch")
+				}
+				continue
+			}
+			g := puzzle.NewGame(p, s.Board, p.ShortestWin(0))
+			g.Press(puzzle.GoOn)
+			if g.Won() && id != "etcd/05-revision-as-token" { // there, the same moves show the gap in a token check
+				t.Errorf("the route offers board %d, which falls to the same moves", s.Board)
+			}
+		}
+	})
+}
