@@ -13,12 +13,13 @@ import (
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/tui"
 	"github.com/lockstep-sim/lockstep/tui/internal/app"
+	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
 
 // TestReadme_pictures plays the puzzle of redis/02, and draws the board before the last move and the win's timeline.
 func TestReadme_pictures(t *testing.T) {
-	const width, height = 80, 24
+	const width, height = 80, runscreen.PictureScreen
 	board := i18n.New("A puzzle in lockstep: A's lease has run out, B has the lock, and A's next step is DEL",
 		"lockstep 的谜题：A 的锁已过期，B 拿到了锁，而 A 的下一步是 DEL")
 	timeline := i18n.New("A works longer than its lease, and its DEL removes B's lock",
