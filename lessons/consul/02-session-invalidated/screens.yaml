@@ -29,16 +29,11 @@ rounds:
       fault expire A at 1s
     axis: [1s 24, 25s 94, 44s 100]
     stops:
-      - at: start
-        say:
-          - A **Consul** client opens a **session**, a lease that it renews. A's session holds the lock's key while A copies files. Then an operator ends it.
-          - "**Consul** 的客户端先创建**会话**，它有过期时间，要不断续期。A 用会话占住锁的 key，开始复制文件，中途运维销毁了这个会话。"
-        claims: owner at 900ms = A; owner at 1s = none
       - at: B return acquire
         say:
-          - A's session has ended, and this lock notices that only at its next renewal. So Consul keeps the key shut for a while, its **lock-delay**.
-          - "A 的会话没了，这把锁却要到下次续期才发现。所以 Consul 让锁冷却一段时间，谁也拿不到，这就是 **lock-delay**。"
-        claims: owner at 1s = none; believers at 4s = A; A.work.at < {now}; B.acquire.at > 16s; B.acquire.at < 17s
+          - A **Consul** client opens a **session**, a lease that it renews, and that holds the lock's key. An operator has ended A's, which A notices only at its next renewal. So Consul keeps the key shut for a while, its **lock-delay**.
+          - "**Consul** 的客户端先创建**会话**，不断续期，并用它占住锁的 key。运维销毁了 A 的会话，A 却要到下次续期才发现。所以 Consul 让锁冷却一段时间，谁也拿不到，这就是 **lock-delay**。"
+        claims: owner at 1s = none; believers at 4s = A; A.work.at < {now}; B.acquire.at > 16s; B.acquire.at < 17s; owner at 900ms = A
   cost:
     label: [A crashes, A 崩溃]
     scenario: |
@@ -65,7 +60,7 @@ puzzle:
     - "B gets the key while A still stands at `work`."
     - "A 还停在“执行业务”，B 却拿到了 key。"
   say:
-    - You can end A's session, as an operator might. Nobody freezes, and each client tries once. Each of A's many files takes 5 s.
+    - A copies files under the lock. You can end its session, as an operator might. Nobody freezes, and each client tries once. Each of A's many files takes 5 s.
     - 你可以像运维那样销毁 A 的会话。这一局没有进程卡住，每个客户端只尝试加锁一次。A 有很多文件，每个要复制 5 s。
   left-out:
     - "Not tried: a pause, a holder that is cut off from Consul, and a file that takes longer. Each can outlast the delay."
@@ -140,6 +135,7 @@ puzzle:
       slot: 50ms
       label: ["a check, no delay", 只检查，不冷却]
       change: ["check ctx before each file, and drop the delay", 每个文件都先检查 ctx，去掉 lock-delay]
+      offered: true
       code:
         - {from: impl/plain/internal/files/files.go, to: impl/plain/internal/files-until-lost/files.go, in: [CopyAll]}
         - {from: impl/plain/onconsul/lock.go, to: impl/plain/internal/no-delay/lock.go, in: [open], omit: [//]}

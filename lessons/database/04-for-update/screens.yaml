@@ -34,15 +34,10 @@ rounds:
     headline: wait:B
     axis: [5ms 12, 20ms 18, 25ms 32, 50ms 40, 57ms 60, 103ms 68, 114ms 96, 130ms 100]
     stops:
-      - at: start
-        say:
-          - A buys a mug. It reads the stock's row with `SELECT … FOR UPDATE`. That is a **row lock**, which lasts until A's transaction ends.
-          - A 要买一个杯子（mug）。它用 `SELECT … FOR UPDATE` 查库存记录，这就加上了**行锁**，事务结束才释放。
-        claims: holds
       - at: B return buy
         say:
-          - B asked for the same row, and waited until A committed. C added `NOWAIT`, and was refused at once. Nothing could expire under A, so this lock looks safe.
-          - B 查同一条记录，被阻塞到 A 提交为止。C 加了 `NOWAIT`，立即被拒绝。这把锁不会在持有期间过期，看起来很安全。
+          - A read the stock's row with `SELECT … FOR UPDATE`. That **row lock** lasts until A's transaction ends, so B waited for it. C added `NOWAIT`, and was refused at once. Nothing could expire under A, so this lock looks safe.
+          - A 用 `SELECT … FOR UPDATE` 查库存记录，加上了**行锁**，事务结束才释放，所以 B 被阻塞到 A 提交。C 加了 `NOWAIT`，立即被拒绝。这把锁不会在持有期间过期，看起来很安全。
         claims: B.buy.at > {A.buy.at}; C.buy = busy; C.buy.at < {A.buy.at}; A.buy = ok; B.buy = ok; value mug at end = 0; holds
 
 puzzle:

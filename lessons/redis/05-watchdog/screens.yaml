@@ -148,6 +148,7 @@ puzzle:
     - variant: clock
       label: [look at the clock, 失败后看时钟]
       change: ["after a failed renewal, stop if 30 s have passed", 续期失败后看时钟，已满 30 s 就停]
+      offered: true
       code:
         - {from: impl/plain/internal/no-timer/lock.go, to: impl/plain/internal/clock-on-failure/lock.go, in: [watchdog]}
       idea:
