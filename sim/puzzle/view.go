@@ -16,6 +16,9 @@ type Line struct {
 	Damage bool // it is the step that has won
 }
 
+// FinishedWork is the row of a lesson's client that has done its work. A board that is short of room may omit it.
+var FinishedWork = Row{Text: i18n.New("work", "执行业务"), Reply: i18n.New("done", "完成")}
+
 // When says whether a client has taken a step.
 type When int
 
@@ -34,9 +37,13 @@ type Client struct {
 }
 
 // Clients returns the columns of the game's position.
-func (g *Game) Clients() (clients [2]Client) {
+func (g *Game) Clients() [2]Client {
 	b := g.Board()
-	now, before := b.Positions[g.at()], b.Positions[g.path[max(len(g.path)-2, 0)]]
+	return b.ClientsAt(b.Positions[g.at()], b.Positions[g.path[max(len(g.path)-2, 0)]])
+}
+
+// ClientsAt returns the columns of a position. The lines that the position before it lacks are fresh.
+func (b *Board) ClientsAt(now, before Position) (clients [2]Client) {
 	byTime := b.Columns[now.Columns[0]].Damage+b.Columns[now.Columns[1]].Damage == 0 // the last move gets the blame
 	for i, name := range Clients {
 		column, old := b.Columns[now.Columns[i]], b.Columns[before.Columns[i]].Done

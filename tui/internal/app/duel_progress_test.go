@@ -47,7 +47,9 @@ func TestDuel_score(t *testing.T) {
 }
 
 func TestDuel_resumes(t *testing.T) {
-	a, _ := atAttack(t)
+	a := newcomer(t)
+	screentest.Press(a, "4", "enter")
+	skipTo(t, a, catalog.AttackPhase)
 	screentest.Press(a, "n", "q")
 	screentest.WantSeen(t, a, "go on: fix it")
 	screentest.Press(a, "enter")
@@ -79,7 +81,8 @@ func TestDuel_acrossRestarts(t *testing.T) {
 	screentest.Press(a, "enter")
 	wantPhase(t, a, catalog.PatchPhase)
 	screentest.Press(atPhase(a, dialed, catalog.AttackPhase), "2", "right", "enter")
-	if got := scoreOf(a, dialed); got != (score{}) {
-		t.Errorf("shown answers score %+v", got)
+	screentest.WantSeen(t, a, "Exactly right!")
+	if a.Progress.Lesson(dialed).Broke {
+		t.Error("an answer that an earlier start has shown earns a star")
 	}
 }

@@ -31,7 +31,7 @@ function attackHeadline(screen) {
   }
   const { round, index, position } = dialAt(screen);
   const guess = openGuess(screen);
-  const status = guess ? say(guess.hint) : say(position.breaks ? words.breaksAt : words.holdsAt, say(round.values[index]));
+  const status = guess ? say(guess.hint) : say(position.breaks ? words.breaksAt : "{0}", say(round.values[index]));
   return [el("p.ask.status", el("b.fault", status)), largeText(round.goal ?? "")];
 }
 
@@ -81,16 +81,11 @@ function verdictParts({ patch: index = 0 }) {
   };
 }
 
-function rememberParts() {
-  const right = graph.duel?.patches.find((patch) => patch.right);
-  const code = !!right?.lines?.length && excerptOf(right.lines);
-  const fix = right && el("section", el("h2", patchSign(right), unbroken(right.label)), code);
-  return {
-    headline: [largeText(words.remember), el("p.closing", javaOffer())],
-    card: [markup(data.ending.summary)],
-    panel: [fix && el("div.sheet", fix)],
-  };
-}
+const rememberParts = () => ({
+  headline: [largeText(words.remember), el("p.closing", javaOffer())],
+  card: [markup(data.ending.summary)],
+  panel: [],
+});
 
 /** @type {Record<string, (screen: RouteScreen) => ScreenParts>} */
 const partsByKind = {

@@ -18,6 +18,20 @@ func (r *rules) shownMoves(p *puzzle.Puzzle, board int) string {
 	return cmp.Or(r.Puzzle.Boards[board].Moves, p.ShortestWin(board))
 }
 
+// gameOf returns the game that a round replays, if it is a win or the [catalog.HoldRound]. The file may be nil.
+func (f *file) gameOf(round string) (board int, moves string, ok bool) {
+	if f == nil || f.Puzzle == nil {
+		return 0, "", false
+	}
+	for i, b := range f.Puzzle.Boards {
+		if b.Right && round == catalog.HoldRound {
+			return i, b.Moves, true
+		}
+	}
+	moves, ok = catalog.ParseWinName(round)
+	return 0, moves, ok
+}
+
 // timelineFile returns a file whose only round replays a game, and the name of that round.
 // The moves must win, unless the board is that of the right patch.
 func (r *rules) timelineFile(ctx context.Context, board int, moves string) (f *file, name string, err error) {
@@ -26,7 +40,7 @@ func (r *rules) timelineFile(ctx context.Context, board int, moves string) (f *f
 	case board == 0:
 		name = catalog.WinName(moves)
 	case texts.Right:
-		name, replay = catalog.FixPhase, r.boards[board].Replay
+		name, replay = catalog.HoldRound, r.boards[board].Replay
 	default:
 		name = "patch-" + texts.Variant
 	}
@@ -40,10 +54,15 @@ func (r *rules) timelineFile(ctx context.Context, board int, moves string) (f *f
 		say := i18n.New(cast.Replace(s.Say.En), cast.Replace(s.Say.Zh))
 		spec.Stops = append(spec.Stops, stop{cast.Replace(s.At), card{Claims: cast.Replace(s.Claims), Say: say, path: s.path}})
 	}
+	return r.gameFile(board, name, spec), name, nil
+}
+
+// gameFile returns a file whose only round is a game on a board.
+func (r *rules) gameFile(board int, name string, spec round) *file {
 	return &file{
 		Route: []string{"run " + name}, Rounds: map[string]round{name: spec},
 		Rule: r.boards[board].Rules[0], Headline: r.Headline, Rows: r.Rows, Keep: r.Keep, source: r.source,
-	}, name, nil
+	}
 }
 
 // timeline returns the round that replays a game, and its run. If only a stop fails, it returns them with the error.
