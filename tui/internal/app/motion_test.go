@@ -42,7 +42,7 @@ func (c *fakeClock) frames(a *screen.App) (frames []string) {
 func atFirstStop(t *testing.T) (moving, still *screen.App, c *fakeClock) {
 	moving, still, c = newcomer(t), newcomer(t), &fakeClock{now: time.Unix(1, 0)}
 	for _, a := range []*screen.App{moving, still} {
-		screentest.Press(atPhase(a, delLesson, catalog.AttackPhase), "tab", "enter")
+		screentest.Press(atPhase(a, delLesson, catalog.AttackPhase), "tab", "enter", "pgup")
 	}
 	moving.Tick = c.tick
 	return moving, still, c

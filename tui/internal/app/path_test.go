@@ -64,7 +64,7 @@ func TestPath_enterLeadsThroughTheCourse(t *testing.T) {
 		}
 	}
 	t.Logf("the course has %d screens", screens)
-	if attacks != len(lessons.Path()) || screens > 175 {
+	if attacks != len(lessons.Path()) || screens > 155 {
 		t.Errorf("%d lessons have an attack, and the course has %d screens", attacks, screens)
 	}
 	screentest.WantSeen(t, a, "finished the course", "▸ Practise for an interview", "More comparisons")

@@ -165,7 +165,6 @@ func TestPuzzle_timelineIsOfTheOwnWin(t *testing.T) {
 		screentest.Press(a, "enter")
 		wantRun(t, a, c.moves)
 		stops := len(viewOf(a).DuelRun.Result().Stops)
-		screentest.Press(a, slices.Repeat([]string{"enter"}, stops-1)...)
 		screentest.WantSeen(t, a, c.headline)
 		wantUnseen(t, a, "CULPRIT")
 		screentest.Press(a, "enter")
@@ -223,6 +222,9 @@ func TestPuzzle_callSafe(t *testing.T) {
 	screentest.Press(a, strconv.Itoa(right), "enter", puzzle.CallSafe)
 	wantTitle(t, a, puzzle.TitleRight)
 	wantOnCard(t, a, p.LeftOut.En)
+	wantPlayed(t, a, winOfA)
+	screentest.Press(a, "enter")
+	screentest.WantSeen(t, a, "not mine", "finds B's id and deletes nothing")
 	screentest.Press(a, "enter")
 	if gameOf(t, a).Board() != p.Boards[p.Tempting()] {
 		t.Errorf("want the patch that is still unbroken:\n%s", screentest.Seen(a))

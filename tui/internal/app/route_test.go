@@ -118,7 +118,7 @@ func walkToEnd(t *testing.T, a *screen.App) *walk {
 		}
 		w.frame = screentest.Seen(a)
 		fits(t, n, [2]int{a.Width, a.Height}, w.frame)
-		if v.End == nil && v.Shown.Name != catalog.WinRound { // a win belongs to its puzzle's phase
+		if v.End == nil && v.Shown.Name != catalog.WinRound && v.Shown.Name != catalog.HoldRound { // they belong to their boards' phases
 			w.variants = slices.Compact(append(w.variants, v.Shown.Name))
 		}
 		w.readCard()

@@ -73,11 +73,10 @@ func (p *Picture) violation() *scene.Violation {
 // headline returns that of the present or, after a win, of the step that has broken the rule.
 func (p *Picture) headline(won bool) scene.Headline {
 	run := p.layout.Scene
-	step := len(run.Steps) - 1
 	if v := p.violation(); won && v != nil {
-		step = v.Step
+		return run.Headlines[run.Steps[v.Step].Headline]
 	}
-	h := run.Headlines[run.Steps[step].Headline]
+	h := run.Headlines[run.Steps[len(run.Steps)-1].Headline]
 	h.Sides = slicex.Map(h.Sides, func(s scene.Side) scene.Side {
 		s.Note = i18n.Text{} // the heads of the clients' columns say the same
 		return s

@@ -15,6 +15,7 @@ import (
 
 // The time that the slides of a duel take, besides [perStop].
 const (
+	perTitle  = 15 * time.Second // to read the lesson's question
 	perSlide  = 40 * time.Second // to let the room guess, or to read a patch and its verdict
 	perSheet  = time.Minute      // to go through a whole function
 	perBallot = 80 * time.Second // to read the patches, think, and count hands
@@ -76,6 +77,8 @@ func duelTime(p *agenda.Part) (total time.Duration) {
 			total += perBoard
 		case b.Kind == route.KindCode:
 			total += perSheet
+		case b.Kind == route.KindWhy && b.Step < p.Duel.Activities.Rounds[b.Round].Positions[b.Position].Stops[0]:
+			total += perTitle
 		case b.Kind == route.KindWhy:
 			total += perStop
 		default:

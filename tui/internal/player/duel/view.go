@@ -72,10 +72,10 @@ func (d *State) IsFixed(s *route.Screen) bool {
 	return right >= 0 && d.variants.IsAfter(s, catalog.PatchPhase)
 }
 
-// LastStop returns the last stop of the fix or, if the lesson has none, of the attack. It is nil for a user's puzzle.
+// LastStop returns the last stop of the fix or, if the lesson has none, of the attack. It is nil for most puzzles.
 func LastStop(g *route.Graph) (last *route.Screen) {
 	for _, s := range g.Screens {
-		if s.Kind == route.KindWhy && (s.Round == catalog.AttackPhase || catalog.ShowsFix(s.Round)) {
+		if s.Kind == route.KindWhy && (s.Round == catalog.AttackPhase || s.Round == catalog.FixPhase) {
 			last = s
 		}
 	}

@@ -109,7 +109,7 @@ func (m *Mover) OnFix(act func()) func() {
 		switch pair := m.cursor.Run().Recording.Focus.Pair; {
 		case m.cursor.Shows(route.KindRemember) && duel.LastStop(m.cursor.Graph()) != nil:
 			m.showStop(duel.LastStop(m.cursor.Graph()))
-		case m.cursor.Shows(route.KindRemember): // the fix of a user's puzzle has no round
+		case m.cursor.Shows(route.KindRemember): // a game's fixed times leave little to change
 			main := route.MainVariants(m.variants.Lesson())
 			fix = main[len(main)-1]
 		case m.cursor.AtLessonEnding() && len(pair) > 0 && pair[1] != m.cursor.Variant():
