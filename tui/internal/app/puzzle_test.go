@@ -20,7 +20,7 @@ import (
 
 var puzzleLessons = []string{
 	mutexLesson, crashLesson, delLesson, "fencing/01-stale-write",
-	"redis/09-failover", "zookeeper/04-middle-leaves",
+	"redis/05-watchdog", "redis/09-failover", "zookeeper/04-middle-leaves", "consul/02-session-invalidated",
 	"etcd/05-revision-as-token", "why/03-lock-and-transaction", "database/04-for-update",
 }
 
