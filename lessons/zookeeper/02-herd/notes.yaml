@@ -1,6 +1,6 @@
 first:
-  - - '**Say:** "In Redis, each key has its own TTL. In ZooKeeper, the client has one lease, and its nodes end with it."'
-    - '**这样讲**：“Redis 是每个 key 各有过期时间。ZooKeeper 是每个客户端一个会话，它的节点都随会话结束。”'
+  - - '**Say:** "In Redis, each key has its own TTL. In ZooKeeper, the client has one lease, and its lock nodes end with it."'
+    - '**这样讲**：“Redis 是每个 key 各有过期时间。ZooKeeper 是每个客户端一个会话，它的锁节点随会话结束。”'
   - - '**Say** after that run: "At midnight, every one of our pods wants the same lock. Only one of them works at a time, and yet the lock''s servers are busier than they are all day."'
     - '**这样讲**（演示完之后）：“一到零点，所有 Pod 都来抢同一把锁。同一时刻明明只有一个在干活，锁服务却比全天任何时候都忙。”'
 attack:

@@ -9,6 +9,8 @@ import (
 	"strings"
 	"time"
 
+	"golang.org/x/sync/errgroup"
+
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/lessonid"
 	"github.com/lockstep-sim/lockstep/base/slicex"
@@ -158,18 +160,24 @@ func (b *builder) addPuzzle(ctx context.Context, m *catalog.Activities) error {
 		return err
 	}
 	m.Puzzle = r.catalogPuzzle(p, texts)
-	if m.Rounds[catalog.WinRound], err = m.Puzzle.Timeline(ctx, p.ShortestWin(0)); err != nil {
+	var group errgroup.Group
+	rounds := make([]*catalog.Round, len(p.Boards))
+	for i, board := range r.Puzzle.Boards {
+		if board.Stops != nil {
+			group.Go(func() (err error) {
+				rounds[i], _, err = r.timeline(ctx, i, r.shownMoves(p, i), texts)
+				return err
+			})
+		}
+	}
+	if err := group.Wait(); err != nil {
 		return err
 	}
-	for i, patched := range r.Puzzle.Boards[1:] {
-		if patched.Stops == nil {
-			continue
+	m.Rounds[catalog.WinRound] = rounds[0]
+	for i, round := range rounds[1:] {
+		if round != nil {
+			m.Rounds[round.Name], m.Patches[i].Rounds = round, []string{round.Name}
 		}
-		round, _, err := r.timeline(ctx, i+1, r.shownMoves(p, i+1), texts)
-		if err != nil {
-			return err
-		}
-		m.Rounds[round.Name], m.Patches[i].Rounds = round, []string{round.Name}
 	}
 	return nil
 }

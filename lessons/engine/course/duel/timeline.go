@@ -13,7 +13,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// shownMoves returns the moves that the stops of a patch's board narrate.
+// shownMoves returns the moves that the stops of a board narrate.
 func (r *rules) shownMoves(p *puzzle.Puzzle, board int) string {
 	return cmp.Or(r.Puzzle.Boards[board].Moves, p.ShortestWin(board))
 }
