@@ -87,6 +87,10 @@ func (c *column) apply(e edit) {
 	case setReply, setRefusal:
 		i := slicex.LastIndex(c.Done, func(r row) bool { return r.Text == e.Text && r.Reply == noReply })
 		c.Done[i].Reply = e.Reply
+		if i == len(c.Done)-2 && c.Done[i+1] == event(textExpires) { // it was on its way, so its reply follows from that
+			c.Done[i], c.Done[i+1] = c.Done[i+1], c.Done[i]
+			i++
+		}
 		if e.kind == setRefusal {
 			c.Refused = i + 1
 		}

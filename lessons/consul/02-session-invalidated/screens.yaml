@@ -60,8 +60,8 @@ puzzle:
     - "B gets the key while A still stands at `work`."
     - "A 还停在“执行业务”，B 却拿到了 key。"
   say:
-    - A copies files under the lock. You can end its session, as an operator might. Nobody freezes, and each client tries once. Each of A's many files takes 5 s.
-    - 你可以像运维那样销毁 A 的会话。这一局没有进程卡住，每个客户端只尝试加锁一次。A 有很多文件，每个要复制 5 s。
+    - A copies many files, for 5 s each. You can end its session, as an operator might. Nobody freezes. One move opens a session and tries the key, once.
+    - A 要复制很多文件，每个 5 s。你可以像运维那样销毁 A 的会话。这一局没有进程卡住；创建会话和加锁算一步，只试一次。
   left-out:
     - "Not tried: a pause, a holder that is cut off from Consul, and a file that takes longer. Each can outlast the delay."
     - 本题未覆盖：进程停顿、持有者与 Consul 断网、单个文件耗时更长。这些都可能拖过 lock-delay。

@@ -48,9 +48,8 @@ func (s *Screen) offeredMenu() (menu []menuItem) {
 	if app.Trainer != nil {
 		menu = slices.Insert(menu, 0, menuItem{
 			key: "t", name: i18n.New("Watch the six timelines", "看六条经典时间线"), short: i18n.New("Watch six timelines", "看六条时间线"),
-			note: i18n.New("15 min", "15 分钟"),
-			about: i18n.New("Six classic bugs, each beside its fix: the crash before `EXPIRE`, the wrong `DEL`, the watchdog, fencing, the failover and the herd. You only press enter.",
-				"六个经典问题及其改法：`EXPIRE` 之前崩溃、锁误删、看门狗、fencing、主从切换和羊群效应。一路按回车即可。"),
+			about: i18n.New("Six classic bugs, each beside its fix: the crash before `EXPIRE`, the wrong `DEL`, the watchdog, fencing, the failover and the herd. You only press enter, for about 15 minutes.",
+				"六个经典问题及其改法：`EXPIRE` 之前崩溃、锁误删、看门狗、fencing、主从切换和羊群效应。一路按回车，约 15 分钟。"),
 			help: i18n.New("watch the six timelines", "看六条经典时间线"), open: func() { workshop.Watch(app) },
 		})
 		menu = append(menu, menuItem{

@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
-	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	model "github.com/lockstep-sim/lockstep/lessons/engine/view/layout"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/scene"
@@ -73,13 +72,9 @@ func (p *Picture) violation() *scene.Violation {
 // headline returns that of the present or, after a win, of the step that has broken the rule.
 func (p *Picture) headline(won bool) scene.Headline {
 	run := p.layout.Scene
+	step := len(run.Steps) - 1
 	if v := p.violation(); won && v != nil {
-		return run.Headlines[run.Steps[v.Step].Headline]
+		step = v.Step
 	}
-	h := run.Headlines[run.Steps[len(run.Steps)-1].Headline]
-	h.Sides = slicex.Map(h.Sides, func(s scene.Side) scene.Side {
-		s.Note = i18n.Text{} // the heads of the clients' columns say the same
-		return s
-	})
-	return h
+	return run.Headlines[run.Steps[step].Headline]
 }
