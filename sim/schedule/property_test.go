@@ -46,10 +46,9 @@ func randomFile(seed uint64) string {
 	head, goal := "store "+lock[0]+"\nresource n=1\n", pick("no-lost-update", "no-lost-update", "no-stale-write", "one-at-work")
 	steps := []string{"read n; write n=1", "read n; work 1s; write n=2", "change n=+1", "work 1s", "read n; after 1s write n=1"}
 	if inSQL || lock[0] != "postgres" && r.IntN(3) == 0 {
-		database, stores := lock[0], lock[0]
+		stores := lock[0]
 		if !inSQL {
-			database = pick("postgres", "mysql")
-			stores += " " + database
+			stores += " " + pick("postgres", "mysql")
 		}
 		head, goal = "store "+stores+"\nparam isolation="+pick("read-committed", "repeatable-read")+`
 sql CREATE TABLE t (id INT PRIMARY KEY, n INT)

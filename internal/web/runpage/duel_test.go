@@ -209,7 +209,6 @@ func patches(r reader) {
 	r.Axe()
 	r.Eval(`location.hash = "leg=remember"`, nil)
 	r.WaitText("#headline", "Remember")
-	r.sees("#panel", d.Patches[d.RightPatch()].Label.En)
 	r.sees(".strips", "")
 	r.Axe()
 	r.Dark(true)

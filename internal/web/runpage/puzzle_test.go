@@ -98,7 +98,7 @@ func puzzlesByEnter(r reader) {
 			r.plays(g, kb.Enter)
 		}
 		r.Press(kb.Enter)
-		r.isOn("why 0 win")
+		r.finds(`/^why . win$/.test(lockstep.now().screen)`, true)
 		var screen string
 		for presses := 0; presses < 60 && screen != "remember"; presses++ {
 			r.Press(kb.Enter)
@@ -173,8 +173,8 @@ func puzzleHistory(r reader) {
 	r.plays(g, "u"+winByB[2:])
 	r.Press(kb.Enter, kb.Enter)
 	r.Reload()
-	r.isOn("why 1 win")
-	r.finds(fmt.Sprintf(move, "back"), "why 0 win")
+	r.isOn("mend")
+	r.finds(fmt.Sprintf(move, "back"), "why 1 win")
 	r.finds(fmt.Sprintf(move, "back"), "puzzle 0")
 	r.showsGame(g)
 }
@@ -199,7 +199,7 @@ func winTimeline(r reader) {
 	shortest := puzzleOf(r.t, misDelete).ShortestWin(0)
 	for _, moves := range []string{shortest, winByB} {
 		r.plays(r.openPuzzle(misDelete), moves)
-		r.Press(kb.Enter, "s", kb.Enter)
+		r.Press(kb.Enter, "s")
 		r.finds("lockstep.now().variant", catalog.RunName(catalog.WinName(shortest), 0))
 		r.finds(`narration.textContent.includes("the shortest win")`, moves != shortest)
 		r.sees("#request", "DEL")
@@ -268,6 +268,8 @@ func patchedPuzzle(r reader) {
 	r.Axe()
 	r.Press("L")
 	r.sees("#headline", puzzle.Titles[puzzle.TitleRight].In(i18n.Chinese))
+	r.Press(kb.Enter)
+	r.isOn("why 0 " + catalog.HoldRound)
 	r.Press(kb.Enter)
 	r.isOn(fmt.Sprint("puzzle ", first.Tempting()))
 }

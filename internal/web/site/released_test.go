@@ -82,6 +82,14 @@ type view struct {
 
 // mergedScreens has, by lesson, the screens that now say what a released screen said.
 var mergedScreens = map[string]map[string]view{
+	"why/01-local-mutex":          {"why 1 meet": {Move: "meet", Screen: "why 0 meet"}},
+	"redis/01-setnx-expire-crash": {"why 3 meet": {Move: "meet", Screen: "why 2 meet"}},
+	"redis/02-del-mis-delete":     {"why 1 turns": {Move: "turns", Screen: "why 0 turns"}},
+	"redis/15-long-pause":         {"why 1 meet": {Move: "meet", Screen: "why 0 meet"}},
+	"fencing/01-stale-write":      {"why 1 meet": {Move: "meet", Screen: "why 0 meet"}},
+	"redis/09-failover":           {"why 2 meet": {Move: "meet", Screen: "why 1 meet"}},
+	"etcd/05-revision-as-token":   {"why 1 meet": {Move: "meet", Screen: "why 0 meet"}},
+	"why/03-lock-and-transaction": {"why 1 meet": {Move: "meet", Screen: "why 0 meet"}},
 	"redis/05-watchdog": {
 		"why 0 move":    {Move: "move", Screen: "why 0 win"},
 		"why 1 move":    {Move: "move", Screen: "puzzle 0"},
@@ -91,6 +99,7 @@ var mergedScreens = map[string]map[string]view{
 		"code lease":    {Move: "renewal", Screen: "code renewal"},
 	},
 	"consul/02-session-invalidated": {
+		"why 1 meet":    {Move: "meet", Screen: "why 0 meet"},
 		"why 0 on-etcd": {Move: "move", Screen: "puzzle 0"},
 		"verdict 0":     {Move: "mend", Screen: "puzzle 1"},
 		"why 0 rematch": {Move: "mend", Screen: "mend"},

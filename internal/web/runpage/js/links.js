@@ -56,7 +56,9 @@ export function openLeg(params) {
   if (graph.puzzle) adoptWin(params.get("moves") ?? "");
   const name = move ?? params.get("leg") ?? (runNamed(variant) ? "" : (variant ?? ""));
   const leg = screensOfLeg(legInPlaceOf(name, params));
-  const numbered = screensOfLeg(name)[Number(params.get("screen")) - 1];
+  const [named, number] = [screensOfLeg(name), Number(params.get("screen"))];
+  const beyondRun = number > named.length && named[0]?.kind === "why";
+  const numbered = beyondRun ? named.at(-1) : named[number - 1];
   const screen = (move ? leg.find(({ kind }) => kind === "dial") : numbered) ?? leg[0];
   if (!screen?.round) return screen;
   const index = Number(params.get("dial")) - 1;
