@@ -6,7 +6,7 @@
  * @param {{x: number, width: number, chained: boolean}[]} boxes
  * @param {number} arrow its width
  */
-function spreadValues(f, boxes, arrow) {
+export function spreadValues(f, boxes, arrow) {
   /** @param {number} i */
   const chain = (i) => {
     const box = boxes[i];
