@@ -117,7 +117,7 @@ puzzle:
           claims: owner at {now} = B; A.sends[renew.lua] > 2
     - variant: timer
       label: [a timer, 定时器]
-      change: ["stop by a timer, 30 s after sending a good renewal", 设定时器，成功的续期发出 30 s 就停]
+      change: ["stop by a timer, 30 s after sending a good renewal", 设定时器，成功续期发出 30 s 就停]
       right: true
       code:
         - {from: impl/plain/internal/no-timer/lock.go, to: impl/plain/internal/redis4/lock.go, in: [watchdog]}

@@ -129,6 +129,13 @@ func TestLessons_stepsNameTheirLines(t *testing.T) {
 			checkRequests(t, id+" "+v.Name.Text, r.Trace, used)
 		}
 	}
+	retired, err := os.ReadFile("../../../retired.yaml") // saved changes still run its rounds
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, kind := range regexp.MustCompile(`kind=(\S+)`).FindAllSubmatch(retired, -1) {
+		used[File(string(kind[1]))] = true
+	}
 	duels := duelTexts(t) // a duel does not load unless its runs execute the files that it names
 	for _, file := range impl.Files() {
 		if strings.HasPrefix(file, Folder) && path.Ext(file) == ".go" && !used[file] && !strings.Contains(duels, file) {
