@@ -48,6 +48,9 @@ func TestInterviewFiles_puzzleHidesItsWins(t *testing.T) {
 		if bytes.Contains(files["candidate"], []byte(p.Boards[0].Label.En)) {
 			t.Errorf("%s: the candidate's page names the board", line)
 		}
+		if bytes.Contains(files["candidate"], []byte("<svg")) {
+			t.Errorf("%s: the candidate's page has a picture", line)
+		}
 	}
 }
 

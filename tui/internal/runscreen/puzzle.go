@@ -182,10 +182,7 @@ func (v *View) puzzleCard(width int) *card.Card {
 func (v *View) newPuzzleCard(width int) *card.Card {
 	b := v.StaticScreen
 	title, look := puzzle.Titles[b.Card.Title].In(v.Lang), looks.Yours
-	switch {
-	case b.Game.Won():
-		title, look = v.Sign.No+" "+title, looks.Bad
-	case b.Game.Over():
+	if b.Game.Over() && !b.Game.Won() {
 		title, look = v.Sign.Yes+" "+title, looks.Good
 	}
 	c := card.New(v.Theme, width, look, title)
