@@ -3,13 +3,17 @@ rule: one-at-work
 
 sheets:
   open:
-    title: [A session with a lock-delay, 创建带 lock-delay 的会话]
+    title: ["A's session, and A's work", A 的会话和业务]
     blocks:
       - caption: [In the session's settings, 会话的配置]
         of: impl/plain/onconsul/lock.go
         mark: [LockDelay]
         text: |
           LockDelay: l.TTL,
+      - caption: [The work under the lock, 持锁期间的业务]
+        of: impl/plain/internal/files/files.go
+        whole: [CopyAll]
+        mark: [range names]
     say:
       - "`KV().Acquire` takes the key for the session; waiters do not queue. As in etcd, a majority stores each write, and its number is the token. But A copies files, and files cannot check a token."
       - "`KV().Acquire` 用会话占住 key，等待者不排队。和 etcd 一样，写入要过半保存，写入编号就是 token。可 A 的业务是复制文件，文件没法校验 token。"
@@ -29,7 +33,7 @@ rounds:
       fault expire A at 1s
     axis: [1s 24, 25s 94, 44s 100]
     stops:
-      - at: B return acquire
+      - at: B call work
         say:
           - A **Consul** client opens a **session**, a lease that it renews, and that holds the lock's key. An operator has ended A's, which A notices only at its next renewal. So Consul keeps the key shut for a while, its **lock-delay**.
           - "**Consul** 的客户端先创建**会话**，不断续期，并用它占住锁的 key。运维销毁了 A 的会话，A 却要到下次续期才发现。所以 Consul 让锁冷却一段时间，谁也拿不到，这就是 **lock-delay**。"
