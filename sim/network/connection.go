@@ -53,10 +53,7 @@ func (l *Link) Break() {
 }
 
 // Refuse loses a request that has reached a dead server, and breaks the connection.
-func (l *Link) Refuse(r *Request) {
-	l.Lose(r)
-	l.Break()
-}
+func (l *Link) Refuse(r *Request) { l.reset(request(r.ID)) }
 
 // Lose records that the server will never answer a request that has arrived. Without
 // that the request stays in flight, and the run never comes to rest.

@@ -13,6 +13,7 @@ type message struct {
 	arrive    func()
 	due       kernel.Time // when it arrives, or is recorded as lost
 	dropped   bool        // it never arrives, however often TCP sends it
+	resets    bool        // the link breaks as it is lost
 	twice     bool
 }
 
@@ -42,10 +43,7 @@ func (l *Link) transmit(m message, rules matched, arrive func()) {
 	l.retransmit(m.direction) // new traffic shows whether a partition has healed
 	switch {
 	case breaks:
-		k.At(m.due, func() {
-			l.lose(m)
-			l.Break()
-		})
+		k.At(m.due, func() { l.reset(m) })
 	case m.dropped || l.n.Cut(l.ends(m.direction)):
 		l.withhold(m, trace.NewFact("message-lost", m.what))
 	case len(l.streams[m.direction].backlog) > 0:
@@ -71,8 +69,7 @@ func (l *Link) deliver(m message) {
 	case l.broken, m.direction == toClient && l.client.Dead():
 		l.lose(m)
 	case m.direction == toServer && l.forgotten:
-		l.lose(m)
-		l.Break()
+		l.reset(m)
 	case m.direction == toServer:
 		l.n.AtServer(l.server, func() {
 			if l.broken {
@@ -102,10 +99,17 @@ func (l *Link) ends(direction int) (from, to string) {
 
 func (l *Link) lose(m message) { l.record(m, trace.KindLost, trace.NewFact("message-lost", m.what)) }
 
+// reset loses a message, and breaks the link.
+func (l *Link) reset(m message) {
+	m.resets = true
+	l.lose(m)
+	l.Break()
+}
+
 func (l *Link) record(m message, kind trace.Kind, fate trace.Fact) {
 	if m.id == 0 {
 		return
 	}
 	from, to := l.ends(m.direction)
-	l.n.rec.Add(trace.Event{Actor: from, Kind: kind, Fact: fate, Peer: to, Msg: m.id})
+	l.n.rec.Add(trace.Event{Actor: from, Kind: kind, Fact: fate, Peer: to, Msg: m.id, Reset: m.resets})
 }

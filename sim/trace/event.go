@@ -92,6 +92,8 @@ type Event struct {
 	// Aside means that the step only concerns the waking of waiters, not the lock itself: a
 	// subscription (KindExec), or the end of their queue (KindExpire).
 	Aside bool `json:"aside,omitempty"`
+	// Reset means that the connection breaks as the message is lost, so its client gets an error at once (KindLost).
+	Reset bool `json:"reset,omitempty"`
 	// Reply is the answer (KindExec and KindReceive), "OK", "(nil)", "1", or the
 	// error that an action returned (KindReturn).
 	Reply string `json:"reply,omitempty"`

@@ -323,6 +323,12 @@ var faultChecks = map[string]check{
 	"lost": func(c claim, p []string) bool {
 		return c.isLost() && c.e.Kind != trace.KindExec && p[0] == command(c.e)
 	},
+	"gets-error": func(c claim, p []string) bool {
+		return c.isLost() && c.eventOf(c.End).Reset && c.e.Kind == trace.KindSend && p[0] == command(c.e)
+	},
+	"gets-no-answer": func(c claim, p []string) bool {
+		return c.isLost() && !c.eventOf(c.End).Reset && c.e.Kind == trace.KindSend && p[0] == command(c.e)
+	},
 	"reply-lost": func(c claim, p []string) bool {
 		return c.isLost() && c.e.Kind == trace.KindExec && p[0] == command(c.e)
 	},

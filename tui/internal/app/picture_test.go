@@ -151,7 +151,7 @@ func TestEnding_namesTheCauseAndTheScale(t *testing.T) {
 		otherScale bool
 	}{
 		{"redis/01-setnx-expire-crash", "never sent", true},
-		{"redis/23-watchdog-gives-up", "renew: lost", false},
+		{"redis/23-watchdog-gives-up", "renew: error", false},
 		{"redis/07-watchdog-leak", "work fails", true},
 		{"zookeeper/07-list-watch-gap", "no such node", true},
 		{"consul/05-broken-watch", "renews", false},

@@ -151,6 +151,9 @@ func (p planner) addPaths() {
 		}
 		s := p.say(style, path.From, path.Step, path.Arrives, scene.ToneFault, path.Label)
 		s.To, s.Points, s.BesideTo = path.To, points, lane != path.From
+		if path.Renewal {
+			s.Rank = RankCause
+		}
 	}
 }
 

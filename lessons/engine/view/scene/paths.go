@@ -12,13 +12,15 @@ import (
 
 // Path is a message that the network holds up or loses, or a primary's copy that fails.
 type Path struct {
-	Step    int             `json:"step"`    // of its departure
-	Arrives int             `json:"arrives"` // the step at which it arrives or is lost; it may equal Step
-	From    int             `json:"from"`    // a lane
-	To      int             `json:"to"`
-	Lost    bool            `json:"lost,omitempty"`
-	Copy    bool            `json:"copy,omitempty"` // it is lost, and a [Ghost] goes on from there
-	Label   sentence.Phrase `json:"-"`              // of a lane's lost messages only the first has one
+	Step    int  `json:"step"`    // of its departure
+	Arrives int  `json:"arrives"` // the step at which it arrives or is lost; it may equal Step
+	From    int  `json:"from"`    // a lane
+	To      int  `json:"to"`
+	Lost    bool `json:"lost,omitempty"`
+	Copy    bool `json:"copy,omitempty"` // it is lost, and a [Ghost] goes on from there
+	Renewal bool `json:"-"`              // it is a lost renewal that no earlier fault explains
+	// Label names a lane's first lost message, and each Renewal that fails differently from the one before.
+	Label sentence.Phrase `json:"-"`
 }
 
 // delayFactor is how many times longer than the fastest message a slow one takes at least.
@@ -45,7 +47,9 @@ func pathsOf(x *index, flights []int) []Path {
 
 func messagePaths(x *index, flights []int) (paths []Path) {
 	latency := fastestMessage(x.tl)
-	lostBefore := map[int]bool{} // by lane
+	lostBefore := map[int]bool{}    // by lane
+	lastFailure := map[int]string{} // of a renewal, by lane
+	firstFault := slices.IndexFunc(x.events, func(e *trace.Event) bool { return e.Kind == trace.KindFault })
 	for step, e := range x.events {
 		if flights[step] <= 0 || x.inCrowd(e.Actor) || x.inCrowd(e.Peer) {
 			continue
@@ -54,7 +58,15 @@ func messagePaths(x *index, flights []int) (paths []Path) {
 		arrival := x.events[p.Arrives]
 		took := arrival.At - e.At
 		p.Lost = arrival.Kind == trace.KindLost
+		afterFault := 0 <= firstFault && firstFault < p.Arrives
+		p.Renewal = p.Lost && !afterFault && e.Kind == trace.KindSend && e.Request().Purpose == trace.PurposeRenew
 		switch {
+		case p.Renewal:
+			failure := renewalFailure(arrival)
+			if failure != lastFailure[p.From] {
+				p.Label = label(failure, commandName(e))
+			}
+			lastFailure[p.From] = failure
 		case p.Lost && !lostBefore[p.From]:
 			lostBefore[p.From] = true
 			p.Label = lossLabel(e)
@@ -108,6 +120,15 @@ func lossLabel(e *trace.Event) sentence.Phrase {
 		return label("reply-lost", commandName(e))
 	}
 	return label("lost", commandName(e))
+}
+
+// renewalFailure returns the id of a lost renewal's label. It says what the client sees, because "lost" would
+// read as if the lock were.
+func renewalFailure(loss *trace.Event) string {
+	if loss.Reset {
+		return "gets-error"
+	}
+	return "gets-no-answer"
 }
 
 // delayLabel names the slow message that leaves with e. w is the write that it carries, or nil.

@@ -79,6 +79,8 @@ func TestPaths(t *testing.T) {
 		{"redis/09", "async", "", "primary→replica1 lost 1–50 copy of A's key"},
 		{"redis/09", "redlock", "", ""},
 		{"redis/02", "del", "drop request of A DEL", "A→redis lost 402–403 DEL: lost"},
+		{"redis/05", "watchdog", "break request of A renew.lua#1", "A→redis lost 10000–10001 renew: error"},
+		{"redis/05", "watchdog", "drop request of A renew.lua#1", "A→redis lost 10000–10001 renew: no answer"},
 		{"redis/02", "del", "", ""},
 	}, func(d describer) (all []string) {
 		for _, p := range d.Paths {

@@ -208,6 +208,8 @@ var phrases = phrasebook{
 		{"%s's write, token %[3]d: %[2]s late", "%s 的写入，token %[3]d：晚到 %[2]s"},
 		{"token %[3]d: %[2]s late", "token %[3]d：晚到 %[2]s"}, {"%[2]s late", "晚到 %[2]s"},
 	},
+	"gets-error":        {{"%s: error", "%s：报错"}, {"error", "报错"}},
+	"gets-no-answer":    {{"%s: no answer", "%s：没有响应"}, {"no answer", "无响应"}},
 	"never-sent":        {{"%s: never sent", "%s：没能发出"}, {"never sent", "没能发出"}},
 	"never-arrives":     {{"never arrives", "未能送达"}, {"lost", "丢失"}},
 	"copy-of-release":   {{"copy of the release", "同步释放操作"}, {"copy", "同步"}},
