@@ -11,7 +11,7 @@ import (
 var (
 	textCodeTab    = i18n.New("the code", "代码")
 	textChartTab   = i18n.New("side by side", "对比")
-	textPatchesTab = i18n.New("your fix", "你来修")
+	textPatchesTab = i18n.New("the change", "改法")
 )
 
 // StaticScreen is a screen of an activity without a cursor: a sheet, a dial, the patches, their strips, or a duel's ending.
