@@ -3,6 +3,7 @@ package schedule
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -108,6 +109,7 @@ func (f failover) hidden(p *position) string {
 var (
 	textDown     = i18n.New("down", "宕机")
 	textPromoted = i18n.New("the new primary", "新的主节点")
+	textLags     = i18n.New("lags behind", "尚未同步")
 )
 
 // serverName translates the names of the Redis servers that are called after their roles.
@@ -125,6 +127,23 @@ func role(w *trace.World, server trace.ActorView) i18n.Text {
 		return textDown
 	case w.Gone(firstPrimary) && slices.Contains(w.Trusted, server.Name):
 		return textPromoted
+	case lags(w, server.Name):
+		return textLags
 	}
 	return i18n.Text{}
+}
+
+// lags reports whether a server is a replica whose keys differ from those of a live primary.
+func lags(w *trace.World, server string) bool {
+	if !strings.HasPrefix(server, "replica") || len(w.Trusted) != 1 || w.Gone(w.Trusted[0]) {
+		return false
+	}
+	values := func(name string) map[string]string {
+		byKey := map[string]string{}
+		for _, k := range w.KeysOf(name) {
+			byKey[k.Key] = k.Value
+		}
+		return byKey
+	}
+	return !maps.Equal(values(server), values(w.Trusted[0]))
 }

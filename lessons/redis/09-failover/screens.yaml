@@ -108,6 +108,12 @@ puzzle:
       label: [WAIT 1, WAIT 1]
       change: ["after locking, WAIT until one replica has a copy", 加锁后用 WAIT 等从节点同步完成]
       offered: true
+      code:
+        # No plain lock sends WAIT, so this is the production lock's line, without the rest of its function.
+        - from: impl/plain/onredis/lock.go
+          to: impl/redislock/replicated.go
+          in: [Process]
+          omit: [cmd, err, server, switch, case, var, return, "}", //]
       idea:
         - A client now goes on only after you have stepped a replica. Must that be the one that takes over?
         - 现在要先让一个从节点走一步，客户端才能继续。接管的一定是这个从节点吗？
