@@ -82,6 +82,7 @@ var words = map[string]i18n.Text{
 	"noneBroken":   catalog.NoneBroken,
 	"missed":       catalog.MissedTitle,
 	"finaleScore":  catalog.FinaleScore.With("{right}", "{answered}"),
+	"unmarked":     uitext.Unmarked.With("{unmarked}"),
 	"toBoard":      i18n.New("Back to the board", "回到总表"),
 	"totalBroke":   i18n.New("Attacks that you found yourself: {broke}.", "你亲手复现了 {broke} 把锁的问题。"),
 	"toInterview":  i18n.New("On to interview practice", "去做面试练习"),

@@ -67,7 +67,7 @@ func TestFinale_opensRunsAndFiles(t *testing.T) {
 func TestFinale_explainsAStop(t *testing.T) {
 	a := atFinale(t)
 	screentest.Press(a, "n", "n", "n", "enter")
-	screentest.WantSeen(t, a, "“Stops” means")
+	screentest.WantSeen(t, a, "no mark counts there")
 	screentest.Click(t, a, "stops")
 	enterUntil(t, a, "back to the board")
 	screentest.WantSeen(t, a, "✓ Consul, but A stops")

@@ -74,7 +74,7 @@ func TestResult_finaleCountsFirstAnswers(t *testing.T) {
 	screentest.Press(a, "enter", "6", "7", "enter")
 	screentest.WantSeen(t, a, "You were right about every lock.")
 	enterUntil(t, a, "Your result")
-	screentest.WantSeen(t, a, "None so far.", "finale: 1 of 2 right", "power loss: Redis, row lock")
+	screentest.WantSeen(t, a, "None so far.", "finale: 1 of 2 right", "not counted: 6", "power loss: Redis, row lock")
 	screentest.Click(t, a, "power loss")
 	screentest.Finish(a, a.Init())
 	screentest.WantSeen(t, a, "How does “Redis” cope?")

@@ -6,6 +6,7 @@ import (
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/uitext"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/interview"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -47,6 +48,7 @@ func openAfter(app *screen.App) {
 // score sums up the learner's first answers in the finale.
 type score struct {
 	answered int     // rows
+	unmarked int     // rows with a question, but no answer
 	wrong    []entry // for each row with a wrong mark; it opens the first run that contradicts one
 }
 
@@ -63,6 +65,8 @@ func finaleScore(app *screen.App) (s score) {
 	for _, row := range grid.Rows {
 		if answers[row.Cells[0].ID] != "" {
 			s.answered++
+		} else if !row.Ask.IsZero() {
+			s.unmarked++
 		}
 		var locks []i18n.Text
 		var runs []string
@@ -102,6 +106,9 @@ func result(app *screen.App, s score) (all []entry, rest []cells.Line) {
 	}
 	if s.answered > 0 {
 		add(catalog.FinaleScore.With(s.answered-len(s.wrong), s.answered), s.wrong)
+		if s.unmarked > 0 {
+			rest = append(rest, cells.Line{{Text: app.Text(uitext.Unmarked.With(s.unmarked)), Look: looks.Dim}})
+		}
 	}
 	return all, rest
 }

@@ -84,6 +84,8 @@ function showScore() {
   const text = `${score.dataset.text}`.replace("{right}", `${answered.length - links.length}`);
   score.querySelector("h3")?.replaceChildren(text.replace("{answered}", `${answered.length}`));
   score.querySelector("ul")?.replaceChildren(...links);
+  const unmarked = rows.length - answered.length;
+  score.querySelector("p")?.replaceChildren(unmarked ? `${score.dataset.unmarked}`.replace("{unmarked}", `${unmarked}`) : "");
   score.hidden = !answered.length;
 }
 

@@ -12,6 +12,9 @@ var (
 	Tempting = i18n.New("Why not this one? %s", "这样改为什么不行？%s")
 )
 
+// Unmarked follows the finale's score. It takes the number of questions in which the learner has marked no lock.
+var Unmarked = i18n.New("Questions without a mark, not counted: %v", "另有 %v 题没有标记，未计入。")
+
 // The texts of a run and its code.
 var (
 	Remember    = i18n.New("Remember", "要点")

@@ -66,8 +66,8 @@
     - A 加锁成功 50 ms 后，处理这次加锁的服务器进程被杀。服务器之间同步一次要 100 ms。PostgreSQL 的复制方式和 Redis 一样，两者都调成了 2 s 完成切换。锁一报告丢失，A 就中止业务。
   ask: ["Which locks let B in while A still works?", 哪些锁会在 A 还在执行业务时放 B 进来？]
   answer:
-    - “Stops” means that A lost its lock, but gave up before B got in; no mark counts there. A row lock dies with its server, and Consul's election outlasts A's wait for a renewal. Redis, and by default PostgreSQL, say OK before the copy, so B gets in. With the usual 30 s to take over, A would stop first.
-    - “停下”表示 A 丢了锁，但在 B 进来之前中止了业务，这几格不计对错：行锁随服务器一起丢失；Consul 选主太久，A 等不到续期成功。Redis 和默认配置的 PostgreSQL 不等同步就返回 OK，所以 B 进得来；切换通常要 30 s，那样 A 会先停下。
+    - Redis, and by default PostgreSQL, say OK before the copy, so B gets in. ZooKeeper and etcd first wait for a majority, so B is refused. “Stops” means that A lost its lock, but gave up in time; no mark counts there.
+    - Redis 和默认配置的 PostgreSQL 不等同步就返回 OK，所以 B 进得来。ZooKeeper 和 etcd 先写入多数派，所以 B 加锁失败。“停下”表示 A 丢了锁，但及时中止了业务，这几格不计对错。
   cells:
     redis:
       - The replica never got A's key, so B gets the lock too. With Sentinel's default of 30 s, A would stop before B gets in.
