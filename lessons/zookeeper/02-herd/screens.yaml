@@ -20,7 +20,7 @@ axis: [100ms 3, 120ms 6, 1s 15, 1012ms 19, 1100ms 56, 1800ms 98, 3s 100]
 rows: [entry]
 rule: no-herd
 count: wakeups from 1s to end
-counted: [woken in all, 次唤醒]
+counted: [wake-ups, 次唤醒]
 guesses: [8, 12, 16, 20, 24, 28, 32, 36, 40, 44, 48, 52, 56, 60, 64]
 goal: ["{dial} waiters always watch the holder. How many wake-ups until all are served?", "{dial} 个等待者始终监听持有者。都拿到锁，一共要唤醒多少次？"]
 question: ["How many wake-ups does it take to serve all waiters?", 所有等待者都拿到锁，一共要唤醒多少次？]
