@@ -16,21 +16,16 @@ import (
 // Build reads a plan as [Source] finds it, and runs its lessons. The error of a wrong plan
 // is a [script.Errors].
 func Build(ctx context.Context, name string, lang i18n.Lang) (*agenda.Training, error) {
-	src, err := Source(name, BuiltIn(), lang)
-	if err != nil {
-		return nil, err
-	}
-	p, err := Parse(name, src)
-	if err != nil {
-		return nil, err
-	}
-	return p.Build(ctx, lang)
+	return buildPlan(ctx, name, BuiltIn(), lang)
 }
 
 // Timelines runs the six classic timelines, each with its fix, for somebody who only watches.
 func Timelines(ctx context.Context, lang i18n.Lang) (*agenda.Training, error) {
-	const name = "watch"
-	src, err := Source(name, []string{name}, lang)
+	return buildPlan(ctx, "watch", []string{"watch"}, lang)
+}
+
+func buildPlan(ctx context.Context, name string, builtIn []string, lang i18n.Lang) (*agenda.Training, error) {
+	src, err := Source(name, builtIn, lang)
 	if err != nil {
 		return nil, err
 	}
