@@ -132,21 +132,16 @@ func (t *phaseText) result(r *catalog.Round, position int) {
 	t.say("", i18n.Sprintf("[%s] %s", "[%s] %s", r.Setting(r.Values[position]), r.Positions[position].Result))
 }
 
-func (t *phaseText) strip(r *catalog.Round, second bool) {
-	if second {
-		t.say("", i18n.Sprintf("A second attack: %s", "换一种方式复现：%s", r.Question))
-	}
+func (t *phaseText) strip(r *catalog.Round) {
 	t.say("- ", i18n.Sprintf("%s: %s", "%s：%s", r.Label, t.InWords(r)))
 }
 
 func (t *phaseText) attack(r *catalog.Round) {
 	t.say("## ", i18n.New("Break it", "复现问题"))
 	t.result(r, 0)
-	if r.HasGoal() {
-		t.say("", r.Goal)
-		t.say("", i18n.New("Guess before you read on.", "先猜一猜，再往下看。"))
-	}
-	t.strip(r, false)
+	t.say("", r.Goal)
+	t.say("", i18n.New("Guess before you read on.", "先猜一猜，再往下看。"))
+	t.strip(r)
 	for i := 1; r.Places && i < len(r.Positions); i++ {
 		if i != r.Shown {
 			t.result(r, i)
@@ -175,15 +170,14 @@ func (t *phaseText) patches(verdict func(patch int)) {
 	}
 }
 
-// dialVerdict writes what the dials show of a patch.
+// dialVerdict writes what the dial shows of a patch.
 func (t *phaseText) dialVerdict(patch int) {
-	d, p := t.Activities, t.Patches[patch]
+	p := t.Patches[patch]
+	round := t.Rounds[p.LastRound()]
 	t.say("", p.Verdict)
-	for attack, name := range p.Rounds {
-		t.strip(d.Rounds[name], attack > 0)
-	}
-	if last := d.Rounds[p.LastRound()]; !p.Right {
-		t.result(last, last.Shown)
+	t.strip(round)
+	if !p.Right {
+		t.result(round, round.Shown)
 	}
 }
 
@@ -195,7 +189,7 @@ func (t *phaseText) ending() {
 	}
 	t.say("", t.Attack().Question)
 	for _, s := range t.Strips() {
-		t.strip(s.Round, s.Second)
+		t.strip(s.Round)
 	}
 	if t.RightPatch() >= 0 {
 		t.say("", catalog.NoProof)

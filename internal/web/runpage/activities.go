@@ -46,15 +46,11 @@ type patch struct {
 	Lines   []codeLine `json:"lines"`
 	Right   bool       `json:"right,omitempty"`
 	Verdict i18n.Text  `json:"verdict"` // HTML
-	// Challenges holds the [catalog.Patch.BreakingRounds] of a patch that has a challenge.
-	Challenges []string `json:"challenges,omitempty"`
 }
 
 type strip struct {
-	Round  string `json:"round"`
-	Patch  int    `json:"patch"`
-	Judged bool   `json:"judged,omitempty"` // it carries its patch's sign
-	Second bool   `json:"second,omitempty"`
+	Round string `json:"round"`
+	Patch int    `json:"patch"` // -1 for the unpatched lock
 }
 
 // activitiesOf converts a lesson's activities, which may be nil.
@@ -99,15 +95,11 @@ func (p *Page) duelOf(from *catalog.Activities, graph *route.Graph) (*duel, erro
 		}
 	}
 	for _, c := range from.Patches {
-		to := patch{Label: c.Label, Lines: coloured(c.Lines), Right: c.Right, Verdict: p.source.html(c.Verdict)}
-		if c.Challenge != "" {
-			to.Challenges = c.BreakingRounds()
-		}
-		d.Patches = append(d.Patches, to)
+		d.Patches = append(d.Patches, patch{c.Label, coloured(c.Lines), c.Right, p.source.html(c.Verdict)})
 	}
 	if from.Attack() != nil {
 		for _, row := range from.Strips() {
-			d.Strips = append(d.Strips, strip{row.Name, row.Patch, row.Verdict != catalog.Unjudged, row.Second})
+			d.Strips = append(d.Strips, strip{row.Name, row.Patch})
 		}
 	}
 	return d, nil

@@ -68,15 +68,13 @@ func (v *View) patchesCard(width int) *card.Card {
 func (v *View) verdictCard(width int) *card.Card {
 	b := v.StaticScreen
 	patch, sign := &b.Patches[b.Screen.Patch], v.patchSign(b.Screen.Patch)
-	outcome, text := textPatchFails, patch.Verdict
+	outcome := textPatchFails
 	if patch.Right {
 		outcome = textPatchHolds
-	} else if b.HidesSecondAttack {
-		sign, outcome, text = cells.Span{Text: v.Sign.Unknown, Look: looks.Yours}, uitext.Survives, uitext.NotYet
 	}
 	title := sign.Text + " " + v.tr(outcome)
 	c := card.New(v.Theme, width, sign.Look, title+v.tr(txt.Colon)+patch.Label.In(v.Lang), title)
-	v.addParagraph(c, text.In(v.Lang))
+	v.addParagraph(c, patch.Verdict.In(v.Lang))
 	if b.OffersTempting {
 		i := b.TemptingPatch()
 		head := cells.Line{card.Key(v.Theme, v.choiceName(i), looks.Yours), cells.Blank(1)}

@@ -35,8 +35,7 @@ type StaticScreen struct {
 	Picture     *Picture    // that timeline, or the one before it until it is made; may be nil
 
 	// On a verdict:
-	OffersTempting    bool // it invites the learner to try [catalog.Activities.TemptingPatch]
-	HidesSecondAttack bool // the learner has yet to make that attack on the wrong patch
+	OffersTempting bool // it invites the learner to try [catalog.Activities.TemptingPatch]
 }
 
 // ShowStaticScreen makes the view show a static screen. Choose then receives the position or the patch that is clicked,

@@ -11,10 +11,7 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
 
-var (
-	textStripLegend  = i18n.New("a run in which the attack succeeds", "复现了问题")
-	textSecondAttack = i18n.New("A second attack", "第二种故障")
-)
+var textStripLegend = i18n.New("a run in which the attack succeeds", "复现了问题")
 
 // The columns of a position that has a name in place of a number.
 const (
@@ -47,10 +44,10 @@ func centred(text, glyph string, width int) string {
 // it includes the other patches whose verdicts are known. Each strip keeps its columns when those join it.
 func (v *View) addStrips(p *panel, width int, others bool) {
 	b, d := v.StaticScreen, v.StaticScreen.Activities
-	dial := func(r *catalog.Round) cells.Line { return cells.Line{{Text: r.Dial.In(v.Lang), Look: looks.Dim}} }
-	left := 0
+	dial := cells.Line{{Text: d.Attack().Dial.In(v.Lang), Look: looks.Dim}}
+	left := dial.Width() + columnGap
 	for _, s := range d.Strips() {
-		left = max(left, v.stripLabel(s).Width()+columnGap, dial(s.Round).Width()+columnGap)
+		left = max(left, v.stripLabel(s).Width()+columnGap)
 	}
 	n, least, most := len(d.Attack().Values), 1, widestCell
 	if d.Attack().Places {
@@ -63,26 +60,14 @@ func (v *View) addStrips(p *panel, width int, others bool) {
 
 	p.add(v.say(d.Attack().Question, looks.Title, width)...)
 	p.gap(innerGap)
-	p.add(labelled(dial(d.Attack()), v.stripValues(each, width-left), left, width)...)
-	all, second := b.Screen.Patch == d.RightPatch(), false
+	p.add(labelled(dial, v.stripValues(each, width-left), left, width)...)
+	all := b.Screen.Patch == d.RightPatch()
 	for _, s := range d.Strips() {
 		known := others && (all || b.Tried[s.Patch])
 		if s.Patch >= 0 && s.Patch != b.Screen.Patch && !known {
 			continue
 		}
-		if s.Second && b.HidesSecondAttack {
-			continue
-		}
-		if s.Second && !second {
-			second = true
-			p.gap(innerGap)
-			heading := s.Question
-			if heading == d.Attack().Question {
-				heading = textSecondAttack
-			}
-			p.add(v.say(heading, looks.Title, width)...)
-			p.add(labelled(dial(s.Round), v.stripValues(each, width-left), left, width)...)
-		} else if s.Patch >= 0 {
+		if s.Patch >= 0 {
 			p.gap(stripGap)
 		}
 		var line cells.Line
@@ -126,9 +111,6 @@ func (v *View) stripLabel(s catalog.Strip) cells.Line {
 		name.Look = looks.Title
 	}
 	sign, look := v.Verdict(s.Verdict)
-	if s.Verdict == catalog.Unjudged {
-		sign = ""
-	}
 	return cells.Line{{Text: card.Pad(sign, cells.Width(v.Sign.Yes)+1), Look: look | cells.Bold}, name}
 }
 

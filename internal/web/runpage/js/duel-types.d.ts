@@ -2,8 +2,8 @@
 
 type CodeLine = { sign?: "+" | "-" | ">"; tokens: Line };
 type Sheet = { title: Words; blocks: { caption: Words; lines: CodeLine[] }[]; text: Markup; chart?: Markup };
-type Patch = { label: Words; lines: CodeLine[]; right?: boolean; verdict: Markup; challenges?: string[] };
-type Strip = { round: string; patch: number; judged?: boolean; second?: boolean };
+type Patch = { label: Words; lines: CodeLine[]; right?: boolean; verdict: Markup };
+type Strip = { round: string; patch: number };
 
 interface Duel {
   counted?: Words;

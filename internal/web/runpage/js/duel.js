@@ -28,26 +28,13 @@ export function dialAt({ kind, round: name = "" }) {
 }
 
 /**
- * Reports whether the reader has yet to make the second attack on a patch.
- * @param {number} patch
- */
-export const awaitsChallenge = (patch) => !!duel.patches[patch].challenges?.every((round) => !state.broken.has(round));
-
-/**
- * Reports whether the reader knows if a patch is right.
- * @param {number} patch
- */
-export const isTried = (patch) => state.tried.has(patch) && !awaitsChallenge(patch);
-
-/**
  * Notes what a screen gives away.
  * @param {RouteScreen} screen
  */
 function noteSeen(screen) {
   const { kind, leg, round: name, patch = 0 } = screen;
   if (name) {
-    const { round, index, position } = dialAt(screen);
-    if (position.breaks) state.broken.add(name);
+    const { round, index } = dialAt(screen);
     if (kind === "why" && round.goal) state.dials[name] ??= index;
     if (name in state.dials) state.revealed.add(name);
   }
@@ -109,5 +96,5 @@ export function showWinner(screen) {
 export function choose(index) {
   const choice = state.screen?.kind === "verdict" ? screenOf(graph.legs[patchLeg]) : state.screen;
   const edge = choice?.choices?.[index];
-  if (edge) showLeg(screenOf(edge.to), { chose: true });
+  if (edge) showLeg(screenOf(edge.to));
 }

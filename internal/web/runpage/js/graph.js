@@ -52,7 +52,6 @@ export function onRoute() {
 function isDone(screen) {
   if (screen.kind === "verdict") return state.tried.has(screen.patch ?? 0);
   if (screen.kind === "puzzle") return state.tried.has((screen.board ?? 0) - 1);
-  if (screen.round) return state.broken.has(screen.round);
   return state.presenting || progressOf(data.lesson ?? "").done || state.finished.has(runOf(screen));
 }
 

@@ -35,14 +35,10 @@ export const state = {
   marks: {},
   /** @type {Record<string, number>} the guesses to which the reader has committed, by round */
   checked: {},
-  /** @type {Set<string>} the rounds that have shown a run that breaks */
-  broken: new Set(),
   /** @type {Record<number, Game>} by the board of the puzzle */
   games: {},
   /** @type {Set<number>} the patches whose verdict has been shown */
   tried: new Set(),
-  /** Whether the reader has chosen a patch, and has not just asked for the right one. */
-  chose: false,
   /** @type {Set<string>} the questions and rounds whose answer the reader has seen */
   revealed: new Set(),
   /** Whether the variants, the tools and the lesson's text are shown. */

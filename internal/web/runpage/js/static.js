@@ -1,6 +1,6 @@
 // The content of the screens without a cursor: sheet, dial, puzzle, mend, verdict and remember.
 import { button, el } from "./dom.js";
-import { awaitsChallenge, choose, dialAt, duel, isTried } from "./duel.js";
+import { choose, dialAt, duel } from "./duel.js";
 import { excerptOf } from "./excerpt.js";
 import { graph } from "./graph.js";
 import { openGuess, outcomeOn } from "./guess.js";
@@ -49,7 +49,7 @@ function dialParts(screen) {
  */
 function patchButton(index, format = "{0}") {
   const patch = duel.patches[index];
-  const mark = isTried(index) ? patchSign(patch) : el("i.number", `${index + 1}`);
+  const mark = state.tried.has(index) ? patchSign(patch) : el("i.number", `${index + 1}`);
   return button(() => choose(index), el("span.label", mark, " ", el("span", say(format, unbroken(patch.label)))));
 }
 
@@ -62,18 +62,11 @@ const patchesParts = () => ({
 function verdictParts({ patch: index = 0 }) {
   const patch = duel.patches[index];
   const { right, label, lines } = patch;
-  const hidesSecond = right ? state.chose && awaitsChallenge(duel.tempting) : awaitsChallenge(index);
   /** @param {number} i */
-  const isKnown = (i) => right || i < 0 || i === index || isTried(i);
-  const strips = duel.strips.filter((strip) => isKnown(strip.patch) && !(hidesSecond && strip.second));
+  const isKnown = (i) => right || i < 0 || i === index || state.tried.has(i);
+  const strips = duel.strips.filter((strip) => isKnown(strip.patch));
   const panel = [!!lines?.length && excerptOf(lines), stripsOf(strips, index)];
-  if (hidesSecond && !right)
-    return {
-      headline: [el("p.ask", el("b.fault", say(words.survives))), largeText(label)],
-      card: [el("p", say(words.notYet))],
-      panel,
-    };
-  const offer = right && !isTried(duel.tempting) && el("div.patches", patchButton(duel.tempting, words.tryToo));
+  const offer = right && !state.tried.has(duel.tempting) && el("div.patches", patchButton(duel.tempting, words.tryToo));
   return {
     headline: [el(right ? "p.opening.good" : "p.opening.wrong", patchSign(patch), unbroken(label))],
     card: [markup(patch.verdict), offer],

@@ -5,18 +5,17 @@ import { data, runs } from "./runs.js";
 import { state } from "./state.js";
 
 export function savedVisit() {
-  const { follows, finished, more, dials, marks, checked, games, broken, tried, chose, revealed } = state;
-  const sets = { broken: [...broken], tried: [...tried], revealed: [...revealed] };
+  const { follows, finished, more, dials, marks, checked, games, tried, revealed } = state;
   return {
     finished: [...finished].map((run) => run.name),
-    kept: { follows, more, dials, marks, checked, games, chose, ...sets },
+    kept: { follows, more, dials, marks, checked, games, tried: [...tried], revealed: [...revealed] },
   };
 }
 
 /** @param {Record<string, unknown> | null} visit as from savedVisit */
 export function restoreVisit(visit) {
   Object.assign(state, visit?.kept);
-  Object.assign(state, { broken: new Set(state.broken), tried: new Set(state.tried), revealed: new Set(state.revealed) });
+  Object.assign(state, { tried: new Set(state.tried), revealed: new Set(state.revealed) });
   rebuildGames();
   for (const run of runs) if (Array.isArray(visit?.finished) && visit.finished.includes(run.name)) state.finished.add(run);
 }
@@ -43,6 +42,6 @@ export function resumeVisit(open) {
 
 /** Starts the lesson afresh. The reader still knows the answers. */
 export function forgetVisit() {
-  for (const seen of [state.passed, state.guesses, state.entered, state.finished, state.tried, state.broken]) seen.clear();
-  Object.assign(state, { dials: {}, marks: {}, checked: {}, games: {}, chose: false });
+  for (const seen of [state.passed, state.guesses, state.entered, state.finished, state.tried]) seen.clear();
+  Object.assign(state, { dials: {}, marks: {}, checked: {}, games: {} });
 }

@@ -85,17 +85,11 @@ func (b *builder) addDial(ctx context.Context, m *catalog.Activities) (err error
 	if b.Edge {
 		attack.Edge = slices.IndexFunc(b.runs[catalog.AttackPhase], (*run).breaks)
 	}
-	var errs []error
-	for name, round := range m.Rounds {
-		if !round.HasGoal() {
-			continue
-		}
-		round.Guess, err = b.guess(round)
-		errs = append(errs, b.at("rounds."+name, err))
-	}
+	attack.Guess, err = b.guess(attack)
+	errs := []error{b.at("rounds."+attack.Name, err)}
 	for i, p := range b.Patches {
 		made := catalog.Patch{
-			Label: p.Label, Right: p.Rounds[0] == catalog.FixPhase, Rounds: p.Rounds, Challenge: p.Challenge,
+			Label: p.Label, Right: p.Rounds[0] == catalog.FixPhase, Rounds: p.Rounds,
 			Verdict: b.shownRun(p.Rounds[0]).fill(p.Verdict),
 		}
 		made.Lines, err = b.changedLines(ctx, item("patches", i), p.Code, p.Rounds[0])
@@ -110,7 +104,7 @@ func (f *file) isSingleRun(round string) bool {
 
 // hasResults reports whether a dial or a strip can show a round. Others are single runs, or serve saved changes.
 func (f *file) hasResults(round string) bool {
-	isOfPatch := func(p patch) bool { return slices.Contains(p.Rounds, round) || p.Challenge == round }
+	isOfPatch := func(p patch) bool { return slices.Contains(p.Rounds, round) }
 	isMain := round == catalog.AttackPhase || round == catalog.FixPhase
 	return !f.isSingleRun(round) && (isMain || slices.ContainsFunc(f.Patches, isOfPatch))
 }
@@ -165,7 +159,7 @@ func (b *builder) round(name string) (*catalog.Round, error) {
 	shown := b.shownRun(name)
 	_, round.Values = dial.positions()
 	round.CodeStep = shown.findStep(cmp.Or(spec.Code, "broken"), 0)
-	round.Question, round.Goal = shown.fill(cmp.Or(spec.Question, b.Question)), shown.fill(spec.Goal)
+	round.Question = shown.fill(b.Question)
 	var errs []error
 	for i, r := range b.runs[name] {
 		var stops []stop

@@ -227,12 +227,9 @@ func (c *checker) checkStrips(m *catalog.Activities) (strips string) {
 		c.wrong.need(stops[0].At != "broken", stops[0].path, "the first stop must come before the lock breaks")
 	}
 	for i, p := range m.Patches {
-		path, last, challenge := item("patches", i), m.Rounds[p.LastRound()], m.Rounds[p.Challenge]
-		c.wrong.need(!p.Right || !strings.Contains(cells[p.Rounds[0]]+cells[last.Name], "x"), path, "the right patch breaks")
-		c.wrong.need(p.Right || last.Positions[last.Shown].Breaks, path, "a wrong patch must break at its last round's shown value")
-		survives := !p.Right && len(p.Rounds) > 1
-		c.wrong.need(survives == (challenge != nil && challenge.HasGoal()), path,
-			"a patch has a challenge with a goal if, and only if, it is wrong and has two rounds")
+		path, round := item("patches", i), m.Rounds[p.LastRound()]
+		c.wrong.need(!p.Right || !strings.Contains(cells[round.Name], "x"), path, "the right patch breaks")
+		c.wrong.need(p.Right || round.Positions[round.Shown].Breaks, path, "a wrong patch must break at its round's shown value")
 		c.wrong.need(!lacksValue(p.Verdict), path+".verdict", "the verdict, or a value in it, is missing")
 	}
 	return strips

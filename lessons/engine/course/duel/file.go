@@ -56,16 +56,14 @@ type dial struct {
 }
 
 type round struct {
-	Label i18n.Text
-	// A second attack may have its own Question, Rule and label of the Dial. Empty ones keep the duel's.
-	Question i18n.Text
-	Rule     string
-	Dial     dial
-	// A patch's challenge needs a Goal. If it has no strip, its Dial may have other places, for its own Scenario.
-	Goal     i18n.Text
-	Scenario string
+	Label    i18n.Text
+	Scenario string // empty keeps the file's
 
-	Values   []string // the dial's places, if this lock has other commands
+	// Only the rounds of retired.yaml replace the file's rule, its dial, or the dial's values.
+	Rule   string
+	Dial   dial
+	Values []string
+
 	Code     string   // the step whose code the dial shows on request, written like a stop's; empty means "broken"
 	Shown    string   // a value of the dial; for a single run, any value
 	Axis     []string // nil keeps the duel's
@@ -93,11 +91,10 @@ type stop struct {
 }
 
 type patch struct {
-	Label     i18n.Text
-	Rounds    []string // those of the right one begin with catalog.FixPhase
-	Challenge string   // see catalog.Patch
-	Code      []change // nil if it changes only a setting
-	Verdict   i18n.Text
+	Label   i18n.Text
+	Rounds  []string // exactly one; catalog.FixPhase for the right patch
+	Code    []change // nil if it changes only a setting
+	Verdict i18n.Text
 }
 
 type sheet struct {
@@ -182,13 +179,10 @@ func (d dial) positions() (values []string, labels []i18n.Text) {
 
 // dialOf returns a round's dial.
 func (f *file) dialOf(round string) dial {
-	own := f.Rounds[round].Dial
-	if own.Places != nil {
+	if own := f.Rounds[round].Dial; own.Places != nil {
 		return own
 	}
-	shared := f.Dial
-	shared.Label = cmp.Or(own.Label, shared.Label)
-	return shared
+	return f.Dial
 }
 
 // scenarioOf returns the scenario that has a round's variant.

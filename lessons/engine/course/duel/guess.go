@@ -9,7 +9,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
-// guess returns what the learner guesses in a round with a goal, which depends on the kind of its dial.
+// guess returns what the learner guesses in the attack, which depends on the kind of its dial.
 func (b *builder) guess(round *catalog.Round) (*catalog.Guess, error) {
 	if round.Positions[0].Breaks || !round.Positions[round.Shown].Breaks {
 		return nil, errors.New("the dial must start at a harmless value, and show one that breaks the lock")

@@ -1,7 +1,6 @@
 package duel
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
@@ -45,7 +44,7 @@ func Outline(id string, phase catalog.Phase) (screens []Screen) {
 		}
 		return []Screen{screenOf(nil, append(texts, f.Ask)...), screenOf(code, f.Question, verdict)}
 	case catalog.PhaseAttack:
-		screens = append(screens, screenOf(nil, cmp.Or(f.Goal, f.Question), f.Results[0].Say))
+		screens = append(screens, screenOf(nil, f.Goal, f.Results[0].Say))
 	}
 	for _, s := range f.Rounds[phase.Name].Stops {
 		screens = append(screens, screenOf(nil, s.Say))

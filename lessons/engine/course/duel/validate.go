@@ -113,8 +113,8 @@ func (f *file) validate() error {
 	for i, p := range f.Patches {
 		path := item("patches", i)
 		v.text(path, "label", p.Label)
-		v.need(len(p.Rounds) > 0, path, `"rounds" is missing`)
-		for _, name := range append(strings.Fields(p.Challenge), p.Rounds...) {
+		v.need(len(p.Rounds) == 1, path, `"rounds" must name one round`)
+		for _, name := range p.Rounds {
 			v.name(path+".rounds", "round", name, slices.DeleteFunc(names(f.Rounds), f.isSingleRun))
 		}
 		right = append(right, slices.Index(p.Rounds, catalog.FixPhase) == 0)
@@ -122,9 +122,10 @@ func (f *file) validate() error {
 	if f.Puzzle != nil {
 		f.validatePuzzle(v)
 	} else if right != nil || slices.Contains(f.Route, string(catalog.PhasePatches)) {
-		v.choice("patches", right, `its rounds begin with "rematch"`)
-	} else if slices.Contains(f.Route, string(catalog.PhaseAttack)) {
-		v.need(!f.Goal.IsZero(), "route", `without patches, the attack needs a "goal"`)
+		v.choice("patches", right, `its round is "rematch"`)
+	}
+	if _, hasDial := f.Rounds[catalog.AttackPhase]; hasDial {
+		v.text("dial", "goal", f.Goal)
 	}
 	return errors.Join(v.errs...)
 }

@@ -12,7 +12,7 @@ type Round struct {
 	Name     string
 	Label    i18n.Text // names the lock or the run, such as "plain DEL"
 	Question i18n.Text // heads its strip, such as "When does A delete B's lock?"
-	// Goal is set if the learner attacks this lock, such as "What is the shortest job that makes A and B
+	// Goal is set only in the round of [Activities.Attack], such as "What is the shortest job that makes A and B
 	// work at once?" The dial's first position is then harmless, and the learner answers with Guess.
 	Goal  i18n.Text
 	Guess *Guess
@@ -51,25 +51,14 @@ type Patch struct {
 	Right bool
 	// Offered marks the wrong patch of a puzzle to which the route leads, even if the learner has not chosen it.
 	Offered bool
-	// In a duel, Rounds names the attack on the patched lock. If that leaves a wrong patch clean, a second
-	// round with another attack follows, which the right patch then faces too.
+	// Rounds has at most one name. In a duel, it names the attack on the patched lock.
 	// In a puzzle, it names the run in which the patch holds or breaks, or is empty.
-	Rounds []string
-	// Challenge names the round in which the learner makes that second attack on a wrong patch, or is empty.
-	Challenge string
-	Verdict   i18n.Text // Markdown: why it holds or breaks
+	Rounds  []string
+	Verdict i18n.Text // Markdown: why it holds or breaks
 }
 
-// LastRound names the hardest attack on the patch.
+// LastRound returns the round of a duel's patch.
 func (p Patch) LastRound() string { return p.Rounds[len(p.Rounds)-1] }
-
-// BreakingRounds names the rounds in which a wrong patch breaks: its last, and its challenge if that is another.
-func (p Patch) BreakingRounds() []string {
-	if p.Challenge == "" || p.Challenge == p.LastRound() {
-		return []string{p.LastRound()}
-	}
-	return []string{p.LastRound(), p.Challenge}
-}
 
 // Attack returns the round of the lock as it is. It is nil unless the lesson has a duel.
 func (m *Activities) Attack() *Round { return m.Rounds[AttackPhase] }

@@ -106,7 +106,7 @@ func (r *Round) GuessPlace() *Guess {
 	})
 }
 
-// GuessCount returns the guess at the count of the round's shown run; see [Duel.Counted]. It fails unless
+// GuessCount returns the guess at the count of the round's shown run; see [Activities.Counted]. It fails unless
 // the offered numbers, which ascend, include that count.
 func (r *Round) GuessCount(counted i18n.Text, offered []int) (*Guess, error) {
 	count := r.Positions[r.Shown].Count

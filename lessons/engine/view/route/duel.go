@@ -44,9 +44,6 @@ func activityPart(m *catalog.Activities, phase catalog.Phase) *part {
 	case catalog.PhaseAttack:
 		dial := dialScreen(round)
 		p := chain(append([]*Screen{dial}, stops...), Edge{Label: labelAttack})
-		if !round.HasGoal() {
-			p.enter.Label = labelSeeBreak
-		}
 		if len(stops) > 0 {
 			dial.Next[0].Label = labelWhy
 		}
@@ -69,14 +66,6 @@ func dialScreen(r *catalog.Round) *Screen {
 	return s
 }
 
-// breakingDials returns the dials on which a reader can see a wrong patch break.
-func breakingDials(patch catalog.Patch) (dials []ID) {
-	for _, round := range patch.BreakingRounds() {
-		dials = append(dials, dialID(round))
-	}
-	return dials
-}
-
 func stopScreens(r *catalog.Round) (screens []*Screen) {
 	key := catalog.RoundKey(r.Name)
 	for i := range r.Positions[r.Shown].Stops {
@@ -91,13 +80,6 @@ func patchPart(d *catalog.Activities) *part {
 	choice := &Screen{ID: "mend", Kind: KindPatches, Round: catalog.AttackPhase}
 	p := &part{screens: []*Screen{choice}, enter: Edge{To: choice.ID, Label: labelPatches}, back: []*Way{&choice.Back}}
 	right := verdictID(d.RightPatch())
-	wrongDial := func(round string, verdict *Screen) *Screen {
-		dial := dialScreen(d.Rounds[round])
-		dial.Next = Way{{To: choice.ID, Label: labelChooseAgain, Unless: []ID{right}}, {To: right, Label: labelBackToFix}}
-		dial.Back = Way{{To: verdict.ID}}
-		return dial
-	}
-	var challenges []*Screen // they come last, because links count the other screens
 	for i, patch := range d.Patches {
 		verdict := &Screen{ID: verdictID(i), Kind: KindVerdict, Patch: i, Back: Way{{To: choice.ID}}}
 		choice.Choices = append(choice.Choices, Edge{To: verdict.ID, Label: labelTryPatch})
@@ -107,16 +89,12 @@ func patchPart(d *catalog.Activities) *part {
 			p.onward, p.reenter = []*Way{&verdict.Next}, Way{{To: verdict.ID}}
 			continue
 		}
-		if patch.Challenge != "" {
-			verdict.Next = Way{{To: dialID(patch.Challenge), Label: labelAttack, Unless: breakingDials(patch)}}
-		}
-		verdict.Next = append(verdict.Next, Edge{To: dialID(patch.LastRound()), Label: labelSeeBreak})
-		p.screens = append(p.screens, wrongDial(patch.LastRound(), verdict))
-		for _, round := range patch.BreakingRounds()[1:] {
-			challenges = append(challenges, wrongDial(round, verdict))
-		}
+		dial := dialScreen(d.Rounds[patch.LastRound()])
+		dial.Next = Way{{To: choice.ID, Label: labelChooseAgain, Unless: []ID{right}}, {To: right, Label: labelBackToFix}}
+		dial.Back = Way{{To: verdict.ID}}
+		verdict.Next = Way{{To: dial.ID, Label: labelSeeBreak}}
+		p.screens = append(p.screens, dial)
 	}
-	p.screens = append(p.screens, challenges...)
 	return p
 }
 

@@ -76,7 +76,7 @@ type Edge struct {
 	Short i18n.Text `json:"-"`              // the label without a variant's name; empty if it has none
 	// Unless closes the edge once the reader has done any of these screens. An opening is done when
 	// its variant has been seen to the end. On this visit, a verdict is done when it has been shown,
-	// a dial when it has shown a run that breaks, and a board of the puzzle when it has been solved.
+	// and a board of the puzzle when it has been solved.
 	Unless []ID `json:"unless,omitempty"`
 }
 

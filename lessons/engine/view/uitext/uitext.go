@@ -6,10 +6,7 @@ import "github.com/lockstep-sim/lockstep/base/i18n"
 // The texts of a duel.
 var (
 	ChoosePatch = i18n.New("Test a change. If it fails, try another.", "选一个改法来验证，不行就再换一个。")
-	Survives    = i18n.New("It survives your attack", "扛住了你的故障")
-	NotYet      = i18n.New("That stops your first attack. But is the lock safe now? Try to break it in another way.",
-		"刚才的场景是防住了。可这样就安全了吗？换一种故障再试试。")
-	Tempting = i18n.New("Why not this one? %s", "这样改为什么不行？%s")
+	Tempting    = i18n.New("Why not this one? %s", "这样改为什么不行？%s")
 )
 
 // Unmarked follows the finale's score. It takes the number of questions in which the learner has marked no lock.

@@ -4,8 +4,6 @@
 package duel
 
 import (
-	"slices"
-
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/route"
 	"github.com/lockstep-sim/lockstep/sim/puzzle"
@@ -22,9 +20,7 @@ type State struct {
 	dials    route.Dials
 	guesses  map[string]int              // by round: an index into the values of its guess
 	outcomes map[string]*catalog.Outcome // by round: that of the guess to which the user has committed
-	broken   map[string]bool             // the rounds whose dial has shown a run that breaks
 	verdicts map[int]bool                // the patches whose verdict has been shown
-	chose    bool                        // the user has chosen a patch, and has not just asked for the right one
 
 	games       map[int]*puzzle.Game // by the board of the puzzle
 	pictures    pictures
@@ -38,7 +34,7 @@ func New(app *screen.App, variants *variants.Set, presenting func() bool) *State
 	return &State{
 		app: app, variants: variants, presenting: presenting,
 		dials: route.Dials{}, guesses: map[string]int{}, outcomes: map[string]*catalog.Outcome{},
-		broken: map[string]bool{}, verdicts: map[int]bool{}, games: map[int]*puzzle.Game{},
+		verdicts: map[int]bool{}, games: map[int]*puzzle.Game{},
 	}
 }
 
@@ -78,23 +74,12 @@ func (d *State) ShowAnswer(dial *route.Screen) {
 	d.dials[dial.Round] = d.duel().Rounds[dial.Round].Answer()
 }
 
-// Choose records that the user has picked a patch, and returns its verdict's screen. A choice is never scored.
-func (d *State) Choose(g *route.Graph, patch int) *route.Screen {
-	d.chose = true
-	choice := g.Screen(g.Phases[catalog.PatchPhase])
-	return g.Screen(choice.Choices[patch].To)
-}
-
 // Visit records what a screen shows. The lesson need not have a duel.
 func (d *State) Visit(s *route.Screen) {
 	if len(d.duel().Rounds) == 0 {
 		return
 	}
 	switch s.Kind {
-	case route.KindDial:
-		if d.duel().Rounds[s.Round].Positions[d.Position(s)].Breaks {
-			d.broken[s.Round] = true
-		}
 	case route.KindVerdict:
 		d.verdicts[s.Patch] = true
 	case route.KindPuzzle:
@@ -106,22 +91,10 @@ func (d *State) Visit(s *route.Screen) {
 	}
 }
 
-// Done reports whether the user has done a dial, a verdict or a board; see [route.Edge.Unless].
+// Done reports whether the user has seen a verdict, or solved a board; see [route.Edge.Unless].
 func (d *State) Done(s *route.Screen) bool {
-	switch s.Kind {
-	case route.KindVerdict:
+	if s.Kind == route.KindVerdict {
 		return d.verdicts[s.Patch]
-	case route.KindPuzzle:
-		return d.games[s.Board] != nil && d.games[s.Board].Solved()
 	}
-	return d.hasBroken(s.Round)
-}
-
-// hasBroken reports whether a round's dial has shown a run that breaks.
-func (d *State) hasBroken(round string) bool { return d.broken[round] }
-
-// awaitsChallenge reports whether the user has yet to make the second attack on a patch.
-func (d *State) awaitsChallenge(patch int) bool {
-	p := d.duel().Patches[patch]
-	return p.Challenge != "" && !slices.ContainsFunc(p.BreakingRounds(), d.hasBroken)
+	return d.games[s.Board] != nil && d.games[s.Board].Solved()
 }

@@ -25,16 +25,10 @@ func (d *State) View(s *route.Screen) *runscreen.StaticScreen {
 		v.Tried[board-1] = game.Solved()
 	}
 	for patch := range d.verdicts {
-		v.Tried[patch] = !d.awaitsChallenge(patch)
+		v.Tried[patch] = true
 	}
-	switch {
-	case s.Kind != route.KindVerdict:
-	case s.Patch == d.duel().RightPatch():
-		tempting := d.duel().TemptingPatch()
-		v.OffersTempting = !v.Tried[tempting]
-		v.HidesSecondAttack = d.chose && d.awaitsChallenge(tempting)
-	default:
-		v.HidesSecondAttack = d.awaitsChallenge(s.Patch)
+	if s.Kind == route.KindVerdict && s.Patch == d.duel().RightPatch() {
+		v.OffersTempting = !v.Tried[d.duel().TemptingPatch()]
 	}
 	return v
 }

@@ -57,7 +57,11 @@ func (m *Mover) showTurned() {
 }
 
 // ChoosePatch shows the verdict on a patch, from 0.
-func (m *Mover) ChoosePatch(patch int) { m.ShowStaticScreen(m.duel.Choose(m.cursor.Graph(), patch)) }
+func (m *Mover) ChoosePatch(patch int) {
+	g := m.cursor.Graph()
+	choice := g.Screen(g.Phases[catalog.PatchPhase])
+	m.ShowStaticScreen(g.Screen(choice.Choices[patch].To))
+}
 
 // takeWholeRun shows the run of a dial, or the one beside the patches.
 func (m *Mover) takeWholeRun(s *route.Screen) {
