@@ -15,6 +15,37 @@ import (
 
 const mostStrands = 5 // more lines side by side would be hairlines, so they overlap
 
+// The heights of lanes, relative to each other. A lane's line runs through its middle, unless noted.
+const (
+	clientHeight       = 1.0
+	taggedClientHeight = 1.4 // leaves room for the statements below its bar
+	taggedClientShift  = 0.1 // moves that lane's line up, for a second row of statements
+	freeHeight         = 0.62
+	storeHeight        = 0.56
+	homeStoreHeight    = 0.9 // leaves room for the name of the lock
+	monitorHeight      = 0.5
+	resourceHeight     = 0.6
+	stateHeight        = 0.6
+	wallHeight         = 0.4
+)
+
+// The room above and below the line of the lock's own lane, in the same unit.
+const (
+	aboveGauge        = 0.95
+	aboveRenewedGauge = 1.4 // leaves room for its teeth
+	belowGauge        = 0.5
+	aboveState        = 0.3
+	belowState        = 0.7 // leaves room for the label of an expiry
+)
+
+// The values of [Figure.Ahead], by what the run shows.
+const (
+	aheadOfWaits = 17
+	aheadOfCrowd = 10 // also of a client that is woken
+	aheadOfTags  = 2.5
+	usualAhead   = 6.5
+)
+
 // Figure is the layout of a run. It covers all steps, and the painter
 // leaves out what lies after the step that it draws.
 type Figure struct {
@@ -101,28 +132,28 @@ func tagged(run *scene.Run) bool {
 
 func (p planner) addHeights() {
 	heights := map[trace.Role]float64{
-		trace.RoleClient: 1, scene.RoleCrowd: 1, scene.RoleFree: 0.62,
-		trace.RoleStore: 0.56, trace.RoleMonitor: 0.5, trace.RoleResource: 0.6, scene.RoleState: 0.6,
-		scene.RoleWall: 0.4,
+		trace.RoleClient: clientHeight, scene.RoleCrowd: clientHeight, scene.RoleFree: freeHeight,
+		trace.RoleStore: storeHeight, trace.RoleMonitor: monitorHeight, trace.RoleResource: resourceHeight,
+		scene.RoleState: stateHeight, scene.RoleWall: wallHeight,
 	}
 	switch {
 	case p.Tagged:
-		heights[trace.RoleClient] = 1.4 // for the statements below its bar
+		heights[trace.RoleClient] = taggedClientHeight
 	case p.run.RoleOf(p.run.Home) == trace.RoleStore:
-		heights[trace.RoleStore] = 0.9 // for the name of the lock
+		heights[trace.RoleStore] = homeStoreHeight
 	}
 	for i, lane := range p.run.Lanes {
 		up, down := heights[lane.Role]/2, heights[lane.Role]/2
-		if p.Tagged && lane.Role == trace.RoleClient { // for a second row of statements
-			up, down = up-0.1, down+0.1
+		if p.Tagged && lane.Role == trace.RoleClient {
+			up, down = up-taggedClientShift, down+taggedClientShift
 		}
 		switch {
-		case p.hasGauge(i) && i == p.run.Home && p.run.Gauges[0].Renewed: // for its teeth
-			up, down = 1.4, 0.5
+		case p.hasGauge(i) && i == p.run.Home && p.run.Gauges[0].Renewed:
+			up, down = aboveRenewedGauge, belowGauge
 		case p.hasGauge(i) && i == p.run.Home:
-			up, down = 0.95, 0.5
-		case i == p.run.Home && hasState(p.run): // for the label of an expiry
-			up, down = 0.3, 0.7
+			up, down = aboveGauge, belowGauge
+		case i == p.run.Home && hasState(p.run):
+			up, down = aboveState, belowState
 		case slices.ContainsFunc(p.run.Paths, func(path scene.Path) bool { return p.pathLane(path) == i }):
 			down += pathRow.Lanes
 		}
@@ -145,13 +176,13 @@ func storyEnd(run *scene.Run) int {
 func roomAhead(run *scene.Run) float64 {
 	switch {
 	case slices.ContainsFunc(run.Waits, func(c timeline.Change[[]scene.Wait]) bool { return len(c.Value) > 0 }):
-		return 17
+		return aheadOfWaits
 	case run.Crowd != nil, slices.ContainsFunc(run.Occurrences, func(in scene.Occurrence) bool { return in.Kind == scene.OccurrenceWake }):
-		return 10
+		return aheadOfCrowd
 	case tagged(run):
-		return 2.5
+		return aheadOfTags
 	}
-	return 6.5
+	return usualAhead
 }
 
 func (p planner) addCause() {
