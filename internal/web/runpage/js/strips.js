@@ -18,10 +18,7 @@ function attackHeading() {
   const thirds = [0, 1, 2, 3].map((n) => Math.round((n * (values.length - 1)) / 3));
   const labels = values.map((value, i) => el("span", (!sparse || thirds.includes(i)) && unbroken(value)));
   const cells = el(sparse ? "div.cells.sparse" : "div.cells", ...labels);
-  return [
-    el("h2", unbroken(question)),
-    el("div.strip.scale", el("span", say(dial)), set(cells, { "aria-hidden": true })),
-  ];
+  return [el("h2", unbroken(question)), el("div.strip.scale", el("span", say(dial)), set(cells, { "aria-hidden": true }))];
 }
 
 /**

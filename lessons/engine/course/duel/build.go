@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"runtime"
 	"slices"
 
@@ -26,7 +25,10 @@ type builder struct {
 	variants *script.Scenario // the lesson's narrated ones
 	texts    map[i18n.Lang]catalog.Explanations
 	runs     map[string][]*run // by round and position
-	rules    *rules            // nil without a puzzle
+
+	// A puzzle sets these.
+	rules *rules
+	rule  string // replaces the file's
 }
 
 // Build makes all runs of a lesson that has [Phases]. Each recording gets the texts, with its own narration.
@@ -40,9 +42,10 @@ func Build(ctx context.Context, id string, texts map[i18n.Lang]catalog.Explanati
 	if b.file == nil {
 		return nil, fmt.Errorf("%s has only variants on its route", id)
 	}
-	m, err := b.activities(ctx)
-	if err == nil && b.rules != nil {
-		err = b.addPuzzle(ctx, m)
+	kind := b.kind()
+	m, err := kind.build(b, ctx)
+	if err == nil && kind.finish != nil {
+		err = kind.finish(b, ctx, m)
 	}
 	if err != nil {
 		return nil, distinct(ctx, err)
@@ -50,63 +53,26 @@ func Build(ctx context.Context, id string, texts map[i18n.Lang]catalog.Explanati
 	return m, nil
 }
 
-// activities makes all but a puzzle's boards. Once the runs are made, it returns the activities even with an error.
+// activities makes the rounds and the sheets. Once the runs are made, it returns the activities even with an error.
 func (b *builder) activities(ctx context.Context) (m *catalog.Activities, err error) {
 	m = &catalog.Activities{Phases: b.phases(), Sheets: map[string]catalog.Sheet{}, Rounds: map[string]*catalog.Round{}}
-	if b.Puzzle != nil {
-		if b.rules, err = rulesOf(b.id); err != nil {
-			return nil, err
-		}
-	}
 	if err := b.runAll(ctx); err != nil {
 		return nil, err
 	}
 	var errs []error
-	for _, name := range slices.Sorted(maps.Keys(b.Rounds)) {
+	for _, name := range names(b.Rounds) {
 		m.Rounds[name], err = b.round(name)
 		errs = append(errs, err)
 	}
-	if b.Puzzle != nil {
-		errs = append(errs, b.addPuzzlePatches(ctx, m))
-	} else if m.Attack() != nil {
-		errs = append(errs, b.addDial(ctx, m))
-	}
-	for _, name := range slices.Sorted(maps.Keys(b.Sheets)) {
+	for _, name := range names(b.Sheets) {
 		m.Sheets[name], err = b.sheet(ctx, name)
 		errs = append(errs, err)
 	}
 	return m, errors.Join(errs...)
 }
 
-// addDial adds the goal, the guesses and the patches to the rounds of a dial.
-func (b *builder) addDial(ctx context.Context, m *catalog.Activities) (err error) {
-	attack, shown := m.Attack(), b.shownRun(catalog.AttackPhase)
-	attack.Goal, m.Ask, m.Counted = shown.fill(b.Goal), shown.fill(b.Ask), b.Counted
-	if b.Edge {
-		attack.Edge = slices.IndexFunc(b.runs[catalog.AttackPhase], (*run).breaks)
-	}
-	attack.Guess, err = b.guess(attack)
-	errs := []error{b.at("rounds."+attack.Name, err)}
-	for i, p := range b.Patches {
-		made := catalog.Patch{
-			Label: p.Label, Right: p.Rounds[0] == catalog.FixPhase, Rounds: p.Rounds,
-			Verdict: b.shownRun(p.Rounds[0]).fill(p.Verdict),
-		}
-		made.Lines, err = b.changedLines(ctx, item("patches", i), p.Code, p.Rounds[0])
-		m.Patches, errs = append(m.Patches, made), append(errs, err)
-	}
-	return errors.Join(errs...)
-}
-
 func (f *file) isSingleRun(round string) bool {
 	return slices.Contains(f.phases(), catalog.Phase{Kind: catalog.PhaseRun, Name: round})
-}
-
-// hasResults reports whether a dial or a strip can show a round. Others are single runs, or serve saved changes.
-func (f *file) hasResults(round string) bool {
-	isOfPatch := func(p patch) bool { return slices.Contains(p.Rounds, round) }
-	isMain := round == catalog.AttackPhase || round == catalog.FixPhase
-	return !f.isSingleRun(round) && (isMain || slices.ContainsFunc(f.Patches, isOfPatch))
 }
 
 // runAll makes the runs of all rounds, on all processors.
@@ -115,14 +81,14 @@ func (b *builder) runAll(ctx context.Context) error {
 	var group errgroup.Group
 	var all []*run
 	group.SetLimit(runtime.GOMAXPROCS(0))
-	for _, name := range slices.Sorted(maps.Keys(b.Rounds)) {
-		spec, values := b.Rounds[name], b.valuesOf(name)
+	for _, name := range names(b.Rounds) {
+		spec, values, rule := b.Rounds[name], b.valuesOf(name), cmp.Or(b.rule, b.ruleOf(name))
 		_, labels := b.dialOf(name).positions()
 		if b.isSingleRun(name) {
 			labels = []i18n.Text{i18n.Same(readable(spec.Shown))}
 		}
 		for i, value := range values {
-			r := &run{file: b.file, id: b.id, round: name, rule: b.rule(name), value: value, label: labels[i]}
+			r := &run{file: b.file, id: b.id, round: name, rule: rule, value: value, label: labels[i]}
 			b.runs[name] = append(b.runs[name], r)
 			group.Go(func() error {
 				r.err = r.measure(ctx)
@@ -135,14 +101,6 @@ func (b *builder) runAll(ctx context.Context) error {
 		return nil
 	}
 	return errors.Join(slicex.Map(all, func(r *run) error { return r.err })...)
-}
-
-// rule returns the invariant that a round's runs are about.
-func (b *builder) rule(round string) string {
-	if b.rules != nil {
-		return b.rules.boards[0].Rules[0]
-	}
-	return b.ruleOf(round)
 }
 
 // shown returns the position that makes a round's point.
@@ -188,29 +146,6 @@ func (b *builder) changedLines(ctx context.Context, path string, code []change, 
 		all, errs = append(all, lines...), append(errs, b.at(item(path+".code", i), err))
 	}
 	return all, errors.Join(errs...)
-}
-
-func (b *builder) sheet(ctx context.Context, name string) (catalog.Sheet, error) {
-	s, path := b.Sheets[name], "sheets."+name
-	if s.Chart {
-		made, err := b.chartSheet(ctx, s)
-		return made, b.at(path, err)
-	}
-	made := catalog.Sheet{Title: s.Title, Text: s.Say}
-	if b.runs[catalog.AttackPhase] != nil {
-		made.Text = b.shownRun(catalog.AttackPhase).fill(s.Say)
-	}
-	var errs []error
-	for i, block := range s.Blocks {
-		var lines []catalog.CodeLine
-		result, err := b.resultOf(ctx, block.Run)
-		if err == nil {
-			lines, err = block.lines(result)
-		}
-		made.Blocks = append(made.Blocks, catalog.Block{Caption: block.Caption, Lines: lines})
-		errs = append(errs, b.at(item(path+".blocks", i), err))
-	}
-	return made, errors.Join(errs...)
 }
 
 // resultOf returns the shown run of a round, or else runs the board or the lesson's variant of that name.

@@ -6,9 +6,7 @@ import (
 	"maps"
 	"regexp"
 	"slices"
-	"strings"
 	"time"
-	"unicode/utf8"
 
 	"github.com/rivo/uniseg"
 
@@ -28,6 +26,8 @@ type Generated func(name, content string) error
 type checker struct {
 	*builder
 	wrong, draft mistakes
+	thorough     bool
+	generated    Generated
 }
 
 // Check makes all runs of a lesson's screens, given its scenario. It returns their mistakes, and what only a draft
@@ -37,77 +37,53 @@ func Check(ctx context.Context, sc *script.Scenario, thorough bool, generated Ge
 	if err != nil {
 		return nil, nil
 	}
-	var errs []error
-	if f == nil || f.Puzzle == nil {
-		errs = append(errs, generated("puzzle.json", ""))
+	var kind kind
+	if f != nil {
+		kind = f.kind()
 	}
-	if f == nil || f.valuesOf(catalog.AttackPhase) == nil {
-		errs = append(errs, generated("strips.golden", ""))
+	var errs []error
+	for _, name := range []string{graphsName, stripsName} {
+		if name != kind.generates {
+			errs = append(errs, generated(name, ""))
+		}
 	}
 	if f == nil {
 		return errors.Join(errs...), nil
 	}
-	c := &checker{&builder{file: f, id: sc.ID, variants: sc}, mistakes{source: f.source}, mistakes{source: f.source}}
-	m, err := c.activities(ctx)
+	c := &checker{
+		builder: &builder{file: f, id: sc.ID, variants: sc}, thorough: thorough, generated: generated,
+		wrong: mistakes{source: f.source}, draft: mistakes{source: f.source},
+	}
+	m, err := kind.build(c.builder, ctx)
 	errs = append(errs, err)
 	if m != nil {
-		c.checkCode(m)
+		c.checkSheets(m)
 		c.checkRounds(ctx, m)
 		if err == nil { // or else a card may be missing for another reason
 			c.checkCardsAppear()
 		}
-		if m.Attack() != nil {
-			errs = append(errs, generated("strips.golden", c.checkStrips(m)))
-		}
-		if f.Puzzle != nil {
-			errs = append(errs, c.checkPuzzle(ctx, thorough, generated))
+		if kind.check != nil {
+			errs = append(errs, kind.check(c, ctx, m))
 		}
 	}
 	return distinct(ctx, append(errs, c.wrong.errs...)...), distinct(ctx, append(c.draft.errs, f.source.Untranslated(f))...)
 }
 
-// checkCode requires that the code fits 80×24, and that no patch's label stands out by its length.
-func (c *checker) checkCode(m *catalog.Activities) {
-	const columns, rows = 76, 17
+// checkPatches requires that the patches' code fits, and that no label stands out by its length.
+func (c *checker) checkPatches(path string, patches []catalog.Patch) {
 	const labelColumns, labelSpread = 50, 5
-	c.draft.need(len(m.Sheets) > 0, "route", `the route shows no code: add a sheet`)
-	// The sheets of other lessons may quote a production lock, whose lines are longer.
-	mustFit := slices.Contains(lessons.Path(), c.id) || len(c.Rounds) > 0 || c.Puzzle != nil
-	for _, s := range c.Sheets {
-		mustFit = mustFit || len(s.Blocks) > 0 && s.Blocks[0].Whole != nil
+	for _, p := range patches {
+		c.checkWidth(path, p.Lines)
 	}
-	fit := func(path string, lines []catalog.CodeLine) {
-		for _, l := range lines {
-			fits := utf8.RuneCountInString(l.Text) <= columns && !strings.Contains(l.Text, "…")
-			c.draft.need(fits || !mustFit, path, "this line is cut, or wider than %d columns: %s", columns, l.Text)
-		}
-	}
-	for _, name := range names(m.Sheets) {
-		height := 0
-		for _, b := range m.Sheets[name].Blocks {
-			fit("sheets."+name, b.Lines)
-			height += len(b.Lines)
-			if !b.Caption.IsZero() {
-				height++
-			}
-		}
-		c.draft.need(height <= rows || !mustFit, "sheets."+name, "the sheet has %d rows: at most %d", height, rows)
-	}
-	path := "patches"
-	if c.Puzzle != nil {
-		path = "puzzle.boards"
+	if !c.onRoute(catalog.PhasePatches) {
+		return
 	}
 	for _, lang := range lessons.Langs {
-		var widths []int
-		for _, p := range m.Patches {
-			fit(path, p.Lines)
-			widths = append(widths, uniseg.StringWidth(p.Label.In(lang)))
-		}
-		if slices.Contains(c.Route, string(catalog.PhasePatches)) {
-			most, least := slices.Max(widths), slices.Min(widths)
-			c.draft.need(most <= labelColumns && most-least <= labelSpread, path,
-				"the patches' texts in the choice take %v columns: at most %d, and within %d of each other", widths, labelColumns, labelSpread)
-		}
+		widths := slicex.Map(patches, func(p catalog.Patch) int { return uniseg.StringWidth(p.Label.In(lang)) })
+		most, least := slices.Max(widths), slices.Min(widths)
+		c.draft.need(most <= labelColumns && most-least <= labelSpread, path,
+			"the patches' texts in the choice take %v columns: at most %d, and within %d of each other",
+			widths, labelColumns, labelSpread)
 	}
 }
 
@@ -207,30 +183,4 @@ func (c *checker) checkCardsAppear() {
 	for _, card := range all {
 		c.wrong.need(appears[card.path], card.path, "no run shows this text")
 	}
-}
-
-// checkStrips compares a duel's outcomes with the verdicts on its patches, and returns its strips.golden.
-// That has a line for each round: an x where the dial breaks the rule, else a dot, and any count.
-func (c *checker) checkStrips(m *catalog.Activities) (strips string) {
-	cells := map[string]string{}
-	for _, s := range m.Strips() {
-		for _, p := range s.Positions {
-			cell := "."
-			if p.Breaks {
-				cell = "x"
-			}
-			cells[s.Name] += cell + p.Count
-		}
-		strips += cells[s.Name] + " " + s.Name + "\n"
-	}
-	if stops := c.Rounds[catalog.AttackPhase].Stops; len(stops) > 0 {
-		c.wrong.need(stops[0].At != "broken", stops[0].path, "the first stop must come before the lock breaks")
-	}
-	for i, p := range m.Patches {
-		path, round := item("patches", i), m.Rounds[p.LastRound()]
-		c.wrong.need(!p.Right || !strings.Contains(cells[round.Name], "x"), path, "the right patch breaks")
-		c.wrong.need(p.Right || round.Positions[round.Shown].Breaks, path, "a wrong patch must break at its round's shown value")
-		c.wrong.need(!lacksValue(p.Verdict), path+".verdict", "the verdict, or a value in it, is missing")
-	}
-	return strips
 }

@@ -14,7 +14,7 @@ import (
 
 // choices returns the patches of a dial or a puzzle in one form.
 func choices(f *file) (all []board) {
-	if f.Puzzle != nil {
+	if f.hasPuzzle() {
 		return f.Puzzle.Boards[1:]
 	}
 	for _, p := range f.Patches {

@@ -1,7 +1,8 @@
 // Package duel makes a lesson's [catalog.Activities] from its screens.yaml: sheets of code, narrated runs, and
 // either a dial or a puzzle. It makes every run, and fills the cards with each run's numbers.
 //
-// file.go describes the format, and docs/extending.md shows an example.
+// file.go describes the format, and docs/extending.md shows an example. kind.go chooses between dial and puzzle.
+// The files named after dial, puzzle and sheet validate, build and check each of them.
 package duel
 
 import (
@@ -142,9 +143,11 @@ func Phases(id string) []catalog.Phase {
 
 // phases returns the route.
 func (f *file) phases() (phases []catalog.Phase) {
+	meanings := f.kind().phases
 	for _, entry := range f.Route {
-		kind, name, _ := strings.Cut(entry, " ")
-		switch catalog.PhaseKind(kind) {
+		word, name, _ := strings.Cut(entry, " ")
+		kind := catalog.PhaseKind(word)
+		switch kind {
 		case catalog.PhaseAttack:
 			name = catalog.AttackPhase
 		case catalog.PhasePatches:
@@ -152,18 +155,9 @@ func (f *file) phases() (phases []catalog.Phase) {
 		case catalog.PhaseFix:
 			name = catalog.FixPhase
 		}
-		phase := catalog.Phase{Kind: catalog.PhaseKind(kind), Name: name}
-		if f.Puzzle != nil {
-			phase.Kind = cmp.Or(inPuzzle[phase.Kind], phase.Kind)
-		}
-		phases = append(phases, phase)
+		phases = append(phases, catalog.Phase{Kind: cmp.Or(meanings[kind], kind), Name: name})
 	}
 	return phases
-}
-
-// inPuzzle holds what the entries of a route mean in a file with a puzzle.
-var inPuzzle = map[catalog.PhaseKind]catalog.PhaseKind{
-	catalog.PhaseAttack: catalog.PhasePuzzle, catalog.PhasePatches: catalog.PhaseBoards,
 }
 
 // positions returns the dial's values as a scenario writes them, and their labels.

@@ -20,7 +20,7 @@ type storedGraph struct {
 
 // storedGraphs returns the graph of each board, as it was last searched.
 func (r *rules) storedGraphs() (graphs []storedGraph, err error) {
-	name, src, err := manifest.ReadFile(r.id + "/puzzle.json")
+	name, src, err := manifest.ReadFile(r.id + "/" + graphsName)
 	if err != nil {
 		return nil, fmt.Errorf("%w; scripts/lesson writes it", err)
 	}

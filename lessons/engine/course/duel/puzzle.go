@@ -57,6 +57,11 @@ type board struct {
 	Stops []stop
 }
 
+// inPuzzle holds what the entries of a route mean in a file with a puzzle.
+var inPuzzle = map[catalog.PhaseKind]catalog.PhaseKind{
+	catalog.PhaseAttack: catalog.PhasePuzzle, catalog.PhasePatches: catalog.PhaseBoards,
+}
+
 // usualSlot is the virtual time of a step in a lesson.
 const usualSlot = 100 * time.Millisecond
 
@@ -70,7 +75,7 @@ type rules struct {
 
 // PuzzleIDs returns the built-in lessons that have a puzzle.
 func PuzzleIDs() []string {
-	return slicex.Filter(scenarios.List(), func(id string) bool { return fileOf(id) != nil && fileOf(id).Puzzle != nil })
+	return slicex.Filter(scenarios.List(), func(id string) bool { return fileOf(id).hasPuzzle() })
 }
 
 // rulesOf reads the puzzle.scn of a lesson that has a puzzle.
@@ -109,7 +114,7 @@ func boardPath(board int) string { return item("puzzle.boards", board) }
 
 // Puzzle returns the puzzle of a built-in lesson, or nil if it has none. It runs nothing.
 func Puzzle(id string) (*puzzle.Puzzle, error) {
-	if f := fileOf(id); f == nil || f.Puzzle == nil {
+	if !fileOf(id).hasPuzzle() {
 		return nil, nil
 	}
 	r, err := rulesOf(id)
@@ -141,15 +146,23 @@ func (r *rules) puzzle() (*puzzle.Puzzle, error) {
 	return p, errors.Join(errs...)
 }
 
-func (b *builder) addPuzzlePatches(ctx context.Context, m *catalog.Activities) error {
+// buildPuzzle makes the activities with a puzzle's patches, but without its boards.
+func (b *builder) buildPuzzle(ctx context.Context) (m *catalog.Activities, err error) {
+	if b.rules, err = rulesOf(b.id); err != nil {
+		return nil, err
+	}
+	b.rule = b.rules.boards[0].Rules[0]
+	if m, err = b.activities(ctx); m == nil {
+		return nil, err
+	}
 	m.Ask = b.Puzzle.Ask
-	var errs []error
+	errs := []error{err}
 	for i, patched := range b.Puzzle.Boards[1:] {
 		lines, err := b.changedLines(ctx, boardPath(i+1), patched.Code, patched.Variant)
 		patch := catalog.Patch{Label: patched.Change, Right: patched.Right, Offered: patched.Offered, Verdict: patched.Verdict, Lines: lines}
 		m.Patches, errs = append(m.Patches, patch), append(errs, err)
 	}
-	return errors.Join(errs...)
+	return m, errors.Join(errs...)
 }
 
 // addPuzzle adds the lesson's puzzle, the round of its shortest win, and those of its patches.

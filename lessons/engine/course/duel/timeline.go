@@ -20,7 +20,7 @@ func (r *rules) shownMoves(p *puzzle.Puzzle, board int) string {
 
 // gameOf returns the game that a round replays, if it is a win or the [catalog.HoldRound]. The file may be nil.
 func (f *file) gameOf(round string) (board int, moves string, ok bool) {
-	if f == nil || f.Puzzle == nil {
+	if !f.hasPuzzle() {
 		return 0, "", false
 	}
 	for i, b := range f.Puzzle.Boards {

@@ -85,7 +85,7 @@ func (f *file) validateVariants(sc *script.Scenario) error {
 		}
 	}
 	main := manifest.Of(sc.ID).MainVariants
-	replaced := shown == nil && (len(f.Rounds) > 0 || f.Puzzle != nil)
+	replaced := shown == nil && f.hasOwnRuns()
 	v.need(main == nil || replaced || slices.Equal(shown, main), "route", "its variants must be the main-variants, %q", main)
 	return errors.Join(v.errs...)
 }
@@ -102,31 +102,8 @@ func (f *file) validate() error {
 	for _, name := range names(f.Rounds) {
 		f.validateRound(v, name)
 	}
-	for _, name := range names(f.Sheets) {
-		s := f.Sheets[name]
-		v.need(s.Chart || len(s.Blocks) > 0, "sheets."+name, `"blocks" is missing`)
-		for i, b := range s.Blocks {
-			v.need(b.Of != "" && (len(b.Whole) > 0 || b.Text != ""), item("sheets."+name+".blocks", i), `a block needs "of", and "whole" or "text"`)
-		}
-	}
-	var right []bool
-	for i, p := range f.Patches {
-		path := item("patches", i)
-		v.text(path, "label", p.Label)
-		v.need(len(p.Rounds) == 1, path, `"rounds" must name one round`)
-		for _, name := range p.Rounds {
-			v.name(path+".rounds", "round", name, slices.DeleteFunc(names(f.Rounds), f.isSingleRun))
-		}
-		right = append(right, slices.Index(p.Rounds, catalog.FixPhase) == 0)
-	}
-	if f.Puzzle != nil {
-		f.validatePuzzle(v)
-	} else if right != nil || slices.Contains(f.Route, string(catalog.PhasePatches)) {
-		v.choice("patches", right, `its round is "rematch"`)
-	}
-	if _, hasDial := f.Rounds[catalog.AttackPhase]; hasDial {
-		v.text("dial", "goal", f.Goal)
-	}
+	f.validateSheets(v)
+	f.kind().validate(f, v)
 	return errors.Join(v.errs...)
 }
 
@@ -166,41 +143,19 @@ func (f *file) validateRound(v *mistakes, name string) {
 	v.axis(r.path+".axis", r.Axis)
 	v.results(r.path+".results", r.Results)
 	v.stops(r.path+".stops", r.Stops)
-	if f.isSingleRun(name) {
-		v.need(name != catalog.AttackPhase, r.path, `the round "move" belongs to "attack"`)
-		return
-	}
-	if !v.need(f.Puzzle == nil, r.path, `the route lacks "run %s"; a lesson with a puzzle has no dial`, name) {
-		return
-	}
-	values, attack := f.valuesOf(name), f.valuesOf(catalog.AttackPhase)
-	places, _ := f.dialOf(name).positions()
-	if v.need(len(attack) > 0, r.path, `the route lacks "run %s", or the file a dial and a round "move"`, name) {
-		v.need(len(values) == len(places) && len(values) <= len(attack), r.path, "it needs a value for each of the dial's")
-		v.name(r.path+".shown", "value", r.Shown, values)
-	}
+	v.need(name != catalog.AttackPhase || !f.isSingleRun(name), r.path, `the round "move" belongs to "attack"`)
 }
 
-func (f *file) validatePuzzle(v *mistakes) {
-	p := f.Puzzle
-	v.text("puzzle", "goal", p.Goal)
-	v.need(slices.Contains(f.Route, string(catalog.PhaseAttack)), "route", `a puzzle needs "attack" on the route`)
-	if !v.need(len(p.Boards) > 0, "puzzle.boards", `"boards" is missing`) {
-		return
-	}
-	v.need(len(p.Boards[0].Stops) > 0, boardPath(0), `"stops" is missing`)
-	v.need(!p.Boards[0].Right, boardPath(0)+".right", "the first board must break")
-	for i, b := range p.Boards {
-		v.text(boardPath(i), "label", b.Label)
-		v.text(boardPath(i), "idea", b.Idea)
-		v.text(boardPath(i), "verdict", b.Verdict)
-		v.need(i == 0 || !b.Change.IsZero(), boardPath(i), `"change" is missing`)
-		v.need(!b.Right || b.Stops == nil || b.Moves != "", boardPath(i), `its stops need "moves"`)
-		v.stops(boardPath(i)+".stops", b.Stops)
-	}
-	if len(p.Boards) > 1 || slices.Contains(f.Route, string(catalog.PhasePatches)) {
-		v.text("puzzle", "ask", p.Ask)
-		v.choice("puzzle.boards", slicex.Map(p.Boards[1:], func(b board) bool { return b.Right }), `it has "right: true"`)
+// dialRounds returns the names of the rounds that are no single runs.
+func (f *file) dialRounds() []string { return slices.DeleteFunc(names(f.Rounds), f.isSingleRun) }
+
+// lacksDial reports a round that is no single run in a file without a dial.
+const lacksDial = `the route lacks "run %s", or the file a dial and a round "move"`
+
+// validateSingleRuns checks a file that has neither a dial nor a puzzle.
+func (f *file) validateSingleRuns(v *mistakes) {
+	for _, name := range f.dialRounds() {
+		v.need(false, "rounds."+name, lacksDial, name)
 	}
 }
 

@@ -5,17 +5,47 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/sim/puzzle"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
+func (f *file) validatePuzzle(v *mistakes) {
+	for _, name := range f.dialRounds() {
+		v.need(false, "rounds."+name, `the route lacks "run %s"; a lesson with a puzzle has no dial`, name)
+	}
+	v.need(f.Patches == nil, "patches", `a puzzle lists its patches under "boards"`)
+	p := f.Puzzle
+	v.text("puzzle", "goal", p.Goal)
+	v.need(f.onRoute(catalog.PhaseAttack), "route", `a puzzle needs "attack" on the route`)
+	if !v.need(len(p.Boards) > 0, "puzzle.boards", `"boards" is missing`) {
+		return
+	}
+	v.need(len(p.Boards[0].Stops) > 0, boardPath(0), `"stops" is missing`)
+	v.need(!p.Boards[0].Right, boardPath(0)+".right", "the first board must break")
+	for i, b := range p.Boards {
+		v.text(boardPath(i), "label", b.Label)
+		v.text(boardPath(i), "idea", b.Idea)
+		v.text(boardPath(i), "verdict", b.Verdict)
+		v.need(i == 0 || !b.Change.IsZero(), boardPath(i), `"change" is missing`)
+		v.need(!b.Right || b.Stops == nil || b.Moves != "", boardPath(i), `its stops need "moves"`)
+		v.stops(boardPath(i)+".stops", b.Stops)
+	}
+	if len(p.Boards) > 1 || f.onRoute(catalog.PhasePatches) {
+		v.text("puzzle", "ask", p.Ask)
+		v.choice("puzzle.boards", slicex.Map(p.Boards[1:], func(b board) bool { return b.Right }), `it has "right: true"`)
+	}
+}
+
 // checkPuzzle generates puzzle.json, and compares the boards' verdicts and narrations with their runs.
-func (c *checker) checkPuzzle(ctx context.Context, thorough bool, generated Generated) error {
-	graphs, err := c.rules.graphs(ctx, thorough)
+func (c *checker) checkPuzzle(ctx context.Context, m *catalog.Activities) error {
+	c.checkPatches("puzzle.boards", m.Patches)
+	graphs, err := c.rules.graphs(ctx, c.thorough)
 	if err == nil {
-		err = generated("puzzle.json", graphs)
+		err = c.generated(graphsName, graphs)
 	}
 	if err != nil {
 		return err
@@ -31,7 +61,7 @@ func (c *checker) checkPuzzle(ctx context.Context, thorough bool, generated Gene
 	}
 	wins := firstWins(p)
 	for i, moves := range wins {
-		if thorough || i == 0 || i == len(wins)/2 || i == len(wins)-1 {
+		if c.thorough || i == 0 || i == len(wins)/2 || i == len(wins)-1 {
 			c.checkTimeline(ctx, 0, moves)
 		}
 	}
