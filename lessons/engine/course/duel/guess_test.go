@@ -54,8 +54,8 @@ func TestGuess_howClose(t *testing.T) {
 			"loses power": "Right! The attack succeeds with “loses power”.",
 		},
 		"zookeeper/02-herd": {
-			"36": "Exactly right! You said 36; the run has 36 woken in all.",
-			"64": "28 too high. You said 64; the run has 36 woken in all.",
+			"36": "Exactly right! You said 36; the run has 36 wake-ups.",
+			"64": "28 too high. You said 64; the run has 36 wake-ups.",
 		},
 	} {
 		m, err := Build(t.Context(), id, nil)

@@ -32,7 +32,7 @@ func (r *Round) lastAlike(first int) int {
 	return last
 }
 
-// resultAt words a cell. The strips of zookeeper/02 also count: "The attack succeeds with 3 woken in all".
+// resultAt words a cell. The strips of zookeeper/02 also count: "The attack succeeds, wake-ups: 3".
 func (m *Activities) resultAt(p Position) i18n.Text {
 	result := i18n.New("The attack fails", "未复现")
 	if p.Breaks {
@@ -41,7 +41,7 @@ func (m *Activities) resultAt(p Position) i18n.Text {
 	if p.Count == "" {
 		return result
 	}
-	return i18n.Sprintf("%s with %s %s", "%s，%s %s", result, p.Count, m.Counted)
+	return i18n.Sprintf("%[1]s, %[3]s: %[2]s", "%s，%s %s", result, p.Count, m.Counted)
 }
 
 // Setting returns the dial's name with a value, such as "A works for 400 ms" or "waiters: 3".
