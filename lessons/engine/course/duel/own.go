@@ -4,15 +4,10 @@ import (
 	"context"
 	"fmt"
 	"path/filepath"
-	"slices"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
-	"github.com/lockstep-sim/lockstep/base/slicex"
-	"github.com/lockstep-sim/lockstep/lessons/engine/course/clientplan"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
-	"github.com/lockstep-sim/lockstep/lessons/engine/view/listing"
-	"github.com/lockstep-sim/lockstep/sim/puzzle"
 	"github.com/lockstep-sim/lockstep/sim/schedule"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql/realdb"
@@ -43,13 +38,22 @@ func NewOwn(sc *script.Scenario, s *schedule.Solution) *Own {
 		Goal: s.Goal,
 		Sign: i18n.Sprintf("The rule `%s` breaks, and no move is left.", "规则 `%s` 被违反，之后无法再走。", rule),
 	}}}
-	for i, v := range s.Variants {
-		r.boards = append(r.boards, v.Board)
-		r.Puzzle.Boards = append(r.Puzzle.Boards, board{Variant: v.Variant, Label: s.Boards[i].Label, Right: v.Win == ""})
-	}
-	r.Puzzle.Boards[0].Stops = []stop{{At: "broken", card: card{Say: i18n.Sprintf(
+	broken := stop{At: "broken", card: card{Say: i18n.Sprintf(
 		"This step breaks the rule `%s`. What did its client rely on, and what has changed since?",
-		"这一步违反了规则 `%s`。这个客户端依据的是什么？那之后又发生了什么？", rule)}}}
+		"这一步违反了规则 `%s`。这个客户端依据的是什么？那之后又发生了什么？", rule)}}
+	holds := stop{At: atEnd, card: card{Say: i18n.Sprintf(
+		"These are the moves of the shortest attack, as far as this change allows them. Then the clients go on as far as "+
+			"they can, and the rule `%s` holds.",
+		"先按最短的复现步骤走（改动后走不了的跳过），再让客户端各自走到底：规则 `%s` 始终成立。", rule)}}
+	for i, v := range s.Variants {
+		b := board{Variant: v.Variant, Label: s.Boards[i].Label, Moves: v.Win, Stops: []stop{broken}}
+		b.round = "patch-breaks-" + v.Variant
+		if v.Win == "" {
+			b.Right, b.Moves, b.Stops = true, failedAttack(s.Puzzle, i), []stop{holds}
+			b.round = catalog.HoldRound + "-" + v.Variant
+		}
+		r.boards, r.Puzzle.Boards = append(r.boards, v.Board), append(r.Puzzle.Boards, b)
+	}
 	return &Own{s, r}
 }
 
@@ -78,18 +82,16 @@ func (o *Own) Activities(ctx context.Context, texts map[i18n.Lang]catalog.Explan
 		return timeline(realdb.With(ctx, nil), moves) // the boards come from the built-in database
 	}
 	m.Puzzle.Scenario = o.saved
-	var err error
-	m.Rounds[catalog.WinRound], err = m.Puzzle.Timeline(ctx, s.Variants[0].Win)
-	return m, err
+	return m, r.addRounds(realdb.With(ctx, nil), m, texts)
 }
 
-// Scenario is like the function [Scenario] for the round of a win.
+// Scenario is like the function [Scenario] for the round of a win or of a patch.
 func (o *Own) Scenario(ctx context.Context, round string) (*script.Scenario, error) {
-	moves, isWin := catalog.ParseWinName(round)
-	if !isWin {
+	board, moves, isGame := o.rules.gameOf(round)
+	if !isGame {
 		return nil, fmt.Errorf("%s has no round %q", o.rules.id, round)
 	}
-	f, _, err := o.rules.timelineFile(realdb.With(ctx, nil), 0, moves)
+	f, _, err := o.rules.timelineFile(realdb.With(ctx, nil), board, moves)
 	if err != nil {
 		return nil, err
 	}
@@ -117,46 +119,4 @@ func (o *Own) Summary() i18n.Text {
 		points = append(points, point)
 	}
 	return i18n.Join(i18n.Same("\n\n"), i18n.Join(i18n.Same("\n"), points...), o.Solution.LeftOut)
-}
-
-// changedLines returns the lines in which two variants differ. It lists a change that both clients have only once.
-func changedLines(sc *script.Scenario, before, after string) []catalog.CodeLine {
-	changes := func(from, to []string) []catalog.CodeLine {
-		return slicex.Filter(listing.Changes(from, to), func(l catalog.CodeLine) bool { return l.Sign != "" })
-	}
-	oldHead, oldClients := variantLines(sc, before)
-	head, clients := variantLines(sc, after)
-	lines := changes(oldHead, head)
-	steps := [2][]catalog.CodeLine{changes(oldClients[0], clients[0]), changes(oldClients[1], clients[1])}
-	if slices.Equal(steps[0], steps[1]) {
-		return append(lines, steps[0]...)
-	}
-	for i, client := range puzzle.Clients {
-		for _, l := range steps[i] {
-			lines = append(lines, catalog.CodeLine{Sign: l.Sign, Text: client + ": " + l.Text})
-		}
-	}
-	return lines
-}
-
-// variantLines returns what a board keeps of a variant: its parameters and tables, and its steps without their times.
-func variantLines(sc *script.Scenario, variant string) (lines []string, clients [2][]string) {
-	params := sc.ParamsOf(sc.Variant(variant))
-	var set []string
-	for _, v := range sc.Variants {
-		set = append(set, slicex.Map(v.Set, func(s script.Setting) string { return s.Name.Text })...)
-	}
-	for _, name := range slicex.Unique(set) {
-		lines = append(lines, "param "+name+"="+params[name])
-	}
-	for _, schema := range sc.SchemaOf(variant) {
-		lines = append(lines, strings.Join(strings.Fields(schema.Statement.Text), " "))
-	}
-	for i, m := range sc.Members(variant, params) {
-		for _, st := range sc.StepsOf(m) {
-			st.At, st.After = nil, nil
-			clients[i] = append(clients[i], strings.Join(strings.Fields(clientplan.WithParams(st.String(), params)), " "))
-		}
-	}
-	return lines, clients
 }

@@ -22,6 +22,9 @@ import (
 // lastMark names the mark that extends a run to the end of its axis.
 const lastMark = "last"
 
+// atEnd describes the last step of a run.
+const atEnd = "end"
+
 // position converts the run to a position of the dial. It words the result, and adds a narrated mark
 // for each stop.
 func (r *run) position(stops []stop, texts map[i18n.Lang]catalog.Explanations) (p catalog.Position, err error) {
@@ -106,10 +109,13 @@ func parseAxis(axis []string) (points []catalog.AxisPoint, err error) {
 	return points, nil
 }
 
-// findStep returns the first step after another that fits a description, or 0. The description is "broken",
+// findStep returns the first step after another that fits a description, or 0. The description is "broken", [atEnd],
 // or an actor, a kind of event, and any further words: the peer, the outcome, the reply, or parts of the
 // text, as in "redis exec A DEL". A time before it, as in "31s B recv", excludes earlier steps.
 func (r *run) findStep(description string, after int) int {
+	if description == atEnd {
+		return r.Trace.Len()
+	}
 	words := strings.Fields(description)
 	first, _, _ := strings.Cut(description, " ")
 	earliest, err := script.ParseDuration(first)

@@ -55,6 +55,16 @@ type board struct {
 	// of a [schedule.Replay]. On a patch they narrate Moves, or else the shortest win; only slides show a wrong patch's.
 	Moves string
 	Stops []stop
+
+	round string // names the round of a user's patch
+}
+
+// roundName returns the name of a patch's round.
+func (b *board) roundName() string {
+	if b.Right {
+		return cmp.Or(b.round, catalog.HoldRound)
+	}
+	return cmp.Or(b.round, "patch-"+b.Variant)
 }
 
 // inPuzzle holds what the entries of a route mean in a file with a puzzle.
@@ -173,7 +183,13 @@ func (b *builder) addPuzzle(ctx context.Context, m *catalog.Activities) error {
 		return err
 	}
 	m.Puzzle = r.catalogPuzzle(p, texts)
+	return r.addRounds(ctx, m, texts)
+}
+
+// addRounds adds a round for each board that has stops.
+func (r *rules) addRounds(ctx context.Context, m *catalog.Activities, texts map[i18n.Lang]catalog.Explanations) error {
 	var group errgroup.Group
+	p := m.Puzzle.Puzzle
 	rounds := make([]*catalog.Round, len(p.Boards))
 	for i, board := range r.Puzzle.Boards {
 		if board.Stops != nil {

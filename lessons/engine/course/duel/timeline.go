@@ -18,13 +18,13 @@ func (r *rules) shownMoves(p *puzzle.Puzzle, board int) string {
 	return cmp.Or(r.Puzzle.Boards[board].Moves, p.ShortestWin(board))
 }
 
-// gameOf returns the game that a round replays, if it is a win or the [catalog.HoldRound]. The file may be nil.
+// gameOf returns the game that a round replays, if it is a win or a patch's stated moves. The file may be nil.
 func (f *file) gameOf(round string) (board int, moves string, ok bool) {
 	if !f.hasPuzzle() {
 		return 0, "", false
 	}
 	for i, b := range f.Puzzle.Boards {
-		if b.Right && round == catalog.HoldRound {
+		if i > 0 && b.Moves != "" && round == b.roundName() {
 			return i, b.Moves, true
 		}
 	}
@@ -33,16 +33,15 @@ func (f *file) gameOf(round string) (board int, moves string, ok bool) {
 }
 
 // timelineFile returns a file whose only round replays a game, and the name of that round.
-// The moves must win, unless the board is that of the right patch.
+// The moves must win, unless the board is that of a right patch.
 func (r *rules) timelineFile(ctx context.Context, board int, moves string) (f *file, name string, err error) {
 	texts, replay := r.Puzzle.Boards[board], r.boards[board].Win
-	switch {
-	case board == 0:
+	if texts.Right {
+		replay = r.boards[board].Replay
+	}
+	name = texts.roundName()
+	if board == 0 {
 		name = catalog.WinName(moves)
-	case texts.Right:
-		name, replay = catalog.HoldRound, r.boards[board].Replay
-	default:
-		name = "patch-" + texts.Variant
 	}
 	game, err := replay(ctx, moves)
 	if err != nil {

@@ -57,10 +57,7 @@ func (s *shelf) activities(ctx context.Context, src source) (_ *catalog.Activiti
 func ownFixes(m *catalog.Activities, lang i18n.Lang) string {
 	var texts []string
 	for _, p := range m.Patches {
-		lines := slicex.Map(p.Lines, func(l catalog.CodeLine) string { return l.Sign + " " + l.Text })
-		if len(lines) > maxChangedLines {
-			lines = append(lines[:maxChangedLines-1], "  …")
-		}
+		lines := slicex.Map(p.Lines, func(l catalog.CodeLine) string { return cmp.Or(l.Sign, " ") + " " + l.Text })
 		texts = append(texts, "**"+p.Label.In(lang)+"** "+p.Verdict.In(lang), fenced("diff", strings.Join(lines, "\n")))
 	}
 	if m.RightPatch() >= 0 {
@@ -68,9 +65,6 @@ func ownFixes(m *catalog.Activities, lang i18n.Lang) string {
 	}
 	return cmp.Or(paragraphs(texts...), noOwnFix.In(lang))
 }
-
-// maxChangedLines keeps a few patches on one slide.
-const maxChangedLines = 6
 
 var noOwnFix = i18n.New("The file has no fix. Add yours as a variant, and the search will attack it.",
 	"文件里还没有改法。把你的改法写成一个 variant，搜索会替你检验它。")

@@ -20,28 +20,13 @@ var ruleHeading = i18n.New("rule %s, which must stay %s %s:", "规则 %s，必�
 func stepsAsCode(sc *script.Scenario, earlier, variant string, lang i18n.Lang) string {
 	steps := listing.Changes(stepLines(sc, earlier, lang), stepLines(sc, variant, lang))
 	if len(steps) >= roomyLines && slices.ContainsFunc(steps, isChanged) {
-		steps = onlyChanges(steps)
+		steps = listing.AroundChanges(steps)
 	}
 	lines := slicex.Map(steps, func(l catalog.CodeLine) string { return cmp.Or(l.Sign, " ") + " " + l.Text })
 	if len(lines) > maxCodeLines {
 		lines = append(lines[:maxCodeLines-1], "  …")
 	}
 	return fenced("diff", strings.Join(lines, "\n"))
-}
-
-// onlyChanges shortens the steps of a long file. It leaves out the clients and the rules that have not changed.
-func onlyChanges(steps []catalog.CodeLine) (kept []catalog.CodeLine) {
-	for len(steps) > 0 {
-		n := 1
-		for n < len(steps) && strings.HasPrefix(steps[n].Text, " ") {
-			n++
-		}
-		if slices.ContainsFunc(steps[:n], isChanged) {
-			kept = append(kept, steps[:n]...)
-		}
-		steps = steps[n:]
-	}
-	return kept
 }
 
 func isChanged(l catalog.CodeLine) bool { return l.Sign != "" }

@@ -12,10 +12,11 @@ import (
 const WinRound = "win"
 
 // HoldRound is the name of the round in which an attack fails on a puzzle's right patch. It has one position.
+// A user's file can have several right patches, so their rounds add a dash and the variant's name.
 const HoldRound = "patch-holds"
 
 // ShowsFix reports whether a round runs the right patch of a duel or of a puzzle.
-func ShowsFix(round string) bool { return round == FixPhase || round == HoldRound }
+func ShowsFix(round string) bool { return round == FixPhase || strings.HasPrefix(round, HoldRound) }
 
 // Puzzle is a lesson's puzzle. Each board after the first belongs to one of the [Activities.Patches].
 type Puzzle struct {
