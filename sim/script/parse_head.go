@@ -138,7 +138,8 @@ func (p *parser) until(src source) {
 
 func (p *parser) variant(src source) {
 	c := src.cursor(p)
-	v := Variant{Name: c.name("the name of a variant")}
+	v := Variant{Name: c.word("the name of a variant")}
+	c.check(v.Name.Pos, checkVariantName(v.Name.Text))
 	for c.more() && !c.is("expect") {
 		v.Set = append(v.Set, c.setting(c.changed()))
 		c.accept(",")

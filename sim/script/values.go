@@ -105,14 +105,21 @@ var isWord = regexp.MustCompile(`^[A-Za-z][\w./-]*$`).MatchString
 // maxName keeps names narrow enough for a lane of the timeline.
 const maxName = 40
 
-// checkName returns an error unless s can name a client, parameter, resource, variant
-// or mark.
+// checkName returns an error unless s can name a client, parameter, resource or mark.
 func checkName(s string) error {
-	switch {
-	case !isWord(s) || strings.ContainsAny(s, "./"):
-		return fmt.Errorf("bad name %q: a letter from a to z or A to Z, then such letters, digits, _ and -", s)
-	case len(s) > maxName:
+	if err := checkVariantName(s); err != nil {
+		return err
+	}
+	if len(s) > maxName {
 		return fmt.Errorf("name %q is longer than %d characters", s, maxName)
+	}
+	return nil
+}
+
+// checkVariantName is [checkName] for any length, because the variant of a puzzle's win spells out its moves.
+func checkVariantName(s string) error {
+	if !isWord(s) || strings.ContainsAny(s, "./") {
+		return fmt.Errorf("bad name %q: a letter from a to z or A to Z, then such letters, digits, _ and -", s)
 	}
 	return nil
 }
