@@ -31,7 +31,9 @@ var interviewWords = map[string]i18n.Text{
 	"end":       i18n.New("End", "结束"),
 	"done":      i18n.New("Done", "完成"),
 
-	"startRound": i18n.New("Start a round", "开始一轮练习"),
+	"startRound":    i18n.New("Start a round", "开始一轮练习"),
+	"continueRound": i18n.New("Continue the round", "继续这一轮"),
+	"restartRound":  i18n.New("Erase it and start again", "清空记录，重新开始"),
 	"somebodyAbout": i18n.New("Your candidate predicts the same kind of runs, and explains why one breaks. "+
 		"This command writes a page for the candidate, one with the runs' ends, and a guide for you.",
 		"让候选人来预测运行结果，再解释为什么其中一次会出错。下面的命令会生成三份材料：候选人看的题目、运行结果，以及面试官指南。"),

@@ -255,6 +255,11 @@ func visitSecondRound(v visitor, s *Site) {
 	v.Press(kb.Enter)
 	v.enter("main a")
 	v.sees("#tasks-right", "1 of 6")
+	v.enter("#open-task")
+	v.sees("main", "task 2 of 6")
+	v.enter("main a")
+	v.sees("#tasks-right", "1 of 6")
+	v.sees("#first-task", "Erase it and start again")
 	v.enter("#first-task")
 	if v.Text(".story") == stories {
 		v.t.Errorf("the second round repeats %q", stories)
@@ -263,6 +268,8 @@ func visitSecondRound(v visitor, s *Site) {
 		v.enter("#skip")
 	}
 	v.sees("#tasks-right", "0 of 6")
+	v.sees("#first-task", "Start a round")
+	v.finds(`!document.querySelector("#open-task").checkVisibility()`)
 }
 
 // finishes presses Enter up to a lesson's ending.

@@ -1,6 +1,6 @@
 // The interview's page lists every card without this script, which adds their self-study and the stored results.
 import { selectAll } from "../../../runpage/js/dom.js";
-import { followReader, storedTable, storeEntry } from "../../../runpage/js/reader.js";
+import { asRecord, followReader, storedTable, storeEntry } from "../../../runpage/js/reader.js";
 import { allCards, one, say } from "./cards.js";
 import { NEW, order, PRACTISED, WEAK } from "./drill.js";
 import { beginRound, endRound, goOn, inRound, nextCard, resumeRound } from "./round.js";
@@ -11,7 +11,19 @@ const tasks = [...selectAll("[data-task]")].map((source) => ({ ids: [source.data
 /** @param {number} state */
 const cardsIn = (state) => allCards.filter((card) => stateOf(card) === state);
 
+/** Offers to continue a round that has predictions and an unfinished task. Starting again then says what it erases. */
+function showRound() {
+  const works = tasks.map((task) => asRecord(storedTable("tasks")[task.ids[0]]));
+  const open = tasks.find((_, i) => !works[i].marked);
+  const running = !!open && works.some((work) => work.said);
+  one("#open-task").hidden = !running;
+  if (running) one("#open-task").setAttribute("href", `${one("a", open.source).getAttribute("href")}`);
+  one("#first-task").textContent = say(running ? "restartRound" : "startRound");
+  one("#first-task").classList.toggle("start", !running);
+}
+
 function showStates() {
+  showRound();
   one("#all span").textContent = say("practisedOf", cardsIn(PRACTISED).length, allCards.length);
   one("#weak span").textContent = `${cardsIn(WEAK).length}`;
   one("#weak").hidden = cardsIn(WEAK).length === 0;
