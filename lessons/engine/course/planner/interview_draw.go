@@ -95,8 +95,11 @@ func dependsOnSeed(it item) bool {
 // withDrawn returns a copy of the items in which each task, puzzle and case has a name.
 func withDrawn(items []item, seed uint64) []item {
 	items = slices.Clone(items)
-	draw(items, hardPuzzles, tasks.Lot(seed, "puzzle").Perm(len(hardPuzzles)))
-	draw(items, hardTasks, tasks.Lot(seed, "task").Perm(len(hardTasks)))
+	// The kind that is drawn first leaves the other little choice, so the seed also decides that order.
+	pools, names := [][]topic{hardPuzzles, hardTasks}, []string{"puzzle", "task"}
+	for _, i := range tasks.Lot(seed, "order").Perm(len(pools)) {
+		draw(items, pools[i], tasks.Lot(seed, names[i]).Perm(len(pools[i])))
+	}
 	cases := slicex.Map(finaleCases(), func(r attacks.FinaleRow) topic { return topic{kind: caseTopic, name: r.Name} })
 	draw(items, cases, tasks.Lot(seed, "case").Perm(len(cases)))
 	return items
