@@ -233,3 +233,25 @@ func TestSlides_pointsPrecedeTheBoard(t *testing.T) {
 		}
 	}
 }
+
+func TestBrowser_previewPlaysItsButtons(t *testing.T) {
+	b := browsertest.Start(t)
+	b.OpenHTML(written(t, session(t, "5 min puzzle why/03", i18n.English))["deck"], "3")
+	notes := b.Popup(func() { b.Press("n") })
+	notes.WaitText("#notes", "The shortest win")
+	notes.Click(`#current [data-key="b"]`)
+	b.Wait(`history.state.played[2] == "b"`)
+	notes.Click(`#current .stores`)
+	notes.Click(`#current [data-key="u"]`)
+	b.Wait(`history.state.played[2] == ""`)
+}
+
+func TestBrowser_spaceRepeatsNoMove(t *testing.T) {
+	b := browsertest.Start(t)
+	_, files := interviewed(t, "5 min puzzle why/03", nil, i18n.English, 1)
+	b.OpenHTML(files["candidate"], "3")
+	b.Click(`.shown [data-key="a"]`)
+	b.Press(" ")
+	waitForSlide(b, 4)
+	b.Wait(`history.state?.[3] == "a"`)
+}

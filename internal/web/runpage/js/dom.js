@@ -56,7 +56,7 @@ export function shape(parent, name, attributes = {}) {
 }
 
 /** @param {HTMLElement} node */
-const holdsContent = (node) => node.scrollHeight <= node.clientHeight + 1 && node.scrollWidth <= node.clientWidth + 1;
+export const holdsContent = (node) => node.scrollHeight <= node.clientHeight + 1 && node.scrollWidth <= node.clientWidth + 1;
 
 /**
  * Lowers the CSS variable --fit until the content fits, by default its own box.

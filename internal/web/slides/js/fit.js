@@ -23,6 +23,6 @@ export function fitAll(slides) {
     // An answer keeps room for the longest wrong choice.
     const misses = [...slide.querySelectorAll(".miss")].sort((a, b) => b.innerHTML.length - a.innerHTML.length);
     misses[0]?.removeAttribute("hidden");
-    shrinkToFit(/** @type {HTMLElement} */ (slide.querySelector(".content")), 0.44);
+    shrinkToFit(/** @type {HTMLElement} */ (slide.querySelector(".content")), 0.2);
   }
 }

@@ -1,6 +1,6 @@
 // The puzzles on slides. They use the course's rules and board, and keep only the keys of the moves so far.
 import { boardOf } from "../../runpage/js/board.js";
-import { fill } from "../../runpage/js/dom.js";
+import { fill, holdsContent, selectAll, shrinkToFit } from "../../runpage/js/dom.js";
 import { newGame, Play } from "../../runpage/js/game.js";
 
 const gameTools = ["u", "r"];
@@ -45,4 +45,14 @@ export function showGame(slide, play, press) {
   slide.classList.toggle("won", won);
   slide.classList.toggle("dead-end", !!board.toWin && play.lost > 0); // an interview's board does not know
   /** @type {HTMLElement | null} */ (holder.querySelector(`[data-key="${focused}"]`))?.focus();
+}
+
+/** Shrinks each displayed board until all its steps are in sight. Moves change how much room it needs. */
+export function fitBoards() {
+  for (const board of selectAll(".game .puzzle")) {
+    if (!board.checkVisibility()) continue;
+    shrinkToFit(/** @type {HTMLElement} */ (board.querySelector(".pad")), 0.4);
+    const boxes = /** @type {HTMLElement[]} */ ([board.parentElement, ...board.querySelectorAll("section")]);
+    shrinkToFit(board, 0.15, () => boxes.every(holdsContent));
+  }
 }

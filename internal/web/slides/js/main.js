@@ -2,7 +2,8 @@
 /** @import { State } from "./state.js" */
 import { byId } from "../../runpage/js/dom.js";
 import { fitAll } from "./fit.js";
-import { isGameKey, playOn, showGame } from "./games.js";
+import { blurClickedButton } from "./focus.js";
+import { fitBoards, isGameKey, playOn, showGame } from "./games.js";
 import { connect, openNotes, tellOther } from "./link.js";
 import { fitNotes, showClock, showNotes } from "./speaker.js";
 import { plannedStart, slides, speaking, state, update } from "./state.js";
@@ -24,7 +25,12 @@ function show(change) {
   const play = currentPlay();
   if (play) showGame(slides[state.slide], play, pressInGame);
   showChoices();
-  if (speaking) return showNotes();
+  if (speaking) showNotes();
+  else showSlide();
+  fitBoards();
+}
+
+function showSlide() {
   for (const [i, slide] of slides.entries()) slide.classList.toggle("shown", i === state.slide);
   document.body.classList.toggle("blank", state.blank);
   byId("blocked").hidden = true;
@@ -95,10 +101,9 @@ addEventListener("keydown", (event) => {
 /** @type {Record<string, (target: Element) => void>} by selector; the first match wins */
 const clicks = {
   a: () => {},
-  ".puzzle": () => {},
   "[data-choice]": (target) => choose(Number(target.closest("[data-choice]")?.getAttribute("data-choice"))),
-  "#ballot [data-key]": (target) => pressInGame(`${target.closest("[data-key]")?.getAttribute("data-key")}`),
-  ".votes, .pad": () => {},
+  "#speaker [data-key]": (target) => pressInGame(`${target.closest("[data-key]")?.getAttribute("data-key")}`),
+  ".votes, .pad, .puzzle": () => {},
   ".open-notes": openNotes,
   "#set-clock": () => move({ started: state.slide && plannedStart() }),
   "#skip": skip,
@@ -111,8 +116,9 @@ const clicks = {
 document.documentElement.addEventListener("click", (event) => {
   const target = /** @type {Element} */ (event.target);
   Object.entries(clicks).find(([selector]) => target.closest(selector))?.[1](target);
-  if (event.detail && document.activeElement instanceof HTMLButtonElement) document.activeElement.blur(); // or Space would press it again
 });
+addEventListener("click", blurClickedButton);
+addEventListener("resize", fitBoards);
 
 const addressed = () => ({ slide: (Number.parseInt(location.hash.slice(1), 10) || 1) - 1 });
 

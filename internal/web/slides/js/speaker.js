@@ -8,7 +8,6 @@ function preview(slide) {
   if (!slide) return [];
   const copy = /** @type {HTMLElement} */ (slide.cloneNode(true));
   copy.removeAttribute("id");
-  copy.inert = true;
   return [copy];
 }
 

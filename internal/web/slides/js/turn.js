@@ -3,7 +3,8 @@
 import { attempt } from "../../runpage/js/attempt.js";
 import { byId } from "../../runpage/js/dom.js";
 import { fitAll } from "./fit.js";
-import { isGameKey, playOn, showGame } from "./games.js";
+import { blurClickedButton } from "./focus.js";
+import { fitBoards, isGameKey, playOn, showGame } from "./games.js";
 
 const views = /** @type {HTMLElement[]} */ ([...byId("slides").children]);
 
@@ -33,6 +34,7 @@ function showCurrent() {
   if (play) showGame(views[current() - 1], play, pressInGame);
   attempt(() => history.replaceState(played, ""));
   for (const [i, view] of views.entries()) view.classList.toggle("shown", i + 1 === current());
+  fitBoards();
 }
 
 addEventListener("keydown", (event) => {
@@ -44,6 +46,8 @@ addEventListener("keydown", (event) => {
   location.replace(`#${existing(current() + turns[event.key])}`);
 });
 addEventListener("hashchange", showCurrent);
+addEventListener("click", blurClickedButton);
+addEventListener("resize", fitBoards);
 
 fitAll(views);
 document.body.classList.add("live");
