@@ -18,6 +18,7 @@ var duelSize = picture.Options{Width: 1472, Height: 500, Type: 23, Ahead: 0.12, 
 type dial struct {
 	Name, Value string // plain text
 	Breaks      bool
+	Harmless    bool // the heading above the run asks about another setting
 }
 
 // drawDuel draws the slides of a part's duel.
@@ -49,7 +50,9 @@ func (t *training) drawDuel(p *part) error {
 	}
 	attack := d.Activities.Rounds[d.Activities.BreakingRound()]
 	p.attack = runs[attack.Positions[attack.Answer()].Recording]
-	t.addVote(d, p.duelSlides)
+	if d.Vote != agenda.NoVote {
+		t.addVote(d, p.duelSlides)
+	}
 	return nil
 }
 
@@ -59,7 +62,7 @@ func withPicture(d *catalog.Activities, b agenda.Slide) agenda.Slide {
 	if b.Kind != route.KindVerdict || d.Puzzle != nil {
 		return b
 	}
-	if patch := d.Patches[b.Patch]; !patch.Right && patch.Lines == nil && len(patch.Rounds) == 1 {
+	if patch := d.Patches[b.Patch]; !patch.Right && patch.Lines == nil {
 		b.Round, b.Position = patch.LastRound(), d.Rounds[patch.LastRound()].Shown
 	}
 	return b
@@ -68,13 +71,21 @@ func withPicture(d *catalog.Activities, b agenda.Slide) agenda.Slide {
 // addVote puts the options on the slide of the vote, and their letters on the slides that play them.
 func (t *training) addVote(d *agenda.Duel, slides []slide) {
 	s := &slides[d.Vote]
-	s.Cue, s.Open, s.weight = t.say("cueChoose"), []answer{answerTo(d.Question(t.Lang))}, 5
-	s.Text = ""
+	s.Cue, s.Text, s.weight = t.say("cueChoose"), "", 5
+	q, onPatches := d.Question(t.Lang), d.Slides[d.Vote].Kind == route.KindPatches
 	for i, o := range d.Options {
 		choice := option{Text: o.Label.In(t.Lang), To: o.First - d.Vote, Fails: !o.Right}
 		s.Options = append(s.Options, choice)
+		if i == d.Answer || o.Right && onPatches {
+			q.Answer = i
+			s.Open = append(s.Open, answerTo(q))
+		}
+		name := o.Label
+		if onPatches {
+			name = d.Activities.Patches[i].Label
+		}
 		for j := o.First; j <= o.Last; j++ {
-			slides[j].Label = agenda.Letter(i) + ") " + choice.Text
+			slides[j].Label = agenda.Letter(i) + ") " + name.In(t.Lang)
 			if d.Slides[j].Kind == route.KindVerdict { // its heading names the patch
 				slides[j].Label = t.say("choice", agenda.Letter(i))
 			}
@@ -95,7 +106,8 @@ func (t *training) roundSlide(p *part, b *agenda.Slide, index int, r *run) slide
 		s.Label = t.say("ofShortestWin", s.Label)
 	}
 	setting := func() *dial {
-		return &dial{round.Dial.In(t.Lang), round.Values[b.Position].In(t.Lang), round.Positions[b.Position].Breaks}
+		name, value := round.Dial.In(t.Lang), round.Values[b.Position].In(t.Lang)
+		return &dial{Name: name, Value: value, Breaks: round.Positions[b.Position].Breaks}
 	}
 	if b.Kind != route.KindWhy {
 		size.Bare = true
@@ -133,7 +145,7 @@ func (t *training) headWholeRun(s *slide, p *part, b *agenda.Slide) {
 	switch {
 	case b.Kind == route.KindVerdict:
 		s.Heading, s.Text = verdictTitle(d.Patches[b.Patch], t.Lang), d.Patches[b.Patch].Verdict.In(t.Lang)
-	case b.Round == catalog.AttackPhase && round.HasGoal():
+	case b.Round == catalog.AttackPhase:
 		s.Heading = round.Goal.In(t.Lang)
 		if b.Position == 0 {
 			t.askForAttack(s, round)
@@ -143,7 +155,7 @@ func (t *training) headWholeRun(s *slide, p *part, b *agenda.Slide) {
 
 // askForAttack makes the harmless run the slide at which the room guesses.
 func (t *training) askForAttack(s *slide, attack *catalog.Round) {
-	s.Cue, s.weight = t.say("cueAttack"), 3
+	s.Cue, s.weight, s.Dial.Harmless = t.say("cueAttack"), 3, true
 	if attack.Edge > 0 {
 		s.Cue = t.say("cueEdge", attack.Values[attack.Edge].In(t.Lang), attack.Values[attack.Edge-1].In(t.Lang))
 	}
@@ -159,6 +171,9 @@ func (t *training) panel(p *part, b *agenda.Slide) (s slide) {
 		sheet := m.Sheets[b.Sheet]
 		s = slide{Heading: sheet.Title.In(t.Lang), Blocks: sheet.Blocks, Chart: sheet.Chart, Text: sheet.Text.In(t.Lang)}
 		s.Cue, s.weight = t.say("cueCode"), 3
+	case agenda.KindChange:
+		s = slide{Heading: agenda.ChangeTitle.Format(t.Lang, agenda.Letter(b.Patch)), Cue: t.say("cueChange")}
+		s.Blocks = []catalog.Block{{Lines: m.Patches[b.Patch].Lines}}
 	case route.KindVerdict:
 		patch := m.Patches[b.Patch]
 		s = slide{Heading: verdictTitle(patch, t.Lang), Text: patch.Verdict.In(t.Lang), Cue: t.say("cueVerdict")}

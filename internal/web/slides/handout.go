@@ -33,6 +33,11 @@ type handout struct {
 	Slides  []agenda.Part
 }
 
+// HasPicture reports whether the handout needs the key to the pictures.
+func (h *handout) HasPicture() bool {
+	return slices.ContainsFunc(h.Lessons, func(item takeaway) bool { return item.Figure != "" })
+}
+
 // handout returns nil if there is nothing to take away.
 func (t *training) handout() *handout {
 	first := len(t.Parts)
@@ -49,9 +54,9 @@ func (t *training) handout() *handout {
 
 func (t *training) takeaways() (all []takeaway) {
 	for _, p := range t.parts {
-		if game := p.Puzzle; p.Kind == agenda.Game && game.Command != "" { // no lesson has it for later
-			result := "**" + prose.Escape(game.Goal.In(t.Lang)) + "**\n\n" + game.Win
-			all = append(all, takeaway{Title: game.Title, Command: game.Command, Result: result, Remember: game.Fix})
+		if p.Puzzle != nil && p.Puzzle.Command != "" { // no lesson has it for later
+			all = append(all, t.ownPuzzle(&p))
+			continue
 		}
 		if p.Kind != agenda.Lesson {
 			continue
@@ -83,6 +88,21 @@ func (t *training) takeaways() (all []takeaway) {
 		all = append(all, item)
 	}
 	return all
+}
+
+// ownPuzzle returns the takeaway of a file's or an incident's puzzle. Its win is a picture if the room has seen one.
+func (t *training) ownPuzzle(p *part) takeaway {
+	game := p.Puzzle
+	item := takeaway{Title: game.Title, Command: game.Command, Remember: game.Fix}
+	if name := game.Boards[0].Label.In(t.Lang); name != "" {
+		item.Run = t.say("variant", prose.Escape(name))
+	}
+	win := game.Win
+	if r := p.attack; r != nil {
+		item.Title, item.Figure, win = p.Title, r.thumbnail(len(r.stills.Steps)-1, duelSize.Ahead), game.Why
+	}
+	item.Result = "**" + prose.Escape(game.Goal.In(t.Lang)) + "**\n\n" + win
+	return item
 }
 
 // showDuel gives a takeaway the attack and the patch that the room has seen.

@@ -348,3 +348,40 @@ func TestLead(t *testing.T) {
 		}
 	}
 }
+
+// A deck numbers its own lessons, so a number of the course would mislead the room.
+func TestSlides_citeNoLessonByNumber(t *testing.T) {
+	number := regexp.MustCompile(`lesson \d|第 \d+ 课`)
+	for _, lang := range []i18n.Lang{i18n.English, i18n.Chinese} {
+		for _, plan := range []string{"60", "30 min zookeeper/02 move\n9 min etcd/05"} {
+			for _, s := range slidesOf(t, session(t, plan, lang)) {
+				if text := fmt.Sprint(s.Text, s.Scene, s.Notes); number.MatchString(text) {
+					t.Errorf("%q has the text %s", plan, text)
+				}
+			}
+		}
+	}
+}
+
+func TestFiles_guessNamesItsRunAsHarmless(t *testing.T) {
+	deck := wordsOf(written(t, session(t, "8 min zookeeper/02 move", i18n.English))["deck"])
+	if !strings.Contains(deck, "are served? Below, a harmless run: waiters: 1.") {
+		t.Error("the question about 8 waiters does not say that its picture is of another run")
+	}
+}
+
+func TestSlides_javaHourKeepsItsVoteOpen(t *testing.T) {
+	for _, s := range slidesOf(t, session(t, "java", i18n.Chinese)) {
+		if s.Question != nil && strings.Contains(s.Question.Text, "第 75 秒") {
+			return
+		}
+		shown := s.Heading + s.Text
+		for _, part := range s.Agenda {
+			shown += part.Title
+		}
+		if strings.Contains(shown, "提前过期") || strings.Contains(shown, "还没执行完，锁就") {
+			t.Errorf("%q tells that the lease ends before the work", shown)
+		}
+	}
+	t.Error("the hour has no vote on a fixed lease")
+}

@@ -21,7 +21,7 @@ teaches:
   - {en: 'watchdog', zh: '看门狗'}
 
 keywords:
-  - Redisson watchdog, lockWatchdogTimeout, leaseTime, waitTime, tryLock, automatic renewal, business logic runs longer, 看门狗, 自动续期, 业务没执行完, 指定过期时间不生效
+  - Redisson watchdog, lockWatchdogTimeout, leaseTime, waitTime, tryLock, automatic renewal, business logic runs longer, 看门狗, 自动续期, 业务没执行完, 锁提前过期, 指定过期时间不生效
   - how the watchdog works, renewal interval, 30 seconds, 10 seconds, extend automatically, heartbeat, daemon thread, 看门狗机制, 续期原理, 守护线程
   - what is a watchdog, write a watchdog, watchdog thread, 什么是看门狗, 手写看门狗, 看门狗线程
   - The work outlasts the lease, 工作比租约还长

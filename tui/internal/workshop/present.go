@@ -176,6 +176,7 @@ func (p *presenter) Keys() []screen.Key {
 			Names: []string{"enter", "space", "pgdown", "right", "down", "l", "j"}, Help: textNext, Do: p.next,
 			Hints: []screen.Hint{{Rank: 10, Text: textNext}, {Rank: screen.Pinned, Text: p.time(), Keys: []string{}}},
 		},
+	}, votes, []screen.Key{ // h is a choice if the vote has eight
 		{
 			Names: []string{"left", "pgup", "up", "backspace", "h", "k"},
 			Help:  txt.HintBack,
@@ -184,7 +185,7 @@ func (p *presenter) Keys() []screen.Key {
 		},
 		{Names: []string{"tab"}, Help: i18n.New("skip to the next part", "跳到下一个环节"), Do: func() { p.skip(1) }},
 		{Names: []string{"shift+tab"}, Help: i18n.New("to the previous part", "回到上一个环节"), Do: func() { p.skip(-1) }},
-	}, speaker, []screen.Key{textscreen.JavaKey(p.app, p.java, nil), quit}, votes, p.app.GlobalKeys(map[string]int{"?": 50}))
+	}, speaker, []screen.Key{textscreen.JavaKey(p.app, p.java, nil), quit}, p.app.GlobalKeys(map[string]int{"?": 50}))
 	for i := range keys {
 		if k := &keys[i]; p.blank && !k.Always {
 			k.Do, k.Hints = func() { p.blank = false }, nil

@@ -98,22 +98,25 @@ func lessonSlides(part int, p *agenda.Part, lang i18n.Lang, source sourceFunc) (
 	st := &stage{}
 	for i := range p.Runs {
 		st.variants = append(st.variants, prepare(&p.Runs[i], p.Runs, source))
+		if p.Duel != nil {
+			continue
+		}
 		for j, h := range p.Runs[i].Waypoints() {
 			if j == 0 && p.Runs[i].Steps != "" {
 				slides = append(slides, stepsSlide(part, p, i))
-			} else if p.Duel == nil {
+			} else {
 				slides = append(slides, slide{part: part, stage: st, run: i, waypoint: h, opens: j == 0})
 			}
 		}
 	}
 	if p.Duel != nil {
-		duel := &stage{variants: st.variants, activities: runscreen.PrepareActivities(p.Duel.Activities, source)}
+		duel := &stage{variants: st.variants, activities: runscreen.PrepareActivities(asVotedOn(p.Duel), source)}
 		for i := range p.Duel.Slides {
 			s := slide{part: part, stage: duel, duelSlide: &p.Duel.Slides[i]}
 			switch s.duelSlide.Kind { // the player's screens for these have grids
 			case route.KindPuzzle:
 				s.puzzle = p.Puzzle
-			case route.KindVerdict:
+			case route.KindVerdict, agenda.KindChange:
 				s.stage = nil
 			case route.KindRemember:
 				s.stage, s.text = nil, p.Runs[0].Fix

@@ -38,6 +38,9 @@ func (p *presenter) text() []cells.Line {
 			body = theme.Markdown(p.transferText(&part.Questions[s.task-1]), width)
 		case s.text != "":
 			title, body = cmp.Or(s.title, title), p.points(s.text, width)
+		case s.duelSlide != nil && s.duelSlide.Kind == agenda.KindChange:
+			title = agenda.ChangeTitle.Format(p.show.Lang, agenda.Letter(s.duelSlide.Patch))
+			body = codeview.Excerpt(theme, part.Duel.Activities.Patches[s.duelSlide.Patch].Lines, width)
 		case s.duelSlide != nil:
 			title, body = p.verdict(part.Duel.Activities, s.duelSlide.Patch, width)
 		case part.Kind == agenda.Legend:

@@ -21,6 +21,16 @@ func (p *presenter) duel() (d *agenda.Duel, first int) {
 	return p.show.Parts[shown.part].Duel, first
 }
 
+// asVotedOn returns a copy of a duel's activities in which the patches have the labels of the vote.
+func asVotedOn(d *agenda.Duel) *catalog.Activities {
+	m := *d.Activities
+	m.Patches = slices.Clone(m.Patches)
+	for i := range m.Patches {
+		m.Patches[i].Label = d.Options[i].Label
+	}
+	return &m
+}
+
 // question returns what the room votes on at this slide, or nil.
 func (p *presenter) question() *catalog.Prediction {
 	if d, first := p.duel(); d != nil && p.at == first+d.Vote {

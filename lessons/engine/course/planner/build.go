@@ -3,6 +3,7 @@ package planner
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -95,6 +96,13 @@ type builder struct {
 }
 
 func (b *builder) lesson(ctx context.Context, part *agenda.Part, src source) error {
+	src, err := b.withOwnMove(src)
+	if err != nil {
+		return err
+	}
+	if src.duel && len(src.votes) > 0 {
+		return errors.New(`with "move", the room votes on the move: remove each "?"`)
+	}
 	l, runs, err := b.open(ctx, src)
 	if err != nil {
 		return err
@@ -113,6 +121,9 @@ func (b *builder) lesson(ctx context.Context, part *agenda.Part, src source) err
 	b.shown++
 	part.Excerpt = len(runs) == 1 && src.origin == fromLesson && len(route.MainVariants(b.chapters.Find(src.name))) > 1
 	part.Cover, part.Needs = lessonCover.Format(b.lang, b.shown), chooseStops(part)
+	if src.duel && src.origin != fromLesson {
+		return b.ownMove(ctx, part, src)
+	}
 	if src.duel {
 		return b.duel(ctx, part, src)
 	}
@@ -131,7 +142,9 @@ const roomyLines = 17
 func (b *builder) noticeSmallText(p *agenda.Part) {
 	texts := []string{p.Text}
 	for _, r := range p.Runs {
-		texts = append(texts, r.Opening)
+		if p.Duel == nil {
+			texts = append(texts, r.Opening)
+		}
 	}
 	for _, text := range texts {
 		lines := strings.Count(text, "\n") + 1 - strings.Count(text, "```")

@@ -2,7 +2,6 @@ package planner
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -42,8 +41,6 @@ func (s *shelf) duel(ctx context.Context, part *agenda.Part, src source) error {
 		return fmt.Errorf("%s has no move", src.name)
 	case m.Puzzle != nil && len(m.Patches) == 0:
 		return fmt.Errorf(`%s has no patches to vote on: write "puzzle %s"`, src.name, lessonid.Short(src.name))
-	case len(src.votes) > 0:
-		return errors.New(`with "move", the room votes on the move: remove each "?"`)
 	}
 	if m.Puzzle != nil {
 		if part.Puzzle, err = s.puzzle(ctx, source{name: src.name}); err != nil {
@@ -123,13 +120,12 @@ func layOut(m *catalog.Activities, d depth) *slideRow {
 		case catalog.PhaseAttack:
 			r.addAttack()
 			if len(m.Patches) > 0 { // even if the route has no choice, because plans have notes for their letters
-				r.addPatches(r.addSecondAttack)
+				r.addPatches()
 			}
 		case catalog.PhasePuzzle:
 			r.addPuzzle()
 		case catalog.PhaseBoards:
-			r.addPatches(r.addTimeline)
-			r.addTimeline(m.Patches[r.Answer])
+			r.addPatches()
 		}
 		if (phase.Kind == catalog.PhaseFix || phase.Kind == catalog.PhaseBoards) && d < wholeRoute {
 			break
@@ -138,10 +134,15 @@ func layOut(m *catalog.Activities, d depth) *slideRow {
 	if len(m.Patches) == 0 && !route.HasVariants(m.Phases) { // no verdict has made the point
 		r.add(route.Screen{Kind: route.KindRemember}, 0)
 	}
+	r.nameOptions()
+	return r
+}
+
+// nameOptions names the last slide of each option by its letter.
+func (r *slideRow) nameOptions() {
 	for i, o := range r.Options {
 		r.named[slideName(agenda.Letter(i))] = o.Last
 	}
-	return r
 }
 
 // name gives the next slide a name, unless an earlier one has it.
@@ -183,14 +184,10 @@ func (r *slideRow) addPuzzle() {
 }
 
 // addAttack adds a harmless run, above which the room guesses the attack, and then the failure.
-// Without patches, that guess is the duel's vote. Without a goal, there is only the failure.
+// Without patches, that guess is the duel's vote.
 func (r *slideRow) addAttack() {
 	attack := r.Activities.Attack()
 	r.name(attackSlide)
-	if !attack.HasGoal() {
-		r.addFailure()
-		return
-	}
 	guess := r.addRun(attack, 0)
 	if len(r.Activities.Patches) > 0 {
 		r.addFailure()
@@ -245,36 +242,38 @@ func ballot(d *catalog.Activities) []int {
 	return slices.Sorted(slices.Values(append(harmless, attack.Answer())))
 }
 
-// addPatches adds the patches, and their verdicts. That of the right one comes last.
-// After each other one, showBreak adds the slides that back it.
-func (r *slideRow) addPatches(showBreak func(catalog.Patch)) {
+// addPatches adds the vote, and then each patch's verdict with its timeline. The wrong patches come first, and the
+// answer last.
+func (r *slideRow) addPatches() {
 	m := r.Activities
 	r.name(voteSlide)
-	r.Vote, r.Answer = r.add(route.Screen{Kind: route.KindPatches, Round: m.BreakingRound()}, r.breakingPosition()), m.RightPatch()
-	r.Options = make([]agenda.Option, len(m.Patches))
-	for i, p := range m.Patches {
-		if p.Right {
-			continue
+	r.Vote = r.add(route.Screen{Kind: route.KindPatches, Round: m.BreakingRound()}, r.breakingPosition())
+	r.Answer, r.Options = m.RightPatch(), make([]agenda.Option, len(m.Patches))
+	for _, right := range []bool{false, true} {
+		for i, p := range m.Patches {
+			if p.Right == right && i != r.Answer {
+				r.addVerdict(i)
+				r.addTimeline(p)
+				r.Options[i].Last = len(r.Slides) - 1
+			}
 		}
-		verdict := r.add(route.Screen{Kind: route.KindVerdict, Patch: i}, 0)
-		showBreak(p)
-		r.Options[i] = agenda.Option{Label: p.Label, First: verdict, Last: len(r.Slides) - 1}
 	}
 	r.name(fixSlide)
-	right, verdict := m.Patches[r.Answer], r.add(route.Screen{Kind: route.KindVerdict, Patch: r.Answer}, 0)
-	r.Options[r.Answer] = agenda.Option{Label: right.Label, Right: true, First: verdict, Last: verdict}
+	r.addVerdict(r.Answer)
+	r.addTimeline(m.Patches[r.Answer])
 }
 
-// addSecondAttack adds the run that breaks a duel's patch, unless that is the attack which the room has seen.
-func (r *slideRow) addSecondAttack(p catalog.Patch) {
-	if len(p.Rounds) > 1 {
-		broken := r.Activities.Rounds[p.LastRound()]
-		r.addRun(broken, broken.Shown)
-	}
+// addVerdict adds the slide that judges a patch, and makes it the patch's option.
+func (r *slideRow) addVerdict(patch int) {
+	p, slide := r.Activities.Patches[patch], r.add(route.Screen{Kind: route.KindVerdict, Patch: patch}, 0)
+	r.Options[patch] = agenda.Option{Label: p.Label, Right: p.Right, First: slide, Last: slide}
 }
 
 // addTimeline adds the stops of a patch of a puzzle, if it has any.
 func (r *slideRow) addTimeline(p catalog.Patch) {
+	if r.Activities.Puzzle == nil {
+		return
+	}
 	for _, name := range p.Rounds {
 		r.addStops(r.Activities.Rounds[name])
 	}

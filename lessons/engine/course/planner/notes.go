@@ -32,7 +32,7 @@ const (
 
 var slideNames = []slideName{
 	codeSlide, attackSlide, resultSlide, voteSlide, fixSlide, endingSlide, mistakeSlide, cureSlide, lastSlide,
-	"a", "b", "c", // the last slide of that option
+	"a", "b", "c", "d", "e", "f", "g", "h", "i", // the last slide of that option
 }
 
 // lessonNotes returns the Markdown of a built-in lesson's notes by slide. It is empty for most lessons outside the course.

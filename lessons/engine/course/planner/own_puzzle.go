@@ -44,12 +44,18 @@ func (s *shelf) activities(ctx context.Context, src source) (_ *catalog.Activiti
 	if !sc.IsPuzzle() {
 		return nil, "", fmt.Errorf(`%s has no puzzle: add the lines "puzzle goal RULE: TEXT" and "puzzle moves: freeze" to it`, src.name)
 	}
+	if m := s.solved[src.name]; m != nil {
+		return m, sc.Title, nil
+	}
 	lib := library.New(sc)
 	lib.PuzzleCache = s.solver.Cache
 	if _, err := lib.Solve(ctx, s.solver.Progress); err != nil {
 		return nil, "", err
 	}
 	m, err := lib.Activities(ctx, sc.ID)
+	if err == nil {
+		s.solved[src.name] = m
+	}
 	return m, sc.Title, err
 }
 

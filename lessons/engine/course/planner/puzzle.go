@@ -116,7 +116,7 @@ func (s *shelf) puzzle(ctx context.Context, src source) (*agenda.Puzzle, error) 
 	}
 	p.Fix = uncited(texts.Summary)
 	if src.origin != fromLesson {
-		p.Fix, p.Command = ownFixes(m, s.lang), catalog.Command(catalog.Setup{Lesson: src.name, Variant: catalog.AttackPhase}, "")
+		p.Fix, p.Command = ownFixes(m, s.lang), catalog.Command(catalog.Setup{Lesson: s.publicName(src), Variant: catalog.AttackPhase}, "")
 	} else if right := m.RightPatch(); right >= 0 {
 		safe := m.Puzzle.Boards[right+1]
 		p.Fix = paragraphs(puzzleFix.With(safe.Label).In(s.lang), safe.Verdict.In(s.lang))
@@ -157,6 +157,9 @@ func (b *builder) game(ctx context.Context, part *agenda.Part, src source) error
 	}
 	part.Closing = paragraphs(part.Closing, fixNotes.In(b.lang))
 	part.Solutions = []agenda.Solution{{Title: fixTitle.In(b.lang), Text: p.Fix}}
+	if src.origin != fromLesson {
+		part.Solutions = ownFixSlides(b.solved[src.name], b.lang)
+	}
 	return nil
 }
 

@@ -26,6 +26,7 @@ type shelf struct {
 	chapters  catalog.Chapters
 	incidents IncidentFinder
 	solver    schedule.Solver
+	solved    map[string]*catalog.Activities // the puzzles of files and incidents, by name
 	notices   []string
 }
 
@@ -33,7 +34,7 @@ func newShelf(p *Plan, lang i18n.Lang) *shelf {
 	lib := library.New(nil)
 	return &shelf{
 		folder: filepath.Dir(p.file), lang: lang, lessons: lib, chapters: lib.Chapters(lang), incidents: p.Incidents,
-		solver: p.Solver, notices: slices.Clone(p.doubts),
+		solver: p.Solver, solved: map[string]*catalog.Activities{}, notices: slices.Clone(p.doubts),
 	}
 }
 
@@ -106,6 +107,14 @@ func (s *shelf) path(name string) string {
 		return path
 	}
 	return filepath.Join(s.folder, path)
+}
+
+// publicName returns the name of a source for a handout. It omits a file's folders, which are private.
+func (s *shelf) publicName(src source) string {
+	if src.origin == fromFile {
+		return filepath.Base(s.path(src.name))
+	}
+	return src.name
 }
 
 func unknownVariant(src source, l catalog.Lesson, name string) error {

@@ -58,7 +58,7 @@ type Part struct {
 	Excerpt   bool           // of a Lesson: one of its several narrated variants, without the ending and the points
 	Questions []Task         // of a Room or a Quiz
 	Puzzle    *Puzzle        // of a Game, or of a Lesson whose Duel has a board
-	Solutions []Solution     // of a Room, a Lab or a Game: its last slides
+	Solutions []Solution     // of a Room, a Lab, a Game or a user's Duel: its last slides
 }
 
 // Solution is a slide of text that follows the room's own work.

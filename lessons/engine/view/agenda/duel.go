@@ -16,6 +16,15 @@ type Duel struct {
 	Answer     int      // an index into Options
 }
 
+// NoVote is the Vote of a user's puzzle without patches. Its [Duel] has no options.
+const NoVote = -1
+
+// KindChange is the kind of a [Slide] that shows the lines of a user's patch before the vote, without its name.
+const KindChange route.Kind = "change"
+
+// ChangeTitle heads a slide of [KindChange]. It takes the letter of the patch.
+var ChangeTitle = i18n.New("Change %s", "改法 %s")
+
 // Slide is one screen of a [Duel].
 type Slide struct {
 	route.Screen     // only its Kind, and the Sheet, Round or Patch that this kind shows
@@ -27,13 +36,16 @@ type Slide struct {
 type Option struct {
 	Label       i18n.Text // plain text
 	First, Last int       // indexes into the duel's Slides: those that play it
-	Right       bool      // several positions of a dial can be right
+	Right       bool      // several positions of a dial can be right, and several patches of a user's puzzle
 }
 
 // AfterChoice returns where "next" and "back" lead from a slide once the room has made a choice: from a wrong
 // option to the vote, and from there to the answer. The results can lie one beyond the slides.
 func (d *Duel) AfterChoice(slide int) (next, back int) {
 	next, back = slide+1, slide-1
+	if d.Vote == NoVote {
+		return next, back
+	}
 	answer := d.Options[d.Answer].First
 	if slide == d.Vote {
 		next = answer
@@ -64,4 +76,6 @@ func (d *Duel) Question(lang i18n.Lang) *catalog.Prediction {
 }
 
 // Undecided reports whether a slide precedes the answer to the vote.
-func (d *Duel) Undecided(slide int) bool { return slide < d.Options[d.Answer].First }
+func (d *Duel) Undecided(slide int) bool {
+	return d.Vote != NoVote && slide < d.Options[d.Answer].First
+}
