@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/dev/golden"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/sim/search"
 )
 
@@ -85,6 +86,7 @@ func TestBreak_strictHasNoClock(t *testing.T) {
 }
 
 func TestBreak_strictGoesOnAfterDefect(t *testing.T) {
+	sweep.Wide(t)
 	got := lockstep("break", "redis/plain-delete", "--only", "pause", "--strict", "--runs", "400")
 	wantParts(t, got, statusDiffers, "defect found", "Checked: 400 stories")
 }
@@ -111,6 +113,7 @@ func TestBreak_herdInUnfinishedSearch(t *testing.T) {
 }
 
 func TestBreak_severalNamesToAccept(t *testing.T) {
+	sweep.Wide(t)
 	got := lockstep("break", "redis/get-then-delete", "--only", "pause,delay", "--strict", "--faults", "1", "--lang", "zh")
 	wantParts(t, got, statusDiffers, "各有一个名称）：\n  --accept 'only-owner-releases/pause/release,only-owner-releases/delay/release'\n")
 }
@@ -122,6 +125,7 @@ func TestBreak_saveInUnfinishedSearch(t *testing.T) {
 }
 
 func TestBreak_onlyAFailureReplacesAStory(t *testing.T) {
+	sweep.Wide(t)
 	t.Chdir(t.TempDir())
 	const flags = " --only pause --runs 110 --save story.scn"
 	wantParts(t, commandLine("break redis"+flags), statusOK, "Saved a known limit")

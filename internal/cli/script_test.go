@@ -46,10 +46,13 @@ func TestScript(t *testing.T) {
 			return os.Remove(filepath.Join(env.WorkDir, ".tmp")) // unused, and ls would list it
 		},
 		Condition: func(name string) (bool, error) {
-			if name != "sweep" {
-				return false, fmt.Errorf("unknown condition %q", name)
+			switch name {
+			case "sweep":
+				return sweep.Wanted(), nil
+			case "wide":
+				return sweep.WideWanted(), nil
 			}
-			return sweep.Wanted(), nil
+			return false, fmt.Errorf("unknown condition %q", name)
 		},
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
 			"lockstep": cmdLockstep, "status": cmdStatus, "refused": cmdRefused,

@@ -13,6 +13,7 @@ import (
 	"github.com/go-zookeeper/zk"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/sim/driverhost"
 	"github.com/lockstep-sim/lockstep/sim/driverhost/bubble"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
@@ -122,6 +123,7 @@ func searchElection(t *testing.T, checksSession bool) *search.Report {
 }
 
 func TestSearch_leadsOnOldSession(t *testing.T) {
+	sweep.Wide(t)
 	s := &spy{TB: t, text: searchElection(t, false).Short(i18n.English, 200, 1)} // only the decisive steps
 	s.want(false,
 		"B then gets the lock, but loses it without a further fault", "mutual-exclusion/restart/hold",

@@ -74,6 +74,7 @@ func TestRunLibrary_noClientLog(t *testing.T) {
 
 // The first run must leave no story behind that fails the second.
 func TestRunLibrary_neverReportsLoss(t *testing.T) {
+	sweep.Wide(t)
 	silent, _ := changed(func(l *plainLock, _ *Adapter) { l.Lost, l.ValidUntil = func() {}, func(time.Time) {} })
 	opts := Options{Runs: 100, Dir: t.TempDir()}
 	tryLibrary(t, silent, opts).want(true, "must warn its holder", "mutual-exclusion/partition/hold", "lockstep play")
@@ -255,6 +256,7 @@ func TestRunLibrary_keepsTheUsersFile(t *testing.T) {
 }
 
 func TestRunLibrary_defectDoesNotRepeat(t *testing.T) {
+	sweep.Wide(t)
 	var done atomic.Bool
 	wrongOnce, _ := changed(func(l *plainLock, a *Adapter) {
 		release := a.Release

@@ -83,6 +83,7 @@ func openOnRedis(env LibraryEnv) (Adapter, error) {
 }
 
 func TestRunLibrary_rightTokens(t *testing.T) {
+	sweep.Wide(t)
 	for _, l := range []Library{
 		tokenSource{lua: `return redis.call("INCR", KEYS[2])`}.library(),
 		{Store: "redis", TryOnly: true, Open: openOnRedis},
@@ -94,6 +95,7 @@ func TestRunLibrary_rightTokens(t *testing.T) {
 }
 
 func TestRunLibrary_zeroIsNoToken(t *testing.T) {
+	sweep.Wide(t)
 	l, _ := changed(func(_ *plainLock, a *Adapter) { a.Token = func() uint64 { return 0 } })
 	s := tryLibrary(t, l, Options{Runs: 300})
 	s.text = strings.Join(strings.Fields(s.text), " ")

@@ -245,6 +245,7 @@ func TestSearch_passSaysWhatItCovers(t *testing.T) {
 }
 
 func TestSearch_namesAndAccept(t *testing.T) {
+	sweep.Wide(t)
 	l := mustOpen(t, &host{renews: true, giveUp: true, release: plainDelete})
 	accepting := func(list string, seed uint64) *search.Report {
 		accept, err := search.ParseNames(list)

@@ -151,6 +151,7 @@ func TestShort_libraries(t *testing.T) {
 }
 
 func TestShort_showsDecisiveRequest(t *testing.T) {
+	sweep.Wide(t)
 	for name, c := range map[string]struct {
 		host        *host
 		class       story.Class

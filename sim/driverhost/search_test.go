@@ -69,6 +69,7 @@ func TestSearch_confirmsDefectWithNewDrivers(t *testing.T) {
 
 // No standard story strikes a third renewal, so only the stories after them show the second defect.
 func TestSearch_keepGoing(t *testing.T) {
+	sweep.Wide(t)
 	h := &host{renews: true, release: plainDelete}
 	h.renew = func(f *fake, then func(string)) {
 		late := f.now-f.asked > 4*time.Second
@@ -123,6 +124,7 @@ func TestSearch_holdsLockToItsPromise(t *testing.T) {
 }
 
 func TestSearch_storyDoesNotRepeat(t *testing.T) {
+	sweep.Wide(t)
 	h := &host{release: func(f *fake) []string {
 		if f.runs > 1 { // state from an earlier run
 			return plainDelete(f)
@@ -173,6 +175,7 @@ func TestSearch_refusesLockThatFailsWithoutFault(t *testing.T) {
 
 // The lock is right in one run only. Whichever run of the search that is, it must end with a report.
 func TestSearch_oneRunDiffers(t *testing.T) {
+	sweep.Wide(t)
 	sc, err := script.Parse("late.scn", []byte("store redis\nparam kind=own ttl=6s\ncheck only-owner-releases\n"+
 		"client A: try; work 1s; release\nclient B: at 7s try; work 5s; release\n"))
 	if err != nil {

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -29,6 +30,7 @@ func bytesPerEvent(t *testing.T, text string) uint64 {
 
 // An event grows with the queue only where its data do: in a listing of the queue, and when a row changes hands.
 func TestRun_crowdGrowth(t *testing.T) {
+	sweep.Wide(t)
 	for store, growth := range map[string]float64{"consul": 1.3, "etcd": 1.3, "zookeeper": 2, "row": 2.5} {
 		t.Run(store, func(t *testing.T) {
 			const briefly = "until 400ms\n"

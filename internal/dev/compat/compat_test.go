@@ -145,7 +145,7 @@ func replayAll(t *testing.T, files fs.FS, pattern string) {
 	if len(names) == 0 {
 		t.Fatalf("no file matches %s", pattern)
 	}
-	for _, name := range names {
+	for _, name := range sweep.Sample(names) {
 		t.Run(name, func(t *testing.T) {
 			if strings.Contains(name, "herd") { // a thousand clients
 				sweep.Only(t)

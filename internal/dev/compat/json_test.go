@@ -13,6 +13,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/dev/compat"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/extras"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/attacks"
@@ -25,13 +26,14 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// each runs test on every file of a release that matches pattern. The file's name begins with the commit.
+// each runs test on every file of a release that matches pattern, or on a sample without sweeps.
+// The file's name begins with the commit.
 func each(t *testing.T, pattern string, test func(t *testing.T, file string)) {
 	files, _ := fs.Glob(compat.Files(), path.Join("*", pattern))
 	if len(files) == 0 {
 		t.Fatalf("no release has %s", pattern)
 	}
-	for _, file := range files {
+	for _, file := range sweep.Sample(files) {
 		t.Run(file, func(t *testing.T) { test(t, file) })
 	}
 }

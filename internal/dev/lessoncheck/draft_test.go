@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/dev/golden"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/manifest"
 )
 
@@ -50,6 +51,7 @@ func edit(t *testing.T, root, name, pattern, replacement string) {
 
 // TestCheck_exampleOfTheManual pastes the files of docs/extending.md, and then plants mistakes in them.
 func TestCheck_exampleOfTheManual(t *testing.T) {
+	sweep.Wide(t)
 	const id, folder, scenario = "redis/00-pasted", "lessons/redis/00-pasted/", "scenarios/redis/00-pasted.scn"
 	root := copyLessons(t)
 	example := regexp.MustCompile("(?ms)^`(\\w+/" + id + "[^`]+)`.*?^```\\w*\n(.*?)^```")

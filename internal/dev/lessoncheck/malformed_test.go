@@ -9,6 +9,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/cli"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/web/site"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/library"
 )
@@ -24,6 +25,7 @@ func mustRun(t *testing.T, args ...string) string {
 }
 
 func TestMalformed_stopsOnlyItsLesson(t *testing.T) {
+	sweep.Wide(t)
 	const puzzle, duel, all = "redis/01-setnx-expire-crash/", "consul/04-lock-delay/", `(?s).*`
 	root := copyLessons(t)
 	for _, c := range []struct{ file, old, new string }{

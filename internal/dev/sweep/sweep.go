@@ -1,5 +1,6 @@
-// Package sweep keeps a plain "go test ./..." short. Tests that go through every lesson, search
-// for long or compile programs run in full only if LOCKSTEP_SWEEPS is set.
+// Package sweep keeps a plain "go test ./..." short. Wide tests run in full only in the gate, which sets LOCKSTEP_WIDE.
+// Sweeps, which go through every lesson, search for long or compile programs, run in full only with LOCKSTEP_SWEEPS.
+// That variable includes the wide tests.
 package sweep
 
 import (
@@ -9,7 +10,10 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/dev/testenv"
 )
 
-const variable = "LOCKSTEP_SWEEPS"
+const (
+	variable     = "LOCKSTEP_SWEEPS"
+	wideVariable = "LOCKSTEP_WIDE"
+)
 
 // Wanted reports whether LOCKSTEP_SWEEPS is set.
 func Wanted() bool { return os.Getenv(variable) != "" }
@@ -33,4 +37,23 @@ func Sample[T any](items []T) []T {
 		sample = append(sample, items[i])
 	}
 	return sample
+}
+
+// WideWanted reports whether LOCKSTEP_WIDE or LOCKSTEP_SWEEPS is set.
+func WideWanted() bool { return Wanted() || os.Getenv(wideVariable) != "" }
+
+// Wide skips the test unless [WideWanted].
+func Wide(t testing.TB) {
+	t.Helper()
+	if !Wanted() {
+		testenv.Switch(wideVariable).SkipUnlessSet(t)
+	}
+}
+
+// First returns all items if [WideWanted], and otherwise only the first.
+func First[T any](items []T) []T {
+	if WideWanted() {
+		return items
+	}
+	return items[:1]
 }

@@ -21,13 +21,13 @@ import (
 var ownPuzzles = []string{"after", "freeze-renew", "coupon", "deadlock"}
 
 func TestSigns_agreeWithGames(t *testing.T) {
-	for _, id := range duel.PuzzleIDs() {
+	for _, id := range sweep.Sample(duel.PuzzleIDs()) {
 		t.Run(library.ShortID(id), func(t *testing.T) {
 			t.Parallel()
 			checkGames(t, extras.Content(nil), id)
 		})
 	}
-	for _, name := range ownPuzzles {
+	for _, name := range sweep.Sample(ownPuzzles) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			sc, err := scenarios.LoadFile("../../../sim/schedule/testdata/files/" + name + ".scn")

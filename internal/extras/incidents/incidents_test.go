@@ -10,6 +10,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -104,6 +105,7 @@ func TestSource_chinese(t *testing.T) {
 }
 
 func TestIncidents_puzzles(t *testing.T) {
+	sweep.Wide(t)
 	var puzzles int
 	for _, in := range All() {
 		if plain, _ := in.Scenario(); plain.IsPuzzle() {

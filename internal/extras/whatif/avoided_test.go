@@ -5,9 +5,11 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 )
 
 func TestSearch_saysWhenTheOwnFaultIsPutOff(t *testing.T) {
+	sweep.Wide(t)
 	s := experiment("database/01", "take-over").Search()
 	r := must(s.Next(t.Context(), nil))
 	checkWords(t, r.Text)

@@ -66,6 +66,7 @@ func menuAt(t *testing.T, x *Experiment, at string) (menu string) {
 }
 
 func TestOffers_fitTheMoment(t *testing.T) {
+	sweep.Wide(t)
 	for _, tt := range []struct {
 		x               *Experiment
 		at, want, never string

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/search"
@@ -16,6 +17,7 @@ import (
 )
 
 func TestSearch_findsEachWayOnce(t *testing.T) {
+	sweep.Wide(t)
 	x := safeRelease()
 	s := x.Search()
 	s.roundRuns = 16
@@ -133,6 +135,7 @@ func TestSearch_alreadyBroken(t *testing.T) {
 }
 
 func TestSearch_clockJumpBlamesNoPause(t *testing.T) {
+	sweep.Wide(t)
 	r := must(experiment("why/03", "lock-outside").Search().Next(t.Context(), nil))
 	checkWords(t, r.Title, r.Text)
 	if text := r.Text[i18n.English]; !strings.Contains(text, "A's lease is over at 40 ms") || strings.Contains(text, "pause") {

@@ -100,6 +100,7 @@ func textBox(d drawnText) box {
 }
 
 func TestFigure_labels(t *testing.T) {
+	sweep.Wide(t)
 	const twoSpaces = 9 // pixels
 	eachFigure(t, func(t *testing.T, f *figure) {
 		f.draw(&layer{})
@@ -139,6 +140,7 @@ func TestFigure_labelsKeepOffALockDelay(t *testing.T) {
 }
 
 func TestFigure_writtenValues(t *testing.T) {
+	sweep.Wide(t)
 	eachFigure(t, func(t *testing.T, f *figure) {
 		f.draw(&layer{})
 		texts := drawnTexts(t, "<g>"+f.labels.String()+"</g>")

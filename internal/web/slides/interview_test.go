@@ -13,6 +13,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/web/runpage"
 	"github.com/lockstep-sim/lockstep/internal/web/runpage/browsertest"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/planner"
@@ -94,6 +95,7 @@ func wordsOf[T ~string | []byte](source T) string {
 }
 
 func TestInterviewFiles_answersOnlyInTheGuide(t *testing.T) {
+	sweep.Wide(t)
 	for _, lang := range []i18n.Lang{i18n.English, i18n.Chinese} {
 		in, files := interviewed(t, everyTopic, nil, lang, 1)
 		secrets := []string{in.Notes}
@@ -171,6 +173,7 @@ var (
 )
 
 func TestInterviewFiles_stoppedPicturesGiveNothingAway(t *testing.T) {
+	sweep.Wide(t)
 	for _, id := range []string{"release", "failover", "reply", "pause", "token", "queue"} {
 		for seed := range uint64(8) {
 			_, files := interviewed(t, "5 min task "+id, nil, i18n.English, seed)

@@ -16,6 +16,7 @@ import (
 
 // A newcomer guesses wrong every time, which gives the longest verdicts.
 func TestRoute_cardsAt80x24(t *testing.T) {
+	sweep.Wide(t)
 	lib := newQuickLab(t, nil, 0)
 	for _, id := range sweep.Sample(lessonIDs(lib)) {
 		t.Run(id, func(t *testing.T) {

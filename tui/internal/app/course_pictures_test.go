@@ -68,7 +68,7 @@ func TestCourse_lessonsOpenWithTheirQuestions(t *testing.T) {
 		"zookeeper/02-herd": i18n.New("What happens if A crashes?", "A 崩溃了怎么办？"),
 	}
 	for _, lang := range lessons.Langs {
-		for _, id := range lessons.Path() {
+		for _, id := range sweep.First(lessons.Path()) {
 			a := app.NewApp(t.Context(), extras.Content(nil), tui.Options{Lang: lang})
 			screentest.Resize(a, 80, 24)
 			atPhase(a, id, "")

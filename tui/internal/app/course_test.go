@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/extras"
 	"github.com/lockstep-sim/lockstep/tui"
 	"github.com/lockstep-sim/lockstep/tui/internal/app"
@@ -14,6 +15,7 @@ import (
 )
 
 func TestCourse_fits80x24(t *testing.T) {
+	sweep.Wide(t)
 	lib := extras.Content(nil)
 	for _, opts := range []tui.Options{{Lang: i18n.English}, {Lang: i18n.Chinese}, {Lang: i18n.English, ASCII: true, NoColor: true}} {
 		a := app.NewApp(t.Context(), lib, opts)

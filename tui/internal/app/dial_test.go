@@ -110,6 +110,7 @@ func TestDial_showsTheLostKeepAlive(t *testing.T) {
 
 // It takes every wrong patch, turns every dial to every position, and steps through each of those runs.
 func TestDuels_nothingIsCutOrJumps(t *testing.T) {
+	sweep.Wide(t)
 	lib, ids := extras.Content(nil), []string{dialLesson, guessLesson}
 	if sweep.Wanted() {
 		ids = lessonIDs(lib)

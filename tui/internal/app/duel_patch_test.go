@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
@@ -19,6 +20,7 @@ func wantUnseen(t *testing.T, a *screen.App, text string) {
 }
 
 func TestPatches_standBelowTheBrokenRun(t *testing.T) {
+	sweep.Wide(t)
 	a := newcomer(t)
 	for _, id := range lessons.Path() {
 		if !slices.Contains(phaseNames(a, id), catalog.PatchPhase) {

@@ -230,6 +230,7 @@ func TestDuel_everySizeInASCII(t *testing.T) {
 }
 
 func TestDuel_anyKeys(t *testing.T) {
+	sweep.Wide(t)
 	keys := strings.Fields("enter enter n pgup pgdown left right right up down tab 1 2 3 g G m M d s z u y p L a v c " +
 		"q q backspace + f J t K ? A V M P")
 	sizes := [][2]int{{40, 12}, {60, 18}, {80, 24}, {120, 40}, {200, 50}}

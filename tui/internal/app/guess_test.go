@@ -76,7 +76,7 @@ func TestGuess_showsNothingEarly(t *testing.T) {
 	if sweep.Wanted() {
 		ids = lessonIDs(lib)
 	}
-	for _, id := range ids {
+	for _, id := range sweep.First(ids) {
 		if screen.FindPhase(lib.Phases(id), catalog.AttackPhase).Name == "" {
 			continue
 		}

@@ -14,11 +14,15 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"go.uber.org/goleak"
 
+	"github.com/lockstep-sim/lockstep/base/garbage"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/timeline/tracetest"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
 
-func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+func TestMain(m *testing.M) {
+	garbage.CollectRarely(256 << 20)
+	goleak.VerifyTestMain(m)
+}
 
 // output collects what a program writes and lets a test wait for it.
 type output struct {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/extras"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/sim/puzzle"
@@ -115,7 +116,7 @@ func TestPicture_needsRoom(t *testing.T) {
 // In random games on every board, the picture neither comes nor goes, and takes nothing from the board.
 func TestPicture_randomGames(t *testing.T) {
 	lib := extras.Content(nil)
-	for _, id := range puzzleLessons {
+	for _, id := range sweep.First(puzzleLessons) {
 		t.Run(id, func(t *testing.T) {
 			t.Parallel()
 			rng := rand.New(rand.NewPCG(1, 2))

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/dev/compat"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/extras"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/scenarios"
@@ -21,7 +22,7 @@ import (
 func TestPuzzles_savedWinsVerify(t *testing.T) {
 	dir, wins := t.TempDir(), 0
 	t.Chdir(dir)
-	for _, id := range puzzleLessons {
+	for _, id := range sweep.First(puzzleLessons) {
 		a := atPhase(newcomer(t), id, catalog.AttackPhase)
 		for i, board := range gameOf(t, a).Boards {
 			if board.Safe() {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/dev/golden"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/extras"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/route"
@@ -46,7 +47,7 @@ func TestPuzzle_golden(t *testing.T) {
 // It solves every board by Enter alone.
 func TestPuzzles_nothingIsCut(t *testing.T) {
 	lib := extras.Content(nil)
-	for _, id := range puzzleLessons {
+	for _, id := range sweep.First(puzzleLessons) {
 		t.Run(id, func(t *testing.T) {
 			t.Parallel()
 			for _, opts := range []tui.Options{{Lang: i18n.English}, {Lang: i18n.Chinese}, {Lang: i18n.English, ASCII: true, NoColor: true}} {
@@ -113,7 +114,7 @@ func TestPuzzles_anyKeys(t *testing.T) {
 		"g G m M d z y p L v w q backspace f J K ? V P")
 	sizes := [][2]int{{40, 12}, {60, 18}, {80, 24}, {160, 45}}
 	a, rng := newcomer(t), rand.New(rand.NewPCG(1, 2))
-	for _, id := range puzzleLessons {
+	for _, id := range sweep.First(puzzleLessons) {
 		for round := range 6 {
 			a.PopAll()
 			size := sizes[rng.IntN(len(sizes))]

@@ -9,6 +9,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/route"
@@ -248,7 +249,7 @@ func TestPuzzle_clickerGoesOnAndBack(t *testing.T) {
 }
 
 func TestPuzzle_endingActsOnTheFix(t *testing.T) {
-	for _, id := range puzzleLessons {
+	for _, id := range sweep.First(puzzleLessons) {
 		t.Run(id, func(t *testing.T) {
 			a := inLesson(t, id)
 			walkToEnd(t, a)

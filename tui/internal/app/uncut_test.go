@@ -43,6 +43,7 @@ func TestRoutes_noPictureIsCut(t *testing.T) {
 }
 
 func TestRoutes_noPictureIsBlank(t *testing.T) {
+	sweep.Wide(t)
 	signs := regexp.MustCompile(`[█●○┏╳╱!◆×▚]|  read lock`) // that label can fill its bar
 	a := newcomer(t)
 	for _, id := range sweep.Sample(scenarios.List()) {

@@ -20,6 +20,7 @@ type document struct {
 	text     string       // all columns, each line with a line feed
 	starts   []lineStart  // of the lines of the text, in order
 	passages []passage    // in order
+	ids      []span       // the parts of the text that look like a lesson's ID
 }
 
 // lineStart maps the offset at which a line begins to its row and column on the page.
@@ -60,6 +61,7 @@ func newDocument(columns ...column) document {
 		}
 	}
 	d.text = b.String()
+	d.ids = d.find(lessonPattern)
 	return d
 }
 

@@ -2,7 +2,6 @@ package textscreen
 
 import (
 	"regexp"
-	"slices"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/slicex"
@@ -22,9 +21,7 @@ func (d *document) unfolded(s span) string {
 
 // lessonsIn returns the page's links: the spans that name a known lesson.
 func (p *page) lessonsIn(d *document) []span {
-	return slices.DeleteFunc(d.find(lessonPattern), func(s span) bool {
-		return p.app.Chapters.Resolve(d.unfolded(s)) == ""
-	})
+	return slicex.Filter(d.ids, func(s span) bool { return p.app.Chapters.Resolve(d.unfolded(s)) != "" })
 }
 
 // chosenLesson returns the ID of the lesson whose link is chosen, or "".

@@ -101,6 +101,7 @@ func TestSearch_otherLanguage(t *testing.T) {
 func TestLessonsIn_knownIDs(t *testing.T) {
 	a := start(80, 24)
 	d := document{text: "see redis/15-long-\npause, redis/02 and redis/99, impl/redislock or 4/15"}
+	d.ids = d.find(lessonPattern)
 	var got []string
 	for _, s := range (&page{app: a}).lessonsIn(&d) {
 		got = append(got, a.Chapters.Resolve(d.unfolded(s)))

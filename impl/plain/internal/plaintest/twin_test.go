@@ -14,6 +14,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/plain"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -230,7 +231,7 @@ func (store twinStore) stories() []story {
 func TestTwin_sameTimelineAsFile(t *testing.T) {
 	for _, store := range twinStores {
 		for file := range store.files {
-			for _, st := range store.stories() {
+			for _, st := range sweep.First(store.stories()) {
 				if file == "watch-queue" && st.name == "middleLeavesEarly" {
 					continue // C's node wakes B, whose DELETE then ties with C's watch, and either may come first
 				}

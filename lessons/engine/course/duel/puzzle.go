@@ -162,7 +162,8 @@ func (b *builder) buildPuzzle(ctx context.Context) (m *catalog.Activities, err e
 		return nil, err
 	}
 	b.rule = b.rules.boards[0].Rules[0]
-	if m, err = b.activities(ctx); m == nil {
+	m, err = b.activities(ctx)
+	if m == nil {
 		return nil, err
 	}
 	m.Ask = b.Puzzle.Ask

@@ -44,6 +44,7 @@ func TestTicks_wins(t *testing.T) {
 }
 
 func TestTicks_otherLessonsWinsFail(t *testing.T) {
+	sweep.Only(t)
 	eachPuzzle(t, func(t *testing.T, id string, _ *rules, p *puzzle.Puzzle) {
 		for lesson := range tickFaults {
 			for board := range mustRules(t, lesson).boards {

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/duel"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/tasks"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/agenda"
@@ -93,6 +94,7 @@ func TestInterview_seedDrawsTheSenior(t *testing.T) {
 }
 
 func TestInterview_noPartGivesAnotherAway(t *testing.T) {
+	sweep.Only(t)
 	giveAways := [][2]string{
 		{"reply", "pause"},
 		{"pause", "fencing/01-stale-write"},

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/scenarios"
 )
@@ -20,6 +21,7 @@ func mustDraw(t *testing.T, id string, seed uint64) *catalog.Task {
 }
 
 func TestDraw_oneHarmlessAndOneBreaking(t *testing.T) {
+	sweep.Only(t)
 	const seeds = 40
 	for _, id := range IDs() {
 		pairs, breaksFirst := map[string]bool{}, 0
