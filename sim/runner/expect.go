@@ -1,6 +1,7 @@
 package runner
 
 import (
+	"math/big"
 	"slices"
 	"strconv"
 	"strings"
@@ -151,6 +152,13 @@ func list(names []string) observed {
 
 // holds reports whether an observed value meets an expectation.
 func (p *plan) holds(got observed, e *script.Expect) bool {
+	if e.Subject.Name == "value" {
+		x, isNumber := new(big.Rat).SetString(got.text) // that of a rule can have a fraction
+		y, wantsNumber := new(big.Rat).SetString(p.text(e.Want[0]))
+		if isNumber && wantsNumber {
+			return testbed.Compare(int64(x.Cmp(y)), e.Op, 0)
+		}
+	}
 	var wantWords []string
 	var wantNumbers []int64
 	for _, w := range e.Want {

@@ -17,17 +17,6 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// ErrRefused is wrapped, together with a script.Errors that has the reason, by the error of a run whose own SQL is
-// wrong, or is more than the built-in database can run exactly.
-var ErrRefused = errors.New("the SQL is refused")
-
-// UseDatabase begins the advice at the end of a refusal by the built-in database.
-const UseDatabase = "; use --database"
-
-type refusedError struct{ script.Errors }
-
-func (e refusedError) Unwrap() []error { return []error{e.Errors, ErrRefused} }
-
 // ownSQL returns the variant's database, or nil if it has no SQL.
 func (p *plan) ownSQL() (*testbed.OwnSQL, error) {
 	store, err := p.sc.SQLStoreOf(p.variant.Name.Text, p.params)
@@ -74,18 +63,6 @@ func (p *plan) useServer(ctx context.Context) error {
 	}
 	own.Open = func(cfg realdb.Config) (*realdb.DB, error) { return server.Open(ctx, cfg) }
 	return nil
-}
-
-// refused returns the error for a statement that has ended the run.
-func (p *plan) refused(r *simsql.Refusal) error {
-	e := script.Error{File: p.sc.File, Pos: script.Pos{Line: r.Line, Col: r.Col}, Msg: r.Why}
-	if r.Line == 0 {
-		e.Pos = p.variant.Name.Pos
-	}
-	if r.Inexact {
-		e.Msg += fmt.Sprintf("%s %s://USER@HOST to run the file on a real server", UseDatabase, p.setup.SQL.Store)
-	}
-	return refusedError{script.Errors{e}}
 }
 
 // rules returns the scenario's own invariants.

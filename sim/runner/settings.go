@@ -2,6 +2,7 @@ package runner
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -98,11 +99,15 @@ func (s Settings) execute(ctx context.Context, inspect func(*execution, *trace.T
 }
 
 // RunAll runs every variant in order, whatever Variant says. With an error, it returns the results so far.
+// If that is a refusal of SQL, it also lists those of the later variants' runs.
 func (s Settings) RunAll(ctx context.Context) ([]*Result, error) {
 	var out []*Result
-	for _, v := range s.Scenario.Variants {
+	for i, v := range s.Scenario.Variants {
 		s.Variant = v.Name.Text
 		r, err := s.Run(ctx)
+		if refused, ok := errors.AsType[*refusedError](err); ok {
+			refused.addRuns(ctx, s, s.Scenario.Variants[i+1:])
+		}
 		if err != nil {
 			return out, err
 		}

@@ -199,9 +199,14 @@ func cannotRun(ctx context.Context, sc *script.Scenario, b *Board, err error) er
 		return context.Cause(ctx)
 	}
 	advice := "puzzles run only on the built-in database, and their steps must run in any order"
-	if mistakes, ok := errors.AsType[script.Errors](err); ok {
-		why, _, _ := strings.Cut(mistakes[0].Msg, runner.UseDatabase)
-		return refusal(sc, mistakes[0].Pos, "variant %s cannot be a puzzle: %s; %s", b.Variant, why, advice)
+	mistakes, _ := errors.AsType[script.Errors](err)
+	if refused := runner.Refusals(err); len(refused) > 1 {
+		return refused
+	} else if refused != nil {
+		mistakes = refused
+	}
+	if mistakes != nil {
+		return refusal(sc, mistakes[0].Pos, "variant %s cannot be a puzzle: %s; %s", b.Variant, mistakes[0].Msg, advice)
 	}
 	switch {
 	case errors.Is(err, errTooLarge):
@@ -212,8 +217,7 @@ func cannotRun(ctx context.Context, sc *script.Scenario, b *Board, err error) er
 	case errors.Is(err, errTooLong):
 		advice = shortenIt
 	}
-	why, _, _ := strings.Cut(err.Error(), runner.UseDatabase)
-	return refusal(sc, sc.Variant(b.Variant).Name.Pos, "variant %s cannot be a puzzle (%s): %s", b.Variant, why, advice)
+	return refusal(sc, sc.Variant(b.Variant).Name.Pos, "variant %s cannot be a puzzle (%v): %s", b.Variant, err, advice)
 }
 
 var nextMoves = map[string]string{

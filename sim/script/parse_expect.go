@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/base/verbs"
+	"github.com/lockstep-sim/lockstep/sim/store/simsql/sqltext"
 )
 
 func (p *parser) expect(src source) {
@@ -58,7 +59,7 @@ func (c *cursor) wants(e *Expect, w want) {
 // want reads one value of the right side.
 func (c *cursor) want(w want) Value {
 	t := c.peek()
-	if slices.Contains(w.words, t.text) {
+	if slices.Contains(w.words, t.text) || w.decimal && sqltext.IsDecimal(t.text) {
 		c.next()
 		return Value{Text: t.text, Pos: t.pos}
 	}

@@ -152,7 +152,11 @@ func (p *parser) rule(src source) {
 		p.fail(c.peek().pos, `expected a rule such as "one-invoice <= 1: SELECT count(*) FROM invoices"`)
 		return
 	}
-	r := Rule{Name: c.name("the name of a rule"), Op: c.operator(), Limit: c.value(TypeInteger, "a whole number")}
+	r := Rule{Name: c.name("the name of a rule"), Op: c.operator()}
+	if t := c.peek(); sqltext.IsDecimal(t.text) {
+		c.fail(t.pos, `the limit of a rule is a whole number: write "%s 0", and subtract %s in the query`, r.Op, t.text)
+	}
+	r.Limit = c.value(TypeInteger, "a whole number")
 	c.need(":")
 	r.Query = c.sql()
 	outline := sqltext.Outline(r.Query.Text)

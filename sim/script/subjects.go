@@ -15,9 +15,10 @@ type subject struct {
 
 // want describes the values allowed on the right side of an expectation.
 type want struct {
-	typ   Type     // "" if only words are allowed
-	words []string // allowed besides values of typ
-	list  bool     // several values, separated by commas
+	typ     Type     // "" if only words are allowed
+	words   []string // allowed besides values of typ
+	list    bool     // several values, separated by commas
+	decimal bool     // a number may have a fraction
 }
 
 // none is the value of a subject that does not occur.
@@ -49,7 +50,7 @@ var subjects = []subject{
 	{Entry{"ttl at T", "D, none, gone", "the time until the lock's key expires; `none` if it never does, and `gone` if there is no key", "ttl at 350ms = none"},
 		"ttl", "", want{typ: TypeDuration, words: []string{none, "gone"}}},
 	{Entry{"value NAME at T", "N", "the value of a resource, or the number that a rule's query returns", "value stock at end = 0"},
-		"value", "", want{typ: TypeInteger}},
+		"value", "", want{typ: TypeInteger, decimal: true}},
 	{Entry{"wakeups [of CLIENT] from T to T", "N", "how many clients were woken by a change that they were waiting for", "wakeups from 100ms to 200ms = 9"},
 		"wakeups", "", want{typ: TypeInteger}},
 	{Entry{"requests [of CLIENT] from T to T", "N", "how many requests clients sent to the store", "requests of A from 0s to end = 2"},

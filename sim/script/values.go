@@ -10,6 +10,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/internal/testbed"
+	"github.com/lockstep-sim/lockstep/sim/store/simsql/sqltext"
 )
 
 // Type is the type of a value.
@@ -96,6 +97,9 @@ func typeOf(s string) (Type, error) {
 		if t.check(s) == nil {
 			return t, nil
 		}
+	}
+	if sqltext.IsDecimal(s) {
+		return "", fmt.Errorf("bad value %q: a parameter has no fraction, so write the number into the SQL, or give a duration its unit", s)
 	}
 	return "", fmt.Errorf("bad value %q: neither a duration (400ms) nor a number nor a word", s)
 }

@@ -66,6 +66,7 @@ func (c *cursor) condition() *Condition {
 		c.fail(value.Pos, "%.1s is the wrong quote: put a text in straight single quotes, as in 'paid'", value.Text)
 	case c.isBareText(value.Text):
 		c.fail(value.Pos, "write '%s' for a text, or $%[1]s for a parameter", value.Text)
+	case sqltext.IsDecimal(value.Text):
 	case !strings.HasPrefix(value.Text, "'"):
 		value = c.numberOrVariable(Word(value))
 	case sqltext.Next(value.Text, 0) != sqltext.Token{Kind: sqltext.Quoted, Text: value.Text, End: len(value.Text)}:

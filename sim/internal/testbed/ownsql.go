@@ -82,22 +82,41 @@ func (x *Testbed) openOwn(proc *kernel.Process) (simsql.Database, error) {
 		})
 	}
 	if x.cfg.isolation == serializable {
-		return nil, &simsql.Refusal{Why: "the built-in database does not run isolation=serializable", Inexact: true}
+		return nil, noSerializable()
 	}
 	kind := dialects[x.SQL.Store].Kind()
 	return rowstore.New(rowstore.Config{Kind: kind, After: x.timers(proc), Isolation: level, Exact: true}), nil
 }
 
+func noSerializable() *simsql.Refusal {
+	return &simsql.Refusal{
+		Why: "the built-in database does not run isolation=serializable", Instead: "write isolation=repeatable-read", Inexact: true,
+	}
+}
+
+// RefusedSQL returns all that the built-in database refuses before a run of the setup.
+func (s Setup) RefusedSQL() []*simsql.Refusal {
+	if s.SQL == nil {
+		return nil
+	}
+	cfg := rowstore.Config{Kind: dialects[s.SQL.Store].Kind(), Exact: true}
+	refusals := rowstore.Review(cfg, s.SQL.Schema, s.statements())
+	if s.Params["isolation"] == string(serializable) {
+		refusals = append(refusals, noSerializable())
+	}
+	return refusals
+}
+
 // statements returns the rules' queries and the steps' statements. Variables are NULL in them.
-func (x *Testbed) statements() (out []simsql.Statement) {
-	for _, r := range x.SQL.Rules {
+func (s Setup) statements() (out []simsql.Statement) {
+	for _, r := range s.SQL.Rules {
 		out = append(out, r.Query)
 	}
 	seen := map[[2]int]bool{} // once for a whole group
-	for _, r := range x.Roles {
-		for _, s := range r.Steps {
-			if at := [2]int{s.Line, s.Col}; s.Verb.Has(verbs.SQL) && !seen[at] {
-				out, seen[at] = append(out, s.SQL), true
+	for _, r := range s.Roles {
+		for _, step := range r.Steps {
+			if at := [2]int{step.Line, step.Col}; step.Verb.Has(verbs.SQL) && !seen[at] {
+				out, seen[at] = append(out, step.SQL), true
 			}
 		}
 	}
@@ -146,7 +165,7 @@ func (c *Client) send(s *Step) (err error) {
 	c.returned = c.returned || err != nil && !s.flag("or-continue")
 	if q.answer.AnyFirst && s.Into != "" {
 		why := fmt.Sprintf("the query returns several rows, and no ORDER BY says which of them sets %s", s.Into)
-		c.x.k.Fail(simsql.Locate(s.SQL, &simsql.Refusal{Why: why, Inexact: true}))
+		c.x.k.Fail(simsql.Locate(s.SQL, &simsql.Refusal{Why: why, Instead: "add one, or select one row", Inexact: true}))
 	}
 	return err
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql"
+	"github.com/lockstep-sim/lockstep/sim/store/simsql/sqltext"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -15,7 +16,7 @@ import (
 type Condition struct {
 	Variable    string
 	Op          string // see [Compare]
-	Value       string // a whole number, a text in single quotes, or a $variable
+	Value       string // a number, a text in single quotes, or a $variable
 	BeforeDelay bool   // the step's delay applies only if the condition is true
 }
 
@@ -73,13 +74,16 @@ func (c *Client) show(name string) *trace.Variable {
 	return &trace.Variable{Name: name, Value: simsql.Value(c.variables[name].value)}
 }
 
-// valueOf returns the value of a whole number, a text in quotes or a $variable.
+// valueOf returns the value of a number, a text in quotes or a $variable.
 func (c *Client) valueOf(text string) driver.Value {
 	switch text[0] {
 	case '$':
 		return c.variables[text[1:]].value
 	case '\'':
 		return strings.ReplaceAll(text[1:len(text)-1], "''", "'")
+	}
+	if sqltext.IsDecimal(text) {
+		return simsql.Decimal(text)
 	}
 	return MustInteger(text)
 }

@@ -4,6 +4,7 @@ import (
 	"database/sql/driver"
 	"errors"
 	"fmt"
+	"math/big"
 	"strings"
 
 	"github.com/jackc/pgx/v5/pgconn"
@@ -52,12 +53,26 @@ type Row struct {
 	Columns []string
 }
 
-// Decimal is a number that is no int64, in the server's digits.
+// Decimal is a number in the server's digits. Answers and rows have an int64 in its place where [Number] returns one.
 type Decimal string
+
+// Number returns a server's digits as an int64 if they are a whole number that fits, and otherwise as a [Decimal].
+// Anything else, such as NaN, stays a text.
+func Number(digits string) driver.Value {
+	switch n, ok := new(big.Rat).SetString(digits); {
+	case !ok:
+		return digits
+	case n.IsInt() && n.Num().IsInt64():
+		return n.Num().Int64()
+	}
+	return Decimal(digits)
+}
 
 // Refusal is the error of a scenario's own statement that ends the run, because no answer to it would be true.
 type Refusal struct {
 	Why string
+	// Instead says what to write in place of an Inexact statement.
+	Instead string
 	// Inexact means that the built-in database cannot run the statement exactly. Otherwise the statement is wrong.
 	Inexact bool
 	// Offset is the byte of the statement that Why is about.
@@ -67,7 +82,12 @@ type Refusal struct {
 }
 
 // Error implements error.
-func (r *Refusal) Error() string { return r.Why }
+func (r *Refusal) Error() string {
+	if r.Instead == "" {
+		return r.Why
+	}
+	return r.Why + ": " + r.Instead
+}
 
 // Locate returns err. If that is a [*Refusal] of s, it first sets its position.
 func Locate(s Statement, err error) error {

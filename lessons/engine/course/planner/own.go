@@ -3,16 +3,15 @@ package planner
 import (
 	"context"
 	"errors"
-	"fmt"
 	"path/filepath"
 	"slices"
-	"strings"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/library"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/agenda"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/scenarios"
+	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
@@ -61,8 +60,8 @@ func (s *shelf) openOwn(ctx context.Context, src source) (catalog.Lesson, []agen
 		v.Text, v.Spoiler = in.Variants[v.Name], true
 	}
 	l, runs, err := runVariants(ctx, lib, l, src)
-	if err != nil && strings.Contains(err.Error(), "--database") {
-		return l, nil, fmt.Errorf("%v; but a plan has only the built-in database, so simplify that SQL", err)
+	if refused := runner.Refusals(err); refused != nil { // a plan has only the built-in database
+		return l, nil, refused
 	}
 	markSavedData(sc, &l, runs)
 	for i := range runs {

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"math/big"
 	"net"
 	"slices"
 	"strings"
@@ -157,17 +156,6 @@ func (l *link) run(ctx context.Context, statements ...string) ([][]driver.Value,
 		a = l.ask(ctx, simsql.Statement{Text: statements[i]})
 	}
 	return a.Rows, a.Err
-}
-
-// number returns a server's digits as an int64 if they are one, and otherwise as a decimal or a text.
-func number(digits string) driver.Value {
-	switch n, ok := new(big.Rat).SetString(digits); {
-	case !ok: // NaN
-		return digits
-	case n.IsInt() && n.Num().IsInt64():
-		return n.Num().Int64()
-	}
-	return simsql.Decimal(digits)
 }
 
 // state returns the SQLSTATE of an error with which a server has answered and kept the connection, or "".

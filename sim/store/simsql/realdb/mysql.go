@@ -120,13 +120,18 @@ func (c mysqlConn) close() { _, _ = c.conn.Close(), c.pool.Close() } // the sock
 
 var changesRows = regexp.MustCompile(`^(INSERT|UPDATE|DELETE|REPLACE)\b|^WITH .* \) (UPDATE|DELETE)\b`)
 
-// do prepares a statement on the server if it has arguments.
+// do sends texts as parameters, and other arguments as literals. As a parameter, a decimal would travel as a text,
+// and an integer would give a sum with a decimal 30 digits after the point.
 func (c mysqlConn) do(ctx context.Context, st simsql.Statement, _ part) simsql.Answer {
-	text, outline := sqltext.Replace(st.Text, true, func(int) string { return "?" }), sqltext.Outline(st.Text)
-	args := make([]any, len(st.Args))
-	for i, arg := range st.Args {
-		args[i] = arg
-	}
+	var args []any
+	text := sqltext.Replace(st.Text, true, func(n int) string {
+		if _, isText := st.Args[n].(string); !isText {
+			return simsql.Value(st.Args[n])
+		}
+		args = append(args, st.Args[n])
+		return "?"
+	})
+	outline := sqltext.Outline(st.Text)
 	if changesRows.MatchString(outline) && !strings.Contains(outline, " RETURNING ") {
 		result, err := c.conn.ExecContext(ctx, text, args...)
 		if err != nil {
@@ -173,7 +178,7 @@ func mysqlValue(text sql.NullString, typ string) driver.Value {
 	case typ == "BIT" && len(text.String) == 1:
 		return int64(text.String[0])
 	case numericTypes.MatchString(typ):
-		return number(text.String)
+		return simsql.Number(text.String)
 	}
 	return text.String
 }

@@ -204,7 +204,7 @@ func postgresValue(text []byte, typ uint32) driver.Value {
 	case typ == boolType:
 		return text[0] == 't'
 	case slices.Contains([]uint32{int2Type, int4Type, int8Type, float4Type, float8Type, numericType}, typ):
-		return number(string(text))
+		return simsql.Number(string(text))
 	}
 	return string(text)
 }

@@ -7,14 +7,16 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/base/slicex"
+	"github.com/lockstep-sim/lockstep/sim/store/simsql"
 )
 
-// kind is a class of types. The model converts no value from one to another.
+// kind is a class of types. The model converts only an integer to a decimal.
 type kind string
 
 const (
 	null    kind = "" // NULL fits any kind
 	integer kind = "an integer"
+	decimal kind = "a decimal"
 	text    kind = "a text"
 	boolean kind = "a boolean"
 	other   kind = "another type"
@@ -25,6 +27,11 @@ type valueType struct {
 	kind     kind
 	name     string // of a column's type
 	min, max int64  // of an integer; max is also the length of a text, in characters
+
+	// Of a decimal:
+	whole    int64 // the most digits before the point
+	scale    int32 // the digits after it, or anyScale; PostgreSQL heeds only that of a column
+	unsigned bool
 }
 
 // binder resolves the columns of a statement. With Config.Exact, it also checks the types.
@@ -70,7 +77,7 @@ func (b binder) bind(e *expr) {
 	}
 	if e.isColumn() {
 		if b.st.table == nil || b.st.verb == "INSERT" && b.st.onDup == dupFails {
-			unsupported(e.at, "%q here", e.column.text)
+			unsupported(e.at, "write a constant or a $variable; a text takes single quotes", "%q here", e.column.text)
 		}
 		if e.table != "" && e.table != b.st.alias {
 			mistake(e.at, "the statement has no table %s", e.table)
@@ -78,7 +85,7 @@ func (b binder) bind(e *expr) {
 		e.place = b.db.mustPlace(b.st.table, e.column)
 	}
 	if b.db.cfg.Exact {
-		e.typ = b.typeOf(e)
+		b.db.tolerate(func() { e.typ = b.typeOf(e) })
 	}
 }
 
@@ -88,10 +95,12 @@ func (b binder) typeOf(e *expr) valueType {
 		return b.db.literalType(e.at, e.value)
 	case opColumn:
 		c := b.st.table.columns[e.place]
-		if c.typ.kind == other {
-			unsupported(e.at, "a statement that uses the column %s of type %s", c.name, c.typ.name)
+		if c.typ.kind == other && !e.assigned {
+			b.refuseRead(e, c)
 		}
 		return c.typ
+	case opNow:
+		return valueType{kind: other}
 	case "+", "-", "*", "/", "%":
 		return b.arithmeticType(e)
 	case "AND", "OR", "NOT":
@@ -105,21 +114,33 @@ func (b binder) typeOf(e *expr) valueType {
 	case "COUNT", countDistinct:
 		return integerOf(64, false)
 	case "SUM":
+		if hasDecimal(e.args) {
+			return commonType(e.args)
+		}
 		needKind(e.at, e.args[0].typ, integer)
 		return integerOf(64, false)
 	case "MIN", "MAX":
 		if e.args[0].typ.kind == boolean {
-			unsupported(e.at, "%s of booleans", e.op)
+			unsupported(e.at, "count the rows instead, with count(*) and a WHERE", "%s of booleans", e.op)
 		}
 		return e.args[0].typ
 	case "||":
-		unsupported(e.at, "the operator ||")
+		unsupported(e.at, "write the whole text as a constant, or OR for a condition", "the operator ||")
 	default:
 		for i, arg := range e.args {
 			needKind(arg.at, arg.typ, functions[e.op].takes[i])
 		}
 	}
 	return valueType{kind: boolean}
+}
+
+// refuseRead refuses a statement that reads a column whose type the model lacks.
+func (b binder) refuseRead(e *expr, c column) {
+	if e.at == 0 { // only a column that * stands for has no position
+		c = slicex.Find(b.st.table.columns, func(c column) bool { return c.typ.kind == other }) // one refusal for all
+		unsupported(0, "name the columns that you need", "SELECT * with the column %s of type %s", c.name, c.typ.name)
+	}
+	unsupported(e.at, otherType(c), "a statement that reads the column %s of type %s", c.name, c.typ.name)
 }
 
 func (db *DB) literalType(at int, value driver.Value) valueType {
@@ -131,6 +152,8 @@ func (db *DB) literalType(at int, value driver.Value) valueType {
 	case string:
 		db.admitText(at, v)
 		return valueType{kind: text}
+	case simsql.Decimal:
+		return decimalLiteral(at, v)
 	case int64:
 		if math.MinInt32 <= v && v <= math.MaxInt32 {
 			return integerOf(32, false)
@@ -141,6 +164,12 @@ func (db *DB) literalType(at int, value driver.Value) valueType {
 
 // arithmeticType returns the range beyond which a server reports an overflow.
 func (b binder) arithmeticType(e *expr) valueType {
+	if hasDecimal(e.args) {
+		if e.op != "+" && e.op != "-" {
+			unsupported(e.at, "write the result as a constant, or keep the amount in cents, as a BIGINT", "%s with a decimal", e.op)
+		}
+		return commonType(e.args)
+	}
 	for _, arg := range e.args {
 		needKind(arg.at, arg.typ, integer)
 	}
@@ -160,12 +189,20 @@ func (r *running) checkNulls() {
 	typed := func(e *expr) bool { return e.typ.kind != null }
 	untyped := func(e *expr) bool { return e.args != nil && !slices.ContainsFunc(e.args, typed) }
 	if slices.ContainsFunc(r.st.expressions(), func(e *expr) bool { return e.any(untyped) }) {
-		r.doubt("all operands of an operation are NULL")
+		r.doubt("give the variables a value first, as with COALESCE(n, 0) in their query", "all operands of an operation are NULL")
 	}
 }
 
 // commonType returns the widest type of expressions that must be of one kind.
 func commonType(list []*expr) (common valueType) {
+	if hasDecimal(list) {
+		common = valueType{kind: decimal, whole: maxWholeDigits}
+		for _, e := range list {
+			needKind(e.at, e.typ, decimal)
+			common.scale = max(common.scale, e.typ.scale)
+		}
+		return common
+	}
 	for _, e := range list {
 		needKind(e.at, e.typ, common.kind)
 		if common.kind == null || e.typ.max > common.max {
@@ -176,8 +213,8 @@ func commonType(list []*expr) (common valueType) {
 }
 
 func needKind(at int, have valueType, want kind) {
-	if have.kind != null && want != null && have.kind != want {
-		unsupported(at, "%s in the place of %s", have.kind, want)
+	if have.kind != null && want != null && have.kind != want && (have.kind != integer || want != decimal) {
+		unsupported(at, otherKind[want], "%s in the place of %s", have.kind, want)
 	}
 }
 
@@ -198,10 +235,10 @@ func (b binder) checkPlaces() {
 		top.any(func(e *expr) bool {
 			nested := slices.ContainsFunc(e.args, func(arg *expr) bool { return arg.any((*expr).isAggregate) })
 			if e.isAggregate() && (!selected || nested || st.table == nil) {
-				unsupported(e.at, "%s here", e.op)
+				unsupported(e.at, readFirst, "%s here", e.op)
 			}
 			if functions[e.op].takes != nil && (e != top || len(st.exprs) != 1 || st.table != nil) {
-				unsupported(e.at, "%s() within a larger statement", e.op)
+				unsupported(e.at, "give the call a SELECT of its own", "%s() within a larger statement", e.op)
 			}
 			return false
 		})
@@ -213,7 +250,7 @@ func (b binder) checkSelect() {
 	for _, o := range st.order {
 		for i, label := range st.labels {
 			if st.aggregates || strings.EqualFold(label, o.column.column.text) && !st.exprs[i].isSame(o.column) {
-				unsupported(o.column.at, "an ORDER BY of a computed value")
+				unsupported(o.column.at, "order by a column of the table, or leave the ORDER BY out", "an ORDER BY of a computed value")
 			}
 		}
 	}
@@ -225,7 +262,7 @@ func (b binder) checkSelect() {
 	}
 	for _, e := range st.exprs {
 		if c := e.ungrouped(); c != nil {
-			unsupported(c.at, "the column %s beside an aggregate", c.column.text)
+			unsupported(c.at, "read it with a SELECT of its own", "the column %s beside an aggregate", c.column.text)
 		}
 	}
 }
@@ -248,12 +285,12 @@ func (e *expr) ungrouped() *expr {
 func (b binder) checkChanges() {
 	st, t := b.st, b.st.table
 	for i, a := range st.set {
-		needKind(a.value.at, a.value.typ, a.column.typ.kind)
+		b.db.tolerate(func() { b.checkValue(a.value, a.column.place) })
 		switch place := a.column.place; {
 		case t.columns[place].auto || slices.Contains(t.indexes[0].columns, place):
-			unsupported(a.column.at, "an UPDATE of a primary key or a generated id")
+			unsupported(a.column.at, "DELETE the row, and INSERT a new one", "an UPDATE of a primary key or a generated id")
 		case slices.ContainsFunc(st.set[:i], func(o assignment) bool { return o.column.place == place }):
-			unsupported(a.column.at, "an UPDATE that sets a column twice")
+			unsupported(a.column.at, "keep one of the assignments", "an UPDATE that sets a column twice")
 		case a.column.table != "" && !b.db.innodb():
 			mistake(a.column.at, "PostgreSQL does not allow the table's name before a column that is set")
 		}
@@ -261,14 +298,26 @@ func (b binder) checkChanges() {
 	for _, row := range st.rows {
 		for i, c := range t.columns {
 			switch e := row[i]; {
-			case e == nil && b.db.innodb() && c.notNull && !c.auto && c.initial == nil:
+			case e == nil && b.db.innodb() && c.notNull && !c.auto && c.initial == nil && !t.partial:
 				mistake(0, "the column %s has no default, and the INSERT gives it no value", c.name)
 			case e == nil:
-			case c.typ.kind == other && (e.op != "" || e.value != nil), c.autoOnly:
-				unsupported(e.at, "a value for the column %s of type %s", c.name, c.typ.name)
+			case c.autoOnly:
+				unsupported(e.at, "leave the column out", "a value for the generated column %s", c.name)
 			default:
-				needKind(e.at, e.typ, c.typ.kind)
+				b.db.tolerate(func() { b.checkValue(e, i) })
 			}
 		}
+	}
+}
+
+// checkValue checks the type of a value for the column at a place.
+func (b binder) checkValue(e *expr, place int) {
+	switch c := b.st.table.columns[place]; {
+	case e.isNow():
+		b.checkNow(e, place)
+	case c.typ.kind == other && e.typ.kind != null:
+		unsupported(e.at, otherValue(c), "a value for the column %s of type %s", c.name, c.typ.name)
+	default:
+		needKind(e.at, e.typ, c.typ.kind)
 	}
 }

@@ -14,12 +14,12 @@ func (db *DB) admitText(at int, s string) {
 	for _, r := range s {
 		isHan := '\u4e00' <= r && r <= '\u9fa5'
 		if r == '\\' || (r < ' ' || r > '~') && !isHan {
-			unsupported(at, "a text with the character %q on MySQL", r)
+			unsupported(at, "use printable ASCII without a backslash, or Chinese ideographs", "a text with the character %q on MySQL", r)
 		}
 	}
 	folded := strings.ToLower(strings.TrimRight(s, " "))
 	if known, seen := db.spellings[folded]; seen && known != s {
-		unsupported(at, "both '%s' and '%s', which are equal in some collations", known, s)
+		unsupported(at, "spell them alike", "both '%s' and '%s', which are equal in some collations", known, s)
 	}
 	db.spellings[folded] = s
 }
@@ -40,7 +40,7 @@ func orderIsKnown(a, b driver.Value) bool {
 // order compares two values for a statement that depends on their order.
 func (r *running) order(a, b driver.Value) int {
 	if !orderIsKnown(a, b) {
-		r.doubt("the order of '%v' and '%v' depends on the server's collation", a, b)
+		r.doubt("use texts that differ in digits or in letters of one case", "the order of '%v' and '%v' depends on the server's collation", a, b)
 	}
 	return compare(a, b)
 }

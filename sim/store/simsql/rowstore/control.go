@@ -37,7 +37,7 @@ func (r *running) begin() {
 	s := r.session
 	if s.tx != nil && r.db.innodb() {
 		if s.tx.level != s.level {
-			r.doubt("it begins a transaction within one that has a level of its own")
+			r.doubt("write COMMIT before it", "it begins a transaction within one that has a level of its own")
 		}
 		r.db.commit(s.tx)
 	}
@@ -58,7 +58,7 @@ func (r *running) setLevel() {
 	case r.db.innodb():
 		r.session.nextLevel = r.st.level
 	case tx == nil || tx.begun:
-		r.doubt("it sets the level neither in BEGIN nor directly after it")
+		r.doubt("move it there", "it sets the level neither in BEGIN nor directly after it")
 	default:
 		tx.level = cmp.Or(r.st.level, tx.level)
 	}

@@ -62,6 +62,7 @@ type DB struct {
 
 	spellings map[string]string     // see admitText
 	views     map[string]*statement // see parseView
+	tolerated *[]*simsql.Refusal    // see tolerate; nil outside a review
 
 	holds    []hold     // of session locks, oldest first
 	spare    []*backend // idle in the pooler
@@ -128,7 +129,7 @@ func (db *DB) parseView(s simsql.Statement) *statement {
 	}
 	st := db.parse(s)
 	if st.verb != "SELECT" || st.table == nil {
-		unsupported(0, "a rule that reads no table")
+		unsupported(0, "add FROM and a table", "a rule that reads no table")
 	}
 	st.lock = noLock
 	if reusable {

@@ -15,6 +15,8 @@ func (r *running) eval(e *expr, row []driver.Value) driver.Value {
 		return e.value
 	case e.isColumn():
 		return row[e.place]
+	case e.isNow():
+		return someValue
 	case e.isAggregate():
 		return r.aggregate(e)
 	case e.op == "CASE":
@@ -25,7 +27,7 @@ func (r *running) eval(e *expr, row []driver.Value) driver.Value {
 	args := slicex.Map(e.args, func(arg *expr) driver.Value { return r.eval(arg, row) })
 	if f, ok := functions[e.op]; ok {
 		if f.takes != nil && slices.Contains(args, nil) {
-			r.doubt("a lock has NULL as an argument")
+			r.doubt("give the lock a constant key", "a lock has NULL as an argument")
 		}
 		return f.call(r, args)
 	}
@@ -49,7 +51,7 @@ func (r *running) apply(e *expr, args []driver.Value) driver.Value {
 		return r.db.boolean(args[0] == nil)
 	case e.op == "AND" && slices.ContainsFunc(args, isFalse):
 		return r.db.boolean(false)
-	case e.op == "OR" && slices.ContainsFunc(args, isTrue), e.op == "IN" && args[0] != nil && slices.Contains(args[1:], args[0]):
+	case e.op == "OR" && slices.ContainsFunc(args, isTrue), e.op == "IN" && args[0] != nil && isAmong(args[0], args[1:]):
 		return r.db.boolean(true)
 	case slices.Contains(args, nil):
 		return nil
@@ -62,9 +64,9 @@ func (r *running) apply(e *expr, args []driver.Value) driver.Value {
 	case "||":
 		return concat(r, args)
 	case "=":
-		return r.db.boolean(args[0] == args[1])
+		return r.db.boolean(equal(args[0], args[1]))
 	case "<>", "!=":
-		return r.db.boolean(args[0] != args[1])
+		return r.db.boolean(!equal(args[0], args[1]))
 	case "<":
 		return r.db.boolean(r.order(args[0], args[1]) < 0)
 	case "<=":
@@ -78,7 +80,10 @@ func (r *running) apply(e *expr, args []driver.Value) driver.Value {
 }
 
 // calculate applies an arithmetic operator, within the range of e's type.
-func (r *running) calculate(e *expr, op string, left, right driver.Value) int64 {
+func (r *running) calculate(e *expr, op string, left, right driver.Value) driver.Value {
+	if e.typ.kind == decimal {
+		return addDecimals(e.at, op, left, right)
+	}
 	x, isNumber := left.(int64)
 	y, areNumbers := right.(int64)
 	if !isNumber || !areNumbers {
@@ -93,14 +98,14 @@ func (r *running) calculate(e *expr, op string, left, right driver.Value) int64 
 	case op == "*":
 		a.Mul(a, b)
 	case y == 0, op == "/" && x%y != 0: // MySQL would keep the fraction
-		unsupported(e.at, "the division of %d by %d", x, y)
+		unsupported(e.at, "choose numbers that divide without a remainder", "the division of %d by %d", x, y)
 	case op == "/":
 		a.Quo(a, b)
 	default:
 		a.Rem(a, b)
 	}
 	if !a.IsInt64() || r.db.cfg.Exact && (a.Int64() < e.typ.min || a.Int64() > e.typ.max) {
-		unsupported(e.at, "%d %s %d, which is out of its type's range", x, op, y)
+		unsupported(e.at, "use smaller numbers", "%d %s %d, which is out of its type's range", x, op, y)
 	}
 	return a.Int64()
 }
@@ -119,19 +124,38 @@ func (r *running) aggregate(e *expr) driver.Value {
 	case e.op == "COUNT":
 		return int64(len(values))
 	case e.op == countDistinct:
-		return int64(len(slicex.Unique(values)))
+		slices.SortFunc(values, compare)
+		return int64(len(slices.CompactFunc(values, equal)))
 	case len(values) == 0:
 		return nil
 	case e.op == "MIN":
-		return slices.MinFunc(values, r.order)
+		return r.onlySpelling(slices.MinFunc(values, r.order), values)
 	case e.op == "MAX":
-		return slices.MaxFunc(values, r.order)
+		return r.onlySpelling(slices.MaxFunc(values, r.order), values)
 	}
-	sum := int64(0)
+	var sum driver.Value = int64(0)
 	for _, v := range values {
 		sum = r.calculate(e, "+", sum, v)
 	}
 	return sum
+}
+
+// onlySpelling returns v. It refuses to choose between equal values with different scales, such as 1.5 and 1.50.
+func (r *running) onlySpelling(v driver.Value, values []driver.Value) driver.Value {
+	differs := func(o driver.Value) bool { return equal(o, v) && forClient(o) != forClient(v) }
+	if !r.db.innodb() && slices.ContainsFunc(values, differs) {
+		r.doubt("give the column a scale, as in NUMERIC(12,2)", "PostgreSQL may return %v with another number of zeros", v)
+	}
+	return v
+}
+
+// equal reports whether two values are the same, apart from the scale of a decimal.
+func equal(a, b driver.Value) bool {
+	return a == b || (isDecimal(a) || isDecimal(b)) && compare(a, b) == 0
+}
+
+func isAmong(v driver.Value, list []driver.Value) bool {
+	return slices.ContainsFunc(list, func(o driver.Value) bool { return equal(o, v) })
 }
 
 func isTrue(v driver.Value) bool { return v != nil && !isFalse(v) }

@@ -70,7 +70,7 @@ func (db *DB) rows(tx *transaction, snapshot int64) (out []simsql.Row) {
 				if slices.Contains(t.indexes[0].columns, i) {
 					row.Key = append(row.Key, values[i])
 				} else if c.typ.kind != other {
-					row.Values, row.Columns = append(row.Values, values[i]), append(row.Columns, c.name)
+					row.Values, row.Columns = append(row.Values, forClient(values[i])), append(row.Columns, c.name)
 				}
 			}
 			out = append(out, row)

@@ -59,11 +59,12 @@ type script struct {
 type player struct {
 	model // for its clock, sessions and answers
 	db    simsql.Database
+	timed bool // the last column of t is at
 	err   error
 }
 
 func (p *player) prepare(schema []string) {
-	p.sessions = map[string]simsql.Session{}
+	p.sessions, p.timed = map[string]simsql.Session{}, strings.Contains(schema[0], ", at ")
 	for _, text := range schema {
 		p.err = cmp.Or(p.err, p.db.Prepare(simsql.Statement{Text: text, Line: 1}))
 	}
@@ -111,16 +112,22 @@ func (p *player) describe(s simsql.Statement, a simsql.Answer) string {
 	return "[" + strings.Join(rows, "; ") + "]"
 }
 
-// committed returns all rows.
+// committed returns all rows. It leaves out the column at, which only a server shows.
 func (p *player) committed() string {
 	rows, err := p.db.Rows()
 	p.err = cmp.Or(p.err, err)
-	return fmt.Sprint(slices.Sorted(slices.Values(slicex.Map(rows, func(r simsql.Row) string { return fmt.Sprint(r) }))))
+	show := func(r simsql.Row) string {
+		if p.timed && r.Table == "t" && r.Columns == nil {
+			r.Values = r.Values[:len(r.Values)-1]
+		}
+		return fmt.Sprintf("%s#%s=%s", r.Table, simsql.Tuple(r.Key), simsql.Tuple(r.Values))
+	}
+	return fmt.Sprint(slices.Sorted(slices.Values(slicex.Map(rows, show))))
 }
 
 // newScript draws the nth script, in an order that the model's waits allow.
 func newScript(kind dialect.Kind, n int) *script {
-	g := &generator{Rand: rand.New(rand.NewPCG(*scriptSeed, uint64(n))), mysql: kind == innodb}
+	g := &generator{Rand: rand.New(rand.NewPCG(*scriptSeed, uint64(n))), mysql: kind == innodb, money: hasMoney(n)}
 	s := &script{level: []string{"read-committed", "repeatable-read"}[n%2], schema: g.schema()}
 	todo := map[string][]simsql.Statement{}
 	for _, name := range []string{"A", "B", "C"}[:2+n/2%2] {
@@ -250,22 +257,28 @@ func compareScripts(t *testing.T, kind dialect.Kind, url string) {
 	}
 }
 
-func TestExact_refusesAtMostATenth(t *testing.T) {
+// The scripts with decimals and times aim at the refusals, so more of them may be refused.
+func TestExact_refusesFew(t *testing.T) {
 	const sample = 1000
 	for _, kind := range []dialect.Kind{pg, innodb} {
-		reasons, total := map[string]int{}, 0
+		reasons, plain, money := map[string]int{}, 0, 0
 		for n := range sample {
-			if err := newScript(kind, n).refusal; err != nil {
-				reasons[err.Error()]++
-				total++
+			err := newScript(kind, n).refusal
+			if err == nil {
+				continue
+			}
+			reasons[err.Error()]++
+			if hasMoney(n) {
+				money++
+			} else {
+				plain++
 			}
 		}
-		t.Logf("%s: %d of %d", kind, total, sample)
 		for _, why := range slices.Sorted(maps.Keys(reasons)) {
 			t.Logf("%5d %s", reasons[why], why)
 		}
-		if total > sample/10 {
-			t.Errorf("%s: %d of %d scripts are refused", kind, total, sample)
+		if half := sample / 2; plain > half/10 || money > half/4 {
+			t.Errorf("%s: of %d scripts each, %d without decimals are refused, and %d with them", kind, half, plain, money)
 		}
 	}
 }

@@ -12,6 +12,10 @@ import (
 
 const (
 	orders  = "CREATE TABLE t (id INT PRIMARY KEY, n SMALLINT, s VARCHAR(5))"
+	money   = "CREATE TABLE t (id INT PRIMARY KEY, m NUMERIC(4,2), plain NUMERIC)"
+	rounded = "INSERT INTO t VALUES (1, 0.005, 2.5), (2, -0.005, -2.5), (3, 99.994, 1.50), (4, -0.004, 0.1); " +
+		"UPDATE t SET m = 0 WHERE id = 4; SELECT m, plain, m - plain, COALESCE(plain, m) FROM t; SELECT sum(m), sum(plain) FROM t"
+	stamped = "CREATE TABLE t (id INT PRIMARY KEY, n INT, at DATETIME ON UPDATE CURRENT_TIMESTAMP)"
 	twoRows = "INSERT INTO t (k) VALUES (1), (2); INSERT INTO t (k) VALUES (3); SELECT id, no, k FROM t"
 )
 
@@ -36,6 +40,18 @@ var fixedScripts = []struct {
 	{pg, orders, "INSERT INTO t VALUES (1, 0, 'a'), (1, 0, 'a'), (2, 0, 'longer')", refused},
 	{pg, orders, "UPDATE t SET s = COALESCE(s, 'longer'), n = n + 40000 WHERE id = 2", agrees},
 	{pg, orders, "SELECT id FROM t WHERE n = 40000 OR s = 'longer'", agrees},
+
+	{pg, money, rounded, agrees},
+	{pg, money, "UPDATE t SET m = 99.995 WHERE id = 2", refused},
+	{pg, money, "INSERT INTO t (id, plain) VALUES (1, 1.5), (2, 1.50); SELECT count(DISTINCT plain) FROM t", agrees},
+	{pg, money, "INSERT INTO t (id, plain) VALUES (1, 1.5), (2, 1.50); SELECT max(plain) FROM t", refused},
+	{innodb, money, rounded, agrees},
+	{innodb, money, "INSERT INTO t (id, m) VALUES (1, 99.995)", refused},
+	{innodb, money, "INSERT INTO t (id, plain) VALUES (1, 9999999999.5)", refused},
+	{innodb, money, "INSERT INTO t VALUES (1, 0, 0); UPDATE t SET m = 0.495, plain = m", agrees},
+	{innodb, stamped, "INSERT INTO t (id) VALUES (1); UPDATE t SET at = now(); UPDATE t SET at = NULL; UPDATE t SET at = NULL", agrees},
+	{innodb, stamped, "INSERT INTO t (id) VALUES (1); UPDATE t SET n = 1; UPDATE t SET at = NULL", agrees},
+	{innodb, stamped, "INSERT INTO t (id) VALUES (1); UPDATE t SET n = 1; UPDATE t SET at = now()", refused},
 
 	{innodb, orders, "DELETE FROM t WHERE id = 9223372036854775807 + 1", refused},
 	{innodb, orders, "UPDATE t SET n = 1 WHERE id = 1 / 0", refused},

@@ -38,7 +38,18 @@ func TestExact_refusals(t *testing.T) {
 		{pg, "SELECT ^now()", "the function now()"},
 		{pg, "SELECT ^GET_LOCK('a', 1)", "the function GET_LOCK()"},
 		{pg, "SELECT ^at FROM t", "the column at of type TIMESTAMP"},
-		{pg, "SELECT ^1.5", "the number 1.5"},
+		{pg, "^SELECT * FROM t", "SELECT * with the column at"},
+		{pg, "UPDATE t SET at = ^now() + 1", "the function now()"},
+		{pg, "UPDATE t SET at = ^'2027-01-01'", "a value for the column at"},
+		{pg, "UPDATE t SET n = ^now()", "now() for the column n"},
+		{pg, "DELETE FROM t WHERE n < ^CURRENT_TIMESTAMP", "CURRENT_TIMESTAMP"},
+		{pg, "CREATE TABLE u (at TIMESTAMP ^UNIQUE)", "a key on the column at"},
+		{innodb, "^UPDATE t SET s = 'paid', at = now() WHERE id = 1", "whether MySQL counts the row as changed"},
+		{pg, "SELECT ^1e3", "the number 1e3"},
+		{pg, "SELECT 1.5 ^* 2", "* with a decimal"},
+		{pg, "SELECT 999999999999999999.5 ^+ 0.5", "999999999999999999.5 + 0.5"},
+		{pg, "UPDATE t SET n = ^1.5", "a decimal in the place of an integer"},
+		{pg, "INSERT INTO t (id) ^SELECT 1", "INSERT … SELECT"},
 		{pg, "SELECT n FROM t FOR UPDATE ^SKIP LOCKED", "SKIP LOCKED"},
 		{pg, "INSERT INTO t (id) VALUES (1) ^ON CONFLICT DO NOTHING", "ON CONFLICT"},
 		{pg, "BEGIN ^ISOLATION LEVEL SERIALIZABLE", "run ISOLATION LEVEL SERIALIZABLE"},
@@ -74,6 +85,7 @@ func TestExact_refusals(t *testing.T) {
 		{innodb, "SELECT 7 ^/ 2", "the division of 7 by 2"},
 		{innodb, "BEGIN; ^SELECT 1 FROM t WHERE id = NULL", "takes no snapshot"},
 		{innodb, "BEGIN; UPDATE t SET n = 1 WHERE id > 1; B ^INSERT INTO t (id) VALUES (0)", "the index that MySQL chooses"},
+		{innodb, "BEGIN; INSERT INTO names VALUES (1, 1); B ^SELECT id FROM names WHERE id IN (2, 2) FOR UPDATE NOWAIT", "the index that MySQL chooses"},
 		{innodb, "DELETE FROM t WHERE id = 1; BEGIN; DELETE FROM t WHERE id = 1; B ^DELETE FROM t WHERE id = 1", "purged"},
 		{innodb, "BEGIN; UPDATE names SET u = 2 WHERE id = 4; B ^INSERT INTO names VALUES (5, 4)", "a failed statement"},
 		{innodb, "^INSERT INTO t (id) VALUES (3)" + manyRows(), "more than 1,000 rows"},
@@ -84,7 +96,8 @@ func TestExact_refusals(t *testing.T) {
 			offset = strings.Index(text, "^")
 			p.play(move{map[bool]string{false: "A", true: "B"}[isB], simsql.Statement{Text: strings.Replace(text, "^", "", 1), Line: 1}})
 		}
-		if r, ok := errors.AsType[*simsql.Refusal](p.err); !ok || r.Offset != offset || !strings.Contains(r.Why, c.why) {
+		if r, ok := errors.AsType[*simsql.Refusal](p.err); !ok || r.Offset != offset || !strings.Contains(r.Why, c.why) ||
+			r.Inexact && r.Instead == "" {
 			t.Errorf("%.80s: got %#v, want %q at %d", c.script, p.err, c.why, offset)
 		}
 	}
@@ -116,5 +129,8 @@ func FuzzExact(f *testing.F) {
 			t.Errorf("got %#v", r)
 		}
 		p.committed()
+		cfg := rowstore.Config{Kind: map[bool]dialect.Kind{false: pg, true: innodb}[onMySQL], Exact: true}
+		table := simsql.Statement{Text: "CREATE TABLE t (id INT PRIMARY KEY, m NUMERIC(4,2), at DATE)", Line: 1}
+		rowstore.Review(cfg, []simsql.Statement{table, s}, []simsql.Statement{s})
 	})
 }

@@ -61,15 +61,17 @@ func (db *DB) catch(f func()) (err error) {
 
 func (r *running) fail(kind errorKind) { panic(failure{r.db.fail(kind)}) }
 
-// doubt refuses the statement if the model has to be exact. The text says what the model does not know.
-func (r *running) doubt(format string, args ...any) {
+// doubt refuses the statement if the model has to be exact. instead says what to write, and the format says
+// what the model does not know.
+func (r *running) doubt(instead, format string, args ...any) {
 	if r.db.cfg.Exact {
-		panic(failure{inexact(fmt.Sprintf(format, args...))})
+		panic(failure{inexact(instead, fmt.Sprintf(format, args...))})
 	}
 }
 
-func inexact(why string) error {
-	return &simsql.Refusal{Why: "the built-in database cannot run this statement exactly, because " + sqltext.Printable(why), Inexact: true}
+func inexact(instead, why string) error {
+	why = "the built-in database cannot run this statement exactly, because " + sqltext.Printable(why)
+	return &simsql.Refusal{Why: why, Instead: instead, Inexact: true}
 }
 
 // start executes a statement until it answers or waits.
@@ -144,7 +146,7 @@ func (r *running) execute(sent simsql.Statement) simsql.Answer {
 		return simsql.Answer{Affected: simsql.NoCount}
 	}
 	if s.nextLevel != "" {
-		r.doubt("it comes after SET TRANSACTION, but outside a transaction")
+		r.doubt("write BEGIN before it", "it comes after SET TRANSACTION, but outside a transaction")
 	}
 	r.checkNulls()
 	r.checkConstants()
@@ -187,7 +189,7 @@ func (r *running) others() []*transaction {
 func (r *running) create() {
 	t := r.st.table
 	if len(r.db.sessions) > 0 {
-		r.doubt(`it changes the schema during the run, and not in an "sql" line`)
+		r.doubt("move it into one", `it changes the schema during the run, and not in an "sql" line`)
 	}
 	if r.st.index == nil {
 		if r.db.tables[t.name] == nil {

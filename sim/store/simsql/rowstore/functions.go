@@ -120,7 +120,7 @@ const maxLockName = 64
 
 func (r *running) checkLockName(name driver.Value) {
 	if n := utf8.RuneCountInString(fmt.Sprint(name)); n == 0 || n > maxLockName {
-		r.doubt("the name of its lock is empty or too long")
+		r.doubt("use 1 to 64 characters", "the name of its lock is empty or too long")
 	}
 }
 

@@ -89,10 +89,10 @@ func (r *running) awaitGap(ix *index, key []driver.Value) bool {
 	for _, tx := range r.others() {
 		bounded := func(g gap) bool { return g.index == ix && (g.lo != nil || g.hi != nil) }
 		if ix.blurred && slices.ContainsFunc(tx.gaps, bounded) {
-			r.doubt("whether it waits for a gap depends on the server's collation")
+			r.doubt("use integers as keys", "whether it waits for a gap depends on the server's collation")
 		}
 		if tx.hasGap(ix, key, true) && !tx.hasGap(ix, key, false) {
-			r.doubt(purgeUnknown)
+			r.doubt(keepRow, purgeUnknown)
 		}
 	}
 	return r.await(&wait{name: trace.NewFact("gap-for", shown(key[0])), index: ix, key: key})
@@ -103,7 +103,7 @@ func (r *running) awaitGap(ix *index, key []driver.Value) bool {
 func (r *running) passGhost(ix *index, e *entry, keeps bool) {
 	awaited := len(e.lock.queue) > 0
 	if awaited || slices.ContainsFunc(r.others(), func(tx *transaction) bool { return tx.hasGap(ix, e.key, true) }) {
-		r.doubt(purgeUnknown)
+		r.doubt(keepRow, purgeUnknown)
 	}
 	if keeps {
 		r.tx.mayLockGap(ix.gapBefore(e.key))

@@ -50,7 +50,7 @@ func (ix *index) seek(key []driver.Value) int {
 	i, _ := slices.BinarySearchFunc(ix.entries, key, func(e *entry, key []driver.Value) int { return compareAll(e.key, key) })
 	for _, e := range ix.entries[max(i-1, 0):min(i+1, len(ix.entries))] {
 		n := 0
-		for n < len(key)-1 && e.key[n] == key[n] {
+		for n < len(key)-1 && equal(e.key[n], key[n]) {
 			n++
 		}
 		ix.blurred = ix.blurred || n < len(key) && !orderIsKnown(e.key[n], key[n])

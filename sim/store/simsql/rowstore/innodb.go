@@ -27,7 +27,7 @@ func (r *running) lockOnInnoDB(visit func(hit)) {
 		r.anyOrder = true
 		s.plan, s.left = plan{index: st.table.indexes[0], prefixes: [][]driver.Value{nil}}, -1
 		if st.changesUniqueKey() {
-			r.doubt(planIsOpen)
+			r.doubt(byWholeKey, planIsOpen)
 		}
 	}
 	var later []hit
@@ -48,7 +48,7 @@ const planIsOpen = "the rows that InnoDB locks depend on the index that MySQL ch
 func (r *running) enterTable() {
 	t := r.st.table
 	if t.vague != nil && t.vague != r.tx {
-		r.doubt(planIsOpen + " for another open transaction")
+		r.doubt(byWholeKey, planIsOpen+" for another open transaction")
 	}
 	if !slices.Contains(r.tx.tables, t) {
 		r.tx.tables = append(r.tx.tables, t)
@@ -59,7 +59,7 @@ func (r *running) enterTable() {
 func (r *running) claimTable() {
 	t := r.st.table
 	if slices.ContainsFunc(r.others(), func(tx *transaction) bool { return slices.Contains(tx.tables, t) }) {
-		r.doubt(planIsOpen)
+		r.doubt(byWholeKey, planIsOpen)
 	}
 	t.vague = r.tx
 }

@@ -30,10 +30,10 @@ func newParser(db *DB, s simsql.Statement) *parser {
 	return &parser{db: db, list: list, args: s.Args}
 }
 
-// unsupported ends the statement at an offset, because the model lacks something.
-func unsupported(at int, format string, args ...any) {
+// unsupported ends the statement at an offset, because the model lacks something. instead says what to write.
+func unsupported(at int, instead, format string, args ...any) {
 	why := "the built-in database does not run " + sqltext.Printable(fmt.Sprintf(format, args...))
-	panic(failure{&simsql.Refusal{Why: why, Inexact: true, Offset: at}})
+	panic(failure{&simsql.Refusal{Why: why, Instead: instead, Inexact: true, Offset: at}})
 }
 
 // mistake ends the statement at an offset, because no database would run it.
@@ -50,7 +50,7 @@ func (p *parser) unexpected() {
 		mistake(t.At, "SQL needs straight quotes in place of %s", t.Text)
 	default:
 		p.refuseConstruct()
-		unsupported(t.At, "%q here", t.Text)
+		unsupported(t.At, p.otherWord(), "%q here", t.Text)
 	}
 }
 
@@ -83,7 +83,8 @@ func (p *parser) take(words ...string) bool {
 // takeInexact is like take, for SQL that the model runs only as far as the packages in impl/ need it.
 func (p *parser) takeInexact(words ...string) bool {
 	if p.db.cfg.Exact && p.sees(words...) {
-		unsupported(p.peek().At, "%s", strings.Join(words, " "))
+		p.refuseConstruct()
+		unsupported(p.peek().At, leaveOut, "%s", strings.Join(words, " "))
 	}
 	return p.take(words...)
 }

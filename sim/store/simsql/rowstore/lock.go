@@ -40,15 +40,15 @@ func (r *running) lock(l *lock, shared bool, g *gap) (waited bool) {
 	if r.db.cfg.Exact && mayWait && l.isOfRow() {
 		r.locked = append(r.locked, simsql.Tuple(l.row.key))
 	}
+	if l.exclusive != nil && l.exclusive == l.undoneBy && l.exclusive != r.tx {
+		r.doubt("write ROLLBACK after the statement that fails", "whether it waits depends on whether a failed statement has kept its lock in an index")
+	}
 	if r.st.lock == lockNoWait && r.db.blocked(w) {
 		r.fail(lockedNow)
 	}
-	if l.exclusive != nil && l.exclusive == l.undoneBy && l.exclusive != r.tx {
-		r.doubt("whether it waits depends on whether a failed statement has kept its lock in an index")
-	}
 	queued := func(o *wait) bool { return !o.shared }
 	if shared && l.exclusive != r.tx && slices.Contains(l.shared, l.exclusive) && slices.ContainsFunc(l.queue, queued) {
-		r.doubt(turnIsOpen) // the holder gives up its two locks one after the other
+		r.doubt(fewerClients, turnIsOpen) // the holder gives up its two locks one after the other
 	}
 	if r.await(w) {
 		return true

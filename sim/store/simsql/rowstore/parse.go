@@ -1,6 +1,7 @@
 package rowstore
 
 import (
+	"cmp"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/sim/store/simsql"
@@ -65,12 +66,17 @@ type setting struct{ name, value string }
 func (db *DB) parse(s simsql.Statement) *statement {
 	p := newParser(db, s)
 	st := p.statement()
+	p.end()
+	db.bind(st)
+	return st
+}
+
+// end reads the end of a statement.
+func (p *parser) end() {
 	p.take(";")
 	if p.peek().Kind != sqltext.End {
 		p.unexpected()
 	}
-	db.bind(st)
-	return st
 }
 
 func (p *parser) statement() *statement {
@@ -89,7 +95,7 @@ func (p *parser) statement() *statement {
 		p.need("SET")
 		p.assignments(st)
 		if p.sees("FROM") {
-			unsupported(p.peek().At, "a statement on two tables")
+			unsupported(p.peek().At, oneTable, "a statement on two tables")
 		}
 		p.wherePart(st)
 	case p.take("DELETE"):
@@ -133,12 +139,13 @@ func (p *parser) control(st *statement) {
 	case p.takeInexact("RELEASE", "SAVEPOINT"):
 		st.verb, st.savepoint = "RELEASE", p.token().Text
 	case p.db.cfg.Exact && p.sees("SET"):
-		unsupported(0, "a SET other than SET TRANSACTION ISOLATION LEVEL")
+		unsupported(0, "leave it out; FOR UPDATE NOWAIT gives up without a wait", "a SET other than SET TRANSACTION ISOLATION LEVEL")
 	case p.take("SET"):
 		st.verb = "SET"
 		p.each(func() { st.settings = append(st.settings, p.setting()) })
 	default:
-		unsupported(0, "%s", strings.ToUpper(p.token().Text))
+		verb := strings.ToUpper(p.token().Text)
+		unsupported(0, cmp.Or(otherVerb[verb], leaveOut), "%s", verb)
 	}
 }
 
@@ -170,7 +177,7 @@ func (p *parser) tableName() name {
 		n.text += "." + p.name().text
 	}
 	if p.sees(".") {
-		unsupported(n.at, "a table of another schema")
+		unsupported(n.at, "write the table's name alone", "a table of another schema")
 	}
 	return n
 }
@@ -178,7 +185,7 @@ func (p *parser) tableName() name {
 // from reads the table of a statement, and its alias.
 func (p *parser) from(st *statement) {
 	if p.sees("(") {
-		unsupported(p.peek().At, "a subquery")
+		unsupported(p.peek().At, readFirst, "a subquery")
 	}
 	st.table = p.db.table(p.tableName())
 	st.alias = st.table.name
@@ -186,7 +193,7 @@ func (p *parser) from(st *statement) {
 		st.alias = p.name().text
 	}
 	if p.sees(",") || p.sees("USING") {
-		unsupported(p.peek().At, "a statement on two tables")
+		unsupported(p.peek().At, oneTable, "a statement on two tables")
 	}
 }
 
@@ -215,12 +222,12 @@ func (p *parser) selectFrom(st *statement) {
 	if p.take("LIMIT") {
 		st.limit = p.count()
 		if p.sees(",") {
-			unsupported(p.peek().At, "a LIMIT with an offset")
+			unsupported(p.peek().At, skipRows, "a LIMIT with an offset")
 		}
 	}
 	if p.take("FOR", "UPDATE") {
 		st.lock = lockWaits
-		if p.takeInexact("NOWAIT") {
+		if p.take("NOWAIT") {
 			st.lock = lockNoWait
 		} else if p.takeInexact("SKIP", "LOCKED") {
 			st.lock = lockSkips
@@ -243,7 +250,7 @@ func (p *parser) count() int64 {
 	e := p.operand()
 	n, isNumber := e.value.(int64)
 	if e.op != "" || e.value != nil && !isNumber {
-		unsupported(e.at, "this LIMIT")
+		unsupported(e.at, "write a whole number", "this LIMIT")
 	}
 	return max(n, 0)
 }
@@ -254,8 +261,11 @@ func (p *parser) insert(st *statement) {
 	t := p.db.table(p.tableName())
 	st.table, st.alias = t, t.name
 	columns := t.allColumns()
-	if p.sees("(") {
+	if p.sees("(") && !p.sees("(", "SELECT") {
 		columns = p.columnsOf(t)
+	}
+	if p.sees("SELECT") || p.sees("(", "SELECT") {
+		unsupported(p.peek().At, `read each value into a variable first, as in "n = SELECT …", and write VALUES ($n)`, "INSERT … SELECT")
 	}
 	p.need("VALUES")
 	p.each(func() { st.rows = append(st.rows, p.row(t, columns)) })
@@ -282,10 +292,13 @@ func (p *parser) row(t *table, columns []int) []*expr {
 		if p.take("DEFAULT") {
 			return nil
 		}
-		return p.expr()
+		return p.storedValue()
 	})
+	if len(values) != len(columns) && t.unknown {
+		return make([]*expr, len(t.columns))
+	}
 	if len(values) != len(columns) {
-		unsupported(at, "an INSERT of %d values into %d columns", len(values), len(columns))
+		unsupported(at, "name the columns, and give a value for each", "an INSERT of %d values into %d columns", len(values), len(columns))
 	}
 	row := make([]*expr, len(t.columns))
 	for i, c := range columns {
@@ -297,8 +310,9 @@ func (p *parser) row(t *table, columns []int) []*expr {
 func (p *parser) assignments(st *statement) {
 	p.each(func() {
 		column := p.column()
+		column.assigned = true
 		p.need("=")
-		st.set = append(st.set, assignment{column, p.expr()})
+		st.set = append(st.set, assignment{column, p.storedValue()})
 	})
 }
 
@@ -307,6 +321,6 @@ func (p *parser) wherePart(st *statement) {
 		st.where = p.expr()
 	}
 	if st.verb != "SELECT" && (p.sees("ORDER", "BY") || p.sees("LIMIT")) {
-		unsupported(p.peek().At, "%s with ORDER BY or LIMIT", st.verb)
+		unsupported(p.peek().At, "read the row's key first, as in \"k = SELECT id … ORDER BY id LIMIT 1 FOR UPDATE\", and write WHERE id = $k", "%s with ORDER BY or LIMIT", st.verb)
 	}
 }

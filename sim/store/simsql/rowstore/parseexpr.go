@@ -3,6 +3,7 @@ package rowstore
 import (
 	"database/sql/driver"
 	"encoding/hex"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -16,11 +17,12 @@ type expr struct {
 	args []*expr
 	at   int // the offset in the statement
 
-	value  driver.Value // of a literal
-	table  string       // that qualifies a column, or empty
-	column name
-	place  int       // of the column in its table; set by bind
-	typ    valueType // set by bind, with Config.Exact
+	value    driver.Value // of a literal
+	table    string       // that qualifies a column, or empty
+	column   name
+	assigned bool      // the column is on the left of an assignment
+	place    int       // of the column in its table; set by bind
+	typ      valueType // set by bind, with Config.Exact
 }
 
 const opColumn = "COLUMN"
@@ -103,7 +105,7 @@ func (p *parser) operand() *expr {
 	case p.take("-"):
 		return operation("-", &expr{value: int64(0), at: at}, p.operand())
 	case p.sees("(", "SELECT"), p.db.cfg.Exact && p.sees("EXISTS", "(", "SELECT"):
-		unsupported(at, "a subquery")
+		unsupported(at, readFirst, "a subquery")
 	case p.take("("):
 		e := p.expr()
 		p.need(")")
@@ -133,9 +135,9 @@ func (p *parser) column() *expr {
 func (p *parser) literal() (value driver.Value, ok bool) {
 	switch t := p.peek(); {
 	case t.Kind == sqltext.Number:
-		return p.integer(""), true
+		return p.number(""), true
 	case t.Is("-") && p.next+1 < len(p.list) && p.list[p.next+1].Kind == sqltext.Number:
-		return p.integer(p.token().Text), true
+		return p.number(p.token().Text), true
 	case t.Kind == sqltext.Variable, t.Kind == sqltext.Placeholder && !p.db.cfg.Exact:
 		return p.argument(), true
 	case t.Kind == sqltext.Quoted && t.Text[0] != '$' && !p.seesName() && t.Text[0] != '`':
@@ -152,11 +154,19 @@ func (p *parser) literal() (value driver.Value, ok bool) {
 	return nil, false
 }
 
+// number reads an integer or, with Config.Exact, a decimal.
+func (p *parser) number(sign string) driver.Value {
+	if p.db.cfg.Exact && sqltext.IsDecimal(p.peek().Text) {
+		return fromDecimal(toDecimal(sign + p.token().Text))
+	}
+	return p.integer(sign)
+}
+
 func (p *parser) integer(sign string) int64 {
 	t := p.token()
 	n, err := strconv.ParseInt(sign+t.Text, 10, 64)
 	if err != nil {
-		unsupported(t.At, "the number %s: it has only integers of 64 bits", t.Text)
+		unsupported(t.At, "write a whole number of 64 bits, or a decimal such as 12.50", "the number %s", t.Text)
 	}
 	return n
 }
@@ -213,14 +223,16 @@ func (p *parser) call() *expr {
 	case e.isAggregate():
 		e.args, f.arity = bracketed(p, p.expr), 1
 	case !known || p.db.cfg.Exact && !p.db.isExact(e.op):
-		unsupported(t.At, "the function %s()", t.Text)
+		p.db.tolerate(func() { unsupported(t.At, p.db.otherFunction(e.op), "the function %s()", t.Text) })
+		p.skipBrackets()
+		return &expr{at: t.At}
 	case f.arity == 0:
 		p.need("(", ")")
 	default:
 		e.args = bracketed(p, p.expr)
 	}
 	if f.arity > 0 && len(e.args) != f.arity {
-		unsupported(t.At, "%s() with %d arguments", t.Text, len(e.args))
+		unsupported(t.At, fmt.Sprint("give it ", f.arity), "%s() with %d arguments", t.Text, len(e.args))
 	}
 	return e
 }

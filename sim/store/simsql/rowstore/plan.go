@@ -53,7 +53,7 @@ func (r *running) equalTo(e *expr, column int) []driver.Value {
 			return values
 		}
 		return r.equalTo(e.args[1], column)
-	case e.op != "=" && e.op != "IN":
+	case e.op != "=" && e.op != "IN", hasDecimal(e.args): // MySQL may convert a decimal before it looks it up
 		return nil
 	}
 	left, right := e.args[0], e.args[1:]
@@ -63,7 +63,11 @@ func (r *running) equalTo(e *expr, column int) []driver.Value {
 	if !left.isColumn() || left.place != column || slices.ContainsFunc(right, (*expr).hasColumn) {
 		return nil
 	}
-	return slicex.Unique(slicex.Map(right, func(e *expr) driver.Value { return r.eval(e, nil) }))
+	values := slicex.Map(right, func(e *expr) driver.Value { return r.eval(e, nil) })
+	if r.db.cfg.Exact { // MySQL may scan for IN (2, 2), where it would look up = 2
+		return values
+	}
+	return slicex.Unique(values)
 }
 
 func (e *expr) hasColumn() bool { return e.any((*expr).isColumn) }
@@ -76,7 +80,7 @@ func (r *running) isCertain(p plan) bool {
 	st, t := r.st, r.st.table
 	primary := p.index == t.indexes[0]
 	switch {
-	case len(p.prefixes) > 1:
+	case len(p.prefixes) > 1, t.hasUnknownOrder(p.index):
 		return false
 	case p.unique && primary:
 		return true
@@ -157,7 +161,7 @@ func (r *running) checkPossible() {
 	})
 	matches := func(row *row) bool { return r.matches(row.newest(r.tx)) }
 	if (suspicious || st.where != nil && len(mentions) == 0) && !slices.ContainsFunc(st.table.rows, matches) {
-		r.doubt("MySQL may see that no row can match, and then locks nothing and takes no snapshot")
+		r.doubt(byWholeKey, "MySQL may see that no row can match, and then locks nothing and takes no snapshot")
 	}
 }
 
@@ -170,7 +174,11 @@ func (r *running) mayFold(e *expr) bool {
 		if arg.hasColumn() {
 			continue
 		}
-		n, isNumber := r.eval(arg, nil).(int64)
+		value := r.eval(arg, nil)
+		if slices.ContainsFunc(e.args, func(c *expr) bool { return c.isColumn() && c.typ.mayFoldWith(value) }) {
+			return true
+		}
+		n, isNumber := value.(int64)
 		atLimit := func(c *expr) bool {
 			return c.typ.kind == integer && (n < c.typ.min || n >= c.typ.max || n == c.typ.min && e.op == "<")
 		}

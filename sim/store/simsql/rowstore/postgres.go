@@ -58,7 +58,7 @@ const orderIsOpen = "it depends on the order in which PostgreSQL locks several r
 // are free, or held by one transaction that the statement then waits for.
 func (r *running) checkAnyOrder(candidates []hit) {
 	if r.st.limit >= 0 && r.st.limit < int64(len(candidates)) {
-		r.doubt(limitIsOpen)
+		r.doubt(orderByKey, limitIsOpen)
 	}
 	var blockers []*transaction
 	errs := map[string]bool{}
@@ -72,7 +72,7 @@ func (r *running) checkAnyOrder(candidates []hit) {
 		}
 	}
 	if len(slicex.Unique(blockers))+len(errs) > 1 || r.st.changesUniqueKey() {
-		r.doubt(orderIsOpen)
+		r.doubt(byWholeKey, orderIsOpen)
 	}
 	r.unordered, r.anyOrder = candidates, true
 }
@@ -82,7 +82,7 @@ func (r *running) checkNotAwaited(row *row) {
 	isRow := func(h hit) bool { return h.row == row }
 	for _, w := range r.db.waits {
 		if row.lock.exclusive != r.tx && slices.ContainsFunc(w.running.unordered, isRow) {
-			r.doubt(orderIsOpen)
+			r.doubt(byWholeKey, orderIsOpen)
 		}
 	}
 }

@@ -19,7 +19,7 @@ func (r *running) query() simsql.Answer {
 	st := r.st
 	a := simsql.Answer{Query: true, Columns: st.labels}
 	if st.limit == 0 {
-		r.doubt("its LIMIT is not above 0")
+		r.doubt("write LIMIT 1 or more", "its LIMIT is not above 0")
 	}
 	var found []hit
 	switch {
@@ -43,17 +43,26 @@ func (r *running) query() simsql.Answer {
 		r.sort(found)
 	}
 	for _, h := range found {
-		a.Rows = append(a.Rows, slicex.Map(st.exprs, func(e *expr) driver.Value { return r.eval(e, h.values) }))
+		a.Rows = append(a.Rows, slicex.Map(st.exprs, func(e *expr) driver.Value { return r.selected(e, h.values) }))
 	}
 	r.cut(&a, found)
 	return a
+}
+
+// selected returns a value of the answer. MySQL gives a decimal the scale of its expression.
+func (r *running) selected(e *expr, row []driver.Value) driver.Value {
+	value := r.eval(e, row)
+	if r.db.innodb() {
+		value = e.typ.round(value)
+	}
+	return forClient(value)
 }
 
 // cut applies LIMIT to an answer, and notes whether the order of its rows is open where that matters.
 func (r *running) cut(a *simsql.Answer, found []hit) {
 	differsFromTie := func(i, columns int) bool {
 		for j, h := range found {
-			if r.compareRows(found[i], h) == 0 && compareAll(a.Rows[i][:columns], a.Rows[j][:columns]) != 0 {
+			if r.compareRows(found[i], h) == 0 && !slices.Equal(a.Rows[i][:columns], a.Rows[j][:columns]) {
 				return true
 			}
 		}
@@ -62,7 +71,7 @@ func (r *running) cut(a *simsql.Answer, found []hit) {
 	a.AnyFirst = len(found) > 0 && differsFromTie(0, 1)
 	if n := int(r.st.limit); 0 <= n && n < len(found) {
 		if n > 0 && r.compareRows(found[n-1], found[n]) == 0 && differsFromTie(n, len(r.st.exprs)) {
-			r.doubt(limitIsOpen)
+			r.doubt(orderByKey, limitIsOpen)
 		}
 		a.Rows = a.Rows[:n]
 	}
@@ -84,7 +93,7 @@ func (r *running) matching() (found []hit) {
 		values := row.at(r.tx, r.snapshot)
 		unclear := r.tx != nil && row.writer != r.tx && slices.Contains(r.tx.touched, row)
 		if unclear && (r.matches(values) || r.matches(row.newest(r.tx))) {
-			r.doubt("whether the snapshot shows a row that an UPDATE has left as it was depends on the binary log")
+			r.doubt("let the UPDATE change the row, or exclude it in the WHERE", "whether the snapshot shows a row that an UPDATE has left as it was depends on the binary log")
 		}
 		if r.matches(values) {
 			found = append(found, hit{row, values})
@@ -104,7 +113,7 @@ func (r *running) checkSnapshot() {
 				continue
 			}
 			if compareAll(key, last) == 0 {
-				r.doubt("its snapshot has a unique key twice")
+				r.doubt("read with FOR UPDATE", "its snapshot has a unique key twice")
 			}
 			last = key
 		}

@@ -17,11 +17,12 @@ type column struct {
 	notNull  bool
 	auto     bool         // numbered by the database
 	autoOnly bool         // GENERATED ALWAYS: it takes no other value
+	stamped  bool         // MySQL's ON UPDATE CURRENT_TIMESTAMP
 	initial  driver.Value // the default
 	lastID   int64        // PostgreSQL: the last number of its sequence
 }
 
-// someValue is the default of a column whose type the model does not have.
+// someValue is any value but NULL in a column whose type the model does not have.
 const someValue = "…"
 
 // create reads the definition of a table or an index, after CREATE.
@@ -39,6 +40,9 @@ func (p *parser) create(st *statement) {
 	st.verb, st.table = "CREATE INDEX", p.db.table(p.tableName())
 	p.take("USING", "BTREE")
 	st.index = p.index(st.table, unique)
+	if p.sees("WHERE") {
+		unsupported(p.peek().At, "drop the WHERE, and index a column that is NULL in the rows to leave out", "a partial index")
+	}
 }
 
 func (p *parser) createTable() *table {
@@ -49,9 +53,16 @@ func (p *parser) createTable() *table {
 	}
 	t := &table{name: n.text, indexes: []*index{{unique: true}}}
 	p.need("(")
-	p.each(func() { p.definition(t) })
+	p.each(func() {
+		start := p.next
+		if !p.db.tolerate(func() { p.definition(t) }) {
+			p.next = start
+			p.skipItem()
+		}
+	})
 	p.need(")")
-	for p.db.innodb() && p.tableOption(t) {
+	if !p.db.tolerate(func() { p.tableOptions(t) }) {
+		p.next = len(p.list)
 	}
 	if p.db.innodb() {
 		t.sortIndexes()
@@ -83,6 +94,9 @@ func (p *parser) definition(t *table) {
 		for p.columnType(c); p.option(t, c); {
 		}
 	}
+	if !p.sees(",") && !p.sees(")") {
+		p.unexpected()
+	}
 }
 
 // index reads the columns of an index.
@@ -100,8 +114,10 @@ func (p *parser) indexOn(t *table, at int, unique bool, columns ...int) *index {
 	for _, i := range columns {
 		c := t.columns[i]
 		unbounded := p.db.innodb() && c.typ.kind == text && c.typ.max == longText
-		if p.db.cfg.Exact && (unbounded || unique && c.typ.kind == other) {
-			unsupported(at, "a key on the column %s of type %s", c.name, c.typ.name)
+		if p.db.cfg.Exact && (unbounded || unique && (c.typ.kind == other || c.typ.kind == decimal)) {
+			const instead = "make the column a BIGINT or a VARCHAR(64), or take it out of the key"
+			p.db.tolerate(func() { unsupported(at, instead, "a key on the column %s of type %s", c.name, c.typ.name) })
+			t.columns[i].typ, t.partial = valueType{}, true // its uses need no refusals of their own
 		}
 	}
 	return &index{columns: columns, unique: unique}
@@ -152,8 +168,10 @@ func (p *parser) columnType(c *column) {
 	}
 	p.take("PRECISION")
 	length := int64(longText)
+	var sizes []int64
 	if p.sees("(") {
-		length, _ = strconv.ParseInt(bracketed(p, p.token)[0].Text, 10, 64) // an ENUM lists texts
+		sizes = bracketed(p, p.size)
+		length = sizes[0]
 	}
 	_ = p.take("WITH", "TIME", "ZONE") || p.take("WITHOUT", "TIME", "ZONE")
 	bits := max(integerBits[name], postgresBits[name])
@@ -162,19 +180,27 @@ func (p *parser) columnType(c *column) {
 	}
 	switch unsigned := p.db.innodb() && p.take("UNSIGNED"); {
 	case t.Kind != sqltext.Word, name == "SERIAL" && p.db.innodb():
-		unsupported(t.At, "the type %s", t.Text)
+		unsupported(t.At, "write BIGINT, with AUTO_INCREMENT for a generated id, or VARCHAR(64)", "the type %s", t.Text)
 	case bits > 0:
 		c.typ = integerOf(bits, unsigned)
 		c.auto = strings.Contains(name, "SERIAL")
 		c.notNull = c.auto
 	case name == "VARCHAR", name == "TEXT", name == "CHAR" && p.db.innodb() && length != longText:
 		c.typ = valueType{kind: text, max: length}
+	case name == "NUMERIC", name == "DECIMAL", name == "DEC":
+		c.typ = p.db.decimalOf(sizes, unsigned)
 	case name == "BOOL" || name == "BOOLEAN":
 		c.typ.kind = boolean
 	default:
 		c.typ.kind = other
 	}
 	c.typ.name = name
+}
+
+// size reads a number in the brackets of a type. The texts of an ENUM count as 0.
+func (p *parser) size() int64 {
+	n, _ := strconv.ParseInt(p.token().Text, 10, 64)
+	return n
 }
 
 func integerOf(bits int, unsigned bool) valueType {
@@ -189,6 +215,8 @@ func integerOf(bits int, unsigned bool) valueType {
 func (p *parser) option(t *table, c *column) bool {
 	at, place := p.peek().At, len(t.columns)-1
 	switch mysql := p.db.innodb(); {
+	case p.take("CONSTRAINT"):
+		p.name()
 	case p.take("NULL"):
 	case p.take("NOT", "NULL"):
 		c.notNull = true
@@ -199,7 +227,7 @@ func (p *parser) option(t *table, c *column) bool {
 	case p.take("DEFAULT"):
 		c.initial = p.defaultOf(c)
 	case mysql && c.typ.kind == other && p.take("ON", "UPDATE"):
-		p.defaultOf(c)
+		c.stamped = p.defaultOf(c) != nil
 	case mysql && p.take("AUTO_INCREMENT"), !mysql && p.take("GENERATED", "BY", "DEFAULT", "AS", "IDENTITY"):
 		c.auto, c.notNull = true, true
 	case !mysql && p.take("GENERATED", "ALWAYS", "AS", "IDENTITY"):
@@ -217,7 +245,7 @@ func (p *parser) option(t *table, c *column) bool {
 // defaultOf reads the default of a column.
 func (p *parser) defaultOf(c *column) driver.Value {
 	at := p.peek().At
-	if p.db.cfg.Exact && c.typ.kind == other && !p.sees("NULL") { // such as 0.00, b'0' or CURRENT_TIMESTAMP(3)
+	if p.db.cfg.Exact && c.typ.kind == other && !p.sees("NULL") { // such as 0.5, b'0' or CURRENT_TIMESTAMP(3)
 		if t := p.token(); t.Is("B") || t.Is("-") {
 			p.token()
 		}
@@ -229,11 +257,13 @@ func (p *parser) defaultOf(c *column) driver.Value {
 	isVariable := p.peek().Kind == sqltext.Variable
 	value, ok := p.literal()
 	if !ok || isVariable {
-		unsupported(at, "a default that is not a constant")
+		unsupported(at, "write a constant, or give the value in each INSERT", "a default that is not a constant")
 	}
-	if digits, ok := value.(string); ok && c.typ.kind == integer { // SHOW CREATE TABLE prints DEFAULT '0'
-		if n, err := strconv.ParseInt(digits, 10, 64); err == nil {
+	if digits, ok := value.(string); ok && (c.typ.kind == integer || c.typ.kind == decimal) {
+		if n, err := strconv.ParseInt(digits, 10, 64); err == nil { // SHOW CREATE TABLE prints DEFAULT '0'
 			value = n
+		} else if sqltext.IsDecimal(digits) {
+			value = fromDecimal(toDecimal(digits))
 		}
 	}
 	if p.db.cfg.Exact && value != nil {
@@ -259,9 +289,16 @@ func (p *parser) characters() bool {
 	}
 	p.take("=")
 	if t := p.token(); p.db.cfg.Exact && !strings.HasPrefix(strings.ToLower(strings.Trim(t.Text, "'`")), "utf8") {
-		unsupported(t.At, "the character set of %s", t.Text)
+		unsupported(t.At, "leave it out, or write utf8mb4", "the character set of %s", t.Text)
 	}
 	return true
+}
+
+// tableOptions reads all that follows the columns.
+func (p *parser) tableOptions(t *table) {
+	for p.db.innodb() && p.tableOption(t) {
+	}
+	p.end()
 }
 
 // tableOption reads one of the options that follow the columns in MySQL.

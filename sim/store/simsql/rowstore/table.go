@@ -5,6 +5,8 @@ import (
 	"database/sql/driver"
 	"slices"
 	"strings"
+
+	"github.com/lockstep-sim/lockstep/sim/store/simsql"
 )
 
 // table is a table with its rows in the order of their primary key.
@@ -22,6 +24,10 @@ type table struct {
 
 	// vague is the open transaction whose locks in the table are not exactly known, or nil. Only with Config.Exact.
 	vague *transaction
+
+	// Only in a [Review]:
+	partial bool // a part of its definition is refused, so no statement runs on it
+	unknown bool // it may have further columns
 }
 
 // row is one row with its history. If a deleted key is inserted again, InnoDB continues
@@ -62,6 +68,10 @@ func (db *DB) place(t *table, name string) int {
 
 func (db *DB) mustPlace(t *table, n name) int {
 	i := db.place(t, n.text)
+	if i < 0 && t.unknown {
+		t.columns = append(t.columns, column{name: n.text})
+		return len(t.columns) - 1
+	}
 	if i < 0 {
 		mistake(n.at, "the table %s has no column %s", t.name, n.text)
 	}
@@ -114,6 +124,9 @@ func compare(a, b driver.Value) int {
 	if order := cmp.Compare(rank(a), rank(b)); order != 0 {
 		return order
 	}
+	if isDecimal(a) || isDecimal(b) {
+		return toDecimal(a).Cmp(toDecimal(b))
+	}
 	switch x := a.(type) {
 	case int64:
 		return cmp.Compare(x, b.(int64))
@@ -127,7 +140,7 @@ func rank(v driver.Value) int {
 	switch v.(type) {
 	case nil:
 		return 0
-	case int64:
+	case int64, simsql.Decimal:
 		return 1
 	case string:
 		return 2

@@ -232,7 +232,7 @@ func (db *DB) checkRace(ready []*wait) {
 	for _, w := range ready {
 		scans := func(o *wait) bool { return o.gap != nil && o.gap.scanned && o.gap.index == w.index }
 		if db.cfg.Exact && w.index != nil && slices.ContainsFunc(ready, scans) {
-			w.err = inexact("it races with another statement that is woken at the same time")
+			w.err = inexact(byWholeKey, "it races with another statement that is woken at the same time")
 		}
 	}
 }
@@ -266,7 +266,7 @@ func (db *DB) checkTurn(w *wait) error {
 	for _, elsewhere := range db.waits {
 		queues := func(tx *transaction) bool { return tx.session.waiting != nil && tx.session.waiting.lock == w.lock }
 		if elsewhere.lock != w.lock && db.anyHolder(elsewhere, queues) {
-			return inexact(turnIsOpen)
+			return inexact(fewerClients, turnIsOpen)
 		}
 	}
 	return nil

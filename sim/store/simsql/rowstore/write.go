@@ -46,12 +46,12 @@ func (r *running) fill(exprs []*expr, ids *reservation) []driver.Value {
 	for i, c := range t.columns {
 		switch {
 		case exprs[i] != nil:
-			values[i] = r.eval(exprs[i], values)
+			values[i] = r.stored(c, r.eval(exprs[i], values))
 		case c.auto && !r.db.innodb():
 			t.columns[i].lastID++
 			values[i] = t.columns[i].lastID
 		default:
-			values[i] = c.initial
+			values[i] = r.stored(c, c.initial)
 		}
 	}
 	auto := slices.IndexFunc(t.columns, func(c column) bool { return c.auto })
@@ -69,7 +69,7 @@ func (r *running) fill(exprs []*expr, ids *reservation) []driver.Value {
 func (r *running) idOnInnoDB(own driver.Value, ids *reservation) driver.Value {
 	t := r.st.table
 	if isTrue(own) && ids.last > 0 || !isTrue(own) && ids.given {
-		r.doubt("it gives an id to some of its rows, and not to others")
+		r.doubt("write an INSERT for each row", "it gives an id to some of its rows, and not to others")
 	}
 	ids.given = isTrue(own)
 	if ids.given {
@@ -79,12 +79,20 @@ func (r *running) idOnInnoDB(own driver.Value, ids *reservation) driver.Value {
 	}
 	if ids.last == 0 {
 		if t.highestOwnID == t.lastID+1 {
-			r.doubt("MySQL may skip the next id, which an unsuccessful INSERT has named")
+			r.doubt("give every row its id, or none", "MySQL may skip the next id, which an unsuccessful INSERT has named")
 		}
 		ids.last, t.lastID = t.lastID, t.lastID+int64(len(r.st.rows))
 	}
 	ids.last++
 	return ids.last
+}
+
+// stored returns a value as a column keeps it. An unsigned decimal rejects even a negative number that rounds to 0.
+func (r *running) stored(c column, value driver.Value) driver.Value {
+	if c.typ.kind == decimal {
+		r.checkFit(c, value)
+	}
+	return c.typ.round(value)
 }
 
 // checkRow fails unless the values fit their columns.
@@ -103,13 +111,18 @@ func (r *running) checkRow(values []driver.Value) {
 func (r *running) checkFit(c column, value driver.Value) {
 	fits := true
 	switch v := value.(type) {
+	case simsql.Decimal:
+		fits = c.typ.holds(v)
 	case int64:
 		fits = c.typ.min <= v && v <= c.typ.max
+		if c.typ.kind == decimal {
+			fits = c.typ.holds(v)
+		}
 	case string: // some types drop the spaces at the end
 		fits = c.typ.kind == other || int64(utf8.RuneCountInString(v)) <= c.typ.max && !strings.HasSuffix(v, " ")
 	}
 	if !fits {
-		r.doubt("%s may not fit the column %s", simsql.Value(value), c.name)
+		r.doubt("widen the column, or use a smaller value", "%s may not fit the column %s", simsql.Value(value), c.name)
 	}
 }
 
@@ -235,11 +248,13 @@ func (r *running) modify() (affected int64) {
 func (r *running) change(h hit) int64 {
 	t, values := r.st.table, r.assign(h.values)
 	if r.db.innodb() && compareAll(values, h.values) == 0 {
+		r.checkUnchanged()
 		if r.tx.snapshot >= 0 && compareAll(h.row.at(r.tx, r.tx.snapshot), values) != 0 {
 			r.tx.touched = append(r.tx.touched, h.row)
 		}
 		return 0
 	}
+	r.stamp(values)
 	r.tx.write(h.row, values)
 	r.changed++
 	for _, ix := range t.indexes {
@@ -268,7 +283,7 @@ func (r *running) assign(old []driver.Value) []driver.Value {
 		old = values
 	}
 	for _, a := range r.st.set {
-		values[a.column.place] = r.eval(a.value, old)
+		values[a.column.place] = r.stored(r.st.table.columns[a.column.place], r.eval(a.value, old))
 	}
 	r.checkRow(values)
 	return values

@@ -125,6 +125,9 @@ func quoted(text string) (Kind, int) {
 	return Unclosed, len(text)
 }
 
+// IsDecimal reports whether a text is a number with digits on both sides of a point, such as -12.50.
+var IsDecimal = regexp.MustCompile(`^-?[0-9]+\.[0-9]+$`).MatchString
+
 // Unquoted returns the content of a token in ', " or `.
 func (t Token) Unquoted() string {
 	quote := t.Text[:1]

@@ -1,0 +1,113 @@
+package runner
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/base/slicex"
+	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/store/simsql"
+)
+
+// ErrRefused is wrapped, together with a script.Errors that has the reasons, by the error of a run whose own SQL is
+// wrong, or is more than the built-in database can run exactly.
+var ErrRefused = errors.New("the SQL is refused")
+
+// Refusals returns the reasons of an error that wraps [ErrRefused], without the advice to use a real database.
+// It returns nil for any other error.
+func Refusals(err error) script.Errors {
+	if e, ok := errors.AsType[*refusedError](err); ok {
+		return e.reasons()
+	}
+	return nil
+}
+
+// refusedError lists the refused statements of a file.
+type refusedError struct {
+	sc       *script.Scenario
+	store    string
+	refusals []*simsql.Refusal // in any order, perhaps repeated
+}
+
+func (e *refusedError) Error() string { return e.withServer().Error() }
+
+func (e *refusedError) Unwrap() []error { return []error{e.withServer(), ErrRefused} }
+
+// reasons returns each message once, at its first position, and names its further lines.
+func (e *refusedError) reasons() (errs script.Errors) {
+	refusals := slices.SortedStableFunc(slices.Values(e.refusals), func(a, b *simsql.Refusal) int {
+		return cmp.Or(a.Line-b.Line, a.Col-b.Col)
+	})
+	lines := map[string][]string{}
+	for _, r := range refusals {
+		msg := r.Error()
+		if lines[msg] == nil {
+			errs = append(errs, script.Error{File: e.sc.File, Pos: script.Pos{Line: r.Line, Col: r.Col}, Msg: msg})
+		}
+		lines[msg] = append(lines[msg], strconv.Itoa(r.Line))
+	}
+	for i, err := range errs {
+		switch more := slicex.Unique(lines[err.Msg])[1:]; {
+		case len(more) == 1:
+			errs[i].Msg += " (also on line " + more[0] + ")"
+		case len(more) > 1:
+			errs[i].Msg += " (also on lines " + strings.Join(more, ", ") + ")"
+		}
+	}
+	return errs
+}
+
+// withServer returns the reasons. The last one offers a real database, if that would help and the file is no puzzle.
+func (e *refusedError) withServer() script.Errors {
+	errs := e.reasons()
+	if !e.sc.IsPuzzle() && slices.ContainsFunc(e.refusals, func(r *simsql.Refusal) bool { return r.Inexact }) {
+		errs[len(errs)-1].Msg += fmt.Sprintf("; or run the file on a real server, with --database %s://USER@HOST", e.store)
+	}
+	return errs
+}
+
+// refused returns the error for a statement that has ended the run. On the built-in database, it also lists
+// all that any variant would have refused before its run.
+func (p *plan) refused(r *simsql.Refusal) error {
+	e := &refusedError{sc: p.sc, store: p.setup.SQL.Store}
+	e.add(p, r)
+	if p.setup.SQL.Open != nil {
+		return e
+	}
+	for _, v := range p.sc.Variants {
+		other, err := newPlan(Settings{Scenario: p.sc, Variant: v.Name.Text, Lock: p.settings.Lock})
+		if v.Name.Text == p.variant.Name.Text {
+			other, err = p, nil // with its changed parameters
+		}
+		if err == nil {
+			e.add(other, other.setup.RefusedSQL()...)
+		}
+	}
+	return e
+}
+
+// add lists refusals of a variant. One without a position gets that of the variant.
+func (e *refusedError) add(p *plan, refusals ...*simsql.Refusal) {
+	for _, r := range refusals {
+		if r.Line == 0 {
+			r.Line, r.Col = p.variant.Name.Pos.Line, p.variant.Name.Pos.Col
+		}
+		e.refusals = append(e.refusals, r)
+	}
+}
+
+// addRuns runs further variants, and lists their refusals too. Some show only during a run.
+func (e *refusedError) addRuns(ctx context.Context, s Settings, variants []script.Variant) {
+	for _, v := range variants {
+		s.Variant = v.Name.Text
+		_, err := s.Run(ctx)
+		if more, ok := errors.AsType[*refusedError](err); ok {
+			e.refusals = append(e.refusals, more.refusals...)
+		}
+	}
+}

@@ -1,0 +1,37 @@
+package schedule
+
+import (
+	"strings"
+	"testing"
+)
+
+// The only win passes a position that differs from a harmless one in nothing but a fraction.
+func TestSolve_decimals(t *testing.T) {
+	for name, clients := range map[string]string{
+		"in a variable": `client A: UPDATE t SET m = 0.25; UPDATE t SET m = 0.5
+client B: x = SELECT m FROM t; UPDATE t SET bad = 1 WHERE m > $x`,
+		"in a row": `client A: UPDATE t SET m = 0.25
+client B: UPDATE t SET m = 0.5; UPDATE t SET bad = 1 WHERE m = 0.25`,
+	} {
+		s := solve(t, `store postgres
+sql CREATE TABLE t (id INT PRIMARY KEY, m NUMERIC(4,2), bad INT)
+sql INSERT INTO t VALUES (1, 0.5, 0)
+rule good = 0: SELECT bad FROM t
+variant v
+puzzle goal good: Break it.
+puzzle moves: order
+`+clients)
+		if s.Variants[0].Win == "" {
+			t.Errorf("%s: no win", name)
+		}
+	}
+}
+
+func TestSolve_namesAllRefusedSQL(t *testing.T) {
+	text := strings.NewReplacer("uses INT)", "uses INT CHECK (uses < 9))", "AND uses = 0", "RETURNING uses").Replace(coupon)
+	_, err := Solver{}.Solve(t.Context(), parse(t, text))
+	if err == nil || strings.Contains(err.Error(), "--database") ||
+		!strings.Contains(err.Error(), "run CHECK: drop it") || !strings.Contains(err.Error(), "run RETURNING: read") {
+		t.Errorf("got %v", err)
+	}
+}
