@@ -152,7 +152,7 @@ rounds:
       - at: B return try
         say:
           - "Last, a failover. ZooKeeper's **leader** says OK only once a **majority** of the servers has the node; without one, nobody can lock. So A's node outlives the leader, and B is refused. A's token survives too: it is the number of that write (zxid). (We skip the election.)"
-          - 最后看故障切换。ZooKeeper 的 **Leader** 要等**过半**的服务器写入节点才返回 OK，否则谁也加不了锁。所以 Leader 宕机后 A 的节点还在，B 加锁失败。A 的 token 也不会丢：它就是这次写入的事务 ID（zxid）。（省略了重新选主。）
+          - 最后看主从切换。ZooKeeper 的 **Leader** 要等**过半**的服务器写入节点才返回 OK，否则谁也加不了锁。所以 Leader 宕机后 A 的节点还在，B 加锁失败。A 的 token 也不会丢：它就是这次写入的事务 ID（zxid）。（省略了重新选主。）
         claims: A.try.at = 206ms; B.try = not-acquired; owner at {now} = A; A.release = ok
 
 patches:

@@ -11,7 +11,7 @@ import (
 )
 
 // ownMove returns the path of a plan that plays a puzzle with a number of fixes, of which only the last one holds.
-// The file's title and steps contain Markdown.
+// It ends with the bug's own run. The file's title and steps contain Markdown.
 func ownMove(t *testing.T, fixes int) string {
 	const label = "**b** `c`"
 	file := "title " + label + "\nresource seats=1 min=0\npuzzle goal no-oversell: Goal " + label + "\npuzzle moves: order\n"
@@ -23,7 +23,7 @@ func ownMove(t *testing.T, fixes int) string {
 		file += fmt.Sprintf("variant name%d\nclient W[2] when variant=name%[1]d: %s; work 1s \"%[1]d %[3]s\"; take seats; release\n",
 			i, steps, label)
 	}
-	plan := saved(t, "9 min own.scn move")
+	plan := saved(t, "9 min own.scn move name0")
 	if err := os.WriteFile(filepath.Join(filepath.Dir(plan), "own.scn"), []byte(file), 0o600); err != nil {
 		t.Fatal(err)
 	}
