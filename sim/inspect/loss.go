@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -54,4 +55,66 @@ func heldAfter(e *trace.Event, a *trace.ActorView, asked string) []trace.Belief 
 		return a.Beliefs
 	}
 	return append(slices.Clone(a.Beliefs), trace.Belief{Actor: a.Name, Lock: asked})
+}
+
+// Loss is the end of a lock that its holder has not released.
+type Loss struct {
+	Client string
+	Event  *trace.Event
+	Taker  string // the next client to get the lock before the rule breaks, or ""
+}
+
+// Expired reports whether the lock's time has run out.
+func (l *Loss) Expired() bool { return expires(l.Event) }
+
+func expires(e *trace.Event) bool {
+	byTime := func(end trace.End) bool { return end.Cause == trace.CauseExpired || end.Cause == trace.CauseLapsed }
+	return e.Kind == trace.KindExpire || slices.ContainsFunc(e.Ends, byTime)
+}
+
+// lossBefore returns the loss of a lock that has led to a violation. It has led to wrong data only if another client
+// has taken the lock, and the loser has used the data afterwards.
+func lossBefore(t *trace.Trace, broken *trace.Event) *Loss {
+	l := &Loss{}
+	if l.Client, l.Event = FirstLoss(t, broken.Step); l.Event == nil {
+		l.Client, l.Event = Client(broken), expiryOf(t, Client(broken), broken.Step) // in the middle of its release
+	}
+	if l.Event == nil {
+		return nil
+	}
+	if grant, _ := lastGrant(t, l.Client, l.Event.Step); grant == nil && !EndsBelief(l.Event, l.Client) {
+		return nil // it has never had the lock
+	}
+	for e := range Between(t, l.Event.Step, broken.Step) {
+		for _, truth := range e.Truths {
+			isOther := truth.Owner != "" && truth.Owner != l.Client
+			if l.Taker == "" && isOther && Grant(t, l.Client, truth.Lock, l.Event.Step) != nil {
+				l.Taker = truth.Owner
+			}
+		}
+	}
+	last := LastOf(t, l.Client, broken.Step, RunsStep)
+	usesData := last != nil && last.Step > l.Event.Step
+	if isAboutData(broken) && (l.Taker == "" || !usesData) {
+		return nil
+	}
+	return l
+}
+
+// expiryOf returns the expiry that has ended a client's last grant up to a step.
+func expiryOf(t *trace.Trace, client string, step int) *trace.Event {
+	_, lock := lastGrant(t, client, step)
+	if end := EndedGrant(t, client, lock, step); end != nil && expires(end) {
+		return end
+	}
+	return nil
+}
+
+// lastGrant is like [Grant] for any lock, and also returns that lock.
+func lastGrant(t *trace.Trace, client string, step int) (grant *trace.Event, lock string) {
+	owns := func(truth trace.Truth) bool { return truth.Owner == client }
+	if grant = Last(t, step, func(e *trace.Event) bool { return slices.ContainsFunc(e.Truths, owns) }); grant == nil {
+		return nil, ""
+	}
+	return grant, slicex.Find(grant.Truths, owns).Lock
 }

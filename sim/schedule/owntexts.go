@@ -53,8 +53,8 @@ func (s *Solution) addTexts(sc *script.Scenario) {
 	for i, b := range s.Boards {
 		v := s.Variants[i]
 		b.Label = i18n.Same(v.Variant)
-		b.Idea = i18n.New("Look for a step that relies on an earlier answer. What can the other client change in between?",
-			"找找哪一步依赖之前得到的结果。在这两步之间，另一个客户端能改变什么？")
+		b.Idea = i18n.New("Stop one client partway. What does it hold or rely on there, and what can the other one do meanwhile?",
+			"让一个客户端停在半路：它此时持有什么、依据什么？这期间另一个客户端还能做什么？")
 		switch {
 		case b.Safe():
 			b.Verdict = i18n.Sprintf("The search has played every order of these moves, and the rule `%s` always holds. It also holds in runs with random times.",

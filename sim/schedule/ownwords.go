@@ -212,12 +212,16 @@ func (ownWords) stores(p *position, w *trace.World) (stores []puzzle.Store) {
 
 // dataItem names a token by its client, because its number can depend on how often a waiter has asked.
 func (p *position) dataItem(k trace.KeyChange) i18n.Text {
-	text := k.Key + " = " + k.Value
+	name := k.Key
+	if k.Keyless && k.Columns != "" {
+		name = k.Table
+	}
+	text := name + " = " + k.Value
 	switch {
 	case strings.Contains(k.Columns, ","):
-		text = fmt.Sprintf("%s: (%s) = (%s)", k.Key, k.Columns, k.Value)
+		text = fmt.Sprintf("%s: (%s) = (%s)", name, k.Columns, k.Value)
 	case k.Columns != "":
-		text = fmt.Sprintf("%s: %s = %s", k.Key, k.Columns, k.Value)
+		text = fmt.Sprintf("%s: %s = %s", name, k.Columns, k.Value)
 	}
 	for e := range p.events {
 		if k.Seen > 0 && slices.ContainsFunc(e.Beliefs, func(b trace.Belief) bool { return b.Token == k.Seen }) {

@@ -55,14 +55,14 @@ func (o Outcome) lostSession(client string, step int) (x excuse) {
 	for i := 1; i <= step; i++ {
 		e := o.Trace.Event(i)
 		switch {
-		case x.call != "" && e.Peer == client && changesData(e): // a later crash does not undo that
+		case x.call != "" && e.Peer == client && inspect.ChangesData(e): // a later crash does not undo that
 			return x
 		case e.Actor == client && (e.State == trace.StateCrashed || e.State == trace.StateExited || fails(e)):
 			x, holds = excuse{}, false
 		case x.call != "" && x.reconnect == nil && e.Kind == trace.KindSend && e.Actor == client && e.Peer == database:
 			x.reconnect = e
-		case runsStep(e) && e.Peer == client && (locks(e) || unlocks(e)):
-			holds = locks(e)
+		case inspect.RunsStep(e) && e.Peer == client && (inspect.Locks(e) || inspect.Unlocks(e)):
+			holds = inspect.Locks(e)
 		case holds && endsSession(e, client, database):
 			x = excuse{call: LostLock, client: client, event: e}
 		}

@@ -66,22 +66,23 @@ func (f *Finding) stepsAdvice(orderIsRight bool) i18n.Text {
 // less often. It is zero for any other wait.
 func (f *Finding) stackedLockAdvice() i18n.Text {
 	holder := f.wait.Finished
-	waiting := lastOf(f.Trace, f.wait.Client, f.Violation.Step, func(e *trace.Event) bool { return e.Hold != nil })
+	isHeld := func(e *trace.Event) bool { return e.Hold != nil }
+	waiting := inspect.LastOf(f.Trace, f.wait.Client, f.Violation.Step, isHeld)
 	if waiting == nil {
 		return i18n.Text{}
 	}
 	isRequest := func(e *trace.Event) bool { return e.Kind == trace.KindSend && e.Msg == waiting.Hold.Msg }
 	sent := inspect.First(f.Trace, isRequest)
-	if sent == nil || sessionLockOf(sent) == "" {
+	if sent == nil || inspect.SessionLock(sent) == "" {
 		return i18n.Text{}
 	}
 	locked, unlocked := 0, 0
 	for e := range inspect.Between(f.Trace, 1, f.Violation.Step) {
-		switch {
-		case endsSession(e, holder, f.wait.Store), unlocks(e) && e.Peer == holder && sessionLockOf(e) == "": // it frees all
+		switch key := inspect.SessionLock(e); {
+		case endsSession(e, holder, f.wait.Store), inspect.Unlocks(e) && e.Peer == holder && key == "": // it frees all
 			locked, unlocked = 0, 0
-		case !runsStep(e) || e.Peer != holder || refuses(e) || sessionLockOf(e) != sessionLockOf(sent):
-		case unlocks(e):
+		case !inspect.RunsStep(e) || e.Peer != holder || inspect.Refuses(e) || key != inspect.SessionLock(sent):
+		case inspect.Unlocks(e):
 			unlocked++
 		case !strings.Contains(sqltext.Outline(e.Text), "_XACT_"): // that lock ends with its transaction
 			locked++
@@ -120,7 +121,7 @@ func (f *Finding) databaseAdvice() i18n.Text {
 // wrongStepsAdvice names the first mistake that a client of the story has made with its lock, if any has.
 func (f *Finding) wrongStepsAdvice() i18n.Text {
 	t, violation := f.Trace, f.Trace.Event(f.Violation.Step)
-	culprit, other := clientOf(violation), f.otherWrite()
+	culprit, other := inspect.Client(violation), f.otherWrite()
 	changesRule := func(e *trace.Event) bool {
 		return slices.ContainsFunc(e.Changes, func(c trace.KeyChange) bool { return c.Key == f.Name.Invariant })
 	}
@@ -140,33 +141,23 @@ func (f *Finding) wrongStepsAdvice() i18n.Text {
 	return cmp.Or(mistakeBefore(t, other), mistakeBefore(t, violation), raceBefore(t, violation))
 }
 
-// mistakeBefore returns what a client has done wrong with its lock on the way to a write, and what helps.
-// It is zero unless the run shows that the mistake has let another client in.
+// mistakeBefore words [inspect.MistakeBefore], and says what helps. It is zero if there is no mistake.
 func mistakeBefore(t *trace.Trace, write *trace.Event) i18n.Text {
-	client := clientOf(write)
-	attempt := lastOf(t, client, write.Step, locks)
-	if attempt == nil {
-		return i18n.Text{}
-	}
-	read, unlock := lastOf(t, client, write.Step, reads), lastOf(t, client, write.Step, unlocks)
-	snapshot := lastOf(t, client, write.Step, func(e *trace.Event) bool { return e.Snapshot })
-	begin := lastOf(t, client, attempt.Step, func(e *trace.Event) bool { return e.Request().Detail == trace.DetailBegin })
-	switch {
-	case refuses(attempt) && stepEnd(t, attempt).Kept == nil:
+	client := inspect.Client(write)
+	switch inspect.MistakeBefore(t, write) {
+	case inspect.IgnoresRefusal:
 		return i18n.Sprintf("%v goes on although it has not got the lock. Check the result, and stop.",
 			"%v 没有拿到锁，却继续执行。请检查加锁的结果，失败就中止。", client)
-	case refuses(attempt):
-	case reads(attempt) && begin == nil:
+	case inspect.LocksRowBriefly:
 		return i18n.New("Outside a transaction, a row lock ends with its statement. Put BEGIN before it, and COMMIT after the write.",
 			"不在事务里时，行锁随语句结束而释放。请在它之前加 BEGIN，在写入之后加 COMMIT。")
-	case unlock != nil && unlock.Step > attempt.Step && otherBetween(t, unlock, write, locks) != nil:
+	case inspect.UnlocksEarly:
 		return i18n.Sprintf("%v unlocks before its write is committed. Hold the lock until then.",
 			"%v 在写入提交之前就释放了锁。请一直持锁到提交之后。", client)
-	case read == nil:
-	case read.Step < attempt.Step && otherBetween(t, read, attempt, changesData) != nil:
+	case inspect.ReadsBeforeLock:
 		return i18n.Sprintf("%v reads before it has the lock, and not afterwards. Read under the lock.",
 			"%v 在拿到锁之前读了数据，之后没有再读。请在持锁时读取。", client)
-	case read.Answer().Latest != "" && snapshot != nil && snapshot.Step < attempt.Step:
+	case inspect.SnapshotBeforeLock:
 		return i18n.Sprintf("%v reads from a snapshot that is older than its lock. Take the lock before the transaction's first query.",
 			"%v 读到的快照比它拿到锁更早。请在事务的第一次查询之前加锁。", client)
 	}
@@ -175,17 +166,18 @@ func mistakeBefore(t *trace.Trace, write *trace.Event) i18n.Text {
 
 // raceBefore explains a write that ignores another client's: it rests on a read from before that, or on none.
 func raceBefore(t *trace.Trace, write *trace.Event) i18n.Text {
-	client := clientOf(write)
+	client := inspect.Client(write)
 	looks := func(e *trace.Event) bool { // any statement but a plain INSERT can depend on the data
 		op := e.Request()
 		plain := op.Detail == trace.DetailInsert && !strings.Contains(sqltext.Outline(e.Text), " SELECT ")
 		return e.Kind == trace.KindExec && !plain && (op.Object == trace.ObjectData || op.Object == "")
 	}
-	if lastOf(t, client, write.Step, locks) != nil && lastOf(t, client, write.Step, looks) == nil {
+	if inspect.LastOf(t, client, write.Step, inspect.Locks) != nil && inspect.LastOf(t, client, write.Step, looks) == nil {
 		return i18n.Sprintf("%v writes without reading first, and a lock only makes clients take turns. Check the data under the lock, or let the database refuse the write.",
 			"%v 没有先读就写入，而锁只能让客户端轮流执行。请在持锁时检查数据，或让数据库拒绝这次写入。", client)
 	}
-	if other := otherBetween(t, lastOf(t, client, write.Step, reads), write, changesData); other != nil {
+	read := inspect.LastOf(t, client, write.Step, inspect.Reads)
+	if other := inspect.OtherBetween(t, read, write, inspect.ChangesData); other != nil {
 		return i18n.Sprintf("%v changes the data between %v's read and its write. Have both hold the same lock, or let the database refuse the write.",
 			"%v 在 %v 读和写之间改了数据。请让双方持有同一把锁，或让数据库拒绝这次写入。", other.Peer, client)
 	}

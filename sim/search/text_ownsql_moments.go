@@ -49,7 +49,7 @@ func (f *Finding) clientStep(e *trace.Event) i18n.Text {
 		return at(i18n.Sprintf("%v does not get %v", "%v 没有拿到%v", e.Actor, lock))
 	case begins(e, Acquire):
 		return at(i18n.Sprintf("%v waits for %v", "%v 等待%v", e.Actor, lock))
-	case begins(e, Release) && stepEnd(f.Trace, e).Outcome == "not-held":
+	case begins(e, Release) && inspect.StepEnd(f.Trace, e).Outcome == "not-held":
 		return at(i18n.Sprintf("%v calls release, but no longer holds %v", "%v 调用 release，但已不再持有%v", e.Actor, lock))
 	case begins(e, Release):
 		return at(i18n.Sprintf("%v releases %v", "%v 释放%v", e.Actor, lock))
@@ -60,7 +60,7 @@ func (f *Finding) clientStep(e *trace.Event) i18n.Text {
 		return describe(e)
 	}
 	result := i18n.Same(script.Printable(e.Reply))
-	if outcome := stepEnd(f.Trace, e).Outcome; e.Effect == trace.EffectFailed && outcome != "" && outcome != "error" {
+	if outcome := inspect.StepEnd(f.Trace, e).Outcome; e.Effect == trace.EffectFailed && outcome != "" && outcome != "error" {
 		result = i18n.Sprintf("fails: %v", "失败：%v", outcome)
 	}
 	return at(i18n.Sprintf("%v: %v → %v", "%v：%v → %v", e.Peer, script.Printable(e.Text), result))
@@ -71,14 +71,15 @@ func (f *Finding) clientMoments() (out []moment) {
 	needed, clients := f.decisiveSteps()
 	for e := range inspect.Events(f.Trace) {
 		m := moment{event: e}
-		switch client := clientOf(e); {
+		switch client := inspect.Client(e); {
 		case slices.Contains(needed, e):
 			m.weight = decisive
 		case e.Step > f.Violation.Step, !slices.Contains(clients, client):
 			continue
-		case locks(e), unlocks(e), reads(e), changesData(e), e.Hold != nil, e.Fact.ID() == "skipped-null":
+		case inspect.Locks(e), inspect.Unlocks(e), inspect.Reads(e), inspect.ChangesData(e),
+			e.Hold != nil, e.Fact.ID() == "skipped-null":
 			m.weight = turning
-		case !runsStep(e):
+		case !inspect.RunsStep(e):
 			continue
 		}
 		out = append(out, m)
@@ -90,7 +91,7 @@ func (f *Finding) clientMoments() (out []moment) {
 func (f *Finding) decisiveSteps() (needed []*trace.Event, clients []string) {
 	t, end := f.Trace, f.Violation.Step
 	last := func(client string, matches func(*trace.Event) bool) *trace.Event {
-		return lastOf(t, client, end, matches)
+		return inspect.LastOf(t, client, end, matches)
 	}
 	for _, d := range f.Story.Deviations {
 		needed = append(needed, f.faultOf(d))
@@ -98,8 +99,8 @@ func (f *Finding) decisiveSteps() (needed []*trace.Event, clients []string) {
 	if w := f.wait; w != nil {
 		clients = append([]string{w.Client}, w.Blockers...)
 		for _, c := range clients {
-			failed := func(e *trace.Event) bool { return runsStep(e) && e.Effect == trace.EffectFailed }
-			needed = append(needed, last(c, locks), last(c, failed), last(c, quits))
+			failed := func(e *trace.Event) bool { return inspect.RunsStep(e) && e.Effect == trace.EffectFailed }
+			needed = append(needed, last(c, inspect.Locks), last(c, failed), last(c, quits))
 			waits := func(e *trace.Event) bool { return e.Hold != nil || begins(e, Acquire) }
 			if c == w.Client || w.circular() {
 				needed = append(needed, last(c, waits))
@@ -108,7 +109,7 @@ func (f *Finding) decisiveSteps() (needed []*trace.Event, clients []string) {
 		return needed, clients
 	}
 	violation := t.Event(end)
-	culprit := clientOf(violation)
+	culprit := inspect.Client(violation)
 	if overdue(violation) {
 		culprit = f.faultyClient()
 	}
@@ -119,19 +120,24 @@ func (f *Finding) decisiveSteps() (needed []*trace.Event, clients []string) {
 	}
 	clients = []string{culprit, f.excuse.client}
 	// Without a write by another client, the cause may be its lock.
-	rival := inspect.Last(t, end, func(e *trace.Event) bool { return clientOf(e) != culprit && (locks(e) || runsStep(e)) })
+	rival := inspect.Last(t, end, func(e *trace.Event) bool {
+		return inspect.Client(e) != culprit && (inspect.Locks(e) || inspect.RunsStep(e))
+	})
 	if e := cmp.Or(other, rival); e != nil {
-		clients = append(clients, clientOf(e))
+		clients = append(clients, inspect.Client(e))
 	}
-	needed = append(needed, violation, other, f.excuse.event, f.excuse.reconnect, last(culprit, locks), last(culprit, quits))
+	needed = append(needed, violation, other, f.excuse.event, f.excuse.reconnect)
+	needed = append(needed, last(culprit, inspect.Locks), last(culprit, quits))
 	if !f.needsDatabase() {
-		first := inspect.First(t, func(e *trace.Event) bool { return e.Peer == culprit && reads(e) && e.Step < end })
+		first := inspect.First(t, func(e *trace.Event) bool {
+			return e.Peer == culprit && inspect.Reads(e) && e.Step < end
+		})
 		needed = append(needed, first) // it may have fixed a snapshot
 	}
 	for _, c := range clients {
-		needed = append(needed, last(c, reads))
+		needed = append(needed, last(c, inspect.Reads))
 		if c != culprit {
-			needed = append(needed, last(c, unlocks))
+			needed = append(needed, last(c, inspect.Unlocks))
 		}
 	}
 	return needed, clients
@@ -139,6 +145,8 @@ func (f *Finding) decisiveSteps() (needed []*trace.Event, clients []string) {
 
 // otherWrite returns the last change of data before the violation by another client than the one that causes it.
 func (f *Finding) otherWrite() *trace.Event {
-	culprit := clientOf(f.Trace.Event(f.Violation.Step))
-	return inspect.Last(f.Trace, f.Violation.Step, func(e *trace.Event) bool { return changesData(e) && e.Peer != culprit })
+	culprit := inspect.Client(f.Trace.Event(f.Violation.Step))
+	return inspect.Last(f.Trace, f.Violation.Step, func(e *trace.Event) bool {
+		return inspect.ChangesData(e) && e.Peer != culprit
+	})
 }

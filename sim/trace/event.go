@@ -165,8 +165,17 @@ type Event struct {
 	// Snapshot means that a scenario's own statement has fixed what the queries of its transaction see (KindExec).
 	// Only the built-in database reports that.
 	Snapshot bool `json:"snapshot,omitempty"`
+	// Outdates lists the earlier queries of other clients whose answers this commit changes (KindExec).
+	// Only the built-in database reports them, and records do not keep them.
+	Outdates []Outdated `json:"-"`
 	// Disk is set when Redis takes a snapshot, or goes down and leaves a log.
 	Disk *Disk `json:"disk,omitempty"`
+}
+
+// Outdated names a scenario's own query by its exchange. Now is the reply that the committed data give by now.
+type Outdated struct {
+	Msg int
+	Now string
 }
 
 // Missed is a message from an event's actor that has no events, because it never arrives.
@@ -217,6 +226,8 @@ type KeyChange struct {
 	Table string `json:"table,omitempty"`
 	// Columns names the values of a row of a scenario's own SQL, if they are known. Records do not keep it.
 	Columns string `json:"-"`
+	// Keyless means that the row's table has no primary key, so Key repeats its values. Records do not keep it.
+	Keyless bool `json:"-"`
 	// Signer names the client whose signature Value is, on a resource that its holders sign.
 	Signer string `json:"signer,omitempty"`
 	// Record means that the key is a lock whose lease is written in its value. The store keeps

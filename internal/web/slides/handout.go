@@ -82,7 +82,7 @@ func (t *training) takeaways() (all []takeaway) {
 			item.Command, item.Run = r.command(p.Lesson, ""), t.say("thisRun", r.description())
 			item.Figure = r.thumbnail(item.Outcome.Step, 0.26)
 			if r.Steps != "" {
-				item.Run, item.Remember = p.Lesson.Summary+"\n\n"+item.Run+"\n\n"+lead(r.Cause.Text), r.Fix
+				item.Run, item.Remember = p.Lesson.Summary+"\n\n"+item.Run+"\n\n"+r.Cause.Text, r.Fix
 			}
 		}
 		all = append(all, item)

@@ -26,6 +26,11 @@ func inOwnPuzzle(t *testing.T, patches ...string) *screen.App {
 		name, steps, _ := strings.Cut(patch, ": ")
 		text += "variant " + name + "\nclient W[2] when variant=" + name + ": " + steps + "\n"
 	}
+	return inPuzzleFile(t, text)
+}
+
+func inPuzzleFile(t *testing.T, text string) *screen.App {
+	t.Helper()
 	sc, err := script.Parse("own.scn", []byte(text))
 	if err != nil {
 		t.Fatal(err)
@@ -67,4 +72,26 @@ func TestOwnPuzzle_enterReachesTheEnd(t *testing.T) {
 			screentest.WantSeen(t, a, name)
 		}
 	}
+}
+
+func TestOwnPuzzle_causeStaysText(t *testing.T) {
+	a := inPuzzleFile(t, `store postgres
+sql CREATE TABLE t (id INT PRIMARY KEY, s TEXT, n INT)
+sql INSERT INTO t VALUES (1, '**<b>`+"`x`"+`**', 0)
+rule once <= 1: SELECT n FROM t
+variant bug
+client W[2]: s = SELECT s FROM t; if s != '[a](b)' UPDATE t SET s = '[a](b)', n = n + 1
+puzzle goal once
+puzzle moves: order
+`)
+	play(a, "baba")
+	enterUntil(t, a, "This step breaks")
+	screentest.WantSeen(t, a, "A (W1) got '**<b>`x`**' from", "'[a](b)'", "bug: A is W1, B is W2")
+}
+
+func TestOwnPuzzle_attackFailsOnEachRightPatch(t *testing.T) {
+	a := inOwnPuzzle(t, "locked: acquire; read n; write n=1; release", "tried: try; read n; write n=1; release")
+	enterUntil(t, a, "locked: A is W1")
+	screentest.WantSeen(t, a, "These are the moves of the shortest attack")
+	enterUntil(t, a, "tried: A is W1")
 }

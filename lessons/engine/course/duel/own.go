@@ -33,26 +33,10 @@ func OwnPhases(sc *script.Scenario) []catalog.Phase {
 
 // NewOwn gives a solution the texts that a lesson has in its screens.yaml.
 func NewOwn(sc *script.Scenario, s *schedule.Solution) *Own {
-	rule := strings.Join(s.Variants[0].Rules, " and ")
-	r := &rules{id: sc.ID, scenario: sc, file: &file{Puzzle: &puzzleTexts{
-		Goal: s.Goal,
-		Sign: i18n.Sprintf("The rule `%s` breaks, and no move is left.", "规则 `%s` 被违反，之后无法再走。", rule),
-	}}}
-	broken := stop{At: "broken", card: card{Say: i18n.Sprintf(
-		"This step breaks the rule `%s`. What did its client rely on, and what has changed since?",
-		"这一步违反了规则 `%s`。这个客户端依据的是什么？那之后又发生了什么？", rule)}}
-	holds := stop{At: atEnd, card: card{Say: i18n.Sprintf(
-		"These are the moves of the shortest attack, as far as this change allows them. Then the clients go on as far as "+
-			"they can, and the rule `%s` holds.",
-		"先按最短的复现步骤走（改动后走不了的跳过），再让客户端各自走到底：规则 `%s` 始终成立。", rule)}}
+	texts := &puzzleTexts{Goal: s.Goal, Sign: ownSign(sc, s.Variants[0].Variant, s.Variants[0].Rules)}
+	r := &rules{id: sc.ID, scenario: sc, file: &file{Puzzle: texts}}
 	for i, v := range s.Variants {
-		b := board{Variant: v.Variant, Label: s.Boards[i].Label, Moves: v.Win, Stops: []stop{broken}}
-		b.round = "patch-breaks-" + v.Variant
-		if v.Win == "" {
-			b.Right, b.Moves, b.Stops = true, failedAttack(s.Puzzle, i), []stop{holds}
-			b.round = catalog.HoldRound + "-" + v.Variant
-		}
-		r.boards, r.Puzzle.Boards = append(r.boards, v.Board), append(r.Puzzle.Boards, b)
+		r.boards, texts.Boards = append(r.boards, v.Board), append(texts.Boards, ownBoard(sc, s, i))
 	}
 	return &Own{s, r}
 }
@@ -82,7 +66,15 @@ func (o *Own) Activities(ctx context.Context, texts map[i18n.Lang]catalog.Explan
 		return timeline(realdb.With(ctx, nil), moves) // the boards come from the built-in database
 	}
 	m.Puzzle.Scenario = o.saved
-	return m, r.addRounds(realdb.With(ctx, nil), m, texts)
+	if err := r.addRounds(realdb.With(ctx, nil), m, texts); err != nil {
+		return nil, err
+	}
+	for i, p := range m.Patches { // no screen of the route shows these rounds
+		if why := m.Rounds[p.LastRound()].Cause; !why.IsZero() {
+			s.Boards[i+1].Verdict = i18n.Sprintf("%s In the shortest win: %s", "%s最短的走法里：%s", p.Verdict, why)
+		}
+	}
+	return m, nil
 }
 
 // Scenario is like the function [Scenario] for the round of a win or of a patch.

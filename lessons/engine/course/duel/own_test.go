@@ -68,3 +68,55 @@ func TestOwn_patches(t *testing.T) {
 		t.Errorf("the moved step reads %q, want %q", got, want)
 	}
 }
+
+// saidAtStop returns the narration of a round's one stop.
+func saidAtStop(t *testing.T, r *catalog.Round, lang i18n.Lang) string {
+	t.Helper()
+	if len(r.Positions[0].Stops) != 1 {
+		t.Fatalf("%s has the stops %v, want one", r.Name, r.Positions[0].Stops)
+	}
+	return r.Positions[0].Recording.Texts[lang].Narration["stop-1"].Body
+}
+
+func TestOwn_cause(t *testing.T) {
+	_, m := openOwn(t, seats)
+	swapped := strings.NewReplacer("a", "b", "b", "a").Replace(m.Puzzle.ShortestWin(0))
+	own, err := m.Puzzle.Timeline(t.Context(), swapped)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct{ got, want string }{
+		{saidAtStop(t, m.Rounds[catalog.WinRound], i18n.English), "This step breaks the rule `no-oversell`. B (Buyer2) read before " +
+			"it had the lock. B read `seats` as `1`. Then A (Buyer1) changed that to `0`, and B did not read it again."},
+		{saidAtStop(t, own, i18n.English), "A (Buyer1) read before it had the lock."},
+		{saidAtStop(t, own, i18n.Chinese), "A 读到 `seats` 是 `1`。之后 B (Buyer2) 把它改成了 `0`，而 A 没有再读。"},
+		{saidAtStop(t, m.Rounds[m.Patches[1].LastRound()], i18n.English), "unlocked before its write"},
+		{m.Puzzle.Boards[2].Verdict.En, "unlocked before its write"},
+		{own.Label.En, "early: A is Buyer1, B is Buyer2"},
+		{m.Puzzle.Sign.En, "must not fall below its minimum; for `seats`, that is 0."},
+	} {
+		if !strings.Contains(c.got, c.want) {
+			t.Errorf("got %q, want %q in it", c.got, c.want)
+		}
+	}
+}
+
+func TestOwn_rowWithoutKey(t *testing.T) {
+	_, m := openOwn(t, `store postgres
+sql CREATE TABLE payouts (order_id INT, cents INT)
+rule once <= 1: SELECT count(*) FROM payouts WHERE order_id = 7
+variant bug
+client W[2]: n = SELECT count(*) FROM payouts; if n = 0 INSERT INTO payouts VALUES (7, 500)
+puzzle goal once
+puzzle moves: order
+`)
+	b := m.Puzzle.Boards[0]
+	items := b.StoresAt(b.Positions[slices.Index(b.ToWin, 0)])[0].Items
+	row := i18n.Same("payouts: (order_id, cents) = (7, 500)")
+	if want := []i18n.Text{i18n.Same("once = 2"), row, row}; !slices.Equal(items, want) {
+		t.Errorf("the board shows %v, want %v", items, want)
+	}
+	if want := "the number of rows in `payouts` with `order_id = 7` must be at most 1"; !strings.Contains(m.Puzzle.Sign.En, want) {
+		t.Errorf("the sign is %q, want %q in it", m.Puzzle.Sign.En, want)
+	}
+}

@@ -25,6 +25,9 @@ const lastMark = "last"
 // atEnd describes the last step of a run.
 const atEnd = "end"
 
+// stopMark names the mark of a round's stop, counted from 0.
+func stopMark(index int) string { return fmt.Sprintf("stop-%d", index+1) }
+
 // position converts the run to a position of the dial. It words the result, and adds a narrated mark
 // for each stop.
 func (r *run) position(stops []stop, texts map[i18n.Lang]catalog.Explanations) (p catalog.Position, err error) {
@@ -43,7 +46,7 @@ func (r *run) position(stops []stop, texts map[i18n.Lang]catalog.Explanations) (
 				continue
 			}
 			step = found
-			name = fmt.Sprintf("stop-%d", i+1)
+			name = stopMark(i)
 			marks = append(marks, r.markOn(step, name))
 			r.values["{now}"] = time.Duration(r.Trace.Event(step).At).String()
 		}

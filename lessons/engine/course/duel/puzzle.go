@@ -21,6 +21,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/schedule"
 	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // puzzleTexts is the key "puzzle" of a screens.yaml. The rules are in the lesson's puzzle.scn.
@@ -56,7 +57,9 @@ type board struct {
 	Moves string
 	Stops []stop
 
-	round string // names the round of a user's patch
+	// A user's board has these.
+	round   string                                   // the name of its round
+	explain func(t *trace.Trace, step int) i18n.Text // the cause of a violation; nil if the board is safe
 }
 
 // roundName returns the name of a patch's round.

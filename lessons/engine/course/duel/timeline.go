@@ -79,6 +79,9 @@ func (r *rules) timeline(
 	round, err := b.round(name)
 	rec := round.Positions[0].Recording
 	rec.Focus.Axis = stepAxis(rec.Trace, &r.Puzzle.Vocabulary)
+	if own := &r.Puzzle.Boards[board]; own.explain != nil && err == nil {
+		own.addCause(round)
+	}
 	return round, b.shownRun(name), err
 }
 

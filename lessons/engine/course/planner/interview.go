@@ -39,6 +39,10 @@ func (p *Plan) Interview(ctx context.Context, lang i18n.Lang, seed uint64) (*age
 		if t.Case != nil && !teaches(items, dataRefusesTheWrite) {
 			t.FollowUps = append(t.FollowUps, frozenHolderFollowUp)
 		}
+		if t.Puzzle != nil && t.Puzzle.Unexplained && len(it.notes) == 0 {
+			s.notice(fmt.Sprintf(`the guide cannot say why the win of %s works: say it in a ">" note below line %d`,
+				script.Printable(it.topic.name), it.line))
+		}
 		t.Start, t.Minutes = out.Minutes, it.minutes
 		t.Text, t.Notes = paragraphs(t.Text, list(it.points)), paragraphs(it.notes...)
 		for level, grade := range []*i18n.Text{&t.Grades.Weak, &t.Grades.Solid, &t.Grades.Strong} {

@@ -1,21 +1,17 @@
 package planner
 
 import (
-	"time"
+	"cmp"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/agenda"
-	"github.com/lockstep-sim/lockstep/lessons/engine/view/prose"
-	"github.com/lockstep-sim/lockstep/lessons/engine/view/sentence"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/explain"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/timeline"
 	"github.com/lockstep-sim/lockstep/sim/inspect"
 	"github.com/lockstep-sim/lockstep/sim/script"
-	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-var causeAt = i18n.New("At %s: %s", "%s 时：%s")
-
-// addCause gives a file's run the step that leads to its failure, if it fails and shows such a step.
+// addCause gives a file's run the cause of its failure, if it fails and shows one.
 func addCause(sc *script.Scenario, r *agenda.Showing, lang i18n.Lang) {
 	t := r.Recording.Trace
 	if len(t.Violations()) == 0 {
@@ -25,27 +21,18 @@ func addCause(sc *script.Scenario, r *agenda.Showing, lang i18n.Lang) {
 	if !breaksRule {
 		failure = t.Violations()[0]
 	}
-	tl := timeline.New(t)
-	if step := causeStep(tl, failure.Step); step > 0 {
-		text := causeAt.Format(lang, i18n.Duration(time.Duration(tl.At(step))), sentence.Of(tl, step, lang, nil))
-		r.Cause = agenda.Cause{Step: step, Text: prose.Escape(text)}
-	}
+	c := inspect.CauseOf(t, failure.Step)
+	r.Cause = agenda.Cause{Step: causeStep(timeline.New(t), c), Text: explain.Cause(c, nil).In(lang)}
 }
 
-// causeStep returns the first step up to a failure at which a holder loses its lock, or else the last query that
-// misses another client's change, or 0.
-func causeStep(tl *timeline.Timeline, failure int) int {
-	if _, loss := inspect.FirstLoss(tl.Trace, failure); loss != nil {
-		if since := tl.ContradictedSince(loss.Step); since > 0 { // its sentence names the holder
-			return since
-		}
-		return loss.Step
-	}
-	for step := failure; step > 0; step-- {
-		e := tl.Trace.Event(step)
-		if answer := e.Answer(); e.Kind == trace.KindExec && (answer.Latest != "" || len(answer.Uncommitted) > 0) {
-			return step
-		}
+// causeStep returns the step that shows a cause best, or 0.
+func causeStep(tl *timeline.Timeline, c inspect.Cause) int {
+	switch {
+	case c.Loss != nil:
+		step := c.Loss.Event.Step
+		return cmp.Or(tl.ContradictedSince(step), step) // the sentence of the first names the holder
+	case c.Stale != nil:
+		return c.Stale.Read.Step
 	}
 	return 0
 }

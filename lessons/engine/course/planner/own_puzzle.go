@@ -11,6 +11,7 @@ import (
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/library"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/agenda"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 )
 
@@ -59,18 +60,31 @@ func (s *shelf) activities(ctx context.Context, src source) (_ *catalog.Activiti
 	return m, sc.Title, err
 }
 
-// ownFixes returns Markdown with the changed lines and the verdict of each patch of a user's puzzle.
-func ownFixes(m *catalog.Activities, lang i18n.Lang) string {
-	var texts []string
-	for _, p := range m.Patches {
-		lines := slicex.Map(p.Lines, func(l catalog.CodeLine) string { return cmp.Or(l.Sign, " ") + " " + l.Text })
-		texts = append(texts, "**"+p.Label.In(lang)+"** "+p.Verdict.In(lang), fenced("diff", strings.Join(lines, "\n")))
+// addOwnTexts gives a board of a user's puzzle the cause of its shortest win, and the file's patches.
+func addOwnTexts(p *agenda.Puzzle, m *catalog.Activities, board int, lang i18n.Lang) {
+	win := m.Rounds[catalog.WinRound]
+	if board > 0 {
+		win = m.Rounds[m.Patches[board-1].LastRound()]
+	}
+	p.Why, p.Unexplained = inShortestWin.Format(lang, win.Cause), win.Cause.IsZero()
+	if p.Unexplained {
+		p.Why = paragraphs(onlyTheOrder.In(lang), p.Win)
+	}
+	var fixes []string
+	for i, patch := range m.Patches {
+		lines := slicex.Map(patch.Lines, func(l catalog.CodeLine) string { return cmp.Or(l.Sign, " ") + " " + l.Text })
+		verdict := "**" + patch.Label.In(lang) + "** " + m.Puzzle.Boards[i+1].Verdict.In(lang)
+		fixes = append(fixes, verdict, fenced("diff", strings.Join(lines, "\n")))
 	}
 	if m.RightPatch() >= 0 {
-		texts = append(texts, m.Puzzle.LeftOut.In(lang))
+		fixes = append(fixes, m.Puzzle.LeftOut.In(lang))
 	}
-	return cmp.Or(paragraphs(texts...), noOwnFix.In(lang))
+	p.Fix = cmp.Or(paragraphs(fixes...), noOwnFix.In(lang))
 }
+
+var inShortestWin = i18n.New("In the shortest win: %s", "最短的走法里：%s")
+
+var onlyTheOrder = i18n.New("lockstep cannot name the cause. The rule breaks in this order:", "lockstep 说不出具体原因。按下面的顺序，规则会被违反：")
 
 var noOwnFix = i18n.New("The file has no fix. Add yours as a variant, and the search will attack it.",
 	"文件里还没有改法。把你的改法写成一个 variant，搜索会替你检验它。")

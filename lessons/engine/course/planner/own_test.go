@@ -194,9 +194,9 @@ func TestBuild_ownFileStopsAtItsCause(t *testing.T) {
 	const uncommitted = "store redis postgres\nsql CREATE TABLE t (id INT)\nrule once <= 1: SELECT count(*) FROM t\n" +
 		"client W[2] every 1s: BEGIN; acquire; n = SELECT count(*) FROM t; if n > 0 stop; INSERT INTO t VALUES (7); release; work 5s; COMMIT"
 	for scenario, want := range map[string]string{
-		lateLease: "W1's lease has run out",
-		lateLease + "mark first after W1.SELECT\nask first value paid-once at end": "W1's lease has run out",
-		uncommitted: "W2's SELECT",
+		lateLease: "W1 had not finished when its lease ran out",
+		lateLease + "mark first after W1.SELECT\nask first value paid-once at end": "Then W1 changed that to `1`",
+		uncommitted: "W1 had not yet committed",
 	} {
 		p, _ := ownPart(t, scenario)
 		if r := p.Runs[0]; !strings.Contains(r.Cause.Text, want) || !slices.Contains(r.Stops, r.Cause.Step) {

@@ -41,8 +41,8 @@ var (
 var puzzleGrades = catalog.Grades{
 	Weak: i18n.New("Tries moves at random, and cannot say why a win works, even after seeing one.",
 		"随意试步骤，看到复现之后也说不清原因。"),
-	Solid: i18n.New("Says what each move is for. Names the gap: what one client relies on, and what the other does meanwhile.",
-		"说得出每一步的目的，也能指出空隙在哪：一方依据的是什么，另一方在这期间做了什么。"),
+	Solid: i18n.New("Says what each move is for. Names the gap: what one client holds or relies on, and what the other does meanwhile.",
+		"说得出每一步的目的，也能指出空隙在哪：一方持有或依据的是什么，另一方在这期间做了什么。"),
 	Strong: i18n.New("Also names a change that closes this gap, ours or another, and argues that no order of steps breaks it.",
 		"还能提出堵住这个空隙的改法（不必和参考答案相同），并论证为什么任何顺序都不会再出错。"),
 }
@@ -116,7 +116,8 @@ func (s *shelf) puzzle(ctx context.Context, src source) (*agenda.Puzzle, error) 
 	}
 	p.Fix = uncited(texts.Summary)
 	if src.origin != fromLesson {
-		p.Fix, p.Command = ownFixes(m, s.lang), catalog.Command(catalog.Setup{Lesson: s.publicName(src), Variant: catalog.AttackPhase}, "")
+		p.Command = catalog.Command(catalog.Setup{Lesson: s.publicName(src), Variant: catalog.AttackPhase}, "")
+		addOwnTexts(p, m, index, s.lang)
 	} else if right := m.RightPatch(); right >= 0 {
 		safe := m.Puzzle.Boards[right+1]
 		p.Fix = paragraphs(puzzleFix.With(safe.Label).In(s.lang), safe.Verdict.In(s.lang))

@@ -122,10 +122,10 @@ type Showing struct {
 	Asks []catalog.Prediction
 }
 
-// Cause is the step that leads to the failure of a user's scenario, such as the end of a lease.
+// Cause explains the failure of a user's scenario. Step leads to it, as the end of a lease does, or is 0.
 type Cause struct {
 	Step int
-	Text string // Markdown, with the time
+	Text string // Markdown: why the run fails
 }
 
 // Waypoints returns the stops and the questions in the order in which "next" visits them.

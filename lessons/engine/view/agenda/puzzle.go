@@ -16,6 +16,8 @@ type Puzzle struct {
 	Why  string // explains that win
 	Fix  string // the change that closes the gap, and why it does
 
+	Unexplained bool // a user's win shows no cause, so Why has only the order of the moves
+
 	Setting string         // what the lock and the clients do; may be empty
 	Grades  catalog.Grades // zero if the board has no examples of its own
 }

@@ -5,6 +5,7 @@ package prose
 import (
 	"bytes"
 	"regexp"
+	"strings"
 	"sync"
 	"unicode"
 	"unicode/utf8"
@@ -29,6 +30,19 @@ var markup = regexp.MustCompile(`^(\d+)([.)])|([\\*\x60\[\]_#<>&|~+-])`)
 
 // Escape returns Markdown that shows a line of plain text as it is.
 func Escape(line string) string { return markup.ReplaceAllString(line, `$1\$2$3`) }
+
+// Code returns Markdown that shows plain text as code, on one line.
+func Code(text string) string {
+	text = strings.NewReplacer("\n", " ", "\r", " ").Replace(text)
+	fence := "`"
+	for strings.Contains(text, fence) {
+		fence += "`"
+	}
+	if fence != "`" {
+		text = " " + text + " "
+	}
+	return fence + text + fence
+}
 
 // dialect has goldmark's default parsers, except those for HTML, which therefore stays text.
 var dialect = sync.OnceValue(func() parser.Parser {

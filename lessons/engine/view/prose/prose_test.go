@@ -27,3 +27,17 @@ func TestParse_dialect(t *testing.T) {
 		}
 	}
 }
+
+func TestCode(t *testing.T) {
+	for text, want := range map[string]string{
+		"<b>*x*</b>":  "&lt;b&gt;*x*&lt;/b&gt;",
+		"`a` ``*b*``": "`a` ``*b*``",
+		"a\n\n# b":    "a  # b",
+	} {
+		var got strings.Builder
+		src := []byte(Code(text))
+		if err := html.New().Render(&got, src, Parse(src)); err != nil || got.String() != "<p><code>"+want+"</code></p>\n" {
+			t.Errorf("%q gives %q (error: %v), want %q", text, &got, err, want)
+		}
+	}
+}

@@ -33,7 +33,7 @@ func patchedPuzzlePart(m *catalog.Activities) *part {
 	choice := &Screen{ID: "mend", Kind: KindPatches, Round: catalog.WinRound}
 	p := &part{screens: []*Screen{choice}, enter: Edge{To: choice.ID, Label: labelPatches}, back: []*Way{&choice.Back}}
 	if slicex.Count(m.Patches, func(p catalog.Patch) bool { return p.Right }) != 1 {
-		return everyPatchPart(p, len(m.Patches))
+		return everyPatchPart(p, m)
 	}
 	right := boardScreen(m.RightPatch() + 1).ID
 	choice.Next = Way{{To: right, Label: labelShow}}
@@ -51,31 +51,43 @@ func patchedPuzzlePart(m *catalog.Activities) *part {
 		choice.Choices = append(choice.Choices, Edge{To: board.ID, Label: labelTryPatch})
 		p.screens = append(p.screens, board)
 	}
-	last := p.screens[m.RightPatch()+1]
-	if holds := m.Rounds[catalog.HoldRound]; holds != nil { // its screens come last, because links count the others
-		board, stops := last, stopScreens(holds)
-		chain(append([]*Screen{board}, stops...), Edge{})
-		last = stops[len(stops)-1]
-		board.Next, p.screens = Way{{To: last.ID, Label: labelHolds}}, append(p.screens, stops...)
-	}
+	last := p.addHolds(m, p.screens[m.RightPatch()+1])
 	last.Next, p.reenter, p.onward = afterRight, Way{{To: last.ID}}, append(p.onward, &last.Next)
 	return p
 }
 
+// addHolds lets the stops in which an attack fails follow the board of a right patch, if it has such a round.
+// It returns the last of those screens, or else the board. They come after all boards, because links count those.
+func (p *part) addHolds(m *catalog.Activities, board *Screen) (last *Screen) {
+	patch := m.Patches[board.Board-1]
+	if !patch.Right || patch.Rounds == nil {
+		return board
+	}
+	stops := stopScreens(m.Rounds[patch.LastRound()])
+	chain(append([]*Screen{board}, stops...), Edge{})
+	last = stops[len(stops)-1]
+	board.Next, p.screens = Way{{To: last.ID, Label: labelHolds}}, append(p.screens, stops...)
+	return last
+}
+
 // everyPatchPart adds the boards to the choice among a user's patches, of which none or several may be right.
 // The reader leaves it after solving all.
-func everyPatchPart(p *part, patches int) *part {
-	choice, first := p.screens[0], boardScreen(1).ID
+func everyPatchPart(p *part, m *catalog.Activities) *part {
+	choice, first, patches := p.screens[0], boardScreen(1).ID, len(m.Patches)
 	choice.Next, p.reenter = Way{{To: first, Label: labelShow}}, Way{{To: first}}
 	for i := 1; i <= patches; i++ {
 		board := boardScreen(i)
 		board.Back = Way{{To: choice.ID}}
+		choice.Choices = append(choice.Choices, Edge{To: board.ID, Label: labelTryPatch})
+		p.screens = append(p.screens, board)
+	}
+	for i := 1; i <= patches; i++ {
+		last := p.addHolds(m, p.screens[i])
 		for later := 1; later < patches; later++ {
 			other := boardScreen((i+later-1)%patches + 1).ID
-			board.Next = append(board.Next, Edge{To: other, Label: labelNextPatch, Unless: []ID{other}})
+			last.Next = append(last.Next, Edge{To: other, Label: labelNextPatch, Unless: []ID{other}})
 		}
-		choice.Choices = append(choice.Choices, Edge{To: board.ID, Label: labelTryPatch})
-		p.screens, p.onward = append(p.screens, board), append(p.onward, &board.Next)
+		p.onward = append(p.onward, &last.Next)
 	}
 	return p
 }

@@ -56,6 +56,9 @@ var demands = map[string]i18n.Text{
 	"!=": i18n.New("must not be", "不能等于"),
 }
 
+// Demand words the operator of a scenario's own rule, as in "must be at most".
+func Demand(op string) i18n.Text { return demands[op] }
+
 // ruleHeadline shows the value of the rule that matters most, beside its limit.
 func ruleHeadline(m moment) Headline {
 	name := m.topic.rule

@@ -5,6 +5,7 @@ import (
 	"sort"
 
 	"github.com/lockstep-sim/lockstep/base/verbs"
+	"github.com/lockstep-sim/lockstep/sim/inspect"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -127,8 +128,7 @@ func (t *Timeline) isNotableStatement(e *trace.Event) bool {
 	if t.Database == "" || e.Actor != t.Database {
 		return false
 	}
-	answer := e.Answer()
-	return e.Hold != nil || e.Effect == trace.EffectFailed || answer.Latest != "" || len(answer.Uncommitted) > 0
+	return e.Hold != nil || e.Effect == trace.EffectFailed || inspect.Misses(e)
 }
 
 // beginsToHold reports whether e is a grant rather than a renewal.

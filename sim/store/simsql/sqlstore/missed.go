@@ -12,6 +12,7 @@ import (
 
 // noteMissed adds to the execution of a scenario's own query the changes that its answer leaves out.
 // It repeats the query on other views of the data, so only a change that would alter the answer counts.
+// It also watches the query, for [Node.noteOutdated].
 func (n *Node) noteMissed(e *trace.Event, c *conn, op trace.Op, s Statement, a Answer) {
 	if op.Purpose != trace.PurposeRead || a.Err != nil {
 		return
@@ -21,6 +22,7 @@ func (n *Node) noteMissed(e *trace.Event, c *conn, op trace.Op, s Statement, a A
 	if takesLocks || strings.Contains(outline, "SKIP LOCKED") {
 		return
 	}
+	n.watch(e, c, s)
 	result := e.Answer()
 	if latest, known := c.session.(simsql.Rereader).Reread(s); known && !sameRows(latest, a) {
 		result.Latest = rowsText(latest)

@@ -71,6 +71,7 @@ type Node struct {
 
 	own        ledger.Keys // the rules and rows of a scenario's own SQL
 	ownVersion int64       // of the data in own
+	watched    []watchedQuery
 }
 
 // New puts a database behind the network. The engine's clock must be that of
@@ -138,6 +139,7 @@ func (n *Node) execute(c *conn, r *network.Request, s Statement, w *writing, rec
 		n.settle(&e)
 		if own {
 			noteOwn(&e, r.Op, a)
+			n.noteOutdated(&e)
 			n.noteMissed(&e, c, r.Op, s, a)
 			noteLocked(&e, c.session, r.Op, s, a)
 			e.Snapshot = !hadSnapshot && hasSnapshot(c.session)

@@ -237,7 +237,7 @@ func (n *Node) keysOf(rows []simsql.Row) ledger.Keys {
 		}
 		keys[name] = trace.KeyChange{
 			Store: n.Name(), Key: name, Value: sqltext.Printable(simsql.Tuple(values)), Table: table, Use: trace.ObjectData,
-			Columns: sqltext.Printable(strings.Join(r.Columns, ", ")),
+			Columns: sqltext.Printable(strings.Join(r.Columns, ", ")), Keyless: len(r.Key) == 0,
 		}
 	}
 	return keys

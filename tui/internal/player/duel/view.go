@@ -1,6 +1,8 @@
 package duel
 
 import (
+	"strings"
+
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/route"
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
@@ -36,7 +38,7 @@ func (d *State) View(s *route.Screen) *runscreen.StaticScreen {
 // Counterpart names the run to compare a screen's run with: the attack without the patch or, before any
 // patch, the harmless one. An attack that counts its waste is compared with the fix, since its dial only sets a size.
 func (d *State) Counterpart(s *route.Screen, r *runscreen.DuelRun) string {
-	if m := d.variants.Activities(); r.RoundName == catalog.HoldRound {
+	if m := d.variants.Activities(); strings.HasPrefix(r.RoundName, catalog.HoldRound) {
 		return catalog.RunName(m.Rounds[catalog.WinRound].Name, 0)
 	} else if m.Phases[0].Kind == catalog.PhasePuzzle {
 		return d.variants.Names()[0] // a user's puzzle has no harmless run, but the file's own

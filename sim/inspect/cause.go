@@ -1,0 +1,87 @@
+package inspect
+
+import (
+	"github.com/lockstep-sim/lockstep/base/verbs"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// Cause is what a run shows about why a rule has broken. It is zero if the run shows nothing that we can name.
+type Cause struct {
+	// At most one of these says why no lock has kept the clients apart.
+	Deadlock []*trace.Event // the requests of two statements that wait for each other; the first one fails
+	Keys     []Key          // two different locks, which two clients hold at once
+	Misuse   *Misuse
+	Loss     *Loss
+
+	Stale *StaleRead // of the client that breaks the rule
+}
+
+// Misuse is a client's mistake.
+type Misuse struct {
+	Client string
+	Mistake
+}
+
+// CauseOf returns the cause of the violation at a step.
+func CauseOf(t *trace.Trace, step int) (c Cause) {
+	broken := t.Event(step)
+	if broken.Outcome == "deadlock" {
+		return Cause{Deadlock: deadlockOf(t, broken)}
+	}
+	if isAboutData(broken) {
+		c.Stale = StaleReadBefore(t, broken)
+	}
+	if c.Keys = differentKeys(t, step); c.Keys != nil {
+		return c
+	}
+	if c.Misuse = misuseBefore(t, broken); c.Misuse == nil {
+		c.Loss = lossBefore(t, broken)
+	}
+	return c
+}
+
+// isAboutData reports whether a violation comes with a write, or with a statement that fails.
+func isAboutData(broken *trace.Event) bool {
+	return ChangesData(broken) || broken.Kind == trace.KindReturn && verbs.Has(broken.Act().Verb, verbs.SQL)
+}
+
+// deadlockOf returns the request of the statement that has failed with a deadlock, and that of the only other
+// client that has been waiting then. It returns nil if there are more.
+func deadlockOf(t *trace.Trace, victim *trace.Event) (requests []*trace.Event) {
+	failed := LastOf(t, victim.Actor, victim.Step, func(e *trace.Event) bool {
+		return e.Kind == trace.KindExec && e.Effect == trace.EffectFailed
+	})
+	if failed == nil {
+		return nil
+	}
+	requests = append(requests, Stage(t, failed, trace.KindSend))
+	for e := range Between(t, 1, failed.Step) {
+		if e.Kind != trace.KindSend || e.Peer != failed.Actor || e.Actor == victim.Actor {
+			continue
+		}
+		if exec := Stage(t, e, trace.KindExec); exec == nil || exec.At >= failed.At {
+			requests = append(requests, e)
+		}
+	}
+	if len(requests) != 2 {
+		return nil
+	}
+	return requests
+}
+
+// misuseBefore returns the mistake of the client that has written last before the violation, or else of the one
+// that causes it. Where that writes nothing, only an ignored refusal counts.
+func misuseBefore(t *trace.Trace, broken *trace.Event) *Misuse {
+	suspects := []*trace.Event{broken}
+	if other := OtherBetween(t, t.Event(1), broken, ChangesData); other != nil && isAboutData(broken) {
+		suspects = []*trace.Event{other, broken}
+	}
+	for _, e := range suspects {
+		m := MistakeBefore(t, e)
+		goesOn := m == IgnoresRefusal && (ChangesData(e) || e.Kind == trace.KindCall)
+		if goesOn || m != NoMistake && ChangesData(e) {
+			return &Misuse{Client(e), m}
+		}
+	}
+	return nil
+}
