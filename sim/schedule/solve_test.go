@@ -166,6 +166,7 @@ func TestSearch_limit(t *testing.T) {
 }
 
 func TestSolve_cacheProgressAndCancel(t *testing.T) {
+	sweep.Wide(t)
 	searched := false
 	solver := Solver{Cache: t.TempDir(), Progress: func(string, int) { searched = true }}
 	searches := func(text string) bool {
@@ -212,6 +213,7 @@ func testFile(t testing.TB, name string) *script.Scenario {
 
 // TestSolve_files pins the verdicts of files on which a simpler engine goes wrong. A variant without moves holds.
 func TestSolve_files(t *testing.T) {
+	sweep.Only(t)
 	for name, want := range map[string]string{
 		"after":             "nolock=abab lease=aabtbab",
 		"consul-refused":    "plain=abttba fenced=",
@@ -277,6 +279,7 @@ func TestSolve_blamesTheDeadlocksVictim(t *testing.T) {
 }
 
 func TestSolve_extraMovesOnlyWhereNeeded(t *testing.T) {
+	sweep.Wide(t)
 	for name, want := range map[string]string{"after": "abt", "late-renewal": "abte"} {
 		s, err := Solver{}.Solve(t.Context(), testFile(t, name))
 		if err != nil {

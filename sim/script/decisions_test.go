@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 )
 
 // deciding extends base with every form of variables, conditions, labels and marks after a step.
@@ -114,6 +116,7 @@ func TestParse_mistakesInDecisions(t *testing.T) {
 
 // Random rows of the characters that matter to labels either fail at a position, or survive the formatter.
 func TestFormat_randomLabels(t *testing.T) {
+	sweep.Wide(t)
 	pieces := []string{`"`, `"`, "“", "”", "＂", " ", " ", "\t", "　", "#", ";", "；", ":", "=", "a", "款", "$v", " fail", "; work 1s ", "\n "}
 	random, valid := rand.New(rand.NewPCG(1, 2)), 0
 	for range 5_000 {

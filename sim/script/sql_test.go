@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 )
 
 // statementsOf returns the SQL of a scenario, as written.
@@ -75,6 +77,7 @@ func checkKeepsSQL(t *testing.T, s *Scenario) {
 }
 
 func TestFormat_randomSQL(t *testing.T) {
+	sweep.Wide(t)
 	pieces := []string{
 		"SELECT", " select ", "; COMMIT", "; n = SELECT", "; work 1s", ";\n    BEGIN", ";\n  SELECT", ";", " x", " 1", "(", ")", "(\n)",
 		"'a;b'", "'\n'", " -- c", " # c", "--1", " #>", "/* ; */", " or-continue", "，", "\n", "\n ", "\n  ", "\n\t", "\n      ", "\n      y", "\nFROM",

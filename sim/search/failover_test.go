@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/sim/story"
 )
 
@@ -18,6 +19,7 @@ client B: at 3s acquire; work 1s; release
 `
 
 func TestSearch_takeover(t *testing.T) {
+	sweep.Wide(t)
 	t.Parallel()
 	for _, c := range []struct {
 		store, params string

@@ -154,6 +154,7 @@ func TestWorkloads_references(t *testing.T) {
 }
 
 func TestSearch_referenceHasLimits(t *testing.T) {
+	sweep.Wide(t)
 	t.Parallel()
 	r := search(t, Subject{Kind: "etcd"}, Options{Runs: 660})
 	if len(r.Findings) > 0 || r.Tried.Unjudged > 0 || r.Tried.Runs() != 660 || r.Ending != OutOfRuns {

@@ -78,6 +78,7 @@ var sqlCases = []struct{ file, variant, accept, says string }{
 }
 
 func TestSearch_ownSQL(t *testing.T) {
+	sweep.Wide(t)
 	for _, c := range sqlCases {
 		t.Run(c.file+"/"+c.variant, func(t *testing.T) {
 			t.Parallel()
@@ -95,6 +96,7 @@ func TestSearch_ownSQL(t *testing.T) {
 }
 
 func TestReport_adviceFollowsFromRun(t *testing.T) {
+	sweep.Wide(t)
 	const tables = "store postgres\nsql CREATE TABLE t (id INT PRIMARY KEY, n INT)\nsql INSERT INTO t VALUES (1, 0), (2, 0)\n"
 	for _, c := range []struct {
 		name          string
@@ -206,6 +208,7 @@ func TestSearch_acceptLostLock(t *testing.T) {
 
 // A crash after the last write neither causes the harm nor renames it.
 func TestSearch_acceptLostSession(t *testing.T) {
+	sweep.Wide(t)
 	names, err := ParseNames("no-lost-write/*/lost-lock", "no-lost-write")
 	if err != nil {
 		t.Fatal(err)
@@ -241,6 +244,7 @@ func TestSearch_excuses(t *testing.T) {
 }
 
 func TestSearch_ownSQLWithCheckLine(t *testing.T) {
+	sweep.Wide(t)
 	for _, c := range []struct {
 		file, variant, check string
 		want                 Verdict

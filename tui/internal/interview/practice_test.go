@@ -11,6 +11,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/dev/golden"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/extras"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -139,6 +140,7 @@ func TestPredict_changesOnlyBeforeTheEnds(t *testing.T) {
 
 // The screens before both predictions must be the same if the task has no answers at all.
 func TestPredict_showsNothingOfTheAnswer(t *testing.T) {
+	sweep.Wide(t)
 	for _, size := range [][2]int{{80, 24}, {200, 50}} {
 		real, blank := startTasks("enter"), startTasks("enter")
 		for _, task := range blank.Top().(*practice).attempts {
@@ -172,6 +174,7 @@ func TestPredict_changedNumberWithoutColours(t *testing.T) {
 }
 
 func TestRun_fits80x24(t *testing.T) {
+	sweep.Wide(t)
 	a := startTasks()
 	for _, a.Lang = range []i18n.Lang{i18n.English, i18n.Chinese} {
 		for range 10 {
@@ -245,6 +248,7 @@ func TestOpen_seedsDiffer(t *testing.T) {
 }
 
 func TestPracticeKeys_anyOrderAndSize(t *testing.T) {
+	sweep.Wide(t)
 	a, random := startTasks(), rand.New(rand.NewPCG(1, 2))
 	for range 500 {
 		if _, ok := a.Top().(*menu); ok {
