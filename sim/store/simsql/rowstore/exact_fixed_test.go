@@ -16,10 +16,16 @@ const (
 	rounded = "INSERT INTO t VALUES (1, 0.005, 2.5), (2, -0.005, -2.5), (3, 99.994, 1.50), (4, -0.004, 0.1); " +
 		"UPDATE t SET m = 0 WHERE id = 4; SELECT m, plain, m - plain, COALESCE(plain, m) FROM t; SELECT sum(m), sum(plain) FROM t"
 	stamped = "CREATE TABLE t (id INT PRIMARY KEY, n INT, at DATETIME ON UPDATE CURRENT_TIMESTAMP)"
+	plainU  = "CREATE TABLE t (id INT PRIMARY KEY, u INT, v INT, KEY (u))"
+	uniqueU = "CREATE TABLE t (id INT PRIMARY KEY, u INT UNIQUE, v INT)"
+	// B waits for an entry of the index on u, and then finds that the row does not match.
+	overtaken = "INSERT INTO t VALUES (2, 2, 0), (4, 4, 0); BEGIN; UPDATE t SET v = 1 WHERE u = 2; B BEGIN; B "
+	probed    = " WHERE u = 2 AND v = 0; COMMIT; C SELECT v FROM t WHERE id = 2 FOR UPDATE NOWAIT; " +
+		"C SELECT v FROM t WHERE u = 2 FOR UPDATE NOWAIT"
 	twoRows = "INSERT INTO t (k) VALUES (1), (2); INSERT INTO t (k) VALUES (3); SELECT id, no, k FROM t"
 )
 
-// fixedScripts cover what the random scripts never draw. Each has one session.
+// fixedScripts cover what the random scripts never draw. A statement of the session B or C begins with its name.
 var fixedScripts = []struct {
 	kind                   dialect.Kind
 	table, script, verdict string
@@ -53,6 +59,13 @@ var fixedScripts = []struct {
 	{innodb, stamped, "INSERT INTO t (id) VALUES (1); UPDATE t SET n = 1; UPDATE t SET at = NULL", agrees},
 	{innodb, stamped, "INSERT INTO t (id) VALUES (1); UPDATE t SET n = 1; UPDATE t SET at = now()", refused},
 
+	{innodb, plainU, overtaken + "UPDATE t SET v = 2" + probed, agrees},
+	{innodb, uniqueU, overtaken + "UPDATE t SET v = 2" + probed, agrees},
+	{innodb, plainU, overtaken + "DELETE FROM t" + probed, agrees},
+	{innodb, uniqueU, overtaken + "DELETE FROM t" + probed, agrees},
+	{innodb, plainU, overtaken + "SELECT v FROM t" + strings.Replace(probed, ";", " FOR UPDATE;", 1), agrees},
+	{innodb, uniqueU, overtaken + "SELECT v FROM t" + strings.Replace(probed, ";", " FOR UPDATE;", 1), agrees},
+
 	{innodb, orders, "DELETE FROM t WHERE id = 9223372036854775807 + 1", refused},
 	{innodb, orders, "UPDATE t SET n = 1 WHERE id = 1 / 0", refused},
 	{innodb, orders, "SELECT id FROM t WHERE id = 9223372036854775807 + 1", refused},
@@ -72,6 +85,9 @@ func compareFixedScripts(t *testing.T, kind dialect.Kind, server *realdb.Server)
 		p.prepare(s.schema)
 		for text := range strings.SplitSeq(c.script, "; ") {
 			m := move{"A", simsql.Statement{Text: text, Line: 1}}
+			if text[1] == ' ' {
+				m.session, m.statement.Text = text[:1], text[2:]
+			}
 			s.moves, s.results = append(s.moves, m), append(s.results, p.play(m))
 		}
 		s.results, s.refusal = append(s.results, p.committed()), p.err

@@ -95,7 +95,7 @@ func (s *scan) own(g gap) gap {
 
 // read locks an entry and its row, and visits the row if it matches. At READ COMMITTED it unlocks any
 // other row again, unless it had to wait for it, or is a SELECT that has looked the row up by a unique key.
-// It reports whether the entry had a row.
+// After a wait for an entry of a secondary index, it keeps only that entry. It reports whether the entry had a row.
 func (s *scan) read(e *entry, before *gap) (exists bool) {
 	if s.skips(e) {
 		if before != nil {
@@ -111,12 +111,17 @@ func (s *scan) read(e *entry, before *gap) (exists bool) {
 	if e.lock.removed || e.deleted {
 		return false
 	}
+	rowMark := len(s.tx.locks)
 	waitedForRow := s.lock(&e.row.lock, false, nil)
-	keeps := waited || waitedForRow || s.unique && s.st.verb == "SELECT"
-	if values := e.row.newest(s.tx); s.matches(values) {
+	keeps := waitedForRow || s.unique && s.st.verb == "SELECT"
+	switch values := e.row.newest(s.tx); {
+	case s.matches(values):
 		s.left--
 		s.visit(hit{e.row, values})
-	} else if s.tx.level == readCommitted && !keeps {
+	case s.tx.level != readCommitted || keeps:
+	case waited:
+		s.tx.unlock(rowMark)
+	default:
 		s.tx.unlock(mark)
 		if !had { // it keeps a shared lock
 			e.lock.exclusive = nil
