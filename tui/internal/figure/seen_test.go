@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/dev/truth"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/layout"
@@ -22,7 +23,10 @@ import (
 // Package truth checks each sign against its run. These tests check the cells that are left of the signs
 // once the painter has merged, moved and dropped them.
 
-func TestDraw_saysWhatItsSignsSay(t *testing.T) { truth.Each(t, checkStopsSeen) }
+func TestDraw_saysWhatItsSignsSay(t *testing.T) {
+	sweep.Wide(t)
+	truth.Each(t, checkStopsSeen)
+}
 
 // These runs crowd their values, locks, watches and clients, so every test run includes them.
 func TestDraw_crowdedRuns(t *testing.T) {

@@ -20,7 +20,7 @@ func changedLines(sc *script.Scenario, before, after string) []catalog.CodeLine 
 	lines := slicex.Filter(listing.Changes(oldHead, head), func(l catalog.CodeLine) bool { return l.Sign != "" })
 	var steps [2][]catalog.CodeLine
 	for i := range steps {
-		steps[i] = listing.AroundChanges(listing.Changes(oldClients[i], clients[i]))
+		steps[i] = listing.AroundChanges(listing.Changes(oldClients[i], clients[i]), "…")
 	}
 	if slices.Equal(steps[0], steps[1]) {
 		return append(lines, steps[0]...)

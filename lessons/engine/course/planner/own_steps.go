@@ -20,13 +20,29 @@ var ruleHeading = i18n.New("rule %s, which must stay %s %s:", "规则 %s，必�
 func stepsAsCode(sc *script.Scenario, earlier, variant string, lang i18n.Lang) string {
 	steps := listing.Changes(stepLines(sc, earlier, lang), stepLines(sc, variant, lang))
 	if len(steps) >= roomyLines && slices.ContainsFunc(steps, isChanged) {
-		steps = listing.AroundChanges(steps)
+		steps = onlyChanges(steps)
 	}
 	lines := slicex.Map(steps, func(l catalog.CodeLine) string { return cmp.Or(l.Sign, " ") + " " + l.Text })
 	if len(lines) > maxCodeLines {
 		lines = append(lines[:maxCodeLines-1], "  …")
 	}
 	return fenced("diff", strings.Join(lines, "\n"))
+}
+
+// onlyChanges shortens the steps of a long file to its changes, each below its client's or its rule's heading.
+func onlyChanges(lines []catalog.CodeLine) (kept []catalog.CodeLine) {
+	for len(lines) > 0 {
+		end := 1
+		for end < len(lines) && strings.HasPrefix(lines[end].Text, " ") {
+			end++
+		}
+		heading, steps := lines[0], listing.AroundChanges(lines[1:end], "  …")
+		if isChanged(heading) || steps != nil {
+			kept = append(append(kept, heading), steps...)
+		}
+		lines = lines[end:]
+	}
+	return kept
 }
 
 func isChanged(l catalog.CodeLine) bool { return l.Sign != "" }

@@ -2,35 +2,13 @@ package listing
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 )
 
-// AroundChanges shortens the result of [Changes] for a list of steps, which may be indented below headings.
-// It keeps each change with its heading and the steps next to it, and all steps that a moved line passes.
-// An ellipsis replaces the steps that it leaves out between those.
-func AroundChanges(lines []catalog.CodeLine) (kept []catalog.CodeLine) {
-	if !slices.ContainsFunc(lines, isIndented) {
-		return shorten(lines, "")
-	}
-	for len(lines) > 0 {
-		end := 1
-		for end < len(lines) && isIndented(lines[end]) {
-			end++
-		}
-		heading, steps := lines[0], shorten(lines[1:end], "  ")
-		if heading.Sign != "" || steps != nil {
-			kept = append(append(kept, heading), steps...)
-		}
-		lines = lines[end:]
-	}
-	return kept
-}
-
-func isIndented(l catalog.CodeLine) bool { return strings.HasPrefix(l.Text, " ") }
-
-func shorten(steps []catalog.CodeLine, indent string) (kept []catalog.CodeLine) {
+// AroundChanges shortens the result of [Changes] for a list of steps. It keeps each change with the steps next to it,
+// and all steps that a moved line passes. The ellipsis replaces the steps that it leaves out between those.
+func AroundChanges(steps []catalog.CodeLine, ellipsis string) (kept []catalog.CodeLine) {
 	last := -1
 	for i, step := range steps {
 		if !isNearChange(steps, i) && !isPassed(steps, i) {
@@ -41,7 +19,7 @@ func shorten(steps []catalog.CodeLine, indent string) (kept []catalog.CodeLine) 
 		case last == i-2: // an ellipsis would be no shorter
 			kept = append(kept, steps[i-1])
 		default:
-			kept = append(kept, catalog.CodeLine{Text: indent + "…"})
+			kept = append(kept, catalog.CodeLine{Text: ellipsis})
 		}
 		kept, last = append(kept, step), i
 	}

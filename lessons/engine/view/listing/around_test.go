@@ -13,10 +13,9 @@ func TestAroundChanges(t *testing.T) {
 		{"moved", "a,b,x,c,d,e,f,g,h", "a,b,c,d,e,f,x,g,h", "b,-x,c,d,e,f,+x,g"},
 		{"far apart", "a,b,c,d", "x,a,b,c,d,y", "+x,a,…,d,+y"},
 		{"one step between", "a,b,c", "x,a,b,c,y", "+x,a,b,c,+y"},
-		{"headings", "A:,  a,B:,  b,  c", "A:,  a,B:,  b,  c,  x", "B:,  c,+  x"},
 	} {
 		var got []string
-		for _, l := range listing.AroundChanges(listing.Changes(strings.Split(c.before, ","), strings.Split(c.after, ","))) {
+		for _, l := range listing.AroundChanges(listing.Changes(strings.Split(c.before, ","), strings.Split(c.after, ",")), "…") {
 			got = append(got, l.Sign+l.Text)
 		}
 		if got := strings.Join(got, ","); got != c.want {
