@@ -31,10 +31,12 @@ func CauseOf(t *trace.Trace, step int) (c Cause) {
 	if isAboutData(broken) {
 		c.Stale = StaleReadBefore(t, broken)
 	}
-	if c.Keys = differentKeys(t, step); c.Keys != nil {
+	c.Keys = differentKeys(t, step)
+	if c.Keys != nil {
 		return c
 	}
-	if c.Misuse = misuseBefore(t, broken); c.Misuse == nil {
+	c.Misuse = misuseBefore(t, broken)
+	if c.Misuse == nil {
 		c.Loss = lossBefore(t, broken)
 	}
 	return c

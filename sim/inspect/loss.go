@@ -76,7 +76,8 @@ func expires(e *trace.Event) bool {
 // has taken the lock, and the loser has used the data afterwards.
 func lossBefore(t *trace.Trace, broken *trace.Event) *Loss {
 	l := &Loss{}
-	if l.Client, l.Event = FirstLoss(t, broken.Step); l.Event == nil {
+	l.Client, l.Event = FirstLoss(t, broken.Step)
+	if l.Event == nil {
 		l.Client, l.Event = Client(broken), expiryOf(t, Client(broken), broken.Step) // in the middle of its release
 	}
 	if l.Event == nil {
@@ -113,7 +114,8 @@ func expiryOf(t *trace.Trace, client string, step int) *trace.Event {
 // lastGrant is like [Grant] for any lock, and also returns that lock.
 func lastGrant(t *trace.Trace, client string, step int) (grant *trace.Event, lock string) {
 	owns := func(truth trace.Truth) bool { return truth.Owner == client }
-	if grant = Last(t, step, func(e *trace.Event) bool { return slices.ContainsFunc(e.Truths, owns) }); grant == nil {
+	grant = Last(t, step, func(e *trace.Event) bool { return slices.ContainsFunc(e.Truths, owns) })
+	if grant == nil {
 		return nil, ""
 	}
 	return grant, slicex.Find(grant.Truths, owns).Lock
