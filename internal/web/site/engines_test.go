@@ -138,7 +138,8 @@ func enginePresents(t *testing.T, b *webdriver.Browser, root string) {
 	b.Press(webdriver.PageDown)
 	b.Click("#next")
 	b.SwitchTo(slides)
-	b.Wait(`location.hash == "#4" && !errors.length`)
+	// After so many turns, WebKit may refuse to change the address.
+	b.Wait(`document.querySelector(".shown").id == "4" && !errors.length`)
 	b.Press(".")
 	b.SwitchTo(notes)
 	b.Wait(`!document.getElementById("blanked").hidden`)
