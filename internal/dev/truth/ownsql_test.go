@@ -24,10 +24,12 @@ var statementChecks = map[string]check{
 		kept := c.next(trace.KindReturn).Kept
 		return kept != nil && kept.Name == p[0] && (p[1] == first || p[1] == trace.Null && first == "no row")
 	},
-	"locks-rows":     plainly(func(c claim) bool { return c.proves(`(?i) FOR (UPDATE|SHARE)`) && c.e.Reply != "no row" }),
-	"locks-and":      plainly(func(c claim) bool { return c.says(sentence.Say("locks-rows")) }),
-	"takes-snapshot": func(c claim, p []string) bool { return c.namesStatement(p[0]) && c.precedesCommitThatItMisses() },
-	"misses":         func(c claim, p []string) bool { return !slices.ContainsFunc(listed(p[0]), c.hasNoUncommittedWrite) },
+	"locks-rows": plainly(func(c claim) bool { return c.proves(`(?i) FOR (UPDATE|SHARE)`) && c.e.Reply != "no row" }),
+	"locks-and":  plainly(func(c claim) bool { return c.says(sentence.Say("locks-rows")) }),
+	"takes-snapshot": func(c claim, p []string) bool {
+		return p[0] == command(c.statement()) && c.beginsStatement() && c.precedesCommitThatItMisses()
+	},
+	"misses": func(c claim, p []string) bool { return !slices.ContainsFunc(listed(p[0]), c.hasNoUncommittedWrite) },
 	"outdated": func(c claim, p []string) bool {
 		return p[0] != c.e.Reply && strings.Contains(c.session(c.e, c.e.Peer).Sees, c.table()+"#")
 	},
@@ -69,15 +71,32 @@ func (c claim) hasNoUncommittedWrite(client string) bool {
 	return client == c.e.Peer || !strings.Contains(c.session(c.e, client).Sees, c.table()+"#")
 }
 
+// statement returns the execution of the statement that the sign's step executes or holds up, or an empty event.
+func (c claim) statement() *trace.Event {
+	if c.e.Hold != nil {
+		return c.part(&trace.Event{Msg: c.e.Hold.Msg}, trace.KindExec)
+	}
+	return c.exec()
+}
+
+// beginsStatement reports whether the sign's statement is of its lane, and has not waited before its step.
+func (c claim) beginsStatement() bool {
+	e := c.statement()
+	waited := func(w *trace.Event) bool { return w.Hold != nil && w.Hold.Msg == e.Msg }
+	return c.in(c.Lane, e.Peer) && !slices.ContainsFunc(c.events[:c.e.Step], waited)
+}
+
 // precedesCommitThatItMisses reports whether the sign's client sees all committed rows at its step, and falls behind
 // later in the same transaction.
 func (c claim) precedesCommitThatItMisses() bool {
+	client := c.statement().Peer
 	for _, e := range c.events[c.e.Step+1:] {
 		if e.Actor != c.e.Actor {
 			continue
 		}
-		if s := c.session(e, c.e.Peer); s.State == "" || s.Sees != "" {
-			return s.Sees != "" && c.session(c.e, c.e.Peer).Sees == ""
+		s := c.session(e, client)
+		if s.State == "" || s.Sees != "" {
+			return s.Sees != "" && c.session(c.e, client).Sees == ""
 		}
 	}
 	return false
@@ -141,6 +160,31 @@ client B: BEGIN; a = SELECT n FROM t WHERE id = 1; work 5ms; b = SELECT n FROM t
 		slices.Sort(labels)
 		if strings.Join(labels, "|") != c.want {
 			t.Errorf("%s, %s: got %q, want %q", c.write, c.end, labels, c.want)
+		}
+	}
+}
+
+// PostgreSQL takes the snapshot before the statement waits.
+func TestSigns_snapshotBeforeWait(t *testing.T) {
+	const story = `store postgres
+param isolation=repeatable-read
+sql CREATE TABLE t (id INT PRIMARY KEY)
+sql INSERT INTO t VALUES (1)
+client A[2] every 3ms: BEGIN; %s; n = SELECT count(*) FROM t; INSERT INTO t VALUES ($i + 1); COMMIT`
+	for _, lock := range []string{"SELECT id FROM t WHERE id = 1 FOR UPDATE", "SELECT pg_advisory_xact_lock(1)"} {
+		r := checkFile(t, fmt.Sprintf(story, lock))
+		v, signs := evidenceOf(r), signsOf(r.Scene)
+		i := slices.IndexFunc(signs, func(s layout.Sign) bool { return s.Says.ID == "takes-snapshot" })
+		if i < 0 {
+			t.Fatalf("%s: no snapshot among %q", lock, labelsOf(r))
+		}
+		mark := &signs[i]
+		wait := v.eventOf(mark.Step).Hold
+		for wait != nil && v.eventOf(mark.Step).Msg != wait.Msg {
+			mark.Step, mark.End = mark.Step+1, mark.End+1
+		}
+		if len(v.lies(signs)) == 0 {
+			t.Errorf("%s: no rule objects to a snapshot at the end of the wait", lock)
 		}
 	}
 }

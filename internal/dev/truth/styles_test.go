@@ -75,7 +75,7 @@ var rules = map[layout.Style]rule{
 	layout.StyleWake:      {sign: claim.woken},
 	layout.StyleBegin:     {sign: executes("BEGIN", "START")},
 	layout.StyleEnd:       {sign: executes("COMMIT", "ROLLBACK")},
-	layout.StyleStatement: {sign: claim.arrives},
+	layout.StyleStatement: {sign: func(c claim) bool { return c.arrives() || c.Says.ID == "takes-snapshot" }},
 	layout.StyleFateful:   {sign: claim.arrives},
 	layout.StyleLocking:   {sign: claim.arrives},
 

@@ -9,7 +9,7 @@ import (
 
 // addOwn adds the statements of a scenario's own SQL. A transaction lasts for as long as the database says so.
 func (t *transactions) addOwn(x *index) {
-	snapshots := map[int]int{} // by lane: the index of the tag whose statement has taken the current snapshot
+	snapshots := map[int]int{} // by lane: the index of the tag whose statement has taken the current snapshot, until it is marked
 	for step, now := range x.replay() {
 		for lane, head := range x.lanes {
 			if head.role == trace.RoleClient {
@@ -26,14 +26,30 @@ func (t *transactions) addOwn(x *index) {
 			snapshots[lane] = len(t.tags[lane])
 		}
 		t.tags[lane] = append(t.tags[lane], tag)
-		if i, taken := snapshots[lane]; taken && e.Answer().Latest != "" && t.tags[lane][i].Kind != TagMiss {
-			first := &t.tags[lane][i]
-			first.Kind, first.Label = TagResult, label("takes-snapshot", commandName(x.events[first.Step]))
+		i, taken := snapshots[lane]
+		if taken && e.Answer().Latest != "" {
+			t.tags[lane] = markSnapshot(x, t.tags[lane], i)
+			delete(snapshots, lane)
 		}
 		if !t.open[lane].At(step) {
 			delete(snapshots, lane)
 		}
 	}
+}
+
+// markSnapshot shows that the statement of tags[i] has taken a snapshot. One that waits takes it before the wait.
+func markSnapshot(x *index, tags []Tag, i int) []Tag {
+	e := x.events[tags[i].Step]
+	mark := Tag{tags[i].Step, TagResult, label("takes-snapshot", commandName(e))}
+	wait := slices.IndexFunc(x.events, func(w *trace.Event) bool { return w.Hold != nil && w.Hold.Msg == e.Msg })
+	switch {
+	case wait >= 0:
+		mark.Step = wait
+		return slices.Insert(tags, i, mark)
+	case e.Request().HeldFor == "" && tags[i].Kind != TagMiss:
+		tags[i] = mark
+	}
+	return tags
 }
 
 // inTransaction reports whether a client has an open transaction. A session that waits stays as it was.
