@@ -4,13 +4,14 @@ import (
 	"database/sql/driver"
 	"math"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql"
 )
 
-// kind is a class of types. The model converts only an integer to a decimal.
+// kind is a class of types. The model converts only an integer: to a decimal, or to a text when it stores a constant.
 type kind string
 
 const (
@@ -125,7 +126,7 @@ func (b binder) typeOf(e *expr) valueType {
 		}
 		return e.args[0].typ
 	case "||":
-		unsupported(e.at, "write the whole text as a constant, or OR for a condition", "the operator ||")
+		unsupported(e.at, constantOrMember+"; for a condition, write OR", "the operator ||")
 	default:
 		for i, arg := range e.args {
 			needKind(arg.at, arg.typ, functions[e.op].takes[i])
@@ -310,11 +311,15 @@ func (b binder) checkChanges() {
 	}
 }
 
-// checkValue checks the type of a value for the column at a place.
+// checkValue checks the type of a value for the column at a place. An integer constant becomes a text if the column is one.
 func (b binder) checkValue(e *expr, place int) {
+	n, isInteger := e.value.(int64)
 	switch c := b.st.table.columns[place]; {
 	case e.isNow():
 		b.checkNow(e, place)
+	case c.typ.kind == text && isInteger:
+		e.value = strconv.FormatInt(n, 10)
+		e.typ = b.db.literalType(e.at, e.value)
 	case c.typ.kind == other && e.typ.kind != null:
 		unsupported(e.at, otherValue(c), "a value for the column %s of type %s", c.name, c.typ.name)
 	default:

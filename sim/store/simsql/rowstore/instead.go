@@ -23,6 +23,8 @@ const (
 	noSavepoint  = "leave the savepoint out, or end the transaction and begin another"
 	otherLevel   = "use READ COMMITTED or REPEATABLE READ"
 	forUpdate    = "write FOR UPDATE, if no two readers need the row at once"
+
+	constantOrMember = "write its result as a constant, or $i alone, without quotes, for a value that differs between the clients of a group"
 )
 
 // otherVerb has the advice for statements that the model lacks, by their first word.
@@ -41,7 +43,7 @@ var otherVerb = map[string]string{
 var otherKind = map[kind]string{
 	integer: "write a whole number without quotes, or change the column's type",
 	decimal: "write a number without quotes, such as 12.50",
-	text:    "put the value in single quotes, or change the column's type",
+	text:    "put a constant in single quotes; for $i or a variable, make the column a BIGINT",
 	boolean: "write TRUE, FALSE or a comparison",
 }
 
@@ -82,7 +84,7 @@ func (db *DB) otherFunction(name string) string {
 	case name == "LAST_INSERT_ID", name == "LASTVAL", name == "NEXTVAL", name == "CURRVAL":
 		return "give the row a constant id, or $i in a group of clients"
 	}
-	return "write its result as a constant, or $i for a value that differs between the clients of a group"
+	return constantOrMember
 }
 
 // otherWord returns the advice for the next token, which the model does not expect.

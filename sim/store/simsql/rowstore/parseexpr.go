@@ -222,6 +222,8 @@ func (p *parser) call() *expr {
 		p.need(")")
 	case e.isAggregate():
 		e.args, f.arity = bracketed(p, p.expr), 1
+	case e.op == "IFNULL" && p.db.innodb():
+		e.op, e.args, f.arity = "COALESCE", bracketed(p, p.expr), 2
 	case !known || p.db.cfg.Exact && !p.db.isExact(e.op):
 		p.db.tolerate(func() { unsupported(t.At, p.db.otherFunction(e.op), "the function %s()", t.Text) })
 		p.skipBrackets()

@@ -39,9 +39,17 @@ func (p *parser) create(st *statement) {
 	p.need("ON")
 	st.verb, st.table = "CREATE INDEX", p.db.table(p.tableName())
 	p.take("USING", "BTREE")
-	st.index = p.index(st.table, unique)
+	if !p.db.tolerate(func() { st.index = p.index(st.table, unique) }) {
+		for p.next < len(p.list) && !p.sees("WHERE") {
+			p.next++
+		}
+	}
 	if p.sees("WHERE") {
-		unsupported(p.peek().At, "drop the WHERE, and index a column that is NULL in the rows to leave out", "a partial index")
+		instead := "drop the WHERE, or the whole index"
+		if unique {
+			instead = "drop the WHERE, and index a column that is NULL in the rows to leave out"
+		}
+		unsupported(p.peek().At, instead, "a partial index")
 	}
 }
 
@@ -102,12 +110,25 @@ func (p *parser) definition(t *table) {
 // index reads the columns of an index.
 func (p *parser) index(t *table, unique bool) *index {
 	at := p.peek().At
+	p.refuseIndexExpression()
 	ix := p.indexOn(t, at, unique, p.columnsOf(t)...)
 	if p.db.innodb() {
 		p.take("USING", "BTREE")
 		p.remark()
 	}
 	return ix
+}
+
+// refuseIndexExpression refuses brackets within the next brackets, as in (lower(email)) or (email(20)).
+func (p *parser) refuseIndexExpression() {
+	if !p.sees("(") {
+		return
+	}
+	for i := p.next + 1; i < len(p.list) && !p.list[i].Is(")"); i++ {
+		if p.list[i].Is("(") {
+			unsupported(p.list[i-1].At, "index the plain column", "an index on an expression or a prefix")
+		}
+	}
 }
 
 func (p *parser) indexOn(t *table, at int, unique bool, columns ...int) *index {
@@ -246,11 +267,15 @@ func (p *parser) option(t *table, c *column) bool {
 func (p *parser) defaultOf(c *column) driver.Value {
 	at := p.peek().At
 	if p.db.cfg.Exact && c.typ.kind == other && !p.sees("NULL") { // such as 0.5, b'0' or CURRENT_TIMESTAMP(3)
-		if t := p.token(); t.Is("B") || t.Is("-") {
+		first := p.token()
+		if first.Is("B") || first.Is("-") {
 			p.token()
 		}
 		if !p.take("(", ")") && p.sees("(") {
 			bracketed(p, p.token)
+		}
+		if first.Is("(") || p.sees("+") || p.sees("-") {
+			unsupported(at, "write now() alone or a constant, since no statement can read this column", "a computed default")
 		}
 		return someValue
 	}

@@ -51,13 +51,13 @@ func (g *generator) decimalTemplate() string {
 	}
 	switch n := g.IntN(10); {
 	case n < 4:
-		return "UPDATE t SET " + pick(g, "m = m - M", "m = m + M", "m = M", "m = M", "m = -m", "m = v", "m = COALESCE(m, 0) + M") + where
+		return "UPDATE t SET " + pick(g, "m = m - M", "m = m + M", "m = M", "m = M", "m = -m", "m = v", "m = "+g.coalesce()+"(m, 0) + M") + where
 	case n < 5:
 		return "INSERT INTO t (id, u, m) VALUES (K, U, " + pick(g, "M", "M", "M + M", "NULL") + ")"
 	case n < 7:
-		return "SELECT " + pick(g, "sum(m)", "sum(m) - M", "COALESCE(sum(m), M)", "min(m), max(m)", "count(DISTINCT m)", "sum(m + v)") + " FROM t" + where
+		return "SELECT " + pick(g, "sum(m)", "sum(m) - M", g.coalesce()+"(sum(m), M)", "min(m), max(m)", "count(DISTINCT m)", "sum(m + v)") + " FROM t" + where
 	case n < 9:
-		return "SELECT " + pick(g, "m", "m + M", "M - m", "COALESCE(m, M)", "m = M") + " FROM t" + where + pick(g, "", "", " FOR UPDATE")
+		return "SELECT " + pick(g, "m", "m + M", "M - m", g.coalesce()+"(m, M)", "m = M") + " FROM t" + where + pick(g, "", "", " FOR UPDATE")
 	}
 	return pick(g, "SELECT M + M", "SELECT M", "SELECT M = M", "SELECT id, m FROM t ORDER BY m DESC, id")
 }

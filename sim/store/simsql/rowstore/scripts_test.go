@@ -78,6 +78,14 @@ func (g *generator) forUpdate() string {
 	return pick(g, " FOR UPDATE", " FOR UPDATE", " FOR UPDATE NOWAIT")
 }
 
+// coalesce returns a name of COALESCE with two arguments.
+func (g *generator) coalesce() string {
+	if g.mysql {
+		return pick(g, "COALESCE", "IFNULL")
+	}
+	return "COALESCE"
+}
+
 // all returns the columns that a statement can read.
 func (g *generator) all() string {
 	if g.table.timed {
@@ -114,9 +122,9 @@ func (g *generator) template() string {
 	case g.table.timed && g.IntN(4) == 0:
 		return g.timeTemplate()
 	case n < 14:
-		return "SELECT " + pick(g, "v", g.all(), "id, s", "v * 2 - V", "ok", "COALESCE(s, S)", "v > 0") + " FROM t" + g.where()
+		return "SELECT " + pick(g, "v", g.all(), "id, s", "v * 2 - V", "ok", g.coalesce()+"(s, S)", g.coalesce()+"(u, V)", "v > 0") + " FROM t" + g.where()
 	case n < 22:
-		return "SELECT " + pick(g, "count(*)", "count(*)", "sum(v)", "min(v), max(id)", "count(DISTINCT s)", "max(s)", "COALESCE(sum(v), 0) + 1") + " FROM t" + g.where()
+		return "SELECT " + pick(g, "count(*)", "count(*)", "sum(v)", "min(v), max(id)", "count(DISTINCT s)", "max(s)", g.coalesce()+"(sum(v), 0) + 1") + " FROM t" + g.where()
 	case n < 25:
 		return "SELECT " + pick(g, "id FROM t ORDER BY id", "v FROM t ORDER BY v DESC LIMIT 1", "s, id FROM t ORDER BY s, id DESC LIMIT 2", "u FROM t ORDER BY u DESC")
 	case n < 39:
@@ -126,7 +134,7 @@ func (g *generator) template() string {
 	case n < 42 && g.mysql:
 		return "SELECT " + pick(g, "count(*)", "sum(v)") + " FROM t" + g.where() + g.forUpdate()
 	case n < 62:
-		return "UPDATE t SET " + pick(g, "v = v + 1", "v = v + 1", "v = v - 1", "v = V", "v = V", "s = S", "ok = B", "v = v + 1, s = S", "v = u") + g.where()
+		return "UPDATE t SET " + pick(g, "v = v + 1", "v = v + 1", "v = v - 1", "v = V", "v = V", "s = S", "s = V", "ok = B", "v = v + 1, s = S", "v = u") + g.where()
 	case n < 65:
 		return "UPDATE t SET " + pick(g, "u = U", "u = U", "u = NULL", "v = NULL", "u = v + 1, v = u") + g.where()
 	case n < 84:
@@ -145,6 +153,12 @@ func (g *generator) insert() string {
 	row, columns := pick(g, "K, U, V", "K, U, V", "K, U, V", "K, U, DEFAULT", "K, NULL, V"), "id, u, v"
 	if g.table.key == "auto" && g.IntN(5) > 0 {
 		row, columns = row[len("K, "):], "u, v"
+	}
+	if g.table.key == "text" && g.IntN(4) == 0 {
+		row = "U" + row[len("K"):]
+	}
+	if g.IntN(5) == 0 {
+		row, columns = row+", "+pick(g, "V", "-7", "007"), columns+", s"
 	}
 	return "INSERT INTO t (" + columns + ") VALUES (" + row + ")" + pick(g, "", "", "", "", ", ("+row+")")
 }
