@@ -32,7 +32,7 @@ func (a *app) withDatabase(cmd *cobra.Command) *cobra.Command {
 	run := cmd.RunE
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if !cmd.Flags().Changed("database") {
-			return run(cmd, args)
+			return scenarios.WithRefusals(cmd.Context(), run(cmd, args))
 		}
 		ctx, stop := untilHangUp(cmd.Context())
 		defer stop()

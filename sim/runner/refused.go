@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/base/slicex"
+	"github.com/lockstep-sim/lockstep/sim/internal/testbed"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql"
 )
@@ -25,6 +26,17 @@ func Refusals(err error) script.Errors {
 		return e.reasons()
 	}
 	return nil
+}
+
+// RefusedInDraft returns what the built-in database refuses of the [script.ReadableSQL] of a file with mistakes.
+func RefusedInDraft(file string, src []byte) script.Errors {
+	e := &refusedError{sc: &script.Scenario{File: file}}
+	for _, v := range script.ReadableSQL(src) {
+		p := &plan{params: v.Params}
+		schema, statements := slicex.Map(v.Schema, p.statement), slicex.Map(v.Statements, p.statement)
+		e.refusals = append(e.refusals, testbed.Review(v.Store, schema, statements)...)
+	}
+	return e.reasons()
 }
 
 // refusedError lists the refused statements of a file.

@@ -77,6 +77,8 @@ func TestParse_mistakesInDecisions(t *testing.T) {
 		read + "if $v > 0 stop":                               `12:30: "$v" is no variable`,
 		"client C: if read stock = 0 stop":                    `12:14: "read" is no variable`,
 		read + "if v = false stop":                            `12:34: write 1 for true, and 0 for false`,
+		read + "if v + 2 > 3 stop":                            `12:30: ` + plainOperand,
+		read + "if v > $v-1 stop":                             `12:34: ` + plainOperand,
 		read + "if v == 0 stop":                               `12:32: expected one of = != < <= > >=, found "=="`,
 		read + "if v > 0":                                     `12:35: expected the step that this condition guards, found nothing`,
 		read + "if v > 0 if v < 9 stop":                       `12:36: a step has "if" only once`,

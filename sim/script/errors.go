@@ -42,6 +42,9 @@ func (e Errors) Error() string {
 // Unwrap returns the single errors, for errors.As.
 func (e Errors) Unwrap() []error { return slicex.Map(e, func(one Error) error { return one }) }
 
+// With returns the mistakes of both lists, in the order of the file.
+func (e Errors) With(more Errors) Errors { return slices.Concat(e, more).sorted() }
+
 // sorted puts the mistakes in the order of the file and drops repetitions.
 func (e Errors) sorted() Errors {
 	slices.SortStableFunc(e, func(a, b Error) int { return a.Pos.compare(b.Pos) })

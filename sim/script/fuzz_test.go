@@ -34,6 +34,7 @@ func FuzzParse(f *testing.F) {
 		s, err := Parse("x.scn", []byte(src))
 		if err != nil {
 			checkMistakes(t, src, err)
+			ReadableSQL([]byte(src))
 			return
 		}
 		checkFormat(t, s)

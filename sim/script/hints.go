@@ -14,8 +14,10 @@ const (
 		`"got = try; if got = 1 work 1s; if got = 0 stop"`
 	oneCondition = `a condition is one comparison, directly before one step: "n = read stock; if n = 0 stop"`
 	noArithmetic = `steps do no arithmetic: "change stock=-1" adds to a resource`
-	noLoops      = `steps have no loops: repeat the steps, or write "acquire", which waits for the lock`
-	noSleep      = `write "after 1s STEP" to delay a step, or "work 1s"`
+	plainOperand = `a condition does no arithmetic: compare with a plain number, or compute in the query, as in ` +
+		`"n = SELECT count(*) + 2 …; if n > $limit stop"`
+	noLoops = `steps have no loops: repeat the steps, or write "acquire", which waits for the lock`
+	noSleep = `write "after 1s STEP" to delay a step, or "work 1s"`
 )
 
 // foreignVerb returns the way that works in a scenario for a word from a programming language, or "".
@@ -37,6 +39,8 @@ func foreignVerb(word string) string {
 		return `write "acquire" or "try"`
 	case "unlock":
 		return `write "release"`
+	case "check":
+		return `to ask whether the lock is still held, write "held = renew; if held = 0 stop"`
 	case "/*":
 		return `begin the comment with "--", or move it into the statement`
 	case "pause":

@@ -63,6 +63,9 @@ type parser struct {
 	variables map[string]bool // those that the client being read has set so far
 	inGroup   bool            // that client is a group
 	assigned  []Word          // the variables of all clients, each where its client first sets it
+
+	when       []Word   // the condition of the client being read
+	statements []Schema // the steps of SQL without a mistake, even if another step of their client has one
 }
 
 // paramRef is an occurrence of $name.

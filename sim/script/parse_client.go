@@ -16,7 +16,7 @@ func (p *parser) client(src source) {
 	colon := c.peek().pos
 	c.need(":")
 	if !c.failed {
-		p.inGroup = cl.Count != nil
+		p.inGroup, p.when = cl.Count != nil, cl.When
 		cl.Steps = p.steps(c.toks, colon.shift(1))
 		p.useLocks(&cl)
 	}

@@ -94,6 +94,8 @@ func sqlVerb(text string) *verbs.Verb {
 	return verbs.OfSQL(first.Text, second.Text)
 }
 
+var quotedMember = regexp.MustCompile(`^'.*\$i\b`)
+
 // sql reads a statement, and notes its references to parameters.
 func (c *cursor) sql() Word {
 	t := c.peek()
@@ -106,6 +108,8 @@ func (c *cursor) sql() Word {
 		switch name := part.Text[1:]; {
 		case part.Kind == sqltext.Placeholder && name != "", part.Kind == sqltext.Variable && name == "":
 			c.fail(t.pos.after(t.text[:part.At]), "write a value, a $variable or a $parameter in place of %s", part.Text)
+		case part.Kind == sqltext.Quoted && c.p.inGroup && quotedMember.MatchString(part.Text):
+			c.p.doubt(t.pos.after(t.text[:part.At]), "$i is not replaced within quotes, so all members send the same text: write $i alone")
 		case part.Kind != sqltext.Variable, c.p.variables[name], name == "i" && c.p.inGroup:
 		case name == "i":
 			c.fail(t.pos.after(t.text[:part.At]), `$i is the number of a group's member, as in "client A[2]"`)
@@ -125,6 +129,40 @@ func (c *cursor) sqlStep(st *Step) {
 		st.Flags = []Word{c.oneOf("word after a statement", v.Flags)}
 	}
 	c.finish()
+	if !c.failed {
+		w.Text = withMember(w.Text, 1)
+		c.p.statements = append(c.p.statements, Schema{Statement: w, When: c.p.when})
+	}
+}
+
+// VariantSQL is the SQL of one variant.
+type VariantSQL struct {
+	Store      string
+	Params     map[string]string
+	Schema     []Word
+	Statements []Word // the queries of the rules, and then the steps; $i is 1 in them
+}
+
+// ReadableSQL returns the SQL that can be read in a file with mistakes. It returns nothing if the mistakes leave
+// a variant's database or tables unknown.
+func ReadableSQL(src []byte) (all []VariantSQL) {
+	p, err := readLines("", src)
+	if err != nil || p.gaveUp || !p.parsed("store", "param", "variant", "sql") {
+		return nil
+	}
+	p.fillDefaults()
+	statement := func(line Schema) Word { return line.Statement }
+	for v, params := range p.scn.variantParams(nil) {
+		store, _ := p.scn.SQLStoreOf(v.Name.Text, params) // Parse reports the error
+		if store == "" {
+			continue
+		}
+		queries := slicex.Map(p.scn.Rules, func(r Rule) Word { return r.Query })
+		steps := slicex.Filter(p.statements, func(step Schema) bool { return applies(step.When, v.Name.Text) })
+		schema := slicex.Map(p.scn.SchemaOf(v.Name.Text), statement)
+		all = append(all, VariantSQL{store, params, schema, append(queries, slicex.Map(steps, statement)...)})
+	}
+	return all
 }
 
 var aboutSession = regexp.MustCompile(`^(BEGIN|START|COMMIT|END|ROLLBACK|SAVEPOINT|SET|USE|LOCK|UNLOCK)\b`)

@@ -135,3 +135,15 @@ func TestParse_mistakesInSQL(t *testing.T) {
 func TestParse_ruleAsInvariant(t *testing.T) {
 	mustParse(t, withSQL+"check paid\nvariant v expect violation paid\nclient sql: try\nexpect violation[paid].at = 1s\nrule paid < 1: SELECT 1")
 }
+
+func TestDoubts_memberInQuotes(t *testing.T) {
+	for client, want := range map[string]int{"A[2]: SELECT 'RF$i'": 1, "A[2]: SELECT $i, '$id'": 0, "A: SELECT '$i'": 0} {
+		sc, err := Parse("x.scn", []byte("store mysql\nclient "+client))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if len(sc.Doubts()) != want {
+			t.Errorf("%s: got %v, want %d", client, sc.Doubts(), want)
+		}
+	}
+}

@@ -56,11 +56,13 @@ func (c *cursor) checkResult(v *verbs.Verb, st Step) {
 // condition reads "NAME OP VALUE".
 func (c *cursor) condition() *Condition {
 	name := c.word(`a comparison such as "n > 0"`)
+	c.noArithmeticAfter(name)
 	if !c.failed && !c.p.variables[name.Text] {
 		c.fail(name.Pos, "%s", c.p.explainUnset(name.Text))
 	}
 	op := c.operator()
 	value := Value(c.word(aNumber))
+	c.noArithmeticAfter(Word(value))
 	switch {
 	case strings.IndexAny(value.Text, wrongQuotes) == 0:
 		c.fail(value.Pos, "%.1s is the wrong quote: put a text in straight single quotes, as in 'paid'", value.Text)
@@ -80,12 +82,21 @@ func (c *cursor) condition() *Condition {
 	return &Condition{Variable: name, Op: op, Value: value}
 }
 
+// noArithmeticAfter reports an operator that follows a variable in a condition, with or without a space.
+func (c *cursor) noArithmeticAfter(w Word) {
+	const signs = "+-*/%"
+	name := strings.TrimPrefix(w.Text, "$")
+	end := strings.IndexAny(name+"+", signs)
+	if c.p.variables[name[:end]] && (end < len(name) || strings.IndexAny(c.peek().text, signs) == 0) {
+		c.fail(w.Pos, "%s", plainOperand)
+	}
+}
+
 // isBareText reports whether a word after a comparison lacks its quotes or its $. [cursor.numberOrVariable] explains
 // variables and the constants of other languages, and a verb means that the value is missing.
 func (c *cursor) isBareText(word string) bool {
 	isConstant := word == "true" || word == "false" || strings.EqualFold(word, "NULL")
-	operand, _, _ := strings.Cut(word, "-")
-	return checkName(word) == nil && !isConstant && !c.p.variables[operand] && verbs.Of(word) == verbs.Unknown
+	return checkName(word) == nil && !isConstant && !c.p.variables[word] && verbs.Of(word) == verbs.Unknown
 }
 
 // explainUnset returns the message for a word after "if" that is no variable.

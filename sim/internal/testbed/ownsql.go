@@ -99,12 +99,16 @@ func (s Setup) RefusedSQL() []*simsql.Refusal {
 	if s.SQL == nil {
 		return nil
 	}
-	cfg := rowstore.Config{Kind: dialects[s.SQL.Store].Kind(), Exact: true}
-	refusals := rowstore.Review(cfg, s.SQL.Schema, s.statements())
+	refusals := Review(s.SQL.Store, s.SQL.Schema, s.statements())
 	if s.Params["isolation"] == string(serializable) {
 		refusals = append(refusals, noSerializable())
 	}
 	return refusals
+}
+
+// Review returns [rowstore.Review] for the built-in database of a store.
+func Review(store string, schema, statements []simsql.Statement) []*simsql.Refusal {
+	return rowstore.Review(rowstore.Config{Kind: dialects[store].Kind(), Exact: true}, schema, statements)
 }
 
 // statements returns the rules' queries and the steps' statements. Variables are NULL in them.
