@@ -12,6 +12,7 @@ type Cause struct {
 	Keys     []Key          // two different locks, which two clients hold at once
 	Misuse   *Misuse
 	Loss     *Loss
+	Unlocked bool // the client of Stale has taken no lock before it writes
 
 	Stale *StaleRead // of the client that breaks the rule
 }
@@ -39,7 +40,20 @@ func CauseOf(t *trace.Trace, step int) (c Cause) {
 	if c.Misuse == nil {
 		c.Loss = lossBefore(t, broken)
 	}
+	c.Unlocked = c.Misuse == nil && c.Loss == nil && c.Stale != nil && writesUnlocked(t, c.Stale.Read)
 	return c
+}
+
+// writesUnlocked reports whether a read's client asks for no lock until its next write. An earlier write may have
+// locked a row, so it counts as a lock.
+func writesUnlocked(t *trace.Trace, read *trace.Event) bool {
+	first := First(t, func(e *trace.Event) bool {
+		op := e.Request()
+		asks := isCall(e) && verbs.Has(e.Act().Verb, verbs.Asks|verbs.Wraps)
+		mayLock := op.Purpose == trace.PurposeTake || op.Purpose == trace.PurposeWrite || op.Detail == trace.DetailLocking
+		return Client(e) == read.Peer && (asks || e.Kind == trace.KindExec && mayLock)
+	})
+	return first != nil && first.Step > read.Step && first.Request().Purpose == trace.PurposeWrite
 }
 
 // isAboutData reports whether a violation comes with a write, or with a statement that fails.

@@ -12,6 +12,8 @@ type StaleRead struct {
 	Read *trace.Event
 	// Resource is the name of what was read. It is empty for a scenario's own query.
 	Resource string
+	// Variable keeps the answer of a query, if that is one value.
+	Variable string
 	// Change is the later write or commit of another client that has changed the answer to Now.
 	// It is nil if the query [Misses] an earlier write.
 	Change *trace.Event
@@ -27,7 +29,7 @@ func StaleReadBefore(t *trace.Trace, write *trace.Event) *StaleRead {
 			continue
 		}
 		if Misses(read) {
-			return &StaleRead{Read: read}
+			return &StaleRead{Read: read, Variable: variableOf(t, read)}
 		}
 		if s := changeOf(t, read, write); s.Change != nil && s.Now != read.Reply && s.Now != read.Value {
 			return s
@@ -37,10 +39,18 @@ func StaleReadBefore(t *trace.Trace, write *trace.Event) *StaleRead {
 	return nil
 }
 
+func variableOf(t *trace.Trace, read *trace.Event) string {
+	kept := StepEnd(t, read).Kept
+	if kept == nil || kept.Value != read.Reply {
+		return ""
+	}
+	return kept.Name
+}
+
 // changeOf finds the last change of a read's answer by another client before a write.
 func changeOf(t *trace.Trace, read, write *trace.Event) *StaleRead {
-	s := &StaleRead{Read: read}
-	call := LastOf(t, read.Peer, read.Step, func(e *trace.Event) bool { return e.Kind == trace.KindCall })
+	s := &StaleRead{Read: read, Variable: variableOf(t, read)}
+	call := LastOf(t, read.Peer, read.Step, isCall)
 	if call != nil && read.Value != "" && !verbs.Has(call.Act().Verb, verbs.SQL) && len(call.Act().Args) > 0 {
 		s.Resource = call.Act().Args[0]
 	}

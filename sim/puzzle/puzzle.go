@@ -51,6 +51,8 @@ type Board struct {
 	Label   i18n.Text `json:"label"`   // names the lock
 	Idea    i18n.Text `json:"idea"`    // Markdown: the first hint, which names no move
 	Verdict i18n.Text `json:"verdict"` // Markdown: why it breaks, or why it is safe
+	// Rules replaces those of the puzzle. Only the boards of a user's file have it.
+	Rules i18n.Text `json:"rules,omitzero"`
 }
 
 // NewBoard returns the board of a graph, without its texts.

@@ -56,5 +56,5 @@ func (g *Game) Routine() bool {
 		return false
 	}
 	_, text := g.remark()
-	return g.MovedForLearner() || text == g.Rules || text == Notes[NoteAnew]
+	return g.MovedForLearner() || text == g.rules() || text == Notes[NoteAnew]
 }

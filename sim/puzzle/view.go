@@ -1,6 +1,7 @@
 package puzzle
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -150,10 +151,12 @@ func (g *Game) remark() (Title, i18n.Text) {
 	case g.hinted:
 		return TitleHint, g.Board().Idea
 	case g.breaks:
-		return TitleYourMove, g.Rules
+		return TitleYourMove, g.rules()
 	}
 	return TitleYourMove, Notes[NoteAnew]
 }
+
+func (g *Game) rules() i18n.Text { return cmp.Or(g.Board().Rules, g.Rules) }
 
 func say(n Note, subject i18n.Text) i18n.Text {
 	return i18n.Of(func(lang i18n.Lang) string { return strings.ReplaceAll(Notes[n].In(lang), "{0}", subject.In(lang)) })

@@ -4,7 +4,6 @@ import (
 	"cmp"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
-	"github.com/lockstep-sim/lockstep/sim/puzzle"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
@@ -25,8 +24,8 @@ var moveTexts = map[string]struct{ rules, leftOut i18n.Text }{
 
 var textWindow = i18n.New("a step at just the right moment between three timers", "恰好落在三个定时器之间某个时刻的一步")
 
-var textFreezes = i18n.New("While time passes, a client at its work is only slow. At any other step it is frozen, with any watchdog.",
-	"快进时，正在执行业务的客户端只是慢；停在其他步骤的则完全卡住，看门狗也不例外。")
+var textFreezes = i18n.New("If time passes while a client stands at a step other than work, its process freezes.",
+	"快进时，停在业务以外步骤的客户端，整个进程都会卡住。")
 
 // NotTried names, as plain text, what the moves of a user's file leave out.
 func NotTried(sc *script.Scenario) i18n.Text {
@@ -42,29 +41,21 @@ func NotTried(sc *script.Scenario) i18n.Text {
 func (s *Solution) addTexts(sc *script.Scenario) {
 	goal := s.Variants[0].goal()
 	s.Goal = cmp.Or(i18n.Same(sc.PuzzleLine(script.PuzzleGoal).Text), i18n.Sprintf("Break the rule %s.", "让规则 %s 不再成立。", goal))
-	s.Rules = moveTexts[sc.PuzzleSetting(script.PuzzleMoves)[0]].rules
+	s.Rules = s.Variants[0].ownRules(sc)
 	members := sc.Members(s.Variants[0].Variant, s.Variants[0].params)
 	s.Clients = [2]string{members[0].Name, members[1].Name}
-	if s.Clients != puzzle.Clients {
-		s.Rules = i18n.Sprintf("A is `%s`, and B is `%s`. %s", "A 是 `%s`，B 是 `%s`。%s", s.Clients[0], s.Clients[1], s.Rules)
-	}
 	s.LeftOut = i18n.Sprintf("Not tried: %s. `lockstep break` searches with more faults.",
 		"本题未覆盖：%s。`lockstep break` 会尝试更多故障。", NotTried(sc))
 	for i, b := range s.Boards {
 		v := s.Variants[i]
-		b.Label = i18n.Same(v.Variant)
+		b.Label, b.Rules = i18n.Same(v.Variant), v.ownRules(sc)
 		b.Idea = i18n.New("Stop one client partway. What does it hold or rely on there, and what can the other one do meanwhile?",
 			"让一个客户端停在半路：它此时持有什么、依据什么？这期间另一个客户端还能做什么？")
-		switch {
-		case b.Safe():
+		b.Verdict = i18n.Sprintf("The shortest order that breaks the rule `%s` has %d moves.",
+			"最少 %[2]d 步就能违反规则 `%[1]s`。", goal, len(v.Win))
+		if b.Safe() {
 			b.Verdict = i18n.Sprintf("The search has played every order of these moves, and the rule `%s` always holds. It also holds in runs with random times.",
 				"这些操作的每一种顺序都搜索过了，规则 `%s` 始终成立；随机安排时间运行，它也成立。", goal)
-		case v.BreaksAsWritten || i == 0:
-			b.Verdict = i18n.Sprintf("This order breaks the rule `%s`. The shortest one has %d moves.",
-				"这个顺序违反了规则 `%s`。最短的走法是 %d 步。", goal, len(v.Win))
-		default:
-			b.Verdict = i18n.Sprintf("This change holds in the file's own run, but %d moves in another order break the rule `%s`.",
-				"按文件里写的时间运行，这个改法没问题；但换个顺序，%d 步就能违反规则 `%s`。", len(v.Win), goal)
 		}
 	}
 }

@@ -30,6 +30,9 @@ func (s Source) PuzzleData(from *puzzle.Puzzle) *PuzzleData {
 	for _, b := range from.Boards {
 		board := *b
 		board.Idea, board.Verdict = s.html(b.Idea), s.html(b.Verdict)
+		if !b.Rules.IsZero() {
+			board.Rules = s.html(b.Rules)
+		}
 		d.Boards = append(d.Boards, &board)
 	}
 	for note, text := range puzzle.Notes {

@@ -11,6 +11,8 @@ import (
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/listing"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/prose"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/scene"
+	"github.com/lockstep-sim/lockstep/sim/inspect"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // takeaway is a lesson on the handout.
@@ -21,6 +23,7 @@ type takeaway struct {
 	Ending         scene.Ending
 	Outcome        scene.Outcome // the wrong one, if there is one
 	Figure         template.HTML // of Outcome; empty if the ending has a table
+	Lockless       bool          // Figure has no lock, so it needs no key
 	Library        string
 	Result         string             // Markdown: what a duel's attack does; it replaces the Ending
 	Patch          []catalog.CodeLine // the right one of a duel
@@ -33,9 +36,9 @@ type handout struct {
 	Slides  []agenda.Part
 }
 
-// HasPicture reports whether the handout needs the key to the pictures.
-func (h *handout) HasPicture() bool {
-	return slices.ContainsFunc(h.Lessons, func(item takeaway) bool { return item.Figure != "" })
+// NeedsKey reports whether the handout needs the key to the pictures.
+func (h *handout) NeedsKey() bool {
+	return slices.ContainsFunc(h.Lessons, func(item takeaway) bool { return item.Figure != "" && !item.Lockless })
 }
 
 // handout returns nil if there is nothing to take away.
@@ -100,10 +103,13 @@ func (t *training) ownPuzzle(p *part) takeaway {
 	win := game.Win
 	if r := p.attack; r != nil {
 		item.Title, item.Figure, win = p.Title, r.thumbnail(len(r.stills.Steps)-1, duelSize.Ahead), game.Why
+		item.Lockless = inspect.First(r.Recording.Trace, changesOwner) == nil
 	}
 	item.Result = "**" + prose.Escape(game.Goal.In(t.Lang)) + "**\n\n" + win
 	return item
 }
+
+func changesOwner(e *trace.Event) bool { return len(e.Truths)+len(e.Beliefs) > 0 }
 
 // showDuel gives a takeaway the attack and the patch that the room has seen.
 func (item *takeaway) showDuel(p *part) {

@@ -40,6 +40,7 @@ var interviewWords = map[string]i18n.Text{
 	"readFirst": i18n.New("Let the candidate read slide %d.", "请候选人先读第 %d 页。"),
 	"playPuzzle": i18n.New("On slide %d, the candidate calls each move and says why. Press its key or its button. A move that changes nothing, such as a second refusal, is not shown.",
 		"在第 %d 页，请候选人报出每一步并说明理由，由你用对应的按键或按钮操作。不改变局面的操作（比如再次加锁失败）不会显示。"),
+	"ownWin":      i18n.New("It is a win when:", "这样就算达成："),
 	"aWin":        i18n.New("The page does not announce a win. It is one when:", "达成目标时页面不会提示。这样就算达成："),
 	"shortestWin": i18n.New("This is a shortest one, with its keys. Other orders count too.", "下面是最短的步骤和对应的按键。别的顺序同样算数。"),
 	"swapped":     i18n.New("A and B may be swapped.", "A、B 可以对调。"),

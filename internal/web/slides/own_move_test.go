@@ -77,6 +77,10 @@ func TestFiles_handoutOfOwnPuzzle(t *testing.T) {
 	if !bytes.Contains(move, []byte("<svg")) || !bytes.Contains(move, key) || !bytes.Contains(move, []byte("<ins>")) {
 		t.Error("the handout of a move lacks its picture, the key to it, or the changes")
 	}
+	lockless := strings.NewReplacer("stop; acquire;", "stop;", "</u>'); release", "</u>')").Replace(markedUp)
+	if bytes.Contains(written(t, ownSession(t, "9 min FILE move", lockless))["handout"], key) {
+		t.Error("the handout explains a lock that its picture lacks")
+	}
 }
 
 // leastType is the smallest type that the back of a room can read, as a share of the slide's width.

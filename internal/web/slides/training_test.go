@@ -257,7 +257,7 @@ client W[2] every 1s:
 		if fix != want[0] || !bytes.Contains(files["handout"], []byte(want[1])) {
 			t.Errorf("the slides end with %s; want %s, and %s on the handout", fix, want[0], want[1])
 		}
-		for name, cause := range map[string]string{"deck": "W1's lease has run out", "handout": "did not read it again"} {
+		for name, cause := range map[string]string{"deck": "W1's lease has run out", "handout": "went on with the old value"} {
 			if !strings.Contains(html.UnescapeString(string(files[name])), cause) {
 				t.Errorf("the %s does not name the cause", name)
 			}

@@ -47,7 +47,7 @@ func TestOwnPuzzle_winAndPatch(t *testing.T) {
 	screentest.WantSeen(t, a, "Goal: Lose **one** <b>write</b>.", "*store* it", "A is W1")
 	play(a, "baba")
 	screentest.WantSeen(t, a, "You broke it!")
-	enterUntil(t, a, "What holds?")
+	enterUntil(t, a, "Do they hold?")
 	screentest.Press(a, "c")
 	wantUnseen(t, a, "does not run")
 	screentest.Press(a, "c")
@@ -86,12 +86,12 @@ puzzle moves: order
 `)
 	play(a, "baba")
 	enterUntil(t, a, "This step breaks")
-	screentest.WantSeen(t, a, "A (W1) got '**<b>`x`**' from", "'[a](b)'", "bug: A is W1, B is W2")
+	screentest.WantSeen(t, a, "A read s = '**<b>`x`**'", "'[a](b)'", "bug: A is W1, B is W2")
 }
 
 func TestOwnPuzzle_attackFailsOnEachRightPatch(t *testing.T) {
 	a := inOwnPuzzle(t, "locked: acquire; read n; write n=1; release", "tried: try; read n; write n=1; release")
 	enterUntil(t, a, "locked: A is W1")
-	screentest.WantSeen(t, a, "These are the moves of the shortest attack")
+	screentest.WantSeen(t, a, "The attack fails")
 	enterUntil(t, a, "tried: A is W1")
 }

@@ -33,7 +33,7 @@ func ownMove(t *testing.T, fixes int) string {
 func TestPresent_ownMove(t *testing.T) {
 	for fixes, wants := range map[int][]string{
 		0: {"The file has no fix", "Goal **b** `c`"},
-		2: {"Change b", "+ read seats", "+ work 1s \"2 **b** `c`\"", "with “work 1s \"1 **b**", "b) name2", "name1 breaks in"},
+		2: {"Change b", "+ read seats", "+ work \"2 **b** `c`\"", "with “work \"1 **b**", "b) name2", "name1 breaks in"},
 	} {
 		app, _, _ := start(t, ownMove(t, fixes), 80, 24)
 		all := strings.Join(walk(t, app), "\n")

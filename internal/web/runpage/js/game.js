@@ -175,6 +175,6 @@ export class Play {
     if (this.successors.every((next) => next === noIndex || next === this.at)) return { text: notes.stuck };
     if (note) return { text, subject: subject === "b" ? "B" : "A" };
     if (hinted) return { title: "hint", text: this.board.idea };
-    return { text: breaks ? rules : notes.anew };
+    return { text: breaks ? (this.board.rules ?? rules) : notes.anew };
   }
 }

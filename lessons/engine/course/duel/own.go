@@ -51,7 +51,7 @@ func (o *Own) Activities(ctx context.Context, texts map[i18n.Lang]catalog.Explan
 	}
 	m := &catalog.Activities{
 		Phases: OwnPhases(r.scenario), Sheets: map[string]catalog.Sheet{}, Rounds: map[string]*catalog.Round{},
-		Ask: i18n.New("Now attack the rest of the file. What holds?", "再来试试文件里的其他方案：防得住吗？"),
+		Ask: i18n.New("Now attack the fixes. Do they hold?", "再来试试各种改法：防得住吗？"),
 	}
 	for i, v := range s.Variants[1:] {
 		b := s.Boards[i+1]
@@ -70,8 +70,13 @@ func (o *Own) Activities(ctx context.Context, texts map[i18n.Lang]catalog.Explan
 		return nil, err
 	}
 	for i, p := range m.Patches { // no screen of the route shows these rounds
-		if why := m.Rounds[p.LastRound()].Cause; !why.IsZero() {
-			s.Boards[i+1].Verdict = i18n.Sprintf("%s In the shortest win: %s", "%s最短的走法里：%s", p.Verdict, why)
+		why, b := m.Rounds[p.LastRound()].Cause, s.Boards[i+1]
+		switch {
+		case why.IsZero():
+		case p.Right:
+			b.Verdict = i18n.Sprintf("%s Under the old attack: %s", "%s再按原来的步骤走：%s", p.Verdict, why)
+		default:
+			b.Verdict = i18n.Sprintf("%s In that order: %s", "%s按那个顺序：%s", p.Verdict, why)
 		}
 	}
 	return m, nil

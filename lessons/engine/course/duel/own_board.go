@@ -25,21 +25,18 @@ func ownBoard(sc *script.Scenario, s *schedule.Solution, index int) board {
 	}
 	if v.Win == "" {
 		b.Right, b.Moves, b.round = true, failedAttack(s.Puzzle, index), catalog.HoldRound+"-"+v.Variant
-		b.Stops = []stop{{At: atEnd, Say: i18n.Sprintf(
-			"These are the moves of the shortest attack, as far as this change allows them. Then the clients go on as far as "+
-				"they can, and the rule `%s` holds.",
-			"先按最短的复现步骤走（改动后走不了的跳过），再让客户端各自走到底：规则 `%s` 始终成立。", rule)}}
+		b.Stops = []stop{{At: atEnd, Say: i18n.Sprintf("The attack fails, and the rule `%s` holds.",
+			"这次没能复现，规则 `%s` 始终成立。", rule)}}
+		b.explain = func(t *trace.Trace, _ int) i18n.Text { return explain.Safeguard(t) }
 		return b
 	}
 	b.Moves, b.round = v.Win, "patch-breaks-"+v.Variant
 	b.Stops = []stop{{At: "broken", Say: i18n.Sprintf("This step breaks the rule `%s`.", "这一步违反了规则 `%s`。", rule)}}
-	b.explain = func(t *trace.Trace, step int) i18n.Text {
-		return explain.Cause(inspect.CauseOf(t, step), map[string]string{puzzle.Clients[0]: names[0], puzzle.Clients[1]: names[1]})
-	}
+	b.explain = func(t *trace.Trace, step int) i18n.Text { return explain.Cause(inspect.CauseOf(t, step)) }
 	return b
 }
 
-// addCause finds the cause of a win's round, and adds it to the narration of its first stop.
+// addCause finds the cause of a round's result, and adds it to the narration of its first stop.
 func (b *board) addCause(round *catalog.Round) {
 	at := round.Positions[0]
 	round.Cause = b.explain(at.Recording.Trace, at.Stops[0])

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/base/slicex"
+	"github.com/lockstep-sim/lockstep/base/verbs"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/clientplan"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/listing"
@@ -34,6 +35,7 @@ func changedLines(sc *script.Scenario, before, after string) []catalog.CodeLine 
 }
 
 // variantLines returns what a board keeps of a variant: its parameters and tables, and its steps without their times.
+// A group's steps keep their $i, so that its members have the same lines.
 func variantLines(sc *script.Scenario, variant string) (lines []string, clients [2][]string) {
 	params := sc.ParamsOf(sc.Variant(variant))
 	var set []string
@@ -47,8 +49,11 @@ func variantLines(sc *script.Scenario, variant string) (lines []string, clients 
 		lines = append(lines, strings.Join(strings.Fields(schema.Statement.Text), " "))
 	}
 	for i, m := range sc.Members(variant, params) {
-		for _, st := range sc.StepsOf(m) {
+		for _, st := range m.Steps {
 			st.At, st.After = nil, nil
+			if verbs.Is(st.Verb.Text, verbs.Work) || verbs.Is(st.Verb.Text, verbs.Do) {
+				st.Args = nil
+			}
 			clients[i] = append(clients[i], strings.Join(strings.Fields(clientplan.WithParams(st.String(), params)), " "))
 		}
 	}

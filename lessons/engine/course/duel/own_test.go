@@ -64,7 +64,7 @@ func TestOwn_patches(t *testing.T) {
 	for _, l := range m.Patches[0].Lines {
 		lines = append(lines, l.Sign+l.Text)
 	}
-	if got, want := strings.Join(lines, "; "), "-read seats; acquire; +read seats; work 1s"; got != want {
+	if got, want := strings.Join(lines, "; "), "-read seats; acquire; +read seats; work"; got != want {
 		t.Errorf("the moved step reads %q, want %q", got, want)
 	}
 }
@@ -86,12 +86,14 @@ func TestOwn_cause(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, c := range []struct{ got, want string }{
-		{saidAtStop(t, m.Rounds[catalog.WinRound], i18n.English), "This step breaks the rule `no-oversell`. B (Buyer2) read before " +
-			"it had the lock. B read `seats` as `1`. Then A (Buyer1) changed that to `0`, and B did not read it again."},
-		{saidAtStop(t, own, i18n.English), "A (Buyer1) read before it had the lock."},
-		{saidAtStop(t, own, i18n.Chinese), "A 读到 `seats` 是 `1`。之后 B (Buyer2) 把它改成了 `0`，而 A 没有再读。"},
+		{saidAtStop(t, m.Rounds[catalog.WinRound], i18n.English), "This step breaks the rule `no-oversell`. B read before " +
+			"it had the lock. B read `seats` as `1`. Then A changed that to `0`, and B went on with the old value."},
+		{saidAtStop(t, own, i18n.English), "A read before it had the lock."},
+		{saidAtStop(t, own, i18n.Chinese), "A 读到 `seats` 是 `1`。之后 B 把它改成了 `0`，而 A 仍按旧值继续执行。"},
 		{saidAtStop(t, m.Rounds[m.Patches[1].LastRound()], i18n.English), "unlocked before its write"},
 		{m.Puzzle.Boards[2].Verdict.En, "unlocked before its write"},
+		{m.Puzzle.Boards[1].Verdict.En, "Under the old attack: "},
+		{m.Puzzle.Rules.En, "The lock is in Redis, with a lease of 30s and a watchdog."},
 		{own.Label.En, "early: A is Buyer1, B is Buyer2"},
 		{m.Puzzle.Sign.En, "must not fall below its minimum; for `seats`, that is 0."},
 	} {
@@ -118,5 +120,28 @@ puzzle moves: order
 	}
 	if want := "the number of rows in `payouts` with `order_id = 7` must be at most 1"; !strings.Contains(m.Puzzle.Sign.En, want) {
 		t.Errorf("the sign is %q, want %q in it", m.Puzzle.Sign.En, want)
+	}
+}
+
+func TestOwn_eachBoardHasItsRules(t *testing.T) {
+	_, m := openOwn(t, `store mysql
+sql CREATE TABLE payouts (pod INT)
+rule once <= 1: SELECT count(*) FROM payouts
+variant bug
+variant fix isolation=read-committed
+client W[2] when variant=bug: n = SELECT count(*) FROM payouts; if n = 0 INSERT INTO payouts VALUES ($i)
+client W[2] when variant=fix: n = SELECT count(*) FROM payouts; if n < 1 INSERT INTO payouts VALUES ($i)
+puzzle goal once
+puzzle moves: order
+`)
+	for i, want := range []string{"MySQL, at REPEATABLE READ.", "MySQL, at READ COMMITTED."} {
+		got := m.Puzzle.Boards[i].Rules.En
+		if !strings.Contains(got, want) {
+			t.Errorf("got %q, want %q in it", got, want)
+		}
+	}
+	want := catalog.CodeLine{Sign: "+", Text: "if n < 1 INSERT INTO payouts VALUES ($i)"}
+	if !slices.Contains(m.Patches[0].Lines, want) {
+		t.Errorf("the patch has the lines %v, want %v once for both clients", m.Patches[0].Lines, want)
 	}
 }

@@ -59,7 +59,7 @@ type board struct {
 
 	// A user's board has these.
 	round   string                                   // the name of its round
-	explain func(t *trace.Trace, step int) i18n.Text // the cause of a violation; nil if the board is safe
+	explain func(t *trace.Trace, step int) i18n.Text // the cause of a violation, or why a safe board has none
 }
 
 // roundName returns the name of a patch's round.

@@ -22,7 +22,7 @@ func addCause(sc *script.Scenario, r *agenda.Showing, lang i18n.Lang) {
 		failure = t.Violations()[0]
 	}
 	c := inspect.CauseOf(t, failure.Step)
-	r.Cause = agenda.Cause{Step: causeStep(timeline.New(t), c), Text: explain.Cause(c, nil).In(lang)}
+	r.Cause = agenda.Cause{Step: causeStep(timeline.New(t), c), Text: explain.Cause(c).In(lang)}
 }
 
 // causeStep returns the step that shows a cause best, or 0.

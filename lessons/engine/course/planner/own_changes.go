@@ -2,6 +2,7 @@ package planner
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -9,10 +10,11 @@ import (
 	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/agenda"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/listing"
 )
 
 // longestQuote is the most characters of a line that an option of a vote quotes.
-const longestQuote = 36
+const longestQuote = 40
 
 var (
 	changeHolds  = i18n.New("A change that holds: %s", "防得住的改法：%s")
@@ -26,13 +28,13 @@ var (
 
 // ownFixSlides returns a slide for each patch of a user's puzzle, and one with all results.
 func ownFixSlides(m *catalog.Activities, lang i18n.Lang) (slides []agenda.Solution) {
-	for _, p := range m.Patches {
-		title := changeBreaks
+	for i, p := range m.Patches {
+		title, verdict := changeBreaks, p.Verdict
 		if p.Right {
-			title = changeHolds
+			title, verdict = changeHolds, m.Puzzle.Boards[i+1].Verdict
 		}
 		lines := slicex.Map(p.Lines, func(l catalog.CodeLine) string { return cmp.Or(l.Sign, " ") + " " + l.Text })
-		text := paragraphs(fenced("diff", strings.Join(lines, "\n")), p.Verdict.In(lang))
+		text := paragraphs(fenced("diff", strings.Join(lines, "\n")), verdict.In(lang))
 		slides = append(slides, agenda.Solution{Title: title.With(p.Label).In(lang), Text: text})
 	}
 	return append(slides, ownResults(m, lang))
@@ -47,7 +49,7 @@ func ownResults(m *catalog.Activities, lang i18n.Lang) agenda.Solution {
 	return agenda.Solution{Title: resultsTitle.In(lang), Text: catalog.TextIn(win, lang).Summary}
 }
 
-// changeLabel names a patch by one of its changes, if possible by one that the other patches lack.
+// changeLabel names a patch by a change that the other patches lack, and by one that it shares with them.
 func changeLabel(patches []catalog.Patch, index int) i18n.Text {
 	own, others := changesOf(patches[index]), []i18n.Text{}
 	for i, p := range patches {
@@ -55,34 +57,71 @@ func changeLabel(patches []catalog.Patch, index int) i18n.Text {
 			others = append(others, changesOf(p)...)
 		}
 	}
-	for _, change := range own {
-		if !slices.Contains(others, change) {
-			return change
+	var named []i18n.Text
+	for _, shared := range []bool{false, true} {
+		i := slices.IndexFunc(own, func(change i18n.Text) bool { return slices.Contains(others, change) == shared })
+		if i >= 0 {
+			named = append(named, own[i])
 		}
 	}
-	if len(own) > 0 {
-		return own[0]
+	if named == nil {
+		return agenda.ChangeTitle.With(agenda.Letter(index))
 	}
-	return agenda.ChangeTitle.With(agenda.Letter(index))
+	return i18n.Join(i18n.New(", ", "，"), named...)
 }
 
-// changesOf words the lines that a patch adds or moves, and then those that it removes.
-func changesOf(p catalog.Patch) []i18n.Text {
-	var added, removed []i18n.Text
+// changesOf words the lines that a patch adds, edits or moves, and then those that it removes.
+func changesOf(p catalog.Patch) (changes []i18n.Text) {
+	has := func(sign, text string) bool {
+		return slices.Contains(p.Lines, catalog.CodeLine{Sign: sign, Text: text})
+	}
+	var removed []string
 	for _, l := range p.Lines {
-		has := func(sign string) bool { return slices.Contains(p.Lines, catalog.CodeLine{Sign: sign, Text: l.Text}) }
-		quote := l.Text
-		if letters := []rune(quote); len(letters) > longestQuote {
-			quote = string(letters[:longestQuote-1]) + "…"
-		}
-		switch {
-		case l.Sign == "+" && has("-"):
-			added = append(added, movesLine.With(quote))
-		case l.Sign == "+":
-			added = append(added, addsLine.With(quote))
-		case l.Sign == "-" && !has("+"):
-			removed = append(removed, removesLine.With(quote))
+		if l.Sign == "-" && !has("+", l.Text) {
+			removed = append(removed, l.Text)
 		}
 	}
-	return append(added, removed...)
+	for _, l := range p.Lines {
+		if l.Sign != "+" {
+			continue
+		}
+		old := slices.IndexFunc(removed, func(text string) bool { return headOf(text) == headOf(l.Text) })
+		switch {
+		case has("-", l.Text):
+			changes = append(changes, movesLine.With(quoted(l.Text)))
+		case old >= 0:
+			changes = append(changes, editOf(removed[old], l.Text))
+			removed = slices.Delete(removed, old, old+1)
+		default:
+			changes = append(changes, addsLine.With(quoted(l.Text)))
+		}
+	}
+	for _, text := range removed {
+		changes = append(changes, removesLine.With(quoted(text)))
+	}
+	return changes
 }
+
+// lineHead matches a line's client, if it has one, and its variable or else its first word.
+var lineHead = regexp.MustCompile(`^([AB]: )?\S*( =)?`)
+
+func headOf(line string) string { return lineHead.FindString(line) }
+
+// editOf words the difference between two lines with the same head.
+func editOf(before, after string) i18n.Text {
+	head := headOf(after)
+	old, words := listing.Words(before[len(head):]), listing.Words(after[len(head):])
+	gap := " "
+	for len(old) > 0 && len(words) > 0 && old[0] == words[0] {
+		old, words, gap = old[1:], words[1:], " … "
+	}
+	for len(old) > 0 && len(words) > 0 && old[len(old)-1] == words[len(words)-1] {
+		old, words = old[:len(old)-1], words[:len(words)-1]
+	}
+	if len(words) == 0 {
+		return removesLine.With(quoted(strings.Join(old, " ")))
+	}
+	return addsLine.With(head + gap + quoted(strings.Join(words, " ")))
+}
+
+func quoted(line string) string { return listing.Abridge(line, longestQuote) }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/agenda"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/route"
 )
 
@@ -90,13 +91,33 @@ func TestBuild_ownMoveLabels(t *testing.T) {
 		t.Fatal(err)
 	}
 	p := s.Parts[0]
-	for i, want := range []string{"with “read seats” moved", "with “try”", "without “release”", "none"} {
+	for i, want := range []string{
+		"with “read seats” moved", "with “try”, without “acquire”",
+		"without “release”, without “acquire”", "none",
+	} {
 		if got := p.Duel.Options[i].Label.En; got != want {
 			t.Errorf("option %d is %q, want %q", i, got, want)
 		}
 	}
 	if notes := p.NotesAt(p.Duel.Options[3].Last, false); notes != "Our note." {
 		t.Errorf("the last option has the notes %q", notes)
+	}
+}
+
+func TestChangesOf_quotesTheDifference(t *testing.T) {
+	const query = "lim = SELECT seat_limit FROM subscriptions WHERE org_id = 42"
+	for _, c := range []struct{ before, after, want string }{
+		{query, query + " FOR UPDATE", "with “lim = … FOR UPDATE”"},
+		{query + " FOR UPDATE", query, "without “FOR UPDATE”"},
+		{"BEGIN", "BEGIN ISOLATION LEVEL REPEATABLE READ", "with “BEGIN ISOLATION LEVEL REPEATABLE READ”"},
+		{"param renew=off", "param renew=on", "with “param renew=on”"},
+		{"acquire", "SELECT n FROM t WHERE s = 'a b c d e f g' FOR UPDATE", "with “SELECT n FROM t WHERE s = … FOR UPDATE”"},
+	} {
+		p := catalog.Patch{Lines: []catalog.CodeLine{{Sign: "-", Text: c.before}, {Sign: "+", Text: c.after}}}
+		got := changesOf(p)[0].En
+		if got != c.want {
+			t.Errorf("got %s, want %s", got, c.want)
+		}
 	}
 }
 

@@ -60,7 +60,7 @@ func (s *shelf) activities(ctx context.Context, src source) (_ *catalog.Activiti
 	return m, sc.Title, err
 }
 
-// addOwnTexts gives a board of a user's puzzle the cause of its shortest win, and the file's patches.
+// addOwnTexts gives a board of a user's puzzle the cause of its shortest win, and the file's other patches.
 func addOwnTexts(p *agenda.Puzzle, m *catalog.Activities, board int, lang i18n.Lang) {
 	win := m.Rounds[catalog.WinRound]
 	if board > 0 {
@@ -72,6 +72,9 @@ func addOwnTexts(p *agenda.Puzzle, m *catalog.Activities, board int, lang i18n.L
 	}
 	var fixes []string
 	for i, patch := range m.Patches {
+		if i+1 == board {
+			continue
+		}
 		lines := slicex.Map(patch.Lines, func(l catalog.CodeLine) string { return cmp.Or(l.Sign, " ") + " " + l.Text })
 		verdict := "**" + patch.Label.In(lang) + "** " + m.Puzzle.Boards[i+1].Verdict.In(lang)
 		fixes = append(fixes, verdict, fenced("diff", strings.Join(lines, "\n")))

@@ -29,8 +29,8 @@ type Round struct {
 	Shown     int // the position that makes the round's point
 	// CodeStep is the step of Shown's run whose code the dial shows on request, or 0.
 	CodeStep int
-	// Cause is Markdown that says why the win of a user's puzzle breaks the rule. It is zero if the run does not
-	// show that, and in other rounds.
+	// Cause is Markdown that says why a round of a user's puzzle breaks the rule, or keeps it. It is zero if the run
+	// does not show that, and in other rounds.
 	Cause i18n.Text
 }
 

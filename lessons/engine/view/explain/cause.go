@@ -1,43 +1,32 @@
-// Package explain words why a run breaks a rule, as [inspect.CauseOf] finds it. Its texts are Markdown, in which
-// a user's names, statements and values stay text.
+// Package explain words why a run breaks a rule or keeps it, as package inspect finds it. Its texts are Markdown, in
+// which a user's names, statements and values stay text.
 package explain
 
 import (
 	"cmp"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/listing"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/prose"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/scene"
 	"github.com/lockstep-sim/lockstep/sim/inspect"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// Cause returns a cause in a few sentences, or the zero text if it is zero. aliases may have a second name for
-// a client, which follows its first mention.
-func Cause(c inspect.Cause, aliases map[string]string) i18n.Text {
-	w := &writer{aliases: aliases, named: map[string]bool{}}
-	lock := w.lock(c)
+// Cause returns a cause in a few sentences, or the zero text if it is zero.
+func Cause(c inspect.Cause) i18n.Text {
 	if c.Stale == nil {
-		return lock
+		return lock(c)
 	}
-	if lock.IsZero() {
-		return w.stale(c.Stale)
-	}
-	return i18n.Sprintf("%s %s", "%s%s", lock, w.stale(c.Stale))
+	return sentences(lock(c), stale(c.Stale))
 }
 
-type writer struct {
-	aliases map[string]string
-	named   map[string]bool
-}
-
-func (w *writer) name(client string) string {
-	alias, first := w.aliases[client], !w.named[client]
-	w.named[client] = true
-	if first && alias != "" && alias != client {
-		return plain(client) + " (" + plain(alias) + ")"
+// sentences joins two texts, of which either may be zero.
+func sentences(first, second i18n.Text) i18n.Text {
+	if first.IsZero() || second.IsZero() {
+		return cmp.Or(first, second)
 	}
-	return plain(client)
+	return i18n.Sprintf("%s %s", "%s%s", first, second)
 }
 
 var mistakes = map[inspect.Mistake]i18n.Text{
@@ -51,55 +40,61 @@ var mistakes = map[inspect.Mistake]i18n.Text{
 }
 
 // lock says why no lock has kept the clients apart.
-func (w *writer) lock(c inspect.Cause) i18n.Text {
+func lock(c inspect.Cause) i18n.Text {
 	switch {
 	case c.Deadlock != nil:
 		victim, other := c.Deadlock[0], c.Deadlock[1]
 		return i18n.Sprintf("They waited for each other: %s at %s, and %s at %s. The database made %s's statement fail.",
 			"双方互相等待：%s 卡在 %s，%s 卡在 %s。数据库让 %s 的语句失败了。",
-			w.name(victim.Actor), code(victim.Text), w.name(other.Actor), code(other.Text), w.name(victim.Actor))
+			plain(victim.Actor), code(victim.Text), plain(other.Actor), code(other.Text), plain(victim.Actor))
 	case c.Keys != nil:
 		return i18n.Sprintf("%s took the lock %s, and %s took %s. Different keys do not exclude each other.",
 			"%s 拿的锁是 %s，%s 拿的是 %s。key 不同，就不会互斥。",
-			w.name(c.Keys[0].Client), code(c.Keys[0].Name), w.name(c.Keys[1].Client), code(c.Keys[1].Name))
+			plain(c.Keys[0].Client), code(c.Keys[0].Name), plain(c.Keys[1].Client), code(c.Keys[1].Name))
 	case c.Misuse != nil:
-		return mistakes[c.Misuse.Mistake].With(w.name(c.Misuse.Client))
+		return mistakes[c.Misuse.Mistake].With(plain(c.Misuse.Client))
 	case c.Loss != nil:
-		return w.loss(c.Loss)
+		return loss(c.Loss)
+	case c.Unlocked:
+		return i18n.Sprintf("%s held no lock between its read and its write.", "%s 从读到写，全程没有持有任何锁。",
+			plain(c.Stale.Read.Peer))
 	}
 	return i18n.Text{}
 }
 
-func (w *writer) loss(l *inspect.Loss) i18n.Text {
+func loss(l *inspect.Loss) i18n.Text {
 	lost := i18n.New("%s had not finished when it lost its lock", "%s 还没做完就丢了锁")
 	if l.Expired() {
 		lost = i18n.New("%s had not finished when its lease ran out", "%s 还没做完，锁就过期了")
 	}
-	lost = lost.With(w.name(l.Client))
+	lost = lost.With(plain(l.Client))
 	if l.Taker == "" {
 		return i18n.Sprintf("%s.", "%s。", lost)
 	}
-	return i18n.Sprintf("%s, and %s took the lock.", "%s，随后 %s 拿到了锁。", lost, w.name(l.Taker))
+	return i18n.Sprintf("%s, and %s took the lock.", "%s，随后 %s 拿到了锁。", lost, plain(l.Taker))
 }
 
-func (w *writer) stale(s *inspect.StaleRead) i18n.Text {
-	read, answer := w.read(s), s.Read.Answer()
+func stale(s *inspect.StaleRead) i18n.Text {
+	read, answer := reading(s), s.Read.Answer()
 	switch {
 	case s.Change != nil:
-		return i18n.Sprintf("%s. Then %s changed that to %s, and %s did not read it again.",
-			"%s。之后 %s 把它改成了 %s，而 %s 没有再读。", read, w.name(s.Change.Peer), value(s.Now), w.name(s.Read.Peer))
+		return i18n.Sprintf("%s. Then %s changed that to %s, and %s went on with the old value.",
+			"%s。之后 %s 把它改成了 %s，而 %s 仍按旧值继续执行。", read, plain(s.Change.Peer), value(s.Now), plain(s.Read.Peer))
 	case answer.Latest != "":
 		return i18n.Sprintf("%s. That came from its old snapshot, and the committed data gave %s.",
 			"%s。这是旧快照里的结果，按已提交的数据应是 %s。", read, value(answer.Latest))
 	}
 	return i18n.Sprintf("%s. That missed a write that %s had not yet committed.",
-		"%s。当时 %s 的写入还没提交，所以没有读到。", read, w.name(answer.Uncommitted[0]))
+		"%s。当时 %s 的写入还没提交，所以没有读到。", read, plain(answer.Uncommitted[0]))
 }
 
-func (w *writer) read(s *inspect.StaleRead) i18n.Text {
-	client := w.name(s.Read.Peer)
+func reading(s *inspect.StaleRead) i18n.Text {
+	client := plain(s.Read.Peer)
 	if s.Resource != "" {
 		return i18n.Sprintf("%s read %s as %s", "%s 读到 %s 是 %s", client, code(s.Resource), code(s.Read.Value))
+	}
+	if s.Variable != "" {
+		return i18n.Sprintf("%s read %s", "%s 读到 %s", client, code(s.Variable+" = "+s.Read.Reply))
 	}
 	answer := s.Read.Reply
 	if s.Read.Effect == trace.EffectNothing {
@@ -121,11 +116,6 @@ func value(reply string) i18n.Text {
 func plain(text string) string { return prose.Escape(scene.Clean(text)) }
 
 // maxCode is the most characters of a statement or a value, so that a cause fits on a card.
-const maxCode = 80
+const maxCode = 60
 
-func code(text string) string {
-	if runes := []rune(text); len(runes) > maxCode {
-		text = string(runes[:maxCode-1]) + "…"
-	}
-	return prose.Code(scene.Clean(text))
-}
+func code(text string) string { return prose.Code(scene.Clean(listing.Abridge(text, maxCode))) }

@@ -46,10 +46,12 @@ var claims = map[string]func(x evidence, m []string) bool{
 	"@ read before it had the lock.":                                               evidence.readEarly,
 	"@ took its transaction's snapshot before it had the lock.":                    evidence.snapshotEarly,
 
-	"@ read # as #. Then @ changed that to #, and @ did not read it again.":           evidence.resourceChanged,
-	"@ got # from #. Then @ changed that to #, and @ did not read it again.":          evidence.answerChanged,
-	"@ got # from #. That came from its old snapshot, and the committed data gave #.": evidence.oldSnapshot,
-	"@ got # from #. That missed a write that @ had not yet committed.":               evidence.uncommitted,
+	"@ held no lock between its read and its write.": evidence.unlocked,
+
+	"@ read # as #. Then @ changed that to #, and @ went on with the old value.":                    evidence.resourceChanged,
+	"@ (?:got|read) #(?: from #)?. Then @ changed that to #, and @ went on with the old value.":     evidence.answerChanged,
+	"@ (?:got|read) #(?: from #)?. That came from its old snapshot, and the committed data gave #.": evidence.oldSnapshot,
+	"@ (?:got|read) #(?: from #)?. That missed a write that @ had not yet committed.":               evidence.uncommitted,
 }
 
 var wildcards = strings.NewReplacer("@", "([AB])", "#", "(`[^`]*`|no row)", ".", `\.`)
@@ -63,7 +65,14 @@ func checkCause(t *testing.T, sc *script.Scenario, rule string) string {
 			x.broken = v.Step
 		}
 	}
-	said := explain.Cause(inspect.CauseOf(x.run, x.broken), nil).En
+	said := explain.Cause(inspect.CauseOf(x.run, x.broken)).En
+	x.check(said, claims)
+	return said
+}
+
+func (x evidence) check(said string, claims map[string]func(evidence, []string) bool) {
+	t, sc := x.t, x.sc
+	t.Helper()
 	t.Logf("%s: %s", sc.File, said)
 	rest := said
 	for pattern, holds := range claims {
@@ -82,7 +91,6 @@ func checkCause(t *testing.T, sc *script.Scenario, rule string) string {
 	if strings.TrimSpace(rest) != "" {
 		t.Errorf("%s: nothing checks %q", sc.File, rest)
 	}
-	return said
 }
 
 // steps returns a client's events of a kind up to the violation, whose texts begin as a pattern says.
@@ -107,7 +115,41 @@ func (x evidence) last(client string, kind trace.Kind, pattern string) *trace.Ev
 }
 
 // beginning returns a pattern for a text that may have been cut.
-func beginning(text string) string { return regexp.QuoteMeta(strings.TrimSuffix(text, "…")) }
+func beginning(text string) string {
+	return strings.ReplaceAll(regexp.QuoteMeta(strings.TrimSuffix(text, "…")), " … ", " .* ")
+}
+
+// query returns the query of a sentence that begins with a client, and either an answer and a statement, or
+// "variable = answer". It leaves only the answer in m[1].
+func (x evidence) query(m []string) *trace.Event {
+	if m[2] != "" {
+		return x.last(m[0], trace.KindExec, beginning(m[2]))
+	}
+	x.broken = x.setting(m[0], m[1]).Step
+	_, m[1], _ = strings.Cut(m[1], " = ")
+	return x.last(m[0], trace.KindExec, "SELECT")
+}
+
+// setting returns the last return that sets a variable, if it has the value in "variable = value".
+func (x evidence) setting(client, assignment string) *trace.Event {
+	name, value, _ := strings.Cut(assignment, " = ")
+	found := &trace.Event{}
+	for _, e := range x.steps(client, trace.KindReturn, "") {
+		if e.Kept != nil && e.Kept.Name == name {
+			found = e
+		}
+	}
+	if found.Kept == nil || found.Kept.Value != value {
+		return &trace.Event{}
+	}
+	return found
+}
+
+func (x evidence) unlocked(m []string) bool {
+	read := x.last(m[0], trace.KindCall, `(read|SELECT .* FROM) `)
+	write := x.last(m[0], trace.KindCall, "UPDATE|INSERT|DELETE|write|take")
+	return x.steps(m[0], trace.KindCall, locking+"|do") == nil && 0 < read.Step && read.Step < write.Step
+}
 
 // committedAnswer returns the reply to a query that a third client sends, so that it arrives just before an event.
 func (x evidence) committedAnswer(query, before *trace.Event) string {
@@ -127,19 +169,19 @@ func reply(query *trace.Event) string {
 }
 
 func (x evidence) answerChanged(m []string) bool {
-	read := x.last(m[0], trace.KindExec, beginning(m[2]))
+	read := x.query(m)
 	write := x.last(m[3], trace.KindExec, "COMMIT|UPDATE|INSERT|DELETE")
 	now := x.committedAnswer(read, x.run.Event(x.broken))
 	return reply(read) == m[1] && m[0] == m[5] && m[3] != m[0] && write.Step > read.Step && now == m[4] && now != m[1]
 }
 
 func (x evidence) oldSnapshot(m []string) bool {
-	read := x.last(m[0], trace.KindExec, beginning(m[2]))
+	read := x.query(m)
 	return reply(read) == m[1] && x.committedAnswer(read, read) == m[3] && m[1] != m[3]
 }
 
 func (x evidence) uncommitted(m []string) bool {
-	read := x.last(m[0], trace.KindExec, beginning(m[2]))
+	read := x.query(m)
 	afterwards := x.committedAnswer(read, x.run.Event(x.broken))
 	commitsLast := x.run.Event(x.broken).Peer == m[3]
 	x.broken = read.Step

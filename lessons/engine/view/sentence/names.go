@@ -1,7 +1,6 @@
 package sentence
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -15,17 +14,12 @@ const (
 	maxListed = 5 // items that a list names
 )
 
-// products spells the stores that are named after their product.
-var products = map[string]string{
-	"redis": "Redis", "postgres": "PostgreSQL", "mysql": "MySQL", "sqlite": "SQLite", "zookeeper": "ZooKeeper", "consul": "Consul",
-}
-
 var theLock = i18n.New("the lock", "锁")
 
 // name returns an actor's name as prose spells it.
 func (b *builder) name(actor string) string {
 	if role := b.Role(actor); role == trace.RoleStore || role == trace.RoleResource { // a store may keep only the data
-		return cmp.Or(products[actor], actor)
+		return trace.Product(actor)
 	}
 	return actor
 }

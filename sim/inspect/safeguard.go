@@ -1,0 +1,95 @@
+package inspect
+
+import (
+	"github.com/lockstep-sim/lockstep/base/verbs"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// Safeguard is what has held one of two clients back in a run that breaks no rule. Any event may be nil.
+type Safeguard struct {
+	Client, Other string
+	Wait          *trace.Event // the call of a step in which the client has waited for the other
+
+	// The client's last setback is one of these.
+	Failure *trace.Event // the return of a step
+	Stop    *trace.Event // the call of a stop whose condition is true
+	Skip    *trace.Event // the return of a statement whose condition is false
+
+	// Learned is the return that has set the variable of that condition. Without a setback, it is the first one from
+	// the wait on whose value differs from the other client's.
+	Learned *trace.Event
+}
+
+// SafeguardOf returns the safeguard of a run with two clients. It is zero if the run shows none.
+func SafeguardOf(t *trace.Trace) (s Safeguard) {
+	waits := func(e *trace.Event) bool { return waitsForOther(t, e) }
+	last := Last(t, t.Len(), func(e *trace.Event) bool { return fails(e) || stops(e) || skipsStatement(e) })
+	if last == nil {
+		last = Last(t, t.Len(), waits)
+	}
+	if last == nil {
+		return s
+	}
+	s.Client = Client(last)
+	wait := LastOf(t, s.Client, last.Step, waits)
+	if wait != nil {
+		s.Wait, s.Other = LastOf(t, s.Client, wait.Step, isCall), otherCaller(t, wait)
+	}
+	switch {
+	case fails(last):
+		s.Failure = last
+	case stops(last):
+		s.Stop, s.Learned = last, lastSet(t, s.Client, last.Tested.Name, last.Step)
+	case skipsStatement(last):
+		variable := last.Fact.Args()[1].String()
+		s.Skip, s.Learned = last, lastSet(t, s.Client, variable, last.Step)
+	default:
+		s.Learned = Next(t, last.Step, func(e *trace.Event) bool {
+			if e.Actor != s.Client || e.Kept == nil {
+				return false
+			}
+			theirs := lastSet(t, s.Other, e.Kept.Name, e.Step)
+			return theirs != nil && theirs.Kept.Value != e.Kept.Value
+		})
+	}
+	return s
+}
+
+func isCall(e *trace.Event) bool { return e.Kind == trace.KindCall }
+
+func fails(e *trace.Event) bool {
+	return e.Kind == trace.KindReturn && e.Outcome != "" && e.Outcome != "ok" && !verbs.Has(e.Act().Verb, verbs.Releases)
+}
+
+func stops(e *trace.Event) bool { return e.Tested != nil && verbs.Is(e.Act().Verb, verbs.Stop) }
+
+func skipsStatement(e *trace.Event) bool {
+	return e.Fact.ID() == "skipped-if" && verbs.Has(e.Act().Verb, verbs.SQL)
+}
+
+// lastSet returns the return that has last set a client's variable.
+func lastSet(t *trace.Trace, client, variable string, step int) *trace.Event {
+	return LastOf(t, client, step, func(e *trace.Event) bool { return e.Kept != nil && e.Kept.Name == variable })
+}
+
+// otherCaller returns the last client to begin a step before an event about another one, or "".
+func otherCaller(t *trace.Trace, e *trace.Event) string {
+	call := OtherBetween(t, t.Event(1), e, isCall)
+	if call == nil {
+		return ""
+	}
+	return call.Actor
+}
+
+// waitsForOther reports whether a store holds a request back for a lock, or refuses one to an attempt that
+// succeeds later.
+func waitsForOther(t *trace.Trace, e *trace.Event) bool {
+	if e.Hold != nil {
+		return e.Hold.For != trace.ObjectPool && e.Hold.For != trace.ObjectServer && otherCaller(t, e) != ""
+	}
+	if e.Kind != trace.KindExec || e.Request().Purpose != trace.PurposeTake || e.Effect != trace.EffectRefused {
+		return false
+	}
+	owner := t.At(e.Step).Truth[e.Request().Lock].Owner
+	return owner != "" && owner != e.Peer && StepEnd(t, e).Outcome == "ok"
+}
