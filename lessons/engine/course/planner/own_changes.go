@@ -49,25 +49,35 @@ func ownResults(m *catalog.Activities, lang i18n.Lang) agenda.Solution {
 	return agenda.Solution{Title: resultsTitle.In(lang), Text: catalog.TextIn(win, lang).Summary}
 }
 
-// changeLabel names a patch by a change that the other patches lack, and by one that it shares with them.
-func changeLabel(patches []catalog.Patch, index int) i18n.Text {
-	own, others := changesOf(patches[index]), []i18n.Text{}
+// changeLabels returns the options of a vote on some patches. A patch whose words would be those of another has only
+// its letter.
+func changeLabels(patches []catalog.Patch) (labels []i18n.Text) {
+	var worded []i18n.Text
 	for i, p := range patches {
-		if i != index {
-			others = append(others, changesOf(p)...)
+		worded = append(worded, changeLabel(p, slices.Concat(patches[:i], patches[i+1:])))
+	}
+	for i, label := range worded {
+		if label.IsZero() || slicex.Count(worded, func(other i18n.Text) bool { return other == label }) > 1 {
+			label = agenda.ChangeTitle.With(agenda.Letter(i))
+		}
+		labels = append(labels, label)
+	}
+	return labels
+}
+
+// changeLabel names a patch by a change that the others lack, and by one that it shares with them.
+// A patch that only combines their changes is named by two of those.
+func changeLabel(p catalog.Patch, others []catalog.Patch) i18n.Text {
+	var own, shared []i18n.Text
+	for _, change := range changesOf(p) {
+		if slices.ContainsFunc(others, func(o catalog.Patch) bool { return slices.Contains(changesOf(o), change) }) {
+			shared = append(shared, change)
+		} else {
+			own = append(own, change)
 		}
 	}
-	var named []i18n.Text
-	for _, shared := range []bool{false, true} {
-		i := slices.IndexFunc(own, func(change i18n.Text) bool { return slices.Contains(others, change) == shared })
-		if i >= 0 {
-			named = append(named, own[i])
-		}
-	}
-	if named == nil {
-		return agenda.ChangeTitle.With(agenda.Letter(index))
-	}
-	return i18n.Join(i18n.New(", ", "，"), named...)
+	named := slices.Concat(own[:min(len(own), 1)], shared)
+	return i18n.Join(i18n.New(", ", "，"), named[:min(len(named), 2)]...)
 }
 
 // changesOf words the lines that a patch adds, edits or moves, and then those that it removes.

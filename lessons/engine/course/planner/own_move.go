@@ -83,8 +83,8 @@ func layOutOwn(m *catalog.Activities) *slideRow {
 	}
 	r.Activities = withNoChange(m)
 	r.addPatches()
-	for i := range m.Patches {
-		r.Options[i].Label = changeLabel(m.Patches, i)
+	for i, label := range changeLabels(m.Patches) {
+		r.Options[i].Label = label
 	}
 	r.nameOptions()
 	return r

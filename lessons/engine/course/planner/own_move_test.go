@@ -104,6 +104,26 @@ func TestBuild_ownMoveLabels(t *testing.T) {
 	}
 }
 
+func TestChangeLabels_differ(t *testing.T) {
+	adding := func(texts ...string) (p catalog.Patch) {
+		for _, text := range texts {
+			p.Lines = append(p.Lines, catalog.CodeLine{Sign: "+", Text: text})
+		}
+		return p
+	}
+	var got []string
+	for _, label := range changeLabels([]catalog.Patch{adding("x"), adding("y"), adding("x", "y"), adding("y", "x", "x")}) {
+		got = append(got, label.En)
+	}
+	if want := "with “x”; with “y”; with “x”, with “y”; with “y”, with “x”"; strings.Join(got, "; ") != want {
+		t.Errorf("got %q", got)
+	}
+	alike := changeLabels([]catalog.Patch{adding("x", "y"), adding("x", "y", "x")})
+	if alike[1] != agenda.ChangeTitle.With("b") {
+		t.Errorf("got %q", alike)
+	}
+}
+
 func TestChangesOf_quotesTheDifference(t *testing.T) {
 	const query = "lim = SELECT seat_limit FROM subscriptions WHERE org_id = 42"
 	for _, c := range []struct{ before, after, want string }{

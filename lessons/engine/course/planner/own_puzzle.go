@@ -76,8 +76,12 @@ func addOwnTexts(p *agenda.Puzzle, m *catalog.Activities, board int, lang i18n.L
 			continue
 		}
 		lines := slicex.Map(patch.Lines, func(l catalog.CodeLine) string { return cmp.Or(l.Sign, " ") + " " + l.Text })
-		verdict := "**" + patch.Label.In(lang) + "** " + m.Puzzle.Boards[i+1].Verdict.In(lang)
-		fixes = append(fixes, verdict, fenced("diff", strings.Join(lines, "\n")))
+		title := changeBreaks
+		if patch.Right {
+			title = changeHolds
+		}
+		heading := "**" + title.With(patch.Label).In(lang) + "**"
+		fixes = append(fixes, heading, m.Puzzle.Boards[i+1].Verdict.In(lang), fenced("diff", strings.Join(lines, "\n")))
 	}
 	if m.RightPatch() >= 0 {
 		fixes = append(fixes, m.Puzzle.LeftOut.In(lang))
