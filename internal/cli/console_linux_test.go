@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"golang.org/x/sys/unix"
+
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 )
 
 // console is a terminal with a process that has it to itself. It answers nothing
@@ -147,6 +149,7 @@ func TestNoCommandAsksTheTerminalForItsBackground(t *testing.T) {
 }
 
 func TestASignalAsTheInterfaceOpensLeavesTheTerminalAsItWas(t *testing.T) {
+	sweep.Wide(t)
 	for _, args := range [][]string{{"play", "redis/02"}, {}} {
 		for _, sig := range []syscall.Signal{syscall.SIGINT, syscall.SIGTERM, syscall.SIGHUP} {
 			t.Run(fmt.Sprint(args, sig), func(t *testing.T) {
@@ -167,6 +170,7 @@ func TestASignalAsTheInterfaceOpensLeavesTheTerminalAsItWas(t *testing.T) {
 }
 
 func TestTheStacksAreDumpedOnTheNormalScreen(t *testing.T) {
+	sweep.Wide(t)
 	for args, shown := range map[string]string{"play redis/02": mouseOn, "demo redis --duration 1h": "held by"} {
 		t.Run(args, func(t *testing.T) {
 			c := onConsole(t, child(t, strings.Fields(args)...))
@@ -186,6 +190,7 @@ func TestTheStacksAreDumpedOnTheNormalScreen(t *testing.T) {
 const jobShell = `set -m; "$0" play redis/02; echo; echo stopped; read line; fg >/dev/null; echo ended $?`
 
 func TestStoppingGivesTheTerminalToTheShellAndBack(t *testing.T) {
+	sweep.Wide(t)
 	for name, stop := range map[string]func(*console){
 		"ctrl+z":  func(c *console) { c.write("\x1a") },
 		"SIGTSTP": func(c *console) { c.signal(syscall.SIGTSTP) },
@@ -232,6 +237,7 @@ func TestADemoStopsAndGoesOnToo(t *testing.T) {
 }
 
 func TestEndingAStoppedProgramLeavesTheTerminalAlone(t *testing.T) {
+	sweep.Wide(t)
 	// Go ends a process in a signal handler, and its other threads run meanwhile. After fg they would redraw the
 	// screen; in the background they may stop it again, which wait reports as 147.
 	const script = `set -m; "$0" play redis/02; echo; echo stopped; kill %1

@@ -11,6 +11,8 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 )
 
 // child is the program in a process of its own.
@@ -136,6 +138,7 @@ func TestASignalEndsADemoWithTheVerdictSoFar(t *testing.T) {
 }
 
 func TestSignal_outputNobodyReads(t *testing.T) {
+	sweep.Wide(t)
 	t.Chdir(t.TempDir())
 	write(t, "long.scn", "client A: acquire ttl=1s; work 10m; release\n") // more text than a pipe takes
 	for command, sig := range map[string]syscall.Signal{"run": syscall.SIGTERM, "--plain": syscall.SIGINT} {

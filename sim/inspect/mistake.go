@@ -13,6 +13,7 @@ const (
 	UnlocksEarly            // it unlocks before its write is committed
 	ReadsBeforeLock         // and not afterwards
 	SnapshotBeforeLock
+	SnapshotBeforeWait // the statement that takes the lock has taken the snapshot, and then waited
 )
 
 // MistakeBefore returns what a client has done wrong with its lock on the way to a write. Most mistakes count only
@@ -39,6 +40,8 @@ func MistakeBefore(t *trace.Trace, write *trace.Event) Mistake {
 		return ReadsBeforeLock
 	case read.Answer().Latest != "" && snapshot != nil && snapshot.Step < attempt.Step:
 		return SnapshotBeforeLock
+	case read.Answer().Latest != "" && snapshot == attempt && attempt.Request().HeldFor != "":
+		return SnapshotBeforeWait
 	}
 	return NoMistake
 }

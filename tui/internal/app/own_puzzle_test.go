@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/tui"
 	"github.com/lockstep-sim/lockstep/tui/internal/app"
@@ -59,6 +60,7 @@ func TestOwnPuzzle_winAndPatch(t *testing.T) {
 
 // A file may have no patch, no right one, or several.
 func TestOwnPuzzle_enterReachesTheEnd(t *testing.T) {
+	sweep.Wide(t)
 	const (
 		locked = "locked: acquire; read n; write n=1; release"
 		tried  = "tried: try; read n; write n=1; release"

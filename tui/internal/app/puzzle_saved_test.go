@@ -167,6 +167,7 @@ func TestPuzzle_releasedOwnVariants(t *testing.T) {
 
 // Release 10 had these three dials on its course. Two are puzzles now, and zookeeper/09 has left the course.
 func TestResume_releasedDials(t *testing.T) {
+	sweep.Wide(t)
 	const failover, rowLock, minority = "redis/09-failover", "database/04-for-update", "zookeeper/09-minority"
 	for _, c := range []struct{ lesson, stored, want, base, label string }{
 		{failover, "move", catalog.AttackPhase, "move@3", "the finished lock, 60 ms"},
@@ -203,6 +204,7 @@ func TestResume_releasedDials(t *testing.T) {
 
 // A stored base names a position of a dial, or the moves of a win. Each must keep its meaning.
 func TestOwn_releasedChangesInDuels(t *testing.T) {
+	sweep.Wide(t)
 	const watchdog, consul = "redis/05-watchdog", "consul/02-session-invalidated"
 	for _, c := range []struct{ commit, lesson, name, base string }{
 		{"6c0c5eb8", watchdog, "B crashes at 20 s", "one lease, 45 s"},

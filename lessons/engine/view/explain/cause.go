@@ -37,6 +37,8 @@ var mistakes = map[inspect.Mistake]i18n.Text{
 	inspect.ReadsBeforeLock: i18n.New("%s read before it had the lock.", "%s 在拿到锁之前就读了数据。"),
 	inspect.SnapshotBeforeLock: i18n.New("%s took its transaction's snapshot before it had the lock.",
 		"%s 的事务在拿到锁之前就建立了快照。"),
+	inspect.SnapshotBeforeWait: i18n.New("%s's locking statement took the snapshot first, and then waited for the lock.",
+		"%s 的加锁语句先建立了快照，然后才等锁。"),
 }
 
 // lock says why no lock has kept the clients apart.

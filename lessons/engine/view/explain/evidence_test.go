@@ -45,6 +45,7 @@ var claims = map[string]func(x evidence, m []string) bool{
 	"@ unlocked before its write was committed.":                                   evidence.unlockedEarly,
 	"@ read before it had the lock.":                                               evidence.readEarly,
 	"@ took its transaction's snapshot before it had the lock.":                    evidence.snapshotEarly,
+	"@'s locking statement took the snapshot first, and then waited for the lock.": evidence.snapshotThenWait,
 
 	"@ held no lock between its read and its write.": evidence.unlocked,
 
@@ -283,4 +284,16 @@ func (x evidence) snapshotEarly(m []string) bool {
 	begin := x.last(m[0], trace.KindCall, "BEGIN")
 	x.broken = x.last(m[0], trace.KindCall, locking).Step
 	return 0 < begin.Step && begin.Step < x.last(m[0], trace.KindCall, `(\w+ = )?SELECT .* FROM`).Step
+}
+
+func (x evidence) snapshotThenWait(m []string) bool {
+	calls := x.steps(m[0], trace.KindCall, "")
+	lock := slices.Index(calls, x.last(m[0], trace.KindCall, locking))
+	if lock < 1 || lock+1 >= len(calls) || !strings.HasPrefix(calls[lock-1].Text, "BEGIN") {
+		return false
+	}
+	other := map[string]string{"A": "B", "B": "A"}[m[0]]
+	return slices.ContainsFunc(x.steps(other, trace.KindReturn, "COMMIT"), func(commit *trace.Event) bool {
+		return calls[lock].Step < commit.Step && commit.At <= calls[lock+1].At
+	})
 }

@@ -20,6 +20,7 @@ const (
 	clientHeight       = 1.0
 	taggedClientHeight = 1.4 // leaves room for the statements below its bar
 	taggedClientShift  = 0.1 // moves that lane's line up, for a second row of statements
+	belowLastTagged    = 0.4 // keeps the last client's second row out of the store's lane
 	freeHeight         = 0.62
 	storeHeight        = 0.56
 	homeStoreHeight    = 0.9 // leaves room for the name of the lock
@@ -146,6 +147,10 @@ func (p planner) addHeights() {
 		up, down := heights[lane.Role]/2, heights[lane.Role]/2
 		if p.Tagged && lane.Role == trace.RoleClient {
 			up, down = up-taggedClientShift, down+taggedClientShift
+			isLast := i+1 == len(p.run.Lanes) || p.run.RoleOf(i+1) != trace.RoleClient
+			if isLast {
+				down += belowLastTagged
+			}
 		}
 		switch {
 		case p.hasGauge(i) && i == p.run.Home && p.run.Gauges[0].Renewed:
