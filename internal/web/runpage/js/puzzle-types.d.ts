@@ -11,6 +11,7 @@ interface PuzzleGraph {
 interface PuzzleBoard extends PuzzleGraph {
   toWin: number[];
   label: Words;
+  rules?: Markup;
   idea: Markup;
   verdict: Markup;
 }
