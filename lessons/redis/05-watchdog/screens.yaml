@@ -28,7 +28,7 @@ rounds:
     stops:
       - at: broken
         say:
-          - The work takes longer than A's lease of {$ttl}. Redis cannot tell a slow holder from a dead one, so it deletes A's key, and now B works too. A longer lease only moves that edge, and blocks everybody for longer after a crash.
+          - Redis cannot tell a slow holder from a dead one, so after {$ttl} it deletes A's key, and now B works too. A longer lease only moves that edge, and blocks everybody for longer after a crash.
           - 业务还没执行完，锁就过期了。Redis 分不清持有者是慢还是崩溃了，{$ttl} 一到就删掉 key，于是 B 也进了临界区。调大过期时间治标不治本，崩溃后大家还要等得更久。
         claims: A.sends[renew.lua] = 0; B.acquire.at > {$ttl}; A.work.at > {now}
   renews:

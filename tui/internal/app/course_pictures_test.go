@@ -20,7 +20,7 @@ import (
 func TestAttack_namesTheHarm(t *testing.T) {
 	sweep.Only(t)
 	for id, want := range map[string]string{
-		"redis/05-watchdog":           `A and B work at once`,
+		"redis/05-watchdog":           `renew: error +thinks it has the lock`,
 		"redis/15-long-pause":         `writes 80 over B's 120`,
 		"redis/13-redlock-clock-jump": `n5 +× +B[^×\n]*\n`,
 		"zookeeper/02-herd":           `W3 [^!\n]*![^!\n]*woken for nothing`,

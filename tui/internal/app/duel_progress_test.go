@@ -15,20 +15,20 @@ import (
 )
 
 func TestDuel_score(t *testing.T) {
-	sweep.Only(t)
+	sweep.Wide(t)
 	for keys, want := range map[string]score{
-		"EDGE":                           {Broke: 1},
+		"EDGE":                           {Right: 1, Answered: 1, Broke: 1},
 		"right":                          {},
-		"right enter EDGE":               {},
-		"right enter q AGAIN EDGE":       {},
+		"right enter EDGE":               {Answered: 1, Wrong: 1},
+		"right enter q AGAIN EDGE":       {Answered: 1},
 		"enter EDGE":                     {},
 		"tab EDGE":                       {},
 		"p EDGE p g":                     {},
 		"n pgup pgup pgup pgup n EDGE":   {},
 		"n RIGHT":                        {},
 		"n WRONG enter down enter RIGHT": {},
-		"tab q AGAIN EDGE":               {},
-		"right q AGAIN EDGE":             {Broke: 1},
+		"tab q AGAIN EDGE":               {Right: 1, Answered: 1},
+		"right q AGAIN EDGE":             {Right: 1, Answered: 1, Broke: 1},
 	} {
 		a, d := atGuess(t)
 		right, wrong := patchKeys(d)

@@ -103,7 +103,8 @@ func TestCard_keepsItsPlaceInTheCourse(t *testing.T) {
 			screentest.Finish(a, a.Init())
 			takeLesson(t, a, func(frame string) {
 				v := viewOf(a)
-				if v.StaticScreen != nil || v.Step == 0 || v.Follows { // code and a long opening take the rows that they need
+				opens := v.Step == 0 || strings.Contains(frame, "│ "+string([]rune(v.Lesson.Question)[:10]))
+				if v.StaticScreen != nil || opens || v.Follows { // code and a long opening take the rows that they need
 					return
 				}
 				rowOf := func(corner string) int { return strings.Count(frame[:strings.LastIndex(frame, corner)], "\n") }
