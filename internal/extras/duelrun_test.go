@@ -22,6 +22,10 @@ func TestLab_changesADuelsOwnRun(t *testing.T) {
 			continue
 		}
 		for name, round := range m.Rounds {
+			wrongPatch := func(p catalog.Patch) bool { return !p.Right && slices.Contains(p.Rounds, name) }
+			if m.Puzzle != nil && slices.ContainsFunc(m.Patches, wrongPatch) {
+				continue // only slides show it
+			}
 			setup := catalog.Setup{Lesson: id, Variant: catalog.RunName(round.Name, round.Shown)}
 			same, err := lib.Lab.Try(ctx, setup)
 			if err != nil || same.Step != 0 || same.Recording != round.Positions[round.Shown].Recording {
