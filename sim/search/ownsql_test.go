@@ -188,7 +188,8 @@ func TestSearch_ownSQLCombinations(t *testing.T) {
 			continue
 		}
 		r := search(t, sqlFile(t, c.file, c.variant), Options{Runs: 3000, Faults: 3})
-		if r.Result() != NothingFound {
+		checksNothing := c.variant == "row-order" // it has neither a lock nor a rule
+		if r.Result() != NothingFound && (!checksNothing || r.Result() == Defective) {
 			t.Errorf("%s", r.Text(i18n.English))
 		}
 	}

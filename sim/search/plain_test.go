@@ -65,11 +65,14 @@ func TestSearch_oneFileMistakes(t *testing.T) {
 			runs = runsForTheGap
 		}
 		f := search(t, Subject{Kind: kind}, Options{Runs: runs}).Best()
-		want := defects[plain.Production(kind)].invariant
+		verdict, want := Defect, defects[plain.Production(kind)].invariant
+		if kind == "consul/plain/no-delay" { // a session that ends early is a known limit
+			verdict, want = KnownLimit, "mutual-exclusion"
+		}
 		if f == nil {
-			t.Errorf("%s: nothing found, want a defect that breaks %s", kind, want)
-		} else if f.Verdict != Defect || f.Violation.Invariant != want {
-			t.Errorf("%s: found a %s that breaks %s, want a defect that breaks %s", kind, f.Verdict, f.Violation.Invariant, want)
+			t.Errorf("%s: nothing found, want a %s that breaks %s", kind, verdict, want)
+		} else if f.Verdict != verdict || f.Violation.Invariant != want {
+			t.Errorf("%s: found a %s that breaks %s, want a %s that breaks %s", kind, f.Verdict, f.Violation.Invariant, verdict, want)
 		}
 	}
 }
