@@ -106,10 +106,11 @@ func ownBoard(sc *script.Scenario, v *script.Variant) (*Board, error) {
 			}
 		}
 	}
-	kind := b.params["kind"]
+	kind, store := b.params["kind"], sc.StoreOf(b.params)
 	words := ownWords{
 		says:       slicex.Filter(sc.Puzzle, func(l script.PuzzleLine) bool { return l.Key.Text == script.PuzzleSay }),
 		production: kind == "" || script.Kinds[kind].Reference == kind,
+		counts:     store == "etcd" || store == "consul",
 	}
 	shortest := slices.Min(b.limits())
 	b.words, b.Slot = words, usualSlot
@@ -118,7 +119,7 @@ func ownBoard(sc *script.Scenario, v *script.Variant) (*Board, error) {
 	}
 	fitted := map[string]string{"latency": (b.Slot / 100).String()}
 	b.Settle = settleLimit
-	if !b.mutex && !words.production && polls(sc.StoreOf(b.params)) {
+	if !b.mutex && !words.production && polls(store) {
 		poll := max(shortest/pollsPerLease, time.Millisecond)
 		fitted["poll"], b.Settle = poll.String(), max(settleLimit, 2*poll)
 	}

@@ -34,6 +34,8 @@ type ownWords struct {
 	// requests it sends. Any other lock can have a gap between its requests, so each is a step, until the
 	// client is refused. It then waits by itself: any gap of a later try can also be had by coming later.
 	production bool
+	// counts means that the lock's store numbers its revisions and leases, as etcd and Consul do.
+	counts bool
 }
 
 // isWhole reports whether a step of the script is one row, with its outcome as the reply.
@@ -64,6 +66,18 @@ var tokenNumber = regexp.MustCompile(` token \d+$`)
 // ownText returns a request or a reply without the numbers that depend on how often a waiter has asked.
 func ownText(text string) string {
 	return oneLine(tokenNumber.ReplaceAllString(withoutAttempts(text), " with its token"))
+}
+
+// counter matches a revision, an index or the id of a lease. Its group is the part to keep.
+var counter = regexp.MustCompile(` ?@\d+\b| (?:at|up to) \d+\b|(\blease) [0-9a-f]+\b`)
+
+// uncounted returns a request or a reply of a step without the store's counters. Positions that the search merges
+// can differ in those, so a board would show numbers of another run.
+func (o ownWords) uncounted(text string, d doing) string {
+	if !o.counts || !callsLock(d.Step) {
+		return text
+	}
+	return strings.TrimSpace(counter.ReplaceAllString(text, "$1"))
 }
 
 // saidFor returns the text of the "puzzle say" line that matches the longest beginning of one of some texts.
@@ -99,12 +113,12 @@ func (o ownWords) request(text string, purpose trace.Purpose, d doing) (saying, 
 	if d.requests > 0 && (o.isWhole(d.Step) || d.refused || purpose == trace.PurposeWait || purpose == trace.PurposeHousekeeping) {
 		return saying{role: roleFree}, nil
 	}
-	sent := ownText(text)
-	text, ahead, candidates := sent, sent, []string{sent}
+	sent := o.uncounted(ownText(text), d)
+	text, ahead, candidates := sent, sent, []string{ownText(text)}
 	if d.requests == 0 {
 		ahead, candidates = written(d.Step), append(candidates, names(d.Step)...)
 	}
-	reply := func(exec *trace.Event) i18n.Text { return i18n.Same(ownText(exec.Reply)) }
+	reply := func(exec *trace.Event) i18n.Text { return i18n.Same(o.uncounted(ownText(exec.Reply), d)) }
 	switch {
 	case o.isWhole(d.Step):
 		text, reply = ahead, nil

@@ -101,6 +101,16 @@ func TestSolve_randomFiles(t *testing.T) {
 	}
 }
 
+// These files, on plain etcd and plain Consul, have merged positions whose stores have counted differently.
+func TestSolve_showsNoCounterOfAnotherRun(t *testing.T) {
+	sweep.Wide(t)
+	for _, seed := range []uint64{9310, 9363} {
+		if err := checkRandomFile(t, parse(t, randomFile(seed)), seed); err != nil {
+			t.Errorf("seed %d: %v", seed, err)
+		}
+	}
+}
+
 func checkRandomFile(t *testing.T, sc *script.Scenario, seed uint64) error {
 	boards, err := ownBoards(sc)
 	if err != nil {
