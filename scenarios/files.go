@@ -1,7 +1,6 @@
 package scenarios
 
 import (
-	"context"
 	"fmt"
 	"io/fs"
 	"os"
@@ -9,9 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
-	"github.com/lockstep-sim/lockstep/sim/store/simsql/realdb"
 )
 
 // Open loads a user's file if [IsFile] reports one, and otherwise an embedded scenario.
@@ -40,25 +37,6 @@ func HasExt(name string) bool { return strings.EqualFold(filepath.Ext(name), Ext
 
 // LoadFile parses a user's file. For an invalid one it returns a [script.Errors] with all mistakes.
 func LoadFile(name string) (*script.Scenario, error) { return script.ParseFile(name) }
-
-// WithRefusals adds the SQL that the built-in database refuses to the mistakes that [LoadFile] has found in a file.
-// It returns err itself if that is another error, or if ctx has a real database.
-func WithRefusals(ctx context.Context, err error) error {
-	mistakes, invalid := err.(script.Errors)
-	if !invalid || len(mistakes) == 0 || realdb.From(ctx) != nil {
-		return err
-	}
-	file := mistakes[0].File
-	src, readErr := script.ReadRegular(file, script.MaxBytes+1)
-	if readErr != nil {
-		return err
-	}
-	_, parseErr := script.Parse(file, src)
-	if parseErr == nil { // the mistakes are those of a run
-		return err
-	}
-	return mistakes.With(runner.RefusedInDraft(file, src))
-}
 
 // Files returns name if it is a file, or else the .scn files below it, sorted by path and
 // without ._NAME and .#NAME. It follows links and visits each folder once. Unreadable

@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/lockstep-sim/lockstep/scenarios"
+	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql/realdb"
 )
@@ -32,7 +33,7 @@ func (a *app) withDatabase(cmd *cobra.Command) *cobra.Command {
 	run := cmd.RunE
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if !cmd.Flags().Changed("database") {
-			return scenarios.WithRefusals(cmd.Context(), run(cmd, args))
+			return withRefusals(cmd.Context(), run(cmd, args))
 		}
 		ctx, stop := untilHangUp(cmd.Context())
 		defer stop()
@@ -95,4 +96,23 @@ func hideDatabase(args []string) []string {
 		}
 	}
 	return out
+}
+
+// withRefusals adds the SQL that the built-in database refuses to the mistakes that [scenarios.LoadFile] has found.
+// It returns err itself if that is another error, or if ctx has a real database.
+func withRefusals(ctx context.Context, err error) error {
+	mistakes, invalid := err.(script.Errors)
+	if !invalid || len(mistakes) == 0 || realdb.From(ctx) != nil {
+		return err
+	}
+	file := mistakes[0].File
+	src, readErr := script.ReadRegular(file, script.MaxBytes+1)
+	if readErr != nil {
+		return err
+	}
+	_, parseErr := script.Parse(file, src)
+	if parseErr == nil { // the mistakes are those of a run
+		return err
+	}
+	return mistakes.With(runner.RefusedInDraft(file, src))
 }

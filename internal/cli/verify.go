@@ -131,7 +131,7 @@ func (v *verification) verify(ctx context.Context, name string, named bool) erro
 	v.scenarios++
 	sc, err := openTarget(name)
 	if err != nil {
-		return v.unusable(ctx, name, scenarios.WithRefusals(ctx, err))
+		return v.unusable(ctx, name, withRefusals(ctx, err))
 	}
 	if reason := scenarios.SkipReason(sc); reason != "" && !named {
 		v.skipped++

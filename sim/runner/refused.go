@@ -92,10 +92,11 @@ func (p *plan) refused(r *simsql.Refusal) error {
 		return e
 	}
 	for _, v := range p.sc.Variants {
-		other, err := newPlan(Settings{Scenario: p.sc, Variant: v.Name.Text, Lock: p.settings.Lock})
-		if v.Name.Text == p.variant.Name.Text {
-			other, err = p, nil // with its changed parameters
+		if v.Name.Text == p.variant.Name.Text { // with its changed parameters
+			e.add(p, p.setup.RefusedSQL()...)
+			continue
 		}
+		other, err := newPlan(Settings{Scenario: p.sc, Variant: v.Name.Text, Lock: p.settings.Lock})
 		if err == nil {
 			e.add(other, other.setup.RefusedSQL()...)
 		}

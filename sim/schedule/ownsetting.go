@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
-	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/puzzle"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -22,8 +21,7 @@ func (b *Board) ownRules(sc *script.Scenario) i18n.Text {
 		work = i18n.New("You decide how long work takes.", "业务执行多久由你决定。")
 	}
 	moves := moveTexts[sc.PuzzleSetting(script.PuzzleMoves)[0]].rules
-	parts := []i18n.Text{clients, b.databaseText(sc), b.lockText(sc), work, moves}
-	return i18n.Join(i18n.New(" ", ""), slicex.Filter(parts, func(t i18n.Text) bool { return !t.IsZero() })...)
+	return i18n.Join(i18n.New(" ", ""), clients, b.databaseText(sc), b.lockText(sc), work, moves)
 }
 
 func (b *Board) hasStep(matches func(*script.Step) bool) bool {

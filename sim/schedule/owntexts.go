@@ -41,7 +41,6 @@ func NotTried(sc *script.Scenario) i18n.Text {
 func (s *Solution) addTexts(sc *script.Scenario) {
 	goal := s.Variants[0].goal()
 	s.Goal = cmp.Or(i18n.Same(sc.PuzzleLine(script.PuzzleGoal).Text), i18n.Sprintf("Break the rule %s.", "让规则 %s 不再成立。", goal))
-	s.Rules = s.Variants[0].ownRules(sc)
 	members := sc.Members(s.Variants[0].Variant, s.Variants[0].params)
 	s.Clients = [2]string{members[0].Name, members[1].Name}
 	s.LeftOut = i18n.Sprintf("Not tried: %s. `lockstep break` searches with more faults.",
@@ -58,4 +57,5 @@ func (s *Solution) addTexts(sc *script.Scenario) {
 				"这些操作的每一种顺序都搜索过了，规则 `%s` 始终成立；随机安排时间运行，它也成立。", goal)
 		}
 	}
+	s.Rules = s.Boards[0].Rules
 }

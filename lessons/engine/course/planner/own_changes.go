@@ -1,7 +1,6 @@
 package planner
 
 import (
-	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -29,15 +28,22 @@ var (
 // ownFixSlides returns a slide for each patch of a user's puzzle, and one with all results.
 func ownFixSlides(m *catalog.Activities, lang i18n.Lang) (slides []agenda.Solution) {
 	for i, p := range m.Patches {
-		title, verdict := changeBreaks, p.Verdict
+		verdict := p.Verdict
 		if p.Right {
-			title, verdict = changeHolds, m.Puzzle.Boards[i+1].Verdict
+			verdict = m.Puzzle.Boards[i+1].Verdict
 		}
-		lines := slicex.Map(p.Lines, func(l catalog.CodeLine) string { return cmp.Or(l.Sign, " ") + " " + l.Text })
-		text := paragraphs(fenced("diff", strings.Join(lines, "\n")), verdict.In(lang))
-		slides = append(slides, agenda.Solution{Title: title.With(p.Label).In(lang), Text: text})
+		text := paragraphs(asDiff(p.Lines), verdict.In(lang))
+		slides = append(slides, agenda.Solution{Title: patchTitle(p).In(lang), Text: text})
 	}
 	return append(slides, ownResults(m, lang))
+}
+
+// patchTitle names a user's patch, and says whether it holds.
+func patchTitle(p catalog.Patch) i18n.Text {
+	if p.Right {
+		return changeHolds.With(p.Label)
+	}
+	return changeBreaks.With(p.Label)
 }
 
 // ownResults returns the slide that says which variants of a user's puzzle hold, and what that leaves out.

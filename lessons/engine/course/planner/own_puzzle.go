@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
-	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/library"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/agenda"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
@@ -75,13 +74,8 @@ func addOwnTexts(p *agenda.Puzzle, m *catalog.Activities, board int, lang i18n.L
 		if i+1 == board {
 			continue
 		}
-		lines := slicex.Map(patch.Lines, func(l catalog.CodeLine) string { return cmp.Or(l.Sign, " ") + " " + l.Text })
-		title := changeBreaks
-		if patch.Right {
-			title = changeHolds
-		}
-		heading := "**" + title.With(patch.Label).In(lang) + "**"
-		fixes = append(fixes, heading, m.Puzzle.Boards[i+1].Verdict.In(lang), fenced("diff", strings.Join(lines, "\n")))
+		heading := "**" + patchTitle(patch).In(lang) + "**"
+		fixes = append(fixes, heading, m.Puzzle.Boards[i+1].Verdict.In(lang), asDiff(patch.Lines))
 	}
 	if m.RightPatch() >= 0 {
 		fixes = append(fixes, m.Puzzle.LeftOut.In(lang))

@@ -22,11 +22,16 @@ func stepsAsCode(sc *script.Scenario, earlier, variant string, lang i18n.Lang) s
 	if len(steps) >= roomyLines && slices.ContainsFunc(steps, isChanged) {
 		steps = onlyChanges(steps)
 	}
-	lines := slicex.Map(steps, func(l catalog.CodeLine) string { return cmp.Or(l.Sign, " ") + " " + l.Text })
-	if len(lines) > maxCodeLines {
-		lines = append(lines[:maxCodeLines-1], "  …")
+	if len(steps) > maxCodeLines {
+		steps = append(steps[:maxCodeLines-1], catalog.CodeLine{Text: "…"})
 	}
-	return fenced("diff", strings.Join(lines, "\n"))
+	return asDiff(steps)
+}
+
+// asDiff returns Markdown that shows lines as code, each with its sign.
+func asDiff(lines []catalog.CodeLine) string {
+	signed := slicex.Map(lines, func(l catalog.CodeLine) string { return cmp.Or(l.Sign, " ") + " " + l.Text })
+	return fenced("diff", strings.Join(signed, "\n"))
 }
 
 // onlyChanges shortens the steps of a long file to its changes, each below its client's or its rule's heading.

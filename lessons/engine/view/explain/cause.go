@@ -22,12 +22,7 @@ func Cause(c inspect.Cause) i18n.Text {
 }
 
 // sentences joins two texts, of which either may be zero.
-func sentences(first, second i18n.Text) i18n.Text {
-	if first.IsZero() || second.IsZero() {
-		return cmp.Or(first, second)
-	}
-	return i18n.Sprintf("%s %s", "%s%s", first, second)
-}
+func sentences(first, second i18n.Text) i18n.Text { return i18n.Join(i18n.New(" ", ""), first, second) }
 
 var mistakes = map[inspect.Mistake]i18n.Text{
 	inspect.IgnoresRefusal: i18n.New("%s did not get the lock, and went on without it.", "%s 没有拿到锁，却继续执行。"),
