@@ -12,7 +12,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/internal/extras/demo/backend"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -21,13 +20,13 @@ import (
 // withInspector connects to a server for the duration of use, which also gets the
 // server's name without credentials.
 func (a *app) withInspector(ctx context.Context, rawURL string, use func(server string, i lock.Inspector) error) error {
-	urls, err := readOnlyURLs(rawURL)
+	rawURL, err := readOnlyURL(rawURL)
 	if err != nil {
 		return err
 	}
-	b, client, err := connectFirst(ctx, urls)
+	b, client, err := connectTo(ctx, rawURL)
 	if refusal := err; errors.Is(refusal, lock.ErrUnsafeServer) {
-		if b, client, err = connectFirst(ctx, slicex.Map(urls, acceptingLosses)); err == nil {
+		if b, client, err = connectTo(ctx, acceptingLosses(rawURL)); err == nil {
 			a.warn(refusal)
 		}
 	}
@@ -55,47 +54,38 @@ func acceptingLosses(rawURL string) string {
 	return strings.TrimSuffix(rawURL, "#") + separator + "accept=" + (lock.RiskEviction | lock.RiskDataLoss | lock.RiskLockDelay).String()
 }
 
-// connectFirst connects to the first URL that works, or returns the error of the first.
-func connectFirst(ctx context.Context, urls []string) (_ *backend.Backend, _ lock.Locker, firstErr error) {
-	for _, rawURL := range urls {
-		b, err := backend.Open(ctx, rawURL, 0)
-		if err != nil {
-			return nil, nil, cmp.Or(firstErr, err)
-		}
-		client, err := b.Connect(ctx)
-		if err == nil {
-			return b, client, nil
-		}
-		_ = b.Close() // err says what matters
-		firstErr = cmp.Or(firstErr, err)
+// connectTo opens the backend of a URL, and connects one client to it.
+func connectTo(ctx context.Context, rawURL string) (*backend.Backend, lock.Locker, error) {
+	b, err := backend.Open(ctx, rawURL, 0)
+	if err != nil {
+		return nil, nil, err
 	}
-	return nil, nil, firstErr
+	client, err := b.Connect(ctx)
+	if err != nil {
+		_ = b.Close() // err says what matters
+		return nil, nil, err
+	}
+	return b, client, nil
 }
 
-// readOnlyURLs checks a URL, and returns the forms of it to try, none of which creates anything.
-func readOnlyURLs(rawURL string) ([]string, error) {
+// readOnlyURL checks a URL, and returns a form of it that creates nothing.
+func readOnlyURL(rawURL string) (string, error) {
 	a, err := lock.ParseAddress(rawURL)
 	if err != nil {
-		return nil, err
+		return "", err
 	}
 	base, query, _ := strings.Cut(strings.TrimSuffix(rawURL, "#"), "?")
-	schema := a.Params.String("schema", "true")
-	_, notBool := strconv.ParseBool(schema)
-	urls := []string{withoutSchema(base, query, notBool != nil)}
+	_, notBool := strconv.ParseBool(a.Params.String("schema", "true"))
+	readOnly := withoutSchema(base, query, notBool != nil)
 	switch a.Scheme {
 	case "embedded":
-		return nil, errors.New("an embedded backend cannot be seen from another process: name a server, such as redis://localhost:6379")
+		return "", errors.New("an embedded backend cannot be seen from another process: name a server, such as redis://localhost:6379")
 	case "sqlite":
-		return urls, a.Redact(checkSQLiteFile(a))
-	case "mysql":
-		return urls, nil
-	case "postgres", "postgresql":
-		if notBool == nil && len(schema) == 1 { // such as t: as in lock.Open, a table on the search_path comes first
-			urls = append(urls, withoutSchema(base, query, true))
-		}
-		return urls, nil
+		return readOnly, a.Redact(checkSQLiteFile(a))
+	case "mysql", "postgres", "postgresql":
+		return readOnly, nil
 	}
-	return []string{rawURL}, nil
+	return rawURL, nil
 }
 
 // withoutSchema sets schema=false, and keeps the old value as the search_path if it is a name. It leaves

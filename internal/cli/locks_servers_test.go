@@ -145,13 +145,19 @@ func TestLocks_schemaLikeAFlag(t *testing.T) {
 	}
 	showAndFree(t, url+"&schema=1") // there is no such schema
 	lease := holdOrder(t, url+"&table=t.lockstep_locks")
-	if got := lockstep("locks", url+"&schema=t", "order:1"); got.status != 0 || strings.Contains(got.stdout, lease.Owner()) {
-		t.Errorf("want the table on the search_path, which a locker with this URL uses: %+v", got)
+	wantRefusal := func(when string) {
+		t.Helper()
+		got := lockstep("locks", url+"&schema=t", "order:1")
+		if got.status == 0 || got.stdout != "" || !strings.Contains(got.stderr, "table=") {
+			t.Errorf("%s: want the refusal that a locker with this URL gets: %+v", when, got)
+		}
 	}
-	if _, err := db.Exec("ALTER TABLE public.lockstep_locks RENAME TO former_locks"); err != nil {
+	wantRefusal("with a table in public and in t")
+	if _, err := db.Exec("DROP TABLE public.lockstep_locks, public.lockstep_locks_floor"); err != nil {
 		t.Fatal(err)
 	}
-	if got := lockstep("locks", url+"&schema=t", "order:1"); !strings.Contains(got.stdout, lease.Owner()) {
+	wantRefusal("with a table in t only")
+	if got := lockstep("locks", url+"&table=t.lockstep_locks", "order:1"); !strings.Contains(got.stdout, lease.Owner()) {
 		t.Errorf("want the holder %s: %+v", lease.Owner(), got)
 	}
 }

@@ -143,16 +143,16 @@ func TestLocks_wrongUsageHidesPasswords(t *testing.T) {
 	}
 }
 
-func TestReadOnlyURLs(t *testing.T) {
+func TestReadOnlyURL(t *testing.T) {
 	for query, want := range map[string]string{
 		"":                   "schema=false",
 		"schema=true&ttl=5s": "schema=false&ttl=5s",
 		"schema=shop":        "currentSchema=%22shop%22&schema=false",
-		"schema=t":           "schema=false currentSchema=%22t%22&schema=false",
+		"schema=t":           "schema=false",
 	} {
-		urls, err := readOnlyURLs("postgres://db?" + query)
-		if got := strings.ReplaceAll(strings.Join(urls, " "), "postgres://db?", ""); got != want || err != nil {
-			t.Errorf("%q gives %q, %v; want the queries %q", query, urls, err, want)
+		got, err := readOnlyURL("postgres://db?" + query)
+		if got != "postgres://db?"+want || err != nil {
+			t.Errorf("%q gives %q, %v; want the query %q", query, got, err, want)
 		}
 	}
 }
