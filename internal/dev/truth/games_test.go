@@ -20,6 +20,9 @@ import (
 // ownPuzzles names users' files, with a lease, a watchdog and SQL among them.
 var ownPuzzles = []string{"after", "freeze-renew", "coupon", "deadlock"}
 
+// twoRuleGoal names the puzzle whose goal needs two broken rules. Its picture shows the first, which can break alone.
+const twoRuleGoal = "redis/09"
+
 func TestSigns_agreeWithGames(t *testing.T) {
 	for _, id := range sweep.Sample(duel.PuzzleIDs()) {
 		t.Run(library.ShortID(id), func(t *testing.T) {
@@ -57,7 +60,7 @@ func checkGames(t *testing.T, lib *catalog.Content, id string) {
 			for i := 0; ; i++ {
 				if !seen[g.Played()] {
 					seen[g.Played()] = true
-					t.Run(fmt.Sprint(board, "-", g.Played()), func(t *testing.T) { checkPicture(t, p, board, g) })
+					t.Run(fmt.Sprint(board, "-", g.Played()), func(t *testing.T) { checkPicture(t, id, p, board, g) })
 				}
 				if i == len(keys) {
 					return
@@ -77,7 +80,7 @@ func checkGames(t *testing.T, lib *catalog.Content, id string) {
 }
 
 // checkPicture checks that a game's picture agrees with its run and its board, and shows nothing that is still ahead.
-func checkPicture(t *testing.T, p *catalog.Puzzle, board int, g *puzzle.Game) {
+func checkPicture(t *testing.T, id string, p *catalog.Puzzle, board int, g *puzzle.Game) {
 	picture, err := p.Picture(t.Context(), board, g.Played())
 	if err != nil {
 		t.Fatal(err)
@@ -87,7 +90,8 @@ func checkPicture(t *testing.T, p *catalog.Puzzle, board int, g *puzzle.Game) {
 	for _, lie := range append(v.lies(signsOf(r.Scene)), v.wrongParaphrases(r)...) {
 		t.Error(lie)
 	}
-	if broken := len(r.Scene.Violations) > 0; broken != g.Won() {
+	broken := len(r.Scene.Violations) > 0
+	if g.Won() && !broken || broken && !g.Won() && library.ShortID(id) != twoRuleGoal {
 		t.Errorf("the picture shows a broken rule: %t, but the game is won: %t", broken, g.Won())
 	}
 	for _, c := range g.Clients() {
