@@ -34,6 +34,18 @@ func TestReplay_releasedPuzzles(t *testing.T) {
 	replayAll(t, compat.Files(), "*/puzzles/*"+scenarios.Ext)
 }
 
+// TestVerify_releasedPuzzleHolds checks that no order breaks the variant on a file's "puzzle holds" line.
+func TestVerify_releasedPuzzleHolds(t *testing.T) {
+	sweep.Only(t)
+	const file = "6dfd2a08/puzzles/coupon.scn"
+	sc, err := script.Parse(file, compat.Read(t, file))
+	must(t, err)
+	if got := sc.PuzzleSetting(script.PuzzleHolds); !slices.Equal(got, []string{"guarded"}) {
+		t.Fatalf("the variants that must hold are %q, want guarded", got)
+	}
+	scenarios.Verify(t, onDisk(t, file))
+}
+
 // TestReplay_releasedOnPostgres replays the files whose SQL needs a real PostgreSQL. Without one, it only parses them.
 func TestReplay_releasedOnPostgres(t *testing.T) {
 	each(t, "postgres/*"+scenarios.Ext, func(t *testing.T, file string) {
@@ -75,6 +87,75 @@ func TestBuild_releasedPlans(t *testing.T) {
 		}
 	})
 }
+
+// TestBuild_releasedFileWithMove builds a plan that has the room break a user's puzzle, and vote on its fixes.
+func TestBuild_releasedFileWithMove(t *testing.T) {
+	sweep.Only(t)
+	s, err := planner.Build(t.Context(), onDisk(t, "6dfd2a08/puzzles/plan.txt"), i18n.English)
+	must(t, err)
+	if len(s.Parts) != 2 || s.Parts[0].Duel == nil || s.Parts[0].Puzzle == nil || s.Parts[1].Puzzle == nil {
+		t.Fatalf("the parts are %+v, want a puzzle with a vote, and one without", s.Parts)
+	}
+	move := s.Parts[0]
+	var right []bool
+	for _, option := range move.Duel.Options {
+		right = append(right, option.Right)
+	}
+	if want := []bool{false, true, false}; !slices.Equal(right, want) { // watchdog, guarded, neither
+		t.Errorf("the right options are %v, want %v", right, want)
+	}
+	if notes := move.NotesAt(move.Duel.Vote, false); !strings.Contains(notes, "Count the hands.") {
+		t.Errorf("the vote has the notes %q, want those of the plan", notes)
+	}
+}
+
+// TestInterview_releasedCode builds plans that name every file below impl/plain/internal and impl/likes that fits on
+// a slide. If such a file moves, add it to lessons/engine/course/planner/replaced.go.
+func TestInterview_releasedCode(t *testing.T) {
+	distinctive := map[string]string{ // text that a file with the same declaration lacks
+		"impl/likes/locked.go":                        "lock.Do(",
+		"impl/likes/antipattern/antipattern.go":       "InTx(",
+		"impl/plain/internal/redis2.diff":             `"DEL", l.Key`,
+		"impl/plain/internal/redis2/lock.go":          `"DEL", l.Key`,
+		"impl/plain/internal/get-then-delete/lock.go": "Get(ctx, l.Key)",
+		"impl/plain/internal/stock-on-pool/stock.go":  "db *sql.DB",
+	}
+	for _, file := range []string{"6dfd2a08/code/1.txt", "6dfd2a08/code/2.txt", "6dfd2a08/code/3.txt"} {
+		text := compat.Read(t, file)
+		plan, err := planner.ParseInterview(file, text)
+		must(t, err)
+		interview, err := plan.Interview(t.Context(), i18n.English, 1)
+		must(t, err)
+		named := codeLine.FindAllStringSubmatch(string(text), -1)
+		if len(interview.Topics) != len(named) {
+			t.Fatalf("%s has %d topics, want %d", file, len(interview.Topics), len(named))
+		}
+		for i, topic := range interview.Topics {
+			var shown strings.Builder
+			for _, line := range topic.Code {
+				shown.WriteString(line.Text + "\n")
+			}
+			source, function := named[i][1], named[i][2]
+			want := " " + function + "("
+			switch {
+			case path.Ext(source) == ".diff":
+				want = "\n@@"
+			case function == "":
+				want = "\npackage "
+			}
+			if got := shown.String(); !strings.Contains(got, want) || !strings.Contains(got, distinctive[source]) {
+				t.Errorf("%s lacks %q or %q:\n%s", source, want, distinctive[source], got)
+			}
+			delete(distinctive, source)
+		}
+	}
+	if len(distinctive) > 0 {
+		t.Errorf("no plan names %v", distinctive)
+	}
+}
+
+// codeLine matches a plan's line "code FILE [[TYPE.]FUNCTION]", and captures the file and the function.
+var codeLine = regexp.MustCompile(`(?m) code (\S+)(?: (?:\w+\.)?(\w+))?$`)
 
 // TestInterview_releasedPlans builds the plans that "lockstep interview --plan" printed for editing.
 func TestInterview_releasedPlans(t *testing.T) {

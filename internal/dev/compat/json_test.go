@@ -123,7 +123,7 @@ func TestProgress_releasedNames(t *testing.T) {
 		var progress struct {
 			Lessons map[string]struct {
 				Seen    []string
-				Answers map[string]string // by "VARIANT MARK", or by phase for the choice of a patch
+				Answers map[string]string // by "VARIANT MARK", by activity, or by the ID of a finale's run
 				Shown   []string
 				Own     []struct {
 					Base string
@@ -139,6 +139,10 @@ func TestProgress_releasedNames(t *testing.T) {
 		for id, lesson := range progress.Lessons {
 			if id == "finale" {
 				wantFinaleRows(t, lesson.Shown)
+				for cell := range lesson.Answers {
+					_, err := lib.Open(t.Context(), cell, "")
+					must(t, err)
+				}
 				continue
 			}
 			for _, variant := range lesson.Seen {
@@ -147,6 +151,9 @@ func TestProgress_releasedNames(t *testing.T) {
 			}
 			phases := lesson.Shown
 			for question := range lesson.Answers {
+				if question == catalog.GuessAnswer || question == catalog.SafeAnswer {
+					continue
+				}
 				variant, mark, ok := strings.Cut(question, " ")
 				if !ok {
 					phases = append(phases, question)

@@ -13,29 +13,52 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
 
-// TestOpen_releasedMarkedTable restores the tables that 780b23f4 created for a URL with schema=billing. That release
-// marked the lock table with a comment. One of its locks was released, and the holder of the other has crashed.
-func TestOpen_releasedMarkedTable(t *testing.T) {
-	tokens := map[string]lock.Token{"lockstep-demo": 406, "invoice:7": 3}
+// TestOpen_releasedTable restores the tables that releases created for a URL with schema=billing. In each, one lock
+// was released, and the holder of the other has crashed.
+func TestOpen_releasedTable(t *testing.T) {
+	for _, c := range []releasedTable{
+		{
+			dump: "780b23f4/tables/marked.sql", option: "table=billing.lockstep_locks", comment: "deliberately separate",
+			tokens: map[string]lock.Token{"lockstep-demo": 406, "invoice:7": 3},
+		},
+		{
+			dump: "6dfd2a08/tables/billing.sql", option: "schema=billing",
+			tokens: map[string]lock.Token{"report": 4, "invoice:7": 2},
+		},
+	} {
+		t.Run(c.dump, c.check)
+	}
+}
+
+// releasedTable is a release's lock table.
+type releasedTable struct {
+	dump    string
+	option  string // of the URL that opens it now
+	comment string
+	tokens  map[string]lock.Token // the last of each key
+}
+
+// check restores the table, and checks that a locker continues its tokens and changes nothing else.
+func (c releasedTable) check(t *testing.T) {
 	url := realserver.Postgres(t).DSN()
 	db, err := sql.Open("pgx", url)
 	must(t, err)
 	defer db.Close()
-	_, err = db.ExecContext(t.Context(), string(compat.Read(t, "780b23f4/tables/marked.sql")))
+	_, err = db.ExecContext(t.Context(), string(compat.Read(t, c.dump)))
 	must(t, err)
 	released := readBilling(t, db)
-	if released.Comment != "deliberately separate" || len(released.Locks) != len(tokens) {
-		t.Fatalf("the restored database has %+v, want the mark and %d locks", released, len(tokens))
+	if released.Comment != c.comment || len(released.Locks) != len(c.tokens) {
+		t.Fatalf("the restored database has %+v, want the comment %q and %d locks", released, c.comment, len(c.tokens))
 	}
 
-	locker, err := lock.Open(t.Context(), url+"&table=billing.lockstep_locks")
+	locker, err := lock.Open(t.Context(), url+"&"+c.option)
 	must(t, err)
 	defer locker.Close()
 	if diff := cmp.Diff(released, readBilling(t, db)); diff != "" {
 		t.Fatalf("Open has changed the database:\n%s", diff)
 	}
 
-	for key, last := range tokens {
+	for key, last := range c.tokens {
 		want := readBilling(t, db)
 		lease, err := locker.TryAcquire(t.Context(), key)
 		must(t, err)

@@ -172,10 +172,15 @@ func TestSite_courseFromFrontPage(t *testing.T) {
 	for _, r := range releases {
 		t.Run("releasedStorage/"+r.commit, func(t *testing.T) { r.visitStorage(visitor{b.For(t), t, v.root}) })
 	}
-	for _, r := range []release{withFinale, withPuzzles, withGames} {
+	for _, r := range []release{withFinale, withPuzzles, withGames, withMarks} {
 		t.Run("releasedLinks/"+r.commit, func(t *testing.T) { r.visitLinks(visitor{b.For(t), t, v.root}) })
 	}
-	t.Run("releasedWins/"+withGames.commit, func(t *testing.T) { withGames.visitWins(visitor{b.For(t), t, v.root}) })
+	for _, r := range []release{withGames, withMarks} {
+		t.Run("releasedWins/"+r.commit, func(t *testing.T) { r.visitWins(visitor{b.For(t), t, v.root}) })
+	}
+	t.Run("releasedStorage/"+withMarks.commit, func(t *testing.T) {
+		withMarks.visitHalfPlayed(visitor{b.For(t), t, v.root})
+	})
 	t.Run("releasedStorage/"+withGames.commit, func(t *testing.T) { withGames.visitGames(visitor{b.For(t), t, v.root}) })
 	t.Run("releasedStorage/"+withPuzzles.commit, func(t *testing.T) { withPuzzles.visitPuzzles(visitor{b.For(t), t, v.root}) })
 	t.Run("releasedStorage/"+withFinale.commit, func(t *testing.T) { withFinale.visitFinaleAndTasks(visitor{b.For(t), t, v.root}) })

@@ -69,6 +69,9 @@ var withPuzzles = release{commit: "6c0c5eb8"}
 // withGames is the first release whose bookmarks contain games.
 var withGames = release{commit: "780b23f4"}
 
+// withMarks is the first release that stores the finale's marks as answers.
+var withMarks = release{commit: "6dfd2a08"}
+
 // read returns a file that was recorded from the release's site.
 func (r release) read(v visitor, name string) []byte {
 	return compat.Read(v.t, r.commit+"/"+name)
@@ -80,7 +83,7 @@ type view struct {
 	Wins         bool   // the value of the dial breaks the lock
 }
 
-// mergedScreens has, by lesson, the screens that now say what a released screen said.
+// mergedScreens has, by lesson, the screens that now say what a screen said before [withMarks].
 var mergedScreens = map[string]map[string]view{
 	"why/01-local-mutex":          {"why 1 meet": {Move: "meet", Screen: "why 0 meet"}},
 	"redis/01-setnx-expire-crash": {"why 3 meet": {Move: "meet", Screen: "why 2 meet"}},
@@ -135,7 +138,7 @@ func (r release) visitLinks(v visitor) {
 		if link.Screen == "dial move" && duelOf(v.t, id).Rounds[catalog.WinRound] != nil {
 			link.Screen, link.Option = "puzzle 0", ""
 		}
-		if now, ok := mergedScreens[id][link.Screen]; ok {
+		if now, ok := mergedScreens[id][link.Screen]; ok && r.commit != withMarks.commit {
 			link.Move, link.Screen = now.Move, now.Screen
 		}
 		var got view
@@ -250,4 +253,32 @@ func (r release) visitGames(v visitor) {
 
 	v.visit(coursePath("consul/02-session-invalidated"))
 	v.finds(`lockstep.now().screen == "mend"`)
+}
+
+// visitHalfPlayed returns with the local storage of a reader who has left every puzzle halfway through its shortest
+// win, and has marked two rows of the finale. The remaining moves must win each puzzle.
+func (r release) visitHalfPlayed(v visitor) {
+	v.visit(Index)
+	v.Eval(fmt.Sprintf("localStorage.clear(); Object.assign(localStorage, %s); 0", r.read(v, "storage.json")), nil)
+	v.visit("finale.html#lang=en")
+	v.sees(".answered .verdict", "wrong about: ZooKeeper")
+
+	for id, remaining := range map[string]string{
+		"why/01-local-mutex":            "bab",
+		"redis/01-setnx-expire-crash":   "x",
+		"redis/02-del-mis-delete":       "aa",
+		"redis/05-watchdog":             "fb",
+		"fencing/01-stale-write":        "bba",
+		"redis/09-failover":             "bbba",
+		"zookeeper/04-middle-leaves":    "bx",
+		"etcd/05-revision-as-token":     "bbab",
+		"consul/02-session-invalidated": "ttb",
+		"why/03-lock-and-transaction":   "bbabbb",
+		"database/04-for-update":        "bba",
+	} {
+		v.visit(coursePath(id))
+		v.sees("#headline", "Your move")
+		v.Press(remaining)
+		v.finds(`!!document.querySelector("#headline .win")`)
+	}
 }

@@ -144,6 +144,18 @@ func TestPuzzle_releasedResumePoints(t *testing.T) {
 	}
 }
 
+// The player of 6dfd2a08 was left in the middle of every puzzle. It stores the phase, and not the moves.
+func TestPuzzle_releasedHalfPlayed(t *testing.T) {
+	for _, id := range sweep.First(puzzleLessons) {
+		t.Run(id, func(t *testing.T) {
+			a := returning(t, "6dfd2a08/progress.json")
+			link, _ := a.Resume(a.Chapters.Find(id))
+			wantPhase(t, atPhase(a, id, link.Variant), catalog.AttackPhase)
+			wantPlayed(t, a, "")
+		})
+	}
+}
+
 func TestPuzzle_releasedOwnVariants(t *testing.T) {
 	for _, base := range []string{"move@3", "race@0", "check-gap@1", "rematch@6"} {
 		t.Run(base, func(t *testing.T) {
@@ -218,6 +230,8 @@ func TestOwn_releasedChangesInDuels(t *testing.T) {
 		{"780b23f4", consul, "B crashes at 9.038 s", "the work stops, 32 s"},
 		{"780b23f4", delLesson, "A crashes at 40.302 s", "plain DEL"},
 		{"780b23f4", "redis/09-failover", "A crashes at 2.603 s", "the finished lock"},
+		{"6dfd2a08", watchdog, "A pauses for 15 ms at 30.202 s", "stop when told"},
+		{"6dfd2a08", consul, "A crashes at 15.156 s", "lock-delay"},
 	} {
 		t.Run(c.commit+"/"+c.name, func(t *testing.T) {
 			a := withProgress(t, filepath.Join(compat.Copy(t, c.commit), "progress.json"))

@@ -191,6 +191,24 @@ func TestOpen_releasedChangesOnDials(t *testing.T) {
 	wantFile(t, path, string(data))
 }
 
+// TestOpen_releasedPredictions reads a file of 6dfd2a08, which also stores guesses, claims that a patch is safe,
+// and the marks in the finale.
+func TestOpen_releasedPredictions(t *testing.T) {
+	data := compat.Read(t, "6dfd2a08/progress.json")
+	path := fileWith(t, string(data))
+	s := open(t, path)
+
+	wantEqual(t, s.Lesson("redis/15-long-pause").Answers, map[string]Guess{"guess": Wrong})
+	wantEqual(t, s.Lesson("fencing/01-stale-write").Answers, map[string]Guess{"safe": Wrong})
+	wantEqual(t, s.Lesson("finale").Answers["board/finale-power-row"], Wrong)
+	wantEqual(t, s.Lesson("finale").Answers["board/finale-power-etcd"], Right)
+
+	must(t, os.Remove(path))
+	s.SetStill(false)
+	wantNone(t, s.Save())
+	wantFile(t, path, string(data))
+}
+
 // The player of 19a8ac36 ignores unknown fields, but does not save to a file of a higher version.
 func TestSetTheme_keepsTheReleasedVersion(t *testing.T) {
 	path := fileWith(t, `{"version": 1}`)
