@@ -54,7 +54,7 @@ func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, l.release(ctx, ours)) }()
+	defer func() { err = combine(err, l.release(ctx, ours)) }()
 
 	// Renew from now on: a waiter's key needs the lease too.
 	held, stop := context.WithCancelCause(ctx)
@@ -68,7 +68,7 @@ func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if err == nil {
 		err = work(held, revision) // revisions only grow: a good token
 	}
-	return errors.Join(err, loss(held))
+	return combine(err, loss(held))
 }
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
@@ -194,6 +194,15 @@ func sleepUntil(ctx context.Context, t time.Time) bool {
 	case <-ctx.Done():
 	}
 	return ctx.Err() == nil
+}
+
+// combine joins two errors, but reports a loss only once. The work, the
+// watchdog and the release may all have noticed it.
+func combine(err, next error) error {
+	if errors.Is(err, ErrLost) && errors.Is(next, ErrLost) {
+		return err
+	}
+	return errors.Join(err, next)
 }
 
 // Limits, with the lessons that show them. To watch one, get

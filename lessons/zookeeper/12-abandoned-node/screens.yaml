@@ -11,7 +11,7 @@ sheets:
           err = l.awaitTurn(held, conn, node)
           if err == nil {
             defer conn.Close() // too late for a waiter that gives up
-            defer func() { err = errors.Join(err, release(conn, node)) }()
+            defer func() { err = combine(err, release(conn, node)) }()
             err = work(held, stat.Czxid)
           }
       - caption: ["The fix defers both before the wait", "改法：两个 defer 都放在等待之前"]
@@ -23,7 +23,7 @@ sheets:
           if err != nil {
             return err
           }
-          defer func() { err = errors.Join(err, release(conn, node)) }()
+          defer func() { err = combine(err, release(conn, node)) }()
     say:
       - "A waiter that gives up returns before either `defer` is set. Its session stays open, so its node stays in the queue."
       - "放弃等待的客户端还没执行到 `defer` 就返回了。会话没关，它的节点就一直留在队列里。"

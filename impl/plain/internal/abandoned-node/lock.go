@@ -76,10 +76,10 @@ func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	err = l.awaitTurn(held, conn, node)
 	if err == nil {
 		defer conn.Close() // too late for a waiter that gives up
-		defer func() { err = errors.Join(err, release(conn, node)) }()
+		defer func() { err = combine(err, release(conn, node)) }()
 		err = work(held, stat.Czxid)
 	}
-	return errors.Join(err, loss(held))
+	return combine(err, loss(held))
 }
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
@@ -218,4 +218,13 @@ func sleep(ctx context.Context, d time.Duration) bool {
 	case <-ctx.Done():
 	}
 	return ctx.Err() == nil
+}
+
+// combine joins two errors, but reports a loss only once. The work, the
+// watchdog and the release may all have noticed it.
+func combine(err, next error) error {
+	if errors.Is(err, ErrLost) && errors.Is(next, ErrLost) {
+		return err
+	}
+	return errors.Join(err, next)
 }

@@ -3,6 +3,7 @@ package plaintest
 import (
 	"context"
 	"errors"
+	"fmt"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -40,6 +41,7 @@ var promises = map[string]func(*testing.T, subject){
 	"noLostUpdate":    noLostUpdate,
 	"renews":          renews,
 	"lost":            reportsLoss,
+	"lostTwice":       workReturnsTheCause,
 	"cancelledCaller": cancelledCaller,
 	"workFails":       workFails,
 	"workPanics":      workPanics,
@@ -162,6 +164,13 @@ func renews(t *testing.T, l subject) {
 }
 
 func reportsLoss(t *testing.T, l subject) {
+	wantError(t, "Do", lose(t, l, func(context.Context) error { return errWork }), errWork)
+}
+
+func workReturnsTheCause(t *testing.T, l subject) { _ = lose(t, l, context.Cause) }
+
+// lose takes the lock away from a work, which then returns result.
+func lose(t *testing.T, l subject, result func(held context.Context) error) error {
 	takeAway := l.expire
 	if takeAway == nil {
 		takeAway = l.remove
@@ -173,10 +182,13 @@ func reportsLoss(t *testing.T, l subject) {
 		case <-time.After(patience):
 		}
 		wantError(t, "the cause", context.Cause(held), l.errLost)
-		return errWork
+		return result(held)
 	})
 	wantError(t, "Do", err, l.errLost)
-	wantError(t, "Do", err, errWork)
+	if strings.Count(fmt.Sprint(err), l.errLost.Error()) != 1 {
+		t.Errorf("Do = %q, want the loss once", err)
+	}
+	return err
 }
 
 var errWork = errors.New("the work failed")

@@ -57,7 +57,7 @@ func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, release(conn, node)) }()
+	defer func() { err = combine(err, release(conn, node)) }()
 
 	// ZooKeeper numbers all its writes. A node's Czxid is the number of
 	// the write that created it, so it makes a good token.
@@ -79,7 +79,7 @@ func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if err == nil {
 		err = work(held, stat.Czxid)
 	}
-	return errors.Join(err, loss(held))
+	return combine(err, loss(held))
 }
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
@@ -219,4 +219,13 @@ func sleep(ctx context.Context, d time.Duration) bool {
 	case <-ctx.Done():
 	}
 	return ctx.Err() == nil
+}
+
+// combine joins two errors, but reports a loss only once. The work, the
+// watchdog and the release may all have noticed it.
+func combine(err, next error) error {
+	if errors.Is(err, ErrLost) && errors.Is(next, ErrLost) {
+		return err
+	}
+	return errors.Join(err, next)
 }

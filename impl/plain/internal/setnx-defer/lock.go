@@ -57,13 +57,13 @@ func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, l.release(ctx, ours)) }()
+	defer func() { err = combine(err, l.release(ctx, ours)) }()
 
 	expiry := ours.sent.Add(l.TTL) // counted from before the request
 	held, stop := context.WithDeadlineCause(ctx, expiry, ErrLost)
 	defer stop()
 	err = work(held)
-	return errors.Join(err, loss(held))
+	return combine(err, loss(held))
 }
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
@@ -121,4 +121,13 @@ func (l Lock) release(ctx context.Context, ours lease) error {
 		return ErrLost
 	}
 	return err
+}
+
+// combine joins two errors, but reports a loss only once. The work, the
+// watchdog and the release may all have noticed it.
+func combine(err, next error) error {
+	if errors.Is(err, ErrLost) && errors.Is(next, ErrLost) {
+		return err
+	}
+	return errors.Join(err, next)
 }

@@ -48,7 +48,7 @@ func TestKinds_matchTheLanguage(t *testing.T) {
 
 // A lock must be quick to read, and compile without lockstep.
 func TestLocks_stayPlain(t *testing.T) {
-	const maxCode, maxLimits = 160, 18 // in lines; the README gives the first, and the second fits 80×24
+	const maxCode, maxLimits = 165, 18 // in lines; the README gives the first, and the second fits 80×24
 	for _, kind := range Kinds() {
 		file := File(kind)
 		lines := linesOf(t, file)

@@ -58,7 +58,7 @@ func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, release(conn, node)) }()
+	defer func() { err = combine(err, release(conn, node)) }()
 
 	// ZooKeeper numbers all its writes. A node's Czxid is the number of
 	// the write that created it, so it makes a good token.
@@ -151,4 +151,13 @@ func lostIfGone(err error) error {
 		return ErrLost
 	}
 	return err
+}
+
+// combine joins two errors, but reports a loss only once. The work, the
+// watchdog and the release may all have noticed it.
+func combine(err, next error) error {
+	if errors.Is(err, ErrLost) && errors.Is(next, ErrLost) {
+		return err
+	}
+	return errors.Join(err, next)
 }

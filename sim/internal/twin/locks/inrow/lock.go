@@ -57,7 +57,7 @@ func (l Lock) Do(ctx context.Context, work Work) (err error) {
 		_ = tx.Rollback() // we have no lock to lose
 		return err
 	}
-	defer func() { err = errors.Join(err, release(tx)) }()
+	defer func() { err = combine(err, release(tx)) }()
 	return hold(ctx, tx, work)
 }
 
@@ -115,7 +115,7 @@ func hold(ctx context.Context, tx *sql.Tx, work Work) error {
 		twin.Select(ctx, stopped) // so that tx is free for the release
 	}()
 	err := work(held)
-	return errors.Join(err, loss(held))
+	return combine(err, loss(held))
 }
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
@@ -163,4 +163,13 @@ func sleep(ctx context.Context, d time.Duration) bool {
 	case 1:
 	}
 	return ctx.Err() == nil
+}
+
+// combine joins two errors, but reports a loss only once. The work, the
+// watchdog and the release may all have noticed it.
+func combine(err, next error) error {
+	if errors.Is(err, ErrLost) && errors.Is(next, ErrLost) {
+		return err
+	}
+	return errors.Join(err, next)
 }

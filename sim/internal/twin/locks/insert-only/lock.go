@@ -55,7 +55,7 @@ func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, l.release(ctx, ours)) }()
+	defer func() { err = combine(err, l.release(ctx, ours)) }()
 
 	return work(ctx, ours.token)
 }
@@ -117,6 +117,15 @@ func checkOurs(result sql.Result) error {
 		return ErrLost
 	}
 	return err
+}
+
+// combine joins two errors, but reports a loss only once. The work, the
+// watchdog and the release may all have noticed it.
+func combine(err, next error) error {
+	if errors.Is(err, ErrLost) && errors.Is(next, ErrLost) {
+		return err
+	}
+	return errors.Join(err, next)
 }
 
 var _ = rand.Text // keeps the import in use

@@ -56,13 +56,13 @@ func (l Lock) Do(ctx context.Context, work Work) (err error) {
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, l.release(ctx, ours)) }()
+	defer func() { err = combine(err, l.release(ctx, ours)) }()
 
 	held, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
 	twin.Go(ctx, l.watchdog, held, ours, func() { stop(ErrLost) })
 	err = work(held, ours.token)
-	return errors.Join(err, loss(held))
+	return combine(err, loss(held))
 }
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
@@ -176,6 +176,15 @@ func sleepUntil(ctx context.Context, t time.Time) bool {
 	case 1:
 	}
 	return ctx.Err() == nil
+}
+
+// combine joins two errors, but reports a loss only once. The work, the
+// watchdog and the release may all have noticed it.
+func combine(err, next error) error {
+	if errors.Is(err, ErrLost) && errors.Is(next, ErrLost) {
+		return err
+	}
+	return errors.Join(err, next)
 }
 
 var _ = rand.Text // keeps the import in use
