@@ -2,6 +2,7 @@ package rowlock_test
 
 import (
 	"context"
+	"errors"
 	"io"
 	"slices"
 	"strings"
@@ -29,6 +30,8 @@ var sqlTests = suite{
 	"InLease_hiddenCommit":        hiddenCommit,
 	"InTx_commitThenDeadlock":     commitThenDeadlock,
 	"Each_stopsEarly":             eachStopsEarly,
+	"Each_statementInside":        eachStatementInside,
+	"Tx_bulkLoad":                 bulkLoad,
 	"Each_failsAfterTheStop":      eachFailsAfterTheStop,
 	"Tx_warningsAfterLoad":        warningsAfterLoad,
 	"Tx_temporaryTableFirst":      temporaryTableFirst,
@@ -98,6 +101,50 @@ func eachStopsEarly(t *testing.T, w *world) {
 	release(t, lease)
 	w.wantNumber(t, table, 1, 1)
 	w.wantNumber(t, table, 2, 2)
+}
+
+func eachStatementInside(t *testing.T, w *world) {
+	table := w.numbers(t, 3)
+	ctx, cancel := context.WithTimeout(t.Context(), 20*time.Second) // a statement that is sent may hang
+	defer cancel()
+	update := func(ctx context.Context, tx *rowlock.Tx) error {
+		_, err := tx.Exec(ctx, "UPDATE "+table+" SET value = value + 1 WHERE id = 2")
+		return err
+	}
+	inEach := func(want error) func(context.Context, *rowlock.Tx) error {
+		return func(ctx context.Context, tx *rowlock.Tx) error {
+			return errors.Join(tx.Each(ctx, "SELECT id FROM "+table+" WHERE id <> 2", nil, func(scan func(...any) error) error {
+				wantErr(t, "Exec", update(ctx, tx), want)
+				wantErr(t, "One", tx.One(ctx, "SELECT 1", nil, new(int)), want)
+				wantErr(t, "Try", tx.Try(ctx, func(context.Context) error { return nil }), want)
+				return scan(new(int))
+			}), update(ctx, tx))
+		}
+	}
+	if w.Kind() == dialect.KindSQLite {
+		wantErr(t, "InTx", w.rows.InTx(ctx, rowlock.Wait{}, inEach(nil)), nil)
+		w.wantNumber(t, table, 2, 3)
+		return
+	}
+	m := w.mutex(t, rowlock.MutexConfig{})
+	lease := acquire(t, m)
+	wantErr(t, "InLease", rowlock.InLease(ctx, lease, inEach(lock.ErrInvalid)), nil)
+	_, err := m.TryAcquire(ctx, lease.Key())
+	wantErr(t, "a second client", err, lock.ErrHeld)
+	release(t, lease)
+	w.wantNumber(t, table, 2, 1)
+}
+
+// MySQL 9 commits before a bulk load, even if that fails.
+func bulkLoad(t *testing.T, w *world) {
+	w.only(t, dialect.KindMySQL)
+	table := w.numbers(t, 1)
+	w.afterWrite(t, table, func(ctx context.Context, tx *rowlock.Tx) {
+		for _, clause := range []string{"ALGORITHM=BULK", "algorithm = bulk", "/*! ALGORITHM = BULK */"} {
+			_, err := tx.Exec(ctx, "LOAD DATA FROM INFILE '/missing.csv' INTO TABLE "+table+" "+clause)
+			wantErr(t, clause, err, lock.ErrInvalid)
+		}
+	})
 }
 
 // The query fails in a row that the callback never sees.

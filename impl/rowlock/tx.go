@@ -20,7 +20,7 @@ import (
 // ended, as after a deadlock, every statement fails with [ErrAborted].
 //
 // SQL that plainly ends the transaction is lock.ErrInvalid and is not sent, such as COMMIT or, on
-// MySQL, TRUNCATE and CREATE TABLE.
+// MySQL, TRUNCATE, CREATE TABLE and LOAD DATA with ALGORITHM = BULK.
 //
 // On MySQL a commit can also hide in a statement such as CALL or EXECUTE. So anything but a query,
 // a write, LOAD DATA, a savepoint, the CREATE or DROP of a temporary table, or a SET of user variables or
@@ -43,6 +43,7 @@ type Tx struct {
 	aborted error  // the error that has undone the transaction
 	suspect error  // an error that may have undone it
 	ended   bool   // no savepoint can bring the transaction back
+	reading bool   // Each has open rows, which occupy the connection
 	checked bool   // the latest statement went through sendChecked
 	onEnd   func() // if not nil, called when ended is set
 	depth   int    // of the calls of Try
@@ -79,7 +80,8 @@ func (t *Tx) One(ctx context.Context, query string, args []any, dest ...any) err
 }
 
 // Each calls row for every row of the result, with the function that reads it.
-// The next statement must wait until Each has returned.
+// Except on SQLite, a statement inside row is lock.ErrInvalid and is not sent: collect
+// the rows first.
 //
 // If row returns an error, Each stops and returns it, and the transaction stays usable. If the
 // query itself fails, even in a row that was not read, Each returns the query's error instead.
@@ -91,6 +93,8 @@ func (t *Tx) Each(ctx context.Context, query string, args []any, row func(scan f
 			return err
 		}
 		defer rows.Close() // in case row panics
+		t.reading = t.Dialect().Kind() != dialect.KindSQLite
+		defer func() { t.reading = false }()
 		for stopped == nil && rows.Next() {
 			stopped = row(rows.Scan)
 		}
@@ -103,7 +107,9 @@ func (t *Tx) Each(ctx context.Context, query string, args []any, row func(scan f
 // the database, the statement would commit by itself.
 func (t *Tx) guard(ctx context.Context, statement string, send func() error) error {
 	mayEnd, err := screen(t.Dialect().Kind(), statement)
-	if err == nil && t.checked && asksAboutPrevious(statement) {
+	if t.reading { // the driver would hang, or close the connection and so free the locks
+		err = errReading
+	} else if err == nil && t.checked && asksAboutPrevious(statement) {
 		err = errCleared
 	}
 	if err != nil {

@@ -13,13 +13,14 @@ import (
 var (
 	errWouldEnd = errors.New("this SQL would end the transaction; run it outside")
 	errNotLast  = errors.New("one of these statements may end the transaction before the next; send them one at a time")
+	errReading  = errors.New("a statement cannot run inside Each; collect the rows, and send it afterwards")
 	errCleared  = errors.New("ROW_COUNT() and the warnings of the previous statement are gone, because the transaction " +
 		"was checked after it; use the count that Exec returns, or read them inside the procedure")
 )
 
 // These patterns match one of the results of [statements].
 var (
-	// ordinary statements cannot end a transaction, except by an error. LOAD DATA commits only on NDB tables.
+	// ordinary lists the beginnings for [isOrdinary].
 	ordinary = regexp.MustCompile(`^(\( )*(SELECT |INSERT |UPDATE |DELETE |REPLACE |WITH |SHOW |LOAD DATA |` +
 		`(CREATE|DROP) TEMPORARY TABLE |SAVEPOINT |RELEASE |ROLLBACK (WORK |TRANSACTION )?TO )`)
 	parentheses = regexp.MustCompile(`\([^()]*\)`)
@@ -40,7 +41,7 @@ var (
 
 	// mysqlEnd need not be complete: it spares the caller a commit that could only be reported afterwards.
 	mysqlEnd = regexp.MustCompile(`^(BEGIN (WORK )?$|(COMMIT|ROLLBACK|START|LOCK|ALTER|CREATE|DROP|RENAME|TRUNCATE|` +
-		`GRANT|REVOKE|FLUSH|CHECK|OPTIMIZE|REPAIR|ANALYZE (\w+ )?TABLES?|SET (PASSWORD|DEFAULT ROLE)|(CACHE|LOAD) INDEX|` +
+		`GRANT|REVOKE|FLUSH|CHECK|OPTIMIZE|REPAIR|ANALYZE (\w+ )?TABLES?|SET (PASSWORD|DEFAULT ROLE)|CACHE INDEX|LOAD (INDEX|DATA)|` +
 		`INSTALL|UNINSTALL|STOP|CHANGE|RESET) )`)
 	mysqlHarmless = regexp.MustCompile(`^((CREATE (OR REPLACE )?|DROP )TEMPORARY|DROP PREPARE) `)
 	// mariadbPrefix matches what comes before a statement within another one.
@@ -52,7 +53,7 @@ var (
 func screen(kind dialect.Kind, sql string) (mayEnd bool, err error) {
 	for _, tokens := range sqlscan.Readings(string(kind), sql) {
 		all := statements(tokens)
-		first := slices.IndexFunc(all, func(s string) bool { return !ordinary.MatchString(s) && !setsHarmlessly(s) })
+		first := slices.IndexFunc(all, func(s string) bool { return !isOrdinary(s) && !setsHarmlessly(s) })
 		switch {
 		case first < 0:
 		case kind != dialect.KindMySQL:
@@ -91,6 +92,13 @@ func statements(tokens []sqlscan.Token) (all []string) {
 	return all
 }
 
+// isOrdinary reports whether statement cannot end a transaction, except by an error. LOAD DATA commits
+// only on NDB tables, and as a bulk load of MySQL 9, even one that fails.
+func isOrdinary(statement string) bool {
+	bulk := strings.HasPrefix(statement, "LOAD DATA ") && strings.Contains(statement, " ALGORITHM = BULK ")
+	return ordinary.MatchString(statement) && !bulk
+}
+
 // setsHarmlessly reports whether statement is a SET of nothing but harmless assignments.
 func setsHarmlessly(statement string) bool {
 	list, isSet := strings.CutPrefix(statement, "SET ")
@@ -122,7 +130,7 @@ func endsExplicitly(kind dialect.Kind, statements []string) bool {
 			inBody = false
 		case opensBody[kind].MatchString(s):
 			inBody = !strings.HasSuffix(s, " ATOMIC END ")
-		case explicitEnd.MatchString(s) && !ordinary.MatchString(s):
+		case explicitEnd.MatchString(s) && !isOrdinary(s):
 			return true
 		}
 	}
@@ -131,7 +139,7 @@ func endsExplicitly(kind dialect.Kind, statements []string) bool {
 
 func endsOnMySQL(statement string) bool {
 	s := mariadbPrefix.ReplaceAllString(statement, "")
-	return mysqlEnd.MatchString(s) && !mysqlHarmless.MatchString(s) && !ordinary.MatchString(s)
+	return mysqlEnd.MatchString(s) && !mysqlHarmless.MatchString(s) && !isOrdinary(s)
 }
 
 // closesBlock reports whether statement is the last part of a compound statement of MariaDB,
