@@ -19,10 +19,13 @@ import (
 // own time limits, decides what to retry, and reads from primaries only.
 var ignored = []string{
 	// go-redis
-	"conn_max_idle_time", "conn_max_lifetime", "context_timeout_enabled", "dial_timeout", "idle_timeout", "max_active_conns",
-	"max_conn_age", "max_idle_conns", "max_redirects", "max_retries", "max_retry_backoff", "min_idle_conns", "min_retry_backoff",
-	"pool_fifo", "pool_size", "pool_timeout", "protocol", "read_only", "read_timeout", "route_by_latency", "route_randomly",
-	"write_timeout",
+	"conn_max_idle_time", "conn_max_lifetime", "conn_max_lifetime_jitter", "conn_max_lifetime_reap_interval",
+	"context_timeout_enabled", "dial_timeout", "dialer_retries", "dialer_retry_timeout", "disable_identity",
+	"failing_timeout_seconds", "identity_suffix", "idle_timeout", "max_active_conns", "max_concurrent_dials", "max_conn_age",
+	"max_idle_conns", "max_redirects", "max_retries", "max_retry_backoff", "min_idle_conns", "min_retry_backoff",
+	"pipeline_min_idle_conns", "pipeline_pool_size", "pipeline_read_buffer_size", "pipeline_write_buffer_size", "pool_fifo",
+	"pool_size", "pool_timeout", "protocol", "read_only", "read_timeout", "route_by_latency", "route_by_latency_tolerance",
+	"route_randomly", "write_timeout",
 	// redis-py and ioredis
 	"decode_responses", "encoding", "health_check_interval", "max_connections", "retry_on_timeout", "socket_connect_timeout",
 	"socket_keepalive", "socket_timeout", "family",
