@@ -38,7 +38,7 @@ func (s shop) wantFinal(l lock.Locker, reason string) {
 	}
 }
 
-func TestOpen_pgbouncer(t *testing.T) {
+func TestTables_pgbouncer(t *testing.T) {
 	cases := map[string]func(shop){
 		"schema beside another table": func(s shop) {
 			s.install("public")
@@ -50,8 +50,11 @@ func TestOpen_pgbouncer(t *testing.T) {
 			s.wantUnsafe(pooled+"&schema=shop", "write table=public.lockstep_locks")
 			s.wantTablesIn("public")
 			s.wantOneLock(pooled+"&schema=public", s.url("postgres"))
-			s.wantOneLock(pooled+"&table=shop.lockstep_locks", s.url("postgres")+"&table=shop.lockstep_locks")
-			s.wantUnsafe(pooled+"&schema=shop", migration)
+			s.wantUnsafe(pooled+"&table=shop.lockstep_locks", "write table=public.lockstep_locks")
+			s.install("shop")
+			s.wantOneLock(pooled+"&schema=shop", s.url("postgres")+"&table=shop.lockstep_locks")
+			s.wantOneLock(pooled+"&search_path=public", s.url("postgres")+"&schema=public")
+			s.wantUnsafe(pooled, migration)
 			s.migrate("public", "shop")
 			s.wantOneLock(pooled+"&schema=shop", s.url("postgres")+"&schema=shop")
 		},
@@ -110,8 +113,8 @@ func TestOpen_pgbouncer(t *testing.T) {
 				pooled := s.pooler("pool_mode = "+mode, setting).DSN()
 				for _, schema := range []string{"shop", oddSchemaInURL, "public"} {
 					s.wantOneLock(pooled+"&pgbouncer=true&schema="+schema, s.url("postgres")+"&schema="+schema)
+					s.exec(emptyShop)
 				}
-				s.exec(emptyShop)
 				_, err := sqltest.Open(s, sessionURL(pooled)+"&schema=public&pgbouncer=true")
 				must(s.T, err)
 			}

@@ -110,7 +110,7 @@ func (s shop) migrate(stray, kept string) {
 	s.exec(strings.NewReplacer("stray.", stray+".", "kept.", kept+".").Replace(string(block[1])))
 }
 
-func TestOpen_searchPath(t *testing.T) {
+func TestTables_searchPath(t *testing.T) {
 	inShop(t, map[string]func(shop){
 		"no right on the table": func(s shop) {
 			useLock(s, s.url("postgres"))
@@ -120,7 +120,8 @@ func TestOpen_searchPath(t *testing.T) {
 		"no right on the schema": func(s shop) {
 			s.install("public")
 			s.exec("REVOKE ALL ON SCHEMA public FROM PUBLIC")
-			s.wantUnsafe(s.url("app"), "GRANT USAGE ON SCHEMA public")
+			s.wantUnsafe(s.url("app"), "write table=public.lockstep_locks")
+			sqltest.Refused(s, s.url("app")+"&table=public.lockstep_locks", "permission denied for schema public")
 			s.wantTablesIn("public")
 		},
 		"locked table": func(s shop) {
@@ -194,15 +195,6 @@ func TestOpen_searchPath(t *testing.T) {
 	})
 }
 
-func (s shop) wantWarning(url, reason string) {
-	s.Helper()
-	c, err := sqltest.Open(s, url)
-	must(s.T, err)
-	if _, warnings := s.logged(c); !strings.Contains(warnings, reason) {
-		s.Errorf("the warnings are %q, want %q", warnings, reason)
-	}
-}
-
 type creator interface{ CreateSchema(context.Context) error }
 
 // creators returns everything that has a CreateSchema.
@@ -231,7 +223,7 @@ func createAll(t *testing.T, db *sql.DB, d dialect.Dialect) {
 	}
 }
 
-func TestCreateSchema_postgres(t *testing.T) {
+func TestTables_createSchema(t *testing.T) {
 	as := func(s shop, url string) *sql.DB { return dialSQL(s.T, "postgres", url) }
 	wantAllUnsafe := func(s shop, user string) {
 		for _, c := range creators(s.T, as(s, s.url(user)), dialect.Postgres()) {
@@ -256,12 +248,12 @@ func TestCreateSchema_postgres(t *testing.T) {
 		"in two schemas": func(s shop) {
 			createAll(s.T, as(s, s.url("app")), dialect.Postgres())
 			s.exec(`DO $$ DECLARE t text; BEGIN FOR t IN SELECT tablename FROM pg_tables WHERE schemaname = 'app' LOOP
-EXECUTE format('CREATE TABLE public.%I ()', t); END LOOP; END $$`)
+EXECUTE format('CREATE TABLE public.%I (LIKE app.%1$I)', t); END LOOP; END $$`)
 			wantAllUnsafe(s, "app")
 		},
 		"a quoted name, in a transaction": func(s shop) {
 			for _, db := range []*sql.DB{s.admin, as(s, s.url("app"))} {
-				tx, err := db.BeginTx(s.Context(), &sql.TxOptions{Isolation: sql.LevelRepeatableRead})
+				tx, err := db.BeginTx(s.Context(), nil)
 				must(s.T, err)
 				must(s.T, sqlfencing.NewResource(sqlfencing.On(tx, dialect.Postgres()), `"Ann's.Data"`).CreateSchema(s.Context()))
 				must(s.T, tx.Commit())

@@ -5,9 +5,12 @@ import (
 	"database/sql"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"log/slog"
 	"runtime"
+	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -17,62 +20,60 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
+	"github.com/lockstep-sim/lockstep/internal/dev/compat"
 )
 
-var (
-	isolationLevels = []string{"read committed", "repeatable read", "serializable"}
-	rolePaths       = []string{`"$user", public`, "shop, public", "shop"}
-	// existingTables lists the schemas that have a table before the Open.
-	existingTables = []string{"", "public", "shop", "locks", "job", "shop public", "shop locks"}
-)
+var isolationLevels = []string{"read committed", "repeatable read", "serializable"}
 
-// whichTable gives the schema in which the user app locks, for each of existingTables.
-// A "!" stands for a warning. A row without a role's path holds for all of rolePaths.
-var whichTable = []struct{ want, rolePath, params string }{
-	{"app     public  refused refused refused refused refused", `"$user", public`, ""},
-	{"shop    public  shop    refused refused refused refused", "shop, public", ""},
-	{"shop    refused shop    refused refused refused refused", "shop", ""},
-	{"shop    refused shop    refused refused shop    shop   ", "", "&search_path=shop"},
-	{"app     refused refused refused refused refused refused", "", "&search_path=%22$user%22"},
-	{"shop    public  shop    refused refused refused refused", "", "&options=--search_path%3Dshop,public"},
-	{"locks   refused locks   locks   locks   refused locks  ", `"$user", public`, "&schema=locks"},
-	{"locks   refused refused locks   locks   refused refused", "shop, public", "&schema=locks"},
-	{"locks   locks   refused locks   locks   refused refused", "shop", "&schema=locks"},
-	{"locks   locks   locks   locks   locks   locks   locks  ", "", "&schema=locks&search_path=locks"},
-	{"locks   locks   refused locks   locks   refused refused", "", "&schema=locks&options=--search_path%3Dshop"},
-	{"refused refused shop!   refused refused refused refused", "", "&schema=locks&search_path=shop"},
-	{"refused refused shop!   refused refused refused refused", "", "&schema=locks&currentSchema=shop"},
-	{"locks   locks   locks   locks   locks   locks   locks  ", "", "&table=locks.lockstep_locks&schema=shop"},
-}
-
-func TestOpen_whichTable(t *testing.T) {
+func TestTables_whichTable(t *testing.T) {
 	cases := map[string]func(shop){}
-	for _, level := range isolationLevels {
-		for _, path := range rolePaths {
-			cases[level+"/"+path] = func(s shop) {
-				s.exec("ALTER ROLE app SET default_transaction_isolation = '" + level + "'")
-				s.exec("ALTER ROLE app SET search_path = " + path)
-				for _, row := range whichTable {
-					if row.rolePath == "" || row.rolePath == path {
-						s.wantTables(row.params, strings.Fields(row.want))
-					}
+	for i, path := range compat.RolePaths {
+		cases[path] = func(s shop) {
+			s.exec("ALTER ROLE app SET default_transaction_isolation = '" + isolationLevels[i] + "'")
+			s.exec("ALTER ROLE app SET search_path = " + path)
+			for _, c := range compat.TableCases(path) {
+				s.dropTables()
+				for _, schema := range c.Existing {
+					s.install(schema)
 				}
+				if got := s.openedTable(s.url("app") + c.Params); got != c.Want {
+					s.Errorf("%q with tables in %q: got %s, want %s", c.Params, c.Existing, got, c.Want)
+				}
+				want := len(c.Existing)
+				if c.Want != "refused" && !slices.Contains(c.Existing, c.Want) {
+					want++
+				}
+				s.wantLockTables(want)
 			}
 		}
 	}
 	inShop(t, cases)
 }
 
-func (s shop) wantTables(params string, want []string) {
-	for i, existing := range existingTables {
-		s.dropTables()
-		for schema := range strings.FieldsSeq(existing) {
-			s.install(schema)
-		}
-		if got := s.openedTable(s.url("app") + params); got != want[i] {
-			s.Errorf("%q with tables in %q: got %s, want %s", params, existing, got, want[i])
-		}
+// wantLockTables checks the number of lock tables, and that each has its companion beside it.
+func (s shop) wantLockTables(want int) {
+	s.Helper()
+	const from = " FROM pg_tables WHERE tablename LIKE 'lockstep_locks%'"
+	tables, schemas := number(s.T, s.admin, "SELECT count(*)"+from), number(s.T, s.admin, "SELECT count(DISTINCT schemaname)"+from)
+	if tables != 2*want || schemas != want {
+		s.Errorf("%d tables in %d schemas, want a table and its companion in %d", tables, schemas, want)
 	}
+}
+
+func TestTables_refusalSaysHowToShare(t *testing.T) {
+	inShop(t, map[string]func(shop){"": func(s shop) {
+		s.install("shop")
+		for _, params := range []string{"", "&schema=public", "&table=public.lockstep_locks", "&search_path=public"} {
+			_, err := sqltest.Open(s, s.url("app")+params)
+			s.wantAdvice(err, "to share it, write table=shop.lockstep_locks")
+			if _, after, _ := strings.Cut(fmt.Sprint(err), "to share it"); !strings.Contains(after, "accept=several-servers") {
+				s.Errorf("the option does not come last: %v", err)
+			}
+		}
+		s.wantOneLock(s.url("app")+"&table=shop.lockstep_locks", s.url("postgres")+"&schema=shop")
+		s.wantUnsafe(s.url("app")+"&schema=locks&search_path=shop&accept=several-servers", "write table=shop.lockstep_locks")
+		s.wantTablesIn("shop")
+	}})
 }
 
 var shopSchemas = []string{"public", "app", "job", "shop", "locks"}
@@ -85,7 +86,7 @@ func (s shop) dropTables() {
 	s.exec("DROP TABLE IF EXISTS " + strings.Join(tables, ", "))
 }
 
-// openedTable takes a lock, and returns where its row is in the notation of whichTable.
+// openedTable takes a lock, and returns the schema of its row, or "refused".
 func (s shop) openedTable(url string) (got string) {
 	c, err := sqltest.Open(s, url)
 	if errors.Is(err, lock.ErrUnsafeServer) {
@@ -93,7 +94,7 @@ func (s shop) openedTable(url string) (got string) {
 	}
 	must(s.T, err)
 	defer c.Close()
-	table, warnings := s.logged(c)
+	table := s.logged(c)
 	for _, schema := range shopSchemas {
 		if s.admin.QueryRow("SELECT 1 FROM "+schema+".lockstep_locks").Scan(new(int)) == nil {
 			got += schema
@@ -102,14 +103,11 @@ func (s shop) openedTable(url string) (got string) {
 	if table != got+".lockstep_locks" {
 		s.Errorf("the log shows the table %q, but the row is in %s", table, got)
 	}
-	if strings.Contains(warnings, "lockstep_locks") {
-		got += "!"
-	}
 	return got
 }
 
-// logged takes and releases a lock, and returns the table and the errors that the log shows.
-func (s shop) logged(l lock.Locker) (table, warnings string) {
+// logged takes and releases a lock, and returns the table that the log shows. It expects no warning.
+func (s shop) logged(l lock.Locker) (table string) {
 	s.Helper()
 	var log bytes.Buffer
 	logger := slog.New(slog.NewJSONHandler(&log, &slog.HandlerOptions{Level: slog.LevelDebug}))
@@ -119,42 +117,38 @@ func (s shop) logged(l lock.Locker) (table, warnings string) {
 	for line := range bytes.Lines(log.Bytes()) {
 		var entry struct{ Table, Error string }
 		must(s.T, json.Unmarshal(line, &entry))
-		table, warnings = entry.Table, warnings+entry.Error
+		if table = entry.Table; entry.Error != "" {
+			s.Errorf("the log has %q", entry.Error)
+		}
 	}
-	return table, warnings
+	return table
 }
 
-func TestOpen_schemaLikeAFlag(t *testing.T) {
-	withSchema := func(s shop, name string) (url string) {
-		s.exec(`CREATE SCHEMA "` + name + `"; GRANT ALL ON SCHEMA "` + name + `" TO PUBLIC`)
-		s.Cleanup(func() { s.exec(`DROP SCHEMA "` + name + `" CASCADE`) })
-		return s.url("postgres") + "&schema=" + name
-	}
-	inShop(t, map[string]func(shop){
-		"it is a name": func(s shop) {
-			for _, name := range []string{"t", "T", "1", "f", "F", "0"} {
-				s.wantUnsafe(withSchema(s, name), "give all clients table=")
-				s.wantTablesIn("")
-			}
-		},
-		"there is no such schema": func(s shop) {
-			sqltest.Refused(s, s.url("postgres")+"&schema=f", "does not exist")
-			s.wantOneLock(s.url("postgres")+"&schema=t", s.url("postgres")+"&schema=0")
-			s.wantTablesIn("public")
-		},
-		"a client has read it as true": func(s shop) {
-			url := withSchema(s, "t")
-			s.install("public")
-			s.install("shop") // another tenant
-			s.wantOneLock(url, s.url("postgres")+"&schema=public")
-			s.wantWarning(url, "stay in public.lockstep_locks")
-			s.install("t")
-			s.wantUnsafe(url, migration)
-		},
-	})
+func TestTables_schemaLikeAFlag(t *testing.T) {
+	inShop(t, map[string]func(shop){"": func(s shop) {
+		s.exec("CREATE SCHEMA t; CREATE SCHEMA f")
+		defer s.exec("DROP SCHEMA t, f CASCADE")
+		url := s.url("postgres")
+		sqltest.Refused(s, url+"&schema=f", "does not exist")
+		s.wantOneLock(url+"&schema=t", url+"&schema=0")
+		s.wantTablesIn("public")
+		s.wantUnsafe(url+"&table=t.lockstep_locks", "table=public.lockstep_locks")
+
+		s.dropTables()
+		useLock(s, url+"&table=t.lockstep_locks")
+		s.wantUnsafe(url+"&schema=t", "table=t.lockstep_locks")
+	}})
 }
 
-func TestOpen_temporarySchemaFirst(t *testing.T) {
+func TestTables_createIsOff(t *testing.T) {
+	inShop(t, map[string]func(shop){"": func(s shop) {
+		sqltest.Refused(s, s.url("app")+"&schema=shop&create=false", "does not exist")
+		s.wantTablesIn("")
+		s.wantOneLock(s.url("app")+"&schema=shop", s.url("app")+"&schema=shop&create=false")
+	}})
+}
+
+func TestTables_temporarySchemaFirst(t *testing.T) {
 	inShop(t, map[string]func(shop){"": func(s shop) {
 		url := s.url("postgres") + "&search_path=pg_temp,public"
 		s.wantUnsafe(url, "put pg_temp last")
@@ -163,7 +157,7 @@ func TestOpen_temporarySchemaFirst(t *testing.T) {
 }
 
 // The test holds the creators' advisory lock until all of them have taken their snapshots.
-func TestOpen_firstUsersTogether(t *testing.T) {
+func TestTables_firstUsersTogether(t *testing.T) {
 	cases := map[string]func(shop){}
 	for _, level := range isolationLevels {
 		cases[level] = func(s shop) {
@@ -195,8 +189,72 @@ func TestOpen_firstUsersTogether(t *testing.T) {
 			if len(users)-len(failures) < 2 {
 				s.Errorf("not even both processes of the first user have started: %v", failures)
 			}
-			if n := number(s.T, s.admin, "SELECT count(*) FROM pg_tables WHERE tablename LIKE 'lockstep%'"); n != 2 {
-				s.Errorf("%d tables, want one and its companion", n)
+			s.wantLockTables(1)
+		}
+	}
+	inShop(t, cases)
+}
+
+// Each client would create its table in another schema, and has a twin that must fare as it does.
+func TestTables_createdTogether(t *testing.T) {
+	const rounds = 12
+	kinds := map[string]func(s shop, url, table string) creator{
+		"sqllock": func(s shop, url, table string) creator {
+			m, err := sqllock.New(dialSQL(s.T, "postgres", url), sqllock.Config{Dialect: dialect.Postgres(), Table: table, RequestTimeout: time.Minute})
+			must(s.T, err)
+			s.Cleanup(func() { _ = m.Close() })
+			return m
+		},
+		"Mutex": func(s shop, url, table string) creator {
+			m, err := rowlock.NewMutex(dialSQL(s.T, "postgres", url), rowlock.MutexConfig{Dialect: dialect.Postgres(), Table: table})
+			must(s.T, err)
+			s.Cleanup(func() { _ = m.Close() })
+			return m
+		},
+		"Record": func(s shop, url, table string) creator {
+			r, err := rowlock.NewRecord(dialSQL(s.T, "postgres", url), rowlock.RecordConfig{Dialect: dialect.Postgres(), Table: table, RequestTimeout: time.Minute})
+			must(s.T, err)
+			s.Cleanup(func() { _ = r.Close() })
+			return r
+		},
+		"Idempotency": func(s shop, url, table string) creator { return s.idempotency(dialSQL(s.T, "postgres", url), table) },
+	}
+	cases := map[string]func(shop){}
+	for kind, newCreator := range kinds {
+		cases[kind] = func(s shop) {
+			for round := range rounds {
+				s.Run(fmt.Sprint(round), func(t *testing.T) {
+					s, table := shop{t, s.server, s.admin}, fmt.Sprint("first", round)
+					level := "&options=--default_transaction_isolation%3D" + strings.ReplaceAll(isolationLevels[round%3], " ", "%5C%20")
+					clients := [][2]string{{s.url("app") + "&search_path=app,job", table}, {s.url("job") + "&search_path=job,app", table}}
+					if kind != "Idempotency" { // for data, a named schema is meant to be separate
+						clients = append(clients, [2]string{s.url("app"), "shop." + table}, [2]string{s.url("job") + "&search_path=locks", table})
+					}
+					errs := make([]error, 2*len(clients))
+					var running sync.WaitGroup
+					start := make(chan struct{})
+					for i := range errs {
+						c := newCreator(s, clients[i/2][0]+level, clients[i/2][1])
+						running.Go(func() {
+							<-start
+							errs[i] = c.CreateSchema(s.Context())
+						})
+					}
+					close(start)
+					running.Wait()
+					started := 0
+					for _, err := range errs {
+						if err == nil {
+							started++
+						} else if !errors.Is(err, lock.ErrUnsafeServer) {
+							s.Errorf("got %v, want success or a refusal", err)
+						}
+					}
+					schemas := number(s.T, s.admin, "SELECT count(DISTINCT schemaname) FROM pg_tables WHERE tablename ~ '^"+table+"(_|$)'")
+					if schemas != 1 || started != 2 {
+						s.Errorf("tables in %d schemas and %d clients, want 1 and 2: %v", schemas, started, errs)
+					}
+				})
 			}
 		}
 	}
@@ -218,12 +276,16 @@ func (s shop) tableLockers(db *sql.DB) map[string]tableLocker {
 	return all
 }
 
-func (s shop) newLockers(db *sql.DB) map[string]tableLocker {
-	table, err := sqllock.New(db, sqllock.Config{Dialect: dialect.Postgres()})
+func (s shop) newLockers(db *sql.DB) map[string]tableLocker { return s.lockersIn(db, "", 0) }
+
+// lockersIn puts prefix before the default names of the tables.
+func (s shop) lockersIn(db *sql.DB, prefix string, accept lock.Risk) map[string]tableLocker {
+	d := dialect.Postgres()
+	table, err := sqllock.New(db, sqllock.Config{Dialect: d, Table: prefix + "lockstep_locks", Accept: accept})
 	must(s.T, err)
-	row, err := rowlock.NewMutex(db, rowlock.MutexConfig{Dialect: dialect.Postgres(), CheckEvery: time.Hour})
+	row, err := rowlock.NewMutex(db, rowlock.MutexConfig{Dialect: d, Table: prefix + "lockstep_rows", Accept: accept, CheckEvery: time.Hour})
 	must(s.T, err)
-	record, err := rowlock.NewRecord(db, rowlock.RecordConfig{Dialect: dialect.Postgres()})
+	record, err := rowlock.NewRecord(db, rowlock.RecordConfig{Dialect: d, Table: prefix + "lockstep_records", Accept: accept})
 	must(s.T, err)
 	all := map[string]tableLocker{"lockstep_locks": table, "lockstep_rows": row, "lockstep_records": record}
 	for _, l := range all {
@@ -232,7 +294,7 @@ func (s shop) newLockers(db *sql.DB) map[string]tableLocker {
 	return all
 }
 
-func TestNew_whichTable(t *testing.T) {
+func TestTables_ofConstructors(t *testing.T) {
 	inShop(t, map[string]func(shop){
 		"the session's path changes": func(s shop) {
 			db := dialSQL(s.T, "postgres", s.url("postgres"))
@@ -280,25 +342,48 @@ func TestNew_whichTable(t *testing.T) {
 			s.exec("CREATE SCHEMA " + schema + " AUTHORIZATION app; ALTER ROLE app SET search_path = " + schema + ", shop")
 			defer s.exec("DROP SCHEMA " + schema + " CASCADE")
 			for name, l := range s.tableLockers(dialSQL(s.T, "postgres", s.url("app"))) {
-				if table, _ := s.logged(l); table != schema+"."+name {
+				if table := s.logged(l); table != schema+"."+name {
 					s.Errorf("the log shows the table %q", table)
 				}
 			}
 			s.wantTablesIn(schema)
 		},
-		"a hidden catalogue": func(s shop) {
+		"a named schema beside another table": func(s shop) {
+			s.tableLockers(s.admin)
+			for name, l := range s.lockersIn(s.admin, "shop.", 0) {
+				s.wantAdvice(l.CreateSchema(s.Context()), "to share it, write table=public."+name)
+			}
+			s.wantTablesIn("public")
+			for _, l := range s.lockersIn(s.admin, "shop.", lock.RiskSeveralServers) {
+				must(s.T, l.CreateSchema(s.Context()))
+			}
+			for name, l := range s.lockersIn(s.admin, "shop.", 0) {
+				must(s.T, l.CreateSchema(s.Context()))
+				if table := s.logged(l); table != "shop."+name {
+					s.Errorf("the log shows the table %q", table)
+				}
+			}
+		},
+		"the table has moved without its companion": func(s shop) {
 			s.install("public")
-			defer s.exec("GRANT SELECT ON pg_roles, pg_namespace TO PUBLIC")
-			s.exec("REVOKE SELECT ON pg_roles FROM PUBLIC")
-			s.wantOneLock(s.url("app")+"&schema=locks&search_path=public", s.url("postgres"))
+			s.exec("ALTER TABLE lockstep_locks SET SCHEMA shop")
+			s.wantUnsafe(s.url("postgres")+"&schema=public", "table=shop.lockstep_locks")
+		},
+		"a hidden catalogue": func(s shop) {
+			defer s.exec("GRANT SELECT ON pg_settings, pg_namespace TO PUBLIC")
+			s.exec("REVOKE SELECT ON pg_settings FROM PUBLIC")
+			s.install("public")
+			s.wantOneLock(s.url("app"), s.url("postgres"))
 
 			s.exec("REVOKE SELECT ON pg_namespace FROM PUBLIC")
-			m, err := sqllock.New(dialSQL(s.T, "postgres", s.url("app")), sqllock.Config{Dialect: dialect.Postgres()})
-			must(s.T, err)
-			defer m.Close()
-			s.wantExclusion(m, useLock(s, s.url("postgres")))
-			s.wantExclusion(m, useLock(s, s.url("app")))
-			sqltest.Refused(s, s.url("app")+"&schema=locks&search_path=public", "table=SCHEMA")
+			_, err := s.newLockers(dialSQL(s.T, "postgres", s.url("app")))["lockstep_locks"].TryAcquire(s.Context(), "one")
+			s.wantAdvice(err, "write table=public.lockstep_locks")
+			s.wantUnsafe(s.url("app")+"&schema=locks&search_path=public", "write table=public.lockstep_locks")
+			s.wantUnsafe(s.url("app")+"&schema=shop", "migration")
+			for _, params := range []string{"&table=public.lockstep_locks", "&schema=public", "&search_path=public", "&accept=several-servers"} {
+				s.wantOneLock(s.url("app")+params, s.url("postgres"))
+			}
+			s.wantTablesIn("public")
 		},
 	})
 }

@@ -20,7 +20,8 @@ const (
 	RiskDataLoss
 	// RiskReplica ("replica") is a writable replica, whose locks its primary does not see.
 	RiskReplica
-	// RiskSeveralServers ("several-servers") is a set of servers that do not share their locks.
+	// RiskSeveralServers ("several-servers") is a set of servers that do not share their locks, or
+	// lock tables of one name in several schemas of PostgreSQL.
 	RiskSeveralServers
 	// RiskLockDelay ("lock-delay") is a Consul session whose lock-delay can end, or be skipped, while its holder works.
 	RiskLockDelay

@@ -105,8 +105,7 @@ func NewMutex(db *sql.DB, cfg MutexConfig) (*Mutex, error) {
 // engine is not InnoDB is lock.ErrInvalid.
 func (m *Mutex) CreateSchema(ctx context.Context) error {
 	schema := m.db.schema().With(m.table.Configured(), "name {name} NOT NULL PRIMARY KEY")
-	schema.Location, schema.ForLock = m.table.Location(), true
-	err := schema.Create(ctx)
+	err := m.table.Describe(schema).Create(ctx)
 	if err == nil {
 		m.locker.NoteWrite()
 	}

@@ -42,7 +42,8 @@ var queueSchema = map[dialect.Kind]string{
 }
 
 // CreateSchema creates the table if it is missing. An existing MySQL table whose
-// engine is not InnoDB is lock.ErrInvalid.
+// engine is not InnoDB is lock.ErrInvalid. On PostgreSQL it returns lock.ErrUnsafeServer rather than
+// create a second such table in another schema, unless the table's name contains its schema.
 func (q *Queue) CreateSchema(ctx context.Context) error {
 	return q.db.schema().With(q.table, queueSchema[q.db.cfg.Dialect.Kind()]).Create(ctx)
 }

@@ -80,13 +80,13 @@ func New(db *sql.DB, cfg Config) (*Mutex, error) {
 	}
 	cfg.NewOwner = lock.Owners(cfg.NewOwner).New
 	p := &protocol{db: db, cfg: cfg}
-	server := sqlengine.Server{Lock: sqlengine.SessionLock, Accept: cfg.Accept}
+	server := sqlengine.Server{Lock: sqlengine.SessionLock, Accept: cfg.Accept, Preflight: p.preflight}
 	if cfg.InTransaction {
 		server.Lock = sqlengine.TransactionLock
 	}
 	locker, err := pinned.New(db, p, pinned.Config{
 		Name: "sessionlock", Dialect: cfg.Dialect, Clock: cfg.Clock, TryFirst: true,
-		Server: server, Preflight: p.preflight, Warning: p.warning, InTransaction: p.inTransaction,
+		Server: server, Warning: p.warning, InTransaction: p.inTransaction,
 		CheckEvery: cfg.CheckEvery, RequestTimeout: cfg.RequestTimeout, Slice: cfg.Slice,
 	})
 	if err != nil {

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
@@ -23,12 +24,14 @@ func (p *protocol) warning() error {
 // findPooler asks two connections for their backends. Without a pooler in transaction
 // mode each has its own and keeps it. The order of the queries exposes both a pooler that
 // reuses the latest session and one that rotates them.
-func (p *protocol) findPooler(ctx context.Context) error {
+func (p *protocol) findPooler(ctx context.Context, limit sqlengine.RequestLimit) error {
 	if p.db.Stats().MaxOpenConnections == 1 {
 		return nil
 	}
 	var conns [2]*sql.Conn
 	for i := range conns {
+		ctx, cancel := limit(ctx)
+		defer cancel()
 		conn, err := p.db.Conn(ctx)
 		if err != nil {
 			return ctx.Err() // a user who is allowed one connection can still lock
@@ -38,7 +41,7 @@ func (p *protocol) findPooler(ctx context.Context) error {
 	}
 	var pids [4]int64
 	for i, conn := range []*sql.Conn{conns[0], conns[1], conns[1], conns[0]} {
-		if err := conn.QueryRowContext(ctx, "SELECT pg_backend_pid()").Scan(&pids[i]); err != nil {
+		if err := limit.Scan(ctx, conn, "SELECT pg_backend_pid()", &pids[i]); err != nil {
 			return explainPrepared(err)
 		}
 	}

@@ -33,22 +33,22 @@ type protocol struct {
 // inTransaction reports whether the next lock is held in an open transaction.
 func (p *protocol) inTransaction() bool { return p.cfg.InTransaction || p.pooled.Load() }
 
-// preflight refuses a read-only server and looks for a pooler. Unlike the check of the
-// settings, it must succeed before any lock is taken.
-func (p *protocol) preflight(ctx context.Context) error {
+// preflight refuses a read-only server and looks for a pooler. Unlike the queries
+// for the settings, which a server may refuse, it must succeed.
+func (p *protocol) preflight(ctx context.Context, limit sqlengine.RequestLimit) error {
 	postgres := p.cfg.Dialect.Kind() == dialect.KindPostgres
 	query := "SELECT " + sqlengine.MySQLReadOnly
 	if postgres {
 		query = "SELECT pg_is_in_recovery()"
 	}
 	var replica bool
-	switch err := p.db.QueryRowContext(ctx, query).Scan(&replica); {
+	switch err := limit.Scan(ctx, p.db, query, &replica); {
 	case err != nil:
 		return explainPrepared(err)
 	case replica:
 		return sqlengine.ErrReadOnly
 	case postgres:
-		return p.findPooler(ctx)
+		return p.findPooler(ctx, limit)
 	}
 	return nil
 }

@@ -23,8 +23,8 @@ type Config struct {
 	//
 	// On PostgreSQL, the first request looks for a name without a schema on the search_path.
 	// The mutex then keeps to that schema, and lock.Event.Table shows it. A table of that name
-	// in another schema is lock.ErrUnsafeServer, unless the dsn's search_path is one schema that has
-	// the table. See "Which table on PostgreSQL?" in docs/production.md.
+	// in another schema is lock.ErrUnsafeServer, unless this one exists and its schema is named, here or as
+	// the only entry of the dsn's search_path. See "Which table on PostgreSQL?" in docs/production.md.
 	Table string
 
 	// Notify makes every release on PostgreSQL send a NOTIFY on the channel named like the

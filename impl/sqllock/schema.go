@@ -20,7 +20,7 @@ func Schema(cfg Config) ([]string, error) {
 // CreateSchema creates the missing tables, and checks the server's settings as
 // [Mutex.Ping] does. Several processes may call it at once. A table name that is a
 // reserved word, or an existing MySQL table that is not InnoDB, is lock.ErrInvalid.
-// On PostgreSQL, a table in several schemas of the search_path is lock.ErrUnsafeServer.
+// On PostgreSQL, a table of this name in another schema is lock.ErrUnsafeServer; see [Config.Table].
 func (m *Mutex) CreateSchema(ctx context.Context) error {
 	statements := table.Schema(m.protocol.Dialect, m.protocol.Table.Configured())
 	return m.engine.Create(ctx, m.engine.Schema(statements))

@@ -8,8 +8,7 @@ import (
 	"io"
 	"net/url"
 	"os"
-	"slices"
-	"strconv"
+	"regexp"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
@@ -47,11 +46,17 @@ func (a *app) withInspector(ctx context.Context, rawURL string, use func(server 
 // acceptingLosses adds to a URL the risks that endanger only holders. The others stay refused,
 // because a replica or one server of several may show a lock wrongly.
 func acceptingLosses(rawURL string) string {
+	return withParam(rawURL, "accept="+(lock.RiskEviction|lock.RiskDataLoss|lock.RiskLockDelay).String())
+}
+
+// withParam adds a parameter to a URL. It leaves the rest as it is written, because lock.Open
+// recognises a badly escaped password by its form, and names a parameter by its position.
+func withParam(rawURL, param string) string {
 	separator := "?"
 	if strings.Contains(rawURL, "?") {
 		separator = "&"
 	}
-	return strings.TrimSuffix(rawURL, "#") + separator + "accept=" + (lock.RiskEviction | lock.RiskDataLoss | lock.RiskLockDelay).String()
+	return strings.TrimSuffix(rawURL, "#") + separator + param
 }
 
 // connectTo opens the backend of a URL, and connects one client to it.
@@ -68,15 +73,19 @@ func connectTo(ctx context.Context, rawURL string) (*backend.Backend, lock.Locke
 	return b, client, nil
 }
 
+// createParam matches the parameter that lets a driver create a missing table.
+var createParam = regexp.MustCompile(`([?&]create=)\w+`)
+
 // readOnlyURL checks a URL, and returns a form of it that creates nothing.
 func readOnlyURL(rawURL string) (string, error) {
 	a, err := lock.ParseAddress(rawURL)
 	if err != nil {
 		return "", err
 	}
-	base, query, _ := strings.Cut(strings.TrimSuffix(rawURL, "#"), "?")
-	_, notBool := strconv.ParseBool(a.Params.String("schema", "true"))
-	readOnly := withoutSchema(base, query, notBool != nil)
+	readOnly := createParam.ReplaceAllString(rawURL, "${1}false")
+	if a.Params.String("create", "") == "" {
+		readOnly = withParam(rawURL, "create=false")
+	}
 	switch a.Scheme {
 	case "embedded":
 		return "", errors.New("an embedded backend cannot be seen from another process: name a server, such as redis://localhost:6379")
@@ -86,28 +95,6 @@ func readOnlyURL(rawURL string) (string, error) {
 		return readOnly, nil
 	}
 	return rawURL, nil
-}
-
-// withoutSchema sets schema=false, and keeps the old value as the search_path if it is a name. It leaves
-// the rest of the query as it is written, because lock.Open recognises a badly escaped password by its
-// form, and names a parameter by its position.
-func withoutSchema(base, query string, isName bool) string {
-	const off = "schema=false"
-	var params []string
-	for param := range strings.SplitSeq(query, "&") {
-		switch value, isSchema := strings.CutPrefix(param, "schema="); {
-		case isSchema && isName:
-			params = append(params, "currentSchema=%22"+value+"%22") // Prisma's way to name a schema
-		case isSchema:
-			params = append(params, off)
-		case param != "":
-			params = append(params, param)
-		}
-	}
-	if !slices.Contains(params, off) {
-		params = append(params, off)
-	}
-	return base + "?" + strings.Join(params, "&")
 }
 
 // checkSQLiteFile refuses files that the driver would change by opening them: it

@@ -136,30 +136,36 @@ func TestLocks_evictingRedis(t *testing.T) {
 	}
 }
 
-func TestLocks_schemaLikeAFlag(t *testing.T) {
-	url := realserver.Postgres(t).DSN()
+// Whatever URL a service can use shows that service's locks, and one that it cannot use shows none.
+func TestLocks_urlOfAService(t *testing.T) {
+	server := realserver.Postgres(t)
+	url := server.DSN()
 	db, err := sql.Open("pgx", url)
 	closeAfter(t, db, err)
-	if _, err := db.Exec("CREATE SCHEMA t"); err != nil {
+	if _, err := db.Exec("CREATE SCHEMA t; CREATE SCHEMA a"); err != nil {
 		t.Fatal(err)
 	}
-	showAndFree(t, url+"&schema=1") // there is no such schema
-	lease := holdOrder(t, url+"&table=t.lockstep_locks")
-	wantRefusal := func(when string) {
+	wantRefusal := func(url, reason string) {
 		t.Helper()
-		got := lockstep("locks", url+"&schema=t", "order:1")
-		if got.status == 0 || got.stdout != "" || !strings.Contains(got.stderr, "table=") {
-			t.Errorf("%s: want the refusal that a locker with this URL gets: %+v", when, got)
+		if got := lockstep("locks", url, "order:1"); got.status == 0 || got.stdout != "" || !strings.Contains(got.stderr, reason) {
+			t.Errorf("%s: want a refusal with %q: %+v", url, reason, got)
 		}
 	}
-	wantRefusal("with a table in public and in t")
-	if _, err := db.Exec("DROP TABLE public.lockstep_locks, public.lockstep_locks_floor"); err != nil {
-		t.Fatal(err)
+	wantShown := func(url string, lease lock.Lease) {
+		t.Helper()
+		if got := lockstep("locks", url, "order:1"); !strings.Contains(got.stdout, lease.Owner()) {
+			t.Errorf("%s: want the holder %s: %+v", url, lease.Owner(), got)
+		}
 	}
-	wantRefusal("with a table in t only")
-	if got := lockstep("locks", url+"&table=t.lockstep_locks", "order:1"); !strings.Contains(got.stdout, lease.Owner()) {
-		t.Errorf("want the holder %s: %+v", lease.Owner(), got)
-	}
+	wantRefusal(url+"&schema=a", "does not exist")
+	inT := holdOrder(t, url+"&table=t.lockstep_locks")
+	wantRefusal(url+"&schema=t", "table=t.lockstep_locks") // it means true
+	inA := holdOrder(t, url+"&schema=a&accept=several-servers")
+	wantShown(url+"&table=t.lockstep_locks", inT)
+	wantShown(url+"&schema=a&search_path=a", inA)
+	wantShown(url+"&schema=a&search_path=a,public", inA)
+	wantRefusal(url+"&schema=a&search_path=t", "table=t.lockstep_locks")
+	t.Run("PgBouncer", func(t *testing.T) { wantShown(realserver.PgBouncer(t, server).DSN()+"&schema=a", inA) })
 }
 
 func TestLocks_leavesFilesAlone(t *testing.T) {

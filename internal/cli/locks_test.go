@@ -145,10 +145,10 @@ func TestLocks_wrongUsageHidesPasswords(t *testing.T) {
 
 func TestReadOnlyURL(t *testing.T) {
 	for query, want := range map[string]string{
-		"":                   "schema=false",
-		"schema=true&ttl=5s": "schema=false&ttl=5s",
-		"schema=shop":        "currentSchema=%22shop%22&schema=false",
-		"schema=t":           "schema=false",
+		"ttl=5s":                  "ttl=5s&create=false",
+		"schema=shop":             "schema=shop&create=false",
+		"create=false":            "create=false",
+		"create=true&schema=true": "create=false&schema=true",
 	} {
 		got, err := readOnlyURL("postgres://db?" + query)
 		if got != "postgres://db?"+want || err != nil {

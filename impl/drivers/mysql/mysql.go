@@ -11,7 +11,7 @@
 //	renew     whether leases are renewed, true
 //	timeout   see sqllock.Config.RequestTimeout
 //	table     name of the table
-//	schema    whether to create a missing table, true
+//	create    whether to create a missing table, true; schema means the same
 //	pool      most connections, 10
 //
 // Parameters of a session lock:

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"database/sql"
+	"encoding/json"
 	"fmt"
 	"regexp"
 
@@ -25,18 +26,19 @@ func askedPath(params map[string]string) (path string) {
 	return cmp.Or(params["search_path"], path)
 }
 
-// verifyPath refuses a session whose schemas are not those of path. It sets the path for one
-// statement only, since a pooler passes the session on.
-func verifyPath(ctx context.Context, db *sql.DB, path string) error {
-	if path == "" {
-		return nil
-	}
-	const query = "SELECT current_schemas(false)::text, set_config('search_path', $1, true), current_schemas(false)::text"
+// verifyPath returns the schemas that a session searches, and refuses it if they are not those of path.
+// It sets the path for one statement only, since a pooler passes the session on.
+func verifyPath(ctx context.Context, db *sql.DB, path string) (schemas []string, err error) {
+	const query = "SELECT to_json(current_schemas(false))::text, set_config('search_path', $1, true), " +
+		"to_json(current_schemas(false))::text"
 	var searched, asked string
-	err := db.QueryRowContext(ctx, query, path).Scan(&searched, new(string), &asked)
-	if err != nil || searched == asked {
-		return err
+	if err := db.QueryRowContext(ctx, query, path).Scan(&searched, new(string), &asked); err != nil {
+		return nil, err
 	}
-	return fmt.Errorf("%w: a pooler has dropped search_path=%s, and the session searches %s: write schema=NAME instead; "+
-		"clients with this URL may have a table there already: %s", lock.ErrUnsafeServer, path, searched, sqlengine.TwoTablesAdvice)
+	if searched != asked {
+		return nil, fmt.Errorf("%w: a pooler has dropped search_path=%s, and the session searches %s: write schema=NAME instead; "+
+			"if clients with this URL have a table there already, %s", lock.ErrUnsafeServer, path, searched, sqlengine.MergingAdvice)
+	}
+	err = json.Unmarshal([]byte(searched), &schemas)
+	return schemas, err
 }

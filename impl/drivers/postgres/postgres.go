@@ -11,9 +11,9 @@
 //	renew     whether leases are renewed, true
 //	timeout   see sqllock.Config.RequestTimeout
 //	table     name of the table
-//	schema    whether to create a missing table, true; any other value
-//	          is the schema of the table, as in Prisma's URLs, and so are
-//	          t, T, f, F, 1 and 0 if the database has a schema of that name
+//	create    whether to create a missing table, true
+//	schema    the schema of the table, as in Prisma's URLs; true and false, also
+//	          spelt t, T, 1, f, F or 0, mean the same as for create
 //	notify    whether to use LISTEN and NOTIFY for releases, true
 //	pool      most connections, 10; listening takes one more
 //
@@ -32,9 +32,10 @@
 // inside options is refused, because the server would quote it.
 //
 // Every statement of a lock table names its schema: that of table or schema, or else the one in
-// which Open finds the table. Unless table contains the schema, Open returns lock.ErrUnsafeServer if
-// other clients may be using such a table in another schema, or if a pooler has dropped the
-// search_path that the URL asks for. "Which table on PostgreSQL?" in docs/production.md has all cases.
+// which Open finds the table. If another schema has a table of that name, Open returns
+// lock.ErrUnsafeServer, unless the URL names its schema and its table exists already. It also does
+// if schema and search_path disagree, or if a pooler has dropped the search_path that the URL
+// asks for. See "Which table on PostgreSQL?" in docs/production.md.
 //
 // Among several hosts the driver uses the one that accepts writes, and looks for it
 // again after a failover. With only standbys, Open returns lock.ErrUnsafeServer.
@@ -73,30 +74,24 @@ func openTable(ctx context.Context, a lock.Address) (lock.Client, error) {
 		return nil, err
 	}
 	db := sqlurl.Pool(c, a, size)
-	if _, err := sqllock.New(db, settings.Lock); err != nil { // a bad setting must not create a table
+	if _, err := sqllock.New(db, settings.Lock); err != nil { // report a bad setting before any request
 		return handle.Fail(err, db.Close)
 	}
-	named, err := namedSchema(ctx, db, a.Params)
+	settings.Lock.Table, err = c.qualify(ctx, db, settings.Lock.Table, sqlurl.SchemaName(a.Params))
 	if err != nil {
 		return handle.Fail(markUnsafe(err), db.Close)
 	}
-	settings.Schema = settings.Schema || named != ""
-	location, err := c.locate(ctx, db, settings, named)
-	if err != nil {
-		return handle.Fail(markUnsafe(err), db.Close)
-	}
-	settings.Lock.Table = location.Qualify(settings.Lock.Table)
 	m, err := sqlurl.Mutex(ctx, db, settings)
 	if err != nil {
 		return handle.Fail(markUnsafe(err), db.Close)
 	}
 	// In transaction mode a pooler hands the listening session to other clients.
 	if listen := a.Params.Bool("notify", !c.pooled.Load()); !listen {
-		return handle.Warn(handle.New(m, db.Close), location.Warning), nil
+		return handle.New(m, db.Close), nil
 	}
 	listening := sqlurl.Pool(c, a, 1) // the listener keeps its connection, which must not starve the lock
 	listener := pgnotify.ListenOnDemand(listening, m, pgnotify.Config{Table: settings.Lock.Table})
-	return handle.Warn(handle.New(m, db.Close, listening.Close, handle.NoError(listener.Close)), location.Warning), nil
+	return handle.New(m, db.Close, listening.Close, handle.NoError(listener.Close)), nil
 }
 
 func openSession(ctx context.Context, a lock.Address) (lock.Client, error) {

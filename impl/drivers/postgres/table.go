@@ -1,54 +1,45 @@
 package postgres
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
+	"fmt"
+	"slices"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/impl/drivers/internal/sqlurl"
 	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
 	"github.com/lockstep-sim/lockstep/impl/lock"
-	"github.com/lockstep-sim/lockstep/impl/sqllock"
 )
 
-// namedSchema returns the schema that the URL names, or "". A value such as t or 0 is a name
-// only if the database has that schema, and otherwise true or false.
-func namedSchema(ctx context.Context, db *sql.DB, p *lock.Params) (string, error) {
-	name := p.String("schema", "")
-	if !sqlengine.LooksLikeFlag(name) {
-		return sqlurl.SchemaName(p), nil
+// qualify returns table after the schema that the URL names, if any: named, which comes
+// from schema=, or the only entry of a search_path. A schema in table itself comes first.
+func (c *connector) qualify(ctx context.Context, db *sql.DB, table, named string) (string, error) {
+	params := c.hosts[0].RuntimeParams
+	path := askedPath(params)
+	if strings.Contains(table, ".") || path == "" || named != "" && params["search_path"] == "" {
+		return sqlengine.Location{Schema: named}.Qualify(table), nil
 	}
-	var exists bool
-	err := db.QueryRowContext(ctx, "SELECT to_regnamespace(quote_ident($1)) IS NOT NULL", name).Scan(&exists)
-	if !exists {
+	searched, err := verifyPath(ctx, db, path)
+	if err != nil {
 		return "", err
 	}
-	return name, nil
-}
+	if named == "" {
+		if sqlengine.OneSchema.MatchString(path) && len(searched) == 1 { // behind a pooler, the server cannot see that
+			named = searched[0]
+		}
+		return sqlengine.Location{Schema: named}.Qualify(table), nil
+	}
 
-// locate returns the schema of the URL's lock table, unless the table's name contains one.
-func (c *connector) locate(ctx context.Context, db *sql.DB, s sqlurl.Settings, named string) (sqlengine.Location, error) {
-	table, params := s.Lock.Table, c.hosts[0].RuntimeParams
-	statements, err := sqllock.Schema(s.Lock)
-	if err != nil || strings.Contains(table, ".") {
-		return sqlengine.Location{}, err
+	// Other clients with this URL may lock where the path leads, so no accepted risk lifts this refusal.
+	found, err := sqlengine.SchemaOf(ctx, sqlengine.Pool{DB: db}.One, table)
+	if err != nil {
+		return "", err
 	}
-	schema := sqlengine.Schema{
-		Dialect: s.Lock.Dialect, Tables: []string{table, table + "_floor"}, Statements: statements,
-		ForLock: true, AskedPath: askedPath(params), Read: sqlengine.Pool{DB: db}.One,
-		Exec: func(ctx context.Context, statement string, args ...any) (int64, error) {
-			return sqlengine.Changed(db.ExecContext(ctx, statement, args...))
-		},
+	found = cmp.Or(found, named)
+	if found != named || path != named && !slices.Contains(searched, named) {
+		return "", fmt.Errorf("%w: schema=%s and search_path=%s disagree, so clients may use different tables: write table=%s.%s",
+			lock.ErrUnsafeServer, named, path, sqlengine.ShowSchema(found), table)
 	}
-	if named != "" && params["search_path"] == "" && !sqlengine.LooksLikeFlag(named) {
-		return sqlengine.Location{Schema: named}, schema.CheckNamed(ctx, named)
-	}
-	if err := verifyPath(ctx, db, schema.AskedPath); err != nil {
-		return sqlengine.Location{}, err
-	}
-	location, err := schema.Resolve(ctx, named, s.Schema)
-	if location.Schema == "" { // the mutex looks again, and gives the warning itself
-		return sqlengine.Location{}, err
-	}
-	return location, nil
+	return sqlengine.Location{Schema: named}.Qualify(table), nil
 }

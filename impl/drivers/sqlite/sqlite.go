@@ -10,7 +10,7 @@
 //	renew     whether leases are renewed, true
 //	timeout   see sqllock.Config.RequestTimeout
 //	table     name of the table
-//	schema    whether to create a missing table, true
+//	create    whether to create a missing table, true; schema means the same
 package sqlite
 
 import (

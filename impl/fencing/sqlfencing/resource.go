@@ -22,7 +22,8 @@ func NewResource(conn Conn, table string) *Resource {
 }
 
 // CreateSchema creates the table if it is missing. On MySQL an existing table that
-// is not InnoDB is lock.ErrInvalid.
+// is not InnoDB is lock.ErrInvalid. On PostgreSQL it returns lock.ErrUnsafeServer rather than create a
+// second such table in another schema, unless the table's name contains its schema.
 func (r *Resource) CreateSchema(ctx context.Context) error {
 	return createTable(ctx, r.conn, r.fence.Table,
 		"name {name} NOT NULL PRIMARY KEY, value BIGINT NOT NULL, token BIGINT NOT NULL")

@@ -37,20 +37,16 @@ type Keeper struct {
 	address atomic.Pointer[lock.Address] // nil unless errors are redacted; see Lease.RedactWith
 	idle    clock.Event                  // set once it is closed and nothing is running
 
-	checks     context.Context // of the checks of servers
-	stopChecks context.CancelFunc
-
 	mu      sync.Mutex
 	closed  bool
 	running int       // calls and clean-ups
-	waits   list.List // of context.CancelFunc
+	waits   list.List // of context.CancelFunc, for waiting calls and running checks
 	leases  list.List // of *Lease, until they end
 }
 
 // NewKeeper returns a Keeper whose errors begin with name.
 func NewKeeper(name string, clk clock.Clock) *Keeper {
-	checks, stop := context.WithCancel(context.Background())
-	return &Keeper{name: name, clk: clk, idle: clk.NewEvent(), checks: checks, stopChecks: stop}
+	return &Keeper{name: name, clk: clk, idle: clk.NewEvent()}
 }
 
 // SetTable sets lock.Event.Table for all later events.
@@ -138,7 +134,6 @@ func (k *Keeper) markClosed() (leases []*Lease) {
 		return nil
 	}
 	k.closed = true
-	k.stopChecks()
 	for e := k.waits.Front(); e != nil; e = e.Next() {
 		e.Value.(context.CancelFunc)()
 	}

@@ -68,12 +68,20 @@ type CheckRun struct {
 	Err  error // valid once Done is set
 }
 
-// StartCheck runs check in the background, with a context that Close ends.
-func (k *Keeper) StartCheck(check func(context.Context) error) *CheckRun {
+// StartCheck runs check in the background. Its context has the values of ctx, which a hook
+// of the connection may need, but only Close ends it.
+func (k *Keeper) StartCheck(ctx context.Context, check func(context.Context) error) *CheckRun {
+	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
+	entry := k.add(&k.waits, cancel)
+	if entry == nil {
+		cancel()
+	}
 	run := &CheckRun{Done: k.clk.NewEvent()}
 	k.Go(func() {
 		defer run.Done.Set()
-		run.Err = check(k.checks)
+		defer k.remove(&k.waits, entry)
+		defer cancel()
+		run.Err = check(ctx)
 	})
 	return run
 }
@@ -102,7 +110,7 @@ func (k *Keeper) CheckServer(ctx context.Context) error {
 	}
 	s.mu.Lock()
 	if s.latest == nil || s.latest.Done.IsSet() && s.latest.Err != nil {
-		s.latest = k.StartCheck(k.runCheck)
+		s.latest = k.StartCheck(ctx, k.runCheck)
 	}
 	run := s.latest
 	s.mu.Unlock()

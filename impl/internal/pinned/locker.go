@@ -66,8 +66,6 @@ type Config struct {
 	CheckEvery, RequestTimeout, Slice time.Duration
 	// Server is checked before the first attempt. New fills in its DB, Dialect, MaxIdle and OnLimits.
 	Server sqlengine.Server
-	// Preflight, if not nil, must succeed once before the first attempt.
-	Preflight func(context.Context) error
 	// InTransaction, if not nil, reports whether the next lock is held in an open transaction.
 	InTransaction func() bool
 	// TryFirst makes Acquire start with an attempt that does not wait.
@@ -83,7 +81,7 @@ type Locker struct {
 	cfg         Config
 	keeper      *lifecycle.Keeper
 	tags        tags
-	preflightOK atomic.Bool
+	preflightOK atomic.Bool                                 // see simulatePreflight
 	limits      atomic.Pointer[sqlengine.TransactionLimits] // set by the server check
 	wrote       atomic.Bool                                 // see NoteWrite
 	extraConn   clock.Signal                                // see serialized
@@ -104,9 +102,9 @@ func New(db *sql.DB, p Protocol, cfg Config) (*Locker, error) {
 	cfg.Server.DB, cfg.Server.Dialect, cfg.Server.MaxIdle = db, cfg.Dialect, cfg.CheckEvery+cfg.RequestTimeout
 	l := &Locker{db: db, protocol: p, cfg: cfg, keeper: lifecycle.NewKeeper(cfg.Name, cfg.Clock), extraConn: cfg.Clock.NewSignal()}
 	l.cfg.Server.OnLimits = func(limits sqlengine.TransactionLimits) { l.limits.Store(&limits) }
-	cfg.Server.Table.Attach(db, l.keeper, cfg.Clock)
+	cfg.Server.Table.Attach(cfg.Server, l.keeper, cfg.Clock)
 	l.keeper.SetCheck(l.checkServer)
-	l.preflightOK.Store(cfg.Preflight == nil)
+	l.preflightOK.Store(cfg.Server.Preflight == nil || !clock.Simulated(cfg.Clock))
 	l.extraConn.Notify()
 	return l, nil
 }
@@ -142,7 +140,7 @@ func (l *Locker) ready(ctx context.Context) error {
 	if err := l.keeper.CheckServer(ctx); err != nil {
 		return err
 	}
-	if err := l.preflight(ctx); err != nil {
+	if err := l.simulatePreflight(ctx); err != nil {
 		return err
 	}
 	if refusal := l.transactionLimits().Refusal; refusal != nil {
@@ -184,13 +182,14 @@ func (l *Locker) Operate(ctx context.Context, verb, key string, request func(con
 	return l.keeper.Describe(verb, key, err)
 }
 
-func (l *Locker) preflight(ctx context.Context) error {
+// simulatePreflight runs the only part of the check that a simulated server gets, until it has passed once.
+func (l *Locker) simulatePreflight(ctx context.Context) error {
 	if l.preflightOK.Load() {
 		return nil
 	}
 	return l.serialized(ctx, func(ctx context.Context) (err error) {
 		if !l.preflightOK.Load() {
-			err = sqlengine.ExplainFullPool(l.db, l.cfg.Preflight(ctx))
+			err = sqlengine.ExplainFullPool(l.db, l.cfg.Server.Preflight(ctx, context.WithCancel))
 			l.preflightOK.Store(err == nil)
 		}
 		return err

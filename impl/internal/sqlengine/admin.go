@@ -86,8 +86,7 @@ func (a Admin) Schema(statements []string) Schema {
 
 // Create runs [Schema.Create], and then checks the server's settings.
 func (a Admin) Create(ctx context.Context, s Schema) error {
-	s.Location, s.ForLock = a.cfg.Server.Table.Location(), true
-	if err := s.Create(ctx); err != nil {
+	if err := a.cfg.Server.Table.Describe(s).Create(ctx); err != nil {
 		return err
 	}
 	a.keeper.Reached()

@@ -4,101 +4,101 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"regexp"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/base/slicex"
 )
 
 // A namespace is a schema of PostgreSQL, as one session sees it.
 type namespace struct {
-	ID       int64
 	Name     string
-	HasTable bool // it contains the table or its companion
-	Visible  bool // one of them is what its name means in this session
-	Searched bool // it is on the search_path, even if it is not usable
-	Usable   bool // the user has the right USAGE
-	Personal bool // the search_path leads the user of this name to it
+	Searched bool // the table's name leads to it, by itself or through the search_path
+	HasTable bool // it contains something of the table's name
+	Namesake bool // it contains a table that [Schema.fromNamesakes] finds
 }
 
-// listNamespaces lists the schemas that have the table, or that the search_path can lead to.
-// It needs no privilege and waits for no table. It parses the path itself, because the server
-// skips the schemas that a user may not use. See "The Schema Search Path" in the manual.
-const listNamespaces = `WITH path AS (
-SELECT CASE WHEN m[1] LIKE '"%' THEN replace(substr(m[1], 2, length(m[1]) - 2), '""', '"') ELSE lower(m[1]) END AS entry
-FROM regexp_matches(current_setting('search_path'), '(("[^"]*")+|[^,[:space:]]+)', 'g') AS m
-), schemas AS (
-SELECT oid::bigint AS id, nspname AS name, has_schema_privilege(oid, 'USAGE') AS usable,
-nspname IN (SELECT CASE entry WHEN '$user' THEN current_user ELSE entry::name END FROM path) AS searched,
-to_regrole(quote_ident(nspname)) IS NOT NULL AND '$user' IN (SELECT entry FROM path) AS personal,
-oid IN (SELECT relnamespace {tables}) AS hastable,
-oid IN (SELECT relnamespace {tables} AND pg_table_is_visible(pg_class.oid)) AS visible
-FROM pg_namespace)
-SELECT COALESCE(json_agg(schemas ORDER BY name)::text, '[]') FROM schemas WHERE hastable OR searched OR personal`
+// listNamespaces lists the searched schemas in their order, and then the others with a namesake. It
+// waits for no table, and needs no right on the schemas.
+const listNamespaces = `SELECT COALESCE(json_agg(schemas ORDER BY place, name)::text, '[]') FROM (
+SELECT nspname AS name, array_position(%[1]s, nspname) AS place, nspname = ANY (%[1]s) AS searched,
+oid IN (SELECT relnamespace FROM pg_class WHERE relname = %[2]s) AS hastable,
+oid IN (SELECT relnamespace %[3]s) AS namesake
+FROM pg_namespace) AS schemas WHERE searched OR namesake`
 
 func (s Schema) namespaces(ctx context.Context) (all []namespace, err error) {
+	path := "current_schemas(false)"
+	if s.qualified() {
+		path = "ARRAY[" + firstName(s.Location.Qualify(s.Tables[0])) + "]"
+	}
 	var list []byte
-	if err := s.Read(ctx, strings.ReplaceAll(listNamespaces, "{tables}", s.fromTables()), nil, &list); err != nil {
+	query := fmt.Sprintf(listNamespaces, path, relname(s.Tables[0]), s.fromNamesakes())
+	if err := s.Read(ctx, query, nil, &list); err != nil {
 		return nil, err
 	}
 	err = json.Unmarshal(list, &all)
 	return all, err
 }
 
-// fromTables returns the clauses that find the tables in all schemas but the temporary ones.
-func (s Schema) fromTables() string {
-	var names []string
-	for _, table := range s.Tables {
-		names = append(names, "(parse_ident('"+strings.ReplaceAll(table, "'", "''")+"'))[1]::name")
+// fromNamesakes returns the clauses that find the table or its companion in any schema. They skip temporary
+// tables, and the one that examples/plain/row leaves behind. Applications choose common names for their
+// data, so there only a table with our columns counts.
+func (s Schema) fromNamesakes() string {
+	from := "FROM pg_class WHERE relname IN (" + strings.Join(slicex.Map(s.Tables, relname), ", ") + ") " +
+		"AND relpersistence <> 't' AND relnamespace IS DISTINCT FROM to_regnamespace('lockstep_example')"
+	if s.ForLock {
+		return from
 	}
-	return "FROM pg_class WHERE relpersistence <> 't' AND relname IN (" + strings.Join(names, ", ") + ")"
+	return from + " AND ARRAY(SELECT attname::text FROM pg_attribute WHERE attrelid = pg_class.oid) @> " +
+		"ARRAY[" + strings.Join(slicex.Map(s.columns, literal), ", ") + "]"
 }
 
-// createOnce runs a CREATE TABLE unless one of the listed schemas has the table. IF NOT EXISTS
-// would look into one schema only. The key of the advisory lock is "lockstep" in ASCII.
-const createOnce = `DO $lockstep$ BEGIN PERFORM pg_advisory_xact_lock(x'6c6f636b73746570'::bigint);
-IF NOT EXISTS (SELECT %s AND relnamespace IN (%s)) THEN %s; END IF;
-END $lockstep$`
-
-// createFirst creates the first table in the session's default schema. Of several users
-// whom one search_path leads to different schemas, only the first creates it.
-func (s Schema) createFirst(ctx context.Context, all []namespace) error {
-	var target string
-	if err := s.Read(ctx, "SELECT COALESCE(current_schema()::text, '')", nil, &target); err != nil {
-		return err
+// SchemaOf returns the schema in which a session of PostgreSQL finds table, or "". It works
+// for a user who may not read the catalogue.
+func SchemaOf(ctx context.Context, read ReadRow, table string) (schema string, err error) {
+	query := "SELECT COALESCE((parse_ident(schema))[1], '') " +
+		"FROM pg_identify_object('pg_class'::regclass, to_regclass(" + literal(table) + "), 0)"
+	if err := read(ctx, query, nil, &schema); err != nil {
+		return "", fmt.Errorf("look up the schema of table %s: %w; name it, as in table=SCHEMA.%[1]s", table, err)
 	}
-	if strings.HasPrefix(target, "pg_temp_") {
-		return fmt.Errorf("%w: the search_path begins with pg_temp, so each connection would get a temporary table %s: "+
-			"put pg_temp last, or name the table, as in table=SCHEMA.%[2]s", lock.ErrUnsafeServer, s.Tables[0])
-	}
-	var reachable []string
-	for _, n := range all {
-		if n.Searched || n.Personal {
-			reachable = append(reachable, fmt.Sprint(n.ID))
-		}
-	}
-	if len(reachable) < 2 {
-		return s.create(ctx, s.Statements[0])
-	}
-	statement := fmt.Sprintf(createOnce, s.fromTables(), strings.Join(reachable, ", "), s.Statements[0])
-	inTransaction, err := s.inTransaction(ctx)
-	if err != nil {
-		return err
-	}
-	if !inTransaction {
-		// A higher level takes its snapshot before the advisory lock, and misses the table that
-		// the lock's previous holder has created. Statements sent together are one transaction.
-		statement = "SET TRANSACTION ISOLATION LEVEL READ COMMITTED; " + statement
-	}
-	return s.create(ctx, statement)
+	return schema, nil
 }
 
-// inTransaction reports whether the caller has begun a transaction, whose level cannot be changed.
-func (s Schema) inTransaction(ctx context.Context) (bool, error) {
-	var began [2]string
-	for i := range began {
-		if err := s.Read(ctx, "SELECT transaction_timestamp()::text", nil, &began[i]); err != nil {
-			return false, err
-		}
+// OneSchema matches a search_path with a single entry, other than $user.
+var OneSchema = regexp.MustCompile(`^([^",$]+|("[^"$]*")+)$`)
+
+// namesSchema reports whether the caller has chosen the table's schema: in its name, or as the only entry
+// of the login's search_path. A role's path does not count, since two roles can disagree.
+func (s Schema) namesSchema(ctx context.Context) (bool, error) {
+	if s.qualified() {
+		return true, nil
 	}
-	return began[0] == began[1], nil
+	const query = "SELECT COALESCE(max(setting), '') FROM pg_settings WHERE name = 'search_path' AND source = 'client'"
+	var path string
+	if err := s.Read(ctx, query, nil, &path); err != nil && !noCatalogue.match(err) {
+		return false, err
+	}
+	return OneSchema.MatchString(path), nil
 }
+
+// createAlone returns SQL that runs the statements unless a schema has a namesake. An advisory lock makes
+// the test and the creation one step. A higher level than READ COMMITTED would take its snapshot before
+// that lock, and miss the table of the lock's previous holder. Statements sent together are one transaction.
+func (s Schema) createAlone(statements string) string {
+	key := "x'6c6f636b73746570'::bigint" // "lockstep" in ASCII
+	if !s.ForLock {                      // a caller's transaction keeps the lock, and must not block other tables
+		key += " + hashtext(" + relname(s.Tables[0]) + ")"
+	}
+	return "SET TRANSACTION ISOLATION LEVEL READ COMMITTED; DO " + literal("BEGIN PERFORM pg_advisory_xact_lock("+key+"); "+
+		"IF NOT EXISTS (SELECT "+s.fromNamesakes()+") THEN "+statements+"; END IF; END")
+}
+
+var literalEscapes = strings.NewReplacer(`\`, `\\`, `'`, `''`)
+
+// literal quotes text for PostgreSQL, whatever standard_conforming_strings says.
+func literal(text string) string { return "E'" + literalEscapes.Replace(text) + "'" }
+
+// firstName returns SQL for the first part of a name, as the catalogue spells it.
+func firstName(name string) string { return "(parse_ident(" + literal(name) + "))[1]::name" }
+
+func relname(table string) string { return firstName(unqualified(table)) }

@@ -3,6 +3,7 @@ package sqlengine_test
 import (
 	"context"
 	"errors"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -114,6 +115,40 @@ func outlivesItsCall(w *world) {
 		})
 		w.acquire(l).granted()
 		w.b.Tap.Clear()
+	}
+}
+
+// The session lock's search for a pooler takes several round trips, and must not begin again either.
+func poolerSearchOutlivesItsCall(w *world) {
+	l := w.locker(session, w.b.DB)
+	first, giveUp := context.WithCancel(w.Context())
+	defer giveUp()
+	w.b.Tap.Requests()
+	w.b.Tap.On("SELECT pg_backend_pid()", func(_ context.Context, send func() error) error {
+		giveUp()
+		return send()
+	})
+	_, err := l.TryAcquire(first, w.key)
+	w.want("TryAcquire", err, context.Canceled)
+	w.acquire(l).granted()
+	asked := slices.DeleteFunc(w.b.Tap.Requests(), func(r string) bool { return r != "SELECT pg_backend_pid()" })
+	if len(asked) != 4 {
+		w.Errorf("%d questions for the backend, want the four of one search", len(asked))
+	}
+}
+
+func keepsValues(w *world) {
+	type tenant struct{}
+	for _, kind := range kinds {
+		var got any
+		w.b.Tap.On(settingsQuery[w.b.Kind()], func(ctx context.Context, send func() error) error {
+			got = ctx.Value(tenant{})
+			return send()
+		})
+		must(w, w.locker(kind, w.b.DB).Ping(context.WithValue(w.Context(), tenant{}, kind)))
+		if got != kind {
+			w.Errorf("%s: the check's context has the value %v", kind, got)
+		}
 	}
 }
 

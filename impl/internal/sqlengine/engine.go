@@ -43,7 +43,7 @@ func New(protocol Protocol, cfg Config) (*Engine, error) {
 	}
 	keeper := lifecycle.NewKeeper(cfg.Name, cfg.Clock)
 	if cfg.Server.DB != nil {
-		cfg.Server.Table.Attach(cfg.Server.DB, keeper, cfg.Clock)
+		cfg.Server.Table.Attach(cfg.Server, keeper, cfg.Clock)
 		keeper.SetCheck(cfg.Server.Check(cfg.Clock, cfg.RequestTimeout))
 	}
 	return &Engine{protocol: protocol, cfg: cfg, clk: cfg.Clock, keeper: keeper, waiters: newWaiters(cfg)}, nil

@@ -56,7 +56,8 @@ var needlessQuotes = regexp.MustCompile(`^"([a-z_][a-z0-9_]*)"(\.|$)`)
 // dropQuotes shortens a quoted schema, with or without a table, for messages.
 func dropQuotes(name string) string { return needlessQuotes.ReplaceAllString(name, "$1$2") }
 
-func showSchema(schema string) string { return dropQuotes(quote(schema)) }
+// ShowSchema returns the name of a schema as table= takes it.
+func ShowSchema(schema string) string { return dropQuotes(quote(schema)) }
 
 // Rewrite is d.Rewrite for a caller's statement. Without args a ? is no placeholder, and stays.
 func Rewrite(d dialect.Dialect, statement string, names map[string]string, args []any) string {

@@ -1,62 +1,60 @@
 package sqlengine
 
 import (
-	"context"
 	"fmt"
-	"regexp"
+	"strings"
 
-	"github.com/lockstep-sim/lockstep/base/slicex"
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// TwoTablesAdvice is appended to the errors about two tables of the same name.
-const TwoTablesAdvice = `if the clients must share their locks, see "Merging two lock tables" in lockstep's ` +
-	"docs/production.md; if both tables are meant, name yours"
+// MergingAdvice points to the manual's steps for two tables of the same name.
+const MergingAdvice = `see "Merging two lock tables" in lockstep's docs/production.md`
 
-// namesakeAdvice returns the advice for a client of the schema own that has found its table in other schemas.
-// It never sends a client away from an existing table, where other processes may hold locks.
-func namesakeAdvice(own namespace, others []string, table string) string {
-	if own.HasTable {
-		return fmt.Sprintf("%s, as in table=%s.%s", TwoTablesAdvice, showSchema(own.Name), table)
+// refusal explains why a table is contested. Its advice never sends a client away from an existing
+// table, where other processes may hold locks.
+func (s Schema) refusal(p place) error {
+	table := unqualified(s.Tables[0])
+	nameIt := func(schema string) string {
+		if s.ForLock {
+			return fmt.Sprintf("write table=%s.%s in the URL, or that name in Config.Table", schema, table)
+		}
+		return fmt.Sprintf("name the table %s.%s", schema, table)
 	}
-	schema := "SCHEMA"
-	if len(others) == 1 {
-		schema = showSchema(others[0])
+	rival := "SCHEMA"
+	if len(p.rivals) == 1 {
+		rival = ShowSchema(p.rivals[0])
 	}
-	return fmt.Sprintf("to share them, write table=%s.%s in the URL, or that name in Config.Table; "+
-		"only a new, separate application should take a table of another name", schema, table)
+	const separate = "for a table of your own, create it by a migration and name its schema"
+
+	err := fmt.Errorf("there is a table %s in another schema (%s), which this client would not share", table, listSchemas(p.rivals))
+	if p.hidden != nil {
+		err = fmt.Errorf("cannot look for a table %s in other schemas (%w)", table, p.hidden)
+	}
+	switch {
+	case p.exists && p.hidden != nil:
+		err = fmt.Errorf("%w: %s", err, nameIt(ShowSchema(p.Schema)))
+	case p.exists:
+		err = fmt.Errorf("%w: to share one table, %s; to keep this client's, %s", err, MergingAdvice, nameIt(ShowSchema(p.Schema)))
+	default:
+		err = fmt.Errorf("%w: to share it, %s; %s", err, nameIt(rival), separate)
+	}
+	if s.ForLock {
+		err = lifecycle.Unless(s.Accept, lock.RiskSeveralServers, err)
+	}
+	return fmt.Errorf("%w: %w", lock.ErrUnsafeServer, err)
 }
 
-// CheckNamed returns lock.ErrUnsafeServer if a client that names a schema does not share its locks
-// with the same client without that name. A user who may not read the catalogue passes.
-func (s Schema) CheckNamed(ctx context.Context, named string) error {
-	all, err := s.namespaces(ctx)
-	if NoCatalogue(err) {
-		return nil
-	}
-	own := slicex.Find(all, func(n namespace) bool { return n.Name == named })
-	other := slicex.Find(all, func(n namespace) bool { return n.Visible && n.Name != named })
-	if other.Name == "" {
-		return err
-	}
-	return fmt.Errorf("%w: clients without schema=%s lock in %s.%s, and do not share these locks: %s",
-		lock.ErrUnsafeServer, named, showSchema(other.Name), s.Tables[0],
-		namesakeAdvice(own, []string{other.Name}, s.Tables[0]))
-}
+// maxListed limits the schemas in a message, since a database may have one for each of many tenants.
+const maxListed = 5
 
-// oneSchema matches a search_path with a single entry, other than $user.
-var oneSchema = regexp.MustCompile(`^([^",$]+|("[^"$]*")+)$`)
-
-// asksForOneSchema reports whether the login has set a search_path of one schema, which names an existing
-// table as clearly as its qualified name. A role's path does not count, since two roles can disagree.
-func (s Schema) asksForOneSchema(ctx context.Context) (bool, error) {
-	if s.AskedPath != "" {
-		return oneSchema.MatchString(s.AskedPath), nil
+func listSchemas(schemas []string) string {
+	var shown []string
+	for _, schema := range schemas[:min(len(schemas), maxListed)] {
+		shown = append(shown, ShowSchema(schema))
 	}
-	const query = "SELECT COALESCE(max(setting), '') FROM pg_settings WHERE name = 'search_path' AND source = 'client'"
-	var path string
-	if err := s.Read(ctx, query, nil, &path); err != nil && !NoCatalogue(err) {
-		return false, err
+	if more := len(schemas) - len(shown); more > 0 {
+		shown = append(shown, fmt.Sprintf("and %d more", more))
 	}
-	return oneSchema.MatchString(path), nil
+	return strings.Join(shown, ", ")
 }

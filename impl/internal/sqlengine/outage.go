@@ -40,9 +40,6 @@ func NoTable(err error) bool {
 	return noTable.match(err) || err != nil && strings.Contains(err.Error(), "no such table") // SQLite has no code for it
 }
 
-// NoCatalogue reports whether PostgreSQL refuses to show its catalogue.
-func NoCatalogue(err error) bool { return noCatalogue.match(err) }
-
 // codes is a set of errors: SQLSTATEs of PostgreSQL or their two-letter classes, and
 // numbers of MySQL and MariaDB. The names are those of the servers' error references.
 type codes struct {
@@ -114,6 +111,9 @@ var (
 
 	syntaxError = codes{[]string{"42601"}, []uint16{1064}} // syntax_error, ER_PARSE_ERROR
 	noTable     = codes{[]string{"42P01"}, []uint16{1146}} // undefined_table, ER_NO_SUCH_TABLE
+
+	// levelIsFixed refuses to change the isolation level of a transaction that has begun.
+	levelIsFixed = codes{states: []string{"25001"}} // active_sql_transaction
 
 	// noCatalogue comes from a server that hides its catalogue or only resembles PostgreSQL.
 	noCatalogue = codes{states: []string{

@@ -3,6 +3,7 @@ package sqlengine
 import (
 	"context"
 	"fmt"
+	"regexp"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
@@ -38,11 +39,16 @@ type Schema struct {
 	Tables, Statements []string
 	// ForLock marks the tables of a lock, which all of its clients must share.
 	ForLock bool
-	// AskedPath is the search_path of a URL. If it is empty, the server is asked for the login's.
-	AskedPath string
+	// Accept lists the risks that a lock takes. With lock.RiskSeveralServers, other schemas may have its table too.
+	Accept lock.Risk
 	// Location is where a locker has found the tables before, or zero.
 	Location Location
+
+	columns []string // the names of the columns that With has added
 }
+
+// columnName matches the name at the start of a column's definition. Constraints begin in upper case.
+var columnName = regexp.MustCompile(`(?:^|, )([a-z_]+) `)
 
 // With returns s with one more table. In columns, {name} stands for nameType.
 func (s Schema) With(table, columns string) Schema {
@@ -51,40 +57,42 @@ func (s Schema) With(table, columns string) Schema {
 		statement += " ENGINE = InnoDB"
 	}
 	s.Tables, s.Statements = append(s.Tables, table), append(s.Statements, statement)
+	for _, match := range columnName.FindAllStringSubmatch(columns, -1) {
+		s.columns = append(s.columns, match[1])
+	}
 	return s
 }
 
-// Create creates the tables that the server does not have, and applies [RequireInnoDB]. It
-// returns lock.ErrUnsafeServer if PostgreSQL's search_path can lead to several tables.
+// Create creates the tables that the server does not have, and applies [RequireInnoDB]. On PostgreSQL
+// it returns lock.ErrUnsafeServer if other clients may use a table of the same name in another schema.
 func (s Schema) Create(ctx context.Context) (err error) {
-	if s.Location.Schema == "" {
-		s.Location, err = s.Resolve(ctx, "", true)
+	if s.Dialect.Kind() == dialect.KindPostgres && (s.ForLock || !s.qualified()) {
+		s.Location, err = s.createFirst(ctx)
 	}
 	for i := 0; i < len(s.Tables) && err == nil; i++ {
-		table := s.Location.Qualify(s.Tables[i])
-		statement := strings.Replace(s.Statements[i], "EXISTS ", "EXISTS "+escapeMarkers(s.Location.Qualify("")), 1)
 		var exists bool
-		exists, err = s.exists(ctx, table)
-		switch {
-		case err != nil || exists:
-		case s.Location.hidden: // it could be a second table
-			err = s.Location.Warning
-		default:
-			err = s.create(ctx, statement)
+		exists, err = s.exists(ctx, s.Location.Qualify(s.Tables[i]))
+		if err == nil && !exists {
+			err = s.create(ctx, s.statement(i, s.Location))
 		}
-		err = explainSyntax(s.Tables[0], err)
 	}
+	err = explainSyntax(s.Tables[0], err)
 	if err == nil {
 		err = RequireInnoDB(ctx, s.Dialect, s.Read, s.Tables...)
 	}
 	return lifecycle.Wrapf(err, "%s: create schema", s.Package)
 }
 
+// statement returns the CREATE TABLE that puts one of the tables into a location.
+func (s Schema) statement(i int, in Location) string {
+	return strings.Replace(s.Statements[i], "EXISTS "+s.Tables[i], "EXISTS "+in.Qualify(s.Tables[i]), 1)
+}
+
 // exists asks first because IF NOT EXISTS needs the CREATE privilege even if the table
 // exists, and overlooks the tables of SQLite's attached databases.
 func (s Schema) exists(ctx context.Context, table string) (exists bool, err error) {
 	if s.Dialect.Kind() == dialect.KindPostgres { // a failed statement would abort the caller's transaction
-		err = s.Read(ctx, "SELECT to_regclass(?::text) IS NOT NULL", []any{table}, &exists)
+		err = s.Read(ctx, "SELECT to_regclass("+literal(table)+") IS NOT NULL", nil, &exists)
 		return exists, err
 	}
 	_, err = s.Exec(ctx, "SELECT 1 FROM "+table+" LIMIT 0")
@@ -98,7 +106,7 @@ func (s Schema) exists(ctx context.Context, table string) (exists bool, err erro
 // catalogue despite IF NOT EXISTS, and afterwards the table exists.
 func (s Schema) create(ctx context.Context, statement string) error {
 	_, err := s.Exec(ctx, statement)
-	if err != nil {
+	if err != nil && !levelIsFixed.match(err) {
 		_, err = s.Exec(ctx, statement)
 	}
 	return err

@@ -45,6 +45,8 @@ type Server struct {
 	Accept lock.Risk
 	// MaxIdle is the longest time between two requests on a holder's connection.
 	MaxIdle time.Duration
+	// Preflight, if not nil, is the last part of the check. It applies the limit to each of its requests.
+	Preflight func(context.Context, RequestLimit) error
 	// OnLimits, if not nil, receives the limits of a server that passes the check.
 	OnLimits func(TransactionLimits)
 }
@@ -215,6 +217,11 @@ func (s Server) Check(clk clock.Clock, timeout time.Duration) lifecycle.Check {
 		if err != nil || v.Refusal != nil {
 			return v, err
 		}
+		if s.Preflight != nil {
+			if err := s.Preflight(ctx, limit); err != nil {
+				return v, ExplainFullPool(s.DB, err)
+			}
+		}
 		if err = s.Table.pinWithin(ctx, limit); errors.Is(err, lock.ErrUnsafeServer) {
 			return lifecycle.Verdict{Refusal: err}, nil
 		}
@@ -222,18 +229,29 @@ func (s Server) Check(clk clock.Clock, timeout time.Duration) lifecycle.Check {
 	}
 }
 
-// A requestLimit returns the context for one request.
-type requestLimit func(context.Context) (context.Context, context.CancelFunc)
+// A RequestLimit returns the context for one request.
+type RequestLimit func(context.Context) (context.Context, context.CancelFunc)
 
 // conn is [Conn] within the limit.
-func (limit requestLimit) conn(ctx context.Context, db *sql.DB) (*sql.Conn, error) {
+func (limit RequestLimit) conn(ctx context.Context, db *sql.DB) (*sql.Conn, error) {
 	ctx, cancel := limit(ctx)
 	defer cancel()
 	return Conn(ctx, db)
 }
 
+// Scan reads the first row of a query within the limit. from is a *sql.DB or a *sql.Conn.
+func (limit RequestLimit) Scan(ctx context.Context, from rowQuerier, query string, dest ...any) error {
+	ctx, cancel := limit(ctx)
+	defer cancel()
+	return from.QueryRowContext(ctx, query).Scan(dest...)
+}
+
+type rowQuerier interface {
+	QueryRowContext(ctx context.Context, query string, args ...any) *sql.Row
+}
+
 // verdict judges the primary, even if the pool has idle connections to its predecessor.
-func (s Server) verdict(ctx context.Context, limit requestLimit) (v lifecycle.Verdict, err error) {
+func (s Server) verdict(ctx context.Context, limit RequestLimit) (v lifecycle.Verdict, err error) {
 	var all facts
 	_ = OnPrimary(ctx, s.DB, func() error { // the results keep its error
 		all, err = s.facts(ctx, limit)

@@ -67,6 +67,8 @@ var settingCases = []serverCase{
 	{"Check_unanswered", everywhere, unansweredCheck},
 	{"Check_busyCatalogue", everywhere, busyCatalogue},
 	{"Check_outlivesItsCall", everywhere, outlivesItsCall},
+	{"Check_poolerSearchOutlivesItsCall", "postgres", poolerSearchOutlivesItsCall},
+	{"Check_keepsValues", everywhere, keepsValues},
 	{"Check_ownTimeout", "postgres", ownTimeout},
 	{"Check_limitsEachRequest", everywhere, limitsEachRequest},
 	{"Acquire_synchronousStandby", "postgres", synchronousStandby},

@@ -86,14 +86,14 @@ const (
 type collector struct {
 	conn    *sql.Conn
 	dialect dialect.Dialect
-	limit   requestLimit
+	limit   RequestLimit
 	facts   facts
 	err     error
 }
 
 // facts returns those inputs of the rules that the user's privileges allow to read. It leaves
 // the connection as it was, unless that leads to a read-only server.
-func (s Server) facts(ctx context.Context, limit requestLimit) (facts, error) {
+func (s Server) facts(ctx context.Context, limit RequestLimit) (facts, error) {
 	conn, err := limit.conn(ctx, s.DB)
 	if err != nil {
 		return nil, err

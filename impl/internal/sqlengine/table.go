@@ -7,6 +7,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
+	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
@@ -17,6 +18,7 @@ type Table struct {
 	dialect dialect.Dialect
 	names   []string // as configured: the table, and then its companion
 	db      *sql.DB
+	accept  lock.Risk
 	keeper  *lifecycle.Keeper
 	pinned  atomic.Pointer[pin]
 }
@@ -31,23 +33,23 @@ type pin struct {
 func NewTable(d dialect.Dialect, names ...string) *Table { return &Table{dialect: d, names: names} }
 
 // Attach connects t to its locker before the first request. The locker's events then name the table.
-func (t *Table) Attach(db *sql.DB, keeper *lifecycle.Keeper, clk clock.Clock) {
+func (t *Table) Attach(s Server, keeper *lifecycle.Keeper, clk clock.Clock) {
 	if t == nil {
 		return
 	}
-	t.db, t.keeper = db, keeper
+	t.db, t.accept, t.keeper = s.DB, s.Accept, keeper
 	if !dependsOnPath(t.dialect, t.names[0]) || clock.Simulated(clk) { // a simulated database has one schema
 		t.pinTo(Location{})
 	}
 }
 
-// Pin runs [Schema.Resolve] until it has found the table once; afterwards it sends nothing.
-// A missing table is no error: the server reports it for the next statement.
+// Pin looks for the table until it has found it once; afterwards it sends nothing. A namesake in another
+// schema may be lock.ErrUnsafeServer. A missing table is no error: the server reports it for the next statement.
 func (t *Table) Pin(ctx context.Context) error {
 	return t.pinWithin(ctx, context.WithCancel)
 }
 
-func (t *Table) pinWithin(ctx context.Context, limit requestLimit) error {
+func (t *Table) pinWithin(ctx context.Context, limit RequestLimit) error {
 	if t == nil || t.pinned.Load() != nil {
 		return nil
 	}
@@ -56,25 +58,26 @@ func (t *Table) pinWithin(ctx context.Context, limit requestLimit) error {
 		return err
 	}
 	defer conn.Close()
-	read := func(ctx context.Context, query string, args []any, dest ...any) error {
-		ctx, cancel := limit(ctx)
-		defer cancel()
-		return conn.QueryRowContext(ctx, query, args...).Scan(dest...)
+	read := func(ctx context.Context, query string, _ []any, dest ...any) error { // resolve has no arguments
+		return limit.Scan(ctx, conn, query, dest...)
 	}
-	location, err := Schema{Dialect: t.dialect, Read: read, Tables: t.names, ForLock: true}.Resolve(ctx, "", false)
-	if location.Schema != "" || location.hidden {
-		t.pinTo(location)
+	p, err := t.Describe(Schema{Dialect: t.dialect, Read: read, Tables: t.names}).resolve(ctx)
+	if err == nil && p.exists {
+		t.pinTo(p.Location)
 	}
 	return err
+}
+
+// Describe returns s as the schema of t's locker.
+func (t *Table) Describe(s Schema) Schema {
+	s.ForLock, s.Accept, s.Location = true, t.accept, t.Location()
+	return s
 }
 
 func (t *Table) pinTo(location Location) {
 	name := location.Qualify(t.names[0])
 	if t.pinned.CompareAndSwap(nil, &pin{location, escapeMarkers(name)}) {
 		t.keeper.SetTable(dropQuotes(name))
-		if location.Warning != nil {
-			t.keeper.WarnLater(location.Warning)
-		}
 	}
 }
 

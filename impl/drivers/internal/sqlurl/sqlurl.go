@@ -4,6 +4,7 @@ package sqlurl
 import (
 	"context"
 	"database/sql"
+	"errors"
 	"fmt"
 	"strconv"
 
@@ -17,8 +18,8 @@ import (
 // Settings contains the parameters of a lock table.
 type Settings struct {
 	Lock sqllock.Config
-	// Schema means that missing tables are created.
-	Schema bool
+	// Create means that missing tables are created.
+	Create bool
 }
 
 // SchemaName returns the parameter schema if it is neither true nor false. Prisma's URLs
@@ -31,8 +32,10 @@ func SchemaName(p *lock.Params) string {
 	return name
 }
 
-// Parse reads accept, ttl, renew, timeout, table and schema. The caller checks p.Err.
+// Parse reads accept, ttl, renew, timeout, table, create and schema. The caller checks p.Err.
 func Parse(p *lock.Params, d dialect.Dialect) Settings {
+	namesSchema := d.Kind() == dialect.KindPostgres && SchemaName(p) != ""
+	allowed := namesSchema || p.Bool("schema", true)
 	return Settings{
 		Lock: sqllock.Config{
 			Dialect:        d,
@@ -42,7 +45,7 @@ func Parse(p *lock.Params, d dialect.Dialect) Settings {
 			RequestTimeout: p.Duration("timeout", 0),
 			Table:          p.String("table", ""),
 		},
-		Schema: d.Kind() == dialect.KindPostgres && SchemaName(p) != "" || p.Bool("schema", true),
+		Create: p.Bool("create", true) && allowed,
 	}
 }
 
@@ -73,10 +76,12 @@ func Mutex(ctx context.Context, db *sql.DB, s Settings) (*sqllock.Mutex, error) 
 // prepare creates the tables only if the server says that one is missing.
 func prepare(ctx context.Context, m *sqllock.Mutex, s Settings) error {
 	unusable := m.Ping(ctx)
-	if !s.Schema || !sqlengine.NoTable(unusable) {
+	if !s.Create || !sqlengine.NoTable(unusable) {
 		return unusable
 	}
-	if err := m.CreateSchema(ctx); err != nil {
+	if err := m.CreateSchema(ctx); errors.Is(err, lock.ErrUnsafeServer) {
+		return err
+	} else if err != nil {
 		return fmt.Errorf("%w; %w", unusable, err)
 	}
 	return m.Ping(ctx)

@@ -85,7 +85,7 @@ func (a *admissions) checkClient(ctx context.Context, c Conn) error {
 		return err
 	}
 	a.listed[c.index].Store(true)
-	errs := a.locker.askUntil(ctx, len(shards), 1, func(ctx context.Context, i int) error { return a.start(c, shards[i], false).Wait(ctx) })
+	errs := a.locker.askUntil(ctx, len(shards), 1, func(ctx context.Context, i int) error { return a.start(ctx, c, shards[i], false).Wait(ctx) })
 	if i := slices.IndexFunc(errs, isRefusal); i >= 0 {
 		return errs[i]
 	}
@@ -137,7 +137,7 @@ func (c Conn) Admit(ctx context.Context, s Spec) error {
 	}
 	shard, err := c.shardOf(ctx, s.Key)
 	if err == nil {
-		ad := a.start(c, shard, len(a.locker.servers) > 1)
+		ad := a.start(ctx, c, shard, len(a.locker.servers) > 1)
 		if ad.Done.IsSet() && ad.Err == nil {
 			return nil
 		}
@@ -160,7 +160,7 @@ func (c Conn) Admit(ctx context.Context, s Spec) error {
 // start returns the check that has passed or is running, or else a new one. It runs in the
 // background, because a Redlock gives a server less time than a check may need. With keepRefusal
 // it also returns a recent refusal.
-func (a *admissions) start(c, shard Conn, keepRefusal bool) admission {
+func (a *admissions) start(ctx context.Context, c, shard Conn, keepRefusal bool) admission {
 	l, id := a.locker, serverID{c.index, shard.addr}
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -169,7 +169,7 @@ func (a *admissions) start(c, shard Conn, keepRefusal bool) admission {
 	case !ad.Done.IsSet(), ad.Err == nil, keepRefusal && isRefusal(ad.Err) && l.clk.Now().Sub(ad.began) < recheckAfter:
 		return ad
 	}
-	run := l.keeper.StartCheck(func(ctx context.Context) error {
+	run := l.keeper.StartCheck(ctx, func(ctx context.Context) error {
 		runID, err := checker{shard, lifecycle.CheckTimeout(l.cfg.RequestTimeout)}.check(ctx, l.kind.Needs, l.cfg)
 		twice := lifecycle.Unless(l.cfg.Accept, lock.RiskDataLoss, errSameServer)
 		if err == nil && twice != nil && !a.claim(runID, c.index) {

@@ -11,7 +11,7 @@ import (
 )
 
 // lastRelease is the commit whose processes must share their locks with the current ones.
-const lastRelease = "780b23f44b0a50ba49ce59b28d50840bc7166892"
+const lastRelease = "6dfd2a089d1e56786be8659a5a1d8dc3ed79a99b"
 
 // buildReleased builds the worker against the source of lastRelease.
 // An overlay adds this package, so the cached source stays as it was committed. The worker uses

@@ -1,7 +1,6 @@
 package mixed
 
 import (
-	"database/sql"
 	"fmt"
 	"hash/crc32"
 	"sync"
@@ -22,31 +21,6 @@ func TestLocks_sharedWithRelease(t *testing.T) {
 			}
 		})
 	}
-}
-
-// Release 11 marks a table that it creates for schema=, and then lets a client without a schema create a second one.
-func TestLocks_markedTable(t *testing.T) {
-	realserver.Slow(t)
-	released, server := buildReleased(t), realserver.Postgres(t)
-	db, err := sql.Open("pgx", server.DSN())
-	must(t, err)
-	defer db.Close()
-	_, err = db.Exec("CREATE SCHEMA billing; CREATE USER app; GRANT CREATE ON SCHEMA public TO app")
-	must(t, err)
-	url := server.DSN() + "&" + settings[1:]
-	subject{kind: "url", address: url + "&schema=billing", tokens: true}.share(t, released)
-	var comment string
-	must(t, db.QueryRow("SELECT obj_description('billing.lockstep_locks'::regclass)").Scan(&comment))
-	if comment != "deliberately separate" {
-		t.Fatalf("the table's comment is %q, want the mark", comment)
-	}
-
-	t.Run("each client names the table that it uses", func(t *testing.T) {
-		billing := released.start(t, "url", url+"&schema=billing")
-		neighbour := "postgres://app@" + server.Addr() + "/postgres" + settings
-		roll(t, released.start(t, "url", neighbour), current.start(t, "url", neighbour+"&table=public.lockstep_locks"))
-		roll(t, billing, current.start(t, "url", url+"&table=billing.lockstep_locks"))
-	})
 }
 
 // share plays the released version against the current one, in both roles, and then two workers of each at once.

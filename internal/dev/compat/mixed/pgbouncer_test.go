@@ -43,16 +43,9 @@ func TestDeployment_upgradeBehindPgBouncer(t *testing.T) {
 			}
 		})
 	}
-	t.Run("schema and search_path", func(t *testing.T) {
-		execute(t, "DROP SCHEMA IF EXISTS public, shop CASCADE")
-		execute(t, "CREATE SCHEMA public; CREATE SCHEMA shop; CREATE SCHEMA locks")
-		current.start(t, "url", direct+"&schema=shop") // the table that such a URL has led to
-		both := direct + "&schema=locks&search_path=shop"
-		roll(t, released.start(t, "url", both), current.start(t, "url", both))
-	})
 }
 
-// Where schema=t was read as true, the table is in public. Both versions must keep locking there.
+// schema=t means true, even if the database has a schema t. Both versions must keep locking in public.
 func TestDeployment_schemaLikeAFlag(t *testing.T) {
 	sweep.Only(t)
 	server := realserver.Postgres(t)

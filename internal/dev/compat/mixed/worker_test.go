@@ -36,8 +36,8 @@ func releasedVersion(name, binary string) version {
 	return version{name, func(t *testing.T, kind, address string, in, out *os.File) {
 		cmd := exec.CommandContext(t.Context(), binary, kind, address)
 		cmd.Stdin, cmd.Stdout, cmd.Stderr = in, out, t.Output()
-		if err := cmd.Run(); t.Context().Err() == nil {
-			t.Errorf("the %s worker ended early: %v", name, err)
+		if err := cmd.Run(); err != nil && t.Context().Err() == nil {
+			t.Errorf("the %s worker has failed: %v", name, err)
 		}
 	}}
 }
@@ -53,11 +53,21 @@ type worker struct {
 // start returns a worker that has opened its lock and lives until the test ends.
 func (v version) start(t *testing.T, kind, address string) *worker {
 	t.Helper()
+	w, refusal := v.open(t, kind, address)
+	if refusal != "" {
+		t.Fatalf("the %s worker has not opened its lock: %s", v.name, refusal)
+	}
+	return w
+}
+
+// open is start for a lock that may be refused. It then returns the worker's error.
+func (v version) open(t *testing.T, kind, address string) (w *worker, refusal string) {
+	t.Helper()
 	in, commands, err := os.Pipe()
 	must(t, err)
 	answers, out, err := os.Pipe()
 	must(t, err)
-	w := &worker{t, v.name, commands, make(chan string, 1)}
+	w = &worker{t, v.name, commands, make(chan string, 1)}
 	var running sync.WaitGroup
 	running.Go(func() {
 		defer in.Close()
@@ -75,8 +85,17 @@ func (v version) start(t *testing.T, kind, address string) *worker {
 		commands.Close()
 		running.Wait()
 	})
-	w.expect("ready")
-	return w
+	select {
+	case line := <-w.answers:
+		if strings.HasPrefix(line, "error ") {
+			return nil, line
+		} else if line != "ready" {
+			t.Fatalf("the %s worker answered %q, want \"ready\"", w.name, line)
+		}
+	case <-time.After(patience):
+		t.Fatalf("the %s worker did not start within %v", w.name, patience)
+	}
+	return w, ""
 }
 
 // send does not report errors: a dead worker shows when its answer is read.
