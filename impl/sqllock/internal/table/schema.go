@@ -3,15 +3,11 @@ package table
 import "github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 
 // Keys are compared byte by byte. MySQL needs a binary type for that: a text column would
-// treat "a", "A" and "a " as one key. Its index on the expiry serves processes of earlier
-// releases, whose clean-up would otherwise lock every row.
+// treat "a", "A" and "a " as one key.
 var schema = map[dialect.Kind][]string{
-	dialect.KindSQLite:   {createLocks("TEXT", "INTEGER", "") + " WITHOUT ROWID", createFloor("INTEGER")},
-	dialect.KindPostgres: {createLocks("TEXT", "BIGINT", ""), createFloor("BIGINT")},
-	dialect.KindMySQL: {
-		createLocks("VARBINARY(255)", "BIGINT", ",\nKEY by_expiry (expires_ms)") + " ENGINE = InnoDB",
-		createFloor("BIGINT") + " ENGINE = InnoDB",
-	},
+	dialect.KindSQLite:   {createLocks("TEXT", "INTEGER") + " WITHOUT ROWID", createFloor("INTEGER")},
+	dialect.KindPostgres: {createLocks("TEXT", "BIGINT"), createFloor("BIGINT")},
+	dialect.KindMySQL:    {createLocks("VARBINARY(255)", "BIGINT") + " ENGINE = InnoDB", createFloor("BIGINT") + " ENGINE = InnoDB"},
 }
 
 // Schema returns the statements that create the named table and its floor.
@@ -22,13 +18,13 @@ func Schema(d dialect.Dialect, name string) (creates []string) {
 	return creates
 }
 
-func createLocks(text, number, index string) string {
+func createLocks(text, number string) string {
 	return `
 CREATE TABLE IF NOT EXISTS {table} (
 name ` + text + ` NOT NULL PRIMARY KEY,
 owner ` + text + ` NOT NULL,
 token ` + number + ` NOT NULL,
-expires_ms ` + number + ` NOT NULL` + index + `
+expires_ms ` + number + ` NOT NULL
 )`
 }
 
