@@ -87,7 +87,7 @@ func NewMutex(db *sql.DB, cfg MutexConfig) (*Mutex, error) {
 	if err != nil {
 		return nil, err
 	}
-	table := sqlengine.NewTable(cfg.Dialect, name)
+	table := sqlengine.NewTable(name)
 	cfg.NewOwner = lock.Owners(cfg.NewOwner).New
 	locker, err := pinned.New(db, newRowProtocol(rows, table, cfg.NewOwner), pinned.Config{
 		Name: "rowlock", Dialect: cfg.Dialect, Clock: cfg.Clock,

@@ -62,7 +62,7 @@ func NewRecord(db *sql.DB, cfg RecordConfig) (*Record, error) {
 	if err != nil {
 		return nil, err
 	}
-	table := sqlengine.NewTable(cfg.Dialect, name, name+"_holds")
+	table := sqlengine.NewTable(name, name+"_holds")
 	durably := sqlengine.Durably(cfg.Dialect, cfg.Clock)
 	p := recordProtocol{
 		db: rows, table: table, logsStatements: new(atomic.Bool),

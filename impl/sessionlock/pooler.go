@@ -41,7 +41,7 @@ func (p *protocol) findPooler(ctx context.Context, limit sqlengine.RequestLimit)
 	}
 	var pids [4]int64
 	for i, conn := range []*sql.Conn{conns[0], conns[1], conns[1], conns[0]} {
-		if err := limit.Scan(ctx, conn, "SELECT pg_backend_pid()", &pids[i]); err != nil {
+		if err := limit.Scan(ctx, conn.QueryRowContext, "SELECT pg_backend_pid()", &pids[i]); err != nil {
 			return explainPrepared(err)
 		}
 	}

@@ -42,7 +42,7 @@ func (p *protocol) preflight(ctx context.Context, limit sqlengine.RequestLimit) 
 		query = "SELECT pg_is_in_recovery()"
 	}
 	var replica bool
-	switch err := limit.Scan(ctx, p.db, query, &replica); {
+	switch err := limit.Scan(ctx, p.db.QueryRowContext, query, &replica); {
 	case err != nil:
 		return explainPrepared(err)
 	case replica:

@@ -74,9 +74,6 @@ func openTable(ctx context.Context, a lock.Address) (lock.Client, error) {
 		return nil, err
 	}
 	db := sqlurl.Pool(c, a, size)
-	if _, err := sqllock.New(db, settings.Lock); err != nil { // report a bad setting before any request
-		return handle.Fail(err, db.Close)
-	}
 	settings.Lock.Table, err = c.qualify(ctx, db, settings.Lock.Table, sqlurl.SchemaName(a.Params))
 	if err != nil {
 		return handle.Fail(markUnsafe(err), db.Close)

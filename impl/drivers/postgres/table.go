@@ -18,7 +18,7 @@ func (c *connector) qualify(ctx context.Context, db *sql.DB, table, named string
 	params := c.hosts[0].RuntimeParams
 	path := askedPath(params)
 	if strings.Contains(table, ".") || path == "" || named != "" && params["search_path"] == "" {
-		return sqlengine.Location{Schema: named}.Qualify(table), nil
+		return sqlengine.Qualify(named, table), nil
 	}
 	searched, err := verifyPath(ctx, db, path)
 	if err != nil {
@@ -28,7 +28,7 @@ func (c *connector) qualify(ctx context.Context, db *sql.DB, table, named string
 		if sqlengine.OneSchema.MatchString(path) && len(searched) == 1 { // behind a pooler, the server cannot see that
 			named = searched[0]
 		}
-		return sqlengine.Location{Schema: named}.Qualify(table), nil
+		return sqlengine.Qualify(named, table), nil
 	}
 
 	// Other clients with this URL may lock where the path leads, so no accepted risk lifts this refusal.
@@ -41,5 +41,5 @@ func (c *connector) qualify(ctx context.Context, db *sql.DB, table, named string
 		return "", fmt.Errorf("%w: schema=%s and search_path=%s disagree, so clients may use different tables: write table=%s.%s",
 			lock.ErrUnsafeServer, named, path, sqlengine.ShowSchema(found), table)
 	}
-	return sqlengine.Location{Schema: named}.Qualify(table), nil
+	return sqlengine.Qualify(named, table), nil
 }

@@ -109,6 +109,6 @@ func (a Admin) read(ctx context.Context, query string, args []any, dest ...any) 
 
 func (a Admin) rewrite(statement string) string {
 	t := a.cfg.Server.Table
-	second := escapeMarkers(t.Location().Qualify(t.names[1]))
+	second := Qualify(t.current().schema, t.names[1])
 	return a.cfg.Dialect.Rewrite(statement, map[string]string{"table": t.SQL(), "second": second})
 }

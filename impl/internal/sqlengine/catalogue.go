@@ -28,8 +28,8 @@ FROM pg_namespace) AS schemas WHERE searched OR namesake`
 
 func (s Schema) namespaces(ctx context.Context) (all []namespace, err error) {
 	path := "current_schemas(false)"
-	if s.qualified() {
-		path = "ARRAY[" + firstName(s.Location.Qualify(s.Tables[0])) + "]"
+	if !s.followsPath() {
+		path = "ARRAY[" + firstName(s.name()) + "]"
 	}
 	var list []byte
 	query := fmt.Sprintf(listNamespaces, path, relname(s.Tables[0]), s.fromNamesakes())
@@ -46,7 +46,7 @@ func (s Schema) namespaces(ctx context.Context) (all []namespace, err error) {
 func (s Schema) fromNamesakes() string {
 	from := "FROM pg_class WHERE relname IN (" + strings.Join(slicex.Map(s.Tables, relname), ", ") + ") " +
 		"AND relpersistence <> 't' AND relnamespace IS DISTINCT FROM to_regnamespace('lockstep_example')"
-	if s.ForLock {
+	if s.forLock {
 		return from
 	}
 	return from + " AND ARRAY(SELECT attname::text FROM pg_attribute WHERE attrelid = pg_class.oid) @> " +
@@ -70,7 +70,7 @@ var OneSchema = regexp.MustCompile(`^([^",$]+|("[^"$]*")+)$`)
 // namesSchema reports whether the caller has chosen the table's schema: in its name, or as the only entry
 // of the login's search_path. A role's path does not count, since two roles can disagree.
 func (s Schema) namesSchema(ctx context.Context) (bool, error) {
-	if s.qualified() {
+	if !s.followsPath() {
 		return true, nil
 	}
 	const query = "SELECT COALESCE(max(setting), '') FROM pg_settings WHERE name = 'search_path' AND source = 'client'"
@@ -86,17 +86,17 @@ func (s Schema) namesSchema(ctx context.Context) (bool, error) {
 // that lock, and miss the table of the lock's previous holder. Statements sent together are one transaction.
 func (s Schema) createAlone(statements string) string {
 	key := "x'6c6f636b73746570'::bigint" // "lockstep" in ASCII
-	if !s.ForLock {                      // a caller's transaction keeps the lock, and must not block other tables
+	if !s.forLock {                      // a caller's transaction keeps the lock, and must not block other tables
 		key += " + hashtext(" + relname(s.Tables[0]) + ")"
 	}
 	return "SET TRANSACTION ISOLATION LEVEL READ COMMITTED; DO " + literal("BEGIN PERFORM pg_advisory_xact_lock("+key+"); "+
 		"IF NOT EXISTS (SELECT "+s.fromNamesakes()+") THEN "+statements+"; END IF; END")
 }
 
-var literalEscapes = strings.NewReplacer(`\`, `\\`, `'`, `''`)
-
 // literal quotes text for PostgreSQL, whatever standard_conforming_strings says.
-func literal(text string) string { return "E'" + literalEscapes.Replace(text) + "'" }
+func literal(text string) string {
+	return "E'" + strings.NewReplacer(`\`, `\\`, `'`, `''`).Replace(text) + "'"
+}
 
 // firstName returns SQL for the first part of a name, as the catalogue spells it.
 func firstName(name string) string { return "(parse_ident(" + literal(name) + "))[1]::name" }

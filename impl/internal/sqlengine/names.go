@@ -63,14 +63,3 @@ func ShowSchema(schema string) string { return dropQuotes(quote(schema)) }
 func Rewrite(d dialect.Dialect, statement string, names map[string]string, args []any) string {
 	return sqlscan.Rewrite(string(d.Kind()), d.Now(), statement, names, len(args) > 0)
 }
-
-var markerEscapes = strings.NewReplacer(`\`, `\\`, "?", `\003F`, "{", `\007B`)
-
-// escapeMarkers hides the markers of dialect.Rewrite in a name that begins with a quoted schema.
-// It uses PostgreSQL's Unicode escapes for identifiers.
-func escapeMarkers(name string) string {
-	if !strings.ContainsAny(name, "?{") {
-		return name
-	}
-	return "U&" + markerEscapes.Replace(name)
-}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
@@ -16,7 +17,7 @@ const MergingAdvice = `see "Merging two lock tables" in lockstep's docs/producti
 func (s Schema) refusal(p place) error {
 	table := unqualified(s.Tables[0])
 	nameIt := func(schema string) string {
-		if s.ForLock {
+		if s.forLock {
 			return fmt.Sprintf("write table=%s.%s in the URL, or that name in Config.Table", schema, table)
 		}
 		return fmt.Sprintf("name the table %s.%s", schema, table)
@@ -25,22 +26,20 @@ func (s Schema) refusal(p place) error {
 	if len(p.rivals) == 1 {
 		rival = ShowSchema(p.rivals[0])
 	}
-	const separate = "for a table of your own, create it by a migration and name its schema"
-
 	err := fmt.Errorf("there is a table %s in another schema (%s), which this client would not share", table, listSchemas(p.rivals))
 	if p.hidden != nil {
 		err = fmt.Errorf("cannot look for a table %s in other schemas (%w)", table, p.hidden)
 	}
 	switch {
 	case p.exists && p.hidden != nil:
-		err = fmt.Errorf("%w: %s", err, nameIt(ShowSchema(p.Schema)))
+		err = fmt.Errorf("%w: %s", err, nameIt(ShowSchema(p.schema)))
 	case p.exists:
-		err = fmt.Errorf("%w: to share one table, %s; to keep this client's, %s", err, MergingAdvice, nameIt(ShowSchema(p.Schema)))
+		err = fmt.Errorf("%w: to share one table, %s; to keep this client's, %s", err, MergingAdvice, nameIt(ShowSchema(p.schema)))
 	default:
-		err = fmt.Errorf("%w: to share it, %s; %s", err, nameIt(rival), separate)
+		err = fmt.Errorf("%w: to share it, %s; for one of your own, create it by a migration and name its schema", err, nameIt(rival))
 	}
-	if s.ForLock {
-		err = lifecycle.Unless(s.Accept, lock.RiskSeveralServers, err)
+	if s.forLock {
+		err = lifecycle.Unless(s.accept, lock.RiskSeveralServers, err)
 	}
 	return fmt.Errorf("%w: %w", lock.ErrUnsafeServer, err)
 }
@@ -49,12 +48,9 @@ func (s Schema) refusal(p place) error {
 const maxListed = 5
 
 func listSchemas(schemas []string) string {
-	var shown []string
-	for _, schema := range schemas[:min(len(schemas), maxListed)] {
-		shown = append(shown, ShowSchema(schema))
+	list := strings.Join(slicex.Map(schemas[:min(len(schemas), maxListed)], ShowSchema), ", ")
+	if more := len(schemas) - maxListed; more > 0 {
+		list += fmt.Sprintf(", and %d more", more)
 	}
-	if more := len(schemas) - len(shown); more > 0 {
-		shown = append(shown, fmt.Sprintf("and %d more", more))
-	}
-	return strings.Join(shown, ", ")
+	return list
 }

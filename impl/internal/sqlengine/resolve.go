@@ -28,26 +28,23 @@ func unqualified(table string) string {
 	return table[strings.LastIndex(table, ".")+1:]
 }
 
-// A Location is the PostgreSQL schema of a table and its companion.
-type Location struct {
-	// Schema is empty if the table's name needs none, or if the table was not found.
-	Schema string
-}
-
-// Qualify returns table after the quoted schema, if there is one and the name has none.
-func (l Location) Qualify(table string) string {
-	if l.Schema == "" || !withoutSchema.MatchString(table) {
+// Qualify returns table after a quoted schema of PostgreSQL, unless schema is empty or the name has one.
+func Qualify(schema, table string) string {
+	if schema == "" || !withoutSchema.MatchString(table) {
 		return table
 	}
-	return quote(l.Schema) + "." + table
+	return quote(schema) + "." + table
 }
 
-// qualified reports whether the table's schema is settled without the search_path.
-func (s Schema) qualified() bool { return !dependsOnPath(s.Dialect, s.Location.Qualify(s.Tables[0])) }
+// name returns the first table's name, with its schema if that is known.
+func (s Schema) name() string { return Qualify(s.in, s.Tables[0]) }
+
+// followsPath reports whether the search_path decides which table is meant.
+func (s Schema) followsPath() bool { return dependsOnPath(s.Dialect, s.name()) }
 
 // A place is the schema in which a session finds a table, or else would create it.
 type place struct {
-	Location
+	schema string // empty if there is none, or if the name contains it and the catalogue is hidden
 	exists bool
 	rivals []string // the other schemas with a namesake
 	hidden error    // why the user cannot look for rivals, or nil
@@ -63,14 +60,14 @@ func (s Schema) resolve(ctx context.Context) (place, error) {
 	switch {
 	case err != nil:
 		return place{}, err
-	case strings.HasPrefix(p.Schema, "pg_temp"):
+	case strings.HasPrefix(p.schema, "pg_temp"):
 		return place{}, fmt.Errorf("%w: the search_path begins with pg_temp, so each connection would get a temporary table %s: "+
 			"put pg_temp last, or name the table, as in table=SCHEMA.%[2]s", lock.ErrUnsafeServer, unqualified(s.Tables[0]))
-	case !p.contested() || s.Accept&lock.RiskSeveralServers != 0:
+	case !p.contested() || s.accept&lock.RiskSeveralServers != 0:
 		return p, nil
 	}
 	named, err := s.namesSchema(ctx)
-	if err != nil || named && (p.exists || !s.ForLock) {
+	if err != nil || named && (p.exists || !s.forLock) {
 		return p, err
 	}
 	return place{}, s.refusal(p)
@@ -88,9 +85,9 @@ func (s Schema) find(ctx context.Context) (p place, err error) {
 		slicex.Find(all, func(n namespace) bool { return n.Searched && n.Namesake }), // a companion has the tokens
 		slicex.Find(all, func(n namespace) bool { return n.Searched }),
 	)
-	p.Schema, p.exists = own.Name, own.HasTable
+	p.schema, p.exists = own.Name, own.HasTable
 	for _, n := range all {
-		if n.Namesake && n != own && (s.ForLock || !p.exists || n.Searched) {
+		if n.Namesake && n != own && (s.forLock || !p.exists || n.Searched) {
 			p.rivals = append(p.rivals, n.Name)
 		}
 	}
@@ -99,12 +96,12 @@ func (s Schema) find(ctx context.Context) (p place, err error) {
 
 // findBlindly is find for a user who may not read the catalogue. It sees only the session's own table.
 func (s Schema) findBlindly(ctx context.Context, hidden error) (p place, err error) {
-	p.Location = s.Location
-	p.exists, err = s.exists(ctx, p.Qualify(s.Tables[0]))
-	if p.exists && !s.qualified() {
-		p.Schema, err = SchemaOf(ctx, s.Read, s.Tables[0])
+	p.schema = s.in
+	p.exists, err = s.exists(ctx, s.name())
+	if p.exists && s.followsPath() {
+		p.schema, err = SchemaOf(ctx, s.Read, s.Tables[0])
 	}
-	if s.ForLock || !p.exists {
+	if s.forLock || !p.exists {
 		p.hidden = hidden
 	}
 	return p, err
@@ -112,14 +109,14 @@ func (s Schema) findBlindly(ctx context.Context, hidden error) (p place, err err
 
 // createFirst returns where the tables belong on PostgreSQL. If no schema has a namesake, it creates them;
 // of several clients that start together, only one does. In any other case the rule decides.
-func (s Schema) createFirst(ctx context.Context) (Location, error) {
+func (s Schema) createFirst(ctx context.Context) (schema string, err error) {
 	p, err := s.resolve(ctx)
-	if err != nil || p.exists || p.contested() || p.Schema == "" {
-		return p.Location, err
+	if err != nil || p.exists || p.contested() || p.schema == "" {
+		return p.schema, err
 	}
 	var statements []string
 	for i := range s.Tables {
-		statements = append(statements, s.statement(i, p.Location))
+		statements = append(statements, s.statement(i, p.schema))
 	}
 	err = s.create(ctx, s.createAlone(strings.Join(statements, "; ")))
 	if levelIsFixed.match(err) {
@@ -127,8 +124,8 @@ func (s Schema) createFirst(ctx context.Context) (Location, error) {
 			"create it outside, or name its schema: %w", lock.ErrInvalid, s.Tables[0], err)
 	}
 	if err != nil {
-		return Location{}, err
+		return "", err
 	}
 	p, err = s.resolve(ctx)
-	return p.Location, err
+	return p.schema, err
 }

@@ -37,14 +37,11 @@ type Schema struct {
 	Exec    func(ctx context.Context, statement string, args ...any) (int64, error)
 	// Statements contains a CREATE TABLE IF NOT EXISTS for each of the Tables.
 	Tables, Statements []string
-	// ForLock marks the tables of a lock, which all of its clients must share.
-	ForLock bool
-	// Accept lists the risks that a lock takes. With lock.RiskSeveralServers, other schemas may have its table too.
-	Accept lock.Risk
-	// Location is where a locker has found the tables before, or zero.
-	Location Location
 
-	columns []string // the names of the columns that With has added
+	forLock bool      // all clients of a lock must share its tables
+	accept  lock.Risk // with lock.RiskSeveralServers, other schemas may have them too
+	in      string    // the schema of PostgreSQL that has the tables, if it is known
+	columns []string  // the names of the columns that With has added
 }
 
 // columnName matches the name at the start of a column's definition. Constraints begin in upper case.
@@ -66,14 +63,14 @@ func (s Schema) With(table, columns string) Schema {
 // Create creates the tables that the server does not have, and applies [RequireInnoDB]. On PostgreSQL
 // it returns lock.ErrUnsafeServer if other clients may use a table of the same name in another schema.
 func (s Schema) Create(ctx context.Context) (err error) {
-	if s.Dialect.Kind() == dialect.KindPostgres && (s.ForLock || !s.qualified()) {
-		s.Location, err = s.createFirst(ctx)
+	if s.Dialect.Kind() == dialect.KindPostgres && (s.forLock || s.followsPath()) {
+		s.in, err = s.createFirst(ctx)
 	}
 	for i := 0; i < len(s.Tables) && err == nil; i++ {
 		var exists bool
-		exists, err = s.exists(ctx, s.Location.Qualify(s.Tables[i]))
+		exists, err = s.exists(ctx, Qualify(s.in, s.Tables[i]))
 		if err == nil && !exists {
-			err = s.create(ctx, s.statement(i, s.Location))
+			err = s.create(ctx, s.statement(i, s.in))
 		}
 	}
 	err = explainSyntax(s.Tables[0], err)
@@ -83,9 +80,9 @@ func (s Schema) Create(ctx context.Context) (err error) {
 	return lifecycle.Wrapf(err, "%s: create schema", s.Package)
 }
 
-// statement returns the CREATE TABLE that puts one of the tables into a location.
-func (s Schema) statement(i int, in Location) string {
-	return strings.Replace(s.Statements[i], "EXISTS "+s.Tables[i], "EXISTS "+in.Qualify(s.Tables[i]), 1)
+// statement returns the CREATE TABLE that puts one of the tables into a schema of PostgreSQL, if it is not empty.
+func (s Schema) statement(i int, schema string) string {
+	return strings.Replace(s.Statements[i], "EXISTS "+s.Tables[i], "EXISTS "+Qualify(schema, s.Tables[i]), 1)
 }
 
 // exists asks first because IF NOT EXISTS needs the CREATE privilege even if the table

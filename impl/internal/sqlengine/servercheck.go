@@ -45,7 +45,7 @@ type Server struct {
 	Accept lock.Risk
 	// MaxIdle is the longest time between two requests on a holder's connection.
 	MaxIdle time.Duration
-	// Preflight, if not nil, is the last part of the check. It applies the limit to each of its requests.
+	// Preflight, if not nil, ends the check of a lock without a table. It applies the limit to each request.
 	Preflight func(context.Context, RequestLimit) error
 	// OnLimits, if not nil, receives the limits of a server that passes the check.
 	OnLimits func(TransactionLimits)
@@ -218,9 +218,7 @@ func (s Server) Check(clk clock.Clock, timeout time.Duration) lifecycle.Check {
 			return v, err
 		}
 		if s.Preflight != nil {
-			if err := s.Preflight(ctx, limit); err != nil {
-				return v, ExplainFullPool(s.DB, err)
-			}
+			return v, ExplainFullPool(s.DB, s.Preflight(ctx, limit))
 		}
 		if err = s.Table.pinWithin(ctx, limit); errors.Is(err, lock.ErrUnsafeServer) {
 			return lifecycle.Verdict{Refusal: err}, nil
@@ -232,23 +230,14 @@ func (s Server) Check(clk clock.Clock, timeout time.Duration) lifecycle.Check {
 // A RequestLimit returns the context for one request.
 type RequestLimit func(context.Context) (context.Context, context.CancelFunc)
 
-// conn is [Conn] within the limit.
-func (limit RequestLimit) conn(ctx context.Context, db *sql.DB) (*sql.Conn, error) {
+// Scan reads the first row of a query within the limit.
+func (limit RequestLimit) Scan(ctx context.Context, queryRow rowQuery, query string, dest ...any) error {
 	ctx, cancel := limit(ctx)
 	defer cancel()
-	return Conn(ctx, db)
+	return queryRow(ctx, query).Scan(dest...)
 }
 
-// Scan reads the first row of a query within the limit. from is a *sql.DB or a *sql.Conn.
-func (limit RequestLimit) Scan(ctx context.Context, from rowQuerier, query string, dest ...any) error {
-	ctx, cancel := limit(ctx)
-	defer cancel()
-	return from.QueryRowContext(ctx, query).Scan(dest...)
-}
-
-type rowQuerier interface {
-	QueryRowContext(ctx context.Context, query string, args ...any) *sql.Row
-}
+type rowQuery = func(ctx context.Context, query string, args ...any) *sql.Row // as in sql.DB and sql.Conn
 
 // verdict judges the primary, even if the pool has idle connections to its predecessor.
 func (s Server) verdict(ctx context.Context, limit RequestLimit) (v lifecycle.Verdict, err error) {

@@ -94,7 +94,9 @@ type collector struct {
 // facts returns those inputs of the rules that the user's privileges allow to read. It leaves
 // the connection as it was, unless that leads to a read-only server.
 func (s Server) facts(ctx context.Context, limit RequestLimit) (facts, error) {
-	conn, err := limit.conn(ctx, s.DB)
+	connecting, cancel := limit(ctx)
+	defer cancel()
+	conn, err := Conn(connecting, s.DB)
 	if err != nil {
 		return nil, err
 	}

@@ -58,7 +58,7 @@ func NewProtocol(db *sql.DB, c Config) (Protocol, error) {
 			lock.ErrInvalid, table, maxChannel)
 	}
 	return Protocol{
-		Pool: sqlengine.Pool{DB: db}, Dialect: c.Dialect, Table: sqlengine.NewTable(c.Dialect, table, table+"_floor"),
+		Pool: sqlengine.Pool{DB: db}, Dialect: c.Dialect, Table: sqlengine.NewTable(table, table+"_floor"),
 		notify: c.Notify, durably: sqlengine.Durably(c.Dialect, c.Clock), cached: new(atomic.Pointer[statements]),
 	}, nil
 }

@@ -119,8 +119,7 @@ func checkOurs(result sql.Result) error {
 	return err
 }
 
-// combine joins two errors, but reports a loss only once. The work, the
-// watchdog and the release may all have noticed it.
+// combine joins two errors. If both report the loss, it keeps the first.
 func combine(err, next error) error {
 	if errors.Is(err, ErrLost) && errors.Is(next, ErrLost) {
 		return err

@@ -168,8 +168,7 @@ func sleepUntil(ctx context.Context, t time.Time) bool {
 	return ctx.Err() == nil
 }
 
-// combine joins two errors, but reports a loss only once. The work, the
-// watchdog and the release may all have noticed it.
+// combine joins two errors. If both report the loss, it keeps the first.
 func combine(err, next error) error {
 	if errors.Is(err, ErrLost) && errors.Is(next, ErrLost) {
 		return err
