@@ -1,7 +1,6 @@
 package check
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 	"strconv"
@@ -34,21 +33,10 @@ func (n *noLostSale) Check(w *trace.World, e *trace.Event) string {
 		return ""
 	}
 	for _, name := range slices.Sorted(maps.Keys(n.min)) {
-		if left, ok := quantity(w, name); ok && left > n.min[name] {
+		left, err := strconv.Atoi(w.Keys[trace.KeyID{Store: n.stores[name], Key: name}].Value)
+		if err == nil && left > n.min[name] {
 			return n.because(trace.NewFact("lost-sale", e.Actor, e.Outcome, name, left))
 		}
 	}
 	return ""
-}
-
-// quantity returns the value of a resource in its store.
-func quantity(w *trace.World, name string) (int, bool) {
-	ids := slices.SortedFunc(maps.Keys(w.Keys), func(a, b trace.KeyID) int { return cmp.Compare(a.Store, b.Store) })
-	for _, id := range ids {
-		if id.Key == name {
-			n, err := strconv.Atoi(w.Keys[id].Value)
-			return n, err == nil
-		}
-	}
-	return 0, false
 }

@@ -45,6 +45,8 @@ type Setup struct {
 	Permits int            // of a semaphore; 1 for a lock
 	Bound   time.Duration  // how long a lock may stay taken after its holder is gone
 	Min     map[string]int // the lower bounds of resources by name
+	// Stores names the store of each resource, which shows its value as a key with the resource's name.
+	Stores map[string]string
 }
 
 // Topic is what an invariant is about.
@@ -126,7 +128,9 @@ func TopicOf(name string) Topic {
 // define returns the row of an invariant that create builds.
 func define(name string, topic Topic, summary string, isDefault bool, create func(base) Invariant) Info {
 	return Info{Name: name, Topic: topic, Summary: summary, Default: isDefault, New: func(s Setup) Invariant {
-		return create(base{name: name, lock: s.Lock, more: s.More, permits: s.Permits, bound: s.Bound, min: s.Min})
+		return create(base{
+			name: name, lock: s.Lock, more: s.More, permits: s.Permits, bound: s.Bound, min: s.Min, stores: s.Stores,
+		})
 	}}
 }
 
@@ -158,6 +162,7 @@ type base struct {
 	permits int
 	bound   time.Duration
 	min     map[string]int
+	stores  map[string]string
 	fact    trace.Fact // behind the latest reason
 }
 

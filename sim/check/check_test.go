@@ -230,7 +230,7 @@ func TestInvariants(t *testing.T) {
 }
 
 func setup() Setup {
-	return Setup{Lock: "l", Bound: time.Minute, Permits: 1, Min: map[string]int{"stock": 0}}
+	return Setup{Lock: "l", Bound: time.Minute, Permits: 1, Min: map[string]int{"stock": 0}, Stores: map[string]string{"stock": "redis"}}
 }
 
 func start() trace.World {

@@ -91,25 +91,34 @@ func increments(world *trace.World, e *trace.Event, before string) bool {
 		return true
 	}
 	client, known := world.Actor(e.Peer)
-	return known && verbs.Is(client.Verb(), verbs.Change) && e.Write.From == before
+	switch verb := client.Verb(); {
+	case !known:
+		return false
+	case e.Write.From == "": // the database computes the value
+		return verbs.Is(verb, verbs.Change, verbs.Take, verbs.Buy, verbs.BuyEither, verbs.Move)
+	default:
+		return verbs.Is(verb, verbs.Change) && e.Write.From == before
+	}
 }
 
 // noOversell watches the lower bounds of resources.
-type noOversell struct{ base }
-
-func newNoOversell(b base) Invariant { return &noOversell{base: b} }
-
-func (n *noOversell) Check(_ *trace.World, e *trace.Event) string {
-	if e.Write == nil || !e.Write.Accepted {
-		return ""
-	}
-	least, bounded := n.min[e.Write.Name]
-	value, err := strconv.Atoi(e.Write.Value)
-	if !bounded || err != nil || value >= least {
-		return ""
-	}
-	return n.because(trace.NewFact("below-minimum", e.Write.Name, value, least))
+type noOversell struct {
+	base
+	values versions
 }
 
-// Undo implements [Undoer]. Each write is judged alone, so there is nothing to forget.
-func (*noOversell) Undo(*trace.Event) {}
+func newNoOversell(b base) Invariant { return &noOversell{base: b, values: newVersions(b.stores)} }
+
+func (n *noOversell) Check(_ *trace.World, e *trace.Event) string {
+	for _, v := range n.values.observe(e) {
+		least, bounded := n.min[v.name]
+		value, err := strconv.Atoi(v.value)
+		if bounded && err == nil && value < least {
+			return n.because(trace.NewFact("below-minimum", v.name, value, least))
+		}
+	}
+	return ""
+}
+
+// Undo implements [Undoer].
+func (n *noOversell) Undo(e *trace.Event) { n.values.undo(e.Write) }

@@ -1,7 +1,6 @@
 package check
 
 import (
-	"slices"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -11,35 +10,22 @@ import (
 // never knew the value overwrites it on purpose.
 type noLostUpdate struct {
 	base
-	written map[string][]*trace.Write // by resource: the accepted writes, oldest first
+	values versions
 }
 
-func newNoLostUpdate(b base) Invariant {
-	return &noLostUpdate{base: b, written: map[string][]*trace.Write{}}
-}
+func newNoLostUpdate(b base) Invariant { return &noLostUpdate{base: b, values: newVersions(b.stores)} }
 
 func (n *noLostUpdate) Check(_ *trace.World, e *trace.Event) string {
-	w := e.Write
-	if w == nil || !w.Accepted {
-		return ""
+	for _, v := range n.values.observe(e) {
+		if w := v.write; w != nil && w.From != "" && v.before != "" && w.From != v.before {
+			return n.because(trace.NewFact("lost-update", e.Peer, w.Name, w.Value, w.From, v.before))
+		}
 	}
-	earlier := n.written[w.Name]
-	n.written[w.Name] = append(earlier, w)
-	if len(earlier) == 0 || w.From == "" {
-		return ""
-	}
-	before := earlier[len(earlier)-1].Value
-	if w.From == before {
-		return ""
-	}
-	return n.because(trace.NewFact("lost-update", e.Peer, w.Name, w.Value, w.From, before))
+	return ""
 }
 
 // Undo implements [Undoer].
-func (n *noLostUpdate) Undo(e *trace.Event) {
-	name := e.Write.Name
-	n.written[name] = slices.DeleteFunc(n.written[name], func(w *trace.Write) bool { return w == e.Write })
-}
+func (n *noLostUpdate) Undo(e *trace.Event) { n.values.undo(e.Write) }
 
 // noDuplicates looks at rows that are shown as TABLE#ID.
 type noDuplicates struct{ base }

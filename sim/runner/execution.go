@@ -24,12 +24,17 @@ type execution struct {
 	stage   *testbed.Testbed
 	stopped bool // by the scenario's own end
 	rested  bool // nothing but background traffic is left
+
+	failures []testbed.Failure // the invalid ones, and those that have come before any fault
 }
 
 func newExecution(p *plan) (*execution, error) {
 	st, err := testbed.New(p.setup)
 	if err != nil {
 		return nil, err
+	}
+	if errs := p.unseen(st); len(errs) > 0 {
+		return nil, errs
 	}
 	s := p.settings
 	x := &execution{plan: p, stage: st, k: kernel.New(s.Seed, s.Limits)}
@@ -54,6 +59,7 @@ func (x *execution) build() error {
 	if err := x.scheduleFaults(); err != nil {
 		return err
 	}
+	x.stage.OnFailure = x.noteFailure
 	x.stage.Launch() // after the faults, which come first at 0s as at any other instant
 	for _, m := range x.sc.Marks {
 		if x.applies(m.When) && m.At != nil {

@@ -92,6 +92,29 @@ func (r *Result) Notices() []trace.Fact {
 	return out
 }
 
+// Default is a parameter that a run leaves at the language's default, where its production lock has another.
+type Default struct {
+	Param     string
+	Run, Lock string // the two values, as a file spells them
+}
+
+// Defaults returns the parameters in which the run differs from the same lock with its default settings,
+// although neither the file nor [Settings.Params] sets them.
+func (r *Result) Defaults() (out []Default) {
+	p, st := r.Settings.unstarted()
+	if st == nil {
+		return nil
+	}
+	for i := range testbed.Params {
+		param := &testbed.Params[i]
+		isSet := findSetting(p.variant.Set, param.Name) != nil || findSetting(p.sc.Params, param.Name) != nil
+		if value := st.LockDefault(param); value != "" && !isSet {
+			out = append(out, Default{Param: param.Name, Run: param.Default, Lock: value})
+		}
+	}
+	return out
+}
+
 // nullGuard returns the first step that is skipped because a variable is NULL, where the file hardly means that:
 // the variable's statement has failed, or the file compares it with "!=". It returns nil if there is none.
 func (r *Result) nullGuard() *trace.Event {

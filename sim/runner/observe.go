@@ -90,11 +90,7 @@ func (x *execution) world(t *trace.Trace, at *script.Value) trace.World {
 
 // observeValue returns the value of the resource with a name, or else that of the rule.
 func (x *execution) observeValue(w *trace.World, name string) observed {
-	where := name
-	if !x.stage.OwnResources() {
-		where = cmp.Or(x.dataNode, x.store)
-	}
-	value := w.Keys[trace.KeyID{Store: where, Key: name}].Value
+	value := w.Keys[trace.KeyID{Store: x.stage.StoreOf(name), Key: name}].Value
 	if !slices.ContainsFunc(x.sc.Resources, func(r script.Resource) bool { return r.Name.Text == name }) {
 		for _, k := range w.Keys {
 			if k.Use == trace.ObjectRule && k.Key == name {

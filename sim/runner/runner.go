@@ -49,10 +49,13 @@ func (x *execution) result(ctx context.Context) (*Result, error) {
 	if errs := x.impossible(); len(errs) > 0 { // they may have caused err
 		return nil, errs
 	}
+	if errs := x.neverTaken(); len(errs) > 0 {
+		return nil, errs
+	}
 	if err != nil {
 		return nil, x.withPosition(err)
 	}
-	if errs := x.brokenAtStart(t); len(errs) > 0 {
+	if errs := slices.Concat(x.brokenAtStart(t), x.unbounded(t)); len(errs) > 0 {
 		return nil, errs
 	}
 	if x.settings.Director != nil {

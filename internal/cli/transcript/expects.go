@@ -62,6 +62,10 @@ func (t *transcript) notices() bool {
 	if narrated := t.opts.Lesson != nil && !isChanged(t.r); narrated {
 		return false
 	}
+	for _, d := range t.r.Defaults() {
+		t.print(`Note: this run has %s=%s, but the lock's own default is %s. "param %[1]s=%[3]s" uses that.`,
+			`提示：这次运行用的是 %s=%s，而这把锁自己的默认值是 %s。加上 "param %[1]s=%[3]s" 就和它一致。`, d.Param, d.Run, d.Lock)
+	}
 	notices := t.r.Notices()
 	for _, n := range notices {
 		t.print("Notice: %s", "注意：%s", n.In(string(t.opts.Lang)))

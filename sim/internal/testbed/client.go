@@ -22,6 +22,7 @@ type Client struct {
 	x         *Testbed
 	clk       clock.Clock
 	locker    lock.Locker
+	step      *Step // the latest that it has begun
 	resources map[string]register
 	reads     map[string]int64  // the last value read from each resource
 	known     map[string]string // the last value read from or written to each resource
@@ -147,6 +148,7 @@ func (c *Client) perform(s *Step, last bool) {
 	}
 	c.x.rec.Add(call)
 	r.First = c.x.rec.Len()
+	c.step = s
 	err := c.act(s)
 	if s.attempts() {
 		if !c.refused() {

@@ -68,6 +68,27 @@ func (x *Testbed) Ignores(p *Param) bool {
 	return !x.storeUses(p) || slices.Contains(x.kind.ignores, p.Name) || p.ignored != nil && p.ignored(x)
 }
 
+// lockDefaults has the defaults of the production locks that differ from those of the language, by kind and
+// parameter. The language keeps its own, because stored scenarios depend on their times.
+var lockDefaults = map[string]map[string]string{
+	"redis/fair":           {"poll": "1s"},
+	"redis/read-write":     {"poll": "1s"}, // only for writers that are preferred
+	"redis/redlock":        {"poll": "100ms"},
+	"zookeeper":            {"ttl": "10s"},
+	"zookeeper/read-write": {"ttl": "10s"},
+	"etcd":                 {"ttl": "10s"},
+	"consul":               {"ttl": "15s", "poll": "1m"},
+}
+
+// LockDefault returns the value that the run's production lock has by default for a parameter. It returns "" if
+// that is the language's default too, or if no client asks for the lock.
+func (x *Testbed) LockDefault(p *Param) string {
+	if !x.asksForLocks() || x.kind.Name == "redis/read-write" && !x.cfg.redis.PreferWriters {
+		return ""
+	}
+	return lockDefaults[x.kind.Name][p.Name]
+}
+
 // storeUses reports whether a store in the parameter's scope uses it.
 func (x *Testbed) storeUses(p *Param) bool {
 	switch p.scope {

@@ -63,6 +63,7 @@ func (c *Client) recordAttempt(key, mode string, lease lock.Lease, err error) er
 	c.x.rec.Enter(c.Name, record.Call{})
 	c.pruneGrants()
 	if err != nil {
+		c.noteFailure(key, err)
 		c.grants = append(c.grants, &grant{key: key, mode: mode})
 		return err
 	}

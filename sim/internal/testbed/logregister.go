@@ -26,6 +26,7 @@ type logRegister struct {
 	bucket  *resource.Bucket
 	log     appender
 	initial int64 // the value of the empty log
+	read    bool  // the client has read the log; until then, its entries are based on no earlier one
 }
 
 // service returns the client's handle on a resource that is a separate service.
@@ -36,10 +37,11 @@ func (c *Client) service(name string, initial int64) register {
 		return conn
 	}
 	b := &resource.Bucket{Client: conn}
-	return logRegister{b, newLog(name, b), initial}
+	return &logRegister{bucket: b, log: newLog(name, b), initial: initial}
 }
 
-func (l logRegister) Read(ctx context.Context, _ resource.Writer) (int64, error) {
+func (l *logRegister) Read(ctx context.Context, _ resource.Writer) (int64, error) {
+	l.read = true
 	switch n, last, err := l.bucket.Last(ctx); {
 	case err != nil:
 		return 0, err
@@ -50,15 +52,18 @@ func (l logRegister) Read(ctx context.Context, _ resource.Writer) (int64, error)
 	}
 }
 
-func (l logRegister) Write(ctx context.Context, u resource.Update, w resource.Writer) error {
+func (l *logRegister) Write(ctx context.Context, u resource.Update, w resource.Writer) error {
 	entry := fencing.Entry{Data: strconv.AppendInt(nil, u.Value, 10)}
 	l.bucket.Grant = grantOf(w)
+	if l.read {
+		l.bucket.From = u.From
+	}
 	if w != nil {
 		entry.Token, _ = w.Token()
 	}
 	return l.log.Append(ctx, entry)
 }
 
-func (logRegister) Add(context.Context, int64, resource.Writer) (int64, error) {
+func (*logRegister) Add(context.Context, int64, resource.Writer) (int64, error) {
 	return 0, cannot("a log cannot add to a value: use write, which appends an entry")
 }

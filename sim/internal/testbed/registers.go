@@ -3,6 +3,7 @@ package testbed
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"github.com/lockstep-sim/lockstep/impl/fencing"
 	fencinganti "github.com/lockstep-sim/lockstep/impl/fencing/antipattern"
@@ -52,6 +53,19 @@ func separate[R resource.Registers](build func(map[string]int64) R) func(map[str
 // OwnResources reports whether the resources are separate services rather than data in
 // the store.
 func (s Setup) OwnResources() bool { return registers[s.Params["resource"]] != nil }
+
+// StoreOf returns the lane that shows the value of a resource.
+func (x *Testbed) StoreOf(resource string) string {
+	if x.OwnResources() {
+		return resource
+	}
+	return x.dataModel.store
+}
+
+// Hides reports whether the row of a lock table is shown in the place of a resource of the same name.
+func (x *Testbed) Hides(resource string) bool {
+	return !x.OwnResources() && !x.dataApart() && inTables.has(x.model.id) && slices.Contains(x.Locks, resource)
+}
 
 // ComparesTokens reports whether the resources rely on fencing tokens to refuse a stale write.
 func (s Setup) ComparesTokens() bool {

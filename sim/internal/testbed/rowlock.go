@@ -25,6 +25,9 @@ const (
 	claimTable  = "claims"
 )
 
+// stockView shows each item of the stock with its quantity.
+const stockView = "SELECT item, quantity, NULL FROM " + stockTable
+
 // dialects maps each store with row locks to its SQL dialect.
 var dialects = map[string]dialect.Dialect{"postgres": dialect.Postgres(), "mysql": dialect.MySQL()}
 
@@ -72,7 +75,7 @@ func (x *Testbed) timers(proc *kernel.Process) func(time.Duration, func()) (canc
 
 // locks reports whether clients of the run take locks that are rows.
 func (b *rowBackend) locks() bool {
-	return b.assignment.locks != nil && !b.x.kind.sessionLocks && b.x.uses(verbs.Acquire, verbs.Try, verbs.Do, verbs.Fetch)
+	return b.assignment.locks != nil && !b.x.kind.sessionLocks && b.x.asksForLocks()
 }
 
 // LocksRows reports whether the run's locks are rows that a transaction keeps locked.
@@ -81,20 +84,21 @@ func (x *Testbed) LocksRows() bool {
 	return ok && b.locks()
 }
 
-// views returns the queries that show the tables in use.
+// views returns the queries that show the tables in use. The data come last, so that a lock does not hide
+// a resource of the same name.
 func (b *rowBackend) views() (out []string) {
-	if b.assignment.data {
-		out = b.dataViews()
-	}
 	if b.locks() {
 		out = append(out, "SELECT name, 'a row', NULL FROM "+rowTable)
+	}
+	if b.assignment.data {
+		out = append(out, b.dataViews()...)
 	}
 	return out
 }
 
 func (b *rowBackend) dataViews() (out []string) {
 	if !b.x.OwnResources() && len(b.x.Resources) > 0 {
-		out = append(out, "SELECT item, quantity, NULL FROM "+stockTable)
+		out = append(out, stockView)
 	}
 	if b.x.uses(verbs.TakeCoupons) && b.x.cfg.coupons > 0 {
 		out = append(out, "SELECT code, taken_by, NULL FROM "+couponTable+" WHERE taken_by <> ''",

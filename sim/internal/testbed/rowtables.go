@@ -115,13 +115,16 @@ func (r *stockRow) Read(ctx context.Context, _ resource.Writer) (value int64, er
 	return value, err
 }
 
-func (r *stockRow) Write(ctx context.Context, u resource.Update, _ resource.Writer) error {
+func (r *stockRow) Write(ctx context.Context, u resource.Update, w resource.Writer) error {
+	note := &trace.Write{Name: r.item, Grant: grantOf(w), From: u.From, Value: strconv.FormatInt(u.Value, 10)}
+	ctx = sqlstore.Writing(ctx, stockTable, note)
 	_, err := r.rows.Exec(ctx, "UPDATE "+stockTable+" SET quantity = ? WHERE item = ?", u.Value, r.item)
 	return err
 }
 
-// Add changes the row in one statement.
-func (r *stockRow) Add(ctx context.Context, delta int64, _ resource.Writer) (int64, error) {
+// Add changes the row in one statement. That does not return the new value, so the result is always 0.
+func (r *stockRow) Add(ctx context.Context, delta int64, w resource.Writer) (int64, error) {
+	ctx = sqlstore.Changing(ctx, stockTable, stockView, grantOf(w))
 	_, err := r.rows.Exec(ctx, "UPDATE "+stockTable+" SET quantity = quantity + ? WHERE item = ?", delta, r.item)
 	return 0, err
 }

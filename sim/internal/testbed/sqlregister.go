@@ -49,7 +49,8 @@ func quoted(name string) string { return "'" + strings.ReplaceAll(name, "'", "''
 // usesRows reports whether clients of the run work on resources that the database
 // keeps.
 func (x *Testbed) usesRows() bool {
-	return !x.OwnResources() && x.uses(verbs.With(verbs.Reads|verbs.Writes)...)
+	return !x.OwnResources() && len(x.Resources) > 0 &&
+		x.uses(append(verbs.With(verbs.Reads|verbs.Writes), verbs.Fetch, verbs.Book)...)
 }
 
 // sqlViews returns the queries that show the application's rows.

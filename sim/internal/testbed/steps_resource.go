@@ -55,7 +55,20 @@ func (c *Client) add(name string, delta int64) error {
 		return err
 	}
 	v, err := c.resources[name].Add(background, delta, w)
+	if _, unanswered := c.resources[name].(*stockRow); unanswered {
+		return c.shift(name, delta, err)
+	}
 	return c.remember(name, v, err)
+}
+
+// shift is like remember for a change whose result the client is not told. It adds delta to the value
+// that the client knows, if any.
+func (c *Client) shift(name string, delta int64, err error) error {
+	if c.known[name] == "" {
+		return err
+	}
+	old, _ := strconv.ParseInt(c.known[name], 10, 64) // remember has formatted it
+	return c.remember(name, old+delta, err)
 }
 
 // writer returns the lease to write under, even if it has ended: the client may not

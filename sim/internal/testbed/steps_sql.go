@@ -8,6 +8,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
 	rowanti "github.com/lockstep-sim/lockstep/impl/rowlock/antipattern"
+	"github.com/lockstep-sim/lockstep/sim/store/simsql/sqlstore"
 )
 
 // errRefused is a refusal that gives no reason.
@@ -29,6 +30,15 @@ func withStock(run func(*Client, *Step, *rowlock.DB) error) func(*Client, *Step)
 
 // stockIn returns a handle on the stock table.
 func stockIn(rows *rowlock.DB) *rowlock.Stock { return must(rowlock.NewStock(rows, stockTable)) }
+
+// selling returns the context of a step that changes the stock. Under a grant, its changes are marked as that
+// grant's writes. Otherwise the store's contents tell the invariants all that they need.
+func (c *Client) selling() context.Context {
+	if lease := c.lease(); lease != nil {
+		return sqlstore.Changing(background, stockTable, stockView, lease.Owner())
+	}
+	return background
+}
 
 // waits returns how the step waits for a locked row.
 func (c *Client) waits(s *Step) rowlock.Wait {
@@ -53,7 +63,7 @@ func (c *Client) buy(s *Step, rows *rowlock.DB) error {
 		_ = c.clk.Sleep(background, MustDuration(pause)) // the context is never cancelled
 		err = c.buyOnce(s, rows)
 	}
-	return err
+	return c.shift(s.Args[0], -1, err)
 }
 
 func (c *Client) buyOnce(s *Step, rows *rowlock.DB) error {
@@ -62,21 +72,21 @@ func (c *Client) buyOnce(s *Step, rows *rowlock.DB) error {
 	case works:
 		return buySlowly(c, rows, item, MustDuration(work), c.waits(s))
 	case s.flag("in-one"):
-		return stock.DeductInOne(background, item, 1)
+		return stock.DeductInOne(c.selling(), item, 1)
 	case s.flag("one-answer"):
-		if !(rowanti.OneAnswer{Stock: stock}).Deduct(background, item, 1) {
+		if !(rowanti.OneAnswer{Stock: stock}).Deduct(c.selling(), item, 1) {
 			return errRefused
 		}
 		return nil
 	}
-	_, err := stock.Deduct(background, item, 1, c.waits(s))
+	_, err := stock.Deduct(c.selling(), item, 1, c.waits(s))
 	return err
 }
 
 // buySlowly works while the transaction is open, such as by calling another
 // service.
 func buySlowly(c *Client, rows *rowlock.DB, item string, work time.Duration, w rowlock.Wait) error {
-	return rows.InTx(background, w, func(ctx context.Context, tx *rowlock.Tx) error {
+	return rows.InTx(c.selling(), w, func(ctx context.Context, tx *rowlock.Tx) error {
 		var left int64
 		err := tx.One(ctx, "SELECT quantity FROM "+stockTable+" WHERE item = ? {lock}", []any{item}, &left)
 		if err == nil && left == 0 {
@@ -98,20 +108,23 @@ func (c *Client) buyEither(s *Step, rows *rowlock.DB) error {
 	items := []string{s.Args[0], s.Args[1]}
 	if s.flag("no-savepoint") {
 		noSavepoint := rowanti.NoSavepoint{DB: c.x.data.(*rowBackend).db(c), Dialect: rows.Dialect(), Table: stockTable}
-		_, err := noSavepoint.DeductEither(background, items)
-		return err
+		taken, err := noSavepoint.DeductEither(c.selling(), items)
+		return c.shift(taken, -1, err)
 	}
-	_, err := stockIn(rows).DeductEither(background, items, 1)
-	return err
+	taken, err := stockIn(rows).DeductEither(c.selling(), items, 1)
+	return c.shift(taken, -1, err)
 }
 
 // move transfers one unit between two stocks.
-func (c *Client) move(s *Step, rows *rowlock.DB) error {
+func (c *Client) move(s *Step, rows *rowlock.DB) (err error) {
 	from, to := s.Args[0], s.Args[1]
 	if s.flag("call-order") {
-		return rowanti.CallOrder{DB: c.rowsOf(1), Table: stockTable}.Move(background, from, to, 1)
+		err = rowanti.CallOrder{DB: c.rowsOf(1), Table: stockTable}.Move(c.selling(), from, to, 1)
+	} else {
+		err = stockIn(rows).Move(c.selling(), from, to, 1, c.waits(s))
 	}
-	return stockIn(rows).Move(background, from, to, 1, c.waits(s))
+	err = c.shift(from, -1, err)
+	return c.shift(to, +1, err)
 }
 
 // takeCoupons takes up to N coupons out of the queue.

@@ -42,6 +42,9 @@ type Setup struct {
 	// or "after" of the step applies, and runs that the step is not skipped.
 	AtStep func(client string, step int, delayed, runs bool)
 
+	// OnFailure, unless nil, is called when an attempt to get a lock has failed.
+	OnFailure func(Failure)
+
 	// LockChoosesDelay leaves the lock-delay to Consul's lock, which follows the TTL of each session.
 	LockChoosesDelay bool
 }
@@ -191,9 +194,13 @@ func (x *Testbed) Client(name string) *Client {
 // Latency returns the one-way message delay.
 func (x *Testbed) Latency() time.Duration { return x.cfg.latency }
 
-// Checks returns the locks and limits that invariants judge by.
+// Checks returns the locks, resources and limits that invariants judge by.
 func (x *Testbed) Checks() check.Setup {
-	return check.Setup{Lock: x.Locks[0], More: x.Locks[1:], Bound: x.cfg.bound, Permits: x.cfg.permits}
+	stores := map[string]string{}
+	for _, name := range x.resourceNames() {
+		stores[name] = x.StoreOf(name)
+	}
+	return check.Setup{Lock: x.Locks[0], More: x.Locks[1:], Bound: x.cfg.bound, Permits: x.cfg.permits, Stores: stores}
 }
 
 // Actors returns the lanes of the timeline: half of the clients, the store, the other
@@ -218,6 +225,9 @@ func (x *Testbed) Actors() []trace.Actor {
 func lanes(role trace.Role, names ...string) []trace.Actor {
 	return slicex.Map(names, func(name string) trace.Actor { return trace.Actor{Name: name, Role: role} })
 }
+
+// asksForLocks reports whether any client has a step that can take a lock.
+func (x *Testbed) asksForLocks() bool { return x.uses(verbs.With(verbs.Asks | verbs.Wraps)...) }
 
 // uses reports whether any client has a step with one of the verbs.
 func (x *Testbed) uses(rows ...*verbs.Verb) bool {

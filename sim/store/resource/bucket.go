@@ -18,6 +18,8 @@ type Bucket struct {
 	Client *Client
 	// Grant is the owner id under which writes are recorded for the invariants, or empty.
 	Grant string
+	// From is recorded with each write as the value that it is based on, or is empty.
+	From string
 }
 
 // entryLog holds the entries that were written through a [Bucket].
@@ -65,6 +67,7 @@ func (b *Bucket) put(ctx context.Context, n int64, entry fencing.Entry, conditio
 		e.Write = &trace.Write{
 			Name:  r.name,
 			Value: string(entry.Data),
+			From:  b.From,
 			Grant: b.Grant,
 			Token: uint64(entry.Token),
 			Adds:  n == next,

@@ -56,6 +56,8 @@ type Answer struct {
 	Last     bool  // the server has closed the connection
 	Scanned  bool  // a locking read has locked every row, for want of an index
 	AnyFirst bool  // a real server may begin the answer with another value, for want of an ORDER BY
+	// Unchanged means that the statement has assigned a row the values that it had. MySQL leaves it out of Affected.
+	Unchanged bool
 	// Locked names the rows whose locks the statement has asked for, in order. AnyOrder means that a real server
 	// may choose another. Only the built-in database reports them, and only for a scenario's own SQL.
 	Locked   []string

@@ -189,8 +189,12 @@ func (r *running) checkNulls() {
 	}
 	typed := func(e *expr) bool { return e.typ.kind != null }
 	untyped := func(e *expr) bool { return e.args != nil && !slices.ContainsFunc(e.args, typed) }
-	if slices.ContainsFunc(r.st.expressions(), func(e *expr) bool { return e.any(untyped) }) {
-		r.doubt("give the variables a value first, as with COALESCE(n, 0) in their query", "all operands of an operation are NULL")
+	const why = "all operands of an operation are NULL"
+	for _, e := range r.st.expressions() {
+		if e.any(untyped) {
+			r.doubtNull(e, why)
+			r.doubt("give one of them a value", why)
+		}
 	}
 }
 

@@ -36,6 +36,8 @@ type running struct {
 
 	locked   []string // see [simsql.Answer.Locked]
 	anyOrder bool
+
+	unchanged bool // see [simsql.Answer.Unchanged]
 }
 
 // failure is the panic that ends a statement with an error.
@@ -69,6 +71,14 @@ func (r *running) doubt(instead, format string, args ...any) {
 	}
 }
 
+// doubtNull is like doubt, but blames a variable in e that is NULL. Without one it does nothing.
+func (r *running) doubtNull(e *expr, consequence string) {
+	if name := e.nullVariable(); name != "" {
+		instead := fmt.Sprintf(`a query that finds no row gives NULL; begin the step with "if %s …", which skips it then`, name)
+		r.doubt(instead, "$%s is NULL, so %s", name, consequence)
+	}
+}
+
 func inexact(instead, why string) error {
 	why = "the built-in database cannot run this statement exactly, because " + sqltext.Printable(why)
 	return &simsql.Refusal{Why: why, Instead: instead, Inexact: true}
@@ -83,7 +93,7 @@ func (db *DB) start(s *session, sent simsql.Statement, done func(simsql.Answer))
 	r.next, r.stop = iter.Pull(func(suspend func(*wait) bool) {
 		r.suspend = suspend
 		r.answer.Err = db.catch(func() { r.answer = r.execute(sent) })
-		r.answer.Locked, r.answer.AnyOrder = r.locked, r.anyOrder
+		r.answer.Locked, r.answer.AnyOrder, r.answer.Unchanged = r.locked, r.anyOrder, r.unchanged
 	})
 	db.resume(r)
 }

@@ -18,6 +18,7 @@ type expr struct {
 	at   int // the offset in the statement
 
 	value    driver.Value // of a literal
+	variable string       // that has given a literal its value, without the $
 	table    string       // that qualifies a column, or empty
 	column   name
 	assigned bool      // the column is on the left of an assignment
@@ -32,6 +33,17 @@ func operation(op string, args ...*expr) *expr { return &expr{op: op, args: args
 // any reports whether e, which may be nil, or an expression within it matches.
 func (e *expr) any(matches func(*expr) bool) bool {
 	return e != nil && (matches(e) || slices.ContainsFunc(e.args, func(arg *expr) bool { return arg.any(matches) }))
+}
+
+// nullVariable returns the name of the first variable in e that is NULL, or "".
+func (e *expr) nullVariable() (name string) {
+	e.any(func(part *expr) bool {
+		if part.value == nil {
+			name = part.variable
+		}
+		return name != ""
+	})
+	return name
 }
 
 func (e *expr) isColumn() bool { return e.op == opColumn }
@@ -96,10 +108,15 @@ func (p *parser) sum() *expr { return p.chain(p.product, "+", "-", "||") }
 func (p *parser) product() *expr { return p.chain(p.operand, "*", "/", "%") }
 
 func (p *parser) operand() *expr {
-	at := p.peek().At
+	first := p.peek()
+	at := first.At
 	if value, ok := p.literal(); ok {
 		p.takeInexact("::", "BIGINT")
-		return &expr{value: value, at: at}
+		e := &expr{value: value, at: at}
+		if first.Kind == sqltext.Variable {
+			e.variable = first.Text[1:]
+		}
+		return e
 	}
 	switch {
 	case p.take("-"):

@@ -143,6 +143,8 @@ func (st *statement) followsPrimaryKey() bool {
 	return true
 }
 
+const noRowMatches = "MySQL may see that no row can match, and then locks nothing and takes no snapshot"
+
 // checkPossible refuses a WHERE that MySQL may find false without reading the table. It then takes
 // neither locks nor a snapshot.
 func (r *running) checkPossible() {
@@ -161,7 +163,8 @@ func (r *running) checkPossible() {
 	})
 	matches := func(row *row) bool { return r.matches(row.newest(r.tx)) }
 	if (suspicious || st.where != nil && len(mentions) == 0) && !slices.ContainsFunc(st.table.rows, matches) {
-		r.doubt(byWholeKey, "MySQL may see that no row can match, and then locks nothing and takes no snapshot")
+		r.doubtNull(st.where, noRowMatches)
+		r.doubt(byWholeKey, noRowMatches)
 	}
 }
 

@@ -244,11 +244,18 @@ type writerKey struct{}
 // Writing returns a context whose next change of the table is recorded as w, with its
 // result. The caller may complete w until then. The database does not see it.
 func Writing(ctx context.Context, table string, w *trace.Write) context.Context {
-	return context.WithValue(ctx, writerKey{}, &writing{table, w})
+	return context.WithValue(ctx, writerKey{}, &writing{table: table, write: w})
+}
+
+// Changing is like [Writing] for statements whose result the caller does not know. Each has one text argument,
+// which names a row of the view. The write gets that row's name and new value. The engine must be [Observed].
+func Changing(ctx context.Context, table, view, grant string) context.Context {
+	return context.WithValue(ctx, writerKey{}, &writing{table: table, view: view, write: &trace.Write{Grant: grant}})
 }
 
 type writing struct {
 	table string
+	view  string // see [Changing]; empty for [Writing]
 	write *trace.Write
 }
 

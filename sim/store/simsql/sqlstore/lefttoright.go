@@ -181,7 +181,7 @@ func (u upsert) update(s *sqliteSession) Answer {
 		}
 	}
 	if fmt.Sprint(before.Rows) == fmt.Sprint(s.run(all).Rows) {
-		return Answer{}
+		return Answer{Unchanged: true}
 	}
 	return Answer{Affected: 2}
 }

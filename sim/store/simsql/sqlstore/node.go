@@ -3,6 +3,7 @@ package sqlstore
 import (
 	"database/sql/driver"
 	"errors"
+	"fmt"
 	"slices"
 	"time"
 
@@ -145,7 +146,7 @@ func (n *Node) execute(c *conn, r *network.Request, s Statement, w *writing, rec
 			e.Snapshot = !hadSnapshot && hasSnapshot(c.session)
 		} else {
 			e.Reply = a.String()
-			w.note(&e, s, a)
+			w.note(&e, c.session, s, a)
 			c.noteEffect(&e, &r.Op, s, a)
 		}
 		c.noteDeadline()
@@ -164,14 +165,33 @@ func (n *Node) execute(c *conn, r *network.Request, s Statement, w *writing, rec
 }
 
 // note adds a statement's write to e if it concerns the resource.
-func (w *writing) note(e *trace.Event, s Statement, a Answer) {
+func (w *writing) note(e *trace.Event, session Session, s Statement, a Answer) {
 	if w == nil || !slices.Contains([]string{"INSERT", "UPDATE"}, command(s.Text)) || !mentions(s.Text, w.table) {
 		return
 	}
 	write := *w.write
-	write.Accepted = a.Err == nil && a.Affected != 0
+	if w.view != "" {
+		write.Name, write.Value = rowOf(session.(Observed), w.view, s)
+	}
+	write.Accepted = a.Err == nil && (a.Affected != 0 || a.Unchanged && write.Value != "")
 	write.Adds = !mentions(s.Text, "UPDATE")
 	e.Write = &write
+}
+
+// rowOf returns the name of the row that a statement's text argument names, and its value as the session sees it.
+func rowOf(session Observed, view string, s Statement) (name, value string) {
+	for _, arg := range s.Args {
+		if text, ok := arg.(string); ok {
+			name = text
+		}
+	}
+	rows, _ := session.View(view) // Node.settle has reported a view that fails
+	for _, row := range rows {
+		if row[0] == name {
+			value = fmt.Sprint(row[1])
+		}
+	}
+	return name, value
 }
 
 // hangUp ends the session of a connection that is gone.

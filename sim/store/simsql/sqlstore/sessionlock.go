@@ -29,10 +29,11 @@ func (n *Node) sessionLock(lock string) (client string, value trace.Fact) {
 	return n.clientOf[taker], trace.NewFact("db-session", backend)
 }
 
-// showSessionLocks adds the taken session locks to keys.
+// showSessionLocks adds the taken session locks to keys, unless a row has the same name.
 func (n *Node) showSessionLocks(keys ledger.Keys) {
 	for lock := range n.cfg.SessionKeys {
-		if client, value := n.sessionLock(lock); client != "" {
+		_, isRow := keys[lock]
+		if client, value := n.sessionLock(lock); client != "" && !isRow {
 			keys[lock] = trace.KeyChange{Store: n.Name(), Key: lock, Value: value.String(), Fact: value}
 		}
 	}
