@@ -4,7 +4,9 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/base/textfile"
+	"github.com/lockstep-sim/lockstep/base/verbs"
 )
 
 // VariantWith returns a copy of the variant with these parameters set. The new settings have
@@ -134,4 +136,14 @@ func (s *Scenario) reformat() []byte {
 		s.lines = append(s.lines, l)
 	}
 	return Format(s)
+}
+
+// ExpectedErrors returns a variant's expectations that an attempt to get a lock ends with an error. A scenario that
+// is derived from the variant has to keep them, or its run would take that error for a mistake in the file.
+func (s *Scenario) ExpectedErrors(variant string) []Expect {
+	return slicex.Filter(s.Expects, func(e Expect) bool {
+		isAttempt := e.Subject.Name == "step" && e.Subject.Field == "" && verbs.Has(e.Subject.Verb, verbs.Asks|verbs.Wraps)
+		fails := e.Op == "=" && e.Want[0].Text == "error" || e.Op == "!=" && e.Want[0].Text == "ok"
+		return applies(e.When, variant) && isAttempt && fails
+	})
 }
