@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -45,8 +46,10 @@ func TestOpen_staysInItsTable(t *testing.T) {
 						if s.upgrade(released, url+c.Params) {
 							upgraded++
 						}
-						s.reset(c.Existing)
-						s.restartOld(released, url+c.Params)
+						if !slices.Contains(c.Existing, c.Want) && c.Want != "refused" {
+							s.reset(c.Existing)
+							s.restartOld(released, url+c.Params)
+						}
 					})
 				}
 				if upgraded == 0 {
@@ -80,18 +83,32 @@ func (s shop) upgrade(released version, url string) bool {
 		s.Errorf("Open has changed the tables from\n%s\nto\n%s", before, after)
 	}
 	next.send("try", "earlier").expect("refused")
-	roll(s.T, old, next)
+	s.takeTurns(old, next)
 	return true
 }
 
-// restartOld starts a released process after a current one, which may have created the table.
+// restartOld starts a released process after a current one, which has created the table.
 func (s shop) restartOld(released version, url string) {
 	next, refusal := current.open(s.T, "url", url)
 	if refusal != "" {
 		return
 	}
 	if old, refusal := released.open(s.T, "url", url); refusal == "" {
-		roll(s.T, old, next)
+		s.takeTurns(old, next)
+	}
+}
+
+// takeTurns checks that each worker excludes the other, and that the tokens grow. Unlike roll it never waits.
+func (s shop) takeTurns(old, next *worker) {
+	var last uint64
+	for _, pair := range [][2]*worker{{old, next}, {next, old}, {old, next}} {
+		token := pair[0].send("try", "idle").expect("held")
+		pair[1].send("try", "idle").expect("refused")
+		pair[0].send("release").expect("released")
+		if token <= last {
+			s.Errorf("token %d follows %d", token, last)
+		}
+		last = token
 	}
 }
 
