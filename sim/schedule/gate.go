@@ -13,6 +13,9 @@ import (
 // never is later than any game, and earlier than the limit of a run.
 const never = 23 * time.Hour
 
+// shortestRun is the least "until" of a scenario. No game begins earlier, so that each can be saved.
+const shortestRun = time.Millisecond
+
 // gateKind says where a client waits, and thereby how a scenario spells that.
 type gateKind int
 

@@ -21,11 +21,14 @@ import (
 // maxSteps is the most steps of a client in a user's file, so that a game fits into [maxMoves].
 const maxSteps = 20
 
-// The pace of a user's board follows from its shortest lease or timeout.
+// The pace of a user's board follows from its shortest lease or timeout, and from the smallest gap between two of them.
 const (
 	usualSlot     = time.Millisecond
-	slotsPerLease = 3000 // at least
-	pollsPerLease = 10   // of a waiter without notifications
+	slotsPerLease = 3000           // at least
+	slotsPerGap   = 5 * grainSlots // at least, or one wait could let both timers run out
+	pollsPerLease = 10             // of a waiter without notifications
+	// finestGap is the smallest gap between two timers into which a step is sure to fit.
+	finestGap = time.Millisecond
 	// settleLimit is how long a production lock may need to find a free lock, or a database to find a deadlock.
 	settleLimit = 2 * time.Second
 )
@@ -112,9 +115,9 @@ func ownBoard(sc *script.Scenario, v *script.Variant) (*Board, error) {
 		production: kind == "" || script.Kinds[kind].Reference == kind,
 		counts:     store == "etcd" || store == "consul",
 	}
-	shortest := slices.Min(b.limits())
+	shortest, gap := slices.Min(b.limits()), b.smallestGap(store)
 	b.words, b.Slot = words, usualSlot
-	for b.Slot*slotsPerLease > shortest {
+	for b.Slot*slotsPerLease > shortest || b.Slot*slotsPerGap > gap {
 		b.Slot /= 10
 	}
 	fitted := map[string]string{"latency": (b.Slot / 100).String()}
@@ -155,6 +158,30 @@ func (b *Board) limits() (limits []time.Duration) {
 		add("$ttl")
 	}
 	return limits
+}
+
+// smallestGap returns the least time by which one of the board's timers misses another, or a multiple of another.
+// store is that of the lock.
+func (b *Board) smallestGap(store string) time.Duration {
+	gap := maxTimer
+	if !b.waits {
+		return gap
+	}
+	timers := b.limits()
+	if b.hasStep((*script.Step).IsSQL) {
+		timers = append(timers, time.Second) // the built-in database's timeouts are whole seconds
+	}
+	if delay, _ := script.ParseDuration(b.params["lock-delay"]); store == "consul" && delay > 0 {
+		timers = append(timers, delay)
+	}
+	for _, long := range timers {
+		for _, short := range timers {
+			if rest := long % short; long > short && rest > 0 {
+				gap = min(gap, rest, short-rest)
+			}
+		}
+	}
+	return max(gap, finestGap)
 }
 
 // checkFaults refuses a fault that no move offers. A board without it could be called safe although it is not.

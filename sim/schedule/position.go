@@ -52,7 +52,7 @@ func (b *Board) start(ctx context.Context) (*position, error) {
 		return nil, p.failed(err)
 	}
 	p.database, _ = p.parsed.SQLStoreOf(p.parsed.Variants[0].Name.Text, b.params) // the run reports any error
-	return p, p.advance(ctx, p.Slot)
+	return p, p.advance(ctx, max(p.Slot, shortestRun))
 }
 
 // play returns the position after some moves. It fails if one of them is not possible.

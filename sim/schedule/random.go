@@ -145,7 +145,7 @@ func (b *Board) tryTimes(ctx context.Context, seed uint64, longest time.Duration
 		for _, r := range runs {
 			observe(r.trace)
 			if b.damage(r.trace) != nil {
-				return b.file(script.Variant{Name: asWord(b.Variant)}, b.Rules, r.until, r.spelling), nil
+				return b.file(script.Variant{Name: asWord(b.Variant)}, b.Rules, max(r.until, shortestRun), r.spelling), nil
 			}
 		}
 	}

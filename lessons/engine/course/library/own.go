@@ -3,6 +3,7 @@ package library
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"sync"
 	"time"
@@ -200,7 +201,7 @@ func (o *own) solve(ctx context.Context, solver schedule.Solver) (*duel.Own, *ca
 	solved := duel.NewOwn(o.sc, solution)
 	activities, err := solved.Activities(ctx, texts)
 	if err != nil {
-		return nil, nil, err
+		return nil, nil, fmt.Errorf("%s: cannot show its puzzle: %w", script.Printable(o.sc.File), err)
 	}
 	o.solved, o.puzzle = solved, activities
 	return solved, activities, nil
