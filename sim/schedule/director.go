@@ -19,6 +19,7 @@ type doing struct {
 	index        int  // of that step
 	requests     int  // that the step has sent before, besides those of a watchdog
 	refused      bool // the store has refused it the lock
+	timedOut     bool // its statement has waited for that refusal
 	working      bool // it is at its work, which can be inside a "do"
 	worked       bool // that work has ended
 }
@@ -66,6 +67,7 @@ type follower struct {
 	doing
 	sent    map[string]int // by command
 	refusal *trace.Event   // the reply to its step's last request, if that was one
+	askedAt int64          // the time of its latest request for a lock
 	passed  bool           // the gate that the move has opened has let its request through
 }
 
@@ -196,8 +198,11 @@ func (d *director) follow(client int, e *trace.Event) doing {
 	}
 	during := c.doing
 	switch {
+	case e.Kind == trace.KindSend && e.Request().Purpose == trace.PurposeTake:
+		c.askedAt = e.At
 	case e.Kind == trace.KindReceive && isRefusal(e):
 		c.refused, c.refusal = true, e
+		c.timedOut = c.Step != nil && c.IsSQL() && time.Duration(e.At-c.askedAt) >= d.grain()
 	case e.Kind != trace.KindReturn:
 	case e.Fact.ID() == "skipped-commit":
 		c.Step = &rollback

@@ -54,7 +54,7 @@ func (d *director) watch(e *trace.Event) {
 			d.Kernel.At(kernel.Time(deadline.Until), d.change)
 		}
 	}
-	if e.Kind == trace.KindReturn || len(e.Truths)+len(e.Violations) > 0 || slices.ContainsFunc(e.Ends, isExpiry) {
+	if e.Kind == trace.KindReturn || len(newOwners(e))+len(e.Violations) > 0 || slices.ContainsFunc(e.Ends, isExpiry) {
 		d.change()
 	}
 	if d.clock() >= d.since && slices.ContainsFunc(e.Beliefs, func(b trace.Belief) bool { return !b.Holds }) {

@@ -132,7 +132,7 @@ func (h *history) addGrants(e *trace.Event) {
 	if e.Asks != nil && *e.Asks != "" {
 		add(e.Actor + "?" + *e.Asks)
 	}
-	for _, t := range e.Truths {
+	for _, t := range newOwners(e) {
 		if t.Owner != "" {
 			add(t.Owner + "!" + t.Lock)
 		}
@@ -142,6 +142,15 @@ func (h *history) addGrants(e *trace.Event) {
 			add(b.Actor + "!" + b.Lock)
 		}
 	}
+}
+
+// newOwners returns the locks that an event has granted or freed. A semaphore's [trace.Truth] names the holder whose
+// permit ends first, so each renewal can change it, although the holders stay the same.
+func newOwners(e *trace.Event) []trace.Truth {
+	if e.Request().Purpose == trace.PurposeRenew && len(e.Holdings) == 0 {
+		return nil
+	}
+	return e.Truths
 }
 
 func (h *history) addUse(e *trace.Event, d doing) {

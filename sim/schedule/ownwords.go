@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
+	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/puzzle"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -180,7 +181,9 @@ func (o ownWords) ended(d doing, outcome string) []edit {
 	switch {
 	case d.requests > 0 && (o.isWhole(d.Step) || d.IsSQL() && outcome != "ok"):
 		return []edit{{setOutcome, step(noReply, outcomeText(outcome))}}
-	case d.refused && outcome == "ok":
+	case d.timedOut:
+		return adding(event(textTimesOut))
+	case d.refused && outcome == "ok" && takesLock(*d.Step): // a statement that is refused ends well, without the lock
 		return adding(event(textGetsLock))
 	case outcome != "ok":
 		return adding(event(i18n.Same(d.Verb.Text + ": " + outcome)))
@@ -200,8 +203,9 @@ func (ownWords) stores(p *position, w *trace.World) (stores []puzzle.Store) {
 	if p.usesLock() && !p.mutex {
 		locks := puzzle.Store{Name: textLocks}
 		for _, name := range slices.Sorted(maps.Keys(w.Truth)) {
-			if owner := w.Truth[name].Owner; owner != "" {
-				locks.Items = append(locks.Items, i18n.Same(oneLine(name+" = "+owner)))
+			owners := slicex.Filter(puzzle.Clients[:], func(client string) bool { return owns(w, client, name) })
+			if len(owners) > 0 {
+				locks.Items = append(locks.Items, i18n.Same(oneLine(name+" = "+strings.Join(owners, ", "))))
 			}
 		}
 		stores = append(stores, locks)
