@@ -34,16 +34,20 @@ func (e negativeResult) Error() string { return string(e) }
 func (negativeResult) Unwrap() error   { return errDiffers }
 
 // complain prints an error on one line, in the reader's language if it has one.
-// A file with several mistakes gets a line for each,
-// and a driver's last output follows its error.
+// A file with several mistakes gets a line for each.
+// A driver's last output follows its error, and so does the scenario that a puzzle's refusal ends with.
 func (a *app) complain(err error) {
-	if mistakes, ok := errors.AsType[script.Errors](err); ok && len(mistakes) > 1 {
+	mistakes, _ := errors.AsType[script.Errors](err)
+	if len(mistakes) > 1 {
 		fmt.Fprintf(a.errOut, "lockstep: %s: %d mistakes\n%v\n", script.Printable(mistakes[0].File), len(mistakes), mistakes)
 		return
 	}
 	message, output := i18n.Message(err, a.lang), ""
 	if failure, ok := errors.AsType[*driverhost.Failure](err); ok {
 		message, output = strings.Replace(message, failure.Output.En, "", 1), failure.Output.In(a.lang)
+	}
+	if refusal, scenario, found := strings.Cut(message, "\n\n"); found && mistakes != nil {
+		message, output = refusal, "\n\n"+escapeControls(scenario)+"\n"
 	}
 	fmt.Fprintf(a.errOut, "lockstep: %s%s\n", oneLine(redactArgs(message, a.args)), output)
 }
@@ -64,9 +68,14 @@ func noticeEach[T any](a *app, remarks []T) {
 
 // oneLine joins the lines of a message and escapes the characters that could control a terminal.
 func oneLine(msg string) string {
+	return escapeControls(strings.NewReplacer(":\n\t", ": ", "\n\t", "; ", "\n", "; ").Replace(strings.TrimSpace(msg)))
+}
+
+// escapeControls escapes the characters that could control a terminal, except line breaks.
+func escapeControls(text string) string {
 	var b strings.Builder
-	for _, r := range strings.NewReplacer(":\n\t", ": ", "\n\t", "; ", "\n", "; ").Replace(strings.TrimSpace(msg)) {
-		if strconv.IsPrint(r) {
+	for _, r := range text {
+		if strconv.IsPrint(r) || r == '\n' {
 			b.WriteRune(r)
 		} else {
 			b.WriteString(strings.Trim(strconv.QuoteRune(r), "'"))
