@@ -13,11 +13,15 @@ import (
 // PuzzleLines reports each variant's shortest win, or that it has none. A win is no failure, unless [Fallen] names it.
 func PuzzleLines(sc *script.Scenario, s *schedule.Solution) (lines []string) {
 	holds := false
-	for _, v := range s.Variants {
+	for i, v := range s.Variants {
 		moves := strings.Join(strings.Split(v.Win, ""), " ")
 		switch {
 		case v.Win == "":
-			lines, holds = append(lines, fmt.Sprintf("puzzle: no order of these moves breaks %s", v.Variant)), true
+			line := "puzzle: no order of these moves breaks " + v.Variant
+			if deadlock := s.Boards[i].Deadlock; !deadlock.IsZero() {
+				line += ", but " + deadlock.En
+			}
+			lines, holds = append(lines, line), true
 		case v.BreaksAsWritten:
 			lines = append(lines, fmt.Sprintf("puzzle: %s falls to %s", v.Variant, moves))
 		default:

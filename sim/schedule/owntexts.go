@@ -27,6 +27,8 @@ var textWindow = i18n.New("a step at just the right moment between three timers"
 var textFreezes = i18n.New("If time passes while a client stands at a step other than work, its process freezes.",
 	"快进时，停在业务以外步骤的客户端，整个进程都会卡住。")
 
+var textDeadlock = i18n.New("%s's %s can fail with a deadlock", "%s 的 %s 可能因死锁而失败")
+
 // NotTried names, as plain text, what the moves of a user's file leave out.
 func NotTried(sc *script.Scenario) i18n.Text {
 	return i18n.Sprintf(
@@ -55,6 +57,9 @@ func (s *Solution) addTexts(sc *script.Scenario) {
 		if b.Safe() {
 			b.Verdict = i18n.Sprintf("The search has played every order of these moves, and the rule `%s` always holds. It also holds in runs with random times.",
 				"这些操作的每一种顺序都搜索过了，规则 `%s` 始终成立；随机安排时间运行，它也成立。", goal)
+		}
+		if !b.Deadlock.IsZero() {
+			b.Verdict = i18n.Sprintf("%s **But %s.**", "%s**但 %s**。", b.Verdict, b.Deadlock)
 		}
 	}
 	s.Rules = s.Boards[0].Rules

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/base/garbage"
+	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/inspect"
 	"github.com/lockstep-sim/lockstep/sim/puzzle"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -72,13 +73,15 @@ func (s Solver) Solve(ctx context.Context, sc *script.Scenario) (*Solution, erro
 	for i := range variants {
 		variants[i].Board = variants[i].with(found.Extra)
 	}
-	return solution(sc, variants, found.Graphs)
+	return solution(sc, variants, found)
 }
 
 // graphs is the result of searching a file.
 type graphs struct {
 	Extra  string         `json:"extra"` // the keys of the further moves that all boards offer
 	Graphs []puzzle.Graph `json:"graphs"`
+	// Deadlocks has, by variant, the first deadlock that a run has shown; see [puzzle.Board.Deadlock].
+	Deadlocks map[string]i18n.Text `json:"deadlocks,omitempty"`
 }
 
 // solving is one call of [Solver.Solve].
@@ -91,10 +94,15 @@ type solving struct {
 // one of those, all boards offer it, or its key would give the answer away.
 func (s *solving) solve(ctx context.Context, variants []SolvedVariant) (found graphs, err error) {
 	defer garbage.CollectRarely(searchMemory)()
+	found.Deadlocks = map[string]i18n.Text{}
 	for _, v := range variants {
-		g, extra, err := s.solveVariant(ctx, v)
+		var seen sightings
+		g, extra, err := s.solveVariant(ctx, v, &seen)
 		if err != nil {
 			return found, err
+		}
+		if !seen.deadlock.IsZero() {
+			found.Deadlocks[v.Variant] = seen.deadlock
 		}
 		found.Graphs, found.Extra = append(found.Graphs, g), found.Extra+extra
 	}
@@ -122,29 +130,44 @@ func (s *solving) newSearch(b *Board) *search {
 
 const extraMoves = puzzle.WaitAlmost + puzzle.FreezeWork
 
-// solveVariant returns a board's graph with the usual moves, and the keys of the extra moves that a win needs.
-func (s *solving) solveVariant(ctx context.Context, v SolvedVariant) (g puzzle.Graph, extra string, err error) {
-	var orders inspect.RowOrders
-	observe := func(t *trace.Trace) {
-		if slices.Contains(v.Rules, "no-conflict-error") {
-			orders.Add(t)
+// sightings is what the runs of a variant have shown besides its goal.
+type sightings struct {
+	orders   inspect.RowOrders // only if a deadlock would break the goal
+	deadlock i18n.Text         // the first; see [puzzle.Board.Deadlock]
+}
+
+// observer returns a function that adds a run of a board.
+func (s *sightings) observer(b *Board) func(*trace.Trace) {
+	return func(t *trace.Trace) {
+		if slices.Contains(b.Rules, "no-conflict-error") {
+			s.orders.Add(t)
+		}
+		victim := inspect.First(t, func(e *trace.Event) bool { return e.Outcome == "deadlock" })
+		if victim != nil && s.deadlock.IsZero() {
+			s.deadlock = textDeadlock.With(victim.Actor, victim.Act().Verb)
 		}
 	}
+}
+
+// solveVariant returns a board's graph with the usual moves, and the keys of the extra moves that a win needs.
+func (s *solving) solveVariant(
+	ctx context.Context, v SolvedVariant, seen *sightings,
+) (g puzzle.Graph, extra string, err error) {
 	last := s.newSearch(v.Board)
-	last.observe = observe
+	last.observe = seen.observer(v.Board)
 	if g, err = last.runForGraph(ctx); err != nil {
 		return g, "", cannotRun(ctx, s.sc, v.Board, err)
 	}
 	if last.win == nil && v.waits {
 		last = s.newSearch(v.with(extraMoves))
-		last.verdictOnly = true
+		last.verdictOnly, last.observe = true, seen.observer(v.Board)
 		if err := last.run(ctx); err != nil {
 			return g, "", cannotRun(ctx, s.sc, v.Board, err)
 		}
 	}
 	switch {
 	case last.win == nil:
-		return g, "", s.checkNoWin(ctx, v, last.longestTimer(), &orders, observe)
+		return g, "", s.checkNoWin(ctx, v, last.longestTimer(), seen)
 	case last.win.moves == "":
 		return g, "", s.refuse(v, "variant %s breaks %s before the first move: begin each client with a step that is not work")
 	}
@@ -162,9 +185,7 @@ func (s *solving) refuse(v SolvedVariant, format string, args ...any) error {
 }
 
 // checkNoWin refuses a board without a win if it would wrongly seem to hold.
-func (s *solving) checkNoWin(
-	ctx context.Context, v SolvedVariant, longest time.Duration, orders *inspect.RowOrders, observe func(*trace.Trace),
-) error {
+func (s *solving) checkNoWin(ctx context.Context, v SolvedVariant, longest time.Duration, seen *sightings) error {
 	const apart = "keep it in a file without puzzle lines"
 	switch more := nextMoves[s.sc.PuzzleSetting(script.PuzzleMoves)[0]]; {
 	case v.BreaksAsWritten && more != "":
@@ -177,7 +198,7 @@ func (s *solving) checkNoWin(
 		return s.refuse(v, "the lock of variant %s lets go by itself after a pause inside one of its pings, which no move causes, so "+
 			`%s could wrongly seem to hold: write "puzzle moves: slow", and try pauses with lockstep break`)
 	}
-	file, err := v.tryTimes(ctx, 1, longest, observe)
+	file, err := v.tryTimes(ctx, 1, longest, seen.observer(v.Board))
 	if err != nil {
 		return cannotRun(ctx, s.sc, v.Board, err)
 	}
@@ -185,7 +206,7 @@ func (s *solving) checkNoWin(
 		return s.refuse(v, "no order of the puzzle's moves makes variant %s break %s, but the times below do. "+
 			"Fix the variant, or "+apart+". To see that run, save it and open it with lockstep play:\n\n%s", strings.TrimSpace(file))
 	}
-	if pair, found := orders.Clash(); found {
+	if pair, found := seen.orders.Clash(); found {
 		return s.refuse(v, "variant %s could wrongly seem to keep %s: a server locks the rows of a statement one by one, and a move all "+
 			"at once, so no order shows whether %s and %s deadlock. Lock one row in each statement, or give both the same ORDER BY on a key",
 			pair[0].Text, pair[1].Text)
@@ -225,10 +246,14 @@ var nextMoves = map[string]string{
 }
 
 // solution puts the variant with the bug first.
-func solution(sc *script.Scenario, variants []SolvedVariant, graphs []puzzle.Graph) (*Solution, error) {
+func solution(sc *script.Scenario, variants []SolvedVariant, found graphs) (*Solution, error) {
 	s := &Solution{Puzzle: &puzzle.Puzzle{}, Variants: variants}
-	for _, g := range graphs {
-		s.Boards = append(s.Boards, puzzle.NewBoard(g))
+	for i, g := range found.Graphs {
+		b := puzzle.NewBoard(g)
+		if b.Safe() {
+			b.Deadlock = found.Deadlocks[variants[i].Variant]
+		}
+		s.Boards = append(s.Boards, b)
 	}
 	bug := slices.IndexFunc(variants, func(v SolvedVariant) bool { return v.BreaksAsWritten })
 	if bug < 0 {

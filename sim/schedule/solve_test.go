@@ -11,11 +11,9 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
-	"github.com/lockstep-sim/lockstep/sim/inspect"
 	"github.com/lockstep-sim/lockstep/sim/puzzle"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
-	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 const coupon = `store redis postgres
@@ -302,7 +300,7 @@ func TestSolve_timedRunsOverruleTheSearch(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	err = (&solving{sc: sc}).checkNoWin(t.Context(), SolvedVariant{Board: boards[1]}, 0, &inspect.RowOrders{}, func(*trace.Trace) {})
+	err = (&solving{sc: sc}).checkNoWin(t.Context(), SolvedVariant{Board: boards[1]}, 0, &sightings{})
 	_, file, shown := strings.Cut(fmt.Sprint(err), "lockstep play:")
 	if !shown {
 		t.Fatalf("got %v", err)

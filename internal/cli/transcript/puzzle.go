@@ -42,6 +42,9 @@ func (t *phaseText) puzzleEnding() {
 		if b.Safe() {
 			outcome = safeBoard
 		}
+		if !b.Deadlock.IsZero() {
+			outcome = i18n.Sprintf("%s, but %s", "%s，但 %s", outcome, b.Deadlock)
+		}
 		t.say("- ", i18n.Sprintf("%s: %s.", "%s：%s。", b.Label, outcome))
 	}
 	t.say("", t.Puzzle.LeftOut)

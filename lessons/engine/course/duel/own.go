@@ -108,10 +108,14 @@ func (o *Own) saved(ctx context.Context, board int, moves string) (name, text st
 // Summary returns Markdown that says how each variant came out.
 func (o *Own) Summary() i18n.Text {
 	var points []i18n.Text
-	for _, v := range o.Solution.Variants {
+	for i, v := range o.Solution.Variants {
 		point := i18n.Sprintf("- `%s`: no order of these moves breaks it.", "- `%s`：这些操作怎么排都不会出错。", v.Variant)
-		if v.Win != "" {
+		switch deadlock := o.Solution.Boards[i].Deadlock; {
+		case v.Win != "":
 			point = i18n.Sprintf("- `%s` breaks in %d moves.", "- `%s`：%d 步就会出错。", v.Variant, len(v.Win))
+		case !deadlock.IsZero():
+			point = i18n.Sprintf("- `%s`: no order of these moves breaks it, but %s.",
+				"- `%s`：这些操作怎么排都不会违反规则，但 %s。", v.Variant, deadlock)
 		}
 		points = append(points, point)
 	}
