@@ -168,6 +168,11 @@ func (b *Board) smallestGap(store string) time.Duration {
 		return gap
 	}
 	timers := b.limits()
+	if b.params["kind"] == "redis/redlock" { // its holder gives a lease up earlier, to allow for drift
+		for _, ttl := range b.limits() {
+			timers = append(timers, max(ttl-ttl/100-2*time.Millisecond, finestGap))
+		}
+	}
 	if b.hasStep((*script.Step).IsSQL) {
 		timers = append(timers, time.Second) // the built-in database's timeouts are whole seconds
 	}

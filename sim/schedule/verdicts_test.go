@@ -24,6 +24,7 @@ puzzle moves: slow`
 		"timeout 59.9s, lease 60s": fmt.Sprintf(renews, "60s", "59900ms"),
 		"timeout 10s, lease 10.1s": fmt.Sprintf(renews, "10100ms", "10s"),
 		"one millisecond apart":    fmt.Sprintf(renews, "10s", "9999ms"),
+		"Redlock, valid for 59.4s": fmt.Sprintf(renews, "60s kind=redis/redlock nodes=3", "59300ms"),
 		"timeout 10.1s, lease 10s": `lock x y
 param ttl=10s renew=off
 resource stock=1 min=0
