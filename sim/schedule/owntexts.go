@@ -58,8 +58,8 @@ func (s *Solution) addTexts(sc *script.Scenario) {
 			b.Verdict = i18n.Sprintf("The search has played every order of these moves, and the rule `%s` always holds. It also holds in runs with random times.",
 				"这些操作的每一种顺序都搜索过了，规则 `%s` 始终成立；随机安排时间运行，它也成立。", goal)
 		}
-		if !b.Deadlock.IsZero() {
-			b.Verdict = i18n.Sprintf("%s **But %s.**", "%s**但 %s**。", b.Verdict, b.Deadlock)
+		if !b.Deadlock.IsZero() { // it comes first, because a small window shows only one line
+			b.Verdict = i18n.Sprintf("**%s.** %s", "**%s**。%s", b.Deadlock, b.Verdict)
 		}
 	}
 	s.Rules = s.Boards[0].Rules
