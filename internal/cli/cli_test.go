@@ -63,9 +63,12 @@ func commandLine(line string) output { return lockstep(strings.Fields(line)...) 
 func wantParts(t *testing.T, got output, status int, parts ...string) {
 	t.Helper()
 	text := got.stdout + got.stderr
+	if got.status != status || strings.Contains(text, "\x1b") {
+		t.Fatalf("want status %d and plain text: %+v", status, got)
+	}
 	for _, part := range parts {
-		if got.status != status || !strings.Contains(text, part) || strings.Contains(text, "\x1b") {
-			t.Fatalf("want status %d and %q: %+v", status, part, got)
+		if !strings.Contains(text, part) {
+			t.Fatalf("want %q: %+v", part, got)
 		}
 	}
 }

@@ -60,14 +60,14 @@ func (s *Scenario) ParseFault(v *Variant, name, text string) (Fault, error) {
 }
 
 // FormatVariant returns a scenario file with v as its only variant and the lines of s
-// that apply to it. Comments, narration, questions, traces and unused parameters are left out.
-// Unlike [Format],
-// it accepts a parsed scenario whose lists were edited. The error is an [Errors] if the
+// that apply to it. Comments, narration, questions, puzzle lines, traces and unused parameters are left out.
+// Unlike [Format], it accepts a parsed scenario whose lists were edited. The error is an [Errors] if the
 // result is not a valid file.
 func (s *Scenario) FormatVariant(v *Variant) ([]byte, error) {
 	out, name := *s, v.Name.Text
 	out.Variants, out.Goldens = []Variant{*v}, nil
 	out.Tells, out.Asks = nil, nil // an edit may have made them false
+	out.Puzzle = nil               // they are about all variants, and would open a board in place of this run
 	out.Clients = only(name, s.Clients, func(c *Client) *[]Word { return &c.When })
 	out.Schema, out.Faults = s.SchemaOf(name), s.FaultsOf(name)
 	out.Marks = only(name, s.Marks, func(m *Mark) *[]Word { return &m.When })

@@ -84,7 +84,7 @@ func swap(sc *script.Scenario, original *script.Variant, set map[string]string, 
 	bare := *sc
 	bare.Title, bare.Variants = title, []script.Variant{{Name: original.Name, Set: original.Set, Verdict: script.NoVerdict}}
 	bare.Marks, bare.Expects, bare.Measures, bare.Goldens, bare.Tells, bare.Asks = nil, nil, nil, nil, nil, nil
-	bare.Faults, bare.Clients = sc.FaultsOf(name), nil
+	bare.Faults, bare.Clients, bare.Puzzle = sc.FaultsOf(name), nil, nil
 	applies := func(when []script.Word) bool {
 		return len(when) == 0 || slices.ContainsFunc(when, func(w script.Word) bool { return w.Text == name })
 	}
