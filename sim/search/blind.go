@@ -20,6 +20,7 @@ type sight struct {
 
 	lock      bool // a client has asked for a lock
 	lockInSQL bool // a statement has locked a row for reading, or taken a lock of its session
+	flag      bool // a flag in SQL seems to be the lock; see [Outcome.usesFlag]
 	write     bool // a resource was written
 	orders    inspect.RowOrders
 }
@@ -38,9 +39,35 @@ func (s *sight) add(o Outcome) {
 		s.lockInSQL = s.lockInSQL || e.Request().Detail == trace.DetailLocking
 		s.write = s.write || e.Write != nil
 	}
+	if s.lockInSQL && !s.flag && !hasFault(o.Story) {
+		s.flag = slices.ContainsFunc(o.Story.Base.Scenario.Clients, o.usesFlag)
+	}
 	if o.asks(noConflictError) && needsOnlyTiming(o.Story) {
 		s.orders.Add(o.Trace)
 	}
+}
+
+// usesFlag reports whether a client that tests a value commits a write, and then goes on without a lock of its session.
+// Its lock in SQL has then guarded only that write, and the written flag has to guard the rest.
+func (o Outcome) usesFlag(c script.Client) bool {
+	if !slices.ContainsFunc(c.Steps, func(st script.Step) bool { return st.If != nil }) {
+		return false
+	}
+	own := func(e *trace.Event) bool { return inspect.Client(e) == c.Name.Text }
+	unlocks := func(e *trace.Event) bool { return own(e) && inspect.Unlocks(e) }
+	var committed, holds bool
+	for e := range inspect.Events(o.Trace) {
+		switch {
+		case !own(e):
+		case committed && !holds && (begins(e, Hold) || inspect.RunsStep(e)):
+			return true
+		case inspect.RunsStep(e) && inspect.LocksSession(e): // a lock that is never unlocked ends with its transaction
+			holds = inspect.Locks(e) && !inspect.Refuses(e) && inspect.Next(o.Trace, e.Step, unlocks) != nil
+		case commits(o.Trace, e):
+			committed = true
+		}
+	}
+	return false
 }
 
 const noConflictError = "no-conflict-error"
@@ -81,7 +108,7 @@ func (c Coverage) blindSpot() i18n.Text {
 		info, _ := check.Find(invariant)
 		return c.judges(invariant) && (!info.Default || c.sight.write)
 	}
-	waitersCount := c.sight.lockInSQL && len(c.unseenRules()) == 0
+	waitersCount := c.sight.lockInSQL && !c.sight.flag && len(c.unseenRules()) == 0
 	if c.sight.lock || waitersCount || slices.ContainsFunc(slices.Collect(maps.Keys(c.invariants)), asks) {
 		return i18n.Text{}
 	}
