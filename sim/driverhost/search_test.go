@@ -56,6 +56,33 @@ func TestSearch_correctLockHasOnlyLimits(t *testing.T) {
 	}
 }
 
+// After a crash, the watchdog of an earlier holder renews the dead client's lock for ever.
+func TestSearch_lockNeverComesToRest(t *testing.T) {
+	h := &host{renews: true}
+	h.renew = func(f *fake, then func(string)) { f.request([]string{"PEXPIRE", "lock:" + f.name, f.px()}, then) }
+	h.tweak = on("release", func(f *fake) { f.request(f.ifOwner("'del',KEYS[1]"), func(string) { f.say("ok") }) })
+	r := mustSearch(t, mustOpen(t, h), search.Options{Runs: 150, FinishCore: true, Only: []story.Class{story.Crash}})
+	stuck := func(f *search.Finding) bool { return f.Violation.Invariant == "eventual-release" }
+	if r.Result() != search.Defective || !slices.ContainsFunc(r.Stories, stuck) {
+		t.Error(r.Text(i18n.English))
+	}
+}
+
+// A lone client gets this lock at once, so only a workload with a waiter shows the flood.
+func TestSearch_waiterFloodsTheStore(t *testing.T) {
+	sweep.Wide(t)
+	h := &host{wait: func(f *fake, again func()) {
+		for range 100 {
+			f.request([]string{"PTTL", "lock:" + f.name}, func(string) {})
+		}
+		again()
+	}}
+	r := mustSearch(t, mustOpen(t, h), search.Options{Runs: 1})
+	if text := r.Text(i18n.English); r.Result() != search.Inconclusive || !strings.Contains(text, "floods the store") {
+		t.Error(text)
+	}
+}
+
 func TestSearch_confirmsDefectWithNewDrivers(t *testing.T) {
 	h := &host{release: plainDelete}
 	r := mustSearch(t, mustOpen(t, h), search.Options{Runs: 500, Workers: 1})

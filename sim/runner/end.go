@@ -50,9 +50,14 @@ func (x *execution) hasStepsLeft() bool {
 
 // idledOut reports whether err is a limit that the run reached after its story was over. The heartbeats of idle
 // sessions must not make a generous until an error, and neither must the lock of a dead client that outlasts the run.
+// A time limit that the caller has set is always reported, since the run would go on without it.
 func (x *execution) idledOut(err error) bool {
 	limit, ok := errors.AsType[*kernel.LimitError](err)
-	return ok && (x.rested || limit.Limit == kernel.LimitTime && x.onlyDeadOwners())
+	if !ok {
+		return false
+	}
+	outOfTime := limit.Limit == kernel.LimitTime && x.settings.Limits.Time == 0
+	return x.rested || outOfTime && x.onlyDeadOwners()
 }
 
 // onlyDeadOwners reports whether every client has ended, and no living one owns a lock.

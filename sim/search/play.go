@@ -33,7 +33,7 @@ func Play(ctx context.Context, st story.Story) Outcome {
 		st.Base.Limits.Time = horizon(st)
 	}
 	r, err := st.Run(ctx)
-	o.endless = open && is[*kernel.LimitError](err)
+	o.endless = open && is[*kernel.LimitError](err) && !isFlood(err)
 	if o.endless {
 		r, err = o.finite().Run(ctx)
 	}
@@ -127,6 +127,12 @@ func (o Outcome) end() time.Duration {
 }
 
 func (o Outcome) stuck() bool { return is[*kernel.StallError](o.Err) }
+
+// isFlood reports whether a run has failed with more events than a record can hold.
+func isFlood(err error) bool {
+	limit, ok := errors.AsType[*kernel.LimitError](err)
+	return ok && limit.Limit == kernel.LimitEvents
+}
 
 // abortReason classifies an error that the lock's code caused, and returns the line at fault.
 // The verdict is empty for any other error.

@@ -46,8 +46,12 @@ func (p *page) remarks(r *Report) {
 		}
 		reason, output, _ := strings.Cut(err.Error(), "\n")
 		text := i18n.Same(reason)
+		if isFlood(o.Err) && r.Coverage.sight == nil { // the user has no file to shorten
+			text = i18n.New("the lock floods the store with requests: does it pause between attempts, and between renewals?",
+				"这把锁不停地向锁服务发请求：两次尝试之间、两次续期之间有没有休眠？")
+		}
 		if len(o.Story.Deviations) > 0 {
-			text = i18n.Sprintf("%v: %v", "%v：%v", o.Causes(), reason)
+			text = i18n.Sprintf("%v: %v", "%v：%v", o.Causes(), text)
 		}
 		p.item(i18n.New("not judged", "无法判定"), text)
 		if p.full && errors.Is(o.Err, ownlock.ErrDriver) {
