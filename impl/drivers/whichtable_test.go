@@ -226,7 +226,7 @@ func TestTables_createdTogether(t *testing.T) {
 				s.Run(fmt.Sprint(round), func(t *testing.T) {
 					s, table := shop{t, s.server, s.admin}, fmt.Sprint("first", round)
 					level := "&options=--default_transaction_isolation%3D" + strings.ReplaceAll(isolationLevels[round%3], " ", "%5C%20")
-					clients := [][2]string{{s.url("app") + "&search_path=app,job", table}, {s.url("job") + "&search_path=job,app", table}}
+					clients := [][2]string{{s.url("app") + "&search_path=app,public", table}, {s.url("job") + "&search_path=job,public", table}}
 					if kind != "Idempotency" { // for data, a named schema is meant to be separate
 						clients = append(clients, [2]string{s.url("app"), "shop." + table}, [2]string{s.url("job") + "&search_path=locks", table})
 					}
