@@ -4,6 +4,7 @@ import (
 	"context"
 	"database/sql"
 	"errors"
+	"runtime"
 	"strings"
 	"testing"
 
@@ -19,10 +20,16 @@ func (s shop) idempotency(db *sql.DB, table string) *sqlfencing.Idempotency {
 	return sqlfencing.NewIdempotency(rows, table)
 }
 
-// wantRun sends the same request each time, and checks whether its work runs.
+// wantRun is wantWork after a CreateSchema.
 func (s shop) wantRun(requests *sqlfencing.Idempotency, want bool) {
 	s.Helper()
 	must(s.T, requests.CreateSchema(s.Context()))
+	s.wantWork(requests, want)
+}
+
+// wantWork sends the same request each time, and checks whether its work runs.
+func (s shop) wantWork(requests *sqlfencing.Idempotency, want bool) {
+	s.Helper()
 	_, replayed, err := requests.Do(s.Context(), "pay", func(context.Context, *rowlock.Tx) (string, error) { return "paid", nil })
 	must(s.T, err)
 	if replayed == want {
@@ -72,10 +79,47 @@ func TestTables_ofData(t *testing.T) {
 			s.wantRun(requests, true)
 			enter("locks")
 			s.wantAdvice(requests.CreateSchema(s.Context()), "shop.requests")
-			must(s.T, s.idempotency(pool, "locks.requests").CreateSchema(s.Context())) // the upgrade step
-			s.wantRun(requests, true)
-			enter("shop")
-			s.wantRun(requests, false)
+			for tenant, isNew := range map[string]bool{"shop": false, "locks": true} {
+				enter(tenant)
+				must(s.T, s.idempotency(pool, tenant+".requests").CreateSchema(s.Context())) // the upgrade step
+				s.wantWork(requests, isNew)
+			}
+		},
+		"two roles have a table each": func(s shop) {
+			s.exec("ALTER ROLE app SET search_path = shop")
+			for schema, db := range map[string]*sql.DB{"public": s.admin, "shop": as(s, s.url("app"))} {
+				s.wantRun(s.idempotency(db, schema+".requests"), true)
+			}
+			s.wantAdvice(s.idempotency(s.admin, "requests").CreateSchema(s.Context()), migration)
+			s.wantAdvice(s.idempotency(as(s, s.url("app")), "requests").CreateSchema(s.Context()), "name the table shop.requests")
+		},
+		"a transaction for each test": func(s shop) {
+			for _, schema := range []string{"shop", "locks"} {
+				db := as(s, s.url("app")+"&options=--lock_timeout%3D20s&search_path="+schema)
+				tx, err := db.BeginTx(s.Context(), &sql.TxOptions{Isolation: sql.LevelRepeatableRead})
+				must(s.T, err)
+				defer tx.Rollback()
+				must(s.T, sqlfencing.NewResource(sqlfencing.On(tx, dialect.Postgres()), "reports").CreateSchema(s.Context()))
+			}
+		},
+		"a reserved word": func(s shop) {
+			if err := s.idempotency(s.admin, "order").CreateSchema(s.Context()); !errors.Is(err, lock.ErrInvalid) {
+				s.Errorf("got %v, want ErrInvalid", err)
+			}
+		},
+		"release 12 is creating a table": func(s shop) {
+			tx, err := s.admin.Begin()
+			must(s.T, err)
+			defer tx.Rollback()
+			_, err = tx.Exec("SELECT pg_advisory_xact_lock(x'6c6f636b73746570'::bigint); CREATE TABLE job.requests (request text, result text)")
+			must(s.T, err)
+			requests, result := s.idempotency(as(s, s.url("app")), "requests"), make(chan error, 1)
+			go func() { result <- requests.CreateSchema(s.Context()) }()
+			for len(result)+number(s.T, s.admin, "SELECT count(*) FROM pg_locks WHERE NOT granted") == 0 {
+				runtime.Gosched()
+			}
+			must(s.T, tx.Commit())
+			s.wantAdvice(<-result, "job.requests")
 		},
 		"an old snapshot": func(s shop) {
 			tx, err := as(s, s.url("app")+"&search_path=app,shop").BeginTx(s.Context(), &sql.TxOptions{Isolation: sql.LevelRepeatableRead})
@@ -104,7 +148,7 @@ func TestTables_ofData(t *testing.T) {
 			app := as(s, s.url("app"))
 			s.wantAdvice(s.idempotency(app, "requests").CreateSchema(s.Context()), "SCHEMA.requests")
 			s.wantRun(s.idempotency(app, "app.requests"), true)
-			s.wantRun(s.idempotency(app, "requests"), false)
+			s.wantAdvice(s.idempotency(app, "requests").CreateSchema(s.Context()), "name the table app.requests")
 		},
 	})
 }

@@ -368,6 +368,18 @@ func TestTables_ofConstructors(t *testing.T) {
 			s.install("public")
 			s.exec("ALTER TABLE lockstep_locks SET SCHEMA shop")
 			s.wantUnsafe(s.url("postgres")+"&schema=public", "table=shop.lockstep_locks")
+			const step = "ALTER TABLE public.lockstep_locks_floor SET SCHEMA shop"
+			for _, params := range []string{"&schema=shop", "&table=shop.lockstep_locks&accept=several-servers"} {
+				s.wantUnsafe(s.url("postgres")+params, step)
+			}
+			s.exec(step)
+			useLock(s, s.url("postgres")+"&schema=shop")
+		},
+		"a user without PL/pgSQL": func(s shop) {
+			defer s.exec("GRANT USAGE ON LANGUAGE plpgsql TO PUBLIC")
+			s.exec("REVOKE USAGE ON LANGUAGE plpgsql FROM PUBLIC")
+			sqltest.Refused(s, s.url("app"), "plpgsql")
+			s.wantOneLock(s.url("app")+"&accept=several-servers", s.url("app"))
 		},
 		"a hidden catalogue": func(s shop) {
 			defer s.exec("GRANT SELECT ON pg_settings, pg_namespace TO PUBLIC")

@@ -41,9 +41,8 @@ var queueSchema = map[dialect.Kind]string{
 	dialect.KindMySQL: "id BIGINT NOT NULL PRIMARY KEY AUTO_INCREMENT, " + queueColumns + ", KEY free_ones (taken_by, id)",
 }
 
-// CreateSchema creates the table if it is missing. An existing MySQL table whose
-// engine is not InnoDB is lock.ErrInvalid. On PostgreSQL it returns lock.ErrUnsafeServer rather than
-// create a second such table in another schema, unless the table's name contains its schema.
+// CreateSchema creates the table if it is missing. An existing MySQL table whose engine is not InnoDB
+// is lock.ErrInvalid. On PostgreSQL it treats other schemas as sqlfencing.Idempotency does.
 func (q *Queue) CreateSchema(ctx context.Context) error {
 	return q.db.schema().With(q.table, queueSchema[q.db.cfg.Dialect.Kind()]).Create(ctx)
 }

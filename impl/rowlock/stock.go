@@ -28,9 +28,8 @@ func NewStock(db *DB, table string) (*Stock, error) {
 	return &Stock{db, table}, nil
 }
 
-// CreateSchema creates the table if it is missing. An existing MySQL table whose
-// engine is not InnoDB is lock.ErrInvalid. On PostgreSQL it returns lock.ErrUnsafeServer rather than
-// create a second such table in another schema, unless the table's name contains its schema.
+// CreateSchema creates the table if it is missing. An existing MySQL table whose engine is not InnoDB
+// is lock.ErrInvalid. On PostgreSQL it treats other schemas as sqlfencing.Idempotency does.
 func (s *Stock) CreateSchema(ctx context.Context) error {
 	const columns = "item {name} NOT NULL PRIMARY KEY, quantity BIGINT NOT NULL CHECK (quantity >= 0)"
 	return s.db.schema().With(s.table, columns).Create(ctx)

@@ -25,8 +25,8 @@ func NewIdempotency(db *rowlock.DB, table string) *Idempotency {
 }
 
 // CreateSchema creates the table if it is missing. On MySQL an existing table that
-// is not InnoDB is lock.ErrInvalid. On PostgreSQL it returns lock.ErrUnsafeServer rather than create a
-// second such table in another schema, unless the table's name contains its schema.
+// is not InnoDB is lock.ErrInvalid. On PostgreSQL such a table in another schema is lock.ErrUnsafeServer,
+// unless the table's name contains its schema, or the dsn's search_path is one schema.
 func (i *Idempotency) CreateSchema(ctx context.Context) error {
 	return createTable(ctx, i.db, i.table, "request {name} NOT NULL PRIMARY KEY, result {name} NOT NULL")
 }

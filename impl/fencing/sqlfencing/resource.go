@@ -22,8 +22,8 @@ func NewResource(conn Conn, table string) *Resource {
 }
 
 // CreateSchema creates the table if it is missing. On MySQL an existing table that
-// is not InnoDB is lock.ErrInvalid. On PostgreSQL it returns lock.ErrUnsafeServer rather than create a
-// second such table in another schema, unless the table's name contains its schema.
+// is not InnoDB is lock.ErrInvalid. On PostgreSQL such a table in another schema is lock.ErrUnsafeServer,
+// unless the table's name contains its schema, or the dsn's search_path is one schema.
 func (r *Resource) CreateSchema(ctx context.Context) error {
 	return createTable(ctx, r.conn, r.fence.Table,
 		"name {name} NOT NULL PRIMARY KEY, value BIGINT NOT NULL, token BIGINT NOT NULL")

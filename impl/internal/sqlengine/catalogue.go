@@ -12,10 +12,10 @@ import (
 
 // A namespace is a schema of PostgreSQL, as one session sees it.
 type namespace struct {
-	Name     string
-	Searched bool // the table's name leads to it, by itself or through the search_path
-	HasTable bool // it contains something of the table's name
-	Namesake bool // it contains a table that [Schema.fromNamesakes] finds
+	Name      string
+	Searched  bool // the table's name leads to it, by itself or through the search_path
+	HasTable  bool // it contains something of the table's name
+	Namesakes int  // how many of its tables [Schema.fromNamesakes] finds
 }
 
 // listNamespaces lists the searched schemas in their order, and then the others with a namesake. It
@@ -23,8 +23,8 @@ type namespace struct {
 const listNamespaces = `SELECT COALESCE(json_agg(schemas ORDER BY place, name)::text, '[]') FROM (
 SELECT nspname AS name, array_position(%[1]s, nspname) AS place, nspname = ANY (%[1]s) AS searched,
 oid IN (SELECT relnamespace FROM pg_class WHERE relname = %[2]s) AS hastable,
-oid IN (SELECT relnamespace %[3]s) AS namesake
-FROM pg_namespace) AS schemas WHERE searched OR namesake`
+(SELECT count(*) %[3]s AND relnamespace = pg_namespace.oid) AS namesakes
+FROM pg_namespace) AS schemas WHERE searched OR namesakes > 0`
 
 func (s Schema) namespaces(ctx context.Context) (all []namespace, err error) {
 	path := "current_schemas(false)"
@@ -81,16 +81,18 @@ func (s Schema) namesSchema(ctx context.Context) (bool, error) {
 	return OneSchema.MatchString(path), nil
 }
 
-// createAlone returns SQL that runs the statements unless a schema has a namesake. An advisory lock makes
-// the test and the creation one step. A higher level than READ COMMITTED would take its snapshot before
+// createAlone returns SQL that creates the tables unless a schema has a namesake. An advisory lock on the name
+// makes the test and the creation one step. A higher level than READ COMMITTED would take its snapshot before
 // that lock, and miss the table of the lock's previous holder. Statements sent together are one transaction.
-func (s Schema) createAlone(statements string) string {
-	key := "x'6c6f636b73746570'::bigint" // "lockstep" in ASCII
-	if !s.forLock {                      // a caller's transaction keeps the lock, and must not block other tables
-		key += " + hashtext(" + relname(s.Tables[0]) + ")"
+func (s Schema) createAlone(schema string) string {
+	const key = "x'6c6f636b73746570'::bigint" // "lockstep" in ASCII, which release 12 locks for every name
+	block := "BEGIN PERFORM pg_advisory_xact_lock_shared(" + key + "); " +
+		"PERFORM pg_advisory_xact_lock(" + key + " + hashtext(" + relname(s.Tables[0]) + ")); " +
+		"IF NOT EXISTS (SELECT " + s.fromNamesakes() + ") THEN "
+	for i := range s.Tables {
+		block += s.statement(i, schema) + "; "
 	}
-	return "SET TRANSACTION ISOLATION LEVEL READ COMMITTED; DO " + literal("BEGIN PERFORM pg_advisory_xact_lock("+key+"); "+
-		"IF NOT EXISTS (SELECT "+s.fromNamesakes()+") THEN "+statements+"; END IF; END")
+	return "SET TRANSACTION ISOLATION LEVEL READ COMMITTED; DO " + literal(block+"END IF; END")
 }
 
 // literal quotes text for PostgreSQL, whatever standard_conforming_strings says.

@@ -12,7 +12,7 @@ import (
 // MergingAdvice points to the manual's steps for two tables of the same name.
 const MergingAdvice = `see "Merging two lock tables" in lockstep's docs/production.md`
 
-// refusal explains why a table is contested. Its advice never sends a client away from an existing
+// refusal explains why a client may not use its table. Its advice never sends a client away from an existing
 // table, where other processes may hold locks.
 func (s Schema) refusal(p place) error {
 	table := unqualified(s.Tables[0])
@@ -31,12 +31,13 @@ func (s Schema) refusal(p place) error {
 		err = fmt.Errorf("cannot look for a table %s in other schemas (%w)", table, p.hidden)
 	}
 	switch {
-	case p.exists && p.hidden != nil:
-		err = fmt.Errorf("%w: %s", err, nameIt(ShowSchema(p.schema)))
-	case p.exists:
-		err = fmt.Errorf("%w: to share one table, %s; to keep this client's, %s", err, MergingAdvice, nameIt(ShowSchema(p.schema)))
+	case p.HasTable && p.hidden != nil:
+		err = fmt.Errorf("%w: %s", err, nameIt(ShowSchema(p.Name)))
+	case p.HasTable:
+		err = fmt.Errorf("%w: to share one table, %s; to keep this client's, %s", err, MergingAdvice, nameIt(ShowSchema(p.Name)))
 	default:
-		err = fmt.Errorf("%w: to share it, %s; for one of your own, create it by a migration and name its schema", err, nameIt(rival))
+		err = fmt.Errorf("%w: to share it, %s, and GRANT USAGE on that schema if need be; for one of your own, "+
+			"take another name, or create it by a migration and name its schema", err, nameIt(rival))
 	}
 	if s.forLock {
 		err = lifecycle.Unless(s.accept, lock.RiskSeveralServers, err)

@@ -44,88 +44,78 @@ func (s Schema) followsPath() bool { return dependsOnPath(s.Dialect, s.name()) }
 
 // A place is the schema in which a session finds a table, or else would create it.
 type place struct {
-	schema string // empty if there is none, or if the name contains it and the catalogue is hidden
-	exists bool
-	rivals []string // the other schemas with a namesake
-	hidden error    // why the user cannot look for rivals, or nil
+	namespace          // its Name is empty if there is none, or if only a hidden catalogue knows it
+	rivals    []string // the other schemas with a namesake
+	hidden    error    // why the user cannot look for rivals, or nil
+	separate  bool     // the caller wants this table, whatever other schemas have
 }
 
-// contested reports whether other clients may use another table of the same name.
-func (p place) contested() bool { return len(p.rivals) > 0 || p.hidden != nil }
-
-// resolve finds the table's place on PostgreSQL, and applies the rule that keeps clients in one table.
-// A contested table is lock.ErrUnsafeServer, unless the caller names its schema and, for a lock, it exists.
+// resolve finds the table's place on PostgreSQL, and applies the rule that keeps clients in one table. A possible
+// namesake is lock.ErrUnsafeServer, unless the caller names the schema and, for a lock, the table exists.
 func (s Schema) resolve(ctx context.Context) (place, error) {
 	p, err := s.find(ctx)
-	switch {
-	case err != nil:
-		return place{}, err
-	case strings.HasPrefix(p.schema, "pg_temp"):
-		return place{}, fmt.Errorf("%w: the search_path begins with pg_temp, so each connection would get a temporary table %s: "+
-			"put pg_temp last, or name the table, as in table=SCHEMA.%[2]s", lock.ErrUnsafeServer, unqualified(s.Tables[0]))
-	case !p.contested() || s.accept&lock.RiskSeveralServers != 0:
-		return p, nil
-	}
-	named, err := s.namesSchema(ctx)
-	if err != nil || named && (p.exists || !s.forLock) {
+	if err != nil {
 		return p, err
 	}
-	return place{}, s.refusal(p)
+	if strings.HasPrefix(p.Name, "pg_temp") {
+		return p, fmt.Errorf("%w: the search_path begins with pg_temp, so each connection would get a temporary table %s: "+
+			"put pg_temp last, or name the table, as in table=SCHEMA.%[2]s", lock.ErrUnsafeServer, unqualified(s.Tables[0]))
+	}
+	contested := len(p.rivals) > 0 || p.hidden != nil
+	p.separate = s.accept&lock.RiskSeveralServers != 0
+	missing := !p.HasTable && p.Name != "" // and there is a schema to create it in
+	if !p.separate && (contested && p.HasTable || !s.forLock && (contested || missing)) {
+		p.separate, err = s.namesSchema(ctx)
+	}
+	if err == nil && contested && !p.separate {
+		err = s.refusal(p)
+	}
+	return p, err
 }
 
-// find looks for the table and its namesakes. Tenants may have a table of data each and change their
-// search_path, so for an existing one only a namesake on that path is a rival.
+// find looks for the table and its namesakes. A user who may not read the catalogue sees only the session's own table.
 func (s Schema) find(ctx context.Context) (p place, err error) {
 	all, err := s.namespaces(ctx)
 	if noCatalogue.match(err) {
-		return s.findBlindly(ctx, err)
+		p.Name, p.hidden = s.in, err
+		p.HasTable, err = s.exists(ctx, s.name())
+		if p.HasTable && s.followsPath() {
+			p.Name, err = SchemaOf(ctx, s.Read, s.Tables[0])
+		}
+		return p, err
 	}
-	own := cmp.Or(
+	p.namespace = cmp.Or(
 		slicex.Find(all, func(n namespace) bool { return n.Searched && n.HasTable }),
-		slicex.Find(all, func(n namespace) bool { return n.Searched && n.Namesake }), // a companion has the tokens
+		slicex.Find(all, func(n namespace) bool { return n.Searched && n.Namesakes > 0 }), // a companion has the tokens
 		slicex.Find(all, func(n namespace) bool { return n.Searched }),
 	)
-	p.schema, p.exists = own.Name, own.HasTable
 	for _, n := range all {
-		if n.Namesake && n != own && (s.forLock || !p.exists || n.Searched) {
-			p.rivals = append(p.rivals, n.Name)
+		if n.Namesakes == 0 || n == p.namespace {
+			continue
 		}
+		if !n.HasTable && p.HasTable && p.Namesakes < len(s.Tables) { // a new companion would repeat tokens
+			return p, fmt.Errorf("%w: the table is in schema %s, but its companion is not: run ALTER TABLE %s.%s SET SCHEMA %[2]s",
+				lock.ErrUnsafeServer, ShowSchema(p.Name), ShowSchema(n.Name), unqualified(s.Tables[1]))
+		}
+		p.rivals = append(p.rivals, n.Name)
 	}
 	return p, err
 }
 
-// findBlindly is find for a user who may not read the catalogue. It sees only the session's own table.
-func (s Schema) findBlindly(ctx context.Context, hidden error) (p place, err error) {
-	p.schema = s.in
-	p.exists, err = s.exists(ctx, s.name())
-	if p.exists && s.followsPath() {
-		p.schema, err = SchemaOf(ctx, s.Read, s.Tables[0])
-	}
-	if s.forLock || !p.exists {
-		p.hidden = hidden
-	}
-	return p, err
-}
-
-// createFirst returns where the tables belong on PostgreSQL. If no schema has a namesake, it creates them;
-// of several clients that start together, only one does. In any other case the rule decides.
+// createFirst applies the rule, and returns where the tables belong on PostgreSQL. It creates a missing
+// table that must be the only one of its name; of several clients that start together, only one does.
 func (s Schema) createFirst(ctx context.Context) (schema string, err error) {
 	p, err := s.resolve(ctx)
-	if err != nil || p.exists || p.contested() || p.schema == "" {
-		return p.schema, err
+	if err != nil || p.HasTable || p.separate || p.Name == "" {
+		return p.Name, err
 	}
-	var statements []string
-	for i := range s.Tables {
-		statements = append(statements, s.statement(i, p.schema))
-	}
-	err = s.create(ctx, s.createAlone(strings.Join(statements, "; ")))
+	err = s.create(ctx, s.createAlone(p.Name))
 	if levelIsFixed.match(err) {
-		err = fmt.Errorf("%w: a transaction above READ COMMITTED cannot see whether another client has just created table %s: "+
+		err = fmt.Errorf("%w: only at READ COMMITTED can a transaction see whether another client has just created table %s: "+
 			"create it outside, or name its schema: %w", lock.ErrInvalid, s.Tables[0], err)
 	}
-	if err != nil {
-		return "", err
+	if err == nil {
+		p, err = s.resolve(ctx)
 	}
-	p, err = s.resolve(ctx)
-	return p.schema, err
+	return p.Name, err
 }

@@ -80,8 +80,12 @@ func (s Schema) Create(ctx context.Context) (err error) {
 	return lifecycle.Wrapf(err, "%s: create schema", s.Package)
 }
 
-// statement returns the CREATE TABLE that puts one of the tables into a schema of PostgreSQL, if it is not empty.
+// statement returns the CREATE TABLE for one of the tables. A lock's statements name the schema of
+// PostgreSQL, if there is one; those on data follow the search_path.
 func (s Schema) statement(i int, schema string) string {
+	if !s.forLock {
+		return s.Statements[i]
+	}
 	return strings.Replace(s.Statements[i], "EXISTS "+s.Tables[i], "EXISTS "+Qualify(schema, s.Tables[i]), 1)
 }
 

@@ -47,8 +47,8 @@ func (t *Table) pinWithin(ctx context.Context, limit RequestLimit) error {
 		return ExplainFullPool(t.server.DB, limit.Scan(ctx, t.server.DB.QueryRowContext, query, dest...))
 	}
 	p, err := t.Describe(Schema{Dialect: t.server.Dialect, Read: read, Tables: t.names}).resolve(ctx)
-	if err == nil && p.exists {
-		t.pinTo(p.schema)
+	if err == nil && p.HasTable {
+		t.pinTo(p.Name)
 	}
 	return err
 }
