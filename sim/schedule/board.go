@@ -130,7 +130,22 @@ func newBoard(sc *script.Scenario, v *script.Variant) (*Board, error) {
 			b.others = append(b.others, script.Client{Name: asWord(m.Name), Steps: sc.StepsOf(m)})
 		}
 	}
+	b.head.Expects = expectedErrors(sc, v, members)
 	return b, nil
+}
+
+// expectedErrors returns the errors that a variant expects of its lock, with the board's names for the clients.
+// Without them a game would take such an error for a mistake in the file.
+func expectedErrors(sc *script.Scenario, v *script.Variant, members []script.Member) (all []script.Expect) {
+	for _, e := range sc.ExpectedErrors(v.Name.Text) {
+		client := slices.IndexFunc(members[:len(puzzle.Clients)], func(m script.Member) bool { return m.Name == e.Subject.Actor })
+		if client >= 0 {
+			e.Subject.Actor = puzzle.Clients[client]
+		}
+		e.When = nil
+		all = append(all, e)
+	}
+	return all
 }
 
 // renameClients returns steps that name the clients as a board does.
