@@ -63,8 +63,9 @@ func (s Schema) resolve(ctx context.Context) (place, error) {
 	}
 	contested := len(p.rivals) > 0 || p.hidden != nil
 	p.separate = s.accept&lock.RiskSeveralServers != 0
-	missing := !p.HasTable && p.Name != "" // and there is a schema to create it in
-	if !p.separate && (contested && p.HasTable || !s.forLock && (contested || missing)) {
+	creatable := !p.HasTable && p.Name != ""
+	namingCounts := p.HasTable || !s.forLock
+	if !p.separate && namingCounts && (contested || creatable) {
 		p.separate, err = s.namesSchema(ctx)
 	}
 	if err == nil && contested && !p.separate {
