@@ -68,10 +68,10 @@ type CheckRun struct {
 	Err  error // valid once Done is set
 }
 
-// StartCheck runs check in the background. Its context has the values of ctx, which a hook
-// of the connection may need, but only Close ends it.
-func (k *Keeper) StartCheck(ctx context.Context, check func(context.Context) error) *CheckRun {
-	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
+// StartCheck runs check in the background, until Close. It does not wait. values is a caller's context
+// without its cancellation, since a hook of the connection may need what it carries.
+func (k *Keeper) StartCheck(values context.Context, check func(context.Context) error) *CheckRun {
+	ctx, cancel := context.WithCancel(values)
 	entry := k.add(&k.waits, cancel)
 	if entry == nil {
 		cancel()
@@ -108,9 +108,10 @@ func (k *Keeper) CheckServer(ctx context.Context) error {
 	if !s.due.Load() {
 		return nil
 	}
+	values := context.WithoutCancel(ctx)
 	s.mu.Lock()
 	if s.latest == nil || s.latest.Done.IsSet() && s.latest.Err != nil {
-		s.latest = k.StartCheck(ctx, k.runCheck)
+		s.latest = k.StartCheck(values, k.runCheck)
 	}
 	run := s.latest
 	s.mu.Unlock()

@@ -169,7 +169,8 @@ func (a *admissions) start(ctx context.Context, c, shard Conn, keepRefusal bool)
 	case !ad.Done.IsSet(), ad.Err == nil, keepRefusal && isRefusal(ad.Err) && l.clk.Now().Sub(ad.began) < recheckAfter:
 		return ad
 	}
-	run := l.keeper.StartCheck(ctx, func(ctx context.Context) error {
+	values := context.WithoutCancel(ctx)
+	run := l.keeper.StartCheck(values, func(ctx context.Context) error {
 		runID, err := checker{shard, lifecycle.CheckTimeout(l.cfg.RequestTimeout)}.check(ctx, l.kind.Needs, l.cfg)
 		twice := lifecycle.Unless(l.cfg.Accept, lock.RiskDataLoss, errSameServer)
 		if err == nil && twice != nil && !a.claim(runID, c.index) {
