@@ -174,7 +174,7 @@ func TestOf_timeout(t *testing.T) {
 		"param kind=redis\n" + waits:       true,
 		"param kind=redis/plain\n" + waits: true,
 		"param kind=redis/latch\nclient A: latch 1\nclient B: at 100ms await timeout=5s\n":                true,
-		"param kind=redis/replicated\nexpect A.acquire = error\n" + waits:                                 false, // it fails at once, for lack of replicas
+		"param kind=redis/replicated\nexpect A.acquire = not-acquired\n" + waits:                          false, // it fails at once, for lack of replicas
 		"client A: acquire timeout=5s; release\nfault pause A after SET for 6s\nparam kind=redis/plain\n": false,
 	} {
 		sc, err := script.Parse("mine.scn", []byte(text))
