@@ -46,13 +46,13 @@ func generated(t *testing.T) map[string]string {
 		}
 		addTwin(file, source)
 	}
-	for _, name := range plain.Variants() {
-		v, err := plain.NewVariant(name)
+	for _, name := range impl.Variants() {
+		v, err := impl.NewVariant(name)
 		if err != nil {
 			t.Fatal(err)
 		}
-		files[v.Wrong] = v.Source
-		addTwin(v.Wrong, v.Source)
+		files[v.File] = v.Source
+		addTwin(v.File, v.Source)
 	}
 	return files
 }

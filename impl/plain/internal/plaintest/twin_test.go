@@ -14,6 +14,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/lockstep-sim/lockstep/impl"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/plain"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -303,7 +304,7 @@ func TestTwin_storiesTellFilesApart(t *testing.T) {
 func TestTwin_everyFileIsCompared(t *testing.T) {
 	// Work under a lock neither waits nor reads a clock, so its twin is a plain copy.
 	work := regexp.MustCompile(`^(row|key|stock|files|like)`)
-	files := plain.Variants()
+	files := impl.Variants()
 	for _, kind := range plain.Kinds() {
 		files = append(files, path.Base(path.Dir(plain.File(kind))))
 	}

@@ -8,13 +8,14 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/lockstep-sim/lockstep/impl"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 )
 
-// Folder holds the plain locks, and VariantFolder the diffs and the files that they make.
+// Folder holds the plain locks, and VariantFolder the diffs that make their variants.
 const (
-	Folder        = "impl/plain/"
-	VariantFolder = Folder + "internal/"
+	Folder        = impl.PlainFolder
+	VariantFolder = impl.VariantFolder
 )
 
 // lock is a kind's package, and the kind that does the same with a production lock.
@@ -91,10 +92,14 @@ func Mistake(kind string) *catalog.Mistake {
 	if known, ok := mistakes.Load(kind); ok {
 		return known.(*catalog.Mistake)
 	}
-	v, err := NewVariant(l.name)
+	v, err := impl.NewVariant(l.name)
 	if err != nil { // the tests of internal/dev/twins rule this out
 		return nil
 	}
-	mistakes.Store(kind, &v.Mistake)
-	return &v.Mistake
+	m := &catalog.Mistake{Right: v.Base, Wrong: v.File}
+	for _, e := range v.Edits {
+		m.Edits = append(m.Edits, catalog.Edit{Right: catalog.Lines(e.Old), Wrong: catalog.Lines(e.New)})
+	}
+	mistakes.Store(kind, m)
+	return m
 }

@@ -13,6 +13,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -21,11 +22,11 @@ import (
 
 func linesOf(t *testing.T, file string) []string {
 	t.Helper()
-	text, err := source(file)
+	text, err := impl.Source(file)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return strings.Split(text, "\n")
+	return strings.Split(strings.ReplaceAll(text, "\r", ""), "\n")
 }
 
 func TestKinds_matchTheLanguage(t *testing.T) {
@@ -43,6 +44,21 @@ func TestKinds_matchTheLanguage(t *testing.T) {
 		if _, err := impl.Source(file); file != "" && err != nil {
 			t.Errorf("%s: %v", kind, err)
 		}
+	}
+}
+
+func TestMistake_del(t *testing.T) {
+	m := Mistake("redis/plain/del")
+	if m == nil || m.Right != VariantFolder+"redis3/lock.go" || m.Wrong != VariantFolder+"redis2/lock.go" {
+		t.Fatalf("Mistake = %+v", m)
+	}
+	part := func(file string, l catalog.Lines) string {
+		return strings.Join(linesOf(t, file)[l.First-1:][:l.Count], "\n")
+	}
+	last := m.Edits[len(m.Edits)-1]
+	right, wrong := part(m.Right, last.Right), part(m.Wrong, last.Wrong)
+	if !strings.Contains(right, "releaseScript") || !strings.Contains(wrong, `"DEL"`) {
+		t.Errorf("%q becomes %q, want the script to become DEL", right, wrong)
 	}
 }
 

@@ -1,4 +1,4 @@
-package plain
+package impl
 
 import (
 	"fmt"
@@ -6,22 +6,32 @@ import (
 	"path"
 	"slices"
 	"strings"
-
-	"github.com/lockstep-sim/lockstep/impl"
-	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 )
 
-// Variant is a plain lock with a diff applied: an earlier generation, or a mistake. Its Right is the
-// file that the diff changes, which may be a variant too.
+// PlainFolder holds the plain locks, and VariantFolder the diffs that make their variants.
+const (
+	PlainFolder   = root + "plain/"
+	VariantFolder = PlainFolder + "internal/"
+)
+
+// Variant is a file of impl/plain with a diff applied: an earlier generation, or a mistake.
 type Variant struct {
-	catalog.Mistake
+	File   string // its path, as [Source] takes it
+	Base   string // the file that the diff changes, which may be a variant too
 	Source string
+	Edits  []Edit // from top to bottom
 }
+
+// Edit says which lines of a variant replace which lines of its base.
+type Edit struct{ Old, New Lines }
+
+// Lines is a part of a file. First counts from 1. If Count is 0, the part is the gap before First.
+type Lines struct{ First, Count int }
 
 // Variants returns the names of all diffs, sorted.
 func Variants() []string {
 	var names []string
-	for _, file := range impl.Files() {
+	for _, file := range Files() {
 		if name, ok := strings.CutSuffix(file, ".diff"); ok {
 			names = append(names, path.Base(name))
 		}
@@ -34,14 +44,14 @@ func Variants() []string {
 // package comment, and the list of limits is left out. It fails if a hunk does not match in exactly
 // one place.
 func NewVariant(name string) (*Variant, error) {
-	text, err := source(VariantFolder + name + ".diff")
+	text, err := unixSource(VariantFolder + name + ".diff")
 	if err != nil {
 		return nil, err
 	}
 	summary, text, _ := strings.Cut(text, "\n\n--- ")
 	hunks := strings.Split(strings.TrimSuffix(text, "\n"), "\n@@\n")
-	v := &Variant{Mistake: catalog.Mistake{Right: Folder + hunks[0], Wrong: path.Join(VariantFolder, name, path.Base(hunks[0]))}}
-	base, err := currentSource(v.Right)
+	v := &Variant{Base: PlainFolder + hunks[0], File: path.Join(VariantFolder, name, path.Base(hunks[0]))}
+	base, err := currentSource(v.Base)
 	if err != nil {
 		return nil, err
 	}
@@ -53,7 +63,7 @@ func NewVariant(name string) (*Variant, error) {
 	header := fmt.Sprintf("// Code generated from %s.diff. DO NOT EDIT.\n\n// %s\n", name, strings.ReplaceAll(summary, "\n", "\n// "))
 	clause := slices.IndexFunc(lines, func(l string) bool { return strings.HasPrefix(l, "package ") })
 	for i := range v.Edits {
-		v.Edits[i].Wrong.First += strings.Count(header, "\n") - clause
+		v.Edits[i].New.First += strings.Count(header, "\n") - clause
 	}
 	formatted, err := format.Source([]byte(header + strings.Join(lines[clause:], "\n")))
 	v.Source = string(formatted)
@@ -64,7 +74,7 @@ func NewVariant(name string) (*Variant, error) {
 func currentSource(file string) (string, error) {
 	name := path.Base(path.Dir(file))
 	if !slices.Contains(Variants(), name) {
-		return source(file)
+		return unixSource(file)
 	}
 	v, err := NewVariant(name)
 	if err != nil {
@@ -73,9 +83,9 @@ func currentSource(file string) (string, error) {
 	return v.Source, nil
 }
 
-// source returns a file of impl/ without the carriage returns of a checkout on Windows.
-func source(file string) (string, error) {
-	text, err := impl.Source(file)
+// unixSource returns a file of impl/ without the carriage returns of a checkout on Windows.
+func unixSource(file string) (string, error) {
+	text, err := Source(file)
 	return strings.ReplaceAll(text, "\r", ""), err
 }
 
@@ -93,13 +103,13 @@ func (v *Variant) apply(right, hunks []string) (wrong []string, err error) {
 			}
 		}
 		if len(matches) != 1 {
-			return nil, fmt.Errorf("this matches in %d places of %s:\n%s", len(matches), v.Right, hunk)
+			return nil, fmt.Errorf("this matches in %d places of %s:\n%s", len(matches), v.Base, hunk)
 		}
 		wrong = append(wrong, right[done:matches[0]]...)
 		before := slices.IndexFunc(lines, func(l string) bool { return !strings.HasPrefix(l, " ") })
-		v.Edits = append(v.Edits, catalog.Edit{
-			Right: catalog.Lines{First: matches[0] + before + 1, Count: len(linesWith(lines, "-"))},
-			Wrong: catalog.Lines{First: len(wrong) + before + 1, Count: len(linesWith(lines, "+"))},
+		v.Edits = append(v.Edits, Edit{
+			Old: Lines{First: matches[0] + before + 1, Count: len(linesWith(lines, "-"))},
+			New: Lines{First: len(wrong) + before + 1, Count: len(linesWith(lines, "+"))},
 		})
 		wrong, done = append(wrong, linesWith(lines, " +")...), matches[0]+len(old)
 	}

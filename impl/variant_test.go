@@ -1,4 +1,4 @@
-package plain
+package impl
 
 import (
 	"slices"
@@ -6,23 +6,15 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-
-	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 )
 
-func TestMistake_del(t *testing.T) {
-	m := Mistake("redis/plain/del")
-	if m == nil || m.Right != VariantFolder+"redis3/lock.go" || m.Wrong != VariantFolder+"redis2/lock.go" {
-		t.Fatalf("Mistake = %+v", m)
+func linesOf(t *testing.T, file string) []string {
+	t.Helper()
+	text, err := unixSource(file)
+	if err != nil {
+		t.Fatal(err)
 	}
-	part := func(file string, l catalog.Lines) string {
-		return strings.Join(linesOf(t, file)[l.First-1:][:l.Count], "\n")
-	}
-	last := m.Edits[len(m.Edits)-1]
-	right, wrong := part(m.Right, last.Right), part(m.Wrong, last.Wrong)
-	if !strings.Contains(right, "releaseScript") || !strings.Contains(wrong, `"DEL"`) {
-		t.Errorf("%q becomes %q, want the script to become DEL", right, wrong)
-	}
+	return strings.Split(text, "\n")
 }
 
 func TestVariant_editsAreTheWholeDifference(t *testing.T) {
@@ -36,10 +28,10 @@ func TestVariant_editsAreTheWholeDifference(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		right, wrong := linesOf(t, v.Right), linesOf(t, v.Wrong)
+		right, wrong := linesOf(t, v.Base), linesOf(t, v.File)
 		for _, e := range slices.Backward(v.Edits) {
-			right = slices.Delete(right, e.Right.First-1, e.Right.First-1+e.Right.Count)
-			wrong = slices.Delete(wrong, e.Wrong.First-1, min(len(wrong), e.Wrong.First-1+e.Wrong.Count))
+			right = slices.Delete(right, e.Old.First-1, e.Old.First-1+e.Old.Count)
+			wrong = slices.Delete(wrong, e.New.First-1, min(len(wrong), e.New.First-1+e.New.Count))
 		}
 		if diff := cmp.Diff(code(right), code(wrong)); diff != "" {
 			t.Errorf("%s differs outside its edits:\n%s", name, diff)
