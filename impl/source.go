@@ -5,6 +5,7 @@ package impl
 import (
 	"fmt"
 	"io/fs"
+	"maps"
 	"slices"
 	"strings"
 )
@@ -13,8 +14,16 @@ import (
 const root = "impl/"
 
 // Source returns a Go, Lua or .diff file by its path in the module, such as
-// "impl/redislock/mutex.go". For tests and unknown files the error wraps [fs.ErrNotExist].
+// "impl/redislock/mutex.go". The file of a [Variant] is not on disk; Source makes it from its diff.
+// For tests and unknown files the error wraps [fs.ErrNotExist].
 func Source(file string) (string, error) {
+	if name, ok := variantNames()[file]; ok {
+		v, err := NewVariant(name)
+		if err != nil {
+			return "", err
+		}
+		return v.Source, nil
+	}
 	name, inImpl := strings.CutPrefix(file, root)
 	text, err := sources.ReadFile(name)
 	if !inImpl || err != nil {
@@ -25,7 +34,7 @@ func Source(file string) (string, error) {
 
 // Files returns the paths that [Source] accepts, sorted.
 func Files() []string {
-	var out []string
+	out := slices.Collect(maps.Keys(variantNames()))
 	// Walking an embedded tree cannot fail.
 	_ = fs.WalkDir(sources, ".", func(name string, d fs.DirEntry, _ error) error {
 		if !d.IsDir() {

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/impl"
+	"github.com/lockstep-sim/lockstep/internal/dev/golden"
 )
 
 func TestSourceIsTheFileOnDisk(t *testing.T) {
@@ -29,6 +30,15 @@ func TestSourceIsTheFileOnDisk(t *testing.T) {
 	}
 }
 
+// redis2 is the end of a chain of three diffs.
+func TestSource_appliesDiffs(t *testing.T) {
+	got, err := impl.Source("impl/plain/internal/redis2/lock.go")
+	if err != nil {
+		t.Fatal(err)
+	}
+	golden.Check(t, "testdata/redis2.golden", got)
+}
+
 func TestSourceKnowsNothingElse(t *testing.T) {
 	for _, file := range []string{
 		"",
@@ -38,6 +48,9 @@ func TestSourceKnowsNothingElse(t *testing.T) {
 		"impl/redislock/mutex_test.go",
 		"impl/../go.mod",
 		"impl/redislock/no-such.go",
+		"impl/plain/internal/redis2",
+		"impl/plain/internal/redis2/row.go",
+		"impl/plain/internal/no-such/lock.go",
 		"sim/kernel/kernel.go",
 	} {
 		if text, err := impl.Source(file); !errors.Is(err, fs.ErrNotExist) || text != "" {

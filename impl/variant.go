@@ -2,10 +2,12 @@ package impl
 
 import (
 	"fmt"
-	"go/format"
+	"io/fs"
+	"maps"
 	"path"
 	"slices"
 	"strings"
+	"sync"
 )
 
 // PlainFolder holds the plain locks, and VariantFolder the diffs that make their variants.
@@ -29,58 +31,58 @@ type Edit struct{ Old, New Lines }
 type Lines struct{ First, Count int }
 
 // Variants returns the names of all diffs, sorted.
-func Variants() []string {
-	var names []string
-	for _, file := range Files() {
-		if name, ok := strings.CutSuffix(file, ".diff"); ok {
-			names = append(names, path.Base(name))
-		}
+func Variants() []string { return slices.Sorted(maps.Values(variantNames())) }
+
+// variantNames maps the path of each variant to the name of its diff.
+var variantNames = sync.OnceValue(func() map[string]string {
+	names := map[string]string{}
+	diffs, _ := fs.Glob(sources, "plain/internal/*.diff") // the pattern is valid
+	for _, file := range diffs {
+		text, _ := sources.ReadFile(file) // it has just been listed
+		name := strings.TrimSuffix(path.Base(file), ".diff")
+		names[parseDiff(name, string(text)).file] = name
 	}
 	return names
+})
+
+// diff is the content of a .diff file, with the paths of its base and its result.
+type diff struct {
+	summary, base, file string
+	hunks               []string
 }
 
-// NewVariant builds the file of the folder NAME in [VariantFolder] from NAME.diff.
-// The diff's summary replaces the
-// package comment, and the list of limits is left out. It fails if a hunk does not match in exactly
-// one place.
+func parseDiff(name, text string) diff {
+	summary, text, _ := strings.Cut(strings.ReplaceAll(text, "\r", ""), "\n\n--- ")
+	parts := strings.Split(strings.TrimSuffix(text, "\n"), "\n@@\n")
+	return diff{summary, PlainFolder + parts[0], path.Join(VariantFolder, name, path.Base(parts[0])), parts[1:]}
+}
+
+// NewVariant applies NAME.diff of [VariantFolder]. The diff's summary replaces the package comment, and the
+// list of limits is left out. It fails unless each hunk matches in exactly one place.
 func NewVariant(name string) (*Variant, error) {
-	text, err := unixSource(VariantFolder + name + ".diff")
+	text, err := Source(VariantFolder + name + ".diff")
 	if err != nil {
 		return nil, err
 	}
-	summary, text, _ := strings.Cut(text, "\n\n--- ")
-	hunks := strings.Split(strings.TrimSuffix(text, "\n"), "\n@@\n")
-	v := &Variant{Base: PlainFolder + hunks[0], File: path.Join(VariantFolder, name, path.Base(hunks[0]))}
-	base, err := currentSource(v.Base)
-	if err != nil {
-		return nil, err
-	}
-	code, _, _ := strings.Cut(base, "\n// Limits")
-	lines, err := v.apply(strings.Split(code, "\n"), hunks[1:])
+	d := parseDiff(name, text)
+	base, err := unixSource(d.base)
 	if err != nil {
 		return nil, fmt.Errorf("%s.diff: %w", name, err)
 	}
-	header := fmt.Sprintf("// Code generated from %s.diff. DO NOT EDIT.\n\n// %s\n", name, strings.ReplaceAll(summary, "\n", "\n// "))
+	v := &Variant{File: d.file, Base: d.base}
+	code, _, _ := strings.Cut(base, "\n// Limits")
+	lines, err := v.apply(strings.Split(code, "\n"), d.hunks)
+	if err != nil {
+		return nil, fmt.Errorf("%s.diff: %w", name, err)
+	}
+	summary := strings.ReplaceAll(d.summary, "\n", "\n// ")
+	header := fmt.Sprintf("// Code generated from %s.diff. DO NOT EDIT.\n\n// %s\n", name, summary)
 	clause := slices.IndexFunc(lines, func(l string) bool { return strings.HasPrefix(l, "package ") })
 	for i := range v.Edits {
 		v.Edits[i].New.First += strings.Count(header, "\n") - clause
 	}
-	formatted, err := format.Source([]byte(header + strings.Join(lines[clause:], "\n")))
-	v.Source = string(formatted)
-	return v, err
-}
-
-// currentSource returns a lock's file. It builds a variant afresh, because its file may be stale.
-func currentSource(file string) (string, error) {
-	name := path.Base(path.Dir(file))
-	if !slices.Contains(Variants(), name) {
-		return unixSource(file)
-	}
-	v, err := NewVariant(name)
-	if err != nil {
-		return "", err
-	}
-	return v.Source, nil
+	v.Source = header + strings.TrimSpace(strings.Join(lines[clause:], "\n")) + "\n"
+	return v, nil
 }
 
 // unixSource returns a file of impl/ without the carriage returns of a checkout on Windows.

@@ -56,7 +56,7 @@ func TestDocs_excerpts(t *testing.T) {
 	}
 	for _, excerpt := range excerpts {
 		file, lines := excerpt[1], strings.ReplaceAll(excerpt[2], "…", "")
-		source := bare(readText(t, file))
+		source := bare(quoted(t, file))
 		for line := range strings.Lines(lines) {
 			_, rest, found := strings.Cut(source, bare(line))
 			if !found {
@@ -66,6 +66,15 @@ func TestDocs_excerpts(t *testing.T) {
 			source = rest
 		}
 	}
+}
+
+// quoted returns the file of an excerpt. A variant of a plain lock is not on disk, so its diff has to contain the lines.
+func quoted(t *testing.T, file string) string {
+	t.Helper()
+	if diff, err := fs.ReadFile(checkout, path.Dir(file)+".diff"); err == nil {
+		return regexp.MustCompile(`(?m)^-.*|^\+`).ReplaceAllString(string(diff), "")
+	}
+	return readText(t, file)
 }
 
 func TestDocs_indexHasEveryPage(t *testing.T) {

@@ -22,7 +22,7 @@ func TestImpl_embeddedFiles(t *testing.T) {
 	for _, pattern := range shownFolders {
 		for _, folder := range glob(t, "impl/"+pattern) {
 			err := fs.WalkDir(checkout, folder, func(file string, _ fs.DirEntry, err error) error {
-				if slices.Contains([]string{".go", ".lua", ".diff"}, path.Ext(file)) && !strings.HasSuffix(file, "_test.go") {
+				if slices.Contains([]string{".go", ".lua"}, path.Ext(file)) && !strings.HasSuffix(file, "_test.go") {
 					fmt.Fprintln(&list, "//go:embed", strings.TrimPrefix(file, "impl/"))
 				}
 				return err
@@ -32,6 +32,7 @@ func TestImpl_embeddedFiles(t *testing.T) {
 			}
 		}
 	}
+	list.WriteString("//go:embed plain/internal/*.diff\n")
 	list.WriteString("var sources embed.FS\n")
 	golden.Check(t, "../impl/files.go", list.String())
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/impl"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/plain"
 	"github.com/lockstep-sim/lockstep/scenarios"
 )
@@ -56,7 +57,7 @@ func TestImplPaths_exist(t *testing.T) {
 	for _, lang := range Langs {
 		eachText(t, lang, func(t *testing.T, _, text string) {
 			for _, file := range implPaths(text) {
-				if _, err := fs.Stat(repository, file); err != nil {
+				if _, err := fs.Stat(repository, file); err != nil && !slices.Contains(impl.Files(), file) {
 					t.Error(err)
 				}
 			}
@@ -81,7 +82,11 @@ func TestImplPaths_containTheNames(t *testing.T) {
 	quoted := regexp.MustCompile("`(\\w+)`")
 	eachText(t, English, func(t *testing.T, _, text string) {
 		for _, m := range phrase.FindAllStringSubmatch(text, -1) {
-			code := comment.ReplaceAllString(readText(t, repository, m[2]), "")
+			source, err := impl.Source(m[2])
+			if err != nil { // the program does not embed every folder
+				source = readText(t, repository, m[2])
+			}
+			code := comment.ReplaceAllString(source, "")
 			for _, name := range quoted.FindAllStringSubmatch(m[1], -1) {
 				if !regexp.MustCompile(`\b` + name[1] + `\b`).MatchString(code) {
 					t.Errorf("the code of %s does not contain %s", m[2], name[1])

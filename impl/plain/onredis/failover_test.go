@@ -12,9 +12,9 @@ import (
 	_ "modernc.org/sqlite"
 
 	fenced "github.com/lockstep-sim/lockstep/impl/plain/internal/row-fenced"
-	versioned "github.com/lockstep-sim/lockstep/impl/plain/internal/row-versioned"
 	"github.com/lockstep-sim/lockstep/impl/plain/onredis"
 	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
+	"github.com/lockstep-sim/lockstep/internal/dev/twins/variants"
 )
 
 // TestPuzzle_failover plays the win of redis/09, "aak1bbba", on real servers. Each client writes two rows: the
@@ -35,7 +35,7 @@ func TestPuzzle_failover(t *testing.T) {
 		INSERT INTO data VALUES ('fenced', 100, 0, 1), ('versioned', 100, 0, 1)`); err != nil {
 		t.Fatal(err)
 	}
-	byToken, byVersion := fenced.Row{DB: db, Name: "fenced"}, versioned.Row{DB: db, Name: "versioned"}
+	byToken, byVersion := fenced.Row{DB: db, Name: "fenced"}, variants.RowVersionedRow{DB: db, Name: "versioned"}
 	locked := func(server *realserver.RedisServer, work onredis.Work) error {
 		rdb := redis.NewClient(&redis.Options{Addr: server.Addr(), ContextTimeoutEnabled: true, MaxRetries: -1})
 		defer rdb.Close()
@@ -56,7 +56,7 @@ func TestPuzzle_failover(t *testing.T) {
 		if err := errors.Join(err, byToken.Write(a, 80, tokenA)); err != nil {
 			t.Error(err)
 		}
-		if err := byVersion.Write(a, 80, 1); !errors.Is(err, versioned.ErrRefused) {
+		if err := byVersion.Write(a, 80, 1); !errors.Is(err, variants.RowVersionedErrRefused) {
 			t.Errorf("A's write with the old version: %v", err)
 		}
 		return nil

@@ -16,14 +16,9 @@ import (
 	"github.com/hashicorp/consul/sdk/testutil"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/consul"
-	nodelay "github.com/lockstep-sim/lockstep/impl/plain/internal/no-delay"
 	"github.com/lockstep-sim/lockstep/impl/plain/onconsul"
 	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
-
-func consulFiles(l onconsul.Lock) map[string]do {
-	return map[string]do{"onconsul": fenced(l.Do), "no-delay": fenced(nodelay.Lock(l).Do)}
-}
 
 func embeddedConsul(t *testing.T) server {
 	store := consul.NewStore(consul.Options{MinTTL: time.Second})
@@ -54,7 +49,7 @@ func consulServer(t *testing.T, addr string, network http.RoundTripper) server {
 				c = open(consulWire{w, network})
 			}
 			return func(s settings) do {
-				return consulFiles(onconsul.Lock{Consul: c, Key: s.Key, TTL: s.TTL, Wait: s.Wait})[file]
+				return onconsulFile(file, onconsul.Lock{Consul: c, Key: s.Key, TTL: s.TTL, Wait: s.Wait})
 			}
 		},
 		remove: func(key string) error {

@@ -14,9 +14,6 @@ import (
 	"google.golang.org/grpc"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/etcd"
-	etcdholder "github.com/lockstep-sim/lockstep/impl/plain/internal/etcd-holder"
-	ignorekeepalive "github.com/lockstep-sim/lockstep/impl/plain/internal/ignore-keepalive"
-	nodeadline "github.com/lockstep-sim/lockstep/impl/plain/internal/no-deadline"
 	"github.com/lockstep-sim/lockstep/impl/plain/onetcd"
 	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 	"github.com/lockstep-sim/lockstep/internal/dev/virtualetcd"
@@ -31,17 +28,6 @@ func realEtcd(t *testing.T) server {
 	must(t, err)
 	t.Cleanup(func() { s.Close() })
 	return etcdServer(t, s.NewClient)
-}
-
-func etcdFiles(l onetcd.Lock) map[string]do {
-	return map[string]do{
-		"onetcd":           fenced(l.Do),
-		"ignore-keepalive": fenced(ignorekeepalive.Lock(l).Do),
-		"no-deadline":      fenced(nodeadline.Lock(l).Do),
-		"etcd-holder": func(ctx context.Context, w work) error {
-			return etcdholder.Lock(l).Do(ctx, func(held context.Context, _ string, token int64) error { return w(held, token) })
-		},
-	}
 }
 
 func etcdServer(t *testing.T, newClient func(...grpc.DialOption) (*clientv3.Client, error)) server {
@@ -71,7 +57,7 @@ func etcdServer(t *testing.T, newClient func(...grpc.DialOption) (*clientv3.Clie
 				c.Lease, c.Watcher = etcdLease{c.Lease, etcdWire{w}}, etcdWatcher{c.Watcher, etcdWire{w}}
 			}
 			return func(s settings) do {
-				return etcdFiles(onetcd.Lock{Etcd: c, Key: s.Key, TTL: s.TTL, Wait: s.Wait})[file]
+				return onetcdFile(file, onetcd.Lock{Etcd: c, Key: s.Key, TTL: s.TTL, Wait: s.Wait})
 			}
 		},
 		remove: onHolder(func(key string, _ clientv3.LeaseID) error {

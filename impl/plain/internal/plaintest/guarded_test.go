@@ -11,15 +11,10 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/etcd"
 	"github.com/lockstep-sim/lockstep/impl/plain/inrow"
-	etcdholder "github.com/lockstep-sim/lockstep/impl/plain/internal/etcd-holder"
-	inrowtx "github.com/lockstep-sim/lockstep/impl/plain/internal/inrow-tx"
-	unguarded "github.com/lockstep-sim/lockstep/impl/plain/internal/key"
-	checking "github.com/lockstep-sim/lockstep/impl/plain/internal/key-check-lock"
 	guarded "github.com/lockstep-sim/lockstep/impl/plain/internal/key-guarded"
-	checklock "github.com/lockstep-sim/lockstep/impl/plain/internal/stock-check-lock"
 	inlock "github.com/lockstep-sim/lockstep/impl/plain/internal/stock-in-lock"
-	onpool "github.com/lockstep-sim/lockstep/impl/plain/internal/stock-on-pool"
 	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
+	"github.com/lockstep-sim/lockstep/internal/dev/twins/variants"
 )
 
 func TestKeyWrite_afterTheLeaseHasEnded(t *testing.T) {
@@ -39,10 +34,10 @@ func TestKeyWrite_afterTheLeaseHasEnded(t *testing.T) {
 		}
 	}
 
-	lock := etcdholder.Lock{Etcd: client, Key: "lock", TTL: time.Minute}
+	lock := variants.EtcdHolderLock{Etcd: client, Key: "lock", TTL: time.Minute}
 	err = lock.Do(t.Context(), func(held context.Context, key string, revision int64) error {
 		price, ours := guarded.Key{Etcd: client, Name: "price"}, guarded.Holder{Key: key, Token: revision}
-		must(t, checking.Key(price).Write(held, "90", checking.Holder(ours)))
+		must(t, variants.KeyCheckLockKey(price).Write(held, "90", variants.KeyCheckLockHolder(ours)))
 		wantPrice("90")
 		must(t, price.Write(held, "80", ours))
 		got, err := client.Get(held, key)
@@ -51,11 +46,11 @@ func TestKeyWrite_afterTheLeaseHasEnded(t *testing.T) {
 		must(t, err)
 
 		refusal := price.Write(held, "70", ours)
-		if err := checking.Key(price).Write(held, "70", checking.Holder(ours)); err != checking.ErrRefused {
+		if err := variants.KeyCheckLockKey(price).Write(held, "70", variants.KeyCheckLockHolder(ours)); err != variants.KeyCheckLockErrRefused {
 			t.Errorf("the write that reads its lock key returned %v, want the refusal", err)
 		}
 		wantPrice("80")
-		must(t, unguarded.Key(price).Write(held, "60", unguarded.Holder(ours)))
+		must(t, variants.KeyKey(price).Write(held, "60", variants.KeyHolder(ours)))
 		wantPrice("60")
 		return refusal
 	})
@@ -78,8 +73,8 @@ func TestStockWrite_afterTheConnectionHasBroken(t *testing.T) {
 			t.Errorf("there are %d mugs, want %d", got, want)
 		}
 	}
-	lock := inrowtx.Lock{DB: db, Key: "lock", Wait: time.Minute}
-	write := func(n int64) inrowtx.Work {
+	lock := variants.InrowTxLock{DB: db, Key: "lock", Wait: time.Minute}
+	write := func(n int64) variants.InrowTxWork {
 		return func(held context.Context, tx *sql.Tx) error { return inlock.Write(held, tx, "mugs", n) }
 	}
 	// takeOver ends the holder's connection, and lets the next holder write.
@@ -123,10 +118,10 @@ func TestStockWrite_winsOfThePuzzle(t *testing.T) {
 		afterPing bool
 		want      int64
 	}{
-		{"any connection, aadbbba", onpool.Write, false, 80},
-		{"any connection, adbbbaa", onpool.Write, true, 80},
-		{"check the lock, aadbbba", checklock.Write, false, 80},
-		{"check the lock, adbbbaa", checklock.Write, true, 120},
+		{"any connection, aadbbba", variants.StockOnPoolWrite, false, 80},
+		{"any connection, adbbbaa", variants.StockOnPoolWrite, true, 80},
+		{"check the lock, aadbbba", variants.StockCheckLockWrite, false, 80},
+		{"check the lock, adbbbaa", variants.StockCheckLockWrite, true, 120},
 	} {
 		err := lock.Do(t.Context(), func(held context.Context) error {
 			must(t, server.expire(lock.Key))

@@ -4,6 +4,7 @@ package plaintest
 
 import (
 	"context"
+	"database/sql"
 	"testing"
 	"time"
 
@@ -43,9 +44,21 @@ func unfenced[Work ~func(context.Context) error](f func(context.Context, Work) e
 	}
 }
 
+func withKey[Work ~func(context.Context, string, int64) error](f func(context.Context, Work) error) do {
+	return func(ctx context.Context, w work) error {
+		return f(ctx, func(held context.Context, _ string, token int64) error { return w(held, token) })
+	}
+}
+
+func withTx[Work ~func(context.Context, *sql.Tx) error](f func(context.Context, Work) error) do {
+	return func(ctx context.Context, w work) error {
+		return f(ctx, func(held context.Context, _ *sql.Tx) error { return w(held, 0) })
+	}
+}
+
 // server is a store that runs until the end of its test. An embedded one needs a synctest bubble.
 type server struct {
-	// connect returns a new client that runs the lock in the named folder. Its requests pass
+	// connect returns a new client that runs the named lock or variant. Its requests pass
 	// through w, unless that is nil.
 	connect func(file string, w *wire) client
 	// remove deletes the holder's key, node or row, if the store allows that.

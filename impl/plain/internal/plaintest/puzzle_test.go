@@ -56,7 +56,7 @@ func letsBIn(t *testing.T, addr, file, key, moves string) bool {
 			works: make(chan struct{}), done: make(chan struct{}),
 		}
 		connect := func(timeout time.Duration) (*zk.Conn, error) { return connectZooKeeper(addr, p.dial, timeout) }
-		lock := zooKeeperFiles(onzookeeper.Lock{Connect: connect, Key: key, TTL: 30 * time.Second, Wait: patience})[file]
+		lock := onzookeeperFile(file, onzookeeper.Lock{Connect: connect, Key: key, TTL: 30 * time.Second, Wait: patience})
 		running.Go(func() {
 			defer close(p.done)
 			err := lock(ctx, func(held context.Context, _ int64) error {

@@ -10,43 +10,9 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/redisd"
-	clockonfailure "github.com/lockstep-sim/lockstep/impl/plain/internal/clock-on-failure"
-	countfromreply "github.com/lockstep-sim/lockstep/impl/plain/internal/count-from-reply"
-	delintime "github.com/lockstep-sim/lockstep/impl/plain/internal/del-in-time"
-	getthendelete "github.com/lockstep-sim/lockstep/impl/plain/internal/get-then-delete"
-	notimer "github.com/lockstep-sim/lockstep/impl/plain/internal/no-timer"
-	redisfixed "github.com/lockstep-sim/lockstep/impl/plain/internal/redis-fixed"
-	redis1 "github.com/lockstep-sim/lockstep/impl/plain/internal/redis1"
-	redis2 "github.com/lockstep-sim/lockstep/impl/plain/internal/redis2"
-	redis3 "github.com/lockstep-sim/lockstep/impl/plain/internal/redis3"
-	redis4 "github.com/lockstep-sim/lockstep/impl/plain/internal/redis4"
-	renewwithoutowner "github.com/lockstep-sim/lockstep/impl/plain/internal/renew-without-owner"
-	setnxdefer "github.com/lockstep-sim/lockstep/impl/plain/internal/setnx-defer"
-	setnxretry "github.com/lockstep-sim/lockstep/impl/plain/internal/setnx-retry"
-	threefailures "github.com/lockstep-sim/lockstep/impl/plain/internal/three-failures"
 	"github.com/lockstep-sim/lockstep/impl/plain/onredis"
 	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
-
-func redisFiles(l onredis.Lock) map[string]do {
-	return map[string]do{
-		"onredis":             fenced(l.Do),
-		"redis-fixed":         fenced(redisfixed.Lock(l).Do),
-		"redis1":              unfenced(redis1.Lock(l).Do),
-		"redis2":              unfenced(redis2.Lock(l).Do),
-		"redis3":              unfenced(redis3.Lock(l).Do),
-		"redis4":              unfenced(redis4.Lock(l).Do),
-		"setnx-defer":         unfenced(setnxdefer.Lock(l).Do),
-		"setnx-retry":         unfenced(setnxretry.Lock(l).Do),
-		"del-in-time":         unfenced(delintime.Lock(l).Do),
-		"renew-without-owner": unfenced(renewwithoutowner.Lock(l).Do),
-		"clock-on-failure":    unfenced(clockonfailure.Lock(l).Do),
-		"no-timer":            unfenced(notimer.Lock(l).Do),
-		"three-failures":      unfenced(threefailures.Lock(l).Do),
-		"count-from-reply":    unfenced(countfromreply.Lock(l).Do),
-		"get-then-delete":     unfenced(getthendelete.Lock(l).Do),
-	}
-}
 
 func embeddedRedis(t *testing.T) server {
 	s := redisd.InMemory()
@@ -73,7 +39,7 @@ func redisServer(t *testing.T, options redis.Options) server {
 				c.AddHook(redisHook{w})
 			}
 			return func(s settings) do {
-				return redisFiles(onredis.Lock{Redis: c, Key: s.Key, TTL: s.TTL, Wait: s.Wait, Poll: s.Poll})[file]
+				return onredisFile(file, onredis.Lock{Redis: c, Key: s.Key, TTL: s.TTL, Wait: s.Wait, Poll: s.Poll})
 			}
 		},
 		remove: func(key string) error { return admin.Del(t.Context(), key).Err() },

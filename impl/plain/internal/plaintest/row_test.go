@@ -9,7 +9,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/redisd"
 	row "github.com/lockstep-sim/lockstep/impl/plain/internal/row-fenced"
-	versioned "github.com/lockstep-sim/lockstep/impl/plain/internal/row-versioned"
+	"github.com/lockstep-sim/lockstep/internal/dev/twins/variants"
 )
 
 func TestSetPrice_refusesAnEarlierHolder(t *testing.T) {
@@ -44,7 +44,7 @@ func TestUpdate_decidesAgainAfterAConflict(t *testing.T) {
 	_, err = db.Exec("CREATE TABLE data (name TEXT PRIMARY KEY, value INT, version INT); INSERT INTO data VALUES ('price', 100, 1)")
 	must(t, err)
 
-	price := versioned.Row{DB: db, Name: "price"}
+	price := variants.RowVersionedRow{DB: db, Name: "price"}
 	must(t, price.Update(t.Context(), func(old int64) int64 {
 		if old == 100 { // another holder writes between our read and our write
 			must(t, price.Write(t.Context(), 120, 1))

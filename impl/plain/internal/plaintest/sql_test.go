@@ -23,23 +23,8 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/embedded/sqlite"
 	"github.com/lockstep-sim/lockstep/impl/plain/inrow"
 	"github.com/lockstep-sim/lockstep/impl/plain/intable"
-	applicationclock "github.com/lockstep-sim/lockstep/impl/plain/internal/application-clock"
-	insertonly "github.com/lockstep-sim/lockstep/impl/plain/internal/insert-only"
-	mixedclocks "github.com/lockstep-sim/lockstep/impl/plain/internal/mixed-clocks"
-	tablefixed "github.com/lockstep-sim/lockstep/impl/plain/internal/table-fixed"
 	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
-
-func sqlFiles(l intable.Lock) map[string]do {
-	return map[string]do{
-		"intable":           fenced(l.Do),
-		"table-fixed":       fenced(tablefixed.Lock(l).Do),
-		"insert-only":       fenced(insertonly.Lock(l).Do),
-		"application-clock": fenced(applicationclock.Lock(l).Do),
-		"mixed-clocks":      fenced(mixedclocks.Lock(l).Do),
-		"inrow":             unfenced(inrow.Lock{DB: l.DB, Key: l.Key, Wait: l.Wait}.Do),
-	}
-}
 
 // schema returns the SQL in the package comment of a lock.
 func schema(t *testing.T, folder string) string {
@@ -108,7 +93,10 @@ func sqlServer(t *testing.T, connector driver.Connector, schema string) (*sql.DB
 			db = open(sqlWire{connector, w})
 		}
 		return func(s settings) do {
-			return sqlFiles(intable.Lock{DB: db, Key: s.Key, TTL: s.TTL, Wait: s.Wait, Poll: s.Poll})[file]
+			if file == "inrow" {
+				return inrowFile(file, inrow.Lock{DB: db, Key: s.Key, Wait: s.Wait})
+			}
+			return intableFile(file, intable.Lock{DB: db, Key: s.Key, TTL: s.TTL, Wait: s.Wait, Poll: s.Poll})
 		}
 	}}
 }

@@ -18,33 +18,9 @@ import (
 	zkd "github.com/lockstep-sim/lockstep/impl/embedded/zk"
 	"github.com/lockstep-sim/lockstep/impl/embedded/zk/jute"
 	"github.com/lockstep-sim/lockstep/impl/embedded/zk/state"
-	abandonednode "github.com/lockstep-sim/lockstep/impl/plain/internal/abandoned-node"
-	gonemeansturn "github.com/lockstep-sim/lockstep/impl/plain/internal/gone-means-turn"
-	herd "github.com/lockstep-sim/lockstep/impl/plain/internal/herd"
-	immortalsession "github.com/lockstep-sim/lockstep/impl/plain/internal/immortal-session"
-	nothingtowatch "github.com/lockstep-sim/lockstep/impl/plain/internal/nothing-to-watch"
-	predecessorgone "github.com/lockstep-sim/lockstep/impl/plain/internal/predecessor-gone"
-	watchgap "github.com/lockstep-sim/lockstep/impl/plain/internal/watch-gap"
-	watchqueue "github.com/lockstep-sim/lockstep/impl/plain/internal/watch-queue"
-	zookeeper1 "github.com/lockstep-sim/lockstep/impl/plain/internal/zookeeper1"
 	"github.com/lockstep-sim/lockstep/impl/plain/onzookeeper"
 	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
-
-func zooKeeperFiles(l onzookeeper.Lock) map[string]do {
-	return map[string]do{
-		"onzookeeper":      fenced(l.Do),
-		"abandoned-node":   fenced(abandonednode.Lock(l).Do),
-		"gone-means-turn":  fenced(gonemeansturn.Lock(l).Do),
-		"herd":             fenced(herd.Lock(l).Do),
-		"immortal-session": fenced(immortalsession.Lock(l).Do),
-		"nothing-to-watch": fenced(nothingtowatch.Lock(l).Do),
-		"predecessor-gone": fenced(predecessorgone.Lock(l).Do),
-		"zookeeper1":       fenced(zookeeper1.Lock(l).Do),
-		"watch-gap":        fenced(watchgap.Lock(l).Do),
-		"watch-queue":      fenced(watchqueue.Lock(l).Do),
-	}
-}
 
 // zkBase is the parent of all queues.
 const zkBase = "/locks/"
@@ -104,7 +80,7 @@ func zooKeeperServer(t *testing.T, addr string, dial zk.Dialer) server {
 				if s.Key != "" {
 					s.Key = zkBase + s.Key
 				}
-				return zooKeeperFiles(onzookeeper.Lock{Connect: connect, Key: s.Key, TTL: s.TTL, Wait: s.Wait})[file]
+				return onzookeeperFile(file, onzookeeper.Lock{Connect: connect, Key: s.Key, TTL: s.TTL, Wait: s.Wait})
 			}
 		},
 		removeQueue: func(key string) error { return admin.Delete(zkBase+key, -1) },
