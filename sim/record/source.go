@@ -85,7 +85,7 @@ func roleOf(f runtime.Frame) role {
 	switch {
 	case strings.HasPrefix(f.Function, frames.Module+"sim/internal/testbed"):
 		return stage
-	case strings.HasPrefix(f.Function, frames.Module+"sim/internal/twin/locks/"): // its file is the plain lock's
+	case strings.HasPrefix(file(f), "impl/plain/"): // a twin's line directive names its original
 		return lockCode
 	case !inImpl:
 		return skipped

@@ -146,7 +146,7 @@ func generated(t *testing.T) map[string]string {
 		if err != nil {
 			t.Fatal(err)
 		}
-		add(path.Join(twinFolder, o.name, path.Base(o.file)), twin)
+		add(path.Join(twinFolder, o.name+".go"), twin)
 		if o.isVariant {
 			// The blank line keeps the diff's summary out of the package comment.
 			renamed, err := Rename(o.name, packageClause.ReplaceAllString(o.source, "\npackage variants"))
@@ -166,7 +166,7 @@ func TestGenerated_isCurrent(t *testing.T) {
 	for file, want := range files {
 		golden.Check(t, filepath.Join(root, file), want)
 	}
-	for _, folder := range []string{twinFolder + "/*", variantFolder} {
+	for _, folder := range []string{twinFolder, variantFolder} {
 		found, err := fs.Glob(os.DirFS(root), folder+"/*.go")
 		if err != nil {
 			t.Fatal(err)

@@ -8,9 +8,9 @@ import (
 	"errors"
 	"fmt"
 	"go/ast"
-	"go/format"
 	"go/parser"
 	"go/token"
+	"path"
 	"slices"
 	"strings"
 )
@@ -40,10 +40,13 @@ var harmless = map[string][]string{
 	"rand": {}, "sync": {}, "atomic": {}, "runtime": {},
 }
 
-const twinPackage = "github.com/lockstep-sim/lockstep/sim/internal/twin"
+const (
+	twinPackage = "github.com/lockstep-sim/lockstep/sim/internal/twin"
+	twinHeader  = "// Code generated from %s. DO NOT EDIT.\n\npackage locks\n\nimport %q\n\n//line ../../../../%[1]s:%[3]d"
+)
 
-// Translate returns the twin of a source file, for a folder in sim/internal/twin/locks. Every
-// statement keeps its line, so stack frames name the original, whose path in the module is file.
+// Translate returns the twin of a source file, for the package sim/internal/twin/locks; see [Rename] for its names.
+// Every statement keeps its line, so stack frames name the original, whose path in the module is file.
 // The error lists all that the simulator cannot run.
 func Translate(file, source string) (string, error) {
 	t := &translator{set: token.NewFileSet(), source: source}
@@ -51,8 +54,8 @@ func Translate(file, source string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	twin := fmt.Sprintf("// Code generated from %s. DO NOT EDIT.\n\npackage %s\n\nimport %q\n\n//line ../../../../../%[1]s:%[4]d%[5]s",
-		file, tree.Name, twinPackage, t.set.Position(tree.Name.End()).Line+1, t.rewrite(tree, tree.Name.End())+"\n")
+	firstLine := t.set.Position(tree.Name.End()).Line + 1
+	twin := fmt.Sprintf(twinHeader, file, twinPackage, firstLine) + t.rewrite(tree, tree.Name.End()) + "\n"
 	if strings.Contains(source, `"crypto/rand"`) {
 		twin += "\nvar _ = rand.Text // keeps the import in use\n"
 	}
@@ -62,11 +65,11 @@ func Translate(file, source string) (string, error) {
 	if len(t.refused) > 0 {
 		return "", errors.Join(t.refused...)
 	}
-	formatted, err := format.Source([]byte(twin))
-	if err == nil && strings.Count(string(formatted), "\n") != strings.Count(twin, "\n") {
+	renamed, err := Rename(path.Base(path.Dir(file)), twin)
+	if err == nil && strings.Count(renamed, "\n") != strings.Count(twin, "\n") {
 		err = fmt.Errorf("%s: formatting would move the twin's lines", file)
 	}
-	return string(formatted), err
+	return renamed, err
 }
 
 type translator struct {

@@ -3,6 +3,7 @@ package twins
 import (
 	"go/parser"
 	"go/token"
+	"path/filepath"
 	"strings"
 	"testing"
 )
@@ -37,12 +38,12 @@ func TestTranslate_keepsLines(t *testing.T) {
 		}
 	}
 	set := token.NewFileSet()
-	tree, err := parser.ParseFile(set, "sim/internal/twin/locks/p/lock.go", twin, 0)
+	tree, err := parser.ParseFile(set, "sim/internal/twin/locks/p.go", twin, 0)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if at := set.Position(tree.Decls[len(tree.Decls)-1].Pos()); !strings.HasSuffix(at.Filename, "lock.go") || at.Line != 18 {
-		t.Errorf("the last declaration is at %v, want line 18", at)
+	if at := set.Position(tree.Decls[len(tree.Decls)-1].Pos()); filepath.ToSlash(at.Filename) != "impl/plain/p/lock.go" || at.Line != 18 {
+		t.Errorf("the last declaration is at %v, want line 18 of the original", at)
 	}
 }
 

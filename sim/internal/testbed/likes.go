@@ -8,9 +8,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/fencing/sqlfencing"
 	"github.com/lockstep-sim/lockstep/impl/likes"
 	"github.com/lockstep-sim/lockstep/impl/lock"
-	"github.com/lockstep-sim/lockstep/sim/internal/twin/locks/like"
-	helper "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/like-helper"
-	unlockfirst "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/like-unlock-first"
+	"github.com/lockstep-sim/lockstep/sim/internal/twin/locks"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql/sqlstore"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -49,20 +47,20 @@ func lockOutside(c *Client, key string) error {
 func commitFirst(c *Client, key string) error { return c.likeHandler(key).Like(background) }
 
 func unlockFirst(c *Client, key string) error {
-	return unlockfirst.Handler(c.likeHandler(key)).Like(background)
+	return locks.LikeUnlockFirstHandler(c.likeHandler(key)).Like(background)
 }
 
 func unlockInHelper(c *Client, key string) error {
-	return helper.Handler(c.likeHandler(key)).Like(background)
+	return locks.LikeHelperHandler(c.likeHandler(key)).Like(background)
 }
 
-func (c *Client) likeHandler(key string) like.Handler {
+func (c *Client) likeHandler(key string) locks.LikeHandler {
 	b := c.x.data.(*tableBackend)
 	db := b.db(c)
 	insert := func(ctx context.Context, tx *sql.Tx) error {
 		return b.service(db, c).LikeIn(ctx, sqlfencing.On(tx, b.config(c).Dialect), press)
 	}
-	return like.Handler{DB: db, Locker: recordingLocker{c}, Key: key, InsertIfMissing: insert}
+	return locks.LikeHandler{DB: db, Locker: recordingLocker{c}, Key: key, InsertIfMissing: insert}
 }
 
 // lockAndLike presses the button at a service that takes the lock itself.

@@ -7,86 +7,67 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/zklock"
 	"github.com/lockstep-sim/lockstep/sim/internal/twin"
-	abandonednode "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/abandoned-node"
-	applicationclock "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/application-clock"
-	clockonfailure "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/clock-on-failure"
-	countfromreply "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/count-from-reply"
-	delintime "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/del-in-time"
-	etcdholder "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/etcd-holder"
-	getthendelete "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/get-then-delete"
-	gonemeansturn "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/gone-means-turn"
-	herd "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/herd"
-	ignorekeepalive "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/ignore-keepalive"
-	immortalsession "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/immortal-session"
-	"github.com/lockstep-sim/lockstep/sim/internal/twin/locks/inrow"
-	inrowtx "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/inrow-tx"
-	insertonly "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/insert-only"
-	"github.com/lockstep-sim/lockstep/sim/internal/twin/locks/intable"
-	mixedclocks "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/mixed-clocks"
-	nodeadline "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/no-deadline"
-	nodelay "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/no-delay"
-	notimer "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/no-timer"
-	nothingtowatch "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/nothing-to-watch"
-	"github.com/lockstep-sim/lockstep/sim/internal/twin/locks/onconsul"
-	"github.com/lockstep-sim/lockstep/sim/internal/twin/locks/onetcd"
-	"github.com/lockstep-sim/lockstep/sim/internal/twin/locks/onredis"
-	"github.com/lockstep-sim/lockstep/sim/internal/twin/locks/onzookeeper"
-	predecessorgone "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/predecessor-gone"
-	redisfixed "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/redis-fixed"
-	redis1 "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/redis1"
-	redis2 "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/redis2"
-	redis3 "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/redis3"
-	redis4 "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/redis4"
-	renewwithoutowner "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/renew-without-owner"
-	setnxdefer "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/setnx-defer"
-	setnxretry "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/setnx-retry"
-	tablefixed "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/table-fixed"
-	threefailures "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/three-failures"
-	watchgap "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/watch-gap"
-	watchqueue "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/watch-queue"
-	zookeeper1 "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/zookeeper1"
+	"github.com/lockstep-sim/lockstep/sim/internal/twin/locks"
 	"github.com/lockstep-sim/lockstep/sim/store/zkstore"
 )
 
 // The twins of each store, as functions that take the settings of one call. A variant has the
 // fields of its plain lock, so a conversion passes them on.
 type (
-	redisTwin     func(onredis.Lock) twin.Do
-	tableTwin     func(intable.Lock) twin.Do
-	etcdTwin      func(onetcd.Lock) twin.Do
-	consulTwin    func(onconsul.Lock) twin.Do
-	zooKeeperTwin func(onzookeeper.Lock) twin.Do
+	redisTwin     func(locks.OnredisLock) twin.Do
+	tableTwin     func(locks.IntableLock) twin.Do
+	etcdTwin      func(locks.OnetcdLock) twin.Do
+	consulTwin    func(locks.OnconsulLock) twin.Do
+	zooKeeperTwin func(locks.OnzookeeperLock) twin.Do
 )
 
-func redisGen1(l onredis.Lock) twin.Do      { return twin.Unfenced(redis1.Lock(l).Do) }
-func redisGen2(l onredis.Lock) twin.Do      { return twin.Unfenced(redis2.Lock(l).Do) }
-func getThenDelete(l onredis.Lock) twin.Do  { return twin.Unfenced(getthendelete.Lock(l).Do) }
-func countFromReply(l onredis.Lock) twin.Do { return twin.Unfenced(countfromreply.Lock(l).Do) }
-func setnxDefer(l onredis.Lock) twin.Do     { return twin.Unfenced(setnxdefer.Lock(l).Do) }
-func setnxRetry(l onredis.Lock) twin.Do     { return twin.Unfenced(setnxretry.Lock(l).Do) }
-func delInTime(l onredis.Lock) twin.Do      { return twin.Unfenced(delintime.Lock(l).Do) }
-func blindRenewal(l onredis.Lock) twin.Do   { return twin.Unfenced(renewwithoutowner.Lock(l).Do) }
-func noTimer(l onredis.Lock) twin.Do        { return twin.Unfenced(notimer.Lock(l).Do) }
-func threeFailures(l onredis.Lock) twin.Do  { return twin.Unfenced(threefailures.Lock(l).Do) }
-func clockOnFailure(l onredis.Lock) twin.Do { return twin.Unfenced(clockonfailure.Lock(l).Do) }
+func redisGen1(l locks.OnredisLock) twin.Do     { return twin.Unfenced(locks.Redis1Lock(l).Do) }
+func redisGen2(l locks.OnredisLock) twin.Do     { return twin.Unfenced(locks.Redis2Lock(l).Do) }
+func getThenDelete(l locks.OnredisLock) twin.Do { return twin.Unfenced(locks.GetThenDeleteLock(l).Do) }
+func countFromReply(l locks.OnredisLock) twin.Do {
+	return twin.Unfenced(locks.CountFromReplyLock(l).Do)
+}
+func setnxDefer(l locks.OnredisLock) twin.Do { return twin.Unfenced(locks.SetnxDeferLock(l).Do) }
+func setnxRetry(l locks.OnredisLock) twin.Do { return twin.Unfenced(locks.SetnxRetryLock(l).Do) }
+func delInTime(l locks.OnredisLock) twin.Do  { return twin.Unfenced(locks.DelInTimeLock(l).Do) }
+func blindRenewal(l locks.OnredisLock) twin.Do {
+	return twin.Unfenced(locks.RenewWithoutOwnerLock(l).Do)
+}
+func noTimer(l locks.OnredisLock) twin.Do       { return twin.Unfenced(locks.NoTimerLock(l).Do) }
+func threeFailures(l locks.OnredisLock) twin.Do { return twin.Unfenced(locks.ThreeFailuresLock(l).Do) }
+func clockOnFailure(l locks.OnredisLock) twin.Do {
+	return twin.Unfenced(locks.ClockOnFailureLock(l).Do)
+}
 
-func insertOnly(l intable.Lock) twin.Do       { return twin.Fenced(insertonly.Lock(l).Do) }
-func applicationClock(l intable.Lock) twin.Do { return twin.Fenced(applicationclock.Lock(l).Do) }
-func mixedClocks(l intable.Lock) twin.Do      { return twin.Fenced(mixedclocks.Lock(l).Do) }
+func insertOnly(l locks.IntableLock) twin.Do { return twin.Fenced(locks.InsertOnlyLock(l).Do) }
+func applicationClock(l locks.IntableLock) twin.Do {
+	return twin.Fenced(locks.ApplicationClockLock(l).Do)
+}
+func mixedClocks(l locks.IntableLock) twin.Do { return twin.Fenced(locks.MixedClocksLock(l).Do) }
 
-func ignoreKeepAlive(l onetcd.Lock) twin.Do { return twin.Fenced(ignorekeepalive.Lock(l).Do) }
-func noDeadline(l onetcd.Lock) twin.Do      { return twin.Fenced(nodeadline.Lock(l).Do) }
+func ignoreKeepAlive(l locks.OnetcdLock) twin.Do { return twin.Fenced(locks.IgnoreKeepaliveLock(l).Do) }
+func noDeadline(l locks.OnetcdLock) twin.Do      { return twin.Fenced(locks.NoDeadlineLock(l).Do) }
 
-func noDelay(l onconsul.Lock) twin.Do { return twin.Fenced(nodelay.Lock(l).Do) }
+func noDelay(l locks.OnconsulLock) twin.Do { return twin.Fenced(locks.NoDelayLock(l).Do) }
 
-func abandonedNode(l onzookeeper.Lock) twin.Do   { return twin.Fenced(abandonednode.Lock(l).Do) }
-func goneMeansTurn(l onzookeeper.Lock) twin.Do   { return twin.Fenced(gonemeansturn.Lock(l).Do) }
-func herdWatch(l onzookeeper.Lock) twin.Do       { return twin.Fenced(herd.Lock(l).Do) }
-func immortalSession(l onzookeeper.Lock) twin.Do { return twin.Fenced(immortalsession.Lock(l).Do) }
-func nothingToWatch(l onzookeeper.Lock) twin.Do  { return twin.Fenced(nothingtowatch.Lock(l).Do) }
-func predecessorGone(l onzookeeper.Lock) twin.Do { return twin.Fenced(predecessorgone.Lock(l).Do) }
-func watchGap(l onzookeeper.Lock) twin.Do        { return twin.Fenced(watchgap.Lock(l).Do) }
-func watchQueue(l onzookeeper.Lock) twin.Do      { return twin.Fenced(watchqueue.Lock(l).Do) }
+func abandonedNode(l locks.OnzookeeperLock) twin.Do {
+	return twin.Fenced(locks.AbandonedNodeLock(l).Do)
+}
+func goneMeansTurn(l locks.OnzookeeperLock) twin.Do {
+	return twin.Fenced(locks.GoneMeansTurnLock(l).Do)
+}
+func herdWatch(l locks.OnzookeeperLock) twin.Do { return twin.Fenced(locks.HerdLock(l).Do) }
+func immortalSession(l locks.OnzookeeperLock) twin.Do {
+	return twin.Fenced(locks.ImmortalSessionLock(l).Do)
+}
+func nothingToWatch(l locks.OnzookeeperLock) twin.Do {
+	return twin.Fenced(locks.NothingToWatchLock(l).Do)
+}
+func predecessorGone(l locks.OnzookeeperLock) twin.Do {
+	return twin.Fenced(locks.PredecessorGoneLock(l).Do)
+}
+func watchGap(l locks.OnzookeeperLock) twin.Do   { return twin.Fenced(locks.WatchGapLock(l).Do) }
+func watchQueue(l locks.OnzookeeperLock) twin.Do { return twin.Fenced(locks.WatchQueueLock(l).Do) }
 
 // plainKind returns the builder of a plain lock, which has no use for the given parameters.
 func plainKind[B backend](where Backends, choose func(B, *Client) (chooser, error), ignores ...string) builder {
@@ -110,16 +91,16 @@ func plainRedis(mistake redisTwin) builder {
 	return plainKind(inRedis, func(b *redisBackend, c *Client) (chooser, error) {
 		cfg, client := b.x.cfg, b.clientWithTimeout(c)
 		return func(r twin.Request) (twin.Do, error) {
-			l := onredis.Lock{Redis: client, Key: r.Key, TTL: cmp.Or(r.TTL, cfg.ttl), Wait: r.Wait, Poll: cfg.poll}
+			l := locks.OnredisLock{Redis: client, Key: r.Key, TTL: cmp.Or(r.TTL, cfg.ttl), Wait: r.Wait, Poll: cfg.poll}
 			switch fixed := r.Fixed || cfg.noRenew; {
 			case mistake != nil:
 				return mistake(l), nil
 			case fixed && cfg.redis.Fencing:
-				return twin.Fenced(redisfixed.Lock(l).Do), nil
+				return twin.Fenced(locks.RedisFixedLock(l).Do), nil
 			case fixed:
-				return twin.Unfenced(redis3.Lock(l).Do), nil
+				return twin.Unfenced(locks.Redis3Lock(l).Do), nil
 			case !cfg.redis.Fencing:
-				return twin.Unfenced(redis4.Lock(l).Do), nil
+				return twin.Unfenced(locks.Redis4Lock(l).Do), nil
 			}
 			return twin.Fenced(l.Do), nil
 		}, nil
@@ -135,14 +116,14 @@ func plainTable(where Backends, mistake tableTwin) builder {
 	return plainKind(where, func(b *tableBackend, c *Client) (chooser, error) {
 		cfg, db := b.x.cfg, b.db(c)
 		return func(r twin.Request) (twin.Do, error) {
-			l := intable.Lock{DB: db, Key: r.Key, TTL: cmp.Or(r.TTL, cfg.ttl), Wait: r.Wait, Poll: cfg.poll}
+			l := locks.IntableLock{DB: db, Key: r.Key, TTL: cmp.Or(r.TTL, cfg.ttl), Wait: r.Wait, Poll: cfg.poll}
 			switch {
 			case mistake != nil && r.Fixed:
 				return nil, cannot("this lock takes no lease=")
 			case mistake != nil:
 				return mistake(l), nil
 			case r.Fixed || cfg.noRenew:
-				return twin.Fenced(tablefixed.Lock(l).Do), nil
+				return twin.Fenced(locks.TableFixedLock(l).Do), nil
 			}
 			return twin.Fenced(l.Do), nil
 		}, nil
@@ -157,9 +138,9 @@ func plainRow() builder {
 			if r.TTL != 0 {
 				return nil, cannot("a locked row does not expire, so it takes no ttl= or lease=")
 			}
-			l := inrow.Lock{DB: db, Key: r.Key, Wait: r.Wait}
+			l := locks.InrowLock{DB: db, Key: r.Key, Wait: r.Wait}
 			if b.x.cfg.resource == "stock-in-lock" {
-				return twin.WithTx(inrowtx.Lock(l).Do), nil
+				return twin.WithTx(locks.InrowTxLock(l).Do), nil
 			}
 			return twin.Unfenced(l.Do), nil
 		}, nil
@@ -175,12 +156,12 @@ func plainZooKeeper(mistake zooKeeperTwin) builder {
 			return &twin.ZooKeeper{Client: open(timeout), Clock: c.clk}, nil
 		}
 		return c.renewing(func(key string, ttl, wait time.Duration) twin.Do {
-			l := onzookeeper.Lock{Connect: connect, Key: zklock.QueuePath(zkBase, key), TTL: ttl, Wait: wait}
+			l := locks.OnzookeeperLock{Connect: connect, Key: zklock.QueuePath(zkBase, key), TTL: ttl, Wait: wait}
 			switch {
 			case mistake != nil:
 				return mistake(l)
 			case !c.x.cfg.checkRelease:
-				return twin.Fenced(zookeeper1.Lock(l).Do)
+				return twin.Fenced(locks.Zookeeper1Lock(l).Do)
 			}
 			return twin.Fenced(l.Do)
 		}), nil
@@ -192,12 +173,12 @@ func plainEtcd(mistake etcdTwin) builder {
 	return plainKind(inEtcd, func(b *etcdBackend, c *Client) (chooser, error) {
 		client := twin.Etcd(b.store.Client(c.Proc), b.nextLease)
 		return c.renewing(func(key string, ttl, wait time.Duration) twin.Do {
-			l := onetcd.Lock{Etcd: client, Key: key, TTL: ttl, Wait: wait}
+			l := locks.OnetcdLock{Etcd: client, Key: key, TTL: ttl, Wait: wait}
 			switch {
 			case mistake != nil:
 				return mistake(l)
 			case b.x.cfg.resource == "etcd-guarded", b.x.cfg.resource == "etcd-check-lock":
-				return twin.WithKey(etcdholder.Lock(l).Do)
+				return twin.WithKey(locks.EtcdHolderLock(l).Do)
 			}
 			return twin.Fenced(l.Do)
 		}), nil
@@ -209,7 +190,7 @@ func plainConsul(mistake consulTwin) builder {
 	return plainKind(inConsul, func(b *consulBackend, c *Client) (chooser, error) {
 		client, err := b.client(c)
 		return c.renewing(func(key string, ttl, wait time.Duration) twin.Do {
-			l := onconsul.Lock{Consul: client, Key: key, TTL: ttl, Wait: wait}
+			l := locks.OnconsulLock{Consul: client, Key: key, TTL: ttl, Wait: wait}
 			if mistake != nil {
 				return mistake(l)
 			}

@@ -6,8 +6,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/sim/internal/twin/locks/files"
-	untillost "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/files-until-lost"
+	"github.com/lockstep-sim/lockstep/sim/internal/twin/locks"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -34,9 +33,9 @@ func (c *Client) copyFiles(ctx context.Context, s *Step) error {
 	}
 	var err error
 	if s.flag("until-lost") {
-		err = untillost.CopyAll(ctx, names, copyFile)
+		err = locks.FilesUntilLostCopyAll(ctx, names, copyFile)
 	} else {
-		err = files.CopyAll(ctx, names, copyFile)
+		err = locks.FilesCopyAll(ctx, names, copyFile)
 	}
 	if err == nil && s.flag("fail") {
 		return errWorkFailed

@@ -9,9 +9,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/sim/internal/twin"
-	"github.com/lockstep-sim/lockstep/sim/internal/twin/locks/key"
-	checkkey "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/key-check-lock"
-	guarded "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/key-guarded"
+	"github.com/lockstep-sim/lockstep/sim/internal/twin/locks"
 	"github.com/lockstep-sim/lockstep/sim/store/etcdstore"
 	"github.com/lockstep-sim/lockstep/sim/store/resource"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -29,16 +27,16 @@ func (k plainKey) Write(ctx context.Context, u resource.Update, w resource.Write
 	value := strconv.FormatInt(u.Value, 10)
 	lockKey, ok := twin.Passed[string](w)
 	if !ok {
-		return key.Key{Etcd: k.client, Name: k.name}.Write(ctx, value, key.Holder{})
+		return locks.KeyKey{Etcd: k.client, Name: k.name}.Write(ctx, value, locks.KeyHolder{})
 	}
-	holder := guarded.Holder{Key: lockKey, Token: int64(tokenOf(w))}
+	holder := locks.KeyGuardedHolder{Key: lockKey, Token: int64(tokenOf(w))}
 	var err error
 	if k.checksFirst {
-		err = checkkey.Key{Etcd: k.client, Name: k.name}.Write(ctx, value, checkkey.Holder(holder))
+		err = locks.KeyCheckLockKey{Etcd: k.client, Name: k.name}.Write(ctx, value, locks.KeyCheckLockHolder(holder))
 	} else {
-		err = guarded.Key{Etcd: k.client, Name: k.name}.Write(ctx, value, holder)
+		err = locks.KeyGuardedKey{Etcd: k.client, Name: k.name}.Write(ctx, value, holder)
 	}
-	if err == guarded.ErrRefused || err == checkkey.ErrRefused {
+	if err == locks.KeyGuardedErrRefused || err == locks.KeyCheckLockErrRefused {
 		return fmt.Errorf("%w: %w", lock.ErrNotHeld, err)
 	}
 	return err

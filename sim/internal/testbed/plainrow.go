@@ -7,11 +7,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/fencing"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock"
-	"github.com/lockstep-sim/lockstep/sim/internal/twin/locks/row"
-	checklock "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/row-check-lock"
-	checktoken "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/row-check-token"
-	fenced "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/row-fenced"
-	byversion "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/row-versioned"
+	"github.com/lockstep-sim/lockstep/sim/internal/twin/locks"
 	"github.com/lockstep-sim/lockstep/sim/store/resource"
 )
 
@@ -24,23 +20,23 @@ type plainWrite func(ctx context.Context, value, token int64) error
 // plainRows returns the write of a row and the error with which it refuses, by the parameter resource.
 var plainRows = map[string]func(db *sql.DB, name string) (plainWrite, error){
 	"row": func(db *sql.DB, name string) (plainWrite, error) {
-		return row.Row{DB: db, Name: name}.Write, row.ErrRefused
+		return locks.RowRow{DB: db, Name: name}.Write, locks.RowErrRefused
 	},
 	"row-fenced": func(db *sql.DB, name string) (plainWrite, error) {
-		return fenced.Row{DB: db, Name: name}.Write, fenced.ErrRefused
+		return locks.RowFencedRow{DB: db, Name: name}.Write, locks.RowFencedErrRefused
 	},
 	"row-check-lock": func(db *sql.DB, name string) (plainWrite, error) {
-		return checklock.Row{DB: db, Name: name}.Write, checklock.ErrRefused
+		return locks.RowCheckLockRow{DB: db, Name: name}.Write, locks.RowCheckLockErrRefused
 	},
 	"row-check-token": func(db *sql.DB, name string) (plainWrite, error) {
-		return checktoken.Row{DB: db, Name: name}.Write, checktoken.ErrRefused
+		return locks.RowCheckTokenRow{DB: db, Name: name}.Write, locks.RowCheckTokenErrRefused
 	},
 }
 
 // writeVersioned passes the version that the client has read, in place of a token.
 func (r *sqlRegister) writeVersioned(ctx context.Context, value int64) error {
-	err := byversion.Row{DB: r.db, Name: r.name}.Write(ctx, value, r.version)
-	if err == byversion.ErrRefused {
+	err := locks.RowVersionedRow{DB: r.db, Name: r.name}.Write(ctx, value, r.version)
+	if err == locks.RowVersionedErrRefused {
 		return sqllock.ErrConflict
 	}
 	return err

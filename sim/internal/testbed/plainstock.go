@@ -9,7 +9,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/sim/internal/twin"
-	inlock "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/stock-in-lock"
+	"github.com/lockstep-sim/lockstep/sim/internal/twin/locks"
 	"github.com/lockstep-sim/lockstep/sim/store/resource"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql/sqlstore"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -51,7 +51,7 @@ func (s plainStock) Write(ctx context.Context, u resource.Update, w resource.Wri
 	if !ok {
 		return fmt.Errorf("%w: %s is written in the transaction that holds it", lock.ErrNotHeld, s.item)
 	}
-	return s.onTx(func() error { return inlock.Write(ctx, tx, s.item, u.Value) })
+	return s.onTx(func() error { return locks.StockInLockWrite(ctx, tx, s.item, u.Value) })
 }
 
 // onTx runs a statement of the lock's transaction in a new task. A run unwinds its latest task first. If the

@@ -11,8 +11,7 @@ import (
 	"github.com/lockstep-sim/lockstep/base/verbs"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
-	checklock "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/stock-check-lock"
-	onpool "github.com/lockstep-sim/lockstep/sim/internal/twin/locks/stock-on-pool"
+	"github.com/lockstep-sim/lockstep/sim/internal/twin/locks"
 	"github.com/lockstep-sim/lockstep/sim/store/resource"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql/sqlstore"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -96,9 +95,9 @@ func (b *rowBackend) register(c *Client, name string) (register, error) {
 	case "stock":
 		return &stockRow{rows, name}, nil
 	case "stock-check-lock":
-		return plainStock{&stockRow{rows, name}, c.clk, b.db(c), checklock.Write}, nil
+		return plainStock{&stockRow{rows, name}, c.clk, b.db(c), locks.StockCheckLockWrite}, nil
 	case "stock-on-pool":
-		return plainStock{&stockRow{rows, name}, c.clk, b.db(c), onpool.Write}, nil
+		return plainStock{&stockRow{rows, name}, c.clk, b.db(c), locks.StockOnPoolWrite}, nil
 	case "stock-in-lock":
 		if b.x.kind.plain {
 			return plainStock{&stockRow{rows, name}, c.clk, nil, nil}, nil

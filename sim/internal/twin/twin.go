@@ -1,4 +1,4 @@
-// Package twin runs the plain locks in virtual time. Its folder locks has a generated copy of each
+// Package twin runs the plain locks in virtual time. Its package locks has a generated copy of each
 // file, which calls the functions of this package in place of package time, go and select.
 //
 // Each function finds its clock in ctx, which must descend from the context that [Locker] passes to

@@ -1,0 +1,174 @@
+// Code generated from impl/plain/inrow/lock.go. DO NOT EDIT.
+
+package locks
+
+import "github.com/lockstep-sim/lockstep/sim/internal/twin"
+
+//line ../../../../impl/plain/inrow/lock.go:7
+
+import (
+	"context"
+	"database/sql"
+	"errors"
+	"fmt"
+	"time"
+)
+
+var (
+	// ErrHeld means that no try within Wait found the lock free. If ctx
+	// ends first, even on a busy lock, you get the error of ctx instead.
+	InrowErrHeld = twin.ErrHeld
+	// ErrLost means that the lock ended before we released it.
+	InrowErrLost = twin.ErrLost
+)
+
+// Lock describes a lock. Set every field; only Wait may be zero.
+type InrowLock struct {
+	DB   *sql.DB       // has the table above; try the driver pgx/stdlib
+	Key  string        // the lock's name
+	Wait time.Duration // how long to wait for the lock; 0 tries once
+}
+
+// Work runs under the lock. It must stop as soon as ctx ends, because the
+// lock is then lost (the cause is ErrLost) or no longer checked. There is
+// no token with which a storage could refuse a former holder's write.
+type InrowWork func(ctx context.Context) error
+
+// FOR UPDATE on a missing row would lock nothing, so Do inserts it first.
+const inrowInsertSQL = `INSERT INTO lockstep_rows (name) VALUES ($1)
+	ON CONFLICT (name) DO NOTHING`
+
+// Do takes the lock, calls work, and releases the lock. Its error joins
+// those of work and of the release. If the lock was lost, the error matches
+// ErrLost, even if work succeeded: another holder may have worked too.
+func (l InrowLock) Do(ctx context.Context, work InrowWork) (err error) {
+	if l.Key == "" {
+		return errors.New("the lock needs a Key")
+	}
+	if _, err := l.DB.ExecContext(ctx, inrowInsertSQL, l.Key); err != nil {
+		return err
+	}
+	// Not BeginTx: it rolls back when ctx ends, perhaps while work runs.
+	tx, err := l.DB.Begin()
+	if err != nil {
+		return err
+	}
+	if err := l.acquire(ctx, tx); err != nil {
+		_ = tx.Rollback() // we have no lock to lose
+		return err
+	}
+	defer func() { err = inrowCombine(err, inrowRelease(tx)) }()
+	return inrowHold(ctx, tx, work)
+}
+
+const inrowLockSQL = `SELECT name FROM lockstep_rows WHERE name = %s FOR UPDATE`
+
+// literal returns key as SQL, in hex so that no key can act as code. With
+// a parameter in its place, PostgreSQL would keep the query's snapshot, and
+// a CREATE INDEX CONCURRENTLY in the work would wait for us for ever.
+func inrowLiteral(key string) string {
+	const form = "convert_from(decode('%x', 'hex'), pg_client_encoding())"
+	return fmt.Sprintf(form, key)
+}
+
+// postgresError matches the errors of both pgx and lib/pq.
+type inrowPostgresError interface{ SQLState() string }
+
+const inrowLockNotAvailable = "55P03" // PostgreSQL's code: the row stayed locked
+
+// acquire locks the row. The waiting is done by the database.
+func (l InrowLock) acquire(ctx context.Context, tx *sql.Tx) error {
+	query := fmt.Sprintf(inrowLockSQL, inrowLiteral(l.Key))
+	if ms := l.Wait.Milliseconds(); ms <= 0 {
+		query += " NOWAIT"
+	} else {
+		setLimit := fmt.Sprintf("SET LOCAL lock_timeout = %d", ms)
+		if _, err := tx.ExecContext(ctx, setLimit); err != nil {
+			return err
+		}
+	}
+	result, err := tx.ExecContext(ctx, query)
+	var pg inrowPostgresError
+	if errors.As(err, &pg) && pg.SQLState() == inrowLockNotAvailable {
+		return InrowErrHeld
+	}
+	if err != nil {
+		return err
+	}
+	locked, err := result.RowsAffected()
+	if err == nil && locked == 0 {
+		return sql.ErrNoRows // without a row, nothing is locked
+	}
+	return err
+}
+
+// hold calls work, with a watchdog beside it.
+func inrowHold(ctx context.Context, tx *sql.Tx, work InrowWork) error {
+	held, stop := context.WithCancelCause(ctx)
+	stopped := make(chan struct{})
+	twin.Go(ctx, func() {
+		defer close(stopped)
+		inrowWatchdog(held, tx, func() { stop(InrowErrLost) })
+	})
+	defer func() {
+		stop(nil)
+		twin.Select(ctx, stopped) // so that tx is free for the release
+	}()
+	err := work(held)
+	return inrowCombine(err, inrowLoss(held))
+}
+
+// loss returns ErrLost if that is why held has ended, and otherwise nil.
+func inrowLoss(held context.Context) error {
+	if context.Cause(held) == InrowErrLost {
+		return InrowErrLost
+	}
+	return nil
+}
+
+// watchdog pings every second until ctx ends, so that the transaction
+// never looks idle. It calls lost if the connection is broken or silent.
+func inrowWatchdog(ctx context.Context, tx *sql.Tx, lost func()) {
+	for inrowSleep(ctx, time.Second) {
+		if err := inrowPing(ctx, tx); err != nil {
+			lost()
+			return
+		}
+	}
+}
+
+// ping finishes even if ctx ends. Cancelling a statement aborts its
+// transaction, which would free the row while work is still running.
+func inrowPing(ctx context.Context, tx *sql.Tx) error {
+	ctx = context.WithoutCancel(ctx)
+	ctx, cancel := twin.WithTimeout(ctx, 3*time.Second)
+	defer cancel()
+	_, err := tx.ExecContext(ctx, "SELECT 1")
+	return err
+}
+
+// release ends the transaction, which has written nothing. If that fails,
+// the connection is broken, and the row may have been free for a while.
+func inrowRelease(tx *sql.Tx) error {
+	if err := tx.Rollback(); err != nil {
+		return fmt.Errorf("%w: %w", InrowErrLost, err)
+	}
+	return nil
+}
+
+// sleep waits for d. It returns false if ctx ends first.
+func inrowSleep(ctx context.Context, d time.Duration) bool {
+	switch twin.Select(ctx, twin.After(ctx, d), ctx.Done()) {
+	case 0:
+	case 1:
+	}
+	return ctx.Err() == nil
+}
+
+// combine joins two errors. If both report the loss, it keeps the first.
+func inrowCombine(err, next error) error {
+	if errors.Is(err, InrowErrLost) && errors.Is(next, InrowErrLost) {
+		return err
+	}
+	return errors.Join(err, next)
+}
