@@ -20,6 +20,10 @@ type Kind struct {
 	Stores []string
 	// Reference names the production lock that offers the same. A production lock names itself.
 	Reference string
+	// Diff is set only for a wrong plain lock. It names its file in impl/plain/internal, without ".diff".
+	Diff string
+	// Production is set with Diff. It names the kind that makes the same mistake in a production lock.
+	Production string
 }
 
 // Kinds holds the lock implementations by name.
@@ -53,7 +57,11 @@ func builtInKinds() map[string]Kind {
 	out := map[string]Kind{}
 	for _, k := range testbed.Kinds {
 		family, _, _ := strings.Cut(k.Name, "/")
-		out[k.Name] = Kind{Summary: k.Summary, Stores: k.On.Stores(), Reference: cmp.Or(imitates[k.Name], family)}
+		kind := Kind{Summary: k.Summary, Stores: k.On.Stores(), Reference: cmp.Or(imitates[k.Name], family)}
+		if k.Mistake != nil {
+			kind.Diff, kind.Production = k.Mistake.Diff, k.Mistake.Production
+		}
+		out[k.Name] = kind
 	}
 	return out
 }

@@ -110,6 +110,20 @@ func notFound(family string) string {
 	return fmt.Sprintf("}\npanic(name + %q)\n}\n", " is no variant of "+family+", or its code has not been generated")
 }
 
+// twinIndex returns the functions with which the testbed finds a lock's twin by its name.
+func twinIndex(families map[string][]lock) string {
+	code := fmt.Sprintf("package locks\n\nimport %q\n", twinPackage)
+	for _, family := range slices.Sorted(maps.Keys(families)) {
+		code += fmt.Sprintf("\n// %sTwin returns the twin of %s or of a variant, with the settings of l.\n", Prefix(family), family)
+		code += fmt.Sprintf("func %sTwin(name string, l %[1]sLock) twin.Do {\nswitch name {\n", Prefix(family))
+		for _, l := range families[family] {
+			code += fmt.Sprintf("case %q:\nreturn twin.%s(%sLock(l).Do)\n", l.name, l.adapter, Prefix(l.name))
+		}
+		code += notFound(family)
+	}
+	return indexHeader + code
+}
+
 // fileIndex returns the functions with which plaintest finds a lock by its name.
 func fileIndex(families map[string][]lock) string {
 	imports, code := fmt.Sprintf("%q\n", frames.Module+variantFolder), ""
@@ -157,6 +171,7 @@ func generated(t *testing.T) map[string]string {
 		}
 	}
 	locks := families(t, all)
+	add(twinFolder+"/index.go", twinIndex(locks))
 	add(testFolder+"/index_test.go", fileIndex(locks))
 	return files
 }

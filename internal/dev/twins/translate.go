@@ -1,7 +1,6 @@
 // Package twins translates a plain lock into its twin: the same file, with its time, goroutines and
-// waits on the simulator's clock. Its test writes all generated files, and fails if one is stale:
-//
-//	go test ./internal/dev/twins -update
+// waits on the simulator's clock. Its test writes all generated files, and fails if one is stale.
+// "go generate ./sim/internal/twin" runs it with -update.
 package twins
 
 import (

@@ -11,71 +11,22 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/store/zkstore"
 )
 
-// The twins of each store, as functions that take the settings of one call. A variant has the
-// fields of its plain lock, so a conversion passes them on.
-type (
-	redisTwin     func(locks.OnredisLock) twin.Do
-	tableTwin     func(locks.IntableLock) twin.Do
-	etcdTwin      func(locks.OnetcdLock) twin.Do
-	consulTwin    func(locks.OnconsulLock) twin.Do
-	zooKeeperTwin func(locks.OnzookeeperLock) twin.Do
-)
-
-func redisGen1(l locks.OnredisLock) twin.Do     { return twin.Unfenced(locks.Redis1Lock(l).Do) }
-func redisGen2(l locks.OnredisLock) twin.Do     { return twin.Unfenced(locks.Redis2Lock(l).Do) }
-func getThenDelete(l locks.OnredisLock) twin.Do { return twin.Unfenced(locks.GetThenDeleteLock(l).Do) }
-func countFromReply(l locks.OnredisLock) twin.Do {
-	return twin.Unfenced(locks.CountFromReplyLock(l).Do)
+// Mistake says what a wrong plain lock is made from, and what it corresponds to.
+type Mistake struct {
+	Diff       string // its file in impl/plain/internal, without ".diff"
+	Production string // the kind that makes the same mistake in a production lock, or the nearest one
 }
-func setnxDefer(l locks.OnredisLock) twin.Do { return twin.Unfenced(locks.SetnxDeferLock(l).Do) }
-func setnxRetry(l locks.OnredisLock) twin.Do { return twin.Unfenced(locks.SetnxRetryLock(l).Do) }
-func delInTime(l locks.OnredisLock) twin.Do  { return twin.Unfenced(locks.DelInTimeLock(l).Do) }
-func blindRenewal(l locks.OnredisLock) twin.Do {
-	return twin.Unfenced(locks.RenewWithoutOwnerLock(l).Do)
-}
-func noTimer(l locks.OnredisLock) twin.Do       { return twin.Unfenced(locks.NoTimerLock(l).Do) }
-func threeFailures(l locks.OnredisLock) twin.Do { return twin.Unfenced(locks.ThreeFailuresLock(l).Do) }
-func clockOnFailure(l locks.OnredisLock) twin.Do {
-	return twin.Unfenced(locks.ClockOnFailureLock(l).Do)
-}
-
-func insertOnly(l locks.IntableLock) twin.Do { return twin.Fenced(locks.InsertOnlyLock(l).Do) }
-func applicationClock(l locks.IntableLock) twin.Do {
-	return twin.Fenced(locks.ApplicationClockLock(l).Do)
-}
-func mixedClocks(l locks.IntableLock) twin.Do { return twin.Fenced(locks.MixedClocksLock(l).Do) }
-
-func ignoreKeepAlive(l locks.OnetcdLock) twin.Do { return twin.Fenced(locks.IgnoreKeepaliveLock(l).Do) }
-func noDeadline(l locks.OnetcdLock) twin.Do      { return twin.Fenced(locks.NoDeadlineLock(l).Do) }
-
-func noDelay(l locks.OnconsulLock) twin.Do { return twin.Fenced(locks.NoDelayLock(l).Do) }
-
-func abandonedNode(l locks.OnzookeeperLock) twin.Do {
-	return twin.Fenced(locks.AbandonedNodeLock(l).Do)
-}
-func goneMeansTurn(l locks.OnzookeeperLock) twin.Do {
-	return twin.Fenced(locks.GoneMeansTurnLock(l).Do)
-}
-func herdWatch(l locks.OnzookeeperLock) twin.Do { return twin.Fenced(locks.HerdLock(l).Do) }
-func immortalSession(l locks.OnzookeeperLock) twin.Do {
-	return twin.Fenced(locks.ImmortalSessionLock(l).Do)
-}
-func nothingToWatch(l locks.OnzookeeperLock) twin.Do {
-	return twin.Fenced(locks.NothingToWatchLock(l).Do)
-}
-func predecessorGone(l locks.OnzookeeperLock) twin.Do {
-	return twin.Fenced(locks.PredecessorGoneLock(l).Do)
-}
-func watchGap(l locks.OnzookeeperLock) twin.Do   { return twin.Fenced(locks.WatchGapLock(l).Do) }
-func watchQueue(l locks.OnzookeeperLock) twin.Do { return twin.Fenced(locks.WatchQueueLock(l).Do) }
 
 // plainKind returns the builder of a plain lock, which has no use for the given parameters.
-func plainKind[B backend](where Backends, choose func(B, *Client) (chooser, error), ignores ...string) builder {
+func plainKind[B backend](
+	where Backends, mistake *Mistake, choose func(B, *Client) (chooser, error), ignores ...string,
+) builder {
 	out := on(where, func(b B, c *Client) (lock.Locker, error) {
 		chosen, err := choose(b, c)
 		return twin.Locker{Clock: c.clk, Owners: c.newOwner, Choose: chosen}, err
 	})
-	out.plain, out.ignores = true, append(ignores, "reentry")
+	out.plain, out.Mistake = true, mistake
+	out.ignores = append(ignores, "reentry")
 	return out
 }
 
@@ -83,18 +34,18 @@ func plainKind[B backend](where Backends, choose func(B, *Client) (chooser, erro
 type chooser = func(twin.Request) (twin.Do, error)
 
 // plainRedis runs a mistake. Without one, renew and fencing choose the generation.
-func plainRedis(mistake redisTwin) builder {
+func plainRedis(mistake *Mistake) builder {
 	var ignores []string
 	if mistake != nil {
 		ignores = []string{"renew", "fencing"}
 	}
-	return plainKind(inRedis, func(b *redisBackend, c *Client) (chooser, error) {
+	return plainKind(inRedis, mistake, func(b *redisBackend, c *Client) (chooser, error) {
 		cfg, client := b.x.cfg, b.clientWithTimeout(c)
 		return func(r twin.Request) (twin.Do, error) {
 			l := locks.OnredisLock{Redis: client, Key: r.Key, TTL: cmp.Or(r.TTL, cfg.ttl), Wait: r.Wait, Poll: cfg.poll}
 			switch fixed := r.Fixed || cfg.noRenew; {
 			case mistake != nil:
-				return mistake(l), nil
+				return locks.OnredisTwin(mistake.Diff, l), nil
 			case fixed && cfg.redis.Fencing:
 				return twin.Fenced(locks.RedisFixedLock(l).Do), nil
 			case fixed:
@@ -108,12 +59,12 @@ func plainRedis(mistake redisTwin) builder {
 }
 
 // plainTable runs a mistake. Without one, renew chooses between the lock and its fixed variant.
-func plainTable(where Backends, mistake tableTwin) builder {
+func plainTable(where Backends, mistake *Mistake) builder {
 	var ignores []string
 	if mistake != nil {
 		ignores = []string{"renew"}
 	}
-	return plainKind(where, func(b *tableBackend, c *Client) (chooser, error) {
+	return plainKind(where, mistake, func(b *tableBackend, c *Client) (chooser, error) {
 		cfg, db := b.x.cfg, b.db(c)
 		return func(r twin.Request) (twin.Do, error) {
 			l := locks.IntableLock{DB: db, Key: r.Key, TTL: cmp.Or(r.TTL, cfg.ttl), Wait: r.Wait, Poll: cfg.poll}
@@ -121,7 +72,7 @@ func plainTable(where Backends, mistake tableTwin) builder {
 			case mistake != nil && r.Fixed:
 				return nil, cannot("this lock takes no lease=")
 			case mistake != nil:
-				return mistake(l), nil
+				return locks.IntableTwin(mistake.Diff, l), nil
 			case r.Fixed || cfg.noRenew:
 				return twin.Fenced(locks.TableFixedLock(l).Do), nil
 			}
@@ -132,7 +83,7 @@ func plainTable(where Backends, mistake tableTwin) builder {
 
 // plainRow runs the version that passes on its transaction, if the writes need that.
 func plainRow() builder {
-	return plainKind(inPostgresRows, func(b *rowBackend, c *Client) (chooser, error) {
+	return plainKind(inPostgresRows, nil, func(b *rowBackend, c *Client) (chooser, error) {
 		db := b.db(c)
 		return func(r twin.Request) (twin.Do, error) {
 			if r.TTL != 0 {
@@ -149,8 +100,8 @@ func plainRow() builder {
 
 // plainZooKeeper runs a mistake. Without one, check-release chooses the version. It is off by default,
 // because released scenarios depend on a release of one round trip.
-func plainZooKeeper(mistake zooKeeperTwin) builder {
-	return plainKind(inZooKeeper, func(store *zkstore.Store, c *Client) (chooser, error) {
+func plainZooKeeper(mistake *Mistake) builder {
+	return plainKind(inZooKeeper, mistake, func(store *zkstore.Store, c *Client) (chooser, error) {
 		open := store.Opener(c.Proc)
 		connect := func(timeout time.Duration) (*twin.ZooKeeper, error) {
 			return &twin.ZooKeeper{Client: open(timeout), Clock: c.clk}, nil
@@ -159,7 +110,7 @@ func plainZooKeeper(mistake zooKeeperTwin) builder {
 			l := locks.OnzookeeperLock{Connect: connect, Key: zklock.QueuePath(zkBase, key), TTL: ttl, Wait: wait}
 			switch {
 			case mistake != nil:
-				return mistake(l)
+				return locks.OnzookeeperTwin(mistake.Diff, l)
 			case !c.x.cfg.checkRelease:
 				return twin.Fenced(locks.Zookeeper1Lock(l).Do)
 			}
@@ -169,14 +120,14 @@ func plainZooKeeper(mistake zooKeeperTwin) builder {
 }
 
 // plainEtcd runs a mistake. Without one, it runs the version that passes on its key, if the writes need that.
-func plainEtcd(mistake etcdTwin) builder {
-	return plainKind(inEtcd, func(b *etcdBackend, c *Client) (chooser, error) {
+func plainEtcd(mistake *Mistake) builder {
+	return plainKind(inEtcd, mistake, func(b *etcdBackend, c *Client) (chooser, error) {
 		client := twin.Etcd(b.store.Client(c.Proc), b.nextLease)
 		return c.renewing(func(key string, ttl, wait time.Duration) twin.Do {
 			l := locks.OnetcdLock{Etcd: client, Key: key, TTL: ttl, Wait: wait}
 			switch {
 			case mistake != nil:
-				return mistake(l)
+				return locks.OnetcdTwin(mistake.Diff, l)
 			case b.x.cfg.resource == "etcd-guarded", b.x.cfg.resource == "etcd-check-lock":
 				return twin.WithKey(locks.EtcdHolderLock(l).Do)
 			}
@@ -186,13 +137,13 @@ func plainEtcd(mistake etcdTwin) builder {
 }
 
 // plainConsul runs a mistake, or else the lock.
-func plainConsul(mistake consulTwin) builder {
-	return plainKind(inConsul, func(b *consulBackend, c *Client) (chooser, error) {
+func plainConsul(mistake *Mistake) builder {
+	return plainKind(inConsul, mistake, func(b *consulBackend, c *Client) (chooser, error) {
 		client, err := b.client(c)
 		return c.renewing(func(key string, ttl, wait time.Duration) twin.Do {
 			l := locks.OnconsulLock{Consul: client, Key: key, TTL: ttl, Wait: wait}
 			if mistake != nil {
-				return mistake(l)
+				return locks.OnconsulTwin(mistake.Diff, l)
 			}
 			return twin.Fenced(l.Do)
 		}), err

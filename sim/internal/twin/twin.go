@@ -2,10 +2,14 @@
 // file, which calls the functions of this package in place of package time, go and select.
 //
 // Each function finds its clock in ctx, which must descend from the context that [Locker] passes to
-// the lock's Do. After a change to a plain lock, run
+// the lock's Do. After a change to a plain lock or to a diff, run
 //
-//	go test ./internal/dev/twins -update
+//	go generate ./sim/internal/twin
 package twin
+
+// The first command writes the twins, and the second lists the kinds of lock in the manual.
+//go:generate go test ../../../internal/dev/twins -update
+//go:generate go test ../../script -run TestReferenceIsUpToDate -update
 
 import (
 	"context"

@@ -28,57 +28,42 @@ type twinStore struct {
 	start    func(*testing.T) server
 	sessions bool
 	describe func(*trace.Event) string // formats a simulated request as the store's wire does
-	// files maps the folder of each file to the parameters that run its twin.
+	// files maps the name of each lock or variant to the parameters that run its twin.
 	files map[string]string
 }
 
 var twinStores = []twinStore{
-	{"redis", embeddedRedis, false, asShown, map[string]string{
-		"onredis":             "kind=redis/plain fencing=on",
-		"redis-fixed":         "kind=redis/plain fencing=on renew=off",
-		"redis4":              "kind=redis/plain fencing=off",
-		"redis3":              "kind=redis/plain fencing=off renew=off",
-		"redis2":              "kind=redis/plain/del",
-		"redis1":              "kind=redis/plain/setnx-expire",
-		"setnx-defer":         "kind=redis/plain/setnx-defer",
-		"setnx-retry":         "kind=redis/plain/setnx-retry",
-		"del-in-time":         "kind=redis/plain/del-in-time",
-		"renew-without-owner": "kind=redis/plain/renew-without-owner",
-		"clock-on-failure":    "kind=redis/plain/clock-on-failure",
-		"no-timer":            "kind=redis/plain/no-timer",
-		"three-failures":      "kind=redis/plain/three-failures",
-		"count-from-reply":    "kind=redis/plain/count-from-reply",
-		"get-then-delete":     "kind=redis/plain/get-then-delete",
-	}},
-	{"sqlite", embeddedTable, false, asBound, map[string]string{
-		"intable":           "kind=sqlite/plain",
-		"table-fixed":       "kind=sqlite/plain renew=off",
-		"insert-only":       "kind=sqlite/plain/insert-only",
-		"mixed-clocks":      "kind=sqlite/plain/mixed-clocks",
-		"application-clock": "kind=sqlite/plain/application-clock",
-	}},
-	{"zookeeper", embeddedZooKeeper, true, asShown, map[string]string{
-		"onzookeeper":      "kind=zookeeper/plain check-release=on",
-		"zookeeper1":       "kind=zookeeper/plain",
-		"abandoned-node":   "kind=zookeeper/plain/abandoned-node",
-		"gone-means-turn":  "kind=zookeeper/plain/gone-means-turn",
-		"herd":             "kind=zookeeper/plain/herd",
-		"immortal-session": "kind=zookeeper/plain/immortal-session",
-		"nothing-to-watch": "kind=zookeeper/plain/nothing-to-watch",
-		"predecessor-gone": "kind=zookeeper/plain/predecessor-gone",
-		"watch-gap":        "kind=zookeeper/plain/watch-gap",
-		"watch-queue":      "kind=zookeeper/plain/watch-queue",
-	}},
-	{"etcd", embeddedEtcd, true, withoutNewLease, map[string]string{
-		"onetcd":           "kind=etcd/plain",
-		"ignore-keepalive": "kind=etcd/plain/ignore-keepalive",
-		"no-deadline":      "kind=etcd/plain/no-deadline",
-		"etcd-holder":      "kind=etcd/plain resource=etcd-guarded",
-	}},
-	{"consul", embeddedConsul, true, asShown, map[string]string{
+	{"redis", embeddedRedis, false, asShown, withMistakes("redis", map[string]string{
+		"onredis":     "kind=redis/plain fencing=on",
+		"redis-fixed": "kind=redis/plain fencing=on renew=off",
+		"redis4":      "kind=redis/plain fencing=off",
+		"redis3":      "kind=redis/plain fencing=off renew=off",
+	})},
+	{"sqlite", embeddedTable, false, asBound, withMistakes("sqlite", map[string]string{
+		"intable":     "kind=sqlite/plain",
+		"table-fixed": "kind=sqlite/plain renew=off",
+	})},
+	{"zookeeper", embeddedZooKeeper, true, asShown, withMistakes("zookeeper", map[string]string{
+		"onzookeeper": "kind=zookeeper/plain check-release=on",
+		"zookeeper1":  "kind=zookeeper/plain",
+	})},
+	{"etcd", embeddedEtcd, true, withoutNewLease, withMistakes("etcd", map[string]string{
+		"onetcd":      "kind=etcd/plain",
+		"etcd-holder": "kind=etcd/plain resource=etcd-guarded",
+	})},
+	{"consul", embeddedConsul, true, asShown, withMistakes("consul", map[string]string{
 		"onconsul": "kind=consul/plain",
-		"no-delay": "kind=consul/plain/no-delay",
-	}},
+	})},
+}
+
+// withMistakes adds the wrong plain locks of a store to its files.
+func withMistakes(store string, files map[string]string) map[string]string {
+	for name, kind := range script.Kinds {
+		if strings.HasPrefix(name, store+"/plain/") {
+			files[kind.Diff] = "kind=" + name
+		}
+	}
+	return files
 }
 
 func asShown(e *trace.Event) string { return e.Text }
@@ -313,7 +298,7 @@ func TestTwin_everyFileIsCompared(t *testing.T) {
 		isWork := work.MatchString(file)
 		isRowLock := strings.HasPrefix(file, "inrow") // see TestTwin_sameStatementsAsRow
 		if !listed && !isWork && !isRowLock {
-			t.Errorf("%s is missing from twinStores", file)
+			t.Errorf("%s is missing from the testbed's Kinds, or from twinStores", file)
 		}
 	}
 }
