@@ -40,21 +40,18 @@ var variantNames = sync.OnceValue(func() map[string]string {
 	for _, file := range diffs {
 		text, _ := sources.ReadFile(file) // it has just been listed
 		name := strings.TrimSuffix(path.Base(file), ".diff")
-		names[parseDiff(name, string(text)).file] = name
+		v, _, _ := parseDiff(name, string(text))
+		names[v.File] = name
 	}
 	return names
 })
 
-// diff is the content of a .diff file, with the paths of its base and its result.
-type diff struct {
-	summary, base, file string
-	hunks               []string
-}
-
-func parseDiff(name, text string) diff {
-	summary, text, _ := strings.Cut(strings.ReplaceAll(text, "\r", ""), "\n\n--- ")
+// parseDiff returns the variant of a diff without its source, and the diff's summary and hunks.
+func parseDiff(name, text string) (v *Variant, summary string, hunks []string) {
+	summary, text, _ = strings.Cut(strings.ReplaceAll(text, "\r", ""), "\n\n--- ")
 	parts := strings.Split(strings.TrimSuffix(text, "\n"), "\n@@\n")
-	return diff{summary, PlainFolder + parts[0], path.Join(VariantFolder, name, path.Base(parts[0])), parts[1:]}
+	file := path.Join(VariantFolder, name, path.Base(parts[0]))
+	return &Variant{File: file, Base: PlainFolder + parts[0]}, summary, parts[1:]
 }
 
 // NewVariant applies NAME.diff of [VariantFolder]. The diff's summary replaces the package comment, and the
@@ -64,18 +61,18 @@ func NewVariant(name string) (*Variant, error) {
 	if err != nil {
 		return nil, err
 	}
-	d := parseDiff(name, text)
-	base, err := unixSource(d.base)
+	v, summary, hunks := parseDiff(name, text)
+	base, err := Source(v.Base)
 	if err != nil {
 		return nil, fmt.Errorf("%s.diff: %w", name, err)
 	}
-	v := &Variant{File: d.file, Base: d.base}
-	code, _, _ := strings.Cut(base, "\n// Limits")
-	lines, err := v.apply(strings.Split(code, "\n"), d.hunks)
+	// A checkout on Windows can have carriage returns.
+	code, _, _ := strings.Cut(strings.ReplaceAll(base, "\r", ""), "\n// Limits")
+	lines, err := v.apply(strings.Split(code, "\n"), hunks)
 	if err != nil {
 		return nil, fmt.Errorf("%s.diff: %w", name, err)
 	}
-	summary := strings.ReplaceAll(d.summary, "\n", "\n// ")
+	summary = strings.ReplaceAll(summary, "\n", "\n// ")
 	header := fmt.Sprintf("// Code generated from %s.diff. DO NOT EDIT.\n\n// %s\n", name, summary)
 	clause := slices.IndexFunc(lines, func(l string) bool { return strings.HasPrefix(l, "package ") })
 	for i := range v.Edits {
@@ -83,12 +80,6 @@ func NewVariant(name string) (*Variant, error) {
 	}
 	v.Source = header + strings.TrimSpace(strings.Join(lines[clause:], "\n")) + "\n"
 	return v, nil
-}
-
-// unixSource returns a file of impl/ without the carriage returns of a checkout on Windows.
-func unixSource(file string) (string, error) {
-	text, err := Source(file)
-	return strings.ReplaceAll(text, "\r", ""), err
 }
 
 // apply returns the lines with the hunks applied, and records the edits. A hunk has no line

@@ -10,11 +10,11 @@ import (
 
 func linesOf(t *testing.T, file string) []string {
 	t.Helper()
-	text, err := unixSource(file)
+	text, err := Source(file)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return strings.Split(text, "\n")
+	return strings.Split(strings.ReplaceAll(text, "\r", ""), "\n")
 }
 
 func TestVariant_editsAreTheWholeDifference(t *testing.T) {

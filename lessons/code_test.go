@@ -9,7 +9,6 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/impl"
-	"github.com/lockstep-sim/lockstep/lessons/engine/course/plain"
 	"github.com/lockstep-sim/lockstep/scenarios"
 )
 
@@ -97,7 +96,7 @@ func TestImplPaths_containTheNames(t *testing.T) {
 }
 
 func TestPlain_namesExistingLessons(t *testing.T) {
-	for _, pattern := range []string{plain.Folder + "*/lock.go", plain.VariantFolder + "*.diff"} {
+	for _, pattern := range []string{impl.PlainFolder + "*/lock.go", impl.VariantFolder + "*.diff"} {
 		files, err := fs.Glob(repository, pattern)
 		if err != nil || len(files) == 0 {
 			t.Fatalf("nothing matches %s: %v", pattern, err)

@@ -104,7 +104,7 @@ func explainShow(name string, err error) error {
 
 // plainFile returns the file of a plain lock, a variant or a diff that is named without its path, or "".
 func plainFile(name string) string {
-	for _, file := range []string{plain.Folder + name + "/lock.go", plain.VariantFolder + name + "/lock.go", plain.VariantFolder + name} {
+	for _, file := range []string{impl.PlainFolder + name + "/lock.go", impl.VariantFolder + name + "/lock.go", impl.VariantFolder + name} {
 		if _, err := impl.Source(file); err == nil {
 			return file
 		}

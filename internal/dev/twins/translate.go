@@ -39,10 +39,7 @@ var harmless = map[string][]string{
 	"rand": {}, "sync": {}, "atomic": {}, "runtime": {},
 }
 
-const (
-	twinPackage = "github.com/lockstep-sim/lockstep/sim/internal/twin"
-	twinHeader  = "// Code generated from %s. DO NOT EDIT.\n\npackage locks\n\nimport %q\n\n//line ../../../../%[1]s:%[3]d"
-)
+const twinPackage = "github.com/lockstep-sim/lockstep/sim/internal/twin"
 
 // Translate returns the twin of a source file, for the package sim/internal/twin/locks; see [Rename] for its names.
 // Every statement keeps its line, so stack frames name the original, whose path in the module is file.
@@ -53,8 +50,8 @@ func Translate(file, source string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	firstLine := t.set.Position(tree.Name.End()).Line + 1
-	twin := fmt.Sprintf(twinHeader, file, twinPackage, firstLine) + t.rewrite(tree, tree.Name.End()) + "\n"
+	twin := fmt.Sprintf("// Code generated from %s. DO NOT EDIT.\n\npackage locks\n\nimport %q\n\n//line ../../../../%[1]s:%[3]d%[4]s\n",
+		file, twinPackage, t.set.Position(tree.Name.End()).Line+1, t.rewrite(tree, tree.Name.End()))
 	if strings.Contains(source, `"crypto/rand"`) {
 		twin += "\nvar _ = rand.Text // keeps the import in use\n"
 	}

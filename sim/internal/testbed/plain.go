@@ -18,15 +18,12 @@ type Mistake struct {
 }
 
 // plainKind returns the builder of a plain lock, which has no use for the given parameters.
-func plainKind[B backend](
-	where Backends, mistake *Mistake, choose func(B, *Client) (chooser, error), ignores ...string,
-) builder {
-	out := on(where, func(b B, c *Client) (lock.Locker, error) {
-		chosen, err := choose(b, c)
+func plainKind[B backend](in Backends, m *Mistake, pick func(B, *Client) (chooser, error), ignores ...string) builder {
+	out := on(in, func(b B, c *Client) (lock.Locker, error) {
+		chosen, err := pick(b, c)
 		return twin.Locker{Clock: c.clk, Owners: c.newOwner, Choose: chosen}, err
 	})
-	out.plain, out.Mistake = true, mistake
-	out.ignores = append(ignores, "reentry")
+	out.plain, out.Mistake, out.ignores = true, m, append(ignores, "reentry")
 	return out
 }
 

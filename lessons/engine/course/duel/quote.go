@@ -10,7 +10,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/impl"
-	"github.com/lockstep-sim/lockstep/lessons/engine/course/plain"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -70,7 +69,7 @@ func mark(lines []catalog.CodeLine, parts []string) error {
 
 // checkExecuted accepts a plain lock's file only if the run executes it, because its variants share most lines.
 func checkExecuted(file string, run *runner.Result) error {
-	if strings.HasPrefix(file, plain.Folder) && !executes(run.Trace, file) {
+	if strings.HasPrefix(file, impl.PlainFolder) && !executes(run.Trace, file) {
 		return errors.New("the run does not execute this file")
 	}
 	return nil

@@ -49,7 +49,7 @@ func TestKinds_matchTheLanguage(t *testing.T) {
 
 func TestMistake_del(t *testing.T) {
 	m := Mistake("redis/plain/del")
-	if m == nil || m.Right != VariantFolder+"redis3/lock.go" || m.Wrong != VariantFolder+"redis2/lock.go" {
+	if m == nil || m.Right != impl.VariantFolder+"redis3/lock.go" || m.Wrong != impl.VariantFolder+"redis2/lock.go" {
 		t.Fatalf("Mistake = %+v", m)
 	}
 	part := func(file string, l catalog.Lines) string {
@@ -100,7 +100,7 @@ func TestLocks_stayPlain(t *testing.T) {
 func TestFiles_fitTheScreen(t *testing.T) {
 	const width = 76
 	for _, file := range impl.Files() {
-		if !strings.HasPrefix(file, Folder) || path.Ext(file) != ".go" {
+		if !strings.HasPrefix(file, impl.PlainFolder) || path.Ext(file) != ".go" {
 			continue
 		}
 		for i, line := range linesOf(t, file) {
@@ -154,7 +154,7 @@ func TestLessons_stepsNameTheirLines(t *testing.T) {
 	}
 	duels := duelTexts(t) // a duel does not load unless its runs execute the files that it names
 	for _, file := range impl.Files() {
-		if strings.HasPrefix(file, Folder) && path.Ext(file) == ".go" && !used[file] && !strings.Contains(duels, file) {
+		if strings.HasPrefix(file, impl.PlainFolder) && path.Ext(file) == ".go" && !used[file] && !strings.Contains(duels, file) {
 			t.Errorf("no lesson runs %s", file)
 		}
 	}
@@ -183,7 +183,7 @@ func checkRequests(t *testing.T, run string, tr *trace.Trace, used map[string]bo
 		if e.Kind == trace.KindSend {
 			sender[e.Msg] = file
 		}
-		if !strings.HasPrefix(file, Folder) || file != sender[e.Msg] {
+		if !strings.HasPrefix(file, impl.PlainFolder) || file != sender[e.Msg] {
 			t.Errorf("%s: %q comes from %v", run, e.Text, e.Source)
 			continue
 		}
